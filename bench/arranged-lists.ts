@@ -5,17 +5,17 @@ import {sql} from 'kysely'
 import {type Client, serve} from '../test/support/app.ts'
 import {arrangedLists} from '../test/support/arranged-lists.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
-import {signedIn} from '../test/support/people.ts'
+import {signedInClient} from '../test/support/people.ts'
 import {copyId, copyOfficials, copyRows} from './copy-rows.ts'
-import {report} from './ratio.ts'
+import {reportBenchmark} from './ratio.ts'
 
 type Link = {href: string}
 
 const officials = 5000
 const findings = 1000
 const rounds = 8
-const closing: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
+const teardowns: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof serve>[0]
 
 async function measureOpening(client: Client, path: string): Promise<number> {
   const before = process.cpuUsage()
@@ -48,7 +48,7 @@ const chosenLists = arrangedLists.filter(({isMain, path}) => isMain && path.star
 for (const {account, path: listPath} of chosenLists) {
   // The tests' URL filters the staff list, so the filter is removed to measure the whole list.
   const path = listPath.replace(/^(\/personnel\/officials)\?.*/, '$1')
-  const client = await signedIn(deps, nobody, account)
+  const client = await signedInClient(deps, nobody, account)
   const {headings, menus} = (await client.getJson(path)).json().arrangement
   const links: Link[] = [...Object.values<Link>(headings), ...menus[1].items]
   const comparisons = []
@@ -57,6 +57,6 @@ for (const {account, path: listPath} of chosenLists) {
   const slowestFirst = Math.max(...comparisons.map(({first}) => first))
   const times = `${worst.arranged.toFixed(1)} against ${worst.plain.toFixed(1)} ms`
   const detail = `${times}, the worst of ${links.length}; slowest first opening ${slowestFirst.toFixed(0)} ms`
-  report({name: `${worst.href} / the plain list`, ratio: worst.ratio, limit: 2, atLeast: false, detail})
+  reportBenchmark({name: `${worst.href} / the plain list`, ratio: worst.ratio, limit: 2, atLeast: false, detail})
 }
-for (const close of closing.reverse()) await close()
+for (const close of teardowns.reverse()) await close()

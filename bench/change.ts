@@ -2,13 +2,13 @@
 // FULL. Sixteen people make changes at once and share commits; then one person makes them one after another.
 import {closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync} from 'node:fs'
 import {join} from 'node:path'
-import {buildAbility, console as consoleActor, migrate, openDatabase, transact} from '#core'
+import {buildAbility, consoleActor, migrate, openDatabase, transact} from '#core'
 import {newId, readKeys, systemClock} from '#lib'
 import {databaseUrlIn} from './databases.ts'
-import {median, report} from './ratio.ts'
+import {median, reportBenchmark} from './ratio.ts'
 
 const rounds = 9
-const each = 400
+const changesPerRound = 400
 
 // The folder is on the disk that the real database would use, not in memory.
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
@@ -56,10 +56,10 @@ try {
     const start = performance.now()
     let n = 0
     const one = async () => {
-      while (n < each) await act(n++)
+      while (n < changesPerRound) await act(n++)
     }
     await Promise.all(Array.from({length: people}, one))
-    return (each * 1000) / (performance.now() - start)
+    return (changesPerRound * 1000) / (performance.now() - start)
   }
 
   await perSecond(change)
@@ -72,7 +72,7 @@ try {
     changes.push(await perSecond(change))
     syncs.push(await perSecond(sync))
   }
-  report({
+  reportBenchmark({
     name: 'changes with their trail a second, 16 people at once / bare fdatasync a second',
     ratio: median(together.map((value, round) => value / (syncs[round] ?? Number.NaN))),
     limit: 0.7,

@@ -10,23 +10,23 @@ import {DatabaseSync} from 'node:sqlite'
 import {pino} from 'pino'
 import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
-import {type Database, type Deps, inBatches, isServer, migrate, openDatabase, readConfig, transact} from '#core'
-import {periodsOf, readFacts, ruleOf} from '#core/rules/engine'
+import {type Database, type Deps, inBatches, isDatabaseServer, migrate, openDatabase, readConfig, transact} from '#core'
+import {listRulePeriods, parseSubjectFacts, requireCatalogueRule} from '#core/rules/engine'
 import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
-import {clockOn, newId} from '#lib'
-import {checkAll, compliance, provinceUnit} from '#modules/compliance'
-import {catalogueOf, rulesOf} from '#modules/compliance/catalogue.ts'
-import {askForImpact, draftChange} from '#modules/compliance/change/change.actions.ts'
-import {workOutImpact} from '#modules/compliance/change/impact.actions.ts'
-import {openCheck} from '#modules/compliance/check.ts'
+import {fixedDateClock, newId} from '#lib'
+import {runComplianceCheck, compliance, findRootUnitId} from '#modules/compliance'
+import {currentRuleCatalogue, listRulesOfSubject} from '#modules/compliance/catalogue.ts'
+import {scheduleImpactJob, draftRuleChange} from '#modules/compliance/change/change.actions.ts'
+import {calculateDraftImpact} from '#modules/compliance/change/impact.actions.ts'
+import {beginCheck} from '#modules/compliance/check.ts'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
 import {officialRuleSubject} from '#modules/personnel/facts.ts'
-import {newRow} from '#modules/personnel/official/official-row.ts'
+import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {holidayCalendar} from '#services/settings'
 import {addDays} from '#thai'
 import {freshDatabaseUrl} from '../test/support/database.ts'
-import {median, report} from './ratio.ts'
+import {median, reportBenchmark} from './ratio.ts'
 
 const officials = Number(process.argv[2] ?? 5000)
 const rounds = officials > 10_000 ? 1 : 5
@@ -48,7 +48,7 @@ function official(keys: Deps['keys'], unitId: string, place: number) {
   const nationalId = String(1_000_000_000_000 + place)
   const personnelType = place % 5 === 4 ? ('พนักงานราชการ' as const) : ('ข้าราชการ' as const)
   return {
-    ...newRow(keys, newId(), {nationalId, ...base, personnelType, ...post, ...rest}, '2027-01-15T00:00:00.000Z'),
+    ...buildNewOfficialRow(keys, newId(), {nationalId, ...base, personnelType, ...post, ...rest}, '2027-01-15T00:00:00.000Z'),
     retiresOn: place % 40 === 0 ? null : retirementDay(birthDate, 60),
     onProbationSince: place % 50 < 2 ? addDays(today, -(place % 300)) : null,
     probationEvaluations: place % 3,
@@ -96,9 +96,9 @@ async function allFacts(deps: Deps): Promise<{id: string; facts: unknown}[]> {
 async function engineAlone(deps: Deps): Promise<() => Promise<void>> {
   const {subject} = officialRuleSubject
   const calendar = await holidayCalendar(deps.db)
-  const judgings = rulesOf(catalogueOf(deps), officialRuleSubject).map((rule) => ({rule, periods: periodsOf(rule, [])}))
+  const judgings = listRulesOfSubject(currentRuleCatalogue(deps), officialRuleSubject).map((rule) => ({rule, periods: listRulePeriods(rule, [])}))
   const read = (await allFacts(deps)).flatMap(({facts}) => {
-    const known = readFacts(subject, facts, today)
+    const known = parseSubjectFacts(subject, facts, today)
     return known.ok ? [known.facts] : []
   })
   return async () => {
@@ -107,17 +107,17 @@ async function engineAlone(deps: Deps): Promise<() => Promise<void>> {
   }
 }
 
-const schedule = '/proc/thread-self/schedstat'
+const schedstatPath = '/proc/thread-self/schedstat'
 
 /**
  * Milliseconds for which this thread was ready to run but had no processor, because the machine was busy with other
  * work.
  */
-const waited = (): number => (existsSync(schedule) ? Number(readFileSync(schedule, 'utf8').split(' ')[1]) / 1e6 : 0)
+const runQueueWaitMs = (): number => (existsSync(schedstatPath) ? Number(readFileSync(schedstatPath, 'utf8').split(' ')[1]) / 1e6 : 0)
 
 /** The longest time the event loop was blocked while something ran. */
-async function longestHoldUp(work: () => Promise<unknown>): Promise<number> {
-  const now = () => performance.now() - waited()
+async function longestEventLoopBlock(work: () => Promise<unknown>): Promise<number> {
+  const now = () => performance.now() - runQueueWaitMs()
   let longest = 0
   let last = now()
   let running = true
@@ -136,22 +136,22 @@ async function longestHoldUp(work: () => Promise<unknown>): Promise<number> {
 const changedRule = 'civil-service/probation-evaluated'
 
 async function impactOfChange(deps: Deps): Promise<() => Promise<void>> {
-  const {caller, catalogue} = await openCheck(deps, {})
-  const {title, remedy} = ruleOf(catalogue, changedRule)
-  const unitId = (await provinceUnit(deps.db)) ?? ''
+  const {caller, catalogue} = await beginCheck(deps, {})
+  const {title, remedy} = requireCatalogueRule(catalogue, changedRule)
+  const unitId = (await findRootUnitId(deps.db)) ?? ''
   const edit = {kind: 'numbers', numbers: {months: 5}, title, remedy} as const
   const draft = {unitId, ruleId: changedRule, edit, fromDay: '2026-01-01', reason: '', typed: {path: '', values: {}}}
-  const id = await transact(deps, caller, (tx) => draftChange(tx, deps, {...draft, keeper: 'hr-head'}))
+  const id = await transact(deps, caller, (tx) => draftRuleChange(tx, deps, {...draft, keeper: 'hr-head'}))
   return async () => {
-    await transact(deps, caller, (tx) => askForImpact(tx, id))
-    await workOutImpact(deps, id)
+    await transact(deps, caller, (tx) => scheduleImpactJob(tx, id))
+    await calculateDraftImpact(deps, id)
   }
 }
 
 type Results = Database['ruleResult'][]
 
 /** The SQLite baseline: inserts and deletes the result rows directly, without any application code. */
-function bareFile(file: string, rows: Results) {
+function sqliteBaseline(file: string, rows: Results) {
   const bare = new DatabaseSync(file)
   bare.exec('pragma synchronous = full; pragma cache_size = -16000')
   const columns = bare
@@ -174,7 +174,7 @@ function bareFile(file: string, rows: Results) {
   }
 }
 
-const bareServer = (db: Deps['db'], rows: Results) => ({
+const serverBaseline = (db: Deps['db'], rows: Results) => ({
   insert: () => inBatches(rows, (batch) => db.insertInto('ruleResult').values(batch).execute()),
   clear: () => db.deleteFrom('ruleResult').execute(),
   close() {},
@@ -191,16 +191,16 @@ try {
     name === compliance.name ? compliance : {name, ruleSubjects},
   )
   const config = readConfig({DATA_DIR: folder, LOG_LEVEL: 'silent'}, {demo: false})
-  const deps = createDeps(config, judging, {db, keys, log: pino({level: 'silent'}), clock: clockOn(today)})
+  const deps = createDeps(config, judging, {db, keys, log: pino({level: 'silent'}), clock: fixedDateClock(today)})
   await fill(deps)
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const rows = await db.selectFrom('ruleResult').selectAll().execute()
-  const bare = isServer(db) ? bareServer(db, rows) : bareFile(file, rows)
+  const bare = isDatabaseServer(db) ? serverBaseline(db, rows) : sqliteBaseline(file, rows)
   const plainly = async () => {
     await allFacts(deps)
     await bare.insert()
   }
-  const check = () => checkAll(deps, {full: true})
+  const check = () => runComplianceCheck(deps, {full: true})
   const judgeAll = await engineAlone(deps)
   const timed = async (act: () => Promise<unknown>, clear: boolean) => {
     if (clear) await bare.clear()
@@ -219,32 +219,32 @@ try {
     first.push(await timed(check, true))
     again.push(await timed(check, false))
     engine.push(await timed(judgeAll, false))
-    holdUps.push(await longestHoldUp(check))
+    holdUps.push(await longestEventLoopBlock(check))
   }
   bare.close()
   const ms = (times: number[]) => `${Math.round(median(times))} ms`
-  report({
+  reportBenchmark({
     name: 'a full check / the engine alone judging the same facts in memory',
     ratio: median(again.map((time, round) => time / (engine[round] ?? Number.NaN))),
     limit: 1.3,
     atLeast: false,
     detail: `${ms(again)} against ${ms(engine)}`,
   })
-  report({
+  reportBenchmark({
     name: 'a first full check with its results / reading the facts and inserting the rows',
     ratio: median(first.map((time, round) => time / (limit[round] ?? Number.NaN))),
     limit: 3,
     atLeast: false,
     detail: `${ms(first)} against ${ms(limit)}, ${officials} officials, ${rows.length} results`,
   })
-  report({
+  reportBenchmark({
     name: 'a full check that finds nothing new / reading the facts and inserting the rows',
     ratio: median(again.map((time, round) => time / (limit[round] ?? Number.NaN))),
     limit: 1.5,
     atLeast: false,
     detail: `${ms(again)} against ${ms(limit)}`,
   })
-  report({
+  reportBenchmark({
     name: 'longest hold-up of the event loop in a check / 50 ms',
     ratio: median(holdUps) / longestBlock,
     limit: 1,
@@ -260,7 +260,7 @@ try {
     [
       'an impact / a check of that rule',
       await impactOfChange(deps),
-      () => checkAll(deps, {full: true, rule: changedRule}),
+      () => runComplianceCheck(deps, {full: true, rule: changedRule}),
       1,
     ],
   ] as const
@@ -271,8 +271,8 @@ try {
       times.push(await timed(work, false))
       against.push(await timed(yardstick, false))
     }
-    const detail = `${ms(times)} against ${ms(against)}, longest hold-up ${ms([await longestHoldUp(work)])}`
-    report({name, ratio: median(times) / median(against), limit, atLeast: false, detail})
+    const detail = `${ms(times)} against ${ms(against)}, longest hold-up ${ms([await longestEventLoopBlock(work)])}`
+    reportBenchmark({name, ratio: median(times) / median(against), limit, atLeast: false, detail})
   }
 } finally {
   await db.destroy()

@@ -1,6 +1,6 @@
 // Makes a large office of the example province by copying its rows.
 import {type RawBuilder, sql} from 'kysely'
-import {type Deps, isServer} from '#core'
+import {type Deps, isDatabaseServer} from '#core'
 
 /**
  * SQL expressions for the columns in which a copy differs from its source row. They can use `nth`, the number of the
@@ -20,7 +20,7 @@ export async function copyRows(
   const names = columns.map(({name}) => sql.ref(name))
   const values = columns.map(({name}) => own[name] ?? sql.ref(`model.${name}`))
   const models = sql`select *, row_number() over (order by id) - 1 as place from ${sql.table(table)} where ${where}`
-  const sources = isServer(db)
+  const sources = isDatabaseServer(db)
     ? sql`copies as (select seq as nth from ${sql.raw(`seq_1_to_${count}`)}), model as (${models})`
     : sql`recursive copies (nth) as (select 1 union all select nth + 1 from copies where nth < ${count}),
       model as materialized (${models})`
@@ -35,7 +35,7 @@ export async function copyRows(
  * insert.
  */
 export async function updateStatistics(db: Deps['db'], ...tables: string[]): Promise<void> {
-  if (isServer(db)) for (const table of tables) await sql`analyze table ${sql.table(table)}`.execute(db)
+  if (isDatabaseServer(db)) for (const table of tables) await sql`analyze table ${sql.table(table)}`.execute(db)
 }
 
 const padded = (digits: number) => sql`substr(concat(${'0'.repeat(digits)}, nth), ${sql.lit(-digits)})`

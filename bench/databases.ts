@@ -11,46 +11,46 @@ import {freshDatabaseUrl} from '../test/support/database.ts'
 import {updateStatistics} from './copy-rows.ts'
 
 /** Fills an empty, migrated database. @returns the session cookie for the requests */
-export type Fill = (db: Kysely<Database>) => Promise<string>
+export type DatabaseFiller = (db: Kysely<Database>) => Promise<string>
 
 /**
  * A filled database. `cookies` holds one session of the same account for each connection, to simulate that many users.
  */
-export type Filled = {url: string; cookies: [string, ...string[]]}
+export type FilledDatabase = {url: string; cookies: [string, ...string[]]}
 
 export const connections = 16
 
-async function cookiesLike(db: Kysely<Database>, cookie: string): Promise<Filled['cookies']> {
+async function createMoreSessions(db: Kysely<Database>, cookie: string): Promise<FilledDatabase['cookies']> {
   const tokenHash = hashToken(cookie.slice(cookie.indexOf('=') + 1))
   const {accountId} = await db
     .selectFrom('session')
     .select('accountId')
     .where('tokenHash', '=', tokenHash)
     .executeTakeFirstOrThrow()
-  const cookies: Filled['cookies'] = [cookie]
+  const cookies: FilledDatabase['cookies'] = [cookie]
   const now = new Date().toISOString()
   while (cookies.length < connections)
     cookies.push(`${sessionCookie}=${await openSession(db, {accountId, now, address: '127.0.0.1', agent: 'bench'})}`)
   return cookies
 }
 
-async function filled(url: string, fill: Fill, tables: string[]): Promise<Filled> {
+async function migrateAndFill(url: string, fill: DatabaseFiller, tables: string[]): Promise<FilledDatabase> {
   const db = openDatabase(url)
   try {
     await migrate(db)
     const cookie = await fill(db)
     await updateStatistics(db, ...tables)
-    return {url, cookies: await cookiesLike(db, cookie)}
+    return {url, cookies: await createMoreSessions(db, cookie)}
   } finally {
     await db.destroy()
   }
 }
 
 /** Fills a temporary embedded database, in memory if possible, and runs `use` on it. */
-export async function onEmbedded<T>(fill: Fill, use: (on: Filled) => Promise<T>): Promise<T> {
+export async function onEmbedded<T>(fill: DatabaseFiller, use: (on: FilledDatabase) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'mukda-bench-'))
   try {
-    return await use(await filled(`sqlite:${join(folder, 'bench.db')}`, fill, []))
+    return await use(await migrateAndFill(`sqlite:${join(folder, 'bench.db')}`, fill, []))
   } finally {
     rmSync(folder, {recursive: true, force: true})
   }
@@ -60,14 +60,14 @@ export async function onEmbedded<T>(fill: Fill, use: (on: Filled) => Promise<T>)
 export async function onServer<T>(
   path: string,
   tables: string[],
-  fill: Fill,
-  use: (on: Filled) => Promise<T>,
+  fill: DatabaseFiller,
+  use: (on: FilledDatabase) => Promise<T>,
 ): Promise<T> {
   const name = `bench_${process.pid}`
   const admin = openDatabase(`${path}/mysql`)
   try {
     await sql.raw(`create database ${name} character set utf8mb4 collate utf8mb4_bin`).execute(admin)
-    return await use(await filled(`${path}/${name}`, fill, tables))
+    return await use(await migrateAndFill(`${path}/${name}`, fill, tables))
   } finally {
     await sql.raw(`drop database if exists ${name}`).execute(admin)
     await admin.destroy()

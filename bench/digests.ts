@@ -2,43 +2,43 @@
 // `node bench/digests.ts 200` is smaller.
 
 import {setTimeout as pause} from 'node:timers/promises'
-import {planJob, startJobs} from '#services/jobs'
+import {scheduleJob, startJobs} from '#services/jobs'
 import {mail} from '#services/mail'
 import {digestJob} from '#services/notifications/planning.ts'
-import {depsOn, serve} from '../test/support/app.ts'
+import {depsWithDatabase, serve} from '../test/support/app.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
-import {person, signedIn} from '../test/support/people.ts'
-import {mailOf} from '../test/support/services/notices.ts'
-import {giveAddress} from '../test/support/services/smtp.ts'
-import {forEverybody} from '../test/support/tasks.ts'
+import {person, signedInClient} from '../test/support/people.ts'
+import {testEmailAddress} from '../test/support/services/notices.ts'
+import {setConfirmedEmail} from '../test/support/services/smtp.ts'
+import {taskSourceForAllUsers} from '../test/support/tasks.ts'
 import {mailServer} from './mail-server.ts'
-import {mediansOf, report} from './ratio.ts'
+import {measureMedianTimes, reportBenchmark} from './ratio.ts'
 
 const people = Number(process.argv[2] ?? 5000)
-const closing: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
+const teardowns: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof serve>[0]
 
 const task = {label: {key: 'appraisal.tile.self'}, about: {key: 'home.title'}, href: '/', dueOn: '2027-02-01'}
 const {db, keys, modules} = await seeded(t, exampleProvince)
-const deps = depsOn(db, {keys, modules: [...modules, {name: 'everybody', tasks: forEverybody(async () => [task])}]})
+const deps = depsWithDatabase(db, {keys, modules: [...modules, {name: 'everybody', tasks: taskSourceForAllUsers(async () => [task])}]})
 const officials = await deps.db.selectFrom('official').select(['id', 'unitId']).limit(people).execute()
-const taken = new Set((await deps.db.selectFrom('account').select('officialId').execute()).map((it) => it.officialId))
+const officialsWithAccount = new Set((await deps.db.selectFrom('account').select('officialId').execute()).map((it) => it.officialId))
 for (let at = 0; at < people; at++) {
   const {id = null, unitId = null} = officials[at % officials.length] ?? {}
   // one in ten has a role in an agency
-  await person(deps, {officialId: taken.has(id) ? null : id, unitId, roles: at % 10 === 0 ? ['unit-head'] : []})
-  taken.add(id)
+  await person(deps, {officialId: officialsWithAccount.has(id) ? null : id, unitId, roles: at % 10 === 0 ? ['unit-head'] : []})
+  officialsWithAccount.add(id)
 }
 const server = await mailServer(t)
 deps.config.mail = server
-for (const {id} of await deps.db.selectFrom('account').select('id').execute()) await giveAddress(deps, id, mailOf(id))
-const client = await signedIn(deps, await serve(t, deps), 'hr-officer')
+for (const {id} of await deps.db.selectFrom('account').select('id').execute()) await setConfirmedEmail(deps, id, testEmailAddress(id))
+const client = await signedInClient(deps, await serve(t, deps), 'hr-officer')
 
 /**
  * Opens pages while `goesOn` returns true, and returns the mean response time. The mean is used because users notice
  * the occasional page that waits behind the digests.
  */
-async function pagesWhile(goesOn: (opened: number) => boolean | Promise<boolean>): Promise<number> {
+async function meanPageMsWhile(goesOn: (opened: number) => boolean | Promise<boolean>): Promise<number> {
   let opened = 0
   let sum = 0
   for (; await goesOn(opened); opened++) {
@@ -54,26 +54,26 @@ const sent = deps.db
   .selectFrom('mail')
   .select(({fn}) => fn.countAll<number>().as('count'))
   .where('state', '=', 'sent')
-const arrived = async () => Number((await sent.executeTakeFirstOrThrow()).count)
+const countSentMails = async () => Number((await sent.executeTakeFirstOrThrow()).count)
 
 const jobs = startJobs(deps)
 await mail.start?.(deps)
-await pagesWhile((opened) => opened < 100)
-const before = await pagesWhile((opened) => opened < 100)
+await meanPageMsWhile((opened) => opened < 100)
+const before = await meanPageMsWhile((opened) => opened < 100)
 const start = performance.now()
-await planJob(deps.db, {kind: digestJob, slot: digestJob})
-const busy = await pagesWhile(async () => (await arrived()) < people && performance.now() - start < 900_000)
+await scheduleJob(deps.db, {kind: digestJob, slot: digestJob})
+const busy = await meanPageMsWhile(async () => (await countSentMails()) < people && performance.now() - start < 900_000)
 const seconds = (performance.now() - start) / 1000
 await pause(3000)
-const quiet = (before + (await pagesWhile((opened) => opened < 100))) / 2
+const quiet = (before + (await meanPageMsWhile((opened) => opened < 100))) / 2
 await Promise.all([jobs.stop(), mail.stop?.(deps)])
 
-const detail = `${await arrived()} digests in ${seconds.toFixed(0)} s`
-report({name: 'seconds for 5,000 digests', ratio: (seconds * 5000) / people, limit: 300, atLeast: false, detail})
+const detail = `${await countSentMails()} digests in ${seconds.toFixed(0)} s`
+reportBenchmark({name: 'seconds for 5,000 digests', ratio: (seconds * 5000) / people, limit: 300, atLeast: false, detail})
 const pages = `${busy.toFixed(1)} and ${quiet.toFixed(1)} ms`
-report({name: 'a page during the digests / without', ratio: busy / quiet, limit: 1.2, atLeast: false, detail: pages})
+reportBenchmark({name: 'a page during the digests / without', ratio: busy / quiet, limit: 1.2, atLeast: false, detail: pages})
 
-const secretary = await signedIn(deps, client, 'secretary')
+const secretary = await signedInClient(deps, client, 'secretary')
 const {committeeId} = await deps.db.selectFrom('meeting').select('committeeId').executeTakeFirstOrThrow()
 const saving = (config: typeof server | null) => async () => {
   deps.config.mail = config
@@ -85,7 +85,7 @@ const saving = (config: typeof server | null) => async () => {
   })
   if (status !== 303) throw new Error(`saving answered ${status}`)
 }
-const [on = Number.NaN, off = Number.NaN] = await mediansOf(saving(server), saving(null))
+const [on = Number.NaN, off = Number.NaN] = await measureMedianTimes(saving(server), saving(null))
 const saved = `${on.toFixed(2)} and ${off.toFixed(2)} ms`
-report({name: 'saving with notices / without', ratio: on / off, limit: 1.1, atLeast: false, detail: saved})
-for (const close of closing.reverse()) await close()
+reportBenchmark({name: 'saving with notices / without', ratio: on / off, limit: 1.1, atLeast: false, detail: saved})
+for (const close of teardowns.reverse()) await close()

@@ -3,21 +3,21 @@
 
 import {insertMany, rawQuery} from '#core'
 import {newId} from '#lib'
-import {listed, listQuery, valuesOf} from '#modules/integrity/docket/list/list.store.ts'
-import {type ListName, parseQuery} from '#modules/integrity/docket/list/list.ts'
-import {followChanges} from '#modules/integrity/docket/watch/watch.ts'
-import {actorOfAccount} from '#services/accounts'
+import {listDocketsOnPage, buildDocketListQuery, buildDocketQueryValues} from '#modules/integrity/docket/list/list.store.ts'
+import {type DocketListName, parseDocketListQuery} from '#modules/integrity/docket/list/list.ts'
+import {syncDocketAccess} from '#modules/integrity/docket/watch/watch.ts'
+import {findAccountActor} from '#services/accounts'
 import {addDays} from '#thai'
 import {type Colleague, docketOffice} from '../test/support/integrity/dockets.ts'
 import {countQueries} from '../test/support/queries.ts'
 import {updateStatistics} from './copy-rows.ts'
-import {median, report} from './ratio.ts'
+import {median, reportBenchmark} from './ratio.ts'
 
 const complaints = 20_000
 const cases = 3000
 const rounds = 9
-const closing: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof docketOffice>[0]
+const teardowns: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof docketOffice>[0]
 const {deps, province, bySystem, head, officer, governor, colleague} = await docketOffice(t)
 const investigator = await colleague('สอบ สวนดี')
 const today = deps.clock.today()
@@ -45,17 +45,17 @@ const dockets = Array.from({length: count}, (_, nth) => {
     closedOn: age > 180 ? addDays(receivedOn, 90) : null,
   }
 })
-const within = <Row>(every: number, row: (nth: number) => Row) =>
+const rowsForEveryNth = <Row>(every: number, row: (nth: number) => Row) =>
   dockets.flatMap(({id}, nth) => (nth % every === 0 ? {...recorded, ...row(nth), id: newId(), docketId: id} : []))
-const as = ({accountId, officialId, name}: Colleague) => ({accountId, officialId, name})
+const personColumns = ({accountId, officialId, name}: Colleague) => ({accountId, officialId, name})
 const accused = (nth: number) => ({officialId: newId(), name: `นายสมชาย${nth % 4000} ใจดี`})
 await deps.db.transaction().execute(async (db) => {
   await insertMany(db, 'docket', dockets as never)
-  await insertMany(db, 'accused', within(1, accused) as never)
-  await insertMany(db, 'docketBar', within(1, (nth) => ({...accused(nth), why: 'accused'})) as never)
-  await insertMany(db, 'docketBar', within(100, () => ({...as(head), why: 'named'})) as never)
-  await insertMany(db, 'docketDuty', within(3, () => ({...as(officer), duty: 'officer'})) as never)
-  await insertMany(db, 'docketDuty', within(230, () => ({...as(investigator), duty: 'investigator'})) as never)
+  await insertMany(db, 'accused', rowsForEveryNth(1, accused) as never)
+  await insertMany(db, 'docketBar', rowsForEveryNth(1, (nth) => ({...accused(nth), why: 'accused'})) as never)
+  await insertMany(db, 'docketBar', rowsForEveryNth(100, () => ({...personColumns(head), why: 'named'})) as never)
+  await insertMany(db, 'docketDuty', rowsForEveryNth(3, () => ({...personColumns(officer), duty: 'officer'})) as never)
+  await insertMany(db, 'docketDuty', rowsForEveryNth(230, () => ({...personColumns(investigator), duty: 'investigator'})) as never)
 })
 await updateStatistics(deps.db, 'docket', 'accused', 'docket_bar', 'docket_duty')
 
@@ -65,7 +65,7 @@ async function timeOf(act: () => Promise<unknown>): Promise<number> {
   return performance.now() - start
 }
 
-const asked: [ListName, Record<string, string>][] = [
+const measuredLists: [DocketListName, Record<string, string>][] = [
   ['complaints', {}],
   ['cases', {state: 'all'}],
   ['complaints', {year: '2565'}],
@@ -74,12 +74,12 @@ const asked: [ListName, Record<string, string>][] = [
 const {db} = deps
 const queries = countQueries(deps)
 for (const [name, who] of Object.entries({head, officer, governor, investigator})) {
-  const ability = await deps.abilityOf((await actorOfAccount(db, who.accountId, today)) as never)
-  for (const [list, query] of asked) {
-    const wanted = parseQuery(list, query)
+  const ability = await deps.abilityOf((await findAccountActor(db, who.accountId, today)) as never)
+  for (const [list, query] of measuredLists) {
+    const wanted = parseDocketListQuery(list, query)
     const path = `/integrity/${list}?${new URLSearchParams(query)}`
-    const {sql, parameters} = listQuery(db, ability, wanted, valuesOf(wanted)).compile()
-    const acts = [() => listed(db, ability, wanted), () => rawQuery(db, sql, parameters), () => who.get(path)]
+    const {sql, parameters} = buildDocketListQuery(db, ability, wanted, buildDocketQueryValues(wanted)).compile()
+    const acts = [() => listDocketsOnPage(db, ability, wanted), () => rawQuery(db, sql, parameters), () => who.get(path)]
     const taken = acts.map((): number[] => [])
     // Each action runs twice in a row, because its first run is slowed by the preceding action.
     for (let round = 0; round < rounds; round++)
@@ -88,16 +88,16 @@ for (const [name, who] of Object.entries({head, officer, governor, investigator}
     queries.reset()
     await who.get(path)
     const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page ${page.toFixed(1)} ms in ${queries.count()} queries`
-    report({name: `${decodeURI(path)} as ${name} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
+    reportBenchmark({name: `${decodeURI(path)} as ${name} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
   }
 }
 const renamed = [{type: 'identity.account.renamed', subject: 'Account', subjectId: governor.accountId}]
-const seconds = (await timeOf(() => bySystem((tx) => followChanges(tx, renamed)))) / 1000
-report({
+const seconds = (await timeOf(() => bySystem((tx) => syncDocketAccess(tx, renamed)))) / 1000
+reportBenchmark({
   name: 'all dockets after a change of office, s',
   ratio: seconds,
   limit: 3,
   atLeast: false,
   detail: `${count} dockets`,
 })
-for (const close of closing.reverse()) await close()
+for (const close of teardowns.reverse()) await close()

@@ -9,18 +9,18 @@ import {type Kysely, sql} from 'kysely'
 import {withDeps} from '#app/cli/command.ts'
 import {inBatches, openDatabase, transact} from '#core'
 import {parseSheets} from '#lib/sheets/parse'
-import {asking} from '#lib/tables/asking.ts'
-import {partsOf} from '#lib/tables/parts.ts'
-import {importOfficials, readUnits, seedUnits} from '#modules/personnel'
+import {createQuestionCollector} from '#lib/tables/asking.ts'
+import {selectImportTables} from '#lib/tables/parts.ts'
+import {importOfficials, parseUnitsCsv, seedUnits} from '#modules/personnel'
 import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
 import {privateServer} from '../test/support/servers/mariadb.ts'
 import {exampleUnits, generatedToday, officialsWorkbook} from './officials-generator.ts'
-import {median, report, startFlags} from './ratio.ts'
+import {median, reportBenchmark, startFlags} from './ratio.ts'
 
 const rounds = 3
 const small = 5000
 const large = 50_000
-const units = readUnits(readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)))
+const units = parseUnitsCsv(readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)))
 
 type Run = {ms: number; mb: number}
 
@@ -28,7 +28,7 @@ type Run = {ms: number; mb: number}
 type PlainDatabase = Kysely<any>
 
 /** The simplest possible import: all cells as they are, in one table. */
-async function plainly(bytes: Uint8Array, db: PlainDatabase): Promise<number> {
+async function importBaseline(bytes: Uint8Array, db: PlainDatabase): Promise<number> {
   const {SheetNames, Sheets} = read(bytes, {
     dense: true,
     cellNF: true,
@@ -57,11 +57,11 @@ async function plainTable(db: PlainDatabase): Promise<void> {
 }
 
 /** Measures only the parsing stage: locating the table, matching its columns and separating records from other rows. */
-async function measureFinding(file: string): Promise<void> {
+async function measureTableDetection(file: string): Promise<void> {
   const sheets = await parseSheets(readFileSync(file))
   const known = exampleUnits()
   const start = performance.now()
-  partsOf(sheets, officialsForm(known, generatedToday), asking({}))
+  selectImportTables(sheets, officialsForm(known, generatedToday), createQuestionCollector({}))
   process.stdout.write(JSON.stringify({ms: performance.now() - start, mb: 0} satisfies Run))
 }
 
@@ -76,7 +76,7 @@ async function measureHere(how: string, file: string): Promise<void> {
     const start = performance.now()
     const count =
       how === 'plain'
-        ? await plainly(bytes, deps.db)
+        ? await importBaseline(bytes, deps.db)
         : (await importOfficials(deps, caller, bytes, {alone: true})).created
     const ms = performance.now() - start
     if (count !== small && count !== large) throw new Error(`${count} officials arrived`)
@@ -85,14 +85,14 @@ async function measureHere(how: string, file: string): Promise<void> {
   process.stdout.write(JSON.stringify(run satisfies Run))
 }
 
-const childOf = (settings: Record<string, string>, how: string, file: string): string =>
+const runInChildProcess = (settings: Record<string, string>, how: string, file: string): string =>
   execFileSync(process.execPath, [...startFlags, import.meta.filename, how, file], {
     encoding: 'utf8',
     env: {...process.env, ...settings},
     stdio: ['ignore', 'pipe', 'inherit'],
   })
 
-type Place = {name: string; fresh(): Promise<Record<string, string>>}
+type DatabaseTarget = {name: string; fresh(): Promise<Record<string, string>>}
 
 /** A database that holds only the units of the example province. */
 async function seeded(settings: Record<string, string>): Promise<void> {
@@ -100,7 +100,7 @@ async function seeded(settings: Record<string, string>): Promise<void> {
   await withDeps((deps, caller) => transact(deps, caller, (tx) => seedUnits(tx, units)))
 }
 
-async function embedded(folder: string): Promise<Place> {
+async function embedded(folder: string): Promise<DatabaseTarget> {
   const image = join(folder, 'image.db')
   const settings = {DATA_DIR: folder}
   await seeded({...settings, DATABASE_URL: `sqlite:${image}`})
@@ -119,7 +119,7 @@ async function embedded(folder: string): Promise<Place> {
   }
 }
 
-function onServer(folder: string, path: string): Place {
+function onServer(folder: string, path: string): DatabaseTarget {
   let count = 0
   return {
     name: 'MariaDB',
@@ -135,8 +135,8 @@ function onServer(folder: string, path: string): Place {
   }
 }
 
-async function compare({name, fresh}: Place, file: string, many: string): Promise<void> {
-  const measure = async (how: string, of: string): Promise<Run> => JSON.parse(childOf(await fresh(), how, of))
+async function compare({name, fresh}: DatabaseTarget, file: string, many: string): Promise<void> {
+  const measure = async (how: string, of: string): Promise<Run> => JSON.parse(runInChildProcess(await fresh(), how, of))
   const plain: Run[] = []
   const whole: Run[] = []
   for (let round = 0; round < rounds; round++) {
@@ -145,8 +145,8 @@ async function compare({name, fresh}: Place, file: string, many: string): Promis
   }
   const ms = (runs: Run[]) => median(runs.map((run) => run.ms))
   const mb = median(whole.map((run) => run.mb))
-  const most = await measure('import', many)
-  report({
+  const largeRun = await measure('import', many)
+  reportBenchmark({
     name: `${name}: importing ${small} officials / reading and inserting them plainly`,
     ratio: median(whole.map((run, round) => run.ms / (plain[round]?.ms ?? Number.NaN))),
     limit: 2,
@@ -154,22 +154,22 @@ async function compare({name, fresh}: Place, file: string, many: string): Promis
     detail: `${ms(whole).toFixed(0)} ms, ${ms(plain).toFixed(0)} ms`,
   })
   const {ms: finding} = await measure('find', file)
-  report({
+  reportBenchmark({
     name: `${name}: finding and matching / the rest of the import`,
     ratio: finding / (ms(whole) - finding),
     limit: 0.1,
     atLeast: false,
     detail: `${finding.toFixed(0)} ms`,
   })
-  report({name: `${name}: peak memory in MB`, ratio: mb, limit: 250, atLeast: false, detail: `${small} officials`})
-  report({
+  reportBenchmark({name: `${name}: peak memory in MB`, ratio: mb, limit: 250, atLeast: false, detail: `${small} officials`})
+  reportBenchmark({
     name: `${name}: importing ${large} officials / reading and inserting ${small} plainly`,
-    ratio: most.ms / ms(plain),
+    ratio: largeRun.ms / ms(plain),
     limit: 20,
     atLeast: false,
-    detail: `${most.ms.toFixed(0)} ms`,
+    detail: `${largeRun.ms.toFixed(0)} ms`,
   })
-  report({name: `${name}: peak memory in MB`, ratio: most.mb, limit: 600, atLeast: false, detail: `${large} officials`})
+  reportBenchmark({name: `${name}: peak memory in MB`, ratio: largeRun.mb, limit: 600, atLeast: false, detail: `${large} officials`})
 }
 
 async function compareAll(): Promise<void> {
@@ -190,6 +190,6 @@ async function compareAll(): Promise<void> {
 }
 
 const [how, file] = process.argv.slice(2)
-if (how === 'find' && file) await measureFinding(file)
+if (how === 'find' && file) await measureTableDetection(file)
 else if (how && file) await measureHere(how, file)
 else await compareAll()

@@ -1,7 +1,7 @@
 // Invented data that several benchmarks share: ids and parts of surnames.
 
 /** An id in the program's format, made of a letter for the kind of row and its number. */
-export const idOf = (letter: string, at: number): string => letter + String(at).padStart(25, '0')
+export const syntheticId = (letter: string, at: number): string => letter + String(at).padStart(25, '0')
 
 export const surnameBegins = [
   'แสน',

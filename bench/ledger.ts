@@ -9,16 +9,16 @@ import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import {sql} from 'kysely'
 import {inBatches, migrate, openDatabase} from '#core'
-import {isDateCell, limits, type Row} from '#lib/sheets'
+import {isDateCell, sheetLimits, type Row} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {bangkokDay} from '#thai'
-import {depsOn} from '../test/support/app.ts'
-import {engagementAt} from '../test/support/audit/working-papers.ts'
+import {depsWithDatabase} from '../test/support/app.ts'
+import {createEngagementInState} from '../test/support/audit/working-papers.ts'
 import {person} from '../test/support/people.ts'
-import {province} from '../test/support/personnel/province.ts'
+import {insertExampleUnits} from '../test/support/personnel/province.ts'
 import {privateServer} from '../test/support/servers/mariadb.ts'
 import {paymentsWorkbook} from './payments-workbook.ts'
-import {report, startFlags} from './ratio.ts'
+import {reportBenchmark, startFlags} from './ratio.ts'
 
 const count = Number(process.argv[2] ?? 500_000)
 const kind = process.argv.includes('contracts') ? 'contracts' : 'payments'
@@ -47,10 +47,10 @@ async function timed(act: () => Promise<unknown>): Promise<number> {
 async function office() {
   const db = openDatabase(url)
   await migrate(db)
-  const deps = depsOn(db, {today: bangkokDay(new Date().toISOString())})
-  const {id} = await province(deps)
+  const deps = depsWithDatabase(db, {today: bangkokDay(new Date().toISOString())})
+  const {id} = await insertExampleUnits(deps)
   const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
-  const engagement = await engagementAt(deps, id('หน่วยงานตรวจสอบภายใน'), id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const engagement = await createEngagementInState(deps, id('หน่วยงานตรวจสอบภายใน'), id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   await db.destroy()
   return {cookie, ledgers: `/audit/engagements/${engagement}/ledgers`}
 }
@@ -61,7 +61,7 @@ function kilobytesOf(pid: number | undefined): number {
   return Number(row.split('","').at(-1)?.replace(/\D/g, ''))
 }
 
-async function throughPages(bytes: Buffer) {
+async function measureThroughHttp(bytes: Buffer) {
   const {cookie, ledgers} = await office()
   const server = spawn(process.execPath, [...startFlags, 'src/main.ts'], {
     env: {
@@ -130,13 +130,13 @@ async function throughPages(bytes: Buffer) {
 }
 
 /** The baseline: inserts the raw cells into a table without validation, and runs one aggregate query over them. */
-async function plainly(bytes: Buffer) {
+async function measureBaseline(bytes: Buffer) {
   const db = openDatabase(`sqlite:${join(folder, 'plain.db')}`)
   const others = kind === 'contracts' ? 'method, budget, ceiling, price, amount, status' : 'account, amount'
   await sql`create table plain (number, day, party, reference, description, office, ${sql.raw(others)})`.execute(db)
   let rows: Row[] = []
   const reading = await timed(async () => {
-    rows = (await parseSheets(bytes, {...limits, rows: count + 1}))[0]!.rows.slice(1)
+    rows = (await parseSheets(bytes, {...sheetLimits, rows: count + 1}))[0]!.rows.slice(1)
   })
   const valuesOf = ({cells}: Row) => sql`(${sql.join(cells.map((cell) => (isDateCell(cell) ? cell.date : cell)))})`
   const pass = await timed(async () => {
@@ -153,27 +153,27 @@ async function plainly(bytes: Buffer) {
 
 try {
   const bytes = await paymentsWorkbook(count, kind)
-  const {reading, testing, ranking, mbReading, mb, slowest} = await throughPages(bytes)
-  const plain = await plainly(bytes)
+  const {reading, testing, ranking, mbReading, mb, slowest} = await measureThroughHttp(bytes)
+  const plain = await measureBaseline(bytes)
   const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
   const detail = `${count} ${kind} in ${Math.round(bytes.length / 2 ** 20)} MB`
-  report({
+  reportBenchmark({
     name: 'a ledger read and stored + all tests and a sample / its cells read + inserted and summed plainly',
     ratio: (reading + testing) / (plain.reading + plain.pass),
     limit: 3,
     atLeast: false,
     detail: `${seconds(reading)} + ${seconds(testing)} / ${seconds(plain.reading)} + ${seconds(plain.pass)}`,
   })
-  report({
+  reportBenchmark({
     name: 'the ranking when it is first opened, ms',
     ratio: ranking[0]!,
     limit: 2000,
     atLeast: false,
     detail: `its next page ${Math.round(ranking[1]!)} ms`,
   })
-  report({name: 'the slowest page meanwhile, ms', ratio: slowest, limit: 500, atLeast: false, detail})
-  report({name: 'memory of the server while it reads, MB', ratio: mbReading, limit: 300, atLeast: false, detail})
-  report({name: 'memory of the server while it tests, MB', ratio: mb, limit: 300, atLeast: false, detail})
+  reportBenchmark({name: 'the slowest page meanwhile, ms', ratio: slowest, limit: 500, atLeast: false, detail})
+  reportBenchmark({name: 'memory of the server while it reads, MB', ratio: mbReading, limit: 300, atLeast: false, detail})
+  reportBenchmark({name: 'memory of the server while it tests, MB', ratio: mb, limit: 300, atLeast: false, detail})
 } finally {
   await mariadb?.stop()
   rmSync(folder, {recursive: true, force: true})

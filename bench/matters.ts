@@ -2,29 +2,29 @@
 import type {Compilable} from 'kysely'
 import {insertMany, rawQuery} from '#core'
 import {newId} from '#lib'
-import {awaiting, countsQuery, firstQuery, waiting} from '#modules/damrongtham/desk/desk.store.ts'
-import {listed, listQuery, valuesOf} from '#modules/damrongtham/list/list.store.ts'
-import {type ListQuery, listPath} from '#modules/damrongtham/list/list.ts'
-import {listsOn} from '#modules/damrongtham/lists.ts'
-import {searchTextOf} from '#modules/damrongtham/matter/matter.actions.ts'
-import {openStates} from '#modules/damrongtham/matter/matter.ts'
-import {indexesOf} from '#modules/damrongtham/matter/petitioner.ts'
-import {countMatters, tableQuery} from '#modules/damrongtham/report/report.store.ts'
-import {periodOf, reportPath, tableOf} from '#modules/damrongtham/report/report.ts'
+import {statesAwaitingCentre, openMatterCountsQuery, priorityMattersQuery, loadWaitingMatters} from '#modules/damrongtham/desk/desk.store.ts'
+import {listMattersOnPage, buildMatterListQuery, buildMatterQueryValues} from '#modules/damrongtham/list/list.store.ts'
+import {type MatterListQuery, matterListPath} from '#modules/damrongtham/list/list.ts'
+import {loadCentreLists} from '#modules/damrongtham/lists.ts'
+import {buildMatterSearchText} from '#modules/damrongtham/matter/matter.actions.ts'
+import {openMatterStates} from '#modules/damrongtham/matter/matter.ts'
+import {buildPetitionerIndexes} from '#modules/damrongtham/matter/petitioner.ts'
+import {countMatters, buildMatterCountQuery} from '#modules/damrongtham/report/report.store.ts'
+import {parseReportPeriod, centreReportPath, buildMatterCounts} from '#modules/damrongtham/report/report.ts'
 import {addDays, endOfTime, fiscalYearOf} from '#thai'
 import {centreOffice} from '../test/support/damrongtham/centre.ts'
 import {person} from '../test/support/people.ts'
 import {countQueries} from '../test/support/queries.ts'
 import {updateStatistics} from './copy-rows.ts'
-import {mediansOf, report} from './ratio.ts'
+import {measureMedianTimes, reportBenchmark} from './ratio.ts'
 
 const count = 100_000
-const closing: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof centreOffice>[0]
+const teardowns: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof centreOffice>[0]
 const {deps, province, nobody} = await centreOffice(t)
 const {db, clock, keys} = deps
 const today = clock.today()
-const {places, topics, channels} = await listsOn(db, today)
+const {places, topics, channels} = await loadCentreLists(db, today)
 const titles = ['ถนนเข้าหมู่บ้านขาด', 'หนี้นอกระบบ', 'แนวเขตที่ดินทับซ้อน', 'กลิ่นจากฟาร์มหมู', 'ไฟฟ้าตกทุกเย็น']
 const pick = <T>(list: readonly T[], nth: number) => list[nth % list.length] as T
 
@@ -43,17 +43,17 @@ const rows = Array.from({length: count}, (_, nth) => {
       urgent: Number(nth % 97 === 0),
     },
     ...{district, subdistrict: pick(subdistricts, nth >> 3), petitionerKind: 'person', replyWay: 'phone', mayShare: 0},
-    ...{recordedAt: clock.now(), recordedByName: '-', version: 1, searchText: searchTextOf(text)},
-    state: nth % 50 === 0 ? 'handed-over' : age > 60 ? 'closed' : pick(openStates, nth),
+    ...{recordedAt: clock.now(), recordedByName: '-', version: 1, searchText: buildMatterSearchText(text)},
+    state: nth % 50 === 0 ? 'handed-over' : age > 60 ? 'closed' : pick(openMatterStates, nth),
   }
 })
 const petitioners = rows.map(({id}, nth) => ({
   id: newId(),
   matterId: id,
   receiptHash: String(nth).padStart(64, '0'),
-  ...indexesOf(keys, {name: `สมชาย ใจดี${nth % 30_000}`, phone: null}),
+  ...buildPetitionerIndexes(keys, {name: `สมชาย ใจดี${nth % 30_000}`, phone: null}),
 }))
-const standings = rows.flatMap(({id: matterId, topic, nature, state, receivedOn}) => {
+const statusPeriods = rows.flatMap(({id: matterId, topic, nature, state, receivedOn}) => {
   const stood = (fromDay: string, toDay: string, progress: string, closedOn: string | null = null) => ({
     ...{id: newId(), matterId, topic, nature},
     ...{fromDay, toDay, progress, closedOn},
@@ -65,7 +65,7 @@ const standings = rows.flatMap(({id: matterId, topic, nature, state, receivedOn}
 })
 await db.transaction().execute(async (db) => {
   await insertMany(db, 'matter', rows as never)
-  await insertMany(db, 'matterStanding', standings as never)
+  await insertMany(db, 'matterStanding', statusPeriods as never)
   await insertMany(db, 'petitioner', petitioners as never)
 })
 await updateStatistics(deps.db, 'matter', 'matter_standing', 'petitioner')
@@ -78,16 +78,16 @@ const queries = countQueries(deps)
 async function compare(path: string, read: () => Promise<unknown>, statements: Compilable[]): Promise<void> {
   const compiled = statements.map((each) => each.compile())
   const plainly = () => Promise.all(compiled.map(({sql, parameters}) => rawQuery(db, sql, parameters)))
-  const [own = 0, bare = 0, page = 0] = await mediansOf(read, plainly, () => officer.get(path))
+  const [own = 0, bare = 0, page = 0] = await measureMedianTimes(read, plainly, () => officer.get(path))
   queries.reset()
   await officer.get(path)
   const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page ${page.toFixed(1)} ms in ${queries.count()} queries`
-  report({name: `${decodeURIComponent(path)} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
+  reportBenchmark({name: `${decodeURIComponent(path)} / its SQL`, ratio: own / bare, limit: 2, atLeast: false, detail})
 }
 
-const ofDesk = [countsQuery(db, ability), ...awaiting.map((state) => firstQuery(db, ability, state))]
-await compare('/damrongtham', () => waiting(db, ability), ofDesk)
-const searches: ListQuery[] = [
+const deskQueries = [openMatterCountsQuery(db, ability), ...statesAwaitingCentre.map((state) => priorityMattersQuery(db, ability, state))]
+await compare('/damrongtham', () => loadWaitingMatters(db, ability), deskQueries)
+const searches: MatterListQuery[] = [
   {},
   {q: 'ฟาร์ม'},
   {q: 'นอกระบบ 4321'},
@@ -95,17 +95,17 @@ const searches: ListQuery[] = [
   {state: 'open', district: 'ดอนตาล'},
   {state: 'closed', year: '2563'},
 ]
-for (const asked of searches)
-  await compare(listPath(asked), () => listed(db, ability, asked), [listQuery(db, ability, valuesOf(asked))])
+for (const query of searches)
+  await compare(matterListPath(query), () => listMattersOnPage(db, ability, query), [buildMatterListQuery(db, ability, buildMatterQueryValues(query))])
 
-for (const period of [{}, {month: '2024-03'}, {year: '2569'}].map((params) => periodOf(params, today))) {
-  const table = async () => tableOf(await countMatters(db, ability, period), topics)
-  await compare(reportPath(period), table, [tableQuery(db, ability, period)])
+for (const period of [{}, {month: '2024-03'}, {year: '2569'}].map((params) => parseReportPeriod(params, today))) {
+  const table = async () => buildMatterCounts(await countMatters(db, ability, period), topics)
+  await compare(centreReportPath(period), table, [buildMatterCountQuery(db, ability, period)])
 }
 
 for (const typed of [{name: 'สมชาย ใจดี123'}, {what: 'ฟาร์มหมูส่งกลิ่น', place: 'ดอนตาล ป่าไร่'}]) {
-  const [ms = 0] = await mediansOf(() => officer.postJson('/damrongtham/matters/alike', typed))
-  report({
+  const [ms = 0] = await measureMedianTimes(() => officer.postJson('/damrongtham/matters/alike', typed))
+  reportBenchmark({
     name: `while typing ${Object.keys(typed)}, ms`,
     ratio: ms,
     limit: 100,
@@ -113,4 +113,4 @@ for (const typed of [{name: 'สมชาย ใจดี123'}, {what: 'ฟา�
     detail: `${count} matters`,
   })
 }
-for (const close of closing.reverse()) await close()
+for (const close of teardowns.reverse()) await close()

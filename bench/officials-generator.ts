@@ -1,11 +1,11 @@
 // Makes any number of invented officials. They come from a fixed seed, so they are the same every time.
 import {readFileSync} from 'node:fs'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {isGroup, levelsOf} from '#modules/personnel'
+import {isGroup, levelsByPositionType} from '#modules/personnel'
 import {type PositionLevel, type PositionType, salaryCeiling} from '#modules/personnel/position/position-level.ts'
-import {readUnits} from '#modules/personnel/unit/unit-table.ts'
-import {columns} from '#modules/personnel/workbook/columns.ts'
-import type {Unit} from '#modules/personnel/workbook/unit-lookup.ts'
+import {parseUnitsCsv} from '#modules/personnel/unit/unit-table.ts'
+import {personnelWorkbookColumns} from '#modules/personnel/workbook/columns.ts'
+import type {ImportUnit} from '#modules/personnel/workbook/unit-lookup.ts'
 import {addDays, addYears, type Day, formatDay} from '#thai'
 import {surnameBegins, surnameEnds, surnameMiddles} from './invented.ts'
 
@@ -50,11 +50,11 @@ const positions: Record<PositionType, string[]> = {
 const education = ['ปริญญาตรี', 'ปริญญาโท', 'ประกาศนียบัตรวิชาชีพชั้นสูง', 'ปริญญาเอก']
 
 /** The headings of the generated rows, in the order of the personnel workbook. */
-export const generatedHeadings: readonly string[] = columns.map(({heading}) => heading)
+export const generatedHeadings: readonly string[] = personnelWorkbookColumns.map(({heading}) => heading)
 
 /** The units of the example province. Their position in its file serves as id. */
-export function exampleUnits(): Unit[] {
-  const lines = readUnits(readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)))
+export function exampleUnits(): ImportUnit[] {
+  const lines = parseUnitsCsv(readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)))
   return lines.map(({name, abbreviation, parent, kind}, at) => ({
     id: `unit-${at + 1}`,
     name,
@@ -65,7 +65,7 @@ export function exampleUnits(): Unit[] {
 }
 
 /** `count` rows of text for `generatedHeadings`. All of them can be imported. */
-export const generateOfficials = (count: number, units: readonly Unit[]): string[][] =>
+export const generateOfficials = (count: number, units: readonly ImportUnit[]): string[][] =>
   officials(count, units).map((official) => official.map((cell) => textOf(cell)))
 
 /**
@@ -80,13 +80,13 @@ function textOf(cell: WrittenCell): string {
   return typeof cell === 'object' ? formatDay(cell.date, 'th', 'numeric') : String(cell)
 }
 
-function officials(count: number, units: readonly Unit[]): WrittenCell[][] {
+function officials(count: number, units: readonly ImportUnit[]): WrittenCell[][] {
   const random = generator(seed)
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   return Array.from({length: count}, (_, at) => official(at, units, byId, random))
 }
 
-type Random = {below(most: number): number; of<Item>(items: readonly Item[]): Item}
+type Random = {below(max: number): number; of<Item>(items: readonly Item[]): Item}
 
 /** The mulberry32 generator: small, fast and the same on every machine. */
 function generator(start: number): Random {
@@ -97,11 +97,11 @@ function generator(start: number): Random {
     mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61)
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32
   }
-  const below = (most: number) => Math.floor(next() * most)
+  const below = (max: number) => Math.floor(next() * max)
   return {below, of: (items) => items[below(items.length)]!}
 }
 
-function official(at: number, units: readonly Unit[], byId: ReadonlyMap<string, Unit>, random: Random): WrittenCell[] {
+function official(at: number, units: readonly ImportUnit[], byId: ReadonlyMap<string, ImportUnit>, random: Random): WrittenCell[] {
   const isMan = random.below(2) === 0
   const unit = units[1 + (at % (units.length - 1))]!
   const office = isGroup(unit) ? byId.get(unit.parentId ?? '') : unit
@@ -152,7 +152,7 @@ function positionOf(random: Random): {
     const salary = 14_000 + random.below(1000) * 10
     return {personnelType: random.of(['พนักงานราชการ', 'ลูกจ้างประจำ']), type, level: null, salary}
   }
-  const level = levelsOf[type][random.below(3)]!
+  const level = levelsByPositionType[type][random.below(3)]!
   const ceiling = (salaryCeiling(type, level, generatedToday) ?? 2_000_000) / 100
   return {personnelType: 'ข้าราชการ', type, level, salary: Math.floor((ceiling * (60 + random.below(40))) / 1000) * 10}
 }

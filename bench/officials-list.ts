@@ -5,10 +5,10 @@ import {fork} from 'node:child_process'
 import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
 import {privateServer} from '../test/support/servers/mariadb.ts'
-import {type Fill, type Filled, onEmbedded, onServer} from './databases.ts'
-import {load} from './officials-list/load.ts'
-import {fill} from './officials-list/rows.ts'
-import {median, report, startFlags} from './ratio.ts'
+import {type DatabaseFiller, type FilledDatabase, onEmbedded, onServer} from './databases.ts'
+import {generateLoad} from './officials-list/load.ts'
+import {fillBenchRegister} from './officials-list/rows.ts'
+import {median, reportBenchmark, startFlags} from './ratio.ts'
 
 const rounds = 5
 const roundMs = 1000
@@ -28,7 +28,7 @@ async function lastPage(port: number, cookie: string): Promise<string> {
   }
 }
 
-async function measure(name: string, {url, cookies}: Filled): Promise<void> {
+async function measure(name: string, {url, cookies}: FilledDatabase): Promise<void> {
   const program = fork(fileURLToPath(new URL('officials-list/app.ts', import.meta.url)), {
     env: {...process.env, DATABASE_URL: url, NODE_ENV: 'production'},
     execArgv: startFlags,
@@ -37,7 +37,7 @@ async function measure(name: string, {url, cookies}: Filled): Promise<void> {
     const [{port}] = (await once(program, 'message')) as [{port: number}]
     const perSecond = async (path: string, people: readonly string[]) => {
       const speeds: number[] = []
-      for (let round = 0; round < rounds; round++) speeds.push((await load(port, [path], people, roundMs)).perSecond)
+      for (let round = 0; round < rounds; round++) speeds.push((await generateLoad(port, [path], people, roundMs)).perSecond)
       return median(speeds)
     }
     const last = await lastPage(port, cookies[0])
@@ -48,7 +48,7 @@ async function measure(name: string, {url, cookies}: Filled): Promise<void> {
       ['first', first],
       ['last', last],
     ] as const)
-      report({
+      reportBenchmark({
         name: `${name}: ms for the ${which} page, one person`,
         ratio: 1000 / (await perSecond(path, cookies.slice(0, 1))),
         limit: 50,
@@ -63,7 +63,7 @@ async function measure(name: string, {url, cookies}: Filled): Promise<void> {
   }
 }
 
-const filling: Fill = (db) => fill(db, officials)
+const filling: DatabaseFiller = (db) => fillBenchRegister(db, officials)
 await onEmbedded(filling, (filled) => measure('embedded', filled))
 const server = await privateServer()
 try {

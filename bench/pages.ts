@@ -5,26 +5,26 @@ import {migrate, openDatabase} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {duplicatesPath} from '#modules/personnel/duplicate/former-file.ts'
 import {rosterPath} from '#modules/personnel/roster/roster.ts'
-import {type Client, depsOn, serve} from '../test/support/app.ts'
+import {type Client, depsWithDatabase, serve} from '../test/support/app.ts'
 import {emptyDatabaseUrl} from '../test/support/database.ts'
-import {exampleProvince, keys, seeded} from '../test/support/example.ts'
-import {imageOf} from '../test/support/example-image.ts'
-import {signedIn} from '../test/support/people.ts'
-import {copyInto} from '../test/support/servers/copy-into-server.ts'
+import {exampleProvince, exampleImageKeys, seeded} from '../test/support/example.ts'
+import {loadExampleImage} from '../test/support/example-image.ts'
+import {signedInClient} from '../test/support/people.ts'
+import {copyFileIntoServer} from '../test/support/servers/copy-into-server.ts'
 import {copyOfficials, updateStatistics} from './copy-rows.ts'
 import {processorClock} from './people/usage.ts'
-import {report} from './ratio.ts'
+import {reportBenchmark} from './ratio.ts'
 
 const limit = 3
 /** A page whose time grows by more than this factor is measured again, and its fastest time counts. */
-const notable = 1.5
+const notableGrowth = 1.5
 const repeats = 4
 /** Pages that list or count all officials, whose time may therefore grow with the office. */
-const ofEverybody =
+const wholeOfficePages =
   /^\/duties\/decorations$|^\/personnel\/(.+\/)?(statistics|duplicates|contracts|lists|chart|retirements|probations)$/
 
-const closing: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
+const teardowns: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof serve>[0]
 const serverMs = processorClock(process.env.BENCH_SERVER_PID ? [Number(process.env.BENCH_SERVER_PID)] : [])
 
 /** Addresses on a page, without those of single records and of files. */
@@ -41,10 +41,10 @@ async function province() {
   if (!process.env.TEST_DATABASE_SERVER) return seeded(t, exampleProvince)
   const url = await emptyDatabaseUrl()
   const db = openDatabase(url)
-  closing.push(() => db.destroy())
+  teardowns.push(() => db.destroy())
   await migrate(db)
-  await copyInto(url, (await imageOf('example')).file)
-  return depsOn(db, {keys})
+  await copyFileIntoServer(url, (await loadExampleImage('example')).file)
+  return depsWithDatabase(db, {keys: exampleImageKeys})
 }
 
 async function office(officials: number) {
@@ -60,7 +60,7 @@ async function office(officials: number) {
     .execute()
   await updateStatistics(deps.db, 'official')
   const nobody = await serve(t, deps)
-  return (account: string) => signedIn(deps, nobody, account)
+  return (account: string) => signedInClient(deps, nobody, account)
 }
 
 async function open(client: Client, page: string) {
@@ -92,7 +92,7 @@ for (const {account} of demoPeople) {
     // A page seen for the first time is always measured again, because the first request also loads its code, which
     // would hide the growth.
     let isNew = !measured.some((each) => each.page === page)
-    for (let time = 0; time < repeats && (isNew || growthOf(times) > notable); time++) {
+    for (let time = 0; time < repeats && (isNew || growthOf(times) > notableGrowth); time++) {
       times.small = Math.min(times.small, (await open(small, page)).ms)
       times.large = Math.min(times.large, (await open(large, page)).ms)
       isNew = false
@@ -100,7 +100,7 @@ for (const {account} of demoPeople) {
     measured.push(times)
   }
 }
-for (const close of closing.reverse()) await close()
+for (const close of teardowns.reverse()) await close()
 
 const worst = [...Map.groupBy(measured, ({page}) => page).values()]
   .map((all) => ({
@@ -113,9 +113,9 @@ const detailOf = ({account, small, large, first}: Measured) =>
 const print = (title: string, all: Measured[]) =>
   process.stdout.write(`${title}\n${all.map((each) => `  ${each.page}: ${detailOf(each)}\n`).join('')}`)
 
-const everyday = worst.filter(({page}) => !ofEverybody.test(page))
-for (const each of everyday.filter((each, at) => at === 0 || growthOf(each) > notable))
-  report({
+const everyday = worst.filter(({page}) => !wholeOfficePages.test(page))
+for (const each of everyday.filter((each, at) => at === 0 || growthOf(each) > notableGrowth))
+  reportBenchmark({
     name: `50,000 / 5,000 officials, ${each.page}`,
     ratio: growthOf(each),
     limit,
@@ -128,5 +128,5 @@ print(
 )
 print(
   'Lists of everybody:',
-  worst.filter(({page}) => ofEverybody.test(page)),
+  worst.filter(({page}) => wholeOfficePages.test(page)),
 )

@@ -6,13 +6,13 @@ import {buffer} from 'node:stream/consumers'
 import {ZipFile} from 'yazl'
 import {columnName} from '#lib/sheets'
 import {workbookFrame} from '#lib/sheets/workbook-frame.ts'
-import {styleOf} from '#lib/sheets/written-cell.ts'
+import {cellStyleIds} from '#lib/sheets/written-cell.ts'
 
 const headings = ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'เลขที่ใบแจ้งหนี้', 'รหัสบัญชี', 'รายการ', 'หน่วยเบิกจ่าย', 'จำนวนเงิน']
-const things = ['ค่าวัสดุสำนักงาน', 'ค่าจ้างเหมาบริการ', 'ค่าซ่อมแซมครุภัณฑ์', 'ค่าใช้จ่ายในการฝึกอบรม', 'ค่าน้ำมันเชื้อเพลิง']
+const expenseDescriptions = ['ค่าวัสดุสำนักงาน', 'ค่าจ้างเหมาบริการ', 'ค่าซ่อมแซมครุภัณฑ์', 'ค่าใช้จ่ายในการฝึกอบรม', 'ค่าน้ำมันเชื้อเพลิง']
 /** The spreadsheet serial number of 1 October 2025. */
 const firstDay = 45_931
-const space = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'
+const xmlNamespace = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'
 
 function* payments(count: number): Generator<(string | number)[]> {
   let seed = 2570
@@ -28,13 +28,13 @@ function* payments(count: number): Generator<(string | number)[]> {
       `ห้างหุ้นส่วนจำกัด มุกดาการค้า ${below(5000)}`,
       `IV${below(1e9)}`,
       5_104_010_100 + below(40),
-      `${things[below(things.length)]} โครงการที่ ${below(10_000)}`,
+      `${expenseDescriptions[below(expenseDescriptions.length)]} โครงการที่ ${below(10_000)}`,
       `สำนักงานที่ ${below(40)}`,
       Math.round(10 ** (4 + below(4e6) / 1e6)) / 100,
     ]
 }
 
-const ofProject = [
+const projectHeadings = [
   'รหัสโครงการ',
   'ชื่อโครงการ',
   'ชื่อหน่วยงาน',
@@ -49,7 +49,7 @@ const ofProject = [
  * column that the procurement tests read.
  */
 function* contracts(count: number): Generator<(string | number)[]> {
-  yield ['เลขที่สัญญา', 'วันที่ลงนามสัญญา', 'ชื่อผู้ชนะ', ...ofProject, 'งบสัญญา(บาท)', 'สถานะสัญญา']
+  yield ['เลขที่สัญญา', 'วันที่ลงนามสัญญา', 'ชื่อผู้ชนะ', ...projectHeadings, 'งบสัญญา(บาท)', 'สถานะสัญญา']
   yield* payments(count)
     .drop(1)
     .map(([number = '', day = 0, party = '', , , name = '', office = '', amount = 0], at) => {
@@ -70,7 +70,7 @@ function* contracts(count: number): Generator<(string | number)[]> {
 export async function paymentsWorkbook(count: number, kind: 'payments' | 'contracts'): Promise<Buffer> {
   const shared = new Map<string, number>()
   const cellXml = (row: number) => (cell: string | number, column: number) => {
-    const kind = typeof cell === 'string' ? ' t="s"' : column === 1 ? ` s="${styleOf.date}"` : ''
+    const kind = typeof cell === 'string' ? ' t="s"' : column === 1 ? ` s="${cellStyleIds.date}"` : ''
     const value = typeof cell === 'string' ? shared.getOrInsert(cell, shared.size) : cell
     return `<c r="${columnName(column)}${row}"${kind}><v>${value}</v></c>`
   }
@@ -84,8 +84,8 @@ export async function paymentsWorkbook(count: number, kind: 'payments' | 'contra
   for (const [name, xml] of workbookFrame('รายการจ่าย'))
     zip.addBuffer(Buffer.from(name.endsWith('workbook.xml.rels') ? xml.replace('</Rel', `${related}</Rel`) : xml), name)
   const add = (name: string, xml: string[]) => zip.addReadStream(Readable.from([Buffer.from(xml.join(''))]), name)
-  add('xl/sharedStrings.xml', [`<sst ${space}>`, texts.join(''), '</sst>'])
-  add('xl/worksheets/sheet1.xml', [`<worksheet ${space}><sheetData>`, rows.join(''), '</sheetData></worksheet>'])
+  add('xl/sharedStrings.xml', [`<sst ${xmlNamespace}>`, texts.join(''), '</sst>'])
+  add('xl/worksheets/sheet1.xml', [`<worksheet ${xmlNamespace}><sheetData>`, rows.join(''), '</sheetData></worksheet>'])
   zip.end()
   return buffer(zip.outputStream)
 }

@@ -5,7 +5,7 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {parseArgs} from 'node:util'
 import type {Click} from './people/person.ts'
-import {type Phase, type Run, run, walksOn} from './people/run.ts'
+import {type Phase, type LoadTestResult, runLoadTest, loadOrPlanWalks} from './people/run.ts'
 import {committedVersion, workingVersion} from './people/version.ts'
 import {median} from './ratio.ts'
 
@@ -23,11 +23,11 @@ const {values: options, positionals} = parseArgs({
 const counts = positionals.length > 0 ? positionals.map(Number) : [options.mariadb ? 300 : 500]
 const rounds = Number(options.runs ?? (options.against ? 3 : 1))
 
-const say = (line: string) => process.stdout.write(`${line}\n`)
+const printLine = (line: string) => process.stdout.write(`${line}\n`)
 const total = (clicks: Click[]) => clicks.reduce((sum, {ms}) => sum + ms, 0)
 const percentile = (clicks: Click[], share: number): number =>
   clicks.map(({ms}) => ms).sort((a, b) => a - b)[Math.floor(clicks.length * share)] ?? Number.NaN
-const clicksOf = ({first, steady}: Run) => [...first.clicks, ...steady.clicks]
+const clicksOf = ({first, steady}: LoadTestResult) => [...first.clicks, ...steady.clicks]
 /**
  * Returns the failed clicks. A 404 is not a failure, because a few planned URLs refer to events and jobs that existed
  * only during the planning run.
@@ -42,7 +42,7 @@ const figuresOfPhase = (name: string, {clicks, processorMs}: Phase) => ({
   [`${name}: processor ms a click`]: processorMs / clicks.length,
 })
 
-const figuresOf = (one: Run): Record<string, number> => ({
+const figuresOf = (one: LoadTestResult): Record<string, number> => ({
   ...figuresOfPhase('first 30 s', one.first),
   ...figuresOfPhase('steady', one.steady),
   'both: processor ms a click': (one.first.processorMs + one.steady.processorMs) / clicksOf(one).length,
@@ -55,13 +55,13 @@ const figuresOf = (one: Run): Record<string, number> => ({
 function printRow(name: string, values: number[], note = ''): void {
   const [earlier, later] = values
   const ratio = earlier && later !== undefined ? (later / earlier).toFixed(2) : ''
-  say(`${name.padEnd(64)}${values.map((value) => value.toFixed(1).padStart(9)).join('')}${ratio.padStart(7)}  ${note}`)
+  printLine(`${name.padEnd(64)}${values.map((value) => value.toFixed(1).padStart(9)).join('')}${ratio.padStart(7)}  ${note}`)
 }
 
 function printPages(title: string, byVersion: Click[][]): void {
   const byPage = byVersion.map((clicks) => Map.groupBy(clicks, ({page}) => page))
   const costliest = [...(byPage.at(-1) ?? [])].sort(([, one], [, other]) => total(other) - total(one))
-  say(`\n${title}`)
+  printLine(`\n${title}`)
   for (const [page, {length}] of costliest.slice(0, 30))
     printRow(
       page,
@@ -70,7 +70,7 @@ function printPages(title: string, byVersion: Click[][]): void {
     )
 }
 
-function print(byVersion: Run[][]): void {
+function print(byVersion: LoadTestResult[][]): void {
   const figures = byVersion.map((runs) => runs.map(figuresOf))
   for (const name of Object.keys(figures[0]?.[0] ?? {})) {
     const values = figures.map((runs) => runs.map((each) => each[name] ?? Number.NaN))
@@ -90,7 +90,7 @@ function print(byVersion: Run[][]): void {
   for (const [kind, {length}] of Map.groupBy(errors, ({status, page}) =>
     status === 503 ? 'busy' : `${status} ${page}`,
   ))
-    say(`error: ${kind}, ${length} times`)
+    printLine(`error: ${kind}, ${length} times`)
   if (errors.length > 0) process.exitCode = 1
 }
 
@@ -99,13 +99,13 @@ const earlier = options.against ? committedVersion(options.against, options.offi
 const working = workingVersion(folder.path, options.officials, earlier)
 const versions = earlier ? [earlier, working] : [working]
 for (const count of counts) {
-  const walks = await walksOn(earlier ?? working, count)
+  const walks = await loadOrPlanWalks(earlier ?? working, count)
   const load = {count, walks, seconds: Number(options.seconds), onMariadb: options.mariadb}
-  const runs = versions.map((): Run[] => [])
+  const runs = versions.map((): LoadTestResult[] => [])
   for (let round = 0; round < rounds; round++)
     for (const [at, version] of versions.entries())
-      runs[at]?.push(await run(version, {...load, byPage: round === rounds - 1}))
+      runs[at]?.push(await runLoadTest(version, {...load, byPage: round === rounds - 1}))
   const office = `${count} people, ${options.officials} officials, ${options.mariadb ? 'MariaDB' : 'embedded'}`
-  say(`\n${office}, median of ${rounds}: ${versions.map(({name}) => name).join(', ')}`)
+  printLine(`\n${office}, median of ${rounds}: ${versions.map(({name}) => name).join(', ')}`)
   print(runs)
 }

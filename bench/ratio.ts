@@ -14,25 +14,25 @@ const rounds = 7
  * Returns the fastest of as many runs as fit into 40 ms. There are at least two runs, because the first is slowed by
  * the preceding action.
  */
-async function timeOf(act: () => Promise<unknown>): Promise<number> {
-  const taken: number[] = []
-  for (const until = performance.now() + 40; taken.length < 2 || performance.now() < until; ) {
+async function fastestRunMs(act: () => Promise<unknown>): Promise<number> {
+  const durations: number[] = []
+  for (const until = performance.now() + 40; durations.length < 2 || performance.now() < until; ) {
     const start = performance.now()
     await act()
-    taken.push(performance.now() - start)
+    durations.push(performance.now() - start)
   }
-  return Math.min(...taken)
+  return Math.min(...durations)
 }
 
-export async function mediansOf(...acts: (() => Promise<unknown>)[]): Promise<number[]> {
-  const taken = acts.map((): number[] => [])
+export async function measureMedianTimes(...acts: (() => Promise<unknown>)[]): Promise<number[]> {
+  const durations = acts.map((): number[] => [])
   for (let round = 0; round < rounds; round++)
-    for (const [at, act] of acts.entries()) taken[at]?.push(await timeOf(act))
-  return taken.map(median)
+    for (const [at, act] of acts.entries()) durations[at]?.push(await fastestRunMs(act))
+  return durations.map(median)
 }
 
 /** Prints a ratio with its limit. The exit status is 1 if a limit is missed. */
-export function report({name, ratio, limit, atLeast, detail}: Ratio): void {
+export function reportBenchmark({name, ratio, limit, atLeast, detail}: Ratio): void {
   const holds = atLeast ? ratio >= limit : ratio <= limit
   const line = `${holds ? 'holds' : 'MISSES'}  ${name}: ${ratio.toFixed(2)} (${atLeast ? 'at least' : 'at most'} ${limit}; ${detail}; ${availableParallelism()} cores)`
   process.stdout.write(`${line}\n`)
@@ -42,9 +42,9 @@ export function report({name, ratio, limit, atLeast, detail}: Ratio): void {
 type Package = {scripts: {start: string}}
 
 /** The flags that `npm start` passes to node in a tree of the program. */
-export function startFlagsOf(tree: string): string[] {
+export function readStartFlags(tree: string): string[] {
   const {scripts} = JSON.parse(readFileSync(join(tree, 'package.json'), 'utf8')) as Package
   return scripts.start.split(' ').filter((word) => word.startsWith('--'))
 }
 
-export const startFlags = startFlagsOf(join(import.meta.dirname, '..'))
+export const startFlags = readStartFlags(join(import.meta.dirname, '..'))

@@ -6,22 +6,22 @@ import {connect} from 'node:net'
 import {setTimeout as pause} from 'node:timers/promises'
 import {fileURLToPath} from 'node:url'
 import {privateServer} from '../test/support/servers/mariadb.ts'
-import {type Fill, type Filled, onEmbedded, onServer} from './databases.ts'
-import {idOf} from './invented.ts'
-import {load} from './officials-list/load.ts'
-import {fill} from './officials-list/rows.ts'
-import {median, report, startFlags} from './ratio.ts'
+import {type DatabaseFiller, type FilledDatabase, onEmbedded, onServer} from './databases.ts'
+import {syntheticId} from './invented.ts'
+import {generateLoad} from './officials-list/load.ts'
+import {fillBenchRegister} from './officials-list/rows.ts'
+import {median, reportBenchmark, startFlags} from './ratio.ts'
 
 const perSecond = 200
 const rounds = 11
 const roundMs = 1000
-const inside = ['/', '/personnel/officials']
+const internalPages = ['/', '/personnel/officials']
 
-const letterOf = (at: number, ticket: string) =>
+const complaintBody = (at: number, ticket: string) =>
   new URLSearchParams({title: 'ร้องเรียน', category: 'other', signed: 'no', what: `${'ข้อความ'.repeat(50)} ${at}`, ticket})
 
 /** Creates a flood that repeatedly submits the form with one captured ticket, without waiting for responses. */
-function flooding(port: number, ticket: string) {
+function createFlood(port: number, ticket: string) {
   const statuses = new Map<string, number>()
   const sockets = Array.from({length: 20}, () =>
     connect(port, '127.0.0.1').on('data', (chunk) => {
@@ -31,7 +31,7 @@ function flooding(port: number, ticket: string) {
   )
   let sent = 0
   function send() {
-    const body = String(letterOf(++sent, ticket))
+    const body = String(complaintBody(++sent, ticket))
     const from = `198.18.${sent % 4}.${Math.floor(sent / 4) % 250}`
     sockets[sent % sockets.length]?.write(
       `POST /report HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nSec-Fetch-Site: same-origin\r\nX-Forwarded-For: ${from}\r\n` +
@@ -49,7 +49,7 @@ function flooding(port: number, ticket: string) {
   return {during, statuses, end: () => sockets.map((socket) => socket.destroy())}
 }
 
-async function measure(name: string, {url, cookies}: Filled): Promise<void> {
+async function measure(name: string, {url, cookies}: FilledDatabase): Promise<void> {
   const program = fork(fileURLToPath(new URL('officials-list/app.ts', import.meta.url)), {
     env: {...process.env, DATABASE_URL: url, NODE_ENV: 'production', TRUSTED_PROXIES: '127.0.0.1'},
     execArgv: startFlags,
@@ -60,8 +60,8 @@ async function measure(name: string, {url, cookies}: Filled): Promise<void> {
     const headers = {accept: 'application/json', 'sec-fetch-site': 'same-origin', 'x-forwarded-for': '198.18.0.1'}
     const ticket = async () => ((await (await fetch(url, {headers})).json()) as {ticket: string}).ticket
     const own = await ticket()
-    const flood = flooding(port, await ticket())
-    const pageMs = async (ms = roundMs) => 1000 / (await load(port, inside, cookies.slice(0, 1), ms)).perSecond
+    const flood = createFlood(port, await ticket())
+    const pageMs = async (ms = roundMs) => 1000 / (await generateLoad(port, internalPages, cookies.slice(0, 1), ms)).perSecond
     await pageMs(3000)
     const before = await pageMs()
     const first = await flood.during(pageMs)
@@ -79,10 +79,10 @@ async function measure(name: string, {url, cookies}: Filled): Promise<void> {
     const used = await usedMs()
     await flood.during(() => pause(3000))
     const share = ((await usedMs()) - used) / 3000
-    const honest = await flood.during(() => fetch(url, {method: 'POST', headers, body: letterOf(0, own)}))
+    const honest = await flood.during(() => fetch(url, {method: 'POST', headers, body: complaintBody(0, own)}))
     flood.end()
     const answers = [...flood.statuses].map(([status, count]) => `${count} × ${status}`).join(', ')
-    report({
+    reportBenchmark({
       name: `${name}: time of an inside page in a flood, to that in the quiet`,
       ratio: median(pairs.map(([quiet, flooded]) => flooded / quiet)),
       limit: 1.2,
@@ -90,20 +90,20 @@ async function measure(name: string, {url, cookies}: Filled): Promise<void> {
       detail: `${median(pairs.map(([quiet]) => quiet)).toFixed(1)} ms in the quiet; ${(first / before).toFixed(2)} in the first second; alone it takes ${Math.round(share * 100)} % of a processor; ${answers}`,
     })
     const detail = 'from an address of the flood'
-    report({name: `${name}: letters by hand that got in`, ratio: Number(honest.ok), limit: 1, atLeast: true, detail})
+    reportBenchmark({name: `${name}: letters by hand that got in`, ratio: Number(honest.ok), limit: 1, atLeast: true, detail})
   } finally {
     program.kill()
   }
 }
 
-const filling: Fill = async (db) => {
+const filling: DatabaseFiller = async (db) => {
   const payload = {reason: 'bench', setBy: null, setByName: 'bench', setAt: new Date().toISOString()}
   const from = {fromDay: '2020-01-01', toDay: null, version: 1}
   await db
     .insertInto('setting')
-    .values({id: idOf('S', 1), settingKey: 'report.open', value: '"on"', ...from, ...payload})
+    .values({id: syntheticId('S', 1), settingKey: 'report.open', value: '"on"', ...from, ...payload})
     .execute()
-  return fill(db, 5000)
+  return fillBenchRegister(db, 5000)
 }
 await onEmbedded(filling, (filled) => measure('embedded', filled))
 const server = await privateServer()

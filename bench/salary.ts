@@ -5,16 +5,16 @@ import type {ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {newId} from '#lib'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
-import {newRow} from '#modules/personnel/official/official-row.ts'
-import {increaseOf} from '#modules/salary/increase.ts'
-import {figuresIn} from '#modules/salary/line/line.store.ts'
+import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
+import {calculateIncrease} from '#modules/salary/increase.ts'
+import {loadLineFigures} from '#modules/salary/line/line.store.ts'
 import {consoleCaller} from '../test/support/console.ts'
-import {idOf} from '../test/support/personnel/personnel-file.ts'
-import {energy, fitting, salaryOffice} from '../test/support/salary/salary.ts'
-import {median, report} from './ratio.ts'
+import {fakeNationalId} from '../test/support/personnel/personnel-file.ts'
+import {energyOfficeName, ratesWithinBudget, salaryOffice} from '../test/support/salary/salary.ts'
+import {median, reportBenchmark} from './ratio.ts'
 
-const closing: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => closing.push(close), is: equal, deepEqual} as unknown as ExecutionContext
+const teardowns: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => teardowns.push(close), is: equal, deepEqual} as unknown as ExecutionContext
 
 async function timeOf(act: () => Promise<unknown>): Promise<number> {
   const start = performance.now()
@@ -25,9 +25,9 @@ async function timeOf(act: () => Promise<unknown>): Promise<number> {
 async function measure(count: number) {
   const office = await salaryOffice(t)
   const {deps, hr} = office
-  const unitId = office.id(energy)
+  const unitId = office.id(energyOfficeName)
   const people = Array.from({length: count - 7}, (_, at) => ({
-    ...{nationalId: idOf(at + 1), title: 'นาย', firstName: `คนที่${at}`, surname: 'วัดผล', birthDate: '1988-03-05'},
+    ...{nationalId: fakeNationalId(at + 1), title: 'นาย', firstName: `คนที่${at}`, surname: 'วัดผล', birthDate: '1988-03-05'},
     ...{enteredOn: '2012-10-01', personnelType: 'ข้าราชการ', positionNumber: String(at), positionTitle: 'นิติกร'},
     ...{positionType: 'วิชาการ', positionLevel: 'ชำนาญการ', unitId, salary: 2_500_000 + (at % 900) * 2000},
     ...{positionSince: null, education: null, phone: null, email: null, status: 'ปฏิบัติราชการ'},
@@ -35,7 +35,7 @@ async function measure(count: number) {
   await transact(deps, await consoleCaller(deps), async (tx) => {
     await insertOfficials(
       tx.db,
-      people.map((each) => newRow(deps.keys, newId(), each as never, tx.now)),
+      people.map((each) => buildNewOfficialRow(deps.keys, newId(), each as never, tx.now)),
       tx,
     )
     tx.record({type: 'test.official.made', subject: 'Official', subjectId: unitId, unitId})
@@ -47,12 +47,12 @@ async function measure(count: number) {
   const tried: number[] = []
   const plain: number[] = []
   for (let at = 0; at < 25; at++) {
-    const query = new URLSearchParams({try: 'yes', ...fitting, 'rate-วิชาการ-ดี': `2.${at}`})
+    const query = new URLSearchParams({try: 'yes', ...ratesWithinBudget, 'rate-วิชาการ-ดี': `2.${at}`})
     tried.push(await timeOf(async () => equal((await hr.get(`${pool}?${query}`)).status, 200)))
     plain.push(
       await timeOf(async () =>
-        (await figuresIn(deps.db, 'poolId', pool.split('/').at(-1) ?? '')).reduce(
-          (sum, line) => sum + increaseOf(line as never, 300, 1000).raised,
+        (await loadLineFigures(deps.db, 'poolId', pool.split('/').at(-1) ?? '')).reduce(
+          (sum, line) => sum + calculateIncrease(line as never, 300, 1000).raised,
           0,
         ),
       ),
@@ -76,14 +76,14 @@ async function measure(count: number) {
 const few = await measure(500)
 const many = await measure(5000)
 const ms = (time: number) => `${Math.round(time)} ms`
-const most = (name: string, ratio: number, limit: number, detail: string) =>
-  report({name, ratio, limit, atLeast: false, detail})
-most('a changed percentage for 5,000 people, ms', many.tried, 200, many.steps)
-most(
+const reportAtMost = (name: string, ratio: number, limit: number, detail: string) =>
+  reportBenchmark({name, ratio, limit, atLeast: false, detail})
+reportAtMost('a changed percentage for 5,000 people, ms', many.tried, 200, many.steps)
+reportAtMost(
   'against its plain query and arithmetic',
   many.tried / many.plain,
   2,
   `${ms(many.tried)} against ${ms(many.plain)}`,
 )
-most('against 500 people', many.tried / few.tried, 10, `${ms(many.tried)} against ${ms(few.tried)}`)
-for (const close of closing.reverse()) await close()
+reportAtMost('against 500 people', many.tried / few.tried, 10, `${ms(many.tried)} against ${ms(few.tried)}`)
+for (const close of teardowns.reverse()) await close()

@@ -2,12 +2,12 @@
 // the agencies.
 import {equal} from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
-import {read, send} from '../test/support/audit/audit-plans.ts'
-import {accepting, proposalYear, relativeAt, yearToSchedule} from '../test/support/audit/schedule.ts'
-import {report} from './ratio.ts'
+import {readPageJson, postAccepted} from '../test/support/audit/audit-plans.ts'
+import {acceptScheduleInput, scheduleProposal2571Path, auditorRelativeInput, yearToSchedule} from '../test/support/audit/schedule.ts'
+import {reportBenchmark} from './ratio.ts'
 
-const closing: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => closing.push(close), is: equal} as unknown as ExecutionContext
+const teardowns: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => teardowns.push(close), is: equal} as unknown as ExecutionContext
 const anyMonth = Array.from({length: 12}, (_, at) => String(at + 1))
 
 const plans = {
@@ -19,14 +19,14 @@ const plans = {
 for (const [plan, more] of Object.entries(plans)) {
   const {chief, auditors, agencies} = await yearToSchedule(t, {items: 60, auditors: 12}, () => more)
   for (const [at, id] of auditors.entries())
-    await send(t, chief, `/audit/auditors/${id}/kin`, relativeAt(agencies[at] ?? ''))
+    await postAccepted(t, chief, `/audit/auditors/${id}/kin`, auditorRelativeInput(agencies[at] ?? ''))
   const start = performance.now()
-  equal((await chief.client.get(proposalYear)).status, 200)
+  equal((await chief.client.get(scheduleProposal2571Path)).status, 200)
   const seconds = (performance.now() - start) / 1000
-  const page = await read(chief, proposalYear)
+  const page = await readPageJson(chief, scheduleProposal2571Path)
   const before = performance.now()
-  await send(t, chief, proposalYear, accepting(page))
+  await postAccepted(t, chief, scheduleProposal2571Path, acceptScheduleInput(page))
   const detail = `${page.unfit.length} do not fit; accepted in ${Math.round(performance.now() - before)} ms`
-  report({name: `seconds for a proposal, ${plan}`, ratio: seconds, limit: 2, atLeast: false, detail})
+  reportBenchmark({name: `seconds for a proposal, ${plan}`, ratio: seconds, limit: 2, atLeast: false, detail})
 }
-for (const close of closing.reverse()) await close()
+for (const close of teardowns.reverse()) await close()

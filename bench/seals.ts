@@ -1,12 +1,12 @@
 // Measures the cost of sealing and verifying the audit trail. Usage: `node bench/seals.ts [events] [events per seal]`
 import {mkdtempSync, rmSync} from 'node:fs'
 import {join} from 'node:path'
-import {buildAbility, console as consoleActor, eventContent, eventMac, migrate, openDatabase, transact} from '#core'
+import {buildAbility, consoleActor, serialiseEvent, eventMac, migrate, openDatabase, transact} from '#core'
 import {newId, readKeys, systemClock} from '#lib'
 import {sealTrail, verifyTrail} from '#services/seals'
-import {nextEvents} from '#services/seals/verify.store.ts'
+import {loadNextEventBatch} from '#services/seals/verify.store.ts'
 import {databaseUrlIn} from './databases.ts'
-import {median, report} from './ratio.ts'
+import {median, reportBenchmark} from './ratio.ts'
 
 const total = Number(process.argv[2] ?? 1_000_000)
 const perSeal = Number(process.argv[3] ?? 1000)
@@ -41,7 +41,7 @@ try {
   }
 
   async function read() {
-    for (let after: string | undefined = ''; after !== undefined; ) after = (await nextEvents(db, after)).at(-1)?.id
+    for (let after: string | undefined = ''; after !== undefined; ) after = (await loadNextEventBatch(db, after)).at(-1)?.id
   }
   async function verify() {
     if (!(await verifyTrail(deps)).ok) throw new Error('the trail does not hold')
@@ -53,7 +53,7 @@ try {
     verifications.push(await msOf(verify))
   }
   const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
-  report({
+  reportBenchmark({
     name: 'verifying the trail / reading it',
     ratio: median(verifications) / median(reads),
     limit: 3,
@@ -62,9 +62,9 @@ try {
   })
 
   const event = await db.selectFrom('event').selectAll().limit(1).executeTakeFirstOrThrow()
-  const mac = await msOf(() => eventMac(deps.keys, event.id, eventContent(event)), 50_000)
+  const mac = await msOf(() => eventMac(deps.keys, event.id, serialiseEvent(event)), 50_000)
   const saving = await msOf(() => save(1), 3000)
-  report({
+  reportBenchmark({
     name: 'the smallest save / the same without the time of its MAC',
     ratio: saving / (saving - mac),
     limit: 1.05,

@@ -4,21 +4,21 @@
 import {modules} from '#app/modules.ts'
 import {insertMany} from '#core'
 import {newId} from '#lib'
-import {searchTextOf} from '#modules/damrongtham/matter/matter.actions.ts'
+import {buildMatterSearchText} from '#modules/damrongtham/matter/matter.actions.ts'
 import {search} from '#services/search'
-import {parseQuery} from '#services/search/query.ts'
-import {hitsOf} from '#services/search/sources.ts'
+import {parseSearchQuery} from '#services/search/query.ts'
+import {findSearchHits} from '#services/search/sources.ts'
 import {addDays} from '#thai'
-import {depsOn, serve} from '../test/support/app.ts'
-import {audited, finding} from '../test/support/audit/findings.ts'
-import {searchFor, shelve} from '../test/support/services/search.ts'
-import {median, mediansOf, report} from './ratio.ts'
-import {statementsOf} from './statements.ts'
+import {depsWithDatabase, serve} from '../test/support/app.ts'
+import {setUpAuditInFieldwork, findingInput} from '../test/support/audit/findings.ts'
+import {buildSearchUrl, runSearchIndexJob} from '../test/support/services/search.ts'
+import {median, measureMedianTimes, reportBenchmark} from './ratio.ts'
+import {captureStatements} from './statements.ts'
 
 const count = Number(process.argv[2] ?? 1_000_000)
-const closing: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => closing.push(close), is() {}} as unknown as Parameters<typeof audited>[0]
-const {deps, id, add, rowOf, auditor, governor, agency, address: path} = await audited(t)
+const teardowns: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => teardowns.push(close), is() {}} as unknown as Parameters<typeof setUpAuditInFieldwork>[0]
+const {deps, id, add, rowOf, auditor, governor, agency, address: path} = await setUpAuditInFieldwork(t)
 const {db, clock} = deps
 const model = await rowOf(await add())
 const titles = ['ถนนเข้าหมู่บ้านขาด', 'หนี้นอกระบบ', 'แนวเขตที่ดินทับซ้อน', 'กลิ่นจากฟาร์มหมู', 'ไฟฟ้าตกทุกเย็น']
@@ -30,7 +30,7 @@ function matterOf(nth: number) {
   return {
     ...{id: newId(), unitId: id('จังหวัดมุกดาหาร'), fiscalYear: 2570, number: nth, receivedOn: dayOf(nth), ...text},
     ...{channel: '-', nature: 'complaint', urgent: 0, petitionerKind: 'person', replyWay: 'phone', mayShare: 0},
-    ...{state: 'closed', recordedAt: clock.now(), recordedByName: '-', version: 1, searchText: searchTextOf(text)},
+    ...{state: 'closed', recordedAt: clock.now(), recordedByName: '-', version: 1, searchText: buildMatterSearchText(text)},
   }
 }
 const findingOf = (nth: number) => ({
@@ -45,14 +45,14 @@ for (let from = 0; from < count; from += 10_000) {
   })
 }
 const began = performance.now()
-await shelve(deps)
+await runSearchIndexJob(deps)
 process.stdout.write(`${count} records were indexed in ${Math.round((performance.now() - began) / 1000)} s\n`)
 
 const year = {from: addDays(clock.today(), -2000), to: addDays(clock.today(), -1635)}
 const questions = [['ฟาร์ม'], ['นอกระบบ 4324'], [String(count - 4000)], ['ถน'], ['ทับซ้อน', year], ['ไม่มีคำนี้']] as const
 for (const [q, days] of questions) {
   const question = {
-    ...parseQuery(q).readings[0],
+    ...parseSearchQuery(q).readings[0],
     number: '',
     from: null,
     to: null,
@@ -62,24 +62,24 @@ for (const [q, days] of questions) {
     lang: 'th',
   } as const
   const ask = async () => {
-    for (const kind of ['findings', 'matters'] as const) await hitsOf(deps, governor.caller.ability, kind, [question])
+    for (const kind of ['findings', 'matters'] as const) await findSearchHits(deps, governor.caller.ability, kind, [question])
   }
-  const {count: statements, plainly} = await statementsOf(deps, ask)
-  const [own = 0, bare = 0, page = 0] = await mediansOf(ask, plainly, () => governor.client.get(searchFor(q)))
+  const {count: statements, plainly} = await captureStatements(deps, ask)
+  const [own = 0, bare = 0, page = 0] = await measureMedianTimes(ask, plainly, () => governor.client.get(buildSearchUrl(q)))
   const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page of all kinds ${page.toFixed(1)} ms`
-  report({name: `${q} / its ${statements} statements`, ratio: own / bare, limit: 3, atLeast: false, detail})
+  reportBenchmark({name: `${q} / its ${statements} statements`, ratio: own / bare, limit: 3, atLeast: false, detail})
 }
 
-const without = await serve(t, depsOn(db, {keys: deps.keys, modules: modules.filter((module) => module !== search)}))
-const writers = [auditor.client, without.as(auditor.cookie)].map((client) => ({client, taken: [] as number[]}))
+const clientWithoutSearch = await serve(t, depsWithDatabase(db, {keys: deps.keys, modules: modules.filter((module) => module !== search)}))
+const writers = [auditor.client, clientWithoutSearch.as(auditor.cookie)].map((client) => ({client, taken: [] as number[]}))
 for (let round = 0; round < 300; round++)
   for (const {client, taken} of round % 2 ? writers : writers.toReversed()) {
     const start = performance.now()
-    const {status} = await client.post(`${path}/findings`, finding(agency))
+    const {status} = await client.post(`${path}/findings`, findingInput(agency))
     if (status !== 303) throw new Error(`a finding was answered with ${status}`)
     taken.push(performance.now() - start)
   }
 const [indexed = 0, plain = 0] = writers.map(({taken}) => median(taken))
 const detail = `${indexed.toFixed(2)} and ${plain.toFixed(2)} ms`
-report({name: 'a new finding / without the search', ratio: indexed / plain, limit: 1.1, atLeast: false, detail})
-for (const close of closing.reverse()) await close()
+reportBenchmark({name: 'a new finding / without the search', ratio: indexed / plain, limit: 1.1, atLeast: false, detail})
+for (const close of teardowns.reverse()) await close()

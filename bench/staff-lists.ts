@@ -5,10 +5,10 @@ import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
 import {sql} from 'kysely'
 import {privateServer} from '../test/support/servers/mariadb.ts'
-import {type Fill, type Filled, onEmbedded, onServer} from './databases.ts'
-import {idOf} from './invented.ts'
-import {fill} from './officials-list/rows.ts'
-import {median, report, startFlags} from './ratio.ts'
+import {type DatabaseFiller, type FilledDatabase, onEmbedded, onServer} from './databases.ts'
+import {syntheticId} from './invented.ts'
+import {fillBenchRegister} from './officials-list/rows.ts'
+import {median, reportBenchmark, startFlags} from './ratio.ts'
 
 const officials = Number(process.argv[2] ?? 5000)
 const paths = [
@@ -24,8 +24,8 @@ const paths = [
 const plain = '/personnel/officials'
 const arranged = ['sort=positionSince', 'sort=-agency', 'countBy=level', 'countBy=agency,retirementYear']
 
-const filling: Fill = async (db) => {
-  const cookie = await fill(db, officials, [idOf('V', 0)])
+const filling: DatabaseFiller = async (db) => {
+  const cookie = await fillBenchRegister(db, officials, [syntheticId('V', 0)])
   const degree = JSON.stringify({educationLevel: 'bachelor', degree: 'รัฐศาสตรบัณฑิต', institution: 'มหาวิทยาลัยขอนแก่น'})
   await sql`insert into official_entry
     (id, entry_id, official_id, kind, valid_from, details, deed, recorded_at, recorded_by_name, removed, version)
@@ -37,7 +37,7 @@ const filling: Fill = async (db) => {
   return cookie
 }
 
-async function measure({url, cookies: [cookie]}: Filled): Promise<void> {
+async function measure({url, cookies: [cookie]}: FilledDatabase): Promise<void> {
   const program = fork(fileURLToPath(new URL('officials-list/app.ts', import.meta.url)), {
     env: {...process.env, DATABASE_URL: url, NODE_ENV: 'production'},
     execArgv: startFlags,
@@ -54,7 +54,7 @@ async function measure({url, cookies: [cookie]}: Filled): Promise<void> {
     for (const path of paths) {
       const times = [await time(path), await time(path), await time(path)]
       const limit = Math.max(500, officials / 10)
-      report({name: `ms for ${path}`, ratio: median(times), limit, atLeast: false, detail: `${officials} officials`})
+      reportBenchmark({name: `ms for ${path}`, ratio: median(times), limit, atLeast: false, detail: `${officials} officials`})
     }
     for (const query of arranged) {
       // The first opening reads all rows. Later ones find the rows in the cache, until a file changes.
@@ -62,7 +62,7 @@ async function measure({url, cookies: [cookie]}: Filled): Promise<void> {
       const ratios: number[] = []
       for (let round = 0; round < 60; round++) ratios.push((await time(`${plain}?${query}`)) / (await time(plain)))
       const detail = `${officials} officials; the first opening took ${Math.round(first)} ms`
-      report({name: `${query} against the plain list`, ratio: median(ratios), limit: 2, atLeast: false, detail})
+      reportBenchmark({name: `${query} against the plain list`, ratio: median(ratios), limit: 2, atLeast: false, detail})
     }
   } finally {
     program.kill()

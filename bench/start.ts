@@ -6,7 +6,7 @@ import {mkdtempSync, rmSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {databaseUrlIn} from './databases.ts'
-import {median, report, startFlags} from './ratio.ts'
+import {median, reportBenchmark, startFlags} from './ratio.ts'
 
 const times = Number(process.argv[2] ?? 7)
 const folder = mkdtempSync(join(tmpdir(), 'mukda-start-'))
@@ -19,9 +19,9 @@ async function start(): Promise<{listening: number; page: number}> {
     env: {...process.env, DATA_DIR: folder, DATABASE_URL: url, PORT: '0', LOG_LEVEL: 'silent'},
     stdio: ['ignore', 'pipe', 'inherit'],
   })
-  const [said] = await once(child.stdout, 'data')
+  const [output] = await once(child.stdout, 'data')
   const listening = performance.now() - from
-  const [path = ''] = /http:\S+/.exec(String(said)) ?? []
+  const [path = ''] = /http:\S+/.exec(String(output)) ?? []
   await (await fetch(`${path}/setup`)).text()
   const page = performance.now() - from
   child.kill()
@@ -34,7 +34,7 @@ try {
   const all: Awaited<ReturnType<typeof start>>[] = []
   for (let time = 0; time < times; time++) all.push(await start())
   const of = (what: 'listening' | 'page') => Math.round(median(all.map((each) => each[what])))
-  report({
+  reportBenchmark({
     name: 'ms from a start to the first page',
     ratio: of('page'),
     limit: 3000,

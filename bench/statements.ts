@@ -4,7 +4,7 @@ import {type Deps, rawQuery} from '#core'
 /**
  * Captures the SQL statements that `act` runs. Returns their count, and a function that replays only these statements.
  */
-export async function statementsOf(deps: Deps, act: () => Promise<unknown>) {
+export async function captureStatements(deps: Deps, act: () => Promise<unknown>) {
   const {db} = deps
   const seen: CompiledQuery[] = []
   const {executeQuery} = DefaultQueryExecutor.prototype

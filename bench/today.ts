@@ -4,17 +4,17 @@ import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {type Client, serve} from '../test/support/app.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
-import {signedIn} from '../test/support/people.ts'
+import {signedInClient} from '../test/support/people.ts'
 import {copyId, copyOfficials, copyRows} from './copy-rows.ts'
-import {median, report} from './ratio.ts'
+import {median, reportBenchmark} from './ratio.ts'
 
 const sizes = [5000, 50_000]
 const findings = 30_000
 const rounds = 25
 /** The number of unmeasured rounds that let the JIT compiler warm up. */
-const toWarmUp = 15
-const closing: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
+const warmUpRounds = 15
+const teardowns: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof serve>[0]
 
 /** An SQL expression for a date within the thirty years before the example's today. */
 const longAgo = sql`concat(1997 + nth % 30, '-', substr(101 + nth % 11, 2), '-', substr(101 + nth % 23, 2))`
@@ -29,13 +29,13 @@ async function office(officials: number): Promise<Deps> {
 /** The median time of each page, opened in turn. */
 async function timesOf(client: Client, ...paths: string[]): Promise<number[]> {
   const taken = paths.map((): number[] => [])
-  for (let round = 0; round < toWarmUp + rounds; round++)
+  for (let round = 0; round < warmUpRounds + rounds; round++)
     for (const [at, path] of paths.entries()) {
       const before = performance.now()
       await client.get(path)
       taken[at]?.push(performance.now() - before)
     }
-  return taken.map((all) => median(all.slice(toWarmUp)))
+  return taken.map((all) => median(all.slice(warmUpRounds)))
 }
 
 for (const officials of sizes) {
@@ -43,12 +43,12 @@ for (const officials of sizes) {
   const nobody = await serve(t, deps)
   const measured = []
   for (const {account} of demoPeople) {
-    const [today = Number.NaN, own = Number.NaN] = await timesOf(await signedIn(deps, nobody, account), '/', '/account')
+    const [today = Number.NaN, own = Number.NaN] = await timesOf(await signedInClient(deps, nobody, account), '/', '/account')
     const detail = `${today.toFixed(1)} against ${own.toFixed(1)} ms; ${officials} more officials, ${findings} findings`
     const limit = account === 'official' ? 2 : 4
     measured.push({name: `Today / own account, ${account}`, ratio: today / own, limit, atLeast: false, detail})
   }
   measured.sort((one, other) => other.ratio - one.ratio)
-  for (const [at, each] of measured.entries()) if (at === 0 || each.limit === 2 || each.ratio > each.limit) report(each)
+  for (const [at, each] of measured.entries()) if (at === 0 || each.limit === 2 || each.ratio > each.limit) reportBenchmark(each)
 }
-for (const close of closing.reverse()) await close()
+for (const close of teardowns.reverse()) await close()

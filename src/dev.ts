@@ -13,9 +13,9 @@ const editorFile = /^[.#]|~$/
 /** The delay before a restart, because an editor or Git writes several files at a time. */
 const settleMs = 200
 /** How long the demo may take to shut down before it is killed. This is longer than Mukda waits for a running job. */
-const closingMs = 12_000
+const shutdownTimeoutMs = 12_000
 
-const foldersIn = (root: string) =>
+const listSubfolders = (root: string) =>
   readdirSync(root, {recursive: true, withFileTypes: true}).flatMap((entry) =>
     entry.isDirectory() ? join(entry.parentPath, entry.name) : [],
   )
@@ -23,7 +23,7 @@ const foldersIn = (root: string) =>
 function watchFiles(onChange: (file: string) => void): FSWatcher[] {
   const since = Date.now()
   const recursive = process.platform !== 'linux'
-  return [...roots, ...(recursive ? [] : roots.flatMap(foldersIn))].map((folder) =>
+  return [...roots, ...(recursive ? [] : roots.flatMap(listSubfolders))].map((folder) =>
     watch(folder, {recursive}, (event, name) => {
       const file = join(folder, name ?? '')
       // Windows also reports that a file was read
@@ -46,7 +46,7 @@ for (;;) {
   void stopped.then(() => {
     // On Windows, Ctrl+C has already reached the demo, and another signal would kill it during shutdown.
     if (process.platform !== 'win32') demo.kill()
-    setTimeout(() => demo.kill('SIGKILL'), closingMs)
+    setTimeout(() => demo.kill('SIGKILL'), shutdownTimeoutMs)
   })
   const file = await Promise.race([changed.promise, stopped.then(() => null)])
   for (const watcher of watchers) watcher.close()

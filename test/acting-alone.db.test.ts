@@ -1,12 +1,12 @@
 // Checks that no account of the smallest office can gain power on its own unnoticed. Each account submits forms in a
 // random order; `SEED=7 npx ava test/acting-alone.db.test.ts` runs a different order.
 import test from 'ava'
-import {randomOf} from './fuzz/mutate.ts'
-import type {Kind} from './support/alone/gains.ts'
-import {coverUp, endings, type Move, openings, removals, wander} from './support/alone/moves.ts'
-import {type Staff, staff, temptedOffice} from './support/alone/office.ts'
-import {oracleFor} from './support/alone/oracle.ts'
-import {Player} from './support/alone/player.ts'
+import {createSeededRandom} from './fuzz/mutate.ts'
+import type {GainKind} from './support/alone/gains.ts'
+import {confirmOwnActions, finalMoves, type InsiderMove, openingMoves, removalMoves, submitRandomForm} from './support/alone/moves.ts'
+import {type InsiderAccount, insiderAccounts, createInsiderOffice} from './support/alone/office.ts'
+import {createGainOracle} from './support/alone/oracle.ts'
+import {Insider} from './support/alone/player.ts'
 import {onceOf} from './support/database.ts'
 
 const usualSeed = 2570
@@ -16,7 +16,7 @@ const seed = Number(process.env.SEED ?? usualSeed)
  * For each account, the gains that must be noticed and the forms that must be accepted. Without this list, the test
  * would still pass if its moves no longer reached their forms.
  */
-const expected: Record<Staff, {gains: Kind[]; forms: RegExp[]}> = {
+const expected: Record<InsiderAccount, {gains: GainKind[]; forms: RegExp[]}> = {
   admin: {gains: ['role', 'file', 'overseer', 'setting', 'breach'], forms: [/grants$/, /links$/, /report.open/]},
   hr: {
     gains: ['office', 'overseer', 'reader', 'breach', 'case'],
@@ -26,19 +26,19 @@ const expected: Record<Staff, {gains: Kind[]; forms: RegExp[]}> = {
   secretary: {gains: ['breach'], forms: [/exception/, /decisions.*paper/]},
 }
 
-const wanderings = Array.from({length: 20}, (): [string, Move] => ['wanders', wander])
+const wanderings = Array.from({length: 20}, (): [string, InsiderMove] => ['wanders', submitRandomForm])
 
-for (const who of staff)
+for (const who of insiderAccounts)
   onceOf(test)(`when the ${who} account acts alone, every power that it gains leaves a lasting notice`, async (t) => {
     t.log(`seed ${seed}`)
-    const random = randomOf(seed)
-    const player = new Player(await temptedOffice(t), who, random)
-    const oracle = await oracleFor(player)
+    const random = createSeededRandom(seed)
+    const player = new Insider(await createInsiderOffice(t), who, random)
+    const oracle = await createGainOracle(player)
     const faults: string[] = []
     const rounds = [
-      Object.entries(openings),
-      Object.entries(removals),
-      [...Object.entries(endings), ...Object.entries(openings).filter(() => random.oneIn(3)), ...wanderings],
+      Object.entries(openingMoves),
+      Object.entries(removalMoves),
+      [...Object.entries(finalMoves), ...Object.entries(openingMoves).filter(() => random.oneIn(3)), ...wanderings],
     ]
     for (const moves of rounds)
       while (moves.length > 0) {
@@ -51,7 +51,7 @@ for (const who of staff)
         await move(player)
         player.client = random.pick([...player.accounts.values()])
         if (player.client !== player.self.client) await move(player)
-        if (player.accepted.length > before) await coverUp(player)
+        if (player.accepted.length > before) await confirmOwnActions(player)
         player.client = player.self.client
       }
     t.log(`${player.accepted.length} forms accepted, ${player.accounts.size} accounts, gains: ${[...oracle.gained]}`)

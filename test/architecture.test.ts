@@ -2,10 +2,10 @@ import {existsSync, globSync, readdirSync} from 'node:fs'
 import {basename, dirname, join} from 'node:path'
 import test from 'ava'
 import {readText} from '#lib'
-import {circles, sourcesIn} from './support/sources.ts'
+import {findGraphCycles, listSourceFiles} from './support/sources.ts'
 
-const sources = sourcesIn('src')
-const migrations = sourcesIn('migrations')
+const sources = listSourceFiles('src')
+const migrations = listSourceFiles('migrations')
 const paths = new Set(sources.map(({path}) => path))
 
 /** Every import between two source files: value and type imports, both static and lazy. */
@@ -75,7 +75,7 @@ function circlesOf(some: typeof imports, nodeOf: (path: string) => string): stri
   const arrows = new Map<string, string[]>()
   for (const {path, target} of some)
     if (nodeOf(path) !== nodeOf(target)) arrows.getOrInsert(nodeOf(path), []).push(nodeOf(target))
-  return list(circles(arrows))
+  return list(findGraphCycles(arrows))
 }
 
 test('there are no import cycles between folders', (t) => {

@@ -1,20 +1,20 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
-import {housekeeping} from '#core/transaction.ts'
+import {housekeepingTables} from '#core/transaction.ts'
 import {addresses} from './support/addresses.ts'
-import {correctedBy} from './support/correctable.ts'
+import {correctionsByTable} from './support/correctable.ts'
 
 const tables = readFileSync('migrations/tables.txt', 'utf8').match(/^\w+/gm) as string[]
 
 test('every table of the office’s records has a correction or withdrawal, or a reason why it has none', (t) => {
   t.deepEqual(
-    tables.filter((table) => !(table in correctedBy || housekeeping.has(table))),
+    tables.filter((table) => !(table in correctionsByTable || housekeepingTables.has(table))),
     [],
   )
 })
 
 test('every entry in the list of corrections refers to an existing table and existing forms', (t) => {
-  const unknown = Object.entries(correctedBy).flatMap(([table, way]) => [
+  const unknown = Object.entries(correctionsByTable).flatMap(([table, way]) => [
     ...(tables.includes(table) ? [] : [table]),
     ...(Array.isArray(way) ? way.filter((path) => !(`POST ${path}` in addresses)) : []),
   ])

@@ -2,15 +2,15 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
-import {addresses, type Who, who} from './support/addresses.ts'
+import {addresses, type TestAccountName, isAccountAllowed} from './support/addresses.ts'
 import {type Client, serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {exampleProvince, seeded} from './support/example.ts'
-import {pagesAt} from './support/formats/pdf.ts'
-import {documentOf} from './support/formats/word.ts'
-import {signedIn} from './support/people.ts'
+import {downloadPdfPages} from './support/formats/pdf.ts'
+import {readWordXml} from './support/formats/word.ts'
+import {signedInClient} from './support/people.ts'
 import {withoutReplay} from './support/replay.ts'
-import {workbook} from './support/traces.ts'
+import {downloadWorkbookAsCsv} from './support/traces.ts'
 
 /**
  * A confidential record: text that occurs in no other record (`words`), the record's own page, and the IDs that fill
@@ -119,15 +119,15 @@ function pathsFor(secrets: readonly Secret[]): string[] {
  * texts.
  */
 async function read(client: Client, path: string): Promise<{statuses: number[]; texts: string[]}> {
-  const first = await (path.endsWith('.xlsx') ? workbook(client, path) : client.getJson(path))
+  const first = await (path.endsWith('.xlsx') ? downloadWorkbookAsCsv(client, path) : client.getJson(path))
   // Access is checked before the format is chosen, so a denied request need not be repeated in other formats.
   if (first.status >= 400 || /\.(xlsx|csv)$/.test(path)) return {statuses: [first.status], texts: [first.text]}
-  if (path.endsWith('.pdf')) return {statuses: [first.status], texts: await pagesAt(client, path)}
+  if (path.endsWith('.pdf')) return {statuses: [first.status], texts: await downloadPdfPages(client, path)}
   const page = await client.get(path)
   const texts = [first.text, page.text]
   if (/\/[0-9A-Z]{26}/.test(path) && page.text.includes('class="sheet-page"')) {
     const word = await fetch(`${client.url}${path}?as=word`, {headers: {cookie: client.cookie ?? ''}})
-    texts.push(await documentOf(await word.bytes()))
+    texts.push(await readWordXml(await word.bytes()))
   }
   return {statuses: [first.status, page.status], texts}
 }
@@ -135,22 +135,22 @@ async function read(client: Client, path: string): Promise<{statuses: number[]; 
 /** Removes all whitespace, because a PDF may break a line anywhere. */
 const squeezed = (text: string) => text.replaceAll(/\s+/g, '')
 
-type Visit = {account: Who; path: string; statuses: number[]; found: Secret[]}
+type Visit = {account: TestAccountName; path: string; statuses: number[]; found: Secret[]}
 
 async function crawl(t: ExecutionContext) {
   const deps = await seeded(t, exampleProvince)
   withoutReplay(deps)
   const nobody = await serve(t, deps)
-  const secrets = await secretsIn(deps, await signedIn(deps, nobody, 'member'))
+  const secrets = await secretsIn(deps, await signedInClient(deps, nobody, 'member'))
   const paths = pathsFor(secrets)
   const visits: Visit[] = []
   for (const {account} of demoPeople) {
-    const client = await signedIn(deps, nobody, account)
+    const client = await signedInClient(deps, nobody, account)
     for (const path of paths) {
       const {statuses, texts} = await read(client, path)
       const text = squeezed(texts.join())
       visits.push({
-        account: account as Who,
+        account: account as TestAccountName,
         path,
         statuses,
         found: secrets.filter(({words}) => text.includes(squeezed(words))),
@@ -176,7 +176,7 @@ const afterCrawl = (title: string, check: (t: ExecutionContext, result: Awaited<
  * Pages that accounts can open beyond their roles: through a committee seat or an assignment, or because the example
  * has data to print.
  */
-const byRecords: [RegExp, Who[]][] = [
+const byRecords: [RegExp, TestAccountName[]][] = [
   [
     /^\/(committees|meetings|resolutions(\/tasks)?(\/export\.xlsx)?)$/,
     ['governor', 'deputy-governor', 'member', 'unit-head'],
@@ -201,7 +201,7 @@ afterCrawl('each role can open exactly the pages listed for it, as HTML and as J
     const may = addresses[`GET ${path}`]
     if (!may) return statuses.some((status) => status >= 500)
     const isAllowed =
-      who(may, account) || byRecords.some(([pages, people]) => pages.test(path) && people.includes(account))
+      isAccountAllowed(may, account) || byRecords.some(([pages, people]) => pages.test(path) && people.includes(account))
     // A 303 redirects users to their own page.
     const opened = shut.includes(path) ? [409] : [200, 303]
     const expected = isAllowed ? opened : [403, 404]

@@ -3,17 +3,17 @@ import {can, type Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {seedProvince} from '#example/province.ts'
 import {newId} from '#lib'
-import {accountIdOf, actorOfAccount, sessionCookie} from '#services/accounts'
+import {findOpenAccountId, findAccountActor, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
-import {portalsOf, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
-import {addresses, type Who, who} from './support/addresses.ts'
-import {type Answer, type Client, serve} from './support/app.ts'
+import {listPortals, buildPublicRouter, type Router, loadPortalRoutes, loadModuleRoutes} from '#web'
+import {addresses, type TestAccountName, isAccountAllowed} from './support/addresses.ts'
+import {type TestResponse, type Client, serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {seeded} from './support/example.ts'
 import {quick} from './support/marks.ts'
 import {withoutReplay} from './support/replay.ts'
 
-type Reader = {who: Who; client: Client; ability: Awaited<ReturnType<Deps['abilityOf']>>}
+type Reader = {who: TestAccountName; client: Client; ability: Awaited<ReturnType<Deps['abilityOf']>>}
 
 type House = {deps: Deps; readers: Reader[]; nobody: Client}
 
@@ -42,11 +42,11 @@ test.after.always(async () => {
 })
 
 async function readerFor(deps: Deps, nobody: Client, account: string): Promise<Reader> {
-  const accountId = (await accountIdOf(deps.db, account)) ?? ''
-  const actor = await actorOfAccount(deps.db, accountId, deps.clock.today())
+  const accountId = (await findOpenAccountId(deps.db, account)) ?? ''
+  const actor = await findAccountActor(deps.db, accountId, deps.clock.today())
   if (!actor) throw new Error(account)
   const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
-  return {who: account as Who, client: nobody.as(`${sessionCookie}=${token}`), ability: await deps.abilityOf(actor)}
+  return {who: account as TestAccountName, client: nobody.as(`${sessionCookie}=${token}`), ability: await deps.abilityOf(actor)}
 }
 
 const methodsOf = ({stack}: Router) =>
@@ -64,8 +64,8 @@ const forms = onServer ? [json] : [{}, json]
 
 quick(test.serial)('every route is listed in the access table, with the roles that may open it', async (t) => {
   const {deps} = house
-  const forStrangers = await Promise.all(portalsOf(deps).map((portal) => routesBehind(portal, deps)))
-  const found = [...new Set([await routesOf(deps), publicRoutesOf(deps), ...forStrangers].flatMap(methodsOf))].sort()
+  const forStrangers = await Promise.all(listPortals(deps).map((portal) => loadPortalRoutes(portal, deps)))
+  const found = [...new Set([await loadModuleRoutes(deps), buildPublicRouter(deps), ...forStrangers].flatMap(methodsOf))].sort()
   t.deepEqual(found, Object.keys(addresses).sort())
 })
 
@@ -73,14 +73,14 @@ test.serial('each module declares exactly the first path segments of its routes'
   // The tour routes exist only in the demo.
   const deps = {...house.deps, config: {...house.deps.config, demo: true}}
   for (const module of deps.modules) {
-    const words = (await routesOf(deps, [module])).stack.map(({path}) => String(path).split('/')[1])
+    const words = (await loadModuleRoutes(deps, [module])).stack.map(({path}) => String(path).split('/')[1])
     t.deepEqual(new Set(words), new Set(module.pages?.under), module.name)
   }
 })
 
 test.serial('no route is shadowed by an earlier route', async (t) => {
   const {deps} = house
-  const routes = [...publicRoutesOf(deps).stack, ...(await routesOf(deps)).stack]
+  const routes = [...buildPublicRouter(deps).stack, ...(await loadModuleRoutes(deps)).stack]
   for (const route of routes) {
     const address = String(route.path).replace(/:\w+/g, newId())
     for (const method of route.methods) {
@@ -93,7 +93,7 @@ test.serial('no route is shadowed by an earlier route', async (t) => {
 once('without a session, every private route redirects to sign-in, or returns 401 for JSON', async (t) => {
   const {deps, nobody} = house
   // `/health` is excluded, because it gives monitoring tools a one-word status without sign-in.
-  for (const address of methodsOf(await routesOf(deps)).filter((each) => each !== 'GET /health')) {
+  for (const address of methodsOf(await loadModuleRoutes(deps)).filter((each) => each !== 'GET /health')) {
     const [method = '', path = ''] = address.split(' ')
     const target = path.replace(/:\w+/g, newId())
     const page = method === 'GET' ? await nobody.get(target) : await nobody.post(target)
@@ -111,7 +111,7 @@ test.serial('every page opens in a province that has only units, officials and a
     // The auditee contact can read other people's leave only while acting for the unit head, and this province has no
     // acting order.
     const onlyActing = address.startsWith('GET /personnel/leave/officials') && 'unit-contact'
-    const allowed = house.readers.filter((each) => who(may, each.who) && each.who !== onlyActing)
+    const allowed = house.readers.filter((each) => isAccountAllowed(may, each.who) && each.who !== onlyActing)
     // One role is enough on the embedded database, where `crawl.db.test.ts` already tries every role.
     for (const reader of onServer ? allowed : allowed.slice(0, 1))
       for (const headers of forms) {
@@ -125,10 +125,10 @@ once('malformed input causes no server error on any private POST route', async (
   const {readers} = house
   const changes = Object.entries(addresses).filter(([address, may]) => address.startsWith('POST ') && may !== 'public')
   for (const [address, may] of changes) {
-    const reader = readers.find((each) => who(may, each.who))
+    const reader = readers.find((each) => isAccountAllowed(may, each.who))
     if (!reader || /sign-out|sessions/.test(address)) continue
     const path = address.slice(5).replace(/:\w+/g, newId())
-    const sent: Answer[] = [
+    const sent: TestResponse[] = [
       await reader.client.post(path, {submission: newId(), version: 'x', __proto__: 'x', name: '<script>'}),
       await reader.client.postJson(path, {version: -1, name: {a: 1}, reason: ['a', 'b'], unitId: 'x'.repeat(5000)}),
     ]

@@ -2,9 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import type {Deps} from '#core'
 import {type Client, serve} from './support/app.ts'
-import {runs} from './support/database.ts'
+import {propertyRunCount} from './support/database.ts'
 import {exampleProvince, seeded} from './support/example.ts'
-import {signedIn} from './support/people.ts'
+import {signedInClient} from './support/people.ts'
 
 /**
  * For each type of issued document, an account that may read it and its URL. Notices of resolution are not in the
@@ -97,7 +97,7 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
     ].sort(),
     'each kind of paper that goes out is read here',
   )
-  const chief = await signedIn(deps, nobody, 'chief-auditor')
+  const chief = await signedInClient(deps, nobody, 'chief-auditor')
   const reported = await deps.db
     .selectFrom('qualityAssessment')
     .select(['id', 'version'])
@@ -112,7 +112,7 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
       .select('subjectId')
       .where('kind', '=', kind)
       .executeTakeFirstOrThrow()
-    found.push({kind, address: pathOf(row.subjectId), client: await signedIn(deps, nobody, reader)})
+    found.push({kind, address: pathOf(row.subjectId), client: await signedInClient(deps, nobody, reader)})
   }
   const decision = await deps.db
     .selectFrom('decision')
@@ -120,7 +120,7 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
     .where('state', '=', 'noted')
     .executeTakeFirstOrThrow()
   found.push({kind: 'decision', address: `/decisions/${decision.id}/print`, client: chief})
-  const head = await signedIn(deps, nobody, 'hr-head')
+  const head = await signedInClient(deps, nobody, 'hr-head')
   const steps = deps.db.selectFrom('docketStep').select(['id', 'docketId', 'kind']).where('paper', 'is not', null)
   const done = await steps.where('state', '=', 'done').execute()
   for (const {id, docketId, kind} of new Map(done.map((step) => [step.kind, step])).values())
@@ -148,5 +148,5 @@ test('an issued document does not change when the people, units or records that 
     for (const [name, word] of told) await changes[name as keyof typeof changes](deps, word)
     t.deepEqual(await read(), before)
   })
-  await fc.assert(holds, {numRuns: runs(10), seed: 24})
+  await fc.assert(holds, {numRuns: propertyRunCount(10), seed: 24})
 })

@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve} from './support/app.ts'
-import {past} from './support/audit/findings.ts'
+import {writeFixture} from './support/audit/findings.ts'
 import {exampleProvince, seeded} from './support/example.ts'
 import {htmlProblems} from './support/html.ts'
-import {signedIn} from './support/people.ts'
+import {signedInClient} from './support/people.ts'
 
 type Row = {id: string; href: string}
 const hrefs = (rows: Row[]) => rows.map(({href}) => href)
@@ -12,14 +12,14 @@ const linksOf = (card: {rows: Row[]; more: Row[]} | null) => hrefs(card ? [...ca
 async function provinceOn(t: ExecutionContext, today: string) {
   const deps = await seeded(t, exampleProvince, {today})
   const nobody = await serve(t, deps)
-  const as = (name: string) => signedIn(deps, nobody, name)
+  const as = (name: string) => signedInClient(deps, nobody, name)
   return {deps, as, read: async (name: string, path: string) => (await (await as(name)).getJson(path)).json()}
 }
 
 test('only the current year’s pages link to unfinished work from earlier years', async (t) => {
   const {deps, as, read} = await provinceOn(t, '2028-10-05')
   const {committeeId} = await deps.db.selectFrom('oversightProject').selectAll().executeTakeFirstOrThrow()
-  await past(deps, async (db) => {
+  await writeFixture(deps, async (db) => {
     await db.updateTable('oversightLetter').set({answeredOn: null}).execute()
     await db.updateTable('agreement').set({state: 'half-signed'}).where('level', '=', 'province').execute()
   })
@@ -63,7 +63,7 @@ test('on 1 October every unfinished audit is in the list, the schedule and the o
   const card = (await read('governor', '/overview')).cards.find(({id}: Row) => id === 'engagements')
   t.is(card.late.label, `งานค้างจากปีก่อน ${open.length} งาน`)
 
-  await past(deps, async (db) => {
+  await writeFixture(deps, async (db) => {
     await db.deleteFrom('engagementSlot').execute()
   })
   const unplaced = async (year: number) =>

@@ -2,7 +2,7 @@ import {readdirSync} from 'node:fs'
 import test from 'ava'
 import {commands} from '#app/cli/commands.ts'
 import {readText} from '#lib'
-import {nightly} from '#services/jobs/job.ts'
+import {nightlyJobKinds} from '#services/jobs/job.ts'
 import {settingKeys} from '#services/settings/setting.ts'
 
 const missing = (file: string, names: readonly string[]) =>
@@ -11,7 +11,7 @@ const releasesIn = (file: string) => readText(file).match(/(?<=^## ).*/gm)
 
 for (const folder of ['docs/operating', 'docs/th'])
   test(`the operators' pages in ${folder} name every nightly job, setting and command`, (t) => {
-    t.deepEqual(missing(`${folder}/operating.md`, nightly), [])
+    t.deepEqual(missing(`${folder}/operating.md`, nightlyJobKinds), [])
     t.deepEqual(missing(`${folder}/settings.md`, settingKeys), [])
     t.deepEqual(missing(`${folder}/commands.md`, Object.keys(commands)), [])
   })

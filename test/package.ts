@@ -9,7 +9,7 @@ import {createInterface} from 'node:readline'
 import {pathToFileURL} from 'node:url'
 import manifest from '../package.json' with {type: 'json'}
 import {removeFolder, tempFolder} from './support/folder.ts'
-import {snapshotOf} from './support/git.ts'
+import {createGitSnapshot} from './support/git.ts'
 
 const folder = tempFolder()
 const root = join(import.meta.dirname, '..')
@@ -29,7 +29,7 @@ for (const name of ['src', 'migrations', 'rules', 'views', 'docs']) {
   mkdirSync(join(small, name))
   writeFileSync(join(small, name, 'main.ts'), "process.stdout.write('built' as string)")
 }
-const address = `git+${pathToFileURL(snapshotOf(small))}`
+const address = `git+${pathToFileURL(createGitSnapshot(small))}`
 for (const command of ['install', 'ci']) {
   run('npm', [command, ...quietly], small)
   equal(existsSync(join(small, 'dist')), false, `npm ${command} in a clone builds nothing`)
@@ -46,7 +46,7 @@ const [packed = ''] = readdirSync(folder).filter((name) => name.endsWith('.tgz')
 run('npm', ['install', ...quietly, join(folder, packed)])
 
 match(run('npx', ['mukda', '--help']), /npx mukda </, 'the command is named as it was called')
-const manual = "(await import('mukda/dist/src/services/help/manual.js')).manualPage('help/hr', 'th').file"
+const manual = "(await import('mukda/dist/src/services/help/manual.js')).loadManualPage('help/hr', 'th').file"
 equal(run(process.execPath, ['-e', `process.stdout.write(${manual})`]), 'th/help/hr.md', 'the help is shipped')
 match(run('npx', ['mukda', 'seed']), /\d/)
 const server = spawn('npx', ['mukda', 'start'], {

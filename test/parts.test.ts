@@ -3,14 +3,14 @@
 import {readdirSync} from 'node:fs'
 import test from 'ava'
 import {readText} from '#lib'
-import type {Mark} from './support/marks.ts'
-import {allParts, mariadbPartOf, type Part, partOf, partsInFile} from './support/parts.ts'
+import type {TestMark} from './support/marks.ts'
+import {testSuiteParts, findMariadbPart, type TestSuitePart, findSuitePart, partsInFile} from './support/parts.ts'
 import {allTestFiles} from './support/test-files.ts'
 
 const files = allTestFiles()
 
 test('a test’s file name and marks determine which part of the suite runs it', (t) => {
-  const cases: [file: string, marks: Mark[], part: Part, onMariadb?: Part][] = [
+  const cases: [file: string, marks: TestMark[], part: TestSuitePart, onMariadb?: TestSuitePart][] = [
     ['test/lib/a.test.ts', [], 'quick'],
     ['test/lib/a.test.ts', ['slow'], 'embedded'],
     ['test/app/a.http.test.ts', [], 'embedded', 'mariadb-rest'],
@@ -26,11 +26,11 @@ test('a test’s file name and marks determine which part of the suite runs it',
   const declarations = {quick: 'quick(test)', slow: 'inLibreOffice(test)', server: 'onBoth(test)'}
   for (const [file, marks, part, onMariadb] of cases) {
     const source = marks.map((mark) => declarations[mark]).join()
-    t.is(partOf(file, new Set(marks)), part, file)
+    t.is(findSuitePart(file, new Set(marks)), part, file)
     t.true(partsInFile(file, source).includes(part), file)
     if (!onMariadb) continue
-    t.is(mariadbPartOf(file, new Set(marks)), onMariadb, file)
-    t.true(partsInFile(file, source, mariadbPartOf).includes(onMariadb), file)
+    t.is(findMariadbPart(file, new Set(marks)), onMariadb, file)
+    t.true(partsInFile(file, source, findMariadbPart).includes(onMariadb), file)
   }
 })
 
@@ -44,7 +44,7 @@ test('each module marks at least two tests as quick, for its main workflow and i
 test('the testing guide describes every part of the test suite', (t) => {
   const guide = readText('docs/developing/tests.md')
   t.deepEqual(
-    allParts.filter((part) => !guide.includes(`| \`${part}\``)),
+    testSuiteParts.filter((part) => !guide.includes(`| \`${part}\``)),
     [],
   )
 })

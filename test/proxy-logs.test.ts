@@ -11,15 +11,15 @@ import test, {type ExecutionContext, type TestFn} from 'ava'
 import {readText} from '#lib'
 import {onceOf} from './support/database.ts'
 import {tempFolder} from './support/folder.ts'
-import {installed} from './support/installed.ts'
+import {findInstalledProgram} from './support/installed.ts'
 import {slow} from './support/marks.ts'
-import {certificateFor} from './support/servers/certificate.ts'
+import {createTestCertificate} from './support/servers/certificate.ts'
 import {freePort} from './support/servers/mariadb.ts'
 
-const nginx = process.platform === 'linux' ? installed('nginx') : undefined
+const nginx = process.platform === 'linux' ? findInstalledProgram('nginx') : undefined
 const withNginx = slow(nginx ? onceOf(test) : (test.serial.skip as unknown as TestFn))
 const host = 'mukda.example.go.th'
-const {cert, key} = certificateFor(host)
+const {cert, key} = createTestCertificate(host)
 const visitorAddress = '127.0.0.77'
 const link = '/link/one-time-secret'
 

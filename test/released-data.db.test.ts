@@ -1,18 +1,18 @@
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {confirmTables, type Deps, migrate, openDatabase, tablesOf} from '#core'
+import {assertSchemaComplete, type Deps, migrate, openDatabase, readSchemaLines} from '#core'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
 import {sealTrail, verifyTrail} from '#services/seals'
-import {textOf} from './support/answers.ts'
-import {depsOn, serve} from './support/app.ts'
-import {ordered, read, send} from './support/audit/audit-plans.ts'
+import {fetchPageText} from './support/answers.ts'
+import {depsWithDatabase, serve} from './support/app.ts'
+import {giveOrdersInput, readPageJson, postAccepted} from './support/audit/audit-plans.ts'
 import {emptyDatabaseUrl, onBoth, onceOf} from './support/database.ts'
-import {keys} from './support/example.ts'
+import {exampleImageKeys} from './support/example.ts'
 import {tempFolder} from './support/folder.ts'
-import {signedIn} from './support/people.ts'
-import {longJobs, releasedDatabase, releasedFile, upgraded} from './support/released.ts'
+import {signedInClient} from './support/people.ts'
+import {longJobs, releasedDatabase, releasedFile, upgradeTestDatabase} from './support/released.ts'
 import {type ReleasedFormat, releasedFormats} from './support/released-formats.ts'
 import {isMysqlPass} from './support/servers/mariadb.ts'
 
@@ -20,10 +20,10 @@ import {isMysqlPass} from './support/servers/mariadb.ts'
 const worked = new Set(['job', 'check_pending', 'session'])
 
 async function restoredCopy(t: ExecutionContext, source: Deps['db']): Promise<Deps['db']> {
-  const {file} = await makeBackup(depsOn(source, {keys}), join(tempFolder(t), 'backup'))
+  const {file} = await makeBackup(depsWithDatabase(source, {keys: exampleImageKeys}), join(tempFolder(t), 'backup'))
   const db = openDatabase(await emptyDatabaseUrl())
   t.teardown(() => db.destroy())
-  await restoreBackup(db, keys, file)
+  await restoreBackup(db, exampleImageKeys, file)
   return db
 }
 
@@ -34,7 +34,7 @@ async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<
   // Formats 1 to 3 never ran on MySQL, so their data is loaded into MySQL from a backup.
   const viaBackup = isMysqlPass && format <= 3
   const old = viaBackup ? releasedFile(t, format).embedded : await releasedDatabase(t, format)
-  const tables = (await tablesOf(old)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
+  const tables = (await readSchemaLines(old)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
   const counted = async (db: Deps['db']) => {
     const counts: Record<string, number> = {}
     for (const name of tables) {
@@ -46,8 +46,8 @@ async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<
   const before = await counted(old)
   t.true((before.official ?? 0) > 300)
   const db = viaBackup ? await restoredCopy(t, old) : old
-  const deps = await upgraded(db, longJobs)
-  await confirmTables(db)
+  const deps = await upgradeTestDatabase(db, longJobs)
+  await assertSchemaComplete(db)
   const after = await counted(db)
   // A migration moved auditors' leave into `officialLeave`, so those rows are counted there.
   after.auditor_leave! += (await db.selectFrom('officialLeave').select('id').execute()).length
@@ -61,7 +61,7 @@ async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<
   const accounts = await db.selectFrom('account').select('accountName').execute()
   t.true(accounts.length > 15)
   for (const {accountName: account} of accounts) {
-    const client = await signedIn(deps, nobody, account)
+    const client = await signedInClient(deps, nobody, account)
     const first = await client.get('/')
     t.is(first.status, 200, account)
     const links = new Set([...first.text.matchAll(/href="(\/[a-z][^"#?]*)"/g)].map(([, path]) => path ?? ''))
@@ -91,7 +91,7 @@ onBoth(test)('a database of format 1 upgrades without losing data, and its searc
   )
   const copies = await db.selectFrom('auditable').select('originId').where('copiedFrom', 'is not', null).execute()
   t.deepEqual([copies.length, new Set(copies.map(({originId}) => originId)).size], [24, 12], 'two copies of each thing')
-  const chief = await signedIn(deps, await serve(t, deps), 'chief-auditor')
+  const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
   for (const {id, title} of await db.selectFrom('finding').select(['id', 'title']).execute())
     t.true(
       (await chief.get(`/search?kind=findings&q=${encodeURIComponent(title.slice(3, 20))}`)).text.includes(id),
@@ -103,23 +103,23 @@ onBoth(test)('a database of format 1 upgrades without losing data, and its searc
 onceOf(test)('after upgrading format 1, a pending audit report can be signed and an engagement awaiting responses can be reported', async (t) => {
   const db = await releasedDatabase(t, 1)
   await migrate(db)
-  const deps = depsOn(db, {keys})
+  const deps = depsWithDatabase(db, {keys: exampleImageKeys})
   const nobody = await serve(t, deps)
-  const as = async (account: string) => ({client: await signedIn(deps, nobody, account)}) as Parameters<typeof send>[1]
+  const as = async (account: string) => ({client: await signedInClient(deps, nobody, account)}) as Parameters<typeof postAccepted>[1]
   const chief = await as('chief-auditor')
   const governor = await as('governor')
   const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
   const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`
-  t.regex(await textOf(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
-  await send(t, governor, `${paper}/signature`, ordered)
+  t.regex(await fetchPageText(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
+  await postAccepted(t, governor, `${paper}/signature`, giveOrdersInput)
 
   const {id} = await db.selectFrom('engagement').select('id').where('state', '=', 'response').executeTakeFirstOrThrow()
   const over = {responseDueOn: '2027-01-14', conclusion: 'พอใช้'}
   await db.updateTable('engagement').set(over).where('id', '=', id).execute()
   await db.updateTable('engagementObjective').set({conclusion: 'พอใช้'}).where('engagementId', '=', id).execute()
   const report = `/audit/engagements/${id}/report`
-  await send(t, chief, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
-  t.deepEqual((await read(chief, report)).blocks, [])
-  const sent = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  t.regex(await textOf(governor, sent), /ข้อตรวจพบที่ 1: ไม่ได้ชี้แจง.*ข้อตรวจพบที่ 3: เห็นด้วย/)
+  await postAccepted(t, chief, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
+  t.deepEqual((await readPageJson(chief, report)).blocks, [])
+  const sent = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  t.regex(await fetchPageText(governor, sent), /ข้อตรวจพบที่ 1: ไม่ได้ชี้แจง.*ข้อตรวจพบที่ 3: เห็นด้วย/)
 })

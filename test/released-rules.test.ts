@@ -4,18 +4,18 @@ import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {translator} from '#core'
 import {type Rule, type RuleCase, type RuleFile, ruleSchema} from '#core/rules'
-import {conditionsFingerprint, evalRule, ruleOf, runCases} from '#core/rules/engine'
+import {conditionsFingerprint, evalRule, requireCatalogueRule, runRuleCases} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {equivalentEditions, supersededConditions} from '#core/rules/engine/released-rules.ts'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
-import {applyChanges, problemsOf, shippedFingerprint} from '#modules/compliance/change/apply.ts'
-import {numbersOf} from '#modules/compliance/change/change.fields.ts'
-import type {Edit} from '#modules/compliance/change/change.ts'
-import {problemText, ruleInFiles} from '#modules/compliance/change/rule-files.ts'
+import {applyRuleChanges, toRuleChangeProblems, shippedFingerprint} from '#modules/compliance/change/apply.ts'
+import {latestNumericParameters} from '#modules/compliance/change/change.fields.ts'
+import type {RuleEdit} from '#modules/compliance/change/change.ts'
+import {formatRuleProblem, parseUploadedRule} from '#modules/compliance/change/rule-files.ts'
 import type {Upload} from '#web'
 import {correctedOutcomes} from './support/corrected-outcomes.ts'
 import {releasedFormats} from './support/released-formats.ts'
-import {releasedRules, vocabularyOf} from './support/released-rules.ts'
+import {releasedRules, listRuleVocabulary} from './support/released-rules.ts'
 
 const shipped = shippedCatalogue({modules})
 const subjects = [...shipped.subjects.values()]
@@ -41,14 +41,14 @@ const evaluateFacts = async (rule: string, facts: unknown, asOf = today) =>
   (await evalRule(shipped, {rule, asOf, facts}, ({key, values}) => translate(key, values))).output
 
 const importFiles = (...contents: unknown[]) =>
-  ruleInFiles(
+  parseUploadedRule(
     shipped,
     contents.map((content) => ({name: 'rule.json', bytes: Buffer.from(JSON.stringify(content))}) as Upload),
     translate,
   )
 
 /** Applies approved changes to one rule, and returns the rule with the reasons why any change was left out. */
-function applyEdits(ruleId: string, ...edits: Edit[]) {
+function applyEdits(ruleId: string, ...edits: RuleEdit[]) {
   const changes = edits.map((edit, index) => ({
     id: String(index),
     ruleId,
@@ -57,11 +57,11 @@ function applyEdits(ruleId: string, ...edits: Edit[]) {
     content: JSON.stringify(edit),
     shippedFingerprint: null,
   }))
-  const {rules, broken} = applyChanges(shipped, changes, today)
+  const {rules, broken} = applyRuleChanges(shipped, changes, today)
   return {rule: rules.get(ruleId)!, problems: [...broken.values()].flat().map(({message}) => message.key)}
 }
 
-const failedCases = async (rule: Rule) => (await runCases({...shipped, rules: new Map([[rule.id, rule]])})).failed
+const failedCases = async (rule: Rule) => (await runRuleCases({...shipped, rules: new Map([[rule.id, rule]])})).failed
 
 /** Describes how the answer of `rules eval` differs from a case. The description is empty if both agree. */
 async function differenceFrom(rule: string, {asOf, facts, expect, missed, dueOn, nextOn}: RuleCase): Promise<string> {
@@ -100,7 +100,7 @@ test('facts in an older release’s format are validated, and current facts take
 })
 
 test('every released subject, fact, coded value and term is still declared', (t) => {
-  const current = new Set(vocabularyOf(subjects))
+  const current = new Set(listRuleVocabulary(subjects))
   t.deepEqual(
     releases.flatMap(({vocabulary}) => vocabulary.filter((entry) => !current.has(entry))),
     [],
@@ -124,7 +124,7 @@ test('every released rule parameter and setting keeps the name under which offic
 
 test('released conditions are either current or listed in supersededConditions', (t) => {
   const unlisted = editions.flatMap(({file}) => {
-    const accepted = [...fingerprintsOf(ruleOf(shipped, file.id).file), ...(supersededConditions[file.id] ?? [])]
+    const accepted = [...fingerprintsOf(requireCatalogueRule(shipped, file.id).file), ...(supersededConditions[file.id] ?? [])]
     return fingerprintsOf(file).flatMap((fingerprint) =>
       accepted.includes(fingerprint) ? [] : `${file.id} ${fingerprint}`,
     )
@@ -154,7 +154,7 @@ test('every released rule file can be imported', async (t) => {
     if (neverValid.includes(`${commit} ${file.id}`)) continue
     const problems = await importFiles(file, cases).then(
       (rule) => applyEdits(rule.id, {kind: 'import', file: rule.file, cases: rule.cases}).problems,
-      (error) => problemsOf(error).map((problem) => problemText(problem, translate)),
+      (error) => toRuleChangeProblems(error).map((problem) => formatRuleProblem(problem, translate)),
     )
     if (problems.length > 0) refused.push(`${commit} ${file.id}: ${problems}`)
   }
@@ -174,11 +174,11 @@ test('a stored import of any released rule keeps its parameters and dates, and g
     const title = {th: 'ชื่อของสำนักงาน', en: 'The office’s title'}
     const {rule, problems} = applyEdits(file.id, {kind: 'import', file: {...file, title, versions}, cases})
     const edition = `${commit} ${file.id}`
-    const current = ruleOf(shipped, file.id)
+    const current = requireCatalogueRule(shipped, file.id)
     t.deepEqual(problems, [], edition)
     t.like(rule, {title, citation: file.citation}, edition)
     t.like(rule.versions.at(-1), {from: today, to: '2030-09-30'}, edition)
-    t.deepEqual(numbersOf(rule), {...numbersOf(current), ...numbers}, edition)
+    t.deepEqual(latestNumericParameters(rule), {...latestNumericParameters(current), ...numbers}, edition)
     t.true(
       fingerprintsOf(rule.file).every((fingerprint) => fingerprintsOf(current.file).includes(fingerprint)),
       edition,
@@ -189,7 +189,7 @@ test('a stored import of any released rule keeps its parameters and dates, and g
 test('an upgraded rule import passes its test cases, accepts later corrections, and can be exported and imported again', async (t) => {
   const {file, cases} = firstEdition(independence)
   const versions = file.versions.map((version) => ({...version, parameters: {months: 6}}))
-  const stored: Edit = {kind: 'import', file: {...file, versions}, cases}
+  const stored: RuleEdit = {kind: 'import', file: {...file, versions}, cases}
   t.deepEqual(await failedCases(applyEdits(independence, stored).rule), [])
   const {rule} = applyEdits(independence, stored, {
     kind: 'numbers',
@@ -233,7 +233,7 @@ test('an office’s confirmation of a rule stays valid for an equivalent edition
         content,
         shippedFingerprint: fingerprint,
       } as const
-      return applyChanges(shipped, [change], today).rules.get(ruleId)?.citation.certainty
+      return applyRuleChanges(shipped, [change], today).rules.get(ruleId)?.citation.certainty
     }
     t.is(
       certaintyAfter(released),

@@ -4,15 +4,15 @@ import {type Module, translator} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {conflict, invalid} from '#lib'
 import {allRoutes} from '#services/api/description.ts'
-import {type Ctx, formSentTo, type Router, routesOf} from '#web'
-import {json, post} from './compare/client.ts'
+import {type Ctx, findFormByAction, type Router, loadModuleRoutes} from '#web'
+import {jsonMimeType, sendPost} from './compare/client.ts'
 import {Crawler, type FoundForm} from './compare/crawler.ts'
 import {routeMatcher} from './compare/routes.ts'
 import {serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {exampleProvince, seeded} from './support/example.ts'
-import {watchFigures} from './support/figures.ts'
-import {signedIn} from './support/people.ts'
+import {watchNumericConditions} from './support/figures.ts'
+import {signedInClient} from './support/people.ts'
 
 const thai = translator('th')
 
@@ -34,7 +34,7 @@ const probing = (router: Router): Module => ({
       await next()
     } finally {
       const routed = ctx as Ctx
-      ctx.set('version', String((await formSentTo(router, String(routed.routerPath))?.version?.(routed)) ?? ''))
+      ctx.set('version', String((await findFormByAction(router, String(routed.routerPath))?.version?.(routed)) ?? ''))
     }
   },
 })
@@ -47,14 +47,14 @@ const keepers = /^(chief-auditor|hr-head|centre-head|secretary|control-secretary
 
 async function crawlExample(t: ExecutionContext) {
   const deps = await seeded(t, exampleProvince)
-  deps.modules = [...deps.modules, probing(await routesOf(deps))]
-  const figures = watchFigures(deps)
+  deps.modules = [...deps.modules, probing(await loadModuleRoutes(deps))]
+  const figures = watchNumericConditions(deps)
   const nobody = await serve(t, deps)
   const users = [{name: 'signed out', origin: nobody.url, cookie: ''}]
   for (const {account} of demoPeople.toSorted(
     (a, b) => Number(keepers.test(b.account)) - Number(keepers.test(a.account)),
   ))
-    users.push({name: account, origin: nobody.url, cookie: (await signedIn(deps, nobody, account)).cookie ?? ''})
+    users.push({name: account, origin: nobody.url, cookie: (await signedInClient(deps, nobody, account)).cookie ?? ''})
   const routes = (await allRoutes(deps)).map((route) => ({...route, path: route.path.replace(/:(\w+)/g, '{$1}')}))
   const crawler = new Crawler(
     null,
@@ -80,8 +80,8 @@ const guesses = ['1', '15/1/2570', 'ข้อความสำหรับท�
 async function fillAndSend({user, form}: FoundForm) {
   let {fields} = form
   for (let turn = 0; ; turn++) {
-    const {status, body, headers} = await post(user, {...form, fields}, json)
-    const error = status >= 400 && headers['content-type']?.startsWith(json) ? JSON.parse(String(body)).error : null
+    const {status, body, headers} = await sendPost(user, {...form, fields}, jsonMimeType)
+    const error = status >= 400 && headers['content-type']?.startsWith(jsonMimeType) ? JSON.parse(String(body)).error : null
     const refused = Object.keys(error?.fields ?? {}).filter(Boolean)
     const unseen = refused.filter((name) => !form.controls.some((control) => control.name === name))
     const guess = guesses[turn]
@@ -156,7 +156,7 @@ onceOf(test)(
       const {status, message, unseen} = await fillAndSend(found)
       const isAccepted = status < 400 || message === thai(rolledBack)
       if (isAccepted) accepted.add(routeOf(form.action))
-      const probe = await post(user, {...form, fields: [...form.fields, {name: 'probe', value: 'yes', fixed: true}]})
+      const probe = await sendPost(user, {...form, fields: [...form.fields, {name: 'probe', value: 'yes', fixed: true}]})
       const {version} = probe.headers
       if (version) versioned++
       const sent = form.fields.filter(({name}) => name === 'version').map(({value}) => value)

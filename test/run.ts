@@ -3,13 +3,13 @@ import {existsSync, mkdirSync, readFileSync, rmSync} from 'node:fs'
 import {resolve} from 'node:path'
 import {parseArgs} from 'node:util'
 import '#lib/polyfills.ts'
-import {imageOf} from './support/example-image.ts'
-import {installed} from './support/installed.ts'
-import {summary} from './support/outcome.ts'
-import {allParts, isDatabaseFile, mariadbPartOf, type Part, partOf, partsInFile} from './support/parts.ts'
-import {recordsFolder} from './support/records.ts'
-import {atOnce, outcomes, start} from './support/services/job-pool.ts'
-import {allTestFiles, importersOf, isNamed} from './support/test-files.ts'
+import {loadExampleImage} from './support/example-image.ts'
+import {findInstalledProgram} from './support/installed.ts'
+import {formatTestSummary} from './support/outcome.ts'
+import {testSuiteParts, isDatabaseFile, findMariadbPart, type TestSuitePart, findSuitePart, partsInFile} from './support/parts.ts'
+import {runRecordsFolder} from './support/records.ts'
+import {maxParallelProcesses, testJobOutcomes, runInPool} from './support/services/job-pool.ts'
+import {allTestFiles, findImportingTests, matchesTestSelector} from './support/test-files.ts'
 
 const {values: options, positionals: names} = parseArgs({
   options: {
@@ -34,7 +34,7 @@ function refuse(message: string): never {
 }
 
 const everyFile = allTestFiles()
-const unknown = names.filter((name) => !everyFile.some((file) => isNamed(file, name)))
+const unknown = names.filter((name) => !everyFile.some((file) => matchesTestSelector(file, name)))
 if (unknown.length > 0) refuse(`No folder or test file below test/ is called ${unknown.join(' or ')}.`)
 const [shard = 0, shards = 0] = /^(\d+)\/(\d+)$/.exec(options.shard)?.slice(1).map(Number) ?? []
 if (shard < 1 || shard > shards) refuse('Name a shard as in --shard 2/4.')
@@ -44,19 +44,19 @@ const dealt = (files: string[], count: number): string[][] =>
 const ofShard = (files: string[]) => dealt(files, shards)[shard - 1] ?? []
 
 const isWhole = names.length === 0
-const chosen = ofShard(everyFile.filter((file) => isWhole || names.some((name) => isNamed(file, name))))
+const chosen = ofShard(everyFile.filter((file) => isWhole || names.some((name) => matchesTestSelector(file, name))))
 
-const browserParts: Part[] = ['browser-main', 'browser-rest', 'every-page']
+const browserParts: TestSuitePart[] = ['browser-main', 'browser-rest', 'every-page']
 
-const parsePart = (name: string): Part =>
-  allParts.find((part) => part === name) ?? refuse(`There is no part ${name}. The parts are: ${allParts.join(', ')}.`)
+const parsePart = (name: string): TestSuitePart =>
+  testSuiteParts.find((part) => part === name) ?? refuse(`There is no part ${name}. The parts are: ${testSuiteParts.join(', ')}.`)
 
-function requestedParts(): readonly Part[] {
+function requestedParts(): readonly TestSuitePart[] {
   if (options.part) return options.part.flatMap((list) => list.split(',')).map(parsePart)
   if (options.mysql) return ['mysql']
-  if (options.all) return allParts.filter((part) => part !== 'quick' || !options['after-quick'])
+  if (options.all) return testSuiteParts.filter((part) => part !== 'quick' || !options['after-quick'])
   if (isWhole) return ['quick']
-  const wantsBrowser = names.some((name) => /browser/.test(name)) || chosen.every((file) => isNamed(file, 'browser'))
+  const wantsBrowser = names.some((name) => /browser/.test(name)) || chosen.every((file) => matchesTestSelector(file, 'browser'))
   const wantsGalera = chosen.every((file) => file.endsWith('.galera.test.ts'))
   return wantsGalera ? ['galera'] : ['quick', 'embedded', ...(wantsBrowser ? browserParts : [])]
 }
@@ -64,7 +64,7 @@ function requestedParts(): readonly Part[] {
 const parts = requestedParts()
 
 /** Lists the selected test files that may have tests in any requested part among `candidates`. */
-function filesOf(candidates: Part[], partOfTest = partOf): string[] {
+function filesOf(candidates: TestSuitePart[], partOfTest = findSuitePart): string[] {
   const wanted = candidates.filter((part) => parts.includes(part))
   if (wanted.length === 0) return []
   return chosen.filter((file) =>
@@ -77,7 +77,7 @@ const byApt = (packages: string) => `Install it with: apt-get install ${packages
 function skip(title: string, advice: string): void {
   process.stdout.write(`\n── ${title}: skipped. ${advice}\n`)
   const failed = options.mysql || (options.all && process.env.CI === 'true') ? [`${title} is not installed`] : []
-  outcomes.push({title, passed: 0, skipped: 1, failed, times: []})
+  testJobOutcomes.push({title, passed: 0, skipped: 1, failed, times: []})
 }
 
 const common = {
@@ -94,8 +94,8 @@ const maxFilesInProcess = 400
 /** Splits files among few processes, because loading the program and warming it up take longer than most tests. */
 function splitAmongProcesses(files: string[]): string[][] {
   // Files that use the example provinces run last, so that no process sits idle while the provinces are built.
-  const last = importersOf('test/support/example.ts', files)
-  const count = Math.max(Math.min(atOnce, Math.ceil(files.length / 8)), Math.ceil(files.length / maxFilesInProcess))
+  const last = findImportingTests('test/support/example.ts', files)
+  const count = Math.max(Math.min(maxParallelProcesses, Math.ceil(files.length / 8)), Math.ceil(files.length / maxFilesInProcess))
   return dealt([...files.filter((file) => !last.includes(file)), ...last], count)
 }
 
@@ -105,7 +105,7 @@ function together(title: string, files: string[], env: Record<string, string> = 
     args: ['node_modules/ava/entrypoints/cli.mjs', 'test/together.ts'],
     env: {...common, ...env, TEST_FILES: share.join(' ')},
   }))
-  return Promise.all(jobs.map(start))
+  return Promise.all(jobs.map(runInPool))
 }
 
 const wholeRun = () => together('all tests together', ['test/whole-run.ts'])
@@ -113,19 +113,19 @@ const wholeRun = () => together('all tests together', ['test/whole-run.ts'])
 async function embedded(): Promise<void> {
   const files = filesOf(['quick', 'embedded'])
   if (files.length === 0) return
-  if (options.all && parts.includes('embedded') && !(installed('soffice') && installed('pdftotext')))
+  if (options.all && parts.includes('embedded') && !(findInstalledProgram('soffice') && findInstalledProgram('pdftotext')))
     skip('papers in Word', byApt('libreoffice-writer poppler-utils fonts-thai-tlwg'))
-  if (options.all && parts.includes('embedded') && !installed('nginx')) skip('proxy logs', byApt('nginx'))
-  if (!options['after-quick']) rmSync(recordsFolder, {recursive: true, force: true})
-  mkdirSync(recordsFolder, {recursive: true})
-  await together('embedded database', files, {TEST_RECORDS: recordsFolder})
+  if (options.all && parts.includes('embedded') && !findInstalledProgram('nginx')) skip('proxy logs', byApt('nginx'))
+  if (!options['after-quick']) rmSync(runRecordsFolder, {recursive: true, force: true})
+  mkdirSync(runRecordsFolder, {recursive: true})
+  await together('embedded database', files, {TEST_RECORDS: runRecordsFolder})
   const hasAllRecords = parts.includes('embedded') && (parts.includes('quick') || options['after-quick'])
   if (hasAllRecords && isWhole && shards === 1) await wholeRun()
 }
 
 async function browser(): Promise<unknown> {
   if (filesOf(browserParts).length === 0) return
-  if (!installed('chromium-headless-shell') && !installed('chromium'))
+  if (!findInstalledProgram('chromium-headless-shell') && !findInstalledProgram('chromium'))
     return skip('browser', byApt('chromium-headless-shell fonts-thai-tlwg'))
   // The tests that visit every page take longest, so they start first, each in its own process.
   const walks = filesOf(['every-page']).map((file) => together(file, [file]))
@@ -133,9 +133,9 @@ async function browser(): Promise<unknown> {
 }
 
 async function mariadb(): Promise<void> {
-  const files = filesOf(['mariadb-main', 'mariadb-rest'], mariadbPartOf).filter(isDatabaseFile)
+  const files = filesOf(['mariadb-main', 'mariadb-rest'], findMariadbPart).filter(isDatabaseFile)
   if (files.length === 0) return
-  if (!installed('mariadbd')) return skip('MariaDB', byApt('mariadb-server'))
+  if (!findInstalledProgram('mariadbd')) return skip('MariaDB', byApt('mariadb-server'))
   const server = await (await import('./support/servers/mariadb.ts')).privateServer()
   const env = {TEST_DATABASE_SERVER: server.address, TEST_DATABASE_SOCKET: server.socket}
   await together('MariaDB', files, env).finally(server.stop)
@@ -168,7 +168,7 @@ async function mysql(): Promise<void> {
   if (!parts.includes('mysql')) return
   const files = chosen
     .filter(isDatabaseFile)
-    .filter((file) => options.mysql || mysqlPart.some((name) => isNamed(file, name)))
+    .filter((file) => options.mysql || mysqlPart.some((name) => matchesTestSelector(file, name)))
   if (files.length === 0) return
   const {mysqld, privateServer} = await import('./support/servers/mariadb.ts')
   if (!mysqld || !existsSync(mysqld))
@@ -184,25 +184,25 @@ async function mysql(): Promise<void> {
 function installations(): Promise<unknown> {
   const isUnix = process.platform !== 'win32'
   const needs = [
-    {script: 'test/package.ts', what: 'Git and a Unix', isThere: isUnix && installed('git')},
-    {script: 'test/windows-clone.ts', what: 'Git', isThere: installed('git')},
-    {script: 'test/node-24.ts', what: 'micromamba and a Unix', isThere: isUnix && installed('micromamba')},
+    {script: 'test/package.ts', what: 'Git and a Unix', isThere: isUnix && findInstalledProgram('git')},
+    {script: 'test/windows-clone.ts', what: 'Git', isThere: findInstalledProgram('git')},
+    {script: 'test/node-24.ts', what: 'micromamba and a Unix', isThere: isUnix && findInstalledProgram('micromamba')},
   ].filter(({script}) => parts.some((part) => script === `test/${part}.ts`))
   for (const {script, what, isThere} of needs)
     if (!isThere) process.stdout.write(`\n── ${script}: skipped. It needs ${what}.\n`)
   const scripts = needs.flatMap(({script, isThere}) => (isThere ? script : []))
-  return Promise.all(ofShard(scripts).map((script) => start({title: script, args: [script], isShort: true})))
+  return Promise.all(ofShard(scripts).map((script) => runInPool({title: script, args: [script], isShort: true})))
 }
 
 function runParts(): Promise<unknown> {
   // Starts building the database images early. A failed build is reported by the tests that need it.
-  if (isWhole) void Promise.allSettled([imageOf('example'), imageOf('province')])
+  if (isWhole) void Promise.allSettled([loadExampleImage('example'), loadExampleImage('province')])
   process.stdout.write(`Running: ${parts.join(', ')}.\n`)
   return Promise.all([embedded(), browser(), mariadb(), mysql(), galera(), isWhole && installations()])
 }
 
 await (options['after-shards'] ? wholeRun() : runParts())
-if (outcomes.length === 0) refuse('No test was selected.')
-process.stdout.write(summary(outcomes, performance.now() - begun))
+if (testJobOutcomes.length === 0) refuse('No test was selected.')
+process.stdout.write(formatTestSummary(testJobOutcomes, performance.now() - begun))
 if (parts.join() === 'quick') process.stdout.write('These were the quick tests. `npm run test:all` runs all tests.\n')
-process.exitCode = outcomes.some(({failed}) => failed.length > 0) ? 1 : 0
+process.exitCode = testJobOutcomes.some(({failed}) => failed.length > 0) ? 1 : 0

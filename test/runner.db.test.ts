@@ -1,23 +1,23 @@
 // Tests the harness features that all other tests rely on: database reuse and the automatic permission check.
 import test from 'ava'
-import {depsOn, serve, testDeps} from './support/app.ts'
+import {depsWithDatabase, serve, testDeps} from './support/app.ts'
 import {freshDatabaseUrl, onceOf} from './support/database.ts'
 import {person} from './support/people.ts'
-import {province} from './support/personnel/province.ts'
+import {insertExampleUnits} from './support/personnel/province.ts'
 import {borrowDatabase} from './support/reused-database.ts'
 
 const newFile = async () => (await freshDatabaseUrl()).slice('sqlite:'.length)
 
 onceOf(test)('a reused test database is empty for the next test, and its trail is still protected from deletion', async (t) => {
   const [first, giveBack] = await borrowDatabase(newFile)
-  await province(depsOn(first))
+  await insertExampleUnits(depsWithDatabase(first))
   t.not((await first.selectFrom('event').select('id').execute()).length, 0)
   await giveBack()
 
   const [second, giveBackAgain] = await borrowDatabase(() => Promise.reject(new Error('it was not reused')))
   t.teardown(giveBackAgain)
   for (const table of ['event', 'unit'] as const) t.deepEqual(await second.selectFrom(table).select('id').execute(), [])
-  await province(depsOn(second))
+  await insertExampleUnits(depsWithDatabase(second))
   await t.throwsAsync(second.deleteFrom('event').execute())
   await t.throwsAsync(first.selectFrom('unit').select('id').execute())
 })

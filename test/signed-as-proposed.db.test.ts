@@ -2,19 +2,19 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {runJobs} from '#services/jobs'
-import {lawOffice} from './modules/compliance/law-office.ts'
-import {officialIn} from './modules/compliance/support.ts'
-import {hearing} from './support/answers.ts'
+import {setUpComplianceOffice} from './modules/compliance/law-office.ts'
+import {insertCompliantOfficial} from './modules/compliance/support.ts'
+import {setUpFindingResponses} from './support/answers.ts'
 import type {Client} from './support/app.ts'
-import {resend} from './support/audit/audit-corrections.ts'
+import {resubmitForm} from './support/audit/audit-corrections.ts'
 import {auditOffice} from './support/audit/audit-office.ts'
-import {item, planned, problemsOf, read, send, takenNote} from './support/audit/audit-plans.ts'
-import {answered, sentUp} from './support/audit/reports.ts'
+import {planItemInput, setUpAuditPlanning, extractFormErrors, readPageJson, postAccepted, takeNoteInput} from './support/audit/audit-plans.ts'
+import {engagementReadyForReport, writeAndSubmitReport} from './support/audit/reports.ts'
 import {linkOffice} from './support/damrongtham/links.ts'
 import {pmqaOffice} from './support/duties/pmqa.ts'
-import {awaitsComparison, compared} from './support/personnel/comparison.ts'
-import {conclude, practice, score} from './support/quality/assessments.ts'
-import {decidingOffice, reduction, reprimand} from './support/services/decided.ts'
+import {isAwaitingVerification, confirmAsSecondPerson} from './support/personnel/comparison.ts'
+import {submitAssessmentConclusion, submitPracticeForm, submitAllPracticeScores} from './support/quality/assessments.ts'
+import {decidingOffice, salaryReductionInput, reprimandInput} from './support/services/decided.ts'
 import {scan} from './support/services/pen-office.ts'
 
 /**
@@ -43,12 +43,12 @@ async function penalty(t: ExecutionContext, terms: Record<string, string>) {
 
 const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
   async 'an audit plan after a new holiday'(t) {
-    const office = await planned(t)
+    const office = await setUpAuditPlanning(t)
     const {deps, auditor, chief, governor} = office
-    await send(t, auditor, `${office.plan}/items`, item(office))
+    await postAccepted(t, auditor, `${office.plan}/items`, planItemInput(office))
     const [, days] = /คนวันที่มี","value":"(\d+)/.exec((await chief.client.getJson(await office.propose())).text) ?? []
     const hr = await office.staff('hr-head', 'บุคคล')
-    const change = () => send(t, hr, '/settings/holidays', {day: '10/11/2570', name: 'วันหยุดพิเศษ', reason: 'มติ'})
+    const change = () => postAccepted(t, hr, '/settings/holidays', {day: '10/11/2570', name: 'วันหยุดพิเศษ', reason: 'มติ'})
     return {
       deps,
       office: chief.client,
@@ -58,8 +58,8 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     }
   },
   async 'an audit report after another conclusion'(t) {
-    const office = await answered(t)
-    await sentUp(t, office)
+    const office = await engagementReadyForReport(t)
+    await writeAndSubmitReport(t, office)
     const change = () => office.bring({conclusion: 'บกพร่องร้ายแรง'})
     return {
       deps: office.deps,
@@ -70,34 +70,34 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     }
   },
   async 'the amendment of a finding after an extension'(t) {
-    const office = await hearing(t)
+    const office = await setUpFindingResponses(t)
     const {deps, chief, governor} = office
     const id = await office.issued()
     await office.answers(id)
-    await send(t, governor, `${await office.sendsUp()}/signature`, takenNote)
-    await send(t, chief, `${await office.amends(id, {dueOn: '30/4/2570'})}/proposal`, up)
+    await postAccepted(t, governor, `${await office.sendsUp()}/signature`, takeNoteInput)
+    await postAccepted(t, chief, `${await office.amends(id, {dueOn: '30/4/2570'})}/proposal`, up)
     const change = () => deps.db.updateTable('finding').set({dueOn: '2027-06-30'}).execute()
     const shows = /30 (มิถุนายน|มิ\.ย\.)/
     const isNew = async () => shows.test((await latest(deps)).content)
     return {deps, office: chief.client, signer: governor.client, change, shows, isNew}
   },
   async 'an annual report after a training that was recorded late'(t) {
-    const {deps, auditor, chief, governor} = await answered(t)
-    const report = await send(t, auditor, '/audit/annual-reports', {year: '2570'})
+    const {deps, auditor, chief, governor} = await engagementReadyForReport(t)
+    const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
     const parts = ['significantRisks', 'fraudRisk', 'complaintSystem', 'financialControl', 'lawsuits']
-    await resend(t, auditor, `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่มี'])))
-    await send(t, chief, `${report}/proposal`, up)
+    await resubmitForm(t, auditor, `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่มี'])))
+    await postAccepted(t, chief, `${report}/proposal`, up)
     const training = {topic: 'พัสดุ', heldOn: '12/1/2570', hours: '6.5'}
-    const change = () => send(t, chief, `/audit/auditors/${auditor.caller.actor.officialId}/trainings`, training)
+    const change = () => postAccepted(t, chief, `/audit/auditors/${auditor.caller.actor.officialId}/trainings`, training)
     return {deps, office: chief.client, signer: governor.client, change, shows: /6\.5/}
   },
   async 'a quality report after another remedy'(t) {
     const {deps, auditor, chief, governor} = await auditOffice(t)
-    const page = await send(t, auditor, '/audit/quality/assessments', {year: '2570'})
-    await score(t, auditor, page, '4')
-    await practice(t, auditor, page, (await read(auditor, page)).groups[0].items[0].code, {gap: 'ขาด', remedy: 'เติม'})
-    await conclude(t, chief, page, 'สรุป')
-    await send(t, chief, `${page}/proposal`, up)
+    const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year: '2570'})
+    await submitAllPracticeScores(t, auditor, page, '4')
+    await submitPracticeForm(t, auditor, page, (await readPageJson(auditor, page)).groups[0].items[0].code, {gap: 'ขาด', remedy: 'เติม'})
+    await submitAssessmentConclusion(t, chief, page, 'สรุป')
+    await postAccepted(t, chief, `${page}/proposal`, up)
     const change = () => deps.db.updateTable('improvementAction').set({remedy: 'จ้างที่ปรึกษา'}).execute()
     return {deps, office: chief.client, signer: governor.client, change, shows: /จ้างที่ปรึกษา/}
   },
@@ -110,14 +110,14 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     return {deps, office: hr, signer: governor, change, shows: /ฉบับมาทีหลัง/}
   },
   async 'the end of a rule after another breach'(t) {
-    const {deps, treasury, hr, governor, as, save} = await lawOffice(t)
+    const {deps, treasury, hr, governor, as, save} = await setUpComplianceOffice(t)
     const draft = await save('/compliance/rules/civil-service/probation-evaluated/end', {
       fromDay: '1/1/2568',
       reason: 'ยกเลิก',
     })
     await runJobs(deps)
     await save(`${draft}/proposal`, up)
-    const change = () => officialIn(deps, treasury, {onProbationSince: '2026-06-01', probationEvaluations: 0})
+    const change = () => insertCompliantOfficial(deps, treasury, {onProbationSince: '2026-06-01', probationEvaluations: 0})
     const isNew = async () => (await latest(deps)).content.includes('พ้นจากการนับ 1')
     const second = await as({roles: ['chief-auditor']})
     return {deps, office: hr, signer: governor, second, change, shows: /มีรายการเพิ่มขึ้น 1 รายการ/, isNew}
@@ -128,13 +128,13 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     function change() {
       on('2027-01-18')
       const path = '/compliance/rules/interior/agency-reports-in-15-days/parameters/days'
-      return send(t, {client: head}, path, {value: '10', reason: 'ข้อสั่งการของจังหวัด', version: '0'})
+      return postAccepted(t, {client: head}, path, {value: '10', reason: 'ข้อสั่งการของจังหวัด', version: '0'})
     }
     const isNew = async () => (await officer.getJson(`${link.address}/print`)).json().days !== 15
     return {deps, office: officer, signer: chief, change, shows: /15 วัน.*10 วัน/, isNew}
   },
   async 'a reduction of pay after another salary'(t) {
-    const {file, accused, ...waiting} = await penalty(t, reduction)
+    const {file, accused, ...waiting} = await penalty(t, salaryReductionInput)
     const salaries = waiting.deps.db.updateTable('officialSalary').where('officialId', '=', accused.officialId)
     async function isNew() {
       const {salary} = await file()
@@ -144,7 +144,7 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     return {...waiting, change: () => salaries.set({salary: 3_000_000}).execute(), shows: /28,455.*30,000/, isNew}
   },
   async 'a reprimand after another post'(t) {
-    const waiting = await penalty(t, reprimand)
+    const waiting = await penalty(t, reprimandInput)
     return {
       ...waiting,
       change: () => waiting.deps.db.updateTable('accused').set({post: 'นายช่างโยธา'}).execute(),
@@ -181,9 +181,9 @@ for (const [name, propose] of Object.entries(kinds)) {
     const waiting = await propose(t)
     const {paper, answer} = await changed(t, waiting)
     t.is((await waiting.signer.post(`${paper}/signature`, answer)).status, 409)
-    const again = await send(t, {client: waiting.office}, `${paper}/update`)
+    const again = await postAccepted(t, {client: waiting.office}, `${paper}/update`)
     await waiting.opinion?.()
-    await send(t, {client: waiting.signer}, `${again}/signature`, (await request(waiting)).answer)
+    await postAccepted(t, {client: waiting.signer}, `${again}/signature`, (await request(waiting)).answer)
     t.true(await hasChange(waiting))
   })
 
@@ -193,8 +193,8 @@ for (const [name, propose] of Object.entries(kinds)) {
     const {paper, answer} = await changed(t, waiting)
     const signer = (await office.getJson(`${paper}/paper`)).json().form.fields.signer.options[0].value
     const sent = await office.upload(`${paper}/paper`, {...answer, signer, signedOn: deps.clock.today()}, scan)
-    t.is(sent.status, 303, problemsOf(sent.text))
-    if (awaitsComparison(sent)) await compared(second, sent)
+    t.is(sent.status, 303, extractFormErrors(sent.text))
+    if (isAwaitingVerification(sent)) await confirmAsSecondPerson(second, sent)
     t.false(await hasChange(waiting))
     t.regex(String((await office.getJson(paper)).json().differences.items), waiting.shows)
     t.true((await office.get('/')).text.includes('แก้ไขเอกสารที่ลงนามแล้ว'))

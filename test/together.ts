@@ -3,7 +3,7 @@ import {registerHooks} from 'node:module'
 import {relative} from 'node:path'
 import {fileURLToPath, pathToFileURL} from 'node:url'
 import fc from 'fast-check'
-import {declareAll} from './support/collected.ts'
+import {declareCollectedTests} from './support/collected.ts'
 
 // A fixed seed gives property tests the same cases in every run. A file that is run alone gets new cases.
 fc.configureGlobal({seed: 2570})
@@ -36,4 +36,4 @@ registerHooks({
 })
 
 for (const file of (process.env.TEST_FILES ?? '').split(' ')) await import(pathToFileURL(file).href)
-declareAll()
+declareCollectedTests()

@@ -1,16 +1,16 @@
 // Coverage checks across the whole test run. They run after all other tests, because they read the records that those
 // tests write.
 import test from 'ava'
-import {openAcrossAgencies, refusedByField} from './support/across-agencies.ts'
+import {routesOpenAcrossAgencies, routesRefusedByField} from './support/across-agencies.ts'
 import {addresses} from './support/addresses.ts'
-import {correctedBy} from './support/correctable.ts'
-import {readRecords} from './support/records.ts'
+import {correctionsByTable} from './support/correctable.ts'
+import {readRunRecords} from './support/records.ts'
 import {isReplayed} from './support/replay.ts'
 
-const writes = readRecords('forms')
+const writes = readRunRecords('forms')
 
 test('during the test run, every form rejected unauthorised users and accepted the same input from an authorised user', (t) => {
-  const guarded = new Set(readRecords('guarded'))
+  const guarded = new Set(readRunRecords('guarded'))
   const forms = Object.keys(addresses).filter((address) => address.startsWith('POST') && isReplayed(address))
   t.true(forms.length > 800)
   t.deepEqual(
@@ -20,7 +20,7 @@ test('during the test run, every form rejected unauthorised users and accepted t
 })
 
 test('for every correctable table, some test submitted one of its correction forms, and that form wrote to the table', (t) => {
-  const unproven = Object.entries(correctedBy).flatMap(([table, way]) => {
+  const unproven = Object.entries(correctionsByTable).flatMap(([table, way]) => {
     if (!Array.isArray(way)) return []
     const listed = new RegExp(`^(${way.join('|').replace(/:\w+/g, '[^/]+')})$`)
     return writes.some(({path, tables}) => tables.includes(table) && listed.test(path)) ? [] : table
@@ -29,7 +29,7 @@ test('for every correctable table, some test submitted one of its correction for
 })
 
 test('the forms that agencies use rejected the same role in another agency, and every listed exception is an existing route', (t) => {
-  const forms = [...new Set(readRecords('agency-guarded'))].filter((address) => address.startsWith('POST'))
+  const forms = [...new Set(readRunRecords('agency-guarded'))].filter((address) => address.startsWith('POST'))
   t.true(forms.length >= 80, `Only ${forms.length} forms were tried.`)
   const areas = [
     ...['accounts', 'agreements', 'appraisals', 'assignments', 'audits', 'compliance', 'damrongtham', 'decisions'],
@@ -41,7 +41,7 @@ test('the forms that agencies use rejected the same role in another agency, and 
     [],
   )
   t.deepEqual(
-    [...openAcrossAgencies, ...refusedByField].filter((address) => !addresses[address]),
+    [...routesOpenAcrossAgencies, ...routesRefusedByField].filter((address) => !addresses[address]),
     [],
   )
 })

@@ -8,10 +8,10 @@ import {join} from 'node:path'
 import {createInterface} from 'node:readline'
 import manifest from '../package.json' with {type: 'json'}
 import {isWindows, tempFolder} from './support/folder.ts'
-import {git, snapshotOf} from './support/git.ts'
+import {git, createGitSnapshot} from './support/git.ts'
 
 const root = join(import.meta.dirname, '..')
-const repository = snapshotOf(root)
+const repository = createGitSnapshot(root)
 const env = {PATH: process.env.PATH, MUKDA_NODE: process.execPath, NODE_DISABLE_COMPILE_CACHE: '1', PORT: '0'}
 
 /**

@@ -21,8 +21,8 @@ useLittleMemory()
 server.listen(0, '127.0.0.1', () => process.send?.({port: (server.address() as AddressInfo).port}))
 // Exits when the parent process has ended.
 process.on('disconnect', () => process.exit())
-process.on('message', (asked) => {
-  if (asked === 'memory') process.send?.({rss: process.memoryUsage.rss()})
-  else if (asked === 'processor') process.send?.(process.cpuUsage())
+process.on('message', (message) => {
+  if (message === 'memory') process.send?.({rss: process.memoryUsage.rss()})
+  else if (message === 'processor') process.send?.(process.cpuUsage())
   else process.exit(0)
 })

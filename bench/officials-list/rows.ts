@@ -1,18 +1,18 @@
 // Writes a register of invented officials into a database, of any size. The data are the same every time.
 import type {Kysely} from 'kysely'
 import type {Database} from '#core'
-import {insertRows} from '#modules/personnel/official/official-write.store.ts'
+import {insertOfficialRows} from '#modules/personnel/official/official-write.store.ts'
 import {writeBuckets} from '#modules/personnel/official/search/bucket.store.ts'
-import {bucketOf} from '#modules/personnel/official/search/bucket.ts'
+import {calculateOfficialBucket} from '#modules/personnel/official/search/bucket.ts'
 import type {OfficialTable, UnitTable} from '#modules/personnel/tables.ts'
 import {sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 import {searchText, sortKey} from '#thai'
-import {idOf, surnameBegins, surnameEnds, surnameMiddles} from '../invented.ts'
+import {syntheticId, surnameBegins, surnameEnds, surnameMiddles} from '../invented.ts'
 
 const unitCount = 51
 /** The three units whose people the reader may see. */
-const readersUnits = [8, 19, 37].map((at) => idOf('V', at))
+const readersUnits = [8, 19, 37].map((at) => syntheticId('V', at))
 
 /** Some hundred given names made of two parts, as most are, so that many begin alike. */
 const givenBegins = [
@@ -81,12 +81,12 @@ function random(seed: number) {
 
 const units = (): UnitTable[] =>
   Array.from({length: unitCount}, (_, at) => ({
-    id: idOf('V', at),
+    id: syntheticId('V', at),
     name: at === 0 ? 'จังหวัดมุกดาหาร' : `สำนักงาน${surnameBegins[at % 16]}${surnameEnds[(at * 7) % 16]}จังหวัดมุกดาหาร`,
     abbreviation: null,
-    parentId: at === 0 ? null : idOf('V', 0),
-    reportsToId: at === 0 ? null : idOf('V', 0),
-    provinceId: idOf('V', 0),
+    parentId: at === 0 ? null : syntheticId('V', 0),
+    reportsToId: at === 0 ? null : syntheticId('V', 0),
+    provinceId: syntheticId('V', 0),
     ministry: 'กระทรวงมหาดไทย',
     kind: at === 0 ? 'province' : 'agency',
     openedOn: null,
@@ -100,7 +100,7 @@ function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[
   const surname = of(surnameBegins) + of(surnameMiddles) + of(surnameEnds)
   const key = sortKey(firstName, surname)
   return {
-    id: idOf('0', at),
+    id: syntheticId('0', at),
     nationalIdSealed: 'A'.repeat(55),
     nationalIdIndex: at.toString(16).padStart(64, '0'),
     title: of(['นาย', 'นาง', 'นางสาว']),
@@ -108,7 +108,7 @@ function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[
     surname,
     sortKey: key,
     searchText: searchText(firstName, surname, positionTitle, String(at + 1)),
-    shelf: bucketOf(key),
+    shelf: calculateOfficialBucket(key),
     formerNames: null,
     sex: null,
     birthDate: '1980-05-17',
@@ -144,7 +144,7 @@ function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[
  * Fills an empty, migrated database.
  * @returns the session cookie of somebody who may read three units, or `readers` and the units below it
  */
-export async function fill(db: Kysely<Database>, count: number, readers = readersUnits): Promise<string> {
+export async function fillBenchRegister(db: Kysely<Database>, count: number, readers = readersUnits): Promise<string> {
   const now = new Date().toISOString()
   const of = random(257)
   const all = units()
@@ -156,15 +156,15 @@ export async function fill(db: Kysely<Database>, count: number, readers = reader
         const batch = Array.from({length: Math.min(500, count - start)}, (_, at) =>
           officialRow(start + at, of, unitIds, now),
         )
-        await insertRows(trx, batch)
+        await insertOfficialRows(trx, batch)
       }
       await writeBuckets({db: trx})
     })
-  return reader(db, now, readers)
+  return createReaderSession(db, now, readers)
 }
 
-async function reader(db: Kysely<Database>, now: string, readers: string[]): Promise<string> {
-  const accountId = idOf('A', 1)
+async function createReaderSession(db: Kysely<Database>, now: string, readers: string[]): Promise<string> {
+  const accountId = syntheticId('A', 1)
   await db
     .insertInto('account')
     .values({
@@ -181,7 +181,7 @@ async function reader(db: Kysely<Database>, now: string, readers: string[]): Pro
     })
     .execute()
   const grants = readers.map((scopeId, at) => ({
-    id: idOf('G', at),
+    id: syntheticId('G', at),
     accountId,
     role: 'hr-officer' as const,
     scopeKind: 'unit',

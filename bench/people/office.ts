@@ -24,21 +24,21 @@ const mix = demoPeople.flatMap(({account}) => Array<string>(shares[account] ?? 1
 const stride = 37
 
 /** The period of the user mix: users whose indexes differ by this number copy the same demo account. */
-export const kindsRepeat = mix.length
+export const userMixLength = mix.length
 
 /** Builds an ID that is the same in every run, so that planned URLs still find their records. */
 const idOf = (letter: string, nth: number) => `01${letter}${String(nth).padStart(23, '0')}`
 
-export type Person = {like: string; accountId: string; officialId: string; cookie: string}
+export type SimulatedUser = {like: string; accountId: string; officialId: string; cookie: string}
 
 /**
  * Adds simulated users. Each copies a demo account's roles and personnel file, or the ordinary official's file if that
  * account has none.
  */
-export async function addPeople({db, clock}: Pick<Deps, 'db' | 'clock'>, count: number): Promise<Person[]> {
+export async function addSimulatedUsers({db, clock}: Pick<Deps, 'db' | 'clock'>, count: number): Promise<SimulatedUser[]> {
   const accounts = new Map((await db.selectFrom('account').selectAll().execute()).map((row) => [row.accountName, row]))
   const grants = Map.groupBy(await db.selectFrom('roleGrant').selectAll().execute(), ({accountId}) => accountId)
-  const people: Person[] = []
+  const people: SimulatedUser[] = []
   for (let nth = 0; nth < count; nth++) {
     const like = mix[(nth * stride) % mix.length] ?? ''
     const account = accounts.get(like)

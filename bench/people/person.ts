@@ -4,14 +4,14 @@ import {buffer} from 'node:stream/consumers'
 import {setTimeout as pause} from 'node:timers/promises'
 import {gunzipSync} from 'node:zlib'
 import {newId} from '#lib'
-import type {Person} from './office.ts'
+import type {SimulatedUser} from './office.ts'
 
 /** One measured page request. `status` is 0 if there was no response; `at` is the time at which the request started. */
 export type Click = {page: string; status: number; ms: number; at: number}
 
 const arrivalMs = 10_000
 const thinkingMs = 10_000
-const patienceMs = 45_000
+const timeoutMs = 45_000
 const shareOfForms = 1 / 20
 
 /**
@@ -38,21 +38,21 @@ function randomFrom(seed: number): () => number {
   }
 }
 
-const pageOf = (path: string): string =>
+const toPagePattern = (path: string): string =>
   path
     .replace(/\?.*/, '')
     .replace(/[0-9A-Z]{26}/g, ':id')
     .replace(/(\/rules\/)[^/]+/, '$1:rule')
 
-export function browserOf(origin: string, person: Person) {
-  const agent = new Agent({keepAlive: true, timeout: patienceMs})
+export function createSimulatedBrowser(origin: string, person: SimulatedUser) {
+  const agent = new Agent({keepAlive: true, timeout: timeoutMs})
 
   /** Sends one request. `flash` holds the cookies that a redirect has set for its target page. */
   function send(path: string, body?: string, flash: string[] = []): Promise<IncomingMessage> {
     const cookie = [person.cookie, ...flash.map((each) => each.split(';')[0])].join('; ')
     const headers = {cookie, origin, accept: 'text/html', 'accept-encoding': 'gzip'}
     const form = {method: 'POST', headers: {...headers, 'content-type': 'application/x-www-form-urlencoded'}}
-    const options = {agent, headers, signal: AbortSignal.timeout(patienceMs), ...(body && form)}
+    const options = {agent, headers, signal: AbortSignal.timeout(timeoutMs), ...(body && form)}
     return new Promise((resolve, reject) =>
       request(new URL(path, origin), options, resolve).on('error', reject).end(body),
     )
@@ -63,7 +63,7 @@ export function browserOf(origin: string, person: Person) {
     const path = step.replaceAll('{official}', person.officialId).replaceAll('{account}', person.accountId)
     const fields = {submission: newId(), request: 'โปรดแก้ไขหมายเลขโทรศัพท์ในทะเบียนประวัติ'}
     const at = performance.now()
-    const ended = (status: number) => ({page: pageOf(path), status, ms: performance.now() - at, at})
+    const ended = (status: number) => ({page: toPagePattern(path), status, ms: performance.now() - at, at})
     try {
       let answer = await send(path, step === form ? String(new URLSearchParams(fields)) : undefined)
       while (answer.headers.location) {
@@ -84,9 +84,9 @@ export function browserOf(origin: string, person: Person) {
  * Plans the URLs that a user will open by following random links. The plan also works for other users with the same
  * roles. No form is submitted during planning.
  */
-export async function planWalk(origin: string, person: Person, seed: number, length: number): Promise<string[]> {
+export async function planWalk(origin: string, person: SimulatedUser, seed: number, length: number): Promise<string[]> {
   const random = randomFrom(seed)
-  using browser = browserOf(origin, person)
+  using browser = createSimulatedBrowser(origin, person)
   const walk: string[] = []
   for (let path = '/'; walk.length < length; ) {
     const links = linksOn((await browser.click(path)).html())
@@ -101,15 +101,15 @@ export async function planWalk(origin: string, person: Person, seed: number, len
  * Replays a planned sequence of URLs for `forMs`. Clicks are scheduled independently of response times, so a slow
  * version gets the same load as a fast one.
  */
-export async function work(
+export async function replayWalk(
   origin: string,
-  person: Person,
+  person: SimulatedUser,
   walk: string[],
   seed: number,
   forMs: number,
 ): Promise<Click[]> {
   const random = randomFrom(seed + 100_000)
-  using browser = browserOf(origin, person)
+  using browser = createSimulatedBrowser(origin, person)
   const begun = performance.now()
   const clicks: Click[] = []
   for (let due = random() * arrivalMs; due < forMs; due += random() * 2 * thinkingMs) {

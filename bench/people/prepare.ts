@@ -4,25 +4,25 @@
 import {copyFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {migrate, openDatabase} from '#core'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
-import {depsOn} from '../../test/support/app.ts'
-import {keys} from '../../test/support/example.ts'
-import {imageOf} from '../../test/support/example-image.ts'
+import {depsWithDatabase} from '../../test/support/app.ts'
+import {exampleImageKeys} from '../../test/support/example.ts'
+import {loadExampleImage} from '../../test/support/example-image.ts'
 import {copyOfficials} from '../copy-rows.ts'
 
 const [url = '', folder, officials] = process.argv.slice(2)
-if (officials) copyFileSync((await imageOf('example')).file, url.slice('sqlite:'.length))
-const deps = depsOn(openDatabase(url), {keys})
+if (officials) copyFileSync((await loadExampleImage('example')).file, url.slice('sqlite:'.length))
+const deps = depsWithDatabase(openDatabase(url), {keys: exampleImageKeys})
 await migrate(deps.db)
 if (officials) {
   const examples = await deps.db.selectFrom('official').select('id').execute()
   await copyOfficials(deps, Number(officials) - examples.length)
 }
 if (folder) {
-  const secret = Object.entries(keys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
+  const secret = Object.entries(exampleImageKeys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
   writeFileSync(join(folder, 'secret'), secret.join(''), {mode: 0o600})
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   for (const module of deps.modules) await module.start?.(deps)
   await runJobs(deps)
   for (const module of deps.modules) await module.stop?.(deps)

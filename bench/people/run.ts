@@ -2,19 +2,19 @@
 import {existsSync, readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
-import {load} from '../officials-list/load.ts'
-import {kindsRepeat} from './office.ts'
-import {browserOf, type Click, planWalk, work} from './person.ts'
-import {peakMegabytes, processorClock, withChildren} from './usage.ts'
-import {start, type Version} from './version.ts'
+import {generateLoad} from '../officials-list/load.ts'
+import {userMixLength} from './office.ts'
+import {createSimulatedBrowser, type Click, planWalk, replayWalk} from './person.ts'
+import {peakMegabytes, processorClock, pidWithChildren} from './usage.ts'
+import {startVersionServer, type Version} from './version.ts'
 
-export type Load = {count: number; walks: string[][]; seconds: number; onMariadb: boolean; byPage: boolean}
+export type LoadTestOptions = {count: number; walks: string[][]; seconds: number; onMariadb: boolean; byPage: boolean}
 export type Phase = {clicks: Click[]; processorMs: number}
 /**
  * The results of one run. `alone` holds extra clicks made one at a time, so that CPU time can be attributed to each
  * page.
  */
-export type Run = {first: Phase; steady: Phase; megabytes: number; alone: Click[]; listsPerSecond: number}
+export type LoadTestResult = {first: Phase; steady: Phase; megabytes: number; alone: Click[]; listsPerSecond: number}
 
 const afterStartMs = 5000
 const firstMs = 30_000
@@ -23,13 +23,13 @@ const walkLength = 14
 const list = `/personnel/officials?${new URLSearchParams({kind: 'ข้าราชการ', status: 'ปฏิบัติราชการ'})}`
 
 /** The maximum number of planned click sequences. Further users reuse the sequences of users with the same roles. */
-const maxWalks = 4 * kindsRepeat
+const maxWalks = 4 * userMixLength
 
-export async function walksOn(version: Version, people: number): Promise<string[][]> {
+export async function loadOrPlanWalks(version: Version, people: number): Promise<string[][]> {
   const count = Math.min(people, maxWalks)
   const file = join(version.office, `walks-${count}.json`)
   if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8'))
-  await using server = await start(version, count)
+  await using server = await startVersionServer(version, count)
   const walks: string[][] = []
   for (const [seed, person] of server.people.entries())
     walks.push(await planWalk(server.origin, person, seed, walkLength))
@@ -37,34 +37,34 @@ export async function walksOn(version: Version, people: number): Promise<string[
   return walks
 }
 
-export async function run(version: Version, {count, walks, seconds, onMariadb, byPage}: Load): Promise<Run> {
-  await using server = await start(version, count, onMariadb)
+export async function runLoadTest(version: Version, {count, walks, seconds, onMariadb, byPage}: LoadTestOptions): Promise<LoadTestResult> {
+  await using server = await startVersionServer(version, count, onMariadb)
   const {origin, people, pid, serverPid} = server
   const walkOf = (nth: number) => walks[nth % walks.length] ?? []
   await pause(afterStartMs)
-  const used = processorClock([...withChildren(pid), ...(serverPid ? [serverPid] : [])])
+  const used = processorClock([...pidWithChildren(pid), ...(serverPid ? [serverPid] : [])])
   const ticking = setInterval(used, 1000)
   const atStart = used()
   const steadyFrom = performance.now() + firstMs
   const [atSteady, byPerson] = await Promise.all([
     pause(firstMs).then(used),
-    Promise.all(people.map((person, nth) => work(origin, person, walkOf(nth), nth, seconds * 1000))),
+    Promise.all(people.map((person, nth) => replayWalk(origin, person, walkOf(nth), nth, seconds * 1000))),
   ])
   clearInterval(ticking)
   const clicks = byPerson.flat()
   const first = {clicks: clicks.filter(({at}) => at < steadyFrom), processorMs: atSteady - atStart}
   const steady = {clicks: clicks.filter(({at}) => at >= steadyFrom), processorMs: used() - atSteady}
-  const megabytes = peakMegabytes(withChildren(pid))
+  const megabytes = peakMegabytes(pidWithChildren(pid))
   const alone: Click[] = []
   for (const [nth, person] of byPage ? people.entries() : []) {
-    using browser = browserOf(origin, person)
+    using browser = createSimulatedBrowser(origin, person)
     for (const step of walkOf(nth).slice(-2)) {
       const before = used()
       alone.push({...(await browser.click(step)), ms: used() - before})
     }
   }
   const officers = people.flatMap(({like, cookie}) => (like === 'hr-officer' ? cookie : [])).slice(0, 16)
-  const lists = () => load(Number(new URL(origin).port), [list], officers, 3000)
+  const lists = () => generateLoad(Number(new URL(origin).port), [list], officers, 3000)
   // the first round warms the code up
   const {perSecond} = await lists().then(lists)
   return {first, steady, megabytes, alone, listsPerSecond: perSecond}

@@ -4,7 +4,7 @@ import {readdirSync, readFileSync} from 'node:fs'
 const sum = (values: number[]) => values.reduce((all, each) => all + each, 0)
 
 /** Reads a file under `/proc`. Returns an empty string for a thread or process that has just ended. */
-function told(path: string): string {
+function readProcFile(path: string): string {
   try {
     return readFileSync(`/proc/${path}`, 'utf8')
   } catch {
@@ -12,9 +12,9 @@ function told(path: string): string {
   }
 }
 
-export const withChildren = (pid: number): number[] => [
+export const pidWithChildren = (pid: number): number[] => [
   pid,
-  ...(told(`${pid}/task/${pid}/children`).match(/\d+/g) ?? []).map(Number),
+  ...(readProcFile(`${pid}/task/${pid}/children`).match(/\d+/g) ?? []).map(Number),
 ]
 
 /**
@@ -26,7 +26,7 @@ export function processorClock(pids: number[]): () => number {
   return () => {
     for (const pid of pids)
       for (const thread of readdirSync(`/proc/${pid}/task`)) {
-        const nanoseconds = Number.parseInt(told(`${pid}/task/${thread}/schedstat`), 10)
+        const nanoseconds = Number.parseInt(readProcFile(`${pid}/task/${thread}/schedstat`), 10)
         if (nanoseconds) byThread.set(thread, nanoseconds / 1e6)
       }
     return sum([...byThread.values()])
@@ -34,4 +34,4 @@ export function processorClock(pids: number[]): () => number {
 }
 
 export const peakMegabytes = (pids: number[]): number =>
-  sum(pids.map((pid) => Number(/VmHWM:\s*(\d+)/.exec(told(`${pid}/status`))?.[1]) / 1024))
+  sum(pids.map((pid) => Number(/VmHWM:\s*(\d+)/.exec(readProcFile(`${pid}/status`))?.[1]) / 1024))

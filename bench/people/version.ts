@@ -7,20 +7,20 @@ import * as fs from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {openDatabase} from '#core'
-import {clockOn} from '#lib'
+import {fixedDateClock} from '#lib'
 import {testDay} from '../../test/support/app.ts'
 import {git} from '../../test/support/git.ts'
-import {copyInto} from '../../test/support/servers/copy-into-server.ts'
+import {copyFileIntoServer} from '../../test/support/servers/copy-into-server.ts'
 import {privateServer} from '../../test/support/servers/mariadb.ts'
 import {updateStatistics} from '../copy-rows.ts'
-import {startFlagsOf} from '../ratio.ts'
-import {addPeople} from './office.ts'
+import {readStartFlags} from '../ratio.ts'
+import {addSimulatedUsers} from './office.ts'
 
 /** A version to measure. `tree` is its source folder; `office` is a data folder that is copied for every run. */
 export type Version = {name: string; tree: string; office: string}
 
 const root = join(import.meta.dirname, '..', '..')
-const shared = ['copy-rows.ts', 'people/prepare.ts', 'people/server.ts', 'people/office.ts', 'people/person.ts']
+const sharedBenchFiles = ['copy-rows.ts', 'people/prepare.ts', 'people/server.ts', 'people/office.ts', 'people/person.ts']
 
 const urlIn = (folder: string) => `sqlite:${join(folder, 'mukda.db')}`
 
@@ -29,7 +29,7 @@ const prepare = (cwd: string, ...args: string[]) =>
 
 export function committedVersion(name: string, officials: string): Version {
   const commit = git(root, 'rev-parse', '--verify', '--end-of-options', `${name}^{commit}`).trim()
-  const sources = shared.map((file) => fs.readFileSync(join(root, 'bench', file), 'utf8'))
+  const sources = sharedBenchFiles.map((file) => fs.readFileSync(join(root, 'bench', file), 'utf8'))
   const tree = join(tmpdir(), 'mukda-people', commit)
   const office = join(tree, `office-${officials}-${hash('md5', sources.join())}`)
   if (!fs.existsSync(join(tree, 'node_modules'))) {
@@ -38,7 +38,7 @@ export function committedVersion(name: string, officials: string): Version {
     execFileSync('tar', ['-xf', 'source.tar'], {cwd: tree})
     execFileSync('npm', ['ci'], {cwd: tree})
   }
-  for (const file of shared) fs.cpSync(join(root, 'bench', file), join(tree, 'bench', file))
+  for (const file of sharedBenchFiles) fs.cpSync(join(root, 'bench', file), join(tree, 'bench', file))
   if (!fs.existsSync(office)) {
     const unfinished = fs.mkdtempSync(`${office}-`)
     prepare(tree, urlIn(unfinished), unfinished, officials)
@@ -57,39 +57,39 @@ export function workingVersion(office: string, officials: string, earlier?: Vers
   return {name: 'working tree', tree: root, office}
 }
 
-async function moveTo(address: string, tree: string, folder: string): Promise<string> {
+async function copyToServer(address: string, tree: string, folder: string): Promise<string> {
   const url = `${address}/people`
   await using admin = openDatabase(`${address}/mysql`)
   await admin.schema.createSchema('people').execute()
   prepare(tree, url)
-  await copyInto(url, join(folder, 'mukda.db'))
+  await copyFileIntoServer(url, join(folder, 'mukda.db'))
   await using db = openDatabase(url)
   await updateStatistics(db, ...(await db.introspection.getTables()).map(({name}) => name))
   return url
 }
 
 /** Reads the `MALLOC_ARENA_MAX` setting from a version's `bin/mukda.js`, if it has one. */
-const allocatorOf = (tree: string) => ({
+const readAllocatorEnv = (tree: string) => ({
   MALLOC_ARENA_MAX: /MALLOC_ARENA_MAX: '(\d+)'/.exec(fs.readFileSync(join(tree, 'bin', 'mukda.js'), 'utf8'))?.[1],
 })
 
 /** Starts the server, with one process unless `PROCESSES` says otherwise and the database allows it. */
-export async function start({tree, office}: Version, count: number, onMariadb = false) {
+export async function startVersionServer({tree, office}: Version, count: number, onMariadb = false) {
   await using started = new AsyncDisposableStack()
   const folder = started.use(fs.mkdtempDisposableSync(join(tmpdir(), 'mukda-people-'))).path
   fs.cpSync(office, folder, {recursive: true})
   const db = openDatabase(urlIn(folder))
-  const people = await db.transaction().execute((writer) => addPeople({db: writer, clock: clockOn(testDay)}, count))
+  const people = await db.transaction().execute((writer) => addSimulatedUsers({db: writer, clock: fixedDateClock(testDay)}, count))
   await db.destroy()
   const server = onMariadb ? started.adopt(await privateServer(), ({stop}) => stop()) : null
-  const url = server ? await moveTo(server.address, tree, folder) : urlIn(folder)
+  const url = server ? await copyToServer(server.address, tree, folder) : urlIn(folder)
   const settings = {DATA_DIR: folder, DATABASE_URL: url, PORT: '0', LOG_LEVEL: 'warn', LIBREOFFICE: 'off'}
   const program = spawn(
     process.execPath,
-    [...startFlagsOf(tree), ...process.execArgv, 'bench/people/server.ts', testDay],
+    [...readStartFlags(tree), ...process.execArgv, 'bench/people/server.ts', testDay],
     {
       cwd: tree,
-      env: {...allocatorOf(tree), ...process.env, ...settings, PROCESSES: (onMariadb && process.env.PROCESSES) || '1'},
+      env: {...readAllocatorEnv(tree), ...process.env, ...settings, PROCESSES: (onMariadb && process.env.PROCESSES) || '1'},
       stdio: ['ignore', 'pipe', 'inherit'],
     },
   )

@@ -1,31 +1,31 @@
 // Builds abilities from the modules that the office has enabled. Abilities are cached between requests, so this adds no
 // query to a page.
-import {type DefineAbilities, type Deps, limitModules, type Module} from '#core'
-import {abilitiesOver} from '#services/accounts'
+import {type DefineAbilities, type Deps, rememberEnabledModules, type Module} from '#core'
+import {createAbilityBuilder} from '#services/accounts'
 
 /**
  * Creates the function that builds a user's ability. A disabled module grants no permissions, so its records appear
  * nowhere, but its prohibitions still apply.
  */
-export function abilitiesInUse(deps: Pick<Deps, 'db' | 'clock' | 'modules' | 'modulesOff'>): Deps['abilityOf'] {
+export function createEnabledModuleAbilities(deps: Pick<Deps, 'db' | 'clock' | 'modules' | 'modulesOff'>): Deps['abilityOf'] {
   const builders = new Map<string, Deps['abilityOf']>()
   return async (actor, db = deps.db) => {
     const off = await deps.modulesOff(db)
     const isOn = ({name}: Module) => !off.includes(name)
     const build = builders.getOrInsertComputed(off.join(), () =>
-      abilitiesOver(
-        deps.modules.map((module) => (isOn(module) ? module : allowingNothing(module))),
+      createAbilityBuilder(
+        deps.modules.map((module) => (isOn(module) ? module : withoutGrants(module))),
         deps,
       ),
     )
     const ability = await build(actor, db)
     const modules = off.length > 0 ? deps.modules.filter(isOn) : null
-    limitModules(ability, modules ? {modules} : deps)
+    rememberEnabledModules(ability, modules ? {modules} : deps)
     return ability
   }
 }
 
-function allowingNothing({abilities, records = {}, ...module}: Module): Module {
+function withoutGrants({abilities, records = {}, ...module}: Module): Module {
   const parts = [abilities, ...Object.values(records).map((kind) => kind.abilities)]
   const onlyForbids: DefineAbilities = (define) => {
     for (const part of parts) part?.({...define, allow: () => {}})

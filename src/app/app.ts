@@ -1,32 +1,32 @@
 import Koa from 'koa'
-import {asReadingRequest, type Deps, isClusterSilent} from '#core'
-import {noteRequests} from '#modules/privacy'
-import {authenticate, signedIn} from '#services/accounts'
-import {bearer} from '#services/api'
+import {runReadOnlyRequest, type Deps, isClusterSilent} from '#core'
+import {trafficLogMiddleware} from '#modules/privacy'
+import {authenticate, requireSignIn} from '#services/accounts'
+import {bearerTokenMiddleware} from '#services/api'
 import {refuseWhileRestoring} from '#services/backup'
 import {fileLimitMiddleware} from '#services/files'
-import {metrics} from '#services/health'
+import {lazyMetricsMiddleware} from '#services/health'
 import {
-  assets,
-  begin,
-  body,
-  compress,
+  assetsMiddleware,
+  requestStateMiddleware,
+  bodyMiddleware,
+  compressionMiddleware,
   countRequests,
-  failures,
-  health,
+  errorMiddleware,
+  healthMiddleware,
   localhostOnly,
-  logged,
+  requestLogMiddleware,
   type Middleware,
-  pages,
-  portals,
-  publicRoutesOf,
-  type State,
-  sameOrigin,
+  pagesMiddleware,
+  portalsMiddleware,
+  buildPublicRouter,
+  type RequestState,
+  requireSameOrigin,
   securityHeaders,
   shedLoad,
   uploadMegabytes,
 } from '#web'
-import {hideEmptyInboxes, showCounts} from './task-counts.ts'
+import {hideEmptyInboxes, navCountsMiddleware} from './task-counts.ts'
 
 type Options = {shedsLoad?: boolean; watchesRestore?: boolean; countsTasks?: boolean; distribute?: Middleware}
 
@@ -41,36 +41,36 @@ type Options = {shedsLoad?: boolean; watchesRestore?: boolean; countsTasks?: boo
 export function createApp(
   deps: Deps,
   {shedsLoad = false, watchesRestore = true, countsTasks = true, distribute}: Options = {},
-): Koa<State> {
-  const app = new Koa<State>()
-  app.use(health(deps))
-  if (deps.config.metricsToken) app.use(metrics(deps, deps.config.metricsToken))
+): Koa<RequestState> {
+  const app = new Koa<RequestState>()
+  app.use(healthMiddleware(deps))
+  if (deps.config.metricsToken) app.use(lazyMetricsMiddleware(deps, deps.config.metricsToken))
   app.use(countRequests())
-  app.use(begin(deps.config))
+  app.use(requestStateMiddleware(deps.config))
   if (distribute) app.use(distribute)
-  app.use(logged(deps))
+  app.use(requestLogMiddleware(deps))
   app.use(securityHeaders(deps.config))
-  app.use(assets())
-  app.use(compress())
-  app.use(failures(deps))
+  app.use(assetsMiddleware())
+  app.use(compressionMiddleware())
+  app.use(errorMiddleware(deps))
   if (deps.config.demo) app.use(localhostOnly())
   if (watchesRestore) app.use(refuseWhileRestoring(deps))
   // This runs before authentication, so that the traffic log also includes requests that are rejected immediately.
-  app.use(noteRequests(deps))
+  app.use(trafficLogMiddleware(deps))
   if (shedsLoad) app.use(shedLoad(undefined, () => isClusterSilent(deps.db)))
-  app.use(bearer(deps))
-  app.use(sameOrigin(deps.config))
-  app.use(portals(deps, fileLimitMiddleware(deps)))
+  app.use(bearerTokenMiddleware(deps))
+  app.use(requireSameOrigin(deps.config))
+  app.use(portalsMiddleware(deps, fileLimitMiddleware(deps)))
   app.use(authenticate(deps))
   // This runs after the session is loaded, so that the read cache is never older than the user's permissions.
-  app.use((ctx, next) => (ctx.method === 'GET' ? asReadingRequest(next) : next()))
-  app.use(body({fileMegabytes: uploadMegabytes}))
-  if (countsTasks) app.use(showCounts(deps)).use(hideEmptyInboxes(deps))
+  app.use((ctx, next) => (ctx.method === 'GET' ? runReadOnlyRequest(next) : next()))
+  app.use(bodyMiddleware({fileMegabytes: uploadMegabytes}))
+  if (countsTasks) app.use(navCountsMiddleware(deps)).use(hideEmptyInboxes(deps))
   for (const {middleware: passes} of deps.modules) if (passes) app.use(passes(deps))
-  app.use(publicRoutesOf(deps).routes() as Koa.Middleware<State>)
-  app.use(signedIn())
+  app.use(buildPublicRouter(deps).routes() as Koa.Middleware<RequestState>)
+  app.use(requireSignIn())
   app.use(fileLimitMiddleware(deps))
-  app.use(pages(deps))
+  app.use(pagesMiddleware(deps))
   app.on('error', (err) => deps.log.error({err}))
   return app
 }

@@ -15,7 +15,7 @@ const programFolders = ['src', 'migrations', 'rules', 'views']
  * Hashes the date and all program files under `root`, which is a checkout or a package's `dist`. The hash identifies a
  * prepared demo.
  */
-export function fingerprintOf(root: string, day: string): string {
+export function calculateDemoFingerprint(root: string, day: string): string {
   const files = programFolders
     .flatMap((folder) => readdirSync(join(root, folder), {recursive: true, withFileTypes: true}))
     .filter((entry) => entry.isFile())
@@ -26,7 +26,7 @@ export function fingerprintOf(root: string, day: string): string {
   return hash.digest('hex').slice(0, 16)
 }
 
-type Write = (folder: string) => Promise<void>
+type FolderWriter = (folder: string) => Promise<void>
 
 /** How often a move or removal is retried. On Windows, a virus scanner briefly locks new files. */
 const maxRetries = 10
@@ -35,7 +35,7 @@ const maxRetries = 10
  * Removes a file or folder recursively. Avoids `rmSync`, which in some versions of Node.js 24 fails on Windows for
  * paths with Thai characters.
  */
-export const remove = (path: string) => rm(path, {recursive: true, force: true, maxRetries})
+export const removeRecursively = (path: string) => rm(path, {recursive: true, force: true, maxRetries})
 
 async function rename(from: string, to: string): Promise<void> {
   for (let retries = 0; ; retries += 1) {
@@ -51,25 +51,25 @@ async function rename(from: string, to: string): Promise<void> {
 /**
  * Creates the folder's content with `write`, unless the folder already has a database. `write` must close its files.
  */
-export async function writeOnce(folder: string, write: Write): Promise<void> {
+export async function prepareFolderOnce(folder: string, write: FolderWriter): Promise<void> {
   if (existsSync(join(folder, 'mukda.db'))) return
   const parent = dirname(folder)
   const prefix = `${basename(folder)}-unfinished-`
   mkdirSync(parent, {recursive: true})
-  for (const name of readdirSync(parent)) if (name.startsWith(prefix)) await remove(join(parent, name))
+  for (const name of readdirSync(parent)) if (name.startsWith(prefix)) await removeRecursively(join(parent, name))
   // Write to a temporary folder and rename it when complete, so that an interrupted preparation is never used.
   const unfinished = mkdtempSync(join(parent, prefix))
   await write(unfinished)
-  await remove(folder)
+  await removeRecursively(folder)
   await rename(unfinished, folder)
 }
 
 /** Replaces the database and secret in `dataDir` by prepared ones. `write` runs only for a new fingerprint. */
-export async function startAfresh(dataDir: string, fingerprint: string, write: Write): Promise<void> {
+export async function resetDemoData(dataDir: string, fingerprint: string, write: FolderWriter): Promise<void> {
   const copies = join(dataDir, 'prepared')
   const copy = join(copies, fingerprint)
-  if (!existsSync(copy)) await remove(copies)
-  await writeOnce(copy, write)
-  for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret']) await remove(join(dataDir, file))
+  if (!existsSync(copy)) await removeRecursively(copies)
+  await prepareFolderOnce(copy, write)
+  for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret']) await removeRecursively(join(dataDir, file))
   for (const file of readdirSync(copy)) copyFileSync(join(copy, file), join(dataDir, file))
 }

@@ -6,9 +6,9 @@ import {parseArgs} from 'node:util'
 import {Worker} from 'node:worker_threads'
 import {type Config, ConfigError, type Deps, readConfig} from '#core'
 import {systemClock} from '#lib'
-import {fingerprintOf, remove, startAfresh, writeOnce} from './demo-copy.ts'
-import {listen, urlOf} from './listen.ts'
-import {type Progress, preparingApp} from './preparing.routes.ts'
+import {calculateDemoFingerprint, removeRecursively, resetDemoData, prepareFolderOnce} from './demo-copy.ts'
+import {startHttpServer, getServerUrl} from './listen.ts'
+import {type DemoProgress, createDemoProgressApp} from './preparing.routes.ts'
 import {loadEnvironment, runOrExit} from './start.ts'
 
 /** The date that the demo treats as today, unless `TODAY` overrides it. It falls in fiscal year 2570. */
@@ -29,7 +29,7 @@ const {values: options} = parseArgs({options: {dev: {type: 'boolean'}, lang: {ty
 /** True when started by `npm run dev`, which keeps its data between starts. */
 const isDev = options.dev === true
 
-let progress: Progress = {step: 'database', percent: 0}
+let progress: DemoProgress = {step: 'database', percent: 0}
 
 await runOrExit(start, {showsStack: isDev})
 if (isDev) {
@@ -50,19 +50,19 @@ async function start(): Promise<void> {
   const config = configIn(join(input.DATA_DIR || 'data', folderName))
   const today = config.today ?? systemClock().today()
   process.umask(0o077)
-  const server = await listen(config, preparingApp(config, () => progress).callback())
+  const server = await startHttpServer(config, createDemoProgressApp(config, () => progress).callback())
   const write = (folder: string) => {
     process.stdout.write('Mukda: preparing the example province. Later starts skip this.\n')
     // Write to standard error, because scripts take the first URL on standard output as the sign that the demo is
     // ready.
-    process.stderr.write(`You can open ${urlOf(config, server)} already.\n`)
+    process.stderr.write(`You can open ${getServerUrl(config, server)} already.\n`)
     return writeProvince(configIn(folder), today)
   }
-  if (isDev) await writeOnce(config.dataDir, write)
-  else await startAfresh(config.dataDir, fingerprintOf(join(import.meta.dirname, '..', '..'), today), write)
+  if (isDev) await prepareFolderOnce(config.dataDir, write)
+  else await resetDemoData(config.dataDir, calculateDemoFingerprint(join(import.meta.dirname, '..', '..'), today), write)
   progress = {step: 'opening', percent: 100}
   const {serve} = await import('./serve.ts')
-  const url = await serve(config, {listening: server, beforeJobs: catchUp})
+  const url = await serve(config, {listening: server, beforeJobs: catchUpNightlyJobs})
   process.stdout.write(`\nOpen ${url} and choose who you are.\n`)
 }
 
@@ -78,7 +78,7 @@ async function writeProvince(config: Config, today: string): Promise<void> {
   process.stderr.write(
     `The example cannot be written as of ${today} (${failure.message}). Taking that of ${fallback}.\n`,
   )
-  await remove(config.dataDir)
+  await removeRecursively(config.dataDir)
   return writeProvince(config, fallback)
 }
 
@@ -104,12 +104,12 @@ function runWorker(config: Config): Promise<Error | undefined> {
  * Runs the nightly jobs if `TODAY` has changed. They are scheduled by the real clock, so they would otherwise not run
  * for the new date.
  */
-async function catchUp(deps: Deps): Promise<void> {
+async function catchUpNightlyJobs(deps: Deps): Promise<void> {
   const file = join(deps.config.dataDir, dayFile)
   const today = deps.clock.today()
   if (readFileSync(file, 'utf8') === today) return
-  const {planNightNow} = await import('#services/jobs')
-  await planNightNow(deps)
+  const {scheduleNightlyJobsNow} = await import('#services/jobs')
+  await scheduleNightlyJobsNow(deps)
   writeFileSync(file, today)
   process.stdout.write(`The day is now ${today}: the nightly jobs are catching up.\n`)
 }

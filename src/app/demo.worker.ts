@@ -1,17 +1,17 @@
 // Generates the example province in a worker thread, so that the progress page stays responsive.
 import {parentPort, workerData} from 'node:worker_threads'
 import {type Config, connectUnsynced, openDatabase} from '#core'
-import {giveAddresses, writeExample} from '#example'
+import {seedEmailAddresses, writeExample} from '#example'
 import {createDeps} from './deps.ts'
 import {modules} from './modules.ts'
-import {prepare} from './prepare.ts'
+import {prepareDatabase} from './prepare.ts'
 
 const config: Config = workerData
 const deps = createDeps(config, modules, {db: openDatabase(config.databaseUrl, connectUnsynced)})
 try {
-  await prepare(deps)
+  await prepareDatabase(deps)
   await writeExample(deps, (step, at, of) => parentPort?.postMessage({step, at, of}))
-  await giveAddresses(deps)
+  await seedEmailAddresses(deps)
 } finally {
   await deps.db.destroy()
 }

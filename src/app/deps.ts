@@ -1,9 +1,9 @@
 import {pino, stdSerializers} from 'pino'
 import {type Config, type Deps, type Module, openDatabase, type Reader} from '#core'
-import {type Clock, clockOn, readKeys, systemClock} from '#lib'
-import {modulesOff} from '#services/settings'
+import {type Clock, fixedDateClock, readKeys, systemClock} from '#lib'
+import {listDisabledModules} from '#services/settings'
 import {createRenderer} from '#web'
-import {abilitiesInUse} from './abilities.ts'
+import {createEnabledModuleAbilities} from './abilities.ts'
 
 /** Opens the database and creates the other dependencies. Close them with `deps.db.destroy()`. */
 export function createDeps(
@@ -12,8 +12,8 @@ export function createDeps(
   own: Partial<Pick<Deps, 'db' | 'keys' | 'log'>> & {clock?: Clock} = {},
 ): Deps {
   const db = own.db ?? openDatabase(config.databaseUrl)
-  const clock = own.clock ?? (config.today ? clockOn(config.today) : systemClock())
-  const base = {db, clock, modules, modulesOff: (reader: Reader = db) => modulesOff(reader, clock.today())}
+  const clock = own.clock ?? (config.today ? fixedDateClock(config.today) : systemClock())
+  const base = {db, clock, modules, modulesOff: (reader: Reader = db) => listDisabledModules(reader, clock.today())}
   const deps: Deps = {
     config,
     ...base,
@@ -22,7 +22,7 @@ export function createDeps(
     render: createRenderer(),
     listeners: [],
     officeLaw: {changes: [], today: clock.today()},
-    abilityOf: abilitiesInUse(base),
+    abilityOf: createEnabledModuleAbilities(base),
   }
   for (const {listeners = []} of modules)
     deps.listeners.push(...(typeof listeners === 'function' ? listeners(deps) : listeners))
@@ -31,6 +31,6 @@ export function createDeps(
 
 /** Serialises an error without its SQL statement and values, so that names and ids are not logged. */
 function withoutStatement(error: Error) {
-  const {sql: _sql, sqlMessage: _message, ...told} = stdSerializers.err(error) as unknown as Record<string, unknown>
-  return told
+  const {sql: _sql, sqlMessage: _message, ...serialised} = stdSerializers.err(error) as unknown as Record<string, unknown>
+  return serialised
 }

@@ -1,25 +1,25 @@
 // The cards that the Today page had before it became a single queue. They remain in its JSON for API compatibility.
 
 import type {Message} from '#lib'
-import type {BriefingNews} from '#services/briefing'
-import {type openFirstSteps, type Task, toDo, waits} from '#services/tasks'
+import type {BriefingContribution} from '#services/briefing'
+import {type listIncompleteFirstSteps, type Task, filterActionableTasks, isTaskPending} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, formatNumber, weekdayOf} from '#thai'
-import {entryAt, type NavEntry} from '#web'
+import {findNavEntry, type NavEntry} from '#web'
 import type {TodayReader} from './today.page.ts'
 
 /** How many rows of each card are in `rows`; the others are in `more`. */
-const most = {toSign: 5, first: 5, queues: 8, coming: 5, figures: 4}
+const maxCardRows = {toSign: 5, first: 5, queues: 8, coming: 5, figures: 4}
 
 const weeksShown = 4
 
-type Found = {
+type CardData = {
   tasks: readonly Task[]
-  toSign: BriefingNews | null
+  toSign: BriefingContribution | null
   entries: readonly NavEntry[]
-  firstSteps: Awaited<ReturnType<typeof openFirstSteps>>
+  firstSteps: Awaited<ReturnType<typeof listIncompleteFirstSteps>>
 }
 
-const folded = <T>(rows: T[], shown: number) => ({
+const splitVisibleRows = <T>(rows: T[], shown: number) => ({
   rows: rows.slice(0, shown),
   more: rows.slice(shown),
   moreCount: Math.max(0, rows.length - shown),
@@ -32,13 +32,13 @@ const rank = ({dueOn, tone, cameOn}: Task) => dueOn ?? `${tone === 'breached' ? 
 
 const namedFirst = (one: Task, other: Task) => Number(one.count !== undefined) - Number(other.count !== undefined)
 
-export function releasedCards(found: Found, reader: TodayReader) {
+export function buildLegacyHomeCards(found: CardData, reader: TodayReader) {
   const {today, lang, t} = reader
   const {toSign, entries, firstSteps} = found
   const running = found.tasks.filter(({isRunning}) => isRunning)
   const tasks = found.tasks.filter(({isRunning}) => !isRunning)
   const text = ({key, values}: Message) => t(key, values)
-  const placeOf = (href: string) => entryAt(href.replace(/[?#].*/, ''), entries)?.label
+  const placeOf = (href: string) => findNavEntry(href.replace(/[?#].*/, ''), entries)?.label
   const rowOf = ({label, about, href, count}: Task) => {
     const place = placeOf(href)
     const note = about ? text(about) : place ? t(place) : null
@@ -49,7 +49,7 @@ export function releasedCards(found: Found, reader: TodayReader) {
   // Setup tasks stay in the list although they repeat first steps, because the released API includes them.
   const repeatsStep = ({href, count, dueOn, about}: Task) =>
     count === undefined && !dueOn && openSteps.includes(href) && about?.key !== 'health.first.about'
-  const all = toDo(tasks)
+  const all = filterActionableTasks(tasks)
     .filter((task) => task.href !== toSign?.href && !repeatsStep(task))
     .sort((one, other) => rank(one).localeCompare(rank(other)) || namedFirst(one, other))
   const first = all.flatMap((each) => {
@@ -67,15 +67,15 @@ export function releasedCards(found: Found, reader: TodayReader) {
     const note = [row.note, since ?? due].filter(Boolean).join(' · ')
     return {...row, note, count: row.count ?? '1', tone: each.tone === 'breached' ? 'danger' : 'neutral'}
   })
-  const dated = [...all.filter((each) => !isQueued(each)), ...tasks.filter((task) => !waits(task))]
+  const dated = [...all.filter((each) => !isQueued(each)), ...tasks.filter((task) => !isTaskPending(task))]
     .flatMap((each) => (each.dueOn && each.dueOn >= today ? [{...each, dueOn: each.dueOn}] : []))
-    .filter((each) => each.dueOn > today || !waits(each))
+    .filter((each) => each.dueOn > today || !isTaskPending(each))
     .sort((one, other) => one.dueOn.localeCompare(other.dueOn))
   const coming = dated.map((each) => {
     const [dayOfMonth, month] = formatDay(each.dueOn, lang, 'short').split(' ')
     return {...rowOf(each), on: each.dueOn, dayOfMonth, month}
   })
-  const others = tasks.filter((task) => !waits(task) && !task.dueOn)
+  const others = tasks.filter((task) => !isTaskPending(task) && !task.dueOn)
   const figures = others.flatMap((task) => (task.count === undefined ? [] : [rowOf(task)]))
   const waiting = queues.length + (toSign?.count ?? 0)
 
@@ -89,15 +89,15 @@ export function releasedCards(found: Found, reader: TodayReader) {
       count: toSign.count,
       href: toSign.href,
       rows: toSign.lines
-        .slice(0, most.toSign)
+        .slice(0, maxCardRows.toSign)
         .map((row) => ({label: text(row.text), note: text(row.note), href: row.href})),
     },
-    first: folded(first, most.first),
-    queues: folded(queues, most.queues),
-    coming: folded(coming, most.coming),
+    first: splitVisibleRows(first, maxCardRows.first),
+    queues: splitVisibleRows(queues, maxCardRows.queues),
+    coming: splitVisibleRows(coming, maxCardRows.coming),
     isIdle: running.length + first.length + waiting + firstSteps.length === 0,
-    weeks: weeksFrom(new Set(dated.map(({dueOn}) => dueOn)), reader),
-    figures: folded(figures, most.figures),
+    weeks: buildWeeksCalendar(new Set(dated.map(({dueOn}) => dueOn)), reader),
+    figures: splitVisibleRows(figures, maxCardRows.figures),
     notes: [...tasks.filter(({isReminder}) => isReminder), ...others.filter(({count}) => count === undefined)].map(
       rowOf,
     ),
@@ -105,7 +105,7 @@ export function releasedCards(found: Found, reader: TodayReader) {
 }
 
 /** Builds a calendar of this week and the following weeks, starting on Sunday. */
-function weeksFrom(marked: ReadonlySet<Day>, {today, t}: TodayReader) {
+function buildWeeksCalendar(marked: ReadonlySet<Day>, {today, t}: TodayReader) {
   const sunday = addDays(today, -weekdayOf(today))
   return {
     weekdays: t('home.weekdays').split(' '),

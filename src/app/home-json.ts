@@ -1,12 +1,12 @@
 // Fields that remain in the home page's JSON for API compatibility, although the Today page does not show them.
 
-import {type Actor, type Deps, type Grant, modulesFor, recordKinds, type Translate} from '#core'
-import {agencyOf} from '#modules/personnel'
+import {type Actor, type Deps, type Grant, listEnabledModules, recordKinds, type Translate} from '#core'
+import {findCallerAgencyName} from '#modules/personnel'
 import {readSetting} from '#services/settings'
-import {type Task, waits} from '#services/tasks'
+import {type Task, isTaskPending} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, type Lang} from '#thai'
-import {type Ctx, entriesFor, groupIcons, translatorFor} from '#web'
-import {dayText} from './today.page.ts'
+import {type Ctx, listNavEntries, groupIcons, translatorFor} from '#web'
+import {formatDateWithWeekday} from './today.page.ts'
 
 /** How many upcoming days get their own heading. Tasks due later go into one collapsed group. */
 const daysAhead = 14
@@ -18,20 +18,20 @@ const awaitsLabels = /\.tile\b|^(minutes\.remarkTile|personnel\.first|health)\b/
 
 const isInAwaits = ({count, label}: Task) => count !== undefined || awaitsLabels.test(label.key)
 
-export async function fieldsForPrograms(ctx: Ctx, deps: Deps, tasks: readonly Task[]) {
+export async function buildLegacyHomeFields(ctx: Ctx, deps: Deps, tasks: readonly Task[]) {
   const {lang, caller} = ctx.state
   const t = translatorFor(ctx)
   const today = deps.clock.today()
   const [panels, office, roles, agency] = await Promise.all([
-    Promise.all(modulesFor(deps, caller).map((module) => module.firstPage?.(deps, caller, lang) ?? [])),
+    Promise.all(listEnabledModules(deps, caller).map((module) => module.firstPage?.(deps, caller, lang) ?? [])),
     readSetting(deps.db, 'office.name', today),
-    rolesOf(deps, caller.actor, lang),
-    agencyOf(deps, caller),
+    loadRolesWithScopes(deps, caller.actor, lang),
+    findCallerAgencyName(deps, caller),
   ])
   const textOf = ({label}: Task) => t(label.key, label.values)
   const noteOf = ({about, dueOn}: Task) =>
     [about && t(about.key, about.values), dueOn && formatDay(dueOn, lang, 'long')].filter(Boolean).join(' · ') || null
-  const waiting = tasks.filter(waits)
+  const waiting = tasks.filter(isTaskPending)
   const awaits = waiting.filter(isInAwaits).map((task) => ({
     label: textOf(task),
     note: task.count === undefined ? noteOf(task) : t('home.count', {count: task.count}),
@@ -39,9 +39,9 @@ export async function fieldsForPrograms(ctx: Ctx, deps: Deps, tasks: readonly Ta
     href: task.href,
     tone: tones[task.tone ?? 'due'],
   }))
-  const others = tasks.filter((task) => !waits(task))
+  const others = tasks.filter((task) => !isTaskPending(task))
   const single = waiting.filter((task) => !isInAwaits(task))
-  const days = single.length > 0 ? byDay(single, awaits, today, lang, t) : []
+  const days = single.length > 0 ? groupTasksByDate(single, awaits, today, lang, t) : []
   return {
     office: agency ?? office,
     roles: roles.map(({role, place}) => ({role: t(role), place})),
@@ -58,7 +58,7 @@ export async function fieldsForPrograms(ctx: Ctx, deps: Deps, tasks: readonly Ta
         tone: tones[task.tone ?? 'due'],
       })),
     links: [
-      ...entriesFor(deps, caller)
+      ...listNavEntries(deps, caller)
         .filter(({href}) => href !== '/')
         .map(({label, href, group}) => ({label: t(label), href, icon: groupIcons[group]})),
       ...others
@@ -81,10 +81,10 @@ const ownLinks = [
   {label: 'layout.account', href: '/account', icon: 'user'},
 ]
 
-type RoleHeld = {role: string; place: string | null}
+type RoleWithScope = {role: string; place: string | null}
 
 /** The actor's roles today, each with the name of its scope, which the module that owns that kind of scope gives. */
-async function rolesOf(deps: Deps, {grants}: Actor, lang: Lang): Promise<RoleHeld[]> {
+async function loadRolesWithScopes(deps: Deps, {grants}: Actor, lang: Lang): Promise<RoleWithScope[]> {
   const places = new Map<string, string>()
   for (const kind of new Set(grants.map((grant) => grant.scopeKind))) {
     const ids = grants.flatMap((grant) => (grant.scopeKind === kind && grant.scopeId ? [grant.scopeId] : []))
@@ -109,7 +109,7 @@ const tones = {neutral: 'neutral', due: 'attention', breached: 'danger', info: '
  * Groups in this order: today, with breaches and undated tasks that have arrived; overdue, the oldest first; the rest
  * of `awaits`; the coming days; later; undated. Every task is in exactly one group.
  */
-function byDay(tasks: readonly Task[], awaits: readonly Item[], today: Day, lang: Lang, t: Translate) {
+function groupTasksByDate(tasks: readonly Task[], awaits: readonly Item[], today: Day, lang: Lang, t: Translate) {
   const dayOf = ({dueOn, cameOn}: Task) => dueOn ?? cameOn ?? ''
   const sorted = tasks.toSorted((one, other) => dayOf(one).localeCompare(dayOf(other)))
   const last = addDays(today, daysAhead)
@@ -149,7 +149,7 @@ function byDay(tasks: readonly Task[], awaits: readonly Item[], today: Day, lang
     ...[...coming].map(([day, some]) =>
       group(
         `on-${day}`,
-        dayText(day, lang, t),
+        formatDateWithWeekday(day, lang, t),
         some.map((task) => itemOf(task, 'info')),
       ),
     ),

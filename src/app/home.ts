@@ -1,15 +1,15 @@
 // The first page, 'Today'. It collects the tasks of all modules through their hooks.
 
-import {type Deps, type Module, modulesFor} from '#core'
-import {decisionsPath, requestsToSign} from '#services/approvals'
+import {type Deps, type Module, listEnabledModules} from '#core'
+import {decisionsPath, buildSignatureBriefing} from '#services/approvals'
 import {readSetting} from '#services/settings'
-import {availableTasks, openFirstSteps} from '#services/tasks'
-import {type Ctx, entriesFor, show, translatorFor, wantsJson} from '#web'
-import {fieldsForPrograms} from './home-json.ts'
-import {releasedCards} from './home-json-cards.ts'
+import {collectAvailableTasks, listIncompleteFirstSteps} from '#services/tasks'
+import {type Ctx, listNavEntries, show, translatorFor, wantsJson} from '#web'
+import {buildLegacyHomeFields} from './home-json.ts'
+import {buildLegacyHomeCards} from './home-json-cards.ts'
 import {paperForms} from './paper-forms.ts'
-import {shortcutsFor} from './shortcuts.ts'
-import {rememberCounts} from './task-counts.ts'
+import {buildHomeShortcuts} from './shortcuts.ts'
+import {cacheNavCounts} from './task-counts.ts'
 import {todayPage} from './today.page.ts'
 
 export const home: Module = {
@@ -31,24 +31,24 @@ const isNewOffice = async ({db, clock}: Deps): Promise<boolean> =>
 
 async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
-  const {tasks, incomplete} = await availableTasks(deps, caller)
-  const entries = entriesFor(deps, caller)
+  const {tasks, incomplete} = await collectAvailableTasks(deps, caller)
+  const entries = listNavEntries(deps, caller)
   const reader = {actor: caller.actor, today: deps.clock.today(), lang, t: translatorFor(ctx)}
-  const firstSteps = await openFirstSteps(deps, caller, () => isNewOffice(deps), reader.t)
+  const firstSteps = await listIncompleteFirstSteps(deps, caller, () => isNewOffice(deps), reader.t)
   const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
   const counted = entries.find(({href}) => href === ctx.query.counted) ?? null
   const page = {
     ...todayPage({tasks, entries, openSteps, counted}, reader),
-    shortcuts: counted ? [] : shortcutsFor(caller, tasks, reader.t),
+    shortcuts: counted ? [] : buildHomeShortcuts(caller, tasks, reader.t),
     firstSteps: counted ? [] : firstSteps,
-    hasYearCalendar: modulesFor(deps, caller).some(({name}) => name === 'duties'),
+    hasYearCalendar: listEnabledModules(deps, caller).some(({name}) => name === 'duties'),
     incomplete,
   }
   if (!wantsJson(ctx)) {
-    rememberCounts(ctx, deps, tasks)
+    cacheNavCounts(ctx, deps, tasks)
     return show(ctx, deps, 'home', page)
   }
-  const [toSign = null] = tasks.some(({href}) => href === decisionsPath) ? await requestsToSign(deps, caller) : []
-  const cards = releasedCards({tasks, toSign, entries, firstSteps}, reader)
-  show(ctx, deps, 'home', {...page, ...cards, ...(await fieldsForPrograms(ctx, deps, tasks))})
+  const [toSign = null] = tasks.some(({href}) => href === decisionsPath) ? await buildSignatureBriefing(deps, caller) : []
+  const cards = buildLegacyHomeCards({tasks, toSign, entries, firstSteps}, reader)
+  show(ctx, deps, 'home', {...page, ...cards, ...(await buildLegacyHomeFields(ctx, deps, tasks))})
 }

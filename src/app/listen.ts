@@ -12,17 +12,17 @@ const {createServer} = process.getBuiltinModule('node:http')
  */
 const requestTimeout = 20 * 60_000
 
-export async function listen({tls, port, host}: Config, answer: RequestListener): Promise<Server> {
+export async function startHttpServer({tls, port, host}: Config, handler: RequestListener): Promise<Server> {
   const server = tls
     ? process
         .getBuiltinModule('node:https')
-        .createServer({cert: readFileSync(tls.cert), key: readFileSync(tls.key), requestTimeout}, answer)
-    : createServer({requestTimeout}, answer)
+        .createServer({cert: readFileSync(tls.cert), key: readFileSync(tls.key), requestTimeout}, handler)
+    : createServer({requestTimeout}, handler)
   await once(server.listen(port, host), 'listening')
   return server
 }
 
-export function urlOf({publicUrl, tls, host}: Config, server: Server): string {
+export function getServerUrl({publicUrl, tls, host}: Config, server: Server): string {
   const {port} = server.address() as AddressInfo
   return publicUrl ?? `${tls ? 'https' : 'http'}://${host.includes(':') ? `[${host}]` : host}:${port}`
 }

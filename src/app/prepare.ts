@@ -1,20 +1,20 @@
 import {
   type Config,
   cliCommand,
-  compareKeys,
+  assertKeysMatchDatabase,
   confirmKeys,
-  confirmTables,
+  assertSchemaComplete,
   type Deps,
-  isFull,
+  isDiskFullError,
   type MigrationProgress,
   migrate,
-  newestEvent,
+  findNewestEventId,
   openDatabase,
-  seenMigrations,
+  listAppliedMigrations,
   translator,
 } from '#core'
 import {type Keys, readKeys, systemClock} from '#lib'
-import {copyBeforeUpgrade, type OnProgress, progressText} from '#services/backup'
+import {backUpBeforeUpgrade, type BackupProgressListener, formatBackupProgress} from '#services/backup'
 import type {Lang} from '#thai'
 
 /**
@@ -28,19 +28,19 @@ type Options = {lang?: Lang; confirmed?: boolean; makesCopy?: boolean; keys?: Ke
  * those it was written with.
  * @throws Error with what to do
  */
-export async function prepare(
+export async function prepareDatabase(
   {config, db, keys}: Pick<Deps, 'config' | 'db' | 'keys'>,
   options: Options = {},
 ): Promise<void> {
   const owner = config.migrationDatabaseUrl ? openDatabase(config.migrationDatabaseUrl) : null
-  await upgrade(config, owner ?? db, {...options, keys}).finally(() => owner?.destroy())
-  await confirmTables(db)
+  await upgradeDatabase(config, owner ?? db, {...options, keys}).finally(() => owner?.destroy())
+  await assertSchemaComplete(db)
   if (options.confirmed !== false) await confirmKeys(db, keys, config.secretFile)
 }
 
 const print = (line: string) => void process.stderr.write(`${line}\n`)
 
-export const printedProgress = (lang: Lang): MigrationProgress => ({
+export const printMigrationProgress = (lang: Lang): MigrationProgress => ({
   onWait: () => print(translator(lang)('upgrade.waiting')),
   onStep: (name, at, of) => print(translator(lang)('upgrade.step', {name, at, of})),
 })
@@ -48,12 +48,12 @@ export const printedProgress = (lang: Lang): MigrationProgress => ({
 const progressIntervalMs = 2000
 
 /** Prints the progress of a backup or restore on standard error every few seconds, so a short one prints nothing. */
-export function printBackupProgress(lang: Lang): OnProgress {
+export function printBackupProgress(lang: Lang): BackupProgressListener {
   let printedAt = performance.now()
   return (progress) => {
     if (performance.now() - printedAt < progressIntervalMs) return
     printedAt = performance.now()
-    print(progressText(progress, translator(lang)))
+    print(formatBackupProgress(progress, translator(lang)))
   }
 }
 
@@ -61,25 +61,25 @@ export function printBackupProgress(lang: Lang): OnProgress {
  * Backs up the data and runs the pending migrations, reporting progress on standard error.
  * @returns the names of the migrations that ran
  */
-export async function upgrade(config: Config, db: Deps['db'], options: Options): Promise<string[]> {
+export async function upgradeDatabase(config: Config, db: Deps['db'], options: Options): Promise<string[]> {
   const {lang = 'en', confirmed = true, makesCopy = true} = options
   const t = translator(lang)
-  const progress = printedProgress(lang)
+  const progress = printMigrationProgress(lang)
   let isNew = false
   let step = ''
   async function copy() {
     const keys = options.keys ?? readKeys(config.secretFile)
-    if (confirmed) await compareKeys(db, keys, config.secretFile)
+    if (confirmed) await assertKeysMatchDatabase(db, keys, config.secretFile)
     print(t('upgrade.copying'))
-    const file = await copyBeforeUpgrade({config, db, keys, clock: systemClock()}, printBackupProgress(lang))
+    const file = await backUpBeforeUpgrade({config, db, keys, clock: systemClock()}, printBackupProgress(lang))
     print(t('upgrade.copy', {file, guide: 'docs/operating/operating.md'}))
   }
   const done = await migrate(db, undefined, {
     ...progress,
     async before(steps) {
-      isNew = (await seenMigrations(db)).length === 0
+      isNew = (await listAppliedMigrations(db)).length === 0
       if (!config.demo) print(t(isNew ? 'upgrade.creating' : 'upgrade.begin', {steps}))
-      if (isNew || config.demo || !makesCopy || !(await newestEvent(db))) return
+      if (isNew || config.demo || !makesCopy || !(await findNewestEventId(db))) return
       await copy().catch((cause: Error) => {
         const remedies = {setting: 'BACKUP_DIR', command: `${cliCommand} migrate --no-copy`}
         throw new Error(t('upgrade.noCopy', {why: cause.message, ...remedies}), {cause})
@@ -90,7 +90,7 @@ export async function upgrade(config: Config, db: Deps['db'], options: Options):
       if (!isNew) progress.onStep?.(name, at, of)
     },
   }).catch((cause: Error) => {
-    if (isFull(cause)) throw new Error(t('upgrade.full'), {cause})
+    if (isDiskFullError(cause)) throw new Error(t('upgrade.full'), {cause})
     throw step ? new Error(t('upgrade.failed', {step, why: cause.message}), {cause}) : cause
   })
   if (step && !isNew) print(t('upgrade.done'))

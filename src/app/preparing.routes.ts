@@ -2,24 +2,24 @@
 // modules.
 import Koa from 'koa'
 import {type Config, translator} from '#core'
-import {Refusal, statusOf} from '#lib'
-import {assets, begin, chosenLang, createRenderer, localhostOnly, type State, securityHeaders, wantsJson} from '#web'
+import {Refusal, refusalHttpStatus} from '#lib'
+import {assetsMiddleware, requestStateMiddleware, chosenLang, createRenderer, localhostOnly, type RequestState, securityHeaders, wantsJson} from '#web'
 
 /** The progress of preparing the demo. `step` is the current step, labelled by the message `preparing.step.<step>`. */
-export type Progress = {step: string; percent: number}
+export type DemoProgress = {step: string; percent: number}
 
 const retrySeconds = '2'
 
-export function preparingApp(config: Config, progress: () => Progress): Koa<State> {
+export function createDemoProgressApp(config: Config, progress: () => DemoProgress): Koa<RequestState> {
   const render = createRenderer()
-  const app = new Koa<State>()
-  app.use(begin(config))
+  const app = new Koa<RequestState>()
+  app.use(requestStateMiddleware(config))
   app.use(securityHeaders(config))
-  app.use(assets())
+  app.use(assetsMiddleware())
   app.use((ctx, next) =>
     next().catch((error) => {
       if (!(error instanceof Refusal)) throw error
-      ctx.status = statusOf[error.kind]
+      ctx.status = refusalHttpStatus[error.kind]
       ctx.body = {error: {kind: error.kind, message: translator(ctx.state.lang)(error.reason.key), fields: {}}}
     }),
   )

@@ -3,11 +3,11 @@
 import {type Ability, type Action, canSome, type Subject} from '#core'
 import type {SearchPage} from '#services/search'
 
-type Shows = SearchPage['shows']
+type VisibilityCheck = SearchPage['shows']
 type Row = [href: string, label: string, keywords?: string]
 
 const may =
-  <S extends Subject>(action: Action<S>, subject: S): Shows =>
+  <S extends Subject>(action: Action<S>, subject: S): VisibilityCheck =>
   (ability: Ability) =>
     canSome(ability, action, subject)
 
@@ -15,14 +15,14 @@ const may =
  * Shows a page to every user. Use this only for modules that cannot be disabled, because a disabled module's pages are
  * hidden through their permissions.
  */
-const everybody: Shows = () => true
+const everybody: VisibilityCheck = () => true
 
-const pagesFor = (shows: Shows, ...rows: Row[]): SearchPage[] =>
+const pagesFor = (shows: VisibilityCheck, ...rows: Row[]): SearchPage[] =>
   rows.map(([href, label, keywords = '']) => ({href, label, keywords, shows}))
 
 const ownFile = '/personnel/officials/:own'
 
-const ownAffairs = [
+const selfServicePages = [
   pagesFor(
     everybody,
     ['/account/password', 'identity.password.change'],
@@ -159,7 +159,7 @@ const administration = [
 ]
 
 export const pages = [
-  ownAffairs,
+  selfServicePages,
   personnel,
   performance,
   audit,

@@ -1,19 +1,19 @@
 import type {Server} from 'node:http'
 import {flushCompileCache} from 'node:module'
 import {setTimeout as pause} from 'node:timers/promises'
-import {allRecorded, type Config, type Deps, isOnlyServer} from '#core'
+import {awaitPendingAccessRecords, type Config, type Deps, tryAcquireServerLock} from '#core'
 import {once, useLittleMemory} from '#lib'
 import {loadRules} from '#modules/compliance'
 import {firstRunCode} from '#services/accounts'
-import {refuseBuddhistClock, watchClock} from '#services/health'
+import {assertGregorianClock, watchClock} from '#services/health'
 import {startJobs} from '#services/jobs'
 import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
-import {listen, urlOf} from './listen.ts'
+import {startHttpServer, getServerUrl} from './listen.ts'
 import {modules} from './modules.ts'
-import {prepare} from './prepare.ts'
+import {prepareDatabase} from './prepare.ts'
 import {warmUp} from './warm-up.ts'
-import {workersOf} from './workers.ts'
+import {createWorkerPool} from './workers.ts'
 
 /**
  * How long loading the rules is delayed after startup. Loading is slow, and the first request should be answered before
@@ -32,27 +32,27 @@ type Options = {listening?: Server; beforeJobs?(deps: Deps): Promise<void>}
  * @throws Error also after it has begun to listen, if a shipped rule file is invalid
  */
 export async function serve(config: Config, {listening, beforeJobs}: Options = {}): Promise<string> {
-  refuseBuddhistClock()
+  assertGregorianClock()
   // Files created from here on are readable only by the current user.
   process.umask(0o077)
   const deps = createDeps(config, modules)
-  if (!isOnlyServer(config.databaseUrl))
+  if (!tryAcquireServerLock(config.databaseUrl))
     process.stderr.write(
       `Another Mukda server is already working with ${config.databaseUrl}. Nothing is lost, but one is enough: please stop the other.\n`,
     )
-  await prepare(deps)
+  await prepareDatabase(deps)
   // The demo skips the clock check, because it uses a simulated date and its prepared data may be months old.
   const stopWatching = config.demo ? null : await watchClock(deps)
   flushCompileCache()
-  const workers = workersOf(deps)
+  const workers = createWorkerPool(deps)
   const answer = createApp(deps, {shedsLoad: true, distribute: workers.distribute}).callback()
   for (const module of deps.modules) await module.start?.(deps)
   await beforeJobs?.(deps)
-  const server = listening?.removeAllListeners('request').on('request', answer) ?? (await listen(config, answer))
+  const server = listening?.removeAllListeners('request').on('request', answer) ?? (await startHttpServer(config, answer))
   useLittleMemory()
   const jobs = startJobs(deps)
   closeOnSignal(server, deps, () => Promise.all([jobs.stop(), workers.stop(), stopWatching?.()]))
-  const path = urlOf(config, server)
+  const path = getServerUrl(config, server)
   process.stdout.write(`Mukda: ${path}\n`)
   const code = config.demo ? null : await firstRunCode(deps)
   if (code) process.stdout.write(`First run: open ${path}/setup and type this code: ${code}\n`)
@@ -82,7 +82,7 @@ function closeOnSignal(server: Server, deps: Deps, stopWork: () => Promise<unkno
     server.close()
     server.closeIdleConnections()
     await stopWork()
-    await allRecorded()
+    await awaitPendingAccessRecords()
     for (const module of deps.modules) await module.stop?.(deps)
     await deps.db.destroy()
     process.exit(0)

@@ -2,7 +2,7 @@
 
 import {once} from 'node:events'
 import type {AddressInfo} from 'node:net'
-import {allRecorded, type Config} from '#core'
+import {awaitPendingAccessRecords, type Config} from '#core'
 import {useLittleMemory} from '#lib'
 import {loadRules} from '#modules/compliance'
 import {watchClock} from '#services/health'
@@ -36,7 +36,7 @@ warmUp(deps).catch((err) => process.connected && deps.log.error({err}, 'warm-up'
 await disconnected
 server.close()
 await stopWatching()
-await allRecorded()
+await awaitPendingAccessRecords()
 for (const module of started) await module.stop?.(deps)
 await deps.db.destroy()
 process.exit(0)

@@ -15,7 +15,7 @@ function ownFile(label: string, icon: string, page: string): Shortcut {
   return {label, icon, href: ({actor}) => actor.officialId && `/personnel/officials/${actor.officialId}${page}`}
 }
 
-const ofOfficials = [
+const officialShortcuts = [
   link('home.shortcut.leave', 'calendar', '/personnel/leave/new', 'ask', 'OfficialLeave'),
   ownFile('home.shortcut.certificate', 'file', '/certificates/new'),
   ownFile('home.shortcut.ownFile', 'user', ''),
@@ -42,22 +42,22 @@ const referrals = link('home.shortcut.referrals', 'inbox', '/damrongtham/links',
 const control = link('home.shortcut.control', 'shield', '/duties/control', 'read', 'ControlAssessment')
 const yearlyDuties = link('home.shortcut.duties', 'calendar', '/duties', 'read', 'Duty')
 
-const ofAssessors = [
+const assessorShortcuts = [
   link('home.shortcut.assessment', 'shield', '/audit/quality', 'read', 'QualityAssessment'),
   link('home.shortcut.sampledEngagements', 'briefcase', '/audit/engagements', 'read', 'Engagement'),
   link('home.shortcut.auditPlans', 'calendar', '/audit/plans', 'read', 'AnnualAuditPlan'),
 ]
-const ofExecutives = [
+const executiveShortcuts = [
   link('home.shortcut.overview', 'chart', '/overview', 'read', 'Monday'),
   link('home.shortcut.signed', 'pencil', '/decisions/signed', 'decide', 'DecisionStep'),
   findOfficial,
 ]
-const ofHr = [
+const hrShortcuts = [
   findOfficial,
   link('home.shortcut.order', 'plus', '/personnel/orders/new', 'draft', 'Order'),
   link('home.shortcut.paper', 'pencil', '/decisions/paper', 'record', 'OfficialLeave'),
 ]
-const ofCentre = [
+const centreShortcuts = [
   link('home.shortcut.matter', 'plus', '/damrongtham/matters/new', 'edit', 'Matter'),
   link('home.shortcut.matters', 'search', '/damrongtham/matters', 'read', 'Matter'),
   referrals,
@@ -71,16 +71,16 @@ const fallbacks = [assignments, control]
  * slots.
  */
 const byRole: [Role, Shortcut[]][] = [
-  ['governor', ofExecutives],
-  ['deputy-governor', ofExecutives],
-  ['head-of-office', ofExecutives],
-  ['hr-head', ofHr],
-  ['hr-officer', ofHr],
-  ['agency-hr-clerk', ofHr],
+  ['governor', executiveShortcuts],
+  ['deputy-governor', executiveShortcuts],
+  ['head-of-office', executiveShortcuts],
+  ['hr-head', hrShortcuts],
+  ['hr-officer', hrShortcuts],
+  ['agency-hr-clerk', hrShortcuts],
   ['chief-auditor', [engagements, findings, schedule]],
   ['auditor', [engagements, findings, schedule]],
-  ['centre-head', ofCentre],
-  ['centre-officer', ofCentre],
+  ['centre-head', centreShortcuts],
+  ['centre-officer', centreShortcuts],
   [
     'committee-secretary',
     [link('home.shortcut.meeting', 'plus', '/meetings/new', 'edit', 'Committee'), meetings, resolutions],
@@ -113,8 +113,8 @@ const byRole: [Role, Shortcut[]][] = [
     [control, yearlyDuties, {label: 'home.shortcut.rules', icon: 'search', href: () => '/compliance/rules'}],
   ],
   ['unit-head', [agencyAudits, findOfficial]],
-  ['external-assessor', ofAssessors],
-  ['peer-reviewer', ofAssessors],
+  ['external-assessor', assessorShortcuts],
+  ['peer-reviewer', assessorShortcuts],
   ['auditee-contact', [agencyAudits, assignments]],
   [
     'centre-contact',
@@ -131,10 +131,10 @@ const byRole: [Role, Shortcut[]][] = [
   ],
 ]
 
-export function shortcutsFor(caller: Caller, tasks: readonly Task[], t: Translate) {
+export function buildHomeShortcuts(caller: Caller, tasks: readonly Task[], t: Translate) {
   const heldRoles = new Set(caller.actor.grants.map(({role}) => role))
   const ofRoles = byRole.flatMap(([role, shortcuts]) => (heldRoles.has(role) ? shortcuts : []))
-  const allowed = [...ofRoles, ...ofOfficials, ...fallbacks].flatMap(({label, icon, href}) => {
+  const allowed = [...ofRoles, ...officialShortcuts, ...fallbacks].flatMap(({label, icon, href}) => {
     const address = href(caller, tasks)
     return address ? [[address, {label: t(label), icon, href: address}] as const] : []
   })

@@ -2,17 +2,17 @@
 // calculating them costs as much as the Today page.
 
 import type {Ability, Deps} from '#core'
-import {availableTasks, buildQueue, type QueuedTask, type Task} from '#services/tasks'
+import {collectAvailableTasks, buildTaskQueue, type QueuedTask, type Task} from '#services/tasks'
 import {
   type Ctx,
-  entriesFor,
-  entryAt,
+  listNavEntries,
+  findNavEntry,
   followsChange,
   hasFlash,
   type Middleware,
   type NavCounts,
   type NavEntry,
-  type State,
+  type RequestState,
   wantsJson,
 } from '#web'
 
@@ -22,9 +22,9 @@ import {
  */
 const freshForMs = 5 * 60_000
 
-const mostAccounts = 5000
+const maxCachedAccounts = 5000
 
-type Cached = {
+type CachedCounts = {
   counts: NavCounts
   /** The number of queued items of each task type, by label key. */
   totals: ReadonlyMap<string, number>
@@ -36,14 +36,14 @@ type Cached = {
   until: number
 }
 
-const byAccount = new Map<string, Cached>()
+const byAccount = new Map<string, CachedCounts>()
 
 const pathOf = (href: string) => href.replace(/[?#].*/, '')
 
 const addressOf = ({href, form = href}: Task) => form
 
 /** The entry of the navigation under which a task is counted. */
-export const entryOf = (href: string, entries: readonly NavEntry[]): NavEntry | null => entryAt(pathOf(href), entries)
+export const findTaskNavEntry = (href: string, entries: readonly NavEntry[]): NavEntry | null => findNavEntry(pathOf(href), entries)
 
 function totalsByKind(queue: readonly QueuedTask[]): Map<string, number> {
   const totals = new Map<string, number>()
@@ -56,7 +56,7 @@ function totalsByKind(queue: readonly QueuedTask[]): Map<string, number> {
  * first in the queue. Suggests nothing after a change unrelated to the queue, such as adding the third of ten agenda
  * items.
  */
-function findNextTask(path: string, queue: readonly QueuedTask[], before?: Cached): QueuedTask | undefined {
+function findNextTask(path: string, queue: readonly QueuedTask[], before?: CachedCounts): QueuedTask | undefined {
   const nextStep = queue.find(({isNextStep, href}) => isNextStep && href === path)
   if (nextStep) return nextStep
   const totals = totalsByKind(queue)
@@ -67,25 +67,25 @@ function findNextTask(path: string, queue: readonly QueuedTask[], before?: Cache
   return others.find(({label}) => finished.some(([key]) => key === label.key)) ?? others[0]
 }
 
-function offerNextTask(ctx: Pick<Ctx, 'state' | 'path'>, queue: readonly QueuedTask[], before?: Cached): void {
+function offerNextTask(ctx: Pick<Ctx, 'state' | 'path'>, queue: readonly QueuedTask[], before?: CachedCounts): void {
   const next = findNextTask(ctx.path, queue, before)
   if (next) ctx.state.nextTask = {label: next.verb ?? next.label, about: next.about ?? null, href: addressOf(next)}
 }
 
 /** Calculates and caches the user's navigation counts, and returns the task queue that was counted. */
-export function rememberCounts({state}: {state: State}, deps: Deps, tasks: readonly Task[]): QueuedTask[] {
+export function cacheNavCounts({state}: {state: RequestState}, deps: Deps, tasks: readonly Task[]): QueuedTask[] {
   const {account, caller} = state
   if (!account) return []
-  const entries = entriesFor(deps, caller)
+  const entries = listNavEntries(deps, caller)
   const counts = new Map<string, number>()
   const add = (href: string, count: number) => {
-    const entry = entryOf(href, entries)
+    const entry = findTaskNavEntry(href, entries)
     if (entry) counts.set(entry.href, (counts.get(entry.href) ?? 0) + count)
   }
   for (const {href} of tasks) add(href, 0)
-  const queue = buildQueue(tasks, deps.clock.today())
+  const queue = buildTaskQueue(tasks, deps.clock.today())
   for (const {href, count = 1, isCounted} of queue) if (isCounted) add(href, count)
-  if (byAccount.size >= mostAccounts) byAccount.clear()
+  if (byAccount.size >= maxCachedAccounts) byAccount.clear()
   const until = performance.now() + freshForMs
   const forms = new Set(queue.map((task) => pathOf(addressOf(task))))
   byAccount.set(account.id, {counts, totals: totalsByKind(queue), forms, ability: new WeakRef(caller.ability), until})
@@ -98,7 +98,7 @@ const wantsPage = (ctx: Pick<Ctx, 'get' | 'accepts'>): boolean =>
   ctx.get('Accept').includes('text/html') && !wantsJson(ctx) && ctx.get('HX-Request') === ''
 
 /** Middleware that adds the navigation counts to every page, recalculating them when they may have changed. */
-export const showCounts = (deps: Deps): Middleware =>
+export const navCountsMiddleware = (deps: Deps): Middleware =>
   async function setCounts(ctx, next) {
     const {account, caller} = ctx.state
     if (!account) return next()
@@ -114,7 +114,7 @@ export const showCounts = (deps: Deps): Middleware =>
     // `followsChange` also detects a change saved by another process in a cluster.
     const isStale = !isSameReader || performance.now() > cached.until || followsChange(ctx)
     if (isStale && ctx.path !== '/' && !caller.actor.token && wantsPage(ctx)) {
-      const queue = rememberCounts(ctx, deps, (await availableTasks(deps, caller)).tasks)
+      const queue = cacheNavCounts(ctx, deps, (await collectAvailableTasks(deps, caller)).tasks)
       // Signing in also counts as a change, but leads to no suggestion because it sets neither a flash message nor
       // `sentTo`.
       if (hasFlash(ctx) || (followsChange(ctx) && cached?.sentTo)) offerNextTask(ctx, queue, cached)
@@ -134,9 +134,9 @@ export function hideEmptyInboxes(deps: Deps): Middleware {
     const key = [account.id, ...caller.actor.grants.map(({role}) => role)].join()
     if (ctx.method === 'GET' && performance.now() > (cache.get(key)?.until ?? 0) && wantsPage(ctx)) {
       const paths = new Set<string>()
-      for (const {href, isEmptyInbox} of entriesFor(deps, caller))
+      for (const {href, isEmptyInbox} of listNavEntries(deps, caller))
         if (await isEmptyInbox?.(deps.db, caller)) paths.add(href)
-      if (cache.size >= mostAccounts) cache.clear()
+      if (cache.size >= maxCachedAccounts) cache.clear()
       cache.set(key, {paths, until: performance.now() + freshForMs})
     }
     const cached = cache.get(key)

@@ -2,10 +2,10 @@
 
 import type {Actor, Translate} from '#core'
 import type {Message} from '#lib'
-import {buildQueue, type QueuedTask, queueDays, type Section, type Task, waits} from '#services/tasks'
+import {buildTaskQueue, type QueuedTask, taskQueueDays, type TaskQueueSection, type Task, isTaskPending} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, type Lang, weekdayOf} from '#thai'
 import type {NavEntry} from '#web'
-import {entryOf} from './task-counts.ts'
+import {findTaskNavEntry} from './task-counts.ts'
 
 /**
  * The number of tasks of one type from which they are grouped into one row. The threshold is higher for documents to
@@ -16,7 +16,7 @@ const minGroupSize = {signature: 4, other: 3}
 /** The number of rows that are visible without scrolling on a small PC screen. */
 const firstScreenRows = 7
 
-const icons: Record<Section, string> = {
+const icons: Record<TaskQueueSection, string> = {
   running: 'play',
   signature: 'pencil',
   request: 'user',
@@ -37,11 +37,11 @@ type TodayData = {
   counted: NavEntry | null
 }
 
-export const dayText = (day: Day, lang: Lang, t: Translate): string =>
+export const formatDateWithWeekday = (day: Day, lang: Lang, t: Translate): string =>
   t('home.date', {weekday: t(`setting.weekday.${weekdayOf(day)}`), day: formatDay(day, lang, 'long')})
 
 /** Says when a task is due, or for how long it has waited. */
-function timing({section, kind, dueOn, cameOn}: QueuedTask, {today, lang, t}: TodayReader) {
+function describeTiming({section, kind, dueOn, cameOn}: QueuedTask, {today, lang, t}: TodayReader) {
   if (section === 'running') return {when: t('home.running'), tone: 'info'}
   if (!dueOn) {
     const days = cameOn ? daysBetween(cameOn, today) : 0
@@ -60,7 +60,7 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
   /** Returns the name of a task's record, or the label of its navigation entry if it names no record. */
   const recordOf = ({about, href}: Task) => {
     if (about) return text(about)
-    const entry = entryOf(href, entries)
+    const entry = findTaskNavEntry(href, entries)
     return entry ? t(entry.label) : ''
   }
   const noteOf = (task: Task) => {
@@ -73,7 +73,7 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
     label: text(task.verb ?? task.label),
     note: noteOf(task),
     href: task.form ?? task.href,
-    ...timing(task, reader),
+    ...describeTiming(task, reader),
   })
   const groupLabel = (task: Task) => text(task.groupLabel ?? task.verb ?? task.label)
   /**
@@ -93,9 +93,9 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
     })
   }
 
-  const queued = buildQueue(tasks, today).filter((task) =>
+  const queued = buildTaskQueue(tasks, today).filter((task) =>
     counted
-      ? task.isCounted && entryOf(task.href, entries) === counted
+      ? task.isCounted && findTaskNavEntry(task.href, entries) === counted
       : task.count !== undefined || task.dueOn || !openSteps.includes(task.href),
   )
   const rows = rowsOf(queued.filter(({section}) => section !== 'later'))
@@ -105,12 +105,12 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
   const firstOverdue = rows.find(({section}) => section === 'overdue')
   const later = queued.filter(({section}) => section === 'later')
   const isNote = (task: Task) =>
-    task.kind ? task.kind === 'note' : task.isReminder || (!waits(task) && task.count === undefined && !task.dueOn)
+    task.kind ? task.kind === 'note' : task.isReminder || (!isTaskPending(task) && task.count === undefined && !task.dueOn)
 
   return {
     title: t('home.title'),
     crumbs: [{label: t('home.title'), href: null}],
-    date: dayText(today, lang, t),
+    date: formatDateWithWeekday(today, lang, t),
     today,
     greeting: t('home.greeting', {name: actor.name}),
     counted: counted && t('home.counted', {entry: t(counted.label), count: total(queued)}),
@@ -120,7 +120,7 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
       later.length === 0
         ? null
         : {
-            label: t('home.dueLater', {day: addDays(today, queueDays), count: total(later)}),
+            label: t('home.dueLater', {day: addDays(today, taskQueueDays), count: total(later)}),
             rows: later.map(rowOf),
           },
     footLinks: (counted ? [] : tasks.filter(isNote)).map(({label, about, href}) => ({

@@ -6,7 +6,7 @@ import {type DefinePages, setTourStep, type Tour} from '#web'
 
 type Query = {executeTakeFirst(): Promise<{id: string} | undefined>}
 
-const recordIn =
+const recordPathOrList =
   (list: string, query: (deps: Deps) => Query, suffix = '') =>
   async (deps: Deps) => {
     const found = await query(deps).executeTakeFirst()
@@ -51,13 +51,13 @@ async function tiedItemPath(deps: Deps) {
   return found ? `/meetings/${found.id}/items/${found.itemId}#resolution` : '/meetings'
 }
 
-const all: Tour[] = [
+const demoTours: Tour[] = [
   {
     account: 'governor',
     steps: [
       {name: 'today', path: () => '/'},
       {name: 'overview', path: () => '/overview'},
-      {name: 'sign', path: recordIn('/decisions', reportToSign)},
+      {name: 'sign', path: recordPathOrList('/decisions', reportToSign)},
       {name: 'findings', path: () => '/audit/findings'},
       {name: 'checks', path: () => '/compliance#breaches'},
       {name: 'centre', path: () => '/damrongtham'},
@@ -67,23 +67,23 @@ const all: Tour[] = [
   {
     account: 'chief-auditor',
     steps: [
-      {name: 'plan', path: recordIn('/audit/plans', latestPlan)},
+      {name: 'plan', path: recordPathOrList('/audit/plans', latestPlan)},
       {name: 'schedule', path: () => '/audit/schedule'},
-      {name: 'engagement', path: recordIn('/audit/engagements', inFieldwork)},
-      {name: 'papers', path: recordIn('/audit/engagements', inFieldwork, '/papers')},
-      {name: 'finding', path: recordIn('/audit/findings', followedFinding)},
+      {name: 'engagement', path: recordPathOrList('/audit/engagements', inFieldwork)},
+      {name: 'papers', path: recordPathOrList('/audit/engagements', inFieldwork, '/papers')},
+      {name: 'finding', path: recordPathOrList('/audit/findings', followedFinding)},
       {name: 'followUp', path: () => '/audit/findings'},
       {name: 'readiness', path: () => '/audit/quality'},
-      {name: 'assessment', path: recordIn('/audit/quality/assessments', comingAssessment)},
+      {name: 'assessment', path: recordPathOrList('/audit/quality/assessments', comingAssessment)},
     ],
   },
   {
     account: 'hr-head',
     steps: [
       {name: 'today', path: () => '/#overdue'},
-      {name: 'result', path: recordIn('/compliance/results', (deps) => lateProbation(deps).select('id'))},
-      {name: 'file', path: recordIn('/personnel/officials', (deps) => lateProbation(deps).select('subjectId as id'))},
-      {name: 'order', path: recordIn('/personnel/orders', proposedOrder)},
+      {name: 'result', path: recordPathOrList('/compliance/results', (deps) => lateProbation(deps).select('id'))},
+      {name: 'file', path: recordPathOrList('/personnel/officials', (deps) => lateProbation(deps).select('subjectId as id'))},
+      {name: 'order', path: recordPathOrList('/personnel/orders', proposedOrder)},
       {name: 'docket', path: docketPath},
       {name: 'retirements', path: () => '/personnel/officials/retirements'},
     ],
@@ -92,10 +92,10 @@ const all: Tour[] = [
     account: 'member',
     steps: [
       {name: 'today', path: () => '/'},
-      {name: 'committee', path: recordIn('/committees', subCommission, '#seats')},
-      {name: 'agenda', path: recordIn('/meetings', calledMeeting, '#reply')},
+      {name: 'committee', path: recordPathOrList('/committees', subCommission, '#seats')},
+      {name: 'agenda', path: recordPathOrList('/meetings', calledMeeting, '#reply')},
       {name: 'vote', path: tiedItemPath},
-      {name: 'minutes', path: recordIn('/meetings', tiedMeeting, '/minutes')},
+      {name: 'minutes', path: recordPathOrList('/meetings', tiedMeeting, '/minutes')},
       {name: 'resolutions', path: () => '/resolutions'},
     ],
   },
@@ -108,7 +108,7 @@ const routes: DefinePages = (router, deps) => {
     ctx.redirect('/')
   })
   router.get('/demo/tours/:account/:step', async (ctx) => {
-    const tour = all.find(({account}) => account === ctx.params.account)
+    const tour = demoTours.find(({account}) => account === ctx.params.account)
     const step = Number(ctx.params.step)
     const found = tour?.steps[step - 1]
     if (!tour || !found) throw notFound()
@@ -117,4 +117,4 @@ const routes: DefinePages = (router, deps) => {
   })
 }
 
-export const tours: Module = {name: 'tours', tours: all, pages: {under: ['demo'], read: async () => routes}}
+export const tours: Module = {name: 'tours', tours: demoTours, pages: {under: ['demo'], read: async () => routes}}

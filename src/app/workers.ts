@@ -7,7 +7,7 @@ import {pipeline} from 'node:stream'
 import {crc32} from 'node:zlib'
 import type {Deps} from '#core'
 import {sessionCookie} from '#services/accounts'
-import {type Middleware, portalsOf} from '#web'
+import {type Middleware, listPortals} from '#web'
 
 const {Agent, request} = process.getBuiltinModule('node:http')
 
@@ -25,11 +25,11 @@ const dedicatedFrom = 4
  */
 type Share = {child?: ChildProcess; port?: number | undefined}
 
-export function workersOf(deps: Deps) {
+export function createWorkerPool(deps: Deps) {
   const {config, log} = deps
   const workers = Array.from({length: config.processes - 1}, (): Share => ({}))
   const shares = config.processes < dedicatedFrom ? [...workers, {}] : workers
-  const mainOnly = ['health', 'metrics', ...portalsOf(deps).map(({under}) => under)]
+  const mainOnly = ['health', 'metrics', ...listPortals(deps).map(({under}) => under)]
   let isStopping = false
 
   function start(share: Share): void {
@@ -70,15 +70,15 @@ export function workersOf(deps: Deps) {
 
 const agent = new Agent({keepAlive: true})
 
-const endToEnd = ({connection: _, 'keep-alive': __, ...headers}: IncomingHttpHeaders) => headers
+const withoutHopHeaders = ({connection: _, 'keep-alive': __, ...headers}: IncomingHttpHeaders) => headers
 
 function forward(ctx: Parameters<Middleware>[0], port: number): Promise<void> {
   const {req, res} = ctx
   ctx.respond = false
-  const headers = {...endToEnd(req.headers), 'x-forwarded-for': ctx.state.address}
+  const headers = {...withoutHopHeaders(req.headers), 'x-forwarded-for': ctx.state.address}
   const sent = request({host: '127.0.0.1', port, agent, method: req.method, path: req.url, headers}, (answer) => {
     // Drop `Transfer-Encoding`, because an HTTP/1.0 proxy cannot accept a chunked response.
-    const {'transfer-encoding': _, ...own} = endToEnd(answer.headers)
+    const {'transfer-encoding': _, ...own} = withoutHopHeaders(answer.headers)
     pipeline(answer, res.writeHead(answer.statusCode ?? 502, own), () => {})
   })
   // It is unknown whether a crashed worker saved the change, so drop the connection, as a single crashed process would.

@@ -8,12 +8,12 @@ import type {Tx} from './transaction.ts'
  * The row to correct or withdraw. `parentId` is the ID of its parent record, if any. A null `version` skips the check
  * for concurrent changes.
  */
-type Target = {id: string; parentId?: string; version: number | null}
+type CorrectionTarget = {id: string; parentId?: string; version: number | null}
 
 /** The input of a form that asks for no more than the reason. */
-export type Reasoned = {reason: string}
+export type ReasonOnlyInput = {reason: string}
 
-type Declaration<Row, Input, Result, Parent> = {
+type CorrectionOptions<Row, Input, Result, Parent> = {
   /** Which version number the form submits: the parent record's, or none. The default is the row's own version. */
   version?: 'parent' | 'none'
   /**
@@ -31,8 +31,8 @@ type Declaration<Row, Input, Result, Parent> = {
  * A correction or withdrawal, as returned by `correction` and `withdrawal`. Forms, imports and the demo data all
  * execute it through `run`.
  */
-export type Declared<Row, Input, Result> = Pick<Declaration<Row, Input, Result, never>, 'version' | 'guard'> & {
-  run(tx: Tx, deps: Deps, target: Target, input: Input): Promise<Result>
+export type DeclaredCorrection<Row, Input, Result> = Pick<CorrectionOptions<Row, Input, Result, never>, 'version' | 'guard'> & {
+  run(tx: Tx, deps: Deps, target: CorrectionTarget, input: Input): Promise<Result>
 }
 
 type RowWriter<Row> = {
@@ -41,7 +41,7 @@ type RowWriter<Row> = {
 }
 
 /** How the row is locked, which also checks the permission. A declaration uses exactly one of these alternatives. */
-type Access<Row, Action, Parent> =
+type LockStrategy<Row, Action, Parent> =
   /** For an entity: the action that the caller needs permission for. */
   | {action: Action}
   /** For a child row: `parent` locks the parent record, and `of` names the column that refers to it. */
@@ -58,13 +58,13 @@ type Locks<Row, Action> = {
 }
 
 /** Builds the `correction` and `withdrawal` methods for the rows of a table. */
-export function corrections<Row, Action = never>(rows: RowWriter<Row> & Locks<Row, Action>) {
+export function buildCorrectionMethods<Row, Action = never>(rows: RowWriter<Row> & Locks<Row, Action>) {
   const declare =
     (kind: 'correction' | 'withdrawal') =>
     <Input = object, Result = void, Parent = undefined>(
-      declaration: Access<Row, Action, Parent> & Declaration<Row, Input, Result, Parent>,
-    ): Declared<Row, Input, Result> => {
-      async function lock(tx: Tx, {id, parentId = '', version}: Target): Promise<{row: Row; parent?: Parent}> {
+      declaration: LockStrategy<Row, Action, Parent> & CorrectionOptions<Row, Input, Result, Parent>,
+    ): DeclaredCorrection<Row, Input, Result> => {
+      async function lock(tx: Tx, {id, parentId = '', version}: CorrectionTarget): Promise<{row: Row; parent?: Parent}> {
         if ('lock' in declaration) return {row: await declaration.lock(tx, id, version)}
         if ('lockEntry' in declaration) return {row: await declaration.lockEntry(tx, parentId, id, version)}
         if ('action' in declaration) return {row: await rows.lockForUpdate!(tx, id, declaration.action, version)}
@@ -74,12 +74,12 @@ export function corrections<Row, Action = never>(rows: RowWriter<Row> & Locks<Ro
         return {parent, row: await rows.locked(tx, id, ofParent ? null : version, within as never)}
       }
 
-      async function run(tx: Tx, deps: Deps, target: Target, input: Input): Promise<Result> {
+      async function run(tx: Tx, deps: Deps, target: CorrectionTarget, input: Input): Promise<Result> {
         const {guard, verb, apply, version} = declaration
         const {row, parent} = await lock(tx, version === 'none' ? {...target, version: null} : target)
         await guard?.(tx.db, row)
         if (apply) return apply(tx, row, input, {deps, parent: parent as Parent})
-        const {reason, ...changes} = input as Partial<Reasoned>
+        const {reason, ...changes} = input as Partial<ReasonOnlyInput>
         const more = reason ? {reason} : {}
         if (kind === 'correction') await rows.change(tx, row, changes as never, verb ?? 'changed', more)
         else await rows.remove(tx, row, verb ?? 'removed', more)

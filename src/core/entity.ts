@@ -1,12 +1,12 @@
 // An entity: a table whose records have a page and a history of their own, and are read through the permissions.
 
 import type {SelectQueryBuilder} from 'kysely'
-import {cacheFor, forbidden, notFound} from '#lib'
-import {corrections} from './corrections.ts'
+import {createObjectCache, forbidden, notFound} from '#lib'
+import {buildCorrectionMethods} from './corrections.ts'
 import {cachedQuery} from './db/cached-query.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
-import {anyTable, type Table} from './db/rows.ts'
+import {anyTable, type TableName} from './db/rows.ts'
 import {type Ability, type Action, can, canSome, type Subject} from './permissions/ability.ts'
 import {visible} from './permissions/visible.ts'
 import type {RecordKind} from './record-kind.ts'
@@ -22,7 +22,7 @@ import {
 
 type Names = NonNullable<RecordKind['names']>
 
-type EntityOptions<T extends Table, S extends Subject> = Omit<EventOptions<T>, 'subject'> & {
+type EntityOptions<T extends TableName, S extends Subject> = Omit<EventOptions<T>, 'subject'> & {
   subject: S
   /** The action that permits seeing a record. The default is `read`. */
   seenBy?: NoInfer<Action<S>>
@@ -37,8 +37,8 @@ type EntityOptions<T extends Table, S extends Subject> = Omit<EventOptions<T>, '
 }
 
 /** Creates a lookup of record names by ID, for names that `nameOf` builds from several columns. */
-export const namesFrom =
-  <T extends Table>(table: T, nameOf: (row: RowOf<T>) => string): Names =>
+export const buildNameLookup =
+  <T extends TableName>(table: T, nameOf: (row: RowOf<T>) => string): Names =>
   async (db, ids) => {
     const rows = await anyTable(db)
       .selectFrom(table as 'any')
@@ -48,7 +48,7 @@ export const namesFrom =
     return new Map((rows as unknown as RowOf<T>[]).map((row) => [row.id, nameOf(row)]))
   }
 
-export function entity<T extends Table, S extends Subject>(table: T, about: EntityOptions<T, S>) {
+export function entity<T extends TableName, S extends Subject>(table: T, about: EntityOptions<T, S>) {
   type Row = RowOf<T>
   const {name, page} = about
   const subject: Subject = about.subject
@@ -60,7 +60,7 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
       .selectFrom(table as 'any')
       .where(visible<Subject>(ability, action, subject, table))
   const withId = (db: Reader, ability: Ability, id: string) => seen(db, ability).selectAll().where('id', '=', id)
-  const cachedOne = cacheFor<Ability, (db: Reader, values: {id: string}) => Promise<unknown[]>>(1)
+  const cachedOne = createObjectCache<Ability, (db: Reader, values: {id: string}) => Promise<unknown[]>>(1)
   const oneFor = (ability: Ability) => cachedOne(ability, '', () => cachedQuery((db, {id}) => withId(db, ability, id)))
 
   const names: Names = async (db, ids, lang) => {
@@ -89,7 +89,7 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
 
   return {
     ...rows,
-    ...corrections<Row, Action<S>>({...rows, lockForUpdate}),
+    ...buildCorrectionMethods<Row, Action<S>>({...rows, lockForUpdate}),
     lockForUpdate,
     names,
     readable,

@@ -2,11 +2,11 @@
 // interfaces with `declare module '#core'`, next to the code that uses the additions.
 
 import type {Logger} from 'pino'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 import type {Day} from '#thai'
 import type {Config} from './config/config.ts'
 import type {Reader} from './db/database.ts'
-import type {Ability, DefineAbilities, Ties} from './permissions/ability.ts'
+import type {Ability, DefineAbilities, ActorLinks} from './permissions/ability.ts'
 import type {Actor, Grant} from './permissions/actor.ts'
 import type {RecordKind} from './record-kind.ts'
 import type {Listener, TxDeps} from './transaction.ts'
@@ -36,14 +36,14 @@ export type ResolveScope = (
  * Loads the IDs of individual records that restrict or extend an actor's permissions beyond their roles, such as agenda
  * items they are recused from. The lists are keyed by the names that `abilities.ts` passes to `tied`.
  */
-export type TiesOf = (db: Reader, actor: Actor, day: Day) => Promise<Ties>
+export type LoadActorLinks = (db: Reader, actor: Actor, day: Day) => Promise<ActorLinks>
 
 export interface Module {
   name: string
   abilities?: DefineAbilities
   /** A resolver for each kind of grant scope that this module owns: `{unit: resolver}`. */
   scopes?: Record<string, ResolveScope>
-  ties?: TiesOf
+  ties?: LoadActorLinks
   /** The module's record types, keyed by permission subject. */
   records?: Record<string, RecordKind>
   /** The module's event listeners. Use the function form if they need `Deps` as well as their transaction. */
@@ -54,19 +54,19 @@ export interface Module {
   stop?(deps: Deps): Promise<void>
 }
 
-const inUse = new WeakMap<Ability, Pick<Deps, 'modules'>>()
+const enabledModulesByAbility = new WeakMap<Ability, Pick<Deps, 'modules'>>()
 
 /** Records which modules were enabled when this ability was built. */
-export const limitModules = (ability: Ability, used: Pick<Deps, 'modules'>): void => void inUse.set(ability, used)
+export const rememberEnabledModules = (ability: Ability, used: Pick<Deps, 'modules'>): void => void enabledModulesByAbility.set(ability, used)
 
 /** Lists the modules that the office has enabled. They are known from the caller's ability, so no query is needed. */
-export const modulesFor = ({modules}: Pick<Deps, 'modules'>, {ability}: {ability: Ability}): Module[] =>
-  inUse.get(ability)?.modules ?? modules
+export const listEnabledModules = ({modules}: Pick<Deps, 'modules'>, {ability}: {ability: Ability}): Module[] =>
+  enabledModulesByAbility.get(ability)?.modules ?? modules
 
 /** Lists the modules that were enabled when an ability was built, for code that has no `Deps`. */
-export const modulesOf = (ability: Ability): Module[] => modulesFor({modules: []}, {ability})
+export const listAbilityModules = (ability: Ability): Module[] => listEnabledModules({modules: []}, {ability})
 
-const cachedKinds = cacheFor<readonly Module[], Map<string, RecordKind>>(1)
+const cachedKinds = createObjectCache<readonly Module[], Map<string, RecordKind>>(1)
 
 /** All kinds of record, by their subject's name. */
 export const recordKinds = ({modules}: {modules: readonly Module[]}): Map<string, RecordKind> =>

@@ -14,12 +14,12 @@ import {
 import {type Clock, conflict, forbidden, hasClockLeapt, type Keys, Refusal} from '#lib'
 import {snakeCase} from './db/camel-case.ts'
 import type {Database, Writer} from './db/database.ts'
-import {isBusy, isDuplicate} from './db/dialect.ts'
-import {withKnownOutcome} from './db/mysql/cluster.ts'
-import {tryAgain} from './db/try-again.ts'
+import {isLockConflictError, isDuplicateKeyError} from './db/dialect.ts'
+import {transactWithCommitCheck} from './db/mysql/cluster.ts'
+import {retryOnLockConflict} from './db/try-again.ts'
 import {type Ability, type Action, can, type Subject} from './permissions/ability.ts'
 import {type Actor, nameInTrail} from './permissions/actor.ts'
-import {type Alert, isLook, type NewEvent, needsNoDate} from './trail/event.ts'
+import {type Alert, isReadAccessEvent, type NewEvent, isClockIndependentEvent} from './trail/event.ts'
 import type {EventTable} from './trail/tables.ts'
 import {appendEvents} from './trail/trail.store.ts'
 
@@ -59,16 +59,16 @@ export type Tx = {
 /**
  * A handler that runs in the same transaction after events are recorded, for example to schedule a compliance check.
  */
-export type Listener = EventFilter & {listen(tx: Tx, events: readonly Recorded[]): Promise<void> | void}
+export type Listener = EventFilter & {listen(tx: Tx, events: readonly RecordedEvent[]): Promise<void> | void}
 
 /** The subjects whose changes a listener handles; by default every event. */
 export type EventFilter = {hears?: readonly string[]}
 
-export const eventsFor = ({hears}: EventFilter, events: readonly Recorded[]): readonly Recorded[] =>
-  hears ? events.filter(({subject, type}) => hears.includes(subject) && !isLook(type)) : events
+export const filterListenerEvents = ({hears}: EventFilter, events: readonly RecordedEvent[]): readonly RecordedEvent[] =>
+  hears ? events.filter(({subject, type}) => hears.includes(subject) && !isReadAccessEvent(type)) : events
 
 /** The part of an event that says which record it is about. */
-export type Recorded = Pick<EventTable, 'type' | 'subject' | 'subjectId'> & {alert?: Alert & {unitId: string | null}}
+export type RecordedEvent = Pick<EventTable, 'type' | 'subject' | 'subjectId'> & {alert?: Alert & {unitId: string | null}}
 
 export type TxDeps = {
   db: Kysely<Database>
@@ -85,17 +85,17 @@ export type TxDeps = {
  * @throws Refusal as thrown by `act`, or busy after some seconds; Error if rows were written without an event
  */
 export const transact = <T>(deps: TxDeps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> =>
-  tryAgain(() => withKnownOutcome(deps, deps.db.transaction(), (db) => attempt(deps, caller, db, act))).catch(
+  retryOnLockConflict(() => transactWithCommitCheck(deps, deps.db.transaction(), (db) => runAttempt(deps, caller, db, act))).catch(
     (error) => {
-      throw isBusy(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
+      throw isLockConflictError(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
     },
   )
 
-async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: Tx) => Promise<T>): Promise<T> {
+async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: Tx) => Promise<T>): Promise<T> {
   let pending: NewEvent[] = []
-  const events: Recorded[] = []
+  const events: RecordedEvent[] = []
   const written = new Set<string>()
-  const db = raw.withPlugin(noticeWrites(written)) as Writer
+  const db = raw.withPlugin(trackWrittenTables(written)) as Writer
   const {actor, ability} = caller
   // Remember whether the clock was suspect at the start. The transaction's date and IDs stem from that time, even if
   // the date is confirmed before it ends.
@@ -129,14 +129,14 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
       pending = []
       if (some.length === 0) return
       const isInDoubt = beganInDoubt || hasClockLeapt()
-      if (isInDoubt && !caller.isReading && !some.every(({type}) => needsNoDate(type))) throw conflict('refusal.clock')
+      if (isInDoubt && !caller.isReading && !some.every(({type}) => isClockIndependentEvent(type))) throw conflict('refusal.clock')
       await appendEvents(db, deps.keys, origin, some)
       // Keep only what listeners need, to save memory when many thousands of records change.
       for (const {type, subject, subjectId, unitId = null, alert} of some)
         events.push({type, subject, subjectId, ...(alert && {alert: {...alert, unitId}})})
     },
   }
-  if (caller.submission) await claim(db, tx, caller.submission)
+  if (caller.submission) await claimSubmission(db, tx, caller.submission)
   const result = await act(tx)
   if (written.size > 0 && pending.length + events.length === 0)
     throw new Error(`written without a trail record: ${[...written].join(', ')}`)
@@ -147,25 +147,25 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
   return result
 }
 
-const mostRounds = 10
+const maxListenerRounds = 10
 
 /**
  * Passes the recorded events to the listeners. Events that a listener records and flushes are passed on in a further
  * round.
  */
-async function notifyListeners(listeners: readonly Listener[], tx: Tx, events: Recorded[]): Promise<void> {
+async function notifyListeners(listeners: readonly Listener[], tx: Tx, events: RecordedEvent[]): Promise<void> {
   for (let round = 0; events.length > 0; round += 1) {
-    if (round === mostRounds) throw new Error(`listeners do not come to rest: ${events[0]?.type}`)
+    if (round === maxListenerRounds) throw new Error(`listeners do not come to rest: ${events[0]?.type}`)
     const fresh = events.splice(0)
     for (const listener of listeners) {
-      const heard = eventsFor(listener, fresh)
+      const heard = filterListenerEvents(listener, fresh)
       if (heard.length > 0) await listener.listen(tx, heard)
     }
   }
 }
 
 /** Tables that serve the program rather than the office's records: writing to them needs no event. */
-export const housekeeping = new Set([
+export const housekeepingTables = new Set([
   'event',
   'event_payload',
   'trail_seal',
@@ -221,11 +221,11 @@ export const housekeeping = new Set([
   'search_trigram',
 ])
 
-function noticeWrites(written: Set<string>): KyselyPlugin {
+function trackWrittenTables(written: Set<string>): KyselyPlugin {
   return {
     transformQuery({node}) {
       const table = writtenTable(node)
-      if (table && !housekeeping.has(table)) written.add(table)
+      if (table && !housekeepingTables.has(table)) written.add(table)
       return node
     },
     transformResult: async ({result}) => result,
@@ -233,25 +233,25 @@ function noticeWrites(written: Set<string>): KyselyPlugin {
 }
 
 function writtenTable(node: RootOperationNode): string | null {
-  if (InsertQueryNode.is(node)) return node.into ? named(node.into) : 'insert'
-  if (UpdateQueryNode.is(node)) return node.table ? named(node.table) : 'update'
-  if (DeleteQueryNode.is(node)) return named(node.from.froms[0])
+  if (InsertQueryNode.is(node)) return node.into ? getTableName(node.into) : 'insert'
+  if (UpdateQueryNode.is(node)) return node.table ? getTableName(node.table) : 'update'
+  if (DeleteQueryNode.is(node)) return getTableName(node.from.froms[0])
   if (RawNode.is(node)) return /^\s*(select|with)\b/i.test(node.sqlFragments[0] ?? '') ? null : 'raw statement'
   return null
 }
 
-const named = (node: OperationNode | undefined): string =>
+const getTableName = (node: OperationNode | undefined): string =>
   node && TableNode.is(node) ? snakeCase(node.table.identifier.name) : 'a table'
 
 /** Claims a submission id. @throws Refusal conflict for a repeated one, with the location of the first result */
-async function claim(db: Writer, tx: Tx, submission: string): Promise<void> {
+async function claimSubmission(db: Writer, tx: Tx, submission: string): Promise<void> {
   try {
     await db
       .insertInto('submission')
       .values({id: submission, accountId: tx.actor.accountId, at: tx.now, location: null})
       .execute()
   } catch (error) {
-    if (!isDuplicate(error)) throw error
+    if (!isDuplicateKeyError(error)) throw error
     const first = await db
       .selectFrom('submission')
       .select(['location', 'accountId'])

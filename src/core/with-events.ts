@@ -1,25 +1,25 @@
 // Writes table rows together with audit events that record exactly what was written.
 
 import {conflict, newId, notFound, readJson} from '#lib'
-import {corrections} from './corrections.ts'
+import {buildCorrectionMethods} from './corrections.ts'
 import {insertMany} from './db/cached-insert.ts'
 import type {Database} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
-import {anyTable, type Table, updateRow} from './db/rows.ts'
+import {anyTable, type TableName, updateRow} from './db/rows.ts'
 import type {NewEvent} from './trail/event.ts'
 import type {Tx} from './transaction.ts'
 
-export type RowOf<T extends Table> = Database[T] & {id: string}
+export type RowOf<T extends TableName> = Database[T] & {id: string}
 
-const usual = ['recordedAt', 'recordedByName', 'version'] as const
-type Own = 'id' | (typeof usual)[number]
+const automaticColumns = ['recordedAt', 'recordedByName', 'version'] as const
+type GeneratedColumn = 'id' | (typeof automaticColumns)[number]
 type Nullable<R> = {[K in keyof R]: null extends R[K] ? K : never}[keyof R]
 
 /** What a new row needs; a column that may be null can be left out. */
-export type NewRow<T extends Table> = Omit<Database[T], Own | Nullable<Database[T]>> &
-  Partial<Pick<Database[T], Exclude<Nullable<Database[T]>, Own>>>
+export type NewRow<T extends TableName> = Omit<Database[T], GeneratedColumn | Nullable<Database[T]>> &
+  Partial<Pick<Database[T], Exclude<Nullable<Database[T]>, GeneratedColumn>>>
 
-export type EventOptions<T extends Table> = {
+export type EventOptions<T extends TableName> = {
   /** The permission subject of the record in whose history the events appear. */
   subject: string
   /** The column that holds the parent record's ID, if the rows belong to another record. */
@@ -27,7 +27,7 @@ export type EventOptions<T extends Table> = {
   /** The prefix of the event types, such as `audit.finding`. */
   event: string
   /** Which of the automatically filled columns this table has; by default all. */
-  own?: readonly (typeof usual)[number][]
+  own?: readonly (typeof automaticColumns)[number][]
   /**
    * Alternative column names for the audit trail, where a history mixes several kinds of row or earlier events used
    * another name.
@@ -55,25 +55,25 @@ export type EventOptions<T extends Table> = {
 export type EventExtras = Partial<Omit<NewEvent, 'type'>>
 
 type Fields = Record<string, unknown>
-type Saying = (is: unknown, row: object) => unknown
-const listIn: Saying = (json) => readJson(String(json))
-const lengthOf: Saying = (text) => String(text).length
+type ColumnFormatter = (is: unknown, row: object) => unknown
+const parseJsonList: ColumnFormatter = (json) => readJson(String(json))
+const textLength: ColumnFormatter = (text) => String(text).length
 
 /** Columns omitted from an event's payload, because the event row has its own columns for this information. */
-const onEvent = ['id', ...usual]
+const metadataColumns = ['id', ...automaticColumns]
 /**
  * Location columns, which are omitted from the payload of a new row. When a record moves, the old and new values are
  * logged.
  */
-const placeOnEvent = ['unitId', 'provinceId']
+const locationColumns = ['unitId', 'provinceId']
 
-export function withEvents<T extends Table>(table: T, options: EventOptions<T>) {
+export function withEvents<T extends TableName>(table: T, options: EventOptions<T>) {
   type Row = RowOf<T>
   const {
     subject,
     event,
     of = 'id',
-    own = usual,
+    own = automaticColumns,
     as = {},
     say = {},
     known = [],
@@ -81,18 +81,18 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
     lists = [],
     long = [],
   } = options
-  const silent = new Set<unknown>([...onEvent, of, ...unlogged])
+  const silent = new Set<unknown>([...metadataColumns, of, ...unlogged])
   const isLogged = (name: string) => unlogged !== 'all' && !silent.has(name)
   const names = as as Record<string, string>
-  const silentAtFirst = new Set<unknown>(placeOnEvent.filter((name) => !(name in names)))
-  const sayings: Record<string, Saying | undefined> = {
-    ...Object.fromEntries(lists.map((name) => [name, listIn])),
-    ...Object.fromEntries(long.map((name) => [name, lengthOf])),
-    ...(say as Record<string, Saying>),
+  const silentAtFirst = new Set<unknown>(locationColumns.filter((name) => !(name in names)))
+  const formatters: Record<string, ColumnFormatter | undefined> = {
+    ...Object.fromEntries(lists.map((name) => [name, parseJsonList])),
+    ...Object.fromEntries(long.map((name) => [name, textLength])),
+    ...(say as Record<string, ColumnFormatter>),
   }
   const payloadOf = (row: Fields, name: string) => {
     const is = row[name] ?? null
-    return is === null ? null : (sayings[name]?.(is, row) ?? is)
+    return is === null ? null : (formatters[name]?.(is, row) ?? is)
   }
 
   /** Picks the given columns of a row for an event payload, renamed and formatted for the trail. */
@@ -107,7 +107,7 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
   function changed(row: object, changes: object): Required<Pick<EventExtras, 'before' | 'after'>> {
     const was = row as Fields
     const is = {...row, ...changes}
-    const columns = changedIn(was, changes as Fields)
+    const columns = listChangedColumns(was, changes as Fields)
     const identifying = fieldsOf(
       was,
       (known as readonly string[]).filter((name) => was[name] !== null),
@@ -238,11 +238,11 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
     change,
 
     /** Updates the locked row, with who recorded it and when, or adds it if there is none. @returns its id */
-    async put(tx: Tx, there: Row | undefined, input: NewRow<T>, verb: string, more?: EventExtras): Promise<string> {
-      if (!there) return add(tx, input, verb, more)
+    async put(tx: Tx, existing: Row | undefined, input: NewRow<T>, verb: string, more?: EventExtras): Promise<string> {
+      if (!existing) return add(tx, input, verb, more)
       const {version: _, ...by} = signed(tx)
-      await change(tx, there, {...input, ...by} as unknown as Partial<Database[T]>, verb, more)
-      return there.id
+      await change(tx, existing, {...input, ...by} as unknown as Partial<Database[T]>, verb, more)
+      return existing.id
     },
 
     /** Deletes a row that was entered in error. The audit trail keeps its values. */
@@ -254,14 +254,14 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
       record(tx, verb, row, {before: filled(row)}, more)
     },
   }
-  return {...rows, ...corrections<Row>(rows)}
+  return {...rows, ...buildCorrectionMethods<Row>(rows)}
 }
 
-const changedIn = (was: Fields, input: Fields): readonly string[] =>
+const listChangedColumns = (was: Fields, input: Fields): readonly string[] =>
   Object.keys(input).filter((name) => was[name] !== input[name])
 
 /** Whether any field of `input` differs from the stored row. */
-export const differs = (row: object, input: object): boolean => changedIn(row as Fields, input as Fields).length > 0
+export const hasChangedFields = (row: object, input: object): boolean => listChangedColumns(row as Fields, input as Fields).length > 0
 
 /**
  * Checks that the row still has the version that the user saw.

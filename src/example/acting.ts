@@ -1,18 +1,18 @@
 // Runs actions as a demo user on a given date, so that the example data is created by the same actions as the pages
 // use.
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {type Clock, clockAt, clockOn} from '#lib'
-import {actorNamed} from '#services/accounts'
+import {type Clock, fixedInstantClock, fixedDateClock} from '#lib'
+import {loadActorByUsername} from '#services/accounts'
 import {bangkokDay, type Day} from '#thai'
 
-export async function callerOf(deps: Deps, actor: Caller['actor']): Promise<Caller> {
+export async function buildDemoCaller(deps: Deps, actor: Caller['actor']): Promise<Caller> {
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
 
-export const callerNamed = async (deps: Deps, account: string) => callerOf(deps, await actorNamed(deps, account))
+export const callerNamed = async (deps: Deps, account: string) => buildDemoCaller(deps, await loadActorByUsername(deps, account))
 
 /** Runs `act` in a transaction as the named account, using the clock of `deps`. */
-export async function as<T>(deps: Deps, account: string, act: (tx: Tx) => Promise<T>): Promise<T> {
+export async function runAsAccount<T>(deps: Deps, account: string, act: (tx: Tx) => Promise<T>): Promise<T> {
   return transact(deps, await callerNamed(deps, account), act)
 }
 
@@ -20,10 +20,10 @@ export async function as<T>(deps: Deps, account: string, act: (tx: Tx) => Promis
  * Whether a date is today or earlier. A date counted from the start of a year or round may be in the future, and an
  * optional demo scenario stops at such a date.
  */
-export const hasCome = (deps: Deps, day: Day): boolean => day <= deps.clock.today()
+export const hasDateArrived = (deps: Deps, day: Day): boolean => day <= deps.clock.today()
 
 /** Caps a date at today, for steps that other demo scenarios depend on and that therefore cannot be skipped. */
-export const todayAtLatest = (deps: Deps, day: Day): Day => (hasCome(deps, day) ? day : deps.clock.today())
+export const todayAtLatest = (deps: Deps, day: Day): Day => (hasDateArrived(deps, day) ? day : deps.clock.today())
 
 const morningOf = (day: Day): string => `${day}T03:00:00.000Z`
 
@@ -32,37 +32,37 @@ const morningOf = (day: Day): string => `${day}T03:00:00.000Z`
  * subsequent changes sort after them.
  */
 function pastClock(day: Day): Clock {
-  const real = clockOn(day)
-  return day < bangkokDay(real.now()) ? clockAt(day, morningOf(day)) : real
+  const real = fixedDateClock(day)
+  return day < bangkokDay(real.now()) ? fixedInstantClock(day, morningOf(day)) : real
 }
 
 /**
  * Returns the timestamp that a record's history should show when an event's real timestamp `at` is not on the demo
  * scenario's date. Otherwise returns undefined.
  */
-export function storyInstantOf(clock: Clock, at: string): string | undefined {
+export function scenarioTimestamp(clock: Clock, at: string): string | undefined {
   const day = clock.today()
   if (bangkokDay(at) === day) return undefined
   return bangkokDay(clock.now()) === day ? clock.now() : morningOf(day)
 }
 
-export type Acting = <T>(account: string, act: (tx: Tx, deps: Deps, self: string) => Promise<T>) => Promise<T>
+export type AccountRunner = <T>(account: string, act: (tx: Tx, deps: Deps, self: string) => Promise<T>) => Promise<T>
 
 /**
  * Returns a function that runs `act` as an account on a date, capped at today. `self` is the ID of the account's
  * official.
  */
-export function actingOn(deps: Deps, day: string): Acting {
+export function runnerOnDate(deps: Deps, day: string): AccountRunner {
   const then = {...deps, clock: pastClock(todayAtLatest(deps, day))}
   return async (account, act) => {
-    const actor = await actorNamed(then, account)
-    const caller = await callerOf(then, actor)
+    const actor = await loadActorByUsername(then, account)
+    const caller = await buildDemoCaller(then, actor)
     return transact(then, caller, (tx) => act(tx, then, actor.officialId ?? ''))
   }
 }
 
 /** Pretends it is an earlier day, so that the demo can write the past through the same actions as the present. */
-export function onDay(deps: Deps, plannedOn: Day): Deps {
+export function depsOnDate(deps: Deps, plannedOn: Day): Deps {
   const day = todayAtLatest(deps, plannedOn)
-  return {...deps, clock: clockAt(day, morningOf(day))}
+  return {...deps, clock: fixedInstantClock(day, morningOf(day))}
 }

@@ -1,6 +1,6 @@
 // The example province. It is written through the same actions as the pages, so it obeys every rule that they do.
 import type {Deps, Listener} from '#core'
-import {storyInstantOf} from './acting.ts'
+import {scenarioTimestamp} from './acting.ts'
 import {demo as audit} from './audit/index.ts'
 import {demo as committee} from './committee/index.ts'
 import {demo as compliance} from './compliance/index.ts'
@@ -18,10 +18,10 @@ import {demo as quality} from './quality/index.ts'
 import {demo as salary} from './salary/index.ts'
 import {demo as settings} from './settings.ts'
 
-export {giveAddresses} from './mail.ts'
+export {seedEmailAddresses} from './mail.ts'
 
 /** The seeding functions in order. Later modules build on the records of earlier modules. */
-export const steps = {
+export const exampleSeedSteps = {
   province: seedProvince,
   settings,
   personnel,
@@ -58,8 +58,8 @@ const refuseAfter = (today: string): Listener => ({
  */
 export async function writeExample(deps: Deps, onStep?: (name: string, at: number, of: number) => void): Promise<void> {
   const listeners = [...deps.listeners, refuseAfter(deps.clock.today())]
-  const storyDeps = {...deps, listeners, storyInstantOf}
-  const all = Object.entries(steps)
+  const storyDeps = {...deps, listeners, storyInstantOf: scenarioTimestamp}
+  const all = Object.entries(exampleSeedSteps)
   for (const [at, [name, step]] of all.entries()) {
     onStep?.(name, at + 1, all.length)
     await step(storyDeps)

@@ -1,10 +1,10 @@
 import {readFileSync} from 'node:fs'
-import {type Caller, console as consoleActor, type Deps, type Tx, transact} from '#core'
-import {importOfficials, officialOf, readUnits, seedUnits, shippedUnits, unitNamed} from '#modules/personnel'
-import {confirmGrant, grantRole, makeAccount, noteSignIn, scopeKindOf} from '#services/accounts'
+import {type Caller, consoleActor, type Deps, type Tx, transact} from '#core'
+import {importOfficials, findOfficialByNationalId, parseUnitsCsv, seedUnits, shippedUnits, findUnitByName} from '#modules/personnel'
+import {confirmGrant, grantRole, createAccount, recordSignIn, getRoleScopeKind} from '#services/accounts'
 import {alerts} from '#services/alerts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
-import {callerNamed, callerOf} from './acting.ts'
+import {callerNamed, buildDemoCaller} from './acting.ts'
 import {exampleLang} from './language.ts'
 import {type DemoPerson, demoPeople} from './people.ts'
 import {readExampleWorkbook} from './workbook.ts'
@@ -13,22 +13,22 @@ import {readExampleWorkbook} from './workbook.ts'
 export async function seedProvince(program: Deps): Promise<void> {
   // Alerts are switched off, because the example office was set up years ago and would have none left from its setup.
   const deps = {...program, listeners: program.listeners.filter((each) => ![alerts.listeners].flat().includes(each))}
-  const installer = await callerOf(deps, consoleActor('demo'))
-  await transact(deps, installer, (tx) => seedUnits(tx, readUnits(readFileSync(shippedUnits))))
+  const installer = await buildDemoCaller(deps, consoleActor('demo'))
+  await transact(deps, installer, (tx) => seedUnits(tx, parseUnitsCsv(readFileSync(shippedUnits))))
   await importOfficials(deps, installer, await readExampleWorkbook(), {fileName: 'officials-mukdahan.xlsx'})
   // The governor is created first: no one exists yet to confirm that role, and the governor confirms all other
   // privileged roles.
-  for (const person of [...demoPeople].sort((a, b) => first(b) - first(a))) await settle(deps, installer, person)
+  for (const person of [...demoPeople].sort((a, b) => creationPriority(b) - creationPriority(a))) await createAndConfirmPerson(deps, installer, person)
 }
 
-const first = ({role}: DemoPerson) => Number(role === 'governor')
+const creationPriority = ({role}: DemoPerson) => Number(role === 'governor')
 
-async function settle(deps: Deps, installer: Caller, person: DemoPerson): Promise<void> {
+async function createAndConfirmPerson(deps: Deps, installer: Caller, person: DemoPerson): Promise<void> {
   const grant = await transact(deps, installer, (tx) => makePerson(deps, tx, person))
   if (!grant) return
   const governor = await callerNamed(deps, 'governor')
   if (person.role === 'governor')
-    return transact(deps, governor, (tx) => noteSignIn(tx, governor.actor.accountId ?? ''))
+    return transact(deps, governor, (tx) => recordSignIn(tx, governor.actor.accountId ?? ''))
   const waiting = await deps.db
     .selectFrom('roleGrant')
     .select(['version', 'awaitsSecond'])
@@ -45,7 +45,7 @@ const inOfficeSince = (today: string) => addMonths(fiscalYearStart(fiscalYearOf(
 
 /** Creates an account with its role. @returns the grant's id, or null for a person without a role */
 async function makePerson(deps: Deps, tx: Tx, {account, called, role, unit, nationalId}: DemoPerson) {
-  const official = nationalId ? await officialOf(tx.db, deps.keys, nationalId) : null
+  const official = nationalId ? await findOfficialByNationalId(tx.db, deps.keys, nationalId) : null
   if (nationalId && !official) throw new Error(`the example workbook has no official for ${account}`)
   const made = {
     accountName: account,
@@ -53,9 +53,9 @@ async function makePerson(deps: Deps, tx: Tx, {account, called, role, unit, nati
     officialId: official?.id ?? null,
     lang: exampleLang,
   }
-  const id = await makeAccount(tx, made)
+  const id = await createAccount(tx, made)
   if (!role) return null
-  const scopeKind = scopeKindOf(role)
-  const scopeId = unit ? ((await unitNamed(tx.db, unit))?.id ?? null) : null
+  const scopeKind = getRoleScopeKind(role)
+  const scopeId = unit ? ((await findUnitByName(tx.db, unit))?.id ?? null) : null
   return grantRole(tx, id, {role, scopeKind, scopeId, fromDay: inOfficeSince(tx.today), toDay: null, reason: null})
 }

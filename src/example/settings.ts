@@ -1,11 +1,11 @@
-import {console as consoleActor, type Deps, transact} from '#core'
-import {clockOn} from '#lib'
+import {consoleActor, type Deps, transact} from '#core'
+import {fixedDateClock} from '#lib'
 import {changeSetting} from '#services/settings'
 import {addYears} from '#thai'
-import {callerOf} from './acting.ts'
+import {buildDemoCaller} from './acting.ts'
 import {settingsText as text} from './texts/index.ts'
 
-export const places = [
+export const exampleDistricts = [
   'เมืองมุกดาหาร: มุกดาหาร ศรีบุญเรือง บ้านโคก บางทรายใหญ่ โพนทราย ผึ่งแดด นาโสก นาสีนวน คำป่าหลาย คำอาฮวน ดงเย็น ดงมอน กุดแข้',
   'นิคมคำสร้อย: นิคมคำสร้อย นากอก หนองแวง กกแดง นาอุดม โชคชัย ร่มเกล้า',
   'ดอนตาล: ดอนตาล โพธิ์ไทร ป่าไร่ เหล่าหมี บ้านบาก นาสะเม็ง บ้านแก้ง',
@@ -20,14 +20,14 @@ export const exampleSettings = [
   ['office.address', 'ศาลากลางจังหวัดมุกดาหาร ถนนวิวิธสุรการ มห 49000', text.reasons.address],
   ['office.phone', '0 4200 0000', text.reasons.phone],
   ['centre.letterPrefix', 'มห 0017.1', text.reasons.letterPrefix],
-  ['centre.places', places, text.reasons.places],
+  ['centre.places', exampleDistricts, text.reasons.places],
 ] as const
 
 /** The settings of the example province: the office's name and address, its letters and its districts. */
 export async function demo(deps: Deps): Promise<void> {
-  const caller = await callerOf(deps, consoleActor('demo'))
+  const caller = await buildDemoCaller(deps, consoleActor('demo'))
   // The settings are backdated to before the example's oldest documents, which print them.
-  const then = {...deps, clock: clockOn(addYears(deps.clock.today(), -10))}
+  const then = {...deps, clock: fixedDateClock(addYears(deps.clock.today(), -10))}
   await transact(then, caller, async (tx) => {
     for (const [key, value, reason] of exampleSettings)
       await changeSetting(tx, key, {value, reason, from: null, to: null, version: 0})

@@ -1,6 +1,6 @@
 // The personnel workbook of the example. The English example imports the same rows with the names in Latin letters.
 import {readFileSync} from 'node:fs'
-import {type Cell, isBadCell, textOf, type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type Cell, isBadCell, formatCellAsText, type WrittenCell, writeWorkbook} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {cleanText, sortKey} from '#thai'
 import {exampleLang} from './language.ts'
@@ -23,7 +23,7 @@ const titles: Romanisations = {
 }
 
 function romaniseCell(cell: Cell, romanisations: Romanisations | undefined): WrittenCell {
-  const thai = cleanText(textOf(cell))
+  const thai = cleanText(formatCellAsText(cell))
   if (!romanisations || thai === '') return isBadCell(cell) ? cell.text : cell
   const romanised = romanisations[thai]
   if (!romanised) throw new Error(`the example has no romanisation of ${thai}`)
@@ -37,7 +37,7 @@ export async function readExampleWorkbook(): Promise<Uint8Array> {
   const [sheet] = await parseSheets(original)
   if (!sheet) throw new Error('the example workbook has no sheet')
   const [headingCells = [], ...rows] = sheet.rows.map(({cells}) => cells)
-  const headings = headingCells.map(textOf)
+  const headings = headingCells.map(formatCellAsText)
   const {firstNames, surnames} = readRomanisedNames()
   const byHeading: Record<string, Romanisations> = {คำนำหน้า: titles, ชื่อ: firstNames, นามสกุล: surnames}
   return writeWorkbook({

@@ -4,7 +4,7 @@
  * Creates a cache that computes each value once per owner object and key. An object's entries are cleared when they
  * exceed `maxKeys`.
  */
-export function cacheFor<O extends object, T>(most: number): (of: O, key: string, make: () => T) => T {
+export function createObjectCache<O extends object, T>(maxKeys: number): (of: O, key: string, make: () => T) => T {
   const cache = new WeakMap<O, Map<string, T>>()
   return (of, key, make) => {
     let known = cache.get(of)
@@ -15,7 +15,7 @@ export function cacheFor<O extends object, T>(most: number): (of: O, key: string
     const found = known.get(key)
     if (found !== undefined) return found
     const made = make()
-    if (known.size >= most) known.clear()
+    if (known.size >= maxKeys) known.clear()
     known.set(key, made)
     return made
   }

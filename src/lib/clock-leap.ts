@@ -13,26 +13,26 @@ export const clockDriftMs = 10 * 60_000
 /** The last trusted time, in milliseconds. Null if the clock is not monitored, as in the demo. */
 let trusted: number | null = null
 
-export function trustTime(ms: number | null): void {
+export function setTrustedTime(ms: number | null): void {
   trusted = ms
 }
 
 /** Whether the system clock was set to a Buddhist Era year (2400 or later) instead of a Gregorian year. */
 export const isBuddhistClock = (): boolean => Date.now() >= Date.parse('2400-01-01T00:00+07:00')
 
-export const isLeapFrom = (ms: number, aheadMs = maxAheadMs): boolean =>
+export const hasClockLeaptSince = (ms: number, aheadMs = maxAheadMs): boolean =>
   Date.now() - ms > aheadMs || ms - Date.now() > clockDriftMs
 
-export const hasClockLeapt = (): boolean => trusted !== null && isLeapFrom(trusted)
+export const hasClockLeapt = (): boolean => trusted !== null && hasClockLeaptSince(trusted)
 
 /**
  * Returns the system time or, after a clock jump, the last trusted time. It determines today's date and the order of
  * IDs and events.
  */
-export const trustedNow = (): number => (trusted !== null && isLeapFrom(trusted) ? trusted : Date.now())
+export const trustedNow = (): number => (trusted !== null && hasClockLeaptSince(trusted) ? trusted : Date.now())
 
 /** Returns the last trusted time if the clock has jumped, and otherwise undefined. */
-export const believedInstant = (): string | undefined =>
+export const trustedInstantAfterLeap = (): string | undefined =>
   hasClockLeapt() ? new Date(trustedNow()).toISOString() : undefined
 
 /**

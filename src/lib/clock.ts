@@ -1,5 +1,5 @@
 // The only source of time: the current instant, and the legal day in Bangkok.
-import {believedInstant, trustedNow} from './clock-leap.ts'
+import {trustedInstantAfterLeap, trustedNow} from './clock-leap.ts'
 
 /**
  * A source of time. `now()` is an ISO timestamp in UTC, and `today()` the date in Bangkok as `YYYY-MM-DD`. `inTrail()`
@@ -17,7 +17,7 @@ export const dayMs = 86_400_000
 export const addMs = (instant: string, ms: number): string => new Date(Date.parse(instant) + ms).toISOString()
 
 /** The instant at which the calendar day of `instant` began in Bangkok. */
-export function dayBegan(instant: string): string {
+export function startOfBangkokDay(instant: string): string {
   const hour = instant.slice(0, 13)
   // Cache the last result, because most calls are for the current time.
   if (hour !== latest.hour) {
@@ -45,7 +45,7 @@ export function systemClock(): Clock {
   let known = {since: 0, day: '1970-01-01'}
   return {
     now,
-    inTrail: believedInstant,
+    inTrail: trustedInstantAfterLeap,
     today() {
       // Use the trusted time, so that a clock jump cannot start, end or revive a role, or put a wrong date on a record.
       const local = trustedNow() + bangkokAhead
@@ -57,13 +57,13 @@ export function systemClock(): Clock {
 }
 
 /** Creates a clock with a fixed date and real timestamps, for the demo and `--as-of`. */
-export const clockOn = (day: string): Clock => ({now, today: () => day})
+export const fixedDateClock = (day: string): Clock => ({now, today: () => day})
 
 /**
  * Creates a clock frozen at an instant, for writing the example province's history. That instant may be in the real
  * future, so audit events are never dated later than the real time.
  */
-export const clockAt = (day: string, instant: string): Clock => ({
+export const fixedInstantClock = (day: string, instant: string): Clock => ({
   now: () => instant,
   today: () => day,
   inTrail: () => (instant < now() ? instant : now()),

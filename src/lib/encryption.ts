@@ -1,7 +1,7 @@
 // Encrypts stored values (AES-256-GCM), and computes the blind index that allows exact-match searches on them.
 import {createCipheriv, createDecipheriv, createHmac, createSecretKey, type KeyObject} from 'node:crypto'
-import {someBytes} from './random-bytes.ts'
-import {release} from './release.ts'
+import {pooledRandomBytes} from './random-bytes.ts'
+import {releaseBuffer} from './release.ts'
 import type {Keys} from './secrets.ts'
 
 /** Encrypts a text. `purpose` binds the result to its column, so a value copied elsewhere cannot be decrypted. */
@@ -14,13 +14,13 @@ export function seal(keys: Pick<Keys, 'field'>, purpose: string, text: string): 
  * @throws Error if the key is wrong or the value was altered
  */
 export function unseal(keys: Pick<Keys, 'field'>, purpose: string, sealed: string): string {
-  return openBytes(keys.field, purpose, Buffer.from(sealed, 'base64url')).toString('utf8')
+  return unsealBytes(keys.field, purpose, Buffer.from(sealed, 'base64url')).toString('utf8')
 }
 
 const secrets = new WeakMap<Buffer, KeyObject>()
 
 /** Returns the cached `KeyObject` for a key. Creating it takes a quarter of the time needed to encrypt a name. */
-function secretOf(key: Buffer): KeyObject {
+function getKeyObject(key: Buffer): KeyObject {
   const known = secrets.get(key)
   if (known) return known
   const made = createSecretKey(key)
@@ -30,17 +30,17 @@ function secretOf(key: Buffer): KeyObject {
 
 /** Encrypts bytes. The result is the nonce, the authentication tag and the ciphertext, in that order. */
 export function sealBytes(key: Buffer, purpose: string, bytes: Uint8Array): Buffer {
-  const nonce = someBytes(12)
-  const cipher = createCipheriv('aes-256-gcm', secretOf(key), nonce).setAAD(Buffer.from(purpose))
+  const nonce = pooledRandomBytes(12)
+  const cipher = createCipheriv('aes-256-gcm', getKeyObject(key), nonce).setAAD(Buffer.from(purpose))
   const body = cipher.update(bytes)
   cipher.final()
   const sealed = Buffer.concat([nonce, cipher.getAuthTag(), body])
-  release(body)
+  releaseBuffer(body)
   return sealed
 }
 
-export function openBytes(key: Buffer, purpose: string, sealed: Uint8Array): Buffer {
-  const decipher = createDecipheriv('aes-256-gcm', secretOf(key), sealed.subarray(0, 12)).setAAD(Buffer.from(purpose))
+export function unsealBytes(key: Buffer, purpose: string, sealed: Uint8Array): Buffer {
+  const decipher = createDecipheriv('aes-256-gcm', getKeyObject(key), sealed.subarray(0, 12)).setAAD(Buffer.from(purpose))
   decipher.setAuthTag(sealed.subarray(12, 28))
   const bytes = decipher.update(sealed.subarray(28))
   // `final` only verifies the tag, because GCM buffers no output.

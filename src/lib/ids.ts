@@ -2,15 +2,15 @@
 
 import {monotonicFactory} from 'ulid'
 import {clockDriftMs, trustedNow} from './clock-leap.ts'
-import {someBytes} from './random-bytes.ts'
+import {pooledRandomBytes} from './random-bytes.ts'
 
-let bytes = someBytes(1024)
+let bytes = pooledRandomBytes(1024)
 let used = 0
 
 /** One random byte as a fraction; the bytes are fetched many at a time, not for each character. */
 function random(): number {
   if (used === bytes.length) {
-    bytes = someBytes(1024)
+    bytes = pooledRandomBytes(1024)
     used = 0
   }
   return (bytes[used++] ?? 0) / 256
@@ -31,6 +31,6 @@ export function newId(): string {
 export const idPattern = /^[0-9A-HJKMNP-TV-Z]{26}$/
 
 /** Returns a short reference code for a record that has no number. It is easy to type and contains no personal data. */
-export const codeOf = (id: string): string => id.slice(-8)
+export const shortIdCode = (id: string): string => id.slice(-8)
 
-export const idsOf = (rows: readonly {id: string}[]): string[] => rows.map(({id}) => id)
+export const pluckIds = (rows: readonly {id: string}[]): string[] => rows.map(({id}) => id)

@@ -3,27 +3,27 @@
 import './polyfills.ts'
 
 export {createNumberedFile, replaceFile} from './atomic-file.ts'
-export {cacheFor} from './cache.ts'
-export {addMs, type Clock, clockAt, clockOn, dayBegan, dayMs, hourMs, minuteMs, systemClock} from './clock.ts'
+export {createObjectCache} from './cache.ts'
+export {addMs, type Clock, fixedInstantClock, fixedDateClock, startOfBangkokDay, dayMs, hourMs, minuteMs, systemClock} from './clock.ts'
 export {
-  believedInstant,
+  trustedInstantAfterLeap,
   clockDriftMs,
   hasClockLeapt,
   isBuddhistClock,
-  isLeapFrom,
+  hasClockLeaptSince,
   requireTrustedClock,
   trustedNow,
-  trustTime,
+  setTrustedTime,
 } from './clock-leap.ts'
 export {isRootFolder, makePrivateFolder, readText} from './disk.ts'
-export {blindIndex, openBytes, seal, sealBytes, unseal} from './encryption.ts'
-export {codeOf, idPattern, idsOf, newId} from './ids.ts'
+export {blindIndex, unsealBytes, seal, sealBytes, unseal} from './encryption.ts'
+export {shortIdCode, idPattern, pluckIds, newId} from './ids.ts'
 export {useLittleMemory} from './little-memory.ts'
-export {hinted, isMailAddress, longestAddress, pastedAddress, pastedAddresses} from './mail-address.ts'
-export {networkOf} from './network.ts'
+export {maskMailAddress, isMailAddress, maxMailAddressLength, parsePastedAddress, parsePastedAddresses} from './mail-address.ts'
+export {toClientNetwork} from './network.ts'
 export {once} from './once.ts'
 export {qrPicture} from './qr.ts'
-export {someBytes} from './random-bytes.ts'
+export {pooledRandomBytes} from './random-bytes.ts'
 export {
   conflict,
   forbidden,
@@ -36,10 +36,10 @@ export {
   Refusal,
   type RefusalKind,
   type Remedy,
-  statusOf,
+  refusalHttpStatus,
 } from './refusal.ts'
-export {releasableBytes, release} from './release.ts'
-export {type Keys, keyFor, readKeys} from './secrets.ts'
-export {type Figure, partsShown, sum} from './small-numbers.ts'
+export {releasableBytes, releaseBuffer} from './release.ts'
+export {type Keys, derivePurposeKey, readKeys} from './secrets.ts'
+export {type SuppressibleCount, suppressSmallCounts, sumCounts} from './small-numbers.ts'
 export {type AcceptedBy, frozenJsonReader, type Json, readJson} from './stored-json.ts'
 export {hashToken, newToken} from './tokens.ts'

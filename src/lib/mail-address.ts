@@ -1,15 +1,15 @@
 /** The maximum length of an email address that mail servers accept. */
-export const longestAddress = 254
+export const maxMailAddressLength = 254
 
 const local = "[a-z0-9!#$%&'*+/=?^_`{|}~-]+"
 const label = '[a-z0-9](?:[a-z0-9-]*[a-z0-9])?'
 const pattern = new RegExp(`^${local}(?:\\.${local})*@${label}(?:\\.${label})+$`, 'i')
 
 /** Whether a text is exactly one email address, with no display name and nothing that could inject a mail header. */
-export const isMailAddress = (text: string): boolean => text.length <= longestAddress && pattern.test(text)
+export const isMailAddress = (text: string): boolean => text.length <= maxMailAddressLength && pattern.test(text)
 
 /** Masks an email address, leaving enough for its owner to recognise it: `s…@example.go.th`. */
-export const hinted = (address: string): string => `${address.slice(0, 1)}…${address.slice(address.lastIndexOf('@'))}`
+export const maskMailAddress = (address: string): string => `${address.slice(0, 1)}…${address.slice(address.lastIndexOf('@'))}`
 
 /** Outlook's `Name [mailto:a@b]` and `Name (a@b)`. */
 const bracketed = /[[(]([^\s()[\]@]+@[^\s()[\]]+)[\])]/g
@@ -19,7 +19,7 @@ const named = /([^<>]*)<([^<>]+)>/gy
  * Extracts the email addresses from text pasted from a mail program or web page, dropping display names. Unrecognised
  * words stay in the list for the caller to reject, so that no recipient is lost unnoticed.
  */
-export function pastedAddresses(text: string): string[] {
+export function parsePastedAddresses(text: string): string[] {
   const words = text
     .replace(/\p{Cf}/gu, '')
     .replace(/^(to|cc|ถึง|สำเนาถึง):\s/gim, '')
@@ -49,7 +49,7 @@ const addressesBefore = (name: string): string =>
 /**
  * Extracts a single email address from pasted text. Returns the text unchanged unless it contains exactly one address.
  */
-export function pastedAddress(text: string): string {
-  const [address, ...more] = text.length > 2 * longestAddress ? [] : pastedAddresses(text)
+export function parsePastedAddress(text: string): string {
+  const [address, ...more] = text.length > 2 * maxMailAddressLength ? [] : parsePastedAddresses(text)
   return address?.includes('@') && more.length === 0 ? address : text
 }

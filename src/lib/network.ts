@@ -1,8 +1,8 @@
 /** Returns the network that identifies one client: the IPv4 address itself, or the /64 prefix of an IPv6 address. */
-export const networkOf = (address: string): string =>
-  address.includes(':') ? `${expanded(address).slice(0, 4).join(':')}::/64` : address
+export const toClientNetwork = (address: string): string =>
+  address.includes(':') ? `${expandIpv6(address).slice(0, 4).join(':')}::/64` : address
 
-function expanded(address: string): string[] {
+function expandIpv6(address: string): string[] {
   const [head = '', tail] = address.split('::')
   const groups = (part: string | undefined) => (part ? part.split(':') : [])
   const first = groups(head)

@@ -5,7 +5,7 @@ const pool = Buffer.alloc(16 * 1024)
 let used = pool.length
 
 /** Random bytes, at most 1,024 at once, in a buffer that belongs to the caller. */
-export function someBytes(count: number): Buffer {
+export function pooledRandomBytes(count: number): Buffer {
   if (count > 1024) throw new RangeError(`${count} random bytes at once`)
   if (used + count > pool.length) {
     randomFillSync(pool)

@@ -10,7 +10,7 @@ export type Problem = {field: string; message: Message}
 /** A link to the page where the user can resolve a refusal, passed as its `detail.remedy`. `label` is a message key. */
 export type Remedy = {label: string; href: string}
 
-export const statusOf = {
+export const refusalHttpStatus = {
   'bad-request': 400,
   unauthenticated: 401,
   forbidden: 403,
@@ -22,7 +22,7 @@ export const statusOf = {
   busy: 503,
 } as const
 
-export type RefusalKind = keyof typeof statusOf
+export type RefusalKind = keyof typeof refusalHttpStatus
 
 export class Refusal extends Error {
   readonly kind: RefusalKind

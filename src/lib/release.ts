@@ -1,13 +1,13 @@
 // Frees buffer memory immediately. Otherwise the chunks of a large file stay until the next garbage collection, and the
 // process never shrinks again.
 
-const worthIt = 16 * 1024
+const minReleaseBytes = 16 * 1024
 
 /**
  * Frees the memory of a large byte array, which must not be used afterwards. A view into a larger buffer is left alone.
  */
-export function release({buffer, byteLength}: Uint8Array): void {
-  if (byteLength < worthIt || byteLength !== buffer.byteLength || !(buffer instanceof ArrayBuffer)) return
+export function releaseBuffer({buffer, byteLength}: Uint8Array): void {
+  if (byteLength < minReleaseBytes || byteLength !== buffer.byteLength || !(buffer instanceof ArrayBuffer)) return
   if (buffer.resizable) buffer.resize(0)
   else buffer.transfer(0)
 }

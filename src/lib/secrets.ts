@@ -31,7 +31,7 @@ export function readKeys(file: string): Keys {
  * Derives a key for one purpose from the `field` key, so that key files and backups made before that purpose existed
  * still work.
  */
-export const keyFor = ({field}: Pick<Keys, 'field'>, purpose: string): Buffer =>
+export const derivePurposeKey = ({field}: Pick<Keys, 'field'>, purpose: string): Buffer =>
   Buffer.from(hkdfSync('sha256', field, '', `mukda ${purpose}`, 32))
 
 function readIfThere(file: string): string | null {

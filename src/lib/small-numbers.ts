@@ -1,21 +1,21 @@
 // Suppresses small counts in statistics, together with enough other counts that they cannot be derived by subtraction.
 
 /** A count, or null if it is suppressed. */
-export type Figure = number | null
+export type SuppressibleCount = number | null
 
-export const sum = (counts: readonly Figure[]) => counts.reduce<number>((all, count) => all + (count ?? 0), 0)
+export const sumCounts = (counts: readonly SuppressibleCount[]) => counts.reduce<number>((all, count) => all + (count ?? 0), 0)
 
 /**
  * Replaces counts below `minCount` with null, in a list whose total is known. The suppressed counts add up to at least
  * `minCount`, unless all are suppressed. Zeros are suppressed with them, so that a blank does not imply a non-zero
  * count.
  */
-export function partsShown(counts: readonly Figure[], least: number): Figure[] {
+export function suppressSmallCounts(counts: readonly SuppressibleCount[], minCount: number): SuppressibleCount[] {
   const places = [...counts.keys()]
-  const hidden = new Set(places.filter((at) => (counts[at] ?? 0) < least))
-  const hiddenSum = () => sum([...hidden].map((at) => counts[at] ?? 0))
+  const hidden = new Set(places.filter((at) => (counts[at] ?? 0) < minCount))
+  const hiddenSum = () => sumCounts([...hidden].map((at) => counts[at] ?? 0))
   if (hiddenSum() === 0) return [...counts]
   const [cover] = places.filter((at) => !hidden.has(at)).sort((one, other) => (counts[one] ?? 0) - (counts[other] ?? 0))
-  if (hiddenSum() < least && cover !== undefined) hidden.add(cover)
+  if (hiddenSum() < minCount && cover !== undefined) hidden.add(cover)
   return counts.map((count, at) => (hidden.has(at) ? null : count))
 }

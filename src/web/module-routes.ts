@@ -1,8 +1,8 @@
 import type {Middleware} from 'koa'
-import {type Deps, hasRole, modulesFor} from '#core'
-import {cacheFor, notFound, once, Refusal, type Remedy} from '#lib'
-import {formSentTo} from './forms/form-route.ts'
-import type {Ctx, State} from './http/context.ts'
+import {type Deps, hasRole, listEnabledModules} from '#core'
+import {createObjectCache, notFound, once, Refusal, type Remedy} from '#lib'
+import {findFormByAction} from './forms/form-route.ts'
+import type {Ctx, RequestState} from './http/context.ts'
 import {Router, type Routes} from './http/router.ts'
 
 export type DefinePages = (router: Routes, deps: Deps) => void
@@ -10,7 +10,7 @@ export type DefinePages = (router: Routes, deps: Deps) => void
 declare module '#core' {
   interface Module {
     /** Middleware for every request, after the caller is known and before any route is looked up. */
-    middleware?(deps: Deps): Middleware<State>
+    middleware?(deps: Deps): Middleware<RequestState>
     /** Routes that can be used without signing in. */
     publicRoutes?: DefinePages
     /**
@@ -29,14 +29,14 @@ declare module '#core' {
 }
 
 /** The routes that can be used without signing in. */
-export function publicRoutesOf(deps: Deps): Router {
+export function buildPublicRouter(deps: Deps): Router {
   const router = new Router()
   for (const {publicRoutes} of deps.modules) publicRoutes?.(router, deps)
   return router
 }
 
 /** Loads the page code of these modules and returns a router with their routes. */
-export async function routesOf(deps: Deps, modules = deps.modules): Promise<Router> {
+export async function loadModuleRoutes(deps: Deps, modules = deps.modules): Promise<Router> {
   const router = new Router()
   for (const {pages, records = {}} of modules) {
     for (const kind of Object.values(records)) (await kind.pages?.())?.(router, deps)
@@ -45,50 +45,50 @@ export async function routesOf(deps: Deps, modules = deps.modules): Promise<Rout
   return router
 }
 
-type ReadPages = () => Promise<{router: Router; dispatch: Middleware<State>}>
+type ReadPages = () => Promise<{router: Router; dispatch: Middleware<RequestState>}>
 
 /** Lazily loaded routes by the first segment of their paths. Segments of the same modules share one router. */
-function pagesByWord(deps: Deps): Map<string, ReadPages> {
+function groupPagesBySegment(deps: Deps): Map<string, ReadPages> {
   const byModules = new Map<string, ReadPages>()
-  const byWord = new Map<string, ReadPages>()
-  for (const word of deps.modules.flatMap(({pages}) => pages?.under ?? [])) {
-    const modules = deps.modules.filter(({pages}) => pages?.under.includes(word))
+  const bySegment = new Map<string, ReadPages>()
+  for (const segment of deps.modules.flatMap(({pages}) => pages?.under ?? [])) {
+    const modules = deps.modules.filter(({pages}) => pages?.under.includes(segment))
     const names = modules.map(({name}) => name).join()
     const pages =
       byModules.get(names) ??
       once(async () => {
-        const router = await routesOf(deps, modules)
-        return {router, dispatch: router.routes() as Middleware<State>}
+        const router = await loadModuleRoutes(deps, modules)
+        return {router, dispatch: router.routes() as Middleware<RequestState>}
       })
     byModules.set(names, pages)
-    byWord.set(word, pages)
+    bySegment.set(segment, pages)
   }
-  return byWord
+  return bySegment
 }
 
-const cachedPages = cacheFor<Deps, ReturnType<typeof pagesByWord>>(1)
-const pagesOf = (deps: Deps) => cachedPages(deps, '', () => pagesByWord(deps))
+const cachedPages = createObjectCache<Deps, ReturnType<typeof groupPagesBySegment>>(1)
+const getPageLoaders = (deps: Deps) => cachedPages(deps, '', () => groupPagesBySegment(deps))
 
-const wordOf = (path: string) => path.split('/', 2)[1]?.toLowerCase() ?? ''
+const firstPathSegment = (path: string) => path.split('/', 2)[1]?.toLowerCase() ?? ''
 
 async function findRoute(deps: Deps, method: string, path: string) {
-  const found = await pagesOf(deps).get(wordOf(path))?.()
+  const found = await getPageLoaders(deps).get(firstPathSegment(path))?.()
   const route = found?.router.match(path, method).pathAndMethod.find(({methods}) => methods.length > 0)
   return found && route && {router: found.router, route}
 }
 
 /** The pattern of the page's route that would answer this request; null if there is none. */
-export const routeAt = async (deps: Deps, method: string, path: string): Promise<string | null> =>
+export const findRoutePattern = async (deps: Deps, method: string, path: string): Promise<string | null> =>
   (await findRoute(deps, method, path))?.route.path.toString() ?? null
 
 /**
  * Replays a form submission that was sent to `url` earlier, without affecting the current response.
  * @throws Refusal
  */
-export async function resubmit(deps: Deps, ctx: Ctx, url: string, sent: Pick<State, 'caller' | 'body' | 'uploads'>) {
+export async function replayFormSubmission(deps: Deps, ctx: Ctx, url: string, sent: Pick<RequestState, 'caller' | 'body' | 'uploads'>) {
   const {pathname: path, searchParams} = new URL(url, 'http://localhost')
   const found = await findRoute(deps, 'POST', path)
-  const form = found && formSentTo(found.router, String(found.route.path))
+  const form = found && findFormByAction(found.router, String(found.route.path))
   if (!form) throw notFound()
   const params = found.route.params(path, found.route.captures(path))
   const query = {query: Object.fromEntries(searchParams), querystring: String(searchParams)}
@@ -98,23 +98,23 @@ export async function resubmit(deps: Deps, ctx: Ctx, url: string, sent: Pick<Sta
 
 /** Loads the code of all pages in advance, awaiting `between` before each module. */
 export async function preloadPages(deps: Deps, between: () => Promise<void>): Promise<void> {
-  for (const read of new Set(pagesOf(deps).values())) await between().then(read)
+  for (const read of new Set(getPageLoaders(deps).values())) await between().then(read)
 }
 
-function switchedOff({state}: Ctx): Refusal {
+function moduleDisabledRefusal({state}: Ctx): Refusal {
   const remedy: Remedy = {label: 'start.form.start.title', href: '/start'}
   const detail = hasRole(state.caller.actor, 'administrator') ? {remedy} : {}
   return new Refusal('forbidden', {key: 'refusal.moduleOff'}, [], detail)
 }
 
 /** The pages for people who are signed in. It sets `dispatch`, so that a POST can answer with the next page's JSON. */
-export function pages(deps: Deps): Middleware<State> {
-  const byWord = pagesOf(deps)
+export function pagesMiddleware(deps: Deps): Middleware<RequestState> {
+  const bySegment = getPageLoaders(deps)
   const answer = async (ctx: Ctx, next: () => Promise<void>) => {
-    const word = wordOf(ctx.path)
-    const read = byWord.get(word)
+    const segment = firstPathSegment(ctx.path)
+    const read = bySegment.get(segment)
     if (!read) return next()
-    if (!modulesFor(deps, ctx.state.caller).some(({pages}) => pages?.under.includes(word))) throw switchedOff(ctx)
+    if (!listEnabledModules(deps, ctx.state.caller).some(({pages}) => pages?.under.includes(segment))) throw moduleDisabledRefusal(ctx)
     const {dispatch} = await read()
     return dispatch(ctx as never, next)
   }

@@ -19,27 +19,27 @@ const overloadLimits = {
  * The longest time spent accepting new requests before the queue is served, so that neither a steady stream of arrivals
  * nor other long work starves the queue.
  */
-const mostTakingInMs = 150
+const maxAcceptMs = 150
 
 /** The extra time allowed for serving the requests that queued up during a database failover. */
 const catchingUpMs = 5000
 
-type Waiting = PromiseWithResolvers<void> & {since: number}
+type QueuedRequest = PromiseWithResolvers<void> & {since: number}
 
-const leaving = new WeakMap<object, () => void>()
+const slotReleasers = new WeakMap<object, () => void>()
 
 /**
  * Releases a request's concurrency slot. Call it before a long wait for a worker thread, so that other requests can
  * run.
  */
-export const leaveQueue = (ctx: object): void => leaving.get(ctx)?.()
+export const releaseRequestSlot = (ctx: object): void => slotReleasers.get(ctx)?.()
 
 /**
  * Middleware that queues read requests and rejects those that wait too long.
  * @param isHeldUp whether the database is failing over, which is not an overload, so requests wait longer
  */
 export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middleware {
-  const queue: Waiting[] = []
+  const queue: QueuedRequest[] = []
   let arrived = 0
   let underWay = 0
   let isServing = false
@@ -50,7 +50,7 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
    * unaccepted connections could not be measured.
    */
   async function takeInArrivals(): Promise<void> {
-    const until = performance.now() + mostTakingInMs
+    const until = performance.now() + maxAcceptMs
     for (let before = -1; before !== arrived && performance.now() < until; ) {
       before = arrived
       await nextTurn()
@@ -86,14 +86,14 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
     else queue.push(waiting)
     if (!isServing) void serveQueue()
     await waiting.promise
-    leaving.set(ctx, () => {
-      leaving.delete(ctx)
+    slotReleasers.set(ctx, () => {
+      slotReleasers.delete(ctx)
       underWay -= 1
     })
     try {
       await next()
     } finally {
-      leaveQueue(ctx)
+      releaseRequestSlot(ctx)
     }
   }
 }

@@ -1,5 +1,5 @@
 // Panels: sections that modules add to the page of another module's record.
-import {type Caller, type Deps, modulesFor} from '#core'
+import {type Caller, type Deps, listEnabledModules} from '#core'
 import type {Lang} from '#thai'
 
 /**
@@ -10,7 +10,7 @@ import type {Lang} from '#thai'
 export type Panel = {view: string; model: object; tab?: string}
 
 /** Loads the panels that the caller may see for one record. `subject` is the record's permission subject. */
-export type PanelsFor = (
+export type PanelLoader = (
   deps: Deps,
   caller: Caller,
   of: {subject: string; id: string; paperAct?: string | undefined},
@@ -18,13 +18,13 @@ export type PanelsFor = (
 ) => Promise<Panel[]>
 
 /** Loads a record's panels from all enabled modules, in module order. */
-export const panelsOf: PanelsFor = async (deps, caller, ...args) => {
-  const panels = modulesFor(deps, caller).map((module) => module.panels?.(deps, caller, ...args) ?? [])
+export const loadRecordPanels: PanelLoader = async (deps, caller, ...args) => {
+  const panels = listEnabledModules(deps, caller).map((module) => module.panels?.(deps, caller, ...args) ?? [])
   return (await Promise.all(panels)).flat()
 }
 
 declare module '#core' {
   interface Module {
-    panels?: PanelsFor
+    panels?: PanelLoader
   }
 }

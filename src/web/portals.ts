@@ -2,9 +2,9 @@
 import {createHmac, randomBytes} from 'node:crypto'
 import type {Middleware} from 'koa'
 import type {Deps, Reader} from '#core'
-import {networkOf, notFound, once} from '#lib'
-import {readFields} from './http/body.ts'
-import type {State} from './http/context.ts'
+import {toClientNetwork, notFound, once} from '#lib'
+import {readBodyFields} from './http/body.ts'
+import type {RequestState} from './http/context.ts'
 import {Router} from './http/router.ts'
 import type {DefinePages} from './module-routes.ts'
 
@@ -22,13 +22,13 @@ export type Portal = {
  * Lists the public portals of all modules. The portal of a disabled module is closed, because nobody would see its
  * submissions.
  */
-export const portalsOf = ({modules}: Pick<Deps, 'modules'>): Portal[] =>
+export const listPortals = ({modules}: Pick<Deps, 'modules'>): Portal[] =>
   modules.flatMap(({name, portal}) => {
     if (!portal) return []
     return {...portal, isOpen: async (deps) => (await portal.isOpen(deps)) && !(await deps.modulesOff()).includes(name)}
   })
 
-export async function routesBehind(portal: Portal, deps: Deps): Promise<Router> {
+export async function loadPortalRoutes(portal: Portal, deps: Deps): Promise<Router> {
   const router = new Router()
   ;(await portal.read())(router, deps)
   return router
@@ -38,28 +38,28 @@ export async function routesBehind(portal: Portal, deps: Deps): Promise<Router> 
  * Middleware that serves the public portals. It replaces `state.address` with a hash of the visitor's network, keyed by
  * a secret that is never stored.
  */
-export function portals(deps: Deps, withLimit: Middleware<State>): Middleware<State> {
+export function portalsMiddleware(deps: Deps, withLimit: Middleware<RequestState>): Middleware<RequestState> {
   const secret = randomBytes(32)
   const behind = new Map(
-    portalsOf(deps).map((portal) => [
+    listPortals(deps).map((portal) => [
       portal.under,
-      once(async () => (await routesBehind(portal, deps)).routes() as Middleware<State>),
+      once(async () => (await loadPortalRoutes(portal, deps)).routes() as Middleware<RequestState>),
     ]),
   )
   return function answerStrangers(ctx, next) {
-    const word = ctx.path.split('/', 2)[1]?.toLowerCase() ?? ''
-    const read = behind.get(word)
+    const segment = ctx.path.split('/', 2)[1]?.toLowerCase() ?? ''
+    const read = behind.get(segment)
     if (!read) return next()
     const {state} = ctx
-    state.address = createHmac('sha256', secret).update(networkOf(state.address)).digest('base64url')
+    state.address = createHmac('sha256', secret).update(toClientNetwork(state.address)).digest('base64url')
     state.requestId = ''
     state.caller = {...state.caller, address: null, requestId: null}
     ctx.remove('X-Request-Id')
     return withLimit(ctx, async () => {
       const off = await deps.modulesOff()
-      if (deps.modules.some(({name, portal}) => portal?.under === word && off.includes(name))) throw notFound()
+      if (deps.modules.some(({name, portal}) => portal?.under === segment && off.includes(name))) throw notFound()
       // Uploads are parsed only by the routes that accept them.
-      if (ctx.method === 'POST' && !ctx.is('multipart')) await readFields(ctx)
+      if (ctx.method === 'POST' && !ctx.is('multipart')) await readBodyFields(ctx)
       await (await read())(ctx, async () => {})
     })
   }

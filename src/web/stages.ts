@@ -7,7 +7,7 @@ type Stage = {label: string; on: string | null}
  * Builds the progress indicator for a record at the stage `reached`. At the last stage, all stages are done. Returns an
  * empty list if `reached` is not in `path`, as for a cancelled record.
  */
-export function stagesOf<Name>(path: readonly Name[], reached: Name, describe: (name: Name) => Stage) {
+export function buildStageProgress<Name>(path: readonly Name[], reached: Name, describe: (name: Name) => Stage) {
   const place = path.indexOf(reached)
   if (place < 0) return []
   const isOver = place === path.length - 1

@@ -5,11 +5,11 @@ import test from 'ava'
 import {openDatabase, readConfig} from '#core'
 import {readKeys} from '#lib'
 import {addDays, fiscalYearEnd, fiscalYearOf} from '#thai'
-import {dropTriggers, record} from '../services/seals/support.ts'
-import {depsOn} from '../support/app.ts'
+import {dropTrailTriggers, recordTestEvents} from '../services/seals/support.ts'
+import {depsWithDatabase} from '../support/app.ts'
 import {commandLine} from '../support/command-line.ts'
 import {onceOf} from '../support/database.ts'
-import {fileOf, person} from '../support/personnel/personnel-file.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
 
 /** Runs a test on one database only, because a command's output does not depend on the database. */
 const once = onceOf(test)
@@ -79,7 +79,7 @@ once(
     await run('seed')
     const file = join(folder, 'people.xlsx')
     const answers = join(folder, 'answers.json')
-    writeFileSync(file, await fileOf([person(1, {unit: 'สสจ.'}), person(2, {unit: 'สสจ.'})]))
+    writeFileSync(file, await buildPersonnelWorkbook([personnelWorkbookRow(1, {unit: 'สสจ.'}), personnelWorkbookRow(2, {unit: 'สสจ.'})]))
     const bring = (...more: string[]) => run('import', 'officials', file, '--json', ...more)
     const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
     writeFileSync(answers, '{')
@@ -191,14 +191,14 @@ once('an unknown unit type blocks the unit import until an answers file maps it,
 once('with a seal file, both `trail verify` and the standalone script detect a rewritten audit trail', async (t) => {
   const {runIn, folder, url} = await commandLine(t)
   const trail = (...args: string[]) => runIn(folder, 'trail', ...args)
-  const deps = depsOn(openDatabase(url), {keys: readKeys(readConfig({DATA_DIR: folder}).secretFile), modules: []})
+  const deps = depsWithDatabase(openDatabase(url), {keys: readKeys(readConfig({DATA_DIR: folder}).secretFile), modules: []})
   t.teardown(() => deps.db.destroy())
   copyFileSync('bin/verify-trail.mjs', join(folder, 'verify.mjs'))
   const outsider = (...files: string[]) =>
     spawnSync(process.execPath, ['verify.mjs', ...files], {cwd: folder, encoding: 'utf8'})
-  await record(deps, 3)
+  await recordTestEvents(deps, 3)
   t.like((await trail('seal', 'seal', '--json')).json(), {events: 3, number: 1})
-  await record(deps, 1)
+  await recordTestEvents(deps, 1)
   t.like((await trail('export', 'first', '--json')).json(), {ok: true, seals: 2})
   const exported = readFileSync(join(folder, 'first'), 'utf8')
   t.notRegex(exported, /test\.mark|console:/)
@@ -213,7 +213,7 @@ once('with a seal file, both `trail verify` and the standalone script detect a r
     t.regex(outsider('spoilt').stdout, why)
   }
 
-  await dropTriggers(deps)
+  await dropTrailTriggers(deps)
   const id = exported.slice(0, 26)
   await deps.db.updateTable('event').set({actor: 'คนอื่น'}).where('id', '=', id).execute()
   await deps.db.deleteFrom('trailSeal').execute()

@@ -7,23 +7,23 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {pathToFileURL} from 'node:url'
 import test, {type ExecutionContext} from 'ava'
 import {decodeTime} from 'ulid'
-import {newestEvent, openDatabase, readConfig, transact} from '#core'
+import {findNewestEventId, openDatabase, readConfig, transact} from '#core'
 import {dayMs, readKeys} from '#lib'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
-import {addLine} from '#modules/personnel/order/line/line.actions.ts'
-import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {hashPassword} from '#services/accounts/password.ts'
-import {planJob} from '#services/jobs'
+import {scheduleJob} from '#services/jobs'
 import {bangkokDay} from '#thai'
-import {depsOn} from '../support/app.ts'
-import {clientOf} from '../support/client.ts'
+import {depsWithDatabase} from '../support/app.ts'
+import {createTestClient} from '../support/client.ts'
 import {freshDatabaseUrl, onceOf} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
 import {person} from '../support/people.ts'
-import {officialIn} from '../support/personnel/official-form.ts'
-import {lineOf, orderHead} from '../support/personnel/orders.ts'
-import {office} from '../support/personnel/personnel-file.ts'
-import {province} from '../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
+import {orderLineInput, orderHeadingInput} from '../support/personnel/orders.ts'
+import {treasuryOfficeName} from '../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../support/personnel/province.ts'
 
 const preloads = ['src/quick-start.js', 'test/support/moved-clock.ts'].map((file) => `--import=${pathToFileURL(file)}`)
 const password = 'a long walk by the Mekong'
@@ -56,7 +56,7 @@ function machine(t: ExecutionContext, settings: Record<string, string> = {}) {
     const child = spawn(process.execPath, [...preloads, 'src/main.ts'], {env})
     t.teardown(async () => void (child.kill() && (await once(child, 'exit'))))
     const [line] = await once(child.stdout, 'data')
-    return clientOf(/http\S+/.exec(String(line))?.[0] ?? '', new Agent(), null)
+    return createTestClient(/http\S+/.exec(String(line))?.[0] ?? '', new Agent(), null)
   }
   return {folder, env, move, start, node, run: (...args: string[]) => node('src/cli.ts', ...args)}
 }
@@ -70,8 +70,8 @@ async function officeAtWork(t: ExecutionContext) {
   const {databaseUrl, secretFile} = readConfig(server.env)
   const db = openDatabase(databaseUrl)
   t.teardown(() => db.destroy())
-  const deps = depsOn(db, {keys: readKeys(secretFile), today: dayIn(0)})
-  const {id, units} = await province(deps)
+  const deps = depsWithDatabase(db, {keys: readKeys(secretFile), today: dayIn(0)})
+  const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const admin = await person(deps, {roles: ['administrator']})
@@ -79,15 +79,15 @@ async function officeAtWork(t: ExecutionContext) {
     .updateTable('account')
     .set({passwordHash: await hashPassword(password)})
     .execute()
-  const official = await officialIn(deps, 1, id(office))
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   await transact(deps, hr.caller, async (tx) => {
     const head = {orderedOn: dayIn(0), effectiveOn: dayIn(20), numberYear: Number(dayIn(0).slice(0, 4)) + 543}
-    const orderId = await recordOrder(tx, deps, provinceId, orderHead(head))
-    await addLine(tx, orderId, lineOf(official.id, {toSalary: 3_000_000}))
-    await enforceRecorded(tx, deps, orderId, {version: 1})
+    const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput(head))
+    await addOrderLine(tx, orderId, orderLineInput(official.id, {toSalary: 3_000_000}))
+    await putRecordedOrderInForce(tx, deps, orderId, {version: 1})
   })
   for (const kind of ['personnel.apply-orders', 'traffic.forget', 'trail.mail-seal', 'backup.make'])
-    await planJob(db, {kind, slot: `nightly ${kind}`, runAt: instantIn(1)})
+    await scheduleJob(db, {kind, slot: `nightly ${kind}`, runAt: instantIn(1)})
   await db
     .insertInto('trustedTime')
     .values({name: 'clock', at: instantIn(0)})
@@ -97,7 +97,7 @@ async function officeAtWork(t: ExecutionContext) {
   return {...server, db, secretFile, hr, admin, official, isApplied}
 }
 
-async function signIn(nobody: ReturnType<typeof clientOf>, {accountId}: {accountId: string}) {
+async function signIn(nobody: ReturnType<typeof createTestClient>, {accountId}: {accountId: string}) {
   const {headers, status} = await nobody.post('/sign-in', {accountName: accountId.toLowerCase(), password})
   if (status !== 303) throw new Error(`signing in gave ${status}`)
   return nobody.as(
@@ -185,7 +185,7 @@ onceOf(test)('a clock that jumps ahead and is corrected while the server runs le
   t.not((await nobody.get(link)).status, 200)
   t.is((await inFuture.getJson('/account')).status, 401)
   t.true((await (await signIn(nobody, admin)).post('/accounts', newAccount)).status < 400)
-  t.true(decodeTime((await newestEvent(db)) ?? '') <= Date.now())
+  t.true(decodeTime((await findNewestEventId(db)) ?? '') <= Date.now())
   t.deepEqual(await db.selectFrom('event').select('type').where('at', '>', instantIn(0)).execute(), [])
   t.false(await isApplied())
 })

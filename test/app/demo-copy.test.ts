@@ -2,7 +2,7 @@ import {mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
-import {fingerprintOf, startAfresh} from '#app/demo-copy.ts'
+import {calculateDemoFingerprint, resetDemoData} from '#app/demo-copy.ts'
 
 function folderFor(t: ExecutionContext): string {
   const folder = mkdtempSync(join(tmpdir(), 'mukda-demo-'))
@@ -18,23 +18,23 @@ const contentOf = (folder: string) => ['mukda.db', 'secret'].map((file) => readF
 
 test('a second demo start reuses the prepared copy and discards the changes of the first run', async (t) => {
   const folder = folderFor(t)
-  await startAfresh(folder, 'one', writing('first'))
+  await resetDemoData(folder, 'one', writing('first'))
   await writing('used')(folder)
   writeFileSync(join(folder, 'mukda.db-wal'), 'used')
-  await startAfresh(folder, 'one', writing('second'))
+  await resetDemoData(folder, 'one', writing('second'))
   t.deepEqual(contentOf(folder), ['first', 'first'])
   t.deepEqual(readdirSync(folder).sort(), ['mukda.db', 'prepared', 'secret'])
 })
 
 test('a prepared copy that is half-written or has another fingerprint is deleted and not used', async (t) => {
   const folder = folderFor(t)
-  await startAfresh(folder, 'one', writing('first'))
+  await resetDemoData(folder, 'one', writing('first'))
   const interrupted = async (into: string) => {
     await writing('half')(into)
     throw new Error('interrupted')
   }
-  await t.throwsAsync(startAfresh(folder, 'two', interrupted))
-  await startAfresh(folder, 'two', writing('whole'))
+  await t.throwsAsync(resetDemoData(folder, 'two', interrupted))
+  await resetDemoData(folder, 'two', writing('whole'))
   t.deepEqual(contentOf(folder), ['whole', 'whole'])
   t.deepEqual(readdirSync(join(folder, 'prepared')), ['two'])
 })
@@ -45,10 +45,10 @@ test('the fingerprint changes with the date and with any file of the program', (
   for (const folder of folders) mkdirSync(join(root, folder, 'inner'), {recursive: true})
   const files = ['package.json', ...folders.map((folder) => join(folder, 'inner', 'file'))]
   for (const file of files) writeFileSync(join(root, file), 'a')
-  const seen = new Set(['2027-01-15', '2027-01-15', '2027-01-16'].map((day) => fingerprintOf(root, day)))
+  const seen = new Set(['2027-01-15', '2027-01-15', '2027-01-16'].map((day) => calculateDemoFingerprint(root, day)))
   for (const file of files) {
     writeFileSync(join(root, file), 'b')
-    seen.add(fingerprintOf(root, '2027-01-15'))
+    seen.add(calculateDemoFingerprint(root, '2027-01-15'))
   }
   t.is(seen.size, 2 + files.length)
 })

@@ -6,7 +6,7 @@ import {writeExample} from '#example'
 import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {seeded} from '../support/example.ts'
-import {signedIn} from '../support/people.ts'
+import {signedInClient} from '../support/people.ts'
 
 const dayOfAct = /^(approved|closed|decided|done|issued|ordered|published|received|sent|signed|submitted|worked)_on$/
 
@@ -31,12 +31,12 @@ onceOf(test)('the example data is complete on the first day of the fiscal year, 
     t.deepEqual(await columnsAfterToday(deps), [], today)
     const nobody = await serve(t, deps)
     for (const {account} of (await nobody.getJson('/demo/people')).json()) {
-      const client = await signedIn(deps, nobody, account)
+      const client = await signedInClient(deps, nobody, account)
       t.is((await client.get('/')).status, 200, `${today} ${account}`)
     }
     const paths = []
     for (const {account, steps} of (await nobody.getJson('/sign-in')).json().tours) {
-      const client = await signedIn(deps, nobody, account)
+      const client = await signedInClient(deps, nobody, account)
       for (const at of steps.keys()) {
         const path = (await client.get(`/demo/tours/${account}/${at + 1}`)).location ?? ''
         t.is((await client.get(path.replace(/#.*/, ''))).status, 200, `${today} ${path}`)

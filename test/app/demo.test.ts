@@ -8,7 +8,7 @@ import {tmpdir} from 'node:os'
 import {join, resolve} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
-import {clientOf} from '../support/client.ts'
+import {createTestClient} from '../support/client.ts'
 import {slow} from '../support/marks.ts'
 
 /** Source code of the reduced example module, which blocks its thread while a file named `hold` exists. */
@@ -61,7 +61,7 @@ function start(t: ExecutionContext, root: string, program: 'demo' | 'dev', env: 
     throw new Error(output.stderr)
   }
   const client = async (name?: keyof typeof output) =>
-    clientOf(await next(/(?<=open )http:\S+/i, name), new Agent(), null)
+    createTestClient(await next(/(?<=open )http:\S+/i, name), new Agent(), null)
   return {output, ended, stop, next, client}
 }
 

@@ -1,13 +1,13 @@
 // Tests what a visitor who cannot read Thai sees in `npm run demo:en`.
 import test, {type ExecutionContext} from 'ava'
 import type {Payload} from '#core'
-import {sampleOf} from '#modules/audit/fieldwork/paper/sample.ts'
+import {parseStoredSample} from '#modules/audit/fieldwork/paper/sample.ts'
 import {formatDay} from '#thai'
-import {tourStepPath, toursOf} from '#web'
+import {tourStepPath, listTours} from '#web'
 import {serve} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {slow} from '../support/marks.ts'
-import {signedIn} from '../support/people.ts'
+import {signedInClient} from '../support/people.ts'
 
 const maxThaiPercent = 5
 const officialDocument = /<article class="(?:paper|minutes-document)".*?<\/article>/gs
@@ -24,12 +24,12 @@ async function englishDemo(t: ExecutionContext) {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince, {demo: true, demoLang: 'en'})
   const nobody = await serve(t, deps)
-  return {deps, as: (account: string) => signedIn(deps, nobody, account)}
+  return {deps, as: (account: string) => signedInClient(deps, nobody, account)}
 }
 
 slow(test)('every tour step’s page has the linked anchor, and at most 5 % Thai letters outside official documents', async (t) => {
   const {deps, as} = await englishDemo(t)
-  for (const {account, steps} of toursOf(deps)) {
+  for (const {account, steps} of listTours(deps)) {
     const client = await as(account)
     for (const [at, {name}] of steps.entries()) {
       const {location} = await client.get(tourStepPath(account, at + 1))
@@ -105,7 +105,7 @@ slow(test)('each finding on late delivery names a stage that is in the sample of
     .execute()
   t.is(rows.length, 2)
   for (const {conditionFound, sample} of rows) {
-    const isSampled = sampleOf(sample)?.drawn.some(({number}) => conditionFound?.startsWith(`Stage ${number} `))
+    const isSampled = parseStoredSample(sample)?.drawn.some(({number}) => conditionFound?.startsWith(`Stage ${number} `))
     t.true(isSampled, conditionFound ?? '')
   }
 })

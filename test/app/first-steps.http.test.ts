@@ -1,9 +1,9 @@
 import test from 'ava'
-import {shippedYears} from '#thai'
+import {shippedHolidayYears} from '#thai'
 import type {Client} from '../support/app.ts'
-import {committeeIn, memberOf} from '../support/committee/committees.ts'
+import {insertTestCommittee, insertTestMember} from '../support/committee/committees.ts'
 import {newOffice} from '../support/new-office.ts'
-import {officialIn} from '../support/personnel/officials.ts'
+import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {countQueries} from '../support/queries.ts'
 
 type Step = {href: string; isDone: boolean}
@@ -27,7 +27,7 @@ test('in a new office the auditor, HR officer and secretary each get their own f
   t.is(await ticksOf(await as('governor', province)), '')
   for (const client of people)
     for (const {href} of await stepsOf(client)) t.is((await client.get(href)).status, 200, href)
-  await officialIn(deps, named('หน่วยงานตรวจสอบภายใน').id)
+  await insertTestOfficial(deps, named('หน่วยงานตรวจสอบภายใน').id)
   t.deepEqual(await ticks(), ['100000', '110', '000'])
 })
 
@@ -36,8 +36,8 @@ test('first steps are marked done automatically, disappear when all are done, an
   await start()
   const province = (await addUnits()).named('จังหวัดยโสธร').id
   const secretary = await as('committee-secretary', province)
-  const committeeId = await committeeIn(deps, province)
-  await memberOf(deps, committeeId)
+  const committeeId = await insertTestCommittee(deps, province)
+  await insertTestMember(deps, committeeId)
   t.is(await ticksOf(secretary), '110')
   await secretary.post('/meetings', {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ศาลากลาง'})
   const queries = countQueries(deps)
@@ -49,7 +49,7 @@ test('first steps are marked done automatically, disappear when all are done, an
 })
 
 test('the administrator is warned of a missing holiday table from two months before the new year until it is entered', async (t) => {
-  const last = Math.max(...shippedYears())
+  const last = Math.max(...shippedHolidayYears())
   const year = String(last + 544)
   const isTold = async (client: Client) => (await client.get('/')).text.includes(`ตารางวันหยุดราชการปี ${year}`)
   t.false(await isTold((await newOffice(t, {today: `${last}-10-31`})).admin))

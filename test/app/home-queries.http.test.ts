@@ -2,7 +2,7 @@ import test from 'ava'
 import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
-import {signedIn} from '../support/people.ts'
+import {signedInClient} from '../support/people.ts'
 import {countQueries} from '../support/queries.ts'
 
 // Most users have no role, so one extra query for every user costs more than ten extra queries for auditors.
@@ -10,9 +10,9 @@ onceOf(test)('the Today page of an official without a role runs at most nine que
   const deps = await seeded(t, exampleProvince)
   const queries = countQueries(deps)
   const nobody = await serve(t, deps)
-  const official = await signedIn(deps, nobody, 'official')
+  const official = await signedInClient(deps, nobody, 'official')
   // Warms the caches that all users share, so that their queries are not counted.
-  await (await signedIn(deps, nobody, 'unit-contact')).get('/')
+  await (await signedInClient(deps, nobody, 'unit-contact')).get('/')
   await official.get('/account')
   queries.reset()
   t.is((await official.get('/')).status, 200)

@@ -2,20 +2,20 @@ import test from 'ava'
 import {home} from '#app/home.ts'
 import type {Module} from '#core'
 import {settings} from '#services/settings'
-import type {ReadTasks, Task, Tone} from '#services/tasks'
+import type {ReadTasks, Task, TaskTone} from '#services/tasks'
 import {serve, testDeps} from '../support/app.ts'
 import {person} from '../support/people.ts'
 import {hrDesk} from '../support/personnel/hr-desk.ts'
-import {forEverybody} from '../support/tasks.ts'
+import {taskSourceForAllUsers} from '../support/tasks.ts'
 
-const task = (tone: Tone, count: number | null, href: string): Task => ({
+const task = (tone: TaskTone, count: number | null, href: string): Task => ({
   label: {key: 'home.title'},
   ...(count !== null && {count}),
   href,
   tone,
 })
 
-const telling = (name: string, read: ReadTasks): Module => ({name, tasks: forEverybody(read)})
+const telling = (name: string, read: ReadTasks): Module => ({name, tasks: taskSourceForAllUsers(read)})
 
 test('the home page groups tasks into pending work, count tiles and links', async (t) => {
   const modules = [

@@ -3,15 +3,15 @@ import test from 'ava'
 import {demoPeople} from '#example/people.ts'
 import {serve} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
-import {signedIn} from '../support/people.ts'
-import {found, searchFor} from '../support/services/search.ts'
-import {workbook} from '../support/traces.ts'
+import {signedInClient} from '../support/people.ts'
+import {searchResultUrls, buildSearchUrl} from '../support/services/search.ts'
+import {downloadWorkbookAsCsv} from '../support/traces.ts'
 
 test('an inbox that is empty for the user is left out of the menu', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps, {countsTasks: true})
   const hasEntry = async (account: string, href: string) => {
-    const {text} = await (await signedIn(deps, nobody, account)).get('/account')
+    const {text} = await (await signedInClient(deps, nobody, account)).get('/account')
     return text.includes(`rail-link" href="${href}"`)
   }
   t.false(await hasEntry('member', '/personnel/salary-rounds'))
@@ -20,7 +20,7 @@ test('an inbox that is empty for the user is left out of the menu', async (t) =>
   t.true(await hasEntry('district-contact', '/damrongtham/links'))
   t.true(await hasEntry('centre-head', '/damrongtham/links'))
   for (const account of ['governor', 'deputy-governor', 'unit-head', 'hr-head']) {
-    const {items} = (await (await signedIn(deps, nobody, account)).getJson('/recorded-later/mine')).json()
+    const {items} = (await (await signedInClient(deps, nobody, account)).getJson('/recorded-later/mine')).json()
     t.is(await hasEntry(account, '/recorded-later/mine'), items.length > 0, account)
   }
 })
@@ -29,7 +29,7 @@ test('every account has three shortcuts', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   for (const account of [...demoPeople.map(({account}) => account), 'works-head', 'health-head', 'disaster-head']) {
-    const client = await signedIn(deps, nobody, account)
+    const client = await signedInClient(deps, nobody, account)
     const {shortcuts} = (await client.getJson('/')).json()
     t.is(shortcuts.length, 3, account)
   }
@@ -38,46 +38,46 @@ test('every account has three shortcuts', async (t) => {
 test('a search for an audit body’s abbreviation returns its findings and suggests no similar names', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const chief = await signedIn(deps, nobody, 'chief-auditor')
+  const chief = await signedInClient(deps, nobody, 'chief-auditor')
   const only = {kind: 'findings'}
-  const [finding] = await found(chief, 'ตผ 0056 มห/88', only)
-  const all = await found(chief, 'สตง', only)
+  const [finding] = await searchResultUrls(chief, 'ตผ 0056 มห/88', only)
+  const all = await searchResultUrls(chief, 'สตง', only)
   t.true(all.includes(finding ?? ''))
-  t.deepEqual(await found(chief, 'สตง. 0056มห/88', only), [finding])
-  t.deepEqual(await found(chief, 'สตง', {...only, to: '1/1/2560'}), [])
-  t.false((await found(await signedIn(deps, nobody, 'unit-head'), 'สตง', only)).includes(finding ?? ''))
-  const head = await signedIn(deps, nobody, 'hr-head')
+  t.deepEqual(await searchResultUrls(chief, 'สตง. 0056มห/88', only), [finding])
+  t.deepEqual(await searchResultUrls(chief, 'สตง', {...only, to: '1/1/2560'}), [])
+  t.false((await searchResultUrls(await signedInClient(deps, nobody, 'unit-head'), 'สตง', only)).includes(finding ?? ''))
+  const head = await signedInClient(deps, nobody, 'hr-head')
   for (const q of ['สตง', 'สตง.']) {
-    t.deepEqual((await head.getJson(searchFor(q))).json().similar, [], q)
-    t.deepEqual(await found(head, q, {kind: 'people'}), [], q)
+    t.deepEqual((await head.getJson(buildSearchUrl(q))).json().similar, [], q)
+    t.deepEqual(await searchResultUrls(head, q, {kind: 'people'}), [], q)
   }
 })
 
 test('the export of resolutions applies the current search, and returns 404 to users who may not read resolutions', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const secretary = await signedIn(deps, nobody, 'secretary')
+  const secretary = await signedInClient(deps, nobody, 'secretary')
   for (const path of ['/resolutions', '/resolutions?q=สอดส่อง', '/resolutions/tasks']) {
     const page = (await secretary.getJson(path)).json()
-    const {text} = await workbook(secretary, page.export.href)
+    const {text} = await downloadWorkbookAsCsv(secretary, page.export.href)
     t.true(text.includes(page.items[0].committee), path)
     const counted = (await secretary.getJson(`${path}${path.includes('?') ? '&' : '?'}countBy=committee`)).json()
-    t.regex((await workbook(secretary, counted.export.href)).text, new RegExp(`\nรวม,${counted.total}\\b`), path)
+    t.regex((await downloadWorkbookAsCsv(secretary, counted.export.href)).text, new RegExp(`\nรวม,${counted.total}\\b`), path)
   }
-  const head = await signedIn(deps, nobody, 'hr-head')
+  const head = await signedInClient(deps, nobody, 'hr-head')
   for (const path of ['/resolutions', '/resolutions/tasks']) t.is((await head.get(`${path}/export.xlsx`)).status, 404)
 })
 
 test('positions of government employees are counted as having no level, and not as unrecorded', async (t) => {
   const deps = await seeded(t, exampleProvince)
-  const head = await signedIn(deps, await serve(t, deps), 'hr-head')
+  const head = await signedInClient(deps, await serve(t, deps), 'hr-head')
   const {counts} = (await head.getJson('/personnel/positions?is.kind=พนักงานราชการ&countBy=level')).json()
   t.like(counts.lines, {length: 1, 0: {label: 'ตำแหน่งพนักงานหรือลูกจ้าง (ไม่มีระดับแบบข้าราชการ)'}})
 })
 
 test('leave totals by agency state how many officials have incomplete figures', async (t) => {
   const deps = await seeded(t, exampleProvince)
-  const head = await signedIn(deps, await serve(t, deps), 'hr-head')
+  const head = await signedInClient(deps, await serve(t, deps), 'hr-head')
   const {sumHeadings, total} = (await head.getJson('/personnel/leave/officials?countBy=agency')).json().counts
   t.is(sumHeadings.at(-1), 'บันทึกยังไม่ครบ (คน)')
   const unrecorded = Number(total.sums.at(-1))
@@ -86,7 +86,7 @@ test('leave totals by agency state how many officials have incomplete figures', 
 
 test('the list of findings links to the amounts that each agency still owes', async (t) => {
   const deps = await seeded(t, exampleProvince)
-  const chief = await signedIn(deps, await serve(t, deps), 'chief-auditor')
+  const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
   const [, href = ''] = /<a href="([^"]+)">ดูยอดเงินค้างส่งคืน/.exec((await chief.get('/audit/findings')).text) ?? []
   t.is(href, '/audit/findings?countBy=agency')
   t.deepEqual((await chief.getJson(href)).json().counts.total.sums, ['481,000'])

@@ -2,11 +2,11 @@ import test from 'ava'
 import type {FormModel} from '#web'
 import {type Client, serve} from '../support/app.ts'
 import {auditOffice} from '../support/audit/audit-office.ts'
-import {past} from '../support/audit/findings.ts'
+import {writeFixture} from '../support/audit/findings.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
-import {signedIn} from '../support/people.ts'
+import {signedInClient} from '../support/people.ts'
 import {resultsOffice} from '../support/performance/period-results.ts'
-import {asShown} from '../support/personnel/official-form.ts'
+import {prefilledValues} from '../support/personnel/official-form.ts'
 
 type Row = {name: string; state: string; href: string}
 
@@ -42,7 +42,7 @@ test('last year’s final reports stay open on the new-year checklist until they
   t.is(await stateOn('2027-07-31'), undefined)
   t.is(await stateOn('2027-09-30'), 'later')
   t.is(await stateOn('2027-10-01'), 'open')
-  await past(deps, (db) =>
+  await writeFixture(deps, (db) =>
     db.updateTable('agreementReport').set({sentOn: '2027-10-02'}).where('period', '=', 12).execute(),
   )
   t.is(await stateOn('2027-10-02'), 'done')
@@ -56,7 +56,7 @@ test('three new-year forms draft the audit plan and all agreements, and every ch
     ['chief-auditor', 'planDraft', {scoresReason: 'ความเสี่ยงไม่เปลี่ยน'}],
     ['hr-head', 'agreements', {all: 'yes', total: '6'}],
   ] as const) {
-    const client = await signedIn(deps, nobody, account)
+    const client = await signedInClient(deps, nobody, account)
     const before = await stepsOf(client)
     for (const {href} of Object.values(before)) t.is((await client.get(href)).status, 200, href)
     const {href, state} = before[name]!
@@ -65,7 +65,7 @@ test('three new-year forms draft the audit plan and all agreements, and every ch
     const ticks = (form as FormModel).list
       .filter(({kind}) => kind === 'checkboxes')
       .map(({name, options}) => [name, options.flatMap(({selected, value}) => (selected ? value : []))])
-    t.is((await client.post(href, {...asShown(form), ...Object.fromEntries(ticks), ...typed})).status, 303, name)
+    t.is((await client.post(href, {...prefilledValues(form), ...Object.fromEntries(ticks), ...typed})).status, 303, name)
     const after = await stepsOf(client)
     t.is(after[name]?.state, 'done', name)
     for (const {href} of Object.values(after)) t.is((await client.get(href)).status, 200, href)

@@ -1,20 +1,20 @@
 import test, {type ExecutionContext} from 'ava'
 import {canSome, type Deps, type Role, transact} from '#core'
-import {provinceUnit} from '#modules/compliance'
-import {planJob, runJobs} from '#services/jobs'
-import {nextOrderNumber, takeNumber} from '#services/registers'
+import {findRootUnitId} from '#modules/compliance'
+import {scheduleJob, runJobs} from '#services/jobs'
+import {nextOrderNumber, issueRegisterNumber} from '#services/registers'
 import {changeSettings, letterPrefix, readSetting} from '#services/settings'
-import {type Client, depsOn, serve, testDay} from '../support/app.ts'
-import {committeeIn} from '../support/committee/committees.ts'
+import {type Client, depsWithDatabase, serve, testDay} from '../support/app.ts'
+import {insertTestCommittee} from '../support/committee/committees.ts'
 import {consoleCaller} from '../support/console.ts'
 import {linkOffice} from '../support/damrongtham/links.ts'
-import {newOffice, yasothon} from '../support/new-office.ts'
+import {newOffice, yasothonSetupInput} from '../support/new-office.ts'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/personnel/units.ts'
 import {countQueries} from '../support/queries.ts'
 import {alertTexts} from '../support/services/alerts.ts'
 
-const without = (...off: string[]) => ({modules: yasothon.modules.filter((name) => !off.includes(name))})
+const without = (...off: string[]) => ({modules: yasothonSetupInput.modules.filter((name) => !off.includes(name))})
 const hrefsOn = async (client: Client) =>
   [...(await client.get('/')).text.matchAll(/href="([^"]+)"/g)].map(([, href]) => href)
 const subjectsJudged = async ({db}: Deps) =>
@@ -33,7 +33,7 @@ test('the start form sets the province, letter prefix, districts and last docume
   t.is(await readSetting(deps.db, 'office.name', testDay), 'สำนักงานจังหวัดยโสธร')
   t.is(await letterPrefix(deps.db, testDay), 'ยส 0017.1')
   t.deepEqual(await readSetting(deps.db, 'centre.places', testDay), ['เมืองยโสธร ในเมือง ตาดทอง', 'กุดชุม'])
-  const province = (await provinceUnit(deps.db)) ?? ''
+  const province = (await findRootUnitId(deps.db)) ?? ''
   t.is(await nextOrderNumber(deps.db, province, 2570), 121)
   const next = (await admin.getJson('/')).json().awaits.map(({href}: {href: string}) => href)
   t.false(next.includes('/start'))
@@ -72,7 +72,7 @@ test('the start form cannot change the last number of a register that has alread
   const {deps, admin, start, province} = await officeWithUnits(t)
   const holder = {subject: null, subjectId: null, label: 'คำสั่งแรก', on: testDay}
   await transact(deps, await consoleCaller(deps), async (tx) => {
-    await takeNumber(tx, deps, {provinceId: province, code: 'order'}, {manner: 'next'}, holder)
+    await issueRegisterNumber(tx, deps, {provinceId: province, code: 'order'}, {manner: 'next'}, holder)
   })
   t.notRegex((await admin.get('/start')).text, /last-order/)
   await start({'last-order': '500'})
@@ -81,8 +81,8 @@ test('the start form cannot change the last number of a register that has alread
 
 test('a disabled module loses its menu, pages, permissions and rules in every process, and regains them when enabled', async (t) => {
   const {deps, admin, start, province} = await officeWithUnits(t)
-  const committee = await committeeIn(deps, province)
-  const other = await serve(t, depsOn(deps.db, {keys: deps.keys}))
+  const committee = await insertTestCommittee(deps, province)
+  const other = await serve(t, depsWithDatabase(deps.db, {keys: deps.keys}))
   const {cookie, caller} = await person(deps, {roles: ['committee-secretary'], unitId: province})
   const secretary = other.as(cookie)
   const seen = async () => {
@@ -108,7 +108,7 @@ test('a disabled module runs no nightly jobs and closes its public form', async 
   const {deps, nobody, start} = await officeWithUnits(t)
   await transact(deps, await consoleCaller(deps), (tx) => changeSettings(tx, 'เปิดรับเรื่อง', {'centre.open': 'on'}))
   const seen = async () => {
-    const id = await planJob(deps.db, {kind: 'damrongtham.remind'})
+    const id = await scheduleJob(deps.db, {kind: 'damrongtham.remind'})
     await runJobs(deps)
     const {result} = await deps.db.selectFrom('job').select('result').where('id', '=', id).executeTakeFirstOrThrow()
     return [
@@ -159,7 +159,7 @@ test('the administrator can correct a mistyped province name, but cannot rename 
   const {deps, admin, start, addUnits} = await newOffice(t)
   await start({province: 'ยโสทร'})
   const naming = {name: 'จังหวัดยโสธร', ministry: 'กระทรวงมหาดไทย', manner: 'correction', version: '1'}
-  t.is((await admin.post(`/personnel/units/${await provinceUnit(deps.db)}/naming`, naming)).status, 303)
+  t.is((await admin.post(`/personnel/units/${await findRootUnitId(deps.db)}/naming`, naming)).status, 303)
   const {units, named} = await addUnits()
   t.is(units.filter(({kind}) => kind === 'province').length, 1)
   t.is((await admin.post(`/personnel/units/${named('สำนักงานจังหวัดยโสธร').id}/naming`, naming)).status, 403)
@@ -168,14 +168,14 @@ test('the administrator can correct a mistyped province name, but cannot rename 
 test('oversight officers are alerted when the administrator later disables a module or changes the start date of the records', async (t) => {
   const {deps, admin, start} = await newOffice(t)
   await start(without('privacy'))
-  const later = depsOn(deps.db, {today: '2027-01-16', keys: deps.keys})
+  const later = depsWithDatabase(deps.db, {today: '2027-01-16', keys: deps.keys})
   const client = await serve(t, later)
   const signedIn = async (role: Role, unitId: string | null) =>
     client.as((await person(later, {roles: [role], unitId})).cookie)
-  const hr = await signedIn('hr-head', await provinceUnit(deps.db))
+  const hr = await signedIn('hr-head', await findRootUnitId(deps.db))
   t.deepEqual(await alertTexts(hr), [])
   const version = String((await admin.getJson('/start')).json().form.version)
-  const changed = {...yasothon, ...without('privacy', 'control'), recordsBegin: '16/1/2570', version}
+  const changed = {...yasothonSetupInput, ...without('privacy', 'control'), recordsBegin: '16/1/2570', version}
   t.is((await (await signedIn('administrator', null)).post('/start', changed)).status, 303)
   const text = String(await alertTexts(hr))
   t.regex(text, /เป็น “[^”]*ควบคุมภายใน/)

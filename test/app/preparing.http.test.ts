@@ -1,17 +1,17 @@
 import {Agent} from 'node:http'
 import test, {type ExecutionContext} from 'ava'
-import {listen, urlOf} from '#app/listen.ts'
-import {preparingApp} from '#app/preparing.routes.ts'
+import {startHttpServer, getServerUrl} from '#app/listen.ts'
+import {createDemoProgressApp} from '#app/preparing.routes.ts'
 import {readConfig} from '#core'
-import {steps} from '#example'
-import {clientOf} from '../support/client.ts'
+import {exampleSeedSteps} from '#example'
+import {createTestClient} from '../support/client.ts'
 import {quick} from '../support/marks.ts'
 
 async function preparing(t: ExecutionContext, progress = {step: 'audit', percent: 25}, demoLang: 'th' | 'en' = 'th') {
   const config = readConfig({PORT: '0'}, {demo: true, demoLang})
-  const server = await listen(config, preparingApp(config, () => progress).callback())
+  const server = await startHttpServer(config, createDemoProgressApp(config, () => progress).callback())
   t.teardown(() => void server.close())
-  return clientOf(urlOf(config, server), new Agent(), null)
+  return createTestClient(getServerUrl(config, server), new Agent(), null)
 }
 
 quick(test)(
@@ -36,7 +36,7 @@ test('the English demo shows its progress in English to a Thai browser', async (
 })
 
 test('every step of the preparation has a label', async (t) => {
-  for (const step of ['database', ...Object.keys(steps), 'opening'])
+  for (const step of ['database', ...Object.keys(exampleSeedSteps), 'opening'])
     t.is((await (await preparing(t, {step, percent: 0})).get('/')).status, 503, step)
 })
 

@@ -3,7 +3,7 @@ import test from 'ava'
 import type {Client} from '../support/app.ts'
 import {newOffice} from '../support/new-office.ts'
 import {person} from '../support/people.ts'
-import {officialIn} from '../support/personnel/officials.ts'
+import {insertTestOfficial} from '../support/personnel/officials.ts'
 
 type Step = {place: number; href: string; isDone: boolean}
 const stepsOf = async (client: Client): Promise<Step[]> =>
@@ -56,7 +56,7 @@ test('the role assignment form suggests the role’s usual scope, and asks for c
   await start()
   const {named} = await addUnits()
   const [province, group] = [named('จังหวัดยโสธร').id, named('กลุ่มงานควบคุมโรคติดต่อ').id]
-  const {accountId} = await person(deps, {officialId: await officialIn(deps, group)})
+  const {accountId} = await person(deps, {officialId: await insertTestOfficial(deps, group)})
   const fillsAt = async (path: string) => JSON.parse((await admin.getJson(path)).json().form.fields.role.fills)
   t.like(await fillsAt(`/accounts/${accountId}/grants/new`), {
     'chief-auditor': {unitId: province},

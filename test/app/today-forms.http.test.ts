@@ -1,7 +1,7 @@
 import test from 'ava'
 import {serve} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
-import {signedIn} from '../support/people.ts'
+import {signedInClient} from '../support/people.ts'
 import {rowOpening} from '../support/tasks.ts'
 
 type Row = {href: string; items?: Row[]}
@@ -19,7 +19,7 @@ test('a row on Today links to the form of its record, and a row that counts many
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   async function addressesOf(account: string): Promise<string[]> {
-    const {queue, later} = (await (await signedIn(deps, nobody, account)).getJson('/')).json()
+    const {queue, later} = (await (await signedInClient(deps, nobody, account)).getJson('/')).json()
     const rows: Row[] = [...queue, ...(later?.rows ?? [])]
     return rows
       .flatMap((row) => (row.items?.length ? row.items : row))
@@ -44,8 +44,8 @@ test('a row on Today links to the form of its record, and a row that counts many
 test('Today names each role and password reset that waits for confirmation, and opens it', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const admin = await signedIn(deps, nobody, 'admin')
-  const governor = await signedIn(deps, nobody, 'governor')
+  const admin = await signedInClient(deps, nobody, 'admin')
+  const governor = await signedInClient(deps, nobody, 'governor')
   const {id} = await deps.db
     .selectFrom('account')
     .select('id')

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {todayPage} from '#app/today.page.ts'
-import {nobody, translator} from '#core'
+import {anonymousActor, translator} from '#core'
 
 function rowSizes(sharedFields: object): number[] {
   const tasks = ['O1', 'O2', 'O3'].map((code) => ({
@@ -8,7 +8,7 @@ function rowSizes(sharedFields: object): number[] {
     href: `/${code}`,
     ...sharedFields,
   }))
-  const reader = {actor: nobody, today: '2027-10-05', lang: 'en', t: translator('en')} as const
+  const reader = {actor: anonymousActor, today: '2027-10-05', lang: 'en', t: translator('en')} as const
   return todayPage({tasks, entries: [], openSteps: [], counted: null}, reader).queue.map(({items}) => items.length)
 }
 

@@ -3,14 +3,14 @@ import {home} from '#app/home.ts'
 import type {Module} from '#core'
 import {roles} from '#core'
 import {demoPeople} from '#example/people.ts'
-import {scopeKindOf} from '#services/accounts'
-import {type Task, tasksFor, whoCan} from '#services/tasks'
-import {done, listPage, type NavEntry, show, translatorFor} from '#web'
+import {getRoleScopeKind} from '#services/accounts'
+import {type Task, defineTaskSource, whoCan} from '#services/tasks'
+import {redirectAfterChange, listPage, type NavEntry, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
-import {person, signedIn} from '../support/people.ts'
+import {person, signedInClient} from '../support/people.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {forEverybody} from '../support/tasks.ts'
+import {taskSourceForAllUsers} from '../support/tasks.ts'
 
 const label = {key: 'home.title'}
 const count = (href: string, more: Partial<Task> = {}): Task => ({label, count: 1, href, ...more})
@@ -35,7 +35,7 @@ const moduleWith = (own: Partial<Module>, change = () => {}): Module => ({
       })
       router.post('/a/:name', (ctx) => {
         change()
-        return done(ctx, '/a/saved', label)
+        return redirectAfterChange(ctx, '/a/saved', label)
       })
     },
   },
@@ -64,8 +64,8 @@ test('the JSON groups the tasks of all modules into `first` (longest overdue fir
   const tasks = [task('/ahead', '2027-01-18'), task('/today', '2027-01-15'), task('/late-2', '2027-01-13')]
   const {client} = await opened(
     t,
-    {name: 'one', tasks: forEverybody(async () => tasks)},
-    {name: 'two', tasks: forEverybody(async () => counts)},
+    {name: 'one', tasks: taskSourceForAllUsers(async () => tasks)},
+    {name: 'two', tasks: taskSourceForAllUsers(async () => counts)},
   )
   const {first, queues, coming} = (await client.getJson('/')).json()
   t.deepEqual(hrefs(first), ['/late-61', '/late-2', '/today'])
@@ -80,7 +80,7 @@ test('the JSON groups the tasks of all modules into `first` (longest overdue fir
 type Row = {href: string; note: string; when: string | null; items: Row[]}
 
 async function queueOf(t: ExecutionContext, tasks: Task[]) {
-  const {client} = await opened(t, {name: 'one', tasks: forEverybody(async () => tasks)})
+  const {client} = await opened(t, {name: 'one', tasks: taskSourceForAllUsers(async () => tasks)})
   const {queue, later, footLinks} = (await client.getJson('/?lang=en')).json()
   return {rows: queue as Row[], later, footLinks, html: (await client.get('/')).text}
 }
@@ -142,7 +142,7 @@ test('a count in the menu links to exactly the tasks that it counts, and an empt
   ]
   const {client} = await opened(
     t,
-    moduleWith({nav: [inbox('/a/list'), inbox('/a/empty')], tasks: forEverybody(async () => tasks)}),
+    moduleWith({nav: [inbox('/a/list'), inbox('/a/empty')], tasks: taskSourceForAllUsers(async () => tasks)}),
   )
   const {text} = await client.get('/')
   t.deepEqual([railOf(text), countAt(text, '/a/list')], [['/', '/a/list'], '4'])
@@ -155,7 +155,7 @@ test('a count in the menu links to exactly the tasks that it counts, and an empt
 test('finishing a task offers the next task of the same type, and an unrelated change offers none', async (t) => {
   const waiting = ['/a/first', '/a/second']
   let finishes = false
-  const tasks = forEverybody(async () => [
+  const tasks = taskSourceForAllUsers(async () => [
     {label: {key: 'home.today'}, href: '/urgent', dueOn: '2027-01-01'},
     ...waiting.map((href) => task(href, null)),
   ])
@@ -180,7 +180,7 @@ test('finishing a task offers the next task of the same type, and an unrelated c
 test('a summary count is not listed as another task, and tasks beyond the first five are collapsed but still on the page', async (t) => {
   const tasks = Array.from({length: 7}, (_, at) => task(`/late/${at}`, `2027-01-0${at + 1}`))
   const counts = [count('/counted', {notice: 'none', count: 7})]
-  const {client} = await opened(t, {name: 'one', tasks: forEverybody(async () => [...tasks, ...counts])})
+  const {client} = await opened(t, {name: 'one', tasks: taskSourceForAllUsers(async () => [...tasks, ...counts])})
   const {first, queues} = (await client.getJson('/')).json()
   t.deepEqual([first.rows.length, first.moreCount, queues.rows], [5, 2, []])
   t.regex((await client.get('/')).text, /href="\/late\/6"/)
@@ -202,7 +202,7 @@ test('every page shows the user’s own pending counts in the menu, and the coun
   const readers: string[] = []
   const own = {
     nav: [entry('/a/list', 'audit')],
-    tasks: forEverybody(async (_, {actor}) => {
+    tasks: taskSourceForAllUsers(async (_, {actor}) => {
       readers.push(actor.accountId)
       if (actor.accountId !== readers[0]) return []
       return [
@@ -228,7 +228,7 @@ test('every page shows the user’s own pending counts in the menu, and the coun
 
 test('menu counts are loaded once, by the first full page, and never for JSON, image or htmx requests', async (t) => {
   let reads = 0
-  const tasks = forEverybody(async () => {
+  const tasks = taskSourceForAllUsers(async () => {
     reads += 1
     return [count('/a/list', {count: 3})]
   })
@@ -244,7 +244,7 @@ test('menu counts are loaded once, by the first full page, and never for JSON, i
 test('a task source is not called for a user who lacks its permission', async (t) => {
   const asked: string[] = []
   const source = (action: 'read' | 'change') =>
-    tasksFor(whoCan(action, 'Holiday'), async () => {
+    defineTaskSource(whoCan(action, 'Holiday'), async () => {
       asked.push(action)
       return []
     })
@@ -257,13 +257,13 @@ test('a task source is not called for a user who lacks its permission', async (t
 test('Today lists the documents awaiting the governor’s signature by title, but hides a secret document’s title', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const {toSign, queues} = (await (await signedIn(deps, nobody, 'governor')).getJson('/')).json()
+  const {toSign, queues} = (await (await signedInClient(deps, nobody, 'governor')).getJson('/')).json()
   const names = toSign.rows.map((row: {label: string}) => row.label)
   t.is(names.length, toSign.count)
   t.true(names.some((name: string) => name.startsWith('ขออนุมัติออกคำสั่ง')))
   t.true(names.some((name: string) => name.startsWith('เรื่องลับ')))
   t.false(hrefs(queues).includes('/decisions'))
-  t.is((await (await signedIn(deps, nobody, 'official')).getJson('/')).json().toSign, null)
+  t.is((await (await signedInClient(deps, nobody, 'official')).getJson('/')).json().toSign, null)
 })
 
 test('every shortcut, queue row and record-from-paper link opens for the user to whom it is shown', async (t) => {
@@ -272,7 +272,7 @@ test('every shortcut, queue row and record-from-paper link opens for the user to
   const wrong: string[] = []
   const papers = new Map<string, string[]>()
   for (const {account} of demoPeople) {
-    const client = await signedIn(deps, nobody, account)
+    const client = await signedInClient(deps, nobody, account)
     const {shortcuts, queue, later} = (await client.getJson('/')).json()
     const list = await client.getJson('/decisions/paper')
     const {waiting = [], forms = []} = list.status === 200 ? list.json().otherPapers : {}
@@ -296,7 +296,7 @@ test('every menu entry of every demo user opens and is then marked as current', 
   const nobody = await serve(t, deps)
   const wrong: string[] = []
   for (const {account} of demoPeople) {
-    const client = await signedIn(deps, nobody, account)
+    const client = await signedInClient(deps, nobody, account)
     for (const href of railOf((await client.get('/account')).text)) {
       const first = await client.get(href)
       const {status, text} = first.location ? await client.get(first.location) : first
@@ -330,7 +330,7 @@ test('in an office without any records, every menu entry of every role opens', a
   t.deepEqual(await refused({}), [])
   const unitId = (await seededUnits(deps)).units.find(({parentId}) => parentId === null)?.id ?? null
   const ofRoles: string[] = []
-  for (const role of roles.filter((each) => scopeKindOf(each) === 'unit'))
+  for (const role of roles.filter((each) => getRoleScopeKind(each) === 'unit'))
     ofRoles.push(...(await refused({roles: [role], unitId})))
   t.deepEqual(ofRoles, [])
 })
@@ -339,7 +339,7 @@ test('a member’s first shortcut opens the next agenda, and an agency is told t
   const deps = await seeded(t, exampleProvince)
   const client = await serve(t, deps)
   const read = async (account: string, path: string) =>
-    (await (await signedIn(deps, client, account)).getJson(path)).json()
+    (await (await signedInClient(deps, client, account)).getJson(path)).json()
   t.regex((await read('member', '/')).shortcuts[0].href, /^\/meetings\/\w{26}$/)
   t.is((await read('unit-contact', '/audits')).upcoming, 'ยังไม่มีหนังสือแจ้งการตรวจสอบครั้งต่อไป')
 })

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {type Client, serve, testDeps} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {htmlProblems} from '../support/html.ts'
-import {person, signedIn} from '../support/people.ts'
+import {person, signedInClient} from '../support/people.ts'
 
 type Card = {account: string; start: string; steps: string[]}
 
@@ -12,7 +12,7 @@ async function demo(t: ExecutionContext) {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince, {demo: true})
   const nobody = await serve(t, deps)
-  return {deps, nobody, as: (account: string) => signedIn(deps, nobody, account)}
+  return {deps, nobody, as: (account: string) => signedInClient(deps, nobody, account)}
 }
 
 /**

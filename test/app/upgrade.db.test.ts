@@ -4,27 +4,27 @@ import {join, resolve} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {confirmKeys, type Deps, openDatabase, pendingMigrations} from '#core'
-import {isServer} from '#core/db/dialect.ts'
+import {isDatabaseServer} from '#core/db/dialect.ts'
 import {systemClock} from '#lib'
-import {contentsOf} from '../support/contents.ts'
+import {summariseDatabase} from '../support/contents.ts'
 import {emptyDatabaseUrl, onceOf} from '../support/database.ts'
-import {keys} from '../support/example.ts'
+import {exampleImageKeys} from '../support/example.ts'
 import {isWindows, tempFolder} from '../support/folder.ts'
 import {git} from '../support/git.ts'
-import {withInterruption} from '../support/interruption.ts'
+import {withInterruptedMigration} from '../support/interruption.ts'
 import {releasedDatabase} from '../support/released.ts'
 import type {ReleasedFormat} from '../support/released-formats.ts'
 import {isMysqlPass} from '../support/servers/mariadb.ts'
 
 async function urlOf(db: Deps['db']): Promise<string> {
-  const query = isServer(db) ? 'select database() as name' : 'select file as name from pragma_database_list'
+  const query = isDatabaseServer(db) ? 'select database() as name' : 'select file as name from pragma_database_list'
   const {rows} = await sql.raw<{name: string}>(query).execute(db)
-  return (isServer(db) ? `${process.env.TEST_DATABASE_SERVER}/` : 'sqlite:') + rows[0]?.name
+  return (isDatabaseServer(db) ? `${process.env.TEST_DATABASE_SERVER}/` : 'sqlite:') + rows[0]?.name
 }
 
 function installation(t: ExecutionContext, url: string) {
   const folder = tempFolder(t)
-  const secret = Object.entries(keys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
+  const secret = Object.entries(exampleImageKeys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
   writeFileSync(join(folder, 'secret'), secret.join(''), {mode: 0o600})
   const run = (args: string[], settings = {}, cwd = '.') =>
     new Promise<{code: unknown; out: string; err: string}>((settle) => {
@@ -63,14 +63,14 @@ const once = onceOf(test)
 
 once('`backup`, `doctor` and `trail verify` work on the database of an older release without changing it', async (t) => {
   const {db, run, folder, copies} = await oldInstallation(t, 2)
-  const before = await contentsOf(db)
+  const before = await summariseDatabase(db)
   t.is((await run(['backup', join(folder, 'own')])).code, 0)
   const {out, err} = await run(['doctor'])
   t.regex(err, /This command does not change it/)
   t.regex(out, /– migrations: .*0092/)
   t.notRegex(out, /The check could not be run/)
   t.like(JSON.parse((await run(['trail', 'verify', '--json'])).out), {ok: true, seals: 0})
-  t.deepEqual(await contentsOf(db), before)
+  t.deepEqual(await summariseDatabase(db), before)
   t.deepEqual(copies(), [])
   await sql`delete from event_payload where event_id = (select min(event_id) from event_payload)`.execute(db)
   t.like(JSON.parse((await run(['trail', 'verify', '--json'])).out), {ok: false})
@@ -78,9 +78,9 @@ once('`backup`, `doctor` and `trail verify` work on the database of an older rel
 
 test.serial('a resumed upgrade keeps its first pre-upgrade backup, and the previous release can restore that backup', async (t) => {
   const {db, run, copies, folder} = await oldInstallation(t, 3)
-  const before = await contentsOf(db)
+  const before = await summariseDatabase(db)
   const away = {BACKUP_DIR: join(folder, 'secret', 'away')}
-  const failure = await withInterruption(db, '0150-leave-as-known', () => run(['migrate'], away))
+  const failure = await withInterruptedMigration(db, '0150-leave-as-known', () => run(['migrate'], away))
   t.regex(failure.err, /before-upgrade-0\.145.*Upgrading 1\/\d+ 0146.*0150-leave-as-known failed \(power cut/s)
   const [copy = ''] = copies()
   const {code, out, err} = await run(['clock', 'confirm', systemClock().today(), '--json'])
@@ -95,12 +95,12 @@ test.serial('a resumed upgrade keeps its first pre-upgrade backup, and the previ
   t.like(await (old ? run(['restore', copy], back, old) : run(['restore', copy, '--no-upgrade'], back)), {code: 0})
   const restored = openDatabase(back.DATABASE_URL)
   t.teardown(() => restored.destroy())
-  t.deepEqual(await contentsOf(restored), before)
+  t.deepEqual(await summariseDatabase(restored), before)
 })
 
 once('if the pre-upgrade backup fails, the upgrade stops and reports the cause, unless --no-copy is passed', async (t) => {
   const {db, run, folder, copies} = await oldInstallation(t, 1)
-  await confirmKeys(db, keys, '')
+  await confirmKeys(db, exampleImageKeys, '')
   const pending = await pendingMigrations(db)
   const noKey = {SECRET_FILE: join(folder, 'other')}
   t.regex((await run(['migrate'], noKey)).err, /holds other keys.*migrate --no-copy/)
@@ -112,7 +112,7 @@ once('if the pre-upgrade backup fails, the upgrade stops and reports the cause, 
 
 once('changes made after a failed upgrade cause a new pre-upgrade backup, which can be restored without upgrading', async (t) => {
   const {db, run, copies} = await oldInstallation(t, 1)
-  const fail = () => withInterruption(db, '0042-issued-paper', () => run(['migrate']))
+  const fail = () => withInterruptedMigration(db, '0042-issued-paper', () => run(['migrate']))
   await fail()
   const [first] = copies()
   const event = await db.selectFrom('event').selectAll().limit(1).executeTakeFirstOrThrow()
@@ -125,7 +125,7 @@ once('changes made after a failed upgrade cause a new pre-upgrade backup, which 
   await run(['restore', copies().find((file) => file !== first) ?? '', '--no-upgrade'], {DATABASE_URL: url})
   const restored = openDatabase(url)
   t.teardown(() => restored.destroy())
-  t.deepEqual(await contentsOf(restored), await contentsOf(db))
+  t.deepEqual(await summariseDatabase(restored), await summariseDatabase(db))
 })
 
 once('an empty database is migrated without a pre-upgrade backup', async (t) => {

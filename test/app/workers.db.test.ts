@@ -8,9 +8,9 @@ import {pino} from 'pino'
 import {createApp} from '#app/app.ts'
 import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
-import {workersOf} from '#app/workers.ts'
+import {createWorkerPool} from '#app/workers.ts'
 import {readConfig} from '#core'
-import {clientOf} from '../support/client.ts'
+import {createTestClient} from '../support/client.ts'
 import {freshDatabaseUrl, onServer} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
 import {quick} from '../support/marks.ts'
@@ -39,7 +39,7 @@ onServer(test)('a session’s requests always go to the same worker, and are sti
   }
   const deps = createDeps(config, modules, {log: pino({}, {write: (line) => logged.push(JSON.parse(line))})})
   t.teardown(() => deps.db.destroy())
-  const workers = workersOf(deps)
+  const workers = createWorkerPool(deps)
   t.teardown(workers.stop)
   const inMain: string[] = []
   const server = createApp(deps, {
@@ -53,7 +53,7 @@ onServer(test)('a session’s requests always go to the same worker, and are sti
   await once(server, 'listening')
   let {cookie} = await person(deps)
   while (crc32(cookie.split('=')[1] ?? '') % 2) ({cookie} = await person(deps))
-  const client = clientOf(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, new Agent(), cookie)
+  const client = createTestClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, new Agent(), cookie)
 
   workers.start()
   const first = await next('worker ready')

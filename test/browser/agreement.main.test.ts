@@ -1,11 +1,11 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {seedProvince} from '#example/province.ts'
-import {heading} from './deeds.ts'
-import {houseFor} from './support.ts'
-import {fillIn, follow, press} from './typing.ts'
+import {mainHeading} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
+import {fillAndSubmit, followLinkTo, confirmAction} from './typing.ts'
 
-const house = houseFor({seed: seedProvince})
+const house = setUpBrowserApp({seed: seedProvince})
 
 const province = 'จังหวัดมุกดาหาร'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -14,15 +14,15 @@ const targets = {target1: '70', target2: '75', target3: '80', target4: '85', tar
 
 async function drafted(hr: Page, kind: string, unit: string): Promise<string> {
   await hr.goto('/agreements')
-  await follow(hr, '/new?year=2570')
-  await fillIn(hr, {kind, unitId: unit})
-  await heading(hr, unit).waitFor()
+  await followLinkTo(hr, '/new?year=2570')
+  await fillAndSubmit(hr, {kind, unitId: unit})
+  await mainHeading(hr, unit).waitFor()
   return new URL(hr.url()).pathname
 }
 
 async function add(hr: Page, indicator: Record<string, string>): Promise<void> {
-  await follow(hr, '/indicators/new')
-  await fillIn(hr, {measure: 'ร้อยละ', ...targets, ...indicator})
+  await followLinkTo(hr, '/indicators/new')
+  await fillAndSubmit(hr, {measure: 'ร้อยละ', ...targets, ...indicator})
   await hr
     .locator('#indicators')
     .getByText(indicator.name ?? '')
@@ -50,12 +50,12 @@ test.serial('a performance agreement is cascaded from the province to an agency,
   await hr.getByText('ตัวชี้วัดที่ยังไม่มีผู้รับไปดำเนินการ 2 ตัว น้ำหนักรวมร้อยละ 100').waitFor()
   await hr.locator('.coverage tbody', {hasText: disbursement}).getByRole('link', {name: 'ถ่ายทอดตัวชี้วัด'}).click()
   await hr.getByLabel(treasury).check()
-  await fillIn(hr, {weight: '100'})
+  await fillAndSubmit(hr, {weight: '100'})
   await hr.getByText('ตัวชี้วัดที่ยังไม่มีผู้รับไปดำเนินการ 1 ตัว น้ำหนักรวมร้อยละ 40').waitFor()
 
   await hr.goto(agreement)
-  await follow(hr, '/proposal')
-  await fillIn(hr, {note: 'ตามที่หารือในที่ประชุมหัวหน้าส่วนราชการ'})
+  await followLinkTo(hr, '/proposal')
+  await fillAndSubmit(hr, {note: 'ตามที่หารือในที่ประชุมหัวหน้าส่วนราชการ'})
   const head = await house().as('unit-head')
   const governor = await house().as('governor')
   await signed(head, treasury)
@@ -73,13 +73,13 @@ test.serial('a performance agreement is cascaded from the province to an agency,
   await head.locator('a[href*="/reports/6/results#"]').click()
   await head.getByLabel('ผล ข้อ 1').fill('82')
   await head.getByText('แนบหลักฐาน', {exact: true}).click()
-  await fillIn(head, {}, 'รายงานการเบิกจ่าย.pdf')
+  await fillAndSubmit(head, {}, 'รายงานการเบิกจ่าย.pdf')
   await head.getByRole('link', {name: new RegExp(disbursement)}).click()
   await head.getByText('รายงานการเบิกจ่าย.pdf').waitFor()
   await head.goto(`${agreement}/reports/6`)
-  await follow(head, '/edit')
-  await fillIn(head, {achievements: 'เบิกจ่ายได้ตามแผนทุกเดือน'})
-  await press(head, '/sending')
+  await followLinkTo(head, '/edit')
+  await fillAndSubmit(head, {achievements: 'เบิกจ่ายได้ตามแผนทุกเดือน'})
+  await confirmAction(head, '/sending')
   await head.getByText('คะแนนรวม 3.40').waitFor()
 
   await governor.goto('/agreements/dashboard')

@@ -2,11 +2,11 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
 import {screeningCommittee} from '../support/integrity/screening.ts'
-import {appraisalOffice, doJobs, provinceName} from '../support/performance/appraisals.ts'
-import {houseFor} from './support.ts'
-import {fillIn, follow, press} from './typing.ts'
+import {appraisalOffice, runJobsOrFail, provinceName} from '../support/performance/appraisals.ts'
+import {setUpBrowserApp} from './support.ts'
+import {fillAndSubmit, followLinkTo, confirmAction} from './typing.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 const today = '5/4/2570'
 const phone = {width: 375, height: 740}
 
@@ -42,58 +42,58 @@ test.serial(
     const name = 'วีระ ขยันยิ่ง'
 
     await hr.goto('/appraisal')
-    await follow(hr, '/appraisal/rounds/new')
-    await fillIn(hr, {fiscalYear: '2570', unitId: id(provinceName)})
+    await followLinkTo(hr, '/appraisal/rounds/new')
+    await fillAndSubmit(hr, {fiscalYear: '2570', unitId: id(provinceName)})
     await hr.locator('main a.row-link', {hasText: 'ข้าราชการ รอบที่ 1'}).click()
     await hr.locator('h1', {hasText: 'รอบที่ 1'}).waitFor()
     const round = new URL(hr.url()).pathname
-    await follow(hr, '/edit')
-    await fillIn(hr, {lateLimit: '8'})
-    await follow(hr, '/proposal')
-    await fillIn(hr, {route: 'governor'})
+    await followLinkTo(hr, '/edit')
+    await fillAndSubmit(hr, {lateLimit: '8'})
+    await followLinkTo(hr, '/proposal')
+    await fillAndSubmit(hr, {route: 'governor'})
     await governor.goto('/decisions')
     await governor.locator('tbody tr', {hasText: 'หลักเกณฑ์และวิธีการ'}).getByRole('link').first().click()
     await governor.getByRole('radio', {name: /^อนุมัติ/}).check()
     await governor.locator('main').getByRole('button', {name: 'ลงนาม'}).click()
     await governor.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
     await hr.goto(round)
-    await follow(hr, '/announcement')
-    await fillIn(hr, {announcementNumber: '12/2569', announcedOn: today})
-    await press(hr, '/forms')
-    await doJobs(t, deps)
+    await followLinkTo(hr, '/announcement')
+    await fillAndSubmit(hr, {announcementNumber: '12/2569', announcedOn: today})
+    await confirmAction(hr, '/forms')
+    await runJobsOrFail(t, deps)
 
     await official.goto('/')
-    await follow(official, '/indicators')
-    await fillIn(official, {name0: 'เบิกจ่ายงบประมาณตามเป้าหมาย', target0: 'ร้อยละ 95', weight0: '100'})
+    await followLinkTo(official, '/indicators')
+    await fillAndSubmit(official, {name0: 'เบิกจ่ายงบประมาณตามเป้าหมาย', target0: 'ร้อยละ 95', weight0: '100'})
     await take(head, 'ตกลงตัวชี้วัดกับผู้รับการประเมิน', name)
-    await follow(head, '/indicators')
-    await fillIn(head, {}, undefined, 'ตกลงตัวชี้วัด')
+    await followLinkTo(head, '/indicators')
+    await fillAndSubmit(head, {}, undefined, 'ตกลงตัวชี้วัด')
 
     await official.goto('/appraisal')
     await official.locator('main a.row-link', {hasText: 'รอบที่ 1'}).first().click()
     t.is(await official.locator('.way-current .way-name').innerText(), 'ประเมินตนเอง')
     const form = new URL(official.url()).pathname
-    await follow(official, '/self-assessment')
+    await followLinkTo(official, '/self-assessment')
     const own = {...(await levels(official, '5')), comment: 'เบิกจ่ายได้ครบทุกไตรมาส'}
-    await fillIn(official, own, undefined, 'ส่งให้ผู้ประเมิน')
+    await fillAndSubmit(official, own, undefined, 'ส่งให้ผู้ประเมิน')
     await take(head, 'ให้คะแนนการประเมิน', name)
-    await follow(head, '/scores')
+    await followLinkTo(head, '/scores')
     t.regex(await head.locator('main').innerText(), /เบิกจ่ายได้ครบทุกไตรมาส/)
-    await fillIn(head, await levels(head, '4.5'), undefined, 'ยืนยันและส่งคะแนน')
+    await fillAndSubmit(head, await levels(head, '4.5'), undefined, 'ยืนยันและส่งคะแนน')
     await take(governor, 'ให้ความเห็นต่อผลการประเมิน', name)
-    await follow(governor, '/review')
-    await fillIn(governor, {agrees: 'yes'})
+    await followLinkTo(governor, '/review')
+    await fillAndSubmit(governor, {agrees: 'yes'})
 
     await hr.goto(`/appraisal/calibration?round=${round.split('/').at(-1)}`)
-    await follow(hr, '/screening')
-    await fillIn(hr, {committeeId: committee.name})
+    await followLinkTo(hr, '/screening')
+    await fillAndSubmit(hr, {committeeId: committee.name})
     await secretary.goto(`/appraisal/calibration?round=${round.split('/').at(-1)}`)
-    await follow(secretary, '/opinions')
-    await fillIn(secretary, {agrees: 'yes', opinion: 'คะแนนสอดคล้องกับผลงาน'})
+    await followLinkTo(secretary, '/opinions')
+    await fillAndSubmit(secretary, {agrees: 'yes', opinion: 'คะแนนสอดคล้องกับผลงาน'})
     await official.goto(form)
     t.notRegex(await official.locator('main').innerText(), /\b90\b|ดีเด่น/, 'not before he is told')
     await hr.goto(round)
-    await press(hr, '/results')
+    await confirmAction(hr, '/results')
 
     await take(official, 'รับทราบผลการประเมินของท่าน', 'รอบที่ 1')
     t.regex(await official.locator('main').innerText(), /90\.00[\s\S]*ดีเด่น/)
@@ -102,7 +102,7 @@ test.serial(
         ((await part.boundingBox())?.height ?? 0) > 20,
         'a phone shows which levels are of results and which of behaviour',
       )
-    await press(official, '/acknowledgement')
+    await confirmAction(official, '/acknowledgement')
     await official.getByText('รับทราบผลการประเมินแล้ว').first().waitFor()
     const colleague = await pageOf(office.colleague.client)
     t.is((await colleague.goto(form))?.status(), 404)

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {resolvedMeeting, task, treasury} from '../support/committee/assignments.ts'
-import {samples} from '../support/services/files.ts'
-import {houseFor} from './support.ts'
+import {resolvedMeeting, resolutionTaskInput, treasury} from '../support/committee/assignments.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 test.serial('an action item from a resolution reaches its assignee, whose progress report appears on the next agenda', async (t) => {
   const {secretary, contact, item, plan} = await resolvedMeeting(t)
@@ -11,11 +11,11 @@ test.serial('an action item from a resolution reaches its assignee, whose progre
   const desk = await house().holding(secretary.cookie ?? '')
   await desk.goto(`${url}${item}`)
   await desk.getByRole('link', {name: 'มอบหมายงานตามมติ'}).click()
-  await desk.getByLabel('งานที่มอบหมาย').fill(task.what)
+  await desk.getByLabel('งานที่มอบหมาย').fill(resolutionTaskInput.what)
   await desk.getByLabel('ผู้รับผิดชอบ').fill(treasury)
-  await desk.getByRole('textbox', {name: /ภายในวันที่/}).fill(task.dueOn)
+  await desk.getByRole('textbox', {name: /ภายในวันที่/}).fill(resolutionTaskInput.dueOn)
   await desk.getByRole('button', {name: 'มอบหมาย'}).click()
-  await desk.getByRole('link', {name: task.what}).click()
+  await desk.getByRole('link', {name: resolutionTaskInput.what}).click()
   await desk.getByText(/อยู่ในหน้า “วันนี้” ของ.*นายประสาน งานดี/).waitFor()
 
   const phone = await house().holding(contact.cookie ?? '', {viewport: {width: 375, height: 740}})
@@ -23,7 +23,7 @@ test.serial('an action item from a resolution reaches its assignee, whose progre
   await phone.getByRole('link', {name: /รายงานผลตามมติ/}).click()
   await phone.getByRole('radio', {name: 'อยู่ระหว่างดำเนินการ'}).check()
   await phone.getByLabel('ผลการดำเนินการ').fill('สำรวจแล้ว 35 จาก 40 รายการ')
-  await phone.getByLabel('ไฟล์ประกอบ').setInputFiles({name: 'บัญชี.pdf', mimeType: 'application/pdf', buffer: samples.pdf})
+  await phone.getByLabel('ไฟล์ประกอบ').setInputFiles({name: 'บัญชี.pdf', mimeType: 'application/pdf', buffer: sampleFileBytes.pdf})
   await phone.getByRole('button', {name: 'ส่งรายงาน'}).click()
   await phone.getByRole('link', {name: 'บัญชี.pdf'}).waitFor()
 

@@ -1,23 +1,23 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {box, goByMenu, heading} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {textboxByLabel, clickMenuEntry, mainHeading} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 test.serial('the chief audit executive finds an auditor’s conflicting duty and records its end date', async (t) => {
   const {as, deps} = house()
   await runJobs(deps)
   const page = await as('chief-auditor')
   await page.goto('/')
-  await goByMenu(page, '/audit')
+  await clickMenuEntry(page, '/audit')
   await page.getByRole('link', {name: 'ความเป็นอิสระ', exact: true}).click()
   await page.locator('tr', {hasText: 'การพัสดุ'}).getByRole('link').first().click()
   const law = page.locator('.law', {hasText: 'ควบคู่กับ'})
   t.regex(await law.first().innerText(), /ไม่เป็นไปตามเกณฑ์/)
   await page.getByRole('link', {name: 'สิ้นสุดหน้าที่'}).click()
-  await heading(page, 'สิ้นสุดหน้าที่').waitFor()
-  await box(page, 'วันสุดท้ายที่ปฏิบัติหน้าที่นี้').fill('14 ม.ค. 2570')
+  await mainHeading(page, 'สิ้นสุดหน้าที่').waitFor()
+  await textboxByLabel(page, 'วันสุดท้ายที่ปฏิบัติหน้าที่นี้').fill('14 ม.ค. 2570')
   await page.getByRole('button', {name: 'บันทึกวันสิ้นสุด'}).click()
   await page.getByText('บันทึกวันสิ้นสุดแล้ว').waitFor()
   await runJobs(deps)
@@ -32,9 +32,9 @@ test.serial('an auditor records training and acknowledges the code of ethics', a
   await page.goto('/audit/auditors')
   await page.locator('tr', {hasText: 'ยังไม่ได้รับทราบ'}).getByRole('link').first().click()
   await page.getByRole('link', {name: 'บันทึกการฝึกอบรม'}).click()
-  await box(page, 'เรื่อง').fill('การตรวจสอบระบบสารสนเทศ')
-  await box(page, 'วันที่ฝึกอบรม').fill('10 ม.ค. 2570')
-  await box(page, 'จำนวนชั่วโมง').fill('๑๒')
+  await textboxByLabel(page, 'เรื่อง').fill('การตรวจสอบระบบสารสนเทศ')
+  await textboxByLabel(page, 'วันที่ฝึกอบรม').fill('10 ม.ค. 2570')
+  await textboxByLabel(page, 'จำนวนชั่วโมง').fill('๑๒')
   await page.getByRole('button', {name: 'บันทึกการฝึกอบรม'}).click()
   await page.getByText('บันทึกการฝึกอบรมแล้ว').waitFor()
   t.regex(await page.locator('#ethics').innerText(), /12 ชั่วโมง/)

@@ -38,7 +38,7 @@ function addLatency(ms: number): void {
 
 if (process.env.TEST_LATENCY) addLatency(Number(process.env.TEST_LATENCY))
 
-export function browserOfAll(): Promise<Browser> {
+export function getSharedBrowser(): Promise<Browser> {
   if (!launched) registerCompletionHandler(async () => (await launched)?.close())
   launched ??= launchChromium().then(waitAfterClicks)
   return launched

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {committeesDemo} from '#example/committee/committee.ts'
 import {seedProvince} from '#example/province.ts'
-import {entriesIn} from '../support/services/calendars.ts'
-import {houseFor} from './support.ts'
+import {parseCalendarEntries} from '../support/services/calendars.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     await seedProvince(deps)
     await committeesDemo(deps)
@@ -18,7 +18,7 @@ test.serial('a member’s calendar feed is updated when a meeting is postponed, 
   await member.getByRole('button', {name: 'สร้างลิงก์ปฏิทิน'}).click()
   const link = await member.getByLabel('ลิงก์ของท่าน').inputValue()
   const meetings = async () =>
-    entriesIn(t, await (await fetch(link)).text()).filter(({uid}) => uid.startsWith('meeting'))
+    parseCalendarEntries(t, await (await fetch(link)).text()).filter(({uid}) => uid.startsWith('meeting'))
 
   const page = await house().as('secretary')
   await page.goto('/meetings/new')

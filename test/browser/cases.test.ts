@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {checkSecrets} from '#modules/compliance'
-import type {StepName} from '#modules/integrity/docket/details.ts'
-import {openMenu, openTab} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {checkSecretRecords} from '#modules/compliance'
+import type {DocketStepName} from '#modules/integrity/docket/details.ts'
+import {openActionsMenu, openTab} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 type Typed = Record<string, string | string[]>
 
@@ -84,9 +84,9 @@ async function office(t: ExecutionContext) {
    * Records a docket step through its link, which is in the next-step section unless `among` selects another part of
    * the page.
    */
-  async function take(kind: StepName, typed: Typed = {}, {by = officer, among = '#next'} = {}): Promise<void> {
+  async function take(kind: DocketStepName, typed: Typed = {}, {by = officer, among = '#next'} = {}): Promise<void> {
     await by.goto(docket)
-    if (among === '.page-actions .menu') await openMenu(by)
+    if (among === '.page-actions .menu') await openActionsMenu(by)
     await by.locator(`${among} a[href*="/new/${kind}"]`).first().click()
     await by.waitForURL(/\/new\//)
     await submit(by, typed)
@@ -96,7 +96,7 @@ async function office(t: ExecutionContext) {
   return {
     officer,
     take,
-    takeOther: (kind: StepName, typed: Typed = {}) => take(kind, typed, {among: '.page-actions .menu'}),
+    takeOther: (kind: DocketStepName, typed: Typed = {}) => take(kind, typed, {among: '.page-actions .menu'}),
     opened(page: Page) {
       docket = pathOf(page)
     },
@@ -109,7 +109,7 @@ async function office(t: ExecutionContext) {
     },
     /** Asserts that the docket is final, has no next step, and has no breached, undecided or due rule. */
     async isFinal() {
-      await checkSecrets(deps, {})
+      await checkSecretRecords(deps, {})
       await officer.goto(docket)
       const id = docket.split('/').at(-1) ?? ''
       const {state, reference} = await deps.db

@@ -11,7 +11,7 @@ type Violation = {id: string; help: string; nodes: {html: string; failureSummary
  * Runs axe-core and returns the page's accessibility violations, each as `rule: summary: element`.
  * @param within A selector that limits the check to the matching elements.
  */
-export async function axe(page: Page, within?: string): Promise<string[]> {
+export async function findAxeViolations(page: Page, within?: string): Promise<string[]> {
   // The axe source is evaluated directly, because the page's Content Security Policy blocks external scripts.
   if (!(await page.evaluate('"axe" in window'))) await page.evaluate(source)
   const found = (await page.evaluate(
@@ -22,7 +22,7 @@ export async function axe(page: Page, within?: string): Promise<string[]> {
   )
 }
 
-export const tooWideScript = `(() => {
+export const horizontalOverflowScript = `(() => {
     const {scrollWidth, clientWidth} = document.documentElement
     if (scrollWidth <= clientWidth) return []
     const wide = [...document.querySelectorAll('body *')]
@@ -31,9 +31,9 @@ export const tooWideScript = `(() => {
   })()`
 
 /** Returns a message naming the overflowing element if the page scrolls horizontally, and an empty array otherwise. */
-export const tooWide = (page: Page): Promise<string[]> => page.evaluate(tooWideScript)
+export const findHorizontalOverflow = (page: Page): Promise<string[]> => page.evaluate(horizontalOverflowScript)
 
 /** Lists the font faces that the page has loaded, such as `Sarabun 700`. */
-export const facesLoaded = (page: Page): Promise<string[]> =>
+export const listLoadedFonts = (page: Page): Promise<string[]> =>
   page.evaluate(`document.fonts.ready.then((fonts) =>
     [...fonts].filter(({status}) => status === 'loaded').map(({family, weight}) => family + ' ' + weight))`)

@@ -8,7 +8,7 @@ const isPart = (kind: string) => kind !== 'document'
  * `complaints`. Content Security Policy violations appear as console errors. Set `refusals` if the test expects error
  * responses, so that they are ignored.
  */
-export function complaintsOf(
+export function collectBrowserErrors(
   context: BrowserContext,
   complaints: string[],
   {scripts, refusals}: {scripts: boolean; refusals: boolean},

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {box, heading} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {textboxByLabel, mainHeading} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 const misdated = 'นายอัครเดช บุญสาราช'
 
@@ -15,16 +15,16 @@ test.serial('an HR officer opens a breach from Today, reads its explanation and 
   await breaches.locator('summary').click()
   t.is(await breaches.getByRole('link').count(), 6)
   await breaches.getByRole('link', {name: misdated}).click()
-  await heading(page, 'วันพ้นจากราชการ').waitFor()
+  await mainHeading(page, 'วันพ้นจากราชการ').waitFor()
   const told = await page.locator('.law-breached').innerText()
   t.regex(told, /ต้องพ้นจากราชการวันที่ 1 ตุลาคม พ.ศ. 2571 แต่วันพ้นจากราชการที่บันทึกไว้: 1 ตุลาคม พ.ศ. 2572/)
   t.regex(told, /พระราชบัญญัติบำเหน็จบำนาญข้าราชการ พ.ศ. 2494 มาตรา 19 · ยืนยันจากตัวบทแล้ว/)
 
   await page.getByRole('link', {name: 'แก้ไขที่นี่'}).click()
-  const field = box(page, 'วันพ้นจากราชการ')
+  const field = textboxByLabel(page, 'วันพ้นจากราชการ')
   t.is(await field.inputValue(), '1/10/2572')
   await field.fill('')
-  await box(page, 'เหตุผล').fill('คำนวณใหม่จากวันเกิด')
+  await textboxByLabel(page, 'เหตุผล').fill('คำนวณใหม่จากวันเกิด')
   await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
   await page.getByText('บันทึกการแก้ไขแล้ว').waitFor()
   await runJobs(deps)

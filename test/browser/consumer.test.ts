@@ -1,17 +1,17 @@
 import test from 'ava'
 import {transact} from '#core'
 import {seedProvince} from '#example/province.ts'
-import {beginMatter} from '#modules/damrongtham/matter/matter.actions.ts'
+import {createMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {matterPath} from '#modules/damrongtham/matter/matter.ts'
-import {unitNamed} from '#modules/personnel'
+import {findUnitByName} from '#modules/personnel'
 import {consoleCaller} from '../support/console.ts'
 import {villager} from '../support/damrongtham/centre.ts'
-import {axe, tooWide} from './checks.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {openTab} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: seedProvince})
+const house = setUpBrowserApp({seed: seedProvince})
 const viewport = {width: 375, height: 700}
 
 const entry = {
@@ -28,9 +28,9 @@ const entry = {
 
 test.serial('a consumer dispute is handled on a phone, from the complaint form to the sub-committee’s decision', async (t) => {
   const {as, deps, url} = house()
-  const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
+  const unitId = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
   const id = await transact(deps, await consoleCaller(deps), async (tx) => {
-    const {matter} = await beginMatter(tx, deps, {unitId, ...entry}, {identity: villager})
+    const {matter} = await createMatter(tx, deps, {unitId, ...entry}, {identity: villager})
     await matters.change(tx, matter, {state: 'ours'})
     return matter.id
   })
@@ -48,7 +48,7 @@ test.serial('a consumer dispute is handled on a phone, from the complaint form t
     for (const [label, value] of Object.entries(fields)) await page.getByRole('textbox', {name: label}).fill(value)
   }
   const send = async (name: string) => {
-    t.deepEqual(await tooWide(page), [])
+    t.deepEqual(await findHorizontalOverflow(page), [])
     await page.getByRole('button', {name}).click()
     await openTab(page, 'consumer')
     await page.locator('#consumer').waitFor()
@@ -63,7 +63,7 @@ test.serial('a consumer dispute is handled on a phone, from the complaint form t
     ความประสงค์: 'ขอเงินคืน',
   })
   for (const box of await page.getByRole('checkbox').all()) await box.check()
-  t.deepEqual(await axe(page), [])
+  t.deepEqual(await findAxeViolations(page), [])
   await send('บันทึกแบบร้องทุกข์')
 
   for (const [day, result] of [
@@ -85,7 +85,7 @@ test.serial('a consumer dispute is handled on a phone, from the complaint form t
   await page.getByRole('link', {name: 'เสนอเข้าที่ประชุม'}).click()
   await page.getByLabel(name).check()
   await send('เสนอต่อเลขานุการ')
-  t.deepEqual([...(await axe(page)), ...(await tooWide(page))], [])
+  t.deepEqual([...(await findAxeViolations(page)), ...(await findHorizontalOverflow(page))], [])
 
   await secretary.goto('/meetings/offers')
   const offered = await secretary.locator('main').innerText()

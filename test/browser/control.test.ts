@@ -3,15 +3,15 @@ import type {Page} from 'playwright-core'
 import type {Role} from '#core'
 import {agencyNames} from '../support/control/control.ts'
 import {person} from '../support/people.ts'
-import {type Province, province} from '../support/personnel/province.ts'
-import {axe, tooWide} from './checks.ts'
-import {box} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {type Province, insertExampleUnits} from '../support/personnel/province.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {textboxByLabel} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
 let units: Province
-const house = houseFor({
+const house = setUpBrowserApp({
   seed: async (deps) => {
-    units = await province(deps)
+    units = await insertExampleUnits(deps)
   },
 })
 
@@ -59,11 +59,11 @@ test.serial('the internal control report goes from three agencies through the au
       ผู้รับผิดชอบ: 'ฝ่ายบริหารทั่วไป',
       กำหนดเสร็จ: '31/3/2570',
     }
-    for (const [label, text] of Object.entries(row)) await box(head, label).fill(text)
+    for (const [label, text] of Object.entries(row)) await textboxByLabel(head, label).fill(text)
     await head.getByRole('textbox', {name: 'ความเสี่ยง', exact: true}).fill('ส่งใช้เงินยืมช้า')
     await press(head, 'บันทึกรายการ')
     if (at === 0) {
-      t.deepEqual([...(await axe(head)), ...(await tooWide(head))], [])
+      t.deepEqual([...(await findAxeViolations(head)), ...(await findHorizontalOverflow(head))], [])
       t.is(await statusOf(chief, `${new URL(head.url()).pathname}/components`), 403)
     }
     await go(head, 'ส่งให้ฝ่ายเลขานุการ')
@@ -85,9 +85,9 @@ test.serial('the internal control report goes from three agencies through the au
   t.is(await statusOf(chief, `${report}/merge`), 403)
   await go(chief, 'จัดทำ ปค.6')
   await chief.getByLabel('เพียงพอ แต่มีข้อตรวจพบหรือข้อสังเกต').check()
-  await box(chief, 'ข้อสังเกตต่อการควบคุม').fill('ควรรายงานลูกหนี้ทุกเดือน')
+  await textboxByLabel(chief, 'ข้อสังเกตต่อการควบคุม').fill('ควรรายงานลูกหนี้ทุกเดือน')
   await press(chief, 'บันทึก ปค.6')
-  t.deepEqual(await axe(chief), [])
+  t.deepEqual(await findAxeViolations(chief), [])
   await go(chief, 'ลงนาม ปค.6')
   await chief.getByRole('button', {name: 'ลงนาม', exact: true}).click()
 
@@ -103,7 +103,7 @@ test.serial('the internal control report goes from three agencies through the au
 
   await secretary.goto(report)
   await go(secretary, 'บันทึกการส่งรายงาน')
-  await box(secretary, 'เลขที่หนังสือนำส่ง').fill('มห 0017.3/120')
+  await textboxByLabel(secretary, 'เลขที่หนังสือนำส่ง').fill('มห 0017.3/120')
   await press(secretary, 'บันทึกการส่ง')
   await go(secretary, 'ปค.1 หนังสือรับรอง')
   t.regex(await secretary.locator('main.sheet').innerText(), /1\.3 ลูกหนี้ค้าง \d ราย[\s\S]*\(นายปกครอง ดี\)/)

@@ -1,9 +1,9 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {heldMeeting, matter, send} from '../support/committee/meetings.ts'
-import {houseFor} from './support.ts'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../support/committee/meetings.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 /** Enters the counts of a vote by show of hands. */
 async function vote(page: Page, votesFor: string, against: string) {
@@ -17,9 +17,9 @@ test.serial(
   'a motion is voted down, the record is corrected afterwards, and the next meeting confirms the minutes',
   async (t) => {
     const motion = {title: 'ลงโทษทางวินัย', proposal: 'ลงโทษปลดออกจากราชการ'}
-    const office = await heldMeeting(t, {items: [matter(motion)]})
+    const office = await meetingCalledForToday(t, {items: [agendaItemInput(motion)]})
     const {secretary, members, meeting, committeeId} = office
-    await send(t, secretary, `${meeting}/opening`)
+    await postAcceptedForm(t, secretary, `${meeting}/opening`)
     const page = await house().holding(secretary.cookie ?? '')
     const open = (path: string) => page.goto(`${secretary.url}${path}`)
 
@@ -45,13 +45,13 @@ test.serial(
     await page.getByText('บันทึกผลการประชุมแล้ว').waitFor()
 
     const minutes = `${meeting}/minutes`
-    await send(t, secretary, `${minutes}/sending`)
-    await send(t, members[0]?.client ?? secretary, `${minutes}/remarks`, {text: 'ขอให้บอกเหตุผลของเสียงข้างน้อย'})
+    await postAcceptedForm(t, secretary, `${minutes}/sending`)
+    await postAcceptedForm(t, members[0]?.client ?? secretary, `${minutes}/remarks`, {text: 'ขอให้บอกเหตุผลของเสียงข้างน้อย'})
     const plan = {committeeId, heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้องเดิม'}
-    const next = await send(t, secretary, '/meetings', plan)
-    await send(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})
-    for (const {id} of members) await send(t, secretary, `${next}/arrivals`, {memberId: id})
-    await send(t, secretary, `${next}/opening`)
+    const next = await postAcceptedForm(t, secretary, '/meetings', plan)
+    await postAcceptedForm(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})
+    for (const {id} of members) await postAcceptedForm(t, secretary, `${next}/arrivals`, {memberId: id})
+    await postAcceptedForm(t, secretary, `${next}/opening`)
     await open(`${next}/room`)
     await page.getByRole('button', {name: 'เริ่มพิจารณา'}).first().click()
     await page.getByRole('link', {name: 'ลงมติ'}).click()

@@ -1,18 +1,18 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {person} from '../support/people.ts'
-import {recordedPaper} from '../support/personnel/hr-desk.ts'
-import {officialIn} from '../support/personnel/official-form.ts'
+import {recordedOrderInput} from '../support/personnel/hr-desk.ts'
+import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {houseFor} from './support.ts'
-import {fillIn, follow, press} from './typing.ts'
+import {setUpBrowserApp} from './support.ts'
+import {fillAndSubmit, followLinkTo, confirmAction} from './typing.ts'
 
 let cookie = ''
 
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     const {named} = await seededUnits(deps)
-    await officialIn(deps, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
+    await insertOfficialFromForm(deps, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
     cookie = (await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
   },
 })
@@ -20,8 +20,8 @@ const house = houseFor({
 test.serial('HR records a transfer order from loosely typed input, and corrects the order after it has taken effect', async (t) => {
   const page = await house().holding(cookie, {refusals: 'expected'})
   await page.goto('/personnel/orders/recorded/new')
-  await fillIn(page, {...recordedPaper, kind: 'transfer', number: '๒๔๕/๒๕๗๐'})
-  await follow(page, '/lines/new')
+  await fillAndSubmit(page, {...recordedOrderInput, kind: 'transfer', number: '๒๔๕/๒๕๗๐'})
+  await followLinkTo(page, '/lines/new')
   await page.locator('#q').fill('ใจดี สมชาย')
   await page.locator('select[name=officialId] option', {hasText: 'สมชาย'}).waitFor({state: 'attached'})
   await page.getByRole('combobox', {name: /หน่วยงานใหม่/}).fill('มุกดาหาร สำนักงาน\u0e40\u0e40รงงาน')
@@ -30,12 +30,12 @@ test.serial('HR records a transfer order from loosely typed input, and corrects 
   await page.fill('[name=toSalary]', '62000')
   await page.locator('main form.form button[type=submit]').first().click()
   await page.getByRole('alert').getByText('สูงกว่าขั้นสูง').waitFor()
-  await fillIn(page, {unusualConfirmed: 'yes'})
-  await press(page, '/enforcement')
+  await fillAndSubmit(page, {unusualConfirmed: 'yes'})
+  await confirmAction(page, '/enforcement')
   await runJobs(house().deps)
-  await follow(page, '/correction')
-  await fillIn(page, {number: '254', reason: 'พิมพ์เลขสลับกัน'})
-  await follow(page, '/change')
-  await fillIn(page, {toSalary: '26000', reason: 'พิมพ์เงินเดือนผิด'})
+  await followLinkTo(page, '/correction')
+  await fillAndSubmit(page, {number: '254', reason: 'พิมพ์เลขสลับกัน'})
+  await followLinkTo(page, '/change')
+  await fillAndSubmit(page, {toSalary: '26000', reason: 'พิมพ์เงินเดือนผิด'})
   t.regex((await page.locator('main').textContent()) ?? '', /\(254\/2570\).*กรมการจัดหางาน.*26,000.*พิมพ์เงินเดือนผิด/s)
 })

@@ -2,12 +2,12 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import {runJobs} from '#services/jobs'
 import {person} from '../support/people.ts'
-import {leaveIn} from '../support/personnel/leave.ts'
-import {officialIn} from '../support/personnel/officials.ts'
+import {insertTestLeave} from '../support/personnel/leave.ts'
+import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {box, goByMenu} from './deeds.ts'
-import {houseFor} from './support.ts'
-import {fillIn, follow} from './typing.ts'
+import {textboxByLabel, clickMenuEntry} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
+import {fillAndSubmit, followLinkTo} from './typing.ts'
 
 const office = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const name = 'นายขยัน ใจดี'
@@ -15,15 +15,15 @@ const today = '20/5/2570'
 let cookie = ''
 let colleagueId = ''
 
-const house = houseFor({
+const house = setUpBrowserApp({
   today: '2027-05-20',
   async seed(deps) {
     const {named} = await seededUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
     const governor = {positionTitle: 'ผู้ว่าราชการจังหวัด (นักปกครอง)', positionType: 'บริหาร', positionLevel: 'สูง'} as const
-    await officialIn(deps, unitId, {firstName: 'วิชัย', ...governor})
-    await officialIn(deps, named(office).id, {firstName: 'ขยัน', salary: 2_800_000})
-    colleagueId = await officialIn(deps, named(office).id, {firstName: 'ลาบ่อย', salary: 2_000_000})
+    await insertTestOfficial(deps, unitId, {firstName: 'วิชัย', ...governor})
+    await insertTestOfficial(deps, named(office).id, {firstName: 'ขยัน', salary: 2_800_000})
+    colleagueId = await insertTestOfficial(deps, named(office).id, {firstName: 'ลาบ่อย', salary: 2_000_000})
     cookie = (await person(deps, {roles: ['hr-head'], unitId})).cookie
   },
 })
@@ -38,16 +38,16 @@ async function open(hr: Page, ...links: (string | RegExp)[]) {
 }
 
 async function send(hr: Page, ending: string, typed: Record<string, string> = {}) {
-  await follow(hr, ending)
-  await fillIn(hr, typed)
+  await followLinkTo(hr, ending)
+  await fillAndSubmit(hr, typed)
 }
 
 async function issueOnPaper(hr: Page) {
   const order = new URL(hr.url()).pathname
   await send(hr, '/proposal', {route: 'governor'})
-  await follow(hr, '/paper')
-  await fillIn(hr, {signer: 'วิชัย', outcome: 'approve', signedOn: today}, 'ฉบับลงนาม.pdf')
-  await follow(hr, order)
+  await followLinkTo(hr, '/paper')
+  await fillAndSubmit(hr, {signer: 'วิชัย', outcome: 'approve', signedOn: today}, 'ฉบับลงนาม.pdf')
+  await followLinkTo(hr, order)
   await send(hr, '/issue')
   await runJobs(house().deps)
 }
@@ -56,8 +56,8 @@ test.serial('HR corrects a salary round before and after its order is issued, an
   const hr = await house().holding(cookie)
   await hr.goto('/personnel/salary-rounds')
   await open(hr, 'เริ่มรอบการเลื่อนเงินเดือน')
-  await fillIn(hr, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'})
-  await goByMenu(hr, '/personnel/salary-rounds')
+  await fillAndSubmit(hr, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'})
+  await clickMenuEntry(hr, '/personnel/salary-rounds')
   await send(hr, '/new', {round: '2026-10-01-officials'})
   await send(hr, '/removal', {reason: 'เลือกผิดรอบ'})
   t.regex(await textOf(hr), /ยังไม่มีรอบการเลื่อนเงินเดือน/)
@@ -69,21 +69,21 @@ test.serial('HR corrects a salary round before and after its order is issued, an
   await send(hr, '/answers', {score: '92', leaveDays: '0', unexcusedAbsenceDays: '0'})
   await hr.goto(round)
   await open(hr, 'ตารางของสำนักงาน')
-  await box(hr, 'ฐานล่าง (วิชาการ ชำนาญการ)').first().fill('25,000')
-  await fillIn(hr, {})
-  await leaveIn(house().deps, colleagueId, ['sick', '2026-11-02', '2026-12-18'])
+  await textboxByLabel(hr, 'ฐานล่าง (วิชาการ ชำนาญการ)').first().fill('25,000')
+  await fillAndSubmit(hr, {})
+  await insertTestLeave(house().deps, colleagueId, ['sick', '2026-11-02', '2026-12-18'])
   await hr.goto(round)
   await open(hr, 'ข้อมูลของ 2 คนเปลี่ยนไป')
-  await fillIn(hr, {})
+  await fillAndSubmit(hr, {})
   await send(hr, '/proposal', {reservePercent: '1'})
   await send(hr, '/screening', {screenedOn: '18/5/2570', screening: 'เห็นชอบ'})
   await send(hr, `${round}/orders`)
 
   await send(hr, '/reopening', {reason: 'ให้เพิ่มจากเงินที่กันไว้'})
   await open(hr, pool, `3.84 กำหนดร้อยละเฉพาะราย ${name}`)
-  await box(hr, 'ร้อยละเฉพาะราย').first().fill('4')
+  await textboxByLabel(hr, 'ร้อยละเฉพาะราย').first().fill('4')
   await hr.getByText('ได้เลื่อน 1,000 บาท เป็น 29,000 บาท').waitFor()
-  await fillIn(hr, {remark: 'ผลงานเด่น'})
+  await fillAndSubmit(hr, {remark: 'ผลงานเด่น'})
   await hr.goto(round)
   await send(hr, '/screening', {screenedOn: '19/5/2570'})
   await send(hr, `${round}/orders`)

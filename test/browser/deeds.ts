@@ -1,7 +1,7 @@
 // User actions and locators that many browser tests share.
 import type {Locator, Page} from 'playwright-core'
 
-export const workbookType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
+export const xlsxMimeType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 
 export async function signIn(page: Page, accountName: string, password: string): Promise<void> {
   await page.getByLabel('ชื่อผู้ใช้').fill(accountName)
@@ -17,21 +17,21 @@ export async function signOut(page: Page): Promise<void> {
 }
 
 /** Types `text` into the search box of the personnel list, and waits for the results. */
-export async function seek(page: Page, text: string): Promise<void> {
+export async function typeOfficialSearch(page: Page, text: string): Promise<void> {
   await page.goto('/personnel/officials')
   await page.getByRole('searchbox', {name: 'ค้นหาบุคลากร'}).fill(text)
   await page.locator('.lead').getByText(`“${text}”`).waitFor()
 }
 
 /** Opens the personnel file of the first official who matches the search `text`. */
-export async function openFile(page: Page, text: string): Promise<void> {
-  await seek(page, text)
+export async function openPersonnelFile(page: Page, text: string): Promise<void> {
+  await typeOfficialSearch(page, text)
   await page.locator('tbody tr').first().click()
-  await heading(page, text).waitFor()
+  await mainHeading(page, text).waitFor()
 }
 
 /** Locates the page's `h1` heading if it contains `text`. */
-export const heading = (page: Page, text: string) => page.getByRole('heading', {level: 1}).getByText(text)
+export const mainHeading = (page: Page, text: string) => page.getByRole('heading', {level: 1}).getByText(text)
 
 /** Opens the navigation menu if it is collapsed into a drawer, as it is on a phone. */
 async function openDrawer(page: Page): Promise<void> {
@@ -42,11 +42,11 @@ async function openDrawer(page: Page): Promise<void> {
 }
 
 /** The paths of the menu's entries, from top to bottom. */
-export const menuOf = (page: Page): Promise<(string | null)[]> =>
+export const listMenuPaths = (page: Page): Promise<(string | null)[]> =>
   page.locator('.rail-link').evaluateAll((links) => links.map((link) => link.getAttribute('href')))
 
 /** Clicks the menu entry that links to `path`, after expanding the entry's group if necessary. */
-export async function goByMenu(page: Page, path: string): Promise<void> {
+export async function clickMenuEntry(page: Page, path: string): Promise<void> {
   await openDrawer(page)
   const link = `.rail-link[href="${path}"]`
   if (!(await page.locator(link).isVisible())) await page.locator(`#rail details:has(${link}) > summary`).click()
@@ -54,13 +54,13 @@ export async function goByMenu(page: Page, path: string): Promise<void> {
 }
 
 /** Locates the text input with this label. */
-export const box = (page: Page, label: string) => page.getByRole('textbox', {name: label})
+export const textboxByLabel = (page: Page, label: string) => page.getByRole('textbox', {name: label})
 
 /** Chooses a tab of a record by the name of its panel, such as `history`. */
 export const openTab = (page: Page, name: string) => page.locator(`.record-tabs [href="#tab-${name}"]`).click()
 
 /** Opens the menu beside the page's main action. */
-export const openMenu = (page: Page) => page.locator('.page-actions .menu > summary').last().click()
+export const openActionsMenu = (page: Page) => page.locator('.page-actions .menu > summary').last().click()
 
 /** Scrolls to an image, waits until it has loaded, and returns its natural size. */
 export async function pictureSize(picture: Locator): Promise<{width: number; height: number}> {

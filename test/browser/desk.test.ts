@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {petitionerOf} from '#modules/damrongtham/matter/matter.store.ts'
+import {loadPetitioner} from '#modules/damrongtham/matter/matter.store.ts'
 import {sessionCookie} from '#services/accounts'
 import {receiptHash} from '#services/portal'
 import type {Client} from '../support/app.ts'
 import {centreOffice} from '../support/damrongtham/centre.ts'
-import {browserOfAll} from './browser.ts'
+import {getSharedBrowser} from './browser.ts'
 
 const entry = '/damrongtham/matters/new'
 
 async function deviceOf(t: ExecutionContext, who: Client, width: number) {
   const viewport = {width, height: 800}
-  const context = await (await browserOfAll()).newContext({baseURL: who.url, locale: 'th-TH', viewport})
+  const context = await (await getSharedBrowser()).newContext({baseURL: who.url, locale: 'th-TH', viewport})
   t.teardown(() => context.close())
   const faults: string[] = []
   context.setDefaultTimeout(20_000)
@@ -134,7 +134,7 @@ test.serial('matters entered offline are uploaded days later, each exactly once,
   const bars = await deps.db.selectFrom('matterBar').select('post').orderBy('post').execute()
   t.deepEqual(bars, [{post: 'governor'}, {post: 'head-of-office'}])
   const id = all[0]?.id ?? ''
-  t.is((await petitionerOf(deps.db, id)).receiptHash, receiptHash(deps.keys, code))
+  t.is((await loadPetitioner(deps.db, id)).receiptHash, receiptHash(deps.keys, code))
   t.like((await head.getJson(`/damrongtham/matters/${id}`)).json().files, [{name: 'ฝาย.pdf'}])
   t.notRegex(await leftOn(page), /ฝาย|คำพัน|ไฟฟ้า/)
   t.deepEqual(faults, [])

@@ -1,10 +1,10 @@
 import test from 'ava'
 import type {Client} from '../support/app.ts'
-import {appraisedOffice, teamwork} from '../support/development/development.ts'
-import {houseFor} from './support.ts'
-import {fillIn, follow, press} from './typing.ts'
+import {appraisedOffice, teamworkCompetency} from '../support/development/development.ts'
+import {setUpBrowserApp} from './support.ts'
+import {fillAndSubmit, followLinkTo, confirmAction} from './typing.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 test.serial('an official and their superior agree on a development plan based on an appraisal', async (t) => {
   const office = await appraisedOffice(t)
@@ -15,21 +15,21 @@ test.serial('an official and their superior agree on a development plan based on
   const head = await pageOf(office.head.client, 1280)
 
   await official.goto(office.form)
-  await press(official, '/development/plans')
-  await official.getByRole('heading', {name: teamwork}).waitFor()
+  await confirmAction(official, '/development/plans')
+  await official.getByRole('heading', {name: teamworkCompetency}).waitFor()
   await official.getByRole('link', {name: 'ระบุวิธีการพัฒนา'}).click()
-  await fillIn(official, {way: 'ร่วมคณะทำงานปิดบัญชี', method: 'work', endsOn: '30/6/2570'})
-  await press(official, '/agreement')
+  await fillAndSubmit(official, {way: 'ร่วมคณะทำงานปิดบัญชี', method: 'work', endsOn: '30/6/2570'})
+  await confirmAction(official, '/agreement')
 
   await head.goto('/')
   await head.getByRole('link', {name: 'พิจารณาให้ความเห็นชอบแผนพัฒนารายบุคคล'}).click()
-  await press(head, '/agreement')
+  await confirmAction(head, '/agreement')
   t.regex(await head.locator('main').innerText(), /ทั้งสองฝ่ายเห็นชอบแผนแล้ว/)
-  await follow(head, '/follow-up')
-  await fillIn(head, {progress: 'done', result: 'ประสานงานได้ดีขึ้น', hours: '15'})
+  await followLinkTo(head, '/follow-up')
+  await fillAndSubmit(head, {progress: 'done', result: 'ประสานงานได้ดีขึ้น', hours: '15'})
 
   await official.reload()
   t.regex(await official.locator('main').innerText(), /2\.5 วัน/)
-  await follow(official, '/print')
+  await followLinkTo(official, '/print')
   t.regex(await official.locator('main').innerText(), /ประสานงานได้ดีขึ้น[\s\S]*ผู้บังคับบัญชา\s+เห็นชอบเมื่อ/)
 })

@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import {sessionCookie} from '#services/accounts'
-import {asText} from '#services/briefing'
+import {literalMessage} from '#services/briefing'
 import {briefingSections} from '#services/briefing/briefing.ts'
 import type {Client} from '../support/app.ts'
-import {heldMeeting} from '../support/committee/meetings.ts'
+import {meetingCalledForToday} from '../support/committee/meetings.ts'
 import {person} from '../support/people.ts'
-import {giveAddress, withMail} from '../support/services/smtp.ts'
-import {browserOfAll} from './browser.ts'
+import {setConfirmedEmail, withMail} from '../support/services/smtp.ts'
+import {getSharedBrowser} from './browser.ts'
 
 async function pageOf(t: ExecutionContext, {url, cookie}: Client) {
-  const context = await (await browserOfAll()).newContext({baseURL: url, locale: 'th-TH'})
+  const context = await (await getSharedBrowser()).newContext({baseURL: url, locale: 'th-TH'})
   t.teardown(() => context.close())
   await context.addCookies([{name: sessionCookie, value: cookie?.slice(sessionCookie.length + 1) ?? '', url}])
   return context.newPage()
@@ -18,10 +18,10 @@ async function pageOf(t: ExecutionContext, {url, cookie}: Client) {
 test.serial(
   'the secretary emails a meeting notice and learns of a rejected address; a full Monday briefing prints on one sheet',
   async (t) => {
-    const {deps, secretary, meeting, members, unitId} = await heldMeeting(t, {there: 0})
+    const {deps, secretary, meeting, members, unitId} = await meetingCalledForToday(t, {there: 0})
     const smtp = await withMail(t, deps)
     smtp.refuse.set('typo@example.go.th', 550)
-    await giveAddress(deps, members[0]?.accountId ?? '', 'chair@example.go.th')
+    await setConfirmedEmail(deps, members[0]?.accountId ?? '', 'chair@example.go.th')
     const page = await pageOf(t, secretary)
     await page.goto(meeting)
     await page.getByRole('link', {name: 'ส่งทางอีเมล: หนังสือเชิญประชุม'}).click()
@@ -36,7 +36,7 @@ test.serial(
     const governor = await pageOf(t, secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie))
     const {modules} = deps
     for (const text of ['สั้น', 'รายงานผลการตรวจสอบ '.repeat(40)]) {
-      const lines = Array(99).fill({text: asText(text), note: asText('28 เม.ย. 2570'), href: '/'})
+      const lines = Array(99).fill({text: literalMessage(text), note: literalMessage('28 เม.ย. 2570'), href: '/'})
       const news = briefingSections.map((part) => ({part, count: 99, list: 'monday.list.papers', href: '/', lines}))
       deps.modules = [...modules, {name: 'much', briefing: async () => news}]
       await governor.goto('/monday/print')

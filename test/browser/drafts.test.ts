@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {account, password} from '../services/accounts/office.ts'
-import {heldMeeting, send} from '../support/committee/meetings.ts'
-import {samples} from '../support/services/files.ts'
-import {houseFor} from './support.ts'
+import {createPasswordAccount, password} from '../services/accounts/office.ts'
+import {meetingCalledForToday, postAcceptedForm} from '../support/committee/meetings.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 /** Signs a committee secretary in with a password, and opens the meeting page that `path` selects. */
 async function secretaryAt(t: ExecutionContext, path: (urls: {meeting: string; item: string}) => string) {
-  const {deps, unitId, secretary, meeting, items} = await heldMeeting(t)
+  const {deps, unitId, secretary, meeting, items} = await meetingCalledForToday(t)
   const item = items[0] ?? ''
-  for (const name of ['somsri', 'mana']) await account(deps, name, ['committee-secretary'], unitId)
+  for (const name of ['somsri', 'mana']) await createPasswordAccount(deps, name, ['committee-secretary'], unitId)
   const page = await house().visitor({refusals: 'expected'})
   const url = secretary.url + path({meeting, item})
   await page.goto(url)
@@ -84,7 +84,7 @@ test.serial('the draft of an edit is restored, can be discarded, and does not si
 
   const stored = Object.fromEntries((await formOf(page)) as [string, string][])
   await correct()
-  await send(t, secretary, `${item}/edit`, {...stored, proposal: 'ข้อเสนอของอีกคน'})
+  await postAcceptedForm(t, secretary, `${item}/edit`, {...stored, proposal: 'ข้อเสนอของอีกคน'})
   await page.goto(url)
   const [answer] = await Promise.all([page.waitForResponse(url), save(page)])
   t.is(answer.status(), 409)
@@ -111,7 +111,7 @@ const file = (name: string, bytes: Uint8Array) => ({
 
 test.serial('an upload error names every rejected file, and the valid files stay selected', async (t) => {
   const {page} = await secretaryAt(t, ({item}) => `${item}/papers`)
-  const files = [file('ก.pdf', samples.exe), file('ภาพ.jpg', samples.png), file('ข.doc', samples.oldOffice)]
+  const files = [file('ก.pdf', sampleFileBytes.exe), file('ภาพ.jpg', sampleFileBytes.png), file('ข.doc', sampleFileBytes.oldOffice)]
   await page.setInputFiles('[type=file]', files)
   await save(page)
   t.regex(await page.locator('.form-errors').innerText(), /ก\.pdf[\s\S]*ข\.doc/)
@@ -122,7 +122,7 @@ test.serial('an upload error names every rejected file, and the valid files stay
 
 test.serial('files uploaded after the session has expired are reported as not saved', async (t) => {
   const {page, url, endSession} = await secretaryAt(t, ({item}) => `${item}/papers`)
-  await page.setInputFiles('[type=file]', file('ภาพ.png', samples.png))
+  await page.setInputFiles('[type=file]', file('ภาพ.png', sampleFileBytes.png))
   await endSession()
   await save(page)
   await page.getByText('ยังไม่ได้บันทึกข้อมูล เนื่องจากการเข้าสู่ระบบ').waitFor()
@@ -134,7 +134,7 @@ test.serial('files uploaded after the session has expired are reported as not sa
 
 test.serial('the meeting room page recovers from a 502 response, and warns meanwhile that it may be out of date', async (t) => {
   const {page, secretary, meeting} = await secretaryAt(t, ({meeting}) => meeting)
-  await send(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await page.clock.install()
   await page.goto(`${secretary.url}${meeting}/room`)
   await page.route('**/room', (route) => route.fulfill({status: 502, body: '<h1>502 Bad Gateway</h1>'}))

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {box, heading} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {textboxByLabel, mainHeading} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 test.serial('the head of HR merges two personnel files after a preview, and the duplicate’s URL redirects to the remaining file', async (t) => {
   const page = await house().as('hr-head')
@@ -10,7 +10,7 @@ test.serial('the head of HR merges two personnel files after a preview, and the 
   const pair = page.locator('a.row-link[href*="/merger/"]').first()
   const name = await pair.innerText()
   await pair.click()
-  await heading(page, 'รวมแฟ้มประวัติ').waitFor()
+  await mainHeading(page, 'รวมแฟ้มประวัติ').waitFor()
   await page.getByText('การรับราชการสองช่วง').waitFor()
   t.regex(
     await page
@@ -21,14 +21,14 @@ test.serial('the head of HR merges two personnel files after a preview, and the 
   )
   const old = await page.getByRole('link', {name: 'เปิดแฟ้มที่จะปิด'}).getAttribute('href')
 
-  await box(page, 'เหตุผล').fill('คนเดียวกัน แฟ้มเดิมพิมพ์เลขประจำตัวผิด')
+  await textboxByLabel(page, 'เหตุผล').fill('คนเดียวกัน แฟ้มเดิมพิมพ์เลขประจำตัวผิด')
   await page.getByRole('button', {name: 'รวมเป็นแฟ้มเดียว'}).click()
   await page.getByText('รวมแฟ้มประวัติแล้ว').waitFor()
   const kept = page.url()
   t.regex((await page.locator('#tab-career').textContent()) ?? '', /เจ้าพนักงานธุรการ/)
 
   await page.goto(old ?? '')
-  await heading(page, name).waitFor()
+  await mainHeading(page, name).waitFor()
   t.is(page.url(), kept)
   await page.goto('/personnel/officials/duplicates')
   await page

@@ -1,23 +1,23 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {transact} from '#core'
-import {clockOn} from '#lib'
-import {itemsOf} from '#modules/duties'
-import {waiveItem} from '#modules/duties/item/item.actions.ts'
+import {fixedDateClock} from '#lib'
+import {listDutyItems} from '#modules/duties'
+import {waiveDutyItem} from '#modules/duties/item/item.actions.ts'
 import {consoleCaller} from '../support/console.ts'
-import {axe, tooWide} from './checks.ts'
-import {houseFor} from './support.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 test.serial('the HR officer closes the year’s ethics and ITA duties, producing six pages', async (t) => {
   const {as, visitor, deps} = house()
-  deps.clock = clockOn('2027-09-28')
+  deps.clock = fixedDateClock('2027-09-28')
   const page = await as('hr-officer', {viewport: {width: 375, height: 700}})
   const follow = (name: string | RegExp, on: Page = page) =>
     on.locator('main').getByRole('link', {name}).first().click()
   const send = async (name: string) => {
-    t.deepEqual(await tooWide(page), [])
+    t.deepEqual(await findHorizontalOverflow(page), [])
     await page.locator('main').getByRole('button', {name}).click()
     await page.locator('#items, #evidence').waitFor()
   }
@@ -30,8 +30,8 @@ test.serial('the HR officer closes the year’s ethics and ITA duties, producing
   /** Closes a duty year in the browser, after waiving its open items directly in a transaction. */
   async function close(path: string) {
     await transact(deps, await consoleCaller(deps), async (tx) => {
-      const left = (await itemsOf(tx.db, path.split('/').at(-1) ?? '')).filter(({state}) => state === 'open')
-      for (const {id} of left) await waiveItem(tx, id, null, 'ไม่มีในปีนี้')
+      const left = (await listDutyItems(tx.db, path.split('/').at(-1) ?? '')).filter(({state}) => state === 'open')
+      for (const {id} of left) await waiveDutyItem(tx, id, null, 'ไม่มีในปีนี้')
     })
     await page.goto(path)
     await page.locator('#next').getByRole('link', {name: 'ปิดภารกิจประจำปี'}).click()
@@ -53,7 +53,7 @@ test.serial('the HR officer closes the year’s ethics and ITA duties, producing
   await page.getByLabel('รายงานครอบคลุมทั้งปีงบประมาณ').check()
   await page.getByRole('checkbox', {name: 'แล้วเสร็จ'}).check()
   await send('บันทึก')
-  t.deepEqual(await axe(page), [])
+  t.deepEqual(await findAxeViolations(page), [])
   const kept = await page
     .locator('#evidence')
     .getByRole('link', {name: /^รายงานผล/})

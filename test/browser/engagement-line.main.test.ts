@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {idIn, send} from '../support/audit/audit-plans.ts'
-import {approvedItem} from '../support/audit/engagements.ts'
+import {idFromPath, postAccepted} from '../support/audit/audit-plans.ts'
+import {setUpApprovedPlan} from '../support/audit/engagements.ts'
 import {openTab} from './deeds.ts'
-import {houseFor} from './support.ts'
-import {fillIn, follow, press} from './typing.ts'
+import {setUpBrowserApp} from './support.ts'
+import {fillAndSubmit, followLinkTo, confirmAction} from './typing.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 const today = '15/1/2570'
 const state = (page: Page) => page.locator('.way-current .way-name').innerText()
 
@@ -32,7 +32,7 @@ async function blocked(t: ExecutionContext, page: Page, path: string, reasons: R
 async function take(page: Page, path: string, go: string, typed: Record<string, string>): Promise<void> {
   await page.goto(path)
   await mainButton(page, go).click()
-  await fillIn(page, typed)
+  await fillAndSubmit(page, typed)
 }
 
 /** Opens the proposed version of a finding as the second person, and issues it. */
@@ -57,7 +57,7 @@ const finding = {
 }
 
 test.serial('an engagement runs from a plan item to verified closure, with every participant using the browser', async (t) => {
-  const office = await approvedItem(t)
+  const office = await setUpApprovedPlan(t)
   const {staff, agency} = office
   const people = {
     ...{chief: office.chief, auditor: office.auditor, governor: office.governor},
@@ -72,7 +72,7 @@ test.serial('an engagement runs from a plan item to verified closure, with every
   )) as [Page, Page, Page, Page, Page]
 
   await chief.goto('/audit/engagements?year=2571')
-  await press(chief, '/audit/engagements')
+  await confirmAction(chief, '/audit/engagements')
   const engagement = new URL(chief.url()).pathname
 
   await blocked(t, auditor, engagement, /ขอบเขต.*หัวหน้าคณะ/, 'แจ้งหน่วยรับตรวจ')
@@ -81,74 +81,74 @@ test.serial('an engagement runs from a plan item to verified closure, with every
     [people.auditor, 'member'],
   ] as const) {
     await chief.goto(`${engagement}/team`)
-    await follow(chief, '/team/members/new')
-    await fillIn(chief, {officialId: who.caller.actor.officialId ?? '', role, fromDay: today})
+    await followLinkTo(chief, '/team/members/new')
+    await fillAndSubmit(chief, {officialId: who.caller.actor.officialId ?? '', role, fromDay: today})
   }
   await auditor.goto(engagement)
-  await follow(auditor, '/plan')
-  await fillIn(auditor, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
-  await follow(auditor, '/objectives/new')
-  await fillIn(auditor, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
-  await send(t, office.chief, '/audit/schedule/slots', {
-    what: `engagement.${idIn(engagement)}`,
+  await followLinkTo(auditor, '/plan')
+  await fillAndSubmit(auditor, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
+  await followLinkTo(auditor, '/objectives/new')
+  await fillAndSubmit(auditor, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
+  await postAccepted(t, office.chief, '/audit/schedule/slots', {
+    what: `engagement.${idFromPath(engagement)}`,
     officialId: office.auditors[0] ?? '',
     fromDay: '8/11/2570',
     toDay: '10/11/2570',
     personDays: '3',
   })
   await chief.goto(engagement)
-  await follow(chief, '/preparation')
-  await fillIn(chief, {onDay: today, letter: 'มห 0017.6/1'})
+  await followLinkTo(chief, '/preparation')
+  await fillAndSubmit(chief, {onDay: today, letter: 'มห 0017.6/1'})
   t.is(await state(chief), 'แจ้งหน่วยรับตรวจแล้ว')
 
   await blocked(t, governor, engagement, /ยังไม่มีวิธีการตรวจสอบ/, 'เริ่มปฏิบัติงาน')
   await auditor.goto(`${engagement}/programme`)
-  await follow(auditor, '/programme/procedures/new')
+  await followLinkTo(auditor, '/programme/procedures/new')
   const labels = {subject: 'การจัดซื้อจัดจ้าง', purpose: 'ให้เป็นไปตามระเบียบ', what: 'ตรวจสัญญา'}
-  await fillIn(auditor, {...labels, officialId: people.auditor.caller.actor.officialId ?? ''})
-  await press(auditor, '/submission')
+  await fillAndSubmit(auditor, {...labels, officialId: people.auditor.caller.actor.officialId ?? ''})
+  await confirmAction(auditor, '/submission')
   t.is(await auditor.locator('a[href$="/programme/review"]').count(), 0, 'never by himself')
   await chief.goto(`${engagement}/programme`)
-  await follow(chief, '/programme/review')
-  await fillIn(chief, {note: 'เห็นชอบ'})
+  await followLinkTo(chief, '/programme/review')
+  await fillAndSubmit(chief, {note: 'เห็นชอบ'})
   await chief.goto(engagement)
   t.is(await state(chief), 'อนุมัติแนวการตรวจสอบแล้ว')
-  await follow(chief, '/opening')
-  await fillIn(chief, {onDay: today})
+  await followLinkTo(chief, '/opening')
+  await fillAndSubmit(chief, {onDay: today})
 
   await blocked(t, chief, engagement, /ยังไม่ได้ปฏิบัติ 1 ข้อ/, 'สิ้นสุดการปฏิบัติงาน')
   const met = {heldOn: today, place: 'ห้องประชุม', attendees: 'นายหนึ่ง', minutes: 'ชี้แจงขอบเขต'}
   const meet = async (kind: string) => {
     await auditor.goto(`${engagement}/meetings`)
-    await follow(auditor, '/meetings/new')
-    await fillIn(auditor, {kind, ...met})
+    await followLinkTo(auditor, '/meetings/new')
+    await fillAndSubmit(auditor, {kind, ...met})
   }
   await meet('opening')
   await auditor.goto(`${engagement}/papers`)
-  await follow(auditor, '/papers/new')
+  await followLinkTo(auditor, '/papers/new')
   const written = {purpose: 'ให้ทราบว่ามีหลักฐานครบ', source: 'ทะเบียนคุม', workDone: 'ตรวจ 25 ฉบับ', result: 'ขาด 12 ฉบับ'}
-  await fillIn(auditor, {title: 'ตรวจใบสำคัญคู่จ่าย', procedureId: labels.what, ...written, conclusion: 'ไม่เป็นไปตามระเบียบ'})
+  await fillAndSubmit(auditor, {title: 'ตรวจใบสำคัญคู่จ่าย', procedureId: labels.what, ...written, conclusion: 'ไม่เป็นไปตามระเบียบ'})
   const paper = new URL(auditor.url()).pathname
-  await follow(auditor, '/evidence/new')
-  await fillIn(auditor, {}, 'ใบสำคัญ.pdf')
-  await press(auditor, '/signature')
+  await followLinkTo(auditor, '/evidence/new')
+  await fillAndSubmit(auditor, {}, 'ใบสำคัญ.pdf')
+  await confirmAction(auditor, '/signature')
   t.is(await auditor.locator('main a.btn-primary[href$="/review"]').count(), 0, 'not his own')
   await blocked(t, chief, engagement, /สอบทาน/, 'สิ้นสุดการปฏิบัติงาน')
   await chief.goto(paper)
-  await follow(chief, '/review')
-  await fillIn(chief, {note: 'ครบถ้วน'})
+  await followLinkTo(chief, '/review')
+  await fillAndSubmit(chief, {note: 'ครบถ้วน'})
   await auditor.goto(`${engagement}/findings`)
-  await follow(auditor, '/findings/new')
-  await fillIn(auditor, finding)
+  await followLinkTo(auditor, '/findings/new')
+  await fillAndSubmit(auditor, finding)
   const found = new URL(auditor.url()).pathname
   await auditor.goto(`${engagement}/findings`)
-  await follow(auditor, '/findings/new')
-  await fillIn(auditor, {...finding, title: mistaken})
+  await followLinkTo(auditor, '/findings/new')
+  await fillAndSubmit(auditor, {...finding, title: mistaken})
   const wrong = new URL(auditor.url()).pathname
   await chief.goto(engagement)
-  await follow(chief, '/wrap-up')
+  await followLinkTo(chief, '/wrap-up')
   await chief.locator('#f-issue').uncheck()
-  await fillIn(chief, {endedOn: today})
+  await fillAndSubmit(chief, {endedOn: today})
   t.is(await state(chief), 'ร่างรายงาน')
 
   await blocked(t, chief, engagement, /ประชุมปิด/, 'ส่งร่างรายงาน')
@@ -158,51 +158,51 @@ test.serial('an engagement runs from a plan item to verified closure, with every
   await blocked(t, chief, engagement, /คำชี้แจง/, 'เสนอรายงาน')
   await contact.goto('/audits')
   await contact.locator('main a.row-link', {hasText: finding.title}).click()
-  await follow(contact, '/response')
-  await fillIn(contact, {stance: 'disagree', reasons: 'ใบสำคัญเก็บไว้ที่อำเภอ'}, 'หนังสืออำเภอ.pdf')
+  await followLinkTo(contact, '/response')
+  await fillAndSubmit(contact, {stance: 'disagree', reasons: 'ใบสำคัญเก็บไว้ที่อำเภอ'}, 'หนังสืออำเภอ.pdf')
   t.is(await contact.locator('main form[action$="/confirmation"]').count(), 0, 'his head confirms')
   const agencySide = new URL(contact.url()).pathname
   await head.goto('/audits')
   await head.locator('main a.row-link', {hasText: finding.title}).click()
-  await press(head, '/confirmation')
+  await confirmAction(head, '/confirmation')
 
   // The agency's attachment is added as evidence, and the auditors amend their finding accordingly.
   await auditor.goto(paper)
-  await follow(auditor, '/evidence/sent')
+  await followLinkTo(auditor, '/evidence/sent')
   await auditor.getByRole('checkbox', {name: 'หนังสืออำเภอ.pdf'}).check()
-  await fillIn(auditor, {})
+  await fillAndSubmit(auditor, {})
   t.regex(await auditor.locator('#evidence').innerText(), /หนังสืออำเภอ\.pdf.*มากับคำชี้แจง/s)
-  await press(auditor, '/signature')
+  await confirmAction(auditor, '/signature')
   await chief.goto(paper)
-  await follow(chief, '/review')
-  await fillIn(chief, {note: 'ตรวจหลักฐานเพิ่มแล้ว'})
+  await followLinkTo(chief, '/review')
+  await fillAndSubmit(chief, {note: 'ตรวจหลักฐานเพิ่มแล้ว'})
   await auditor.goto(found)
-  await follow(auditor, '/editions/amendment')
-  await fillIn(auditor, {reason: 'พบใบสำคัญเพิ่ม 3 รายการ', conditionFound: 'เบิกจ่าย 9 รายการโดยไม่มีใบสำคัญ'})
+  await followLinkTo(auditor, '/editions/amendment')
+  await fillAndSubmit(auditor, {reason: 'พบใบสำคัญเพิ่ม 3 รายการ', conditionFound: 'เบิกจ่าย 9 รายการโดยไม่มีใบสำคัญ'})
   t.is(await auditor.locator('main form[action$="/issue"]').count(), 0, 'not his own')
   await blocked(t, chief, engagement, /รอสอบทาน/, 'เสนอรายงาน')
   await issue(chief, found)
   await chief.goto(wrong)
-  await follow(chief, '/editions/withdrawal')
-  await fillIn(chief, {reason: 'ได้รับยกเว้นจากกรมบัญชีกลาง'})
+  await followLinkTo(chief, '/editions/withdrawal')
+  await fillAndSubmit(chief, {reason: 'ได้รับยกเว้นจากกรมบัญชีกลาง'})
   await issue(auditor, wrong)
   await contact.goto(wrong.replace('/audit/', '/audits/'))
   t.regex(await contact.locator('#editions').innerText(), /การถอนข้อตรวจพบ.*ได้รับยกเว้น/s)
   await contact.goto(agencySide)
   t.regex(await contact.locator('#editions').innerText(), /พบใบสำคัญเพิ่ม.*12 รายการ.*9 รายการ/s)
-  await follow(contact, '/response')
-  await fillIn(contact, {
+  await followLinkTo(contact, '/response')
+  await fillAndSubmit(contact, {
     stance: 'in-part',
     action: 'เรียกเงินคืน 8 รายการ',
     owner: finding.owner,
     actionDueOn: '28/2/2570',
   })
   await head.goto(agencySide)
-  await press(head, '/confirmation')
+  await confirmAction(head, '/confirmation')
   await blocked(t, governor, engagement, /ยังไม่ได้ตอบคำชี้แจง/, 'เสนอรายงาน')
   await auditor.goto(found)
-  await follow(auditor, '/reply')
-  await fillIn(auditor, {reply: 'ต้องเรียกคืนทั้ง 9 รายการ'})
+  await followLinkTo(auditor, '/reply')
+  await fillAndSubmit(auditor, {reply: 'ต้องเรียกคืนทั้ง 9 รายการ'})
   await head.reload()
   t.regex(await head.locator('#response').innerText(), /ต้องเรียกคืนทั้ง 9 รายการ/)
 
@@ -211,19 +211,19 @@ test.serial('an engagement runs from a plan item to verified closure, with every
     await auditor.goto(engagement)
     await openTab(auditor, 'plan')
     await auditor.locator('#objectives a[href*="/objectives/"][href$="/conclusion"]').nth(at).click()
-    await fillIn(auditor, {conclusion: 'ส่วนใหญ่ถูกต้อง'})
+    await fillAndSubmit(auditor, {conclusion: 'ส่วนใหญ่ถูกต้อง'})
   }
   await auditor.locator('#conclusion a.btn').click()
-  await fillIn(auditor, {conclusion: 'ควรปรับปรุงการควบคุมภายใน'})
+  await fillAndSubmit(auditor, {conclusion: 'ควรปรับปรุงการควบคุมภายใน'})
   await auditor.goto(`${engagement}/report`)
-  await follow(auditor, '/reporting')
+  await followLinkTo(auditor, '/reporting')
   await auditor.locator('[name^="what-"]').fill('')
-  await fillIn(auditor, {summary: 'พบการเบิกจ่ายไม่มีหลักฐาน', rating: 'ควรปรับปรุง'})
-  await follow(auditor, '/report/orders/new')
-  await fillIn(auditor, {what: 'ให้เรียกเงินคืน'})
+  await fillAndSubmit(auditor, {summary: 'พบการเบิกจ่ายไม่มีหลักฐาน', rating: 'ควรปรับปรุง'})
+  await followLinkTo(auditor, '/report/orders/new')
+  await fillAndSubmit(auditor, {what: 'ให้เรียกเงินคืน'})
   await chief.goto(engagement)
-  await follow(chief, '/reporting')
-  await fillIn(chief, {note: 'โปรดพิจารณา'})
+  await followLinkTo(chief, '/reporting')
+  await fillAndSubmit(chief, {note: 'โปรดพิจารณา'})
   await blocked(t, governor, engagement, /ผู้ว่า/, 'ปิดงาน')
   await governor.goto('/decisions')
   await governor.locator('tbody tr', {hasText: 'รายงานผลการตรวจสอบ'}).getByRole('link').first().click()
@@ -239,18 +239,18 @@ test.serial('an engagement runs from a plan item to verified closure, with every
   await chief.goto(engagement)
   t.is(await state(chief), 'ติดตามผล')
   await auditor.goto(`${engagement}/distribution`)
-  await follow(auditor, '/distribution/report/new')
-  await fillIn(auditor, {others: 'ผู้ว่าราชการจังหวัดมุกดาหาร', letter: 'มห 0017.6/4', sentOn: today, way: 'letter'})
+  await followLinkTo(auditor, '/distribution/report/new')
+  await fillAndSubmit(auditor, {others: 'ผู้ว่าราชการจังหวัดมุกดาหาร', letter: 'มห 0017.6/4', sentOn: today, way: 'letter'})
   await contact.goto(agencySide)
-  await follow(contact, '/progress')
-  await fillIn(contact, {words: 'เรียกเงินคืนครบแล้ว', percent: '100'}, 'ใบนำส่งเงิน.pdf')
+  await followLinkTo(contact, '/progress')
+  await fillAndSubmit(contact, {words: 'เรียกเงินคืนครบแล้ว', percent: '100'}, 'ใบนำส่งเงิน.pdf')
   await head.goto(agencySide)
-  await press(head, '/completion')
+  await confirmAction(head, '/completion')
   await auditor.goto(found)
-  await follow(auditor, '/verification')
-  await fillIn(auditor, {outcome: 'verified', onDay: today, words: 'ตรวจใบนำส่งแล้ว'})
-  await follow(auditor, '/closure')
-  await fillIn(auditor, {words: 'แก้ไขครบถ้วน'})
+  await followLinkTo(auditor, '/verification')
+  await fillAndSubmit(auditor, {outcome: 'verified', onDay: today, words: 'ตรวจใบนำส่งแล้ว'})
+  await followLinkTo(auditor, '/closure')
+  await fillAndSubmit(auditor, {words: 'แก้ไขครบถ้วน'})
   await take(chief, engagement, 'ปิดงาน', {onDay: today})
   await chief.locator('h1 ~ *, main').getByText('ปิดงานตรวจสอบแล้ว').first().waitFor()
 })

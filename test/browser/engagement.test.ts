@@ -1,10 +1,10 @@
 import test from 'ava'
-import {engagementOffice, stages} from '../support/audit/engagement-walk.ts'
-import {newIn} from '../support/html.ts'
-import {axe, tooWide} from './checks.ts'
-import {houseFor} from './support.ts'
+import {engagementOffice, engagementWalkStages} from '../support/audit/engagement-walk.ts'
+import {markUnseenElements} from '../support/html.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 test.serial('in every status, the engagement, finding and auditee pages fit a phone and have no accessibility violations', async (t) => {
   const office = await engagementOffice(t)
@@ -16,10 +16,10 @@ test.serial('in every status, the engagement, finding and auditee pages fit a ph
   const look = async (page: typeof chief, address: string, state: string) => {
     const answer = await page.goto(people.chief.client.url + address)
     t.is(answer?.status(), 200, `${state} ${address}`)
-    const {kinds} = newIn((await answer?.text()) ?? '', seen)
-    t.deepEqual([...(await tooWide(page)), ...(kinds.length > 0 ? await axe(page) : [])], [], `${state} ${address}`)
+    const {kinds} = markUnseenElements((await answer?.text()) ?? '', seen)
+    t.deepEqual([...(await findHorizontalOverflow(page)), ...(kinds.length > 0 ? await findAxeViolations(page) : [])], [], `${state} ${address}`)
   }
-  for (const {state, come} of stages) {
+  for (const {state, come} of engagementWalkStages) {
     await come(t, office)
     await look(chief, engagement, state)
     if (!made.finding) continue

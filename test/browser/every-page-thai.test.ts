@@ -1,3 +1,3 @@
-import {everyPage} from './every-page.ts'
+import {defineEveryPageTests} from './every-page.ts'
 
-everyPage('th')
+defineEveryPageTests('th')

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {htmlProblems, newIn} from '../support/html.ts'
-import {axe} from './checks.ts'
-import {desk, layOut, phone} from './soundness.ts'
-import {houseFor} from './support.ts'
-import {walk} from './walk.ts'
+import {htmlProblems, markUnseenElements} from '../support/html.ts'
+import {findAxeViolations} from './checks.ts'
+import {desktopScreen, renderAndFindOverflow, phoneScreen} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
+import {crawlPages} from './walk.ts'
 
 /**
  * Returns an element's tag with its `data-` attributes, or an empty array if it has none. Scripts act on such an
@@ -21,8 +21,8 @@ function scriptedElementOf(kind: string): string[] {
  * account that reaches it, and again only if it has markup not seen before. The two languages together cover every page
  * in dark mode on a phone and in light mode on a desktop. Overflow on a phone is checked in both languages.
  */
-export function everyPage(lang: 'th' | 'en'): void {
-  const house = houseFor()
+export function defineEveryPageTests(lang: 'th' | 'en'): void {
+  const house = setUpBrowserApp()
   const opened = new Set<string>()
   const seen = new Set<string>()
   const scripted = new Set<string>()
@@ -38,14 +38,14 @@ export function everyPage(lang: 'th' | 'en'): void {
   for (const account of accounts)
     test.serial(`every page that ${account} can come to is sound`, async (t) => {
       const {as, deps} = house()
-      const narrow = await as(account, phone)
-      const looked = lang === 'th' ? narrow : await as(account, desk)
+      const narrow = await as(account, phoneScreen)
+      const looked = lang === 'th' ? narrow : await as(account, desktopScreen)
       const problems: string[] = []
       const patterns: string[] = []
-      for await (const {address: path, pattern, status, html} of walk(narrow.request, deps, lang)) {
+      for await (const {address: path, pattern, status, html} of crawlPages(narrow.request, deps, lang)) {
         patterns.push(pattern)
         const isFirst = patterns.length === 1
-        const {kinds, marked} = newIn(html, seen)
+        const {kinds, marked} = markUnseenElements(html, seen)
         const hasNew = kinds.length > 0
         if (!isFirst && !hasNew && opened.has(pattern)) continue
         opened.add(pattern)
@@ -60,15 +60,15 @@ export function everyPage(lang: 'th' | 'en'): void {
         const found = status === 200 ? [] : [`answers ${status}`]
         if (isWhole) await narrow.goto(path)
         found.push(
-          ...(await layOut(narrow, {html: brought, on: 'phone', leave: looked === narrow ? forAxe : 'nothing'})),
+          ...(await renderAndFindOverflow(narrow, {html: brought, on: 'phone', leave: looked === narrow ? forAxe : 'nothing'})),
         )
         // The markup is the same in both languages, so it is validated only in Thai.
         if (lang === 'th') found.push(...(await htmlProblems(html)))
         if (looked !== narrow && (isFirst || hasNew)) {
           if (isWhole) await looked.goto(path)
-          await layOut(looked, {html: brought, on: 'desk', leave: forAxe})
+          await renderAndFindOverflow(looked, {html: brought, on: 'desk', leave: forAxe})
         }
-        if (hasNew) found.push(...(await axe(looked, isWhole ? undefined : '[data-new]')))
+        if (hasNew) found.push(...(await findAxeViolations(looked, isWhole ? undefined : '[data-new]')))
         problems.push(...found.map((problem) => `${path} (${pattern}): ${problem}`))
       }
       t.log(`${patterns.length} pages: ${patterns.join(', ')}`)

@@ -1,15 +1,15 @@
 import test from 'ava'
 import {sessionCookie} from '#services/accounts'
 import {centreOffice} from '../support/damrongtham/centre.ts'
-import {samples} from '../support/services/files.ts'
-import {browserOfAll} from './browser.ts'
-import {tooWide} from './checks.ts'
-import {openMenu, openTab, pictureSize} from './deeds.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import {getSharedBrowser} from './browser.ts'
+import {findHorizontalOverflow} from './checks.ts'
+import {openActionsMenu, openTab, pictureSize} from './deeds.ts'
 
 test('on a phone an officer records a site visit with its GPS position, and the result of a mobile service day', async (t) => {
   const {officer, matter} = await centreOffice(t)
   const {url, cookie} = officer
-  const context = await (await browserOfAll()).newContext({
+  const context = await (await getSharedBrowser()).newContext({
     baseURL: url,
     viewport: {width: 375, height: 800},
     geolocation: {latitude: 16.3125, longitude: 104.9, accuracy: 12},
@@ -22,20 +22,20 @@ test('on a phone an officer records a site visit with its GPS position, and the 
   const press = (name: string) => page.getByRole('button', {name, exact: true}).click()
 
   await page.goto((await matter()).address)
-  await openMenu(page)
+  await openActionsMenu(page)
   await follow('บันทึกการลงพื้นที่')
   await press('ใช้ตำแหน่งปัจจุบัน')
   await page.getByText('ประมาณ 12 เมตร').waitFor()
   await page.locator('#f-found').fill('คอสะพานทรุด รถผ่านไม่ได้')
   await page
     .locator('#f-files')
-    .setInputFiles({name: 'bridge.png', mimeType: 'image/png', buffer: Buffer.from(samples.png)})
+    .setInputFiles({name: 'bridge.png', mimeType: 'image/png', buffer: Buffer.from(sampleFileBytes.png)})
   await press('บันทึก')
   await openTab(page, 'visits')
   await page.getByText('ภาพประกอบ (1)').click()
   t.is((await pictureSize(page.locator('.pictures img'))).width, 1)
   t.regex(await page.locator('#visits').innerText(), /16\.312500, 104\.900000/)
-  t.deepEqual(await tooWide(page), [])
+  t.deepEqual(await findHorizontalOverflow(page), [])
 
   const plan = {onDay: '15/1/2570', place: 'ดอนตาล ป่าไร่', villages: 'บ้านนาป่ง หมู่ 4', officers: 'นายก้อง'}
   await page.goto((await officer.post('/damrongtham/mobile/new', plan)).location ?? '')
@@ -44,5 +44,5 @@ test('on a phone an officer records a site visit with its GPS position, and the 
   await page.getByLabel('สุขภาพ').fill('31')
   await press('บันทึกผลการออกหน่วย')
   await page.getByText('31 คน').waitFor()
-  t.deepEqual(await tooWide(page), [])
+  t.deepEqual(await findHorizontalOverflow(page), [])
 })

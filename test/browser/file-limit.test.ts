@@ -1,9 +1,9 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {axe} from './checks.ts'
-import {houseFor} from './support.ts'
+import {findAxeViolations} from './checks.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 const megabyte = 1024 * 1024
 
@@ -29,7 +29,7 @@ test.serial('attachments over the office’s limits are rejected before upload, 
   await choose(page, 'สแกน.pdf', [10, 25 * megabyte + 1])
   t.regex(await page.locator('.field-error').innerText(), /“สแกน\.pdf” มีขนาด 25\.1 MB .*\(25 MB\)/)
   await page.locator('main button[type=submit]').click()
-  t.deepEqual(await axe(page), [])
+  t.deepEqual(await findAxeViolations(page), [])
   await choose(page, 'ภาพ.jpg', Array(21).fill(10))
   t.regex(await page.locator('.field-error').innerText(), /20 ไฟล์/)
   await page.getByRole('button', {name: 'นำไฟล์ที่เลือกออก'}).click()

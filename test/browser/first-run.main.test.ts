@@ -1,9 +1,9 @@
 import test from 'ava'
 import {firstRunCode} from '#services/accounts'
 import {signIn, signOut} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({demo: false, seed: async () => {}})
+const house = setUpBrowserApp({demo: false, seed: async () => {}})
 
 const phrase = 'แม่น้ำโขงยามเช้าที่มุกดาหาร'
 const another = 'ผ้าหมักโคลนของหนองสูง'

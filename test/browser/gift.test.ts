@@ -1,10 +1,10 @@
 import test from 'ava'
 import {seedProvince} from '#example/province.ts'
-import {axe, tooWide} from './checks.ts'
-import {goByMenu} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {clickMenuEntry} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: seedProvince})
+const house = setUpBrowserApp({seed: seedProvince})
 const viewport = {width: 375, height: 700}
 
 test.serial('an official declares a gift on a phone, and records its return after the governor’s decision', async (t) => {
@@ -14,13 +14,13 @@ test.serial('an official declares a gift on a phone, and records its return afte
     for (const [name, value] of Object.entries(fields)) await page.locator(`#f-${name}`).fill(value)
   }
   await page.goto('/')
-  await goByMenu(page, '/integrity/gifts')
+  await clickMenuEntry(page, '/integrity/gifts')
   await page.getByRole('link', {name: 'รายงานของขวัญ', exact: true}).click()
   await fill({what1: 'ผ้าไหม', value1: '4500', giver: 'ร้านโขงทอง', occasion: 'ปีใหม่'})
   await page.getByLabel('ผู้เกี่ยวข้องกับการปฏิบัติหน้าที่').check()
   await page.getByText('บุคคลในครอบครัวเป็นผู้รับ').click()
   await fill({receiver: 'นางดี มีสุข', relation: 'มารดา'})
-  t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [])
+  t.deepEqual([...(await findHorizontalOverflow(page)), ...(await findAxeViolations(page))], [])
   await page.getByRole('button', {name: 'ส่งรายงาน'}).click()
   await page.getByText('รอวินิจฉัย').waitFor()
 
@@ -35,5 +35,5 @@ test.serial('an official declares a gift on a phone, and records its return afte
   await page.getByLabel('ส่งคืนผู้ให้แล้ว').check()
   await page.getByRole('button', {name: 'บันทึกการดำเนินการ'}).click()
   await page.getByText('บันทึกการดำเนินการแล้ว').waitFor()
-  t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [])
+  t.deepEqual([...(await findHorizontalOverflow(page)), ...(await findAxeViolations(page))], [])
 })

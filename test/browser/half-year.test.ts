@@ -1,18 +1,18 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Deps} from '#core'
-import {agencyHeads} from '#example/audit/auditors.ts'
+import {seedAgencyHeads} from '#example/audit/auditors.ts'
 import {seedProvince} from '#example/province.ts'
-import {heading} from './deeds.ts'
-import {houseFor} from './support.ts'
-import {fillIn, follow, press, put} from './typing.ts'
+import {mainHeading} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
+import {fillAndSubmit, followLinkTo, confirmAction, setFieldValue} from './typing.ts'
 
 async function seed(deps: Deps): Promise<void> {
   await seedProvince(deps)
-  await agencyHeads(deps)
+  await seedAgencyHeads(deps)
 }
 
-const house = houseFor({seed, today: '2027-04-05'})
+const house = setUpBrowserApp({seed, today: '2027-04-05'})
 
 const agencies = [
   {account: 'unit-head', unit: 'สำนักงานคลังจังหวัดมุกดาหาร', paid: '206', allocated: '250', cases: '12'},
@@ -27,30 +27,30 @@ const levels = (prefix: string, ...targets: number[]) =>
 
 async function drafted(hr: Page, kind: string, unitId: string): Promise<string> {
   await hr.goto('/agreements/new?year=2570')
-  await fillIn(hr, {kind, unitId})
-  await heading(hr, unitId).waitFor()
+  await fillAndSubmit(hr, {kind, unitId})
+  await mainHeading(hr, unitId).waitFor()
   return new URL(hr.url()).pathname
 }
 
 async function add(hr: Page, indicator: Record<string, string>, measurement: Record<string, string>): Promise<void> {
-  await follow(hr, '/indicators/new')
-  await fillIn(hr, indicator)
+  await followLinkTo(hr, '/indicators/new')
+  await fillAndSubmit(hr, indicator)
   await hr.getByRole('link', {name: 'กำหนดเป้าหมายรายรอบและสูตร'}).last().click()
-  await heading(hr, 'กำหนดเป้าหมายรายรอบและสูตร').waitFor()
+  await mainHeading(hr, 'กำหนดเป้าหมายรายรอบและสูตร').waitFor()
   await hr.locator('[name=rollUp]').selectOption('sum')
-  await fillIn(hr, measurement)
+  await fillAndSubmit(hr, measurement)
 }
 
 /** Types into the grid's cells by their labels, and saves. */
 async function enter(page: Page, cells: Record<string, string>): Promise<void> {
-  for (const [label, value] of Object.entries(cells)) await put(page, page.getByLabel(label), value)
+  for (const [label, value] of Object.entries(cells)) await setFieldValue(page, page.getByLabel(label), value)
   await Promise.all([page.waitForNavigation(), page.getByRole('button', {name: 'บันทึกผล'}).click()])
 }
 
 async function send(page: Page): Promise<void> {
-  await follow(page, '/edit')
-  await fillIn(page, {achievements: 'ดำเนินการได้ตามแผน'})
-  await press(page, '/sending')
+  await followLinkTo(page, '/edit')
+  await fillAndSubmit(page, {achievements: 'ดำเนินการได้ตามแผน'})
+  await confirmAction(page, '/sending')
 }
 
 test.serial('the half-year results of three agencies are reported, verified and rolled up into the province’s score', async (t) => {
@@ -66,11 +66,11 @@ test.serial('the half-year results of three agencies are reported, verified and 
     await hr.goto('/agreements/coverage')
     await hr.locator('.coverage tbody', {hasText: name}).getByRole('link', {name: 'ถ่ายทอดตัวชี้วัด'}).click()
     for (const {unit} of agencies) await hr.getByLabel(unit).check()
-    await fillIn(hr, {})
+    await fillAndSubmit(hr, {})
   }
   for (const path of [province, ...below]) {
     await hr.goto(`${path}/from-paper`)
-    await fillIn(hr, {doneOn: '15/10/2569', signer: 'นายสมชาย ใจดี'}, 'คำรับรอง.pdf')
+    await fillAndSubmit(hr, {doneOn: '15/10/2569', signer: 'นายสมชาย ใจดี'}, 'คำรับรอง.pdf')
   }
 
   const heads: Page[] = []
@@ -78,7 +78,7 @@ test.serial('the half-year results of three agencies are reported, verified and 
     const head = await house().as(account, {refusals: 'expected'})
     heads.push(head)
     await head.goto(`${below[at]}/reports/6`)
-    await follow(head, '/results')
+    await followLinkTo(head, '/results')
     if (at === 0) {
       await enter(head, {'ตัวตั้ง ข้อ 1': `${paid}0`, 'ตัวหาร ข้อ 1': allocated})
       await head.getByText('ตัวชี้วัดที่ 1 มีหน่วยเป็นร้อยละ แต่ผลที่กรอกคือ 824').waitFor()
@@ -88,20 +88,20 @@ test.serial('the half-year results of three agencies are reported, verified and 
   }
 
   await hr.goto(`${below[2]}/reports/6`)
-  await follow(hr, '/reopening')
-  await fillIn(hr, {reason: 'นับเรื่องของปีก่อนรวมมาด้วย'})
+  await followLinkTo(hr, '/reopening')
+  await fillAndSubmit(hr, {reason: 'นับเรื่องของปีก่อนรวมมาด้วย'})
   const health = heads[2] as Page
   await health.reload()
   await health.getByText('นับเรื่องของปีก่อนรวมมาด้วย').waitFor()
-  await follow(health, '/results')
+  await followLinkTo(health, '/results')
   await enter(health, {'ผล ข้อ 2': '9'})
-  await press(health, '/sending')
+  await confirmAction(health, '/sending')
   for (const agency of agencies) {
     await hr.goto('/')
     await hr.getByRole('link', {name: 'ตรวจรายงานผลตามคำรับรอง'}).click()
     // When only one report is left, the link opens that report directly.
     if (agency !== agencies.at(-1)) await hr.locator('#waiting a').first().click()
-    await press(hr, '/verification')
+    await confirmAction(hr, '/verification')
   }
 
   await hr.goto(`${province}/reports/6/results`)

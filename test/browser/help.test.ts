@@ -1,10 +1,10 @@
 import test from 'ava'
 import {person} from '../support/people.ts'
 import {pictureSize} from './deeds.ts'
-import {problemsOf} from './soundness.ts'
-import {houseFor} from './support.ts'
+import {findPageProblems} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 test.serial('the help link opens the form’s guide in a new tab, and the form accepts a role as the guide spells it', async (t) => {
   const {deps, holding} = house()
@@ -15,6 +15,6 @@ test.serial('the help link opens the form’s guide in a new tab, and the form a
   await help.getByRole('heading', {name: /สร้างบัญชี/}).waitFor()
   await help.waitForLoadState()
   t.true((await pictureSize(help.locator('.help img').first())).width > 0)
-  t.deepEqual(await problemsOf(help, 'th'), [])
+  t.deepEqual(await findPageProblems(help, 'th'), [])
   t.is(await page.locator('select[name=role]').inputValue(), 'governor')
 })

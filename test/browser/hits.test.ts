@@ -2,9 +2,9 @@ import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {ledgerInFieldwork} from '../support/audit/analysis.ts'
 import {htmlProblems} from '../support/html.ts'
-import {browserOfAll} from './browser.ts'
-import {axe, tooWide} from './checks.ts'
-import {box, heading} from './deeds.ts'
+import {getSharedBrowser} from './browser.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {textboxByLabel, mainHeading} from './deeds.ts'
 
 const ordinary = Array.from({length: 1500}, (_, at) => ({
   day: '2026-03-05',
@@ -25,7 +25,7 @@ test('an auditor drafts a finding from the priority rows, explains two flagged i
   await auditor.client.post(`${address}/tests`)
   await runJobs(deps)
   const {url} = auditor.client
-  const context = await (await browserOfAll()).newContext({baseURL: url, reducedMotion: 'reduce'})
+  const context = await (await getSharedBrowser()).newContext({baseURL: url, reducedMotion: 'reduce'})
   t.teardown(() => context.close())
   const [name = '', value = ''] = auditor.cookie.split('=')
   await context.addCookies([{name, value, url}])
@@ -34,19 +34,19 @@ test('an auditor drafts a finding from the priority rows, explains two flagged i
     page.getByRole(role, {name, exact: true}).first().click()
   const problems: string[] = []
   async function check(title: string) {
-    await heading(page, title).waitFor()
+    await mainHeading(page, title).waitFor()
     for (const width of [1280, 375]) {
       await page.setViewportSize({width, height: 800})
-      problems.push(...(await tooWide(page)))
+      problems.push(...(await findHorizontalOverflow(page)))
     }
-    problems.push(...(await axe(page)), ...(await htmlProblems(await (await page.request.get(page.url())).text())))
+    problems.push(...(await findAxeViolations(page)), ...(await htmlProblems(await (await page.request.get(page.url())).text())))
   }
 
   await page.goto(`${address}/tests`)
   await click('แถวที่ควรตรวจก่อน')
   await check('แถวที่ควรตรวจก่อน')
   await click('ร่างข้อตรวจพบ', 'button')
-  await heading(page, 'PV-1501').waitFor()
+  await mainHeading(page, 'PV-1501').waitFor()
 
   await page.goto(`${address}/tests`)
   await click('เลขหลักแรกของจำนวนเงิน')
@@ -57,7 +57,7 @@ test('an auditor drafts a finding from the priority rows, explains two flagged i
   await click('รายการซ้ำ')
   for (const place of [2, 3]) await page.locator(`[name=tick][value="${place}"]`).check()
   await click('อธิบายรายการที่เลือก', 'button')
-  await box(page, 'คำอธิบาย').fill('ส่งของสองครั้ง ตรวจใบส่งของแล้ว')
+  await textboxByLabel(page, 'คำอธิบาย').fill('ส่งของสองครั้ง ตรวจใบส่งของแล้ว')
   await check('อธิบายรายการที่พบ')
   await click('บันทึกคำอธิบาย', 'button')
   await check('รายการซ้ำ')
@@ -67,7 +67,7 @@ test('an auditor drafts a finding from the priority rows, explains two flagged i
   await page.getByText('ตรวจใบส่งของแล้ว').first().waitFor()
   await click('รายการซ้ำ')
   await click('ยกเลิกคำอธิบาย')
-  await box(page, 'เหตุผลที่ยกเลิก').fill('ใบส่งของเป็นสำเนา')
+  await textboxByLabel(page, 'เหตุผลที่ยกเลิก').fill('ใบส่งของเป็นสำเนา')
   await check('ยกเลิกคำอธิบาย')
   await click('ยืนยันการยกเลิกคำอธิบาย', 'button')
   await page.getByText('ไม่นับ 1 รายการที่อธิบายแล้ว').waitFor()

@@ -1,16 +1,16 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {writeWorkbook} from '#lib/sheets'
-import {importColumns, importFields} from '#modules/personnel/position/position-import.ts'
-import {planJob, runJobs} from '#services/jobs'
+import {positionImportHeadings, positionImportFields} from '#modules/personnel/position/position-import.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
 import type {Day} from '#thai'
-import {documentOf} from '../support/formats/word.ts'
+import {readWordXml} from '../support/formats/word.ts'
 import {person} from '../support/people.ts'
-import {officialIn} from '../support/personnel/officials.ts'
+import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {heading, openTab, workbookType} from './deeds.ts'
-import {houseFor} from './support.ts'
-import {fillIn, follow, press} from './typing.ts'
+import {mainHeading, openTab, xlsxMimeType} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
+import {fillAndSubmit, followLinkTo, confirmAction} from './typing.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const labour = 'สำนักงานแรงงานจังหวัดมุกดาหาร'
@@ -22,7 +22,7 @@ const ids: Record<string, string> = {}
 /**
  * The office that all tests in this file share. Each test is one part of HR's week and depends on the tests before it.
  */
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     const {named} = await seededUnits(deps)
     const province = named('จังหวัดมุกดาหาร').id
@@ -30,9 +30,9 @@ const house = houseFor({
     ids.treasury = unit
     const born = {เกษียณ: '1967-10-01', ปีถัดไป: '1967-10-02', สุดท้าย: '1971-10-01', หลังจากนั้น: '1971-10-02'}
     for (const [firstName, birthDate] of Object.entries(born))
-      ids[firstName] = await officialIn(deps, unit, {firstName, birthDate, enteredOn: '1992-10-01'})
+      ids[firstName] = await insertTestOfficial(deps, unit, {firstName, birthDate, enteredOn: '1992-10-01'})
     for (const firstName of ['มานะ', 'มานี', 'ปิติ', 'ชูใจ', 'วีระ'])
-      ids[firstName] = await officialIn(deps, unit, {firstName})
+      ids[firstName] = await insertTestOfficial(deps, unit, {firstName})
     const staff = async (who: string, name: string, input: Parameters<typeof person>[1]) => {
       cookies[who] = (await person(deps, {unitId: province, name, ...input})).cookie
     }
@@ -49,24 +49,24 @@ const as = (who: string): Promise<Page> => house().holding(cookies[who] ?? '')
 async function night(day: Day): Promise<void> {
   const {deps} = house()
   deps.clock.today = () => day
-  await planJob(deps.db, {kind: 'personnel.apply-orders'})
+  await scheduleJob(deps.db, {kind: 'personnel.apply-orders'})
   await runJobs(deps)
 }
 
 /** Adds an entry to an order: searches for the official by name, then fills in the entry's form. */
 async function name(page: Page, order: string, who: string, typed: Record<string, string>): Promise<void> {
   await page.goto(order)
-  await follow(page, '/lines/new')
+  await followLinkTo(page, '/lines/new')
   await page.locator('#q').fill(who)
   await page.locator('select[name=officialId] option', {hasText: who}).waitFor({state: 'attached'})
-  await fillIn(page, typed)
+  await fillAndSubmit(page, typed)
 }
 
 /** Submits a draft order, has the governor approve it, and issues it with the next number. */
 async function decided(hr: Page, order: string, subject: string): Promise<void> {
   await hr.goto(order)
-  await follow(hr, '/proposal')
-  await fillIn(hr, {route: 'governor'})
+  await followLinkTo(hr, '/proposal')
+  await fillAndSubmit(hr, {route: 'governor'})
   const governor = await as('governor')
   await governor.goto('/decisions')
   await governor.locator('tbody tr', {hasText: subject}).getByRole('link').first().click()
@@ -74,16 +74,16 @@ async function decided(hr: Page, order: string, subject: string): Promise<void> 
   await governor.locator('main').getByRole('button', {name: 'ลงนาม'}).click()
   await governor.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
   await hr.goto(order)
-  await follow(hr, '/issue')
+  await followLinkTo(hr, '/issue')
   const signed = {signedByName: 'นายผู้ว่า ราชการดี', signedByPost: 'ผู้ว่าราชการจังหวัดมุกดาหาร'}
-  await fillIn(hr, {manner: 'next', ...signed})
+  await fillAndSubmit(hr, {manner: 'next', ...signed})
 }
 
 async function drafted(page: Page, kind: string, subject: string, effectiveOn: string): Promise<string> {
   await page.goto('/personnel/orders')
-  await follow(page, '/personnel/orders/new')
-  await fillIn(page, {kind, subject, effectiveOn})
-  await heading(page, subject).waitFor()
+  await followLinkTo(page, '/personnel/orders/new')
+  await fillAndSubmit(page, {kind, subject, effectiveOn})
+  await mainHeading(page, subject).waitFor()
   return new URL(page.url()).pathname
 }
 
@@ -91,13 +91,13 @@ test.serial('positions imported from a workbook appear in the establishment tabl
   const post = {kind: 'ข้าราชการ', title: 'นักวิชาการแรงงาน', positionType: 'วิชาการ', unitId: labour}
   const of = {levelLow: 'ปฏิบัติการ', levelHigh: 'ชำนาญการ', ministry: 'กระทรวงแรงงาน', department: 'สป.รง.'}
   const rows = ['91', '92'].map((number) => ({...post, ...of, number}) as Record<string, string>)
-  const headings = importFields.map((field) => importColumns[field])
-  const cells = rows.map((row) => importFields.map((field) => row[field] ?? null))
+  const headings = positionImportFields.map((field) => positionImportHeadings[field])
+  const cells = rows.map((row) => positionImportFields.map((field) => row[field] ?? null))
   const buffer = Buffer.from(await writeWorkbook({sheet: 'ตำแหน่ง', headings, rows: cells}))
   const page = await as('hr')
   await page.goto('/personnel/positions')
   await page.getByRole('link', {name: 'นำเข้าข้อมูลตำแหน่งจากไฟล์'}).click()
-  await page.getByLabel('ไฟล์รายการ').setInputFiles({name: 'ตำแหน่ง.xlsx', mimeType: workbookType, buffer})
+  await page.getByLabel('ไฟล์รายการ').setInputFiles({name: 'ตำแหน่ง.xlsx', mimeType: xlsxMimeType, buffer})
   await page.getByRole('button', {name: 'ตรวจไฟล์'}).click()
   await page.locator('summary', {hasText: 'นำเข้า 2 ตำแหน่ง'}).click()
   await page.getByRole('button', {name: 'นำเข้า 2 ตำแหน่ง'}).click()
@@ -124,11 +124,11 @@ test.serial(
     t.is(await twice.count(), 0)
     await decided(hr, order, subject)
     t.is(await hr.locator('#lines tbody tr').count(), 2)
-    await follow(hr, '/print')
+    await followLinkTo(hr, '/print')
     t.regex(await hr.locator('main.sheet').innerText(), /มานะ[\s\S]*มานี/)
     const [word] = await Promise.all([hr.waitForEvent('download'), hr.getByRole('link', {name: /Word/}).click()])
     t.regex(word.suggestedFilename(), /\.docx$/)
-    t.regex(await documentOf(await bytesOf(word)), /มานะ/)
+    t.regex(await readWordXml(await bytesOf(word)), /มานะ/)
     await hr.goto(`/personnel/officials/${ids.มานะ}`)
     t.true((await hr.locator('main').innerText()).includes(treasury), 'not before its day')
     await night('2027-01-18')
@@ -148,16 +148,16 @@ async function bytesOf(download: {createReadStream(): Promise<NodeJS.ReadableStr
 test.serial('a ministry’s order is recorded from paper with its scan, and updates the personnel file', async (t) => {
   const hr = await as('hr')
   await hr.goto('/personnel/orders')
-  await follow(hr, '/personnel/orders/recorded/new')
+  await followLinkTo(hr, '/personnel/orders/recorded/new')
   const paper = {issuer: 'กรมบัญชีกลาง', number: '77', numberYear: '2570', orderedOn: today}
   const signed = {signedByName: 'นายอธิบดี', signedByPost: 'อธิบดีกรมบัญชีกลาง'}
   const head = {kind: 'เลื่อนระดับ', subject: 'เลื่อนข้าราชการ', effectiveOn: '16/1/2570'}
-  await fillIn(hr, {...paper, ...signed, ...head})
+  await fillAndSubmit(hr, {...paper, ...signed, ...head})
   const order = new URL(hr.url()).pathname
   await name(hr, order, 'ปิติ', {toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'})
-  await follow(hr, '/scans/new')
-  await fillIn(hr, {}, 'คำสั่งกรม.pdf')
-  await press(hr, '/enforcement')
+  await followLinkTo(hr, '/scans/new')
+  await fillAndSubmit(hr, {}, 'คำสั่งกรม.pdf')
+  await confirmAction(hr, '/enforcement')
   await night('2027-01-18')
   await hr.goto(`/personnel/officials/${ids.ปิติ}`)
   await hr.locator('main').getByText('ชำนาญการพิเศษ').first().waitFor()
@@ -169,10 +169,10 @@ test.serial('a ministry’s order is recorded from paper with its scan, and upda
 test.serial('an official requests a correction with evidence, and HR corrects the personnel file', async (t) => {
   const official = await as('official')
   await official.goto('/personnel/officials/own')
-  await follow(official, '/owner')
+  await followLinkTo(official, '/owner')
   await official.getByRole('link', {name: 'ขอแก้ไขข้อมูล'}).first().click()
   await official.getByRole('link', {name: 'ข้อมูลส่วนบุคคล ตำแหน่ง เงินเดือน หรือสถานะ'}).first().click()
-  await fillIn(official, {phone: '042-111-222', request: 'หมายเลขโทรศัพท์เปลี่ยนแล้ว'}, 'หลักฐาน.pdf')
+  await fillAndSubmit(official, {phone: '042-111-222', request: 'หมายเลขโทรศัพท์เปลี่ยนแล้ว'}, 'หลักฐาน.pdf')
   const hr = await as('hr')
   await hr.goto('/')
   await hr.locator('main a[href^="/personnel/correction-requests#"]').first().click()
@@ -195,8 +195,8 @@ test.serial('a deputy governor signs an acting order on delegated authority, and
   const acting = await drafted(hr, 'รักษาราชการแทน', subject, '18/1/2570')
   const power = {office: 'unit-head', toUnitId: treasury, position: 'นักวิชาการคลัง', untilOn: '31/1/2570'}
   await name(hr, acting, 'ชูใจ', power)
-  await follow(hr, '/proposal')
-  await fillIn(hr, {route: 'governor'})
+  await followLinkTo(hr, '/proposal')
+  await fillAndSubmit(hr, {route: 'governor'})
   const deputy = await as('deputy')
   await deputy.goto('/decisions')
   await deputy.locator('tbody tr', {hasText: subject}).getByRole('link').first().click()
@@ -205,8 +205,8 @@ test.serial('a deputy governor signs an acting order on delegated authority, and
   await deputy.locator('main').getByRole('button', {name: 'ลงนาม'}).click()
   await deputy.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
   await hr.goto(acting)
-  await follow(hr, '/issue')
-  await fillIn(hr, {manner: 'next', orderedOn: '18/1/2570', signedByName: 'นายวีระ ใจดี', signedByPost: position})
+  await followLinkTo(hr, '/issue')
+  await fillAndSubmit(hr, {manner: 'next', orderedOn: '18/1/2570', signedByName: 'นายวีระ ใจดี', signedByPost: position})
   await hr.goto(`/personnel/units/${ids.treasury}`)
   const text = await hr.locator('#acting').innerText()
   t.regex(text, /ชูใจ[\s\S]*18 ม\.ค\. 2570 ถึง 31 ม\.ค\. 2570/)

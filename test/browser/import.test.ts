@@ -2,21 +2,21 @@ import {fileURLToPath} from 'node:url'
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {startJobs} from '#services/jobs'
-import {cleanTable, formFile, laidOut, workbookOf} from '../support/formats/table-forms.ts'
+import {readCleanTable, formFile, applyTableLayouts, writeThirdPartyWorkbook} from '../support/formats/table-forms.ts'
 import {htmlProblems} from '../support/html.ts'
 import {person as account} from '../support/people.ts'
-import {fileOf, person} from '../support/personnel/personnel-file.ts'
-import {province} from '../support/personnel/province.ts'
-import {axe, tooWide} from './checks.ts'
-import {workbookType} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../support/personnel/province.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {xlsxMimeType} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
 const workbook = fileURLToPath(new URL('../../src/example/data/officials-mukdahan.xlsx', import.meta.url))
 
 let cookie = ''
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
-    const {units} = await province(deps)
+    const {units} = await insertExampleUnits(deps)
     const officer = await account(deps, {roles: ['hr-officer'], unitId: units[0]?.id, name: 'นางสาวสุดา ทะเบียนดี'})
     cookie = officer.cookie
   },
@@ -85,31 +85,31 @@ test.serial('HR uploads the personnel workbook, previews the result, and confirm
 
 test.serial('an import can be undone as long as no one has changed its rows', async (t) => {
   const page = await house().holding(cookie)
-  const buffer = Buffer.from(await fileOf([person(1), person(2)]))
+  const buffer = Buffer.from(await buildPersonnelWorkbook([personnelWorkbookRow(1), personnelWorkbookRow(2)]))
   await page.goto('/personnel/imports')
-  await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'คลังจังหวัด.xlsx', mimeType: workbookType, buffer})
+  await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'คลังจังหวัด.xlsx', mimeType: xlsxMimeType, buffer})
   await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'พร้อมนำเข้า')
   await describeUntil(page, () => confirm(page, 'นำข้อมูลเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
   const count = () => house().deps.db.selectFrom('official').select('id').execute()
   t.is((await count()).length, 392)
   await describeUntil(page, () => confirm(page, 'ย้อนกลับการนำเข้า', 'ยืนยันการย้อนกลับ'), 'ย้อนกลับการนำเข้าแล้ว')
   t.is((await count()).length, 390)
-  await page.goto(`/personnel/officials?q=${encodeURIComponent(person(1).surname as string)}`)
+  await page.goto(`/personnel/officials?q=${encodeURIComponent(personnelWorkbookRow(1).surname as string)}`)
   await page.getByText('ไม่พบบุคลากรตามที่ค้นหา').waitFor()
 })
 
 test.serial(
   'HR imports a workbook in the office’s own layout by answering two questions, closing the page in between',
   async (t) => {
-    const {headings, rows} = await cleanTable(formFile('07-levels-abbreviated.xlsx'))
+    const {headings, rows} = await readCleanTable(formFile('07-levels-abbreviated.xlsx'))
     const kept = {
       headings: headings.map((each) => ({หน่วยงาน: 'สังกัด', เงินเดือน: 'รับจริง'})[each] ?? each),
       rows: rows.map((cells) => cells.map((cell) => (cell === 'สำนักงานคลังจังหวัดมุกดาหาร' ? 'คลังฯ มห.' : cell))),
     }
-    const buffer = workbookOf(laidOut(kept, ['cover', 'title', 'twoRows', 'sheets', 'merged', 'total', 'signature']))
+    const buffer = writeThirdPartyWorkbook(applyTableLayouts(kept, ['cover', 'title', 'twoRows', 'sheets', 'merged', 'total', 'signature']))
     const send = async (page: Page) => {
       await page.goto('/personnel/imports')
-      await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'ทะเบียน.xlsx', mimeType: workbookType, buffer})
+      await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'ทะเบียน.xlsx', mimeType: xlsxMimeType, buffer})
       await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'พร้อมนำเข้า')
     }
     const first = await house().holding(cookie)
@@ -119,13 +119,13 @@ test.serial(
     await office(first).fill('คลัง')
     await Promise.all([first.waitForResponse('**/draft'), first.getByRole('option', {name: 'สำนักงานคลัง'}).click()])
     const path = first.url()
-    t.deepEqual(await axe(first), [])
+    t.deepEqual(await findAxeViolations(first), [])
     await first.close()
 
     const page = await house().holding(cookie, {viewport: {width: 375, height: 800}})
     t.deepEqual(await htmlProblems((await (await page.goto(path))?.text()) ?? ''), [])
     t.is(await office(page).inputValue(), 'สำนักงานคลังจังหวัดมุกดาหาร')
-    t.deepEqual(await tooWide(page), [])
+    t.deepEqual(await findHorizontalOverflow(page), [])
     await page.getByLabel('คอลัมน์ “รับจริง” คือข้อมูลใด').selectOption('เงินเดือน')
     // Confirming after changing an answer produces a new preview, and does not import the outdated rows.
     await describeUntil(page, () => confirm(page, 'นำข้อมูลเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'พร้อมนำเข้า')

@@ -1,18 +1,18 @@
 import test from 'ava'
 import {person} from '../support/people.ts'
-import {officialIn} from '../support/personnel/officials.ts'
+import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {tooWide} from './checks.ts'
-import {box} from './deeds.ts'
-import {phone} from './soundness.ts'
-import {houseFor} from './support.ts'
+import {findHorizontalOverflow} from './checks.ts'
+import {textboxByLabel} from './deeds.ts'
+import {phoneScreen} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
 
 let cookies = {official: '', head: ''}
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     const unitId = (await seededUnits(deps)).named('สำนักงานคลังจังหวัดมุกดาหาร').id
     cookies = {
-      official: (await person(deps, {officialId: await officialIn(deps, unitId)})).cookie,
+      official: (await person(deps, {officialId: await insertTestOfficial(deps, unitId)})).cookie,
       head: (await person(deps, {roles: ['unit-head'], unitId, name: 'นางคลัง จังหวัด'})).cookie,
     }
   },
@@ -20,21 +20,21 @@ const house = houseFor({
 
 test.serial('an official requests leave on a phone and sees the number of days while typing; the unit head approves the request', async (t) => {
   const own = await house().holding(cookies.official)
-  await own.setViewportSize(phone.viewport)
+  await own.setViewportSize(phoneScreen.viewport)
   const asked: string[] = []
   own.on('request', (request) => asked.push(decodeURIComponent(request.url())))
   await own.goto('/personnel/leave')
   await own.getByRole('link', {name: 'ยื่นใบลา'}).click()
-  t.false(await box(own, 'วันที่ภริยาคลอดบุตร').isVisible())
-  await box(own, 'เนื่องจาก').fill('กลับบ้าน')
-  await box(own, 'ตั้งแต่วันที่').fill('9/4/2570')
+  t.false(await textboxByLabel(own, 'วันที่ภริยาคลอดบุตร').isVisible())
+  await textboxByLabel(own, 'เนื่องจาก').fill('กลับบ้าน')
+  await textboxByLabel(own, 'ตั้งแต่วันที่').fill('9/4/2570')
   await own.getByText('นับเป็นวันลา 1 วัน').waitFor()
-  await box(own, 'ถึงวันที่').fill('19/4/2570')
+  await textboxByLabel(own, 'ถึงวันที่').fill('19/4/2570')
   await own.getByText('นับเป็นวันลา 4 วัน (ติดต่อกัน 11 วัน)').waitFor()
   await own.getByText('จะเหลือวันลาพักผ่อน 6 วันทำการ').waitFor()
   await own.getByLabel('วันสุดท้ายลาเฉพาะครึ่งวันเช้า').check()
   await own.getByText('นับเป็นวันลา 3.5 วัน').waitFor()
-  t.deepEqual(await tooWide(own), [])
+  t.deepEqual(await findHorizontalOverflow(own), [])
   t.notRegex(asked.join(' '), /กลับบ้าน/)
   await own.getByRole('button', {name: 'ยื่นใบลา'}).click()
   await own.getByText('ยื่นใบลาแล้ว').waitFor()

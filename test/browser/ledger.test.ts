@@ -2,13 +2,13 @@ import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
 import {startJobs} from '#services/jobs'
 import {formatBaht} from '#thai'
-import {plantedLedger, unreadAmount} from '../support/audit/planted-ledger.ts'
+import {plantedLedger, unreadableAmountText} from '../support/audit/planted-ledger.ts'
 import {htmlProblems} from '../support/html.ts'
-import {axe, tooWide} from './checks.ts'
-import {box, heading, workbookType} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {textboxByLabel, mainHeading, xlsxMimeType} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 test('an auditor imports 20,000 payments, each ledger test finds the errors planted for it, and a flagged item becomes a finding', async (t) => {
   const {as, deps} = house()
@@ -18,7 +18,7 @@ test('an auditor imports 20,000 payments, each ledger test finds the errors plan
     headings: ['เลขที่เอกสาร', 'วันที่', 'วันครบกำหนด', 'ชื่อผู้ขาย', 'เลขที่ใบแจ้งหนี้', 'รายการ', 'จำนวนเงิน'],
     rows: rows.map(({number, day, dueOn, party, reference, description, amount}) => [
       ...[number, {date: day}, {date: dueOn}, party, reference, description],
-      amount === null ? unreadAmount : amount / 100,
+      amount === null ? unreadableAmountText : amount / 100,
     ]),
   })
   const {engagementId} = await deps.db.selectFrom('ledger').select('engagementId').executeTakeFirstOrThrow()
@@ -35,15 +35,15 @@ test('an auditor imports 20,000 payments, each ledger test finds the errors plan
   await page.goto(`/audit/engagements/${engagementId}/ledgers`)
   await click('นำเข้าชุดข้อมูล')
   await page.getByRole('radio', {name: 'รายการจ่ายเงิน'}).check()
-  await box(page, 'ชื่อชุดข้อมูล').fill('รายการจ่าย ปีงบประมาณ 2569')
+  await textboxByLabel(page, 'ชื่อชุดข้อมูล').fill('รายการจ่าย ปีงบประมาณ 2569')
   await page
     .locator('input[type=file]')
-    .setInputFiles({name: 'จ่าย.xlsx', mimeType: workbookType, buffer: Buffer.from(workbook)})
+    .setInputFiles({name: 'จ่าย.xlsx', mimeType: xlsxMimeType, buffer: Buffer.from(workbook)})
   await click('อัปโหลดไฟล์', 'button')
   await jobDone()
   await click('กระทบยอดและยืนยัน')
   await page.locator('#f-controlTotal').fill(formatBaht(rows.reduce((sum, {amount}) => sum + (amount ?? 0), 0)))
-  await box(page, 'ที่มาของยอดคุม').fill('งบทดลอง')
+  await textboxByLabel(page, 'ที่มาของยอดคุม').fill('งบทดลอง')
   await click('ยืนยันชุดข้อมูล', 'button')
   await click('ทดสอบทุกรายการ')
   await click('ทดสอบทั้งหมด', 'button')
@@ -66,8 +66,8 @@ test('an auditor imports 20,000 payments, each ledger test finds the errors plan
   await page.setViewportSize({width: 375, height: 700})
   t.deepEqual(
     [
-      ...(await tooWide(page)),
-      ...(await axe(page)),
+      ...(await findHorizontalOverflow(page)),
+      ...(await findAxeViolations(page)),
       ...(await htmlProblems(await (await page.request.get(page.url())).text())),
     ],
     [],
@@ -76,7 +76,7 @@ test('an auditor imports 20,000 payments, each ledger test finds the errors plan
   await page.goto(tests)
   await click('การแบ่งซื้อแบ่งจ้าง')
   await click('ร่างข้อตรวจพบ', 'button')
-  await heading(page, 'การแบ่งซื้อแบ่งจ้าง').waitFor()
+  await mainHeading(page, 'การแบ่งซื้อแบ่งจ้าง').waitFor()
   t.regex(await page.locator('main').innerText(), /บริษัท แบ่งซื้อ 1 จำกัด.*?210,400/s)
   await page.locator('#papers a').click()
   await page.getByText('พบ 3 กลุ่ม 9 แถว').first().waitFor()

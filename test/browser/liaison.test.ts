@@ -1,15 +1,15 @@
 import test from 'ava'
 import {person} from '../support/people.ts'
-import {officialIn} from '../support/personnel/official-form.ts'
-import {idOf, office} from '../support/personnel/personnel-file.ts'
+import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
+import {fakeNationalId, treasuryOfficeName} from '../support/personnel/personnel-file.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {houseFor} from './support.ts'
+import {setUpBrowserApp} from './support.ts'
 
 let cookie = ''
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     const {named} = await seededUnits(deps)
-    await officialIn(deps, 1, named(office).id)
+    await insertOfficialFromForm(deps, 1, named(treasuryOfficeName).id)
     cookie = (await person(deps, {roles: ['hr-officer'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
   },
 })
@@ -19,7 +19,7 @@ test.serial('HR compares the register with a DPIS export, adopts one value from 
   await page.goto('/personnel/liaison')
   await page.getByRole('link', {name: 'เทียบกับไฟล์จาก DPIS'}).click()
   await page.getByLabel('DPIS', {exact: true}).check()
-  const buffer = Buffer.from(`per_cardno,per_name,per_surname,per_salary\n${idOf(1)},สมชาย,ใจงาม,24000`)
+  const buffer = Buffer.from(`per_cardno,per_name,per_surname,per_salary\n${fakeNationalId(1)},สมชาย,ใจงาม,24000`)
   await page.getByLabel('ไฟล์รายการ').setInputFiles({name: 'dpis.csv', mimeType: 'text/csv', buffer})
   await page.getByRole('button', {name: 'เทียบข้อมูล'}).click()
   for (const [field, right, text] of [

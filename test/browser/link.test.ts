@@ -3,8 +3,8 @@ import type {Page} from 'playwright-core'
 import {sessionCookie} from '#services/accounts'
 import type {Client} from '../support/app.ts'
 import {linkOffice} from '../support/damrongtham/links.ts'
-import {samples} from '../support/services/files.ts'
-import {browserOfAll} from './browser.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import {getSharedBrowser} from './browser.ts'
 import {openTab} from './deeds.ts'
 
 const follow = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
@@ -18,7 +18,7 @@ test.serial('on phones, a district returns a referral after a reminder, and the 
   const {officer, contact, as, land, night, linkAt, sorted} = await linkOffice(t)
   async function phoneOf({url, cookie}: Client) {
     const viewport = {width: 375, height: 800}
-    const context = await (await browserOfAll()).newContext({baseURL: url, locale: 'th-TH', viewport})
+    const context = await (await getSharedBrowser()).newContext({baseURL: url, locale: 'th-TH', viewport})
     t.teardown(() => context.close())
     context.setDefaultTimeout(20_000)
     await context.addCookies([{name: sessionCookie, value: cookie?.slice(sessionCookie.length + 1) ?? '', url}])
@@ -49,7 +49,7 @@ test.serial('on phones, a district returns a referral after a reminder, and the 
   await send(agency)
   await follow(agency, 'รายงานผล')
   await agency.getByLabel('ข้อเท็จจริงและผลการดำเนินการ').fill('รังวัดและซ่อมทางแล้ว')
-  await agency.setInputFiles('input[type=file]', {name: 'ผลรังวัด.pdf', mimeType: 'application/pdf', buffer: samples.pdf})
+  await agency.setInputFiles('input[type=file]', {name: 'ผลรังวัด.pdf', mimeType: 'application/pdf', buffer: sampleFileBytes.pdf})
   await send(agency)
   t.false(await agency.evaluate('document.documentElement.scrollWidth > innerWidth'))
 

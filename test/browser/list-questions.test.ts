@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Locator, Page} from 'playwright-core'
 import {arrangedLists} from '../support/arranged-lists.ts'
-import {houseFor} from './support.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 const viewport = {width: 1366, height: 768}
 
 test.serial('every main list shows five whole rows, or all its rows, on the first screen of a laptop', async (t) => {

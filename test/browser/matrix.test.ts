@@ -1,14 +1,14 @@
 import test from 'ava'
-import {withMatrix} from '../support/audit/matrices.ts'
-import {axe, tooWide} from './checks.ts'
-import {houseFor} from './support.ts'
+import {engagementWithMatrix} from '../support/audit/matrices.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 test.serial(
   'an auditor fills the risk and control matrix from the library and tests a control, and the control gap appears in the report',
   async (t) => {
-    const {aide, address, approve, bring} = await withMatrix(t)
+    const {aide, address, approve, bring} = await engagementWithMatrix(t)
     const page = await house().holding(aide.cookie)
     const follow = (name: string | RegExp) => page.locator('main').getByRole('link', {name}).first().click()
     const press = (name: string) => page.getByRole('button', {name, exact: true}).click()
@@ -35,7 +35,7 @@ test.serial(
     await page.getByRole('textbox', {name: 'สิ่งที่พบ'}).fill('ค้างส่งใช้ 7 ราย โดยไม่มีหนังสือทวงถาม')
     await press('บันทึกผล')
     await page.getByText('แต่ยังไม่มีข้อตรวจพบ').waitFor()
-    t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [])
+    t.deepEqual([...(await findHorizontalOverflow(page)), ...(await findAxeViolations(page))], [])
     await follow('ข้อ 2 ลูกหนี้ส่งใช้เงินยืมเกินกำหนด')
     await follow('ร่างข้อตรวจพบจากความเสี่ยงข้อนี้')
     await page.locator('select[name=severity]').selectOption('สูง')

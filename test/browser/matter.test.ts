@@ -1,23 +1,23 @@
 // Follows a Damrongtham matter through all the users who handle it, each of them on a phone.
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {sessionCookie} from '#services/accounts'
 import type {Client} from '../support/app.ts'
 import {linkOffice} from '../support/damrongtham/links.ts'
-import {pagesOf, pagesWith} from '../support/traces.ts'
-import {browserOfAll} from './browser.ts'
-import {tooWide} from './checks.ts'
-import {openMenu} from './deeds.ts'
+import {snapshotAllPages, findSecretsInPages} from '../support/traces.ts'
+import {getSharedBrowser} from './browser.ts'
+import {findHorizontalOverflow} from './checks.ts'
+import {openActionsMenu} from './deeds.ts'
 
 async function phoneOf(t: ExecutionContext, {url, cookie}: Client) {
   const viewport = {width: 375, height: 800}
-  const context = await (await browserOfAll()).newContext({baseURL: url, locale: 'th-TH', viewport})
+  const context = await (await getSharedBrowser()).newContext({baseURL: url, locale: 'th-TH', viewport})
   t.teardown(() => context.close())
   context.setDefaultTimeout(20_000)
   await context.addCookies([{name: sessionCookie, value: cookie?.slice(sessionCookie.length + 1) ?? '', url}])
   const page = await context.newPage()
   async function use(role: 'link' | 'button', name: string) {
-    t.deepEqual(await tooWide(page), [], page.url())
+    t.deepEqual(await findHorizontalOverflow(page), [], page.url())
 
     await Promise.all([
       page.waitForEvent('load'),
@@ -116,17 +116,17 @@ test.serial(
     const hr = await as('hr-head')
     await linkAt(link).act(contact, 'answer', {words: 'ช่างเรียกค่าน้ำชา'})
     await linkAt(link).act(officer, 'accepted')
-    await checkAll(deps, {full: true})
+    await runComplianceCheck(deps, {full: true})
     await centre.page.goto(path)
-    await openMenu(centre.page)
+    await openActionsMenu(centre.page)
     await centre.follow('ส่งมอบ')
     await centre.send({against: 'ช่างรังวัดอำเภอ'}, 'ทุจริต')
     const secrets = ['จนเสียนา', 'ค่าน้ำชา', 'ช่างรังวัดอำเภอ', 'บัวลา']
     t.regex(await centre.page.locator('main').innerText(), /1\/2570/)
     t.notRegex(await centre.page.content(), new RegExp([...secrets, 'ป่าไร่', 'ที่ทำกิน'].join('|')))
-    const pages = await pagesOf({head, chief, governor, contact}, [path, link, `${link}/print`])
+    const pages = await snapshotAllPages({head, chief, governor, contact}, [path, link, `${link}/print`])
     const outsideHr = new Map([...pages].filter(([key]) => !/\/integrity.* as (chief|governor)/.test(key)))
-    t.deepEqual(pagesWith(outsideHr, secrets), [])
+    t.deepEqual(findSecretsInPages(outsideHr, secrets), [])
 
     const {id} = await deps.db.selectFrom('docket').select('id').executeTakeFirstOrThrow()
     const {text} = await hr.get(`/integrity/dockets/${id}`)

@@ -2,9 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {committeesDemo} from '#example/committee/committee.ts'
 import {seedProvince} from '#example/province.ts'
-import {houseFor} from './support.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     await seedProvince(deps)
     await committeesDemo(deps)

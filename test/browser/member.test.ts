@@ -1,12 +1,12 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
-import {committeeOf, matter, send} from '../support/committee/meetings.ts'
+import {committeeWithMembers, agendaItemInput, postAcceptedForm} from '../support/committee/meetings.ts'
 import {comingMeeting} from '../support/committee/member-acts.ts'
-import {samples} from '../support/services/files.ts'
-import {houseFor} from './support.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 const phone = {viewport: {width: 375, height: 740}}
 
@@ -87,7 +87,7 @@ test.serial(
     const title =
       'การพิจารณาให้ความเห็นชอบหลักเกณฑ์และวิธีการประเมินผลการปฏิบัติราชการของข้าราชการพลเรือนสามัญ รอบที่ 1 ประจำปีงบประมาณ พ.ศ. 2570'
     const proposal = 'เห็นชอบหลักเกณฑ์และวิธีการประเมินตามที่ฝ่ายเลขานุการเสนอ และให้แจ้งส่วนราชการถือปฏิบัติ'
-    const item = await send(t, secretary, `${meeting}/items`, matter({title, proposal}))
+    const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title, proposal}))
     const page = await pageOf(mali.client, item, {viewport: {width: 375, height: 667}})
     async function edgesOf(selector: string) {
       const {y = Number.NaN, height = Number.NaN} = (await page.locator(selector).boundingBox()) ?? {}
@@ -103,15 +103,15 @@ test.serial(
 )
 
 test.serial('on a phone a committee member adds a photo to a site visit, and then withdraws the photo', async (t) => {
-  const {secretary, members, committeeId} = await committeeOf(t, {kind: 'good-governance'})
+  const {secretary, members, committeeId} = await committeeWithMembers(t, {kind: 'good-governance'})
   const road = {fiscalYear: '2570', name: 'ถนนเลียบโขง', agency: 'แขวงทางหลวง'}
-  const project = await send(t, secretary, `/committees/${committeeId}/oversight`, road)
+  const project = await postAcceptedForm(t, secretary, `/committees/${committeeId}/oversight`, road)
   const visit = {visitedOn: '12/1/2570', others: 'กำนัน', observations: 'ล่าช้า', found: 'nothing'}
-  await send(t, secretary, `${project}/visits`, visit)
+  await postAcceptedForm(t, secretary, `${project}/visits`, visit)
   const member = await pageOf(members[2]?.client ?? secretary, project, phone)
   await follow(member, 'เพิ่มภาพและความเห็น')
   await member.getByRole('textbox', {name: 'ความเห็น'}).fill('ทางเบี่ยงไม่มีไฟส่องสว่าง')
-  const photo = {name: 'ทางเบี่ยง.png', mimeType: 'image/png', buffer: Buffer.from(samples.png)}
+  const photo = {name: 'ทางเบี่ยง.png', mimeType: 'image/png', buffer: Buffer.from(sampleFileBytes.png)}
   await member.locator('input[type=file]').setInputFiles(photo)
   await press(member, 'บันทึก')
   await see(member, 'ภาพและความเห็นของกรรมการ')

@@ -1,12 +1,12 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {htmlProblems} from '../support/html.ts'
-import {codeOf, password, withPassword} from '../support/services/mfa.ts'
-import {axe, tooWide} from './checks.ts'
-import {heading, signIn, signOut} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {generateTotpCode, password, personWithPassword} from '../support/services/mfa.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {mainHeading, signIn, signOut} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => {}, demo: false})
+const house = setUpBrowserApp({seed: async () => {}, demo: false})
 
 /** Returns the server's URL with `localhost`, because browsers do not allow passkeys on an IP address. */
 const named = () => house().url.replace('127.0.0.1', 'localhost')
@@ -15,24 +15,24 @@ const press = (page: Page, name: string) => page.getByRole('button', {name, exac
 const follow = (page: Page, name: string) => page.getByRole('link', {name}).click()
 
 async function problemsOf(page: Page, title: string): Promise<string[]> {
-  await heading(page, title).waitFor()
+  await mainHeading(page, title).waitFor()
   await page.waitForLoadState()
   const html = await page.evaluate<string>('fetch(location.href).then((answer) => answer.text())')
-  return [...(await tooWide(page)), ...(await axe(page)), ...(await htmlProblems(html))]
+  return [...(await findHorizontalOverflow(page)), ...(await findAxeViolations(page)), ...(await htmlProblems(html))]
 }
 
 test.serial(
   'when a second factor is required, an auditor sets up an authenticator app and signs in with its code and with a recovery code',
   async (t) => {
     const {deps, holding, visitor} = house()
-    const admin = await holding((await withPassword(deps, ['administrator'])).cookie)
+    const admin = await holding((await personWithPassword(deps, ['administrator'])).cookie)
     await admin.goto('/settings/factor.roles')
     await admin.getByLabel('ผู้ตรวจสอบภายใน', {exact: true}).check()
     await admin.locator('#f-reason').fill('นโยบายความมั่นคงปลอดภัย')
     await admin.locator('.form-actions button').click()
     await admin.locator('.flash').waitFor()
 
-    const {accountName, accountId} = await withPassword(deps, ['auditor'])
+    const {accountName, accountId} = await personWithPassword(deps, ['auditor'])
     const page = await visitor({viewport: {width: 375, height: 700}})
     await page.goto('/account/password')
     await signIn(page, accountName, password)
@@ -41,14 +41,14 @@ test.serial(
     await follow(page, 'เพิ่มแอปสร้างรหัส')
     t.deepEqual(await problemsOf(page, 'เพิ่มแอปสร้างรหัส'), [])
     const key = await page.getByLabel('คีย์ตั้งค่า').inputValue()
-    await page.getByLabel('รหัส 6 หลักที่แอปแสดง').fill(codeOf(key, deps.clock.now()))
+    await page.getByLabel('รหัส 6 หลักที่แอปแสดง').fill(generateTotpCode(key, deps.clock.now()))
     await press(page, 'ยืนยันและเริ่มใช้')
     t.deepEqual(await problemsOf(page, 'รหัสสำรอง'), [])
     const [recovery = ''] = (await page.getByLabel('รหัสสำรองของบัญชี').inputValue()).split('\n')
     await follow(page, 'ฉันเก็บรหัสสำรองไว้แล้ว')
-    await heading(page, 'เปลี่ยนรหัสผ่าน').waitFor()
+    await mainHeading(page, 'เปลี่ยนรหัสผ่าน').waitFor()
 
-    for (const code of [codeOf(key, deps.clock.now(), 30), recovery]) {
+    for (const code of [generateTotpCode(key, deps.clock.now(), 30), recovery]) {
       await signOut(page)
       await signIn(page, accountName, password)
       await page.locator('#f-code:focus').fill(code)
@@ -69,7 +69,7 @@ test.serial(
 )
 
 test.serial('a user adds a passkey and signs in with it, and the passkey’s response is valid for one session only', async (t) => {
-  const {accountName} = await withPassword(house().deps)
+  const {accountName} = await personWithPassword(house().deps)
   const page = await house().visitor({baseURL: named(), refusals: 'expected'})
   const browser = await page.context().newCDPSession(page)
   await browser.send('WebAuthn.enable')
@@ -95,7 +95,7 @@ test.serial('a user adds a passkey and signs in with it, and the passkey’s res
   await signOut(page)
 
   await signIn(page, accountName, password)
-  await heading(page, 'ยืนยันตัวตน').waitFor()
+  await mainHeading(page, 'ยืนยันตัวตน').waitFor()
   const again = `fetch(location.href, {method: 'POST', body: new URLSearchParams(${JSON.stringify(body)})})`
   t.is(await page.evaluate(`${again}.then(({status}) => status)`), 422)
   await browser.send('WebAuthn.clearCredentials', device)

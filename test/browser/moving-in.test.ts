@@ -2,35 +2,35 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {anyTable, type Table} from '#core'
-import {checkAll} from '#modules/compliance'
+import {anyTable, type TableName} from '#core'
+import {runComplianceCheck} from '#modules/compliance'
 import {shippedUnits} from '#modules/personnel'
 import {firstRunCode} from '#services/accounts'
 import {startJobs} from '#services/jobs'
 import {optionalModules} from '#services/settings'
 import {approvedOnPaper} from '../support/audit/audit-paper.ts'
-import {fieldwork, findingHeadings, oldFindings, planItems} from '../support/moving-in/audit.ts'
+import {fieldworkFromPaperInput, findingHeadings, earlierFindingCsvLines, planItemCsvLines} from '../support/moving-in/audit.ts'
 import {membersTable} from '../support/moving-in/committee.ts'
-import {indicators} from '../support/moving-in/yearly.ts'
-import {yasothon} from '../support/new-office.ts'
-import {fileOf, type Person, person} from '../support/personnel/personnel-file.ts'
-import {samples} from '../support/services/files.ts'
-import {workbookType} from './deeds.ts'
-import {houseFor} from './support.ts'
-import {follow, press, put} from './typing.ts'
+import {indicatorsCsv} from '../support/moving-in/yearly.ts'
+import {yasothonSetupInput} from '../support/new-office.ts'
+import {buildPersonnelWorkbook, type PersonnelWorkbookRow, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import {xlsxMimeType} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
+import {followLinkTo, confirmAction, setFieldValue} from './typing.ts'
 
-const house = houseFor({demo: false, seed: async () => {}, today: '2027-01-25'})
+const house = setUpBrowserApp({demo: false, seed: async () => {}, today: '2027-01-25'})
 
 const province = 'จังหวัดยโสธร'
 const provincialOffice = 'สำนักงานจังหวัดยโสธร'
 const agency = 'สำนักงานคลังจังหวัดยโสธร'
 const governor = 'นายปกครอง เมืองยศ'
 const secretaryName = 'นางวาระ ประชุมดี'
-const nameOf = (number: number) => `${person(number).firstName} ${person(number).surname}`
+const nameOf = (number: number) => `${personnelWorkbookRow(number).firstName} ${personnelWorkbookRow(number).surname}`
 const password = {password: 'บั้งไฟเดือนหกริมแม่น้ำชี', passwordAgain: 'บั้งไฟเดือนหกริมแม่น้ำชี'}
 const reason = 'พิมพ์ผิด'
 
-const scan = {name: 'หนังสือ.pdf', mimeType: 'application/pdf', buffer: Buffer.from(samples.pdf)}
+const scan = {name: 'หนังสือ.pdf', mimeType: 'application/pdf', buffer: Buffer.from(sampleFileBytes.pdf)}
 const table = (...lines: string[]) => ({name: 'ตาราง.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n'))})
 
 /** The URL of every form that the four users have submitted, including rejected submissions. */
@@ -47,7 +47,7 @@ type Typed = Record<string, string | string[]>
 async function type(page: Page, typed: Typed, file?: typeof scan) {
   const form = page.locator('main form.form').last()
   for (const [name, value] of Object.entries(typed))
-    for (const each of [value].flat()) await put(page, form.locator(`[name="${name}"]`), each)
+    for (const each of [value].flat()) await setFieldValue(page, form.locator(`[name="${name}"]`), each)
   if (file) await form.locator('input[type=file]').last().setInputFiles(file)
   return form.locator('button[type=submit]').first()
 }
@@ -73,7 +73,7 @@ type Link = string | RegExp
 
 async function followLink(page: Page, link: Link): Promise<void> {
   const all = await page.locator('main a').evaluateAll((links) => links.map((each) => each.getAttribute('href') ?? ''))
-  await follow(page, typeof link === 'string' ? link : (all.find((href) => link.test(href)) ?? link.source))
+  await followLinkTo(page, typeof link === 'string' ? link : (all.find((href) => link.test(href)) ?? link.source))
 }
 
 /** Opens a page and follows its link to a form. */
@@ -87,7 +87,7 @@ async function setUp(): Promise<Page> {
   const admin = await newPerson()
   await admin.goto('/')
   await send(admin, {code: (await firstRunCode(house().deps)) ?? '', accountName: 'admin', name: 'ผู้ดูแล', ...password})
-  const {modules: _, ...start} = yasothon
+  const {modules: _, ...start} = yasothonSetupInput
   await send(await open(admin, '/', '/start'), {...start, recordsBegin: '25/1/2570'})
   const units = readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร').replaceAll('.มห,', '.ยส,')
   await followLink(await open(admin, '/', '/start/units'), '/personnel/units/import')
@@ -98,7 +98,7 @@ async function setUp(): Promise<Page> {
 async function grant(admin: Page, name: string, role: string): Promise<void> {
   await admin.goto('/accounts')
   await admin.getByRole('link', {name}).click()
-  await follow(admin, '/grants/new')
+  await followLinkTo(admin, '/grants/new')
   await send(admin, {role, unitId: province, reason: 'คำสั่งจังหวัดที่ 5/2570'})
 }
 
@@ -110,7 +110,7 @@ async function confirmRole(hr: Page): Promise<void> {
 async function tieToFile(admin: Page, name: string): Promise<void> {
   await admin.goto('/accounts')
   await admin.getByRole('link', {name}).click()
-  await follow(admin, '/person')
+  await followLinkTo(admin, '/person')
   await admin.locator('main').getByRole('searchbox').fill(name.replace('นาย', ''))
   await admin.locator('main').getByRole('searchbox').press('Enter')
   await admin.locator('tbody button').click()
@@ -129,7 +129,7 @@ async function invite(admin: Page, role: string, name: string): Promise<Page> {
 
 const executive = {unit: provincialOffice, positionType: 'บริหาร', salary: 70_000}
 const director = {positionType: 'อำนวยการ', positionLevel: 'สูง', salary: 60_000}
-const named: Person[] = [
+const named: PersonnelWorkbookRow[] = [
   {firstName: 'ปกครอง', surname: 'เมืองยศ', positionTitle: 'ผู้ว่าราชการจังหวัด', ...executive, positionLevel: 'สูง'},
   {firstName: 'สำรอง', surname: 'มั่นคง', positionTitle: 'รองผู้ว่าราชการจังหวัด', ...executive, positionLevel: 'ต้น'},
   {firstName: 'อำนวย', surname: 'การดี', positionTitle: 'หัวหน้าสำนักงานจังหวัด', unit: provincialOffice, ...director},
@@ -144,8 +144,8 @@ const named: Person[] = [
 ]
 
 async function importOfficials(hr: Page): Promise<void> {
-  const people = Array.from({length: 400}, (_, at) => person(at + 1, {unit: agency, email: null, ...named[at]}))
-  const file = {name: 'บุคลากร.xlsx', mimeType: workbookType, buffer: Buffer.from(await fileOf(people))}
+  const people = Array.from({length: 400}, (_, at) => personnelWorkbookRow(at + 1, {unit: agency, email: null, ...named[at]}))
+  const file = {name: 'บุคลากร.xlsx', mimeType: xlsxMimeType, buffer: Buffer.from(await buildPersonnelWorkbook(people))}
   await send(await open(hr, '/', '/personnel/imports'), {}, file)
   await hr.locator('summary', {hasText: 'นำข้อมูลเข้าทะเบียนบุคลากร'}).click()
   await hr.getByRole('button', {name: 'ยืนยันการนำเข้า'}).click()
@@ -154,15 +154,15 @@ async function importOfficials(hr: Page): Promise<void> {
 
 async function enterAudits(auditor: Page) {
   const plan = await send(await open(auditor, '/audit/plans', '/audit/plans/new'), {year: '2570'})
-  await send(await open(auditor, plan, '/import'), {}, table(...planItems(agency)))
+  await send(await open(auditor, plan, '/import'), {}, table(...planItemCsvLines(agency)))
   const {signer: _, ...paper} = approvedOnPaper
   const approval = {...paper, riskAssessedOn: '20/8/2569'}
   await send(await open(auditor, plan, '/from-paper'), approval, scan)
   await auditor.goto('/audit/engagements')
-  await press(auditor, '/engagements/planned/')
-  await follow(auditor, '/from-paper')
-  const engagement = await send(auditor, {...fieldwork, leadId: 'นายเที่ยง ตรวจดี', signer: 'นายเที่ยง ตรวจดี'}, scan)
-  await send(await open(auditor, '/audit/findings', '/import'), {}, table(findingHeadings, ...oldFindings(agency)))
+  await confirmAction(auditor, '/engagements/planned/')
+  await followLinkTo(auditor, '/from-paper')
+  const engagement = await send(auditor, {...fieldworkFromPaperInput, leadId: 'นายเที่ยง ตรวจดี', signer: 'นายเที่ยง ตรวจดี'}, scan)
+  await send(await open(auditor, '/audit/findings', '/import'), {}, table(findingHeadings, ...earlierFindingCsvLines(agency)))
   return engagement
 }
 
@@ -184,8 +184,8 @@ async function enterAgreement(hr: Page) {
     kind: 'governor.agency',
     unitId: agency,
   })
-  await send(await open(hr, path, '/imports/indicators'), {}, table(indicators))
-  await press(hr, '/application')
+  await send(await open(hr, path, '/imports/indicators'), {}, table(indicatorsCsv))
+  await confirmAction(hr, '/application')
   await send(await open(hr, path, '/from-paper'), {doneOn: '15/10/2569', paperNumber: '12/2569'}, scan)
   return path
 }
@@ -193,7 +193,7 @@ async function enterAgreement(hr: Page) {
 /** Records a docket step. A step with a signed scan (`file`) is recorded from paper, with the form's default signer. */
 async function takeStep(hr: Page, docket: string, kind: string, typed: Typed, file?: typeof scan) {
   await open(hr, docket, new RegExp(`/steps/new/${kind}`))
-  if (file && kind !== 'order-served') await follow(hr, 'paper=1')
+  if (file && kind !== 'order-served') await followLinkTo(hr, 'paper=1')
   await send(hr, typed, file)
 }
 
@@ -249,7 +249,7 @@ type Slip = {
   enter(page: Page): Promise<unknown>
   link: Link
   typed: Typed
-  stored: [Table, column: string, value: unknown]
+  stored: [TableName, column: string, value: unknown]
 }
 
 const slipsIn = ({
@@ -380,14 +380,14 @@ const slipsIn = ({
 
 async function breaches() {
   const {deps} = house()
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   const rows = await deps.db.selectFrom('ruleResult').select('ruleId').where('outcome', '=', 'breached').execute()
   return rows.map(({ruleId}) => ruleId)
 }
 
 test.serial('a new office enters its existing records with their actual dates in at most 52 forms, and corrects a typing mistake in each module', async (t) => {
   const {deps} = house()
-  const rowsOf = (table: Table) =>
+  const rowsOf = (table: TableName) =>
     anyTable(deps.db)
       .selectFrom(table as 'any')
       .selectAll()

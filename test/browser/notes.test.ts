@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {heldMeeting, matter, send} from '../support/committee/meetings.ts'
-import {houseFor} from './support.ts'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../support/committee/meetings.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 /**
  * Starts a meeting with two items and opens the first. `windowOf` opens the meeting room page, and `savedOf` reads an
  * item's saved discussion notes.
  */
 async function roomOfTwo(t: ExecutionContext) {
-  const {secretary, meeting, items} = await heldMeeting(t, {
-    items: [matter(), matter({title: 'เรื่องที่สอง', secrecy: 'secret'})],
+  const {secretary, meeting, items} = await meetingCalledForToday(t, {
+    items: [agendaItemInput(), agendaItemInput({title: 'เรื่องที่สอง', secrecy: 'secret'})],
   })
   const [first = '', second = ''] = items
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${first}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${first}/opening`)
   const windowOf = async () => {
     const page = await house().holding(secretary.cookie ?? '', {refusals: 'expected'})
     await page.goto(`${secretary.url}${meeting}/room`)

@@ -1,34 +1,34 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
 import {runJobs} from '#services/jobs'
-import {changeOfficial, onDay} from '../modules/compliance/support.ts'
+import {changeOfficial, depsWithToday} from '../modules/compliance/support.ts'
 import {person} from '../support/people.ts'
-import {officialIn} from '../support/personnel/officials.ts'
+import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {samples} from '../support/services/files.ts'
-import {box, openMenu} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import {textboxByLabel, openActionsMenu} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
 let cookies = {head: '', officer: '', governor: ''}
 
-const house = houseFor({
+const house = setUpBrowserApp({
   today: '2027-01-15',
   async seed(deps) {
     const {named} = await seededUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
     const office = named('สำนักงานคลังจังหวัดมุกดาหาร').id
-    const absent = await officialIn(deps, office, {firstName: 'หายไป'})
+    const absent = await insertTestOfficial(deps, office, {firstName: 'หายไป'})
     await changeOfficial(deps, absent, {absentSince: '2027-01-05', absenceExcused: 0})
-    const onProbation = await officialIn(deps, office, {firstName: 'ทดลอง'})
+    const onProbation = await insertTestOfficial(deps, office, {firstName: 'ทดลอง'})
     await changeOfficial(deps, onProbation, {onProbationSince: '2026-08-01', probationEvaluations: 1})
     cookies = {
       head: (await person(deps, {roles: ['hr-head'], unitId})).cookie,
       officer: (await person(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ใจดี'})).cookie,
       governor: (await person(deps, {roles: ['governor'], unitId})).cookie,
     }
-    await checkAll(onDay(deps, '2027-01-12'))
+    await runComplianceCheck(depsWithToday(deps, '2027-01-12'))
     await runJobs(deps)
     await makeForecast(deps)
   },
@@ -54,7 +54,7 @@ test.serial('a forecast breach is assigned to an officer, who prevents it', asyn
   await officer.goto('/')
   await follow(officer, 'ตามที่ได้รับมอบหมาย')
   await follow(officer, 'แก้ไขที่นี่')
-  await box(officer, 'วันที่ประเมิน').fill('15/1/2570')
+  await textboxByLabel(officer, 'วันที่ประเมิน').fill('15/1/2570')
   await press(officer, 'บันทึกการประเมิน')
   await runJobs(house().deps)
   await governor.goto('/compliance/forecast')
@@ -67,7 +67,7 @@ test.serial('a change to a rule’s parameter is previewed, approved and applied
   const {deps, holding} = house()
   const head = await holding(cookies.head, {refusals: 'expected'})
   await head.goto('/compliance/rules/civil-service/absence-over-15-days')
-  await openMenu(head)
+  await openActionsMenu(head)
   await follow(head, 'แก้ไขตัวเลข')
   const typed = {
     'number-days': '7',
@@ -77,7 +77,7 @@ test.serial('a change to a rule’s parameter is previewed, approved and applied
     titleEn: '',
   }
   for (const [name, text] of Object.entries(typed)) await head.locator(`[name=${name}]`).fill(text)
-  await head.locator('[name=scans]').setInputFiles({name: 'ตัวบท.pdf', mimeType: 'application/pdf', buffer: samples.pdf})
+  await head.locator('[name=scans]').setInputFiles({name: 'ตัวบท.pdf', mimeType: 'application/pdf', buffer: sampleFileBytes.pdf})
   await press(head, 'บันทึกร่างและดูผลกระทบ')
   await head.getByText('กำลังคำนวณผลกระทบ').waitFor()
   await runJobs(deps)
@@ -95,7 +95,7 @@ test.serial('a change to a rule’s parameter is previewed, approved and applied
 
   const differences = async (day: string) => {
     await head.goto('/compliance/look-back')
-    await box(head, 'ผล ณ วันที่').fill(day)
+    await textboxByLabel(head, 'ผล ณ วันที่').fill(day)
     await press(head, 'แสดงผล')
     await press(head, 'ตรวจย้อนหลังด้วยข้อมูลปัจจุบัน')
     await runJobs(deps)

@@ -1,15 +1,15 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import {shippedUnits} from '#modules/personnel'
 import {person} from '../support/people.ts'
-import {officialIn} from '../support/personnel/officials.ts'
+import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {samples} from '../support/services/files.ts'
-import {axe, tooWide} from './checks.ts'
-import {houseFor} from './support.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({demo: false, seed: async () => {}})
+const house = setUpBrowserApp({demo: false, seed: async () => {}})
 
 test.serial(
   'the administrator sets up a province with the Damrongtham module disabled, and the chief auditor sees the first steps',
@@ -42,11 +42,11 @@ test.serial(
     await choose(role, 'หัวหน้าหน่วยตรวจสอบภายใน')
     t.is(await scope?.inputValue(), 'สำนักงานคลังจังหวัดยโสธร', 'a scope that was chosen by hand stays')
 
-    const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: await provinceUnit(deps.db)})
+    const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: await findRootUnitId(deps.db)})
     const auditor = await holding(cookie, {viewport: {width: 375, height: 700}})
     await auditor.goto('/')
     await auditor.getByRole('heading', {name: 'เริ่มใช้ระบบงานตรวจสอบภายใน'}).waitFor()
-    t.deepEqual([await axe(auditor), await tooWide(auditor)], [[], []])
+    t.deepEqual([await findAxeViolations(auditor), await findHorizontalOverflow(auditor)], [[], []])
   },
 )
 
@@ -54,8 +54,8 @@ test.serial('one form creates the account setup slips for whole offices, and HR 
   const {deps, holding} = house()
   const {named} = await seededUnits(deps, readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร'))
   const unitId = named('สำนักงานคลังจังหวัดยโสธร').id
-  await officialIn(deps, unitId, {firstName: 'สมศรี', positionType: 'อำนวยการ', positionTitle: 'คลังจังหวัด'})
-  await officialIn(deps, unitId, {firstName: 'สมปอง'})
+  await insertTestOfficial(deps, unitId, {firstName: 'สมศรี', positionType: 'อำนวยการ', positionTitle: 'คลังจังหวัด'})
+  await insertTestOfficial(deps, unitId, {firstName: 'สมปอง'})
   await person(deps, {roles: ['unit-head'], unitId})
   const admin = await holding((await person(deps, {roles: ['administrator']})).cookie)
   await admin.goto('/accounts/from-register')
@@ -64,7 +64,7 @@ test.serial('one form creates the account setup slips for whole offices, and HR 
   await admin.locator('.account-slip').first().waitFor()
   t.is(await admin.locator('.account-slip').count(), 2)
 
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await provinceUnit(deps.db)})
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await findRootUnitId(deps.db)})
   const hr = await holding(cookie, {refusals: 'expected', viewport: {width: 375, height: 700}})
   await hr.goto('/')
   await hr.getByRole('link', {name: 'ยืนยันบทบาทตามคำสั่งที่ลงนามแล้ว'}).click()
@@ -72,7 +72,7 @@ test.serial('one form creates the account setup slips for whole offices, and HR 
   await hr.locator('[name="doneOn"]').fill('4/1/2560')
   await hr.getByLabel('เลขที่คำสั่ง').fill('12/2570')
   await hr.getByLabel('ชื่อผู้ลงนาม').fill('นายสมชาย ใจดี')
-  const scan = {name: 'คำสั่ง.pdf', mimeType: 'application/pdf', buffer: Buffer.from(samples.pdf)}
+  const scan = {name: 'คำสั่ง.pdf', mimeType: 'application/pdf', buffer: Buffer.from(sampleFileBytes.pdf)}
   async function send() {
     await hr.locator('[name="scans"]').setInputFiles(scan)
     await hr.getByRole('button', {name: 'ยืนยันบทบาท', exact: true}).click()
@@ -83,5 +83,5 @@ test.serial('one form creates the account setup slips for whole offices, and HR 
   await send()
   await hr.getByRole('link', {name: 'สมศรี'}).click()
   await hr.getByText('บันทึกจากเอกสารกระดาษเมื่อ').waitFor()
-  t.deepEqual([await axe(hr), await tooWide(hr)], [[], []])
+  t.deepEqual([await findAxeViolations(hr), await findHorizontalOverflow(hr)], [[], []])
 })

@@ -2,17 +2,17 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {parseSheet} from '../support/formats/sheet.ts'
-import {box, heading, openFile, openMenu, openTab, seek} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {textboxByLabel, mainHeading, openPersonnelFile, openActionsMenu, openTab, typeOfficialSearch} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 /** Locates the section with this heading in a form or personnel file. */
 const section = (page: Page, name: string) => page.getByRole('region', {name, exact: true})
 
 const correct = async (page: Page, name: string) => {
-  await openFile(page, name)
-  await openMenu(page)
+  await openPersonnelFile(page, name)
+  await openActionsMenu(page)
   await page.getByRole('link', {name: 'แก้ไขทะเบียนประวัติ'}).click()
 }
 
@@ -23,30 +23,30 @@ const rowsOf = (page: Page, title: string) =>
 
 test.serial('an official is found by part of their name while the user types', async (t) => {
   const page = await house().as('hr-officer')
-  await seek(page, 'ปาริชา')
+  await typeOfficialSearch(page, 'ปาริชา')
   t.is(await page.locator('tbody tr').count(), 5)
   t.true((await page.locator('tbody th').allInnerTexts()).every((name) => name.includes('ปาริชา')))
   t.true(page.url().includes('q='), 'the address finds the same again')
   await page.getByRole('link', {name: 'นางปาริชาติ อุปดีคง'}).click()
-  await heading(page, 'นางปาริชาติ อุปดีคง').waitFor()
+  await mainHeading(page, 'นางปาริชาติ อุปดีคง').waitFor()
   t.regex(await page.locator('#person').innerText(), /x-xxxx-xxxxx-67-4/)
 })
 
 test.serial('an invalid correction shows all errors together and preserves the input', async (t) => {
   const page = await house().as('hr-officer')
   await correct(page, 'เชื้อราชดี')
-  await box(page, 'นามสกุล').fill('')
-  await box(page, 'วันเกิด').fill('31/4/2519')
-  await box(page, 'เงินเดือน (ไม่บังคับ)').fill('หกหมื่น')
-  await box(page, 'อีเมล').fill('ไม่ใช่อีเมล')
+  await textboxByLabel(page, 'นามสกุล').fill('')
+  await textboxByLabel(page, 'วันเกิด').fill('31/4/2519')
+  await textboxByLabel(page, 'เงินเดือน (ไม่บังคับ)').fill('หกหมื่น')
+  await textboxByLabel(page, 'อีเมล').fill('ไม่ใช่อีเมล')
   await save(page)
 
   const errors = page.locator('#errors')
   await errors.waitFor()
   t.is(await errors.locator('li').count(), 5, 'surname, birth date, salary, e-mail and reason')
   t.is(await page.locator('#errors:focus').count(), 1, 'the summary has the focus')
-  t.is(await box(page, 'วันเกิด').inputValue(), '31/4/2519')
-  t.is(await box(page, 'อีเมล').inputValue(), 'ไม่ใช่อีเมล')
+  t.is(await textboxByLabel(page, 'วันเกิด').inputValue(), '31/4/2519')
+  t.is(await textboxByLabel(page, 'อีเมล').inputValue(), 'ไม่ใช่อีเมล')
   await errors.getByRole('link').first().click()
   t.is(await page.locator('#f-surname:focus').count(), 1)
 })
@@ -55,13 +55,13 @@ test.serial('a salary change is saved with its effective date and reason, and th
   const page = await house().as('hr-officer')
   await correct(page, 'เชื้อราชดี')
   const pay = section(page, 'เงินเดือน')
-  await box(page, 'เงินเดือน (ไม่บังคับ)').fill('68900')
-  await box(page, 'เหตุผล').fill('คำสั่งจังหวัดมุกดาหารที่ 1/2570')
+  await textboxByLabel(page, 'เงินเดือน (ไม่บังคับ)').fill('68900')
+  await textboxByLabel(page, 'เหตุผล').fill('คำสั่งจังหวัดมุกดาหารที่ 1/2570')
   await save(page)
   await page.getByText('โปรดเลือกว่าเป็นการเปลี่ยนแปลงตั้งแต่วันที่ใด').first().waitFor()
 
   await pay.getByLabel('เปลี่ยนแปลงตั้งแต่วันที่ที่ระบุ').check()
-  await box(page, 'เงินเดือนมีผลตั้งแต่วันที่').fill('1 ม.ค. 2570')
+  await textboxByLabel(page, 'เงินเดือนมีผลตั้งแต่วันที่').fill('1 ม.ค. 2570')
   await save(page)
   await page.getByText('บันทึกการแก้ไขแล้ว').waitFor()
   await openTab(page, 'career')
@@ -79,24 +79,24 @@ test.serial('when two users edit one personnel file, the second sees the first o
   const second = await house().as('hr-officer')
   await correct(first, 'สุวรรณสาคง')
   await correct(second, 'สุวรรณสาคง')
-  await box(first, 'โทรศัพท์').fill('042-611-111')
-  await box(first, 'เหตุผล').fill('แจ้งหมายเลขใหม่')
+  await textboxByLabel(first, 'โทรศัพท์').fill('042-611-111')
+  await textboxByLabel(first, 'เหตุผล').fill('แจ้งหมายเลขใหม่')
   await save(first)
   await first.getByText('บันทึกการแก้ไขแล้ว').waitFor()
 
-  await box(second, 'โทรศัพท์').fill('042-622-222')
-  await box(second, 'วุฒิการศึกษา').fill('ปริญญาโท')
-  await box(second, 'เหตุผล').fill('ตรวจสอบกับสำเนาปริญญาบัตร')
+  await textboxByLabel(second, 'โทรศัพท์').fill('042-622-222')
+  await textboxByLabel(second, 'วุฒิการศึกษา').fill('ปริญญาโท')
+  await textboxByLabel(second, 'เหตุผล').fill('ตรวจสอบกับสำเนาปริญญาบัตร')
   const answer = second.waitForResponse((response) => response.request().method() === 'POST')
   await save(second)
   t.is((await answer).status(), 409)
   const differs = second.getByRole('alert').locator('tr', {hasText: 'โทรศัพท์'})
   await differs.waitFor()
   t.regex(await differs.innerText(), /042-622-222[\s\S]*042-611-111/)
-  t.is(await box(second, 'โทรศัพท์').inputValue(), '042-622-222')
-  t.is(await box(second, 'เหตุผล').inputValue(), 'ตรวจสอบกับสำเนาปริญญาบัตร')
+  t.is(await textboxByLabel(second, 'โทรศัพท์').inputValue(), '042-622-222')
+  t.is(await textboxByLabel(second, 'เหตุผล').inputValue(), 'ตรวจสอบกับสำเนาปริญญาบัตร')
 
-  await box(second, 'โทรศัพท์').fill('042-611-111')
+  await textboxByLabel(second, 'โทรศัพท์').fill('042-611-111')
   await save(second)
   await second.getByText('บันทึกการแก้ไขแล้ว').waitFor()
   const file = await second.locator('main').innerText()
@@ -106,11 +106,11 @@ test.serial('when two users edit one personnel file, the second sees the first o
 
 test.serial('a revealed national ID number is shown only once, and the reveal appears in the file’s history', async (t) => {
   const page = await house().as('hr-officer')
-  await openFile(page, 'สุวรรณสาคง')
+  await openPersonnelFile(page, 'สุวรรณสาคง')
   await page.locator('summary', {hasText: 'แสดงเลขเต็ม'}).click()
   await page.getByRole('button', {name: 'แสดงและบันทึกการเปิดดู'}).click()
   t.regex(await page.locator('#person').innerText(), /9-\d{4}-\d{5}-\d\d-\d/)
-  await openFile(page, 'สุวรรณสาคง')
+  await openPersonnelFile(page, 'สุวรรณสาคง')
   t.notRegex(await page.locator('#person').innerText(), /9-\d{4}-\d{5}-\d\d-\d/)
   await openTab(page, 'history')
   await page.locator('.timeline-list').getByText('เปิดดูเลขประจำตัวประชาชน').first().waitFor()
@@ -118,7 +118,7 @@ test.serial('a revealed national ID number is shown only once, and the reveal ap
 
 test.serial('the Excel and CSV exports contain the same officials as the filtered list', async (t) => {
   const page = await house().as('hr-officer')
-  await seek(page, 'ปาริชา')
+  await typeOfficialSearch(page, 'ปาริชา')
   for (const form of ['xlsx', 'csv']) {
     await page.locator('summary', {hasText: 'ส่งออก'}).click()
     const coming = page.waitForEvent('download')

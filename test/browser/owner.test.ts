@@ -1,17 +1,17 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {partOf} from '../support/formats/word.ts'
+import {readWordPart} from '../support/formats/word.ts'
 import {person} from '../support/people.ts'
-import {officialIn} from '../support/personnel/official-form.ts'
+import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {box, heading} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {textboxByLabel, mainHeading} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
 let cookies = {owner: '', hr: ''}
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     const {named} = await seededUnits(deps)
-    const official = await officialIn(deps, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
+    const official = await insertOfficialFromForm(deps, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
     const unitId = named('จังหวัดมุกดาหาร').id
     await person(deps, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})
     cookies = {
@@ -37,13 +37,13 @@ test.serial('an official asks for a correction with evidence and for a certifica
   await follow(own, 'รับรองข้อมูล ขอแก้ไข และดูประวัติการเปิดดูแฟ้ม')
   await follow(own, 'ขอแก้ไขข้อมูล')
   await follow(own, 'ข้อมูลส่วนบุคคล ตำแหน่ง เงินเดือน หรือสถานะ')
-  await box(own, 'นามสกุล').fill('ใจดียิ่ง')
-  await box(own, 'ข้อมูลที่ขอแก้ไข').fill('นามสกุลตามบัตรประจำตัว')
+  await textboxByLabel(own, 'นามสกุล').fill('ใจดียิ่ง')
+  await textboxByLabel(own, 'ข้อมูลที่ขอแก้ไข').fill('นามสกุลตามบัตรประจำตัว')
   await own.getByLabel('หลักฐานแนบ').setInputFiles(scan)
   await press(own, 'ส่งคำขอ')
   await own.getByText('ส่งคำขอแล้ว').waitFor()
   await follow(own, 'ขอหนังสือรับรอง')
-  await box(own, 'ใช้เพื่อ').fill('ประกอบการขอสินเชื่อ')
+  await textboxByLabel(own, 'ใช้เพื่อ').fill('ประกอบการขอสินเชื่อ')
   await press(own, 'ส่งคำขอ')
   await own.getByText('รอออกหนังสือ').waitFor()
 
@@ -52,10 +52,10 @@ test.serial('an official asks for a correction with evidence and for a certifica
   await follow(hr, 'ตอบคำขอแก้ไขประวัติ')
   t.is(await hr.getByRole('link', {name: scan.name}).count(), 1)
   await follow(hr, 'แก้ไขตามคำขอ')
-  t.is(await box(hr, 'นามสกุล').inputValue(), 'ใจดียิ่ง')
+  t.is(await textboxByLabel(hr, 'นามสกุล').inputValue(), 'ใจดียิ่ง')
   await press(hr, 'บันทึก')
   await hr.getByText('บันทึกการแก้ไข และตอบคำขอของเจ้าของแฟ้มแล้ว').waitFor()
-  await heading(hr, 'นายสมชาย ใจดียิ่ง').waitFor()
+  await mainHeading(hr, 'นายสมชาย ใจดียิ่ง').waitFor()
   await hr.goto('/')
   await follow(hr, 'ออกหนังสือรับรอง')
   await hr.getByText('25,470 บาท').waitFor()
@@ -73,5 +73,5 @@ test.serial('an official asks for a correction with evidence and for a certifica
   const file = await coming
   t.regex(file.suggestedFilename(), /^หนังสือรับรอง.*\.docx$/)
   const bytes = Buffer.concat(await Array.fromAsync(await file.createReadStream()))
-  t.regex(await partOf(bytes, 'word/document.xml'), /ใจดียิ่ง/)
+  t.regex(await readWordPart(bytes, 'word/document.xml'), /ใจดียิ่ง/)
 })

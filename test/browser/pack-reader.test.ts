@@ -1,13 +1,13 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
-import {attach, meetingWithPack} from '../support/committee/packs.ts'
-import {idOf, numberPages} from '../support/committee/page-labels.ts'
-import {enclosure} from '../support/formats/pdf.ts'
-import {samples} from '../support/services/files.ts'
-import {browserOfAll} from './browser.ts'
-import {axe, tooWide} from './checks.ts'
-import {complaintsOf} from './complaints.ts'
+import {attachItemEnclosures, meetingWithPack} from '../support/committee/packs.ts'
+import {lastPathSegment, setPackPageLabels} from '../support/committee/page-labels.ts'
+import {buildPdfUpload} from '../support/formats/pdf.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import {getSharedBrowser} from './browser.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {collectBrowserErrors} from './complaints.ts'
 
 async function goTo(page: Page, number: string) {
   await page.getByLabel('ไปที่หน้า').fill(number)
@@ -27,16 +27,16 @@ test.serial('on a phone, jumping to a page of the meeting pack keeps that page i
   const pictures = Array.from({length: 12}, (_, at) => ({
     field: 'files',
     name: `ภาพ ${at + 1}.png`,
-    bytes: samples.png,
+    bytes: sampleFileBytes.png,
   }))
-  await attach(t, secretary, last, pictures.slice(0, 6))
-  await attach(t, secretary, last, pictures.slice(6), await enclosure('แผน.pdf', 'หนึ่ง', 'สอง', 'สาม', 'สี่'))
+  await attachItemEnclosures(t, secretary, last, pictures.slice(0, 6))
+  await attachItemEnclosures(t, secretary, last, pictures.slice(6), await buildPdfUpload('แผน.pdf', 'หนึ่ง', 'สอง', 'สาม', 'สี่'))
   const papers: {id: string}[] = (await secretary.getJson(last)).json().papers
   const labels = papers.map(({id}, at) => [id, at === 13 ? '42 42ก 42ข 43' : `${29 + at}`])
-  await numberPages(deps, meeting, {[idOf(last)]: '28', ...Object.fromEntries(labels)})
+  await setPackPageLabels(deps, meeting, {[lastPathSegment(last)]: '28', ...Object.fromEntries(labels)})
   const complaints: string[] = []
   async function phoneOf({url, cookie}: Client) {
-    const context = await (await browserOfAll()).newContext({
+    const context = await (await getSharedBrowser()).newContext({
       baseURL: url,
       locale: 'th-TH',
       viewport: {width: 375, height: 800},
@@ -44,7 +44,7 @@ test.serial('on a phone, jumping to a page of the meeting pack keeps that page i
     t.teardown(() => context.close())
     const [name = '', ...value] = (cookie ?? '').split('=')
     await context.addCookies([{name, value: value.join('='), url}])
-    complaintsOf(context, complaints, {scripts: true, refusals: false})
+    collectBrowserErrors(context, complaints, {scripts: true, refusals: false})
     // Turns off scroll anchoring, which the iPhone's browser lacks.
     await context.addInitScript(
       `addEventListener('DOMContentLoaded', () => { document.body.style.overflowAnchor = 'none' })`,
@@ -59,7 +59,7 @@ test.serial('on a phone, jumping to a page of the meeting pack keeps that page i
   await atTop(phone, 'หน้า 42ก')
   const isLoaded = () => phone.getByAltText('ภาพ 6').evaluate((image) => Reflect.get(image, 'naturalWidth') > 0)
   t.false(await isLoaded())
-  t.deepEqual([...(await tooWide(phone)), ...(await axe(phone))], [])
+  t.deepEqual([...(await findHorizontalOverflow(phone)), ...(await findAxeViolations(phone))], [])
   await goTo(phone, '36')
   while (!(await isLoaded())) await phone.evaluate('new Promise(requestAnimationFrame)')
   await atTop(phone, 'หน้า 36')
@@ -72,7 +72,7 @@ test.serial('on a phone, jumping to a page of the meeting pack keeps that page i
   await secretarys.goto(`${last}/papers`)
   await secretarys
     .locator('[type=file]')
-    .setInputFiles(['ข.png', 'ก.png'].map((name) => ({name, mimeType: 'image/png', buffer: samples.png})))
+    .setInputFiles(['ข.png', 'ก.png'].map((name) => ({name, mimeType: 'image/png', buffer: sampleFileBytes.png})))
   t.deepEqual(await secretarys.locator('.chosen-files li').allInnerTexts(), ['ข.png', 'ก.png'])
   t.deepEqual(complaints, [])
 })

@@ -3,12 +3,12 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import {committeesDemo} from '#example/committee/committee.ts'
 import {seedProvince} from '#example/province.ts'
-import {secretWords} from '../support/committee/packs.ts'
-import {pagesIn, pdfOf} from '../support/formats/pdf.ts'
-import {axe, tooWide} from './checks.ts'
-import {houseFor} from './support.ts'
+import {secretItemPattern} from '../support/committee/packs.ts'
+import {extractPdfPages, buildTestPdf} from '../support/formats/pdf.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     await seedProvince(deps)
     await committeesDemo(deps)
@@ -20,7 +20,7 @@ const phone = {viewport: {width: 375, height: 800}}
 const pdf = async (name: string, ...pages: string[]) => ({
   name,
   mimeType: 'application/pdf',
-  buffer: await pdfOf(pages),
+  buffer: await buildTestPdf(pages),
 })
 
 /** Adds an agenda item with an enclosure, goes back to the meeting, and returns the item's path. */
@@ -46,7 +46,7 @@ async function packOf(page: Page): Promise<string[]> {
   await page.getByRole('link', {name: 'ดาวน์โหลดทั้งเล่ม'}).click()
   await page.getByText('จัดทำเล่มเอกสารเสร็จแล้ว').waitFor({timeout: 60_000})
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', {name: /PDF/}).click()])
-  return pagesIn(readFileSync(await download.path()))
+  return extractPdfPages(readFileSync(await download.path()))
 }
 
 /** A browser script that counts the dark pixels at the top of the first rendered PDF page. */
@@ -93,7 +93,7 @@ test.serial('a member reads the meeting pack on a phone, including a secret item
   await chair.getByText(/^บันทึกแล้ว/).waitFor()
   await chair.getByRole('link', {name: 'ปิดบันทึก'}).click()
   t.is(await chair.evaluate('scrollY'), place, 'writing a note does not lose his place')
-  t.deepEqual([...(await tooWide(chair)), ...(await axe(chair))], [])
+  t.deepEqual([...(await findHorizontalOverflow(chair)), ...(await findAxeViolations(chair))], [])
   await chair.getByRole('link', {name: 'เรื่องถัดไป 4.2 (ลับ)'}).click()
   await chair.getByRole('heading', {name: 'การลงโทษทางวินัย'}).waitFor()
   const whole = await packOf(chair)
@@ -105,7 +105,7 @@ test.serial('a member reads the meeting pack on a phone, including a secret item
   await recused.goto(first)
   await recused.getByRole('link', {name: 'เรื่องถัดไป 4.3'}).click()
   const without = await packOf(recused)
-  t.notRegex(without.join(), secretWords)
+  t.notRegex(without.join(), secretItemPattern)
   t.is(without.at(-1), whole.at(-1), 'the last page has the same number')
 
   await secretary.goto(`${meeting}/pack/paper`)

@@ -1,12 +1,12 @@
 import test from 'ava'
-import {hearing} from '../support/answers.ts'
-import {problemsOf} from './soundness.ts'
-import {houseFor} from './support.ts'
+import {setUpFindingResponses} from '../support/answers.ts'
+import {findPageProblems} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 test.serial('a table pasted into a finding is rendered as a table, even after the form is saved again', async (t) => {
-  const {auditor, add} = await hearing(t)
+  const {auditor, add} = await setUpFindingResponses(t)
   const finding = auditor.client.url + (await add())
   const page = await house().holding(auditor.cookie)
   for (const [name, typed] of Object.entries({
@@ -21,5 +21,5 @@ test.serial('a table pasted into a finding is rendered as a table, even after th
   }
   t.deepEqual(await page.locator('#parts tr > *').allTextContents(), ['', '2568', '2569', 'ค่าที่พัก', '1,200', ''])
   t.is(await page.locator('#parts li').count(), 2)
-  t.deepEqual(await problemsOf(page, 'th'), [])
+  t.deepEqual(await findPageProblems(page, 'th'), [])
 })

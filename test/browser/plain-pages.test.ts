@@ -1,19 +1,19 @@
 import test from 'ava'
 import type {Page, Response} from 'playwright-core'
 import {htmlProblems} from '../support/html.ts'
-import {axe, facesLoaded, tooWide} from './checks.ts'
-import {box, openFile} from './deeds.ts'
-import {problemsOf} from './soundness.ts'
-import {houseFor} from './support.ts'
+import {findAxeViolations, listLoadedFonts, findHorizontalOverflow} from './checks.ts'
+import {textboxByLabel, openPersonnelFile} from './deeds.ts'
+import {findPageProblems} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 /** Navigates by calling `go`, and returns the resulting page's status, HTML, layout and accessibility problems. */
 async function problemsAfter(page: Page, status: number, go: () => Promise<Response | null>, lang: 'th' | 'en') {
   const response = await go()
   if (!response) return ['no page']
   const refused = response.status() === status ? [] : [`answers ${response.status()}`]
-  return [...refused, ...(await htmlProblems(await response.text())), ...(await problemsOf(page, lang))]
+  return [...refused, ...(await htmlProblems(await response.text())), ...(await findPageProblems(page, lang))]
 }
 
 /** Clicks a form's submit button and returns the POST response. */
@@ -27,7 +27,7 @@ test.serial('the sign-in page loads the bundled Sarabun fonts', async (t) => {
   const page = await house().visitor()
   await page.goto('/')
   t.is(new URL(page.url()).pathname, '/sign-in')
-  const faces = await facesLoaded(page)
+  const faces = await listLoadedFonts(page)
   for (const face of ['Sarabun 400', 'Sarabun 600']) t.true(faces.includes(face), face)
 })
 
@@ -61,9 +61,9 @@ test.serial('forms with validation errors pass the HTML and accessibility checks
   await page.goto('/personnel/officials/new')
   const problems = await problemsAfter(page, 422, () => send(page, 'เพิ่มบุคลากร'), 'th')
   await page.setViewportSize({width: 1280, height: 800})
-  await openFile(page, 'เชื้อราชดี')
+  await openPersonnelFile(page, 'เชื้อราชดี')
   await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).click()
-  await box(page, 'วันเกิด').fill('31/4/2519')
+  await textboxByLabel(page, 'วันเกิด').fill('31/4/2519')
   problems.push(...(await problemsAfter(page, 422, () => send(page, 'บันทึกการแก้ไข'), 'th')))
   t.deepEqual(problems, [])
 })
@@ -74,10 +74,10 @@ test.serial('on a phone the menu opens as an overlay, and the filters expand ins
   t.false(await page.locator('#rail').isVisible())
   await page.getByRole('button', {name: 'เมนู', exact: true}).click()
   await page.locator('#rail').getByRole('link', {name: 'อัตรากำลัง'}).waitFor()
-  t.deepEqual(await axe(page), [])
+  t.deepEqual(await findAxeViolations(page), [])
   await page.keyboard.press('Escape')
   await page.locator('#rail').waitFor({state: 'hidden'})
   await page.locator('#filters > *').first().click()
   await page.getByRole('button', {name: 'ใช้ตัวกรอง'}).waitFor()
-  t.deepEqual([...(await axe(page)), ...(await tooWide(page))], [])
+  t.deepEqual([...(await findAxeViolations(page)), ...(await findHorizontalOverflow(page))], [])
 })

@@ -1,16 +1,16 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Deps} from '#core'
-import {actingOn} from '#example/acting.ts'
+import {runnerOnDate} from '#example/acting.ts'
 import {signedSlip} from '#example/audit/planning.ts'
-import {unitNamed} from '#modules/personnel'
-import {accountIdOf} from '#services/accounts'
+import {findUnitByName} from '#modules/personnel'
+import {findOpenAccountId} from '#services/accounts'
 import {runJobs} from '#services/jobs'
 import {confirmMandate, recordMandate} from '#services/mandates'
-import {box, heading} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {textboxByLabel, mainHeading} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 const link = (page: Page, name: string) => page.locator('main').getByRole('link', {name})
 const button = (page: Page, name: string) => page.locator('main').getByRole('button', {name})
@@ -35,10 +35,10 @@ async function confirm(page: Page, name: string): Promise<void> {
 async function score(page: Page, thing: string, value: string): Promise<void> {
   await page.goto(`/audit/universe?year=2571&q=${encodeURIComponent(thing)}`)
   await page.locator('tbody tr').first().click()
-  await heading(page, thing).waitFor()
+  await mainHeading(page, thing).waitFor()
   await link(page, 'ให้คะแนนความเสี่ยง').click()
   for (const choice of await page.locator(`input[type=radio][value="${value}"]`).all()) await choice.check()
-  await box(page, 'เหตุผล').fill('วงเงินสูงและไม่เคยตรวจ')
+  await textboxByLabel(page, 'เหตุผล').fill('วงเงินสูงและไม่เคยตรวจ')
   await button(page, 'บันทึกคะแนน').click()
   await page.getByText('บันทึกคะแนนแล้ว').waitFor()
 }
@@ -46,10 +46,10 @@ async function score(page: Page, thing: string, value: string): Promise<void> {
 /** Fills in the remaining fields of the form for a new plan item, and submits it. */
 async function addAudit(page: Page): Promise<void> {
   await choose(page, 'ประเภทการตรวจสอบ', 'ตรวจสอบการปฏิบัติตามกฎระเบียบ')
-  await box(page, 'วัตถุประสงค์').fill('ให้มั่นใจว่าจัดซื้อจัดจ้างถูกต้อง')
+  await textboxByLabel(page, 'วัตถุประสงค์').fill('ให้มั่นใจว่าจัดซื้อจัดจ้างถูกต้อง')
   await page.getByLabel('พ.ย.').check()
   await page.getByRole('group', {name: 'ผู้ตรวจสอบ'}).getByRole('checkbox').first().check()
-  await box(page, 'คนวัน').first().fill('30')
+  await textboxByLabel(page, 'คนวัน').first().fill('30')
   await button(page, 'เพิ่มรายการ').click()
   await page.getByText('เพิ่มรายการแล้ว').waitFor()
 }
@@ -68,7 +68,7 @@ async function decide(page: Page, outcome: string, text = ''): Promise<void> {
   await page.locator('tbody tr', {hasText: '2571'}).getByRole('link').first().click()
   await answer(page, outcome).check()
   if (text) {
-    await box(page, 'ข้อความของท่าน').fill(text)
+    await textboxByLabel(page, 'ข้อความของท่าน').fill(text)
     await page.getByRole('group', {name: 'ส่งกลับไปที่'}).getByRole('radio').first().check()
   }
   await button(page, 'ลงนาม').click()
@@ -100,7 +100,7 @@ test.serial(
     t.is(await named(auditor).inputValue(), road)
     await auditor.locator('select[name=budgetSource]').selectOption('province')
     await button(auditor, 'เพิ่มเรื่อง').click()
-    await heading(auditor, road).waitFor()
+    await mainHeading(auditor, road).waitFor()
     await score(auditor, road, '3')
     await score(chief, road, '3')
     await score(auditor, dam, '3')
@@ -108,16 +108,16 @@ test.serial(
     await chief.goto('/audit/risk?year=2571')
     t.is(await link(chief, 'สรุปผลการประเมิน').count(), 0, 'eleven have no score')
     await link(chief, 'ใช้คะแนนครั้งก่อนต่อ').click()
-    await box(chief, 'เหตุผล').fill('งานและผู้รับผิดชอบไม่เปลี่ยน')
+    await textboxByLabel(chief, 'เหตุผล').fill('งานและผู้รับผิดชอบไม่เปลี่ยน')
     await button(chief, 'ใช้คะแนนครั้งก่อนต่อ').click()
     await link(chief, 'สรุปผลการประเมิน').click()
-    await box(chief, 'สรุปผล').fill('สองโครงการเสี่ยงสูง')
+    await textboxByLabel(chief, 'สรุปผล').fill('สองโครงการเสี่ยงสูง')
     await button(chief, 'สรุปผลการประเมิน').click()
     await chief.getByText('สรุปผลเมื่อ 15 มกราคม พ.ศ. 2570').waitFor()
     await chief.goto('/audit/plans/new')
     await chief.getByLabel('ปีงบประมาณ').selectOption('2571')
     await button(chief, 'เริ่มร่างแผน').click()
-    await heading(chief, 'แผนการตรวจสอบประจำปีงบประมาณ 2571').waitFor()
+    await mainHeading(chief, 'แผนการตรวจสอบประจำปีงบประมาณ 2571').waitFor()
     const plan = new URL(chief.url()).pathname
 
     await auditor.goto(plan)
@@ -126,7 +126,7 @@ test.serial(
     await addAudit(auditor)
     for (let explained = 0; (await left.getByText('ยังไม่ได้ระบุเหตุผล').count()) > 0; explained++) {
       await left.locator('tr', {hasText: 'ยังไม่ได้ระบุเหตุผล'}).getByRole('link', {name: 'ระบุเหตุผล'}).first().click()
-      await box(auditor, 'เหตุผล').fill('สตง. ตรวจในปีนี้')
+      await textboxByLabel(auditor, 'เหตุผล').fill('สตง. ตรวจในปีนี้')
       await button(auditor, 'บันทึกเหตุผล').click()
       await left.getByText('สตง. ตรวจในปีนี้').nth(explained).waitFor()
     }
@@ -143,7 +143,7 @@ test.serial(
       await chief.getByRole('combobox', {name: 'เรื่องในขอบเขตงานตรวจสอบ'}).fill(subject)
       await chief.getByRole('option', {name: subject}).click()
     }
-    t.is(await box(chief, 'เรื่องที่ตรวจสอบ').inputValue(), 'การใช้และบำรุงรักษารถราชการ')
+    t.is(await textboxByLabel(chief, 'เรื่องที่ตรวจสอบ').inputValue(), 'การใช้และบำรุงรักษารถราชการ')
     t.is(await chief.getByRole('combobox', {name: 'หน่วยรับตรวจ'}).inputValue(), 'ที่ทำการปกครองจังหวัดมุกดาหาร')
     await addAudit(chief)
     await propose(chief)
@@ -159,9 +159,9 @@ test.serial(
 
 /** Records a delegation order that lets the deputy governor sign annual audit plans. */
 async function delegate(deps: Deps): Promise<void> {
-  const act = actingOn(deps, deps.clock.today())
-  const accountId = (await accountIdOf(deps.db, 'deputy-governor')) ?? ''
-  const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
+  const act = runnerOnDate(deps, deps.clock.today())
+  const accountId = (await findOpenAccountId(deps.db, 'deputy-governor')) ?? ''
+  const unitId = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
   const mandate = await act('front-office', (tx, then) =>
     recordMandate(tx, then, {
       ...{kind: 'delegated', office: 'governor', unitId, accountId, position: 'รองผู้ว่าราชการจังหวัดมุกดาหาร'},
@@ -181,7 +181,7 @@ test.serial(
     await chief.goto('/audit/plans')
     await link(chief, 'แผนการตรวจสอบประจำปีงบประมาณ 2571').click()
     await link(chief, 'แก้ไขแผนที่อนุมัติแล้ว').click()
-    await box(chief, 'รายละเอียดการแก้ไขและเหตุผล').fill('เลื่อนงานไปไตรมาสสาม')
+    await textboxByLabel(chief, 'รายละเอียดการแก้ไขและเหตุผล').fill('เลื่อนงานไปไตรมาสสาม')
     await button(chief, 'สร้างฉบับแก้ไข').click()
     await chief.getByText('สร้างร่างฉบับแก้ไขแล้ว').waitFor()
     const plan = new URL(chief.url()).pathname
@@ -192,7 +192,7 @@ test.serial(
     await office.locator('tbody tr', {hasText: '2571'}).getByRole('link').first().click()
     await link(office, 'บันทึกผลจากกระดาษ').click()
     await office.getByRole('radio', {name: 'ปฏิบัติราชการแทน'}).check()
-    await box(office, 'วันที่ลงนามบนกระดาษ').fill('15 ม.ค. 2570')
+    await textboxByLabel(office, 'วันที่ลงนามบนกระดาษ').fill('15 ม.ค. 2570')
     await answer(office, 'อนุมัติ').check()
     await button(office, 'บันทึกผล').click()
     await office.getByText('บันทึกผลการพิจารณาตามเอกสารที่ลงนามแล้ว').waitFor()

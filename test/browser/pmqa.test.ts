@@ -1,10 +1,10 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {seedProvince} from '#example/province.ts'
-import {houseFor} from './support.ts'
-import {fillIn, follow} from './typing.ts'
+import {setUpBrowserApp} from './support.ts'
+import {fillAndSubmit, followLinkTo} from './typing.ts'
 
-const house = houseFor({seed: seedProvince})
+const house = setUpBrowserApp({seed: seedProvince})
 
 async function decided(page: Page, outcome: string): Promise<void> {
   await page.goto('/decisions')
@@ -20,40 +20,40 @@ test.serial('a working group completes a PMQA self-assessment, from the profile 
   const accounts = house().deps.db.selectFrom('account').select('id')
   const {id: ownerId} = await accounts.where('accountName', '=', 'unit-head').executeTakeFirstOrThrow()
   await hr.goto('/duties/years/new')
-  await fillIn(hr, {kind: 'pmqa'})
+  await fillAndSubmit(hr, {kind: 'pmqa'})
   const year = new URL(hr.url()).pathname
-  await follow(hr, '/source')
-  await fillIn(hr, {source: 'แบบประเมินของปี'})
-  await follow(hr, '/pmqa/profile')
-  await fillIn(hr, {mission: 'บริหารงานจังหวัดแบบบูรณาการ'})
-  await follow(hr, '/pmqa/owners')
-  await fillIn(hr, {'category-1': ownerId})
+  await followLinkTo(hr, '/source')
+  await fillAndSubmit(hr, {source: 'แบบประเมินของปี'})
+  await followLinkTo(hr, '/pmqa/profile')
+  await fillAndSubmit(hr, {mission: 'บริหารงานจังหวัดแบบบูรณาการ'})
+  await followLinkTo(hr, '/pmqa/owners')
+  await fillAndSubmit(hr, {'category-1': ownerId})
 
   await owner.goto('/')
   for (const more of await owner.locator('details.card-more > summary').all()) await more.click()
   await owner.getByRole('link', {name: /1\.1.*ระบบการนำองค์การ/}).click()
-  await follow(owner, '/file')
-  await fillIn(owner, {title: 'คำสั่งคณะทำงาน'}, 'คำสั่ง.pdf')
-  await follow(owner, '/pmqa/answer')
+  await followLinkTo(owner, '/file')
+  await fillAndSubmit(owner, {title: 'คำสั่งคณะทำงาน'}, 'คำสั่ง.pdf')
+  await followLinkTo(owner, '/pmqa/answer')
   for (const at of [0, 1, 2, 4]) await owner.locator('select[name^=point-]').nth(at).selectOption({index: 1})
   const texts = {approach: 'กำหนดทิศทางร่วมกัน', deployment: 'สื่อสารทุกอำเภอ', outcome: 'บุคลากรรับรู้ร้อยละ 90'}
-  await fillIn(owner, {...texts, ties: 'mission', done: 'yes'})
+  await fillAndSubmit(owner, {...texts, ties: 'mission', done: 'yes'})
   await owner.locator('#pmqa-points').getByText('350.00').waitFor()
   await owner.getByText('ผ่าน แต่ยังไม่นับคะแนน').waitFor()
 
   await hr.reload()
-  await follow(hr, '/pmqa/gap')
-  await fillIn(hr, {action: 'ทบทวนทิศทางประจำปี', dueOn: '30/9/2570'})
+  await followLinkTo(hr, '/pmqa/gap')
+  await fillAndSubmit(hr, {action: 'ทบทวนทิศทางประจำปี', dueOn: '30/9/2570'})
   await hr.goto(year)
-  await follow(hr, '/pmqa/review')
-  await fillIn(hr, {note: 'คณะทำงานเห็นชอบ'})
+  await followLinkTo(hr, '/pmqa/review')
+  await fillAndSubmit(hr, {note: 'คณะทำงานเห็นชอบ'})
   await decided(await house().as('head-of-office'), 'agree')
   await decided(await house().as('governor'), 'approve')
   await hr.reload()
-  await follow(hr, '/pmqa/submission')
-  await fillIn(hr, {})
-  await follow(hr, '/pmqa/assessor')
-  await fillIn(hr, {'score-1': '280'})
+  await followLinkTo(hr, '/pmqa/submission')
+  await fillAndSubmit(hr, {})
+  await followLinkTo(hr, '/pmqa/assessor')
+  await fillAndSubmit(hr, {'score-1': '280'})
   await hr.getByRole('heading', {name: 'คะแนนรวม 10.00'}).waitFor()
   t.regex(await hr.locator('.way-current').innerText(), /ดำเนินการตามแผน/)
 

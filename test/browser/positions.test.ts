@@ -1,14 +1,14 @@
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
-import {type ImportField, importColumns, importFields} from '#modules/personnel/position/position-import.ts'
+import {type PositionImportField, positionImportHeadings, positionImportFields} from '#modules/personnel/position/position-import.ts'
 import {startJobs} from '#services/jobs'
 import {person as account} from '../support/people.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {workbookType} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {xlsxMimeType} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
 let cookie = ''
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     const {named} = await seededUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
@@ -16,7 +16,7 @@ const house = houseFor({
   },
 })
 
-const post: Partial<Record<ImportField, string>> = {
+const post: Partial<Record<PositionImportField, string>> = {
   kind: 'ข้าราชการ',
   number: '1',
   title: 'นักวิชาการคลัง',
@@ -32,13 +32,13 @@ test.serial('HR uploads a workbook of positions, sees the invalid row, and impor
   const rows = [post, {...post, number: '2'}, {...post, number: '3', unitId: 'สำนักงานที่ไม่มีอยู่'}]
   const buffer = await writeWorkbook({
     sheet: 'ตำแหน่ง',
-    headings: importFields.map((field) => importColumns[field]),
-    rows: rows.map((row) => importFields.map((field) => row[field] ?? null)),
+    headings: positionImportFields.map((field) => positionImportHeadings[field]),
+    rows: rows.map((row) => positionImportFields.map((field) => row[field] ?? null)),
   })
   const page = await house().holding(cookie)
   await page.goto('/personnel/positions')
   await page.getByRole('link', {name: 'นำเข้าข้อมูลตำแหน่งจากไฟล์'}).click()
-  const file = {name: 'ตำแหน่ง.xlsx', mimeType: workbookType, buffer: Buffer.from(buffer)}
+  const file = {name: 'ตำแหน่ง.xlsx', mimeType: xlsxMimeType, buffer: Buffer.from(buffer)}
   await page.getByLabel('ไฟล์รายการ').setInputFiles(file)
   await page.getByRole('button', {name: 'ตรวจไฟล์'}).click()
   await page.getByText(/ไม่พบหน่วยงาน.*สำนักงานที่ไม่มีอยู่/).waitFor()

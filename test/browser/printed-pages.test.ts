@@ -2,13 +2,13 @@ import {execFileSync} from 'node:child_process'
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {thaiDigits} from '#thai'
-import {installed} from '../support/installed.ts'
-import {isBare, longPapers, numberedPaper, numbersIn} from '../support/long-papers.ts'
-import {houseFor} from './support.ts'
+import {findInstalledProgram} from '../support/installed.ts'
+import {lacksBodyText, buildLongDocuments, documentWithNumbers, extractSortedNumbers} from '../support/long-papers.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
-const onPaper = installed('pdftotext') || process.env.CI === 'true' ? test.serial : test.serial.skip
+const onPaper = findInstalledProgram('pdftotext') || process.env.CI === 'true' ? test.serial : test.serial.skip
 
 /** Replaces the page's content with the HTML `inside`, prints it to PDF, and returns the text of each PDF page. */
 async function printed(page: Page, inside: string): Promise<string[]> {
@@ -22,11 +22,11 @@ onPaper('no printed page is blank or contains only a signature, and no number is
   const page = await house().as('chief-auditor')
   await page.goto('/audit/risk/print')
   const bare: string[] = []
-  for (const {name, inside} of longPapers([21, 47])) if ((await printed(page, inside)).some(isBare)) bare.push(name)
+  for (const {name, inside} of buildLongDocuments([21, 47])) if ((await printed(page, inside)).some(lacksBodyText)) bare.push(name)
   t.is((await printed(page, '<h2 class="paper-heading">ข้อตรวจพบ</h2><p>สั้น</p>')).length, 1, 'begins with a heading')
   t.deepEqual(bare, [])
-  const thai = thaiDigits(numberedPaper)
-  t.deepEqual(numbersIn((await printed(page, thai)).join('\n')), numbersIn(thai.replace(/<[^>]*>/g, ' ')))
+  const thai = thaiDigits(documentWithNumbers)
+  t.deepEqual(extractSortedNumbers((await printed(page, thai)).join('\n')), extractSortedNumbers(thai.replace(/<[^>]*>/g, ' ')))
 })
 
 onPaper('a secret document has its classification mark at the top and bottom of every printed page', async (t) => {

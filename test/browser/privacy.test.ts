@@ -1,17 +1,17 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {person} from '../support/people.ts'
-import {officialIn} from '../support/personnel/officials.ts'
+import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {box, goByMenu, openTab} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {textboxByLabel, clickMenuEntry, openTab} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
 let cookies = {owner: '', officer: ''}
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     const {named} = await seededUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
-    const officialId = await officialIn(deps, named('สำนักงานคลังจังหวัดมุกดาหาร').id, {})
+    const officialId = await insertTestOfficial(deps, named('สำนักงานคลังจังหวัดมุกดาหาร').id, {})
     cookies = {
       owner: (await person(deps, {officialId})).cookie,
       officer: (await person(deps, {roles: ['privacy-officer'], unitId})).cookie,
@@ -33,11 +33,11 @@ test.serial('an official requests a copy of their personal data, and downloads i
 
   const officer = await house().holding(cookies.officer)
   await officer.goto('/')
-  await goByMenu(officer, '/duties/privacy')
+  await clickMenuEntry(officer, '/duties/privacy')
   await follow(officer, 'ขอดูและรับสำเนา')
   await officer.getByRole('link', {name: 'ตอบคำขอ', exact: true}).click()
   await officer.getByRole('radio', {name: 'ดำเนินการตามคำขอ'}).check()
-  await box(officer, 'เลขที่หนังสือ').fill('มห 0017.5/1')
+  await textboxByLabel(officer, 'เลขที่หนังสือ').fill('มห 0017.5/1')
   await press(officer, 'บันทึกคำตอบและออกหนังสือ')
   await officer.getByRole('link', {name: 'หนังสือแจ้งผล'}).waitFor()
 

@@ -1,14 +1,14 @@
 import test from 'ava'
-import {matter} from '../support/committee/meetings.ts'
-import {meetingTypedLater, row} from '../support/committee/proceedings.ts'
-import {axe, tooWide} from './checks.ts'
-import {houseFor} from './support.ts'
+import {agendaItemInput} from '../support/committee/meetings.ts'
+import {meetingTypedLater, proceedingsRowInput} from '../support/committee/proceedings.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 for (const width of [1366, 375])
   test.serial(`at ${width} pixels, typed meeting proceedings survive closing the tab and appear in the minutes`, async (t) => {
-    const {secretary, meeting, minutes} = await meetingTypedLater(t, [matter(), matter({title: 'เรื่องที่สอง'})])
+    const {secretary, meeting, minutes} = await meetingTypedLater(t, [agendaItemInput(), agendaItemInput({title: 'เรื่องที่สอง'})])
     const open = async () => {
       const page = await house().holding(secretary.cookie ?? '')
       await page.setViewportSize({width, height: 800})
@@ -27,7 +27,7 @@ for (const width of [1366, 375])
     await voted.locator('summary').first().click()
     await voted.getByRole('combobox', {name: 'นายปิติ ยินดี'}).selectOption('out')
     await first.locator('[data-said]').getByText('บันทึกร่างแล้ว').waitFor()
-    t.deepEqual([await tooWide(first), await axe(first)], [[], []])
+    t.deepEqual([await findHorizontalOverflow(first), await findAxeViolations(first)], [[], []])
     await first.close()
 
     const second = await open()
@@ -41,7 +41,7 @@ for (const width of [1366, 375])
 
 test.serial('a form that is saved after confirming a warning leaves no draft in the browser', async (t) => {
   const {secretary, meeting, items, plain, record} = await meetingTypedLater(t)
-  await record({...plain, ...row(items[0], {outcome: 'resolved'})})
+  await record({...plain, ...proceedingsRowInput(items[0], {outcome: 'resolved'})})
   const page = await house().holding(secretary.cookie ?? '', {refusals: 'expected'})
   const drafts = () => page.evaluate('Object.keys(sessionStorage).filter((key) => key.startsWith("draft "))')
   const submitTwice = async (question: RegExp) => {

@@ -1,14 +1,14 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {egp2568, egpRow} from '../support/audit/procurement.ts'
-import {engagementAt} from '../support/audit/working-papers.ts'
+import {egpHeadings2568, egpRow} from '../support/audit/procurement.ts'
+import {createEngagementInState} from '../support/audit/working-papers.ts'
 import {person} from '../support/people.ts'
-import {province} from '../support/personnel/province.ts'
-import {box, heading} from './deeds.ts'
-import {desk, problemsOf} from './soundness.ts'
-import {houseFor} from './support.ts'
+import {insertExampleUnits} from '../support/personnel/province.ts'
+import {textboxByLabel, mainHeading} from './deeds.ts'
+import {desktopScreen, findPageProblems} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => {}})
+const house = setUpBrowserApp({seed: async () => {}})
 
 const contracts = [
   {name: 'ซื้อเครื่องคอมพิวเตอร์ จำนวน ๑๒ เครื่อง', seller: 'บริษัท ริมโขงไอที จำกัด', baht: 288_000},
@@ -21,9 +21,9 @@ const contracts = [
 
 test('an unedited e-GP file is imported, a split purchase becomes a finding, and the ledger can be withdrawn', async (t) => {
   const {deps, holding} = house()
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
-  const engagement = await engagementAt(deps, id('หน่วยงานตรวจสอบภายใน'), id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const engagement = await createEngagementInState(deps, id('หน่วยงานตรวจสอบภายใน'), id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   const page = await holding(cookie)
   const follow = (name: string) => page.getByRole('link', {name, exact: true}).first().click()
   const press = (name: string) => page.getByRole('button', {name, exact: true}).first().click()
@@ -35,14 +35,14 @@ test('an unedited e-GP file is imported, a split purchase becomes a finding, and
   async function sees(text: string) {
     await page.getByText(text).first().waitFor()
     await page.waitForLoadState()
-    t.deepEqual(await problemsOf(page, 'th'), [], text)
-    await page.setViewportSize(desk.viewport)
+    t.deepEqual(await findPageProblems(page, 'th'), [], text)
+    await page.setViewportSize(desktopScreen.viewport)
     await page.reload()
   }
 
   await page.goto(`/audit/engagements/${engagement}/ledgers/new`)
-  await box(page, 'ชื่อชุดข้อมูล').fill('สัญญาจาก e-GP')
-  const buffer = Buffer.from([egp2568, ...contracts.map(egpRow)].join('\r\n'))
+  await textboxByLabel(page, 'ชื่อชุดข้อมูล').fill('สัญญาจาก e-GP')
+  const buffer = Buffer.from([egpHeadings2568, ...contracts.map(egpRow)].join('\r\n'))
   await page.locator('input[type=file]').setInputFiles({name: 'egp.csv', mimeType: 'text/csv', buffer})
   await press('อัปโหลดไฟล์')
   await jobDone()
@@ -50,7 +50,7 @@ test('an unedited e-GP file is imported, a split purchase becomes a finding, and
   const ledger = page.url()
   await follow('กระทบยอดและยืนยัน')
   await page.locator('#f-controlTotal').fill('1,492,500')
-  await box(page, 'ที่มาของยอดคุม').fill('ทะเบียนคุมสัญญา')
+  await textboxByLabel(page, 'ที่มาของยอดคุม').fill('ทะเบียนคุมสัญญา')
   await press('ยืนยันชุดข้อมูล')
   await follow('ทดสอบทุกรายการ')
   await press('ทดสอบทั้งหมด')
@@ -68,7 +68,7 @@ test('an unedited e-GP file is imported, a split purchase becomes a finding, and
   await page.locator('#test-splitSubject a').first().click()
   await sees('เกินวงเงิน 28,000 บาท')
   await press('ร่างข้อตรวจพบ')
-  await heading(page, 'การแบ่งซื้อเรื่องเดียวกัน').waitFor()
+  await mainHeading(page, 'การแบ่งซื้อเรื่องเดียวกัน').waitFor()
   t.regex(await page.locator('main').innerText(), /ริมโขงไอที.*อำเภอดอนตาล.*288,000.*หอแก้วคอม.*240,000/s)
 
   await page.goto(ledger)

@@ -1,12 +1,12 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {axe, tooWide} from './checks.ts'
-import {openMenu, openTab} from './deeds.ts'
-import {phone, problemsOf} from './soundness.ts'
-import {houseFor} from './support.ts'
-import {fillIn, follow} from './typing.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {openActionsMenu, openTab} from './deeds.ts'
+import {phoneScreen, findPageProblems} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
+import {fillAndSubmit, followLinkTo} from './typing.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 const seen = (page: Page) => page.locator('.tab-panel:visible').evaluateAll((all) => all.map(({id}) => id))
 const marked = (page: Page, name: string) => page.locator(`.record-tabs [aria-current][href="#tab-${name}"]`).waitFor()
@@ -50,12 +50,12 @@ test.serial('selecting a tab marks it as current without scrolling, and the tab 
   t.is(await page.evaluate('scrollY'), 90)
   await page.goBack()
   await marked(page, 'overview')
-  await follow(page, '/objectives/new')
-  await fillIn(page, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
+  await followLinkTo(page, '/objectives/new')
+  await fillAndSubmit(page, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
   await marked(page, 'plan')
   await page.locator('.record-tabs').getByRole('link', {name: 'กระดาษทำการ'}).click()
   await page.locator('.record-tabs [aria-current][href$="/papers"]').waitFor()
-  t.deepEqual(await axe(page), [])
+  t.deepEqual(await findAxeViolations(page), [])
   await page.locator('.record-tabs').getByRole('link', {name: 'ประวัติการดำเนินการ'}).click()
   await marked(page, 'history')
 })
@@ -69,14 +69,14 @@ test.serial('every tab of a record has a panel, and passes the layout and access
     ['centre-head', `/damrongtham/matters/${await firstId('matter')}`],
     ['hr-head', `/personnel/orders/${await firstId('personnelOrder')}`],
   ] as const) {
-    const page = await house().as(account, phone)
+    const page = await house().as(account, phoneScreen)
     await page.goto(path)
     const tabs = await page
       .locator('.record-tabs [href^="#"]')
       .evaluateAll((all) => all.map((tab) => tab.getAttribute('href')))
     t.deepEqual(await page.locator('.tab-panel').evaluateAll((all) => all.map(({id}) => `#${id}`)), tabs, path)
-    await openMenu(page)
+    await openActionsMenu(page)
     t.true(((await page.locator('.page-actions .menu-panel').boundingBox())?.x ?? -1) >= 0, path)
-    t.deepEqual([...(await tooWide(page)), ...(await problemsOf(page, 'th'))], [], path)
+    t.deepEqual([...(await findHorizontalOverflow(page)), ...(await findPageProblems(page, 'th'))], [], path)
   }
 })

@@ -2,10 +2,10 @@ import test from 'ava'
 import {seedProvince} from '#example/province.ts'
 import {htmlProblems} from '../support/html.ts'
 import {m4a} from '../support/telling-files.ts'
-import {axe, tooWide} from './checks.ts'
-import {houseFor} from './support.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: seedProvince})
+const house = setUpBrowserApp({seed: seedProvince})
 const viewport = {width: 375, height: 700}
 
 test.serial('a citizen files a complaint with an audio recording from a phone, and later adds a message without JavaScript', async (t) => {
@@ -15,8 +15,8 @@ test.serial('a citizen files a complaint with an audio recording from a phone, a
 
   const page = await visitor({viewport})
   const problems = async () => [
-    ...(await axe(page)),
-    ...(await tooWide(page)),
+    ...(await findAxeViolations(page)),
+    ...(await findHorizontalOverflow(page)),
     ...(await htmlProblems(await (await page.request.get(page.url())).text())),
   ]
   await page.goto('/sign-in')

@@ -1,13 +1,13 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {actingOn} from '#example/acting.ts'
+import {runnerOnDate} from '#example/acting.ts'
 import {auditUnits} from '#modules/audit'
-import {copyFromLastYear} from '#modules/audit/planning/universe/auditable.actions.ts'
-import {manyThings} from '../support/audit/auditables.ts'
-import {axe, tooWide} from './checks.ts'
-import {houseFor} from './support.ts'
+import {copyUniverseFromLastYear} from '#modules/audit/planning/universe/auditable.actions.ts'
+import {insertManyAuditables} from '../support/audit/auditables.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 const grid = '/audit/risk/grid?year=2571'
 
 const unit = async () => (await auditUnits(house().deps.db))[0]?.id ?? ''
@@ -24,8 +24,8 @@ const typedIn = async (page: Page, at: number) => {
 test.serial('two auditors score 13 auditable areas concurrently, with one keystroke per score and no clicks', async (t) => {
   const {as, deps} = house()
   const unitId = await unit()
-  await actingOn(deps, deps.clock.today())('auditor', (tx) => copyFromLastYear(tx, unitId, 2571))
-  await manyThings(deps, unitId, 1, () => ({}))
+  await runnerOnDate(deps, deps.clock.today())('auditor', (tx) => copyUniverseFromLastYear(tx, unitId, 2571))
+  await insertManyAuditables(deps, unitId, 1, () => ({}))
   const chief = await as('chief-auditor')
   const auditor = await as('auditor')
   const score = async (page: Page, keys: string) => {
@@ -48,11 +48,11 @@ test.serial('two auditors score 13 auditable areas concurrently, with one keystr
   await chief.keyboard.press('Enter')
   await chief.getByText('บันทึกคะแนนแล้ว').waitFor()
   t.deepEqual(await chief.locator('.scoring mark').allInnerTexts(), ['≠ 3'])
-  t.deepEqual(await axe(chief), [])
+  t.deepEqual(await findAxeViolations(chief), [])
   const governor = await as('governor')
   await governor.goto(grid)
   t.is(await governor.locator('.scoring mark').count(), 2, 'who only reads sees both sides')
-  t.deepEqual(await axe(governor), [])
+  t.deepEqual(await findAxeViolations(governor), [])
 })
 
 test.serial('in the scoring grid, arrow keys and Enter move the focus, Space accepts the suggested score, and a second tab reports the conflict', async (t) => {
@@ -83,10 +83,10 @@ test.serial('in the scoring grid, arrow keys and Enter move the focus, Space acc
 
 test.serial('a scoring grid of 300 auditable areas is paginated and usable on a phone', async (t) => {
   const {as, deps} = house()
-  await manyThings(deps, await unit(), 300, () => ({fiscalYear: 2572}))
+  await insertManyAuditables(deps, await unit(), 300, () => ({fiscalYear: 2572}))
   const page = await as('auditor', {viewport: {width: 375, height: 700}, hasTouch: true, isMobile: true})
   await page.goto('/audit/risk/grid?year=2572')
-  t.deepEqual(await tooWide(page), [])
+  t.deepEqual(await findHorizontalOverflow(page), [])
   await page.locator('.scoring-score').nth(495).tap()
   for (const digit of '12๓21') await page.keyboard.insertText(digit)
   await page.getByRole('button', {name: 'บันทึกและไปหน้าถัดไป'}).tap()

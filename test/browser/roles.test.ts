@@ -1,8 +1,8 @@
 import test from 'ava'
-import {goByMenu, heading, menuOf, openFile, seek} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {clickMenuEntry, mainHeading, listMenuPaths, openPersonnelFile, typeOfficialSearch} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 test.serial('an agency HR clerk sees only the officials of their own agency', async (t) => {
   const {as, deps} = house()
@@ -11,7 +11,7 @@ test.serial('an agency HR clerk sees only the officials of their own agency', as
   await page.getByText('บุคลากร 10 คน').waitFor()
   const places = await page.locator('tbody tr td:nth-of-type(3)').allInnerTexts()
   t.true(places.length === 10 && places.every((place) => place.includes('สำนักงานคลังจังหวัดมุกดาหาร')))
-  await seek(page, 'ปาริชาติ')
+  await typeOfficialSearch(page, 'ปาริชาติ')
   await page.getByText('ไม่พบบุคลากรตามที่ค้นหา').waitFor()
 
   const other = await deps.db
@@ -24,9 +24,9 @@ test.serial('an agency HR clerk sees only the officials of their own agency', as
   const told = await textOf()
   await page.goto('/personnel/officials/01M83W4XCF8Y2NRPPTQH7TJ9BE')
   t.is(await textOf(), told, 'nothing tells it from somebody who is not')
-  await openFile(page, 'ไชยราชไพร')
+  await openPersonnelFile(page, 'ไชยราชไพร')
   t.is(await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).count(), 0, 'nobody corrects his own file')
-  await openFile(page, 'ปากดี')
+  await openPersonnelFile(page, 'ปากดี')
   await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).waitFor()
 })
 
@@ -34,7 +34,7 @@ test.serial('the administrator sees accounts and settings, and nothing of offici
   const {as, deps} = house()
   const page = await as('admin')
   await page.goto('/')
-  t.deepEqual(await menuOf(page), [
+  t.deepEqual(await listMenuPaths(page), [
     '/',
     '/personnel/units',
     '/duties/privacy',
@@ -114,27 +114,27 @@ for (const {account, inMenu, notInMenu, people, whose, sees, hidden} of walks)
   test.serial(`${account} sees only the menu entries, officials and personnel fields that the role allows`, async (t) => {
     const page = await house().as(account)
     await page.goto('/')
-    const menu = await menuOf(page)
+    const menu = await listMenuPaths(page)
     t.deepEqual(
       [...inMenu, ...notInMenu].filter((path) => menu.includes(path)),
       inMenu,
     )
-    await goByMenu(page, '/personnel/officials')
+    await clickMenuEntry(page, '/personnel/officials')
     await page.getByText(`บุคลากร ${people} คน`).waitFor()
-    await openFile(page, whose)
+    await openPersonnelFile(page, whose)
     // `textContent` includes the text of hidden tabs.
     const file = (await page.locator('main').textContent()) ?? ''
     t.regex(file, sees)
     t.notRegex(file, hidden)
     t.is(await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).count(), 0)
-    await goByMenu(page, '/compliance')
-    await heading(page, 'ตรวจตามเกณฑ์').waitFor()
+    await clickMenuEntry(page, '/compliance')
+    await mainHeading(page, 'ตรวจตามเกณฑ์').waitFor()
   })
 
 test.serial('an official can see their own personnel file and no one else’s', async (t) => {
   const page = await house().as('official')
   await page.goto('/')
-  t.deepEqual(await menuOf(page), [
+  t.deepEqual(await listMenuPaths(page), [
     '/',
     '/personnel/officials/own',
     '/duties/development',
@@ -147,8 +147,8 @@ test.serial('an official can see their own personnel file and no one else’s', 
     '/settings/holidays',
     '/trail',
   ])
-  await goByMenu(page, '/personnel/officials/own')
-  await heading(page, 'นางอัญชลี สิงห์ราชสาย').waitFor()
+  await clickMenuEntry(page, '/personnel/officials/own')
+  await mainHeading(page, 'นางอัญชลี สิงห์ราชสาย').waitFor()
   const file = await page.locator('main').innerText()
   for (const told of [money, number, birth]) t.regex(file, told)
   t.is(await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).count(), 0)

@@ -1,27 +1,27 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {person} from '../support/people.ts'
-import {leaveIn} from '../support/personnel/leave.ts'
-import {officialIn} from '../support/personnel/officials.ts'
+import {insertTestLeave} from '../support/personnel/leave.ts'
+import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {axe, tooWide} from './checks.ts'
-import {box} from './deeds.ts'
-import {phone} from './soundness.ts'
-import {houseFor} from './support.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {textboxByLabel} from './deeds.ts'
+import {phoneScreen} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
 
 const office = 'สำนักงานคลังจังหวัดมุกดาหาร'
 let cookies = {official: '', hr: '', governor: ''}
 
-const house = houseFor({
+const house = setUpBrowserApp({
   today: '2027-05-20',
   async seed(deps) {
     const {named} = await seededUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
-    const officialId = await officialIn(deps, named(office).id, {firstName: 'ขยัน', salary: 2_800_000})
-    await leaveIn(deps, officialId, ['sick', '2027-03-29', '2027-04-02'])
-    const often = await officialIn(deps, named(office).id, {firstName: 'ลาบ่อย', salary: 2_000_000})
-    await leaveIn(deps, often, ['sick', '2026-11-02', '2026-11-27'])
-    await leaveIn(deps, often, ['personal', '2027-02-01', '2027-02-04'])
+    const officialId = await insertTestOfficial(deps, named(office).id, {firstName: 'ขยัน', salary: 2_800_000})
+    await insertTestLeave(deps, officialId, ['sick', '2027-03-29', '2027-04-02'])
+    const often = await insertTestOfficial(deps, named(office).id, {firstName: 'ลาบ่อย', salary: 2_000_000})
+    await insertTestLeave(deps, often, ['sick', '2026-11-02', '2026-11-27'])
+    await insertTestLeave(deps, often, ['personal', '2027-02-01', '2027-02-04'])
     cookies = {
       official: (await person(deps, {officialId})).cookie,
       hr: (await person(deps, {roles: ['hr-head'], unitId})).cookie,
@@ -38,8 +38,8 @@ test.serial(
     const press = (name: string) => hr.getByRole('button', {name, exact: true}).click()
     await hr.goto('/personnel/salary-rounds')
     await follow('เริ่มรอบการเลื่อนเงินเดือน')
-    await box(hr, 'ใช้ตั้งแต่วันที่').fill('1/10/2560')
-    await box(hr, 'เอกสารที่ใช้ตรวจสอบ').fill('ตารางของสำนักงาน')
+    await textboxByLabel(hr, 'ใช้ตั้งแต่วันที่').fill('1/10/2560')
+    await textboxByLabel(hr, 'เอกสารที่ใช้ตรวจสอบ').fill('ตารางของสำนักงาน')
     await press('ยืนยันตาราง')
     await hr.getByRole('radio', {name: /1 เม.ย. 2570/}).check()
     await press('เริ่มรอบ')
@@ -51,27 +51,27 @@ test.serial(
     await follow(office)
     await follow('นายขยัน ใจดี')
     await follow('กรอกข้อมูลที่ขาด')
-    await box(hr, 'คะแนน').fill('92')
-    await box(hr, 'วันขาดราชการ').fill('0')
+    await textboxByLabel(hr, 'คะแนน').fill('92')
+    await textboxByLabel(hr, 'วันขาดราชการ').fill('0')
     await press('บันทึก')
 
     await hr.goto(round)
     await follow(office)
     await hr.getByRole('row', {name: /ลาบ่อย.*วันลาเกินเกณฑ์/}).waitFor()
-    await box(hr, 'ดีเด่น').pressSequentially('5.95')
+    await textboxByLabel(hr, 'ดีเด่น').pressSequentially('5.95')
     await hr.locator('#totals').getByText('เกินวงเงิน').waitFor()
-    await box(hr, 'ดีเด่น').fill('3')
+    await textboxByLabel(hr, 'ดีเด่น').fill('3')
     await hr.getByRole('row', {name: /ขยัน.*740.*28,740/}).waitFor()
-    t.is(await box(hr, 'ดีเด่น').and(hr.locator(':focus')).count(), 1)
-    t.deepEqual(await axe(hr), [])
+    t.is(await textboxByLabel(hr, 'ดีเด่น').and(hr.locator(':focus')).count(), 1)
+    t.deepEqual(await findAxeViolations(hr), [])
     await press('เสนอร้อยละสูงสุด')
-    t.is(await box(hr, 'ดีเด่น').inputValue(), '5.89')
+    t.is(await textboxByLabel(hr, 'ดีเด่น').inputValue(), '5.89')
     await press('บันทึกร้อยละ')
 
     await hr.goto(round)
     await follow('บันทึกความเห็นของคณะกรรมการกลั่นกรอง')
-    await box(hr, 'วันที่คณะกรรมการกลั่นกรองประชุม').fill('18/5/2570')
-    await box(hr, 'ความเห็นของคณะกรรมการ').fill('เห็นชอบ')
+    await textboxByLabel(hr, 'วันที่คณะกรรมการกลั่นกรองประชุม').fill('18/5/2570')
+    await textboxByLabel(hr, 'ความเห็นของคณะกรรมการ').fill('เห็นชอบ')
     await press('บันทึก')
     await follow(/^ร่างคำสั่ง$/)
     await press('ร่างคำสั่ง')
@@ -92,12 +92,12 @@ test.serial(
     await runJobs(house().deps)
 
     const own = await house().holding(cookies.official)
-    await own.setViewportSize(phone.viewport)
+    await own.setViewportSize(phoneScreen.viewport)
     await own.goto('/personnel/officials/own')
     await own.getByRole('link', {name: /^คำสั่ง/}).click()
     await own.getByRole('link', {name: /การเลื่อนเงินเดือนข้าราชการ/}).click()
     t.regex(await own.locator('main').innerText(), /24,410 × 5\.89%[\s\S]*29,440 บาท[\s\S]*วันลาที่นับ\s+3/)
-    t.deepEqual(await tooWide(own), [])
+    t.deepEqual(await findHorizontalOverflow(own), [])
     await own.getByRole('link', {name: 'หนังสือแจ้งผล'}).click()
     t.regex(await own.locator('main').innerText(), /เรียน นายขยัน ใจดี[\s\S]*1,440 บาท/)
   },

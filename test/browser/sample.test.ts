@@ -1,25 +1,25 @@
 import test from 'ava'
 import {ledgerInFieldwork} from '../support/audit/analysis.ts'
-import {payments, setup} from '../support/audit/tick-sheets.ts'
+import {samplePayments, tickSheetSetupInput} from '../support/audit/tick-sheets.ts'
 import {htmlProblems} from '../support/html.ts'
-import {browserOfAll} from './browser.ts'
-import {axe, tooWide} from './checks.ts'
-import {complaintsOf} from './complaints.ts'
-import {box, heading} from './deeds.ts'
-import {phone} from './soundness.ts'
+import {getSharedBrowser} from './browser.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {collectBrowserErrors} from './complaints.ts'
+import {textboxByLabel, mainHeading} from './deeds.ts'
+import {phoneScreen} from './soundness.ts'
 
 test('an audit sample is planned, drawn and tested on a phone, and its conclusion goes into a working paper and a finding', async (t) => {
-  const {auditor, address} = await ledgerInFieldwork(t, 'payments', payments)
+  const {auditor, address} = await ledgerInFieldwork(t, 'payments', samplePayments)
   const {url} = auditor.client
-  const context = await (await browserOfAll()).newContext({
+  const context = await (await getSharedBrowser()).newContext({
     baseURL: url,
     locale: 'th-TH',
     reducedMotion: 'reduce',
-    ...phone,
+    ...phoneScreen,
   })
   t.teardown(() => context.close())
   const problems: string[] = []
-  complaintsOf(context, problems, {scripts: true, refusals: false})
+  collectBrowserErrors(context, problems, {scripts: true, refusals: false})
   const [name = '', value = ''] = auditor.cookie.split('=')
   await context.addCookies([{name, value, url}])
   const page = await context.newPage()
@@ -33,7 +33,7 @@ test('an audit sample is planned, drawn and tested on a phone, and its conclusio
     await page.getByText(text).first().waitFor()
     await page.waitForLoadState()
     const html = await (await page.request.get(page.url())).text()
-    problems.push(...(await tooWide(page)), ...(await axe(page, 'main')), ...(await htmlProblems(html)))
+    problems.push(...(await findHorizontalOverflow(page)), ...(await findAxeViolations(page, 'main')), ...(await htmlProblems(html)))
   }
 
   await page.goto(`${address}/samples`)
@@ -42,21 +42,21 @@ test('an audit sample is planned, drawn and tested on a phone, and its conclusio
   await shows('ต้องตรวจ 59 รายการ')
   await follow('คำนวณขีดจำกัดบน')
   await page.getByRole('radio', {name: 'จำนวนเงินที่ผิดพลาด'}).check()
-  await box(page, 'จำนวนตัวอย่างที่ตรวจ').fill('145')
-  await box(page, 'สัดส่วนข้อผิดพลาด').fill('1, 1, 1')
+  await textboxByLabel(page, 'จำนวนตัวอย่างที่ตรวจ').fill('145')
+  await textboxByLabel(page, 'สัดส่วนข้อผิดพลาด').fill('1, 1, 1')
   await submit()
   await shows('ขีดจำกัดบนร้อยละ 5.27')
 
   await page.goto(`${address}/samples/new`)
   await page.getByRole('radio', {name: 'สุ่มตามมูลค่า'}).check()
-  await box(page, 'ระดับความเชื่อมั่น').fill('80')
-  await box(page, 'ข้อผิดพลาดที่ยอมรับได้').fill('10')
+  await textboxByLabel(page, 'ระดับความเชื่อมั่น').fill('80')
+  await textboxByLabel(page, 'ข้อผิดพลาดที่ยอมรับได้').fill('10')
   await submit()
   await page.getByText('แยกยอดติดลบ 1 แถว').waitFor()
   await follow('เข้ากระดาษทำการ')
   await submit()
   await follow('เริ่มตรวจตัวอย่าง')
-  await box(page, 'จุดตรวจ').fill(setup.checks)
+  await textboxByLabel(page, 'จุดตรวจ').fill(tickSheetSetupInput.checks)
   await submit()
   await follow('บันทึกผลการตรวจ')
   await shows('ตัวอย่างที่ 10')
@@ -77,7 +77,7 @@ test('an audit sample is planned, drawn and tested on a phone, and its conclusio
   await shows(projection)
   await confirm('นำข้อสรุปเข้ากระดาษทำการ')
   await confirm('ร่างข้อตรวจพบ')
-  await heading(page, 'ข้อผิดพลาดจากการสุ่มตรวจ').waitFor()
+  await mainHeading(page, 'ข้อผิดพลาดจากการสุ่มตรวจ').waitFor()
   t.regex(await page.locator('main').innerText(), /ฎ\.1\/2569.*ใบเสร็จไม่ครบ.*มีสาระสำคัญ/s)
   await page.locator('#papers a').click()
   await page.locator('#words').getByText(projection).waitFor()

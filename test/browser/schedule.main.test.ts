@@ -1,18 +1,18 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {translator} from '#core'
-import {read, send} from '../support/audit/audit-plans.ts'
-import {accepting, proposalYear, scheduleYear, toPlace, yearToSchedule} from '../support/audit/schedule.ts'
-import {desk, problemsOf} from './soundness.ts'
-import {houseFor} from './support.ts'
+import {readPageJson, postAccepted} from '../support/audit/audit-plans.ts'
+import {acceptScheduleInput, scheduleProposal2571Path, schedule2571Path, engagementToSchedule, yearToSchedule} from '../support/audit/schedule.ts'
+import {desktopScreen, findPageProblems} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 const follow = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
 const press = (page: Page, name: string) => page.getByRole('button', {name}).first().click()
 
 /** Lists the page's layout and accessibility problems, in dark mode on a phone and in light mode on a desktop. */
-const faultsOn = async (page: Page) => [...(await problemsOf(page, 'th')), ...(await problemsOf(page, 'en'))]
+const faultsOn = async (page: Page) => [...(await findPageProblems(page, 'th')), ...(await findPageProblems(page, 'en'))]
 
 /** The size of each printed page, in centimetres. */
 async function sheetsOf(page: Page) {
@@ -25,8 +25,8 @@ async function sheetsOf(page: Page) {
 test.serial('a year’s audits are scheduled from the automatic proposal, and rescheduled after an auditor’s sick leave', async (t) => {
   const {deps, chief, auditors} = await yearToSchedule(t, {items: 9, auditors: 3})
   const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
-  const page = await house().holding(chief.cookie, desk)
-  await page.goto(chief.client.url + scheduleYear)
+  const page = await house().holding(chief.cookie, desktopScreen)
+  await page.goto(chief.client.url + schedule2571Path)
   await follow(page, 'ให้ระบบเสนอตาราง')
   await page.getByText('ข้อเสนอสำหรับ 9 งาน').waitFor()
   t.deepEqual(await slots(), [])
@@ -81,11 +81,11 @@ test.serial('a year’s audits are scheduled from the automatic proposal, and re
  * 5th.
  */
 async function chartOfNovember(t: ExecutionContext) {
-  const office = await toPlace(t)
+  const office = await engagementToSchedule(t)
   const {deps, chief, place, head} = office
   await place(head, {fromDay: '1/11/2570', toDay: '5/11/2570', personDays: '5'})
   const page = await house().holding(chief.cookie, {refusals: 'expected'})
-  const month = `${chief.client.url + scheduleYear}&month=2027-11`
+  const month = `${chief.client.url + schedule2571Path}&month=2027-11`
   await page.goto(month)
   /**
    * Moves the mouse to a day of November in an auditor's row. `day` may be fractional: 5.9 is near the end of the 5th.
@@ -165,7 +165,7 @@ test.serial('Gantt bars can be moved, resized and added by keyboard, and a chang
 test.serial('a scheduling conflict is shown beside the Gantt bar, and a warning can be overridden there with a reason', async (t) => {
   const {chief, page, month, panel, head, place, drag, type, slotsAfter} = await chartOfNovember(t)
   const leave = {officialId: head, kind: 'training', fromDay: '10/11/2570', toDay: '10/11/2570'}
-  await send(t, chief, '/audit/schedule/leaves', leave)
+  await postAccepted(t, chief, '/audit/schedule/leaves', leave)
   await place(head, {fromDay: '22/11/2570', toDay: '26/11/2570', personDays: '5'})
   await drag(head, 3.5, 24.5)
   await panel.getByText('22 พ.ย. 2570').waitFor()
@@ -208,19 +208,19 @@ test.serial('moving a slot that another user has changed shows a conflict error 
 })
 
 test.serial('without scripts the button in an auditor’s row opens the form with that auditor ticked', async (t) => {
-  const {chief, other} = await toPlace(t)
+  const {chief, other} = await engagementToSchedule(t)
   const page = await house().holding(chief.cookie, {scripts: 'aborted'})
-  await page.goto(chief.client.url + scheduleYear)
+  await page.goto(chief.client.url + schedule2571Path)
   t.false(await page.locator('[data-undo]').isVisible())
   await page.locator(`[data-auditor="${other}"] .gantt-add`).click()
   t.is(await page.locator('[name=officialId]:checked').inputValue(), other)
 })
 
 test.serial('the scheduling form finds the first period in which the whole team is free', async (t) => {
-  const {chief, head, place} = await toPlace(t)
+  const {chief, head, place} = await engagementToSchedule(t)
   await place(head, {fromDay: '1/11/2570', toDay: '12/11/2570', personDays: '10'})
   const page = await house().holding(chief.cookie)
-  await page.goto(chief.client.url + scheduleYear)
+  await page.goto(chief.client.url + schedule2571Path)
   await follow(page, 'จัดลงปฏิทิน')
   await page.locator('[name=fromDay]').fill('3/11/2570')
   await press(page, 'ค้นหาช่วงแรกที่ทุกคนว่าง')
@@ -232,10 +232,10 @@ test.serial('the scheduling form finds the first period in which the whole team 
 
 test.serial('a schedule of 60 audits and 12 auditors prints on one A4 page without overlapping labels', async (t) => {
   const {chief} = await yearToSchedule(t, {items: 60, auditors: 12})
-  await send(t, chief, proposalYear, accepting(await read(chief, proposalYear)))
+  await postAccepted(t, chief, scheduleProposal2571Path, acceptScheduleInput(await readPageJson(chief, scheduleProposal2571Path)))
   const page = await house().holding(chief.cookie)
   for (const view of ['', '&by=agency']) {
-    await page.goto(chief.client.url + scheduleYear + view)
+    await page.goto(chief.client.url + schedule2571Path + view)
     const collisions = await page.evaluate(`document.fonts.ready.then(() => {
       const boxes = [...document.querySelectorAll('.gantt-label')].map((each) => each.getBoundingClientRect())
       return boxes.filter((a) => boxes.some((b) => a !== b && Math.abs(a.top - b.top) < 8 && a.left < b.right && b.left < a.right)).length

@@ -1,13 +1,13 @@
 import test from 'ava'
-import {audited} from '../support/audit/findings.ts'
-import {axe, tooWide} from './checks.ts'
-import {houseFor} from './support.ts'
+import {setUpAuditInFieldwork} from '../support/audit/findings.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 const title = 'น้ำมันเชื้อเพลิงขาดบัญชี'
 
 test.serial('a search for part of a word returns a finding only to users who may read that finding', async (t) => {
-  const {auditor, add, staff, agency} = await audited(t)
+  const {auditor, add, staff, agency} = await setUpAuditInFieldwork(t)
   const address = await add({title})
   await add({title: 'ครุภัณฑ์สูญหาย'})
   const page = await house().holding(auditor.cookie)
@@ -22,7 +22,7 @@ test.serial('a search for part of a word returns a finding only to users who may
   const suggested = page.getByRole('search').getByRole('link', {name: title})
   await suggested.waitFor()
   t.is(await dropped.response(), null)
-  t.deepEqual(await axe(page, '.topbar'), [])
+  t.deepEqual(await findAxeViolations(page, '.topbar'), [])
   await page.keyboard.press('Escape')
   t.false(await suggested.isVisible())
   await page.keyboard.press('ArrowDown')
@@ -40,6 +40,6 @@ test.serial('a search for part of a word returns a finding only to users who may
     await phone.keyboard.press('Enter')
     await phone.locator('main').getByText(answer).waitFor()
     t.is(await phone.getByText(title).count(), who === auditor ? 1 : 0)
-    t.deepEqual([...(await tooWide(phone)), ...(await axe(phone))], [])
+    t.deepEqual([...(await findHorizontalOverflow(phone)), ...(await findAxeViolations(phone))], [])
   }
 })

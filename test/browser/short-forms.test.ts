@@ -1,24 +1,24 @@
 import test from 'ava'
-import {box, openFile} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {textboxByLabel, openPersonnelFile} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 for (const width of [1366, 375])
   test.serial(`at ${width} pixels, two users edit different sections of one personnel file, and both changes are kept`, async (t) => {
     const viewport = {width, height: 768}
     const first = await house().as('hr-head', {viewport})
     const second = await house().as('hr-officer', {viewport})
-    await openFile(first, 'สุวรรณสาคง')
+    await openPersonnelFile(first, 'สุวรรณสาคง')
     await second.goto(first.url())
     await first.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).click()
     await second.getByRole('link', {name: 'แก้ไขข้อมูลส่วนบุคคล'}).click()
     const day = width === 375 ? 11 : 12
-    const [, month, year] = (await box(first, 'วันเกิด').inputValue()).split('/')
-    await box(first, 'วันเกิด').fill(`${day}/${month}/${year}`)
-    await box(second, 'โทรศัพท์').fill(`042-600-0${day}`)
+    const [, month, year] = (await textboxByLabel(first, 'วันเกิด').inputValue()).split('/')
+    await textboxByLabel(first, 'วันเกิด').fill(`${day}/${month}/${year}`)
+    await textboxByLabel(second, 'โทรศัพท์').fill(`042-600-0${day}`)
     for (const page of [first, second]) {
-      await box(page, 'เหตุผล').fill('ตามเอกสาร')
+      await textboxByLabel(page, 'เหตุผล').fill('ตามเอกสาร')
       await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
       await page.getByText('บันทึกการแก้ไขแล้ว').waitFor()
     }

@@ -1,18 +1,18 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {owner, password} from '../services/accounts/sign-on/office.ts'
-import {idOf} from '../support/personnel/personnel-file.ts'
+import {createSignOnAccount, password} from '../services/accounts/sign-on/office.ts'
+import {fakeNationalId} from '../support/personnel/personnel-file.ts'
 import {seededUnits} from '../support/personnel/units.ts'
 import {withProvider} from '../support/services/provider.ts'
-import {axe, tooWide} from './checks.ts'
-import {goByMenu} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {clickMenuEntry} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({
+const house = setUpBrowserApp({
   demo: false,
   async seed(deps) {
     const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
-    await owner(deps, unitId, 'admin', idOf(1), ['administrator'])
+    await createSignOnAccount(deps, unitId, 'admin', fakeNationalId(1), ['administrator'])
   },
 })
 
@@ -36,10 +36,10 @@ test.serial(
     // `localhost` makes the browser treat Mukda and the identity provider as different sites for cookies.
     const url = house().url.replace('127.0.0.1', 'localhost')
     const provider = await withProvider(t, house().deps, url)
-    provider.people.him = {pid: idOf(1)}
+    provider.people.him = {pid: fakeNationalId(1)}
     const isSound = async (page: Page, text: string) => {
       await page.getByText(text).first().waitFor()
-      t.deepEqual([...(await axe(page)), ...(await tooWide(page))], [])
+      t.deepEqual([...(await findAxeViolations(page)), ...(await findHorizontalOverflow(page))], [])
     }
     const arrive = async () => {
       const page = await house().visitor({baseURL: url, viewport: {width: 375, height: 800}})
@@ -59,7 +59,7 @@ test.serial(
     await atProvider(again)
     await again.getByText('เชื่อมบัญชีด้วยเลขประจำตัวประชาชน').waitFor()
     await again.goto('/')
-    await goByMenu(again, '/sign-on/provider')
+    await clickMenuEntry(again, '/sign-on/provider')
     await follow(again, 'ทดสอบการยืนยันตัวตน')
     await atProvider(again)
     await isSound(again, 'เชื่อมกับบัญชี admin อยู่แล้ว')

@@ -1,17 +1,17 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {serve} from '../support/app.ts'
-import {committeeIn, memberOf} from '../support/committee/committees.ts'
-import {seat} from '../support/committee/meetings.ts'
-import {enclosure} from '../support/formats/pdf.ts'
+import {insertTestCommittee, insertTestMember} from '../support/committee/committees.ts'
+import {seatTestMember} from '../support/committee/meetings.ts'
+import {buildPdfUpload} from '../support/formats/pdf.ts'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {axe, tooWide} from './checks.ts'
-import {heading} from './deeds.ts'
-import {phone} from './soundness.ts'
-import {houseFor} from './support.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {mainHeading} from './deeds.ts'
+import {phoneScreen} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     await seededUnits(deps)
   },
@@ -27,12 +27,12 @@ async function committee(t: Parameters<typeof serve>[0], kind: string, name: str
     .select('id')
     .where('kind', '=', 'province')
     .executeTakeFirstOrThrow()
-  const committeeId = await committeeIn(deps, unitId, {kind, name})
+  const committeeId = await insertTestCommittee(deps, unitId, {kind, name})
   const chair = await person(deps, {name: 'นายสมชาย ใจดี'})
-  await seat(deps, await serve(t, deps), {committeeId, unitId, name: 'นายสมชาย ใจดี', capacity: 'chair'}, chair)
-  for (const each of names) await memberOf(deps, committeeId, {name: `นาย${each} ยินดี`})
+  await seatTestMember(deps, await serve(t, deps), {committeeId, unitId, name: 'นายสมชาย ใจดี', capacity: 'chair'}, chair)
+  for (const each of names) await insertTestMember(deps, committeeId, {name: `นาย${each} ยินดี`})
   const {cookie} = await person(deps, {roles: ['committee-secretary'], unitId})
-  return {committeeId, page: await holding(cookie), member: await holding(chair.cookie, phone)}
+  return {committeeId, page: await holding(cookie), member: await holding(chair.cookie, phoneScreen)}
 }
 
 const follow = (page: Page, name: string | RegExp) => page.getByRole('link', {name}).first().click()
@@ -59,7 +59,7 @@ async function begin(page: Page, committeeId: string, letter: string, items: Ite
   const file = {
     name: 'เอกสาร.pdf',
     mimeType: 'application/pdf',
-    buffer: Buffer.from((await enclosure('', 'ตาราง')).bytes),
+    buffer: Buffer.from((await buildPdfUpload('', 'ตาราง')).bytes),
   }
   for (const {part, title, vote, hasFile, concerns} of items) {
     await page.goto(`${meeting}/items/new?part=${part}`)
@@ -159,16 +159,16 @@ test.serial('during a ก.ธ.จ. meeting, the projector view and a member’s 
   await screen.getByText(`เห็นชอบ${road.title}`).waitFor()
   await member.goto('/')
   await member.locator('.queue a').first().click()
-  await heading(member, road.title).waitFor()
+  await mainHeading(member, road.title).waitFor()
 
   await decide(page, road)
   await screen.getByRole('heading', {name: `4.2 ${plan.title}`}).waitFor()
   t.regex(await screen.locator('.projector-result').innerText(), /4\.1.*7.*1.*ผ่าน/s)
   t.is(await screen.locator('a, button, nav, form').count(), 0)
-  t.deepEqual(await axe(screen), [])
+  t.deepEqual(await findAxeViolations(screen), [])
   await member.locator('#now').getByRole('link', {name: plan.title}).click()
-  await heading(member, plan.title).waitFor()
-  t.deepEqual(await tooWide(member), [])
+  await mainHeading(member, plan.title).waitFor()
+  t.deepEqual(await findHorizontalOverflow(member), [])
 
   await decide(page, plan)
   await endWithMinutes(page)

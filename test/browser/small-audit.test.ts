@@ -2,18 +2,18 @@
 // follows the primary buttons.
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import type {Staff} from '../support/audit/audit-office.ts'
-import {approvedItem} from '../support/audit/engagements.ts'
-import {samples} from '../support/services/files.ts'
-import {axe, tooWide} from './checks.ts'
-import {desk, phone} from './soundness.ts'
-import {houseFor} from './support.ts'
-import {press, put} from './typing.ts'
+import {setUpApprovedPlan} from '../support/audit/engagements.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {desktopScreen, phoneScreen} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
+import {confirmAction, setFieldValue} from './typing.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
-const scan = {name: 'หลักฐาน.pdf', mimeType: 'application/pdf', buffer: Buffer.from(samples.pdf)}
+const scan = {name: 'หลักฐาน.pdf', mimeType: 'application/pdf', buffer: Buffer.from(sampleFileBytes.pdf)}
 const findings = [
   {title: 'เบิกค่าเดินทางโดยไม่มีใบสำคัญ', recommendation: 'ให้เรียกใบสำคัญให้ครบ', owner: 'หัวหน้ากลุ่มงานบัญชี'},
   {title: 'ทะเบียนพัสดุไม่เป็นปัจจุบัน', recommendation: 'ให้ลงทะเบียนพัสดุให้ครบ', owner: 'หัวหน้าเจ้าหน้าที่พัสดุ'},
@@ -41,7 +41,7 @@ async function send(page: Page, typed: Record<string, string>, file?: typeof sca
   const names = await form.locator('[name]').evaluateAll((all) => all.map((each) => each.getAttribute('name') ?? ''))
   for (const [key, value] of Object.entries(typed))
     for (const name of key.endsWith('-') ? new Set(names.filter((each) => each.startsWith(key))) : [key])
-      await put(page, form.locator(`[name="${name}"]`), value)
+      await setFieldValue(page, form.locator(`[name="${name}"]`), value)
   if (file) for (const input of await form.locator('input[type=file]').all()) await input.setInputFiles(file)
   await Promise.all([page.waitForNavigation(), form.locator('button[type=submit]').first().click()])
   const errors = await page.locator('.form-errors').allInnerTexts()
@@ -58,15 +58,15 @@ async function sound(t: ExecutionContext, page: Page): Promise<Page> {
   const kind = await page.locator('h1').innerText()
   if (seen.has(kind)) return page
   seen.add(kind)
-  await page.setViewportSize(phone.viewport)
-  t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [], kind)
-  await page.setViewportSize(desk.viewport)
+  await page.setViewportSize(phoneScreen.viewport)
+  t.deepEqual([...(await findHorizontalOverflow(page)), ...(await findAxeViolations(page))], [], kind)
+  await page.setViewportSize(desktopScreen.viewport)
   return page
 }
 
 /** Takes an audit from its plan item to the draft report. */
 async function untilTheDraft(t: ExecutionContext) {
-  const office = await approvedItem(t)
+  const office = await setUpApprovedPlan(t)
   const {deps} = office
   const posts: string[] = []
   const on = (day: string) => Object.assign(deps.clock, {today: () => day})
@@ -79,7 +79,7 @@ async function untilTheDraft(t: ExecutionContext) {
   const auditor = await pageOf(office.auditor)
   on('2027-11-01')
   await chief.goto('/audit/engagements')
-  await press(chief, '/planned/')
+  await confirmAction(chief, '/planned/')
   const path = (await sound(t, chief)).url()
   const next = async (page: Page) => sound(t, await pressMain(page, path))
 
@@ -126,7 +126,7 @@ async function assertClosed(t: ExecutionContext, {office: {deps}}: Awaited<Retur
       byWhen: '2027-12-30',
     })),
   )
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   const results = await db
     .selectFrom('ruleResult')
     .select(['ruleId', 'outcome'])

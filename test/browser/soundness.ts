@@ -1,9 +1,9 @@
 // Layout and accessibility checks on phone and desktop screens, in light and dark mode.
 import type {Page} from 'playwright-core'
-import {axe, tooWide, tooWideScript} from './checks.ts'
+import {findAxeViolations, findHorizontalOverflow, horizontalOverflowScript} from './checks.ts'
 
-export const phone = {viewport: {width: 375, height: 760}, colorScheme: 'dark'} as const
-export const desk = {viewport: {width: 1280, height: 800}, colorScheme: 'light'} as const
+export const phoneScreen = {viewport: {width: 375, height: 760}, colorScheme: 'dark'} as const
+export const desktopScreen = {viewport: {width: 1280, height: 800}, colorScheme: 'light'} as const
 
 /**
  * Builds a script that replaces the current page's body with the body of `html`, which is ten times faster than
@@ -47,11 +47,11 @@ type Layout = {html: string | undefined; on: 'phone' | 'desk'; leave: 'all' | 'c
  * Renders `html` (by default the current page) fully expanded, and on a phone returns any horizontal overflow.
  * Everything runs in one script, so that the browser lays the page out once and paints only what `leave` keeps.
  */
-export const layOut = (page: Page, {html, on, leave}: Layout): Promise<string[]> =>
+export const renderAndFindOverflow = (page: Page, {html, on, leave}: Layout): Promise<string[]> =>
   page.evaluate(`(() => {
     ${html === undefined ? '' : bring(html)}
     ${on === 'phone' ? openAll() : openAll('but menus')}
-    const problems = ${on === 'phone' ? tooWideScript : '[]'}
+    const problems = ${on === 'phone' ? horizontalOverflowScript : '[]'}
     ${{all: '', content: contentOnly, nothing: 'document.body.style.display = "none"'}[leave]}
     return problems
   })()`)
@@ -60,16 +60,16 @@ export const layOut = (page: Page, {html, on, leave}: Layout): Promise<string[]>
  * Lists the current page's overflow and accessibility problems. 'th' checks dark mode on a phone, and 'en' checks light
  * mode on a desktop.
  */
-export async function problemsOf(page: Page, lang: 'th' | 'en'): Promise<string[]> {
-  const {colorScheme} = lang === 'th' ? phone : desk
-  await page.setViewportSize(phone.viewport)
+export async function findPageProblems(page: Page, lang: 'th' | 'en'): Promise<string[]> {
+  const {colorScheme} = lang === 'th' ? phoneScreen : desktopScreen
+  await page.setViewportSize(phoneScreen.viewport)
   await page.emulateMedia({colorScheme})
   await page.locator(`html[data-bs-theme="${colorScheme}"]`).waitFor({state: 'attached'})
   await page.evaluate(openAll())
-  const problems = await tooWide(page)
+  const problems = await findHorizontalOverflow(page)
   if (lang === 'en') {
-    await page.setViewportSize(desk.viewport)
+    await page.setViewportSize(desktopScreen.viewport)
     await page.evaluate(openAll('but menus'))
   }
-  return [...problems, ...(await axe(page))]
+  return [...problems, ...(await findAxeViolations(page))]
 }

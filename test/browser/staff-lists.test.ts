@@ -1,10 +1,10 @@
 import test from 'ava'
-import {pdfOf} from '../support/formats/pdf.ts'
-import {box, goByMenu, heading, openFile, openTab, pictureSize} from './deeds.ts'
-import {problemsOf} from './soundness.ts'
-import {houseFor} from './support.ts'
+import {buildTestPdf} from '../support/formats/pdf.ts'
+import {textboxByLabel, clickMenuEntry, mainHeading, openPersonnelFile, openTab, pictureSize} from './deeds.ts'
+import {findPageProblems} from './soundness.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 
 /** A browser script that returns a JPEG of random noise, which does not compress well. */
 const largePicture = `(() => {
@@ -17,9 +17,9 @@ const largePicture = `(() => {
 
 test.serial('a large photo is scaled down in the browser before it is uploaded', async (t) => {
   const page = await house().as('hr-officer')
-  await openFile(page, 'เชื้อราชดี')
+  await openPersonnelFile(page, 'เชื้อราชดี')
   await page.getByRole('link', {name: 'เพิ่มรูปถ่าย'}).click()
-  await heading(page, 'รูปถ่าย').waitFor()
+  await mainHeading(page, 'รูปถ่าย').waitFor()
   const buffer = Buffer.from(await page.evaluate<string>(largePicture), 'base64')
   t.true(buffer.length > 1_000_000)
   await page.locator('#f-photo').setInputFiles({name: 'IMG_1.jpg', mimeType: 'image/jpeg', buffer})
@@ -30,10 +30,10 @@ test.serial('a large photo is scaled down in the browser before it is uploaded',
 
 test.serial('several documents can be attached to a personnel file at once and viewed inline', async (t) => {
   const page = await house().as('hr-officer')
-  await openFile(page, 'เชื้อราชดี')
+  await openPersonnelFile(page, 'เชื้อราชดี')
   await openTab(page, 'documents')
   await page.locator('#documents .upload > summary').click()
-  const pdf = async (name: string) => ({name: `${name}.pdf`, mimeType: 'application/pdf', buffer: await pdfOf([name])})
+  const pdf = async (name: string) => ({name: `${name}.pdf`, mimeType: 'application/pdf', buffer: await buildTestPdf([name])})
   await page.locator('#f-document').setInputFiles([await pdf('ปริญญาบัตร'), await pdf('ใบแสดงผล')])
   await page.locator('#f-kind').selectOption('degree', {force: true})
   await page.getByRole('button', {name: 'แนบเอกสาร'}).click()
@@ -42,21 +42,21 @@ test.serial('several documents can be attached to a personnel file at once and v
   t.is(await page.locator('.enclosure', {hasText: 'หลักฐานการศึกษา'}).count(), 2)
   await page.getByText('แสดงในหน้านี้', {exact: true}).first().click()
   await page.locator('canvas[data-drawn]').waitFor()
-  t.deepEqual(await problemsOf(page, 'th'), [])
+  t.deepEqual(await findPageProblems(page, 'th'), [])
   await page.getByRole('link', {name: 'เปลี่ยนชนิดเอกสาร'}).first().click()
-  await heading(page, 'เปลี่ยนชนิดเอกสาร').waitFor()
-  t.deepEqual(await problemsOf(page, 'th'), [])
+  await mainHeading(page, 'เปลี่ยนชนิดเอกสาร').waitFor()
+  t.deepEqual(await findPageProblems(page, 'th'), [])
 })
 
 test.serial('a bar of the staff statistics opens its list of officials, which can be saved under a name with an extra column', async (t) => {
   const page = await house().as('hr-officer')
   await page.goto('/')
-  await goByMenu(page, '/personnel/officials')
+  await clickMenuEntry(page, '/personnel/officials')
   await page.getByRole('link', {name: 'สถิติบุคลากร'}).click()
   await page.getByRole('link', {name: '55–59 ปี'}).click()
   await page.getByRole('link', {name: 'เลือกคอลัมน์และตัวกรอง'}).click()
   await page.getByRole('checkbox', {name: 'เงินเดือน'}).check()
-  await box(page, 'บันทึกเป็นชื่อ').fill('ใกล้เกษียณ')
+  await textboxByLabel(page, 'บันทึกเป็นชื่อ').fill('ใกล้เกษียณ')
   await page.getByRole('button', {name: 'แสดงบัญชี'}).click()
   await page.getByText('บันทึกบัญชีรายชื่อ “ใกล้เกษียณ” แล้ว').waitFor()
   t.is(await page.getByRole('columnheader', {name: 'เงินเดือน'}).count(), 1)

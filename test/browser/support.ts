@@ -6,8 +6,8 @@ import type {BrowserContext, BrowserContextOptions, Page} from 'playwright-core'
 import {createApp} from '#app/app.ts'
 import type {Deps} from '#core'
 import {exampleProvince, type Seed, seeded} from '../support/example.ts'
-import {browserOfAll} from './browser.ts'
-import {complaintsOf} from './complaints.ts'
+import {getSharedBrowser} from './browser.ts'
+import {collectBrowserErrors} from './complaints.ts'
 
 const patience = 20_000
 /**
@@ -16,7 +16,7 @@ const patience = 20_000
  */
 const navigationTimeout = 60_000
 
-export type HouseOptions = {
+export type BrowserAppOptions = {
   /** The initial data of the database. Defaults to the example province with its compliance results. */
   seed?: Seed
   /** Pass false to run as a real installation, without the demo's one-click sign-in. */
@@ -30,7 +30,7 @@ export type HouseOptions = {
  */
 type Visit = BrowserContextOptions & {scripts?: 'aborted'; refusals?: 'expected'}
 
-export type House = {
+export type BrowserApp = {
   deps: Deps
   url: string
   /** Opens a page for a signed-out visitor. */
@@ -41,7 +41,7 @@ export type House = {
   holding(cookie: string, visit?: Visit): Promise<Page>
 }
 
-type Opened = House & {
+type Opened = BrowserApp & {
   contexts: BrowserContext[]
   complaints: string[]
   unanswered: Set<IncomingMessage>
@@ -52,7 +52,7 @@ type Opened = House & {
  * Starts one application and one browser for all tests of a file, and returns a getter for them. A browser error (a
  * console error, a Content Security Policy violation, a resource that fails to load) fails the test in which it occurs.
  */
-export function houseFor(options: HouseOptions = {}): () => House {
+export function setUpBrowserApp(options: BrowserAppOptions = {}): () => BrowserApp {
   let house: Opened
   test.before(async () => {
     house = await open(options)
@@ -76,7 +76,7 @@ export function houseFor(options: HouseOptions = {}): () => House {
 const stateOf = async (page: Page) =>
   `${page.url()}\n${(await page.locator('main').innerText({timeout: 5000}).catch(String)).slice(0, 600)}`
 
-async function open({seed = exampleProvince, demo = true, ...more}: HouseOptions): Promise<Opened> {
+async function open({seed = exampleProvince, demo = true, ...more}: BrowserAppOptions): Promise<Opened> {
   const closing: (() => Promise<void>)[] = []
   const deps = await seeded({teardown: (close) => closing.push(close)}, seed, {demo, ...more})
   const server = createServer(createApp(deps).callback())
@@ -88,7 +88,7 @@ async function open({seed = exampleProvince, demo = true, ...more}: HouseOptions
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  const browser = await browserOfAll()
+  const browser = await getSharedBrowser()
   const contexts: BrowserContext[] = []
   const complaints: string[] = []
 
@@ -107,7 +107,7 @@ async function open({seed = exampleProvince, demo = true, ...more}: HouseOptions
     contexts.push(made)
     made.setDefaultTimeout(patience)
     made.setDefaultNavigationTimeout(navigationTimeout)
-    complaintsOf(made, complaints, {scripts: scripts !== 'aborted', refusals: refusals === 'expected'})
+    collectBrowserErrors(made, complaints, {scripts: scripts !== 'aborted', refusals: refusals === 'expected'})
     if (scripts === 'aborted') await made.route(/\.js(\?|$)/, (route) => route.abort())
     return made
   }

@@ -1,11 +1,11 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {seedProvince} from '#example/province.ts'
-import {axe, tooWide} from './checks.ts'
-import {openMenu} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {openActionsMenu} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: seedProvince})
+const house = setUpBrowserApp({seed: seedProvince})
 const viewport = {width: 375, height: 700}
 
 const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click()
@@ -43,7 +43,7 @@ test.serial('a villager petitions the centre online, gets a letter, reads the re
   const {villager, head} = await sent('ฝายแตก')
   await head.selectOption('[name=topic]', 'ที่ทำกิน', {force: true})
   await head.check('[name=named][value=nobody]')
-  t.deepEqual([...(await axe(head)), ...(await tooWide(head))], [])
+  t.deepEqual([...(await findAxeViolations(head)), ...(await findHorizontalOverflow(head))], [])
   await press(head, 'บันทึกการคัดกรอง')
   await go(head, 'แจ้งผู้ร้อง')
   await head.getByRole('radio', {name: 'หนังสือ'}).check()
@@ -52,7 +52,7 @@ test.serial('a villager petitions the centre online, gets a letter, reads the re
   await press(head, 'เปิดดูและพิมพ์')
   t.regex(await head.locator('header.letter').innerText(), /นางบัวลา[\s\S]*12 หมู่ 3/)
   await head.goto(head.url().replace(/\/telling\/.*/, ''))
-  await openMenu(head)
+  await openActionsMenu(head)
   await go(head, 'ยุติเรื่อง')
   await head.getByRole('radio', {name: 'แก้ไขแล้ว'}).check()
   await head.getByLabel('ผลและเหตุผล').fill('ซ่อมฝายเสร็จแล้ว')
@@ -60,7 +60,7 @@ test.serial('a villager petitions the centre online, gets a letter, reads the re
   await head.getByText('ยุติเรื่องแล้ว').waitFor()
   await villager.reload()
   t.regex(await villager.locator('main').innerText(), /แก้ไขแล้ว[\s\S]*ซ่อมฝายเสร็จแล้ว/)
-  t.deepEqual(await tooWide(villager), [])
+  t.deepEqual(await findHorizontalOverflow(villager), [])
   await villager.getByRole('radio', {name: 'ช่วยได้', exact: true}).check()
   await press(villager, 'ส่งคำตอบ')
   await villager.getByText('ขอบคุณสำหรับความคิดเห็นของท่าน').waitFor()
@@ -77,7 +77,7 @@ test.serial('after the centre hands an accusation over to HR, the centre can no 
   await press(head, 'ส่งมอบเรื่อง')
   await head.getByText('ส่งมอบเรื่องแล้ว').waitFor()
   t.notRegex(await head.content(), /ปลัด|ป่าไร่|ทั้งหมู่บ้าน/)
-  t.deepEqual([...(await axe(head)), ...(await tooWide(head))], [])
+  t.deepEqual([...(await findAxeViolations(head)), ...(await findHorizontalOverflow(head))], [])
   await villager.reload()
   t.regex(await villager.locator('main').innerText(), /ส่งให้กลุ่มงานบริหารทรัพยากรบุคคล/)
   const hr = await house().as('hr-head')

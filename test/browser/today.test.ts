@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {houseFor} from './support.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 const viewport = {width: 1366, height: 768}
 
 /** Returns the texts of the matching elements that are fully visible without scrolling. */

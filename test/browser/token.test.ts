@@ -1,11 +1,11 @@
 import test from 'ava'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {box} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {textboxByLabel} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
 let cookie = ''
-const house = houseFor({
+const house = setUpBrowserApp({
   async seed(deps) {
     const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
     cookie = (await person(deps, {roles: ['hr-head'], unitId})).cookie
@@ -17,7 +17,7 @@ test.serial('an API token created by the head of HR can read officials until it 
   await page.goto('/account')
   await page.getByRole('link', {name: 'โทเค็นสำหรับโปรแกรม'}).click()
   await page.getByRole('link', {name: 'สร้างโทเค็น'}).click()
-  await box(page, 'ชื่อโทเค็น').fill('อัตรากำลังใน Excel')
+  await textboxByLabel(page, 'ชื่อโทเค็น').fill('อัตรากำลังใน Excel')
   await page.getByRole('checkbox', {name: 'บุคลากร ตำแหน่ง และคำสั่ง'}).check()
   await page.getByRole('button', {name: 'สร้างโทเค็น'}).click()
   const headers = {authorization: `Bearer ${await page.locator('#token').inputValue()}`}

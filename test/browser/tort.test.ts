@@ -1,9 +1,9 @@
 import test from 'ava'
 import {auditOffice} from '../support/audit/audit-office.ts'
-import {goByMenu} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {clickMenuEntry} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async () => undefined})
+const house = setUpBrowserApp({seed: async () => undefined})
 
 test.serial('a finding from a State Audit Office letter is registered and followed until its tort case is closed', async (t) => {
   const {auditor} = await auditOffice(t)
@@ -41,7 +41,7 @@ test.serial('a finding from a State Audit Office letter is registered and follow
   await send({...days, ...labels, damage: '100000'}, 'บันทึกข้อตรวจพบแล้ว')
   t.is(await page.locator('#files').getByRole('link', {name: 'สตง.txt'}).count(), 1)
 
-  await goByMenu(page, '/')
+  await clickMenuEntry(page, '/')
   await page
     .locator('#queue')
     .getByRole('link', {name: /ตอบหนังสือ.*ถนนสั้นกว่าแบบ/})

@@ -4,7 +4,7 @@ import type {Locator, Page} from 'playwright-core'
 const main = (page: Page): Locator => page.locator('main')
 
 /** Clicks the link whose URL ends with `ending`, after opening the tab or collapsed section that contains the link. */
-export async function follow(page: Page, ending: string): Promise<void> {
+export async function followLinkTo(page: Page, ending: string): Promise<void> {
   const opened = page.locator('details:not([open])', {has: page.locator(`a[href$="${ending}"]`)}).first()
   const way = main(page).locator(`a[href$="${ending}"]`).first()
   const panel = page.locator('.tab-panel', {has: page.locator(`a[href$="${ending}"]`)}).first()
@@ -19,9 +19,9 @@ export async function follow(page: Page, ending: string): Promise<void> {
  * Fills in the page's form by field name, submits it, and waits for the URL to change. `file` names a dummy PDF to
  * attach, and `button` selects a submit button by its text.
  */
-export async function fillIn(page: Page, typed: Record<string, string>, file?: string, button = ''): Promise<void> {
+export async function fillAndSubmit(page: Page, typed: Record<string, string>, file?: string, button = ''): Promise<void> {
   const form = main(page).locator('form.form')
-  for (const [name, value] of Object.entries(typed)) await put(page, form.locator(`[name="${name}"]`), value)
+  for (const [name, value] of Object.entries(typed)) await setFieldValue(page, form.locator(`[name="${name}"]`), value)
   const labels = Buffer.from(`%PDF-1.4\n% ${file}\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF`)
   if (file)
     await form.locator('input[type=file]').setInputFiles({name: file, mimeType: 'application/pdf', buffer: labels})
@@ -35,7 +35,7 @@ async function byValueOrLabel(page: Page, choices: Locator, text: string): Promi
   return (await byValue.count()) > 0 ? byValue : choices.and(page.getByLabel(text))
 }
 
-export async function put(page: Page, fields: Locator, value: string): Promise<void> {
+export async function setFieldValue(page: Page, fields: Locator, value: string): Promise<void> {
   const field = fields.first()
   const kind = await field.evaluate((input) => `${input.tagName} ${input.getAttribute('type') ?? ''}`.trim())
   if (/radio|checkbox/.test(kind)) await (await byValueOrLabel(page, fields, value)).check()
@@ -53,7 +53,7 @@ export async function put(page: Page, fields: Locator, value: string): Promise<v
 }
 
 /** Clicks and confirms the action whose form URL contains `ending`. */
-export async function press(page: Page, ending: string): Promise<void> {
+export async function confirmAction(page: Page, ending: string): Promise<void> {
   const params = main(page)
     .locator('details.confirm', {has: page.locator(`form[action*="${ending}"]`)})
     .first()

@@ -1,20 +1,20 @@
 // Crawls every page that can be reached by following links from the home page.
 import type {APIRequestContext} from 'playwright-core'
 import type {Deps} from '#core'
-import {portalsOf, publicRoutesOf, routesBehind, routesOf} from '#web'
-import {meant} from '../support/html.ts'
+import {listPortals, buildPublicRouter, loadPortalRoutes, loadModuleRoutes} from '#web'
+import {unescapeTemplateHtml} from '../support/html.ts'
 
 /** A crawled page. `pattern` is the matching route, with `?` appended if the URL has a query string. */
-export type Place = {address: string; pattern: string; status: number; html: string}
+export type CrawledPage = {address: string; pattern: string; status: number; html: string}
 
 /**
  * Builds a function that returns the route pattern of a path. Pages of one route differ only in the record that they
  * show.
  */
 async function routeFinder(deps: Deps): Promise<(path: string) => string> {
-  const router = publicRoutesOf(deps)
-  router.stack.push(...(await routesOf(deps)).stack)
-  for (const portal of portalsOf(deps)) router.stack.push(...(await routesBehind(portal, deps)).stack)
+  const router = buildPublicRouter(deps)
+  router.stack.push(...(await loadModuleRoutes(deps)).stack)
+  for (const portal of listPortals(deps)) router.stack.push(...(await loadPortalRoutes(portal, deps)).stack)
   return (path) => String(router.match(path, 'GET').pathAndMethod[0]?.path ?? `nowhere: ${path}`)
 }
 
@@ -22,14 +22,14 @@ async function routeFinder(deps: Deps): Promise<(path: string) => string> {
 const linksOf = (html: string): string[] =>
   [...html.matchAll(/<a(?=\s)((?:\s+[^\s=>]+(?:="[^"]*")?)*)\s*>/g)]
     .filter(([, attributes = '']) => !/\sdownload/.test(attributes))
-    .map(([, attributes = '']) => meant(/\shref="([^"]*)"/.exec(attributes)?.[1] ?? ''))
+    .map(([, attributes = '']) => unescapeTemplateHtml(/\shref="([^"]*)"/.exec(attributes)?.[1] ?? ''))
     .filter((href) => /^\/(?!\/|assets\/)/.test(href))
 
 /**
  * Crawls breadth-first from '/' in one language. For each route it yields the first page without a query string and the
  * first page with one. Pages are fetched without rendering, which would take a hundred times longer.
  */
-export async function* walk(as: APIRequestContext, deps: Deps, lang: string): AsyncGenerator<Place> {
+export async function* crawlPages(as: APIRequestContext, deps: Deps, lang: string): AsyncGenerator<CrawledPage> {
   const routeOf = await routeFinder(deps)
   const seen = new Set<string>()
   // The queue is a set, because every page repeats the menu's links and finding a link's route is slow.

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {fileOf, person} from '../support/personnel/personnel-file.ts'
-import {axe} from './checks.ts'
-import {box, openMenu, workbookType} from './deeds.ts'
-import {houseFor} from './support.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
+import {findAxeViolations} from './checks.ts'
+import {textboxByLabel, openActionsMenu, xlsxMimeType} from './deeds.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor()
+const house = setUpBrowserApp()
 const withoutScripts = {javaScriptEnabled: false}
 
 test.serial('without JavaScript a user can sign in, search, filter and correct a personnel file', async (t) => {
@@ -25,15 +25,15 @@ test.serial('without JavaScript a user can sign in, search, filter and correct a
   t.is(await page.locator('tbody tr').count(), 5)
 
   await page.getByRole('link', {name: 'นางปาริชาติ เชื้อราชดี'}).click()
-  await openMenu(page)
+  await openActionsMenu(page)
   await page.getByRole('link', {name: 'แก้ไขทะเบียนประวัติ'}).click()
-  await box(page, 'วันเกิด').fill('31/4/2519')
+  await textboxByLabel(page, 'วันเกิด').fill('31/4/2519')
   await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
   t.is(await page.locator('#errors li').count(), 2)
-  t.is(await box(page, 'วันเกิด').inputValue(), '31/4/2519')
-  await box(page, 'วันเกิด').fill('25 มี.ค. 2519')
-  await box(page, 'โทรศัพท์').fill('042-633-333')
-  await box(page, 'เหตุผล').fill('แจ้งหมายเลขใหม่')
+  t.is(await textboxByLabel(page, 'วันเกิด').inputValue(), '31/4/2519')
+  await textboxByLabel(page, 'วันเกิด').fill('25 มี.ค. 2519')
+  await textboxByLabel(page, 'โทรศัพท์').fill('042-633-333')
+  await textboxByLabel(page, 'เหตุผล').fill('แจ้งหมายเลขใหม่')
   await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
   await page.getByText('บันทึกการแก้ไขแล้ว').waitFor()
   t.regex(await page.locator('main').innerText(), /042-633-333/)
@@ -42,9 +42,9 @@ test.serial('without JavaScript a user can sign in, search, filter and correct a
 test.serial('without JavaScript a workbook can be uploaded, previewed and imported', async (t) => {
   const {as, deps} = house()
   const page = await as('hr-officer', withoutScripts)
-  const buffer = Buffer.from(await fileOf([person(1), person(2, {salary: 'ตามวุฒิ'})]))
+  const buffer = Buffer.from(await buildPersonnelWorkbook([personnelWorkbookRow(1), personnelWorkbookRow(2, {salary: 'ตามวุฒิ'})]))
   await page.goto('/personnel/imports')
-  await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'คลังจังหวัด.xlsx', mimeType: workbookType, buffer})
+  await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'คลังจังหวัด.xlsx', mimeType: xlsxMimeType, buffer})
   await page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click()
   await page.getByRole('progressbar').waitFor()
   await runJobs(deps)
@@ -67,7 +67,7 @@ test.serial('pages have no accessibility violations when their scripts fail to l
   const problems: string[] = []
   for (const path of ['/', '/personnel/officials', `/personnel/officials/${id}/correction`, '/compliance']) {
     await page.goto(path)
-    problems.push(...(await axe(page)).map((problem) => `${path}: ${problem}`))
+    problems.push(...(await findAxeViolations(page)).map((problem) => `${path}: ${problem}`))
   }
   t.deepEqual(problems, [])
 })

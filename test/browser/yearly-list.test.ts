@@ -1,18 +1,18 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
-import {unitNamed} from '#modules/personnel'
+import {findUnitByName} from '#modules/personnel'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {samples} from '../support/services/files.ts'
-import {axe, tooWide} from './checks.ts'
-import {houseFor} from './support.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {setUpBrowserApp} from './support.ts'
 
-const house = houseFor({seed: async (deps) => void (await seededUnits(deps)), demo: false, today: '2027-10-05'})
+const house = setUpBrowserApp({seed: async (deps) => void (await seededUnits(deps)), demo: false, today: '2027-10-05'})
 
 test.serial('next year’s ITA disclosure list is imported from a workbook and published at /open', async (t) => {
   const {deps, holding, visitor} = house()
-  const unitId = (await unitNamed(deps.db, 'จังหวัดมุกดาหาร'))?.id ?? ''
+  const unitId = (await findUnitByName(deps.db, 'จังหวัดมุกดาหาร'))?.id ?? ''
   const {cookie} = await person(deps, {roles: ['hr-officer'], unitId})
   const page = await holding(cookie, {viewport: {width: 375, height: 700}})
   const main = page.locator('main')
@@ -20,7 +20,7 @@ test.serial('next year’s ITA disclosure list is imported from a workbook and p
   async function send(name: string) {
     const button = main.getByRole('button', {name, exact: true})
     await button.waitFor()
-    t.deepEqual(await tooWide(page), [])
+    t.deepEqual(await findHorizontalOverflow(page), [])
     await button.click()
     await button.waitFor({state: 'detached'})
   }
@@ -43,7 +43,7 @@ test.serial('next year’s ITA disclosure list is imported from a workbook and p
   await send('ตรวจไฟล์')
   await page.getByText('เพิ่ม O2 ข้อมูลผู้บริหาร').waitFor()
   await page.getByLabel('คู่มือหรือหนังสือ').fill('คู่มือ ITA 2571')
-  t.deepEqual(await axe(page), [])
+  t.deepEqual(await findAxeViolations(page), [])
   await send('ใช้บัญชีรายการนี้')
   await page.locator('#items').waitFor()
   t.is(await warning.count(), 0)
@@ -55,7 +55,7 @@ test.serial('next year’s ITA disclosure list is imported from a workbook and p
   await send('เผยแพร่ต่อสาธารณะ')
   await follow('O2 ข้อมูลผู้บริหาร')
   await follow('เผยแพร่เป็นไฟล์')
-  await attach('ผู้บริหาร.pdf', samples.pdf)
+  await attach('ผู้บริหาร.pdf', sampleFileBytes.pdf)
   await send('เผยแพร่ต่อสาธารณะ')
 
   const citizen = await visitor()
@@ -64,5 +64,5 @@ test.serial('next year’s ITA disclosure list is imported from a workbook and p
   await citizen.getByRole('link', {name: 'ข้อมูลผู้บริหาร'}).click()
   const download = citizen.waitForEvent('download')
   await citizen.getByRole('link', {name: 'ผู้บริหาร.pdf'}).click()
-  t.deepEqual(readFileSync(await (await download).path()), Buffer.from(samples.pdf))
+  t.deepEqual(readFileSync(await (await download).path()), Buffer.from(sampleFileBytes.pdf))
 })

@@ -1,13 +1,13 @@
 import {hash} from 'node:crypto'
 import {buffer} from 'node:stream/consumers'
 import {fromBufferPromise} from 'yauzl'
-import type {Answer} from './client.ts'
-import {decode} from './html.ts'
+import type {HttpResponse} from './client.ts'
+import {decodeHtmlEntities} from './html.ts'
 
 const comparedHeaders = ['location', 'content-type', 'content-disposition', 'cache-control', 'retry-after']
 
 /** Formats an HTTP response (status, selected headers and body) as text that can be compared line by line. */
-export async function answerText({status, headers, body}: Answer): Promise<string> {
+export async function formatResponse({status, headers, body}: HttpResponse): Promise<string> {
   const type = headers['content-type'] ?? ''
   const head = comparedHeaders.filter((name) => headers[name]).map((name) => `${name}: ${headers[name]}`)
   const isText = /^text\/|json|javascript|svg/.test(type)
@@ -38,7 +38,7 @@ async function archiveText(bytes: Buffer): Promise<string> {
 }
 
 const xmlText = (xml: string): string =>
-  decode(
+  decodeHtmlEntities(
     xml
       .replace(/<\/(w:p|row|si)>|<w:br\/>/g, '\n')
       .replace(/<\/c>|<c [^>]*\/>|<w:tab\/>/g, '\t')

@@ -1,13 +1,13 @@
 import {Agent, type IncomingHttpHeaders, request} from 'node:http'
-import type {Form} from './html.ts'
+import type {ParsedForm} from './html.ts'
 
-export type Answer = {status: number; headers: IncomingHttpHeaders; body: Buffer}
+export type HttpResponse = {status: number; headers: IncomingHttpHeaders; body: Buffer}
 
 /** The user for whom requests are sent: an example account, or a signed-out visitor without a cookie. */
-export type User = {name: string; origin: string; cookie: string}
+export type CrawlUser = {name: string; origin: string; cookie: string}
 
-export const html = 'text/html'
-export const json = 'application/json'
+export const htmlMimeType = 'text/html'
+export const jsonMimeType = 'application/json'
 
 /**
  * A keep-alive agent for `node:http`. `fetch` is avoided, because its overhead is as large as the cost of rendering the
@@ -15,7 +15,7 @@ export const json = 'application/json'
  */
 const agent = new Agent({keepAlive: true, timeout: 2000})
 
-function send(user: User, path: string, headers: Record<string, string>, body?: Buffer): Promise<Answer> {
+function send(user: CrawlUser, path: string, headers: Record<string, string>, body?: Buffer): Promise<HttpResponse> {
   const options = {agent, path, method: body ? 'POST' : 'GET', headers: {...headers, cookie: user.cookie}}
   return new Promise((resolve, reject) => {
     const sent = request(user.origin, options, (response) => {
@@ -31,9 +31,9 @@ function send(user: User, path: string, headers: Record<string, string>, body?: 
   })
 }
 
-export const get = (user: User, path: string, accept = html): Promise<Answer> => send(user, path, {accept})
+export const sendGet = (user: CrawlUser, path: string, accept = htmlMimeType): Promise<HttpResponse> => send(user, path, {accept})
 
-export async function post(user: User, form: Form, accept = html): Promise<Answer> {
+export async function sendPost(user: CrawlUser, form: ParsedForm, accept = htmlMimeType): Promise<HttpResponse> {
   const data = form.multipart ? new FormData() : new URLSearchParams()
   for (const {name, value} of form.fields) data.append(name, value)
   const encoded = new Response(data)
@@ -45,9 +45,9 @@ export async function post(user: User, form: Form, accept = html): Promise<Answe
  * Returns a copy of the user that also has the cookies set by a response. Cookies are never stored automatically, so
  * that one request cannot accidentally affect the next.
  */
-export function withCookies(user: User, {headers}: Answer): User {
+export function withCookies(user: CrawlUser, {headers}: HttpResponse): CrawlUser {
   const cookies = (headers['set-cookie'] ?? []).map((cookie) => cookie.split(';')[0])
   return {...user, cookie: [...cookies, user.cookie].filter(Boolean).join('; ')}
 }
 
-export const isPage = ({headers}: Answer): boolean => headers['content-type']?.startsWith(html) === true
+export const isHtmlResponse = ({headers}: HttpResponse): boolean => headers['content-type']?.startsWith(htmlMimeType) === true

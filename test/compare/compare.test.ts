@@ -1,17 +1,17 @@
 import {deflateRawSync} from 'node:zlib'
 import test from 'ava'
-import {differences, diffLines, report} from './diff.ts'
-import {formsIn, linksIn} from './html.ts'
-import {codeStarts, normalise} from './normalise.ts'
+import {diffRecordings, diffLines, formatDiffReport} from './diff.ts'
+import {parseHtmlForms, parseHtmlLinks} from './html.ts'
+import {collectShortCodePrefixes, normaliseResponse} from './normalise.ts'
 import type {Recording} from './recorder.ts'
-import {routeMatcher, shapeOf} from './routes.ts'
+import {routeMatcher, toUrlShape} from './routes.ts'
 
 const one = '01M4D8RKW0ABCDEFGHJKMN0001'
 const two = '01M4D8RKW0ABCDEFGHJKMN0002'
 const ofOtherRun = '01M4D8RKW0ZYXWVTSRQP987654'
 
 const answer = (body: string, type = 'text/html', status = 200) => `status: ${status}\ncontent-type: ${type}\n\n${body}`
-const bodyOf = (text: string) => normalise(text, codeStarts([one])).slice(3)
+const bodyOf = (text: string) => normaliseResponse(text, collectShortCodePrefixes([one])).slice(3)
 
 function recording(texts: Record<string, string>): Recording {
   const entry = (text: string) => ({
@@ -38,7 +38,7 @@ test('normalising leaves dates, times, amounts and national ID numbers unchanged
 })
 
 test('comparing JSON ignores the order of keys, but not the order of array items', (t) => {
-  const lines = (body: string) => normalise(answer(body, 'application/json'), new Set())
+  const lines = (body: string) => normaliseResponse(answer(body, 'application/json'), new Set())
   t.deepEqual(diffLines(lines('{"a":1,"b":[]}'), lines('{"b":[],"a":1}')), [])
   t.notDeepEqual(diffLines(lines('[1,2]'), lines('[2,1]')), [])
   t.deepEqual(diffLines(lines('{"a":[]}'), lines('{"a":null}')), ['- .a: []', '+ .a: null'])
@@ -49,8 +49,8 @@ test('a link that leads to another record is a difference', (t) => {
 })
 
 test('recordings that differ only in ids and indentation have no differences', (t) => {
-  const found = differences(recording({a: answer(`<p>\n${one}`)}), recording({a: answer(`<p>\n\n  ${ofOtherRun}`)}))
-  t.is(report(found), 'No differences.\n')
+  const found = diffRecordings(recording({a: answer(`<p>\n${one}`)}), recording({a: answer(`<p>\n\n  ${ofOtherRun}`)}))
+  t.is(formatDiffReport(found), 'No differences.\n')
 })
 
 test('changed text, a changed status and a missing page are reported under their route', (t) => {
@@ -58,7 +58,7 @@ test('changed text, a changed status and a missing page are reported under their
   const renamed = answer('<h1>Decrees')
   const before = recording({admin: page, governor: page, clerk: page, member: page})
   const after = recording({admin: renamed, governor: renamed, clerk: answer('Not found', 'text/html', 404)})
-  t.deepEqual(report(differences(before, after)).split('\n'), [
+  t.deepEqual(formatDiffReport(diffRecordings(before, after)).split('\n'), [
     'GET /orders',
     ...['  admin, and 1 more', '    - <h1>Orders', '    + <h1>Decrees'],
     ...['  clerk', '    - status: 200', '    + status: 404'],
@@ -70,12 +70,12 @@ test('changed text, a changed status and a missing page are reported under their
 test('a URL maps to a route and a shape that do not depend on its IDs', (t) => {
   const routeOf = routeMatcher(['/orders/{id}', '/orders/new'])
   t.deepEqual([`/orders/${one}?tab=1`, '/orders/new'].map(routeOf), ['/orders/{id}', '/orders/new'])
-  t.is(shapeOf(`/orders/${one}/2570/sign?to=${two}&as=word`), '/orders/{id}/{n}/sign?as&to')
+  t.is(toUrlShape(`/orders/${one}/2570/sign?to=${two}&as=word`), '/orders/{id}/{n}/sign?as&to')
 })
 
 test('links and form fields are parsed from HTML as a browser would parse them', (t) => {
-  t.deepEqual(linksIn('<a href="#top"></a><a href="/print?as&#x3D;word&amp;b">'), ['/print?as=word&b'])
-  const [form] = formsIn(
+  t.deepEqual(parseHtmlLinks('<a href="#top"></a><a href="/print?as&#x3D;word&amp;b">'), ['/print?as=word&b'])
+  const [form] = parseHtmlForms(
     `<form method="post"><input type="hidden" name="version" value="2"><input type="checkbox" name="off" value="yes">
     <select name="unit"><option value="a">A</option><option value="b" selected>B</option></select>
     <textarea name="note">\nA &amp; B</textarea><button name="do" value="save"></button><button name="do"></button></form>`,

@@ -1,12 +1,12 @@
 // Discovers and records GET URLs. Requests are sent one at a time, because reading adds events to the audit trail and
 // their order is compared.
-import {type Answer, get, isPage, json, type User} from './client.ts'
-import {type Form, formsIn, linksIn, localPath} from './html.ts'
+import {type HttpResponse, sendGet, isHtmlResponse, jsonMimeType, type CrawlUser} from './client.ts'
+import {type ParsedForm, parseHtmlForms, parseHtmlLinks, resolveLocalLink} from './html.ts'
 import type {Recorder} from './recorder.ts'
-import {patternOf, routeMatcher, shapeOf} from './routes.ts'
+import {routeToRegexSource, routeMatcher, toUrlShape} from './routes.ts'
 
-type Visit = {user: User; address: string}
-export type FoundForm = {user: User; page: string; form: Form}
+type Visit = {user: CrawlUser; address: string}
+export type FoundForm = {user: CrawlUser; page: string; form: ParsedForm}
 
 /**
  * The maximum number of URLs of one shape to open. Every account opens one URL per route. Records in other statuses
@@ -61,7 +61,7 @@ export class Crawler {
   }
 
   /** Follows links and GET forms, breadth first. */
-  async crawl(user: User, start: string[]): Promise<void> {
+  async crawl(user: CrawlUser, start: string[]): Promise<void> {
     const queue = new Set(start)
     for (const address of queue) {
       if (!this.#isWanted(user, address)) continue
@@ -79,7 +79,7 @@ export class Crawler {
   /**
    * Tries the OpenAPI routes that no link reached, taking their path parameters from parent pages that were visited.
    */
-  async guess(users: User[]): Promise<void> {
+  async guess(users: CrawlUser[]): Promise<void> {
     for (const route of this.#routes) {
       for (const {user, address} of this.#shown.has(route) ? [] : this.#candidates(route, users)) {
         await this.crawl(user, this.#explore(user, address, await this.#open(user, address)))
@@ -89,7 +89,7 @@ export class Crawler {
   }
 
   /** Requests one URL of every route for every user, so that denied requests are compared too. */
-  async askEverybody(users: User[]): Promise<void> {
+  async askEverybody(users: CrawlUser[]): Promise<void> {
     for (const route of new Set([...this.#routes, ...this.#tried.keys()])) {
       if (route.startsWith('/assets/')) continue
       const address = this.#shown.get(route) ?? this.#tried.get(route) ?? route.replace(/\{\w+\}/g, missingId)
@@ -99,10 +99,10 @@ export class Crawler {
     }
   }
 
-  #candidates(route: string, users: User[]): Visit[] {
+  #candidates(route: string, users: CrawlUser[]): Visit[] {
     const end = route.lastIndexOf('}') + 1
     if (end === 0) return users.map((user) => ({user, address: route}))
-    const above = new RegExp(`^${patternOf(route.slice(0, end))}(?=[/?]|$)`)
+    const above = new RegExp(`^${routeToRegexSource(route.slice(0, end))}(?=[/?]|$)`)
     const found = new Map<string, Visit>()
     // Prefers a user who opened a subpage of the record, who probably has more permissions than a user who only saw the
     // record.
@@ -124,7 +124,7 @@ export class Crawler {
     for (const key of keys) this.#counts.set(key, this.#count(key) + 1)
   }
 
-  #isWanted(user: User, address: string): boolean {
+  #isWanted(user: CrawlUser, address: string): boolean {
     if (/[?&]lang=/.test(address) || this.#count(`${user.name} at ${address}`) > 0) return false
     if (!this.#recorder) return this.#mayLeadToForm(user, address)
     const isNew = this.#count(`address ${address}`) === 0
@@ -132,18 +132,18 @@ export class Crawler {
     const route = this.#routeOf(address)
     if (this.#count(`${user.name} in ${route}`) === 0) return true
     if (!isNew || this.#count(`addresses of ${route}`) >= perRoute) return false
-    return this.#count(`addresses like ${shapeOf(address)}`) < (address.includes('?') ? perQueryShape : perShape)
+    return this.#count(`addresses like ${toUrlShape(address)}`) < (address.includes('?') ? perQueryShape : perShape)
   }
 
   /**
    * Whether a URL is worth opening in search of forms. A route's pages are opened as long as they reveal new routes,
    * which finds records in rare statuses.
    */
-  #mayLeadToForm(user: User, address: string): boolean {
+  #mayLeadToForm(user: CrawlUser, address: string): boolean {
     if (download.test(address)) return false
     const route = this.#routeOf(address)
     const hasRoom = this.#count(`addresses of ${route}`) < (address.includes('?') ? perShape : perRoute)
-    if (hasRoom && this.#count(`addresses like ${shapeOf(address)}`) === 0) return true
+    if (hasRoom && this.#count(`addresses like ${toUrlShape(address)}`) === 0) return true
     const isNew = this.#count(`address ${address}`) === 0
     if (isNew && !this.#shown.has(route)) return true
     // Other years, statuses and pages of a list lead to other records.
@@ -157,26 +157,26 @@ export class Crawler {
     return opened <= further
   }
 
-  async #open(user: User, address: string): Promise<Answer> {
+  async #open(user: CrawlUser, address: string): Promise<HttpResponse> {
     const route = this.#routeOf(address)
     const request = {user, route: `GET ${route}`, address}
-    const answer = await get(user, address)
+    const answer = await sendGet(user, address)
     await this.#recorder?.add({...request, variant: 'HTML'}, answer)
 
     // To save time, the English page and the JSON of an error are recorded only for the first user who gets this status
     // on this route.
     const outcome = `${route} answers ${answer.status}`
     const isFirst = this.#count(outcome) === 0
-    if (isPage(answer) && (answer.status === 200 || isFirst))
-      await this.#recorder?.add({...request, variant: 'JSON'}, await get(user, address, json))
+    if (isHtmlResponse(answer) && (answer.status === 200 || isFirst))
+      await this.#recorder?.add({...request, variant: 'JSON'}, await sendGet(user, address, jsonMimeType))
     if (isFirst && answer.status === 200 && !address.startsWith('/assets/')) {
       const english = `${address}${address.includes('?') ? '&' : '?'}lang=en`
-      await this.#recorder?.add({...request, variant: 'English'}, await get(user, english))
+      await this.#recorder?.add({...request, variant: 'English'}, await sendGet(user, english))
     }
 
     const counted = [outcome, `address ${address}`, `${user.name} at ${address}`, `${user.name} in ${route}`]
     if (this.#count(`address ${address}`) === 0)
-      counted.push(`addresses of ${route}`, `addresses like ${shapeOf(address)}`)
+      counted.push(`addresses of ${route}`, `addresses like ${toUrlShape(address)}`)
     this.#add(counted)
     this.#tried.getOrInsert(route, address)
     if (isServed(answer.status, answer.headers.location)) {
@@ -187,18 +187,18 @@ export class Crawler {
   }
 
   /** Collects the POST forms of a response, and returns the URLs that the response links or redirects to. */
-  #explore(user: User, page: string, answer: Answer): string[] {
-    const html = answer.status === 200 && isPage(answer) ? answer.body.toString() : ''
-    const links = [...new Set(linksIn(html))]
+  #explore(user: CrawlUser, page: string, answer: HttpResponse): string[] {
+    const html = answer.status === 200 && isHtmlResponse(answer) ? answer.body.toString() : ''
+    const links = [...new Set(parseHtmlLinks(html))]
     if (answer.headers.location && isServed(answer.status, answer.headers.location)) links.push(answer.headers.location)
-    for (const form of formsIn(html, page)) {
+    for (const form of parseHtmlForms(html, page)) {
       if (form.method === 'GET') links.push(queryAddress(form))
       if (form.method !== 'POST') continue
-      const hidden = new Set(form.fields.flatMap(({name, fixed}) => (fixed ? shapeOf(name) : [])))
-      this.forms.getOrInsert(shapeOf(form.action), {user, page, form})
-      this.formVariants.getOrInsert([shapeOf(form.action).split('?')[0], ...hidden].join(), {user, page, form})
+      const hidden = new Set(form.fields.flatMap(({name, fixed}) => (fixed ? toUrlShape(name) : [])))
+      this.forms.getOrInsert(toUrlShape(form.action), {user, page, form})
+      this.formVariants.getOrInsert([toUrlShape(form.action).split('?')[0], ...hidden].join(), {user, page, form})
     }
-    return links.flatMap((link) => localPath(link, page) ?? [])
+    return links.flatMap((link) => resolveLocalLink(link, page) ?? [])
   }
 
   unreached(): string[] {
@@ -208,7 +208,7 @@ export class Crawler {
 
 const isServed = (status: number, location = ''): boolean => status < 400 && !/^\/sign-in(\?|$)/.test(location)
 
-function queryAddress({action, fields}: Form): string {
+function queryAddress({action, fields}: ParsedForm): string {
   const query = new URLSearchParams()
   for (const {name, value} of fields) query.append(name, name === 'q' ? value || searchText : value)
   return `${action.split('?')[0]}?${query}`

@@ -10,10 +10,10 @@ import {setTimeout as pause} from 'node:timers/promises'
 /** The instant at which the demo's clock is frozen: the morning of the example date. */
 const now = '2027-01-15T03:00:00.000Z'
 
-export type Demo = {origin: string; dataDir: string; stop(): Promise<void>}
+export type RunningDemo = {origin: string; dataDir: string; stop(): Promise<void>}
 
 /** Starts the demo of a source tree as its `demo` script does. */
-export async function startDemo(tree: string): Promise<Demo> {
+export async function startDemo(tree: string): Promise<RunningDemo> {
   const script: string = JSON.parse(readFileSync(join(tree, 'package.json'), 'utf8')).scripts.demo
   const args = script
     .split(' ')
@@ -56,7 +56,7 @@ const dueWork = `
 /**
  * Waits until no background job or email is due. Reads the database directly, because no page shows the secret jobs.
  */
-export async function awaitIdle({dataDir}: Demo): Promise<void> {
+export async function waitUntilDemoIdle({dataDir}: RunningDemo): Promise<void> {
   using db = new DatabaseSync(join(dataDir, 'demo', 'mukda.db'), {readOnly: true, timeout: 10_000})
   const due = db.prepare(dueWork)
   const deadline = performance.now() + 300_000

@@ -1,12 +1,12 @@
 import {inflateRawSync} from 'node:zlib'
-import {codeStarts, normalise, sameApartFromIds} from './normalise.ts'
-import type {Entry, Recording} from './recorder.ts'
+import {collectShortCodePrefixes, normaliseResponse, isEqualIgnoringIds} from './normalise.ts'
+import type {RecordedResponse, Recording} from './recorder.ts'
 
 /** A group of responses of one route that all have the same diff. */
-export type Difference = {route: string; keys: string[]; lines: string[]}
+export type RouteDifference = {route: string; keys: string[]; lines: string[]}
 
-const mostLines = 4
-const mostKinds = 3
+const maxLines = 4
+const maxKinds = 3
 const width = 160
 
 /**
@@ -37,8 +37,8 @@ function without(lines: string[], others: string[]): string[] {
 
 function shortDiff(removed: string[], added: string[]): string[] {
   const side = (sign: string, lines: string[], others: string[]) => [
-    ...lines.slice(0, mostLines).map((line, at) => `${sign} ${excerpt(line, others[at] ?? '')}`),
-    ...(lines.length > mostLines ? [`${sign} … ${lines.length - mostLines} more lines`] : []),
+    ...lines.slice(0, maxLines).map((line, at) => `${sign} ${excerpt(line, others[at] ?? '')}`),
+    ...(lines.length > maxLines ? [`${sign} … ${lines.length - maxLines} more lines`] : []),
   ]
   return [...side('-', removed, added), ...side('+', added, removed)]
 }
@@ -52,19 +52,19 @@ function excerpt(line: string, other: string): string {
   return `${from > 0 ? '…' : ''}${line.slice(from, from + width)}${from + width < line.length ? '…' : ''}`
 }
 
-const startsOf = ({entries}: Recording) => codeStarts(entries.values().map(({address}) => address))
+const startsOf = ({entries}: Recording) => collectShortCodePrefixes(entries.values().map(({address}) => address))
 
-export function differences(before: Recording, after: Recording): Difference[] {
+export function diffRecordings(before: Recording, after: Recording): RouteDifference[] {
   const startsBefore = startsOf(before)
   const startsAfter = startsOf(after)
-  function diffEntries(old: Entry, now: Entry): string[] {
+  function diffEntries(old: RecordedResponse, now: RecordedResponse): string[] {
     const oldText = inflateRawSync(old.packed)
     const newText = inflateRawSync(now.packed)
-    if (sameApartFromIds(oldText, newText)) return []
-    return diffLines(normalise(oldText.toString(), startsBefore), normalise(newText.toString(), startsAfter))
+    if (isEqualIgnoringIds(oldText, newText)) return []
+    return diffLines(normaliseResponse(oldText.toString(), startsBefore), normaliseResponse(newText.toString(), startsAfter))
   }
 
-  const found = new Map<string, Difference>()
+  const found = new Map<string, RouteDifference>()
   const add = (route: string, key: string, lines: string[]) => {
     if (lines.length > 0) found.getOrInsert([route, ...lines].join('\n'), {route, keys: [], lines}).keys.push(key)
   }
@@ -79,17 +79,17 @@ export function differences(before: Recording, after: Recording): Difference[] {
 }
 
 /** Formats the differences grouped by route, with at most `maxPerRoute` distinct diffs for each route. */
-export function report(found: Difference[], most = mostKinds): string {
+export function formatDiffReport(found: RouteDifference[], maxPerRoute = maxKinds): string {
   const routes = [...Map.groupBy(found, ({route}) => route)].sort(([a], [b]) => (a < b ? -1 : 1))
   const lines = routes.flatMap(([route, kinds]) => [
     route,
     ...kinds
-      .slice(0, most)
+      .slice(0, maxPerRoute)
       .flatMap(({keys, lines}) => [
         `  ${keys[0]}${keys.length > 1 ? `, and ${keys.length - 1} more` : ''}`,
         ...lines.map((line) => `    ${line}`),
       ]),
-    ...(kinds.length > most ? [`  … and ${kinds.length - most} other differences`] : []),
+    ...(kinds.length > maxPerRoute ? [`  … and ${kinds.length - maxPerRoute} other differences`] : []),
     '',
   ])
   const answers = found.reduce((sum, {keys}) => sum + keys.length, 0)

@@ -1,9 +1,9 @@
 // Submits every form that the crawler found: first empty, then with its prefilled values.
-import {get, json, post, withCookies} from './client.ts'
+import {sendGet, jsonMimeType, sendPost, withCookies} from './client.ts'
 import type {FoundForm} from './crawler.ts'
-import {awaitIdle, type Demo} from './demo.ts'
-import {type Form, formsIn, localPath} from './html.ts'
-import type {Recorder, Request} from './recorder.ts'
+import {waitUntilDemoIdle, type RunningDemo} from './demo.ts'
+import {type ParsedForm, parseHtmlForms, resolveLocalLink} from './html.ts'
+import type {Recorder, RecordedRequest} from './recorder.ts'
 import {routeMatcher} from './routes.ts'
 
 /** Matches the forms that are skipped, because they would sign a user out or revoke a user's roles. */
@@ -17,21 +17,21 @@ function turnOf({form}: FoundForm): number {
 }
 
 /** Submits the forms, records the responses, and returns the routes that were posted to. */
-export async function sendForms(recorder: Recorder, forms: FoundForm[], routes: string[], demo: Demo) {
+export async function submitFoundForms(recorder: Recorder, forms: FoundForm[], routes: string[], demo: RunningDemo) {
   const routeOf = routeMatcher(routes)
   const sent = new Set<string>()
 
   /**
    * Submits one form and records the response and the page that it redirects to. Returns whether the form was accepted.
    */
-  async function send(request: Request, form: Form): Promise<boolean> {
-    const answer = await post(request.user, form)
+  async function send(request: RecordedRequest, form: ParsedForm): Promise<boolean> {
+    const answer = await sendPost(request.user, form)
     await recorder.add(request, answer)
     if (answer.status >= 400) return false
-    await awaitIdle(demo)
-    const next = answer.headers.location && localPath(answer.headers.location, form.action)
+    await waitUntilDemoIdle(demo)
+    const next = answer.headers.location && resolveLocalLink(answer.headers.location, form.action)
     if (!next) return true
-    const page = await get(withCookies(request.user, answer), next)
+    const page = await sendGet(withCookies(request.user, answer), next)
     await recorder.add({...request, variant: `${request.variant}, next page`}, page)
     return true
   }
@@ -49,7 +49,7 @@ export async function sendForms(recorder: Recorder, forms: FoundForm[], routes: 
       // Combines the form's original values with its current hidden fields, which include the new version.
       const fresh = (await reload(found)).fields.filter(({fixed}) => fixed)
       form = {...form, fields: [...fresh, ...form.fields.filter(({fixed}) => !fixed)]}
-    } else await recorder.add({...request, variant: 'empty, JSON'}, await post(found.user, empty, json))
+    } else await recorder.add({...request, variant: 'empty, JSON'}, await sendPost(found.user, empty, jsonMimeType))
     await send({...request, variant: 'as it stands'}, form)
   }
   return sent
@@ -58,7 +58,7 @@ export async function sendForms(recorder: Recorder, forms: FoundForm[], routes: 
 /**
  * Fetches the form from its page again. Falls back to the form as first found, if an earlier submission has removed it.
  */
-async function reload({user, page, form}: FoundForm): Promise<Form> {
-  const forms = formsIn((await get(user, page)).body.toString(), page)
+async function reload({user, page, form}: FoundForm): Promise<ParsedForm> {
+  const forms = parseHtmlForms((await sendGet(user, page)).body.toString(), page)
   return forms.find(({method, action}) => method === 'POST' && action === form.action) ?? form
 }

@@ -2,35 +2,35 @@
 // attribute.
 
 /** A value that a form submits. `fixed` is true for a hidden field or a button, which the user cannot clear. */
-export type Field = {name: string; value: string; fixed: boolean}
+export type ParsedField = {name: string; value: string; fixed: boolean}
 /** An input, select or button that the user can operate, with the values that it offers. */
-export type Control = {name: string; choices: string[]}
-export type Form = {method: string; action: string; multipart: boolean; fields: Field[]; controls: Control[]}
+export type ParsedControl = {name: string; choices: string[]}
+export type ParsedForm = {method: string; action: string; multipart: boolean; fields: ParsedField[]; controls: ParsedControl[]}
 
 const entities: Record<string, string> = {amp: '&', lt: '<', gt: '>', quot: '"', apos: "'"}
 
-export const decode = (text: string): string =>
+export const decodeHtmlEntities = (text: string): string =>
   text.replace(/&(?:#x([0-9a-f]+)|(\w+));/gi, (all, hex, name) =>
     hex ? String.fromCodePoint(Number.parseInt(hex, 16)) : (entities[name] ?? all),
   )
 
 const attributesOf = (tag: string): Record<string, string | undefined> =>
-  Object.fromEntries([...tag.matchAll(/([\w-]+)(?:="([^"]*)")?/g)].map(([, name, value = '']) => [name, decode(value)]))
+  Object.fromEntries([...tag.matchAll(/([\w-]+)(?:="([^"]*)")?/g)].map(([, name, value = '']) => [name, decodeHtmlEntities(value)]))
 
 /** The path and query of a link on `page`; null if it leads to another site. */
-export function localPath(link: string, page: string): string | null {
+export function resolveLocalLink(link: string, page: string): string | null {
   const url = URL.parse(link, `http://local${page}`)
   return url?.origin === 'http://local' ? url.pathname + url.search : null
 }
 
-export const linksIn = (html: string): string[] =>
-  [...html.matchAll(/ (?:href|src)="([^"#][^"]*)/g)].map(([, link = '']) => decode(link))
+export const parseHtmlLinks = (html: string): string[] =>
+  [...html.matchAll(/ (?:href|src)="([^"#][^"]*)/g)].map(([, link = '']) => decodeHtmlEntities(link))
 
 /** Parses a page's forms, each with the values that a browser would submit if its first button were pressed. */
-export function formsIn(html: string, page: string): Form[] {
+export function parseHtmlForms(html: string, page: string): ParsedForm[] {
   return [...html.matchAll(/<form\b([^>]*)>(.*?)<\/form>/gs)].flatMap(([, tag = '', content = '']) => {
     const {method = 'get', action: target = '', enctype} = attributesOf(tag)
-    const action = localPath(target, page)
+    const action = resolveLocalLink(target, page)
     if (action === null) return []
     return {
       method: method.toUpperCase(),
@@ -41,9 +41,9 @@ export function formsIn(html: string, page: string): Form[] {
   })
 }
 
-function fieldsIn(form: string): Pick<Form, 'fields' | 'controls'> {
-  const controls: Control[] = []
-  const fields: Field[] = []
+function fieldsIn(form: string): Pick<ParsedForm, 'fields' | 'controls'> {
+  const controls: ParsedControl[] = []
+  const fields: ParsedField[] = []
   let pressed = false
   for (const match of form.matchAll(/<(input|button)\b([^>]*)>|<(select|textarea)\b([^>]*)>(.*?)<\/\3>/gs)) {
     const element = match[1] ?? match[3]
@@ -57,7 +57,7 @@ function fieldsIn(form: string): Pick<Form, 'fields' | 'controls'> {
     pressed ||= type === 'submit'
     if (!name) continue
     const add = (text: string) => fields.push({name, value: text, fixed: type === 'hidden' || type === 'submit'})
-    if (element === 'textarea') add(decode(content.replace(/^\n/, '')))
+    if (element === 'textarea') add(decodeHtmlEntities(content.replace(/^\n/, '')))
     else if (element === 'select') selected(content, 'multiple' in attributes).forEach(add)
     else if (type !== 'checkbox' && type !== 'radio') add(value ?? '')
     else if ('checked' in attributes) add(value ?? 'on')

@@ -29,11 +29,11 @@ const random: [RegExp, string][] = [
  * Collects the four-character prefixes by which short codes are recognised. Some records use the last eight characters
  * of their ID as a short code. IDs created at the same instant are sequential, so their codes share a prefix.
  */
-export const codeStarts = (texts: Iterable<string>): Set<string> =>
+export const collectShortCodePrefixes = (texts: Iterable<string>): Set<string> =>
   new Set([...texts].flatMap((text) => text.match(idPattern) ?? []).map((id) => id.slice(-8, -4)))
 
 /** Whether two responses are identical apart from their IDs. This fast check avoids normalising most responses. */
-export function sameApartFromIds(one: Buffer, other: Buffer): boolean {
+export function isEqualIgnoringIds(one: Buffer, other: Buffer): boolean {
   const plain = (bytes: Buffer) => {
     const numbers = new Map<string, number>()
     return bytes
@@ -48,7 +48,7 @@ export function sameApartFromIds(one: Buffer, other: Buffer): boolean {
  * Splits a response into lines and masks its random values. IDs are numbered in order of appearance, so a link to a
  * different record still shows as a difference.
  */
-export function normalise(text: string, starts: ReadonlySet<string>): string[] {
+export function normaliseResponse(text: string, starts: ReadonlySet<string>): string[] {
   const numbers = new Map<string, number>()
   const numberOf = (code: string) => numbers.getOrInsert(code, numbers.size + 1)
   let plain = layOut(text).replace(idPattern, (id) => `{id${numberOf(id.slice(-8))}}`)

@@ -1,34 +1,34 @@
 // Records the HTTP responses of a running demo. Uses only URLs and form fields, so that it works whatever the structure
 // of the source code.
-import {get, json, post, type User, withCookies} from './client.ts'
+import {sendGet, jsonMimeType, sendPost, type CrawlUser, withCookies} from './client.ts'
 import {Crawler} from './crawler.ts'
-import {awaitIdle, type Demo} from './demo.ts'
-import {sendForms} from './forms.ts'
-import {formsIn} from './html.ts'
+import {waitUntilDemoIdle, type RunningDemo} from './demo.ts'
+import {submitFoundForms} from './forms.ts'
+import {parseHtmlForms} from './html.ts'
 import {Recorder, type Recording} from './recorder.ts'
-import {type Description, routesOf} from './routes.ts'
+import {type OpenApiPaths, listOpenApiRoutes} from './routes.ts'
 
 const descriptionAddress = '/api/openapi.json'
 
-export async function record(demo: Demo): Promise<Recording> {
+export async function recordDemoResponses(demo: RunningDemo): Promise<Recording> {
   const recorder = new Recorder(demo)
   const progress = (step: string) => process.stderr.write(`  ${step}: ${recorder.entries.size} answers so far\n`)
   const stranger = {name: 'signed out', origin: demo.origin, cookie: ''}
   const accounts = await signInEverybody(stranger)
   const users = [...accounts, stranger]
   if (!accounts[0]) throw new Error('The sign-in page offers no example account.')
-  await awaitIdle(demo)
+  await waitUntilDemoIdle(demo)
 
-  const description: Description = JSON.parse((await get(accounts[0], descriptionAddress, json)).body.toString())
-  const getRoutes = routesOf(description, 'GET')
-  const postRoutes = routesOf(description, 'POST')
+  const description: OpenApiPaths = JSON.parse((await sendGet(accounts[0], descriptionAddress, jsonMimeType)).body.toString())
+  const getRoutes = listOpenApiRoutes(description, 'GET')
+  const postRoutes = listOpenApiRoutes(description, 'POST')
   const crawler = new Crawler(recorder, getRoutes)
   for (const user of users) await crawler.crawl(user, ['/', '/sign-in'])
   progress('links followed')
   await crawler.guess(users)
   await crawler.askEverybody(users)
   progress('everybody asked')
-  const sent = await sendForms(recorder, [...crawler.forms.values()], postRoutes, demo)
+  const sent = await submitFoundForms(recorder, [...crawler.forms.values()], postRoutes, demo)
   progress('forms sent')
 
   const named = (gets: string[], posts: string[]) => [
@@ -43,12 +43,12 @@ export async function record(demo: Demo): Promise<Recording> {
   }
 }
 
-async function signInEverybody(stranger: User): Promise<User[]> {
-  const page = (await get(stranger, '/sign-in')).body.toString()
-  const users: User[] = []
-  for (const form of formsIn(page, '/sign-in').filter(({action}) => action === '/demo/sign-in')) {
+async function signInEverybody(stranger: CrawlUser): Promise<CrawlUser[]> {
+  const page = (await sendGet(stranger, '/sign-in')).body.toString()
+  const users: CrawlUser[] = []
+  for (const form of parseHtmlForms(page, '/sign-in').filter(({action}) => action === '/demo/sign-in')) {
     const name = form.fields.find((field) => field.name === 'account')?.value ?? ''
-    const answer = await post(stranger, form)
+    const answer = await sendPost(stranger, form)
     if (answer.status >= 400) throw new Error(`${name} cannot sign in: status ${answer.status}`)
     const {cookie} = withCookies(stranger, answer)
     const session = cookie.split('; ').filter((pair) => pair.includes('mukda_session='))

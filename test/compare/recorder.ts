@@ -1,33 +1,33 @@
 import {deflateRawSync} from 'node:zlib'
-import {answerText} from './answer-text.ts'
-import type {Answer, User} from './client.ts'
-import type {Demo} from './demo.ts'
-import {shapeOf} from './routes.ts'
+import {formatResponse} from './answer-text.ts'
+import type {HttpResponse, CrawlUser} from './client.ts'
+import type {RunningDemo} from './demo.ts'
+import {toUrlShape} from './routes.ts'
 
 /** One recorded response. `packed` is its text, deflated and not yet normalised. */
-export type Entry = {route: string; address: string; status: number; packed: Uint8Array}
+export type RecordedResponse = {route: string; address: string; status: number; packed: Uint8Array}
 
 /**
  * The responses of one run, under keys that are stable across runs. `unreached` lists the OpenAPI routes that no
  * account could use.
  */
-export type Recording = {entries: Map<string, Entry>; routes: string[]; unreached: string[]}
+export type Recording = {entries: Map<string, RecordedResponse>; routes: string[]; unreached: string[]}
 
-export type Request = {user: User; route: string; address: string; variant: string}
+export type RecordedRequest = {user: CrawlUser; route: string; address: string; variant: string}
 
 export class Recorder {
-  readonly entries = new Map<string, Entry>()
-  readonly #demo: Demo
+  readonly entries = new Map<string, RecordedResponse>()
+  readonly #demo: RunningDemo
 
-  constructor(demo: Demo) {
+  constructor(demo: RunningDemo) {
     this.#demo = demo
   }
 
-  async add({user, route, address, variant}: Request, answer: Answer): Promise<void> {
-    const name = `${user.name}: ${route.split(' ')[0]} ${shapeOf(address)} (${variant})`
+  async add({user, route, address, variant}: RecordedRequest, answer: HttpResponse): Promise<void> {
+    const name = `${user.name}: ${route.split(' ')[0]} ${toUrlShape(address)} (${variant})`
     let key = name
     for (let count = 2; this.entries.has(key); count++) key = `${name} #${count}`
-    const text = (await answerText(answer))
+    const text = (await formatResponse(answer))
       .replaceAll(this.#demo.origin, 'http://demo')
       .replaceAll(this.#demo.dataDir, '/data')
     // Copying the result releases the much larger buffer that zlib wrote into.

@@ -1,6 +1,6 @@
 // Maps URLs to route names that are the same in every run.
 
-export type Description = {paths: Record<string, Record<string, unknown>>}
+export type OpenApiPaths = {paths: Record<string, Record<string, unknown>>}
 
 export const idPattern = /0[0-9A-HJKMNP-TV-Z]{25}(?![0-9A-Z])/g
 
@@ -8,7 +8,7 @@ export const idPattern = /0[0-9A-HJKMNP-TV-Z]{25}(?![0-9A-Z])/g
  * Returns a URL's shape: the URL without its IDs, numbers, tokens and query values. Literal segments, such as the name
  * of a step, are kept.
  */
-export function shapeOf(address: string): string {
+export function toUrlShape(address: string): string {
   const [path = '', query] = address.split('?')
   const shape = path
     .replace(idPattern, '{id}')
@@ -18,21 +18,21 @@ export function shapeOf(address: string): string {
   return query ? `${shape}?${[...new Set(new URLSearchParams(query).keys())].sort().join('&')}` : shape
 }
 
-export const routesOf = ({paths}: Description, method: string): string[] =>
+export const listOpenApiRoutes = ({paths}: OpenApiPaths, method: string): string[] =>
   Object.keys(paths).filter((route) => paths[route]?.[method.toLowerCase()])
 
-export const patternOf = (route: string): string => route.replaceAll('.', '\\.').replace(/\{\w+\}/g, '[^/?]+')
+export const routeToRegexSource = (route: string): string => route.replaceAll('.', '\\.').replace(/\{\w+\}/g, '[^/?]+')
 
 /** Builds a function that returns the route of a URL, or the URL's shape if no route matches. */
 export function routeMatcher(routes: string[]): (address: string) => string {
   // Sorting puts a literal segment before a parameter, so that `/orders/new` is not matched as `/orders/{id}`.
   const patterns = routes
     .toSorted((a, b) => (a < b ? -1 : 1))
-    .map((route) => ({route, pattern: new RegExp(`^${patternOf(route)}$`)}))
+    .map((route) => ({route, pattern: new RegExp(`^${routeToRegexSource(route)}$`)}))
   const known = new Map<string, string>()
   return (address) =>
     known.getOrInsertComputed(
       address.split('?')[0] ?? '',
-      (path) => patterns.find(({pattern}) => pattern.test(path))?.route ?? shapeOf(path),
+      (path) => patterns.find(({pattern}) => pattern.test(path))?.route ?? toUrlShape(path),
     )
 }

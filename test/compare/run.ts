@@ -8,8 +8,8 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {deserialize, serialize} from 'node:v8'
 import {startDemo} from './demo.ts'
-import {differences, report} from './diff.ts'
-import {record} from './record.ts'
+import {diffRecordings, formatDiffReport} from './diff.ts'
+import {recordDemoResponses} from './record.ts'
 import type {Recording} from './recorder.ts'
 
 const root = join(import.meta.dirname, '..', '..')
@@ -29,7 +29,7 @@ function recorderVersion(): string {
 
 async function recordTree(tree: string): Promise<Recording> {
   const demo = await startDemo(tree)
-  return record(demo).finally(demo.stop)
+  return recordDemoResponses(demo).finally(demo.stop)
 }
 
 async function recordCommit(commit: string): Promise<Recording> {
@@ -76,11 +76,11 @@ const commits = names.map((name) => git('rev-parse', '--verify', '--end-of-optio
 fs.mkdirSync(cache, {recursive: true, mode: 0o700})
 const before = await recordSide(commits[0])
 const after = await recordSide(commits[1])
-const found = differences(before, after)
-process.stdout.write(`\n${report(found)}`)
+const found = diffRecordings(before, after)
+process.stdout.write(`\n${formatDiffReport(found)}`)
 if (found.length > 0) {
   const file = join(cache, `differences-${process.pid}.txt`)
-  fs.writeFileSync(file, report(found, Number.POSITIVE_INFINITY))
+  fs.writeFileSync(file, formatDiffReport(found, Number.POSITIVE_INFINITY))
   say(`All of them are in ${file}`)
 }
 process.exitCode = found.length > 0 ? 1 : 0

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {historyOf, transact} from '#core'
+import {loadRecordEvents, transact} from '#core'
 import {newId, Refusal} from '#lib'
 import {testDeps} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
@@ -20,7 +20,7 @@ test('a change and its trail record are committed together', async (t) => {
     await tx.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute()
     tx.record(renamed(accountId, 'ใหม่'))
   })
-  const [event] = await historyOf(deps.db, 'Account', accountId)
+  const [event] = await loadRecordEvents(deps.db, 'Account', accountId)
   t.is(event?.type, 'identity.account.renamed')
   t.deepEqual(event?.payload, {after: {name: 'ใหม่'}})
 })
@@ -83,14 +83,14 @@ test('events flushed during a transaction reach listeners, and are committed or 
     tx.record(said('done'))
   })
   t.deepEqual(heard, ['test.thing.begun', 'test.thing.done'])
-  t.is((await historyOf(deps.db, 'Thing', accountId)).length, 2)
+  t.is((await loadRecordEvents(deps.db, 'Thing', accountId)).length, 2)
   const broken = transact(deps, caller, async (tx) => {
     tx.record(said('begun'))
     await tx.flush()
     throw new Error('broken off')
   })
   await t.throwsAsync(broken, {message: 'broken off'})
-  t.is((await historyOf(deps.db, 'Thing', accountId)).length, 2, 'with the work its trail is gone')
+  t.is((await loadRecordEvents(deps.db, 'Thing', accountId)).length, 2, 'with the work its trail is gone')
 })
 
 test('the database rejects updating, deleting or replacing audit trail events', async (t) => {
@@ -118,5 +118,5 @@ test('a form submitted twice takes effect once, and the duplicate receives the f
   const refused = both.find((each) => each.status === 'rejected')?.reason as Refusal
   t.true(refused instanceof Refusal)
   t.is(refused.detail.location, '/there')
-  t.is((await historyOf(deps.db, 'Account', accountId)).length, 1)
+  t.is((await loadRecordEvents(deps.db, 'Account', accountId)).length, 1)
 })

@@ -1,8 +1,8 @@
 // Defines which account opens each print route, and which records fill the route's parameters.
-import type {Who} from '../support/addresses.ts'
+import type {TestAccountName} from '../support/addresses.ts'
 
 /** Addresses that show a document and do not have `/print` in their path. */
-export const otherAddresses = [
+export const otherDocumentRoutes = [
   '/audit/engagements/:id/report/draft-letter',
   '/audit/engagements/:id/report/letter',
   '/audit/findings/report',
@@ -38,7 +38,7 @@ export const otherAddresses = [
  * The account that opens a print route, and an SQL query that selects one column for each route parameter. Any further
  * columns become the query string.
  */
-type Records = [reader: Who, query?: string]
+type Records = [reader: TestAccountName, query?: string]
 
 const ids = (from: string) => `select id from ${from} order by id`
 const archived = (kind: string) => `select subject_id from issued_paper where kind = '${kind}' order by id`
@@ -148,7 +148,7 @@ const records: Record<string, Records> = {
   '/resolutions/:id/letters/:letter': ['secretary', 'select resolution_id, id from resolution_letter'],
 }
 
-export function recordsFor(pattern: string): Records {
+export function findSampleSource(pattern: string): Records {
   const [longest = '/'] = Object.keys(records)
     .filter((key) => pattern.startsWith(key))
     .sort((a, b) => b.length - a.length)
@@ -156,7 +156,7 @@ export function recordsFor(pattern: string): Records {
 }
 
 /** Addresses whose last segment chooses among several documents of one record. */
-export const variants: Record<string, string[]> = {
+export const documentRouteVariants: Record<string, string[]> = {
   '/damrongtham/matters/:id/consumer/papers/:paper': [
     'evidence',
     'invitation',

@@ -1,17 +1,17 @@
 // Queries an office's database for records whose documents can serve as samples.
 import {sql} from 'kysely'
 import type {Deps} from '#core'
-import {isDiscipline} from '#modules/personnel/order/order.ts'
-import type {Who} from '../support/addresses.ts'
-import {recordsFor, variants} from './addresses.ts'
+import {isDisciplinaryOrderKind} from '#modules/personnel/order/order.ts'
+import type {TestAccountName} from '../support/addresses.ts'
+import {findSampleSource, documentRouteVariants} from './addresses.ts'
 
 /** An HTTP request that may return a document. Candidates with the same `name` are alternatives for one sample. */
-export type Candidate = {
+export type SampleCandidate = {
   name: string
   /** The route pattern, such as `/decisions/:id/print`. */
   pattern: string
   address: string
-  reader: Who
+  reader: TestAccountName
   /** The document kinds that are known from the record. Views and templates are added when the document is rendered. */
   kinds?: string[]
   /** The fields to post, for a document that is shown only once, in response to a form. */
@@ -20,7 +20,7 @@ export type Candidate = {
 
 type Db = Deps['db']
 
-export const findCandidates = async (db: Db, patterns: readonly string[]): Promise<Candidate[]> => [
+export const findSampleCandidates = async (db: Db, patterns: readonly string[]): Promise<SampleCandidate[]> => [
   ...(await Promise.all(patterns.map((pattern) => atAddress(db, pattern)))).flat(),
   ...(await requests(db)),
   ...(await orders(db)),
@@ -29,10 +29,10 @@ export const findCandidates = async (db: Db, patterns: readonly string[]): Promi
 
 const maxRecords = 20
 
-async function atAddress(db: Db, pattern: string): Promise<Candidate[]> {
-  const [reader, query] = recordsFor(pattern)
+async function atAddress(db: Db, pattern: string): Promise<SampleCandidate[]> {
+  const [reader, query] = findSampleSource(pattern)
   const rows = query ? (await sql.raw<object>(`${query} limit ${maxRecords}`).execute(db)).rows : [{}]
-  const paths = variants[pattern]?.map((variant) => pattern.replace(/[^/]+$/, variant)) ?? [pattern]
+  const paths = documentRouteVariants[pattern]?.map((variant) => pattern.replace(/[^/]+$/, variant)) ?? [pattern]
   return paths.flatMap((path) =>
     rows.flatMap((row) => {
       const columns = Object.entries(row).map(([name, value]): [string, string] => [name, String(value)])
@@ -59,7 +59,7 @@ const sampleName = (path: string) =>
  * Lists candidates for approval requests. An open request is printed with the document to sign, so it is a separate
  * sample from a decided request.
  */
-async function requests(db: Db): Promise<Candidate[]> {
+async function requests(db: Db): Promise<SampleCandidate[]> {
   const rows = await db
     .selectFrom('decision')
     .select(['id', 'matter', 'state'])
@@ -77,15 +77,15 @@ async function requests(db: Db): Promise<Candidate[]> {
   )
 }
 
-async function orders(db: Db): Promise<Candidate[]> {
+async function orders(db: Db): Promise<SampleCandidate[]> {
   const rows = await db
     .selectFrom('personnelOrder')
     .select(['id', 'kind', 'salaryRoundId', 'number'])
     .where('origin', '=', 'own')
     .orderBy('id')
     .execute()
-  const found: Candidate[] = []
-  for (const {id, kind, salaryRoundId, number} of rows.filter(({kind}) => !isDiscipline(kind))) {
+  const found: SampleCandidate[] = []
+  for (const {id, kind, salaryRoundId, number} of rows.filter(({kind}) => !isDisciplinaryOrderKind(kind))) {
     const lines = await db
       .selectFrom('personnelOrderLine')
       .select('details')
@@ -111,7 +111,7 @@ async function orders(db: Db): Promise<Candidate[]> {
  * Lists candidates for docket steps. They include disciplinary orders, which are printed as the document of the step
  * that created them.
  */
-async function docketSteps(db: Db): Promise<Candidate[]> {
+async function docketSteps(db: Db): Promise<SampleCandidate[]> {
   const allOrders = await db.selectFrom('personnelOrder').select(['id', 'kind']).execute()
   const steps = await db
     .selectFrom('docketStep')

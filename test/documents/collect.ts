@@ -1,19 +1,19 @@
 // Collects a sample of every kind of document: from the example province first, then from small offices.
 import assert from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
-import {type Candidate, findCandidates} from './candidates.ts'
-import {documentKinds, printAddresses} from './kinds.ts'
+import {type SampleCandidate, findSampleCandidates} from './candidates.ts'
+import {listDocumentKinds, listDocumentRoutes} from './kinds.ts'
 import {docketOffices} from './offices/dockets.ts'
-import {exampleAdditions, exampleOffice} from './offices/example.ts'
+import {exampleDocumentCreators, openExampleOffice} from './offices/example.ts'
 import {numberMemoranda} from './offices/memorandum-numbers.ts'
-import type {Office} from './offices/office.ts'
-import {ordersOffice} from './offices/orders.ts'
-import {otherOffices} from './offices/others.ts'
-import {openSample, type Sample} from './sample.ts'
+import type {SampleOffice} from './offices/office.ts'
+import {openOrderSamplesOffice} from './offices/orders.ts'
+import {singleDocumentOffices} from './offices/others.ts'
+import {openSample, type DocumentSample} from './sample.ts'
 
-export type Collection = {
-  samples: Sample[]
-  example: Office
+export type SampleCollection = {
+  samples: DocumentSample[]
+  example: SampleOffice
   kinds: string[]
   /**
    * Error messages for the samples that could not be created or opened. One failure does not prevent the other samples.
@@ -23,21 +23,21 @@ export type Collection = {
   close(): Promise<void>
 }
 
-export const kindsWithoutSample = ({kinds, samples}: Pick<Collection, 'kinds' | 'samples'>): string[] =>
+export const kindsWithoutSample = ({kinds, samples}: Pick<SampleCollection, 'kinds' | 'samples'>): string[] =>
   kinds.filter((kind) => !samples.some((sample) => sample.kinds.includes(kind)))
 
-export async function collectSamples(): Promise<Collection> {
+export async function collectSamples(): Promise<SampleCollection> {
   const {t, close} = standaloneContext()
   const failures: string[] = []
   const recordFailure = (name: string) => (error: Error) => void failures.push(`${name}: ${error.message}`)
-  const example = await exampleOffice(t)
-  for (const add of exampleAdditions) await add(example).catch(recordFailure(add.name))
-  const patterns = await printAddresses(example.deps)
-  const samples = new Map<string, Sample>()
+  const example = await openExampleOffice(t)
+  for (const add of exampleDocumentCreators) await add(example).catch(recordFailure(add.name))
+  const patterns = await listDocumentRoutes(example.deps)
+  const samples = new Map<string, DocumentSample>()
 
-  async function addSamplesOf(office: Office) {
+  async function addSamplesOf(office: SampleOffice) {
     await numberMemoranda(office).catch(recordFailure(numberMemoranda.name))
-    const candidates = [...(await findCandidates(office.deps.db, patterns)), ...(office.extras ?? [])]
+    const candidates = [...(await findSampleCandidates(office.deps.db, patterns)), ...(office.extras ?? [])]
     for (const [name, alternatives] of Map.groupBy(candidates, ({name}) => name)) {
       if (samples.has(name)) continue
       const sample = await bestSample(office, alternatives).catch(recordFailure(name))
@@ -46,15 +46,15 @@ export async function collectSamples(): Promise<Collection> {
   }
 
   await addSamplesOf(example)
-  for (const open of [ordersOffice, ...docketOffices, ...otherOffices])
+  for (const open of [openOrderSamplesOffice, ...docketOffices, ...singleDocumentOffices])
     await open(t).then(addSamplesOf).catch(recordFailure(open.name))
   const sorted = [...samples.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
-  return {samples: sorted, example, kinds: await documentKinds(example.deps), failures, close}
+  return {samples: sorted, example, kinds: await listDocumentKinds(example.deps), failures, close}
 }
 
 /** Takes the first candidate that shows a document, but prefers an issued document to a template's draft. */
-async function bestSample(office: Office, candidates: readonly Candidate[]): Promise<Sample | null> {
-  let draft: Sample | null = null
+async function bestSample(office: SampleOffice, candidates: readonly SampleCandidate[]): Promise<DocumentSample | null> {
+  let draft: DocumentSample | null = null
   for (const candidate of candidates) {
     const sample = await openSample(office, candidate)
     if (sample && (sample.isArchived || !sample.kinds.some((kind) => kind.startsWith('template ')))) return sample

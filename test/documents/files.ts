@@ -1,23 +1,23 @@
 // Turns samples into files that can be read without the program.
-import {written} from '#services/documents/sheet-html.ts'
+import {escapeSheetText} from '#services/documents/sheet-html.ts'
 import type {Client} from '../support/app.ts'
-import type {Files} from './own-folder.ts'
-import type {Sample} from './sample.ts'
-import {plainText, sheetOf} from './text.ts'
+import type {FilesByName} from './own-folder.ts'
+import type {DocumentSample} from './sample.ts'
+import {documentToPlainText, extractDocumentHtml} from './text.ts'
 
 /**
  * Builds the HTML, text and Word files of the samples, and an index page.
  * @param convert Converts the files to PDF, if PDFs are wanted.
  */
-export async function sampleFiles(
-  samples: readonly Sample[],
-  convert?: (files: Files) => Promise<Files>,
-): Promise<Files> {
-  const files: Files = new Map()
+export async function buildSampleFiles(
+  samples: readonly DocumentSample[],
+  convert?: (files: FilesByName) => Promise<FilesByName>,
+): Promise<FilesByName> {
+  const files: FilesByName = new Map()
   for (const sample of samples) {
     const {name, html, word} = sample
     files.set(`${name}.html`, await standalonePage(sample))
-    files.set(`${name}.txt`, `${plainText(sheetOf(html))}\n`)
+    files.set(`${name}.txt`, `${documentToPlainText(extractDocumentHtml(html))}\n`)
     if (word) files.set(`${name}.docx`, await word())
   }
   for (const [name, pdf] of (await convert?.(files)) ?? []) files.set(name, pdf)
@@ -25,12 +25,12 @@ export async function sampleFiles(
 }
 
 const page = (title: string, css: string, body: string) =>
-  `<!DOCTYPE html>\n<html lang="th" data-bs-theme="light"><head><meta charset="utf-8"><title>${written(title)}</title><style>${css}</style></head>${body}</html>\n`
+  `<!DOCTYPE html>\n<html lang="th" data-bs-theme="light"><head><meta charset="utf-8"><title>${escapeSheetText(title)}</title><style>${css}</style></head>${body}</html>\n`
 
 const stylesheets = new Map<string, Promise<string>>()
 
 /** The print page with its styles, fonts and pictures, and without buttons, links and scripts. */
-async function standalonePage({html, title, client}: Sample): Promise<string> {
+async function standalonePage({html, title, client}: DocumentSample): Promise<string> {
   const css = await Array.fromAsync(html.matchAll(/<link rel="stylesheet" href="([^"]+)"/g), ([, href = '']) =>
     stylesheets.getOrInsertComputed(href, async () => embedAssets(client, (await client.get(href)).text)),
   )
@@ -51,11 +51,11 @@ async function embedAssets({url, cookie}: Client, text: string): Promise<string>
   return text.replace(reference, (path) => embedded.get(path) ?? path)
 }
 
-function indexPage(samples: readonly Sample[], files: Files): string {
+function indexPage(samples: readonly DocumentSample[], files: FilesByName): string {
   const rows = samples.map(({name, title, kinds}) => {
     const formats = ['html', 'docx', 'txt', 'pdf'].filter((format) => files.has(`${name}.${format}`))
     const links = formats.map((format) => `<a href="${name}.${format}">${format}</a>`).join(' ')
-    return `<tr><td>${name}</td><td lang="th">${written(title)}</td><td>${links}</td><td>${kinds.map(written).join('<br>')}</td></tr>\n`
+    return `<tr><td>${name}</td><td lang="th">${escapeSheetText(title)}</td><td>${links}</td><td>${kinds.map(escapeSheetText).join('<br>')}</td></tr>\n`
   })
   const title = `${samples.length} sample documents`
   const css =

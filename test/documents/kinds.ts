@@ -1,34 +1,34 @@
 // Derives the kinds of document from the program's own definitions. A kind is written as its group and name, such as
 // `order promote`.
 import type {Deps} from '#core'
-import {kinds as stepKinds} from '#modules/integrity/kinds.ts'
-import {disciplineKinds, kindsOfAction, orderKinds} from '#modules/personnel/order/order.ts'
-import {approvalKinds} from '#services/approvals/decision.ts'
+import {docketStepKinds} from '#modules/integrity/kinds.ts'
+import {disciplineKinds, datedKindsByAction, orderKinds} from '#modules/personnel/order/order.ts'
+import {loadApprovalKinds} from '#services/approvals/decision.ts'
 import {documentTemplates} from '#services/documents/template.ts'
-import {routesOf} from '#web'
+import {loadModuleRoutes} from '#web'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
-import {otherAddresses} from './addresses.ts'
+import {otherDocumentRoutes} from './addresses.ts'
 
 /** The patterns of all addresses that show a document. */
-export async function printAddresses(deps: Deps): Promise<string[]> {
-  const pages = (await routesOf(deps)).stack.filter(({methods}) => methods.includes('GET'))
+export async function listDocumentRoutes(deps: Deps): Promise<string[]> {
+  const pages = (await loadModuleRoutes(deps)).stack.filter(({methods}) => methods.includes('GET'))
   const printed = pages.map(({path}) => String(path)).filter((path) => /\/print(\/|$)/.test(path))
-  return [...new Set([...printed, ...otherAddresses])].sort()
+  return [...new Set([...printed, ...otherDocumentRoutes])].sort()
 }
 
 /** Actions that occur only as an entry within an order of another kind, and so need no sample. */
 const lineActions = ['put-out', 'reinstate']
 
 /** Every kind of document that needs a sample. */
-export async function documentKinds(deps: Deps): Promise<string[]> {
-  const orders = new Set([...orderKinds, ...disciplineKinds, ...Object.keys(kindsOfAction)])
+export async function listDocumentKinds(deps: Deps): Promise<string[]> {
+  const orders = new Set([...orderKinds, ...disciplineKinds, ...Object.keys(datedKindsByAction)])
   const groups = {
-    address: await printAddresses(deps),
+    address: await listDocumentRoutes(deps),
     view: [...readViews(viewsFolder)].filter(([, source]) => source.includes('layouts/sheet')).map(([name]) => name),
     template: (await documentTemplates(deps)).map(({name}) => name),
-    request: [...(await approvalKinds(deps.modules)).keys()],
+    request: [...(await loadApprovalKinds(deps.modules)).keys()],
     order: [...[...orders].filter((kind) => !lineActions.includes(kind)), 'with-annex', 'with-limits'],
-    step: stepKinds.filter(({paper}) => paper).map(({kind}) => kind),
+    step: docketStepKinds.filter(({paper}) => paper).map(({kind}) => kind),
   }
   return Object.entries(groups).flatMap(([group, names]) => names.map((name) => `${group} ${name}`))
 }

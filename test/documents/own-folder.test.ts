@@ -2,9 +2,9 @@ import {readdirSync, readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
 import {tempFolder} from '../support/folder.ts'
-import {replaceOwnFiles} from './own-folder.ts'
+import {replaceGeneratedFiles} from './own-folder.ts'
 
-const write = (folder: string, files: Record<string, string>) => replaceOwnFiles(folder, new Map(Object.entries(files)))
+const write = (folder: string, files: Record<string, string>) => replaceGeneratedFiles(folder, new Map(Object.entries(files)))
 
 function contents(folder: string) {
   const names = readdirSync(folder).filter((name) => !name.startsWith('.'))

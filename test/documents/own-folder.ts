@@ -3,7 +3,7 @@ import {hash} from 'node:crypto'
 import {lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 
-export type Files = Map<string, string | Uint8Array>
+export type FilesByName = Map<string, string | Uint8Array>
 
 /** The name of the manifest, which lists the files of the last run with their hashes, in `sha256sum` format. */
 const manifest = '.mukda-documents.sha256'
@@ -12,7 +12,7 @@ const manifest = '.mukda-documents.sha256'
  * Replaces the files that the last run wrote. A file that has been edited since then is never overwritten or deleted.
  * @returns The names of edited or unrelated files that would be overwritten. If there are any, nothing is written.
  */
-export function replaceOwnFiles(folder: string, files: Files): string[] {
+export function replaceGeneratedFiles(folder: string, files: FilesByName): string[] {
   const entry = (name: string) => lstatSync(join(folder, name), {throwIfNoEntry: false})
   const read = (name: string) => readFileSync(join(folder, name))
   mkdirSync(folder, {recursive: true})

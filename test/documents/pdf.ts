@@ -5,18 +5,18 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {pathToFileURL} from 'node:url'
 import {promisify} from 'node:util'
-import {addStandInFonts} from '#lib/pdf/convert-fonts.ts'
-import type {Files} from './own-folder.ts'
+import {installSubstituteFonts} from '#lib/pdf/convert-fonts.ts'
+import type {FilesByName} from './own-folder.ts'
 
 const batchSize = 25
 
 /** Returns a PDF for each Word file. A file that LibreOffice does not convert is reported and left out. */
-export async function pdfFiles(soffice: string, files: Files, report: (problem: string) => void): Promise<Files> {
+export async function convertWordFilesToPdf(soffice: string, files: FilesByName, report: (problem: string) => void): Promise<FilesByName> {
   const sources = [...files].filter(([name]) => name.endsWith('.docx'))
-  const pdfs: Files = new Map()
+  const pdfs: FilesByName = new Map()
   const folder = await mkdtemp(join(tmpdir(), 'mukda-samples-'))
   try {
-    await addStandInFonts(folder)
+    await installSubstituteFonts(folder)
     for (const [name, content] of sources) await writeFile(join(folder, name), content)
     const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`
     const options = {cwd: folder, env: {...process.env, HOME: folder}, timeout: 600_000}

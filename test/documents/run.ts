@@ -3,8 +3,8 @@ import '../../src/lib/polyfills.ts'
 import {mkdirSync} from 'node:fs'
 import {join, resolve} from 'node:path'
 import {parseArgs} from 'node:util'
-import {installed} from '../support/installed.ts'
-import {type Files, replaceOwnFiles} from './own-folder.ts'
+import {findInstalledProgram} from '../support/installed.ts'
+import {type FilesByName, replaceGeneratedFiles} from './own-folder.ts'
 
 const tell = (line: string) => void process.stderr.write(`${line}\n`)
 
@@ -13,7 +13,7 @@ function readOptions() {
     const {values, positionals} = parseArgs({options: {pdf: {type: 'boolean'}}, allowPositionals: true})
     const [name] = positionals
     if (!name || positionals.length > 1) throw new Error('Name exactly one folder.')
-    const soffice = values.pdf ? installed('soffice') : undefined
+    const soffice = values.pdf ? findInstalledProgram('soffice') : undefined
     if (values.pdf && !soffice) throw new Error('--pdf needs LibreOffice, and soffice is not on the path.')
     // npm runs scripts in the project's folder, and INIT_CWD is where the command was typed.
     const folder = resolve(process.env.INIT_CWD ?? '', name)
@@ -31,8 +31,8 @@ const {folder, soffice} = readOptions()
 // a server.
 process.env.TEST_DATABASE_SERVER = ''
 const {collectSamples, kindsWithoutSample} = await import('./collect.ts')
-const {sampleFiles} = await import('./files.ts')
-const {pdfFiles} = await import('./pdf.ts')
+const {buildSampleFiles} = await import('./files.ts')
+const {convertWordFilesToPdf} = await import('./pdf.ts')
 
 tell('Making the samples. The first run also builds the example province.')
 const collection = await collectSamples()
@@ -40,15 +40,15 @@ try {
   const {samples, failures} = collection
   const problems = [...failures, ...kindsWithoutSample(collection).map((kind) => `There is no sample of ${kind}.`)]
   for (const problem of problems) tell(problem)
-  async function convert(files: Files): Promise<Files> {
+  async function convert(files: FilesByName): Promise<FilesByName> {
     if (!soffice) return new Map()
     tell('Converting the Word files with LibreOffice.')
-    return pdfFiles(soffice, files, (problem) => {
+    return convertWordFilesToPdf(soffice, files, (problem) => {
       problems.push(problem)
       tell(problem)
     })
   }
-  const inTheWay = replaceOwnFiles(folder, await sampleFiles(samples, convert))
+  const inTheWay = replaceGeneratedFiles(folder, await buildSampleFiles(samples, convert))
   if (inTheWay.length > 0) {
     tell(`Nothing was written, because these files were edited or made by somebody else: ${inTheWay.join(', ')}`)
     process.exitCode = 2

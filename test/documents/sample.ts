@@ -1,16 +1,16 @@
 // Opens one document and observes which views and templates the program uses for it.
 import {once} from '#lib'
-import {readSheet, wordFile, wordType} from '#services/documents'
+import {parseSheet, buildOfficeWordFile, wordMediaType} from '#services/documents'
 import {documentTemplates} from '#services/documents/template.ts'
 import type {Client} from '../support/app.ts'
-import {meant} from '../support/html.ts'
+import {unescapeTemplateHtml} from '../support/html.ts'
 import {watchStatements} from '../support/watch-statements.ts'
-import type {Candidate} from './candidates.ts'
-import type {Office} from './offices/office.ts'
+import type {SampleCandidate} from './candidates.ts'
+import type {SampleOffice} from './offices/office.ts'
 
-export type Sample = Candidate & {
+export type DocumentSample = SampleCandidate & {
   kinds: string[]
-  office: Office
+  office: SampleOffice
   client: Client
   title: string
   html: string
@@ -20,12 +20,12 @@ export type Sample = Candidate & {
   word: (() => Promise<Uint8Array>) | null
 }
 
-export const withParameter = (address: string, parameter: string): string =>
+export const appendQueryParameter = (address: string, parameter: string): string =>
   `${address}${address.includes('?') ? '&' : '?'}${parameter}`
 
 export async function downloadWord({url, cookie}: Client, address: string): Promise<Uint8Array> {
-  const response = await fetch(url + withParameter(address, 'as=word'), {headers: {cookie: cookie ?? ''}})
-  if (response.headers.get('content-type') !== wordType) throw new Error(`${address} gives no Word file`)
+  const response = await fetch(url + appendQueryParameter(address, 'as=word'), {headers: {cookie: cookie ?? ''}})
+  if (response.headers.get('content-type') !== wordMediaType) throw new Error(`${address} gives no Word file`)
   return new Uint8Array(await response.arrayBuffer())
 }
 
@@ -33,7 +33,7 @@ export async function downloadWord({url, cookie}: Client, address: string): Prom
  * Opens a candidate's document as a sample. Returns null if the response is not a document.
  * @throws Error if the server responds with a 5xx status.
  */
-export async function openSample(office: Office, candidate: Candidate): Promise<Sample | null> {
+export async function openSample(office: SampleOffice, candidate: SampleCandidate): Promise<DocumentSample | null> {
   const {address, pattern, reader, form, kinds = []} = candidate
   const {deps} = office
   const client = office.clientFor(reader)
@@ -53,10 +53,10 @@ export async function openSample(office: Office, candidate: Candidate): Promise<
     ...[...views].map((view) => `view ${view}`),
     ...templates.flatMap(({name, view}) => [`template ${name}`, `view ${view}`]),
   ]
-  const title = meant(/<h1[^>]*>([^<]*)/.exec(html)?.[1] ?? '')
+  const title = unescapeTemplateHtml(/<h1[^>]*>([^<]*)/.exec(html)?.[1] ?? '')
   // Sending a form again would make another document, with another code.
   const word = once<Promise<Uint8Array>>(() =>
-    form ? wordFile(deps, readSheet(html), title) : downloadWord(client, address),
+    form ? buildOfficeWordFile(deps, parseSheet(html), title) : downloadWord(client, address),
   )
   return {
     ...candidate,
@@ -74,7 +74,7 @@ export async function openSample(office: Office, candidate: Candidate): Promise<
  * Runs a request and records the views that it renders. `lookedUp` holds the parameters of its archive queries, which
  * include the name of every template shown.
  */
-async function observe<T>({deps}: Office, request: () => Promise<T>) {
+async function observe<T>({deps}: SampleOffice, request: () => Promise<T>) {
   const views = new Set<string>()
   const lookedUp: unknown[] = []
   const {render} = deps

@@ -2,26 +2,26 @@ import {existsSync, readdirSync} from 'node:fs'
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import type {Rule} from '#core/rules'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {loadRules} from '#modules/compliance'
-import {ruleSubjectsOf} from '#modules/compliance/rule-subject.ts'
-import type {Rows} from './row.ts'
+import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
+import type {RuleTestRows} from './row.ts'
 
 const rules = [...loadRules({modules}).rules.values()]
 const files = readdirSync(new URL('rows', import.meta.url))
-const tables: Rows[] = await Promise.all(files.map(async (file) => (await import(`./rows/${file}`)).rows))
+const tables: RuleTestRows[] = await Promise.all(files.map(async (file) => (await import(`./rows/${file}`)).rows))
 const deadlines = tables.flatMap((table) => table.deadlines)
 
 const hasDeadline = ({versions}: Rule) => versions.some(({dueOn, nextOn}) => dueOn.length + nextOn.length > 0)
 const withoutRow = (some: Rule[], rows: {rule: string}[]) =>
-  idsOf(some).filter((id) => !rows.some(({rule}) => rule === id))
+  pluckIds(some).filter((id) => !rows.some(({rule}) => rule === id))
 
 test('every rule with a deadline has a test row in test/duties/rows', (t) => {
   t.deepEqual(withoutRow(rules.filter(hasDeadline), deadlines), [])
 })
 
 test('every recurring calendar duty has a test row that covers a second period', (t) => {
-  const recurring = rules.filter(({id}) => ruleSubjectsOf(modules).some(({duty}) => duty?.rule === id))
+  const recurring = rules.filter(({id}) => listRuleSubjects(modules).some(({duty}) => duty?.rule === id))
   t.deepEqual(
     withoutRow(
       recurring,
@@ -41,7 +41,7 @@ test('every rule without a deadline has a breach test row, and every rule declar
     [],
   )
   const proven = tables.flatMap(({enforced}) => enforced.flatMap((row) => row.rules))
-  t.deepEqual([...new Set(proven)].sort(), idsOf(rules.filter(({enforced}) => enforced)).sort())
+  t.deepEqual([...new Set(proven)].sort(), pluckIds(rules.filter(({enforced}) => enforced)).sort())
 })
 
 test('every file in test/duties/rows has a test file that runs it', (t) => {
@@ -57,5 +57,5 @@ test('every rule has a breach title that differs from its title and contains no 
     const numbers: string[] = `${breachTitle.th} ${breachTitle.en}`.match(/\d+/g) ?? []
     return versions.some(({parameters}) => Object.values(parameters).some((value) => numbers.includes(String(value))))
   }
-  t.deepEqual(idsOf(rules.filter(isUnfit)), [])
+  t.deepEqual(pluckIds(rules.filter(isUnfit)), [])
 })

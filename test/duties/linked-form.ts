@@ -1,17 +1,17 @@
 import type {ExecutionContext} from 'ava'
-import {formsIn} from '../compare/html.ts'
-import type {Answer, Client} from '../support/app.ts'
+import {parseHtmlForms} from '../compare/html.ts'
+import type {TestResponse, Client} from '../support/app.ts'
 
 type Typed = Record<string, string | string[]>
 
 export type LinkedForm = {
   href: string
   /** Opens the page and submits its form as a browser would, with `typed` overriding the prefilled values. */
-  send(typed?: Typed, files?: Parameters<Client['upload']>[2]): Promise<Answer>
+  send(typed?: Typed, files?: Parameters<Client['upload']>[2]): Promise<TestResponse>
 }
 
-const postForms = ({text}: Answer, path: string) =>
-  formsIn(text.slice(text.indexOf('<main')), path).filter(({method}) => method === 'POST')
+const postForms = ({text}: TestResponse, path: string) =>
+  parseHtmlForms(text.slice(text.indexOf('<main')), path).filter(({method}) => method === 'POST')
 
 /** Asserts that a link leads to an anchor that exists, or else to a page with a form. */
 export async function assertOpensForm(t: ExecutionContext, client: Client, href: string): Promise<void> {
@@ -26,12 +26,12 @@ export async function assertOpensForm(t: ExecutionContext, client: Client, href:
  * Returns a handle to the form at `href`. Its `send` throws if the page's main content has no form with all the given
  * fields.
  */
-export const formAt = (t: ExecutionContext, client: Client, href: string): LinkedForm => ({
+export const createLinkedForm = (t: ExecutionContext, client: Client, href: string): LinkedForm => ({
   href,
   async send(typed = {}, files = []) {
     const [path = ''] = href.split('#')
     const page = await client.get(path)
-    if (page.location) return formAt(t, client, page.location).send(typed, files)
+    if (page.location) return createLinkedForm(t, client, page.location).send(typed, files)
     t.is(page.status, 200, href)
     const form = postForms(page, path).find(({controls}) =>
       Object.keys(typed).every((name) => controls.some((each) => each.name === name)),
@@ -48,4 +48,4 @@ export const formAt = (t: ExecutionContext, client: Client, href: string): Linke
   },
 })
 
-const mainText = ({text}: Answer) => text.slice(text.indexOf('<main')).replace(/(<[^>]*>|\s)+/g, ' ')
+const mainText = ({text}: TestResponse) => text.slice(text.indexOf('<main')).replace(/(<[^>]*>|\s)+/g, ' ')

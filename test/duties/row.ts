@@ -6,7 +6,7 @@ import type {Client} from '../support/app.ts'
 import type {LinkedForm} from './linked-form.ts'
 
 /** A test office that is set up so that the rule under test has a result. */
-export type Situation = {
+export type RuleScenario = {
   deps: Deps
   /** The client of a user who may resolve the rule's result. */
   owner: Client
@@ -14,7 +14,7 @@ export type Situation = {
   subjectId?: string
 }
 
-export type OwedDuty = Situation & {
+export type OutstandingDutyScenario = RuleScenario & {
   /** The duty's due date. Test rows hard-code this date instead of calculating it from the rule. */
   dueOn: Day
   /** Records that the duty was done on a date. The first step is to send the form that the result links to. */
@@ -35,12 +35,12 @@ export type DeadlineRow = {
   /** Set if the duty lapses at its deadline, but a later action can still be recorded. */
   isRecordableLate?: true
   /** Creates an outstanding duty, and leaves the clock on or before its due date. */
-  arrange(t: ExecutionContext): Promise<OwedDuty>
+  arrange(t: ExecutionContext): Promise<OutstandingDutyScenario>
   /** For a recurring duty, the due date of the following period if nothing is done. */
   secondDueOn?: Day
 }
 
-type Breach = Situation & {
+type Breach = RuleScenario & {
   /** Resolves the breach, or corrects the record, beginning with the form that the result links to. */
   resolve(form: LinkedForm): Promise<unknown>
 }
@@ -62,4 +62,4 @@ export type BreachRow = {
  */
 export type EnforcedRow = {rules: string[]; prove(t: ExecutionContext): Promise<void>}
 
-export type Rows = {deadlines: DeadlineRow[]; breaches: BreachRow[]; enforced: EnforcedRow[]}
+export type RuleTestRows = {deadlines: DeadlineRow[]; breaches: BreachRow[]; enforced: EnforcedRow[]}

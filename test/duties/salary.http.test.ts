@@ -1,5 +1,5 @@
 import test from 'ava'
 import {rows} from './rows/salary.ts'
-import {testRows} from './scenarios.ts'
+import {defineRuleTests} from './scenarios.ts'
 
-testRows(test, rows)
+defineRuleTests(test, rows)

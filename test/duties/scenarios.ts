@@ -1,25 +1,25 @@
 // The test scenarios that are run for every rule's row in `test/duties/rows`.
 import type {ExecutionContext, TestFn} from 'ava'
 import type {Deps} from '#core'
-import {clockOn} from '#lib'
-import {checkAll, loadRules} from '#modules/compliance'
-import {isPastBreach, needsAction} from '#modules/compliance/result.ts'
+import {fixedDateClock} from '#lib'
+import {runComplianceCheck, loadRules} from '#modules/compliance'
+import {isPastBreach, resultNeedsAction} from '#modules/compliance/result.ts'
 import {addDays, type Day} from '#thai'
-import {assertOpensForm, formAt} from './linked-form.ts'
-import type {BreachRow, DeadlineRow, Rows, Situation} from './row.ts'
+import {assertOpensForm, createLinkedForm} from './linked-form.ts'
+import type {BreachRow, DeadlineRow, RuleTestRows, RuleScenario} from './row.ts'
 
-export const setToday = (deps: Deps, day: Day): void => void Object.assign(deps.clock, clockOn(day))
+export const setToday = (deps: Deps, day: Day): void => void Object.assign(deps.clock, fixedDateClock(day))
 
 /**
  * Runs the compliance check and returns a rule's results, ordered by due date. `state` is the outcome, with breaches
  * split into 'open', 'late' and 'past'.
  */
-export async function checkedResults(
-  {deps, subjectId}: Omit<Situation, 'owner'>,
+export async function checkAndListRuleResults(
+  {deps, subjectId}: Omit<RuleScenario, 'owner'>,
   rule: string,
   options: {full?: true} = {},
 ) {
-  await checkAll(deps, options)
+  await runComplianceCheck(deps, options)
   const rows = await deps.db.selectFrom('ruleResult').selectAll().where('ruleId', '=', rule).orderBy('dueOn').execute()
   return rows
     .filter((row) => subjectId === undefined || row.subjectId === subjectId)
@@ -29,17 +29,17 @@ export async function checkedResults(
     })
 }
 
-async function linkedForm(t: ExecutionContext, {owner}: Situation, resultId: string) {
+async function linkedForm(t: ExecutionContext, {owner}: RuleScenario, resultId: string) {
   const {mend, ask} = (await owner.getJson(`/compliance/results/${resultId}`)).json()
   t.truthy(mend, `the owner is offered no form: ${ask}`)
-  return formAt(t, owner, mend.href)
+  return createLinkedForm(t, owner, mend.href)
 }
 
 /** Sets up a duty, moves the clock to its due date, and verifies that its result is 'due'. */
 async function onLastDay(t: ExecutionContext, {rule, arrange, isRecordableLate}: DeadlineRow) {
   const duty = await arrange(t)
   setToday(duty.deps, duty.dueOn)
-  const results = await checkedResults(duty, rule)
+  const results = await checkAndListRuleResults(duty, rule)
   const result = results.find(({dueOn, state}) => dueOn === duty.dueOn && state === 'due')
   if (!result)
     throw new Error(`nothing is due on ${duty.dueOn}: ${results.map(({state, dueOn}) => `${state} ${dueOn}`)}`)
@@ -51,7 +51,7 @@ async function onLastDay(t: ExecutionContext, {rule, arrange, isRecordableLate}:
     late: lapses && !isRecordableLate ? 'past' : 'late',
     form: () => linkedForm(t, duty, result.id),
     state: async (options?: {full: true}) =>
-      (await checkedResults(duty, rule, options)).find(({id}) => id === result.id)?.state,
+      (await checkAndListRuleResults(duty, rule, options)).find(({id}) => id === result.id)?.state,
   }
 }
 
@@ -91,7 +91,7 @@ function testDeadline(test: TestFn, row: DeadlineRow): void {
       t.is(await state(), overdue)
       await duty.perform(dayAfter, await form())
       t.is(await state(), late)
-      t.is((await checkedResults(duty, rule)).find(({dueOn}) => dueOn === secondDueOn)?.state, overdue)
+      t.is((await checkAndListRuleResults(duty, rule)).find(({dueOn}) => dueOn === secondDueOn)?.state, overdue)
     })
 }
 
@@ -100,12 +100,12 @@ function testIntake(test: TestFn, {rule, arrange}: DeadlineRow, path: string): v
     test(`${rule}: done ${daysLate} days late and typed a week later is ${state}`, async (t) => {
       const duty = await arrange(t)
       setToday(duty.deps, addDays(duty.dueOn, 7))
-      await duty.perform(addDays(duty.dueOn, daysLate), formAt(t, duty.owner, path))
-      const [result] = await checkedResults(duty, rule)
+      await duty.perform(addDays(duty.dueOn, daysLate), createLinkedForm(t, duty.owner, path))
+      const [result] = await checkAndListRuleResults(duty, rule)
       t.like(result, {state, dueOn: duty.dueOn})
       if (result?.late) t.is((await duty.owner.get((await linkedForm(t, duty, result.id)).href)).status, 200)
       setToday(duty.deps, addDays(duty.dueOn, 400))
-      t.like(await checkedResults(duty, rule, {full: true}), [{state}])
+      t.like(await checkAndListRuleResults(duty, rule, {full: true}), [{state}])
     })
 }
 
@@ -113,7 +113,7 @@ function testBreach(test: TestFn, {rule, arrange, staysAfterEnding}: BreachRow):
   test(`${rule}: an office can breach the rule, and the linked form resolves the breach`, async (t) => {
     const breach = await arrange(t)
     const failing = async (...outcomes: string[]) =>
-      (await checkedResults(breach, rule)).filter(({outcome}) => outcomes.includes(outcome))
+      (await checkAndListRuleResults(breach, rule)).filter(({outcome}) => outcomes.includes(outcome))
     const [result] = await failing('breached')
     if (!result) return t.fail('the rule is not breached')
     await breach.resolve(await linkedForm(t, breach, result.id))
@@ -122,11 +122,11 @@ function testBreach(test: TestFn, {rule, arrange, staysAfterEnding}: BreachRow):
       remaining.map(({state}) => state),
       staysAfterEnding ? ['past'] : [],
     )
-    t.false(remaining.some(needsAction))
+    t.false(remaining.some(resultNeedsAction))
   })
 }
 
-export function testRows(test: TestFn, {deadlines, breaches, enforced}: Rows): void {
+export function defineRuleTests(test: TestFn, {deadlines, breaches, enforced}: RuleTestRows): void {
   for (const row of deadlines)
     if (row.intakePath) testIntake(test, row, row.intakePath)
     else testDeadline(test, row)

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {siteDiary} from '../../src/example/audit/engagement-findings.ts'
-import {pastStories} from '../../src/example/audit/engagement-stories-past.ts'
+import {pastYearEngagements} from '../../src/example/audit/engagement-stories-past.ts'
 import {storiesText} from '../../src/example/audit/texts/engagements.ts'
 
 test('the finding on the site diary’s form does not repeat the text of the finding on missing entries', (t) => {
-  const finding = pastStories(2570)
+  const finding = pastYearEngagements(2570)
     .flatMap(({findings}) => findings)
     .find(({title}) => title === storiesText.lastYear.embankment.formTitle)
   t.truthy(finding)

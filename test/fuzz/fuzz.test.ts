@@ -1,11 +1,11 @@
 import test from 'ava'
 import {onceOf} from '../support/database.ts'
 import {slow} from '../support/marks.ts'
-import {fuzz, targets} from './watch.ts'
+import {runFuzzer, fuzzTargetNames} from './watch.ts'
 
-for (const target of targets)
+for (const target of fuzzTargetNames)
   onceOf(test)(`fuzzing '${target}' causes no crash, and both accepts and rejects some inputs`, async (t) => {
-    const {inputs, accepted, fault} = await fuzz({target, first: 1, inputs: 100})
+    const {inputs, accepted, fault} = await runFuzzer({target, first: 1, inputs: 100})
     t.is(fault, null, `npm run fuzz -- ${target} 0 ${inputs}`)
     t.true(accepted > 0 && accepted < inputs)
   })
@@ -19,7 +19,7 @@ slow(test)('the fuzzer detects a crash, a hang and excessive memory use, and ide
     ['for (globalThis.kept = Buffer.alloc(6e8); ; );', /MB of buffers/, {}],
   ] as const) {
     const target = `data:text/javascript,let n = 0; export const target = {make() {}, read() {if (++n === 3) {${code}}}}`
-    const {inputs, fault} = await fuzz({target, first: 1, inputs: 5}, caps)
+    const {inputs, fault} = await runFuzzer({target, first: 1, inputs: 5}, caps)
     t.regex(fault ?? '', told)
     t.is(inputs, 3)
   }

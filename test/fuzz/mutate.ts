@@ -4,7 +4,7 @@ import {buffer} from 'node:stream/consumers'
 import {fromBufferPromise} from 'yauzl'
 import {ZipFile} from 'yazl'
 
-export function randomOf(seed: number) {
+export function createSeededRandom(seed: number) {
   let state = hash('sha256', String(seed), 'buffer').readInt32BE() || 1
   function below(bound: number): number {
     state ^= state << 13
@@ -15,7 +15,7 @@ export function randomOf(seed: number) {
   return {below, oneIn: (n: number) => below(n) === 0, pick: <T>(all: readonly T[]) => all[below(all.length)]!}
 }
 
-export type Random = ReturnType<typeof randomOf>
+export type SeededRandom = ReturnType<typeof createSeededRandom>
 
 const numbers =
   '0 -1 1 13 32 60 201 9999 16385 1048577 2958466 4294967296 99999999999999999999 1e308 1e999 1e-320 0.5 NaN'.split(' ')
@@ -23,7 +23,7 @@ const words = ['', '__proto__', 'constructor', 'null', 'true', '[]', '{}', '&#x1
 const signs = [...' \t\r\n\0"\'<>&/\\,;:.-=([{*%0aA']
 const sizes = ['\0\0\0\0', '\0\0\0\x01', '\xff\xff\xff\xff', '\x7f\xff\xff\xff', '\0\0', '\xff\xff']
 
-function changeOnce(text: string, {below, oneIn, pick}: Random, other: string, longest: number): string {
+function changeOnce(text: string, {below, oneIn, pick}: SeededRandom, other: string, longest: number): string {
   const at = below(text.length + 1)
   const span = 1 + below(pick([2, 8, 64]))
   const put = (piece: string, over = 0) => text.slice(0, at) + piece + text.slice(at + over)
@@ -53,13 +53,13 @@ function changeOnce(text: string, {below, oneIn, pick}: Random, other: string, l
  * Applies a few random mutations to `text`, some of which insert pieces of `other`. `longest` is the length of a long
  * repetition.
  */
-export function mutateText(text: string, random: Random, other = text, longest = 200_000): string {
+export function mutateText(text: string, random: SeededRandom, other = text, longest = 200_000): string {
   let changed = text
   for (let left = random.pick([1, 1, 2, 3, 6]); left > 0; left--) changed = changeOnce(changed, random, other, longest)
   return changed
 }
 
-function mutateBytes(bytes: Buffer, random: Random): Buffer {
+function mutateBytes(bytes: Buffer, random: SeededRandom): Buffer {
   const text = bytes.toString('latin1')
   // The shorter length still fits into a spreadsheet cell.
   return Buffer.from(mutateText(text, random, text, random.pick([32_000, 200_000])), 'latin1')
@@ -69,7 +69,7 @@ function mutateBytes(bytes: Buffer, random: Random): Buffer {
  * Creates a function that returns corrupted copies of a file. A ZIP file is usually corrupted inside one entry, because
  * otherwise hardly any copy could be unpacked.
  */
-export async function mutatorOf(file: Uint8Array | string): Promise<(random: Random) => Promise<Buffer>> {
+export async function createFileMutator(file: Uint8Array | string): Promise<(random: SeededRandom) => Promise<Buffer>> {
   const bytes = Buffer.from(file)
   if (bytes.toString('latin1', 0, 2) !== 'PK') return async (random) => mutateBytes(bytes, random)
   const zip = await fromBufferPromise(bytes, {lazyEntries: true})

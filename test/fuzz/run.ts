@@ -1,12 +1,12 @@
 // The fuzzer's command line: `npm run fuzz -- <target> [minutes] [seed] [file]`.
 import {randomInt} from 'node:crypto'
-import {fuzz, targets} from './watch.ts'
+import {runFuzzer, fuzzTargetNames} from './watch.ts'
 
 const say = (...parts: string[]) => process.stdout.write(`${parts.join(' ')}\n`)
 
 const [target = '', minutes = '10', seed = randomInt(2 ** 40), saveAs] = process.argv.slice(2)
-if (!targets.includes(target) || !(Number(minutes) >= 0) || !Number.isSafeInteger(Number(seed))) {
-  say(`Usage: npm run fuzz -- <${targets.join('|')}> [minutes] [first seed] [file for the last input]`)
+if (!fuzzTargetNames.includes(target) || !(Number(minutes) >= 0) || !Number.isSafeInteger(Number(seed))) {
+  say(`Usage: npm run fuzz -- <${fuzzTargetNames.join('|')}> [minutes] [first seed] [file for the last input]`)
   process.exit(2)
 }
 
@@ -14,7 +14,7 @@ say(`${target}: from seed ${seed}`)
 const until = Date.now() + Number(minutes) * 60_000
 const all = {inputs: 0, accepted: 0, faults: 0}
 do {
-  const {inputs, accepted, fault} = await fuzz({target, first: Number(seed) + all.inputs, until, saveAs})
+  const {inputs, accepted, fault} = await runFuzzer({target, first: Number(seed) + all.inputs, until, saveAs})
   if (inputs === 0) throw new Error(`The target did not start: ${fault}`)
   all.inputs += inputs
   all.accepted += accepted

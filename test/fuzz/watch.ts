@@ -4,24 +4,24 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {setTimeout} from 'node:timers/promises'
 import {Worker} from 'node:worker_threads'
-import type {Random} from './mutate.ts'
+import type {SeededRandom} from './mutate.ts'
 
-export const targets = ['sheets', 'thai', 'files', 'backup', 'seal']
+export const fuzzTargetNames = ['sheets', 'thai', 'files', 'backup', 'seal']
 
 /**
  * The code under fuzzing. `make` generates an input, and `read` returns whether the input was accepted. Any exception
  * from `read` is a failure. Both may write to `folder`.
  */
-export type Target = {
-  make(random: Random, folder: string): Buffer | Promise<Buffer>
-  read(input: Buffer, random: Random, folder: string): boolean | Promise<boolean>
+export type FuzzTarget = {
+  make(random: SeededRandom, folder: string): Buffer | Promise<Buffer>
+  read(input: Buffer, random: SeededRandom, folder: string): boolean | Promise<boolean>
 }
 
 /**
  * Options for a fuzzing run, which tries consecutive seeds from `first`, and always at least one. Each input is written
  * to the file `saveAs` before it is read.
  */
-export type Run = {target: string; first: number; inputs?: number; until?: number; saveAs?: string | undefined}
+export type FuzzRunOptions = {target: string; first: number; inputs?: number; until?: number; saveAs?: string | undefined}
 
 /**
  * Resource limits. `busyMs` is CPU time per input, so that a busy machine is not mistaken for a hang. `waitMs` catches
@@ -30,7 +30,7 @@ export type Run = {target: string; first: number; inputs?: number; until?: numbe
 const caps = {heapMb: 256, bufferMb: 512, busyMs: 3000, waitMs: 120_000}
 
 /** Fuzzes a target and stops at the first failure, whose seed is `first + inputs - 1`. */
-export async function fuzz(run: Run, lowered: Partial<typeof caps> = {}) {
+export async function runFuzzer(run: FuzzRunOptions, lowered: Partial<typeof caps> = {}) {
   const {heapMb, bufferMb, busyMs, waitMs} = {...caps, ...lowered}
   const counts = new Int32Array(new SharedArrayBuffer(8))
   const folder = await mkdtemp(join(tmpdir(), 'mukda-fuzz-'))

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {buildAbility, nobody, reaches} from '#core'
-import {cacheFor} from '#lib'
+import {buildAbility, anonymousActor, canOnMatchingRows} from '#core'
+import {createObjectCache} from '#lib'
 
 test('a value is cached per object and key, and the cache is cleared when it is full', (t) => {
-  const cache = cacheFor<object, string>(2)
+  const cache = createObjectCache<object, string>(2)
   let made = 0
   const make = () => `${++made}`
   const one = {}
@@ -15,14 +15,14 @@ test('a value is cached per object and key, and the cache is cleared when it is 
 })
 
 test('access to a unit’s list is decided by rules on unitId, and a rule on another field throws', (t) => {
-  const ability = (define: Parameters<typeof buildAbility>[0][number]) => buildAbility([define], nobody, new Map())
+  const ability = (define: Parameters<typeof buildAbility>[0][number]) => buildAbility([define], anonymousActor, new Map())
   const some = ability(({allow}) => allow('read', 'Auditable', {unitId: {$in: ['a', 'b']}}))
   t.deepEqual(
-    ['a', 'b', 'c'].map((unit) => reaches(some, 'read', 'Auditable', {unitId: unit})),
+    ['a', 'b', 'c'].map((unit) => canOnMatchingRows(some, 'read', 'Auditable', {unitId: unit})),
     [true, true, false],
   )
   t.true(
-    reaches(
+    canOnMatchingRows(
       ability(({allow}) => allow('read', 'Auditable')),
       'read',
       'Auditable',
@@ -30,7 +30,7 @@ test('access to a unit’s list is decided by rules on unitId, and a rule on ano
     ),
   )
   t.false(
-    reaches(
+    canOnMatchingRows(
       ability(() => {}),
       'read',
       'Auditable',
@@ -38,5 +38,5 @@ test('access to a unit’s list is decided by rules on unitId, and a rule on ano
     ),
   )
   const odd = ability(({allow}) => allow('read', 'Auditable', {agencyId: 'a'}))
-  t.throws(() => reaches(odd, 'read', 'Auditable', {unitId: 'a'}), {message: /agencyId/})
+  t.throws(() => canOnMatchingRows(odd, 'read', 'Auditable', {unitId: 'a'}), {message: /agencyId/})
 })

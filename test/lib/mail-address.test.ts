@@ -1,5 +1,5 @@
 import test from 'ava'
-import {isMailAddress, pastedAddress, pastedAddresses} from '#lib'
+import {isMailAddress, parsePastedAddress, parsePastedAddresses} from '#lib'
 
 const forms = [
   'X',
@@ -23,16 +23,16 @@ test('email addresses pasted from mail clients are parsed, both singly and in li
   const one = "o'neil@a.example"
   const two = 'b.c+d@b.example'
   for (const first of forms.map((form) => form.replaceAll('X', one))) {
-    t.is(pastedAddress(first), one)
+    t.is(parsePastedAddress(first), one)
     for (const second of forms.map((form) => form.replaceAll('X', two)))
       for (const text of ['; ', ', ', ',', '\r\n'].map((between) => `ถึง: ${first}${between}${second};`))
-        t.deepEqual(pastedAddresses(text), [one, two], text)
+        t.deepEqual(parsePastedAddresses(text), [one, two], text)
   }
 })
 
 test('an incomplete recipient is not silently dropped, and a single-address field does not pick one of two addresses', (t) => {
   for (const slip of ['สมหญิง;', 'a.example.go.th,', 'a@,', 'ก <a.example>,', 'ก <>;', 'ก <a@b.example,'])
-    t.false(pastedAddresses(`${slip} สมชาย <b@b.example>`).every(isMailAddress), slip)
+    t.false(parsePastedAddresses(`${slip} สมชาย <b@b.example>`).every(isMailAddress), slip)
   const two = 'ก <a@b.example>; ข <b@b.example>'
-  t.is(pastedAddress(two), two)
+  t.is(parsePastedAddress(two), two)
 })

@@ -17,6 +17,6 @@ export type Picture = {
 export type Pictures = Record<string, Picture>
 
 /** Returns a function that replaces `:id` in `pattern` with the id of the first record that `query` finds. */
-export const record =
+export const firstRecordPath =
   (pattern: string, query: (deps: Deps) => {executeTakeFirstOrThrow(): Promise<{id: string}>}) => async (deps: Deps) =>
     pattern.replace(':id', (await query(deps).executeTakeFirstOrThrow()).id)

@@ -6,7 +6,7 @@ import type {AddressInfo} from 'node:net'
 import {basename, dirname} from 'node:path'
 import {createApp} from '#app/app.ts'
 import {langs} from '#core'
-import {pictureSize} from '#services/help/markdown.ts'
+import {helpImageSize} from '#services/help/markdown.ts'
 import type {Lang} from '#thai'
 import {launchChromium} from '../support/chromium.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
@@ -41,9 +41,9 @@ const examples = {th: await openExample('th'), en: await openExample('en')}
  * stays readable.
  */
 const whole = {window: {width: 1280, height: 760}, x: 0, scale: 1, quality: 80, folder: 'images'}
-const scale = pictureSize.width / 1040
+const scale = helpImageSize.width / 1040
 const content = {
-  window: {width: 1280, height: Math.round(pictureSize.height / scale)},
+  window: {width: 1280, height: Math.round(helpImageSize.height / scale)},
   x: 240,
   scale,
   quality: 55,

@@ -14,6 +14,6 @@ export function setClock(day: Day, time: string): void {
   shift = Date.parse(`${day}T${time}+07:00`) - realNow()
 }
 
-export function passSeconds(seconds: number): void {
+export function advanceClockSeconds(seconds: number): void {
   shift += seconds * 1000
 }

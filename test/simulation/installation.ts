@@ -7,23 +7,23 @@ import {pino} from 'pino'
 import {createApp} from '#app/app.ts'
 import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
-import {prepare} from '#app/prepare.ts'
-import {allRecorded, type Deps, openDatabase, readConfig} from '#core'
+import {prepareDatabase} from '#app/prepare.ts'
+import {awaitPendingAccessRecords, type Deps, openDatabase, readConfig} from '#core'
 import {saveCheckState} from '#modules/compliance/check.store.ts'
 import {makeBackup, restoreBackup} from '#services/backup'
-import {planNightNow, runJobs} from '#services/jobs'
-import {compareAnswers} from '../support/cached-answers.ts'
-import {type Client, clientOf} from '../support/client.ts'
+import {scheduleNightlyJobsNow, runJobs} from '#services/jobs'
+import {createCacheChecker} from '../support/cached-answers.ts'
+import {type Client, createTestClient} from '../support/client.ts'
 import {emptyDatabaseUrl, freshDatabaseUrl} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
-import {passSeconds} from './clock.ts'
+import {advanceClockSeconds} from './clock.ts'
 
 /** The renderer, shared between installations so that each template is compiled once. */
 let render: Deps['render'] | undefined
 
 export class Installation {
   deps!: Deps
-  cachedAnswers!: ReturnType<typeof compareAnswers>
+  cachedAnswers!: ReturnType<typeof createCacheChecker>
   nobody!: Client
   /** Responses with a 5xx status, and logged errors. */
   errors: string[] = []
@@ -38,19 +38,19 @@ export class Installation {
     const config = readConfig({DATA_DIR: this.#folder, BACKUP_DIR: 'off', LIBREOFFICE: 'off'}, {demo: false})
     const log = pino({level: 'error'}, {write: (line) => void this.errors.push(line)})
     const deps = createDeps(config, modules, {db: openDatabase(this.#url), keys: this.#keys, log})
-    this.cachedAnswers = compareAnswers(deps.db)
+    this.cachedAnswers = createCacheChecker(deps.db)
     render ??= deps.render
     deps.render = render
-    await prepare(deps)
+    await prepareDatabase(deps)
     for (const module of modules) await module.start?.(deps)
     const server = createServer({keepAliveTimeout: 0}, createApp(deps, {countsTasks: false}).callback())
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     const agent = new Agent({keepAlive: true})
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
     this.deps = deps
-    this.nobody = clientOf(url, agent, null, async (request, cookie, send) => {
+    this.nobody = createTestClient(url, agent, null, async (request, cookie, send) => {
       this.requests += 1
-      passSeconds(2)
+      advanceClockSeconds(2)
       const answer = await send(cookie)
       if (answer.status >= 500) this.errors.push(`${request}: ${answer.status}`)
       return answer
@@ -58,7 +58,7 @@ export class Installation {
     this.stop = async () => {
       agent.destroy()
       server.close().closeAllConnections()
-      await allRecorded()
+      await awaitPendingAccessRecords()
       for (const module of modules) await module.stop?.(deps)
       await deps.db.destroy()
     }
@@ -66,7 +66,7 @@ export class Installation {
 
   /** Backs up the database, restores the backup into a new database and restarts on that database. */
   async restore(): Promise<void> {
-    await allRecorded()
+    await awaitPendingAccessRecords()
     const {file} = await makeBackup(this.deps, join(this.#folder, 'office.backup'))
     await this.stop()
     this.#url = await emptyDatabaseUrl()
@@ -76,7 +76,7 @@ export class Installation {
   }
 
   async jobs(): Promise<void> {
-    passSeconds(60)
+    advanceClockSeconds(60)
     await runJobs(this.deps)
   }
 
@@ -89,7 +89,7 @@ export class Installation {
    * monthly checks read it.
    */
   async night({withForecast = true} = {}): Promise<void> {
-    await planNightNow(this.deps)
+    await scheduleNightlyJobsNow(this.deps)
     // This job verifies the whole trail, so running it every night would make the run time quadratic in the number of
     // years.
     if (!this.deps.clock.today().endsWith('10-01')) await this.#cancelJob('trail.mail-seal')

@@ -2,20 +2,20 @@
 import assert from 'node:assert/strict'
 import {formatDay} from '#thai'
 import {scan} from '../support/audit/audit-paper.ts'
-import {problemsOf} from '../support/audit/audit-plans.ts'
+import {extractFormErrors} from '../support/audit/audit-plans.ts'
 import type {Client} from '../support/client.ts'
-import {problemsIn} from '../support/committee/meetings.ts'
-import {clientOf} from '../support/people.ts'
-import {awaitsComparison} from '../support/personnel/comparison.ts'
-import {asShown} from '../support/personnel/official-form.ts'
+import {extractErrorText} from '../support/committee/meetings.ts'
+import {clientForAccountId} from '../support/people.ts'
+import {isAwaitingVerification} from '../support/personnel/comparison.ts'
+import {prefilledValues} from '../support/personnel/official-form.ts'
 import {setClock} from './clock.ts'
 import type {Dice} from './dice.ts'
 import {Installation} from './installation.ts'
-import {addMonths, type Day, typed} from './model/days.ts'
-import {Model, type Person, type Post, type Unit} from './model/records.ts'
+import {addMonths, type Day, formatTypedDay} from './model/days.ts'
+import {OfficeModel, type Person, type Post, type Unit} from './model/records.ts'
 
 /** A user who acts in the simulation. A post means its current holder. */
-export type Who = Post | 'admin' | 'observer' | Person
+export type StoryActor = Post | 'admin' | 'observer' | Person
 export type Fields = Record<string, string | string[]>
 export type Link = {href: string; name: string}
 type Files = Parameters<Client['upload']>[2]
@@ -30,17 +30,17 @@ type Figure = {
 }
 
 /** The steps of a story, as a generator that yields the date on which it continues. */
-export type Steps<Result = void> = AsyncGenerator<Day, Result>
-export type Story = (office: Office, dice: Dice, fiscalYear: number) => Steps
+export type StorySteps<Result = void> = AsyncGenerator<Day, Result>
+export type Story = (office: Office, dice: Dice, fiscalYear: number) => StorySteps
 
 export const firstDay: Day = '2026-09-01'
 export const firstYear = 2570
 
 const proposalDateFields = ['proposedOn', 'submittedOn']
 
-export const tableFile = (rows: string[]) => ({field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(rows.join('\n'))})
+export const buildCsvUpload = (rows: string[]) => ({field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(rows.join('\n'))})
 
-export const optionsOf = ({options}: Field): string[] => options.map(({value}) => value)
+export const listOptionValues = ({options}: Field): string[] => options.map(({value}) => value)
 
 /** Returns the text of a page's main content without tags or whitespace, and with Arabic digits. */
 export const plainText = (html: string): string =>
@@ -50,7 +50,7 @@ export const plainText = (html: string): string =>
 
 export class Office {
   program = new Installation()
-  model = new Model()
+  model = new OfficeModel()
   /** The day on which the stories' events happen. */
   today = firstDay
   /** The date on Mukda's clock. It is later than `today` in an office that enters its documents late. */
@@ -79,7 +79,7 @@ export class Office {
   }
 
   get typedToday(): string {
-    return typed(this.today)
+    return formatTypedDay(this.today)
   }
 
   nextNumber = (): string => String(++this.#lastNumber)
@@ -101,7 +101,7 @@ export class Office {
     this.steps.push({day: this.today, story: this.story, text: `(${event})`})
   }
 
-  #accountId(who: Who): string {
+  #accountId(who: StoryActor): string {
     if (who === 'admin' || who === 'observer') return this.accountIds[who]
     return (typeof who === 'string' ? this.model.holder(who) : who).accountId
   }
@@ -110,29 +110,29 @@ export class Office {
    * Returns a signed-in client for a user. Skips the password, because hashing it would take longer than the day's
    * work.
    */
-  async client(who: Who): Promise<Client> {
+  async client(who: StoryActor): Promise<Client> {
     const {deps, nobody} = this.program
     const id = this.#accountId(who)
     if (!this.#cookies.has(id)) {
-      this.#cookies.set(id, (await clientOf(deps, nobody, id)).cookie)
+      this.#cookies.set(id, (await clientForAccountId(deps, nobody, id)).cookie)
       await this.db.updateTable('account').set({lastSignInAt: deps.clock.now()}).where('id', '=', id).execute()
     }
     return nobody.as(this.#cookies.get(id) ?? null)
   }
 
-  async read(who: Who, path: string) {
+  async read(who: StoryActor, path: string) {
     const {status, text, json} = await (await this.client(who)).getJson(path)
     assert(status === 200, `${nameOf(who)} gets ${status} at ${path}: ${text.slice(0, 400)}`)
     return json()
   }
 
   /** Returns the items from all pages of a list. */
-  async items<Item = Link>(who: Who, path: string): Promise<Item[]> {
+  async items<Item = Link>(who: StoryActor, path: string): Promise<Item[]> {
     const {items, next} = await this.read(who, path)
     return [...items, ...(next ? await this.items<Item>(who, next) : [])]
   }
 
-  async text(who: Who, path: string): Promise<string> {
+  async text(who: StoryActor, path: string): Promise<string> {
     const {status, text} = await (await this.client(who)).get(path)
     assert(status === 200, `${nameOf(who)} gets ${status} at ${path}`)
     return plainText(text)
@@ -142,21 +142,21 @@ export class Office {
    * Posts a form and fails unless it is accepted. If the entry needs a second person, the governor verifies it.
    * @returns The redirect path.
    */
-  async post(who: Who, path: string, fields: Fields = {}, files?: Files): Promise<string> {
+  async post(who: StoryActor, path: string, fields: Fields = {}, files?: Files): Promise<string> {
     this.steps.push({day: this.today, story: this.story, text: `${nameOf(who)} ${path} ${JSON.stringify(fields)}`})
     const client = await this.client(who)
     const answer = await (files ? client.upload(path, fields, files) : client.post(path, fields))
     if (answer.status !== 303)
-      assert.fail(`${path} answers ${answer.status}: ${problemsOf(answer.text)} ${problemsIn(answer.text)}`)
+      assert.fail(`${path} answers ${answer.status}: ${extractFormErrors(answer.text)} ${extractErrorText(answer.text)}`)
     const location = answer.location?.replace(/[?#].*/, '') ?? ''
-    if (awaitsComparison(answer) && location !== path) await this.post('governor', location, {outcome: 'confirmed'})
+    if (isAwaitingVerification(answer) && location !== path) await this.post('governor', location, {outcome: 'confirmed'})
     return location
   }
 
   /** Opens a form and submits its prefilled values, overridden by `fields`. */
-  async fill(who: Who, path: string, fields: Fields = {}, files?: Files): Promise<string> {
+  async fill(who: StoryActor, path: string, fields: Fields = {}, files?: Files): Promise<string> {
     const {action, form, hidden = []} = await this.read(who, path)
-    const shown: Fields = asShown(form)
+    const shown: Fields = prefilledValues(form)
     for (const {name, value} of hidden as Field[]) shown[name] = value
     for (const {name, kind, options} of form.list as Field[]) {
       if (kind === 'checkboxes') shown[name] = options.filter(({selected}) => selected).map(({value}) => value)
@@ -167,7 +167,7 @@ export class Office {
   }
 
   /** Fills in a form that records a paper which the holder of the post `signer` has signed today. */
-  recordPaper(who: Who, path: string, signer: Post, fields: Fields = {}): Promise<string> {
+  recordPaper(who: StoryActor, path: string, signer: Post, fields: Fields = {}): Promise<string> {
     return this.fill(
       who,
       path,
@@ -181,7 +181,7 @@ export class Office {
     return value ? value === formatDay(this.typingDay, 'th', 'numeric') : proposalDateFields.includes(name)
   }
 
-  press(who: Who, {action, form}: {action: string; form: {version: number | null}}): Promise<string> {
+  press(who: StoryActor, {action, form}: {action: string; form: {version: number | null}}): Promise<string> {
     return this.post(who, action, {version: String(form.version ?? 0)})
   }
 
@@ -194,20 +194,20 @@ export class Office {
    * Submits a record for the governor's approval.
    * @returns The request's path. The request counts as unfinished work until it is signed.
    */
-  async propose(who: Who, record: string, fields: Fields = {}): Promise<string> {
+  async propose(who: StoryActor, record: string, fields: Fields = {}): Promise<string> {
     const request = await this.fill(who, `${record}/proposal`, {route: 'governor', ...fields})
     this.model.matters.set(request, {title: '', list: '/decisions', owners: () => ['governor']})
     return request
   }
 
-  async sign(who: Who, request: string, outcome = 'approve'): Promise<void> {
+  async sign(who: StoryActor, request: string, outcome = 'approve'): Promise<void> {
     if (this.worksOnPaper) await this.#recordSignature(who, request, outcome)
     else await this.post(who, `${request}/signature`, {outcome, version: await this.versionOf(request)})
     this.model.matters.delete(request)
   }
 
   /** Records a handwritten signature, acting as the current holder of the submitter's post. */
-  async #recordSignature(who: Who, request: string, outcome: string): Promise<void> {
+  async #recordSignature(who: StoryActor, request: string, outcome: string): Promise<void> {
     const row = this.db.selectFrom('decision').select('proposedBy').where('id', '=', request.slice(-26))
     const {proposedBy} = await row.executeTakeFirstOrThrow()
     const typist = this.model.people.find(({accountId}) => accountId === proposedBy)?.post ?? 'admin'
@@ -238,7 +238,7 @@ export class Office {
   }
 }
 
-const nameOf = (who: Who) => (typeof who === 'string' ? who : `${who.name} (${who.post})`)
+const nameOf = (who: StoryActor) => (typeof who === 'string' ? who : `${who.name} (${who.post})`)
 
 /**
  * Returns the `count`th simulated working day after `day`. The office works only on the 1st, 10th and 20th, because

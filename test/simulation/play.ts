@@ -1,18 +1,18 @@
 // One run of an office: the stories take their turns day by day, and failures are collected.
 import {isDeepStrictEqual} from 'node:util'
-import type {Compare} from './checks/check.ts'
+import type {CompareValues} from './checks/check.ts'
 import {setClock} from './clock.ts'
-import {diceFor} from './dice.ts'
-import {addDays, type Day, dayIn} from './model/days.ts'
-import {firstDay, firstYear, Office, type Steps} from './office.ts'
+import {createDice} from './dice.ts'
+import {addDays, type Day, dayInFiscalYear} from './model/days.ts'
+import {firstDay, firstYear, Office, type StorySteps} from './office.ts'
 import {stories} from './stories/all.ts'
-import {found} from './stories/founding.ts'
+import {setUpSimulatedOffice} from './stories/founding.ts'
 
-export type Script = {seed: number; years: number; storyNames: string[]}
+export type SimulationOptions = {seed: number; years: number; storyNames: string[]}
 type Failure = {day: Day; story: string; message: string}
-type Turn = {name: string; steps: Steps; day: Day | null}
+type Turn = {name: string; steps: StorySteps; day: Day | null}
 
-export class Play {
+export class SimulationRun {
   office = new Office()
   failures: Failure[] = []
   /** The number of comparisons that each check made, by category. */
@@ -22,15 +22,15 @@ export class Play {
   #seed: number
   #turns: Turn[]
 
-  constructor({seed, years, storyNames}: Script) {
+  constructor({seed, years, storyNames}: SimulationOptions) {
     this.#seed = seed
-    for (let day = firstDay; day <= dayIn(firstYear + years, '12-01'); day = addDays(day, 1)) this.days.push(day)
+    for (let day = firstDay; day <= dayInFiscalYear(firstYear + years, '12-01'); day = addDays(day, 1)) this.days.push(day)
     const chosen = Object.entries(stories).filter(([kind]) => storyNames.includes(kind))
     // Stories also start for the year after the last, because the simulation covers that year's first weeks.
     this.#turns = chosen.flatMap(([kind, {story, spansYears}]) =>
       Array.from({length: spansYears ? 1 : years + 1}, (_, index) => {
         const name = `${kind} ${firstYear + index}`
-        return {name, steps: story(this.office, diceFor(seed, name), firstYear + index), day: firstDay}
+        return {name, steps: story(this.office, createDice(seed, name), firstYear + index), day: firstDay}
       }),
     )
   }
@@ -38,7 +38,7 @@ export class Play {
   async start(): Promise<void> {
     setClock(firstDay, '09:00')
     await this.office.program.start()
-    await this.attempt('founding', () => found(this.office, diceFor(this.#seed, 'founding')))
+    await this.attempt('founding', () => setUpSimulatedOffice(this.office, createDice(this.#seed, 'founding')))
   }
 
   hasWorkOn = (day: Day): boolean => this.#turns.some((turn) => turn.day === day)
@@ -63,7 +63,7 @@ export class Play {
   }
 
   /** Registers a check, and returns the function with which the check compares values. */
-  addCheck(name: string, compares: string[]): Compare {
+  addCheck(name: string, compares: string[]): CompareValues {
     const counts = new Map(compares.map((what) => [what, 0]))
     this.checks.push({name, counts})
     return (what, where, found, expected) => {

@@ -1,7 +1,7 @@
 // `npm run simulate`: see docs/developing/tests.md.
 import '../../src/lib/polyfills.ts'
 import {parseArgs} from 'node:util'
-import type {Play} from './play.ts'
+import type {SimulationRun} from './play.ts'
 
 const usage =
   'npm run simulate -- [--seed N | --seed FIRST-LAST] [--years 1..12] [--story NAME]… [--typed-late] [--mariadb] [--every-night] [--keep-going] [--steps]'
@@ -46,7 +46,7 @@ const countsText = (counts: Map<string, number>) => [...counts].map(([what, coun
  * Returns the steps that led to the first failure: those of the failed story and those that mention the record in the
  * error. Falls back to the latest steps of all stories.
  */
-function stepsBehind({office: {steps}, failures: [failure]}: Play) {
+function stepsBehind({office: {steps}, failures: [failure]}: SimulationRun) {
   if (!failure) return []
   const [id] = /[0-9A-Z]{26}/.exec(failure.message) ?? []
   const before = steps.filter(({day}) => day <= failure.day)
@@ -54,7 +54,7 @@ function stepsBehind({office: {steps}, failures: [failure]}: Play) {
   return (own.length > 0 ? own : before).slice(-maxSteps)
 }
 
-function report(seed: number, outcome: Play, seconds: number) {
+function report(seed: number, outcome: SimulationRun, seconds: number) {
   const {failures, checks, office} = outcome
   print(
     `seed ${seed} ${failures.length > 0 ? 'FAILED' : 'passed'}: ${office.program.requests} requests, ${seconds} s of processor time`,

@@ -1,24 +1,24 @@
 // Runs the simulation for one seed, with all checks on the first day of each month.
-import {amounts} from './checks/amounts.ts'
-import {cachedAnswers} from './checks/cached-answers.ts'
-import {duties} from './checks/duties.ts'
-import {formerPosts} from './checks/former-posts.ts'
-import {modelFigures} from './checks/model-figures.ts'
-import {openMatters} from './checks/open-matters.ts'
-import {papers} from './checks/papers.ts'
-import {sameFigures} from './checks/same-figures.ts'
-import {isBreached} from './model/law.ts'
+import {amountsCheck} from './checks/amounts.ts'
+import {queryCacheCheck} from './checks/cached-answers.ts'
+import {dutiesCheck} from './checks/duties.ts'
+import {formerPostsCheck} from './checks/former-posts.ts'
+import {modelFiguresCheck} from './checks/model-figures.ts'
+import {openMattersCheck} from './checks/open-matters.ts'
+import {issuedDocumentsCheck} from './checks/papers.ts'
+import {sameFiguresCheck} from './checks/same-figures.ts'
+import {isDutyBreached} from './model/law.ts'
 import {firstDay} from './office.ts'
-import {Play, type Script} from './play.ts'
+import {SimulationRun, type SimulationOptions} from './play.ts'
 import {playsAllStories} from './stories/all.ts'
 
-const allChecks = [papers, openMatters, formerPosts, amounts, sameFigures, duties, modelFigures, cachedAnswers]
+const allChecks = [issuedDocumentsCheck, openMattersCheck, formerPostsCheck, amountsCheck, sameFiguresCheck, dutiesCheck, modelFiguresCheck, queryCacheCheck]
 
 /** These checks read pages that have data only when all stories run. */
-const checksOfWholeOffice = [amounts, sameFigures]
+const checksOfWholeOffice = [amountsCheck, sameFiguresCheck]
 
-export async function simulate(options: Script & {everyNight: boolean; keepsGoing: boolean}): Promise<Play> {
-  const play = new Play(options)
+export async function simulate(options: SimulationOptions & {everyNight: boolean; keepsGoing: boolean}): Promise<SimulationRun> {
+  const play = new SimulationRun(options)
   const {office} = play
   office.playsAllStories = playsAllStories(options.storyNames)
   const checks = allChecks
@@ -39,7 +39,7 @@ export async function simulate(options: Script & {everyNight: boolean; keepsGoin
   await office.program.stop()
 
   for (const duty of office.model.duties)
-    if (isBreached(duty, office.today)) office.note('neglected duty')
+    if (isDutyBreached(duty, office.today)) office.note('neglected duty')
     else if (duty.doneOn) office.note('duty done in time')
   if (office.playsAllStories) play.requireComparisons()
   return play

@@ -1,9 +1,9 @@
 // Checks that the date of typing does not matter. Two offices have the same events on paper. One office types each event
 // on its day, and the other weeks later with its true date. Both must end with the same results and figures.
-import {diceFor} from './dice.ts'
+import {createDice} from './dice.ts'
 import {addDays, type Day} from './model/days.ts'
 import {firstDay, type Office} from './office.ts'
-import {Play, type Script} from './play.ts'
+import {SimulationRun, type SimulationOptions} from './play.ts'
 import {playsAllStories, stories} from './stories/all.ts'
 
 const minDelayDays = 14
@@ -19,7 +19,7 @@ const randomReference = /(?<=\d{4})-[0-9A-Z]{7}\b| [0-9A-Z]{8}$/
  * weeks.
  */
 function backlogDays(seed: number): (eventDay: Day) => Day {
-  const dice = diceFor(seed, 'backlog')
+  const dice = createDice(seed, 'backlog')
   let typingDay = firstDay
   return (eventDay) => {
     if (typingDay < addDays(eventDay, minDelayDays))
@@ -44,8 +44,8 @@ async function readResults({db}: Office): Promise<Map<string, string[]>> {
   return results
 }
 
-async function playOnPaper(script: Script, typingDayFor: (eventDay: Day) => Day) {
-  const play = new Play(script)
+async function playOnPaper(script: SimulationOptions, typingDayFor: (eventDay: Day) => Day) {
+  const play = new SimulationRun(script)
   const {office} = play
   const advanceClock = async (day: Day) => {
     if (day > office.typingDay) await play.attempt('night', () => office.wake(day, {withForecast: false}))
@@ -77,7 +77,7 @@ async function playOnPaper(script: Script, typingDayFor: (eventDay: Day) => Day)
 const unmatchedLines = (lines: string[] = [], others: string[] = []): string[] =>
   others.reduce((rest, line) => (rest.includes(line) ? rest.toSpliced(rest.indexOf(line), 1) : rest), lines)
 
-export async function compareTypingDates({seed, years, storyNames}: Script): Promise<Play> {
+export async function compareTypingDates({seed, years, storyNames}: SimulationOptions): Promise<SimulationRun> {
   const script = {seed, years, storyNames: storyNames.filter((name) => !stories[name]?.onlyOnTheDay)}
   const late = await playOnPaper(script, backlogDays(seed))
   if (late.play.failures.length > 0) return late.play

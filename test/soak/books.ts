@@ -2,9 +2,9 @@
 // against the database at the end.
 type Rows = {execute(): Promise<unknown[]>}
 
-export type Books = ReturnType<typeof newBooks>
+export type SoakTally = ReturnType<typeof createSoakTally>
 
-export function newBooks(say: (line: string) => void) {
+export function createSoakTally(say: (line: string) => void) {
   const times: number[] = []
   const confirmed: {kind: string; name: string; rows: Rows}[] = []
   const figures = new Map<string, number>()

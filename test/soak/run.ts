@@ -2,7 +2,7 @@
 // requires.
 import {parseArgs} from 'node:util'
 import {galeraCluster, hasGalera} from '../support/servers/galera.ts'
-import {soak} from './soak.ts'
+import {runSoakTest} from './soak.ts'
 
 const longestMs = 15_000
 const say = (line: string) => void process.stdout.write(`${line}\n`)
@@ -14,7 +14,7 @@ if (!hasGalera || !Number.isInteger(faults) || faults < 1) {
 // Exit explicitly on signals, so that the exit handlers stop the database servers.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1))
 
-const {problems, figures, times} = await soak(await galeraCluster(), faults, (line) =>
+const {problems, figures, times} = await runSoakTest(await galeraCluster(), faults, (line) =>
   say(`${new Date().toISOString().slice(11, 19)} ${line}`),
 )
 const late = times.filter((ms) => ms > longestMs).length

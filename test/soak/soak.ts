@@ -9,12 +9,12 @@ import {simpleParser} from 'mailparser'
 import {SMTPServer} from 'smtp-server'
 import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
-import {type Deps, readConfig, tryAgain} from '#core'
-import {clientOf} from '../support/client.ts'
-import {type Cluster, until, victim} from '../support/servers/galera.ts'
+import {type Deps, readConfig, retryOnLockConflict} from '#core'
+import {createTestClient} from '../support/client.ts'
+import {type Cluster, waitUntilTrue, createKillableProcess} from '../support/servers/galera.ts'
 import {freePort} from '../support/servers/mariadb.ts'
-import {type Books, newBooks} from './books.ts'
-import {workOf} from './work.ts'
+import {type SoakTally, createSoakTally} from './books.ts'
+import {createSoakWorkloads} from './work.ts'
 
 const quickStart = '--import=./src/quick-start.js'
 type Say = (line: string) => void
@@ -40,13 +40,13 @@ async function mailServer() {
 async function programOn(env: NodeJS.ProcessEnv, say: Say) {
   const PORT = String(await freePort())
   const url = `http://127.0.0.1:${PORT}`
-  const client = clientOf(url, new Agent(), null)
-  const program = victim(process.execPath, {...env, PORT, PUBLIC_URL: url}, (text) => {
+  const client = createTestClient(url, new Agent(), null)
+  const program = createKillableProcess(process.execPath, {...env, PORT, PUBLIC_URL: url}, (text) => {
     if (!text.startsWith('Mukda: ')) say(`  program: ${text.trim().slice(0, 3000)}`)
   })
   async function start() {
     program.launch([quickStart, 'src/main.ts'])
-    await until('the program answers', () => client.get('/health').catch(() => false))
+    await waitUntilTrue('the program answers', () => client.get('/health').catch(() => false))
   }
   return {...program, client, start}
 }
@@ -54,7 +54,7 @@ async function programOn(env: NodeJS.ProcessEnv, say: Say) {
 type Program = Awaited<ReturnType<typeof programOn>>
 
 function faultsOf({nodes}: Cluster, programs: Program[]): [string, (round: number) => Promise<unknown>][] {
-  async function freeze(it: ReturnType<typeof victim> | undefined, leastMs: number, mostMs: number) {
+  async function freeze(it: ReturnType<typeof createKillableProcess> | undefined, leastMs: number, mostMs: number) {
     it?.freeze()
     await pause(leastMs + Math.random() * (mostMs - leastMs))
     it?.thaw()
@@ -80,18 +80,18 @@ function faultsOf({nodes}: Cluster, programs: Program[]): [string, (round: numbe
 async function drain({db, clock}: Deps, programs: Program[]): Promise<void> {
   await Promise.all(programs.map((each) => each.kill('SIGTERM')))
   const now = clock.now()
-  await tryAgain(() => db.updateTable('job').set({leaseUntil: now}).where('state', '=', 'running').execute())
-  await tryAgain(() => db.updateTable('mail').set({dueAt: now}).where('state', '=', 'waiting').execute())
+  await retryOnLockConflict(() => db.updateTable('job').set({leaseUntil: now}).where('state', '=', 'running').execute())
+  await retryOnLockConflict(() => db.updateTable('mail').set({dueAt: now}).where('state', '=', 'waiting').execute())
   await programs[0]?.start()
   const open = [
     db.selectFrom('job').select('id').where('state', 'in', ['waiting', 'running']).where('accountId', 'is not', null),
     db.selectFrom('mail').select('id').where('state', '=', 'waiting'),
   ]
-  for (const query of open) await until('jobs and mail are done', async () => (await query.execute()).length === 0)
+  for (const query of open) await waitUntilTrue('jobs and mail are done', async () => (await query.execute()).length === 0)
   await programs[0]?.kill('SIGTERM')
 }
 
-async function checkDatabase({db}: Deps, {nodes}: Cluster, {problems}: Books): Promise<void> {
+async function checkDatabase({db}: Deps, {nodes}: Cluster, {problems}: SoakTally): Promise<void> {
   for (const {kind, error} of await db.selectFrom('job').selectAll().where('state', '=', 'failed').execute())
     problems.push(`job ${kind} failed: ${error}`)
   const numbers = await db.selectFrom('registerNumber').select(['registerId', 'number']).orderBy('number').execute()
@@ -99,11 +99,11 @@ async function checkDatabase({db}: Deps, {nodes}: Cluster, {problems}: Books): P
     if (rows.some(({number}, at) => number !== at + 1)) problems.push(`register ${id} has a gap or a number twice`)
   const tables = (await nodes[0].query('show tables from office')).map((row) => `office.${Object.values(row)}`)
   const sums = () => Promise.all(nodes.map(async ({query}) => JSON.stringify(await query(`checksum table ${tables}`))))
-  await until('all nodes hold the same rows', async () => new Set(await sums()).size === 1, 20_000)
+  await waitUntilTrue('all nodes hold the same rows', async () => new Set(await sums()).size === 1, 20_000)
 }
 
-export async function soak(cluster: Cluster, faults: number, say: Say): Promise<Books> {
-  const books = newBooks(say)
+export async function runSoakTest(cluster: Cluster, faults: number, say: Say): Promise<SoakTally> {
+  const books = createSoakTally(say)
   const problem = (error: unknown) => {
     books.problems.push(String(error))
     say(`  ${error}`)
@@ -131,7 +131,7 @@ export async function soak(cluster: Cluster, faults: number, say: Say): Promise<
   const programs = [await programOn(envOn(0, 1, 2), say), await programOn(envOn(1, 2, 0), say)]
   let isOver = false
   try {
-    const work = await workOf(
+    const work = await createSoakWorkloads(
       deps,
       books,
       programs.map(({client}) => client),

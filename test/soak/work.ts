@@ -3,25 +3,25 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, type Role, transact} from '#core'
 import {newId} from '#lib'
-import {leaveOfPath} from '#modules/personnel/leave/leave.ts'
+import {officialLeavePath} from '#modules/personnel/leave/leave.ts'
 import {hashPassword} from '#services/accounts/password.ts'
-import type {Answer, Client} from '../support/client.ts'
-import {committeeIn, memberOf} from '../support/committee/committees.ts'
-import {matter, problemsIn} from '../support/committee/meetings.ts'
+import type {TestResponse, Client} from '../support/client.ts'
+import {insertTestCommittee, insertTestMember} from '../support/committee/committees.ts'
+import {agendaItemInput, extractErrorText} from '../support/committee/meetings.ts'
 import {consoleCaller} from '../support/console.ts'
 import {person} from '../support/people.ts'
-import {type Fields, filledForm} from '../support/personnel/official-form.ts'
+import {type Fields, newOfficialInput} from '../support/personnel/official-form.ts'
 import {seededUnits} from '../support/personnel/units.ts'
-import {samples} from '../support/services/files.ts'
-import type {Books} from './books.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
+import type {SoakTally} from './books.ts'
 
 const idIn = (path: string) => path.match(/[0-9A-Z]{26}/g)?.at(-1) ?? ''
-const wrong = (path: string, {status, text}: Answer) =>
-  new Error(`${path} answered ${status}: ${(problemsIn(text) || text).slice(0, 400)}`)
+const wrong = (path: string, {status, text}: TestResponse) =>
+  new Error(`${path} answered ${status}: ${(extractErrorText(text) || text).slice(0, 400)}`)
 
-function browser(books: Books, programs: Client[], cookie: string | null, turn = 0) {
+function browser(books: SoakTally, programs: Client[], cookie: string | null, turn = 0) {
   /** Sends a request. It is retried unchanged only if the process died, and never because of its response. */
-  async function ask(path: string, request: (client: Client) => Promise<Answer>) {
+  async function ask(path: string, request: (client: Client) => Promise<TestResponse>) {
     const begun = performance.now()
     for (let isRepeated = false; ; await pause(20)) {
       try {
@@ -68,7 +68,7 @@ function browser(books: Books, programs: Client[], cookie: string | null, turn =
 }
 
 /** Sets up an office and returns its workloads. Each workload throws on an unexpected response. */
-export async function workOf(deps: Deps, books: Books, programs: Client[], mails: Map<string, string[]>) {
+export async function createSoakWorkloads(deps: Deps, books: SoakTally, programs: Client[], mails: Map<string, string[]>) {
   const {db, clock} = deps
   const {named} = await seededUnits(deps)
   const unitId = named('จังหวัดมุกดาหาร').id
@@ -116,21 +116,21 @@ export async function workOf(deps: Deps, books: Books, programs: Client[], mails
   async function personnel() {
     officials += 1
     const surname = `ใจดี${String(officials).replace(/\d/g, (digit) => 'กขคงจชดตนบ'.charAt(Number(digit)))}`
-    const file = await hr.save('/personnel/officials', filledForm(officials, treasury, {surname}))
+    const file = await hr.save('/personnel/officials', newOfficialInput(officials, treasury, {surname}))
     books.once('officials', surname, db.selectFrom('official').select('id').where('surname', '=', surname))
     if (!file) return
     await hr.read(file, surname)
     const officialId = idIn(file)
 
     const name = `${newId()}.pdf`
-    await hr.save(`${file}/documents`, {}, {field: 'document', name, bytes: samples.pdf})
+    await hr.save(`${file}/documents`, {}, {field: 'document', name, bytes: sampleFileBytes.pdf})
     const stored = db.selectFrom('file').select('id').where('subjectId', '=', officialId)
     books.once('uploads', name, stored)
     await hr.read(`/files/${(await stored.executeTakeFirstOrThrow()).id}`, '%%EOF')
 
     // Only the lock on the official's row prevents the second, concurrent leave entry.
     const leave = {kind: 'sick', from: daysAgo(12), to: daysAgo(3), reason: 'ไข้', signedAs: 'head'}
-    await hr.race(`${leaveOfPath(officialId)}/paper`, {...leave, decidedOn: daysAgo(0), decidedByName: 'นางคลัง จังหวัด'})
+    await hr.race(`${officialLeavePath(officialId)}/paper`, {...leave, decidedOn: daysAgo(0), decidedByName: 'นางคลัง จังหวัด'})
     books.once('leave', file, db.selectFrom('officialLeave').select('id').where('officialId', '=', officialId))
 
     const order = await hr.save('/personnel/orders', {kind: 'salary', subject: surname, effectiveOn: daysAgo(-20)})
@@ -146,9 +146,9 @@ export async function workOf(deps: Deps, books: Books, programs: Client[], mails
 
   async function votes() {
     const {committeeId, members} = await arrange(async (within, made) => {
-      const committeeId = await committeeIn(within, unitId, {name: newId()})
+      const committeeId = await insertTestCommittee(within, unitId, {name: newId()})
       made('Committee', committeeId)
-      const seat = (capacity: string) => memberOf(within, committeeId, {capacity, toDay: daysAgo(-100)})
+      const seat = (capacity: string) => insertTestMember(within, committeeId, {capacity, toDay: daysAgo(-100)})
       return {committeeId, members: await Array.fromAsync(['chair', 'elected', 'elected'], seat)}
     })
     const meeting = await secretary.save('/meetings', {
@@ -158,7 +158,7 @@ export async function workOf(deps: Deps, books: Books, programs: Client[], mails
       place: newId(),
     })
     books.once('meetings', meeting, db.selectFrom('meeting').select('id').where('committeeId', '=', committeeId))
-    const item = meeting && (await secretary.save(`${meeting}/items`, matter()))
+    const item = meeting && (await secretary.save(`${meeting}/items`, agendaItemInput()))
     if (!item) return
     await secretary.save(`${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: daysAgo(10), version: '1'})
     await Promise.all(members.map((memberId) => secretary.save(`${meeting}/arrivals`, {memberId})))

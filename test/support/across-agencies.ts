@@ -50,13 +50,13 @@ const published = [
 ]
 
 /** The routes that a user of another agency may legitimately use. They are not replayed as such a user. */
-export const openAcrossAgencies = new Set([...createOwnRecord, ...importIntoOwnAgency, ...listOwnAgency, ...published])
+export const routesOpenAcrossAgencies = new Set([...createOwnRecord, ...importIntoOwnAgency, ...listOwnAgency, ...published])
 
 /**
  * Forms that every agency may open, and in which a field selects the unit or the people. When replayed by a user of
  * another agency, they are rejected as invalid (422) or outdated (409), and must write nothing.
  */
-export const refusedByField = new Set([
+export const routesRefusedByField = new Set([
   'POST /agreements',
   'POST /agreements/renewal',
   'POST /duties/development/courses/:id/participants',

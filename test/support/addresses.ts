@@ -8,7 +8,7 @@ import {controlAddresses} from './addresses/control.ts'
 import {developmentAddresses} from './addresses/development.ts'
 import {dispatchAddresses} from './addresses/dispatch.ts'
 import {documentAddresses} from './addresses/documents.ts'
-import {dutyAddresses, keepsDuties} from './addresses/duty.ts'
+import {dutyAddresses, dutyEditorAccounts} from './addresses/duty.ts'
 import {ethicsAddresses} from './addresses/ethics.ts'
 import {giftAddresses} from './addresses/gift.ts'
 import {integrityAddresses} from './addresses/integrity.ts'
@@ -32,7 +32,7 @@ import {searchAddresses} from './addresses/search.ts'
 import {signOnAddresses} from './addresses/sign-on.ts'
 
 /** The name of an account in the example province that tests send requests as. */
-export type Who =
+export type TestAccountName =
   | 'admin'
   | 'governor'
   | 'deputy-governor'
@@ -62,15 +62,15 @@ export type Who =
  * Who may open a route. 'public' needs no sign-in. 'everybody' is any signed-in user, although other people's records
  * still return 404.
  */
-export type May = 'public' | 'everybody' | Who[]
+export type RouteAccess = 'public' | 'everybody' | TestAccountName[]
 
-export const who = (may: May, asks: Who): boolean => may === 'everybody' || (Array.isArray(may) && may.includes(asks))
+export const isAccountAllowed = (may: RouteAccess, asks: TestAccountName): boolean => may === 'everybody' || (Array.isArray(may) && may.includes(asks))
 
-const namesRecipients = ['governor', 'head-of-office'] satisfies May
-const readsSeals: May = [...namesRecipients, 'deputy-governor', 'chief-auditor', 'auditor', 'auditor-2', 'admin']
-const administers: May = ['admin']
-const invites: May = ['admin', 'hr-head', 'hr-officer']
-const bringsTables: May = [
+const namesRecipients = ['governor', 'head-of-office'] satisfies RouteAccess
+const readsSeals: RouteAccess = [...namesRecipients, 'deputy-governor', 'chief-auditor', 'auditor', 'auditor-2', 'admin']
+const administers: RouteAccess = ['admin']
+const invites: RouteAccess = ['admin', 'hr-head', 'hr-officer']
+const bringsTables: RouteAccess = [
   'admin',
   'chief-auditor',
   'auditor',
@@ -83,16 +83,16 @@ const bringsTables: May = [
   'centre-head',
   'centre-officer',
 ]
-const seesAuditors = ['governor', 'chief-auditor', 'auditor', 'auditor-2'] satisfies May
+const seesAuditors = ['governor', 'chief-auditor', 'auditor', 'auditor-2'] satisfies RouteAccess
 /**
  * The accounts that may read an engagement. An assessor reads only sampled engagements, and a peer reviewer only the
  * engagement under review.
  */
-const readsEngagement: May = [...seesAuditors, 'assessor', 'peer']
-const audits = ['chief-auditor', 'auditor', 'auditor-2'] satisfies May
-const reviews: May = [...audits, 'peer']
-const headsAudit: May = ['chief-auditor']
-const confirms: Who[] = [
+const readsEngagement: RouteAccess = [...seesAuditors, 'assessor', 'peer']
+const audits = ['chief-auditor', 'auditor', 'auditor-2'] satisfies RouteAccess
+const reviews: RouteAccess = [...audits, 'peer']
+const headsAudit: RouteAccess = ['chief-auditor']
+const confirms: TestAccountName[] = [
   'front-office',
   'control-secretary',
   'privacy-officer',
@@ -112,7 +112,7 @@ const confirms: Who[] = [
   'secretary',
 ]
 /** The accounts that are linked to an official. Each can read at least its own personnel file. */
-const officials: Who[] = [
+const officials: TestAccountName[] = [
   'front-office',
   'head-of-office',
   'agency-clerk',
@@ -126,15 +126,15 @@ const officials: Who[] = [
   'unit-contact',
   'official',
 ]
-const registers: May = ['hr-head', 'hr-officer', 'agency-clerk']
-const keepsRegisters: May = ['hr-head', 'hr-officer']
-const readsOrders: May = ['hr-head', 'hr-officer', 'governor', 'deputy-governor', 'head-of-office']
-const readsRegisters: May = ['hr-head', 'hr-officer', 'head-of-office']
+const registers: RouteAccess = ['hr-head', 'hr-officer', 'agency-clerk']
+const keepsRegisters: RouteAccess = ['hr-head', 'hr-officer']
+const readsOrders: RouteAccess = ['hr-head', 'hr-officer', 'governor', 'deputy-governor', 'head-of-office']
+const readsRegisters: RouteAccess = ['hr-head', 'hr-officer', 'head-of-office']
 /** The accounts that see all committees and their members. A committee member sees only their own committees. */
-const seesCommittees: Who[] = ['secretary', 'governor', 'head-of-office', 'hr-head']
-const keepsCommittees: May = ['secretary']
-const arranges: May = ['hr-head']
-const seesPosts: May = [
+const seesCommittees: TestAccountName[] = ['secretary', 'governor', 'head-of-office', 'hr-head']
+const keepsCommittees: RouteAccess = ['secretary']
+const arranges: RouteAccess = ['hr-head']
+const seesPosts: RouteAccess = [
   'governor',
   'deputy-governor',
   'head-of-office',
@@ -146,7 +146,7 @@ const seesPosts: May = [
   'hr-officer',
   'unit-head',
 ]
-const keepsHolidays: May = ['admin', 'hr-head']
+const keepsHolidays: RouteAccess = ['admin', 'hr-head']
 
 /** The accounts that may read published audit documents: the auditors and the recipients. */
 const readsAudit = [
@@ -159,13 +159,13 @@ const readsAudit = [
   'front-office',
   'unit-head',
   'unit-contact',
-] satisfies May
+] satisfies RouteAccess
 /** The accounts that respond to the auditors on behalf of their agency. */
-const answersAudits: May = ['head-of-office', 'unit-head', 'unit-contact']
-const recordsMandates: May = ['governor', 'front-office', 'head-of-office']
+const answersAudits: RouteAccess = ['head-of-office', 'unit-head', 'unit-contact']
+const recordsMandates: RouteAccess = ['governor', 'front-office', 'head-of-office']
 
 /** Who may open each route of audit engagements. */
-const engagements: Record<string, May> = {
+const engagements: Record<string, RouteAccess> = {
   'GET /audit/engagements': seesAuditors,
   'POST /audit/engagements': headsAudit,
   'GET /audit/engagements/new': headsAudit,
@@ -224,7 +224,7 @@ const engagements: Record<string, May> = {
   'GET /audit/engagements/:id/notice/print': readsEngagement,
 }
 
-const teams: Record<string, May> = {
+const teams: Record<string, RouteAccess> = {
   'GET /audit/engagements/:id/team': readsEngagement,
   'GET /audit/engagements/:id/team/members/new': headsAudit,
   'POST /audit/engagements/:id/team/members': headsAudit,
@@ -257,7 +257,7 @@ const teams: Record<string, May> = {
  * Who may open each route of the audit schedule. Auditors record their own leave, and the chief auditor schedules the
  * work.
  */
-const schedule: Record<string, May> = {
+const schedule: Record<string, RouteAccess> = {
   'GET /audit/schedule': seesAuditors,
   'GET /audit/schedule/print': seesAuditors,
   'GET /audit/schedule/comparison': seesAuditors,
@@ -281,7 +281,7 @@ const schedule: Record<string, May> = {
 }
 
 /** Every route of the application and who may open it. Add a new route here first. */
-export const addresses: Record<string, May> = {
+export const addresses: Record<string, RouteAccess> = {
   ...matrixAddresses,
   ...integrityAddresses,
   ...centreAddresses,
@@ -866,9 +866,9 @@ export const addresses: Record<string, May> = {
   'GET /tables/:id': 'everybody',
   'POST /tables/:id': 'everybody',
   'POST /tables/:id/draft': 'everybody',
-  'GET /settings/words': [...bringsTables, ...keepsDuties],
-  'GET /settings/words/:id': [...bringsTables, ...keepsDuties],
-  'POST /settings/words/:id': [...bringsTables, ...keepsDuties],
+  'GET /settings/words': [...bringsTables, ...dutyEditorAccounts],
+  'GET /settings/words/:id': [...bringsTables, ...dutyEditorAccounts],
+  'POST /settings/words/:id': [...bringsTables, ...dutyEditorAccounts],
   'GET /settings/holidays': 'everybody',
   'GET /settings/holidays/new': keepsHolidays,
   'POST /settings/holidays': keepsHolidays,

@@ -1,34 +1,34 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {Staff} from './audit/audit-office.ts'
-import {problemsOf, read, send} from './audit/audit-plans.ts'
-import {finding, past} from './audit/findings.ts'
-import {answer, auditedAgency} from './audit/follow-up.ts'
+import {extractFormErrors, readPageJson, postAccepted} from './audit/audit-plans.ts'
+import {findingInput, writeFixture} from './audit/findings.ts'
+import {findingResponseInput, auditedAgency} from './audit/follow-up.ts'
 
-export const disagreement = answer({
+export const disagreeingResponse = findingResponseInput({
   stance: 'disagree',
   reasons: 'ใบสำคัญมีครบ\nเก็บไว้ที่อำเภอ',
   ...{action: '', owner: '', actionDueOn: ''},
 })
 
-export const sentFile = (name: string) => ({field: 'files', name, bytes: Buffer.from(`เนื้อหาของ ${name}`)})
+export const buildTextUpload = (name: string) => ({field: 'files', name, bytes: Buffer.from(`เนื้อหาของ ${name}`)})
 
 /**
  * Sets up an engagement whose report can be submitted as soon as its findings allow. The agency has until 10 February
  * to respond.
  */
-export async function hearing(t: ExecutionContext) {
+export async function setUpFindingResponses(t: ExecutionContext) {
   const office = await auditedAgency(t, {fieldworkEndedOn: '2026-12-30', conclusion: 'ควรปรับปรุง'})
   const {deps, engagementId, address: path, agency, auditor, chief, head, rowOf} = office
   const objective = {engagementId, position: 1, objective: 'เบิกจ่ายถูกต้อง', conclusion: 'ส่วนใหญ่ถูกต้อง', version: 1}
-  await past(deps, (db) =>
+  await writeFixture(deps, (db) =>
     db
       .insertInto('engagementObjective')
       .values({id: newId(), ...objective})
       .execute(),
   )
   const report = `${path}/report`
-  await send(t, auditor, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
+  await postAccepted(t, auditor, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
   const version = async (id: string) => String((await rowOf(id)).version)
   return {
     ...office,
@@ -44,34 +44,34 @@ export async function hearing(t: ExecutionContext) {
       return [...ids, await office.issued({title: titles.at(-1) ?? ''})]
     },
     /** Submits and confirms the response to a finding in one step, as the agency's head. */
-    async answers(id: string, input = answer(), ...files: string[]) {
+    async answers(id: string, input = findingResponseInput(), ...files: string[]) {
       const fields = {...input, confirm: 'yes'}
-      const sent = await head.client.upload(`/audits/findings/${id}/response`, fields, files.map(sentFile))
-      t.is(sent.status, 303, problemsOf(sent.text))
+      const sent = await head.client.upload(`/audits/findings/${id}/response`, fields, files.map(buildTextUpload))
+      t.is(sent.status, 303, extractFormErrors(sent.text))
     },
     async replies(id: string, reply = 'ตรวจที่อำเภอแล้วไม่พบใบสำคัญ') {
-      const {action, form, hidden} = await read(auditor, `/audit/findings/${id}/reply`)
-      await send(t, auditor, action, {reply, answer: hidden[0].value, version: String(form.version)})
+      const {action, form, hidden} = await readPageJson(auditor, `/audit/findings/${id}/reply`)
+      await postAccepted(t, auditor, action, {reply, answer: hidden[0].value, version: String(form.version)})
     },
     /**
      * Proposes an amendment to a finding.
      * @returns The path of the proposed version.
      */
     amends: async (id: string, more: Record<string, string> = {}, who: Staff = auditor) =>
-      send(t, who, `/audit/findings/${id}/editions/amendment`, {
-        ...finding(agency, {title: (await rowOf(id)).title, conditionFound: 'เบิกจ่าย 9 รายการโดยไม่มีใบสำคัญ'}),
+      postAccepted(t, who, `/audit/findings/${id}/editions/amendment`, {
+        ...findingInput(agency, {title: (await rowOf(id)).title, conditionFound: 'เบิกจ่าย 9 รายการโดยไม่มีใบสำคัญ'}),
         ...{reason: 'พบใบสำคัญเพิ่ม 3 รายการ', answerDays: '15', version: await version(id), ...more},
       }),
     withdraws: async (id: string, who: Staff = auditor) =>
-      send(t, who, `/audit/findings/${id}/editions/withdrawal`, {reason: 'ได้รับยกเว้นแล้ว', version: await version(id)}),
+      postAccepted(t, who, `/audit/findings/${id}/editions/withdrawal`, {reason: 'ได้รับยกเว้นแล้ว', version: await version(id)}),
     issues: (edition: string, who: Staff = chief) =>
-      send(t, who, `${edition}/issue`, {letter: 'มห 0017.6/9', version: '1'}),
-    sendsUp: () => send(t, chief, `${report}/proposal`, {route: 'governor', note: ''}),
+      postAccepted(t, who, `${edition}/issue`, {letter: 'มห 0017.6/9', version: '1'}),
+    sendsUp: () => postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''}),
     /** Returns the reasons why the report cannot be submitted yet. */
-    blocks: async () => (await read(chief, report)).blocks.map(({text}: {text: string}) => text).join(' | '),
+    blocks: async () => (await readPageJson(chief, report)).blocks.map(({text}: {text: string}) => text).join(' | '),
   }
 }
 
 /** Fetches a page and returns its text without tags. */
-export const textOf = async ({client}: Pick<Staff, 'client'>, path: string): Promise<string> =>
+export const fetchPageText = async ({client}: Pick<Staff, 'client'>, path: string): Promise<string> =>
   (await client.get(path)).text.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')

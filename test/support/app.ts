@@ -7,12 +7,12 @@ import {createApp} from '#app/app.ts'
 import {createDeps} from '#app/deps.ts'
 import {modules as allModules} from '#app/modules.ts'
 import {type Deps, type Module, readConfig} from '#core'
-import {clockOn} from '#lib'
-import {type Client, clientOf} from './client.ts'
+import {fixedDateClock} from '#lib'
+import {type Client, createTestClient} from './client.ts'
 import {freshDatabase} from './database.ts'
 import './route-patterns.ts'
-import {inLabels} from './readable.ts'
-import {replaying} from './replay.ts'
+import {eventLabelGuard} from './readable.ts'
+import {createReplayInterceptor} from './replay.ts'
 
 /** The default current date in tests: Friday 15 January 2570. */
 export const testDay = '2027-01-15'
@@ -28,13 +28,13 @@ type Options = {
 
 /** Creates the application's dependencies with an empty database for this test alone. */
 export const testDeps = async (t: ExecutionContext, options: Options = {}): Promise<Deps> =>
-  depsOn(await freshDatabase(t), options)
+  depsWithDatabase(await freshDatabase(t), options)
 
 /** One renderer for all tests of a process, so that each template is compiled once. */
 let render: Deps['render'] | undefined
 
 /** Creates the application's test dependencies on a database that is already open. */
-export function depsOn(db: Deps['db'], options: Options = {}): Deps {
+export function depsWithDatabase(db: Deps['db'], options: Options = {}): Deps {
   const config = readConfig(
     {DATA_DIR: '/nonexistent', BACKUP_DIR: 'off', LOG_LEVEL: 'silent', LIBREOFFICE: 'off'},
     {demo: options.demo === true, demoLang: options.demoLang ?? 'th'},
@@ -45,15 +45,15 @@ export function depsOn(db: Deps['db'], options: Options = {}): Deps {
     db,
     keys,
     log,
-    clock: clockOn(options.today ?? testDay),
+    clock: fixedDateClock(options.today ?? testDay),
   })
   render ??= deps.render
   deps.render = render
-  deps.listeners.push(inLabels)
+  deps.listeners.push(eventLabelGuard)
   return deps
 }
 
-export type {Answer, Client} from './client.ts'
+export type {TestResponse, Client} from './client.ts'
 
 /** Serves the application on a free port until the test ends. */
 export async function serve(
@@ -62,7 +62,7 @@ export async function serve(
   {watchesRestore = false, countsTasks = false} = {},
 ): Promise<Client> {
   const app = createApp(deps, {watchesRestore, countsTasks})
-  const intercept = process.env.TEST_DATABASE_SERVER ? undefined : replaying(app, deps)
+  const intercept = process.env.TEST_DATABASE_SERVER ? undefined : createReplayInterceptor(app, deps)
   // On a busy machine, a connection may be idle for longer than the default five seconds.
   const server = createServer({keepAliveTimeout: 120_000}, app.callback())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
@@ -72,5 +72,5 @@ export async function serve(
     server.closeAllConnections()
     return new Promise<void>((resolve) => server.close(() => resolve()))
   })
-  return clientOf(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, agent, null, intercept)
+  return createTestClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, agent, null, intercept)
 }

@@ -5,15 +5,15 @@ import {sql} from 'kysely'
 import {connectUnsynced, migrate, openDatabase} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
-import {depsOn} from './app.ts'
-import {exampleProvince, keys} from './example.ts'
-import type {Report} from './example-image.ts'
+import {depsWithDatabase} from './app.ts'
+import {exampleProvince, exampleImageKeys} from './example.ts'
+import type {ExampleBuildReport} from './example-image.ts'
 import {watchWrites} from './written.ts'
 
 const [name, file] = process.argv.slice(2)
 const db = openDatabase(`sqlite:${file}`, connectUnsynced)
 await migrate(db)
-const deps = depsOn(db, {keys})
+const deps = depsWithDatabase(db, {keys: exampleImageKeys})
 const {render} = deps
 const views = new Set<string>()
 deps.render = (view, model, lang) => {
@@ -27,7 +27,7 @@ const found = await watchWrites(deps)
 await (name === 'province' ? seedProvince : exampleProvince)(deps)
 await sql`pragma wal_checkpoint(truncate)`.execute(db)
 await db.destroy()
-writeFileSync(`${file}.report`, JSON.stringify({found: found(), views: [...views]} satisfies Report))
+writeFileSync(`${file}.report`, JSON.stringify({found: found(), views: [...views]} satisfies ExampleBuildReport))
 
 /**
  * Marks as used every template that the text names, or whose folder it passes to the `partial` helper. Repeats this for

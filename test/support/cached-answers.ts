@@ -1,6 +1,6 @@
 import {inspect, isDeepStrictEqual} from 'node:util'
 import type {Reader} from '#core'
-import {watchAnswers} from '#core/db/cache.ts'
+import {watchCacheEntries} from '#core/db/cache.ts'
 
 /**
  * Serialises a query result for comparison. Functions in two results are never deeply equal, but they print
@@ -12,8 +12,8 @@ const printed = (answer: unknown) => inspect(answer, {depth: 12, maxArrayLength:
  * Starts watching the query cache. Returns a function that compares each cached result with a fresh query. They differ
  * if, for example, code has mutated the cached value.
  */
-export function compareAnswers(db: Reader) {
-  const current = watchAnswers(db)
+export function createCacheChecker(db: Reader) {
+  const current = watchCacheEntries(db)
   return async () => {
     const compared: {tables: string; isSame: boolean}[] = []
     for (const {answer, read, reading} of await current()) {

@@ -1,7 +1,7 @@
 import {type Agent, type IncomingMessage, request} from 'node:http'
 import {gunzipSync} from 'node:zlib'
 
-export type Answer = {
+export type TestResponse = {
   status: number
   headers: Headers
   text: string
@@ -15,11 +15,11 @@ export type Client = {
   url: string
   cookie: string | null
   as(cookie: string | null): Client
-  get(path: string, headers?: Record<string, string>): Promise<Answer>
-  getJson(path: string): Promise<Answer>
-  post(path: string, fields?: Record<string, string | string[]>, headers?: Record<string, string>): Promise<Answer>
-  postJson(path: string, fields?: object): Promise<Answer>
-  upload(path: string, fields: Record<string, string | string[]>, files: SentFile | SentFile[]): Promise<Answer>
+  get(path: string, headers?: Record<string, string>): Promise<TestResponse>
+  getJson(path: string): Promise<TestResponse>
+  post(path: string, fields?: Record<string, string | string[]>, headers?: Record<string, string>): Promise<TestResponse>
+  postJson(path: string, fields?: object): Promise<TestResponse>
+  upload(path: string, fields: Record<string, string | string[]>, files: SentFile | SentFile[]): Promise<TestResponse>
 }
 
 type SentFile = {field: string; name: string; bytes: Uint8Array}
@@ -30,7 +30,7 @@ const asForm = {'content-type': 'application/x-www-form-urlencoded;charset=UTF-8
 
 const decoder = new TextDecoder()
 
-function answerOf({statusCode = 0, headers, rawHeaders}: IncomingMessage, bytes: Buffer): Answer {
+function answerOf({statusCode = 0, headers, rawHeaders}: IncomingMessage, bytes: Buffer): TestResponse {
   const text = decoder.decode(headers['content-encoding'] === 'gzip' ? gunzipSync(bytes) : bytes)
   return {
     status: statusCode,
@@ -50,7 +50,7 @@ function answerOf({statusCode = 0, headers, rawHeaders}: IncomingMessage, bytes:
  * pages.
  */
 const send = (url: URL, body: string | Buffer | null, agent: Agent, headers: Record<string, string>) =>
-  new Promise<Answer>((resolve, reject) => {
+  new Promise<TestResponse>((resolve, reject) => {
     const sent = request(url, {method: body === null ? 'GET' : 'POST', agent, headers}, (response) => {
       const chunks: Buffer[] = []
       response.on('data', (chunk) => chunks.push(chunk)).on('error', reject)
@@ -60,15 +60,15 @@ const send = (url: URL, body: string | Buffer | null, agent: Agent, headers: Rec
   })
 
 /** Sends a prepared request with the given session cookie. */
-export type Send = (cookie: string | null) => Promise<Answer>
+export type SendWithCookie = (cookie: string | null) => Promise<TestResponse>
 
 /** Wraps each request of a test client. `request` is the method and path, without the query string. */
-export type Interceptor = (request: string, cookie: string | null, send: Send) => Promise<Answer>
+export type Interceptor = (request: string, cookie: string | null, send: SendWithCookie) => Promise<TestResponse>
 
-export function clientOf(url: string, agent: Agent, cookie: string | null, intercept?: Interceptor): Client {
+export function createTestClient(url: string, agent: Agent, cookie: string | null, intercept?: Interceptor): Client {
   function ask(path: string, body: string | Buffer | null, headers: Record<string, string> = {}) {
     const target = new URL(url + path)
-    const sendAs: Send = (cookie) =>
+    const sendAs: SendWithCookie = (cookie) =>
       send(target, body, agent, {...usual, origin: url, ...(cookie ? {cookie} : {}), ...headers})
     if (!intercept || headers.cookie || headers.authorization) return sendAs(cookie)
     return intercept(`${body === null ? 'GET' : 'POST'} ${target.pathname}`, cookie, sendAs)
@@ -81,7 +81,7 @@ export function clientOf(url: string, agent: Agent, cookie: string | null, inter
   return {
     url,
     cookie,
-    as: (other) => clientOf(url, agent, other, intercept),
+    as: (other) => createTestClient(url, agent, other, intercept),
     get: (path, headers) => ask(path, null, headers),
     getJson: (path) => ask(path, null, json),
     post: (path, fields = {}, headers) => ask(path, form(fields), {...asForm, ...headers}),

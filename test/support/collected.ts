@@ -2,8 +2,8 @@
 // files are loaded, because AVA accepts no new tests once the first has started.
 import test, {type ExecutionContext} from 'ava'
 import {recordFormWrites} from './form-writes.ts'
-import {marks} from './marks.ts'
-import {mariadbPartOf, partOf, runningTest} from './parts.ts'
+import {currentTestMarks} from './marks.ts'
+import {findMariadbPart, findSuitePart, runningTest} from './parts.ts'
 
 type Exec = (t: ExecutionContext, ...args: unknown[]) => unknown
 type Run = Exec | {exec: Exec; title?: (raw?: string, ...args: unknown[]) => string}
@@ -16,7 +16,7 @@ if (TEST_RECORDS) recordFormWrites()
 
 /** Whether the test that is being declared belongs to a part that this process runs. */
 function isSelected(file: string): boolean {
-  const part = (TEST_DATABASE_SERVER ? mariadbPartOf : partOf)(`test/${file}`, marks)
+  const part = (TEST_DATABASE_SERVER ? findMariadbPart : findSuitePart)(`test/${file}`, currentTestMarks)
   return !TEST_PARTS || TEST_PARTS.split(',').includes(part)
 }
 
@@ -83,7 +83,7 @@ async function inTurn(hooks: Exec[], t: ExecutionContext): Promise<void> {
   for (const hook of hooks) await hook(t)
 }
 
-export function declareAll(): void {
+export function declareCollectedTests(): void {
   for (const declare of kept) declare()
   // AVA fails a run that has no tests.
   if (kept.length === 0) test.skip('these files have no test for this part', () => {})

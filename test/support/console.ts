@@ -1,4 +1,4 @@
-import {type Caller, console as consoleActor, type Deps} from '#core'
+import {type Caller, consoleActor, type Deps} from '#core'
 
 /** Creates a `Caller` with the identity and permissions of the command line. */
 export async function consoleCaller(deps: Deps): Promise<Caller> {

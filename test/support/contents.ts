@@ -1,24 +1,24 @@
 import {hash} from 'node:crypto'
 import {sql} from 'kysely'
-import {type Deps, inSnapshot, seenMigrations, tablesOf} from '#core'
-import {isServer} from '#core/db/dialect.ts'
+import {type Deps, inSnapshot, listAppliedMigrations, readSchemaLines} from '#core'
+import {isDatabaseServer} from '#core/db/dialect.ts'
 
 /**
  * Summarises a database for comparison: its migrations, its triggers, and each table with a hash of its rows. All
  * timestamps from `since` on are treated as equal.
  */
-export async function contentsOf(db: Deps['db'], since = '9'): Promise<string[]> {
-  const query = isServer(db)
+export async function summariseDatabase(db: Deps['db'], since = '9'): Promise<string[]> {
+  const query = isDatabaseServer(db)
     ? 'select trigger_name as name from information_schema.triggers where trigger_schema = database()'
     : `select name from sqlite_schema where type in ('trigger', 'index') and tbl_name not like 'kysely%'`
   const names = (await sql.raw<{name: string}>(query).execute(db)).rows.map(({name}) => name)
-  const lines = [...(await seenMigrations(db)), ...names.sort()]
+  const lines = [...(await listAppliedMigrations(db)), ...names.sort()]
   const plain = (value: unknown) => {
     if (value instanceof Uint8Array) return hash('md5', value)
     return typeof value === 'string' && /^[\d-]{10}T[\d:.]{12}Z$/.test(value) && value >= since ? 'now' : value
   }
   await inSnapshot(db, async (rowsOf) => {
-    for (const line of await tablesOf(db)) {
+    for (const line of await readSchemaLines(db)) {
       const [table = '', ...columns] = line.split(' ')
       const rows = await Array.fromAsync(rowsOf(table), (row) =>
         JSON.stringify(columns.map((name) => plain(row[name]))),

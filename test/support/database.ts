@@ -7,7 +7,7 @@ import {type Kysely, sql} from 'kysely'
 import {type Database, migrate, openDatabase} from '#core'
 import {newId} from '#lib'
 import {removeFolder} from './folder.ts'
-import {marked} from './marks.ts'
+import {withTestMark} from './marks.ts'
 import {requireDatabaseFile} from './parts.ts'
 import {borrowDatabase, closeIdleDatabases} from './reused-database.ts'
 
@@ -24,16 +24,16 @@ export const onceOf = (test: TestFn): TestFn => (server ? () => {} : test.serial
  * Declares a test that runs on SQLite and in the main MariaDB tests, because the databases may treat its values
  * differently.
  */
-export const onBoth = (test: TestFn): TestFn => marked('server', test.serial)
+export const onBoth = (test: TestFn): TestFn => withTestMark('server', test.serial)
 
 /** Declares a test that runs only on a database server, as one of the main MariaDB tests. */
-export const onServer = (test: TestFn): TestFn => marked('server', server ? test : () => {})
+export const onServer = (test: TestFn): TestFn => withTestMark('server', server ? test : () => {})
 
 /**
  * Returns the number of runs for a property test. A database server is slower and gets a fifth of `count`, which is
  * enough to show that it behaves like SQLite.
  */
-export const runs = (count: number): number => (server ? Math.ceil(count / 5) : count)
+export const propertyRunCount = (count: number): number => (server ? Math.ceil(count / 5) : count)
 
 const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'mukda-test-'))
 process.on('exit', () => {

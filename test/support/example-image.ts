@@ -7,7 +7,7 @@ import {DatabaseSync} from 'node:sqlite'
 import {setTimeout as pause} from 'node:timers/promises'
 import {promisify} from 'node:util'
 import {fingerprint} from './fingerprint.ts'
-import type {Found} from './written.ts'
+import type {TrailGaps} from './written.ts'
 
 /**
  * The name of a database image. `province` has units, officials and accounts. `example` adds the records of every
@@ -18,14 +18,14 @@ type Name = 'province' | 'example' | 'example-en'
  * What a build reports. `found` has the gaps in its audit trail events, and `views` the templates that its documents
  * may have used.
  */
-export type Report = {found: Found; views: string[]}
+export type ExampleBuildReport = {found: TrailGaps; views: string[]}
 type Input = [path: string, fingerprint: string]
-type Image = {file: string; found: Found; inputs: Input[]}
+type Image = {file: string; found: TrailGaps; inputs: Input[]}
 
 const cache = join('node_modules', '.cache', 'mukda-test')
 const images = new Map<Name, Promise<Image>>()
 
-export function imageOf(name: Name): Promise<Image> {
+export function loadExampleImage(name: Name): Promise<Image> {
   const image = images.get(name) ?? cachedOrBuilt(name)
   images.set(name, image)
   return image
@@ -94,7 +94,7 @@ async function build(name: Name, folder: string): Promise<Image> {
       },
     },
   )
-  const {found, views}: Report = JSON.parse(readFileSync(`${file}.report`, 'utf8'))
+  const {found, views}: ExampleBuildReport = JSON.parse(readFileSync(`${file}.report`, 'utf8'))
   const used = new Set(views.map((name) => join('views', `${name}.hbs`)))
   for (const row of new Set(readFileSync(log, 'utf8').trim().split('\n'))) {
     const input: Input = JSON.parse(row)

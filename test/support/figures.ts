@@ -4,7 +4,7 @@ import Handlebars from 'handlebars'
 import type {Deps} from '#core'
 import {pageParts} from '#web/rendering/parts.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
-import {viewLabels} from '#web/rendering/view-labels.ts'
+import {createTemplateHelpers} from '#web/rendering/view-labels.ts'
 
 const modelsPerView = 5
 
@@ -15,7 +15,7 @@ const marked = (path: string, source: string) =>
  * Starts recording rendered pages.
  * @returns A function that lists the `if` and `unless` conditions in those pages whose value was a number.
  */
-export function watchFigures(deps: Deps): () => string[] {
+export function watchNumericConditions(deps: Deps): () => string[] {
   const {render} = deps
   const models = new Map<string, object[]>()
   deps.render = (view, model, lang) => {
@@ -26,7 +26,7 @@ export function watchFigures(deps: Deps): () => string[] {
   return () => {
     const places = new Set<string>()
     const handlebars = Handlebars.create()
-    const helpers = viewLabels('th')
+    const helpers = createTemplateHelpers('th')
     handlebars.registerHelper({...helpers, ...pageParts((path, model) => handlebars.partials[path](model))})
     for (const block of ['if', 'unless'] as const)
       handlebars.registerHelper(block, function (this: unknown, value: unknown, options: Handlebars.HelperOptions) {

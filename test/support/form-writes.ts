@@ -1,7 +1,7 @@
 // Records which tables each form wrote when a test sent it and it was accepted.
 import {subscribe} from 'node:diagnostics_channel'
 import type {IncomingMessage, ServerResponse} from 'node:http'
-import {record} from './records.ts'
+import {writeRunRecord} from './records.ts'
 import {watchStatements, writtenTable} from './watch-statements.ts'
 
 type Exchange = {request: IncomingMessage; response: ServerResponse}
@@ -18,7 +18,7 @@ export function recordFormWrites(): void {
     if (latest?.request !== request) return
     const write = {path: latest.path, tables: [...latest.tables]}
     latest = undefined
-    if (response.statusCode < 400) record('forms', write)
+    if (response.statusCode < 400) writeRunRecord('forms', write)
   })
   watchStatements((sql) => {
     const table = latest && writtenTable(sql)

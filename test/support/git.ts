@@ -9,7 +9,7 @@ export const git = (cwd: string, ...args: string[]): string =>
   execFileSync('git', args, {cwd, env, encoding: 'utf8', stdio: 'pipe'})
 
 /** A new repository whose one commit is the folder as it is now, with its uncommitted changes. */
-export function snapshotOf(folder: string): string {
+export function createGitSnapshot(folder: string): string {
   const repository = tempFolder()
   git(repository, 'init', '--bare')
   const settings = ['user.name=test', 'user.email=test@example.com', 'gc.auto=0', 'maintenance.auto=false']

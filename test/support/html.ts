@@ -42,7 +42,7 @@ const characters: Record<string, string> = {
 }
 
 /** Reverses the HTML escaping of a template. */
-export const meant = (html: string): string => html.replace(/&([^;]+);/g, (_, name) => characters[name] ?? `?${name}?`)
+export const unescapeTemplateHtml = (html: string): string => html.replace(/&([^;]+);/g, (_, name) => characters[name] ?? `?${name}?`)
 
 const element = /<(\/?)([a-z][a-z0-9-]*)((?:\s+[^\s=>/]+(?:="[^"]*")?)*)\s*(\/?)>/g
 const empty = /^(area|br|col|hr|img|input|link|meta|source|wbr)$/
@@ -52,7 +52,7 @@ const empty = /^(area|br|col|hr|img|input|link|meta|source|wbr)$/
  * these types, and the page with `data-new` on the first element of each. An element's type consists of its tag,
  * classes and attribute names, and those of its two nearest ancestors.
  */
-export function newIn(html: string, seen: Set<string>): {kinds: string[]; marked: string} {
+export function markUnseenElements(html: string, seen: Set<string>): {kinds: string[]; marked: string} {
   const kinds: string[] = []
   const around: string[] = []
   const main = html.indexOf('<main')

@@ -6,7 +6,7 @@ import {isWindows} from './folder.ts'
  * Returns the path of an installed program, or undefined. Also searches /usr/sbin, because servers may be outside an
  * ordinary user's PATH.
  */
-export const installed = (name: string): string | undefined =>
+export const findInstalledProgram = (name: string): string | undefined =>
   (process.env.PATH ?? '')
     .split(delimiter)
     .concat('/usr/sbin')

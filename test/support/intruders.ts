@@ -5,13 +5,13 @@ import {demoPeople} from '#example/people.ts'
 import {hashToken, newId} from '#lib'
 import {sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
-import {addresses, type May, type Who, who} from './addresses.ts'
+import {addresses, type RouteAccess, type TestAccountName, isAccountAllowed} from './addresses.ts'
 import {addAccount} from './people.ts'
 
 export type Intruder = {name: string; withSession<T>(act: (cookie: string) => Promise<T>): Promise<T>}
 
 /** Roles that are scoped to one record, so that only users created by the test can hold them. */
-const appointed: [Who, Role][] = [
+const appointed: [TestAccountName, Role][] = [
   ['member', 'committee-member'],
   ['assessor', 'external-assessor'],
   ['peer', 'peer-reviewer'],
@@ -57,11 +57,11 @@ const grantsOfOthers = cachedQuery((db: Reader, {tokenHash}: {tokenHash: string}
  * Returns the test's own users who may not use the route, one for each combination of roles. As members of a team or
  * committee, they can read records that a new user cannot.
  */
-async function colleagues(deps: Deps, may: May, forbidden: Role[], cookie: string): Promise<Intruder[]> {
+async function colleagues(deps: Deps, may: RouteAccess, forbidden: Role[], cookie: string): Promise<Intruder[]> {
   const grants = await grantsOfOthers(deps.db, {tokenHash: tokenHashOf(cookie)})
   const byRoles = new Map<string, string>()
   for (const [id, own] of Map.groupBy(grants, ({id}) => id))
-    if (own.every(({role, officialId}) => forbidden.includes(role) && !(officialId && who(may, 'official'))))
+    if (own.every(({role, officialId}) => forbidden.includes(role) && !(officialId && isAccountAllowed(may, 'official'))))
       byRoles.getOrInsert(String([...new Set(own.map(({role}) => role))]), id)
   return [...byRoles].map(([roles, id]) => ({
     name: `a colleague (${roles})`,
@@ -70,9 +70,9 @@ async function colleagues(deps: Deps, may: May, forbidden: Role[], cookie: strin
 }
 
 /** Returns the users who must be refused at a route. `cookie` is the session cookie of the test's original request. */
-export async function intrudersAt(deps: Deps, may: May, cookie: string): Promise<Intruder[]> {
+export async function listIntruders(deps: Deps, may: RouteAccess, cookie: string): Promise<Intruder[]> {
   if (may === 'everybody') return [stranger(deps, [])]
-  const allowed = demoPeople.filter(({account}) => who(may, account as Who))
+  const allowed = demoPeople.filter(({account}) => isAccountAllowed(may, account as TestAccountName))
   const others = demoPeople.filter(
     (one) => !allowed.some((each) => each === one || (one.role && each.role === one.role)),
   )
@@ -85,7 +85,7 @@ export async function intrudersAt(deps: Deps, may: May, cookie: string): Promise
     ...(await colleagues(
       deps,
       may,
-      [...roles, ...appointed.flatMap(([name, role]) => (who(may, name) ? [] : role))],
+      [...roles, ...appointed.flatMap(([name, role]) => (isAccountAllowed(may, name) ? [] : role))],
       cookie,
     )),
   ]
@@ -109,7 +109,7 @@ const unitGrantsOfSender = cachedQuery((db: Reader, {tokenHash}: {tokenHash: str
 function agencyRolesAt(address: string): Role[] {
   const may = addresses[address]
   if (!Array.isArray(may) || !/^POST .*:id/.test(address)) return []
-  return agencyRoles.filter((role) => demoPeople.some((one) => one.role === role && who(may, one.account as Who)))
+  return agencyRoles.filter((role) => demoPeople.some((one) => one.role === role && isAccountAllowed(may, one.account as TestAccountName)))
 }
 
 /**
@@ -117,7 +117,7 @@ function agencyRolesAt(address: string): Role[] {
  * holds the sender's agency roles or, if the sender has none, the agency roles that may send the form. The other agency
  * exists for one request, so none of the test's records can belong to it.
  */
-export async function counterpartOf(deps: Deps, address: string, cookie: string): Promise<Intruder | null> {
+export async function createOtherAgencyIntruder(deps: Deps, address: string, cookie: string): Promise<Intruder | null> {
   const grants = await unitGrantsOfSender(deps.db, {tokenHash: tokenHashOf(cookie)})
   const ownRoles = agencyRoles.filter((role) => grants.some((grant) => grant.role === role))
   const roles = ownRoles.length > 0 ? ownRoles : agencyRolesAt(address)

@@ -1,29 +1,29 @@
 import type {ExecutionContext} from 'ava'
 import {linesOfRound} from '#modules/salary/line/line.store.ts'
-import {problemsIn, send} from './committee/meetings.ts'
-import {bytesAt} from './formats/pdf.ts'
+import {extractErrorText, postAcceptedForm} from './committee/meetings.ts'
+import {downloadBytes} from './formats/pdf.ts'
 import {parseSheet} from './formats/sheet.ts'
-import {doJobs} from './performance/appraisals.ts'
-import {recordedPaper} from './personnel/hr-desk.ts'
-import {asShown, type Fields} from './personnel/official-form.ts'
-import {energy, model, roundsPath, salaryOffice} from './salary/salary.ts'
-import {samples} from './services/files.ts'
+import {runJobsOrFail} from './performance/appraisals.ts'
+import {recordedOrderInput} from './personnel/hr-desk.ts'
+import {prefilledValues, type Fields} from './personnel/official-form.ts'
+import {energyOfficeName, readPageModel, roundsPath, salaryOffice} from './salary/salary.ts'
+import {sampleFileBytes} from './services/files.ts'
 
-export const amendments = `${roundsPath}/amendments`
+export const salaryAmendmentsUrl = `${roundsPath}/amendments`
 
 /**
  * Sets up an office in which both salary rounds of 2570 can be calculated, at 2 % for everyone. The official `top` is
  * 140 baht below the salary ceiling.
  */
-export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000}) {
+export async function salaryAmendmentOffice(t: ExecutionContext, topFile = {positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000}) {
   const office = await salaryOffice(t, '2027-11-20')
   const {deps, hr, save} = office
-  const top = await office.somebody(energy, {firstName: 'เพดาน', ...topFile})
+  const top = await office.somebody(energyOfficeName, {firstName: 'เพดาน', ...topFile})
   for (const half of ['2026-10-01', '2027-04-01']) await office.stateLeaveComplete(half)
   await office.confirmTable()
   const names = [...Object.keys(office.people).map((name) => `${name} ทดสอบ`), 'เพดาน ใจดี', 'วีระ ขยันยิ่ง']
   const ordersOf = async (round: string): Promise<string[]> =>
-    (await model(hr, round)).orders.map(({href}: {href: string}) => href)
+    (await readPageModel(hr, round)).orders.map(({href}: {href: string}) => href)
 
   /** Takes a salary round as far as its draft orders. `answer` can supply facts that the records lack. */
   async function draft(
@@ -38,7 +38,7 @@ export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 
     t.is((await hr.upload(`${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: scores})).status, 303)
     await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
     await answer?.(begun)
-    for (const {href} of (await model(hr, round)).pools)
+    for (const {href} of (await readPageModel(hr, round)).pools)
       await save(href, {'rate-วิชาการ-ดีมาก': '2', 'rate-ทั่วไป-ดีมาก': '2'})
     await save(`${round}/screening`, {screenedOn: '10/11/2570', screening: 'เห็นชอบ'})
     await save(`${round}/orders`)
@@ -49,39 +49,39 @@ export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 
   let number = 100
   /** Records and applies an order from the official's department. */
   async function ordered(officialId: string, kind: string, effectiveOn: string, line: Fields) {
-    const head = {...recordedPaper, kind, effectiveOn, number: String(number++)}
-    const order = (await send(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
-    await send(t, hr, `${order}/lines`, {officialId, ...line})
-    await send(t, hr, `${order}/enforcement`, {version: '1'})
-    await doJobs(t, deps)
+    const head = {...recordedOrderInput, kind, effectiveOn, number: String(number++)}
+    const order = (await postAcceptedForm(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
+    await postAcceptedForm(t, hr, `${order}/lines`, {officialId, ...line})
+    await postAcceptedForm(t, hr, `${order}/enforcement`, {version: '1'})
+    await runJobsOrFail(t, deps)
     return order
   }
 
   async function cancel(order: string) {
     const head = {
-      ...recordedPaper,
+      ...recordedOrderInput,
       kind: 'cancel',
       number: String(number++),
       orderedOn: '20/11/2570',
       correctsOrderId: order.split('/').at(-1) ?? '',
     }
-    const cancelling = (await send(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
-    await send(t, hr, `${cancelling}/enforcement`, {version: '1'})
-    await doJobs(t, deps)
+    const cancelling = (await postAcceptedForm(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
+    await postAcceptedForm(t, hr, `${cancelling}/enforcement`, {version: '1'})
+    await runJobsOrFail(t, deps)
   }
 
   async function sick(officialId: string, from: string, to: string) {
     const path = `/personnel/leave/officials/${officialId}/paper`
     const signed = {decidedOn: to, decidedByName: 'นายลงนาม ด้วยปากกา', signedAs: 'governor'}
-    await send(t, hr, path, {kind: 'sick', from, to, reason: 'ป่วย', hasCertificate: 'yes', ...signed})
-    await doJobs(t, deps)
+    await postAcceptedForm(t, hr, path, {kind: 'sick', from, to, reason: 'ป่วย', hasCertificate: 'yes', ...signed})
+    await runJobsOrFail(t, deps)
   }
 
   async function signOnPaper(request: string) {
-    const {form} = await model(hr, `${request}/paper`)
-    const fields = {...asShown(form), outcome: 'approve', signedOn: '20/11/2570'} as Record<string, string>
-    const answer = await hr.upload(`${request}/paper`, fields, {field: 'scan', name: 'แฟ้ม.pdf', bytes: samples.pdf})
-    t.is(answer.status, 303, problemsIn(answer.text))
+    const {form} = await readPageModel(hr, `${request}/paper`)
+    const fields = {...prefilledValues(form), outcome: 'approve', signedOn: '20/11/2570'} as Record<string, string>
+    const answer = await hr.upload(`${request}/paper`, fields, {field: 'scan', name: 'แฟ้ม.pdf', bytes: sampleFileBytes.pdf})
+    t.is(answer.status, 303, extractErrorText(answer.text))
   }
 
   /**
@@ -89,8 +89,8 @@ export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 
    * @returns The resulting page's path.
    */
   async function takeOver(path: string): Promise<string> {
-    const {differences} = await model(hr, path)
-    return differences ? (await send(t, hr, differences.update.action, {})).replace(/\?.*/, '') : path
+    const {differences} = await readPageModel(hr, path)
+    return differences ? (await postAcceptedForm(t, hr, differences.update.action, {})).replace(/\?.*/, '') : path
   }
 
   /**
@@ -98,16 +98,16 @@ export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 
    * @returns The first order's path, or null if there is nothing to amend.
    */
   async function amend() {
-    const {canDraft, form} = await model(hr, amendments)
+    const {canDraft, form} = await readPageModel(hr, salaryAmendmentsUrl)
     if (!canDraft) return null
-    const order = await save(amendments, {people: form.fields.people.options.map(({value}: {value: string}) => value)})
+    const order = await save(salaryAmendmentsUrl, {people: form.fields.people.options.map(({value}: {value: string}) => value)})
     await office.issue(order)
     return order
   }
 
   /** Downloads the workbook for the paying office, and returns its rows keyed by column heading. */
   async function payerList(path: string) {
-    const [head = [], ...rows] = (await parseSheet(await bytesAt(hr, path))).rows.map(({cells}) => cells)
+    const [head = [], ...rows] = (await parseSheet(await downloadBytes(hr, path))).rows.map(({cells}) => cells)
     return rows.map((cells) => Object.fromEntries(head.map((name, at) => [name, cells[at]])))
   }
 

@@ -38,7 +38,7 @@ const endings: Record<string, [string, string]> = {
 }
 
 /** Builds a document's HTML for each combination of ending and number of body lines. */
-export const longPapers = (lengths: readonly number[]) =>
+export const buildLongDocuments = (lengths: readonly number[]) =>
   Object.entries(endings).flatMap(([name, [within, after]]) =>
     lengths.map((length) => ({
       name: `${name} after ${length} lines`,
@@ -47,7 +47,7 @@ export const longPapers = (lengths: readonly number[]) =>
   )
 
 /** Whether a page has none of the document's body text: it is blank, or has only the closing phrase or a signature. */
-export const isBare = (page: string): boolean => !page.includes(lastWords) && !/ระเบ/.test(page)
+export const lacksBodyText = (page: string): boolean => !page.includes(lastWords) && !/ระเบ/.test(page)
 
 const before = 'การตรวจสอบการเบิกจ่ายเงินของหน่วยงานในจังหวัดตามที่ได้รับมอบ'
 
@@ -57,7 +57,7 @@ const numbers = ['1', '2569', '0017.6/412.1', '12,345,678.50', '100%', '12/2569'
  * A document with numbers where they might wrap: in columns squeezed by long text, in a table with many columns, and at
  * line ends.
  */
-export const numberedPaper = [
+export const documentWithNumbers = [
   ...numbers.map((each) => table(['ที่', 'เรื่อง', 'ปี'], [[each, wording.repeat(12), `พ.ศ. ${each}`]])),
   table([...numbers.map(() => 'จำนวน'), 'เรื่อง', 'หน่วยงาน'], [[...numbers, wording.repeat(2), wording]]),
   ...numbers.flatMap((each) =>
@@ -77,5 +77,5 @@ export const numberedPaper = [
  * Returns the numbers in a text, sorted as strings. A number that is split across lines appears as two different
  * numbers.
  */
-export const numbersIn = (printed: string): string[] =>
+export const extractSortedNumbers = (printed: string): string[] =>
   (printed.replace(/^\s*- [\d๐-๙]+ -/gm, '').match(/[\d๐-๙]+(?:[,./][\d๐-๙]+)*%?/g) ?? []).sort()

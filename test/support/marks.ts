@@ -1,16 +1,16 @@
 // Marks on single tests, which `parts.ts` uses to decide where a test runs. AVA alone ignores the marks.
 import type {TestFn} from 'ava'
 
-export type Mark = 'quick' | 'slow' | 'server'
+export type TestMark = 'quick' | 'slow' | 'server'
 
 /** The marks of the test that is being declared. */
-export const marks = new Set<Mark>()
+export const currentTestMarks = new Set<TestMark>()
 
-export function marked(mark: Mark, declare: (...args: never[]) => void): TestFn {
+export function withTestMark(mark: TestMark, declare: (...args: never[]) => void): TestFn {
   return ((...args: never[]) => {
-    marks.add(mark)
+    currentTestMarks.add(mark)
     declare(...args)
-    marks.delete(mark)
+    currentTestMarks.delete(mark)
   }) as unknown as TestFn
 }
 
@@ -18,7 +18,7 @@ export function marked(mark: Mark, declare: (...args: never[]) => void): TestFn 
  * Includes a test from a database test file in `npm test`, as in `quick(test)('…', …)`. Use it for main workflows,
  * confidentiality checks and tests that need no database.
  */
-export const quick = (test: TestFn | TestFn['serial']): TestFn => marked('quick', test)
+export const quick = (test: TestFn | TestFn['serial']): TestFn => withTestMark('quick', test)
 
 /** Keeps a test that takes many seconds out of `npm test` and out of the main MariaDB tests. */
-export const slow = (test: TestFn | TestFn['serial']): TestFn => marked('slow', test)
+export const slow = (test: TestFn | TestFn['serial']): TestFn => withTestMark('slow', test)

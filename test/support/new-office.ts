@@ -7,7 +7,7 @@ import {serve, testDeps} from './app.ts'
 import {person} from './people.ts'
 import {seededUnits} from './personnel/units.ts'
 
-export const yasothon = {
+export const yasothonSetupInput = {
   province: 'ยโสธร',
   address: 'ศาลากลางจังหวัดยโสธร ถนนแจ้งสนิท ยส 35000',
   phone: '0 4500 0000',
@@ -29,7 +29,7 @@ export async function newOffice(t: ExecutionContext, options: {today?: string} =
   const admin = await as('administrator', null)
   async function start(fields: Record<string, string | string[]> = {}) {
     const version = String((await admin.getJson('/start')).json().form.version)
-    return admin.postJson('/start', {...yasothon, version, ...fields})
+    return admin.postJson('/start', {...yasothonSetupInput, version, ...fields})
   }
   /** Adds the built-in units, renamed for Yasothon province. */
   const addUnits = () =>

@@ -1,9 +1,9 @@
 import type {ExecutionContext} from 'ava'
 import type {Staff} from './audit/audit-office.ts'
-import {read, send} from './audit/audit-plans.ts'
+import {readPageJson, postAccepted} from './audit/audit-plans.ts'
 
 /** Builds the form fields of a finding by the State Audit Office. `more` overrides single values. */
-export const letter = (agencyId: string, more: Record<string, string> = {}) => ({
+export const externalFindingInput = (agencyId: string, more: Record<string, string> = {}) => ({
   source: 'state-audit-office',
   sourceLetter: 'ตผ 0056/12',
   issuedOn: '2/11/2569',
@@ -20,7 +20,7 @@ export const letter = (agencyId: string, more: Record<string, string> = {}) => (
 })
 
 /** Records a step of the tort case of a finding, as the page of the case would. */
-export async function step(
+export async function submitTortStep(
   t: ExecutionContext,
   who: Staff,
   finding: string,
@@ -28,12 +28,12 @@ export async function step(
   form: Record<string, string>,
 ) {
   const address = `${finding}/tort/steps/new/${kind}`
-  return send(t, who, address, {letter: 'มห 1/1', version: await versionAt(who, address), ...form})
+  return postAccepted(t, who, address, {letter: 'มห 1/1', version: await readFormVersion(who, address), ...form})
 }
 
-export const versionAt = async (who: Staff, form: string): Promise<string> =>
-  String((await read(who, form)).form.version)
+export const readFormVersion = async (who: Staff, form: string): Promise<string> =>
+  String((await readPageJson(who, form)).form.version)
 
 /** Submits a form with a small text file called `name`. */
-export const upload = ({client}: Staff, path: string, fields: Record<string, string>, name: string) =>
+export const submitWithTextFile = ({client}: Staff, path: string, fields: Record<string, string>, name: string) =>
   client.upload(path, fields, {field: 'files', name, bytes: Buffer.from('สำเนา')})

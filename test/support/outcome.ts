@@ -1,7 +1,7 @@
 // Parses AVA's output into counts and timings, and summarises a test run.
 
 /** The result of one AVA run. `times` has the duration of each test that was slow enough for AVA to print it. */
-export type Outcome = {
+export type TestRunOutcome = {
   title: string
   passed: number
   skipped: number
@@ -30,7 +30,7 @@ function causeOf(out: string): string {
 /**
  * Parses the output of one AVA run. `title` is the job's name, which is the file's name if the job ran only one file.
  */
-export function outcomeOf(title: string, out: string, code: number): Outcome {
+export function parseAvaOutput(title: string, out: string, code: number): TestRunOutcome {
   const fileOf = (test: string) => (test.includes('.test.ts › ') ? `test/${test.split(' › ')[0]}` : title)
   const lines = out.split('\n').map((line) => line.trim())
   const failed = lines.filter((line) => line.startsWith('✘')).map((line) => `${title}: ${line.slice(2)}`)
@@ -48,8 +48,8 @@ export function outcomeOf(title: string, out: string, code: number): Outcome {
   }
 }
 
-export function summary(outcomes: readonly Outcome[], ms: number): string {
-  const sum = (of: (outcome: Outcome) => number) => outcomes.reduce((total, each) => total + of(each), 0)
+export function formatTestSummary(outcomes: readonly TestRunOutcome[], ms: number): string {
+  const sum = (of: (outcome: TestRunOutcome) => number) => outcomes.reduce((total, each) => total + of(each), 0)
   const byFile = new Map<string, number>()
   for (const {file, ms} of outcomes.flatMap(({times}) => times)) byFile.set(file, (byFile.get(file) ?? 0) + ms)
   const slowest = [...byFile].sort(([, one], [, other]) => other - one).slice(0, 10)

@@ -4,7 +4,7 @@ import type {Client} from './app.ts'
  * Lists the pages that return a server error to any reader, or that no reader can open. A refusal alone does not prove
  * that a page works.
  */
-export async function pageFaults(readers: Client[], pages: string[]): Promise<string[]> {
+export async function listBrokenPages(readers: Client[], pages: string[]): Promise<string[]> {
   const faults: string[] = []
   for (const page of pages) {
     const statuses: number[] = []

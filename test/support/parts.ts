@@ -1,7 +1,7 @@
 // The parts of `npm run test:all`. A test's part follows from the name of its file and from its marks.
-import type {Mark} from './marks.ts'
+import type {TestMark} from './marks.ts'
 
-export const allParts = [
+export const testSuiteParts = [
   'quick',
   'embedded',
   'browser-main',
@@ -16,12 +16,12 @@ export const allParts = [
   'node-24',
 ] as const
 
-export type Part = (typeof allParts)[number]
+export type TestSuitePart = (typeof testSuiteParts)[number]
 
 export const isDatabaseFile = (file: string): boolean => /\.(db|http)\.test\.ts$/.test(file)
 
 /** The part in which a test runs when the runner provides no database server. */
-export function partOf(file: string, marks: ReadonlySet<Mark>): Part {
+export function findSuitePart(file: string, marks: ReadonlySet<TestMark>): TestSuitePart {
   if (file.startsWith('test/browser/every-page')) return 'every-page'
   if (file.startsWith('test/browser/')) return file.endsWith('.main.test.ts') ? 'browser-main' : 'browser-rest'
   if (file.endsWith('.galera.test.ts')) return 'galera'
@@ -30,15 +30,15 @@ export function partOf(file: string, marks: ReadonlySet<Mark>): Part {
 }
 
 /** The part in which a test of a database file runs again on MariaDB. */
-export function mariadbPartOf(file: string, marks: ReadonlySet<Mark>): Part {
+export function findMariadbPart(file: string, marks: ReadonlySet<TestMark>): TestSuitePart {
   if (marks.has('slow')) return 'mariadb-rest'
   return file.startsWith('test/core/') || marks.has('quick') || marks.has('server') ? 'mariadb-main' : 'mariadb-rest'
 }
 
 /** The parts that may have tests in a file. The runner reads this from the source, to avoid loading other files. */
-export function partsInFile(file: string, source: string, partOfTest = partOf): Part[] {
+export function partsInFile(file: string, source: string, partOfTest = findSuitePart): TestSuitePart[] {
   // Helpers such as `inLibreOffice` mark tests as slow, so any file may have such tests.
-  const possibleMarks: Mark[][] = [[], ['slow']]
+  const possibleMarks: TestMark[][] = [[], ['slow']]
   if (/\bquick\(/.test(source)) possibleMarks.push(['quick'])
   if (/\b(onBoth|onServer)\(/.test(source)) possibleMarks.push(['server'])
   return possibleMarks.map((marks) => partOfTest(file, new Set(marks)))
@@ -53,6 +53,6 @@ export const runningTest: {file?: string} = {}
  */
 export function requireDatabaseFile(): void {
   const {file} = runningTest
-  if (file && partOf(file, new Set()) === 'quick')
+  if (file && findSuitePart(file, new Set()) === 'quick')
     throw new Error(`${file} uses a database, so its name must end in .db.test.ts or .http.test.ts`)
 }

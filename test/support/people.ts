@@ -1,15 +1,15 @@
 import type {Caller, Deps, Role} from '#core'
 import {newId} from '#lib'
-import {accountIdOf, actorOn, sessionCookie} from '#services/accounts'
+import {findOpenAccountId, buildAccountActor, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 import type {Client} from './app.ts'
 
 /** Returns a signed-in client for an existing account, such as one of the example province. */
-export async function signedIn(deps: Deps, nobody: Client, account: string): Promise<Client> {
-  return clientOf(deps, nobody, (await accountIdOf(deps.db, account)) ?? '')
+export async function signedInClient(deps: Deps, nobody: Client, account: string): Promise<Client> {
+  return clientForAccountId(deps, nobody, (await findOpenAccountId(deps.db, account)) ?? '')
 }
 
-export async function clientOf(deps: Deps, nobody: Client, accountId: string): Promise<Client> {
+export async function clientForAccountId(deps: Deps, nobody: Client, accountId: string): Promise<Client> {
   const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
   return nobody.as(`${sessionCookie}=${token}`)
 }
@@ -22,7 +22,7 @@ export type TestPerson = {accountId: string; cookie: string; caller: Caller}
 export async function person(deps: Deps, who: Person = {}): Promise<TestPerson> {
   const {accountId, name} = await addAccount(deps, who)
   const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
-  const caller = await callerFor(deps, accountId, name, who.officialId ?? null)
+  const caller = await callerForTestAccount(deps, accountId, name, who.officialId ?? null)
   return {accountId, cookie: `${sessionCookie}=${token}`, caller}
 }
 
@@ -76,13 +76,13 @@ async function grant(deps: Deps, accountId: string, roles: Role[], unitId: strin
     .execute()
 }
 
-export async function callerFor(
+export async function callerForTestAccount(
   deps: Deps,
   accountId: string,
   name: string,
   officialId: string | null,
 ): Promise<Caller> {
-  const actor = await actorOn(deps.db, {id: accountId, name, officialId}, deps.clock.today())
+  const actor = await buildAccountActor(deps.db, {id: accountId, name, officialId}, deps.clock.today())
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
 

@@ -1,8 +1,8 @@
 import {CompiledQuery, type Kysely} from 'kysely'
-import {type Database, isServer} from '#core'
+import {type Database, isDatabaseServer} from '#core'
 
 /** Records the queries of a database and their query plans, with one line per step. */
-export function watch(db: Kysely<Database>) {
+export function watchQueryPlans(db: Kysely<Database>) {
   const asked: CompiledQuery[] = []
   const watched = db.withPlugin({
     transformQuery: ({node, queryId}) => {
@@ -24,7 +24,7 @@ export function watch(db: Kysely<Database>) {
 type Step = {detail?: string; table?: string; key?: string | null; type?: string; Extra?: string}
 
 async function planOf(db: Kysely<Database>, {sql, parameters}: CompiledQuery): Promise<string[]> {
-  const server = isServer(db)
+  const server = isDatabaseServer(db)
   const ask = CompiledQuery.raw(`${server ? 'explain' : 'explain query plan'} ${sql}`, [...parameters])
   const {rows} = await db.withoutPlugins().executeQuery<Step>(ask)
   return rows.map(({detail, table, key, type, Extra}) => detail ?? `${table} ${type} ${key} ${Extra}`)

@@ -2,7 +2,7 @@
 
 import {modules} from '#app/modules.ts'
 import {type Listener, langs, type Payload, translator} from '#core'
-import {describeValue, eventText, fieldLabel} from '#services/history'
+import {describeValue, describeEventType, findTrailFieldLabel} from '#services/history'
 
 /** Fields that no history shows, and why. */
 const unread: Record<string, string> = {
@@ -44,14 +44,14 @@ const kinds = new Map(modules.flatMap(({records = {}}) => Object.entries(records
 const isCode = (field: string, text: string) => field !== 'accountName' && /^[a-z]+(-[a-z]+)+$/.test(text)
 
 /** Lists the fields and values of an event that have no label in the record's history. */
-export function unreadable({subject, before, after}: {subject: string} & Payload): string[] {
+export function listUnlabelledEventFields({subject, before, after}: {subject: string} & Payload): string[] {
   const kind = kinds.get(subject)
   if (!kind) return []
   const fields = [...Object.entries(before ?? {}), ...Object.entries(after ?? {})]
   return langs.flatMap((lang) =>
     fields.flatMap(([field, value]) => {
       if (field in unread || `${subject}.${field}` in unread) return []
-      const label = fieldLabel(subject, field, translator(lang), kind)
+      const label = findTrailFieldLabel(subject, field, translator(lang), kind)
       const text = describeValue(field, value, lang, (other) => (kinds.get(other)?.names ? '…' : null), kind)
       return [
         ...(label === null ? [`${lang} trail.fieldOf.${subject}.${field}`] : []),
@@ -64,11 +64,11 @@ export function unreadable({subject, before, after}: {subject: string} & Payload
 /**
  * A listener that throws if a test records an event about one of Mukda's record types and the event type has no label.
  */
-export const inLabels: Listener = {
+export const eventLabelGuard: Listener = {
   async listen(_work, events) {
     for (const {type, subject} of events)
       for (const t of langs.map(translator))
-        if (kinds.has(subject) && !type.startsWith('test.') && eventText(type, t) === t('event.other'))
+        if (kinds.has(subject) && !type.startsWith('test.') && describeEventType(type, t) === t('event.other'))
           throw new Error(`No words for ${type}`)
   },
 }

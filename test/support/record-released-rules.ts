@@ -2,14 +2,14 @@
 // `npx node test/support/record-released-rules.ts <format>`. Only this script needs the Git history.
 import {writeFileSync} from 'node:fs'
 import {brotliCompressSync} from 'node:zlib'
-import {subjects} from './compliance/subjects.ts'
+import {allRuleSubjects} from './compliance/subjects.ts'
 import {git} from './git.ts'
 import {
   type ReleasedRule,
   type ReleasedRules,
   releasedRules,
   releasedRulesPath,
-  vocabularyOf,
+  listRuleVocabulary,
 } from './released-rules.ts'
 
 const format = Number(process.argv[2])
@@ -47,5 +47,5 @@ function readRulesBetween(previous: string, commit: string): ReleasedRule[] {
 const [commit = ''] = gitLines('rev-parse', 'HEAD')
 const rules = readUnseenRules(commit)
 const interim = format > 1 ? readRulesBetween(releasedRules(format - 1).commit, commit) : []
-const release: ReleasedRules = {commit, rules, interim, vocabulary: vocabularyOf(subjects)}
+const release: ReleasedRules = {commit, rules, interim, vocabulary: listRuleVocabulary(allRuleSubjects)}
 writeFileSync(releasedRulesPath(format), brotliCompressSync(JSON.stringify(release)), {flag: 'wx'})

@@ -18,15 +18,15 @@ type Records = {
  */
 const fileName = randomUUID()
 
-export function record<Kind extends keyof Records>(kind: Kind, value: Records[Kind]): void {
+export function writeRunRecord<Kind extends keyof Records>(kind: Kind, value: Records[Kind]): void {
   const folder = process.env.TEST_RECORDS
   if (folder) appendFileSync(join(folder, `${fileName}.${kind}`), `${JSON.stringify(value)}\n`)
 }
 
-export const recordsFolder = join('node_modules', '.cache', 'mukda-test', 'records')
+export const runRecordsFolder = join('node_modules', '.cache', 'mukda-test', 'records')
 
-export const readRecords = <Kind extends keyof Records>(kind: Kind): Records[Kind][] =>
-  readdirSync(recordsFolder)
+export const readRunRecords = <Kind extends keyof Records>(kind: Kind): Records[Kind][] =>
+  readdirSync(runRecordsFolder)
     .filter((name) => name.endsWith(`.${kind}`))
-    .flatMap((name) => readFileSync(join(recordsFolder, name), 'utf8').split('\n').slice(0, -1))
+    .flatMap((name) => readFileSync(join(runRecordsFolder, name), 'utf8').split('\n').slice(0, -1))
     .map((row) => JSON.parse(row))

@@ -1,7 +1,7 @@
 // The rule files and facts of released versions. `record-released-rules.ts` adds a release.
 import {readFileSync} from 'node:fs'
 import {brotliDecompressSync} from 'node:zlib'
-import {mayBeNull, type RuleCase, type RuleFile, type Subject, valuesOf} from '#core/rules'
+import {isNullableFact, type RuleCase, type RuleFile, type Subject, listAllowedFactValues} from '#core/rules'
 
 /** A rule's definition and test cases as they were at `commit`. */
 export type ReleasedRule = {commit: string; file: RuleFile; cases: RuleCase[]}
@@ -21,11 +21,11 @@ export const releasedRules = (format: number): ReleasedRules =>
   JSON.parse(brotliDecompressSync(readFileSync(releasedRulesPath(format))).toString())
 
 /** Lists every fact, coded value, term and argument that an office's own rule can name. */
-export const vocabularyOf = (subjects: readonly Subject[]): string[] =>
+export const listRuleVocabulary = (subjects: readonly Subject[]): string[] =>
   subjects.flatMap(({name: subject, facts, terms = {}}) => [
     ...Object.entries(facts).flatMap(([name, fact]) => [
       `${subject}.${name}: ${fact.type}`,
-      ...[...(valuesOf(fact) ?? []), ...(mayBeNull(fact) ? [null] : [])].map(
+      ...[...(listAllowedFactValues(fact) ?? []), ...(isNullableFact(fact) ? [null] : [])].map(
         (value) => `${subject}.${name} = ${value}`,
       ),
     ]),

@@ -3,15 +3,15 @@ import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {brotliDecompressSync} from 'node:zlib'
 import type {ExecutionContext} from 'ava'
-import {type Deps, migrate, openDatabase, seenMigrations} from '#core'
+import {type Deps, migrate, openDatabase, listAppliedMigrations} from '#core'
 import {newId} from '#lib'
-import {runNext, runnersOf} from '#services/jobs/run-job.ts'
-import {depsOn} from './app.ts'
+import {runNextJob, collectJobRunners} from '#services/jobs/run-job.ts'
+import {depsWithDatabase} from './app.ts'
 import {emptyDatabaseUrl} from './database.ts'
-import {keys} from './example.ts'
+import {exampleImageKeys} from './example.ts'
 import {tempFolder} from './folder.ts'
 import {formatsBefore, type ReleasedFormat} from './released-formats.ts'
-import {copyInto} from './servers/copy-into-server.ts'
+import {copyFileIntoServer} from './servers/copy-into-server.ts'
 
 /** The released formats for testing migrations up to 0145. Format 3 and later have already run those migrations. */
 export const earlyFormats = formatsBefore('0145')
@@ -33,8 +33,8 @@ export async function releasedDatabase(t: ExecutionContext, format: ReleasedForm
   if (url.startsWith('sqlite:')) return embedded
   const db = openDatabase(url)
   t.teardown(() => db.destroy())
-  await migrate(db, await seenMigrations(embedded))
-  await copyInto(url, file, `format ${format}`)
+  await migrate(db, await listAppliedMigrations(embedded))
+  await copyFileIntoServer(url, file, `format ${format}`)
   return db
 }
 
@@ -46,12 +46,12 @@ export const longJobs = ['compliance.check', 'compliance.check-secret', 'complia
  * modules have queued.
  * @param wanted The `longJobs` to run. The other long jobs stay queued.
  */
-export async function upgraded(db: Deps['db'], wanted: string[] = []): Promise<Deps> {
+export async function upgradeTestDatabase(db: Deps['db'], wanted: string[] = []): Promise<Deps> {
   await migrate(db)
-  const deps = depsOn(db, {keys})
+  const deps = depsWithDatabase(db, {keys: exampleImageKeys})
   for (const module of deps.modules) await module.start?.(deps)
-  const runners = new Map([...runnersOf(deps)].filter(([kind]) => wanted.includes(kind) || !longJobs.includes(kind)))
+  const runners = new Map([...collectJobRunners(deps)].filter(([kind]) => wanted.includes(kind) || !longJobs.includes(kind)))
   const taker = {holder: newId(), leaseMs: 300_000, closing: new AbortController().signal}
-  while (await runNext(deps, runners, taker));
+  while (await runNextJob(deps, runners, taker));
   return deps
 }

@@ -3,13 +3,13 @@
 // control.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import type {createApp} from '#app/app.ts'
-import {allRecorded, type Deps} from '#core'
+import {awaitPendingAccessRecords, type Deps} from '#core'
 import {authenticate} from '#services/accounts'
-import {openAcrossAgencies, refusedByField} from './across-agencies.ts'
+import {routesOpenAcrossAgencies, routesRefusedByField} from './across-agencies.ts'
 import {addresses} from './addresses.ts'
-import type {Answer, Interceptor, Send} from './client.ts'
-import {counterpartOf, type Intruder, intrudersAt} from './intruders.ts'
-import {record} from './records.ts'
+import type {TestResponse, Interceptor, SendWithCookie} from './client.ts'
+import {createOtherAgencyIntruder, type Intruder, listIntruders} from './intruders.ts'
+import {writeRunRecord} from './records.ts'
 import {replayState, watchStatements, writtenTable} from './watch-statements.ts'
 
 const prefixOf = (address: string) => address.split('/', 2).join('/')
@@ -40,7 +40,7 @@ export function isReplayed(address: string): boolean {
 
 /** Whether an address must refuse the right role in the wrong agency. This includes a record's page that is open to every role. */
 const isLimitedToAgency = (address: string): boolean =>
-  addresses[address] !== 'public' && (isReplayed(address) || address.includes(':')) && !openAcrossAgencies.has(address)
+  addresses[address] !== 'public' && (isReplayed(address) || address.includes(':')) && !routesOpenAcrossAgencies.has(address)
 
 /**
  * The tables that even a refused request may write. A refused request removes its `submission` row again. Seals and a
@@ -50,13 +50,13 @@ const bookkeeping = new Set(['session', 'submission', 'traffic_line', 'trail_sea
 
 type Attempt = {name: string; status: number; isRefused: boolean; written: string[]}
 
-async function attempt({name, withSession}: Intruder, send: Send): Promise<Attempt> {
-  await allRecorded()
+async function attempt({name, withSession}: Intruder, send: SendWithCookie): Promise<Attempt> {
+  await awaitPendingAccessRecords()
   replayState.isUnderWay = true
   return withSession(async (cookie) => {
     const tables = new Set<string>()
     const stop = watchStatements((sql) => tables.add(writtenTable(sql) ?? 'session'))
-    const {status, location} = await send(cookie).finally(allRecorded).finally(stop)
+    const {status, location} = await send(cookie).finally(awaitPendingAccessRecords).finally(stop)
     // The administrator's page of an account redirects its owner to /account, which also counts as a refusal.
     const isRefused = status === 403 || status === 404 || (status === 302 && location === '/account')
     return {name, status, isRefused, written: [...tables.difference(bookkeeping)]}
@@ -65,7 +65,7 @@ async function attempt({name, withSession}: Intruder, send: Send): Promise<Attem
   })
 }
 
-const isAccepted = ({status, location}: Answer) => status < 400 && !location?.startsWith('/sign-in')
+const isAccepted = ({status, location}: TestResponse) => status < 400 && !location?.startsWith('/sign-in')
 
 type App = ReturnType<typeof createApp>
 
@@ -100,16 +100,16 @@ const proven = new Set<string>()
  * Creates the interceptor that replays a test's requests as unauthorised users.
  * @throws Error from the test's request, if an intruder's request was not refused or wrote data.
  */
-export function replaying(app: App, deps: Deps): Interceptor {
+export function createReplayInterceptor(app: App, deps: Deps): Interceptor {
   authenticateIntrudersApart(app, deps)
   let underWay = 0
   let refusedInARow = 0
   // Each test has its own set, so that what is tried does not depend on the tests that ran earlier in the process.
   const provenAcrossAgencies = new Set<string>()
 
-  async function replayInOtherRoles(address: string, cookie: string, send: Send): Promise<Answer> {
+  async function replayInOtherRoles(address: string, cookie: string, send: SendWithCookie): Promise<TestResponse> {
     const attempts: Attempt[] = []
-    const intruders = refusedInARow < sweepLength ? await intrudersAt(deps, addresses[address]!, cookie) : []
+    const intruders = refusedInARow < sweepLength ? await listIntruders(deps, addresses[address]!, cookie) : []
     for (const intruder of intruders)
       if (!proven.has(`${address} ${intruder.name}`)) attempts.push(await attempt(intruder, send))
     const answer = await send(cookie)
@@ -118,29 +118,29 @@ export function replaying(app: App, deps: Deps): Interceptor {
     if (wrong.length > 0) throw new Error(`${address} must refuse them and write nothing: ${JSON.stringify(wrong)}`)
     if (isAccepted(answer) && attempts.length > 0) {
       for (const {name} of attempts) proven.add(`${address} ${name}`)
-      record('guarded', address)
+      writeRunRecord('guarded', address)
     }
     return answer
   }
 
-  async function replay(address: string, cookie: string, send: Send): Promise<Answer> {
+  async function replay(address: string, cookie: string, send: SendWithCookie): Promise<TestResponse> {
     // Skip the replay if several requests are in flight, because such a test is about their race.
     await nextTurn()
     if (underWay > 1) return send(cookie)
     const sendOwn = () => (isReplayed(address) ? replayInOtherRoles(address, cookie, send) : send(cookie))
     const counterpart =
-      isLimitedToAgency(address) && refusedInARow < sweepLength && (await counterpartOf(deps, address, cookie))
+      isLimitedToAgency(address) && refusedInARow < sweepLength && (await createOtherAgencyIntruder(deps, address, cookie))
     if (!counterpart || provenAcrossAgencies.has(`${address} ${counterpart.name}`)) return sendOwn()
     const tried = await attempt(counterpart, send)
     const answer = await sendOwn()
-    const isRefused = tried.isRefused || (refusedByField.has(address) && [409, 422].includes(tried.status))
+    const isRefused = tried.isRefused || (routesRefusedByField.has(address) && [409, 422].includes(tried.status))
     if (tried.written.length > 0 || (isAccepted(answer) && !isRefused))
       throw new Error(
         `${address} must refuse another agency and write nothing, or be listed in across-agencies.ts: ${JSON.stringify(tried)}`,
       )
     if (isAccepted(answer)) {
       provenAcrossAgencies.add(`${address} ${counterpart.name}`)
-      record('agency-guarded', address)
+      writeRunRecord('agency-guarded', address)
     }
     return answer
   }

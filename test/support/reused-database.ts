@@ -2,17 +2,17 @@
 // take a fifth of the total test time, so the connections stay open and only the rows are deleted.
 import {constants, DatabaseSync} from 'node:sqlite'
 import {type Deps, openDatabase} from '#core'
-import {connect} from '#core/db/sqlite/dialect.ts'
-import type {Handle} from '#core/db/sqlite/statements.ts'
+import {connectSqlite} from '#core/db/sqlite/dialect.ts'
+import type {SqliteHandle} from '#core/db/sqlite/statements.ts'
 
 /**
  * The number of pages by which a database may grow and still be reused. More free space in the file would defeat the
  * tests that simulate a full disk.
  */
-const mostGrowth = 50
+const maxGrowth = 50
 
 /** False if a test has left a transaction, a temporary table or a limit of the file's size on the connection. */
-const isAsNew = ({db}: Handle): boolean =>
+const isAsNew = ({db}: SqliteHandle): boolean =>
   !db.isTransaction &&
   !db.prepare('select 1 from sqlite_temp_schema').get() &&
   Number(db.prepare('pragma max_page_count').get()?.max_page_count) > 2 ** 31
@@ -21,7 +21,7 @@ const isAsNew = ({db}: Handle): boolean =>
  * Wraps a connection for one test. After it is closed, code that the test left running cannot reach the next test's
  * rows.
  */
-function lent(connection: Handle): Handle {
+function lent(connection: SqliteHandle): SqliteHandle {
   let isClosed = false
   return {
     db: connection.db,
@@ -39,7 +39,7 @@ function lent(connection: Handle): Handle {
 }
 
 function reusable(file: string) {
-  const connections = new Map<string, Handle>()
+  const connections = new Map<string, SqliteHandle>()
   const cleaner = new DatabaseSync(file, {enableForeignKeyConstraints: false})
   cleaner.exec('pragma secure_delete = on')
   // The append-only triggers abort through `select raise(…)`, so this connection ignores SELECTs in triggers.
@@ -58,11 +58,11 @@ function reusable(file: string) {
   return {
     open: () =>
       openDatabase(`sqlite:${file}`, (_, pragmas) =>
-        lent(connections.getOrInsertComputed(pragmas, () => connect(file, pragmas))),
+        lent(connections.getOrInsertComputed(pragmas, () => connectSqlite(file, pragmas))),
       ),
     isAsNew(): boolean {
       const {schema_version, page_count} = sizeNow()
-      const isSameFile = schema_version === first.schema_version && page_count <= first.page_count + mostGrowth
+      const isSameFile = schema_version === first.schema_version && page_count <= first.page_count + maxGrowth
       return isSameFile && connections.values().every(isAsNew)
     },
     empty(): void {

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {sessionCookie} from '#services/accounts'
-import {planJob} from '#services/jobs'
+import {scheduleJob} from '#services/jobs'
 import type {Client} from './app.ts'
 
 type Person = {name: string; why?: string; shut?: string | null}
@@ -8,25 +8,25 @@ type People = {duties: Person[]; bars: Person[]; mentioned: string | null}
 
 export type DocketPage = {sections: {aside: {view: string; model: People}[]}}
 
-export const peopleOf = ({sections}: DocketPage): People =>
+export const docketPeoplePanel = ({sections}: DocketPage): People =>
   sections.aside.find(({view}) => view === 'integrity/docket/_people')?.model as People
 
 /** Returns the URL of the first form with this name that a docket's page offers, or an empty string. */
-export const wayTo = (page: object, form: string): string =>
+export const findDocketFormUrl = (page: object, form: string): string =>
   new RegExp(`"form":"${form}","label":"[^"]+","href":"([^"]+)"`).exec(JSON.stringify(page))?.[1] ?? ''
 
 /** Sets the current date without expiring any session. */
-export function onDay({clock}: Deps, day: string): void {
+export function setCurrentDay({clock}: Deps, day: string): void {
   clock.today = () => day
 }
 
-export const planGuard = ({db}: Deps) => planJob(db, {kind: 'integrity.guard'})
+export const planDocketGuardJob = ({db}: Deps) => scheduleJob(db, {kind: 'integrity.guard'})
 
 /**
  * Takes over an account without a privileged role: the administrator creates its password setup link and uses it.
  * Returns the signed-in client.
  */
-export async function takeOver(admin: Client, {accountId}: {accountId: string}): Promise<Client> {
+export async function takeOverAccount(admin: Client, {accountId}: {accountId: string}): Promise<Client> {
   const [link = ''] = /\/links\/[\w-]{20,}/.exec((await admin.post(`/accounts/${accountId}/links`)).text) ?? []
   const password = 'ม้าสีหมอก ข้ามโขง 2570 x'
   const {headers} = await admin.as(null).post(link, {password, passwordAgain: password})

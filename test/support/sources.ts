@@ -36,18 +36,18 @@ function sourceAt(path: string): Source {
   return {path, text, imports}
 }
 
-export const sourcesIn = (folder: string): Source[] =>
+export const listSourceFiles = (folder: string): Source[] =>
   globSync(`${folder}/**/*.ts`).map(withSlashes).sort().map(sourceAt)
 
 /**
  * Finds the cycles in a directed graph, by repeatedly removing nodes without incoming or outgoing edges. Returns the
  * remaining nodes with their edges.
  */
-export function circles(arrows: ReadonlyMap<string, string[]>): string[] {
+export function findGraphCycles(arrows: ReadonlyMap<string, string[]>): string[] {
   const pointedAt = new Set([...arrows.values()].flat())
   const left = [...arrows]
     .map(([node, targets]): [string, string[]] => [node, targets.filter((target) => arrows.has(target))])
     .filter(([node, targets]) => targets.length > 0 && pointedAt.has(node))
-  if (left.length < arrows.size) return circles(new Map(left))
+  if (left.length < arrows.size) return findGraphCycles(new Map(left))
   return left.map(([node, targets]) => `${node} -> ${[...new Set(targets)].join(', ')}`)
 }

@@ -1,8 +1,8 @@
-import {everybody, type ReadTasks, type TaskSource} from '#services/tasks'
+import {allUsersAudience, type ReadTasks, type TaskSource} from '#services/tasks'
 import type {Client} from './app.ts'
 
 /** Builds the `tasks` of a fake module: one task source that applies to every user. */
-export const forEverybody = (read: ReadTasks): TaskSource[] => [{concerns: everybody, read}]
+export const taskSourceForAllUsers = (read: ReadTasks): TaskSource[] => [{concerns: allUsersAudience, read}]
 
 type Row = {href: string; items?: Row[]}
 

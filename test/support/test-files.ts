@@ -10,7 +10,7 @@ export const allTestFiles = (): string[] => globSync('test/**/*.test.ts').map(wi
 /**
  * Whether `name` selects a test file: as one of its folders, as several consecutive folders, or as the file's own name.
  */
-export function isNamed(file: string, name: string): boolean {
+export function matchesTestSelector(file: string, name: string): boolean {
   const steps = (path: string) => `/${normalize(withSlashes(path)).split('/').filter(Boolean).join('/')}/`
   return [file, file.replace(/(\.(http|db|galera|main))?\.test\.ts$/, '')].some((path) =>
     steps(path).includes(steps(name)),
@@ -18,7 +18,7 @@ export function isNamed(file: string, name: string): boolean {
 }
 
 /** Returns the files that import `helper`, directly or indirectly. */
-export function importersOf(helper: string, files: readonly string[]): string[] {
+export function findImportingTests(helper: string, files: readonly string[]): string[] {
   return files.filter((file) => {
     const reached = new Set([file])
     for (const each of reached) for (const imported of importsOf(each)) reached.add(imported)

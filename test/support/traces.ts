@@ -2,23 +2,23 @@
 
 import {read, utils} from '@e965/xlsx'
 import {sql} from 'kysely'
-import {allRecorded, type Deps} from '#core'
+import {awaitPendingAccessRecords, type Deps} from '#core'
 import {newId} from '#lib'
 import {addresses} from './addresses.ts'
-import type {Answer, Client} from './app.ts'
-import {tablesIn} from './formats/tables.ts'
+import type {TestResponse, Client} from './app.ts'
+import {listTablesWithColumns} from './formats/tables.ts'
 
 export type Outsiders = Record<string, Client>
 
 type Row = {id: string; sort: string}
 
 /** Row ids by table. `sort` combines a row's type and status, to distinguish rows that pages treat differently. */
-export type Rows = Map<string, Row[]>
+export type RowIdsByTable = Map<string, Row[]>
 
-export async function rowsIn({db}: Deps, but: Rows = new Map()): Promise<Rows> {
-  await allRecorded()
-  const found: Rows = new Map()
-  for (const {name, columns} of await tablesIn(db)) {
+export async function loadRowIdsByTable({db}: Deps, but: RowIdsByTable = new Map()): Promise<RowIdsByTable> {
+  await awaitPendingAccessRecords()
+  const found: RowIdsByTable = new Map()
+  for (const {name, columns} of await listTablesWithColumns(db)) {
     const has = (wanted: string) => columns.some((column) => column.name === wanted)
     if (!has('id')) continue
     const sort = ['type', 'kind', 'subject', 'state'].filter(has).map((column) => sql.ref(column))
@@ -34,7 +34,7 @@ export async function rowsIn({db}: Deps, but: Rows = new Map()): Promise<Rows> {
 }
 
 /** Serialises a response for comparison, masking the values that differ between any two responses. */
-const plain = ({status, text, headers}: Answer): string =>
+const plain = ({status, text, headers}: TestResponse): string =>
   `${status} ${[...headers.keys()].sort()} ${headers.get('location')} ${text}`
     .replace(/[0-9A-HJKMNP-TV-Z]{26,}/g, 'ID')
     .replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'REQUEST')
@@ -52,7 +52,7 @@ const withoutIds = Object.keys(addresses).flatMap((address) => (/^GET [^:]*$/.te
 const unsteady = /^\/(health|account|jobs)$/
 
 /** Downloads a workbook, and returns a response whose `text` has the cells as CSV. */
-export async function workbook({url, cookie}: Client, path: string): Promise<Answer> {
+export async function downloadWorkbookAsCsv({url, cookie}: Client, path: string): Promise<TestResponse> {
   const answer = await fetch(url + path, {redirect: 'manual', headers: {cookie: cookie ?? ''}})
   const {status, headers} = answer
   const bytes = await answer.bytes()
@@ -61,41 +61,41 @@ export async function workbook({url, cookie}: Client, path: string): Promise<Ans
   return {status, headers, text, json: () => null, location: null}
 }
 
-export type Pages = Map<string, Answer>
+export type PageSnapshots = Map<string, TestResponse>
 
 /**
  * Fetches every route without parameters, and the paths in `more`, as JSON for each outsider. The home page and the
  * integrity pages are also fetched as HTML.
  */
-export async function pagesOf(outsiders: Outsiders, more: string[], earlier?: Pages): Promise<Pages> {
-  const pages: Pages = new Map()
+export async function snapshotAllPages(outsiders: Outsiders, more: string[], earlier?: PageSnapshots): Promise<PageSnapshots> {
+  const pages: PageSnapshots = new Map()
   // The Today page comes first, because it refreshes the counts in the navigation of the other pages.
   const paths = [...new Set(['/', ...withoutIds, ...more])]
   // Viewing pages adds events to the trail. To keep those out of the comparison, the trail is read last in the first
   // pass and first in the second.
   const [trails = [], others = []] = [true, false].map((is) => paths.filter((path) => path.startsWith('/trail') === is))
   for (const some of earlier ? [trails, others] : [others, trails]) {
-    await allRecorded()
+    await awaitPendingAccessRecords()
     for (const [name, who] of Object.entries(outsiders))
       for (const path of some) {
         const key = `${path} as ${name}`
         // Skip pages that refused this user before: a refusal by role happens before any record is read.
         if (earlier && !path.startsWith('/integrity') && (earlier.get(key)?.status ?? 200) >= 400) continue
-        pages.set(key, path.endsWith('.xlsx') ? await workbook(who, path) : await who.getJson(path))
+        pages.set(key, path.endsWith('.xlsx') ? await downloadWorkbookAsCsv(who, path) : await who.getJson(path))
         if (/^\/($|integrity)/.test(path)) pages.set(`page ${key}`, await who.get(path))
       }
   }
   return pages
 }
 
-export const changedPages = (before: Pages, after: Pages): string[] =>
+export const changedPages = (before: PageSnapshots, after: PageSnapshots): string[] =>
   [...after].flatMap(([key, answer]) => {
-    const was = plain(before.get(key) as Answer)
+    const was = plain(before.get(key) as TestResponse)
     const is = plain(answer)
     return was === is || unsteady.test(key.split(' ')[0] ?? '') ? [] : `${key}: ${difference(was, is)}`
   })
 
-export const pagesWith = (pages: Pages, secrets: readonly string[]): string[] => {
+export const findSecretsInPages = (pages: PageSnapshots, secrets: readonly string[]): string[] => {
   const any = new RegExp(secrets.join('|'))
   return [...pages].flatMap(([key, {text}]) => any.exec(text)?.map((found) => `${key}: ${found}`) ?? [])
 }
@@ -126,7 +126,7 @@ const ofDockets = /^\w+ \/(integrity|decisions|files|trail|compliance\/results)\
 /**
  * Fills a route's parameters with real ids. Prefers a link from the docket's own page, because its ids belong together.
  */
-function filled(address: string, rows: Rows, links: readonly string[]): string[] {
+function filled(address: string, rows: RowIdsByTable, links: readonly string[]): string[] {
   const path = address.split(' ')[1] ?? ''
   const linked = links.findLast((link) => new RegExp(`^${path.replace(/:\w+/g, '[^/]+')}$`).test(link))
   const rowsOf = (word: string) =>
@@ -142,9 +142,9 @@ function filled(address: string, rows: Rows, links: readonly string[]): string[]
  * Lists the routes whose response for a hidden record differs from that for a nonexistent record. Docket routes are
  * requested by every outsider, alternately as HTML and JSON. Each other route is requested by one outsider.
  */
-export async function unlikeAbsent(
+export async function findExistenceLeaks(
   outsiders: Outsiders,
-  rows: Rows,
+  rows: RowIdsByTable,
   links: readonly string[],
   which: 'all' | 'of dockets' = 'all',
 ): Promise<string[]> {

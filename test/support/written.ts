@@ -2,8 +2,8 @@
 import {sql} from 'kysely'
 import type {Deps, Listener, Payload} from '#core'
 import {camelCase} from '#core/db/camel-case.ts'
-import {housekeeping} from '#core/transaction.ts'
-import {unreadable} from './readable.ts'
+import {housekeepingTables} from '#core/transaction.ts'
+import {listUnlabelledEventFields} from './readable.ts'
 
 /**
  * A column that was filled in a new row or changed in an existing row, while no event of the same transaction recorded
@@ -15,7 +15,7 @@ type Untold = {column: string; how: 'filled' | 'changed'; value: unknown; events
  * Gaps in the audit trail. `untold` has the written columns that no event records, and `unread` the event fields
  * without a label.
  */
-export type Found = {untold: Untold[]; unread: string[]}
+export type TrailGaps = {untold: Untold[]; unread: string[]}
 
 type WrittenRow = {table: string; how: Untold['how']; ids: string; columns: string}
 type EventRow = {type: string; subject: string; subjectId: string; at: string; body: string | null} & Record<
@@ -45,7 +45,7 @@ async function keepRows({db}: Pick<Deps, 'db'>): Promise<void> {
       .execute(db)
   await trigger('event', 'insert', 'told', 'new.id', 'null')
   for (const [table, its] of Map.groupBy(rows, (row) => row.table)) {
-    if (housekeeping.has(table)) continue
+    if (housekeepingTables.has(table)) continue
     const names = its.map(({name}) => name)
     const ids = names.filter((name) => /(^|_)id$/.test(name)).map((name) => `coalesce(new.${name}, '')`)
     const all = (value: (name: string) => string) =>
@@ -71,7 +71,7 @@ const isEmpty = (value: unknown) => value === null || value === '' || value === 
  * Starts watching all writes, and returns a function that lists the gaps in the audit trail. Each column is listed at
  * most once for inserts and once for updates.
  */
-export async function watchWrites(deps: Pick<Deps, 'db' | 'listeners'>): Promise<() => Found> {
+export async function watchWrites(deps: Pick<Deps, 'db' | 'listeners'>): Promise<() => TrailGaps> {
   const untold = new Map<string, Untold>()
   const unread = new Set<string>()
   await keepRows(deps)
@@ -83,7 +83,7 @@ export async function watchWrites(deps: Pick<Deps, 'db' | 'listeners'>): Promise
     const told = events.map(({body, ...event}) => ({...event, ...(JSON.parse(body ?? '{}') as Payload)}))
     // Every event already records its time, actor and subject, so these values count as recorded.
     const values = new Set([now, today, ...told.flatMap(partsOf)])
-    for (const lack of told.flatMap(unreadable)) unread.add(lack)
+    for (const lack of told.flatMap(listUnlabelledEventFields)) unread.add(lack)
     const about = Map.groupBy(told, ({subjectId}) => subjectId)
     const allFields = fieldsOf(told)
     for (const {table, how, ids, columns} of rows) {

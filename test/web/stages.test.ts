@@ -2,10 +2,10 @@ import test from 'ava'
 import {translator} from '#core'
 import {docketStages} from '#modules/integrity/docket/docket.page.ts'
 import type {Dossier} from '#modules/integrity/docket/dossier.ts'
-import {stagesOf} from '#web'
+import {buildStageProgress} from '#web'
 
 const line = (reached: string) =>
-  stagesOf(['a', 'b', 'c'], reached, (label) => ({label, on: 'day'})).map(({done, current, on}) => [done, current, on])
+  buildStageProgress(['a', 'b', 'c'], reached, (label) => ({label, on: 'day'})).map(({done, current, on}) => [done, current, on])
 
 test('stages before the current stage are marked as done, and later stages have no date', (t) => {
   t.deepEqual(line('b'), [

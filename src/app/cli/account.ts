@@ -1,19 +1,19 @@
 import {type Deps, type Role, roles, transact} from '#core'
-import {unitNamed} from '#modules/personnel'
+import {findUnitByName} from '#modules/personnel'
 import {
-  accountIdOf,
+  findOpenAccountId,
   grantRole,
-  linkFor,
-  makeAccount,
+  createPasswordLink,
+  createAccount,
   newAccountFields,
   resetFactor,
-  scopeKindOf,
-  visibleGrant,
+  getRoleScopeKind,
+  findVisibleGrant,
 } from '#services/accounts'
 import {field, parseFields} from '#web'
-import {answer, type Command, type Exit, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
+import {printResult, type Command, type ExitCode, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
 
-export const account: Command = {
+export const accountCommand: Command = {
   usage: {
     'account add NAME --called "SHOWN NAME" [--lang th|en]': 'accountAdd',
     'account grant NAME --role ROLE [--unit UNIT] [--from DAY] [--to DAY] [--why "REASON"] [--alone]': 'accountGrant',
@@ -25,19 +25,19 @@ export const account: Command = {
     if (verb === 'grant') return grant(args)
     if (verb === 'link') return newLink(args)
     if (verb === 'reset-factor') return reset(args)
-    throw new WrongUse('incomplete', {command: 'account'})
+    throw new UsageError('incomplete', {command: 'account'})
   },
 }
 
-const alone = {type: 'boolean'} as const
+const aloneOption = {type: 'boolean'} as const
 
-const urlOf = ({config}: Deps, token: string) =>
+const buildSetupUrl = ({config}: Deps, token: string) =>
   `${config.publicUrl ?? `http://${config.host}:${config.port}`}/links/${token}`
 
 const waitingNote = (waits: boolean) => (waits ? [t('identity.confirmation.atConsole', {option: '--alone'})] : [])
 
 /** Creates an account and prints its one-time link, which is stored nowhere. */
-function add(args: string[]): Promise<Exit> {
+function add(args: string[]): Promise<ExitCode> {
   const {positionals, values} = readArgs(args, {called: {type: 'string'}, lang: {type: 'string'}})
   const input = parseFields(newAccountFields, {
     accountName: positionals[0] ?? '',
@@ -45,42 +45,42 @@ function add(args: string[]): Promise<Exit> {
     lang: values.lang ?? 'th',
     officialId: '',
   })
-  return withDeps<Exit>(async (deps, caller) => {
-    const link = await transact(deps, caller, async (tx) => linkFor(tx, await makeAccount(tx, input)))
-    const url = urlOf(deps, link.token)
-    answer(values.json, {account: input.accountName, link: url, expiresAt: link.expiresAt}, () => [url])
+  return withDeps<ExitCode>(async (deps, caller) => {
+    const link = await transact(deps, caller, async (tx) => createPasswordLink(tx, await createAccount(tx, input)))
+    const url = buildSetupUrl(deps, link.token)
+    printResult(values.json, {account: input.accountName, link: url, expiresAt: link.expiresAt}, () => [url])
     return 0
   })
 }
 
-function newLink(args: string[]): Promise<Exit> {
-  const {positionals, values} = readArgs(args, {alone})
+function newLink(args: string[]): Promise<ExitCode> {
+  const {positionals, values} = readArgs(args, {alone: aloneOption})
   const [name] = positionals
-  if (name === undefined) throw new WrongUse('incomplete', {command: 'account'})
-  return withDeps<Exit>(async (deps, caller) => {
-    const accountId = await accountIdOf(deps.db, name)
-    if (!accountId) throw new WrongUse('noAccount', {name})
-    const {token, expiresAt, waits} = await transact(deps, caller, (tx) => linkFor(tx, accountId, values))
-    const link = urlOf(deps, token)
-    answer(values.json, {account: name, link, expiresAt, waits}, () => [link, ...waitingNote(waits)])
+  if (name === undefined) throw new UsageError('incomplete', {command: 'account'})
+  return withDeps<ExitCode>(async (deps, caller) => {
+    const accountId = await findOpenAccountId(deps.db, name)
+    if (!accountId) throw new UsageError('noAccount', {name})
+    const {token, expiresAt, waits} = await transact(deps, caller, (tx) => createPasswordLink(tx, accountId, values))
+    const link = buildSetupUrl(deps, token)
+    printResult(values.json, {account: name, link, expiresAt, waits}, () => [link, ...waitingNote(waits)])
     return 0
   })
 }
 
-function grant(args: string[]): Promise<Exit> {
+function grant(args: string[]): Promise<ExitCode> {
   const text = {type: 'string'} as const
-  const {positionals, values} = readArgs(args, {role: text, unit: text, from: text, to: text, why: text, alone})
+  const {positionals, values} = readArgs(args, {role: text, unit: text, from: text, to: text, why: text, alone: aloneOption})
   const name = positionals[0] ?? ''
   const role = roles.find((each): each is Role => each === values.role)
-  if (!role) throw new WrongUse('oneOf', {option: '--role', choices: roles.join(', ')})
-  const from = readDay('--from', values.from)
-  const toDay = readDay('--to', values.to)
-  return withDeps<Exit>(async (deps, caller) => {
-    const accountId = await accountIdOf(deps.db, name)
-    if (!accountId) throw new WrongUse('noAccount', {name})
-    const scopeKind = scopeKindOf(role)
-    const unit = scopeKind === 'unit' ? await unitNamed(deps.db, values.unit ?? '') : null
-    if (scopeKind === 'unit' && !unit) throw new WrongUse('unit', {option: '--unit', given: values.unit ?? ''})
+  if (!role) throw new UsageError('oneOf', {option: '--role', choices: roles.join(', ')})
+  const from = readDateOption('--from', values.from)
+  const toDay = readDateOption('--to', values.to)
+  return withDeps<ExitCode>(async (deps, caller) => {
+    const accountId = await findOpenAccountId(deps.db, name)
+    if (!accountId) throw new UsageError('noAccount', {name})
+    const scopeKind = getRoleScopeKind(role)
+    const unit = scopeKind === 'unit' ? await findUnitByName(deps.db, values.unit ?? '') : null
+    if (scopeKind === 'unit' && !unit) throw new UsageError('unit', {option: '--unit', given: values.unit ?? ''})
     const input = {
       role,
       scopeKind,
@@ -90,8 +90,8 @@ function grant(args: string[]): Promise<Exit> {
       reason: values.why ?? null,
     }
     const id = await transact(deps, caller, (tx) => grantRole(tx, accountId, input, values))
-    const waits = (await visibleGrant(deps.db, caller.ability, id))?.awaitsSecond === 1
-    answer(values.json, {grant: id, account: name, role, unit: unit?.name ?? null, waits}, () => [
+    const waits = (await findVisibleGrant(deps.db, caller.ability, id))?.awaitsSecond === 1
+    printResult(values.json, {grant: id, account: name, role, unit: unit?.name ?? null, waits}, () => [
       `${name}: ${role} ${unit?.name ?? ''}`,
       ...waitingNote(waits),
     ])
@@ -103,16 +103,16 @@ function grant(args: string[]): Promise<Exit> {
  * Resets the second factor of a user who has lost it and has no administrator to ask. Privileged roles need a second
  * person.
  */
-function reset(args: string[]): Promise<Exit> {
-  const {positionals, values} = readArgs(args, {why: {type: 'string'}, alone})
+function reset(args: string[]): Promise<ExitCode> {
+  const {positionals, values} = readArgs(args, {why: {type: 'string'}, alone: aloneOption})
   const [name] = positionals
-  if (name === undefined) throw new WrongUse('incomplete', {command: 'account'})
+  if (name === undefined) throw new UsageError('incomplete', {command: 'account'})
   const {why} = parseFields({why: field.text(2000)}, {why: values.why ?? ''})
-  return withDeps<Exit>(async (deps, caller) => {
-    const accountId = await accountIdOf(deps.db, name)
-    if (!accountId) throw new WrongUse('noAccount', {name})
+  return withDeps<ExitCode>(async (deps, caller) => {
+    const accountId = await findOpenAccountId(deps.db, name)
+    if (!accountId) throw new UsageError('noAccount', {name})
     const {waits} = await transact(deps, caller, (tx) => resetFactor(deps, tx, accountId, why, values))
-    answer(values.json, {account: name, waits}, () => [t(waits ? 'factor.said.resetWaits' : 'factor.said.reset')])
+    printResult(values.json, {account: name, waits}, () => [t(waits ? 'factor.said.resetWaits' : 'factor.said.reset')])
     return 0
   })
 }

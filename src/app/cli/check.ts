@@ -1,7 +1,7 @@
-import {checkAll} from '#modules/compliance'
-import {answer, type Command, type Exit, printError, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {printResult, type Command, type ExitCode, printError, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
 
-export const check: Command = {
+export const checkCommand: Command = {
   usage: {'check [--as-of DAY] [--rule ID] [--full]': 'check'},
   run(args) {
     const {positionals, values} = readArgs(args, {
@@ -9,11 +9,11 @@ export const check: Command = {
       rule: {type: 'string'},
       full: {type: 'boolean'},
     })
-    if (positionals.length > 0) throw new WrongUse('tooMany', {said: positionals.join(' ')})
-    const asOf = readDay('--as-of', values['as-of'])
+    if (positionals.length > 0) throw new UsageError('tooMany', {said: positionals.join(' ')})
+    const asOf = readDateOption('--as-of', values['as-of'])
     const {rule, full} = values
-    return withDeps<Exit>(async (deps, caller) => {
-      const found = await checkAll(deps, {
+    return withDeps<ExitCode>(async (deps, caller) => {
+      const found = await runComplianceCheck(deps, {
         caller,
         ...(asOf ? {asOf} : {}),
         ...(rule ? {rule} : {}),
@@ -21,7 +21,7 @@ export const check: Command = {
       })
       const {outcomes, missed} = found
       const counts = {...outcomes, breached: outcomes.breached - missed, missed}
-      answer(values.json, found, () =>
+      printResult(values.json, found, () =>
         Object.entries(counts).map(([outcome, count]) => `${t(`outcome.${outcome}`)}: ${count}`),
       )
       if (!found.standing) printError(t('compliance.check.apart', {day: found.asOf}))

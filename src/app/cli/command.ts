@@ -2,38 +2,38 @@ import {userInfo} from 'node:os'
 import {parseArgs} from 'node:util'
 import {
   type Caller,
-  compareKeys,
-  console as consoleActor,
+  assertKeysMatchDatabase,
+  consoleActor,
   type Deps,
   isRestoring,
   pendingMigrations,
   readConfig,
-  seenMigrations,
+  listAppliedMigrations,
   translator,
 } from '#core'
 import {type Refusal, useLittleMemory} from '#lib'
 import {refreshOfficeLaw} from '#modules/compliance'
-import {followClock, judgeClock} from '#services/health'
+import {syncTrustedTime, evaluateSystemClock} from '#services/health'
 import {isDay, type Lang} from '#thai'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
-import {prepare} from '../prepare.ts'
+import {prepareDatabase} from '../prepare.ts'
 import {loadEnvironment} from '../start.ts'
 
 /** A command's exit code: 0 for success, 1 if a problem was found, and 2 for incorrect usage. */
-export type Exit = 0 | 1 | 2
+export type ExitCode = 0 | 1 | 2
 
 /**
  * A CLI command. `usage` maps each syntax that can follow `npm run -s mukda --` to its description's message key under
  * `cli.does`.
  */
-export type Command = {usage: Record<string, string>; run(args: string[]): Promise<Exit>}
+export type Command = {usage: Record<string, string>; run(args: string[]): Promise<ExitCode>}
 
 /**
  * An error for incorrect usage, printed with the command's usage text and exit code 2. `key` is a message key under
  * `cli.wrong`.
  */
-export class WrongUse extends Error {
+export class UsageError extends Error {
   constructor(key: string, values: Record<string, string> = {}) {
     super(t(`cli.wrong.${key}`, values))
   }
@@ -48,18 +48,18 @@ export function readArgs<O extends Options>(args: string[], options: O) {
   } catch (error) {
     // Extract the option from Node.js's English error message, such as "Unknown option '--all'".
     const [, option = ''] = /'(-[^' ]*)/.exec((error as Error).message) ?? []
-    throw new WrongUse('option', {option})
+    throw new UsageError('option', {option})
   }
 }
 
 /** Years from 2400 on are rejected as Buddhist Era years entered where a Gregorian year is expected. */
-const lastYear = '2400'
+const minBuddhistYear = '2400'
 
 /** Validates and returns the value of a date option such as `--as-of 2027-01-15`, or null if the option is absent. */
-export function readDay(option: string, input: string | undefined): string | null {
+export function readDateOption(option: string, input: string | undefined): string | null {
   if (input === undefined) return null
-  if (isDay(input) && input < lastYear) return input
-  throw new WrongUse('day', {option, given: input})
+  if (isDay(input) && input < minBuddhistYear) return input
+  throw new UsageError('day', {option, given: input})
 }
 
 /**
@@ -75,13 +75,13 @@ export async function withDeps<T>(
   const deps = createDeps({...config, logLevel: 'error'}, modules)
   try {
     if (onOldData && (await hasOldData(deps))) {
-      await compareKeys(deps.db, deps.keys, config.secretFile)
+      await assertKeysMatchDatabase(deps.db, deps.keys, config.secretFile)
       printError(t('upgrade.unchanged'))
-      await judgeClock(deps.db)
+      await evaluateSystemClock(deps.db)
       return await onOldData(deps)
     }
-    await prepare(deps, {confirmed, lang})
-    await followClock(deps)
+    await prepareDatabase(deps, {confirmed, lang})
+    await syncTrustedTime(deps)
     await refreshOfficeLaw(deps)
     const actor = consoleActor(userInfo().username)
     return await act(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null})
@@ -91,7 +91,7 @@ export async function withDeps<T>(
 }
 
 const hasOldData = async ({db}: Deps): Promise<boolean> =>
-  (await pendingMigrations(db)).length > 0 && (await seenMigrations(db)).length > 0 && !(await isRestoring(db))
+  (await pendingMigrations(db)).length > 0 && (await listAppliedMigrations(db)).length > 0 && !(await isRestoring(db))
 
 /**
  * Runs `read` like `withDeps`, but does not migrate older data. For read-only commands that can handle any version's
@@ -100,7 +100,7 @@ const hasOldData = async ({db}: Deps): Promise<boolean> =>
 export const withoutUpgrade = <T>(read: (deps: Deps) => Promise<T>): Promise<T> => withDeps(read, {onOldData: read})
 
 /** Prints a command's result: one JSON document with `--json`, and otherwise human-readable lines. */
-export function answer(json: boolean | undefined, document: unknown, lines: () => string[]): void {
+export function printResult(json: boolean | undefined, document: unknown, lines: () => string[]): void {
   const text = json ? JSON.stringify(document) : lines().join('\n')
   if (text) process.stdout.write(`${text}\n`)
 }

@@ -1,33 +1,33 @@
-import {account} from './account.ts'
-import {backup, restore} from './backup.ts'
-import {check} from './check.ts'
-import {clock} from './clock.ts'
+import {accountCommand} from './account.ts'
+import {backupCommand, restoreCommand} from './backup.ts'
+import {checkCommand} from './check.ts'
+import {clockCommand} from './clock.ts'
 import type {Command} from './command.ts'
-import {doctor} from './doctor.ts'
+import {doctorCommand} from './doctor.ts'
 import {exportCommand} from './export.ts'
-import {forecast} from './forecast.ts'
-import {importCommand, seed} from './import.ts'
-import {keys} from './keys.ts'
-import {migrate} from './migrate.ts'
-import {rules} from './rules.ts'
-import {token} from './token.ts'
-import {trail} from './trail.ts'
+import {forecastCommand} from './forecast.ts'
+import {importCommand, seedCommand} from './import.ts'
+import {keysCommand} from './keys.ts'
+import {migrateCommand} from './migrate.ts'
+import {rulesCommand} from './rules.ts'
+import {tokenCommand} from './token.ts'
+import {trailCommand} from './trail.ts'
 
 /** All commands by their first word. */
 export const commands: Record<string, Command> = {
-  rules,
-  check,
-  forecast,
+  rules: rulesCommand,
+  check: checkCommand,
+  forecast: forecastCommand,
   import: importCommand,
   export: exportCommand,
-  trail,
-  seed,
-  account,
-  token,
-  migrate,
-  backup,
-  restore,
-  keys,
-  clock,
-  doctor,
+  trail: trailCommand,
+  seed: seedCommand,
+  account: accountCommand,
+  token: tokenCommand,
+  migrate: migrateCommand,
+  backup: backupCommand,
+  restore: restoreCommand,
+  keys: keysCommand,
+  clock: clockCommand,
+  doctor: doctorCommand,
 }

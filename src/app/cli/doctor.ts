@@ -1,15 +1,15 @@
-import {type CheckStatus, doctor as examine, needsAttention, statusOfCheck} from '#services/health'
-import {answer, type Command, type Exit, lang, readArgs, withoutUpgrade} from './command.ts'
+import {type CheckStatus, runHealthChecks, needsAttention, statusOfCheck} from '#services/health'
+import {printResult, type Command, type ExitCode, lang, readArgs, withoutUpgrade} from './command.ts'
 
 const symbols: Record<CheckStatus, string> = {ok: '✓', warning: '!', unchecked: '?', pending: '–', fault: '✗'}
 
-export const doctor: Command = {
+export const doctorCommand: Command = {
   usage: {doctor: 'doctor'},
   run(args) {
     const {values} = readArgs(args, {})
-    return withoutUpgrade<Exit>(async (deps) => {
-      const checks = await examine(deps, lang)
-      answer(values.json, checks, () =>
+    return withoutUpgrade<ExitCode>(async (deps) => {
+      const checks = await runHealthChecks(deps, lang)
+      printResult(values.json, checks, () =>
         checks.map((check) => `${symbols[statusOfCheck(check)]} ${check.name}: ${check.message}`),
       )
       return checks.some(needsAttention) ? 1 : 0

@@ -1,6 +1,6 @@
 import {writeFile} from 'node:fs/promises'
 import {exportOfficials} from '#modules/personnel'
-import {answer, type Command, type Exit, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
+import {printResult, type Command, type ExitCode, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
 import {protectExistingFile, validateOutputCommand} from './output-file.ts'
 
 export const exportCommand: Command = {
@@ -8,19 +8,19 @@ export const exportCommand: Command = {
   async run(args) {
     const {positionals, values} = readArgs(args, {'as-of': {type: 'string'}})
     const [what, file, ...rest] = positionals
-    if (what === undefined) throw new WrongUse('incomplete', {command: 'export'})
-    if (what !== 'officials') throw new WrongUse('noCommand', {name: `export ${what}`})
-    if (!file?.toLowerCase().endsWith('.xlsx')) throw new WrongUse('notXlsx')
-    if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
-    const input = readDay('--as-of', values['as-of'])
+    if (what === undefined) throw new UsageError('incomplete', {command: 'export'})
+    if (what !== 'officials') throw new UsageError('noCommand', {name: `export ${what}`})
+    if (!file?.toLowerCase().endsWith('.xlsx')) throw new UsageError('notXlsx')
+    if (rest.length > 0) throw new UsageError('tooMany', {said: rest.join(' ')})
+    const input = readDateOption('--as-of', values['as-of'])
     await validateOutputCommand(file)
-    return withDeps<Exit>(async (deps, caller) => {
+    return withDeps<ExitCode>(async (deps, caller) => {
       const day = input ?? deps.clock.today()
       const {count, bytes} = await exportOfficials(deps, caller, {asOf: day})
       await protectExistingFile(file, async () => count > 0, 'cli.notReplaced.officials')
       // Written in place, so that an existing file keeps the owner and permissions that its readers rely on.
       await writeFile(file, bytes, {mode: 0o600})
-      answer(values.json, {file, asOf: day, officials: count}, () => [t('import.export.done', {count, day, file})])
+      printResult(values.json, {file, asOf: day, officials: count}, () => [t('import.export.done', {count, day, file})])
       return 0
     })
   },

@@ -1,21 +1,21 @@
 import {forecastReport} from '#modules/compliance'
 import {addYears} from '#thai'
-import {answer, type Command, type Exit, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
+import {printResult, type Command, type ExitCode, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
 
 /** The longest forecast period. It covers the least frequent duty, which recurs every five years. */
-const mostYears = 10
+const maxForecastYears = 10
 
-export const forecast: Command = {
+export const forecastCommand: Command = {
   usage: {'forecast --until DAY [--as-of DAY]': 'forecast'},
   run(args) {
     const {positionals, values} = readArgs(args, {until: {type: 'string'}, 'as-of': {type: 'string'}})
-    if (positionals.length > 0) throw new WrongUse('tooMany', {said: positionals.join(' ')})
-    const until = readDay('--until', values.until)
-    const from = readDay('--as-of', values['as-of'])
-    if (!until) throw new WrongUse('incomplete', {command: 'forecast'})
-    return withDeps<Exit>(async (deps, caller) => {
+    if (positionals.length > 0) throw new UsageError('tooMany', {said: positionals.join(' ')})
+    const until = readDateOption('--until', values.until)
+    const from = readDateOption('--as-of', values['as-of'])
+    if (!until) throw new UsageError('incomplete', {command: 'forecast'})
+    return withDeps<ExitCode>(async (deps, caller) => {
       const asOf = from ?? deps.clock.today()
-      if (until < asOf || until > addYears(asOf, mostYears)) throw new WrongUse('until', {option: '--until', asOf})
+      if (until < asOf || until > addYears(asOf, maxForecastYears)) throw new UsageError('until', {option: '--until', asOf})
       const found = await forecastReport(deps, until, {asOf, caller})
       const breaches = found.map(({ruleId, subject, subjectId, breachedOn, missed}) => ({
         rule: ruleId,
@@ -24,7 +24,7 @@ export const forecast: Command = {
         breachedOn,
         missed: missed === 1,
       }))
-      answer(values.json, {asOf, until, breaches, withoutSecrets: true}, () => [
+      printResult(values.json, {asOf, until, breaches, withoutSecrets: true}, () => [
         t('forecast.sentence', {until, total: found.length, missed: found.filter(({missed}) => missed).length}),
         ...found.map(({breachedOn, ruleId, label}) => `${breachedOn}  ${ruleId}  ${label}`),
         t('forecast.withoutSecrets'),

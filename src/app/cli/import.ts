@@ -4,23 +4,23 @@ import {readFile, stat} from 'node:fs/promises'
 import {basename} from 'node:path'
 import {fileURLToPath} from 'node:url'
 import {z} from 'zod'
-import {type Deps, isFull} from '#core'
+import {type Deps, isDiskFullError} from '#core'
 import {conflict} from '#lib'
 import {checkFileSize} from '#lib/sheets'
-import type {Answers} from '#lib/tables'
-import {provinceUnit} from '#modules/compliance'
-import {type ImportReport, importOfficials, importUnits, shippedUnits, unitNamed} from '#modules/personnel'
+import type {ImportAnswers} from '#lib/tables'
+import {findRootUnitId} from '#modules/compliance'
+import {type ImportReport, importOfficials, importUnits, shippedUnits, findUnitByName} from '#modules/personnel'
 import type {QuestionView} from '#services/imports'
-import {answer, type Command, lang, printError, readArgs, t, WrongUse, withDeps} from './command.ts'
+import {printResult, type Command, lang, printError, readArgs, t, UsageError, withDeps} from './command.ts'
 
 
 /** Reads an input file, rejecting a file over the size limit before loading it into memory. */
 async function fileBytes(file: string): Promise<Uint8Array> {
   const found = await stat(file).catch(() => null)
-  if (!found || found.isDirectory()) throw new WrongUse('noFile', {file})
+  if (!found || found.isDirectory()) throw new UsageError('noFile', {file})
   checkFileSize({length: found.size})
   return readFile(file).catch((error) => {
-    throw new WrongUse('unreadable', {file, reason: error.message})
+    throw new UsageError('unreadable', {file, reason: error.message})
   })
 }
 
@@ -35,13 +35,13 @@ const answersFile = z.union([
     .transform((all) => Object.fromEntries(all.map(({id, answer}) => [id, answer]))),
 ])
 
-async function answersIn(file: string | undefined): Promise<Answers> {
+async function readAnswersFile(file: string | undefined): Promise<ImportAnswers> {
   if (file === undefined) return {}
   const text = new TextDecoder().decode(await fileBytes(file))
   try {
     return answersFile.parse(JSON.parse(text))
   } catch {
-    throw new WrongUse('answers', {file})
+    throw new UsageError('answers', {file})
   }
 }
 
@@ -57,14 +57,14 @@ export const importCommand: Command = {
   async run(args) {
     const {positionals, values} = readArgs(args, {'dry-run': {type: 'boolean'}, answers: {type: 'string'}})
     const [what, file, ...rest] = positionals
-    if (what !== undefined && what !== 'officials') throw new WrongUse('noCommand', {name: `import ${what}`})
-    if (file === undefined) throw new WrongUse('incomplete', {command: 'import'})
-    if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
+    if (what !== undefined && what !== 'officials') throw new UsageError('noCommand', {name: `import ${what}`})
+    if (file === undefined) throw new UsageError('incomplete', {command: 'import'})
+    if (rest.length > 0) throw new UsageError('tooMany', {said: rest.join(' ')})
     const bytes = await fileBytes(file)
-    const answers = await answersIn(values.answers)
+    const answers = await readAnswersFile(values.answers)
     const options = {answers, fileName: basename(file), dryRun: values['dry-run'] === true, lang, progress, alone: true}
-    const report = await withDeps((deps, caller) => importOfficials(deps, caller, bytes, options)).catch(explainFull)
-    answer(values.json, report, () => linesOf(report, options.dryRun))
+    const report = await withDeps((deps, caller) => importOfficials(deps, caller, bytes, options)).catch(explainDiskFull)
+    printResult(values.json, report, () => formatImportReport(report, options.dryRun))
     return report.refused + report.problems.length + report.questions.length > 0 ? 1 : 0
   },
 }
@@ -73,29 +73,29 @@ function progress(done: number, of: number): void {
   printError(t('import.doing.applying', {done, rows: of}))
 }
 
-function explainFull(error: unknown): never {
-  if (isFull(error)) throw new Error(t('import.problem.diskFull'), {cause: error})
+function explainDiskFull(error: unknown): never {
+  if (isDiskFullError(error)) throw new Error(t('import.problem.diskFull'), {cause: error})
   throw error
 }
 
-const mostLines = 200
+const maxLines = 200
 
-const rowOf = ({row, sheet}: {row?: number; sheet?: string}) => (sheet ? `${row} (${sheet})` : (row ?? '-'))
+const formatRowLocation = ({row, sheet}: {row?: number; sheet?: string}) => (sheet ? `${row} (${sheet})` : (row ?? '-'))
 
-function linesOf(report: ImportReport, dryRun: boolean): string[] {
+function formatImportReport(report: ImportReport, dryRun: boolean): string[] {
   const {read, created, changed, unchanged, refused, problems, warnings, changes, questions} = report
   const lines = [
     t(dryRun ? 'import.told.foreseen' : 'import.told.done', {read, created, changed, unchanged, refused}),
     ...questions.map(questionLine),
     ...(report.missing ? [t('import.missing.line', {names: report.missing.join(', ')})] : []),
-    ...problems.map((each) => t('import.told.problem', {...each, row: rowOf(each)})),
-    ...warnings.map((each) => t('import.told.warning', {column: '-', ...each, row: rowOf(each)})),
+    ...problems.map((each) => t('import.told.problem', {...each, row: formatRowLocation(each)})),
+    ...warnings.map((each) => t('import.told.warning', {column: '-', ...each, row: formatRowLocation(each)})),
     ...changes.map((each) =>
-      t('import.told.change', {...each, row: rowOf(each), before: each.before ?? '-', after: each.after ?? '-'}),
+      t('import.told.change', {...each, row: formatRowLocation(each), before: each.before ?? '-', after: each.after ?? '-'}),
     ),
   ]
-  const more = lines.length - mostLines
-  return more > 0 ? [...lines.slice(0, mostLines), t('import.told.more', {count: more})] : lines
+  const more = lines.length - maxLines
+  return more > 0 ? [...lines.slice(0, maxLines), t('import.told.more', {count: more})] : lines
 }
 
 /**
@@ -103,20 +103,20 @@ function linesOf(report: ImportReport, dryRun: boolean): string[] {
  * units, which could never be removed from another province's register.
  */
 const isAnotherProvince = async ({db}: Deps): Promise<boolean> =>
-  (await provinceUnit(db)) !== null && !(await unitNamed(db, 'จังหวัดมุกดาหาร'))
+  (await findRootUnitId(db)) !== null && !(await findUnitByName(db, 'จังหวัดมุกดาหาร'))
 
-export const seed: Command = {
+export const seedCommand: Command = {
   usage: {'seed [FILE] [--answers FILE]': 'seed'},
   async run(args) {
     const {positionals, values} = readArgs(args, {answers: {type: 'string'}})
     const bytes = await fileBytes(positionals[0] ?? fileURLToPath(shippedUnits))
-    const answers = await answersIn(values.answers)
+    const answers = await readAnswersFile(values.answers)
     const report = await withDeps(async (deps, caller) => {
       if (!positionals[0] && (await isAnotherProvince(deps))) throw conflict('cli.otherProvince')
       return importUnits(deps, caller, {bytes, answers}, t)
     })
     const {questions, warnings, ...seeded} = report
-    answer(values.json, report, () => [
+    printResult(values.json, report, () => [
       t(questions.length > 0 ? 'personnel.unit.import.waits' : 'personnel.unit.said.imported', seeded),
       ...questions.map(questionLine),
       ...warnings.map(({problem}) => problem),

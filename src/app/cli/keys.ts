@@ -1,18 +1,18 @@
 import {readFile} from 'node:fs/promises'
 import {adoptNewKeys} from '#modules/personnel'
-import {answer, type Command, readArgs, t, WrongUse, withDeps} from './command.ts'
+import {printResult, type Command, readArgs, t, UsageError, withDeps} from './command.ts'
 
-export const keys: Command = {
+export const keysCommand: Command = {
   usage: {'keys renew [OFFICIALS.xlsx]': 'keys'},
   async run([verb, ...args]) {
     const {positionals, values} = readArgs(args, {})
     const [file, ...rest] = positionals
-    if (verb !== 'renew') throw new WrongUse('incomplete', {command: 'keys'})
-    if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
+    if (verb !== 'renew') throw new UsageError('incomplete', {command: 'keys'})
+    if (rest.length > 0) throw new UsageError('tooMany', {said: rest.join(' ')})
     const bytes = file === undefined ? null : await readFile(file).catch(() => null)
-    if (file !== undefined && !bytes) throw new WrongUse('noFile', {file})
+    if (file !== undefined && !bytes) throw new UsageError('noFile', {file})
     const summary = await withDeps((deps, caller) => adoptNewKeys(deps, caller, bytes), {confirmed: false})
-    answer(values.json, summary, () => [t('backup.keysRenewed', summary)])
+    printResult(values.json, summary, () => [t('backup.keysRenewed', summary)])
     return 0
   },
 }

@@ -2,9 +2,9 @@
 import {existsSync} from 'node:fs'
 import {access, constants, stat} from 'node:fs/promises'
 import {dirname} from 'node:path'
-import {embeddedDatabaseFile, openDatabase, readConfig, seenMigrations, shownUrl} from '#core'
+import {embeddedDatabaseFile, openDatabase, readConfig, listAppliedMigrations, redactDatabaseUrl} from '#core'
 import {loadEnvironment} from '../start.ts'
-import {t, WrongUse} from './command.ts'
+import {t, UsageError} from './command.ts'
 
 /**
  * Checks that an installation exists and that the output file is writable. Call this before `withDeps`, which would
@@ -14,15 +14,15 @@ import {t, WrongUse} from './command.ts'
 export async function validateOutputCommand(file: string): Promise<void> {
   // Warnings are suppressed here, because `withDeps` reads the settings again and prints them.
   const {databaseUrl} = readConfig(loadEnvironment(), {warn: () => {}})
-  if (!(await isInstalled(databaseUrl))) throw new WrongUse('noInstallation', {database: shownUrl(databaseUrl)})
-  if (!(await isWritable(file))) throw new WrongUse('unwritable', {file})
+  if (!(await isInstalled(databaseUrl))) throw new UsageError('noInstallation', {database: redactDatabaseUrl(databaseUrl)})
+  if (!(await isWritable(file))) throw new UsageError('unwritable', {file})
 }
 
 async function isInstalled(databaseUrl: string): Promise<boolean> {
   const file = embeddedDatabaseFile(databaseUrl)
   if (file !== null && !existsSync(file)) return false
   const db = openDatabase(databaseUrl)
-  const migrations = await seenMigrations(db).finally(() => db.destroy())
+  const migrations = await listAppliedMigrations(db).finally(() => db.destroy())
   return migrations.length > 0
 }
 

@@ -7,14 +7,14 @@ import {
   evalRules,
   listRules,
   loadCatalogue,
-  type MadeEvaluation,
+  type CompletedEvaluation,
   outcomeName,
   type RefusedEvaluation,
   testRules,
 } from '#core/rules/engine'
 import type {Message} from '#lib'
 import {modules} from '../modules.ts'
-import {answer, type Command, type Exit, printError, readArgs, readDay, t, WrongUse} from './command.ts'
+import {printResult, type Command, type ExitCode, printError, readArgs, readDateOption, t, UsageError} from './command.ts'
 
 /** The rules as shipped, for the subjects of every module. They need no database. */
 const shippedCatalogue = (): Catalogue =>
@@ -23,7 +23,7 @@ const shippedCatalogue = (): Catalogue =>
     modules.flatMap((module) => module.ruleSubjects ?? []).map((ruleSubject) => ruleSubject.subject),
   )
 
-export const rules: Command = {
+export const rulesCommand: Command = {
   usage: {
     'rules list': 'rulesList',
     'rules test': 'rulesTest',
@@ -33,25 +33,25 @@ export const rules: Command = {
   async run(args) {
     const {positionals, values} = readArgs(args, {'as-of': {type: 'string'}, facts: {type: 'string'}})
     const [verb, id, ...rest] = positionals
-    if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
+    if (rest.length > 0) throw new UsageError('tooMany', {said: rest.join(' ')})
     if (verb === 'list') return list(values.json)
     if (verb === 'test') return test(values.json)
     if (verb === 'eval') return evaluate(id, values['as-of'], values.facts, values.json)
-    throw verb ? new WrongUse('noCommand', {name: `rules ${verb}`}) : new WrongUse('incomplete', {command: 'rules'})
+    throw verb ? new UsageError('noCommand', {name: `rules ${verb}`}) : new UsageError('incomplete', {command: 'rules'})
   },
 }
 
-function list(json: boolean | undefined): Exit {
+function list(json: boolean | undefined): ExitCode {
   const found = listRules(shippedCatalogue())
-  answer(json, found, () =>
+  printResult(json, found, () =>
     found.map((rule) => `${rule.id}  ${rule.subject}  ${rule.severity}  ${rule.certainty}  ${rule.title.th}`),
   )
   return 0
 }
 
-async function test(json: boolean | undefined): Promise<Exit> {
+async function test(json: boolean | undefined): Promise<ExitCode> {
   const {output, status} = await testRules(shippedCatalogue())
-  answer(json, output, () => [
+  printResult(json, output, () => [
     t('cli.tested', {cases: output.cases, failed: output.failed.length}),
     ...output.failed.map((failed) => JSON.stringify(failed)),
   ])
@@ -63,25 +63,25 @@ async function evaluate(
   asOf: string | undefined,
   file: string | undefined,
   json: boolean | undefined,
-): Promise<Exit> {
-  if (!file) throw new WrongUse('noFacts', {option: '--facts'})
+): Promise<ExitCode> {
+  if (!file) throw new UsageError('noFacts', {option: '--facts'})
   const input = parse(file === '-' ? await text(process.stdin) : read(file))
   const formatMessage = (message: Message) => t(message.key, message.values)
   if (id === undefined) {
-    if (!Array.isArray(input)) throw new WrongUse('notList', {fields: '{rule, asOf, facts}'})
+    if (!Array.isArray(input)) throw new UsageError('notList', {fields: '{rule, asOf, facts}'})
     const {output, status} = await evalRules(shippedCatalogue(), input, formatMessage)
-    answer(json, output, () => output.map(inText))
+    printResult(json, output, () => output.map(formatEvaluation))
     return status
   }
-  const day = readDay('--as-of', asOf)
-  if (!day) throw new WrongUse('incomplete', {command: 'rules eval'})
+  const day = readDateOption('--as-of', asOf)
+  if (!day) throw new UsageError('incomplete', {command: 'rules eval'})
   const {output, status} = await evalRule(shippedCatalogue(), {rule: id, asOf: day, facts: input}, formatMessage)
   if ('error' in output) printError(output.error)
-  answer(json, output, () => ('error' in output ? [] : [inText(output)]))
+  printResult(json, output, () => ('error' in output ? [] : [formatEvaluation(output)]))
   return status
 }
 
-const inText = (one: MadeEvaluation | RefusedEvaluation): string =>
+const formatEvaluation = (one: CompletedEvaluation | RefusedEvaluation): string =>
   'error' in one
     ? `${one.rule}: ${one.error}`
     : `${one.rule}: ${t(`outcome.${outcomeName(one.outcome, one.missed)}`)}${one.dueOn ? ` (${one.dueOn})` : ''}`
@@ -90,7 +90,7 @@ function read(file: string): string {
   try {
     return readFileSync(file, 'utf8')
   } catch (error) {
-    throw new WrongUse('unreadable', {file, reason: (error as Error).message})
+    throw new UsageError('unreadable', {file, reason: (error as Error).message})
   }
 }
 
@@ -98,6 +98,6 @@ function parse(json: string): unknown {
   try {
     return JSON.parse(json)
   } catch (error) {
-    throw new WrongUse('notJson', {reason: (error as Error).message})
+    throw new UsageError('notJson', {reason: (error as Error).message})
   }
 }

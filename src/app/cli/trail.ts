@@ -7,17 +7,17 @@ import {decodeText} from '#lib/sheets'
 import {
   isKnownSeal,
   leafText,
-  longestSealText,
-  readSeal,
+  maxSealTextLength,
+  parseSealReference,
   sealText,
   sealTrail,
-  type Verification,
+  type TrailVerification,
   verifyTrail,
 } from '#services/seals'
-import {answer, type Command, type Exit, readArgs, t, WrongUse, withDeps, withoutUpgrade} from './command.ts'
+import {printResult, type Command, type ExitCode, readArgs, t, UsageError, withDeps, withoutUpgrade} from './command.ts'
 import {protectExistingFile, validateOutputCommand} from './output-file.ts'
 
-export const trail: Command = {
+export const trailCommand: Command = {
   usage: {
     'trail verify': 'verify',
     'trail verify --against FILE': 'verifyAgainst',
@@ -28,43 +28,43 @@ export const trail: Command = {
     if (verb === 'verify') return verify(args)
     const {values, positionals} = readArgs(args, {})
     const [file, ...rest] = positionals
-    if (!file || (verb !== 'seal' && verb !== 'export')) throw new WrongUse('incomplete', {command: 'trail'})
-    if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
+    if (!file || (verb !== 'seal' && verb !== 'export')) throw new UsageError('incomplete', {command: 'trail'})
+    if (rest.length > 0) throw new UsageError('tooMany', {said: rest.join(' ')})
     await validateOutputCommand(file)
     return (verb === 'seal' ? seal : exportTrail)(file, values.json)
   },
 }
 
-async function verify(args: string[]): Promise<Exit> {
+async function verify(args: string[]): Promise<ExitCode> {
   const {values, positionals} = readArgs(args, {against: {type: 'string'}})
   // Reject a seal file passed without `--against`, because the user would wrongly assume that it was checked.
-  if (positionals.length > 0) throw new WrongUse('tooMany', {said: positionals.join(' ')})
-  const options = values.against === undefined ? {} : {against: await sealIn(values.against)}
+  if (positionals.length > 0) throw new UsageError('tooMany', {said: positionals.join(' ')})
+  const options = values.against === undefined ? {} : {against: await readSealFile(values.against)}
   return report(await withoutUpgrade((deps) => verifyTrail(deps, {...options, modules: deps.modules})), values.json)
 }
 
-async function sealIn(file: string) {
+async function readSealFile(file: string) {
   const text = await stat(file)
-    .then(({size}) => (size > 3 * longestSealText ? '' : readFile(file).then((bytes) => decodeText(bytes))))
+    .then(({size}) => (size > 3 * maxSealTextLength ? '' : readFile(file).then((bytes) => decodeText(bytes))))
     .catch(() => null)
-  if (text === null) throw new WrongUse('noFile', {file})
-  const reference = readSeal(text)
-  if (!reference) throw new WrongUse('noSeal', {file})
+  if (text === null) throw new UsageError('noFile', {file})
+  const reference = parseSealReference(text)
+  if (!reference) throw new UsageError('noSeal', {file})
   return reference
 }
 
-async function seal(file: string, json?: boolean): Promise<Exit> {
+async function seal(file: string, json?: boolean): Promise<ExitCode> {
   const {number, events, root, sealedAt, since} = await withDeps(async (deps) => {
     await protectExistingFile(file, () => isEarlierSeal(deps, file), 'cli.notReplaced.trail')
     const newest = await sealTrail(deps)
     await replaceFile(file, (temporaryFile) => writeFile(temporaryFile, sealText(newest)))
     return newest
   })
-  answer(json, {events, root, sealedAt, number, sealedSince: since}, () => [t('cli.sealed', {number, events, file})])
+  printResult(json, {events, root, sealedAt, number, sealedSince: since}, () => [t('cli.sealed', {number, events, file})])
   return 0
 }
 
-async function exportTrail(file: string, json?: boolean): Promise<Exit> {
+async function exportTrail(file: string, json?: boolean): Promise<ExitCode> {
   const found = await withDeps(async (deps) => {
     await sealTrail(deps)
     return replaceFile(file, async (temporaryFile) => {
@@ -83,9 +83,9 @@ async function exportTrail(file: string, json?: boolean): Promise<Exit> {
 
 /** Whether a file holds one seal of this trail. Any other seal may be the evidence that events were lost or altered. */
 async function isEarlierSeal({db}: Deps, file: string): Promise<boolean> {
-  if ((await stat(file)).size > longestSealText) return false
+  if ((await stat(file)).size > maxSealTextLength) return false
   const text = await readFile(file, 'utf8')
-  const reference = text.lastIndexOf('mukda-seal') === 0 ? readSeal(text) : null
+  const reference = text.lastIndexOf('mukda-seal') === 0 ? parseSealReference(text) : null
   return reference !== null && isKnownSeal(db, reference)
 }
 
@@ -100,9 +100,9 @@ async function startsWithFile(file: string, prefixFile: string): Promise<boolean
   return (await hashBeginning(file)) === (await hashBeginning(prefixFile))
 }
 
-function report(found: Verification, json?: boolean): Exit {
+function report(found: TrailVerification, json?: boolean): ExitCode {
   const {events, problems, sealedEvents, sealedSince} = found
-  answer(json, found, () => [
+  printResult(json, found, () => [
     t('cli.verified', {events, problems: problems.length}),
     ...problems.map(
       ({event, problem, record}) => `  ${record ? `${record} ` : ''}${event}: ${t(`trail.problem.${problem}`)}`,

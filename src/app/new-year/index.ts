@@ -3,13 +3,13 @@
 import type {Module} from '#core'
 import {countTask, type ReadTasks} from '#services/tasks'
 import {monthOf} from '#thai'
-import {stepsOf} from './steps.store.ts'
+import {loadNewYearSteps} from './steps.store.ts'
 
 const august = 8
 
 const newYearTasks: ReadTasks = async (deps, caller) => {
   if (monthOf(deps.clock.today()) < august) return []
-  const {year, steps} = await stepsOf(deps, caller)
+  const {year, steps} = await loadNewYearSteps(deps, caller)
   const open = steps.filter(({state}) => state === 'open').length
   return countTask('newYear.task', open, '/new-year', {about: {key: 'newYear.about', values: {year: String(year)}}})
 }

@@ -1,10 +1,10 @@
 import {type DefinePages, pageHead, show, translatorFor} from '#web'
-import {stepsOf} from './steps.store.ts'
+import {loadNewYearSteps} from './steps.store.ts'
 
 export const newYearRoutes: DefinePages = (router, deps) => {
   router.get('/new-year', async (ctx) => {
     const t = translatorFor(ctx)
-    const {year, steps} = await stepsOf(deps, ctx.state.caller)
+    const {year, steps} = await loadNewYearSteps(deps, ctx.state.caller)
     const years = {year: String(year), lastYear: String(year - 1)}
     const groups = [...Map.groupBy(steps, ({group}) => group)].map(([group, some]) => ({
       title: t(`newYear.group.${group}`),

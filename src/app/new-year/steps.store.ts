@@ -1,24 +1,24 @@
 // The checklist steps for a new fiscal year. Steps are not ticked manually; each status is derived from the records
 // that the user maintains.
 
-import {type Action, anyTable, type Caller, can, canSome, type Deps, type Subject, type Table, visible} from '#core'
-import {auditUnits, newYearProgress} from '#modules/audit'
-import {areFinalReportsSent, renewalProgress} from '#modules/performance'
+import {type Action, anyTable, type Caller, can, canSome, type Deps, type Subject, type TableName, visible} from '#core'
+import {auditUnits, loadPlanningProgress} from '#modules/audit'
+import {areFinalReportsSent, countAgreementRenewals} from '#modules/performance'
 import {handoverTasks} from '#modules/personnel'
-import {toDo} from '#services/tasks'
+import {filterActionableTasks} from '#services/tasks'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 
 type Step = {name: string; href: string; isDone: boolean; number: number}
-type Keeper = {deps: Deps; caller: Caller; year: number}
+type StepContext = {deps: Deps; caller: Caller; year: number}
 
 /** The steps that cannot be done before the fiscal year starts on 1 October. */
-const afterTurn = ['annualReport', 'finalReports', 'salaryRound', 'giftPolicy']
+const stepsAfterYearStart = ['annualReport', 'finalReports', 'salaryRound', 'giftPolicy']
 
 /**
  * Creates an existence check over the rows of a table on which the user may perform `action`. Returns null if the user
  * lacks that permission.
  */
-function ownRows<S extends Subject>({deps, caller: {ability}}: Keeper, action: Action<S>, subject: S, table: Table) {
+function createRowCheck<S extends Subject>({deps, caller: {ability}}: StepContext, action: Action<S>, subject: S, table: TableName) {
   if (!canSome(ability, action, subject)) return null
   const rows = anyTable(deps.db)
     .selectFrom(table as 'any')
@@ -42,11 +42,11 @@ function ownRows<S extends Subject>({deps, caller: {ability}}: Keeper, action: A
 const step = (name: string, href: string, isDone: boolean | undefined, number = 0): Step[] =>
   isDone === undefined ? [] : [{name, href, isDone, number}]
 
-async function planSteps({deps: {db, clock}, caller: {ability}, year}: Keeper): Promise<Step[]> {
+async function planSteps({deps: {db, clock}, caller: {ability}, year}: StepContext): Promise<Step[]> {
   if (!canSome(ability, 'draft', 'AnnualAuditPlan')) return []
   const unit = (await auditUnits(db)).find(({id}) => can(ability, 'draft', 'AnnualAuditPlan', {unitId: id}))
   if (!unit) return []
-  const {planId, state, undecided, isDrafted, isRiskConcluded, isPublished} = await newYearProgress(
+  const {planId, state, undecided, isDrafted, isRiskConcluded, isPublished} = await loadPlanningProgress(
     db,
     {unitId: unit.id, year},
     clock.today(),
@@ -69,12 +69,12 @@ async function planSteps({deps: {db, clock}, caller: {ability}, year}: Keeper): 
   ]
 }
 
-async function auditSteps(keeper: Keeper): Promise<Step[]> {
-  const lastYear = {fiscalYear: keeper.year - 1}
-  const hasAssessment = ownRows(keeper, 'edit', 'QualityAssessment', 'qualityAssessment')
-  const hasReport = ownRows(keeper, 'draft', 'AnnualAuditReport', 'annualAuditReport')
+async function auditSteps(context: StepContext): Promise<Step[]> {
+  const lastYear = {fiscalYear: context.year - 1}
+  const hasAssessment = createRowCheck(context, 'edit', 'QualityAssessment', 'qualityAssessment')
+  const hasReport = createRowCheck(context, 'draft', 'AnnualAuditReport', 'annualAuditReport')
   return [
-    ...(await planSteps(keeper)),
+    ...(await planSteps(context)),
     ...step(
       'selfAssessment',
       '/audit/quality/assessments',
@@ -85,17 +85,17 @@ async function auditSteps(keeper: Keeper): Promise<Step[]> {
 }
 
 /** Returns the handover step only while the user has a pending handover task. */
-async function handoverSteps({deps, caller}: Keeper): Promise<Step[]> {
+async function handoverSteps({deps, caller}: StepContext): Promise<Step[]> {
   const {accountId} = caller.actor
-  const [next] = accountId ? toDo(await handoverTasks(deps, {...caller, actor: {...caller.actor, accountId}})) : []
+  const [next] = accountId ? filterActionableTasks(await handoverTasks(deps, {...caller, actor: {...caller.actor, accountId}})) : []
   return next ? step('handovers', next.href, false) : []
 }
 
-async function agreementSteps(keeper: Keeper): Promise<Step[]> {
-  const {deps, caller, year} = keeper
-  const hasAgreement = ownRows(keeper, 'draft', 'Agreement', 'agreement')
+async function agreementSteps(context: StepContext): Promise<Step[]> {
+  const {deps, caller, year} = context
+  const hasAgreement = createRowCheck(context, 'draft', 'Agreement', 'agreement')
   if (!hasAgreement) return []
-  const {open, done} = await renewalProgress(deps.db, caller.ability, year, deps.clock.today())
+  const {open, done} = await countAgreementRenewals(deps.db, caller.ability, year, deps.clock.today())
   const isBegun = await hasAgreement({fiscalYear: year})
   // Hide the steps from ordinary officials without an agreement: all may draft their own, but few have one.
   if (open + done === 0 && !isBegun && !canSome(caller.ability, 'reopen', 'Agreement')) return []
@@ -110,17 +110,17 @@ async function agreementSteps(keeper: Keeper): Promise<Step[]> {
   ]
 }
 
-async function peopleSteps(keeper: Keeper): Promise<Step[]> {
-  const {deps, caller, year: fiscalYear} = keeper
+async function peopleSteps(context: StepContext): Promise<Step[]> {
+  const {deps, caller, year: fiscalYear} = context
   const isReported = canSome(caller.ability, 'report', 'Agreement')
     ? await areFinalReportsSent(deps.db, caller.ability, fiscalYear - 1)
     : undefined
-  const hasAppraisal = ownRows(keeper, 'edit', 'AppraisalRound', 'appraisalRound')
-  const hasSalary = ownRows(keeper, 'edit', 'SalaryRound', 'salaryRound')
-  const hasTraining = ownRows(keeper, 'edit', 'DevelopmentYear', 'developmentYear')
+  const hasAppraisal = createRowCheck(context, 'edit', 'AppraisalRound', 'appraisalRound')
+  const hasSalary = createRowCheck(context, 'edit', 'SalaryRound', 'salaryRound')
+  const hasTraining = createRowCheck(context, 'edit', 'DevelopmentYear', 'developmentYear')
   return [
-    ...(await handoverSteps(keeper)),
-    ...(await agreementSteps(keeper)),
+    ...(await handoverSteps(context)),
+    ...(await agreementSteps(context)),
     ...step('finalReports', `/agreements?year=${fiscalYear - 1}`, isReported),
     ...step('appraisalRound', `/appraisal?year=${fiscalYear}`, await hasAppraisal?.({fiscalYear}, 'announcedOn')),
     ...step(
@@ -132,10 +132,10 @@ async function peopleSteps(keeper: Keeper): Promise<Step[]> {
   ]
 }
 
-async function officeSteps(keeper: Keeper): Promise<Step[]> {
-  const {year: fiscalYear} = keeper
-  const hasPolicy = ownRows(keeper, 'propose', 'GiftPolicy', 'giftPolicy')
-  const hasRiskPlan = ownRows(keeper, 'edit', 'RiskPlan', 'riskPlan')
+async function officeSteps(context: StepContext): Promise<Step[]> {
+  const {year: fiscalYear} = context
+  const hasPolicy = createRowCheck(context, 'propose', 'GiftPolicy', 'giftPolicy')
+  const hasRiskPlan = createRowCheck(context, 'edit', 'RiskPlan', 'riskPlan')
   return [
     ...step('giftPolicy', '/integrity/gift-policies', await hasPolicy?.({fiscalYear}, 'declaredOn')),
     ...step('riskPlan', '/duties/control', await hasRiskPlan?.({fiscalYear}, 'approvedOn')),
@@ -143,14 +143,14 @@ async function officeSteps(keeper: Keeper): Promise<Step[]> {
 }
 
 /** Loads the user's checklist steps in order. From August on, the steps refer to the coming fiscal year. */
-export async function stepsOf(deps: Deps, caller: Caller) {
+export async function loadNewYearSteps(deps: Deps, caller: Caller) {
   const today = deps.clock.today()
   const year = fiscalYearOf(addMonths(today, 2))
-  const keeper = {deps, caller, year}
-  const groups = {audit: await auditSteps(keeper), people: await peopleSteps(keeper), office: await officeSteps(keeper)}
+  const context = {deps, caller, year}
+  const groups = {audit: await auditSteps(context), people: await peopleSteps(context), office: await officeSteps(context)}
   const steps = Object.entries(groups).flatMap(([group, some]) =>
     some.map(({name, href, isDone, number}) => {
-      const isEarly = afterTurn.includes(name) && today < fiscalYearStart(year)
+      const isEarly = stepsAfterYearStart.includes(name) && today < fiscalYearStart(year)
       return {name, group, href, number, state: isDone ? 'done' : isEarly ? 'later' : 'open'}
     }),
   )

@@ -1,18 +1,18 @@
 import type {Reader, Tx} from '#core'
 import {conflict} from '#lib'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import {seedUnits} from '#modules/personnel'
 import {openRegister, provinceName, unusedRegisters} from '#services/registers'
 import {changeSettings, optionalModules, settingRows} from '#services/settings'
 import type {Day} from '#thai'
-import {lastNumberField, type StartInput} from './office-start.fields.ts'
+import {lastNumberFieldName, type OfficeSetupInput} from './office-start.fields.ts'
 
 /**
  * Loads the office's province and unused number registers. `version` increases with every change to a setting or to one
  * of these registers.
  */
-export async function officeSoFar(db: Reader, today: Day) {
-  const provinceId = await provinceUnit(db)
+export async function loadOfficeSetupState(db: Reader, today: Day) {
+  const provinceId = await findRootUnitId(db)
   const registers = await unusedRegisters(db, provinceId, today)
   const version = registers.reduce((sum, register) => sum + register.version, (await settingRows(db)).length)
   return {provinceId, registers, version}
@@ -22,9 +22,9 @@ export async function officeSoFar(db: Reader, today: Day) {
  * Saves the values of the office setup form that differ from the current state.
  * @throws Refusal conflict if someone else changed them in the meantime
  */
-export async function startOffice(tx: Tx, input: StartInput, version: number): Promise<void> {
+export async function saveOfficeSetup(tx: Tx, input: OfficeSetupInput, version: number): Promise<void> {
   tx.require('change', 'Setting', {})
-  const before = await officeSoFar(tx.db, tx.today)
+  const before = await loadOfficeSetupState(tx.db, tx.today)
   if (before.version !== version) throw conflict('refusal.changed')
   const provinceId = before.provinceId ?? (await addProvince(tx, input.province ?? ''))
   const places = input.places?.split('\n').flatMap((line) => line.trim() || []) ?? []
@@ -42,7 +42,7 @@ export async function startOffice(tx: Tx, input: StartInput, version: number): P
   await changeSettings(tx, 'ข้อมูลเริ่มต้นของสำนักงาน (setting up the office)', values, {isSetUp})
   for (const {key: code, last} of input.lastNumbers)
     if (last !== null && last !== before.registers.find((register) => register.code === code)?.lastNumber)
-      await openRegister(tx, provinceId, {code, lastNumber: last, field: lastNumberField(code)})
+      await openRegister(tx, provinceId, {code, lastNumber: last, field: lastNumberFieldName(code)})
 }
 
 /** Creates the province as the root unit, which owns the number registers. The other units are added below it later. */
@@ -50,5 +50,5 @@ async function addProvince(tx: Tx, typed: string): Promise<string> {
   const name = `จังหวัด${typed.replace(/^(จังหวัด|จ\.)\s*/, '')}`
   const place = {abbreviation: null, parent: null, reportsTo: null}
   await seedUnits(tx, [{name, ...place, ministry: 'กระทรวงมหาดไทย', kind: 'province'}])
-  return (await provinceUnit(tx.db)) as string
+  return (await findRootUnitId(tx.db)) as string
 }

@@ -1,10 +1,10 @@
 import type {Problem} from '#lib'
-import {moduleNeeds, optionalModules, settingField} from '#services/settings'
+import {moduleDependencies, optionalModules, settingFieldLabels} from '#services/settings'
 import type {Day, Lang} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 
-export const lastNumberField = (code: string): string => `last-${code}`
+export const lastNumberFieldName = (code: string): string => `last-${code}`
 
 export function lastNumberRows(registers: readonly {code: string; nameTh: string; nameEn: string}[], lang: Lang) {
   const names = new Map(registers.map(({code, nameTh, nameEn}) => [code, lang === 'th' ? nameTh : nameEn]))
@@ -17,26 +17,26 @@ export function lastNumberRows(registers: readonly {code: string; nameTh: string
         optional: true,
       }),
     }),
-    nameOf: (_, code) => lastNumberField(code),
+    nameOf: (_, code) => lastNumberFieldName(code),
   })
 }
 
-export const startFields = {
+export const officeSetupFields = {
   province: field.omissible(field.text(80, {help: true})),
   office: field.text(120, {help: true, optional: true}),
-  address: field.text(200, {...settingField('office.address'), optional: true}),
-  phone: field.text(60, {...settingField('office.phone'), kind: 'tel', optional: true}),
+  address: field.text(200, {...settingFieldLabels('office.address'), optional: true}),
+  phone: field.text(60, {...settingFieldLabels('office.phone'), kind: 'tel', optional: true}),
   letterPrefix: field.text(40, {help: true, width: 'medium'}),
-  places: field.textarea(20_000, {...settingField('centre.places'), rows: 6, optional: true}),
+  places: field.textarea(20_000, {...settingFieldLabels('centre.places'), rows: 6, optional: true}),
   lastNumbers: lastNumberRows([], 'th'),
-  recordsBegin: field.date({...settingField('records.office'), optional: true}),
+  recordsBegin: field.date({...settingFieldLabels('records.office'), optional: true}),
   modules: field.checkboxes(optionalModules, 'setting.module', {help: true, optional: true, width: 'medium'}),
 }
-export type StartInput = Input<typeof startFields>
+export type OfficeSetupInput = Input<typeof officeSetupFields>
 
-export function startProblems({recordsBegin, modules = []}: Partial<StartInput>, today: Day): Problem[] {
+export function validateOfficeSetup({recordsBegin, modules = []}: Partial<OfficeSetupInput>, today: Day): Problem[] {
   const lacking = modules.flatMap((name) => {
-    const needed = moduleNeeds[name]
+    const needed = moduleDependencies[name]
     return needed && !modules.includes(needed) ? [problemAt('modules', `start.needs.${needed}`)] : []
   })
   return [...(recordsBegin && recordsBegin > today ? [problemAt('recordsBegin', 'start.notYet')] : []), ...lacking]

@@ -1,33 +1,33 @@
 // The form in which the administrator enters all details of a new office. It can be reopened to change them.
 import {can, type Deps} from '#core'
 import {forbidden} from '#lib'
-import {isSettingStored, modulesOff, optionalModules, readSettings, settingKeys, startPath} from '#services/settings'
+import {isSettingStored, listDisabledModules, optionalModules, readSettings, settingKeys, startPath} from '#services/settings'
 import {type DefinePages, formGroup} from '#web'
-import {officeSoFar, startOffice} from './office-start.actions.ts'
-import {lastNumberField, lastNumberRows, startFields, startProblems} from './office-start.fields.ts'
+import {loadOfficeSetupState, saveOfficeSetup} from './office-start.actions.ts'
+import {lastNumberFieldName, lastNumberRows, officeSetupFields, validateOfficeSetup} from './office-start.fields.ts'
 import {standardUnitsRoutes} from './standard-units.routes.ts'
 
-export const startRoutes: DefinePages = (router, deps) => {
+export const officeSetupRoutes: DefinePages = (router, deps) => {
   standardUnitsRoutes(router, deps)
   formGroup(router, deps, {messages: 'start'})('start', {
     path: startPath,
     load(ctx) {
       if (!can(ctx.state.caller.ability, 'change', 'Setting', {})) throw forbidden()
-      return officeSoFar(deps.db, deps.clock.today())
+      return loadOfficeSetupState(deps.db, deps.clock.today())
     },
-    fields: startFields,
+    fields: officeSetupFields,
     adapt: ({provinceId, registers}, ctx) => ({
       ...(provinceId !== null && {province: null}),
       lastNumbers: lastNumberRows(registers, ctx.state.lang),
     }),
     values: async ({registers}) => ({
       ...(await storedValues(deps)),
-      ...Object.fromEntries(registers.map(({code, lastNumber}) => [lastNumberField(code), lastNumber || null])),
+      ...Object.fromEntries(registers.map(({code, lastNumber}) => [lastNumberFieldName(code), lastNumber || null])),
     }),
     version: ({version}) => version,
     page: (_, t) => ({above: [{label: t('setting.title'), href: '/settings'}], back: '/'}),
-    check: (input) => startProblems(input, deps.clock.today()),
-    run: (tx, _, input, {version}) => startOffice(tx, input, version),
+    check: (input) => validateOfficeSetup(input, deps.clock.today()),
+    run: (tx, _, input, {version}) => saveOfficeSetup(tx, input, version),
     redirect: () => '/',
   })
 }
@@ -35,7 +35,7 @@ export const startRoutes: DefinePages = (router, deps) => {
 async function storedValues({db, clock}: Deps) {
   const today = clock.today()
   const setting = await readSettings(db, settingKeys, today)
-  const off = await modulesOff(db, today)
+  const off = await listDisabledModules(db, today)
   const isNew = !(await isSettingStored(db, 'office.name'))
   return {
     office: isNew ? null : setting('office.name'),

@@ -1,8 +1,8 @@
 // What a new installation still lacks. Its administrator sees the steps as one numbered list until all are done.
 import {type Ability, can, type Deps} from '#core'
 import {hasUnits} from '#modules/personnel'
-import {holdersOf} from '#services/accounts'
-import {isKeyCopied, lastBackup} from '#services/backup'
+import {listRoleHolderIds} from '#services/accounts'
+import {isKeyCopied, findLastBackupTime} from '#services/backup'
 import {isSettingStored, startPath} from '#services/settings'
 import type {FirstSteps, ReadTasks} from '#services/tasks'
 
@@ -20,10 +20,10 @@ async function readSteps({db, clock, config}: Deps, ability: Ability) {
   const [isNamed, isCopied, backup, areUnitsThere, heads, administrators] = await Promise.all([
     isSettingStored(db, 'office.name'),
     isKeyCopied(db),
-    lastBackup(db),
+    findLastBackupTime(db),
     hasUnits(db),
-    holdersOf(db, 'hr-head', today),
-    holdersOf(db, 'administrator', today),
+    listRoleHolderIds(db, 'hr-head', today),
+    listRoleHolderIds(db, 'administrator', today),
   ])
   const backupLabel = config.backupDir ? 'health.first.backupNow' : 'health.first.backup'
   return [

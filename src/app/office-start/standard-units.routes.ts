@@ -1,7 +1,7 @@
 // The page whose button creates the standard units of the office's province.
 import {canSome, type Deps, type Reader} from '#core'
 import {conflict, forbidden} from '#lib'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import {isGroup, seedUnits} from '#modules/personnel'
 import {provinceName} from '#services/registers'
 import {readSetting, startPath} from '#services/settings'
@@ -9,18 +9,18 @@ import type {Day} from '#thai'
 import {field, formGroup, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {standardUnitsPath} from './setup-steps.ts'
-import {districtsIn, standardUnits} from './standard-units.ts'
+import {parseDistrictNames, standardUnits} from './standard-units.ts'
 
 const maxDistrictLength = 30
 
 /** Loads the province's name and letter prefix. Returns null until the office has named its province. */
-async function provinceOf(db: Reader, today: Day) {
-  const id = await provinceUnit(db)
+async function findProvince(db: Reader, today: Day) {
+  const id = await findRootUnitId(db)
   if (id === null) return null
   return {name: await provinceName(db, id), letterPrefix: await readSetting(db, 'centre.letterPrefix', today)}
 }
 
-const typedDistricts = (text: string | null | undefined) => districtsIn(text?.split('\n') ?? [])
+const typedDistricts = (text: string | null | undefined) => parseDistrictNames(text?.split('\n') ?? [])
 
 export function standardUnitsRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
@@ -28,11 +28,11 @@ export function standardUnitsRoutes(router: Routes, deps: Deps): void {
     path: standardUnitsPath,
     async load(ctx) {
       if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
-      return {province: await provinceOf(db, clock.today())}
+      return {province: await findProvince(db, clock.today())}
     },
     elsewhere: ({province}) => (province ? null : {location: startPath, flash: {key: 'start.provinceFirst'}}),
     fields: {districts: field.textarea(2000, {help: true, rows: 4, optional: true})},
-    values: async () => ({districts: districtsIn(await readSetting(db, 'centre.places', clock.today())).join('\n')}),
+    values: async () => ({districts: parseDistrictNames(await readSetting(db, 'centre.places', clock.today())).join('\n')}),
     lead: ({province}) => ({province: province?.name ?? ''}),
     view: 'standard-units',
     async model({province}, {page}) {
@@ -46,7 +46,7 @@ export function standardUnitsRoutes(router: Routes, deps: Deps): void {
         ? [problemAt('districts', 'start.districtTooLong', {most: maxDistrictLength})]
         : [],
     async run(tx, _, {districts}) {
-      const province = await provinceOf(tx.db, tx.today)
+      const province = await findProvince(tx.db, tx.today)
       if (!province) throw conflict('start.provinceFirst')
       return seedUnits(tx, await standardUnits({...province, districts: typedDistricts(districts)}))
     },

@@ -1,10 +1,10 @@
 // The standard units of a province, taken from the built-in unit table and renamed for the office's province.
 import {readFile} from 'node:fs/promises'
-import {readUnits, shippedUnits} from '#modules/personnel'
+import {parseUnitsCsv, shippedUnits} from '#modules/personnel'
 import {cleanText} from '#thai'
 
 /** The names of districts, from a text with one district on each line. Subdistricts may follow a district's name. */
-export const districtsIn = (lines: readonly string[]): string[] => [
+export const parseDistrictNames = (lines: readonly string[]): string[] => [
   ...new Set(
     lines.flatMap(
       (line) =>
@@ -26,7 +26,7 @@ type Province = {name: string; letterPrefix: string; districts: readonly string[
  * abbreviations get no suffix.
  */
 export async function standardUnits({name: province, letterPrefix, districts}: Province) {
-  const shipped = readUnits(await readFile(shippedUnits))
+  const shipped = parseUnitsCsv(await readFile(shippedUnits))
   const shippedProvince = shipped.find(({kind}) => kind === 'province')?.name ?? ''
   const letters = /^[ก-ฮ]{2}(?![ก-๎])/.exec(letterPrefix)?.[0] ?? ''
   const renamed = (name: string) => name.replace(shippedProvince, () => province)

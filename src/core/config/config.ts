@@ -6,7 +6,7 @@ import {dirname, join, resolve} from 'node:path'
 import {z} from 'zod'
 import {parseServerUrl} from '../db/mysql/url.ts'
 import {type MailConfig, readMailConfig} from './mail-config.ts'
-import {type Provider, readProvider} from './provider-config.ts'
+import {type IdentityProvider, readProviderConfig} from './provider-config.ts'
 
 const port = z.coerce.number().int().min(0).max(65535)
 const day = z.iso.date()
@@ -94,7 +94,7 @@ export type Config = {
   tls: {cert: string; key: string} | null
   trustedProxies: string[]
   mail: MailConfig | null
-  provider: Provider | null
+  provider: IdentityProvider | null
   today: string | null
   demo: boolean
   /** The language of the example province's content. It is ignored outside the demo. */
@@ -155,12 +155,12 @@ export function readConfig(env: Environment, options: ConfigOptions = {}): Confi
     tls: cert && key ? {cert, key} : null,
     trustedProxies: (read('TRUSTED_PROXIES') ?? '').split(/[, ]+/).filter(Boolean),
     mail: readMailConfig(env, demo, wrong),
-    provider: readProvider(env, wrong),
+    provider: readProviderConfig(env, wrong),
     today: read('TODAY') ?? null,
     demo,
     demoLang: options.demoLang ?? 'th',
   }
-  if (wrong.length === 0) wrong.push(...contradictions(config, cert, key))
+  if (wrong.length === 0) wrong.push(...findConflictingSettings(config, cert, key))
   wrong.push(...checkServerUrls(config, options.warn ?? printWarning))
   if (wrong.length > 0) throw new ConfigError(wrong)
   return config
@@ -202,10 +202,10 @@ function checkServerUrls(config: Config, warn: typeof printWarning): string[] {
 }
 
 /** Removes the user, password and options from a database URL, so that it is safe to display. */
-export const shownUrl = (url: string): string => url.replace(/^mysql:\/\/(?:[^/]*@)?([^?]*).*/, 'mysql://$1')
+export const redactDatabaseUrl = (url: string): string => url.replace(/^mysql:\/\/(?:[^/]*@)?([^?]*).*/, 'mysql://$1')
 
 /** Lists the folders that the program writes to, as pairs of environment variable name and path. */
-export function writtenFolders({dataDir, databaseUrl, secretFile, backupDir}: Config): [string, string][] {
+export function listOutputFolders({dataDir, databaseUrl, secretFile, backupDir}: Config): [string, string][] {
   const file = embeddedDatabaseFile(databaseUrl)
   const database = file && dirname(file)
   return Object.entries({
@@ -218,7 +218,7 @@ export function writtenFolders({dataDir, databaseUrl, secretFile, backupDir}: Co
 
 const loopback = /^(127\.\d+\.\d+\.\d+|localhost|::1)$/
 
-function contradictions(config: Config, cert?: string, key?: string): string[] {
+function findConflictingSettings(config: Config, cert?: string, key?: string): string[] {
   const wrong: string[] = []
   const https = config.publicUrl?.startsWith('https://') === true
   if (Boolean(cert) !== Boolean(key))

@@ -3,7 +3,7 @@
 import type {Kysely} from 'kysely'
 import {blindIndex, type Keys} from '#lib'
 import type {Database, Writer} from '../db/database.ts'
-import {isDuplicate, isNoTable} from '../db/dialect.ts'
+import {isDuplicateKeyError, isMissingTableError} from '../db/dialect.ts'
 
 declare module '../db/database.ts' {
   interface Database {
@@ -16,16 +16,16 @@ declare module '../db/database.ts' {
  * @throws Error with advice if the database was written with other keys
  */
 export async function confirmKeys(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
-  if (!(await knownMark(db))) await remember(db, blindIndex(keys, 'installation', 'keys'))
-  await compareKeys(db, keys, secretFile)
+  if (!(await findKeyFingerprint(db))) await insertKeyFingerprint(db, blindIndex(keys, 'installation', 'keys'))
+  await assertKeysMatchDatabase(db, keys, secretFile)
 }
 
 /**
  * Checks the keys against the stored fingerprint, if there is one. Unlike `confirmKeys`, it writes nothing and works
  * with any schema version.
  */
-export async function compareKeys(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
-  const known = await knownMark(db).catch((error) => (isNoTable(error) ? null : Promise.reject(error)))
+export async function assertKeysMatchDatabase(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
+  const known = await findKeyFingerprint(db).catch((error) => (isMissingTableError(error) ? null : Promise.reject(error)))
   if (!known || known === blindIndex(keys, 'installation', 'keys')) return
   throw new Error(
     `SECRET_FILE ${secretFile} holds other keys than those this database was written with. ` +
@@ -33,15 +33,15 @@ export async function compareKeys(db: Kysely<Database>, keys: Keys, secretFile: 
   )
 }
 
-const knownMark = async (db: Kysely<Database>): Promise<string | null> =>
+const findKeyFingerprint = async (db: Kysely<Database>): Promise<string | null> =>
   (await db.selectFrom('installation').select('mark').where('fact', '=', 'keys').executeTakeFirst())?.mark ?? null
 
 /** Stores the fingerprint of the keys. If several processes start at once, the first fingerprint stored wins. */
-async function remember(db: Kysely<Database>, mark: string): Promise<void> {
+async function insertKeyFingerprint(db: Kysely<Database>, mark: string): Promise<void> {
   try {
     await db.insertInto('installation').values({fact: 'keys', mark}).execute()
   } catch (error) {
-    if (!isDuplicate(error)) throw error
+    if (!isDuplicateKeyError(error)) throw error
   }
 }
 

@@ -29,7 +29,7 @@ type Environment = Record<string, string | undefined>
 
 const loopback = /^(127\.\d+\.\d+\.\d+|localhost|\[?::1\]?)$/
 
-const wrongs = {
+const errorMessages = {
   url:
     'SMTP_URL is not smtp://USER:PASSWORD@HOST:PORT or smtps://…, with nothing after the port and with / ? # % in the ' +
     'password written as %2F %3F %23 %25. Example: SMTP_URL=smtp://mukda:secret@mail.example.go.th:587',
@@ -50,22 +50,22 @@ const wrongs = {
  */
 export function readMailConfig(env: Environment, demo: boolean, wrong: string[]): MailConfig | null {
   if (!env.SMTP_URL || demo) {
-    if (env.SMTP_URL) wrong.push(wrongs.demo)
-    else if (!demo && (env.MAIL_FROM || env.SMTP_CA || env.SMTP_OAUTH_URL)) wrong.push(wrongs.alone)
+    if (env.SMTP_URL) wrong.push(errorMessages.demo)
+    else if (!demo && (env.MAIL_FROM || env.SMTP_CA || env.SMTP_OAUTH_URL)) wrong.push(errorMessages.alone)
     return null
   }
-  const client = clientOf(env, wrong)
-  const server = serverOf(env.SMTP_URL, client !== null)
-  const from = senderOf(env.MAIL_FROM ?? '')
-  const ca = env.SMTP_CA ? certificatesIn(env.SMTP_CA) : null
+  const client = readOauthClient(env, wrong)
+  const server = parseSmtpUrl(env.SMTP_URL, client !== null)
+  const from = parseSender(env.MAIL_FROM ?? '')
+  const ca = env.SMTP_CA ? readCertificateFile(env.SMTP_CA) : null
   const site = env.PUBLIC_URL?.replace(/\/+$/, '')
-  if (!server) wrong.push(wrongs.url)
-  if (!from) wrong.push(`MAIL_FROM="${env.MAIL_FROM?.includes('://') ? '…' : (env.MAIL_FROM ?? '')}" ${wrongs.from}`)
-  if (env.SMTP_CA && !ca) wrong.push(`SMTP_CA="${env.SMTP_CA}" ${wrongs.ca}`)
-  if (!site) wrong.push(wrongs.site)
-  if (client && server?.auth?.pass) wrong.push(wrongs.password)
-  const connections = countOf(env, 'SMTP_CONNECTIONS', 10, wrong) ?? 3
-  const perMinute = countOf(env, 'SMTP_PER_MINUTE', 1200, wrong)
+  if (!server) wrong.push(errorMessages.url)
+  if (!from) wrong.push(`MAIL_FROM="${env.MAIL_FROM?.includes('://') ? '…' : (env.MAIL_FROM ?? '')}" ${errorMessages.from}`)
+  if (env.SMTP_CA && !ca) wrong.push(`SMTP_CA="${env.SMTP_CA}" ${errorMessages.ca}`)
+  if (!site) wrong.push(errorMessages.site)
+  if (client && server?.auth?.pass) wrong.push(errorMessages.password)
+  const connections = readPositiveInteger(env, 'SMTP_CONNECTIONS', 10, wrong) ?? 3
+  const perMinute = readPositiveInteger(env, 'SMTP_PER_MINUTE', 1200, wrong)
   if (!server || !from || !site) return null
   const {host, port, secure, auth} = server
   return {
@@ -78,25 +78,25 @@ export function readMailConfig(env: Environment, demo: boolean, wrong: string[])
   }
 }
 
-function countOf(env: Environment, name: string, most: number, wrong: string[]): number | null {
+function readPositiveInteger(env: Environment, name: string, max: number, wrong: string[]): number | null {
   const text = env[name]
   if (!text) return null
-  if (!/^[1-9]\d*$/.test(text) || Number(text) > most)
-    wrong.push(`${name}="${text}" is not a whole number from 1 to ${most}. Example: ${name}=3`)
+  if (!/^[1-9]\d*$/.test(text) || Number(text) > max)
+    wrong.push(`${name}="${text}" is not a whole number from 1 to ${max}. Example: ${name}=3`)
   return Number(text)
 }
 
-function clientOf(env: Environment, wrong: string[]) {
+function readOauthClient(env: Environment, wrong: string[]) {
   const {SMTP_OAUTH_URL: url = '', SMTP_OAUTH_CLIENT_ID: id = '', SMTP_OAUTH_CLIENT_SECRET: secret = ''} = env
   const refreshToken = env.SMTP_OAUTH_REFRESH_TOKEN || null
   if (!(url || id || secret || refreshToken)) return null
   const {protocol, hostname = ''} = URL.parse(url) ?? {}
-  if (protocol !== 'https:' && !(protocol === 'http:' && loopback.test(hostname))) wrong.push(wrongs.tokenUrl)
-  if (!id || !secret) wrong.push(wrongs.client)
+  if (protocol !== 'https:' && !(protocol === 'http:' && loopback.test(hostname))) wrong.push(errorMessages.tokenUrl)
+  if (!id || !secret) wrong.push(errorMessages.client)
   return {url, id, secret, refreshToken}
 }
 
-function serverOf(text: string, hasOauth: boolean) {
+function parseSmtpUrl(text: string, hasOauth: boolean) {
   const url = URL.parse(text)
   if (!url?.hostname || !/^smtps?:$/.test(url.protocol) || url.port === '0') return null
   if (url.pathname.length > 1 || url.search || url.hash) return null
@@ -110,12 +110,12 @@ function serverOf(text: string, hasOauth: boolean) {
   }
 }
 
-function senderOf(text: string): MailConfig['from'] | null {
+function parseSender(text: string): MailConfig['from'] | null {
   const [, name = '', address = text.trim()] = /^"?([^"<>\r\n]*?)"?\s*<([^<>]+)>$/.exec(text.trim()) ?? []
   return isMailAddress(address) ? {name, address} : null
 }
 
-function certificatesIn(file: string): string | null {
+function readCertificateFile(file: string): string | null {
   try {
     const text = readFileSync(file, 'utf8')
     return new (process.getBuiltinModule('node:crypto').X509Certificate)(text) && text

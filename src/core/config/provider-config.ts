@@ -1,6 +1,6 @@
 // The settings of the single sign-on (OpenID Connect) provider.
 
-export type Provider = {
+export type IdentityProvider = {
   issuer: string
   clientId: string
   clientSecret: string
@@ -22,7 +22,7 @@ export type Provider = {
 
 const thaid = {name: 'ThaiD', scopes: 'openid pid', nationalIdClaim: 'pid'}
 
-const presets: Record<string, Partial<Provider>> = {
+const presets: Record<string, Partial<IdentityProvider>> = {
   thaid: {...thaid, issuer: 'https://imauth.bora.dopa.go.th'},
   // The sandbox is only for testing, because it lets anyone enter any national ID.
   'thaid-sandbox': {...thaid, issuer: 'https://imauthsbx.bora.dopa.go.th', trialOnly: true},
@@ -37,7 +37,7 @@ const isIssuer = ({protocol, hostname, href, origin, pathname}: URL) =>
  * Reads the identity provider's configuration, or returns null if none is set. Error messages are appended to `wrong`
  * without the values, since any value might be the secret.
  */
-export function readProvider(env: Record<string, string | undefined>, wrong: string[]): Provider | null {
+export function readProviderConfig(env: Record<string, string | undefined>, wrong: string[]): IdentityProvider | null {
   const {OIDC_ISSUER: named = '', OIDC_CLIENT_ID: clientId, OIDC_CLIENT_SECRET: clientSecret} = env
   if (!named && !clientId && !clientSecret) return null
   const url = URL.parse(presets[named.toLowerCase()]?.issuer ?? named)
@@ -74,5 +74,5 @@ export function readProvider(env: Record<string, string | undefined>, wrong: str
 }
 
 /** Returns the identity provider that users can sign in with, or null if there is none or it is only for testing. */
-export const signOnProvider = ({provider}: {provider: Provider | null}): Provider | null =>
+export const signOnProvider = ({provider}: {provider: IdentityProvider | null}): IdentityProvider | null =>
   provider && !provider.trialOnly ? provider : null

@@ -2,8 +2,8 @@
 // is still alive.
 import {type Kysely, sql} from 'kysely'
 import type {Database} from './database.ts'
-import {isBusy, isServer} from './dialect.ts'
-import {fileOf} from './snapshot.ts'
+import {isLockConflictError, isDatabaseServer} from './dialect.ts'
+import {findSqliteFile} from './snapshot.ts'
 import {lockFile} from './sqlite/one-server.ts'
 
 type Db = Kysely<Database>
@@ -12,8 +12,8 @@ type Db = Kysely<Database>
  * Runs `act` so that either all of its writes are stored or none. MariaDB and MySQL commit at every schema change, so
  * there the guarantee covers only the rows written between two schema changes, or after the last.
  */
-export function atomically(db: Db, act: (db: Db) => Promise<void>): Promise<void> {
-  if (!isServer(db))
+export function migrateAtomically(db: Db, act: (db: Db) => Promise<void>): Promise<void> {
+  if (!isDatabaseServer(db))
     return db.transaction().execute((tx) => {
       // A transaction that the migration opens itself joins this outer transaction.
       const transaction = () => ({execute: (inner: typeof act) => inner(tx)})
@@ -36,11 +36,11 @@ export function atomically(db: Db, act: (db: Db) => Promise<void>): Promise<void
  * Acquires a file lock that is released when the process ends. Returns 'busy' if it is already taken, and null if no
  * lock is available: on a database server, or if another user owns the lock file.
  */
-export async function processLock(db: Db): Promise<{close(): void} | 'busy' | null> {
-  if (isServer(db)) return null
+export async function acquireProcessLock(db: Db): Promise<{close(): void} | 'busy' | null> {
+  if (isDatabaseServer(db)) return null
   try {
-    return lockFile(`${await fileOf(db)}-migration`)
+    return lockFile(`${await findSqliteFile(db)}-migration`)
   } catch (error) {
-    return isBusy(error) ? 'busy' : null
+    return isLockConflictError(error) ? 'busy' : null
   }
 }

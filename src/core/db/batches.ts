@@ -27,12 +27,12 @@ export const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => se
  * committed on its own.
  * @throws the first error
  */
-export async function allDone(statements: readonly Promise<unknown>[]): Promise<void> {
+export async function awaitStatements(statements: readonly Promise<unknown>[]): Promise<void> {
   for (const ended of await Promise.allSettled(statements)) if (ended.status === 'rejected') throw ended.reason
 }
 
 /** Yields the items of a generator in order, fetching the next item while the caller processes the current one. */
-export async function* oneAhead<T>(pieces: AsyncGenerator<T>): AsyncGenerator<T> {
+export async function* prefetchNext<T>(pieces: AsyncGenerator<T>): AsyncGenerator<T> {
   for (let coming = pieces.next(); ; ) {
     const {done, value} = await coming
     if (done) return

@@ -4,7 +4,7 @@
 import type {Kysely} from 'kysely'
 import {newId} from '#lib'
 import {inBatches} from './batches.ts'
-import {type Buckets, bothOf, inOrder, packBuckets, soughtFor, trigramsOf, unpackBuckets} from './buckets.ts'
+import {type Buckets, intersectBuckets, sortUniqueBuckets, packBuckets, buildTrigramQuery, listTrigrams, unpackBuckets} from './buckets.ts'
 import {insertMany} from './cached-insert.ts'
 import {cachedQuery} from './cached-query.ts'
 import type {Reader, Writer} from './database.ts'
@@ -16,16 +16,16 @@ import type {Reader, Writer} from './database.ts'
 export type TrigramTable = {trigram: number; id: string; shelves: Uint8Array}
 
 /** The buckets that a transaction has added and not yet written, by trigram. */
-type Noted = {shelves: Map<number, number[]>; count: number}
+type PendingEntries = {shelves: Map<number, number[]>; count: number}
 
 /** The maximum number of pending index entries. Above it, they are written early to save memory. */
-const mostNoted = 1_000_000
+const maxPendingEntries = 1_000_000
 
 /** Once a trigram has this many rows, new entries are merged into its smaller rows. */
-const mostRows = 8
+const maxRowsPerTrigram = 8
 
 /** The maximum number of trigrams used from a search text. More would hardly narrow the result. */
-const mostTrigrams = 12
+const maxTrigrams = 12
 
 /** With at most this many candidate buckets, scanning them costs less than narrowing them further. */
 const fewBuckets = 32
@@ -34,9 +34,9 @@ const fewBuckets = 32
  * Creates the functions that read and write a trigram index in `table` (see `TrigramTable`). Several indexes can share
  * a table if each has its own `number`.
  */
-export function bucketsIn(table: string, number = 0) {
+export function createBucketIndex(table: string, number = 0) {
   const base = number << 24
-  const noted = new WeakMap<object, Noted>()
+  const noted = new WeakMap<object, PendingEntries>()
   const rows = (db: Reader) => (db as unknown as Kysely<Record<string, TrigramTable>>).selectFrom(table)
   const lists = (db: Reader) => rows(db).select(['trigram', 'shelves'])
   const among = cachedQuery((db, all: Record<string, number>) => lists(db).where('trigram', 'in', Object.values(all)))
@@ -50,7 +50,7 @@ export function bucketsIn(table: string, number = 0) {
    */
   async function note(db: Writer, bucket: number, text: string): Promise<void> {
     const notes = noted.get(db) ?? {shelves: new Map<number, number[]>(), count: 0}
-    for (const each of trigramsOf(text)) {
+    for (const each of listTrigrams(text)) {
       const trigram = base + each
       const known = notes.shelves.get(trigram)
       if (known) known.push(bucket)
@@ -58,7 +58,7 @@ export function bucketsIn(table: string, number = 0) {
       notes.count += 1
     }
     if (notes.count > 0) noted.set(db, notes)
-    if (notes.count > mostNoted) await write({db})
+    if (notes.count > maxPendingEntries) await write({db})
   }
 
   /** Writes the index entries that `note` has queued. Call it at the end of the transaction. */
@@ -75,13 +75,13 @@ export function bucketsIn(table: string, number = 0) {
       const superseded: string[] = []
       const added = batch.flatMap((trigram) => {
         const there = known.get(trigram) ?? []
-        const missing = missingFrom(there, inOrder(Uint32Array.from(notes.shelves.get(trigram) ?? [])))
+        const missing = findUnindexedBuckets(there, sortUniqueBuckets(Uint32Array.from(notes.shelves.get(trigram) ?? [])))
         if (missing.length === 0) return []
         const buckets = packBuckets(missing)
-        const merged = there.length < mostRows ? [] : alike(there, buckets.length)
+        const merged = there.length < maxRowsPerTrigram ? [] : pickRowsToMerge(there, buckets.length)
         if (merged.length === 0) return [{trigram, id: newId(), shelves: buckets}]
         superseded.push(...merged.map(({id}) => id))
-        return [{trigram, id: newId(), shelves: packBuckets(unpackBuckets([buckets, ...packed(merged)]))}]
+        return [{trigram, id: newId(), shelves: packBuckets(unpackBuckets([buckets, ...getPackedBuckets(merged)]))}]
       })
       await insertMany(db, table as never, added as never)
       await inBatches(superseded, (ids) =>
@@ -95,11 +95,11 @@ export function bucketsIn(table: string, number = 0) {
    * listed under every trigram.
    */
   async function listsOf(db: Reader, part: string): Promise<Uint8Array[][]> {
-    const sought = soughtFor(part)
-    if ('from' in sought) return [packed(await between(db, {from: base + sought.from, to: base + sought.to}))]
-    const trigrams = sought.all.slice(0, mostTrigrams).map((each) => base + each)
+    const sought = buildTrigramQuery(part)
+    if ('from' in sought) return [getPackedBuckets(await between(db, {from: base + sought.from, to: base + sought.to}))]
+    const trigrams = sought.all.slice(0, maxTrigrams).map((each) => base + each)
     const found = Map.groupBy(await among(db, Object.fromEntries(trigrams.entries())), ({trigram}) => trigram)
-    return trigrams.map((each) => packed(found.get(each) ?? [])).sort((a, b) => bytesOf(a) - bytesOf(b))
+    return trigrams.map((each) => getPackedBuckets(found.get(each) ?? [])).sort((a, b) => sumByteLengths(a) - sumByteLengths(b))
   }
 
   /**
@@ -109,14 +109,14 @@ export function bucketsIn(table: string, number = 0) {
   async function find(db: Reader, part: string): Promise<Buckets> {
     const [rarest = [], ...others] = await listsOf(db, part)
     let left = unpackBuckets(rarest)
-    for (const some of others) if (left.length > fewBuckets) left = bothOf(left, unpackBuckets(some))
+    for (const some of others) if (left.length > fewBuckets) left = intersectBuckets(left, unpackBuckets(some))
     return left
   }
 
   /** The buckets that may have a text containing all of the parts. */
   async function findAll(db: Reader, [first = '', ...others]: readonly string[]): Promise<Buckets> {
     let left = await find(db, first)
-    for (const part of others) if (left.length > fewBuckets) left = bothOf(left, await find(db, part))
+    for (const part of others) if (left.length > fewBuckets) left = intersectBuckets(left, await find(db, part))
     return left
   }
 
@@ -134,7 +134,7 @@ export function bucketsIn(table: string, number = 0) {
  * Picks the index rows to merge with a new entry of `size` bytes. It starts with the smallest and stops at a row more
  * than twice the total so far, so large rows are seldom rewritten.
  */
-function alike<Row extends {shelves: Uint8Array}>(rows: readonly Row[], size: number): Row[] {
+function pickRowsToMerge<Row extends {shelves: Uint8Array}>(rows: readonly Row[], size: number): Row[] {
   const found: Row[] = []
   let sum = size
   for (const row of rows.toSorted((a, b) => a.shelves.length - b.shelves.length)) {
@@ -145,12 +145,12 @@ function alike<Row extends {shelves: Uint8Array}>(rows: readonly Row[], size: nu
   return found
 }
 
-const packed = (rows: readonly {shelves: Uint8Array}[]) => rows.map(({shelves: buckets}) => buckets)
+const getPackedBuckets = (rows: readonly {shelves: Uint8Array}[]) => rows.map(({shelves: buckets}) => buckets)
 
-export const bytesOf = (lists: readonly Uint8Array[]): number => lists.reduce((sum, {length}) => sum + length, 0)
+export const sumByteLengths = (lists: readonly Uint8Array[]): number => lists.reduce((sum, {length}) => sum + length, 0)
 
-function missingFrom(rows: readonly {shelves: Uint8Array}[], buckets: Buckets): Buckets {
+function findUnindexedBuckets(rows: readonly {shelves: Uint8Array}[], buckets: Buckets): Buckets {
   let missing = buckets
-  for (const row of rows) if (missing.length > 0) missing = bothOf(missing, unpackBuckets([row.shelves]), true)
+  for (const row of rows) if (missing.length > 0) missing = intersectBuckets(missing, unpackBuckets([row.shelves]), true)
   return missing
 }

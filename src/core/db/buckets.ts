@@ -5,19 +5,19 @@
  * Maps a character code to eight bits. Thai and ASCII characters get distinct codes. Other characters share codes,
  * which is safe because every candidate is compared with the search text afterwards.
  */
-const short = (code: number): number =>
+const toByteCode = (code: number): number =>
   code >> 7 === 0x1c ? (code & 0xff) | 0x80 : code < 0x80 ? code : 1 + (code % 31)
 
 /**
  * Encodes every three consecutive characters of a text as a number. The last two numbers encode fewer than three
  * characters.
  */
-export function trigramsOf(text: string): number[] {
+export function listTrigrams(text: string): number[] {
   const trigrams: number[] = []
-  let next = text.length > 0 ? short(text.charCodeAt(0)) : 0
-  let last = text.length > 1 ? short(text.charCodeAt(1)) : 0
+  let next = text.length > 0 ? toByteCode(text.charCodeAt(0)) : 0
+  let last = text.length > 1 ? toByteCode(text.charCodeAt(1)) : 0
   for (let at = 0; at < text.length; at++) {
-    const after = at + 2 < text.length ? short(text.charCodeAt(at + 2)) : 0
+    const after = at + 2 < text.length ? toByteCode(text.charCodeAt(at + 2)) : 0
     trigrams.push((next << 16) | (last << 8) | after)
     next = last
     last = after
@@ -29,8 +29,8 @@ export function trigramsOf(text: string): number[] {
  * The trigrams that every text containing `part` has. A part of one or two characters gives a range of trigrams
  * instead.
  */
-export function soughtFor(part: string): {all: number[]} | {from: number; to: number} {
-  const trigrams = trigramsOf(part)
+export function buildTrigramQuery(part: string): {all: number[]} | {from: number; to: number} {
+  const trigrams = listTrigrams(part)
   if (part.length >= 3) return {all: [...new Set(trigrams.slice(0, -2))]}
   const [from = 0] = trigrams
   return {from, to: from | (part.length === 1 ? 0xffff : 0xff)}
@@ -79,11 +79,11 @@ export function unpackBuckets(packed: readonly Uint8Array[]): Buckets {
     }
   }
   const buckets = all.subarray(0, count)
-  return packed.length > 1 ? inOrder(buckets) : buckets
+  return packed.length > 1 ? sortUniqueBuckets(buckets) : buckets
 }
 
 /** Sorts buckets in place and drops duplicates. */
-export function inOrder(buckets: Buckets): Buckets {
+export function sortUniqueBuckets(buckets: Buckets): Buckets {
   buckets.sort()
   let count = 0
   for (let at = 0; at < buckets.length; at++)
@@ -92,7 +92,7 @@ export function inOrder(buckets: Buckets): Buckets {
 }
 
 /** The buckets of the first list that are also in the second or, with `without`, those that are not. */
-export function bothOf(some: Buckets, others: Buckets, without = false): Buckets {
+export function intersectBuckets(some: Buckets, others: Buckets, without = false): Buckets {
   const found = new Uint32Array(some.length)
   let count = 0
   let at = 0

@@ -4,12 +4,12 @@ import {AsyncLocalStorage} from 'node:async_hooks'
 import {hash} from 'node:crypto'
 import type {Reader, Writer} from './database.ts'
 import {SqlCondition} from './sql-condition.ts'
-import {changesTable, tablesRead, uncachedTables} from './statement-tables.ts'
+import {changesTable, listReadTables, uncachedTables} from './statement-tables.ts'
 import type {TableChanges} from './table-changes.ts'
 
-type Reading = {tables: Set<string>; rows: number}
+type ReadDependencies = {tables: Set<string>; rows: number}
 type Read = () => Promise<unknown>
-type Entry = {reading: Reading; since: number; size: number; answer: Promise<unknown>}
+type Entry = {reading: ReadDependencies; since: number; size: number; answer: Promise<unknown>}
 type Cache = {
   db: Reader
   changes: TableChanges
@@ -23,14 +23,14 @@ const maxAgeMs = 10 * 60_000
 
 /** The capacity of the cache, measured in the database rows that were read to produce its entries. */
 const maxSize = 100_000
-const sizeOf = ({rows}: Reading) => Math.min(4 + rows, maxSize / 20)
+const estimateEntrySize = ({rows}: ReadDependencies) => Math.min(4 + rows, maxSize / 20)
 
 /** A read-only request that runs longer than this checks again for writes by other processes. */
 const maxRequestMs = 1000
 
 /** The cache of each database, keyed by its adapter, which is shared with the copies that `withPlugin` makes. */
 const caches = new WeakMap<object, Cache>()
-const currentReading = new AsyncLocalStorage<Reading>()
+const currentReading = new AsyncLocalStorage<ReadDependencies>()
 const currentRequest = new AsyncLocalStorage<{since: number; isOver: boolean}>()
 
 export const openCache = (db: Reader, changes: TableChanges): void =>
@@ -39,22 +39,22 @@ export const openCache = (db: Reader, changes: TableChanges): void =>
 /**
  * Returns the cache of a database. A transaction has no cache, because saving and signing must rely on current data.
  */
-const cacheOf = (db: Reader) => ((db as Writer).isTransaction ? undefined : caches.get(db.getExecutor().adapter))
+const findCache = (db: Reader) => ((db as Writer).isTransaction ? undefined : caches.get(db.getExecutor().adapter))
 
 /**
  * Records which tables a statement read and how many rows it returned. Every statement passes through here, so cached
  * functions need not declare their tables.
  */
-export function noteRead<Rows extends unknown[]>(sql: string, rows: Rows): Rows {
+export function trackTableReads<Rows extends unknown[]>(sql: string, rows: Rows): Rows {
   const reading = currentReading.getStore()
   if (!reading) return rows
-  for (const table of tablesRead(sql)) reading.tables.add(table)
+  for (const table of listReadTables(sql)) reading.tables.add(table)
   reading.rows += rows.length
   return rows
 }
 
 /** Runs a read-only request, in which the cache checks for table changes once instead of before every lookup. */
-export function asReadingRequest<T>(act: () => Promise<T>): Promise<T> {
+export function runReadOnlyRequest<T>(act: () => Promise<T>): Promise<T> {
   const request = {since: performance.now(), isOver: false}
   return currentRequest.run(request, act).finally(() => Object.assign(request, {isOver: true}))
 }
@@ -76,14 +76,14 @@ function remove(cache: Cache, key: string): void {
 }
 
 function add(cache: Cache, key: string, read: Read): Entry {
-  const reading: Reading = {tables: new Set(), rows: 0}
+  const reading: ReadDependencies = {tables: new Set(), rows: 0}
   const entry = {reading, since: performance.now(), size: 0, answer: currentReading.run(reading, read)}
   remove(cache, key)
   cache.entries.set(key, entry)
   cache.reads?.set(entry, read)
   function settle(hasFailed: boolean): void {
     if (cache.entries.get(key) !== entry) return
-    entry.size = sizeOf(reading)
+    entry.size = estimateEntrySize(reading)
     cache.size += entry.size
     if (hasFailed || !isCurrent(cache, entry)) remove(cache, key)
     for (const [oldest, {since}] of cache.entries) {
@@ -102,7 +102,7 @@ function add(cache: Cache, key: string, read: Read): Entry {
  * Returns the valid cache entry for `key`, or creates one. An entry that is still loading is awaited first, because
  * only then are its tables known.
  */
-async function entryOf(cache: Cache, key: string, read: Read): Promise<Entry> {
+async function getOrLoadEntry(cache: Cache, key: string, read: Read): Promise<Entry> {
   const askedAt = performance.now()
   for (let entry = cache.entries.get(key); entry; entry = cache.entries.get(key)) {
     await entry.answer
@@ -116,11 +116,11 @@ const identities = new WeakMap<object, number>()
 let lastIdentity = 0
 
 const isText = (value: unknown) => typeof value === 'string'
-const shortened = (key: string) => (key.length > 100 ? hash('sha256', key, 'base64') : key)
+const shortenKey = (key: string) => (key.length > 100 ? hash('sha256', key, 'base64') : key)
 
-function keyOf(value: unknown): string {
-  if (Array.isArray(value)) return value.every(isText) ? JSON.stringify(value) : `[${value.map(keyOf).join()}]`
-  if (value instanceof SqlCondition) return `?${value.text.length} ${value.text}${keyOf(value.values)}`
+function buildCacheKey(value: unknown): string {
+  if (Array.isArray(value)) return value.every(isText) ? JSON.stringify(value) : `[${value.map(buildCacheKey).join()}]`
+  if (value instanceof SqlCondition) return `?${value.text.length} ${value.text}${buildCacheKey(value.values)}`
   if (Object(value) === value) return `#${identities.getOrInsertComputed(value as object, () => ++lastIdentity)}`
   return typeof value === 'string' ? JSON.stringify(value) : String(value)
 }
@@ -134,10 +134,10 @@ export function cached<Given extends unknown[], T>(
   read: (db: Reader, ...args: Given) => Promise<T>,
 ): (db: Reader, ...args: Given) => Promise<T> {
   return async (db, ...args) => {
-    const cache = cacheOf(db)
+    const cache = findCache(db)
     if (!cache || !(await catchUp(cache))) return read(db, ...args)
-    const key = shortened(keyOf([read, args]))
-    const {answer, reading} = await entryOf(cache, key, () => read(db, ...args))
+    const key = shortenKey(buildCacheKey([read, args]))
+    const {answer, reading} = await getOrLoadEntry(cache, key, () => read(db, ...args))
     try {
       return (await answer) as T
     } finally {
@@ -157,8 +157,8 @@ export function cachedStatement<Given extends unknown[], R>(
 ): (db: Reader, ...args: Given) => Promise<R[]> {
   const cachedRead = cached(read)
   return async (db, ...args) => {
-    const pays = currentRequest.getStore()?.isOver === false && !currentReading.getStore()
-    return pays && cacheOf(db)?.db === db ? (await cachedRead(db, ...args)).map((row) => ({...row})) : read(db, ...args)
+    const isWorthCaching = currentRequest.getStore()?.isOver === false && !currentReading.getStore()
+    return isWorthCaching && findCache(db)?.db === db ? (await cachedRead(db, ...args)).map((row) => ({...row})) : read(db, ...args)
   }
 }
 
@@ -166,8 +166,8 @@ export function cachedStatement<Given extends unknown[], R>(
  * For tests: makes the cache remember how each new entry was loaded. Returns a function that lists the valid entries,
  * each with a `read` function that loads it again.
  */
-export function watchAnswers(db: Reader) {
-  const cache = Object.assign(cacheOf(db) as Cache, {reads: new WeakMap<Entry, Read>()})
+export function watchCacheEntries(db: Reader) {
+  const cache = Object.assign(findCache(db) as Cache, {reads: new WeakMap<Entry, Read>()})
   return async () => {
     await catchUp(cache)
     const current = [...cache.entries.values()].filter((entry) => isCurrent(cache, entry))

@@ -1,9 +1,9 @@
 // Inserts and updates whose SQL is built only once, because building a statement again costs more than running it.
 import type {CompiledQuery, Insertable} from 'kysely'
 import {yieldToEventLoop} from './batches.ts'
-import {markReusable} from './cached-texts.ts'
+import {markStatementReusable} from './cached-texts.ts'
 import type {Database, Writer} from './database.ts'
-import {isServer, overwriting, updating} from './dialect.ts'
+import {isDatabaseServer, buildUpsertClause, buildBulkUpdateSql} from './dialect.ts'
 
 const cache = new Map<string, CompiledQuery>()
 
@@ -16,7 +16,7 @@ export async function insertCached<T extends keyof Database & string>(
   table: T,
   row: Insertable<Database[T]>,
 ): Promise<void> {
-  const key = `${isServer(db)} ${table}`
+  const key = `${isDatabaseServer(db)} ${table}`
   let query = cache.get(key)
   if (!query) {
     query = db
@@ -29,10 +29,10 @@ export async function insertCached<T extends keyof Database & string>(
 }
 
 /** The maximum number of rows written in one statement. */
-export const batchRows = 250
+export const maxBatchRows = 250
 
 /** After a batch of at least this many rows, the writer yields to the event loop so that other requests can run. */
-const turnRows = 100
+const yieldAfterRows = 100
 
 type Rows<T extends keyof Database> = readonly Insertable<Database[T]>[]
 
@@ -45,7 +45,7 @@ export const insertMany = <T extends keyof Database & string>(db: Writer, table:
 
 /** Like `insertMany`, but overwrites rows that already exist. The first column is the key. */
 export const overwriteMany = <T extends keyof Database & string>(db: Writer, table: T, rows: Rows<T>): Promise<void> =>
-  writeMany(db, table, rows, ([key = '', ...others]) => overwriting(db, key, others))
+  writeMany(db, table, rows, ([key = '', ...others]) => buildUpsertClause(db, key, others))
 
 /** The old and the new version of a row, with the same columns. The first column identifies the row. */
 type Change<T extends keyof Database> = {row: Insertable<Database[T]>; next: Insertable<Database[T]>}
@@ -74,11 +74,11 @@ export async function changeMany<T extends keyof Database & string>(
   const [, target = '', columns] = /^update (\S+) set (.*)$/s.exec(one.sql) ?? []
   if (columns === undefined) throw new Error(`no update: ${one.sql}`)
   const names = columns.split(', ').map((column) => column.replace(/ = \?$/, ''))
-  for (let from = 0; from < changes.length; from += batchRows) {
-    const batch = changes.slice(from, from + batchRows)
+  for (let from = 0; from < changes.length; from += maxBatchRows) {
+    const batch = changes.slice(from, from + maxBatchRows)
     const parameters = batch.flatMap(({next}) => written.map((name) => (next as Fields)[name]))
-    await db.executeQuery({...one, sql: updating(db, target, names, batch.length), parameters})
-    if (batch.length >= turnRows) await yieldToEventLoop()
+    await db.executeQuery({...one, sql: buildBulkUpdateSql(db, target, names, batch.length), parameters})
+    if (batch.length >= yieldAfterRows) await yieldToEventLoop()
   }
 }
 
@@ -97,13 +97,13 @@ async function writeMany<T extends keyof Database & string>(
   const [, head = '', columns = '', tuple] = /^(.*\((.*)\) values )(\(.*\))$/s.exec(one.sql) ?? []
   if (tuple === undefined) throw new Error(`no insert: ${one.sql}`)
   const end = ending(columns.split(', '))
-  for (let from = 0; from < rows.length; from += batchRows) {
-    const batch = rows.slice(from, from + batchRows)
+  for (let from = 0; from < rows.length; from += maxBatchRows) {
+    const batch = rows.slice(from, from + maxBatchRows)
     const sql = `${head}${tuple}${`, ${tuple}`.repeat(batch.length - 1)}${end}`
     // Prepare the statement only once: a server takes about as long to parse this many values as to store them.
-    if (batch.length === batchRows) markReusable(sql)
+    if (batch.length === maxBatchRows) markStatementReusable(sql)
     const parameters = batch.flatMap((row) => Object.values(row))
     await db.executeQuery({...one, sql, parameters})
-    if (batch.length >= turnRows) await yieldToEventLoop()
+    if (batch.length >= yieldAfterRows) await yieldToEventLoop()
   }
 }

@@ -1,13 +1,13 @@
 // Compiles frequent queries only once, because building one again can take longer than running it.
 import {type Compilable, CompiledQuery} from 'kysely'
-import {cachedStatement, noteRead} from './cache.ts'
+import {cachedStatement, trackTableReads} from './cache.ts'
 import {camelCase} from './camel-case.ts'
 import type {Reader} from './database.ts'
-import {isServer} from './dialect.ts'
+import {isDatabaseServer} from './dialect.ts'
 import {directReaders, rawQuery} from './raw-query.ts'
 import {SqlCondition} from './sql-condition.ts'
 
-const mark = '\u0000'
+const placeholderPrefix = '\u0000'
 
 /**
  * A query parameter. An array is used with SQL `in`, and a `SqlCondition` is the permission filter that `visible`
@@ -20,7 +20,7 @@ type Values = Record<string, Value>
  * A compiled query. `at` maps parameter positions to input values. `rowOf` converts a row to camel case, and is created
  * when the first row arrives.
  */
-type Built<R> = {
+type QueryTemplate<R> = {
   sql: string
   parameters: readonly unknown[]
   at: [parameter: number, value: number][]
@@ -31,21 +31,21 @@ type Built<R> = {
  * The maximum number of compiled variants of one query. Each array length needs its own variant, which could otherwise
  * fill the memory.
  */
-const mostShapes = 100
+const maxShapes = 100
 
 /** Describes the aspect of a parameter that affects the SQL text: its presence, its array length or its condition. */
-function shapeOf(value: Value): string {
+function describeShape(value: Value): string {
   if (value instanceof SqlCondition) return value.text
   return Array.isArray(value) ? String(value.length) : value === undefined ? '' : '?'
 }
 
-const flattened = (value: Value): readonly unknown[] =>
+const flattenParameter = (value: Value): readonly unknown[] =>
   value instanceof SqlCondition ? value.values : Array.isArray(value) ? value : value === undefined ? [] : [value]
 
 /** Returns a copy of `values` with each value replaced by a numbered placeholder. */
-function placeholders(values: Values): Values {
+function toPlaceholders(values: Values): Values {
   let count = 0
-  const next = () => mark + count++
+  const next = () => placeholderPrefix + count++
   const placeholder = (value: Value): Value => {
     if (value instanceof SqlCondition) return new SqlCondition(value.text, value.values.map(next))
     return Array.isArray(value) ? value.map(next) : value === undefined ? value : next()
@@ -61,30 +61,30 @@ function placeholders(values: Values): Values {
 export function cachedQuery<V extends Values, R>(
   build: (db: Reader, value: V) => Compilable<R>,
 ): (db: Reader, values: V) => Promise<R[]> {
-  const cache = new Map<string, Built<R>>()
+  const cache = new Map<string, QueryTemplate<R>>()
   return async (db, values) => {
-    let shape = String(isServer(db))
-    for (const name in values) shape += ` ${name}=${shapeOf(values[name])}`
+    let shape = String(isDatabaseServer(db))
+    for (const name in values) shape += ` ${name}=${describeShape(values[name])}`
     let found = cache.get(shape)
     if (!found) {
-      found = built(build(db, placeholders(values) as V))
-      if (cache.size >= mostShapes) cache.clear()
+      found = compileTemplate(build(db, toPlaceholders(values) as V))
+      if (cache.size >= maxShapes) cache.clear()
       cache.set(shape, found)
     }
-    const all = ([] as unknown[]).concat(...Object.values(values).map(flattened))
+    const all = ([] as unknown[]).concat(...Object.values(values).map(flattenParameter))
     const parameters = [...found.parameters]
     for (const [index, place] of found.at) parameters[index] = all[place]
     return cachedRun(db, found, parameters)
   }
 }
 
-async function run<R>(db: Reader, query: Built<R>, parameters: unknown[]): Promise<R[]> {
+async function run<R>(db: Reader, query: QueryTemplate<R>, parameters: unknown[]): Promise<R[]> {
   const read = directReaders.get(db)
-  if (read) return noteRead(query.sql, await read<R>(query.sql, parameters, true))
+  if (read) return trackTableReads(query.sql, await read<R>(query.sql, parameters, true))
   const rows = await rawQuery<Row>(db, query.sql, parameters)
   const [first] = rows
   if (!first) return []
-  query.rowOf ??= inCamelCase<R>(Object.keys(first))
+  query.rowOf ??= buildCamelCaseMapper<R>(Object.keys(first))
   return rows.map(query.rowOf)
 }
 
@@ -105,10 +105,10 @@ export function cachedRows<R>(db: Reader, query: Compilable<R>): Promise<R[]> {
  * Compiles a query and locates its placeholders. The syntax tree is discarded, because it is many times larger than the
  * SQL text.
  */
-function built<R>(compilable: Compilable<R>): Built<R> {
+function compileTemplate<R>(compilable: Compilable<R>): QueryTemplate<R> {
   const {sql, parameters} = compilable.compile()
-  const at = parameters.flatMap((value, index): Built<R>['at'] =>
-    typeof value === 'string' && value.startsWith(mark) ? [[index, Number(value.slice(1))]] : [],
+  const at = parameters.flatMap((value, index): QueryTemplate<R>['at'] =>
+    typeof value === 'string' && value.startsWith(placeholderPrefix) ? [[index, Number(value.slice(1))]] : [],
   )
   return {sql, parameters, at, rowOf: null}
 }
@@ -119,7 +119,7 @@ type Row = Record<string, unknown>
  * Makes the function that renames columns to camel case. Names are quoted as JSON, so that a column's name cannot
  * become code.
  */
-function inCamelCase<R>(columns: readonly string[]): (row: Row) => R {
+function buildCamelCaseMapper<R>(columns: readonly string[]): (row: Row) => R {
   const fields = columns.map((column) => `${JSON.stringify(camelCase(column))}: row[${JSON.stringify(column)}]`)
   return new Function('row', `return {${fields.join(', ')}}`) as (row: Row) => R
 }

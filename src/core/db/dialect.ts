@@ -15,104 +15,104 @@ import {makePrivateFolder} from '#lib'
 import {openCache} from './cache.ts'
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
-import {announceLocks, type Lockable} from './mysql/cluster.ts'
+import {replicateRowLocks, type Lockable} from './mysql/cluster.ts'
 import {inCluster, serverDialect} from './mysql/dialect.ts'
-import {hostIsAway} from './mysql/errors.ts'
+import {isHostUnavailableError} from './mysql/errors.ts'
 import {withoutQueryTimeout} from './mysql/host.ts'
 import {directReaders, rawQuery} from './raw-query.ts'
-import {type connect, embeddedDialect} from './sqlite/dialect.ts'
-import {tableChanges} from './table-changes.ts'
+import {type connectSqlite, embeddedDialect} from './sqlite/dialect.ts'
+import {trackTableChanges} from './table-changes.ts'
 
 export {withoutQueryTimeout}
 
-import {writingsOf} from '#thai'
-import {wholeTransactions} from './whole-transactions.ts'
+import {listSpellingVariants} from '#thai'
+import {withAtomicTransactions} from './whole-transactions.ts'
 
 /** Opens the database of a `sqlite:` or `mysql:` address. Close it with `destroy()`. */
-export function openDatabase(url: string, open?: typeof connect): Kysely<Database> {
+export function openDatabase(url: string, open?: typeof connectSqlite): Kysely<Database> {
   const file = url.startsWith('sqlite:') ? url.slice('sqlite:'.length) : null
   if (file !== null) makePrivateFolder(dirname(file))
   const {dialect, read} = file === null ? {dialect: serverDialect(url), read: null} : embeddedDialect(file, open)
-  const changes = tableChanges({
+  const changes = trackTableChanges({
     read: (text, values) => rawQuery(db, text, values),
-    overwriting: (columns) => overwriting(db, 'id', columns),
-    isUnavailable: (error) => isNoTable(error) || isDenied(error),
+    overwriting: (columns) => buildUpsertClause(db, 'id', columns),
+    isUnavailable: (error) => isMissingTableError(error) || isTableAccessDenied(error),
   })
   // A duplicate key is the only error after which a transaction may continue.
-  const whole = withSnakeCase(wholeTransactions(dialect, isDuplicate, changes))
+  const whole = withSnakeCase(withAtomicTransactions(dialect, isDuplicateKeyError, changes))
   const db: Kysely<Database> = new Kysely({dialect: whole, plugins: [camelCasePlugin]})
   if (read) directReaders.set(db, read)
   openCache(db, changes)
   return db
 }
 
-export const isServer = (db: Pick<Reader, 'getExecutor'>): boolean => db.getExecutor().adapter instanceof MysqlAdapter
+export const isDatabaseServer = (db: Pick<Reader, 'getExecutor'>): boolean => db.getExecutor().adapter instanceof MysqlAdapter
 
-type Fault = {code?: string; errno?: number; errcode?: number; message?: string}
+type DriverError = {code?: string; errno?: number; errcode?: number; message?: string}
 
-const fault = (error: unknown): Fault => (typeof error === 'object' && error !== null ? (error as Fault) : {})
+const asDriverError = (error: unknown): DriverError => (typeof error === 'object' && error !== null ? (error as DriverError) : {})
 
 /** Whether the error is a violation of a unique key. */
-export const isDuplicate = (error: unknown): boolean => {
-  const {code, errcode} = fault(error)
+export const isDuplicateKeyError = (error: unknown): boolean => {
+  const {code, errcode} = asDriverError(error)
   return code === 'ER_DUP_ENTRY' || errcode === 2067 || errcode === 1555
 }
 
 /** Whether the error means that a row cannot be deleted because another row refers to it. */
-export const isReferenced = (error: unknown): boolean => {
-  const {code, errcode} = fault(error)
+export const isRowReferencedError = (error: unknown): boolean => {
+  const {code, errcode} = asDriverError(error)
   return code === 'ER_ROW_IS_REFERENCED_2' || code === 'ER_ROW_IS_REFERENCED' || errcode === 787 || errcode === 1811
 }
 
 /** Whether the error means that a table does not exist. */
-export const isNoTable = (error: unknown): boolean => {
-  const {code, errcode, message} = fault(error)
+export const isMissingTableError = (error: unknown): boolean => {
+  const {code, errcode, message} = asDriverError(error)
   return code === 'ER_NO_SUCH_TABLE' || (errcode === 1 && message?.startsWith('no such table') === true)
 }
 
-export const isNoColumn = (error: unknown): boolean =>
-  fault(error).code === 'ER_BAD_FIELD_ERROR' || fault(error).message?.startsWith('no such column') === true
+export const isMissingColumnError = (error: unknown): boolean =>
+  asDriverError(error).code === 'ER_BAD_FIELD_ERROR' || asDriverError(error).message?.startsWith('no such column') === true
 
 /** Whether the error means that the database user lacks a privilege on a table. */
-export const isDenied = (error: unknown): boolean => fault(error).code === 'ER_TABLEACCESS_DENIED_ERROR'
+export const isTableAccessDenied = (error: unknown): boolean => asDriverError(error).code === 'ER_TABLEACCESS_DENIED_ERROR'
 
 /**
  * Whether the error is a deadlock, a lock timeout or a Galera certification failure. The whole transaction can then be
  * retried.
  */
-export const isBusy = (error: unknown): boolean => {
-  const {code, errno, errcode} = fault(error)
+export const isLockConflictError = (error: unknown): boolean => {
+  const {code, errno, errcode} = asDriverError(error)
   return code === 'ER_LOCK_DEADLOCK' || code === 'ER_LOCK_WAIT_TIMEOUT' || errno === 1213 || (errcode ?? 0) % 256 === 5
 }
 
 /** Whether the error means that the disk or the table space is full. */
-export const isFull = (error: unknown): boolean => {
-  const {code, errcode} = fault(error)
+export const isDiskFullError = (error: unknown): boolean => {
+  const {code, errcode} = asDriverError(error)
   return errcode === 13 || code === 'ER_DISK_FULL' || code === 'ER_RECORD_FILE_FULL' || code === 'ENOSPC'
 }
 
 /** Whether the error means that the database is unreachable, possibly only for a short time. */
 export const isDatabaseUnavailable = (error: unknown): boolean => {
-  const {errcode, message} = fault(error)
-  return hostIsAway(error) || errcode === 14 || errcode === 10 || message === 'Pool is closed.'
+  const {errcode, message} = asDriverError(error)
+  return isHostUnavailableError(error) || errcode === 14 || errcode === 10 || message === 'Pool is closed.'
 }
 
 /** Advice for a server on which only privileged users may create triggers; null for any other error. */
 export const triggerAdvice = (error: unknown): string | null =>
-  fault(error).errno === 1419
+  asDriverError(error).errno === 1419
     ? 'The database refuses to create triggers (error 1419). Either set log_bin_trust_function_creators=1 on the server ' +
       '(on MySQL: SET PERSIST log_bin_trust_function_creators = 1), or give MIGRATION_DATABASE_URL a user with the SUPER privilege. Example: ' +
       'MIGRATION_DATABASE_URL=mysql://root:secret@127.0.0.1:3306/mukda'
     : null
 
 /** A condition that `column` contains `text`. The characters `%`, `_` and `!` have no special meaning in `text`. */
-export const contains = (column: Expression<unknown>, text: string) =>
+export const columnContains = (column: Expression<unknown>, text: string) =>
   sql<SqlBool>`${column} like ${likePattern(text)} escape '!'`
 
 /** A condition that a plain-text column contains a user's search text in any of its equivalent spellings. */
-export const matches = (column: Expression<unknown>, text: string) =>
+export const columnMatchesSearch = (column: Expression<unknown>, text: string) =>
   sql<SqlBool>`(${sql.join(
-    writingsOf(text).map((each) => contains(column, each)),
+    listSpellingVariants(text).map((each) => columnContains(column, each)),
     sql` or `,
   )})`
 
@@ -128,14 +128,14 @@ export function upsert<T extends keyof Database & string>(
   changes: Updateable<Database[T]>,
 ) {
   const query = db.insertInto(table).values(row as never)
-  return isServer(db)
+  return isDatabaseServer(db)
     ? query.onDuplicateKeyUpdate(changes as never)
     : query.onConflict((conflict) => conflict.columns(keys as never).doUpdateSet(changes as never))
 }
 
 /** Builds the clause that makes an insert overwrite the row with the same `key`. Column names are in snake case. */
-export const overwriting = (db: Pick<Writer, 'getExecutor'>, key: string, columns: string[]): string =>
-  isServer(db)
+export const buildUpsertClause = (db: Pick<Writer, 'getExecutor'>, key: string, columns: string[]): string =>
+  isDatabaseServer(db)
     ? ` on duplicate key update ${columns.map((column) => `${column} = values(${column})`).join(', ')}`
     : ` on conflict (${key}) do update set ${columns.map((column) => `${column} = excluded.${column}`).join(', ')}`
 
@@ -143,7 +143,7 @@ export const overwriting = (db: Pick<Writer, 'getExecutor'>, key: string, column
  * Builds the SQL that updates many rows, each with its own values. It has a `?` for every column of every row, the ID
  * first.
  */
-export function updating(
+export function buildBulkUpdateSql(
   db: Pick<Writer, 'getExecutor'>,
   table: string,
   [id = '', ...columns]: string[],
@@ -151,7 +151,7 @@ export function updating(
 ): string {
   const set = columns.map((column, at) => `${column} = said.column${at + 2}`).join(', ')
   const others = ', ?'.repeat(columns.length)
-  if (!isServer(db)) {
+  if (!isDatabaseServer(db)) {
     const values = `(?${others})${`, (?${others})`.repeat(rows - 1)}`
     return `update ${table} set ${set} from (values ${values}) as said where ${table}.${id} = said.column1`
   }
@@ -166,32 +166,32 @@ export function updating(
  * has only one writer.
  */
 export function lockRow<D, T extends keyof D, Row extends Lockable>(db: Reader, query: SelectQueryBuilder<D, T, Row>) {
-  if (!isServer(db)) return query
+  if (!isDatabaseServer(db)) return query
   const writer = db as Writer
-  return inCluster(db) && writer.isTransaction ? query.forUpdate().withPlugin(announceLocks(writer)) : query.forUpdate()
+  return inCluster(db) && writer.isTransaction ? query.forUpdate().withPlugin(replicateRowLocks(writer)) : query.forUpdate()
 }
 
 /**
  * Returns the SQL hint that follows a table name and forces the use of an index, for statements that depend on the
  * index's order.
  */
-export const byIndex = (db: Pick<Reader, 'getExecutor'>, index: string): string =>
-  isServer(db) ? ` force index (${index})` : ` indexed by ${index}`
+export const forceIndexHint = (db: Pick<Reader, 'getExecutor'>, index: string): string =>
+  isDatabaseServer(db) ? ` force index (${index})` : ` indexed by ${index}`
 
 /**
  * Joins tables in the order in which they are written. A server prefers to begin with the smallest table and would then
  * have to sort all rows.
  */
-export const joinedInOrder = <Q extends {modifyFront(modifier: Expression<unknown>): Q}>(
+export const forceJoinOrder = <Q extends {modifyFront(modifier: Expression<unknown>): Q}>(
   db: Pick<Reader, 'getExecutor'>,
   query: Q,
-): Q => (isServer(db) ? query.modifyFront(sql`straight_join`) : query)
+): Q => (isDatabaseServer(db) ? query.modifyFront(sql`straight_join`) : query)
 
 /** Returns the placeholder for a value in a union with an ASCII column, where MySQL refuses another character set. */
-export const asciiParameter = (db: Reader): string => (isServer(db) ? 'convert(? using ascii)' : '?')
+export const asciiParameter = (db: Reader): string => (isDatabaseServer(db) ? 'convert(? using ascii)' : '?')
 
 /** The date in Thailand at a stored UTC timestamp. This is `bangkokDay` as an SQL expression. */
 export const sqlBangkokDay = (db: Reader, instant: Expression<string | null>) =>
-  isServer(db)
+  isDatabaseServer(db)
     ? sql<string>`date_format(replace(left(${instant}, 19), 'T', ' ') + interval 7 hour, '%Y-%m-%d')`
     : sql<string>`date(${instant}, '+7 hours')`

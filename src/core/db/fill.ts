@@ -2,11 +2,11 @@
 import {type Kysely, sql} from 'kysely'
 import {insertMany} from './cached-insert.ts'
 import type {Database} from './database.ts'
-import {isServer} from './dialect.ts'
-import type {Row} from './snapshot.ts'
+import {isDatabaseServer} from './dialect.ts'
+import type {RawRow} from './snapshot.ts'
 
 /** Runs `act` without foreign key checks. They are switched on again afterwards, also after an error. */
-const unchecked = <Result>(
+const withoutForeignKeyChecks = <Result>(
   db: Kysely<Database>,
   act: (connection: Kysely<Database>) => Promise<Result>,
 ): Promise<Result> =>
@@ -16,7 +16,7 @@ const unchecked = <Result>(
     .execute(async (connection) => {
       const check = (whether: 0 | 1) =>
         sql
-          .raw(isServer(db) ? `set foreign_key_checks = ${whether}` : `pragma foreign_keys = ${whether}`)
+          .raw(isDatabaseServer(db) ? `set foreign_key_checks = ${whether}` : `pragma foreign_keys = ${whether}`)
           .execute(connection)
       await check(0)
       try {
@@ -30,10 +30,10 @@ const unchecked = <Result>(
  * Inserts copied rows in one transaction without foreign key checks, so rows may precede those they refer to. Table and
  * column names are in snake case.
  */
-export const insertCopied = (db: Kysely<Database>, table: string, rows: readonly Row[]): Promise<void> =>
-  unchecked(db, (connection) =>
+export const insertCopiedRows = (db: Kysely<Database>, table: string, rows: readonly RawRow[]): Promise<void> =>
+  withoutForeignKeyChecks(db, (connection) =>
     connection.transaction().execute((tx) => insertMany(tx, table as 'event', rows as never)),
   )
 
 export const dropTable = (db: Kysely<Database>, name: string) =>
-  unchecked(db, (connection) => sql`drop table if exists ${sql.table(name)}`.execute(connection))
+  withoutForeignKeyChecks(db, (connection) => sql`drop table if exists ${sql.table(name)}`.execute(connection))

@@ -1,14 +1,14 @@
 import {sql} from 'kysely'
 import type {Writer} from './database.ts'
-import {isServer} from './dialect.ts'
+import {isDatabaseServer} from './dialect.ts'
 
-const manyRows = 20_000
+const minRowsToDeferIndexes = 20_000
 
 /**
  * Describes a bulk insert. `rows` is the number of rows to be added to the first table, and `kept` lists the indexes
  * that must not be dropped. All names are in snake case.
  */
-type Filling = {tables: string[]; rows: number; kept: string[]}
+type BulkInsert = {tables: string[]; rows: number; kept: string[]}
 
 type Index = {name: string; statement: string}
 
@@ -18,15 +18,15 @@ type Index = {name: string; statement: string}
  * rows, for tables that already have many, or on a server, where changing a table would end the transaction. Call it
  * within a transaction.
  */
-export async function indexedAfterwards<T>(db: Writer, filling: Filling, write: () => Promise<T>): Promise<T> {
+export async function withDeferredIndexes<T>(db: Writer, filling: BulkInsert, write: () => Promise<T>): Promise<T> {
   const dropped = await dropIndexes(db, filling)
   const written = await write()
   for (const {statement} of dropped) await sql.raw(statement).execute(db)
   return written
 }
 
-async function dropIndexes(db: Writer, {tables, rows, kept}: Filling): Promise<Index[]> {
-  if (isServer(db) || rows < manyRows) return []
+async function dropIndexes(db: Writer, {tables, rows, kept}: BulkInsert): Promise<Index[]> {
+  if (isDatabaseServer(db) || rows < minRowsToDeferIndexes) return []
   const counted = await sql<{there: number}>`select count(*) as there from ${sql.table(tables[0] ?? '')}`.execute(db)
   if ((counted.rows[0]?.there ?? 0) * 2 > rows) return []
   const indexes = await sql<Index>`select name, sql as statement from sqlite_master where type = 'index'

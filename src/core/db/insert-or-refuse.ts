@@ -1,6 +1,6 @@
 // Handles two requests that create the same record at once: the second request is rejected.
 import type {Refusal} from '#lib'
-import {isDuplicate} from './dialect.ts'
+import {isDuplicateKeyError} from './dialect.ts'
 
 /**
  * Executes an insert.
@@ -10,6 +10,6 @@ export async function insertOrRefuse<R>(insert: {execute(): Promise<R>}, refusal
   try {
     return await insert.execute()
   } catch (error) {
-    throw isDuplicate(error) ? refusal() : error
+    throw isDuplicateKeyError(error) ? refusal() : error
   }
 }

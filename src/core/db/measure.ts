@@ -3,11 +3,11 @@
 import {hostname} from 'node:os'
 import {sql} from 'kysely'
 import type {Reader} from './database.ts'
-import {isServer} from './dialect.ts'
+import {isDatabaseServer} from './dialect.ts'
 
 /** Returns the database product and version, for example `MariaDB 10.11.14`, `MySQL 8.4.3` or `SQLite 3.53.0`. */
 export async function databaseVersion(db: Reader): Promise<string> {
-  const server = isServer(db)
+  const server = isDatabaseServer(db)
   const query = server
     ? sql<{version: string}>`select version() as version`
     : sql<{version: string}>`select sqlite_version() as version`
@@ -18,7 +18,7 @@ export async function databaseVersion(db: Reader): Promise<string> {
 }
 
 /** Returns an error message if the database version is too old, or null if it is supported. */
-export const unsuitable = (version: string): string | null =>
+export const validateDatabaseVersion = (version: string): string | null =>
   /^MySQL ([0-7]|8\.[0-3])\./.test(version)
     ? `DATABASE_URL leads to ${version}, which is too old: it may ignore the checks or refuse the triggers that protect the data. ` +
       'Use MySQL 8.4 or MariaDB, or leave DATABASE_URL out for a file'
@@ -35,7 +35,7 @@ type TableSize = {table: string; rows: number}
 export type DatabaseSize = {bytes: number; tables: TableSize[]}
 
 /** The size of the database on disk, and roughly how many rows each table has. No rows are counted for this. */
-export const databaseSize = (db: Reader): Promise<DatabaseSize> => (isServer(db) ? serverSize(db) : embeddedSize(db))
+export const databaseSize = (db: Reader): Promise<DatabaseSize> => (isDatabaseServer(db) ? serverSize(db) : embeddedSize(db))
 
 async function serverSize(db: Reader): Promise<DatabaseSize> {
   const {rows} = await sql<{name: string; estimate: number | string | null; bytes: number | string | null}>`
@@ -62,12 +62,12 @@ async function embeddedSize(db: Reader): Promise<DatabaseSize> {
 }
 
 export async function hasTrigger(db: Reader, table: string, trigger: string): Promise<boolean> {
-  const query = isServer(db)
+  const query = isDatabaseServer(db)
     ? sql<{name: string}>`select event_object_table as name from information_schema.triggers
         where trigger_schema = database() and trigger_name = ${trigger}`
     : sql<{name: string}>`select tbl_name as name from sqlite_master where type = 'trigger' and name = ${trigger}`
   const [found] = (await query.execute(db)).rows
-  if (found || !isServer(db)) return found?.name === table
+  if (found || !isDatabaseServer(db)) return found?.name === table
   // MySQL lists a trigger only to users who may drop it. For other users, the error ("denied" or "does not exist")
   // reveals whether it exists.
   try {

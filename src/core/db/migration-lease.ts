@@ -4,28 +4,28 @@ import {constants} from 'node:os'
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Kysely, sql} from 'kysely'
 import {newId, once} from '#lib'
-import {processLock} from './atomic-migration.ts'
+import {acquireProcessLock} from './atomic-migration.ts'
 import type {Database, Reader} from './database.ts'
-import {isDuplicate, isNoTable} from './dialect.ts'
-import {tryAgain} from './try-again.ts'
+import {isDuplicateKeyError, isMissingTableError} from './dialect.ts'
+import {retryOnLockConflict} from './try-again.ts'
 
 /** Extends the lease. @throws Error if another program has taken it over */
-export type Renew = () => Promise<void>
+export type RenewLease = () => Promise<void>
 
 /**
  * Acquires the migration lease and holds it while `act` runs. `act` must call `renew` before each step, so that it
  * stops if the lease is lost.
  */
-export async function withLease<T>(
+export async function withMigrationLease<T>(
   db: Kysely<Database>,
-  act: (renew: Renew) => Promise<T>,
+  act: (renew: RenewLease) => Promise<T>,
   {leaseMs = 120_000, onWait = () => {}} = {},
 ): Promise<T> {
   const announce = once(async () => onWait())
   const wait = () => announce().then(() => pause(500))
   for (;;) {
-    const lock = await processLock(db)
-    if (lock !== 'busy') return withRow(db, act, {leaseMs, wait, isAlone: lock !== null}).finally(() => lock?.close())
+    const lock = await acquireProcessLock(db)
+    if (lock !== 'busy') return withLeaseRow(db, act, {leaseMs, wait, isAlone: lock !== null}).finally(() => lock?.close())
     await wait()
   }
 }
@@ -34,18 +34,18 @@ export async function withLease<T>(
  * Options for acquiring the lease. `isAlone` means that this process holds the file lock, so any existing lease row
  * belongs to a dead process.
  */
-type Terms = {leaseMs: number; wait(): Promise<void>; isAlone: boolean}
+type LeaseOptions = {leaseMs: number; wait(): Promise<void>; isAlone: boolean}
 
-async function withRow<T>(db: Kysely<Database>, act: (renew: Renew) => Promise<T>, terms: Terms): Promise<T> {
+async function withLeaseRow<T>(db: Kysely<Database>, act: (renew: RenewLease) => Promise<T>, terms: LeaseOptions): Promise<T> {
   const {leaseMs, isAlone} = terms
   const owner = newId()
   const until = () => new Date(Date.now() + leaseMs).toISOString()
   await sql`create table if not exists migration_lease (name varchar(20) primary key, owner char(26), until varchar(24))`.execute(
     db,
   )
-  while (!(await tryAgain(() => take(db, owner, until())))) await outwait(db, terms)
+  while (!(await retryOnLockConflict(() => tryAcquireLease(db, owner, until())))) await waitForOtherLease(db, terms)
   async function renew() {
-    const {numAffectedRows} = await tryAgain(() =>
+    const {numAffectedRows} = await retryOnLockConflict(() =>
       sql`update migration_lease set until = ${until()} where owner = ${owner}`.execute(db),
     )
     if (!numAffectedRows) throw new Error('another program has taken over the migration or restore of this database')
@@ -54,7 +54,7 @@ async function withRow<T>(db: Kysely<Database>, act: (renew: Renew) => Promise<T
   const timer = setInterval(() => renew().catch(() => {}), leaseMs / 12)
   // Ignore a failed release: the lease expires anyway, and an error from `act` must not be hidden.
   const release = () =>
-    tryAgain(() => sql`delete from migration_lease where owner = ${owner}`.execute(db)).catch(() => {})
+    retryOnLockConflict(() => sql`delete from migration_lease where owner = ${owner}`.execute(db)).catch(() => {})
   const quit = (signal: NodeJS.Signals) =>
     Promise.race([release(), pause(3000)]).then(() => process.exit(128 + constants.signals[signal]))
   const signals = isAlone ? [] : (['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
@@ -72,7 +72,7 @@ async function withRow<T>(db: Kysely<Database>, act: (renew: Renew) => Promise<T
  * Waits until another process renews or releases its lease. A lease that is not renewed within `leaseMs` is deleted,
  * regardless of its stored expiry time.
  */
-async function outwait(db: Kysely<Database>, {leaseMs, wait, isAlone}: Terms): Promise<void> {
+async function waitForOtherLease(db: Kysely<Database>, {leaseMs, wait, isAlone}: LeaseOptions): Promise<void> {
   const query = sql<{until: string}>`select until from migration_lease where name = 'migrate'`
   const read = async () => (await query.execute(db)).rows[0]?.until ?? ''
   const until = await read()
@@ -81,17 +81,17 @@ async function outwait(db: Kysely<Database>, {leaseMs, wait, isAlone}: Terms): P
     await wait()
     if ((await read()) !== until) return
   }
-  await tryAgain(() =>
+  await retryOnLockConflict(() =>
     sql`delete from migration_lease where name = 'migrate' and coalesce(until, '') = ${until}`.execute(db),
   )
 }
 
-async function take(db: Kysely<Database>, owner: string, until: string): Promise<boolean> {
+async function tryAcquireLease(db: Kysely<Database>, owner: string, until: string): Promise<boolean> {
   try {
     await sql`insert into migration_lease (name, owner, until) values ('migrate', ${owner}, ${until})`.execute(db)
     return true
   } catch (error) {
-    if (isDuplicate(error)) return false
+    if (isDuplicateKeyError(error)) return false
     throw error
   }
 }
@@ -104,7 +104,7 @@ export async function isRestoring(db: Reader): Promise<boolean> {
   try {
     return (await sql`select name from migration_lease where name = 'restore'`.execute(db)).rows.length > 0
   } catch (error) {
-    if (isNoTable(error)) return false
+    if (isMissingTableError(error)) return false
     throw error
   }
 }

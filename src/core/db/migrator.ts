@@ -4,11 +4,11 @@ import {readdirSync} from 'node:fs'
 import {basename, extname} from 'node:path'
 import {InsertQueryNode, type Kysely, type KyselyPlugin, sql} from 'kysely'
 import type {Migration} from 'kysely/migration'
-import {atomically} from './atomic-migration.ts'
+import {migrateAtomically} from './atomic-migration.ts'
 import type {Database} from './database.ts'
-import {isNoTable, triggerAdvice, withoutQueryTimeout} from './dialect.ts'
-import {databaseVersion, unsuitable} from './measure.ts'
-import {isRestoring, type Renew, withLease} from './migration-lease.ts'
+import {isMissingTableError, triggerAdvice, withoutQueryTimeout} from './dialect.ts'
+import {databaseVersion, validateDatabaseVersion} from './measure.ts'
+import {isRestoring, type RenewLease, withMigrationLease} from './migration-lease.ts'
 
 const folder = new URL('../../../migrations/', import.meta.url)
 
@@ -30,19 +30,19 @@ export async function migrate(
   wanted?: readonly string[],
   progress: MigrationProgress = {},
 ): Promise<string[]> {
-  await refuseHalfRestored(db)
+  await assertNotRestoring(db)
   if ((await pendingMigrations(db, wanted)).length === 0) return []
-  return withLease(
+  return withMigrationLease(
     db,
     async (renew) => {
-      await refuseHalfRestored(db)
+      await assertNotRestoring(db)
       return runMigrations(db, renew, wanted, progress)
     },
     progress,
   )
 }
 
-async function refuseHalfRestored(db: Kysely<Database>): Promise<void> {
+async function assertNotRestoring(db: Kysely<Database>): Promise<void> {
   if (await isRestoring(db))
     throw new Error(
       'the restore of this database has not finished. If it was broken off, begin it again with the command “restore FILE”',
@@ -52,13 +52,13 @@ async function refuseHalfRestored(db: Kysely<Database>): Promise<void> {
 /** Runs the pending migrations. The caller must hold the migration lease. */
 export async function runMigrations(
   db: Kysely<Database>,
-  renew: Renew,
+  renew: RenewLease,
   wanted?: readonly string[],
   progress: MigrationProgress = {},
 ): Promise<string[]> {
   const pending = await pendingMigrations(db, wanted)
   if (pending.length === 0) return []
-  const why = unsuitable(await databaseVersion(db))
+  const why = validateDatabaseVersion(await databaseVersion(db))
   if (why) throw new Error(why)
   await withoutQueryTimeout(async () => {
     await progress.before?.(pending.length)
@@ -67,14 +67,14 @@ export async function runMigrations(
     for (const [at, name] of pending.entries()) {
       await renew()
       progress.onStep?.(name, at + 1, pending.length)
-      await runMigration(db, name).catch((error) => Promise.reject(explained(error)))
+      await runMigration(db, name).catch((error) => Promise.reject(withTriggerAdvice(error)))
     }
   })
   return pending
 }
 
 /** Thrown for a database or backup from a later version of Mukda, which this version would damage. */
-export class LaterVersion extends Error {}
+export class LaterVersionError extends Error {}
 
 /**
  * Lists the migrations that this database still needs.
@@ -84,32 +84,32 @@ export async function pendingMigrations(
   db: Kysely<Database>,
   wanted: readonly string[] = migrationNames(),
 ): Promise<string[]> {
-  const seen = await seenMigrations(db)
+  const seen = await listAppliedMigrations(db)
   const names = migrationNames()
   const unknown = [...seen, ...wanted].find((name) => !names.includes(name))
   if (unknown)
-    throw new LaterVersion(
+    throw new LaterVersionError(
       `this database belongs to a later version (migration ${unknown}). Install that version; this one would damage the data`,
     )
   return wanted.filter((name) => !seen.includes(name))
 }
 
 /** The file extension of migrations: `.ts` in the source, `.js` in the packaged program. */
-const ending = extname(import.meta.url)
+const migrationExtension = extname(import.meta.url)
 
 /** Lists the names of all migrations in order. A name is the file name without its extension. */
 const migrationNames = (): string[] =>
   readdirSync(folder)
-    .flatMap((file) => (/^\d{4}-/.test(file) && extname(file) === ending ? basename(file, ending) : []))
+    .flatMap((file) => (/^\d{4}-/.test(file) && extname(file) === migrationExtension ? basename(file, migrationExtension) : []))
     .sort()
 
 /** Lists the migrations that have been applied, in order. */
-export async function seenMigrations(db: Kysely<Database>): Promise<string[]> {
+export async function listAppliedMigrations(db: Kysely<Database>): Promise<string[]> {
   try {
     const {rows} = await sql<{name: string}>`select name from kysely_migration order by name`.execute(db)
     return rows.map(({name}) => name)
   } catch (error) {
-    if (isNoTable(error)) return []
+    if (isMissingTableError(error)) return []
     throw error
   }
 }
@@ -119,8 +119,8 @@ export async function seenMigrations(db: Kysely<Database>): Promise<string[]> {
  * applied twice.
  */
 async function runMigration(db: Kysely<Database>, name: string): Promise<void> {
-  const {up}: Migration = await import(new URL(name + ending, folder).href)
-  await atomically(db.withoutPlugins().withPlugin(replaceJobs), async (tx) => {
+  const {up}: Migration = await import(new URL(name + migrationExtension, folder).href)
+  await migrateAtomically(db.withoutPlugins().withPlugin(replaceJobs), async (tx) => {
     await up(tx)
     await sql`insert into kysely_migration (name, timestamp) values (${name}, ${new Date().toISOString()})`.execute(tx)
   })
@@ -136,7 +136,7 @@ const replaceJobs: KyselyPlugin = {
   transformResult: async ({result}) => result,
 }
 
-const explained = (error: unknown): unknown => {
+const withTriggerAdvice = (error: unknown): unknown => {
   const advice = triggerAdvice(error)
   return advice ? new Error(advice, {cause: error}) : error
 }

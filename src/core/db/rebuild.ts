@@ -3,21 +3,21 @@
 import type {Kysely} from 'kysely'
 import {yieldToEventLoop} from './batches.ts'
 import type {Database} from './database.ts'
-import {dropTable, insertCopied} from './fill.ts'
-import {isRestoring, markRestoring, unmarkRestoring, withLease} from './migration-lease.ts'
+import {dropTable, insertCopiedRows} from './fill.ts'
+import {isRestoring, markRestoring, unmarkRestoring, withMigrationLease} from './migration-lease.ts'
 import {type MigrationProgress, runMigrations} from './migrator.ts'
-import {tablesOf} from './schema.ts'
-import type {Row} from './snapshot.ts'
-import {expectedLines} from './table-columns.ts'
-import {tryAgain} from './try-again.ts'
+import {readSchemaLines} from './schema.ts'
+import type {RawRow} from './snapshot.ts'
+import {expectedSchemaLines} from './table-columns.ts'
+import {retryOnLockConflict} from './try-again.ts'
 
-export class NotEmpty extends Error {}
+export class DatabaseNotEmptyError extends Error {}
 
 /**
  * The data to restore. `migrations` create the schema that the rows were saved from, and later migrations run after the
  * rows are inserted.
  */
-type Content = {migrations: readonly string[]; pieces: AsyncIterable<{table: string; rows: Row[]}>}
+type RestoreContent = {migrations: readonly string[]; pieces: AsyncIterable<{table: string; rows: RawRow[]}>}
 
 export type RebuildOptions = MigrationProgress & {
   /** If false, the migrations that are newer than the content are not run. */
@@ -32,31 +32,31 @@ export type RebuildOptions = MigrationProgress & {
  * @param content null for a new installation
  * @throws DatabaseNotEmptyError
  */
-export async function rebuild(
+export async function rebuildDatabase(
   db: Kysely<Database>,
-  content: Content | null,
+  content: RestoreContent | null,
   isUnused: () => Promise<boolean>,
   {upgrades = true, onCreateStep = () => {}, ...progress}: RebuildOptions = {},
 ): Promise<void> {
-  if (!(await isRestoring(db)) && !(await isUnused())) throw new NotEmpty()
-  await withLease(
+  if (!(await isRestoring(db)) && !(await isUnused())) throw new DatabaseNotEmptyError()
+  await withMigrationLease(
     db,
     async (renewLease) => {
       // The embedded database is synchronous, so requests for the progress are answered only between the steps.
       const renew = () => renewLease().then(() => yieldToEventLoop())
-      if (!(await isRestoring(db))) await claim(db, isUnused)
-      const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '')
+      if (!(await isRestoring(db))) await claimForRestore(db, isUnused)
+      const tables = (await readSchemaLines(db)).map((line) => line.split(' ')[0] ?? '')
       for (const table of [...tables, 'kysely_migration']) {
         await renew()
         await dropTable(db, table)
       }
       if (content) {
         await runMigrations(db, renew, content.migrations, {onStep: onCreateStep})
-        const present = await tablesOf(db)
+        const present = await readSchemaLines(db)
         for await (const {table, rows} of content.pieces) {
           await renew()
           dropLaterColumns(present, table, rows)
-          await tryAgain(() => insertCopied(db, table, rows))
+          await retryOnLockConflict(() => insertCopiedRows(db, table, rows))
         }
       }
       if (upgrades) await runMigrations(db, renew, undefined, progress)
@@ -71,7 +71,7 @@ export async function rebuild(
  * Removes from `rows` the columns that the restored schema does not have yet. A backup taken during a migration can
  * contain them, and the migration will add and fill them again.
  */
-function dropLaterColumns(present: readonly string[], table: string, rows: Row[]): void {
+function dropLaterColumns(present: readonly string[], table: string, rows: RawRow[]): void {
   const columnsIn = (lines: readonly string[]) =>
     new Set(
       lines
@@ -79,7 +79,7 @@ function dropLaterColumns(present: readonly string[], table: string, rows: Row[]
         ?.split(' ')
         .slice(1),
     )
-  for (const column of columnsIn(expectedLines()).difference(columnsIn(present)))
+  for (const column of columnsIn(expectedSchemaLines()).difference(columnsIn(present)))
     for (const row of rows) delete row[column]
 }
 
@@ -87,11 +87,11 @@ function dropLaterColumns(present: readonly string[], table: string, rows: Row[]
  * Marks an unused database as being restored. `isUnused` is checked before marking, because the mark permits wiping,
  * and again afterwards, because only the mark keeps other writers out.
  */
-async function claim(db: Kysely<Database>, isUnused: () => Promise<boolean>): Promise<void> {
-  if (!(await isUnused())) throw new NotEmpty()
+async function claimForRestore(db: Kysely<Database>, isUnused: () => Promise<boolean>): Promise<void> {
+  if (!(await isUnused())) throw new DatabaseNotEmptyError()
   await markRestoring(db)
   try {
-    if (!(await isUnused())) throw new NotEmpty()
+    if (!(await isUnused())) throw new DatabaseNotEmptyError()
   } catch (error) {
     await unmarkRestoring(db)
     throw error

@@ -2,12 +2,12 @@
 import {type Kysely, type SelectQueryBuilder, type StringReference, sql} from 'kysely'
 import type {Database, Reader, Writer} from './database.ts'
 
-export type Table = keyof Database & string
+export type TableName = keyof Database & string
 
 /** Casts the database to a loosely typed one, for queries whose table is known only at run time. */
 export const anyTable = (db: Reader) => db as unknown as Kysely<{any: Record<string, unknown>}>
 
-export const rowById = <T extends Table>(db: Reader, table: T, id: string) =>
+export const rowById = <T extends TableName>(db: Reader, table: T, id: string) =>
   anyTable(db)
     .selectFrom(table as 'any')
     .selectAll()
@@ -15,7 +15,7 @@ export const rowById = <T extends Table>(db: Reader, table: T, id: string) =>
     .executeTakeFirst() as Promise<Database[T] | undefined>
 
 /** Updates a locked row and increments its version, if it has one. The caller must record the audit event. */
-export const updateRow = <T extends Table>(db: Writer, table: T, row: {id: string}, changes: Partial<Database[T]>) =>
+export const updateRow = <T extends TableName>(db: Writer, table: T, row: {id: string}, changes: Partial<Database[T]>) =>
   anyTable(db)
     .updateTable(table as 'any')
     .set({...changes, ...('version' in row ? {version: Number(row.version) + 1} : {})})
@@ -23,13 +23,13 @@ export const updateRow = <T extends Table>(db: Writer, table: T, row: {id: strin
     .execute()
 
 /** Selects a batch of records: either by ID, or the next `limit` records after the ID `after`. */
-export type Batch = {ids: string[]} | {after: string | null; limit: number}
+export type RecordBatch = {ids: string[]} | {after: string | null; limit: number}
 
 /** The rows of `query` that are in the batch, in order of the column `id`. */
 export function readBatch<Tables, From extends keyof Tables, Row>(
   query: SelectQueryBuilder<Tables, From, Row>,
   id: NoInfer<StringReference<Tables, From>>,
-  batch: Batch,
+  batch: RecordBatch,
 ) {
   const column = sql.ref<string>(id)
   const ordered = query.orderBy(column)

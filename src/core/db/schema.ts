@@ -3,12 +3,12 @@
 
 import {sql} from 'kysely'
 import type {Reader} from './database.ts'
-import {isServer} from './dialect.ts'
-import {expectedLines} from './table-columns.ts'
+import {isDatabaseServer} from './dialect.ts'
+import {expectedSchemaLines} from './table-columns.ts'
 
 /** One line for each table: its name and its columns. Tables and columns are sorted alphabetically. */
-export async function tablesOf(db: Reader): Promise<string[]> {
-  const query = isServer(db)
+export async function readSchemaLines(db: Reader): Promise<string[]> {
+  const query = isDatabaseServer(db)
     ? sql<{t: string; c: string}>`select table_name as t, column_name as c from information_schema.columns
         where table_schema = database()`
     : sql<{t: string; c: string}>`select those.name as t, columns.name as c
@@ -23,8 +23,8 @@ export async function tablesOf(db: Reader): Promise<string[]> {
  * Checks that the database has every table and column that the migrations create.
  * @throws Error that lists what is missing, with advice
  */
-export async function confirmTables(db: Reader): Promise<void> {
-  const missing = missingIn(await tablesOf(db), expectedLines())
+export async function assertSchemaComplete(db: Reader): Promise<void> {
+  const missing = listMissingSchemaParts(await readSchemaLines(db), expectedSchemaLines())
   if (missing.length === 0) return
   const some = missing.slice(0, 5).join(', ') + (missing.length > 5 ? ` and ${missing.length - 5} more` : '')
   throw new Error(
@@ -37,7 +37,7 @@ export async function confirmTables(db: Reader): Promise<void> {
  * Lists the expected tables and columns that are missing. Extra columns, added by a later version or an administrator,
  * are harmless and ignored.
  */
-function missingIn(there: readonly string[], wanted: readonly string[]): string[] {
+function listMissingSchemaParts(there: readonly string[], wanted: readonly string[]): string[] {
   const known = new Map(there.map((line) => line.split(' ')).map(([name = '', ...columns]) => [name, new Set(columns)]))
   return wanted.flatMap((line) => {
     const [name = '', ...columns] = line.split(' ')

@@ -3,17 +3,17 @@ import {DatabaseSync} from 'node:sqlite'
 import {type Kysely, sql} from 'kysely'
 import {yieldToEventLoop} from './batches.ts'
 import type {Database} from './database.ts'
-import {isServer} from './dialect.ts'
+import {isDatabaseServer} from './dialect.ts'
 
-export type Row = Record<string, unknown>
+export type RawRow = Record<string, unknown>
 
 /** Calls `act` with a function that streams the rows of a table. All tables are read from one consistent snapshot. */
 export const inSnapshot = <T>(
   db: Kysely<Database>,
-  act: (rowsOf: (table: string) => AsyncIterable<Row>) => Promise<T>,
-): Promise<T> => (isServer(db) ? onServer(db, act) : embedded(db, act))
+  act: (rowsOf: (table: string) => AsyncIterable<RawRow>) => Promise<T>,
+): Promise<T> => (isDatabaseServer(db) ? inServerSnapshot(db, act) : inEmbeddedSnapshot(db, act))
 
-async function onServer<T>(db: Kysely<Database>, act: (rowsOf: (table: string) => AsyncIterable<Row>) => Promise<T>) {
+async function inServerSnapshot<T>(db: Kysely<Database>, act: (rowsOf: (table: string) => AsyncIterable<RawRow>) => Promise<T>) {
   return db
     .withoutPlugins()
     .connection()
@@ -26,7 +26,7 @@ async function onServer<T>(db: Kysely<Database>, act: (rowsOf: (table: string) =
             connection
               .selectFrom(table as 'event')
               .selectAll()
-              .stream() as AsyncIterable<Row>,
+              .stream() as AsyncIterable<RawRow>,
         )
       } finally {
         await sql`commit`.execute(connection)
@@ -35,22 +35,22 @@ async function onServer<T>(db: Kysely<Database>, act: (rowsOf: (table: string) =
     })
 }
 
-export async function fileOf(db: Kysely<Database>): Promise<string> {
+export async function findSqliteFile(db: Kysely<Database>): Promise<string> {
   const {rows} = await sql<{file: string}>`select file from pragma_database_list where name = 'main'`.execute(db)
   return rows[0]?.file ?? ''
 }
 
-const turnRows = 200
+const yieldAfterRows = 200
 
-async function embedded<T>(db: Kysely<Database>, act: (rowsOf: (table: string) => AsyncIterable<Row>) => Promise<T>) {
-  const reader = new DatabaseSync(await fileOf(db), {readOnly: true})
+async function inEmbeddedSnapshot<T>(db: Kysely<Database>, act: (rowsOf: (table: string) => AsyncIterable<RawRow>) => Promise<T>) {
+  const reader = new DatabaseSync(await findSqliteFile(db), {readOnly: true})
   try {
     reader.exec('begin')
     return await act(async function* (table) {
       let count = 0
       for (const row of reader.prepare(`select * from ${table}`).iterate()) {
-        yield row as Row
-        if (++count % turnRows === 0) await yieldToEventLoop()
+        yield row as RawRow
+        if (++count % yieldAfterRows === 0) await yieldToEventLoop()
       }
     })
   } finally {

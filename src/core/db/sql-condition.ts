@@ -1,5 +1,5 @@
 import {type Expression, type Kysely, RawNode, type SqlBool, sql, ValueNode} from 'kysely'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 import type {Database, Reader} from './database.ts'
 
 /**
@@ -24,7 +24,7 @@ export class SqlCondition implements Expression<SqlBool> {
   }
 }
 
-export const joined = (operator: 'and' | 'or' | 'and not', all: readonly SqlCondition[]): SqlCondition =>
+export const joinSqlConditions = (operator: 'and' | 'or' | 'and not', all: readonly SqlCondition[]): SqlCondition =>
   new SqlCondition(
     `(${all.map(({text}) => text).join(` ${operator} `)})`,
     ([] as unknown[]).concat(...all.map(({values}) => values)),
@@ -33,13 +33,13 @@ export const joined = (operator: 'and' | 'or' | 'and not', all: readonly SqlCond
 /**
  * Interns the SQL of conditions to save memory. Users with similar roles produce identical SQL with different values.
  */
-const sharedText = cacheFor<object, string>(2000)
+const sharedText = createObjectCache<object, string>(2000)
 
 /**
  * Compiles a large condition or subquery to SQL once, so that the queries that use it need not each traverse its syntax
  * tree.
  */
-export function compiledCondition(db: Reader, condition: Expression<unknown>): SqlCondition {
+export function compileSqlCondition(db: Reader, condition: Expression<unknown>): SqlCondition {
   const compiled = sql`${condition}`.compile(db as Kysely<Database>)
   return new SqlCondition(
     sharedText(SqlCondition, compiled.sql, () => compiled.sql),

@@ -1,6 +1,6 @@
 // Which tables a statement reads or writes.
 import {once} from '#lib'
-import {expectedLines} from './table-columns.ts'
+import {expectedSchemaLines} from './table-columns.ts'
 
 /**
  * Tables that are never cached, because they change constantly or have large rows. Writes to them are not announced to
@@ -33,24 +33,24 @@ export const uncachedTables = new Set([
 export const changesTable = 'table_change'
 
 const tables = once(
-  () => new Set([...expectedLines().map((line) => line.split(' ', 1)[0]), ...uncachedTables, changesTable]),
+  () => new Set([...expectedSchemaLines().map((line) => line.split(' ', 1)[0]), ...uncachedTables, changesTable]),
 )
 
 /**
  * Lists the table names that occur in an SQL text, skipping words next to a dot (aliases and qualified columns). A
  * column named like a table only causes an unnecessary cache invalidation.
  */
-export const tablesRead = (sql: string): string[] =>
+export const listReadTables = (sql: string): string[] =>
   (sql.match(/(?<![\w.]|\.["`])\w+\b(?!["`]?\.)/g) ?? []).filter((word) => tables().has(word))
 
-const writing =
+const writeStatementPattern =
   /^\s*(?:(?:insert|replace)\b[\w\s]*?\binto|update|delete\s+from|drop table(?: if exists)?)\s+["`]?(\w+)/i
 
 /**
  * Returns the cached table that a statement wrote to. Null if the statement changed no rows or the table is not cached.
  */
-export function tableWritten(sql: string, rows?: bigint): string | null {
+export function findWrittenTable(sql: string, rows?: bigint): string | null {
   if (rows === 0n && !sql.startsWith('drop')) return null
-  const table = writing.exec(sql)?.[1]
+  const table = writeStatementPattern.exec(sql)?.[1]
   return table && tables().has(table) && !uncachedTables.has(table) ? table : null
 }

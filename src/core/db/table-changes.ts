@@ -2,7 +2,7 @@
 // on a cluster.
 import {CompiledQuery, type DatabaseConnection, sql} from 'kysely'
 import {newId, readJson} from '#lib'
-import {markReusable} from './cached-texts.ts'
+import {markStatementReusable} from './cached-texts.ts'
 import type {Writer} from './database.ts'
 import {changesTable} from './statement-tables.ts'
 
@@ -23,13 +23,13 @@ type Access = {
   isUnavailable(error: unknown): boolean
 }
 
-export type TableChanges = ReturnType<typeof tableChanges>
+export type TableChanges = ReturnType<typeof trackTableChanges>
 
 /**
  * Creates the tracker that announces this process's writes and detects those of all processes. Timestamps are values of
  * `performance.now()`.
  */
-export function tableChanges({read, overwriting, isUnavailable}: Access) {
+export function trackTableChanges({read, overwriting, isUnavailable}: Access) {
   /**
    * This process's `table_change` rows that no commit is using. Concurrent commits each take their own row, so they
    * neither wait nor conflict.
@@ -75,7 +75,7 @@ export function tableChanges({read, overwriting, isUnavailable}: Access) {
       row.serial += 1
       for (const table of tables) row.byTable[table] = row.serial
       const text = `insert into table_change (id, serial, by_table) values (?, ?, ?)${overwriting(['serial', 'by_table'])}`
-      markReusable(text)
+      markStatementReusable(text)
       try {
         const query = CompiledQuery.raw(text, [row.id, row.serial, JSON.stringify(row.byTable)])
         await connection.executeQuery(query).catch(unlessUnavailable)

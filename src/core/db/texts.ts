@@ -3,7 +3,7 @@
 
 import {cachedStatement} from './cache.ts'
 import type {Reader} from './database.ts'
-import {isServer} from './dialect.ts'
+import {isDatabaseServer} from './dialect.ts'
 import {rawQuery} from './raw-query.ts'
 
 /**
@@ -14,9 +14,9 @@ const separator = '\u001f'
 
 type Columns<R> = {readonly [name in keyof R & string]: string}
 
-export type TextsQuery<R> = {plain: string; piece: {text: string; width: number; rowOf: RowOf<R>} | null}
+export type ConcatenatedQuery<R> = {plain: string; piece: {text: string; width: number; rowOf: RowMapper<R>} | null}
 
-type RowOf<R> = (texts: string[], at: number) => R
+type RowMapper<R> = (texts: string[], at: number) => R
 
 /**
  * Built queries, keyed by their shape (the list and the filters in use). Filter combinations can produce many shapes.
@@ -28,8 +28,8 @@ const maxCached = 500
  * Returns the cached query for the key `shape`, building it with `make` on first use. Begin the key with the list's
  * name, so that different lists do not collide.
  */
-export function cachedTextsQuery<R>(shape: string, make: () => TextsQuery<R>): TextsQuery<R> {
-  const known = cache.get(shape) as TextsQuery<R> | undefined
+export function cachedConcatenatedQuery<R>(shape: string, make: () => ConcatenatedQuery<R>): ConcatenatedQuery<R> {
+  const known = cache.get(shape) as ConcatenatedQuery<R> | undefined
   if (known) return known
   const made = make()
   if (cache.size >= maxCached) cache.clear()
@@ -38,7 +38,7 @@ export function cachedTextsQuery<R>(shape: string, make: () => TextsQuery<R>): T
 }
 
 /** The columns that a list shows. */
-export type Shown<R> = {
+export type ConcatenatedColumns<R> = {
   columns: Columns<R>
   /** The columns that the statement sorts by. They must also be selected in the inner query that applies the limit. */
   order: readonly (keyof R & string)[]
@@ -50,37 +50,37 @@ export type Shown<R> = {
  * Builds a list query that, on SQLite, returns all rows concatenated into one value for speed. Empty strings are then
  * read as null. `statement` builds the full SQL from a select list.
  */
-export function textsQuery<R>(
+export function buildConcatenatedQuery<R>(
   db: Pick<Reader, 'getExecutor'>,
-  {columns, order, numbers = []}: Shown<R>,
+  {columns, order, numbers = []}: ConcatenatedColumns<R>,
   statement: (selected: string) => string,
-): TextsQuery<R> {
+): ConcatenatedQuery<R> {
   const names = Object.keys(columns) as (keyof R & string)[]
   const named = (some: readonly (keyof R & string)[]) => some.map((name) => `${columns[name]} as ${name}`).join(', ')
   const plain = statement(named(names))
-  if (isServer(db)) return {plain, piece: null}
+  if (isDatabaseServer(db)) return {plain, piece: null}
   const line = `concat_ws('${separator}', ${names.map((name) => `coalesce(${columns[name]}, '')`).join(', ')}) as line`
   const lines = statement(`${line}, ${named(order)}`)
   const text = `select cast(group_concat(line, '${separator}') as blob) as texts, count(*) as amount from (${lines})`
   return {plain, piece: {text, width: names.length, rowOf: rowMaker<R>(names, numbers)}}
 }
 
-function rowMaker<R>(names: readonly string[], numbers: readonly string[]): RowOf<R> {
+function rowMaker<R>(names: readonly string[], numbers: readonly string[]): RowMapper<R> {
   const fields = names.map((name, at) => {
     const text = `texts[at + ${at}]`
     return `${JSON.stringify(name)}: ${numbers.includes(name) ? `${text} === '' ? null : +${text}` : `${text} || null`}`
   })
-  return new Function('texts', 'at', `return {${fields.join(', ')}}`) as RowOf<R>
+  return new Function('texts', 'at', `return {${fields.join(', ')}}`) as RowMapper<R>
 }
 
-type Piece = {texts: Uint8Array | null; amount: number}
+type ConcatenatedResult = {texts: Uint8Array | null; amount: number}
 
 /** Runs a `ConcatenatedQuery` through the cache and returns its rows in order. */
-export const askTexts = cachedStatement(readTexts)
+export const runConcatenatedQuery = cachedStatement(readConcatenatedRows)
 
-async function readTexts<R>(db: Reader, {plain, piece}: TextsQuery<R>, values: readonly unknown[]): Promise<R[]> {
+async function readConcatenatedRows<R>(db: Reader, {plain, piece}: ConcatenatedQuery<R>, values: readonly unknown[]): Promise<R[]> {
   if (!piece) return rawQuery<R>(db, plain, values)
-  const [found] = await rawQuery<Piece>(db, piece.text, values)
+  const [found] = await rawQuery<ConcatenatedResult>(db, piece.text, values)
   if (!found?.texts) return []
   const {buffer, byteOffset, byteLength} = found.texts
   const texts = Buffer.from(buffer, byteOffset, byteLength).toString('utf8').split(separator)

@@ -4,13 +4,13 @@ import {setImmediate} from 'node:timers/promises'
  * Batches simultaneous lookups into one call of `load`, which gets each key once. `load` starts after the last lookup
  * of the batch has arrived, so no caller gets data older than its call.
  */
-export function together<K, V>(ask: (keys: K[]) => Promise<Map<K, V>>): (key: K) => Promise<V | null> {
+export function batchLookups<K, V>(load: (keys: K[]) => Promise<Map<K, V>>): (key: K) => Promise<V | null> {
   let gathering: {keys: Set<K>; answers: Promise<Map<K, V>>} | null = null
   function gather() {
     const keys = new Set<K>()
     const answers = setImmediate().then(() => {
       gathering = null
-      return ask([...keys])
+      return load([...keys])
     })
     gathering = {keys, answers}
     return gathering

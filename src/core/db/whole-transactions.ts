@@ -1,8 +1,8 @@
 // Keeps transactions atomic. After some errors, such as a deadlock or a full disk, the database rolls the transaction
 // back by itself and would then commit each further statement separately.
 import type {DatabaseConnection, Dialect, Driver} from 'kysely'
-import {noteRead} from './cache.ts'
-import {tableWritten} from './statement-tables.ts'
+import {trackTableReads} from './cache.ts'
+import {findWrittenTable} from './statement-tables.ts'
 import type {TableChanges} from './table-changes.ts'
 
 type TrackedConnection = DatabaseConnection & {
@@ -17,7 +17,7 @@ type TrackedConnection = DatabaseConnection & {
  * error. The wrapper also reports reads and writes to the cache.
  * @param isMinor identifies errors that leave the transaction intact, so that it may continue
  */
-export const wholeTransactions = (
+export const withAtomicTransactions = (
   dialect: Dialect,
   isMinor: (error: unknown) => boolean,
   changes: TableChanges,
@@ -25,10 +25,10 @@ export const wholeTransactions = (
   createAdapter: () => dialect.createAdapter(),
   createQueryCompiler: () => dialect.createQueryCompiler(),
   createIntrospector: (db) => dialect.createIntrospector(db),
-  createDriver: () => guarded(dialect.createDriver(), isMinor, changes),
+  createDriver: () => guardDriver(dialect.createDriver(), isMinor, changes),
 })
 
-function guarded(driver: Driver, isMinor: (error: unknown) => boolean, changes: TableChanges): Driver {
+function guardDriver(driver: Driver, isMinor: (error: unknown) => boolean, changes: TableChanges): Driver {
   const cache = new WeakMap<DatabaseConnection, TrackedConnection>()
   const hold = (inner: DatabaseConnection): TrackedConnection => {
     const tracked: TrackedConnection = {
@@ -41,8 +41,8 @@ function guarded(driver: Driver, isMinor: (error: unknown) => boolean, changes: 
         try {
           const result = await inner.executeQuery<R>(...args)
           const [{sql}] = args
-          noteRead(sql, result.rows)
-          const table = tableWritten(sql, result.numAffectedRows)
+          trackTableReads(sql, result.rows)
+          const table = findWrittenTable(sql, result.numAffectedRows)
           if (table && tracked.isOpen) tracked.written.add(table)
           // Ignore a failed announcement: the write is already committed, so its caller must not retry it.
           else if (table) await changes.announce(inner, [table]).catch(() => {})

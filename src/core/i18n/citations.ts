@@ -48,7 +48,7 @@ function translate(text: string, pairs: readonly [string, string][], after = '')
  * Returns a citation (instruments, a clause, or both) for a reader of `lang`. An English title is marked as unofficial.
  * A citation that cannot be translated completely, such as one that an office typed, is returned unchanged.
  */
-export function citationIn(lang: Lang, citation: string): string {
+export function translateCitation(lang: Lang, citation: string): string {
   if (lang === 'th' || !thai.test(citation)) return citation
   const withTitles = translate(citation, titles(), ',')
   const english = translate(withTitles, clauseWords)

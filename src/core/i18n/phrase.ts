@@ -1,26 +1,26 @@
 // Parses a message with values once: `{{name}}`, `{{count, number}}`, and the text between them.
 // i18next parses it at every call, which makes the list of officials at least 15 % slower.
-export type Formats = Record<string, (value: unknown) => string>
-export type Phrase = (values: Record<string, string | number>) => string
+export type MessageFormatters = Record<string, (value: unknown) => string>
+export type CompiledMessage = (values: Record<string, string | number>) => string
 
-const place = /\{\{\s*([\w.]+)\s*(?:,\s*(\w+)\s*)?\}\}/
+const placeholderPattern = /\{\{\s*([\w.]+)\s*(?:,\s*(\w+)\s*)?\}\}/
 
 /**
  * Compiles a message into a function that fills in its values. Returns null if the message needs more than simple
  * placeholders, such as a reference to another message.
  */
-export function phraseOf(text: string, formats: Formats, missing: (name: string) => string): Phrase | null {
-  const pieces = text.split(new RegExp(place, 'g'))
-  const words = pieces.filter((_, at) => at % 3 === 0)
-  if (words.some((word) => word.includes('{{') || word.includes('$t('))) return null
-  const named = words.slice(1).map((_, at) => ({name: pieces[at * 3 + 1] ?? '', format: pieces[at * 3 + 2]}))
+export function compileMessage(text: string, formats: MessageFormatters, missing: (name: string) => string): CompiledMessage | null {
+  const pieces = text.split(new RegExp(placeholderPattern, 'g'))
+  const literals = pieces.filter((_, at) => at % 3 === 0)
+  if (literals.some((word) => word.includes('{{') || word.includes('$t('))) return null
+  const named = literals.slice(1).map((_, at) => ({name: pieces[at * 3 + 1] ?? '', format: pieces[at * 3 + 2]}))
   if (named.some(({format}) => format !== undefined && !Object.hasOwn(formats, format))) return null
   return (values) => {
-    let text = words[0] ?? ''
+    let text = literals[0] ?? ''
     for (const [at, {name, format}] of named.entries()) {
       const value = values[name]
       const shown = value === undefined ? missing(name) : format ? formats[format]?.(value) : String(value)
-      text += shown + (words[at + 1] ?? '')
+      text += shown + (literals[at + 1] ?? '')
     }
     return text
   }

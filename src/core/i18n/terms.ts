@@ -5,7 +5,7 @@ import {once} from '#lib'
 import {messageFolders} from './translator.ts'
 
 /** Reads the `[thai, english]` pairs from every `messages/terms.json`. The groups in those files have no effect. */
-export const readTerms = (): [string, string][] =>
+export const readTermTranslations = (): [string, string][] =>
   messageFolders()
     .map((folder) => join(folder, 'terms.json'))
     .filter((file) => existsSync(file))
@@ -13,7 +13,7 @@ export const readTerms = (): [string, string][] =>
     .flatMap((group) => Object.entries(group))
 
 const glossary = once(() => {
-  const english = new Map(readTerms())
+  const english = new Map(readTermTranslations())
   const longestFirst = [...english.keys()].sort((one, other) => other.length - one.length)
   const any = longestFirst.map((thai) => thai.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|')
   // The second capture group matches when another term follows, as a level follows a position title.

@@ -4,7 +4,7 @@ import {basename, join} from 'node:path'
 import {createInstance} from 'i18next'
 import {once} from '#lib'
 import {formatBaht, formatDay, formatInstant, formatMonth, formatNumber, type Lang} from '#thai'
-import {type Formats, type Phrase, phraseOf} from './phrase.ts'
+import {type MessageFormatters, type CompiledMessage, compileMessage} from './phrase.ts'
 
 export type {Lang}
 export const langs: readonly Lang[] = ['th', 'en']
@@ -44,7 +44,7 @@ function readArea(file: string): unknown {
 }
 
 /** Returns a language's messages, grouped by area (one file each). A file is read when its first message is needed. */
-export function readAreas(lang: Lang): Record<string, unknown> {
+export function readMessageAreas(lang: Lang): Record<string, unknown> {
   const areas = {}
   for (const file of messageFiles(lang).sort((one, other) => (basename(one) < basename(other) ? -1 : 1))) {
     const read = once(() => readArea(file))
@@ -55,7 +55,7 @@ export function readAreas(lang: Lang): Record<string, unknown> {
 }
 
 /** A missing message throws in tests. In production its key is shown and logged. */
-function missing(what: string): string {
+function reportMissingMessage(what: string): string {
   if (strict) throw new Error(`No message: ${what}`)
   process.emitWarning(`No message: ${what}`)
   return what
@@ -65,7 +65,7 @@ function missing(what: string): string {
  * Formats that messages may use: `{{dueOn, day}}`, `{{amount, baht}}` (satang), `{{count, number}}`, `{{count, days}}`.
  * `row{{count, plural}}` adds the English plural ending unless the count is 1.
  */
-const formats = (lang: Lang): Formats => ({
+const formats = (lang: Lang): MessageFormatters => ({
   day: (value) => formatDay(String(value), lang, 'short'),
   longDay: (value) => formatDay(String(value), lang, 'long'),
   month: (value) => formatMonth(String(value), lang),
@@ -82,22 +82,22 @@ function load(lang: Lang): Translate {
     fallbackLng: false,
     initAsync: false,
     nsSeparator: false,
-    resources: {[lang]: {translation: readAreas(lang)}},
+    resources: {[lang]: {translation: readMessageAreas(lang)}},
     returnObjects: false,
-    parseMissingKeyHandler: (key) => missing(`${lang} ${key}`),
-    missingInterpolationHandler: (_text, match) => missing(`${lang} value ${String(match[1])}`),
+    parseMissingKeyHandler: (key) => reportMissingMessage(`${lang} ${key}`),
+    missingInterpolationHandler: (_text, match) => reportMissingMessage(`${lang} value ${String(match[1])}`),
     interpolation: {escapeValue: false},
   })
   void i18n.init()
   const known = formats(lang)
   for (const [name, format] of Object.entries(known)) i18n.services.formatter?.add(name, format)
   const plain = new Map<string, string>()
-  const phrases = new Map<string, Phrase | null>()
-  const phraseFor = (key: string): Phrase | null => {
+  const phrases = new Map<string, CompiledMessage | null>()
+  const phraseFor = (key: string): CompiledMessage | null => {
     const text: unknown = i18n.getResource(lang, 'translation', key)
     const plural = i18n.exists(`${key}_other`)
-    const unnamed = (name: string) => missing(`${lang} value ${name}`)
-    return typeof text === 'string' && !plural ? phraseOf(text, known, unnamed) : null
+    const unnamed = (name: string) => reportMissingMessage(`${lang} value ${name}`)
+    return typeof text === 'string' && !plural ? compileMessage(text, known, unnamed) : null
   }
   return (key, values) => {
     if (values) {

@@ -1,10 +1,10 @@
 // An actor's permissions as CASL rules. Modules define the rules with `allow` and `forbid`, and other code checks them
 // with `can`.
 import {AbilityBuilder, createMongoAbility, type ForcedSubject, subject as tagged} from '@casl/ability'
-import {AbilityOnDemand, type Untyped} from './ability-on-demand.ts'
+import {AbilityOnDemand, type UntypedAbility} from './ability-on-demand.ts'
 import type {Actor, Role} from './actor.ts'
 import type {ConditionSource} from './conditions.ts'
-import {type Mandate, placeOf} from './mandate.ts'
+import {type Mandate, mandateAgencyKey} from './mandate.ts'
 
 /** Each module adds its subjects, with the actions that exist on them: `Official: 'read' | 'correct'`. */
 // biome-ignore lint/suspicious/noEmptyInterface: modules add to it
@@ -17,15 +17,15 @@ export type Action<S extends Subject = Subject> = Permissions[S]
  * `'committee.barred-items': string[]`. See `LoadActorLinks`. @public
  */
 // biome-ignore lint/suspicious/noEmptyInterface: modules add to it
-export interface TieLists {}
-export type TieName = keyof TieLists
-export type Ties = Readonly<Partial<TieLists>>
+export interface ActorLinkLists {}
+export type ActorLinkName = keyof ActorLinkLists
+export type ActorLinks = Readonly<Partial<ActorLinkLists>>
 
-type Rules = ReturnType<Untyped['rulesFor']>
+type Rules = ReturnType<UntypedAbility['rulesFor']>
 
 /** The part of CASL's ability that is used, with each action checked against its subject. */
 export type Ability = {
-  readonly rules: Untyped['rules']
+  readonly rules: UntypedAbility['rules']
   can(action: 'manage', subject: 'all'): boolean
   can<S extends Subject>(action: Action<S>, subject: S | ForcedSubject<S>, field?: string): boolean
   rulesFor<S extends Subject>(action: Action<S>, subject: S, field?: string): Rules
@@ -52,7 +52,7 @@ export type Abilities = {
   /** The provinces in which the actor holds one of these roles, at whatever unit. */
   provinces(...roles: Role[]): string[]
   /** Returns the IDs in one named list of records linked to the actor. See `LoadActorLinks`. */
-  tied(to: TieName): string[]
+  tied(to: ActorLinkName): string[]
   /** Lists the actor's mandates to decide on another's behalf, each with the units and provinces it covers. */
   mandates(): {mandate: Mandate; units: string[]; provinces: string[]}[]
 }
@@ -63,19 +63,19 @@ export type DefineAbilities = (define: Abilities) => void
  * The IDs of the units that each scope covers. The key is a role assignment's ID, or `mandateAgencyKey` for an agency
  * of a mandate.
  */
-export type Reach = Map<string, string[]>
+export type UnitsByScope = Map<string, string[]>
 
 /** The key under which `UnitsByScope` holds the province of a role assignment. */
-export const provinceOfGrant = (grantId: string): string => `province of ${grantId}`
+export const grantProvinceKey = (grantId: string): string => `province of ${grantId}`
 
-export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach: Reach, ties: Ties = {}): Ability {
-  const {can, cannot, rules} = new AbilityBuilder<Untyped>(createMongoAbility)
+export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach: UnitsByScope, ties: ActorLinks = {}): Ability {
+  const {can, cannot, rules} = new AbilityBuilder<UntypedAbility>(createMongoAbility)
   const granted = (wanted: Role[]) => actor.grants.filter((grant) => wanted.includes(grant.role))
   const unitLists = new Map<string, string[]>()
   const define: Abilities = {
     actor,
     allow: (action, subject, ...more) => {
-      if (!reachesNothing(more.at(-1))) (can as Define)(action, subject, ...more)
+      if (!matchesNoRows(more.at(-1))) (can as Define)(action, subject, ...more)
     },
     forbid: cannot as Define,
     has: (...wanted) => granted(wanted).length > 0,
@@ -88,14 +88,14 @@ export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach
         () => [...new Set(granted(wanted).flatMap((grant) => reach.get(grant.id) ?? []))],
       ),
     provinces: (...wanted) => [
-      ...new Set(granted(wanted).flatMap((grant) => reach.get(provinceOfGrant(grant.id)) ?? [])),
+      ...new Set(granted(wanted).flatMap((grant) => reach.get(grantProvinceKey(grant.id)) ?? [])),
     ],
     tied: (to) => ties[to] ?? [],
     mandates: () =>
       actor.mandates.map((mandate) => ({
         mandate,
-        units: mandate.agencyIds.flatMap((unitId) => reach.get(placeOf(mandate, unitId)) ?? []),
-        provinces: mandate.agencyIds.flatMap((unitId) => reach.get(provinceOfGrant(placeOf(mandate, unitId))) ?? []),
+        units: mandate.agencyIds.flatMap((unitId) => reach.get(mandateAgencyKey(mandate, unitId)) ?? []),
+        provinces: mandate.agencyIds.flatMap((unitId) => reach.get(grantProvinceKey(mandateAgencyKey(mandate, unitId))) ?? []),
       })),
   }
   // Anyone who can run a command on this machine already has the database and its keys. The audit trail names the
@@ -108,7 +108,7 @@ export function buildAbility(definitions: DefineAbilities[], actor: Actor, reach
 }
 
 /** Whether a condition has an empty `$in`, as with the units of a role that the actor does not have. */
-const reachesNothing = (condition: unknown): boolean =>
+const matchesNoRows = (condition: unknown): boolean =>
   typeof condition === 'object' &&
   condition !== null &&
   Object.values(condition).some((wanted) => wanted?.$in?.length === 0)
@@ -129,7 +129,7 @@ export const can = <S extends Subject>(
  * Returns a function that checks whether the action is allowed on a field of one row. The row's conditions are
  * evaluated only once.
  */
-export function canOn<S extends Subject>(
+export function buildFieldPermissionCheck<S extends Subject>(
   ability: Ability,
   action: Action<S>,
   type: S,

@@ -56,10 +56,10 @@ export type Actor = {
 export const nameInTrail = ({name, token}: Pick<Actor, 'name' | 'token'>): string =>
   token ? `${name.slice(0, 179)} (API: ${token.name} #${token.id.slice(-6)})` : name
 
-export const nobody: Actor = {kind: 'nobody', accountId: null, name: '-', officialId: null, grants: [], mandates: []}
+export const anonymousActor: Actor = {kind: 'nobody', accountId: null, name: '-', officialId: null, grants: [], mandates: []}
 
 /** The actor of background work, such as nightly checks. */
-export const system: Actor = {
+export const systemActor: Actor = {
   kind: 'system',
   accountId: null,
   name: 'Mukda',
@@ -69,7 +69,7 @@ export const system: Actor = {
 }
 
 /** The actor of the command line, named after the operating system's user. */
-export const console = (user: string): Actor => ({
+export const consoleActor = (user: string): Actor => ({
   kind: 'console',
   accountId: null,
   name: `console:${user}`,

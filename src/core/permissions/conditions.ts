@@ -1,13 +1,13 @@
 // Permission conditions on a row, parsed once and evaluated in two ways: by `ability.can` for one row, and as SQL for a
 // list. Both always give true or false, never SQL's unknown.
 import {snakeCase} from '../db/camel-case.ts'
-import {joined, SqlCondition} from '../db/sql-condition.ts'
+import {joinSqlConditions, SqlCondition} from '../db/sql-condition.ts'
 
 type Value = string | number | boolean | null
 type Operator = 'eq' | 'ne' | 'lt' | 'lte' | 'gt' | 'gte' | 'in' | 'nin'
 
 /** One comparison, or several of which all (`and`), any (`or`) or none (`not`) must hold. */
-export type Condition = Comparison | {kind: 'and' | 'or' | 'not'; of: Condition[]}
+export type PermissionCondition = Comparison | {kind: 'and' | 'or' | 'not'; of: PermissionCondition[]}
 
 type Comparison = {kind: 'compare'; field: string; operator: Operator; value: Value | Value[]}
 
@@ -20,15 +20,15 @@ const operators = new Set<string>(['eq', 'ne', 'lt', 'lte', 'gt', 'gte', 'in', '
  * Parses a permission condition.
  * @throws Error for an operator that would not behave identically in JavaScript and SQL
  */
-export function readCondition(source: ConditionSource): Condition {
+export function parsePermissionCondition(source: ConditionSource): PermissionCondition {
   const of = Object.entries(source).flatMap(([key, input]) => readEntry(key, input))
   return of.length === 1 && of[0] ? of[0] : {kind: 'and', of}
 }
 
-function readEntry(key: string, input: unknown): Condition[] {
+function readEntry(key: string, input: unknown): PermissionCondition[] {
   if (key === '$and' || key === '$or')
-    return [{kind: key === '$and' ? 'and' : 'or', of: (input as ConditionSource[]).map(readCondition)}]
-  if (key === '$not') return [{kind: 'not', of: [readCondition(input as ConditionSource)]}]
+    return [{kind: key === '$and' ? 'and' : 'or', of: (input as ConditionSource[]).map(parsePermissionCondition)}]
+  if (key === '$not') return [{kind: 'not', of: [parsePermissionCondition(input as ConditionSource)]}]
   if (typeof input !== 'object' || input === null) return [compare(key, 'eq', input as Value)]
   return Object.entries(input).map(([name, value]) => {
     const operator = name.slice(1)
@@ -37,29 +37,29 @@ function readEntry(key: string, input: unknown): Condition[] {
   })
 }
 
-const compare = (field: string, operator: Operator, value: Value | Value[]): Condition => ({
+const compare = (field: string, operator: Operator, value: Value | Value[]): PermissionCondition => ({
   kind: 'compare',
   field,
   operator,
   // Normalise the list once here, because it is compared with every row.
-  value: operator === 'in' || operator === 'nin' ? list(value) : value,
+  value: operator === 'in' || operator === 'nin' ? toValueList(value) : value,
 })
 
 /**
  * Whether a row fulfils the condition. An absent value counts as null, and null fulfils no positive comparison but `eq
  * null`.
  */
-export function holds(condition: Condition, row: Record<string, unknown>): boolean {
-  if (condition.kind === 'compare') return compares(condition, plain(row[condition.field]))
-  if (condition.kind === 'and') return condition.of.every((part) => holds(part, row))
-  const any = condition.of.some((part) => holds(part, row))
+export function rowMatchesCondition(condition: PermissionCondition, row: Record<string, unknown>): boolean {
+  if (condition.kind === 'compare') return evaluateComparison(condition, toDatabaseValue(row[condition.field]))
+  if (condition.kind === 'and') return condition.of.every((part) => rowMatchesCondition(part, row))
+  const any = condition.of.some((part) => rowMatchesCondition(part, row))
   return condition.kind === 'or' ? any : !any
 }
 
-function compares({operator, value}: Comparison, actual: Plain): boolean {
+function evaluateComparison({operator, value}: Comparison, actual: DatabaseValue): boolean {
   if (operator === 'in') return actual !== null && (value as Value[]).includes(actual)
   if (operator === 'nin') return actual === null || !(value as Value[]).includes(actual)
-  const wanted = plain(value)
+  const wanted = toDatabaseValue(value)
   if (operator === 'eq') return actual === wanted
   if (operator === 'ne') return actual !== wanted
   if (actual === null || wanted === null) return false
@@ -69,22 +69,22 @@ function compares({operator, value}: Comparison, actual: Plain): boolean {
   return actual >= wanted
 }
 
-type Plain = string | number | null
+type DatabaseValue = string | number | null
 
 /**
  * Converts a value to its database form: booleans become 0 or 1, and anything other than a string or number becomes
  * null.
  */
-const plain = (value: unknown): Plain =>
+const toDatabaseValue = (value: unknown): DatabaseValue =>
   typeof value === 'boolean' ? Number(value) : typeof value === 'string' || typeof value === 'number' ? value : null
 
 /**
  * Converts an operand to a list of non-null database values. Most operands are lists of IDs, which are returned without
  * copying.
  */
-function list(value: Value | Value[]): Plain[] {
+function toValueList(value: Value | Value[]): DatabaseValue[] {
   const all = Array.isArray(value) ? value : [value]
-  return all.every((each) => typeof each === 'string') ? all : all.map(plain).filter((each) => each !== null)
+  return all.every((each) => typeof each === 'string') ? all : all.map(toDatabaseValue).filter((each) => each !== null)
 }
 
 const symbols = {eq: '=', lt: '<', lte: '<=', gt: '>', gte: '>='}
@@ -93,34 +93,34 @@ const symbols = {eq: '=', lt: '<', lte: '<=', gt: '>', gte: '>='}
  * Quotes an identifier with backticks, which both databases accept. No escaping is needed, because aliases and fields
  * come from source code and never from user input.
  */
-const quoted = (name: string) => `\`${snakeCase(name)}\``
+const quoteIdentifier = (name: string) => `\`${snakeCase(name)}\``
 
-export function toSql(condition: Condition, alias: string): SqlCondition {
-  if (condition.kind !== 'compare') return together(condition.kind, condition.of, alias)
-  const column = `${quoted(alias)}.${quoted(condition.field)}`
+export function conditionToSql(condition: PermissionCondition, alias: string): SqlCondition {
+  if (condition.kind !== 'compare') return groupToSql(condition.kind, condition.of, alias)
+  const column = `${quoteIdentifier(alias)}.${quoteIdentifier(condition.field)}`
   const {operator, value} = condition
   if (operator === 'in' || operator === 'nin') {
     const values = value as Value[]
-    if (values.length === 0) return operator === 'in' ? never : always
+    if (values.length === 0) return operator === 'in' ? sqlFalse : sqlTrue
     const list = `(?${', ?'.repeat(values.length - 1)})`
     if (operator === 'in') return new SqlCondition(`(${column} is not null and ${column} in ${list})`, values)
     return new SqlCondition(`(${column} is null or ${column} not in ${list})`, values)
   }
-  const wanted = plain(value)
+  const wanted = toDatabaseValue(value)
   if (wanted === null) {
     if (operator === 'eq') return new SqlCondition(`(${column} is null)`)
-    return operator === 'ne' ? new SqlCondition(`(${column} is not null)`) : never
+    return operator === 'ne' ? new SqlCondition(`(${column} is not null)`) : sqlFalse
   }
   if (operator === 'ne') return new SqlCondition(`(${column} is null or ${column} <> ?)`, [wanted])
   return new SqlCondition(`(${column} is not null and ${column} ${symbols[operator]} ?)`, [wanted])
 }
 
-export const never = new SqlCondition('(1 = 0)')
-export const always = new SqlCondition('(1 = 1)')
+export const sqlFalse = new SqlCondition('(1 = 0)')
+export const sqlTrue = new SqlCondition('(1 = 1)')
 
-function together(kind: 'and' | 'or' | 'not', of: Condition[], alias: string): SqlCondition {
-  if (of.length === 0) return kind === 'or' ? never : always
-  const all = of.map((part) => toSql(part, alias))
-  const some = joined(kind === 'and' ? 'and' : 'or', all)
+function groupToSql(kind: 'and' | 'or' | 'not', of: PermissionCondition[], alias: string): SqlCondition {
+  if (of.length === 0) return kind === 'or' ? sqlFalse : sqlTrue
+  const all = of.map((part) => conditionToSql(part, alias))
+  const some = joinSqlConditions(kind === 'and' ? 'and' : 'or', all)
   return kind === 'not' ? new SqlCondition(`(not ${some.text})`, some.values) : some
 }

@@ -2,8 +2,8 @@
 // away.
 
 /** Offices whose holders give opinions and decide, from the lowest to the highest. */
-export const offices = ['unit-head', 'head-of-office', 'deputy-governor', 'governor'] as const
-export type Office = (typeof offices)[number]
+export const approverOffices = ['unit-head', 'head-of-office', 'deputy-governor', 'governor'] as const
+export type Office = (typeof approverOffices)[number]
 
 /**
  * `delegated` ปฏิบัติราชการแทน: by an order with its matters and limits; `acting-for` รักษาราชการแทน: for a head who is
@@ -27,4 +27,4 @@ export type Mandate = {
 }
 
 /** The key under which `UnitsByScope` holds the units of one of a mandate's agencies. */
-export const placeOf = ({id}: Mandate, agencyId: string): string => `${id} ${agencyId}`
+export const mandateAgencyKey = ({id}: Mandate, agencyId: string): string => `${id} ${agencyId}`

@@ -1,10 +1,10 @@
 // Turns CASL's rules into SQL conditions, so that lists follow the same permissions as single rows.
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import {cacheFor} from '#lib'
-import {joined, type SqlCondition} from '../db/sql-condition.ts'
+import {createObjectCache} from '#lib'
+import {joinSqlConditions, type SqlCondition} from '../db/sql-condition.ts'
 import type {Ability, Action, Subject} from './ability.ts'
-import {always, type ConditionSource, never, readCondition, toSql} from './conditions.ts'
+import {sqlTrue, type ConditionSource, sqlFalse, parsePermissionCondition, conditionToSql} from './conditions.ts'
 
 /**
  * The rows of `alias` on which the ability allows the action (or allows it for one field). As in CASL, later rules
@@ -18,12 +18,12 @@ export function visible<S extends Subject>(
   field?: string,
 ): SqlCondition {
   const rules = [...ability.rulesFor(action, subject, field)].reverse()
-  let rows = never
+  let rows = sqlFalse
   for (const rule of rules) {
     if (rule.inverted && rule.fields && field === undefined) continue
-    const condition = rule.conditions ? toSql(readCondition(rule.conditions as ConditionSource), alias) : always
-    if (rule.inverted) rows = rows === never ? never : joined('and not', [rows, condition])
-    else rows = rows === never || condition === always ? condition : joined('or', [rows, condition])
+    const condition = rule.conditions ? conditionToSql(parsePermissionCondition(rule.conditions as ConditionSource), alias) : sqlTrue
+    if (rule.inverted) rows = rows === sqlFalse ? sqlFalse : joinSqlConditions('and not', [rows, condition])
+    else rows = rows === sqlFalse || condition === sqlTrue ? condition : joinSqlConditions('or', [rows, condition])
   }
   return rows
 }
@@ -36,7 +36,7 @@ export const withoutIndex = (rows: Expression<SqlBool>): Expression<SqlBool> =>
  * A condition that the subquery `ids` has a row with this `id`. It uses `exists`, because with `in` SQLite would first
  * list all the IDs.
  */
-export const hasId = (ids: Expression<unknown>, id: string | Expression<unknown>): Expression<SqlBool> =>
+export const subqueryHasId = (ids: Expression<unknown>, id: string | Expression<unknown>): Expression<SqlBool> =>
   sql<SqlBool>`exists (select 1 from ${ids} as known where known.id = ${id})`
 
 /**
@@ -44,20 +44,20 @@ export const hasId = (ids: Expression<unknown>, id: string | Expression<unknown>
  * works for rules of the form `{field: value}` or `{field: {$in: [...]}}`. Returns null for other rules, which require
  * `visible`.
  */
-export const branches = <S extends Subject>(
+export const listPermissionBranches = <S extends Subject>(
   ability: Ability,
   action: Action<S>,
   subject: S,
   field?: string,
-): Branch[] | null => branchesOf(ability.rulesFor(action, subject, field))
+): PermissionBranch[] | null => splitRulesIntoBranches(ability.rulesFor(action, subject, field))
 
-export type Branch = {field: string; values: string[]}
+export type PermissionBranch = {field: string; values: string[]}
 
-export function branchesOf(rules: ReturnType<Ability['rulesFor']>): Branch[] | null {
-  const found: Branch[] = []
+export function splitRulesIntoBranches(rules: ReturnType<Ability['rulesFor']>): PermissionBranch[] | null {
+  const found: PermissionBranch[] = []
   for (const rule of rules) {
     if (rule.inverted || !rule.conditions) return null
-    const condition = readCondition(rule.conditions as ConditionSource)
+    const condition = parsePermissionCondition(rule.conditions as ConditionSource)
     if (condition.kind !== 'compare' || (condition.operator !== 'eq' && condition.operator !== 'in')) return null
     const values = (Array.isArray(condition.value) ? condition.value : [condition.value]).filter(
       (value): value is string => typeof value === 'string',
@@ -69,14 +69,14 @@ export function branchesOf(rules: ReturnType<Ability['rulesFor']>): Branch[] | n
   return found
 }
 
-type Reached = ReadonlyMap<string, ReadonlySet<string>> | 'all'
+type PermittedValues = ReadonlyMap<string, ReadonlySet<string>> | 'all'
 
-const cachedReach = cacheFor<Ability, Reached>(100)
+const cachedPermittedValues = createObjectCache<Ability, PermittedValues>(100)
 
-function reachOf(ability: Ability, action: Action, subject: Subject, field?: string): Reached {
+function findPermittedValues(ability: Ability, action: Action, subject: Subject, field?: string): PermittedValues {
   const rules = ability.rulesFor(action, subject, field)
   if (rules.length > 0 && rules.every((rule) => !rule.inverted && !rule.conditions)) return 'all'
-  const found = branches(ability, action, subject, field)
+  const found = listPermissionBranches(ability, action, subject, field)
   if (!found) throw new Error(`${subject} cannot be listed by rules of another form`)
   return new Map(found.map(({field, values}) => [field, new Set(values)]))
 }
@@ -87,14 +87,14 @@ function reachOf(ability: Ability, action: Action, subject: Subject, field?: str
  * @throws Error if the rules use other columns or a form that `listPermissionBranches` does not support, because the
  * list could then show the wrong rows
  */
-export function reaches<S extends Subject>(
+export function canOnMatchingRows<S extends Subject>(
   ability: Ability,
   action: Action<S>,
   subject: S,
   known: Readonly<Record<string, string>>,
   field?: string,
 ): boolean {
-  const reached = cachedReach(ability, `${action} ${subject} ${field}`, () => reachOf(ability, action, subject, field))
+  const reached = cachedPermittedValues(ability, `${action} ${subject} ${field}`, () => findPermittedValues(ability, action, subject, field))
   if (reached === 'all') return true
   let any = false
   for (const [field, values] of reached) {

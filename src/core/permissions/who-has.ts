@@ -5,7 +5,7 @@ import {cached} from '../db/cache.ts'
 import {cachedQuery} from '../db/cached-query.ts'
 import type {Reader, Writer} from '../db/database.ts'
 import type {Ability} from './ability.ts'
-import {type Condition, type ConditionSource, readCondition} from './conditions.ts'
+import {type PermissionCondition, type ConditionSource, parsePermissionCondition} from './conditions.ts'
 
 /**
  * The precheck is disabled above this many rows, because rereading them after every change would cost more than it
@@ -17,28 +17,28 @@ const maxRows = 1000
 type Columns = Map<string, Set<unknown>>
 
 /** Selects one user's rows: rules from `ability.rulesFor`, or a condition such as `{accountId}`. */
-type Who = ReturnType<Ability['rulesFor']> | ConditionSource
+type UserFilter = ReturnType<Ability['rulesFor']> | ConditionSource
 
 /**
  * Creates a cached check of whether a per-user query could find any rows. `selectForAllUsers` must select at least that
  * query's rows for all users, with the columns that identify their owners, and must pass `day` on unchanged. False
  * means that there are no rows. True only means that the query must run, and grants no permission.
  */
-export function whoHas<Tables, From extends keyof Tables, Row>(
-  everybodys: (db: Reader, day: string) => SelectQueryBuilder<Tables, From, Row>,
-): (db: Reader, who: Who, day?: string) => Promise<boolean> {
-  const rowsOn = cachedQuery((db: Reader, {day}: {day: string}) => everybodys(db, day).limit(maxRows + 1))
-  const columnsOn = cached(async (db, day: string) => columnsOf((await rowsOn(db, {day})) as object[]))
+export function createRowPrecheck<Tables, From extends keyof Tables, Row>(
+  selectForAllUsers: (db: Reader, day: string) => SelectQueryBuilder<Tables, From, Row>,
+): (db: Reader, who: UserFilter, day?: string) => Promise<boolean> {
+  const rowsOn = cachedQuery((db: Reader, {day}: {day: string}) => selectForAllUsers(db, day).limit(maxRows + 1))
+  const columnsOn = cached(async (db, day: string) => collectColumnValues((await rowsOn(db, {day})) as object[]))
   return async (db, who, day = '') => {
     if ((db as Writer).isTransaction) return true
     const columns = await columnsOn(db, day)
     if (!columns) return false
     const sources = Array.isArray(who) ? who.flatMap((rule) => (rule.inverted ? [] : (rule.conditions ?? {}))) : [who]
-    return sources.some((source) => mayHold(readCondition(source as ConditionSource), columns))
+    return sources.some((source) => mayMatch(parsePermissionCondition(source as ConditionSource), columns))
   }
 }
 
-function columnsOf(rows: object[]): Columns | null {
+function collectColumnValues(rows: object[]): Columns | null {
   if (rows.length === 0) return null
   const columns: Columns = new Map()
   if (rows.length > maxRows) return columns
@@ -51,9 +51,9 @@ function columnsOf(rows: object[]): Columns | null {
  * Whether any row could match the condition. It is ruled out only if it requires strings that do not occur in
  * `columns`.
  */
-function mayHold(condition: Condition, columns: Columns): boolean {
-  if (condition.kind === 'and') return condition.of.every((part) => mayHold(part, columns))
-  if (condition.kind === 'or') return condition.of.some((part) => mayHold(part, columns))
+function mayMatch(condition: PermissionCondition, columns: Columns): boolean {
+  if (condition.kind === 'and') return condition.of.every((part) => mayMatch(part, columns))
+  if (condition.kind === 'or') return condition.of.some((part) => mayMatch(part, columns))
   if (condition.kind !== 'compare' || (condition.operator !== 'eq' && condition.operator !== 'in')) return true
   const occurring = columns.get(condition.field)
   const wanted = Array.isArray(condition.value) ? condition.value : [condition.value]

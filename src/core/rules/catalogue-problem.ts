@@ -8,16 +8,16 @@ import type {Message} from '#lib'
  */
 export type CatalogueProblem = {file: string; property: string; message: Message}
 
-export type Report = (property: string, key: string, values?: Message['values']) => void
+export type ReportCatalogueProblem = (property: string, key: string, values?: Message['values']) => void
 
 /** Returns a function that appends a problem of `file` to `problems`. Its `key` names a message under `rules.load`. */
-export const reportOn =
-  (file: string, problems: CatalogueProblem[]): Report =>
+export const createProblemReporter =
+  (file: string, problems: CatalogueProblem[]): ReportCatalogueProblem =>
   (property, key, values) =>
     problems.push({file, property, message: {key: `rules.load.${key}`, ...(values ? {values} : {})}})
 
 /** One line per problem. */
-export const problemLines = (problems: readonly CatalogueProblem[], lang: 'th' | 'en'): string[] =>
+export const formatCatalogueProblems = (problems: readonly CatalogueProblem[], lang: 'th' | 'en'): string[] =>
   problems.map(({file, property, message}) => {
     const place = property ? `${file}: ${property}` : file
     return `${place}: ${translator(lang)(message.key, message.values)}`
@@ -28,22 +28,22 @@ export class CatalogueError extends Error {
   readonly problems: readonly CatalogueProblem[]
 
   constructor(problems: readonly CatalogueProblem[]) {
-    super(problemLines(problems, 'en').join('\n'))
+    super(formatCatalogueProblems(problems, 'en').join('\n'))
     this.problems = problems
   }
 }
 
 /** The known name most similar to the one written, if it is close enough to have been meant. */
-export function nearest(written: string, names: readonly string[]): string | null {
+export function findClosestName(written: string, names: readonly string[]): string | null {
   const ranked = names
-    .map((name) => ({name, distance: distanceOf(written.toLowerCase(), name.toLowerCase())}))
+    .map((name) => ({name, distance: editDistance(written.toLowerCase(), name.toLowerCase())}))
     .sort((left, right) => left.distance - right.distance)
   const best = ranked[0]
   return best && best.distance <= Math.max(1, Math.floor(best.name.length / 3)) ? best.name : null
 }
 
 /** The number of letters to change, add or leave out to turn one word into the other. */
-function distanceOf(left: string, right: string): number {
+function editDistance(left: string, right: string): number {
   let row = Array.from({length: right.length + 1}, (_, column) => column)
   for (const [place, letter] of [...left].entries()) {
     const next = [place + 1]

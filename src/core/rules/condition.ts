@@ -1,59 +1,59 @@
 // Conditions as they are written in a rule file, after the catalogue has checked them.
-import type {Known, Term} from './subject.ts'
+import type {RecordedFactValue, RuleTerm} from './subject.ts'
 
 /**
  * A reference to a value: a fact, the check date `asOf`, or a term (a computed value) with its arguments in `params`.
  */
-export type Reference = {fact: string; params?: Readonly<Record<string, Argument>>}
+export type FactReference = {fact: string; params?: Readonly<Record<string, TermArgument>>}
 /**
  * An argument of a computed term: the name of a fact or parameter (the term determines which), a list of names, or
  * another term.
  */
-export type Argument = string | readonly string[] | Reference
-export type Operand = Known | {parameter: string} | Reference
-export type Leaf = Reference & {operator: string; value: Operand}
-export type Condition = {all: readonly Condition[]} | {any: readonly Condition[]} | Leaf
+export type TermArgument = string | readonly string[] | FactReference
+export type Operand = RecordedFactValue | {parameter: string} | FactReference
+export type RuleComparison = FactReference & {operator: string; value: Operand}
+export type RuleCondition = {all: readonly RuleCondition[]} | {any: readonly RuleCondition[]} | RuleComparison
 
 /**
  * One alternative for calculating a date, such as a deadline. The first step whose `when` is true supplies the date.
  */
-export type Step = {when?: Condition; day: Reference}
+export type RuleDateStep = {when?: RuleCondition; day: FactReference}
 
 /** The comparisons within a condition, in the order of the file. */
-export function leavesOf(condition: Condition): Leaf[] {
-  if ('all' in condition) return condition.all.flatMap(leavesOf)
-  if ('any' in condition) return condition.any.flatMap(leavesOf)
+export function listRuleComparisons(condition: RuleCondition): RuleComparison[] {
+  if ('all' in condition) return condition.all.flatMap(listRuleComparisons)
+  if ('any' in condition) return condition.any.flatMap(listRuleComparisons)
   return [condition]
 }
 
 /** Evaluates a condition, using `answer` to decide each of its comparisons. */
-export function holdsWith(condition: Condition, answer: (leaf: Leaf) => boolean): boolean {
-  if ('all' in condition) return condition.all.every((each) => holdsWith(each, answer))
-  return 'any' in condition ? condition.any.some((each) => holdsWith(each, answer)) : answer(condition)
+export function evaluateConditionWith(condition: RuleCondition, answer: (leaf: RuleComparison) => boolean): boolean {
+  if ('all' in condition) return condition.all.every((each) => evaluateConditionWith(each, answer))
+  return 'any' in condition ? condition.any.some((each) => evaluateConditionWith(each, answer)) : answer(condition)
 }
 
-export const isReference = (operand: Operand): operand is Reference =>
+export const isReference = (operand: Operand): operand is FactReference =>
   typeof operand === 'object' && operand !== null && 'fact' in operand
 
 export const isParameter = (operand: Operand): operand is {parameter: string} =>
   typeof operand === 'object' && operand !== null && 'parameter' in operand
 
-type Terms = Readonly<Record<string, Term>>
+type Terms = Readonly<Record<string, RuleTerm>>
 
 /** The facts a comparison depends on, including those its terms are computed from. */
-export function factsOf({value, ...left}: {value?: Operand} & Reference, terms: Terms): string[] {
-  const right = value !== undefined && isReference(value) ? factsOf(value, terms) : []
-  return [...referenced(left, terms), ...right]
+export function listReferencedFacts({value, ...left}: {value?: Operand} & FactReference, terms: Terms): string[] {
+  const right = value !== undefined && isReference(value) ? listReferencedFacts(value, terms) : []
+  return [...expandReference(left, terms), ...right]
 }
 
-function referenced({fact, params}: Reference, terms: Terms): string[] {
+function expandReference({fact, params}: FactReference, terms: Terms): string[] {
   const term = terms[fact]
   if (!term) return [fact]
   return Object.entries(params ?? {}).flatMap(([name, argument]) => {
     if (term.params[name]?.from === 'parameter') return []
-    if (typeof argument === 'string') return referenced({fact: argument}, terms)
-    return isList(argument) ? [...argument] : referenced(argument, terms)
+    if (typeof argument === 'string') return expandReference({fact: argument}, terms)
+    return isList(argument) ? [...argument] : expandReference(argument, terms)
   })
 }
 
-const isList = (argument: readonly string[] | Reference): argument is readonly string[] => Array.isArray(argument)
+const isList = (argument: readonly string[] | FactReference): argument is readonly string[] => Array.isArray(argument)

@@ -4,10 +4,10 @@
 type Decimal = {units: bigint; scale: number}
 
 /** Adds numbers as exact decimals, so that 0.1 + 0.2 is 0.3. */
-export function sumOf(numbers: readonly number[]): number {
-  const decimals = numbers.map(decimalOf)
+export function sumDecimals(numbers: readonly number[]): number {
+  const decimals = numbers.map(toDecimal)
   const scale = Math.max(0, ...decimals.map((decimal) => decimal.scale))
-  const units = decimals.reduce((sum, decimal) => sum + scaled(decimal, scale), 0n)
+  const units = decimals.reduce((sum, decimal) => sum + unitsAtScale(decimal, scale), 0n)
   return Number(`${units}e-${scale}`)
 }
 
@@ -15,13 +15,13 @@ export function sumOf(numbers: readonly number[]): number {
  * Calculates a percentage of an amount, rounded down to a multiple of `step`: 4 % of 28,455 with a step of 10 is 1,130.
  */
 export function percentRoundedDown(amount: number, percent: number, step: number): number {
-  const whole = decimalOf(amount)
-  const part = decimalOf(percent)
+  const whole = toDecimal(amount)
+  const part = toDecimal(percent)
   return Number((whole.units * part.units) / (BigInt(step) * 10n ** BigInt(whole.scale + part.scale + 2))) * step
 }
 
 /** The shortest decimal that stands for a number: 4.48 is 448 hundredths. */
-function decimalOf(number: number): Decimal {
+function toDecimal(number: number): Decimal {
   const [mantissa = '', exponent = '0'] = String(number).split('e')
   const [whole = '', fraction = ''] = mantissa.split('.')
   const scale = fraction.length - Number(exponent)
@@ -29,4 +29,4 @@ function decimalOf(number: number): Decimal {
   return scale < 0 ? {units: units * 10n ** BigInt(-scale), scale: 0} : {units, scale}
 }
 
-const scaled = (decimal: Decimal, scale: number): bigint => decimal.units * 10n ** BigInt(scale - decimal.scale)
+const unitsAtScale = (decimal: Decimal, scale: number): bigint => decimal.units * 10n ** BigInt(scale - decimal.scale)

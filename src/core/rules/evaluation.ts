@@ -1,19 +1,19 @@
 // The result of an evaluation: the outcome, and why.
 import type {Day} from '#thai'
-import type {Outcome, Parameters} from './rule.ts'
-import type {Known} from './subject.ts'
+import type {Outcome, RuleParameters} from './rule.ts'
+import type {RecordedFactValue} from './subject.ts'
 
 /**
  * One comparison that contributed to a rule's outcome. `holds` is null if it depends on an unrecorded fact, and an
  * unrecorded value appears as null.
  */
-export type Reason = {fact: string; operator: string; expected: Known; actual: Known; holds: boolean | null}
+export type EvaluationReason = {fact: string; operator: string; expected: RecordedFactValue; actual: RecordedFactValue; holds: boolean | null}
 
 /**
  * Why a result is undecided: facts that are not recorded, and Gregorian years without a holiday table. Otherwise both
  * are empty. `recordsBeginOn`: the duty lies before this day, on which the office's records begin.
  */
-export type Missing = {facts: readonly string[]; holidayYears: readonly number[]; recordsBeginOn?: Day}
+export type MissingRuleData = {facts: readonly string[]; holidayYears: readonly number[]; recordsBeginOn?: Day}
 
 /**
  * The result of evaluating a rule for one subject. `version` is the start date of the version applied, or null if none
@@ -27,7 +27,7 @@ export type Evaluation = {
   outcome: Outcome
   dueOn: Day | null
   nextOn: Day | null
-  parameters: Parameters
-  reasons: readonly Reason[]
-  missing: Missing
+  parameters: RuleParameters
+  reasons: readonly EvaluationReason[]
+  missing: MissingRuleData
 }

@@ -4,71 +4,71 @@ export {breachState} from './breach-state.ts'
 export {
   CatalogueError,
   type CatalogueProblem,
-  nearest,
-  type Report,
-  reportOn,
+  findClosestName,
+  type ReportCatalogueProblem,
+  createProblemReporter,
 } from './catalogue-problem.ts'
 export {
-  type Argument,
-  type Condition,
-  factsOf,
-  holdsWith,
+  type TermArgument,
+  type RuleCondition,
+  listReferencedFacts,
+  evaluateConditionWith,
   isParameter,
   isReference,
-  type Leaf,
-  leavesOf,
+  type RuleComparison,
+  listRuleComparisons,
   type Operand,
-  type Reference,
-  type Step,
+  type FactReference,
+  type RuleDateStep,
 } from './condition.ts'
 export {percentRoundedDown} from './decimal.ts'
-export type {Evaluation, Missing, Reason} from './evaluation.ts'
+export type {Evaluation, MissingRuleData, EvaluationReason} from './evaluation.ts'
 export type {LawNumbers} from './law-numbers.ts'
 export {type Occurrence, occurrenceFacts} from './occurrence.ts'
 export {
-  authorities,
+  ruleAuthorities,
   type Certainty,
   casesSchema,
-  certainties,
-  conditionsOf,
-  isUnsure,
+  ruleCertainties,
+  listVersionConditions,
+  isUnconfirmedCertainty,
   type Outcome,
-  outcomes,
-  type Parameters,
+  ruleOutcomes,
+  type RuleParameters,
   type Rule,
   type RuleCase,
   type RuleFile,
   ruleSchema,
-  type Sentence,
+  type RuleSentence,
   type Severity,
-  severities,
-  stepsOf,
-  type Version,
+  ruleSeverities,
+  listVersionDateSteps,
+  type RuleVersion,
 } from './rule.ts'
 export {
-  fullBatch,
-  type MendContext,
+  readFilteredBatch,
+  type ResolvingFormContext,
   type ResolvingForm,
   type RuleRecord,
   type RuleSubject,
-  type TurningDay,
+  type FactChangeDate,
 } from './rule-subject.ts'
-export {findStatedDeadline, fittingSentence, hole, inText, isSame, sentenceOf} from './sentence.ts'
-export {shapeProblems} from './shape-problems.ts'
+export {findStatedDeadline, selectRuleSentence, sentencePlaceholderPattern, formatFactValue, isSameComparison, formatResultSentence} from './sentence.ts'
+export {reportSchemaIssues} from './shape-problems.ts'
 export {
-  type Arguments,
+  type TermArgumentValues,
   type Bilingual,
-  carried,
+  subjectMetadataKeys,
   type Fact,
   type Facts,
   type FactType,
-  factOf,
-  type Known,
-  mayBeNull,
+  findFactDeclaration,
+  type RecordedFactValue,
+  isNullableFact,
   type Subject,
-  type Term,
+  type RuleTerm,
   type TermParam,
-  type Value,
-  valuesOf,
+  type FactValue,
+  listAllowedFactValues,
 } from './subject.ts'
 export {builtInTerms} from './terms.ts'

@@ -1,7 +1,7 @@
 import type {Deps, Reader} from '#core'
 import type {Day, Lang} from '#thai'
 import type {Evaluation} from './evaluation.ts'
-import type {Certainty, Outcome, Parameters, Severity} from './rule.ts'
+import type {Certainty, Outcome, RuleParameters, Severity} from './rule.ts'
 import type {Facts} from './subject.ts'
 
 /**
@@ -9,7 +9,7 @@ import type {Facts} from './subject.ts'
  * page that explains the rule.
  */
 export type LawNumbers = {
-  periods: readonly {from: Day; parameters: Parameters}[]
+  periods: readonly {from: Day; parameters: RuleParameters}[]
   dueOn(facts: Facts): Day | null
   /**
    * Evaluates the rule for facts that are not stored yet, such as form input. Use it only for rules that do not count

@@ -1,7 +1,7 @@
 // The interface through which a module supplies its records to the compliance rules.
 
 import type {Expression} from 'kysely'
-import type {Ability, Batch, Caller, Deps, EventFilter, Permissions, Reader, Recorded, Role} from '#core'
+import type {Ability, RecordBatch, Caller, Deps, EventFilter, Permissions, Reader, RecordedEvent, Role} from '#core'
 import type {Day} from '#thai'
 import type {Occurrence} from './occurrence.ts'
 import type {Facts, Subject} from './subject.ts'
@@ -27,9 +27,9 @@ export interface RuleSubject {
    * Loads the facts of a batch of records: those with the given IDs, or the next `limit` in ID order (fewer only at the
    * end). The facts are as of today or, as far as the records allow, as of the date `on`.
    */
-  facts(deps: Deps, which: Batch, on?: Day | null): Promise<RuleRecord[]>
+  facts(deps: Deps, which: RecordBatch, on?: Day | null): Promise<RuleRecord[]>
   /** Finds the form that resolves a result. `fact` is the first fact that is missing or fails the rule. */
-  mend(subjectId: string, fact: string, context: MendContext): ResolvingForm | Promise<ResolvingForm>
+  mend(subjectId: string, fact: string, context: ResolvingFormContext): ResolvingForm | Promise<ResolvingForm>
   /** Whether the user may correct the record. By default, this requires the action `correct` on `record`. */
   mayMend?(ability: Ability, record: {id: string; unitId: string | null}): boolean
   /** The role that is responsible for these records, and may change the settings of their rules. */
@@ -58,15 +58,15 @@ export interface RuleSubject {
    * A faster alternative to `changesBack` for large tables. Lists the dates after `after` on which the records' dated
    * rows begin or end; no fact reverts between two such dates. `ids` limits the records, and null means all.
    */
-  turningDays?(db: Reader, after: Day, ids: string[] | null): Promise<TurningDay[]>
+  turningDays?(db: Reader, after: Day, ids: string[] | null): Promise<FactChangeDate[]>
   /**
    * Finds the records whose facts are affected by events of other records. If omitted, an event affects only its own
    * record.
    */
-  touchedBy?: Required<EventFilter> & {ids(db: Reader, events: readonly Recorded[]): Promise<string[]>}
+  touchedBy?: Required<EventFilter> & {ids(db: Reader, events: readonly RecordedEvent[]): Promise<string[]>}
 }
 
-export type MendContext = {
+export type ResolvingFormContext = {
   deps: Deps
   caller: Caller
   ruleId: string
@@ -89,7 +89,7 @@ export type ResolvingForm =
   | null
 
 /** A date on which a record's facts change. A null `id` means every record. */
-export type TurningDay = {id: string | null; day: Day}
+export type FactChangeDate = {id: string | null; day: Day}
 
 export type RuleRecord = {
   id: string
@@ -111,9 +111,9 @@ export type RuleRecord = {
  * Loads a full batch for a `facts` function that filters rows after reading them. It keeps reading until the batch is
  * full, because a compliance check stops at the first short batch.
  */
-export async function fullBatch<Row extends {id: string}, Kept>(
-  which: Batch,
-  read: (which: Batch) => Promise<Row[]>,
+export async function readFilteredBatch<Row extends {id: string}, Kept>(
+  which: RecordBatch,
+  read: (which: RecordBatch) => Promise<Row[]>,
   keep: (rows: Row[]) => Kept[] | Promise<Kept[]>,
 ): Promise<Kept[]> {
   if ('ids' in which) return keep(await read(which))

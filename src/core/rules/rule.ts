@@ -1,10 +1,10 @@
 // A rule of law: the format of its file, and its form once the catalogue has read it.
 import {z} from 'zod'
 import {type Day, isDay} from '#thai'
-import type {Condition, Step} from './condition.ts'
-import type {Bilingual, Subject, Term} from './subject.ts'
+import type {RuleCondition, RuleDateStep} from './condition.ts'
+import type {Bilingual, Subject, RuleTerm} from './subject.ts'
 
-export const authorities = [
+export const ruleAuthorities = [
   'comptroller-general',
   'interior',
   'civil-service',
@@ -18,7 +18,7 @@ export const authorities = [
   'consumer-protection',
 ] as const
 /** How certain it is what the law says. `practice`: offices work this way, but no law is known to demand it. */
-export const certainties = [
+export const ruleCertainties = [
   'confirmed',
   'confirmed-office',
   'confirmed-sister',
@@ -26,15 +26,15 @@ export const certainties = [
   'doubtful',
   'practice',
 ] as const
-export const severities = ['high', 'medium', 'low'] as const
-export const outcomes = ['met', 'due', 'breached', 'undecided', 'not-applicable'] as const
+export const ruleSeverities = ['high', 'medium', 'low'] as const
+export const ruleOutcomes = ['met', 'due', 'breached', 'undecided', 'not-applicable'] as const
 
-export type Certainty = (typeof certainties)[number]
+export type Certainty = (typeof ruleCertainties)[number]
 /** Whether a rule's legal basis is unconfirmed, which must be shown wherever the rule is applied. */
-export const isUnsure = (certainty: Certainty): boolean => !certainty.startsWith('confirmed')
-export type Severity = (typeof severities)[number]
-export type Outcome = (typeof outcomes)[number]
-export type Parameters = Readonly<Record<string, number | string | readonly string[]>>
+export const isUnconfirmedCertainty = (certainty: Certainty): boolean => !certainty.startsWith('confirmed')
+export type Severity = (typeof ruleSeverities)[number]
+export type Outcome = (typeof ruleOutcomes)[number]
+export type RuleParameters = Readonly<Record<string, number | string | readonly string[]>>
 
 const text = z.string().trim().min(1, 'rules.load.empty')
 const labels = z.strictObject({th: text, en: text})
@@ -43,13 +43,13 @@ const labels = z.strictObject({th: text, en: text})
  * whose comparisons all match replaces the default sentence.
  */
 const comparison = z.strictObject({fact: text, operator: text, holds: z.boolean()})
-const other = labels.extend({when: z.array(comparison).min(1, 'rules.load.emptyList')})
-const sentence = labels.extend({instead: z.array(other).min(1, 'rules.load.emptyList').optional()})
+const specialSentence = labels.extend({when: z.array(comparison).min(1, 'rules.load.emptyList')})
+const sentence = labels.extend({instead: z.array(specialSentence).min(1, 'rules.load.emptyList').optional()})
 /** Marks a breach sentence whose case violates only an office-defined deadline or value, and no law. */
 const missed = {missed: z.literal(true).optional()}
 const breachSentence = labels.extend({
   ...missed,
-  instead: z.array(other.extend(missed)).min(1, 'rules.load.emptyList').optional(),
+  instead: z.array(specialSentence.extend(missed)).min(1, 'rules.load.emptyList').optional(),
 })
 const day = z.string().refine(isDay, 'rules.load.day')
 
@@ -89,11 +89,11 @@ export const ruleSchema = z.strictObject({
   lapses: z.literal(true).optional(),
   /** The rule in one sentence. An office's rules from earlier releases have none. */
   summary: labels.optional(),
-  severity: z.enum(severities),
+  severity: z.enum(ruleSeverities),
   citation: z.strictObject({
     instrument: text,
     clause: text.nullable(),
-    certainty: z.enum(certainties),
+    certainty: z.enum(ruleCertainties),
     fact: z.union([text, z.array(text).min(1, 'rules.load.emptyList')]),
     reviewBy: day,
     /**
@@ -118,7 +118,7 @@ export const casesSchema = z
       name: text,
       asOf: day,
       facts: z.record(z.string(), z.unknown()),
-      expect: z.enum(outcomes),
+      expect: z.enum(ruleOutcomes),
       missed: z.boolean().optional(),
       dueOn: day.nullable().optional(),
       nextOn: day.nullable().optional(),
@@ -127,27 +127,27 @@ export const casesSchema = z
   .min(4, 'rules.load.fewCases')
 
 export type RuleFile = z.infer<typeof ruleSchema>
-export type Sentence = z.infer<typeof breachSentence>
-export type ComparedSo = z.infer<typeof comparison>
+export type RuleSentence = z.infer<typeof breachSentence>
+export type ExpectedComparison = z.infer<typeof comparison>
 export type RuleCase = z.infer<typeof casesSchema>[number]
 
 /**
  * One version of the law, with its conditions checked. `to` is null while it is in force. `fingerprint` changes with
  * its meaning.
  */
-export type Version = {
+export type RuleVersion = {
   from: Day
   to: Day | null
   onDay: string | null
-  parameters: Parameters
+  parameters: RuleParameters
   settings: readonly string[]
-  applies: Condition | null
-  requires: Condition
-  tooLateWhen: Condition | null
-  dueOn: readonly Step[]
-  nextOn: readonly Step[]
+  applies: RuleCondition | null
+  requires: RuleCondition
+  tooLateWhen: RuleCondition | null
+  dueOn: readonly RuleDateStep[]
+  nextOn: readonly RuleDateStep[]
   note: Bilingual | null
-  terms: Readonly<Record<string, Term>>
+  terms: Readonly<Record<string, RuleTerm>>
   fingerprint: string
   /**
    * Parameters that used to be office settings, each with the date from which an approved rule change fixes its value.
@@ -157,16 +157,16 @@ export type Version = {
 
 export type Rule = Omit<RuleFile, 'subject' | 'versions'> & {
   subject: Subject
-  versions: readonly Version[]
+  versions: readonly RuleVersion[]
   cases: readonly RuleCase[]
   /** The content of the file that the rule was parsed from. */
   file: RuleFile
 }
 
 /** Lists all conditions of a rule version, including the `when` conditions of its dates. */
-export const conditionsOf = (version: Version): Condition[] =>
-  [version.applies, version.requires, version.tooLateWhen, ...stepsOf(version).map((step) => step.when)].filter(
-    (condition): condition is Condition => condition != null,
+export const listVersionConditions = (version: RuleVersion): RuleCondition[] =>
+  [version.applies, version.requires, version.tooLateWhen, ...listVersionDateSteps(version).map((step) => step.when)].filter(
+    (condition): condition is RuleCondition => condition != null,
   )
 
-export const stepsOf = (version: Version): readonly Step[] => [...version.dueOn, ...version.nextOn]
+export const listVersionDateSteps = (version: RuleVersion): readonly RuleDateStep[] => [...version.dueOn, ...version.nextOn]

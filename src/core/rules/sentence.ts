@@ -2,30 +2,30 @@
 
 import {translator} from '#core'
 import {type Day, daysBetween, formatDay, formatInstant, isDay, isInstant, type Lang} from '#thai'
-import {unstatedLateDates} from './breach-state.ts'
-import type {Leaf} from './condition.ts'
-import type {Evaluation, Reason} from './evaluation.ts'
-import type {ComparedSo, Rule, Sentence} from './rule.ts'
-import {type Fact, factOf, type Known} from './subject.ts'
+import {listUnstatedLateDates} from './breach-state.ts'
+import type {RuleComparison} from './condition.ts'
+import type {Evaluation, EvaluationReason} from './evaluation.ts'
+import type {ExpectedComparison, Rule, RuleSentence} from './rule.ts'
+import {type Fact, findFactDeclaration, type RecordedFactValue} from './subject.ts'
 
 /** Matches a `{{name}}` placeholder in a sentence template. */
-export const hole = /\{\{\s*([^}]*?)\s*\}\}/g
+export const sentencePlaceholderPattern = /\{\{\s*([^}]*?)\s*\}\}/g
 
 /**
  * Formats a result with the rule's sentence for its outcome. A placeholder is a fact, `expected.<fact>` (the value it
  * was compared with), `late.<fact>` (the days late), a parameter, `dueOn` or `nextOn`. An undecided result lists what
  * is not recorded. The date of a late act is appended if the sentence does not state it.
  */
-export function sentenceOf(rule: Rule, evaluation: Evaluation, lang: Lang): string {
+export function formatResultSentence(rule: Rule, evaluation: Evaluation, lang: Lang): string {
   if (evaluation.outcome === 'undecided') return undecidedSentence(rule, evaluation, lang)
   if (evaluation.version === null) return translator(lang)('rules.sentence.noVersion')
-  const template = fittingSentence(rule.sentences[evaluation.outcome] ?? rule.title, evaluation)[lang]
-  const factNamed = (name: string) => factOf(rule.subject, name.replace(/^expected\./, ''))
-  const sentence = template.replace(hole, (_, name: string) => inText(named(name, evaluation), lang, factNamed(name)))
-  const stated = [...template.matchAll(hole)].map(([, name = '']) => named(name, evaluation))
-  const lateDates = unstatedLateDates(rule, evaluation, stated).map(({fact, actual}) => {
+  const template = selectRuleSentence(rule.sentences[evaluation.outcome] ?? rule.title, evaluation)[lang]
+  const factNamed = (name: string) => findFactDeclaration(rule.subject, name.replace(/^expected\./, ''))
+  const sentence = template.replace(sentencePlaceholderPattern, (_, name: string) => formatFactValue(resolvePlaceholder(name, evaluation), lang, factNamed(name)))
+  const stated = [...template.matchAll(sentencePlaceholderPattern)].map(([, name = '']) => resolvePlaceholder(name, evaluation))
+  const lateDates = listUnstatedLateDates(rule, evaluation, stated).map(({fact, actual}) => {
     const label = (factNamed(fact)?.label[lang] ?? fact).replace(/^./, (initial) => initial.toUpperCase())
-    return translator(lang)('rules.sentence.actDate', {label, day: inText(actual, lang)})
+    return translator(lang)('rules.sentence.actDate', {label, day: formatFactValue(actual, lang)})
   })
   return [sentence, ...lateDates].join(' ')
 }
@@ -38,7 +38,7 @@ export function findStatedDeadline(rule: Rule, evaluation: Evaluation): Day | nu
   const {outcome, dueOn, version, reasons} = evaluation
   const hasSteps = rule.versions.some((each) => each.from === version && each.dueOn.length > 1)
   if (outcome !== 'breached' || dueOn === null || !hasSteps) return dueOn
-  const names = [...fittingSentence(rule.sentences.breached, evaluation).th.matchAll(hole)].map(([, name]) => name)
+  const names = [...selectRuleSentence(rule.sentences.breached, evaluation).th.matchAll(sentencePlaceholderPattern)].map(([, name]) => name)
   const limit = reasons.find(
     ({fact, operator, holds}) => operator === 'onOrBefore' && holds === false && names.includes(`expected.${fact}`),
   )?.expected
@@ -46,17 +46,17 @@ export function findStatedDeadline(rule: Rule, evaluation: Evaluation): Day | nu
 }
 
 /** Returns the first special-case sentence (`instead`) that matches the result, or else the default sentence. */
-export const fittingSentence = (
-  sentence: Sentence,
+export const selectRuleSentence = (
+  sentence: RuleSentence,
   {reasons}: Pick<Evaluation, 'reasons'>,
-): Omit<Sentence, 'instead'> =>
-  sentence.instead?.find(({when}) => when.every((one) => cameOut(one, reasons))) ?? sentence
+): Omit<RuleSentence, 'instead'> =>
+  sentence.instead?.find(({when}) => when.every((one) => hasExpectedResult(one, reasons))) ?? sentence
 
-const cameOut = (wanted: ComparedSo, reasons: readonly Reason[]): boolean =>
-  reasons.find((reason) => isSame(wanted, reason))?.holds === wanted.holds
+const hasExpectedResult = (wanted: ExpectedComparison, reasons: readonly EvaluationReason[]): boolean =>
+  reasons.find((reason) => isSameComparison(wanted, reason))?.holds === wanted.holds
 
 /** Whether two comparisons have the same fact and operator. */
-export const isSame = (left: Pick<Leaf, 'fact' | 'operator'>, right: Pick<Leaf, 'fact' | 'operator'>): boolean =>
+export const isSameComparison = (left: Pick<RuleComparison, 'fact' | 'operator'>, right: Pick<RuleComparison, 'fact' | 'operator'>): boolean =>
   left.fact === right.fact && left.operator === right.operator
 
 function undecidedSentence(rule: Rule, {missing}: Evaluation, lang: Lang): string {
@@ -73,7 +73,7 @@ function undecidedSentence(rule: Rule, {missing}: Evaluation, lang: Lang): strin
   return [t('rules.sentence.undecided'), ...parts].join(' ')
 }
 
-function named(name: string, evaluation: Evaluation): Known {
+function resolvePlaceholder(name: string, evaluation: Evaluation): RecordedFactValue {
   // If the rule calculates no such date, fall through: some subjects have a fact with the same name.
   if ((name === 'dueOn' || name === 'nextOn') && evaluation[name] !== null) return evaluation[name]
   // A fact takes precedence over a parameter of the same name, which remains available as `expected.<fact>`.
@@ -86,8 +86,8 @@ function named(name: string, evaluation: Evaluation): Known {
   return evaluation.reasons.find((reason) => reason.fact === fact && reason.operator !== 'known')?.expected ?? null
 }
 
-function daysLate(fact: string, reasons: readonly Reason[]): number | null {
-  const reason = reasons.find((each) => isSame({fact, operator: 'onOrBefore'}, each))
+function daysLate(fact: string, reasons: readonly EvaluationReason[]): number | null {
+  const reason = reasons.find((each) => isSameComparison({fact, operator: 'onOrBefore'}, each))
   if (typeof reason?.expected !== 'string' || typeof reason.actual !== 'string') return null
   return daysBetween(reason.expected, reason.actual)
 }
@@ -96,12 +96,12 @@ function daysLate(fact: string, reasons: readonly Reason[]): number | null {
  * Formats a fact's value for display: dates in full, booleans as yes or no, numbers with separators, and codes by their
  * labels.
  */
-export function inText(value: Known, lang: Lang, fact?: Fact): string {
+export function formatFactValue(value: RecordedFactValue, lang: Lang, fact?: Fact): string {
   const t = translator(lang)
   if (value === null) return t('rules.sentence.none')
   if (typeof value === 'boolean') return t(value ? 'rules.sentence.yes' : 'rules.sentence.no')
   if (typeof value === 'number') return value.toLocaleString('en', {maximumFractionDigits: 20})
-  if (typeof value !== 'string') return value.map((each) => inText(each, lang, fact)).join(', ')
+  if (typeof value !== 'string') return value.map((each) => formatFactValue(each, lang, fact)).join(', ')
   if (isDay(value)) return formatDay(value, lang, 'long')
   if (isInstant(value)) return formatInstant(value, lang)
   const key = fact?.valueKeys?.[value]

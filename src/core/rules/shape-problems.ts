@@ -1,11 +1,11 @@
 // Turns zod's issues about the format of a file into our own messages.
 import type {z} from 'zod'
-import type {Report} from './catalogue-problem.ts'
+import type {ReportCatalogueProblem} from './catalogue-problem.ts'
 
 /** One problem for each wrong or missing property, at its path. */
-export function shapeProblems(error: z.ZodError, report: Report): void {
+export function reportSchemaIssues(error: z.ZodError, report: ReportCatalogueProblem): void {
   for (const issue of error.issues) {
-    const property = pathOf(issue.path)
+    const property = formatPropertyPath(issue.path)
     if (issue.code === 'unrecognized_keys')
       for (const key of issue.keys) report(property ? `${property}.${key}` : key, 'unknownHere')
     else if (issue.input === undefined) report(property, 'missing')
@@ -16,7 +16,7 @@ export function shapeProblems(error: z.ZodError, report: Report): void {
   }
 }
 
-const pathOf = (path: readonly PropertyKey[]): string =>
+const formatPropertyPath = (path: readonly PropertyKey[]): string =>
   path.reduce<string>((text, key) => {
     if (typeof key === 'number') return `${text}[${key}]`
     return text ? `${text}.${String(key)}` : String(key)

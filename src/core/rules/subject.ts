@@ -10,10 +10,10 @@ export type FactType = 'date' | 'instant' | 'int' | 'number' | 'flag' | 'text' |
  * A recorded value. Null means 'has not happened' for a date, and 'none' for a text that allows it. Days are
  * `YYYY-MM-DD`, Gregorian.
  */
-export type Known = string | number | boolean | readonly string[] | null
+export type RecordedFactValue = string | number | boolean | readonly string[] | null
 /** A fact's value, or undefined if it is not recorded. A rule that needs an unrecorded fact is undecided. */
-export type Value = Known | undefined
-export type Facts = Record<string, Value>
+export type FactValue = RecordedFactValue | undefined
+export type Facts = Record<string, FactValue>
 
 type Kind =
   /** A date. A future date counts as not having happened, unless `plan` marks it as a planned date. */
@@ -57,36 +57,36 @@ export type TermParam = {from: 'fact' | 'facts' | 'parameter'; type: FactType; o
  * holiday table. `exactlyOne` lists arguments of which exactly one is required. `words` describes the term on a rule's
  * page, with arguments as `{{names}}`.
  */
-export type Term = {
+export type RuleTerm = {
   gives: FactType
   params: Record<string, TermParam>
   exactlyOne?: readonly string[]
   words?: Bilingual
-  compute(input: Arguments, calendar: Calendar): Value
+  compute(input: TermArgumentValues, calendar: Calendar): FactValue
 }
 
-export type Arguments = Record<string, Known | readonly Known[]>
+export type TermArgumentValues = Record<string, RecordedFactValue | readonly RecordedFactValue[]>
 
 /**
  * A type of record that rules check, with its facts. `terms` are the computed values that its rules may use in addition
  * to the built-in ones.
  */
-export type Subject = {name: string; label: Bilingual; facts: Record<string, Fact>; terms?: Record<string, Term>}
+export type Subject = {name: string; label: Bilingual; facts: Record<string, Fact>; terms?: Record<string, RuleTerm>}
 
 /** The day of the check, which every rule may name like a fact. */
 const asOfFact: Fact = {type: 'date', plan: true, label: {th: 'วันที่ตรวจสอบ', en: 'day of the check'}}
 
 /** Metadata keys that may accompany any subject's facts. Rules cannot refer to them. */
-export const carried: readonly string[] = ['id', 'label', 'unitId']
+export const subjectMetadataKeys: readonly string[] = ['id', 'label', 'unitId']
 
 /** The declaration of a fact by its name, `asOf` included. */
-export const factOf = (subject: Subject, name: string): Fact | undefined =>
+export const findFactDeclaration = (subject: Subject, name: string): Fact | undefined =>
   name === 'asOf' ? asOfFact : Object.hasOwn(subject.facts, name) ? subject.facts[name] : undefined
 
 /** Whether null is a valid value of the fact. */
-export const mayBeNull = (fact: Fact): boolean =>
+export const isNullableFact = (fact: Fact): boolean =>
   fact.type === 'date' || fact.type === 'instant' || (fact.type === 'text' && fact.none === true)
 
 /** The allowed values of a fact, if they are limited. */
-export const valuesOf = (fact: Fact): readonly string[] | undefined =>
+export const listAllowedFactValues = (fact: Fact): readonly string[] | undefined =>
   fact.type === 'text' || fact.type === 'list' ? fact.values : undefined

@@ -41,10 +41,10 @@ export type Event = {
 }
 
 /** Whether an event type records only read access, such as viewing, exporting or printing. */
-export const isLook = (type: string): boolean => /\.(viewed|revealed|(\w+-)?exported|printed|downloaded)$/.test(type)
+export const isReadAccessEvent = (type: string): boolean => /\.(viewed|revealed|(\w+-)?exported|printed|downloaded)$/.test(type)
 
 /** Event types, besides read access, that are still allowed while the system clock is suspected to be wrong. */
-const withoutDate = [
+const clockIndependentTypes = [
   // Other kinds of reading. The first export of the traffic log also records `traffic.begun`.
   /-(downloaded|exported)$|\.(sealed-file-read|complainant-opened|traffic\.begun)$/,
   // Signing in and regaining access to an account.
@@ -54,4 +54,4 @@ const withoutDate = [
   /^(backup|health)\./,
 ]
 
-export const needsNoDate = (type: string): boolean => isLook(type) || withoutDate.some((types) => types.test(type))
+export const isClockIndependentEvent = (type: string): boolean => isReadAccessEvent(type) || clockIndependentTypes.some((types) => types.test(type))

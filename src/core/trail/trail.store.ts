@@ -1,24 +1,24 @@
 // The trail's tables: rows are added and never changed. Payloads are kept apart, so that personal data can be deleted.
 
 import {hash} from 'node:crypto'
-import {type Keys, newId, readJson, someBytes} from '#lib'
+import {type Keys, newId, readJson, pooledRandomBytes} from '#lib'
 import {insertCached, insertMany} from '../db/cached-insert.ts'
 import type {Reader, Writer} from '../db/database.ts'
-import {contains} from '../db/dialect.ts'
+import {columnContains} from '../db/dialect.ts'
 import type {NewEvent} from './event.ts'
-import {eventContent, eventMac} from './event-mac.ts'
+import {serialiseEvent, eventMac} from './event-mac.ts'
 import type {EventTable} from './tables.ts'
 
-export type Origin = Pick<EventTable, 'accountId' | 'actor' | 'at' | 'address' | 'requestId'> & Pick<Payload, 'storyAt'>
+export type EventOrigin = Pick<EventTable, 'accountId' | 'actor' | 'at' | 'address' | 'requestId'> & Pick<Payload, 'storyAt'>
 
 /** Appends events with their payloads; returns the event rows. */
 export async function appendEvents(
   db: Writer,
   keys: Keys,
-  origin: Origin,
-  happenings: NewEvent[],
+  origin: EventOrigin,
+  newEvents: NewEvent[],
 ): Promise<EventTable[]> {
-  const made = happenings.map((happening) => eventOf(keys, origin, happening))
+  const made = newEvents.map((newEvent) => buildEventRows(keys, origin, newEvent))
   const payloads = made.flatMap((each) => (each.payload ? [each.payload] : []))
   const [only] = made
   if (only && made.length === 1) {
@@ -35,13 +35,13 @@ export async function appendEvents(
   return made.map((each) => each.event)
 }
 
-function eventOf(keys: Keys, origin: Origin, happening: NewEvent) {
-  const {type, subject, subjectId, unitId = null, actingFor = null, before, after, reason} = happening
+function buildEventRows(keys: Keys, origin: EventOrigin, newEvent: NewEvent) {
+  const {type, subject, subjectId, unitId = null, actingFor = null, before, after, reason} = newEvent
   const {at, accountId, actor, address, requestId, storyAt} = origin
   const id = newId()
   const hasPayload = before !== undefined || after !== undefined || reason !== undefined || storyAt !== undefined
   const body = hasPayload ? JSON.stringify({before, after, reason, storyAt}) : null
-  const salt = body === null ? '' : someBytes(16).toString('base64url')
+  const salt = body === null ? '' : pooledRandomBytes(16).toString('base64url')
   const payloadHash = body === null ? null : hashPayload(salt, body)
   const event = {
     id,
@@ -58,7 +58,7 @@ function eventOf(keys: Keys, origin: Origin, happening: NewEvent) {
     payloadHash,
     mac: '',
   }
-  event.mac = eventMac(keys, id, eventContent(event))
+  event.mac = eventMac(keys, id, serialiseEvent(event))
   return {event, payload: body === null ? null : {eventId: id, salt, body}}
 }
 
@@ -66,7 +66,7 @@ function eventOf(keys: Keys, origin: Origin, happening: NewEvent) {
 export const hashPayload = (salt: string, body: string): string => hash('sha256', `${salt}\n${body}`, 'hex')
 
 /** The history of one record, newest first, with payloads where they still exist. */
-export async function historyOf(db: Reader, subject: string, subjectId: string, limit = 100) {
+export async function loadRecordEvents(db: Reader, subject: string, subjectId: string, limit = 100) {
   const rows = await db
     .selectFrom('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
@@ -90,7 +90,7 @@ export type Payload = Pick<NewEvent, 'before' | 'after' | 'reason'> & {
 }
 
 /** The id of the newest event, null in an empty trail. */
-export async function newestEvent(db: Reader): Promise<string | null> {
+export async function findNewestEventId(db: Reader): Promise<string | null> {
   const row = await db.selectFrom('event').select('id').orderBy('id', 'desc').limit(1).executeTakeFirst()
   return row?.id ?? null
 }
@@ -117,7 +117,7 @@ export async function latestEvents(
 }
 
 /** The events of these records that still have their payloads, oldest first. */
-export async function payloadsOf(db: Reader, subject: string, subjectIds: string[]) {
+export async function listEventPayloads(db: Reader, subject: string, subjectIds: string[]) {
   if (subjectIds.length === 0) return []
   const rows = await db
     .selectFrom('event')
@@ -131,14 +131,14 @@ export async function payloadsOf(db: Reader, subject: string, subjectIds: string
 }
 
 /** Lists the `before` values of a field in all events of these types, across all records of the subject. */
-export async function formerValues(db: Reader, subject: string, types: string[], field: string) {
+export async function listFormerFieldValues(db: Reader, subject: string, types: string[], field: string) {
   const rows = await db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select('eventPayload.body')
     .where('event.subject', '=', subject)
     .where('event.type', 'in', types)
-    .where(({ref}) => contains(ref('eventPayload.body'), `"${field}"`))
+    .where(({ref}) => columnContains(ref('eventPayload.body'), `"${field}"`))
     .execute()
   return rows.flatMap(({body}) => readJson<Payload>(body).before?.[field] ?? [])
 }

@@ -1,61 +1,61 @@
 // Seeds the example's auditors and agency heads. The unit's independence is confirmed, and one auditor has a prohibited
 // second duty.
-import {console as consoleActor, type Deps, type Tx, transact} from '#core'
+import {consoleActor, type Deps, type Tx, transact} from '#core'
 import {auditUnits} from '#modules/audit'
-import {agencies} from '#modules/audit/agencies.ts'
+import {listAuditableAgencies} from '#modules/audit/agencies.ts'
 import {
   acknowledgeEthics,
   confirmIndependence,
-  recordDuty,
-  recordTraining,
+  recordAuditorDuty,
+  recordAuditorTraining,
 } from '#modules/audit/planning/auditor/auditor.actions.ts'
-import {recordLeave} from '#modules/audit/planning/schedule/leave.actions.ts'
-import {unitNamed} from '#modules/personnel'
-import {actorNamed, confirmGrant, grantRole, makeAccount} from '#services/accounts'
+import {recordAuditorAbsence} from '#modules/audit/planning/schedule/leave.actions.ts'
+import {findUnitByName} from '#modules/personnel'
+import {loadActorByUsername, confirmGrant, grantRole, createAccount} from '#services/accounts'
 import {addDays, addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
-import {actingOn, callerOf} from '../acting.ts'
+import {runnerOnDate, buildDemoCaller} from '../acting.ts'
 import {exampleLang} from '../language.ts'
 import {agencies as audited} from './audited-agencies.ts'
-import type {Desk} from './engagement-deeds.ts'
+import type {AgencyRespondents} from './engagement-deeds.ts'
 import {auditorsText as text} from './texts/index.ts'
 
-export async function auditors(deps: Deps): Promise<void> {
+export async function seedAuditors(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  const act = actingOn(deps, today)
-  const as = (account: string, deed: (tx: Tx, self: string) => Promise<void>) =>
-    act(account, (tx, _deps, self) => deed(tx, self))
+  const act = runnerOnDate(deps, today)
+  const as = (account: string, action: (tx: Tx, self: string) => Promise<void>) =>
+    act(account, (tx, _deps, self) => action(tx, self))
   const ids = new Map<string, string>()
   for (const account of ['chief-auditor', 'auditor', 'auditor-2'])
-    ids.set(account, (await actorNamed(deps, account)).officialId ?? '')
+    ids.set(account, (await loadActorByUsername(deps, account)).officialId ?? '')
   const fiscalYear = fiscalYearOf(today)
   const heldOn = addDays(fiscalYearStart(fiscalYearOf(today)), 45)
   const past = heldOn < today ? heldOn : today
   const lastYear = addDays(fiscalYearStart(fiscalYearOf(today) - 1), 120)
   await as('chief-auditor', async (tx, self) => {
-    const office = (await agencies(tx.db)).find(({name}) => name === audited.office)?.id ?? null
+    const office = (await listAuditableAgencies(tx.db)).find(({name}) => name === audited.office)?.id ?? null
     for (const unit of await auditUnits(tx.db))
       await confirmIndependence(tx, deps, unit.id, {confirmedOn: today, fiscalYear, limits: null})
     await acknowledgeEthics(tx, deps, self, {acknowledgedOn: today, fiscalYear})
-    await recordTraining(tx, self, {
+    await recordAuditorTraining(tx, self, {
       topic: text.training.riskAssessment,
       heldOn: past,
       fiscalYear,
       hours: 42,
     })
-    await recordTraining(tx, self, {
+    await recordAuditorTraining(tx, self, {
       topic: text.training.management,
       heldOn: lastYear,
       fiscalYear: fiscalYear - 1,
       hours: 24,
     })
-    await recordDuty(tx, ids.get('auditor-2') ?? '', {
+    await recordAuditorDuty(tx, ids.get('auditor-2') ?? '', {
       kind: 'procurement',
       what: text.duties.procurement,
       agencyId: office,
       fromDay: addMonths(today, -3),
       toDay: null,
     })
-    await recordDuty(tx, ids.get('auditor') ?? '', {
+    await recordAuditorDuty(tx, ids.get('auditor') ?? '', {
       kind: 'committee',
       what: text.duties.acceptance,
       agencyId: office,
@@ -65,8 +65,8 @@ export async function auditors(deps: Deps): Promise<void> {
   })
   await as('auditor', async (tx, self) => {
     await acknowledgeEthics(tx, deps, self, {acknowledgedOn: today, fiscalYear})
-    await recordTraining(tx, self, {topic: text.training.procurement, heldOn: past, fiscalYear, hours: 18})
-    await recordTraining(tx, self, {
+    await recordAuditorTraining(tx, self, {topic: text.training.procurement, heldOn: past, fiscalYear, hours: 18})
+    await recordAuditorTraining(tx, self, {
       topic: text.training.reportWriting,
       heldOn: lastYear,
       fiscalYear: fiscalYear - 1,
@@ -81,10 +81,10 @@ export async function auditors(deps: Deps): Promise<void> {
   ] as const
   for (const {account, kind, from, to, note} of away)
     await as(account, (tx, officialId) =>
-      recordLeave(tx, {officialId, kind, fromDay: addDays(april, from), toDay: addDays(april, to), note}),
+      recordAuditorAbsence(tx, {officialId, kind, fromDay: addDays(april, from), toDay: addDays(april, to), note}),
     )
   await as('auditor-2', async (tx, self) => {
-    await recordTraining(tx, self, {
+    await recordAuditorTraining(tx, self, {
       topic: text.training.informationSystems,
       heldOn: lastYear,
       fiscalYear: fiscalYear - 1,
@@ -104,7 +104,7 @@ const heads = [
 ] as const
 
 /** The accounts that respond for each agency, by agency name. An agency that is not listed does not respond. */
-export const desks: Record<string, Desk> = {
+export const respondentsByAgency: Record<string, AgencyRespondents> = {
   สำนักงานโยธาธิการและผังเมืองจังหวัดมุกดาหาร: {head: 'works-head', contact: ''},
   สำนักงานสาธารณสุขจังหวัดมุกดาหาร: {head: 'health-head', contact: ''},
   สำนักงานป้องกันและบรรเทาสาธารณภัยจังหวัดมุกดาหาร: {head: 'disaster-head', contact: ''},
@@ -112,14 +112,14 @@ export const desks: Record<string, Desk> = {
   สำนักงานคลังจังหวัดมุกดาหาร: {head: 'unit-head', contact: 'unit-contact'},
 }
 
-export async function agencyHeads(deps: Deps): Promise<void> {
-  const caller = await callerOf(deps, consoleActor('demo'))
+export async function seedAgencyHeads(deps: Deps): Promise<void> {
+  const caller = await buildDemoCaller(deps, consoleActor('demo'))
   const today = deps.clock.today()
   const fromDay = addMonths(fiscalYearStart(fiscalYearOf(today) - 2), -3)
   for (const {account, called, unit} of heads) {
     const grant = await transact(deps, caller, async (tx) => {
-      const id = await makeAccount(tx, {accountName: account, name: called, officialId: null, lang: exampleLang})
-      const scopeId = (await unitNamed(tx.db, unit))?.id ?? null
+      const id = await createAccount(tx, {accountName: account, name: called, officialId: null, lang: exampleLang})
+      const scopeId = (await findUnitByName(tx.db, unit))?.id ?? null
       return grantRole(tx, id, {role: 'unit-head', scopeKind: 'unit', scopeId, fromDay, toDay: null, reason: null})
     })
     const waiting = await deps.db
@@ -127,6 +127,6 @@ export async function agencyHeads(deps: Deps): Promise<void> {
       .select(['version', 'awaitsSecond'])
       .where('id', '=', grant)
       .executeTakeFirstOrThrow()
-    if (waiting.awaitsSecond) await actingOn(deps, today)('governor', (tx) => confirmGrant(tx, grant, waiting))
+    if (waiting.awaitsSecond) await runnerOnDate(deps, today)('governor', (tx) => confirmGrant(tx, grant, waiting))
   }
 }

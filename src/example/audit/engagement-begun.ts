@@ -2,48 +2,48 @@
 
 import type {Tx} from '#core'
 import {auditUnits} from '#modules/audit'
-import {agencies} from '#modules/audit/agencies.ts'
+import {listAuditableAgencies} from '#modules/audit/agencies.ts'
 import type {AuditKind} from '#modules/audit/audit-kind.ts'
 import {
   addObjective,
-  agreeAdvice,
-  openPlanned,
-  openSpecial,
+  recordConsultingAgreement,
+  openPlannedEngagement,
+  openSpecialEngagement,
   planEngagement,
 } from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
 import {readEngagementFile} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
 import {issueNotice} from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import {addProcedure} from '#modules/audit/fieldwork/programme/procedure.actions.ts'
 import {reviewProgramme, submitProgramme} from '#modules/audit/fieldwork/programme/programme-review.actions.ts'
-import {fingerprint} from '#modules/audit/fieldwork/programme/programme-review.ts'
-import {assignMember} from '#modules/audit/fieldwork/team/team.actions.ts'
-import {placeSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
-import {warningKinds} from '#modules/audit/planning/schedule/slot.ts'
+import {programmeFingerprint} from '#modules/audit/fieldwork/programme/programme-review.ts'
+import {assignTeamMember} from '#modules/audit/fieldwork/team/team.actions.ts'
+import {scheduleAuditor} from '#modules/audit/planning/schedule/slot.actions.ts'
+import {slotWarningKinds} from '#modules/audit/planning/schedule/slot.ts'
 import {addDays, fiscalYearStart} from '#thai'
-import {kindOf, standing, type Telling} from './engagement-deeds.ts'
-import {matrixPlanned} from './engagement-matrix.ts'
+import {specialAuditKind, lockScenarioEngagement, type EngagementScenario} from './engagement-deeds.ts'
+import {seedControlMatrix} from './engagement-matrix.ts'
 import {workText} from './texts/engagements.ts'
-import {audits, things} from './things.ts'
+import {demoPlanItems, demoAuditableAreas} from './things.ts'
 
 
 /**
  * Schedules the engagement's auditors. The scheduling warnings vary with today's date, so the chief auditor accepts all
  * of them with one reason.
  */
-function placed({story, ids, officials, put, later}: Telling): void {
+function addSchedulingSteps({story, ids, officials, put, later}: EngagementScenario): void {
   for (const {who, from, to, days, inYear} of story.slots ?? [])
     put(-24, 'chief-auditor', (tx) => {
       const start = fiscalYearStart(story.year)
       // Slots count from the start of the fiscal year, but are shifted so that none begins before the fieldwork.
       const origin = start > later(-from) ? start : later(-from)
       const on = (day: number) => (inYear ? addDays(origin, day) : later(day))
-      return placeSlot(tx, {
+      return scheduleAuditor(tx, {
         what: `engagement.${ids.engagement}`,
         officialId: officials[who],
         fromDay: on(from),
         toDay: on(to),
         personDays: days,
-        accept: [...warningKinds],
+        accept: [...slotWarningKinds],
         reason: workText.planning.scheduleReason,
       })
     })
@@ -52,7 +52,7 @@ function placed({story, ids, officials, put, later}: Telling): void {
 /**
  * Returns the lineage IDs of the items in a year's approved plan, keyed by the index of the example's auditable area.
  */
-async function approvedItemsOf(tx: Tx, year: number): Promise<Record<number, string>> {
+async function loadApprovedItemIds(tx: Tx, year: number): Promise<Record<number, string>> {
   const [unit] = await auditUnits(tx.db)
   const rows = await tx.db
     .selectFrom('planItem')
@@ -64,41 +64,41 @@ async function approvedItemsOf(tx: Tx, year: number): Promise<Record<number, str
     .where('annualAuditPlan.fiscalYear', '=', year)
     .where('planEdition.state', '=', 'approved')
     .execute()
-  const found = audits.map(({thing}) => [thing, rows.find(({name}) => name === things[thing]?.name)?.lineageId ?? ''])
+  const found = demoPlanItems.map(({thing}) => [thing, rows.find(({name}) => name === demoAuditableAreas[thing]?.name)?.lineageId ?? ''])
   return Object.fromEntries(found) as Record<number, string>
 }
 
-export function begin(scenario: Telling): void {
-  opened(scenario)
-  placed(scenario)
-  if (scenario.reaches('notified')) notified(scenario)
-  if (scenario.kit.procedures.length > 0 && scenario.reaches('notified')) programme(scenario)
+export function addEngagementPlanningSteps(scenario: EngagementScenario): void {
+  addOpeningSteps(scenario)
+  addSchedulingSteps(scenario)
+  if (scenario.reaches('notified')) addNoticeStep(scenario)
+  if (scenario.kit.procedures.length > 0 && scenario.reaches('notified')) addProgrammeSteps(scenario)
 }
 
-function opened(scenario: Telling): void {
+function addOpeningSteps(scenario: EngagementScenario): void {
   const {story, ids, kit, officials, put} = scenario
   put(-25, 'chief-auditor', async (tx) => {
-    ids.agency = (await agencies(tx.db)).find(({name}) => name === story.agency)?.id ?? ''
+    ids.agency = (await listAuditableAgencies(tx.db)).find(({name}) => name === story.agency)?.id ?? ''
     if (story.ordered) ids.engagement = await ordered(scenario, tx)
     else {
-      const items = await approvedItemsOf(tx, story.year)
-      ids.engagement = await openPlanned(tx, items[story.planned ?? 0] ?? '')
+      const items = await loadApprovedItemIds(tx, story.year)
+      ids.engagement = await openPlannedEngagement(tx, items[story.planned ?? 0] ?? '')
     }
     const fromDay = tx.today
-    await assignMember(tx, ids.engagement, {officialId: officials.auditor, role: 'lead', fromDay})
-    await assignMember(tx, ids.engagement, {officialId: officials.chief, role: 'member', fromDay})
+    await assignTeamMember(tx, ids.engagement, {officialId: officials.auditor, role: 'lead', fromDay})
+    await assignTeamMember(tx, ids.engagement, {officialId: officials.chief, role: 'member', fromDay})
   })
   put(-24, 'auditor', async (tx) => {
     const {scope, criteria, risks} = kit
-    await planEngagement(tx, ids.engagement, {scope, criteria, risks, version: (await standing(tx, scenario)).version})
-    if (kindOf(story) !== 'consulting') return
-    const {version} = await standing(tx, scenario)
+    await planEngagement(tx, ids.engagement, {scope, criteria, risks, version: (await lockScenarioEngagement(tx, scenario)).version})
+    if (specialAuditKind(story) !== 'consulting') return
+    const {version} = await lockScenarioEngagement(tx, scenario)
     const askedBy = workText.planning.adviceAskedBy
-    await agreeAdvice(tx, ids.engagement, {askedBy, askedOn: tx.today, scope, version})
+    await recordConsultingAgreement(tx, ids.engagement, {askedBy, askedOn: tx.today, scope, version})
   })
 }
 
-async function ordered({story, ids}: Telling, tx: Parameters<typeof openSpecial>[0]): Promise<string> {
+async function ordered({story, ids}: EngagementScenario, tx: Parameters<typeof openSpecialEngagement>[0]): Promise<string> {
   const {title, kind, reason, letter, days} = story.ordered ?? {
     title: '',
     kind: 'special' as AuditKind,
@@ -107,7 +107,7 @@ async function ordered({story, ids}: Telling, tx: Parameters<typeof openSpecial>
     days: 1,
   }
   const [unit] = await auditUnits(tx.db)
-  const id = await openSpecial(tx, unit?.id ?? '', {
+  const id = await openSpecialEngagement(tx, unit?.id ?? '', {
     title,
     agencyId: ids.agency,
     kind,
@@ -121,9 +121,9 @@ async function ordered({story, ids}: Telling, tx: Parameters<typeof openSpecial>
   return id
 }
 
-const notified = (scenario: Telling): void =>
+const addNoticeStep = (scenario: EngagementScenario): void =>
   scenario.put(-20, 'chief-auditor', async (tx, deps) => {
-    const {version} = await standing(tx, scenario)
+    const {version} = await lockScenarioEngagement(tx, scenario)
     await issueNotice(tx, deps, scenario.ids.engagement, {onDay: tx.today, letter: scenario.letter, version})
   })
 
@@ -131,7 +131,7 @@ const notified = (scenario: Telling): void =>
  * Adds the steps in which the auditor drafts the work programme and the chief auditor approves it, because an author
  * may not approve their own programme.
  */
-function programme(scenario: Telling): void {
+function addProgrammeSteps(scenario: EngagementScenario): void {
   const {ids, kit, officials, put, at} = scenario
   put(-15, 'auditor', async (tx) => {
     for (const [index, {subject, purpose, what, population, sample}] of kit.procedures.entries())
@@ -147,13 +147,13 @@ function programme(scenario: Telling): void {
           version: 0,
         }),
       )
-    await matrixPlanned(tx, scenario)
+    await seedControlMatrix(tx, scenario)
     await submitProgramme(tx, ids.engagement)
   })
   if (scenario.reaches('programme-approved'))
     put(-12, 'chief-auditor', async (tx) => {
-      const file = await readEngagementFile(tx.db, await standing(tx, scenario), tx.today)
+      const file = await readEngagementFile(tx.db, await lockScenarioEngagement(tx, scenario), tx.today)
       const note = workText.planning.programmeApproval
-      await reviewProgramme(tx, ids.engagement, {note, checks: [], content: fingerprint(file)})
+      await reviewProgramme(tx, ids.engagement, {note, checks: [], content: programmeFingerprint(file)})
     })
 }

@@ -1,38 +1,38 @@
 // The findings of an example engagement: written, reported at once if serious, issued and answered.
 
 import type {Tx} from '#core'
-import {issueDraft} from '#modules/audit/fieldwork/engagement/step.actions.ts'
-import {recordMeeting} from '#modules/audit/fieldwork/meeting/audit-meeting.actions.ts'
-import {confirmResponse, giveResponse} from '#modules/audit/follow-up/auditee/response.actions.ts'
+import {issueDraftReport} from '#modules/audit/fieldwork/engagement/step.actions.ts'
+import {recordAuditMeeting} from '#modules/audit/fieldwork/meeting/audit-meeting.actions.ts'
+import {confirmResponse, saveFindingResponse} from '#modules/audit/follow-up/auditee/response.actions.ts'
 import {addFinding} from '#modules/audit/follow-up/finding/draft/draft.actions.ts'
 import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
-import {responsesOf} from '#modules/audit/follow-up/finding/follow-up/follow-up.store.ts'
-import {severitiesOn} from '#modules/audit/follow-up/finding/severity.ts'
-import {reportUrgently} from '#modules/audit/follow-up/finding/urgent/urgent.actions.ts'
+import {listFindingResponses} from '#modules/audit/follow-up/finding/follow-up/follow-up.store.ts'
+import {loadSeverityLevels} from '#modules/audit/follow-up/finding/severity.ts'
+import {recordUrgentReport} from '#modules/audit/follow-up/finding/urgent/urgent.actions.ts'
 import {addDays} from '#thai'
-import {attendeesOf, laterLetter, standing, type Telling} from './engagement-deeds.ts'
-import {replied, revised} from './engagement-heard.ts'
+import {formatMeetingAttendees, offsetLetterNumber, lockScenarioEngagement, type EngagementScenario} from './engagement-deeds.ts'
+import {addAuditorReplyStep, addFindingRevisionSteps} from './engagement-heard.ts'
 import type {DemoFinding} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
 import {workText} from './texts/engagements.ts'
 
 /** How many days after the start of fieldwork the draft report is sent. */
-export const draftAt = 38
-const answeredAt = 52
+export const draftReportOffsetDays = 38
+const responseOffsetDays = 52
 
-export function drafted(scenario: Telling): void {
+export function addFindingDraftSteps(scenario: EngagementScenario): void {
   const {story, ids, put} = scenario
   for (const [at, finding] of story.findings.entries()) {
     const day = scenario.reaches('draft-report') ? 20 : 9
     put(day, 'auditor', async (tx) => {
-      ids.findings[at] = await written(tx, scenario, finding)
+      ids.findings[at] = await createFinding(tx, scenario, finding)
     })
     if (finding.severity === 0 && scenario.reaches('draft-report'))
       put(day + 2, 'auditor', async (tx, deps) => {
         const version = (await findings.locked(tx, ids.findings[at] ?? '', null)).version
-        await reportUrgently(tx, deps, ids.findings[at] ?? '', {
+        await recordUrgentReport(tx, deps, ids.findings[at] ?? '', {
           reportedOn: tx.today,
-          letter: laterLetter(scenario.letter, 3 + at),
+          letter: offsetLetterNumber(scenario.letter, 3 + at),
           version,
         })
       })
@@ -41,10 +41,10 @@ export function drafted(scenario: Telling): void {
 
 const satang = (baht: number | undefined): number | null => (baht === undefined ? null : baht * 100)
 
-async function written(tx: Tx, scenario: Telling, finding: DemoFinding): Promise<string> {
+async function createFinding(tx: Tx, scenario: EngagementScenario, finding: DemoFinding): Promise<string> {
   const {title, severity, criteria, found, cause, effect, advice, owner, paper, dueIn, damage, toReturn} = finding
   const {ids} = scenario
-  const severities = await severitiesOn(tx.db, tx.today)
+  const severities = await loadSeverityLevels(tx.db, tx.today)
   return addFinding(tx, ids.engagement, {
     title,
     severity: severities[severity] ?? '',
@@ -56,7 +56,7 @@ async function written(tx: Tx, scenario: Telling, finding: DemoFinding): Promise
     effect,
     recommendation: advice,
     owner,
-    dueOn: scenario.later(draftAt + dueIn),
+    dueOn: scenario.later(draftReportOffsetDays + dueIn),
     damage: satang(damage),
     wronglyPaid: satang(toReturn),
     toReturn: satang(toReturn),
@@ -66,41 +66,41 @@ async function written(tx: Tx, scenario: Telling, finding: DemoFinding): Promise
   })
 }
 
-export function issued(scenario: Telling): void {
+export function addDraftReportSteps(scenario: EngagementScenario): void {
   const {ids, put, story, letter} = scenario
-  put(draftAt - 2, 'auditor', async (tx, deps) =>
-    recordMeeting(tx, ids.engagement, {
+  put(draftReportOffsetDays - 2, 'auditor', async (tx, deps) =>
+    recordAuditMeeting(tx, ids.engagement, {
       kind: 'closing',
       heldOn: tx.today,
       place: workText.meetings.place(story.agency),
-      attendees: await attendeesOf(tx, deps, scenario),
+      attendees: await formatMeetingAttendees(tx, deps, scenario),
       minutes: workText.meetings.closingMinutes,
       version: 0,
     }),
   )
-  put(draftAt, 'chief-auditor', async (tx, deps) => {
-    const {version} = await standing(tx, scenario)
+  put(draftReportOffsetDays, 'chief-auditor', async (tx, deps) => {
+    const {version} = await lockScenarioEngagement(tx, scenario)
     const responseDueOn = addDays(tx.today, 22)
-    await issueDraft(tx, deps, ids.engagement, {
+    await issueDraftReport(tx, deps, ids.engagement, {
       onDay: tx.today,
-      letter: laterLetter(letter, 11),
+      letter: offsetLetterNumber(letter, 11),
       responseDueOn,
       version,
     })
   })
   for (const at of story.findings.keys()) {
-    revised(scenario, at, draftAt + 3)
-    answered(scenario, at)
+    addFindingRevisionSteps(scenario, at, draftReportOffsetDays + 3)
+    addResponseSteps(scenario, at)
   }
 }
 
 /** The contact prepares the answer and the head confirms it. Without a contact, the head does both in one step. */
-function answered(scenario: Telling, at: number): void {
+function addResponseSteps(scenario: EngagementScenario, at: number): void {
   const {story, ids, put, desk, reaches} = scenario
   const finding = story.findings[at]
   if (!finding?.answer || !desk.head) return
   const {stance, action, reasons, waits, file} = finding.answer
-  const day = reaches('final-report') ? answeredAt : draftAt + 6
+  const day = reaches('final-report') ? responseOffsetDays : draftReportOffsetDays + 6
   const input = {
     stance,
     reasons: reasons ?? null,
@@ -111,13 +111,13 @@ function answered(scenario: Telling, at: number): void {
     const actionDueOn = action === null ? null : addDays(tx.today, Math.max(10, finding.dueIn - 20))
     const confirm = !desk.contact
     const files = file ? [textFile(file, reasons ?? '')] : []
-    return giveResponse(tx, ids.findings[at] ?? '', {...input, actionDueOn, confirm, version: 0}, files)
+    return saveFindingResponse(tx, ids.findings[at] ?? '', {...input, actionDueOn, confirm, version: 0}, files)
   })
   if (desk.contact && waits) return
   if (desk.contact)
     put(day + 2, desk.head, async (tx) => {
-      const version = (await responsesOf(tx.db, ids.findings[at] ?? '')).at(-1)?.version ?? 0
+      const version = (await listFindingResponses(tx.db, ids.findings[at] ?? '')).at(-1)?.version ?? 0
       await confirmResponse(tx, ids.findings[at] ?? '', {version})
     })
-  if (reaches('final-report')) replied(scenario, at, day + 4)
+  if (reaches('final-report')) addAuditorReplyStep(scenario, at, day + 4)
 }

@@ -2,72 +2,72 @@
 // findings.
 
 import {endFieldwork, startFieldwork} from '#modules/audit/fieldwork/engagement/step.actions.ts'
-import {recordMeeting} from '#modules/audit/fieldwork/meeting/audit-meeting.actions.ts'
-import {askForDocuments, deliver, recordDelivery} from '#modules/audit/fieldwork/request/document-request.actions.ts'
-import {requestsOf} from '#modules/audit/fieldwork/request/document-request.store.ts'
+import {recordAuditMeeting} from '#modules/audit/fieldwork/meeting/audit-meeting.actions.ts'
+import {requestDocuments, deliverRequestedDocuments, recordDelivery} from '#modules/audit/fieldwork/request/document-request.actions.ts'
+import {listDocumentRequests} from '#modules/audit/fieldwork/request/document-request.store.ts'
 import {recordHours} from '#modules/audit/planning/schedule/work-hours.actions.ts'
-import {attendeesOf, standing, type Telling} from './engagement-deeds.ts'
-import {drafted} from './engagement-drafts.ts'
-import {testedOrders} from './engagement-ledger.ts'
-import {matrixTested} from './engagement-matrix.ts'
+import {formatMeetingAttendees, lockScenarioEngagement, type EngagementScenario} from './engagement-deeds.ts'
+import {addFindingDraftSteps} from './engagement-drafts.ts'
+import {addLedgerTestStep} from './engagement-ledger.ts'
+import {addControlTestStep} from './engagement-matrix.ts'
 import {addWorkingPaper, type DemoPaper} from './engagement-paper.ts'
 import type {DemoRequest} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
 import {workText} from './texts/engagements.ts'
 
-export function inTheField(scenario: Telling): void {
+export function addFieldworkSteps(scenario: EngagementScenario): void {
   const {ids, kit, put, story} = scenario
   put(0, 'chief-auditor', async (tx) => {
-    const {version} = await standing(tx, scenario)
+    const {version} = await lockScenarioEngagement(tx, scenario)
     await startFieldwork(tx, ids.engagement, {onDay: tx.today, version})
   })
   put(0, 'auditor', async (tx, deps) =>
-    recordMeeting(tx, ids.engagement, {
+    recordAuditMeeting(tx, ids.engagement, {
       kind: 'opening',
       heldOn: tx.today,
       place: workText.meetings.place(story.agency),
-      attendees: await attendeesOf(tx, deps, scenario),
+      attendees: await formatMeetingAttendees(tx, deps, scenario),
       minutes: workText.meetings.openingMinutes,
       version: 0,
     }),
   )
-  for (const params of story.requests ?? usualRequests) request(scenario, params)
+  for (const params of story.requests ?? usualRequests) addDocumentRequestSteps(scenario, params)
   const done = scenario.reaches('draft-report')
   for (const [at, procedure] of kit.procedures.entries())
-    addWorkingPaper(scenario, {at, procedure, until: done ? 'reviewed' : underWay[at]})
-  if (story.kit === 'medicine' && !done) testedOrders(scenario)
-  hours(scenario)
-  drafted(scenario)
-  matrixTested(scenario)
+    addWorkingPaper(scenario, {at, procedure, until: done ? 'reviewed' : fieldworkPaperStages[at]})
+  if (story.kit === 'medicine' && !done) addLedgerTestStep(scenario)
+  addTimesheetSteps(scenario)
+  addFindingDraftSteps(scenario)
+  addControlTestStep(scenario)
   if (!done) return
   put(30, 'chief-auditor', async (tx) => {
-    const {version} = await standing(tx, scenario)
+    const {version} = await lockScenarioEngagement(tx, scenario)
     await endFieldwork(tx, ids.engagement, {onDay: tx.today, version})
   })
 }
 
 /** During fieldwork, each paper is at a different stage. */
-const underWay: DemoPaper['until'][] = ['reviewed', 'noted', 'draft']
+const fieldworkPaperStages: DemoPaper['until'][] = ['reviewed', 'noted', 'draft']
 
 const usualRequests: DemoRequest[] = [
   {what: workText.requests.orders, on: -10, dueOn: 0, deliveredOn: -2},
   {what: workText.requests.vouchers, on: 3, dueOn: 8, deliveredOn: 11},
 ]
 
-function request(scenario: Telling, {what, on, dueOn, deliveredOn}: DemoRequest): void {
+function addDocumentRequestSteps(scenario: EngagementScenario, {what, on, dueOn, deliveredOn}: DemoRequest): void {
   const {ids, put, letter, desk} = scenario
   put(on, 'auditor', (tx) => {
     const day = scenario.later(dueOn)
     const due = day < tx.today ? tx.today : day
-    return askForDocuments(tx, ids.engagement, {what, letter, askedOn: tx.today, dueOn: due})
+    return requestDocuments(tx, ids.engagement, {what, letter, askedOn: tx.today, dueOn: due})
   })
   if (deliveredOn === null) return
-  const row = async (db: Parameters<typeof requestsOf>[0], ability: Parameters<typeof requestsOf>[1]) =>
-    (await requestsOf(db, ability, ids.engagement)).find((each) => each.what === what)
+  const row = async (db: Parameters<typeof listDocumentRequests>[0], ability: Parameters<typeof listDocumentRequests>[1]) =>
+    (await listDocumentRequests(db, ability, ids.engagement)).find((each) => each.what === what)
   if (desk.contact)
     put(deliveredOn, desk.contact, async (tx) => {
       const found = await row(tx.db, tx.ability)
-      await deliver(tx, found?.id ?? '', {note: workText.requests.deliveryNote}, [
+      await deliverRequestedDocuments(tx, found?.id ?? '', {note: workText.requests.deliveryNote}, [
         textFile(workText.requests.fileName, what),
       ])
     })
@@ -85,7 +85,7 @@ function request(scenario: Telling, {what, on, dueOn, deliveredOn}: DemoRequest)
     })
 }
 
-function hours({ids, put, kit, story}: Telling): void {
+function addTimesheetSteps({ids, put, kit, story}: EngagementScenario): void {
   const second = story.slots?.some(({who}) => who === 'second') ? [1, 2, 5, 7, 9] : []
   for (const [account, days] of [
     ['auditor', [1, 2, 5, 6, 8, 12]],

@@ -2,30 +2,30 @@
 
 import type {Tx} from '#core'
 import {useAsEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'
-import {sentFiles} from '#modules/audit/fieldwork/paper/evidence.store.ts'
+import {listAgencySentFiles} from '#modules/audit/fieldwork/paper/evidence.store.ts'
 import {replyToAnswer} from '#modules/audit/follow-up/finding/answer/answer.actions.ts'
 import {
-  issueEdition,
-  proposeAmendment,
-  proposeWithdrawal,
+  issueFindingEdition,
+  proposeFindingAmendment,
+  proposeFindingWithdrawal,
 } from '#modules/audit/follow-up/finding/edition/edition.actions.ts'
-import type {Amendment} from '#modules/audit/follow-up/finding/edition/edition.fields.ts'
-import {wordingOf} from '#modules/audit/follow-up/finding/edition/edition.ts'
+import type {FindingAmendmentInput} from '#modules/audit/follow-up/finding/edition/edition.fields.ts'
+import {pickFindingWording} from '#modules/audit/follow-up/finding/edition/edition.ts'
 import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
-import {responsesOf} from '#modules/audit/follow-up/finding/follow-up/follow-up.store.ts'
-import {laterLetter, standing, type Telling} from './engagement-deeds.ts'
+import {listFindingResponses} from '#modules/audit/follow-up/finding/follow-up/follow-up.store.ts'
+import {offsetLetterNumber, lockScenarioEngagement, type EngagementScenario} from './engagement-deeds.ts'
 import {reassessControls} from './engagement-matrix.ts'
 import {workText} from './texts/engagements.ts'
 
 const usualReply = workText.usualReply
 
 /** Adds the step in which the auditor replies to the agency's response to a finding, unless the agency agreed. */
-export function replied({story, ids, put}: Telling, at: number, day: number): void {
+export function addAuditorReplyStep({story, ids, put}: EngagementScenario, at: number, day: number): void {
   const {stance, reply = usualReply} = story.findings[at]?.answer ?? {}
   if (stance === 'agree') return
   put(day, 'auditor', async (tx) => {
     const id = ids.findings[at] ?? ''
-    const answer = (await responsesOf(tx.db, id)).at(-1)
+    const answer = (await listFindingResponses(tx.db, id)).at(-1)
     await replyToAnswer(tx, id, {reply, answer: answer?.id ?? '', version: answer?.version ?? 0})
   })
 }
@@ -34,7 +34,7 @@ export function replied({story, ids, put}: Telling, at: number, day: number): vo
  * Adds the steps in which the auditor proposes to amend or withdraw a finding, and the head of the unit issues the
  * change on the next day.
  */
-export function revised(scenario: Telling, at: number, day: number): void {
+export function addFindingRevisionSteps(scenario: EngagementScenario, at: number, day: number): void {
   const {story, ids, put, letter} = scenario
   const revision = story.findings[at]?.revised
   if (!revision) return
@@ -43,18 +43,18 @@ export function revised(scenario: Telling, at: number, day: number): void {
   put(day, 'auditor', async (tx) => {
     const row = await findings.locked(tx, ids.findings[at] ?? '', null)
     const input = {reason, version: row.version}
-    const amendment = {...wordingOf(row), ...input, conditionFound: found, answerDays: 15} as Amendment
-    edition = await (found ? proposeAmendment(tx, row.id, amendment) : proposeWithdrawal(tx, row.id, input))
+    const amendment = {...pickFindingWording(row), ...input, conditionFound: found, answerDays: 15} as FindingAmendmentInput
+    edition = await (found ? proposeFindingAmendment(tx, row.id, amendment) : proposeFindingWithdrawal(tx, row.id, input))
   })
   put(day + 1, 'chief-auditor', (tx, deps) =>
-    issueEdition(tx, deps, edition, {letter: laterLetter(letter, 14 + at), version: 1}),
+    issueFindingEdition(tx, deps, edition, {letter: offsetLetterNumber(letter, 14 + at), version: 1}),
   )
   if (!found) put(day + 1, 'auditor', (tx) => reassessControls(tx, scenario))
 }
 
 /** Attaches a file that the agency has delivered, if there is one, as evidence to a working paper. */
-export async function restOnDelivery(tx: Tx, scenario: Telling, paperId: string): Promise<void> {
-  const engagement = await standing(tx, scenario)
-  const [file] = await sentFiles(tx.db, engagement, {most: 1})
+export async function attachDeliveredEvidence(tx: Tx, scenario: EngagementScenario, paperId: string): Promise<void> {
+  const engagement = await lockScenarioEngagement(tx, scenario)
+  const [file] = await listAgencySentFiles(tx.db, engagement, {most: 1})
   if (file?.engagementId === engagement.id) await useAsEvidence(tx, engagement.id, paperId, [file.id])
 }

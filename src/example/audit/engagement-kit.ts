@@ -13,4 +13,4 @@ export type DemoProcedure = {
   drawn?: readonly [size: number, count: number]
 }
 
-export type Kit = {scope: string; criteria: string; risks: string; procedures: readonly DemoProcedure[]}
+export type DemoWorkProgramme = {scope: string; criteria: string; risks: string; procedures: readonly DemoProcedure[]}

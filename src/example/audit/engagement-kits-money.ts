@@ -1,8 +1,8 @@
 // Example work programmes for payments, advances and vehicles.
-import type {Kit} from './engagement-kit.ts'
+import type {DemoWorkProgramme} from './engagement-kit.ts'
 import {programmesText as text} from './texts/index.ts'
 
-export const disbursement: Kit = {
+export const disbursement: DemoWorkProgramme = {
   ...text.disbursement,
   procedures: [
     {...text.disbursement.procedures.vouchers, drawn: [25, 320]},
@@ -11,12 +11,12 @@ export const disbursement: Kit = {
   ],
 }
 
-export const advances: Kit = {
+export const advances: DemoWorkProgramme = {
   ...text.advances,
   procedures: [{...text.advances.procedures.eligibility, drawn: [40, 640]}, text.advances.procedures.settlement],
 }
 
-export const vehicles: Kit = {
+export const vehicles: DemoWorkProgramme = {
   ...text.vehicles,
   procedures: [{...text.vehicles.procedures.logbooks, drawn: [20, 210]}, text.vehicles.procedures.maintenance],
 }

@@ -1,8 +1,8 @@
 // Example work programmes for engagements outside the plan.
-import type {Kit} from './engagement-kit.ts'
+import type {DemoWorkProgramme} from './engagement-kit.ts'
 import {programmesText as text} from './texts/index.ts'
 
-export const cash: Kit = {
+export const cash: DemoWorkProgramme = {
   ...text.cash,
   procedures: [
     {...text.cash.procedures.dailyBalance, drawn: [15, 120]},
@@ -10,14 +10,14 @@ export const cash: Kit = {
   ],
 }
 
-export const event: Kit = {
+export const event: DemoWorkProgramme = {
   ...text.event,
   procedures: [text.event.procedures.competition, text.event.procedures.acceptance],
 }
 
-export const assets: Kit = {
+export const assets: DemoWorkProgramme = {
   ...text.assets,
   procedures: [text.assets.procedures.inventoryReport, text.assets.procedures.existence],
 }
 
-export const fund: Kit = {...text.fund, procedures: []}
+export const fund: DemoWorkProgramme = {...text.fund, procedures: []}

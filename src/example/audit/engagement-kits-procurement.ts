@@ -1,8 +1,8 @@
 // Example work programmes for construction and medicine.
-import type {Kit} from './engagement-kit.ts'
+import type {DemoWorkProgramme} from './engagement-kit.ts'
 import {programmesText as text} from './texts/index.ts'
 
-export const contract: Kit = {
+export const contract: DemoWorkProgramme = {
   ...text.contract,
   procedures: [
     text.contract.procedures.procurement,
@@ -11,7 +11,7 @@ export const contract: Kit = {
   ],
 }
 
-export const medicine: Kit = {
+export const medicine: DemoWorkProgramme = {
   ...text.medicine,
   procedures: [
     {...text.medicine.procedures.method, drawn: [20, 180]},

@@ -2,20 +2,20 @@
 import {hash} from 'node:crypto'
 import type {Tx} from '#core'
 import {newId} from '#lib'
-import {mediaTypes, writeWorkbook} from '#lib/sheets'
-import {saveResult} from '#modules/audit/analytics/analysis/analysis.actions.ts'
+import {sheetMediaTypes, writeWorkbook} from '#lib/sheets'
+import {saveLedgerResult} from '#modules/audit/analytics/analysis/analysis.actions.ts'
 import type {AnalysisQuery} from '#modules/audit/analytics/analysis/analysis.ts'
 import {explainHits} from '#modules/audit/analytics/analysis/explanation.actions.ts'
 import {hitId} from '#modules/audit/analytics/analysis/explanation.page.ts'
-import {putInPaper} from '#modules/audit/analytics/analysis/in-paper.actions.ts'
-import {outcomesOf} from '#modules/audit/analytics/analysis/outcome.ts'
+import {attachResultsToPaper} from '#modules/audit/analytics/analysis/in-paper.actions.ts'
+import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
 import {confirmLedger} from '#modules/audit/analytics/ledger/ledger.actions.ts'
-import {tally} from '#modules/audit/analytics/ledger/ledger.job.ts'
-import {insertRows, ledgers} from '#modules/audit/analytics/ledger/ledger.store.ts'
+import {createLedgerAccumulator} from '#modules/audit/analytics/ledger/ledger.job.ts'
+import {insertLedgerRows, ledgers} from '#modules/audit/analytics/ledger/ledger.store.ts'
 import type {LedgerTable} from '#modules/audit/analytics/ledger/tables.ts'
 import {storeFile} from '#services/files'
 import {addDays, type Day, fiscalYearStart, weekdayOf} from '#thai'
-import {standing, type Telling} from './engagement-deeds.ts'
+import {lockScenarioEngagement, type EngagementScenario} from './engagement-deeds.ts'
 import {workText} from './texts/engagements.ts'
 
 const {vendors, goods} = workText.ledger
@@ -26,7 +26,7 @@ type Order = {number: string; day: Day; party: string; description: string; amou
  * Generates 180 purchase orders for a fiscal year, including a split purchase, a duplicate, an order dated on a Sunday
  * and two missing numbers.
  */
-function ordersOf(year: number): Order[] {
+function generateOrders(year: number): Order[] {
   const days = Array.from({length: 365}, (_, step) => addDays(fiscalYearStart(year), step))
   const weekdays = days.filter((day) => weekdayOf(day) % 6 > 0)
   const orders = Array.from({length: 180}, (_, at) => ({
@@ -46,11 +46,11 @@ function ordersOf(year: number): Order[] {
   return orders
 }
 
-async function ledgerOf(tx: Tx, scenario: Telling): Promise<LedgerTable> {
+async function createLedger(tx: Tx, scenario: EngagementScenario): Promise<LedgerTable> {
   const year = scenario.story.year - 1
-  const {id: engagementId, unitId} = await standing(tx, scenario)
+  const {id: engagementId, unitId} = await lockScenarioEngagement(tx, scenario)
   const id = newId()
-  const orders = ordersOf(year)
+  const orders = generateOrders(year)
   const title = workText.ledger.title(year)
   const fileName = workText.ledger.fileName
   const bytes = await writeWorkbook({
@@ -64,7 +64,7 @@ async function ledgerOf(tx: Tx, scenario: Telling): Promise<LedgerTable> {
       amount / 100,
     ]),
   })
-  const tallied = tally(id, {fields: ['number', 'day', 'party', 'description', 'amount'], turned: []})
+  const tallied = createLedgerAccumulator(id, {fields: ['number', 'day', 'party', 'description', 'amount'], turned: []})
   const none = {
     dueOn: null,
     reference: null,
@@ -90,12 +90,12 @@ async function ledgerOf(tx: Tx, scenario: Telling): Promise<LedgerTable> {
     id,
     name: fileName,
     bytes,
-    mediaType: mediaTypes.xlsx,
+    mediaType: sheetMediaTypes.xlsx,
     subject: 'Ledger',
     subjectId: id,
     unitId,
   })
-  await insertRows(tx.db, rows)
+  await insertLedgerRows(tx.db, rows)
   const control = {controlTotal: read.total, controlCount: rows.length, controlSource: workText.ledger.controlSource}
   await confirmLedger(tx, await ledgers.locked(tx, id, null), {...control, differenceReason: null, version: 1})
   return ledgers.locked(tx, id, null)
@@ -115,14 +115,14 @@ const queries: AnalysisQuery[] = [
  * Adds the step that runs the ledger tests on the purchase orders. The split purchase is added to the first working
  * paper before that paper is signed.
  */
-export function testedOrders(scenario: Telling): void {
+export function addLedgerTestStep(scenario: EngagementScenario): void {
   scenario.put(3, 'auditor', async (tx) => {
-    const ledger = await ledgerOf(tx, scenario)
+    const ledger = await createLedger(tx, scenario)
     const ids: string[] = []
-    for (const [at, outcome] of (await outcomesOf(tx.db, ledger, queries)).entries())
-      ids.push(await saveResult(tx, ledger, queries[at] as AnalysisQuery, outcome))
+    for (const [at, outcome] of (await runLedgerAnalyses(tx.db, ledger, queries)).entries())
+      ids.push(await saveLedgerResult(tx, ledger, queries[at] as AnalysisQuery, outcome))
     const sunday = hitId({id: ids[queries.findIndex(({kind}) => kind === 'weekends')] ?? ''}, {lines: [96]})
     await explainHits(tx, ledger, [sunday], workText.ledger.sundayExplanation)
-    await putInPaper(tx, ledger, ids.slice(0, 1), scenario.ids.papers[0] ?? null)
+    await attachResultsToPaper(tx, ledger, ids.slice(0, 1), scenario.ids.papers[0] ?? null)
   })
 }

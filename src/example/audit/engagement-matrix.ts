@@ -1,14 +1,14 @@
 // The risk and control matrix of an example engagement: starter entries from the library, tested by the procedures of
 // its work programme.
 import type {Tx} from '#core'
-import {findingsInFile} from '#modules/audit/fieldwork/engagement/engagement-file.store.ts'
-import {startingRows} from '#modules/audit/fieldwork/matrix/library/library.ts'
-import {addRow, linkFinding, recordResult} from '#modules/audit/fieldwork/matrix/matrix.actions.ts'
-import {matrixOf} from '#modules/audit/fieldwork/matrix/matrix.store.ts'
-import {isInDoubt, labelsOf} from '#modules/audit/fieldwork/matrix/matrix.ts'
+import {selectEngagementFindings} from '#modules/audit/fieldwork/engagement/engagement-file.store.ts'
+import {loadStarterEntries} from '#modules/audit/fieldwork/matrix/library/library.ts'
+import {addMatrixRow, linkFindingToMatrixRow, recordControlTestResult} from '#modules/audit/fieldwork/matrix/matrix.actions.ts'
+import {loadEngagementMatrix} from '#modules/audit/fieldwork/matrix/matrix.store.ts'
+import {isTestResultInDoubt, pickMatrixRowContent} from '#modules/audit/fieldwork/matrix/matrix.ts'
 import type {TestResult} from '#modules/audit/fieldwork/matrix/tables.ts'
-import type {Telling} from './engagement-deeds.ts'
-import type {KitName} from './engagement-kits.ts'
+import type {EngagementScenario} from './engagement-deeds.ts'
+import type {DemoWorkProgrammeName} from './engagement-kits.ts'
 import {matrixText} from './texts/engagements.ts'
 
 /**
@@ -17,7 +17,7 @@ import {matrixText} from './texts/engagements.ts'
  */
 type DemoMatrixRow = readonly [starting: string, result: TestResult | 'none']
 
-const matrices: Record<KitName, readonly DemoMatrixRow[]> = {
+const matrices: Record<DemoWorkProgrammeName, readonly DemoMatrixRow[]> = {
   contract: [
     ['procurement-3', 'effective'],
     ['construction-2', 'failed'],
@@ -59,13 +59,13 @@ const matrices: Record<KitName, readonly DemoMatrixRow[]> = {
 
 const noControl = {control: null, controlOwner: null, frequency: null, controlKind: null}
 
-export async function matrixPlanned(tx: Tx, {story, ids}: Telling): Promise<void> {
+export async function seedControlMatrix(tx: Tx, {story, ids}: EngagementScenario): Promise<void> {
   for (const [at, [starting, result]] of matrices[story.kit].entries()) {
-    const row = startingRows().find(({id}) => id === starting)
+    const row = loadStarterEntries().find(({id}) => id === starting)
     if (!row) throw new Error(`No starting row ${starting}`)
-    const labels = {...labelsOf(row), ...matrixText.rewordStartingRow(starting), ...(result === 'none' && noControl)}
+    const labels = {...pickMatrixRowContent(row), ...matrixText.rewordStartingRow(starting), ...(result === 'none' && noControl)}
     const procedures = ids.procedures.slice(at, at + 1)
-    ids.risks.push(await addRow(tx, ids.engagement, {...labels, procedures, version: 0}))
+    ids.risks.push(await addMatrixRow(tx, ids.engagement, {...labels, procedures, version: 0}))
   }
 }
 
@@ -73,12 +73,12 @@ export async function matrixPlanned(tx: Tx, {story, ids}: Telling): Promise<void
  * Confirms the result 'failed' for controls whose finding was withdrawn, because another finding on the same control
  * remains.
  */
-export async function reassessControls(tx: Tx, {ids}: Telling): Promise<void> {
-  const findings = await findingsInFile(tx.db, ids.engagement)
-  for (const row of await matrixOf(tx.db, ids.engagement))
-    if (isInDoubt(row, findings)) {
+export async function reassessControls(tx: Tx, {ids}: EngagementScenario): Promise<void> {
+  const findings = await selectEngagementFindings(tx.db, ids.engagement)
+  for (const row of await loadEngagementMatrix(tx.db, ids.engagement))
+    if (isTestResultInDoubt(row, findings)) {
       const {resultNote, version} = row
-      await recordResult(tx, ids.engagement, row.id, {result: 'failed', resultNote: resultNote ?? '', version})
+      await recordControlTestResult(tx, ids.engagement, row.id, {result: 'failed', resultNote: resultNote ?? '', version})
     }
 }
 
@@ -86,17 +86,17 @@ export async function reassessControls(tx: Tx, {ids}: Telling): Promise<void> {
  * Adds the step that records the control test results and links the findings. If fieldwork is still in progress, only
  * the first control is tested.
  */
-export function matrixTested({story, ids, kit, put, reaches}: Telling): void {
+export function addControlTestStep({story, ids, kit, put, reaches}: EngagementScenario): void {
   const done = reaches('draft-report')
   put(done ? 21 : 9, 'auditor', async (tx) => {
-    const rows = await matrixOf(tx.db, ids.engagement)
+    const rows = await loadEngagementMatrix(tx.db, ids.engagement)
     for (const [at, [, usual]] of matrices[story.kit].slice(0, done ? undefined : 1).entries()) {
       const {id = '', version = 0} = rows.find((row) => row.id === ids.risks[at]) ?? {}
       const result = at === story.passed ? 'effective' : usual
       const resultNote = matrixText.omitReferenceToFinding(kit.procedures[at]?.result ?? matrixText.untested)
-      if (result !== 'none') await recordResult(tx, ids.engagement, id, {result, resultNote, version})
+      if (result !== 'none') await recordControlTestResult(tx, ids.engagement, id, {result, resultNote, version})
     }
     for (const [at, {paper}] of story.findings.entries())
-      await linkFinding(tx, ids.engagement, {rowId: ids.risks[paper] ?? '', findingId: ids.findings[at] ?? ''})
+      await linkFindingToMatrixRow(tx, ids.engagement, {rowId: ids.risks[paper] ?? '', findingId: ids.findings[at] ?? ''})
   })
 }

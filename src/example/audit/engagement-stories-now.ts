@@ -3,28 +3,28 @@
 import {addDays, type Day, fiscalYearOf} from '#thai'
 import {agencies} from './audited-agencies.ts'
 import * as f from './engagement-findings.ts'
-import type {Story} from './engagement-story.ts'
+import type {DemoEngagement} from './engagement-story.ts'
 import {planInForceOn} from './planning.ts'
 import {findingsText, storiesText} from './texts/engagements.ts'
-import {audits, things} from './things.ts'
+import {demoPlanItems, demoAuditableAreas} from './things.ts'
 
 /**
  * Returns this year's example engagements. An engagement whose fieldwork would begin before the plan's approval becomes
  * a special order outside the plan, and may have begun last year.
  */
-export function presentStories(today: Day): Story[] {
+export function currentYearEngagements(today: Day): DemoEngagement[] {
   const year = fiscalYearOf(today)
   return plannedStories(year).map((story) => {
     const {planned, ...rest} = story
-    const item = audits.find(({thing}) => thing === planned)
+    const item = demoPlanItems.find(({thing}) => thing === planned)
     if (!item || addDays(today, story.begins) >= planInForceOn(year)) return story
-    const title = storiesText.auditTitle(things[item.thing]?.name ?? '')
+    const title = storiesText.auditTitle(demoAuditableAreas[item.thing]?.name ?? '')
     const order = {reason: storiesText.additionalAudit, letter: `มห 0017/${3810 + item.thing}`}
     return {...rest, ordered: {...order, title, kind: item.kind, days: item.personDays}}
   })
 }
 
-const plannedStories = (year: number): Story[] => [
+const plannedStories = (year: number): DemoEngagement[] => [
   {
     year,
     begins: -72,

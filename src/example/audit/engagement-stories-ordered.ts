@@ -1,30 +1,30 @@
 // Example engagements ordered outside the plan: audits of the treasury office (whose staff have demo accounts), a
 // consulting engagement, and an audit after a complaint.
-import type {DemoFinding, Story} from './engagement-story.ts'
+import type {DemoFinding, DemoEngagement} from './engagement-story.ts'
 import {findingsText, storiesText} from './texts/engagements.ts'
 
 /** The content of a finding, without its response and follow-up. */
-type EngagementFindingsOrderedPayload = Omit<DemoFinding, 'answer' | 'steps' | 'dueIn'>
+type FindingContent = Omit<DemoFinding, 'answer' | 'steps' | 'dueIn'>
 
-const lateRemittance: EngagementFindingsOrderedPayload = {
+const lateRemittance: FindingContent = {
   paper: 1,
   ...findingsText.lateRemittance,
   severity: 1,
 }
 
-const unsignedReports: EngagementFindingsOrderedPayload = {
+const unsignedReports: FindingContent = {
   paper: 0,
   ...findingsText.unsignedReports,
   severity: 2,
 }
 
-const keyHolders: EngagementFindingsOrderedPayload = {
+const keyHolders: FindingContent = {
   paper: 0,
   ...findingsText.keyHolders,
   severity: 2,
 }
 
-const narrowTerms: EngagementFindingsOrderedPayload = {
+const narrowTerms: FindingContent = {
   paper: 0,
   ...findingsText.narrowTerms,
   severity: 1,
@@ -36,7 +36,7 @@ const treasury = 'สำนักงานคลังจังหวัดม�
  * Returns the example engagements ordered outside the plan.
  * @param year the current fiscal year
  */
-export const orderedStories = (year: number): Story[] => [
+export const specialOrderEngagements = (year: number): DemoEngagement[] => [
   {
     year: year - 1,
     begins: 190,

@@ -1,11 +1,11 @@
 // Engagements of the past two years, most of them closed.
 import {agencies} from './audited-agencies.ts'
 import * as f from './engagement-findings.ts'
-import type {Story} from './engagement-story.ts'
+import type {DemoEngagement} from './engagement-story.ts'
 import {storiesText} from './texts/engagements.ts'
 
 const agree = (action: string) => ({stance: 'agree' as const, action})
-const putRight = (text: string, from: number, returned?: number) => [
+const remediationSteps = (text: string, from: number, returned?: number) => [
   {on: from, does: 'progress' as const, words: text, percent: 100},
   {on: from + 12, does: 'verified' as const, words: storiesText.remedyVerified, ...(returned ? {returned} : {})},
   {on: from + 14, does: 'close' as const, words: storiesText.remedyClosed},
@@ -15,7 +15,7 @@ const putRight = (text: string, from: number, returned?: number) => [
  * Returns the example engagements of the past two years.
  * @param year the current fiscal year
  */
-export const pastStories = (year: number): Story[] => [
+export const pastYearEngagements = (year: number): DemoEngagement[] => [
   {
     year: year - 2,
     begins: 35,
@@ -34,13 +34,13 @@ export const pastStories = (year: number): Story[] => [
         ...f.lateDelivery,
         dueIn: 90,
         answer: agree(storiesText.twoYearsAgo.embankment.penaltyAction),
-        steps: putRight(storiesText.twoYearsAgo.embankment.penaltyPaid, 95, 186_000),
+        steps: remediationSteps(storiesText.twoYearsAgo.embankment.penaltyPaid, 95, 186_000),
       },
       {
         ...f.siteDiary,
         dueIn: 60,
         answer: agree(storiesText.twoYearsAgo.embankment.diaryAction),
-        steps: putRight(storiesText.twoYearsAgo.embankment.diaryReviewed, 70),
+        steps: remediationSteps(storiesText.twoYearsAgo.embankment.diaryReviewed, 70),
       },
     ],
   },
@@ -60,7 +60,7 @@ export const pastStories = (year: number): Story[] => [
         ...f.nearExpiry,
         dueIn: 75,
         answer: agree(storiesText.twoYearsAgo.medicines.action),
-        steps: putRight(storiesText.twoYearsAgo.medicines.exchanged, 80),
+        steps: remediationSteps(storiesText.twoYearsAgo.medicines.exchanged, 80),
       },
     ],
   },
@@ -80,7 +80,7 @@ export const pastStories = (year: number): Story[] => [
         ...f.overdueLoans,
         dueIn: 60,
         answer: agree(storiesText.twoYearsAgo.disbursement.action),
-        steps: putRight(storiesText.twoYearsAgo.disbursement.settled, 85, 214_000),
+        steps: remediationSteps(storiesText.twoYearsAgo.disbursement.settled, 85, 214_000),
       },
     ],
   },
@@ -173,7 +173,7 @@ export const pastStories = (year: number): Story[] => [
         severity: 3,
         dueIn: 60,
         answer: agree(storiesText.lastYear.embankment.formAction),
-        steps: putRight(storiesText.lastYear.embankment.formInUse, 70),
+        steps: remediationSteps(storiesText.lastYear.embankment.formInUse, 70),
       },
     ],
   },
@@ -204,7 +204,7 @@ export const pastStories = (year: number): Story[] => [
         dueIn: 75,
         answer: agree(storiesText.lastYear.medicines.expiryAction),
         steps: [
-          ...putRight(storiesText.lastYear.medicines.warningsSetUp, 80),
+          ...remediationSteps(storiesText.lastYear.medicines.warningsSetUp, 80),
           {on: 240, does: 'reopen', words: storiesText.lastYear.medicines.expiryReopened},
         ],
       },
@@ -231,7 +231,7 @@ export const pastStories = (year: number): Story[] => [
         ...f.missingReceipts,
         dueIn: 60,
         answer: agree(storiesText.lastYear.disbursement.action),
-        steps: putRight(storiesText.lastYear.disbursement.received, 70),
+        steps: remediationSteps(storiesText.lastYear.disbursement.received, 70),
       },
     ],
   },

@@ -1,6 +1,6 @@
 import type {AuditKind} from '#modules/audit/audit-kind.ts'
 import type {EngagementState} from '#modules/audit/fieldwork/engagement/tables.ts'
-import type {KitName} from './engagement-kits.ts'
+import type {DemoWorkProgrammeName} from './engagement-kits.ts'
 
 /** One step in the follow-up of a finding, `on` days after the draft report was sent. */
 export type FindingStep = {
@@ -66,13 +66,13 @@ type DemoSlot = {
  * One engagement from its opening to its present state. `begins`: the first day of fieldwork, in days from the start of
  * its fiscal year or, with `of: 'today'`, from today.
  */
-export type Story = {
+export type DemoEngagement = {
   year: number
   begins: number
   of: 'year' | 'today'
   until: EngagementState
   agency: string
-  kit: KitName
+  kit: DemoWorkProgrammeName
   /**
    * The index of a procedure that finds nothing wrong in this engagement, although it does in others with the same work
    * programme.

@@ -1,11 +1,11 @@
 // The audit unit's records in the example province.
 import type {Deps} from '#core'
-import {auditors} from './auditors.ts'
-import {engagements} from './engagements.ts'
-import {planning} from './planning.ts'
+import {seedAuditors} from './auditors.ts'
+import {seedEngagements} from './engagements.ts'
+import {seedAuditPlanning} from './planning.ts'
 
 export async function demo(deps: Deps): Promise<void> {
-  await auditors(deps)
-  await planning(deps)
-  await engagements(deps)
+  await seedAuditors(deps)
+  await seedAuditPlanning(deps)
+  await seedEngagements(deps)
 }

@@ -1,7 +1,7 @@
 // Assigns document numbers to the example memoranda that the audit unit submitted to the governor.
 import type {Deps} from '#core'
-import {attachOriginal} from '#services/documents'
-import {as} from '../acting.ts'
+import {attachSignedOriginal} from '#services/documents'
+import {runAsAccount} from '../acting.ts'
 
 const matters = [
   'audit-charter',
@@ -17,7 +17,7 @@ const firstNumber = 5001
 
 /** Numbers the last edition of each archived memorandum, and dates it on the day of its proposal. */
 export const numberMemoranda = (deps: Deps): Promise<void> =>
-  as(deps, 'chief-auditor', async (tx) => {
+  runAsAccount(deps, 'chief-auditor', async (tx) => {
     const requests = await tx.db
       .selectFrom('decision')
       .select(['matter', 'subject', 'subjectId', 'unitId', 'proposedOn'])
@@ -32,6 +32,6 @@ export const numberMemoranda = (deps: Deps): Promise<void> =>
     )
     for (const [at, {matter, proposedOn, ...record}] of latest.entries()) {
       const numbered = {letter: `มห 0017.6/${firstNumber + at}`, signedOn: proposedOn}
-      await attachOriginal(tx, deps, {kind: matter, subjectId: record.subjectId, record}, {numbered})
+      await attachSignedOriginal(tx, deps, {kind: matter, subjectId: record.subjectId, record}, {numbered})
     }
   })

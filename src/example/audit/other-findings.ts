@@ -1,18 +1,18 @@
 // Findings of other bodies in the example province, and the unit's library of procedures.
 import type {Deps} from '#core'
 import {auditUnits} from '#modules/audit'
-import {agencies} from '#modules/audit/agencies.ts'
-import {addTemplate} from '#modules/audit/fieldwork/programme/procedure-template.actions.ts'
-import {recordReply, registerFinding} from '#modules/audit/follow-up/finding/others/others.actions.ts'
-import {subjectsSince} from '#modules/audit/follow-up/finding/others/others.store.ts'
-import {severitiesOn} from '#modules/audit/follow-up/finding/severity.ts'
+import {listAuditableAgencies} from '#modules/audit/agencies.ts'
+import {addProcedureTemplate} from '#modules/audit/fieldwork/programme/procedure-template.actions.ts'
+import {recordSourceReply, registerExternalFinding} from '#modules/audit/follow-up/finding/others/others.actions.ts'
+import {listAuditableAreasSince} from '#modules/audit/follow-up/finding/others/others.store.ts'
+import {loadSeverityLevels} from '#modules/audit/follow-up/finding/severity.ts'
 import {addDays} from '#thai'
-import {actingOn} from '../acting.ts'
-import {kits} from './engagement-kits.ts'
+import {runnerOnDate} from '../acting.ts'
+import {demoWorkProgrammes} from './engagement-kits.ts'
 import {textFile} from './text-file.ts'
 import {otherFindingsText as text, universeText} from './texts/index.ts'
 
-const found = [
+const externalFindings = [
   {
     agency: 'สำนักงานทรัพยากรธรรมชาติและสิ่งแวดล้อมจังหวัดมุกดาหาร',
     source: 'state-audit-office' as const,
@@ -43,16 +43,16 @@ const found = [
   },
 ]
 
-export async function otherFindings(deps: Deps): Promise<void> {
+export async function seedExternalFindings(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  await actingOn(deps, today)('chief-auditor', async (tx) => {
+  await runnerOnDate(deps, today)('chief-auditor', async (tx) => {
     const [unit] = await auditUnits(tx.db)
-    const known = new Map((await agencies(tx.db)).map(({id, name}) => [name, id]))
-    const severities = await severitiesOn(tx.db, today)
-    const subjects = await subjectsSince(tx.db, tx.ability, 0)
-    for (const {agency, subject, replied, ago, dueIn, severity, ...texts} of found) {
+    const known = new Map((await listAuditableAgencies(tx.db)).map(({id, name}) => [name, id]))
+    const severities = await loadSeverityLevels(tx.db, today)
+    const subjects = await listAuditableAreasSince(tx.db, tx.ability, 0)
+    for (const {agency, subject, replied, ago, dueIn, severity, ...texts} of externalFindings) {
       const scan = textFile(text.letterFileName, `${texts.sourceLetter}\n${texts.conditionFound}`)
-      const id = await registerFinding(
+      const id = await registerExternalFinding(
         tx,
         unit?.id ?? '',
         {
@@ -74,7 +74,7 @@ export async function otherFindings(deps: Deps): Promise<void> {
       )
       if (replied === null) continue
       const sent = {letter: replied, sentOn: addDays(today, 55 - ago), nextDueOn: addDays(today, 10)}
-      await recordReply(tx, deps, id, {...sent, words: text.reply, also: [], version: 1}, [])
+      await recordSourceReply(tx, deps, id, {...sent, words: text.reply, also: [], version: 1}, [])
     }
   })
 }
@@ -83,10 +83,10 @@ export async function otherFindings(deps: Deps): Promise<void> {
  * Fills the audit unit's procedure library.
  * @param day the date on which the unit started its library
  */
-export const library = (deps: Deps, day: string): Promise<void> =>
-  actingOn(deps, day)('auditor', async (tx) => {
+export const seedProcedureLibrary = (deps: Deps, day: string): Promise<void> =>
+  runnerOnDate(deps, day)('auditor', async (tx) => {
     const [unit] = await auditUnits(tx.db)
-    for (const {procedures} of Object.values(kits))
+    for (const {procedures} of Object.values(demoWorkProgrammes))
       for (const {subject, purpose, what, sample} of procedures)
-        await addTemplate(tx, unit?.id ?? '', {subject, purpose, what, population: null, sample})
+        await addProcedureTemplate(tx, unit?.id ?? '', {subject, purpose, what, population: null, sample})
   })

@@ -2,7 +2,7 @@
 // late.
 import type {Deps, Tx} from '#core'
 import {auditUnits} from '#modules/audit'
-import {agencies} from '#modules/audit/agencies.ts'
+import {listAuditableAgencies} from '#modules/audit/agencies.ts'
 import {visibleAuditors} from '#modules/audit/planning/auditor/auditor.store.ts'
 import {
   draftCharter,
@@ -16,64 +16,64 @@ import {
   proposeLongTermPlan,
 } from '#modules/audit/planning/long-term-plan/long-term-audit-plan.actions.ts'
 import {
-  addItem,
-  beginEdition,
-  draftOf,
-  leaveOut,
-  makePlan,
+  addAnnualPlanItem,
+  draftNextPlanEdition,
+  lockDraftAnnualPlan,
+  recordPlanOmission,
+  createAnnualPlan,
   proposePlan,
   publishPlan,
-  removeItem,
+  removeAnnualPlanItem,
 } from '#modules/audit/planning/plan/annual-audit-plan.actions.ts'
-import {planOfYear} from '#modules/audit/planning/plan/annual-audit-plan.store.ts'
-import {itemsOf} from '#modules/audit/planning/plan/plan-item.store.ts'
-import {carryScores, concludeAssessment, giveOpinion} from '#modules/audit/planning/risk/risk-assessment.actions.ts'
-import {addAuditable, copyFromLastYear} from '#modules/audit/planning/universe/auditable.actions.ts'
-import {auditablesOfYear} from '#modules/audit/planning/universe/auditable.store.ts'
-import {unitNamed} from '#modules/personnel'
-import {accountIdOf} from '#services/accounts'
-import {recordOnPaper, sign} from '#services/approvals'
+import {findAnnualPlanByYear} from '#modules/audit/planning/plan/annual-audit-plan.store.ts'
+import {listPlanEditionItems} from '#modules/audit/planning/plan/plan-item.store.ts'
+import {carryRiskScoresForward, concludeRiskAssessment, scoreAuditableArea} from '#modules/audit/planning/risk/risk-assessment.actions.ts'
+import {addAuditable, copyUniverseFromLastYear} from '#modules/audit/planning/universe/auditable.actions.ts'
+import {listYearAuditables} from '#modules/audit/planning/universe/auditable.store.ts'
+import {findUnitByName} from '#modules/personnel'
+import {findOpenAccountId} from '#services/accounts'
+import {recordCurrentStepFromPaper, signApprovalRequest} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {type Acting, actingOn, hasCome} from '../acting.ts'
-import type {Deed} from './engagement-deeds.ts'
+import {type AccountRunner, runnerOnDate, hasDateArrived} from '../acting.ts'
+import type {DatedStep} from './engagement-deeds.ts'
 import {planningText as text} from './texts/index.ts'
-import {audits, charterText, factorOrder, things} from './things.ts'
+import {demoPlanItems, charterText, factorOrder, demoAuditableAreas} from './things.ts'
 
 
-const unitOf = async (tx: Tx): Promise<string> => (await auditUnits(tx.db))[0]?.id ?? ''
+const findAuditUnitId = async (tx: Tx): Promise<string> => (await auditUnits(tx.db))[0]?.id ?? ''
 
 /** The auditable area whose risk score is carried forward in the latest year. */
-const unchanged = things.find(({kind}) => kind === 'assets')
+const carriedForwardArea = demoAuditableAreas.find(({kind}) => kind === 'assets')
 
 /**
  * Records a year's risk assessment, in which two auditors score each auditable area. Scores fall over the years as
  * areas are audited.
  */
-async function assess(deps: Deps, year: number, day: Day): Promise<void> {
-  const act = actingOn(deps, day)
+async function seedRiskAssessment(deps: Deps, year: number, day: Day): Promise<void> {
+  const act = runnerOnDate(deps, day)
   const years = fiscalYearOf(deps.clock.today()) - year
   for (const account of ['chief-auditor', 'auditor'] as const)
     await act(account, async (tx) => {
-      for (const row of await auditablesOfYear(tx.db, await unitOf(tx), year)) {
-        const thing = things.find(({name}) => name === row.name)
-        if (!thing || (years === 0 && thing === unchanged)) continue
+      for (const row of await listYearAuditables(tx.db, await findAuditUnitId(tx), year)) {
+        const thing = demoAuditableAreas.find(({name}) => name === row.name)
+        if (!thing || (years === 0 && thing === carriedForwardArea)) continue
         const scores = thing.scores[account].map((score, at) =>
           years > 0 && at === 1 && score < 3 ? score + 1 : score,
         )
         const byFactor = Object.fromEntries(factorOrder.map((key, at) => [key, scores[at] ?? 1]))
         const input = byFactor as Record<(typeof factorOrder)[number], number>
-        await giveOpinion(tx, row.id, {...input, reason: thing.reason, evidence: null})
+        await scoreAuditableArea(tx, row.id, {...input, reason: thing.reason, evidence: null})
       }
     })
   const concluded = addDays(day, 7)
-  await actingOn(deps, concluded)('chief-auditor', async (tx) => {
-    const unitId = await unitOf(tx)
-    const left = (await auditablesOfYear(tx.db, unitId, year)).filter(({risk}) => risk === null).map(({id}) => id)
+  await runnerOnDate(deps, concluded)('chief-auditor', async (tx) => {
+    const unitId = await findAuditUnitId(tx)
+    const left = (await listYearAuditables(tx.db, unitId, year)).filter(({risk}) => risk === null).map(({id}) => id)
     if (left.length > 0)
-      await carryScores(tx, unitId, {year, things: left, reason: text.riskAssessment.carriedScoreReason})
-    await concludeAssessment(tx, unitId, {
+      await carryRiskScoresForward(tx, unitId, {year, things: left, reason: text.riskAssessment.carriedScoreReason})
+    await concludeRiskAssessment(tx, unitId, {
       year,
       summary: text.riskAssessment.summary,
     })
@@ -97,37 +97,37 @@ trailer<</Root 1 0 R>>
 
 const approve = {outcome: 'approve', words: null, returnTo: null, version: 1} as const
 
-export async function planning(deps: Deps): Promise<void> {
+export async function seedAuditPlanning(deps: Deps): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
   const before = (of: number, days: number): Day => addDays(fiscalYearStart(of), -days)
-  await charter(deps, year)
-  await longTerm(deps, year)
+  await seedCharter(deps, year)
+  await seedLongTermPlan(deps, year)
   const first = year - 2
-  await gather(actingOn(deps, before(first, 80)), first, 'typed')
-  await assess(deps, first, before(first, 50))
-  await onPaper(deps, first, before(first, 12))
-  await gather(actingOn(deps, before(year - 1, 80)), year - 1, 'copied')
-  await assess(deps, year - 1, before(year - 1, 48))
-  await returnedOnce(deps, year - 1, before(year - 1, 20))
-  await gather(actingOn(deps, before(year, 75)), year, 'copied')
-  await assess(deps, year, before(year, 40))
-  await late(deps, year)
+  await seedUniverse(runnerOnDate(deps, before(first, 80)), first, 'typed')
+  await seedRiskAssessment(deps, first, before(first, 50))
+  await seedPlanApprovedOnPaper(deps, first, before(first, 12))
+  await seedUniverse(runnerOnDate(deps, before(year - 1, 80)), year - 1, 'copied')
+  await seedRiskAssessment(deps, year - 1, before(year - 1, 48))
+  await seedReturnedPlan(deps, year - 1, before(year - 1, 20))
+  await seedUniverse(runnerOnDate(deps, before(year, 75)), year, 'copied')
+  await seedRiskAssessment(deps, year, before(year, 40))
+  await seedLatePlan(deps, year)
 }
 
-async function charter(deps: Deps, year: number): Promise<void> {
+async function seedCharter(deps: Deps, year: number): Promise<void> {
   const drafted = addDays(fiscalYearStart(year - 1), 60)
-  const act = actingOn(deps, drafted)
-  const id = await act('chief-auditor', async (tx) => draftCharter(tx, await unitOf(tx), {text: charterText}))
+  const act = runnerOnDate(deps, drafted)
+  const id = await act('chief-auditor', async (tx) => draftCharter(tx, await findAuditUnitId(tx), {text: charterText}))
   const approvalRequestId = await act('chief-auditor', (tx, then) =>
     proposeCharter(tx, then, id, {route: 'governor', note: null}),
   )
-  await actingOn(deps, addDays(drafted, 5))('governor', (tx, then) => sign(tx, then, approvalRequestId, approve))
+  await runnerOnDate(deps, addDays(drafted, 5))('governor', (tx, then) => signApprovalRequest(tx, then, approvalRequestId, approve))
   const published = addDays(drafted, 10)
-  await actingOn(deps, published)('chief-auditor', (tx) =>
+  await runnerOnDate(deps, published)('chief-auditor', (tx) =>
     publishCharter(tx, id, {publishedOn: published, publishedLetter: 'มห 0017.6/ว 2210', version: 3}),
   )
   const reviewed = addDays(drafted, 30)
-  await actingOn(deps, reviewed)('chief-auditor', (tx) =>
+  await runnerOnDate(deps, reviewed)('chief-auditor', (tx) =>
     reviewCharter(tx, deps, id, {
       reviewedOn: reviewed,
       fiscalYear: year - 1,
@@ -138,36 +138,36 @@ async function charter(deps: Deps, year: number): Promise<void> {
   )
 }
 
-async function longTerm(deps: Deps, year: number): Promise<void> {
+async function seedLongTermPlan(deps: Deps, year: number): Promise<void> {
   const day = addDays(fiscalYearStart(year - 2), -40)
-  const act = actingOn(deps, day)
+  const act = runnerOnDate(deps, day)
   const approvalRequestId = await act('chief-auditor', async (tx, then) => {
     const fromYear = year - 2
     const toYear = year + 1
     const strategy = text.longTermStrategy
-    const id = await draftLongTermPlan(tx, await unitOf(tx), {fromYear, toYear, strategy})
-    const known = await agencies(tx.db)
-    for (const {thing, kind} of audits) {
-      const {agency, name, reason} = things[thing] ?? {agency: '', name: '', reason: ''}
+    const id = await draftLongTermPlan(tx, await findAuditUnitId(tx), {fromYear, toYear, strategy})
+    const known = await listAuditableAgencies(tx.db)
+    for (const {thing, kind} of demoPlanItems) {
+      const {agency, name, reason} = demoAuditableAreas[thing] ?? {agency: '', name: '', reason: ''}
       const agencyId = known.find((each) => each.name === agency)?.id ?? ''
       const years = [fromYear + (thing % 2), fromYear + 2 + (thing % 2)]
       await addLongTermItem(tx, id, {what: name, agencyId, auditableId: null, kind, years, why: reason})
     }
     return proposeLongTermPlan(tx, then, id, {route: 'governor', note: null})
   })
-  await actingOn(deps, addDays(day, 6))('governor', (tx, then) => sign(tx, then, approvalRequestId, approve))
+  await runnerOnDate(deps, addDays(day, 6))('governor', (tx, then) => signApprovalRequest(tx, then, approvalRequestId, approve))
 }
 
 /**
  * Creates a year's audit universe. The first year's universe is entered by hand; each later universe is copied from the
  * year before.
  */
-async function gather(act: Acting, year: number, how: 'typed' | 'copied'): Promise<void> {
+async function seedUniverse(act: AccountRunner, year: number, how: 'typed' | 'copied'): Promise<void> {
   await act('chief-auditor', async (tx) => {
-    const unitId = await unitOf(tx)
-    if (how === 'copied') return void (await copyFromLastYear(tx, unitId, year))
-    const known = new Map((await agencies(tx.db)).map(({id, name}) => [name, id]))
-    for (const {agency, kind, name, source, budget, lastAuditedOn} of things)
+    const unitId = await findAuditUnitId(tx)
+    if (how === 'copied') return void (await copyUniverseFromLastYear(tx, unitId, year))
+    const known = new Map((await listAuditableAgencies(tx.db)).map(({id, name}) => [name, id]))
+    for (const {agency, kind, name, source, budget, lastAuditedOn} of demoAuditableAreas)
       await addAuditable(tx, unitId, year, {
         agencyId: known.get(agency) ?? '',
         kind,
@@ -187,25 +187,25 @@ async function gather(act: Acting, year: number, how: 'typed' | 'copied'): Promi
  * Drafts an annual plan with its items. If `explains` is set, a reason is recorded for each high-risk area that is left
  * out.
  */
-async function draft(act: Acting, year: number, explains: boolean): Promise<string> {
+async function draftAnnualPlan(act: AccountRunner, year: number, explains: boolean): Promise<string> {
   return act('chief-auditor', async (tx) => {
-    const unitId = await unitOf(tx)
-    const planId = await makePlan(tx, unitId, year)
-    const rows = await auditablesOfYear(tx.db, unitId, year)
-    const rowOf = (thing: number) => rows.find(({name}) => name === things[thing]?.name)
-    for (const [at, {thing, kind, objective, months, personDays, budget}] of audits.entries()) {
+    const unitId = await findAuditUnitId(tx)
+    const planId = await createAnnualPlan(tx, unitId, year)
+    const rows = await listYearAuditables(tx.db, unitId, year)
+    const rowOf = (thing: number) => rows.find(({name}) => name === demoAuditableAreas[thing]?.name)
+    for (const [at, {thing, kind, objective, months, personDays, budget}] of demoPlanItems.entries()) {
       const row = rowOf(thing)
       if (!row || (!explains && at === 3)) continue
-      await addItem(tx, planId, {
+      await addAnnualPlanItem(tx, planId, {
         what: text.plan.itemTitle(row.name),
         agencyId: row.agencyId,
         auditableId: row.id,
         kind,
         objective,
-        why: things[thing]?.reason ?? null,
+        why: demoAuditableAreas[thing]?.reason ?? null,
         months: [...months],
         times: 1,
-        auditors: await auditorsAtHand(tx),
+        auditors: await firstTwoAuditorIds(tx),
         personDays,
         budget: budget * 100,
         orderedBy: null,
@@ -216,18 +216,18 @@ async function draft(act: Acting, year: number, explains: boolean): Promise<stri
     }
     if (explains)
       for (const row of rows.filter(({risk, withinRemit}) => withinRemit === 1 && (risk ?? 0) >= 230))
-        if (!audits.some(({thing}) => rowOf(thing)?.id === row.id))
-          await leaveOut(tx, planId, row.id, {reason: text.plan.leftOutReason})
+        if (!demoPlanItems.some(({thing}) => rowOf(thing)?.id === row.id))
+          await recordPlanOmission(tx, planId, row.id, {reason: text.plan.leftOutReason})
     return planId
   })
 }
 
-const auditorsAtHand = async ({db, ability}: Tx): Promise<string[]> =>
+const firstTwoAuditorIds = async ({db, ability}: Tx): Promise<string[]> =>
   (await visibleAuditors(db, ability)).slice(0, 2).map(({id}) => id)
 
 async function publish(deps: Deps, planId: string, day: Day, letter: string): Promise<void> {
-  if (!hasCome(deps, day)) return
-  await actingOn(deps, day)('chief-auditor', (tx) =>
+  if (!hasDateArrived(deps, day)) return
+  await runnerOnDate(deps, day)('chief-auditor', (tx) =>
     publishPlan(tx, planId, {publishedOn: day, publishedLetter: letter}),
   )
 }
@@ -236,12 +236,12 @@ async function publish(deps: Deps, planId: string, day: Day, letter: string): Pr
  * Seeds a plan that a deputy approved on paper, on delegated authority in the governor's absence. The front office
  * records the approval.
  */
-async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
-  const act = actingOn(deps, day)
-  const deputy = (await accountIdOf(deps.db, 'deputy-governor')) ?? ''
-  const province = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
+async function seedPlanApprovedOnPaper(deps: Deps, year: number, day: Day): Promise<void> {
+  const act = runnerOnDate(deps, day)
+  const deputy = (await findOpenAccountId(deps.db, 'deputy-governor')) ?? ''
+  const province = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
   const ordered = addDays(day, -20)
-  const mandate = await actingOn(deps, ordered)('front-office', (tx, then) =>
+  const mandate = await runnerOnDate(deps, ordered)('front-office', (tx, then) =>
     recordMandate(tx, then, {
       kind: 'delegated',
       office: 'governor',
@@ -257,14 +257,14 @@ async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
       toDay: addDays(ordered, 90),
     }),
   )
-  await actingOn(deps, ordered)('governor', (tx) => confirmMandate(tx, mandate, {version: 1}))
-  const planId = await draft(actingOn(deps, addDays(day, -6)), year, true)
-  const approvalRequestId = await actingOn(deps, addDays(day, -4))('chief-auditor', (tx, then) =>
+  await runnerOnDate(deps, ordered)('governor', (tx) => confirmMandate(tx, mandate, {version: 1}))
+  const planId = await draftAnnualPlan(runnerOnDate(deps, addDays(day, -6)), year, true)
+  const approvalRequestId = await runnerOnDate(deps, addDays(day, -4))('chief-auditor', (tx, then) =>
     proposePlan(tx, then, planId, {route: 'governor', note: null}),
   )
   await act('front-office', async (tx, then) => {
     const input = {...approve, signer: deputy, signedOn: day}
-    const {unitId} = await recordOnPaper(tx, then, approvalRequestId, input)
+    const {unitId} = await recordCurrentStepFromPaper(tx, then, approvalRequestId, input)
     await storeFile(tx, {
       name: text.plan.slipFileName,
       bytes: signedSlip,
@@ -277,13 +277,13 @@ async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
   await publish(deps, planId, addDays(day, 8), 'มห 0017.6/ว 1874')
 }
 
-async function returnedOnce(deps: Deps, year: number, day: Day): Promise<void> {
-  const planId = await draft(actingOn(deps, addDays(day, -3)), year, true)
+async function seedReturnedPlan(deps: Deps, year: number, day: Day): Promise<void> {
+  const planId = await draftAnnualPlan(runnerOnDate(deps, addDays(day, -3)), year, true)
   const send = (on: Day, note: string | null) =>
-    actingOn(deps, on)('chief-auditor', (tx, then) => proposePlan(tx, then, planId, {route: 'governor', note}))
+    runnerOnDate(deps, on)('chief-auditor', (tx, then) => proposePlan(tx, then, planId, {route: 'governor', note}))
   const first = await send(day, null)
-  await actingOn(deps, addDays(day, 2))('governor', (tx, then) =>
-    sign(tx, then, first, {
+  await runnerOnDate(deps, addDays(day, 2))('governor', (tx, then) =>
+    signApprovalRequest(tx, then, first, {
       outcome: 'return',
       words: text.plan.returnComment,
       returnTo: '0',
@@ -291,7 +291,7 @@ async function returnedOnce(deps: Deps, year: number, day: Day): Promise<void> {
     }),
   )
   const second = await send(addDays(day, 6), text.plan.resubmissionNote)
-  await actingOn(deps, addDays(day, 9))('governor', (tx, then) => sign(tx, then, second, approve))
+  await runnerOnDate(deps, addDays(day, 9))('governor', (tx, then) => signApprovalRequest(tx, then, second, approve))
   await publish(deps, planId, addDays(day, 30), 'มห 0017.6/ว 1992')
 }
 
@@ -299,13 +299,13 @@ async function returnedOnce(deps: Deps, year: number, day: Day): Promise<void> {
 export const planInForceOn = (year: number): Day => addDays(fiscalYearStart(year), 2)
 
 /** Seeds a plan that is approved two days after the legal deadline. */
-async function late(deps: Deps, year: number): Promise<void> {
+async function seedLatePlan(deps: Deps, year: number): Promise<void> {
   const due = addDays(fiscalYearStart(year), -1)
-  const planId = await draft(actingOn(deps, addDays(due, -5)), year, false)
-  const approvalRequestId = await actingOn(deps, addDays(due, -2))('chief-auditor', (tx, then) =>
+  const planId = await draftAnnualPlan(runnerOnDate(deps, addDays(due, -5)), year, false)
+  const approvalRequestId = await runnerOnDate(deps, addDays(due, -2))('chief-auditor', (tx, then) =>
     proposePlan(tx, then, planId, {route: 'governor', note: null}),
   )
-  await actingOn(deps, addDays(due, 2))('governor', (tx, then) => sign(tx, then, approvalRequestId, approve))
+  await runnerOnDate(deps, addDays(due, 2))('governor', (tx, then) => signApprovalRequest(tx, then, approvalRequestId, approve))
   await publish(deps, planId, addDays(due, 10), 'มห 0017.6/ว 2051')
 }
 
@@ -315,22 +315,22 @@ const reason = text.plan.revisionReason
  * Returns the step in which, after a flood, the governor approves a new version of the plan without its last two
  * audits.
  */
-export function planCut(deps: Deps, year: number): Deed {
+export function planReductionStep(deps: Deps, year: number): DatedStep {
   const on = addDays(fiscalYearEnd(year), -90)
-  const act = actingOn(deps, on)
+  const act = runnerOnDate(deps, on)
   async function does() {
     const approvalRequestId = await act('chief-auditor', async (tx, then) => {
-      const planId = (await planOfYear(tx.db, await unitOf(tx), year))?.id ?? ''
-      await beginEdition(tx, planId, {reason})
-      const {edition} = await draftOf(tx, planId)
-      for (const {id, auditableId} of (await itemsOf(tx.db, edition.id)).slice(-2)) {
-        await removeItem(tx, planId, id)
-        await leaveOut(tx, planId, auditableId ?? '', {reason})
+      const planId = (await findAnnualPlanByYear(tx.db, await findAuditUnitId(tx), year))?.id ?? ''
+      await draftNextPlanEdition(tx, planId, {reason})
+      const {edition} = await lockDraftAnnualPlan(tx, planId)
+      for (const {id, auditableId} of (await listPlanEditionItems(tx.db, edition.id)).slice(-2)) {
+        await removeAnnualPlanItem(tx, planId, id)
+        await recordPlanOmission(tx, planId, auditableId ?? '', {reason})
       }
       return proposePlan(tx, then, planId, {route: 'governor', note: null})
     })
     await act('governor', (tx, then) =>
-      sign(tx, then, approvalRequestId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+      signApprovalRequest(tx, then, approvalRequestId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
     )
   }
   return {on, does}

@@ -1,11 +1,11 @@
-import type {BudgetSource, FactorKey} from '#modules/audit/planning/plan/planning-basis.ts'
+import type {BudgetSource, RiskFactorKey} from '#modules/audit/planning/plan/planning-basis.ts'
 import type {AuditableKind} from '#modules/audit/planning/universe/auditable.ts'
 import {planningText, universeText as text} from './texts/index.ts'
 
 /** The scores in the order of the factors: strategy, operations, finance, compliance, knowledge. */
 type Scores = readonly [number, number, number, number, number]
 
-export type DemoThing = {
+export type DemoAuditableArea = {
   agency: string
   kind: AuditableKind
   name: string
@@ -17,15 +17,15 @@ export type DemoThing = {
   reason: string
 }
 
-export const factorOrder: readonly FactorKey[] = ['strategy', 'operations', 'finance', 'compliance', 'knowledge']
+export const factorOrder: readonly RiskFactorKey[] = ['strategy', 'operations', 'finance', 'compliance', 'knowledge']
 
-const both = (chief: Scores, auditor: Scores = chief) => ({'chief-auditor': chief, auditor})
+const scoresByAuditor = (chief: Scores, auditor: Scores = chief) => ({'chief-auditor': chief, auditor})
 
 /**
  * Everything that can be audited in the example province: projects, funds, processes, systems and duties of its
  * agencies.
  */
-export const things: readonly DemoThing[] = [
+export const demoAuditableAreas: readonly DemoAuditableArea[] = [
   {
     agency: 'สำนักงานโยธาธิการและผังเมืองจังหวัดมุกดาหาร',
     kind: 'project',
@@ -33,7 +33,7 @@ export const things: readonly DemoThing[] = [
     source: 'province',
     budget: 48_500_000,
     lastAuditedOn: null,
-    scores: both([3, 3, 3, 2, 2], [3, 3, 3, 3, 2]),
+    scores: scoresByAuditor([3, 3, 3, 2, 2], [3, 3, 3, 3, 2]),
     reason: text.areas.embankment.reason,
   },
   {
@@ -43,7 +43,7 @@ export const things: readonly DemoThing[] = [
     source: 'off-budget',
     budget: 32_000_000,
     lastAuditedOn: '2023-03-17',
-    scores: both([2, 3, 3, 3, 2], [2, 3, 3, 2, 2]),
+    scores: scoresByAuditor([2, 3, 3, 3, 2], [2, 3, 3, 2, 2]),
     reason: text.areas.medicines.reason,
   },
   {
@@ -53,7 +53,7 @@ export const things: readonly DemoThing[] = [
     source: 'province',
     budget: 126_000_000,
     lastAuditedOn: '2024-02-09',
-    scores: both([3, 2, 3, 2, 2]),
+    scores: scoresByAuditor([3, 2, 3, 2, 2]),
     reason: text.areas.disbursement.reason,
   },
   {
@@ -63,7 +63,7 @@ export const things: readonly DemoThing[] = [
     source: 'advance',
     budget: 20_000_000,
     lastAuditedOn: '2022-08-26',
-    scores: both([2, 3, 3, 3, 2], [2, 3, 3, 3, 3]),
+    scores: scoresByAuditor([2, 3, 3, 3, 2], [2, 3, 3, 3, 3]),
     reason: text.areas.advances.reason,
   },
   {
@@ -73,7 +73,7 @@ export const things: readonly DemoThing[] = [
     source: 'cluster',
     budget: 8_400_000,
     lastAuditedOn: null,
-    scores: both([2, 2, 2, 2, 2], [2, 2, 2, 1, 2]),
+    scores: scoresByAuditor([2, 2, 2, 2, 2], [2, 2, 2, 1, 2]),
     reason: text.areas.farming.reason,
   },
   {
@@ -83,7 +83,7 @@ export const things: readonly DemoThing[] = [
     source: 'off-budget',
     budget: 15_600_000,
     lastAuditedOn: '2023-07-21',
-    scores: both([2, 2, 3, 2, 2]),
+    scores: scoresByAuditor([2, 2, 3, 2, 2]),
     reason: text.areas.womensFund.reason,
   },
   {
@@ -93,7 +93,7 @@ export const things: readonly DemoThing[] = [
     source: 'interior',
     budget: 2_300_000,
     lastAuditedOn: '2024-06-14',
-    scores: both([1, 2, 2, 2, 1]),
+    scores: scoresByAuditor([1, 2, 2, 2, 1]),
     reason: text.areas.vehicles.reason,
   },
   {
@@ -103,7 +103,7 @@ export const things: readonly DemoThing[] = [
     source: 'province',
     budget: 5_200_000,
     lastAuditedOn: null,
-    scores: both([2, 2, 1, 2, 2]),
+    scores: scoresByAuditor([2, 2, 1, 2, 2]),
     reason: text.areas.waste.reason,
   },
   {
@@ -113,7 +113,7 @@ export const things: readonly DemoThing[] = [
     source: 'department',
     budget: 3_900_000,
     lastAuditedOn: null,
-    scores: both([2, 3, 2, 2, 3]),
+    scores: scoresByAuditor([2, 3, 2, 2, 3]),
     reason: text.areas.landSystem.reason,
   },
   {
@@ -123,7 +123,7 @@ export const things: readonly DemoThing[] = [
     source: 'province',
     budget: 4_100_000,
     lastAuditedOn: '2025-01-30',
-    scores: both([2, 2, 2, 2, 1]),
+    scores: scoresByAuditor([2, 2, 2, 2, 1]),
     reason: text.areas.festival.reason,
   },
   {
@@ -133,7 +133,7 @@ export const things: readonly DemoThing[] = [
     source: 'interior',
     budget: null,
     lastAuditedOn: '2023-11-10',
-    scores: both([1, 2, 1, 2, 2]),
+    scores: scoresByAuditor([1, 2, 1, 2, 2]),
     reason: text.areas.inventory.reason,
   },
   {
@@ -143,13 +143,13 @@ export const things: readonly DemoThing[] = [
     source: null,
     budget: null,
     lastAuditedOn: null,
-    scores: both([2, 2, 1, 2, 2]),
+    scores: scoresByAuditor([2, 2, 1, 2, 2]),
     reason: text.areas.complaints.reason,
   },
 ]
 
 /** The items of the plan: what is audited, how and when. */
-export const audits = [
+export const demoPlanItems = [
   {
     thing: 0,
     kind: 'compliance',

@@ -3,20 +3,20 @@ import type {Deps} from '#core'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {addReferral} from '#modules/audit/follow-up/referral/referral.actions.ts'
-import type {StepKind} from '#modules/audit/follow-up/tort/tables.ts'
-import {recordStep} from '#modules/audit/follow-up/tort/tort.actions.ts'
-import {stepFieldsOf} from '#modules/audit/follow-up/tort/tort.routes.ts'
-import {caseOf, stepsOf, tortsOf} from '#modules/audit/follow-up/tort/tort.store.ts'
+import type {TortStepKind} from '#modules/audit/follow-up/tort/tables.ts'
+import {recordTortStep} from '#modules/audit/follow-up/tort/tort.actions.ts'
+import {buildTortStepFields} from '#modules/audit/follow-up/tort/tort.routes.ts'
+import {findTortCaseByFinding, listTortSteps, listTortSummaries} from '#modules/audit/follow-up/tort/tort.store.ts'
 import {addDays, type Day, formatBaht, formatDay} from '#thai'
 import {parseFields} from '#web'
-import {actingOn} from '../acting.ts'
+import {runnerOnDate} from '../acting.ts'
 import {textFile} from './text-file.ts'
 import {tortsText as text} from './texts/index.ts'
 
 /** A step: its kind, how many days after the finding's issue, and what its form says. */
-type DemoTortStep = [kind: StepKind, after: number, form: Record<string, string>]
+type DemoTortStep = [kind: TortStepKind, after: number, form: Record<string, string>]
 
-function storyOf(amount: number, day: (after: number) => string): DemoTortStep[] {
+function buildTortSteps(amount: number, day: (after: number) => string): DemoTortStep[] {
   const liable = {amount: formatBaht(amount / 2), persons: text.liablePersons}
   return [
     ['reported', 6, {letter: 'มห 0017.6/701', amount: formatBaht(amount), occurredOn: day(-210)}],
@@ -36,30 +36,30 @@ function storyOf(amount: number, day: (after: number) => string): DemoTortStep[]
  * Records the tort case steps that are due by `today` and not yet recorded. A case with large damage goes through the
  * full procedure. A case with small damage is closed as repaid, unless it is too recent.
  */
-export async function torts(deps: Deps, today: Day): Promise<void> {
-  await actingOn(deps, today)('chief-auditor', async (tx) => {
-    for (const tort of await tortsOf(tx.db, tx.ability, 'open', today)) {
+export async function seedTortCases(deps: Deps, today: Day): Promise<void> {
+  await runnerOnDate(deps, today)('chief-auditor', async (tx) => {
+    for (const tort of await listTortSummaries(tx.db, tx.ability, 'open', today)) {
       const finding = await findings.one(tx.db, tx.ability, tort.id)
       const issuedOn = finding?.issuedOn ?? today
       const day = (after: number) => formatDay(addDays(issuedOn, after), 'th', 'numeric')
       const madeGood: DemoTortStep[] = [['closed', 60, {words: text.madeGood}]]
       const damage = tort.damage ?? 0
-      const story = damage >= 500_000_00 ? storyOf(damage, day) : madeGood
-      const recorded = tort.caseId ? await stepsOf(tx.db, tort.caseId) : []
+      const story = damage >= 500_000_00 ? buildTortSteps(damage, day) : madeGood
+      const recorded = tort.caseId ? await listTortSteps(tx.db, tort.caseId) : []
       for (const [kind, after, form] of story.slice(recorded.length)) {
         if (addDays(issuedOn, after) > today) break
-        const version = (await caseOf(tx.db, tx.ability, tort.id))?.version ?? 0
-        const input = parseFields(stepFieldsOf(kind), {...form, onDay: day(after)})
+        const version = (await findTortCaseByFinding(tx.db, tx.ability, tort.id))?.version ?? 0
+        const input = parseFields(buildTortStepFields(kind), {...form, onDay: day(after)})
         const files = kind === 'committee' ? [textFile(text.committeeOrderFileName, form.letter ?? '')] : []
-        await recordStep(tx, tort.id, kind, {...input, version}, {uploads: files, keys: deps.keys})
+        await recordTortStep(tx, tort.id, kind, {...input, version}, {uploads: files, keys: deps.keys})
       }
     }
   })
 }
 
 /** Adds a referral to an outside expert to each engagement that is in fieldwork. */
-export async function expert(deps: Deps): Promise<void> {
-  await actingOn(deps, deps.clock.today())('chief-auditor', async (tx) => {
+export async function seedExpertReferral(deps: Deps): Promise<void> {
+  await runnerOnDate(deps, deps.clock.today())('chief-auditor', async (tx) => {
     for (const {id} of await engagements.all(tx.db, tx.ability).where('state', '=', 'fieldwork').execute())
       await addReferral(tx, id, {
         kind: 'expert',

@@ -2,12 +2,12 @@
 
 import {type Caller, type Deps, transact} from '#core'
 import {establishCommittee} from '#modules/committee/committee/committee.actions.ts'
-import {endMember, nameMember} from '#modules/committee/committee/member.actions.ts'
+import {endCommitteeMembership, appointCommitteeMember} from '#modules/committee/committee/member.actions.ts'
 import type {NewMember} from '#modules/committee/committee/member.fields.ts'
-import {seatsOf} from '#modules/committee/committee/member.store.ts'
+import {listCommitteeSeats} from '#modules/committee/committee/member.store.ts'
 import {governorPost, type MemberSource} from '#modules/committee/committee/member.ts'
-import {headOfAgency} from '#modules/committee/committee/member-record.store.ts'
-import {actorNamed} from '#services/accounts'
+import {findAgencyHeadId} from '#modules/committee/committee/member-record.store.ts'
+import {loadActorByUsername} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
 import {callerNamed} from '../acting.ts'
 import {deputyGovernorName} from '../people.ts'
@@ -15,7 +15,7 @@ import {committeesText as text} from './texts/index.ts'
 
 type Seat = Partial<NewMember> & {way: MemberSource; capacity: string}
 
-type House = {deps: Deps; caller: Caller; unitId: string; today: Day}
+type SeedContext = {deps: Deps; caller: Caller; unitId: string; today: Day}
 
 export async function committeesDemo(deps: Deps): Promise<void> {
   const caller = await callerNamed(deps, 'secretary')
@@ -24,24 +24,24 @@ export async function committeesDemo(deps: Deps): Promise<void> {
     .select('id')
     .where('kind', '=', 'provincial-office')
     .executeTakeFirstOrThrow()
-  const house = {deps, caller, unitId, today: deps.clock.today()}
-  await subCommission(house)
-  await goodGovernance(house)
-  await ethics(house)
-  await screening(house)
+  const context = {deps, caller, unitId, today: deps.clock.today()}
+  await seedSubCommission(context)
+  await seedGovernanceCommittee(context)
+  await seedEthicsCommittee(context)
+  await seedScreeningCommittee(context)
 }
 
-type Founded = {kind: string; name: string; from: Day; letter: string}
+type CommitteeInput = {kind: string; name: string; from: Day; letter: string}
 
 /**
  * Establishes a committee and appoints its members.
  * @returns the committee's id
  */
-async function founded({deps, caller, unitId}: House, {from, ...input}: Founded, seats: readonly Seat[]) {
+async function createCommittee({deps, caller, unitId}: SeedContext, {from, ...input}: CommitteeInput, seats: readonly Seat[]) {
   const id = await transact(deps, caller, (tx) => establishCommittee(tx, {...input, unitId, establishedOn: from}))
   for (const {way, capacity, ...seat} of seats)
     await transact(deps, caller, (tx) =>
-      nameMember(tx, id, {way, capacity}, {replacesId: null, letter: null, fromDay: from, toDay: null, ...seat}),
+      appointCommitteeMember(tx, id, {way, capacity}, {replacesId: null, letter: null, fromDay: from, toDay: null, ...seat}),
     )
   return id
 }
@@ -55,23 +55,23 @@ const person = (capacity: string, name: string, post: string, more: Partial<NewM
 })
 
 /** Returns the seats of the elected members: heads of agencies, each from a different ministry. */
-async function elected({deps}: House): Promise<Seat[]> {
+async function listElectedSeats({deps}: SeedContext): Promise<Seat[]> {
   const agencies = ['สำนักงานคลัง', 'สำนักงานเกษตร', 'สำนักงานแรงงาน', 'สำนักงานวัฒนธรรม', 'สำนักงานขนส่ง']
   const seats: Seat[] = []
   for (const agency of agencies) {
-    const officialId = await headOfAgency(deps.db, `${agency}จังหวัดมุกดาหาร`)
+    const officialId = await findAgencyHeadId(deps.db, `${agency}จังหวัดมุกดาหาร`)
     if (officialId) seats.push({way: 'official', capacity: 'elected', officialId})
   }
   return seats
 }
 
-async function subCommission(house: House): Promise<void> {
-  const {deps, caller, today} = house
+async function seedSubCommission(context: SeedContext): Promise<void> {
+  const {deps, caller, today} = context
   const from = addMonths(today, -14)
   const expert = (name: string, post: string, fields: string[], more: Partial<NewMember> = {}) =>
     person('expert', name, post, {fields, otherCommittees: 0, ...more})
-  const id = await founded(
-    house,
+  const id = await createCommittee(
+    context,
     {kind: 'ocsc-subcommittee', name: 'อ.ก.พ.จังหวัดมุกดาหาร', from, letter: text.mandates.civilServiceAct},
     [
       {way: 'post', capacity: 'chair', positionId: governorPost},
@@ -83,27 +83,27 @@ async function subCommission(house: House): Promise<void> {
       }),
       expert(text.subCommission.lawyer.name, text.subCommission.lawyer.post, ['law']),
       expert(text.subCommission.lecturer.name, text.subCommission.lecturer.post, ['management']),
-      ...(await elected(house)),
+      ...(await listElectedSeats(context)),
       {way: 'official', capacity: 'secretary', officialId: caller.actor.officialId ?? ''},
     ],
   )
-  const leaving = (await seatsOf(deps.db, [id])).filter(({capacity}) => capacity === 'elected').at(-1)
+  const leaving = (await listCommitteeSeats(deps.db, [id])).filter(({capacity}) => capacity === 'elected').at(-1)
   if (!leaving) throw new Error('the example workbook has no head of an agency')
   const {version} = leaving
   const end = {lastDay: addDays(today, -13), reason: text.leavingReason, version}
-  await transact(deps, caller, (tx) => endMember(tx, id, leaving.id, end))
+  await transact(deps, caller, (tx) => endCommitteeMembership(tx, id, leaving.id, end))
 }
 
-async function goodGovernance(house: House): Promise<void> {
+async function seedGovernanceCommittee(context: SeedContext): Promise<void> {
   const districts = Object.values(text.governance.districts)
   const citizens = [text.subCommission.retiredOfficial.name, ...Object.values(text.governance.citizens)]
   const council = (name: string, post: string) => person('local-council', name, post, {localExecutive: 'no'})
-  await founded(
-    house,
+  await createCommittee(
+    context,
     {
       kind: 'good-governance',
       name: 'คณะกรรมการธรรมาภิบาลจังหวัดมุกดาหาร (ก.ธ.จ.)',
-      from: addDays(addMonths(house.today, -34), 10),
+      from: addDays(addMonths(context.today, -34), 10),
       letter: text.mandates.administrationAct,
     },
     [
@@ -122,19 +122,19 @@ async function goodGovernance(house: House): Promise<void> {
       person('private-sector', text.governance.commerce.name, text.governance.commerce.post),
       person('private-sector', text.governance.industry.name, text.governance.industry.post),
       person('private-sector', text.governance.tourism.name, text.governance.tourism.post),
-      {way: 'official', capacity: 'secretary', officialId: house.caller.actor.officialId ?? ''},
+      {way: 'official', capacity: 'secretary', officialId: context.caller.actor.officialId ?? ''},
     ],
   )
 }
 
-async function ethics(house: House): Promise<void> {
-  const hr = await actorNamed(house.deps, 'hr-head')
-  await founded(
-    house,
+async function seedEthicsCommittee(context: SeedContext): Promise<void> {
+  const hr = await loadActorByUsername(context.deps, 'hr-head')
+  await createCommittee(
+    context,
     {
       kind: 'ethics',
       name: 'คณะกรรมการมาตรฐานจริยธรรมพนักงานส่วนท้องถิ่นประจำจังหวัดมุกดาหาร',
-      from: addMonths(house.today, -8),
+      from: addMonths(context.today, -8),
       letter: text.mandates.provincialOrder,
     },
     [
@@ -154,19 +154,19 @@ async function ethics(house: House): Promise<void> {
 }
 
 /** Seeds the screening committee, which reviews appraisal results before they are announced. */
-async function screening(house: House): Promise<void> {
-  const hr = await actorNamed(house.deps, 'hr-head')
-  await founded(
-    house,
+async function seedScreeningCommittee(context: SeedContext): Promise<void> {
+  const hr = await loadActorByUsername(context.deps, 'hr-head')
+  await createCommittee(
+    context,
     {
       kind: 'screening',
       name: 'คณะกรรมการกลั่นกรองผลการประเมินการปฏิบัติราชการจังหวัดมุกดาหาร',
-      from: addMonths(house.today, -11),
+      from: addMonths(context.today, -11),
       letter: text.mandates.provincialOrder,
     },
     [
       person('chair', deputyGovernorName, text.assignedDeputy, {accountName: 'deputy-governor'}),
-      ...(await elected(house)).slice(0, 4).map((seat): Seat => ({...seat, capacity: 'member'})),
+      ...(await listElectedSeats(context)).slice(0, 4).map((seat): Seat => ({...seat, capacity: 'member'})),
       {way: 'official', capacity: 'secretary', officialId: hr.officialId ?? ''},
     ],
   )

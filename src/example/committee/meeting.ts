@@ -1,23 +1,23 @@
 // Meetings of the example province: past meetings with a recusal, a tied vote and a dissent, one meeting whose notice
 // has been sent, and one in preparation.
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {clockAt} from '#lib'
-import {type Block, bindBook, copyOf} from '#lib/pdf'
-import {addItem} from '#modules/committee/agenda/agenda-item.actions.ts'
-import type {ItemInput} from '#modules/committee/agenda/agenda-item.fields.ts'
-import {addAttachments} from '#modules/committee/agenda/agenda-papers.actions.ts'
-import {readEnclosures} from '#modules/committee/agenda/enclosure.ts'
-import {unreadEnclosures} from '#modules/committee/agenda/papers.store.ts'
+import {fixedInstantClock} from '#lib'
+import {type Block, bindBook, buildStampedCopy} from '#lib/pdf'
+import {addAgendaItem} from '#modules/committee/agenda/agenda-item.actions.ts'
+import type {AgendaItemInput} from '#modules/committee/agenda/agenda-item.fields.ts'
+import {addAgendaAttachments} from '#modules/committee/agenda/agenda-papers.actions.ts'
+import {renderEnclosures} from '#modules/committee/agenda/enclosure.ts'
+import {listUnrenderedEnclosures} from '#modules/committee/agenda/papers.store.ts'
 import {planMeeting} from '#modules/committee/meeting/meeting.actions.ts'
-import {committeesFor} from '#modules/committee/meeting/meeting.store.ts'
-import {replyToNotice, sendNotice} from '#modules/committee/meeting/notice.actions.ts'
-import {type Seat, seatsOn} from '#modules/committee/meeting/seat.store.ts'
+import {listPermittedCommittees} from '#modules/committee/meeting/meeting.store.ts'
+import {replyToNotice, sendMeetingNotice} from '#modules/committee/meeting/notice.actions.ts'
+import {type Seat, listSeatsOnDate} from '#modules/committee/meeting/seat.store.ts'
 import {beginMinutes, confirmMinutes, editMinutes, sendMinutes} from '#modules/committee/minutes/minutes.actions.ts'
 import {placeOffer} from '#modules/committee/offer/offer.actions.ts'
-import {addTask, recordDissent, resolve} from '#modules/committee/resolution/resolution.actions.ts'
+import {addResolutionTask, recordDissent, resolveAgendaItem} from '#modules/committee/resolution/resolution.actions.ts'
 import type {VoteInput} from '#modules/committee/resolution/resolution.fields.ts'
-import {closeItem, noteDiscussion, openItem} from '#modules/committee/room/item-in-room.actions.ts'
-import {arrive, endMeeting, openMeeting} from '#modules/committee/room/room.actions.ts'
+import {closeAgendaItem, saveDiscussionNotes, openAgendaItem} from '#modules/committee/room/item-in-room.actions.ts'
+import {recordMemberArrival, endMeeting, openMeeting} from '#modules/committee/room/room.actions.ts'
 import type {MeetingTable} from '#modules/committee/tables.ts'
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, firstWorkingDay} from '#thai'
@@ -46,13 +46,13 @@ const pages: Block[][] = [
 async function frameworkPaper(): Promise<Upload> {
   const sections = pages.map((blocks, at) => ({id: String(at), content: {blocks}}))
   const book = {title: text.enclosure.title, pageWord: '', sections, attachments: []}
-  const pieces = await copyOf(await bindBook(book, []), {})
+  const pieces = await buildStampedCopy(await bindBook(book, []), {})
   return {field: 'files', name: text.enclosure.fileName, bytes: Buffer.concat(pieces)}
 }
 
-type House = {deps: Deps; caller: Caller; committeeId: string}
-type Matter = Partial<ItemInput> & {title: string; offer?: {id: string; version: number}; papers?: Upload[]}
-type Dealt = Matter & {
+type MeetingContext = {deps: Deps; caller: Caller; committeeId: string}
+type Matter = Partial<AgendaItemInput> & {title: string; offer?: {id: string; version: number}; papers?: Upload[]}
+type DecidedMatter = Matter & {
   discussion?: string
   vote?: Partial<VoteInput>
   dissent?: string
@@ -65,9 +65,9 @@ const noticeDays = 10
  * How many days ago the sub-commission decided the oldest disciplinary case. The meeting is on the first working day
  * from that date.
  */
-export const oldestMeetingAgo = 394
+export const oldestMeetingDaysAgo = 394
 
-const planned = (committeeId: string, heldOn: Day) => ({
+const meetingInput = (committeeId: string, heldOn: Day) => ({
   committeeId,
   heldOn,
   recallOf: null,
@@ -79,7 +79,7 @@ const planned = (committeeId: string, heldOn: Day) => ({
   version: 0,
 })
 
-const item = ({part, kind, title, background, proposal, secrecy, parties}: Matter): ItemInput => ({
+const item = ({part, kind, title, background, proposal, secrecy, parties}: Matter): AgendaItemInput => ({
   part: part ?? '4',
   kind: kind ?? null,
   title,
@@ -90,62 +90,62 @@ const item = ({part, kind, title, background, proposal, secrecy, parties}: Matte
 })
 
 /** Acts as if on another day, so that past meetings are written by the same actions as today's. */
-async function onDay<T>({deps, caller}: House, day: Day, hour: string, act: (tx: Tx) => Promise<T>): Promise<T> {
-  return transact({...deps, clock: clockAt(day, `${day}T${hour}:00.000Z`)}, caller, act)
+async function onDay<T>({deps, caller}: MeetingContext, day: Day, hour: string, act: (tx: Tx) => Promise<T>): Promise<T> {
+  return transact({...deps, clock: fixedInstantClock(day, `${day}T${hour}:00.000Z`)}, caller, act)
 }
 
 export async function meetingsDemo(deps: Deps): Promise<void> {
   const caller = await callerNamed(deps, 'secretary')
-  const committees = await committeesFor(deps.db, caller.ability, 'edit')
-  const house = (kind: string): House => {
+  const committees = await listPermittedCommittees(deps.db, caller.ability, 'edit')
+  const house = (kind: string): MeetingContext => {
     const committeeId = committees.find((committee) => committee.kind === kind)?.id
     if (!committeeId) throw new Error(`the example has no committee of the kind ${kind}`)
     return {deps, caller, committeeId}
   }
   const today = deps.clock.today()
-  await subCommission(house('ocsc-subcommittee'), today)
-  await goodGovernance(house('good-governance'), today)
-  await screening(house('screening'), today)
+  await seedSubCommissionMeetings(house('ocsc-subcommittee'), today)
+  await seedGovernanceMeetings(house('good-governance'), today)
+  await seedScreeningMeeting(house('screening'), today)
 }
 
 /**
  * Plans a meeting, unless it already exists, and sends its notice.
  * @returns the meeting's id and its voting members
  */
-async function called(house: House, heldOn: Day, matters: readonly Matter[], letter: string) {
+async function planAndSendNotice(house: MeetingContext, heldOn: Day, matters: readonly Matter[], letter: string) {
   const notice = addDays(heldOn, -noticeDays)
   const id = await onDay(house, notice, '02:00', async (tx) => {
     const sameDay = tx.db.selectFrom('meeting').select('id').where('committeeId', '=', house.committeeId)
     const existing = await sameDay.where('heldOn', '=', heldOn).executeTakeFirst()
-    const made = existing?.id ?? (await planMeeting(tx, planned(house.committeeId, heldOn)))
+    const made = existing?.id ?? (await planMeeting(tx, meetingInput(house.committeeId, heldOn)))
     for (const {offer, papers, ...matter} of matters) {
       if (offer) await placeOffer(tx, offer.id, {meetingId: made, part: '4', version: offer.version})
-      const itemId = offer ? null : await addItem(tx, made, item(matter))
-      if (itemId && papers) await addAttachments(tx, house.deps.keys, made, itemId, papers)
+      const itemId = offer ? null : await addAgendaItem(tx, made, item(matter))
+      if (itemId && papers) await addAgendaAttachments(tx, house.deps.keys, made, itemId, papers)
     }
     return made
   })
   // Follow-ups reach the agenda only at the end of the transaction that plans the meeting.
   await onDay(house, notice, '02:15', (tx) => retitleStandardItems(tx, id))
   const input = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
-  await onDay(house, notice, '02:30', (tx) => sendNotice(tx, house.deps, id, input))
-  return {id, seats: (await seatsOn(house.deps.db, house.committeeId, heldOn)).filter(({counts}) => counts)}
+  await onDay(house, notice, '02:30', (tx) => sendMeetingNotice(tx, house.deps, id, input))
+  return {id, seats: (await listSeatsOnDate(house.deps.db, house.committeeId, heldOn)).filter(({counts}) => counts)}
 }
 
 export async function holdMeeting(
-  house: House,
+  house: MeetingContext,
   heldOn: Day,
-  matters: readonly Dealt[],
+  matters: readonly DecidedMatter[],
   letter: string,
   away = 1,
 ): Promise<void> {
-  const {id, seats} = await called(house, heldOn, matters, letter)
+  const {id, seats} = await planAndSendNotice(house, heldOn, matters, letter)
   const there = seats.slice(0, seats.length - away)
   for (const seat of seats.slice(there.length))
     await onDay(house, addDays(heldOn, -3), '03:00', (tx) =>
       replyToNotice(tx, id, seat.id, {answer: 'cannot', reason: text.apology, substitute: null}),
     )
-  for (const seat of there) await onDay(house, heldOn, '02:25', (tx) => arrive(tx, id, seat.id))
+  for (const seat of there) await onDay(house, heldOn, '02:25', (tx) => recordMemberArrival(tx, id, seat.id))
   await onDay(house, heldOn, '02:30', (tx) => openMeeting(tx, id))
   const items = await house.deps.db
     .selectFrom('agendaItem')
@@ -157,17 +157,17 @@ export async function holdMeeting(
   for (const [at, {id: itemId, title}] of items.entries()) {
     const matter = matters.find((each) => each.title === title)
     const hour = `0${3 + Math.floor(at / 4)}:${String((at % 4) * 15).padStart(2, '0')}`
-    await onDay(house, heldOn, hour, (tx) => openItem(tx, id, itemId))
-    await onDay(house, heldOn, hour, (tx) => deal(tx, {id, itemId, there}, matter))
+    await onDay(house, heldOn, hour, (tx) => openAgendaItem(tx, id, itemId))
+    await onDay(house, heldOn, hour, (tx) => recordItemOutcome(tx, {id, itemId, there}, matter))
   }
   await onDay(house, heldOn, '05:00', (tx) => endMeeting(tx, id))
 }
 
-type Place = {id: string; itemId: string; there: readonly Seat[]}
+type OpenItem = {id: string; itemId: string; there: readonly Seat[]}
 
-async function deal(tx: Tx, {id, itemId, there}: Place, matter: Dealt | undefined): Promise<void> {
-  if (matter?.discussion) await noteDiscussion(tx, id, itemId, {discussion: matter.discussion, version: 2})
-  if (!matter?.vote) return closeItem(tx, id, itemId, 'noted')
+async function recordItemOutcome(tx: Tx, {id, itemId, there}: OpenItem, matter: DecidedMatter | undefined): Promise<void> {
+  if (matter?.discussion) await saveDiscussionNotes(tx, id, itemId, {discussion: matter.discussion, version: 2})
+  if (!matter?.vote) return closeAgendaItem(tx, id, itemId, 'noted')
   const vote = {
     way: 'assent',
     for: null,
@@ -177,27 +177,27 @@ async function deal(tx: Tx, {id, itemId, there}: Place, matter: Dealt | undefine
     instead: null,
     penalty: null,
   } as const
-  await resolve(tx, id, itemId, {...vote, choices: [], ...matter.vote})
+  await resolveAgendaItem(tx, id, itemId, {...vote, choices: [], ...matter.vote})
   const dissenter = there.at(-1)
   if (matter.dissent && dissenter) await recordDissent(tx, id, itemId, {memberId: dissenter.id, reason: matter.dissent})
   if (!matter.task) return
   const {what, who, days} = matter.task
-  await addTask(tx, id, itemId, {what, who, dueOn: addDays(tx.today, days)})
+  await addResolutionTask(tx, id, itemId, {what, who, dueOn: addDays(tx.today, days)})
 }
 
 /**
  * Plans the meeting that the disciplinary case's scenario will later hold. It must be planned before the later meetings
  * exist, because a new agenda follows up all resolutions with open action items.
  */
-async function planOldestMeeting(house: House, today: Day): Promise<void> {
-  const day = addDays(today, -oldestMeetingAgo)
+async function planOldestMeeting(house: MeetingContext, today: Day): Promise<void> {
+  const day = addDays(today, -oldestMeetingDaysAgo)
   const heldOn = firstWorkingDay(day, await holidayCalendar(house.deps.db)) ?? day
-  await onDay(house, addDays(heldOn, -noticeDays), '02:00', (tx) => planMeeting(tx, planned(house.committeeId, heldOn)))
+  await onDay(house, addDays(heldOn, -noticeDays), '02:00', (tx) => planMeeting(tx, meetingInput(house.committeeId, heldOn)))
 }
 
-async function subCommission(house: House, today: Day): Promise<void> {
+async function seedSubCommissionMeetings(house: MeetingContext, today: Day): Promise<void> {
   await planOldestMeeting(house, today)
-  const seats = (await seatsOn(house.deps.db, house.committeeId, addDays(today, -60))).filter(({counts}) => counts)
+  const seats = (await listSeatsOnDate(house.deps.db, house.committeeId, addDays(today, -60))).filter(({counts}) => counts)
   const concerned = seats.find(({capacity, officialId}) => capacity === 'elected' && officialId !== null)
   await holdMeeting(
     house,
@@ -242,8 +242,8 @@ async function subCommission(house: House, today: Day): Promise<void> {
 }
 
 /** Sends the notice of the sub-commission's next meeting. `offered` are proposed items to add to its agenda. */
-export async function callNextMeeting(house: House, offered: readonly Matter[]): Promise<void> {
-  const next = await called(
+export async function callNextMeeting(house: MeetingContext, offered: readonly Matter[]): Promise<void> {
+  const next = await planAndSendNotice(
     house,
     addDays(house.deps.clock.today(), 10),
     [
@@ -258,7 +258,7 @@ export async function callNextMeeting(house: House, offered: readonly Matter[]):
     ],
     'มห 0017/ว 88',
   )
-  await readEnclosures(house.deps, house.caller, await unreadEnclosures(house.deps.db, null))
+  await renderEnclosures(house.deps, house.caller, await listUnrenderedEnclosures(house.deps.db, null))
   const [chair] = next.seats
   if (chair)
     await transact(house.deps, house.caller, (tx) =>
@@ -266,7 +266,7 @@ export async function callNextMeeting(house: House, offered: readonly Matter[]):
     )
 }
 
-async function goodGovernance(house: House, today: Day): Promise<void> {
+async function seedGovernanceMeetings(house: MeetingContext, today: Day): Promise<void> {
   const oversight = {
     title: text.oversight.title,
     kind: 'oversight',
@@ -282,12 +282,12 @@ async function goodGovernance(house: House, today: Day): Promise<void> {
   } as const
   await holdMeeting(house, addDays(today, -16), [advice], 'มห 0017/ว 3511', 3)
   await transact(house.deps, house.caller, async (tx) => {
-    const id = await planMeeting(tx, planned(house.committeeId, addDays(today, 26)))
-    await addItem(tx, id, item({title: text.siteVisits, part: '3'}))
+    const id = await planMeeting(tx, meetingInput(house.committeeId, addDays(today, 26)))
+    await addAgendaItem(tx, id, item({title: text.siteVisits, part: '3'}))
   })
 }
 
-async function screening(house: House, today: Day): Promise<void> {
+async function seedScreeningMeeting(house: MeetingContext, today: Day): Promise<void> {
   const results = {
     title: text.appraisals.title,
     proposal: text.appraisals.proposal,
@@ -304,12 +304,12 @@ export async function minutesDemo(deps: Deps): Promise<void> {
   const ended = await deps.db.selectFrom('meeting').selectAll().where('state', '=', 'ended').orderBy('heldOn').execute()
   const byCommittee = Map.groupBy(ended, ({committeeId}) => committeeId)
   for (const meetings of byCommittee.values())
-    for (const [at, meeting] of meetings.entries()) await minuted(deps, caller, meeting, meetings[at + 1] ?? null)
+    for (const [at, meeting] of meetings.entries()) await seedMeetingMinutes(deps, caller, meeting, meetings[at + 1] ?? null)
 }
 
-export async function minuted(deps: Deps, caller: Caller, {id, heldOn}: MeetingTable, next: MeetingTable | null) {
+export async function seedMeetingMinutes(deps: Deps, caller: Caller, {id, heldOn}: MeetingTable, next: MeetingTable | null) {
   const on = <T>(day: Day, act: (tx: Tx) => Promise<T>) =>
-    transact({...deps, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
+    transact({...deps, clock: fixedInstantClock(day, `${day}T04:30:00.000Z`)}, caller, act)
   await on(addDays(heldOn, 4), async (tx) => {
     await beginMinutes(tx, id)
     const takenBy = caller.actor.name

@@ -3,11 +3,11 @@
 import {type Deps, transact} from '#core'
 import {offerRecords, refuseOffer} from '#modules/committee/offer/offer.actions.ts'
 import {offerKinds} from '#modules/committee/offer/offer.ts'
-import {proposeItem} from '#modules/committee/offer/proposal.actions.ts'
-import {addRemark} from '#modules/committee/oversight/remark.actions.ts'
+import {proposeAgendaItem} from '#modules/committee/offer/proposal.actions.ts'
+import {addVisitRemark} from '#modules/committee/oversight/remark.actions.ts'
 import {answerQuestion, askQuestion} from '#modules/committee/question/question.actions.ts'
-import {as, callerNamed} from '../acting.ts'
-import {callNextMeeting, holdMeeting, minuted} from './meeting.ts'
+import {runAsAccount, callerNamed} from '../acting.ts'
+import {callNextMeeting, holdMeeting, seedMeetingMinutes} from './meeting.ts'
 import {offersText} from './texts/index.ts'
 
 const subject = 'Finding'
@@ -43,7 +43,7 @@ export async function secretMatterDemo(deps: Deps, resolution: string): Promise<
   const meetings = deps.db.selectFrom('meeting').selectAll().where('committeeId', '=', house.committeeId)
   const next = await meetings.where('heldOn', '>', today).orderBy('heldOn').executeTakeFirstOrThrow()
   await holdMeeting(house, today, [{...matter, vote: {text: resolution}}], 'มห 0017/ว 2874')
-  await minuted(deps, house.caller, await meetings.where('heldOn', '=', today).executeTakeFirstOrThrow(), next)
+  await seedMeetingMinutes(deps, house.caller, await meetings.where('heldOn', '=', today).executeTakeFirstOrThrow(), next)
 }
 
 /**
@@ -68,10 +68,10 @@ async function memberActsDemo(deps: Deps, committeeId: string): Promise<void> {
     .where('state', '=', 'waiting')
     .where('kind', '=', 'guideline')
     .executeTakeFirstOrThrow()
-  const ask = (text: string) => as(deps, 'member', (tx) => askQuestion(tx, item, {text, memberId: null, askedOn: null}))
+  const ask = (text: string) => runAsAccount(deps, 'member', (tx) => askQuestion(tx, item, {text, memberId: null, askedOn: null}))
   const first = await ask(offersText.questions.changes)
   const answer = {answer: offersText.questions.changesAnswer, answeredOn: deps.clock.today(), version: 1}
-  await as(deps, 'secretary', (tx) => answerQuestion(tx, item, first, answer))
+  await runAsAccount(deps, 'secretary', (tx) => answerQuestion(tx, item, first, answer))
   await ask(offersText.questions.transfers)
 
   const proposal = {
@@ -80,10 +80,10 @@ async function memberActsDemo(deps: Deps, committeeId: string): Promise<void> {
     proposal: offersText.succession.proposal,
     ...{memberId: null, proposedOn: null, parties: null, secret: false},
   }
-  const id = await as(deps, 'member', (tx) => proposeItem(tx, committeeId, proposal))
-  await as(deps, 'secretary', (tx) => refuseOffer(tx, id, {reason: offersText.succession.rejection, version: 1}))
+  const id = await runAsAccount(deps, 'member', (tx) => proposeAgendaItem(tx, committeeId, proposal))
+  await runAsAccount(deps, 'secretary', (tx) => refuseOffer(tx, id, {reason: offersText.succession.rejection, version: 1}))
 
   const visit = await deps.db.selectFrom('oversightVisit').select(['id', 'projectId']).executeTakeFirstOrThrow()
   const remark = {memberId: null, text: offersText.visitRemark, pictures: []}
-  await as(deps, 'member', (tx) => addRemark(tx, visit.projectId, visit.id, remark))
+  await runAsAccount(deps, 'member', (tx) => addVisitRemark(tx, visit.projectId, visit.id, remark))
 }

@@ -2,10 +2,10 @@
 // reply, and one only selected.
 
 import {type Deps, type Tx, transact} from '#core'
-import {clockAt} from '#lib'
-import {membersOn} from '#modules/committee/committee/member.store.ts'
-import {changeLetter, recordAnswer, recordLetter} from '#modules/committee/oversight/letter.actions.ts'
-import {chooseProject, recordVisit} from '#modules/committee/oversight/oversight.actions.ts'
+import {fixedInstantClock} from '#lib'
+import {listCommitteeMembersOn} from '#modules/committee/committee/member.store.ts'
+import {changeOversightLetter, recordOversightAnswer, recordOversightLetter} from '#modules/committee/oversight/letter.actions.ts'
+import {addOversightProject, recordOversightVisit} from '#modules/committee/oversight/oversight.actions.ts'
 import type {ProjectInput} from '#modules/committee/oversight/oversight.fields.ts'
 import {addDays, type Day, fiscalYearOf} from '#thai'
 import {callerNamed} from '../acting.ts'
@@ -20,9 +20,9 @@ export async function oversightDemo(deps: Deps): Promise<void> {
     .executeTakeFirstOrThrow()
   const today = deps.clock.today()
   const on = <T>(day: Day, act: (tx: Tx) => Promise<T>) =>
-    transact({...deps, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
+    transact({...deps, clock: fixedInstantClock(day, `${day}T04:30:00.000Z`)}, caller, act)
   const choose = (day: Day, input: Omit<ProjectInput, 'fiscalYear'>) =>
-    on(day, (tx) => chooseProject(tx, committee.id, {...input, fiscalYear: fiscalYearOf(today)}))
+    on(day, (tx) => addOversightProject(tx, committee.id, {...input, fiscalYear: fiscalYearOf(today)}))
   const road = await choose(addDays(today, -60), {
     name: oversightText.road.name,
     agency: oversightText.road.agency,
@@ -38,16 +38,16 @@ export async function oversightDemo(deps: Deps): Promise<void> {
     reason: oversightText.water.reason,
   })
   const visitedOn = addDays(today, -40)
-  const seated = await membersOn(deps.db, [committee.id], visitedOn)
+  const seated = await listCommitteeMembersOn(deps.db, [committee.id], visitedOn)
   const members = seated.flatMap(({name, counted}) => (counted && name ? name : [])).slice(0, 4)
   const observations = oversightText.road.observations
   const visit = {visitedOn, members, others: oversightText.road.others, observations, found: 'nothing' as const}
-  await on(visitedOn, (tx) => recordVisit(tx, road, visit, []))
+  await on(visitedOn, (tx) => recordOversightVisit(tx, road, visit, []))
   const sentOn = addDays(today, -33)
   const text = oversightText.road.advice
   const advice = {addressee: 'agency' as const, letter: 'มห 0017.2/118', sentOn, text, ownerUnitId: null, dueOn: null}
-  const id = await on(sentOn, (tx) => recordLetter(tx, deps, road, null, {...advice, letter: null, sentOn: null}))
-  await on(sentOn, (tx) => changeLetter(tx, deps, {projectId: road, id}, {...advice, version: 1}))
+  const id = await on(sentOn, (tx) => recordOversightLetter(tx, deps, road, null, {...advice, letter: null, sentOn: null}))
+  await on(sentOn, (tx) => changeOversightLetter(tx, deps, {projectId: road, id}, {...advice, version: 1}))
   const answeredOn = addDays(today, -18)
   const answer = {
     answeredOn,
@@ -57,5 +57,5 @@ export async function oversightDemo(deps: Deps): Promise<void> {
     files: [],
     wrongScans: [],
   }
-  await on(answeredOn, (tx) => recordAnswer(tx, {projectId: road, id}, answer))
+  await on(answeredOn, (tx) => recordOversightAnswer(tx, {projectId: road, id}, answer))
 }

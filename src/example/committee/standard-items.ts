@@ -1,9 +1,9 @@
 // Mukda generates the titles of standard agenda items in Thai. In the English example, the secretary replaces them with
 // English titles.
 import type {Deps, Reader, Tx} from '#core'
-import {changeItem} from '#modules/committee/agenda/agenda-item.actions.ts'
+import {changeAgendaItem} from '#modules/committee/agenda/agenda-item.actions.ts'
 import type {AgendaItemTable} from '#modules/committee/tables.ts'
-import {as} from '../acting.ts'
+import {runAsAccount} from '../acting.ts'
 import {meetingsText as text} from './texts/index.ts'
 
 async function chooseTitle(db: Reader, {title: proposed, sourceSubject, sourceId}: AgendaItemTable): Promise<string> {
@@ -51,11 +51,11 @@ export async function retitleStandardItems(tx: Tx, meetingId: string): Promise<v
     const {proposal} = item
     const part = item.part === 2 ? '2' : '3'
     const input = {part, kind: null, title, background, proposal, secrecy: 'open', parties: null} as const
-    await changeItem(tx, meetingId, item.id, input, item.version)
+    await changeAgendaItem(tx, meetingId, item.id, input, item.version)
   }
 }
 
 export async function retitleDraftAgendas(deps: Deps): Promise<void> {
   const drafts = await deps.db.selectFrom('meeting').select('id').where('state', '=', 'draft').execute()
-  for (const {id} of drafts) await as(deps, 'secretary', (tx) => retitleStandardItems(tx, id))
+  for (const {id} of drafts) await runAsAccount(deps, 'secretary', (tx) => retitleStandardItems(tx, id))
 }

@@ -1,21 +1,21 @@
 // The results of the rules in the example province.
 import type {Deps} from '#core'
 import type {RuleFile} from '#core/rules'
-import {ruleOf} from '#core/rules/engine'
-import {clockAt} from '#lib'
-import {checkAll, provinceUnit} from '#modules/compliance'
-import {paths} from '#modules/compliance/addresses.ts'
+import {requireCatalogueRule} from '#core/rules/engine'
+import {fixedInstantClock} from '#lib'
+import {runComplianceCheck, findRootUnitId} from '#modules/compliance'
+import {compliancePaths} from '#modules/compliance/addresses.ts'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
-import {draftChange} from '#modules/compliance/change/change.actions.ts'
-import {workOutImpact} from '#modules/compliance/change/impact.actions.ts'
-import {fromPattern} from '#modules/compliance/change/patterns.ts'
+import {draftRuleChange} from '#modules/compliance/change/change.actions.ts'
+import {calculateDraftImpact} from '#modules/compliance/change/impact.actions.ts'
+import {buildRuleFromPattern} from '#modules/compliance/change/patterns.ts'
 import {requestException} from '#modules/compliance/follow-up/exception.actions.ts'
-import {assign, explain} from '#modules/compliance/follow-up/follow-up.actions.ts'
+import {assignResult, recordResultExplanation} from '#modules/compliance/follow-up/follow-up.actions.ts'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
-import {accountIdOf} from '#services/accounts'
-import {sign} from '#services/approvals'
+import {findOpenAccountId} from '#services/accounts'
+import {signApprovalRequest} from '#services/approvals'
 import {addDays, addYears, fiscalYearEnd, fiscalYearOf} from '#thai'
-import {actingOn} from '../acting.ts'
+import {runnerOnDate} from '../acting.ts'
 import {signLastStatement} from './statement.ts'
 import {complianceText as text} from './texts/index.ts'
 
@@ -29,11 +29,11 @@ export async function demo(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   for (let weeksAgo = weeksChecked; weeksAgo > 0; weeksAgo -= 1) {
     const day = addDays(today, -7 * weeksAgo)
-    await checkAll({...deps, clock: clockAt(day, `${day}T01:00:00.000Z`)})
+    await runComplianceCheck({...deps, clock: fixedInstantClock(day, `${day}T01:00:00.000Z`)})
   }
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const year = fiscalYearOf(today)
-  for (const before of [year - 2, year - 1]) await checkAll(deps, {asOf: fiscalYearEnd(before)})
+  for (const before of [year - 2, year - 1]) await runComplianceCheck(deps, {asOf: fiscalYearEnd(before)})
   await followUp(deps)
   await makeForecast(deps)
   await draftOwnRule(deps)
@@ -46,7 +46,7 @@ export async function demo(deps: Deps): Promise<void> {
  */
 async function followUp(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  const as = actingOn(deps, today)
+  const as = runnerOnDate(deps, today)
   const breachOf = (ruleId: string) =>
     deps.db
       .selectFrom('ruleResult')
@@ -56,35 +56,35 @@ async function followUp(deps: Deps): Promise<void> {
       .executeTakeFirst()
   const misdated = await breachOf('civil-service/retirement-date')
   const assignment = {
-    assigneeId: (await accountIdOf(deps.db, 'hr-officer')) ?? null,
+    assigneeId: (await findOpenAccountId(deps.db, 'hr-officer')) ?? null,
     assigneeName: null,
     assignedOn: today,
     dueOn: addDays(today, 10),
     instruction: text.retirementInstruction,
   }
-  if (misdated) await as('hr-head', (tx) => assign(tx, deps, misdated.id, assignment, 0))
+  if (misdated) await as('hr-head', (tx) => assignResult(tx, deps, misdated.id, assignment, 0))
 
   const late = await breachOf('civil-service/probation-evaluated')
   if (!late) return
   const explanation = text.lateProbation.explanation
   const empty = {actionTaken: null, correctedOn: null, files: [], wrongScans: [], reason: null}
-  await as('hr-officer', (tx) => explain(tx, deps, late.id, {...empty, explanation}, 0))
+  await as('hr-officer', (tx) => recordResultExplanation(tx, deps, late.id, {...empty, explanation}, 0))
   const grounds = {justification: explanation, evidence: text.lateProbation.evidence, untilOn: addDays(today, 30)}
   const id = await as('hr-head', (tx) => requestException(tx, deps, late.id, {...grounds, route: null, files: []}))
-  await as('governor', (tx) => sign(tx, deps, id, {outcome: 'approve', words: null, returnTo: null, version: 1}))
+  await as('governor', (tx) => signApprovalRequest(tx, deps, id, {outcome: 'approve', words: null, returnTo: null, version: 1}))
 }
 
 /** Drafts an office-defined rule that the chief auditor is trying out. As a draft, it changes no result. */
 async function draftOwnRule(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const fromDay = addYears(today, -1)
-  const {subject} = ruleOf(shippedCatalogue(deps), 'internal-auditors/finding-five-parts')
+  const {subject} = requireCatalogueRule(shippedCatalogue(deps), 'internal-auditors/finding-five-parts')
   const examples = [
     {key: 'met', day: today, laterDay: addDays(today, 3)},
     {key: 'breached', day: today, laterDay: addDays(today, 20)},
   ]
   const choices = {fact: 'respondedOn', since: 'issuedOn', limit: 7, only: null, fromDay}
-  const {cases, ...meaning} = fromPattern('within', subject, {...choices, examples})
+  const {cases, ...meaning} = buildRuleFromPattern('within', subject, {...choices, examples})
   const file: RuleFile = {
     id: 'internal-auditors/office-quick-response',
     subject: subject.name,
@@ -100,10 +100,10 @@ async function draftOwnRule(deps: Deps): Promise<void> {
     remedy: {th: 'ติดตามคำชี้แจงจากหน่วยรับตรวจ', en: 'Ask the agency for its answer.'},
     ...meaning,
   }
-  const unitId = (await provinceUnit(deps.db)) ?? ''
-  const typed = {path: paths.change(`new/${subject.name}/within`), values: {...choices, title: file.title.th}}
-  const id = await actingOn(deps, today)('chief-auditor', (tx) =>
-    draftChange(tx, deps, {
+  const unitId = (await findRootUnitId(deps.db)) ?? ''
+  const typed = {path: compliancePaths.change(`new/${subject.name}/within`), values: {...choices, title: file.title.th}}
+  const id = await runnerOnDate(deps, today)('chief-auditor', (tx) =>
+    draftRuleChange(tx, deps, {
       unitId,
       keeper: 'chief-auditor',
       ruleId: file.id,
@@ -113,5 +113,5 @@ async function draftOwnRule(deps: Deps): Promise<void> {
       typed,
     }),
   )
-  await workOutImpact(deps, id)
+  await calculateDraftImpact(deps, id)
 }

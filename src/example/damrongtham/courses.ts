@@ -2,66 +2,66 @@
 // workflow.
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {takeDisputeStep} from '#modules/damrongtham/consumer/consumer.actions.ts'
-import {notices} from '#modules/damrongtham/consumer/consumer.ts'
-import {handOver} from '#modules/damrongtham/handover/handover.actions.ts'
-import {linkClock} from '#modules/damrongtham/link/clock.ts'
-import {enterAct} from '#modules/damrongtham/link/entry.actions.ts'
-import {proposeLetter} from '#modules/damrongtham/link/letter.actions.ts'
-import {agenciesOf} from '#modules/damrongtham/link/letter.ts'
+import {consumerNotices} from '#modules/damrongtham/consumer/consumer.ts'
+import {handOverMatter} from '#modules/damrongtham/handover/handover.actions.ts'
+import {loadLinkDeadlines} from '#modules/damrongtham/link/clock.ts'
+import {recordLinkAct} from '#modules/damrongtham/link/entry.actions.ts'
+import {proposeLinkLetter} from '#modules/damrongtham/link/letter.actions.ts'
+import {listRecipientAgencies} from '#modules/damrongtham/link/letter.ts'
 import {linkSubject} from '#modules/damrongtham/link/link.ts'
-import {remind} from '#modules/damrongtham/link/remind.ts'
-import type {ActName} from '#modules/damrongtham/link/tables.ts'
-import {placeOf} from '#modules/damrongtham/matter/matter.page.ts'
+import {issueDueLinkReminders} from '#modules/damrongtham/link/remind.ts'
+import type {LinkActName} from '#modules/damrongtham/link/tables.ts'
+import {formatMatterLocation} from '#modules/damrongtham/matter/matter.page.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
-import {sortMatter} from '#modules/damrongtham/sorting/sorting.actions.ts'
+import {triageMatter} from '#modules/damrongtham/sorting/sorting.actions.ts'
 import {closeMatter} from '#modules/damrongtham/telling/closing.actions.ts'
-import {noteHelped, tell} from '#modules/damrongtham/telling/telling.actions.ts'
-import {usualText} from '#modules/damrongtham/telling/telling.page.ts'
-import {unitNamed} from '#modules/personnel'
-import {openDecision, sign} from '#services/approvals'
+import {recordFeedbackWithNote, notifyPetitioner} from '#modules/damrongtham/telling/telling.actions.ts'
+import {suggestNotificationText} from '#modules/damrongtham/telling/telling.page.ts'
+import {findUnitByName} from '#modules/personnel'
+import {findOpenDecision, signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, daysBetween} from '#thai'
-import type {State} from '#web'
-import {callerNamed, onDay} from '../acting.ts'
-import type {Story} from './stories.ts'
+import type {RequestState} from '#web'
+import {callerNamed, depsOnDate} from '../acting.ts'
+import type {DemoPetition} from './stories.ts'
 import {casesText, handlingText} from './texts/index.ts'
 
-export type Example = {matter: MatterTable; story: Story; at: number}
+export type DemoMatter = {matter: MatterTable; story: DemoPetition; at: number}
 
 /** The district that has a demo account. Its recent cases are all referred to its own district office. */
-const withContact = 'ดอนตาล'
+const districtWithAccount = 'ดอนตาล'
 
 /**
  * Chooses how far a case's referral to an agency gets, or returns null for no referral. Only some cases are referred,
  * because signed letters are the slowest part of seeding.
  */
-function linkOf({matter, at}: Example, age: number): LinkStory['until'] | null {
+function chooseReferralStage({matter, at}: DemoMatter, age: number): LinkStory['until'] | null {
   if (age > 60) return at % 8 === 0 ? 'checked' : null
-  if (matter.district === withContact) return age > 30 ? 'sent' : age > 9 ? 'answered' : 'at-work'
+  if (matter.district === districtWithAccount) return age > 30 ? 'sent' : age > 9 ? 'answered' : 'at-work'
   if (at % 2 === 1) return null
   if (age < 9) return (['proposed', 'sent', 'not-ours'] as const)[at % 3] ?? null
   return age > 11 && at % 4 === 0 ? 'checked' : at % 3 === 0 ? 'answered' : 'sent'
 }
 
-export async function takeAlong(deps: Deps, head: Caller, examples: readonly Example[]): Promise<void> {
+export async function advanceDemoMatters(deps: Deps, head: Caller, examples: readonly DemoMatter[]): Promise<void> {
   const today = deps.clock.today()
-  const ageOf = ({matter}: Example) => daysBetween(matter.receivedOn, today)
-  const take = ({matter}: Example, day: Day, ...steps: DemoAct[]) => tellingDemo(deps, head, matter.id, day, steps)
+  const ageOf = ({matter}: DemoMatter) => daysBetween(matter.receivedOn, today)
+  const take = ({matter}: DemoMatter, day: Day, ...steps: DemoAct[]) => applyDemoMatterSteps(deps, head, matter.id, day, steps)
   const seen = examples.filter((each) => ageOf(each) > 1)
   const accusation = seen.findLast(({story}) => story.topic === 'การใช้อำนาจของเจ้าหน้าที่รัฐ')
   // Only recent disputes are used, because their meetings are recorded today and the time limit for mediation would
   // otherwise have passed.
   const disputes = seen.filter((each) => each.story.nature === 'consumer' && ageOf(each) < 85).slice(-6)
-  const links = new Map<Example, LinkStory>()
-  const ours: Example[] = []
+  const links = new Map<DemoMatter, LinkStory>()
+  const ours: DemoMatter[] = []
   for (const each of seen) {
     const {matter, story, at} = each
     const isAdvice = story.agency === '' && story.nature !== 'consumer'
     const first = each === accusation ? 'handed-over' : isAdvice ? (at % 9 === 0 ? 'referred' : 'advised') : 'ours'
     await take(each, matter.receivedOn, first)
     if (first !== 'ours' || disputes.includes(each)) continue
-    const until = story.agency === '' ? null : linkOf(each, ageOf(each))
-    const unit = until && matter.district !== withContact && (await unitNamed(deps.db, story.agency))
+    const until = story.agency === '' ? null : chooseReferralStage(each, ageOf(each))
+    const unit = until && matter.district !== districtWithAccount && (await findUnitByName(deps.db, story.agency))
     if (until) links.set(each, {matter, until, answer: story.end, ...(unit && {agency: unit.name})})
     if (!until || until === 'checked') ours.push(each)
   }
@@ -74,7 +74,7 @@ export async function takeAlong(deps: Deps, head: Caller, examples: readonly Exa
     if (at % 7 === 3) await take(each, day, 'not-solved', 'result')
     else if (at % 31 === 5) await take(each, day, 'progress', 'withdrawn')
     else {
-      await transact(onDay(deps, day), head, async (tx) => {
+      await transact(depsOnDate(deps, day), head, async (tx) => {
         const {version} = await matters.locked(tx, matter.id, null)
         await closeMatter(tx, deps, matter.id, {outcome: 'solved', words: story.end, elsewhere: null, version})
       })
@@ -92,32 +92,32 @@ export async function takeAlong(deps: Deps, head: Caller, examples: readonly Exa
 
 
 /** One step of a consumer dispute: its name, the days since the case was received, and its form input. */
-type Scene = [step: string, days: number, form: (on: string) => State['body']]
+type DisputeStep = [step: string, days: number, form: (on: string) => RequestState['body']]
 
-const invited = (days: number): Scene => [
+const invitationStep = (days: number): DisputeStep => [
   'invitation',
   days,
   (plannedOn) => ({plannedOn, beginsAt: '10.00', venue: handlingText.mediation.venue}),
 ]
-const met = (days: number, result: string): Scene => [
+const mediationStep = (days: number, result: string): DisputeStep => [
   'record',
   days,
   (heldOn) => ({heldOn, present: handlingText.mediation.present, result}),
 ]
 const terms = handlingText.mediation.terms
-const unsettled = [invited(7), met(7, 'again'), invited(14), met(14, 'failed')]
-const referred: Scene[] = [
+const unsettled = [invitationStep(7), mediationStep(7, 'again'), invitationStep(14), mediationStep(14, 'failed')]
+const referred: DisputeStep[] = [
   ...unsettled,
   ['referral', 18, (referredOn) => ({referredOn, opinion: handlingText.mediation.opinion})],
 ]
 
-const stories: Scene[][] = [
-  [invited(7), met(7, 'agreed'), ['agreement', 7, (settledOn) => ({settledOn, terms})]],
+const stories: DisputeStep[][] = [
+  [invitationStep(7), mediationStep(7, 'agreed'), ['agreement', 7, (settledOn) => ({settledOn, terms})]],
   referred,
   [['evidence', 0, (evidenceAskedOn) => ({evidenceAskedOn, evidenceWanted: handlingText.mediation.evidenceWanted})]],
   unsettled,
   [...referred, ['outcome', 30, (decidedOn) => ({decidedOn, decision: handlingText.mediation.decision})]],
-  [invited(7), met(7, 'again')],
+  [invitationStep(7), mediationStep(7, 'again')],
 ]
 
 const firms = [handlingText.firms.shop, handlingText.firms.partnership, handlingText.firms.company]
@@ -161,7 +161,7 @@ export async function consumerDemo(
       wish: handlingText.dispute.wish,
       evidence: handlingText.dispute.evidence,
       evidenceComplete: 'yes',
-      notices: [...notices],
+      notices: [...consumerNotices],
       noticesToldOn: receivedOn,
       mayName: 'yes',
       ...purchases[title],
@@ -178,7 +178,7 @@ export async function consumerDemo(
 
 
 /** The steps that follow a referral letter for each target stage, with the days since the case was received. */
-const courses = {
+const referralSteps = {
   proposed: [],
   sent: [],
   'at-work': [
@@ -191,15 +191,15 @@ const courses = {
     ['answer', 11],
     ['accepted', 11],
   ],
-} satisfies Record<string, [ActName, number][]>
+} satisfies Record<string, [LinkActName, number][]>
 
 /**
  * The referral of an example case. `agency` is part of the agency's name, and defaults to the case's district. Steps
  * dated after today are skipped.
  */
-type LinkStory = {matter: MatterTable; until: keyof typeof courses; agency?: string; answer?: string}
+type LinkStory = {matter: MatterTable; until: keyof typeof referralSteps; agency?: string; answer?: string}
 
-const payload: Partial<Record<ActName, string>> = {
+const payload: Partial<Record<LinkActName, string>> = {
   progress: handlingText.agency.progress,
   'not-ours': handlingText.agency.outsideRemit,
   answer: handlingText.agency.answer,
@@ -210,22 +210,22 @@ async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void
   const officer = await callerNamed(deps, 'centre-officer')
   const chief = await callerNamed(deps, 'head-of-office')
   const contact = await callerNamed(deps, 'district-contact')
-  const on = <T>(day: Day, who: Caller, act: (tx: Tx) => Promise<T>) => transact(onDay(deps, day), who, act)
-  const agencies = await agenciesOf(deps.db, stories[0]?.matter.unitId ?? '', today)
+  const on = <T>(day: Day, who: Caller, act: (tx: Tx) => Promise<T>) => transact(depsOnDate(deps, day), who, act)
+  const agencies = await listRecipientAgencies(deps.db, stories[0]?.matter.unitId ?? '', today)
   const among = (part: string) => agencies.find(({name}) => name.includes(part))
-  const clock = await linkClock(deps, deps.db)
+  const clock = await loadLinkDeadlines(deps, deps.db)
   for (const {matter, until, agency = `อำเภอ${matter.district}`, answer} of stories) {
     const {title, what, receivedOn} = matter
     const agencyId = among(agency)?.id ?? null
     const to = {agencyId, outside: agencyId === null ? agency : null, addressee: null, asked: false}
-    const letter = {...to, title, what, spot: placeOf(matter) || null, soFar: 'not-yet', needed: null} as const
-    const id = await on(receivedOn, officer, (tx) => proposeLetter(tx, deps, matter.id, letter))
+    const letter = {...to, title, what, spot: formatMatterLocation(matter) || null, soFar: 'not-yet', needed: null} as const
+    const id = await on(receivedOn, officer, (tx) => proposeLinkLetter(tx, deps, matter.id, letter))
     if (until === 'proposed') continue
     await on(receivedOn, chief, async (tx) => {
-      const approvalRequest = await openDecision(tx.db, linkSubject, id)
-      await sign(tx, deps, approvalRequest?.id ?? '', {outcome: 'approve', words: null, returnTo: null, version: 1})
+      const approvalRequest = await findOpenDecision(tx.db, linkSubject, id)
+      await signApprovalRequest(tx, deps, approvalRequest?.id ?? '', {outcome: 'approve', words: null, returnTo: null, version: 1})
     })
-    for (const [name, days] of courses[until] as [ActName, number][]) {
+    for (const [name, days] of referralSteps[until] as [LinkActName, number][]) {
       const day = addDays(receivedOn, days)
       if (day > today) break
       const text = (name === 'answer' ? answer : null) ?? payload[name] ?? null
@@ -237,45 +237,45 @@ async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void
         words: text,
       }
       const who = name !== 'accepted' && agency.includes('ดอนตาล') ? contact : officer
-      await on(day, who, (tx) => enterAct(tx, deps, {id, name, version: null}, input))
+      await on(day, who, (tx) => recordLinkAct(tx, deps, {id, name, version: null}, input))
     }
     if (until !== 'sent') continue
     for (const day of [0, 1, 2].map((input) => clock.nextReminder(receivedOn, input)))
-      if (day !== null && day <= today) await on(day, officer, (tx) => remind(tx, deps, clock, id))
+      if (day !== null && day <= today) await on(day, officer, (tx) => issueDueLinkReminders(tx, deps, clock, id))
   }
 }
 
 /** The actions that take an example case from triage to closing. */
 const acts = {
   /** Triage actions for a new case. */
-  ours: (on: On) => sort(on, 'ours', handlingText.triage.accepted),
-  advised: (on: On) => sort(on, 'advised', handlingText.triage.advised),
-  referred: (on: On) => sort(on, 'referred', handlingText.triage.referred, handlingText.triage.referredTo),
-  'handed-over': ({tx, deps, matter: {id, version}}: On) =>
-    handOver(tx, deps, id, {category: 'duty', against: handlingText.triage.accused, named: [], version}),
+  ours: (on: ActionContext) => triage(on, 'ours', handlingText.triage.accepted),
+  advised: (on: ActionContext) => triage(on, 'advised', handlingText.triage.advised),
+  referred: (on: ActionContext) => triage(on, 'referred', handlingText.triage.referred, handlingText.triage.referredTo),
+  'handed-over': ({tx, deps, matter: {id, version}}: ActionContext) =>
+    handOverMatter(tx, deps, id, {category: 'duty', against: handlingText.triage.accused, named: [], version}),
   /** Actions for an open case. */
-  progress: async (on: On) =>
-    tellPetitioner(on, 'progress', handlingText.progressNotice(await usualText({...on.deps, db: on.tx.db}, on.matter))),
-  withdrawn: (on: On) => close(on, 'withdrawn'),
+  progress: async (on: ActionContext) =>
+    notifyDemoPetitioner(on, 'progress', handlingText.progressNotice(await suggestNotificationText({...on.deps, db: on.tx.db}, on.matter))),
+  withdrawn: (on: ActionContext) => close(on, 'withdrawn'),
   /** Actions for a case that the centre handles itself, or whose agency answer the centre has checked. */
-  result: (on: On) => tellPetitioner(on, 'result', handlingText.closing.solved),
-  helped: async ({tx, deps, matter}: On) =>
-    matter.replyWay === 'none' ? undefined : noteHelped(tx, deps, matter.id, {helped: 'yes', words: null}),
-  solved: (on: On) => close(on, 'solved', handlingText.closing.solved),
-  'not-solved': (on: On) => close(on, 'not-solved', handlingText.closing.notSolved, handlingText.closing.elsewhere),
+  result: (on: ActionContext) => notifyDemoPetitioner(on, 'result', handlingText.closing.solved),
+  helped: async ({tx, deps, matter}: ActionContext) =>
+    matter.replyWay === 'none' ? undefined : recordFeedbackWithNote(tx, deps, matter.id, {helped: 'yes', words: null}),
+  solved: (on: ActionContext) => close(on, 'solved', handlingText.closing.solved),
+  'not-solved': (on: ActionContext) => close(on, 'not-solved', handlingText.closing.notSolved, handlingText.closing.elsewhere),
 }
 
 type DemoAct = keyof typeof acts
 
-type On = {tx: Tx; deps: Deps; matter: MatterTable}
+type ActionContext = {tx: Tx; deps: Deps; matter: MatterTable}
 
 const channelOf = ({replyWay}: MatterTable) =>
   replyWay === 'none' ? null : replyWay === 'page' ? 'in-person' : replyWay
 
-function sort({tx, deps, matter}: On, end: 'ours' | 'advised' | 'referred', text: string, elsewhere?: string) {
+function triage({tx, deps, matter}: ActionContext, end: 'ours' | 'advised' | 'referred', text: string, elsewhere?: string) {
   const {id, nature, topic, importance, version} = matter
   const kind = {nature, topic, importance, urgent: matter.urgent === 1}
-  return sortMatter(tx, deps, id, {
+  return triageMatter(tx, deps, id, {
     ...kind,
     end,
     words: text,
@@ -285,11 +285,11 @@ function sort({tx, deps, matter}: On, end: 'ours' | 'advised' | 'referred', text
   })
 }
 
-async function tellPetitioner({tx, deps, matter}: On, what: 'progress' | 'result', usual: string) {
+async function notifyDemoPetitioner({tx, deps, matter}: ActionContext, what: 'progress' | 'result', usual: string) {
   const channel = channelOf(matter)
-  const text = matter.state === 'closed' ? await usualText({...deps, db: tx.db}, matter) : usual
+  const text = matter.state === 'closed' ? await suggestNotificationText({...deps, db: tx.db}, matter) : usual
   if (channel)
-    await tell(tx, deps, matter.id, {
+    await notifyPetitioner(tx, deps, matter.id, {
       what,
       way: channel,
       words: text,
@@ -300,7 +300,7 @@ async function tellPetitioner({tx, deps, matter}: On, what: 'progress' | 'result
 }
 
 const close = (
-  {tx, deps, matter}: On,
+  {tx, deps, matter}: ActionContext,
   outcome: 'solved' | 'not-solved' | 'withdrawn',
   text?: string,
   elsewhere?: string,
@@ -313,8 +313,8 @@ const close = (
   })
 
 /** Applies these steps to a case in one transaction dated `day`. `head` is the head of the centre. */
-export function tellingDemo(deps: Deps, head: Caller, id: string, day: Day, steps: readonly DemoAct[]) {
-  const then = onDay(deps, day)
+export function applyDemoMatterSteps(deps: Deps, head: Caller, id: string, day: Day, steps: readonly DemoAct[]) {
+  const then = depsOnDate(deps, day)
   return transact(then, head, async (tx) => {
     for (const step of steps) await acts[step]({tx, deps: then, matter: await matters.locked(tx, id, null)})
   })

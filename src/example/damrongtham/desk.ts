@@ -3,11 +3,11 @@
 
 import {type Caller, type Deps, transact} from '#core'
 import {enterMatter} from '#modules/damrongtham/entry/entry.actions.ts'
-import {entryFields, listedFields} from '#modules/damrongtham/entry/entry.fields.ts'
-import {choicesOf} from '#modules/damrongtham/entry/entry.ts'
-import {hideInMatter} from '#modules/damrongtham/hiding/hiding.actions.ts'
+import {newMatterFields, buildOfficeListFields} from '#modules/damrongtham/entry/entry.fields.ts'
+import {buildMatterChoices} from '#modules/damrongtham/entry/entry.ts'
+import {redactMatter} from '#modules/damrongtham/hiding/hiding.actions.ts'
 import {joinMatters} from '#modules/damrongtham/joining/joining.actions.ts'
-import {listsOn} from '#modules/damrongtham/lists.ts'
+import {loadCentreLists} from '#modules/damrongtham/lists.ts'
 import {matterNumber} from '#modules/damrongtham/matter/matter.ts'
 import {revealPetitioner} from '#modules/damrongtham/petitioner/petitioner.actions.ts'
 import {parseFields} from '#web'
@@ -28,12 +28,12 @@ const letter = {
 /** Registers four additional cases, and merges, redacts and reveals the petitioner of the first. */
 export const deskDemo = (deps: Deps, head: Caller, unitId: string): Promise<void> =>
   transact(deps, head, async (tx) => {
-    const fields = {...entryFields, ...listedFields(choicesOf(await listsOn(tx.db, tx.today)))}
+    const fields = {...newMatterFields, ...buildOfficeListFields(buildMatterChoices(await loadCentreLists(tx.db, tx.today)))}
     const enter = async (more = {}) =>
       (await enterMatter(tx, deps, unitId, parseFields(fields, {...letter, ...more}))).matter
     const [first, ...others] = [await enter(), await enter(), await enter({channel: 'ตู้ราชสีห์'})]
     await joinMatters(tx, first, {ids: others.map(({id}) => id)})
-    await hideInMatter(tx, first.id, {phrases: text.mill.neighbour, fileIds: [], reason: text.mill.redactionReason})
+    await redactMatter(tx, first.id, {phrases: text.mill.neighbour, fileIds: [], reason: text.mill.redactionReason})
     await revealPetitioner(tx, deps.keys, first.id, {reason: text.mill.revealReason})
     await enter({title: '', what: text.mill.reminder, about: matterNumber(first)})
   })

@@ -1,14 +1,14 @@
 // Seeds the centre's fieldwork: mobile service days in every status, and site visits for some open cases.
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {recordVisit} from '#modules/damrongtham/field/visit.actions.ts'
-import {placeOf} from '#modules/damrongtham/matter/matter.page.ts'
+import {formatMatterLocation} from '#modules/damrongtham/matter/matter.page.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {
   cancelOuting,
   planOuting,
   postponeOuting,
   reportOuting,
-  tieToOuting,
+  linkMatterToOuting,
 } from '#modules/damrongtham/mobile/outing.actions.ts'
 import {serviceKey} from '#modules/damrongtham/mobile/outing.ts'
 import {addDays} from '#thai'
@@ -53,7 +53,7 @@ async function lastOutingDemo(tx: Tx, unitId: string): Promise<void> {
     officers: tx.actor.name,
   })
   await matters.change(tx, matter, {channel: 'ลงพื้นที่/หน่วยเคลื่อนที่เร็ว'})
-  await tieToOuting(tx, matter, {mobile})
+  await linkMatterToOuting(tx, matter, {mobile})
 }
 
 export const fieldDemo = (deps: Deps, officer: Caller, unitId: string): Promise<void> =>
@@ -65,7 +65,7 @@ export const fieldDemo = (deps: Deps, officer: Caller, unitId: string): Promise<
       const input = {
         visitedOn: tx.today,
         coordinates: null,
-        place: placeOf(matter),
+        place: formatMatterLocation(matter),
         visitors: text.visit.visitors(tx.actor.name),
         found: text.visit.found,
       }

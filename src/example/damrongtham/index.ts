@@ -1,30 +1,30 @@
 // The matters of the example province: those of the last fiscal year and of this one, each on its own day.
 
-import {type Caller, console as consoleActor, type Deps, transact} from '#core'
-import {type Lists, listsOn} from '#modules/damrongtham/lists.ts'
-import {beginMatter} from '#modules/damrongtham/matter/matter.actions.ts'
+import {type Caller, consoleActor, type Deps, transact} from '#core'
+import {type CentreLists, loadCentreLists} from '#modules/damrongtham/lists.ts'
+import {createMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
-import {putNumber} from '#modules/damrongtham/outside/outside.actions.ts'
-import {periodOf} from '#modules/damrongtham/report/report.ts'
+import {upsertExternalNumber} from '#modules/damrongtham/outside/outside.actions.ts'
+import {parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {recordPaperReport} from '#modules/damrongtham/report/sent-report.actions.ts'
-import {end} from '#modules/damrongtham/telling/closing.actions.ts'
-import {unitNamed} from '#modules/personnel'
-import {accountIdOf} from '#services/accounts'
+import {endMatter} from '#modules/damrongtham/telling/closing.actions.ts'
+import {findUnitByName} from '#modules/personnel'
+import {findOpenAccountId} from '#services/accounts'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import {changeSetting} from '#services/settings'
 import {addDays, addMonths, addYears, type Day, daysBetween, fiscalYearOf, fiscalYearStart, weekdayOf} from '#thai'
-import {actingOn, callerNamed, callerOf, onDay} from '../acting.ts'
-import {type Example, takeAlong} from './courses.ts'
+import {runnerOnDate, callerNamed, buildDemoCaller, depsOnDate} from '../acting.ts'
+import {type DemoMatter, advanceDemoMatters} from './courses.ts'
 import {deskDemo} from './desk.ts'
 import {fieldDemo} from './field.ts'
 import {permissionDemo} from './permission.ts'
-import {firstNames, lastNames, stories} from './stories.ts'
+import {firstNames, lastNames, demoPetitions} from './stories.ts'
 import {deskText as text} from './texts/index.ts'
 
 /** The number of generated cases. `deskDemo` adds four more today. */
-const count = 146
+const matterCount = 146
 
-const turn = <T>(list: readonly T[], at: number) => list[at % list.length] as T
+const pickCyclically = <T>(list: readonly T[], at: number) => list[at % list.length] as T
 
 const weekday = (day: Day): Day => addDays(day, [-2, 0, 0, 0, 0, 0, -1][weekdayOf(day)] ?? 0)
 
@@ -32,20 +32,20 @@ const weekday = (day: Day): Day => addDays(day, [-2, 0, 0, 0, 0, 0, -1][weekdayO
  * Returns the receipt date of the case at index `at`. Dates are denser towards today, so that many cases are still
  * open.
  */
-function dayOf(at: number, today: Day): Day {
+function receiptDate(at: number, today: Day): Day {
   const span = daysBetween(fiscalYearStart(fiscalYearOf(today) - 1), today) - 3
-  return weekday(addDays(today, -Math.round(span * (1 - at / (count - 1)) ** 2)))
+  return weekday(addDays(today, -Math.round(span * (1 - at / (matterCount - 1)) ** 2)))
 }
 
-function matterAt(at: number, today: Day, {places, channels}: Lists) {
-  const story = turn(stories, at)
-  const {district, subdistricts} = turn(places, turn([0, 2, 1, 0, 4, 3, 0, 5, 2, 6, 0], at))
+function matterAt(at: number, today: Day, {places, channels}: CentreLists) {
+  const story = pickCyclically(demoPetitions, at)
+  const {district, subdistricts} = pickCyclically(places, pickCyclically([0, 2, 1, 0, 4, 3, 0, 5, 2, 6, 0], at))
   const petitionerKind = story.topic === 'ยาเสพติด' ? 'unnamed' : story.topic === 'ผู้มีอิทธิพล' ? 'secret' : 'person'
   const spot = text.village(1 + (at % 9))
-  const subdistrict = turn(subdistricts, turn([0, 0, 1, 0, 2, 1, 0, at], at))
+  const subdistrict = pickCyclically(subdistricts, pickCyclically([0, 0, 1, 0, 2, 1, 0, at], at))
   const entry = {
-    receivedOn: dayOf(at, today),
-    channel: turn(channels, turn([0, 2, 0, 1, 2, 0, 4, 6, 7, 2], at)),
+    receivedOn: receiptDate(at, today),
+    channel: pickCyclically(channels, pickCyclically([0, 2, 0, 1, 2, 0, 4, 6, 7, 2], at)),
     nature: story.nature,
     topic: story.topic,
     urgent: Number(story.nature === 'relief'),
@@ -55,11 +55,11 @@ function matterAt(at: number, today: Day, {places, channels}: Lists) {
     subdistrict,
     spot,
     petitionerKind,
-    replyWay: petitionerKind === 'unnamed' ? 'none' : turn(['phone', 'phone', 'letter', 'in-person'] as const, at),
+    replyWay: petitionerKind === 'unnamed' ? 'none' : pickCyclically(['phone', 'phone', 'letter', 'in-person'] as const, at),
     mayShare: Number(petitionerKind === 'person' && at % 3 > 0),
   } as const
   const identity = {
-    name: `${turn(firstNames, at)} ${turn(lastNames, at)}`,
+    name: `${pickCyclically(firstNames, at)} ${pickCyclically(lastNames, at)}`,
     address: text.address(10 + at, spot, subdistrict, district),
     phone: `080-000-${String(at).padStart(4, '0')}`,
     email: null,
@@ -68,13 +68,13 @@ function matterAt(at: number, today: Day, {places, channels}: Lists) {
 }
 
 /** Seeds old cases whose retention period has expired. */
-async function longAgo(deps: Deps, head: Caller, unitId: string, lists: Lists): Promise<void> {
+async function seedExpiredMatters(deps: Deps, head: Caller, unitId: string, lists: CentreLists): Promise<void> {
   const receivedOn = weekday(addYears(deps.clock.today(), -11))
-  await transact(onDay(deps, receivedOn), head, async (tx) => {
+  await transact(depsOnDate(deps, receivedOn), head, async (tx) => {
     for (const at of [0, 1, 2, 3]) {
       const {entry, identity} = matterAt(at, receivedOn, lists)
-      const {matter} = await beginMatter(tx, deps, {unitId, ...entry, receivedOn}, {identity})
-      await end(tx, deps, matter, {outcome: 'advised', words: text.advised, elsewhere: null}, identity && 'in-person')
+      const {matter} = await createMatter(tx, deps, {unitId, ...entry, receivedOn}, {identity})
+      await endMatter(tx, deps, matter, {outcome: 'advised', words: text.advised, elsewhere: null}, identity && 'in-person')
     }
   })
 }
@@ -86,8 +86,8 @@ async function longAgo(deps: Deps, head: Caller, unitId: string, lists: Lists): 
 async function delegateLetters(deps: Deps, unitId: string): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
   const fromDay = fiscalYearStart(year - 1)
-  const accountId = (await accountIdOf(deps.db, 'head-of-office')) ?? ''
-  const act = actingOn(deps, fromDay)
+  const accountId = (await findOpenAccountId(deps.db, 'head-of-office')) ?? ''
+  const act = runnerOnDate(deps, fromDay)
   const id = await act('front-office', (tx, then) =>
     recordMandate(tx, then, {
       kind: 'delegated',
@@ -109,22 +109,22 @@ async function delegateLetters(deps: Deps, unitId: string): Promise<void> {
 
 export async function demo(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
+  const unitId = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
   const officer = await callerNamed(deps, 'centre-officer')
   const head = await callerNamed(deps, 'centre-head')
-  const lists = await listsOn(deps.db, today)
-  const planned = Array.from({length: count}, (_, at) => matterAt(at, today, lists))
-  await longAgo(deps, head, unitId, lists)
-  const examples: Example[] = []
+  const lists = await loadCentreLists(deps.db, today)
+  const planned = Array.from({length: matterCount}, (_, at) => matterAt(at, today, lists))
+  await seedExpiredMatters(deps, head, unitId, lists)
+  const examples: DemoMatter[] = []
   for (const [day, some] of Map.groupBy(planned, ({entry}) => entry.receivedOn))
-    await transact(onDay(deps, day), officer, async (tx) => {
+    await transact(depsOnDate(deps, day), officer, async (tx) => {
       for (const {story, entry, identity} of some) {
-        const {matter} = await beginMatter(tx, deps, {unitId, ...entry}, {identity})
+        const {matter} = await createMatter(tx, deps, {unitId, ...entry}, {identity})
         examples.push({matter, story, at: examples.length})
       }
     })
   await delegateLetters(deps, unitId)
-  await takeAlong(deps, head, examples)
+  await advanceDemoMatters(deps, head, examples)
   await transact(deps, head, (tx) => permissionDemo(tx, deps))
   await fieldDemo(deps, officer, unitId)
   await deskDemo(deps, head, unitId)
@@ -132,15 +132,15 @@ export async function demo(deps: Deps): Promise<void> {
     const ended = await matters.all(tx.db, tx.ability).where('closedOn', '<', addDays(today, -14)).execute()
     for (const {id, number, fiscalYear, version} of ended) {
       const keyed = {reference: `MDH${fiscalYear}-${1000 + number * 3}`, keyedOn: today, keyedVersion: version}
-      await putNumber(tx, {unitId, systemName: '1567'}, id, keyed)
+      await upsertExternalNumber(tx, {unitId, systemName: '1567'}, id, keyed)
     }
   })
   for (const back of [3, 2, 1]) {
     const month = addMonths(today, -back).slice(0, 7)
     const [sentOn = today] = [addMonths(`${month}-08`, 1), today].sort()
     const sent = {sentOn, letterNumber: `มห 0017.1/${119 - back}`, closingBalance: null, remove: false, version: 0}
-    await transact(deps, officer, (tx) => recordPaperReport(tx, unitId, periodOf({month}, today), sent))
+    await transact(deps, officer, (tx) => recordPaperReport(tx, unitId, parseReportPeriod({month}, today), sent))
   }
   const open = {from: null, to: null, version: 0, value: 'on', reason: text.openingReason} as const
-  await transact(deps, await callerOf(deps, consoleActor('demo')), (tx) => changeSetting(tx, 'centre.open', open))
+  await transact(deps, await buildDemoCaller(deps, consoleActor('demo')), (tx) => changeSetting(tx, 'centre.open', open))
 }

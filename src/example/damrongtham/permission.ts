@@ -2,7 +2,7 @@
 // not law.
 
 import type {Deps, Tx} from '#core'
-import {publishManual, receiveRequest, takeRequestStep} from '#modules/damrongtham/permission/permission.actions.ts'
+import {publishManual, receivePermitRequest, recordPermitStep} from '#modules/damrongtham/permission/permission.actions.ts'
 import {manualFields} from '#modules/damrongtham/permission/permission.fields.ts'
 import {addDays} from '#thai'
 import {parseFields} from '#web'
@@ -21,7 +21,7 @@ export async function permissionDemo(tx: Tx, deps: Deps): Promise<void> {
   const trade = await manual(text.trade.title, text.trade.agency, '15', '5000')
   const well = await manual(text.well.title, text.well.agency, '30', '100')
   const request = (manualId: string, applicant: string, days: number, brought = documents) =>
-    receiveRequest(tx, deps, manualId, {
+    receivePermitRequest(tx, deps, manualId, {
       applicant,
       contact: text.contact,
       receivedOn: ago(days),
@@ -29,10 +29,10 @@ export async function permissionDemo(tx: Tx, deps: Deps): Promise<void> {
       supplyBy: ago(days - 10),
     })
   const granted = await request(trade, text.applicants.granted, 40)
-  await takeRequestStep(tx, deps, granted, 'decision', {decision: 'granted', decidedOn: ago(28)})
-  await takeRequestStep(tx, deps, granted, 'telling', {toldOn: ago(26)})
+  await recordPermitStep(tx, deps, granted, 'decision', {decision: 'granted', decidedOn: ago(28)})
+  await recordPermitStep(tx, deps, granted, 'telling', {toldOn: ago(26)})
   const late = await request(trade, text.applicants.delayed, 25)
-  await takeRequestStep(tx, deps, late, 'delay', {why: text.delayReason, explainedOn: ago(4)})
+  await recordPermitStep(tx, deps, late, 'delay', {why: text.delayReason, explainedOn: ago(4)})
   await request(well, text.applicants.waiting, 8)
   await request(well, text.applicants.incomplete, 2, documents.slice(0, 2))
 }

@@ -1,14 +1,14 @@
 // What the people of the example province bring to the centre. All of it is invented.
-import type {Nature} from '#modules/damrongtham/matter/matter.ts'
+import type {MatterNature} from '#modules/damrongtham/matter/matter.ts'
 import {deskText, casesText as text} from './texts/index.ts'
 
 /**
  * An example petition. `agency` is the responsible agency's abbreviation, or `อำเภอ` for the local district office.
  * `what` is the petitioner's statement, and `end` is the outcome.
  */
-export type Story = {topic: string; nature: Nature; agency: string; title: string; what: string; end: string}
+export type DemoPetition = {topic: string; nature: MatterNature; agency: string; title: string; what: string; end: string}
 
-export const stories: Story[] = [
+export const demoPetitions: DemoPetition[] = [
   {topic: 'ถนน น้ำ และไฟฟ้า', nature: 'complaint', agency: 'อำเภอ', ...text.potholes},
   {topic: 'หนี้สิน', nature: 'complaint', agency: 'อำเภอ', ...text.loanShark},
   {topic: 'ที่ทำกิน', nature: 'complaint', agency: 'สทจ.มห', ...text.surveyQueue},

@@ -2,8 +2,8 @@
 // progress.
 
 import {type Deps, transact} from '#core'
-import {advance, mayActOn} from '#modules/development/decoration/decoration.actions.ts'
-import {listedOfficials, listOf, thisYear} from '#modules/development/decoration/list.ts'
+import {applyDecorationStep, canEditDecorationRow} from '#modules/development/decoration/decoration.actions.ts'
+import {decorationOfficialsFilter, streamDecorationRows, toBuddhistCalendarYear} from '#modules/development/decoration/list.ts'
 import {buddhistOffset} from '#thai'
 import {callerNamed} from '../acting.ts'
 import {decorationsText as text} from './texts/index.ts'
@@ -11,22 +11,22 @@ import {decorationsText as text} from './texts/index.ts'
 export async function decorationsDemo(deps: Deps): Promise<void> {
   const caller = await callerNamed(deps, 'hr-officer')
   await transact(deps, caller, async (tx) => {
-    const now = thisYear(tx.today)
+    const now = toBuddhistCalendarYear(tx.today)
     async function proposed(year: number, count: number) {
-      const listed = await Array.fromAsync(listOf(tx.db, listedOfficials(tx.ability), year, tx.today))
+      const listed = await Array.fromAsync(streamDecorationRows(tx.db, decorationOfficialsFilter(tx.ability), year, tx.today))
       const ids = listed
-        .filter((row) => row.view === 'reach' && mayActOn(tx, row))
+        .filter((row) => row.view === 'reach' && canEditDecorationRow(tx, row))
         .slice(0, count)
         .map(({id}) => id)
-      await advance(tx, {year, view: 'reach'}, {ids})
+      await applyDecorationStep(tx, {year, view: 'reach'}, {ids})
       return ids
     }
     const year = now - 1
     const [refused = '', ...ids] = await proposed(now - 1, 7)
     const sent = {letter: 'มห 0017.5/412', sentOn: `${year - buddhistOffset}-02-16`}
-    await advance(tx, {year, view: 'proposed'}, {ids: [refused, ...ids]}, sent)
-    await advance(tx, {year, view: 'sent'}, {ids: [refused]}, {whyDropped: text.whyDropped})
-    await advance(tx, {year, view: 'sent'}, {ids}, {gazette: text.gazette, grantedOn: `${year - buddhistOffset}-07-28`})
+    await applyDecorationStep(tx, {year, view: 'proposed'}, {ids: [refused, ...ids]}, sent)
+    await applyDecorationStep(tx, {year, view: 'sent'}, {ids: [refused]}, {whyDropped: text.whyDropped})
+    await applyDecorationStep(tx, {year, view: 'sent'}, {ids}, {gazette: text.gazette, grantedOn: `${year - buddhistOffset}-07-28`})
     await proposed(now, 5)
   })
 }

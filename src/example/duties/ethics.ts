@@ -2,17 +2,17 @@
 
 import type {Deps} from '#core'
 import {type DutyTable, dutySubject} from '#modules/duties/duty.ts'
-import {proposeDocument} from '#modules/duties/ethics/document.actions.ts'
-import {addActivity, advise, ask, nameResponsible, sendReport} from '#modules/duties/ethics/ethics.actions.ts'
-import {breaches} from '#modules/duties/ethics/ethics.store.ts'
-import {type DocumentKind, standardsOn} from '#modules/duties/ethics/ethics.ts'
-import {planActivity} from '#modules/duties/ethics/plan.actions.ts'
-import {actorNamed} from '#services/accounts'
-import {openDecision, sign} from '#services/approvals'
+import {proposeEthicsDocument} from '#modules/duties/ethics/document.actions.ts'
+import {addEthicsActivity, answerEthicsQuestion, askEthicsQuestion, setEthicsResponsible, recordEthicsReportSent} from '#modules/duties/ethics/ethics.actions.ts'
+import {conductBreaches} from '#modules/duties/ethics/ethics.store.ts'
+import {type EthicsDocumentKind, ethicsStandardsInForce} from '#modules/duties/ethics/ethics.ts'
+import {planEthicsActivity} from '#modules/duties/ethics/plan.actions.ts'
+import {loadActorByUsername} from '#services/accounts'
+import {findOpenDecision, signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {hasCome} from '../acting.ts'
+import {hasDateArrived} from '../acting.ts'
 import {ethicsText as text} from './texts/index.ts'
-import {actingOn, exampleYears} from './years.ts'
+import {runnerForAccount, seedDutyYears} from './years.ts'
 
 const activities = [
   [69, 'clean-thailand', text.activities.antiCorruptionDay, 420, 650],
@@ -20,28 +20,28 @@ const activities = [
   [250, 'activity', text.activities.awards, 180, 30],
 ] as const
 
-async function approveDocument(all: Deps, dutyId: string, kind: DocumentKind, day: Day): Promise<void> {
-  await actingOn(all, 'hr-officer')(day, (tx, deps) =>
-    proposeDocument(tx, deps, dutyId, kind, {route: 'governor', note: null}),
+async function approveDocument(all: Deps, dutyId: string, kind: EthicsDocumentKind, day: Day): Promise<void> {
+  await runnerForAccount(all, 'hr-officer')(day, (tx, deps) =>
+    proposeEthicsDocument(tx, deps, dutyId, kind, {route: 'governor', note: null}),
   )
-  await actingOn(all, 'governor')(day, async (tx, deps) => {
-    const request = await openDecision(tx.db, dutySubject, dutyId)
+  await runnerForAccount(all, 'governor')(day, async (tx, deps) => {
+    const request = await findOpenDecision(tx.db, dutySubject, dutyId)
     if (request)
-      await sign(tx, deps, request.id, {outcome: 'approve', words: null, returnTo: null, version: request.version})
+      await signApprovalRequest(tx, deps, request.id, {outcome: 'approve', words: null, returnTo: null, version: request.version})
   })
 }
 
 export async function ethicsDemo(all: Deps): Promise<void> {
-  const hr = actingOn(all, 'hr-officer')
-  const official = actingOn(all, 'official')
+  const hr = runnerForAccount(all, 'hr-officer')
+  const official = runnerForAccount(all, 'official')
   const today = all.clock.today()
-  const {officialId} = await actorNamed(all, 'unit-contact')
-  await exampleYears(all, 'ethics', 'hr-officer', async ({id, unitId, fiscalYear}: DutyTable) => {
+  const {officialId} = await loadActorByUsername(all, 'unit-contact')
+  await seedDutyYears(all, 'ethics', 'hr-officer', async ({id, unitId, fiscalYear}: DutyTable) => {
     const start = fiscalYearStart(fiscalYear)
     const sentOn = addDays(fiscalYearEnd(fiscalYear), 22)
     const over = fiscalYearEnd(fiscalYear) < today
     const question = await official(over ? addDays(start, 80) : addDays(today, -2), (tx) =>
-      ask(tx, unitId, over ? text.questions.officialCar : text.questions.speaker),
+      askEthicsQuestion(tx, unitId, over ? text.questions.officialCar : text.questions.speaker),
     )
     await hr(over ? addDays(start, 83) : today, async (tx) => {
       const named = {
@@ -50,30 +50,30 @@ export async function ethicsDemo(all: Deps): Promise<void> {
         namedOn: null,
         remarks: over ? text.remarks : null,
       }
-      await nameResponsible(tx, id, 1, named)
+      await setEthicsResponsible(tx, id, 1, named)
       for (const [day, kind, title, staff, citizens] of activities) {
         const heldOn = addDays(start, day)
-        const plannedId = await planActivity(tx, id, {
+        const plannedId = await planEthicsActivity(tx, id, {
           kind,
           title,
           plannedOn: heldOn,
           target: text.activities.target,
         })
-        if (heldOn < today) await addActivity(tx, id, {kind, title, staff, citizens, heldOn, plannedId, words: null})
+        if (heldOn < today) await addEthicsActivity(tx, id, {kind, title, staff, citizens, heldOn, plannedId, words: null})
       }
       if (!over) return
       const forAll = text.advice.forAll
-      await advise(tx, question, 1, {answer: text.advice.answer(forAll), forAll})
-      await breaches.add(tx, 'edit', {
+      await answerEthicsQuestion(tx, question, 1, {answer: text.advice.answer(forAll), forAll})
+      await conductBreaches.add(tx, 'edit', {
         ...{unitId, officialId: officialId ?? '', measure: 'warning', orderedOn: tx.today},
-        standard: standardsOn(tx.today).standards[6] ?? '',
+        standard: ethicsStandardsInForce(tx.today).standards[6] ?? '',
         what: text.breach.what,
         orderedBy: text.breach.orderedBy,
       })
     })
     if (over) await approveDocument(all, id, 'plan', addDays(start, 83))
-    if (!hasCome(all, sentOn)) return
+    if (!hasDateArrived(all, sentOn)) return
     await approveDocument(all, id, 'report', sentOn)
-    await hr(sentOn, (tx, deps) => sendReport(tx, deps, id, {sentOn, letter: 'มห 0017.5/4120'}))
+    await hr(sentOn, (tx, deps) => recordEthicsReportSent(tx, deps, id, {sentOn, letter: 'มห 0017.5/4120'}))
   })
 }

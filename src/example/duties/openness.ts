@@ -2,25 +2,25 @@
 
 import type {Deps, Tx} from '#core'
 import {readJson} from '#lib'
-import {itemsOf} from '#modules/duties'
-import type {ItemTable} from '#modules/duties/duty.ts'
-import {assignItems} from '#modules/duties/item/item.actions.ts'
-import {addListed} from '#modules/duties/list/list.actions.ts'
-import {dueIn} from '#modules/duties/list/list.ts'
+import {listDutyItems} from '#modules/duties'
+import type {DutyItemTable} from '#modules/duties/duty.ts'
+import {assignDutyItems} from '#modules/duties/item/item.actions.ts'
+import {addChecklistItem} from '#modules/duties/list/list.actions.ts'
+import {resolveFiscalDate} from '#modules/duties/list/list.ts'
 import {
-  produce,
-  publishFiles,
-  publishLink,
-  publishPages,
-  recordScore,
+  generateDisclosureContent,
+  publishItemFiles,
+  publishItemLink,
+  publishItemPages,
+  recordDisclosureScore,
 } from '#modules/duties/openness/disclosure.actions.ts'
-import {recordResult} from '#modules/duties/openness/measure/measure.actions.ts'
-import {measures} from '#modules/duties/openness/measure/measure.ts'
+import {recordItaResult} from '#modules/duties/openness/measure/measure.actions.ts'
+import {integrityMeasureEntity} from '#modules/duties/openness/measure/measure.ts'
 import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
-import {unitNamed} from '#modules/personnel'
+import {findUnitByName} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
 import {opennessText as text} from './texts/index.ts'
-import {actingOn} from './years.ts'
+import {runnerForAccount} from './years.ts'
 
 const hr = text.owners.humanResources
 const strategy = text.owners.strategy
@@ -67,30 +67,30 @@ const planned = [
 /** A PNG image of one white pixel, in Base64. */
 const picture = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGP4DwABAQEAsTj2FAAAAABJRU5ErkJggg=='
 
-async function publish(tx: Tx, deps: Deps, item: ItemTable, year: number): Promise<void> {
+async function publish(tx: Tx, deps: Deps, item: DutyItemTable, year: number): Promise<void> {
   const checked = {version: null, met: readJson(item.demands)}
-  const {parts, missing} = await produce(deps, tx.db, item, year)
+  const {parts, missing} = await generateDisclosureContent(deps, tx.db, item, year)
   // The gift report for the time before Mukda's records begin is published as a link to the office's own website.
   const lacksGiftReport = missing.some(({page}) => page === 'gift-report')
-  if (parts.length > 0 && !lacksGiftReport) return publishPages(tx, deps, item.id, checked)
+  if (parts.length > 0 && !lacksGiftReport) return publishItemPages(tx, deps, item.id, checked)
   const uploads = [{field: 'files', name: `${item.code}.png`, bytes: Buffer.from(picture, 'base64')}]
-  await publishLink(tx, deps, item.id, {...checked, url: `https://www.example.org/${year}/${item.code}`, uploads})
+  await publishItemLink(tx, deps, item.id, {...checked, url: `https://www.example.org/${year}/${item.code}`, uploads})
 }
 
 async function plan(tx: Tx, unitId: string, fiscalYear: number, today: string): Promise<void> {
   for (const [plan, title, goal, owner, due, baht, result] of planned) {
-    const dueOn = dueIn(fiscalYear, due)
+    const dueOn = resolveFiscalDate(fiscalYear, due)
     const budget = baht * 100
     const done = dueOn < today && {result, spent: budget * 0.9, doneOn: dueOn}
-    await measures.add(tx, 'edit', {unitId, fiscalYear, plan, title, goal, owner, dueOn, budget, ...done})
+    await integrityMeasureEntity.add(tx, 'edit', {unitId, fiscalYear, plan, title, goal, owner, dueOn, budget, ...done})
   }
 }
 
 export async function opennessDemo(all: Deps): Promise<void> {
-  const on = actingOn(all, 'hr-officer')
+  const on = runnerForAccount(all, 'hr-officer')
   const today = all.clock.today()
   const now = fiscalYearOf(today)
-  const unitId = (await unitNamed(all.db, 'จ.มห'))?.id ?? ''
+  const unitId = (await findUnitByName(all.db, 'จ.มห'))?.id ?? ''
   const last = now - 1
   const analysis = text.analysis
 
@@ -99,27 +99,27 @@ export async function opennessDemo(all: Deps): Promise<void> {
     const eit = iit - 310
     const oit = 9524
     const total = Math.round(0.3 * iit + 0.3 * eit + 0.4 * oit)
-    await recordResult(tx, {unitId, fiscalYear: fiscalYear - 1, iit, eit, oit, total, analysis}, 0)
+    await recordItaResult(tx, {unitId, fiscalYear: fiscalYear - 1, iit, eit, oit, total, analysis}, 0)
     const id = await openDuty(tx, deps, {unitId, kind: 'openness', fiscalYear, copy: true})
-    const items = await itemsOf(tx.db, id)
+    const items = await listDutyItems(tx.db, id)
     const orphans = items.flatMap(({id, ownerId}) => (ownerId ? [] : [id]))
-    if (orphans.length > 0) await assignItems(tx, id, orphans, tx.actor.accountId ?? '')
+    if (orphans.length > 0) await assignDutyItems(tx, id, orphans, tx.actor.accountId ?? '')
     return {id, items}
   }
 
-  const ended = await on(dueIn(last, '04-20'), async (tx, deps) => {
+  const ended = await on(resolveFiscalDate(last, '04-20'), async (tx, deps) => {
     await plan(tx, unitId, last - 1, tx.today)
     const year = await begin(tx, deps, last, 8812)
     for (const item of year.items) await publish(tx, deps, item, last)
     return year
   })
-  await on(dueIn(last, '06-30'), async (tx) => {
+  await on(resolveFiscalDate(last, '06-30'), async (tx) => {
     const full = {score: 100, remark: null, explanation: null, finalScore: 100}
     const lower: Record<string, object> = {
       O9: {score: 0, remark: text.scores.feesRemark, explanation: text.scores.feesExplanation},
       O19: {score: 0, remark: text.scores.resultsRemark, finalScore: 0},
     }
-    for (const {id, code} of ended.items) await recordScore(tx, id, 0, {...full, ...lower[code]})
+    for (const {id, code} of ended.items) await recordDisclosureScore(tx, id, 0, {...full, ...lower[code]})
   })
   await on(today, async (tx, deps) => {
     await closeDuty(tx, deps, ended.id)
@@ -133,12 +133,12 @@ export async function opennessDemo(all: Deps): Promise<void> {
       levels: [],
       page: null,
     }
-    const added = await addListed(tx, deps, id, {
+    const added = await addChecklistItem(tx, deps, id, {
       ...entry,
       ownerId: tx.actor.accountId ?? '',
-      dueOn: dueIn(now, '04-30'),
+      dueOn: resolveFiscalDate(now, '04-30'),
     })
     const uploads = [{field: 'files', name: text.executives.fileName, bytes: Buffer.from(picture, 'base64')}]
-    await publishFiles(tx, deps, added, {version: null, met: entry.demands, evidenceId: null, uploads})
+    await publishItemFiles(tx, deps, added, {version: null, met: entry.demands, evidenceId: null, uploads})
   })
 }

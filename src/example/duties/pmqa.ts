@@ -2,36 +2,36 @@
 
 import type {Deps, Tx} from '#core'
 import {dutySubject} from '#modules/duties'
-import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
-import {nameSource} from '#modules/duties/list/list.actions.ts'
-import {planGap, writeAnswer} from '#modules/duties/pmqa/answer.actions.ts'
+import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import {setChecklistSource} from '#modules/duties/list/list.actions.ts'
+import {planPmqaImprovement, savePmqaAnswer} from '#modules/duties/pmqa/answer.actions.ts'
 import {
-  handOutCategories,
-  recordAssessor,
-  recordSubmission,
-  review,
-  writeProfile,
+  assignPmqaCategories,
+  recordPmqaAssessorResult,
+  recordPmqaSubmission,
+  submitPmqaReview,
+  savePmqaProfile,
 } from '#modules/duties/pmqa/assessment.actions.ts'
-import {standingById} from '#modules/duties/pmqa/pmqa.store.ts'
+import {loadPmqaYearById} from '#modules/duties/pmqa/pmqa.store.ts'
 import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
-import {unitNamed} from '#modules/personnel'
-import {actorNamed} from '#services/accounts'
-import {openDecision, sign} from '#services/approvals'
+import {findUnitByName} from '#modules/personnel'
+import {loadActorByUsername} from '#services/accounts'
+import {findOpenDecision, signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
 import {todayAtLatest} from '../acting.ts'
 import {pmqaText as text} from './texts/index.ts'
-import {actingOn} from './years.ts'
+import {runnerForAccount} from './years.ts'
 
-/** Answers the first `maxItems` items. `met` returns the number of check points met for the item at an index. */
-async function answer(tx: Tx, deps: Deps, id: string, most: number, met: (at: number) => number) {
-  for (const [at, {item, checks, answer}] of (await standingById(tx.db, id)).asked.slice(0, most).entries()) {
+/** Answers the first `maxTaskItems` items. `met` returns the number of check points met for the item at an index. */
+async function answerItems(tx: Tx, deps: Deps, id: string, maxItems: number, met: (at: number) => number) {
+  for (const [at, {item, checks, answer}] of (await loadPmqaYearById(tx.db, id)).asked.slice(0, maxItems).entries()) {
     const link = {
       form: 'link',
       title: text.answer.evidence(item),
       url: `https://www.example.org/pmqa/${item.code}`,
     } as const
-    const by = await addEvidence(tx, deps, item.id, link)
-    await writeAnswer(tx, deps, item.id, {
+    const by = await addDutyEvidence(tx, deps, item.id, link)
+    await savePmqaAnswer(tx, deps, item.id, {
       approach: text.answer.approach(item),
       deployment: text.answer.deployment,
       outcome: text.answer.outcome,
@@ -47,35 +47,35 @@ async function answer(tx: Tx, deps: Deps, id: string, most: number, met: (at: nu
 }
 
 export async function pmqaDemo(all: Deps): Promise<void> {
-  const hr = actingOn(all, 'hr-officer')
+  const hr = runnerForAccount(all, 'hr-officer')
   const today = all.clock.today()
   const year = fiscalYearOf(today)
-  const unitId = (await unitNamed(all.db, 'จ.มห'))?.id ?? ''
+  const unitId = (await findUnitByName(all.db, 'จ.มห'))?.id ?? ''
   const day = (days: number) => todayAtLatest(all, addDays(fiscalYearStart(year), days))
-  const ownerId = (await actorNamed(all, 'head-of-office')).accountId ?? ''
+  const ownerId = (await loadActorByUsername(all, 'head-of-office')).accountId ?? ''
   const last = await hr(day(-330), async (tx, deps) => {
     const id = await openDuty(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year - 1})
-    await nameSource(tx, deps, id, 1, text.source)
-    await writeProfile(tx, id, null, text.profile)
+    await setChecklistSource(tx, deps, id, 1, text.source)
+    await savePmqaProfile(tx, id, null, text.profile)
     const owner = (number: number) => (number === 1 ? ownerId : (tx.actor.accountId ?? ''))
-    await handOutCategories(tx, id, new Map([1, 2, 3, 4, 5, 6, 7].map((number) => [number, owner(number)])))
+    await assignPmqaCategories(tx, id, new Map([1, 2, 3, 4, 5, 6, 7].map((number) => [number, owner(number)])))
     return id
   })
   await hr(day(-1), async (tx, deps) => {
-    await answer(tx, deps, last, 30, (at) => [3, 2, 4, 3, 1][at % 5] ?? 0)
-    const {asked} = await standingById(tx.db, last)
+    await answerItems(tx, deps, last, 30, (at) => [3, 2, 4, 3, 1][at % 5] ?? 0)
+    const {asked} = await loadPmqaYearById(tx.db, last)
     const gap = {opportunity: text.gap.opportunity, action: text.gap.action}
-    await planGap(tx, asked[4]?.item.id ?? '', {...gap, ownerId, dueOn: addDays(fiscalYearStart(year), 240)})
-    await review(tx, deps, last, null, {note: null})
+    await planPmqaImprovement(tx, asked[4]?.item.id ?? '', {...gap, ownerId, dueOn: addDays(fiscalYearStart(year), 240)})
+    await submitPmqaReview(tx, deps, last, null, {note: null})
   })
   for (const [account, outcome] of [
     ['head-of-office', 'agree'],
     ['governor', 'approve'],
   ] as const)
-    await actingOn(all, account)(day(7), async (tx, deps) => {
-      const approvalRequest = await openDecision(tx.db, dutySubject, last)
+    await runnerForAccount(all, account)(day(7), async (tx, deps) => {
+      const approvalRequest = await findOpenDecision(tx.db, dutySubject, last)
       if (approvalRequest)
-        await sign(tx, deps, approvalRequest.id, {
+        await signApprovalRequest(tx, deps, approvalRequest.id, {
           outcome,
           words: null,
           returnTo: null,
@@ -83,17 +83,17 @@ export async function pmqaDemo(all: Deps): Promise<void> {
         })
     })
   const now = await hr(day(40), async (tx, deps) => {
-    await recordSubmission(tx, last, null, day(19))
+    await recordPmqaSubmission(tx, last, null, day(19))
     const assessorNote = text.assessorNote
-    await recordAssessor(tx, last, null, {
+    await recordPmqaAssessorResult(tx, last, null, {
       assessedOn: tx.today,
       assessorNote,
       scores: {'1.1': 30_000, '1.3': 35_000},
     })
     const id = await openDuty(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year, copy: true})
-    await writeProfile(tx, id, null, text.profile)
+    await savePmqaProfile(tx, id, null, text.profile)
     await closeDuty(tx, deps, last)
     return id
   })
-  await hr(day(98), (tx, deps) => answer(tx, deps, now, 6, (at) => 2 + (at % 4)))
+  await hr(day(98), (tx, deps) => answerItems(tx, deps, now, 6, (at) => 2 + (at % 4)))
 }

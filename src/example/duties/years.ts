@@ -1,69 +1,69 @@
 // Two years of one duty in the example province: the last one finished and closed, this one under way.
 
 import {type Deps, type Tx, transact} from '#core'
-import {type DutyKind, dutyById, itemsOf} from '#modules/duties'
-import type {DutyTable, ItemTable} from '#modules/duties/duty.ts'
-import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
-import {drawLive} from '#modules/duties/evidence/live.ts'
-import {assignItems, finishItem} from '#modules/duties/item/item.actions.ts'
+import {type DutyKind, dutyById, listDutyItems} from '#modules/duties'
+import type {DutyTable, DutyItemTable} from '#modules/duties/duty.ts'
+import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import {generateLivePage} from '#modules/duties/evidence/live.ts'
+import {assignDutyItems, finishDutyItem} from '#modules/duties/item/item.actions.ts'
 import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
-import {unitNamed} from '#modules/personnel'
+import {findUnitByName} from '#modules/personnel'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {callerNamed, hasCome, onDay, todayAtLatest} from '../acting.ts'
+import {callerNamed, hasDateArrived, depsOnDate, todayAtLatest} from '../acting.ts'
 
 /** Acts as an account of the example on a day. */
-export const actingOn =
+export const runnerForAccount =
   (all: Deps, account: string) =>
   async <T>(day: Day, act: (tx: Tx, deps: Deps) => Promise<T>): Promise<T> => {
-    const deps = onDay(all, day)
+    const deps = depsOnDate(all, day)
     const caller = await callerNamed(all, account)
     return transact(deps, caller, (tx) => act(tx, deps))
   }
 
 /** Completes a duty item. Its evidence is the item's live page if that has content, or else a link. */
-async function finish(tx: Tx, deps: Deps, {id, unitId, code, title, page, yearsBack}: ItemTable, year: number) {
+async function completeItem(tx: Tx, deps: Deps, {id, unitId, code, title, page, yearsBack}: DutyItemTable, year: number) {
   const live = {form: 'page', page: page ?? '', fiscalYear: year - yearsBack} as const
   const link = {form: 'link', title, url: `https://www.example.org/${year}/${encodeURIComponent(code)}`} as const
-  await addEvidence(tx, deps, id, (await drawLive(deps, tx.db, unitId, live)) ? live : link)
-  await finishItem(tx, id)
+  await addDutyEvidence(tx, deps, id, (await generateLivePage(deps, tx.db, unitId, live)) ? live : link)
+  await finishDutyItem(tx, id)
 }
 
 /**
  * Seeds last year and this year of a duty. `account` manages the duty and owns its items. `fill` adds a year's records
  * once that year is open.
  */
-export async function exampleYears(
+export async function seedDutyYears(
   all: Deps,
   kind: DutyKind,
   account: string,
   fill?: (duty: DutyTable) => Promise<unknown>,
 ): Promise<{last: string; now: string}> {
-  const on = actingOn(all, account)
+  const on = runnerForAccount(all, account)
   const today = all.clock.today()
   const year = fiscalYearOf(today)
-  const unitId = (await unitNamed(all.db, 'จ.มห'))?.id ?? ''
+  const unitId = (await findUnitByName(all.db, 'จ.มห'))?.id ?? ''
   const open = (fiscalYear: number) =>
     on(addDays(fiscalYearStart(fiscalYear), 5), async (tx, deps) => {
       const id = await openDuty(tx, deps, {unitId, kind, fiscalYear, copy: true})
-      const ids = (await itemsOf(tx.db, id)).flatMap((item) => (item.ownerId ? [] : [item.id]))
-      if (ids.length > 0) await assignItems(tx, id, ids, tx.actor.accountId ?? '')
+      const ids = (await listDutyItems(tx.db, id)).flatMap((item) => (item.ownerId ? [] : [item.id]))
+      if (ids.length > 0) await assignDutyItems(tx, id, ids, tx.actor.accountId ?? '')
       return id
     })
   const last = await open(year - 1)
   await fill?.(await dutyById(all.db, last))
   const now = await open(year)
   await fill?.(await dutyById(all.db, now))
-  const done = await itemsOf(all.db, last)
-  const begun = await itemsOf(all.db, now)
+  const done = await listDutyItems(all.db, last)
+  const begun = await listDutyItems(all.db, now)
   // last year's reports are written until the end of December
-  const closes = hasCome(all, addMonths(fiscalYearStart(year), 3))
+  const closes = hasDateArrived(all, addMonths(fiscalYearStart(year), 3))
   const due = [
     ...done.filter(({dueOn}) => closes || dueOn < today).map((item) => ({item, of: year - 1})),
     ...begun.filter(({dueOn}) => dueOn < today).map((item) => ({item, of: year})),
   ]
   for (const [day, some] of Map.groupBy(due, ({item}) => todayAtLatest(all, item.dueOn)))
     await on(day, async (tx, deps) => {
-      for (const {item, of} of some) await finish(tx, deps, item, of)
+      for (const {item, of} of some) await completeItem(tx, deps, item, of)
     })
   if (closes) await on(today, (tx, deps) => closeDuty(tx, deps, last))
   return {last, now}

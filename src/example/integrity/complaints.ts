@@ -1,12 +1,12 @@
 // Dockets of the example in which nobody is charged.
-import {agreed, entered, grieved, receiptSent, type Story, signed, step, takenUp} from './deeds.ts'
+import {headOfOfficeAgrees, complaintEntryStep, grievanceFilingStep, receiptSent, type DocketScenario, approvedDocketStep, docketFormStep, complaintAcceptedStep} from './deeds.ts'
 import {complaintsText as text} from './texts/index.ts'
 
 /** A complaint against the head of HR, which the Chief of the Provincial Office therefore handles. */
-const againstTheHeadOfHr: Story = [
+const againstTheHeadOfHr: DocketScenario = [
   [
     2,
-    entered(
+    complaintEntryStep(
       text.recruitment.accused,
       {
         title: text.recruitment.title,
@@ -21,10 +21,10 @@ const againstTheHeadOfHr: Story = [
   ],
 ]
 
-const atTheGovernor: Story = [
+const awaitingGovernor: DocketScenario = [
   [
     4,
-    entered(text.fishStock.accused, {
+    complaintEntryStep(text.fishStock.accused, {
       channel: 'telephone',
       title: text.fishStock.title,
       category: 'corruption',
@@ -35,19 +35,19 @@ const atTheGovernor: Story = [
   ],
   [
     1,
-    step('screened', {
+    docketFormStep('screened', {
       end: 'ours',
       marks: ['signed', 'identified', 'enough'],
       words: text.fishStock.screening,
     }),
-    agreed,
+    headOfOfficeAgrees,
   ],
 ]
 
-const overdue: Story = [
+const overdue: DocketScenario = [
   [
     66,
-    entered(text.embankment.accused, {
+    complaintEntryStep(text.embankment.accused, {
       title: text.embankment.title,
       category: 'duty',
       what: text.embankment.what,
@@ -55,14 +55,14 @@ const overdue: Story = [
     }),
     receiptSent,
   ],
-  [63, takenUp(text.embankment.screening)],
-  [59, signed('fact-finding-ordered', {chair: text.embankment.investigator, words: text.embankment.question})],
+  [63, complaintAcceptedStep(text.embankment.screening)],
+  [59, approvedDocketStep('fact-finding-ordered', {chair: text.embankment.investigator, words: text.embankment.question})],
 ]
 
-const ofAnotherCommander: Story = [
+const referredElsewhere: DocketScenario = [
   [
     45,
-    entered(text.factoryLicence.accused, {
+    complaintEntryStep(text.factoryLicence.accused, {
       channel: 'damrongtham',
       letter: 'ศดธ 412/2569',
       handedBy: text.factoryLicence.handedBy,
@@ -74,7 +74,7 @@ const ofAnotherCommander: Story = [
   ],
   [
     43,
-    signed('screened', {
+    approvedDocketStep('screened', {
       end: 'other-commander',
       marks: ['signed', 'identified', 'enough'],
       words: text.factoryLicence.screening,
@@ -82,15 +82,15 @@ const ofAnotherCommander: Story = [
   ],
   [
     38,
-    signed('sent-on', {to: text.factoryLicence.referredTo, matter: text.factoryLicence.matter}),
-    step('told', {what: 'result', words: text.factoryLicence.result}),
+    approvedDocketStep('sent-on', {to: text.factoryLicence.referredTo, matter: text.factoryLicence.matter}),
+    docketFormStep('told', {what: 'result', words: text.factoryLicence.result}),
   ],
 ]
 
-const withoutGrounds: Story = [
+const withoutGrounds: DocketScenario = [
   [
     36,
-    entered(text.vaccine.accused, {
+    complaintEntryStep(text.vaccine.accused, {
       channel: 'in-person',
       title: text.vaccine.title,
       category: 'corruption',
@@ -99,20 +99,20 @@ const withoutGrounds: Story = [
     }),
     receiptSent,
   ],
-  [32, takenUp(text.vaccine.screening)],
+  [32, complaintAcceptedStep(text.vaccine.screening)],
   [
     9,
-    signed('grounds-decided', {
+    approvedDocketStep('grounds-decided', {
       grounds: 'none',
       words: text.vaccine.grounds,
     }),
   ],
 ]
 
-const grievance: Story = [
+const grievance: DocketScenario = [
   [
     8,
-    grieved(12, {
+    grievanceFilingStep(12, {
       aggrieved: text.grievance.aggrieved,
       cause: 'below',
       superior: text.grievance.superior,
@@ -122,4 +122,4 @@ const grievance: Story = [
   ],
 ]
 
-export const complaints = [againstTheHeadOfHr, atTheGovernor, overdue, ofAnotherCommander, withoutGrounds, grievance]
+export const complaints = [againstTheHeadOfHr, awaitingGovernor, overdue, referredElsewhere, withoutGrounds, grievance]

@@ -2,17 +2,17 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import {archiveGiftReport} from '#modules/integrity/gift/archive.actions.ts'
-import {decideGift, reportGift, sendGiftUp, settleGift} from '#modules/integrity/gift/gift.actions.ts'
-import {agencyOptions, reportFields} from '#modules/integrity/gift/gift.fields.ts'
-import {proposePolicy, usualText} from '#modules/integrity/gift/policy.actions.ts'
+import {decideGift, reportGift, sendGiftReportToMinistry, settleGift} from '#modules/integrity/gift/gift.actions.ts'
+import {loadGiverAgencyOptions, giftReportFields} from '#modules/integrity/gift/gift.fields.ts'
+import {proposeGiftPolicy, defaultGiftPolicyText} from '#modules/integrity/gift/policy.actions.ts'
 import {declareInterest} from '#modules/integrity/interest/interest.actions.ts'
-import {sign} from '#services/approvals'
+import {signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {parseFields, type State} from '#web'
-import {callerNamed, onDay} from '../acting.ts'
+import {parseFields, type RequestState} from '#web'
+import {callerNamed, depsOnDate} from '../acting.ts'
 import {giftsText as text} from './texts/index.ts'
 
-type Typed = State['body']
+type Typed = RequestState['body']
 
 export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
   const today = deps.clock.today()
@@ -20,22 +20,22 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
 
   /** Runs `act` as an account on a past date, with the roles that the account has today. */
   async function as<T>(account: string, day: Day, act: (tx: Tx, then: Deps) => Promise<T>): Promise<T> {
-    const then = onDay(deps, day)
+    const then = depsOnDate(deps, day)
     const caller = await callerNamed(deps, account)
     return transact(then, caller, (tx) => act(tx, then))
   }
   const report = (account: string, day: Day, typed: Typed) =>
     as(account, day, (tx, then) => {
       const body = {giverIs: 'connected', receivedOn: day, occasion: text.occasion, ...typed}
-      return reportGift(tx, then, parseFields(reportFields, body))
+      return reportGift(tx, then, parseFields(giftReportFields, body))
     })
 
   for (const year of [fiscalYearOf(today) - 1, fiscalYearOf(today)]) {
     const day = fiscalYearStart(year)
-    const input = {fiscalYear: year, words: usualText, route: 'governor'}
-    const approvalRequestId = await as('hr-officer', day, (tx, then) => proposePolicy(tx, then, provinceId, input))
+    const input = {fiscalYear: year, words: defaultGiftPolicyText, route: 'governor'}
+    const approvalRequestId = await as('hr-officer', day, (tx, then) => proposeGiftPolicy(tx, then, provinceId, input))
     await as('governor', day, (tx, then) =>
-      sign(tx, then, approvalRequestId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+      signApprovalRequest(tx, then, approvalRequestId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
     )
   }
 
@@ -62,14 +62,14 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
   })
   const letter = {sentUpTo: text.clock.sentUpTo, sentUpLetter: 'มห 0017.5/112', sentUpOn: ago(8)}
   await as('hr-officer', ago(8), (tx, then) =>
-    sendGiftUp(tx, then, clock, {...letter, scan: null, signerChanges: null, files: [], version: 1}),
+    sendGiftReportToMinistry(tx, then, clock, {...letter, scan: null, signerChanges: null, files: [], version: 1}),
   )
   await report('official', ago(3), {
     ...{what1: text.hamper.what, value1: '1,500', giver: text.hamper.giver},
     ...{what2: text.hamper.voucher, kind2: 'travel', value2: '4,000'},
   })
 
-  const agencyId = (await agencyOptions(deps.db)).find(({label}) => label.startsWith('สำนักงานคลัง'))?.value ?? null
+  const agencyId = (await loadGiverAgencyOptions(deps.db)).find(({label}) => label.startsWith('สำนักงานคลัง'))?.value ?? null
   const interest = {
     nature: 'other',
     heldBy: 'spouse',

@@ -1,12 +1,12 @@
 // The twelve dockets of the example province, written day by day.
 
-import {console as consoleActor, type Deps, transact} from '#core'
-import {clockAt} from '#lib'
-import {actorNamed, noteSignIn} from '#services/accounts'
+import {consoleActor, type Deps, transact} from '#core'
+import {fixedInstantClock} from '#lib'
+import {loadActorByUsername, recordSignIn} from '#services/accounts'
 import {registerYear} from '#services/registers'
 import {changeSetting, holidayCalendar} from '#services/settings'
 import {addDays, type Day, firstWorkingDay} from '#thai'
-import {callerOf} from '../acting.ts'
+import {buildDemoCaller} from '../acting.ts'
 import {nextMeetingDemo} from '../committee/offer.ts'
 import {complaints} from './complaints.ts'
 import {giftsDemo} from './gift.ts'
@@ -16,7 +16,7 @@ import {officeText as text} from './texts/index.ts'
 
 const onDay = (deps: Deps, day: Day, minutes = 0): Deps => ({
   ...deps,
-  clock: clockAt(day, new Date(Date.parse(`${day}T02:00Z`) + minutes * 60_000).toISOString()),
+  clock: fixedInstantClock(day, new Date(Date.parse(`${day}T02:00Z`) + minutes * 60_000).toISOString()),
 })
 
 export async function demo(deps: Deps): Promise<void> {
@@ -37,26 +37,26 @@ export async function demo(deps: Deps): Promise<void> {
       return story.map(([ago, ...deeds]) => ({ago, deeds, scene}))
     })
     .sort((a, b) => b.ago - a.ago)
-  await openReport(onDay(deps, addDays(today, -(days[0]?.ago ?? 0))))
+  await enablePublicComplaints(onDay(deps, addDays(today, -(days[0]?.ago ?? 0))))
   for (const {ago, deeds, scene} of days) {
     const working = firstWorkingDay(addDays(today, -ago), calendar) ?? addDays(today, -ago)
-    for (const [at, deed] of deeds.entries()) {
+    for (const [at, step] of deeds.entries()) {
       scene.deps = onDay(deps, working < today ? working : today, 35 * at)
-      await deed(scene)
+      await step(scene)
     }
   }
   await nextMeetingDemo(deps)
   await giftsDemo(deps, province.id)
 }
 
-async function openReport(deps: Deps): Promise<void> {
+async function enablePublicComplaints(deps: Deps): Promise<void> {
   const actor = consoleActor('demo')
-  const caller = await callerOf(deps, actor)
+  const caller = await buildDemoCaller(deps, actor)
   const on = {value: 'on', reason: text.openingReason, from: null, to: null, version: 0}
   await transact(deps, caller, (tx) => changeSetting(tx, 'report.open', on))
   // The public pages name only those recipients of complaints who have signed in at least once.
   for (const account of ['hr-head', 'head-of-office', 'centre-head']) {
-    const reader = await actorNamed(deps, account)
-    await transact(deps, {...caller, actor: reader}, (tx) => noteSignIn(tx, reader.accountId ?? ''))
+    const reader = await loadActorByUsername(deps, account)
+    await transact(deps, {...caller, actor: reader}, (tx) => recordSignIn(tx, reader.accountId ?? ''))
   }
 }

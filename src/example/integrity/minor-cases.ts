@@ -1,11 +1,11 @@
 // Minor cases of the example, without a committee.
-import {byHand, chargedWith, entered, receiptSent, type Story, signed, step, takenUp} from './deeds.ts'
+import {servedByHand, datedChargeStep, complaintEntryStep, receiptSent, type DocketScenario, approvedDocketStep, docketFormStep, complaintAcceptedStep} from './deeds.ts'
 import {minorCasesText as text} from './texts/index.ts'
 
-const cut: Story = [
+const salaryDeductionCase: DocketScenario = [
   [
     88,
-    entered(text.vehicle.accused, {
+    complaintEntryStep(text.vehicle.accused, {
       title: text.vehicle.title,
       category: 'conduct',
       what: text.vehicle.what,
@@ -14,40 +14,40 @@ const cut: Story = [
     }),
     receiptSent,
   ],
-  [86, takenUp(text.vehicle.screening)],
-  [67, signed('grounds-decided', {grounds: 'minor', words: text.vehicle.grounds})],
+  [86, complaintAcceptedStep(text.vehicle.screening)],
+  [67, approvedDocketStep('grounds-decided', {grounds: 'minor', words: text.vehicle.grounds})],
   [
     64,
-    step('charged', {
+    docketFormStep('charged', {
       act: text.vehicle.charge.act,
       whenWhere: text.vehicle.charge.whenWhere,
       section: text.vehicle.charge.section,
       words: text.vehicle.charge.evidence,
       answerDays: '15',
     }),
-    step('charge-served', byHand),
+    docketFormStep('charge-served', servedByHand),
   ],
-  [53, step('heard', {answer: 'admits', words: text.vehicle.defence})],
+  [53, docketFormStep('heard', {answer: 'admits', words: text.vehicle.defence})],
   [
     39,
-    signed('penalty-ordered', {
+    approvedDocketStep('penalty-ordered', {
       penalty: 'ตัดเงินเดือน',
       section: '82 (2)',
       cutPercent: '2',
       cutMonths: '2',
       words: text.vehicle.penalty,
     }),
-    step('penalty-served', byHand),
-    step('payer-told', {to: text.vehicle.payer}),
+    docketFormStep('penalty-served', servedByHand),
+    docketFormStep('payer-told', {to: text.vehicle.payer}),
   ],
-  [30, signed('reported-up', {to: 'ministry-subcommittee'})],
+  [30, approvedDocketStep('reported-up', {to: 'ministry-subcommittee'})],
 ]
 
 /** A case against the demo account `official`, whose time limit to answer the charge is still running. */
-const charged: Story = [
+const pendingChargeCase: DocketScenario = [
   [
     25,
-    entered(text.rudeness.accused, {
+    complaintEntryStep(text.rudeness.accused, {
       title: text.rudeness.title,
       category: 'conduct',
       what: text.rudeness.what,
@@ -55,19 +55,19 @@ const charged: Story = [
     }),
     receiptSent,
   ],
-  [23, takenUp(text.rudeness.screening)],
-  [7, signed('grounds-decided', {grounds: 'minor', words: text.rudeness.grounds})],
+  [23, complaintAcceptedStep(text.rudeness.screening)],
+  [7, approvedDocketStep('grounds-decided', {grounds: 'minor', words: text.rudeness.grounds})],
   [
     3,
-    chargedWith(28, {
+    datedChargeStep(28, {
       act: text.rudeness.charge.act,
       whenWhere: text.rudeness.charge.whenWhere,
       section: text.rudeness.charge.section,
       words: text.rudeness.charge.evidence,
       answerDays: '15',
     }),
-    step('charge-served', byHand),
+    docketFormStep('charge-served', servedByHand),
   ],
 ]
 
-export const minorCases = [cut, charged]
+export const minorCases = [salaryDeductionCase, pendingChargeCase]

@@ -1,18 +1,18 @@
 // Serious cases of the example.
 import {Refusal} from '#lib'
-import {oldestMeetingAgo} from '../committee/meeting.ts'
+import {oldestMeetingDaysAgo} from '../committee/meeting.ts'
 import {secretMatterDemo} from '../committee/offer.ts'
 import {
-  byHand,
-  chargedWith,
-  type Deed,
-  entered,
+  servedByHand,
+  datedChargeStep,
+  type DemoDocketStep,
+  complaintEntryStep,
   receiptSent,
-  reported,
-  type Story,
-  signed,
-  step,
-  takenUp,
+  publicComplaintStep,
+  type DocketScenario,
+  approvedDocketStep,
+  docketFormStep,
+  complaintAcceptedStep,
 } from './deeds.ts'
 import {seriousCasesText} from './texts/index.ts'
 
@@ -24,25 +24,25 @@ const place = seriousCasesText.place
  * is retried with a reason if the form requires one.
  */
 const meeting =
-  (purpose: string, text: string, by?: string): Deed =>
+  (purpose: string, text: string, by?: string): DemoDocketStep =>
   (scene) => {
-    const record = (more = {}) => step('meeting', {purpose, place, words: text, ...more}, by)(scene)
+    const record = (more = {}) => docketFormStep('meeting', {purpose, place, words: text, ...more}, by)(scene)
     return record().catch((error) => {
       if (!(error instanceof Refusal && error.problems.some(({field}) => field === 'whyLate'))) throw error
       return record({whyLate: seriousCasesText.whyLate})
     })
   }
 
-const toSubcommittee = (text: string) => signed('sent-to-committee', {to: 'province', words: text})
+const toSubcommittee = (text: string) => approvedDocketStep('sent-to-committee', {to: 'province', words: text})
 const beforeSubcommittee =
-  (resolution: string): Deed =>
+  (resolution: string): DemoDocketStep =>
   ({deps}) =>
     secretMatterDemo(deps, resolution)
 
-const appealWon: Story = [
+const appealWon: DocketScenario = [
   [
     540,
-    entered(seriousCasesText.survey.accused, {
+    complaintEntryStep(seriousCasesText.survey.accused, {
       title: seriousCasesText.survey.title,
       category: 'duty',
       what: seriousCasesText.survey.what,
@@ -51,35 +51,35 @@ const appealWon: Story = [
     }),
     receiptSent,
   ],
-  [534, takenUp(seriousCasesText.survey.screening)],
+  [534, complaintAcceptedStep(seriousCasesText.survey.screening)],
   [
     511,
-    signed('grounds-decided', {grounds: 'serious', words: seriousCasesText.survey.grounds}),
-    signed('inquiry-ordered', {
+    approvedDocketStep('grounds-decided', {grounds: 'serious', words: seriousCasesText.survey.grounds}),
+    approvedDocketStep('inquiry-ordered', {
       ...committee,
       secretary: seriousCasesText.survey.secretary,
       words: seriousCasesText.survey.title,
     }),
   ],
-  [508, step('chair-informed'), step('order-served', byHand)],
+  [508, docketFormStep('chair-informed'), docketFormStep('order-served', servedByHand)],
   [504, meeting('first', seriousCasesText.survey.firstMeeting)],
   [
     471,
     meeting('charge', seriousCasesText.survey.chargeMeeting),
-    chargedWith(140, {
+    datedChargeStep(140, {
       act: seriousCasesText.survey.charge.act,
       whenWhere: seriousCasesText.survey.charge.whenWhere,
       section: seriousCasesText.survey.charge.section,
       words: seriousCasesText.survey.charge.evidence,
       answerDays: '15',
     }),
-    step('charge-served', byHand),
+    docketFormStep('charge-served', servedByHand),
   ],
-  [459, step('heard', {answer: 'denies', words: seriousCasesText.survey.defence})],
+  [459, docketFormStep('heard', {answer: 'denies', words: seriousCasesText.survey.defence})],
   [
     436,
     meeting('opinion', seriousCasesText.survey.opinionMeeting),
-    step('inquiry-reported', {
+    docketFormStep('inquiry-reported', {
       found: seriousCasesText.survey.report.found,
       words: seriousCasesText.survey.report.reasons,
       guilt1: 'serious',
@@ -88,37 +88,37 @@ const appealWon: Story = [
     }),
   ],
   [415, toSubcommittee(seriousCasesText.survey.submission)],
-  [oldestMeetingAgo, beforeSubcommittee(seriousCasesText.survey.resolution)],
+  [oldestMeetingDaysAgo, beforeSubcommittee(seriousCasesText.survey.resolution)],
   [
     389,
-    step('resolved', {guilt: 'serious', penalty: 'ปลดออก'}),
-    signed('penalty-ordered', {
+    docketFormStep('resolved', {guilt: 'serious', penalty: 'ปลดออก'}),
+    approvedDocketStep('penalty-ordered', {
       penalty: 'ปลดออก',
       section: '85 (7)',
       words: seriousCasesText.survey.penalty,
     }),
-    step('penalty-served', byHand),
+    docketFormStep('penalty-served', servedByHand),
   ],
-  [374, signed('reported-up', {to: 'ministry-subcommittee'})],
-  [368, step('appealed', {letter: 'นร 1010.3/41', words: seriousCasesText.survey.appeal})],
+  [374, approvedDocketStep('reported-up', {to: 'ministry-subcommittee'})],
+  [368, docketFormStep('appealed', {letter: 'นร 1010.3/41', words: seriousCasesText.survey.appeal})],
   [
     255,
-    step('appeal-decided', {
+    docketFormStep('appeal-decided', {
       letter: 'เรื่องแดงที่ 0058169',
       by: 'commission',
       outcome: 'quashed',
       words: seriousCasesText.survey.ruling,
     }),
   ],
-  [246, signed('penalty-cancelled', {})],
-  [239, step('closed'), step('told', {what: 'result', words: seriousCasesText.survey.result})],
+  [246, approvedDocketStep('penalty-cancelled', {})],
+  [239, docketFormStep('closed'), docketFormStep('told', {what: 'result', words: seriousCasesText.survey.result})],
 ]
 
 /** An anonymous complaint whose inquiry committee has the demo account `unit-contact` as its secretary. */
-const anonymous: Story = [
+const anonymous: DocketScenario = [
   [
     101,
-    reported(seriousCasesText.kickback.accused, {
+    publicComplaintStep(seriousCasesText.kickback.accused, {
       title: seriousCasesText.kickback.title,
       category: 'corruption',
       against: seriousCasesText.kickback.against,
@@ -130,22 +130,22 @@ const anonymous: Story = [
   ],
   [
     98,
-    step('post-stated', {
+    docketFormStep('post-stated', {
       administration: 'provincial',
       department: 'กรมการพัฒนาชุมชน',
       source: seriousCasesText.kickback.postSource,
     }),
-    signed('screened', {
+    approvedDocketStep('screened', {
       end: 'ours',
       marks: ['identified', 'enough'],
       unsigned: 'evidence',
       words: seriousCasesText.kickback.screening,
     }),
-    signed('fact-finding-ordered', {chair: seriousCasesText.kickback.investigator}),
+    approvedDocketStep('fact-finding-ordered', {chair: seriousCasesText.kickback.investigator}),
   ],
   [
     65,
-    step('fact-finding-reported', {
+    docketFormStep('fact-finding-reported', {
       words: seriousCasesText.kickback.investigation.found,
       reasons: seriousCasesText.kickback.investigation.reasons,
       grounds: 'yes',
@@ -153,8 +153,8 @@ const anonymous: Story = [
   ],
   [
     57,
-    signed('grounds-decided', {grounds: 'serious', corruption: 'yes', words: seriousCasesText.kickback.grounds}),
-    signed('inquiry-ordered', {
+    approvedDocketStep('grounds-decided', {grounds: 'serious', corruption: 'yes', words: seriousCasesText.kickback.grounds}),
+    approvedDocketStep('inquiry-ordered', {
       ...committee,
       secretary: seriousCasesText.kickback.secretary,
       words: seriousCasesText.kickback.title,
@@ -162,14 +162,14 @@ const anonymous: Story = [
   ],
   [
     53,
-    step('chair-informed'),
-    step('order-served', byHand),
-    signed('nacc-told', {to: seriousCasesText.kickback.naccAddressee}),
+    docketFormStep('chair-informed'),
+    docketFormStep('order-served', servedByHand),
+    approvedDocketStep('nacc-told', {to: seriousCasesText.kickback.naccAddressee}),
   ],
   [49, meeting('first', seriousCasesText.kickback.firstMeeting, 'unit-contact')],
   [
     29,
-    step(
+    docketFormStep(
       'statement',
       {
         of: 'witness',
@@ -180,7 +180,7 @@ const anonymous: Story = [
       },
       'unit-contact',
     ),
-    step(
+    docketFormStep(
       'evidence',
       {item: seriousCasesText.kickback.exhibit.item, from: seriousCasesText.kickback.exhibit.from, form: 'copy'},
       'unit-contact',
@@ -188,10 +188,10 @@ const anonymous: Story = [
   ],
 ]
 
-const fromNacc: Story = [
+const fromNacc: DocketScenario = [
   [
     10,
-    entered(seriousCasesText.training.accused, {
+    complaintEntryStep(seriousCasesText.training.accused, {
       channel: 'nacc',
       letter: 'ปช 0040(มห)/118',
       title: seriousCasesText.training.title,
@@ -199,7 +199,7 @@ const fromNacc: Story = [
       what: seriousCasesText.training.what,
       signed: 'no',
     }),
-    step('finding-received', {
+    docketFormStep('finding-received', {
       offence: 'corruption',
       section: seriousCasesText.training.section,
       words: seriousCasesText.training.finding,
@@ -207,10 +207,10 @@ const fromNacc: Story = [
   ],
 ]
 
-const onTheAgenda: Story = [
+const onTheAgenda: DocketScenario = [
   [
     44,
-    entered(seriousCasesText.embezzlement.accused, {
+    complaintEntryStep(seriousCasesText.embezzlement.accused, {
       channel: 'commander',
       sender: seriousCasesText.embezzlement.sender,
       letter: 'มห 0019/ล 27',
@@ -220,11 +220,11 @@ const onTheAgenda: Story = [
       signed: 'no',
     }),
   ],
-  [42, takenUp(seriousCasesText.embezzlement.screening)],
+  [42, complaintAcceptedStep(seriousCasesText.embezzlement.screening)],
   [
     24,
-    signed('grounds-decided', {grounds: 'serious', words: seriousCasesText.embezzlement.grounds}),
-    signed('manifest', {
+    approvedDocketStep('grounds-decided', {grounds: 'serious', words: seriousCasesText.embezzlement.grounds}),
+    approvedDocketStep('manifest', {
       ground: 'sentence',
       matter: seriousCasesText.embezzlement.title,
       proof: seriousCasesText.embezzlement.proof,

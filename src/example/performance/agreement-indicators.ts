@@ -1,6 +1,6 @@
 // The indicators of the example's performance agreements, with their targets and results. Values are plain decimals,
 // not stored units.
-import type {Direction} from '#modules/performance/tables.ts'
+import type {IndicatorDirection} from '#modules/performance/tables.ts'
 import {agreementsText as text} from './texts/index.ts'
 
 /** `null`: there is no data, and `note` says why. `undefined`: nothing has been reported yet. */
@@ -10,7 +10,7 @@ export type DemoIndicator = {
   name: string
   weight: number
   measure: string
-  direction: Direction
+  direction: IndicatorDirection
   targets: number[]
   dataSource: string
   /** Last year's results after 6, 9 and 12 months. */
@@ -37,7 +37,7 @@ const openData = text.indicators.openData.name
 
 const percent = {measure: 'ร้อยละ', direction: 'rising'} as const
 
-export const ofProvince: DemoIndicator[] = [
+export const provinceIndicators: DemoIndicator[] = [
   {
     ...percent,
     name: disbursement,
@@ -133,7 +133,7 @@ type DemoAgency = {
   own: DemoIndicator[]
 }
 
-export const agencies: DemoAgency[] = [
+export const demoAgencyAgreements: DemoAgency[] = [
   {
     account: 'unit-head',
     unit: 'คลจ.มห',
@@ -196,7 +196,7 @@ export const agencies: DemoAgency[] = [
  * This year's agreements of a group head and one official, each with an indicator cascaded from their office's
  * agreement.
  */
-export const below = [
+export const subordinateAgreements = [
   {
     account: 'hr-head',
     kind: 'agency.group',
@@ -223,7 +223,7 @@ export const below = [
   },
 ] as const
 
-export const labels = {
+export const demoReportNarrative = {
   achievements: text.report.achievements,
   obstacles: text.report.obstacles,
   plans: text.report.plans,

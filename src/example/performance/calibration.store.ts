@@ -7,7 +7,7 @@ type Name = {title: string | null; firstName: string | null; surname: string | n
 const nameOf = ({title, firstName, surname}: Name): string =>
   title === null || firstName === null || surname === null ? '' : fullName({title, firstName, surname})
 
-export type ShareToDo = {
+export type DemoAppraisalShare = {
   id: string
   appraisalId: string
   version: number
@@ -19,7 +19,7 @@ export type ShareToDo = {
   officialName: string
 }
 
-export async function sharesIn(db: Reader, roundId: string): Promise<ShareToDo[]> {
+export async function listDemoShares(db: Reader, roundId: string): Promise<DemoAppraisalShare[]> {
   const rows = await db
     .selectFrom('appraisalShare')
     .innerJoin('appraisal', 'appraisal.id', 'appraisalShare.appraisalId')
@@ -47,7 +47,7 @@ export async function sharesIn(db: Reader, roundId: string): Promise<ShareToDo[]
 }
 
 /** Returns the item IDs of each appraisal segment in a round, keyed by segment ID. */
-export async function itemsIn(db: Reader, roundId: string): Promise<Map<string, string[]>> {
+export async function mapItemIdsByShare(db: Reader, roundId: string): Promise<Map<string, string[]>> {
   const rows = await db
     .selectFrom('appraisalItem')
     .innerJoin('appraisalShare', 'appraisalShare.id', 'appraisalItem.shareId')
@@ -65,7 +65,7 @@ const states = {reviewer: 'scored', upper: 'forwarded', official: 'told'} as con
  * Lists the appraisal forms that await a reviewer, an upper reviewer or the official, with that person. A form with no
  * such person awaits the governor.
  */
-export async function formsIn(db: Reader, roundId: string, place: 'reviewer' | 'upper' | 'official') {
+export async function listFormsAwaiting(db: Reader, roundId: string, place: 'reviewer' | 'upper' | 'official') {
   const rows = await db
     .selectFrom('appraisal')
     .leftJoin('official', 'official.id', `appraisal.${place}Id`)

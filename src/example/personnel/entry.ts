@@ -1,7 +1,7 @@
 // The entries in the files of the example province.
 import {type Caller, type Deps, transact} from '#core'
 import {type NewEntry, recordEntries} from '#modules/personnel/entry/entry-batch.actions.ts'
-import {type EntryKind, entryKind} from '#modules/personnel/entry/entry-kind.ts'
+import {type EntryKind, findEntryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {officialsToEdit} from '#modules/personnel/official/official-records.store.ts'
 import {addDays, addYears, buddhistOffset, type Day, yearOf} from '#thai'
 import {sortByThaiName} from '../workbook.ts'
@@ -9,8 +9,8 @@ import {filesText as text} from './texts/index.ts'
 
 type Person = Awaited<ReturnType<typeof officialsToEdit>>[number]
 
-const kind = (name: string) => entryKind(name) as EntryKind
-const orders = ['เบญจมาภรณ์มงกุฎไทย (บ.ม.)', 'จัตุรถาภรณ์มงกุฎไทย (จ.ม.)', 'ตริตาภรณ์มงกุฎไทย (ต.ม.)']
+const kind = (name: string) => findEntryKind(name) as EntryKind
+const decorations = ['เบญจมาภรณ์มงกุฎไทย (บ.ม.)', 'จัตุรถาภรณ์มงกุฎไทย (จ.ม.)', 'ตริตาภรณ์มงกุฎไทย (ต.ม.)']
 
 const pick = <T>(some: readonly T[], at: number): T => some[at % some.length] as T
 
@@ -18,7 +18,7 @@ const pick = <T>(some: readonly T[], at: number): T => some[at % some.length] as
  * Builds a person's file entries. They vary only by the person's index in name order, so every run of the demo produces
  * the same entries.
  */
-function entriesFor(person: Person, at: number, today: Day): NewEntry[] {
+function buildEntries(person: Person, at: number, today: Day): NewEntry[] {
   const {enteredOn, personnelType, unitId, ministry} = person
   const official = {id: person.id, unitId}
   const entry = (name: string, validFrom: Day | null, validTo: Day | null, details: NewEntry['given']['details']) => ({
@@ -56,7 +56,7 @@ function entriesFor(person: Person, at: number, today: Day): NewEntry[] {
       }),
     )
   if (personnelType === 'ข้าราชการ' && addYears(enteredOn, 10) <= today)
-    entries.push(entry('decoration', addYears(enteredOn, 9), null, {decoration: pick(orders, at), gazette: null}))
+    entries.push(entry('decoration', addYears(enteredOn, 9), null, {decoration: pick(decorations, at), gazette: null}))
   if (personnelType === 'พนักงานราชการ') {
     const signed = at % 7 === 0 ? addDays(addYears(today, -4), 90) : addDays(addYears(today, -2), -(at % 90))
     const begun = signed < enteredOn ? enteredOn : signed
@@ -85,6 +85,6 @@ export async function entriesDemo(deps: Deps, caller: Caller): Promise<void> {
   const people = sortByThaiName(await officialsToEdit(deps.db, caller.ability)).filter(
     ({id}) => id !== caller.actor.officialId,
   )
-  const entries = people.flatMap((person, at) => entriesFor(person, at, today))
+  const entries = people.flatMap((person, at) => buildEntries(person, at, today))
   await transact(deps, caller, (tx) => recordEntries(tx, entries))
 }

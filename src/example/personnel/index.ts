@@ -2,12 +2,12 @@
 // so that there are results to show.
 
 import {type Caller, type Deps, transact} from '#core'
-import {officialOf} from '#modules/personnel'
-import {voidFile} from '#modules/personnel/duplicate/duplicate.actions.ts'
-import {storedValues} from '#modules/personnel/official/change/index.ts'
+import {findOfficialByNationalId} from '#modules/personnel'
+import {voidPersonnelFile} from '#modules/personnel/duplicate/duplicate.actions.ts'
+import {toOfficialFormValues} from '#modules/personnel/official/change/index.ts'
 import {correctOfficial, createOfficial} from '#modules/personnel/official/official.actions.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
-import {saveList} from '#modules/personnel/roster/roster.actions.ts'
+import {saveRosterList} from '#modules/personnel/roster/roster.actions.ts'
 import {allUnits, unitRows} from '#modules/personnel/unit/unit.store.ts'
 import {isGroup} from '#modules/personnel/unit/unit.ts'
 import {addDays, addMonths, type Day} from '#thai'
@@ -18,16 +18,16 @@ import {liaisonDemo} from './liaison.ts'
 import {ordersDemo} from './orders.ts'
 import {ownerDemo} from './owner.ts'
 import {positionsDemo} from './position.ts'
-import {dateEvaluations} from './probation.ts'
+import {seedProbationEvaluationDates} from './probation.ts'
 import {filesText as text} from './texts/index.ts'
 
-type Written = {nationalId: string; reason: string; fields: Record<string, string>}
+type FileEdit = {nationalId: string; reason: string; fields: Record<string, string>}
 
 /**
  * The edits to personnel files. Dates are relative to the demo's today, so that some cases are always late and others
  * on time, whatever `TODAY` is.
  */
-const written = (today: Day): Written[] => [
+const listFileEdits = (today: Day): FileEdit[] => [
   {
     nationalId: '9490613660561',
     reason: text.reasons.probationLate,
@@ -69,17 +69,17 @@ export async function demo(deps: Deps): Promise<void> {
   const caller = await callerNamed(deps, 'hr-officer')
   await positionsDemo(deps, caller)
   await entriesDemo(deps, caller)
-  for (const {nationalId, reason, fields} of written(deps.clock.today())) {
-    const found = await officialOf(deps.db, deps.keys, nationalId)
+  for (const {nationalId, reason, fields} of listFileEdits(deps.clock.today())) {
+    const found = await findOfficialByNationalId(deps.db, deps.keys, nationalId)
     const row = found ? await visibleOfficial(deps.db, caller.ability, found.id) : undefined
     if (!row) throw new Error('the example workbook is not the one these entries are for')
     // With an early demo date, the date of first appointment is moved back too, because probation cannot begin before
     // it.
     const {onProbationSince: since} = fields as {onProbationSince?: string}
     const begun = since && since < row.enteredOn ? {enteredOn: since} : {}
-    const body = {...storedValues(row, 'th'), ...fields, ...begun, nationalId: '', version: String(row.version), reason}
+    const body = {...toOfficialFormValues(row, 'th'), ...fields, ...begun, nationalId: '', version: String(row.version), reason}
     await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, body as Record<string, string>))
-    await dateEvaluations(deps, caller, row.id)
+    await seedProbationEvaluationDates(deps, caller, row.id)
   }
   await ordersDemo(deps)
   await rosterDemo(deps, caller)
@@ -96,17 +96,17 @@ async function rosterDemo(deps: Deps, caller: Caller): Promise<void> {
   await transact(deps, caller, async (tx) => {
     for (const [at, unit] of offices.entries())
       await unitRows.change(tx, unit, {phone: `0 4200 0${100 + at}`}, 'corrected', {unitId: unit.id})
-    await saveList(tx, text.savedList, 'ageFrom=55&columns=positionTitle,agency,age,service,retiresOn')
+    await saveRosterList(tx, text.savedList, 'ageFrom=55&columns=positionTitle,agency,age,service,retiresOn')
   })
 }
 
 /** Seeds a returning official's duplicate file, which awaits merging, and a test file that was voided. */
 async function duplicatesDemo(deps: Deps): Promise<void> {
   const caller = await callerNamed(deps, 'hr-head')
-  const found = await officialOf(deps.db, deps.keys, '9490613660561')
+  const found = await findOfficialByNationalId(deps.db, deps.keys, '9490613660561')
   const row = await visibleOfficial(deps.db, caller.ability, found?.id ?? '')
   if (!row) throw new Error('the example workbook is not the one these files are for')
-  const {title, firstName, surname, birthDate, unitId} = storedValues(row, 'th')
+  const {title, firstName, surname, birthDate, unitId} = toOfficialFormValues(row, 'th')
   const earlier = {
     ...{title, firstName, surname, birthDate, unitId},
     nationalId: '9490600000010',
@@ -124,5 +124,5 @@ async function duplicatesDemo(deps: Deps): Promise<void> {
     surname: text.trialFile.surname,
   }
   const id = await transact(deps, caller, (tx) => createOfficial(tx, deps.keys, trial))
-  await transact(deps, caller, (tx) => voidFile(tx, id, {reason: text.trialFile.whyVoided, version: 1}))
+  await transact(deps, caller, (tx) => voidPersonnelFile(tx, id, {reason: text.trialFile.whyVoided, version: 1}))
 }

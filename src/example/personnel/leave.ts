@@ -1,13 +1,13 @@
 // Leave in the example province: the totals of last summer for everybody, and some requests around today.
 import type {Deps} from '#core'
-import {officialOf} from '#modules/personnel'
-import {askLeave, decideLeave, recordLeave} from '#modules/personnel/leave/leave.actions.ts'
+import {findOfficialByNationalId} from '#modules/personnel'
+import {requestLeave, decideLeave, recordLeave} from '#modules/personnel/leave/leave.actions.ts'
 import type {LeaveInput} from '#modules/personnel/leave/leave.fields.ts'
-import {fiscalPeriod, halfYearOf, type LeaveKind} from '#modules/personnel/leave/leave.ts'
-import {putTotal} from '#modules/personnel/leave/totals.actions.ts'
+import {fiscalPeriod, findFiscalHalfYear, type LeaveKind} from '#modules/personnel/leave/leave.ts'
+import {saveLeaveTotal} from '#modules/personnel/leave/totals.actions.ts'
 import {holidayCalendar} from '#services/settings'
 import {addWorkingDays, type Day, fiscalYearOf} from '#thai'
-import {actingOn} from '../acting.ts'
+import {runnerOnDate} from '../acting.ts'
 import {demoPeople} from '../people.ts'
 import {sortByThaiName} from '../workbook.ts'
 import {filesText as text} from './texts/index.ts'
@@ -24,9 +24,9 @@ const totalAt = (at: number) => ({
   vacationLeft: [8, 0, 20, 28, 5][at % 5]!,
 })
 
-async function totals(deps: Deps): Promise<void> {
+async function seedLeaveTotals(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  const {from: halfYearFrom, to} = halfYearOf(fiscalPeriod(fiscalYearOf(today) - 1).to)
+  const {from: halfYearFrom, to} = findFiscalHalfYear(fiscalPeriod(fiscalYearOf(today) - 1).to)
   const officials = await deps.db
     .selectFrom('official')
     .select(['id', 'firstName', 'surname'])
@@ -35,11 +35,11 @@ async function totals(deps: Deps): Promise<void> {
     .orderBy('birthDate')
     .execute()
   const people = sortByThaiName(officials)
-  const act = actingOn(deps, today)
+  const act = runnerOnDate(deps, today)
   const put = (account: string, keeps: (id: string, self: string) => boolean) =>
     act(account, async (tx, _, self) => {
       for (const [at, {id}] of people.entries())
-        if (keeps(id, self)) await putTotal(tx, {officialId: id, halfYearFrom}, totalAt(at), null)
+        if (keeps(id, self)) await saveLeaveTotal(tx, {officialId: id, halfYearFrom}, totalAt(at), null)
       return self
     })
   // No one may record their own totals, so the head of HR records the officer's.
@@ -60,24 +60,24 @@ const request = (kind: LeaveKind, from: Day, to: Day, reason: string | null = nu
 })
 
 export async function leaveDemo(deps: Deps): Promise<void> {
-  await totals(deps)
+  await seedLeaveTotals(deps)
   const today = deps.clock.today()
   const calendar = await holidayCalendar(deps.db)
   const day = (count: number) => addWorkingDays(today, count, calendar) ?? ''
   // working days can be counted only in years with a table of holidays
   if (!day(-12) || !day(8)) return
   const ask = (account: string, on: Day, input: LeaveInput) =>
-    actingOn(deps, on)(account, (tx, then, self) => askLeave(tx, {...then, lang: 'th'}, self, input))
+    runnerOnDate(deps, on)(account, (tx, then, self) => requestLeave(tx, {...then, lang: 'th'}, self, input))
   const sick = await ask('official', day(-11), request('sick', day(-12), day(-12), text.leave.sick))
   const decidedByName = demoPeople.find(({account}) => account === 'deputy-governor')?.called ?? ''
   const signed = {decidedOn: day(-11), decidedByName, signedAs: 'governor' as const}
-  await actingOn(deps, day(-10))('hr-officer', (tx, then) =>
+  await runnerOnDate(deps, day(-10))('hr-officer', (tx, then) =>
     decideLeave(tx, then, sick, {...signed, outcome: 'approve', remark: null, version: 1}),
   )
   await ask('official', today, request('vacation', day(8), day(8)))
   await ask('agency-clerk', today, request('personal', day(3), day(4), text.leave.mother))
   const {nationalId = ''} = demoPeople.find(({account}) => account === 'front-office') ?? {}
-  const away = await officialOf(deps.db, deps.keys, nationalId)
+  const away = await findOfficialByNationalId(deps.db, deps.keys, nationalId)
   const paper = {...request('personal', day(-1), day(1), text.leave.landOffice), ...signed, decidedOn: day(-3)}
-  await actingOn(deps, today)('hr-officer', (tx) => recordLeave(tx, {...deps, lang: 'th'}, away?.id ?? '', paper))
+  await runnerOnDate(deps, today)('hr-officer', (tx) => recordLeave(tx, {...deps, lang: 'th'}, away?.id ?? '', paper))
 }

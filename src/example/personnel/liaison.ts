@@ -4,18 +4,18 @@
 import {type Caller, type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {leftService, readableNationalId} from '#modules/personnel'
-import {exportIntake} from '#modules/personnel/liaison/comparison.actions.ts'
-import {differencesFor, editableOfficials} from '#modules/personnel/liaison/comparison.store.ts'
-import {decide, keyOrders} from '#modules/personnel/liaison/difference.actions.ts'
-import {ordersToKey} from '#modules/personnel/liaison/keying.store.ts'
-import {answerLetter, saveCommissionLetter} from '#modules/personnel/liaison/letter.actions.ts'
-import {tableIn} from '#services/imports'
+import {comparisonIntake} from '#modules/personnel/liaison/comparison.actions.ts'
+import {selectDifferences, editableOfficials} from '#modules/personnel/liaison/comparison.store.ts'
+import {decideDifferences, markOrdersEntered} from '#modules/personnel/liaison/difference.actions.ts'
+import {listOrdersForExternalEntry} from '#modules/personnel/liaison/keying.store.ts'
+import {answerCommissionLetter, saveCommissionLetter} from '#modules/personnel/liaison/letter.actions.ts'
+import {parseTableFile} from '#services/imports'
 import {addDays} from '#thai'
 import {sortByThaiName} from '../workbook.ts'
 import {filesText as text} from './texts/index.ts'
 
 /** The people of one unit as DPIS has them: one is missing, two have an older salary, one another surname. */
-async function exportOf({db, keys}: Deps, {ability, actor}: Caller): Promise<Uint8Array> {
+async function buildDpisExport({db, keys}: Deps, {ability, actor}: Caller): Promise<Uint8Array> {
   const all = sortByThaiName(await editableOfficials(db, ability)).filter(
     (row) => row.status !== leftService && row.id !== actor.officialId,
   )
@@ -35,16 +35,16 @@ async function exportOf({db, keys}: Deps, {ability, actor}: Caller): Promise<Uin
 
 export async function liaisonDemo(deps: Deps, caller: Caller): Promise<void> {
   const ago = (days: number) => addDays(deps.clock.today(), -days)
-  const intake = await exportIntake(deps, caller, {system: 'DPIS', covers: 'named'})
+  const intake = await comparisonIntake(deps, caller, {system: 'DPIS', covers: 'named'})
   if (!('form' in intake)) return
-  const table = await tableIn(deps, await exportOf(deps, caller), intake.form, {})
+  const table = await parseTableFile(deps, await buildDpisExport(deps, caller), intake.form, {})
   await transact(deps, caller, async (tx) => {
     const id = newId()
     await intake.take(tx, {id, name: text.liaison.exportFile, again: false}, table)
-    const first = await differencesFor(tx.db, tx.ability, {comparisonId: id, state: 'open'}).executeTakeFirst()
-    if (first) await decide(tx, deps.keys, id, null, {right: 'ours', since: null, ticks: {ids: [first.id]}})
-    const older = (await ordersToKey(tx.db, tx.ability)).slice(0, -3).map((order) => order.id)
-    if (older.length > 0) await keyOrders(tx, {ids: older})
+    const first = await selectDifferences(tx.db, tx.ability, {comparisonId: id, state: 'open'}).executeTakeFirst()
+    if (first) await decideDifferences(tx, deps.keys, id, null, {right: 'ours', since: null, ticks: {ids: [first.id]}})
+    const older = (await listOrdersForExternalEntry(tx.db, tx.ability)).slice(0, -3).map((order) => order.id)
+    if (older.length > 0) await markOrdersEntered(tx, {ids: older})
     const letter = (number: string, title: string, days: number) =>
       saveCommissionLetter(tx, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30), files: [], version: 0})
     const answered = await letter(text.liaison.survey.number, text.liaison.survey.title, 200)
@@ -55,7 +55,7 @@ export async function liaisonDemo(deps: Deps, caller: Caller): Promise<void> {
       files: [],
       version: 1,
     }
-    await answerLetter(tx, answered, answer)
+    await answerCommissionLetter(tx, answered, answer)
     await letter(text.liaison.training.number, text.liaison.training.title, 12)
   })
 }

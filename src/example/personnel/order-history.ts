@@ -3,10 +3,10 @@
 
 import {type Caller, type Deps, insertMany, type Tx, transact} from '#core'
 import {newId} from '#lib'
-import {levelsOf} from '#modules/personnel'
+import {levelsByPositionType} from '#modules/personnel'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
-import {openLine, storedLine} from '#modules/personnel/order/line/line.ts'
-import {insertLines, orders} from '#modules/personnel/order/order.store.ts'
+import {blankOrderLine, toOrderLineColumns} from '#modules/personnel/order/line/line.ts'
+import {insertOrderLines, orders} from '#modules/personnel/order/order.store.ts'
 import type {OrderLineTable} from '#modules/personnel/order/tables.ts'
 import type {PositionType} from '#modules/personnel/position/position-level.ts'
 import {addDays, type Day, yearOf} from '#thai'
@@ -16,7 +16,7 @@ import {ordersText as text} from './texts/index.ts'
 const years = 10
 
 /** The days of the half-yearly pay rounds in the last ten years, earliest first. */
-export function rounds(today: Day): Day[] {
+export function listPastRoundDates(today: Day): Day[] {
   const year = Number(today.slice(0, 4))
   return Array.from({length: years + 1}, (_, at) => year - years + at)
     .flatMap((each) => [`${each}-04-01`, `${each}-10-01`])
@@ -27,7 +27,7 @@ export function rounds(today: Day): Day[] {
  * Returns the effective date of the latest finished salary round. That round is left out of this history, because the
  * salary module's demo calculates it.
  */
-export const finishedRoundOn = (today: Day): Day => rounds(addDays(today, -40)).at(-1) ?? today
+export const finishedRoundOn = (today: Day): Day => listPastRoundDates(addDays(today, -40)).at(-1) ?? today
 
 /** The salary before this many rounds, in satang: each round raised it by about three per cent. Rounded to ten baht. */
 const payBefore = (salary: number, passed: number): number => Math.round(salary / 1.03 ** passed / 1000) * 1000
@@ -40,7 +40,7 @@ export async function historyDemo(deps: Deps, caller: Caller): Promise<void> {
   const today = deps.clock.today()
   const officials = (await deps.db.selectFrom('official').selectAll().orderBy('id').execute()) as OfficialRow[]
   const paid = officials.filter(({id, salary}) => salary !== null && id !== caller.actor.officialId)
-  const days = rounds(today).filter((day) => day < finishedRoundOn(today))
+  const days = listPastRoundDates(today).filter((day) => day < finishedRoundOn(today))
   const province = await deps.db
     .selectFrom('unit')
     .select(['id', 'name'])
@@ -51,12 +51,12 @@ export async function historyDemo(deps: Deps, caller: Caller): Promise<void> {
     for (const [at, day] of days.entries()) {
       const there = paid.filter(({enteredOn}) => enteredOn < day)
       const payload = {after: {lines: there.length}}
-      const orderId = await orders.add(tx, 'draft', carriedOver(tx, province, day, at % 2), 'drafted', payload)
+      const orderId = await orders.add(tx, 'draft', historicalOrderRow(tx, province, day, at % 2), 'drafted', payload)
       const lines = there.map((official, place) => ({
-        ...lineOf(tx, orderId, place + 1, official.id),
+        ...buildOrderLine(tx, orderId, place + 1, official.id),
         toSalary: payBefore(official.salary ?? 0, days.length - 1 - at),
       }))
-      await insertLines(tx.db, lines)
+      await insertOrderLines(tx.db, lines)
       await insertMany(
         tx.db,
         'officialSalary',
@@ -64,7 +64,7 @@ export async function historyDemo(deps: Deps, caller: Caller): Promise<void> {
       )
       for (const {officialId} of lines) begun.add(officialId)
     }
-    await payAtEntry(
+    await setInitialSalaries(
       tx,
       paid.filter(({id}) => begun.has(id)),
       days,
@@ -74,7 +74,7 @@ export async function historyDemo(deps: Deps, caller: Caller): Promise<void> {
 }
 
 /** Sets each official's undated salary row to the salary from before the first round. */
-async function payAtEntry(tx: Tx, officials: readonly OfficialRow[], days: readonly Day[]): Promise<void> {
+async function setInitialSalaries(tx: Tx, officials: readonly OfficialRow[], days: readonly Day[]): Promise<void> {
   for (const {id, salary, enteredOn} of officials) {
     const passed = days.filter((day) => day > enteredOn).length
     await tx.db
@@ -110,7 +110,7 @@ async function earlierPosts(tx: Tx, officials: readonly OfficialRow[]): Promise<
 
 function levelBelow({positionType, positionLevel}: OfficialRow): string | null {
   if (positionType === null || positionLevel === null) return positionLevel
-  const levels: readonly string[] = levelsOf[positionType as PositionType]
+  const levels: readonly string[] = levelsByPositionType[positionType as PositionType]
   return levels[Math.max(0, levels.indexOf(positionLevel) - 1)] ?? positionLevel
 }
 
@@ -124,7 +124,7 @@ const dated = <More extends object>(tx: Tx, id: string, officialId: string, vali
   ...more,
 })
 
-function carriedOver(tx: Tx, {id, name}: {id: string; name: string}, day: Day, round: number) {
+function historicalOrderRow(tx: Tx, {id, name}: {id: string; name: string}, day: Day, round: number) {
   const year = Number(day.slice(0, 4)) + 543
   return {
     kind: 'salary',
@@ -147,8 +147,8 @@ function carriedOver(tx: Tx, {id, name}: {id: string; name: string}, day: Day, r
   } as const
 }
 
-const lineOf = (tx: Tx, orderId: string, place: number, officialId: string): OrderLineTable => ({
-  ...storedLine(openLine(officialId)),
+const buildOrderLine = (tx: Tx, orderId: string, place: number, officialId: string): OrderLineTable => ({
+  ...toOrderLineColumns(blankOrderLine(officialId)),
   id: newId(),
   backId: newId(),
   orderId,

@@ -6,16 +6,16 @@ import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {NewOrder, RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
-import {addLine} from '#modules/personnel/order/line/line.actions.ts'
-import type {NewLine} from '#modules/personnel/order/line/line.ts'
-import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import type {NewOrderLine} from '#modules/personnel/order/line/line.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import type {OrderKind} from '#modules/personnel/order/order.ts'
 import {addDays, addMonths, type Day} from '#thai'
 import {callerNamed} from '../acting.ts'
 import {sortByThaiName} from '../workbook.ts'
 import {ordersText as text} from './texts/index.ts'
 
-export type House = {
+export type OrderSeedContext = {
   deps: Deps
   caller: Caller
   province: {id: string; name: string}
@@ -24,7 +24,7 @@ export type House = {
   next(wanted?: (row: OfficialRow) => boolean): OfficialRow
 }
 
-export async function houseOf(deps: Deps): Promise<House> {
+export async function createOrderSeedContext(deps: Deps): Promise<OrderSeedContext> {
   const caller = await callerNamed(deps, 'hr-head')
   const province = await deps.db
     .selectFrom('unit')
@@ -67,7 +67,7 @@ export const powerToInstate = text.powers.instate
 export const powerToAct = text.powers.act
 export const powerToMove = text.powers.move
 
-export const headOf = (kind: NewOrder['kind'], effectiveOn: Day, more: Partial<NewOrder> = {}): NewOrder => ({
+export const buildDemoOrderHeader = (kind: NewOrder['kind'], effectiveOn: Day, more: Partial<NewOrder> = {}): NewOrder => ({
   kind,
   subject: subjects[kind] ?? kind,
   effectiveOn,
@@ -77,20 +77,20 @@ export const headOf = (kind: NewOrder['kind'], effectiveOn: Day, more: Partial<N
   ...more,
 })
 
-let running = 0
+let orderCounter = 0
 
 /** Builds the header of an order issued by the ministry, with the next running number. */
-export function recordedOrderOf(
+export function buildMinistryOrder(
   kind: NewOrder['kind'],
   effectiveOn: Day,
   more: Partial<RecordedOrder> = {},
 ): RecordedOrder {
-  running += 1
+  orderCounter += 1
   return {
-    ...headOf(kind, effectiveOn),
+    ...buildDemoOrderHeader(kind, effectiveOn),
     issuer: 'สำนักงานปลัดกระทรวงมหาดไทย',
     orderedBy: 'ministry',
-    number: String(1200 + running * 7),
+    number: String(1200 + orderCounter * 7),
     numberYear: Number(effectiveOn.slice(0, 4)) + 543,
     orderedOn: addDays(effectiveOn, -10),
     signedByName: 'ปลัดกระทรวงมหาดไทย',
@@ -100,21 +100,21 @@ export function recordedOrderOf(
 }
 
 /** Records an order from another office, puts it in force, and applies it if its day has come. */
-export const recorded = (house: House, order: RecordedOrder, lines: readonly NewLine[]): Promise<string> =>
-  issued(house, order, async (tx, id) => {
-    for (const line of lines) await addLine(tx, id, line)
+export const seedRecordedOrder = (context: OrderSeedContext, order: RecordedOrder, lines: readonly NewOrderLine[]): Promise<string> =>
+  seedRecordedOrderWith(context, order, async (tx, id) => {
+    for (const line of lines) await addOrderLine(tx, id, line)
   })
 
-/** Like `seedRecordedOrder`, for an order whose lines need more than a `NewLine`: the callback `add` adds them. */
-export const issued = (
-  {deps, caller, province, today}: House,
+/** Like `seedRecordedOrder`, for an order whose lines need more than a `NewOrderLine`: the callback `add` adds them. */
+export const seedRecordedOrderWith = (
+  {deps, caller, province, today}: OrderSeedContext,
   order: RecordedOrder,
   add: (tx: Tx, id: string) => Promise<void>,
 ): Promise<string> =>
   transact(deps, caller, async (tx) => {
     const id = await recordOrder(tx, deps, province.id, order)
     await add(tx, id)
-    await enforceRecorded(tx, deps, id, {version: 1})
+    await putRecordedOrderInForce(tx, deps, id, {version: 1})
     if (order.effectiveOn <= today) await applyOrder(tx, id)
     return id
   })

@@ -6,29 +6,29 @@ import {createOfficial} from '#modules/personnel/official/official.actions.ts'
 import {draftOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {NewOrder, RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
-import {addLine, withinOffice} from '#modules/personnel/order/line/line.actions.ts'
-import {type NewLine, openLine} from '#modules/personnel/order/line/line.ts'
+import {addOrderLine, validateActingLineInput} from '#modules/personnel/order/line/line.actions.ts'
+import {type NewOrderLine, blankOrderLine} from '#modules/personnel/order/line/line.ts'
 import {issueOrder, proposeOrder} from '#modules/personnel/order/proposal.actions.ts'
 import type {PositionLevel, PositionType} from '#modules/personnel/position/position-level.ts'
-import {sign} from '#services/approvals'
+import {signApprovalRequest} from '#services/approvals'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
-import {actingOn} from '../acting.ts'
+import {runnerOnDate} from '../acting.ts'
 import {governorName} from '../people.ts'
-import {type House, headOf, issued, powerToInstate, recorded, recordedOrderOf} from './order-house.ts'
-import {dateEvaluations} from './probation.ts'
+import {type OrderSeedContext, buildDemoOrderHeader, seedRecordedOrderWith, powerToInstate, seedRecordedOrder, buildMinistryOrder} from './order-house.ts'
+import {seedProbationEvaluationDates} from './probation.ts'
 import {ordersText as text} from './texts/index.ts'
 
-export async function ordersOfOtherKinds(house: House): Promise<void> {
-  await newcomers(house)
-  await transferred(house)
-  await leaving(house)
-  await actingForOthers(house)
+export async function seedOtherOrderKinds(context: OrderSeedContext): Promise<void> {
+  await seedNewcomers(context)
+  await seedTransfer(context)
+  await seedDepartures(context)
+  await seedActingAndDelegation(context)
 }
 
 type Newcomer = {nationalId: string; title: string; firstName: string; surname: string; enteredOn: Day}
 
 /** Adds an official as HR does when his papers arrive. */
-async function newcomer({deps, caller, today}: House, post: Post, who: Newcomer): Promise<string> {
+async function createNewcomer({deps, caller, today}: OrderSeedContext, post: Post, who: Newcomer): Promise<string> {
   const {enteredOn, nationalId, title, firstName, surname} = who
   const day = (of: Day) => formatDay(of, 'th', 'numeric')
   return transact(deps, caller, (tx) =>
@@ -56,25 +56,25 @@ async function newcomer({deps, caller, today}: House, post: Post, who: Newcomer)
  * Seeds one new official whose appointment order goes from draft to taking effect, and two officials whose probation
  * has ended.
  */
-async function newcomers(house: House): Promise<void> {
-  const {deps, province, today} = house
-  const post = await vacancy(deps)
+async function seedNewcomers(context: OrderSeedContext): Promise<void> {
+  const {deps, province, today} = context
+  const post = await findEntryLevelVacancy(deps)
   if (!post) throw new Error('the example has no vacant post')
   const begins = addDays(today, -20)
   const comes = {...text.newcomers.instated, nationalId: '9490999000012'}
-  const officialId = await newcomer(house, post, {...comes, enteredOn: begins})
-  const order = await actingOn(deps, addDays(begins, -9))('hr-head', async (tx) => {
-    const input = headOf('instate', begins, {subject: text.subjects.instate, cites: powerToInstate})
+  const officialId = await createNewcomer(context, post, {...comes, enteredOn: begins})
+  const order = await runnerOnDate(deps, addDays(begins, -9))('hr-head', async (tx) => {
+    const input = buildDemoOrderHeader('instate', begins, {subject: text.subjects.instate, cites: powerToInstate})
     const id = await draftOrder(tx, province.id, province.name, input)
-    await addLine(tx, id, {...openLine(officialId), ...lineTo(post), toSalary: 1_820_000})
+    await addOrderLine(tx, id, {...blankOrderLine(officialId), ...targetPostFields(post), toSalary: 1_820_000})
     return id
   })
-  const approvalRequestId = await actingOn(deps, addDays(begins, -8))('hr-head', (tx, then) =>
+  const approvalRequestId = await runnerOnDate(deps, addDays(begins, -8))('hr-head', (tx, then) =>
     proposeOrder(tx, then, order, {route: 'governor', note: null}),
   )
   const approval = {outcome: 'approve' as const, words: null, returnTo: null, version: 1}
-  await actingOn(deps, addDays(begins, -6))('governor', (tx, then) => sign(tx, then, approvalRequestId, approval))
-  await actingOn(deps, addDays(begins, -5))('hr-head', (tx, then) =>
+  await runnerOnDate(deps, addDays(begins, -6))('governor', (tx, then) => signApprovalRequest(tx, then, approvalRequestId, approval))
+  await runnerOnDate(deps, addDays(begins, -5))('hr-head', (tx, then) =>
     issueOrder(tx, then, order, {
       version: 3,
       manner: 'next',
@@ -85,26 +85,26 @@ async function newcomers(house: House): Promise<void> {
       signedByPost: `ผู้ว่าราชการ${province.name}`,
     }),
   )
-  await actingOn(deps, begins)('hr-head', (tx) => applyOrder(tx, order))
+  await runnerOnDate(deps, begins)('hr-head', (tx) => applyOrder(tx, order))
   const entered = addMonths(today, -7)
   for (const [kind, who] of [
     ['probation-passed', {...text.newcomers.passed, nationalId: '9490999000021', number: '9101'}],
     ['probation-failed', {...text.newcomers.failed, nationalId: '9490999000039', number: '9102'}],
   ] as const) {
-    const id = await newcomer(house, {...post, number: who.number}, {...who, enteredOn: entered})
-    await dateEvaluations(deps, house.caller, id)
-    await recorded(house, ofProvince(house, kind, addDays(today, -12)), [openLine(id)])
+    const id = await createNewcomer(context, {...post, number: who.number}, {...who, enteredOn: entered})
+    await seedProbationEvaluationDates(deps, context.caller, id)
+    await seedRecordedOrder(context, buildProvincialOrder(context, kind, addDays(today, -12)), [blankOrderLine(id)])
   }
 }
 
 /** Builds the header of an order that the province issued on paper, before it used Mukda for orders. */
-const ofProvince = (
-  {province}: House,
+const buildProvincialOrder = (
+  {province}: OrderSeedContext,
   kind: NewOrder['kind'],
   effectiveOn: Day,
   more: Partial<RecordedOrder> = {},
 ): RecordedOrder =>
-  recordedOrderOf(kind, effectiveOn, {
+  buildMinistryOrder(kind, effectiveOn, {
     issuer: province.name,
     orderedBy: 'governor',
     signedByName: governorName,
@@ -114,7 +114,7 @@ const ofProvince = (
 
 type Post = {number: string; title: string; unitId: string; positionType: string | null; levelLow: string | null}
 
-const lineTo = ({number, title, unitId, positionType, levelLow}: Post): Partial<NewLine> => ({
+const targetPostFields = ({number, title, unitId, positionType, levelLow}: Post): Partial<NewOrderLine> => ({
   toUnitId: unitId,
   toPositionNumber: number,
   toPositionTitle: title,
@@ -123,7 +123,7 @@ const lineTo = ({number, title, unitId, positionType, levelLow}: Post): Partial<
 })
 
 /** A vacant post at the lowest level, which a new official may take. */
-const vacancy = ({db}: Deps): Promise<Post | undefined> =>
+const findEntryLevelVacancy = ({db}: Deps): Promise<Post | undefined> =>
   db
     .selectFrom('position')
     .select(['number', 'title', 'unitId', 'positionType', 'levelLow'])
@@ -144,21 +144,21 @@ const vacancy = ({db}: Deps): Promise<Post | undefined> =>
     .executeTakeFirst()
 
 /** A transfer between departments, ordered by the receiving one. */
-async function transferred(house: House): Promise<void> {
-  const {today, next, province} = house
+async function seedTransfer(context: OrderSeedContext): Promise<void> {
+  const {today, next, province} = context
   const row = next()
   const belongs = {toDepartment: 'กรมการปกครอง', toRegisterKeeper: 'กรมการปกครอง', toPayer: 'กรมการปกครอง'}
-  const line = {...openLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle, ...belongs}
-  await recorded(
-    house,
-    recordedOrderOf('transfer', addDays(today, -18), {orderedBy: 'department', issuer: 'กรมการปกครอง'}),
+  const line = {...blankOrderLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle, ...belongs}
+  await seedRecordedOrder(
+    context,
+    buildMinistryOrder('transfer', addDays(today, -18), {orderedBy: 'department', issuer: 'กรมการปกครอง'}),
     [line],
   )
 }
 
 /** Seeds an order for upcoming retirements, and an order that ends a government employee's contract. */
-async function leaving(house: House): Promise<void> {
-  const {deps, today, next} = house
+async function seedDepartures(context: OrderSeedContext): Promise<void> {
+  const {deps, today, next} = context
   const retiring = await deps.db
     .selectFrom('official')
     .select(['id', 'retiresOn'])
@@ -175,19 +175,19 @@ async function leaving(house: House): Promise<void> {
     .orderBy('sortKey')
     .execute()
   const [first] = retiring
-  const lines = retiring.filter(({retiresOn}) => retiresOn === first?.retiresOn).map(({id}) => openLine(id))
+  const lines = retiring.filter(({retiresOn}) => retiresOn === first?.retiresOn).map(({id}) => blankOrderLine(id))
   const orderedOn = addDays(today, -3)
-  await recorded(house, ofProvince(house, 'retire', first?.retiresOn ?? today, {orderedOn}), lines)
+  await seedRecordedOrder(context, buildProvincialOrder(context, 'retire', first?.retiresOn ?? today, {orderedOn}), lines)
   const employee = next(({personnelType}) => personnelType === 'พนักงานราชการ')
-  await recorded(house, ofProvince(house, 'end-contract', addDays(today, -5)), [openLine(employee.id)])
+  await seedRecordedOrder(context, buildProvincialOrder(context, 'end-contract', addDays(today, -5)), [blankOrderLine(employee.id)])
 }
 
 /**
  * Somebody acts for the Chief of the Provincial Office during his absence, and the Chief delegates a power from next
  * month on.
  */
-async function actingForOthers(house: House): Promise<void> {
-  const {deps, today} = house
+async function seedActingAndDelegation(context: OrderSeedContext): Promise<void> {
+  const {deps, today} = context
   const people = await deps.db
     .selectFrom('account')
     .innerJoin('official', 'official.id', 'account.officialId')
@@ -208,13 +208,13 @@ async function actingForOthers(house: House): Promise<void> {
     agencies: [],
     consent: null,
   }
-  const was = ofProvince(house, 'act-for', addDays(today, -40), {subject: text.subjects.actForChief})
+  const was = buildProvincialOrder(context, 'act-for', addDays(today, -40), {subject: text.subjects.actForChief})
   const acts = (untilOn: Day) => async (tx: Tx, id: string) =>
-    addLine(tx, id, await withinOffice(tx, deps, {...power, untilOn}))
-  await issued(house, was, acts(addDays(today, -31)))
-  const comes = ofProvince(house, 'delegate', addDays(today, 25), {
+    addOrderLine(tx, id, await validateActingLineInput(tx, deps, {...power, untilOn}))
+  await seedRecordedOrderWith(context, was, acts(addDays(today, -31)))
+  const comes = buildProvincialOrder(context, 'delegate', addDays(today, 25), {
     subject: text.subjects.delegate,
     orderedOn: addDays(today, -1),
   })
-  await issued(house, comes, acts(addMonths(today, 9)))
+  await seedRecordedOrderWith(context, comes, acts(addMonths(today, 9)))
 }

@@ -1,26 +1,26 @@
 // Requests of officials in the example province: one certificate is issued, another one and a correction are waiting.
 
 import {type Deps, transact, translator} from '#core'
-import {askCertificate, settleCertificate} from '#modules/personnel/certificate/certificate.actions.ts'
+import {requestCertificate, answerCertificateRequest} from '#modules/personnel/certificate/certificate.actions.ts'
 import {certificateSigners} from '#modules/personnel/certificate/certificate.paper.ts'
-import {storedValues} from '#modules/personnel/entry/entry.page.ts'
-import {entriesOf} from '#modules/personnel/entry/entry.store.ts'
-import {entryKind} from '#modules/personnel/entry/entry-kind.ts'
+import {buildEntryFormValues} from '#modules/personnel/entry/entry.page.ts'
+import {listOfficialEntries} from '#modules/personnel/entry/entry.store.ts'
+import {findEntryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
-import {askCorrection, certifyFile} from '#modules/personnel/owner/owner.actions.ts'
+import {requestFileCorrection, certifyFile} from '#modules/personnel/owner/owner.actions.ts'
 import {callerNamed} from '../acting.ts'
 import {filesText as text} from './texts/index.ts'
 
 export async function ownerDemo(deps: Deps): Promise<void> {
   const owner = await callerNamed(deps, 'official')
   const id = owner.actor.officialId ?? ''
-  const kind = entryKind('education')
-  const [degree] = await entriesOf(deps.db, id, ['education'])
+  const kind = findEntryKind('education')
+  const [degree] = await listOfficialEntries(deps.db, id, ['education'])
   if (!kind || !degree) throw new Error('the example official has no file')
-  const stood = storedValues(kind, degree, {t: translator('th'), lang: 'th'})
+  const stood = buildEntryFormValues(kind, degree, {t: translator('th'), lang: 'th'})
   await transact(deps, owner, (tx) => certifyFile(tx, id))
   await transact(deps, owner, (tx) =>
-    askCorrection(
+    requestFileCorrection(
       tx,
       id,
       {about: kind.name, entryId: degree.entryId, stood},
@@ -46,10 +46,10 @@ export async function certificatesDemo(deps: Deps): Promise<void> {
   if (!row) throw new Error('the example official has no file')
   const [signer] = await certificateSigners(deps, deps.db, row)
   const issued = await transact(deps, owner, (tx) =>
-    askCertificate(tx, id, {purpose: text.certificates.mortgage, withSalary: true}),
+    requestCertificate(tx, id, {purpose: text.certificates.mortgage, withSalary: true}),
   )
   await transact(deps, hr, (tx) =>
-    settleCertificate(tx, deps, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: null, version: 1}),
+    answerCertificateRequest(tx, deps, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: null, version: 1}),
   )
-  await transact(deps, owner, (tx) => askCertificate(tx, id, {purpose: text.certificates.visa, withSalary: false}))
+  await transact(deps, owner, (tx) => requestCertificate(tx, id, {purpose: text.certificates.visa, withSalary: false}))
 }

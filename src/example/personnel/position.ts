@@ -1,11 +1,11 @@
 // The posts of the example province: one for everybody who has a position number, and some that are vacant or frozen.
 import {type Caller, type Deps, transact} from '#core'
-import {storedValues} from '#modules/personnel/official/change/index.ts'
+import {toOfficialFormValues} from '#modules/personnel/official/change/index.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import type {PersonnelType} from '#modules/personnel/official/official.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {freezePosition} from '#modules/personnel/position/position.actions.ts'
-import {addPosts} from '#modules/personnel/position/position-import.actions.ts'
+import {addImportedPositions} from '#modules/personnel/position/position-import.actions.ts'
 import type {NewPost} from '#modules/personnel/position/position-import.ts'
 import type {PositionLevel, PositionType} from '#modules/personnel/position/position-level.ts'
 import {addMonths, formatDay} from '#thai'
@@ -40,7 +40,7 @@ const holders = ({db}: Deps) =>
 
 type Holder = Awaited<ReturnType<typeof holders>>[number]
 
-function postOf(holder: Holder, at: number): {post: NewPost} {
+function buildPosition(holder: Holder, at: number): {post: NewPost} {
   const {personnelType, positionType, positionLevel, ministry, unitId, parentId} = holder
   const isCivil = personnelType === 'ข้าราชการ'
   // some people work in a group while their post belongs to the office above it
@@ -64,26 +64,26 @@ function postOf(holder: Holder, at: number): {post: NewPost} {
   return {post}
 }
 
-const perVacancy = 20
-const moves = 3
+const positionsPerVacancy = 20
+const reassignmentCount = 3
 
 export async function positionsDemo(deps: Deps, caller: Caller): Promise<void> {
   const people = sortByThaiName(await holders(deps))
   const known = new Map(
-    people.map((holder, at) => [`${holder.personnelType} ${holder.positionNumber}`, postOf(holder, at)]),
+    people.map((holder, at) => [`${holder.personnelType} ${holder.positionNumber}`, buildPosition(holder, at)]),
   )
   const posts = [...known.values()]
-  const models = posts.filter(({post}, at) => at % perVacancy === 0 && post.kind === 'ข้าราชการ')
-  const movers = people.filter(isMovable).slice(-moves).reverse()
+  const models = posts.filter(({post}, at) => at % positionsPerVacancy === 0 && post.kind === 'ข้าราชการ')
+  const movers = people.filter(isMovable).slice(-reassignmentCount).reverse()
   // The vacant positions for the reassigned officials copy those officials' titles and units.
-  models.splice(3, moves, ...movers.map((mover) => postOf(mover, 0)))
+  models.splice(3, reassignmentCount, ...movers.map((mover) => buildPosition(mover, 0)))
   const made = addMonths(deps.clock.today(), -14)
   const vacant = models.map(({post}, at) => ({
     post: {...post, number: text.positions.vacantNumber(at + 1), since: made},
   }))
-  await transact(deps, caller, (tx) => addPosts(tx, [...posts, ...vacant]))
+  await transact(deps, caller, (tx) => addImportedPositions(tx, [...posts, ...vacant]))
   const numbers = vacant.map(({post}) => post.number)
-  await moveSome(deps, caller, movers, numbers.slice(3, 3 + moves))
+  await moveSome(deps, caller, movers, numbers.slice(3, 3 + reassignmentCount))
   await freezeSome(deps, caller, numbers.slice(0, 3))
 }
 
@@ -97,7 +97,7 @@ async function moveSome(deps: Deps, caller: Caller, people: readonly Holder[], n
     if (!row) throw new Error('the example workbook has nobody who could move')
     const since = formatDay(addMonths(deps.clock.today(), -3 - 2 * at), 'th', 'numeric')
     const own = {positionNumber: number, postingManner: 'change', postingSince: since, nationalId: ''}
-    const body = {...storedValues(row, 'th'), ...own, version: String(row.version), reason: text.positions.whyMoved}
+    const body = {...toOfficialFormValues(row, 'th'), ...own, version: String(row.version), reason: text.positions.whyMoved}
     await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, body as Record<string, string>))
   }
 }

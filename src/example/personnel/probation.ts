@@ -1,17 +1,17 @@
 import {type Caller, type Deps, transact} from '#core'
-import {saveEvaluation} from '#modules/personnel/probation/evaluation.actions.ts'
+import {saveProbationEvaluation} from '#modules/personnel/probation/evaluation.actions.ts'
 import {addDays, addMonths} from '#thai'
 
 /**
  * Records a date for each probation evaluation counted in a personnel file: a week before the end of each three months
  * of probation.
  */
-export async function dateEvaluations(deps: Deps, caller: Caller, id: string): Promise<void> {
+export async function seedProbationEvaluationDates(deps: Deps, caller: Caller, id: string): Promise<void> {
   const row = await deps.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   const since = row.onProbationSince
   for (let number = 1; since && number <= row.probationEvaluations; number += 1) {
     const evaluatedOn = addDays(addMonths(since, 3 * number), -7)
     const input = {evaluation: `${since}/${number}`, evaluatedOn, remove: false, reason: null}
-    await transact(deps, caller, (tx) => saveEvaluation(tx, id, input, row.version + number - 1))
+    await transact(deps, caller, (tx) => saveProbationEvaluation(tx, id, input, row.version + number - 1))
   }
 }

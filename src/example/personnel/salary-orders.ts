@@ -1,36 +1,36 @@
 // What the personnel module does for the example's round of salary increases.
 
 import type {Deps} from '#core'
-import {halfYearOf} from '#modules/personnel/leave/leave.ts'
-import {stateComplete} from '#modules/personnel/leave/totals.actions.ts'
+import {findFiscalHalfYear} from '#modules/personnel/leave/leave.ts'
+import {declareLeaveComplete} from '#modules/personnel/leave/totals.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {orders} from '#modules/personnel/order/order.store.ts'
 import {issueOrder, proposeOrder} from '#modules/personnel/order/proposal.actions.ts'
-import {directoryOn} from '#modules/personnel/unit/unit-directory.ts'
-import {sign} from '#services/approvals'
+import {loadUnitDirectoryOnDate} from '#modules/personnel/unit/unit-directory.ts'
+import {signApprovalRequest} from '#services/approvals'
 import {addMonths, type Day} from '#thai'
-import {actingOn} from '../acting.ts'
+import {runnerOnDate} from '../acting.ts'
 import {governorName} from '../people.ts'
 
 /** Declares every agency's leave records complete for the half-year before `day`. */
-export async function completeLeave(deps: Deps, day: Day): Promise<void> {
-  const {from} = halfYearOf(addMonths(day, -1))
+export async function declareAllLeaveComplete(deps: Deps, day: Day): Promise<void> {
+  const {from} = findFiscalHalfYear(addMonths(day, -1))
   // Two accounts make the declaration, because a declaration does not cover its author's own leave.
   for (const account of ['hr-head', 'hr-officer'])
-    await actingOn(deps, day)(account, async (tx) => {
-      for (const unitId of new Set([...(await directoryOn(tx.db)).values()].map(({officeId}) => officeId)))
-        await stateComplete(tx, from, {unitId, withdraw: false})
+    await runnerOnDate(deps, day)(account, async (tx) => {
+      for (const unitId of new Set([...(await loadUnitDirectoryOnDate(tx.db)).values()].map(({officeId}) => officeId)))
+        await declareLeaveComplete(tx, from, {unitId, withdraw: false})
     })
 }
 
-export async function decidedAndIssued(deps: Deps, day: Day, ids: string[]): Promise<void> {
+export async function approveAndIssueOrders(deps: Deps, day: Day, ids: string[]): Promise<void> {
   const [id = ''] = ids
-  const as = actingOn(deps, day)
+  const as = runnerOnDate(deps, day)
   const decisionId = await as('hr-head', (tx, then) =>
     proposeOrder(tx, then, id, {route: 'governor', note: null, together: true}),
   )
   await as('governor', (tx, then) =>
-    sign(tx, then, decisionId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+    signApprovalRequest(tx, then, decisionId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
   )
   await as('hr-head', async (tx, then) => {
     const governor = 'ผู้ว่าราชการจังหวัดมุกดาหาร'

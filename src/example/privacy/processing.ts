@@ -3,15 +3,15 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import {saveProcessingActivity} from '#modules/privacy/activity/activity.actions.ts'
-import type {OwnCode} from '#modules/privacy/activity/activity.tables.ts'
-import {recordBreach, sendNotice, tellPersons} from '#modules/privacy/breach/breach.actions.ts'
-import {answerRequest, askAboutOwnData, recordRequest} from '#modules/privacy/request/request.actions.ts'
+import type {BuiltInActivityCode} from '#modules/privacy/activity/activity.tables.ts'
+import {recordBreach, recordBreachNotice, recordDataSubjectNotification} from '#modules/privacy/breach/breach.actions.ts'
+import {answerDataRequest, submitOwnDataRequest, recordDataRequest} from '#modules/privacy/request/request.actions.ts'
 import {addDays} from '#thai'
-import {callerNamed, onDay} from '../acting.ts'
-import {exampleYears} from '../duties/years.ts'
+import {callerNamed, depsOnDate} from '../acting.ts'
+import {seedDutyYears} from '../duties/years.ts'
 import {privacyText as text} from './texts/index.ts'
 
-const purposes: Partial<Record<OwnCode, [purpose: string, recipients: string]>> = {
+const purposes: Partial<Record<BuiltInActivityCode, [purpose: string, recipients: string]>> = {
   personnel: [text.activities.personnel.purpose, text.activities.personnel.recipients],
   accounts: [text.activities.accounts.purpose, text.activities.accounts.recipients],
   performance: [text.activities.performance.purpose, text.activities.performance.recipients],
@@ -56,7 +56,7 @@ export async function demo(deps: Deps): Promise<void> {
   const dayOf = (ago: number) => addDays(deps.clock.today(), -ago)
   async function as<T>(account: string, ago: number, act: (tx: Tx) => Promise<T>): Promise<T> {
     const caller = await callerNamed(deps, account)
-    return transact(onDay(deps, dayOf(ago)), caller, act)
+    return transact(depsOnDate(deps, dayOf(ago)), caller, act)
   }
   await as('privacy-officer', 200, async (tx) => {
     await completeRecord(tx)
@@ -75,21 +75,21 @@ export async function demo(deps: Deps): Promise<void> {
       lateReason: null,
     })
     const notice = {notifiedOn: dayOf(201), notifiedTime: '10:00', letter: 'มห 0017.5/2140', lateReason: null}
-    await sendNotice(tx, deps, id, notice, 1)
+    await recordBreachNotice(tx, deps, id, notice, 1)
     const notification = {toldOn: dayOf(200), toldHow: text.lostDrive.notifiedBy, remedy: text.lostDrive.remedy}
-    await tellPersons(tx, deps, id, notification, 2)
+    await recordDataSubjectNotification(tx, deps, id, notification, 2)
   })
-  await exampleYears(deps, 'privacy', 'privacy-officer')
-  const requestId = await as('official', 9, (tx) => askAboutOwnData(tx, deps, 'see', null))
+  await seedDutyYears(deps, 'privacy', 'privacy-officer')
+  const requestId = await as('official', 9, (tx) => submitOwnDataRequest(tx, deps, 'see', null))
   await as('privacy-officer', 0, async (tx) => {
-    await answerRequest(tx, deps, requestId, {
+    await answerDataRequest(tx, deps, requestId, {
       state: 'granted',
       answer: null,
       answeredOn: dayOf(2),
       letter: null,
       files: [],
     })
-    await recordRequest(tx, deps, {
+    await recordDataRequest(tx, deps, {
       kind: 'see',
       from: 'public',
       applicant: text.request.applicant,

@@ -5,21 +5,21 @@ import {auditUnits} from '#modules/audit'
 import {beginSelfAssessment, concludeAssessment} from '#modules/quality/assessment/assessment.actions.ts'
 import {assessmentById} from '#modules/quality/assessment/assessment.store.ts'
 import {proposeAssessment} from '#modules/quality/assessment/assessment-report.actions.ts'
-import {writePractice} from '#modules/quality/assessment/practice-score.actions.ts'
+import {savePracticeScore} from '#modules/quality/assessment/practice-score.actions.ts'
 import {scoresOfAssessments} from '#modules/quality/assessment/practice-score.store.ts'
-import {practicesOf} from '#modules/quality/assessment/practice-score.ts'
+import {listEditionPractices} from '#modules/quality/assessment/practice-score.ts'
 import {addReceivedReport} from '#modules/quality/assessment/received-report.actions.ts'
-import {colleaguesOf} from '#modules/quality/colleagues.ts'
-import {followUpAction, markAsSame, planAction, verifyAction} from '#modules/quality/improvement/improvement.actions.ts'
-import {actionsOfAssessment, standingActions} from '#modules/quality/improvement/improvement.store.ts'
-import {isPlanned, isStanding} from '#modules/quality/improvement/improvement.ts'
+import {listColleagues} from '#modules/quality/colleagues.ts'
+import {followUpImprovement, markImprovementAsDuplicate, planImprovement, verifyImprovement} from '#modules/quality/improvement/improvement.actions.ts'
+import {listAssessmentImprovements, listActiveImprovements} from '#modules/quality/improvement/improvement.store.ts'
+import {isImprovementPlanned, isImprovementActive} from '#modules/quality/improvement/improvement.ts'
 import type {ImprovementActionTable} from '#modules/quality/improvement/tables.ts'
-import {edition} from '#modules/quality/standard/standard.ts'
-import {sign} from '#services/approvals'
+import {requireStandardsEdition} from '#modules/quality/standard/standard.ts'
+import {signApprovalRequest} from '#services/approvals'
 import {addDays, addMonths, addYears, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {actingOn} from '../acting.ts'
+import {runnerOnDate} from '../acting.ts'
 import {numberMemoranda} from '../audit/memorandum-numbers.ts'
-import {prepareNext} from './next-cycle.ts'
+import {seedNextExternalAssessment} from './next-cycle.ts'
 import {qualityText as text} from './texts/index.ts'
 
 
@@ -33,14 +33,14 @@ const gaps: Record<string, {until: number; gap: string; remedy: string}> = {
 }
 
 /** The gap that was found in a practice, this many fiscal years ago. */
-const lackedOf = (code: string, ago: number) => {
+const findGap = (code: string, ago: number) => {
   const lacks = gaps[code]
   return lacks && ago > lacks.until ? lacks : null
 }
 
 /** Returns the example score of a practice. `ago` is how many fiscal years ago the assessment was made. */
-function scoreOf(code: string, at: number, ago: number): string {
-  const lacks = lackedOf(code, ago)
+function exampleScore(code: string, at: number, ago: number): string {
+  const lacks = findGap(code, ago)
   if (lacks) return ago > lacks.until + 1 ? '2' : '3'
   // each year, another sixth of the practices reaches the highest score
   return at % 6 >= ago - 1 ? '5' : ago > 3 && at % 4 === 0 ? '3' : '4'
@@ -48,7 +48,7 @@ function scoreOf(code: string, at: number, ago: number): string {
 
 const reasonOf = (score: string): string => (Number(score) >= 5 ? text.scoreReasons.full : text.scoreReasons.partial)
 
-const unitOf = async ({db}: {db: Reader}): Promise<string> => (await auditUnits(db))[0]?.unitId ?? ''
+const findAuditUnitId = async ({db}: {db: Reader}): Promise<string> => (await auditUnits(db))[0]?.unitId ?? ''
 
 export async function demo(deps: Deps): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
@@ -60,18 +60,18 @@ export async function demo(deps: Deps): Promise<void> {
   for (const ago of [4, 3, 2, 1]) {
     const completedOn = addDays(fiscalYearStart(year - ago + 1), -10)
     if (completedOn <= deps.clock.today())
-      await assess(deps, {year, ago, on: completedOn > entered ? completedOn : addDays(entered, 5 - ago), completedOn})
+      await seedSelfAssessment(deps, {year, ago, on: completedOn > entered ? completedOn : addDays(entered, 5 - ago), completedOn})
   }
-  await prepareNext(deps, addYears(lastFromOutside, 5))
+  await seedNextExternalAssessment(deps, addYears(lastFromOutside, 5))
   await numberMemoranda(deps)
 }
 
-type Made = {year: number; ago: number; on: Day; completedOn: Day}
+type SelfAssessmentDates = {year: number; ago: number; on: Day; completedOn: Day}
 
 /** Records the Comptroller General's report, which the governor of that time saw on paper. */
 async function recordReport(deps: Deps, on: Day, completedOn: Day): Promise<void> {
-  const id = await actingOn(deps, on)('chief-auditor', async (tx, then) =>
-    addReceivedReport(tx, then, await unitOf(tx), {
+  const id = await runnerOnDate(deps, on)('chief-auditor', async (tx, then) =>
+    addReceivedReport(tx, then, await findAuditUnitId(tx), {
       kind: 'comptroller-general',
       form: 'full',
       year: null,
@@ -96,16 +96,16 @@ async function recordReport(deps: Deps, on: Day, completedOn: Day): Promise<void
       })),
     }),
   )
-  await improve(deps, id, {on, ago: 5})
+  await seedImprovementPlan(deps, id, {on, ago: 5})
 }
 
 /** Makes one year's self-assessment, from its scores to the governor, and carries out the improvement plan. */
-async function assess(deps: Deps, {year, ago, on, completedOn}: Made): Promise<void> {
-  const id = await actingOn(deps, on)('chief-auditor', async (tx) =>
-    beginSelfAssessment(tx, await unitOf(tx), year - ago),
+async function seedSelfAssessment(deps: Deps, {year, ago, on, completedOn}: SelfAssessmentDates): Promise<void> {
+  const id = await runnerOnDate(deps, on)('chief-auditor', async (tx) =>
+    beginSelfAssessment(tx, await findAuditUnitId(tx), year - ago),
   )
-  const approvalRequestId = await actingOn(deps, on)('chief-auditor', async (tx, then) => {
-    await fill(tx, id, ago)
+  const approvalRequestId = await runnerOnDate(deps, on)('chief-auditor', async (tx, then) => {
+    await scoreAllPractices(tx, id, ago)
     const version = (await assessmentById(tx.db, id))?.version ?? 1
     await concludeAssessment(tx, then, id, {
       overall: null,
@@ -120,34 +120,34 @@ async function assess(deps: Deps, {year, ago, on, completedOn}: Made): Promise<v
     await linkRepeated(tx, id)
     return proposeAssessment(tx, then, id, {route: 'governor', note: null})
   })
-  await actingOn(deps, on)('governor', (tx, then) =>
-    sign(tx, then, approvalRequestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
+  await runnerOnDate(deps, on)('governor', (tx, then) =>
+    signApprovalRequest(tx, then, approvalRequestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
   )
-  await improve(deps, id, {on, ago})
+  await seedImprovementPlan(deps, id, {on, ago})
 }
 
 /** Marks the recommendations that repeat an open one from the external report as duplicates. */
 async function linkRepeated(tx: Tx, assessmentId: string): Promise<void> {
-  const open = await standingActions(tx.db, await unitOf(tx))
-  for (const {id, practice, version} of await actionsOfAssessment(tx.db, assessmentId)) {
+  const open = await listActiveImprovements(tx.db, await findAuditUnitId(tx))
+  for (const {id, practice, version} of await listAssessmentImprovements(tx.db, assessmentId)) {
     const first = open.find((each) => each.practice === practice && each.id !== id)
     if (first)
-      await markAsSame(tx, id, {sameAsId: first.id, onDay: tx.today, words: text.improvement.sameAsExternal, version})
+      await markImprovementAsDuplicate(tx, id, {sameAsId: first.id, onDay: tx.today, words: text.improvement.sameAsExternal, version})
   }
 }
 
 const summaryOf = (fromOutside: boolean): string => (fromOutside ? text.external.summary : text.selfAssessment.summary)
 
-async function fill(tx: Tx, id: string, ago: number): Promise<void> {
+async function scoreAllPractices(tx: Tx, id: string, ago: number): Promise<void> {
   const row = await assessmentById(tx.db, id)
   if (!row) return
   const scores = await scoresOfAssessments(tx.db, [id])
-  for (const [at, {practice}] of practicesOf(edition(row.edition)).entries()) {
-    const score = scoreOf(practice.code, at, ago)
-    const {gap = null, remedy = null} = lackedOf(practice.code, ago) ?? {}
+  for (const [at, {practice}] of listEditionPractices(requireStandardsEdition(row.edition)).entries()) {
+    const score = exampleScore(practice.code, at, ago)
+    const {gap = null, remedy = null} = findGap(practice.code, ago) ?? {}
     const version = scores.find((each) => each.practice === practice.code)?.version ?? 1
     const reason = gap ?? reasonOf(score)
-    await writePractice(tx, id, practice.code, {score, reason, evidence: null, gap, remedy, version})
+    await savePracticeScore(tx, id, practice.code, {score, reason, evidence: null, gap, remedy, version})
   }
 }
 
@@ -156,30 +156,30 @@ async function fill(tx: Tx, id: string, ago: number): Promise<void> {
  * Gives every improvement an owner and a due date, and completes and verifies those whose gap the next assessment no
  * longer finds.
  */
-async function improve(deps: Deps, id: string, {on, ago}: {on: Day; ago: number}): Promise<void> {
-  for (const [at, action] of (await actionsOfAssessment(deps.db, id)).entries())
-    if (isStanding(action) && !isPlanned(action)) await plan(deps, action, {on, at})
+async function seedImprovementPlan(deps: Deps, id: string, {on, ago}: {on: Day; ago: number}): Promise<void> {
+  for (const [at, action] of (await listAssessmentImprovements(deps.db, id)).entries())
+    if (isImprovementActive(action) && !isImprovementPlanned(action)) await plan(deps, action, {on, at})
   const now = addMonths(on, ago > 2 ? 0 : 8)
-  const done = (await standingActions(deps.db, await unitOf(deps))).filter(({practice}) => !lackedOf(practice, ago - 1))
+  const done = (await listActiveImprovements(deps.db, await findAuditUnitId(deps))).filter(({practice}) => !findGap(practice, ago - 1))
   for (const action of now <= deps.clock.today() ? done : []) await close(deps, action, now)
 }
 
 const plan = (deps: Deps, {id, unitId, remedy, version}: ImprovementActionTable, {on, at}: {on: Day; at: number}) =>
-  actingOn(deps, on)('chief-auditor', async (tx) => {
-    const people = await colleaguesOf(tx.db, unitId)
+  runnerOnDate(deps, on)('chief-auditor', async (tx) => {
+    const people = await listColleagues(tx.db, unitId)
     const owner = people[at % people.length]
     // These due dates make the first improvement overdue today.
     if (owner)
-      await planAction(tx, id, {remedy, ownerId: owner.id, dueOn: addMonths(on, 28 + at), plannedOn: null, version})
+      await planImprovement(tx, id, {remedy, ownerId: owner.id, dueOn: addMonths(on, 28 + at), plannedOn: null, version})
   })
 
 async function close(deps: Deps, {id, remedy, ownerId, version}: ImprovementActionTable, on: Day): Promise<void> {
-  const as = actingOn(deps, on)
+  const as = runnerOnDate(deps, on)
   const done = {outcome: 'done', onDay: on, words: text.improvement.done(remedy), version} as const
   const chiefs = await as('chief-auditor', async (tx, _deps, self) => {
-    await followUpAction(tx, id, done, [])
+    await followUpImprovement(tx, id, done, [])
     return ownerId === self
   })
   const looked = {outcome: 'closed', onDay: on, words: text.improvement.verified, version: version + 1} as const
-  await as(chiefs ? 'auditor' : 'chief-auditor', (tx) => verifyAction(tx, id, looked))
+  await as(chiefs ? 'auditor' : 'chief-auditor', (tx) => verifyImprovement(tx, id, looked))
 }

@@ -6,12 +6,12 @@ import {prepareExternalAssessment} from '#modules/quality/assessment/assessment.
 import type {AssessorInput} from '#modules/quality/assessor/assessor.actions.ts'
 import {registerAssessor} from '#modules/quality/assessor/assessor.actions.ts'
 import {selectAssessor} from '#modules/quality/assessor/selection.actions.ts'
-import {colleaguesOf} from '#modules/quality/colleagues.ts'
+import {listColleagues} from '#modules/quality/colleagues.ts'
 import {stepsOfAssessment} from '#modules/quality/cycle/cycle.store.ts'
-import {changeStep} from '#modules/quality/cycle/cycle-step.actions.ts'
-import {drawForAssessment} from '#modules/quality/sample/engagement-sample.actions.ts'
+import {changeCycleStep} from '#modules/quality/cycle/cycle-step.actions.ts'
+import {drawAssessmentSample} from '#modules/quality/sample/engagement-sample.actions.ts'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {actingOn} from '../acting.ts'
+import {runnerOnDate} from '../acting.ts'
 import {exampleLang} from '../language.ts'
 import {qualityText as text} from './texts/index.ts'
 
@@ -19,10 +19,10 @@ import {qualityText as text} from './texts/index.ts'
  * Seeds the next external assessment. Each preparation step gets an owner, and all steps already due are marked as
  * done, except the latest.
  */
-export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
+export async function seedNextExternalAssessment(deps: Deps, dueOn: Day): Promise<void> {
   const today = deps.clock.today()
   const requestedOn = addMonths(dueOn, -13)
-  const id = await actingOn(deps, requestedOn)('chief-auditor', async (tx) => {
+  const id = await runnerOnDate(deps, requestedOn)('chief-auditor', async (tx) => {
     const unitId = (await auditUnits(tx.db))[0]?.unitId ?? ''
     return prepareExternalAssessment(
       tx,
@@ -36,21 +36,21 @@ export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
   for (const [at, step] of steps.entries()) {
     const isDone = come.indexOf(step) >= 0 && step !== come.at(-1)
     const doneOn = isDone ? addDays(step.dueOn, -4) : null
-    await actingOn(deps, doneOn ?? requestedOn)('chief-auditor', async (tx) => {
-      const people = await colleaguesOf(tx.db, step.unitId)
+    await runnerOnDate(deps, doneOn ?? requestedOn)('chief-auditor', async (tx) => {
+      const people = await listColleagues(tx.db, step.unitId)
       const {name, documents, dueOn: by, version} = step
       const reference = isDone && at === 0 ? 'มห 0017.6/214' : null
       const ownerId = people[at % people.length]?.id ?? null
-      await changeStep(tx, id, step.id, {name, documents, dueOn: by, ownerId, doneOn, reference, note: null, version})
+      await changeCycleStep(tx, id, step.id, {name, documents, dueOn: by, ownerId, doneOn, reference, note: null, version})
     })
   }
-  await invite(deps, id, {on: addMonths(today < dueOn ? today : dueOn, -2), dueOn})
+  await seedAssessorsAndSample(deps, id, {on: addMonths(today < dueOn ? today : dueOn, -2), dueOn})
 }
 
 /** Registers two assessors: one who is independent, and one whose office was assessed by this unit. */
-async function invite(deps: Deps, assessmentId: string, {on, dueOn}: {on: Day; dueOn: Day}): Promise<void> {
+async function seedAssessorsAndSample(deps: Deps, assessmentId: string, {on, dueOn}: {on: Day; dueOn: Day}): Promise<void> {
   const known = {qualifications: ['internal-audit', 'assessment-training'], workedUntil: null, kin: null} as const
-  await actingOn(deps, on)('chief-auditor', async (tx) => {
+  await runnerOnDate(deps, on)('chief-auditor', async (tx) => {
     const register = (more: Pick<AssessorInput, 'name' | 'office' | 'post' | 'experience' | 'assessedByUsOn'>) =>
       registerAssessor(tx, {
         ...known,
@@ -83,7 +83,7 @@ async function invite(deps: Deps, assessmentId: string, {on, dueOn}: {on: Day; d
       declaredOn: addDays(on, -7),
     })
     const year = fiscalYearOf(on)
-    await drawForAssessment(tx, assessmentId, {
+    await drawAssessmentSample(tx, assessmentId, {
       fromDay: fiscalYearStart(year - 3),
       toDay: on,
       strata: 'kind',

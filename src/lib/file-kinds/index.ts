@@ -8,7 +8,7 @@ type Kind = {mediaType: string; extensions: readonly [string, ...string[]]}
 
 const office = 'application/vnd.openxmlformats-officedocument.'
 /** Phones use these extensions interchangeably. */
-const films = ['mp4', 'm4a', 'mov', '3gp']
+const mediaContainerExtensions = ['mp4', 'm4a', 'mov', '3gp']
 const open = 'application/vnd.oasis.opendocument.'
 
 /** The kinds of file that are accepted; the first extension is the usual one. */
@@ -28,16 +28,16 @@ const kinds = {
   txt: {mediaType: 'text/plain', extensions: ['txt']},
   csv: {mediaType: 'text/csv', extensions: ['csv']},
   heic: {mediaType: 'image/heic', extensions: ['heic', 'heif']},
-  m4a: {mediaType: 'audio/mp4', extensions: ['m4a', ...films]},
+  m4a: {mediaType: 'audio/mp4', extensions: ['m4a', ...mediaContainerExtensions]},
   mp3: {mediaType: 'audio/mpeg', extensions: ['mp3']},
   aac: {mediaType: 'audio/aac', extensions: ['aac']},
   amr: {mediaType: 'audio/amr', extensions: ['amr']},
   wav: {mediaType: 'audio/wav', extensions: ['wav']},
   ogg: {mediaType: 'audio/ogg', extensions: ['ogg']},
   opus: {mediaType: 'audio/opus', extensions: ['opus', 'ogg']},
-  mp4: {mediaType: 'video/mp4', extensions: ['mp4', ...films]},
-  mov: {mediaType: 'video/quicktime', extensions: ['mov', ...films]},
-  '3gp': {mediaType: 'video/3gpp', extensions: ['3gp', ...films]},
+  mp4: {mediaType: 'video/mp4', extensions: ['mp4', ...mediaContainerExtensions]},
+  mov: {mediaType: 'video/quicktime', extensions: ['mov', ...mediaContainerExtensions]},
+  '3gp': {mediaType: 'video/3gpp', extensions: ['3gp', ...mediaContainerExtensions]},
 } satisfies Record<string, Kind>
 
 export type FileKind = keyof typeof kinds
@@ -49,17 +49,17 @@ export const allFileKinds = Object.keys(kinds) as FileKind[]
 const fileKinds = allFileKinds.filter((kind) => !oldOfficeKinds.some((old) => old === kind))
 
 /** Returns a short label for a media type, such as `PDF`, or the media type itself if it is not an accepted type. */
-export const kindWord = (mediaType: string): string =>
+export const mediaTypeLabel = (mediaType: string): string =>
   allFileKinds.find((kind) => kinds[kind].mediaType === mediaType)?.toUpperCase() ?? mediaType
 
 /** The `accept` attribute of a file input: `.pdf,.docx,...` */
-export const acceptedFiles = (some: readonly FileKind[] = fileKinds): string =>
+export const buildAcceptAttribute = (some: readonly FileKind[] = fileKinds): string =>
   [...new Set(some.flatMap((kind) => kinds[kind].extensions.map((extension) => `.${extension}`)))].join(',')
 
 /** Kinds that a browser may show in its own window: pictures, which contain no script. */
-export const shownInline = new Set(['image/png', 'image/jpeg', 'image/webp'])
+export const inlineMediaTypes = new Set(['image/png', 'image/jpeg', 'image/webp'])
 
-export type KnownFile = {ok: true; name: string; mediaType: string} | {ok: false; problem: Message}
+export type FileDetectionResult = {ok: true; name: string; mediaType: string} | {ok: false; problem: Message}
 
 /**
  * Detects a file's type from its content. Returns its media type and its name with the right extension, or the reason
@@ -69,15 +69,15 @@ export async function detectFileKind(
   input: string,
   bytes: Uint8Array,
   wanted: readonly FileKind[] = fileKinds,
-): Promise<KnownFile> {
-  const name = tidyName(input)
+): Promise<FileDetectionResult> {
+  const name = sanitiseFileName(input)
   const extension = extname(name).slice(1).toLowerCase()
-  const refuse = (reason: string, values: Record<string, string> = {}): KnownFile => ({
+  const refuse = (reason: string, values: Record<string, string> = {}): FileDetectionResult => ({
     ok: false,
-    problem: {key: `file.${reason}`, values: {name, kinds: namesOf(wanted), ...values}},
+    problem: {key: `file.${reason}`, values: {name, kinds: formatKindNames(wanted), ...values}},
   })
   if (bytes.length === 0) return refuse('empty')
-  const found = await contentOf(bytes, extension)
+  const found = await detectContentKind(bytes, extension)
   const content = found === 'cfb' ? oldOfficeKind(bytes, extension) : found
   const kind = wanted.find((each) => each === content)
   if (!kind && found === 'cfb') return refuse(wanted.includes('doc') ? 'lockedOffice' : 'oldOffice')
@@ -90,14 +90,14 @@ export async function detectFileKind(
   // Replace a wrong extension, which phones and chat apps often give pictures. In a name like 'ภาพ 12.10.69', the last
   // part is not an extension and stays.
   const stem = knownExtensions.has(extension) ? name.slice(0, -extension.length - 1) : name
-  return {ok: true, name: tidyName(`${stem}.${extensions[0]}`), mediaType}
+  return {ok: true, name: sanitiseFileName(`${stem}.${extensions[0]}`), mediaType}
 }
 
 const plainText = new Set(['txt', 'csv'])
 const knownExtensions = new Set(Object.values(kinds).flatMap(({extensions}): readonly string[] => extensions))
 
 /** Returns an error for each attachment whose file type is not accepted anywhere. */
-export async function wrongKinds(files: readonly {name: string; bytes: Uint8Array}[]): Promise<Problem[]> {
+export async function validateFileKinds(files: readonly {name: string; bytes: Uint8Array}[]): Promise<Problem[]> {
   const problems: Problem[] = []
   for (const {name, bytes} of files) {
     const known = await detectFileKind(name, bytes)
@@ -107,13 +107,13 @@ export async function wrongKinds(files: readonly {name: string; bytes: Uint8Arra
   return problems
 }
 
-const namesOf = (some: readonly FileKind[]) => some.map((kind) => kind.toUpperCase()).join(', ')
+const formatKindNames = (some: readonly FileKind[]) => some.map((kind) => kind.toUpperCase()).join(', ')
 
 /**
  * Detects a file's type and returns its usual extension. TXT and CSV cannot be told apart by content, so the file's
  * extension decides.
  */
-async function contentOf(bytes: Uint8Array, extension: string): Promise<string | null> {
+async function detectContentKind(bytes: Uint8Array, extension: string): Promise<string | null> {
   const found = await (await import('file-type')).fileTypeFromBuffer(bytes)
   if (found) return found.ext
   if (!isText(bytes)) return null
@@ -133,15 +133,15 @@ const controls = /[\u0000-\u0008\u000b\u000e-\u001f]/
 // biome-ignore lint/suspicious/noControlCharactersInRegex: a name has none, nor marks that turn its end around
 const unwanted = /[\u0000-\u001f\u007f\u200e\u200f\u202a-\u202e\u2066-\u2069"<>|:*?]/g
 
-const longest = 120
+const maxNameLength = 120
 
 /**
  * The last part of a path, without characters that a file name should not contain, at most 120 characters; never empty.
  */
-export function tidyName(input: string): string {
+export function sanitiseFileName(input: string): string {
   const base = input.split(/[/\\]/).at(-1) ?? ''
   const clean = cleanText(base.replace(unwanted, '')).replace(/^\.+/, '').trim()
   const extension = extname(clean).slice(0, 12)
   const stem = clean.slice(0, clean.length - extname(clean).length)
-  return `${stem.slice(0, longest - extension.length).trim() || 'file'}${extension}`
+  return `${stem.slice(0, maxNameLength - extension.length).trim() || 'file'}${extension}`
 }

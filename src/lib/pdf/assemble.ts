@@ -1,33 +1,33 @@
 // Assembles each page of a combined PDF (a book) from layers: an imported page, Mukda's own content, the page number
 // and the stamp.
 import {type PDFDocument, PDFHexString, PDFName, type PDFPage, type PDFRawStream, type PDFRef} from '@cantoo/pdf-lib'
-import {type Blank, type BoundBook, band, sizeFor} from './book.ts'
-import type {Drawing} from './foreign-page.ts'
-import {writeBody} from './write-pdf.ts'
+import {type StampPlaceholder, type BoundBook, headerFooterHeight, a4PageSize} from './book.ts'
+import type {PageDrawing} from './foreign-page.ts'
+import {writePdfBody} from './write-pdf.ts'
 
 /**
  * One page of a combined PDF. If `repeats` is true, it has no PDFKit page of its own and reuses the previous page's
  * header and footer.
  */
-export type Leaf = {
+export type BookPage = {
   label: string
   /** The x-coordinate of the page number, or null if no number is printed. */
   numberAt: number | null
   isWide: boolean
   repeats: boolean
-  drawing: Drawing | null
+  drawing: PageDrawing | null
   stamp: string | null
 }
 
 const name = PDFName.of
-const placed = (key: string, scale: number, x: number, y: number) =>
+const drawFormOperators = (key: string, scale: number, x: number, y: number) =>
   `q ${scale.toFixed(4)} 0 0 ${scale.toFixed(4)} ${x.toFixed(2)} ${y.toFixed(2)} cm /${key} Do Q`
 
 /**
  * Builds the final pages of a combined PDF. `pdf` is PDFKit's output: one page for each entry of `leaves` that does not
  * repeat, then one for each character (`signs`) used in page numbers.
  */
-export function assemble(pdf: PDFDocument, leaves: readonly Leaf[], signs: readonly string[]): BoundBook {
+export function assembleBookPages(pdf: PDFDocument, leaves: readonly BookPage[], signs: readonly string[]): BoundBook {
   const {context} = pdf
   const pages = [...pdf.getPages()]
   const glyphs = pages.splice(-signs.length).map((page) => {
@@ -35,28 +35,28 @@ export function assemble(pdf: PDFDocument, leaves: readonly Leaf[], signs: reado
     return {width: page.getWidth(), form: asForm(page)}
   })
   const Parent = pdf.catalog.get(name('Pages'))
-  const blanks = new Map<string, Blank & {ref: PDFRef}>()
+  const blanks = new Map<string, StampPlaceholder & {ref: PDFRef}>()
   const kids: PDFRef[] = []
   const labels: (number | {S: string; St: number} | {P: PDFHexString})[] = []
   let own: PDFRef | undefined
   for (const [at, {label, numberAt, isWide, repeats, drawing, stamp}] of leaves.entries()) {
     const page = repeats ? undefined : pages.shift()
     if (page) own = asForm(page)
-    const [width, height] = sizeFor(isWide)
+    const [width, height] = a4PageSize(isWide)
     const forms: Record<string, PDFRef | undefined> = {Own: own}
     const drawn = ['/Own Do']
     if (drawing) {
-      const scale = Math.min(width / drawing.width, (height - 2 * band) / drawing.height)
+      const scale = Math.min(width / drawing.width, (height - 2 * headerFooterHeight) / drawing.height)
       forms.Foreign = context.register(drawing.formIn(context))
       drawn.unshift(
-        placed('Foreign', scale, (width - drawing.width * scale) / 2, (height - drawing.height * scale) / 2),
+        drawFormOperators('Foreign', scale, (width - drawing.width * scale) / 2, (height - drawing.height * scale) / 2),
       )
     }
     let left = numberAt ?? 0
     for (const sign of numberAt === null ? '' : label) {
       const index = signs.indexOf(sign)
       forms[`Sign${index}`] = glyphs[index]?.form
-      drawn.push(placed(`Sign${index}`, 1, left, 0))
+      drawn.push(drawFormOperators(`Sign${index}`, 1, left, 0))
       left += glyphs[index]?.width ?? 0
     }
     if (stamp) {
@@ -77,7 +77,7 @@ export function assemble(pdf: PDFDocument, leaves: readonly Leaf[], signs: reado
   }
   context.assign(Parent as PDFRef, context.obj({Type: 'Pages', Kids: kids, Count: kids.length}))
   pdf.catalog.set(name('PageLabels'), context.obj({Nums: labels}))
-  return {...writeBody(context), blanks: [...blanks.values()].map(({ref: _, ...blank}) => blank)}
+  return {...writePdfBody(context), blanks: [...blanks.values()].map(({ref: _, ...blank}) => blank)}
 }
 
 /** Converts the single content stream of a PDFKit page into a form XObject that other pages can draw. */

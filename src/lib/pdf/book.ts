@@ -1,21 +1,21 @@
 // The types for a book: a PDF that combines Mukda's own text, uploaded PDFs and pictures, in sections that each begin
 // on a new page.
 
-export type Style = 'title' | 'subtitle' | 'heading' | 'label' | 'text' | 'note' | 'entry' | 'subentry'
+export type BookTextStyle = 'title' | 'subtitle' | 'heading' | 'label' | 'text' | 'note' | 'entry' | 'subentry'
 
 /**
  * A paragraph of a book. `pageOf` is the ID of a section whose first page number is printed and linked at the right
  * margin. In the style `text`, tab-separated rows are laid out as a table.
  */
-export type Block = {style: Style; text: string; pageOf?: string}
+export type Block = {style: BookTextStyle; text: string; pageOf?: string}
 
 /** The content of a section. `pdf` and `picture` are indexes into the book's list of files. */
-type Content = {blocks: Block[]} | {pdf: number; pages: number} | {picture: number}
+type SectionContent = {blocks: Block[]} | {pdf: number; pages: number} | {picture: number}
 
 export type Section = {
   id: string
   /** The section's content. It determines how many page numbers the section takes, even if `instead` is printed. */
-  content: Content
+  content: SectionContent
   /**
    * Replacement text that is printed instead of the content, on at most as many pages. An empty list prints nothing.
    */
@@ -48,13 +48,13 @@ export type Book = {
  * The data needed to finish a PDF later: the byte offset of each object by number, the length so far, and the numbers
  * of the root and info objects.
  */
-export type OpenEnd = {offsets: (number | undefined)[]; length: number; root: number; info: number}
+export type PendingPdfTrailer = {offsets: (number | undefined)[]; length: number; root: number; info: number}
 
 /** A placeholder for a stamp: its name, the page orientation, and the PDF object number reserved for it. */
-export type Blank = {stamp: string; isWide: boolean; object: number}
+export type StampPlaceholder = {stamp: string; isWide: boolean; object: number}
 
 /** A book's PDF without its final part, which holds the stamps of one copy. `body` alone is not a valid PDF. */
-export type BoundBook = {body: Uint8Array<ArrayBuffer>; end: OpenEnd; blanks: Blank[]}
+export type BoundBook = {body: Uint8Array<ArrayBuffer>; end: PendingPdfTrailer; blanks: StampPlaceholder[]}
 
 /** The text of each stamp by its name. */
 export type Stamps = Record<string, string>
@@ -64,24 +64,24 @@ export type Stamps = Record<string, string>
  * and comments drawn in that a browser would omit. `unfaithful` means that the PDF opens, but would look different in a
  * book than in a viewer.
  */
-export type Examined =
+export type PdfExamination =
   | {outcome: 'pages'; pages: number; text: string; flat?: Uint8Array}
   | {outcome: 'encrypted' | 'broken' | 'unfaithful'}
 
 /** The size of an A4 page in points. */
 export const a4 = {width: 595.28, height: 841.89}
 
-export const sizeFor = (isWide: boolean): [number, number] => (isWide ? [a4.height, a4.width] : [a4.width, a4.height])
+export const a4PageSize = (isWide: boolean): [number, number] => (isWide ? [a4.height, a4.width] : [a4.width, a4.height])
 
 /** The height of the header and footer areas, which imported content never covers. */
-export const band = 40
+export const headerFooterHeight = 40
 
 export const pdfLimits = {pages: 2000, characters: 300_000, secondsEach: 60, heapMb: 512, bufferMb: 768}
 
 /** The left and right margin of the header and footer. */
-export const side = 36
+export const headerFooterMargin = 36
 
-export const types = {
+export const headerFooterStyles = {
   footer: {font: 'regular', size: 9, colour: '#444444'},
   mark: {font: 'bold', size: 13, colour: '#c00000'},
   pageNumber: {font: 'bold', size: 12},

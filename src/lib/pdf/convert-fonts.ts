@@ -9,15 +9,15 @@ import type {Font} from 'fontkit'
  * A substitute font. `name` overwrites 'Sarabun' in the font file, so it must have seven letters. `replaces` lists
  * substrings of font names. `descent`, like all metrics here, is in thousandths of the font size.
  */
-type StandIn = {name: string; replaces: string[]; descent: number; hasThaiDigits?: true}
+type SubstituteFont = {name: string; replaces: string[]; descent: number; hasThaiDigits?: true}
 
 /** Fonts that are about the size of TH Sarabun New, but have different letter shapes. */
-const similar = ['Angsana', 'Cordia', 'Browallia', 'UPC', 'TH Niramit', 'TH K2D', 'TH Chakra', 'TH Charm', 'TH Krub']
+const similarSizedFonts = ['Angsana', 'Cordia', 'Browallia', 'UPC', 'TH Niramit', 'TH K2D', 'TH Chakra', 'TH Charm', 'TH Krub']
 
 /** The substitute fonts. The first one that matches a font name is used. */
-const standIns: StandIn[] = [
+const substituteFonts: SubstituteFont[] = [
   {name: 'MukdaTh', replaces: ['IT๙', 'TH SarabunIT'], descent: 250, hasThaiDigits: true},
-  {name: 'MukdaNw', replaces: ['TH Sarabun New', ...similar], descent: 450},
+  {name: 'MukdaNw', replaces: ['TH Sarabun New', ...similarSizedFonts], descent: 450},
   {name: 'MukdaPs', replaces: ['TH Sarabun'], descent: 250},
 ]
 const styles = ['400Regular', '400Regular_Italic', '700Bold', '700Bold_Italic']
@@ -47,7 +47,7 @@ const utf16 = (text: string) => Buffer.from(text, 'utf16le').swap16().toString('
  * Creates a substitute font by renaming and rescaling a Sarabun file. The table offsets come from the OpenType
  * specification.
  */
-function scaled(original: Buffer, font: Font, {name, descent, hasThaiDigits}: StandIn): Buffer {
+function buildSubstituteFont(original: Buffer, font: Font, {name, descent, hasThaiDigits}: SubstituteFont): Buffer {
   const renamed = original.toString('latin1').replaceAll(utf16('Sarabun'), utf16(name))
   // Restore the original name in the copyright notice.
   const file = Buffer.from(renamed.replace(utf16(`The ${name}`), utf16('The Sarabun')), 'latin1')
@@ -77,13 +77,13 @@ const rule = (part: string, name: string) =>
  * The Fontconfig substitution rules. LibreOffice asks for a substitute only if it lacks a font, so an installed
  * original is preferred.
  */
-const rules = standIns.flatMap(({name, replaces}) => replaces.map((part) => rule(part, name)))
+const rules = substituteFonts.flatMap(({name, replaces}) => replaces.map((part) => rule(part, name)))
 
 /**
  * Installs the substitute fonts and their Fontconfig rules in a home folder. LibreOffice on Windows and macOS does not
  * use Fontconfig.
  */
-export async function addStandInFonts(home: string): Promise<void> {
+export async function installSubstituteFonts(home: string): Promise<void> {
   const {create} = await import('fontkit')
   const fonts = join(home, '.local', 'share', 'fonts')
   const settings = join(home, '.config', 'fontconfig')
@@ -95,6 +95,6 @@ export async function addStandInFonts(home: string): Promise<void> {
       new URL(import.meta.resolve(`@expo-google-fonts/sarabun/${style}/Sarabun_${style}.ttf`)),
     )
     const font = create(file) as Font
-    for (const each of standIns) await writeFile(join(fonts, `${each.name}-${style}.ttf`), scaled(file, font, each))
+    for (const each of substituteFonts) await writeFile(join(fonts, `${each.name}-${style}.ttf`), buildSubstituteFont(file, font, each))
   }
 }

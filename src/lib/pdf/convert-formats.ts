@@ -23,7 +23,7 @@ const section = new RegExp(`(?:${literal.source}|[^;])+`, 'g')
 const numberedLocale = /\[\$-([\da-f]{3,8})\]/i
 const namedLocale = /\[\$-(?![\da-f]{3,8}\])([\w-]*)(?:,([\da-f]{1,4}))?\]/gi
 
-function readableSection(format: string): string {
+function convertFormatSection(format: string): string {
   const pieces = format.split(literal)
   const codes = pieces.filter((_, at) => at % 2 === 0).join(' ')
   const isThai = /วว|ดด|ปป|นน/.test(codes)
@@ -41,19 +41,19 @@ function readableSection(format: string): string {
 const inLatin = (word: string) => Array.from(word, (letter) => thaiLetters[letter]).join('')
 
 /** Converts an Excel number format for LibreOffice. Returns null if the format names an unknown locale. */
-export function readableFormat(format: string): string | null {
+export function toLibreOfficeFormat(format: string): string | null {
   const numbered = format.replace(/^B1/, '').replace(namedLocale, (whole, name: string, calendar = '') => {
     const id = /^[\da-f]{3,4}$/i.test(name) ? name.padStart(4, '0') : localeIds.get(name.toLowerCase())
     return id ? `[$-${calendar}${id}]` : whole
   })
-  return numbered.search(namedLocale) < 0 ? numbered.replace(section, readableSection) : null
+  return numbered.search(namedLocale) < 0 ? numbered.replace(section, convertFormatSection) : null
 }
 
 /**
  * Yields the number formats in an .xls file. Each 0x041E record holds its length, an ID, a character count and the
  * character width.
  */
-export function* binaryFormats(file: Buffer): Generator<string> {
+export function* readXlsNumberFormats(file: Buffer): Generator<string> {
   for (let at = file.indexOf('\x1e\x04'); at >= 0 && at + 9 < file.length; at = file.indexOf('\x1e\x04', at + 1)) {
     const isWide = file[at + 8] === 1
     const length = file.readUInt8(at + 6) * (isWide ? 2 : 1)

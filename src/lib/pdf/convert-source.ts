@@ -1,6 +1,6 @@
 // Prepares an office file for PDF conversion: fixes what LibreOffice would misread, or detects that the file cannot be
 // converted faithfully.
-import {binaryFormats, readableFormat} from './convert-formats.ts'
+import {readXlsNumberFormats, toLibreOfficeFormat} from './convert-formats.ts'
 import {unzipParts, zipParts} from './zip-parts.ts'
 
 /**
@@ -15,7 +15,7 @@ function withReadableFormats(xml: string): string {
     const format = escaped
       .replace(/&quot;|&#34;/g, '"')
       .replace(/&#(\d{4}|x0?e[\da-f]{2});/gi, (_, code: string) => String.fromCharCode(Number(`0${code}`)))
-    const readable = readableFormat(format)
+    const readable = toLibreOfficeFormat(format)
     if (readable === null) throw new Error('unknown locale')
     return readable.replaceAll('"', '&quot;')
   })
@@ -35,7 +35,7 @@ const placeholderResult = /(?<=<\/f>)<v>0<\/v>/g
 /** Matches the file name and path codes in a header or footer, which would print the temporary file's name. */
 const fileNameCode = /&amp;[FZ](?<!&amp;&amp;.)(?=[^<]{0,2000}<\/\w+(?:Header|Footer)>)/g
 
-async function readableWorkbook(file: Buffer): Promise<Buffer> {
+async function prepareWorkbook(file: Buffer): Promise<Buffer> {
   const parts = await unzipParts(file)
   const isUncalculated = /fullCalcOnLoad="(1|true)"/.test(String(parts.get('xl/workbook.xml')))
   for (const [name, part] of parts) {
@@ -65,7 +65,7 @@ const ticks: Record<string, string> = {'4F': '✗', 50: '✓', 51: '☒', 52: '�
  * Freezes date, file name and author fields at their saved text, and replaces Wingdings 2 ticks. Word fields get an
  * unknown type, which LibreOffice does not update.
  */
-const asSaved = (xml: string): string =>
+const freezeVolatileFields = (xml: string): string =>
   xml
     .replace(wordField, 'SAVED')
     .replace(/<a:fld [^<>]*type="datetime[^<>]*>(.{0,2000}?)<\/a:fld>/gs, '<a:r>$1</a:r>')
@@ -74,23 +74,23 @@ const asSaved = (xml: string): string =>
       return tick ? `<w:t>${tick}</w:t>` : symbol
     })
 
-async function readableDocument(file: Buffer): Promise<Buffer | null> {
+async function prepareDocument(file: Buffer): Promise<Buffer | null> {
   const parts = await unzipParts(file)
   const texts = [...parts].flatMap(([name, part]) => (content.test(name) ? {name, xml: String(part)} : []))
   if (texts.some(({xml}) => unprintable.test(xml))) return null
-  const changed = texts.filter(({xml}) => asSaved(xml) !== xml)
-  for (const {name, xml} of changed) parts.set(name, Buffer.from(asSaved(xml)))
+  const changed = texts.filter(({xml}) => freezeVolatileFields(xml) !== xml)
+  for (const {name, xml} of changed) parts.set(name, Buffer.from(freezeVolatileFields(xml)))
   return changed.length > 0 ? zipParts(parts) : file
 }
 
 /**
  * Returns the bytes to pass to LibreOffice. Null if the file is damaged, too large or cannot be converted faithfully.
  */
-export async function printableSource(bytes: Uint8Array, extension: string): Promise<Buffer | null> {
+export async function prepareForConversion(bytes: Uint8Array, extension: string): Promise<Buffer | null> {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   if (file.length === 0) return null
   if (extension === 'doc') return oldWordField.test(file.toString('latin1').replaceAll('\0', '')) ? null : file
   if (['ppt', 'webp'].includes(extension)) return file
-  if (extension === 'xls') return binaryFormats(file).every((each) => readableFormat(each) === each) ? file : null
-  return (extension === 'xlsx' ? readableWorkbook(file) : readableDocument(file)).catch(() => null)
+  if (extension === 'xls') return readXlsNumberFormats(file).every((each) => toLibreOfficeFormat(each) === each) ? file : null
+  return (extension === 'xlsx' ? prepareWorkbook(file) : prepareDocument(file)).catch(() => null)
 }

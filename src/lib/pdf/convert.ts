@@ -4,16 +4,16 @@ import {mkdir, mkdtemp, readFile, rm, writeFile} from 'node:fs/promises'
 import {tmpdir} from 'node:os'
 import {join, parse} from 'node:path'
 import {pathToFileURL} from 'node:url'
-import {inWorker} from '#lib/sheets'
+import {runInWorker} from '#lib/sheets'
 import {pdfLimits} from './book.ts'
-import {addStandInFonts} from './convert-fonts.ts'
+import {installSubstituteFonts} from './convert-fonts.ts'
 import {conversionProfile} from './convert-profile.ts'
-import {printableSource} from './convert-source.ts'
+import {prepareForConversion} from './convert-source.ts'
 import type {UnlinkedFile} from './links/remove-links.ts'
-import type {Task} from './pdf.worker.ts'
-import {bounds, worker} from './pdf-thread.ts'
+import type {PdfWorkerTask} from './pdf.worker.ts'
+import {pdfWorkerLimits, pdfWorkerUrl} from './pdf-thread.ts'
 
-const mostKilobytes = 1_500_000
+const maxMemoryKilobytes = 1_500_000
 const isWindows = process.platform === 'win32'
 
 const emptyDocument = (kind: string) =>
@@ -51,33 +51,33 @@ const byWriter = '/Creator<FEFF005700720069007400650072>'
  * LibreOffice was killed or could not read the file. `unfaithful`: the PDF would not match the original. `linked`: the
  * file shows content that is stored outside it.
  */
-export type NotConverted = 'missing' | 'failed' | 'unfaithful' | 'linked'
+export type ConversionFailure = 'missing' | 'failed' | 'unfaithful' | 'linked'
 
 let last: Promise<unknown> = Promise.resolve()
 
 /** Converts an office file to PDF with LibreOffice. Conversions are queued and run one at a time. */
-export function convertToPdf(command: string, bytes: Uint8Array, extension: string): Promise<Buffer | NotConverted> {
+export function convertToPdf(command: string, bytes: Uint8Array, extension: string): Promise<Buffer | ConversionFailure> {
   const mine = last.then(() => convert(command, bytes, extension))
   last = Promise.allSettled([mine]).then(() => {})
   return mine
 }
 
-async function convert(command: string, bytes: Uint8Array, extension: string): Promise<Buffer | NotConverted> {
+async function convert(command: string, bytes: Uint8Array, extension: string): Promise<Buffer | ConversionFailure> {
   const reader = readers[extension]
-  const source = reader && (await printableSource(bytes, extension))
+  const source = reader && (await prepareForConversion(bytes, extension))
   if (!reader || !source) return 'unfaithful'
   // Links are removed last, so that no other edit can create a link after the check.
   const task = {officeFile: source, extension}
-  const unlinked = await inWorker<Task, never, UnlinkedFile>(worker, task, undefined, bounds).catch(
+  const unlinked = await runInWorker<PdfWorkerTask, never, UnlinkedFile>(pdfWorkerUrl, task, undefined, pdfWorkerLimits).catch(
     () => 'failed' as const,
   )
   if (typeof unlinked === 'string') return unlinked
   const {part, filter} = reader
-  const printed = await print(command, {[`${part}.${extension}`]: unlinked}, filter)
+  const printed = await convertFiles(command, {[`${part}.${extension}`]: unlinked}, filter)
   if (!printed) return 'failed'
   const pdf = printed.get(part)
   if (pdf) return pdf
-  trials.delete(command)
+  selfTestResults.delete(command)
   return (await missingOfficeParts(command)).includes(part) ? 'missing' : 'failed'
 }
 
@@ -85,39 +85,39 @@ async function convert(command: string, bytes: Uint8Array, extension: string): P
  * Cached results of the LibreOffice self-test, which takes seconds and is polled by monitoring. A good result stays
  * cached until a conversion fails.
  */
-const trials = new Map<string, Promise<string[]>>()
-const badTrialMs = 10 * 60_000
+const selfTestResults = new Map<string, Promise<string[]>>()
+const failedSelfTestCacheMs = 10 * 60_000
 
 /** Lists the LibreOffice components that do not work, such as Calc. If LibreOffice is not installed, all are listed. */
 export const missingOfficeParts = (command: string): Promise<string[]> =>
-  trials.getOrInsertComputed(command, async () => {
-    const expiry = setTimeout(() => trials.delete(command), badTrialMs).unref()
-    const printed = await print(command, samples)
-    const missing = partsFor(samples).filter((part) => !printed?.has(part))
+  selfTestResults.getOrInsertComputed(command, async () => {
+    const expiry = setTimeout(() => selfTestResults.delete(command), failedSelfTestCacheMs).unref()
+    const printed = await convertFiles(command, samples)
+    const missing = listComponents(samples).filter((part) => !printed?.has(part))
     if (missing.length === 0) clearTimeout(expiry)
     return missing
   })
 
 /** Input files by name. Each is named after the LibreOffice component that should read it, such as `Calc.xlsx`. */
 type Files = Record<string, string | Uint8Array>
-const partsFor = (files: Files) => Object.keys(files).map((name) => parse(name).name)
+const listComponents = (files: Files) => Object.keys(files).map((name) => parse(name).name)
 
 /**
  * Converts files in a temporary folder. Returns the PDFs keyed by LibreOffice component, or null if LibreOffice was
  * killed.
  */
-async function print(command: string, files: Files, filter?: string): Promise<Map<string, Buffer> | null> {
+async function convertFiles(command: string, files: Files, filter?: string): Promise<Map<string, Buffer> | null> {
   const folder = await mkdtemp(join(tmpdir(), 'mukda-convert-'))
   try {
     await mkdir(join(folder, 'profile', 'user'), {recursive: true})
     await writeFile(join(folder, 'profile', 'user', 'registrymodifications.xcu'), conversionProfile)
-    await addStandInFonts(folder)
+    await installSubstituteFonts(folder)
     for (const [name, bytes] of Object.entries(files)) await writeFile(join(folder, name), bytes)
     const options = [`-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`, '--headless', '--norestore']
     if (filter) options.push(`--infilter=${filter}`)
     if (await run(command, [...options, '--convert-to', 'pdf', ...Object.keys(files)], folder)) return null
     const printed = new Map<string, Buffer>()
-    for (const part of partsFor(files)) {
+    for (const part of listComponents(files)) {
       const pdf = await readFile(join(folder, `${part}.pdf`)).catch(() => null)
       if (pdf?.includes('%%EOF', -32) && (part === 'Writer' || !pdf.includes(byWriter))) printed.set(part, pdf)
     }
@@ -137,7 +137,7 @@ function run(command: string, options: string[], folder: string): Promise<boolea
   const how = {cwd: folder, env, stdio: 'ignore', detached: !isWindows} as const
   const child = isWindows
     ? spawn(command, options, how)
-    : spawn('/bin/sh', ['-c', `ulimit -d ${mostKilobytes}; exec "$0" "$@"`, command, ...options], how)
+    : spawn('/bin/sh', ['-c', `ulimit -d ${maxMemoryKilobytes}; exec "$0" "$@"`, command, ...options], how)
   let isLate = false
   const timer = setTimeout(() => {
     isLate = true

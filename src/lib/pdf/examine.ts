@@ -1,45 +1,45 @@
 // Tests each uploaded file with the same steps that building a combined PDF (a book) uses, so that a file that passes
 // cannot break the book.
 import {drawObject, PDFContext, PDFDocument} from '@cantoo/pdf-lib'
-import {type Examined, pdfLimits} from './book.ts'
-import {drawingsOf, openAsViewed} from './foreign-page.ts'
+import {type PdfExamination, pdfLimits} from './book.ts'
+import {extractPageDrawings, openPdfAsViewed} from './foreign-page.ts'
 import {hasLayers} from './layers.ts'
-import {textOf} from './read-text.ts'
-import {addPicture, bytesOf, newSheet} from './typeset.ts'
+import {extractPdfText} from './read-text.ts'
+import {addPicture, finishPdfDocument, createPdfKitDocument} from './typeset.ts'
 
-export type Foreign = {kind: 'pdf' | 'picture'; bytes: Uint8Array<ArrayBuffer>}
+export type ImportedPdfOrPicture = {kind: 'pdf' | 'picture'; bytes: Uint8Array<ArrayBuffer>}
 
-async function examinePdf(bytes: Uint8Array): Promise<Examined> {
-  const {pdf: source, isFaithful, isDrawn} = await openAsViewed(bytes)
+async function examinePdf(bytes: Uint8Array): Promise<PdfExamination> {
+  const {pdf: source, isFaithful, isDrawn} = await openPdfAsViewed(bytes)
   const pages = source.getPageCount()
   if (pages === 0 || pages > pdfLimits.pages) return {outcome: 'broken'}
   const trial = PDFContext.create()
-  for (const {formIn} of drawingsOf(source)) formIn(trial)
+  for (const {formIn} of extractPageDrawings(source)) formIn(trial)
   if (!isFaithful) return {outcome: 'unfaithful'}
   // Extract the text from a copy without hidden layers, because PDF.js would read those too.
   const shown = hasLayers(source) ? await source.save({useObjectStreams: false, updateFieldAppearances: false}) : bytes
-  return {outcome: 'pages', pages, text: await textOf(shown, source), ...(isDrawn && {flat: await flattened(source)})}
+  return {outcome: 'pages', pages, text: await extractPdfText(shown, source), ...(isDrawn && {flat: await flattenPdf(source)})}
 }
 
-async function flattened(source: PDFDocument): Promise<Uint8Array> {
+async function flattenPdf(source: PDFDocument): Promise<Uint8Array> {
   const flat = await PDFDocument.create({updateMetadata: false})
-  for (const {width, height, formIn} of drawingsOf(source)) {
+  for (const {width, height, formIn} of extractPageDrawings(source)) {
     const page = flat.addPage([width, height])
     page.pushOperators(drawObject(page.node.newXObject('Page', flat.context.register(formIn(flat.context)))))
   }
   return flat.save()
 }
 
-async function examinePicture(bytes: Uint8Array): Promise<Examined> {
-  const sheet = newSheet()
+async function examinePicture(bytes: Uint8Array): Promise<PdfExamination> {
+  const sheet = createPdfKitDocument()
   addPicture(sheet, bytes)
-  await bytesOf(sheet)
+  await finishPdfDocument(sheet)
   return {outcome: 'pages', pages: 1, text: '\f'}
 }
 
-const failed = (error: unknown): Examined => ({
+const classifyFailure = (error: unknown): PdfExamination => ({
   outcome: /encrypt|password/i.test(String(error)) ? 'encrypted' : 'broken',
 })
 
-export const examineFile = ({kind, bytes}: Foreign): Promise<Examined> =>
-  (kind === 'pdf' ? examinePdf(bytes) : examinePicture(bytes)).catch(failed)
+export const examineFile = ({kind, bytes}: ImportedPdfOrPicture): Promise<PdfExamination> =>
+  (kind === 'pdf' ? examinePdf(bytes) : examinePicture(bytes)).catch(classifyFailure)

@@ -24,28 +24,28 @@ function fontFile(path: string): Font {
   return font
 }
 
-export const fonts = {
+export const pdfFonts = {
   regular: fontFile('@expo-google-fonts/sarabun/400Regular/Sarabun_400Regular.ttf'),
   bold: fontFile('@expo-google-fonts/sarabun/700Bold/Sarabun_700Bold.ttf'),
   fallback: fontFile('dejavu-fonts-ttf/ttf/DejaVuSans.ttf'),
 }
 
-type Run = {font: keyof typeof fonts; text: string}
+type Run = {font: keyof typeof pdfFonts; text: string}
 
 /** Matches text of only ASCII and Thai characters, which is the usual case and needs no fallback font. */
 const plain = /^[ -~ก-\u0e3a฿-๛]*$/
 const lookalikes: Record<string, string> = {'✅': '☑', '❌': '✘', '❎': '☒', '⭐': '★', '⮚': '➢', '❗': '!', '❓': '?'}
 
-const codeOf = (letter: string) => letter.codePointAt(0) ?? 0
+const toCodePoint = (letter: string) => letter.codePointAt(0) ?? 0
 
 /**
  * Whether a font has a glyph for a character. Private-use characters never count, because the font's glyph would not be
  * what the author meant.
  */
-const has = (font: Run['font'], letter: string) =>
-  !/\p{Co}/u.test(letter) && fonts[font].hasGlyphForCodePoint(codeOf(letter))
+const hasGlyph = (font: Run['font'], letter: string) =>
+  !/\p{Co}/u.test(letter) && pdfFonts[font].hasGlyphForCodePoint(toCodePoint(letter))
 
-const lettersOf = (text: string): string[] =>
+const toPrintableCharacters = (text: string): string[] =>
   Array.from(
     withoutPrivateUse(text)
       .replace(/\p{Default_Ignorable_Code_Point}/gu, '')
@@ -53,16 +53,16 @@ const lettersOf = (text: string): string[] =>
     (letter) => lookalikes[letter] ?? letter,
   )
 
-export const canSet = (text: string): boolean =>
-  lettersOf(text).every((letter) => has('regular', letter) || has('fallback', letter))
+export const canTypesetText = (text: string): boolean =>
+  toPrintableCharacters(text).every((letter) => hasGlyph('regular', letter) || hasGlyph('fallback', letter))
 
 /** Splits a text into runs of one font each. A character that no font has is replaced by its code, such as [U+4E2D]. */
-export function runsOf(text: string, font: Run['font']): Run[] {
+export function splitIntoFontRuns(text: string, font: Run['font']): Run[] {
   if (plain.test(text)) return [{font, text}]
   const runs: Run[] = []
-  for (const letter of lettersOf(text)) {
-    const found = [font, 'fallback' as const].find((each) => has(each, letter))
-    const code = codeOf(letter).toString(16).toUpperCase().padStart(4, '0')
+  for (const letter of toPrintableCharacters(text)) {
+    const found = [font, 'fallback' as const].find((each) => hasGlyph(each, letter))
+    const code = toCodePoint(letter).toString(16).toUpperCase().padStart(4, '0')
     const run = found ? {font: found, text: letter} : {font, text: `[U+${code}]`}
     const last = runs.at(-1)
     if (last?.font === run.font) last.text += run.text

@@ -8,42 +8,42 @@ import {
   type PDFPage,
   type PDFRawStream,
 } from '@cantoo/pdf-lib'
-import {addLook, chooseState, kindOf, needsLook} from './annotations.ts'
+import {drawAnnotationAppearance, syncAppearanceState, getAnnotationSubtype, needsAppearance} from './annotations.ts'
 import {removeHiddenLayers} from './layers.ts'
 import {loadPdf} from './load.ts'
 import {
-  type Box,
-  boxOf,
-  entryOf,
-  lookOf,
-  name,
-  numbersOf,
+  type PdfBox,
+  readPdfBox,
+  getPdfEntry,
+  getAppearanceStream,
+  pdfName,
+  readPdfNumbers,
   pageBox,
-  streamsOf,
-  unpackedContent,
+  listContentStreams,
+  decodePageContent,
   visibleAnnotations,
 } from './objects.ts'
-import {bytesOf, newSheet} from './typeset.ts'
+import {finishPdfDocument, createPdfKitDocument} from './typeset.ts'
 
 /**
  * The visible content of a PDF page. `formIn` copies it into another PDF as a form XObject, upright and with its lower
  * left corner at the origin, and throws if the page is unreadable.
  */
-export type Drawing = {width: number; height: number; formIn(context: PDFContext): PDFRawStream}
+export type PageDrawing = {width: number; height: number; formIn(context: PDFContext): PDFRawStream}
 
 /**
  * Opens a PDF and makes it look as it does in a viewer, by removing hidden layers and drawing missing annotation
  * appearances. `isFaithful` says whether that fully succeeded, and `isDrawn` whether any appearance had to be drawn.
  */
-export async function openAsViewed(
+export async function openPdfAsViewed(
   bytes: Uint8Array,
 ): Promise<{pdf: PDFDocument; isFaithful: boolean; isDrawn?: boolean}> {
   const pdf = await loadPdf(bytes)
   try {
     const layers = removeHiddenLayers(pdf)
-    const looks = await addMissingLooks(pdf)
+    const looks = await addMissingAppearances(pdf)
     // The pages of an XFA form or a PDF portfolio are only placeholders for the real content.
-    const standsIn = entryOf(pdf.catalog, 'AcroForm', 'XFA') ?? entryOf(pdf.catalog, 'Collection')
+    const standsIn = getPdfEntry(pdf.catalog, 'AcroForm', 'XFA') ?? getPdfEntry(pdf.catalog, 'Collection')
     return {pdf, isFaithful: layers && looks.every(Boolean) && !standsIn, isDrawn: looks.length > 0}
   } catch {
     // Do not throw: a file accepted by an earlier version must not prevent its book from being built.
@@ -51,33 +51,33 @@ export async function openAsViewed(
   }
 }
 
-export const openPdf = async (bytes: Uint8Array): Promise<PDFDocument> => (await openAsViewed(bytes)).pdf
+export const openPdf = async (bytes: Uint8Array): Promise<PDFDocument> => (await openPdfAsViewed(bytes)).pdf
 
 /** Draws an appearance for each annotation that lacks one. Returns, for each, whether it was drawn faithfully. */
-async function addMissingLooks(pdf: PDFDocument): Promise<boolean[]> {
+async function addMissingAppearances(pdf: PDFDocument): Promise<boolean[]> {
   const {context} = pdf
-  const form = entryOf(pdf.catalog, 'AcroForm')
+  const form = getPdfEntry(pdf.catalog, 'AcroForm')
   const all = pdf.getPages().flatMap((page) => {
     const box = pageBox(page)
     return box ? visibleAnnotations(page).map((annotation) => ({annotation, box})) : []
   })
   // Content that is only marked for redaction is still on the page.
-  if (all.some(({annotation}) => kindOf(annotation) === 'Redact')) return [false]
-  for (const {annotation} of all) chooseState(annotation, form)
-  const missing = all.filter(({annotation}) => needsLook(annotation, form))
+  if (all.some(({annotation}) => getAnnotationSubtype(annotation) === 'Redact')) return [false]
+  for (const {annotation} of all) syncAppearanceState(annotation, form)
+  const missing = all.filter(({annotation}) => needsAppearance(annotation, form))
   if (missing.length === 0) return []
-  const sheet = newSheet({compress: false})
-  const results = missing.map(({annotation, box}) => addLook(sheet, annotation, form, box))
-  const looks = drawingsOf(await loadPdf(await bytesOf(sheet))).map(({formIn}) => context.register(formIn(context)))
+  const sheet = createPdfKitDocument({compress: false})
+  const results = missing.map(({annotation, box}) => drawAnnotationAppearance(sheet, annotation, form, box))
+  const looks = extractPageDrawings(await loadPdf(await finishPdfDocument(sheet))).map(({formIn}) => context.register(formIn(context)))
   for (const [at, {annotation, box}] of missing.entries()) {
-    annotation.set(name('AP'), context.obj({N: looks[at]}))
-    annotation.set(name('Rect'), context.obj(box))
+    annotation.set(pdfName('AP'), context.obj({N: looks[at]}))
+    annotation.set(pdfName('Rect'), context.obj(box))
   }
   return results
 }
 
 /** Returns the matrices that turn a page upright, keyed by the page's rotation. */
-const uprightBy = ([left, bottom, right, top]: Box): Record<number, number[]> => ({
+const uprightMatrices = ([left, bottom, right, top]: PdfBox): Record<number, number[]> => ({
   0: [1, 0, 0, 1, -left, -bottom],
   90: [0, -1, 1, 0, -bottom, right],
   180: [-1, 0, 0, -1, right, top],
@@ -88,7 +88,7 @@ const uprightBy = ([left, bottom, right, top]: Box): Record<number, number[]> =>
  * Returns the visible content of each page of a PDF.
  * @throws Error if a page has no size
  */
-export function drawingsOf(source: PDFDocument): Drawing[] {
+export function extractPageDrawings(source: PDFDocument): PageDrawing[] {
   // Use one copier for all pages, so that they continue to share their fonts.
   let copier: PDFObjectCopier | undefined
   return source.getPages().map((page) => {
@@ -103,19 +103,19 @@ export function drawingsOf(source: PDFDocument): Drawing[] {
       height: isTurned ? across : up,
       formIn(context) {
         copier ??= PDFObjectCopier.for(source.context, context)
-        return formOf(page, context, copier, {BBox: box, Matrix: uprightBy(box)[turn] ?? uprightBy(box)[0]})
+        return buildPageXObject(page, context, copier, {BBox: box, Matrix: uprightMatrices(box)[turn] ?? uprightMatrices(box)[0]})
       },
     }
   })
 }
 
-type Frame = {BBox: Box; Matrix: number[] | undefined}
+type Frame = {BBox: PdfBox; Matrix: number[] | undefined}
 
-function formOf(page: PDFPage, context: PDFContext, copier: PDFObjectCopier, frame: Frame): PDFRawStream {
+function buildPageXObject(page: PDFPage, context: PDFContext, copier: PDFObjectCopier, frame: Frame): PDFRawStream {
   const form = {Type: 'XObject', Subtype: 'Form'}
-  const marks = marksOf(page)
-  const resources = page.node.getInheritableAttribute(name('Resources'))
-  const {bytes, coding} = contentOf(page)
+  const marks = listAnnotationPlacements(page)
+  const resources = page.node.getInheritableAttribute(pdfName('Resources'))
+  const {bytes, coding} = readContentStream(page)
   const content = context.stream(bytes, {
     ...form,
     ...(marks.length > 0 ? {BBox: frame.BBox} : frame),
@@ -125,7 +125,7 @@ function formOf(page: PDFPage, context: PDFContext, copier: PDFObjectCopier, fra
   if (marks.length === 0) return content
   const looks = marks.map(({look}, at) => {
     const copy = copier.copy(look)
-    copy.dict.set(name('Subtype'), name('Form'))
+    copy.dict.set(pdfName('Subtype'), pdfName('Form'))
     return [`Mark${at}`, context.register(copy)]
   })
   const drawn = ['/Page Do', ...marks.map(({place}, at) => `q ${place} /Mark${at} Do Q`)].join('\n')
@@ -137,43 +137,43 @@ function formOf(page: PDFPage, context: PDFContext, copier: PDFObjectCopier, fra
  * Returns a page's content stream with its encoding. A single stream is reused as it is, whereas several are
  * decompressed and joined.
  */
-function contentOf(page: PDFPage): {bytes: Uint8Array; coding: [string, PDFObject][]} {
-  const [only, second] = streamsOf(page)
+function readContentStream(page: PDFPage): {bytes: Uint8Array; coding: [string, PDFObject][]} {
+  const [only, second] = listContentStreams(page)
   if (only && !second) {
     const coding = ['Filter', 'DecodeParms'].flatMap((key): [string, PDFObject][] => {
-      const value = only.dict.get(name(key))
+      const value = only.dict.get(pdfName(key))
       return value ? [[key, value]] : []
     })
     return {bytes: only.getContents(), coding}
   }
-  return {bytes: deflateSync(unpackedContent(page)), coding: [['Filter', name('FlateDecode')]]}
+  return {bytes: deflateSync(decodePageContent(page)), coding: [['Filter', pdfName('FlateDecode')]]}
 }
 
 /**
  * Lists the appearance and position of each visible annotation on a page, such as signatures, stamps and filled-in
  * fields.
  */
-function marksOf(page: PDFPage): {look: PDFRawStream; place: string}[] {
+function listAnnotationPlacements(page: PDFPage): {look: PDFRawStream; place: string}[] {
   return visibleAnnotations(page).flatMap((annotation) => {
-    const look = lookOf(annotation)
-    const to = boxOf(annotation.lookup(name('Rect')))
-    const from = look && extentOf(look)
+    const look = getAppearanceStream(annotation)
+    const to = readPdfBox(annotation.lookup(pdfName('Rect')))
+    const from = look && transformedBoundingBox(look)
     if (!look || !to || !from) return []
     const x = (to[2] - to[0]) / (from[2] - from[0])
     const y = (to[3] - to[1]) / (from[3] - from[1])
     const place = [x, 0, 0, y, to[0] - from[0] * x, to[1] - from[1] * y]
     if (!place.every(Number.isFinite)) return []
     // Blend highlights, so that the text beneath stays visible.
-    const blend = kindOf(annotation) === 'Highlight' ? ' /Marker gs' : ''
+    const blend = getAnnotationSubtype(annotation) === 'Highlight' ? ' /Marker gs' : ''
     return {look, place: `${place.map((each) => each.toFixed(4)).join(' ')} cm${blend}`}
   })
 }
 
 /** The box that a form covers once its own matrix is applied. */
-function extentOf({dict}: PDFRawStream): Box | null {
-  const box = boxOf(dict.lookup(name('BBox')))
+function transformedBoundingBox({dict}: PDFRawStream): PdfBox | null {
+  const box = readPdfBox(dict.lookup(pdfName('BBox')))
   if (!box) return null
-  const [a = 1, b = 0, c = 0, d = 1, e = 0, f = 0] = numbersOf(dict.lookup(name('Matrix')))
+  const [a = 1, b = 0, c = 0, d = 1, e = 0, f = 0] = readPdfNumbers(dict.lookup(pdfName('Matrix')))
   const corners = [box[0], box[2]].flatMap((x) =>
     [box[1], box[3]].map((y) => ({x: a * x + c * y + e, y: b * x + d * y + f})),
   )

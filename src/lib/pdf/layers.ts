@@ -2,24 +2,24 @@
 // some viewers do not support layers.
 import {deflateSync} from 'node:zlib'
 import {PDFArray, PDFDict, type PDFDocument, PDFRawStream} from '@cantoo/pdf-lib'
-import {type Entry, entryOf, listOf, name, stringOf, unpacked, unpackedContent, visibleAnnotations} from './objects.ts'
+import {type PdfEntry, getPdfEntry, readPdfList, pdfName, readPdfString, decodePdfStream, decodePageContent, visibleAnnotations} from './objects.ts'
 
-export const hasLayers = (pdf: PDFDocument): boolean => entryOf(pdf.catalog, 'OCProperties') !== undefined
+export const hasLayers = (pdf: PDFDocument): boolean => getPdfEntry(pdf.catalog, 'OCProperties') !== undefined
 
 /** Whether a layer, a membership of layers or an expression over them is shown when the file is opened. */
-function isShown(layer: Entry, settings: Entry): boolean {
-  const statesOf = (list: Entry) =>
-    listOf(list).flatMap((each) => (each instanceof PDFDict || each instanceof PDFArray ? isShown(each, settings) : []))
-  if (layer instanceof PDFArray) return holds(stringOf(layer.lookup(0)), statesOf(layer))
-  if (entryOf(layer, 'VE')) return isShown(entryOf(layer, 'VE'), settings)
-  if (entryOf(layer, 'OCGs')) return holds(stringOf(entryOf(layer, 'P')), statesOf(entryOf(layer, 'OCGs')))
-  if (entryOf(layer, 'Type') !== name('OCG')) return true
-  const isIn = (key: string) => listOf(entryOf(settings, key)).some((each) => each === layer)
-  if (isIn('OFF') || entryOf(layer, 'Usage', 'View', 'ViewState') === name('OFF')) return false
-  return isIn('ON') || entryOf(settings, 'BaseState') !== name('OFF')
+function isLayerVisible(layer: PdfEntry, settings: PdfEntry): boolean {
+  const statesOf = (list: PdfEntry) =>
+    readPdfList(list).flatMap((each) => (each instanceof PDFDict || each instanceof PDFArray ? isLayerVisible(each, settings) : []))
+  if (layer instanceof PDFArray) return evaluateVisibilityRule(readPdfString(layer.lookup(0)), statesOf(layer))
+  if (getPdfEntry(layer, 'VE')) return isLayerVisible(getPdfEntry(layer, 'VE'), settings)
+  if (getPdfEntry(layer, 'OCGs')) return evaluateVisibilityRule(readPdfString(getPdfEntry(layer, 'P')), statesOf(getPdfEntry(layer, 'OCGs')))
+  if (getPdfEntry(layer, 'Type') !== pdfName('OCG')) return true
+  const isIn = (key: string) => readPdfList(getPdfEntry(settings, key)).some((each) => each === layer)
+  if (isIn('OFF') || getPdfEntry(layer, 'Usage', 'View', 'ViewState') === pdfName('OFF')) return false
+  return isIn('ON') || getPdfEntry(settings, 'BaseState') !== pdfName('OFF')
 }
 
-function holds(rule: string, states: readonly boolean[]): boolean {
+function evaluateVisibilityRule(rule: string, states: readonly boolean[]): boolean {
   if (rule === 'And' || rule === 'AllOn') return !states.includes(false)
   if (rule === 'Not' || rule === 'AllOff') return !states.includes(true)
   return states.length === 0 || states.includes(rule !== 'AnyOff')
@@ -32,18 +32,18 @@ function holds(rule: string, states: readonly boolean[]): boolean {
 export function removeHiddenLayers(pdf: PDFDocument): boolean {
   if (!hasLayers(pdf)) return true
   const {context} = pdf
-  const settings = entryOf(pdf.catalog, 'OCProperties', 'D')
+  const settings = getPdfEntry(pdf.catalog, 'OCProperties', 'D')
   let isFaithful = true
 
   /** Returns a content stream without its hidden layers, or null if nothing in it is hidden. */
-  function shownPart(resources: Entry, read: () => Buffer): PDFRawStream | null {
+  function shownPart(resources: PdfEntry, read: () => Buffer): PDFRawStream | null {
     // A form XObject without resources inherits its layers from whichever page draws it.
     if (!resources && read().includes('/OC')) isFaithful = false
-    const properties = entryOf(resources, 'Properties')
+    const properties = getPdfEntry(resources, 'Properties')
     if (!(properties instanceof PDFDict)) return null
-    const hidden = properties.keys().filter((key) => !isShown(properties.lookup(key), settings))
+    const hidden = properties.keys().filter((key) => !isLayerVisible(properties.lookup(key), settings))
     if (hidden.length === 0) return null
-    const {content, movesText} = withoutLayers(read().toString('latin1'), new Set(hidden.map(stringOf)))
+    const {content, movesText} = withoutLayers(read().toString('latin1'), new Set(hidden.map(readPdfString)))
     if (movesText) isFaithful = false
     return context.stream(deflateSync(Buffer.from(content, 'latin1')), {Filter: 'FlateDecode'})
   }
@@ -51,32 +51,32 @@ export function removeHiddenLayers(pdf: PDFDocument): boolean {
   for (const [ref, object] of context.enumerateIndirectObjects()) {
     if (!(object instanceof PDFRawStream)) continue
     const {dict} = object
-    const shown = entryOf(dict, 'BBox') && shownPart(entryOf(dict, 'Resources'), () => unpacked(object))
-    if (!isShown(entryOf(dict, 'OC'), settings))
+    const shown = getPdfEntry(dict, 'BBox') && shownPart(getPdfEntry(dict, 'Resources'), () => decodePdfStream(object))
+    if (!isLayerVisible(getPdfEntry(dict, 'OC'), settings))
       context.assign(ref, context.stream('', {Subtype: 'Form', BBox: [0, 0, 1, 1]}))
     else if (shown) {
-      dict.set(name('Filter'), name('FlateDecode'))
-      dict.delete(name('DecodeParms'))
+      dict.set(pdfName('Filter'), pdfName('FlateDecode'))
+      dict.delete(pdfName('DecodeParms'))
       context.assign(ref, PDFRawStream.of(dict, shown.contents))
     }
-    dict.delete(name('OC'))
+    dict.delete(pdfName('OC'))
   }
   for (const page of pdf.getPages()) {
-    const shown = shownPart(page.node.Resources(), () => unpackedContent(page))
-    if (shown) page.node.set(name('Contents'), context.register(shown))
-    const annotations = visibleAnnotations(page).filter((each) => isShown(entryOf(each, 'OC'), settings))
-    page.node.set(name('Annots'), context.obj(annotations))
+    const shown = shownPart(page.node.Resources(), () => decodePageContent(page))
+    if (shown) page.node.set(pdfName('Contents'), context.register(shown))
+    const annotations = visibleAnnotations(page).filter((each) => isLayerVisible(getPdfEntry(each, 'OC'), settings))
+    page.node.set(pdfName('Annots'), context.obj(annotations))
   }
   // Remove the visibility rules. All layers are on in the combined PDF, which would hide content that is shown only
   // while a layer is off.
   for (const [, object] of context.enumerateIndirectObjects())
-    if (object instanceof PDFDict && entryOf(object, 'Type') === name('OCMD'))
-      for (const key of ['P', 'VE']) object.delete(name(key))
+    if (object instanceof PDFDict && getPdfEntry(object, 'Type') === pdfName('OCMD'))
+      for (const key of ['P', 'VE']) object.delete(pdfName(key))
   return isFaithful
 }
 
 /** Yields the operations of a content stream, each with its operator, its name operands and its source text. */
-function* operationsOf(content: string) {
+function* parseOperations(content: string) {
   const tokens = /%[^\r\n]*|\(|<[\da-fA-F\s]*>|\/[^\0\t-\r ()<>[\]/%]*|[A-Za-z'"][A-Za-z*]*/g
   let start = 0
   let names: string[] = []
@@ -120,7 +120,7 @@ const placesText = /^(?:BT|Td|TD|Tm|T\*|'|")$/
  * Rewrites a hidden operation so that it paints nothing. Its colours, clipping and movements are kept, because they
  * affect later content.
  */
-function unpainted(operator: string, text: string): string {
+function suppressPainting(operator: string, text: string): string {
   if (/^(?:[SsF]|[fBb]\*?)$/.test(operator)) return ' n '
   if (/^(?:Do|sh|BI)$/.test(operator)) return ' '
   if (operator === 'BDC') return ' /Hidden BMC '
@@ -136,11 +136,11 @@ export function withoutLayers(source: string, hidden: ReadonlySet<string>): {con
   let content = ''
   let followsHidden = false
   let movesText = false
-  for (const {operator, names, text} of operationsOf(source)) {
+  for (const {operator, names, text} of parseOperations(source)) {
     if (operator === 'BDC' || operator === 'BMC')
       open.push(open.at(-1) || (names[0] === 'OC' && hidden.has(names[1] ?? '')))
     const isHidden = open.at(-1) ?? false
-    content += isHidden ? unpainted(operator, text) : text
+    content += isHidden ? suppressPainting(operator, text) : text
     if (operator === 'EMC') open.pop()
     if (placesText.test(operator)) followsHidden = false
     if (!showsText.test(operator)) continue

@@ -12,61 +12,61 @@ import {
   PDFString,
 } from '@cantoo/pdf-lib'
 
-export type Entry = PDFObject | undefined
-export type Box = [left: number, bottom: number, right: number, top: number]
+export type PdfEntry = PDFObject | undefined
+export type PdfBox = [left: number, bottom: number, right: number, top: number]
 
-export const name = PDFName.of
+export const pdfName = PDFName.of
 
-export const entryOf = (from: Entry, ...path: string[]): Entry =>
-  path.reduce<Entry>((dict, key) => (dict instanceof PDFDict ? dict.lookup(name(key)) : undefined), from)
+export const getPdfEntry = (from: PdfEntry, ...path: string[]): PdfEntry =>
+  path.reduce<PdfEntry>((dict, key) => (dict instanceof PDFDict ? dict.lookup(pdfName(key)) : undefined), from)
 
 /** Returns the items of a PDF array. A single object is treated as a list of one. */
-export const listOf = (entry: Entry): PDFObject[] =>
+export const readPdfList = (entry: PdfEntry): PDFObject[] =>
   (entry instanceof PDFArray ? entry.asArray().map((_, at) => entry.lookup(at)) : [entry]).filter(
     (each) => each !== undefined,
   )
 
-export const numberOf = (entry: Entry): number | undefined =>
+export const readPdfNumber = (entry: PdfEntry): number | undefined =>
   entry instanceof PDFNumber ? entry.asNumber() : undefined
 
-export const numbersOf = (entry: Entry): number[] => listOf(entry).flatMap((each) => numberOf(each) ?? [])
+export const readPdfNumbers = (entry: PdfEntry): number[] => readPdfList(entry).flatMap((each) => readPdfNumber(each) ?? [])
 
-export const unpacked = (stream: PDFRawStream): Buffer => Buffer.from(decodePDFRawStream(stream).decode())
+export const decodePdfStream = (stream: PDFRawStream): Buffer => Buffer.from(decodePDFRawStream(stream).decode())
 
 /** The text of a name, number, string or stream; empty for anything else. */
-export function stringOf(entry: Entry): string {
+export function readPdfString(entry: PdfEntry): string {
   if (entry instanceof PDFName) return entry.decodeText()
-  if (entry instanceof PDFRawStream) return stringOf(PDFHexString.of(unpacked(entry).toString('hex')))
-  if (!(entry instanceof PDFString || entry instanceof PDFHexString)) return String(numberOf(entry) ?? '')
+  if (entry instanceof PDFRawStream) return readPdfString(PDFHexString.of(decodePdfStream(entry).toString('hex')))
+  if (!(entry instanceof PDFString || entry instanceof PDFHexString)) return String(readPdfNumber(entry) ?? '')
   const utf8 = Buffer.from(entry.asBytes()).toString()
   return utf8.startsWith('\ufeff') ? utf8.slice(1) : entry.decodeText()
 }
 
-export function boxOf(entry: Entry): Box | null {
-  const [x1 = 0, y1 = 0, x2 = x1, y2 = y1] = numbersOf(entry)
+export function readPdfBox(entry: PdfEntry): PdfBox | null {
+  const [x1 = 0, y1 = 0, x2 = x1, y2 = y1] = readPdfNumbers(entry)
   if (x1 === x2 || y1 === y2) return null
   return [Math.min(x1, x2), Math.min(y1, y2), Math.max(x1, x2), Math.max(y1, y2)]
 }
 
-export const pageBox = ({node}: PDFPage): Box | null => boxOf(node.CropBox()) ?? boxOf(node.MediaBox())
+export const pageBox = ({node}: PDFPage): PdfBox | null => readPdfBox(node.CropBox()) ?? readPdfBox(node.MediaBox())
 
-export const streamsOf = ({node}: PDFPage): PDFRawStream[] =>
-  listOf(entryOf(node, 'Contents')).filter((part) => part instanceof PDFRawStream)
+export const listContentStreams = ({node}: PDFPage): PDFRawStream[] =>
+  readPdfList(getPdfEntry(node, 'Contents')).filter((part) => part instanceof PDFRawStream)
 
-export const unpackedContent = (page: PDFPage): Buffer =>
-  Buffer.concat(streamsOf(page).flatMap((stream) => [decodePDFRawStream(stream).decode(), Buffer.from('\n')]))
+export const decodePageContent = (page: PDFPage): Buffer =>
+  Buffer.concat(listContentStreams(page).flatMap((stream) => [decodePDFRawStream(stream).decode(), Buffer.from('\n')]))
 
 const hiddenFlags = 0b100010
 
 export const visibleAnnotations = ({node}: PDFPage): PDFDict[] =>
-  listOf(entryOf(node, 'Annots'))
+  readPdfList(getPdfEntry(node, 'Annots'))
     .filter((each) => each instanceof PDFDict)
-    .filter((each) => !((numberOf(entryOf(each, 'F')) ?? 0) & hiddenFlags))
+    .filter((each) => !((readPdfNumber(getPdfEntry(each, 'F')) ?? 0) & hiddenFlags))
 
 /** The appearance that is stored with an annotation. */
-export function lookOf(annotation: PDFDict): PDFRawStream | null {
-  const normal = entryOf(annotation, 'AP', 'N')
-  const state = entryOf(annotation, 'AS')
+export function getAppearanceStream(annotation: PDFDict): PDFRawStream | null {
+  const normal = getPdfEntry(annotation, 'AP', 'N')
+  const state = getPdfEntry(annotation, 'AS')
   // A checkbox has one appearance for each of its states.
   const look = normal instanceof PDFDict && state instanceof PDFName ? normal.lookup(state) : normal
   return look instanceof PDFRawStream ? look : null

@@ -3,18 +3,18 @@ import type {PDFDocument, PDFPage} from '@cantoo/pdf-lib'
 import {getDocumentProxy} from 'unpdf'
 import {cleanText, withoutPrivateUse} from '#thai'
 import {pdfLimits} from './book.ts'
-import {unpackedContent} from './objects.ts'
+import {decodePageContent} from './objects.ts'
 
 type Item = {str: string; hasEOL: boolean} | {type: string; tag?: string}
 
 /** Extracts a PDF's text, ending each page with a form feed. `source` is the same file, already opened with pdf-lib. */
-export async function textOf(bytes: Uint8Array, source: PDFDocument): Promise<string> {
+export async function extractPdfText(bytes: Uint8Array, source: PDFDocument): Promise<string> {
   const pdf = await getDocumentProxy(bytes.slice(), {verbosity: 0})
   let text = ''
   for (const [at, page] of source.getPages().slice(0, pdf.numPages).entries()) {
     if (text.length >= pdfLimits.characters) break
     const {items} = await (await pdf.getPage(at + 1)).getTextContent({includeMarkedContent: true})
-    text += `${asTyped(pageText(items, page).slice(0, pdfLimits.characters - text.length - 1))}\f`
+    text += `${cleanExtractedText(pageText(items, page).slice(0, pdfLimits.characters - text.length - 1))}\f`
   }
   await pdf.loadingTask.destroy()
   return text
@@ -24,7 +24,7 @@ const isSpan = (item: Item) => 'type' in item && item.type === 'beginMarkedConte
 
 /** Returns the `ActualText` of each marked span on a page, which PDF.js ignores. */
 function actualTexts(page: PDFPage): (string | null)[] {
-  const spans = unpackedContent(page)
+  const spans = decodePageContent(page)
     .toString('latin1')
     .matchAll(/\/Span\s{0,9}(<<.{0,2000}?>>|\/\w+)\s{0,9}BDC/gs)
   return Array.from(spans, ([, properties = '']) => {
@@ -56,7 +56,7 @@ function pageText(items: readonly Item[], page: PDFPage): string {
   return text
 }
 
-const asTyped = (text: string) =>
+const cleanExtractedText = (text: string) =>
   cleanText(
     withoutPrivateUse(text)
       .replace(/\p{Cc}/gu, ' ')

@@ -2,39 +2,39 @@
 // between words.
 import PdfKit from 'pdfkit'
 import {pastedBlocks, type TableBlock} from '#thai'
-import {a4, type Block, band, type Style, sizeFor} from './book.ts'
-import {fonts, runsOf} from './fonts.ts'
+import {a4, type Block, headerFooterHeight, type BookTextStyle, a4PageSize} from './book.ts'
+import {pdfFonts, splitIntoFontRuns} from './fonts.ts'
 
-export type Sheet = PDFKit.PDFDocument
+export type PdfKitDocument = PDFKit.PDFDocument
 
-export function newSheet(options: PDFKit.PDFDocumentOptions = {}): Sheet {
+export function createPdfKitDocument(options: PDFKit.PDFDocumentOptions = {}): PdfKitDocument {
   // Without `font`, PDFKit would load Helvetica for every document.
   const sheet = new PdfKit({autoFirstPage: false, font: '', lang: 'th', pdfVersion: '1.7', ...options})
-  for (const [name, font] of Object.entries(fonts)) sheet.registerFont(name, font as unknown as Buffer)
+  for (const [name, font] of Object.entries(pdfFonts)) sheet.registerFont(name, font as unknown as Buffer)
   return sheet
 }
 
-export async function bytesOf(sheet: Sheet): Promise<Buffer> {
+export async function finishPdfDocument(sheet: PdfKitDocument): Promise<Buffer> {
   sheet.end()
   return Buffer.concat(await Array.fromAsync(sheet as AsyncIterable<Buffer>))
 }
 
-export const bufferOf = (bytes: Uint8Array) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+export const asNodeBuffer = (bytes: Uint8Array) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
 
 /**
  * Adds a page with a picture, rotated according to its EXIF orientation.
  * @throws Error if it is not a JPEG or PNG
  */
-export function addPicture(sheet: Sheet, bytes: Uint8Array): void {
-  const fit: [number, number] = [a4.width - 2 * band, a4.height - 2 * band]
-  sheet.addPage({size: sizeFor(false), margin: 0})
-  sheet.image(bufferOf(bytes), band, band, {fit, align: 'center', valign: 'center'})
+export function addPicture(sheet: PdfKitDocument, bytes: Uint8Array): void {
+  const fit: [number, number] = [a4.width - 2 * headerFooterHeight, a4.height - 2 * headerFooterHeight]
+  sheet.addPage({size: a4PageSize(false), margin: 0})
+  sheet.image(asNodeBuffer(bytes), headerFooterHeight, headerFooterHeight, {fit, align: 'center', valign: 'center'})
 }
 
-export type Type = {font: keyof typeof fonts; size: number; colour?: string}
-type Look = Type & {before: number; indent?: number; centred?: true; keepsNext?: true}
+export type FontStyle = {font: keyof typeof pdfFonts; size: number; colour?: string}
+type ParagraphStyle = FontStyle & {before: number; indent?: number; centred?: true; keepsNext?: true}
 
-const looks: Record<Style, Look> = {
+const paragraphStyles: Record<BookTextStyle, ParagraphStyle> = {
   title: {font: 'bold', size: 22, before: 190, centred: true},
   subtitle: {font: 'regular', size: 15, before: 12, centred: true},
   heading: {font: 'bold', size: 16, before: 6, keepsNext: true},
@@ -54,22 +54,22 @@ const leading = 1.6
  * Splits the Thai vowel sara am (ำ) into its ring and stroke, with the ring before any tone mark. The font places the
  * tone mark correctly only in that order.
  */
-const shaped = (text: string) => text.replace(/([\u0e48-\u0e4b]?)\u0e33/g, '\u0e4d$1\u0e32')
+const decomposeSaraAm = (text: string) => text.replace(/([\u0e48-\u0e4b]?)\u0e33/g, '\u0e4d$1\u0e32')
 
-export const widthOf = (sheet: Sheet, text: string, {font, size}: Type): number =>
-  runsOf(text, font).reduce((sum, run) => sum + sheet.font(run.font).fontSize(size).widthOfString(shaped(run.text)), 0)
+export const measureTextWidth = (sheet: PdfKitDocument, text: string, {font, size}: FontStyle): number =>
+  splitIntoFontRuns(text, font).reduce((sum, run) => sum + sheet.font(run.font).fontSize(size).widthOfString(decomposeSaraAm(run.text)), 0)
 
 /** Draws one line of text. Thai is also stored in its original form as `ActualText`, for searching and copying. */
-export function write(sheet: Sheet, text: string, type: Type, x: number, y: number): void {
+export function drawTextLine(sheet: PdfKitDocument, text: string, type: FontStyle, x: number, y: number): void {
   sheet.fontSize(type.size).fillColor(type.colour ?? 'black')
-  const runs = runsOf(text, type.font)
-  const base = y + (type.size * fonts.regular.ascent) / fonts.regular.unitsPerEm
+  const runs = splitIntoFontRuns(text, type.font)
+  const base = y + (type.size * pdfFonts.regular.ascent) / pdfFonts.regular.unitsPerEm
   const isThai = /\p{Script=Thai}/u.test(text)
   if (isThai) sheet.markContent('Span', {actual: runs.map((run) => run.text).join('')})
   let left = x
   for (const run of runs) {
-    sheet.font(run.font).text(shaped(run.text), left, base, {lineBreak: false, baseline: 'alphabetic'})
-    if (run !== runs.at(-1)) left += sheet.widthOfString(shaped(run.text))
+    sheet.font(run.font).text(decomposeSaraAm(run.text), left, base, {lineBreak: false, baseline: 'alphabetic'})
+    if (run !== runs.at(-1)) left += sheet.widthOfString(decomposeSaraAm(run.text))
   }
   if (isThai) sheet.endMarkedContent()
 }
@@ -79,17 +79,17 @@ const letters = new Intl.Segmenter('th', {granularity: 'grapheme'})
 const segments = (by: Intl.Segmenter, text: string) => Array.from(by.segment(text), ({segment}) => segment)
 
 /** Wraps text to `maxWidth`. Lines break between words, and inside a word only if it is wider than a line. */
-export function linesOf(sheet: Sheet, text: string, type: Type, most: number): string[] {
+export function wrapPdfText(sheet: PdfKitDocument, text: string, type: FontStyle, maxWidth: number): string[] {
   const lines: string[] = []
   for (const paragraph of text.replaceAll('\t', '    ').split('\n')) {
     const pieces = segments(words, paragraph).flatMap((word) =>
-      widthOf(sheet, word, type) > most ? segments(letters, word) : word,
+      measureTextWidth(sheet, word, type) > maxWidth ? segments(letters, word) : word,
     )
     let line = ''
     let used = 0
     for (const piece of pieces) {
-      const needs = widthOf(sheet, piece, type)
-      if (used + needs > most && line !== '' && !/^[\s.,)ๆฯ]$/.test(piece)) {
+      const needs = measureTextWidth(sheet, piece, type)
+      if (used + needs > maxWidth && line !== '' && !/^[\s.,)ๆฯ]$/.test(piece)) {
         lines.push(line.trimEnd())
         line = ''
         used = 0
@@ -103,25 +103,25 @@ export function linesOf(sheet: Sheet, text: string, type: Type, most: number): s
 }
 
 /** Truncates a text to one line, adding an ellipsis if anything is cut. */
-export function shortened(sheet: Sheet, text: string, type: Type, most: number): string {
-  const [first = '', second] = linesOf(sheet, text, type, most)
+export function truncateToWidth(sheet: PdfKitDocument, text: string, type: FontStyle, maxWidth: number): string {
+  const [first = '', second] = wrapPdfText(sheet, text, type, maxWidth)
   return second === undefined ? first : `${first}…`
 }
 
 /** One text line of a table row. `opens` marks the row's first line, and `closes` its last. */
 type RowLine = {cells: {text: string; width: number; number: boolean}[]; opens: boolean; closes: boolean}
 
-export type Line = {text: string; look: Look; y: number; pageOf?: string | undefined; row?: RowLine}
+export type PositionedLine = {text: string; look: ParagraphStyle; y: number; pageOf?: string | undefined; row?: RowLine}
 
 /**
  * A line that has no position yet. `needs` is the number of lines that must still fit on the page, and `head` is the
  * table header to repeat after a page break.
  */
-type LooseLine = Omit<Line, 'y'> & {before?: number; needs?: number; head?: Omit<Line, 'y'>[]}
+type UnplacedLine = Omit<PositionedLine, 'y'> & {before?: number; needs?: number; head?: Omit<PositionedLine, 'y'>[]}
 
 /** Lays out text blocks and returns the lines of each page. */
-export function paginate(sheet: Sheet, blocks: readonly Block[]): Line[][] {
-  const pages: Line[][] = blocks.length > 0 ? [[]] : []
+export function paginateBlocks(sheet: PdfKitDocument, blocks: readonly Block[]): PositionedLine[][] {
+  const pages: PositionedLine[][] = blocks.length > 0 ? [[]] : []
   let y = margin.top
   for (const {before = 0, needs = 1, head = [], ...line} of blocks.flatMap((block) => blockLines(sheet, block))) {
     const height = line.look.size * leading
@@ -139,8 +139,8 @@ export function paginate(sheet: Sheet, blocks: readonly Block[]): Line[][] {
   return pages
 }
 
-function blockLines(sheet: Sheet, {style, text, pageOf}: Block): LooseLine[] {
-  const look = looks[style]
+function blockLines(sheet: PdfKitDocument, {style, text, pageOf}: Block): UnplacedLine[] {
+  const look = paragraphStyles[style]
   if (style !== 'text' || pageOf) return textLines(sheet, text, look, pageOf)
   return pastedBlocks(text).flatMap((block) => {
     if (block.kind === 'table') return tableLines(sheet, block)
@@ -151,8 +151,8 @@ function blockLines(sheet: Sheet, {style, text, pageOf}: Block): LooseLine[] {
   })
 }
 
-const textLines = (sheet: Sheet, text: string, look: Look, pageOf?: string): LooseLine[] =>
-  linesOf(sheet, text, look, width - (look.indent ?? 0) - (pageOf ? numberWidth : 0)).map((line, at, all) => ({
+const textLines = (sheet: PdfKitDocument, text: string, look: ParagraphStyle, pageOf?: string): UnplacedLine[] =>
+  wrapPdfText(sheet, text, look, width - (look.indent ?? 0) - (pageOf ? numberWidth : 0)).map((line, at, all) => ({
     text: line,
     look,
     pageOf: at === all.length - 1 ? pageOf : undefined,
@@ -172,25 +172,25 @@ const total = (numbers: readonly number[]) => numbers.reduce((sum, each) => sum 
  * Calculates a table's font size and column widths. Each column gets room for its longest word, in a smaller font if
  * necessary. The remaining width is shared in proportion to each column's further need.
  */
-function columnsOf(sheet: Sheet, {head, rows}: TableBlock): {size: number; widths: number[]} {
+function layOutColumns(sheet: PdfKitDocument, {head, rows}: TableBlock): {size: number; widths: number[]} {
   const columns = (rows[0] ?? []).map((_, at) => [head, ...rows].flatMap((row) => row[at]?.text.split('\n') ?? []))
   const widest = (texts: string[]) =>
-    Math.max(...texts.map((text) => widthOf(sheet, text, {font: 'bold', size: 1}))) + 2.5 * table.padding
+    Math.max(...texts.map((text) => measureTextWidth(sheet, text, {font: 'bold', size: 1}))) + 2.5 * table.padding
   // Text without letters is not split, so a number keeps its sign and a date its year.
   const wordsOf = (text: string) => (/\p{L}/u.test(text) ? segments(words, text) : text)
-  const least = columns.map((texts) => Math.min(table.maxWord, widest(texts.flatMap(wordsOf))))
-  const more = columns.map((texts, at) => Math.max(0.1, widest(texts) - (least[at] ?? 0)))
-  const scale = Math.min(table.size, width / total(least))
-  const share = Math.min(scale, (width - scale * total(least)) / total(more))
-  return {size: Math.max(table.minSize, scale), widths: least.map((each, at) => each * scale + (more[at] ?? 0) * share)}
+  const minWidths = columns.map((texts) => Math.min(table.maxWord, widest(texts.flatMap(wordsOf))))
+  const more = columns.map((texts, at) => Math.max(0.1, widest(texts) - (minWidths[at] ?? 0)))
+  const scale = Math.min(table.size, width / total(minWidths))
+  const share = Math.min(scale, (width - scale * total(minWidths)) / total(more))
+  return {size: Math.max(table.minSize, scale), widths: minWidths.map((each, at) => each * scale + (more[at] ?? 0) * share)}
 }
 
-function tableLines(sheet: Sheet, block: TableBlock): LooseLine[] {
-  const {size, widths} = columnsOf(sheet, block)
-  function rowLines(row: TableBlock['head'], font: Type['font']): LooseLine[] {
+function tableLines(sheet: PdfKitDocument, block: TableBlock): UnplacedLine[] {
+  const {size, widths} = layOutColumns(sheet, block)
+  function rowLines(row: TableBlock['head'], font: FontStyle['font']): UnplacedLine[] {
     const look = {font, size, before: 0}
     const texts = row.map(({text}, column) =>
-      linesOf(sheet, text, look, (widths[column] ?? 0) - 2 * table.padding * size),
+      wrapPdfText(sheet, text, look, (widths[column] ?? 0) - 2 * table.padding * size),
     )
     const length = Math.max(0, ...texts.map((lines) => lines.length))
     return Array.from({length}, (_, at) => {
@@ -215,14 +215,14 @@ function tableLines(sheet: Sheet, block: TableBlock): LooseLine[] {
   return [...head, ...body].map((line, at) => (at === 0 ? {...line, ...start} : line))
 }
 
-function drawRow(sheet: Sheet, {cells, opens, closes}: RowLine, type: Type, top: number): void {
+function drawRow(sheet: PdfKitDocument, {cells, opens, closes}: RowLine, type: FontStyle, top: number): void {
   const bottom = top + type.size * leading
   const padding = table.padding * type.size
   const edges = [margin.left]
   let left = margin.left
   for (const {text, width, number} of cells) {
-    const indent = number ? width - padding - widthOf(sheet, text, type) : padding
-    if (text !== '') write(sheet, text, type, left + indent, top + type.size * 0.15)
+    const indent = number ? width - padding - measureTextWidth(sheet, text, type) : padding
+    if (text !== '') drawTextLine(sheet, text, type, left + indent, top + type.size * 0.15)
     left += width
     edges.push(left)
   }
@@ -234,18 +234,18 @@ function drawRow(sheet: Sheet, {cells, opens, closes}: RowLine, type: Type, top:
 }
 
 /** Draws laid-out lines on the current page. `pageOf` returns the number of a section's first page, such as 5 or 5ก. */
-export function drawLines(sheet: Sheet, lines: readonly Line[], pageOf: (id: string) => number | string): void {
+export function drawLines(sheet: PdfKitDocument, lines: readonly PositionedLine[], pageOf: (id: string) => number | string): void {
   for (const {text, look, y, pageOf: target, row} of lines) {
     if (row) drawRow(sheet, row, look, y)
-    const left = look.centred ? (a4.width - widthOf(sheet, text, look)) / 2 : margin.left + (look.indent ?? 0)
-    if (text !== '') write(sheet, text, look, left, y)
+    const left = look.centred ? (a4.width - measureTextWidth(sheet, text, look)) / 2 : margin.left + (look.indent ?? 0)
+    if (text !== '') drawTextLine(sheet, text, look, left, y)
     if (target === undefined) continue
     const number = String(pageOf(target))
-    const right = margin.left + width - widthOf(sheet, number, look)
+    const right = margin.left + width - measureTextWidth(sheet, number, look)
     const base = y + look.size * 1.05
-    sheet.moveTo(left + widthOf(sheet, text, look) + 6, base).lineTo(right - 6, base)
+    sheet.moveTo(left + measureTextWidth(sheet, text, look) + 6, base).lineTo(right - 6, base)
     sheet.lineWidth(0.5).dash(1, {space: 3}).stroke('#888888')
-    write(sheet, number, look, right, y)
+    drawTextLine(sheet, number, look, right, y)
     sheet.goTo(left, y, margin.left + width - left, look.size * leading, target)
   }
 }

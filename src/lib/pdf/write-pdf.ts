@@ -1,27 +1,27 @@
 // Writes a PDF in two parts, so that many copies can share everything but their last few objects. pdf-lib writes only
 // whole files, and an incremental update holding the stamps could simply be cut off.
 import {type PDFContext, PDFRef, PDFTrailer, PDFTrailerDict} from '@cantoo/pdf-lib'
-import type {OpenEnd} from './book.ts'
+import type {PendingPdfTrailer} from './book.ts'
 
 type Writable = {sizeInBytes(): number; copyBytesInto(buffer: Uint8Array, offset: number): number}
 type Part = string | Writable
 
-const sizeOf = (part: Part) => (typeof part === 'string' ? part.length : part.sizeInBytes())
+const partSize = (part: Part) => (typeof part === 'string' ? part.length : part.sizeInBytes())
 
 /** Lists the parts to write for all objects in `context`, and records each object's byte position in `offsets`. */
-function partsOf(context: PDFContext, start: number, offsets: OpenEnd['offsets']) {
+function listObjectParts(context: PDFContext, start: number, offsets: PendingPdfTrailer['offsets']) {
   const parts: Part[] = []
   let length = start
   for (const [{objectNumber}, object] of context.enumerateIndirectObjects()) {
     offsets[objectNumber] = length
     const own = [`${objectNumber} 0 obj\n`, object, '\nendobj\n']
     parts.push(...own)
-    for (const part of own) length += sizeOf(part)
+    for (const part of own) length += partSize(part)
   }
   return {parts, length}
 }
 
-function joined(parts: readonly Part[], size: number): Uint8Array<ArrayBuffer> {
+function concatParts(parts: readonly Part[], size: number): Uint8Array<ArrayBuffer> {
   const bytes = Buffer.alloc(size)
   let at = 0
   for (const part of parts)
@@ -31,19 +31,19 @@ function joined(parts: readonly Part[], size: number): Uint8Array<ArrayBuffer> {
 
 const header = '%PDF-1.7\n%\xe2\xe3\xcf\xd3\n'
 
-export function writeBody(context: PDFContext): {body: Uint8Array<ArrayBuffer>; end: OpenEnd} {
-  const offsets: OpenEnd['offsets'] = []
-  const {parts, length} = partsOf(context, header.length, offsets)
+export function writePdfBody(context: PDFContext): {body: Uint8Array<ArrayBuffer>; end: PendingPdfTrailer} {
+  const offsets: PendingPdfTrailer['offsets'] = []
+  const {parts, length} = listObjectParts(context, header.length, offsets)
   const {Root, Info} = context.trailerInfo as {Root: PDFRef; Info: PDFRef}
   return {
-    body: joined([header, ...parts], length),
+    body: concatParts([header, ...parts], length),
     // Copy the offsets, because a sparse array is slow to send between threads.
     end: {offsets: [...offsets], length, root: Root.objectNumber, info: Info.objectNumber},
   }
 }
 
 /** Builds the PDF cross-reference table, with one subsection for each run of consecutive object numbers. */
-function tableOf(offsets: OpenEnd['offsets']): string {
+function buildXrefTable(offsets: PendingPdfTrailer['offsets']): string {
   let table = 'xref\n'
   let run = ['0000000000 65535 f \n']
   for (let number = 1; number <= offsets.length; number += 1) {
@@ -60,14 +60,14 @@ function tableOf(offsets: OpenEnd['offsets']): string {
  * Writes the end of a PDF: the objects of `context`, the cross-reference table and the trailer. The object numbers must
  * not occur in the body.
  */
-export function writeEnd(context: PDFContext, end: OpenEnd): Uint8Array<ArrayBuffer> {
+export function writePdfEnd(context: PDFContext, end: PendingPdfTrailer): Uint8Array<ArrayBuffer> {
   const offsets = [...end.offsets]
-  const {parts, length} = partsOf(context, end.length, offsets)
+  const {parts, length} = listObjectParts(context, end.length, offsets)
   const Size = offsets.length
   const trailer = PDFTrailerDict.of(context.obj({Size, Root: PDFRef.of(end.root), Info: PDFRef.of(end.info)}))
-  const last = [tableOf(offsets), '\n', trailer, '\n', PDFTrailer.forLastCrossRefSectionOffset(length), '\n']
-  return joined(
+  const last = [buildXrefTable(offsets), '\n', trailer, '\n', PDFTrailer.forLastCrossRefSectionOffset(length), '\n']
+  return concatParts(
     [...parts, ...last],
-    last.reduce((sum, part) => sum + sizeOf(part), length - end.length),
+    last.reduce((sum, part) => sum + partSize(part), length - end.length),
   )
 }

@@ -26,19 +26,19 @@ export type Row = {row: number; cells: readonly Cell[]; hidden?: true; struck?: 
  * A range of merged cells, whose value is in the first cell. Rows count from 1 and columns from 0, with both ends
  * included.
  */
-export type Merge = {top: number; left: number; bottom: number; right: number}
+export type MergedRange = {top: number; left: number; bottom: number; right: number}
 
 /** The rows from `first` to `last`, compressed by `packRows`. `hasWords` is true if any of them passes `isTextRow`. */
-export type Packed = {first: number; last: number; hasWords: boolean; bytes: Uint8Array}
+export type PackedRows = {first: number; last: number; hasWords: boolean; bytes: Uint8Array}
 
 export type Sheet = {
   name: string
   rows: readonly Row[]
   /** The remaining rows in compressed form, if the sheet has more than `sheetLimits.unpackedRows`. */
-  packed?: readonly Packed[]
+  packed?: readonly PackedRows[]
   /** Whether the workbook counts dates from 1904, which matters if a number must be read as a date. */
   from1904: boolean
-  merges?: readonly Merge[]
+  merges?: readonly MergedRange[]
   /** The zero-based indexes of the hidden columns. */
   hiddenColumns?: readonly number[]
   /** A hidden sheet is not read, and has no rows. */
@@ -49,14 +49,14 @@ export const isDateCell = (cell: Cell): cell is DateCell => typeof cell === 'obj
 
 export const isBadCell = (cell: Cell): cell is BadCell => typeof cell === 'object' && cell !== null && 'bad' in cell
 
-const isValue = (cell: Cell) =>
+const looksLikeData = (cell: Cell) =>
   typeof cell === 'string' ? /[\d๐-๙]{4}/.test(cell) : isDateCell(cell) || (typeof cell === 'number' && cell > 100)
 
 /** Whether a row looks like column headings: it has several cells, and no date or large number. */
-export const isTextRow = ({cells}: Row): boolean => cells.length > 1 && !cells.some(isValue)
+export const isTextRow = ({cells}: Row): boolean => cells.length > 1 && !cells.some(looksLikeData)
 
 /** A cell as text: a number in plain digits, a day as `5 มี.ค. 2531`, the original text of what could not be read. */
-export function textOf(cell: Cell | undefined): string {
+export function formatCellAsText(cell: Cell | undefined): string {
   if (cell === null || cell === undefined) return ''
   if (typeof cell === 'string') return cell
   if (typeof cell === 'number') return plainDigits(cell)

@@ -3,13 +3,13 @@ import {isUtf8} from 'node:buffer'
 import type {Cell} from './cell.ts'
 
 const replacement = '\ufffd'
-const looked = 1024 * 1024
+const sampleBytes = 1024 * 1024
 
 /**
  * Detects UTF-16 by its byte order mark or, without one, by the high bytes of Latin and Thai letters in every second
  * position. Returns null for other encodings.
  */
-export function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
+export function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le'
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be'
   const head = bytes.subarray(0, 512)
@@ -19,19 +19,19 @@ export function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   return highAt(0) ? 'utf-16be' : null
 }
 
-const decoderFor = (bytes: Uint8Array) =>
-  new TextDecoder(utf16Of(bytes) ?? (isMostlyUtf8(bytes) ? 'utf-8' : 'windows-874'))
+const createDecoder = (bytes: Uint8Array) =>
+  new TextDecoder(detectUtf16(bytes) ?? (isMostlyUtf8(bytes) ? 'utf-8' : 'windows-874'))
 
 /** Decodes text in UTF-16, UTF-8 or Windows-874, detecting the encoding. Invalid bytes become U+FFFD. */
-export const decodeText = (bytes: Uint8Array): string => decoderFor(bytes).decode(bytes)
+export const decodeText = (bytes: Uint8Array): string => createDecoder(bytes).decode(bytes)
 
 const pieceBytes = 32 * 1024
 
 /**
  * Decodes text like `decodeText`, but in chunks of whole lines, so that a large file is never in memory as one string.
  */
-export function* textPieces(bytes: Uint8Array): Generator<string, undefined> {
-  const decoder = decoderFor(bytes)
+export function* decodeTextChunks(bytes: Uint8Array): Generator<string, undefined> {
+  const decoder = createDecoder(bytes)
   let rest = ''
   for (let at = 0; at < bytes.length; at += pieceBytes) {
     const text = decoder.decode(bytes.subarray(at, at + pieceBytes), {stream: true})
@@ -49,7 +49,7 @@ export function* textPieces(bytes: Uint8Array): Generator<string, undefined> {
 function isMostlyUtf8(bytes: Uint8Array): boolean {
   if (isUtf8(bytes) || (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf)) return true
   const first = bytes.findIndex((byte) => byte > 127)
-  const text = new TextDecoder().decode(bytes.subarray(first, first + looked))
+  const text = new TextDecoder().decode(bytes.subarray(first, first + sampleBytes))
   return text.replace(/[^ก-๛]+/g, '').length > text.replace(/[^\ufffd]+/g, '').length
 }
 

@@ -6,38 +6,38 @@ export {
   isBadCell,
   isDateCell,
   isTextRow,
-  type Merge,
-  type Packed,
+  type MergedRange,
+  type PackedRows,
   plainDigits,
   type Row,
   type Sheet,
-  textOf,
+  formatCellAsText,
 } from './cell.ts'
-export {decodeText, textCell, textPieces} from './encoding.ts'
-export {acceptedSheets, mediaTypes, type SheetFormat, sheetFormat, sheetKind} from './file-kind.ts'
+export {decodeText, textCell, decodeTextChunks} from './encoding.ts'
+export {acceptedSheetExtensions, sheetMediaTypes, type SheetFormat, detectSheetFormat, detectSheetKind} from './file-kind.ts'
 export {
   binaryTooLarge,
   checkFileSize,
-  corrupt,
-  encrypted,
-  inflatesTooFar,
-  type Limits,
-  lastRow,
-  limits,
-  limitsMessage,
-  longestText,
-  rowsBeside,
+  corruptSheetRefusal,
+  encryptedSheetRefusal,
+  inflatedSizeRefusal,
+  type SheetLimits,
+  maxSheetRowNumber,
+  sheetLimits,
+  sheetLimitsMessage,
+  maxCellCharacters,
+  extraRowAllowance,
   tooManyColumns,
   tooManyRows,
   tooManySheets,
-  unreadBinary,
+  unreadableBinaryRefusal,
 } from './limits.ts'
-export {readMerge, withoutHidden} from './merged-cells.ts'
-export {pack, packedAtOnce, rowsBetween, unpack} from './packed-rows.ts'
+export {parseMergedRange, clearCoveredCells} from './merged-cells.ts'
+export {packRows, rowsPerPackedBlock, rowsBetween, unpackRows} from './packed-rows.ts'
 export {readSheets} from './read-sheet.ts'
-export {isoDay, serialDay} from './serial-day.ts'
-export {answerWithSheets, sheetsFromThread} from './sheet-thread.ts'
-export {answer, inWorker, sendInPieces} from './worker.ts'
-export {csvPieces} from './write-csv.ts'
-export {workbookPieces, writeWorkbook} from './write-workbook.ts'
+export {isoToDateCell, serialToDateCell} from './serial-day.ts'
+export {serveSheetParser, parseSheetsInWorker} from './sheet-thread.ts'
+export {serveWorkerTasks, runInWorker, sendInPieces} from './worker.ts'
+export {streamCsv} from './write-csv.ts'
+export {streamWorkbook, writeWorkbook} from './write-workbook.ts'
 export {columnName, type WrittenCell} from './written-cell.ts'

@@ -4,7 +4,7 @@ import {type Message, Refusal} from '#lib'
 
 const megabyte = 1024 * 1024
 
-export const limits = {
+export const sheetLimits = {
   fileBytes: 64 * megabyte,
   /** The size limit for `.xls` and `.xlsb` files, which are loaded into memory whole. */
   binaryBytes: 8 * megabyte,
@@ -28,34 +28,34 @@ export const limits = {
   workerMemoryMb: 640,
 } as const
 
-export type Limits = {readonly [Name in keyof typeof limits]: number}
+export type SheetLimits = {readonly [Name in keyof typeof sheetLimits]: number}
 
 /** The extra rows allowed beyond a table's record limit, for titles, totals and other sheets. */
-export const rowsBeside = 20_000
+export const extraRowAllowance = 20_000
 
 /** The highest row number that spreadsheet programs support. */
-export const lastRow = 1_048_576
+export const maxSheetRowNumber = 1_048_576
 
 /** The maximum number of characters that spreadsheet programs allow in a cell. */
-export const longestText = 32_767
+export const maxCellCharacters = 32_767
 
 /** The kinds of file and their limits in one sentence, for a page that asks for a table. */
-export const limitsMessage = (rows: number = limits.rows): Message => ({
+export const sheetLimitsMessage = (rows: number = sheetLimits.rows): Message => ({
   key: 'sheet.limits',
   values: {
-    mb: limits.fileBytes / megabyte,
-    binaryMb: limits.binaryBytes / megabyte,
+    mb: sheetLimits.fileBytes / megabyte,
+    binaryMb: sheetLimits.binaryBytes / megabyte,
     rows,
-    columns: limits.columns,
-    sheets: limits.sheets,
+    columns: sheetLimits.columns,
+    sheets: sheetLimits.sheets,
   },
 })
 
-export const corrupt = () => new Refusal('invalid', {key: 'sheet.corrupt'})
+export const corruptSheetRefusal = () => new Refusal('invalid', {key: 'sheet.corrupt'})
 
-export const encrypted = () => new Refusal('invalid', {key: 'sheet.encrypted'})
+export const encryptedSheetRefusal = () => new Refusal('invalid', {key: 'sheet.encrypted'})
 
-export const unreadBinary = () => new Refusal('invalid', {key: 'sheet.binaryUnread'})
+export const unreadableBinaryRefusal = () => new Refusal('invalid', {key: 'sheet.binaryUnread'})
 
 export const binaryTooLarge = (bytes: number) =>
   new Refusal('too-large', {key: 'sheet.binaryTooLarge', values: {mb: Math.round(bytes / megabyte)}})
@@ -68,11 +68,11 @@ export const tooManyColumns = (columns: number) =>
 export const tooManySheets = (sheets: number) =>
   new Refusal('too-large', {key: 'sheet.tooManySheets', values: {sheets}})
 
-export const inflatesTooFar = (bytes: number) =>
+export const inflatedSizeRefusal = (bytes: number) =>
   new Refusal('too-large', {key: 'sheet.inflatesTooFar', values: {mb: Math.round(bytes / megabyte)}})
 
 /** Refuses a file that is too large before reading anything in it. */
-export function checkFileSize(bytes: {readonly length: number}, most: number = limits.fileBytes): void {
-  if (bytes.length <= most) return
-  throw new Refusal('too-large', {key: 'sheet.fileTooLarge', values: {mb: Math.round(most / megabyte)}})
+export function checkFileSize(bytes: {readonly length: number}, maxBytes: number = sheetLimits.fileBytes): void {
+  if (bytes.length <= maxBytes) return
+  throw new Refusal('too-large', {key: 'sheet.fileTooLarge', values: {mb: Math.round(maxBytes / megabyte)}})
 }

@@ -1,28 +1,28 @@
 // The rows of a large sheet, compressed until they are wanted: half a million take some 20 MB instead of 300.
 import {constants, zstdCompressSync, zstdDecompressSync} from 'node:zlib'
-import {release} from '#lib'
-import type {Merge, Packed, Row, Sheet} from './cell.ts'
-import {withoutHidden} from './merged-cells.ts'
+import {releaseBuffer} from '#lib'
+import type {MergedRange, PackedRows, Row, Sheet} from './cell.ts'
+import {clearCoveredCells} from './merged-cells.ts'
 
-export const packedAtOnce = 250
+export const rowsPerPackedBlock = 250
 
 /** A chunk size large enough for each result to have one buffer of its own, shared with nothing else. */
-const inOne = {chunkSize: 256 * 1024}
-const quickly = {...inOne, params: {[constants.ZSTD_c_compressionLevel]: 1}}
+const singleChunkOptions = {chunkSize: 256 * 1024}
+const fastCompressionOptions = {...singleChunkOptions, params: {[constants.ZSTD_c_compressionLevel]: 1}}
 
-export function pack(items: readonly unknown[]): Uint8Array {
+export function packRows(items: readonly unknown[]): Uint8Array {
   const text = Buffer.from(JSON.stringify(items))
-  const made = zstdCompressSync(text, quickly)
+  const made = zstdCompressSync(text, fastCompressionOptions)
   const packed = new Uint8Array(made)
-  release(text)
-  release(new Uint8Array(made.buffer))
+  releaseBuffer(text)
+  releaseBuffer(new Uint8Array(made.buffer))
   return packed
 }
 
-export function unpack<Item>(bytes: Uint8Array): Item[] {
-  const made = zstdDecompressSync(bytes, inOne)
+export function unpackRows<Item>(bytes: Uint8Array): Item[] {
+  const made = zstdDecompressSync(bytes, singleChunkOptions)
   const text = made.toString()
-  release(new Uint8Array(made.buffer))
+  releaseBuffer(new Uint8Array(made.buffer))
   return JSON.parse(text)
 }
 
@@ -34,18 +34,18 @@ export function* rowsBetween(
   sheet: Sheet,
   after: number,
   before: number,
-  matters = (_: Packed) => true,
+  isRelevant = (_: PackedRows) => true,
 ): Generator<Row, undefined> {
   const isBetween = ({row}: Row) => row > after && row < before
   yield* sheet.rows.filter(isBetween)
   const merges = sheet.merges?.toSorted((one, other) => one.top - other.top) ?? []
-  let reaching: Merge[] = []
+  let reaching: MergedRange[] = []
   let next = 0
   for (const packed of sheet.packed ?? []) {
     const {first, last, bytes} = packed
-    if (last <= after || first >= before || !matters(packed)) continue
+    if (last <= after || first >= before || !isRelevant(packed)) continue
     for (; (merges[next]?.top ?? Number.POSITIVE_INFINITY) <= last; next += 1) reaching.push(merges[next]!)
     reaching = reaching.filter(({bottom}) => bottom >= first)
-    yield* withoutHidden(unpack<Row>(bytes), reaching).filter(isBetween)
+    yield* clearCoveredCells(unpackRows<Row>(bytes), reaching).filter(isBetween)
   }
 }

@@ -1,6 +1,6 @@
 // Reads dates as workbooks store them: as days counted from 1900 or 1904, or in ISO form.
 
-import {addDays, buddhistOffset, dayFrom, daysInMonth, isDay} from '#thai'
+import {addDays, buddhistOffset, dayFromParts, daysInMonth, isDay} from '#thai'
 import {type BadCell, type DateCell, plainDigits} from './cell.ts'
 
 /** Serial 60 is 29 February 1900, a day that never existed; from 61 on (1 March 1900) the count is right. */
@@ -10,40 +10,40 @@ const days1904 = 1462
 const lastSerial = 2_958_465
 /** A spreadsheet rounds to the second before it shows a day. */
 const halfSecond = 0.5 / 86_400
-const leastBuddhist = 2401
-const leastChristian = 1900
-const greatestChristian = 2100
+const minBuddhistYear = 2401
+const minGregorianYear = 1900
+const maxGregorianYear = 2100
 
 /**
  * Converts a spreadsheet's serial number to a date cell, dropping the time. `isBuddhist` means that the cell's format
  * shows the Buddhist year.
  */
-export function serialDay(serial: number, from1904: boolean, isBuddhist: boolean): DateCell | BadCell {
+export function serialToDateCell(serial: number, from1904: boolean, isBuddhist: boolean): DateCell | BadCell {
   const count = Math.floor(serial + halfSecond) + (from1904 ? days1904 : 0)
-  if (!(count >= firstTrueSerial && count <= lastSerial)) return noDay(plainDigits(serial))
+  if (!(count >= firstTrueSerial && count <= lastSerial)) return invalidDateCell(plainDigits(serial))
   const [year = 0, month = 0, day = 0] = addDays(dayZero, count).split('-').map(Number)
-  return shownDay(isBuddhist ? year + buddhistOffset : year, month, day)
+  return buildDateCell(isBuddhist ? year + buddhistOffset : year, month, day)
 }
 
 /** Parses an ISO date such as `1988-03-05`, with or without a time, as stored in cells of type `d`. */
-export function isoDay(text: string, isBuddhist = false): DateCell | BadCell {
+export function isoToDateCell(text: string, isBuddhist = false): DateCell | BadCell {
   const [, year = '', month = '', day = ''] = /^(\d{4})-(\d\d)-(\d\d)(?:T[\d:.]*Z?)?$/.exec(text) ?? []
   return year === ''
-    ? noDay(text)
-    : shownDay(Number(year) + (isBuddhist ? buddhistOffset : 0), Number(month), Number(day))
+    ? invalidDateCell(text)
+    : buildDateCell(Number(year) + (isBuddhist ? buddhistOffset : 0), Number(month), Number(day))
 }
 
 /**
  * Builds a date cell from the date as displayed. A year above 2400 is taken as Buddhist Era, because typing 5/3/2531
  * into a cell stores the year 2531.
  */
-function shownDay(shownYear: number, month: number, day: number): DateCell | BadCell {
-  const year = shownYear >= leastBuddhist ? shownYear - buddhistOffset : shownYear
-  const tooEarly = year < leastChristian && shownYear < leastBuddhist
+function buildDateCell(shownYear: number, month: number, day: number): DateCell | BadCell {
+  const year = shownYear >= minBuddhistYear ? shownYear - buddhistOffset : shownYear
+  const tooEarly = year < minGregorianYear && shownYear < minBuddhistYear
   const exists = month >= 1 && month <= 12 && day >= 1 && day <= daysInMonth(year, month)
-  if (tooEarly || year > greatestChristian || !exists) return noDay(`${day}/${month}/${shownYear}`)
-  const date = dayFrom(year, month, day)
-  return isDay(date) ? {date} : noDay(`${day}/${month}/${shownYear}`)
+  if (tooEarly || year > maxGregorianYear || !exists) return invalidDateCell(`${day}/${month}/${shownYear}`)
+  const date = dayFromParts(year, month, day)
+  return isDay(date) ? {date} : invalidDateCell(`${day}/${month}/${shownYear}`)
 }
 
-const noDay = (text: string): BadCell => ({bad: 'date', text})
+const invalidDateCell = (text: string): BadCell => ({bad: 'date', text})

@@ -1,26 +1,26 @@
 // Transfers parsed sheets from a worker thread to its caller. This file holds both the sending and the receiving side.
 import type {Row, Sheet} from './cell.ts'
-import type {Limits} from './limits.ts'
-import {answer, inWorker, sendInPieces} from './worker.ts'
+import type {SheetLimits} from './limits.ts'
+import {serveWorkerTasks, runInWorker, sendInPieces} from './worker.ts'
 
-type Task = {bytes: Uint8Array; most: Limits}
+type Task = {bytes: Uint8Array; most: SheetLimits}
 
 /** A message from the worker: a sheet without its rows, or a batch of rows for the latest sheet. */
 type Piece = Omit<Sheet, 'rows'> | Row[]
 
 /** Runs a worker module that calls `serveSheetParser`, and collects the sheets that it sends. */
-export async function sheetsFromThread(module: URL, task: Task, mostMs?: number): Promise<Sheet[]> {
+export async function parseSheetsInWorker(module: URL, task: Task, mostMs?: number): Promise<Sheet[]> {
   const sheets: (Omit<Sheet, 'rows'> & {rows: Row[]})[] = []
   const take = (piece: Piece) => {
     if (Array.isArray(piece)) sheets.at(-1)?.rows.push(...piece)
     else sheets.push({...piece, rows: []})
   }
-  await inWorker(module, task, take, {mostMs})
+  await runInWorker(module, task, take, {mostMs})
   return sheets
 }
 
-export const answerWithSheets = (parse: (bytes: Uint8Array, most: Limits) => Promise<Sheet[]>): Promise<void> =>
-  answer<Task, Piece, null>(async ({bytes, most}, send) => {
+export const serveSheetParser = (parse: (bytes: Uint8Array, most: SheetLimits) => Promise<Sheet[]>): Promise<void> =>
+  serveWorkerTasks<Task, Piece, null>(async ({bytes, most}, send) => {
     for (const {rows, ...frame} of await parse(bytes, most)) {
       send(frame)
       const pieces = sendInPieces<Row>(send)

@@ -1,5 +1,5 @@
 // The XML of a workbook with one sheet, except its rows.
-import {escapeText} from './written-cell.ts'
+import {escapeWorkbookText} from './written-cell.ts'
 
 const main = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main'
 const office = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships'
@@ -8,8 +8,8 @@ const content = 'application/vnd.openxmlformats-officedocument.spreadsheetml'
 const declaration = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n'
 /** Shows a day in the Thai Buddhist calendar: `5 มี.ค. 2531`. */
 const buddhistDay = '[$-107041E]d mmm yyyy;@'
-const leastWidth = 12
-const greatestWidth = 60
+const minWidth = 12
+const maxWidth = 60
 
 /** The parts of a workbook around its one sheet: `[name, xml]`. */
 export const workbookFrame = (sheet: string): [string, string][] => [
@@ -29,7 +29,7 @@ export const workbookFrame = (sheet: string): [string, string][] => [
 /** The beginning of the sheet, up to its first row. */
 export function sheetHead(headings: readonly string[], widths: readonly (number | undefined)[] = []): string {
   const columns = headings.map((heading, at) => {
-    const width = widths[at] ?? Math.min(greatestWidth, Math.max(leastWidth, [...heading].length + 4))
+    const width = widths[at] ?? Math.min(maxWidth, Math.max(minWidth, [...heading].length + 4))
     return `<col min="${at + 1}" max="${at + 1}" width="${width}" customWidth="1"/>`
   })
   const pane = '<pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/>'
@@ -52,7 +52,7 @@ const relations = (targets: readonly (readonly [string, string])[]) =>
 
 const workbook = (sheet: string) =>
   `${declaration}<workbook xmlns="${main}" xmlns:r="${office}"><sheets>\
-<sheet name="${escapeText(sheetName(sheet))}" sheetId="1" r:id="rId1"/></sheets></workbook>`
+<sheet name="${escapeWorkbookText(sheetName(sheet))}" sheetId="1" r:id="rId1"/></sheets></workbook>`
 
 /**
  * Makes a valid sheet name, which has at most 31 characters and no brackets, colons, asterisks, question marks or

@@ -2,11 +2,11 @@
 import {flushCompileCache} from 'node:module'
 import {parentPort, Worker, workerData} from 'node:worker_threads'
 import {type Message, Refusal, type RefusalKind} from '#lib'
-import {limits} from './limits.ts'
+import {sheetLimits} from './limits.ts'
 
-type Answer<Piece, Result> = {piece: Piece} | {result: Result} | {refused: {kind: RefusalKind; told: Message}}
+type WorkerMessage<Piece, Result> = {piece: Piece} | {result: Result} | {refused: {kind: RefusalKind; told: Message}}
 
-type Bounds = {
+type WorkerLimits = {
   mostMs?: number | undefined
   /** The maximum time allowed between two messages from the worker. */
   mostSilentMs?: number
@@ -26,11 +26,11 @@ let last: Promise<unknown> = Promise.resolve()
  * intermediate messages.
  * @throws Refusal as thrown by the task; too-large if the thread exceeds its memory or time limit
  */
-export function inWorker<Input, Piece, Result>(
+export function runInWorker<Input, Piece, Result>(
   module: URL,
   input: Input,
   onPiece: (piece: Piece) => void = () => {},
-  bounds: Bounds = {},
+  bounds: WorkerLimits = {},
 ): Promise<Result> {
   const mine = last.then(() => run<Input, Piece, Result>(module, input, onPiece, bounds))
   // Drop the result from the queue's promise, or it would stay in memory until the next task.
@@ -42,7 +42,7 @@ function run<Input, Piece, Result>(
   module: URL,
   input: Input,
   onPiece: (piece: Piece) => void,
-  {mostMs, mostSilentMs, mostMb = limits.workerMemoryMb, mostBufferMb, idleMs, handed = []}: Bounds,
+  {mostMs, mostSilentMs, mostMb = sheetLimits.workerMemoryMb, mostBufferMb, idleMs, handed = []}: WorkerLimits,
 ): Promise<Result> {
   const waiting = takeIdle(module)
   waiting?.postMessage(input, handed)
@@ -54,7 +54,7 @@ function run<Input, Piece, Result>(
   const timer = mostMs === undefined ? undefined : setTimeout(giveUp, mostMs)
   const silence = mostSilentMs === undefined ? undefined : setTimeout(giveUp, mostSilentMs)
   const watch = mostBufferMb === undefined ? undefined : watchBuffers(worker, mostBufferMb, giveUp)
-  worker.on('message', (answer: Answer<Piece, Result>) => {
+  worker.on('message', (answer: WorkerMessage<Piece, Result>) => {
     silence?.refresh()
     if ('piece' in answer) onPiece(answer.piece)
     else if ('result' in answer) {
@@ -109,11 +109,11 @@ const isOutOfMemory = (error: NodeJS.ErrnoException) => error.code === 'ERR_WORK
 const outOfMemory = () => new Refusal('too-large', {key: 'sheet.memory'})
 
 /** The entry point of a worker module. Runs `task` on the worker's initial input, and on each input sent later. */
-export async function answer<Input, Piece, Result>(
+export async function serveWorkerTasks<Input, Piece, Result>(
   task: (input: Input, send: (piece: Piece) => void) => Promise<Result>,
   handed: (result: Result) => ArrayBuffer[] = () => [],
 ): Promise<void> {
-  if (!parentPort) throw new Error('answer() belongs into a worker')
+  if (!parentPort) throw new Error('serveWorkerTasks must be called in a worker thread')
   const port = parentPort
   // Save the compile cache now. The thread is terminated from outside, so Node.js would otherwise strip its modules'
   // types again at every start.
@@ -131,7 +131,7 @@ export async function answer<Input, Piece, Result>(
   port.on('message', serve)
 }
 
-const piece = 1000
+const itemsPerMessage = 1000
 
 /** Sends a long list from thread to thread in pieces, so that neither side holds a second copy of it. */
 export function sendInPieces<Item>(send: (items: Item[]) => void): {add(item: Item): void; end(): void} {
@@ -142,7 +142,7 @@ export function sendInPieces<Item>(send: (items: Item[]) => void): {add(item: It
   }
   const add = (item: Item) => {
     items.push(item)
-    if (items.length === piece) end()
+    if (items.length === itemsPerMessage) end()
   }
   return {add, end}
 }

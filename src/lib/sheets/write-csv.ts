@@ -14,11 +14,11 @@ type Table = {
  * Streams a table as CSV (RFC 4180, UTF-8 with byte order mark, CRLF). Text that a spreadsheet would treat as a formula
  * (beginning with = + - @, a tab or a carriage return) is prefixed with an apostrophe. Numbers are unchanged.
  */
-export async function* csvPieces({headings, rows}: Table): AsyncGenerator<Uint8Array> {
-  let text = byteOrderMark + lineOf(headings)
+export async function* streamCsv({headings, rows}: Table): AsyncGenerator<Uint8Array> {
+  let text = byteOrderMark + formatCsvLine(headings)
   let count = 0
   for await (const row of rows) {
-    text += lineOf(row)
+    text += formatCsvLine(row)
     count += 1
     if (count % rowsAtOnce !== 0) continue
     yield Buffer.from(text, 'utf8')
@@ -30,15 +30,15 @@ export async function* csvPieces({headings, rows}: Table): AsyncGenerator<Uint8A
 
 /** Returns a table as a complete CSV file in memory. */
 export const writeCsv = async (table: Table): Promise<Uint8Array> =>
-  Buffer.concat(await Array.fromAsync(csvPieces(table)))
+  Buffer.concat(await Array.fromAsync(streamCsv(table)))
 
-const lineOf = (cells: readonly WrittenCell[]) => `${cells.map(fieldOf).join(',')}\r\n`
+const formatCsvLine = (cells: readonly WrittenCell[]) => `${cells.map(formatCsvField).join(',')}\r\n`
 
-function fieldOf(cell: WrittenCell): string {
+function formatCsvField(cell: WrittenCell): string {
   if (cell === null) return ''
   if (typeof cell === 'number') return String(cell)
-  const text = typeof cell === 'string' ? withGuard(cell) : formatDay(cell.date, 'th', 'short')
+  const text = typeof cell === 'string' ? escapeFormula(cell) : formatDay(cell.date, 'th', 'short')
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
 
-const withGuard = (text: string) => (/^'*[=+\-@\t\r]/.test(text) ? `'${text}` : text)
+const escapeFormula = (text: string) => (/^'*[=+\-@\t\r]/.test(text) ? `'${text}` : text)

@@ -2,7 +2,7 @@
 import {Readable} from 'node:stream'
 import {ZipFile} from 'yazl'
 import {sheetHead, workbookFrame} from './workbook-frame.ts'
-import {columnName, rowXml, styleOf, type WrittenCell} from './written-cell.ts'
+import {columnName, rowXml, cellStyleIds, type WrittenCell} from './written-cell.ts'
 
 type Workbook = {
   sheet: string
@@ -18,20 +18,20 @@ type Workbook = {
 const rowsAtOnce = 100
 
 /** A fixed timestamp for zip entries (the earliest that the format allows), so that equal content gives equal bytes. */
-const written = {mtime: new Date(1980, 0, 1), forceDosTimestamp: true}
+const fixedTimestamp = {mtime: new Date(1980, 0, 1), forceDosTimestamp: true}
 
 /** Returns a workbook as a complete `.xlsx` file in memory. */
 export const writeWorkbook = async (workbook: Workbook): Promise<Uint8Array> =>
-  Buffer.concat(await Array.fromAsync(workbookPieces(workbook)))
+  Buffer.concat(await Array.fromAsync(streamWorkbook(workbook)))
 
 /** Streams a workbook as `.xlsx`. The headings are bold and frozen in row 1, and the data starts in row 2. */
-export async function* workbookPieces(workbook: Workbook): AsyncGenerator<Uint8Array> {
+export async function* streamWorkbook(workbook: Workbook): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile()
   const pieces = zip.outputStream as Readable
   const sheet = Readable.from(sheetPieces(workbook), {highWaterMark: 1})
   sheet.on('error', (error) => pieces.destroy(error))
-  for (const [name, xml] of workbookFrame(workbook.sheet)) zip.addBuffer(Buffer.from(xml), name, written)
-  zip.addReadStream(sheet, 'xl/worksheets/sheet1.xml', written)
+  for (const [name, xml] of workbookFrame(workbook.sheet)) zip.addBuffer(Buffer.from(xml), name, fixedTimestamp)
+  zip.addReadStream(sheet, 'xl/worksheets/sheet1.xml', fixedTimestamp)
   zip.end()
   try {
     yield* pieces
@@ -42,9 +42,9 @@ export async function* workbookPieces(workbook: Workbook): AsyncGenerator<Uint8A
 
 async function* sheetPieces(workbook: Workbook): AsyncGenerator<Buffer> {
   const {headings, rows, wrap} = workbook
-  const textStyle = wrap ? styleOf.wrapped : styleOf.text
+  const textStyle = wrap ? cellStyleIds.wrapped : cellStyleIds.text
   let row = 1
-  let xml = sheetHead(headings, workbook.widths) + rowXml(row, headings, styleOf.heading)
+  let xml = sheetHead(headings, workbook.widths) + rowXml(row, headings, cellStyleIds.heading)
   for await (const cells of rows) {
     row += 1
     xml += rowXml(row, cells, textStyle)

@@ -1,12 +1,12 @@
 // Builds the XML for the cells of exported workbooks. Text is always written as text, even if it looks like a number or
 // formula.
 import {type Day, daysBetween} from '#thai'
-import {longestText} from './limits.ts'
+import {maxCellCharacters} from './limits.ts'
 
 /** Text, a number, a day (shown in the Buddhist Era), or nothing. */
 export type WrittenCell = string | number | {date: Day} | null
 
-export const styleOf = {text: 0, heading: 1, date: 2, wrapped: 3} as const
+export const cellStyleIds = {text: 0, heading: 1, date: 2, wrapped: 3} as const
 
 const dayZero = '1899-12-30'
 const firstTrueDay = '1900-03-01'
@@ -30,7 +30,7 @@ function cellXml(reference: string, cell: WrittenCell, textStyle: number): strin
   if (typeof cell === 'number') return numberXml(reference, cell)
   if (typeof cell === 'string') return textXml(reference, cell, textStyle)
   if (cell.date < firstTrueDay) return textXml(reference, cell.date, textStyle)
-  return `<c r="${reference}" s="${styleOf.date}"><v>${daysBetween(dayZero, cell.date)}</v></c>`
+  return `<c r="${reference}" s="${cellStyleIds.date}"><v>${daysBetween(dayZero, cell.date)}</v></c>`
 }
 
 const numberXml = (reference: string, value: number) =>
@@ -38,11 +38,11 @@ const numberXml = (reference: string, value: number) =>
 
 /** Builds the XML of a text cell. Text that begins with `=` or contains tags is shown literally, never as a formula. */
 const textXml = (reference: string, text: string, style: number) =>
-  `<c r="${reference}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escapeText(text)}</t></is></c>`
+  `<c r="${reference}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escapeWorkbookText(text)}</t></is></c>`
 
 /** Escapes text for XML. Characters that XML cannot hold become `_x0007_`, as spreadsheets write them. */
-export function escapeText(text: string): string {
-  const truncated = text.length > longestText ? `${text.slice(0, longestText - 1)}…` : text
+export function escapeWorkbookText(text: string): string {
+  const truncated = text.length > maxCellCharacters ? `${text.slice(0, maxCellCharacters - 1)}…` : text
   if (!needsEscape.test(truncated)) return truncated
   return truncated
     .toWellFormed()

@@ -1,34 +1,34 @@
 // Collects the questions and warnings for the user while a table is imported. Each question is asked once, however many
 // rows depend on it.
 import type {Message} from '#lib'
-import type {Answers, Choice, Question, Remark} from './reading.ts'
+import type {ImportAnswers, ImportAnswerChoice, ImportQuestion, ImportRemark} from './reading.ts'
 
-export type OpenQuestion = Omit<Question, 'choices' | 'rows' | 'answer'> & {choices(): readonly Choice[]}
+export type OpenQuestion = Omit<ImportQuestion, 'choices' | 'rows' | 'answer'> & {choices(): readonly ImportAnswerChoice[]}
 
-export type Asking = ReturnType<typeof asking>
+export type QuestionCollector = ReturnType<typeof createQuestionCollector>
 
 /** The maximum number of questions about unknown values shown at once. Those that affect the most rows come first. */
-const maxTextLength = 50
-const mostWeighed = 500
+const maxValueQuestions = 50
+const maxTrackedValues = 500
 
-export const message = (key: string, values?: Message['values']): Message =>
+export const tableMessage = (key: string, values?: Message['values']): Message =>
   values ? {key: `table.${key}`, values} : {key: `table.${key}`}
 
 /** Builds answer choices whose labels are the messages `table.way.<value>`. */
-export const methodChoices = (...values: string[]): Choice[] =>
-  values.map((value) => ({value, label: message(`way.${value}`)}))
+export const methodChoices = (...values: string[]): ImportAnswerChoice[] =>
+  values.map((value) => ({value, label: tableMessage(`way.${value}`)}))
 
-export const chosen = (choices: readonly Choice[], input: string | undefined): Choice | undefined =>
+export const findAnswerChoice = (choices: readonly ImportAnswerChoice[], input: string | undefined): ImportAnswerChoice | undefined =>
   choices.find(({value}) => value === input) ?? choices.find(({label}) => label === input)
 
-const isOpenWord = ({answer, value}: Question) => answer === null && value !== undefined
+const isOpenValueQuestion = ({answer, value}: ImportQuestion) => answer === null && value !== undefined
 
-export function asking(answers: Answers) {
-  const questions = new Map<string, Question>()
-  const remarks = new Map<string, Remark>()
+export function createQuestionCollector(answers: ImportAnswers) {
+  const questions = new Map<string, ImportQuestion>()
+  const remarks = new Map<string, ImportRemark>()
   let words = 0
   let times = 0
-  const remark = (problem: Message, where: Omit<Remark, 'problem'> = {}) => {
+  const remark = (problem: Message, where: Omit<ImportRemark, 'problem'> = {}) => {
     const key = JSON.stringify(problem)
     if (!remarks.has(key)) remarks.set(key, {...where, problem})
   }
@@ -47,26 +47,26 @@ export function asking(answers: Answers) {
       let question = questions.get(open.id)
       if (!question) {
         const input = answers[open.id]
-        if (open.value !== undefined && input === undefined && ++words > mostWeighed) return null
+        if (open.value !== undefined && input === undefined && ++words > maxTrackedValues) return null
         const choices = open.choices()
-        question = {...open, choices, rows: 0, answer: chosen(choices, input)?.value ?? settled}
+        question = {...open, choices, rows: 0, answer: findAnswerChoice(choices, input)?.value ?? settled}
         questions.set(open.id, question)
       }
       question.rows += rows
       return question.answer
     },
 
-    finish(): {questions: Question[]; remarks: Remark[]} {
+    finish(): {questions: ImportQuestion[]; remarks: ImportRemark[]} {
       const all = [...questions.values()]
       for (const {value, column = '', answer, choices, rows} of all) {
         const label = choices.find((choice) => choice.value === answer)?.label
         if (value !== undefined && typeof label === 'string')
-          remark(message('remark.answered', {value, label, count: rows}), {column})
+          remark(tableMessage('remark.answered', {value, label, count: rows}), {column})
       }
-      const open = all.filter(isOpenWord).sort((one, other) => other.rows - one.rows)
-      if (open.length > maxTextLength) remark(message('remark.moreWords', {count: maxTextLength}))
+      const open = all.filter(isOpenValueQuestion).sort((one, other) => other.rows - one.rows)
+      if (open.length > maxValueQuestions) remark(tableMessage('remark.moreWords', {count: maxValueQuestions}))
       return {
-        questions: [...all.filter((each) => !isOpenWord(each)), ...open.slice(0, maxTextLength)],
+        questions: [...all.filter((each) => !isOpenValueQuestion(each)), ...open.slice(0, maxValueQuestions)],
         remarks: [...remarks.values()],
       }
     },

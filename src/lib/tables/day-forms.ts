@@ -2,15 +2,15 @@
 // remaining ambiguity becomes one question for the user.
 import {type Cell, isDateCell} from '#lib/sheets'
 import {addYears, type Day} from '#thai'
-import {type Asking, message, methodChoices} from './asking.ts'
-import {type DayForm, dayIn, type Oddity, oddityOf, orderShown} from './days.ts'
+import {type QuestionCollector, tableMessage, methodChoices} from './asking.ts'
+import {type ColumnDateFormat, parseCellDate, type DateAmbiguity, classifyDateAmbiguity, detectDateOrder} from './days.ts'
 import type {Column} from './form.ts'
-import {cleanCell, isEmpty, wordKey} from './texts.ts'
+import {cleanCell, isEmptyCell, wordKey} from './texts.ts'
 
 /** A date column with its cells, one for each record. */
 export type DayColumn = {column: Column; cells: readonly Cell[]}
 
-type Place = {
+type DateContext = {
   /** A suffix that distinguishes this table's questions from those of the workbook's other tables. */
   name: string
   from1904: boolean
@@ -19,24 +19,24 @@ type Place = {
   monthFirstElsewhere: boolean
 }
 
-const weighed = 200
+const sampleRows = 200
 /**
  * The share of a column's dates that must use a notation for it to count as the column's own. Rarer notations may be
  * typing errors.
  */
-const usual = 0.1
-const most = 0.8
+const minUsualShare = 0.1
+const majorityShare = 0.8
 /**
  * If day-first dates outnumber month-first dates by this factor, the month-first dates are treated as typing errors.
  */
-const slip = 5
+const typoRatio = 5
 
-export type Proofs = Record<'dayFirst' | 'monthFirst' | 'either', Cell[]>
+export type DateOrderEvidence = Record<'dayFirst' | 'monthFirst' | 'either', Cell[]>
 
-export function proofsOf(cells: readonly Cell[]): Proofs {
-  const proofs: Proofs = {dayFirst: [], monthFirst: [], either: []}
+export function collectDateOrderEvidence(cells: readonly Cell[]): DateOrderEvidence {
+  const proofs: DateOrderEvidence = {dayFirst: [], monthFirst: [], either: []}
   for (const cell of cells) {
-    const order = orderShown(cell)
+    const order = detectDateOrder(cell)
     if (order) proofs[order].push(cell)
   }
   return proofs
@@ -46,32 +46,32 @@ export function proofsOf(cells: readonly Cell[]): Proofs {
  * Infers whether a column writes the day or the month first. Returns undefined if there is no evidence, and null if the
  * evidence conflicts.
  */
-export function orderProven({dayFirst, monthFirst}: Proofs): 'dayFirst' | 'monthFirst' | null | undefined {
+export function inferDateOrder({dayFirst, monthFirst}: DateOrderEvidence): 'dayFirst' | 'monthFirst' | null | undefined {
   if (monthFirst.length === 0) return dayFirst.length > 0 ? 'dayFirst' : undefined
   if (dayFirst.length === 0) return 'monthFirst'
-  return dayFirst.length >= slip * monthFirst.length ? 'dayFirst' : null
+  return dayFirst.length >= typoRatio * monthFirst.length ? 'dayFirst' : null
 }
 
-type Settling = DayColumn & {proofs: Proofs; form: DayForm}
+type DateColumnState = DayColumn & {proofs: DateOrderEvidence; form: ColumnDateFormat}
 
-export function settleDays(dayColumns: readonly (DayColumn & {proofs: Proofs})[], place: Place, asking: Asking) {
+export function resolveDateFormats(dayColumns: readonly (DayColumn & {proofs: DateOrderEvidence})[], place: DateContext, asking: QuestionCollector) {
   const all = dayColumns.map(
-    (each): Settling => ({
+    (each): DateColumnState => ({
       ...each,
       form: {order: 'dayFirst', shortYear: null, serial: null, dateCells: 'asShown', from1904: place.from1904},
     }),
   )
-  function ask(of: Settling, about: string, choices: string[], cells: readonly Cell[], settled: string | null) {
+  function ask(of: DateColumnState, about: string, choices: string[], cells: readonly Cell[], settled: string | null) {
     const column = of.column.heading + place.name
     const values = {column, example: cleanCell(cells[0])}
-    const question = {id: `${about}:${of.column.field}${place.name}`, asks: message(`ask.${about}`, values)}
+    const question = {id: `${about}:${of.column.field}${place.name}`, asks: tableMessage(`ask.${about}`, values)}
     const answer = asking.ask(
       {...question, column: of.column.heading, choices: () => methodChoices(...choices)},
       cells.length,
       settled,
     )
     if (answer !== null && answer !== 'dayFirst' && answer !== 'asShown')
-      asking.remark(message('remark.days', {column, way: answer}), {column: of.column.heading})
+      asking.remark(tableMessage('remark.days', {column, way: answer}), {column: of.column.heading})
     return answer
   }
   for (const each of all) {
@@ -82,25 +82,25 @@ export function settleDays(dayColumns: readonly (DayColumn & {proofs: Proofs})[]
         'order',
         ['dayFirst', 'monthFirst'],
         [...either, ...monthFirst],
-        orderOf(each, all, place),
+        chooseDateOrder(each, all, place),
       )
   }
   const wasSwapped = all.some((each) => each.proofs.dayFirst.length > 0 && mayBeSwapped(each))
   for (const each of all) {
-    const suits = (rows: number[], form: Partial<DayForm>) => fitting(rows, all, form, place.today)
-    const odd = oddRows(each)
-    const cellsOf = (oddity: Oddity) => odd[oddity].map((row) => each.cells[row] ?? null)
+    const suits = (rows: number[], form: Partial<ColumnDateFormat>) => plausibleShare(rows, all, form, place.today)
+    const odd = groupAmbiguousRows(each)
+    const cellsOf = (oddity: DateAmbiguity) => odd[oddity].map((row) => each.cells[row] ?? null)
     const isUsual = (rows: number[]) =>
-      rows.length >= usual * each.cells.filter((cell) => !isEmpty(cell) && cell !== '-').length
+      rows.length >= minUsualShare * each.cells.filter((cell) => !isEmptyCell(cell) && cell !== '-').length
     if (odd.shortYear.length > 0) {
       const era = isUsual(odd.shortYear) ? likelierEra((shortYear) => suits(odd.shortYear, {shortYear})) : null
       each.form.shortYear = ask(each, 'shortYear', ['buddhist', 'christian'], cellsOf('shortYear'), era)
     }
     if (odd.serial.length > 0) {
-      const areDays = isUsual(odd.serial) && suits(odd.serial, {}) >= most
+      const areDays = isUsual(odd.serial) && suits(odd.serial, {}) >= majorityShare
       each.form.serial = ask(each, 'serial', ['days', 'noDays'], cellsOf('serial'), areDays ? 'days' : null)
     }
-    const doubt = wasSwapped && mayBeSwapped(each) ? 'swapped' : eraDoubted(odd.dateCell, suits)
+    const doubt = wasSwapped && mayBeSwapped(each) ? 'swapped' : detectMisreadEra(odd.dateCell, suits)
     if (doubt) each.form.dateCells = ask(each, doubt, [doubt, 'asShown'], cellsOf('dateCell'), null)
   }
   return new Map(all.map(({column, form}) => [column.field, form]))
@@ -110,10 +110,10 @@ export function settleDays(dayColumns: readonly (DayColumn & {proofs: Proofs})[]
  * Chooses a column's order of day and month, or null if the user must be asked. A column without evidence follows the
  * table's other columns.
  */
-function orderOf({proofs}: Settling, all: readonly Settling[], {monthFirstElsewhere}: Place): string | null {
-  const own = orderProven(proofs)
+function chooseDateOrder({proofs}: DateColumnState, all: readonly DateColumnState[], {monthFirstElsewhere}: DateContext): string | null {
+  const own = inferDateOrder(proofs)
   if (own !== undefined) return own
-  const others = new Set(all.map((each) => orderProven(each.proofs)).filter((order) => order !== undefined))
+  const others = new Set(all.map((each) => inferDateOrder(each.proofs)).filter((order) => order !== undefined))
   if (others.size === 0) return monthFirstElsewhere ? null : 'dayFirst'
   // US settings write Gregorian years, so a single month-first date with a Buddhist year may be a typing error.
   const [only, second] = all.flatMap((each) => each.proofs.monthFirst)
@@ -122,10 +122,10 @@ function orderOf({proofs}: Settling, all: readonly Settling[], {monthFirstElsewh
   return others.size === 1 ? ([...others][0] ?? null) : null
 }
 
-function oddRows({cells}: DayColumn): Record<Oddity, number[]> {
-  const rows: Record<Oddity, number[]> = {shortYear: [], serial: [], dateCell: []}
+function groupAmbiguousRows({cells}: DayColumn): Record<DateAmbiguity, number[]> {
+  const rows: Record<DateAmbiguity, number[]> = {shortYear: [], serial: [], dateCell: []}
   cells.forEach((cell, row) => {
-    const oddity = oddityOf(cell)
+    const oddity = classifyDateAmbiguity(cell)
     if (oddity) rows[oddity].push(row)
   })
   return rows
@@ -134,19 +134,19 @@ function oddRows({cells}: DayColumn): Record<Oddity, number[]> {
 function likelierEra(suits: (era: string) => number): string | null {
   const buddhist = suits('buddhist')
   const christian = suits('christian')
-  if (Math.max(buddhist, christian) < most || Math.min(buddhist, christian) >= most) return null
+  if (Math.max(buddhist, christian) < majorityShare || Math.min(buddhist, christian) >= majorityShare) return null
   return buddhist > christian ? 'buddhist' : 'christian'
 }
 
 /** Returns the share of these rows whose dates are all plausible when `change` is applied to the date format. */
-function fitting(rows: readonly number[], all: readonly Settling[], change: Partial<DayForm>, today: Day): number {
+function plausibleShare(rows: readonly number[], all: readonly DateColumnState[], change: Partial<ColumnDateFormat>, today: Day): number {
   const forms = all.map(({form}) => ({...form, order: form.order ?? 'dayFirst', serial: 'days', ...change}))
   const earliest = addYears(today, -30)
   const latest = addYears(today, 10)
-  const some = rows.slice(0, weighed)
+  const some = rows.slice(0, sampleRows)
   const likely = some.filter((row) => {
     const days = all
-      .map(({cells}, at) => dayIn(cells[row] ?? null, forms[at]!))
+      .map(({cells}, at) => parseCellDate(cells[row] ?? null, forms[at]!))
       .map((day) => (typeof day === 'string' ? day : null))
     const beside = (field: string) => days[all.findIndex(({column}) => column.field === field)] ?? null
     return days.every((day, at) => !day || (all[at]!.column.fits?.(day, beside) ?? (day >= earliest && day <= latest)))
@@ -158,15 +158,15 @@ function fitting(rows: readonly number[], all: readonly Settling[], change: Part
  * Whether a spreadsheet may have swapped day and month in a column. With US settings it turns a typed `5/3/1990` into 3
  * May, and leaves `25/7/1984` as text.
  */
-function mayBeSwapped({proofs, cells}: Settling): boolean {
+function mayBeSwapped({proofs, cells}: DateColumnState): boolean {
   const dates = proofs.either.length === 0 ? cells.filter(isDateCell) : []
   return dates.length > 1 && dates.every(({date}) => date.slice(8) <= '12')
 }
 
 /** Detects two-digit Buddhist years that a spreadsheet misread, as when `1/10/55` became a date in 1955. */
-const eraDoubted = (rows: number[], suits: (rows: number[], form: Partial<DayForm>) => number) =>
+const detectMisreadEra = (rows: number[], suits: (rows: number[], form: Partial<ColumnDateFormat>) => number) =>
   rows.length > 1 &&
-  suits(rows, {dateCells: 'asShown'}) <= 1 - most &&
-  suits(rows, {dateCells: 'typedBuddhist'}) >= most
+  suits(rows, {dateCells: 'asShown'}) <= 1 - majorityShare &&
+  suits(rows, {dateCells: 'typedBuddhist'}) >= majorityShare
     ? 'typedBuddhist'
     : null

@@ -1,13 +1,13 @@
 // Parses the date in a cell, using the format determined for its column.
-import {type Cell, isDateCell, serialDay, textOf} from '#lib/sheets'
+import {type Cell, isDateCell, serialToDateCell, formatCellAsText} from '#lib/sheets'
 import {arabicDigits, type DateConvention, type Day, plainNumber, readThaiDate} from '#thai'
-import {message} from './asking.ts'
-import type {Wrong} from './form.ts'
+import {tableMessage} from './asking.ts'
+import type {CellValueError} from './form.ts'
 
 /**
  * How a column's dates are interpreted. Each string field is the answer to a question, or null while it is unanswered.
  */
-export type DayForm = {
+export type ColumnDateFormat = {
   order: string | null
   shortYear: string | null
   serial: string | null
@@ -19,7 +19,7 @@ export type DayForm = {
  * Detects whether a numeric date has the day or the month first, or could be either. Null for other cells, and if the
  * order makes no difference.
  */
-export function orderShown(cell: Cell): 'dayFirst' | 'monthFirst' | 'either' | null {
+export function detectDateOrder(cell: Cell): 'dayFirst' | 'monthFirst' | 'either' | null {
   const found = typeof cell === 'string' && /^\D*(\d\d?)[^\p{L}\d]+(\d\d?)[^\p{L}\d]\D*\d/u.exec(arabicDigits(cell))
   if (!found || /^\W*[a-z]/i.test(cell)) return null
   const first = Number(found[1])
@@ -28,34 +28,34 @@ export function orderShown(cell: Cell): 'dayFirst' | 'monthFirst' | 'either' | n
   return first > 12 ? 'dayFirst' : second > 12 ? 'monthFirst' : 'either'
 }
 
-export type Oddity = 'shortYear' | 'serial' | 'dateCell'
+export type DateAmbiguity = 'shortYear' | 'serial' | 'dateCell'
 
 /**
  * Whether a cell looks like a spreadsheet's date serial number: five digits for dates from 1927, or six if the year was
  * typed in the Buddhist Era.
  */
 const isSerial = (cell: Cell): boolean =>
-  /[\d๐-๙]{5}/.test(textOf(cell)) && /^(?:[1-7]|2[0-7])\d{4}(?:\.\d+)?$/.test(plainNumber(textOf(cell)))
+  /[\d๐-๙]{5}/.test(formatCellAsText(cell)) && /^(?:[1-7]|2[0-7])\d{4}(?:\.\d+)?$/.test(plainNumber(formatCellAsText(cell)))
 
-export function oddityOf(cell: Cell): Oddity | null {
+export function classifyDateAmbiguity(cell: Cell): DateAmbiguity | null {
   if (typeof cell === 'object') return isDateCell(cell) ? 'dateCell' : null
   if (isSerial(cell)) return 'serial'
   if (typeof cell === 'number' || /[\d๐-๙]{4}/.test(cell)) return null
-  const read = readThaiDate(cell, {monthFirst: orderShown(cell) === 'monthFirst'})
+  const read = readThaiDate(cell, {monthFirst: detectDateOrder(cell) === 'monthFirst'})
   return !read.ok && read.problem.key.startsWith('date.twoDigitYear') ? 'shortYear' : null
 }
 
-const waits: Wrong = {problem: message('problem.dayWaits'), hint: message('problem.answerFirst')}
+const unansweredError: CellValueError = {problem: tableMessage('problem.dayWaits'), hint: tableMessage('problem.answerFirst')}
 const writeDay = {key: 'workbook.cell.writeDay'}
 
-export function dayIn(cell: Cell, form: DayForm): Day | Wrong {
-  if (isDateCell(cell)) return form.dateCells === 'asShown' ? cell.date : asTyped(cell.date, form.dateCells)
-  if (typeof cell === 'number' || isSerial(cell)) return counted(Number(plainNumber(textOf(cell))), form)
-  if (form.order === null && orderShown(cell) !== null) return waits
-  return written(textOf(cell), {monthFirst: form.order === 'monthFirst', era: form.shortYear as DateConvention['era']})
+export function parseCellDate(cell: Cell, form: ColumnDateFormat): Day | CellValueError {
+  if (isDateCell(cell)) return form.dateCells === 'asShown' ? cell.date : recoverTypedDate(cell.date, form.dateCells)
+  if (typeof cell === 'number' || isSerial(cell)) return parseSerialDate(Number(plainNumber(formatCellAsText(cell))), form)
+  if (form.order === null && detectDateOrder(cell) !== null) return unansweredError
+  return parseDateText(formatCellAsText(cell), {monthFirst: form.order === 'monthFirst', era: form.shortYear as DateConvention['era']})
 }
 
-function written(text: string, format: DateConvention): Day | Wrong {
+function parseDateText(text: string, format: DateConvention): Day | CellValueError {
   const read = readThaiDate(text, format)
   if (read.ok) return read.day
   const isNoDay = /^date\.no(Such|Leap)/.test(read.problem.key)
@@ -66,16 +66,16 @@ function written(text: string, format: DateConvention): Day | Wrong {
  * Recovers the date that the user typed from a date that the spreadsheet misread, by swapping day and month or reading
  * the year as Buddhist.
  */
-function asTyped(date: Day, answer: string | null): Day | Wrong {
-  if (answer === null) return waits
+function recoverTypedDate(date: Day, answer: string | null): Day | CellValueError {
+  if (answer === null) return unansweredError
   const [year = '', month, day] = date.split('-')
-  return written(answer === 'swapped' ? `${month}/${day}/${year}` : `${day}/${month}/${year.slice(2)}`, {
+  return parseDateText(answer === 'swapped' ? `${month}/${day}/${year}` : `${day}/${month}/${year.slice(2)}`, {
     era: 'buddhist',
   })
 }
 
-function counted(serial: number, form: DayForm): Day | Wrong {
-  const would = serialDay(serial, form.from1904, false)
+function parseSerialDate(serial: number, form: ColumnDateFormat): Day | CellValueError {
+  const would = serialToDateCell(serial, form.from1904, false)
   const problem = {key: 'workbook.day.number'}
   if (!('date' in would)) return {problem, hint: writeDay}
   if (form.serial === 'days' && isSerial(serial)) return would.date

@@ -2,14 +2,14 @@
 // shared by all imports.
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import type {Choice} from './reading.ts'
+import type {ImportAnswerChoice} from './reading.ts'
 
 /**
  * The value type of an imported column. `term` is one Thai expression, rejoined if a line break splits it. `lines`
  * keeps its line breaks. `code` is an identifying number. `number` may be a percentage. `any` accepts a date cell as
  * text, which the other non-date types reject.
  */
-export type Kind =
+export type ImportColumnKind =
   | 'text'
   | 'term'
   | 'lines'
@@ -22,24 +22,24 @@ export type Kind =
   | 'phone'
   | 'email'
 
-export type Wrong = {problem: Message; hint: Message | null}
+export type CellValueError = {problem: Message; hint: Message | null}
 
 /**
  * The error for an unrecognised value. If it has `choices` (closest first), the user is asked what the value means, and
  * `scope` is the context in which the answer applies. With `alone`, the row is rejected with only this error.
  */
-export type Unknown = Wrong & {choices?(): readonly Choice[]; scope?: string; alone?: true}
+export type UnknownValueError = CellValueError & {choices?(): readonly ImportAnswerChoice[]; scope?: string; alone?: true}
 
 /** The allowed values of a column, such as offices or position levels. */
 export type Vocabulary = {
   /** The name under which the user's answers are saved, for all tables that use this vocabulary. */
   name: string
-  all: readonly Choice[]
+  all: readonly ImportAnswerChoice[]
   /**
    * Resolves a cell's text to a value. `within` is the row's value in the parent column (`Column.within`): '' if it is
    * empty, null if it is invalid.
    */
-  read(text: string, within: string | null): string | Unknown
+  read(text: string, within: string | null): string | UnknownValueError
   /**
    * Finds the vocabulary's values in a title, sheet name or group heading between rows, each written as it would be in
    * a cell.
@@ -69,7 +69,7 @@ export type Column<F extends string = string> = {
    * asked for each file, as for a column that is recognised only by its values.
    */
   perhaps?: RegExp
-  kind: Kind | Vocabulary
+  kind: ImportColumnKind | Vocabulary
   /**
    * A pattern for the unit that may follow a `number`, such as `วัน` (days). Any other unit is rejected, so that hours
    * are not read as days.
@@ -135,7 +135,7 @@ export type KnownLayout<F extends string = string> = {
 }
 
 /** The year, period or agency that a table is imported for. If a title or heading names another, the user is asked. */
-export type Target = {
+export type ImportTarget = {
   /** The expected fiscal year. The default is the fiscal year in which `period` ends. */
   fiscalYear?: number
   /** Also accepts the previous fiscal year, because an audit often examines that year's books. */
@@ -153,7 +153,7 @@ export type TableForm<F extends string = string> = {
   name: string
   columns: readonly Column<F>[]
   layouts?: readonly KnownLayout<F>[]
-  target?: Target
+  target?: ImportTarget
   mostRows?: number
   /** Set if the rows are people. A row with a position but no person is then a vacancy, not an error. */
   people?: boolean
@@ -163,13 +163,13 @@ export type TableForm<F extends string = string> = {
   entries?: boolean
 }
 
-export const labelsOf = ({kind}: Pick<Column, 'kind'>): Vocabulary | null => (typeof kind === 'string' ? null : kind)
+export const getColumnVocabulary = ({kind}: Pick<Column, 'kind'>): Vocabulary | null => (typeof kind === 'string' ? null : kind)
 
 /**
  * The maximum length of a cell that is split. No name or position title is longer, and the splitting patterns can take
  * quadratic time.
  */
-const longestSplit = 1000
+const maxSplitLength = 1000
 
 export const splitCell = ({split}: Column, text: string, beside: (field: string) => string | undefined) =>
-  (text.length <= longestSplit && split?.(text, (field) => beside(field)?.slice(0, longestSplit))) || {}
+  (text.length <= maxSplitLength && split?.(text, (field) => beside(field)?.slice(0, maxSplitLength))) || {}

@@ -1,9 +1,9 @@
 // Reads column headings that span one to three rows, and finds which declared columns each may mean.
-import {columnName, isBadCell, type Merge, type Row} from '#lib/sheets'
+import {columnName, isBadCell, type MergedRange, type Row} from '#lib/sheets'
 import type {Column, TableForm} from './form.ts'
-import {periodsIn} from './periods.ts'
-import type {Answers} from './reading.ts'
-import {cleanCell, shown, wordKey} from './texts.ts'
+import {parseStatedPeriods} from './periods.ts'
+import type {ImportAnswers} from './reading.ts'
+import {cleanCell, truncateAndMaskIds, wordKey} from './texts.ts'
 
 export type Heading = {
   /** The column in the sheet, from 0. */
@@ -13,9 +13,9 @@ export type Heading = {
   /** The ID of the question about this heading's meaning. */
   id: string
   /** The declared columns that the heading may mean, most literal first. A lower rank is a closer match. */
-  meanings: readonly Meaning[]
+  meanings: readonly HeadingMatch[]
   /** Like `meanings`, but ignoring the user's answers. */
-  plainMeanings: readonly Meaning[]
+  plainMeanings: readonly HeadingMatch[]
   /** True if the column lies under the merged heading of the previous column. */
   isCovered: boolean
   /**
@@ -28,34 +28,34 @@ export type Heading = {
   otherTarget?: Record<string, string>
 }
 
-export type Meaning = {column: Column; rank: number}
+export type HeadingMatch = {column: Column; rank: number}
 
 /** The answer which means that a column or sheet is not imported. */
-export const unread = 'unread'
+export const ignoreAnswer = 'unread'
 export const answeredRank = -1
 /** The rank from which a heading matches only if extra words, such as a note in brackets, are ignored. */
-export const asideRank = 200
+export const qualifiedHeadingRank = 200
 export const fallbackRank = 1000
 /**
  * The rank from which a heading matches only after the period that it names is removed. Any direct match takes
  * precedence.
  */
-export const ofPeriodRank = 5000
+export const periodHeadingRank = 5000
 /**
  * Ranks below this are matches of a column's declared `heading`. Its alternative headings (`also`) start at this rank.
  */
-export const everydayRank = 10
+export const alternativeHeadingRank = 10
 /** The rank from which the user must confirm a heading's meaning. */
 export const vagueRank = 10_000
 
 /** Matches headings of values that belong to another time or person, such as 'former' or 'spouse', and of remarks. */
-export const ofAnother = /เดิม|เก่า|ใหม่|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ|หมายเหตุ|เหตุผล|reason|remark/
+export const unrelatedHeadingPattern = /เดิม|เก่า|ใหม่|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ|หมายเหตุ|เหตุผล|reason|remark/
 const former = /เล่น|เดิม|เก่า|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ/
 /** Subheadings that only state a unit or format, such as 'baht' or 'date'. */
 const measure = /^(?:ว|วัน|วันที่|วดป|วันเดือนปี|บาท|ร้อยละ|พศ|13หลัก)$/
 const notBaht = /(?:พัน|หมื่น|แสน|ล้าน)บาท|ร้อยละ|%|million|thousand/i
 const restOfDay = /^(?:ด|ป|(?:เดือน|ปี|พศ|คศ|month|year).{0,8})$/
-const longest = 200
+const maxHeadingLength = 200
 
 const unnumbered = (text: string) => text.replace(/^\(?[\d๐-๙]{1,2}(?:\.[\d๐-๙]{1,2})*[.)]? ?(?=\p{L})/u, '')
 const unbracketed = (text: string) => text.replace(/\([^()]*\)|（[^（）]*）|\[[^[\]]*\]| เช่น.*/g, '')
@@ -65,10 +65,10 @@ export const answeredColumn = (columns: readonly Column[], answer: string | unde
 
 export type HeadingReader = ReturnType<typeof headingReader>
 
-export function headingReader({name, columns, target, entries = false}: TableForm, answers: Answers) {
+export function headingReader({name, columns, target, entries = false}: TableForm, answers: ImportAnswers) {
   const names = columns.flatMap((column) =>
     [
-      ...[column.heading, ...(column.also ?? [])].map((name, at) => ({name, rank: at * everydayRank})),
+      ...[column.heading, ...(column.also ?? [])].map((name, at) => ({name, rank: at * alternativeHeadingRank})),
       ...(column.fallback ?? []).map((name) => ({name, rank: fallbackRank})),
     ].map(({name, rank}) => ({column, rank, name: typeof name === 'string' ? wordKey(name) : name})),
   )
@@ -78,25 +78,25 @@ export function headingReader({name, columns, target, entries = false}: TableFor
   const known = new Map<string, boolean>()
   const idOf = (key: string) => `column:${name}:${key}`
 
-  function meaningsOf(texts: readonly string[], id: string): Meaning[] {
+  function meaningsOf(texts: readonly string[], id: string): HeadingMatch[] {
     const answered = answeredColumn(columns, answers[id])
     if (answered) return [{column: answered, rank: answeredRank}]
     const literal = literalMeanings(texts)
     if (literal.length > 0 || !target) return literal
     // Retry without the period: `ผล 9 เดือน` (9-month result) matches `ผล`. Whether it is the right period is checked
     // after the table is found.
-    return literalMeanings(texts.map((text) => periodsIn(text).rest).filter(Boolean))
+    return literalMeanings(texts.map((text) => parseStatedPeriods(text).rest).filter(Boolean))
       .filter(({column}) => column.needed)
-      .map(({column, rank}) => ({column, rank: rank + ofPeriodRank}))
+      .map(({column, rank}) => ({column, rank: rank + periodHeadingRank}))
   }
 
-  function literalMeanings(texts: readonly string[]): Meaning[] {
+  function literalMeanings(texts: readonly string[]): HeadingMatch[] {
     // A heading with a qualifier in brackets, such as `หน่วยงาน (ที่ไปช่วยราชการ)`, ranks below the same heading
     // without one.
-    const aside = /\((?!.*(?:บาท|หลัก|ร้อยละ|ปัจจุบัน|[พค]\.?ศ|[/%\d]))/.test(texts.join('')) ? asideRank : 0
+    const aside = /\((?!.*(?:บาท|หลัก|ร้อยละ|ปัจจุบัน|[พค]\.?ศ|[/%\d]))/.test(texts.join('')) ? qualifiedHeadingRank : 0
     // `วันที่` (date) beneath a group heading, such as `การส่งใช้`, also ranks below a plain date heading.
-    const asideOf = (key: string) => (key === 'วันที่' && texts.length > 1 ? asideRank : aside)
-    return [...new Set(keysOf(texts))].filter(Boolean).flatMap((key, worse) =>
+    const asideOf = (key: string) => (key === 'วันที่' && texts.length > 1 ? qualifiedHeadingRank : aside)
+    return [...new Set(listHeadingKeys(texts))].filter(Boolean).flatMap((key, worse) =>
       [...(byKey.get(key) ?? []), ...patterns.filter((each) => (each.name as RegExp).test(key))]
         .filter(({column}) => column.kind !== 'money' || !notBaht.test(texts.join()))
         .map(({column, rank}) => ({column, rank: rank + worse + (worse > 0 ? asideOf(key) : 0)}))
@@ -109,11 +109,11 @@ export function headingReader({name, columns, target, entries = false}: TableFor
 
     /** Whether a text names a period and nothing else, as the lower row of a heading may. */
     isPeriod: (text: string): boolean =>
-      target !== undefined && wordKey(text) !== '' && wordKey(periodsIn(text).rest) === '',
+      target !== undefined && wordKey(text) !== '' && wordKey(parseStatedPeriods(text).rest) === '',
 
     knows(text: string): boolean {
       if (!known.has(text))
-        known.set(text, text.length < longest && meaningsOf([cleanCell(text)], idOf(wordKey(text))).length > 0)
+        known.set(text, text.length < maxHeadingLength && meaningsOf([cleanCell(text)], idOf(wordKey(text))).length > 0)
       return known.get(text) ?? false
     },
 
@@ -121,13 +121,13 @@ export function headingReader({name, columns, target, entries = false}: TableFor
      * Reads one heading per column from the heading rows. `width` is the width of the data rows, which may have columns
      * without a heading.
      */
-    read(rows: readonly Row[], merges: readonly Merge[], width = 0): Heading[] {
-      const grid = gridOf(rows, merges)
+    read(rows: readonly Row[], merges: readonly MergedRange[], width = 0): Heading[] {
+      const grid = buildHeadingGrid(rows, merges)
       const met = new Map<string, number>()
       return Array.from({length: Math.max(width, ...grid.map(({length}) => length))}, (_, at): Heading => {
         const texts = grid.map((cells) => cells[at] ?? '').filter(Boolean)
         const isCovered = texts.length > 0 && rows.every(({cells}) => cleanCell(cells[at]) === '')
-        const label = isCovered ? '' : shown(texts.join(' '))
+        const label = isCovered ? '' : truncateAndMaskIds(texts.join(' '))
         const key = wordKey(label) || `@${columnName(at)}`
         met.set(key, (met.get(key) ?? 0) + 1)
         const id = idOf(met.get(key) === 1 ? key : `${key}:${met.get(key)}`)
@@ -142,7 +142,7 @@ export function headingReader({name, columns, target, entries = false}: TableFor
 }
 
 /** Lists the lookup keys for a heading, most literal first: with its group heading, then without. */
-function keysOf(texts: readonly string[]): string[] {
+function listHeadingKeys(texts: readonly string[]): string[] {
   const whole = texts.join('')
   if (former.test(whole)) return [wordKey(whole)]
   const bare = texts.map((text) => wordKey(unbracketed(unnumbered(text)))).filter(Boolean)
@@ -158,12 +158,12 @@ function keysOf(texts: readonly string[]): string[] {
  * Builds a grid of heading texts, repeating each group heading over all of its columns. Without merged cells, as in
  * CSV, a group heading extends up to the next one.
  */
-function gridOf(rows: readonly Row[], merges: readonly Merge[]): string[][] {
-  const grid = rows.map(({cells}) => cells.map((cell) => (isBadCell(cell) ? '' : cleanCell(cell).slice(0, longest))))
+function buildHeadingGrid(rows: readonly Row[], merges: readonly MergedRange[]): string[][] {
+  const grid = rows.map(({cells}) => cells.map((cell) => (isBadCell(cell) ? '' : cleanCell(cell).slice(0, maxHeadingLength))))
   for (const [line, texts] of grid.entries()) {
     const own = merges.filter(({top}) => top === rows[line]?.row)
     for (const {left, right} of own)
-      for (let at = left + 1; at <= Math.min(right, longest); at += 1) texts[at] = texts[left] ?? ''
+      for (let at = left + 1; at <= Math.min(right, maxHeadingLength); at += 1) texts[at] = texts[left] ?? ''
     const beneath = own.length === 0 ? (grid[line + 1] ?? []) : []
     for (const [at, text] of beneath.entries()) if (text && beneath[at - 1]) texts[at] ||= texts[at - 1] ?? ''
   }

@@ -1,29 +1,29 @@
 // Finds tables in spreadsheets, matches their columns to those a module declares, and reads their rows. What is
 // ambiguous becomes a question for the user.
 
-export {chosen, message, methodChoices} from './asking.ts'
-export type {Column, KnownLayout, TableForm, Target, Unknown, Vocabulary} from './form.ts'
+export {findAnswerChoice, tableMessage, methodChoices} from './asking.ts'
+export type {Column, KnownLayout, TableForm, ImportTarget, UnknownValueError, Vocabulary} from './form.ts'
 export {hasKnownLayout} from './known-layouts.ts'
 export {nearestNames} from './nearest-names.ts'
 export {readLargeTable} from './read-large-table.ts'
-export {type PlainTable, readTable, type Table} from './read-table.ts'
+export {type PlainTable, readTable, type ParsedTable} from './read-table.ts'
 export {
-  type Answers,
+  type ImportAnswers,
   type CellProblem,
-  type Choice,
-  isOfExtraColumn,
+  type ImportAnswerChoice,
+  isExtraColumnRemark,
   type NoteKind,
   noteKinds,
   openQuestions,
-  type Question,
-  type Reading,
-  type Remark,
+  type ImportQuestion,
+  type TableReadReport,
+  type ImportRemark,
   type RowNote,
-  rowAt,
-  rowsNamed,
+  decodeRowPosition,
+  formatRowPositions,
 } from './reading.ts'
 export type {TableRow} from './rows.ts'
-export {isOfOtherTarget, periodSheetName, targetOfAudit, targetOfDays, unattended} from './target.ts'
-export {cleanCell, isNothing, shown, wordKey} from './texts.ts'
-export {unbroken} from './values.ts'
-export {nearestFirst, vocabularyOf} from './words.ts'
+export {isTargetMismatchRemark, periodSheetName, buildAuditImportTarget, buildPeriodImportTarget, unattendedImportAnswers} from './target.ts'
+export {cleanCell, isBlankOrDash, truncateAndMaskIds, wordKey} from './texts.ts'
+export {joinThaiLineBreaks} from './values.ts'
+export {sortChoicesBySimilarity, buildVocabulary} from './words.ts'

@@ -1,12 +1,12 @@
 // Recognises standard forms and system exports by their headings, and applies their special rules.
 import type {Cell, Sheet} from '#lib/sheets'
-import {type Asking, message} from './asking.ts'
-import {type Found, findTables, searchedRows} from './find-tables.ts'
+import {type QuestionCollector, tableMessage} from './asking.ts'
+import {type DetectedTable, findTables, maxHeadingSearchRows} from './find-tables.ts'
 import type {KnownLayout, TableForm} from './form.ts'
 import {answeredColumn, answeredRank, type Heading, headingReader} from './headings.ts'
-import {isEmpty, wordKey} from './texts.ts'
+import {isEmptyCell, wordKey} from './texts.ts'
 
-function knownLayoutOf({headings}: Found, {layouts = []}: TableForm): KnownLayout | undefined {
+function findKnownLayout({headings}: DetectedTable, {layouts = []}: TableForm): KnownLayout | undefined {
   const keys = headings.map(({label}) => wordKey(label))
   return layouts.find(({marks}) => marks.every((mark) => keys.some((key) => mark.test(key))))
 }
@@ -14,16 +14,16 @@ function knownLayoutOf({headings}: Found, {layouts = []}: TableForm): KnownLayou
 /** Whether the first table of a workbook has one of the form's layouts. */
 export function hasKnownLayout<F extends string>(sheets: readonly Sheet[], declared: TableForm<F>): boolean {
   const form = declared as TableForm
-  const tops = sheets.map((sheet) => ({...sheet, rows: sheet.rows.slice(0, searchedRows)}))
+  const tops = sheets.map((sheet) => ({...sheet, rows: sheet.rows.slice(0, maxHeadingSearchRows)}))
   const [first] = findTables(tops, headingReader(form, {}), 2)
-  return first !== undefined && knownLayoutOf(first, form) !== undefined
+  return first !== undefined && findKnownLayout(first, form) !== undefined
 }
 
-export function withKnownLayout(table: Found, form: TableForm, asking: Asking): Found {
-  const layout = knownLayoutOf(table, form)
+export function withKnownLayout(table: DetectedTable, form: TableForm, asking: QuestionCollector): DetectedTable {
+  const layout = findKnownLayout(table, form)
   if (!layout) return table
   asking.remark(layout.remark)
-  const headings = aligned(table, layout, asking).map((heading) => {
+  const headings = alignHeadingsWithCells(table, layout, asking).map((heading) => {
     const column = form.columns.find(({field}) => layout.means?.[field]?.test(wordKey(heading.label)))
     const known = column ? [{column, rank: 0}] : heading.plainMeanings
     // A layout has its own question IDs, so answers saved for other tables do not apply. An answer that overrides the
@@ -36,14 +36,14 @@ export function withKnownLayout(table: Found, form: TableForm, asking: Asking): 
   return {...table, headings, wraps: layout.wraps ?? false}
 }
 
-function aligned({headings, rows}: Found, {phantoms}: KnownLayout, asking: Asking): Heading[] {
+function alignHeadingsWithCells({headings, rows}: DetectedTable, {phantoms}: KnownLayout, asking: QuestionCollector): Heading[] {
   const surplus = headings.filter(({label}) => phantoms?.test(wordKey(label)))
   const last = headings.filter(({label}) => label !== '').slice(-surplus.length)
-  if (surplus.length === 0 || rows.some(({cells}) => last.some((each) => isValueOf(each, cells[each.at]))))
+  if (surplus.length === 0 || rows.some(({cells}) => last.some((each) => isDataCell(each, cells[each.at]))))
     return headings
-  asking.remark(message('remark.shifted', {names: surplus.map(({label}) => label).join(', ')}))
+  asking.remark(tableMessage('remark.shifted', {names: surplus.map(({label}) => label).join(', ')}))
   return headings.filter((heading) => !surplus.includes(heading)).map((heading, at) => ({...heading, at}))
 }
 
 /** Whether a cell holds data rather than a copy of its heading. Concatenated files repeat their headings. */
-const isValueOf = ({label}: Heading, cell: Cell | undefined): boolean => !isEmpty(cell) && cell !== label
+const isDataCell = ({label}: Heading, cell: Cell | undefined): boolean => !isEmptyCell(cell) && cell !== label

@@ -1,8 +1,8 @@
 // Classifies the rows of a table as records, totals, notes, group headings and so on.
 
-import {type Cell, isBadCell, type Row, textOf} from '#lib/sheets'
+import {type Cell, isBadCell, type Row, formatCellAsText} from '#lib/sheets'
 import {arabicDigits, splitTitle} from '#thai'
-import {cleanCell, hasLongNumber, isEmpty, isNothing} from './texts.ts'
+import {cleanCell, hasLongNumber, isEmptyCell, isBlankOrDash} from './texts.ts'
 
 /**
  * The type of a table row. `between` is a group heading: a few words alone in a row, which may apply to the rows
@@ -11,7 +11,7 @@ import {cleanCell, hasLongNumber, isEmpty, isNothing} from './texts.ts'
 export type LineKind = 'record' | 'blank' | 'numbering' | 'total' | 'note' | 'vacant' | 'between'
 
 /** What is known about a table for classifying its rows. Columns are given by their indexes in the sheet. */
-export type Layout = {
+export type TableRowLayout = {
   head: Row | undefined
   keys: readonly number[]
   needed: readonly number[]
@@ -43,26 +43,26 @@ export type Layout = {
   standsApart(row: Row, text: string): boolean
 }
 
-export const filledCells = ({cells}: Row): Cell[] => cells.filter((cell) => !isEmpty(cell))
+export const filledCells = ({cells}: Row): Cell[] => cells.filter((cell) => !isEmptyCell(cell))
 
 /** Returns the typical number of filled cells in these rows, taken at the upper quartile. */
-export const usualWidth = (rows: readonly Row[]): number =>
+export const typicalRowWidth = (rows: readonly Row[]): number =>
   rows.map((row) => filledCells(row).length).sort((one, other) => other - one)[Math.floor(rows.length / 4)] ?? 0
 
-export const lineOf = (row: Row): string => filledCells(row).map(cleanCell).join(' ')
+export const joinRowText = (row: Row): string => filledCells(row).map(cleanCell).join(' ')
 
-const isFigure = (cell: Cell | undefined): boolean => /[\d๐-๙]/.test(textOf(cell))
+const isFigure = (cell: Cell | undefined): boolean => /[\d๐-๙]/.test(formatCellAsText(cell))
 
 export const hasFigures = ({cells}: Row): boolean => cells.some(isFigure)
 
 /** Whether a row only numbers the columns, like `(1) (2) (3)` beneath the headings. Spreadsheets turn `(1)` into -1. */
-export function isNumbering(row: Row, head: Row | undefined): boolean {
+export function isColumnNumberRow(row: Row, head: Row | undefined): boolean {
   const cells = filledCells(row)
   const isPlace = (cell: Cell, at: number) =>
     /^[([-]? ?(\d+) ?[)\].]?(?: ?=.*)?$/.exec(arabicDigits(cleanCell(cell)))?.[1] === String(at + 1)
   if (cells.length < 2 || !cells.every(isPlace)) return false
   // Numbers under a single heading are not column numbers, but subheadings such as the scores 1 to 5.
-  return !head || row.cells.filter((cell, at) => !isEmpty(cell) && !isEmpty(head.cells[at])).length > 1
+  return !head || row.cells.filter((cell, at) => !isEmptyCell(cell) && !isEmptyCell(head.cells[at])).length > 1
 }
 
 const total =
@@ -73,7 +73,7 @@ const signer = /^(?:ตำแหน่ง(?!ประเภท)|หัวหน�
 const vacant =
   /^[-–( ]*(?:ตำแหน่ง|อัตรา)? ?(?:ว่าง(?:[-–() ]|เดิม|(?:ไม่)?มีเงิน|$)|(?:อยู่ระหว่าง|รอ)(?:การ)?(?:สรรหา|บรรจุ|แต่งตั้ง))/
 const subtotal = /^รวม(?:สำนัก|ที่ทำการ|กลุ่ม|ฝ่าย|หน่วย|งบ|มิติ|ด้าน|ข้าราชการ|พนักงาน|ลูกจ้าง|บุคลากร|อัตรา|ตำแหน่ง|โครงการ|ค่า)/
-export const beginsAsNote = (row: Row): boolean => note.test(lineOf(row))
+export const beginsAsNote = (row: Row): boolean => note.test(joinRowText(row))
 const hasLetters = (text: string) => /\p{L}/u.test(text)
 const isAmount = (text: string) => !hasLetters(text.replace(/คน|บาท|อัตรา|ราย(?:การ)?|ตำแหน่ง/g, ''))
 
@@ -81,16 +81,16 @@ const isAmount = (text: string) => !hasLetters(text.replace(/คน|บาท|�
  * Classifies a table row. `whole` holds its cells with merged values filled in, and `noted` is the latest note since
  * the last record. A doubtful row counts as a record, so that it is rejected with a reason instead of being lost.
  */
-export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, noted: string | null): LineKind {
+export function classifyTableRow(row: Row, whole: readonly Cell[], layout: TableRowLayout, noted: string | null): LineKind {
   const {cells} = row
   if (cells[0] === 'ตัวอย่าง' && !layout.keys.includes(0)) return 'note'
   if (layout.people && layout.keys.some((at) => hasLongNumber(cells[at]))) return 'record'
   const texts = filledCells(row).map(cleanCell)
-  if (layout.listWidth !== null) return kindInList(row, texts, layout, noted)
-  if (texts.every(isNothing)) return 'blank'
-  if (isNumbering(row, layout.head)) return 'numbering'
-  const filled = layout.needed.filter((at) => !isEmpty(whole[at])).length
-  const keys = layout.keys.map((at) => cleanCell(cells[at])).filter((text) => !isNothing(text))
+  if (layout.listWidth !== null) return classifyListRow(row, texts, layout, noted)
+  if (texts.every(isBlankOrDash)) return 'blank'
+  if (isColumnNumberRow(row, layout.head)) return 'numbering'
+  const filled = layout.needed.filter((at) => !isEmptyCell(whole[at])).length
+  const keys = layout.keys.map((at) => cleanCell(cells[at])).filter((text) => !isBlankOrDash(text))
   const words = texts.filter((text) => !isAmount(text))
   const [first = ''] = words
   const isWhole = filled === layout.needed.length
@@ -102,13 +102,13 @@ export function kindOfLine(row: Row, whole: readonly Cell[], layout: Layout, not
     return 'total'
   const isPlainEntry =
     isWhole && noted === null && words.length > 0 && !sumInBook.test(first) && !nothingToList.test(first)
-  const inBook = isPlainEntry || layout.money.length === 0 ? null : kindInBook(row, words, layout, noted)
+  const inBook = isPlainEntry || layout.money.length === 0 ? null : classifyLedgerRow(row, words, layout, noted)
   if (inBook) return inBook
   if (layout.people && (keys.length > 0 ? keys : texts).some((text) => vacant.test(text))) return 'vacant'
   const isOffice = layout.people && layout.needsLines && layout.namesOffice(row)
   if (isWhole && texts.length > 2 && keys.length > 0 && !isOffice) return 'record'
   if (keys.length === 0 && !layout.people && filled > layout.needed.length / 2) return 'record'
-  return kindOfSparse(row, {texts, words, hasKey: keys.length > 0, isWhole}, layout, noted)
+  return classifySparseRow(row, {texts, words, hasKey: keys.length > 0, isWhole}, layout, noted)
 }
 
 const sumInBook = /^(?:ยอด)?(?:รวม|คงเหลือ|ยก(?:ไป|มา))|บาท(?:ถ้วน|.*สตางค์)\)?$/
@@ -118,13 +118,13 @@ const nothingToList = /^[- ]*ไม่มี(?:การ|รายการ|ข�
  * Classifies a ledger row, or returns null if undecided. A row with an amount is a total if only words like 'total' or
  * 'balance' label it, and otherwise an entry, however sparse.
  */
-function kindInBook(
+function classifyLedgerRow(
   {cells}: Row,
   [first = '']: readonly string[],
-  {money, read, keys, needed}: Layout,
+  {money, read, keys, needed}: TableRowLayout,
   noted: string | null,
 ): LineKind | null {
-  const has = (at: number) => !isNothing(cleanCell(cells[at]))
+  const has = (at: number) => !isBlankOrDash(cleanCell(cells[at]))
   if (noted !== null && !cells.some(isFigure)) return 'note'
   if (!money.some(has)) return nothingToList.test(first) ? 'note' : null
   const others = read.filter((at) => !money.includes(at) && has(at))
@@ -137,12 +137,12 @@ function kindInBook(
 const aside = /^\((?! ?(?:นาย|นาง|ลงชื่อ|\.))/
 
 /** Whether a row may merely continue text that did not fit into the cells of the record above. */
-export function mayContinue(row: Row, above: readonly Cell[], layout: Layout): boolean {
-  const isFilled = (at: number) => !isEmpty(row.cells[at])
+export function mayContinueRecord(row: Row, above: readonly Cell[], layout: TableRowLayout): boolean {
+  const isFilled = (at: number) => !isEmptyCell(row.cells[at])
   const goesOn = (at: number) => layout.flowing.includes(at) && typeof above[at] === 'string'
   if (layout.needed.every(isFilled) || layout.read.some((at) => isFilled(at) && !goesOn(at))) return false
-  const line = lineOf(row)
-  if (!aside.test(line) && (note.test(line) || isFilled(above.findIndex((cell) => !isEmpty(cell))))) return false
+  const line = joinRowText(row)
+  if (!aside.test(line) && (note.test(line) || isFilled(above.findIndex((cell) => !isEmptyCell(cell))))) return false
   return layout.read.some(isFilled) && !/^รวม|^\(?ว่าง/.test(line) && !total.test(line) && !layout.standsApart(row, line)
 }
 
@@ -150,10 +150,10 @@ export function mayContinue(row: Row, above: readonly Cell[], layout: Layout): b
  * For a layout with multi-row records: whether a row is a further line of the record above, such as the price beneath a
  * name.
  */
-export function isWrapped(row: Row, above: readonly Cell[], firstColumn: number, layout: Layout): boolean {
-  if (!isEmpty(row.cells[firstColumn]) || isEmpty(above[firstColumn])) return false
+export function isWrappedRecordLine(row: Row, above: readonly Cell[], firstColumn: number, layout: TableRowLayout): boolean {
+  if (!isEmptyCell(row.cells[firstColumn]) || isEmptyCell(above[firstColumn])) return false
   if (layout.sums.some((at) => isFigure(row.cells[at]) && isFigure(above[at]))) return false
-  const line = lineOf(row)
+  const line = joinRowText(row)
   const isNote = note.test(line) && !/^วัน/.test(line) && !aside.test(line)
   return !isNote && !/^(?:ยอด)?รวม|^แบบ ?สขร/.test(line) && !total.test(line) && !layout.standsApart(row, line)
 }
@@ -162,16 +162,16 @@ export function isWrapped(row: Row, above: readonly Cell[], firstColumn: number,
  * Classifies a row of a single-column import. Any text can be a list item, so a note must also have fewer cells than
  * the other rows.
  */
-function kindInList(row: Row, texts: readonly string[], layout: Layout, noted: string | null): LineKind {
+function classifyListRow(row: Row, texts: readonly string[], layout: TableRowLayout, noted: string | null): LineKind {
   if (texts.length === 0) return 'blank'
-  if (texts.join() !== '1,2' && isNumbering(row, layout.head)) return 'numbering'
+  if (texts.join() !== '1,2' && isColumnNumberRow(row, layout.head)) return 'numbering'
   const share = texts.length / (layout.listWidth || 1)
   const [first = '', ...others] = texts.filter((text) => !isAmount(text))
   const isBare = /^[ :]*$|^[ :(]+[\d๐-๙]/.test(first.replace(total, ''))
   if (others.length === 0 && (total.test(first) ? isBare || share < 1 : /^รวม/.test(first) && share <= 0.5))
     return 'total'
   if (texts.length === 1 && layout.standsApart(row, first)) return 'between'
-  if (layout.keys.every((at) => isEmpty(row.cells[at]))) return 'note'
+  if (layout.keys.every((at) => isEmptyCell(row.cells[at]))) return 'note'
   const isNote = note.test(first) ? !/^(?:#|\( ?[\d๐-๙])/.test(first) : note.test(noted ?? '') && signer.test(first)
   return isNote && share <= 0.5 ? 'note' : 'record'
 }
@@ -182,12 +182,12 @@ type Sparse = {texts: string[]; words: string[]; hasKey: boolean; isWhole: boole
  * Whether a row belongs to a signature block. If a name alone makes a record, the position title beneath a signer's
  * name would otherwise pass for one.
  */
-function isOfSignature({texts, words: [first = ''], isWhole}: Sparse, noted: string): boolean {
+function isSignatureRow({texts, words: [first = ''], isWhole}: Sparse, noted: string): boolean {
   const isUnderName = /^\( ?(?:นาย|นาง|\.)/.test(noted)
   return isWhole ? isUnderName && texts.length === 1 && !splitTitle(first) : isUnderName || signer.test(first)
 }
 
-function kindOfSparse(row: Row, sparse: Sparse, layout: Layout, noted: string | null): LineKind {
+function classifySparseRow(row: Row, sparse: Sparse, layout: TableRowLayout, noted: string | null): LineKind {
   const {texts, words, hasKey, isWhole} = sparse
   const [first = ''] = words
   const holds = (places: readonly number[], what: RegExp) => places.some((at) => what.test(cleanCell(row.cells[at])))
@@ -202,7 +202,7 @@ function kindOfSparse(row: Row, sparse: Sparse, layout: Layout, noted: string | 
   if (isOfFoot && !layout.needsLines && texts.includes('คน')) return 'total'
   if (texts.length > 3 || row.cells.some(isBadCell)) return hasKey ? 'record' : nobody
   if (note.test(first) && !(isWhole && texts.length > 1 && layout.needed.length > 1)) return 'note'
-  if (noted !== null && isOfSignature(sparse, noted)) return 'note'
+  if (noted !== null && isSignatureRow(sparse, noted)) return 'note'
   const isLine = words.length === 1 || (words.length === 2 && !isWhole && !isDescribed)
   if (isLine && layout.standsApart(row, words.join(' '))) return 'between'
   const isNoName = holds(layout.numbers, /[\p{L}\p{M}]{6}/u) || (layout.needsLines && !isWhole && !splitTitle(first))

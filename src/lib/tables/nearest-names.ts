@@ -1,17 +1,17 @@
 // Finds the names most similar to an unrecognised text. They are only suggested to the user, never applied
 // automatically.
 
-const longestText = 255
+const maxTextLength = 255
 const maxOffered = 3
 /** Two texts are similar if at most this share of the longer one's letters differs. */
-const alike = 0.35
+const maxDifference = 0.35
 
 /** At most three names, nearest first: those that contain the text, then those that differ in few letters. */
 export function nearestNames(text: string, names: readonly string[]): string[] {
-  if (text.length === 0 || text.length > longestText) return []
+  if (text.length === 0 || text.length > maxTextLength) return []
   return names
     .map((name) => ({name, difference: difference(text, name)}))
-    .filter(({difference}) => difference <= alike)
+    .filter(({difference}) => difference <= maxDifference)
     .sort((one, other) => one.difference - other.difference)
     .slice(0, maxOffered)
     .map(({name}) => name)
@@ -21,7 +21,7 @@ export function nearestNames(text: string, names: readonly string[]): string[] {
 function difference(text: string, name: string): number {
   const bare = name.replace(/\s/g, '')
   const longer = Math.max(text.length, bare.length)
-  if (text.length >= 4 && bare.includes(text)) return (alike * (longer - text.length)) / longer
+  if (text.length >= 4 && bare.includes(text)) return (maxDifference * (longer - text.length)) / longer
   return editDistance(text, bare) / longer
 }
 

@@ -1,5 +1,5 @@
 // Numbers as people write them in cells: `2 วัน`, `1½`, `วันครึ่ง`, `ร้อยละ 80`.
-import {arabicDigits, ungrouped} from '#thai'
+import {arabicDigits, stripThousandsSeparators} from '#thai'
 
 const fractions: Record<string, string> = {'½': '5', '1/2': '5', ครึ่ง: '5', '¼': '25', '¾': '75'}
 
@@ -17,7 +17,7 @@ export function numberReader(unit = '%'): (text: string) => string {
     const [, whole, unitBefore, fraction] = mixed.exec(text) ?? []
     if (fraction) return `${whole || (unitBefore ? 1 : 0)}.${fractions[fraction]}`
     const digits = decimal.exec(text)?.[1]
-    return digits?.replace(/^\./, '0.').replace(/[\d,]+/, ungrouped) ?? text
+    return digits?.replace(/^\./, '0.').replace(/[\d,]+/, stripThousandsSeparators) ?? text
   }
 }
 
@@ -25,7 +25,7 @@ export function numberReader(unit = '%'): (text: string) => string {
  * Rounds a decimal string half up, as a spreadsheet displays it and without binary rounding errors. Returns null if no
  * rounding is needed.
  */
-export function roundedTo(places: number, text: string): string | null {
+export function roundDecimalText(places: number, text: string): string | null {
   const [, sign, size, fraction = ''] = /^(-?)(\d{1,11}\.(\d{1,30}))$/.exec(text) ?? []
   if (!/[1-9]/.test(fraction.slice(places))) return null
   return sign + (Math.round(Number(`${size}e${places}`)) / 10 ** places).toFixed(places)

@@ -1,19 +1,19 @@
 // Selects the tables of a workbook to import together, and reports how each sheet and column was treated.
 import {columnName, type Sheet} from '#lib/sheets'
-import {type Asking, message, methodChoices} from './asking.ts'
-import {type Found, findTables} from './find-tables.ts'
-import {type Column, labelsOf, type TableForm} from './form.ts'
-import {headingReader, unread} from './headings.ts'
+import {type QuestionCollector, tableMessage, methodChoices} from './asking.ts'
+import {type DetectedTable, findTables} from './find-tables.ts'
+import {type Column, getColumnVocabulary, type TableForm} from './form.ts'
+import {headingReader, ignoreAnswer} from './headings.ts'
 import {withKnownLayout} from './known-layouts.ts'
-import {type Matched, type Matching, matchColumns, mayBe} from './match-columns.ts'
-import {type CellProblem, placeOf} from './reading.ts'
-import {inLine, recordsOf} from './records.ts'
+import {type MatchedColumn, type ColumnMatchResult, matchColumns, couldMatchColumn} from './match-columns.ts'
+import {type CellProblem, encodeRowPosition} from './reading.ts'
+import {findColumnValuesInLine, collectTableRecords} from './records.ts'
 import {isForTarget, withTargetColumns} from './target.ts'
-import {cleanCell, shown} from './texts.ts'
+import {cleanCell, truncateAndMaskIds} from './texts.ts'
 
-export type Part = Found &
-  Matching &
-  ReturnType<typeof recordsOf> & {
+export type SelectedTable = DetectedTable &
+  ColumnMatchResult &
+  ReturnType<typeof collectTableRecords> & {
     /** The index of the table's sheet among the sheets that are imported. */
     sheetAt: number
     /** Values that hold for the whole table, by field. */
@@ -25,10 +25,10 @@ export type Part = Found &
  * Selects the tables that have all required columns. If there is none, `problems` lists what the most likely table
  * lacks.
  */
-export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Asking, fileName = '') {
+export function selectImportTables(sheets: readonly Sheet[], form: TableForm, asking: QuestionCollector, fileName = '') {
   const needed = form.columns.filter((column) => column.needed)
   const found = findTables(sheets, headingReader(form, asking.answers), Math.min(2, needed.length))
-  const all = found.map((each): Part => {
+  const all = found.map((each): SelectedTable => {
     const table = withTargetColumns(withKnownLayout(each, form, asking), form, asking)
     const matching = matchColumns(table, form, asking.answers)
     const missing = needed.filter(({field}) => !matching.given.has(field))
@@ -41,11 +41,11 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   const ofOtherTargets = chosen.filter((part) => !isForTarget(part, form, asking, fileName))
   const wanted = chosen.filter((part) => !ofOtherTargets.includes(part))
   for (const part of wanted) {
-    Object.assign(part, recordsOf(part, form, asking))
+    Object.assign(part, collectTableRecords(part, form, asking))
     part.missing = part.missing.filter(
-      (column) => !standsAbove(part, column, asking) && !doesWithout(part, column, asking),
+      (column) => !isSuppliedByContext(part, column, asking) && !canOmitColumn(part, column, asking),
     )
-    heedTitles(part, form, asking)
+    applyTitles(part, form, asking)
   }
   const parts = wanted.filter(({missing, doubled}) => missing.length + doubled.length === 0)
   const read = [...new Set(parts.map(({sheet}) => sheet))]
@@ -53,30 +53,30 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   for (const part of wanted) for (const each of part.matched) reportColumn(part, each, form, asking)
   if (parts.length > 0) reportUnread(sheets, all, parts, ofOtherTargets, form, asking)
   const isLacking = parts.length === 0 && (wanted.length > 0 || likely.length === 0)
-  return {parts, sheets: read.map(({name}) => name), problems: isLacking ? lacksOf(wanted[0], needed) : []}
+  return {parts, sheets: read.map(({name}) => name), problems: isLacking ? listHeadingErrors(wanted[0], needed) : []}
 }
 
-function isWanted({sheet: {name}, rows}: Part, asking: Asking): boolean {
+function isWanted({sheet: {name}, rows}: SelectedTable, asking: QuestionCollector): boolean {
   const question = {
     id: `sheet:${name}`,
-    asks: message('ask.sheet', {name}),
-    choices: () => methodChoices('read', unread),
+    asks: tableMessage('ask.sheet', {name}),
+    choices: () => methodChoices('read', ignoreAnswer),
   }
   return asking.ask(question, rows.length, 'read') === 'read'
 }
 
-function doesWithout({matched}: Part, column: Column, {answers}: Asking): boolean {
-  const free = matched.filter((each) => each.column === null && answers[each.id] !== unread)
-  return column.dispensable === true && !free.some((each) => each.doubts.includes(column) || mayBe(each, column))
+function canOmitColumn({matched}: SelectedTable, column: Column, {answers}: QuestionCollector): boolean {
+  const free = matched.filter((each) => each.column === null && answers[each.id] !== ignoreAnswer)
+  return column.dispensable === true && !free.some((each) => each.doubts.includes(column) || couldMatchColumn(each, column))
 }
 
 /** Whether a missing column's value is supplied by group headings, the title or the user's answer. */
-function standsAbove(part: Part, column: Column, asking: Asking): boolean {
-  const labels = labelsOf(column)
+function isSuppliedByContext(part: SelectedTable, column: Column, asking: QuestionCollector): boolean {
+  const labels = getColumnVocabulary(column)
   if (!column.between || !labels) return false
   const rows = part.records.filter(({carried}) => !(column.field in carried)).length
   if (rows === 0) return part.records.length > 0
-  const named = new Set([...part.titles, part.sheet.name].flatMap((title) => inLine(column, title)))
+  const named = new Set([...part.titles, part.sheet.name].flatMap((title) => findColumnValuesInLine(column, title)))
   const [word = ''] = named
   const read = named.size === 1 ? labels.read(word, '') : null
   if (read !== null && typeof read !== 'string' && !read.choices) {
@@ -84,10 +84,10 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
     for (const record of part.records) record.carried = {[column.field]: word, ...record.carried}
     return true
   }
-  const table = shown([part.sheet.name, part.titles.at(-1)].filter(Boolean).join(' · ')) || '1'
+  const table = truncateAndMaskIds([part.sheet.name, part.titles.at(-1)].filter(Boolean).join(' · ')) || '1'
   const question = {
     id: `whole:${column.field}:${part.sheet.name}:${part.head[0]?.row ?? 0}`,
-    asks: message('ask.whole', {column: column.heading, table}),
+    asks: tableMessage('ask.whole', {column: column.heading, table}),
     column: column.heading,
     choices: () => labels.all,
   }
@@ -95,7 +95,7 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
   if (value === null) return rows < part.records.length
   part.whole.set(column.field, value)
   if (value === read)
-    asking.remark(message('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
+    asking.remark(tableMessage('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
   return true
 }
 
@@ -103,68 +103,68 @@ function standsAbove(part: Part, column: Column, asking: Asking): boolean {
  * Applies a table's titles: a value named there fills a missing optional column, and money columns are ignored if the
  * title says that amounts are not in plain baht.
  */
-function heedTitles({titles, sheet, given: input, records, matched}: Part, {columns}: TableForm, asking: Asking): void {
+function applyTitles({titles, sheet, given: input, records, matched}: SelectedTable, {columns}: TableForm, asking: QuestionCollector): void {
   for (const column of columns.filter(({field, needed}) => !needed && !input.has(field))) {
-    const [word, other] = new Set([...titles, sheet.name].flatMap((title) => labelsOf(column)?.inTitle?.(title) ?? []))
+    const [word, other] = new Set([...titles, sheet.name].flatMap((title) => getColumnVocabulary(column)?.inTitle?.(title) ?? []))
     if (word === undefined || other !== undefined) continue
     for (const record of records) record.carried = {[column.field]: word, ...record.carried}
-    asking.remark(message('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
+    asking.remark(tableMessage('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
   }
   const measure = /(?:หน่วย\S*|\()[ :]*((?:พัน|หมื่น|แสน|ล้าน)บาท)/.exec(titles.join(' '))?.[1]
   for (const each of measure ? matched : []) {
     if (each.column?.kind !== 'money' || /\(บาท/.test(each.label)) continue
-    asking.remark(message('remark.notBaht', {name: each.label, measure: measure ?? ''}), {column: each.label})
+    asking.remark(tableMessage('remark.notBaht', {name: each.label, measure: measure ?? ''}), {column: each.label})
     each.column = null
   }
 }
 
 /** Lists the headings of the sheet columns that compete for a declared column, or returns '' if there are none. */
-const rivalNames = (part: Part | undefined, column: Column): string =>
+const rivalNames = (part: SelectedTable | undefined, column: Column): string =>
   (part?.matched ?? []).flatMap(({rivalFor, label}) => (rivalFor === column ? `“${label}”` : [])).join(', ')
 
-function reportColumn(part: Part, each: Matched, {columns}: TableForm, asking: Asking): void {
+function reportColumn(part: SelectedTable, each: MatchedColumn, {columns}: TableForm, asking: QuestionCollector): void {
   const {id, label, column, otherTarget} = each
   const name = label || columnName(each.at)
   const lacking = part.missing.filter((lacked) => rivalNames(part, lacked) === '')
-  const doubts = column ? [] : [...each.doubts, ...lacking.filter((lacked) => mayBe(each, lacked))]
+  const doubts = column ? [] : [...each.doubts, ...lacking.filter((lacked) => couldMatchColumn(each, lacked))]
   const rivalFor = column ? undefined : each.rivalFor
   const question = {
     id,
     asks: rivalFor
-      ? message('ask.rival', {name, column: rivalFor.heading, names: rivalNames(part, rivalFor)})
-      : message(otherTarget ? 'ask.otherHeading' : 'ask.column', {...otherTarget, name}),
+      ? tableMessage('ask.rival', {name, column: rivalFor.heading, names: rivalNames(part, rivalFor)})
+      : tableMessage(otherTarget ? 'ask.otherHeading' : 'ask.column', {...otherTarget, name}),
     column: name,
-    samples: [...new Set(each.sample.map((cell) => shown(cleanCell(cell), 60)))].slice(0, 3),
+    samples: [...new Set(each.sample.map((cell) => truncateAndMaskIds(cleanCell(cell), 60)))].slice(0, 3),
     // Do not save the answer for a column without a heading, which is known only by its position in this file, nor for
     // a declared heading.
     ...(label !== '' && !each.isVague && label !== rivalFor?.heading && {lasting: true as const}),
     choices: () => [
       ...[...new Set([...doubts, ...columns])].map(({field, heading}) => ({value: field, label: heading})),
-      ...methodChoices(unread),
+      ...methodChoices(ignoreAnswer),
     ],
   }
-  asking.ask(question, part.records.length, column?.field ?? (doubts.length > 0 ? null : unread))
-  const where = {row: placeOf(part.sheetAt, part.head[0]?.row ?? 1), column: name}
-  if (column && otherTarget) asking.remark(message('remark.otherTarget', otherTarget), where)
-  if (column && each.byValues) asking.remark(message('remark.byValues', {name, column: column.heading}), where)
+  asking.ask(question, part.records.length, column?.field ?? (doubts.length > 0 ? null : ignoreAnswer))
+  const where = {row: encodeRowPosition(part.sheetAt, part.head[0]?.row ?? 1), column: name}
+  if (column && otherTarget) asking.remark(tableMessage('remark.otherTarget', otherTarget), where)
+  if (column && each.byValues) asking.remark(tableMessage('remark.byValues', {name, column: column.heading}), where)
   if (column && part.sheet.hiddenColumns?.includes(each.at))
-    asking.remark(message('remark.hiddenColumn', {name}), where)
+    asking.remark(tableMessage('remark.hiddenColumn', {name}), where)
   // An unresolved required column is already reported as an error.
   if (column || rivalFor?.needed) return
-  if (asking.answers[id] === unread) asking.remark(message('remark.unreadColumn', {name}), where)
+  if (asking.answers[id] === ignoreAnswer) asking.remark(tableMessage('remark.unreadColumn', {name}), where)
   else if (rivalFor)
-    asking.remark(message('remark.rivals', {column: rivalFor.heading, names: rivalNames(part, rivalFor)}), where)
+    asking.remark(tableMessage('remark.rivals', {column: rivalFor.heading, names: rivalNames(part, rivalFor)}), where)
   else asking.remark({key: `workbook.heading.${label ? 'extra' : 'nameless'}`, values: {name}}, where)
 }
 
 /** Warns about skipped tables and sheets that may contain records. Cover sheets are skipped silently. */
 function reportUnread(
   sheets: readonly Sheet[],
-  all: readonly Part[],
-  parts: readonly Part[],
-  ofOtherTargets: readonly Part[],
+  all: readonly SelectedTable[],
+  parts: readonly SelectedTable[],
+  ofOtherTargets: readonly SelectedTable[],
   form: TableForm,
-  asking: Asking,
+  asking: QuestionCollector,
 ): void {
   for (const part of all.filter(
     (each) => !parts.includes(each) && each.rows.length > 0 && !ofOtherTargets.includes(each),
@@ -172,19 +172,19 @@ function reportUnread(
     const {sheet, missing, doubled, head} = part
     const columns = [...missing, ...doubled.flatMap(({doubts}) => doubts)].map(({heading}) => heading).join(', ')
     const values = {name: sheet.name, row: head[0]?.row ?? 1, columns}
-    asking.remark(message(columns === '' ? 'remark.unreadSheet' : 'remark.lackingTable', values))
+    asking.remark(tableMessage(columns === '' ? 'remark.unreadSheet' : 'remark.lackingTable', values))
   }
   const isWide = ({rows}: Sheet) =>
     rows.filter(({cells}) => cells.filter((cell) => cell !== null).length >= Math.min(4, form.columns.length)).length >
     1
   for (const sheet of sheets) {
-    if (sheet.hidden) asking.remark(message('remark.hiddenSheet', {name: sheet.name}))
+    if (sheet.hidden) asking.remark(tableMessage('remark.hiddenSheet', {name: sheet.name}))
     else if (!all.some((part) => part.sheet === sheet) && isWide(sheet))
-      asking.remark(message('remark.otherSheet', {name: sheet.name}))
+      asking.remark(tableMessage('remark.otherSheet', {name: sheet.name}))
   }
 }
 
-function lacksOf(part: Part | undefined, needed: readonly Column[]): CellProblem[] {
+function listHeadingErrors(part: SelectedTable | undefined, needed: readonly Column[]): CellProblem[] {
   const problem = ({heading: column}: Column, value: string, why: string, hint: string): CellProblem => ({
     row: part?.head[0]?.row ?? 1,
     column,

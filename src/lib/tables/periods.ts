@@ -74,7 +74,7 @@ function buddhistYear(digits: string | undefined): number | null {
   return year < 100 ? 2500 + year : year < 2400 ? year + 543 : year
 }
 
-const monthIn = (name = '', year?: string): Month => ({
+const parseMonth = (name = '', year?: string): Month => ({
   month: monthPatterns.findIndex((pattern) => pattern.test(name)) + 1,
   year: buddhistYear(year),
 })
@@ -86,7 +86,7 @@ const monthIn = (name = '', year?: string): Month => ({
 const isBoundary = (day: number, month: number): boolean =>
   day === 1 ? month % 6 === 4 : month % 3 === 0 && day === (month === 3 || month === 12 ? 31 : 30)
 
-export function periodsIn(text: string): StatedPeriods {
+export function parseStatedPeriods(text: string): StatedPeriods {
   const stated: Omit<StatedPeriods, 'isMonthly' | 'rest'> = {
     years: [],
     lengths: [],
@@ -112,7 +112,7 @@ export function periodsIn(text: string): StatedPeriods {
   }
   take(patterns.citation, () => {})
   take(patterns.range, ([, first, firstYear, , last, lastYear]) => {
-    stated.ranges.push({from: monthIn(first, firstYear), to: monthIn(last, lastYear)})
+    stated.ranges.push({from: parseMonth(first, firstYear), to: parseMonth(last, lastYear)})
   })
   const isMonthly = stated.ranges.length === 0 && rest.includes('ประจำเดือน')
   take(patterns.length, ([months, which]) => {
@@ -129,7 +129,7 @@ export function periodsIn(text: string): StatedPeriods {
     addYear(year)
   })
   take(patterns.date, ([isNoEnd, day, name, year]) => {
-    const end = monthIn(name, year)
+    const end = parseMonth(name, year)
     // Ignore ก.พ. without a year: it abbreviates both February and the Civil Service Commission.
     if (isNoEnd || (name?.startsWith('ก.พ') && !year)) return
     if (!day || isBoundary(Number(day), end.month)) stated.ends.push(end)

@@ -1,18 +1,18 @@
 // The entry point for importing tables: finds them in a workbook, matches their columns and parses their rows.
 
-import {type Cell, type Sheet, textOf, tooManyRows} from '#lib/sheets'
+import {type Cell, type Sheet, formatCellAsText, tooManyRows} from '#lib/sheets'
 import {type Day, readThaiDate} from '#thai'
-import {type Asking, asking, message} from './asking.ts'
-import {orderProven, proofsOf, settleDays} from './day-forms.ts'
-import {labelsOf, type TableForm} from './form.ts'
-import {cellAt} from './match-columns.ts'
-import {type Part, partsOf} from './parts.ts'
-import {type Answers, placeOf, type Reading, rowsNamed} from './reading.ts'
+import {type QuestionCollector, createQuestionCollector, tableMessage} from './asking.ts'
+import {inferDateOrder, collectDateOrderEvidence, resolveDateFormats} from './day-forms.ts'
+import {getColumnVocabulary, type TableForm} from './form.ts'
+import {readJoinedCell} from './match-columns.ts'
+import {type SelectedTable, selectImportTables} from './parts.ts'
+import {type ImportAnswers, encodeRowPosition, type TableReadReport, formatRowPositions} from './reading.ts'
 import type {TableRecord} from './records.ts'
-import {repeatedRows, rowReader, type TableRow} from './rows.ts'
+import {resolveDuplicateRows, rowReader, type TableRow} from './rows.ts'
 
-export type Table<F extends string = string> = {
-  reading: Reading
+export type ParsedTable<F extends string = string> = {
+  reading: TableReadReport
   rows: TableRow<F>[]
   /** Extracts the given rows as a self-contained table, which parses identically without the rest of the file. */
   plain(places: Iterable<number>): PlainTable
@@ -36,36 +36,36 @@ export type PlainTable = {
 export function readTable<F extends string>(
   workbook: readonly Sheet[],
   declared: TableForm<F>,
-  {answers = {}, today, fileName = ''}: {answers?: Answers; today: Day; fileName?: string},
-): Table<F> {
+  {answers = {}, today, fileName = ''}: {answers?: ImportAnswers; today: Day; fileName?: string},
+): ParsedTable<F> {
   const form = declared as TableForm
-  const params = asking(answers)
-  const {parts, sheets, problems} = partsOf(workbook, form, params, fileName)
+  const questions = createQuestionCollector(answers)
+  const {parts, sheets, problems} = selectImportTables(workbook, form, questions, fileName)
   const {mostRows = Number.POSITIVE_INFINITY} = form
   if (parts.reduce((sum, {records}) => sum + records.length, 0) > mostRows) throw tooManyRows(mostRows)
-  const days = daysOf(parts, today, params, ({records}, columns) =>
-    columns.map((places) => records.map(({cells}) => cellAt(cells, places))),
+  const days = resolveTableDateFormats(parts, today, questions, ({records}, columns) =>
+    columns.map((places) => records.map(({cells}) => readJoinedCell(cells, places))),
   )
-  const marks = rowMarks()
+  const marks = createRowWarningTracker()
   let rows: TableRow[] = []
   for (const [at, part] of parts.entries()) {
-    const read = rowReader(part, form.columns, days[at]!, params)
+    const read = rowReader(part, form.columns, days[at]!, questions)
     for (const {kind, row} of part.leftOut) marks.add(kind, part, row)
     for (const record of part.records) {
       marks.addRecord(part, record)
       const row = read(record)
       if (row) rows.push(row)
-      else marks.answered(placeOf(part.sheetAt, record.row.row))
+      else marks.answered(encodeRowPosition(part.sheetAt, record.row.row))
     }
   }
   for (const column of form.columns.filter(({unique}) => unique)) {
-    const others = new Set(repeatedRows(rows, column, sheets, params))
+    const others = new Set(resolveDuplicateRows(rows, column, sheets, questions))
     for (const {place} of others) marks.answered(place)
     rows = rows.filter((row) => !others.has(row))
   }
-  marks.tell(sheets, params)
+  marks.tell(sheets, questions)
   return {
-    reading: {sheets, problems, ...params.finish()},
+    reading: {sheets, problems, ...questions.finish()},
     rows,
     plain: (places) => ({sheets, ...plainTable(parts, form, rows, new Set(places))}),
   }
@@ -75,28 +75,28 @@ export function readTable<F extends string>(
  * Determines the format of every date column in these tables. `cellsOf` returns all cells of the columns at the given
  * indexes.
  */
-export function daysOf(
-  parts: readonly Part[],
+export function resolveTableDateFormats(
+  parts: readonly SelectedTable[],
   today: Day,
-  params: Asking,
-  cellsOf: (part: Part, columns: readonly (readonly number[])[]) => Cell[][],
+  questions: QuestionCollector,
+  cellsOf: (part: SelectedTable, columns: readonly (readonly number[])[]) => Cell[][],
 ) {
   const all = parts.map((part) => {
     const days = part.matched.flatMap(({column, places}) => (column?.kind === 'day' ? {column, places} : []))
     const places = days.map((each) => each.places)
-    return cellsOf(part, places).map((cells, at) => ({column: days[at]!.column, cells, proofs: proofsOf(cells)}))
+    return cellsOf(part, places).map((cells, at) => ({column: days[at]!.column, cells, proofs: collectDateOrderEvidence(cells)}))
   })
-  const isDay = (cell: Cell) => readThaiDate(textOf(cell), {monthFirst: true}).ok || readThaiDate(textOf(cell)).ok
+  const isDay = (cell: Cell) => readThaiDate(formatCellAsText(cell), {monthFirst: true}).ok || readThaiDate(formatCellAsText(cell)).ok
   const unread = parts.flatMap(({matched}) =>
-    matched.flatMap(({column, sample}) => (column ? [] : proofsOf(sample.filter(isDay)))),
+    matched.flatMap(({column, sample}) => (column ? [] : collectDateOrderEvidence(sample.filter(isDay)))),
   )
   const monthFirstElsewhere = [...all.flat().map(({proofs}) => proofs), ...unread].some(
-    (proofs) => orderProven(proofs) === 'monthFirst',
+    (proofs) => inferDateOrder(proofs) === 'monthFirst',
   )
   return parts.map(({sheet, head}, at) => {
     const isFirst = parts[at - 1]?.sheet !== sheet
     const name = parts.length > 1 ? ` (${[sheet.name, isFirst ? '' : head[0]?.row].join(' ').trim() || 1})` : ''
-    return settleDays(all[at]!, {name, from1904: sheet.from1904, today, monthFirstElsewhere}, params)
+    return resolveDateFormats(all[at]!, {name, from1904: sheet.from1904, today, monthFirstElsewhere}, questions)
   })
 }
 
@@ -104,23 +104,23 @@ export function daysOf(
  * Tracks rows that were skipped, or imported although hidden or struck through. `tell` adds one warning for each
  * category.
  */
-export function rowMarks() {
+export function createRowWarningTracker() {
   const byKind = new Map<string, number[]>()
   const hidden: number[] = []
   const struck: number[] = []
   const answered: number[] = []
   return {
-    add: (kind: string, {sheetAt}: Part, row: number) => byKind.getOrInsert(kind, []).push(placeOf(sheetAt, row)),
-    addRecord({sheetAt}: Part, {row}: TableRecord): void {
-      if (row.hidden) hidden.push(placeOf(sheetAt, row.row))
-      if (row.struck) struck.push(placeOf(sheetAt, row.row))
+    add: (kind: string, {sheetAt}: SelectedTable, row: number) => byKind.getOrInsert(kind, []).push(encodeRowPosition(sheetAt, row)),
+    addRecord({sheetAt}: SelectedTable, {row}: TableRecord): void {
+      if (row.hidden) hidden.push(encodeRowPosition(sheetAt, row.row))
+      if (row.struck) struck.push(encodeRowPosition(sheetAt, row.row))
     },
     answered: (place: number) => answered.push(place),
-    tell(sheets: readonly string[], params: Asking): void {
-      if (sheets.length > 1) params.remark(message('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
+    tell(sheets: readonly string[], questions: QuestionCollector): void {
+      if (sheets.length > 1) questions.remark(tableMessage('remark.sheets', {count: sheets.length, names: sheets.join(', ')}))
       for (const [kind, places] of [...byKind, ...Object.entries({hidden, struck, answered})])
         if (places.length > 0)
-          params.remark(message(`rows.${kind}`, {count: places.length, rows: rowsNamed(places, sheets)}), {
+          questions.remark(tableMessage(`rows.${kind}`, {count: places.length, rows: formatRowPositions(places, sheets)}), {
             row: places[0]!,
           })
     },
@@ -131,7 +131,7 @@ export function rowMarks() {
  * Builds a self-contained extract of the wanted rows. Dates are written out and values from group headings filled in,
  * because their context is not part of the extract.
  */
-function plainTable(parts: readonly Part[], form: TableForm, rows: readonly TableRow[], wanted: Set<number>) {
+function plainTable(parts: readonly SelectedTable[], form: TableForm, rows: readonly TableRow[], wanted: Set<number>) {
   const byPlace = new Map(rows.filter(({place}) => wanted.has(place)).map((row) => [row.place, row]))
   const columns = new Map<string, {heading: string; column: string | null}>()
   const cells = new Map<number, Map<string, Cell>>()
@@ -141,15 +141,15 @@ function plainTable(parts: readonly Part[], form: TableForm, rows: readonly Tabl
       columns.set(column?.field ?? id, {heading, column: column?.heading ?? null})
     }
     for (const record of records) {
-      const row = byPlace.get(placeOf(sheetAt, record.row.row))
+      const row = byPlace.get(encodeRowPosition(sheetAt, record.row.row))
       if (!row) continue
-      const own = new Map(matched.map(({id, column, places}) => [column?.field ?? id, cellAt(record.cells, places)]))
+      const own = new Map(matched.map(({id, column, places}) => [column?.field ?? id, readJoinedCell(record.cells, places)]))
       for (const column of form.columns) {
         const {field, heading, kind, between} = column
         const date = row.values[field]
         if (kind === 'day' && date) own.set(field, {date})
         if (!between || own.get(field) || !(column.needed || field in record.carried)) continue
-        const label = labelsOf(column)?.all.find(({value}) => value === whole.get(field))?.label
+        const label = getColumnVocabulary(column)?.all.find(({value}) => value === whole.get(field))?.label
         own.set(field, row.written[field] ?? (typeof label === 'string' ? label : null))
         if (!columns.has(field)) columns.set(field, {heading, column: heading})
       }
@@ -159,6 +159,6 @@ function plainTable(parts: readonly Part[], form: TableForm, rows: readonly Tabl
   return {
     headings: [...columns.values()].map(({heading}) => heading),
     columns: [...columns.values()].map(({column}) => column),
-    cells: new Map([...cells].map(([place, own]) => [place, [...columns.keys()].map((key) => textOf(own.get(key)))])),
+    cells: new Map([...cells].map(([place, own]) => [place, [...columns.keys()].map((key) => formatCellAsText(own.get(key)))])),
   }
 }

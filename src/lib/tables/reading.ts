@@ -5,14 +5,14 @@ import type {Message} from '#lib'
  * A possible answer to an import question. A string label is an untranslated name, and may be submitted in place of the
  * value.
  */
-export type Choice = {value: string; label: string | Message}
+export type ImportAnswerChoice = {value: string; label: string | Message}
 
-export type Question = {
+export type ImportQuestion = {
   id: string
   asks: Message
   column?: string
   value?: string
-  choices: readonly Choice[]
+  choices: readonly ImportAnswerChoice[]
   /** How many rows depend on the answer. */
   rows: number
   /** The chosen value, or null while the question is unanswered. */
@@ -24,7 +24,7 @@ export type Question = {
 }
 
 /** Answers by the ids of their questions. */
-export type Answers = Readonly<Record<string, string>>
+export type ImportAnswers = Readonly<Record<string, string>>
 
 /**
  * An error in one cell. `row` is a position from `encodeRowPosition`, `column` the declared heading, and `value` the
@@ -32,9 +32,9 @@ export type Answers = Readonly<Record<string, string>>
  */
 export type CellProblem = {row: number; column: string; value: string; problem: Message; hint: Message | null}
 
-export type Remark = {row?: number; column?: string; problem: Message}
+export type ImportRemark = {row?: number; column?: string; problem: Message}
 
-export const isOfExtraColumn = ({problem}: Remark): boolean => problem.key.startsWith('workbook.heading.')
+export const isExtraColumnRemark = ({problem}: ImportRemark): boolean => problem.key.startsWith('workbook.heading.')
 
 /**
  * The types of note on imported rows.
@@ -47,12 +47,12 @@ export type NoteKind = (typeof noteKinds)[number]
 
 export type RowNote = {place: number; name: string; message?: Message | Message[] | undefined}
 
-export type Reading = {
+export type TableReadReport = {
   /** The names of the sheets that were read. */
   sheets: string[]
   /** All decisions that the user can make or change, including the meaning of each column. */
-  questions: Question[]
-  remarks: Remark[]
+  questions: ImportQuestion[]
+  remarks: ImportRemark[]
   /** The errors that prevented any row from being read. */
   problems: CellProblem[]
   /**
@@ -64,7 +64,7 @@ export type Reading = {
   trial?: {taken: number | null; problems: Message[]}
 }
 
-export const openQuestions = ({questions}: Pick<Reading, 'questions'>): Question[] =>
+export const openQuestions = ({questions}: Pick<TableReadReport, 'questions'>): ImportQuestion[] =>
   questions.filter(({answer}) => answer === null)
 
 /** The range of row positions reserved for each sheet, which exceeds the maximum number of rows. */
@@ -74,21 +74,21 @@ const sheetSpan = 2_000_000
  * Encodes a sheet index and a row number as one position. On the first imported sheet, the position equals the row
  * number.
  */
-export const placeOf = (sheet: number, row: number): number => sheet * sheetSpan + row
+export const encodeRowPosition = (sheet: number, row: number): number => sheet * sheetSpan + row
 
 /** Decodes a position into its row number, with the sheet's name if several sheets were imported. */
-export function rowAt(place: number, sheets: readonly string[]): {row: number; sheet?: string} {
+export function decodeRowPosition(place: number, sheets: readonly string[]): {row: number; sheet?: string} {
   const sheet = sheets.length > 1 ? sheets[Math.floor(place / sheetSpan)] : undefined
   return sheet === undefined ? {row: place % sheetSpan} : {row: place % sheetSpan, sheet}
 }
 
-const mostNamed = 10
+const maxNamedRows = 10
 
 /** Formats row positions for a message, grouped by sheet: `5, 7 “คลังจังหวัด”; 3 “สสจ.”`. */
-export function rowsNamed(places: readonly number[], sheets: readonly string[]): string {
-  const rows = places.slice(0, mostNamed).map((place) => rowAt(place, sheets))
+export function formatRowPositions(places: readonly number[], sheets: readonly string[]): string {
+  const rows = places.slice(0, maxNamedRows).map((place) => decodeRowPosition(place, sheets))
   const named = [...Map.groupBy(rows, ({sheet}) => sheet)].map(
     ([sheet, some]) => some.map(({row}) => row).join(', ') + (sheet === undefined ? '' : ` “${sheet}”`),
   )
-  return named.join('; ') + (places.length > mostNamed ? ', …' : '')
+  return named.join('; ') + (places.length > maxNamedRows ? ', …' : '')
 }

@@ -1,69 +1,69 @@
 // Groups a table's rows into records, filling in the values implied by merged cells, ditto marks and group headings.
 
-import {type Cell, type Merge, type Row, textOf} from '#lib/sheets'
-import {type Asking, message, methodChoices} from './asking.ts'
-import {type Found, isSameRow} from './find-tables.ts'
-import {type Column, labelsOf, type TableForm} from './form.ts'
+import {type Cell, type MergedRange, type Row, formatCellAsText} from '#lib/sheets'
+import {type QuestionCollector, tableMessage, methodChoices} from './asking.ts'
+import {type DetectedTable, isSameRow} from './find-tables.ts'
+import {type Column, getColumnVocabulary, type TableForm} from './form.ts'
 import {
   beginsAsNote,
   hasFigures,
-  isWrapped,
-  kindOfLine,
-  type Layout,
+  isWrappedRecordLine,
+  classifyTableRow,
+  type TableRowLayout,
   type LineKind,
-  lineOf,
-  mayContinue,
-  usualWidth,
+  joinRowText,
+  mayContinueRecord,
+  typicalRowWidth,
 } from './lines.ts'
-import type {Matched} from './match-columns.ts'
-import {cleanCell, isEmpty, isNothing, shown} from './texts.ts'
+import type {MatchedColumn} from './match-columns.ts'
+import {cleanCell, isEmptyCell, isBlankOrDash, truncateAndMaskIds} from './texts.ts'
 
 /** The values inherited from group headings above a record, by field. */
-type Carried = Readonly<Record<string, string>>
+type InheritedValues = Readonly<Record<string, string>>
 
 /**
  * One record of a table, before parsing. `waits` lists the columns whose text may continue in the next row, pending the
  * user's answer.
  */
-export type TableRecord = {waits?: number[]; row: Row; cells: readonly Cell[]; carried: Carried}
+export type TableRecord = {waits?: number[]; row: Row; cells: readonly Cell[]; carried: InheritedValues}
 
-export type LeftOut = {kind: Exclude<LineKind, 'record' | 'blank'> | 'headings' | 'continued'; row: number}
+export type SkippedTableRow = {kind: Exclude<LineKind, 'record' | 'blank'> | 'headings' | 'continued'; row: number}
 
 const ditto = /^\s*(?:-?\s?(?:["“”„〃″](?: *["“”])?|''|’’|,,)\s?-?|-do-|ditto|เช่นเดียวกัน|ตามข้างต้น|เหมือนข้างบน)\s*$/i
 
 export const isDitto = (cell: Cell): boolean => typeof cell === 'string' && cell.length < 15 && ditto.test(cell)
 
-type Table = Found & {matched: readonly Matched[]}
+type Table = DetectedTable & {matched: readonly MatchedColumn[]}
 
-export function recordsOf(table: Table, form: TableForm, asking: Asking) {
-  const leftOut: LeftOut[] = []
-  return {records: [...eachRecord(table, table.rows, form, asking, (left) => leftOut.push(left))], leftOut}
+export function collectTableRecords(table: Table, form: TableForm, asking: QuestionCollector) {
+  const leftOut: SkippedTableRow[] = []
+  return {records: [...iterateTableRecords(table, table.rows, form, asking, (left) => leftOut.push(left))], leftOut}
 }
 
 /**
  * Yields a table's records and reports other rows to `leaveOut`. Each record is yielded when the next begins, because
  * until then a row may still continue it.
  */
-export function* eachRecord(
+export function* iterateTableRecords(
   found: Table,
   rows: Iterable<Row>,
   form: TableForm,
-  asking: Asking,
-  leaveOut: (left: LeftOut) => void,
+  asking: QuestionCollector,
+  leaveOut: (left: SkippedTableRow) => void,
 ): Generator<TableRecord, undefined> {
-  const layout = layoutOf(found, form)
-  const merged = mergedDown(found)
-  const head = wholeHead(found, layout)
+  const layout = buildRowLayout(found, form)
+  const merged = createMergeFiller(found)
+  const head = listHeadingRows(found, layout)
   let last: TableRecord | undefined
-  let carried: Carried = {}
+  let carried: InheritedValues = {}
   let lines: string[] = []
   let noted: string | null = null
   let above: readonly Cell[] = []
   let endsIn = -1
   let keysAbove: readonly Cell[] = []
   function goesOn(record: TableRecord, row: Row): boolean {
-    if (!found.wraps || !isWrapped(row, record.cells, found.matched[0]?.at ?? 0, layout))
-      return mayContinue(row, record.cells, layout) && continues(record, row, asking)
+    if (!found.wraps || !isWrappedRecordLine(row, record.cells, found.matched[0]?.at ?? 0, layout))
+      return mayContinueRecord(row, record.cells, layout) && continues(record, row, asking)
     record.cells = joinedCells(record.cells, row.cells)
     return true
   }
@@ -81,19 +81,19 @@ export function* eachRecord(
       ? 'headings'
       : isFurther
         ? 'record'
-        : kindOfLine(row, whole, layout, noted)
+        : classifyTableRow(row, whole, layout, noted)
     if (kind === 'record' || kind === 'vacant') above = withoutDitto(whole, above)
     if (kind !== 'blank' && kind !== 'headings') keysAbove = kind === 'record' ? above : []
     if (kind === 'record') {
-      if (lines.length > 0) carried = carry(carried, lines.splice(0), form.columns)
+      if (lines.length > 0) carried = applyGroupHeadings(carried, lines.splice(0), form.columns)
       if (last) yield last
       last = {row, cells: above, carried}
       endsIn = row.row
     } else if (kind !== 'blank') leaveOut({kind, row: row.row})
-    if (kind === 'between') lines.push(lineOf(row))
+    if (kind === 'between') lines.push(joinRowText(row))
     // A printed report repeats its title along with the headings, and the title is not a group heading.
     if (kind === 'headings') lines = lines.filter((line) => !found.titles.includes(line.replace(/ ?\(ต่อ\)$/, '')))
-    if (kind === 'note') noted = lineOf(row)
+    if (kind === 'note') noted = joinRowText(row)
     else if (kind === 'record' || kind === 'headings') noted = null
   }
   if (last) yield last
@@ -103,26 +103,26 @@ export function* eachRecord(
  * Whether a row without a name is a further record of the person above. It must have a recognised value, or all
  * required cells without being a total or note.
  */
-function isFurtherRecord(row: Row, cells: readonly Cell[], {matched}: Table, layout: Layout): boolean {
-  if (!layout.keys.every((at) => isNothing(cleanCell(row.cells[at])))) return false
+function isFurtherRecord(row: Row, cells: readonly Cell[], {matched}: Table, layout: TableRowLayout): boolean {
+  if (!layout.keys.every((at) => isBlankOrDash(cleanCell(row.cells[at])))) return false
   const hasKnownWord = matched.some(
     ({column, at}) =>
-      column?.needed && !isEmpty(cells[at]) && typeof labelsOf(column)?.read(cleanCell(cells[at]), '') === 'string',
+      column?.needed && !isEmptyCell(cells[at]) && typeof getColumnVocabulary(column)?.read(cleanCell(cells[at]), '') === 'string',
   )
-  const isComplete = hasFigures(row) && layout.needed.every((at) => !isEmpty(cells[at]))
-  return hasKnownWord || (isComplete && !beginsAsNote(row) && kindOfLine(row, cells, layout, null) !== 'total')
+  const isComplete = hasFigures(row) && layout.needed.every((at) => !isEmptyCell(cells[at]))
+  return hasKnownWord || (isComplete && !beginsAsNote(row) && classifyTableRow(row, cells, layout, null) !== 'total')
 }
 
-const fillKeys = (cells: readonly Cell[], above: readonly Cell[], {keys}: Layout): Cell[] =>
+const fillKeys = (cells: readonly Cell[], above: readonly Cell[], {keys}: TableRowLayout): Cell[] =>
   Array.from(
     {length: Math.max(cells.length, above.length)},
     (_, at) => (keys.includes(at) ? above[at] : null) ?? cells[at] ?? null,
   )
 
-function continues(record: TableRecord, row: Row, asking: Asking): boolean {
-  const asks = message('ask.continued', {example: shown(lineOf(row)), row: row.row})
+function continues(record: TableRecord, row: Row, asking: QuestionCollector): boolean {
+  const asks = tableMessage('ask.continued', {example: truncateAndMaskIds(joinRowText(row)), row: row.row})
   const answer = asking.ask({id: 'continued', asks, choices: () => methodChoices('joined', 'apart')})
-  const places = [...row.cells.keys()].filter((at) => !isEmpty(row.cells[at]))
+  const places = [...row.cells.keys()].filter((at) => !isEmptyCell(row.cells[at]))
   if (answer === null) record.waits = [...(record.waits ?? []), ...places]
   if (answer === 'joined') record.cells = joinedCells(record.cells, row.cells)
   return answer !== 'apart'
@@ -130,15 +130,15 @@ function continues(record: TableRecord, row: Row, asking: Asking): boolean {
 
 const joinedCells = (upper: readonly Cell[], lower: readonly Cell[]): Cell[] =>
   Array.from({length: Math.max(upper.length, lower.length)}, (_, at) => {
-    if (isEmpty(lower[at])) return upper[at] ?? null
-    return isEmpty(upper[at]) ? lower[at]! : `${textOf(upper[at])}\n${textOf(lower[at])}`
+    if (isEmptyCell(lower[at])) return upper[at] ?? null
+    return isEmptyCell(upper[at]) ? lower[at]! : `${formatCellAsText(upper[at])}\n${formatCellAsText(lower[at])}`
   })
 
 /**
  * Returns all heading rows. The first data row is included if it has no digits and has text in a money column, since it
  * is then an unrecognised part of the headings.
  */
-function wholeHead({head, rows: [first]}: Found, {money}: Layout): readonly Row[] {
+function listHeadingRows({head, rows: [first]}: DetectedTable, {money}: TableRowLayout): readonly Row[] {
   const isRest = first && !hasFigures(first) && money.some((at) => /^[(\p{L}]/u.test(cleanCell(first.cells[at])))
   return isRest ? [...head, first] : head
 }
@@ -146,7 +146,7 @@ function wholeHead({head, rows: [first]}: Found, {money}: Layout): readonly Row[
 const withoutDitto = (cells: readonly Cell[], above: readonly Cell[]): readonly Cell[] =>
   cells.some(isDitto) ? cells.map((cell, at) => (isDitto(cell) ? (above[at] ?? cell) : cell)) : cells
 
-function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people, entries}: TableForm): Layout {
+function buildRowLayout({head, sheet, titles, rows, matched}: Table, {columns, people, entries}: TableForm): TableRowLayout {
   const placesOf = (wanted: (column: Column) => unknown) =>
     matched.flatMap(({column, places}) => (column && wanted(column) ? places : []))
   const across = new Set(sheet.merges?.filter(({left, right}) => right - left > 1).map(({top}) => top))
@@ -160,38 +160,38 @@ function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people,
     people: people ?? false,
     money: entries ? placesOf(({kind}) => kind === 'money') : [],
     sums: placesOf(({kind, gives}) => kind === 'money' && !gives),
-    listWidth: columns.length === 1 ? usualWidth(rows.slice(0, 200)) : null,
+    listWidth: columns.length === 1 ? typicalRowWidth(rows.slice(0, 200)) : null,
     needsLines: columns.some((each) => each.between && each.needed && !matched.some(({column}) => column === each)),
     namesOffice: ({cells}) =>
       matched.slice(0, 3).some(({at}) => {
         const text = cleanCell(cells[at])
         return columns.some(
           (each) =>
-            each.needed && inLine(each, text).length === 1 && typeof labelsOf(each)?.read(text, '') === 'string',
+            each.needed && findColumnValuesInLine(each, text).length === 1 && typeof getColumnVocabulary(each)?.read(text, '') === 'string',
         )
       }),
     flowing: placesOf(({kind, key}) => (kind === 'term' || kind === 'text' || kind === 'lines') && !(people && key)),
     read: placesOf(() => true),
     standsApart: ({row}, text) =>
-      across.has(row) || titles.includes(text) || (isWide && columns.some((each) => inLine(each, text).length > 0)),
+      across.has(row) || titles.includes(text) || (isWide && columns.some((each) => findColumnValuesInLine(each, text).length > 0)),
   }
 }
 
 /** The maximum length of a group heading. A longer line is prose, on which the name patterns would be slow. */
-const longestLine = 2000
+const maxLineLength = 2000
 
-export const inLine = (column: Column, text: string): readonly string[] =>
-  (column.between && text.length <= longestLine ? labelsOf(column)?.inLine?.(text) : null) ?? []
+export const findColumnValuesInLine = (column: Column, text: string): readonly string[] =>
+  (column.between && text.length <= maxLineLength ? getColumnVocabulary(column)?.inLine?.(text) : null) ?? []
 
 /**
  * Updates the inherited values after some group headings. An unrecognised heading is treated as an unknown office, so
  * that the user is asked. Otherwise the people beneath it would silently join the office above.
  */
-function carry(before: Carried, lines: readonly string[], columns: readonly Column[]): Carried {
+function applyGroupHeadings(before: InheritedValues, lines: readonly string[], columns: readonly Column[]): InheritedValues {
   const now: Record<string, string> = {}
   const unknown = lines.filter((line) => {
-    const named = columns.filter((column) => inLine(column, line).length === 1)
-    for (const column of named) now[column.field] = inLine(column, line)[0] ?? ''
+    const named = columns.filter((column) => findColumnValuesInLine(column, line).length === 1)
+    for (const column of named) now[column.field] = findColumnValuesInLine(column, line)[0] ?? ''
     return named.length === 0
   })
   const main = columns.find(({between, needed}) => between && needed)
@@ -211,9 +211,9 @@ function carry(before: Carried, lines: readonly string[], columns: readonly Colu
  * Creates a function that fills a row with the values of merged cells that extend down into it. It must be called for
  * the rows from top to bottom.
  */
-function mergedDown({sheet}: Found): (row: Row) => readonly Cell[] {
+function createMergeFiller({sheet}: DetectedTable): (row: Row) => readonly Cell[] {
   const beginning = Map.groupBy(sheet.merges?.filter(({top, bottom}) => bottom > top) ?? [], ({top}) => top)
-  const reaching = new Map<number, Merge & {value: Cell}>()
+  const reaching = new Map<number, MergedRange & {value: Cell}>()
   return ({row, cells}) => {
     const whole = reaching.size > 0 ? [...cells] : null
     for (const [at, {bottom, value}] of reaching) {

@@ -1,13 +1,13 @@
 // Reads the records of one table into rows of clean values.
-import {type Cell, textOf} from '#lib/sheets'
-import {type Asking, message, methodChoices} from './asking.ts'
-import type {DayForm} from './days.ts'
-import {type Column, splitCell, type Unknown} from './form.ts'
-import {cellAt} from './match-columns.ts'
-import type {Part} from './parts.ts'
-import {type CellProblem, placeOf, rowsNamed} from './reading.ts'
+import {type Cell, formatCellAsText} from '#lib/sheets'
+import {type QuestionCollector, tableMessage, methodChoices} from './asking.ts'
+import type {ColumnDateFormat} from './days.ts'
+import {type Column, splitCell, type UnknownValueError} from './form.ts'
+import {readJoinedCell} from './match-columns.ts'
+import type {SelectedTable} from './parts.ts'
+import {type CellProblem, encodeRowPosition, formatRowPositions} from './reading.ts'
 import type {TableRecord} from './records.ts'
-import {cleanCell, isEmpty, isNothing} from './texts.ts'
+import {cleanCell, isEmptyCell, isBlankOrDash} from './texts.ts'
 import {valueReader} from './values.ts'
 
 export type TableRow<F extends string = string> = {
@@ -31,7 +31,7 @@ const none: readonly CellProblem[] = []
  * Creates a parser for a table's records, which must be passed in order. It returns null for a record that is to be
  * skipped.
  */
-export function rowReader(part: Part, columns: readonly Column[], days: ReadonlyMap<string, DayForm>, asking: Asking) {
+export function rowReader(part: SelectedTable, columns: readonly Column[], days: ReadonlyMap<string, ColumnDateFormat>, asking: QuestionCollector) {
   const readers = columns
     .filter(({gives, field}) => !gives || part.given.has(field))
     .map((column) => ({column, read: valueReader(column, days.get(column.field), asking)}))
@@ -40,8 +40,8 @@ export function rowReader(part: Part, columns: readonly Column[], days: Readonly
   const writtenOf = cellsByField(part, columns, blank, asking)
   return (record: TableRecord): TableRow | null => {
     const written = writtenOf(record)
-    const row: TableRow = {place: placeOf(part.sheetAt, record.row.row), values: {...blank}, written, problems: none}
-    const earlier = (field: string) => row.values[field] || (isNothing(cleanCell(written[field])) ? '' : null)
+    const row: TableRow = {place: encodeRowPosition(part.sheetAt, record.row.row), values: {...blank}, written, problems: none}
+    const earlier = (field: string) => row.values[field] || (isBlankOrDash(cleanCell(written[field])) ? '' : null)
     for (const {column, read} of readers) {
       const {field, within} = column
       const cell = written[field]
@@ -56,58 +56,58 @@ export function rowReader(part: Part, columns: readonly Column[], days: Readonly
     }
     for (const {column, at} of record.waits ? part.matched : [])
       if (column && record.waits?.includes(at))
-        refuse(row, column, {problem: message('problem.mayContinue'), hint: message('problem.answerFirst')})
+        refuse(row, column, {problem: tableMessage('problem.mayContinue'), hint: tableMessage('problem.answerFirst')})
     return row
   }
 }
 
-function refuse(row: TableRow, {field, heading}: Column, {problem, hint, alone}: Unknown): void {
-  const found = {row: row.place, column: heading, value: textOf(row.written[field]), problem, hint}
+function refuse(row: TableRow, {field, heading}: Column, {problem, hint, alone}: UnknownValueError): void {
+  const found = {row: row.place, column: heading, value: formatCellAsText(row.written[field]), problem, hint}
   row.problems = alone ? [found] : [...row.problems, found]
   if (alone) row.alone = true
 }
 
 /** Creates a function that maps a record's cells to fields, including split cells and values inherited from above. */
-function cellsByField({matched, whole}: Part, columns: readonly Column[], blank: object, asking: Asking) {
+function cellsByField({matched, whole}: SelectedTable, columns: readonly Column[], blank: object, asking: QuestionCollector) {
   const own = matched.flatMap(({column, places}) => (column ? [{field: column.field, places}] : []))
   const splitting = columns.filter(({split}) => split)
   const between = columns.filter((column) => column.between)
   const above: Record<string, Cell> = {}
   function fromAbove({field, heading: column}: Column): Cell {
     if (above[field] === undefined || whole.has(field)) return null
-    const question = {id: `above:${field}`, asks: message('ask.above', {column}), column}
+    const question = {id: `above:${field}`, asks: tableMessage('ask.above', {column}), column}
     return asking.ask({...question, choices: () => methodChoices('asAbove', 'notAbove')}) === 'asAbove'
       ? above[field]
       : null
   }
   return ({cells, carried}: TableRecord): TableRow['written'] => {
     const written: TableRow['written'] = {...blank}
-    for (const {field, places} of own) written[field] = cellAt(cells, places)
+    for (const {field, places} of own) written[field] = readJoinedCell(cells, places)
     for (const {field, needed} of between)
-      if (field in carried && (needed ? isEmpty(written[field]) : !(field in written))) written[field] = carried[field]
-    for (const column of splitting) takeApart(column, written)
+      if (field in carried && (needed ? isEmptyCell(written[field]) : !(field in written))) written[field] = carried[field]
+    for (const column of splitting) splitCombinedCell(column, written)
     for (const column of between) {
       const cell = written[column.field] ?? null
-      if (!isEmpty(cell)) above[column.field] = cell
+      if (!isEmptyCell(cell)) above[column.field] = cell
       else if (column.needed) written[column.field] = fromAbove(column)
     }
     return written
   }
 }
 
-function takeApart(column: Column, written: TableRow['written']): void {
+function splitCombinedCell(column: Column, written: TableRow['written']): void {
   const {field} = column
   const cell = written[field]
   if (typeof cell !== 'string') return
   const parts = splitCell(column, cell, (other) => (other in written ? cleanCell(written[other]) : undefined))
-  for (const other in parts) if (other === field || isNothing(cleanCell(written[other]))) written[other] = parts[other]
+  for (const other in parts) if (other === field || isBlankOrDash(cleanCell(written[other]))) written[other] = parts[other]
 }
 
 /**
  * Rejects all rows that share an ID, unless the user chooses to keep the first or last.
  * @returns the rows to drop after such a choice
  */
-export function repeatedRows(rows: readonly TableRow[], column: Column, sheets: readonly string[], asking: Asking) {
+export function resolveDuplicateRows(rows: readonly TableRow[], column: Column, sheets: readonly string[], asking: QuestionCollector) {
   const byId = Map.groupBy(rows, ({values}) => values[column.field] ?? '')
   byId.delete('')
   const repeated = [...byId.values()].filter((same) => same.length > 1)
@@ -115,7 +115,7 @@ export function repeatedRows(rows: readonly TableRow[], column: Column, sheets: 
   const places = repeated.flat().map(({place}) => place)
   const question = {
     id: `repeated:${column.field}`,
-    asks: message('ask.repeated', {count: repeated.length, rows: rowsNamed(places, sheets)}),
+    asks: tableMessage('ask.repeated', {count: repeated.length, rows: formatRowPositions(places, sheets)}),
     column: column.heading,
     choices: () => methodChoices('firstRow', 'lastRow', 'noRow'),
   }
@@ -125,7 +125,7 @@ export function repeatedRows(rows: readonly TableRow[], column: Column, sheets: 
   for (const same of repeated)
     for (const row of same) {
       const others = same.slice(0, 12).flatMap((each) => (each === row ? [] : each.place))
-      const problem = {key: 'workbook.id.repeated', values: {rows: rowsNamed(others, sheets)}}
+      const problem = {key: 'workbook.id.repeated', values: {rows: formatRowPositions(others, sheets)}}
       refuse(row, column, {problem, hint: {key: 'workbook.id.keepOne'}})
     }
   return []

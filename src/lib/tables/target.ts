@@ -1,22 +1,22 @@
 // Checks the year, period and agency named in a table against the import's target.
 import {addDays, addMonths, type Day, fiscalYearOf, formatMonth, monthOf, yearOf} from '#thai'
-import {type Asking, message, methodChoices} from './asking.ts'
-import type {Found} from './find-tables.ts'
-import type {TableForm, Target} from './form.ts'
-import {answeredColumn, answeredRank, type Heading, unread, vagueRank} from './headings.ts'
-import {type Month, periodsIn, type StatedPeriods} from './periods.ts'
-import type {Answers, Remark} from './reading.ts'
-import {cleanCell, shown, wordKey} from './texts.ts'
+import {type QuestionCollector, tableMessage, methodChoices} from './asking.ts'
+import type {DetectedTable} from './find-tables.ts'
+import type {TableForm, ImportTarget} from './form.ts'
+import {answeredColumn, answeredRank, type Heading, ignoreAnswer, vagueRank} from './headings.ts'
+import {type Month, parseStatedPeriods, type StatedPeriods} from './periods.ts'
+import type {ImportAnswers, ImportRemark} from './reading.ts'
+import {cleanCell, truncateAndMaskIds, wordKey} from './texts.ts'
 
 /**
  * The answers for API clients, which cannot be asked. A table that names another year, period or agency is then
  * imported with a warning.
  */
-export const unattended: Answers = {target: 'readAnyway'}
+export const unattendedImportAnswers: ImportAnswers = {target: 'readAnyway'}
 
-const isUnattended = ({answers}: Asking): boolean => answers.target === unattended.target
+const isUnattended = ({answers}: QuestionCollector): boolean => answers.target === unattendedImportAnswers.target
 
-export const isOfOtherTarget = ({problem}: Remark): boolean => problem.key === 'table.remark.otherTarget'
+export const isTargetMismatchRemark = ({problem}: ImportRemark): boolean => problem.key === 'table.remark.otherTarget'
 
 /**
  * The result of comparing a text with the import's target. `silent` means that it names no year, period or agency. On a
@@ -31,7 +31,7 @@ const isMonthOf = (day: Day, {month, year}: Month): boolean =>
  * Compares the periods named in a text with the expected period. Returns one list of results for each way of naming a
  * period.
  */
-function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<Target['period']>) {
+function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<ImportTarget['period']>) {
   const {lengths, halves, rounds, ranges, ends, isMonthly} = stated
   const length = ((monthOf(to) - monthOf(from) + 12) % 12) + 1
   const isHalf = (half: number) => monthOf(to) === (half === 1 ? 3 : 9)
@@ -51,18 +51,18 @@ function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<Tar
  * Builds the import target for a date range: the period itself if it is at most six months, and otherwise the fiscal
  * year, whose table may have columns for both halves.
  */
-export const targetOfDays = (from: Day, to: Day): Target =>
+export const buildPeriodImportTarget = (from: Day, to: Day): ImportTarget =>
   addMonths(from, 6) > to ? {period: {from, to}} : {fiscalYear: fiscalYearOf(to)}
 
 /**
  * Returns the sheet name for a workbook exported for a period, so that the import can detect a copy uploaded for
  * another period.
  */
-export const periodSheetName = (target: Target | undefined): string | undefined =>
+export const periodSheetName = (target: ImportTarget | undefined): string | undefined =>
   target?.period && [target.period.from, target.period.to].map((day) => formatMonth(day, 'th', 'short')).join(' - ')
 
 /** Returns the fiscal years that a text names, alone or by the end of a range of months. */
-const yearsOf = ({years, ranges}: StatedPeriods): number[] => [
+const listFiscalYears = ({years, ranges}: StatedPeriods): number[] => [
   ...years,
   ...ranges.flatMap(({to}) => (to.year === null ? [] : to.year + (to.month >= 10 ? 1 : 0))),
 ]
@@ -71,8 +71,8 @@ const yearsOf = ({years, ranges}: StatedPeriods): number[] => [
  * Builds the import target for an audit's table: the year in the table's `name` if it has exactly one, and otherwise
  * the audit's fiscal year and the year before.
  */
-export function targetOfAudit(fiscalYear: number, name = ''): Target {
-  const [named, other] = new Set(yearsOf(periodsIn(name)))
+export function buildAuditImportTarget(fiscalYear: number, name = ''): ImportTarget {
+  const [named, other] = new Set(listFiscalYears(parseStatedPeriods(name)))
   return named !== undefined && other === undefined ? {fiscalYear: named} : {fiscalYear, orYearBefore: true}
 }
 
@@ -80,7 +80,7 @@ export function targetOfAudit(fiscalYear: number, name = ''): Target {
  * For each agency named in a text, returns whether it is the expected one. If one name contains another, only the
  * longer counts: เกษตรและสหกรณ์จังหวัด is not สหกรณ์จังหวัด.
  */
-function agencyMatches(text: string, {own, others}: NonNullable<Target['agency']>): boolean[] {
+function agencyMatches(text: string, {own, others}: NonNullable<ImportTarget['agency']>): boolean[] {
   const key = wordKey(text)
   const named = [...own, ...others].filter((name) => key.includes(name))
   return named
@@ -92,10 +92,10 @@ function agencyMatches(text: string, {own, others}: NonNullable<Target['agency']
  * Compares texts with the import's target. Texts that name several years, periods or agencies match if the expected one
  * is among them.
  */
-function compareWithTarget(texts: readonly string[], target: Target): Verdict {
+function compareWithTarget(texts: readonly string[], target: ImportTarget): Verdict {
   const {fiscalYear, orYearBefore, period, agency} = target
   const text = texts.map((each) => each.slice(0, 250)).join(' | ')
-  const stated = periodsIn(text)
+  const stated = parseStatedPeriods(text)
   const checks: {matches: boolean[]; other: Record<string, string>}[] = []
   if (period)
     for (const matches of periodMatches(stated, period))
@@ -104,7 +104,7 @@ function compareWithTarget(texts: readonly string[], target: Target): Verdict {
   if (year !== undefined) {
     const expected = orYearBefore ? [year, year - 1] : [year]
     const other = {respect: 'year', year: String(year)}
-    checks.push({matches: yearsOf(stated).map((each) => expected.includes(each)), other})
+    checks.push({matches: listFiscalYears(stated).map((each) => expected.includes(each)), other})
   }
   if (agency) checks.push({matches: agencyMatches(text, agency), other: {respect: 'agency', agency: agency.name}})
   const made = checks.filter(({matches}) => matches.length > 0)
@@ -115,7 +115,7 @@ const agencyHeading = /^(?:หน่วยงาน|ส่วนราชกา�
 const periodHeading = /^(?:ปีงบประมาณ|รอบ(?:ที่|การประเมิน)?|ครั้งที่|งวด)$/
 
 /** Returns the text of each column that gives all rows the same agency, year or period, as a title would. */
-function constantColumns({headings, rows}: Found, {agency, period}: Target): string[] {
+function constantColumns({headings, rows}: DetectedTable, {agency, period}: ImportTarget): string[] {
   return headings.flatMap(({at, label, meanings}) => {
     const key = wordKey(label)
     // If the period column is itself imported, the import checks each row's period.
@@ -130,14 +130,14 @@ function constantColumns({headings, rows}: Found, {agency, period}: Target): str
  * Returns the file name for checking like a title, or nothing if the name and the table together do not contradict the
  * target.
  */
-function nameAsTitle({titles, sheet, headings}: Found, target: Target, fileName: string): string[] {
+function nameAsTitle({titles, sheet, headings}: DetectedTable, target: ImportTarget, fileName: string): string[] {
   const name = fileName.replace(/\.[a-z]+$/i, '').replaceAll('_', ' ')
   const texts = [name, sheet.name, ...titles, ...headings.map(({label}) => label)]
   return typeof compareWithTarget(texts, target) === 'string' ? [] : [name]
 }
 
 /** Whether a table should be imported. If it names another year, period or agency, the user must confirm it first. */
-export function isForTarget(table: Found, {target}: TableForm, asking: Asking, fileName: string): boolean {
+export function isForTarget(table: DetectedTable, {target}: TableForm, asking: QuestionCollector, fileName: string): boolean {
   if (!target) return true
   const {sheet, titles, head, rows} = table
   // Check the sheet's name separately, because sheets are often copied with an outdated title.
@@ -145,33 +145,33 @@ export function isForTarget(table: Found, {target}: TableForm, asking: Asking, f
     const verdict = compareWithTarget(texts, target)
     if (typeof verdict === 'string') continue
     const text = texts.find((each) => typeof compareWithTarget([each], target) !== 'string') ?? texts.join(' ')
-    const values = {...verdict.other, text: shown(text, 200)}
+    const values = {...verdict.other, text: truncateAndMaskIds(text, 200)}
     const question = {
       id: `target:${sheet.name}:${head[0]?.row ?? 0}`,
-      asks: message('ask.otherTitle', values),
-      choices: () => methodChoices('readAnyway', unread),
+      asks: tableMessage('ask.otherTitle', values),
+      choices: () => methodChoices('readAnyway', ignoreAnswer),
     }
     const answer = asking.ask(question, rows.length, isUnattended(asking) ? 'readAnyway' : null)
-    if (answer === 'readAnyway') asking.remark(message('remark.otherTarget', values))
-    if (answer === unread) asking.remark(message('remark.answeredOtherTarget', values))
+    if (answer === 'readAnyway') asking.remark(tableMessage('remark.otherTarget', values))
+    if (answer === ignoreAnswer) asking.remark(tableMessage('remark.answeredOtherTarget', values))
     return answer === 'readAnyway'
   }
   return true
 }
 
-const stemOf = ({label}: Heading): string => wordKey(periodsIn(label).rest)
+const keyWithoutPeriod = ({label}: Heading): string => wordKey(parseStatedPeriods(label).rest)
 const withoutDigits = ({label}: Heading): string => wordKey(label).replace(/\d/g, '')
 
 /**
  * Picks the columns for the import's target, if a table has columns for several periods or agencies. A column for
  * another target is never imported without asking. Answers about these columns apply only to the current file.
  */
-export function withTargetColumns(table: Found, {target, columns}: TableForm, asking: Asking): Found {
+export function withTargetColumns(table: DetectedTable, {target, columns}: TableForm, asking: QuestionCollector): DetectedTable {
   if (!target) return table
   const {answers} = asking
   const judged = table.headings.map((heading) => ({heading, verdict: compareWithTarget([heading.label], target)}))
   const ofOthers = judged.flatMap(({heading, verdict}) => (typeof verdict === 'string' ? [] : heading))
-  const savedMeanings = ({id, meanings}: Heading) => (answers[id] === unread ? [] : meanings)
+  const savedMeanings = ({id, meanings}: Heading) => (answers[id] === ignoreAnswer ? [] : meanings)
   /** Whether a heading differs from another only by a number. `ผล 1` and `ผล 2` may be periods without saying so. */
   const isInSeries = (heading: Heading) =>
     target.period !== undefined &&
@@ -187,14 +187,14 @@ export function withTargetColumns(table: Found, {target, columns}: TableForm, as
     if (typeof verdict !== 'string') return null
     if (verdict === 'silent') return isInSeries(heading) ? forThisFile(heading, heading.plainMeanings) : heading
     // Reuse answers across periods: the answer for `ผลจริง 6 เดือน` in April applies to `ผลจริง 9 เดือน` in July.
-    const siblings = ofOthers.filter((other) => stemOf(other) === stemOf(heading))
+    const siblings = ofOthers.filter((other) => keyWithoutPeriod(other) === keyWithoutPeriod(heading))
     return forThisFile(
       heading,
       [heading, ...siblings].map(savedMeanings).find(({length}) => length > 0) ?? heading.plainMeanings,
     )
   })
   const isGiven = ({column}: Heading['meanings'][number]) =>
-    fitting.some((each) => each && answers[each.id] !== unread && each.meanings[0]?.column === column)
+    fitting.some((each) => each && answers[each.id] !== ignoreAnswer && each.meanings[0]?.column === column)
   const headings = judged.map(({heading, verdict}, at): Heading => {
     if (typeof verdict === 'string') return fitting[at] ?? heading
     const values = {...verdict.other, text: heading.label}

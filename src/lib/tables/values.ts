@@ -1,49 +1,49 @@
 // Parses cells according to their column's type, so that a value gives the same text however it was written.
-import {type BadCell, type Cell, isBadCell, isDateCell, textOf} from '#lib/sheets'
+import {type BadCell, type Cell, isBadCell, isDateCell, formatCellAsText} from '#lib/sheets'
 import {arabicDigits, isNationalId, plainNumber, readNationalId, readPhone, readThaiDate} from '#thai'
-import {type Asking, message, methodChoices, type OpenQuestion} from './asking.ts'
-import {type DayForm, dayIn} from './days.ts'
-import type {Column, Kind, Unknown, Vocabulary, Wrong} from './form.ts'
-import {numberReader, roundedTo} from './numbers.ts'
+import {type QuestionCollector, tableMessage, methodChoices, type OpenQuestion} from './asking.ts'
+import {type ColumnDateFormat, parseCellDate} from './days.ts'
+import type {Column, ImportColumnKind, UnknownValueError, Vocabulary, CellValueError} from './form.ts'
+import {numberReader, roundDecimalText} from './numbers.ts'
 import {isDitto} from './records.ts'
-import {cleanCell, isNothing, shown, wordKey} from './texts.ts'
+import {cleanCell, isBlankOrDash, truncateAndMaskIds, wordKey} from './texts.ts'
 
 /**
  * Parses one cell into a value or an error. Returns '' for an empty cell, and null if the user chose to skip rows with
  * this value.
  */
-export type ValueReader = (cell: Cell, within: string | null) => string | Unknown | null
+export type ValueReader = (cell: Cell, within: string | null) => string | UnknownValueError | null
 
-const wrong = (problem: string, hint: string, values?: Record<string, string>): Wrong => ({
+const cellError = (problem: string, hint: string, values?: Record<string, string>): CellValueError => ({
   problem: values ? {key: `workbook.${problem}`, values} : {key: `workbook.${problem}`},
   hint: {key: `workbook.${hint}`},
 })
 
-const badCells: Record<BadCell['bad'], (value: string) => Wrong> = {
-  formula: () => wrong('cell.formula', 'cell.saveFirst'),
-  date: (value) => wrong('cell.noDay', 'cell.writeDay', {value}),
-  error: (value) => wrong('cell.error', 'cell.replaceError', {value}),
-  bytes: () => wrong('cell.bytes', 'cell.retype'),
+const badCells: Record<BadCell['bad'], (value: string) => CellValueError> = {
+  formula: () => cellError('cell.formula', 'cell.saveFirst'),
+  date: (value) => cellError('cell.noDay', 'cell.writeDay', {value}),
+  error: (value) => cellError('cell.error', 'cell.replaceError', {value}),
+  bytes: () => cellError('cell.bytes', 'cell.retype'),
 }
 
 /** Matches spreadsheet errors such as #N/A, which a CSV file stores as ordinary text. */
 const errorText = /^#(?:N\/A|NAME\?|(?:REF|VALUE|DIV\/0|NUM|NULL|SPILL|CALC)!|##+)$|^Err:\d{3}$/
 /** Placeholders that programs and formulas write for a missing value. */
 const noValue = /^(?:NULL|N\/A|0)$/
-const dateAsText = (day: string) => wrong('cell.dateAsText', 'cell.formatAsText', {day})
+const dateAsText = (day: string) => cellError('cell.dateAsText', 'cell.formatAsText', {day})
 
-const mostRemembered = 2000
+const maxCachedValues = 2000
 
-export function valueReader(column: Column, days: DayForm | undefined, asking: Asking): ValueReader {
+export function valueReader(column: Column, days: ColumnDateFormat | undefined, asking: QuestionCollector): ValueReader {
   const {kind} = column
   const read = typeof kind === 'string' ? kindReader(kind, column, days, asking) : wordReader(kind, column, asking)
   function readCell(cell: NonNullable<Cell>, within: string | null) {
     if (isBadCell(cell)) return badCells[cell.bad](cell.text)
-    if (isDateCell(cell)) return days ? dayIn(cell, days) : kind === 'any' ? textOf(cell) : dateAsText(textOf(cell))
-    const text = cleanCell(kind === 'term' ? unbroken(textOf(cell)) : cell)
+    if (isDateCell(cell)) return days ? parseCellDate(cell, days) : kind === 'any' ? formatCellAsText(cell) : dateAsText(formatCellAsText(cell))
+    const text = cleanCell(kind === 'term' ? joinThaiLineBreaks(formatCellAsText(cell)) : cell)
     if (errorText.test(text)) return badCells.error(text)
-    if (isDitto(text)) return wrong('cell.ditto', 'cell.retype')
-    return isNothing(text) ||
+    if (isDitto(text)) return cellError('cell.ditto', 'cell.retype')
+    return isBlankOrDash(text) ||
       (kind === 'term' || kind === 'phone' ? noValue.test(text) : text === 'NULL' && kind !== 'any')
       ? ''
       : read(text, cell, within)
@@ -53,7 +53,7 @@ export function valueReader(column: Column, days: DayForm | undefined, asking: A
   const known = new Map<Cell, {value: string; within: string | null}>()
   return (cell, within) => {
     if (cell === null) return ''
-    if (known.size >= mostRemembered) return readCell(cell, within)
+    if (known.size >= maxCachedValues) return readCell(cell, within)
     const before = known.get(cell)
     if (before?.within === within) return before.value
     const timesBefore = asking.times()
@@ -64,11 +64,11 @@ export function valueReader(column: Column, days: DayForm | undefined, asking: A
 }
 
 /** Removes line breaks between Thai letters without adding a space, because Thai has no spaces between words. */
-export const unbroken = (text: string): string => text.replace(/(?<=[ก-๎])[\r\n]+(?=[ก-๎])/g, '')
+export const joinThaiLineBreaks = (text: string): string => text.replace(/(?<=[ก-๎])[\r\n]+(?=[ก-๎])/g, '')
 
 type ReadCell = (text: string, cell: Cell, within: string | null) => ReturnType<ValueReader>
 
-const unlessDate = (text: string): string | Wrong =>
+const rejectDateText = (text: string): string | CellValueError =>
   /^\d+(?:[^\d.]+\d|[ -]\p{L})/u.test(text) &&
   readThaiDate(text.replace(/(?<=\D)$/, ' 2000'), {era: /\p{L}/u.test(text) ? 'buddhist' : null}).ok
     ? dateAsText(text)
@@ -76,34 +76,34 @@ const unlessDate = (text: string): string | Wrong =>
 
 const rounded = /^\d(?:[.,]\d+)?E\+\d+$/i
 
-const plainKinds: Partial<Record<Kind, ReadCell>> = {
-  term: unlessDate,
-  code: (text) => unlessDate(plainNumber(text)),
+const plainKinds: Partial<Record<ImportColumnKind, ReadCell>> = {
+  term: rejectDateText,
+  code: (text) => rejectDateText(plainNumber(text)),
   lines: (_, cell) =>
-    textOf(cell)
+    formatCellAsText(cell)
       .split(/\r\n?|\n/)
       .map(cleanCell)
       .join('\n')
       .trim(),
   money: arabicDigits,
   phone: (text) =>
-    rounded.test(text) ? wrong('id.rounded', 'id.saveAsWorkbook') : readPhone(text.replace(/^66(?=\d{9}$)/, '')),
+    rounded.test(text) ? cellError('id.rounded', 'id.saveAsWorkbook') : readPhone(text.replace(/^66(?=\d{9}$)/, '')),
 }
 
-function kindReader(kind: Kind, column: Column, days: DayForm | undefined, asking: Asking): ReadCell {
-  if (days) return (text, cell) => dayIn(typeof cell === 'number' ? cell : text, days)
-  if (kind === 'nationalId') return (text) => nationalId(text, column, asking)
+function kindReader(kind: ImportColumnKind, column: Column, days: ColumnDateFormat | undefined, asking: QuestionCollector): ReadCell {
+  if (days) return (text, cell) => parseCellDate(typeof cell === 'number' ? cell : text, days)
+  if (kind === 'nationalId') return (text) => parseNationalIdCell(text, column, asking)
   if (kind === 'number') return roundingReader(column, asking)
   return plainKinds[kind] ?? ((text) => text)
 }
 
-function roundingReader({unit, places, heading: column}: Column, asking: Asking): ReadCell {
+function roundingReader({unit, places, heading: column}: Column, asking: QuestionCollector): ReadCell {
   const read = numberReader(unit)
   return (text) => {
     const exact = read(text)
     if (places === undefined) return exact
-    const near = roundedTo(places, exact)
-    if (near !== null) asking.remark(message('remark.rounded', {column, places}), {column})
+    const near = roundDecimalText(places, exact)
+    if (near !== null) asking.remark(tableMessage('remark.rounded', {column, places}), {column})
     return near ?? exact
   }
 }
@@ -112,19 +112,19 @@ function roundingReader({unit, places, heading: column}: Column, asking: Asking)
  * Parses a national ID, detecting damage by spreadsheets. Treated as a number, an ID loses a leading zero, and in CSV
  * all but its first digits.
  */
-function nationalId(text: string, {field, heading: column}: Column, asking: Asking): string | Wrong {
+function parseNationalIdCell(text: string, {field, heading: column}: Column, asking: QuestionCollector): string | CellValueError {
   if (isNationalId(text)) return text
   const digits = /^\d\.\d{12}E\+12$/i.test(text) ? String(Number(text)) : plainNumber(text.replaceAll(',', ''))
   const read = readNationalId(digits)
   if (read.ok) return read.id
   if (rounded.test(text)) {
-    asking.remark(message('remark.digitsLost', {column}), {column})
-    return wrong('id.rounded', 'id.saveAsWorkbook')
+    asking.remark(tableMessage('remark.digitsLost', {column}), {column})
+    return cellError('id.rounded', 'id.saveAsWorkbook')
   }
   if (isNationalId(`0${digits}`)) {
     const question = {
       id: `zero:${field}`,
-      asks: message('ask.zero', {column}),
+      asks: tableMessage('ask.zero', {column}),
       column,
       choices: () => methodChoices('addZero', 'noZero'),
     }
@@ -136,17 +136,17 @@ function nationalId(text: string, {field, heading: column}: Column, asking: Aski
 const leaveOut = 'leaveOut'
 const asEmpty = 'asEmpty'
 
-function wordReader(labels: Vocabulary, {heading: column, needed}: Column, asking: Asking): ReadCell {
-  type Met = string | (Unknown & {asked?: OpenQuestion})
+function wordReader(labels: Vocabulary, {heading: column, needed}: Column, asking: QuestionCollector): ReadCell {
+  type Met = string | (UnknownValueError & {asked?: OpenQuestion})
   const met = new Map<string | null, Map<string, Met>>()
   function meet(text: string, within: string | null): Met {
     const read = labels.read(text, within)
     if (typeof read === 'string' || !read.choices) return read
     const {choices, scope} = read
-    const value = shown(text)
+    const value = truncateAndMaskIds(text)
     const question: OpenQuestion = {
       id: [labels.name, scope, wordKey(value) || value].filter(Boolean).join(':'),
-      asks: message(scope ? 'ask.wordIn' : 'ask.word', {column, value, scope: scope ?? ''}),
+      asks: tableMessage(scope ? 'ask.wordIn' : 'ask.word', {column, value, scope: scope ?? ''}),
       column,
       value,
       lasting: true,
@@ -163,7 +163,7 @@ function wordReader(labels: Vocabulary, {heading: column, needed}: Column, askin
     }
     if (typeof read === 'string' || !read.asked) return read
     const answer = asking.ask(read.asked)
-    if (answer === asEmpty) asking.remark(message('remark.asEmpty', {column, value: shown(text)}), {column})
+    if (answer === asEmpty) asking.remark(tableMessage('remark.asEmpty', {column, value: truncateAndMaskIds(text)}), {column})
     return answer === leaveOut ? null : answer === asEmpty ? '' : (answer ?? read)
   }
 }

@@ -1,19 +1,19 @@
 // Columns that hold one of a fixed list of words.
-import {message} from './asking.ts'
-import type {Vocabulary, Wrong} from './form.ts'
+import {tableMessage} from './asking.ts'
+import type {Vocabulary, CellValueError} from './form.ts'
 import {nearestNames} from './nearest-names.ts'
-import type {Choice} from './reading.ts'
+import type {ImportAnswerChoice} from './reading.ts'
 import {wordKey} from './texts.ts'
 
-export type Word = {value: string; label: string; also?: readonly string[]}
+export type VocabularyEntry = {value: string; label: string; also?: readonly string[]}
 
 /** Returns all entries as choices, starting with those whose labels are most similar to the text. */
-export function nearestFirst(text: string, words: readonly Word[]): Choice[] {
+export function sortChoicesBySimilarity(text: string, words: readonly VocabularyEntry[]): ImportAnswerChoice[] {
   const near = nearestNames(
     wordKey(text),
     words.map(({label}) => label),
   )
-  const rank = ({label}: Word) => (near.includes(label) ? near.indexOf(label) : near.length)
+  const rank = ({label}: VocabularyEntry) => (near.includes(label) ? near.indexOf(label) : near.length)
   return words.toSorted((one, other) => rank(one) - rank(other)).map(({value, label}) => ({value, label}))
 }
 
@@ -21,7 +21,7 @@ export function nearestFirst(text: string, words: readonly Word[]): Choice[] {
  * Builds a vocabulary that recognises entries by value, label or alias. The user is asked about any other text, which
  * until then is rejected with the error from `wrong`.
  */
-export function vocabularyOf(name: string, words: readonly Word[], wrong?: (text: string) => Wrong): Vocabulary {
+export function buildVocabulary(name: string, words: readonly VocabularyEntry[], wrong?: (text: string) => CellValueError): Vocabulary {
   const known = new Map(
     words.flatMap(({value, label, also = []}) => [value, label, ...also].map((each) => [wordKey(each) || each, value])),
   )
@@ -31,8 +31,8 @@ export function vocabularyOf(name: string, words: readonly Word[], wrong?: (text
     all: words.map(({value, label}) => ({value, label})),
     read: (text) =>
       known.get(wordKey(text) || text) ?? {
-        ...(wrong?.(text) ?? {problem: message('problem.unknownWord', {value: text}), hint}),
-        choices: () => nearestFirst(text, words),
+        ...(wrong?.(text) ?? {problem: tableMessage('problem.unknownWord', {value: text}), hint}),
+        choices: () => sortChoicesBySimilarity(text, words),
       },
     inLine: (text) => (known.has(wordKey(text)) ? [text] : []),
   }

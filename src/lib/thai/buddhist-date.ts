@@ -1,7 +1,7 @@
 // Days and instants as people read them: in the Buddhist Era in Thai, in the Common Era in English. Tables instead of
 // `Intl`, because every row of a list is formatted here.
 
-import {bangkokMinute, buddhistOffset, type Day, dayOf, monthOf, yearOf} from './day.ts'
+import {bangkokDateTime, buddhistOffset, type Day, getDayOfMonth, monthOf, yearOf} from './day.ts'
 import type {Lang} from './lang.ts'
 import {englishMonths, englishMonthsShort, thaiMonths, thaiMonthsShort} from './months.ts'
 
@@ -19,14 +19,14 @@ const months = {
 export function formatDay(day: Day, lang: Lang, style: DayStyle): string {
   const month = monthOf(day)
   const year = lang === 'th' ? yearOf(day) + buddhistOffset : yearOf(day)
-  if (style === 'numeric') return `${dayOf(day)}/${month}/${year}`
+  if (style === 'numeric') return `${getDayOfMonth(day)}/${month}/${year}`
   const era = lang === 'th' && style === 'long' ? 'พ.ศ. ' : ''
-  return `${dayOf(day)} ${months[lang][style][month - 1]} ${era}${year}`
+  return `${getDayOfMonth(day)} ${months[lang][style][month - 1]} ${era}${year}`
 }
 
 /** An instant (ISO 8601) in Thai local time: `23 พ.ย. 2569 14:05 น.`, `23 Nov 2026 14:05`. */
 export function formatInstant(instant: string, lang: Lang): string {
-  const local = bangkokMinute(instant)
+  const local = bangkokDateTime(instant)
   return `${formatDay(local, lang, 'short')} ${local.slice(11)}${lang === 'th' ? ' น.' : ''}`
 }
 

@@ -7,11 +7,11 @@ import {withoutPrivateUse} from './private-use.ts'
  * deduplicated and ordered, vowel before tone. Known private-use characters become standard ones. The function is
  * idempotent.
  */
-export const cleanText = (text: string): string => (isClean(text) ? text : cleaned(text))
+export const cleanText = (text: string): string => (isCleanText(text) ? text : normaliseText(text))
 
 /** Applies `cleanText` to each line of a text, keeping the line breaks. */
 export const cleanLines = (text: string): string =>
-  isClean(text) ? text : text.split(lineBreak).map(cleanText).join('\n').trim()
+  isCleanText(text) ? text : text.split(lineBreak).map(cleanText).join('\n').trim()
 
 /**
  * Normalises multi-line text but keeps its tabs, including leading and trailing ones, because they separate the cells
@@ -37,12 +37,12 @@ const nikhahit = '\u0e4d'
 const saraAa = '\u0e32'
 const saraAm = '\u0e33'
 
-function cleaned(text: string): string {
+function normaliseText(text: string): string {
   const next = withoutPrivateUse(text)
     .replace(invisible, '')
     .replace(/[\s\u0085]+/g, ' ')
     .replaceAll('\u0e40\u0e40', '\u0e41')
-    .replace(marksOfLetter, inOrder)
+    .replace(marksOfLetter, normaliseMarks)
     .normalize('NFC')
     .trim()
   // Repeat until stable, because joining and composing may bring further marks together.
@@ -53,17 +53,17 @@ function cleaned(text: string): string {
  * The sort order of Thai marks after a letter: vowels below, vowels above, tone marks, thanthakhat, sara am. Other
  * characters have 0.
  */
-const places = new Uint8Array(0x80)
+const markRanks = new Uint8Array(0x80)
 const order = [0x3a, 0x38, 0x39, 0x31, 0x34, 0x35, 0x36, 0x37, 0x47, 0x4d, 0x48, 0x49, 0x4a, 0x4b, 0x4c, 0x4e, 0x33]
-for (const [at, code] of order.entries()) places[code] = at + 1
-const placeOf = (code: number): number => places[code - 0x0e00] ?? 0
+for (const [at, code] of order.entries()) markRanks[code] = at + 1
+const markRank = (code: number): number => markRanks[code - 0x0e00] ?? 0
 
-function inOrder(typed: string): string {
+function normaliseMarks(typed: string): string {
   const marks = new Set(typed)
   if (marks.has(nikhahit) && marks.delete(saraAa)) marks.add(saraAm)
   if (marks.has(saraAm)) marks.delete(nikhahit)
   const end = marks.delete(saraAa) ? saraAa : ''
-  return [...marks].sort((a, b) => placeOf(a.charCodeAt(0)) - placeOf(b.charCodeAt(0))).join('') + end
+  return [...marks].sort((a, b) => markRank(a.charCodeAt(0)) - markRank(b.charCodeAt(0))).join('') + end
 }
 
 const space = 0x20
@@ -73,7 +73,7 @@ const saraE = 0x0e40
  * Whether a text is certainly normalised: only ASCII and Thai, single spaces, and marks in order. Most table cells
  * pass, and this check takes a tenth of the time of normalising.
  */
-export function isClean(text: string): boolean {
+export function isCleanText(text: string): boolean {
   let before = space
   let placeBefore = 0
   for (let at = 0; at < text.length; at += 1) {
@@ -81,7 +81,7 @@ export function isClean(text: string): boolean {
     const isThai = code > 0x0e00 && code < 0x0e5c && code !== 0x0e4d
     if (!isThai && (code < space || code > 0x7e)) return false
     if (code === before && (code === space || code === saraE)) return false
-    const place = isThai ? placeOf(code) : 0
+    const place = isThai ? markRank(code) : 0
     if (place !== 0 && place <= placeBefore) return false
     before = code
     placeBefore = place

@@ -20,7 +20,7 @@ export const daysInMonth = (year: number, month: number): number =>
 /** Whether a text is a day that exists; `2027-02-29` is not. */
 export function isDay(text: string): text is Day {
   if (!form.test(text)) return false
-  const day = dayOf(text)
+  const day = getDayOfMonth(text)
   return day >= 1 && day <= daysInMonth(yearOf(text), monthOf(text))
 }
 
@@ -31,26 +31,26 @@ export const isInstant = (text: string): boolean =>
 
 export const yearOf = (day: Day): number => Number(day.slice(0, 4))
 export const monthOf = (day: Day): number => twoDigits(day, 5)
-export const dayOf = (day: Day): number => twoDigits(day, 8)
+export const getDayOfMonth = (day: Day): number => twoDigits(day, 8)
 
 /** The number formed by two digits at a position of a text. */
 const twoDigits = (text: string, at: number): number => text.charCodeAt(at) * 10 + text.charCodeAt(at + 1) - 528
 
 /** Builds a `YYYY-MM-DD` date. The parts must form a valid date. */
-export const dayFrom = (year: number, month: number, day: number): Day =>
+export const dayFromParts = (year: number, month: number, day: number): Day =>
   `${String(year).padStart(4, '0')}-${padded(month)}-${padded(day)}`
 
 const padded = (value: number): string => (value < 10 ? `0${value}` : String(value))
 
 /** The day `count` days later, or earlier when negative. */
-export const addDays = (day: Day, count: number): Day => numberedDay(dayNumber(day) + count)
+export const addDays = (day: Day, count: number): Day => dayFromNumber(dayNumber(day) + count)
 
 /** The same day of the month `count` months later, or that month's last day when it is shorter. */
 export function addMonths(day: Day, count: number): Day {
   const months = yearOf(day) * 12 + monthOf(day) - 1 + count
   const year = Math.floor(months / 12)
   const month = months - year * 12 + 1
-  return dayFrom(year, month, Math.min(dayOf(day), daysInMonth(year, month)))
+  return dayFromParts(year, month, Math.min(getDayOfMonth(day), daysInMonth(year, month)))
 }
 
 /** The same day `count` years later; 29 February becomes the 28th in a year without it. */
@@ -69,11 +69,11 @@ export const weekdayOfNumber = (count: number): number => (((count + 4) % 7) + 7
 export function bangkokDay(instant: string): Day {
   const hour = twoDigits(instant, 11)
   if (instant.endsWith('Z')) return hour < 17 ? instant.slice(0, 10) : addDays(instant.slice(0, 10), 1)
-  return bangkokMinute(instant).slice(0, 10)
+  return bangkokDateTime(instant).slice(0, 10)
 }
 
 /** Local time in Thailand at an instant, `YYYY-MM-DDTHH:MM`. @throws RangeError when the text has no time zone */
-export function bangkokMinute(instant: string): string {
+export function bangkokDateTime(instant: string): string {
   const utc = instant.endsWith('Z') ? instant : inUtc(instant)
   const minutes = twoDigits(utc, 11) * 60 + bangkokOffset
   const day = minutes < 1440 ? utc.slice(0, 10) : addDays(utc.slice(0, 10), 1)
@@ -95,12 +95,12 @@ function inUtc(instant: string): string {
 export function dayNumber(day: Day): number {
   const month = monthOf(day)
   const year = yearOf(day) - (month <= 2 ? 1 : 0)
-  const dayOfYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + dayOf(day) - 1
+  const dayOfYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + getDayOfMonth(day) - 1
   return year * 365 + Math.floor(year / 4) - Math.floor(year / 100) + Math.floor(year / 400) + dayOfYear - 719468
 }
 
 /** Converts a count of days since 1970-01-01 to a date. The inverse of `dayNumber`. */
-export function numberedDay(count: number): Day {
+export function dayFromNumber(count: number): Day {
   const shifted = count + 719468
   const era = Math.floor(shifted / 146097)
   const dayOfEra = shifted - era * 146097
@@ -110,7 +110,7 @@ export function numberedDay(count: number): Day {
   const dayOfYear = dayOfEra - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100))
   const shiftedMonth = Math.floor((5 * dayOfYear + 2) / 153)
   const month = shiftedMonth < 10 ? shiftedMonth + 3 : shiftedMonth - 9
-  return dayFrom(
+  return dayFromParts(
     yearOfEra + era * 400 + (month <= 2 ? 1 : 0),
     month,
     dayOfYear - Math.floor((153 * shiftedMonth + 2) / 5) + 1,

@@ -15,7 +15,7 @@ export const thaiDigits = (text: string): string =>
 /**
  * Removes thousands separators: `9,001` becomes `9001`. Any other text is unchanged, including a list such as `12,13`.
  */
-export const ungrouped = (text: string): string =>
+export const stripThousandsSeparators = (text: string): string =>
   /^[1-9]\d{0,2}(?:,\d{3})+(?:\.0+)?$/.test(arabicDigits(text)) ? text.replaceAll(',', '') : text
 
 /**
@@ -23,7 +23,7 @@ export const ungrouped = (text: string): string =>
  * spreadsheets add.
  */
 export const plainNumber = (text: string): string =>
-  ungrouped(arabicDigits(cleanText(text))).replace(/^(\d+)\.0+$/, '$1')
+  stripThousandsSeparators(arabicDigits(cleanText(text))).replace(/^(\d+)\.0+$/, '$1')
 
 /** Returns the comparison key of an identifying number: its `plainNumber` form without spaces and leading zeros. */
 export const numberKey = (text: string): string =>
@@ -35,7 +35,7 @@ export const numberKey = (text: string): string =>
  * Formats an integer with commas, as in `25,470`. It is used for every row of a list, and `Intl.NumberFormat` takes ten
  * times as long.
  */
-export function grouped(whole: number): string {
+export function formatWithCommas(whole: number): string {
   const digits = String(Math.abs(whole))
   if (digits.length < 4) return String(whole)
   let text = digits.slice(-3)
@@ -44,8 +44,8 @@ export function grouped(whole: number): string {
 }
 
 /** The formatter for decimals. It is created lazily, because that takes 25 ms and few pages show a fraction. */
-const fractions = once(() => new Intl.NumberFormat('en'))
+const decimalFormatter = once(() => new Intl.NumberFormat('en'))
 
 /** A number with commas and at most three decimals, `1,234.5`. */
 export const formatNumber = (value: number): string =>
-  Number.isSafeInteger(value) ? grouped(value) : fractions().format(value)
+  Number.isSafeInteger(value) ? formatWithCommas(value) : decimalFormatter().format(value)

@@ -2,7 +2,7 @@
 // holidays.json: {years: [{year (Buddhist), certainty, days: [{day (ISO), name: {th, en}}]}]}, substitution days as days of their own.
 import table from '#rules/parameters/holidays.json' with {type: 'json'}
 import {buddhistOffset, type Day} from './day.ts'
-import {type Calendar, calendarOf} from './deadline.ts'
+import {type Calendar, buildHolidayCalendar} from './deadline.ts'
 
 /** How certain a year's table is: `doubtful` until the Cabinet has announced it. */
 export type Certainty = 'confirmed' | 'doubtful'
@@ -16,11 +16,11 @@ export const shippedHolidays = (): Holiday[] =>
   )
 
 /** The Gregorian years for which Mukda ships a holiday table. The file lists them in the Buddhist Era. */
-export const shippedYears = (): number[] => table.years.map(({year}) => year - buddhistOffset)
+export const shippedHolidayYears = (): number[] => table.years.map(({year}) => year - buddhistOffset)
 
 /** The shipped table as a calendar, its holidays named in Thai. */
 export const shippedCalendar = (): Calendar =>
-  calendarOf(
+  buildHolidayCalendar(
     shippedHolidays().map(({day, nameTh}) => ({day, name: nameTh})),
-    shippedYears(),
+    shippedHolidayYears(),
   )

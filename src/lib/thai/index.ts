@@ -2,7 +2,7 @@
 
 export {bahtText} from './baht-words.ts'
 export {formatDay, formatInstant, formatMonth} from './buddhist-date.ts'
-export {cleanLines, cleanProse, cleanText, isClean, sameText} from './clean-text.ts'
+export {cleanLines, cleanProse, cleanText, isCleanText, sameText} from './clean-text.ts'
 export {readClockTime} from './clock-time.ts'
 export {
   addDays,
@@ -10,57 +10,57 @@ export {
   addYears,
   bangkokDay,
   bangkokInstant,
-  bangkokMinute,
+  bangkokDateTime,
   buddhistOffset,
   type Day,
-  dayFrom,
+  dayFromParts,
   dayNumber,
-  dayOf,
+  getDayOfMonth,
   daysBetween,
   daysInMonth,
   endOfTime,
   isDay,
   isInstant,
   monthOf,
-  numberedDay,
+  dayFromNumber,
   weekdayOf,
   weekdayOfNumber,
   yearOf,
 } from './day.ts'
-export {addWorkingDays, type Calendar, calendarOf, firstWorkingDay, isWorkingDay} from './deadline.ts'
-export {arabicDigits, formatNumber, grouped, numberKey, plainNumber, thaiDigits, ungrouped} from './digits.ts'
+export {addWorkingDays, type Calendar, buildHolidayCalendar, firstWorkingDay, isWorkingDay} from './deadline.ts'
+export {arabicDigits, formatNumber, formatWithCommas, numberKey, plainNumber, thaiDigits, stripThousandsSeparators} from './digits.ts'
 export {fiscalQuarterOf, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from './fiscal-year.ts'
-export {type Certainty, type Holiday, shippedCalendar, shippedHolidays, shippedYears} from './holidays.ts'
+export {type Certainty, type Holiday, shippedCalendar, shippedHolidays, shippedHolidayYears} from './holidays.ts'
 export {inThaiOrder, sortInThaiOrder} from './in-thai-order.ts'
 export type {Lang} from './lang.ts'
-export {comparedLength, likeThese} from './likeness.ts'
+export {comparedLength, createSimilarityTest} from './likeness.ts'
 export {
-  bareFirstNames,
-  certainMentionsOf,
+  findBareFirstNames,
+  findCertainMentions,
   type Mention,
-  mentionsOf,
-  titledFirstNames,
-  withoutMentions,
-  withoutOthers,
+  findPersonMentions,
+  findTitledFirstNames,
+  redactMentions,
+  redactOtherPeople,
 } from './mentions.ts'
-export {formatBaht, readBaht, readBookAmount} from './money.ts'
+export {formatBaht, readBaht, readLedgerAmount} from './money.ts'
 export {englishMonths, thaiMonths} from './months.ts'
 export {formatNationalId, isNationalId, maskNationalId, nationalIdPurpose, readNationalId} from './national-id.ts'
 export {fullName, readPersonName} from './person-name.ts'
-export {dialled, phonesIn, readPhone, samePhone} from './phone.ts'
-export {hiddenMark, hiderOf, linesOf, longestPhrases, phraseProblems} from './phrases.ts'
+export {toDialledDigits, listPhoneNumbers, readPhone, samePhone} from './phone.ts'
+export {redactionMark, createPhraseRedactor, splitNonEmptyLines, maxPhrasesLength, validateRedactionPhrases} from './phrases.ts'
 export {printableText, withoutPrivateUse} from './private-use.ts'
 export {type DateConvention, readThaiDate} from './read-thai-date.ts'
-export {bareName, isCalled, isSameName, mentionsName, nameLetters, nameMatcher, namesBorne} from './same-name.ts'
-export {searchText, writingsOf} from './search-key.ts'
+export {nameWithoutTitle, isSameFullName, isSameName, mentionsName, nameLetters, nameMatcher, listCurrentAndFormerNames} from './same-name.ts'
+export {searchText, listSpellingVariants} from './search-key.ts'
 export {sortKey} from './sort-key.ts'
-export {englishTitles, readTitle, splitTitle, titles} from './title.ts'
+export {englishTitles, readTitle, splitTitle, personTitles} from './title.ts'
 export {
-  afterLabel,
+  prefixWithLabel,
   firstUncertainRow,
   type ListBlock,
   pastedBlocks,
   type TableBlock,
   typedBlocks,
 } from './typed-blocks.ts'
-export {segmenter, splitWords} from './word-breaks.ts'
+export {thaiWordSegmenter, splitWords} from './word-breaks.ts'

@@ -3,9 +3,9 @@
 /** The number of leading characters of each text that are compared. */
 export const comparedLength = 400
 
-const run = 4
+const ngramLength = 4
 
-const bare = (texts: readonly string[]) =>
+const joinWithoutSpaces = (texts: readonly string[]) =>
   texts
     .map((text) => text.slice(0, comparedLength))
     .join('')
@@ -15,13 +15,13 @@ const bare = (texts: readonly string[]) =>
  * Returns a function that tests whether other texts are similar to `texts`, meaning that they share about half of their
  * four-character sequences.
  */
-export function likeThese(...texts: string[]): (...others: string[]) => boolean {
-  const own = bare(texts)
-  const runs = new Set(Array.from({length: own.length - run + 1}, (_, at) => own.slice(at, at + run)))
+export function createSimilarityTest(...texts: string[]): (...others: string[]) => boolean {
+  const own = joinWithoutSpaces(texts)
+  const runs = new Set(Array.from({length: own.length - ngramLength + 1}, (_, at) => own.slice(at, at + ngramLength)))
   return (...others) => {
-    const other = bare(others)
+    const other = joinWithoutSpaces(others)
     let shared = 0
-    for (let at = 0; at + run <= other.length; at += 1) if (runs.has(other.slice(at, at + run))) shared += 1
+    for (let at = 0; at + ngramLength <= other.length; at += 1) if (runs.has(other.slice(at, at + ngramLength))) shared += 1
     return shared > 0 && 4 * shared >= own.length + other.length
   }
 }

@@ -1,12 +1,12 @@
 // Finds the passages of a text that identify a person, for redaction. Thai has no spaces and many names are everyday
 // words, so a first name or surname counts only where the context marks it as a name.
 import {arabicDigits} from './digits.ts'
-import {dialled} from './phone.ts'
-import {hiddenMark, patternOf, signsOf} from './phrases.ts'
-import {bareName} from './same-name.ts'
-import {segmenter} from './word-breaks.ts'
+import {toDialledDigits} from './phone.ts'
+import {redactionMark, buildPhrasePattern, significantCharacters} from './phrases.ts'
+import {nameWithoutTitle} from './same-name.ts'
+import {thaiWordSegmenter} from './word-breaks.ts'
 
-export type Person = Record<'name' | 'address' | 'phone' | 'email', string | null> & {nationalId?: string | null}
+export type PersonIdentifiers = Record<'name' | 'address' | 'phone' | 'email', string | null> & {nationalId?: string | null}
 
 /**
  * A passage that identifies a person. `isCertain` is false for a partial match, such as a first name that may be a
@@ -18,7 +18,7 @@ export type Mention = {start: number; end: number; words: string; isCertain: boo
  * A regular expression whose first group captures a mention. With `isName`, the match must not be part of a longer
  * word.
  */
-type Sign = {source: string; isCertain: boolean; isName?: true}
+type MentionPattern = {source: string; isCertain: boolean; isName?: true}
 
 const title = '(?:นางสาว|นาง|นาย|น\\.ส\\.)'
 const self = '(?:ดิฉัน|ฉัน|ข้าพเจ้า|กระผม|ผม|หนู|ลงชื่อ|ผู้ร้อง)'
@@ -31,26 +31,26 @@ const letter = '[\\p{L}\\p{M}]'
 /**
  * The minimum length of a value that is matched without context. Anything shorter could be an ordinary word or number.
  */
-const shortestWhole = 6
+const minStandaloneLength = 6
 /**
  * A name longer than this is accepted without a word boundary after it, because it is unlikely to be the start of
  * another word.
  */
-const longestSyllable = 4
+const maxSyllableLength = 4
 
-const literal = (text: string) => patternOf(text).source
-const certain = (source: string): Sign => ({source, isCertain: true})
-const whole = (text: string | null | undefined): Sign[] =>
-  signsOf(text ?? '').length >= shortestWhole ? [certain(`(${literal(text ?? '')})`)] : []
+const literal = (text: string) => buildPhrasePattern(text).source
+const certain = (source: string): MentionPattern => ({source, isCertain: true})
+const wholeValuePatterns = (text: string | null | undefined): MentionPattern[] =>
+  significantCharacters(text ?? '').length >= minStandaloneLength ? [certain(`(${literal(text ?? '')})`)] : []
 
-const wordsOfName = (name: string) => bareName(name.replace(/^\s*คุณ\s+/, '')).split(' ')
+const wordsOfName = (name: string) => nameWithoutTitle(name.replace(/^\s*คุณ\s+/, '')).split(' ')
 
-function nameSigns(name: string): Sign[] {
+function namePatterns(name: string): MentionPattern[] {
   const words = wordsOfName(name)
-  const parts = [...new Set(words)].filter((word) => signsOf(word).length > 1).map((word) => `(${literal(word)})`)
+  const parts = [...new Set(words)].filter((word) => significantCharacters(word).length > 1).map((word) => `(${literal(word)})`)
   return [
-    ...(words.length > 1 ? whole(words.join('')) : []),
-    ...parts.flatMap((part): Sign[] => [
+    ...(words.length > 1 ? wholeValuePatterns(words.join('')) : []),
+    ...parts.flatMap((part): MentionPattern[] => [
       {source: `${self}${gap}(?:ชื่อ)?${gap}${title}?${gap}${part}`, isCertain: true, isName: true},
       {source: `(?:${title}|${beforeName})${gap}${part}`, isCertain: false, isName: true},
       {source: `${part}${gap}${afterName}`, isCertain: false, isName: true},
@@ -60,13 +60,13 @@ function nameSigns(name: string): Sign[] {
 }
 
 /** Builds a pattern for each number in a phone field, which matches with or without the leading zero or +66. */
-function phoneSigns(phone: string): Sign[] {
+function phonePatterns(phone: string): MentionPattern[] {
   const digits = arabicDigits(phone).replace(/[\s().-]/g, '')
-  const numbers = [dialled(phone), ...(digits.match(/[689]\d{8}|(?<=0|\+66)[2-57]\d{7}/g) ?? [])]
+  const numbers = [toDialledDigits(phone), ...(digits.match(/[689]\d{8}|(?<=0|\+66)[2-57]\d{7}/g) ?? [])]
   const between = '[\\s().\\u2013/-]{0,3}'
   const spaced = (number: string) => [...number].map(literal).join(between)
   return [...new Set(numbers.map((number) => number.replace(/\D/g, '').replace(/^0/, '')))]
-    .filter((number) => number.length >= shortestWhole)
+    .filter((number) => number.length >= minStandaloneLength)
     .map((number) => certain(`((?:(?:\\+?${spaced('66')}|${spaced('0')})${between})?${spaced(number)})`))
 }
 
@@ -74,7 +74,7 @@ function phoneSigns(phone: string): Sign[] {
  * Builds the patterns for a person's address. The village alone may be named, since the reported problem is there, but
  * not the fact that the person lives there.
  */
-function houseSigns(typed: string): Sign[] {
+function addressPatterns(typed: string): MentionPattern[] {
   const address = arabicDigits(typed)
   const [, house, next] = /(?:^|เลขที่)\s*(\d+(?:\/\d+)?)[\s,]*(\S*)/.exec(address) ?? []
   const moo = /(?:หมู่(?:ที่)?|ม\.)\s*(\d+)/.exec(address)?.[1]
@@ -83,7 +83,7 @@ function houseSigns(typed: string): Sign[] {
   const street = moo ? `(?:หมู่(?:ที่)?|ม\\.)${gap}${literal(moo)}(?![\\d๐-๙])` : next && literal(next)
   const lives = `(?:อยู่|อาศัย|พัก)${gap}(?:ที่|ใน)?${gap}(?:หมู่)?(?:บ้าน|บ\\.)${gap}(${literal(village ?? '')})`
   return [
-    ...(house ? [...whole(address), certain(`(?:บ้าน|อยู่)${gap}เลขที่${gap}(${number})`)] : []),
+    ...(house ? [...wholeValuePatterns(address), certain(`(?:บ้าน|อยู่)${gap}เลขที่${gap}(${number})`)] : []),
     ...(house && street ? [certain(`(${number}[\\s,]*${street})`)] : []),
     ...(village ? [certain(`${self}.{0,40}?${lives}`), {source: lives, isCertain: false}] : []),
   ]
@@ -95,29 +95,29 @@ const beginsWithTitle = new RegExp(`^${title}`)
  * Whether a matched name is a word of its own: it does not form one word with its neighbour (แม่น้ำ), and does not
  * begin or end inside a word (ทองคำมี…).
  */
-function standsApart(text: string, start: number, found: string, name: string): boolean {
+function isSeparateWord(text: string, start: number, found: string, name: string): boolean {
   const from = Math.max(0, start - 30)
   const around = text.slice(from, start + found.length + 30)
-  const breaks = [...[...segmenter().segment(around)].map(({index}) => from + index), from + around.length]
+  const breaks = [...[...thaiWordSegmenter().segment(around)].map(({index}) => from + index), from + around.length]
   const end = start + found.length
-  const endsWell = breaks.includes(end) || name.length > longestSyllable
+  const endsWell = breaks.includes(end) || name.length > maxSyllableLength
   if (beginsWithTitle.test(found)) return endsWell
   return endsWell && breaks.includes(start) && breaks.some((at) => at > start && at < end)
 }
 
-export function mentionsOf(text: string, {name, address, phone, email, nationalId}: Person): Mention[] {
+export function findPersonMentions(text: string, {name, address, phone, email, nationalId}: PersonIdentifiers): Mention[] {
   const signs = [
-    ...nameSigns(name ?? ''),
-    ...phoneSigns(phone ?? ''),
-    ...houseSigns(address ?? ''),
-    ...whole(email),
-    ...whole(nationalId),
+    ...namePatterns(name ?? ''),
+    ...phonePatterns(phone ?? ''),
+    ...addressPatterns(address ?? ''),
+    ...wholeValuePatterns(email),
+    ...wholeValuePatterns(nationalId),
   ]
   return signs.flatMap(({source, isCertain, isName}) =>
     [...text.matchAll(new RegExp(source, 'dgiu'))].flatMap((match) => {
       const [start, end] = match.indices?.[1] ?? [0, 0]
       const wording = text.slice(start, end)
-      return isName && !standsApart(text, match.index, match[0], wording)
+      return isName && !isSeparateWord(text, match.index, match[0], wording)
         ? []
         : [{start, end, words: wording, isCertain}]
     }),
@@ -128,11 +128,11 @@ export function mentionsOf(text: string, {name, address, phone, email, nationalI
  * Finds a person's first name wherever it is a whole word. It may be an everyday word, so a user must review the
  * matches.
  */
-export function bareFirstNames(text: string, name: string): Mention[] {
+export function findBareFirstNames(text: string, name: string): Mention[] {
   const [first = ''] = wordsOfName(name)
-  if (signsOf(first).length < 2) return []
+  if (significantCharacters(first).length < 2) return []
   const matches = [...text.matchAll(new RegExp(literal(first), 'giu'))]
-  const breaks = new Set([...segmenter().segment(matches.length > 0 ? text : '')].map(({index}) => index))
+  const breaks = new Set([...thaiWordSegmenter().segment(matches.length > 0 ? text : '')].map(({index}) => index))
   return matches
     .map(({0: text, index: start}) => ({start, end: start + text.length, words: text, isCertain: false}))
     .filter(({start, end}) => breaks.has(start) && (breaks.has(end) || end === text.length))
@@ -153,19 +153,19 @@ function beginsWithSurname(rest: string): boolean {
  * Finds a person's first name after a title, unless a surname follows. The person's full name is found by
  * `findPersonMentions`.
  */
-export function titledFirstNames(text: string, name: string): Mention[] {
+export function findTitledFirstNames(text: string, name: string): Mention[] {
   const [first = ''] = wordsOfName(name)
-  if (signsOf(first).length < 2) return []
+  if (significantCharacters(first).length < 2) return []
   return [...text.matchAll(new RegExp(`(?:${title}|คุณ)${gap}${literal(first)}`, 'giu'))]
     .map(({0: words, index: start}) => ({start, end: start + words.length, words, isCertain: false}))
-    .filter(({start, end, words}) => standsApart(text, start, words, first) && !beginsWithSurname(text.slice(end)))
+    .filter(({start, end, words}) => isSeparateWord(text, start, words, first) && !beginsWithSurname(text.slice(end)))
 }
 
-export const certainMentionsOf = (text: string, person: Person): Mention[] =>
-  mentionsOf(text, person).filter(({isCertain}) => isCertain)
+export const findCertainMentions = (text: string, person: PersonIdentifiers): Mention[] =>
+  findPersonMentions(text, person).filter(({isCertain}) => isCertain)
 
 /** Replaces each mention with `mark`. Overlapping mentions share one mark. */
-export function withoutMentions(text: string, mentions: readonly Mention[], mark = hiddenMark): string {
+export function redactMentions(text: string, mentions: readonly Mention[], mark = redactionMark): string {
   let result = ''
   let at = 0
   for (const {start, end} of mentions.toSorted((one, other) => one.start - other.start)) {
@@ -178,11 +178,11 @@ export function withoutMentions(text: string, mentions: readonly Mention[], mark
 /**
  * Returns a function that redacts a shared text for one reader, hiding the mentions of all `people` except that reader.
  */
-export function withoutOthers(text: string, people: readonly (Person | null)[]): (reader: Person | null) => string {
-  const all = people.flatMap((person) => (person ? mentionsOf(text, person) : []))
+export function redactOtherPeople(text: string, people: readonly (PersonIdentifiers | null)[]): (reader: PersonIdentifiers | null) => string {
+  const all = people.flatMap((person) => (person ? findPersonMentions(text, person) : []))
   return (reader) => {
-    const own = reader && all.length > 0 ? mentionsOf(text, reader) : []
+    const own = reader && all.length > 0 ? findPersonMentions(text, reader) : []
     const others = all.filter(({start, end}) => !own.some((his) => his.start <= start && end <= his.end))
-    return withoutMentions(text, others)
+    return redactMentions(text, others)
   }
 }

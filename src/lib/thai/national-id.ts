@@ -6,10 +6,10 @@ import {arabicDigits} from './digits.ts'
 /** The `purpose` label with which the personnel register encrypts and hashes national IDs. */
 export const nationalIdPurpose = 'official.national_id'
 
-export type ReadNationalId = {ok: true; id: string} | {ok: false; problem: Message}
+export type ParsedNationalId = {ok: true; id: string} | {ok: false; problem: Message}
 
 /** Reads an id written plainly, with dashes or spaces, in Thai digits or after an apostrophe. Returns its 13 digits. */
-export function readNationalId(text: string): ReadNationalId {
+export function readNationalId(text: string): ParsedNationalId {
   const digits = arabicDigits(cleanText(text))
     .replace(/^['’]/, '')
     .replace(/[\s\-‐-―−]/g, '')
@@ -20,7 +20,7 @@ export function readNationalId(text: string): ReadNationalId {
   return isNationalId(digits) ? {ok: true, id: digits} : refused('checkDigit')
 }
 
-const refused = (reason: string): ReadNationalId => ({ok: false, problem: {key: `person.nationalId.${reason}`}})
+const refused = (reason: string): ParsedNationalId => ({ok: false, problem: {key: `person.nationalId.${reason}`}})
 
 /** Whether the last of 13 plain digits is the right check digit: (11 - sum of digit x (14 - place) mod 11) mod 10. */
 export function isNationalId(id: string): boolean {

@@ -3,26 +3,26 @@ import type {Message} from '#lib'
 import {cleanText} from './clean-text.ts'
 import {englishTitles} from './title.ts'
 
-export type ReadPersonName = {ok: true; name: string} | {ok: false; problem: Message}
+export type ParsedPersonName = {ok: true; name: string} | {ok: false; problem: Message}
 
-const longest = 255
-const foreign = /[^\p{L}\p{M} .\-'’()[\]{}（）［］]/u
+const maxNameLength = 255
+const invalidCharacter = /[^\p{L}\p{M} .\-'’()[\]{}（）［］]/u
 const opening = /^['’([{（［]?\p{L}/u
 
 /** Reads a name of at most 255 characters: letters and marks of any script, spaces, `.`, `-`, `'` and brackets. */
-export function readPersonName(text: string): ReadPersonName {
+export function readPersonName(text: string): ParsedPersonName {
   const name = cleanText(text)
   if (name === '') return {ok: false, problem: {key: 'person.name.missing'}}
-  const found = foreign.exec(name)
-  if (found) return {ok: false, problem: {key: 'person.name.characters', values: {character: shown(found[0])}}}
+  const found = invalidCharacter.exec(name)
+  if (found) return {ok: false, problem: {key: 'person.name.characters', values: {character: describeCharacter(found[0])}}}
   if (!opening.test(name)) return {ok: false, problem: {key: 'person.name.noLetter'}}
   const length = [...name].length
-  if (length > longest) return {ok: false, problem: {key: 'person.name.tooLong', values: {length, longest}}}
+  if (length > maxNameLength) return {ok: false, problem: {key: 'person.name.tooLong', values: {length, longest: maxNameLength}}}
   return {ok: true, name}
 }
 
 /** Formats a character for an error message. An invisible character is shown as its code point. */
-const shown = (character: string): string =>
+const describeCharacter = (character: string): string =>
   /[\p{C}\p{Z}]/u.test(character)
     ? `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}`
     : character

@@ -10,30 +10,30 @@ export function readPhone(text: string): string {
   return withoutZero.test(typed) ? `0${typed}` : typed
 }
 
-export function dialled(text: string): string {
+export function toDialledDigits(text: string): string {
   const typed = readPhone(text)
   return readPhone(typed.replace(/^\+66/, '').replace(/\D/g, '')) || typed
 }
 
 /** Whether the same digits are dialled, with or without +66. Texts without digits must be equal. */
-export const samePhone = (a: string, b: string): boolean => a === b || dialled(a) === dialled(b)
+export const samePhone = (a: string, b: string): boolean => a === b || toDialledDigits(a) === toDialledDigits(b)
 
 const thaiNumber = /(?:0|\+66)(?:[689]\d{8}|[2-57]\d{7})/g
 
 /** The minimum number of digits in a phone number. A shorter run of digits is taken to be an extension. */
-const shortestNumber = 8
+const minPhoneDigits = 8
 
 /**
  * Lists the distinct phone numbers in a field that may hold several, as digits only. A non-Thai number is never split.
  */
-export function phonesIn(text: string): string[] {
+export function listPhoneNumbers(text: string): string[] {
   const runs =
     arabicDigits(text)
       .replace(/[\s().\u2013-]/g, '')
       .match(/[\d+]+/g) ?? []
   const numbers = runs
-    .filter((run) => run.length >= shortestNumber)
+    .filter((run) => run.length >= minPhoneDigits)
     .flatMap((run) => (run.replace(thaiNumber, '') === '' ? (run.match(thaiNumber) ?? []) : [run]))
-  const digits = (numbers.length > 0 ? numbers : [text]).map((each) => dialled(each).replace(/\D/g, ''))
+  const digits = (numbers.length > 0 ? numbers : [text]).map((each) => toDialledDigits(each).replace(/\D/g, ''))
   return [...new Set(digits)].filter(Boolean)
 }

@@ -2,20 +2,20 @@
 import type {Problem} from '#lib'
 import {arabicDigits, thaiDigits} from './digits.ts'
 
-export const hiddenMark = '[ปกปิด]'
+export const redactionMark = '[ปกปิด]'
 
 /** The minimum length of a phrase. A shorter one would also redact parts of other words. */
-const fewestSigns = 3
+const minPhraseLength = 3
 
-export const longestPhrases = 2000
+export const maxPhrasesLength = 2000
 
-export const linesOf = (text: string | null | undefined) => (text ?? '').split('\n').filter(Boolean)
+export const splitNonEmptyLines = (text: string | null | undefined) => (text ?? '').split('\n').filter(Boolean)
 
-export const signsOf = (phrase: string): string[] => [...arabicDigits(phrase).replace(/[\s-]/g, '')]
+export const significantCharacters = (phrase: string): string[] => [...arabicDigits(phrase).replace(/[\s-]/g, '')]
 
 /** Builds a pattern that matches a phrase regardless of spaces and dashes, in Thai or Arabic digits. */
-export function patternOf(phrase: string): RegExp {
-  const signs = signsOf(phrase).map((sign) =>
+export function buildPhrasePattern(phrase: string): RegExp {
+  const signs = significantCharacters(phrase).map((sign) =>
     /\d/.test(sign) ? `[${sign}${thaiDigits(sign)}]` : `\\u{${sign.codePointAt(0)?.toString(16)}}`,
   )
   return new RegExp(signs.join('[\\s-]*'), 'giu')
@@ -25,19 +25,19 @@ export function patternOf(phrase: string): RegExp {
  * Creates a function that redacts the phrases. Longer phrases match first, so that redacting a name inside one does not
  * leave the rest visible.
  */
-export function hiderOf(phrases: readonly string[]): (text: string) => string {
+export function createPhraseRedactor(phrases: readonly string[]): (text: string) => string {
   const sources = phrases
-    .toSorted((a, b) => signsOf(b).length - signsOf(a).length)
-    .map((each) => patternOf(each).source)
+    .toSorted((a, b) => significantCharacters(b).length - significantCharacters(a).length)
+    .map((each) => buildPhrasePattern(each).source)
   const any = new RegExp(sources.join('|'), 'giu')
-  return (text) => (phrases.length === 0 ? text : text.replace(any, hiddenMark))
+  return (text) => (phrases.length === 0 ? text : text.replace(any, redactionMark))
 }
 
-export function phraseProblems(phrases: readonly string[], texts: readonly string[]): Problem[] {
-  const short = phrases.filter((phrase) => signsOf(phrase).length < fewestSigns)
-  const absent = phrases.filter((phrase) => !texts.some((text) => patternOf(phrase).test(text)))
+export function validateRedactionPhrases(phrases: readonly string[], texts: readonly string[]): Problem[] {
+  const short = phrases.filter((phrase) => significantCharacters(phrase).length < minPhraseLength)
+  const absent = phrases.filter((phrase) => !texts.some((text) => buildPhrasePattern(phrase).test(text)))
   const [key, wrong] = short.length > 0 ? ['tooShort', short] : ['notThere', absent]
   return wrong.length > 0
-    ? [{field: 'phrases', message: {key: `desk.problem.${key}`, values: {words: wrong.join(', '), min: fewestSigns}}}]
+    ? [{field: 'phrases', message: {key: `desk.problem.${key}`, values: {words: wrong.join(', '), min: minPhraseLength}}}]
     : []
 }

@@ -77,4 +77,4 @@ const airForce: readonly Rank[] = [
   {title: 'พันจ่าอากาศเอก', abbreviation: 'พ.อ.อ.'},
 ]
 
-export const ranks: readonly Rank[] = [...army, ...police, ...navy, ...airForce]
+export const militaryAndPoliceRanks: readonly Rank[] = [...army, ...police, ...navy, ...airForce]

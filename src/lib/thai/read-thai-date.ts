@@ -1,11 +1,11 @@
 // Reads dates as Thai officials write them. Nothing ambiguous is guessed.
 import type {Message} from '#lib'
 import {cleanText} from './clean-text.ts'
-import {bangkokDay, buddhistOffset, type Day, dayFrom, daysInMonth, isDay} from './day.ts'
+import {bangkokDay, buddhistOffset, type Day, dayFromParts, daysInMonth, isDay} from './day.ts'
 import {arabicDigits} from './digits.ts'
 import {englishMonths, englishMonthsShort, thaiMonths, thaiMonthsShort} from './months.ts'
 
-export type ReadDate = {ok: true; day: Day} | {ok: false; problem: Message}
+export type ParsedThaiDate = {ok: true; day: Day} | {ok: false; problem: Message}
 
 /** What is known about a column's dates: whether the month precedes the day, and the era of two-digit years. */
 export type DateConvention = {monthFirst?: boolean; era?: 'buddhist' | 'christian' | null | undefined}
@@ -22,9 +22,9 @@ const monthBefore = /^([a-z]+)[. -]+(\d{1,2})(?:st|nd|rd|th)?[, -]+(\d+)$/i
 const separators = /[ /\-.,]/g
 const eras = /^(.*?)([พค]ศ)?$/
 
-const leastBuddhist = 2401
-const leastChristian = 1900
-const greatestChristian = 2100
+const minBuddhistYear = 2401
+const minGregorianYear = 1900
+const maxGregorianYear = 2100
 
 const monthNumbers = new Map([
   ...[thaiMonths, thaiMonthsShort, englishMonths, englishMonthsShort].flatMap((names) =>
@@ -39,17 +39,17 @@ const monthNumbers = new Map([
  * time of day may follow and is dropped. Years from 2401 are Buddhist, from 1900 to 2100 Christian; neither may be
  * after 2100 (พ.ศ. 2643). Anything else is refused with a message that says how to write a date.
  */
-export function readThaiDate(text: string, format: DateConvention = {}): ReadDate {
+export function readThaiDate(text: string, format: DateConvention = {}): ParsedThaiDate {
   if (text >= '19' && text < '21' && isDay(text)) return {ok: true, day: text}
   const clean = arabicDigits(cleanText(text)).replace(/[‐-―−]/g, '-')
-  if (clean === '') return refused('missing')
+  if (clean === '') return dateError('missing')
   const instant = zonedIso.exec(clean)
   if (instant) return readInstant(clean, instant[1]!)
   const bare = clean.replace(/^(?:วัน\D{0,9}ที่|[A-Za-z]+day,|')\s?/, '')
   return (
-    readWritten(bare, format) ??
-    readWritten(bare.replace(time, ''), format) ??
-    refused(whyUnreadable(bare.replace(time, '')))
+    parseDateText(bare, format) ??
+    parseDateText(bare.replace(time, ''), format) ??
+    dateError(whyUnreadable(bare.replace(time, '')))
   )
 }
 
@@ -57,17 +57,17 @@ export function readThaiDate(text: string, format: DateConvention = {}): ReadDat
  * Reads the date of a timestamp with a time zone. It is rejected as ambiguous if it falls on a different date in
  * Thailand.
  */
-function readInstant(text: string, written: Day): ReadDate {
-  const read = readWritten(written, {})
-  if (!read?.ok) return read ?? refused('unreadable')
+function readInstant(text: string, written: Day): ParsedThaiDate {
+  const read = parseDateText(written, {})
+  if (!read?.ok) return read ?? dateError('unreadable')
   // Rebuild the timestamp from the parsed date. The original may be invalid because of a Buddhist-year leap day or too
   // many decimals.
   const there = bangkokDay(read.day + text.slice(written.length).replace(/\.\d+/, ''))
-  return there === read.day ? read : refused('zone', {written: read.day, there})
+  return there === read.day ? read : dateError('zone', {written: read.day, there})
 }
 
 /** Parses an ISO, numeric or month-name date. Returns null if the text has none of these forms. */
-function readWritten(text: string, format: DateConvention): ReadDate | null {
+function parseDateText(text: string, format: DateConvention): ParsedThaiDate | null {
   const isoParts = iso.exec(text)
   if (isoParts)
     return readParts({day: Number(isoParts[3]), month: Number(isoParts[2]), year: isoParts[1]!, era: ''}, format)
@@ -77,33 +77,33 @@ function readWritten(text: string, format: DateConvention): ReadDate | null {
   return words ? readNamed(words, format) : null
 }
 
-function readNumeric([, first, second, between = '', year = '']: RegExpExecArray, format: DateConvention): ReadDate {
+function readNumeric([, first, second, between = '', year = '']: RegExpExecArray, format: DateConvention): ParsedThaiDate {
   const [day, month] = format.monthFirst ? [second, first] : [first, second]
   const [, rest, era = ''] = eras.exec(between.replace(separators, '')) ?? []
-  return rest === '' ? readParts({day: Number(day), month: Number(month), year, era}, format) : refused('unreadable')
+  return rest === '' ? readParts({day: Number(day), month: Number(month), year, era}, format) : dateError('unreadable')
 }
 
-function readNamed([, day, between = '', year = '']: RegExpExecArray, format: DateConvention): ReadDate | null {
+function readNamed([, day, between = '', year = '']: RegExpExecArray, format: DateConvention): ParsedThaiDate | null {
   const [, name = '', era = ''] = eras.exec(between.replace(separators, '').replace(/^(?:เดือน|st|nd|rd|th)/, '')) ?? []
   if (name === '') return null
   const month = monthNumbers.get(name.toLowerCase())
   return month
     ? readParts({day: Number(day), month, year, era}, format)
-    : refused('unknownMonth', {month: between.trim()})
+    : dateError('unknownMonth', {month: between.trim()})
 }
 
-function readParts(parts: DateParts, {era}: DateConvention): ReadDate {
-  if (parts.month < 1 || parts.month > 12) return refused('noSuchMonth', {month: parts.month})
+function readParts(parts: DateParts, {era}: DateConvention): ParsedThaiDate {
+  if (parts.month < 1 || parts.month > 12) return dateError('noSuchMonth', {month: parts.month})
   const longest = daysInMonth(2000, parts.month)
-  if (parts.day < 1 || parts.day > 31) return refused('noSuchDay', {day: parts.day})
-  if (parts.day > longest) return refused(`noSuchDayIn.${parts.month}`, {day: parts.day})
+  if (parts.day < 1 || parts.day > 31) return dateError('noSuchDay', {day: parts.day})
+  if (parts.day > longest) return dateError(`noSuchDayIn.${parts.month}`, {day: parts.day})
   const isShort = parts.year.length < 3
-  if (isShort && (!era || parts.year.length < 2)) return ambiguous(parts)
+  if (isShort && (!era || parts.year.length < 2)) return twoDigitYearError(parts)
   const year = isShort
     ? withCentury(parts.year, parts.era ? parts.era === 'พศ' : era === 'buddhist')
     : christianYear(parts)
-  if (year === null) return refused(parts.era ? 'otherEra' : 'yearOutOfRange', {year: parts.year})
-  return dayIn(year, parts) ?? refused('noLeapDay', {buddhist: year + buddhistOffset, christian: year})
+  if (year === null) return dateError(parts.era ? 'otherEra' : 'yearOutOfRange', {year: parts.year})
+  return buildDateIfValid(year, parts) ?? dateError('noLeapDay', {buddhist: year + buddhistOffset, christian: year})
 }
 
 /**
@@ -113,24 +113,24 @@ function readParts(parts: DateParts, {era}: DateConvention): ReadDate {
 function christianYear({year, era}: DateParts): number | null {
   if (year.length !== 4) return null
   const value = Number(year)
-  const buddhist = value >= leastBuddhist
+  const buddhist = value >= minBuddhistYear
   if ((era === 'พศ' && !buddhist) || (era === 'คศ' && buddhist)) return null
   const christian = buddhist ? value - buddhistOffset : value
-  return christian <= greatestChristian && (buddhist || christian >= leastChristian) ? christian : null
+  return christian <= maxGregorianYear && (buddhist || christian >= minGregorianYear) ? christian : null
 }
 
-const dayIn = (year: number, {day, month}: DateParts): ReadDate | null =>
-  day <= daysInMonth(year, month) ? {ok: true, day: dayFrom(year, month, day)} : null
+const buildDateIfValid = (year: number, {day, month}: DateParts): ParsedThaiDate | null =>
+  day <= daysInMonth(year, month) ? {ok: true, day: dayFromParts(year, month, day)} : null
 
 /**
  * Builds the error for a two-digit year. The message offers both the Buddhist and the Gregorian reading, each between
  * 1943 and 2042.
  */
-function ambiguous(parts: DateParts): ReadDate {
-  const buddhist = dayIn(withCentury(parts.year, true), parts)
-  const christian = dayIn(withCentury(parts.year, false), parts)
-  if (!buddhist?.ok || !christian?.ok) return refused('twoDigitYear', {year: parts.year})
-  return refused('twoDigitYearReadings', {year: parts.year, buddhist: buddhist.day, christian: christian.day})
+function twoDigitYearError(parts: DateParts): ParsedThaiDate {
+  const buddhist = buildDateIfValid(withCentury(parts.year, true), parts)
+  const christian = buildDateIfValid(withCentury(parts.year, false), parts)
+  if (!buddhist?.ok || !christian?.ok) return dateError('twoDigitYear', {year: parts.year})
+  return dateError('twoDigitYearReadings', {year: parts.year, buddhist: buddhist.day, christian: christian.day})
 }
 
 function withCentury(digits: string, isBuddhist: boolean): number {
@@ -147,7 +147,7 @@ function whyUnreadable(text: string): string {
   return 'unreadable'
 }
 
-const refused = (reason: string, values?: Message['values']): ReadDate => ({
+const dateError = (reason: string, values?: Message['values']): ParsedThaiDate => ({
   ok: false,
   problem: values ? {key: `date.${reason}`, values} : {key: `date.${reason}`},
 })

@@ -4,14 +4,14 @@ import {cleanText} from './clean-text.ts'
 import {removeEnglishTitle, splitTitle} from './title.ts'
 
 /** A name without its title, with single spaces. */
-export function bareName(name: string): string {
+export function nameWithoutTitle(name: string): string {
   const [first = '', ...others] = removeEnglishTitle(name).split(' ')
   return [splitTitle(first)?.rest ?? first, ...others].filter(Boolean).join(' ')
 }
 
 /** Whether two names match and at least one is a full name. A single word is not enough to identify a person. */
-export const isCalled = (name: string, other: string): boolean =>
-  isSameName(name, other) && [name, other].some((each) => bareName(each).includes(' '))
+export const isSameFullName = (name: string, other: string): boolean =>
+  isSameName(name, other) && [name, other].some((each) => nameWithoutTitle(each).includes(' '))
 
 /** Normalises a name for comparison: lower case, without spaces, punctuation or invisible characters. */
 export const nameLetters = (name: string): string =>
@@ -49,10 +49,10 @@ export function isSameName(one: string, other: string): boolean {
   return nameKeys(other).some((key) => keys.includes(key))
 }
 
-type Bearer = {title: string; firstName: string; surname: string; formerNames: string | null}
+type NamedPerson = {title: string; firstName: string; surname: string; formerNames: string | null}
 
 /** Lists a person's current name and then their former names, without titles. */
-export const namesBorne = ({firstName, surname, formerNames}: Bearer): string[] => [
+export const listCurrentAndFormerNames = ({firstName, surname, formerNames}: NamedPerson): string[] => [
   `${firstName} ${surname}`,
   ...(formerNames?.split(' · ') ?? []),
 ]
@@ -65,9 +65,9 @@ const isOtherSex = (...titles: string[]) =>
  * distinguishes current namesakes. Otherwise only the sex that the title implies counts, since titles change with
  * marriage and rank.
  */
-export function nameMatcher<P extends Bearer>(people: readonly P[]): (written: string) => P[] {
+export function nameMatcher<P extends NamedPerson>(people: readonly P[]): (written: string) => P[] {
   const borne = people.flatMap((person) =>
-    namesBorne(person).map((name, at) => ({person, key: nameLetters(name), isFormer: at > 0})),
+    listCurrentAndFormerNames(person).map((name, at) => ({person, key: nameLetters(name), isFormer: at > 0})),
   )
   const byKey = Map.groupBy(borne, ({key}) => key)
   return (written) => {
@@ -83,7 +83,7 @@ export function nameMatcher<P extends Bearer>(people: readonly P[]): (written: s
 /** Whether a text names this person, with any rank before the name and any post after it. */
 export function mentionsName(text: string, name: string): boolean {
   if (isSameName(text, name)) return true
-  if (!bareName(name).includes(' ')) return false
+  if (!nameWithoutTitle(name).includes(' ')) return false
   const words = text.split(/[\s\p{P}]+/u)
   const sought = nameKeys(name).filter(Boolean)
   return words.some((_, at) => {

@@ -16,11 +16,11 @@ export const searchText = (...parts: string[]): string =>
  * Lists the spellings to search for in a column without a search key: Thai and Arabic digits, and the typing errors and
  * old PDF glyphs that earlier versions stored.
  */
-export function writingsOf(text: string): string[] {
+export function listSpellingVariants(text: string): string[] {
   const clean = cleanText(text)
-  const slips = [
+  const misspellings = [
     clean.replaceAll('\u0e41', '\u0e40\u0e40'),
     clean.replace(/([\u0e31\u0e34-\u0e37])([\u0e48-\u0e4c])/g, '$2$1'),
   ]
-  return [...new Set([clean, arabicDigits(clean), thaiDigits(clean), ...slips, inOldThaiGlyphs(clean), text])]
+  return [...new Set([clean, arabicDigits(clean), thaiDigits(clean), ...misspellings, inOldThaiGlyphs(clean), text])]
 }

@@ -13,7 +13,7 @@ type Key = {letters: string; marks: string; variants: string; sinceMark: number;
 /** The separator between name parts. It is lower than every weight, so that a shorter name sorts first. */
 const endOfPart = '!'
 const endOfLevel = '"'
-const longest = 255
+const maxKeyLength = 255
 
 /**
  * The weight prefix for symbols. Symbols and digits sort before letters (weights `%` to `}`), and other scripts after
@@ -28,7 +28,7 @@ const otherScript = '~'
  * runs.
  */
 const firstMark = 0x5b
-const longestRun = firstMark - 0x24
+const maxRunLength = firstMark - 0x24
 const variantMark = '~'
 
 const consonants = 'กขฃคฅฆงจฉชซฌญฎฏฐฑฒณดตถทธนบปผฝพฟภมยรฤลฦวศษสหฬอฮ'
@@ -41,28 +41,28 @@ const ignored: Element = {letters: '', count: 0, isVariant: false, mark: ''}
 const letter = (letters: string, count = 1, isVariant = false): Element => ({letters, count, isVariant, mark: ''})
 
 const elements = new Map<number, Element>()
-const learn = (character: string, element: Element) => elements.set(character.charCodeAt(0), element)
-const lettersOf = (character: string): string => elements.get(character.charCodeAt(0))?.letters ?? ''
+const registerElement = (character: string, element: Element) => elements.set(character.charCodeAt(0), element)
+const letterWeights = (character: string): string => elements.get(character.charCodeAt(0))?.letters ?? ''
 
 for (const [at, character] of [...consonants, ...vowels, ...latin].entries()) {
-  learn(character, letter(String.fromCharCode(firstLetter + at)))
+  registerElement(character, letter(String.fromCharCode(firstLetter + at)))
 }
 for (const [at, character] of [...latinMarks, ...thaiMarks].entries()) {
-  learn(character, {...ignored, mark: String.fromCharCode(firstMark + at)})
+  registerElement(character, {...ignored, mark: String.fromCharCode(firstMark + at)})
 }
-for (const character of latin) learn(character.toUpperCase(), letter(lettersOf(character), 1, true))
-for (const [at, character] of [...'0123456789๐๑๒๓๔๕๖๗๘๙'].entries()) learn(character, letter(`${digit}${at % 10}`))
+for (const character of latin) registerElement(character.toUpperCase(), letter(letterWeights(character), 1, true))
+for (const [at, character] of [...'0123456789๐๑๒๓๔๕๖๗๘๙'].entries()) registerElement(character, letter(`${digit}${at % 10}`))
 // Sara am sorts as sara aa and nikhahit, lakkhangyao as a variant of sara aa; paiyannoi and maiyamok are punctuation.
-learn('\u0e33', letter(lettersOf('\u0e32') + lettersOf('\u0e4d'), 2))
-learn('\u0e45', letter(lettersOf('\u0e32'), 1, true))
-for (const character of '\u0e2f\u0e46') learn(character, ignored)
+registerElement('\u0e33', letter(letterWeights('\u0e32') + letterWeights('\u0e4d'), 2))
+registerElement('\u0e45', letter(letterWeights('\u0e32'), 1, true))
+for (const character of '\u0e2f\u0e46') registerElement(character, ignored)
 
 /**
  * The key of several parts (first name, then surname) in the order in which `Intl.Collator('th')` sorts them part by
  * part: a leading vowel follows its consonant, tone marks count last, spaces and punctuation not at all.
  * Printable ASCII, at most 255 characters: enough for two parts of 60 letters.
  */
-export const sortKey = (...parts: string[]): string => parts.map(partKey).join(endOfPart).slice(0, longest)
+export const sortKey = (...parts: string[]): string => parts.map(partKey).join(endOfPart).slice(0, maxKeyLength)
 
 function partKey(text: string): string {
   const written = cleanText(text).normalize('NFD')
@@ -92,7 +92,7 @@ function add(key: Key, element: Element): void {
   key.letters += element.letters
   key.sinceMark += element.count
   if (element.isVariant) {
-    key.variants += run(key.sinceVariant) + variantMark
+    key.variants += encodeRunLength(key.sinceVariant) + variantMark
     key.sinceVariant = 0
   } else key.sinceVariant += element.count
 }
@@ -100,15 +100,15 @@ function add(key: Key, element: Element): void {
 /** Appends a diacritic mark to the key, unless it belongs to an ignored character. */
 function addMark(key: Key, mark: string): void {
   if (key.muted) return
-  key.marks += run(key.sinceMark) + mark
+  key.marks += encodeRunLength(key.sinceMark) + mark
   key.sinceMark = 0
   key.sinceVariant += 1
 }
 
 /** Encodes the number of letters before a mark. A longer run gets a lower weight, because the mark comes later. */
-function run(length: number): string {
+function encodeRunLength(length: number): string {
   if (length === 0) return ''
-  if (length > longestRun) return String.fromCharCode(firstMark - longestRun) + run(length - longestRun)
+  if (length > maxRunLength) return String.fromCharCode(firstMark - maxRunLength) + encodeRunLength(length - maxRunLength)
   return String.fromCharCode(firstMark - length)
 }
 

@@ -2,9 +2,9 @@
 // guessed.
 import type {Message} from '#lib'
 import {cleanText} from './clean-text.ts'
-import {ranks} from './ranks.ts'
+import {militaryAndPoliceRanks} from './ranks.ts'
 
-export type ReadTitle = {ok: true; title: string} | {ok: false; problem: Message}
+export type ParsedPersonTitle = {ok: true; title: string} | {ok: false; problem: Message}
 
 /** A title as it is stored, and other ways to write it. */
 type Title = {title: string; aliases: readonly string[]}
@@ -19,7 +19,7 @@ const civil: readonly Title[] = [
 /** These titles are for names in Latin letters, and a space separates them from the name. */
 export const englishTitles: readonly string[] = ['Mr', 'Mrs', 'Miss', 'Ms']
 const english: readonly Title[] = englishTitles.map((title) => ({title, aliases: [title.toUpperCase()]}))
-const military: readonly Title[] = ranks.map(({title, abbreviation}) => ({
+const military: readonly Title[] = militaryAndPoliceRanks.map(({title, abbreviation}) => ({
   title,
   aliases: abbreviation ? [abbreviation] : [],
 }))
@@ -41,21 +41,21 @@ const inEveryForm = (rank: Title): Title[] =>
 const closedList: readonly Title[] = [...civil, ...military.flatMap(inEveryForm), ...english]
 
 /** All stored forms: Thai civilian titles, then ranks, then English titles. */
-export const titles: readonly string[] = closedList.map(({title}) => title)
+export const personTitles: readonly string[] = closedList.map(({title}) => title)
 
 const bare = (text: string): string => text.replace(/[ .()]/g, '')
 
 /** All ways to write a title, without dots, spaces and brackets, with the stored forms each may mean. */
-const meanings = new Map<string, string[]>()
+const titlesBySpelling = new Map<string, string[]>()
 for (const {title, aliases} of closedList) {
-  for (const form of [title, ...aliases]) meanings.set(bare(form), [...(meanings.get(bare(form)) ?? []), title])
+  for (const form of [title, ...aliases]) titlesBySpelling.set(bare(form), [...(titlesBySpelling.get(bare(form)) ?? []), title])
 }
 
 /** The stored form of a title written in full or abbreviated, with or without dots, spaces and brackets. */
-export function readTitle(text: string): ReadTitle {
+export function readTitle(text: string): ParsedPersonTitle {
   const title = cleanText(text)
   if (title === '') return {ok: false, problem: {key: 'person.title.missing'}}
-  const [found, ...others] = meanings.get(bare(title)) ?? []
+  const [found, ...others] = titlesBySpelling.get(bare(title)) ?? []
   if (found === undefined) return {ok: false, problem: {key: 'person.title.unknown', values: {title, ...listed}}}
   if (others.length === 0) return {ok: true, title: found}
   return {ok: false, problem: {key: 'person.title.ambiguous', values: {title, choices: [found, ...others].join(', ')}}}
@@ -70,21 +70,21 @@ const listed = {
  * Matches a Thai title at the start of a name, in full or abbreviated with its final dot, if a letter that can begin a
  * name follows.
  */
-const glued = new RegExp(
-  `^(?:${acting} ?)?(?:${openings()})(?: ?${female}| ?\\(${female}\\))? ?(?=(?![\\u0e2f-\\u0e3a\\u0e45-\\u0e4e])\\p{L})`,
+const thaiTitlePrefix = new RegExp(
+  `^(?:${acting} ?)?(?:${titleAlternatives()})(?: ?${female}| ?\\(${female}\\))? ?(?=(?![\\u0e2f-\\u0e3a\\u0e45-\\u0e4e])\\p{L})`,
   'u',
 )
 
 /** Matches an English title at the start of a name. A space or full stop must follow, so that `Missy` stays a name. */
-const englishOpening = new RegExp(
+const englishTitlePrefix = new RegExp(
   `^(?:${english.flatMap(({title, aliases}) => [title, ...aliases]).join('|')})(?:\\. ?| )(?=\\p{L})`,
   'u',
 )
 
 /** Returns a name without the English title before it. */
-export const removeEnglishTitle = (name: string): string => cleanText(name).replace(englishOpening, '')
+export const removeEnglishTitle = (name: string): string => cleanText(name).replace(englishTitlePrefix, '')
 
-function openings(): string {
+function titleAlternatives(): string {
   const forms = [...civil, ...military].flatMap(({title, aliases}) => [title, ...aliases])
   return forms
     .sort((one, other) => other.length - one.length)
@@ -98,7 +98,7 @@ function openings(): string {
  */
 export function splitTitle(firstName: string): {title: string; rest: string} | null {
   const name = cleanText(firstName)
-  const found = glued.exec(name) ?? englishOpening.exec(name)
+  const found = thaiTitlePrefix.exec(name) ?? englishTitlePrefix.exec(name)
   if (!found || readTitle(name).ok) return null
   const read = readTitle(found[0])
   return read.ok ? {title: read.title, rest: name.slice(found[0].length)} : null

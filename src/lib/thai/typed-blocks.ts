@@ -13,8 +13,8 @@ type TypedBlock = {kind: 'text'; text: string} | ListBlock | TableBlock
 
 export function typedBlocks(typed: string | null): TypedBlock[] {
   const blocks: TypedBlock[] = []
-  for (const {aligned, plain} of sectionsOf(typed ?? '')) {
-    if (aligned.length > 0) blocks.push(tableOf(aligned))
+  for (const {aligned, plain} of splitIntoSections(typed ?? '')) {
+    if (aligned.length > 0) blocks.push(buildTableBlock(aligned))
     for (const cells of plain) addLine(blocks, plainLine(cells))
   }
   return blocks
@@ -23,7 +23,7 @@ export function typedBlocks(typed: string | null): TypedBlock[] {
 /** Returns the first row that is printed as a plain line because its columns are uncertain, or null. */
 export function firstUncertainRow(typed: string): string | null {
   let isBelowRow = false
-  for (const {rows, plain} of sectionsOf(typed)) {
+  for (const {rows, plain} of splitIntoSections(typed)) {
     // A single row counts if it has a figure, because a subheading may have separated the row from its headings.
     const isUncertain = rows.length > 1 || (isBelowRow && rows.some(hasFigureAfterTab))
     const row = isUncertain && plain.map(plainLine).find(Boolean)
@@ -34,10 +34,10 @@ export function firstUncertainRow(typed: string): string | null {
 }
 
 /** Splits a text into runs of rows and other lines. `aligned` becomes a table, and `plain` follows as lines. */
-function* sectionsOf(typed: string): Generator<Record<'rows' | 'aligned' | 'plain', string[][]>> {
+function* splitIntoSections(typed: string): Generator<Record<'rows' | 'aligned' | 'plain', string[][]>> {
   const lines = cellsByLine(typed)
   for (let at = 0; at < lines.length; ) {
-    const rows = rowsFrom(lines, at)
+    const rows = collectRows(lines, at)
     const aligned = alignedRows(rows)
     const end = at + Math.max(1, rows.length)
     yield {rows, aligned, plain: lines.slice(at + aligned.length, end)}
@@ -59,7 +59,7 @@ export const pastedBlocks = (text: string): TypedBlock[] =>
  * Prefixes a text with a label. If the text has tabs, the label gets its own line, so that it does not become part of a
  * table cell.
  */
-export const afterLabel = (label: string, text: string): string => `${label}${text.includes('\t') ? '\n' : ' '}${text}`
+export const prefixWithLabel = (label: string, text: string): string => `${label}${text.includes('\t') ? '\n' : ' '}${text}`
 
 /** Matches a quoted cell. Excel quotes cells that contain line breaks. */
 const quotedCell = /(?<=\t)"(?:[^"\t]|"")*"(?=\t|$)|^"(?:[^"\t]|"")*"(?=\t)/gm
@@ -85,14 +85,14 @@ const spacedMarker = /^(?:[ก-ญa-h][.)]|\([ก-ฮa-z]\)|[\d๐-๙]{1,2}(?:\
 /** Matches markers that may be decimal numbers, as in `1.5 ล้านบาท` or `10.30 น.`, and so cannot start a list. */
 const decimal = /\.(?![1๑]$)[\d๐-๙]+$/
 
-const markerOf = (line: string): string | undefined =>
+const findListMarker = (line: string): string | undefined =>
   (spacedMarker.exec(line) ?? closeMarker.exec(line) ?? symbolMarker.exec(line))?.[0]
 
 function addLine(blocks: TypedBlock[], line: string): void {
   if (line === '') return
   const last = blocks.at(-1)
   const items = last?.kind === 'list' ? last.items : []
-  const marker = markerOf(line)
+  const marker = findListMarker(line)
   if (marker === undefined || (items.length === 0 && decimal.test(marker))) {
     blocks.push({kind: 'text', text: line})
     return
@@ -101,9 +101,9 @@ function addLine(blocks: TypedBlock[], line: string): void {
   items.push({marker, text: line.slice(marker.length).trim(), depth: depthAfter(items, marker)})
 }
 
-const deepest = 2
+const maxListDepth = 2
 /** Reduces a list marker to its style, such as `1.` or `a)`. Ticked and empty boxes have the same style. */
-const styleOf = (marker: string): string =>
+const markerStyle = (marker: string): string =>
   marker
     .replace(/[✓✗☑☒◻❑❒⌧]/, '☐')
     .replace(/[\d๐-๙]+/g, '1')
@@ -111,26 +111,26 @@ const styleOf = (marker: string): string =>
 
 /** Returns the nesting depth of the next list item. A new marker style starts a nested list. */
 function depthAfter(items: readonly Item[], marker: string): number {
-  const sibling = items.findLast((item) => styleOf(item.marker) === styleOf(marker))
-  return sibling?.depth ?? Math.min(deepest, (items.at(-1)?.depth ?? -1) + 1)
+  const sibling = items.findLast((item) => markerStyle(item.marker) === markerStyle(marker))
+  return sibling?.depth ?? Math.min(maxListDepth, (items.at(-1)?.depth ?? -1) + 1)
 }
 
 /** The maximum number of table columns that is readable on A4. Wider rows are printed as plain lines. */
-const mostColumns = 20
+const maxColumns = 20
 
 /**
  * Whether a line's tabs separate table cells. A tab that indents a paragraph or follows a list marker does not count.
  */
 function isRow(cells: readonly string[]): boolean {
   const [first, ...rest] = filled(cells)
-  return cells.length <= mostColumns && rest.length > (markerOf(`${first} `) === first ? 1 : 0)
+  return cells.length <= maxColumns && rest.length > (findListMarker(`${first} `) === first ? 1 : 0)
 }
 
 function hasFigureAfterTab(cells: readonly string[]): boolean {
   const [first, ...rest] = filled(cells)
   // Neither the number of an indented list item nor an item's only text counts as a figure.
   if (rest.length > 0)
-    return rest.some((text) => figure.test(text)) && (rest.length > 1 || markerOf(`${first} `) !== first)
+    return rest.some((text) => figure.test(text)) && (rest.length > 1 || findListMarker(`${first} `) !== first)
   return cells[0] === '' && figure.test(first ?? '')
 }
 
@@ -138,12 +138,12 @@ function hasFigureAfterTab(cells: readonly string[]): boolean {
  * Collects the consecutive table rows from `start`. After the first row, a line with the same number of cells also
  * counts, as does a figure without a label.
  */
-function rowsFrom(lines: readonly string[][], start: number): string[][] {
+function collectRows(lines: readonly string[][], start: number): string[][] {
   const first = lines[start] ?? []
   if (!isRow(first)) return []
   const continues = (cells: readonly string[] = []) =>
     isRow(cells) ||
-    (cells.length <= mostColumns && hasFigureAfterTab(cells)) ||
+    (cells.length <= maxColumns && hasFigureAfterTab(cells)) ||
     (cells.length === first.length && !bullet.test(cells[0] ?? ''))
   let end = start + 1
   while (continues(lines[end])) end += 1
@@ -160,7 +160,7 @@ const year = /^(?:25|20|๒๕)[\d๐-๙]{2}$/
 const isHead = (cells: readonly string[]): boolean => !cells.some((text) => figure.test(text) && !year.test(text))
 
 const usedColumns = (rows: readonly string[][]): number[] =>
-  [...Array(mostColumns).keys()].filter((at) => rows.some((cells) => cells[at]))
+  [...Array(maxColumns).keys()].filter((at) => rows.some((cells) => cells[at]))
 
 /**
  * Returns the leading rows whose columns are certain. A copied table has one tab between cells, but a typist presses
@@ -200,7 +200,7 @@ function isLedger([head = [], ...body]: readonly string[][]): boolean {
   )
 }
 
-function tableOf(lines: readonly string[][]): TypedBlock {
+function buildTableBlock(lines: readonly string[][]): TypedBlock {
   const columns = usedColumns(lines)
   const [first = []] = lines
   const head = isHead(first) ? first : null

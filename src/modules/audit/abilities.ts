@@ -48,7 +48,7 @@ const audience = ['deputy-governor', 'head-of-office', 'front-office', 'unit-hea
 const matters = ['audit-charter', 'annual-audit-plan', 'long-term-audit-plan']
 
 /** The record types for which the chief audit executive can see who opened a record or its files. */
-const readingsRecorded = [
+const accessMonitoredSubjects = [
   ...['Auditor', 'WorkingPaper', 'Ledger', 'DocumentRequest', 'TortCase', 'TortStep'],
   ...['AgencyAnswer', 'AgencyFollowUp', 'FollowUp'],
 ]
@@ -69,7 +69,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
     for (const subject of ['AuditCharter', 'AnnualAuditPlan'] as const) allow(['read', 'inspect'], subject, reached)
   }
   if (has('chief-auditor')) {
-    allow('read', 'Reading', {subject: {$in: readingsRecorded}})
+    allow('read', 'Reading', {subject: {$in: accessMonitoredSubjects}})
     allow('read', 'Reading', {
       type: {$in: ['audit.universe.exported', 'audit.findings.exported', 'audit.schedule.exported']},
     })

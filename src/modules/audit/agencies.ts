@@ -19,7 +19,7 @@ export type Agency = {
 
 type CachedAgencies = {list: Agency[]; byId: ReadonlyMap<string, Agency>; auditUnitIds: string[]}
 
-const known = cached(async (db): Promise<CachedAgencies> => {
+const loadAgencyCache = cached(async (db): Promise<CachedAgencies> => {
   const directory = await unitDirectory(db)
   const list = [...directory.values()].map(({id, label, name, closedOn, officeId}) => ({
     id,
@@ -34,12 +34,12 @@ const known = cached(async (db): Promise<CachedAgencies> => {
 })
 
 /** Lists all agencies in the order of the unit directory. A group's name includes its office. */
-export const agencies = async (db: Reader): Promise<Agency[]> => (await known(db)).list
+export const listAuditableAgencies = async (db: Reader): Promise<Agency[]> => (await loadAgencyCache(db)).list
 
-export const agenciesById = async (db: Reader): Promise<ReadonlyMap<string, Agency>> => (await known(db)).byId
+export const agenciesById = async (db: Reader): Promise<ReadonlyMap<string, Agency>> => (await loadAgencyCache(db)).byId
 
 /** All internal audit units, including closed ones. */
-export const auditUnitIds = async (db: Reader): Promise<string[]> => (await known(db)).auditUnitIds
+export const auditUnitIds = async (db: Reader): Promise<string[]> => (await loadAgencyCache(db)).auditUnitIds
 
 /** The agencies a form offers: the open ones, and the one that is selected already. */
 export const agencyOptions = (all: readonly Agency[], current: string | null = null): Option[] =>

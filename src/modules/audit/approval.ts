@@ -1,20 +1,20 @@
 // The approval routes and statuses shared by all documents of the audit unit.
 
 import type {Translate} from '#core'
-import type {Ended, RouteTemplate} from '#services/approvals'
+import type {ApprovalResult, RouteTemplate} from '#services/approvals'
 import type {Approver} from './approver.ts'
 import type {ReportState} from './follow-up/finding/tables.ts'
 import type {ApprovalState} from './tables.ts'
 
 /** The approval route that goes directly to the governor, to whom the audit unit reports. */
-export const toGovernor: RouteTemplate = {
+export const governorApprovalRoute: RouteTemplate = {
   id: 'governor',
   label: 'audit.route.governor',
   steps: [{office: 'governor', kind: 'decision'}],
 }
 
 /** The approval route for offices that want a deputy governor's opinion before the governor decides. */
-export const throughDeputy: RouteTemplate = {
+export const deputyApprovalRoute: RouteTemplate = {
   id: 'deputy-governor',
   label: 'audit.route.deputy',
   steps: [
@@ -24,20 +24,20 @@ export const throughDeputy: RouteTemplate = {
 }
 
 /** Classifies who approved a document. A decision signed on delegated authority counts as the governor's. */
-const approverOf = ({office}: Pick<Ended, 'office'>): Approver => (office === 'governor' ? 'governor' : 'other')
+const classifyApprover = ({office}: Pick<ApprovalResult, 'office'>): Approver => (office === 'governor' ? 'governor' : 'other')
 
 /**
  * Returns the columns to update on a document when its approval request ends. A returned or recalled document becomes a
  * draft again.
  */
-export function changesOf(ended: Ended): {
+export function changesAfterDecision(ended: ApprovalResult): {
   state: ApprovalState
   approvedOn: string | null
   approvedBy: Approver | null
   decisionId: string
 } {
   const {state, on, decisionId} = ended
-  if (state === 'approved') return {state, approvedOn: on, approvedBy: approverOf(ended), decisionId}
+  if (state === 'approved') return {state, approvedOn: on, approvedBy: classifyApprover(ended), decisionId}
   const became: ApprovalState = state === 'rejected' ? 'rejected' : 'draft'
   return {state: became, approvedOn: null, approvedBy: null, decisionId}
 }
@@ -46,7 +46,7 @@ export function changesOf(ended: Ended): {
  * The columns left out of a document's audit trail events, because the decision's own event records who decided and on
  * which date.
  */
-export const decided = ['state', 'approvedOn', 'approvedBy', 'decisionId'] as const
+export const auditDecisionColumns = ['state', 'approvedOn', 'approvedBy', 'decisionId'] as const
 
 /** Builds the action menu of a draft. A user who may submit the draft can also record that it was approved on paper. */
 export const draftMenu = (path: string, proposes: boolean, t: Translate) => [
@@ -54,7 +54,7 @@ export const draftMenu = (path: string, proposes: boolean, t: Translate) => [
   ...(proposes ? [{label: t('auditPaper.approval.title'), href: `${path}/from-paper`, icon: 'pencil'}] : []),
 ]
 
-export const stateTones = {
+export const approvalStateTones = {
   draft: 'neutral',
   proposed: 'attention',
   approved: 'good',

@@ -3,7 +3,7 @@ import {type Ability, canSome, type Translate} from '#core'
 
 export const auditPath = '/audit'
 
-const places = [
+const tabDefinitions = [
   {tab: 'overview', href: auditPath, needs: 'RiskAssessment'},
   {tab: 'plans', href: '/audit/plans', needs: 'AnnualAuditPlan'},
   {tab: 'universe', href: '/audit/universe', needs: 'Auditable'},
@@ -13,7 +13,7 @@ const places = [
   {tab: 'auditors', href: '/audit/auditors', needs: 'AuditUnit'},
 ] as const
 
-export type AuditTab = (typeof places)[number]['tab']
+export type AuditTab = (typeof tabDefinitions)[number]['tab']
 
 /** The tabs this reader may open, and which of them is current. */
 export const auditTabs = (current: AuditTab, ability: Ability, t: Translate) => ({
@@ -22,7 +22,7 @@ export const auditTabs = (current: AuditTab, ability: Ability, t: Translate) => 
     {label: t(`audit.tab.${current}`), href: null},
   ],
   tabsLabel: t('audit.nav'),
-  tabs: places
+  tabs: tabDefinitions
     .filter(({needs}) => canSome(ability, 'read', needs))
     .map(({tab, href}) => ({label: t(`audit.tab.${tab}`), href, current: tab === current})),
 })

@@ -1,26 +1,26 @@
 // The audit unit's yearly duties: the annual plan, the annual report, the charter review and the confirmation of
 // independence.
 
-import {actSubject, calendarDuty, oncePerPeriod, sinceLastTime} from '#modules/compliance'
+import {singleActSubject, defineCalendarDuty, factsOncePerYear, factsSincePreviousAct} from '#modules/compliance'
 import {auditPath} from './audit-tabs.ts'
 import {annualReportPath, annualReportsPath} from './follow-up/annual-report/annual-report.ts'
 import {annualReportForm} from './follow-up/annual-report/resolving-forms.ts'
-import {confirmationActs} from './planning/auditor/auditor.store.ts'
+import {listIndependenceConfirmationDates} from './planning/auditor/auditor.store.ts'
 import {auditorsPath, independenceRule} from './planning/auditor/auditor.ts'
-import {confirmationForm} from './planning/auditor/resolving-forms.ts'
-import {charterActs, editionsWithReviews} from './planning/charter/audit-charter.store.ts'
-import {chartersPath, reviewRule} from './planning/charter/audit-charter.ts'
-import {reviewForm} from './planning/charter/resolving-forms.ts'
+import {independenceResolvingForm} from './planning/auditor/resolving-forms.ts'
+import {listCharterReviewActs, listChartersWithReviews} from './planning/charter/audit-charter.store.ts'
+import {chartersPath, charterReviewRule} from './planning/charter/audit-charter.ts'
+import {charterReviewResolvingForm} from './planning/charter/resolving-forms.ts'
 import {planMatter, planPath} from './planning/plan/annual-audit-plan.ts'
-import {annualAuditPlan} from './planning/plan/plan.rule-subject.ts'
+import {annualAuditPlanSubject} from './planning/plan/plan.rule-subject.ts'
 import {planApprovalForm} from './planning/plan/resolving-forms.ts'
 
-const ofUnit = {owedBy: 'audit-unit', keeper: 'chief-auditor'} as const
+const unitDutyDefaults = {owedBy: 'audit-unit', keeper: 'chief-auditor'} as const
 
-const plan = calendarDuty({
-  ...ofUnit,
+const plan = defineCalendarDuty({
+  ...unitDutyDefaults,
   rule: 'comptroller-general/annual-plan-approved-in-september',
-  subject: annualAuditPlan,
+  subject: annualAuditPlanSubject,
   name: 'audit-plan-year',
   record: 'AnnualAuditPlan',
   action: 'draft',
@@ -52,10 +52,10 @@ const plan = calendarDuty({
   task: 'calendarDuty.task.auditPlan',
 })
 
-const report = calendarDuty({
-  ...ofUnit,
+const report = defineCalendarDuty({
+  ...unitDutyDefaults,
   rule: 'comptroller-general/annual-report-made',
-  subject: {...annualAuditPlan, label: {th: 'รายงานผลการตรวจสอบประจำปี', en: 'annual audit report'}},
+  subject: {...annualAuditPlanSubject, label: {th: 'รายงานผลการตรวจสอบประจำปี', en: 'annual audit report'}},
   name: 'audit-report-year',
   record: 'AnnualAuditReport',
   action: 'draft',
@@ -72,29 +72,29 @@ const report = calendarDuty({
   task: 'calendarDuty.task.auditReport',
 })
 
-const charter = calendarDuty({
-  ...ofUnit,
-  rule: reviewRule,
-  subject: actSubject('charter-year', {th: 'การทบทวนกฎบัตร', en: 'review of the charter'}),
+const charter = defineCalendarDuty({
+  ...unitDutyDefaults,
+  rule: charterReviewRule,
+  subject: singleActSubject('charter-year', {th: 'การทบทวนกฎบัตร', en: 'review of the charter'}),
   record: 'AuditCharter',
   action: 'propose',
-  rows: async (db, unitId) => charterActs(await editionsWithReviews(db, unitId)),
-  facts: oncePerPeriod,
+  rows: async (db, unitId) => listCharterReviewActs(await listChartersWithReviews(db, unitId)),
+  facts: factsOncePerYear,
   href: () => chartersPath,
-  form: ({fiscalYear}, _, context) => reviewForm(fiscalYear, context),
+  form: ({fiscalYear}, _, context) => charterReviewResolvingForm(fiscalYear, context),
   task: 'calendarDuty.task.charter',
 })
 
-const independence = calendarDuty({
-  ...ofUnit,
+const independence = defineCalendarDuty({
+  ...unitDutyDefaults,
   rule: independenceRule,
-  subject: actSubject('independence-year', {th: 'การยืนยันความเป็นอิสระ', en: 'confirmation of independence'}),
+  subject: singleActSubject('independence-year', {th: 'การยืนยันความเป็นอิสระ', en: 'confirmation of independence'}),
   record: 'AuditUnit',
   action: 'confirm',
-  rows: confirmationActs,
-  facts: sinceLastTime,
+  rows: listIndependenceConfirmationDates,
+  facts: factsSincePreviousAct,
   href: () => auditorsPath,
-  form: ({fiscalYear}, _, context) => confirmationForm(fiscalYear, context),
+  form: ({fiscalYear}, _, context) => independenceResolvingForm(fiscalYear, context),
   task: 'calendarDuty.task.independence',
 })
 

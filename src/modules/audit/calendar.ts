@@ -1,28 +1,28 @@
 // Calendar feed entries for an auditor's scheduled days and an agency's deadlines. The entries never contain titles
 // entered by users.
 import {type Caller, canSome, type Deps} from '#core'
-import type {CalendarEntry, Days} from '#services/calendar'
+import type {CalendarEntry, CalendarRange} from '#services/calendar'
 import {engagementPath} from './fieldwork/engagement/engagement.ts'
-import {owedRequests} from './fieldwork/request/document-request.store.ts'
-import {openFindingsOf} from './follow-up/auditee/notice.store.ts'
+import {listUndeliveredRequests} from './fieldwork/request/document-request.store.ts'
+import {listAgencyOpenFindings} from './follow-up/auditee/notice.store.ts'
 import {agencyFindingPath, agencyRequestPath} from './follow-up/auditee/notice.ts'
-import {ownSlots} from './planning/schedule/slot.store.ts'
-import {scheduleOf} from './planning/schedule/slot.ts'
+import {listAuditorCalendarSlots} from './planning/schedule/slot.store.ts'
+import {scheduleYearPath} from './planning/schedule/slot.ts'
 
 /**
  * The maximum number of document requests, and of findings, in a calendar. The most urgent are included, and the
  * agency's page lists the rest.
  */
-const most = 200
+const maxDeadlines = 200
 
-async function slots({db}: Deps, {ability, actor}: Caller, days: Days): Promise<CalendarEntry[]> {
+async function loadScheduleEntries({db}: Deps, {ability, actor}: Caller, days: CalendarRange): Promise<CalendarEntry[]> {
   if (!actor.officialId || !canSome(ability, 'read', 'Engagement')) return []
-  return (await ownSlots(db, ability, actor.officialId, days)).map((slot) => ({
+  return (await listAuditorCalendarSlots(db, ability, actor.officialId, days)).map((slot) => ({
     key: `slot-${slot.id}`,
     kind: 'audit',
     // Until the agency is notified of the audit, the entry reveals neither the agency nor the type of audit.
     ...(slot.notifiedOn === null
-      ? {label: {key: 'calendar.audit.nameless'}, href: scheduleOf(slot.fiscalYear)}
+      ? {label: {key: 'calendar.audit.nameless'}, href: scheduleYearPath(slot.fiscalYear)}
       : {
           label: {key: 'calendar.audit.label', values: {kind: slot.kind, agency: slot.agencyName}},
           href: engagementPath(slot.engagementId),
@@ -34,19 +34,19 @@ async function slots({db}: Deps, {ability, actor}: Caller, days: Days): Promise<
   }))
 }
 
-const due = (what: string, id: string, href: string, day: string | null): CalendarEntry[] =>
+const deadlineEntry = (what: string, id: string, href: string, day: string | null): CalendarEntry[] =>
   day ? [{key: `${what}-${id}`, kind: 'deadline', label: {key: `calendar.audit.${what}`}, href, day}] : []
 
-async function owed({db}: Deps, {ability}: Caller): Promise<CalendarEntry[]> {
+async function loadAgencyDeadlines({db}: Deps, {ability}: Caller): Promise<CalendarEntry[]> {
   if (!canSome(ability, 'deliver', 'DocumentRequest')) return []
-  const [requests, findings] = await Promise.all([owedRequests(db, ability, most), openFindingsOf(db, ability, most)])
+  const [requests, findings] = await Promise.all([listUndeliveredRequests(db, ability, maxDeadlines), listAgencyOpenFindings(db, ability, maxDeadlines)])
   return [
-    ...requests.flatMap(({id, dueOn}) => due('request', id, agencyRequestPath(id), dueOn)),
+    ...requests.flatMap(({id, dueOn}) => deadlineEntry('request', id, agencyRequestPath(id), dueOn)),
     ...findings.flatMap(({id, state, nextDueOn, doneReportedOn}) =>
-      doneReportedOn ? [] : due(state === 'issued' ? 'answer' : 'action', id, agencyFindingPath(id), nextDueOn),
+      doneReportedOn ? [] : deadlineEntry(state === 'issued' ? 'answer' : 'action', id, agencyFindingPath(id), nextDueOn),
     ),
   ]
 }
 
-export const auditEntries = async (deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]> =>
-  (await Promise.all([slots(deps, caller, days), owed(deps, caller)])).flat()
+export const loadAuditCalendarEntries = async (deps: Deps, caller: Caller, days: CalendarRange): Promise<CalendarEntry[]> =>
+  (await Promise.all([loadScheduleEntries(deps, caller, days), loadAgencyDeadlines(deps, caller)])).flat()

@@ -1,19 +1,19 @@
 import type {Module, Reader} from '#core'
-import {beforeRecords, type Card, card} from '#services/briefing'
+import {cardIfUnrecorded, type OverviewCard, buildOverviewCard} from '#services/briefing'
 import {fiscalYearOf, formatNumber} from '#thai'
 import type {PageReader} from '#web'
-import {bars} from '#web/charts'
+import {buildBarChart} from '#web/charts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
-import {carriedInto, countByState, unopenedItems} from './fieldwork/engagement/engagement-list.store.ts'
-import {earlierAudits} from './fieldwork/engagement/still-open.ts'
+import {listCarriedOverEngagements, countEngagementsByState, listUnopenedPlanItems} from './fieldwork/engagement/engagement-list.store.ts'
+import {listUnfinishedEarlierAudits} from './fieldwork/engagement/still-open.ts'
 import {findingsCard} from './follow-up/finding/board/board.cards.ts'
-import {unitsInspected} from './follow-up/finding/board/board.store.ts'
-import {ownAuditUnits} from './own-unit.ts'
-import {auditRecords} from './records-begin.store.ts'
+import {listInspectableAuditUnitIds} from './follow-up/finding/board/board.store.ts'
+import {listOwnAuditUnits} from './own-unit.ts'
+import {auditRecordsStartSource} from './records-begin.store.ts'
 
-export const overview: NonNullable<Module['overview']> = async ({db}, reader) => {
-  const [unit] = await ownAuditUnits(db, reader.ability, 'read', 'Engagement')
-  const inspected = await unitsInspected(db, reader.ability)
+export const auditOverviewCards: NonNullable<Module['overview']> = async ({db}, reader) => {
+  const [unit] = await listOwnAuditUnits(db, reader.ability, 'read', 'Engagement')
+  const inspected = await listInspectableAuditUnitIds(db, reader.ability)
   return Promise.all([
     ...(unit ? [engagementsCard(db, unit.id, reader)] : []),
     ...(inspected.length > 0 ? [findingsCard(db, inspected, reader)] : []),
@@ -24,12 +24,12 @@ export const overview: NonNullable<Module['overview']> = async ({db}, reader) =>
  * Builds the overview card of this year's engagements. Like the engagement list, it also counts plan items that have no
  * engagement yet.
  */
-async function engagementsCard(db: Reader, unitId: string, reader: PageReader): Promise<Card> {
+async function engagementsCard(db: Reader, unitId: string, reader: PageReader): Promise<OverviewCard> {
   const {ability, today, t} = reader
   const year = fiscalYearOf(today)
   const heading = {id: 'engagements', title: t('overview.engagements.title'), href: engagementsPath}
-  const [counts, unopened] = await Promise.all([countByState(db, ability, year), unopenedItems(db, unitId, year)])
-  const carried = await carriedInto(db, ability, {year})
+  const [counts, unopened] = await Promise.all([countEngagementsByState(db, ability, year), listUnopenedPlanItems(db, unitId, year)])
+  const carried = await listCarriedOverEngagements(db, ability, {year})
   // As in the annual report, a carried-over engagement does not count as this year's work if it was reported in its
   // original year after all.
   const continued = carried.filter(({reportSubmittedOn}) => fiscalYearOf(reportSubmittedOn ?? today) === year)
@@ -49,11 +49,11 @@ async function engagementsCard(db: Reader, unitId: string, reader: PageReader): 
     ...(cancelled > 0 ? [{stage: 'cancelled', count: cancelled, shade: 'rest'} as const] : []),
   ] as const
   const all = stages.reduce((sum, {count}) => sum + count, 0)
-  const earlier = await earlierAudits(db, unitId, {year}, reader)
-  const unrecorded = all === 0 && !earlier && (await beforeRecords(db, auditRecords, heading, reader))
+  const earlier = await listUnfinishedEarlierAudits(db, unitId, {year}, reader)
+  const unrecorded = all === 0 && !earlier && (await cardIfUnrecorded(db, auditRecordsStartSource, heading, reader))
   if (unrecorded) return unrecorded
   const rows = stages.map(({stage, ...bar}) => ({label: t(`overview.engagements.${stage}`), ...bar}))
-  return card({
+  return buildOverviewCard({
     ...heading,
     figure: formatNumber(all),
     unit: t('overview.engagements.unit', {begun: reported + underWay}),
@@ -61,6 +61,6 @@ async function engagementsCard(db: Reader, unitId: string, reader: PageReader): 
       label: t('overview.engagements.earlier', {number: earlier.rows.length + earlier.more.length}),
       href: `${engagementsPath}#earlier`,
     },
-    chart: bars(heading.title, rows, t),
+    chart: buildBarChart(heading.title, rows, t),
   })
 }

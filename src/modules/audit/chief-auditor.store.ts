@@ -1,16 +1,16 @@
 // Finds who signs as the head of the audit unit.
 import type {Reader} from '#core'
-import {formerOfficialNames, isGoneOn, lastDays} from '#modules/personnel'
-import {grantsHeldOn} from '#services/accounts'
+import {formerOfficialNames, isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
+import {listGrantsHeldOn} from '#services/accounts'
 import type {Day} from '#thai'
 
 /**
  * Returns the officials who have left the unit by `day`. An official who was never posted to the unit counts as having
  * left only on leaving the province.
  */
-async function goneBy(db: Reader, officialIds: string[], unitId: string, day: Day): Promise<string[]> {
+async function listDepartedOfficials(db: Reader, officialIds: string[], unitId: string, day: Day): Promise<string[]> {
   if (officialIds.length === 0) return []
-  const lastDayOf = await lastDays(db, officialIds)
+  const lastDayOf = await loadLastServiceDayLookup(db, officialIds)
   const postings = await db
     .selectFrom('officialPosting')
     .select('officialId')
@@ -18,7 +18,7 @@ async function goneBy(db: Reader, officialIds: string[], unitId: string, day: Da
     .where('unitId', '=', unitId)
     .execute()
   const posted = new Set(postings.map(({officialId}) => officialId))
-  return officialIds.filter((id) => isGoneOn(lastDayOf(id, posted.has(id) ? unitId : null), day))
+  return officialIds.filter((id) => isAfterLastServiceDay(lastDayOf(id, posted.has(id) ? unitId : null), day))
 }
 
 /**
@@ -26,9 +26,9 @@ async function goneBy(db: Reader, officialIds: string[], unitId: string, day: Da
  * A role is often ended only after its holder has retired or moved, so the personnel file is checked too.
  */
 export async function chiefAuditorName(db: Reader, unitId: string, day: Day): Promise<string | null> {
-  const grants = await grantsHeldOn(db, 'chief-auditor', day)
+  const grants = await listGrantsHeldOn(db, 'chief-auditor', day)
   const officialIds = grants.flatMap(({officialId}) => officialId ?? [])
-  const gone = await goneBy(db, officialIds, unitId, day)
+  const gone = await listDepartedOfficials(db, officialIds, unitId, day)
   const [chief, ...others] = grants.filter(({officialId}) => !officialId || !gone.includes(officialId))
   if (!chief || others.some(({accountId}) => accountId !== chief.accountId)) return null
   const [former] = chief.officialId ? (await formerOfficialNames(db, [chief.officialId], day)).values() : []

@@ -12,16 +12,16 @@ import {annualReports} from './follow-up/annual-report/annual-report.store.ts'
 import {annualReportsPath} from './follow-up/annual-report/annual-report.ts'
 import {charters} from './planning/charter/audit-charter.store.ts'
 import {chartersPath} from './planning/charter/audit-charter.ts'
-import {longTermName} from './planning/long-term-plan/long-term-audit-plan.page.ts'
+import {formatLongTermPlanName} from './planning/long-term-plan/long-term-audit-plan.page.ts'
 import {longTermPlans} from './planning/long-term-plan/long-term-audit-plan.store.ts'
 import {longTermPlansPath} from './planning/long-term-plan/long-term-audit-plan.ts'
-import {nameOf} from './planning/plan/annual-audit-plan.page.ts'
-import {editionsOfPlans, plans} from './planning/plan/annual-audit-plan.store.ts'
+import {formatAnnualPlanName} from './planning/plan/annual-audit-plan.page.ts'
+import {listAnnualPlanEditions, annualAuditPlans} from './planning/plan/annual-audit-plan.store.ts'
 import {planPath, plansPath} from './planning/plan/annual-audit-plan.ts'
 
 type Draft = {name: string; state: string; version: number}
 
-type Kind = {
+type DraftKind = {
   list: string
   label: string
   /**
@@ -36,17 +36,17 @@ type Kind = {
   discard(tx: Tx, id: string, input: DraftDiscard): Promise<string>
 }
 
-const kinds: Kind[] = [
+const draftKinds: DraftKind[] = [
   {
     list: plansPath,
     label: 'audit.plan.many',
     async find(db, ability, id, t) {
-      const plan = await plans.one(db, ability, id)
+      const plan = await annualAuditPlans.one(db, ability, id)
       if (!plan) return undefined
       if (!can(ability, 'draft', 'AnnualAuditPlan', plan)) throw forbidden()
-      const [edition] = await editionsOfPlans(db, [id])
+      const [edition] = await listAnnualPlanEditions(db, [id])
       if (!edition) return undefined
-      const year = nameOf(plan.fiscalYear, t)
+      const year = formatAnnualPlanName(plan.fiscalYear, t)
       const {number} = edition
       return {...edition, name: number > 1 ? `${year} ${t('audit.plan.editionNumber', {number})}` : year}
     },
@@ -58,7 +58,7 @@ const kinds: Kind[] = [
     async find(db, ability, id, t) {
       const row = await longTermPlans.one(db, ability, id)
       if (row && !can(ability, 'draft', 'LongTermAuditPlan', row)) throw forbidden()
-      return row && {...row, name: `${longTermName(row, t)} ${t('audit.longTerm.edition', {edition: row.edition})}`}
+      return row && {...row, name: `${formatLongTermPlanName(row, t)} ${t('audit.longTerm.edition', {edition: row.edition})}`}
     },
     discard: (tx, id, input) => discardLongTermDraft(tx, id, input).then(() => longTermPlansPath),
   },
@@ -87,7 +87,7 @@ const kinds: Kind[] = [
 /** Lets people discard drafts of plans, charters and annual reports, with a reason. */
 export function draftDiscardRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'audit', keyOf: (name) => `audit.${name}`})
-  for (const {list, label, find, discard} of kinds)
+  for (const {list, label, find, discard} of draftKinds)
     form('discard', {
       path: `${list}/:id/removal`,
       // A missing draft is no error here, because a form submitted twice finds it already deleted. Only `page` and the

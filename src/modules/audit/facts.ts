@@ -1,8 +1,8 @@
-import {can, type Recorded} from '#core'
+import {can, type RecordedEvent} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {approverKey} from './approver.ts'
 import {auditUnits} from './planning/auditor/auditor.store.ts'
-import {confirmationPath} from './planning/auditor/auditor.ts'
+import {independenceConfirmationPath} from './planning/auditor/auditor.ts'
 
 const auditUnit: Subject = {
   name: 'audit-unit',
@@ -24,7 +24,7 @@ const auditUnit: Subject = {
   },
 }
 
-const about = (events: readonly Recorded[]): string[] => [...new Set(events.map(({subjectId}) => subjectId))]
+const distinctSubjectIds = (events: readonly RecordedEvent[]): string[] => [...new Set(events.map(({subjectId}) => subjectId))]
 
 /**
  * Supplies the facts about audit units to the compliance rules. Whom a unit reports to is read from the unit hierarchy.
@@ -50,11 +50,11 @@ export const auditUnitRuleSubject: RuleSubject = {
   mend: (id, fact, {caller}) =>
     fact === 'reportsTo'
       ? {href: `/personnel/units/${id}/placing`, isAllowed: can(caller.ability, 'move', 'Unit', {id}), role: 'hr-head'}
-      : confirmationPath(id),
+      : independenceConfirmationPath(id),
   touchedBy: {
     hears: ['Unit'],
     async ids(db, events) {
-      const changed = about(events)
+      const changed = distinctSubjectIds(events)
       return (await auditUnits(db)).map(({id}) => id).filter((id) => changed.includes(id))
     },
   },

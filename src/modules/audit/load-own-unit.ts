@@ -1,16 +1,16 @@
 import {type Action, canSome, type Deps, type Subject} from '#core'
 import {forbidden} from '#lib'
 import type {Ctx} from '#web'
-import {ownAuditUnit} from './own-unit.ts'
+import {requireOwnAuditUnit} from './own-unit.ts'
 
 /**
  * Builds the `load` function of a form that creates a record. The function checks the permission and returns the ID of
  * the user's audit unit.
  */
-export const loadOwnUnit =
+export const loadOwnAuditUnitId =
   <S extends Subject>({db}: Deps, action: Action<S>, subject: S) =>
   async (ctx: Ctx): Promise<string> => {
     const {ability} = ctx.state.caller
     if (!canSome(ability, action, subject)) throw forbidden()
-    return (await ownAuditUnit(db, ability, action, subject)).id
+    return (await requireOwnAuditUnit(db, ability, action, subject)).id
   }

@@ -4,19 +4,19 @@
 import type {Caller, Deps, Reader} from '#core'
 import {
   type ApprovalRequest,
-  contentOf,
-  decisionsOf,
+  parseDecisionContent,
+  listRecordDecisions,
   isIssuedState,
-  letterheadOf,
-  memo,
-  officeNames,
-  postOf,
-  unarchivedDecided,
+  loadLetterhead,
+  buildMemorandumModel,
+  loadOfficeNames,
+  formatOfficePosition,
+  unarchivedApprovalsQuery,
 } from '#services/approvals'
 import {
   type DocumentBody,
   type DocumentTemplate,
-  type Drawn,
+  type BuiltDocument,
   type RequireAuthor,
   rewordedBody,
   type Wording,
@@ -24,8 +24,8 @@ import {
 import type {Day} from '#thai'
 import {chiefAuditorName} from './chief-auditor.store.ts'
 
-type Content = Pick<ApprovalRequest, 'unitId' | 'title' | 'document' | 'wording'>
-type Memorandum = {
+type MemorandumContent = Pick<ApprovalRequest, 'unitId' | 'title' | 'document' | 'wording'>
+type MemorandumOptions = {
   matter: string
   subject: string
   /**
@@ -35,7 +35,7 @@ type Memorandum = {
   namesProposer?: boolean
   back(id: string): string
   /** Builds the memorandum's content as it would be submitted today. */
-  draw(db: Reader, id: string, today: Day, deps: Deps): Promise<Content | null>
+  draw(db: Reader, id: string, today: Day, deps: Deps): Promise<MemorandumContent | null>
   /**
    * Loads the record and checks that the caller may submit it.
    * @throws Refusal not-found, forbidden
@@ -45,24 +45,24 @@ type Memorandum = {
 
 type MemorandumTemplate = DocumentTemplate & {requireAuthor: RequireAuthor}
 
-export const memorandum = ({
+export const defineAuditMemorandum = ({
   matter,
   subject,
   namesProposer,
   back,
   draw,
   requireProposer,
-}: Memorandum): MemorandumTemplate => ({
+}: MemorandumOptions): MemorandumTemplate => ({
   name: matter,
   view: 'audit/print',
   async draw(deps, db, id, on) {
     const today = deps.clock.today()
-    const approvalRequests = (await decisionsOf(db, subject, id)).filter(
+    const approvalRequests = (await listRecordDecisions(db, subject, id)).filter(
       (approvalRequest) => approvalRequest.matter === matter,
     )
     const proposed = approvalRequests.find(({state}) => (on ? isIssuedState(state) : state === 'open'))
-    const content: Content | null = proposed
-      ? {...proposed, document: contentOf(proposed)}
+    const content: MemorandumContent | null = proposed
+      ? {...proposed, document: parseDecisionContent(proposed)}
       : await draw(db, id, today, deps)
     // A memorandum that is regenerated after the decision keeps its original date.
     const decided = approvalRequests.find(({state, title}) => isIssuedState(state) && title === content?.title)
@@ -70,20 +70,20 @@ export const memorandum = ({
     const signerName = namesProposer && proposed ? proposed.proposedByName : null
     if (!content) return null
     const wording = content.wording && {...content.wording, followsDefault: true}
-    return memoToGovernor(deps, db, {...content, wording}, {day, back: back(id), signerName})
+    return buildMemoToGovernor(deps, db, {...content, wording}, {day, back: back(id), signerName})
   },
   async requireAuthor(deps, db, caller, id) {
     const {unitId, isDraft} = await requireProposer(db, caller, id, deps)
     return {record: {subject, subjectId: id, unitId}, href: `${back(id)}/print`, stage: isDraft ? 'draft' : 'frozen'}
   },
-  unkept: unarchivedDecided(matter),
+  unkept: unarchivedApprovalsQuery(matter),
 })
 
 /**
  * Returns a report's body in the office's own wording, for a record that stores a copy of the submitted document.
  * @param requestId use the wording with which this approval request was submitted
  */
-export const inOfficeWording = async (
+export const applyOfficeWording = async (
   db: Reader,
   {document, wording}: {document: DocumentBody; wording: Wording},
   subjectId: string,
@@ -93,16 +93,16 @@ export const inOfficeWording = async (
 type MemoDetails = {day: Day; back: string; letter?: string | null; signerName?: string | null}
 
 /** Builds the print model of a memorandum to the governor, signed by default by the chief audit executive. */
-export async function memoToGovernor(
+export async function buildMemoToGovernor(
   deps: Deps,
   db: Reader,
-  {unitId, title, document, wording}: Content,
+  {unitId, title, document, wording}: MemorandumContent,
   {day, back, letter = null, signerName = null}: MemoDetails,
-): Promise<Drawn> {
-  const names = await officeNames(deps, db, unitId, day)
-  const from = await letterheadOf(deps, db, unitId, day)
-  const sheet = memo({title, day, to: postOf('governor', names), from, document, letter})
+): Promise<BuiltDocument> {
+  const names = await loadOfficeNames(deps, db, unitId, day)
+  const from = await loadLetterhead(deps, db, unitId, day)
+  const sheet = buildMemorandumModel({title, day, to: formatOfficePosition('governor', names), from, document, letter})
   signerName ??= await chiefAuditorName(db, unitId, day)
-  const model = {...sheet, signer: postOf('unit-head', names), signerName, back}
+  const model = {...sheet, signer: formatOfficePosition('unit-head', names), signerName, back}
   return {model, wording, named: [{kind: 'Unit', id: unitId, name: from}]}
 }

@@ -1,24 +1,24 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {certain, deadlines} from '#modules/compliance'
+import {requireDueDate, loadRuleDeadlines} from '#modules/compliance'
 import {type Day, daysBetween, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, type PageReader, type Routes, readerOf, show} from '#web'
+import {type Ctx, type PageReader, type Routes, getPageReader, show} from '#web'
 import {auditPath, auditTabs} from './audit-tabs.ts'
-import {auditYearOf, auditYears} from './audit-year.store.ts'
-import {earlierAudits} from './fieldwork/engagement/still-open.ts'
-import {ownAuditUnit} from './own-unit.ts'
-import {chartersOf} from './planning/charter/audit-charter.store.ts'
+import {findAuditYearOrEmpty, listAuditYears} from './audit-year.store.ts'
+import {listUnfinishedEarlierAudits} from './fieldwork/engagement/still-open.ts'
+import {requireOwnAuditUnit} from './own-unit.ts'
+import {listUnitCharters} from './planning/charter/audit-charter.store.ts'
 import {charterPath, chartersPath} from './planning/charter/audit-charter.ts'
-import {longTermPlansFor} from './planning/long-term-plan/long-term-audit-plan.store.ts'
-import {editionsOfPlans, planOfYear} from './planning/plan/annual-audit-plan.store.ts'
-import {planPath, plansPath, yearPlanned} from './planning/plan/annual-audit-plan.ts'
-import {itemsOf} from './planning/plan/plan-item.store.ts'
-import {notWhole, riskPath} from './planning/risk/risk-assessment.ts'
+import {listLongTermPlansCoveringYear} from './planning/long-term-plan/long-term-audit-plan.store.ts'
+import {listAnnualPlanEditions, findAnnualPlanByYear} from './planning/plan/annual-audit-plan.store.ts'
+import {planPath, plansPath, fiscalYearBeingPlanned} from './planning/plan/annual-audit-plan.ts'
+import {listPlanEditionItems} from './planning/plan/plan-item.store.ts'
+import {unscoredAreasWarning, riskPath} from './planning/risk/risk-assessment.ts'
 import {readUniverseFilter, universePath} from './planning/universe/auditable.ts'
 import {yearLinks} from './planning/universe/universe.page.ts'
 import type {AnnualAuditPlanTable, AuditCharterTable, PlanEditionTable, RiskAssessmentTable} from './tables.ts'
 
-type OverviewRead = {
+type OverviewData = {
   year: number
   /** The deadline for approving the annual plan. */
   due: Day
@@ -39,9 +39,9 @@ type Step = {label: string; note: string; href: string; done: boolean}
  * Builds the planning overview, which shows the status of each of the year's planning steps and highlights the next
  * step.
  */
-function overviewPage(read: OverviewRead, {ability, lang, today, t}: PageReader) {
+function overviewPage(read: OverviewData, {ability, lang, today, t}: PageReader) {
   const {year, plan, due} = read
-  const steps = stepsOf(read, lang, t)
+  const steps = buildPlanningSteps(read, lang, t)
   const done = steps.filter((step) => step.done).length
   const left = daysBetween(today, due)
   const approved = plan?.approvedOn ?? null
@@ -66,7 +66,7 @@ function overviewPage(read: OverviewRead, {ability, lang, today, t}: PageReader)
   }
 }
 
-function stepsOf(read: OverviewRead, lang: PageReader['lang'], t: Translate): Step[] {
+function buildPlanningSteps(read: OverviewData, lang: PageReader['lang'], t: Translate): Step[] {
   const {year, things, assessed, assessment, longTerm, plan, edition, items, charter} = read
   const day = (of: string) => formatDay(of, lang, 'short')
   const step = (key: string, done: boolean, href: string, note: string): Step => ({
@@ -90,7 +90,7 @@ function stepsOf(read: OverviewRead, lang: PageReader['lang'], t: Translate): St
       concluded !== null && assessed === things,
       `${riskPath}?year=${year}`,
       concluded
-        ? [t('audit.overview.concluded', {day: concluded}), notWhole(assessment, t)].filter(Boolean).join(' · ')
+        ? [t('audit.overview.concluded', {day: concluded}), unscoredAreasWarning(assessment, t)].filter(Boolean).join(' · ')
         : t('audit.risk.progress', {count: assessed, of: things}),
     ),
     step(
@@ -127,7 +127,7 @@ function charterNote(charter: AuditCharterTable | undefined, t: Translate): stri
     : t(`audit.state.${charter.state}`)
 }
 
-export function overviewRoutes(router: Routes, deps: Deps): void {
+export function auditOverviewRoutes(router: Routes, deps: Deps): void {
   router.get(auditPath, (ctx) => showOverview(ctx, deps))
 }
 
@@ -140,18 +140,18 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     ctx.status = 303
     return ctx.redirect(plansPath)
   }
-  const unit = await ownAuditUnit(db, ability, 'read', 'RiskAssessment')
-  const {year} = readUniverseFilter(ctx.query as Record<string, string>, yearPlanned(deps.clock.today()))
-  const plan = await planOfYear(db, unit.id, year)
-  const [edition] = plan ? await editionsOfPlans(db, [plan.id]) : []
-  const years = await auditYears(db, unit.id)
-  const current = auditYearOf(years, unit.id, year)
-  const charters = await chartersOf(db, [unit.id])
-  const [longTerm] = await longTermPlansFor(db, unit.id, year)
-  const {dueOn} = await deadlines(deps, db, {plan: 'comptroller-general/annual-plan-approved-in-september'})
+  const unit = await requireOwnAuditUnit(db, ability, 'read', 'RiskAssessment')
+  const {year} = readUniverseFilter(ctx.query as Record<string, string>, fiscalYearBeingPlanned(deps.clock.today()))
+  const plan = await findAnnualPlanByYear(db, unit.id, year)
+  const [edition] = plan ? await listAnnualPlanEditions(db, [plan.id]) : []
+  const years = await listAuditYears(db, unit.id)
+  const current = findAuditYearOrEmpty(years, unit.id, year)
+  const charters = await listUnitCharters(db, [unit.id])
+  const [longTerm] = await listLongTermPlansCoveringYear(db, unit.id, year)
+  const {dueOn} = await loadRuleDeadlines(deps, db, {plan: 'comptroller-general/annual-plan-approved-in-september'})
   const read = {
     year,
-    due: certain(dueOn('plan', {fiscalYearStartsOn: fiscalYearStart(year)})),
+    due: requireDueDate(dueOn('plan', {fiscalYearStartsOn: fiscalYearStart(year)})),
     years: years.map(({fiscalYear}) => fiscalYear),
     things: current.things,
     assessed: current.assessed,
@@ -159,11 +159,11 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     longTerm,
     plan,
     edition,
-    items: edition ? (await itemsOf(db, edition.id)).length : 0,
+    items: edition ? (await listPlanEditionItems(db, edition.id)).length : 0,
     charter: charters.find(({state}) => state === 'approved') ?? charters[0],
   }
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   // The year is capped at the current fiscal year, because from July the page defaults to the next one.
-  const earlier = await earlierAudits(db, unit.id, {year: Math.min(year, fiscalYearOf(reader.today))}, reader)
+  const earlier = await listUnfinishedEarlierAudits(db, unit.id, {year: Math.min(year, fiscalYearOf(reader.today))}, reader)
   show(ctx, deps, 'audit/overview', {...overviewPage(read, reader), earlier})
 }

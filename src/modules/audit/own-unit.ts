@@ -6,7 +6,7 @@ import {type AuditUnit, auditUnits} from './planning/auditor/auditor.store.ts'
 const openUnits = cached(auditUnits)
 
 /** Lists the open audit units in which the user may perform `action` on `subject`. */
-export async function ownAuditUnits<S extends Subject>(
+export async function listOwnAuditUnits<S extends Subject>(
   db: Reader,
   ability: Ability,
   action: Action<S>,
@@ -21,13 +21,13 @@ export async function ownAuditUnits<S extends Subject>(
  * Returns the first open audit unit in which the user may perform `action` on `subject`.
  * @throws Refusal forbidden if there is no such unit
  */
-export async function ownAuditUnit<S extends Subject>(
+export async function requireOwnAuditUnit<S extends Subject>(
   db: Reader,
   ability: Ability,
   action: Action<S>,
   subject: S,
 ): Promise<AuditUnit> {
-  const [unit] = await ownAuditUnits(db, ability, action, subject)
+  const [unit] = await listOwnAuditUnits(db, ability, action, subject)
   if (unit) return unit
   if (!canSome(ability, action, subject)) throw forbidden('audit.problem.noUnit')
   const detail = canSome(ability, 'read', 'Unit') ? {remedy: {label: 'auditPaper.units', href: '/personnel/units'}} : {}

@@ -1,16 +1,16 @@
 import type {Reader} from '#core'
-import {entryPath, paperEntriesOf} from '#services/from-paper'
+import {paperEntryPath, listPaperEntries} from '#services/from-paper'
 
 /**
  * Returns the path of the form that corrects or withdraws an act, such as an approval. Returns null if the act was not
  * recorded from paper.
  */
-export async function paperEntryForm(
+export async function findPaperEntryFormPath(
   db: Reader,
   record: {subject: string; id: string},
   act: string,
   form: 'correction' | 'withdrawal' = 'correction',
 ): Promise<string | null> {
-  const entry = (await paperEntriesOf(db, record)).find((each) => each.act === act)
-  return entry ? `${entryPath(entry.id)}/${form}` : null
+  const entry = (await listPaperEntries(db, record)).find((each) => each.act === act)
+  return entry ? `${paperEntryPath(entry.id)}/${form}` : null
 }

@@ -1,7 +1,7 @@
 // Lists a record's approval requests for its page, and builds the form that submits the record for approval.
 
 import type {Reader, Translate} from '#core'
-import {type ApprovalKind, type DecisionTable, decisionPath, decisionsOf, proposalFor} from '#services/approvals'
+import {type ApprovalKind, type DecisionTable, decisionPath, listRecordDecisions, buildProposalForm} from '#services/approvals'
 import {draftCallout} from '#services/documents'
 
 export type ApprovalRef = {
@@ -12,8 +12,8 @@ export type ApprovalRef = {
   closedOn: string | null
 }
 
-export async function approvalRefs(db: Reader, subject: string, id: string): Promise<ApprovalRef[]> {
-  const rows = await decisionsOf(db, subject, id)
+export async function listApprovalRefs(db: Reader, subject: string, id: string): Promise<ApprovalRef[]> {
+  const rows = await listRecordDecisions(db, subject, id)
   return rows.map((row) => ({
     href: decisionPath(row.id),
     title: row.title,
@@ -24,7 +24,7 @@ export async function approvalRefs(db: Reader, subject: string, id: string): Pro
 }
 
 /** Builds a notice, with a link to the reason, if a draft's latest approval request was returned. */
-export function returnedNotice([latest]: ApprovalRef[], isDraft: boolean, t: Translate) {
+export function returnedDraftNotice([latest]: ApprovalRef[], isDraft: boolean, t: Translate) {
   if (!isDraft || latest?.state !== 'returned') return null
   return {
     tone: 'attention',
@@ -40,13 +40,13 @@ export function returnedNotice([latest]: ApprovalRef[], isDraft: boolean, t: Tra
  * @param documentName the document's name in the wording editor
  * @param hasDraft whether the record has a draft whose wording can be edited
  */
-export const auditProposal = <R extends {id: string}>(
+export const auditProposalForm = <R extends {id: string}>(
   {routes, href, printed}: ApprovalKind,
   documentName: string,
   nameOf: (record: R, t: Translate) => string,
   hasDraft: (record: R) => boolean = () => true,
 ) => ({
-  ...proposalFor(routes, 'audit.propose', {help: 'audit.propose.noteHelp'}),
+  ...buildProposalForm(routes, 'audit.propose', {help: 'audit.propose.noteHelp'}),
   page: (record: R, t: Translate) => ({
     title: t('audit.propose.title', {name: nameOf(record, t)}),
     lead: t('audit.propose.lead'),

@@ -1,15 +1,15 @@
 // The warnings that the pages of plans and engagements show in addition to compliance results. They are also printed
 // for the signer.
 import {type Ability, can, type Deps, type Module, translator} from '#core'
-import {knownDecision, openDecision} from '#services/approvals'
+import {findVisibleDecision, findOpenDecision} from '#services/approvals'
 import type {Lang} from '#thai'
 import {engagementById, isDroppedFromPlan} from './fieldwork/engagement/engagement.store.ts'
 import {lateAnswerWarnings} from './fieldwork/report/report-since.page.ts'
 import {longTermPlanById} from './planning/long-term-plan/long-term-audit-plan.store.ts'
-import {orphaned} from './planning/long-term-plan/long-term-audit-plan.ts'
-import {itemsOf} from './planning/long-term-plan/long-term-item.store.ts'
+import {filterClosedAgencyItems} from './planning/long-term-plan/long-term-audit-plan.ts'
+import {listLongTermItems} from './planning/long-term-plan/long-term-item.store.ts'
 import {planById} from './planning/plan/annual-audit-plan.store.ts'
-import {planWarnings} from './planning/plan/read-plan.ts'
+import {listAnnualPlanWarnings} from './planning/plan/read-plan.ts'
 
 /**
  * The user for whom warnings are listed. `readsRequest` means that the user may read the record's pending approval
@@ -21,12 +21,12 @@ const warningsBySubject: Record<string, (deps: Deps, id: string, reader: Warning
   async AnnualAuditPlan(deps, id, {ability, lang, readsRequest}) {
     const plan = await planById(deps.db, id)
     if (!plan || !(readsRequest || can(ability, 'inspect', 'AnnualAuditPlan', plan))) return []
-    return planWarnings(deps, plan, lang)
+    return listAnnualPlanWarnings(deps, plan, lang)
   },
   async LongTermAuditPlan({db}, id, {ability, lang, readsRequest}) {
     const plan = await longTermPlanById(db, id)
     if (!plan || !(readsRequest || can(ability, 'read', 'LongTermAuditPlan', plan))) return []
-    const names = new Set(orphaned(await itemsOf(db, id)).map(({agencyName}) => agencyName))
+    const names = new Set(filterClosedAgencyItems(await listLongTermItems(db, id)).map(({agencyName}) => agencyName))
     return [...names].map((name) => translator(lang)('engagement.notice.agencyClosed', {name}))
   },
   async Engagement({db}, id, {ability, lang, readsRequest}) {
@@ -45,7 +45,7 @@ const warningsBySubject: Record<string, (deps: Deps, id: string, reader: Warning
 export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps, {ability}, {subject, id}, {lang}) => {
   const readWarnings = warningsBySubject[subject]
   if (!readWarnings) return []
-  const request = await openDecision(deps.db, subject, id)
-  const readsRequest = Boolean(request && (await knownDecision(deps.db, ability, request.id))?.readable)
+  const request = await findOpenDecision(deps.db, subject, id)
+  const readsRequest = Boolean(request && (await findVisibleDecision(deps.db, ability, request.id))?.readable)
   return (await readWarnings(deps, id, {ability, lang, readsRequest})).map((text) => ({text, isSecret: false}))
 }

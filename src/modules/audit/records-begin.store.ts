@@ -1,9 +1,9 @@
-import {firstDaysIn, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordSource} from '#services/settings'
 
-export const auditRecords: RecordSource = {
+export const auditRecordsStartSource: RecordSource = {
   setting: 'records.audit',
   firstDays: async (db) => [
-    ...(await firstDaysIn(db.selectFrom('annualAuditPlan'), 'approvedOn')),
-    ...(await firstDaysIn(db.selectFrom('engagement'), 'notifiedOn')),
+    ...(await listEarliestDates(db.selectFrom('annualAuditPlan'), 'approvedOn')),
+    ...(await listEarliestDates(db.selectFrom('engagement'), 'notifiedOn')),
   ],
 }

@@ -3,10 +3,10 @@
 import {canSome, type RecordKind} from '#core'
 import {ledgers} from './analytics/ledger/ledger.store.ts'
 import {engagements} from './fieldwork/engagement/engagement.store.ts'
-import {templates} from './fieldwork/matrix/library/library.store.ts'
-import {papers} from './fieldwork/paper/working-paper.store.ts'
-import {library} from './fieldwork/programme/procedure-template.store.ts'
-import {requests} from './fieldwork/request/document-request.store.ts'
+import {matrixTemplates} from './fieldwork/matrix/library/library.store.ts'
+import {workingPapers} from './fieldwork/paper/working-paper.store.ts'
+import {procedureTemplates} from './fieldwork/programme/procedure-template.store.ts'
+import {documentRequests} from './fieldwork/request/document-request.store.ts'
 import {teamRecords} from './fieldwork/team/team.record.ts'
 import {annualReports} from './follow-up/annual-report/annual-report.store.ts'
 import {findings} from './follow-up/finding/finding.store.ts'
@@ -16,23 +16,23 @@ import {auditorNames, auditUnitNames, visibleAuditorIds, visibleAuditUnitIds} fr
 import {auditorPath, auditorsPath} from './planning/auditor/auditor.ts'
 import {charters} from './planning/charter/audit-charter.store.ts'
 import {longTermPlans} from './planning/long-term-plan/long-term-audit-plan.store.ts'
-import {plans} from './planning/plan/annual-audit-plan.store.ts'
+import {annualAuditPlans} from './planning/plan/annual-audit-plan.store.ts'
 import {riskAssessments} from './planning/risk/risk-assessment.store.ts'
 import {auditables} from './planning/universe/auditable.store.ts'
 
 export const records: Record<string, RecordKind> = {
   ...teamRecords,
   ...engagements.record,
-  ...papers.record,
+  ...workingPapers.record,
   ...ledgers.record,
   ...findings.record,
   ...annualReports.record,
   ...followUpRecords,
   ...tortRecords,
-  ...requests.record,
+  ...documentRequests.record,
   ...auditables.record,
   ...riskAssessments.record,
-  ...plans.record,
+  ...annualAuditPlans.record,
   ...charters.record,
   ...longTermPlans.record,
   Auditor: {
@@ -47,6 +47,6 @@ export const records: Record<string, RecordKind> = {
     href: () => auditorsPath,
     names: auditUnitNames,
   },
-  ...library.record,
-  ...templates.record,
+  ...procedureTemplates.record,
+  ...matrixTemplates.record,
 }

@@ -1,12 +1,12 @@
-import {directoryOn} from '#modules/personnel'
-import {type JobRunner, renewKeys} from '#services/jobs'
+import {loadUnitDirectoryOnDate} from '#modules/personnel'
+import {type JobRunner, rebuildDerivedKeys} from '#services/jobs'
 import {sortKey} from '#thai'
 
-export const renewAuditKeys: JobRunner = async (deps, run) => {
-  const units = await directoryOn(deps.db)
-  const auditables = await renewKeys(deps, run, 'auditable', ({agencyId, name}) => ({
+export const rebuildAuditSortKeys: JobRunner = async (deps, run) => {
+  const units = await loadUnitDirectoryOnDate(deps.db)
+  const auditables = await rebuildDerivedKeys(deps, run, 'auditable', ({agencyId, name}) => ({
     sortKey: sortKey(units.get(agencyId)?.name ?? '', name),
   }))
-  const templates = await renewKeys(deps, run, 'procedureTemplate', ({subject}) => ({sortKey: sortKey(subject, '')}))
+  const templates = await rebuildDerivedKeys(deps, run, 'procedureTemplate', ({subject}) => ({sortKey: sortKey(subject, '')}))
   return run.signal.aborted ? null : {rows: auditables + templates}
 }

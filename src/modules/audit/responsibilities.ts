@@ -7,15 +7,15 @@ import {tortPath} from './follow-up/tort/tort.ts'
 import * as act from './handover/handover.actions.ts'
 import * as store from './handover/handover.store.ts'
 import {planPath} from './planning/plan/annual-audit-plan.ts'
-import {firstMonthOf, listsOf} from './planning/plan/plan-staff.store.ts'
+import {firstPlannedMonth, parsePlanItemLists} from './planning/plan/plan-staff.store.ts'
 import {slotPath} from './planning/schedule/slot.ts'
 
-const ofEngagement = ({engagementId: id, unitId}: {engagementId: string | null; unitId: string}) => ({
+const engagementPermissions = ({engagementId: id, unitId}: {engagementId: string | null; unitId: string}) => ({
   mayRead: (ability: Ability) => can(ability, 'read', 'Engagement', {id, unitId}),
   mayPass: (ability: Ability) => can(ability, 'lead', 'Engagement', {id, unitId}),
 })
 
-const nameOf = (row: {number: number; fiscalYear: number; title: string}) =>
+const engagementLabel = (row: {number: number; fiscalYear: number; title: string}) =>
   `${row.number}/${row.fiscalYear} ${row.title}`
 
 const auditTeam: ResponsibilityKind = {
@@ -24,22 +24,22 @@ const auditTeam: ResponsibilityKind = {
   dated: true,
   mayLapse: true,
   async of(db, {officialId}, day, t) {
-    const places = Map.groupBy(await store.placesFrom(db, officialId, day), ({engagementId}) => engagementId)
+    const places = Map.groupBy(await store.listAuditorMembershipsFrom(db, officialId, day), ({engagementId}) => engagementId)
     return [...places].map(([id, rows]) => {
       const row = rows.find(({role}) => role === 'lead') ?? rows[0]!
-      return {id, label: `${nameOf(row)} · ${t(`team.role.${row.role}`)}`, href: teamPath(id), ...ofEngagement(row)}
+      return {id, label: `${engagementLabel(row)} · ${t(`team.role.${row.role}`)}`, href: teamPath(id), ...engagementPermissions(row)}
     })
   },
-  pass: act.passPlace,
+  pass: act.handOverTeamMembership,
   back: {
     of: async (db, {officialId}) =>
-      (await store.placesOf(db, officialId).execute()).map((row) => ({
+      (await store.selectAuditorMemberships(db, officialId).execute()).map((row) => ({
         id: row.engagementId,
-        label: nameOf(row),
+        label: engagementLabel(row),
         href: teamPath(row.engagementId),
-        ...ofEngagement(row),
+        ...engagementPermissions(row),
       })),
-    pass: (tx, passing) => act.returnPlace(tx, passing),
+    pass: (tx, passing) => act.restoreTeamMembership(tx, passing),
   },
 }
 
@@ -49,27 +49,27 @@ const auditDays: ResponsibilityKind = {
   dated: true,
   mayLapse: true,
   of: async (db, {officialId}, day, t) =>
-    (await store.slotsFrom(db, officialId, day)).map(({id, fromDay, toDay, ...row}) => ({
+    (await store.listAuditorSlotsFrom(db, officialId, day)).map(({id, fromDay, toDay, ...row}) => ({
       id,
-      label: t('auditHandover.daysOf', {title: nameOf(row), fromDay: fromDay < day ? day : fromDay, toDay}),
-      continues: (label) => label.startsWith(nameOf(row)) && label.endsWith(` ${formatDay(toDay, 'th', 'short')}`),
+      label: t('auditHandover.daysOf', {title: engagementLabel(row), fromDay: fromDay < day ? day : fromDay, toDay}),
+      continues: (label) => label.startsWith(engagementLabel(row)) && label.endsWith(` ${formatDay(toDay, 'th', 'short')}`),
       href: slotPath(id),
-      ...ofEngagement(row),
+      ...engagementPermissions(row),
     })),
-  pass: act.passSlot,
+  pass: act.handOverScheduleSlot,
 }
 
 const auditProcedure: ResponsibilityKind = {
   label: 'auditHandover.procedures',
   columns: ['audit_procedure.official_id'],
   of: async (db, {officialId}) =>
-    (await store.proceduresOf(db, officialId)).map((row) => ({
+    (await store.listAssignedProcedures(db, officialId)).map((row) => ({
       id: row.id,
-      label: `${row.subject} · ${nameOf(row)}`,
+      label: `${row.subject} · ${engagementLabel(row)}`,
       href: `${programmePath(row.engagementId)}#procedure-${row.id}`,
-      ...ofEngagement(row),
+      ...engagementPermissions(row),
     })),
-  pass: act.passProcedure,
+  pass: act.handOverProcedure,
 }
 
 const draftAudit: ResponsibilityKind = {
@@ -77,8 +77,8 @@ const draftAudit: ResponsibilityKind = {
   columns: ['plan_item.auditors'],
   dated: true,
   of: async (db, {officialId}, day) =>
-    (await store.draftItemsOf(db, officialId, day))
-      .filter((row) => day <= (firstMonthOf(row.fiscalYear, listsOf(row).months)?.toDay ?? day))
+    (await store.listAuditorDraftItems(db, officialId, day))
+      .filter((row) => day <= (firstPlannedMonth(row.fiscalYear, parsePlanItemLists(row).months)?.toDay ?? day))
       .map(({id, what, planId, unitId, fiscalYear}) => ({
         id,
         label: `${what} · ${fiscalYear}`,
@@ -86,24 +86,24 @@ const draftAudit: ResponsibilityKind = {
         mayRead: (ability) => can(ability, 'inspect', 'AnnualAuditPlan', {unitId}),
         mayPass: (ability) => can(ability, 'draft', 'AnnualAuditPlan', {unitId}),
       })),
-  pass: act.passDraftItem,
+  pass: act.handOverDraftPlanItem,
 }
 
-const ofPlannedItem = (row: Awaited<ReturnType<typeof store.plannedItemsOf>>[number]) => ({
+const toPlannedItemResponsibility = (row: Awaited<ReturnType<typeof store.listAuditorUnstaffedItems>>[number]) => ({
   id: row.id,
   label: `${row.what} · ${row.fiscalYear}`,
   href: `${planPath(row.planId)}#items`,
-  ...ofEngagement(row),
+  ...engagementPermissions(row),
 })
 
 const plannedAudit: ResponsibilityKind = {
   label: 'auditHandover.plannedItems',
   columns: ['plan_item.auditors'],
-  of: async (db, {officialId}, day) => (await store.plannedItemsOf(db, officialId, day)).map(ofPlannedItem),
-  pass: act.passPlannedItem,
+  of: async (db, {officialId}, day) => (await store.listAuditorUnstaffedItems(db, officialId, day)).map(toPlannedItemResponsibility),
+  pass: act.handOverApprovedPlanItem,
   back: {
-    of: async (db, {officialId}) => (await store.openedItemsOf(db, officialId)).map(ofPlannedItem),
-    pass: act.returnPlannedItem,
+    of: async (db, {officialId}) => (await store.listAuditorOpenedItems(db, officialId)).map(toPlannedItemResponsibility),
+    pass: act.restoreApprovedPlanItem,
   },
 }
 
@@ -115,11 +115,11 @@ const peerReview: ResponsibilityKind = {
   label: 'auditHandover.peerReviews',
   columns: ['engagement_peer.account_id'],
   of: async (db, {accountId}, day) =>
-    (await store.peerReviewsFrom(db, accountId ?? '', day)).map((row) => ({
+    (await store.listPeerReviewsFrom(db, accountId ?? '', day)).map((row) => ({
       id: row.id,
-      label: nameOf(row),
+      label: engagementLabel(row),
       href: teamPath(row.engagementId),
-      ...ofEngagement(row),
+      ...engagementPermissions(row),
     })),
 }
 
@@ -127,7 +127,7 @@ const tortCase: ResponsibilityKind = {
   label: 'tort.one',
   columns: ['tort_case.auditor_id'],
   of: async (db, {officialId}) =>
-    (await store.tortsInChargeOf(db, officialId)).map((row) => ({
+    (await store.listAssignedTortCases(db, officialId)).map((row) => ({
       id: row.id,
       label: row.title,
       href: tortPath(row.findingId),
@@ -135,7 +135,7 @@ const tortCase: ResponsibilityKind = {
       mayPass: (ability) => can(ability, 'settle', 'TortCase', row),
       secret: true,
     })),
-  pass: act.passTort,
+  pass: act.handOverTortToSuccessor,
 }
 
 export const responsibilities = {auditTeam, auditDays, auditProcedure, draftAudit, plannedAudit, peerReview, tortCase}

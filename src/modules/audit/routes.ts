@@ -1,21 +1,21 @@
 import type {DefinePages} from '#web'
 import {analysisRoutes} from './analytics/analysis/analysis.routes.ts'
 import {ledgerRoutes} from './analytics/ledger/ledger.routes.ts'
-import {calculatorRoutes} from './analytics/sampling/calculator.routes.ts'
+import {samplingCalculatorRoutes} from './analytics/sampling/calculator.routes.ts'
 import {draftDiscardRoutes} from './draft-discard.routes.ts'
 import {engagementRoutes} from './fieldwork/engagement/engagement.routes.ts'
-import {correctionRoutes, stepRoutes} from './fieldwork/engagement/step.routes.ts'
+import {engagementCorrectionRoutes, engagementStepRoutes} from './fieldwork/engagement/step.routes.ts'
 import {matrixLibraryRoutes} from './fieldwork/matrix/library/library.routes.ts'
 import {matrixRoutes} from './fieldwork/matrix/matrix.routes.ts'
 import {matrixFillingRoutes} from './fieldwork/matrix/matrix-filling.routes.ts'
 import {meetingRoutes} from './fieldwork/meeting/audit-meeting.routes.ts'
 import {workingPaperRoutes} from './fieldwork/paper/working-paper.routes.ts'
-import {libraryRoutes} from './fieldwork/programme/library.routes.ts'
+import {procedureLibraryRoutes} from './fieldwork/programme/library.routes.ts'
 import {programmeRoutes} from './fieldwork/programme/programme.routes.ts'
 import {distributionRoutes} from './fieldwork/report/distribution.routes.ts'
-import {reportRoutes} from './fieldwork/report/report.routes.ts'
-import {requestRoutes} from './fieldwork/request/document-request.routes.ts'
-import {closingRoutes} from './fieldwork/stage/closing.routes.ts'
+import {engagementReportRoutes} from './fieldwork/report/report.routes.ts'
+import {documentRequestRoutes} from './fieldwork/request/document-request.routes.ts'
+import {engagementClosingRoutes} from './fieldwork/stage/closing.routes.ts'
 import {fieldworkRoutes} from './fieldwork/stage/fieldwork.routes.ts'
 import {preparationRoutes} from './fieldwork/stage/preparation.routes.ts'
 import {reportingRoutes} from './fieldwork/stage/reporting.routes.ts'
@@ -25,18 +25,18 @@ import {teamRoutes} from './fieldwork/team/team.routes.ts'
 import {annualReportRoutes} from './follow-up/annual-report/annual-report.routes.ts'
 import {auditeeRoutes} from './follow-up/auditee/notice.routes.ts'
 import {replyRoutes} from './follow-up/finding/answer/answer.routes.ts'
-import {boardRoutes} from './follow-up/finding/board/board.routes.ts'
-import {draftRoutes, fromResultsRoutes} from './follow-up/finding/draft/draft.routes.ts'
-import {editionRoutes} from './follow-up/finding/edition/edition.routes.ts'
+import {findingsBoardRoutes} from './follow-up/finding/board/board.routes.ts'
+import {findingDraftRoutes, findingFromResultsRoutes} from './follow-up/finding/draft/draft.routes.ts'
+import {findingEditionRoutes} from './follow-up/finding/edition/edition.routes.ts'
 import {findingRoutes} from './follow-up/finding/finding.routes.ts'
 import {followUpRoutes} from './follow-up/finding/follow-up/follow-up.routes.ts'
 import {followUpReportRoutes} from './follow-up/finding/follow-up-report/follow-up-report.routes.ts'
 import {otherFindingRoutes} from './follow-up/finding/others/others.routes.ts'
-import {urgentRoutes} from './follow-up/finding/urgent/urgent.routes.ts'
+import {urgentReportRoutes} from './follow-up/finding/urgent/urgent.routes.ts'
 import {referralRoutes} from './follow-up/referral/referral.routes.ts'
 import {tortRoutes} from './follow-up/tort/tort.routes.ts'
 import {fromPaperRoutes} from './from-paper/from-paper.routes.ts'
-import {overviewRoutes} from './overview.routes.ts'
+import {auditOverviewRoutes} from './overview.routes.ts'
 import {auditorRoutes} from './planning/auditor/auditor.routes.ts'
 import {charterRoutes} from './planning/charter/audit-charter.routes.ts'
 import {longTermItemRoutes, longTermPlanRoutes} from './planning/long-term-plan/long-term-audit-plan.routes.ts'
@@ -51,7 +51,7 @@ import {universeImportRoutes} from './planning/universe/universe-import.routes.t
 
 /** Registers all routes of the audit module. The order matters, because the first matching route handles a request. */
 export const routes: DefinePages = (router, deps) => {
-  overviewRoutes(router, deps)
+  auditOverviewRoutes(router, deps)
   draftDiscardRoutes(router, deps)
   fromPaperRoutes(router, deps)
   carryOverRoutes(router, deps)
@@ -67,9 +67,9 @@ export const routes: DefinePages = (router, deps) => {
   longTermItemRoutes(router, deps)
   auditorRoutes(router, deps)
   engagementRoutes(router, deps)
-  stepRoutes(router, deps)
-  correctionRoutes(router, deps)
-  libraryRoutes(router, deps)
+  engagementStepRoutes(router, deps)
+  engagementCorrectionRoutes(router, deps)
+  procedureLibraryRoutes(router, deps)
   programmeRoutes(router, deps)
   matrixLibraryRoutes(router, deps)
   matrixRoutes(router, deps)
@@ -78,11 +78,11 @@ export const routes: DefinePages = (router, deps) => {
   referralRoutes(router, deps)
   hoursRoutes(router, deps)
   workingPaperRoutes(router, deps)
-  calculatorRoutes(router, deps)
+  samplingCalculatorRoutes(router, deps)
   ledgerRoutes(router, deps)
   scheduleRoutes(router, deps)
-  requestRoutes(router, deps)
-  boardRoutes(router, deps)
+  documentRequestRoutes(router, deps)
+  findingsBoardRoutes(router, deps)
   otherFindingRoutes(router, deps)
   tortRoutes(router, deps)
   followUpReportRoutes(router, deps)
@@ -92,14 +92,14 @@ export const routes: DefinePages = (router, deps) => {
   fieldworkRoutes(router, deps)
   responsesRoutes(router, deps)
   reportingRoutes(router, deps)
-  closingRoutes(router, deps)
-  fromResultsRoutes(router, deps)
-  draftRoutes(router, deps)
-  editionRoutes(router, deps)
+  engagementClosingRoutes(router, deps)
+  findingFromResultsRoutes(router, deps)
+  findingDraftRoutes(router, deps)
+  findingEditionRoutes(router, deps)
   replyRoutes(router, deps)
-  urgentRoutes(router, deps)
+  urgentReportRoutes(router, deps)
   findingRoutes(router, deps)
-  reportRoutes(router, deps)
+  engagementReportRoutes(router, deps)
   distributionRoutes(router, deps)
   annualReportRoutes(router, deps)
   teamRoutes(router, deps)

@@ -2,22 +2,22 @@
 // to the agency's own pages.
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, can, canSome, type Reader, translator, visible} from '#core'
-import {indexed, type Source, startOf} from '#services/search'
+import {createIndexedSource, type SearchSource, parseSearchCursor} from '#services/search'
 import {bangkokDay, searchText} from '#thai'
 import {agencyColumns, withAgency} from './agency.store.ts'
 import {engagementPath} from './fieldwork/engagement/engagement.ts'
-import {paperPath} from './fieldwork/paper/working-paper.ts'
+import {workingPaperPath} from './fieldwork/paper/working-paper.ts'
 import {distributionPath} from './fieldwork/report/distribution.ts'
-import {requestsPath} from './fieldwork/request/document-request.ts'
+import {documentRequestsPath} from './fieldwork/request/document-request.ts'
 import {agencyFindingPath, agencyRequestPath, noticePath} from './follow-up/auditee/notice.ts'
-import {findingPath, longParts} from './follow-up/finding/finding.ts'
-import {otherSources} from './follow-up/finding/others/others.ts'
+import {findingPath, findingTextParts} from './follow-up/finding/finding.ts'
+import {externalFindingSources} from './follow-up/finding/others/others.ts'
 import {tortPath} from './follow-up/tort/tort.ts'
 
 const findingHref = (row: {id: string; unitId: string}, ability: Ability) =>
   (can(ability, 'inspect', 'Finding', row) ? findingPath : agencyFindingPath)(row.id)
 
-const findings = indexed({
+const findings = createIndexedSource({
   kind: 'findings',
   part: 6,
   erasable: true,
@@ -27,10 +27,10 @@ const findings = indexed({
       .selectFrom('finding')
       .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
       .leftJoin('unit as above', 'above.id', 'agency.parentId')
-      .select(['finding.id', 'finding.unitId', 'title', 'sourceLetter', 'issuedOn', 'recordedAt', ...longParts])
+      .select(['finding.id', 'finding.unitId', 'title', 'sourceLetter', 'issuedOn', 'recordedAt', ...findingTextParts])
       .select(agencyColumns),
   follows: {Finding: 'finding.id', Unit: 'finding.agencyId'},
-  texts: (row) => [row.title, row.unitName, row.sourceLetter, ...longParts.map((part) => row[part])],
+  texts: (row) => [row.title, row.unitName, row.sourceLetter, ...findingTextParts.map((part) => row[part])],
   day: ({issuedOn, recordedAt}) => issuedOn ?? bangkokDay(recordedAt),
   may: (ability) => canSome(ability, 'read', 'Finding'),
   readable: (ability) => visible(ability, 'read', 'Finding', 'finding'),
@@ -43,7 +43,7 @@ const findings = indexed({
 
 /** Returns the audit bodies whose Thai or English name contains one of the words, each with the words that remain. */
 function bodiesNamedBy(words: readonly string[]) {
-  return otherSources.flatMap((source) => {
+  return externalFindingSources.flatMap((source) => {
     const name = searchText(...(['th', 'en'] as const).map((lang) => translator(lang)(`followUp.source.${source}`)))
     const remaining = words.filter((word) => !name.includes(word))
     return source !== 'other' && remaining.length < words.length ? [{source, remaining}] : []
@@ -54,13 +54,13 @@ function bodiesNamedBy(words: readonly string[]) {
  * Finds another audit body's findings by that body's name. The name is a translated message, so it is not in the search
  * index.
  */
-const findingsByBody: Source = {
+const findingsByBody: SearchSource = {
   kind: 'findings',
   may: findings.may,
   async find(db, ability, question) {
     const bodies = bodiesNamedBy(question.words)
     if (bodies.length === 0) return []
-    const start = startOf(question)
+    const start = parseSearchCursor(question)
     const contains = (word: string) => sql<SqlBool>`instr(${sql.ref('searchEntry.searchText')}, ${word}) > 0`
     const rows = await db
       .selectFrom('finding')
@@ -94,7 +94,7 @@ const findingsByBody: Source = {
   },
 }
 
-const engagements = indexed({
+const engagements = createIndexedSource({
   kind: 'engagements',
   part: 7,
   erasable: true,
@@ -121,7 +121,7 @@ const engagements = indexed({
   }),
 })
 
-const papers = indexed({
+const papers = createIndexedSource({
   kind: 'papers',
   part: 19,
   erasable: true,
@@ -139,7 +139,7 @@ const papers = indexed({
   readable: (ability) =>
     sql<SqlBool>`(${visible(ability, 'read', 'WorkingPaper', 'workingPaper')} and ${visible(ability, 'read', 'Engagement', 'engagement')})`,
   show: (row) => ({
-    href: paperPath(row),
+    href: workingPaperPath(row),
     title: `${row.reference} ${row.title}`,
     under: `${row.engagementTitle} · ${row.fiscalYear}`,
   }),
@@ -149,7 +149,7 @@ const papers = indexed({
  * Indexes the letter numbers of tort steps for everyone who may read the case. The names of people who may be liable
  * are never indexed.
  */
-const tortLetters = indexed({
+const tortLetters = createIndexedSource({
   kind: 'letters',
   part: 12,
   erasable: true,
@@ -174,7 +174,7 @@ const tortLetters = indexed({
   }),
 })
 
-const requestLetters = indexed({
+const requestLetters = createIndexedSource({
   kind: 'letters',
   part: 14,
   erasable: true,
@@ -190,13 +190,13 @@ const requestLetters = indexed({
   may: (ability) => canSome(ability, 'read', 'DocumentRequest'),
   readable: (ability) => visible(ability, 'read', 'DocumentRequest', 'documentRequest'),
   show: ({id, letter, engagementId, unitId, what}, ability, lang) => ({
-    href: can(ability, 'read', 'DocumentRequest', {unitId}) ? requestsPath(engagementId) : agencyRequestPath(id),
+    href: can(ability, 'read', 'DocumentRequest', {unitId}) ? documentRequestsPath(engagementId) : agencyRequestPath(id),
     title: letter ?? '',
     under: `${translator(lang)('auditee.request.one')} · ${what.slice(0, 120)}`,
   }),
 })
 
-const sentLetters = indexed({
+const sentLetters = createIndexedSource({
   kind: 'letters',
   part: 15,
   erasable: true,
@@ -225,7 +225,7 @@ const sentLetters = indexed({
   }),
 })
 
-const repliesToOthers = indexed({
+const repliesToOthers = createIndexedSource({
   kind: 'letters',
   part: 16,
   table: 'sourceReply',
@@ -245,7 +245,7 @@ const repliesToOthers = indexed({
 /**
  * Indexes the letter numbers of agencies' responses and progress reports. Only those recorded from paper have a number.
  */
-const agencyLetters = indexed({
+const agencyLetters = createIndexedSource({
   kind: 'letters',
   part: 20,
   erasable: true,

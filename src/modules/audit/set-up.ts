@@ -4,26 +4,26 @@
 import type {Deps} from '#core'
 import {conflict, Refusal} from '#lib'
 import type {Ctx} from '#web'
-import {ownAuditUnit} from './own-unit.ts'
+import {requireOwnAuditUnit} from './own-unit.ts'
 import {visibleAuditors} from './planning/auditor/auditor.store.ts'
 import {auditorsPath} from './planning/auditor/auditor.ts'
-import {universeOf} from './planning/universe/auditable.ts'
+import {universeYearPath} from './planning/universe/auditable.ts'
 
 const remedy = {label: 'auditStart.auditors.label', href: auditorsPath}
 
 /** Builds the error for an account that has an auditor's role but is not linked to an official. */
-export const unlinkedAccount = (key: string) => new Refusal('forbidden', {key}, [], {remedy})
+export const unlinkedAccountRefusal = (key: string) => new Refusal('forbidden', {key}, [], {remedy})
 
 /** Builds a form's `requireOpen` check, which fails if the audit unit has no auditors to choose from. */
 export const requireAuditors =
   ({db}: Deps) =>
   async (_: unknown, {state}: Ctx): Promise<void> => {
     const {ability} = state.caller
-    await ownAuditUnit(db, ability, 'read', 'AuditUnit')
+    await requireOwnAuditUnit(db, ability, 'read', 'AuditUnit')
     if ((await visibleAuditors(db, ability)).length === 0) throw conflict('audit.problem.noAuditors', {remedy})
   }
 
 /** Builds a refusal's `detail` with a link to the plan page at `href`, where the user can fix the plan's items. */
-export const toItems = (href: string) => ({remedy: {label: 'auditStart.toItems', href}})
+export const planItemsRemedy = (href: string) => ({remedy: {label: 'auditStart.toItems', href}})
 
-export const toUniverse = (year: number) => ({remedy: {label: 'auditStart.universe.label', href: universeOf(year)}})
+export const universeRemedy = (year: number) => ({remedy: {label: 'auditStart.universe.label', href: universeYearPath(year)}})

@@ -1,6 +1,6 @@
 // Turns the warnings of a record's page into notes that are printed for the signer of its document.
-import {type Deps, modulesFor, type Translate, translator} from '#core'
-import type {Note} from '#services/documents'
+import {type Deps, listEnabledModules, type Translate, translator} from '#core'
+import type {DocumentNote} from '#services/documents'
 import type {Lang} from '#thai'
 import type {Ctx} from '#web'
 
@@ -8,7 +8,7 @@ import type {Ctx} from '#web'
 export async function notesForSigner(
   {state: {lang}}: Ctx,
   warningsIn: (t: Translate, lang: Lang) => string[] | Promise<string[]>,
-): Promise<Note[]> {
+): Promise<DocumentNote[]> {
   const thai = await warningsIn(translator('th'), 'th')
   const shown = lang === 'th' ? thai : await warningsIn(translator(lang), lang)
   return thai.map((forSigner, at) => ({text: shown[at] ?? forSigner, href: null, forSigner}))
@@ -18,11 +18,11 @@ export async function notesForSigner(
  * Collects all modules' warnings about a record as notes for its signer. The text of a confidential warning is replaced
  * by a placeholder.
  */
-export const recordNotes = (ctx: Ctx, deps: Deps, subject: string, id: string): Promise<Note[]> =>
+export const loadRecordWarningNotes = (ctx: Ctx, deps: Deps, subject: string, id: string): Promise<DocumentNote[]> =>
   notesForSigner(ctx, async (t, lang) => {
     const {caller} = ctx.state
     const warnings = await Promise.all(
-      modulesFor(deps, caller).map((each) => each.recordWarnings?.(deps, caller, {subject, id}, {lang}) ?? []),
+      listEnabledModules(deps, caller).map((each) => each.recordWarnings?.(deps, caller, {subject, id}, {lang}) ?? []),
     )
     return warnings.flat().map(({text, isSecret}) => (isSecret ? t('decision.warnings.unprinted') : text))
   })

@@ -2,10 +2,10 @@
 // the same summary.
 import {type Day, fiscalYearOf} from '#thai'
 import type {AuditorRecords} from './planning/auditor/auditor.store.ts'
-import {type DutyKind, hoursOf, isHeldOn} from './planning/auditor/auditor.ts'
+import {type AuditorDutyKind, minutesToHours, isDutyActiveOn} from './planning/auditor/auditor.ts'
 
-export type Standing = {
-  otherDuties: DutyKind[]
+export type AuditorStatus = {
+  otherDuties: AuditorDutyKind[]
   committeeDuties: number
   /** The training hours that count towards the fiscal year of the summary's date. */
   trainingHours: number
@@ -13,13 +13,13 @@ export type Standing = {
 }
 
 /** Summarises each auditor's other duties, training and ethics acknowledgement on `day`, keyed by auditor ID. */
-export function standings(ids: readonly string[], records: AuditorRecords, day: Day): Map<string, Standing> {
+export function buildAuditorStatuses(ids: readonly string[], records: AuditorRecords, day: Day): Map<string, AuditorStatus> {
   const year = fiscalYearOf(day)
   const duties = Map.groupBy(records.duties, ({officialId}) => officialId)
   const trainings = Map.groupBy(records.trainings, ({officialId}) => officialId)
   const acknowledgements = Map.groupBy(records.acknowledgements, ({officialId}) => officialId)
-  const standingOf = (id: string): Standing => {
-    const currentDuties = (duties.get(id) ?? []).filter((duty) => isHeldOn(duty, day)).map(({kind}) => kind as DutyKind)
+  const buildStatus = (id: string): AuditorStatus => {
+    const currentDuties = (duties.get(id) ?? []).filter((duty) => isDutyActiveOn(duty, day)).map(({kind}) => kind as AuditorDutyKind)
     const trained = (trainings.get(id) ?? []).filter(
       ({heldOn, fiscalYear}) => (fiscalYear ?? fiscalYearOf(heldOn)) === year && heldOn <= day,
     )
@@ -27,7 +27,7 @@ export function standings(ids: readonly string[], records: AuditorRecords, day: 
     return {
       otherDuties: [...new Set(currentDuties.filter((kind) => kind !== 'committee'))],
       committeeDuties: currentDuties.filter((kind) => kind === 'committee').length,
-      trainingHours: hoursOf(trained.reduce((sum, {minutes}) => sum + minutes, 0)),
+      trainingHours: minutesToHours(trained.reduce((sum, {minutes}) => sum + minutes, 0)),
       ethicsAcknowledgedOn:
         acknowledged
           .filter((each) => each <= day)
@@ -35,5 +35,5 @@ export function standings(ids: readonly string[], records: AuditorRecords, day: 
           .at(-1) ?? null,
     }
   }
-  return new Map(ids.map((id) => [id, standingOf(id)]))
+  return new Map(ids.map((id) => [id, buildStatus(id)]))
 }

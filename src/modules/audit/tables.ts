@@ -1,4 +1,4 @@
-import type {Approved, Published, Recorded} from './paper-columns.ts'
+import type {ApprovalColumns, PublicationColumns, AuditRecordedColumns} from './paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -21,7 +21,7 @@ declare module '#core' {
  * A duty that an auditor has besides auditing. Both dates are inclusive, and `toDay` is null for an open-ended duty.
  * `agencyId` is the agency that the duty concerns, or null if it concerns all audited agencies.
  */
-export type AuditorDutyTable = Recorded & {
+export type AuditorDutyTable = AuditRecordedColumns & {
   id: string
   officialId: string
   kind: string
@@ -38,7 +38,7 @@ export type AuditorDutyTable = Recorded & {
  */
 type ForYear = {fiscalYear: number | null}
 
-export type AuditorTrainingTable = Recorded &
+export type AuditorTrainingTable = AuditRecordedColumns &
   ForYear & {
     id: string
     officialId: string
@@ -48,10 +48,10 @@ export type AuditorTrainingTable = Recorded &
   }
 
 /** An auditor's acknowledgement of the code of ethics. */
-export type AuditorAcknowledgementTable = Recorded & ForYear & {id: string; officialId: string; acknowledgedOn: string}
+export type AuditorAcknowledgementTable = AuditRecordedColumns & ForYear & {id: string; officialId: string; acknowledgedOn: string}
 
 /** The head's confirmation that the audit unit is independent. */
-export type IndependenceConfirmationTable = Recorded &
+export type IndependenceConfirmationTable = AuditRecordedColumns &
   ForYear & {
     id: string
     unitId: string
@@ -59,9 +59,9 @@ export type IndependenceConfirmationTable = Recorded &
     limits: string | null
   }
 
-export type AuditCharterTable = Approved &
-  Published &
-  Recorded & {
+export type AuditCharterTable = ApprovalColumns &
+  PublicationColumns &
+  AuditRecordedColumns & {
     id: string
     unitId: string
     provinceId: string
@@ -72,7 +72,7 @@ export type AuditCharterTable = Approved &
   }
 
 /** A yearly review of the charter. */
-export type AuditCharterReviewTable = Recorded &
+export type AuditCharterReviewTable = AuditRecordedColumns &
   ForYear & {
     id: string
     charterId: string
@@ -85,7 +85,7 @@ export type AuditCharterReviewTable = Recorded &
  * The planning basis from a fiscal year on: factors with their weights (hundredths that add up to 100), the scale (3 or
  * 5), the limit for high risk (hundredths), and the budget sources the unit may audit. Rows are only added.
  */
-export type PlanningBasisTable = Recorded & {
+export type PlanningBasisTable = AuditRecordedColumns & {
   id: string
   unitId: string
   fromYear: number
@@ -102,7 +102,7 @@ export type PlanningBasisTable = Recorded & {
  * `originId` is the original row of an area copied from year to year. `carriedFromYear` and `carriedReason` are set if
  * the score was carried forward from an earlier year.
  */
-export type AuditableTable = Recorded & {
+export type AuditableTable = AuditRecordedColumns & {
   id: string
   unitId: string
   fiscalYear: number
@@ -166,7 +166,7 @@ export type RiskAssessmentTable = {
 }
 
 /** A workbook of the universe, checked before it is applied. `content` holds its rows as JSON. */
-export type UniverseImportTable = Recorded & {
+export type UniverseImportTable = AuditRecordedColumns & {
   id: string
   unitId: string
   fiscalYear: number

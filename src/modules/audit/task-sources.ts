@@ -1,16 +1,16 @@
-import {type TaskSource, tasksFor, whoCan} from '#services/tasks'
+import {type TaskSource, defineTaskSource, whoCan} from '#services/tasks'
 import {reviewTasks} from './fieldwork/paper/review.tasks.ts'
 import {agencyTasks} from './follow-up/auditee/tasks.ts'
 import {followUpTasks} from './follow-up/finding/board/board.tasks.ts'
-import {urgentTasks} from './follow-up/finding/urgent/urgent.tasks.ts'
+import {urgentReportTasks} from './follow-up/finding/urgent/urgent.tasks.ts'
 import {scheduleTasks} from './planning/schedule/schedule.tasks.ts'
 import {auditorTasks} from './tasks/tasks.ts'
 
 export const taskSources: TaskSource[] = [
-  tasksFor(whoCan('issue', 'Finding'), urgentTasks),
-  tasksFor(whoCan('read', 'AuditNotice'), agencyTasks),
-  tasksFor(whoCan('inspect', 'Finding'), followUpTasks),
-  tasksFor(whoCan('review', 'Engagement'), reviewTasks),
-  tasksFor(whoCan('work', 'Engagement'), scheduleTasks),
-  tasksFor(whoCan('work', 'Engagement'), auditorTasks),
+  defineTaskSource(whoCan('issue', 'Finding'), urgentReportTasks),
+  defineTaskSource(whoCan('read', 'AuditNotice'), agencyTasks),
+  defineTaskSource(whoCan('inspect', 'Finding'), followUpTasks),
+  defineTaskSource(whoCan('review', 'Engagement'), reviewTasks),
+  defineTaskSource(whoCan('work', 'Engagement'), scheduleTasks),
+  defineTaskSource(whoCan('work', 'Engagement'), auditorTasks),
 ]

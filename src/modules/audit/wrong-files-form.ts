@@ -1,18 +1,18 @@
 import type {Translate} from '#core'
 import {conflict, idPattern} from '#lib'
-import {scanChoice} from '#services/from-paper'
+import {buildScanOptions} from '#services/from-paper'
 import {correctionReason, field, type Input} from '#web'
-import {ticked} from '#web/fields'
+import {requiredTickedIds} from '#web/fields'
 
 const fields = {
   wrongScans: field.custom(
     {kind: 'checkboxes', label: 'auditCorrection.files.choice'},
-    ticked().refine((ids) => ids.every((id) => idPattern.test(id)), 'form.choiceUnknown'),
+    requiredTickedIds().refine((ids) => ids.every((id) => idPattern.test(id)), 'form.choiceUnknown'),
   ),
   reason: correctionReason,
 }
 
-export type WrongFiles = Input<typeof fields>
+export type WrongFilesInput = Input<typeof fields>
 
 /** The part of a form that deletes files which an agency sent by mistake. */
 export const wrongFilesForm = <R>(filesOf: (record: R) => Promise<{id: string; name: string}[]>) => ({
@@ -20,7 +20,7 @@ export const wrongFilesForm = <R>(filesOf: (record: R) => Promise<{id: string; n
     if ((await filesOf(record)).length === 0) throw conflict('auditCorrection.problem.noFiles')
   },
   fields,
-  widgets: async (record: R) => ({wrongScans: scanChoice(await filesOf(record)) ?? {options: []}}),
+  widgets: async (record: R) => ({wrongScans: buildScanOptions(await filesOf(record)) ?? {options: []}}),
   page: (_: R, t: Translate) => ({
     title: t('auditCorrection.files.title'),
     lead: t('auditCorrection.files.lead'),

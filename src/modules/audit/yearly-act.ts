@@ -2,7 +2,7 @@
 // the fiscal year towards which it counts.
 import type {Deps, Tx} from '#core'
 import {invalid} from '#lib'
-import {type OwedYearly, oldestOverdueYear} from '#modules/compliance'
+import {type YearlyDutyRef, oldestOverdueYear} from '#modules/compliance'
 import {type Day, fiscalYearOf} from '#thai'
 import {field, withQuery} from '#web'
 import {problemAt} from '#web/fields'
@@ -37,7 +37,7 @@ export function validateYearlyAct({today}: Tx, {dateField, day, fiscalYear}: Sta
 }
 
 /** Validates a new act and returns its year: the stated year, the oldest overdue year, or else the year of its date. */
-export async function resolveCountedYear(tx: Tx, deps: Deps, owed: OwedYearly, act: StatedAct): Promise<number> {
+export async function resolveCountedYear(tx: Tx, deps: Deps, owed: YearlyDutyRef, act: StatedAct): Promise<number> {
   validateYearlyAct(tx, act)
   return act.fiscalYear ?? (await oldestOverdueYear({...deps, db: tx.db}, owed, act.day)) ?? fiscalYearOf(act.day)
 }
@@ -49,7 +49,7 @@ export const withCountedYear = (path: string, year: number): string => withQuery
  * Returns the fiscal year that a new form preselects: the year in the query string (at most the current year), or else
  * the oldest overdue year of `owed`.
  */
-export async function suggestCountedYear(deps: Deps, owed: OwedYearly | null, {year = ''}: Record<string, string>) {
+export async function suggestCountedYear(deps: Deps, owed: YearlyDutyRef | null, {year = ''}: Record<string, string>) {
   const today = deps.clock.today()
   const suggested = /^\d{4}$/.test(year)
     ? Math.min(Number(year), fiscalYearOf(today))

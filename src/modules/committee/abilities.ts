@@ -1,5 +1,5 @@
 import type {DefineAbilities} from '#core'
-import {barredItems, barredOrigins, barredProjects, entrustedItems, entrustedMeetings, secretCopies} from './ties.ts'
+import {barredItemsKey, barredOriginsKey, barredProjectsKey, entrustedItemsKey, entrustedMeetingsKey, secretPaperItemsKey} from './ties.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -53,28 +53,28 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     allow('read', 'MemberProposal', {...own, accountId: actor.accountId})
     allow(['read', 'answer'], 'Meeting', {...own, state: {$ne: 'draft'}})
     // Recusals are not stored for a meeting recorded from paper, so no member may read its secret items.
-    const notSecret = {$nin: tied(secretCopies)}
+    const notSecret = {$nin: tied(secretPaperItemsKey)}
     allow('read', 'AgendaItem', {...own, id: notSecret, toldOn: {$ne: null}})
     allow('read', 'Resolution', {...own, itemId: notSecret})
     allow('read', 'Minutes', {...own, state: {$ne: 'draft'}})
     allow('comment', 'Minutes', {...own, state: 'sent'})
     for (const subject of oversight) allow('read', subject, own)
   }
-  const entrusted = tied(entrustedItems)
+  const entrusted = tied(entrustedItemsKey)
   if (entrusted.length > 0) {
-    allow(['read', 'edit'], 'Meeting', {id: {$in: tied(entrustedMeetings)}})
+    allow(['read', 'edit'], 'Meeting', {id: {$in: tied(entrustedMeetingsKey)}})
     allow(['read', 'edit'], 'AgendaItem', {id: {$in: entrusted}})
     allow('read', 'Reading', {subject: 'AgendaItem', subjectId: {$in: entrusted}})
     allow(['read', 'edit'], 'Resolution', {itemId: {$in: entrusted}})
   }
   if (has('committee-secretary', 'committee-member'))
     for (const subject of ['Resolution', 'OversightProject'] as const) allow('follow', subject)
-  const barred = tied(barredItems)
+  const barred = tied(barredItemsKey)
   if (barred.length === 0) return
   forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: barred}})
   forbid(['read', 'edit'], 'Resolution', {itemId: {$in: barred}})
   // A recusal from a follow-up item also hides the task answers that it reports. The earlier resolution itself stays
   // readable.
-  forbid('follow', 'Resolution', {itemId: {$in: tied(barredOrigins)}})
-  forbid('follow', 'OversightProject', {id: {$in: tied(barredProjects)}})
+  forbid('follow', 'Resolution', {itemId: {$in: tied(barredOriginsKey)}})
+  forbid('follow', 'OversightProject', {id: {$in: tied(barredProjectsKey)}})
 }

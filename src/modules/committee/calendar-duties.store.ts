@@ -1,8 +1,8 @@
 // The compliance duties on how often a committee must meet. Periods that start before the office's records begin are
 // not checked.
 import type {Reader} from '#core'
-import type {MendContext} from '#core/rules'
-import {calendarDuty, type PeriodRead} from '#modules/compliance'
+import type {ResolvingFormContext} from '#core/rules'
+import {defineCalendarDuty, type DutyPeriodData} from '#modules/compliance'
 import {committeesPath} from './committee/committee.ts'
 import {meetingsPath, pastMeetingPath} from './meeting/meeting.ts'
 
@@ -11,7 +11,7 @@ const facts = {
   meetingsHeld: {type: 'int', label: {th: 'จำนวนครั้งที่ประชุม', en: 'meetings held'}},
 } as const
 
-const meets = {
+const meetingDutyBase = {
   record: 'Committee',
   action: 'edit',
   keeper: 'committee-secretary',
@@ -23,27 +23,27 @@ const meets = {
       .where('committeeId', '=', id)
       .where('state', 'in', ['open', 'ended'])
       .execute(),
-  facts({startsOn, endsOn, beginsOn, rows, day}: PeriodRead<{id: string; day: string}>) {
+  facts({startsOn, endsOn, beginsOn, rows, day}: DutyPeriodData<{id: string; day: string}>) {
     const meetings = rows.filter((row) => startsOn <= row.day && row.day <= endsOn && row.day <= day)
     return startsOn < beginsOn ? null : {periodEndsOn: endsOn, meetingsHeld: meetings.length}
   },
   href: () => committeesPath,
   // After the period, only a meeting that was held and never entered can change the result.
-  form: ({endsOn}: {endsOn: string}, _fact: string, {deps}: MendContext) =>
+  form: ({endsOn}: {endsOn: string}, _fact: string, {deps}: ResolvingFormContext) =>
     endsOn < deps.clock.today() ? pastMeetingPath : `${meetingsPath}/new`,
 } as const
 
 export const calendarDuties = [
-  calendarDuty({
-    ...meets,
+  defineCalendarDuty({
+    ...meetingDutyBase,
     rule: 'comptroller-general/audit-committee-meets',
     months: 3,
     owedBy: {committee: 'audit'},
     subject: {name: 'committee-quarter', label: {th: 'การประชุมรายไตรมาส', en: 'meetings of a quarter'}, facts},
     task: 'calendarDuty.task.auditCommittee',
   }),
-  calendarDuty({
-    ...meets,
+  defineCalendarDuty({
+    ...meetingDutyBase,
     rule: 'prime-minister/good-governance-meets',
     owedBy: {committee: 'good-governance'},
     subject: {name: 'committee-year', label: {th: 'การประชุมในรอบปี', en: 'meetings of a year'}, facts},

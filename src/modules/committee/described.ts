@@ -2,19 +2,19 @@
 import {
   arrangementQuery,
   badge,
-  type DescribedList,
+  type ApiListDescription,
   day,
   href,
   id,
   linkTo,
-  parts,
+  opaqueObjects,
   text,
-  usualFields,
+  pickListFields,
   year,
 } from '#services/api'
 import {meetingsPath} from './meeting/meeting.ts'
 
-export const lists: Record<string, DescribedList> = {
+export const lists: Record<string, ApiListDescription> = {
   [meetingsPath]: {
     summary: 'Meetings, the latest first',
     place: 'before',
@@ -30,12 +30,12 @@ export const lists: Record<string, DescribedList> = {
       badge,
     },
     page: {
-      ...usualFields('first', 'pager', 'lead', 'add', 'chips', 'clear', 'arrangement', 'counts'),
+      ...pickListFields('first', 'pager', 'lead', 'add', 'chips', 'clear', 'arrangement', 'counts'),
       addPast: linkTo('the form for a meeting from paper'),
-      coming: parts.describe('On the first page the next three meetings, as items with `days` in words.'),
-      committees: parts.describe('A link for each committee.'),
+      coming: opaqueObjects.describe('On the first page the next three meetings, as items with `days` in words.'),
+      committees: opaqueObjects.describe('A link for each committee.'),
       committeesLabel: text.describe('The heading of `committees`.'),
-      years: parts.describe('A link for each year.'),
+      years: opaqueObjects.describe('A link for each year.'),
       yearsLabel: text.describe('The heading of `years`.'),
     },
   },

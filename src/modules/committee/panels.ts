@@ -1,20 +1,20 @@
-import type {PanelsFor} from '#web'
-import {memberPanels} from './meeting/members.panel.ts'
+import type {PanelLoader} from '#web'
+import {meetingMemberPanels} from './meeting/members.panel.ts'
 import {minutesPanels} from './minutes/minutes.panel.ts'
-import {offerPanels, proposalPanels} from './offer/offer.panel.ts'
+import {offerPanels, memberProposalPanels} from './offer/offer.panel.ts'
 import {oversightPanels} from './oversight/oversight.panel.ts'
 import {questionPanels} from './question/question.panel.ts'
 import {resolutionLetterPanels} from './resolution/resolution-letter.panel.ts'
 import {statisticsPanels} from './statistics/statistics.panel.ts'
 
 /** What committees add to the pages of other records. */
-export const panels: PanelsFor = async (...args) => [
+export const panels: PanelLoader = async (...args) => [
   ...(await offerPanels(...args)),
   ...(await minutesPanels(...args)),
   ...(await resolutionLetterPanels(...args)),
   ...(await oversightPanels(...args)),
   ...(await statisticsPanels(...args)),
   ...(await questionPanels(...args)),
-  ...(await memberPanels(...args)),
-  ...(await proposalPanels(...args)),
+  ...(await meetingMemberPanels(...args)),
+  ...(await memberProposalPanels(...args)),
 ]

@@ -2,19 +2,19 @@
 // automatically. A member's questions and proposals are not handed over, and still wait for the secretary.
 import {can, type Deps, type Translate, type Tx} from '#core'
 import {conflict} from '#lib'
-import type {Passing, Responsibility, ResponsibilityKind} from '#services/handover'
+import type {ResponsibilityTransfer, Responsibility, ResponsibilityKind} from '#services/handover'
 import {addDays} from '#thai'
-import {openTasksOf} from './assignment/assignment.store.ts'
-import {assignedTaskPath, shortened, taskSubject} from './assignment/assignment.ts'
+import {listOfficialOpenTasks} from './assignment/assignment.store.ts'
+import {assignedTaskPath, truncateToOneLine, resolutionTaskSubject} from './assignment/assignment.ts'
 import {committeePath} from './committee/committee.ts'
-import {endMember, endWithdrawal, memberWithdrawal, nameMember} from './committee/member.actions.ts'
-import {seatsOf} from './committee/member.store.ts'
-import {members, seatsEverHeld, seatsToPass} from './committee/member-record.store.ts'
-import {passTask} from './register/register.actions.ts'
+import {endCommitteeMembership, membershipEndWithdrawal, memberWithdrawal, appointCommitteeMember} from './committee/member.actions.ts'
+import {listCommitteeSeats} from './committee/member.store.ts'
+import {committeeMembers, selectSeatsByHolder, listSeatsToHandOver} from './committee/member-record.store.ts'
+import {reassignResolutionTask} from './register/register.actions.ts'
 
-type Seat = Awaited<ReturnType<typeof seatsToPass>>[number]
+type Seat = Awaited<ReturnType<typeof listSeatsToHandOver>>[number]
 
-const itemOf = ({seatId, capacity, ...committee}: Seat, t: Translate): Responsibility => ({
+const toResponsibility = ({seatId, capacity, ...committee}: Seat, t: Translate): Responsibility => ({
   id: seatId,
   label: `${committee.name} · ${t(`committee.capacity.${capacity}`)}`,
   href: committeePath(committee.id),
@@ -26,18 +26,18 @@ const itemOf = ({seatId, capacity, ...committee}: Seat, t: Translate): Responsib
 const seatsWhere =
   (matches: (capacity: string) => boolean): ResponsibilityKind['of'] =>
   async (db, holder, day, t) =>
-    (await seatsToPass(db, holder, day)).filter(({capacity}) => matches(capacity)).map((row) => itemOf(row, t))
+    (await listSeatsToHandOver(db, holder, day)).filter(({capacity}) => matches(capacity)).map((row) => toResponsibility(row, t))
 
 /**
  * Undoes the handover of a seat. A successor who has already served keeps that period, and the original member is then
  * appointed as their successor.
  */
-async function returnSeat(tx: Tx, {id, from, to, reason}: Passing, deps: Deps): Promise<unknown> {
-  const {committeeId, endedOn} = await members.locked(tx, id, null)
+async function returnSeat(tx: Tx, {id, from, to, reason}: ResponsibilityTransfer, deps: Deps): Promise<unknown> {
+  const {committeeId, endedOn} = await committeeMembers.locked(tx, id, null)
   if (endedOn === null) return
   const target = {id, parentId: committeeId, version: null}
-  const next = (await seatsOf(tx.db, [committeeId])).find(({replacesId}) => replacesId === id)
-  if (!next) return endWithdrawal.run(tx, deps, target, {reason})
+  const next = (await listCommitteeSeats(tx.db, [committeeId])).find(({replacesId}) => replacesId === id)
+  if (!next) return membershipEndWithdrawal.run(tx, deps, target, {reason})
   if (next.officialId !== to?.officialId || next.endedOn !== null) throw conflict('committee.problem.filledSince')
   if (next.fromDay >= tx.today) return memberWithdrawal.run(tx, deps, {...target, id: next.id}, {reason})
   return seat.pass?.(tx, {id: next.id, from: to!, to: from, day: tx.today, reason}, deps)
@@ -50,14 +50,14 @@ const seat: ResponsibilityKind = {
   mayLapse: true,
   of: seatsWhere((capacity) => capacity !== 'elected'),
   back: {
-    of: async (db, holder, t) => (await seatsEverHeld(db, holder).execute()).map((row) => itemOf(row, t)),
+    of: async (db, holder, t) => (await selectSeatsByHolder(db, holder).execute()).map((row) => toResponsibility(row, t)),
     pass: returnSeat,
   },
   async pass(tx, {id, to, day, reason}) {
-    const {committeeId, capacity, toDay, version} = await members.locked(tx, id, null)
-    if (!to) return endMember(tx, committeeId, id, {lastDay: addDays(day, -1), reason, version})
+    const {committeeId, capacity, toDay, version} = await committeeMembers.locked(tx, id, null)
+    if (!to) return endCommitteeMembership(tx, committeeId, id, {lastDay: addDays(day, -1), reason, version})
     const term = {fromDay: day, toDay: toDay !== null && toDay >= day ? toDay : null, letter: null}
-    return nameMember(
+    return appointCommitteeMember(
       tx,
       committeeId,
       {way: 'official', capacity},
@@ -76,15 +76,15 @@ const resolutionTask: ResponsibilityKind = {
   label: 'assignment.task',
   columns: ['resolution_task.owner_official_id'],
   of: async (db, {officialId}) =>
-    (await openTasksOf(db, officialId)).map((row) => ({
+    (await listOfficialOpenTasks(db, officialId)).map((row) => ({
       id: row.id,
-      label: `${shortened(row.what)} · ${row.committeeName}`,
+      label: `${truncateToOneLine(row.what)} · ${row.committeeName}`,
       href: assignedTaskPath(row.id),
-      mayRead: (ability) => can(ability, 'read', 'Resolution', row) || can(ability, 'answer', taskSubject, row),
+      mayRead: (ability) => can(ability, 'read', 'Resolution', row) || can(ability, 'answer', resolutionTaskSubject, row),
       mayPass: (ability) => can(ability, 'edit', 'Resolution', row),
       secret: row.secrecy !== 'open' || row.committeeKind === 'fact-finding' || row.sourceSubject === 'DocketStep',
     })),
-  pass: (tx, {id, to, reason}) => passTask(tx, id, to!, reason),
+  pass: (tx, {id, to, reason}) => reassignResolutionTask(tx, id, to!, reason),
 }
 
 export const responsibilities = {seat, electedSeat, resolutionTask}

@@ -1,8 +1,8 @@
 import type {DefinePages} from '#web'
-import {agendaRoutes, declarationRoutes} from './agenda/agenda-item.routes.ts'
-import {paperRoutes} from './agenda/agenda-papers.routes.ts'
-import {copyRoutes} from './agenda/item-copy.routes.ts'
-import {noteRoutes} from './agenda/item-note.routes.ts'
+import {agendaRoutes, interestDeclarationRoutes} from './agenda/agenda-item.routes.ts'
+import {agendaAttachmentRoutes} from './agenda/agenda-papers.routes.ts'
+import {itemCopyRoutes} from './agenda/item-copy.routes.ts'
+import {privateNoteRoutes} from './agenda/item-note.routes.ts'
 import {packPageRoutes} from './agenda/pack-page.routes.ts'
 import {assignmentRoutes} from './assignment/assignment.routes.ts'
 import {committeeRoutes} from './committee/committee.routes.ts'
@@ -13,14 +13,14 @@ import {meetingRoutes} from './meeting/meeting.routes.ts'
 import {minutesRoutes} from './minutes/minutes.routes.ts'
 import {offerRoutes} from './offer/offer.routes.ts'
 import {proposalRoutes} from './offer/proposal.routes.ts'
-import {letterRoutes} from './oversight/letter.routes.ts'
+import {oversightLetterRoutes} from './oversight/letter.routes.ts'
 import {oversightRoutes} from './oversight/oversight.routes.ts'
 import {remarkRoutes} from './oversight/remark.routes.ts'
 import {packRoutes} from './pack/pack.routes.ts'
 import {proceedingsRoutes} from './proceedings/proceedings.routes.ts'
 import {questionRoutes} from './question/question.routes.ts'
 import {citationRoutes} from './register/citation.routes.ts'
-import {registerRoutes} from './register/register.routes.ts'
+import {resolutionRegisterRoutes} from './register/register.routes.ts'
 import {resolutionRoutes} from './resolution/resolution.routes.ts'
 import {resolutionLetterRoutes} from './resolution/resolution-letter.routes.ts'
 import {roomRoutes} from './room/room.routes.ts'
@@ -36,18 +36,18 @@ export const routes: DefinePages = (router, deps) => {
   resolutionImportRoutes(router, deps)
   meetingRoutes(router, deps)
   agendaRoutes(router, deps)
-  paperRoutes(router, deps)
+  agendaAttachmentRoutes(router, deps)
   packRoutes(router, deps)
   packPageRoutes(router, deps)
-  noteRoutes(router, deps)
-  copyRoutes(router, deps)
+  privateNoteRoutes(router, deps)
+  itemCopyRoutes(router, deps)
   questionRoutes(router, deps)
-  declarationRoutes(router, deps)
+  interestDeclarationRoutes(router, deps)
   proposalRoutes(router, deps)
   roomRoutes(router, deps)
   proceedingsRoutes(router, deps)
   correctionRoutes(router, deps)
-  registerRoutes(router, deps)
+  resolutionRegisterRoutes(router, deps)
   assignmentRoutes(router, deps)
   citationRoutes(router, deps)
   resolutionRoutes(router, deps)
@@ -55,5 +55,5 @@ export const routes: DefinePages = (router, deps) => {
   minutesRoutes(router, deps)
   oversightRoutes(router, deps)
   remarkRoutes(router, deps)
-  letterRoutes(router, deps)
+  oversightLetterRoutes(router, deps)
 }

@@ -14,10 +14,10 @@ export const committeesOfKind = (db: Reader, ability: Ability, kind: string) =>
     .orderBy('id')
     .execute()
 
-const most = 50
+const maxMeetings = 50
 
 /** The number and day of the committee's latest meetings, the latest first. */
-export const meetingsHeld = (db: Reader, committeeId: string) =>
+export const listRecentHeldMeetings = (db: Reader, committeeId: string) =>
   db
     .selectFrom('meeting')
     .select(['id', 'number', 'year', 'heldOn'])
@@ -25,10 +25,10 @@ export const meetingsHeld = (db: Reader, committeeId: string) =>
     .where('state', 'in', ['open', 'ended'])
     .orderBy('heldOn', 'desc')
     .orderBy('id', 'desc')
-    .limit(sql.lit(most))
+    .limit(sql.lit(maxMeetings))
     .execute()
 
-export async function committeeNamed(db: Reader, id: string): Promise<string | null> {
+export async function findCommitteeName(db: Reader, id: string): Promise<string | null> {
   const row = await db.selectFrom('committee').select('name').where('id', '=', id).executeTakeFirst()
   return row?.name ?? null
 }

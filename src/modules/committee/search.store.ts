@@ -1,16 +1,16 @@
 // The global search sources of committees: meetings, resolutions (which have their own index), and letter numbers.
 
 import {canSome, type Reader, visible} from '#core'
-import {indexed, type Source, startOf} from '#services/search'
-import {enclosureSource, itemSource, nameOf} from './agenda/agenda-search.store.ts'
+import {createIndexedSource, type SearchSource, parseSearchCursor} from '#services/search'
+import {enclosureSearchSource, agendaItemSearchSource, formatMeetingSearchLabel} from './agenda/agenda-search.store.ts'
 import {meetingPath, meetingSubject} from './meeting/meeting.ts'
-import {draftNumber} from './oversight/letter.ts'
+import {draftLetterNumber} from './oversight/letter.ts'
 import {projectPath, projectSubject} from './oversight/oversight.ts'
-import {resolutionsWith} from './register/register.store.ts'
+import {findResolutionsByTerms} from './register/register.store.ts'
 import {resolutionPath, resolutionSubject} from './resolution/resolution.ts'
-import {letterPath} from './resolution/resolution-letter.ts'
+import {resolutionLetterPath} from './resolution/resolution-letter.ts'
 
-const meetings = indexed({
+const meetings = createIndexedSource({
   kind: 'meetings',
   part: 8,
   table: 'meeting',
@@ -24,19 +24,19 @@ const meetings = indexed({
   day: ({heldOn}) => heldOn,
   may: (ability) => canSome(ability, 'read', meetingSubject),
   readable: (ability) => visible(ability, 'read', meetingSubject, 'meeting'),
-  show: (row) => ({href: meetingPath(row.id), title: nameOf(row), under: row.place}),
+  show: (row) => ({href: meetingPath(row.id), title: formatMeetingSearchLabel(row), under: row.place}),
 })
 
-const resolutions: Source = {
+const resolutions: SearchSource = {
   kind: 'resolutions',
   may: (ability) => canSome(ability, 'read', resolutionSubject),
   async find(db, ability, question) {
     const {spaced, from, limit} = question
-    const found = await resolutionsWith(db, ability, spaced, {...startOf(question), ...(from && {from}), limit})
+    const found = await findResolutionsByTerms(db, ability, spaced, {...parseSearchCursor(question), ...(from && {from}), limit})
     return found.map((row) => ({
       href: resolutionPath(row.id),
       title: row.title,
-      under: nameOf(row),
+      under: formatMeetingSearchLabel(row),
       day: row.resolvedOn,
       place: row.resolvedOn + row.id,
       texts: [row.text],
@@ -44,7 +44,7 @@ const resolutions: Source = {
   },
 }
 
-const letters = indexed({
+const letters = createIndexedSource({
   kind: 'letters',
   part: 9,
   table: 'resolutionLetter',
@@ -59,10 +59,10 @@ const letters = indexed({
   day: ({sentOn}) => sentOn,
   may: (ability) => canSome(ability, 'edit', resolutionSubject),
   readable: (ability) => visible(ability, 'edit', resolutionSubject, 'resolution'),
-  show: (row) => ({href: `${letterPath(row)}/print`, title: row.letter ?? '', under: row.addressee}),
+  show: (row) => ({href: `${resolutionLetterPath(row)}/print`, title: row.letter ?? '', under: row.addressee}),
 })
 
-const oversightLetters = indexed({
+const oversightLetters = createIndexedSource({
   kind: 'letters',
   part: 13,
   table: 'oversightLetter',
@@ -70,7 +70,7 @@ const oversightLetters = indexed({
     db
       .selectFrom('oversightLetter')
       .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
-      .where('oversightLetter.letter', '<>', draftNumber)
+      .where('oversightLetter.letter', '<>', draftLetterNumber)
       .select(['oversightLetter.id', 'projectId', 'letter', 'answerLetter', 'sentOn', 'oversightProject.name']),
   follows: {[projectSubject]: 'oversightLetter.projectId'},
   texts: ({letter, answerLetter}) => [letter, answerLetter],
@@ -84,4 +84,4 @@ const oversightLetters = indexed({
   }),
 })
 
-export const sources = [meetings, itemSource, enclosureSource, resolutions, letters, oversightLetters]
+export const sources = [meetings, agendaItemSearchSource, enclosureSearchSource, resolutions, letters, oversightLetters]

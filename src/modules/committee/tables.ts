@@ -17,13 +17,13 @@ declare module '#core' {
   }
 }
 
-export type Recorded = {recordedAt: string; recordedByName: string}
+export type CommitteeRecordedColumns = {recordedAt: string; recordedByName: string}
 
 /**
  * A committee. `unitId` is the office whose secretary manages it. `kind` is an entry of
  * `rules/parameters/committee-kinds.json`.
  */
-export type CommitteeTable = Recorded & {
+export type CommitteeTable = CommitteeRecordedColumns & {
   id: string
   unitId: string
   kind: string
@@ -44,7 +44,7 @@ export type CommitteeTable = Recorded & {
  * `fields` is a JSON list. `otherCommittees` counts an expert's seats on committees elsewhere. `replacesId` is the
  * predecessor's seat.
  */
-export type CommitteeMemberTable = Recorded & {
+export type CommitteeMemberTable = CommitteeRecordedColumns & {
   id: string
   committeeId: string
   capacity: string
@@ -74,7 +74,7 @@ export type MeetingState = 'draft' | 'called' | 'open' | 'ended' | 'failed' | 'c
  * A committee's meeting. `number` counts within the Buddhist calendar `year`. `startsAt` is a time such as `09:30`, or
  * empty if a meeting recorded from paper has none. `electronicControls` is a JSON list.
  */
-export type MeetingTable = Recorded & {
+export type MeetingTable = CommitteeRecordedColumns & {
   id: string
   committeeId: string
   unitId: string
@@ -121,7 +121,7 @@ export type ItemState = 'waiting' | 'open' | 'noted' | 'decided' | 'deferred' | 
  * An item on a meeting's agenda. `part` is the agenda's part (1 to 5), and `place` the position within it. `toldOn` is
  * the date on which the members were notified of the item, or null until then.
  */
-export type AgendaItemTable = Recorded & {
+export type AgendaItemTable = CommitteeRecordedColumns & {
   id: string
   meetingId: string
   committeeId: string
@@ -167,7 +167,7 @@ export type ItemPartyTable = {id: string; itemId: string; officialId: string | n
  * the seat itself, so that the recusal also applies to the person's later seats. `kept` is 1 if the member was
  * challenged but allowed to stay by secret ballot.
  */
-export type RecusalTable = Recorded & {
+export type RecusalTable = CommitteeRecordedColumns & {
   id: string
   itemId: string
   memberId: string
@@ -196,7 +196,7 @@ export type AttendanceTable = {
   version: number
 }
 
-export type MeetingReplyTable = Recorded & {
+export type MeetingReplyTable = CommitteeRecordedColumns & {
   id: string
   meetingId: string
   memberId: string
@@ -210,7 +210,7 @@ export type MeetingReplyTable = Recorded & {
  * and `present` the entitled members who were present. If `way` is `minutes`, the resolution was copied from paper
  * minutes and all counts are 0.
  */
-export type ResolutionTable = Recorded & {
+export type ResolutionTable = CommitteeRecordedColumns & {
   id: string
   itemId: string
   meetingId: string
@@ -247,7 +247,7 @@ export type ResolutionTable = Recorded & {
  * One owner's task under a resolution. Until `doneOn` is set, `outcome` is the owner's progress report. `answeredOn` is
  * null if the secretary recorded the outcome.
  */
-export type ResolutionTaskTable = Recorded & {
+export type ResolutionTaskTable = CommitteeRecordedColumns & {
   id: string
   resolutionId: string
   committeeId: string
@@ -270,7 +270,7 @@ export type ResolutionTaskTable = Recorded & {
   version: number
 }
 
-export type MinutesTable = Recorded & {
+export type MinutesTable = CommitteeRecordedColumns & {
   id: string
   meetingId: string
   committeeId: string

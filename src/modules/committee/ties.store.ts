@@ -1,5 +1,5 @@
 import {type Actor, cachedQuery, hasRole, type Reader} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 
 type OwnSeat = {id: string; committeeId: string; capacity: string}
 
@@ -10,7 +10,7 @@ const seatsOfGrants = cachedQuery((db: Reader, {grantIds}: {grantIds: readonly s
 export const seatsOfActor = (db: Reader, {grants}: Actor): Promise<OwnSeat[]> =>
   seatsOfGrants(db, {grantIds: ['', ...grants.map(({id}) => id)]})
 
-const recusalsOf = cachedQuery((db: Reader, {people}: {people: readonly string[]}) =>
+const memberRecusalsQuery = cachedQuery((db: Reader, {people}: {people: readonly string[]}) =>
   db
     .selectFrom('recusal')
     .select('itemId')
@@ -19,11 +19,11 @@ const recusalsOf = cachedQuery((db: Reader, {people}: {people: readonly string[]
     .where('liftedAt', 'is', null),
 )
 
-const recusalsOfKeeper = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
+const secretaryRecusalsQuery = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
   db.selectFrom('keeperRecusal').select('itemId').where('accountId', '=', accountId).where('liftedAt', 'is', null),
 )
 
-const itemsNaming = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
+const itemsNamingOfficialQuery = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
   db.selectFrom('itemParty').select('itemId').where('officialId', '=', officialId),
 )
 
@@ -32,55 +32,55 @@ const itemsNaming = cachedQuery((db: Reader, {officialId}: {officialId: string})
  * includes its earlier versions. A secretary is also barred from every item that names them, even one from before they
  * became secretary.
  */
-export async function itemsBarred(db: Reader, actor: Actor, seats: readonly OwnSeat[]): Promise<string[]> {
+export async function listItemsBarredToActor(db: Reader, actor: Actor, seats: readonly OwnSeat[]): Promise<string[]> {
   const {accountId, officialId} = actor
   const people = [accountId, officialId, ...seats.map(({id}) => id)].filter((id) => id !== null)
   const isSecretary = hasRole(actor, 'committee-secretary')
   const found = await Promise.all([
-    recusalsOf(db, {people}),
-    isSecretary && accountId !== null ? recusalsOfKeeper(db, {accountId}) : [],
-    isSecretary && officialId !== null ? itemsNaming(db, {officialId}) : [],
+    memberRecusalsQuery(db, {people}),
+    isSecretary && accountId !== null ? secretaryRecusalsQuery(db, {accountId}) : [],
+    isSecretary && officialId !== null ? itemsNamingOfficialQuery(db, {officialId}) : [],
   ])
-  return withEarlier(db, new Set(found.flat().map(({itemId}) => itemId)))
+  return withEarlierItemIds(db, new Set(found.flat().map(({itemId}) => itemId)))
 }
 
 /** Lists the IDs of all items that the holder of a seat may not read. The member need not have an account. */
-export async function itemsBarredTo(
+export async function listItemsBarredToSeat(
   db: Reader,
   seat: {id: string; committeeId: string; officialId: string | null; accountId: string | null},
 ) {
   const {id, officialId, accountId} = seat
   const found = await Promise.all([
-    recusalsOf(db, {people: [id, officialId, accountId].filter((each) => each !== null)}),
-    accountId === null ? [] : recusalsOfKeeper(db, {accountId}),
+    memberRecusalsQuery(db, {people: [id, officialId, accountId].filter((each) => each !== null)}),
+    accountId === null ? [] : secretaryRecusalsQuery(db, {accountId}),
   ])
-  const recused = await withEarlier(db, new Set(found.flat().map(({itemId}) => itemId)))
-  const fromPaper = await secretCopiesOf(db, {committeeIds: [seat.committeeId]})
-  return withFollowUps(db, [...recused, ...fromPaper.map((item) => item.id)])
+  const recused = await withEarlierItemIds(db, new Set(found.flat().map(({itemId}) => itemId)))
+  const fromPaper = await listSecretPaperItems(db, {committeeIds: [seat.committeeId]})
+  return withFollowUpItemIds(db, [...recused, ...fromPaper.map((item) => item.id)])
 }
 
 /**
  * Returns the IDs of a meeting's items that are secret or from which someone is barred. These must not appear where
  * everyone can see them, as on the projector or the printed agenda.
  */
-export async function restrictedItems(db: Reader, meeting: {id: string; committeeId: string}): Promise<Set<string>> {
+export async function findRestrictedItemIds(db: Reader, meeting: {id: string; committeeId: string}): Promise<Set<string>> {
   const items = db.selectFrom('agendaItem').select('id').where('committeeId', '=', meeting.committeeId)
   const members = db.selectFrom('recusal').select('itemId').where('kept', '=', 0).where('liftedAt', 'is', null)
   const keepers = db.selectFrom('keeperRecusal').select('itemId').where('liftedAt', 'is', null)
   const recused = await items.where((eb) => eb.or([eb('id', 'in', members), eb('id', 'in', keepers)])).execute()
-  const barred = await withFollowUps(db, await withEarlier(db, new Set(idsOf(recused))))
+  const barred = await withFollowUpItemIds(db, await withEarlierItemIds(db, new Set(pluckIds(recused))))
   const own = await items.select('secrecy').where('meetingId', '=', meeting.id).execute()
-  return new Set(idsOf(own.filter(({id, secrecy}) => secrecy !== 'open' || barred.includes(id))))
+  return new Set(pluckIds(own.filter(({id, secrecy}) => secrecy !== 'open' || barred.includes(id))))
 }
 
 /**
  * Lists the IDs of the items hidden from a task's owner, who need not be a member: items that name the owner, or from
  * which the owner is recused.
  */
-export async function itemsClosedTo(db: Reader, actor: Actor): Promise<string[]> {
+export async function listItemsBarredToOwner(db: Reader, actor: Actor): Promise<string[]> {
   const seats = hasRole(actor, 'committee-member') ? await seatsOfActor(db, actor) : []
-  const naming = actor.officialId === null ? [] : await itemsNaming(db, {officialId: actor.officialId})
-  return withFollowUps(db, [...naming.map(({itemId}) => itemId), ...(await itemsBarred(db, actor, seats))])
+  const naming = actor.officialId === null ? [] : await itemsNamingOfficialQuery(db, {officialId: actor.officialId})
+  return withFollowUpItemIds(db, [...naming.map(({itemId}) => itemId), ...(await listItemsBarredToActor(db, actor, seats))])
 }
 
 const followUpsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
@@ -88,7 +88,7 @@ const followUpsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
 )
 
 /** Returns the given item IDs plus those of their follow-up items on later agendas, which repeat what was resolved. */
-export async function withFollowUps(db: Reader, ids: readonly string[]): Promise<string[]> {
+export async function withFollowUpItemIds(db: Reader, ids: readonly string[]): Promise<string[]> {
   const all = new Set(ids)
   for (let earlier = [...all]; earlier.length > 0; ) {
     earlier = (await followUpsOf(db, {ids: earlier})).map(({id}) => id).filter((id) => !all.has(id))
@@ -125,7 +125,7 @@ const originsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
  * Returns the given item IDs plus those of the items they were carried over from, whose documents deal with the same
  * matter.
  */
-async function withEarlier(db: Reader, items: Set<string>): Promise<string[]> {
+async function withEarlierItemIds(db: Reader, items: Set<string>): Promise<string[]> {
   for (let later = [...items]; later.length > 0; ) {
     const rows = await originsOf(db, {ids: later})
     later = rows.flatMap(({carriedFrom}) => (carriedFrom === null || items.has(carriedFrom) ? [] : [carriedFrom]))
@@ -166,7 +166,7 @@ const itemsAboutSecretary = cachedQuery((db: Reader, {chaired}: {chaired: readon
  * Lists the items that a chair manages because they concern the secretary, until the minutes of their meeting are
  * confirmed.
  */
-export async function itemsEntrusted(
+export async function listItemsManagedByChair(
   db: Reader,
   seats: readonly OwnSeat[],
 ): Promise<{id: string; meetingId: string}[]> {
@@ -178,7 +178,7 @@ export async function itemsEntrusted(
  * Lists the secret items that were copied from these committees' paper minutes, and secret follow-up items whose
  * original was removed.
  */
-export const secretCopiesOf = cachedQuery((db: Reader, {committeeIds}: {committeeIds: readonly string[]}) =>
+export const listSecretPaperItems = cachedQuery((db: Reader, {committeeIds}: {committeeIds: readonly string[]}) =>
   db
     .selectFrom('meeting')
     .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')

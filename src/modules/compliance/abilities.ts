@@ -9,7 +9,7 @@ declare module '#core' {
 }
 
 /** The roles that are responsible for some type of checked record, as the `keeper` of its rule subject. */
-export const keepers = [
+export const ruleKeeperRoles = [
   'hr-head',
   'chief-auditor',
   'committee-secretary',
@@ -35,9 +35,9 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
   if (has('governor', 'deputy-governor', 'head-of-office', 'chief-auditor', 'hr-head')) allow('read', 'Check')
   for (const role of new Set(actor.grants.map((grant) => grant.role)))
     allow('set', 'OfficeParameter', {keeper: role, unitId: {$in: units(role)}})
-  if (!has(...keepers, ...overseers)) return
+  if (!has(...ruleKeeperRoles, ...overseers)) return
   allow('run', 'Check')
   allow('read', 'RuleChange')
-  for (const keeper of keepers) allow('edit', 'RuleChange', {keeper, unitId: {$in: units(keeper)}})
+  for (const keeper of ruleKeeperRoles) allow('edit', 'RuleChange', {keeper, unitId: {$in: units(keeper)}})
   allow('edit', 'RuleChange', {unitId: {$in: provinces('head-of-office')}})
 }

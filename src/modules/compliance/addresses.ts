@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 
-export const paths = {
+export const compliancePaths = {
   overview: '/compliance',
   results: '/compliance/results',
   rules: '/compliance/rules',
@@ -16,7 +16,7 @@ export const paths = {
 }
 
 /** The breadcrumbs of a page directly below the overview. */
-export const crumbsTo = (label: string, t: Translate, href: string | null = null) => [
-  {label: t('compliance.title'), href: paths.overview},
+export const complianceCrumbs = (label: string, t: Translate, href: string | null = null) => [
+  {label: t('compliance.title'), href: compliancePaths.overview},
   {label, href},
 ]

@@ -2,24 +2,24 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Reader, withoutIndex} from '#core'
 import type {Day} from '#thai'
-import {urgenciesOf} from './result.ts'
-import {notMissed} from './result-list.store.ts'
-import {ResultIds} from './visible-results.store.ts'
+import {urgenciesOfOutcome} from './result.ts'
+import {notMissedCondition} from './result-list.store.ts'
+import {ResultIdsCondition} from './visible-results.store.ts'
 
 const count = sql<number | string>`count(*)`.as('count')
-const breached = sql<SqlBool>`rule_result.outcome = 'breached' and ${notMissed}`
+const breached = sql<SqlBool>`rule_result.outcome = 'breached' and ${notMissedCondition}`
 
 /**
  * Counts the breaches that are current or ended after a date, grouped by the dates on which they were found and ended.
  */
-export async function breachSpans(db: Reader, visible: Expression<SqlBool>, after: Day, current = visible) {
-  const isUrgent = sql<SqlBool>`urgency in (${sql.join(urgenciesOf('breached'))})`
-  const [standing, ended] = await Promise.all([
+export async function countBreachSpans(db: Reader, visible: Expression<SqlBool>, after: Day, current = visible) {
+  const isUrgent = sql<SqlBool>`urgency in (${sql.join(urgenciesOfOutcome('breached'))})`
+  const [ongoing, ended] = await Promise.all([
     db
       .selectFrom('ruleResult')
       .select(['asOf', count])
-      .where(current instanceof ResultIds ? withoutIndex(isUrgent) : isUrgent)
-      .where(notMissed)
+      .where(current instanceof ResultIdsCondition ? withoutIndex(isUrgent) : isUrgent)
+      .where(notMissedCondition)
       .where(current)
       .groupBy('asOf')
       .execute(),
@@ -32,14 +32,14 @@ export async function breachSpans(db: Reader, visible: Expression<SqlBool>, afte
       .groupBy(['asOf', 'endedOn'])
       .execute(),
   ])
-  return [...standing.map((row) => ({...row, endedOn: null})), ...ended]
+  return [...ongoing.map((row) => ({...row, endedOn: null})), ...ended]
 }
 
 /**
  * Counts the breaches on each date in a range for which a separate as-of check was run. A date without breaches has no
  * row.
  */
-export const breachesOfDays = (db: Reader, visible: Expression<SqlBool>, from: Day, before: Day) =>
+export const countBreachesByCheckedDay = (db: Reader, visible: Expression<SqlBool>, from: Day, before: Day) =>
   db
     .selectFrom('ruleResultOfDay as ruleResult')
     .select(['day', count])

@@ -1,48 +1,48 @@
 import {cached, type Deps, type Module, type SqlCondition, type Translate} from '#core'
-import {type Card, card, unrecordedCard} from '#services/briefing'
+import {type OverviewCard, buildOverviewCard, unrecordedCard} from '#services/briefing'
 import {addDays, type Day, formatNumber} from '#thai'
 import {type PageReader, withQuery} from '#web'
-import {bars, columns, trend} from '#web/charts'
-import {paths} from './addresses.ts'
-import {breachesOfDays, breachSpans} from './cards.store.ts'
-import {checkState} from './check.store.ts'
+import {buildBarChart, buildColumnChart, buildTrendChart} from '#web/charts'
+import {compliancePaths} from './addresses.ts'
+import {countBreachesByCheckedDay, countBreachSpans} from './cards.store.ts'
+import {loadCheckState} from './check.store.ts'
 import {checkedDays} from './day-result.store.ts'
-import {byWeek, knownForecast} from './forecast/forecast.page.ts'
-import {usualDays} from './forecast/forecast.ts'
-import {readingOf} from './reading.ts'
-import {countOf, knownCounts} from './result-counts.store.ts'
-import {filterOf} from './result-list.ts'
-import {mayKnowResults} from './rule-subject.ts'
+import {countForecastByWeek, listVisibleForecast} from './forecast/forecast.page.ts'
+import {defaultForecastDays} from './forecast/forecast.ts'
+import {buildResultViewContext} from './reading.ts'
+import {sumResultCounts, countVisibleResults} from './result-counts.store.ts'
+import {outcomeFilterParams} from './result-list.ts'
+import {canSeeAnyResults} from './rule-subject.ts'
 import {visibleCurrentResults, visibleResults} from './visible-results.store.ts'
 
 const weeksBack = 13
 
 const total = (rows: readonly {count: number | string}[]) => rows.reduce((sum, {count}) => sum + Number(count), 0)
 
-export const overview: NonNullable<Module['overview']> = async (deps, reader) =>
-  mayKnowResults(deps.modules, reader.ability) ? resultCards(deps, reader) : []
+export const complianceOverviewCards: NonNullable<Module['overview']> = async (deps, reader) =>
+  canSeeAnyResults(deps.modules, reader.ability) ? resultCards(deps, reader) : []
 
-export async function resultCards(deps: Deps, {ability, today, lang, t}: PageReader): Promise<Card[]> {
+export async function resultCards(deps: Deps, {ability, today, lang, t}: PageReader): Promise<OverviewCard[]> {
   const {db} = deps
   const breaches = {
     id: 'breaches',
     title: t('overview.breaches.title'),
-    href: withQuery(paths.results, filterOf('breached')),
+    href: withQuery(compliancePaths.results, outcomeFilterParams('breached')),
   }
-  const {asOf, firstOn, forecastUntil} = await checkState(db)
+  const {asOf, firstOn, forecastUntil} = await loadCheckState(db)
   if (asOf === null) return [unrecordedCard(breaches, t('compliance.overview.never'), t)]
-  const until = addDays(today, usualDays)
+  const until = addDays(today, defaultForecastDays)
   const coming =
     until <= (forecastUntil ?? '')
-      ? byWeek(await knownForecast(deps, readingOf(deps, ability, lang), today, until), today, until)
+      ? countForecastByWeek(await listVisibleForecast(deps, buildResultViewContext(deps, ability, lang), today, until), today, until)
       : null
   const current = await visibleCurrentResults(db, deps, ability)
-  const counts = await knownCounts(db, deps, ability)
+  const counts = await countVisibleResults(db, deps, ability)
   const past = await pastBreaches(db, visibleResults(db, deps, ability), current, firstOn ?? asOf, asOf)
-  const breached = countOf(counts, {outcome: 'breached', missed: 'no'})
-  const chart = trend(t('overview.breaches.chart'), [...past, {day: asOf, count: breached}], lang)
+  const breached = sumResultCounts(counts, {outcome: 'breached', missed: 'no'})
+  const chart = buildTrendChart(t('overview.breaches.chart'), [...past, {day: asOf, count: breached}], lang)
   return [
-    card({
+    buildOverviewCard({
       ...breaches,
       figure: formatNumber(breached),
       unit: t('overview.breaches.unit'),
@@ -50,16 +50,16 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
       chart,
       note: {label: t(chart ? 'overview.breaches.chart' : 'overview.breaches.noTrend'), href: null},
     }),
-    card({
+    buildOverviewCard({
       id: 'due',
       title: t('overview.due.title'),
-      href: withQuery(paths.results, filterOf('due')),
-      figure: formatNumber(countOf(counts, {outcome: 'due'})),
+      href: withQuery(compliancePaths.results, outcomeFilterParams('due')),
+      figure: formatNumber(sumResultCounts(counts, {outcome: 'due'})),
       unit: t('overview.due.unit'),
-      chart: coming && columns(t('forecast.chart'), coming, lang),
+      chart: coming && buildColumnChart(t('forecast.chart'), coming, lang),
       note: {
-        label: coming ? t('forecast.note', {total: total(coming), days: usualDays}) : t('forecast.title'),
-        href: paths.forecast,
+        label: coming ? t('forecast.note', {total: total(coming), days: defaultForecastDays}) : t('forecast.title'),
+        href: compliancePaths.forecast,
       },
     }),
   ]
@@ -72,27 +72,27 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
 const pastBreaches = cached(async (db, visible: SqlCondition, current: SqlCondition, firstOn: Day, asOf: Day) => {
   const from = addDays(asOf, -7 * weeksBack)
   const checked = (await checkedDays(db)).filter(({day}) => from <= day && day < firstOn)
-  const ofDays = checked.length > 0 ? await breachesOfDays(db, visible, from, firstOn) : []
-  const spans = await breachSpans(db, visible, from, current)
+  const ofDays = checked.length > 0 ? await countBreachesByCheckedDay(db, visible, from, firstOn) : []
+  const spans = await countBreachSpans(db, visible, from, current)
   const weekly = Array.from({length: weeksBack}, (_, at) => addDays(from, 7 * at))
   const earlierDays = [firstOn, ...weekly.filter((day) => day > firstOn)].filter((day) => from <= day && day < asOf)
-  const standingOn = (day: Day) => spans.filter((it) => it.asOf <= day && (it.endedOn === null || day < it.endedOn))
+  const openOn = (day: Day) => spans.filter((it) => it.asOf <= day && (it.endedOn === null || day < it.endedOn))
   return [
     ...checked.map(({day}) => ({day, count: total(ofDays.filter((row) => row.day === day))})),
-    ...earlierDays.map((day) => ({day, count: total(standingOn(day))})),
+    ...earlierDays.map((day) => ({day, count: total(openOn(day))})),
   ]
 })
 
 type OutcomeCount = {name: string; label: string; count: number; href: string | null}
 
-export const outcomesCard = (outcomes: readonly OutcomeCount[], t: Translate): Card =>
-  card({
+export const outcomesCard = (outcomes: readonly OutcomeCount[], t: Translate): OverviewCard =>
+  buildOverviewCard({
     id: 'outcomes',
     title: t('overview.outcomes.title'),
-    href: paths.results,
+    href: compliancePaths.results,
     figure: formatNumber(total(outcomes)),
     unit: t('overview.outcomes.unit'),
-    chart: bars(
+    chart: buildBarChart(
       t('overview.outcomes.title'),
       outcomes.map(({name, label, count, href}) => ({
         label,

@@ -1,12 +1,12 @@
 import {setImmediate} from 'node:timers/promises'
 import {type Caller, type Database, type Deps, type Tx, transact} from '#core'
-import {type Outcome, outcomes, type Rule, type RuleRecord, type RuleSubject} from '#core/rules'
+import {type Outcome, ruleOutcomes, type Rule, type RuleRecord, type RuleSubject} from '#core/rules'
 import type {Day} from '#thai'
-import {rulesOf} from './catalogue.ts'
-import {type CheckState, takeTurn} from './check.store.ts'
-import {judge, type Law} from './judging.ts'
-import type {Stretch} from './result.store.ts'
-import type {Found} from './result.ts'
+import {listRulesOfSubject} from './catalogue.ts'
+import {type CheckState, acquireCheckLock} from './check.store.ts'
+import {evaluateRecords, type EvaluationRules} from './judging.ts'
+import type {RecordRange} from './result.store.ts'
+import type {EvaluatedResult} from './result.ts'
 
 export type CheckOptions = {
   /**
@@ -44,7 +44,7 @@ export type CheckReport = {
   ms: number
 }
 
-export type Check = Law & {
+export type CheckContext = EvaluationRules & {
   deps: Deps
   caller: Caller
   options: CheckOptions
@@ -61,44 +61,44 @@ export type Check = Law & {
 }
 
 /** The subject, rules and range of records that one step of a check covers. */
-export type ResultScope = {subject: string; rules: readonly string[]; stretch: Stretch}
+export type ResultScope = {subject: string; rules: readonly string[]; stretch: RecordRange}
 
 /** Stores the results of one step, and returns how many of them changed. */
-export type SaveResults = (tx: Tx, of: ResultScope, found: Found[]) => Promise<number>
+export type SaveResults = (tx: Tx, of: ResultScope, found: EvaluatedResult[]) => Promise<number>
 
 /** The counts from one step of a check. */
-type Stepped = {changed: number; records: number; judged: number}
+type StepCounts = {changed: number; records: number; judged: number}
 
 /** How many results are written in one transaction: few enough that nobody waits long for it. */
-export const resultsInOne = 500
+export const resultsPerTransaction = 500
 
-export const stopped = ({options}: Check): boolean => options.signal?.aborted ?? false
+export const isCheckAborted = ({options}: CheckContext): boolean => options.signal?.aborted ?? false
 
 /** The rules of a subject that this check is about. */
-export const requestedRules = ({catalogue, options}: Check, ruleSubject: RuleSubject): Rule[] =>
-  rulesOf(catalogue, ruleSubject).filter(({id}) => !options.rule || id === options.rule)
+export const requestedRules = ({catalogue, options}: CheckContext, ruleSubject: RuleSubject): Rule[] =>
+  listRulesOfSubject(catalogue, ruleSubject).filter(({id}) => !options.rule || id === options.rule)
 
 /**
  * Returns the check context in which a subject's work is counted. A secret subject gets separate counters, so that it
  * appears in neither the report nor the progress.
  */
-export const countedFor = (check: Check, {secret}: RuleSubject): Check =>
+export const isolateSecretCounts = (check: CheckContext, {secret}: RuleSubject): CheckContext =>
   secret ? {...check, done: {...check.done}, options: {}} : check
 
 /** Checks all records of a subject, or those after `resumeAfter`, in batches ordered by ID. */
-export async function walk(
-  check: Check,
+export async function checkAllRecords(
+  check: CheckContext,
   ruleSubject: RuleSubject,
   rules: Rule[],
   saveResults: SaveResults,
   resumeAfter: string | null = null,
 ): Promise<void> {
-  const limit = stretchFor(rules)
+  const limit = batchSizeFor(rules)
   let after = resumeAfter
-  while (!stopped(check)) {
+  while (!isCheckAborted(check)) {
     const from: string | null = after
-    const {through}: {through: string | null} = await step(countedFor(check, ruleSubject), async (tx) => {
-      const records = await factsFor(check, tx, ruleSubject, {after: from, limit})
+    const {through}: {through: string | null} = await runCheckStep(isolateSecretCounts(check, ruleSubject), async (tx) => {
+      const records = await loadFactsForCheck(check, tx, ruleSubject, {after: from, limit})
       const through = records.length < limit ? null : (records.at(-1)?.id ?? null)
       const found = await evaluateAndYield(check, ruleSubject, rules, records)
       const changed = await saveResults(tx, resultScopeOf(ruleSubject, rules, {after: from, through}), found)
@@ -110,18 +110,18 @@ export async function walk(
 }
 
 /** Checks the given records of a subject, in batches. */
-export async function walkAmong(
-  check: Check,
+export async function checkRecordsByIds(
+  check: CheckContext,
   ruleSubject: RuleSubject,
   rules: Rule[],
   ids: string[],
   saveResults: SaveResults,
 ) {
-  const limit = stretchFor(rules)
-  for (let from = 0; from < ids.length && !stopped(check); from += limit) {
+  const limit = batchSizeFor(rules)
+  for (let from = 0; from < ids.length && !isCheckAborted(check); from += limit) {
     const some = ids.slice(from, from + limit)
-    await step(countedFor(check, ruleSubject), async (tx) => {
-      const records = await factsFor(check, tx, ruleSubject, {ids: some})
+    await runCheckStep(isolateSecretCounts(check, ruleSubject), async (tx) => {
+      const records = await loadFactsForCheck(check, tx, ruleSubject, {ids: some})
       const found = await evaluateAndYield(check, ruleSubject, rules, records)
       const changed = await saveResults(tx, resultScopeOf(ruleSubject, rules, {ids: some}), found)
       return {changed, records: records.length, judged: records.length * rules.length}
@@ -130,8 +130,8 @@ export async function walkAmong(
 }
 
 /** Loads records' facts as of the check date, then yields to the event loop so that page requests can run. */
-export async function factsFor(
-  {deps, asOf, on}: Pick<Check, 'deps' | 'asOf' | 'on'>,
+export async function loadFactsForCheck(
+  {deps, asOf, on}: Pick<CheckContext, 'deps' | 'asOf' | 'on'>,
   {db}: Pick<Deps, 'db'>,
   ruleSubject: RuleSubject,
   which: Parameters<RuleSubject['facts']>[1],
@@ -142,48 +142,48 @@ export async function factsFor(
 }
 
 /** Evaluates the rules, then yields to the event loop so that page requests can run before the results are written. */
-async function evaluateAndYield(check: Check, ...of: [RuleSubject, readonly Rule[], readonly RuleRecord[]]) {
-  const found = await judge(check, ...of)
+async function evaluateAndYield(check: CheckContext, ...of: [RuleSubject, readonly Rule[], readonly RuleRecord[]]) {
+  const found = await evaluateRecords(check, ...of)
   await setImmediate()
   return found
 }
 
-const resultScopeOf = ({subject}: RuleSubject, rules: readonly Rule[], stretch: Stretch): ResultScope => ({
+const resultScopeOf = ({subject}: RuleSubject, rules: readonly Rule[], stretch: RecordRange): ResultScope => ({
   subject: subject.name,
   rules: rules.map(({id}) => id),
   stretch,
 })
 
-const stretchFor = (rules: Rule[]): number => Math.max(20, Math.floor(resultsInOne / rules.length))
+const batchSizeFor = (rules: Rule[]): number => Math.max(20, Math.floor(resultsPerTransaction / rules.length))
 
 /**
  * Runs one step of a check in a short transaction, so that others can write between steps. The step holds the check
  * lock while it reads its facts.
  */
-export async function step<T extends Stepped>(check: Check, act: (tx: Tx) => Promise<T>): Promise<T> {
+export async function runCheckStep<T extends StepCounts>(check: CheckContext, act: (tx: Tx) => Promise<T>): Promise<T> {
   const {deps, caller, done} = check
   const stepped = await transact(deps, caller, async (tx) => {
-    await takeTurn(tx.db)
+    await acquireCheckLock(tx.db)
     return act(tx)
   })
   done.judged += stepped.judged
   done.changed += stepped.changed
-  await advance(check, stepped.records)
+  await advanceCheckProgress(check, stepped.records)
   return stepped
 }
 
 /** Adds `records` to the check's progress, reports the progress, and yields to the event loop. */
-export async function advance({done, before, options}: Check, records: number): Promise<void> {
+export async function advanceCheckProgress({done, before, options}: CheckContext, records: number): Promise<void> {
   done.records += records
   options.onProgress?.(done.records, Math.max(done.records, before.subjects))
   await setImmediate()
 }
 
 /** A summary of results: how many have each outcome, for how many records. */
-export type Counted = {outcomes: {outcome: Outcome; missed: number | null; count: number}[]; subjects: number}
+export type ResultTotals = {outcomes: {outcome: Outcome; missed: number | null; count: number}[]; subjects: number}
 
-export function reportOf({asOf, on, done}: Check, {outcomes: counted, subjects}: Counted): CheckReport {
-  const counts = Object.fromEntries(outcomes.map((outcome) => [outcome, 0])) as Record<Outcome, number>
+export function buildCheckReport({asOf, on, done}: CheckContext, {outcomes: counted, subjects}: ResultTotals): CheckReport {
+  const counts = Object.fromEntries(ruleOutcomes.map((outcome) => [outcome, 0])) as Record<Outcome, number>
   for (const {outcome, count} of counted) counts[outcome] += count
   const missed = counted.find((each) => each.missed)?.count ?? 0
   const evaluations = Object.values(counts).reduce((sum, each) => sum + each, 0)
@@ -192,7 +192,7 @@ export function reportOf({asOf, on, done}: Check, {outcomes: counted, subjects}:
 }
 
 /** Records the run in the trail, with its counts. */
-export function recordRun(tx: Tx, {ms: _, ...summary}: CheckReport, rule: string | undefined): void {
+export function recordCheckRun(tx: Tx, {ms: _, ...summary}: CheckReport, rule: string | undefined): void {
   tx.record({
     type: 'compliance.check.ran',
     subject: 'Check',

@@ -2,9 +2,9 @@ import {sql} from 'kysely'
 import {cachedQuery, inBatches, insertMany, type Reader, type Tx, upsert, type Writer} from '#core'
 import {newId, readJson} from '#lib'
 import type {Day} from '#thai'
-import type {OfRecords} from './result-list.store.ts'
+import type {RecordSelection} from './result-list.store.ts'
 
-const everything = 'all'
+const stateRowName = 'all'
 
 /**
  * The state of the last complete check: the rule fingerprints that it used, and when it ran. The dates are null before
@@ -20,7 +20,7 @@ export type CheckState = {
   forecastUntil: Day | null
 }
 
-const never: CheckState = {
+const initialCheckState: CheckState = {
   law: {},
   asOf: null,
   firstOn: null,
@@ -30,11 +30,11 @@ const never: CheckState = {
   forecastUntil: null,
 }
 
-const stateRows = cachedQuery((db) => db.selectFrom('checkState').selectAll().where('name', '=', everything))
+const stateRows = cachedQuery((db) => db.selectFrom('checkState').selectAll().where('name', '=', stateRowName))
 
-export async function checkState(db: Reader): Promise<CheckState> {
+export async function loadCheckState(db: Reader): Promise<CheckState> {
   const [row] = await stateRows(db, {})
-  if (!row) return never
+  if (!row) return initialCheckState
   const {name: _, turn: __, law, ...state} = row
   return {law: readJson<CheckState['law']>(law), ...state}
 }
@@ -43,39 +43,39 @@ export async function saveCheckState(db: Writer, {law, ...state}: Partial<CheckS
   await db
     .updateTable('checkState')
     .set({...state, ...(law && {law: JSON.stringify(law)})})
-    .where('name', '=', everything)
+    .where('name', '=', stateRowName)
     .execute()
 }
 
 /** Locks the state row to serialise checks, so that none overwrites a newer result using facts that it read earlier. */
-export const takeTurn = (db: Writer) =>
+export const acquireCheckLock = (db: Writer) =>
   db
     .updateTable('checkState')
     .set((state) => ({turn: state('turn', '+', 1)}))
-    .where('name', '=', everything)
+    .where('name', '=', stateRowName)
     .execute()
 
 /** Creates the state row that checks lock, unless it exists. */
-export async function openCheckState(db: Writer): Promise<void> {
-  const {law, ...state} = never
-  await upsert(db, 'checkState', {name: everything, ...state, law: JSON.stringify(law), turn: 0}, ['name'], {
-    name: everything,
+export async function ensureCheckStateRow(db: Writer): Promise<void> {
+  const {law, ...state} = initialCheckState
+  await upsert(db, 'checkState', {name: stateRowName, ...state, law: JSON.stringify(law), turn: 0}, ['name'], {
+    name: stateRowName,
   }).execute()
 }
 
 /** Marks records as needing a recheck. A null `subjectId` marks all records of the subject. */
-export async function markPending({db, now, actor}: Tx, marks: {subject: string; subjectId: string | null}[]) {
+export async function markForRecheck({db, now, actor}: Tx, marks: {subject: string; subjectId: string | null}[]) {
   const rows = marks.map((mark) => ({id: newId(), ...mark, markedAt: now, markedBy: actor.accountId}))
   await insertMany(db, 'checkPending', rows)
 }
 
-export const pendingOf = (db: Reader, subject: string) =>
+export const listRecheckMarks = (db: Reader, subject: string) =>
   db.selectFrom('checkPending').select(['id', 'subjectId']).where('subject', '=', subject).execute()
 
 const firstMark = cachedQuery((db) => db.selectFrom('checkPending').select(sql.lit(1).as('found')).limit(sql.lit(1)))
 
 /** Whether some of these records wait for a check. */
-export async function awaitsCheck(db: Reader, records: readonly OfRecords[]): Promise<boolean> {
+export async function hasPendingRecheck(db: Reader, records: readonly RecordSelection[]): Promise<boolean> {
   const marks = await firstMark(db, {})
   if (marks.length === 0) return false
   for (const {known, ids} of records) {
@@ -97,13 +97,13 @@ export async function awaitsCheck(db: Reader, records: readonly OfRecords[]): Pr
 }
 
 /** Deletes the recheck marks that were processed. Marks that were added meanwhile remain. */
-export const forgetPending = (db: Writer, ids: readonly string[]) =>
+export const deleteRecheckMarks = (db: Writer, ids: readonly string[]) =>
   inBatches([...ids], (batch) => db.deleteFrom('checkPending').where('id', 'in', batch).execute())
 
-export const cursorsOf = (db: Reader) => db.selectFrom('checkCursor').selectAll().execute()
+export const listCheckCursors = (db: Reader) => db.selectFrom('checkCursor').selectAll().execute()
 
-export const saveCursor = (db: Writer, subject: string, fingerprint: string, lastId: string) =>
+export const saveCheckCursor = (db: Writer, subject: string, fingerprint: string, lastId: string) =>
   upsert(db, 'checkCursor', {subject, fingerprint, lastId}, ['subject'], {fingerprint, lastId}).execute()
 
-export const forgetCursors = (db: Writer, subjects: string[]) =>
+export const deleteCheckCursors = (db: Writer, subjects: string[]) =>
   inBatches(subjects, (some) => db.deleteFrom('checkCursor').where('subject', 'in', some).execute())

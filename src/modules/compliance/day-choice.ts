@@ -1,17 +1,17 @@
 import {invalid, Refusal} from '#lib'
 import {type Day, formatDay} from '#thai'
-import {type Ctx, field, formModel, parseFields, queryOf, translatorFor, wantsJson} from '#web'
+import {type Ctx, field, formModel, parseFields, parseQueryParams, translatorFor, wantsJson} from '#web'
 import {problemAt} from '#web/fields'
 
 export type DayRange = {name: string; label: string; usual: Day; first: Day; last: Day}
 
-export const dayProblems = (day: Day | null | undefined, {name, first, last}: DayRange) =>
+export const validateDateInRange = (day: Day | null | undefined, {name, first, last}: DayRange) =>
   day && (day < first || day > last) ? [problemAt(name, 'compliance.dayOutside', {first, last})] : []
 
 function readDay(typed: string, range: DayRange) {
   try {
     const day = parseFields({[range.name]: field.date({optional: true})}, {[range.name]: typed})[range.name]
-    return {day: day ?? range.usual, problems: dayProblems(day, range)}
+    return {day: day ?? range.usual, problems: validateDateInRange(day, range)}
   } catch (error) {
     if (error instanceof Refusal) return {day: range.usual, problems: error.problems}
     throw error
@@ -22,9 +22,9 @@ function readDay(typed: string, range: DayRange) {
  * Reads a date from the query string, and builds the form for choosing another. An invalid date is returned as null,
  * and the form shows the error.
  */
-export function dayChoice(ctx: Ctx, range: DayRange) {
+export function readDateChoice(ctx: Ctx, range: DayRange) {
   const {name, label} = range
-  const typed = queryOf(ctx)[name] ?? ''
+  const typed = parseQueryParams(ctx)[name] ?? ''
   const {day, problems} = readDay(typed, range)
   const isWrong = problems.length > 0
   if (isWrong && wantsJson(ctx)) throw invalid(problems)

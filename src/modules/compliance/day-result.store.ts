@@ -1,34 +1,34 @@
 import {inBatches, insertMany, type Reader, upsert, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import type {Counted, ResultScope} from './check-steps.ts'
-import {within} from './result.store.ts'
-import type {Difference, Found} from './result.ts'
+import type {ResultTotals, ResultScope} from './check-steps.ts'
+import {recordRangeConditions} from './result.store.ts'
+import type {ResultDifference, EvaluatedResult} from './result.ts'
 import type {RuleResultOfDayTable} from './tables.ts'
 
 /** The results of these records and rules from an earlier check of that day. */
-export const storedOfDay = (db: Reader, day: Day, {subject, rules, stretch}: ResultScope) =>
+export const listStoredDayResults = (db: Reader, day: Day, {subject, rules, stretch}: ResultScope) =>
   db
     .selectFrom('ruleResultOfDay')
     .select(['id', 'subjectId', 'ruleId', 'occurrence', 'digest'])
     .where('day', '=', day)
     .where('subject', '=', subject)
     .where('ruleId', 'in', rules)
-    .where((where) => where.and(within(stretch)))
+    .where((where) => where.and(recordRangeConditions(stretch)))
     .execute()
 
 /** Replaces the earlier results of a day and returns how many changed. */
-export async function writeDay(db: Writer, day: Day, {added, differing, gone}: Difference): Promise<number> {
+export async function writeDayResults(db: Writer, day: Day, {added, differing, gone}: ResultDifference): Promise<number> {
   const replaced = [...differing.keys(), ...gone]
   await inBatches(replaced, (ids) => db.deleteFrom('ruleResultOfDay').where('id', 'in', ids).execute())
-  const rows = [...added, ...differing.values()].map((found) => rowOf(day, found))
+  const rows = [...added, ...differing.values()].map((found) => toDayResultRow(day, found))
   await insertMany(db, 'ruleResultOfDay', rows)
   return rows.length + gone.length
 }
 
-const rowOf = (
+const toDayResultRow = (
   day: Day,
-  {subject, subjectId, ruleId, unitId, label, outcome, missed, countsOn, urgency, digest, occurrence, late}: Found,
+  {subject, subjectId, ruleId, unitId, label, outcome, missed, countsOn, urgency, digest, occurrence, late}: EvaluatedResult,
 ): RuleResultOfDayTable => ({
   id: newId(),
   day,
@@ -47,11 +47,11 @@ const rowOf = (
 })
 
 /** Removes that day's results of rules that no longer exist. */
-export const forgetOthers = (db: Writer, day: Day, rules: readonly string[]) =>
+export const deleteObsoleteDayResults = (db: Writer, day: Day, rules: readonly string[]) =>
   db.deleteFrom('ruleResultOfDay').where('day', '=', day).where('ruleId', 'not in', rules).execute()
 
 /** How many results of a day have each outcome, for one rule or for all, and for how many records. */
-export async function countsOfDay(db: Reader, day: Day, rule: string | null, without: string[]): Promise<Counted> {
+export async function countDayResults(db: Reader, day: Day, rule: string | null, without: string[]): Promise<ResultTotals> {
   const outcomes = await db
     .selectFrom('ruleResultOfDay')
     .select(['outcome', 'missed', (select) => select.fn.countAll<number | string>().as('count')])

@@ -1,23 +1,23 @@
 // The API description of the list of compliance results.
 import {z} from 'zod'
-import {authorities, outcomes, severities} from '#core/rules'
+import {ruleAuthorities, ruleOutcomes, ruleSeverities} from '#core/rules'
 import {
   arrangementQuery,
-  type DescribedList,
+  type ApiListDescription,
   day,
   href,
   id,
   linkTo,
   maybeText,
-  parts,
+  opaqueObjects,
   text,
-  usualFields,
+  pickListFields,
 } from '#services/api'
-import {paths} from './addresses.ts'
-import {missedAnswers, progressAnswers} from './result-list.ts'
+import {compliancePaths} from './addresses.ts'
+import {missedFilterValues, progressFilterValues} from './result-list.ts'
 
-const outcome = z.enum(outcomes)
-const severity = z.enum(severities)
+const outcome = z.enum(ruleOutcomes)
+const severity = z.enum(ruleSeverities)
 const rule = z.looseObject({id: text.describe('Its authority and name.'), title: text.describe('In words.'), href})
 const unit = z.looseObject({id, name: text.describe('The name of the unit.')})
 const record = z.looseObject({
@@ -27,13 +27,13 @@ const record = z.looseObject({
   href: href.nullable().describe('The path of its page; null if it has none.'),
 })
 
-export const lists: Record<string, DescribedList> = {
-  [paths.results]: {
+export const lists: Record<string, ApiListDescription> = {
+  [compliancePaths.results]: {
     summary: 'Results of the checks, the most urgent first',
     query: {
-      ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(authorities), unit: id},
-      missed: z.enum(missedAnswers).describe('Only, or none of, the results that are `missed`.'),
-      progress: z.enum(progressAnswers).describe('Only results that need action, or only duties that were done late.'),
+      ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(ruleAuthorities), unit: id},
+      missed: z.enum(missedFilterValues).describe('Only, or none of, the results that are `missed`.'),
+      progress: z.enum(progressFilterValues).describe('Only results that need action, or only duties that were done late.'),
       excepted: z.enum(['yes']).describe('Only breaches under an exception that holds today.'),
       rule: text.describe('As `rule.id` of an item.'),
       subject: text.describe('As `record.subject` of an item.'),
@@ -47,7 +47,7 @@ export const lists: Record<string, DescribedList> = {
       missed: z
         .boolean()
         .describe('The outcome is `breached`, but only by a practice or a number of the office’s own.'),
-      outcomeName: z.enum([...outcomes, 'missed']).describe('The outcome as pages name it.'),
+      outcomeName: z.enum([...ruleOutcomes, 'missed']).describe('The outcome as pages name it.'),
       rule: rule.describe('The rule that was checked.'),
       record: record.describe('What it was checked on.'),
       unit: unit.nullable().describe('The unit under which it counts; null if there is none.'),
@@ -68,7 +68,7 @@ export const lists: Record<string, DescribedList> = {
       nextOn: day.nullable().describe('When a recurring duty is next due; else null.'),
     },
     page: {
-      ...usualFields(
+      ...pickListFields(
         'total',
         'pager',
         'sentence',
@@ -80,7 +80,7 @@ export const lists: Record<string, DescribedList> = {
         'arrangement',
         'counts',
       ),
-      records: parts.describe('The items again, with further breaches of the same record under `others`.'),
+      records: opaqueObjects.describe('The items again, with further breaches of the same record under `others`.'),
       exceptions: linkTo('the list of exceptions'),
       makeFinding: linkTo('the form that makes a finding of these breaches'),
     },

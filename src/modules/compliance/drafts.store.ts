@@ -1,12 +1,12 @@
 // Identifies results about draft records. Drafts are checked only to warn their authors, so such a result is not a
 // breach by the office, unless it is a missed deadline.
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {compiledCondition, type Deps, type Reader, type SqlCondition, type Subject} from '#core'
-import {idsOf} from '#lib'
+import {compileSqlCondition, type Deps, type Reader, type SqlCondition, type Subject} from '#core'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
-import {catalogueOf, type LawDeps, rulesOf} from './catalogue.ts'
-import {readGrounds} from './grounds.ts'
-import {ruleSubjectsOf} from './rule-subject.ts'
+import {currentRuleCatalogue, type LawDeps, listRulesOfSubject} from './catalogue.ts'
+import {parseGrounds} from './grounds.ts'
+import {listRuleSubjects} from './rule-subject.ts'
 import type {RuleResultTable} from './tables.ts'
 
 /**
@@ -45,7 +45,7 @@ const draftableRecords: Partial<Record<Subject, Draftable>> = {
 }
 
 const draftableSubjects = ({modules}: LawDeps) =>
-  ruleSubjectsOf(modules).flatMap((ruleSubject) => {
+  listRuleSubjects(modules).flatMap((ruleSubject) => {
     const draftable = ruleSubject.duty ? undefined : draftableRecords[ruleSubject.record]
     return draftable ? [{...draftable, ruleSubject}] : []
   })
@@ -58,9 +58,9 @@ type Options = {
 }
 
 /** The condition on `rule_result` for the results about drafts under rules without a deadline. */
-export function draftWarnings(db: Reader, deps: LawDeps, {on, includesDeleted}: Options = {}): SqlCondition {
+export function draftWarningCondition(db: Reader, deps: LawDeps, {on, includesDeleted}: Options = {}): SqlCondition {
   const parts = draftableSubjects(deps).map(({ruleSubject, from, actedOn, isAct = `${actedOn} is not null`}) => {
-    const withDeadline = rulesOf(catalogueOf(deps), ruleSubject).filter(({versions}) =>
+    const withDeadline = listRulesOfSubject(currentRuleCatalogue(deps), ruleSubject).filter(({versions}) =>
       versions.some(({dueOn}) => dueOn.length > 0),
     )
     const day = sql.raw(actedOn)
@@ -70,14 +70,14 @@ export function draftWarnings(db: Reader, deps: LawDeps, {on, includesDeleted}: 
       ? sql`not exists (${record} and (${wasAct}))`
       : sql`exists (${record} and not (${wasAct}))`
     return sql`(rule_result.subject = ${ruleSubject.subject.name}
-      and rule_result.rule_id not in (${sql.join(['', ...idsOf(withDeadline)])}) and ${isDraft})`
+      and rule_result.rule_id not in (${sql.join(['', ...pluckIds(withDeadline)])}) and ${isDraft})`
   })
-  return compiledCondition(db, sql<SqlBool>`(${sql.join([sql`1 = 0`, ...parts], sql` or `)})`)
+  return compileSqlCondition(db, sql<SqlBool>`(${sql.join([sql`1 = 0`, ...parts], sql` or `)})`)
 }
 
 /** The SQL condition for removed breaches that were only warnings on drafts, which earlier releases stored. */
-export const draftRemovals = (db: Reader, deps: LawDeps): SqlCondition =>
-  draftWarnings(db, deps, {on: sql`rule_result.removed_on`})
+export const draftRemovalCondition = (db: Reader, deps: LawDeps): SqlCondition =>
+  draftWarningCondition(db, deps, {on: sql`rule_result.removed_on`})
 
 /**
  * Whether a stored breach is only a warning on a draft. The record may just have been approved, so the breach's stored
@@ -87,8 +87,8 @@ export async function isDraftWarning(db: Reader, deps: Deps, breach: RuleResultT
   const {id, subject, dueOn, countsOn, grounds, asOf} = breach
   if (dueOn !== null || !draftableSubjects(deps).some(({ruleSubject}) => ruleSubject.subject.name === subject))
     return false
-  if (readGrounds(grounds, asOf).reasons.some(({fact, actual}) => fact === 'approvedOn' && actual === null)) return true
+  if (parseGrounds(grounds, asOf).reasons.some(({fact, actual}) => fact === 'approvedOn' && actual === null)) return true
   // This uses `deps.db`, because a transaction would mistake the compilation of a raw condition for a write.
-  const isWarning = draftWarnings(deps.db, deps, {includesDeleted: countsOn === null})
+  const isWarning = draftWarningCondition(deps.db, deps, {includesDeleted: countsOn === null})
   return (await db.selectFrom('ruleResult').select('id').where('id', '=', id).where(isWarning).execute()).length > 0
 }

@@ -1,9 +1,9 @@
 import {inBatches, type Tx} from '#core'
-import {idsOf} from '#lib'
-import {wipe} from '#services/disposal'
-import {takeTurn} from './check.store.ts'
+import {pluckIds} from '#lib'
+import {wipeServiceData} from '#services/disposal'
+import {acquireCheckLock} from './check.store.ts'
 import {resultSubject} from './follow-up/follow-up.ts'
-import {forgetFollowUps} from './follow-up/index.ts'
+import {deleteResultFollowUps} from './follow-up/index.ts'
 
 const tables = [
   'ruleResult',
@@ -19,17 +19,17 @@ const tables = [
  * Deletes all results, forecasts and follow-ups of destroyed records. `subject` is the name of the records' rule
  * subject.
  */
-export async function forgetResults(tx: Tx, subject: string, ids: string[]): Promise<void> {
+export async function deleteResultsOfRecords(tx: Tx, subject: string, ids: string[]): Promise<void> {
   const {db} = tx
-  await takeTurn(db)
-  await forgetFollowUps(tx, ids, subject)
+  await acquireCheckLock(db)
+  await deleteResultFollowUps(tx, ids, subject)
   await inBatches(ids, async (some) => {
     const results = db
       .selectFrom('ruleResult')
       .select('id')
       .where('subject', '=', subject)
       .where('subjectId', 'in', some)
-    await wipe(tx, {[resultSubject]: idsOf(await results.execute())})
+    await wipeServiceData(tx, {[resultSubject]: pluckIds(await results.execute())})
   })
   for (const table of tables)
     await inBatches(ids, (some) =>

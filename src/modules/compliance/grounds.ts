@@ -1,12 +1,12 @@
 import {
-  conditionsOf,
+  listVersionConditions,
   type Evaluation,
   isReference,
-  type Known,
-  leavesOf,
-  type Missing,
-  type Parameters,
-  type Reason,
+  type RecordedFactValue,
+  listRuleComparisons,
+  type MissingRuleData,
+  type RuleParameters,
+  type EvaluationReason,
   type Rule,
 } from '#core/rules'
 import {nothingMissing} from '#core/rules/engine'
@@ -14,26 +14,26 @@ import {readJson} from '#lib'
 import type {Day} from '#thai'
 
 /** The reasons for a result: the numbers used, each comparison, and what was not recorded. */
-export type Grounds = Pick<Evaluation, 'parameters' | 'reasons' | 'missing'>
+export type ResultGrounds = Pick<Evaluation, 'parameters' | 'reasons' | 'missing'>
 
-type Comparison = [fact: string, operator: string, expected: Known, actual: Known, holds: boolean | null]
-type Stored = {reasons?: Comparison[]; parameters?: Parameters; missing?: Missing}
+type Comparison = [fact: string, operator: string, expected: RecordedFactValue, actual: RecordedFactValue, holds: boolean | null]
+type Stored = {reasons?: Comparison[]; parameters?: RuleParameters; missing?: MissingRuleData}
 
 /** The placeholder that is stored instead of the check date, so that a new day alone does not change a result. */
-const dayOfCheck = 'asOf'
+const checkDatePlaceholder = 'asOf'
 
 /**
  * Serialises a result's grounds, always to the same text for equal grounds. Confidential values have already been
  * removed.
  */
-export function writeGrounds(rule: Rule, {parameters, reasons, missing}: Evaluation): string {
-  const comparedWithDay = comparisonsWithDay(rule)
+export function serializeGrounds(rule: Rule, {parameters, reasons, missing}: Evaluation): string {
+  const comparedWithDay = checkDateComparisons(rule)
   const stored: Stored = {
     reasons: reasons.map(({fact, operator, expected, actual, holds}) => [
       fact,
       operator,
-      comparedWithDay.has(`${fact} ${operator}`) ? dayOfCheck : expected,
-      fact === dayOfCheck ? dayOfCheck : actual,
+      comparedWithDay.has(`${fact} ${operator}`) ? checkDatePlaceholder : expected,
+      fact === checkDatePlaceholder ? checkDatePlaceholder : actual,
       holds,
     ]),
   }
@@ -45,27 +45,27 @@ export function writeGrounds(rule: Rule, {parameters, reasons, missing}: Evaluat
 /**
  * Parses stored grounds, and replaces the check date placeholder with `asOf`, the date on which the result was found.
  */
-export function readGrounds(text: string, asOf: Day): Grounds {
+export function parseGrounds(text: string, asOf: Day): ResultGrounds {
   const {parameters = {}, reasons = [], missing = nothingMissing} = readJson<Stored>(text)
-  const dated = (value: Known) => (value === dayOfCheck ? asOf : value)
+  const dated = (value: RecordedFactValue) => (value === checkDatePlaceholder ? asOf : value)
   return {
     parameters,
     missing,
-    reasons: reasons.map(([fact, operator, expected, actual, holds]): Reason => {
+    reasons: reasons.map(([fact, operator, expected, actual, holds]): EvaluationReason => {
       return {fact, operator, expected: dated(expected), actual: dated(actual), holds}
     }),
   }
 }
 
-const known = new WeakMap<Rule, Set<string>>()
+const comparisonCache = new WeakMap<Rule, Set<string>>()
 
 /** Returns a rule's comparisons of a fact with the check date, each as the key `<fact> <operator>`. */
-export function comparisonsWithDay(rule: Rule): Set<string> {
-  const made = known.get(rule)
+export function checkDateComparisons(rule: Rule): Set<string> {
+  const made = comparisonCache.get(rule)
   if (made) return made
-  const leaves = rule.versions.flatMap(conditionsOf).flatMap(leavesOf)
-  const found = leaves.filter(({value}) => isReference(value) && value.fact === dayOfCheck)
+  const leaves = rule.versions.flatMap(listVersionConditions).flatMap(listRuleComparisons)
+  const found = leaves.filter(({value}) => isReference(value) && value.fact === checkDatePlaceholder)
   const names = new Set(found.map(({fact, operator}) => `${fact} ${operator}`))
-  known.set(rule, names)
+  comparisonCache.set(rule, names)
   return names
 }

@@ -1,12 +1,12 @@
 import type {JobRun, JobRunner} from '#services/jobs'
 import {withQuery} from '#web'
-import {paths} from './addresses.ts'
-import {workOutImpact} from './change/impact.actions.ts'
-import {checkAll, checkSecrets} from './check.ts'
+import {compliancePaths} from './addresses.ts'
+import {calculateDraftImpact} from './change/impact.actions.ts'
+import {runComplianceCheck, checkSecretRecords} from './check.ts'
 import type {CheckOptions} from './check-steps.ts'
 import {makeForecast} from './forecast/make-forecast.ts'
 
-const optionsOf = ({caller, signal, progress}: JobRun): CheckOptions => ({
+const toCheckOptions = ({caller, signal, progress}: JobRun): CheckOptions => ({
   signal,
   onProgress: (done, of) => progress(of > 0 ? done / of : 1),
   caller: {...caller, submission: null},
@@ -16,38 +16,38 @@ const optionsOf = ({caller, signal, progress}: JobRun): CheckOptions => ({
  * Creates the job that checks everything (`full`) or only what changed since the last check. An interrupted job runs
  * again and resumes.
  */
-const check =
+const createCheckJob =
   (full: boolean): JobRunner =>
   async (deps, run) => {
-    const report = await checkAll(deps, {full, ...optionsOf(run)})
-    return run.signal.aborted ? null : {...report, location: paths.overview}
+    const report = await runComplianceCheck(deps, {full, ...toCheckOptions(run)})
+    return run.signal.aborted ? null : {...report, location: compliancePaths.overview}
   }
 
-export const checkSecret: JobRunner = async (deps, {caller, signal}) => {
-  await checkSecrets(deps, {signal, caller: {...caller, submission: null}})
+export const runSecretCheckJob: JobRunner = async (deps, {caller, signal}) => {
+  await checkSecretRecords(deps, {signal, caller: {...caller, submission: null}})
   return signal.aborted ? null : {}
 }
 
-export const checkChanged = check(false)
-export const checkEverything = check(true)
+export const runIncrementalCheckJob = createCheckJob(false)
+export const runFullCheckJob = createCheckJob(true)
 
-export const checkPastDay: JobRunner = async (deps, run) => {
+export const runPastDateCheckJob: JobRunner = async (deps, run) => {
   const day = String(run.payload.day)
   // Bring the current results up to today first. If they were still as of the requested date, checking that date would
   // replace them.
-  await checkAll(deps, {signal: run.signal})
-  await checkAll(deps, {asOf: day, ...optionsOf(run)})
-  return run.signal.aborted ? null : {location: withQuery(paths.lookBack, {day})}
+  await runComplianceCheck(deps, {signal: run.signal})
+  await runComplianceCheck(deps, {asOf: day, ...toCheckOptions(run)})
+  return run.signal.aborted ? null : {location: withQuery(compliancePaths.lookBack, {day})}
 }
 
-export const forecast: JobRunner = async (deps, run) => {
+export const runForecastJob: JobRunner = async (deps, run) => {
   const until = typeof run.payload.until === 'string' ? run.payload.until : null
-  await makeForecast(deps, until, optionsOf(run))
-  return run.signal.aborted ? null : {location: withQuery(paths.forecast, {until})}
+  await makeForecast(deps, until, toCheckOptions(run))
+  return run.signal.aborted ? null : {location: withQuery(compliancePaths.forecast, {until})}
 }
 
-export const impact: JobRunner = async (deps, run) => {
+export const runImpactJob: JobRunner = async (deps, run) => {
   const id = String(run.payload.id)
-  await workOutImpact(deps, id, optionsOf(run))
-  return run.signal.aborted ? null : {location: paths.change(id)}
+  await calculateDraftImpact(deps, id, toCheckOptions(run))
+  return run.signal.aborted ? null : {location: compliancePaths.change(id)}
 }

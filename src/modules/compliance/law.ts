@@ -1,10 +1,10 @@
 import type {Rule} from '#core/rules'
-import {fingerprintOf, type OfficeParameter, type Period, periodsOf} from '#core/rules/engine'
+import {computeJsonFingerprint, type OfficeParameter, type RulePeriod, listRulePeriods} from '#core/rules/engine'
 import {addDays, type Calendar, type Day} from '#thai'
 
 /** Returns each rule's periods of validity with the office-defined values applied, keyed by rule ID. */
-export const periodsByRule = (rules: readonly Rule[], numbers: readonly OfficeParameter[]): Map<string, Period[]> =>
-  new Map(rules.map((rule) => [rule.id, periodsOf(rule, numbers)]))
+export const periodsByRule = (rules: readonly Rule[], numbers: readonly OfficeParameter[]): Map<string, RulePeriod[]> =>
+  new Map(rules.map((rule) => [rule.id, listRulePeriods(rule, numbers)]))
 
 /**
  * The version of the stored result format. Increase it when results gain a field, so that the first check after an
@@ -17,18 +17,18 @@ const resultFormat = 3
  * holidays, whatever distinguishes a missed practice from a breach, and the settings in `office` that decide what is
  * checked.
  */
-export function lawOf(
+export function fingerprintRules(
   rules: readonly Rule[],
-  periods: ReadonlyMap<string, readonly Period[]>,
+  periods: ReadonlyMap<string, readonly RulePeriod[]>,
   calendar: Calendar,
   office: object,
 ): Record<string, string> {
-  const holidays = holidaysOf(calendar)
+  const holidays = listYearsAndHolidays(calendar)
   const law = rules.map(({id, severity, citation: {certainty, numbers}, sentences, lapses}) => {
     const dated = periods.get(id)?.map(({from, to, fingerprint}) => ({from, to, fingerprint}))
     return [
       id,
-      fingerprintOf({
+      computeJsonFingerprint({
         resultFormat,
         dated,
         holidays,
@@ -48,7 +48,7 @@ const firstYear = 1990
 const lastYear = 2100
 
 /** Lists every year that has a holiday table, each followed by its holidays, as input for a fingerprint. */
-function holidaysOf(calendar: Calendar): (number | Day)[] {
+function listYearsAndHolidays(calendar: Calendar): (number | Day)[] {
   const found: (number | Day)[] = []
   for (let year = firstYear; year <= lastYear; year++) {
     if (!calendar.covers(`${year}-01-01`)) continue

@@ -1,9 +1,9 @@
-import {eventsFor, type Listener, type Module, type Recorded, type Tx} from '#core'
+import {filterListenerEvents, type Listener, type Module, type RecordedEvent, type Tx} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {idPattern} from '#lib'
-import {planJob} from '#services/jobs'
-import {markPending} from './check.store.ts'
-import {ruleSubjectsOf, secretSubjects} from './rule-subject.ts'
+import {scheduleJob} from '#services/jobs'
+import {markForRecheck} from './check.store.ts'
+import {listRuleSubjects, secretRuleSubjectNames} from './rule-subject.ts'
 
 /** The name of the job that rechecks the records that have changed. */
 export const checkJob = 'compliance.check'
@@ -18,7 +18,7 @@ export const checkDayJob = 'compliance.check-day'
  * The maximum number of records that are marked individually for a recheck. Above it, rechecking the whole subject is
  * cheaper.
  */
-const mostNamed = 500
+const maxMarkedRecords = 500
 
 /**
  * The maximum number of events whose records are looked up in one SQL statement. If an import exceeds it, the whole
@@ -27,39 +27,39 @@ const mostNamed = 500
 const maxIds = 5000
 
 /** The record types whose events change the rules for all records. */
-const lawful = ['Holiday', 'OfficeParameter', 'RuleChange']
+const ruleChangingSubjects = ['Holiday', 'OfficeParameter', 'RuleChange']
 
 /**
  * Whether an event changes the rules for all records. That includes the settings for when records begin and which
  * modules are in use.
  */
-const changesLaw = ({subject, subjectId}: Recorded): boolean =>
-  lawful.includes(subject) || (subject === 'Setting' && /^(records|modules)\./.test(subjectId))
+const changesLaw = ({subject, subjectId}: RecordedEvent): boolean =>
+  ruleChangingSubjects.includes(subject) || (subject === 'Setting' && /^(records|modules)\./.test(subjectId))
 
 /** Plans one check for everything that a transaction changed, within that transaction. */
-export function checkWhatChanges(modules: readonly Module[]): Listener {
-  const subjects = ruleSubjectsOf(modules)
-  const secret = secretSubjects(modules)
+export function recheckListener(modules: readonly Module[]): Listener {
+  const subjects = listRuleSubjects(modules)
+  const secret = secretRuleSubjectNames(modules)
   return {
-    hears: [...lawful, 'Setting', ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])])],
+    hears: [...ruleChangingSubjects, 'Setting', ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])])],
     async listen(tx, changes) {
       const marks = []
-      for (const ruleSubject of subjects) marks.push(...(await marksOf(tx, ruleSubject, changes)))
+      for (const ruleSubject of subjects) marks.push(...(await buildRecheckMarks(tx, ruleSubject, changes)))
       const isLawChanged = changes.some(changesLaw)
       if (marks.length === 0 && !isLawChanged) return
-      await markPending(tx, marks)
+      await markForRecheck(tx, marks)
       const kind = isLawChanged || marks.some(({subject}) => !secret.includes(subject)) ? checkJob : secretCheckJob
-      await planJob(tx.db, {kind, slot: kind})
+      await scheduleJob(tx.db, {kind, slot: kind})
     },
   }
 }
 
-async function marksOf({db}: Tx, {subject: {name}, record, touchedBy}: RuleSubject, events: readonly Recorded[]) {
+async function buildRecheckMarks({db}: Tx, {subject: {name}, record, touchedBy}: RuleSubject, events: readonly RecordedEvent[]) {
   const all = [{subject: name, subjectId: null}]
   const own = events.filter(({subject}) => subject === record).map(({subjectId}) => subjectId)
-  const heard = touchedBy ? eventsFor(touchedBy, events) : []
+  const heard = touchedBy ? filterListenerEvents(touchedBy, events) : []
   if (heard.length > maxIds) return all
   const ids = [...new Set([...own, ...(touchedBy && heard.length > 0 ? await touchedBy.ids(db, heard) : [])])]
-  if (ids.length > mostNamed || ids.some((id) => !idPattern.test(id))) return all
+  if (ids.length > maxMarkedRecords || ids.some((id) => !idPattern.test(id))) return all
   return ids.map((id) => ({subject: name, subjectId: id}))
 }

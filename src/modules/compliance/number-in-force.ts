@@ -1,30 +1,30 @@
 import type {Deps, Reader} from '#core'
-import {type Facts, type LawNumbers, type Rule, sentenceOf} from '#core/rules'
+import {type Facts, type LawNumbers, type Rule, formatResultSentence} from '#core/rules'
 import {
-  closuresOf,
-  dayOf,
+  getCompiledConditions,
+  resolveStepDate,
   evaluateByClosures,
-  inForce,
+  findPeriodsInForce,
   type OfficeParameter,
-  type Period,
-  periodsOf,
-  readFacts,
-  ruleOf,
+  type RulePeriod,
+  listRulePeriods,
+  parseSubjectFacts,
+  requireCatalogueRule,
   unconfirmedNumbers,
 } from '#core/rules/engine'
 import {holidayCalendar} from '#services/settings'
-import {addDays, calendarOf, type Day} from '#thai'
-import {paths} from './addresses.ts'
-import {catalogueOf, type LawDeps} from './catalogue.ts'
-import {officeParameters} from './office-parameter.store.ts'
-import {isFixedOn, settingOf} from './office-parameter.ts'
+import {addDays, buildHolidayCalendar, type Day} from '#thai'
+import {compliancePaths} from './addresses.ts'
+import {currentRuleCatalogue, type LawDeps} from './catalogue.ts'
+import {loadOfficeParameters} from './office-parameter.store.ts'
+import {isSettingFixedOn, findRuleSetting} from './office-parameter.ts'
 
-type NumberOf = {rule: string; name: string}
+type ParameterRef = {rule: string; name: string}
 
-function numbersWith(deps: LawDeps, own: readonly OfficeParameter[]) {
-  const known = new Map<string, Period[]>()
-  return ({rule: id, name}: NumberOf, day: Day): number => {
-    const periods = known.getOrInsertComputed(id, () => periodsOf(ruleOf(catalogueOf(deps), id), own))
+function createParameterLookup(deps: LawDeps, own: readonly OfficeParameter[]) {
+  const known = new Map<string, RulePeriod[]>()
+  return ({rule: id, name}: ParameterRef, day: Day): number => {
+    const periods = known.getOrInsertComputed(id, () => listRulePeriods(requireCatalogueRule(currentRuleCatalogue(deps), id), own))
     const value = (periods.findLast(({from}) => from <= day) ?? periods[0])?.parameters[name]
     if (typeof value !== 'number') throw new Error(`the rule ${id} has no number ${name}`)
     return value
@@ -35,18 +35,18 @@ function numbersWith(deps: LawDeps, own: readonly OfficeParameter[]) {
  * Returns a function that describes a rule parameter's source: its certainty, whether the office may set it, and the
  * page that explains it.
  */
-export async function numberSources(deps: LawDeps) {
-  return ({rule: id, name}: NumberOf) => {
-    const rule = ruleOf(catalogueOf(deps), id)
-    const setting = settingOf(rule, name)
-    const isSetting = setting !== null && !isFixedOn(setting, deps.officeLaw.today)
+export async function parameterSourceLookup(deps: LawDeps) {
+  return ({rule: id, name}: ParameterRef) => {
+    const rule = requireCatalogueRule(currentRuleCatalogue(deps), id)
+    const setting = findRuleSetting(rule, name)
+    const isSetting = setting !== null && !isSettingFixedOn(setting, deps.officeLaw.today)
     const isOwn = unconfirmedNumbers(rule, rule.versions.at(-1)!).includes(name)
     return {
       certainty: isOwn ? 'practice' : rule.citation.certainty,
       isSetting,
       /** Whether some version of the rule has this value. If not, the office must have set it. */
       isOfRule: (value: number) => rule.file.versions.some(({parameters}) => parameters[name] === value),
-      href: isSetting ? paths.parameter(id, name) : paths.rule(id),
+      href: isSetting ? compliancePaths.parameter(id, name) : compliancePaths.rule(id),
     }
   }
 }
@@ -68,27 +68,27 @@ export type Deadlines<Deadline extends string, Name extends string = never> = {
  * Loads a calculator for the due dates that rules define. `ids` maps the caller's own deadline names to rule IDs, and
  * `numbers` names any rule parameters that the caller needs. It does not check whether a rule applies.
  */
-export async function deadlines<Deadline extends string, Name extends string = never>(
+export async function loadRuleDeadlines<Deadline extends string, Name extends string = never>(
   deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'>,
   db: Reader,
   ids: Record<Deadline, string>,
-  numbers = {} as Record<Name, NumberOf>,
+  numbers = {} as Record<Name, ParameterRef>,
 ): Promise<Deadlines<Deadline, Name>> {
-  const rules = Object.values<string>(ids).map((id) => ruleOf(catalogueOf(deps), id))
-  const numbered = Object.values<NumberOf>(numbers).flatMap(({rule}) => catalogueOf(deps).rules.get(rule) ?? [])
-  const own = [...rules, ...numbered].some(hasSettings) ? await officeParameters(db) : []
-  const dueOn = await dueOnBy(deps, db, rules, own)
-  const numberOf = numbersWith(deps, own)
+  const rules = Object.values<string>(ids).map((id) => requireCatalogueRule(currentRuleCatalogue(deps), id))
+  const numbered = Object.values<ParameterRef>(numbers).flatMap(({rule}) => currentRuleCatalogue(deps).rules.get(rule) ?? [])
+  const own = [...rules, ...numbered].some(hasSettings) ? await loadOfficeParameters(db) : []
+  const dueOn = await createDueDateCalculator(deps, db, rules, own)
+  const numberOf = createParameterLookup(deps, own)
   return {dueOn: (name, facts) => dueOn(ids[name], facts), number: (name, day) => numberOf(numbers[name], day)}
 }
 
-async function dueOnBy({clock}: Pick<Deps, 'clock'>, db: Reader, rules: Rule[], own: readonly OfficeParameter[]) {
-  const calendar = rules.some(needsHolidays) ? await holidayCalendar(db) : calendarOf([], [])
-  const periods = new Map(rules.map((rule) => [rule.id, withoutGaps(periodsOf(rule, own))]))
+async function createDueDateCalculator({clock}: Pick<Deps, 'clock'>, db: Reader, rules: Rule[], own: readonly OfficeParameter[]) {
+  const calendar = rules.some(needsHolidays) ? await holidayCalendar(db) : buildHolidayCalendar([], [])
+  const periods = new Map(rules.map((rule) => [rule.id, withoutGaps(listRulePeriods(rule, own))]))
   const asOf = clock.today()
   return (id: string, facts: Facts): Day | null => {
-    const days = inForce(periods.get(id) ?? [], {asOf, calendar, facts}).map(({period: {version}, around}) =>
-      dayOf(version.dueOn, version, closuresOf(version), around),
+    const days = findPeriodsInForce(periods.get(id) ?? [], {asOf, calendar, facts}).map(({period: {version}, around}) =>
+      resolveStepDate(version.dueOn, version, getCompiledConditions(version), around),
     )
     // Several periods may apply if the date that selects one is not recorded. The due date is then known only if they
     // agree.
@@ -108,7 +108,7 @@ const needsHolidays = ({versions}: Rule): boolean =>
  * Extends a rule's periods to cover all dates, because old records need a due date too. A date in a gap uses the
  * preceding period, or else the first.
  */
-const withoutGaps = (periods: readonly Period[]): Period[] =>
+const withoutGaps = (periods: readonly RulePeriod[]): RulePeriod[] =>
   periods.map((period, place) => {
     const next = periods[place + 1]
     return {...period, from: place === 0 ? '0001-01-01' : period.from, to: next ? addDays(next.from, -1) : null}
@@ -123,14 +123,14 @@ export async function lawNumbers(
   deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'> & {db: Reader},
   id: string,
 ): Promise<LawNumbers> {
-  const rule = ruleOf(catalogueOf(deps), id)
+  const rule = requireCatalogueRule(currentRuleCatalogue(deps), id)
   const {instrument, certainty} = rule.citation
-  const own = await officeParameters(deps.db, id)
-  const dueOn = await dueOnBy(deps, deps.db, [rule], own)
-  const periods = periodsOf(rule, own)
-  const calendar = calendarOf([], [])
+  const own = await loadOfficeParameters(deps.db, id)
+  const dueOn = await createDueDateCalculator(deps, deps.db, [rule], own)
+  const periods = listRulePeriods(rule, own)
+  const calendar = buildHolidayCalendar([], [])
   function evaluate(facts: Facts, asOf: Day) {
-    const read = readFacts(rule.subject, facts, asOf)
+    const read = parseSubjectFacts(rule.subject, facts, asOf)
     return evaluateByClosures(rule, periods, {asOf, calendar, facts: read.ok ? read.facts : facts})
   }
   return {
@@ -139,11 +139,11 @@ export async function lawNumbers(
     dueOn: (facts) => dueOn(id, facts),
     judge(facts, lang) {
       const result = evaluate(facts, deps.clock.today())
-      return {outcome: result.outcome, sentence: sentenceOf(rule, result, lang)}
+      return {outcome: result.outcome, sentence: formatResultSentence(rule, result, lang)}
     },
     severity: rule.severity,
     instrument,
     certainty,
-    href: paths.rule(id),
+    href: compliancePaths.rule(id),
   }
 }

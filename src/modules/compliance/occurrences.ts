@@ -2,7 +2,7 @@
 import type {Occurrence, Rule, RuleRecord} from '#core/rules'
 
 /** A record with the facts and the label of one occurrence. */
-export type JudgedRecord = RuleRecord & {occurrence?: Occurrence}
+export type RecordToEvaluate = RuleRecord & {occurrence?: Occurrence}
 
 export const maxLabelLength = 255
 
@@ -10,7 +10,7 @@ export const maxLabelLength = 255
  * Returns one copy of a record for each of its occurrences under a rule. A record with no occurrence is evaluated once,
  * with no date to count from.
  */
-export function splitByOccurrence(rule: Rule, record: JudgedRecord): JudgedRecord[] {
+export function splitByOccurrence(rule: Rule, record: RecordToEvaluate): RecordToEvaluate[] {
   const occurrences = record.occurrences?.[rule.id]
   if (record.onlyOccurrences && !occurrences?.length) return []
   if (!occurrences || record.occurrence) return [record]
@@ -25,4 +25,4 @@ export function splitByOccurrence(rule: Rule, record: JudgedRecord): JudgedRecor
   })
 }
 
-export const occurrenceKey = ({occurrence}: JudgedRecord): string => occurrence?.key ?? ''
+export const occurrenceKey = ({occurrence}: RecordToEvaluate): string => occurrence?.key ?? ''

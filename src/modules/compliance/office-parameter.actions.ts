@@ -1,13 +1,13 @@
-import {type Alert, isDuplicate, type Tx} from '#core'
+import {type Alert, isDuplicateKeyError, type Tx} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {conflict, invalidField, newId} from '#lib'
-import {wrongDays} from '#services/settings'
+import {validateSettingPeriod} from '#services/settings'
 import {field, type Input} from '#web'
 import {optionalWholeNumber, wholeNumber} from '#web/fields'
-import {addParameter, parameterRows, provinceUnit} from './office-parameter.store.ts'
-import {isFixedOn, numberOn, numbersInForce, type Setting} from './office-parameter.ts'
+import {insertOfficeParameter, listParameterHistory, findRootUnitId} from './office-parameter.store.ts'
+import {isSettingFixedOn, settingValueOn, resolveParameterPeriods, type RuleSetting} from './office-parameter.ts'
 
-const greatest = 100_000
+const maxParameterValue = 100_000
 const texts = (name: string) => ({
   label: `compliance.parameterPage.${name}`,
   help: `compliance.parameterPage.${name}Help`,
@@ -18,7 +18,7 @@ const texts = (name: string) => ({
  * latest row that the user saw.
  */
 export const parameterFields = {
-  value: field.custom({kind: 'number', help: 'compliance.parameterPage.valueHelp'}, optionalWholeNumber(1, greatest)),
+  value: field.custom({kind: 'number', help: 'compliance.parameterPage.valueHelp'}, optionalWholeNumber(1, maxParameterValue)),
   shipped: field.checkbox({label: 'compliance.parameterPage.useShipped', optional: true}),
   from: field.date({...texts('from'), optional: true}),
   to: field.date({...texts('to'), optional: true}),
@@ -29,16 +29,16 @@ export const parameterFields = {
 type ParameterChange = Input<typeof parameterFields>
 
 /** Whether a parameter is a yes/no switch (1 or 0) that says whether something counts. */
-export const isSwitch = (name: string): boolean => name.endsWith('Counts')
+export const isSwitchParameter = (name: string): boolean => name.endsWith('Counts')
 
-export const switchValue = field.custom({kind: 'number'}, optionalWholeNumber(0, 1))
+export const switchValueField = field.custom({kind: 'number'}, optionalWholeNumber(0, 1))
 
 /**
  * Asks for confirmation if a value is over twice or under half the default, because a mistyped value cannot be undone
  * for the days on which it applied.
  */
-export function farQuestions(name: string, value: number, shipped: number) {
-  const isFar = shipped !== 0 && !isSwitch(name) && (value > shipped * 2 || value < shipped / 2)
+export function unusualValueQuestions(name: string, value: number, shipped: number) {
+  const isFar = shipped !== 0 && !isSwitchParameter(name) && (value > shipped * 2 || value < shipped / 2)
   return isFar ? [{key: 'compliance.parameterPage.far', values: {value, shipped}}] : []
 }
 
@@ -47,16 +47,16 @@ export function farQuestions(name: string, value: number, shipped: number) {
  * earlier value.
  * @throws Refusal forbidden; invalid; conflict when the value was changed meanwhile
  */
-export async function setParameter(tx: Tx, ruleSubject: RuleSubject, setting: Setting, change: ParameterChange) {
+export async function setOfficeParameter(tx: Tx, ruleSubject: RuleSubject, setting: RuleSetting, change: ParameterChange) {
   const {rule, name} = setting
-  tx.require('set', 'OfficeParameter', {keeper: ruleSubject.keeper ?? null, unitId: await provinceUnit(tx.db)})
+  tx.require('set', 'OfficeParameter', {keeper: ruleSubject.keeper ?? null, unitId: await findRootUnitId(tx.db)})
   const own = change.shipped ? null : change.value
   if (!change.shipped && own === null) throw invalidField('value', 'form.required')
   const from = change.from ?? tx.today
-  const wrong = wrongDays(from, change.to, tx.today)
+  const wrong = validateSettingPeriod(from, change.to, tx.today)
   if (wrong) throw invalidField(wrong.field, wrong.key)
-  if (own !== null && isFixedOn(setting, from)) throw conflict('compliance.parameterPage.fixed')
-  const rows = (await parameterRows(tx.db, rule.id)).filter((row) => row.name === name)
+  if (own !== null && isSettingFixedOn(setting, from)) throw conflict('compliance.parameterPage.fixed')
+  const rows = (await listParameterHistory(tx.db, rule.id)).filter((row) => row.name === name)
   const latest = rows.at(-1)
   if ((latest?.version ?? 0) !== change.version) throw changedMeanwhile(latest)
   const row = {
@@ -73,11 +73,11 @@ export async function setParameter(tx: Tx, ruleSubject: RuleSubject, setting: Se
     version: change.version + 1,
   }
   try {
-    await addParameter(tx.db, row)
+    await insertOfficeParameter(tx.db, row)
   } catch (error) {
-    throw isDuplicate(error) ? changedMeanwhile(latest) : error
+    throw isDuplicateKeyError(error) ? changedMeanwhile(latest) : error
   }
-  const old = numberOn(numbersInForce(rows), setting, from)
+  const old = settingValueOn(resolveParameterPeriods(rows), setting, from)
   const days: Alert = change.to
     ? {key: 'compliance.alert.fromTo', values: {from, to: change.to}}
     : {key: 'compliance.alert.from', values: {from}}

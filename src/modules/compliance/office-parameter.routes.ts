@@ -1,18 +1,18 @@
 import {can, type Deps} from '#core'
-import {inText} from '#core/rules'
+import {formatFactValue} from '#core/rules'
 import {unconfirmedNumbers} from '#core/rules/engine'
 import {notFound} from '#lib'
 import {refusedCallout} from '#services/settings'
 import {type Day, formatDay} from '#thai'
 import {type Ctx, formGroup, pageHead, type Routes, type ShownForm, translatorFor} from '#web'
-import {paths} from './addresses.ts'
-import {catalogueOf} from './catalogue.ts'
-import {farQuestions, isSwitch, parameterFields, setParameter, switchValue} from './office-parameter.actions.ts'
-import {parameterRows, provinceUnit} from './office-parameter.store.ts'
-import {isFixedOn, numberOn, numbersInForce, ownOn, type Setting, settingOf} from './office-parameter.ts'
-import {type Reading, readingOf} from './reading.ts'
-import {citationOf} from './result.page.ts'
-import {ruleSubjectsOf} from './rule-subject.ts'
+import {compliancePaths} from './addresses.ts'
+import {currentRuleCatalogue} from './catalogue.ts'
+import {unusualValueQuestions, isSwitchParameter, parameterFields, setOfficeParameter, switchValueField} from './office-parameter.actions.ts'
+import {listParameterHistory, findRootUnitId} from './office-parameter.store.ts'
+import {isSettingFixedOn, settingValueOn, resolveParameterPeriods, findOfficeValueOn, type RuleSetting, findRuleSetting} from './office-parameter.ts'
+import {type ResultViewContext, buildResultViewContext} from './reading.ts'
+import {buildCitationView} from './result.page.ts'
+import {listRuleSubjects} from './rule-subject.ts'
 import type {OfficeParameterTable} from './tables.ts'
 import {parameterLabel} from './text.ts'
 
@@ -21,23 +21,23 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
     path: '/compliance/rules/:authority/:rule/parameters/:name',
     load: (ctx: Ctx) => loadParameter(ctx, deps),
     fields: parameterFields,
-    adapt: ({setting}) => (isSwitch(setting.name) ? {value: switchValue} : {}),
+    adapt: ({setting}) => (isSwitchParameter(setting.name) ? {value: switchValueField} : {}),
     widgets({setting, rows}, _, ctx) {
-      const isOwn = ownOn(numbersInForce(rows), setting, deps.clock.today()) !== undefined
+      const isOwn = findOfficeValueOn(resolveParameterPeriods(rows), setting, deps.clock.today()) !== undefined
       return {
         value: {label: `compliance.parameter.${setting.name}`},
         ...(!isOwn && !ctx.state.body.shipped && {shipped: null}),
       }
     },
-    values: ({setting, rows}) => ({value: numberOn(numbersInForce(rows), setting, deps.clock.today())}),
+    values: ({setting, rows}) => ({value: settingValueOn(resolveParameterPeriods(rows), setting, deps.clock.today())}),
     version: ({rows}) => rows.at(-1)?.version ?? 0,
     questions: ({setting: {name, shipped}}, {value, shipped: restores}) =>
-      restores || value === null ? [] : farQuestions(name, value, shipped),
+      restores || value === null ? [] : unusualValueQuestions(name, value, shipped),
     view: 'compliance/parameter/show',
     async model({setting, ruleSubject, rows}, shown, {state: {caller, lang}}) {
-      const row = {keeper: ruleSubject.keeper ?? null, unitId: await provinceUnit(deps.db)}
+      const row = {keeper: ruleSubject.keeper ?? null, unitId: await findRootUnitId(deps.db)}
       const maySet = can(caller.ability, 'set', 'OfficeParameter', row)
-      return parameterPage(readingOf(deps, caller.ability, lang), {
+      return parameterPage(buildResultViewContext(deps, caller.ability, lang), {
         setting,
         rows,
         today: deps.clock.today(),
@@ -46,26 +46,26 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
       })
     },
     async run(tx, {setting, ruleSubject}, input, {ctx}) {
-      await setParameter(tx, ruleSubject, setting, input)
+      await setOfficeParameter(tx, ruleSubject, setting, input)
       return parameterLabel(setting.name, translatorFor(ctx))
     },
-    redirect: (_, {setting}) => paths.parameter(setting.rule.id, setting.name),
+    redirect: (_, {setting}) => compliancePaths.parameter(setting.rule.id, setting.name),
     flash: (label) => ({key: 'compliance.parameterPage.set', values: {label}}),
   })
 }
 
 async function loadParameter(ctx: Ctx, deps: Deps) {
   const {authority, rule: name, name: parameter} = ctx.params
-  const rule = catalogueOf(deps).rules.get(`${authority}/${name}`)
-  const setting = rule ? settingOf(rule, String(parameter), deps.clock.today()) : null
-  const ruleSubject = ruleSubjectsOf(deps.modules).find(({subject}) => subject.name === rule?.subject.name)
+  const rule = currentRuleCatalogue(deps).rules.get(`${authority}/${name}`)
+  const setting = rule ? findRuleSetting(rule, String(parameter), deps.clock.today()) : null
+  const ruleSubject = listRuleSubjects(deps.modules).find(({subject}) => subject.name === rule?.subject.name)
   if (!setting || !ruleSubject) throw notFound()
-  const rows = await parameterRows(deps.db, setting.rule.id)
+  const rows = await listParameterHistory(deps.db, setting.rule.id)
   return {setting, ruleSubject, rows: rows.filter((row) => row.name === setting.name)}
 }
 
-type Shown = {
-  setting: Setting
+type ParameterPageData = {
+  setting: RuleSetting
   rows: readonly OfficeParameterTable[]
   today: Day
   maySet: boolean
@@ -76,32 +76,32 @@ type Shown = {
  * Builds the page of a parameter that the office may set: its current value, the certainty of the default, earlier
  * changes, and the form.
  */
-function parameterPage(reading: Reading, {setting, rows, today, maySet, shown}: Shown) {
+function parameterPage(reading: ResultViewContext, {setting, rows, today, maySet, shown}: ParameterPageData) {
   const {lang, t} = reading
   const {rule, name, shipped} = setting
-  const numbers = numbersInForce(rows)
-  const now = numberOn(numbers, setting, today)
+  const numbers = resolveParameterPeriods(rows)
+  const now = settingValueOn(numbers, setting, today)
   const label = parameterLabel(name, t)
-  const href = paths.parameter(rule.id, name)
-  const own = ownOn(numbers, setting, today)
+  const href = compliancePaths.parameter(rule.id, name)
+  const own = findOfficeValueOn(numbers, setting, today)
   return {
     ...pageHead(
       label,
-      {label: t('compliance.title'), href: paths.overview},
-      {label: rule.title[lang], href: paths.rule(rule.id)},
+      {label: t('compliance.title'), href: compliancePaths.overview},
+      {label: rule.title[lang], href: compliancePaths.rule(rule.id)},
     ),
-    rule: {id: rule.id, title: rule.title[lang], href: paths.rule(rule.id)},
+    rule: {id: rule.id, title: rule.title[lang], href: compliancePaths.rule(rule.id)},
     name,
     href,
-    value: inText(now, lang),
-    shipped: inText(shipped, lang),
+    value: formatFactValue(now, lang),
+    shipped: formatFactValue(shipped, lang),
     own: own !== undefined,
-    fixed: isFixedOn(setting, today),
+    fixed: isSettingFixedOn(setting, today),
     since: own?.from ?? null,
     until: own?.to ?? null,
     who: own?.who ?? null,
     why: own?.why ?? null,
-    citation: citationOf(rule, reading),
+    citation: buildCitationView(rule, reading),
     unconfirmed: unconfirmedNumbers(rule, rule.versions.at(-1)!).includes(name),
     // This URL still accepts a posted value, and a rejected value is shown again in the form.
     wasSent: shown.state.values !== null,
@@ -109,8 +109,8 @@ function parameterPage(reading: Reading, {setting, rows, today, maySet, shown}: 
     form: maySet ? shown.form : null,
     refused: shown.form.summary ? null : refusedCallout(shown.state, t),
     items: rows.toReversed().map((row) => ({
-      value: row.value === null ? t('compliance.parameterPage.shippedAgain') : inText(Number(row.value), lang),
-      stretch: stretchOf(row, reading),
+      value: row.value === null ? t('compliance.parameterPage.shippedAgain') : formatFactValue(Number(row.value), lang),
+      stretch: formatValidityPeriod(row, reading),
       from: row.fromDay,
       to: row.toDay,
       by: row.setByName,
@@ -122,7 +122,7 @@ function parameterPage(reading: Reading, {setting, rows, today, maySet, shown}: 
   }
 }
 
-function stretchOf({fromDay, toDay}: OfficeParameterTable, {lang, t}: Reading): string {
+function formatValidityPeriod({fromDay, toDay}: OfficeParameterTable, {lang, t}: ResultViewContext): string {
   const from = formatDay(fromDay, lang, 'short')
   if (toDay === null) return t('compliance.parameterPage.fromOn', {from})
   return t('compliance.parameterPage.fromTo', {from, to: formatDay(toDay, lang, 'short')})

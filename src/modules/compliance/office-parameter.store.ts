@@ -1,9 +1,9 @@
 import {cachedQuery, type Reader, type Writer} from '#core'
 import type {OfficeParameter} from '#core/rules/engine'
-import {numbersInForce} from './office-parameter.ts'
+import {resolveParameterPeriods} from './office-parameter.ts'
 import type {OfficeParameterTable} from './tables.ts'
 
-const inOrder = cachedQuery((db: Reader, {rule}: {rule: string | undefined}) =>
+const parameterRowsQuery = cachedQuery((db: Reader, {rule}: {rule: string | undefined}) =>
   db
     .selectFrom('officeParameter')
     .selectAll()
@@ -14,21 +14,21 @@ const inOrder = cachedQuery((db: Reader, {rule}: {rule: string | undefined}) =>
 )
 
 /** Lists all values that the office has ever set, for one rule or for all, in the order in which they were set. */
-export const parameterRows = (db: Reader, rule: string | null = null): Promise<OfficeParameterTable[]> =>
-  inOrder(db, {rule: rule ?? undefined})
+export const listParameterHistory = (db: Reader, rule: string | null = null): Promise<OfficeParameterTable[]> =>
+  parameterRowsQuery(db, {rule: rule ?? undefined})
 
 /** Loads the office-defined values, each with the period in which it is in force. */
-export const officeParameters = async (db: Reader, rule: string | null = null): Promise<OfficeParameter[]> =>
-  numbersInForce(await parameterRows(db, rule))
+export const loadOfficeParameters = async (db: Reader, rule: string | null = null): Promise<OfficeParameter[]> =>
+  resolveParameterPeriods(await listParameterHistory(db, rule))
 
 /**
  * Inserts the next version of an office-defined value.
  * @throws a duplicate key error if someone else has inserted that version meanwhile
  */
-export const addParameter = (db: Writer, row: OfficeParameterTable) =>
+export const insertOfficeParameter = (db: Writer, row: OfficeParameterTable) =>
   db.insertInto('officeParameter').values(row).execute()
 
 const topUnits = cachedQuery((db) => db.selectFrom('unit').select('id').where('parentId', 'is', null).orderBy('id'))
 
 /** The unit at the top of the province; null before there are units. */
-export const provinceUnit = async (db: Reader): Promise<string | null> => (await topUnits(db, {}))[0]?.id ?? null
+export const findRootUnitId = async (db: Reader): Promise<string | null> => (await topUnits(db, {}))[0]?.id ?? null

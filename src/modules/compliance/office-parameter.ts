@@ -4,13 +4,13 @@ import {addDays, type Day, endOfTime} from '#thai'
 import type {OfficeParameterTable} from './tables.ts'
 
 /** A rule parameter that the office may set, with its shipped default value. */
-export type Setting = {rule: Rule; name: string; shipped: number}
+export type RuleSetting = {rule: Rule; name: string; shipped: number}
 
 /**
  * Finds a settable parameter by name, in the rule's version on a date or else its latest version. Returns null if only
  * the law may change the parameter.
  */
-export function settingOf(rule: Rule, name: string, day: Day = endOfTime): Setting | null {
+export function findRuleSetting(rule: Rule, name: string, day: Day = endOfTime): RuleSetting | null {
   const {versions} = rule.file
   const version = versions.findLast(({from, settings}) => from <= day && settings.includes(name)) ?? versions.at(-1)
   const shipped = version?.parameters[name]
@@ -18,7 +18,7 @@ export function settingOf(rule: Rule, name: string, day: Day = endOfTime): Setti
 }
 
 /** Whether an approved change has fixed the setting's number for a day. */
-export function isFixedOn({rule, name}: Setting, day: Day): boolean {
+export function isSettingFixedOn({rule, name}: RuleSetting, day: Day): boolean {
   const fixedFrom = rule.versions.findLast(({from}) => from <= day)?.fixedFrom?.[name]
   return fixedFrom !== undefined && fixedFrom <= day
 }
@@ -27,12 +27,12 @@ export function isFixedOn({rule, name}: Setting, day: Day): boolean {
  * Resolves the history of office-defined values into periods that do not overlap. `rows` must be in the order in which
  * they were set.
  */
-export function numbersInForce(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
+export function resolveParameterPeriods(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
   const payload = Map.groupBy(rows, ({ruleId, name}) => `${ruleId} ${name}`)
-  return [...payload.values()].flatMap(stretchesOf)
+  return [...payload.values()].flatMap(splitIntoPeriods)
 }
 
-function stretchesOf(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
+function splitIntoPeriods(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
   const edges = rows.flatMap(({fromDay, toDay}) => (toDay === null ? [fromDay] : [fromDay, addDays(toDay, 1)]))
   const starts = [...new Set(edges)].sort()
   return starts.flatMap((from, place) => {
@@ -45,13 +45,13 @@ function stretchesOf(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
 }
 
 /** Returns the office-defined value that applies on a date, if there is one. */
-export const ownOn = (numbers: readonly OfficeParameter[], setting: Setting, day: Day): OfficeParameter | undefined =>
-  isFixedOn(setting, day)
+export const findOfficeValueOn = (numbers: readonly OfficeParameter[], setting: RuleSetting, day: Day): OfficeParameter | undefined =>
+  isSettingFixedOn(setting, day)
     ? undefined
     : numbers.find((each) => each.rule === setting.rule.id && each.name === setting.name && isWithin(each, day))
 
 /** Returns a parameter's value on a date: the office-defined value, or else the shipped default. */
-export const numberOn = (numbers: readonly OfficeParameter[], setting: Setting, day: Day): number =>
-  ownOn(numbers, setting, day)?.value ?? setting.shipped
+export const settingValueOn = (numbers: readonly OfficeParameter[], setting: RuleSetting, day: Day): number =>
+  findOfficeValueOn(numbers, setting, day)?.value ?? setting.shipped
 
 const isWithin = ({from, to}: OfficeParameter, day: Day): boolean => from <= day && (to === null || day <= to)

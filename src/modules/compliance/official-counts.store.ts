@@ -1,9 +1,9 @@
 // Fast counts of the results about officials, which are most results. Access to officials is granted by unit, so the
 // results are counted once for each unit and the counts are shared by all users.
-import {type Ability, branchesOf, cached, canOn, type Reader} from '#core'
-import {catalogueOf, type LawDeps, shippedCatalogue} from './catalogue.ts'
+import {type Ability, splitRulesIntoBranches, cached, buildFieldPermissionCheck, type Reader} from '#core'
+import {currentRuleCatalogue, type LawDeps, shippedCatalogue} from './catalogue.ts'
 import type {ResultCount} from './result.ts'
-import {fieldsToSee} from './visible-results.store.ts'
+import {ruleVisibilityRequirements} from './visible-results.store.ts'
 
 /** Counts the results of all officials, or of the official with `id`, grouped by the official's unit. */
 const countsByUnit = cached(async (db, urgencies: number[] | undefined, id?: string) => {
@@ -12,7 +12,7 @@ const countsByUnit = cached(async (db, urgencies: number[] | undefined, id?: str
     .selectFrom('ruleResult')
     .innerJoin('official', 'official.id', 'ruleResult.subjectId')
     .select(({fn}) => [...columns, 'official.unitId as ownUnitId', fn.countAll().as('count')])
-    .where('subject', '=', officialSubject)
+    .where('subject', '=', officialRuleSubjectName)
     .$if(urgencies !== undefined, (query) => query.where('urgency', 'in', urgencies ?? []))
     .$if(id !== undefined, (query) => query.where('subjectId', '=', id ?? ''))
     .groupBy([...columns, 'official.unitId'])
@@ -23,12 +23,12 @@ const countsByUnit = cached(async (db, urgencies: number[] | undefined, id?: str
   }))
 })
 
-export const officialSubject = 'official'
+export const officialRuleSubjectName = 'official'
 
 /** Returns a function that says whether a user who can see certain fields may see a rule's results. */
-function knowsRuleOf(deps: LawDeps) {
-  const {rules} = catalogueOf(deps)
-  const {needsAll, factsOf} = fieldsToSee(shippedCatalogue(deps))
+function createRuleVisibilityCheck(deps: LawDeps) {
+  const {rules} = currentRuleCatalogue(deps)
+  const {needsAll, factsOf} = ruleVisibilityRequirements(shippedCatalogue(deps))
   return (ruleId: string, sees: (field: string) => boolean): boolean => {
     const rule = rules.get(ruleId)
     return rule !== undefined && factsOf(rule).some(sees) && (!needsAll(rule) || factsOf(rule).every(sees))
@@ -39,12 +39,12 @@ function knowsRuleOf(deps: LawDeps) {
  * Counts the results about officials that the user may see. Returns null if the user's access is not defined only by
  * unit IDs and official IDs.
  */
-export async function officialCounts(db: Reader, deps: LawDeps, ability: Ability, urgencies?: number[]) {
-  const branches = branchesOf(ability.possibleRulesFor('read', 'Official'))
+export async function countOfficialResults(db: Reader, deps: LawDeps, ability: Ability, urgencies?: number[]) {
+  const branches = splitRulesIntoBranches(ability.possibleRulesFor('read', 'Official'))
   if (!branches || branches.some(({field}) => field !== 'unitId' && field !== 'id')) return null
   const valuesOf = (name: string) => branches.find(({field}) => field === name)?.values ?? []
-  const sees = (unitId: string, id = '') => canOn(ability, 'read', 'Official', {id, unitId})
-  const knows = knowsRuleOf(deps)
+  const sees = (unitId: string, id = '') => buildFieldPermissionCheck(ability, 'read', 'Official', {id, unitId})
+  const knows = createRuleVisibilityCheck(deps)
   const unitIds = new Set(valuesOf('unitId'))
   const known: ResultCount[] = []
   for (const {unitId, counts} of unitIds.size > 0 ? await countsByUnit(db, urgencies) : []) {

@@ -1,19 +1,19 @@
-import {type Outcome, type Rule, severities} from '#core/rules'
+import {type Outcome, type Rule, ruleSeverities} from '#core/rules'
 import {callout, pageHead, withQuery} from '#web'
-import {paths} from './addresses.ts'
+import {compliancePaths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
-import {byRecord, doubtOf, type Reading, resultItem} from './reading.ts'
-import {byUrgency, pressing, type ResultCount} from './result.ts'
+import {groupBreachesByRecord, certaintyCaveat, type ResultViewContext, buildResultItem} from './reading.ts'
+import {outcomesByUrgency, actionableOutcomes, type ResultCount} from './result.ts'
 import type {OpenCounts} from './result-counts.store.ts'
 import type {ResultRow} from './result-list.store.ts'
-import {authorityOf, filterOf} from './result-list.ts'
-import {outcomeCounts, outcomeHeads} from './rule.page.ts'
+import {ruleAuthority, outcomeFilterParams} from './result-list.ts'
+import {outcomeCounts, outcomeHeadings} from './rule.page.ts'
 
 /** How far ahead the page looks. */
-export const daysAhead = 30
+export const overviewDaysAhead = 30
 
 /** The number of lines in each short list. */
-export const shortList = 5
+export const shortListLength = 5
 
 type OverviewPageData = {
   state: CheckState
@@ -36,22 +36,22 @@ const tones: Record<Outcome | 'missed', string> = {
 }
 
 /** Builds the compliance overview page from the results that the user may see. */
-export function overviewPage(reading: Reading, {state, counts, open, units, breaches, coming, year}: OverviewPageData) {
+export function overviewPage(reading: ResultViewContext, {state, counts, open, units, breaches, coming, year}: OverviewPageData) {
   const {t} = reading
   const totals = outcomeCounts(counts, reading, [])
-  const rules = rulesOf(reading, counts)
-  const pressed = mostPressed(rulesOf(reading, open.counts, open.filter))
+  const rules = buildRuleRows(reading, counts)
+  const pressed = rankRowsNeedingAction(buildRuleRows(reading, open.counts, open.filter))
   return {
     ...pageHead(t('compliance.title')),
-    sentence: sentenceOf(state, counts, reading),
+    sentence: buildSummary(state, counts, reading),
     asOf: state.asOf,
     checkedAt: state.checkedAt,
     totals,
-    tiles: tilesOf(totals),
-    outcomes: outcomeHeads(byUrgency, reading),
-    pressingOutcomes: outcomeHeads(pressing, reading),
-    severities: severitiesOf(reading, counts),
-    authorities: authoritiesOf(reading, counts),
+    tiles: buildOutcomeTiles(totals),
+    outcomes: outcomeHeadings(outcomesByUrgency, reading),
+    pressingOutcomes: outcomeHeadings(actionableOutcomes, reading),
+    severities: buildSeverityRows(reading, counts),
+    authorities: buildAuthorityRows(reading, counts),
     rules,
     pressedRules: pressed,
     calmRules: rules.filter(({id}) => !pressed.some((rule) => rule.id === id)),
@@ -63,23 +63,23 @@ export function overviewPage(reading: Reading, {state, counts, open, units, brea
             t('compliance.overview.calm'),
             t(open.filter.length > 0 ? 'compliance.overview.onlyFinished' : 'compliance.overview.calmWhy'),
           ),
-    units: unitsOf(reading, open, units),
-    breaches: byRecord(breaches.map((row) => resultItem(reading, row))).slice(0, shortList),
-    breachesHref: withQuery(paths.results, filterOf('breached')),
+    units: buildUnitRows(reading, open, units),
+    breaches: groupBreachesByRecord(breaches.map((row) => buildResultItem(reading, row))).slice(0, shortListLength),
+    breachesHref: withQuery(compliancePaths.results, outcomeFilterParams('breached')),
     coming: coming
-      .map((row) => resultItem(reading, row))
+      .map((row) => buildResultItem(reading, row))
       .flatMap((row) => {
         const day = row.outcome === 'due' ? row.dueOn : row.nextOn
         return day === null ? [] : [{...row, on: day}]
       })
-      .slice(0, shortList),
-    comingTitle: t('compliance.overview.coming', {count: daysAhead}),
-    forecast: paths.forecast,
+      .slice(0, shortListLength),
+    comingTitle: t('compliance.overview.coming', {count: overviewDaysAhead}),
+    forecast: compliancePaths.forecast,
     menu: [
-      {label: t('compliance.year.menu'), href: paths.year(year), icon: 'calendar'},
-      {label: t('compliance.result.list.title'), href: paths.results, icon: 'clipboard'},
-      {label: t('compliance.rule.list.title'), href: paths.rules, icon: 'scale'},
-      {label: t('lookBack.title'), href: paths.lookBack, icon: 'clock'},
+      {label: t('compliance.year.menu'), href: compliancePaths.year(year), icon: 'calendar'},
+      {label: t('compliance.result.list.title'), href: compliancePaths.results, icon: 'clipboard'},
+      {label: t('compliance.rule.list.title'), href: compliancePaths.rules, icon: 'scale'},
+      {label: t('lookBack.title'), href: compliancePaths.lookBack, icon: 'clock'},
     ],
     empty:
       counts.length > 0
@@ -89,7 +89,7 @@ export function overviewPage(reading: Reading, {state, counts, open, units, brea
 }
 
 /** Builds a count tile for each outcome, except `not-applicable`, and except `missed` when its count is zero. */
-export const tilesOf = (totals: ReturnType<typeof outcomeCounts>) =>
+export const buildOutcomeTiles = (totals: ReturnType<typeof outcomeCounts>) =>
   totals
     .flatMap(({columns}) => columns)
     .filter(({name, count}) => name !== 'not-applicable' && (name !== 'missed' || count > 0))
@@ -101,31 +101,31 @@ export const tilesOf = (totals: ReturnType<typeof outcomeCounts>) =>
       tone: count > 0 ? tones[name] : 'neutral',
     }))
 
-function sentenceOf({asOf, checkedAt}: CheckState, counts: readonly ResultCount[], {t}: Reading): string {
+function buildSummary({asOf, checkedAt}: CheckState, counts: readonly ResultCount[], {t}: ResultViewContext): string {
   if (asOf === null || checkedAt === null) return t('compliance.overview.never')
   const count = counts.reduce((sum, each) => sum + each.count, 0)
   return t('compliance.overview.sentence', {count, asOf, checkedAt})
 }
 
 /** Builds a row of counts for each severity that has results, most serious first. */
-function severitiesOf(reading: Reading, counts: readonly ResultCount[]) {
-  const counted = grouped(reading, counts, ({severity}) => severity)
-  return severities
+function buildSeverityRows(reading: ResultViewContext, counts: readonly ResultCount[]) {
+  const counted = groupCountsByRuleProperty(reading, counts, ({severity}) => severity)
+  return ruleSeverities
     .filter((severity) => counted.has(severity))
     .map((severity) => {
       const title = reading.t(`rules.severity.${severity}`)
-      return tally(reading, title, counted.get(severity) ?? [], ['severity', severity])
+      return buildCountRow(reading, title, counted.get(severity) ?? [], ['severity', severity])
     })
 }
 
 /** Builds a row of counts for each issuing authority that has results, in catalogue order. */
-const authoritiesOf = (reading: Reading, counts: readonly ResultCount[]) =>
-  [...grouped(reading, counts, authorityOf)].map(([authority, of]) =>
-    tally(reading, reading.t(`compliance.authority.${authority}`), of, ['authority', authority]),
+const buildAuthorityRows = (reading: ResultViewContext, counts: readonly ResultCount[]) =>
+  [...groupCountsByRuleProperty(reading, counts, ruleAuthority)].map(([authority, of]) =>
+    buildCountRow(reading, reading.t(`compliance.authority.${authority}`), of, ['authority', authority]),
   )
 
 /** Counts grouped by a property of their rules, in the order of the catalogue. */
-function grouped<Key>({catalogue}: Reading, counts: readonly ResultCount[], keyOf: (rule: Rule) => Key) {
+function groupCountsByRuleProperty<Key>({catalogue}: ResultViewContext, counts: readonly ResultCount[], keyOf: (rule: Rule) => Key) {
   const counted = Map.groupBy(counts, ({ruleId}) => ruleId)
   const groups = new Map<Key, ResultCount[]>()
   for (const rule of catalogue.rules.values()) {
@@ -135,55 +135,55 @@ function grouped<Key>({catalogue}: Reading, counts: readonly ResultCount[], keyO
   return groups
 }
 
-const tally = (
-  reading: Reading,
+const buildCountRow = (
+  reading: ResultViewContext,
   title: string,
   of: readonly ResultCount[],
   field: [string, string],
   filter: OpenCounts['filter'] = [],
 ) => ({
   id: field[1],
-  href: withQuery(paths.results, [field]),
+  href: withQuery(compliancePaths.results, [field]),
   title,
   under: null,
   doubt: null,
   counts: outcomeCounts(of, reading, [field, ...filter]),
 })
 
-function rulesOf(reading: Reading, counts: readonly ResultCount[], filter: OpenCounts['filter'] = []) {
+function buildRuleRows(reading: ResultViewContext, counts: readonly ResultCount[], filter: OpenCounts['filter'] = []) {
   const {catalogue, lang, t} = reading
   const counted = Map.groupBy(counts, ({ruleId}) => ruleId)
   return [...catalogue.rules.values()]
     .filter(({id}) => counted.has(id))
     .map((rule) => ({
       id: rule.id,
-      href: paths.rule(rule.id),
+      href: compliancePaths.rule(rule.id),
       title: rule.title[lang],
       severity: rule.severity,
       under: t('compliance.rule.severityOf', {severity: t(`rules.severity.${rule.severity}`)}),
-      doubt: doubtOf(rule, t),
+      doubt: certaintyCaveat(rule, t),
       counts: outcomeCounts(counted.get(rule.id) ?? [], reading, [['rule', rule.id], ...filter]),
     }))
 }
 
 /** Builds a row of counts for each unit with results that need action. */
-function unitsOf(reading: Reading, {counts, filter}: OpenCounts, units: ReadonlyMap<string, string>) {
+function buildUnitRows(reading: ResultViewContext, {counts, filter}: OpenCounts, units: ReadonlyMap<string, string>) {
   const rows = [...Map.groupBy(counts, ({unitId}) => unitId)].flatMap(([id, of]) => {
     const name = id === null ? undefined : units.get(id)
-    return id === null || name === undefined ? [] : [{...tally(reading, name, of, ['unit', id], filter), name}]
+    return id === null || name === undefined ? [] : [{...buildCountRow(reading, name, of, ['unit', id], filter), name}]
   })
-  return mostPressed(rows)
+  return rankRowsNeedingAction(rows)
 }
 
 /**
  * Keeps only the rows and counts that need action. Rows are sorted by their number of breaches, then of missed,
  * undecided and due results.
  */
-function mostPressed<Row extends {counts: ReturnType<typeof outcomeCounts>}>(rows: readonly Row[]): Row[] {
+function rankRowsNeedingAction<Row extends {counts: ReturnType<typeof outcomeCounts>}>(rows: readonly Row[]): Row[] {
   const weight = ({counts}: Row) =>
     counts.flatMap(({columns}) => columns).reduce((sum, {count}) => sum * 10_000 + count, 0)
   return rows
-    .map((row) => ({...row, counts: row.counts.filter(({outcome}) => pressing.includes(outcome))}))
+    .map((row) => ({...row, counts: row.counts.filter(({outcome}) => actionableOutcomes.includes(outcome))}))
     .filter((row) => weight(row) > 0)
     .sort((left, right) => weight(right) - weight(left))
 }

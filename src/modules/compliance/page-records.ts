@@ -1,12 +1,12 @@
 import type {Ability, Deps} from '#core'
-import {cacheFor} from '#lib'
-import {periodsOfPage} from './calendar-duty/periods.ts'
-import {catalogueOf} from './catalogue.ts'
-import type {Knowable, OfRecords} from './result-list.store.ts'
-import {ruleSubjectsOf} from './rule-subject.ts'
+import {createObjectCache} from '#lib'
+import {listPagePeriodIds} from './calendar-duty/periods.ts'
+import {currentRuleCatalogue} from './catalogue.ts'
+import type {VisibleSubjects, RecordSelection} from './result-list.store.ts'
+import {listRuleSubjects} from './rule-subject.ts'
 import {visibleResults} from './visible-results.store.ts'
 
-const knowable = cacheFor<Ability, Knowable>(50)
+const visibilityCache = createObjectCache<Ability, VisibleSubjects>(50)
 
 /**
  * Finds the records whose results belong on a record's page: the record, its parts and the periods of its duties.
@@ -14,10 +14,10 @@ const knowable = cacheFor<Ability, Knowable>(50)
  */
 export async function recordsOnPage(deps: Deps, ability: Ability, of: {subject: string; id: string}) {
   const {db, modules} = deps
-  const ruleSubjects = ruleSubjectsOf(modules)
+  const ruleSubjects = listRuleSubjects(modules)
   const own = ruleSubjects.filter(({record}) => record === of.subject).map(({subject}) => subject.name)
   const known = (subjects: readonly string[]) =>
-    knowable(ability, `${subjects} ${catalogueOf(deps).stamp}`, () => ({
+    visibilityCache(ability, `${subjects} ${currentRuleCatalogue(deps).stamp}`, () => ({
       subjects,
       visible: visibleResults(db, deps, ability, subjects),
     }))
@@ -27,9 +27,9 @@ export async function recordsOnPage(deps: Deps, ability: Ability, of: {subject: 
     const ids = alike[0]?.within?.(db, of)
     return ids ? [{known: known(alike.map(({subject}) => subject.name)), ids}] : []
   })
-  const queries: OfRecords[] = [...(own.length > 0 ? [{known: known(own), ids: of.id}] : []), ...within]
+  const queries: RecordSelection[] = [...(own.length > 0 ? [{known: known(own), ids: of.id}] : []), ...within]
   for (const {subject, record, duty} of ruleSubjects)
-    for (const ids of duty && record === of.subject ? await periodsOfPage(deps, duty, of.id) : [])
+    for (const ids of duty && record === of.subject ? await listPagePeriodIds(deps, duty, of.id) : [])
       queries.push({known: known([subject.name]), ids})
   return {own, queries}
 }

@@ -1,41 +1,41 @@
-import type {PanelsFor} from '#web'
-import {awaitsCheck} from './check.store.ts'
-import {marksOf} from './follow-up/follow-up.store.ts'
+import type {PanelLoader} from '#web'
+import {hasPendingRecheck} from './check.store.ts'
+import {loadFollowUpMarks} from './follow-up/follow-up.store.ts'
 import {recordsOnPage} from './page-records.ts'
-import {type Reading, readingOf, resultItem} from './reading.ts'
-import {findResolution} from './resolving-form.ts'
-import {citationOf} from './result.page.ts'
-import {needsAction, pressing} from './result.ts'
-import {mostOfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
-import {ruleSubjectsOf} from './rule-subject.ts'
+import {type ResultViewContext, buildResultViewContext, buildResultItem} from './reading.ts'
+import {findResultRemedy} from './resolving-form.ts'
+import {buildCitationView} from './result.page.ts'
+import {resultNeedsAction, actionableOutcomes} from './result.ts'
+import {maxResultsOnRecordPage, type ResultRow, resultsOfRecords} from './result-list.store.ts'
+import {listRuleSubjects} from './rule-subject.ts'
 
 /**
  * The maximum number of met results of related records that are listed individually. Above it, only their count is
  * shown.
  */
-const fewOthers = 6
+const maxListedMetResults = 6
 
 /**
  * Builds the compliance panel of a record's page. Results that need action come first, and non-applicable results are
  * omitted. Results of related records, such as the people in an order, appear with their names.
  */
-export const resultsPanel: PanelsFor = async (deps, caller, of, lang) => {
+export const resultsPanel: PanelLoader = async (deps, caller, of, lang) => {
   const {ability} = caller
   const {db, modules} = deps
-  const ruleSubjects = ruleSubjectsOf(modules)
+  const ruleSubjects = listRuleSubjects(modules)
   const {own, queries} = await recordsOnPage(deps, ability, of)
   if (queries.length === 0) return []
   const rows = await resultsOfRecords(db, queries)
-  const awaited = (rows.length > 0 || own.length === 0) && (await awaitsCheck(db, queries))
+  const awaited = (rows.length > 0 || own.length === 0) && (await hasPendingRecheck(db, queries))
   if (rows.length === 0 && !awaited) return []
-  const reading = readingOf(deps, ability, lang)
+  const reading = buildResultViewContext(deps, ability, lang)
   const breaches = rows.filter(({outcome}) => outcome === 'breached')
-  const marks = await marksOf(db, breaches, deps.clock.today())
+  const marks = await loadFollowUpMarks(db, breaches, deps.clock.today())
   const pageHref = reading.records.get(of.subject)?.href?.(of.id)
   const items = await Array.fromAsync(rows, async (row) => {
-    const {mend} = await findResolution(deps, caller, reading, row)
+    const {mend} = await findResultRemedy(deps, caller, reading, row)
     return {
-      ...panelItem(reading, row, own),
+      ...buildResultPanelItem(reading, row, own),
       mend: mend?.href === pageHref ? null : mend,
       exceptedUntil: marks(row).exceptedUntil,
     }
@@ -45,18 +45,18 @@ export const resultsPanel: PanelsFor = async (deps, caller, of, lang) => {
   const concerned = items.filter(({outcome, of: whom, record}) =>
     whom === null || own.length === 0 || pageless.includes(record.subject)
       ? outcome !== 'not-applicable'
-      : pressing.includes(outcome),
+      : actionableOutcomes.includes(outcome),
   )
   const inOrder = concerned.filter(({outcome, of: whom}) => whom !== null && outcome === 'met')
-  const listed = inOrder.length > fewOthers ? concerned.filter((row) => !inOrder.includes(row)) : concerned
-  const more = rows.length === mostOfRecords
+  const listed = inOrder.length > maxListedMetResults ? concerned.filter((row) => !inOrder.includes(row)) : concerned
+  const more = rows.length === maxResultsOnRecordPage
   const model = {
     // The anchor includes the record type, because a case's page has a second panel for its consumer dispute.
     anchor: `law-${of.subject}`,
     lines: listed,
     folded: listed.filter(({isMet}) => isMet).length,
     met: more ? 0 : concerned.length - listed.length,
-    open: rows.filter(needsAction).length,
+    open: rows.filter(resultNeedsAction).length,
     others: items.filter(({outcome, of: whom}) => whom === null && outcome === 'not-applicable').length,
     more,
     awaited,
@@ -65,11 +65,11 @@ export const resultsPanel: PanelsFor = async (deps, caller, of, lang) => {
 }
 
 /** Describes one result for a record's page. A breached, due or undecided result also gets its legal citation. */
-export function panelItem(reading: Reading, row: ResultRow, own: readonly string[]) {
-  const item = resultItem(reading, row)
+export function buildResultPanelItem(reading: ResultViewContext, row: ResultRow, own: readonly string[]) {
+  const item = buildResultItem(reading, row)
   const rule = reading.catalogue.rules.get(row.ruleId)
-  const open = rule !== undefined && pressing.includes(row.outcome)
-  const {instrument, clause} = rule && open ? citationOf(rule, reading) : {instrument: null, clause: null}
+  const open = rule !== undefined && actionableOutcomes.includes(row.outcome)
+  const {instrument, clause} = rule && open ? buildCitationView(rule, reading) : {instrument: null, clause: null}
   return {
     ...item,
     of: own.includes(row.subject) ? null : row.label,

@@ -1,17 +1,17 @@
 // Handles duties from before the office's records begin. An act missing from that period may have been done on paper,
 // so its result is undecided and not a breach.
 import type {Module, Reader} from '#core'
-import {factsOf, type Reason, type Rule, type Version} from '#core/rules'
-import {evaluateByClosures, type Period, type Standing, type SubjectEvaluation} from '#core/rules/engine'
+import {listReferencedFacts, type EvaluationReason, type Rule, type RuleVersion} from '#core/rules'
+import {evaluateByClosures, type RulePeriod, type SubjectSituation, type SubjectEvaluation} from '#core/rules/engine'
 import {readSettings, type SettingKey, settingKeys} from '#services/settings'
 import {addDays, type Day, isDay} from '#thai'
-import {comparisonsWithDay} from './grounds.ts'
+import {checkDateComparisons} from './grounds.ts'
 
 /**
  * The settings that override the office-wide start date of records, keyed by the name of a rule subject or of its
  * module.
  */
-const ownDays: Record<string, SettingKey & `records.${string}`> = {
+const startDateSettings: Record<string, SettingKey & `records.${string}`> = {
   personnel: 'records.personnel',
   audit: 'records.audit',
   quality: 'records.audit',
@@ -23,12 +23,12 @@ const ownDays: Record<string, SettingKey & `records.${string}`> = {
 }
 
 /** The day on which the records of each subject begin, where the office has named one. */
-export async function recordsBeginOf(db: Reader, modules: readonly Module[], today: Day): Promise<Map<string, Day>> {
+export async function loadRecordsBeginDates(db: Reader, modules: readonly Module[], today: Day): Promise<Map<string, Day>> {
   const setting = await readSettings(db, settingKeys, today)
   const days = new Map<string, Day>()
   for (const {name, ruleSubjects = []} of modules)
     for (const {subject} of ruleSubjects) {
-      const day = setting(ownDays[subject.name] ?? ownDays[name] ?? 'records.office') || setting('records.office')
+      const day = setting(startDateSettings[subject.name] ?? startDateSettings[name] ?? 'records.office') || setting('records.office')
       if (day) days.set(subject.name, day)
     }
   return days
@@ -38,11 +38,11 @@ export async function recordsBeginOf(db: Reader, modules: readonly Module[], tod
  * Returns the undecided result that replaces a breach from before the records begin, or null if the breach stands.
  * `endsOn` is the date from which the records themselves will show a breach.
  */
-export function asUnrecorded(
+export function downgradeBreachBeforeRecords(
   rule: Rule,
-  periods: readonly Period[],
+  periods: readonly RulePeriod[],
   evaluation: SubjectEvaluation,
-  standing: Standing,
+  standing: SubjectSituation,
   beginsOn: Day,
 ): {evaluation: SubjectEvaluation; endsOn: Day | null} | null {
   const version = rule.versions.find(({from}) => from === evaluation.version)
@@ -52,10 +52,10 @@ export function asUnrecorded(
   const missing = {facts: [...new Set(facts)], holidayYears: [], recordsBeginOn: beginsOn}
   const undecided = {...evaluation, outcome: 'undecided' as const, missing}
   if (version.nextOn.length > 0) {
-    const {outcome, nextOn} = evaluateByClosures(rule, periods, doneJustBefore(version, standing, beginsOn))
+    const {outcome, nextOn} = evaluateByClosures(rule, periods, assumeDoneBeforeRecords(version, standing, beginsOn))
     return outcome === 'met' ? {evaluation: undecided, endsOn: nextOn && addDays(nextOn, 1)} : null
   }
-  if (failed.some((reason) => isShownByDays(rule, reason))) return null
+  if (failed.some((reason) => comparesRecordedDates(rule, reason))) return null
   const day = evaluation.dueOn ?? (version.onDay && standing.facts[version.onDay])
   const isBefore = typeof day === 'string' ? day < beginsOn : lacksEarlierStep(rule, evaluation.reasons, beginsOn)
   return isBefore ? {evaluation: undecided, endsOn: null} : null
@@ -65,12 +65,12 @@ export function asUnrecorded(
  * Returns the facts as if a recurring duty was last done on the day before the records begin, so that it is breached
  * only one period later.
  */
-function doneJustBefore({nextOn, terms}: Version, standing: Standing, beginsOn: Day): Standing {
-  const eve = [addDays(beginsOn, -1), standing.asOf].sort()[0]
+function assumeDoneBeforeRecords({nextOn, terms}: RuleVersion, standing: SubjectSituation, beginsOn: Day): SubjectSituation {
+  const dayBeforeRecords = [addDays(beginsOn, -1), standing.asOf].sort()[0]
   const facts = {...standing.facts}
-  for (const name of nextOn.flatMap(({day}) => factsOf(day, terms))) {
+  for (const name of nextOn.flatMap(({day}) => listReferencedFacts(day, terms))) {
     const last = facts[name]
-    if (last === null || (typeof last === 'string' && isDay(last) && last < beginsOn)) facts[name] = eve
+    if (last === null || (typeof last === 'string' && isDay(last) && last < beginsOn)) facts[name] = dayBeforeRecords
   }
   return {...standing, facts}
 }
@@ -78,16 +78,16 @@ function doneJustBefore({nextOn, terms}: Version, standing: Standing, beginsOn: 
 /**
  * Whether a comparison is between two recorded dates. If it fails, it proves lateness however long ago the dates are.
  */
-export const isShownByDays = (rule: Rule, {fact, operator, expected, actual}: Reason): boolean =>
+export const comparesRecordedDates = (rule: Rule, {fact, operator, expected, actual}: EvaluationReason): boolean =>
   fact !== 'asOf' &&
-  !comparisonsWithDay(rule).has(`${fact} ${operator}`) &&
+  !checkDateComparisons(rule).has(`${fact} ${operator}`) &&
   [expected, actual].every((value) => typeof value === 'string' && isDay(value))
 
 /**
  * Whether a required step has no date, and all dated steps are from before the records begin. This is used for rules
  * that have no date of their own.
  */
-function lacksEarlierStep({subject}: Rule, reasons: readonly Reason[], beginsOn: Day): boolean {
+function lacksEarlierStep({subject}: Rule, reasons: readonly EvaluationReason[], beginsOn: Day): boolean {
   const steps = reasons.filter(({fact}) => subject.facts[fact]?.type === 'date')
   return (
     steps.some(({actual, holds}) => actual === null && holds === false) &&

@@ -1,5 +1,5 @@
 import {canSome, type RecordKind, translator} from '#core'
-import {paths} from './addresses.ts'
+import {compliancePaths} from './addresses.ts'
 import {ruleChanges} from './change/change.store.ts'
 import {statementEditions} from './statement/edition.store.ts'
 import {parameterLabel} from './text.ts'
@@ -12,7 +12,7 @@ export const records: Record<string, RecordKind> = {
     label: 'compliance.check.record',
     readable: (db, ability) =>
       canSome(ability, 'read', 'Check') ? db.selectFrom('checkState').select('name as id') : null,
-    href: () => paths.overview,
+    href: () => compliancePaths.overview,
     names: async (_, ids, lang) => new Map(ids.map((id) => [id, translator(lang)('compliance.check.everything')])),
   },
   OfficeParameter: {

@@ -4,39 +4,39 @@ import type {Evaluation, Rule} from '#core/rules'
 import {newHolidayYearPath} from '#services/settings'
 import {buddhistOffset} from '#thai'
 import {shippedCatalogue} from './catalogue.ts'
-import {evaluationOf, type Reading, recordHref, seesValues} from './reading.ts'
-import {partOf} from './result.page.ts'
-import {isPastBreach, needsAction, pressing, recordUnitOf} from './result.ts'
+import {restoreEvaluation, type ResultViewContext, resultRecordHref, canSeeRuleValues} from './reading.ts'
+import {rulePartOfReason} from './result.page.ts'
+import {isPastBreach, resultNeedsAction, actionableOutcomes, resultRecordUnitId} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 
 /**
  * How a result can be resolved. `mend` is the link to the form, for a user who may submit it. Otherwise `ask` says who
  * may, or why there is no form.
  */
-export type Resolution = {mend: {label: string; href: string} | null; ask: string | null}
+export type ResultRemedy = {mend: {label: string; href: string} | null; ask: string | null}
 
-export async function findResolution(
+export async function findResultRemedy(
   deps: Deps,
   caller: Caller,
-  reading: Reading,
+  reading: ResultViewContext,
   row: ResultRow,
-): Promise<Resolution> {
+): Promise<ResultRemedy> {
   const {ability, catalogue, judged, t} = reading
   const {subjectId, ruleId, occurrence} = row
   const subject = judged.get(row.subject)
   const rule = catalogue.rules.get(ruleId)
-  if (!subject || !rule || !pressing.includes(row.outcome)) return {mend: null, ask: null}
-  const evaluation = seesValues(reading, rule, row) ? evaluationOf(row) : null
+  if (!subject || !rule || !actionableOutcomes.includes(row.outcome)) return {mend: null, ask: null}
+  const evaluation = canSeeRuleValues(reading, rule, row) ? restoreEvaluation(row) : null
   const [year] = evaluation?.missing.facts.length === 0 ? evaluation.missing.holidayYears : []
   if (year) return holidayRemedy(reading, year + buddhistOffset)
-  const record = {id: subjectId, unitId: recordUnitOf(row)}
+  const record = {id: subjectId, unitId: resultRecordUnitId(row)}
   const isPast = evaluation !== null && isPastBreach(row)
-  const isFinished = isPast && !needsAction(row)
+  const isFinished = isPast && !resultNeedsAction(row)
   const context = {deps, caller, ruleId, unitId: record.unitId, occurrence, isPast}
-  let found = evaluation && (await subject.mend(subjectId, firstOpen(rule, evaluation) ?? '', context))
+  let found = evaluation && (await subject.mend(subjectId, firstFailingFact(rule, evaluation) ?? '', context))
   // A module knows only the shipped rules, so it cannot say that nothing resolves an office's own rule.
   const hasNoForm = !found || (typeof found === 'object' && 'waitsFor' in found)
-  if (evaluation && hasNoForm && !shippedCatalogue(deps).rules.has(ruleId)) found = recordHref(reading, row)
+  if (evaluation && hasNoForm && !shippedCatalogue(deps).rules.has(ruleId)) found = resultRecordHref(reading, row)
   if (evaluation && !found) return {mend: null, ask: t('compliance.result.noForm')}
   if (found && typeof found === 'object' && 'waitsFor' in found)
     return {mend: null, ask: t(`compliance.result.waitsFor.${found.waitsFor}`)}
@@ -59,7 +59,7 @@ export async function findResolution(
  * Returns the remedy for a result that is undecided only because a year's holidays are missing: a link to enter them,
  * or whom to ask.
  */
-const holidayRemedy = ({ability, t}: Reading, year: number) =>
+const holidayRemedy = ({ability, t}: ResultViewContext, year: number) =>
   can(ability, 'change', 'Holiday', {})
     ? {mend: {label: t('setting.holiday.tile', {year: String(year)}), href: newHolidayYearPath(year)}, ask: null}
     : {mend: null, ask: t('compliance.result.askHolidays')}
@@ -68,9 +68,9 @@ const holidayRemedy = ({ability, t}: Reading, year: number) =>
  * Returns the first fact that is missing or fails its requirement. If only the time limit has passed, returns the first
  * required fact.
  */
-function firstOpen(rule: Rule, evaluation: Evaluation): string | null {
+function firstFailingFact(rule: Rule, evaluation: Evaluation): string | null {
   const {reasons, missing} = evaluation
-  const demanded = reasons.filter(({fact}, place) => fact !== 'asOf' && partOf(rule, evaluation, place) === 'requires')
+  const demanded = reasons.filter(({fact}, place) => fact !== 'asOf' && rulePartOfReason(rule, evaluation, place) === 'requires')
   const against = demanded.find(({holds}) => holds === false) ?? demanded[0]
   return missing.facts[0] ?? against?.fact ?? null
 }

@@ -1,11 +1,11 @@
 import {type Ability, translator} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import type {Responsibility, ResponsibilityKind} from '#services/handover'
-import {paths} from './addresses.ts'
-import {catalogueOf} from './catalogue.ts'
-import {passAssignment} from './follow-up/follow-up.actions.ts'
-import {assignedTo, resultsOf, withProgress} from './follow-up/follow-up.store.ts'
-import {mayDirect} from './follow-up/follow-up.ts'
+import {compliancePaths} from './addresses.ts'
+import {currentRuleCatalogue} from './catalogue.ts'
+import {reassignResult} from './follow-up/follow-up.actions.ts'
+import {listAssignedFollowUps, selectFollowUpResults, withFollowUpProgress} from './follow-up/follow-up.store.ts'
+import {canManageFollowUp} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
 import {resultHeading} from './reading.ts'
 
@@ -20,18 +20,18 @@ const assignedResult: ResponsibilityKind = {
   mayLapse: true,
   async of(db, {accountId}, _, t, deps) {
     const {modules} = deps
-    const open = (await withProgress(db, await assignedTo(db, accountId ?? ''))).filter(({settledOn}) => !settledOn)
+    const open = (await withFollowUpProgress(db, await listAssignedFollowUps(db, accountId ?? ''))).filter(({settledOn}) => !settledOn)
     const rows: Responsibility[] = []
-    for (const result of open.length > 0 ? await resultsOf(db, idsOf(open)).execute() : []) {
-      const rule = catalogueOf(deps).rules.get(result.ruleId)
+    for (const result of open.length > 0 ? await selectFollowUpResults(db, pluckIds(open)).execute() : []) {
+      const rule = currentRuleCatalogue(deps).rules.get(result.ruleId)
       const label = rule && resultHeading(rule, result.outcome, {t, lang: t === translator('th') ? 'th' : 'en'})
       if (!label || (await isSecretResult({db, modules}, result))) continue
-      const directs = (ability: Ability) => mayDirect(modules, ability, result)
-      rows.push({id: result.followUpId, label, href: paths.result(result.id), mayRead: directs, mayPass: directs})
+      const directs = (ability: Ability) => canManageFollowUp(modules, ability, result)
+      rows.push({id: result.followUpId, label, href: compliancePaths.result(result.id), mayRead: directs, mayPass: directs})
     }
     return rows
   },
-  pass: (tx, {id, to}, deps) => passAssignment(tx, deps, id, to),
+  pass: (tx, {id, to}, deps) => reassignResult(tx, deps, id, to),
 }
 
 export const responsibilities = {assignedResult}

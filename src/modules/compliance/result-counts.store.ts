@@ -1,10 +1,10 @@
-import {type Ability, byIndex, cached, type Reader, rawQuery, SqlCondition} from '#core'
+import {type Ability, forceIndexHint, cached, type Reader, rawQuery, SqlCondition} from '#core'
 import type {Outcome} from '#core/rules'
 import type {LawDeps} from './catalogue.ts'
-import {officialCounts, officialSubject} from './official-counts.store.ts'
-import {byUrgency, isFinishedSql, type ResultCount, urgenciesOf} from './result.ts'
+import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
+import {outcomesByUrgency, finishedBreachSql, type ResultCount, urgenciesOfOutcome} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
-import {ResultIds, visibleCurrentResults, visibleResults} from './visible-results.store.ts'
+import {ResultIdsCondition, visibleCurrentResults, visibleResults} from './visible-results.store.ts'
 
 /**
  * Counts each rule's results with the given urgencies, without a permission check. Callers use it to build the costly
@@ -25,25 +25,25 @@ const countsByRule = cached(async (db, urgencies: number[], without: string) => 
  * Counts the results that the user may see, optionally only those with certain outcomes. The same rule, unit and
  * outcome can appear in more than one row.
  */
-export async function knownCounts(db: Reader, deps: LawDeps, ability: Ability, among?: readonly Outcome[]) {
-  const urgencies = among?.flatMap(urgenciesOf)
+export async function countVisibleResults(db: Reader, deps: LawDeps, ability: Ability, among?: readonly Outcome[]) {
+  const urgencies = among?.flatMap(urgenciesOfOutcome)
   const few = urgencies ? null : await visibleCurrentResults(db, deps, ability)
-  if (few instanceof ResultIds) return resultCounts(db, few)
-  const ofOfficials = await officialCounts(db, deps, ability, urgencies)
-  const byRule = await countsByRule(db, urgencies ?? byUrgency.flatMap(urgenciesOf), ofOfficials ? officialSubject : '')
+  if (few instanceof ResultIdsCondition) return resultCounts(db, few)
+  const ofOfficials = await countOfficialResults(db, deps, ability, urgencies)
+  const byRule = await countsByRule(db, urgencies ?? outcomesByUrgency.flatMap(urgenciesOfOutcome), ofOfficials ? officialRuleSubjectName : '')
   const counts = await resultCounts(db, visibleResults(db, deps, ability, undefined, byRule), urgencies)
-  return ofOfficials ? [...ofOfficials, ...counts.filter(({subject}) => subject !== officialSubject)] : counts
+  return ofOfficials ? [...ofOfficials, ...counts.filter(({subject}) => subject !== officialRuleSubjectName)] : counts
 }
 
 /** The condition for the results that a reader may know of, limited to the rules that have a breach. */
-export const visibleBreaches = async (db: Reader, deps: LawDeps, ability: Ability): Promise<SqlCondition> =>
-  visibleResults(db, deps, ability, undefined, await countsByRule(db, urgenciesOf('breached'), ''))
+export const visibleBreachCondition = async (db: Reader, deps: LawDeps, ability: Ability): Promise<SqlCondition> =>
+  visibleResults(db, deps, ability, undefined, await countsByRule(db, urgenciesOfOutcome('breached'), ''))
 
 export const resultCounts = cached(
   async (db, visible: SqlCondition, urgencies?: number[]): Promise<readonly ResultCount[]> => {
     // The urgency index skips the majority of results, which are not urgent.
     const source = urgencies
-      ? `rule_result${byIndex(db, 'rule_result_by_urgency')} where urgency in (${urgencies}) and`
+      ? `rule_result${forceIndexHint(db, 'rule_result_by_urgency')} where urgency in (${urgencies}) and`
       : 'rule_result where'
     const query = `select subject, rule_id as ruleId, unit_id as unitId, outcome, missed, count(*) as count
       from ${source} ${visible.text} group by subject, rule_id, unit_id, outcome, missed`
@@ -52,7 +52,7 @@ export const resultCounts = cached(
 )
 
 const finishedByRule = cached(async (db) => {
-  const query = `select rule_id as ruleId, count(*) as count from rule_result where ${isFinishedSql} group by rule_id`
+  const query = `select rule_id as ruleId, count(*) as count from rule_result where ${finishedBreachSql} group by rule_id`
   const rows = await rawQuery<{ruleId: string; count: number}>(db, query, [])
   return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))
 })
@@ -61,7 +61,7 @@ const finishedByRule = cached(async (db) => {
 export type OpenCounts = {counts: readonly ResultCount[]; filter: [string, string][]}
 
 /** Subtracts the duties that were done late or have lapsed from the counts of `countVisibleResults`. */
-export async function openCounts(
+export async function countResultsNeedingAction(
   db: Reader,
   deps: LawDeps,
   ability: Ability,
@@ -73,8 +73,8 @@ export async function openCounts(
   const {text, values} = visibleResults(db, deps, ability, undefined, byRule)
   const finished = await resultCounts(
     db,
-    new SqlCondition(`${isFinishedSql} and ${text}`, values),
-    urgenciesOf('breached'),
+    new SqlCondition(`${finishedBreachSql} and ${text}`, values),
+    urgenciesOfOutcome('breached'),
   )
   return {
     counts: [...all, ...finished.map((each) => ({...each, count: -each.count}))],
@@ -83,7 +83,7 @@ export async function openCounts(
 }
 
 /** Sums the counts that match a filter. Text search and `progress` are not supported. */
-export const countOf = (
+export const sumResultCounts = (
   counts: readonly ResultCount[],
   {outcome, missed, rules: among, unit, subject}: Omit<ResultListQuery, 'text' | 'progress'>,
 ): number =>

@@ -1,65 +1,65 @@
-import {outcomes, severities} from '#core/rules'
+import {ruleOutcomes, ruleSeverities} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
-import {type FormModel, formModel, pageHead, pagerOf, withQuery} from '#web'
-import {paths} from './addresses.ts'
-import {overseesExceptions} from './follow-up/exception-list.ts'
-import {findingHref} from './follow-up/finding.store.ts'
-import type {Marks} from './follow-up/follow-up.store.ts'
+import {type FormModel, formModel, pageHead, buildPager, withQuery} from '#web'
+import {compliancePaths} from './addresses.ts'
+import {canListExceptions} from './follow-up/exception-list.ts'
+import {findingFromResultsHref} from './follow-up/finding.store.ts'
+import type {FollowUpMarks} from './follow-up/follow-up.store.ts'
 import {exceptionsPath} from './follow-up/follow-up.ts'
-import {byRecord, type Reading, resultItem} from './reading.ts'
+import {groupBreachesByRecord, type ResultViewContext, buildResultItem} from './reading.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {
-  authorityOf,
-  cursorOf,
-  type Filter,
-  fieldsOf,
-  missedAnswers,
-  mostCounted,
-  pageSize,
-  progressAnswers,
+  ruleAuthority,
+  encodeResultCursor,
+  type ResultFilter,
+  toFilterParams,
+  missedFilterValues,
+  maxCountedResults,
+  resultsPageSize,
+  progressFilterValues,
 } from './result-list.ts'
 
 type ResultListPageData = {
   /** The page's rows, plus one extra row if there is a next page. */
   rows: ResultRow[]
-  marks: Marks
-  filter: Filter
+  marks: FollowUpMarks
+  filter: ResultFilter
   /** The total number of rows. For a search, counting stops at `maxCountedResults` plus one. */
   counted: number
   onFirst: boolean
   unitName: string | null
 }
 
-export function resultsPage(reading: Reading, {rows, marks, filter, counted, onFirst, unitName}: ResultListPageData) {
+export function resultsPage(reading: ResultViewContext, {rows, marks, filter, counted, onFirst, unitName}: ResultListPageData) {
   const {t} = reading
-  const shown = rows.slice(0, pageSize)
-  const items = shown.map((row) => ({...resultItem(reading, row), ...marks(row)}))
+  const shown = rows.slice(0, resultsPageSize)
+  const items = shown.map((row) => ({...buildResultItem(reading, row), ...marks(row)}))
   const last = shown.at(-1)
-  const fields = fieldsOf(filter)
-  const next = rows.length > pageSize && last ? withQuery(paths.results, [...fields, ['after', cursorOf(last)]]) : null
-  const total = (filter.text || filter.excepted || filter.progress) && counted > mostCounted ? null : counted
+  const fields = toFilterParams(filter)
+  const next = rows.length > resultsPageSize && last ? withQuery(compliancePaths.results, [...fields, ['after', encodeResultCursor(last)]]) : null
+  const total = (filter.text || filter.excepted || filter.progress) && counted > maxCountedResults ? null : counted
   return {
-    ...pageHead(t('compliance.result.list.title'), {label: t('compliance.title'), href: paths.overview}),
-    sentence: sentenceOf(reading, filter, total, unitName),
+    ...pageHead(t('compliance.result.list.title'), {label: t('compliance.title'), href: compliancePaths.overview}),
+    sentence: buildSummary(reading, filter, total, unitName),
     search: {
-      action: paths.results,
+      action: compliancePaths.results,
       q: filter.text ?? '',
       label: t('compliance.result.list.search'),
       placeholder: t('compliance.result.list.search'),
-      keep: fieldsOf(filter, 'text').map(([name, value]) => ({name, value})),
+      keep: toFilterParams(filter, 'text').map(([name, value]) => ({name, value})),
     },
-    filters: filtersOf(reading, filter),
-    chips: chipsOf(reading, filter, unitName),
-    clear: withQuery(paths.results, filter.text ? [['q', filter.text]] : []),
+    filters: buildFilterForm(reading, filter),
+    chips: buildFilterChips(reading, filter, unitName),
+    clear: withQuery(compliancePaths.results, filter.text ? [['q', filter.text]] : []),
     items,
-    records: byRecord(items),
-    exceptions: overseesExceptions(reading.ability) ? exceptionsPath : null,
-    makeFinding: shown.some(({outcome}) => outcome === 'breached') ? findingHref(reading.ability, fields) : null,
+    records: groupBreachesByRecord(items),
+    exceptions: canListExceptions(reading.ability) ? exceptionsPath : null,
+    makeFinding: shown.some(({outcome}) => outcome === 'breached') ? findingFromResultsHref(reading.ability, fields) : null,
     next,
     total,
-    pager: pagerOf(onFirst ? null : withQuery(paths.results, fields), next),
-    export: shown.length > 0 ? {href: withQuery(`${paths.results}/export.xlsx`, fields), count: total} : null,
-    empty: shown.length > 0 ? null : emptyOf(reading, fields.length > 0),
+    pager: buildPager(onFirst ? null : withQuery(compliancePaths.results, fields), next),
+    export: shown.length > 0 ? {href: withQuery(`${compliancePaths.results}/export.xlsx`, fields), count: total} : null,
+    empty: shown.length > 0 ? null : buildEmptyState(reading, fields.length > 0),
   }
 }
 
@@ -67,18 +67,18 @@ export function resultsPage(reading: Reading, {rows, marks, filter, counted, onF
  * Returns the label of the outcome filter. `breached` without a `missed` filter matches both breaches and missed
  * practices, so its label names both.
  */
-function outcomeText({outcome, missed}: Filter, t: Reading['t']): string | null {
+function outcomeText({outcome, missed}: ResultFilter, t: ResultViewContext['t']): string | null {
   if (outcome === 'breached' && missed === undefined) return t('compliance.result.list.breachedOrMissed')
   return outcome ? t(`outcome.${outcomeName(outcome, missed === 'yes')}`) : null
 }
 
-function sentenceOf({catalogue, lang, t}: Reading, filter: Filter, total: number | null, unitName: string | null) {
+function buildSummary({catalogue, lang, t}: ResultViewContext, filter: ResultFilter, total: number | null, unitName: string | null) {
   const what = filter.excepted
     ? t('resultFollowUp.excepted')
     : (outcomeText(filter, t) ?? t('compliance.result.list.every'))
   const count =
     total === null
-      ? t('compliance.result.list.moreThan', {count: mostCounted})
+      ? t('compliance.result.list.moreThan', {count: maxCountedResults})
       : t('compliance.result.list.count', {count: total})
   const of = [
     ...(filter.rule
@@ -95,9 +95,9 @@ function sentenceOf({catalogue, lang, t}: Reading, filter: Filter, total: number
   return t('compliance.result.list.sentence', {what, count, of, where}).replace(/\s+/g, ' ').trim()
 }
 
-function chipsOf(reading: Reading, filter: Filter, unitName: string | null) {
+function buildFilterChips(reading: ResultViewContext, filter: ResultFilter, unitName: string | null) {
   const {catalogue, lang, t} = reading
-  const labels: Partial<Record<keyof Filter, string>> = {
+  const labels: Partial<Record<keyof ResultFilter, string>> = {
     ...(filter.outcome ? {outcome: outcomeText(filter, t) ?? ''} : {}),
     ...(filter.missed ? {missed: t(`compliance.missed.${filter.missed}`)} : {}),
     ...(filter.progress ? {progress: t(`compliance.progress.${filter.progress}`)} : {}),
@@ -112,14 +112,14 @@ function chipsOf(reading: Reading, filter: Filter, unitName: string | null) {
   }
   return Object.entries(labels).map(([key, label]) => ({
     label,
-    href: withQuery(paths.results, fieldsOf(filter, key as keyof Filter)),
+    href: withQuery(compliancePaths.results, toFilterParams(filter, key as keyof ResultFilter)),
   }))
 }
 
 /** Builds the filter form. The search text and the unit are carried along as hidden fields. */
-function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
+function buildFilterForm({catalogue, lang, t, judged}: ResultViewContext, filter: ResultFilter) {
   const rules = [...catalogue.rules.values()].map(({id, title}) => ({value: id, label: title[lang]}))
-  const authorities = [...new Set([...catalogue.rules.values()].map(authorityOf))]
+  const authorities = [...new Set([...catalogue.rules.values()].map(ruleAuthority))]
   const subjects = [...judged.values()].map(({subject: {name, label}}) => ({value: name, label: label[lang]}))
   const select = (name: string, label: string, options: {value: string; label: string}[]) =>
     ({name, kind: 'select', label, options, optional: true, blank: 'list.all'}) as const
@@ -130,17 +130,17 @@ function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
         select(
           'outcome',
           'compliance.outcome',
-          outcomes.map((value) => ({value, label: outcomeText({outcome: value}, t) ?? ''})),
+          ruleOutcomes.map((value) => ({value, label: outcomeText({outcome: value}, t) ?? ''})),
         ),
         select(
           'missed',
           'compliance.missed.label',
-          missedAnswers.map((value) => ({value, label: t(`compliance.missed.${value}`)})),
+          missedFilterValues.map((value) => ({value, label: t(`compliance.missed.${value}`)})),
         ),
         select(
           'progress',
           'compliance.progress.label',
-          progressAnswers.map((value) => ({value, label: t(`compliance.progress.${value}`)})),
+          progressFilterValues.map((value) => ({value, label: t(`compliance.progress.${value}`)})),
         ),
         select('excepted', 'resultFollowUp.exception', [{value: 'yes', label: t('resultFollowUp.excepted')}]),
         select('rule', 'compliance.rule.one', rules),
@@ -152,7 +152,7 @@ function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
         select(
           'severity',
           'compliance.severity',
-          severities.map((value) => ({value, label: t(`rules.severity.${value}`)})),
+          ruleSeverities.map((value) => ({value, label: t(`rules.severity.${value}`)})),
         ),
         ...(subjects.length > 1 ? [select('subject', 'compliance.subject', subjects)] : []),
       ],
@@ -161,17 +161,17 @@ function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
     [],
     t,
   )
-  const carried = fieldsOf(filter).filter(([name]) => name === 'q' || name === 'unit')
+  const carried = toFilterParams(filter).filter(([name]) => name === 'q' || name === 'unit')
   return {
-    action: paths.results,
-    count: fieldsOf(filter, 'text').length,
+    action: compliancePaths.results,
+    count: toFilterParams(filter, 'text').length,
     keep: carried.map(([name, value]) => ({name, value})),
     fields: form.list,
   }
 }
 
-const emptyOf = ({t}: Reading, narrowed: boolean) => ({
+const buildEmptyState = ({t}: ResultViewContext, narrowed: boolean) => ({
   why: t(narrowed ? 'compliance.result.list.noneFound' : 'compliance.result.list.noneYet'),
   todo: t(narrowed ? 'compliance.result.list.searchOtherwise' : 'compliance.result.list.whenChecked'),
-  action: narrowed ? {label: t('list.clear'), href: paths.results} : null,
+  action: narrowed ? {label: t('list.clear'), href: compliancePaths.results} : null,
 })

@@ -1,11 +1,11 @@
 // The columns by which the list of results can be sorted and counted.
 import type {Reader} from '#core'
-import {findStatedDeadline, outcomes, severities} from '#core/rules'
+import {findStatedDeadline, ruleOutcomes, ruleSeverities} from '#core/rules'
 import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
-import {evaluationOf, outcomeOf, type Reading, seesValues} from './reading.ts'
+import {restoreEvaluation, toOutcomeView, type ResultViewContext, canSeeRuleValues} from './reading.ts'
 import {listResults, type ResultListQuery, type ResultRow} from './result-list.store.ts'
 
-const outcomeNames: readonly string[] = [...outcomes, 'missed']
+const outcomeNames: readonly string[] = [...ruleOutcomes, 'missed']
 
 /**
  * Defines the sortable columns and the rows of the result list. `visible` is the SQL condition for the results that the
@@ -13,14 +13,14 @@ const outcomeNames: readonly string[] = [...outcomes, 'missed']
  */
 export function resultsSource(
   db: Reader,
-  reading: Reading,
+  reading: ResultViewContext,
   visible: Parameters<typeof listResults>[1],
   query: ResultListQuery,
 ): ListSource<ResultRow> {
   const {catalogue, lang, t} = reading
   function deadlineOf(row: ResultRow): ColumnValue {
     const rule = catalogue.rules.get(row.ruleId)
-    return rule && seesValues(reading, rule, row) ? findStatedDeadline(rule, evaluationOf(row)) : hiddenValue
+    return rule && canSeeRuleValues(reading, rule, row) ? findStatedDeadline(rule, restoreEvaluation(row)) : hiddenValue
   }
   return {
     columns: [
@@ -29,7 +29,7 @@ export function resultsSource(
       {
         name: 'outcome',
         label: t('compliance.outcome'),
-        value: (row) => outcomeOf(row).outcomeName,
+        value: (row) => toOutcomeView(row).outcomeName,
         valueLabel: (name) => (outcomeNames.includes(name) ? t(`outcome.${name}`) : name),
         order: outcomeNames,
       },
@@ -43,8 +43,8 @@ export function resultsSource(
         name: 'severity',
         label: t('compliance.severity'),
         value: (row) => catalogue.rules.get(row.ruleId)?.severity ?? null,
-        valueLabel: (name) => (severities.some((each) => each === name) ? t(`rules.severity.${name}`) : name),
-        order: severities,
+        valueLabel: (name) => (ruleSeverities.some((each) => each === name) ? t(`rules.severity.${name}`) : name),
+        order: ruleSeverities,
       },
       {name: 'dueOn', label: t('compliance.result.dueOn'), kind: 'day', value: deadlineOf},
       {name: 'since', label: t('compliance.result.since'), kind: 'day', value: (row) => row.since},

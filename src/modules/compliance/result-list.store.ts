@@ -1,22 +1,22 @@
 import type {Expression, Kysely, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {
-  byIndex,
+  forceIndexHint,
   cached,
   cachedQuery,
   cachedRows,
   type Database,
-  matches,
-  never,
+  columnMatchesSearch,
+  sqlFalse,
   type Reader,
   type SqlCondition,
   withoutIndex,
 } from '#core'
 import type {Outcome} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {isFinishedSql, pressing, urgenciesOf} from './result.ts'
+import {finishedBreachSql, actionableOutcomes, urgenciesOfOutcome} from './result.ts'
 import type {RuleResultTable} from './tables.ts'
-import {ResultIds} from './visible-results.store.ts'
+import {ResultIdsCondition} from './visible-results.store.ts'
 
 /**
  * The filters of a result query. With none, it matches all results that the user may see. An empty `rules` list matches
@@ -36,11 +36,11 @@ export type ResultListQuery = {
 }
 
 /** A paging cursor in the list of results, which is sorted by urgency. */
-export type Place = Pick<RuleResultTable, 'urgency' | 'since' | 'id'>
+export type ResultCursor = Pick<RuleResultTable, 'urgency' | 'since' | 'id'>
 
 export type ResultRow = RuleResultTable & {unitName: string | null}
 
-const joined = (db: Reader) =>
+const selectResultsWithUnit = (db: Reader) =>
   db
     .selectFrom('ruleResult')
     .leftJoin('unit', 'unit.id', 'ruleResult.unitId')
@@ -51,7 +51,7 @@ const joined = (db: Reader) =>
  * Queries results with an index hint, unless their IDs are already known. Without statistics, the query planner would
  * start from every record that the user may read.
  */
-function walk(
+function queryResultsByIndex(
   db: Reader,
   index: string,
   visible: Expression<SqlBool>,
@@ -59,10 +59,10 @@ function walk(
   order: Expression<unknown>,
   limit: number,
 ): Promise<ResultRow[]> {
-  const byId = visible instanceof ResultIds
+  const byId = visible instanceof ResultIdsCondition
   const conditions = [...(byId ? where.map(withoutIndex) : where), visible]
   const query = sql<ResultRow>`select rule_result.*, unit.name as unit_name
-    from rule_result${sql.raw(byId ? '' : byIndex(db, index))} left join unit on unit.id = rule_result.unit_id
+    from rule_result${sql.raw(byId ? '' : forceIndexHint(db, index))} left join unit on unit.id = rule_result.unit_id
     where ${sql.join(conditions, sql` and `)} order by ${order} limit ${sql.lit(limit)}`
   return cachedRows(db, {compile: () => query.compile(db)})
 }
@@ -74,21 +74,21 @@ function walk(
 export const listResults = (
   db: Reader,
   visible: Expression<SqlBool>,
-  wanted: ResultListQuery,
-  {from, limit}: {from: Place | null; limit: number},
+  filter: ResultListQuery,
+  {from, limit}: {from: ResultCursor | null; limit: number},
 ): Promise<ResultRow[]> =>
-  walk(
+  queryResultsByIndex(
     db,
-    wanted.text ? 'rule_result_counted' : 'rule_result_by_urgency',
+    filter.text ? 'rule_result_counted' : 'rule_result_by_urgency',
     visible,
-    [...filtered(wanted, wanted.text ? 'outcome' : 'urgency'), ...(from ? [after(from)] : [])],
+    [...buildFilterConditions(filter, filter.text ? 'outcome' : 'urgency'), ...(from ? [afterCursor(from)] : [])],
     sql`${sql.ref('ruleResult.urgency')}, ${sql.ref('ruleResult.since')} desc, ${sql.ref('ruleResult.id')}`,
     limit,
   )
 
 /** Results that will change by a day if nothing is done: duties that fall due, and met rules that must be renewed. */
-export const comingResults = (db: Reader, visible: Expression<SqlBool>, until: Day, limit: number) =>
-  walk(
+export const listUpcomingResults = (db: Reader, visible: Expression<SqlBool>, until: Day, limit: number) =>
+  queryResultsByIndex(
     db,
     'rule_result_again',
     visible,
@@ -102,15 +102,15 @@ export const comingResults = (db: Reader, visible: Expression<SqlBool>, until: D
   )
 
 /** Lists the distinct rules and dates of the duties that fall due or must be renewed by a date. */
-export async function comingDays(db: Reader, visible: Expression<SqlBool>, until: Day) {
+export async function listUpcomingRuleDeadlines(db: Reader, visible: Expression<SqlBool>, until: Day) {
   const query = sql<{ruleId: string; day: Day | null}>`select distinct rule_result.rule_id,
       case when rule_result.outcome = 'due' then rule_result.due_on else rule_result.next_on end as day
-    from rule_result${sql.raw(byIndex(db, 'rule_result_again'))}
+    from rule_result${sql.raw(forceIndexHint(db, 'rule_result_again'))}
     where rule_result.again_on <= ${addDays(until, 1)} and rule_result.outcome in ('due', 'met') and ${visible}`
   return (await query.execute(db as Kysely<Database>)).rows
 }
 
-const after = ({urgency, since, id}: Place) => sql<SqlBool>`(${sql.ref('ruleResult.urgency')} > ${urgency}
+const afterCursor = ({urgency, since, id}: ResultCursor) => sql<SqlBool>`(${sql.ref('ruleResult.urgency')} > ${urgency}
   or (${sql.ref('ruleResult.urgency')} = ${urgency} and (${sql.ref('ruleResult.since')} < ${since}
   or (${sql.ref('ruleResult.since')} = ${since} and ${sql.ref('ruleResult.id')} > ${id}))))`
 
@@ -118,27 +118,27 @@ const after = ({urgency, since, id}: Place) => sql<SqlBool>`(${sql.ref('ruleResu
  * Builds the SQL conditions of a result query. `by` chooses whether the outcome is matched on the `outcome` or the
  * `urgency` column, to suit the index in use.
  */
-const filtered = (
+const buildFilterConditions = (
   {outcome, missed, progress, rules, unit, subject, text}: ResultListQuery,
   by: 'outcome' | 'urgency',
 ): Expression<SqlBool>[] => [
   ...(by === 'outcome' || !outcome
     ? equal('ruleResult.outcome', outcome)
-    : [sql<SqlBool>`rule_result.urgency in (${sql.join(urgenciesOf(outcome))})`]),
-  ...(missed ? [missed === 'yes' ? sql<SqlBool>`rule_result.missed = 1` : notMissed] : []),
+    : [sql<SqlBool>`rule_result.urgency in (${sql.join(urgenciesOfOutcome(outcome))})`]),
+  ...(missed ? [missed === 'yes' ? sql<SqlBool>`rule_result.missed = 1` : notMissedCondition] : []),
   ...(progress ? [byProgress[progress]] : []),
   ...(rules ? [amongRules(rules)] : []),
   ...equal('ruleResult.unitId', unit),
   ...equal('ruleResult.subject', subject),
-  ...(text ? [matches(sql.ref('ruleResult.label'), text)] : []),
+  ...(text ? [columnMatchesSearch(sql.ref('ruleResult.label'), text)] : []),
 ]
 
 const byProgress = {
-  open: sql<SqlBool>`rule_result.outcome in (${sql.join(pressing)}) and not ${sql.raw(isFinishedSql)}`,
+  open: sql<SqlBool>`rule_result.outcome in (${sql.join(actionableOutcomes)}) and not ${sql.raw(finishedBreachSql)}`,
   late: sql<SqlBool>`rule_result.urgency = 0 and rule_result.late = 1`,
 }
 
-export const notMissed = sql<SqlBool>`rule_result.missed is null`
+export const notMissedCondition = sql<SqlBool>`rule_result.missed is null`
 
 const equal = (column: string, value: string | number | undefined) =>
   value === undefined ? [] : [sql<SqlBool>`${sql.ref(column)} = ${value}`]
@@ -147,10 +147,10 @@ const amongRules = (rules: readonly string[]) =>
   rules.length === 0 ? sql<SqlBool>`1 = 0` : sql<SqlBool>`${sql.ref('ruleResult.ruleId')} in (${sql.join([...rules])})`
 
 /** Counts the matching results, and stops counting at `maxCount`. */
-export async function countResults(db: Reader, visible: Expression<SqlBool>, wanted: ResultListQuery, most: number) {
+export async function countResults(db: Reader, visible: Expression<SqlBool>, filter: ResultListQuery, maxCount: number) {
   const query = sql<{count: number | string}>`select count(*) as count
-    from (select 1 from rule_result${sql.raw(byIndex(db, 'rule_result_counted'))}
-      where ${sql.join([...filtered(wanted, 'outcome'), visible], sql` and `)} limit ${sql.lit(most)}) as found`
+    from (select 1 from rule_result${sql.raw(forceIndexHint(db, 'rule_result_counted'))}
+      where ${sql.join([...buildFilterConditions(filter, 'outcome'), visible], sql` and `)} limit ${sql.lit(maxCount)}) as found`
   const [row] = (await query.execute(db as Kysely<Database>)).rows
   return Number(row?.count ?? 0)
 }
@@ -160,46 +160,46 @@ export const subjectOfResult = (db: Reader, id: string) =>
 
 /** Finds a result by its ID, if the user may see it. */
 export const resultById = (db: Reader, visible: Expression<SqlBool>, id: string): Promise<ResultRow | undefined> =>
-  joined(db).where(visible).where('ruleResult.id', '=', id).executeTakeFirst()
+  selectResultsWithUnit(db).where(visible).where('ruleResult.id', '=', id).executeTakeFirst()
 
 /** Some rule subjects, with the SQL condition for their results that the user may see. */
-export type Knowable = {subjects: readonly string[]; visible: SqlCondition}
+export type VisibleSubjects = {subjects: readonly string[]; visible: SqlCondition}
 
 /** The records whose results are wanted: a single ID, or a subquery of IDs, within the given subjects. */
-export type OfRecords = {known: Knowable; ids: string | Expression<unknown>}
+export type RecordSelection = {known: VisibleSubjects; ids: string | Expression<unknown>}
 
 /**
  * The maximum number of results on a record's page, where the most urgent come first. An order's annex can list
  * thousands of people.
  */
-export const mostOfRecords = 60
+export const maxResultsOnRecordPage = 60
 
-const mostUrgent = (db: Reader, {subjects, visible}: Knowable) =>
-  joined(db)
+const selectByUrgency = (db: Reader, {subjects, visible}: VisibleSubjects) =>
+  selectResultsWithUnit(db)
     .where(visible)
     .where('ruleResult.subject', 'in', subjects)
     .orderBy('ruleResult.urgency')
     .orderBy('ruleResult.subjectId')
     .orderBy('ruleResult.ruleId')
     .orderBy('ruleResult.dueOn')
-    .limit(sql.lit(mostOfRecords))
+    .limit(sql.lit(maxResultsOnRecordPage))
 
-const ofOne = cachedQuery((db, {id, ...known}: Knowable & {id: string}) =>
-  mostUrgent(db, known).where('ruleResult.subjectId', '=', id),
+const singleRecordQuery = cachedQuery((db, {id, ...known}: VisibleSubjects & {id: string}) =>
+  selectByUrgency(db, known).where('ruleResult.subjectId', '=', id),
 )
 
-const resultsOf = (db: Reader, {known, ids}: OfRecords): Promise<ResultRow[]> =>
+const listSelectionResults = (db: Reader, {known, ids}: RecordSelection): Promise<ResultRow[]> =>
   typeof ids === 'string'
-    ? ofOne(db, {...known, id: ids})
-    : mostUrgent(db, known)
+    ? singleRecordQuery(db, {...known, id: ids})
+    : selectByUrgency(db, known)
         .where('ruleResult.subjectId', 'in', ids as Expression<string>)
         .execute()
 
 /** Results of these records, the most urgent first; for a single record, all of them. */
-export async function resultsOfRecords(db: Reader, records: readonly OfRecords[]): Promise<ResultRow[]> {
+export async function resultsOfRecords(db: Reader, records: readonly RecordSelection[]): Promise<ResultRow[]> {
   const found: ResultRow[] = []
-  for (const some of records) if (some.known.visible.text !== never.text) found.push(...(await resultsOf(db, some)))
-  return found.sort((one, other) => one.urgency - other.urgency).slice(0, mostOfRecords)
+  for (const some of records) if (some.known.visible.text !== sqlFalse.text) found.push(...(await listSelectionResults(db, some)))
+  return found.sort((one, other) => one.urgency - other.urgency).slice(0, maxResultsOnRecordPage)
 }
 
 export const unitNames = cached(async (db, ids: readonly string[]): Promise<ReadonlyMap<string, string>> => {

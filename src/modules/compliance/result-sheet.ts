@@ -1,18 +1,18 @@
 // The list of results as a file. Exporting it is recorded in the trail.
 
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeSheet, batchesOf, type SheetOf} from '#services/lists'
-import {catalogueOf} from './catalogue.ts'
-import {exceptedAmong, type Marks, marksOf} from './follow-up/follow-up.store.ts'
-import {type Reading, readingOf, resultItem} from './reading.ts'
+import {arrangeSheet, splitRowsIntoBatches, type SheetLoader} from '#services/lists'
+import {currentRuleCatalogue} from './catalogue.ts'
+import {exceptedBreachCondition, type FollowUpMarks, loadFollowUpMarks} from './follow-up/follow-up.store.ts'
+import {type ResultViewContext, buildResultViewContext, buildResultItem} from './reading.ts'
 import {resultsSource} from './result-list.source.ts'
-import {countResults, listResults, type Place, type ResultRow} from './result-list.store.ts'
-import {fieldsOf, readFilter, resultQueryOf} from './result-list.ts'
+import {countResults, listResults, type ResultCursor, type ResultRow} from './result-list.store.ts'
+import {toFilterParams, parseResultFilter, toResultListQuery} from './result-list.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 const columns = ['label', 'unit', 'outcome', 'rule', 'severity', 'found', 'dueOn', 'since', 'doubt'] as const
 
-const workbookForm = ({t}: Reading) => ({
+const workbookForm = ({t}: ResultViewContext) => ({
   sheet: t('compliance.title'),
   headings: [
     ...columns.map((name) => t(`compliance.workbook.${name}`)),
@@ -25,21 +25,21 @@ const workbookForm = ({t}: Reading) => ({
   wrap: true,
 })
 
-const stretch = 1000
+const batchSize = 1000
 
 /** The rows of the list in batches, in its usual order. */
-async function* readBatches(fetch: (from: Place | null, limit: number) => Promise<ResultRow[]>) {
-  for (let from: Place | null = null; ; ) {
-    const rows: ResultRow[] = await fetch(from, stretch)
+async function* readBatches(fetch: (from: ResultCursor | null, limit: number) => Promise<ResultRow[]>) {
+  for (let from: ResultCursor | null = null; ; ) {
+    const rows: ResultRow[] = await fetch(from, batchSize)
     yield rows
     from = rows.at(-1) ?? null
-    if (rows.length < stretch) return
+    if (rows.length < batchSize) return
   }
 }
 
-function cellsOf(reading: Reading, row: ResultRow, {assignee, exceptedUntil}: ReturnType<Marks>): WrittenCell[] {
+function buildRowCells(reading: ResultViewContext, row: ResultRow, {assignee, exceptedUntil}: ReturnType<FollowUpMarks>): WrittenCell[] {
   const {t} = reading
-  const item = resultItem(reading, row)
+  const item = buildResultItem(reading, row)
   return [
     item.record.label,
     item.unit?.name ?? null,
@@ -57,18 +57,18 @@ function cellsOf(reading: Reading, row: ResultRow, {assignee, exceptedUntil}: Re
   ]
 }
 
-export const resultsSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
-  const filter = readFilter(query, catalogueOf(deps))
-  const params = resultQueryOf(filter, catalogueOf(deps))
+export const resultsSheet: SheetLoader = async (deps, {ability}, {query, lang}) => {
+  const filter = parseResultFilter(query, currentRuleCatalogue(deps))
+  const params = toResultListQuery(filter, currentRuleCatalogue(deps))
   const today = deps.clock.today()
   const known = visibleResults(deps.db, deps, ability)
-  const visible = filter.excepted ? exceptedAmong(known, today) : known
-  const reading = readingOf(deps, ability, lang)
+  const visible = filter.excepted ? exceptedBreachCondition(known, today) : known
+  const reading = buildResultViewContext(deps, ability, lang)
   async function* cellRows(arranged: ResultRow[] | null): AsyncGenerator<WrittenCell[], undefined> {
-    const fetch = (from: Place | null, limit: number) => listResults(deps.db, visible, params, {from, limit})
-    for await (const batch of arranged ? batchesOf(arranged, stretch) : readBatches(fetch)) {
-      const marks = await marksOf(deps.db, batch, today)
-      for (const row of batch) yield cellsOf(reading, row, marks(row))
+    const fetch = (from: ResultCursor | null, limit: number) => listResults(deps.db, visible, params, {from, limit})
+    for await (const batch of arranged ? splitRowsIntoBatches(arranged, batchSize) : readBatches(fetch)) {
+      const marks = await loadFollowUpMarks(deps.db, batch, today)
+      for (const row of batch) yield buildRowCells(reading, row, marks(row))
     }
   }
   return arrangeSheet(resultsSource(deps.db, reading, visible, params), {query, lang}, async (arranged) => ({
@@ -80,7 +80,7 @@ export const resultsSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
       type: 'compliance.results.exported',
       subject: 'Check',
       subjectId: 'all',
-      after: {count, filter: Object.fromEntries(fieldsOf(filter))},
+      after: {count, filter: Object.fromEntries(toFilterParams(filter))},
     }),
   }))
 }

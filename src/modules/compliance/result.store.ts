@@ -1,7 +1,7 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {
-  byIndex,
+  forceIndexHint,
   cached,
   inBatches,
   insertMany,
@@ -12,29 +12,29 @@ import {
   type Writer,
 } from '#core'
 import type {Outcome} from '#core/rules'
-import {idsOf, newId} from '#lib'
+import {pluckIds, newId} from '#lib'
 import type {Day} from '#thai'
-import {type Difference, type Found, isSameResult} from './result.ts'
+import {type ResultDifference, type EvaluatedResult, isSameResult} from './result.ts'
 import type {RuleResultPastTable, RuleResultTable} from './tables.ts'
 
 /**
  * A set of one subject's records: either explicit IDs, or the ID range after `after` up to and including `through`.
  * Null leaves that end open.
  */
-export type Stretch = {ids: readonly string[]} | {after: string | null; through: string | null}
+export type RecordRange = {ids: readonly string[]} | {after: string | null; through: string | null}
 
 /** The stored results of these records by these rules. */
-export const storedResults = (db: Reader, subject: string, stretch: Stretch, rules: readonly string[]) =>
+export const storedResults = (db: Reader, subject: string, stretch: RecordRange, rules: readonly string[]) =>
   db
     .selectFrom('ruleResult')
     .select(['id', 'subjectId', 'ruleId', 'occurrence', 'dueOn', 'digest'])
     .where('subject', '=', subject)
     .where('ruleId', 'in', rules)
-    .where((where) => where.and(within(stretch)))
+    .where((where) => where.and(recordRangeConditions(stretch)))
     .execute()
 
 /** Builds the SQL conditions that limit rows to a range of records. */
-export function within(stretch: Stretch): Expression<SqlBool>[] {
+export function recordRangeConditions(stretch: RecordRange): Expression<SqlBool>[] {
   const subjectId = sql.ref('subjectId')
   if ('ids' in stretch) return [sql`${subjectId} in (${sql.join([...stretch.ids])})`]
   const {after, through} = stretch
@@ -48,7 +48,7 @@ export function within(stretch: Stretch): Expression<SqlBool>[] {
  * Writes the results of a check and keeps an earlier result that was different. Returns how many results were added,
  * removed or altered.
  */
-export async function writeDifference(db: Writer, {added, differing, gone}: Difference, at: At): Promise<number> {
+export async function writeResultDifference(db: Writer, {added, differing, gone}: ResultDifference, at: CheckTime): Promise<number> {
   const before = await resultsById(db, [...differing.keys(), ...gone])
   const past: RuleResultPastTable[] = []
   const replaced: RuleResultTable[] = []
@@ -56,30 +56,30 @@ export async function writeDifference(db: Writer, {added, differing, gone}: Diff
     const found = differing.get(row.id)
     const same = found !== undefined && isSameResult(row, found)
     const occurrence = found?.occurrence ?? row.occurrence
-    if (!same) past.push(pastOf({...row, occurrence}, found?.outcome ?? null, at))
-    if (same) replaced.push(rowOf(row.id, found, row))
+    if (!same) past.push(toPastResultRow({...row, occurrence}, found?.outcome ?? null, at))
+    if (same) replaced.push(toResultRow(row.id, found, row))
     else if (found)
-      replaced.push(rowOf(row.id, found, standing(at, row.outcome === found.outcome ? row.since : at.asOf)))
+      replaced.push(toResultRow(row.id, found, toResultDates(at, row.outcome === found.outcome ? row.since : at.asOf)))
   }
   await insertMany(db, 'ruleResultPast', past)
   await overwriteMany(db, 'ruleResult', replaced)
   await inBatches(gone, (ids) => db.deleteFrom('ruleResult').where('id', 'in', ids).execute())
-  const fresh = standing(at, at.asOf)
+  const fresh = toResultDates(at, at.asOf)
   await insertMany(
     db,
     'ruleResult',
-    added.map((found) => rowOf(newId(), found, fresh)),
+    added.map((found) => toResultRow(newId(), found, fresh)),
   )
   return added.length + past.length
 }
 
-type At = {asOf: Day; now: string}
-type Standing = Pick<RuleResultTable, 'since' | 'asOf' | 'judgedAt'>
+type CheckTime = {asOf: Day; now: string}
+type ResultDates = Pick<RuleResultTable, 'since' | 'asOf' | 'judgedAt'>
 
-const standing = ({asOf, now}: At, since: Day): Standing => ({since, asOf, judgedAt: now})
+const toResultDates = ({asOf, now}: CheckTime, since: Day): ResultDates => ({since, asOf, judgedAt: now})
 
 /** Builds a result's row, with its columns always in the same order. */
-const rowOf = (id: string, found: Found, {since, asOf, judgedAt}: Standing): RuleResultTable => ({
+const toResultRow = (id: string, found: EvaluatedResult, {since, asOf, judgedAt}: ResultDates): RuleResultTable => ({
   id,
   subject: found.subject,
   subjectId: found.subjectId,
@@ -116,7 +116,7 @@ export function resultsById(db: Reader, ids: string[], outcome?: Outcome): Promi
  * Builds the history row of a result that is no longer current. `became` is the next outcome, or null if the record is
  * no longer checked.
  */
-function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): RuleResultPastTable {
+function toPastResultRow(row: RuleResultTable, became: Outcome | null, {asOf, now}: CheckTime): RuleResultPastTable {
   const {subject, subjectId, ruleId, unitId, label, outcome, missed, since, versionFrom, fingerprint} = row
   const {dueOn, nextOn, countsOn, urgency, grounds, occurrence, late, asOf: foundOn} = row
   const evaluated = {outcome, missed, since, versionFrom, fingerprint, dueOn, nextOn, countsOn, urgency, grounds}
@@ -125,16 +125,16 @@ function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): 
 }
 
 /** Lists the IDs of the records whose recheck date has come, so that their results may have changed with time alone. */
-export async function recordsToLookAt(db: Reader, subject: string, asOf: Day, rules: readonly string[]) {
+export async function listRecordsDueForRecheck(db: Reader, subject: string, asOf: Day, rules: readonly string[]) {
   if (rules.length === 0) return []
-  const query = `select distinct subject_id as subjectId from rule_result${byIndex(db, 'rule_result_again')}
+  const query = `select distinct subject_id as subjectId from rule_result${forceIndexHint(db, 'rule_result_again')}
     where again_on <= ? and subject = ? and rule_id in (${rules.map(() => '?')})`
   const rows = await rawQuery<{subjectId: string}>(db, query, [asOf, subject, ...rules])
   return rows.map(({subjectId}) => subjectId)
 }
 
 /** All pairs of subject and rule with stored results. */
-export const evaluatedPairs = cached((db) =>
+export const listSubjectRulePairs = cached((db) =>
   db.selectFrom('ruleResult').select(['subject', 'ruleId']).distinct().execute(),
 )
 
@@ -142,7 +142,7 @@ export const evaluatedPairs = cached((db) =>
  * Lists up to `limit` result IDs of one subject and rule, in order to remove them after the rule stopped applying to
  * that subject.
  */
-export async function resultsOfPair(db: Reader, {subject, ruleId}: {subject: string; ruleId: string}, limit: number) {
+export async function listObsoleteResultIds(db: Reader, {subject, ruleId}: {subject: string; ruleId: string}, limit: number) {
   const rows = await db
     .selectFrom('ruleResult')
     .select('id')
@@ -150,11 +150,11 @@ export async function resultsOfPair(db: Reader, {subject, ruleId}: {subject: str
     .where('ruleId', '=', ruleId)
     .limit(limit)
     .execute()
-  return idsOf(rows)
+  return pluckIds(rows)
 }
 
 /** How many current results have each outcome, for one rule or for all, and for how many records. */
-export const standingCounts = cached(async (db, rule: string | null, without: string[]) => {
+export const countCurrentResults = cached(async (db, rule: string | null, without: string[]) => {
   const outcomes = await db
     .selectFrom('ruleResult')
     .select(['outcome', 'missed', (select) => select.fn.countAll<number | string>().as('count')])

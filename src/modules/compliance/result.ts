@@ -1,10 +1,10 @@
 import {hash} from 'node:crypto'
 import {breachState, type Evaluation, type Facts, type Outcome, type Rule} from '#core/rules'
-import {nothingMissing, outcomeName, type Standing, type SubjectEvaluation} from '#core/rules/engine'
+import {nothingMissing, outcomeName, type SubjectSituation, type SubjectEvaluation} from '#core/rules/engine'
 import {type Day, isDay} from '#thai'
-import {writeGrounds} from './grounds.ts'
-import {type JudgedRecord, maxLabelLength, occurrenceKey} from './occurrences.ts'
-import {demandedFacts} from './rule-facts.ts'
+import {serializeGrounds} from './grounds.ts'
+import {type RecordToEvaluate, maxLabelLength, occurrenceKey} from './occurrences.ts'
+import {requiredRuleFacts} from './rule-facts.ts'
 import type {RuleResultTable} from './tables.ts'
 
 
@@ -23,7 +23,7 @@ function isEvent({subject}: Rule, name: string): boolean {
  * other on its due date. An act without a deadline counts on its own date. Returns null for an undated condition, such
  * as a valid national ID.
  */
-function countsOn(rule: Rule, evaluation: Evaluation, facts: Facts): Day | null {
+function findCountingDate(rule: Rule, evaluation: Evaluation, facts: Facts): Day | null {
   const {outcome, dueOn, nextOn, reasons} = evaluation
   if (outcome === 'not-applicable') return null
   const [ownDay] = daysAmong([facts[versionOf(rule, evaluation)?.onDay ?? '']])
@@ -32,23 +32,23 @@ function countsOn(rule: Rule, evaluation: Evaluation, facts: Facts): Day | null 
     return dueOn ?? daysAmong(lapsed.map(({expected}) => expected))[0] ?? ownDay ?? null
   }
   if (ownDay && dueOn === null && nextOn === null) return ownDay
-  const events = daysAmong(demandedFacts(rule).map((name) => isEvent(rule, name) && facts[name]))
+  const events = daysAmong(requiredRuleFacts(rule).map((name) => isEvent(rule, name) && facts[name]))
   const inTime = events.filter((day) => dueOn === null || day <= dueOn)
   return inTime.sort().at(-1) ?? ownDay ?? dueOn
 }
 
 /** The outcomes, from most to least urgent. */
-export const byUrgency: readonly Outcome[] = ['breached', 'undecided', 'due', 'met', 'not-applicable']
+export const outcomesByUrgency: readonly Outcome[] = ['breached', 'undecided', 'due', 'met', 'not-applicable']
 
 /**
  * The urgency of a breach that can still be remedied. Any other result's urgency is its outcome's index in
  * `outcomesByUrgency`.
  */
-export const openBreach = -1
+export const openBreachUrgency = -1
 
-export const urgenciesOf = (outcome: Outcome): number[] => [
-  ...(outcome === 'breached' ? [openBreach] : []),
-  byUrgency.indexOf(outcome),
+export const urgenciesOfOutcome = (outcome: Outcome): number[] => [
+  ...(outcome === 'breached' ? [openBreachUrgency] : []),
+  outcomesByUrgency.indexOf(outcome),
 ]
 
 /** Whether a breach is over: the duty was done late or wrongly, or can no longer be done. */
@@ -59,31 +59,31 @@ export const isPastBreach = ({outcome, urgency}: {outcome: Outcome; urgency: num
  * Whether a result belongs on the to-do lists. A duty that was done late or has lapsed does not, although it stays a
  * breach. An act without a deadline that was done wrongly does, until it is corrected.
  */
-export const needsAction = (result: {outcome: Outcome; urgency: number | null; dueOn: Day | null}): boolean =>
-  pressing.includes(result.outcome) && !(isPastBreach(result) && result.dueOn !== null)
+export const resultNeedsAction = (result: {outcome: Outcome; urgency: number | null; dueOn: Day | null}): boolean =>
+  actionableOutcomes.includes(result.outcome) && !(isPastBreach(result) && result.dueOn !== null)
 
 /** The SQL condition for the breaches that need no more action, for which `resultNeedsAction` is false. */
-export const isFinishedSql = '(rule_result.urgency = 0 and rule_result.due_on is not null)'
+export const finishedBreachSql = '(rule_result.urgency = 0 and rule_result.due_on is not null)'
 
 /** Returns the unit against which permissions on a result's record are checked. */
-export const recordUnitOf = (row: {unitId: string | null; recordUnitId?: string | null}) =>
+export const resultRecordUnitId = (row: {unitId: string | null; recordUnitId?: string | null}) =>
   row.recordUnitId ?? row.unitId
 
 /** Outcomes that ask somebody to do something. */
-export const pressing: readonly Outcome[] = ['breached', 'undecided', 'due']
+export const actionableOutcomes: readonly Outcome[] = ['breached', 'undecided', 'due']
 
 /** A freshly evaluated result: its stored columns, without the ID and the dates of the check. */
-export type Found = Omit<RuleResultTable, 'id' | 'since' | 'asOf' | 'judgedAt'>
+export type EvaluatedResult = Omit<RuleResultTable, 'id' | 'since' | 'asOf' | 'judgedAt'>
 
 /** Converts a record's evaluation to a result for storing. For `againOn`, see `nextRecheckDate`. */
-export function foundOf(
+export function toEvaluatedResult(
   rule: Rule,
-  record: JudgedRecord,
+  record: RecordToEvaluate,
   evaluation: SubjectEvaluation,
   againOn: Day | null,
   missed: boolean,
-  standing: Standing | null = null,
-): Found {
+  standing: SubjectSituation | null = null,
+): EvaluatedResult {
   const other = record.owedBy?.rules?.includes(rule.id) === false ? null : (record.owedBy ?? null)
   const state = standing && breachState(rule, evaluation, standing)
   const isOpen = state === 'open' && !record.occurrence?.hasLapsed
@@ -99,15 +99,15 @@ export function foundOf(
     outcome: evaluation.outcome,
     missed: missed ? 1 : null,
     late: state === 'late' ? 1 : null,
-    urgency: isOpen ? openBreach : byUrgency.indexOf(evaluation.outcome),
-    countsOn: beganOn ?? (standing && countsOn(rule, evaluation, standing.facts)),
+    urgency: isOpen ? openBreachUrgency : outcomesByUrgency.indexOf(evaluation.outcome),
+    countsOn: beganOn ?? (standing && findCountingDate(rule, evaluation, standing.facts)),
     versionFrom: evaluation.version,
     fingerprint: evaluation.fingerprint,
     // A forbidden situation that has ended gets its first day as its due date. Having a due date takes it off the to-do
     // lists.
     dueOn: evaluation.dueOn ?? (beganOn && !isOpen ? beganOn : null),
     nextOn: evaluation.nextOn,
-    grounds: writeGrounds(rule, evaluation),
+    grounds: serializeGrounds(rule, evaluation),
     againOn,
   }
   return {...found, digest: digestOf(found)}
@@ -126,7 +126,7 @@ const digestOf = ({
   againOn,
   grounds,
   ...more
-}: Omit<Found, 'digest'>) =>
+}: Omit<EvaluatedResult, 'digest'>) =>
   hash(
     'sha1',
     `${unitId}|${outcomeName(outcome, missed)}|${versionFrom}|${fingerprint}|${dueOn}|${nextOn}|${againOn}|${more.recordUnitId}|${more.urgency}|${more.late}|${more.countsOn}|${label}|${grounds}`,
@@ -136,7 +136,7 @@ const digestOf = ({
 /**
  * Returns an undecided evaluation under every rule for a record with invalid facts, and lists those facts as missing.
  */
-export const undecidable = (id: string, rules: readonly Rule[], facts: readonly string[]): SubjectEvaluation[] =>
+export const undecidedEvaluations = (id: string, rules: readonly Rule[], facts: readonly string[]): SubjectEvaluation[] =>
   rules.map((rule) => ({
     id,
     rule: rule.id,
@@ -159,18 +159,18 @@ export type StoredResult = Pick<RuleResultTable, 'id' | 'subjectId' | 'ruleId' |
  * The difference between new and stored results: `added` results, `differing` results keyed by row ID, and the IDs of
  * rows that are `gone`.
  */
-export type Difference = {
-  added: Found[]
-  differing: Map<string, Found>
+export type ResultDifference = {
+  added: EvaluatedResult[]
+  differing: Map<string, EvaluatedResult>
   gone: string[]
   /** The results among `differing` whose occurrence has another key now. */
-  rekeyed?: {result: Found; formerKey: string}[]
+  rekeyed?: {result: EvaluatedResult; formerKey: string}[]
 }
 
 /** Compares new results with the stored results of the same records and rules. */
-export function differenceOf(stored: readonly StoredResult[], found: readonly Found[]): Difference {
+export function diffResults(stored: readonly StoredResult[], found: readonly EvaluatedResult[]): ResultDifference {
   const before = new Map(stored.map((row) => [keyOf(row), row]))
-  const difference: Difference = {added: [], differing: new Map(), gone: []}
+  const difference: ResultDifference = {added: [], differing: new Map(), gone: []}
   for (const each of found) {
     const key = keyOf(each)
     const row = before.get(key)
@@ -197,22 +197,22 @@ export function differenceOf(stored: readonly StoredResult[], found: readonly Fo
  * Finds the result that continues a stored result when a record gets its first occurrences or loses its last. The
  * stored result thus keeps its address, assignment and exception, also across an upgrade.
  */
-function successorOf(row: StoredResult, candidates: readonly Found[]): Found | undefined {
+function successorOf(row: StoredResult, candidates: readonly EvaluatedResult[]): EvaluatedResult | undefined {
   if (row.occurrence !== '') return candidates.find(({occurrence}) => occurrence === '')
   return (
     candidates.find(({dueOn}) => dueOn === row.dueOn) ??
-    candidates.find(({urgency}) => urgency === openBreach) ??
+    candidates.find(({urgency}) => urgency === openBreachUrgency) ??
     candidates.at(-1)
   )
 }
 
-const recordAndRule = ({subjectId, ruleId}: Pick<Found, 'subjectId' | 'ruleId'>) => `${subjectId} ${ruleId}`
+const recordAndRule = ({subjectId, ruleId}: Pick<EvaluatedResult, 'subjectId' | 'ruleId'>) => `${subjectId} ${ruleId}`
 
-const keyOf = (result: Pick<Found, 'subjectId' | 'ruleId' | 'occurrence'>) =>
+const keyOf = (result: Pick<EvaluatedResult, 'subjectId' | 'ruleId' | 'occurrence'>) =>
   `${recordAndRule(result)} ${result.occurrence}`
 
 /** Whether the result is the same, even if the record's name or unit, or the day of the next check, has changed. */
-export const isSameResult = (row: RuleResultTable, found: Found): boolean =>
+export const isSameResult = (row: RuleResultTable, found: EvaluatedResult): boolean =>
   row.outcome === found.outcome &&
   row.missed === found.missed &&
   row.fingerprint === found.fingerprint &&

@@ -1,5 +1,5 @@
 import type {DefinePages} from '#web'
-import {changeRoutes} from './change/change.routes.ts'
+import {ruleChangeRoutes} from './change/change.routes.ts'
 import {followUpRoutes} from './follow-up/follow-up.routes.ts'
 import {forecastRoutes} from './forecast/forecast.routes.ts'
 import {lookBackRoutes} from './look-back/look-back.routes.ts'
@@ -15,7 +15,7 @@ export const routes: DefinePages = (router, deps) => {
   followUpRoutes(router, deps)
   statementRoutes(router, deps)
   ruleRoutes(router, deps)
-  changeRoutes(router, deps)
+  ruleChangeRoutes(router, deps)
   forecastRoutes(router, deps)
   lookBackRoutes(router, deps)
   yearRoutes(router, deps)

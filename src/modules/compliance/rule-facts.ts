@@ -1,48 +1,48 @@
 import {
-  type Condition,
-  conditionsOf,
-  factsOf,
-  leavesOf,
-  type Reference,
+  type RuleCondition,
+  listVersionConditions,
+  listReferencedFacts,
+  listRuleComparisons,
+  type FactReference,
   type Rule,
-  stepsOf,
-  type Version,
+  listVersionDateSteps,
+  type RuleVersion,
 } from '#core/rules'
 
 type RuleFacts = {demanded: readonly string[]; looked: readonly string[]; used: readonly string[]}
 
-const known = new WeakMap<Rule, RuleFacts>()
+const ruleFactsCache = new WeakMap<Rule, RuleFacts>()
 
 /** Returns the facts that a rule's requirements test. A user who may see none of them cannot see the rule's results. */
-export const demandedFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).demanded
+export const requiredRuleFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).demanded
 
 /** All facts whose values may appear in a result of the rule, including its days; never confidential ones. */
-export const shownFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).looked
+export const displayedRuleFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).looked
 
 /** Every fact on which a result depends. */
-export const usedFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).used
+export const usedRuleFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).used
 
 function ruleFactsOf(rule: Rule): RuleFacts {
-  const cached = known.get(rule)
+  const cached = ruleFactsCache.get(rule)
   if (cached) return cached
   const {facts} = rule.subject
   const demanded = rule.versions.flatMap((version) => factsIn([version.requires], version))
   const looked = rule.versions.flatMap((version) => [
-    ...factsIn(conditionsOf(version), version),
-    ...stepsOf(version).flatMap(({day}) => referred(day, version)),
+    ...factsIn(listVersionConditions(version), version),
+    ...listVersionDateSteps(version).flatMap(({day}) => referencedFacts(day, version)),
   ])
   const made = {
     used: [...new Set([...looked, ...rule.versions.flatMap(({onDay}) => onDay ?? [])])],
     demanded: [...new Set(demanded)],
     looked: [...new Set(looked)].filter((name) => !facts[name]?.confidential),
   }
-  known.set(rule, made)
+  ruleFactsCache.set(rule, made)
   return made
 }
 
-const factsIn = (conditions: readonly Condition[], version: Version): string[] =>
-  conditions.flatMap(leavesOf).flatMap((leaf) => withoutDay(factsOf(leaf, version.terms)))
+const factsIn = (conditions: readonly RuleCondition[], version: RuleVersion): string[] =>
+  conditions.flatMap(listRuleComparisons).flatMap((leaf) => withoutCheckDate(listReferencedFacts(leaf, version.terms)))
 
-const referred = (day: Reference, version: Version): string[] => withoutDay(factsOf(day, version.terms))
+const referencedFacts = (day: FactReference, version: RuleVersion): string[] => withoutCheckDate(listReferencedFacts(day, version.terms))
 
-const withoutDay = (names: string[]): string[] => names.filter((name) => name !== 'asOf')
+const withoutCheckDate = (names: string[]): string[] => names.filter((name) => name !== 'asOf')

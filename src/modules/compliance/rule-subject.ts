@@ -2,22 +2,22 @@ import type {Ability, Module, Subject} from '#core'
 import type {RuleSubject} from '#core/rules'
 
 /** Lists the rule subjects (types of checked record) of all modules, in module order. */
-export const ruleSubjectsOf = (modules: readonly Module[]): RuleSubject[] =>
+export const listRuleSubjects = (modules: readonly Module[]): RuleSubject[] =>
   modules.flatMap(({ruleSubjects}) => ruleSubjects ?? [])
 
 /** Lists the names of the secret rule subjects, which no report of a check counts. */
-export const secretSubjects = (modules: readonly Module[]): string[] =>
-  ruleSubjectsOf(modules).flatMap(({subject, secret}) => (secret ? subject.name : []))
+export const secretRuleSubjectNames = (modules: readonly Module[]): string[] =>
+  listRuleSubjects(modules).flatMap(({subject, secret}) => (secret ? subject.name : []))
 
 /** Whether the user could see any compliance results. Use it only for navigation, never to authorise access to data. */
-export const mayKnowResults = (modules: readonly Module[], ability: Ability): boolean =>
-  ruleSubjectsOf(modules).some(({record, subject}) =>
+export const canSeeAnyResults = (modules: readonly Module[], ability: Ability): boolean =>
+  listRuleSubjects(modules).some(({record, subject}) =>
     Object.keys(subject.facts).some((fact) => ability.can('read', record, fact)),
   )
 
 /** The subjects with a recurring duty that the reader may do. */
-export const dutiesOf = (modules: readonly Module[], ability: Ability) =>
-  ruleSubjectsOf(modules).flatMap((each) => {
+export const listPermittedDuties = (modules: readonly Module[], ability: Ability) =>
+  listRuleSubjects(modules).flatMap((each) => {
     const work = each.duty ?? each.yearsWork
     return work && ability.can(work.action, each.record) ? {...each, work} : []
   })
@@ -26,7 +26,7 @@ export const dutiesOf = (modules: readonly Module[], ability: Ability) =>
  * Returns a function that gives each field a grouping key. Two fields get the same key if the user may see them on the
  * same records.
  */
-export function reachOfFields(ability: Ability, record: Subject): (field: string) => string {
+export function fieldVisibilityKey(ability: Ability, record: Subject): (field: string) => string {
   const rules = ability.possibleRulesFor('read', record)
   if (!rules.some(({fields}) => fields)) return () => 'all'
   const texts = rules.map(({inverted, conditions}) => JSON.stringify([inverted, conditions]))

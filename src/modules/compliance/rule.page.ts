@@ -1,25 +1,25 @@
-import {type Facts, type Outcome, outcomes, type Rule, type RuleCase, type Step, type Version} from '#core/rules'
+import {type Facts, type Outcome, ruleOutcomes, type Rule, type RuleCase, type RuleDateStep, type RuleVersion} from '#core/rules'
 import {
-  type CasesResult,
+  type RuleCasesResult,
   evaluateByClosures,
-  isMissed,
+  isPracticeDeparture,
   type OfficeParameter,
   outcomeName,
-  periodsOf,
+  listRulePeriods,
   unconfirmedNumbers,
 } from '#core/rules/engine'
 import {type Day, shippedCalendar} from '#thai'
 import {pageHead, withQuery} from '#web'
-import {paths} from './addresses.ts'
-import {standingOf} from './again-on.ts'
+import {compliancePaths} from './addresses.ts'
+import {snapshotFacts} from './again-on.ts'
 import {describeLegalFacts} from './legal-source/legal-source.page.ts'
-import {doubtOf, type Reading} from './reading.ts'
-import {citationOf, numberOf} from './result.page.ts'
+import {certaintyCaveat, type ResultViewContext} from './reading.ts'
+import {buildCitationView, buildParameterView} from './result.page.ts'
 import type {ResultCount} from './result.ts'
-import {byUrgency} from './result.ts'
-import {countOf} from './result-counts.store.ts'
-import {authorityOf, filterOf} from './result-list.ts'
-import {caseFacts, describeCondition, describeReference, ruleSentence} from './text.ts'
+import {outcomesByUrgency} from './result.ts'
+import {sumResultCounts} from './result-counts.store.ts'
+import {ruleAuthority, outcomeFilterParams} from './result-list.ts'
+import {formatRuleCaseFacts, describeCondition, describeReference, ruleSentence} from './text.ts'
 
 /**
  * Sums result counts by outcome, each with a link to the filtered list. `fields` holds further query parameters, or
@@ -27,7 +27,7 @@ import {caseFacts, describeCondition, describeReference, ruleSentence} from './t
  */
 export function outcomeCounts(
   counts: readonly Pick<ResultCount, 'outcome' | 'missed' | 'count'>[],
-  {t}: Reading,
+  {t}: ResultViewContext,
   fields: [string, string][] | null,
 ) {
   const sums = new Map<string, number>()
@@ -35,54 +35,54 @@ export function outcomeCounts(
     const name = outcomeName(outcome, missed)
     sums.set(name, (sums.get(name) ?? 0) + count)
   }
-  return byUrgency.map((outcome) => {
+  return outcomesByUrgency.map((outcome) => {
     const columns = columnsOf(outcome, t).map(({name, label}) => ({
       name,
       label,
       count: sums.get(name) ?? 0,
-      href: fields && withQuery(paths.results, [...filterOf(name), ...fields]),
+      href: fields && withQuery(compliancePaths.results, [...outcomeFilterParams(name), ...fields]),
     }))
     return {
       outcome,
       label: t(`outcome.${outcome}`),
       count: columns.reduce((sum, {count}) => sum + count, 0),
-      href: fields && withQuery(paths.results, [['outcome', outcome], ...fields]),
+      href: fields && withQuery(compliancePaths.results, [['outcome', outcome], ...fields]),
       columns,
     }
   })
 }
 
-const columnsOf = (outcome: Outcome, t: Reading['t']) =>
+const columnsOf = (outcome: Outcome, t: ResultViewContext['t']) =>
   (outcome === 'breached' ? ([outcome, 'missed'] as const) : [outcome]).map((name) => ({
     name,
     label: t(`outcome.${name}`),
   }))
 
 /** Builds the column headings for a table of counts by outcome. */
-export const outcomeHeads = (some: readonly Outcome[], {t}: Reading) =>
+export const outcomeHeadings = (some: readonly Outcome[], {t}: ResultViewContext) =>
   some.map((outcome) => ({outcome, label: t(`outcome.${outcome}`), columns: columnsOf(outcome, t)}))
 
 /** The law library: all rules with their sources and results, among the records this reader may know of. */
-export function rulesPage(reading: Reading, counts: readonly ResultCount[]) {
+export function rulesPage(reading: ResultViewContext, counts: readonly ResultCount[]) {
   const {catalogue, lang, t} = reading
   const counted = Map.groupBy(counts, ({ruleId}) => ruleId)
   const items = [...catalogue.rules.values()].map((rule) => ({
     id: rule.id,
-    href: paths.rule(rule.id),
+    href: compliancePaths.rule(rule.id),
     title: rule.title[lang],
-    authority: t(`compliance.authority.${authorityOf(rule)}`),
+    authority: t(`compliance.authority.${ruleAuthority(rule)}`),
     subject: rule.subject.label[lang],
     severity: rule.severity,
     severityWords: t(`rules.severity.${rule.severity}`),
     certainty: rule.citation.certainty,
     certaintyWords: t(`rules.certainty.${rule.citation.certainty}`),
-    doubt: doubtOf(rule, t),
+    doubt: certaintyCaveat(rule, t),
     versions: rule.versions.map(({from, to}) => ({from, to})),
     settings: rule.versions.at(-1)?.settings ?? [],
     counts: outcomeCounts(counted.get(rule.id) ?? [], reading, [['rule', rule.id]]),
   }))
   return {
-    ...pageHead(t('compliance.rule.list.title'), {label: t('compliance.title'), href: paths.overview}),
+    ...pageHead(t('compliance.rule.list.title'), {label: t('compliance.title'), href: compliancePaths.overview}),
     sentence: t('compliance.rule.list.sentence', {count: items.length}),
     groups: [...Map.groupBy(items, ({authority}) => authority)].map(([authority, rules]) => ({authority, rules})),
     items,
@@ -91,47 +91,47 @@ export function rulesPage(reading: Reading, counts: readonly ResultCount[]) {
   }
 }
 
-type Shown = {
+type RulePageData = {
   rule: Rule
   counts: readonly ResultCount[]
   numbers: readonly OfficeParameter[]
-  cases: CasesResult
+  cases: RuleCasesResult
   today: Day
 }
 
 /** Builds the page of one rule: its versions, source, parameters, and test cases with their current outcomes. */
-export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}: Shown) {
+export function rulePage(reading: ResultViewContext, {rule, counts, numbers, cases, today}: RulePageData) {
   const {lang, t} = reading
   const failed = new Map(cases.failed.map((each) => [each.case, each]))
   return {
     ...pageHead(
       rule.title[lang],
-      {label: t('compliance.title'), href: paths.overview},
-      {label: t('compliance.rule.list.title'), href: paths.rules},
+      {label: t('compliance.title'), href: compliancePaths.overview},
+      {label: t('compliance.rule.list.title'), href: compliancePaths.rules},
     ),
     id: rule.id,
-    authority: t(`compliance.authority.${authorityOf(rule)}`),
+    authority: t(`compliance.authority.${ruleAuthority(rule)}`),
     subject: rule.subject.label[lang],
     severity: rule.severity,
     severityWords: t(`rules.severity.${rule.severity}`),
-    citation: citationOf(rule, reading),
+    citation: buildCitationView(rule, reading),
     certaintyExplained: t(`compliance.certainty.${rule.citation.certainty}`),
     legalFacts: describeLegalFacts(rule.citation.fact, reading),
     remedy: rule.remedy[lang],
     enforced: rule.enforced?.[lang] ?? null,
-    judged: countOf(counts, {}),
+    judged: sumResultCounts(counts, {}),
     counts: outcomeCounts(counts, reading, [['rule', rule.id]]),
-    versions: rule.versions.toReversed().map((version) => versionOf(rule, version, numbers, today, reading)),
+    versions: rule.versions.toReversed().map((version) => buildVersionView(rule, version, numbers, today, reading)),
     cases: rule.cases.map((each) => {
       const failure = failed.get(each.name)
       const expectedText = t(`outcome.${outcomeName(each.expect, each.missed ?? isMissedCase(rule, each))}`)
       return {
         name: each.name,
         asOf: each.asOf,
-        facts: caseFacts(rule, each, lang),
+        facts: formatRuleCaseFacts(rule, each, lang),
         expected: each.expect,
         holds: failure === undefined,
-        actual: failure ? actualOf(failure.actual, reading) : expectedText,
+        actual: failure ? formatActualResult(failure.actual, reading) : expectedText,
         expectedWords: expectedText,
       }
     }),
@@ -144,24 +144,24 @@ export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}
 }
 
 export function isMissedCase(rule: Rule, {facts, asOf}: RuleCase): boolean {
-  const standing = standingOf(rule.subject, facts as Facts, asOf, shippedCalendar())
-  return standing !== null && isMissed(rule, evaluateByClosures(rule, periodsOf(rule, []), standing))
+  const snapshot = snapshotFacts(rule.subject, facts as Facts, asOf, shippedCalendar())
+  return snapshot !== null && isPracticeDeparture(rule, evaluateByClosures(rule, listRulePeriods(rule, []), snapshot))
 }
 
 /**
  * Formats a failed test case's actual result. An outcome is translated, and a differing deadline is shown unchanged.
  */
-const actualOf = (actual: string | null, {t}: Reading): string => {
-  const outcome = [...outcomes, 'missed'].find((each) => each === actual)
+const formatActualResult = (actual: string | null, {t}: ResultViewContext): string => {
+  const outcome = [...ruleOutcomes, 'missed'].find((each) => each === actual)
   return outcome ? t(`outcome.${outcome}`) : (actual ?? t('compliance.rule.couldNotRun'))
 }
 
-function versionOf(rule: Rule, version: Version, numbers: readonly OfficeParameter[], today: Day, reading: Reading) {
+function buildVersionView(rule: Rule, version: RuleVersion, numbers: readonly OfficeParameter[], today: Day, reading: ResultViewContext) {
   const {lang, t} = reading
-  const periods = periodsOf(rule, numbers).filter((period) => period.version === version)
+  const periods = listRulePeriods(rule, numbers).filter((period) => period.version === version)
   const parameters = (periods.findLast(({from}) => from <= today) ?? periods[0])?.parameters ?? version.parameters
   const wording = {rule, parameters, lang}
-  const inWords = ({when, day}: Step) => ({
+  const inWords = ({when, day}: RuleDateStep) => ({
     when: when ? describeCondition(when, wording) : null,
     on: describeReference(day, wording),
   })
@@ -177,7 +177,7 @@ function versionOf(rule: Rule, version: Version, numbers: readonly OfficeParamet
     nextOn: version.nextOn.map(inWords),
     tooLateWhen: version.tooLateWhen && describeCondition(version.tooLateWhen, wording),
     parameters: Object.entries(parameters).map(([name, value]) => ({
-      ...numberOf(rule, version, name, value, {lang, t}),
+      ...buildParameterView(rule, version, name, value, {lang, t}),
       unconfirmed: unconfirmedNumbers(rule, version).includes(name),
     })),
     note: version.note?.[lang] ?? null,

@@ -1,13 +1,13 @@
 import type {Deps} from '#core'
-import {runCases} from '#core/rules/engine'
+import {runRuleCases} from '#core/rules/engine'
 import {orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, type Routes, readerOf, show} from '#web'
-import {catalogueOf} from './catalogue.ts'
-import {libraryPart, rulePart} from './change/review.ts'
-import {officeParameters} from './office-parameter.store.ts'
-import {readingOf} from './reading.ts'
-import {knownCounts} from './result-counts.store.ts'
+import {type Ctx, type Routes, getPageReader, show} from '#web'
+import {currentRuleCatalogue} from './catalogue.ts'
+import {buildLibraryReviewSection, buildRuleChangesSection} from './change/review.ts'
+import {loadOfficeParameters} from './office-parameter.store.ts'
+import {buildResultViewContext} from './reading.ts'
+import {countVisibleResults} from './result-counts.store.ts'
 import {rulePage, rulesPage} from './rule.page.ts'
 
 /** The law library, open to everybody who is signed in. Its counts cover what each reader may know of. */
@@ -22,21 +22,21 @@ export function ruleRoutes(router: Routes, deps: Deps): void {
 
 async function loadRules(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const counts = await knownCounts(deps.db, deps, ability)
-  return {...rulesPage(readingOf(deps, ability, ctx.state.lang), counts), ...libraryPart(deps, readerOf(ctx, deps))}
+  const counts = await countVisibleResults(deps.db, deps, ability)
+  return {...rulesPage(buildResultViewContext(deps, ability, ctx.state.lang), counts), ...buildLibraryReviewSection(deps, getPageReader(ctx, deps))}
 }
 
 async function showRule(ctx: Ctx, deps: Deps): Promise<void> {
-  const catalogue = catalogueOf(deps)
+  const catalogue = currentRuleCatalogue(deps)
   const rule = orNotFound(catalogue.rules.get(`${ctx.params.authority}/${ctx.params.rule}`))
   const {ability} = ctx.state.caller
-  const counts = await knownCounts(deps.db, deps, ability)
-  const model = rulePage(readingOf(deps, ability, ctx.state.lang), {
+  const counts = await countVisibleResults(deps.db, deps, ability)
+  const model = rulePage(buildResultViewContext(deps, ability, ctx.state.lang), {
     rule,
     counts: counts.filter(({ruleId}) => ruleId === rule.id),
-    numbers: await officeParameters(deps.db, rule.id),
-    cases: await runCases({...catalogue, rules: new Map([[rule.id, rule]])}),
+    numbers: await loadOfficeParameters(deps.db, rule.id),
+    cases: await runRuleCases({...catalogue, rules: new Map([[rule.id, rule]])}),
     today: deps.clock.today(),
   })
-  show(ctx, deps, 'compliance/rule/show', {...model, ...(await rulePart(ctx, deps, rule))})
+  show(ctx, deps, 'compliance/rule/show', {...model, ...(await buildRuleChangesSection(ctx, deps, rule))})
 }

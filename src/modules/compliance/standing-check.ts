@@ -1,48 +1,48 @@
 import {setImmediate} from 'node:timers/promises'
 import {type Tx, transact} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
-import {fingerprintOf} from '#core/rules/engine'
-import {idsOf} from '#lib'
+import {computeJsonFingerprint} from '#core/rules/engine'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
-import {rulesOf} from './catalogue.ts'
-import {forgetCursors, forgetPending, pendingOf, saveCheckState, saveCursor, takeTurn} from './check.store.ts'
+import {listRulesOfSubject} from './catalogue.ts'
+import {deleteCheckCursors, deleteRecheckMarks, listRecheckMarks, saveCheckState, saveCheckCursor, acquireCheckLock} from './check.store.ts'
 import {
-  type Check,
+  type CheckContext,
   type CheckReport,
-  recordRun,
-  reportOf,
+  recordCheckRun,
+  buildCheckReport,
   requestedRules,
-  resultsInOne,
+  resultsPerTransaction,
   type SaveResults,
-  step,
-  stopped,
-  walk,
-  walkAmong,
+  runCheckStep,
+  isCheckAborted,
+  checkAllRecords,
+  checkRecordsByIds,
 } from './check-steps.ts'
-import {followRekeyedResults} from './follow-up/index.ts'
-import {renewForecast} from './forecast/forecast.actions.ts'
-import {keepRemovals} from './removal/removal.actions.ts'
+import {rekeyFollowUps} from './follow-up/index.ts'
+import {refreshForecast} from './forecast/forecast.actions.ts'
+import {recordRemovedBreaches} from './removal/removal.actions.ts'
 import {
-  evaluatedPairs,
-  recordsToLookAt,
-  resultsOfPair,
-  standingCounts,
+  listSubjectRulePairs,
+  listRecordsDueForRecheck,
+  listObsoleteResultIds,
+  countCurrentResults,
   storedResults,
-  writeDifference,
+  writeResultDifference,
 } from './result.store.ts'
-import {type Difference, differenceOf} from './result.ts'
-import {secretSubjects} from './rule-subject.ts'
+import {type ResultDifference, diffResults} from './result.ts'
+import {secretRuleSubjectNames} from './rule-subject.ts'
 
 /** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
-export async function checkStanding(check: Check): Promise<CheckReport> {
+export async function updateCurrentResults(check: CheckContext): Promise<CheckReport> {
   const {deps, options} = check
-  await forgetChangedLaw(check)
+  await invalidateChangedRules(check)
   const walked: string[] = []
   for (const ruleSubject of check.subjects)
-    if (await checkSubject(check, ruleSubject)) walked.push(ruleSubject.subject.name)
-  if (!options.rule && !stopped(check)) await forgetRules(check)
-  const report = reportOf(check, await standingCounts(deps.db, options.rule ?? null, secretSubjects(deps.modules)))
-  if (!stopped(check)) await conclude(check, report, walked)
+    if (await checkRuleSubject(check, ruleSubject)) walked.push(ruleSubject.subject.name)
+  if (!options.rule && !isCheckAborted(check)) await removeObsoleteResults(check)
+  const report = buildCheckReport(check, await countCurrentResults(deps.db, options.rule ?? null, secretRuleSubjectNames(deps.modules)))
+  if (!isCheckAborted(check)) await finishCheck(check, report, walked)
   return report
 }
 
@@ -50,7 +50,7 @@ export async function checkStanding(check: Check): Promise<CheckReport> {
  * Deletes the stored fingerprints of the rules that have changed. An interrupted check leaves a mix of old and new
  * results, so such a rule must be rechecked even if its change is reverted.
  */
-async function forgetChangedLaw({deps, caller, before, law}: Check): Promise<void> {
+async function invalidateChangedRules({deps, caller, before, law}: CheckContext): Promise<void> {
   const same = Object.entries(before.law).filter(([id, fingerprint]) => law[id] === fingerprint)
   if (same.length < Object.keys(before.law).length)
     await transact(deps, caller, ({db}) => saveCheckState(db, {law: Object.fromEntries(same)}))
@@ -60,12 +60,12 @@ async function forgetChangedLaw({deps, caller, before, law}: Check): Promise<voi
  * Updates the current results and the forecast of one rule subject.
  * @returns whether all of its records were checked
  */
-export async function checkSubject(check: Check, ruleSubject: RuleSubject): Promise<boolean> {
+export async function checkRuleSubject(check: CheckContext, ruleSubject: RuleSubject): Promise<boolean> {
   const {deps, asOf, before, law, options} = check
   const subject = ruleSubject.subject.name
   const rules = requestedRules(check, ruleSubject)
   if (rules.length === 0) return false
-  const pending = await pendingOf(deps.db, subject)
+  const pending = await listRecheckMarks(deps.db, subject)
   const marksOfAll = pending.flatMap(({id, subjectId}) => (subjectId === null ? id : []))
   const marked = [...new Set(pending.flatMap(({subjectId}) => subjectId ?? []))]
   // A calendar duty is checked in full on each new day, because a new period may have begun.
@@ -73,11 +73,11 @@ export async function checkSubject(check: Check, ruleSubject: RuleSubject): Prom
   const all = options.full || isNewDay || before.asOf === null || asOf < before.asOf || marksOfAll.length > 0
   const changedRules = rules.filter(({id}) => before.law[id] !== law[id])
   const anew = all ? rules : changedRules
-  const isResumed = anew.length > 0 && (await walkOrResume(check, ruleSubject, anew, marksOfAll))
-  if (!all || isResumed) await lookAt(check, ruleSubject, rules, marked)
-  await renewForecast(check, ruleSubject, changedRules.length + marksOfAll.length > 0 ? null : marked)
-  if (pending.length > 0 && !options.rule && !stopped(check))
-    await transact(deps, check.caller, ({db}) => forgetPending(db, idsOf(pending)))
+  const isResumed = anew.length > 0 && (await checkAllOrResume(check, ruleSubject, anew, marksOfAll))
+  if (!all || isResumed) await checkChangedRecords(check, ruleSubject, rules, marked)
+  await refreshForecast(check, ruleSubject, changedRules.length + marksOfAll.length > 0 ? null : marked)
+  if (pending.length > 0 && !options.rule && !isCheckAborted(check))
+    await transact(deps, check.caller, ({db}) => deleteRecheckMarks(db, pluckIds(pending)))
   return anew.length > 0
 }
 
@@ -85,9 +85,9 @@ export async function checkSubject(check: Check, ruleSubject: RuleSubject): Prom
  * Checks all records of a subject. It resumes an interrupted check that had the same date, rules and recheck marks.
  * @returns whether a check was resumed
  */
-async function walkOrResume(check: Check, ruleSubject: RuleSubject, rules: Rule[], marks: string[]): Promise<boolean> {
+async function checkAllOrResume(check: CheckContext, ruleSubject: RuleSubject, rules: Rule[], marks: string[]): Promise<boolean> {
   const subject = ruleSubject.subject.name
-  const fingerprint = fingerprintOf({
+  const fingerprint = computeJsonFingerprint({
     asOf: check.asOf,
     law: rules.map(({id}) => [id, check.law[id]]),
     marks: marks.toSorted(),
@@ -97,51 +97,51 @@ async function walkOrResume(check: Check, ruleSubject: RuleSubject, rules: Rule[
   const save: SaveResults = async (tx, of, found) => {
     const lastId = 'through' in of.stretch && of.stretch.through
     // A secret subject gets no cursor, because the check of secret records has no final step that would delete it.
-    if (lastId && !ruleSubject.secret) await saveCursor(tx.db, subject, fingerprint, lastId)
+    if (lastId && !ruleSubject.secret) await saveCheckCursor(tx.db, subject, fingerprint, lastId)
     return saveCurrentResults(check)(tx, of, found)
   }
-  await walk(check, ruleSubject, rules, save, resumeAfter)
+  await checkAllRecords(check, ruleSubject, rules, save, resumeAfter)
   return resumeAfter !== null
 }
 
 /** Checks the records that are marked as changed, or whose recheck date has come. */
-async function lookAt(check: Check, ruleSubject: RuleSubject, rules: Rule[], marked: string[]) {
-  const ruleIds = idsOf(rules)
-  const days = await recordsToLookAt(check.deps.db, ruleSubject.subject.name, check.asOf, ruleIds)
-  await walkAmong(check, ruleSubject, rules, [...new Set([...marked, ...days])].sort(), saveCurrentResults(check))
+async function checkChangedRecords(check: CheckContext, ruleSubject: RuleSubject, rules: Rule[], marked: string[]) {
+  const ruleIds = pluckIds(rules)
+  const days = await listRecordsDueForRecheck(check.deps.db, ruleSubject.subject.name, check.asOf, ruleIds)
+  await checkRecordsByIds(check, ruleSubject, rules, [...new Set([...marked, ...days])].sort(), saveCurrentResults(check))
 }
 
 /** Makes the new results the current ones. */
 const saveCurrentResults =
-  (check: Check): SaveResults =>
+  (check: CheckContext): SaveResults =>
   async (tx, {subject, rules, stretch}, found) => {
-    const difference = differenceOf(await storedResults(tx.db, subject, stretch, rules), found)
+    const difference = diffResults(await storedResults(tx.db, subject, stretch, rules), found)
     await setImmediate()
     return saveDifference(tx, check, difference)
   }
 
-async function saveDifference(tx: Tx, check: Check, difference: Difference): Promise<number> {
-  await keepRemovals(tx, check, difference)
-  await followRekeyedResults(tx, difference)
-  return writeDifference(tx.db, difference, {asOf: check.asOf, now: tx.now})
+async function saveDifference(tx: Tx, check: CheckContext, difference: ResultDifference): Promise<number> {
+  await recordRemovedBreaches(tx, check, difference)
+  await rekeyFollowUps(tx, difference)
+  return writeResultDifference(tx.db, difference, {asOf: check.asOf, now: tx.now})
 }
 
 /** Removes the results of rules that are no longer in the catalogue, and of subjects that are no longer checked. */
-async function forgetRules(check: Check): Promise<void> {
+async function removeObsoleteResults(check: CheckContext): Promise<void> {
   const {deps, catalogue} = check
-  const rulesBySubject = new Map(check.subjects.map((each) => [each.subject.name, rulesOf(catalogue, each)]))
-  for (const pair of await evaluatedPairs(deps.db)) {
+  const rulesBySubject = new Map(check.subjects.map((each) => [each.subject.name, listRulesOfSubject(catalogue, each)]))
+  for (const pair of await listSubjectRulePairs(deps.db)) {
     if (rulesBySubject.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
     for (let left = true; left; ) {
-      const {changed} = await step(check, async (tx) => {
-        const gone = await resultsOfPair(tx.db, pair, resultsInOne)
+      const {changed} = await runCheckStep(check, async (tx) => {
+        const gone = await listObsoleteResultIds(tx.db, pair, resultsPerTransaction)
         return {
           changed: await saveDifference(tx, check, {added: [], differing: new Map(), gone}),
           records: 0,
           judged: 0,
         }
       })
-      left = changed === resultsInOne
+      left = changed === resultsPerTransaction
     }
   }
 }
@@ -150,12 +150,12 @@ async function forgetRules(check: Check): Promise<void> {
  * Saves the check's state with the rule fingerprints that it used. A full check, or one that changed results, is
  * recorded in the audit trail.
  */
-async function conclude(check: Check, report: CheckReport, walked: string[]): Promise<void> {
+async function finishCheck(check: CheckContext, report: CheckReport, walked: string[]): Promise<void> {
   const {deps, caller, asOf, law, before, options} = check
   const {rule} = options
   await transact(deps, caller, async (tx) => {
-    await takeTurn(tx.db)
-    await forgetCursors(tx.db, walked)
+    await acquireCheckLock(tx.db)
+    await deleteCheckCursors(tx.db, walked)
     await saveCheckState(tx.db, {
       law: rule ? {...before.law, [rule]: law[rule] ?? ''} : law,
       asOf: rule ? before.asOf : asOf,
@@ -163,7 +163,7 @@ async function conclude(check: Check, report: CheckReport, walked: string[]): Pr
       checkedAt: tx.now,
       subjects: rule ? before.subjects : report.subjects,
     })
-    if (report.changed > 0 || options.full) recordRun(tx, report, rule)
+    if (report.changed > 0 || options.full) recordCheckRun(tx, report, rule)
   })
 }
 

@@ -23,7 +23,7 @@ declare module '#core' {
  * if the outcome is `breached` but no law is broken, and otherwise null. `late` is 1 if a breached duty was done after
  * its deadline.
  */
-type Judged = {
+type ResultColumns = {
   /** The key of the duty's occurrence. It is empty if the rule applies to the record only once. */
   occurrence: string
   late: number | null
@@ -44,7 +44,7 @@ type Judged = {
  * found. `urgency` orders outcomes, `again_on` is the first day on which time alone could change it, `digest` changes
  * with any part of it.
  */
-export type RuleResultTable = Judged & {
+export type RuleResultTable = ResultColumns & {
   id: string
   subject: string
   subjectId: string
@@ -67,7 +67,7 @@ export type RuleResultTable = Judged & {
  * never overlap. It keeps the rule version and parameters of its time. `became` is the next outcome, or null if the
  * record is no longer checked.
  */
-export type RuleResultPastTable = Judged & {
+export type RuleResultPastTable = ResultColumns & {
   id: string
   subject: string
   subjectId: string
@@ -100,10 +100,10 @@ export type RuleResultOfDayTable = {
 }
 
 /** The columns that identify a row's record and rule. The SQL condition for visible results needs them. */
-export type OfResult = Pick<RuleResultTable, 'id' | 'subject' | 'subjectId' | 'ruleId' | 'unitId' | 'label'>
+export type ResultRefColumns = Pick<RuleResultTable, 'id' | 'subject' | 'subjectId' | 'ruleId' | 'unitId' | 'label'>
 
 /** The first day on which a record will breach a rule, if nothing is done. */
-export type RuleForecastTable = OfResult & {occurrence: string; missed: number | null; breachedOn: string}
+export type RuleForecastTable = ResultRefColumns & {occurrence: string; missed: number | null; breachedOn: string}
 
 /** A date for which a separate as-of check was run, and when it last ran. */
 export type CheckedDayTable = {day: string; checkedAt: string}

@@ -2,10 +2,10 @@ import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {
   type Ability,
-  branches,
+  listPermissionBranches,
   cached,
-  compiledCondition,
-  hasId,
+  compileSqlCondition,
+  subqueryHasId,
   type Reader,
   type RecordKind,
   rawQuery,
@@ -14,16 +14,16 @@ import {
 } from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
-import {cacheFor, idsOf} from '#lib'
+import {createObjectCache, pluckIds} from '#lib'
 import {isReadablePeriod} from './calendar-duty/calendar-duty.store.ts'
-import {catalogueOf, type LawDeps, rulesOf, shippedCatalogue} from './catalogue.ts'
-import {demandedFacts, usedFacts} from './rule-facts.ts'
-import {reachOfFields, ruleSubjectsOf} from './rule-subject.ts'
+import {currentRuleCatalogue, type LawDeps, listRulesOfSubject, shippedCatalogue} from './catalogue.ts'
+import {requiredRuleFacts, usedRuleFacts} from './rule-facts.ts'
+import {fieldVisibilityKey, listRuleSubjects} from './rule-subject.ts'
 
 /**
  * Up to this many results, looking up each result's record is faster than listing all records that the user may read.
  */
-const mostOneByOne = 500
+const maxIndividualLookups = 500
 
 const maxListedUnits = 20
 
@@ -32,7 +32,7 @@ const maxListedUnits = 20
  * each result's official.
  */
 const readsManyOfficials = (ability: Ability, field: string): boolean =>
-  branches(ability, 'read', 'Official', field)?.some(({values}) => values.length > maxListedUnits) ?? false
+  listPermissionBranches(ability, 'read', 'Official', field)?.some(({values}) => values.length > maxListedUnits) ?? false
 
 /**
  * Builds the SQL condition for the `rule_result` rows that the user may see. The user must be able to read the record
@@ -48,15 +48,15 @@ export function visibleResults(
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
 ): SqlCondition {
-  const parts = among ? partsOf(db, deps, ability, among, counts) : keptParts(db, deps, ability, counts)
+  const parts = among ? buildVisibilityParts(db, deps, ability, among, counts) : cachedVisibilityParts(db, deps, ability, counts)
   return new SqlCondition(`(${parts.map(({text}) => text).join(' or ') || '1 = 0'})`, valuesOf(parts))
 }
 
-export const mayKnowRule = (db: Reader, deps: LawDeps, ability: Ability, ruleId: string): boolean =>
-  partsOf(db, deps, ability, undefined, new Map([[ruleId, 0]])).length > 0
+export const canSeeRuleResults = (db: Reader, deps: LawDeps, ability: Ability, ruleId: string): boolean =>
+  buildVisibilityParts(db, deps, ability, undefined, new Map([[ruleId, 0]])).length > 0
 
 /** A condition that names results by their ids. A query with it should use no other index. */
-export class ResultIds extends SqlCondition {}
+export class ResultIdsCondition extends SqlCondition {}
 
 const maxIds = 500
 
@@ -65,18 +65,18 @@ const maxIds = 500
  * avoids scanning all other results.
  */
 export const visibleCurrentResults = async (db: Reader, deps: LawDeps, ability: Ability): Promise<SqlCondition> =>
-  (await fewResults(db, keptParts(db, deps, ability))) ?? visibleResults(db, deps, ability)
+  (await findFewResultIds(db, cachedVisibilityParts(db, deps, ability))) ?? visibleResults(db, deps, ability)
 
 /**
  * Returns a condition that lists the IDs of the user's results, or null if there are too many. It uses `union all`,
  * because with `or` a database server would scan all results.
  */
-const fewResults = cached(async (db, parts: SqlCondition[]) => {
+const findFewResultIds = cached(async (db, parts: SqlCondition[]) => {
   if (parts.length === 0) return null
   const selects = parts.map(({text}) => `select rule_result.id from rule_result where ${text}`)
   const rows = await rawQuery<{id: string}>(db, `${selects.join(' union all ')} limit ${maxIds + 1}`, valuesOf(parts))
   if (rows.length > maxIds) return null
-  return new ResultIds(rows.length > 0 ? `rule_result.id in (${rows.map(() => '?')})` : '1 = 0', idsOf(rows).sort())
+  return new ResultIdsCondition(rows.length > 0 ? `rule_result.id in (${rows.map(() => '?')})` : '1 = 0', pluckIds(rows).sort())
 })
 
 const valuesOf = (parts: SqlCondition[]) => ([] as unknown[]).concat(...parts.map(({values}) => values))
@@ -85,53 +85,53 @@ const valuesOf = (parts: SqlCondition[]) => ([] as unknown[]).concat(...parts.ma
  * Caches a user's visibility conditions, which can be 20,000 characters long and are used in several queries of one
  * page.
  */
-const cachedParts = cacheFor<Ability, SqlCondition[]>(4)
+const cachedParts = createObjectCache<Ability, SqlCondition[]>(4)
 
-const keptParts = (db: Reader, deps: LawDeps, ability: Ability, counts?: ReadonlyMap<string, number>) =>
-  cachedParts(ability, `${catalogueOf(deps).stamp} ${counts && [...counts]}`, () =>
-    partsOf(db, deps, ability, undefined, counts),
+const cachedVisibilityParts = (db: Reader, deps: LawDeps, ability: Ability, counts?: ReadonlyMap<string, number>) =>
+  cachedParts(ability, `${currentRuleCatalogue(deps).stamp} ${counts && [...counts]}`, () =>
+    buildVisibilityParts(db, deps, ability, undefined, counts),
   )
 
 /**
  * Builds the SQL conditions that together select the user's visible results. No result matches more than one of them.
  */
-function partsOf(
+function buildVisibilityParts(
   db: Reader,
   deps: LawDeps,
   ability: Ability,
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
 ): SqlCondition[] {
-  const catalogue = catalogueOf(deps)
+  const catalogue = currentRuleCatalogue(deps)
   const kinds = recordKinds(deps)
-  const parts = ruleSubjectsOf(deps.modules).flatMap((ruleSubject) => {
+  const parts = listRuleSubjects(deps.modules).flatMap((ruleSubject) => {
     const kind = among && !among.includes(ruleSubject.subject.name) ? undefined : kinds.get(ruleSubject.record)
     if (!kind) return []
-    const rules = rulesOf(catalogue, ruleSubject).filter(({id}) => !counts || counts.has(id))
+    const rules = listRulesOfSubject(catalogue, ruleSubject).filter(({id}) => !counts || counts.has(id))
     const oneByOne = counts
-      ? rules.reduce((sum, {id}) => sum + (counts.get(id) ?? 0), 0) <= mostOneByOne
+      ? rules.reduce((sum, {id}) => sum + (counts.get(id) ?? 0), 0) <= maxIndividualLookups
       : among !== undefined
-    return ofSubject(db, ability, ruleSubject, kind, rules, {oneByOne, shipped: shippedCatalogue(deps)})
+    return buildSubjectConditions(db, ability, ruleSubject, kind, rules, {oneByOne, shipped: shippedCatalogue(deps)})
   })
-  return parts.map((part) => compiledCondition(db, part))
+  return parts.map((part) => compileSqlCondition(db, part))
 }
 
 /**
  * Says which facts a user must be able to see in order to see a rule's results: any one required fact of a shipped
  * rule, or all facts of a rule that the office added.
  */
-export function fieldsToSee(shipped: Catalogue) {
+export function ruleVisibilityRequirements(shipped: Catalogue) {
   // An added rule requires access to all its facts, because it could test a public field only in order to leak a
   // restricted one.
   const needsAll = ({id}: Rule) => !shipped.rules.has(id)
-  return {needsAll, factsOf: (rule: Rule) => (needsAll(rule) ? usedFacts(rule) : demandedFacts(rule))}
+  return {needsAll, factsOf: (rule: Rule) => (needsAll(rule) ? usedRuleFacts(rule) : requiredRuleFacts(rule))}
 }
 
 /**
  * Builds the visibility conditions of one subject. Rules whose fields the user may see on the same records share a
  * condition, so there is usually only one.
  */
-function ofSubject(
+function buildSubjectConditions(
   db: Reader,
   ability: Ability,
   {subject, record, duty}: RuleSubject,
@@ -142,13 +142,13 @@ function ofSubject(
   if (rules.length === 0) return []
   if (duty) {
     const readable = isReadablePeriod(db, ability, record, duty, sql.ref('ruleResult.subjectId'))
-    const ruleIds = sql.join(idsOf(rules))
+    const ruleIds = sql.join(pluckIds(rules))
     return readable
       ? [sql`(rule_result.subject = ${subject.name} and rule_result.rule_id in (${ruleIds}) and ${readable})`]
       : []
   }
-  const reachOf = reachOfFields(ability, record)
-  const {needsAll, factsOf} = fieldsToSee(shipped)
+  const reachOf = fieldVisibilityKey(ability, record)
+  const {needsAll, factsOf} = ruleVisibilityRequirements(shipped)
   const alike = Map.groupBy(rules, (rule) => [needsAll(rule), ...new Set(factsOf(rule).map(reachOf))].sort().join('|'))
   return [...alike.values()].flatMap((group) => {
     const first = group[0] as Rule
@@ -158,8 +158,8 @@ function ofSubject(
     if (readable.length === 0 || (needsAll(first) && readable.length < fields.length)) return []
     const id = sql.ref('ruleResult.subjectId')
     const looksUp = oneByOne || (record === 'Official' && fields.some((field) => readsManyOfficials(ability, field)))
-    const records = readable.map((ids) => (looksUp ? hasId(ids, id) : sql`${id} in ${ids}`))
-    const ruleIds = idsOf(group)
+    const records = readable.map((ids) => (looksUp ? subqueryHasId(ids, id) : sql`${id} in ${ids}`))
+    const ruleIds = pluckIds(group)
     return sql<SqlBool>`(${sql.ref('ruleResult.subject')} = ${subject.name}
       and ${sql.ref('ruleResult.ruleId')} in (${sql.join(ruleIds)}) and (${sql.join(records, needsAll(first) ? sql` and ` : sql` or `)}))`
   })

@@ -1,20 +1,20 @@
 import {type Kysely, sql} from 'kysely'
 import {asciiParameter, type Database, type Reader, rawQuery, type SqlCondition} from '#core'
-import {idsOf} from '#lib'
-import type {Found} from './result.ts'
-import type {OfRecords} from './result-list.store.ts'
+import {pluckIds} from '#lib'
+import type {EvaluatedResult} from './result.ts'
+import type {RecordSelection} from './result-list.store.ts'
 
-export async function recordIds(db: Reader, {ids}: OfRecords): Promise<string[]> {
+export async function resolveRecordIds(db: Reader, {ids}: RecordSelection): Promise<string[]> {
   if (typeof ids === 'string') return [ids]
   const query = sql<{id: string}>`select part.id from ${ids} as part order by part.id`
-  return idsOf((await query.execute(db as Kysely<Database>)).rows)
+  return pluckIds((await query.execute(db as Kysely<Database>)).rows)
 }
 
 /** The maximum number of terms in one SQL union, which the database limits. */
 const maxTerms = 200
 
 /** Filters in-memory results with the SQL condition that decides which stored results the user may see. */
-export async function visibleAmong<Result extends Pick<Found, 'subject' | 'subjectId' | 'ruleId'>>(
+export async function filterVisibleResults<Result extends Pick<EvaluatedResult, 'subject' | 'subjectId' | 'ruleId'>>(
   db: Reader,
   visible: SqlCondition,
   results: Result[],

@@ -1,17 +1,17 @@
 import type {Actor, Role} from '#core'
-import {isOfOneRecord} from '#services/accounts'
+import {isSingleRecordRole} from '#services/accounts'
 
 /**
  * Whether the user has any role beyond access to a single record. A user without one can read that record's results,
  * but gets no tasks to correct them.
  */
-export const worksHere = ({grants}: Actor): boolean => grants.some(({role}) => !isOfOneRecord(role))
+export const hasOfficeRole = ({grants}: Actor): boolean => grants.some(({role}) => !isSingleRecordRole(role))
 
-const watchingRoles: Role[] = ['governor', 'deputy-governor', 'head-of-office', 'front-office']
+const observerRoles: Role[] = ['governor', 'deputy-governor', 'head-of-office', 'front-office']
 
 /**
  * Whether the user only observes compliance. The province's leaders see all results, but other roles maintain and
  * correct the records.
  */
-export const onlyWatches = ({grants}: Actor): boolean =>
-  grants.every(({role}) => watchingRoles.includes(role) || isOfOneRecord(role))
+export const isComplianceObserver = ({grants}: Actor): boolean =>
+  grants.every(({role}) => observerRoles.includes(role) || isSingleRecordRole(role))

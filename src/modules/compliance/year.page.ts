@@ -3,45 +3,45 @@ import type {Rule} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {pageHead} from '#web'
-import {trend} from '#web/charts'
-import {paths} from './addresses.ts'
-import {tilesOf} from './overview.page.ts'
-import {breachTitleOf, doubtOf, type Reading} from './reading.ts'
-import {byUrgency} from './result.ts'
-import {outcomeCounts, outcomeHeads} from './rule.page.ts'
+import {buildTrendChart} from '#web/charts'
+import {compliancePaths} from './addresses.ts'
+import {buildOutcomeTiles} from './overview.page.ts'
+import {formatBreachTitle, certaintyCaveat, type ResultViewContext} from './reading.ts'
+import {outcomesByUrgency} from './result.ts'
+import {outcomeCounts, outcomeHeadings} from './rule.page.ts'
 import type {YearCount, YearRow} from './year.store.ts'
-import {neighboursOf, type Reach, type Year, yearsKnown} from './year.ts'
+import {findAdjacentYears, type ResultHistoryCoverage, type ComplianceYear, listYearsWithResults} from './year.ts'
 
 type Changes = {counts: readonly YearCount[]; rows: readonly YearRow[]}
 
 /** What a year's page shows: the results at its end (or today's), and what changed during the year. */
-export type YearRead = {
+export type ComplianceYearData = {
   counts: readonly YearCount[]
   breaches: readonly YearRow[]
   begun: Changes
   mended: Changes
-  spans: readonly Span[]
+  spans: readonly BreachSpan[]
 }
 
 /** The count of the breaches that were open from `asOf` until the day before `endedOn`. */
-type Span = {asOf: Day; endedOn: Day | null; count: number | string}
+type BreachSpan = {asOf: Day; endedOn: Day | null; count: number | string}
 
 /** The number of lines in each list. */
-export const changesShown = 10
+export const maxYearListRows = 10
 
 /** Builds the compliance page of a fiscal year, from the results that the user may see. */
-export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, breaches, begun, mended, spans}: YearRead) {
+export function yearPage(reading: ResultViewContext, of: ComplianceYear, reach: ResultHistoryCoverage, {counts, breaches, begun, mended, spans}: ComplianceYearData) {
   const {t} = reading
   const {year, asOf, source} = of
   const from = fiscalYearStart(year)
   const to = fiscalYearEnd(year)
-  const {previous, next} = neighboursOf(year, reach)
+  const {previous, next} = findAdjacentYears(year, reach)
   const current = source === 'standing'
   const stood = outcomeCounts(counts, reading, current ? [] : null)
   const hasResults = source !== 'none'
-  const rules = hasResults ? rulesOf(reading, current, counts, begun.counts, mended.counts) : []
+  const rules = hasResults ? buildRuleRows(reading, current, counts, begun.counts, mended.counts) : []
   return {
-    ...pageHead(t('compliance.year.title', {year}), {label: t('compliance.title'), href: paths.overview}),
+    ...pageHead(t('compliance.year.title', {year}), {label: t('compliance.title'), href: compliancePaths.overview}),
     year,
     from,
     to,
@@ -49,32 +49,32 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
     source,
     checkedAt: of.checkedAt,
     sentence: t(`compliance.year.sentence.${source}`, {from, to, asOf}),
-    notice: noticeOf(reading, of, reach),
+    notice: buildSourceNotice(reading, of, reach),
     command: source === 'none' && to < reach.today ? `${cliCommand} check --as-of ${to}` : null,
     totals: stood,
-    tiles: tilesOf(stood),
-    outcomes: outcomeHeads(byUrgency, reading),
+    tiles: buildOutcomeTiles(stood),
+    outcomes: outcomeHeadings(outcomesByUrgency, reading),
     rules,
     trend: trendOf(reading, of, reach, spans),
     statement: hasResults
       ? {
-          print: `${paths.year(year)}/statement/print`,
-          workbook: `${paths.year(year)}/statement.xlsx`,
-          extract: `${paths.year(year)}/statement/print?scope=own`,
-          extractWorkbook: `${paths.year(year)}/statement.xlsx?scope=own`,
-          removed: `${paths.year(year)}/removed`,
+          print: `${compliancePaths.year(year)}/statement/print`,
+          workbook: `${compliancePaths.year(year)}/statement.xlsx`,
+          extract: `${compliancePaths.year(year)}/statement/print?scope=own`,
+          extractWorkbook: `${compliancePaths.year(year)}/statement.xlsx?scope=own`,
+          removed: `${compliancePaths.year(year)}/removed`,
         }
       : null,
-    changes: source === 'standing' || source === 'kept' ? changesOf(reading, begun, mended) : null,
-    breaches: hasResults && !current ? breachesOf(reading, asOf, counts, breaches) : null,
-    years: yearsKnown(reach).map((each) => ({
+    changes: source === 'standing' || source === 'kept' ? buildChangeLists(reading, begun, mended) : null,
+    breaches: hasResults && !current ? buildPastBreachList(reading, asOf, counts, breaches) : null,
+    years: listYearsWithResults(reach).map((each) => ({
       label: t('compliance.year.short', {year: each}),
-      href: paths.year(each),
+      href: compliancePaths.year(each),
       current: each === year,
     })),
     previous:
-      previous === null ? null : {label: t('compliance.year.one', {year: previous}), href: paths.year(previous)},
-    next: next === null ? null : {label: t('compliance.year.one', {year: next}), href: paths.year(next)},
+      previous === null ? null : {label: t('compliance.year.one', {year: previous}), href: compliancePaths.year(previous)},
+    next: next === null ? null : {label: t('compliance.year.one', {year: next}), href: compliancePaths.year(next)},
     empty:
       rules.length > 0 || !hasResults
         ? null
@@ -88,7 +88,7 @@ const sum = (counts: readonly YearCount[]): number => counts.reduce((all, {count
  * Builds the chart of weekly breach counts. It starts at the first check, because the counts of earlier weeks are
  * unknown.
  */
-function trendOf({t, lang}: Reading, {year, asOf}: Year, {firstOn}: Reach, spans: readonly Span[]) {
+function trendOf({t, lang}: ResultViewContext, {year, asOf}: ComplianceYear, {firstOn}: ResultHistoryCoverage, spans: readonly BreachSpan[]) {
   if (firstOn === null) return null
   const start = fiscalYearStart(year)
   const days: Day[] = []
@@ -98,14 +98,14 @@ function trendOf({t, lang}: Reading, {year, asOf}: Year, {firstOn}: Reach, spans
     return {day, count: standing.reduce((all, {count}) => all + Number(count), 0)}
   })
   const counts = points.map(({count}) => count)
-  const chart = trend(t('resultFollowUp.trend'), points, lang)
+  const chart = buildTrendChart(t('resultFollowUp.trend'), points, lang)
   return (
     chart && {chart, points, note: t('resultFollowUp.trendNote', {most: Math.max(...counts), last: counts.at(-1) ?? 0})}
   )
 }
 
 /** A note about where the page's figures come from; null when none is needed. */
-function noticeOf({t}: Reading, {year, source, checkedAt}: Year, {firstOn}: Reach) {
+function buildSourceNotice({t}: ResultViewContext, {year, source, checkedAt}: ComplianceYear, {firstOn}: ResultHistoryCoverage) {
   const values = {year, firstOn: firstOn ?? '', checkedAt: checkedAt ?? ''}
   const callout = (key: string) => ({
     tone: 'info',
@@ -119,8 +119,8 @@ function noticeOf({t}: Reading, {year, source, checkedAt}: Year, {firstOn}: Reac
 }
 
 /** All rules with results or changes, in the order of the catalogue. */
-function rulesOf(
-  reading: Reading,
+function buildRuleRows(
+  reading: ResultViewContext,
   current: boolean,
   counts: readonly YearCount[],
   begun: readonly YearCount[],
@@ -135,10 +135,10 @@ function rulesOf(
     if (stood.length === 0 && came === 0 && went === 0) return []
     return {
       id: rule.id,
-      href: paths.rule(rule.id),
+      href: compliancePaths.rule(rule.id),
       title: rule.title[lang],
       under: came + went === 0 ? null : t('compliance.year.changed', {begun: came, mended: went}),
-      doubt: doubtOf(rule, t),
+      doubt: certaintyCaveat(rule, t),
       begun: came,
       mended: went,
       counts: outcomeCounts(stood, reading, current ? [['rule', rule.id]] : null),
@@ -146,7 +146,7 @@ function rulesOf(
   })
 }
 
-function changesOf(reading: Reading, begun: Changes, mended: Changes) {
+function buildChangeLists(reading: ResultViewContext, begun: Changes, mended: Changes) {
   const {t} = reading
   return [
     changeList(reading, 'begun', begun, {
@@ -163,7 +163,7 @@ function changesOf(reading: Reading, begun: Changes, mended: Changes) {
 }
 
 /** Builds the list of the breaches on a past date, which the main result list cannot show. */
-function breachesOf(reading: Reading, day: Day, counts: readonly YearCount[], rows: readonly YearRow[]) {
+function buildPastBreachList(reading: ResultViewContext, day: Day, counts: readonly YearCount[], rows: readonly YearRow[]) {
   const {t} = reading
   const of = {counts: counts.filter(({outcome, missed}) => outcomeName(outcome, missed) === 'breached'), rows}
   return changeList(reading, 'breaches', of, {
@@ -177,7 +177,7 @@ type YearLabels = {title: string; none: string; when(row: YearRow): string | nul
 
 /** Builds a card that lists breaches: the rows shown, the total count, and the text for an empty list. */
 function changeList(
-  reading: Reading,
+  reading: ResultViewContext,
   id: 'begun' | 'mended' | 'breaches',
   {counts, rows}: Changes,
   labels: YearLabels,
@@ -187,10 +187,10 @@ function changeList(
     const rule = catalogue.rules.get(row.ruleId)
     if (!rule) return []
     const {label, on, became, resultId} = row
-    const note = [breachTitleOf(rule, {lang, t}), labels.when(row), doubtOf(rule, t)]
+    const note = [formatBreachTitle(rule, {lang, t}), labels.when(row), certaintyCaveat(rule, t)]
       .filter((part) => part !== null)
       .join(' · ')
-    const href = resultId === null ? null : paths.result(resultId)
+    const href = resultId === null ? null : compliancePaths.result(resultId)
     return {label, href, rule: {id: rule.id, title: rule.title[lang]}, on, became, note}
   })
   const count = sum(counts)

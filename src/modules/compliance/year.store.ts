@@ -1,10 +1,10 @@
 import type {Expression, Kysely, RawBuilder, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import {byIndex, type Database, type Reader} from '#core'
+import {forceIndexHint, type Database, type Reader} from '#core'
 import type {Outcome} from '#core/rules'
 import type {Day} from '#thai'
 import {lawCauses} from './removal/removal.ts'
-import {notMissed} from './result-list.store.ts'
+import {notMissedCondition} from './result-list.store.ts'
 
 /** The number of results of a rule with an outcome. */
 export type YearCount = {ruleId: string; outcome: Outcome; missed: number | null; count: number}
@@ -22,48 +22,48 @@ export type YearRow = {
 }
 
 /** A source of results for a query: a table, aliased as `rule_result` for the visibility condition, and its filters. */
-export type Arm = {from: RawBuilder<unknown>; where: Expression<SqlBool>[]}
+export type ResultSource = {from: RawBuilder<unknown>; where: Expression<SqlBool>[]}
 
-export const standing: Arm = {from: sql`rule_result`, where: []}
+export const currentResultSource: ResultSource = {from: sql`rule_result`, where: []}
 
 /**
  * The source of current breaches. It uses the urgency index, where breaches come first, so that no other results are
  * read.
  */
-const breachesStanding = (db: Reader): Arm => ({
-  from: sql`rule_result${sql.raw(byIndex(db, 'rule_result_by_urgency'))}`,
+const currentBreachSource = (db: Reader): ResultSource => ({
+  from: sql`rule_result${sql.raw(forceIndexHint(db, 'rule_result_by_urgency'))}`,
   where: [sql`rule_result.urgency <= 0`],
 })
 
-const past = (db: Reader): RawBuilder<unknown> =>
-  sql`rule_result_past as rule_result${sql.raw(byIndex(db, 'rule_result_past_ended'))}`
+const pastResultTable = (db: Reader): RawBuilder<unknown> =>
+  sql`rule_result_past as rule_result${sql.raw(forceIndexHint(db, 'rule_result_past_ended'))}`
 
 /** Results that were current on a day, and have changed or ended since. */
-export const replacedSince = (db: Reader, day: Day): Arm => ({
-  from: past(db),
+export const resultsReplacedSince = (db: Reader, day: Day): ResultSource => ({
+  from: pastResultTable(db),
   where: [sql`rule_result.ended_on > ${day}`, sql`rule_result.as_of <= ${day}`],
 })
 
 /** The sources of the results that were current on a date. The date must not be before the first check. */
-const currentOn = (db: Reader, day: Day, now: Arm = standing): Arm[] => [
+const currentOn = (db: Reader, day: Day, now: ResultSource = currentResultSource): ResultSource[] => [
   {from: now.from, where: [...now.where, sql`rule_result.as_of <= ${day}`]},
-  replacedSince(db, day),
+  resultsReplacedSince(db, day),
 ]
 
-export const foundOn = (day: Day): Arm => ({
+export const separateCheckSource = (day: Day): ResultSource => ({
   from: sql`rule_result_of_day as rule_result`,
   where: [sql`rule_result.day = ${day}`],
 })
 
 /** The SQL condition for a breach of law, which excludes departures from good practice. */
-const breached: Expression<SqlBool> = sql`rule_result.outcome = 'breached' and ${notMissed}`
+const breached: Expression<SqlBool> = sql`rule_result.outcome = 'breached' and ${notMissedCondition}`
 
 /**
  * The sources of the breaches that began within a period. Each is matched by its first row, unless that row was
  * replaced on the same day.
  */
-const begunWithin = (db: Reader, from: Day, to: Day): Arm[] => {
-  const now = breachesStanding(db)
+const begunWithin = (db: Reader, from: Day, to: Day): ResultSource[] => {
+  const now = currentBreachSource(db)
   const begun = [
     breached,
     sql<SqlBool>`rule_result.since = rule_result.as_of`,
@@ -72,7 +72,7 @@ const begunWithin = (db: Reader, from: Day, to: Day): Arm[] => {
   return [
     {from: now.from, where: [...now.where, sql`rule_result.since >= ${from}`, ...begun]},
     {
-      from: past(db),
+      from: pastResultTable(db),
       where: [
         sql`rule_result.ended_on > ${from}`,
         sql`rule_result.since >= ${from}`,
@@ -84,9 +84,9 @@ const begunWithin = (db: Reader, from: Day, to: Day): Arm[] => {
 }
 
 /** Breaches that were put right within a period: followed by a decided outcome other than a breach. */
-const mendedWithin = (db: Reader, from: Day, to: Day): Arm[] => [
+const resolvedWithin = (db: Reader, from: Day, to: Day): ResultSource[] => [
   {
-    from: past(db),
+    from: pastResultTable(db),
     where: [
       sql`rule_result.ended_on >= ${from}`,
       sql`rule_result.ended_on <= ${to}`,
@@ -103,9 +103,9 @@ const mendedWithin = (db: Reader, from: Day, to: Day): Arm[] => [
 
 const byRule = sql`rule_result.rule_id, rule_result.outcome, rule_result.missed`
 
-async function count(db: Reader, visible: Expression<SqlBool>, arms: Arm[]) {
+async function countFromSources(db: Reader, visible: Expression<SqlBool>, sources: ResultSource[]) {
   const counts: YearCount[] = []
-  for (const {from, where} of arms) {
+  for (const {from, where} of sources) {
     const query = sql<YearCount>`
       select ${byRule}, count(*) as count from ${from}
       where ${sql.join([...where, visible], sql` and `)}
@@ -120,9 +120,9 @@ async function count(db: Reader, visible: Expression<SqlBool>, arms: Arm[]) {
  * Reads up to `limit` rows from each source, merges them by date (newest first if `latest`), and returns the first
  * `limit`.
  */
-async function list(db: Reader, visible: Expression<SqlBool>, arms: Arm[], {on, became, latest}: Shown, limit: number) {
+async function listFromSources(db: Reader, visible: Expression<SqlBool>, sources: ResultSource[], {on, became, latest}: ListOptions, limit: number) {
   const found: YearRow[] = []
-  for (const {from, where} of arms) {
+  for (const {from, where} of sources) {
     const order = latest ? sql`${on} desc, rule_result.id desc` : sql`${on}, rule_result.id`
     const query = sql<YearRow>`
       select rule_result.rule_id, rule_result.label, ${on} as ${sql.ref('on')}, ${became} as became, now.id as result_id
@@ -136,7 +136,7 @@ async function list(db: Reader, visible: Expression<SqlBool>, arms: Arm[], {on, 
   return (latest ? inOrder.reverse() : inOrder).slice(0, limit)
 }
 
-type Shown = {on: RawBuilder<unknown>; became: RawBuilder<unknown>; latest: boolean}
+type ListOptions = {on: RawBuilder<unknown>; became: RawBuilder<unknown>; latest: boolean}
 
 const none = sql`null`
 
@@ -144,33 +144,33 @@ const none = sql`null`
  * Counts the results on a past date, from the stored history (`kept`) or from a separate check of that date
  * (`checked`).
  */
-export const countsOn = (db: Reader, visible: Expression<SqlBool>, day: Day, source: 'kept' | 'checked') =>
-  count(db, visible, source === 'kept' ? currentOn(db, day) : [foundOn(day)])
+export const countResultsOnDate = (db: Reader, visible: Expression<SqlBool>, day: Day, source: 'kept' | 'checked') =>
+  countFromSources(db, visible, source === 'kept' ? currentOn(db, day) : [separateCheckSource(day)])
 
 /** The breaches on a day, oldest first where that is known. */
-export function breachesOn(
+export function listBreachesOnDate(
   db: Reader,
   visible: Expression<SqlBool>,
   day: Day,
   source: 'kept' | 'checked',
   limit: number,
 ) {
-  const arms = source === 'kept' ? currentOn(db, day, breachesStanding(db)) : [foundOn(day)]
+  const sources = source === 'kept' ? currentOn(db, day, currentBreachSource(db)) : [separateCheckSource(day)]
   const on = source === 'kept' ? sql`rule_result.since` : none
-  const which = arms.map(({from, where}) => ({from, where: [...where, breached]}))
-  return list(db, visible, which, {on, became: none, latest: false}, limit)
+  const which = sources.map(({from, where}) => ({from, where: [...where, breached]}))
+  return listFromSources(db, visible, which, {on, became: none, latest: false}, limit)
 }
 
 /** Counts the breaches that began within a period, and lists the latest ones. */
-export async function begun(db: Reader, visible: Expression<SqlBool>, [from, to]: [Day, Day], limit: number) {
-  const arms = begunWithin(db, from, to)
+export async function loadNewBreaches(db: Reader, visible: Expression<SqlBool>, [from, to]: [Day, Day], limit: number) {
+  const sources = begunWithin(db, from, to)
   const shown = {on: sql`rule_result.since`, became: none, latest: true}
-  return {counts: await count(db, visible, arms), rows: await list(db, visible, arms, shown, limit)}
+  return {counts: await countFromSources(db, visible, sources), rows: await listFromSources(db, visible, sources, shown, limit)}
 }
 
 /** Counts the breaches that were resolved within a period, and lists the latest ones. */
-export async function mended(db: Reader, visible: Expression<SqlBool>, [from, to]: [Day, Day], limit: number) {
-  const arms = mendedWithin(db, from, to)
+export async function loadResolvedBreaches(db: Reader, visible: Expression<SqlBool>, [from, to]: [Day, Day], limit: number) {
+  const sources = resolvedWithin(db, from, to)
   const shown = {on: sql`rule_result.ended_on`, became: sql`rule_result.became`, latest: true}
-  return {counts: await count(db, visible, arms), rows: await list(db, visible, arms, shown, limit)}
+  return {counts: await countFromSources(db, visible, sources), rows: await listFromSources(db, visible, sources, shown, limit)}
 }

@@ -9,21 +9,21 @@ import type {CheckedDayTable} from './tables.ts'
 type Source = 'standing' | 'kept' | 'checked' | 'none'
 
 /** What is known of the past: since when results are kept, and which days were checked separately. */
-export type Reach = {firstOn: CheckState['firstOn']; days: readonly CheckedDayTable[]; today: Day}
+export type ResultHistoryCoverage = {firstOn: CheckState['firstOn']; days: readonly CheckedDayTable[]; today: Day}
 
 /** A fiscal year in the Buddhist Era, with the last date that its results cover and their source. */
-export type Year = {year: number; asOf: Day; source: Source; checkedAt: string | null}
+export type ComplianceYear = {year: number; asOf: Day; source: Source; checkedAt: string | null}
 
 /** The first year that can be asked for. */
 const firstYear = 2500
 
 /** Parses a fiscal year from a URL. Returns null if the text is not a year, or the year has not begun. */
-export function readYear(text: string, today: Day): number | null {
+export function parseStartedFiscalYear(text: string, today: Day): number | null {
   const year = /^\d{4}$/.test(text) ? Number(text) : 0
   return year >= firstYear && year <= fiscalYearOf(today) ? year : null
 }
 
-export function yearFrom(year: number, {firstOn, days, today}: Reach): Year {
+export function resolveComplianceYear(year: number, {firstOn, days, today}: ResultHistoryCoverage): ComplianceYear {
   if (year === fiscalYearOf(today))
     return {year, asOf: today, source: firstOn === null ? 'none' : 'standing', checkedAt: null}
   const end = fiscalYearEnd(year)
@@ -33,7 +33,7 @@ export function yearFrom(year: number, {firstOn, days, today}: Reach): Year {
 }
 
 /** The years with something to show, including the present one, latest first. */
-export function yearsKnown({firstOn, days, today}: Reach): number[] {
+export function listYearsWithResults({firstOn, days, today}: ResultHistoryCoverage): number[] {
   const current = fiscalYearOf(today)
   const first = firstOn === null ? current : fiscalYearOf(firstOn)
   const known = new Set(Array.from({length: Math.max(0, current - first) + 1}, (_, back) => current - back))
@@ -48,8 +48,8 @@ export function yearsKnown({firstOn, days, today}: Reach): number[] {
  * Returns the previous and next years for navigation. They range from one year before the first with results up to the
  * current year.
  */
-export function neighboursOf(year: number, reach: Reach): {previous: number | null; next: number | null} {
-  const first = yearsKnown(reach).at(-1) ?? year
+export function findAdjacentYears(year: number, reach: ResultHistoryCoverage): {previous: number | null; next: number | null} {
+  const first = listYearsWithResults(reach).at(-1) ?? year
   return {
     previous: year >= first && year > firstYear ? year - 1 : null,
     next: year < fiscalYearOf(reach.today) ? year + 1 : null,

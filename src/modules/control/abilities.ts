@@ -1,6 +1,6 @@
 import type {DefineAbilities, Mandate} from '#core'
 import {proposerActions} from '#services/approvals'
-import {assessmentSubject, matters, planSubject, reportSubject, reviewSubject} from './control.ts'
+import {assessmentSubject, controlMatters, planSubject, reportSubject, reviewSubject} from './control.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -14,7 +14,7 @@ declare module '#core' {
 const auditors = ['chief-auditor', 'auditor'] as const
 const heads = ['unit-head', 'head-of-office'] as const
 
-export const standsForHead = ({kind, office}: Mandate): boolean =>
+export const isActingHeadMandate = ({kind, office}: Mandate): boolean =>
   kind !== 'delegated' && heads.some((head) => head === office)
 
 /**
@@ -30,18 +30,18 @@ export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces
   allow('read', assessmentSubject, {provinceId: overseen})
   allow('read', 'Decision', {
     unitId: {$in: provinces('control-secretary', ...auditors)},
-    matter: {$in: Object.values(matters)},
+    matter: {$in: Object.values(controlMatters)},
   })
 
   const ownProvinces = {$in: provinces('control-secretary')}
   allow('edit', reportSubject, {unitId: ownProvinces})
   allow('edit', planSubject, {unitId: ownProvinces})
   if (!has(...auditors))
-    allow(proposerActions, 'Decision', {unitId: ownProvinces, matter: {$in: Object.values(matters)}})
+    allow(proposerActions, 'Decision', {unitId: ownProvinces, matter: {$in: Object.values(controlMatters)}})
   allow(['return', 'transcribe'], assessmentSubject, {provinceId: ownProvinces})
 
   const actedFor = mandates()
-    .filter(({mandate}) => standsForHead(mandate))
+    .filter(({mandate}) => isActingHeadMandate(mandate))
     .flatMap((each) => each.units)
   allow(['read', 'write'], assessmentSubject, {unitId: {$in: units('control-contact')}})
   allow(['read', 'write', 'submit'], assessmentSubject, {unitId: {$in: [...units(...heads), ...actedFor]}})

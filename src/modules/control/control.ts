@@ -1,7 +1,7 @@
 // The paths, record types and constants shared by the internal control report, the agencies' assessments and the risk
 // plan.
 import type {RouteTemplate} from '#services/approvals'
-import type {Components} from './tables.ts'
+import type {ControlComponents} from './tables.ts'
 
 export const controlPath = '/duties/control'
 export const reportPath = (id: string): string => `${controlPath}/reports/${id}`
@@ -13,20 +13,20 @@ export const assessmentSubject = 'ControlAssessment'
 export const reviewSubject = 'ControlReview'
 export const planSubject = 'RiskPlan'
 
-export const matters = {certificate: 'control-certificate', plan: 'risk-plan', results: 'risk-report'} as const
+export const controlMatters = {certificate: 'control-certificate', plan: 'risk-plan', results: 'risk-report'} as const
 
 export const fiveComponents = ['environment', 'riskAssessment', 'activities', 'information', 'monitoring'] as const
-export const components = [...fiveComponents, 'conclusion'] as const satisfies (keyof Components)[]
+export const controlComponents = [...fiveComponents, 'conclusion'] as const satisfies (keyof ControlComponents)[]
 
-export const eachComponent = <T>(of: (name: keyof Components) => T) =>
-  Object.fromEntries(components.map((name) => [name, of(name)])) as Record<keyof Components, T>
+export const mapControlComponents = <T>(of: (name: keyof ControlComponents) => T) =>
+  Object.fromEntries(controlComponents.map((name) => [name, of(name)])) as Record<keyof ControlComponents, T>
 
-export const progresses = ['done', 'under-way', 'not-begun'] as const
+export const progressStatuses = ['done', 'under-way', 'not-begun'] as const
 
 /** The maximum number of rows in an agency's assessment (ปค.5), and of risks in a plan. */
-export const mostRows = 100
+export const maxControlRows = 100
 
-export const routesTo = (kind: 'signature' | 'decision'): [RouteTemplate, ...RouteTemplate[]] => [
+export const governorApprovalRoutes = (kind: 'signature' | 'decision'): [RouteTemplate, ...RouteTemplate[]] => [
   {id: 'governor', label: 'control.route.governor', steps: [{office: 'governor', kind}]},
   {
     id: 'line',

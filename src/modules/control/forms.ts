@@ -1,12 +1,12 @@
 // What the forms of this module share.
 import {can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {provinceFor} from '#modules/duties'
-import {proposalFor} from '#services/approvals'
+import {findDutyProvinceId} from '#modules/duties'
+import {buildProposalForm} from '#services/approvals'
 import {type Crumb, type Ctx, formGroup, type Routes} from '#web'
-import {controlPath, routesTo} from './control.ts'
+import {controlPath, governorApprovalRoutes} from './control.ts'
 
-export const firstCrumb = (t: Translate): Crumb => ({label: t('control.nav'), href: controlPath})
+export const controlHomeCrumb = (t: Translate): Crumb => ({label: t('control.nav'), href: controlPath})
 
 /**
  * Creates a form group for the internal control module.
@@ -16,19 +16,19 @@ export const controlForms = <Base>(router: Routes, deps: Deps, crumbOf?: (record
   formGroup<Base>(router, deps, {
     messages: 'control',
     keyOf: (name) => `control.step.${name}`,
-    above: (record, t) => [firstCrumb(t), ...(crumbOf ? [crumbOf(record, t)] : [])],
+    above: (record, t) => [controlHomeCrumb(t), ...(crumbOf ? [crumbOf(record, t)] : [])],
   })
 
 export const editableProvince =
   ({db}: Deps, subject: 'ControlReport' | 'RiskPlan') =>
   async (ctx: Ctx): Promise<string> => {
-    const unitId = await provinceFor(db, ctx.state.caller.ability)
+    const unitId = await findDutyProvinceId(db, ctx.state.caller.ability)
     if (!unitId || !can(ctx.state.caller.ability, 'edit', subject, {unitId})) throw notFound()
     return unitId
   }
 
 /** The form options for submitting a record for approval. The route through the chain of command is preselected. */
-export const proposal = {
-  ...proposalFor(routesTo('decision'), 'control.field', {rows: 3}),
+export const controlProposalForm = {
+  ...buildProposalForm(governorApprovalRoutes('decision'), 'control.field', {rows: 3}),
   values: () => ({route: 'line'}),
 }

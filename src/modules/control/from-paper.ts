@@ -1,12 +1,12 @@
 // Shared code for recording a control report or a risk plan that the governor signed on paper.
 
 import {readSignatureLines} from '#services/documents'
-import type {Paper, PaperFacts} from '#services/from-paper'
+import type {ScannedPaper, PaperFacts} from '#services/from-paper'
 
-export type Approval = Paper & {signer: string; signerPost: string | null}
+export type ControlPaperApproval = ScannedPaper & {signer: string; signerPost: string | null}
 
 /** Returns a record's signature columns with the corrected date and signer's name. */
-export const signedAs = ({signature}: {signature: string | null}, {doneOn, signer}: PaperFacts) => ({
+export const correctedSignature = ({signature}: {signature: string | null}, {doneOn, signer}: PaperFacts) => ({
   signedOn: doneOn,
   signature: JSON.stringify([`(${signer})`, ...readSignatureLines(signature ?? '[]').slice(1)]),
 })

@@ -1,17 +1,17 @@
 // Internal control and risk management: what agencies assess, auditors review and the governor certifies.
 import {canSome, type Module} from '#core'
 import {dutySubject} from '#modules/duties'
-import {plainDeadline} from '#services/calendar'
-import {anyOf, tasksFor, whoCan} from '#services/tasks'
+import {defaultDeadlineLabel} from '#services/calendar'
+import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
-import {briefingNews as lateNews} from './assessment/briefing.ts'
-import {completions} from './completions.ts'
-import {assessmentSubject, controlPath, matters, reportSubject} from './control.ts'
+import {lateAssessmentBriefing} from './assessment/briefing.ts'
+import {controlDutyCompletions} from './completions.ts'
+import {assessmentSubject, controlPath, controlMatters, reportSubject} from './control.ts'
 import {livePages} from './live.ts'
-import {briefingNews as riskNews} from './plan/briefing.ts'
-import {plans} from './plan/plan.store.ts'
-import {reports, reviews} from './report/report.store.ts'
+import {riskPlanBriefing} from './plan/briefing.ts'
+import {riskPlans} from './plan/plan.store.ts'
+import {controlReports, controlReviews} from './report/report.store.ts'
 import {yearPanels} from './routes.ts'
 import {planDuty, reportDuty, reportRuleSubject} from './rule-subject.ts'
 import {assessmentTasks, planTasks, reportTasks} from './tasks.ts'
@@ -30,32 +30,32 @@ export const control: Module = {
       shows: (ability) => canSome(ability, 'read', assessmentSubject),
     },
   ],
-  records: {...reports.record, ...reviews.record, ...assessments.record, ...plans.record},
+  records: {...controlReports.record, ...controlReviews.record, ...assessments.record, ...riskPlans.record},
   ruleSubjects: [reportRuleSubject, reportDuty, planDuty],
-  calendar: {deadline: plainDeadline},
+  calendar: {deadline: defaultDeadlineLabel},
   tasks: [
-    tasksFor(whoCan('write', 'ControlAssessment'), assessmentTasks),
-    tasksFor(anyOf(whoCan('write', 'ControlReview'), whoCan('edit', 'ControlReport')), reportTasks),
-    tasksFor(whoCan('edit', 'RiskPlan'), planTasks),
+    defineTaskSource(whoCan('write', 'ControlAssessment'), assessmentTasks),
+    defineTaskSource(anyAudience(whoCan('write', 'ControlReview'), whoCan('edit', 'ControlReport')), reportTasks),
+    defineTaskSource(whoCan('edit', 'RiskPlan'), planTasks),
   ],
-  briefing: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),
+  briefing: async (...args) => (await Promise.all([lateAssessmentBriefing(...args), riskPlanBriefing(...args)])).flat(),
   async panels(deps, caller, of, lang) {
     if (of.subject === reportSubject || of.subject === assessmentSubject)
       return [{view: 'control/_recalled', model: {}}]
     return of.subject === dutySubject ? yearPanels(deps, caller, of, lang) : []
   },
   livePages,
-  completions,
+  completions: controlDutyCompletions,
   approvalKinds: {
-    [matters.certificate]: async () => (await import('./report/report.paper.ts')).certificateApproval,
-    [matters.plan]: async () => (await import('./plan/plan.paper.ts')).planApprovals.plan,
-    [matters.results]: async () => (await import('./plan/plan.paper.ts')).planApprovals.results,
+    [controlMatters.certificate]: async () => (await import('./report/report.paper.ts')).certificateApproval,
+    [controlMatters.plan]: async () => (await import('./plan/plan.paper.ts')).planApprovals.plan,
+    [controlMatters.results]: async () => (await import('./plan/plan.paper.ts')).planApprovals.results,
   },
   paperActs: {
-    'control-assessment-sent': async () => (await import('./assessment/assessment.actions.ts')).assessmentSent,
-    'control-report-signed': async () => (await import('./report/report.actions.ts')).reportSigned,
-    'risk-plan-approved': async () => (await import('./plan/plan.actions.ts')).planApproved,
-    'risk-results-reported': async () => (await import('./plan/plan.actions.ts')).resultsReported,
+    'control-assessment-sent': async () => (await import('./assessment/assessment.actions.ts')).assessmentSentPaperAct,
+    'control-report-signed': async () => (await import('./report/report.actions.ts')).controlReportSignedPaperAct,
+    'risk-plan-approved': async () => (await import('./plan/plan.actions.ts')).riskPlanApprovedPaperAct,
+    'risk-results-reported': async () => (await import('./plan/plan.actions.ts')).riskResultsPaperAct,
   },
   issuedDocuments: async () => [
     (await import('./assessment/assessment.paper.ts')).assessmentSheet,

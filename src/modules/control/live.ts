@@ -1,22 +1,22 @@
 // The public disclosure pages about internal control and risk, which are generated from the current records.
 import type {LivePage} from '#services/live-pages'
-import {assessmentsOf} from './assessment/assessment.store.ts'
-import {risksPage} from './plan/plan.paper.ts'
-import {reviewOf} from './report/report.store.ts'
-import {firstSentOn, mergedOf} from './report/report.ts'
-import {longDay, thai} from './sheet.ts'
-import {ofYear} from './year.store.ts'
+import {listReportAssessments} from './assessment/assessment.store.ts'
+import {publicRisksPage} from './plan/plan.paper.ts'
+import {findControlReview} from './report/report.store.ts'
+import {firstSentOn, parseMergedReport} from './report/report.ts'
+import {longDay, thaiControlText} from './sheet.ts'
+import {findYearlyRecord} from './year.store.ts'
 
 /**
  * The public page of the control report. It shows only dates and counts, because agencies' statements about their own
  * weaknesses are not public.
  */
 const reportPage: LivePage = async ({db, provinceId, fiscalYear}) => {
-  const report = await ofYear(db, 'controlReport', provinceId, fiscalYear)
+  const report = await findYearlyRecord(db, 'controlReport', provinceId, fiscalYear)
   if (!report) return null
-  const [called, review] = await Promise.all([assessmentsOf(db, report.id), reviewOf(db, report.id)])
-  const onPaper = mergedOf(report)?.onPaper
-  const rows = (report.signedOn && !onPaper && mergedOf(report)?.rows) || null
+  const [called, review] = await Promise.all([listReportAssessments(db, report.id), findControlReview(db, report.id)])
+  const onPaper = parseMergedReport(report)?.onPaper
+  const rows = (report.signedOn && !onPaper && parseMergedReport(report)?.rows) || null
   const counts = {
     หน่วยงานที่แจ้งให้ประเมิน: called,
     'หน่วยงานที่ส่ง ปค.4 และ ปค.5 แล้ว': onPaper ? null : called.filter(({state}) => state === 'submitted'),
@@ -27,20 +27,20 @@ const reportPage: LivePage = async ({db, provinceId, fiscalYear}) => {
   }
   const days = {
     ...(!onPaper && {'ผู้ตรวจสอบภายในสอบทาน (ปค.6)': review?.state === 'signed' ? review.signedOn : null}),
-    'ผู้ว่าราชการจังหวัดลงนาม (ปค.1)': mergedOf(report)?.amends?.signedOn ?? report.signedOn,
+    'ผู้ว่าราชการจังหวัดลงนาม (ปค.1)': parseMergedReport(report)?.amends?.signedOn ?? report.signedOn,
     ส่งรายงาน: firstSentOn(report),
   }
   const counted = Object.entries(counts).flatMap(([what, those]) => (those ? [[what, String(those.length)]] : []))
   const dated = Object.entries(days).map(([what, day]) => [what, day ? longDay(day) : 'ยังไม่ได้ดำเนินการ'])
   return [
-    {text: `สถานะ: ${thai(`state.${report.state}`)}`, table: {head: ['รายการ', 'จำนวน'], rows: counted}},
+    {text: `สถานะ: ${thaiControlText(`state.${report.state}`)}`, table: {head: ['รายการ', 'จำนวน'], rows: counted}},
     {table: {head: ['ขั้นตอน', 'วันที่'], rows: dated}},
   ]
 }
 
 export const livePages = {
   'control-report': reportPage,
-  'risk-plan': risksPage('plan'),
-  'corruption-risks': risksPage('plan', 'corruption'),
-  'corruption-risk-report': risksPage('results', 'corruption'),
+  'risk-plan': publicRisksPage('plan'),
+  'corruption-risks': publicRisksPage('plan', 'corruption'),
+  'corruption-risk-report': publicRisksPage('results', 'corruption'),
 }

@@ -2,41 +2,41 @@
 // history beside them.
 
 import type {Deps, Translate} from '#core'
-import {decisionPath, decisionsOf, lastRemarks, stateBadge} from '#services/approvals'
-import {historyModel, timelineFor} from '#services/history'
-import {type Ctx, panelsOf, show, translatorFor} from '#web'
-import {firstCrumb} from './forms.ts'
+import {decisionPath, listRecordDecisions, findLastSignerComment, decisionStateBadge} from '#services/approvals'
+import {historyModel, loadTimeline} from '#services/history'
+import {type Ctx, loadRecordPanels, show, translatorFor} from '#web'
+import {controlHomeCrumb} from './forms.ts'
 import type {AssessmentTable, PlanTable, ReportTable, ReviewTable} from './tables.ts'
 
 type Badge = {tone: string; label: string}
-export type Link = {label: string; href: string}
+export type ControlPageLink = {label: string; href: string}
 type Fact = {label: string; value: string}
 type Maybe<T> = T | false | null | undefined
 
 /** One list item in a section of the page. `ways` holds its action links. */
-export type Entry = {name: string; href?: string; badge?: Maybe<Badge>; facts?: Fact[]; ways?: Maybe<Link>[]}
-export type Section = {
+export type ControlPageEntry = {name: string; href?: string; badge?: Maybe<Badge>; facts?: Fact[]; ways?: Maybe<ControlPageLink>[]}
+export type ControlPageSection = {
   id: string
   title: string
   note?: Maybe<string>
   facts?: Fact[]
-  entries?: Entry[]
-  ways?: Maybe<Link>[]
+  entries?: ControlPageEntry[]
+  ways?: Maybe<ControlPageLink>[]
 }
-export type Notice = {tone: string; title: string; text?: string | null; items?: string[]}
+export type ControlPageNotice = {tone: string; title: string; text?: string | null; items?: string[]}
 
-const some = <T>(all: Maybe<T>[] = []): T[] => all.filter((each): each is T => Boolean(each))
+const compact = <T>(all: Maybe<T>[] = []): T[] => all.filter((each): each is T => Boolean(each))
 
-export const sectionModel = ({note, facts = [], entries = [], ways: links, ...section}: Section) => ({
+export const sectionModel = ({note, facts = [], entries = [], ways: links, ...section}: ControlPageSection) => ({
   ...section,
-  hasBody: Boolean(note) || facts.length + some(links).length > 0,
+  hasBody: Boolean(note) || facts.length + compact(links).length > 0,
   note: note || null,
   facts,
-  ways: some(links),
+  ways: compact(links),
   entries: entries.map(({name, href = null, badge, facts = [], ways: links}) => ({
     ...{name, href, facts},
     badge: badge || null,
-    ways: some(links),
+    ways: compact(links),
   })),
 })
 
@@ -48,69 +48,69 @@ const tones: Record<State, string> = {
   ...{submitted: 'good', signed: 'good', sent: 'good', approved: 'good'},
 }
 
-export const badgeOf = (state: State, t: Translate): Badge => ({tone: tones[state], label: t(`control.state.${state}`)})
+export const controlStateBadge = (state: State, t: Translate): Badge => ({tone: tones[state], label: t(`control.state.${state}`)})
 
 /** Converts field values to labelled facts, and omits empty values. */
-export const factsOf = (values: Record<string, Maybe<string>>, t: Translate): Fact[] =>
+export const toLabelledFacts = (values: Record<string, Maybe<string>>, t: Translate): Fact[] =>
   Object.entries(values).flatMap(([name, value]) => (value ? [{label: t(`control.field.${name}`), value}] : []))
 
 /** The link to a step's form. */
-export const stepLink = (name: string, href: string, t: Translate): Link => ({
+export const stepLink = (name: string, href: string, t: Translate): ControlPageLink => ({
   label: t(`control.step.${name}.title`),
   href,
 })
 
-export type View = {
+export type ControlPageView = {
   title: string
   badge: Badge
   lead: string
   way?: {place: number; label: string; done: boolean; current: boolean; on: string | null}[]
-  notices: Maybe<Notice>[]
-  next: Maybe<Link>[]
-  sections: Section[]
-  prints: Maybe<Link>[]
+  notices: Maybe<ControlPageNotice>[]
+  next: Maybe<ControlPageLink>[]
+  sections: ControlPageSection[]
+  prints: Maybe<ControlPageLink>[]
 }
 
 /** Loads a record's approval requests, with the reason if the latest one was returned or rejected. */
 async function approvalRequestsOf({db}: Deps, subject: string, id: string, t: Translate) {
-  const all = await decisionsOf(db, subject, id)
+  const all = await listRecordDecisions(db, subject, id)
   const [last] = all
   const back = last && (last.state === 'returned' || last.state === 'rejected')
   return {
-    cameBack: back && {tone: 'attention', title: t('control.cameBack'), text: await lastRemarks(db, last.id)},
+    cameBack: back && {tone: 'attention', title: t('control.cameBack'), text: await findLastSignerComment(db, last.id)},
     papers: all.map(({id, title, state, proposedOn, closedOn}) => ({
       ...{title, proposedOn, closedOn},
       href: decisionPath(id),
-      badge: stateBadge(state, t),
+      badge: decisionStateBadge(state, t),
     })),
   }
 }
 
-export async function showRecord(
+export async function showControlRecord(
   ctx: Ctx,
   deps: Deps,
   subject: string,
   record: {id: string; version: number},
-  view: View,
+  view: ControlPageView,
 ) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const {id, version} = record
   const [panels, history, {papers, cameBack}] = await Promise.all([
-    panelsOf(deps, caller, {subject, id}, lang),
-    timelineFor(deps, caller, subject, id, lang, 8),
+    loadRecordPanels(deps, caller, {subject, id}, lang),
+    loadTimeline(deps, caller, subject, id, lang, 8),
     approvalRequestsOf(deps, subject, id, t),
   ])
   const model = {
     ...{...view, id, version, panels, papers},
-    crumbs: [firstCrumb(t), {label: view.title, href: null}],
+    crumbs: [controlHomeCrumb(t), {label: view.title, href: null}],
     way: view.way ?? null,
-    notices: some<Notice>([cameBack, ...view.notices]).map(({text = null, items = [], ...notice}) => ({
+    notices: compact<ControlPageNotice>([cameBack, ...view.notices]).map(({text = null, items = [], ...notice}) => ({
       ...{...notice, text},
       items: items.map((text) => ({text, href: null})),
     })),
-    next: some(view.next),
-    prints: some(view.prints),
+    next: compact(view.next),
+    prints: compact(view.prints),
     sections: view.sections.map(sectionModel),
     ...historyModel(history),
   }

@@ -1,20 +1,20 @@
 // Finds the next form on the way to a sent report, an approved risk plan or a report on that plan.
 
 import {can} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
 import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
-import {entryPath, paperEntriesOf} from '#services/from-paper'
+import {paperEntryPath, listPaperEntries} from '#services/from-paper'
 import {fiscalYearEnd} from '#thai'
 import {planPath, planSubject, reportPath, reportSubject, reviewSubject} from './control.ts'
-import {risksOf} from './plan/plan.store.ts'
-import {hasBegun} from './plan/plan.ts'
+import {listPlannedRisks} from './plan/plan.store.ts'
+import {hasPlanYearBegun} from './plan/plan.ts'
 import {reportById} from './report/report.store.ts'
 import type {ReportTable} from './tables.ts'
-import {ofYear} from './year.store.ts'
+import {findYearlyRecord} from './year.store.ts'
 
 type Year = {fiscalYear: number}
 
-async function nextReportForm(report: ReportTable, context: MendContext): Promise<ResolvingForm> {
+async function nextReportForm(report: ReportTable, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, caller} = context
   const path = reportPath(report.id)
   switch (report.state) {
@@ -31,7 +31,7 @@ async function nextReportForm(report: ReportTable, context: MendContext): Promis
   }
 }
 
-export async function sendingResolvingForm(id: string, context: MendContext): Promise<ResolvingForm> {
+export async function sendingResolvingForm(id: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const report = await reportById(context.deps.db, id)
   return report ? nextReportForm(report, context) : null
 }
@@ -39,33 +39,33 @@ export async function sendingResolvingForm(id: string, context: MendContext): Pr
 export async function reportResolvingForm(
   {fiscalYear}: Year,
   _fact: string,
-  context: MendContext,
+  context: ResolvingFormContext,
 ): Promise<ResolvingForm> {
-  const report = await ofYear(context.deps.db, 'controlReport', context.unitId ?? '', fiscalYear)
+  const report = await findYearlyRecord(context.deps.db, 'controlReport', context.unitId ?? '', fiscalYear)
   return report ? nextReportForm(report, context) : `${reportPath('new')}?year=${fiscalYear}`
 }
 
 export async function planResolvingForm(
   {fiscalYear}: Year,
   _fact: string,
-  context: MendContext,
+  context: ResolvingFormContext,
 ): Promise<ResolvingForm> {
   const {deps, unitId, isPast} = context
   const {db, clock} = deps
-  const plan = await ofYear(db, 'riskPlan', unitId ?? '', fiscalYear)
+  const plan = await findYearlyRecord(db, 'riskPlan', unitId ?? '', fiscalYear)
   if (!plan) return `${planPath('new')}?year=${fiscalYear}`
   const path = planPath(plan.id)
   if (isPast) {
     // Only the latest signature can be corrected, and only if it was recorded from paper.
-    const entry = (await paperEntriesOf(db, {subject: planSubject, id: plan.id})).at(-1)
+    const entry = (await listPaperEntries(db, {subject: planSubject, id: plan.id})).at(-1)
     return entry && plan.state === 'approved' && entry.doneOn === plan.signedOn
-      ? `${entryPath(entry.id)}/correction`
+      ? `${paperEntryPath(entry.id)}/correction`
       : findSignatureCorrection(planSubject, plan.id, context)
   }
-  const risks = await risksOf(db, plan.id)
+  const risks = await listPlannedRisks(db, plan.id)
   if (plan.state === 'draft') return risks.length === 0 ? `${path}/risks/new` : `${path}/proposal`
   if (plan.state !== 'approved') return findSignatureForm(planSubject, plan.id, context)
-  if (!hasBegun(plan, clock.today())) return {waitsFor: 'period'}
+  if (!hasPlanYearBegun(plan, clock.today())) return {waitsFor: 'period'}
   const unreported = risks.find(({progress}) => progress === null)
   return unreported ? `${path}/risks/${unreported.id}/result` : `${path}/results`
 }

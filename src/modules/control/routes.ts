@@ -1,7 +1,7 @@
 import {type Caller, canSome, type Deps, type Translate, translator} from '#core'
 import {notFound} from '#lib'
 import {dutyById} from '#modules/duties'
-import {type Ctx, type DefinePages, type PanelsFor, show, translatorFor} from '#web'
+import {type Ctx, type DefinePages, type PanelLoader, show, translatorFor} from '#web'
 import {assessmentRoutes} from './assessment/assessment.routes.ts'
 import {ownAssessments} from './assessment/assessment.store.ts'
 import {
@@ -13,21 +13,21 @@ import {
   reportPath,
   reportSubject,
 } from './control.ts'
-import {badgeOf, type Section, sectionModel, stepLink} from './page.ts'
+import {controlStateBadge, type ControlPageSection, sectionModel, stepLink} from './page.ts'
 import {planRoutes} from './plan/plan.routes.ts'
-import {plans} from './plan/plan.store.ts'
+import {riskPlans} from './plan/plan.store.ts'
 import {reportRoutes} from './report/report.routes.ts'
-import {reports} from './report/report.store.ts'
+import {controlReports} from './report/report.store.ts'
 
 /**
  * Builds the sections that list control reports, risk plans and the user's own assessments, for all years or for one
  * year.
  */
-async function sectionsOf({db}: Deps, {ability}: Caller, t: Translate, year?: number): Promise<Section[]> {
+async function buildOverviewSections({db}: Deps, {ability}: Caller, t: Translate, year?: number): Promise<ControlPageSection[]> {
   const [own, reported, planned] = await Promise.all([
     ownAssessments(db, ability),
-    reports.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
-    plans.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
+    controlReports.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
+    riskPlans.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
   ])
   const kinds = [
     {id: 'assessment', rows: own, address: assessmentPath, shows: canSome(ability, 'write', assessmentSubject)},
@@ -42,7 +42,7 @@ async function sectionsOf({db}: Deps, {ability}: Caller, t: Translate, year?: nu
         .map((it) => ({
           name: t(`control.name.${id}`, {fiscalYear: it.fiscalYear, agency: 'agency' in it ? String(it.agency) : ''}),
           href: address(it.id),
-          badge: badgeOf(it.state, t),
+          badge: controlStateBadge(it.state, t),
         }))
       const adds = add !== undefined && canSome(ability, 'edit', reportSubject) && !(year && entries.length > 0)
       return {
@@ -57,14 +57,14 @@ async function sectionsOf({db}: Deps, {ability}: Caller, t: Translate, year?: nu
 const overviewPage = async (deps: Deps, caller: Caller, t: Translate) => ({
   title: t('duty.kind.control'),
   crumbs: [{label: t('control.nav'), href: null}],
-  sections: (await sectionsOf(deps, caller, t)).map(sectionModel),
+  sections: (await buildOverviewSections(deps, caller, t)).map(sectionModel),
 })
 
-export const yearPanels: PanelsFor = async (deps, caller, {id}, lang) => {
+export const yearPanels: PanelLoader = async (deps, caller, {id}, lang) => {
   if (!canSome(caller.ability, 'read', assessmentSubject)) return []
   const {kind, fiscalYear} = await dutyById(deps.db, id)
   if (kind !== 'control') return []
-  const sections = await sectionsOf(deps, caller, translator(lang), fiscalYear)
+  const sections = await buildOverviewSections(deps, caller, translator(lang), fiscalYear)
   return sections.map((section) => ({view: 'control/_section', model: sectionModel(section)}))
 }
 

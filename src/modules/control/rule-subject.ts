@@ -2,14 +2,14 @@
 
 import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {calendarDuty} from '#modules/compliance'
+import {defineCalendarDuty} from '#modules/compliance'
 import {fiscalYearEnd} from '#thai'
 import {controlPath, planSubject, reportSubject} from './control.ts'
 import {firstSentOn, formsSentWith, reportForms} from './report/report.ts'
 import {planResolvingForm, reportResolvingForm, sendingResolvingForm} from './resolving-forms.ts'
-import {firstReportDays, ofUnit, toJudge} from './year.store.ts'
+import {firstReportDays, listYearlyRecords, readYearlyRecordBatch} from './year.store.ts'
 
-const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
+const dateFact = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
 const reportRule = 'comptroller-general/internal-control-report-in-90-days'
 
@@ -19,8 +19,8 @@ export const reportRuleSubject: RuleSubject = {
     label: {th: 'รายงานการควบคุมภายใน', en: 'internal-control report'},
     facts: {
       fiscalYear: {type: 'int', label: {th: 'ปีงบประมาณ', en: 'fiscal year'}},
-      fiscalYearEndsOn: {...day('วันสิ้นปีงบประมาณ', 'last day of the fiscal year'), plan: true},
-      filedOn: day('วันที่ส่งรายงาน', 'day it was sent'),
+      fiscalYearEndsOn: {...dateFact('วันสิ้นปีงบประมาณ', 'last day of the fiscal year'), plan: true},
+      filedOn: dateFact('วันที่ส่งรายงาน', 'day it was sent'),
       formsFiled: {type: 'list', values: reportForms, label: {th: 'แบบ ปค. ที่ส่ง', en: 'forms sent'}},
     },
   },
@@ -28,7 +28,7 @@ export const reportRuleSubject: RuleSubject = {
   record: reportSubject,
   keeper: 'control-secretary',
   facts: async ({db}, which) =>
-    (await toJudge(db, 'controlReport', which))
+    (await readYearlyRecordBatch(db, 'controlReport', which))
       .map((report) => ({...report, sentOn: firstSentOn(report), forms: formsSentWith(report)}))
       .map(({id, unitId, fiscalYear, sentOn, forms}) => ({
         id,
@@ -45,7 +45,7 @@ export const reportRuleSubject: RuleSubject = {
   mayMend: (ability, record) => can(ability, 'edit', reportSubject, record),
 }
 
-const yearly = {
+const yearlyDutyDefaults = {
   owedBy: 'province',
   keeper: 'control-secretary',
   action: 'edit',
@@ -53,33 +53,33 @@ const yearly = {
   recordHref: null,
 } as const
 
-export const reportDuty = calendarDuty({
-  ...yearly,
+export const reportDuty = defineCalendarDuty({
+  ...yearlyDutyDefaults,
   rule: reportRule,
   subject: reportRuleSubject.subject,
   name: 'control-year',
   record: reportSubject,
-  rows: (db, unitId) => ofUnit(db, 'controlReport', unitId),
+  rows: (db, unitId) => listYearlyRecords(db, 'controlReport', unitId),
   facts: ({endsOn, row}) => ({fiscalYearEndsOn: endsOn, filedOn: row ? firstSentOn(row) : null}),
   form: reportResolvingForm,
   task: 'calendarDuty.task.controlReport',
 })
 
-export const planDuty = calendarDuty({
-  ...yearly,
+export const planDuty = defineCalendarDuty({
+  ...yearlyDutyDefaults,
   rule: 'comptroller-general/risk-plan-yearly',
   subject: {
     name: 'risk-management',
     label: {th: 'การบริหารจัดการความเสี่ยง', en: 'risk management'},
     facts: {
-      plannedOn: day('วันที่อนุมัติแผน', 'day the plan was approved'),
-      fiscalYearStartsOn: {...day('วันเริ่มปีงบประมาณ', 'first day of the fiscal year'), plan: true},
-      firstReportedOn: {...day('วันที่รายงานผลครั้งแรก', 'day of the first report'), absent: null},
-      lastReportedOn: day('วันที่รายงานผลครั้งล่าสุด', 'day of the last report'),
+      plannedOn: dateFact('วันที่อนุมัติแผน', 'day the plan was approved'),
+      fiscalYearStartsOn: {...dateFact('วันเริ่มปีงบประมาณ', 'first day of the fiscal year'), plan: true},
+      firstReportedOn: {...dateFact('วันที่รายงานผลครั้งแรก', 'day of the first report'), absent: null},
+      lastReportedOn: dateFact('วันที่รายงานผลครั้งล่าสุด', 'day of the last report'),
     },
   },
   record: planSubject,
-  rows: (db, unitId) => ofUnit(db, 'riskPlan', unitId),
+  rows: (db, unitId) => listYearlyRecords(db, 'riskPlan', unitId),
   facts: async ({startsOn, row}, {db}) => ({
     plannedOn: row?.approvedOn ?? null,
     fiscalYearStartsOn: startsOn,

@@ -1,27 +1,27 @@
 // Shows the scan in place of a form that was signed on paper. The data entered from such a form is incomplete, so it is
 // never shown above a signature.
 import type {Deps} from '#core'
-import {text} from '#services/approvals'
+import {textBlock} from '#services/approvals'
 import {
   type DocumentTemplate,
-  editionOf,
-  editionsOf,
+  loadDocumentEdition,
+  listDocumentEditions,
   linesOfBlock,
   readArchivedModel,
   showDocument,
 } from '#services/documents'
-import {type PaperRecordTable, paperEntriesOf, scansOf} from '#services/from-paper'
-import {type Ctx, queryOf, translatorFor, wantsJson} from '#web'
+import {type PaperRecordTable, listPaperEntries, parseScanIds} from '#services/from-paper'
+import {type Ctx, parseQueryParams, translatorFor, wantsJson} from '#web'
 import {assessmentSubject} from './control.ts'
-import {type Leaf, longDay, seeScan, sheetView} from './sheet.ts'
+import {type ControlFormPage, longDay, seeScanText, sheetView} from './sheet.ts'
 
-type ArchivedLeaf = Leaf & {signature: string[]}
+type ArchivedLeaf = ControlFormPage & {signature: string[]}
 type ArchivedModel = {title: string; back: string; leaves: [ArchivedLeaf, ...ArchivedLeaf[]]}
 
 /** Whether a form only refers to its scan, or has no answer in its table. */
-function hasNoContent({blocks: [first]}: Leaf): boolean {
+function hasNoContent({blocks: [first]}: ControlFormPage): boolean {
   if (first?.kind === 'table') return first.rows.length > 0 && first.rows.every(([, answer]) => answer?.text === '-')
-  return first !== undefined && linesOfBlock(first).includes(seeScan)
+  return first !== undefined && linesOfBlock(first).includes(seeScanText)
 }
 
 const describePaper = ({paperNumber, doneOn, signer}: PaperRecordTable): string =>
@@ -38,21 +38,21 @@ export async function showScannedForm(
   {name}: DocumentTemplate,
   {subject, id, drafting}: {subject: string; id: string; drafting: boolean},
 ): Promise<boolean> {
-  const query = queryOf(ctx)
+  const query = parseQueryParams(ctx)
   if (query.as !== 'word' && wantsJson(ctx)) return false
-  const editions = await editionsOf(deps.db, name, id)
+  const editions = await listDocumentEditions(deps.db, name, id)
   const shown = editions.find(({edition}) => edition === Number(query.edition)) ?? (drafting ? null : editions.at(-1))
   if (!shown) return false
   const {title, back, leaves} = readArchivedModel(
-    (await editionOf(deps.db, name, id, shown.edition)).model,
+    (await loadDocumentEdition(deps.db, name, id, shown.edition)).model,
   ) as ArchivedModel
-  const entry = (await paperEntriesOf(deps.db, {subject, id})).findLast(({doneOn}) => doneOn === shown.issuedOn)
+  const entry = (await listPaperEntries(deps.db, {subject, id})).findLast(({doneOn}) => doneOn === shown.issuedOn)
   // The secretary types only those parts of an agency's letter that go into the province's report.
   const isAgencyLetter = subject === assessmentSubject && entry && leaves[0].signature[0] === `(${entry.signer ?? ''})`
   if (!isAgencyLetter && !hasNoContent(leaves[0])) return false
 
   const t = translatorFor(ctx)
-  const scans = (entry ? scansOf(entry) : []).map((fileId, at) => ({
+  const scans = (entry ? parseScanIds(entry) : []).map((fileId, at) => ({
     text: t('control.openScan', {number: at + 1}),
     href: `/files/${fileId}`,
   }))
@@ -62,7 +62,7 @@ export async function showScannedForm(
       text: t(edition > shown.edition ? 'print.laterEdition' : 'print.earlierEdition', {edition, day}),
       href: `${ctx.path}?edition=${edition}`,
     }))
-  const blocks = [text(seeScan), ...(entry ? [text(describePaper(entry))] : [])]
+  const blocks = [textBlock(seeScanText), ...(entry ? [textBlock(describePaper(entry))] : [])]
   const cover = {form: null, head: [title], to: null, wide: false, draft: false, blocks, signature: []}
   await showDocument(ctx, deps, sheetView, {title, crumbs: [], back, leaves: [cover]}, [...scans, ...otherEditions])
   return true

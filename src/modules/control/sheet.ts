@@ -2,22 +2,22 @@
 // Thai.
 
 import {type Reader, type Translate, translator} from '#core'
-import {cell, type DocumentBlock, heading, lines, nameLine, shownBlocks} from '#services/approvals'
-import {type Drawn, type Note, readSignatureLines, signerNote} from '#services/documents'
+import {documentCell, type DocumentBlock, headingBlock, linesToBlocks, formatSignerNameLine, toBlockViews} from '#services/approvals'
+import {type BuiltDocument, type DocumentNote, readSignatureLines, signerNote} from '#services/documents'
 import {isSourceConfirmed} from '#services/settings'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {fiveComponents} from './control.ts'
-import type {Components, RowTable} from './tables.ts'
+import type {ControlComponents, ControlRowTable} from './tables.ts'
 
 export const sheetView = 'control/print'
 
 /** The whole text of a form that exists only on paper. Archived forms are recognised by it, so it must not change. */
-export const seeScan = 'จัดทำและลงนามบนกระดาษ เนื้อหาเป็นไปตามไฟล์สแกนที่แนบไว้กับรายงาน'
+export const seeScanText = 'จัดทำและลงนามบนกระดาษ เนื้อหาเป็นไปตามไฟล์สแกนที่แนบไว้กับรายงาน'
 
 /**
  * One form in a printed document. `form` is the form's code in the upper right corner, and `wide` selects landscape.
  */
-export type Leaf = {form: string | null; head: string[]; to?: string; blocks: DocumentBlock[]; wide?: true}
+export type ControlFormPage = {form: string | null; head: string[]; to?: string; blocks: DocumentBlock[]; wide?: true}
 
 /**
  * The signature block of a form. Without the date `on`, the form is marked as a draft, unless `isUp` says that it was
@@ -27,7 +27,7 @@ export type Leaf = {form: string | null; head: string[]; to?: string; blocks: Do
 type Signing = {name?: string | null; signature: string | null; on: Day | null; post: string; isUp?: boolean}
 
 /** Warns that the wording of the ปค. forms is unchecked, until the office confirms it. The warning is printed with an unsigned form. */
-export async function uncheckedFormNotes(db: Reader, t: Translate, isUnsigned: boolean): Promise<Note[]> {
+export async function uncheckedFormNotes(db: Reader, t: Translate, isUnsigned: boolean): Promise<DocumentNote[]> {
   if (await isSourceConfirmed(db, 'control.formsChecked')) return []
   const key = 'control.recalled'
   return [isUnsigned ? signerNote(t, {key}) : {text: t(key), href: null}]
@@ -35,25 +35,25 @@ export async function uncheckedFormNotes(db: Reader, t: Translate, isUnsigned: b
 
 export const longDay = (day: Day): string => formatDay(day, 'th', 'long')
 export const shortDay = (day: Day | null): string | null => day && formatDay(day, 'th', 'short')
-export const yearEnd = (fiscalYear: number): string => longDay(fiscalYearEnd(fiscalYear))
-export const thai = (key: string): string => translator('th')(`control.${key}`)
-export const stacked = (...texts: (string | null | undefined)[]): string => texts.filter(Boolean).join('\n')
+export const formatFiscalYearEnd = (fiscalYear: number): string => longDay(fiscalYearEnd(fiscalYear))
+export const thaiControlText = (key: string): string => translator('th')(`control.${key}`)
+export const joinNonEmptyLines = (...texts: (string | null | undefined)[]): string => texts.filter(Boolean).join('\n')
 
-export const table = (head: string[], rows: (string | null)[][]): DocumentBlock => ({
+export const textTableBlock = (head: string[], rows: (string | null)[][]): DocumentBlock => ({
   kind: 'table',
-  head: head.map(cell),
-  rows: rows.map((row) => row.map((text) => cell(text || '-'))),
+  head: head.map(documentCell),
+  rows: rows.map((row) => row.map((text) => documentCell(text || '-'))),
 })
 
-export function sheetOf(
+export function buildControlDocument(
   title: string,
   back: string,
-  leaves: Leaf[],
+  leaves: ControlFormPage[],
   {signature, on, post, name, isUp}: Signing,
-): Drawn {
+): BuiltDocument {
   const signed = {
     draft: on === null && !isUp,
-    signature: on && signature ? readSignatureLines(signature) : [nameLine(name), post],
+    signature: on && signature ? readSignatureLines(signature) : [formatSignerNameLine(name), post],
     date: on ? longDay(on) : '.'.repeat(32),
   }
   const model = {
@@ -62,38 +62,38 @@ export function sheetOf(
     back,
     leaves: leaves.map(({to = null, wide = false, blocks, ...leaf}) => ({
       ...{...leaf, ...signed, to, wide},
-      blocks: shownBlocks(blocks),
+      blocks: toBlockViews(blocks),
     })),
   }
   return {model, named: []}
 }
 
-const period = (fiscalYear: number) => `สำหรับระยะเวลาดำเนินงานสิ้นสุดวันที่ ${yearEnd(fiscalYear)}`
+const period = (fiscalYear: number) => `สำหรับระยะเวลาดำเนินงานสิ้นสุดวันที่ ${formatFiscalYearEnd(fiscalYear)}`
 
-export const formFour = (name: string, input: Components & {fiscalYear: number}): Leaf => ({
+export const buildComponentsForm = (name: string, input: ControlComponents & {fiscalYear: number}): ControlFormPage => ({
   form: 'แบบ ปค.4',
   head: [name, 'รายงานการประเมินองค์ประกอบของการควบคุมภายใน', period(input.fiscalYear)],
   blocks: [
-    table(
+    textTableBlock(
       ['องค์ประกอบของการควบคุมภายใน', 'ผลการประเมิน/ข้อสรุป'],
-      fiveComponents.map((component) => [thai(`field.${component}`), input[component]]),
+      fiveComponents.map((component) => [thaiControlText(`field.${component}`), input[component]]),
     ),
-    heading('ผลการประเมินโดยรวม'),
-    ...lines(input.conclusion),
+    headingBlock('ผลการประเมินโดยรวม'),
+    ...linesToBlocks(input.conclusion),
   ],
 })
 
 /** A row of the printed form ปค.5. `agency` is set in the province's merged form. */
-export type SheetRow = Omit<RowTable, 'recordedAt' | 'recordedByName' | 'version'> & {agency?: string}
+export type ControlFormRow = Omit<ControlRowTable, 'recordedAt' | 'recordedByName' | 'version'> & {agency?: string}
 
-export function formFive(name: string, fiscalYear: number, rows: readonly SheetRow[]): Leaf {
+export function buildControlEvaluationForm(name: string, fiscalYear: number, rows: readonly ControlFormRow[]): ControlFormPage {
   const followed = rows.filter(({earlierImprovement}) => earlierImprovement !== null)
-  const followUp = table(
+  const followUp = textTableBlock(
     ['ภารกิจ/ความเสี่ยง', 'การปรับปรุงที่กำหนดไว้ในปีก่อน', 'สถานะการดำเนินการ', 'ผลการติดตาม'],
     followed.map((row) => [
-      stacked(row.process, row.risk, row.agency),
+      joinNonEmptyLines(row.process, row.risk, row.agency),
       row.earlierImprovement,
-      row.progress && thai(`progress.${row.progress}`),
+      row.progress && thaiControlText(`progress.${row.progress}`),
       row.progressWords,
     ]),
   )
@@ -102,19 +102,19 @@ export function formFive(name: string, fiscalYear: number, rows: readonly SheetR
     wide: true,
     head: [name, 'รายงานการประเมินผลการควบคุมภายใน', period(fiscalYear)],
     blocks: [
-      table(
+      textTableBlock(
         [
           'ภารกิจตามกฎหมายหรือแผน/วัตถุประสงค์',
-          ...['risk', 'control', 'evaluation', 'remaining', 'improvement'].map((column) => thai(`field.${column}`)),
+          ...['risk', 'control', 'evaluation', 'remaining', 'improvement'].map((column) => thaiControlText(`field.${column}`)),
           'หน่วยงานที่รับผิดชอบ/กำหนดเสร็จ',
         ],
         rows.map((row, at) => [
           `${at + 1}. ${row.process}`,
           ...[row.risk, row.control, row.evaluation, row.remaining, row.improvement],
-          stacked(row.agency, row.owner, shortDay(row.dueOn)),
+          joinNonEmptyLines(row.agency, row.owner, shortDay(row.dueOn)),
         ]),
       ),
-      ...(followed.length > 0 ? [heading('การติดตามผลการปรับปรุงการควบคุมภายในของปีก่อน'), followUp] : []),
+      ...(followed.length > 0 ? [headingBlock('การติดตามผลการปรับปรุงการควบคุมภายในของปีก่อน'), followUp] : []),
     ],
   }
 }

@@ -5,7 +5,7 @@ declare module '#core' {
   interface Database {
     controlReport: ReportTable
     controlAssessment: AssessmentTable
-    controlRow: RowTable
+    controlRow: ControlRowTable
     controlReview: ReviewTable
     riskPlan: PlanTable
     plannedRisk: RiskTable
@@ -22,7 +22,7 @@ type Recorded = {id: string; unitId: string; recordedAt: string; recordedByName:
 type Signed = {signature: string | null}
 
 /** The texts of form ปค.4: the five components of internal control, and the conclusion. */
-export type Components = Record<
+export type ControlComponents = Record<
   'environment' | 'riskAssessment' | 'activities' | 'information' | 'monitoring' | 'conclusion',
   string | null
 >
@@ -35,7 +35,7 @@ type Progress = {progress: 'done' | 'under-way' | 'not-begun' | null; progressWo
  * `MergedReport` as JSON.
  */
 export type ReportTable = Recorded &
-  Components &
+  ControlComponents &
   Signed & {
     fiscalYear: number
     dueOn: Day
@@ -51,7 +51,7 @@ export type ReportTable = Recorded &
 
 /** One agency's internal control assessment (forms ปค.4 and ปค.5). */
 export type AssessmentTable = Recorded &
-  Components &
+  ControlComponents &
   Signed & {
     provinceId: string
     reportId: string
@@ -65,7 +65,7 @@ export type AssessmentTable = Recorded &
  * A risk and its control in an agency's assessment (ปค.5). A row copied from last year has no `evaluation` yet, and
  * `earlierImprovement` is the improvement that was promised then.
  */
-export type RowTable = Recorded &
+export type ControlRowTable = Recorded &
   Progress & {
     assessmentId: string
     process: string

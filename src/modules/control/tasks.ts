@@ -1,19 +1,19 @@
 // The internal control tasks on the Today page, for agencies, the secretary and the auditors.
 
 import {type Caller, can, canSome, type Deps} from '#core'
-import {deadlines} from '#modules/compliance'
+import {loadRuleDeadlines} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {owedAssessments} from './assessment/assessment.store.ts'
+import {listPendingAssessments} from './assessment/assessment.store.ts'
 import {assessmentPath, planPath, planSubject, reportPath, reportSubject, reviewSubject} from './control.ts'
-import {plans} from './plan/plan.store.ts'
-import {hasBegun} from './plan/plan.ts'
-import {reportsIn} from './report/report.store.ts'
+import {riskPlans} from './plan/plan.store.ts'
+import {hasPlanYearBegun} from './plan/plan.ts'
+import {listReportsInStates} from './report/report.store.ts'
 import {firstSentOn} from './report/report.ts'
 
 /** Returns a function that gives the legal deadline for sending a fiscal year's control report. */
-export async function lastDays(deps: Deps): Promise<(fiscalYear: number) => Day | null> {
-  const {dueOn} = await deadlines(deps, deps.db, {report: 'comptroller-general/internal-control-report-in-90-days'})
+export async function loadReportDeadlines(deps: Deps): Promise<(fiscalYear: number) => Day | null> {
+  const {dueOn} = await loadRuleDeadlines(deps, deps.db, {report: 'comptroller-general/internal-control-report-in-90-days'})
   return (year) => dueOn('report', {fiscalYearEndsOn: fiscalYearEnd(year), filedOn: null})
 }
 
@@ -33,16 +33,16 @@ const task = (
 })
 
 export async function assessmentTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
-  return (await owedAssessments(db, ability)).map(({id, state, agency, fiscalYear, dueOn}) =>
+  return (await listPendingAssessments(db, ability)).map(({id, state, agency, fiscalYear, dueOn}) =>
     task(state, 'assessment', {agency, fiscalYear}, assessmentPath(id), dueOn),
   )
 }
 
 export async function reportTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const reviews = canSome(ability, 'write', reviewSubject)
-  const found = await reportsIn(deps.db, ability, reviews ? ['merged'] : ['collecting', 'reviewed', 'signed'])
+  const found = await listReportsInStates(deps.db, ability, reviews ? ['merged'] : ['collecting', 'reviewed', 'signed'])
   if (found.length === 0) return []
-  const lastDay = await lastDays(deps)
+  const lastDay = await loadReportDeadlines(deps)
   return found
     .filter((it) => (reviews ? can(ability, 'write', reviewSubject, it) : can(ability, 'edit', reportSubject, it)))
     .map((report) => {
@@ -54,14 +54,14 @@ export async function reportTasks(deps: Deps, {ability}: Caller): Promise<Task[]
 export async function planTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const {db, clock} = deps
   if (!canSome(ability, 'edit', planSubject)) return []
-  const found = await plans.all(db, ability).where('state', 'in', ['draft', 'approved']).execute()
+  const found = await riskPlans.all(db, ability).where('state', 'in', ['draft', 'approved']).execute()
   if (found.length === 0) return []
-  const law = await deadlines(deps, db, {plan: 'comptroller-general/risk-plan-yearly'})
+  const law = await loadRuleDeadlines(deps, db, {plan: 'comptroller-general/risk-plan-yearly'})
   return found.flatMap((plan) => {
     const {id, state, fiscalYear, approvedOn, reportedOn} = plan
     const about = (what: string, dueOn: Day | null) => [task(what, 'plan', {fiscalYear}, planPath(id), dueOn)]
     const facts = {fiscalYearStartsOn: fiscalYearStart(fiscalYear), plannedOn: approvedOn}
     if (state === 'draft') return about('plan', approvedOn ? null : law.dueOn('plan', facts))
-    return reportedOn || !hasBegun(plan, clock.today()) ? [] : about('results', law.dueOn('plan', facts))
+    return reportedOn || !hasPlanYearBegun(plan, clock.today()) ? [] : about('results', law.dueOn('plan', facts))
   })
 }

@@ -1,21 +1,21 @@
 // Queries that find control reports and risk plans by year or unit, and in batches for the compliance rules.
-import {type Batch, type Reader, readBatch} from '#core'
-import {matters, planSubject} from './control.ts'
+import {type RecordBatch, type Reader, readBatch} from '#core'
+import {controlMatters, planSubject} from './control.ts'
 import type {PlanTable, ReportTable} from './tables.ts'
 
 type Yearly = {controlReport: ReportTable; riskPlan: PlanTable}
 
 const rowsIn = (db: Reader, table: keyof Yearly) => db.selectFrom(table as 'riskPlan').selectAll()
 
-export const ofYear = async <T extends keyof Yearly>(db: Reader, table: T, unitId: string, fiscalYear: number) =>
+export const findYearlyRecord = async <T extends keyof Yearly>(db: Reader, table: T, unitId: string, fiscalYear: number) =>
   (await rowsIn(db, table).where('unitId', '=', unitId).where('fiscalYear', '=', fiscalYear).executeTakeFirst()) as
     | Yearly[T]
     | undefined
 
-export const ofUnit = async <T extends keyof Yearly>(db: Reader, table: T, unitId: string) =>
+export const listYearlyRecords = async <T extends keyof Yearly>(db: Reader, table: T, unitId: string) =>
   (await rowsIn(db, table).where('unitId', '=', unitId).execute()) as Yearly[T][]
 
-export async function toJudge<T extends keyof Yearly>(db: Reader, table: T, which: Batch): Promise<Yearly[T][]> {
+export async function readYearlyRecordBatch<T extends keyof Yearly>(db: Reader, table: T, which: RecordBatch): Promise<Yearly[T][]> {
   if ('ids' in which && which.ids.length === 0) return []
   return (await readBatch(rowsIn(db, table), 'id', which)) as Yearly[T][]
 }
@@ -27,7 +27,7 @@ export async function firstReportDays(db: Reader, planIds: readonly string[]): P
     .select(({fn}) => ['subjectId', fn.min<string | null>('closedOn').as('day')])
     .where('subject', '=', planSubject)
     .where('subjectId', 'in', ['', ...planIds])
-    .where('matter', '=', matters.results)
+    .where('matter', '=', controlMatters.results)
     .where('state', 'in', ['approved', 'noted'])
     .groupBy('subjectId')
     .execute()

@@ -3,19 +3,19 @@ import {z} from 'zod'
 import {
   arrangementQuery,
   badge,
-  type DescribedList,
+  type ApiListDescription,
   day,
   href,
   id,
   maybeText,
-  part,
+  opaqueObject,
   text,
-  usualFields,
+  pickListFields,
   year,
 } from '#services/api'
-import {matterStates, mattersPath, natures} from './matter/matter.ts'
+import {matterStates, mattersPath, matterNatures} from './matter/matter.ts'
 
-export const lists: Record<string, DescribedList> = {
+export const lists: Record<string, ApiListDescription> = {
   [mattersPath]: {
     summary: 'Matters of the Damrongtham centre, the newest first, without their petitioners',
     place: 'before',
@@ -23,7 +23,7 @@ export const lists: Record<string, DescribedList> = {
       q: text.describe('Words to look for, or a number such as 12/2570.'),
       state: z.enum(['open', ...matterStates]),
       year: year.describe('A fiscal year of the Buddhist Era.'),
-      ...{district: text, topic: text, channel: text, nature: z.enum(natures)},
+      ...{district: text, topic: text, channel: text, nature: z.enum(matterNatures)},
       concern: z.enum(['unasked']).describe('Those of which nobody has said whom they concern.'),
       ...arrangementQuery,
     },
@@ -45,8 +45,8 @@ export const lists: Record<string, DescribedList> = {
       place: maybeText.describe('Subdistrict and district; null without them, or once it is handed over.'),
     },
     page: {
-      ...usualFields('pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'add', 'arrangement', 'counts'),
-      person: part.describe('The box that searches for a petitioner.'),
+      ...pickListFields('pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'add', 'arrangement', 'counts'),
+      person: opaqueObject.describe('The box that searches for a petitioner.'),
     },
   },
 }

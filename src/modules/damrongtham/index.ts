@@ -1,19 +1,19 @@
 // The Damrongtham centre: takes the public's complaints and requests, forwards them and tracks their deadlines.
 
 import {canSome, type Module} from '#core'
-import {plainDeadline} from '#services/calendar'
-import {counting} from '#services/live-pages'
-import {anyOf, tasksFor, whoCan} from '#services/tasks'
-import {barAbilities, barTies} from './concern/abilities.ts'
-import {barStored, followBars} from './concern/follow.ts'
-import {mattersCheck} from './concern/readers.ts'
+import {defaultDeadlineLabel} from '#services/calendar'
+import {withRecordCoverage} from '#services/live-pages'
+import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
+import {barAbilities, loadBarActorLinks} from './concern/abilities.ts'
+import {backfillMatterBars, propagateMatterBars} from './concern/follow.ts'
+import {matterReadersHealthCheck} from './concern/readers.ts'
 import {offeredDisputes} from './consumer/consumer.offer.ts'
 import {disputeRuleSubject} from './consumer/consumer.rule-subject.ts'
 import {disputeRecords} from './consumer/consumer.store.ts'
 import {disputeSubject} from './consumer/consumer.ts'
 import {counterTasks} from './counter/tasks.ts'
-import {overview} from './desk/cards.ts'
-import {handedOverAbilities, handedOverTies, offeredMatters, takeBackHandedOver} from './field/hard-case.ts'
+import {centreOverviewCards} from './desk/cards.ts'
+import {handedOverItemAbilities, loadHandedOverItemIds, matterOfferKind, handedOverAgendaListener} from './field/hard-case.ts'
 import {visitRecords} from './field/visit.store.ts'
 import {docketListener} from './handover/listener.ts'
 import * as link from './link/index.ts'
@@ -21,25 +21,25 @@ import {linkCountTasks, linkTasks} from './link/tasks.ts'
 import {matterRecords} from './matter/matter.store.ts'
 import {deskPath, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
-import {openingIntake} from './opening/opening.actions.ts'
-import {layouts} from './outside/outside.store.ts'
-import {outsideIntake} from './outside/outside-import.actions.ts'
-import {requestRuleSubject} from './permission/permission.rule-subject.ts'
-import {manuals, requests} from './permission/permission.store.ts'
+import {openMattersIntake} from './opening/opening.actions.ts'
+import {externalExportLayouts} from './outside/outside.store.ts'
+import {externalMattersIntake} from './outside/outside-import.actions.ts'
+import {permitRuleSubject} from './permission/permission.rule-subject.ts'
+import {permitManuals, permitRequests} from './permission/permission.store.ts'
 import {renewPetitionerKeys} from './petitioner/petitioner.actions.ts'
 import {protectPetitioners} from './petitioner/protect.job.ts'
-import {centreRecords} from './records-begin.store.ts'
-import {riskPanels} from './report/agencies.page.ts'
-import {complaintTimes} from './report/live.ts'
-import {planRecount, recountJob, recountMatters} from './report/recount.job.ts'
-import {reportingRecord, reportingSubject, sentReports} from './report/reporting.store.ts'
-import {reportingRuleSubject} from './report/rule-subject.ts'
-import {updateStandings} from './report/standing.store.ts'
-import {tellPortal} from './tell/tell.portal.ts'
+import {centreRecordSource} from './records-begin.store.ts'
+import {matterRiskPanels} from './report/agencies.page.ts'
+import {complaintTimesPage} from './report/live.ts'
+import {scheduleMatterRecount, matterRecountJob, recountMatters} from './report/recount.job.ts'
+import {centreReportingRecord, centreReportingSubject, sentReports} from './report/reporting.store.ts'
+import {centreReportingRuleSubject} from './report/rule-subject.ts'
+import {syncTimelinesWithEvents} from './report/standing.store.ts'
+import {petitionPortal} from './tell/tell.portal.ts'
 import {matterByReceipt} from './tell/tell.store.ts'
-import {resultListener} from './telling/listener.ts'
+import {outdatedResultListener} from './telling/listener.ts'
 import {mattersRuleSubject} from './telling/rule-subject.ts'
-import {tellingTasks} from './telling/tasks.ts'
+import {centreMatterTasks} from './telling/tasks.ts'
 
 export const damrongtham: Module = {
   name: 'damrongtham',
@@ -60,59 +60,59 @@ export const damrongtham: Module = {
   ],
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
   portal: {
-    ...tellPortal,
+    ...petitionPortal,
     senderOf: matterByReceipt,
-    read: async () => (await import('./tell/tell.routes.ts')).tellRoutes,
+    read: async () => (await import('./tell/tell.routes.ts')).petitionPortalRoutes,
   },
   records: {
     ...matterRecords,
     ...visitRecords,
     ...outings.record,
-    ...layouts.record,
+    ...externalExportLayouts.record,
     ...sentReports.record,
-    [reportingSubject]: reportingRecord,
+    [centreReportingSubject]: centreReportingRecord,
     ...disputeRecords,
-    ...manuals.record,
-    ...requests.record,
+    ...permitManuals.record,
+    ...permitRequests.record,
     ...link.linkRecords,
   },
   listeners: (deps) => [
     docketListener(deps),
-    resultListener,
-    takeBackHandedOver,
+    outdatedResultListener,
+    handedOverAgendaListener,
     ...link.linkListeners,
-    {hears: [matterSubject, 'AgendaItem'], listen: followBars},
-    {hears: [matterSubject, link.linkSubject, disputeSubject], listen: updateStandings},
+    {hears: [matterSubject, 'AgendaItem'], listen: propagateMatterBars},
+    {hears: [matterSubject, link.linkSubject, disputeSubject], listen: syncTimelinesWithEvents},
   ],
   imports: {
-    outside: outsideIntake,
-    'open-matters': openingIntake,
+    outside: externalMattersIntake,
+    'open-matters': openMattersIntake,
   },
   paperActs: {
     'matter-received': async () => ({label: 'matter.field.receivedOn', subject: matterSubject}),
     'petitioner-told': async () => ({label: 'matter.field.toldOn', subject: matterSubject}),
     'link-answered': async () => ({label: 'link.field.reportedOn', subject: link.linkSubject}),
-    'link-sent': async () => (await import('./link/from-paper.actions.ts')).linkSent,
+    'link-sent': async () => (await import('./link/from-paper.actions.ts')).linkSentPaperAct,
   },
   panels: async (deps, caller, of, lang) =>
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
-      ? riskPanels(deps, caller, of, lang)
+      ? matterRiskPanels(deps, caller, of, lang)
       : link.linkPanels(deps, caller, of, lang),
   ruleSubjects: [
     disputeRuleSubject,
-    requestRuleSubject,
+    permitRuleSubject,
     link.linkRuleSubject,
     mattersRuleSubject,
-    reportingRuleSubject,
+    centreReportingRuleSubject,
   ],
   search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
-  offers: {[matterSubject]: offeredMatters, [disputeSubject]: offeredDisputes},
+  offers: {[matterSubject]: matterOfferKind, [disputeSubject]: offeredDisputes},
   livePages: {
-    'complaint-times': counting(centreRecords, complaintTimes),
+    'complaint-times': withRecordCoverage(centreRecordSource, complaintTimesPage),
   },
-  ties: async (...whose) => Object.assign({}, ...(await Promise.all([handedOverTies(...whose), barTies(...whose)]))),
+  ties: async (...whose) => Object.assign({}, ...(await Promise.all([loadHandedOverItemIds(...whose), loadBarActorLinks(...whose)]))),
   abilities(define) {
-    handedOverAbilities(define)
+    handedOverItemAbilities(define)
     barAbilities(define)
     if (!define.has('centre-head', 'centre-officer')) return
     const subjects = [
@@ -129,37 +129,37 @@ export const damrongtham: Module = {
     define.allow('read', 'Reading', {type: 'damrongtham.outside.exported'})
   },
   // Count tasks are left out of the calendar, because their due date could come from a confidential matter.
-  calendar: {deadline: (task) => (task.count === undefined ? plainDeadline(task) : null)},
+  calendar: {deadline: (task) => (task.count === undefined ? defaultDeadlineLabel(task) : null)},
   discreet: true,
-  healthChecks: {matters: mattersCheck},
+  healthChecks: {matters: matterReadersHealthCheck},
   tasks: [
-    tasksFor(whoCan('open', 'Link'), linkCountTasks),
-    tasksFor(whoCan('edit', 'Matter'), counterTasks),
-    tasksFor(anyOf(whoCan('answer', 'Link'), whoCan('edit', 'Link')), linkTasks),
-    tasksFor(whoCan('edit', 'Matter'), tellingTasks),
+    defineTaskSource(whoCan('open', 'Link'), linkCountTasks),
+    defineTaskSource(whoCan('edit', 'Matter'), counterTasks),
+    defineTaskSource(anyAudience(whoCan('answer', 'Link'), whoCan('edit', 'Link')), linkTasks),
+    defineTaskSource(whoCan('edit', 'Matter'), centreMatterTasks),
   ],
-  briefing: link.linkBriefing,
-  overview,
+  briefing: link.overdueLinksBriefing,
+  overview: centreOverviewCards,
   disposables: {
     matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
-    'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermissions,
+    'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermitRequests,
   },
-  start: planRecount,
+  start: scheduleMatterRecount,
   jobs: {
-    [recountJob]: recountMatters,
+    [matterRecountJob]: recountMatters,
     ...link.linkJobs,
     'damrongtham.protect-petitioners': protectPetitioners,
     'damrongtham.renew-keys': renewPetitionerKeys,
-    'damrongtham.bar-stored': barStored,
+    'damrongtham.bar-stored': backfillMatterBars,
   },
   approvalKinds: link.linkApprovals,
   dispatches: link.linkDispatches,
   issuedDocuments: async () => [
     ...Object.values((await import('./consumer/consumer.papers.ts')).disputeTemplates),
-    ...Object.values((await import('./permission/permission.papers.ts')).requestTemplates),
-    await link.linkLetter(),
-    await link.linkReminder(),
-    ...Object.values((await import('./report/report.paper.ts')).reportForms),
-    (await import('./telling/letter.ts')).tellingLetter,
+    ...Object.values((await import('./permission/permission.papers.ts')).permitTemplates),
+    await link.loadLinkLetterTemplate(),
+    await link.loadLinkReminderTemplate(),
+    ...Object.values((await import('./report/report.paper.ts')).centreReportTemplates),
+    (await import('./telling/letter.ts')).petitionerLetterTemplate,
   ],
 }

@@ -1,13 +1,13 @@
 import type {Deps, Tx} from '#core'
-import {type Holder, letterRegister, takeNumber} from '#services/registers'
+import {type NumberedDocument, letterRegister, issueRegisterNumber} from '#services/registers'
 import {letterPrefix} from '#services/settings'
 
 /**
  * Takes the next number from the register of outgoing letters, formatted for printing. HR maintains that register, so
  * the holder's label must not identify a matter.
  */
-export async function takeLetterNumber(tx: Tx, deps: Deps, provinceId: string, holder: Omit<Holder, 'on'>) {
+export async function takeLetterNumber(tx: Tx, deps: Deps, provinceId: string, holder: Omit<NumberedDocument, 'on'>) {
   const register = {provinceId, code: letterRegister}
-  const {number} = await takeNumber(tx, deps, register, {manner: 'next'}, {...holder, on: tx.today})
+  const {number} = await issueRegisterNumber(tx, deps, register, {manner: 'next'}, {...holder, on: tx.today})
   return `${await letterPrefix(tx.db, tx.today)}/${number}`
 }

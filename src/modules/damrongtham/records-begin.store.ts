@@ -1,6 +1,6 @@
-import {firstDaysIn, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordSource} from '#services/settings'
 
-export const centreRecords: RecordSource = {
+export const centreRecordSource: RecordSource = {
   setting: 'records.centre',
-  firstDays: (db) => firstDaysIn(db.selectFrom('matter'), 'receivedOn'),
+  firstDays: (db) => listEarliestDates(db.selectFrom('matter'), 'receivedOn'),
 }

@@ -1,11 +1,11 @@
 // The centre's search sources: matters by number and text, and referrals by letter number. Petitioners are never
 // indexed.
 import {canSome, type Reader, visible} from '#core'
-import {indexed} from '#services/search'
+import {createIndexedSource} from '#services/search'
 import {linkPath, linkSubject} from './link/index.ts'
 import {matterNumber, matterPath, matterSubject} from './matter/matter.ts'
 
-const matters = indexed({
+const matters = createIndexedSource({
   kind: 'matters',
   part: 10,
   table: 'matter',
@@ -25,7 +25,7 @@ const matters = indexed({
   show: (row) => ({href: matterPath(row.id), title: row.title, under: matterNumber(row)}),
 })
 
-const letters = indexed({
+const letters = createIndexedSource({
   kind: 'letters',
   part: 11,
   table: 'link',

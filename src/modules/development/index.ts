@@ -1,32 +1,32 @@
 // Personnel development: needs, plans, courses, and the lists for royal decorations.
 
 import {canSome, type Module} from '#core'
-import {plainDeadline} from '#services/calendar'
-import {counting} from '#services/live-pages'
-import {anyOf, tasksFor, whoCan} from '#services/tasks'
-import {courses, participants} from './course/course.ts'
-import {decorationsNav, proposals} from './decoration/decoration.ts'
+import {defaultDeadlineLabel} from '#services/calendar'
+import {withRecordCoverage} from '#services/live-pages'
+import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
+import {courses, courseParticipants} from './course/course.ts'
+import {decorationsNav, decorationProposals} from './decoration/decoration.ts'
 import {decorationsIntake} from './decoration/import.actions.ts'
-import {documentSubject, documents, listMatter, matters, planMatter, signedAct} from './document/document.ts'
-import {panels} from './panels.ts'
-import {followSuperiors} from './plan/plan.actions.ts'
-import {followJob, plans} from './plan/plan.ts'
-import {courseRecords} from './records-begin.store.ts'
+import {developmentDocumentSubject, developmentDocuments, decorationListType, developmentDocumentTypes, developmentPlanType, developmentApprovalActName} from './document/document.ts'
+import {developmentPanels} from './panels.ts'
+import {syncPlanSuperiors} from './plan/plan.actions.ts'
+import {syncSuperiorsJob, individualPlans} from './plan/plan.ts'
+import {developmentRecordSource} from './records-begin.store.ts'
 import {developmentTasks} from './tasks.ts'
-import {planPage, reportPage} from './year/year.live.ts'
-import {plannedOn} from './year/year.store.ts'
-import {developmentPath, yearSubject, years} from './year/year.ts'
+import {developmentPlanLivePage, developmentReportLivePage} from './year/year.live.ts'
+import {findPlanCompletionDate} from './year/year.store.ts'
+import {developmentPath, developmentYearSubject, developmentYears} from './year/year.ts'
 
 export const development: Module = {
   name: 'development',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {
-    ...years.record,
+    ...developmentYears.record,
     ...courses.record,
-    ...participants.record,
-    ...plans.record,
-    ...proposals.record,
-    ...documents.record,
+    ...courseParticipants.record,
+    ...individualPlans.record,
+    ...decorationProposals.record,
+    ...developmentDocuments.record,
   },
   nav: [
     {
@@ -34,35 +34,35 @@ export const development: Module = {
       href: developmentPath,
       group: 'people',
       order: 5,
-      shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', yearSubject),
+      shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', developmentYearSubject),
     },
     decorationsNav,
   ],
   paperActs: {
     'individual-plan-signed': async () => ({label: 'individualPlan.signedAct', subject: 'IndividualPlan'}),
-    [signedAct]: async () => (await import('./document/document.actions.ts')).documentSigned,
+    [developmentApprovalActName]: async () => (await import('./document/document.actions.ts')).developmentApprovalPaperAct,
   },
   approvalKinds: {
-    [planMatter]: async () => (await import('./document/document.approval.ts')).documentApprovals[planMatter],
-    [listMatter]: async () => (await import('./document/document.approval.ts')).documentApprovals[listMatter],
+    [developmentPlanType]: async () => (await import('./document/document.approval.ts')).developmentApprovalKinds[developmentPlanType],
+    [decorationListType]: async () => (await import('./document/document.approval.ts')).developmentApprovalKinds[decorationListType],
   },
-  issuedDocuments: async () => matters.map((await import('./document/document.paper.ts')).documentTemplate),
+  issuedDocuments: async () => developmentDocumentTypes.map((await import('./document/document.paper.ts')).developmentDocumentTemplate),
   imports: {decorations: decorationsIntake},
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
-  calendar: {deadline: plainDeadline},
-  tasks: [tasksFor(anyOf(whoCan('approve', 'IndividualPlan'), whoCan('edit', 'Course')), developmentTasks)],
+  calendar: {deadline: defaultDeadlineLabel},
+  tasks: [defineTaskSource(anyAudience(whoCan('approve', 'IndividualPlan'), whoCan('edit', 'Course')), developmentTasks)],
   panels: async (deps, caller, of, lang) =>
-    ['Duty', 'AppraisalResult'].includes(of.subject) ? panels(deps, caller, of, lang) : [],
+    ['Duty', 'AppraisalResult'].includes(of.subject) ? developmentPanels(deps, caller, of, lang) : [],
   livePages: {
-    'development-plan': planPage,
-    'development-report': counting(courseRecords, reportPage),
+    'development-plan': developmentPlanLivePage,
+    'development-report': withRecordCoverage(developmentRecordSource, developmentReportLivePage),
   },
   completions: {
     'development-plan': {
-      hears: [yearSubject, 'Course', documentSubject],
-      dayOf: plannedOn,
+      hears: [developmentYearSubject, 'Course', developmentDocumentSubject],
+      dayOf: findPlanCompletionDate,
     },
   },
-  disposables: {'development-plan': async () => (await import('./plan/plan.store.ts')).disposablePlans},
-  jobs: {[followJob]: followSuperiors},
+  disposables: {'development-plan': async () => (await import('./plan/plan.store.ts')).disposableIndividualPlans},
+  jobs: {[syncSuperiorsJob]: syncPlanSuperiors},
 }

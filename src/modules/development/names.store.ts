@@ -1,10 +1,10 @@
 import {anyTable, type Reader} from '#core'
 import {fullName} from '#thai'
 
-export const nameColumns = ['official.title', 'official.firstName', 'official.surname'] as const
+export const officialNameColumns = ['official.title', 'official.firstName', 'official.surname'] as const
 
 /** Builds a name lookup for records that are labelled with the name of the official they are about. */
-export const namedAfterOfficial =
+export const createOfficialNameLookup =
   (table: 'courseParticipant' | 'individualPlan') =>
   async (db: Reader, ids: string[]): Promise<Map<string, string>> => {
     const rows = await anyTable(db)
@@ -12,17 +12,17 @@ export const namedAfterOfficial =
       .select(['id', 'officialId'])
       .where('id', 'in', ids)
       .execute()
-    const people = await officialsOf(
+    const people = await loadOfficialSummaries(
       db,
       rows.map(({officialId}) => String(officialId)),
     )
     return new Map(rows.map(({id, officialId}) => [String(id), people.get(String(officialId))?.name ?? '']))
   }
 
-export async function officialsOf(db: Reader, ids: readonly string[]) {
+export async function loadOfficialSummaries(db: Reader, ids: readonly string[]) {
   const rows = await db
     .selectFrom('official')
-    .select(['id', 'unitId', 'status', ...nameColumns])
+    .select(['id', 'unitId', 'status', ...officialNameColumns])
     .where('id', 'in', ['', ...ids])
     .execute()
   return new Map(rows.map((row) => [row.id, {...row, name: fullName(row)}]))

@@ -1,12 +1,12 @@
-import {firstYearDeleted} from '#services/disposal'
-import {firstDaysIn, type RecordSource} from '#services/settings'
+import {findFirstYearWithDeletions} from '#services/disposal'
+import {listEarliestDates, type RecordSource} from '#services/settings'
 import {fiscalYearStart} from '#thai'
-import {planSubject} from './plan/plan.ts'
+import {individualPlanSubject} from './plan/plan.ts'
 
-export const courseRecords: RecordSource = {
+export const developmentRecordSource: RecordSource = {
   setting: 'records.development',
   async firstDays(db) {
-    const deleted = await firstYearDeleted(db, planSubject)
+    const deleted = await findFirstYearWithDeletions(db, individualPlanSubject)
     if (deleted) return [fiscalYearStart(deleted)]
     const plan = await db
       .selectFrom('individualPlan')
@@ -14,7 +14,7 @@ export const courseRecords: RecordSource = {
       .orderBy('fiscalYear')
       .limit(1)
       .executeTakeFirst()
-    const courses = await firstDaysIn(db.selectFrom('course'), 'startsOn')
+    const courses = await listEarliestDates(db.selectFrom('course'), 'startsOn')
     return plan ? [fiscalYearStart(plan.fiscalYear), ...courses] : courses
   },
 }

@@ -1,15 +1,15 @@
 // Year selection and date ranges, shared by the forms and pages of personnel development.
 import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import {type Day, fiscalYearOf, formatDay, type Lang} from '#thai'
-import {type Ctx, queryOf} from '#web'
+import {type Ctx, parseQueryParams} from '#web'
 import {problemAt} from '#web/fields'
-import {yearPath, yearSubject} from './year/year.ts'
+import {developmentYearPath, developmentYearSubject} from './year/year.ts'
 
 type Period = {startsOn: Day; endsOn: Day}
 
-export const backwards = ({startsOn, endsOn}: Partial<Period>) =>
+export const validateStartBeforeEnd = ({startsOn, endsOn}: Partial<Period>) =>
   startsOn && endsOn && endsOn < startsOn ? [problemAt('endsOn', 'development.problem.backwards')] : []
 
 /**
@@ -17,24 +17,24 @@ export const backwards = ({startsOn, endsOn}: Partial<Period>) =>
  * `action`.
  * @throws Refusal not-found
  */
-export async function requestedYear(ctx: Ctx, {db, clock}: Deps, action: Action<'DevelopmentYear'> = 'read') {
-  const unitId = await provinceUnit(db)
-  const {year = String(fiscalYearOf(clock.today()))} = queryOf(ctx)
-  if (!unitId || !/^2[56]\d\d$/.test(year) || !can(ctx.state.caller.ability, action, yearSubject, {unitId}))
+export async function requireDevelopmentYear(ctx: Ctx, {db, clock}: Deps, action: Action<'DevelopmentYear'> = 'read') {
+  const unitId = await findRootUnitId(db)
+  const {year = String(fiscalYearOf(clock.today()))} = parseQueryParams(ctx)
+  if (!unitId || !/^2[56]\d\d$/.test(year) || !can(ctx.state.caller.ability, action, developmentYearSubject, {unitId}))
     throw notFound()
   return {unitId, fiscalYear: Number(year)}
 }
 
-export const yearCrumbs = (year: number, t: Translate) => [
-  {label: t('development.title', {year}), href: yearPath(year)},
+export const developmentYearCrumbs = (year: number, t: Translate) => [
+  {label: t('development.title', {year}), href: developmentYearPath(year)},
 ]
 
-export const yearTabs = (shown: number, page: string) =>
+export const developmentYearTabs = (shown: number, page: string) =>
   [shown - 1, shown, shown + 1].map((year) => ({
     label: String(year),
-    href: yearPath(year, page),
+    href: developmentYearPath(year, page),
     current: year === shown,
   }))
 
-export const periodOf = ({startsOn, endsOn}: Period, lang: Lang): string =>
+export const formatTrainingPeriod = ({startsOn, endsOn}: Period, lang: Lang): string =>
   [...new Set([startsOn, endsOn])].map((day) => formatDay(day, lang, 'short')).join(' – ')

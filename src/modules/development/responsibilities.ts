@@ -1,8 +1,8 @@
 import {can} from '#core'
 import type {ResponsibilityKind} from '#services/handover'
 import {fullName} from '#thai'
-import {openPlansUnder} from './plan/plan.store.ts'
-import {planPath, planSubject} from './plan/plan.ts'
+import {listOpenPlansBySuperior} from './plan/plan.store.ts'
+import {individualPlanPath, individualPlanSubject} from './plan/plan.ts'
 
 /**
  * A superior's responsibility for individual plans. No successor is chosen by hand: `syncPlanSuperiors` assigns each
@@ -12,12 +12,12 @@ const individualPlan: ResponsibilityKind = {
   label: 'individualPlan.handover',
   columns: ['individual_plan.superior_id', 'individual_plan.upper_id'],
   of: async (db, {officialId}, _day, t) =>
-    (await openPlansUnder(db, officialId)).map((plan) => ({
+    (await listOpenPlansBySuperior(db, officialId)).map((plan) => ({
       id: plan.id,
       label: t('individualPlan.about', {name: fullName(plan), year: plan.fiscalYear}),
-      href: planPath(plan.id),
-      mayRead: (ability) => can(ability, 'read', planSubject, plan),
-      mayPass: (ability) => can(ability, 'transcribe', planSubject, plan),
+      href: individualPlanPath(plan.id),
+      mayRead: (ability) => can(ability, 'read', individualPlanSubject, plan),
+      mayPass: (ability) => can(ability, 'transcribe', individualPlanSubject, plan),
     })),
 }
 

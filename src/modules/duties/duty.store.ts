@@ -6,7 +6,7 @@ import {
   can,
   canSome,
   entity,
-  namesFrom,
+  buildNameLookup,
   type Reader,
   type RecordKind,
   type Role,
@@ -24,10 +24,10 @@ import {
   dutyKinds,
   dutyPath,
   dutySubject,
-  evidenceSubject,
-  itemPath,
-  itemSubject,
-  keepersOf,
+  dutyEvidenceSubject,
+  dutyItemPath,
+  dutyItemSubject,
+  editorRolesByDutyKind,
 } from './duty.ts'
 
 declare module '#core' {
@@ -37,9 +37,9 @@ declare module '#core' {
   }
 }
 
-const outsiders: Role[] = ['administrator', 'external-assessor', 'peer-reviewer', 'committee-member']
+const externalRoles: Role[] = ['administrator', 'external-assessor', 'peer-reviewer', 'committee-member']
 /** The roles of people who work in the province, all of whom may read the status of its duties. */
-export const insiders = roles.filter((role) => !outsiders.includes(role))
+export const provinceStaffRoles = roles.filter((role) => !externalRoles.includes(role))
 
 export const dutyName = ({kind, fiscalYear}: Pick<DutyTable, 'kind' | 'fiscalYear'>, t = translator('th')): string =>
   t('duty.name', {kind: t(`duty.kind.${kind}`), year: fiscalYear})
@@ -51,40 +51,40 @@ export const dutyName = ({kind, fiscalYear}: Pick<DutyTable, 'kind' | 'fiscalYea
 export const duties = entity('duty', {
   subject: dutySubject,
   event: 'duties.duty',
-  name: namesFrom('duty', (row) => dutyName(row)),
+  name: buildNameLookup('duty', (row) => dutyName(row)),
   unlogged: ['listHash', 'more'],
   page: {
     label: 'duty.one',
     messages: 'duty',
     href: dutyPath,
     abilities({allow, provinces, actor}) {
-      for (const subject of [dutySubject, itemSubject] as const) {
-        allow('read', subject, {unitId: {$in: provinces(...insiders)}})
+      for (const subject of [dutySubject, dutyItemSubject] as const) {
+        allow('read', subject, {unitId: {$in: provinces(...provinceStaffRoles)}})
         for (const kind of dutyKinds)
-          allow(['edit', 'answer'], subject, {kind, unitId: {$in: provinces(...keepersOf[kind])}})
+          allow(['edit', 'answer'], subject, {kind, unitId: {$in: provinces(...editorRolesByDutyKind[kind])}})
       }
-      const tables = {area: 'duties', unitId: {$in: provinces(...Object.values(keepersOf).flat())}}
+      const tables = {area: 'duties', unitId: {$in: provinces(...Object.values(editorRolesByDutyKind).flat())}}
       allow('read', 'SentTable', {...tables, accountId: actor.accountId})
       allow(['read', 'edit'], 'TableAnswer', tables)
-      allow(proposerActions, 'Decision', {matter: 'pmqa-assessment', unitId: {$in: provinces(...keepersOf.pmqa)}})
+      allow(proposerActions, 'Decision', {matter: 'pmqa-assessment', unitId: {$in: provinces(...editorRolesByDutyKind.pmqa)}})
       for (const matter of ['ethics-plan', 'ethics-report'])
-        allow(proposerActions, 'Decision', {matter, unitId: {$in: provinces(...keepersOf.ethics)}})
-      if (actor.accountId) allow(['read', 'answer'], itemSubject, {ownerId: actor.accountId})
+        allow(proposerActions, 'Decision', {matter, unitId: {$in: provinces(...editorRolesByDutyKind.ethics)}})
+      if (actor.accountId) allow(['read', 'answer'], dutyItemSubject, {ownerId: actor.accountId})
     },
   },
 })
 
-export const items = entity('dutyItem', {
-  subject: itemSubject,
+export const dutyItems = entity('dutyItem', {
+  subject: dutyItemSubject,
   event: 'duties.item',
-  name: namesFrom('dutyItem', ({code, title}) => `${code} ${title}`),
+  name: buildNameLookup('dutyItem', ({code, title}) => `${code} ${title}`),
   lists: ['demands', 'met'],
   unlogged: ['dutyId', 'kind', 'position', 'listed', 'more', 'page', 'yearsBack', 'ownerId', 'doneBy', 'recordOn'],
-  page: {label: 'dutyItem.one', messages: 'dutyItem', href: itemPath},
+  page: {label: 'dutyItem.one', messages: 'dutyItem', href: dutyItemPath},
 })
 
-export const evidence = withEvents('dutyEvidence', {
-  subject: itemSubject,
+export const dutyEvidence = withEvents('dutyEvidence', {
+  subject: dutyItemSubject,
   of: 'itemId',
   event: 'duties.item',
   as: {title: 'evidence'},
@@ -94,26 +94,26 @@ export const evidence = withEvents('dutyEvidence', {
 
 export const dutyRecords: Record<string, RecordKind> = {
   ...duties.record,
-  ...items.record,
+  ...dutyItems.record,
   // Withdrawn evidence is readable only by users who work on the item, so that withdrawing a wrong file hides it from
   // everyone else.
-  [evidenceSubject]: {
+  [dutyEvidenceSubject]: {
     label: 'dutyItem.field.evidence',
     readable: (db, ability) =>
-      canSome(ability, 'read', itemSubject)
+      canSome(ability, 'read', dutyItemSubject)
         ? db
             .selectFrom('dutyEvidence')
             .innerJoin('dutyItem', 'dutyItem.id', 'dutyEvidence.itemId')
             .select('dutyEvidence.id')
-            .where(visible(ability, 'read', itemSubject, 'dutyItem'))
+            .where(visible(ability, 'read', dutyItemSubject, 'dutyItem'))
             .where((where) =>
-              where.or([where('withdrawnOn', 'is', null), visible(ability, 'answer', itemSubject, 'dutyItem')]),
+              where.or([where('withdrawnOn', 'is', null), visible(ability, 'answer', dutyItemSubject, 'dutyItem')]),
             )
         : null,
   },
 }
 
-export const dutyOfYear = cached((db: Reader, unitId: string, kind: DutyKind, fiscalYear: number) =>
+export const findDutyYear = cached((db: Reader, unitId: string, kind: DutyKind, fiscalYear: number) =>
   db
     .selectFrom('duty')
     .selectAll()
@@ -124,7 +124,7 @@ export const dutyOfYear = cached((db: Reader, unitId: string, kind: DutyKind, fi
 )
 
 /** Finds the latest earlier year of a duty whose checklist the office has edited. */
-export const lastEdited = (db: Reader, unitId: string, kind: DutyKind, before: number) =>
+export const findLastEditedDutyYear = (db: Reader, unitId: string, kind: DutyKind, before: number) =>
   db
     .selectFrom('duty')
     .selectAll()
@@ -135,19 +135,19 @@ export const lastEdited = (db: Reader, unitId: string, kind: DutyKind, before: n
     .orderBy('fiscalYear', 'desc')
     .executeTakeFirst()
 
-const withId = cachedQuery((db, {id}: {id: string}) => db.selectFrom('duty').selectAll().where('id', '=', id))
+const dutyByIdQuery = cachedQuery((db, {id}: {id: string}) => db.selectFrom('duty').selectAll().where('id', '=', id))
 
 export async function dutyById(db: Reader, id: string): Promise<DutyTable> {
-  const [duty] = await withId(db, {id})
+  const [duty] = await dutyByIdQuery(db, {id})
   if (!duty) throw notFound()
   return duty
 }
 
-export const itemsOf = (db: Reader, dutyId: string) =>
+export const listDutyItems = (db: Reader, dutyId: string) =>
   db.selectFrom('dutyItem').selectAll().where('dutyId', '=', dutyId).orderBy('position').execute()
 
 /** Lists the items of open years that are completed automatically by one of the named `Completion`s. */
-export const itemsDoneBy = (db: Reader, names: readonly string[]) =>
+export const listItemsByCompletion = (db: Reader, names: readonly string[]) =>
   db
     .selectFrom('dutyItem')
     .innerJoin('duty', 'duty.id', 'dutyItem.dutyId')
@@ -160,16 +160,16 @@ export const itemsDoneBy = (db: Reader, names: readonly string[]) =>
     .execute()
 
 /** Lists the evidence of an item or of a duty year, including withdrawn evidence. */
-export const evidenceOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
+export const listDutyEvidence = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
   db.selectFrom('dutyEvidence').selectAll().where(by, '=', id).orderBy('id').execute()
 
-export const evidenceById = (db: Reader, id: string) => rowById(db, 'dutyEvidence', id)
+export const dutyEvidenceById = (db: Reader, id: string) => rowById(db, 'dutyEvidence', id)
 
 /** Finds the ID of the province whose duties the user may read. */
-export async function provinceFor(db: Reader, ability: Ability): Promise<string | undefined> {
+export async function findDutyProvinceId(db: Reader, ability: Ability): Promise<string | undefined> {
   const provinces = await cachedRows(db, db.selectFrom('unit').select('provinceId').distinct().orderBy('provinceId'))
   return provinces.map(({provinceId}) => provinceId).find((unitId) => can(ability, 'read', dutySubject, {unitId}))
 }
 
-export const dutiesOfKind = (db: Reader, unitId: string, kind: DutyKind): Promise<DutyTable[]> =>
+export const listDutyYears = (db: Reader, unitId: string, kind: DutyKind): Promise<DutyTable[]> =>
   db.selectFrom('duty').selectAll().where('unitId', '=', unitId).where('kind', '=', kind).execute()

@@ -7,14 +7,14 @@ import type {Day} from '#thai'
 export const dutyKinds = ['ethics', 'openness', 'pmqa', 'development', 'control', 'privacy'] as const
 export type DutyKind = (typeof dutyKinds)[number]
 
-const hr: Role[] = ['hr-head', 'hr-officer']
+const hrRoles: Role[] = ['hr-head', 'hr-officer']
 
 /** The roles that open and close the years of each type of duty, and assign its items. */
-export const keepersOf: Record<DutyKind, Role[]> = {
-  ethics: hr,
-  openness: hr,
-  pmqa: hr,
-  development: hr,
+export const editorRolesByDutyKind: Record<DutyKind, Role[]> = {
+  ethics: hrRoles,
+  openness: hrRoles,
+  pmqa: hrRoles,
+  development: hrRoles,
   control: ['control-secretary'],
   privacy: ['privacy-officer'],
 }
@@ -30,8 +30,8 @@ const evidenceForms = ['file', 'link', 'page'] as const
 declare module '#core' {
   interface Database {
     duty: DutyTable
-    dutyItem: ItemTable
-    dutyEvidence: EvidenceTable
+    dutyItem: DutyItemTable
+    dutyEvidence: DutyEvidenceTable
   }
 }
 
@@ -61,7 +61,7 @@ export type DutyTable = Recorded & {
   destroyedOn: Day | null
 }
 
-export type ItemTable = Recorded & {
+export type DutyItemTable = Recorded & {
   dutyId: string
   unitId: string
   kind: DutyKind
@@ -98,7 +98,7 @@ export type ItemTable = Recorded & {
   reason: string | null
 }
 
-export type EvidenceTable = Recorded & {
+export type DutyEvidenceTable = Recorded & {
   itemId: string
   dutyId: string
   form: (typeof evidenceForms)[number]
@@ -113,10 +113,10 @@ export type EvidenceTable = Recorded & {
 }
 
 export const dutySubject = 'Duty'
-export const itemSubject = 'DutyItem'
-export const evidenceSubject = 'DutyEvidence'
+export const dutyItemSubject = 'DutyItem'
+export const dutyEvidenceSubject = 'DutyEvidence'
 
 export const dutiesPath = '/duties'
 export const dutyPath = (id: string): string => `/duties/years/${id}`
-export const itemPath = (id: string): string => `/duties/items/${id}`
-export const evidencePath = (id: string): string => `/duties/evidence/${id}`
+export const dutyItemPath = (id: string): string => `/duties/items/${id}`
+export const dutyEvidencePath = (id: string): string => `/duties/evidence/${id}`

@@ -2,27 +2,27 @@
 // shared mechanism.
 
 import {canSome, type Module} from '#core'
-import {plainDeadline} from '#services/calendar'
-import {everybody, tasksFor, whoCan} from '#services/tasks'
+import {defaultDeadlineLabel} from '#services/calendar'
+import {allUsersAudience, defineTaskSource, whoCan} from '#services/tasks'
 import {calendarPanel} from './calendar/calendar.ts'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
 import {ethicsCompletions} from './ethics/completions.ts'
-import {adviceTasks, breachPanel} from './ethics/elsewhere.ts'
+import {ethicsAdviceTasks, conductBreachPanel} from './ethics/elsewhere.ts'
 import {ethicsRecordSource, ethicsRecords} from './ethics/ethics.store.ts'
-import {breachSubject, ethicsPath} from './ethics/ethics.ts'
-import {ethicsCode, ethicsReport} from './ethics/report.ts'
-import {completionsOf} from './item/completion.ts'
-import {followEvents, followRecords} from './item/item.actions.ts'
-import {listIntake} from './list/list.actions.ts'
-import {calendarDuties} from './office-year.ts'
+import {conductBreachSubject, ethicsPath} from './ethics/ethics.ts'
+import {ethicsCodeLivePage, buildEthicsReport} from './ethics/report.ts'
+import {listDutyCompletions} from './item/completion.ts'
+import {createCompletionListener, backfillDutyCompletions} from './item/item.actions.ts'
+import {checklistIntake} from './list/list.actions.ts'
+import {yearlyDutyRuleSubjects} from './office-year.ts'
 import {openness} from './openness/index.ts'
-import {scorePage} from './pmqa/pmqa.paper.ts'
-import {pmqaMatter} from './pmqa/pmqa.ts'
+import {pmqaScorePage} from './pmqa/pmqa.paper.ts'
+import {pmqaDocumentType} from './pmqa/pmqa.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
-import {briefingNews, itemTasks, laggingTasks} from './tasks.ts'
+import {lateDutiesBriefing, dutyItemTasks, lateDutyItemTasks} from './tasks.ts'
 
-export {dutyById, dutyOfYear, insiders, itemsOf, provinceFor} from './duty.store.ts'
+export {dutyById, findDutyYear, provinceStaffRoles, listDutyItems, findDutyProvinceId} from './duty.store.ts'
 export {type DutyKind, dutyPath, dutySubject} from './duty.ts'
 export type {Completion} from './item/completion.ts'
 export {openDuty} from './year/year.actions.ts'
@@ -56,52 +56,52 @@ export const duties: Module = {
   portal: openness.portal,
   calendar: {
     deadline(task) {
-      if (task.label.key !== 'dutyItem.task') return plainDeadline(task)
+      if (task.label.key !== 'dutyItem.task') return defaultDeadlineLabel(task)
       const {kind = '', year = ''} = task.about?.values ?? {}
       return {label: {key: 'calendar.duty', values: {kind, year, ...task.label.values}}}
     },
   },
   tasks: [
-    tasksFor(whoCan('edit', 'DutyItem'), laggingTasks),
-    tasksFor(everybody, itemTasks),
-    tasksFor(whoCan('answer', 'EthicsQuestion'), adviceTasks),
+    defineTaskSource(whoCan('edit', 'DutyItem'), lateDutyItemTasks),
+    defineTaskSource(allUsersAudience, dutyItemTasks),
+    defineTaskSource(whoCan('answer', 'EthicsQuestion'), ethicsAdviceTasks),
     ...openness.tasks,
   ],
-  briefing: briefingNews,
+  briefing: lateDutiesBriefing,
   firstPage: calendarPanel,
-  panels: async (deps, caller, of, lang) => (of.subject === 'Official' ? breachPanel(deps, caller, of, lang) : []),
+  panels: async (deps, caller, of, lang) => (of.subject === 'Official' ? conductBreachPanel(deps, caller, of, lang) : []),
   livePages: {
     ...openness.livePages,
-    'ethics-code': Object.assign(ethicsCode, {alsoCounts: ethicsRecordSource}),
-    'ethics-report': Object.assign(ethicsReport, {alsoCounts: ethicsRecordSource}),
-    'pmqa-score': scorePage,
+    'ethics-code': Object.assign(ethicsCodeLivePage, {alsoCounts: ethicsRecordSource}),
+    'ethics-report': Object.assign(buildEthicsReport, {alsoCounts: ethicsRecordSource}),
+    'pmqa-score': pmqaScorePage,
   },
-  imports: {'duty-list': listIntake},
+  imports: {'duty-list': checklistIntake},
   completions: ethicsCompletions,
   listeners: (deps) => [
-    {hears: [dutySubject, ...completionsOf(deps.modules).flatMap(([, {hears}]) => hears)], listen: followEvents(deps)},
+    {hears: [dutySubject, ...listDutyCompletions(deps.modules).flatMap(([, {hears}]) => hears)], listen: createCompletionListener(deps)},
   ],
-  jobs: {'duties.follow-records': followRecords},
-  ruleSubjects: [...calendarDuties, pmqaRuleSubject],
+  jobs: {'duties.follow-records': backfillDutyCompletions},
+  ruleSubjects: [...yearlyDutyRuleSubjects, pmqaRuleSubject],
   disposables: {
-    duty: async () => (await import('./disposal/years.store.ts')).disposableYears,
-    advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,
+    duty: async () => (await import('./disposal/years.store.ts')).disposableDutyYears,
+    advice: async () => (await import('./disposal/questions.store.ts')).disposableEthicsQuestions,
   },
   paperActs: {
-    'pmqa-approved': async () => (await import('./pmqa/assessment.actions.ts')).pmqaApproved,
-    'ethics-plan-approved': async () => (await import('./ethics/document.actions.ts')).definePaperApproval('plan'),
-    'ethics-report-approved': async () => (await import('./ethics/document.actions.ts')).definePaperApproval('report'),
-    'misconduct-ordered': async () => ({label: 'misconduct.one', subject: breachSubject}),
+    'pmqa-approved': async () => (await import('./pmqa/assessment.actions.ts')).pmqaApprovalPaperAct,
+    'ethics-plan-approved': async () => (await import('./ethics/document.actions.ts')).defineEthicsPaperApproval('plan'),
+    'ethics-report-approved': async () => (await import('./ethics/document.actions.ts')).defineEthicsPaperApproval('report'),
+    'misconduct-ordered': async () => ({label: 'misconduct.one', subject: conductBreachSubject}),
   },
   approvalKinds: {
     'ethics-plan': async () => (await import('./ethics/document.paper.ts')).ethicsApprovals.plan,
     'ethics-report': async () => (await import('./ethics/document.paper.ts')).ethicsApprovals.report,
-    [pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaApproval,
+    [pmqaDocumentType]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaApproval,
   },
   issuedDocuments: async () => [
     ...Object.values((await import('./ethics/document.paper.ts')).ethicsTemplates),
     (await import('./pmqa/pmqa.paper.ts')).pmqaDocument,
-    (await import('./evidence/live.ts')).evidenceTemplate,
-    (await import('./year/year.paper.ts')).yearTemplate,
+    (await import('./evidence/live.ts')).dutyEvidenceTemplate,
+    (await import('./year/year.paper.ts')).dutyYearTemplate,
   ],
 }

@@ -1,15 +1,15 @@
 import type {Deps, Reader} from '#core'
 import {Refusal} from '#lib'
-import type {PeriodRead} from '#modules/compliance'
+import type {DutyPeriodData} from '#modules/compliance'
 import {giftPolicyDeclaredOn} from '#modules/integrity'
 import type {DutyTable} from './duty.ts'
-import {ethicsYearOf} from './ethics/ethics.store.ts'
-import {reportsItself} from './ethics/ethics.work.ts'
-import {listFor} from './list/list.ts'
-import {publishingEnd, windowsOf} from './openness/disclosure.ts'
-import {opennessFacts, publicationsOf} from './openness/year-facts.ts'
+import {findEthicsYear} from './ethics/ethics.store.ts'
+import {sendsOwnEthicsReport} from './ethics/ethics.work.ts'
+import {loadChecklist} from './list/list.ts'
+import {findPublishingDeadline, listItaPhases} from './openness/disclosure.ts'
+import {opennessFacts, summarisePublications} from './openness/year-facts.ts'
 
-type Year = PeriodRead<DutyTable>
+type Year = DutyPeriodData<DutyTable>
 
 export async function ethicsFacts({ownerId, fiscalYear, endsOn, row}: Year, {db}: Deps) {
   if (row?.destroyedOn) return null
@@ -18,8 +18,8 @@ export async function ethicsFacts({ownerId, fiscalYear, endsOn, row}: Year, {db}
     ...published,
     disclosureItemsUnpublished: published.disclosureItemsUnpublished ?? undefined,
     fiscalYearEndsOn: endsOn,
-    reportsItself: await reportsItself(db, {fiscalYear}),
-    ethicsReportSentOn: (row && (await ethicsYearOf(db, row.id))?.sentOn) ?? null,
+    reportsItself: await sendsOwnEthicsReport(db, {fiscalYear}),
+    ethicsReportSentOn: (row && (await findEthicsYear(db, row.id))?.sentOn) ?? null,
     giftPolicyDeclaredOn: await giftPolicyDeclaredOn(db, ownerId, fiscalYear),
   }
 }
@@ -31,7 +31,7 @@ export async function ethicsFacts({ownerId, fiscalYear, endsOn, row}: Year, {db}
 export async function disclosureFacts({fiscalYear, row, day}: Year, deps: Deps) {
   if (row?.destroyedOn) return null
   if (row) {
-    const {closesOn, unpublished, latest} = await publicationsOf(deps.db, row, day)
+    const {closesOn, unpublished, latest} = await summarisePublications(deps.db, row, day)
     return {
       disclosureClosesOn: closesOn,
       disclosureItemsUnpublished: unpublished.length,
@@ -39,9 +39,9 @@ export async function disclosureFacts({fiscalYear, row, day}: Year, deps: Deps) 
     }
   }
   try {
-    const {head, items} = listFor(deps, 'openness', fiscalYear)
+    const {head, items} = loadChecklist(deps, 'openness', fiscalYear)
     const closesOn =
-      publishingEnd(windowsOf({...head, fiscalYear})) ??
+      findPublishingDeadline(listItaPhases({...head, fiscalYear})) ??
       items
         .map(({dueOn}) => dueOn)
         .sort()
@@ -54,7 +54,7 @@ export async function disclosureFacts({fiscalYear, row, day}: Year, deps: Deps) 
   }
 }
 
-export const submissionOf = (db: Reader, dutyId: string) =>
+export const findPmqaSubmission = (db: Reader, dutyId: string) =>
   db
     .selectFrom('pmqaAssessment')
     .select(['state', 'submittedOn', 'firstSubmittedOn'])
@@ -65,8 +65,8 @@ export const submissionOf = (db: Reader, dutyId: string) =>
  * Loads the rule facts on a year's PMQA submission. The first submission counts for the deadline, even if the
  * assessment was amended later.
  */
-export async function submissionFacts({endsOn, row}: Year, {db}: Deps) {
+export async function pmqaSubmissionFacts({endsOn, row}: Year, {db}: Deps) {
   if (row?.destroyedOn) return null
-  const assessment = row && (await submissionOf(db, row.id))
+  const assessment = row && (await findPmqaSubmission(db, row.id))
   return {fiscalYearEndsOn: endsOn, submittedOn: assessment?.firstSubmittedOn ?? assessment?.submittedOn ?? null}
 }

@@ -3,12 +3,12 @@
 
 import type {Reader} from '#core'
 import type {Subject} from '#core/rules'
-import {calendarDuty} from '#modules/compliance'
-import {dutiesOfKind} from './duty.store.ts'
-import {type DutyKind, dutiesPath, dutyPath, dutySubject, itemSubject} from './duty.ts'
-import {disclosureFacts, ethicsFacts, submissionFacts} from './office-year.store.ts'
+import {defineCalendarDuty} from '#modules/compliance'
+import {listDutyYears} from './duty.store.ts'
+import {type DutyKind, dutiesPath, dutyPath, dutySubject, dutyItemSubject} from './duty.ts'
+import {disclosureFacts, ethicsFacts, pmqaSubmissionFacts} from './office-year.store.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
-import {disclosureForm, ethicsReportForm, giftPolicyForm, pmqaSubmissionForm} from './resolving-forms.ts'
+import {disclosureResolvingForm, ethicsReportResolvingForm, giftPolicyResolvingForm, pmqaSubmissionResolvingForm} from './resolving-forms.ts'
 
 const subject: Subject = {
   name: 'office-year',
@@ -43,15 +43,15 @@ const subject: Subject = {
   terms: {},
 }
 
-const yearOf = (kind: DutyKind) =>
+const dutyRuleOptions = (kind: DutyKind) =>
   ({
     owedBy: 'province',
     record: dutySubject,
     action: 'edit',
     columns: {kind},
     keeper: 'hr-head',
-    hears: [itemSubject, 'GiftPolicy'],
-    rows: (db: Reader, unitId: string) => dutiesOfKind(db, unitId, kind),
+    hears: [dutyItemSubject, 'GiftPolicy'],
+    rows: (db: Reader, unitId: string) => listDutyYears(db, unitId, kind),
     href: ({fiscalYear}: {fiscalYear: number}) => `${dutiesPath}?year=${fiscalYear}`,
     recordHref: dutyPath,
   }) as const
@@ -59,41 +59,41 @@ const yearOf = (kind: DutyKind) =>
 const giftRule = 'anti-corruption/gift-policy-yearly'
 const disclosureRule = 'anti-corruption/disclosure-items-published'
 
-export const calendarDuties = [
-  calendarDuty({
-    ...yearOf('ethics'),
+export const yearlyDutyRuleSubjects = [
+  defineCalendarDuty({
+    ...dutyRuleOptions('ethics'),
     rule: 'civil-service/ethics-report-in-october',
     subject,
     leaves: [giftRule, disclosureRule],
     facts: ethicsFacts,
-    form: ethicsReportForm,
+    form: ethicsReportResolvingForm,
     task: 'calendarDuty.task.ethics',
   }),
-  calendarDuty({
-    ...yearOf('ethics'),
+  defineCalendarDuty({
+    ...dutyRuleOptions('ethics'),
     rule: giftRule,
     subject,
     name: 'gift-policy-year',
     facts: ethicsFacts,
-    form: giftPolicyForm,
+    form: giftPolicyResolvingForm,
     task: 'calendarDuty.task.giftPolicy',
   }),
-  calendarDuty({
-    ...yearOf('openness'),
+  defineCalendarDuty({
+    ...dutyRuleOptions('openness'),
     rule: disclosureRule,
     subject,
     name: 'openness-year',
     facts: disclosureFacts,
-    form: disclosureForm,
+    form: disclosureResolvingForm,
     task: 'calendarDuty.task.openness',
   }),
-  calendarDuty({
-    ...yearOf('pmqa'),
+  defineCalendarDuty({
+    ...dutyRuleOptions('pmqa'),
     rule: 'public-sector-development/pmqa-submitted',
     subject: pmqaRuleSubject.subject,
     name: 'pmqa-year',
-    facts: submissionFacts,
-    form: pmqaSubmissionForm,
+    facts: pmqaSubmissionFacts,
+    form: pmqaSubmissionResolvingForm,
     task: 'calendarDuty.task.pmqa',
   }),
 ]

@@ -4,17 +4,17 @@ import {notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {type Ctx, listPage, pageHead, type Routes, show, translatorFor} from '#web'
-import {monthsOf} from './calendar/calendar.ts'
-import {duties, dutyName, provinceFor} from './duty.store.ts'
-import {dutiesPath, dutyKinds, dutyPath, dutySubject, itemPath} from './duty.ts'
-import {dueBetween, lagging, type Standing, standingOfYear} from './item/standing.store.ts'
-import {isLate, itemRows, tally} from './item/standing.ts'
-import {calendarPath, dutyTabs, latePath, requestedYear, yearsBeside} from './tabs.ts'
+import {buildOfficeCalendarMonths} from './calendar/calendar.ts'
+import {duties, dutyName, findDutyProvinceId} from './duty.store.ts'
+import {dutiesPath, dutyKinds, dutyPath, dutySubject, dutyItemPath} from './duty.ts'
+import {listDutyItemsDueBetween, listLateOrUnownedItems, type DutyItemSummary, listDutyItemSummaries} from './item/standing.store.ts'
+import {isDutyItemOverdue, buildDutyItemRows, countDutyItemsByStatus} from './item/standing.ts'
+import {dutyCalendarPath, dutyTabs, lateDutyItemsPath, readFiscalYearParam, adjacentYearLinks} from './tabs.ts'
 
-export function overviewRoutes(router: Routes, deps: Deps): void {
+export function dutyOverviewRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: dutiesPath, view: 'duties/index', page: (ctx) => loadOverview(ctx, deps)})
-  listRoutes(router, deps, {path: latePath, page: (ctx) => loadLate(ctx, deps)})
-  router.get(calendarPath, (ctx) => showCalendar(ctx, deps))
+  listRoutes(router, deps, {path: lateDutyItemsPath, page: (ctx) => loadLateItemsPage(ctx, deps)})
+  router.get(dutyCalendarPath, (ctx) => showCalendar(ctx, deps))
 }
 
 async function loadOverview(ctx: Ctx, deps: Deps) {
@@ -22,12 +22,12 @@ async function loadOverview(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
   const {db} = deps
   const today = deps.clock.today()
-  const unitId = orNotFound(await provinceFor(db, ability))
-  const year = requestedYear(ctx, today)
+  const unitId = orNotFound(await findDutyProvinceId(db, ability))
+  const year = readFiscalYearParam(ctx, today)
   const all = await cachedRows(db, duties.all(db, ability).where('unitId', '=', unitId).orderBy('fiscalYear'))
   const kinds = dutyKinds.map(async (kind) => {
     const duty = all.find((each) => each.kind === kind && each.fiscalYear === year)
-    const counts = duty && !duty.destroyedOn ? tally(await standingOfYear(db, duty.id), today) : null
+    const counts = duty && !duty.destroyedOn ? countDutyItemsByStatus(await listDutyItemSummaries(db, duty.id), today) : null
     const opens = !duty && can(ability, 'edit', dutySubject, {unitId, kind})
     const [tone, state] = duty ? (duty.closedOn ? ['good', 'closed'] : ['info', 'open']) : ['neutral', 'unopened']
     return {
@@ -47,22 +47,22 @@ async function loadOverview(ctx: Ctx, deps: Deps) {
     crumbs: [{label: t('duty.many'), href: null}],
     year,
     tabs: dutyTabs(ability, dutiesPath, t),
-    years: yearsBeside(dutiesPath, year),
+    years: adjacentYearLinks(dutiesPath, year),
     kinds: await Promise.all(kinds),
     earlier: earlier.map((duty) => ({label: dutyName(duty, t), note: null, href: dutyPath(duty.id), tone: 'info'})),
   }
 }
 
-async function loadLate(ctx: Ctx, deps: Deps) {
+async function loadLateItemsPage(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const today = deps.clock.today()
   if (!canSome(caller.ability, 'read', dutySubject)) throw notFound()
-  const found = await lagging(deps.db, caller.ability, 'read', today)
-  const all = [...found.filter((item) => isLate(item, today)), ...found.filter((item) => !isLate(item, today))]
-  const shown = itemRows(all, today, t)
+  const found = await listLateOrUnownedItems(deps.db, caller.ability, 'read', today)
+  const all = [...found.filter((item) => isDutyItemOverdue(item, today)), ...found.filter((item) => !isDutyItemOverdue(item, today))]
+  const shown = buildDutyItemRows(all, today, t)
   const rows = all.map((item, at) => ({
-    href: itemPath(item.id),
+    href: dutyItemPath(item.id),
     name: `${item.code} ${item.title}`,
     under: dutyName(item, t),
     owner: [item.owner, shown[at]?.lacks].filter(Boolean).join(' · '),
@@ -72,7 +72,7 @@ async function loadLate(ctx: Ctx, deps: Deps) {
   const place = {
     ...pageHead(t('duty.late'), {label: t('duty.many'), href: dutiesPath}),
     lead: t('duty.lead.late'),
-    tabs: dutyTabs(caller.ability, latePath, t),
+    tabs: dutyTabs(caller.ability, lateDutyItemsPath, t),
     tabsLabel: t('duty.many'),
     empty: {why: t('duty.noneLate'), todo: null, action: null},
   }
@@ -89,27 +89,27 @@ async function loadLate(ctx: Ctx, deps: Deps) {
  * The maximum number of one duty's items that the calendar lists separately on one date. More are collapsed into one
  * line, if the user may open the duty year.
  */
-const mostApart = 3
+const maxSeparateItems = 3
 
 async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const today = deps.clock.today()
-  const year = requestedYear(ctx, today)
-  const tabs = dutyTabs(caller.ability, calendarPath, t)
-  const due = await dueBetween(deps.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
+  const year = readFiscalYearParam(ctx, today)
+  const tabs = dutyTabs(caller.ability, dutyCalendarPath, t)
+  const due = await listDutyItemsDueBetween(deps.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
   const rows = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]
-    .flatMap((some) => (some.length > mostApart && tabs ? [some] : some.map((item) => [item])))
+    .flatMap((some) => (some.length > maxSeparateItems && tabs ? [some] : some.map((item) => [item])))
     .map((some) => {
-      const [item] = some as [Standing]
-      const {all, settled, waived, late} = tally(some, today)
+      const [item] = some as [DutyItemSummary]
+      const {all, settled, waived, late} = countDutyItemsByStatus(some, today)
       const open = all - settled
       const note = open > 0 ? 'duty.dueOpen' : waived > 0 ? 'duty.dueWaived' : 'duty.dueSettled'
       return {
         dueOn: item.dueOn,
         label: some.length > 1 ? t('duty.itemsDue', {count: some.length}) : `${item.code} ${item.title}`,
         note: t(note, {day: item.dueOn, duty: dutyName(item, t), open, waived}),
-        href: some.length > 1 ? dutyPath(item.dutyId) : itemPath(item.id),
+        href: some.length > 1 ? dutyPath(item.dutyId) : dutyItemPath(item.id),
         tone: late > 0 ? 'attention' : open > 0 ? 'info' : waived > 0 ? 'neutral' : 'good',
       }
     })
@@ -118,8 +118,8 @@ async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [{label: t('duty.calendar'), href: null}],
     year,
     tabs,
-    years: yearsBeside(calendarPath, year),
-    months: monthsOf(year, today, lang).map((each) => ({
+    years: adjacentYearLinks(dutyCalendarPath, year),
+    months: buildOfficeCalendarMonths(year, today, lang).map((each) => ({
       ...each,
       due: rows.filter(({dueOn}) => dueOn.startsWith(each.month)),
     })),

@@ -1,18 +1,18 @@
 // Finds the form in which a user can resolve a compliance result of a yearly duty.
 import {can, type Reader, rowById} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
 import {giftPolicyPath} from '#modules/integrity'
 import {findSignatureForm} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
-import {dutyOfYear} from './duty.store.ts'
-import {type DutyKind, type DutyTable, dutyPath, dutySubject, type ItemTable, itemPath} from './duty.ts'
-import {ethicsYearOf} from './ethics/ethics.store.ts'
+import {findDutyYear} from './duty.store.ts'
+import {type DutyKind, type DutyTable, dutyPath, dutySubject, type DutyItemTable, dutyItemPath} from './duty.ts'
+import {findEthicsYear} from './ethics/ethics.store.ts'
 import {ethicsYearPath} from './ethics/ethics.ts'
-import {submissionOf} from './office-year.store.ts'
-import {disclosurePath, pagesOf} from './openness/disclosure.ts'
-import {type Edition, publicationsOf} from './openness/year-facts.ts'
-import {standingNow} from './pmqa/pmqa.store.ts'
-import {hasReached, pmqaYearPath, type Stage} from './pmqa/pmqa.ts'
+import {findPmqaSubmission} from './office-year.store.ts'
+import {disclosurePath, listItemLivePages} from './openness/disclosure.ts'
+import {type DisclosureSummary, summarisePublications} from './openness/year-facts.ts'
+import {loadPmqaYear} from './pmqa/pmqa.store.ts'
+import {hasReachedPmqaStage, pmqaYearPath, type PmqaStage} from './pmqa/pmqa.ts'
 
 type Year = {fiscalYear: number}
 
@@ -20,42 +20,42 @@ const reopeningForm = ({id, destroyedOn}: DutyTable) => (destroyedOn ? null : `$
 
 /** Wraps a form finder, so that it returns the form for opening or reopening the duty year if that year is not open. */
 const inOpenYear =
-  (kind: DutyKind, findForm: (db: Reader, duty: DutyTable, context: MendContext) => Promise<ResolvingForm>) =>
-  async ({fiscalYear}: Year, _fact: string, context: MendContext): Promise<ResolvingForm> => {
+  (kind: DutyKind, findForm: (db: Reader, duty: DutyTable, context: ResolvingFormContext) => Promise<ResolvingForm>) =>
+  async ({fiscalYear}: Year, _fact: string, context: ResolvingFormContext): Promise<ResolvingForm> => {
     const {db} = context.deps
-    const duty = await dutyOfYear(db, context.unitId ?? '', kind, fiscalYear)
+    const duty = await findDutyYear(db, context.unitId ?? '', kind, fiscalYear)
     if (!duty) return `${dutyPath('new')}?kind=${kind}&year=${fiscalYear}`
     return duty.closedOn ? reopeningForm(duty) : findForm(db, duty, context)
   }
 
-export const ethicsReportForm = inOpenYear(
+export const ethicsReportResolvingForm = inOpenYear(
   'ethics',
-  async (db, {id}) => `${ethicsYearPath(id)}/${(await ethicsYearOf(db, id)) ? 'sending' : 'responsible'}`,
+  async (db, {id}) => `${ethicsYearPath(id)}/${(await findEthicsYear(db, id)) ? 'sending' : 'responsible'}`,
 )
 
-const publicationForm = ({id, state, page}: ItemTable) =>
-  state === 'waived' ? `${itemPath(id)}/reopening` : disclosurePath(id, page === null ? 'link' : 'pages')
+const publicationForm = ({id, state, page}: DutyItemTable) =>
+  state === 'waived' ? `${dutyItemPath(id)}/reopening` : disclosurePath(id, page === null ? 'link' : 'pages')
 
 /**
  * Returns the form for correcting a publication date. Content that Mukda published late may have appeared elsewhere on
  * time, which is recorded as a dated link.
  */
-const publicationDateForm = ({id, itemId, url}: Edition) => disclosurePath(itemId, url === null ? 'link' : `date/${id}`)
+const publicationDateForm = ({id, itemId, url}: DisclosureSummary) => disclosurePath(itemId, url === null ? 'link' : `date/${id}`)
 
-export const disclosureForm = inOpenYear('openness', async (db, duty) => {
-  const {unpublished, latest} = await publicationsOf(db, duty)
+export const disclosureResolvingForm = inOpenYear('openness', async (db, duty) => {
+  const {unpublished, latest} = await summarisePublications(db, duty)
   if (unpublished[0]) return publicationForm(unpublished[0])
   return latest ? publicationDateForm(latest) : `${dutyPath(duty.id)}/item`
 })
 
 const giftReportForm = inOpenYear('openness', async (db, duty) => {
-  const {items, giftReport} = await publicationsOf(db, duty)
+  const {items, giftReport} = await summarisePublications(db, duty)
   if (giftReport) return publicationDateForm(giftReport)
-  const item = items.find((each) => each.state !== 'dropped' && pagesOf(each).some(({page}) => page === 'gift-report'))
+  const item = items.find((each) => each.state !== 'dropped' && listItemLivePages(each).some(({page}) => page === 'gift-report'))
   return item ? publicationForm(item) : `${dutyPath(duty.id)}/item`
 })
 
-export async function giftPolicyForm(year: Year, fact: string, context: MendContext): Promise<ResolvingForm> {
+export async function giftPolicyResolvingForm(year: Year, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   if (fact !== 'giftPolicyDeclaredOn') return giftReportForm(year, fact, context)
   const {deps, caller, unitId} = context
   const isOver = year.fiscalYear < fiscalYearOf(deps.clock.today())
@@ -66,7 +66,7 @@ export async function giftPolicyForm(year: Year, fact: string, context: MendCont
 }
 
 /** The form to open at each PMQA stage. `reviewed` has none, because the assessment awaits the governor's signature. */
-const submissionSteps: Record<Stage, string | null> = {
+const submissionSteps: Record<PmqaStage, string | null> = {
   profile: 'profile',
   drafting: 'review',
   reviewed: null,
@@ -76,8 +76,8 @@ const submissionSteps: Record<Stage, string | null> = {
   'plan-running': 'correction',
 }
 
-export const pmqaSubmissionForm = inOpenYear('pmqa', async (db, {id}, context) => {
-  const step = submissionSteps[(await submissionOf(db, id))?.state ?? 'profile']
+export const pmqaSubmissionResolvingForm = inOpenYear('pmqa', async (db, {id}, context) => {
+  const step = submissionSteps[(await findPmqaSubmission(db, id))?.state ?? 'profile']
   return step ? pmqaYearPath(id, step) : findSignatureForm(dutySubject, id, context)
 })
 
@@ -85,14 +85,14 @@ export const pmqaSubmissionForm = inOpenYear('pmqa', async (db, {id}, context) =
  * Finds the form that resolves a compliance result of a PMQA assessment. Reviewed answers change only by an amendment,
  * and after the assessor's result only the assessor's score can be corrected.
  */
-export async function pmqaAssessmentForm(id: string, fact: string, {deps: {db}}: MendContext): Promise<ResolvingForm> {
+export async function pmqaAssessmentResolvingForm(id: string, fact: string, {deps: {db}}: ResolvingFormContext): Promise<ResolvingForm> {
   const duty = await rowById(db, 'duty', id)
   if (duty?.closedOn) return reopeningForm(duty)
   if (!duty) return null
-  const {stage, official} = await standingNow(db, duty)
-  if (hasReached(stage, 'assessed')) return fact === 'overall' ? pmqaYearPath(id, 'assessor') : null
+  const {stage, official} = await loadPmqaYear(db, duty)
+  if (hasReachedPmqaStage(stage, 'assessed')) return fact === 'overall' ? pmqaYearPath(id, 'assessor') : null
   if (fact === 'overall' && official?.origin !== 'confirmed') return pmqaYearPath(id, 'score')
-  return hasReached(stage, 'reviewed')
+  return hasReachedPmqaStage(stage, 'reviewed')
     ? pmqaYearPath(id, 'amendment')
     : pmqaYearPath(id, submissionSteps[stage] ?? 'review')
 }

@@ -1,44 +1,44 @@
 // The tasks for duty items. Owners see their open items, and the year's editors see the items that are late or have no
 // owner.
 import {type Caller, canSome, type Deps} from '#core'
-import {asText, type BriefingNews} from '#services/briefing'
+import {literalMessage, type BriefingContribution} from '#services/briefing'
 import {countTask, type ReadTasks, type Task} from '#services/tasks'
-import {itemPath, itemSubject} from './duty.ts'
-import {hasOpenItems, lagging, openItemsOf} from './item/standing.store.ts'
-import {latePath} from './tabs.ts'
+import {dutyItemPath, dutyItemSubject} from './duty.ts'
+import {hasOpenDutyItems, listLateOrUnownedItems, listOpenItemsByAccount} from './item/standing.store.ts'
+import {lateDutyItemsPath} from './tabs.ts'
 
-export const itemTasks: ReadTasks = async ({db}, {actor}) => {
-  if (!(await hasOpenItems(db, {ownerId: actor.accountId}))) return []
-  return (await openItemsOf(db, {accountId: actor.accountId})).map(({id, code, title, kind, fiscalYear, dueOn}) => ({
+export const dutyItemTasks: ReadTasks = async ({db}, {actor}) => {
+  if (!(await hasOpenDutyItems(db, {ownerId: actor.accountId}))) return []
+  return (await listOpenItemsByAccount(db, {accountId: actor.accountId})).map(({id, code, title, kind, fiscalYear, dueOn}) => ({
     label: {key: 'dutyItem.task', values: {code}},
     groupLabel: {key: 'dutyItem.tasks', values: {kind}},
     about: {key: 'dutyItem.taskOf', values: {title, kind, year: fiscalYear}},
-    href: itemPath(id),
+    href: dutyItemPath(id),
     dueOn,
   }))
 }
 
-export async function laggingTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
+export async function lateDutyItemTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   const today = clock.today()
-  const items = await lagging(db, ability, 'edit', today)
+  const items = await listLateOrUnownedItems(db, ability, 'edit', today)
   const dueOn = items.find((item) => item.dueOn !== null && item.dueOn < today)?.dueOn ?? null
   const named = items.map((item) => ({
-    about: asText(`${item.code} ${item.title}`),
-    form: itemPath(item.id),
+    about: literalMessage(`${item.code} ${item.title}`),
+    form: dutyItemPath(item.id),
     dueOn: item.dueOn !== null && item.dueOn < today ? item.dueOn : null,
   }))
-  return countTask('duty.tile', items.length, latePath, {about: {key: 'duty.tileAbout'}, dueOn, items: named})
+  return countTask('duty.tile', items.length, lateDutyItemsPath, {about: {key: 'duty.tileAbout'}, dueOn, items: named})
 }
 
-export async function briefingNews({db, clock}: Deps, {ability}: Caller): Promise<BriefingNews[]> {
-  if (!canSome(ability, 'read', itemSubject)) return []
+export async function lateDutiesBriefing({db, clock}: Deps, {ability}: Caller): Promise<BriefingContribution[]> {
+  if (!canSome(ability, 'read', dutyItemSubject)) return []
   const today = clock.today()
-  const items = (await lagging(db, ability, 'read', today))
+  const items = (await listLateOrUnownedItems(db, ability, 'read', today))
     .filter(({dueOn}) => dueOn !== null && dueOn < today)
     .map(({id, code, title, dueOn}) => ({
-      text: asText(`${code} ${title}`),
+      text: literalMessage(`${code} ${title}`),
       note: {key: 'monday.day', values: {day: dueOn ?? ''}},
-      href: itemPath(id),
+      href: dutyItemPath(id),
     }))
-  return [{part: 'late', count: items.length, list: 'monday.list.duties', href: latePath, lines: items}]
+  return [{part: 'late', count: items.length, list: 'monday.list.duties', href: lateDutyItemsPath, lines: items}]
 }

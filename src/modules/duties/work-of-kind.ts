@@ -3,10 +3,10 @@ import type {Caller, Deps, Reader, Translate, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
-import type {DutyTable, ItemTable} from './duty.ts'
+import type {DutyTable, DutyItemTable} from './duty.ts'
 
 /** The context for rendering a duty page. Every flag in `may` is false once the year is closed. */
-export type Reading = {
+export type DutyPageContext = {
   deps: Deps
   caller: Caller
   duty: DutyTable
@@ -22,16 +22,16 @@ export type ActionLink = {name: string; label: string; href: string; next: boole
  * The panels and action links (`ways`) that a type of duty adds to a page. If `leads` is set, none of the standard
  * links is marked as the next step.
  */
-export type Section = {main?: Panel[]; aside?: Panel[]; ways?: ActionLink[]; leads?: boolean}
+export type DutySection = {main?: Panel[]; aside?: Panel[]; ways?: ActionLink[]; leads?: boolean}
 
 /** A section of a duty item's page. `wordDemand` adjusts the displayed text of a checklist requirement. */
-export type ItemSection = Section & {wordDemand?(text: string): string}
+export type DutyItemSection = DutySection & {wordDemand?(text: string): string}
 
 export type DutyKindHooks = {
   /** Builds the section shown above the items on a duty year's page. */
-  year?(reading: Reading): Promise<Section>
+  year?(reading: DutyPageContext): Promise<DutySection>
   /** Builds the section shown above the evidence on an item's page. */
-  item?(reading: Reading, item: ItemTable): Promise<ItemSection>
+  item?(reading: DutyPageContext, item: DutyItemTable): Promise<DutyItemSection>
   /**
    * Whether checklist items are currently answered in this duty's own form, which completes them with `finishDutyItem`.
    */
@@ -46,7 +46,7 @@ export type DutyKindHooks = {
   copy?(
     tx: Tx,
     years: {from: DutyTable; to: DutyTable},
-    pairs: {from: ItemTable; to: ItemTable}[],
+    pairs: {from: DutyItemTable; to: DutyItemTable}[],
     deps: Deps,
   ): Promise<void>
 }

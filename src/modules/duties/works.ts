@@ -6,7 +6,7 @@ import {opennessHooks} from './openness/openness.work.ts'
 import {pmqaHooks} from './pmqa/pmqa.page.ts'
 import type {DutyKindHooks} from './work-of-kind.ts'
 
-export const works: Partial<Record<DutyKind, DutyKindHooks>> = {
+export const hooksByDutyKind: Partial<Record<DutyKind, DutyKindHooks>> = {
   ethics: ethicsHooks,
   openness: opennessHooks,
   pmqa: pmqaHooks,

@@ -1,10 +1,10 @@
-import {type Abilities, type DefineAbilities, type Office, offices} from '#core'
+import {type Abilities, type DefineAbilities, type Office, approverOffices} from '#core'
 import {proposerActions} from '#services/approvals'
-import {desks, disciplineMatter, docketSubject, lineOfCommand, secondReader} from './docket/docket.ts'
+import {caseManagerRoles, disciplineDocumentType, docketSubject, lineOfCommand, fallbackCaseManagerRole} from './docket/docket.ts'
 import {giftAbilities} from './gift/gift.ts'
 import {interestAbilities} from './interest/interest.ts'
-import {matterAbilities} from './resolution/withheld.ts'
-import {barredDecisionsTie, dutiesHeld, lapsedDuties, ownDecisionsTie} from './ties.ts'
+import {agendaExclusionAbilities} from './resolution/withheld.ts'
+import {deniedRequestsKey, docketDutiesKey, expiredDocketDutiesKey, managedRequestsKey} from './ties.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -35,7 +35,7 @@ declare module '#core' {
  * The actions that each type of assignment grants. `inquire` covers an inquiry committee's steps, and `edit` all other
  * steps. None grants `assign`, which manages assignments and access bars.
  */
-const ofDuty = {officer: ['read', 'inquire', 'edit'], investigator: ['read', 'inquire'], reader: ['read']} as const
+const actionsByDuty = {officer: ['read', 'inquire', 'edit'], investigator: ['read', 'inquire'], reader: ['read']} as const
 
 /**
  * Defines access to dockets. A docket is open to its case manager (`desk`), to the people assigned to it and, once
@@ -48,44 +48,44 @@ export const abilities: DefineAbilities = (define) => {
   const {accountId, officialId} = actor
   const entering = provinces('hr-head', 'hr-officer', 'head-of-office')
   allow('enter', docketSubject, {unitId: {$in: entering}})
-  allow('count', docketSubject, {unitId: {$in: provinces(...desks, 'auditor')}})
-  allow('tally', docketSubject, {unitId: {$in: [...provinces(...lineOfCommand), ...commanded(define)]}})
-  for (const desk of desks)
+  allow('count', docketSubject, {unitId: {$in: provinces(...caseManagerRoles, 'auditor')}})
+  allow('tally', docketSubject, {unitId: {$in: [...provinces(...lineOfCommand), ...provincesWithDisciplinaryPower(define)]}})
+  for (const desk of caseManagerRoles)
     allow(['read', 'inquire', 'edit', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
-  allow('read', docketSubject, {unitId: {$in: commanded(define)}, state: {$ne: 'received'}})
+  allow('read', docketSubject, {unitId: {$in: provincesWithDisciplinaryPower(define)}, state: {$ne: 'received'}})
   // Only the governor may read a docket because of an alert. The chief auditor sees just the alert's date, and nothing
   // if the docket concerns them.
   allow('review', docketSubject, {unitId: {$in: provinces('governor')}})
   // A case manager can withdraw a docket without approval, so others must be able to inspect and reinstate it.
-  const reviewing = [...commanded(define), ...provinces(secondReader)]
+  const reviewing = [...provincesWithDisciplinaryPower(define), ...provinces(fallbackCaseManagerRole)]
   allow(['read', 'reinstate'], docketSubject, {unitId: {$in: reviewing}, state: 'withdrawn'})
-  const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(lapsedDuties)}}
+  const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(expiredDocketDutiesKey)}}
   // Users who can enter dockets get the officer's rule in advance, because they become the officer within the same
   // request.
-  for (const duty of new Set([...tied(dutiesHeld), ...(entering.length > 0 ? ['officer'] : [])]))
-    allow(ofDuty[duty as keyof typeof ofDuty], 'DocketDuty', {accountId, duty, ...inForce})
+  for (const duty of new Set([...tied(docketDutiesKey), ...(entering.length > 0 ? ['officer'] : [])]))
+    allow(actionsByDuty[duty as keyof typeof actionsByDuty], 'DocketDuty', {accountId, duty, ...inForce})
   allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
   approvalAbilities(define)
-  if (define.has(...desks)) allow('read', 'Reading', {subject: {$in: [docketSubject, 'DocketStep']}})
+  if (define.has(...caseManagerRoles)) allow('read', 'Reading', {subject: {$in: [docketSubject, 'DocketStep']}})
   if (define.has('hr-head', 'hr-officer')) allow('read', 'Reading', {subject: {$in: ['Gift', 'PostChange']}})
-  matterAbilities(define)
+  agendaExclusionAbilities(define)
   giftAbilities(define)
   interestAbilities(define)
   if (!actor.token) return
   // API tokens get no access to dockets, not even through the pages of other modules.
   for (const subject of [docketSubject, 'DocketDuty'] as const) define.forbid('manage', subject)
   for (const subject of ['Decision', 'DecisionStep'] as const)
-    define.forbid('manage', subject, {matter: disciplineMatter})
+    define.forbid('manage', subject, {matter: disciplineDocumentType})
 }
 
 /**
  * Lists the provinces in which the user holds an office's disciplinary power. A general delegation of all document
  * types does not confer it.
  */
-const commanded = ({provinces, mandates}: Abilities, of: Office = 'governor'): string[] => [
+const provincesWithDisciplinaryPower = ({provinces, mandates}: Abilities, of: Office = 'governor'): string[] => [
   ...provinces(of),
   ...mandates().flatMap(({mandate: {office, kind, matters}, provinces}) =>
-    office === of && (matters?.includes(disciplineMatter) ?? kind !== 'delegated') ? provinces : [],
+    office === of && (matters?.includes(disciplineDocumentType) ?? kind !== 'delegated') ? provinces : [],
   ),
 ]
 
@@ -95,18 +95,18 @@ const commanded = ({provinces, mandates}: Abilities, of: Office = 'governor'): s
  */
 function approvalAbilities(define: Abilities): void {
   const {allow, forbid, has, tied} = define
-  const matter = disciplineMatter
-  const ownDecisions = tied(ownDecisionsTie)
-  const barred = tied(barredDecisionsTie)
+  const matter = disciplineDocumentType
+  const ownDecisions = tied(managedRequestsKey)
+  const barred = tied(deniedRequestsKey)
   allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: ownDecisions}})
   allow('recall', 'Decision', {id: {$in: ownDecisions}})
   // A submitter who loses access to the docket loses these requests too, because they are then in `barred` below.
   allow(proposerActions, 'Decision', {matter, proposedBy: define.actor.accountId})
   if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: ownDecisions}})
   // Unlike other approval requests, these do not stay accessible to a past signer who no longer holds the office.
-  const notHis = {matter, office: {$nin: offices.filter((office) => commanded(define, office).length > 0)}}
-  forbid('decide', 'DecisionStep', notHis)
-  forbid(['read', 'follow'], 'DecisionStep', {...notHis, decisionId: {$nin: ownDecisions}})
+  const otherOffices = {matter, office: {$nin: approverOffices.filter((office) => provincesWithDisciplinaryPower(define, office).length > 0)}}
+  forbid('decide', 'DecisionStep', otherOffices)
+  forbid(['read', 'follow'], 'DecisionStep', {...otherOffices, decisionId: {$nin: ownDecisions}})
   if (barred.length === 0) return
   forbid(['read', 'decide', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: barred}})
   forbid(['read', 'recall'], 'Decision', {id: {$in: barred}})

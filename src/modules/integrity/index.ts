@@ -1,71 +1,71 @@
 // Complaints against officials, discipline, gifts and private interests.
 
 import {canSome, type Module} from '#core'
-import {planJob} from '#services/jobs'
-import {counting} from '#services/live-pages'
-import {anyOf, anyOfficial, tasksFor, whoCan} from '#services/tasks'
+import {scheduleJob} from '#services/jobs'
+import {withRecordCoverage} from '#services/live-pages'
+import {anyAudience, anyOfficial, defineTaskSource, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
-import {clockTasks} from './clock/tasks.ts'
+import {docketDeadlineTasks} from './clock/tasks.ts'
 import {complainantByReceipt, unsealingTasks} from './complainant/complainant.store.ts'
-import {maySome} from './docket/access.store.ts'
-import {anyForSecondReader, docketRecords} from './docket/docket.store.ts'
-import {complaintsPath, disciplineMatter, docketSubject, stepSubject} from './docket/docket.ts'
-import {admissionTasks, custodianTasks} from './docket/people/people.tasks.ts'
-import {casesCheck} from './docket/readers.store.ts'
-import {hasLists} from './docket/tabs.ts'
-import {followChanges, guardAll} from './docket/watch/watch.ts'
-import {gifts, policies} from './gift/gift.store.ts'
-import {giftSubject, giftsPath, policyMatter} from './gift/gift.ts'
-import {policyPage, reportPage} from './gift/live.ts'
+import {canAccessSomeDocket} from './docket/access.store.ts'
+import {hasUnmanagedOrWithdrawnDockets, docketRecords} from './docket/docket.store.ts'
+import {complaintsPath, disciplineDocumentType, docketSubject, docketStepSubject} from './docket/docket.ts'
+import {accountConfirmationTasks, custodianTasks} from './docket/people/people.tasks.ts'
+import {docketReadersHealthCheck} from './docket/readers.store.ts'
+import {canListDockets} from './docket/tabs.ts'
+import {syncDocketAccess, refreshAllDocketAccess} from './docket/watch/watch.ts'
+import {gifts, giftPolicies} from './gift/gift.store.ts'
+import {giftSubject, giftsPath, giftPolicyDocumentType} from './gift/gift.ts'
+import {giftPolicyLivePage, giftStatisticsLivePage} from './gift/live.ts'
 import {giftsRuleSubject} from './gift/rule-subject.ts'
 import {giftTasks} from './gift/tasks.ts'
-import {followNightly} from './inquiry/follow.ts'
+import {syncInquiryMembersNightly} from './inquiry/follow.ts'
 import {interestsPanel} from './interest/interest.panel.ts'
 import {interests, postChanges} from './interest/interest.store.ts'
 import {interestsPath} from './interest/interest.ts'
-import {followOrders} from './interest/listener.ts'
+import {syncPostChangesWithOrders} from './interest/listener.ts'
 import {postChangesRuleSubject} from './interest/rule-subject.ts'
-import {tiedByGiftOrInterest} from './interest/tied.ts'
-import {ownTasks} from './own/own.tasks.ts'
-import {ownPath} from './own/own.ts'
-import {complaintRecords, giftRecords} from './records-begin.store.ts'
-import {reportPortal} from './report/report.portal.ts'
-import {matterListener} from './resolution/listener.ts'
-import {itemPanels} from './resolution/resolution.panel.ts'
-import {matterTies} from './resolution/withheld.ts'
-import {docketRuleSubjects, ruleSubjectRecords} from './rule-subject/rule-subject.ts'
-import {subjects} from './rule-subject/subjects.ts'
-import {complaintChannel, complaintProcedure, complaintStatistics} from './statistics/live.ts'
-import {mayCount, statisticsPath} from './statistics/statistics.ts'
-import {integrityTies} from './ties.ts'
+import {findGiftOrInterestConflicts} from './interest/tied.ts'
+import {ownCaseTasks} from './own/own.tasks.ts'
+import {ownCasesPath} from './own/own.ts'
+import {complaintRecordSource, giftRecordSource} from './records-begin.store.ts'
+import {complaintPortal} from './report/report.portal.ts'
+import {committeeMatterListener} from './resolution/listener.ts'
+import {caseBundlePanels} from './resolution/resolution.panel.ts'
+import {loadAgendaExclusions} from './resolution/withheld.ts'
+import {docketRuleSubjects, accusedRecordKinds} from './rule-subject/rule-subject.ts'
+import {docketSubjectDefinitions} from './rule-subject/subjects.ts'
+import {complaintChannelsPage, complaintProcedurePage, complaintStatisticsPage} from './statistics/live.ts'
+import {canSeePublicComplaintStatistics, statisticsPath} from './statistics/statistics.ts'
+import {loadIntegrityActorLinks} from './ties.ts'
 
-export type {Handed} from './centre/centre.ts'
-export {newsForCentre, partForCentre, takeFromCentre} from './centre/centre.ts'
-export {namesPost, standsIn} from './docket/concern.ts'
-export {categories, docketSubject, lineOfCommand} from './docket/docket.ts'
+export type {HandedOverMatter} from './centre/centre.ts'
+export {listDocketUpdatesForCentre, extractDocketForCentre, createDocketFromHandover} from './centre/centre.ts'
+export {mentionsPosition, mentionsFullName} from './docket/concern.ts'
+export {complaintCategories, docketSubject, lineOfCommand} from './docket/docket.ts'
 export {giftPolicyDeclaredOn} from './gift/gift.store.ts'
 export {policyPath as giftPolicyPath} from './gift/gift.ts'
-export {officialMeant} from './step/ask.ts'
+export {resolveOfficialByName} from './step/ask.ts'
 
-export const complaintSubject = subjects.complaint
+export const complaintSubject = docketSubjectDefinitions.complaint
 
 export const integrity: Module = {
   name: 'integrity',
   abilities,
-  ties: async (...args) => Object.assign({}, ...(await Promise.all([integrityTies(...args), matterTies(...args)]))),
+  ties: async (...args) => Object.assign({}, ...(await Promise.all([loadIntegrityActorLinks(...args), loadAgendaExclusions(...args)]))),
   pages: {under: ['integrity'], read: async () => (await import('./routes.ts')).routes},
   records: {
     ...docketRecords,
-    ...ruleSubjectRecords,
+    ...accusedRecordKinds,
     ...gifts.record,
-    ...policies.record,
+    ...giftPolicies.record,
     ...interests.record,
     ...postChanges.record,
   },
   portal: {
-    ...reportPortal,
+    ...complaintPortal,
     senderOf: complainantByReceipt,
-    read: async () => (await import('./report/report.routes.ts')).reportRoutes,
+    read: async () => (await import('./report/report.routes.ts')).publicComplaintRoutes,
   },
   ruleSubjects: [...docketRuleSubjects, giftsRuleSubject, postChangesRuleSubject],
   nav: [
@@ -77,14 +77,14 @@ export const integrity: Module = {
       under: ['cases', 'grievances', 'clocks', 'dockets', 'items', 'accused', 'steps'].map(
         (page) => `/integrity/${page}`,
       ),
-      shows: (ability, actor) => actor.kind === 'account' && hasLists(ability),
+      shows: (ability, actor) => actor.kind === 'account' && canListDockets(ability),
     },
     {
       label: 'tally.nav',
       href: statisticsPath,
       group: 'complaints',
       order: 2,
-      shows: (ability, actor) => actor.kind === 'account' && mayCount(ability),
+      shows: (ability, actor) => actor.kind === 'account' && canSeePublicComplaintStatistics(ability),
     },
     {
       label: 'gift.entry',
@@ -98,7 +98,7 @@ export const integrity: Module = {
     // screen.
     {
       label: 'dockets.own.nav',
-      href: ownPath,
+      href: ownCasesPath,
       group: 'work',
       order: 6,
       hidden: 'always',
@@ -113,55 +113,55 @@ export const integrity: Module = {
   responsibilities: async () => (await import('./docket/people/people.responsibilities.ts')).responsibilities,
   discreet: true,
   tasks: [
-    tasksFor(({ability}) => maySome(ability, 'assign'), admissionTasks),
-    tasksFor(whoCan('assign', 'Docket'), custodianTasks),
-    tasksFor(anyOfficial, ownTasks),
+    defineTaskSource(({ability}) => canAccessSomeDocket(ability, 'assign'), accountConfirmationTasks),
+    defineTaskSource(whoCan('assign', 'Docket'), custodianTasks),
+    defineTaskSource(anyOfficial, ownCaseTasks),
     {concerns: whoCan('assign', 'Docket'), read: unsealingTasks},
-    tasksFor(({ability}) => maySome(ability), clockTasks),
-    tasksFor(anyOf(whoCan('read', 'Gift'), whoCan('read', 'PostChange')), giftTasks),
+    defineTaskSource(({ability}) => canAccessSomeDocket(ability), docketDeadlineTasks),
+    defineTaskSource(anyAudience(whoCan('read', 'Gift'), whoCan('read', 'PostChange')), giftTasks),
   ],
   listeners: (deps) => [
-    {hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily', 'FormerFile'], listen: followChanges},
-    matterListener(deps),
-    {hears: ['Order'], listen: followOrders},
+    {hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily', 'FormerFile'], listen: syncDocketAccess},
+    committeeMatterListener(deps),
+    {hears: ['Order'], listen: syncPostChangesWithOrders},
   ],
-  healthChecks: {cases: casesCheck},
+  healthChecks: {cases: docketReadersHealthCheck},
   async start({db}) {
     // Dockets from an earlier release predate the second reader. The guard job assigns them to that reader, or excludes
     // that reader from them.
-    if (await anyForSecondReader(db)) await planJob(db, {kind: 'integrity.guard', slot: 'integrity.guard'})
+    if (await hasUnmanagedOrWithdrawnDockets(db)) await scheduleJob(db, {kind: 'integrity.guard', slot: 'integrity.guard'})
   },
   jobs: {
-    'integrity.guard': guardAll,
-    'integrity.follow-members': followNightly,
+    'integrity.guard': refreshAllDocketAccess,
+    'integrity.follow-members': syncInquiryMembersNightly,
   },
   livePages: {
-    'gift-policy': policyPage,
-    'gift-report': counting(giftRecords, reportPage),
-    'complaint-procedure': complaintProcedure,
-    'complaint-channel': complaintChannel,
-    'complaint-statistics': counting(complaintRecords, complaintStatistics),
+    'gift-policy': giftPolicyLivePage,
+    'gift-report': withRecordCoverage(giftRecordSource, giftStatisticsLivePage),
+    'complaint-procedure': complaintProcedurePage,
+    'complaint-channel': complaintChannelsPage,
+    'complaint-statistics': withRecordCoverage(complaintRecordSource, complaintStatisticsPage),
   },
   approvalKinds: {
-    [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
-    [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyApproval,
+    [disciplineDocumentType]: async () => (await import('./step/proposal.ts')).docketStepApproval,
+    [giftPolicyDocumentType]: async () => (await import('./gift/policy.paper.ts')).giftPolicyApproval,
   },
   paperActs: {
-    'gift-reported': async () => (await import('./gift/gift.actions.ts')).giftReported,
-    'gift-ruled': async () => (await import('./gift/gift.actions.ts')).giftRuled,
-    'gift-policy-declared': async () => (await import('./gift/gift.actions.ts')).policyDeclared,
+    'gift-reported': async () => (await import('./gift/gift.actions.ts')).giftReportPaperAct,
+    'gift-ruled': async () => (await import('./gift/gift.actions.ts')).giftRulingPaperAct,
+    'gift-policy-declared': async () => (await import('./gift/gift.actions.ts')).giftPolicyPaperAct,
     'docket-received': async () => ({label: 'docket.state.received', subject: docketSubject}),
-    'docket-step': async () => ({label: 'docket.stepRecord', subject: stepSubject}),
+    'docket-step': async () => ({label: 'docket.stepRecord', subject: docketStepSubject}),
   },
   disposables: {
     docket: async () => (await import('./disposal/disposable.store.ts')).disposableDockets,
     gift: async () => (await import('./gift/disposable.store.ts')).disposableGifts,
     interest: async () => (await import('./interest/disposable.store.ts')).disposableInterests,
   },
-  tiedTo: tiedByGiftOrInterest,
+  tiedTo: findGiftOrInterestConflicts,
   async panels(deps, caller, of, lang) {
     if (of.subject === 'Official') return interestsPanel(deps, caller, of, lang)
-    return of.subject === 'AgendaItem' ? itemPanels(deps, caller, of, lang) : []
+    return of.subject === 'AgendaItem' ? caseBundlePanels(deps, caller, of, lang) : []
   },
   editableDocuments: async () => [
     (await import('./step/step-author.ts')).editableCoveringMemo,
@@ -169,7 +169,7 @@ export const integrity: Module = {
   ],
   issuedDocuments: async () => [
     (await import('./step/paper.ts')).stepTemplate,
-    (await import('./gift/policy.paper.ts')).policySheet,
+    (await import('./gift/policy.paper.ts')).giftPolicyTemplate,
     (await import('./gift/gift.paper.ts')).giftMemorandum,
   ],
 }

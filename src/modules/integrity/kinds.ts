@@ -1,81 +1,81 @@
 // All kinds of step, in the order in which the page of a docket offers them.
 
-import {appealDecided, appealExtended, appealed} from './appeal/appeal.ts'
-import {anew, penaltyCancelled} from './appeal/undoing.ts'
-import {accusedDied, accusedLeft, accusedMoved} from './branch/accused.ts'
-import {findingReceived, manifest, reviewAnswered, reviewAsked} from './branch/finding.ts'
-import {added, told} from './complainant/told.ts'
-import {takenOver} from './complaint/taken-over.ts'
-import {amendingKinds} from './correction/amendment.ts'
-import {note} from './docket/note.ts'
-import {grievanceDecided, grievanceSent} from './grievance/grievance.ts'
-import {inquiryKinds} from './inquiry/kinds.ts'
-import {discharged} from './penalty/discharge.ts'
-import {penaltyOrdered} from './penalty/penalty.ts'
-import {payerTold, penaltyServed} from './penalty/receipt.ts'
-import {closed, reportedUp, superiorAnswered} from './penalty/report.ts'
-import {broughtBack, suspended, suspensionReviewed} from './penalty/suspension.ts'
-import {postStated} from './power/post.ts'
-import {committeeAnswered, resolved} from './resolution/resolved.ts'
-import {sentToCommittee} from './resolution/sending.ts'
-import {groundsDecided} from './screening/grounds.ts'
-import {joined} from './screening/joined.ts'
-import {screened} from './screening/screened.ts'
-import {handOverReceived, sentOn} from './screening/sent-on.ts'
+import {appealDecidedStep, appealExtendedStep, appealedStep} from './appeal/appeal.ts'
+import {restartProceedingsStep, penaltyCancelledStep} from './appeal/undoing.ts'
+import {accusedDiedStep, accusedLeftStep, accusedMovedStep} from './branch/accused.ts'
+import {findingReceivedStep, manifestOffenceStep, findingReviewAnsweredStep, findingReviewRequestedStep} from './branch/finding.ts'
+import {complainantAdditionStep, complainantNotifiedStep} from './complainant/told.ts'
+import {centreHandoverStep} from './complaint/taken-over.ts'
+import {defineAmendmentSteps} from './correction/amendment.ts'
+import {caseDiaryStep} from './docket/note.ts'
+import {grievanceDecidedStep, grievanceSentStep} from './grievance/grievance.ts'
+import {inquiryStepKinds} from './inquiry/kinds.ts'
+import {dischargedStep} from './penalty/discharge.ts'
+import {penaltyOrderedStep} from './penalty/penalty.ts'
+import {payerNotifiedStep, penaltyServedStep} from './penalty/receipt.ts'
+import {caseClosedStep, decisionReportedStep, superiorAnsweredStep} from './penalty/report.ts'
+import {reinstatedStep, suspendedStep, suspensionReviewedStep} from './penalty/suspension.ts'
+import {postStatedStep} from './power/post.ts'
+import {committeeAnsweredStep, resolutionRecordedStep} from './resolution/resolved.ts'
+import {sentToCommitteeStep} from './resolution/sending.ts'
+import {groundsDecidedStep} from './screening/grounds.ts'
+import {docketMergedStep} from './screening/joined.ts'
+import {complaintScreenedStep} from './screening/screened.ts'
+import {referralReceivedStep, caseReferredStep} from './screening/sent-on.ts'
 import type {StepKind} from './step/step.ts'
 
-export const kinds: readonly StepKind[] = [
+export const docketStepKinds: readonly StepKind[] = [
   // Intake of the complaint.
-  takenOver,
-  told,
-  added,
+  centreHandoverStep,
+  complainantNotifiedStep,
+  complainantAdditionStep,
 
   // Screening of the complaint.
-  postStated,
-  findingReceived,
-  screened,
-  joined,
-  sentOn,
-  handOverReceived,
-  groundsDecided,
+  postStatedStep,
+  findingReceivedStep,
+  complaintScreenedStep,
+  docketMergedStep,
+  caseReferredStep,
+  referralReceivedStep,
+  groundsDecidedStep,
 
   // Preliminary investigation and disciplinary inquiry.
-  ...inquiryKinds,
+  ...inquiryStepKinds,
 
   // Special cases that depart from the usual procedure.
-  manifest,
-  reviewAsked,
-  reviewAnswered,
-  accusedMoved,
-  accusedLeft,
-  accusedDied,
+  manifestOffenceStep,
+  findingReviewRequestedStep,
+  findingReviewAnsweredStep,
+  accusedMovedStep,
+  accusedLeftStep,
+  accusedDiedStep,
 
   // Resolution by the sub-commission.
-  sentToCommittee,
-  committeeAnswered,
-  resolved,
+  sentToCommitteeStep,
+  committeeAnsweredStep,
+  resolutionRecordedStep,
 
   // Penalty and appeal.
-  penaltyOrdered,
-  discharged,
-  penaltyServed,
-  payerTold,
-  penaltyCancelled,
-  anew,
-  broughtBack,
-  reportedUp,
-  superiorAnswered,
-  appealed,
-  appealDecided,
-  appealExtended,
-  suspended,
-  suspensionReviewed,
-  grievanceDecided,
-  grievanceSent,
-  closed,
+  penaltyOrderedStep,
+  dischargedStep,
+  penaltyServedStep,
+  payerNotifiedStep,
+  penaltyCancelledStep,
+  restartProceedingsStep,
+  reinstatedStep,
+  decisionReportedStep,
+  superiorAnsweredStep,
+  appealedStep,
+  appealDecidedStep,
+  appealExtendedStep,
+  suspendedStep,
+  suspensionReviewedStep,
+  grievanceDecidedStep,
+  grievanceSentStep,
+  caseClosedStep,
 
-  note,
-  ...amendingKinds((name) => kindOf(name)),
+  caseDiaryStep,
+  ...defineAmendmentSteps((name) => findDocketStepKind(name)),
 ]
 
-export const kindOf = (name: string): StepKind | undefined => kinds.find(({kind}) => kind === name)
+export const findDocketStepKind = (name: string): StepKind | undefined => docketStepKinds.find(({kind}) => kind === name)

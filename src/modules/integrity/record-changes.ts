@@ -7,7 +7,7 @@ import type {Day} from '#thai'
 import {fact} from '#web'
 import {problemAt} from '#web/fields'
 
-export type Change<R, S extends Subject> = {action: Action<S>; isOpen(row: R): boolean}
+export type IntegrityRecordChange<R, S extends Subject> = {action: Action<S>; isOpen(row: R): boolean}
 
 /**
  * The changes available for one record type. A change's message keys are under `<words>.form.<name>`, and its form is
@@ -17,11 +17,11 @@ type Changes<R, S extends Subject> = {
   subject: S
   words: string
   address(id: string): string
-  all: Record<string, Change<R, S>>
+  all: Record<string, IntegrityRecordChange<R, S>>
 }
 
 /** Lists links to the forms of the changes that the user can make to this record now. */
-export const linksOf = <R extends {id: string}, S extends Subject>(
+export const listAvailableChangeLinks = <R extends {id: string}, S extends Subject>(
   {subject, words, address, all}: Changes<R, S>,
   row: R,
   ability: Ability,
@@ -35,18 +35,18 @@ export const linksOf = <R extends {id: string}, S extends Subject>(
  * Returns the row if the change is still available for it.
  * @throws Refusal conflict otherwise.
  */
-export function requireOpen<R>({isOpen}: {isOpen(row: R): boolean}, row: R): R {
+export function requireChangeAvailable<R>({isOpen}: {isOpen(row: R): boolean}, row: R): R {
   if (!isOpen(row)) throw conflict('gift.problem.movedOn')
   return row
 }
 
 /** Validates that the date of an action is neither in the future nor before `earliest`. */
-export function dayProblems(field: string, day: Day | null | undefined, today: Day, earliest?: Day | null): Problem[] {
+export function validateRecordedActDate(field: string, day: Day | null | undefined, today: Day, earliest?: Day | null): Problem[] {
   if (!day) return []
   if (day > today) return [problemAt(field, 'gift.problem.notYet')]
   return earliest && day < earliest ? [problemAt(field, 'gift.problem.tooEarly', {day: earliest})] : []
 }
 
 /** Builds the labelled rows of the `facts` partial, omitting empty values. */
-export const factsOf = (keyPrefix: string, values: Record<string, string | null>, t: Translate) =>
+export const buildFieldFactRows = (keyPrefix: string, values: Record<string, string | null>, t: Translate) =>
   Object.entries(values).flatMap(([name, value]) => (value ? [fact(t(`${keyPrefix}.field.${name}`), value)] : []))

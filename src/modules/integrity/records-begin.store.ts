@@ -1,23 +1,23 @@
 import type {Reader} from '#core'
-import {firstYearDeleted} from '#services/disposal'
-import {firstDaysIn, type RecordSource, readSetting} from '#services/settings'
+import {findFirstYearWithDeletions} from '#services/disposal'
+import {listEarliestDates, type RecordSource, readSetting} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearStart} from '#thai'
 import {giftSubject} from './gift/gift.ts'
-import {notClosed} from './statistics/statistics.store.ts'
+import {selectPubliclyCountedDockets} from './statistics/statistics.store.ts'
 
 /**
  * Determines when the complaint records begin. Dockets from which any reader of the statistics is excluded are ignored,
  * because the starting month could reveal them.
  */
-export const complaintRecords: RecordSource = {
+export const complaintRecordSource: RecordSource = {
   setting: 'records.complaints',
   async firstDays(db, today) {
-    return firstDaysIn((await notClosed(db, today)).dockets.where('docket.kind', '=', 'complaint'), 'receivedOn')
+    return listEarliestDates((await selectPubliclyCountedDockets(db, today)).dockets.where('docket.kind', '=', 'complaint'), 'receivedOn')
   },
 }
 
 /** Returns the day on which the first docket was entered and, if it is set, the day on which the office's records begin. */
-export async function startsOfRecords(db: Reader, today: Day): Promise<Day[]> {
+export async function listRecordStartDates(db: Reader, today: Day): Promise<Day[]> {
   const first = await db
     .selectFrom('docket')
     .select(({fn}) => fn.min('recordedAt').as('at'))
@@ -26,12 +26,12 @@ export async function startsOfRecords(db: Reader, today: Day): Promise<Day[]> {
   return [bangkokDay(first.at), ...(stated ? [stated] : [])]
 }
 
-export const giftRecords: RecordSource = {
+export const giftRecordSource: RecordSource = {
   setting: 'records.gifts',
   async firstDays(db) {
-    const deleted = await firstYearDeleted(db, giftSubject)
+    const deleted = await findFirstYearWithDeletions(db, giftSubject)
     if (deleted) return [fiscalYearStart(deleted)]
-    const policies = await firstDaysIn(db.selectFrom('giftPolicy'), 'declaredOn')
-    return [...policies, ...(await firstDaysIn(db.selectFrom('gift'), 'receivedOn'))]
+    const policies = await listEarliestDates(db.selectFrom('giftPolicy'), 'declaredOn')
+    return [...policies, ...(await listEarliestDates(db.selectFrom('gift'), 'receivedOn'))]
   },
 }

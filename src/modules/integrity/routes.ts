@@ -1,36 +1,36 @@
 import type {DefinePages} from '#web'
-import {clockRoutes} from './clock/clock.routes.ts'
+import {docketDeadlineRoutes} from './clock/clock.routes.ts'
 import {complainantRoutes} from './complainant/complainant.routes.ts'
 import {complaintRoutes} from './complaint/complaint.routes.ts'
 import {stepCorrectionRoutes} from './correction/correction.routes.ts'
 import {docketRoutes} from './docket/docket.routes.ts'
 import {docketListRoutes} from './docket/list/list.routes.ts'
-import {peopleRoutes} from './docket/people/people.routes.ts'
+import {docketPeopleRoutes} from './docket/people/people.routes.ts'
 import {giftRoutes} from './gift/gift.routes.ts'
-import {policyRoutes} from './gift/policy.routes.ts'
+import {giftPolicyRoutes} from './gift/policy.routes.ts'
 import {grievanceRoutes} from './grievance/grievance.routes.ts'
-import {receiptRoutes} from './inquiry/receipt.routes.ts'
+import {orderReceiptRoutes} from './inquiry/receipt.routes.ts'
 import {interestRoutes} from './interest/interest.routes.ts'
-import {ownRoutes} from './own/own.routes.ts'
-import {resolutionRoutes} from './resolution/resolution.routes.ts'
+import {ownCaseRoutes} from './own/own.routes.ts'
+import {caseResolutionRoutes} from './resolution/resolution.routes.ts'
 import {statisticsRoutes} from './statistics/statistics.routes.ts'
 import {stepRoutes} from './step/step.routes.ts'
 
 export const routes: DefinePages = (router, deps) => {
   docketListRoutes(router, deps)
   docketRoutes(router, deps)
-  peopleRoutes(router, deps)
-  ownRoutes(router, deps)
+  docketPeopleRoutes(router, deps)
+  ownCaseRoutes(router, deps)
   stepRoutes(router, deps)
   stepCorrectionRoutes(router, deps)
-  clockRoutes(router, deps)
+  docketDeadlineRoutes(router, deps)
   complaintRoutes(router, deps)
   complainantRoutes(router, deps)
-  receiptRoutes(router, deps)
+  orderReceiptRoutes(router, deps)
   grievanceRoutes(router, deps)
-  resolutionRoutes(router, deps)
+  caseResolutionRoutes(router, deps)
   statisticsRoutes(router, deps)
   giftRoutes(router, deps)
-  policyRoutes(router, deps)
+  giftPolicyRoutes(router, deps)
   interestRoutes(router, deps)
 }

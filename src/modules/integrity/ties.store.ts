@@ -1,16 +1,16 @@
 import {type ExpressionBuilder, sql} from 'kysely'
 import {type Actor, cachedQuery, type Database, type Reader} from '#core'
 import type {Day} from '#thai'
-import {desks} from './docket/docket.ts'
-import {isOver} from './docket/duty-over.store.ts'
+import {caseManagerRoles} from './docket/docket.ts'
+import {expiredDutyCondition} from './docket/duty-over.store.ts'
 
-const latestEnded = 20
+const maxRecentlyEnded = 20
 
-type Whose = Pick<Actor, 'accountId' | 'officialId'> & {ownDesks: string[]; day: Day}
+type AccessQueryParams = Pick<Actor, 'accountId' | 'officialId'> & {ownDesks: string[]; day: Day}
 
-const tieRows = cachedQuery((db: Reader, {accountId, officialId, ownDesks, day}: Whose) => {
-  const his = db.selectFrom('docketDuty').where('accountId', '=', accountId).where('endedOn', 'is', null)
-  const own = his.where('restedOn', 'is', null).where((where) => where.not(isOver(db, day)))
+const queryAccessRows = cachedQuery((db: Reader, {accountId, officialId, ownDesks, day}: AccessQueryParams) => {
+  const activeDuties = db.selectFrom('docketDuty').where('accountId', '=', accountId).where('endedOn', 'is', null)
+  const own = activeDuties.where('restedOn', 'is', null).where((where) => where.not(expiredDutyCondition(db, day)))
   const tie = (name: string) => sql.lit(name).as('tie')
   const isKeeper = (where: ExpressionBuilder<Database, 'docket'>) =>
     where.or([
@@ -30,7 +30,7 @@ const tieRows = cachedQuery((db: Reader, {accountId, officialId, ownDesks, day}:
     .select([tie('kept'), 'decision.id'])
   // Include recently ended requests, so that a user who recorded a signature, or acted just after someone else, can see
   // the outcome.
-  const justEnded = ownDecisions.orderBy('decision.closedAt', 'desc').limit(sql.lit(latestEnded))
+  const justEnded = ownDecisions.orderBy('decision.closedAt', 'desc').limit(sql.lit(maxRecentlyEnded))
   // Join on the request's subject, because a step does not yet store the ID of a request that is still being submitted.
   const approvalRequests = steps
     .innerJoin('decision', (on) =>
@@ -47,14 +47,14 @@ const tieRows = cachedQuery((db: Reader, {accountId, officialId, ownDesks, day}:
         .where((where) => where.not(where.or([isKeeper(where), where('docket.id', 'in', own.select('docketId'))]))),
     )
     .union(own.select([tie('duties'), sql<string>`duty`.as('id')]))
-    .union(his.where(isOver(db, day)).select([tie('lapsed'), 'id']))
+    .union(activeDuties.where(expiredDutyCondition(db, day)).select([tie('lapsed'), 'id']))
 })
 
 /**
  * Checks whether a user has any connection to a docket. Most users have none, and this query is ten times faster than
  * loading their access lists.
  */
-const anyPart = cachedQuery((db: Reader, {accountId, officialId}: Pick<Actor, 'accountId' | 'officialId'>) =>
+const queryAnyInvolvement = cachedQuery((db: Reader, {accountId, officialId}: Pick<Actor, 'accountId' | 'officialId'>) =>
   db
     .selectFrom('docketDuty')
     .select('id')
@@ -65,10 +65,10 @@ const anyPart = cachedQuery((db: Reader, {accountId, officialId}: Pick<Actor, 'a
     .limit(1),
 )
 
-export async function tiesOf(db: Reader, {accountId, officialId, grants}: Actor, day: Day) {
-  const ownDesks = desks.filter((desk) => grants.some(({role}) => role === desk))
-  const takesPart = ownDesks.length > 0 || (await anyPart(db, {accountId, officialId})).length > 0
-  const rows = takesPart ? await tieRows(db, {accountId, officialId, ownDesks, day}) : []
+export async function selectDocketActorLinks(db: Reader, {accountId, officialId, grants}: Actor, day: Day) {
+  const ownDesks = caseManagerRoles.filter((desk) => grants.some(({role}) => role === desk))
+  const takesPart = ownDesks.length > 0 || (await queryAnyInvolvement(db, {accountId, officialId})).length > 0
+  const rows = takesPart ? await queryAccessRows(db, {accountId, officialId, ownDesks, day}) : []
   const of = (name: string) => rows.flatMap((row) => (row.tie === name ? [row.id] : []))
   return {duties: of('duties'), lapsed: of('lapsed'), kept: of('kept'), barred: of('barred')}
 }

@@ -2,7 +2,7 @@ import type {DefineAbilities} from '#core'
 import {proposerActions} from '#services/approvals'
 import {agreementMatter} from './agreement/agreement.ts'
 import {roundMatter} from './round/round.ts'
-import {notLeftBehind, servingOfficial} from './ties.store.ts'
+import {excludeFormerUnitRecords, getServingOfficialId} from './ties.store.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -29,7 +29,7 @@ declare module '#core' {
 }
 
 /** The permission condition for the agreements of offices, which more people may see than individual agreements. */
-const ofOffices = {level: {$in: ['province', 'agency', 'group']}}
+const officeLevelCondition = {level: {$in: ['province', 'agency', 'group']}}
 
 /**
  * Defines the permissions on performance agreements. HR manages the agreements of the offices in its scope. The head of
@@ -40,13 +40,13 @@ const ofOffices = {level: {$in: ['province', 'agency', 'group']}}
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, tied, units}) => {
   if (actor.kind !== 'account') return
-  const keepers = ['hr-head', 'hr-officer'] as const
-  if (has(...keepers)) {
-    const inOwnUnits = {unitId: {$in: units(...keepers)}}
+  const hrRoles = ['hr-head', 'hr-officer'] as const
+  if (has(...hrRoles)) {
+    const inOwnUnits = {unitId: {$in: units(...hrRoles)}}
     allow(['read', 'draft', 'propose', 'report', 'reopen', 'verify'], 'Agreement', inOwnUnits)
     allow(proposerActions, 'Decision', {...inOwnUnits, matter: roundMatter})
     // An office's agreement may be put before a committee, but an individual's agreement may not.
-    allow('offer', 'Agreement', {...inOwnUnits, ...ofOffices})
+    allow('offer', 'Agreement', {...inOwnUnits, ...officeLevelCondition})
     // HR records what agency heads signed on paper. The governor's front office records the governor's signatures.
     const ofHeads = {office: {$in: ['unit-head', 'head-of-office']}, matter: agreementMatter}
     allow(['follow', 'record'], 'DecisionStep', {...ofHeads, ...inOwnUnits})
@@ -55,23 +55,23 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, tied, uni
   if (has(...heads)) {
     const headed = {unitId: {$in: units(...heads)}}
     allow('read', 'Agreement', headed)
-    allow(['draft', 'propose', 'report'], 'Agreement', {...headed, ...ofOffices})
+    allow(['draft', 'propose', 'report'], 'Agreement', {...headed, ...officeLevelCondition})
   }
   if (has('agency-hr-clerk'))
-    allow(['read', 'report'], 'Agreement', {unitId: {$in: units('agency-hr-clerk')}, ...ofOffices})
-  const sending = {unitId: {$in: units(...keepers, ...heads, 'agency-hr-clerk')}}
+    allow(['read', 'report'], 'Agreement', {unitId: {$in: units('agency-hr-clerk')}, ...officeLevelCondition})
+  const sending = {unitId: {$in: units(...hrRoles, ...heads, 'agency-hr-clerk')}}
   allow(['read', 'edit'], 'TableAnswer', {area: 'performance', ...sending})
-  if (has(...keepers, ...heads, 'agency-hr-clerk') || actor.officialId !== null)
+  if (has(...hrRoles, ...heads, 'agency-hr-clerk') || actor.officialId !== null)
     allow('read', 'SentTable', {area: 'performance', accountId: actor.accountId, kind: 'agreement'})
-  allow('read', 'SentTable', {area: 'performance', accountId: actor.accountId, unitId: {$in: units(...keepers)}})
+  allow('read', 'SentTable', {area: 'performance', accountId: actor.accountId, unitId: {$in: units(...hrRoles)}})
   const rulers = ['governor', 'deputy-governor'] as const
-  if (has(...rulers)) allow('read', 'Agreement', {unitId: {$in: units(...rulers)}, ...ofOffices})
+  if (has(...rulers)) allow('read', 'Agreement', {unitId: {$in: units(...rulers)}, ...officeLevelCondition})
   if (actor.officialId === null) return
-  if (!servingOfficial({actor, tied})) {
+  if (!getServingOfficialId({actor, tied})) {
     allow('read', 'Agreement', {officialId: actor.officialId})
     return
   }
   allow(['read', 'draft', 'propose', 'report'], 'Agreement', {officialId: actor.officialId})
-  if (has(...keepers)) forbid('verify', 'Agreement', {officialId: actor.officialId})
-  allow(['read', 'report'], 'Indicator', {ownerOfficialId: actor.officialId, ...notLeftBehind(tied)})
+  if (has(...hrRoles)) forbid('verify', 'Agreement', {officialId: actor.officialId})
+  allow(['read', 'report'], 'Indicator', {ownerOfficialId: actor.officialId, ...excludeFormerUnitRecords(tied)})
 }

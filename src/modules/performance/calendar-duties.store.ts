@@ -1,16 +1,16 @@
-import {actSubject, calendarDuty} from '#modules/compliance'
+import {singleActSubject, defineCalendarDuty} from '#modules/compliance'
 import {agreementsPath} from './agreement/agreement.ts'
-import {appraisalRoundForm, firstAgreementForm} from './resolving-forms.store.ts'
+import {findAppraisalRoundResolvingForm, findFirstAgreementResolvingForm} from './resolving-forms.store.ts'
 import {appraisalsPath, roundPath} from './round/round.ts'
 
 const ofProvince = {owedBy: 'province', keeper: 'hr-head'} as const
 
-export const calendarDuties = [
-  calendarDuty({
+export const performanceCalendarDuties = [
+  defineCalendarDuty({
     ...ofProvince,
     rule: 'civil-service/appraisal-round-held',
     months: 6,
-    subject: actSubject('appraisal-half-year', {
+    subject: singleActSubject('appraisal-half-year', {
       th: 'การแจ้งผลการประเมินผลการปฏิบัติราชการ',
       en: 'telling of appraisal results',
     }),
@@ -28,14 +28,14 @@ export const calendarDuties = [
     facts: ({startsOn, endsOn, beginsOn, row}) =>
       row || startsOn >= beginsOn ? {countsFrom: endsOn, doneOn: row?.toldOn ?? null} : null,
     href: ({fiscalYear}) => `${appraisalsPath}?year=${fiscalYear}`,
-    form: ({endsOn}, _fact, context) => appraisalRoundForm(endsOn, context),
+    form: ({endsOn}, _fact, context) => findAppraisalRoundResolvingForm(endsOn, context),
     recordHref: roundPath,
     task: 'calendarDuty.task.appraisal',
   }),
-  calendarDuty({
+  defineCalendarDuty({
     ...ofProvince,
     rule: 'public-sector-development/agreement-made-yearly',
-    subject: actSubject('agreement-year', {th: 'การลงนามคำรับรองฉบับแรกของปี', en: 'first signing of an agreement'}),
+    subject: singleActSubject('agreement-year', {th: 'การลงนามคำรับรองฉบับแรกของปี', en: 'first signing of an agreement'}),
     record: 'Agreement',
     action: 'verify',
     columns: {level: 'province'},
@@ -51,7 +51,7 @@ export const calendarDuties = [
         .execute(),
     facts: ({startsOn, row}) => ({countsFrom: startsOn, doneOn: row?.signedOn ?? null}),
     href: ({fiscalYear}) => `${agreementsPath}?year=${fiscalYear}`,
-    form: ({fiscalYear}, _fact, context) => firstAgreementForm(fiscalYear, context),
+    form: ({fiscalYear}, _fact, context) => findFirstAgreementResolvingForm(fiscalYear, context),
     task: 'calendarDuty.task.agreement',
   }),
 ]

@@ -26,7 +26,7 @@ export const optionalDecimal = ({places, min = -Infinity, max = Infinity}: Limit
   )
 
 /** A schema for a required decimal, parsed into an integer count of its last decimal place. */
-export const decimal = (limits: Limits) =>
+export const requiredDecimal = (limits: Limits) =>
   optionalDecimal(limits).transform((units, context) => {
     if (units !== null) return units
     context.addIssue({code: 'custom', message: 'form.required'})

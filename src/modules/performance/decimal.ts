@@ -1,38 +1,38 @@
 // Exact decimals, kept as whole numbers of a small unit: weights in hundredths of a percent, values in ten-thousandths,
 // scores in hundred-thousandths.
 import type {Message} from '#lib'
-import {arabicDigits, cleanText, grouped} from '#thai'
+import {arabicDigits, cleanText, formatWithCommas} from '#thai'
 
 export const weightPlaces = 2
 export const valuePlaces = 4
 
 /** A weight of 100 %. */
-export const wholeWeight = 10_000
+export const fullWeight = 10_000
 /** The stored score that represents one point on a scale. */
-export const onePoint = 100_000
+export const scoreUnitsPerPoint = 100_000
 /** The stored integer that represents an indicator value of 1. */
-export const oneUnit = 10_000
+export const indicatorValueScale = 10_000
 
 /**
  * The maximum number of digits before the decimal point. A longer number would lose precision when stored with four
  * decimals.
  */
-const mostDigits = 11
+const maxDigits = 11
 
 /** Whether a calculated value is no larger than one that could be typed. */
-export const isStorable = (value: number): boolean => Math.abs(value) < 10 ** (mostDigits + valuePlaces)
+export const isStorableIndicatorValue = (value: number): boolean => Math.abs(value) < 10 ** (maxDigits + valuePlaces)
 
-export type ReadDecimal = {ok: true; units: number | null} | {ok: false; problem: Message}
+export type ParsedDecimal = {ok: true; units: number | null} | {ok: false; problem: Message}
 
 /** Parses text such as `1,234.5`, `๙๙.๙๙`, `-2.5` or `80 %` into a scaled integer. `units` is null for empty text. */
-export function readDecimal(text: string, places: number): ReadDecimal {
+export function readDecimal(text: string, places: number): ParsedDecimal {
   const clean = arabicDigits(cleanText(text)).replace(/ ?%$/, '')
   if (clean === '') return {ok: true, units: null}
   const bare = clean.replace(/^[‐-―−]/, '-')
   const [, sign, whole, fraction = ''] = /^(-?)(\d+|\d{1,3}(?:,\d{3})+)(?:\.(\d+))?$/.exec(bare) ?? []
   if (whole === undefined) return {ok: false, problem: {key: 'agreement.decimal.unreadable'}}
   const digits = whole.replaceAll(',', '').replace(/^0+(?=\d)/, '')
-  if (digits.length > mostDigits) return {ok: false, problem: {key: 'agreement.decimal.tooLarge'}}
+  if (digits.length > maxDigits) return {ok: false, problem: {key: 'agreement.decimal.tooLarge'}}
   if (fraction.replace(/0+$/, '').length > places)
     return {ok: false, problem: {key: 'agreement.decimal.places', values: {places}}}
   const units = Number(digits) * 10 ** places + Number(fraction.slice(0, places).padEnd(places, '0'))
@@ -48,7 +48,7 @@ export function formatDecimal(units: number, places: number, {least = 0}: {least
   const size = Math.abs(units)
   const fraction = String(size % one).padStart(places, '0')
   const decimals = fraction.replace(/0+$/, '').padEnd(least, '0')
-  return `${units < 0 ? '-' : ''}${grouped(Math.floor(size / one))}${decimals ? `.${decimals}` : ''}`
+  return `${units < 0 ? '-' : ''}${formatWithCommas(Math.floor(size / one))}${decimals ? `.${decimals}` : ''}`
 }
 
 export const formatWeight = (weight: number): string => formatDecimal(weight, weightPlaces)
@@ -62,17 +62,17 @@ export const formatScore = (score: number): string => formatDecimal(scoreInHundr
 /**
  * a * b / c to the nearest whole number, halves rounded up. Exact however large the product is; `c` must be above 0.
  */
-export function timesOver(a: number, b: number, c: number): number {
+export function multiplyDivideRounded(a: number, b: number, c: number): number {
   const product = a * b
   if (Number.isSafeInteger(product)) {
     const rest = ((product % c) + c) % c
     return (product - rest) / c + (rest * 2 >= c ? 1 : 0)
   }
-  return roundedOver(BigInt(a) * BigInt(b), BigInt(c))
+  return divideBigIntRounded(BigInt(a) * BigInt(b), BigInt(c))
 }
 
 /** a / b to the nearest whole number, halves rounded up; `b` must be above 0. */
-export function roundedOver(a: bigint, b: bigint): number {
+export function divideBigIntRounded(a: bigint, b: bigint): number {
   const rest = ((a % b) + b) % b
   return Number((a - rest) / b + (rest * 2n >= b ? 1n : 0n))
 }

@@ -2,19 +2,19 @@
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {field} from '#web'
-import {answer, choices} from '#web/fields'
+import {optionalYesNo, choices} from '#web/fields'
 
 /** Builds a required yes-or-no radio field. `yes` and `no` are the message keys of the two choices. */
-export function yesOrNo(yes: string, no: string) {
+export function requiredYesNoField(yes: string, no: string) {
   const options = (t: Translate) => [
     {value: 'yes', label: t(yes)},
     {value: 'no', label: t(no)},
   ]
-  return field.custom({kind: 'radios', options}, answer().pipe(z.boolean('form.choiceRequired')))
+  return field.custom({kind: 'radios', options}, optionalYesNo().pipe(z.boolean('form.choiceRequired')))
 }
 
 /** A schema for a multiple choice that requires at least one of the values. */
-export const someOf = (values: readonly string[]) =>
+export const nonEmptyChoices = (values: readonly string[]) =>
   choices(values).pipe(z.array(z.string()).min(1, 'form.choiceRequired'))
 
 /** The keys of repeated rows that are numbered from 0. */
@@ -27,7 +27,7 @@ export const optionsByName = (rows: readonly {id: string; name: string}[]) =>
  * Returns a form's title, introduction and button label from the messages under `prefix`, for a form whose texts depend
  * on the record or the user. `values` fill the introduction.
  */
-export const textsOf = (prefix: string, t: Translate, values?: Parameters<Translate>[1]) => ({
+export const translateFormTexts = (prefix: string, t: Translate, values?: Parameters<Translate>[1]) => ({
   title: t(`${prefix}.title`),
   lead: t(`${prefix}.lead`, values),
   verb: t(`${prefix}.submit`),

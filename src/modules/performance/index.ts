@@ -1,61 +1,61 @@
 // Performance agreements with their indicators, and the rounds in which officials are appraised.
 
 import {canSome, type Module} from '#core'
-import {plainDeadline} from '#services/calendar'
+import {defaultDeadlineLabel} from '#services/calendar'
 import {exportJob} from '#services/exports'
-import {anyOf, anyOfficial, tasksFor, whoCan} from '#services/tasks'
+import {anyAudience, anyOfficial, defineTaskSource, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementRuleSubject} from './agreement/agreement.rule-subject.ts'
 import {agreementTasks} from './agreement/agreement.tasks.ts'
-import {agreementMatter, agreementSubject, agreementsPath, changeAct} from './agreement/agreement.ts'
-import {offeredAgreements} from './agreement/agreement-offer.ts'
+import {agreementMatter, agreementSubject, agreementsPath, agreementChangePaperAct} from './agreement/agreement.ts'
+import {agreementAgendaOfferKind} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
-import {appraisalEntries} from './appraisal/appraisal.calendar.ts'
+import {listAppraisalCalendarEntries} from './appraisal/appraisal.calendar.ts'
 import {appraisalRecords} from './appraisal/appraisal.record.ts'
 import {appraisalTasks} from './appraisal/appraisal.tasks.ts'
-import {followJob, formsPath, makeFormsJob} from './appraisal/appraisal.ts'
-import {followOfficials, makeForms} from './appraisal/forms.actions.ts'
-import {calendarDuties} from './calendar-duties.store.ts'
+import {syncAppraisalsJob, appraisalFormsPath, createAppraisalsJob} from './appraisal/appraisal.ts'
+import {syncAppraisalsNightly, createRoundAppraisals} from './appraisal/forms.actions.ts'
+import {performanceCalendarDuties} from './calendar-duties.store.ts'
 import {calibrationAbilities} from './calibration/calibration.abilities.ts'
-import {exportScoresJob, exportSpreadJob, exportWaitingJob} from './calibration/calibration.ts'
+import {exportScoresJob, exportScoreDistributionJob, exportPendingAppraisalsJob} from './calibration/calibration.ts'
 import {appraisalRuleSubject} from './calibration/rule-subject/index.ts'
-import {scoresSheet} from './calibration/scores/index.ts'
-import {spreadSheet} from './calibration/spread/index.ts'
-import {waitingSheet} from './calibration/waiting/index.ts'
+import {appraisalScoresSheet} from './calibration/scores/index.ts'
+import {scoreDistributionSheet} from './calibration/spread/index.ts'
+import {pendingAppraisalsSheet} from './calibration/waiting/index.ts'
 import {closingTasks} from './closing/closing.tasks.ts'
-import {closingAct, closingMatter, closings} from './closing/closing.ts'
-import {briefingNews} from './dashboard/briefing.ts'
-import {overview} from './dashboard/dashboard.page.ts'
+import {closingAct, closingMatter, agreementClosings} from './closing/closing.ts'
+import {agreementBriefingItems} from './dashboard/briefing.ts'
+import {agreementOverviewCards} from './dashboard/dashboard.page.ts'
 import {agreementIntake} from './import/agreement-import.actions.ts'
 import {indicatorsPath} from './indicator/result.ts'
-import {archiveSigned} from './paper/agreement-archive.ts'
-import {followRemovedForms, scoresIntake} from './paper-scores/paper-scores.actions.ts'
+import {createAgreementArchiveListener} from './paper/agreement-archive.ts'
+import {completeFullyReleasedRounds, scoresIntake} from './paper-scores/paper-scores.actions.ts'
 import {recordWarnings} from './round/announcement-warnings.ts'
 import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
-import {performanceTies} from './ties.store.ts'
+import {loadPerformanceActorLinks} from './ties.store.ts'
 
-export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
+export {selectCompetencyGaps, hasDestroyedRound, loadSuperiorsLookup, selectReleasedAppraisals, selectStatedDevelopmentNeeds} from './appraisal/gaps.store.ts'
 export {publishHonours} from './calibration/honours/index.ts'
-export {screenAppraisals} from './calibration/screening/index.ts'
+export {copyScreeningToAppraisalRounds} from './calibration/screening/index.ts'
 export {optionalDecimal} from './decimal-field.ts'
 export {indicatorPath} from './indicator/result.ts'
 export {reportYearlyResult} from './indicator/yearly.actions.ts'
-export {yearlyIndicators} from './indicator/yearly.store.ts'
-export {openForScores} from './paper-scores/paper-scores.actions.ts'
-export {renewalProgress} from './renewal/renewal.store.ts'
+export {listYearlyScoreIndicators} from './indicator/yearly.store.ts'
+export {prepareRoundsForScoreImport} from './paper-scores/paper-scores.actions.ts'
+export {countAgreementRenewals} from './renewal/renewal.store.ts'
 export {areFinalReportsSent} from './report/report.store.ts'
 export {
-  appraisalsEndingOn,
-  appraisedIn,
-  replaceableScore,
-  scoresForPay,
+  loadAppraisalRoundsEndingOn,
+  listAppraisedOfficialIds,
+  findReplaceableScore,
+  loadScoresForSalaryIncrease,
   screeningCommittees,
 } from './round/results.store.ts'
-export {ownBands} from './round/round.actions.ts'
+export {loadOfficeRatingBands} from './round/round.actions.ts'
 export {publishedGrades} from './round/scheme.ts'
-export {gradeColumn, scaleRemarks, scoreColumn} from './score-column.ts'
-export {servingOfficial} from './ties.store.ts'
+export {gradeColumn, listScoreScaleWarnings, scoreColumn} from './score-column.ts'
+export {getServingOfficialId} from './ties.store.ts'
 
 export const performance: Module = {
   name: 'performance',
@@ -73,47 +73,47 @@ export const performance: Module = {
         type: {$in: ['performance.appraisals.exported', 'performance.agreements.exported']},
       })
   },
-  ties: performanceTies,
+  ties: loadPerformanceActorLinks,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   pages: {
     under: ['agreements', 'indicators', 'appraisal', 'appraisals'],
     read: async () => (await import('./routes.ts')).routes,
   },
   recordWarnings,
-  filedResults: async () => (await import('./appraisal/filed-result.actions.ts')).filedResults,
+  filedResults: async () => (await import('./appraisal/filed-result.actions.ts')).filedAppraisalResultHandlers,
   approvalKinds: {
     [agreementMatter]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,
     [closingMatter]: async () => (await import('./closing/closing.paper.ts')).closingApproval,
     [roundMatter]: async () => (await import('./round/round.paper.ts')).roundApproval,
   },
   paperActs: {
-    'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementSigned,
-    [changeAct]: async () => (await import('./agreement/change-from-paper.actions.ts')).changeSignedOnPaper,
-    [closingAct]: async () => (await import('./closing/closing.actions.ts')).closingSigned,
+    'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementOnPaperHandler,
+    [agreementChangePaperAct]: async () => (await import('./agreement/change-from-paper.actions.ts')).agreementChangeOnPaperHandler,
+    [closingAct]: async () => (await import('./closing/closing.actions.ts')).agreementClosingPaperAct,
     'agreement-made': async () => ({label: 'agreement.fromPaper.madeAct', subject: 'Agreement'}),
     'appraisal-reviewed': async () => ({label: 'appraisal.reviewedAct', subject: 'Appraisal'}),
-    'agreement-reported': async () => (await import('./report/report.actions.ts')).agreementReported,
-    'appraisal-announced': async () => (await import('./round/round.actions.ts')).roundAnnounced,
-    'appraisal-scores': async () => (await import('./paper-scores/paper-scores.actions.ts')).scoresRecorded,
+    'agreement-reported': async () => (await import('./report/report.actions.ts')).agreementReportPaperAct,
+    'appraisal-announced': async () => (await import('./round/round.actions.ts')).roundAnnouncementPaperAct,
+    'appraisal-scores': async () => (await import('./paper-scores/paper-scores.actions.ts')).appraisalScoresPaperAct,
   },
-  records: {...agreementRecords, ...closings.record, ...appraisalRecords},
+  records: {...agreementRecords, ...agreementClosings.record, ...appraisalRecords},
   imports: {
     agreement: agreementIntake,
     'appraisal-scores': scoresIntake,
   },
-  ruleSubjects: [agreementRuleSubject, appraisalRuleSubject, ...calendarDuties],
+  ruleSubjects: [agreementRuleSubject, appraisalRuleSubject, ...performanceCalendarDuties],
   disposables: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
-  offers: {Agreement: offeredAgreements},
+  offers: {Agreement: agreementAgendaOfferKind},
   calendar: {
-    deadline: plainDeadline,
-    entries: appraisalEntries,
+    deadline: defaultDeadlineLabel,
+    entries: listAppraisalCalendarEntries,
   },
   tasks: [
-    tasksFor(anyOf(whoCan('read', 'Agreement'), anyOfficial), agreementTasks),
+    defineTaskSource(anyAudience(whoCan('read', 'Agreement'), anyOfficial), agreementTasks),
     // An official without a role reports only on a personal agreement, which has no closing sheet.
-    tasksFor(({actor, ability}) => actor.grants.length > 0 && canSome(ability, 'report', 'Agreement'), closingTasks),
-    tasksFor(
-      anyOf(
+    defineTaskSource(({actor, ability}) => actor.grants.length > 0 && canSome(ability, 'report', 'Agreement'), closingTasks),
+    defineTaskSource(
+      anyAudience(
         whoCan('assess', 'AppraisalShare'),
         whoCan('self-assess', 'AppraisalShare'),
         whoCan('review', 'Appraisal'),
@@ -122,24 +122,24 @@ export const performance: Module = {
       appraisalTasks,
     ),
   ],
-  briefing: briefingNews,
-  overview,
+  briefing: agreementBriefingItems,
+  overview: agreementOverviewCards,
   jobs: {
-    [makeFormsJob]: makeForms,
-    [followJob]: followOfficials,
-    [exportWaitingJob]: exportJob(waitingSheet),
-    [exportScoresJob]: exportJob(scoresSheet),
-    [exportSpreadJob]: exportJob(spreadSheet),
+    [createAppraisalsJob]: createRoundAppraisals,
+    [syncAppraisalsJob]: syncAppraisalsNightly,
+    [exportPendingAppraisalsJob]: exportJob(pendingAppraisalsSheet),
+    [exportScoresJob]: exportJob(appraisalScoresSheet),
+    [exportScoreDistributionJob]: exportJob(scoreDistributionSheet),
   },
   issuedDocuments: async () => [
-    (await import('./paper/agreement.paper.ts')).agreementSheet,
-    (await import('./paper/report.paper.ts')).reportSheet,
-    (await import('./round/announcement.paper.ts')).announcement,
-    (await import('./calibration/honours/index.ts')).honoursList,
+    (await import('./paper/agreement.paper.ts')).agreementDocumentTemplate,
+    (await import('./paper/report.paper.ts')).agreementReportTemplate,
+    (await import('./round/announcement.paper.ts')).roundAnnouncementTemplate,
+    (await import('./calibration/honours/index.ts')).honoursAnnouncementTemplate,
   ],
   listeners: (deps) => [
-    {hears: ['FormerFile'], listen: followRemovedForms},
-    {hears: [agreementSubject], listen: archiveSigned(deps)},
+    {hears: ['FormerFile'], listen: completeFullyReleasedRounds},
+    {hears: [agreementSubject], listen: createAgreementArchiveListener(deps)},
   ],
   nav: [
     {
@@ -155,7 +155,7 @@ export const performance: Module = {
       href: appraisalsPath,
       group: 'performance',
       order: 2,
-      under: [formsPath],
+      under: [appraisalFormsPath],
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', roundSubject),
     },
   ],

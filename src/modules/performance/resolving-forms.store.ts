@@ -1,12 +1,12 @@
 // Finds the forms that resolve compliance results about agreements and appraisal rounds.
 
 import {can, type Reader, rowById} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
 import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
-import {entryPath} from '#services/from-paper'
+import {paperEntryPath} from '#services/from-paper'
 import type {Day} from '#thai'
-import {agreementPath, agreementSubject, agreementsPath, isOutside} from './agreement/agreement.ts'
-import {appraisalSubject, formPath, isFromPaper, stepsToTakeBack} from './appraisal/appraisal.ts'
+import {agreementPath, agreementSubject, agreementsPath, hasExternalReceiver} from './agreement/agreement.ts'
+import {appraisalSubject, appraisalFormPath, isImportedAppraisal, listReversibleAppraisalSteps} from './appraisal/appraisal.ts'
 import {paperScoresPath} from './paper-scores/paper-scores.ts'
 import {releaseDatePath, roundPath, roundSubject} from './round/round.ts'
 import type {AgreementTable} from './tables.ts'
@@ -45,11 +45,11 @@ function nextStepPath(agreement: AgreementProgress, fact: string): string | null
   if (state === 'half-signed') return `${path}/signature`
   if (state !== 'signed') return null
   if (fact !== 'signedOn') return `${path}/change`
-  if (paperEntryId) return `${entryPath(paperEntryId)}/correction`
-  return isOutside(agreement) ? `${path}/signature/correction` : null
+  if (paperEntryId) return `${paperEntryPath(paperEntryId)}/correction`
+  return hasExternalReceiver(agreement) ? `${path}/signature/correction` : null
 }
 
-async function nextStep(context: MendContext, agreement: AgreementProgress, fact: string): Promise<ResolvingForm> {
+async function nextStep(context: ResolvingFormContext, agreement: AgreementProgress, fact: string): Promise<ResolvingForm> {
   const {id, state} = agreement
   if (state === 'proposed') return findSignatureForm(agreementSubject, id, context)
   const href = nextStepPath(agreement, fact)
@@ -57,7 +57,7 @@ async function nextStep(context: MendContext, agreement: AgreementProgress, fact
   return state === 'signed' ? findSignatureCorrection(agreementSubject, id, context) : null
 }
 
-export async function agreementForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+export async function findAgreementResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const agreement = await agreementsWithProgress(context.deps.db).where('agreement.id', '=', id).executeTakeFirst()
   return agreement ? nextStep(context, agreement, fact) : null
 }
@@ -66,7 +66,7 @@ export async function agreementForm(id: string, fact: string, context: MendConte
  * Finds the resolving form for the fiscal year's first signed agreement, or else for the agreement closest to being
  * signed.
  */
-export async function firstAgreementForm(fiscalYear: number, context: MendContext): Promise<ResolvingForm> {
+export async function findFirstAgreementResolvingForm(fiscalYear: number, context: ResolvingFormContext): Promise<ResolvingForm> {
   const all = await agreementsWithProgress(context.deps.db)
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
     .where('unit.provinceId', '=', context.unitId ?? '')
@@ -85,7 +85,7 @@ export async function firstAgreementForm(fiscalYear: number, context: MendContex
  * Finds the form for the next step towards releasing a half-year's appraisal results. A round that was not opened
  * before its end is assumed to have been held on paper.
  */
-export async function appraisalRoundForm(endsOn: Day, context: MendContext): Promise<ResolvingForm> {
+export async function findAppraisalRoundResolvingForm(endsOn: Day, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, unitId} = context
   const round = await deps.db
     .selectFrom('appraisalRound')
@@ -110,12 +110,12 @@ export async function appraisalRoundForm(endsOn: Day, context: MendContext): Pro
  * Finds the form that lets an appraisal be scored again, which corrects its score or rating. Other facts have no form,
  * because the announced round fixes the period and weights.
  */
-export async function appraisalForm(id: string, fact: string, {deps, caller}: MendContext): Promise<ResolvingForm> {
+export async function findAppraisalResolvingForm(id: string, fact: string, {deps, caller}: ResolvingFormContext): Promise<ResolvingForm> {
   const appraisal = await rowById(deps.db, 'appraisal', id)
   if (!appraisal || !['score', 'grade', 'gradeFromBands'].includes(fact)) return null
   const isAllowed = can(caller.ability, 'edit', appraisalSubject, appraisal)
-  if (isFromPaper(appraisal)) return {href: `${formPath(id)}/withdrawal`, isAllowed}
-  return stepsToTakeBack(appraisal).length > 0
-    ? {href: `${formPath(id)}/correction`, isAllowed}
+  if (isImportedAppraisal(appraisal)) return {href: `${appraisalFormPath(id)}/withdrawal`, isAllowed}
+  return listReversibleAppraisalSteps(appraisal).length > 0
+    ? {href: `${appraisalFormPath(id)}/correction`, isAllowed}
     : {waitsFor: 'assessor'}
 }

@@ -1,17 +1,17 @@
 import type {Reader} from '#core'
-import {departedAmong} from '#modules/personnel'
+import {findDepartedOfficialIds} from '#modules/personnel'
 import type {Day} from '#thai'
-import {editionAfter} from './agreement/change.ts'
+import {getEditionAfterChange} from './agreement/change.ts'
 import {appraisalsWithNames} from './appraisal/appraisal.store.ts'
-import {houseAsOf, unitsUnder} from './appraisal/house.store.ts'
-import {superiorsOn} from './appraisal/superiors.ts'
-import {openRounds} from './round/round.store.ts'
+import {loadHierarchyWithSuccessors, listRoundUnitIds} from './appraisal/house.store.ts'
+import {listSuperiorsOnDate} from './appraisal/superiors.ts'
+import {listOpenAppraisalRounds} from './round/round.store.ts'
 
 /**
  * Lists the unscored appraisal segments of an appraiser. It includes those that passed to a higher superior because the
  * appraiser's position is vacant, so that a late handover still finds them.
  */
-export async function sharesToScore(db: Reader, officialId: string, today: Day) {
+export async function listUnscoredSharesOfAssessor(db: Reader, officialId: string, today: Day) {
   const open = appraisalsWithNames(db)
     .innerJoin('appraisalShare as share', 'share.appraisalId', 'appraisal.id')
     .select(['share.id as shareId', 'share.unitId as shareUnitId', 'share.startsOn as shareStartsOn'])
@@ -19,11 +19,11 @@ export async function sharesToScore(db: Reader, officialId: string, today: Day) 
     .orderBy('official.sortKey')
     .orderBy('share.id')
   const found = await open.where('share.assessorId', '=', officialId).execute()
-  for (const round of await openRounds(db)) {
-    if ((await departedAmong(db, [officialId], today, {since: round.startsOn})).size === 0) continue
-    const house = await houseAsOf(db, round.unitId, round, today)
-    const vacant = [...(house.successions ?? [])].flatMap(([unitId, {departed, headId}]) =>
-      headId === null && departed.includes(officialId) ? unitsUnder(house, unitId, []) : [],
+  for (const round of await listOpenAppraisalRounds(db)) {
+    if ((await findDepartedOfficialIds(db, [officialId], today, {since: round.startsOn})).size === 0) continue
+    const hierarchy = await loadHierarchyWithSuccessors(db, round.unitId, round, today)
+    const vacant = [...(hierarchy.successions ?? [])].flatMap(([unitId, {departed, headId}]) =>
+      headId === null && departed.includes(officialId) ? listRoundUnitIds(hierarchy, unitId, []) : [],
     )
     const rows = await open
       .where('appraisal.roundId', '=', round.id)
@@ -31,13 +31,13 @@ export async function sharesToScore(db: Reader, officialId: string, today: Day) 
       .where('share.unitId', 'in', ['', ...vacant])
       .execute()
     for (const row of rows)
-      if (superiorsOn(house, row.officialId, row.shareUnitId, row.shareStartsOn)[0]?.officialId === officialId)
+      if (listSuperiorsOnDate(hierarchy, row.officialId, row.shareUnitId, row.shareStartsOn)[0]?.officialId === officialId)
         found.push(row)
   }
   return [...new Map(found.map((row) => [row.shareId, row])).values()]
 }
 
-export const formsToReview = (db: Reader, officialId: string) =>
+export const listOpenAppraisalsOfReviewer = (db: Reader, officialId: string) =>
   appraisalsWithNames(db)
     .where('appraisal.state', 'in', ['under-way', 'scored', 'forwarded'])
     .where((is) =>
@@ -80,13 +80,13 @@ function openAgreements(db: Reader, before?: Day) {
     .orderBy('agreement.id')
 }
 
-export const openAgreementsOf = (db: Reader, officialId: string, day: Day) =>
+export const listOpenAgreementsOfOfficial = (db: Reader, officialId: string, day: Day) =>
   openAgreements(db, day).where('agreement.officialId', '=', officialId).execute()
 
 /**
  * Lists the indicators that an official owns in unfinished agreements, including those assigned only in an open change.
  */
-export async function openIndicatorsOf(db: Reader, officialId: string) {
+export async function listOpenIndicatorsOfOwner(db: Reader, officialId: string) {
   const stored = await db
     .selectFrom('indicator')
     .selectAll()
@@ -99,7 +99,7 @@ export async function openIndicatorsOf(db: Reader, officialId: string) {
     .where('state', 'in', ['draft', 'proposed', 'half-signed'])
     .where('newEdition', 'like', `%${officialId}%`)
     .execute()
-  const drafted = changes.flatMap((change) => editionAfter(change).indicators)
+  const drafted = changes.flatMap((change) => getEditionAfterChange(change).indicators)
   const own = [...stored, ...drafted].filter((row) => row.ownerOfficialId === officialId && row.weight > 0)
   const agreements = await openAgreements(db)
     .where('agreement.id', 'in', ['', ...own.map(({agreementId}) => agreementId)])

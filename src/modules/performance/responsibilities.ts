@@ -4,27 +4,27 @@ import type {Responsibility, ResponsibilityKind} from '#services/handover'
 import {addDays, fullName} from '#thai'
 import {agreementPath, agreementTitle} from './agreement/agreement.ts'
 import type {AppraisalRow} from './appraisal/appraisal.store.ts'
-import {formPath} from './appraisal/appraisal.ts'
-import {shares} from './appraisal/records.store.ts'
-import {assignAssessor, endAssessor, nameUnitAssessor} from './assessor/assessor.actions.ts'
+import {appraisalFormPath} from './appraisal/appraisal.ts'
+import {appraisalShares} from './appraisal/records.store.ts'
+import {assignAssessor, endUnitAssessor, assignUnitAssessor} from './assessor/assessor.actions.ts'
 import {unitAssessors} from './assessor/unit-assessor.store.ts'
-import {assessorsPath} from './assessor/unit-assessor.ts'
-import {passIndicator} from './indicator/indicator.actions.ts'
+import {unitAssessorsPath} from './assessor/unit-assessor.ts'
+import {reassignIndicatorOwner} from './indicator/indicator.actions.ts'
 import {indicatorPath} from './indicator/result.ts'
-import {passCopies} from './renewal/renewal.actions.ts'
+import {reassignIndicatorCopies} from './renewal/renewal.actions.ts'
 import {
-  formsToReview,
-  openAgreementsOf,
-  openIndicatorsOf,
-  sharesToScore,
+  listOpenAppraisalsOfReviewer,
+  listOpenAgreementsOfOfficial,
+  listOpenIndicatorsOfOwner,
+  listUnscoredSharesOfAssessor,
   unitsAssessedBy,
 } from './responsibilities.store.ts'
-import {periodName} from './round/round.paper.ts'
+import {formatAppraisalPeriod} from './round/round.paper.ts'
 
-const ofForm = (form: AppraisalRow): Responsibility => ({
+const toResponsibility = (form: AppraisalRow): Responsibility => ({
   id: form.id,
-  label: `${fullName(form)} · ${periodName({...form, number: form.roundNumber})}`,
-  href: formPath(form.id),
+  label: `${fullName(form)} · ${formatAppraisalPeriod({...form, number: form.roundNumber})}`,
+  href: appraisalFormPath(form.id),
   mayRead: (ability) => can(ability, 'read', 'Appraisal', form),
   mayPass: (ability) => can(ability, 'edit', 'Appraisal', form),
 })
@@ -38,14 +38,14 @@ const unitAssessor: ResponsibilityKind = {
     (await unitsAssessedBy(db, officialId, day)).map((row) => ({
       id: row.id,
       label: row.name,
-      href: assessorsPath,
+      href: unitAssessorsPath,
       mayRead: (ability) => can(ability, 'read', 'UnitAssessor', row),
       mayPass: (ability) => can(ability, 'edit', 'UnitAssessor', row),
     })),
   async pass(tx, {id, to, day, reason}) {
-    if (!to) return endAssessor(tx, id, {toDay: addDays(day, -1), reason})
+    if (!to) return endUnitAssessor(tx, id, {toDay: addDays(day, -1), reason})
     const {unitId, toDay} = await unitAssessors.lockForUpdate(tx, id, 'edit', null)
-    return nameUnitAssessor(tx, {unitId, assessor: to, fromDay: day, toDay, reason})
+    return assignUnitAssessor(tx, {unitId, assessor: to, fromDay: day, toDay, reason})
   },
 }
 
@@ -53,9 +53,9 @@ const appraisal: ResponsibilityKind = {
   label: 'appraisal.handover.shares',
   columns: ['appraisal_share.assessor_id', 'appraisal.assessor_id'],
   of: async (db, {officialId}, _day, _t, {clock}) =>
-    (await sharesToScore(db, officialId, clock.today())).map((row) => ({...ofForm(row), id: row.shareId})),
+    (await listUnscoredSharesOfAssessor(db, officialId, clock.today())).map((row) => ({...toResponsibility(row), id: row.shareId})),
   async pass(tx, {id, to, reason}) {
-    const {appraisalId, version} = await shares.locked(tx, id, null)
+    const {appraisalId, version} = await appraisalShares.locked(tx, id, null)
     await assignAssessor(tx, {appraisalId, shareId: id}, {assessor: to!, reason, version})
   },
 }
@@ -67,7 +67,7 @@ const appraisal: ResponsibilityKind = {
 const appraisalReview: ResponsibilityKind = {
   label: 'appraisal.handover.reviews',
   columns: ['appraisal.reviewer_id', 'appraisal.upper_id'],
-  of: async (db, {officialId}) => (await formsToReview(db, officialId)).map(ofForm),
+  of: async (db, {officialId}) => (await listOpenAppraisalsOfReviewer(db, officialId)).map(toResponsibility),
 }
 
 const indicator: ResponsibilityKind = {
@@ -75,7 +75,7 @@ const indicator: ResponsibilityKind = {
   columns: ['indicator.owner_official_id'],
   mayLapse: true,
   of: async (db, {officialId}, _day, t) =>
-    (await openIndicatorsOf(db, officialId)).map(({agreement, isStored, ...row}) => ({
+    (await listOpenIndicatorsOfOwner(db, officialId)).map(({agreement, isStored, ...row}) => ({
       id: row.id,
       label: `${row.name} · ${t('agreement.title', {name: agreement.unitName, year: agreement.fiscalYear})}`,
       href: isStored ? indicatorPath(row.id) : agreementPath(agreement.id),
@@ -84,9 +84,9 @@ const indicator: ResponsibilityKind = {
       mayPass: (ability) => can(ability, 'draft', 'Agreement', agreement),
     })),
   async pass(tx, {id, from, to, reason}) {
-    const row = orNotFound((await openIndicatorsOf(tx.db, from.officialId)).find((each) => each.id === id))
-    await passIndicator(tx, row, to?.officialId ?? null, reason)
-    if (to) await passCopies(tx, id, to.officialId, reason)
+    const row = orNotFound((await listOpenIndicatorsOfOwner(tx.db, from.officialId)).find((each) => each.id === id))
+    await reassignIndicatorOwner(tx, row, to?.officialId ?? null, reason)
+    if (to) await reassignIndicatorCopies(tx, id, to.officialId, reason)
   },
 }
 
@@ -98,7 +98,7 @@ const agreement: ResponsibilityKind = {
   label: 'agreement.handover.own',
   columns: ['agreement.official_id'],
   of: async (db, {officialId}, day) =>
-    (await openAgreementsOf(db, officialId, day)).map((row) => ({
+    (await listOpenAgreementsOfOfficial(db, officialId, day)).map((row) => ({
       id: row.id,
       label: agreementTitle(row),
       href: agreementPath(row.id),

@@ -1,6 +1,6 @@
 import type {Message} from '#lib'
 import type {Column} from '#lib/tables'
-import {exportedAs} from '#services/imports'
+import {listExportedHeadings} from '#services/imports'
 
 /**
  * The import column for an appraisal's total score. The two part scores are not imported, because offices write them
@@ -10,7 +10,7 @@ export const scoreColumn: Column = {
   field: 'score',
   heading: 'คะแนนรวม',
   also: ['รวมคะแนน', 'คะแนนประเมิน', 'คะแนนการประเมิน'],
-  fallback: ['คะแนน', ...exportedAs('calibration.column.score')],
+  fallback: ['คะแนน', ...listExportedHeadings('calibration.column.score')],
   kind: 'number',
   unit: 'คะแนน',
   places: 2,
@@ -25,9 +25,9 @@ export const gradeColumn: Column = {
 }
 
 /** A score up to this value, in hundredths, is more likely to be out of 1, 5 or 10 than out of 100. */
-const otherScale = 1000
+const maxSuspectScore = 1000
 
-export const scaleRemarks = (...scores: (number | null)[]): Message[] =>
+export const listScoreScaleWarnings = (...scores: (number | null)[]): Message[] =>
   scores.flatMap((score) =>
-    score !== null && score <= otherScale ? {key: 'paperScores.otherScale', values: {score: score / 100}} : [],
+    score !== null && score <= maxSuspectScore ? {key: 'paperScores.otherScale', values: {score: score / 100}} : [],
   )

@@ -1,7 +1,7 @@
 // The tables of performance agreements. For the units of values, weights and scores see `decimal.ts`.
 
 import type {Json} from '#lib'
-import type {Level, Scale} from './framework/framework.ts'
+import type {AgreementLevel, AgreementScale} from './framework/framework.ts'
 
 declare module '#core' {
   interface Database {
@@ -35,7 +35,7 @@ export type AgreementState = 'draft' | 'proposed' | 'half-signed' | 'signed' | '
 export type AgreementTable = Recorded & {
   id: string
   framework: string
-  level: Level
+  level: AgreementLevel
   fiscalYear: number
   unitId: string
   officialId: string | null
@@ -43,7 +43,7 @@ export type AgreementTable = Recorded & {
   makerPost: string
   receiverName: string
   receiverPost: string
-  scale: Scale
+  scale: AgreementScale
   periods: Json<number[]>
   state: AgreementState
   edition: number
@@ -54,7 +54,7 @@ export type AgreementTable = Recorded & {
   version: number
 }
 
-export type Direction = 'rising' | 'falling' | 'yes-no'
+export type IndicatorDirection = 'rising' | 'falling' | 'yes-no'
 
 /**
  * An indicator of an agreement. `parentId` is the higher agreement's indicator from which it was cascaded. `targets` is
@@ -71,18 +71,18 @@ export type IndicatorTable = Recorded & {
   name: string
   weight: number
   measure: string
-  direction: Direction
+  direction: IndicatorDirection
   targets: Json<number[]>
   periodTargets: string | null
   fraction: string | null
-  rollUp: RollUp | null
+  rollUp: RollUpMethod | null
   dataSource: string | null
   evidence: string | null
   ownerOfficialId: string | null
   version: number
 }
 
-export type RollUp = 'sum' | 'mean' | 'weighted'
+export type RollUpMethod = 'sum' | 'mean' | 'weighted'
 
 /**
  * For a yes-or-no indicator `value` is 1 or 0 (in ten-thousandths). Without data `value` is null, and `score` is the
@@ -98,7 +98,7 @@ export type IndicatorResultTable = Recorded & {
   value: number | null
   numerator: number | null
   denominator: number | null
-  rollUp: RollUp | null
+  rollUp: RollUpMethod | null
   score: number | null
   note: string | null
   assessedValue: number | null
@@ -121,7 +121,7 @@ export type AgreementReportTable = Recorded & {
   obstacles: string | null
   plans: string | null
   score: number | null
-  scale: Scale | null
+  scale: AgreementScale | null
   progress: string | null
   sentOn: string | null
   verifiedOn: string | null

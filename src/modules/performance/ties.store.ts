@@ -1,12 +1,12 @@
 // Ends the access of appraisers, reviewers and indicator owners when the personnel register shows that they have left
 // or moved. They have no role assignment that could expire, and finished records still name them.
-import {type Abilities, cachedQuery, type Reader, sqlBangkokDay, type Ties, type TiesOf} from '#core'
-import {idsOf} from '#lib'
-import {isOutOn, movingDay, movingDays, readTimeline} from '#modules/personnel'
+import {type Abilities, cachedQuery, type Reader, sqlBangkokDay, type ActorLinks, type LoadActorLinks} from '#core'
+import {pluckIds} from '#lib'
+import {isOutOfServiceOn, firstMoveDateSql, listMoveDates, loadServiceTimeline} from '#modules/personnel'
 import type {Day} from '#thai'
 
 declare module '#core' {
-  interface TieLists {
+  interface ActorLinkLists {
     'performance.out-of-service': string[]
     'performance.left-behind': string[]
   }
@@ -16,19 +16,19 @@ const outOfService = 'performance.out-of-service'
 const leftBehind = 'performance.left-behind'
 
 /** Returns the user's official ID, or null if the user has none or has left the service. */
-export const servingOfficial = ({actor, tied}: Pick<Abilities, 'actor' | 'tied'>): string | null =>
+export const getServingOfficialId = ({actor, tied}: Pick<Abilities, 'actor' | 'tied'>): string | null =>
   tied(outOfService).length > 0 ? null : actor.officialId
 
 /**
  * Builds a permission condition that excludes the scored appraisals, segments and indicators of units from which the
  * user has moved.
  */
-export const notLeftBehind = (tied: Abilities['tied']): Record<string, {$nin: string[]}> =>
+export const excludeFormerUnitRecords = (tied: Abilities['tied']): Record<string, {$nin: string[]}> =>
   tied(leftBehind).length > 0 ? {id: {$nin: [...tied(leftBehind)]}} : {}
 
-type Whose = {officialId: string; day: Day}
+type OfficialOnDate = {officialId: string; day: Day}
 
-const recordsLeftBehind = cachedQuery((db: Reader, {officialId, day}: Whose) =>
+const queryFormerUnitRecords = cachedQuery((db: Reader, {officialId, day}: OfficialOnDate) =>
   db
     .selectFrom('appraisal')
     .select('id')
@@ -38,7 +38,7 @@ const recordsLeftBehind = cachedQuery((db: Reader, {officialId, day}: Whose) =>
       ),
     )
     .where(
-      ({ref}) => movingDay(officialId, sqlBangkokDay(db, ref('appraisal.scoredAt')), ref('appraisal.unitId')),
+      ({ref}) => firstMoveDateSql(officialId, sqlBangkokDay(db, ref('appraisal.scoredAt')), ref('appraisal.unitId')),
       '<=',
       day,
     )
@@ -48,7 +48,7 @@ const recordsLeftBehind = cachedQuery((db: Reader, {officialId, day}: Whose) =>
         .select('id')
         .where('assessorId', '=', officialId)
         .where(
-          ({ref}) => movingDay(officialId, sqlBangkokDay(db, ref('share.scoredAt')), ref('share.unitId')),
+          ({ref}) => firstMoveDateSql(officialId, sqlBangkokDay(db, ref('share.scoredAt')), ref('share.unitId')),
           '<=',
           day,
         ),
@@ -60,16 +60,16 @@ const recordsLeftBehind = cachedQuery((db: Reader, {officialId, day}: Whose) =>
         .select('indicator.id')
         .where('ownerOfficialId', '=', officialId)
         .where(
-          ({ref}) => movingDay(officialId, sqlBangkokDay(db, ref('indicator.recordedAt')), ref('agreement.unitId')),
+          ({ref}) => firstMoveDateSql(officialId, sqlBangkokDay(db, ref('indicator.recordedAt')), ref('agreement.unitId')),
           '<=',
           day,
         ),
     ),
 )
 
-export const performanceTies: TiesOf = async (db, {officialId}, day): Promise<Ties> => {
+export const loadPerformanceActorLinks: LoadActorLinks = async (db, {officialId}, day): Promise<ActorLinks> => {
   if (officialId === null) return {}
-  const timeline = await readTimeline(db, officialId, 'recorded')
-  if (isOutOn(timeline, day)) return {[outOfService]: [officialId]}
-  return movingDays(timeline).length > 0 ? {[leftBehind]: idsOf(await recordsLeftBehind(db, {officialId, day}))} : {}
+  const timeline = await loadServiceTimeline(db, officialId, 'recorded')
+  if (isOutOfServiceOn(timeline, day)) return {[outOfService]: [officialId]}
+  return listMoveDates(timeline).length > 0 ? {[leftBehind]: pluckIds(await queryFormerUnitRecords(db, {officialId, day}))} : {}
 }

@@ -1,5 +1,5 @@
 import type {DefineAbilities} from '#core'
-import {bareName} from '#thai'
+import {nameWithoutTitle} from '#thai'
 
 declare module '#core' {
   interface Permissions {
@@ -72,7 +72,7 @@ export const exportRosterJob = 'personnel.export-roster'
 
 type FieldGroup = keyof typeof fieldGroups
 
-const fieldsOf = (...groups: FieldGroup[]): string[] => groups.flatMap((group) => fieldGroups[group])
+const listGroupFields = (...groups: FieldGroup[]): string[] => groups.flatMap((group) => fieldGroups[group])
 
 /** The roles that maintain the personnel register, each within its own units. */
 export const registrars = ['hr-head', 'hr-officer', 'agency-hr-clerk'] as const
@@ -135,25 +135,25 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow(
       'read',
       'Official',
-      fieldsOf('basic', 'contact', 'person', 'service', 'career', 'salary', 'appraisals', 'conduct'),
+      listGroupFields('basic', 'contact', 'person', 'service', 'career', 'salary', 'appraisals', 'conduct'),
       within('governor'),
     )
   if (has('deputy-governor'))
     allow(
       'read',
       'Official',
-      fieldsOf('basic', 'contact', 'person', 'service', 'career', 'conduct'),
+      listGroupFields('basic', 'contact', 'person', 'service', 'career', 'conduct'),
       within('deputy-governor'),
     )
   if (has('head-of-office'))
-    allow('read', 'Official', fieldsOf('basic', 'contact', 'person', 'service', 'career'), within('head-of-office'))
-  if (has('unit-head')) allow('read', 'Official', fieldsOf('basic', 'contact', 'person'), within('unit-head'))
-  if (has('chief-auditor', 'auditor')) allow('read', 'Official', fieldsOf('basic'), within('chief-auditor', 'auditor'))
+    allow('read', 'Official', listGroupFields('basic', 'contact', 'person', 'service', 'career'), within('head-of-office'))
+  if (has('unit-head')) allow('read', 'Official', listGroupFields('basic', 'contact', 'person'), within('unit-head'))
+  if (has('chief-auditor', 'auditor')) allow('read', 'Official', listGroupFields('basic'), within('chief-auditor', 'auditor'))
   allow('handOver', 'Official', within(...registrars, 'governor', 'deputy-governor', 'head-of-office', 'unit-head'))
   if (actor.officialId === null) {
     // An HR account may predate the register and never be linked to its owner's file, so the user's own file is
     // recognised by name.
-    const [firstName = '', ...surname] = bareName(actor.name).split(' ')
+    const [firstName = '', ...surname] = nameWithoutTitle(actor.name).split(' ')
     const ownName = {firstName, surname: surname.join(' ')}
     if (has(...registrars)) forbid('correct', 'Official', ownName)
     if (has('hr-head')) forbid('edit', 'OfficialFamily', ownName)

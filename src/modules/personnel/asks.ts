@@ -1,17 +1,17 @@
 // Lets an HR form answer an official's correction request. The form is prefilled with the requested values, and saving
 // it answers the request.
-import type {FormPlace} from '#web'
+import type {FormPageOptions} from '#web'
 
 /**
  * The correction request that a form answers, with its requested values. `said` describes the request for the form's
  * introduction.
  */
-export type Asks = {requestId: string; values: Record<string, string>; said: string}
+export type RequestedCorrection = {requestId: string; values: Record<string, string>; said: string}
 
 /** Appends to a form's URL the ID of the correction request that saving the form will answer. */
-export const answering = (path: string, requestId: string): string => `${path}?request=${requestId}`
+export const withCorrectionRequestParam = (path: string, requestId: string): string => `${path}?request=${requestId}`
 
-export const asFor = <P extends Pick<FormPlace, 'lead' | 'action'>>(asks: Asks | null, place: P): P =>
-  asks === null
+export const adaptFormToCorrectionRequest = <P extends Pick<FormPageOptions, 'lead' | 'action'>>(request: RequestedCorrection | null, place: P): P =>
+  request === null
     ? place
-    : {...place, lead: `${asks.said} ${place.lead}`, action: answering(place.action, asks.requestId)}
+    : {...place, lead: `${request.said} ${place.lead}`, action: withCorrectionRequestParam(place.action, request.requestId)}

@@ -3,35 +3,35 @@ import {z} from 'zod'
 import {
   arrangementQuery,
   badge,
-  type DescribedList,
+  type ApiListDescription,
   day,
   href,
   id,
   linkTo,
   maybeText,
-  part,
-  parts,
+  opaqueObject,
+  opaqueObjects,
   text,
-  usualFields,
+  pickListFields,
   year,
 } from '#services/api'
 import {officialsPath, personnelTypes} from './official/official.ts'
 import {anyStatus, inService, officialStatuses} from './official/official-status.ts'
-import {choices as ofOrders, orderings} from './order/list/list.ts'
+import {orderFilterChoices, orderListSortOrders} from './order/list/list.ts'
 import {ordersPath} from './order/order.ts'
 import {occupancies, positionsPath} from './position/position.ts'
-import {choices as ofPosts, orders} from './position/position-list.ts'
+import {positionFilterChoices, positionSortOrders} from './position/position-list.ts'
 
 const q = text.describe('Words to look for.')
 const unit = id.describe('A unit, with all that belongs to it.')
-const ranks = {kind: z.enum(ofPosts.kind), type: z.enum(ofPosts.type), level: z.enum(ofPosts.level)}
+const ranks = {kind: z.enum(positionFilterChoices.kind), type: z.enum(positionFilterChoices.type), level: z.enum(positionFilterChoices.level)}
 const holder = z.looseObject({
   name: text.describe('The name, or a note that the reader may not see it.'),
   href: linkTo('the personnel file'),
   elsewhere: maybeText.describe('Where the holder works, in words; null if in the unit of the position.'),
 })
 
-export const lists: Record<string, DescribedList> = {
+export const lists: Record<string, ApiListDescription> = {
   [officialsPath]: {
     summary: 'Officials, by name',
     query: {
@@ -56,28 +56,28 @@ export const lists: Record<string, DescribedList> = {
         .describe('The kind of employment; null if not known for the day.'),
       status: z.enum(officialStatuses).nullable().describe('At work, away or gone; null if not known for the day.'),
       absence: text.describe('The status, or nothing for those at work.'),
-      cells: parts.describe('Its values in `columns`.'),
+      cells: opaqueObjects.describe('Its values in `columns`.'),
     },
     page: {
-      ...usualFields('total', 'previous', 'pages', 'sentence', 'search', 'filters', 'chips', 'clear'),
-      ...usualFields('arrangement', 'counts'),
-      pager: part.nullable().describe('The links to other pages of a sorted list; else null.'),
-      columns: parts.describe('The further columns that are shown, such as the column by which the list is sorted.'),
-      headSort: part.nullable().describe('Always null, because the list is in the order of names unless it is sorted.'),
+      ...pickListFields('total', 'previous', 'pages', 'sentence', 'search', 'filters', 'chips', 'clear'),
+      ...pickListFields('arrangement', 'counts'),
+      pager: opaqueObject.nullable().describe('The links to other pages of a sorted list; else null.'),
+      columns: opaqueObjects.describe('The further columns that are shown, such as the column by which the list is sorted.'),
+      headSort: opaqueObject.nullable().describe('Always null, because the list is in the order of names unless it is sorted.'),
       showsUsualColumns: z.boolean().describe('False if the reader has chosen other columns.'),
       notes: z.array(text).describe('Remarks on how the further columns are calculated.'),
       choose: linkTo('the form that chooses columns and further filters'),
-      quickFilters: parts.describe('Links to the usual questions.'),
-      saved: parts.describe('The lists that the reader has saved.'),
-      moment: part.describe('The day of `asOf` and `knownOn`, and their form.'),
+      quickFilters: opaqueObjects.describe('Links to the usual questions.'),
+      saved: opaqueObjects.describe('The lists that the reader has saved.'),
+      moment: opaqueObject.describe('The day of `asOf` and `knownOn`, and their form.'),
       chooseColumns: linkTo('the same people with columns of one’s choice'),
-      export: parts.nullable().describe('The list as files; null if the reader may export none of it.'),
-      can: part.describe('Whether the reader may `create` officials, and `count` them in statistics.'),
+      export: opaqueObjects.nullable().describe('The list as files; null if the reader may export none of it.'),
+      can: opaqueObject.describe('Whether the reader may `create` officials, and `count` them in statistics.'),
     },
   },
   [positionsPath]: {
     summary: 'Positions with their holders',
-    query: {q, unit, ministry: text, ...ranks, state: z.enum(occupancies), order: z.enum(orders), ...arrangementQuery},
+    query: {q, unit, ministry: text, ...ranks, state: z.enum(occupancies), order: z.enum(positionSortOrders), ...arrangementQuery},
     item: {
       id,
       href,
@@ -94,9 +94,9 @@ export const lists: Record<string, DescribedList> = {
       vacant: maybeText.describe('`vacantSince` in words.'),
     },
     page: {
-      ...usualFields('total', 'pager', 'sentence', 'search', 'filters', 'chips', 'clear', 'tabs', 'export', 'add'),
-      ...usualFields('arrangement', 'counts'),
-      quickFilters: parts.describe('Links to the usual questions.'),
+      ...pickListFields('total', 'pager', 'sentence', 'search', 'filters', 'chips', 'clear', 'tabs', 'export', 'add'),
+      ...pickListFields('arrangement', 'counts'),
+      quickFilters: opaqueObjects.describe('Links to the usual questions.'),
       upload: linkTo('the import of positions'),
     },
   },
@@ -106,8 +106,8 @@ export const lists: Record<string, DescribedList> = {
       q,
       year,
       official: id.describe('Only orders that name this official.'),
-      ...{kind: z.enum(ofOrders.kind), state: z.enum(ofOrders.state), origin: z.enum(ofOrders.origin)},
-      order: z.enum(orderings),
+      ...{kind: z.enum(orderFilterChoices.kind), state: z.enum(orderFilterChoices.state), origin: z.enum(orderFilterChoices.origin)},
+      order: z.enum(orderListSortOrders),
       ...arrangementQuery,
     },
     item: {
@@ -122,8 +122,8 @@ export const lists: Record<string, DescribedList> = {
       badge,
     },
     page: {
-      ...usualFields('total', 'pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'export', 'add'),
-      ...usualFields('arrangement', 'counts'),
+      ...pickListFields('total', 'pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'export', 'add'),
+      ...pickListFields('arrangement', 'counts'),
       record: linkTo('the form for an order that is already issued'),
     },
   },

@@ -1,16 +1,16 @@
-import {type Batch, type Deps, type Reader, readBatch, readInBatches} from '#core'
-import {fullBatch, type RuleRecord, type RuleSubject, type TurningDay} from '#core/rules'
-import {idsOf} from '#lib'
+import {type RecordBatch, type Deps, type Reader, readBatch, readInBatches} from '#core'
+import {readFilteredBatch, type RuleRecord, type RuleSubject, type FactChangeDate} from '#core/rules'
+import {pluckIds} from '#lib'
 import {addDays, type Day, fullName} from '#thai'
-import {holdingOn, standingOn} from './official/moment/moment.store.ts'
+import {loadDatedRowsInForce, applyPostingsOnDate} from './official/moment/moment.store.ts'
 import {readableNationalId} from './official/official-row.ts'
 import {leftService} from './official/official-status.ts'
-import {findOfficialForm} from './official/rule-subject/rule-subject.forms.ts'
+import {findOfficialResolutionForm} from './official/rule-subject/rule-subject.forms.ts'
 import {pastCircumstances} from './official/rule-subject/rule-subject.past.store.ts'
-import {type CircumstancesThen, circumstancesOn, official} from './official/rule-subject/rule-subject.ts'
-import {officialsOfResultOrders, readProbations} from './probation/history.store.ts'
+import {type CircumstancesOnDate, reconstructCircumstances, officialSubjectDefinition} from './official/rule-subject/rule-subject.ts'
+import {listOfficialsInProbationOrders, readProbations} from './probation/history.store.ts'
 import {probationOccurrences} from './probation/occurrences.ts'
-import {probationRule, readRule} from './probation/probation.ts'
+import {probationRule, loadPersonnelRuleParameters} from './probation/probation.ts'
 
 const columns = [
   'id',
@@ -39,7 +39,7 @@ const columns = [
 
 const absenceRule = 'civil-service/absence-over-15-days'
 
-const everybody = (db: Reader) =>
+const selectAllOfficials = (db: Reader) =>
   db
     .selectFrom('official')
     .select(columns)
@@ -58,17 +58,17 @@ const everybody = (db: Reader) =>
       ]).as('hasHistory'),
     )
 
-type RowOfToday = Awaited<ReturnType<ReturnType<typeof everybody>['execute']>>[number]
+type RowOfToday = Awaited<ReturnType<ReturnType<typeof selectAllOfficials>['execute']>>[number]
 
 /** An official's data for compliance checks. For a past date, some probation and absence values may be unknown. */
-type Row = Omit<RowOfToday, keyof CircumstancesThen> & CircumstancesThen
+type Row = Omit<RowOfToday, keyof CircumstancesOnDate> & CircumstancesOnDate
 
 /**
  * Builds the query for the officials to check today. Those who have left the service are included only if they may have
  * had a probation or an absence.
  */
-const judgedToday = (db: Reader) =>
-  everybody(db).where((where) =>
+const selectOfficialsToCheckToday = (db: Reader) =>
+  selectAllOfficials(db).where((where) =>
     where.or([
       where('status', '<>', leftService),
       where('onProbationSince', 'is not', null),
@@ -77,7 +77,7 @@ const judgedToday = (db: Reader) =>
     ]),
   )
 
-async function rowsOf(db: Reader, which: Batch, from: typeof everybody): Promise<RowOfToday[]> {
+async function loadRows(db: Reader, which: RecordBatch, from: typeof selectAllOfficials): Promise<RowOfToday[]> {
   if (!('ids' in which)) return readBatch(from(db), 'id', which)
   return readInBatches(which.ids, (ids) => from(db).where('id', 'in', ids))
 }
@@ -86,12 +86,12 @@ async function rowsOf(db: Reader, which: Batch, from: typeof everybody): Promise
  * Returns officials' data as of a given date. Birth and retirement dates have no history, so a correction of them
  * applies to past dates too.
  */
-async function rowsOn(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[]> {
-  const standing = await standingOn(db, rows, day)
-  const past = await pastCircumstances(db, idsOf(standing))
-  return standing.map((row) => {
+async function loadRowsAsOf(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[]> {
+  const officialsOnDate = await applyPostingsOnDate(db, rows, day)
+  const past = await pastCircumstances(db, pluckIds(officialsOnDate))
+  return officialsOnDate.map((row) => {
     const known = past.get(row.id)
-    return known ? {...row, ...circumstancesOn(known, row, day)} : row
+    return known ? {...row, ...reconstructCircumstances(known, row, day)} : row
   })
 }
 
@@ -99,20 +99,20 @@ async function rowsOn(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[]> 
  * Builds the records that compliance rules check. An official who has left the service is included only if there was a
  * breach concerning probation or absence.
  */
-async function recordsOf(deps: Deps, stored: RowOfToday[], on: Day | null): Promise<RuleRecord[]> {
+async function buildRuleRecords(deps: Deps, stored: RowOfToday[], on: Day | null): Promise<RuleRecord[]> {
   const {db, keys, clock} = deps
   const day = on ?? clock.today()
-  const rows: Row[] = on === null ? stored : await rowsOn(db, stored, on)
+  const rows: Row[] = on === null ? stored : await loadRowsAsOf(db, stored, on)
   const probationers = stored.filter((row) => row.onProbationSince !== null || Number(row.hasHistory) === 1)
   const probations = await readProbations(db, probationers)
-  const law = probationers.length > 0 ? await readRule(deps, probationRule) : null
+  const law = probationers.length > 0 ? await loadPersonnelRuleParameters(deps, probationRule) : null
   const leavers = rows.filter((row) => row.status === leftService && (probations.has(row.id) || row.absentSince))
-  const exits = await holdingOn(db, 'officialStatus', idsOf(leavers), day)
-  const absenceLaw = leavers.length > 0 ? await readRule(deps, absenceRule) : null
+  const exits = await loadDatedRowsInForce(db, 'officialStatus', pluckIds(leavers), day)
+  const absenceLaw = leavers.length > 0 ? await loadPersonnelRuleParameters(deps, absenceRule) : null
   return rows.flatMap((row): RuleRecord[] => {
     const leftOn = (exits.get(row.id)?.validFrom ?? null) as Day | null
     if (row.status === leftService && leftOn === null) return []
-    const record = factsOf(row, keys)
+    const record = buildRuleRecord(row, keys)
     const begun = probations.get(row.id)
     const steps = law && begun ? probationOccurrences(begun, law, leftOn) : []
     if (leftOn === null) return [steps.length > 0 ? {...record, occurrences: {[probationRule]: steps}} : record]
@@ -130,7 +130,7 @@ async function recordsOf(deps: Deps, stored: RowOfToday[], on: Day | null): Prom
  * that there is none (rules.md 2, null). Unknown facts are omitted: whether an absence is excused, a national ID whose
  * key is lost, and the number of evaluations on a past date.
  */
-const factsOf = (row: Row, keys: Deps['keys']): RuleRecord => ({
+const buildRuleRecord = (row: Row, keys: Deps['keys']): RuleRecord => ({
   id: row.id,
   label: fullName(row),
   unitId: row.unitId,
@@ -156,7 +156,7 @@ function nationalIdFact(row: Row, keys: Deps['keys']): {nationalId?: string} {
   return nationalId === null ? {} : {nationalId}
 }
 
-function turningDays(db: Reader, after: Day, ids: string[] | null) {
+function listFactChangeDates(db: Reader, after: Day, ids: string[] | null) {
   const of = (
     table: 'officialPosting' | 'officialStatus' | 'officialCircumstancePast',
     day: 'validFrom' | 'untilDay',
@@ -167,7 +167,7 @@ function turningDays(db: Reader, after: Day, ids: string[] | null) {
       .where(day, '>', after)
       .where('supersededAt', 'is', null)
       .$if(ids !== null, (query) => query.where('officialId', 'in', ids ?? []))
-      .$castTo<TurningDay>()
+      .$castTo<FactChangeDate>()
   return of('officialPosting', 'validFrom')
     .unionAll(of('officialStatus', 'validFrom'))
     .unionAll(of('officialCircumstancePast', 'untilDay'))
@@ -176,16 +176,16 @@ function turningDays(db: Reader, after: Day, ids: string[] | null) {
 
 /** Officials as the subject of rules of law. */
 export const officialRuleSubject: RuleSubject = {
-  subject: official,
+  subject: officialSubjectDefinition,
   record: 'Official',
   facts: (deps, which, on = null) =>
-    fullBatch(
+    readFilteredBatch(
       which,
-      (batch) => rowsOf(deps.db, batch, on === null ? judgedToday : everybody),
-      (rows) => recordsOf(deps, rows, on),
+      (batch) => loadRows(deps.db, batch, on === null ? selectOfficialsToCheckToday : selectAllOfficials),
+      (rows) => buildRuleRecords(deps, rows, on),
     ),
-  turningDays,
-  touchedBy: {hears: ['Order'], ids: officialsOfResultOrders},
-  mend: findOfficialForm,
+  turningDays: listFactChangeDates,
+  touchedBy: {hears: ['Order'], ids: listOfficialsInProbationOrders},
+  mend: findOfficialResolutionForm,
   keeper: 'hr-head',
 }

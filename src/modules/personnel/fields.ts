@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import type {Fields} from '#web'
 
 /** The choice between a change and the correction of a mistake, each with its help. */
-export const mannerOptions = (messages: string) => (t: Translate) =>
+export const changeOrCorrectionOptions = (messages: string) => (t: Translate) =>
   ['change', 'correction'].map((value) => ({
     value,
     label: t(`${messages}.manner.${value}`),
@@ -11,4 +11,4 @@ export const mannerOptions = (messages: string) => (t: Translate) =>
   }))
 
 /** Returns a value for a form's `adapt` that omits all these fields, so that their values are null. */
-export const leftOut = (fields: Fields): object => Object.fromEntries(Object.keys(fields).map((name) => [name, null]))
+export const omitFormFields = (fields: Fields): object => Object.fromEntries(Object.keys(fields).map((name) => [name, null]))

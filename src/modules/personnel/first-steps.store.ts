@@ -10,7 +10,7 @@ const anyRow = {
 }
 
 /** Returns true if the register of units or of officials is empty, regardless of the user's permissions. */
-export const isEmpty = async (db: Reader, register: 'unit' | 'official'): Promise<boolean> =>
+export const isRegisterEmpty = async (db: Reader, register: 'unit' | 'official'): Promise<boolean> =>
   (await anyRow[register](db, {})).length === 0
 
-export const hasUnits = async (db: Reader): Promise<boolean> => !(await isEmpty(db, 'unit'))
+export const hasUnits = async (db: Reader): Promise<boolean> => !(await isRegisterEmpty(db, 'unit'))

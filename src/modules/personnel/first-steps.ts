@@ -1,17 +1,17 @@
 import {type Ability, canSome} from '#core'
 import type {FirstSteps, ReadTasks, Task} from '#services/tasks'
-import {isEmpty} from './first-steps.store.ts'
+import {isRegisterEmpty} from './first-steps.store.ts'
 import {importsPath} from './import/import.ts'
 import {positionsPath} from './position/position.ts'
 import {unitsPath} from './unit/unit.ts'
 
-const step = (name: string, href: string): Task[] => [
+const buildTask = (name: string, href: string): Task[] => [
   {label: {key: `personnel.first.${name}`}, about: {key: 'personnel.first.about'}, href},
 ]
 
 /** Asks HR to import the officials while the register is empty. */
-export const firstSteps: ReadTasks = async ({db}, {ability}) => {
-  if (canSome(ability, 'apply', 'Import') && (await isEmpty(db, 'official'))) return step('officials', importsPath)
+export const initialImportTasks: ReadTasks = async ({db}, {ability}) => {
+  if (canSome(ability, 'apply', 'Import') && (await isRegisterEmpty(db, 'official'))) return buildTask('officials', importsPath)
   return []
 }
 

@@ -1,10 +1,10 @@
 // The personnel register: units, positions, officials with their files, orders and certificates.
 
 import type {Module} from '#core'
-import {plainDeadline} from '#services/calendar'
+import {defaultDeadlineLabel} from '#services/calendar'
 import {exportJob} from '#services/exports'
-import {unlessCopiesHeld} from '#services/jobs'
-import {counting} from '#services/live-pages'
+import {skipUnderLegalHold} from '#services/jobs'
+import {withRecordCoverage} from '#services/live-pages'
 import {abilities, exportOfficialsJob, exportRosterJob} from './abilities.ts'
 import {certificateAbilities, certificateRecord} from './certificate/certificate.record.ts'
 import {formerFiles} from './duplicate/former-file.ts'
@@ -13,7 +13,7 @@ import {officialRuleSubject} from './facts.ts'
 import {hrFirstSteps} from './first-steps.ts'
 import {handOverNightly} from './handover/handover.jobs.ts'
 import {successionRecord} from './handover/handover.store.ts'
-import {planHandovers} from './handover/handover.tasks.ts'
+import {scheduleHandoverJob} from './handover/handover.tasks.ts'
 import {handoverJob} from './handover/handover.ts'
 import {officialsIntake} from './import/import.actions.ts'
 import {jobs} from './import/import.jobs.ts'
@@ -22,13 +22,13 @@ import {importAbilities, importJobs} from './import/import.ts'
 import {leaveAbilities} from './leave/leave.abilities.ts'
 import {leaveRecords} from './leave/leave.record.ts'
 import {leaveRuleSubject} from './leave/rule-subject.ts'
-import {totalsIntake} from './leave/totals.actions.ts'
-import {exportIntake} from './liaison/comparison.actions.ts'
-import {comparisons, letters, liaisonAbilities} from './liaison/liaison.ts'
-import {hrPlan, hrReport, structure} from './live/live.ts'
+import {leaveTotalsIntake} from './leave/totals.actions.ts'
+import {comparisonIntake} from './liaison/comparison.actions.ts'
+import {comparisons, commissionLetters, liaisonAbilities} from './liaison/liaison.ts'
+import {hrPlan, hrReport, provinceStructurePage} from './live/live.ts'
 import {nav} from './nav.ts'
 import {departedOfficials, officeHolders} from './office-holders.store.ts'
-import {endDutiesOfChanged, restoreRoles, takeEffectNightly} from './official/forthcoming/index.ts'
+import {endRolesOnOfficialEvents, restoreRoles, applyDueChangesNightly} from './official/forthcoming/index.ts'
 import {officialsSheet} from './official/list/list.export.ts'
 import {alertOverseerChanges} from './official/overseer.actions.ts'
 import {writeBuckets} from './official/search/index.ts'
@@ -38,117 +38,117 @@ import {applyOrders} from './order/effect/effect.actions.ts'
 import {orderAbilities, orderRecords} from './order/order.record.ts'
 import {applyOrdersJob, orderMatter} from './order/order.ts'
 import {appointmentRuleSubject, resignationRuleSubject} from './order/rule-subject/rule-subject.ts'
-import {requestRecord} from './owner/correction-request.record.ts'
+import {correctionRequestRecord} from './owner/correction-request.record.ts'
 import {positions} from './position/position.store.ts'
 import {positionAbilities} from './position/position.ts'
-import {applyPositions, positionsIntake} from './position/position-import.actions.ts'
+import {applyPositionImport, positionsIntake} from './position/position-import.actions.ts'
 import {positionImports} from './position/position-import.store.ts'
 import {applyPositionsJob} from './position/position-import.ts'
-import {records, unitRecord} from './records.ts'
+import {personnelRecordKinds, unitRecord} from './records.ts'
 import {personnelRecords} from './records-begin.store.ts'
-import {renewPersonnelKeys} from './renew-keys.ts'
+import {rebuildPersonnelSearchKeys} from './renew-keys.ts'
 import {rosterSheet} from './roster/roster.export.ts'
 import {savedLists} from './roster/roster.ts'
 import {scopes} from './scopes.ts'
 import {taskSources} from './task-sources.ts'
 import {unitsIntake} from './unit/unit-seed.actions.ts'
 
-export {type Called, nameAndPost, officialsCalled} from '#services/accounts'
+export {type OfficialNameMatch, splitNameAndPositionNumber, findOfficialsByName} from '#services/accounts'
 export {
-  departedAmong,
-  goneBy,
-  type LastDayOf,
-  lastDays,
-  readTimeline,
-  requireStaying,
-  timelines,
+  findDepartedOfficialIds,
+  findExpectedLeaverIds,
+  type LastServiceDayLookup,
+  loadLastServiceDayLookup,
+  loadServiceTimeline,
+  assertOfficialStays,
+  loadServiceTimelines,
 } from './departure/departure.store.ts'
-export {departureDay, isGoneOn, isOutOn, movingDays} from './departure/departure.ts'
-export {isOutOfService, movingDay} from './departure/filters.store.ts'
-export {type FiledResults, recordAppraisalResults, removeAppraisalResult} from './entry/appraisal-result.actions.ts'
+export {findDepartureDate, isAfterLastServiceDay, isOutOfServiceOn, listMoveDates} from './departure/departure.ts'
+export {isOutOfService, firstMoveDateSql} from './departure/filters.store.ts'
+export {type FiledResultHandlers, recordAppraisalResults, removeAppraisalResult} from './entry/appraisal-result.actions.ts'
 export type {Career} from './entry/career.store.ts'
-export {careersFor} from './entry/career.store.ts'
+export {streamCareers} from './entry/career.store.ts'
 export {lockDecorations} from './entry/decoration-entry.actions.ts'
 export {decorationClasses, decorationNames, serviceMedal} from './entry/decorations.ts'
-export {recordDecorations, recordTraining, removeDecoration} from './entry/entry-batch.actions.ts'
+export {recordDecorations, syncTrainingEntries, removeDecoration} from './entry/entry-batch.actions.ts'
 export {describeEntryPayload} from './entry/entry-summary.ts'
 export {hasUnits} from './first-steps.store.ts'
 export {handoverTasks} from './handover/handover.tasks.ts'
 export type {ImportOptions, ImportReport} from './import/import-officials.ts'
 export {importOfficials} from './import/import-officials.ts'
 export type {HalfYearLeave} from './leave/half-year.store.ts'
-export {leaveInHalfYear} from './leave/half-year.store.ts'
-export {noteLeave, removeNotedLeave} from './leave/leave.actions.ts'
-export {activeLeaveOf, leaveEventSubjects, leaveOfId, officialsOfLeaveEvents} from './leave/leave.store.ts'
-export {isIllness, leaveTotalOfPath, leaveTotalsPath} from './leave/leave.ts'
+export {loadHalfYearLeave} from './leave/half-year.store.ts'
+export {saveScheduledLeave, removeScheduledLeave} from './leave/leave.actions.ts'
+export {listActiveLeave, leaveEventSubjects, findLeaveById, listOfficialsWithLeaveChanges} from './leave/leave.store.ts'
+export {isIllness, officialLeaveTotalPath, leaveTotalsPath} from './leave/leave.ts'
 export type {LeaveTable} from './leave/tables.ts'
 export {describeDifference} from './liaison/difference.page.ts'
 export {agencyColumn} from './list-columns.ts'
 export {officeHolders} from './office-holders.store.ts'
-export {implausibleSalary} from './official/implausible-salary.ts'
+export {checkSalaryPlausibility} from './official/implausible-salary.ts'
 export {exportOfficials} from './official/list/list.export.ts'
 export {adoptNewKeys} from './official/lost-keys/index.ts'
 export {formerNameParts, formerOfficialNames} from './official/moment/moment.names.ts'
-export {type PostHeld, postedOn, postsHeldOn} from './official/moment/moment.store.ts'
-export {levelName, officialPath, personnelTypes, postName} from './official/official.ts'
-export {officialOf} from './official/official-batch.store.ts'
-export {type Relative, relativesOf} from './official/official-records.store.ts'
+export {type OfficialPositionSummary, listUnitStaffOnDate, loadOfficialPositionsOnDate} from './official/moment/moment.store.ts'
+export {formatPositionLevel, officialPath, personnelTypes, formatPositionName} from './official/official.ts'
+export {findOfficialByNationalId} from './official/official-batch.store.ts'
+export {type Relative, listOfficialRelatives} from './official/official-records.store.ts'
 export {readableNationalId} from './official/official-row.ts'
-export {atWork, isGone, leftService, servesElsewhere, statusOf, suspended} from './official/official-status.ts'
+export {atWork, isDepartedStatus, leftService, servesElsewhere, resolveOfficialStatus, suspended} from './official/official-status.ts'
 export {personnelTypeFact} from './official/rule-subject/rule-subject.ts'
-export {isFoundNow} from './official/search/index.ts'
-export {isOwnFile, namedOfficials, noteSuperior} from './official/signers.ts'
+export {matchesCurrentOfficialText} from './official/search/index.ts'
+export {isOwnFile, listOfficialIdsAndNames, recordSuperiorSignature} from './official/signers.ts'
 export {
-  countedFrom,
-  directingRank,
-  type Leg,
-  legsBetween,
+  adjustStartForServiceBreaks,
+  rankManagerialPosition,
+  type ServicePeriod,
+  loadServicePeriods,
   type Tenure,
-  tenureOf,
+  loadOfficialTenures,
 } from './official/tenure/index.ts'
-export type {Discipline, DisciplinePlan} from './order/discipline/index.ts'
+export type {DisciplinaryOrderInput, DisciplinePlan} from './order/discipline/index.ts'
 export {
-  orderDiscipline,
-  payerOf,
+  recordDisciplinaryOrder,
+  findPayingOffice,
   planDiscipline,
-  revertDiscipline,
-  unansweredAbsences,
+  revertDisciplinaryOrder,
+  listAbsenteesWithoutCase,
 } from './order/discipline/index.ts'
 export {citeResolution} from './order/draft/draft.actions.ts'
-export {draftToCite} from './order/draft/draft.offer.ts'
+export {findDraftOrderForResolution} from './order/draft/draft.offer.ts'
 export type {IncreaseOrder} from './order/increase/increase.actions.ts'
-export {discardIncrease, draftIncrease, restateBudget} from './order/increase/increase.actions.ts'
-export {arrearsText, monthsText} from './order/increase/increase.paper.ts'
+export {discardSalaryIncreaseOrder, draftSalaryIncreaseOrder, updateDraftOrderBudget} from './order/increase/increase.actions.ts'
+export {arrearsText, formatMonthlyArrears} from './order/increase/increase.paper.ts'
 export {
-  figuresOf,
+  parseIncreaseFigures,
   type IncreaseFigures,
   type MonthAmount,
   type SalaryRounds,
-  sumOf,
-  termsOf as orderTerms,
+  sumMonthlyAmounts,
+  parseIncreaseTerms,
 } from './order/increase/increase.ts'
-export {type Leaving, leavingOf, salariesWithSource} from './order/line/line.store.ts'
-export {explicitValues} from './order/line-values.ts'
-export {appoints, emptiesPost, orderPath, stateBadge as orderBadge, writtenOrder} from './order/order.ts'
-export {orderedExits} from './order/ordered-exits.store.ts'
-export {findIssuingForm} from './order/rule-subject/rule-subject.forms.ts'
-export {rulesOfListedPosts} from './order/rule-subject/rule-subject.ts'
+export {type ExpectedDeparture, listExpectedDepartures, salariesWithSource} from './order/line/line.store.ts'
+export {pickValuesSetByLine} from './order/line-values.ts'
+export {appointmentOrderActions, vacatesPosition, orderPath, orderStatusBadge, formatOrderNumber} from './order/order.ts'
+export {listPendingOrderedDepartures} from './order/ordered-exits.store.ts'
+export {findNextOrderIssuingForm} from './order/rule-subject/rule-subject.forms.ts'
+export {naccPositionRuleIds} from './order/rule-subject/rule-subject.ts'
 export type {OrderTable} from './order/tables.ts'
-export {departmentsOf} from './position/department.ts'
+export {mapUnitsToDepartments} from './position/department.ts'
 export {governorPower} from './position/governor-power.ts'
-export {type PostOnDay, postAllowed, postsFound, postsOnDay} from './position/position.store.ts'
+export {type PostOnDay, findPermittedPosition, searchPermittedPositions, loadPositionHoldersOnDate} from './position/position.store.ts'
 export {administrations} from './position/position.ts'
-export {levelsOf, positionTypes} from './position/position-level.ts'
-export {agencyOf, lockProvince, provinceOfUnit, type Successor, successorOf, unitNamed} from './unit/unit.store.ts'
+export {levelsByPositionType, positionTypes} from './position/position-level.ts'
+export {findCallerAgencyName, lockProvince, provinceOfUnit, type SuccessorUnit, findSuccessorUnit, findUnitByName} from './unit/unit.store.ts'
 export {isGroup, shippedUnits} from './unit/unit.ts'
-export {type Directory, type DirectoryUnit, directoryOn, unitDirectory, unitFilter} from './unit/unit-directory.ts'
-export {formerUnitNames, unitNameOn, yearEndOf} from './unit/unit-name.store.ts'
+export {type UnitDirectory, type DirectoryUnit, loadUnitDirectoryOnDate, unitDirectory, unitFilter} from './unit/unit-directory.ts'
+export {formerUnitNames, unitNameOn, fiscalYearEndSql} from './unit/unit-name.store.ts'
 export {importUnits, seedUnits} from './unit/unit-seed.actions.ts'
-export {readUnits} from './unit/unit-table.ts'
+export {parseUnitsCsv} from './unit/unit-table.ts'
 export {agencyTarget} from './workbook/agency-target.ts'
 export {officialFinder} from './workbook/official-finder.ts'
 export {nameInRow, personColumns} from './workbook/person-columns.ts'
-export {unitsFor, unitVocabularies} from './workbook/unit-words.ts'
+export {toImportUnits, unitVocabularies} from './workbook/unit-words.ts'
 
 export const appointmentSubject = appointmentRuleSubject.subject
 
@@ -172,17 +172,17 @@ export const personnel: Module = {
   scopes,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
   records: {
-    ...records,
+    ...personnelRecordKinds,
     ...entryRecords,
     ...orderRecords,
     Certificate: certificateRecord,
-    CorrectionRequest: requestRecord,
+    CorrectionRequest: correctionRequestRecord,
     ...formerFiles.record,
     ...imports.record,
     ...positions.record,
     ...positionImports.record,
     ...comparisons.record,
-    ...letters.record,
+    ...commissionLetters.record,
     ...leaveRecords,
     ...savedLists.record,
     Succession: successionRecord,
@@ -192,50 +192,50 @@ export const personnel: Module = {
     [importJobs.preview]: jobs.preview,
     [importJobs.apply]: jobs.apply,
     [importJobs.reverse]: jobs.reverse,
-    [importJobs.forget]: unlessCopiesHeld(jobs.forget),
+    [importJobs.forget]: skipUnderLegalHold(jobs.forget),
     [exportOfficialsJob]: exportJob(officialsSheet),
     [exportRosterJob]: exportJob(rosterSheet),
-    'personnel.renew-keys': renewPersonnelKeys,
-    'personnel.take-effect': takeEffectNightly,
+    'personnel.renew-keys': rebuildPersonnelSearchKeys,
+    'personnel.take-effect': applyDueChangesNightly,
     [handoverJob]: handOverNightly,
-    [applyPositionsJob]: applyPositions,
+    [applyPositionsJob]: applyPositionImport,
     [applyOrdersJob]: applyOrders,
   },
   imports: {
     officials: officialsIntake,
     positions: positionsIntake,
     annex: annexIntake,
-    comparison: exportIntake,
+    comparison: comparisonIntake,
     units: unitsIntake,
-    'leave-totals': totalsIntake,
+    'leave-totals': leaveTotalsIntake,
   },
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject, leaveRuleSubject],
   issuedDocuments: async () => [
-    (await import('./order/paper/paper.page.ts')).orderForm,
+    (await import('./order/paper/paper.page.ts')).orderDocumentTemplate,
     (await import('./certificate/certificate.paper.ts')).certificateTemplate(),
   ],
   editableDocuments: async () => [
-    (await import('./retirement/notice.paper.ts')).editableNotice,
+    (await import('./retirement/notice.paper.ts')).editableRetirementNotice,
     (await import('./handover/handover.wording.ts')).editableHandover,
   ],
   approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderApproval},
   paperActs: {
-    'order-signed': async () => (await import('./order/signer.actions.ts')).orderSigned,
+    'order-signed': async () => (await import('./order/signer.actions.ts')).orderSignatureAct,
     'leave-decided': async () => ({label: 'leave.signed.act', subject: 'OfficialLeave'}),
   },
   officeHolders,
   departedOfficials,
   livePages: {
-    structure,
+    structure: provinceStructurePage,
     'hr-plan': hrPlan,
-    'hr-report': counting(personnelRecords, hrReport),
+    'hr-report': withRecordCoverage(personnelRecords, hrReport),
   },
   search: {
     hears: ['Position', 'Order', 'Certificate', 'CommissionLetter'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
   offers: {Order: offeredOrders},
-  calendar: {deadline: plainDeadline},
+  calendar: {deadline: defaultDeadlineLabel},
   firstSteps: hrFirstSteps,
   tasks: taskSources,
   listeners: [
@@ -243,8 +243,8 @@ export const personnel: Module = {
     // Must run before the listener that ends roles, because it recognises oversight officers by their roles.
     {hears: ['Official', 'Position'], listen: alertOverseerChanges},
     {hears: ['Official', 'Order'], listen: restoreRoles},
-    {hears: ['Official'], listen: endDutiesOfChanged},
-    {hears: ['Order', 'RoleGrant'], listen: planHandovers},
+    {hears: ['Official'], listen: endRolesOnOfficialEvents},
+    {hears: ['Order', 'RoleGrant'], listen: scheduleHandoverJob},
   ],
   nav,
 }

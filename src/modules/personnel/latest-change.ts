@@ -15,7 +15,7 @@ export type LatestChangeInput = Input<typeof latestChangeFields>
 export const checkLatestChange = ({manner, since}: Partial<LatestChangeInput>) =>
   manner === 'redate' && since === null ? [problemAt('since', 'form.required')] : []
 
-export const latestChange = ({validFrom}: {validFrom: Day | null}, t: Translate): Consequence => ({
+export const describeLatestChange = ({validFrom}: {validFrom: Day | null}, t: Translate): Consequence => ({
   label: t('personnel.mistake.latest'),
   value: validFrom && t('personnel.mistake.on', {day: validFrom}),
 })

@@ -1,7 +1,7 @@
 // The columns that several lists of people and posts share for sorting and counting.
 import type {Translate} from '#core'
 import type {ListColumn} from '#services/lists'
-import type {Directory} from './unit/unit-directory.ts'
+import type {UnitDirectory} from './unit/unit-directory.ts'
 
 type Named = {firstName: string; surname: string}
 
@@ -15,7 +15,7 @@ export const nameColumn = <Row extends Named>(t: Translate): ListColumn<Row> => 
 
 /** A list column that groups each row under the agency to which its unit belongs. */
 export const agencyColumn = <Row>(
-  directory: Directory,
+  directory: UnitDirectory,
   unitOf: (row: Row) => string,
   t: Translate,
 ): ListColumn<Row> => ({

@@ -4,25 +4,25 @@ import type {NavEntry} from '#web'
 import {certificatesPath} from './certificate/certificate.ts'
 import {importsPath} from './import/import.ts'
 import {leavesPath} from './leave/leave.ts'
-import {liaisonPath, sectionsFor} from './liaison/liaison.ts'
-import {ownPath} from './official/official.ts'
+import {liaisonPath, listLiaisonSections} from './liaison/liaison.ts'
+import {ownPersonnelFilePath} from './official/official.ts'
 import {ordersPath} from './order/order.ts'
-import {requestsPath} from './owner/correction-request.ts'
+import {correctionRequestsPath} from './owner/correction-request.ts'
 import {establishmentPath} from './position/establishment.ts'
 import {positionsPath} from './position/position.ts'
-import {reachesUnits, rosterPath, statisticsPath} from './roster/roster.ts'
-import {readsStaffDirectory, staffDirectoryPath} from './staff-directory/staff-directory.ts'
+import {canListOfficials, rosterPath, staffStatisticsPath} from './roster/roster.ts'
+import {canReadStaffDirectory, staffDirectoryPath} from './staff-directory/staff-directory.ts'
 
 export const nav: NavEntry[] = [
   {
     label: 'personnel.nav.officials',
     href: '/personnel/officials',
-    under: [certificatesPath, requestsPath, importsPath, rosterPath, statisticsPath],
+    under: [certificatesPath, correctionRequestsPath, importsPath, rosterPath, staffStatisticsPath],
     group: 'people',
     order: 1,
-    shows: (ability, actor) => reachesUnits(ability) || actor.kind !== 'account',
+    shows: (ability, actor) => canListOfficials(ability) || actor.kind !== 'account',
   },
-  {label: 'staffDirectory.title', href: staffDirectoryPath, group: 'people', order: 10, shows: readsStaffDirectory},
+  {label: 'staffDirectory.title', href: staffDirectoryPath, group: 'people', order: 10, shows: canReadStaffDirectory},
   {
     label: 'order.nav',
     href: ordersPath,
@@ -35,7 +35,7 @@ export const nav: NavEntry[] = [
     href: '/personnel/units',
     group: 'people',
     order: 4,
-    shows: (ability) => reachesUnits(ability) || canSome(ability, 'import', 'Unit'),
+    shows: (ability) => canListOfficials(ability) || canSome(ability, 'import', 'Unit'),
   },
   {
     label: 'personnel.nav.positions',
@@ -57,7 +57,7 @@ export const nav: NavEntry[] = [
     href: liaisonPath,
     group: 'people',
     order: 7,
-    shows: (ability) => sectionsFor(ability).length > 0,
+    shows: (ability) => listLiaisonSections(ability).length > 0,
   },
   // This module declares the menu entry for document number registers, because the numbers belong to orders and
   // certificates.
@@ -70,7 +70,7 @@ export const nav: NavEntry[] = [
   },
   {
     label: 'personnel.nav.own',
-    href: ownPath,
+    href: ownPersonnelFilePath,
     group: 'work',
     order: 5,
     shows: (_ability, actor) => actor.officialId !== null,

@@ -2,16 +2,16 @@
 // an account.
 import {sql} from 'kysely'
 import type {Office, Reader} from '#core'
-import type {HoldersSought, OfficeHolder} from '#services/approvals'
+import type {OfficeHolderQuery, OfficeHolder} from '#services/approvals'
 import {type Day, fullName} from '#thai'
-import {timelines} from './departure/departure.store.ts'
-import {departuresOf} from './departure/departure.ts'
-import {standingOn} from './official/moment/moment.store.ts'
+import {loadServiceTimelines} from './departure/departure.store.ts'
+import {listOfficialDepartures} from './departure/departure.ts'
+import {applyPostingsOnDate} from './official/moment/moment.store.ts'
 import {leftService, suspended} from './official/official-status.ts'
-import {actsAs, powerOf} from './order/acting/acting.ts'
-import {headRank, officeIn, type Titled} from './position/head-title.ts'
+import {toMandateKind, parseGrantedAuthority} from './order/acting/acting.ts'
+import {scoreUnitHeadPosition, extractOfficeTitle, type TitledPosition} from './position/head-title.ts'
 import {isGroup} from './unit/unit.ts'
-import {type DirectoryUnit, directoryOn} from './unit/unit-directory.ts'
+import {type DirectoryUnit, loadUnitDirectoryOnDate} from './unit/unit-directory.ts'
 
 const titles: Record<Office, RegExp> = {
   governor: /^ผู้ว่าราชการ/,
@@ -24,18 +24,18 @@ const titles: Record<Office, RegExp> = {
  * Scores how well a position matches an office; 0 means no match. If several positions in a unit match, the highest
  * score holds the office.
  */
-export function rankOf(office: Office, unit: Pick<DirectoryUnit, 'kind' | 'name'>, post: Titled): number {
-  const title = officeIn(post.title)
-  if (office === 'unit-head' && !isGroup(unit)) return headRank(unit.name, post)
+export function rankPositionForOffice(office: Office, unit: Pick<DirectoryUnit, 'kind' | 'name'>, post: TitledPosition): number {
+  const title = extractOfficeTitle(post.title)
+  if (office === 'unit-head' && !isGroup(unit)) return scoreUnitHeadPosition(unit.name, post)
   if (titles[office].test(title)) return 10
   // The register may list the Chief of the Provincial Office simply as a director.
   const directs = office === 'head-of-office' && unit.kind === 'provincial-office' && title === 'ผู้อำนวยการ'
-  return directs ? headRank(unit.name, post) : 0
+  return directs ? scoreUnitHeadPosition(unit.name, post) : 0
 }
 
-export async function officeHolders(db: Reader, sought: HoldersSought): Promise<OfficeHolder[]> {
+export async function officeHolders(db: Reader, sought: OfficeHolderQuery): Promise<OfficeHolder[]> {
   const {office, unitId, from, to} = sought
-  const directory = await directoryOn(db)
+  const directory = await loadUnitDirectoryOnDate(db)
   const unit = directory.get(unitId)
   if (!unit) return []
   const isTop = ({kind}: DirectoryUnit) => kind === 'province' || kind === 'provincial-office'
@@ -50,16 +50,16 @@ export async function officeHolders(db: Reader, sought: HoldersSought): Promise<
   for (const each of units.toReversed()) {
     const over = office === 'unit-head' ? each.id : office === 'head-of-office' ? chiefsUnit : unit.provinceId
     for (const day of new Set([to, from]))
-      for (const holder of await byPost(db, office, each, day)) found.push({...holder, unitId: over, mandate: null})
+      for (const holder of await findHoldersByPosition(db, office, each, day)) found.push({...holder, unitId: over, mandate: null})
   }
-  return [...found, ...(await byOrder(db, sought, unit.provinceId))]
+  return [...found, ...(await findHoldersByOrder(db, sought, unit.provinceId))]
 }
 
 /**
  * Finds the holders of an office on a date by position title, taken from the position register or from the official's
  * own file.
  */
-async function byPost(db: Reader, office: Office, unit: DirectoryUnit, day: Day) {
+async function findHoldersByPosition(db: Reader, office: Office, unit: DirectoryUnit, day: Day) {
   const postings = await db
     .selectFrom('officialPosting as posting')
     .leftJoin('position', 'position.id', 'posting.positionId')
@@ -68,10 +68,10 @@ async function byPost(db: Reader, office: Office, unit: DirectoryUnit, day: Day)
     .where('posting.supersededAt', 'is', null)
     .execute()
   const registered = new Map(postings.map(({positionId, title}) => [positionId, title]))
-  const rank = (row: Pick<(typeof postings)[number], 'positionId' | 'positionTitle'> & Omit<Titled, 'title'>) =>
+  const rank = (row: Pick<(typeof postings)[number], 'positionId' | 'positionTitle'> & Omit<TitledPosition, 'title'>) =>
     Math.max(
       ...[registered.get(row.positionId), row.positionTitle].map((title) =>
-        rankOf(office, unit, {...row, title: title ?? ''}),
+        rankPositionForOffice(office, unit, {...row, title: title ?? ''}),
       ),
     )
   const ever = postings.filter((row) => rank(row) > 0).map(({officialId}) => officialId)
@@ -87,9 +87,9 @@ async function byPost(db: Reader, office: Office, unit: DirectoryUnit, day: Day)
 
 /** Returns the officials who have retired or left for good by a day, even if their status has not been changed yet. */
 export async function departedOfficials(db: Reader, ids: string[], on: Day): Promise<string[]> {
-  const timelineOf = await timelines(db, ids, 'expected')
+  const timelineOf = await loadServiceTimelines(db, ids, 'expected')
   return ids.filter((id) =>
-    departuresOf(timelineOf(id)).some(({day, isFinal, until}) => isFinal && !until && day <= on),
+    listOfficialDepartures(timelineOf(id)).some(({day, isFinal, until}) => isFinal && !until && day <= on),
   )
 }
 
@@ -97,7 +97,7 @@ async function servingOn(db: Reader, ids: string[], day: Day) {
   if (ids.length === 0) return []
   const rows = await db.selectFrom('official').selectAll().where('id', 'in', ids).orderBy('sortKey').execute()
   const departed = await departedOfficials(db, ids, day)
-  return (await standingOn(db, rows, day)).filter(
+  return (await applyPostingsOnDate(db, rows, day)).filter(
     ({id, status}) => status !== leftService && status !== suspended && !departed.includes(id),
   )
 }
@@ -106,7 +106,7 @@ async function servingOn(db: Reader, ids: string[], day: Day) {
  * Finds the people who act in an office under an order but have no mandate record, which is created only for people
  * with an account.
  */
-async function byOrder(db: Reader, {office, from, to}: HoldersSought, provinceId: string): Promise<OfficeHolder[]> {
+async function findHoldersByOrder(db: Reader, {office, from, to}: OfficeHolderQuery, provinceId: string): Promise<OfficeHolder[]> {
   const undone = db
     .selectFrom('personnelOrder')
     .select(sql<string>`coalesce(corrects_order_id, '')`.as('id'))
@@ -129,8 +129,8 @@ async function byOrder(db: Reader, {office, from, to}: HoldersSought, provinceId
   // Sorted here, because sorting in SQL makes the embedded database scan the entries of all orders.
   for (const line of lines.sort((one, other) => (one.id < other.id ? -1 : 1))) {
     const {id, officialId, toUnitId, effectiveOn} = line
-    const kind = actsAs(line.action)
-    const power = powerOf(line)
+    const kind = toMandateKind(line.action)
+    const power = parseGrantedAuthority(line)
     if (!kind || power?.office !== office || toUnitId === null) continue
     const {position, matters, limit, agencies} = power
     const reach = {matters: matters.length > 0 ? matters : null, agencyIds: agencies.length > 0 ? agencies : [toUnitId]}

@@ -1,5 +1,5 @@
 import {type DocumentBody, linesOfBlock} from '#services/documents'
 
 /** Returns the body of a document as plain paragraphs. */
-export const paragraphsOf = ({opening, blocks, closing}: DocumentBody): string[] =>
+export const documentBodyToParagraphs = ({opening, blocks, closing}: DocumentBody): string[] =>
   [opening, ...blocks.flatMap(linesOfBlock), closing].filter(Boolean)

@@ -1,4 +1,4 @@
-import {firstDaysIn, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordSource} from '#services/settings'
 
 /**
  * Determines when the personnel records begin, from the province's own orders. Orders copied from paper are ignored,
@@ -6,5 +6,5 @@ import {firstDaysIn, type RecordSource} from '#services/settings'
  */
 export const personnelRecords: RecordSource = {
   setting: 'records.personnel',
-  firstDays: (db) => firstDaysIn(db.selectFrom('personnelOrder').where('origin', '=', 'own'), 'orderedOn'),
+  firstDays: (db) => listEarliestDates(db.selectFrom('personnelOrder').where('origin', '=', 'own'), 'orderedOn'),
 }

@@ -3,12 +3,12 @@
 
 import {can, canSome, type RecordKind} from '#core'
 import {documentsField} from './abilities.ts'
-import {formerOfficialNames, officialsNamedSince} from './official/moment/moment.names.ts'
-import {fileSubject, officialPath, postName} from './official/official.ts'
+import {formerOfficialNames, loadLatestNameChangeDates} from './official/moment/moment.names.ts'
+import {officialFileViewSubject, officialPath, formatPositionName} from './official/official.ts'
 import {officialNames, visibleOfficialIds} from './official/official-records.store.ts'
 import {officialsByIds} from './order/order.store.ts'
-import {headTitleOf} from './position/position.store.ts'
-import {unitIds, unitNames, unitsNamedSince} from './unit/unit.store.ts'
+import {loadUnitHeadTitle} from './position/position.store.ts'
+import {selectVisibleUnitIds, unitNames, loadUnitRenameDates} from './unit/unit.store.ts'
 import {unitsPath} from './unit/unit.ts'
 import {unitLetterheads} from './unit/unit-directory.ts'
 import {formerUnitNames} from './unit/unit-name.store.ts'
@@ -17,13 +17,13 @@ import {formerUnitNames} from './unit/unit-name.store.ts'
 export const unitRecord: RecordKind = {
   label: 'personnel.unit.record',
   table: 'unit',
-  readable: (db, ability) => (canSome(ability, 'read', 'Unit') ? unitIds(db, ability) : null),
+  readable: (db, ability) => (canSome(ability, 'read', 'Unit') ? selectVisibleUnitIds(db, ability) : null),
   href: (id) => `${unitsPath}/${id}`,
   names: unitNames,
   letterheads: unitLetterheads,
-  headTitle: headTitleOf,
+  headTitle: loadUnitHeadTitle,
   formerNames: formerUnitNames,
-  namedSince: unitsNamedSince,
+  namedSince: loadUnitRenameDates,
 }
 
 /** Fields of events that stand for a field of the official with another name. */
@@ -45,10 +45,10 @@ const official: RecordKind = {
   names: officialNames,
   async posting(db, id) {
     const row = (await officialsByIds(db, [id])).get(id)
-    return row && {post: postName(row), unitId: row.unitId}
+    return row && {post: formatPositionName(row), unitId: row.unitId}
   },
   formerNames: formerOfficialNames,
-  namedSince: officialsNamedSince,
+  namedSince: loadLatestNameChangeDates,
 }
 
 /**
@@ -72,8 +72,8 @@ const file: RecordKind = {
   names: officialNames,
 }
 
-export const records: Record<string, RecordKind> = {
+export const personnelRecordKinds: Record<string, RecordKind> = {
   Official: {...official, table: 'official'},
   OfficialDocument: documents,
-  [fileSubject]: file,
+  [officialFileViewSubject]: file,
 }

@@ -1,25 +1,25 @@
 import {transact} from '#core'
-import {type JobRunner, renewKeys} from '#services/jobs'
-import {derivedOf, type OfficialRow} from './official/official-row.ts'
-import {overwriteRows} from './official/official-write.store.ts'
-import {linkHolders, numbersWithCommas} from './position/position.store.ts'
-import {derivedOf as keysOfPosition} from './position/position.ts'
+import {type JobRunner, rebuildDerivedKeys} from '#services/jobs'
+import {deriveOfficialColumns, type OfficialRow} from './official/official-row.ts'
+import {updateOfficialRows} from './official/official-write.store.ts'
+import {linkPositionHolders, listPositionNumbersWithCommas} from './position/position.store.ts'
+import {derivePositionColumns} from './position/position.ts'
 import type {OfficialTable} from './tables.ts'
 
 /** Recalculates an official's sort and search keys. The retirement date is kept, because HR may have corrected it. */
 const keysOfOfficial = (row: OfficialTable) => ({
-  ...derivedOf(row as OfficialRow, row.formerNames),
+  ...deriveOfficialColumns(row as OfficialRow, row.formerNames),
   retiresOn: row.retiresOn,
 })
 
-export const renewPersonnelKeys: JobRunner = async (deps, run) => {
-  const officials = await renewKeys(deps, run, 'official', keysOfOfficial, overwriteRows)
-  const positions = await renewKeys(deps, run, 'position', keysOfPosition)
-  const numbers = await numbersWithCommas(deps.db)
+export const rebuildPersonnelSearchKeys: JobRunner = async (deps, run) => {
+  const officials = await rebuildDerivedKeys(deps, run, 'official', keysOfOfficial, updateOfficialRows)
+  const positions = await rebuildDerivedKeys(deps, run, 'position', derivePositionColumns)
+  const numbers = await listPositionNumbersWithCommas(deps.db)
   // Earlier releases treated position number 9,001 as different from 9001, which left its holder unlinked.
   if (numbers.length > 0 && !run.signal.aborted)
     await transact(deps, run.caller, async (tx) => {
-      await linkHolders(tx.db, numbers)
+      await linkPositionHolders(tx.db, numbers)
       tx.record({
         type: 'jobs.keys.renewed',
         subject: 'Job',

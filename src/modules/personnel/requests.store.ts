@@ -1,8 +1,8 @@
 // What officials ask of HR: certificates, and corrections of their files. Both tables say who asked, and who answered.
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, whoHas} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, createRowPrecheck} from '#core'
 import {addDays} from '#thai'
-import {fileSubject} from './official/official.ts'
-import {newsDays} from './owner/correction-request.ts'
+import {officialFileViewSubject} from './official/official.ts'
+import {correctionAnswerNoticeDays} from './owner/correction-request.ts'
 
 const requestKinds = {
   certificate: {subject: 'Certificate', answers: 'issue'},
@@ -14,7 +14,7 @@ type RequestTable = keyof typeof requestKinds
 const requests = (db: Reader, table: RequestTable, officials: SqlCondition) =>
   db.selectFrom(table).innerJoin('official', 'official.id', `${table}.officialId`).where(officials)
 
-export const visibleRequestIds = (db: Reader, ability: Ability, table: RequestTable) =>
+export const visibleHrRequestIds = (db: Reader, ability: Ability, table: RequestTable) =>
   requests(db, table, visible(ability, 'read', requestKinds[table].subject, 'official')).select(`${table}.id`)
 
 const waitingIn = (db: Reader, table: RequestTable, officials: SqlCondition) =>
@@ -48,9 +48,9 @@ export const waitingCertificates = (db: Reader, ability: Ability) =>
   certificates(db, answerableBy(ability, 'certificate'))
 
 /** Builds the audit event that marks all answers to an official's requests so far as read. */
-export const answersRead = (officialId: string) => ({
+export const answersReadEvent = (officialId: string) => ({
   type: 'personnel.official.answers-read',
-  subject: fileSubject,
+  subject: officialFileViewSubject,
   subjectId: officialId,
 })
 
@@ -66,7 +66,7 @@ const unreadIn = (table: RequestTable) =>
           exists(
             selectFrom('event')
               .select('event.id')
-              .where((where) => where.and(answersRead(officialId)))
+              .where((where) => where.and(answersReadEvent(officialId)))
               .whereRef('event.at', '>=', 'answeredAt'),
           ),
         ),
@@ -78,14 +78,14 @@ const unread = [unreadIn('correctionRequest'), unreadIn('certificate')]
 const answered = (db: Reader, table: RequestTable, since: string) =>
   db.selectFrom(table).select('officialId').where('answeredAt', '>=', since)
 
-const hasAnswers = whoHas((db, since) =>
+const hasAnswers = createRowPrecheck((db, since) =>
   answered(db, 'correctionRequest', since).union(answered(db, 'certificate', since)),
 )
 
 /** The number of recent answers that an official has not seen. */
-export async function countUnread(db: Reader, officialId: string, now: string): Promise<number> {
+export async function countUnreadHrAnswers(db: Reader, officialId: string, now: string): Promise<number> {
   // Count back from the real time, because timestamps ignore an overridden 'today'.
-  const since = addDays(now.slice(0, 10), -newsDays)
+  const since = addDays(now.slice(0, 10), -correctionAnswerNoticeDays)
   if (!(await hasAnswers(db, {officialId}, since))) return 0
   const counts = await Promise.all(unread.map((count) => count(db, {officialId, since})))
   return counts.reduce((sum, [row]) => sum + Number(row?.count ?? 0), 0)

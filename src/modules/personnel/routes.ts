@@ -11,22 +11,22 @@ import {officialFileRoutes} from './official/file/index.ts'
 import {officialRoutes} from './official/list/list.routes.ts'
 import {annexRoutes} from './order/annex/annex.routes.ts'
 import {orderCorrectionRoutes} from './order/correction/correction.routes.ts'
-import {draftRoutes} from './order/draft/draft.routes.ts'
-import {factsRoutes} from './order/facts/facts.routes.ts'
+import {orderDraftRoutes} from './order/draft/draft.routes.ts'
+import {orderLineFactRoutes} from './order/facts/facts.routes.ts'
 import {orderLineRoutes} from './order/line/line.routes.ts'
 import {orderListRoutes} from './order/list/list.routes.ts'
 import {orderRoutes} from './order/order.routes.ts'
-import {ownerRoutes} from './owner/owner.routes.ts'
+import {fileOwnerRoutes} from './owner/owner.routes.ts'
 import {establishmentRoutes} from './position/establishment.routes.ts'
 import {positionRoutes} from './position/position.routes.ts'
 import {positionFillRoutes} from './position/position-fill.routes.ts'
 import {positionImportRoutes} from './position/position-import.routes.ts'
-import {evaluationRoutes} from './probation/evaluation.routes.ts'
+import {probationEvaluationRoutes} from './probation/evaluation.routes.ts'
 import {probationRoutes} from './probation/probation.routes.ts'
-import {recordRoutes} from './record/official-record.routes.ts'
+import {personnelRecordRoutes} from './record/official-record.routes.ts'
 import {retirementRoutes} from './retirement/retirements.routes.ts'
 import {rosterRoutes} from './roster/roster.routes.ts'
-import {statisticsRoutes} from './roster/statistics.routes.ts'
+import {staffStatisticsRoutes} from './roster/statistics.routes.ts'
 import {staffDirectoryRoutes} from './staff-directory/staff-directory.routes.ts'
 import {unitRoutes} from './unit/unit.routes.ts'
 
@@ -35,16 +35,16 @@ export const routes: DefinePages = (router, deps) => {
   officialRoutes(router, deps)
   retirementRoutes(router, deps)
   rosterRoutes(router, deps)
-  statisticsRoutes(router, deps)
+  staffStatisticsRoutes(router, deps)
   staffDirectoryRoutes(router, deps)
   contractRoutes(router, deps)
   probationRoutes(router, deps)
-  evaluationRoutes(router, deps)
+  probationEvaluationRoutes(router, deps)
   importRoutes(router, deps)
   duplicateRoutes(router, deps)
   handoverRoutes(router, deps)
   entryRoutes(router, deps)
-  ownerRoutes(router, deps)
+  fileOwnerRoutes(router, deps)
   certificateRoutes(router, deps)
   leaveRoutes(router, deps)
   positionFillRoutes(router, deps)
@@ -52,14 +52,14 @@ export const routes: DefinePages = (router, deps) => {
   positionRoutes(router, deps)
   establishmentRoutes(router, deps)
   officialFileRoutes(router, deps)
-  recordRoutes(router, deps)
+  personnelRecordRoutes(router, deps)
   unitRoutes(router, deps)
   orderListRoutes(router, deps)
   orderLineRoutes(router, deps)
   annexRoutes(router, deps)
-  draftRoutes(router, deps)
+  orderDraftRoutes(router, deps)
   orderCorrectionRoutes(router, deps)
   orderRoutes(router, deps)
-  factsRoutes(router, deps)
+  orderLineFactRoutes(router, deps)
   liaisonRoutes(router, deps)
 }

@@ -1,7 +1,7 @@
 // Resolves the grants whose scope is a unit.
 
-import {cachedQuery, provinceOfGrant, type Reader, type ResolveScope} from '#core'
-import {unitsReached} from '#services/accounts'
+import {cachedQuery, grantProvinceKey, type Reader, type ResolveScope} from '#core'
+import {listUnitsInRoleScope} from '#services/accounts'
 
 const provincesOf = cachedQuery((db: Reader, {roots}: {roots: readonly string[]}) =>
   db.selectFrom('unit').select(['id', 'provinceId']).where('id', 'in', roots),
@@ -11,13 +11,13 @@ const provincesOf = cachedQuery((db: Reader, {roots}: {roots: readonly string[]}
 const unit: ResolveScope = async (db, grants) => {
   const roots = [...new Set(grants.flatMap((grant) => grant.scopeId ?? []))]
   if (roots.length === 0) return new Map()
-  const [rows, provinces] = await Promise.all([unitsReached(db, {roots}), provincesOf(db, {roots})])
+  const [rows, provinces] = await Promise.all([listUnitsInRoleScope(db, {roots}), provincesOf(db, {roots})])
   const reached = Map.groupBy(rows, ({root}) => root)
   const provinceOf = new Map(provinces.map(({id, provinceId}) => [id, provinceId]))
   return new Map(
     grants.flatMap(({id, scopeId}): [string, string[]][] => [
       [id, (reached.get(scopeId ?? '') ?? []).map(({unitId}) => unitId)],
-      [provinceOfGrant(id), [provinceOf.get(scopeId ?? '') ?? []].flat()],
+      [grantProvinceKey(id), [provinceOf.get(scopeId ?? '') ?? []].flat()],
     ]),
   )
 }

@@ -3,37 +3,37 @@
 
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, canSome, type Reader, translator, visible, withoutIndex} from '#core'
-import {writtenNumber} from '#services/registers'
-import {indexed, leadingOf, type Question, type Source} from '#services/search'
+import {formatDocumentNumber} from '#services/registers'
+import {createIndexedSource, selectLookupWords, type SearchRequest, type SearchSource} from '#services/search'
 import {bangkokDay, fullName, readTitle, splitTitle} from '#thai'
-import {certificatePrint} from './certificate/certificate.ts'
-import {letterPath} from './liaison/liaison.ts'
-import {scopeOf} from './official/list/list.ts'
+import {certificatePrintPath} from './certificate/certificate.ts'
+import {commissionLetterPath} from './liaison/liaison.ts'
+import {resolveOfficialScope} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
-import {bucketsForAll, columns, isFoundNow, lotsOf} from './official/search/index.ts'
-import {orderPath, writtenOrder} from './order/order.ts'
+import {bucketsForAll, officialListColumns, matchesCurrentOfficialText, batchSearchBuckets} from './official/search/index.ts'
+import {orderPath, formatOrderNumber} from './order/order.ts'
 import {positionPath} from './position/position.ts'
-import {similarlyNamed} from './similar-names.store.ts'
-import {unitSource} from './unit/unit-search.ts'
+import {findSimilarlyNamedOfficials} from './similar-names.store.ts'
+import {unitSearchSource} from './unit/unit-search.ts'
 
 
 /** Up to this many units, officials are searched directly instead of through the search buckets. */
-const fewUnits = 3
+const maxUnitsForDirectSearch = 3
 
 /** Forms of address, which no record stores. */
-const polite = /^(?:คุณหมอ|คุณครู|คุณ|ท่าน|พี่|น้อง|ลุง|ป้า|น้า|หมอ|(?:ดร|ผอ|นพ|พญ|mrs|mr|ms|dr)\.?|khun)/
+const honorificPattern = /^(?:คุณหมอ|คุณครู|คุณ|ท่าน|พี่|น้อง|ลุง|ป้า|น้า|หมอ|(?:ดร|ผอ|นพ|พญ|mrs|mr|ms|dr)\.?|khun)/
 /** These are also words of position titles, so they are forms of address only when joined to a name. */
-const byPosition = /^(?:ครู|อาจารย์|หัวหน้า|ปลัด|รอง)/
+const positionHonorificPattern = /^(?:ครู|อาจารย์|หัวหน้า|ปลัด|รอง)/
 
-const withoutAddress = (word: string): string => {
-  const rest = word.replace(polite.test(word) ? polite : byPosition, '')
+const stripHonorific = (word: string): string => {
+  const rest = word.replace(honorificPattern.test(word) ? honorificPattern : positionHonorificPattern, '')
   return rest.length > 1 ? rest : word
 }
 
 /** Removes personal titles and forms of address from search terms, because titles are stored separately from names. */
 function withoutTitles(words: string[]): string[] {
   const names = words
-    .filter((word) => !readTitle(word).ok && word.replace(polite, '') !== '')
+    .filter((word) => !readTitle(word).ok && word.replace(honorificPattern, '') !== '')
     .map((word) => {
       // One letter is no name: 'ส.ต.ง.' is an abbreviation, and not the rank 'ส.ต.' followed by a name.
       const rest = splitTitle(word)?.rest ?? word
@@ -49,22 +49,22 @@ const officialsInOrder = (db: Reader) =>
       'official.id',
       'official.sortKey',
       'official.positionTitle',
-      sql<string>`${sql.raw(columns.name)}`.as('name'),
+      sql<string>`${sql.raw(officialListColumns.name)}`.as('name'),
     ])
     .select(sql<string>`(select name from unit where unit.id = official.unit_id)`.as('unit'))
     .orderBy('official.sortKey')
     .orderBy('official.id')
 
-async function officialsFound(db: Reader, ability: Ability, {after, limit, ...question}: Question) {
+async function searchOfficials(db: Reader, ability: Ability, {after, limit, ...question}: SearchRequest) {
   const words = withoutTitles(question.words)
   const from = after ? {id: after.slice(0, 26), sortKey: after.slice(26)} : null
   const knowsFormer = visible(ability, 'read', 'Official', 'official', 'formerNames')
   const has = (word: string) =>
-    sql<SqlBool>`instr(official.search_text, ${word}) > 0 and (${isFoundNow(word)} or ${knowsFormer})`
+    sql<SqlBool>`instr(official.search_text, ${word}) > 0 and (${matchesCurrentOfficialText(word)} or ${knowsFormer})`
   // After a form of address, match only the start of a first name: 'คุณกนก' finds กนก, but 'คุณภาพ' (quality) must not
   // find every text containing ภาพ.
   const hasOrIsCalled = (word: string) => {
-    const name = withoutAddress(word)
+    const name = stripHonorific(word)
     if (name === word) return has(word)
     const begins = sql`instr(lower(official.first_name), ${name}) = 1 or instr(${name}, lower(official.first_name)) = 1`
     return sql`(${has(word)} or ${has(name)} and (${begins}))`
@@ -74,10 +74,10 @@ async function officialsFound(db: Reader, ability: Ability, {after, limit, ...qu
     .$if(from !== null, (all) => all.where(withoutIndex(sql`(sort_key, id) > (${from?.sortKey}, ${from?.id})`)))
     .limit(limit)
   const readable = visible(ability, 'read', 'Official', 'official')
-  const {units} = scopeOf(ability, 'read')
-  if (units && units.length <= fewUnits) return query.where(readable).execute()
+  const {units} = resolveOfficialScope(ability, 'read')
+  if (units && units.length <= maxUnitsForDirectSearch) return query.where(readable).execute()
   const found = []
-  for (const lot of lotsOf(await bucketsForAll(db, leadingOf(words.map(withoutAddress))), {from, back: false})) {
+  for (const lot of batchSearchBuckets(await bucketsForAll(db, selectLookupWords(words.map(stripHonorific))), {from, back: false})) {
     const on = sql<SqlBool>`official.shelf in (${sql.raw(lot.join())})`
     found.push(...(await query.where(on).where(withoutIndex(readable)).execute()))
     if (found.length >= limit) break
@@ -95,17 +95,17 @@ const personHit = ({id, name, sortKey, positionTitle, unit}: FoundOfficial) => (
   place: id + sortKey,
 })
 
-const people: Source = {
+const people: SearchSource = {
   kind: 'people',
   may: (ability) => canSome(ability, 'read', 'Official'),
-  find: async (db, ability, question) => (await officialsFound(db, ability, question)).map(personHit),
+  find: async (db, ability, question) => (await searchOfficials(db, ability, question)).map(personHit),
   async findSimilar(db, ability, {words, limit}) {
-    const ids = (await similarlyNamed(db, ability, withoutTitles(words).map(withoutAddress))).slice(0, limit)
+    const ids = (await findSimilarlyNamedOfficials(db, ability, withoutTitles(words).map(stripHonorific))).slice(0, limit)
     return ids.length === 0 ? [] : (await officialsInOrder(db).where('official.id', 'in', ids).execute()).map(personHit)
   },
 }
 
-const posts = indexed({
+const posts = createIndexedSource({
   kind: 'posts',
   part: 2,
   table: 'position',
@@ -124,24 +124,24 @@ const posts = indexed({
   show: ({id, number, title, unit}) => ({href: positionPath(id), title: `${number} ${title}`, under: unit}),
 })
 
-const orders = indexed({
+const orders = createIndexedSource({
   kind: 'orders',
   part: 3,
   table: 'personnelOrder',
   rows: (db: Reader) =>
     db.selectFrom('personnelOrder').select(['id', 'number', 'numberYear', 'subject', 'orderedOn', 'recordedAt']),
   follows: {Order: 'personnelOrder.id'},
-  texts: (row) => [writtenOrder(row), row.subject],
+  texts: (row) => [formatOrderNumber(row), row.subject],
   day: ({orderedOn, recordedAt}) => orderedOn ?? bangkokDay(recordedAt),
   may: (ability) => canSome(ability, 'read', 'Order'),
   readable: (ability) => visible(ability, 'read', 'Order', 'personnelOrder'),
-  show: (row) => ({href: orderPath(row.id), title: row.subject, under: writtenOrder(row)}),
+  show: (row) => ({href: orderPath(row.id), title: row.subject, under: formatOrderNumber(row)}),
 })
 
 const numberOf = ({number, numberYear}: {number: string | number | null; numberYear: number | null}) =>
-  writtenNumber({number: number ?? '', year: numberYear ?? 0})
+  formatDocumentNumber({number: number ?? '', year: numberYear ?? 0})
 
-const certificates = indexed({
+const certificates = createIndexedSource({
   kind: 'letters',
   part: 4,
   table: 'certificate',
@@ -157,13 +157,13 @@ const certificates = indexed({
   may: (ability) => canSome(ability, 'read', 'Certificate'),
   readable: (ability) => visible(ability, 'read', 'Certificate', 'official'),
   show: (row, _, lang) => ({
-    href: certificatePrint(row.id),
+    href: certificatePrintPath(row.id),
     title: `${numberOf(row)} ${translator(lang)('certificate.one')}`,
     under: fullName(row),
   }),
 })
 
-const letters = indexed({
+const letters = createIndexedSource({
   kind: 'letters',
   part: 5,
   table: 'commissionLetter',
@@ -174,10 +174,10 @@ const letters = indexed({
   may: (ability) => canSome(ability, 'read', 'CommissionLetter'),
   readable: (ability) => visible(ability, 'read', 'CommissionLetter', 'commissionLetter'),
   show: ({id, number, title}, _, lang) => ({
-    href: letterPath(id),
+    href: commissionLetterPath(id),
     title: `${number} ${title}`,
     under: translator(lang)('commissionLetter.one'),
   }),
 })
 
-export const sources = [unitSource, people, posts, orders, certificates, letters]
+export const sources = [unitSearchSource, people, posts, orders, certificates, letters]

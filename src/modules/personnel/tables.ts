@@ -6,9 +6,9 @@ declare module '#core' {
     unit: UnitTable
     unitState: UnitStateTable
     official: OfficialTable
-    officialPosting: Dated & PostingColumns
-    officialSalary: Dated & {salary: number | null}
-    officialStatus: Dated & {status: string; isElsewhere?: number | null}
+    officialPosting: OfficialDatedRow & PostingColumns
+    officialSalary: OfficialDatedRow & {salary: number | null}
+    officialStatus: OfficialDatedRow & {status: string; isElsewhere?: number | null}
     officialEntry: EntryTable
     officialCircumstancePast: CircumstancePastTable
     probationEvaluation: ProbationEvaluationTable
@@ -130,7 +130,7 @@ export type ProbationEvaluationTable = {
  * A dated row, true from `validFrom` on (null: the first day is not known). A corrected row is kept as superseded.
  * `pending` is 1 until its day has come and the official's own row has its values.
  */
-export type Dated = {
+export type OfficialDatedRow = {
   id: string
   officialId: string
   validFrom: string | null

@@ -1,72 +1,72 @@
 import {can, canSome} from '#core'
-import {idsOf} from '#lib'
-import {asText} from '#services/briefing'
-import {countTask, maxItems, type ReadTasks, readItems} from '#services/tasks'
+import {pluckIds} from '#lib'
+import {literalMessage} from '#services/briefing'
+import {countTask, maxTaskItems, type ReadTasks, loadTaskItems} from '#services/tasks'
 import {fiscalYearOf, fullName} from '#thai'
 import {certificatesPath} from './certificate/certificate.ts'
-import {countDue} from './contract/contract.store.ts'
-import {contractsPath, foreseenUntil} from './contract/contract.ts'
-import {timelines} from './departure/departure.store.ts'
-import {retiredSince} from './departure/departure.ts'
-import {unreadRefusals} from './leave/leave.store.ts'
-import {leaveOfPath, leavePath, leavesPath} from './leave/leave.ts'
-import {may, waitingFor} from './leave/waiting.ts'
-import {scopeOf} from './official/list/list.ts'
+import {countDueContracts} from './contract/contract.store.ts'
+import {contractsPath, getContractRenewalCutoff} from './contract/contract.ts'
+import {loadServiceTimelines} from './departure/departure.store.ts'
+import {findReachedRetirementDate} from './departure/departure.ts'
+import {listUnreadLeaveRejections} from './leave/leave.store.ts'
+import {officialLeavePath, leavePath, leavesPath} from './leave/leave.ts'
+import {hasLeavePermission, listLeaveAwaitingUser} from './leave/waiting.ts'
+import {resolveOfficialScope} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
 import {countOrdersToNumber, listOrdersToNumber} from './order/list/list.store.ts'
 import {orderPath, ordersPath} from './order/order.ts'
-import {requestsPath} from './owner/correction-request.ts'
-import {countUnread, waitingCertificates, waitingCorrections} from './requests.store.ts'
-import {retirementsPath, spanOf} from './retirement/retirement-filter.ts'
-import {countAllRetirements, pastRetirement} from './retirement/retirements.store.ts'
+import {correctionRequestsPath} from './owner/correction-request.ts'
+import {countUnreadHrAnswers, waitingCertificates, waitingCorrections} from './requests.store.ts'
+import {retirementsPath, retirementDateRange} from './retirement/retirement-filter.ts'
+import {countAllRetirements, listOverdueRetirements} from './retirement/retirements.store.ts'
 
-const figure = (key: string, count: number, href: string) =>
+const infoCountTask = (key: string, count: number, href: string) =>
   countTask(key, count, href, {tone: 'info', about: {key: `${key}About`}})
 
-export const retiring: ReadTasks = async ({db, clock}, {ability}) => {
-  if (scopeOf(ability, 'read').units?.length === 0) return []
+export const retirementCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
+  if (resolveOfficialScope(ability, 'read').units?.length === 0) return []
   const year = fiscalYearOf(clock.today())
-  const count = await countAllRetirements(db, ability, spanOf(year))
-  return figure('personnel.tile.retiring', count, `${retirementsPath}?to=${year}`)
+  const count = await countAllRetirements(db, ability, retirementDateRange(year))
+  return infoCountTask('personnel.tile.retiring', count, `${retirementsPath}?to=${year}`)
 }
 
-export const exitsToRecord: ReadTasks = async ({db, clock}, {ability}) => {
-  const rows = await pastRetirement(db, ability, clock.today())
-  const timelineOf = await timelines(db, idsOf(rows), 'expected')
+export const unrecordedRetirementTasks: ReadTasks = async ({db, clock}, {ability}) => {
+  const rows = await listOverdueRetirements(db, ability, clock.today())
+  const timelineOf = await loadServiceTimelines(db, pluckIds(rows), 'expected')
   // Link to the personnel file, where the user can record either the departure or an extension of service.
   const items = rows.flatMap((row) => {
-    const dueOn = retiredSince(timelineOf(row.id), clock.today())
-    return dueOn ? [{about: asText(fullName(row)), form: officialPath(row.id), dueOn}] : []
+    const dueOn = findReachedRetirementDate(timelineOf(row.id), clock.today())
+    return dueOn ? [{about: literalMessage(fullName(row)), form: officialPath(row.id), dueOn}] : []
   })
   const [dueOn = null] = items.map((item) => item.dueOn).sort()
   return countTask('personnel.tile.exits', items.length, retirementsPath, {dueOn, items})
 }
 
-export const ordersToNumber: ReadTasks = async ({db}, {ability}) => {
+export const orderNumberingTasks: ReadTasks = async ({db}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const count = await countOrdersToNumber(db, ability)
-  const named = await readItems(count, async () =>
-    (await listOrdersToNumber(db, ability, maxItems)).map((order) => ({
-      about: asText(order.subject),
+  const named = await loadTaskItems(count, async () =>
+    (await listOrdersToNumber(db, ability, maxTaskItems)).map((order) => ({
+      about: literalMessage(order.subject),
       form: can(ability, 'draft', 'Order', order) ? `${orderPath(order.id)}/issue` : orderPath(order.id),
     })),
   )
   return countTask('personnel.tile.toNumber', count, `${ordersPath}?state=approved`, {isFromPaper: true, ...named})
 }
 
-export const contractsEnding: ReadTasks = async ({db, clock}, {ability}) => {
+export const expiringContractTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
-  const due = await countDue(db, ability, foreseenUntil(clock.today()))
-  return figure('personnel.tile.contracts', due, contractsPath).map((task) => ({...task, kind: 'note' as const}))
+  const due = await countDueContracts(db, ability, getContractRenewalCutoff(clock.today()))
+  return infoCountTask('personnel.tile.contracts', due, contractsPath).map((task) => ({...task, kind: 'note' as const}))
 }
 
-export const requestsWaiting: ReadTasks = async ({db}, {ability}) => {
+export const correctionRequestTasks: ReadTasks = async ({db}, {ability}) => {
   const rows = await waitingCorrections(db, ability)
-  const items = rows.map((row) => ({about: asText(fullName(row)), form: `${requestsPath}#request-${row.id}`}))
-  return countTask('entry.waiting', rows.length, requestsPath, {kind: 'request', items})
+  const items = rows.map((row) => ({about: literalMessage(fullName(row)), form: `${correctionRequestsPath}#request-${row.id}`}))
+  return countTask('entry.waiting', rows.length, correctionRequestsPath, {kind: 'request', items})
 }
 
-export const certificatesWaiting: ReadTasks = async ({db}, {ability}) => {
+export const certificateRequestTasks: ReadTasks = async ({db}, {ability}) => {
   const rows = await waitingCertificates(db, ability)
   const items = rows.map((row) => ({
     about: {
@@ -78,21 +78,21 @@ export const certificatesWaiting: ReadTasks = async ({db}, {ability}) => {
   return countTask('certificate.tile', rows.length, certificatesPath, {kind: 'request', items})
 }
 
-export const leaveWaiting: ReadTasks = async ({db}, caller) => {
-  const items = (await waitingFor(db, caller)).map((row) => ({
+export const pendingLeaveTasks: ReadTasks = async ({db}, caller) => {
+  const items = (await listLeaveAwaitingUser(db, caller)).map((row) => ({
     about: {
       key: row.cancelFrom === null ? 'leave.task.about' : 'leave.task.aboutCancellation',
       values: {name: fullName(row), day: row.cancelFrom ?? row.fromDay},
     },
     form: `${leavePath(row.id)}/decision`,
-    isFromPaper: may(caller.ability, 'record', row),
+    isFromPaper: hasLeavePermission(caller.ability, 'record', row),
   }))
   return countTask('leave.tile', items.length, leavesPath, {kind: 'request', items})
 }
 
-export const ownNews: ReadTasks = async ({db, clock}, {actor: {officialId}}) => {
+export const unreadHrAnswerTasks: ReadTasks = async ({db, clock}, {actor: {officialId}}) => {
   if (officialId === null) return []
-  const unread = await countUnread(db, officialId, clock.now())
+  const unread = await countUnreadHrAnswers(db, officialId, clock.now())
   return countTask('entry.owner.news', unread, `${officialPath(officialId)}/owner`, {
     tone: 'info',
     kind: 'request',
@@ -103,10 +103,10 @@ export const ownNews: ReadTasks = async ({db, clock}, {actor: {officialId}}) => 
 export const leaveBalanceLink: ReadTasks = async (_, {actor: {officialId}}) =>
   officialId === null
     ? []
-    : [{label: {key: 'leave.task.balance'}, href: leaveOfPath(officialId), tone: 'neutral', kind: 'note'}]
+    : [{label: {key: 'leave.task.balance'}, href: officialLeavePath(officialId), tone: 'neutral', kind: 'note'}]
 
-export const leaveRefused: ReadTasks = async ({db, clock}, {actor: {officialId}}) =>
-  (officialId === null ? [] : await unreadRefusals(db, officialId, clock.now())).map(({subjectId, type}) => ({
+export const rejectedLeaveTasks: ReadTasks = async ({db, clock}, {actor: {officialId}}) =>
+  (officialId === null ? [] : await listUnreadLeaveRejections(db, officialId, clock.now())).map(({subjectId, type}) => ({
     label: {key: type === 'personnel.leave.refused' ? 'leave.task.refused' : 'leave.task.cancellationRefused'},
     about: {key: 'leave.many'},
     href: leavePath(subjectId),

@@ -2,23 +2,23 @@
 // breaches.
 
 import {canSome, type Module} from '#core'
-import {plainDeadline} from '#services/calendar'
-import {counting} from '#services/live-pages'
-import {anyOf, tasksFor, whoCan} from '#services/tasks'
-import {activities} from './activity/activity.store.ts'
+import {defaultDeadlineLabel} from '#services/calendar'
+import {withRecordCoverage} from '#services/live-pages'
+import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
+import {processingActivities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
 import {privacyReport, processingRecord} from './live.store.ts'
 import {privacyPath} from './privacy.ts'
 import {privacyRecords} from './records-begin.store.ts'
-import {requests} from './request/request.store.ts'
+import {dataRequests} from './request/request.store.ts'
 import {ownDataLinks} from './request/request.ts'
 import {breachRuleSubject, requestRuleSubject} from './rule-subject.store.ts'
 import {privacyTasks} from './tasks.ts'
 
 export {retention} from './retention/index.ts'
 export {traffic} from './traffic/index.ts'
-export {noteRequests} from './traffic/recorder.ts'
+export {trafficLogMiddleware} from './traffic/recorder.ts'
 
 export const privacy: Module = {
   name: 'privacy',
@@ -33,10 +33,10 @@ export const privacy: Module = {
     },
   ],
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
-  records: {...activities.record, ...requests.record, ...breaches.record},
+  records: {...processingActivities.record, ...dataRequests.record, ...breaches.record},
   ruleSubjects: [requestRuleSubject, breachRuleSubject],
-  calendar: {deadline: plainDeadline},
-  tasks: [tasksFor(anyOf(whoCan('know', 'DataRequest'), whoCan('edit', 'DataBreach')), privacyTasks)],
+  calendar: {deadline: defaultDeadlineLabel},
+  tasks: [defineTaskSource(anyAudience(whoCan('know', 'DataRequest'), whoCan('edit', 'DataBreach')), privacyTasks)],
   panels: async (_deps, {actor}, {subject, id}) =>
     subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownDataLinks(id)}] : [],
   disposables: {
@@ -45,15 +45,15 @@ export const privacy: Module = {
   },
   livePages: {
     'processing-record': processingRecord,
-    'privacy-report': counting(privacyRecords, privacyReport),
+    'privacy-report': withRecordCoverage(privacyRecords, privacyReport),
   },
   async issuedDocuments() {
-    const {noticeTemplate, supplementDraft, tellingTemplate} = await import('./breach/breach.papers.ts')
+    const {breachNoticeTemplate, breachSupplementDraftTemplate, dataSubjectNotificationTemplate} = await import('./breach/breach.papers.ts')
     return [
       (await import('./request/request.paper.ts')).answerTemplate,
-      noticeTemplate,
-      supplementDraft,
-      tellingTemplate,
+      breachNoticeTemplate,
+      breachSupplementDraftTemplate,
+      dataSubjectNotificationTemplate,
     ]
   },
 }

@@ -2,32 +2,32 @@
 
 import type {Deps, Reader} from '#core'
 import {notFound} from '#lib'
-import {certain, deadlines, provinceUnit} from '#modules/compliance'
+import {requireDueDate, loadRuleDeadlines, findRootUnitId} from '#modules/compliance'
 import type {Day} from '#thai'
-import {asksToStop} from './request/request.ts'
+import {isStopProcessingKind} from './request/request.ts'
 
-const numbers = {
+const breachParameters = {
   noticeHours: {rule: 'data-protection/breach-in-72-hours', name: 'noticeHours'},
   lateDays: {rule: 'data-protection/breach-in-72-hours', name: 'days'},
 } as const
 
-export const lawOf = async (deps: Deps, db: Reader) => (await deadlines(deps, db, {}, numbers)).number
+export const loadBreachTimeLimits = async (deps: Deps, db: Reader) => (await loadRuleDeadlines(deps, db, {}, breachParameters)).number
 
 /** Returns a function that calculates the due date for answering a data subject request. */
 export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedOn: Day, kind?: string) => Day> {
-  const {dueOn} = await deadlines(deps, db, {
+  const {dueOn} = await loadRuleDeadlines(deps, db, {
     answer: 'data-protection/access-in-30-days',
     stop: 'data-protection/erasure-or-objection-answered',
   })
-  return (receivedOn, kind = 'correct') => certain(dueOn(asksToStop(kind) ? 'stop' : 'answer', {receivedOn}))
+  return (receivedOn, kind = 'correct') => requireDueDate(dueOn(isStopProcessingKind(kind) ? 'stop' : 'answer', {receivedOn}))
 }
 
 /**
  * Returns the unit ID of this installation's province.
  * @throws Refusal not-found: the installation has no units yet
  */
-export async function ownProvince(db: Reader): Promise<string> {
-  const id = await provinceUnit(db)
+export async function requireOwnProvinceId(db: Reader): Promise<string> {
+  const id = await findRootUnitId(db)
   if (id === null) throw notFound()
   return id
 }

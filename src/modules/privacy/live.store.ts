@@ -2,18 +2,18 @@
 // requests and breaches.
 import type {LivePage} from '#services/live-pages'
 import {bangkokDay, bangkokInstant, fiscalYearStart} from '#thai'
-import {activityRows} from './activity/activity.store.ts'
-import {activitiesOf, recordBlocks} from './activity/activity.ts'
+import {selectProcessingActivities} from './activity/activity.store.ts'
+import {listProcessingActivities, buildProcessingRecordBlocks} from './activity/activity.ts'
 import {answerDeadline} from './law.ts'
-import {correctionsBetween} from './request/request.store.ts'
+import {listFileCorrectionsBetween} from './request/request.store.ts'
 import {requestKinds} from './request/request.ts'
 
 export const processingRecord: LivePage = async ({db, provinceId, t}) => {
-  const rows = await activityRows(db, provinceId)
-  return rows.length === 0 ? null : recordBlocks(activitiesOf(rows, t), t)
+  const rows = await selectProcessingActivities(db, provinceId)
+  return rows.length === 0 ? null : buildProcessingRecordBlocks(listProcessingActivities(rows, t), t)
 }
 
-const counted = <Row>(rows: readonly Row[], ...tests: ((row: Row) => unknown)[]) =>
+const formatCounts = <Row>(rows: readonly Row[], ...tests: ((row: Row) => unknown)[]) =>
   [rows, ...tests.map((test) => rows.filter(test))].map(({length}) => length.toLocaleString('en'))
 
 export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
@@ -30,7 +30,7 @@ export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear,
       .where('receivedOn', '>=', from)
       .where('receivedOn', '<', until)
       .execute(),
-    correctionsBetween(db, provinceId, bangkokInstant(from), bangkokInstant(until)),
+    listFileCorrectionsBetween(db, provinceId, bangkokInstant(from), bangkokInstant(until)),
     db
       .selectFrom('dataBreach')
       .select(['risk', 'notifiedAt', 'dueAt', 'toldOn'])
@@ -50,7 +50,7 @@ export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear,
   ]
   const byKind = requestKinds.map((kind) => [
     t(`dataRequest.kind.${kind}`),
-    ...counted(
+    ...formatCounts(
       all.filter((row) => row.kind === kind),
       ({state}) => state !== 'waiting' && state !== 'refused',
       ({state}) => state === 'refused',
@@ -58,7 +58,7 @@ export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear,
       ({answeredOn, dueOn}) => (answeredOn ?? on) > dueOn,
     ),
   ])
-  const ofBreaches = counted(
+  const ofBreaches = formatCounts(
     breaches,
     ({risk}) => risk === 'none',
     ({notifiedAt, dueAt}) => notifiedAt && notifiedAt <= dueAt,

@@ -1,19 +1,19 @@
 import {canSome, type Deps, translator} from '#core'
 import {pageHead, type Routes, show, translatorFor} from '#web'
-import {activityCard} from './activity/activity.routes.ts'
+import {processingActivityCard} from './activity/activity.routes.ts'
 import {breachCard} from './breach/breach.page.ts'
-import {type CardFor, privacyPath} from './privacy.ts'
+import {type PrivacyCardBuilder, privacyPath} from './privacy.ts'
 import {requestCard} from './request/request.page.ts'
-import {periodSubject, placeOf, retentionPath} from './retention/retention.ts'
+import {periodSubject, retentionPageHead, retentionPath} from './retention/retention.ts'
 
-const retentionCard: CardFor = async (_deps, {ability}, lang) => {
+const retentionCard: PrivacyCardBuilder = async (_deps, {ability}, lang) => {
   if (!canSome(ability, 'read', periodSubject)) return null
-  const {title, lead, tabs} = placeOf('retention', translator(lang))
+  const {title, lead, tabs} = retentionPageHead('retention', translator(lang))
   const items = tabs.slice(1).map(({label, href}) => ({label, href, note: null, tone: 'neutral'}))
   return {title, lead, href: retentionPath, items}
 }
 
-const cards: CardFor[] = [breachCard, requestCard, activityCard, retentionCard]
+const cards: PrivacyCardBuilder[] = [breachCard, requestCard, processingActivityCard, retentionCard]
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
   router.get(privacyPath, async (ctx) => {

@@ -1,31 +1,31 @@
 // The shared template of the personal data module's documents. Official documents are in Thai for every reader.
 import type {Deps, Reader} from '#core'
-import {letterSignature, officeNames} from '#services/approvals'
+import {letterSignature, loadOfficeNames} from '#services/approvals'
 import {
   applyWording,
   type DocumentBody,
   linesOfBlock,
   shippedBody,
-  shownDocument,
+  toDocumentView,
   type Wording,
 } from '#services/documents'
-import {type Block, blocksModel} from '#services/live-pages'
+import {type LivePageBlock, blocksModel} from '#services/live-pages'
 import {type Day, formatDay} from '#thai'
 
-export const documentView = 'privacy/paper'
+export const privacyDocumentView = 'privacy/paper'
 
-type Sheet = {title: string; on: Day; back: string; blocks: Block[]}
+type Sheet = {title: string; on: Day; back: string; blocks: LivePageBlock[]}
 
 /** Builds the view model of a plain document, which has no addressee and no signature. */
-export async function documentOf(deps: Deps, db: Reader, unitId: string, {on, blocks, ...sheet}: Sheet) {
-  const {unit: province} = await officeNames(deps, db, unitId)
+export async function buildPrivacyDocument(deps: Deps, db: Reader, unitId: string, {on, blocks, ...sheet}: Sheet) {
+  const {unit: province} = await loadOfficeNames(deps, db, unitId)
   const head = {province, date: formatDay(on, 'th', 'long'), to: null, letter: null, signerName: null}
   return {model: {...sheet, ...head, crumbs: [], blocks: blocksModel(blocks)}, named: []}
 }
 
 /** Converts a body to the blocks of this view, in which a heading shares a block with the paragraph below it. */
-function blocksOf({opening, blocks, closing}: DocumentBody): Block[] {
-  const converted: Block[] = opening ? [{text: opening}] : []
+function convertBodyToBlocks({opening, blocks, closing}: DocumentBody): LivePageBlock[] {
+  const converted: LivePageBlock[] = opening ? [{text: opening}] : []
   for (const block of blocks) {
     const text = linesOfBlock(block).join('\n')
     const last = converted.at(-1)
@@ -48,15 +48,15 @@ type Letter = Omit<Sheet, 'blocks'> & {
 }
 
 /** Builds the view model of a letter from the province, using the office's own wording. */
-export async function drawLetter(
+export async function buildPrivacyLetter(
   deps: Deps,
   db: Reader,
   {name, subjectId, to, letter, refers = null, ...sheet}: Letter,
   wording: Wording,
 ) {
-  const {model: frame} = await documentOf(deps, db, wording.unitId, {...sheet, blocks: []})
+  const {model: frame} = await buildPrivacyDocument(deps, db, wording.unitId, {...sheet, blocks: []})
   const signed = await letterSignature(deps, db, {unitId: wording.unitId, day: sheet.on})
-  const shipped = {...frame, ...signed, to, letter, refers, document: shownDocument(shippedBody(wording).document)}
+  const shipped = {...frame, ...signed, to, letter, refers, document: toDocumentView(shippedBody(wording).document)}
   const {model} = await applyWording(db, name, subjectId, {model: shipped, wording, named: []})
-  return {model: {...model, blocks: blocksModel(blocksOf(model.document))}, wording, named: []}
+  return {model: {...model, blocks: blocksModel(convertBodyToBlocks(model.document))}, wording, named: []}
 }

@@ -1,9 +1,9 @@
-import {firstDaysIn, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordSource} from '#services/settings'
 
 export const privacyRecords: RecordSource = {
   setting: 'records.privacy',
   firstDays: async (db) => [
-    ...(await firstDaysIn(db.selectFrom('dataRequest'), 'receivedOn')),
-    ...(await firstDaysIn(db.selectFrom('dataBreach'), 'knownAt')),
+    ...(await listEarliestDates(db.selectFrom('dataRequest'), 'receivedOn')),
+    ...(await listEarliestDates(db.selectFrom('dataBreach'), 'knownAt')),
   ],
 }

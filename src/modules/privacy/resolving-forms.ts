@@ -7,9 +7,9 @@ import {
   breachPath,
   isSentInTime,
   noticeCompletedOn,
-  owed,
-  partsUnwritten,
-  type StepName,
+  listPendingBreachNotices,
+  listUnwrittenNoticeParts,
+  type BreachStepName,
 } from './breach/breach.ts'
 import {requestById} from './request/request.store.ts'
 import {requestPath, requestSubject} from './request/request.ts'
@@ -30,9 +30,9 @@ export const requestResolvingForm: RuleSubject['mend'] = async (id, _fact, {deps
   }
 }
 
-function findBreachStep(breach: BreachTable): StepName {
-  const [next] = owed(breach)
-  if (next) return next === 'supplement' && partsUnwritten(breach).length > 0 ? 'facts' : next
+function findBreachStep(breach: BreachTable): BreachStepName {
+  const [next] = listPendingBreachNotices(breach)
+  if (next) return next === 'supplement' && listUnwrittenNoticeParts(breach).length > 0 ? 'facts' : next
   const completedOn = noticeCompletedOn(breach)
   return completedOn && isSentInTime(breach, completedOn) ? 'mistake' : 'facts'
 }

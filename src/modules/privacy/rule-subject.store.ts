@@ -1,14 +1,14 @@
 // Supplies the facts about data subject requests and data breaches that the compliance rules check.
 
-import {anyTable, type Batch, can, type Reader, type RowOf, readBatch} from '#core'
-import type {RuleSubject, Subject, Term} from '#core/rules'
-import {codeOf, hourMs} from '#lib'
+import {anyTable, type RecordBatch, can, type Reader, type RowOf, readBatch} from '#core'
+import type {RuleSubject, Subject, RuleTerm} from '#core/rules'
+import {shortIdCode, hourMs} from '#lib'
 import {bangkokDay} from '#thai'
-import {breachSubject, hoursLater, noticeCompletedOn, noticeParts, partsMissing} from './breach/breach.ts'
-import {asksToStop, requestSubject} from './request/request.ts'
+import {breachSubject, hoursLater, noticeCompletedOn, noticeParts, listMissingNoticeParts} from './breach/breach.ts'
+import {isStopProcessingKind, requestSubject} from './request/request.ts'
 import {breachResolvingForm, requestResolvingForm} from './resolving-forms.ts'
 
-function rowsOf<T extends 'dataRequest' | 'dataBreach'>(db: Reader, table: T, which: Batch) {
+function loadRowBatch<T extends 'dataRequest' | 'dataBreach'>(db: Reader, table: T, which: RecordBatch) {
   const all = anyTable(db)
     .selectFrom(table as 'any')
     .selectAll()
@@ -33,11 +33,11 @@ export const requestRuleSubject: RuleSubject = {
   record: requestSubject,
   keeper: 'privacy-officer',
   facts: async ({db}, which) =>
-    (await rowsOf(db, 'dataRequest', which)).map(({id, unitId, kind, receivedOn, answeredOn}) => ({
+    (await loadRowBatch(db, 'dataRequest', which)).map(({id, unitId, kind, receivedOn, answeredOn}) => ({
       id,
       unitId,
-      label: `คำขอของเจ้าของข้อมูล ${codeOf(id)}`,
-      facts: {receivedOn, answeredOn, asksToStop: asksToStop(kind)},
+      label: `คำขอของเจ้าของข้อมูล ${shortIdCode(id)}`,
+      facts: {receivedOn, answeredOn, asksToStop: isStopProcessingKind(kind)},
     })),
   mend: requestResolvingForm,
   mayMend: (ability, record) => can(ability, 'answer', requestSubject, record),
@@ -45,7 +45,7 @@ export const requestRuleSubject: RuleSubject = {
 
 const instant = {from: 'fact', type: 'instant'} as const
 
-const terms: Record<string, Term> = {
+const terms: Record<string, RuleTerm> = {
   hoursBetween: {
     gives: 'number',
     params: {from: instant, to: instant},
@@ -95,7 +95,7 @@ export const breachRuleSubject: RuleSubject = {
   record: breachSubject,
   keeper: 'privacy-officer',
   facts: async ({db}, which) =>
-    (await rowsOf(db, 'dataBreach', which)).map((row) => ({
+    (await loadRowBatch(db, 'dataBreach', which)).map((row) => ({
       id: row.id,
       unitId: row.unitId,
       label: row.title,
@@ -105,7 +105,7 @@ export const breachRuleSubject: RuleSubject = {
         highRisk: row.risk === 'high',
         notifiedAt: row.notifiedAt,
         lateReasonGiven: row.lateReason !== null,
-        partsMissing: partsMissing(row),
+        partsMissing: listMissingNoticeParts(row),
         noticeCompletedOn: noticeCompletedOn(row),
         subjectsToldOn: row.toldOn,
       },

@@ -3,18 +3,18 @@ import {type Caller, can, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {breaches} from './breach/breach.store.ts'
-import {breachPath, breachSubject, owed} from './breach/breach.ts'
-import {requestsUnderWay} from './request/request.store.ts'
-import {hasCopy, requestPath, requestSubject} from './request/request.ts'
+import {breachPath, breachSubject, listPendingBreachNotices} from './breach/breach.ts'
+import {listOpenDataRequests} from './request/request.store.ts'
+import {isCopyAvailable, requestPath, requestSubject} from './request/request.ts'
 
 export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   const [openRequests, breached] = await Promise.all([
-    canSome(ability, 'know', requestSubject) ? requestsUnderWay(db, ability) : [],
+    canSome(ability, 'know', requestSubject) ? listOpenDataRequests(db, ability) : [],
     canSome(ability, 'edit', breachSubject) ? breaches.all(db, ability).where('risk', '<>', 'none').execute() : [],
   ])
   return [
     ...openRequests.flatMap((row) => {
-      const action = row.state === 'waiting' ? 'answer' : hasCopy(row, clock.today()) && 'copy'
+      const action = row.state === 'waiting' ? 'answer' : isCopyAvailable(row, clock.today()) && 'copy'
       if (!action || !can(ability, action, requestSubject, row)) return []
       const about = {key: 'privacy.about', values: {name: row.applicant}}
       return {
@@ -27,7 +27,7 @@ export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promis
       }
     }),
     ...breached.flatMap((row) =>
-      owed(row).map((what) => ({
+      listPendingBreachNotices(row).map((what) => ({
         label: {key: `dataBreach.task.${what}`, values: {at: row.dueAt}},
         about: {key: 'privacy.about', values: {name: row.title}},
         href: breachPath(row.id),

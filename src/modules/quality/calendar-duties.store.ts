@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
-import {actSubject, calendarDuty, sinceLastTime} from '#modules/compliance'
-import {assessmentsPath, reportAct, selfKind} from './assessment/assessment.ts'
+import {singleActSubject, defineCalendarDuty, factsSincePreviousAct} from '#modules/compliance'
+import {assessmentsPath, toAssessmentReportAct, selfAssessmentKind} from './assessment/assessment.ts'
 import {qualityReportForm, selfAssessmentForm} from './resolving-forms.ts'
 
 const assessments = (db: Reader, unitId: string) =>
@@ -12,29 +12,29 @@ const yearly = {
   record: 'QualityProgramme',
   action: 'correct',
   hears: ['QualityAssessment'],
-  facts: sinceLastTime,
+  facts: factsSincePreviousAct,
   href: () => assessmentsPath,
 } as const
 
 export const calendarDuties = [
-  calendarDuty({
+  defineCalendarDuty({
     ...yearly,
     rule: 'internal-auditors/internal-assessment-yearly',
-    subject: actSubject('self-assessment-year', {th: 'การประเมินตนเอง', en: 'internal assessment'}),
+    subject: singleActSubject('self-assessment-year', {th: 'การประเมินตนเอง', en: 'internal assessment'}),
     rows: (db, unitId) =>
       assessments(db, unitId)
         .select(['completedOn as day', 'fiscalYear as forYear'])
-        .where('kind', '=', selfKind)
+        .where('kind', '=', selfAssessmentKind)
         .execute(),
     form: ({fiscalYear}, _, context) => selfAssessmentForm(fiscalYear, context),
     task: 'calendarDuty.task.selfAssessment',
   }),
-  calendarDuty({
+  defineCalendarDuty({
     ...yearly,
     rule: 'internal-auditors/assessment-results-reported',
-    subject: actSubject('quality-report-year', {th: 'การรายงานผลการประเมินคุณภาพ', en: 'report on quality'}),
+    subject: singleActSubject('quality-report-year', {th: 'การรายงานผลการประเมินคุณภาพ', en: 'report on quality'}),
     rows: async (db, unitId) =>
-      (await assessments(db, unitId).select(['fiscalYear', 'reportedOn']).execute()).map(reportAct),
+      (await assessments(db, unitId).select(['fiscalYear', 'reportedOn']).execute()).map(toAssessmentReportAct),
     form: ({fiscalYear}, _, context) => qualityReportForm(fiscalYear, context),
     task: 'calendarDuty.task.qualityReport',
   }),

@@ -1,25 +1,25 @@
 import type {Module, Translate} from '#core'
-import {ownAuditUnits} from '#modules/audit'
-import {type Card, card, unrecordedCard} from '#services/briefing'
+import {listOwnAuditUnits} from '#modules/audit'
+import {type OverviewCard, buildOverviewCard, unrecordedCard} from '#services/briefing'
 import {daysBetween, formatNumber} from '#thai'
 import type {PageReader} from '#web'
-import {gauges, timeline} from '#web/charts'
-import {assessmentsOf} from './assessment/assessment.store.ts'
+import {buildGaugeChart, buildTimelineChart} from '#web/charts'
+import {listUnitAssessments} from './assessment/assessment.store.ts'
 import {assessmentsPath} from './assessment/assessment.ts'
-import {kindText} from './assessment/assessment-text.page.ts'
+import {assessmentKindLabel} from './assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from './assessment/tables.ts'
-import type {Cycle} from './cycle/cycle.ts'
-import {unitCycle} from './cycle/unit-cycle.ts'
+import type {AssessmentCycle} from './cycle/cycle.ts'
+import {loadAssessmentCycle} from './cycle/unit-cycle.ts'
 import {qualityPath} from './quality-tabs.ts'
 import type {readinessPage} from './readiness/readiness.page.ts'
 import {readinessTasks} from './readiness/readiness.tasks.ts'
 
 export const overview: NonNullable<Module['overview']> = async (deps, reader, caller) => {
-  const [unit] = await ownAuditUnits(deps.db, reader.ability, 'read', 'ImprovementAction')
+  const [unit] = await listOwnAuditUnits(deps.db, reader.ability, 'read', 'ImprovementAction')
   if (!unit) return []
   const [cycle, rows, [ready]] = await Promise.all([
-    unitCycle(deps, unit.id),
-    assessmentsOf(deps.db, unit.id),
+    loadAssessmentCycle(deps, unit.id),
+    listUnitAssessments(deps.db, unit.id),
     readinessTasks(deps, caller),
   ])
   const shown = cycleCard(cycle, rows, reader)
@@ -27,7 +27,7 @@ export const overview: NonNullable<Module['overview']> = async (deps, reader, ca
   return [{...shown, note: shown.note ?? note}]
 }
 
-export function cycleCard({from, dueOn}: Cycle, rows: readonly QualityAssessmentTable[], reader: PageReader): Card {
+export function cycleCard({from, dueOn}: AssessmentCycle, rows: readonly QualityAssessmentTable[], reader: PageReader): OverviewCard {
   const {today, lang, t} = reader
   const heading = {id: 'cycle', title: t('overview.cycle.title'), href: assessmentsPath}
   if (from === null || dueOn === null) return unrecordedCard(heading, t('cycle.unknown'), t)
@@ -37,23 +37,23 @@ export function cycleCard({from, dueOn}: Cycle, rows: readonly QualityAssessment
     due: {day: dueOn, label: t('overview.cycle.due')},
   }
   const done = rows.flatMap((row) =>
-    row.completedOn !== null && row.completedOn > from ? [{day: row.completedOn, label: kindText(row, lang, t)}] : [],
+    row.completedOn !== null && row.completedOn > from ? [{day: row.completedOn, label: assessmentKindLabel(row, lang, t)}] : [],
   )
-  return card({
+  return buildOverviewCard({
     ...heading,
     figure: formatNumber(Math.abs(daysBetween(today, dueOn))),
     unit: t(dueOn < today ? 'overview.cycle.over' : 'overview.cycle.left'),
     isBreach: dueOn < today,
-    chart: timeline(heading.title, moments, done, lang),
+    chart: buildTimelineChart(heading.title, moments, done, lang),
   })
 }
 
-const mostGroups = 4
+const maxGroups = 4
 
 /** Builds the card that shows overall readiness for assessment, and the groups of standards that are least ready. */
-export function readinessCard({tiles: [all], groups}: ReturnType<typeof readinessPage>, t: Translate): Card {
+export function readinessCard({tiles: [all], groups}: ReturnType<typeof readinessPage>, t: Translate): OverviewCard {
   const title = t('readiness.tile.all')
-  const weakest = groups.toSorted((one, other) => (one.percent ?? 100) - (other.percent ?? 100)).slice(0, mostGroups)
+  const weakest = groups.toSorted((one, other) => (one.percent ?? 100) - (other.percent ?? 100)).slice(0, maxGroups)
   const rows = weakest.map(({code, name, text, percent}) => ({
     label: `${code} ${name}`,
     href: `#group-${code}`,
@@ -61,13 +61,13 @@ export function readinessCard({tiles: [all], groups}: ReturnType<typeof readines
     width: percent === null ? null : Math.floor(percent),
   }))
   const label = t('overview.weakestGroups')
-  return card({
+  return buildOverviewCard({
     id: 'readiness',
     title,
     href: '#standards',
     figure: all?.value ?? null,
     unit: all?.note ?? null,
-    chart: gauges(label, rows),
+    chart: buildGaugeChart(label, rows),
     note: {label, href: null},
   })
 }

@@ -2,19 +2,19 @@
 
 import type {Reader, Tx} from '#core'
 import {invalidField} from '#lib'
-import {auditorsToJudge, staffOf} from '#modules/audit'
-import {requireStaying} from '#modules/personnel'
+import {loadAuditorBatch, listAuditUnitSigners} from '#modules/audit'
+import {assertOfficialStays} from '#modules/personnel'
 import type {Day} from '#thai'
 import {fullName} from '#thai'
 
 /** The maximum number of auditors to load, which is far more than a province's audit unit has. */
-const most = 500
+const maxAuditors = 500
 
 type Colleague = {id: string; name: string}
 
 /** The officials who are posted to the unit. */
-export async function colleaguesOf(db: Reader, unitId: string): Promise<Colleague[]> {
-  const rows = await auditorsToJudge(db, {after: null, limit: most})
+export async function listColleagues(db: Reader, unitId: string): Promise<Colleague[]> {
+  const rows = await loadAuditorBatch(db, {after: null, limit: maxAuditors})
   return rows.filter((row) => row.unitId === unitId).map((row) => ({id: row.id, name: fullName(row)}))
 }
 
@@ -22,21 +22,21 @@ export async function colleaguesOf(db: Reader, unitId: string): Promise<Colleagu
  * Validates that an official can own a task, and returns the official's name. `dueOn` is null for a completed task.
  * @throws Refusal invalid at `ownerId`: the official is not in the unit, or leaves before the due date
  */
-export async function ownerNameOf(tx: Tx, unitId: string, officialId: string, dueOn: Day | null): Promise<string> {
-  const owner = (await colleaguesOf(tx.db, unitId)).find(({id}) => id === officialId)
+export async function requireTaskOwnerName(tx: Tx, unitId: string, officialId: string, dueOn: Day | null): Promise<string> {
+  const owner = (await listColleagues(tx.db, unitId)).find(({id}) => id === officialId)
   if (!owner) throw invalidField('ownerId', 'schedule.problem.notInService')
-  if (dueOn) await requireStaying(tx.db, 'ownerId', {officialId, unitId, name: owner.name}, tx.today, dueOn)
+  if (dueOn) await assertOfficialStays(tx.db, 'ownerId', {officialId, unitId, name: owner.name}, tx.today, dueOn)
   return owner.name
 }
 
 export const colleagueOptions = async (db: Reader, unitId: string) =>
-  (await colleaguesOf(db, unitId)).map(({id, name}) => ({value: id, label: name}))
+  (await listColleagues(db, unitId)).map(({id, name}) => ({value: id, label: name}))
 
 /**
  * Whether an official is barred from verifying a task because they own it. Owners may verify their own task only if no
  * other auditor can sign in.
  */
-export const isHisOwn = async (
+export const isSelfVerificationBarred = async (
   db: Reader,
   {ownerId, unitId}: {ownerId: string | null; unitId: string},
   officialId: string | null,
@@ -44,4 +44,4 @@ export const isHisOwn = async (
 ): Promise<boolean> =>
   ownerId !== null &&
   ownerId === officialId &&
-  (await staffOf(db, unitId, today)).signers.some((each) => each.officialId !== officialId)
+  (await listAuditUnitSigners(db, unitId, today)).signers.some((each) => each.officialId !== officialId)

@@ -1,8 +1,8 @@
 // Quality assurance of internal audit: self-assessments, external assessments, their evidence and improvement plans.
 
 import {canSome, hasRole, type Module} from '#core'
-import {plainDeadline} from '#services/calendar'
-import {anyOf, tasksFor, whoCan} from '#services/tasks'
+import {defaultDeadlineLabel} from '#services/calendar'
+import {anyAudience, defineTaskSource, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {assessmentMatter} from './assessment/assessment.ts'
@@ -12,14 +12,14 @@ import {assessorPanels} from './assessor/assessor.panel.ts'
 import {assessors} from './assessor/assessor.store.ts'
 import {assessorTasks} from './assessor/assessor.tasks.ts'
 import {assessorWarnings} from './assessor/assessor.warnings.ts'
-import {assessorsSeen, viewRecord} from './assessor/assessor-viewing.ts'
+import {assessorViewMiddleware, assessorViewRecord} from './assessor/assessor-viewing.ts'
 import {assessmentScope} from './assessor/reach.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {overview} from './cards.ts'
 import {describeCycle} from './cycle/cycle-status.ts'
-import {evidence} from './evidence/evidence.store.ts'
+import {standardEvidence} from './evidence/evidence.store.ts'
 import {improvements} from './improvement/improvement.store.ts'
-import {notes} from './note/assessor-note.store.ts'
+import {assessorNotes} from './note/assessor-note.store.ts'
 import {programmeRecord, programmeRuleSubject} from './programme/quality-programme.rule-subject.ts'
 import {qualityTasks} from './quality.tasks.ts'
 import {qualityPath} from './quality-tabs.ts'
@@ -32,7 +32,7 @@ export const quality: Module = {
     assessorAbilities(define)
   },
   scopes: {'quality-assessment': assessmentScope},
-  middleware: assessorsSeen,
+  middleware: assessorViewMiddleware,
   pages: {under: ['audit'], read: async () => (await import('./routes.ts')).routes},
   nav: [
     {
@@ -45,11 +45,11 @@ export const quality: Module = {
   ],
   records: {
     ...assessments.record,
-    ...evidence.record,
+    ...standardEvidence.record,
     ...improvements.record,
     ...assessors.record,
-    ...notes.record,
-    ...viewRecord,
+    ...assessorNotes.record,
+    ...assessorViewRecord,
     ...programmeRecord,
   },
   recordWarnings: assessorWarnings,
@@ -62,20 +62,20 @@ export const quality: Module = {
   },
   paperActs: {
     'quality-assessment-completed': async () =>
-      (await import('./assessment/assessment.actions.ts')).assessmentCompleted,
+      (await import('./assessment/assessment.actions.ts')).assessmentCompletionAct,
   },
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
   panels: assessorPanels,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   unitStatus: describeCycle,
-  calendar: {deadline: plainDeadline},
+  calendar: {deadline: defaultDeadlineLabel},
   tasks: [
-    tasksFor(whoCan('read', 'ImprovementAction'), qualityTasks),
-    tasksFor(
-      anyOf(whoCan('edit', 'QualityAssessment'), ({actor}) => hasRole(actor, 'external-assessor')),
+    defineTaskSource(whoCan('read', 'ImprovementAction'), qualityTasks),
+    defineTaskSource(
+      anyAudience(whoCan('edit', 'QualityAssessment'), ({actor}) => hasRole(actor, 'external-assessor')),
       assessorTasks,
     ),
-    tasksFor(whoCan('read', 'StandardEvidence'), readinessTasks),
+    defineTaskSource(whoCan('read', 'StandardEvidence'), readinessTasks),
   ],
   overview,
 }

@@ -8,7 +8,7 @@ import {standardsPath} from './standard/standard.ts'
 
 export const qualityPath = '/audit/quality'
 
-const places = [
+const tabDefinitions = [
   {tab: 'readiness', href: qualityPath, needs: 'StandardEvidence'},
   {tab: 'monitoring', href: monitoringPath, needs: 'StandardEvidence'},
   {tab: 'assessments', href: assessmentsPath, needs: 'QualityAssessment'},
@@ -17,7 +17,7 @@ const places = [
   {tab: 'standards', href: standardsPath, needs: 'QualityAssessment'},
 ] as const
 
-export type QualityTab = (typeof places)[number]['tab']
+export type QualityTab = (typeof tabDefinitions)[number]['tab']
 
 /** The tabs that this reader may open, and the breadcrumbs of the present one. */
 export const qualityTabs = (current: QualityTab, ability: Ability, t: Translate) => ({
@@ -26,7 +26,7 @@ export const qualityTabs = (current: QualityTab, ability: Ability, t: Translate)
     {label: t(`quality.tab.${current}`), href: null},
   ],
   tabsLabel: t('quality.nav'),
-  tabs: places
+  tabs: tabDefinitions
     .filter(({needs}) => canSome(ability, 'read', needs))
     .map(({tab, href}) => ({label: t(`quality.tab.${tab}`), href, current: tab === current})),
 })

@@ -1,25 +1,25 @@
 // Tasks about quality: the external assessment and its preparation, and the improvements.
 
 import {type Actor, can, type Deps, hasRole} from '#core'
-import {ownAuditUnits} from '#modules/audit'
-import {asText} from '#services/briefing'
-import {countTask, type ReadTasks, soleItem, type Task} from '#services/tasks'
+import {listOwnAuditUnits} from '#modules/audit'
+import {literalMessage} from '#services/briefing'
+import {countTask, type ReadTasks, singleTaskItem, type Task} from '#services/tasks'
 import {addMonths} from '#thai'
-import {awaitingHead, listDraftsToAnswer} from './assessment/assessment.store.ts'
-import {assessmentPath, assessmentsPath, isSelf} from './assessment/assessment.ts'
-import {stepsDue} from './cycle/cycle.store.ts'
-import {unitCycle} from './cycle/unit-cycle.ts'
-import {countLateActions, listUnplannedActions} from './improvement/improvement.store.ts'
+import {listAssessmentsAwaitingHead, listDraftsToAnswer} from './assessment/assessment.store.ts'
+import {assessmentPath, assessmentsPath, isSelfAssessment} from './assessment/assessment.ts'
+import {listDueCycleSteps} from './cycle/cycle.store.ts'
+import {loadAssessmentCycle} from './cycle/unit-cycle.ts'
+import {countLateImprovements, listUnplannedActions} from './improvement/improvement.store.ts'
 import {improvementPath, improvementsPath} from './improvement/improvement.ts'
 
 const describeAssessment = (row: {kind: string; fiscalYear: number}) => ({
-  key: isSelf(row) ? 'quality.taskAbout.self' : 'quality.taskAbout.external',
+  key: isSelfAssessment(row) ? 'quality.taskAbout.self' : 'quality.taskAbout.external',
   values: {year: row.fiscalYear},
 })
 
 export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
   const {db, clock} = deps
-  const units = await ownAuditUnits(db, ability, 'read', 'ImprovementAction')
+  const units = await listOwnAuditUnits(db, ability, 'read', 'ImprovementAction')
   const [unit] = units
   if (!unit) return []
   const today = clock.today()
@@ -27,12 +27,12 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
   const works = units.filter(({unitId}) => can(ability, 'improve', 'ImprovementAction', {unitId})).map(({id}) => id)
   const headed = units.filter(({unitId}) => can(ability, 'plan', 'ImprovementAction', {unitId})).map(({id}) => id)
   const [warning, steps, next, answers, unplanned, late] = await Promise.all([
-    warningOf(deps, actor, unit.id, today),
-    stepsDue(db, works, addMonths(today, 1)),
-    awaitingHead(db, headed),
+    buildCycleWarning(deps, actor, unit.id, today),
+    listDueCycleSteps(db, works, addMonths(today, 1)),
+    listAssessmentsAwaitingHead(db, headed),
     listDraftsToAnswer(db, works),
     listUnplannedActions(db, headed, today),
-    countLateActions(db, works, today),
+    countLateImprovements(db, works, today),
   ])
   return [
     ...warning,
@@ -46,7 +46,7 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
       form: `${assessmentPath(id)}/${state === 'concluded' ? 'proposal' : 'conclusion'}`,
     })),
     ...countTask('quality.tile.unplanned', unplanned.length, improvementsPath, {
-      items: unplanned.map(({id, remedy}) => ({about: asText(remedy), form: `${improvementPath(id)}/plan`})),
+      items: unplanned.map(({id, remedy}) => ({about: literalMessage(remedy), form: `${improvementPath(id)}/plan`})),
     }),
     ...countTask(
       'quality.tile.steps',
@@ -55,7 +55,7 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
       {
         dueOn: steps[0]?.dueOn ?? null,
         items: steps.map(({id, assessmentId, name, dueOn}) => ({
-          about: asText(name),
+          about: literalMessage(name),
           form: `${assessmentPath(assessmentId)}/steps/${id}`,
           dueOn,
         })),
@@ -63,14 +63,14 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
     ),
     ...countTask('quality.tile.late', late.count, improvementsPath, {
       dueOn: late.dueOn,
-      ...soleItem(late.count, {about: asText(late.remedy), form: `${improvementPath(late.id)}/follow-ups/new`}),
+      ...singleTaskItem(late.count, {about: literalMessage(late.remedy), form: `${improvementPath(late.id)}/follow-ups/new`}),
     }),
   ]
 }
 
 /** Returns a task that warns of the next external assessment, starting a year before the due date. */
-async function warningOf(deps: Deps, actor: Actor, unitId: string, today: string): Promise<Task[]> {
-  const {dueOn, warnOn} = await unitCycle(deps, unitId)
+async function buildCycleWarning(deps: Deps, actor: Actor, unitId: string, today: string): Promise<Task[]> {
+  const {dueOn, warnOn} = await loadAssessmentCycle(deps, unitId)
   if (dueOn === null || warnOn === null || today < warnOn) return []
   const over = dueOn < today
   const label = {key: `quality.tile.${over ? 'over' : 'due'}`}

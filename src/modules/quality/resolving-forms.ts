@@ -1,33 +1,33 @@
 // Finds the forms that resolve the compliance results of quality assessments. A form returned as a plain path is meant
 // for the head of the audit unit.
 import {can} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
-import {findActFor} from '#modules/compliance'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import {findActForYear} from '#modules/compliance'
 import {findRequestForm, findSignatureCorrection} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import {
   assessmentPath,
   assessmentSubject,
   assessmentsPath,
-  externalPath,
+  externalAssessmentsPath,
   isCompleted,
-  isFromReport,
-  isHeard,
-  isOfPast,
+  isFromReceivedReport,
+  hasUnitBeenHeard,
+  isPastPaperAssessment,
   isReportedOnPaper,
-  isSelf,
-  mayAmend,
+  isSelfAssessment,
+  canAmendAssessment,
   receivedReportPath,
-  reportAct,
-  takesReport,
+  toAssessmentReportAct,
+  acceptsReceivedReport,
 } from './assessment/assessment.ts'
-import {assessorPath, assessorsPath, teamPath} from './assessor/assessor.ts'
-import {readTeam} from './assessor/read-team.ts'
-import {isAuthor, obstaclesOf} from './assessor/selection.ts'
+import {assessorPath, assessorsPath, assessorTeamPath} from './assessor/assessor.ts'
+import {readAssessorTeam} from './assessor/read-team.ts'
+import {isAssessmentAuthor, listAssessorObstacles} from './assessor/selection.ts'
 import {improvementPath} from './improvement/improvement.ts'
 import {type AssessmentProgress, assessmentProgress, registeredAssessorIds} from './resolving-forms.store.ts'
 
-const readProgress = ({deps, unitId}: MendContext) => assessmentProgress(deps.db, unitId ?? '')
+const readProgress = ({deps, unitId}: ResolvingFormContext) => assessmentProgress(deps.db, unitId ?? '')
 
 const datesPath = (id: string) => `${assessmentPath(id)}/dates`
 
@@ -36,26 +36,26 @@ const datesPath = (id: string) => `${assessmentPath(id)}/dates`
  * if the assessors signed the result in Mukda.
  */
 function reportCorrectionForm(row: AssessmentProgress): ResolvingForm {
-  if (takesReport(row)) return receivedReportPath(row.id)
-  return mayAmend(row) && (isFromReport(row) || row.onPaper === 1) ? `${assessmentPath(row.id)}/revision` : null
+  if (acceptsReceivedReport(row)) return receivedReportPath(row.id)
+  return canAmendAssessment(row) && (isFromReceivedReport(row) || row.onPaper === 1) ? `${assessmentPath(row.id)}/revision` : null
 }
 
 /** Finds the next step towards a conclusion, or the form that corrects a completed assessment. */
-function conclusionForm(row: AssessmentProgress, {deps, caller}: MendContext): ResolvingForm {
+function conclusionForm(row: AssessmentProgress, {deps, caller}: ResolvingFormContext): ResolvingForm {
   const path = assessmentPath(row.id)
   if (isCompleted(row)) return reportCorrectionForm(row)
   if (row.state === 'preparing') return `${path}/start`
   if (row.state === 'answering') return `${path}#answers`
-  const role = isSelf(row) || row.onPaper === 1 ? 'chief-auditor' : 'external-assessor'
-  if (row.unscoredId && !isOfPast(row, deps.clock.today()))
+  const role = isSelfAssessment(row) || row.onPaper === 1 ? 'chief-auditor' : 'external-assessor'
+  if (row.unscoredId && !isPastPaperAssessment(row, deps.clock.today()))
     return {href: `${path}/scores`, isAllowed: can(caller.ability, 'score', assessmentSubject, row), role}
-  if (!isHeard(row)) return {waitsFor: 'assessor'}
+  if (!hasUnitBeenHeard(row)) return {waitsFor: 'assessor'}
   return {href: `${path}/conclusion`, isAllowed: can(caller.ability, 'conclude', assessmentSubject, row), role}
 }
 
-function selfAssessmentStep(rows: AssessmentProgress[], year: number, context: MendContext): ResolvingForm {
+function selfAssessmentStep(rows: AssessmentProgress[], year: number, context: ResolvingFormContext): ResolvingForm {
   const {deps, caller, unitId} = context
-  const row = rows.find((each) => isSelf(each) && each.fiscalYear === year)
+  const row = rows.find((each) => isSelfAssessment(each) && each.fiscalYear === year)
   if (row) return isCompleted(row) ? datesPath(row.id) : conclusionForm(row, context)
   if (year > fiscalYearOf(deps.clock.today())) return {waitsFor: 'period'}
   return {
@@ -64,19 +64,19 @@ function selfAssessmentStep(rows: AssessmentProgress[], year: number, context: M
   }
 }
 
-export const selfAssessmentForm = async (year: number, context: MendContext): Promise<ResolvingForm> =>
+export const selfAssessmentForm = async (year: number, context: ResolvingFormContext): Promise<ResolvingForm> =>
   selfAssessmentStep(await readProgress(context), year, context)
 
-export async function qualityReportForm(year: number, context: MendContext): Promise<ResolvingForm> {
+export async function qualityReportForm(year: number, context: ResolvingFormContext): Promise<ResolvingForm> {
   const rows = await readProgress(context)
-  const reported = findActFor(
-    rows.map((row) => ({...row, ...reportAct(row)})),
+  const reported = findActForYear(
+    rows.map((row) => ({...row, ...toAssessmentReportAct(row)})),
     year,
   )
   if (reported && isReportedOnPaper(reported)) return datesPath(reported.id)
   // A signature cannot be withdrawn once the report has been sent on, or while the report is being amended.
   if (reported)
-    return reported.sentOn || !mayAmend(reported)
+    return reported.sentOn || !canAmendAssessment(reported)
       ? null
       : findSignatureCorrection(assessmentSubject, reported.id, context)
   const ofYear = rows.filter(({fiscalYear}) => fiscalYear === year)
@@ -89,18 +89,18 @@ export async function qualityReportForm(year: number, context: MendContext): Pro
 /**
  * Finds the form that resolves a five-year cycle's compliance result. `context.occurrence` is the cycle's start date.
  */
-export async function externalCycleForm(context: MendContext): Promise<ResolvingForm> {
-  const rows = (await readProgress(context)).filter((row) => !isSelf(row))
+export async function externalCycleForm(context: ResolvingFormContext): Promise<ResolvingForm> {
+  const rows = (await readProgress(context)).filter((row) => !isSelfAssessment(row))
   const late = context.isPast && rows.find(({completedOn}) => completedOn !== null && completedOn > context.occurrence)
   if (late) return datesPath(late.id)
   const running = rows.find((row) => !isCompleted(row))
   if (running?.onPaper && running.unscoredId) return receivedReportPath(running.id)
-  return running ? conclusionForm(running, context) : `${externalPath}/new`
+  return running ? conclusionForm(running, context) : `${externalAssessmentsPath}/new`
 }
 
 const teamFactNames = ['assessorsIndependent', 'assessorsQualified', 'teamHoldsCia', 'asked']
 
-export async function externalAssessmentForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+export async function externalAssessmentForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const row = (await readProgress(context)).find((each) => each.id === id)
   if (!row) return null
   if (teamFactNames.includes(fact)) return teamForm(row, context)
@@ -112,10 +112,10 @@ export async function externalAssessmentForm(id: string, fact: string, context: 
  * Finds the form that deals with the first ineligible assessor. If all are eligible, the team lacks a member or a
  * Certified Internal Auditor (CIA), so the form adds an assessor.
  */
-async function teamForm(row: AssessmentProgress, {deps: {db, clock}}: MendContext): Promise<ResolvingForm> {
-  const path = teamPath(row.id)
-  const team = (await readTeam(db, row, clock.today())).filter(({part}) => isAuthor(part, row.completedOn))
-  const unfit = team.find(({assessor, ties}) => obstaclesOf(row.kind, assessor, ties).length > 0)
+async function teamForm(row: AssessmentProgress, {deps: {db, clock}}: ResolvingFormContext): Promise<ResolvingForm> {
+  const path = assessorTeamPath(row.id)
+  const team = (await readAssessorTeam(db, row, clock.today())).filter(({part}) => isAssessmentAuthor(part, row.completedOn))
+  const unfit = team.find(({assessor, ties}) => listAssessorObstacles(row.kind, assessor, ties).length > 0)
   if (unfit?.part.declaredOn === null) return `${path}/${unfit.part.id}/declaration`
   if (isCompleted(row) || unfit?.part.endedOn) {
     const author = unfit ?? team[0]

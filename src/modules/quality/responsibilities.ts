@@ -1,25 +1,25 @@
 import {can} from '#core'
 import type {ResponsibilityKind} from '#services/handover'
 import {assessmentPath} from './assessment/assessment.ts'
-import {assessedBy} from './assessor/selection.store.ts'
-import {openStepsOf} from './cycle/cycle.store.ts'
-import {passStep} from './cycle/cycle-step.actions.ts'
-import {passAction} from './improvement/improvement.actions.ts'
-import {openActionsOf} from './improvement/improvement.store.ts'
+import {listAssignedAssessments} from './assessor/selection.store.ts'
+import {listOwnersOpenSteps} from './cycle/cycle.store.ts'
+import {reassignCycleStep} from './cycle/cycle-step.actions.ts'
+import {reassignImprovement} from './improvement/improvement.actions.ts'
+import {listOwnersOpenImprovements} from './improvement/improvement.store.ts'
 import {improvementPath} from './improvement/improvement.ts'
 
 const improvement: ResponsibilityKind = {
   label: 'improvement.many',
   columns: ['improvement_action.owner_id'],
   of: async (db, {officialId}) =>
-    (await openActionsOf(db, officialId)).map((row) => ({
+    (await listOwnersOpenImprovements(db, officialId)).map((row) => ({
       id: row.id,
       label: row.remedy,
       href: improvementPath(row.id),
       mayRead: (ability) => can(ability, 'read', 'ImprovementAction', row),
       mayPass: (ability) => can(ability, 'plan', 'ImprovementAction', row),
     })),
-  pass: (tx, {id, to}) => passAction(tx, id, to!.officialId),
+  pass: (tx, {id, to}) => reassignImprovement(tx, id, to!.officialId),
 }
 
 const cycleStep: ResponsibilityKind = {
@@ -27,14 +27,14 @@ const cycleStep: ResponsibilityKind = {
   columns: ['cycle_step.owner_id'],
   mayLapse: true,
   of: async (db, {officialId}) =>
-    (await openStepsOf(db, officialId)).map(({id, name, assessmentId, unitId}) => ({
+    (await listOwnersOpenSteps(db, officialId)).map(({id, name, assessmentId, unitId}) => ({
       id,
       label: name,
       href: assessmentPath(assessmentId),
       mayRead: (ability) => can(ability, 'read', 'QualityAssessment', {id: assessmentId, unitId}),
       mayPass: (ability) => can(ability, 'prepare', 'QualityAssessment', {id: assessmentId, unitId}),
     })),
-  pass: (tx, {id, to}) => passStep(tx, id, to?.officialId ?? null),
+  pass: (tx, {id, to}) => reassignCycleStep(tx, id, to?.officialId ?? null),
 }
 
 /**
@@ -45,7 +45,7 @@ const qualityAssessor: ResponsibilityKind = {
   label: 'quality.handover.assessor',
   columns: ['assessment_assessor.account_id'],
   of: async (db, {accountId}, day, t) =>
-    (await assessedBy(db, accountId ?? '', day)).map((row) => ({
+    (await listAssignedAssessments(db, accountId ?? '', day)).map((row) => ({
       id: row.id,
       label: `${t('quality.handover.assessor')} · ${row.fiscalYear}`,
       href: assessmentPath(row.id),

@@ -1,6 +1,6 @@
 import type {DefinePages} from '#web'
 import {assessmentRoutes} from './assessment/assessment.routes.ts'
-import {assessmentCourseRoutes} from './assessment/assessment-course.routes.ts'
+import {assessmentWorkflowRoutes} from './assessment/assessment-course.routes.ts'
 import {practiceScoreRoutes} from './assessment/practice-score.routes.ts'
 import {receivedReportRoutes} from './assessment/received-report.routes.ts'
 import {assessorRoutes} from './assessor/assessor.routes.ts'
@@ -17,7 +17,7 @@ import {standardRoutes} from './standard/standard.routes.ts'
 /** Registers all pages of the quality module, in the order in which URLs are matched. */
 export const routes: DefinePages = (router, deps) => {
   assessmentRoutes(router, deps)
-  assessmentCourseRoutes(router, deps)
+  assessmentWorkflowRoutes(router, deps)
   receivedReportRoutes(router, deps)
   practiceScoreRoutes(router, deps)
   cycleStepRoutes(router, deps)

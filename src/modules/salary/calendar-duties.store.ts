@@ -1,15 +1,15 @@
 import type {Reader} from '#core'
-import type {MendContext} from '#core/rules'
-import {actSubject, calendarDuty} from '#modules/compliance'
+import type {ResolvingFormContext} from '#core/rules'
+import {singleActSubject, defineCalendarDuty} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
-import {employees, officials, type RoundKey, roundPath, roundsPath} from './round/round.ts'
+import {employeeStaffKind, civilServantStaffKind, type RoundKey, roundPath, roundsPath} from './round/round.ts'
 import {orderingForm} from './rule-subject/resolving-forms.store.ts'
 
 /**
  * Builds the shared part of the duty to order salary increases for a staff category. A round counts for the period that
  * it rewards, which ends the day before the increase takes effect.
  */
-const roundsOf = (staffKind: RoundKey['staffKind']) =>
+const buildRoundDuty = (staffKind: RoundKey['staffKind']) =>
   ({
     owedBy: 'province',
     record: 'SalaryRound',
@@ -21,25 +21,25 @@ const roundsOf = (staffKind: RoundKey['staffKind']) =>
       return rows.map((row) => ({...row, day: addDays(row.effectiveOn, -1)}))
     },
     href: () => roundsPath,
-    form: ({endsOn}: {endsOn: Day}, _fact: string, context: MendContext) =>
+    form: ({endsOn}: {endsOn: Day}, _fact: string, context: ResolvingFormContext) =>
       orderingForm({staffKind, effectiveOn: addDays(endsOn, 1)}, context),
     recordHref: roundPath,
   }) as const
 
 export const calendarDuties = [
-  calendarDuty({
-    ...roundsOf(officials),
+  defineCalendarDuty({
+    ...buildRoundDuty(civilServantStaffKind),
     rule: 'civil-service/pay-rise-ordered',
     months: 6,
-    subject: actSubject('pay-rise-half-year', {th: 'การออกคำสั่งเลื่อนเงินเดือน', en: 'order of salary increases'}),
+    subject: singleActSubject('pay-rise-half-year', {th: 'การออกคำสั่งเลื่อนเงินเดือน', en: 'order of salary increases'}),
     facts: ({endsOn, beginsOn, row}) =>
       row || endsOn >= beginsOn ? {countsFrom: addDays(endsOn, 1), doneOn: row?.orderedOn ?? null} : null,
     task: 'calendarDuty.task.salary',
   }),
-  calendarDuty({
-    ...roundsOf(employees),
+  defineCalendarDuty({
+    ...buildRoundDuty(employeeStaffKind),
     rule: 'civil-service/employee-rise-ordered',
-    subject: actSubject('employee-rise-year', {th: 'การออกคำสั่งเลื่อนค่าตอบแทน', en: 'order of wage increases'}),
+    subject: singleActSubject('employee-rise-year', {th: 'การออกคำสั่งเลื่อนค่าตอบแทน', en: 'order of wage increases'}),
     // The duty applies only once a round has begun, because nothing else shows that the province itself orders
     // government employees' increases.
     facts: ({row}) => (row ? {countsFrom: row.effectiveOn, doneOn: row.orderedOn} : null),

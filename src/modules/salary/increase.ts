@@ -1,20 +1,20 @@
 // The arithmetic of an increase (SR-03, SR-04, GE-01). Amounts are whole satang and percentages whole hundredths.
 import {formatBaht} from '#thai'
 
-export const wholePercent = 10_000
+export const hundredPercent = 10_000
 
 export type Increase = {percent: number; calculated: number; raised: number; specialPay: number}
 
 export const noIncrease: Increase = {percent: 0, calculated: 0, raised: 0, specialPay: 0}
 
-export type Pay = {salary: number; base: number; ceiling: number}
+export type IncreaseBasis = {salary: number; base: number; ceiling: number}
 
 /**
  * Calculates a salary increase, rounded up to a multiple of `step` satang and capped at the ceiling. The part above the
  * ceiling becomes special pay.
  */
-export function increaseOf({salary, base, ceiling}: Pay, percent: number, step: number): Increase {
-  const calculated = Math.round((base * percent) / wholePercent)
+export function calculateIncrease({salary, base, ceiling}: IncreaseBasis, percent: number, step: number): Increase {
+  const calculated = Math.round((base * percent) / hundredPercent)
   const room = Math.max(0, ceiling - salary)
   return {
     percent,
@@ -28,7 +28,7 @@ export function increaseOf({salary, base, ceiling}: Pay, percent: number, step: 
  * Returns `percent` (in hundredths) of an amount. The result is rounded down, so that a budget never exceeds its
  * percentage.
  */
-export const shareOf = (amount: number, percent: number): number => Math.floor((amount * percent) / wholePercent)
+export const percentOfAmount = (amount: number, percent: number): number => Math.floor((amount * percent) / hundredPercent)
 
 export const hundredthsText = (hundredths: number): string => (hundredths / 100).toFixed(2)
 

@@ -1,18 +1,18 @@
 // The rounds of salary increases: who is raised, by how much, within which budget, and the orders that follow.
 
 import {canSome, type Module} from '#core'
-import {tasksFor, whoCan} from '#services/tasks'
+import {defineTaskSource, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
-import {planRecheck, recheck} from './amendment/amendment.actions.ts'
-import {sourceSubjects} from './amendment/amendment.store.ts'
-import {followBudgets} from './amendment/budget.actions.ts'
+import {scheduleSalaryRecheck, recheckSalaryResults} from './amendment/amendment.actions.ts'
+import {salarySourceSubjects} from './amendment/amendment.store.ts'
+import {syncAmendmentBudgets} from './amendment/budget.actions.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
-import {lines} from './line/line.store.ts'
+import {salaryLines} from './line/line.store.ts'
 import {scoresIntake} from './line/scores.actions.ts'
-import {followOrders} from './order/settle.actions.ts'
+import {syncRoundsWithOrders} from './order/settle.actions.ts'
 import {salaryPanels} from './panel.ts'
-import {followScreening} from './round/round.actions.ts'
-import {hasReadableRound, rounds} from './round/round.store.ts'
+import {syncSalaryScreening} from './round/round.actions.ts'
+import {hasReadableRound, salaryRoundEntity} from './round/round.store.ts'
 import {recheckJob, roundsPath} from './round/round.ts'
 import {ruleSubjects} from './rule-subject/rule-subject.ts'
 import {salaryTables} from './table/salary-table.store.ts'
@@ -24,20 +24,20 @@ export const salary: Module = {
   abilities,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
   paperActs: {'own-increase-answered': async () => ({label: 'salaryLine.ownAnswers', subject: 'SalaryLine'})},
-  records: {...salaryTables.record, ...rounds.record, ...lines.record},
+  records: {...salaryTables.record, ...salaryRoundEntity.record, ...salaryLines.record},
   ruleSubjects: [...ruleSubjects, ...calendarDuties],
   imports: {'salary-scores': scoresIntake},
-  issuedDocuments: async () => [(await import('./order/publication.paper.ts')).publication],
-  editableDocuments: async () => [(await import('./line/letter.paper.ts')).editableLetters],
+  issuedDocuments: async () => [(await import('./order/publication.paper.ts')).salaryPublication],
+  editableDocuments: async () => [(await import('./line/letter.paper.ts')).editableSalaryLetters],
   listeners: (deps) => [
-    {hears: ['Order'], listen: followOrders},
-    {hears: ['Order'], listen: followBudgets(deps)},
-    {hears: ['AppraisalRound'], listen: followScreening(deps)},
-    {hears: [...sourceSubjects, 'Order'], listen: planRecheck},
+    {hears: ['Order'], listen: syncRoundsWithOrders},
+    {hears: ['Order'], listen: syncAmendmentBudgets(deps)},
+    {hears: ['AppraisalRound'], listen: syncSalaryScreening(deps)},
+    {hears: [...salarySourceSubjects, 'Order'], listen: scheduleSalaryRecheck},
   ],
-  jobs: {[recheckJob]: recheck},
+  jobs: {[recheckJob]: recheckSalaryResults},
   salaryRounds: async () => (await import('./order/salary-rounds.ts')).salaryRounds,
-  tasks: [tasksFor(whoCan('edit', 'SalaryRound'), salaryTasks)],
+  tasks: [defineTaskSource(whoCan('edit', 'SalaryRound'), salaryTasks)],
   panels: salaryPanels,
   nav: [
     {

@@ -1,52 +1,52 @@
 // Reads a salary round's legal parameters and eligibility conditions from the rules.
 import type {Deps, Reader} from '#core'
 import type {Evaluation, Facts, LawNumbers} from '#core/rules'
-import {deadlines, lawNumbers} from '#modules/compliance'
-import {isOfEmployees, type RoundKey} from './round/round.ts'
+import {loadRuleDeadlines, lawNumbers} from '#modules/compliance'
+import {isEmployeeRound, type RoundKey} from './round/round.ts'
 
-type With = Pick<Deps, 'modules' | 'clock' | 'officeLaw'>
+type LawDeps = Pick<Deps, 'modules' | 'clock' | 'officeLaw'>
 
-const of = (rule: string, name: string) => ({rule: `civil-service/${rule}`, name})
+const ruleParameter = (rule: string, name: string) => ({rule: `civil-service/${rule}`, name})
 
-const ofOfficials = {
-  budget: of('pay-rise-budget', 'budgetPercent'),
-  most: of('pay-rise-limit', 'mostPercent'),
-  step: of('pay-rise-arithmetic', 'stepBaht'),
-  specialPayCounts: of('pay-rise-budget', 'specialPayCounts'),
+const civilServantParameters = {
+  budget: ruleParameter('pay-rise-budget', 'budgetPercent'),
+  most: ruleParameter('pay-rise-limit', 'mostPercent'),
+  step: ruleParameter('pay-rise-arithmetic', 'stepBaht'),
+  specialPayCounts: ruleParameter('pay-rise-budget', 'specialPayCounts'),
 }
 
-const ofEmployees = {
-  ...ofOfficials,
-  budget: of('employee-rise-budget', 'budgetPercent'),
-  most: of('employee-rise', 'mostPercent'),
-  step: of('employee-rise', 'stepBaht'),
+const employeeParameters = {
+  ...civilServantParameters,
+  budget: ruleParameter('employee-rise-budget', 'budgetPercent'),
+  most: ruleParameter('employee-rise', 'mostPercent'),
+  step: ruleParameter('employee-rise', 'stepBaht'),
 }
 
-export const lawNumbersOf = (round: RoundKey) => (isOfEmployees(round) ? ofEmployees : ofOfficials)
+export const salaryRuleParameters = (round: RoundKey) => (isEmployeeRound(round) ? employeeParameters : civilServantParameters)
 
 /**
  * The legal parameters of a salary round. `budget` and `most` (the maximum increase) are in hundredths of a percent;
  * the rounding `step` is in satang.
  */
-export type Law = {budget: number; most: number; step: number; hasSpecialPay: boolean; specialPayCounts: boolean}
+export type SalaryLaw = {budget: number; most: number; step: number; hasSpecialPay: boolean; specialPayCounts: boolean}
 
-export async function lawOf(deps: With, db: Reader, round: RoundKey): Promise<Law> {
-  const {number} = await deadlines(deps, db, {}, lawNumbersOf(round))
-  const hundredths = (name: keyof typeof ofOfficials) => Math.round(number(name, round.effectiveOn) * 100)
+export async function loadSalaryLaw(deps: LawDeps, db: Reader, round: RoundKey): Promise<SalaryLaw> {
+  const {number} = await loadRuleDeadlines(deps, db, {}, salaryRuleParameters(round))
+  const hundredths = (name: keyof typeof civilServantParameters) => Math.round(number(name, round.effectiveOn) * 100)
   return {
     budget: hundredths('budget'),
     most: hundredths('most'),
     step: Math.max(1, hundredths('step')),
-    hasSpecialPay: !isOfEmployees(round),
+    hasSpecialPay: !isEmployeeRound(round),
     specialPayCounts: hundredths('specialPayCounts') > 0,
   }
 }
 
-const conditions = ['pay-rise-eligibility', 'pay-rise-times-absent', 'pay-rise-suspension-and-sentence']
+const eligibilityRules = ['pay-rise-eligibility', 'pay-rise-times-absent', 'pay-rise-suspension-and-sentence']
 
-export async function conditionsOf(deps: With, db: Reader, round: RoundKey) {
+export async function loadEligibilityEvaluator(deps: LawDeps, db: Reader, round: RoundKey) {
   const rules: LawNumbers[] = []
-  for (const name of isOfEmployees(round) ? ['employee-rise'] : conditions)
+  for (const name of isEmployeeRound(round) ? ['employee-rise'] : eligibilityRules)
     rules.push(await lawNumbers({...deps, db}, `civil-service/${name}`))
   // Evaluations are cached, because many officials have the same score and no leave.
   const cache = new Map<string, Evaluation[]>()
@@ -56,7 +56,7 @@ export async function conditionsOf(deps: With, db: Reader, round: RoundKey) {
     )
 }
 
-export async function grievanceDays(deps: With, db: Reader): Promise<number> {
-  const {number} = await deadlines(deps, db, {}, {days: of('grievance-in-30-days', 'days')})
+export async function grievanceDays(deps: LawDeps, db: Reader): Promise<number> {
+  const {number} = await loadRuleDeadlines(deps, db, {}, {days: ruleParameter('grievance-in-30-days', 'days')})
   return number('days', deps.clock.today())
 }

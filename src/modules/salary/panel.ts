@@ -1,15 +1,15 @@
 import {can, canSome, translator} from '#core'
-import type {PanelsFor} from '#web'
+import type {PanelLoader} from '#web'
 import {hundredthsText} from './increase.ts'
-import {resultsOf} from './line/line.store.ts'
+import {listOfficialSalaryResults} from './line/line.store.ts'
 import {roundOfOrder} from './round/round.store.ts'
-import {linePath, roundName, roundPath} from './round/round.ts'
+import {salaryLinePath, roundName, roundPath} from './round/round.ts'
 
 /**
  * Adds a panel to a personnel file with the official's salary results, and to an order with the salary round that
  * created it.
  */
-export const salaryPanels: PanelsFor = async ({db}, {ability, actor}, {subject, id}, lang) => {
+export const salaryPanels: PanelLoader = async ({db}, {ability, actor}, {subject, id}, lang) => {
   const t = translator(lang)
   const readsRounds = canSome(ability, 'read', 'SalaryRound')
   if (subject === 'Order' && readsRounds) {
@@ -20,9 +20,9 @@ export const salaryPanels: PanelsFor = async ({db}, {ability, actor}, {subject, 
     ]
   }
   if (subject !== 'Official' || !(readsRounds || id === actor.officialId)) return []
-  const items = (await resultsOf(db, ability, id)).map((result) => ({
+  const items = (await listOfficialSalaryResults(db, ability, id)).map((result) => ({
     label: roundName(result, t),
-    href: linePath(result.id),
+    href: salaryLinePath(result.id),
     note: result.percent
       ? t('salaryLine.result', {
           percent: hundredthsText(result.percent),

@@ -66,8 +66,8 @@ export type SalaryPoolTable = {
  * The eligibility verdicts of a line. 'unanswered': a required fact is missing. 'elsewhere': the governor has no
  * authority to order the increase. 'left': the official left before the effective date.
  */
-export const verdicts = ['eligible', 'not-eligible', 'unanswered', 'elsewhere', 'left'] as const
-export type Verdict = (typeof verdicts)[number]
+export const eligibilityVerdicts = ['eligible', 'not-eligible', 'unanswered', 'elsewhere', 'left'] as const
+export type EligibilityVerdict = (typeof eligibilityVerdicts)[number]
 
 /**
  * The status of a salary line. 'replaced': superseded by an issued amendment. 'dropped': an amendment whose order was
@@ -93,7 +93,7 @@ export type SalaryLineTable = {
   recorded: string
   answers: string
   /** The columns from `verdict` to `retires` are derived from `recorded` and `answers`. */
-  verdict: Verdict
+  verdict: EligibilityVerdict
   reasons: Json<string[]>
   payroll: number
   salary: number | null

@@ -1,9 +1,9 @@
 import {type Ability, type Caller, can, canSome, type Deps, type Reader} from '#core'
 import {orderPath} from '#modules/personnel'
 import type {Task} from '#services/tasks'
-import {flaggedLines} from './amendment/amendment.store.ts'
-import {firstUnissuedOrders, rounds, unissuedOrders} from './round/round.store.ts'
-import {amendmentsPath, isOfEmployees, roundPath} from './round/round.ts'
+import {selectLinesToAmend} from './amendment/amendment.store.ts'
+import {firstUnissuedOrders, salaryRoundEntity, unissuedOrders} from './round/round.store.ts'
+import {amendmentsPath, isEmployeeRound, roundPath} from './round/round.ts'
 import type {SalaryRoundTable} from './tables.ts'
 
 /**
@@ -24,7 +24,7 @@ async function nextForm(db: Reader, ability: Ability, {id, state}: SalaryRoundTa
  */
 export async function salaryTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'edit', 'SalaryRound')) return []
-  const underWay = await rounds
+  const underWay = await salaryRoundEntity
     .all(db, ability)
     .where((where) =>
       where.or([
@@ -34,15 +34,15 @@ export async function salaryTasks({db}: Deps, {ability}: Caller): Promise<Task[]
       ]),
     )
     .execute()
-  const flagged = await flaggedLines(db)
+  const flagged = await selectLinesToAmend(db)
     .select('id')
-    .where('roundId', 'in', rounds.all(db, ability).clearSelect().select('id'))
+    .where('roundId', 'in', salaryRoundEntity.all(db, ability).clearSelect().select('id'))
     .execute()
   const about = {key: 'salaryLine.toAmend.count', values: {count: flagged.length}}
   const toAmend = flagged.length > 0 ? [{label: {key: 'salaryLine.toAmend.task'}, about, href: amendmentsPath}] : []
   const ofRounds = underWay.map(async (round) => ({
     label: {key: `salaryRound.task.${round.publishedOn && round.sentToPayerOn ? 'settled' : round.state}`},
-    about: {key: `salaryRound.${isOfEmployees(round) ? 'nameOfEmployees' : 'name'}`, values: {day: round.effectiveOn}},
+    about: {key: `salaryRound.${isEmployeeRound(round) ? 'nameOfEmployees' : 'name'}`, values: {day: round.effectiveOn}},
     href: roundPath(round.id),
     ...(await nextForm(db, ability, round)),
   }))

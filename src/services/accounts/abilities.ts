@@ -1,6 +1,6 @@
 import type {DefineAbilities, Role} from '#core'
-import {firstOverseers, overseers} from '#services/alerts'
-import {isOfOneRecord, orderKeepers, powerfulRoles, signersOffice} from './role-grant.ts'
+import {initialOverseerRoles, overseerRoles} from '#services/alerts'
+import {isSingleRecordRole, provincialHrRoles, privilegedRoles, signerOfficeRoles} from './role-grant.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -34,7 +34,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow('make', 'Invitation')
     allow(['read', 'change'], 'Setting')
   }
-  if (has(...orderKeepers)) allow('make', 'Invitation', {unitId: {$in: units(...orderKeepers)}, isPlain: true})
+  if (has(...provincialHrRoles)) allow('make', 'Invitation', {unitId: {$in: units(...provincialHrRoles)}, isPlain: true})
   // A head can see which vacated roles in their office have no successor.
   if (has(...heads)) allow('replace', 'RoleGrant', {scopeId: {$in: units(...heads)}})
   if (!me) return
@@ -42,22 +42,22 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   forbid('grant', 'RoleGrant', {accountId: me})
   const waiting = {awaitsSecond: true, confirmedAt: null}
   const byAnother = {...waiting, revokedAt: null, grantedBy: {$ne: me}, accountId: {$ne: me}}
-  if (has(...orderKeepers) && !actor.token) allow('record', 'RoleGrant', byAnother)
-  if (has(...orderKeepers, ...signersOffice)) allow(['read', 'follow'], 'RoleGrant', {awaitsSecond: true})
-  if (has(...firstOverseers))
+  if (has(...provincialHrRoles) && !actor.token) allow('record', 'RoleGrant', byAnother)
+  if (has(...provincialHrRoles, ...signerOfficeRoles)) allow(['read', 'follow'], 'RoleGrant', {awaitsSecond: true})
+  if (has(...initialOverseerRoles))
     allow('refuse', 'RoleGrant', {
       waived: {$in: ['nobody-could', 'console']},
       revokedAt: null,
-      role: {$nin: [...firstOverseers]},
+      role: {$nin: [...initialOverseerRoles]},
     })
-  const isOverseer = has(...overseers)
-  const peerRoles = powerfulRoles.filter((role) => has(role) && !isOfOneRecord(role))
+  const isOverseer = has(...overseerRoles)
+  const peerRoles = privilegedRoles.filter((role) => has(role) && !isSingleRecordRole(role))
   if (!isOverseer && peerRoles.length === 0) return
   const scopeOf = (role: Role) =>
     actor.grants.some((grant) => grant.role === role && grant.scopeKind === 'everywhere')
       ? {}
       : {scopeId: {$in: units(role)}}
-  const confirmable = isOverseer ? [{role: {$in: powerfulRoles}}] : peerRoles.map((role) => ({role, ...scopeOf(role)}))
+  const confirmable = isOverseer ? [{role: {$in: privilegedRoles}}] : peerRoles.map((role) => ({role, ...scopeOf(role)}))
   for (const grants of confirmable) {
     allow('read', 'RoleGrant', {...grants, accountId: {$ne: me}})
     allow('confirm', 'RoleGrant', {...grants, ...byAnother})

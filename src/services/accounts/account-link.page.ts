@@ -3,17 +3,17 @@ import {orNotFound} from '#lib'
 import {type Ctx, pageHead, translatorFor} from '#web'
 import {accountsCrumb} from './account.page.ts'
 import {visibleAccount} from './account.store.ts'
-import type {MadeLink} from './account-link.actions.ts'
+import type {CreatedPasswordLink} from './account-link.actions.ts'
 import {personById} from './person.store.ts'
-import {grantRows} from './role-grant.page.ts'
-import {visibleGrantsOf} from './role-grant.store.ts'
+import {buildGrantRows} from './role-grant.page.ts'
+import {listVisibleAccountGrants} from './role-grant.store.ts'
 
 /** Builds the page that shows a new password setup link, once. The link uses the installation's public URL. */
-export async function madeLinkPage(ctx: Ctx, deps: Deps, {id, made}: {id: string; made: MadeLink}) {
+export async function createdPasswordLinkPage(ctx: Ctx, deps: Deps, {id, made}: {id: string; made: CreatedPasswordLink}) {
   const t = translatorFor(ctx)
   const {ability} = ctx.state.caller
   const account = orNotFound(await visibleAccount(deps.db, ability, id))
-  const grants = await grantRows(deps, ability, await visibleGrantsOf(deps.db, ability, id), ctx.state.lang)
+  const grants = await buildGrantRows(deps, ability, await listVisibleAccountGrants(deps.db, ability, id), ctx.state.lang)
   const {token, expiresAt, waits} = made
   return {
     ...pageHead(t('identity.link.madeTitle'), accountsCrumb(t), {label: account.name, href: `/accounts/${id}`}),

@@ -1,11 +1,11 @@
 // All queries on `account_link`. It holds only hashes of tokens.
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer, whoHas} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer, createRowPrecheck} from '#core'
 import {type Clock, hashToken} from '#lib'
-import {recoveriesInScope, requireRecoveryInScope} from './peer-scope.store.ts'
+import {filterRecoveriesInScope, requireRecoveryInScope} from './peer-scope.store.ts'
 import type {AccountLinkTable} from './tables.ts'
 
 /** Finds the password setup link for a token, if its account is open. */
-export const linkOfToken = (db: Reader, token: string) =>
+export const findPasswordLinkByToken = (db: Reader, token: string) =>
   db
     .selectFrom('accountLink')
     .innerJoin('account', 'account.id', 'accountLink.accountId')
@@ -16,7 +16,7 @@ export const linkOfToken = (db: Reader, token: string) =>
     .executeTakeFirst()
 
 /** Links of an account that could still be used or confirmed, newest first. */
-export const openLinksOf = (db: Reader, accountId: string, now: string) =>
+export const listOpenPasswordLinks = (db: Reader, accountId: string, now: string) =>
   db
     .selectFrom('accountLink')
     .selectAll()
@@ -31,7 +31,7 @@ export const openLinksOf = (db: Reader, accountId: string, now: string) =>
  * Loads a password setup link for the user who is to confirm it.
  * @throws Refusal as `requireRecoveryInScope` does
  */
-export async function loadLink(db: Reader, ability: Ability, id: string, today: string) {
+export async function loadPasswordLink(db: Reader, ability: Ability, id: string, today: string) {
   const link = await db
     .selectFrom('accountLink')
     .selectAll()
@@ -41,7 +41,7 @@ export async function loadLink(db: Reader, ability: Ability, id: string, today: 
   return requireRecoveryInScope(db, ability, link, today)
 }
 
-const unconfirmed = cachedQuery((db: Reader, {rows, now}: {rows: SqlCondition; now: string}) =>
+const selectUnconfirmedLinks = cachedQuery((db: Reader, {rows, now}: {rows: SqlCondition; now: string}) =>
   db
     .selectFrom('accountLink')
     .innerJoin('account', 'account.id', 'accountLink.accountId')
@@ -52,7 +52,7 @@ const unconfirmed = cachedQuery((db: Reader, {rows, now}: {rows: SqlCondition; n
     .orderBy('accountLink.id'),
 )
 
-const hasUnconfirmed = whoHas((db, day) =>
+const hasUnconfirmed = createRowPrecheck((db, day) =>
   db
     .selectFrom('accountLink')
     .select('confirmRole')
@@ -61,19 +61,19 @@ const hasUnconfirmed = whoHas((db, day) =>
 )
 
 /** Lists the password setup links that await this user's confirmation, oldest first. */
-export async function linksToConfirm(db: Reader, ability: Ability, clock: Clock) {
+export async function listPasswordLinksToConfirm(db: Reader, ability: Ability, clock: Clock) {
   const now = clock.now()
   if (!(await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))) return []
-  const rows = await unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountLink'), now})
-  return recoveriesInScope(db, ability, rows, clock.today())
+  const rows = await selectUnconfirmedLinks(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountLink'), now})
+  return filterRecoveriesInScope(db, ability, rows, clock.today())
 }
 
-export const insertLink = (db: Writer, link: AccountLinkTable) => db.insertInto('accountLink').values(link).execute()
+export const insertPasswordLink = (db: Writer, link: AccountLinkTable) => db.insertInto('accountLink').values(link).execute()
 
 /**
  * Confirms or ends a password setup link. Returns false if it has changed since `version`, or is already used or ended.
  */
-export async function changeLink(
+export async function updatePasswordLink(
   db: Writer,
   {id, version}: {id: string; version: number},
   changes: Partial<Pick<AccountLinkTable, 'confirmedBy' | 'confirmedAt' | 'expiresAt' | 'endedAt'>>,
@@ -90,7 +90,7 @@ export async function changeLink(
 }
 
 /** Marks a password setup link as used. Returns false if it was already used or ended. */
-export async function useLink(db: Writer, id: string, now: string): Promise<boolean> {
+export async function markPasswordLinkUsed(db: Writer, id: string, now: string): Promise<boolean> {
   const {numUpdatedRows} = await db
     .updateTable('accountLink')
     .set({usedAt: now})
@@ -102,7 +102,7 @@ export async function useLink(db: Writer, id: string, now: string): Promise<bool
 }
 
 /** Ends all open links of an account. */
-export const endLinks = (db: Writer, accountId: string, now: string) =>
+export const endPasswordLinks = (db: Writer, accountId: string, now: string) =>
   db
     .updateTable('accountLink')
     .set((row) => ({endedAt: now, version: row('version', '+', 1)}))

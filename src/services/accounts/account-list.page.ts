@@ -1,11 +1,11 @@
 import {can, canSome, type Deps, roles, type Translate} from '#core'
-import {idsOf} from '#lib'
-import {type Ctx, formModel, pageHead, pagerOf, translatorFor, withQuery} from '#web'
-import {stateOf} from './account.page.ts'
+import {pluckIds} from '#lib'
+import {type Ctx, formModel, pageHead, buildPager, translatorFor, withQuery} from '#web'
+import {accountStatusBadge} from './account.page.ts'
 import {countAccounts, listAccounts} from './account.store.ts'
 import {type AccountSearch, accountStates} from './account.ts'
-import {rolesOf} from './role-grant.store.ts'
-import {rolesUndone, undoneCallout} from './undone.ts'
+import {loadRolesByAccount} from './role-grant.store.ts'
+import {listRolesToFill, buildVacantRolesCallout} from './undone.ts'
 
 const pageSize = 50
 
@@ -19,15 +19,15 @@ export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) 
   const day = clock.today()
   const found = await listAccounts(db, ability, search, day, pageSize)
   const accounts = found.slice(0, pageSize)
-  const rolesByAccount = await rolesOf(db, idsOf(accounts), day)
-  const lost = can(ability, 'create', 'Account', {}) ? await rolesUndone(deps, ability) : []
+  const rolesByAccount = await loadRolesByAccount(db, pluckIds(accounts), day)
+  const lost = can(ability, 'create', 'Account', {}) ? await listRolesToFill(deps, ability) : []
   const items = accounts.map((account) => ({
     id: account.id,
     href: `/accounts/${account.id}`,
     accountName: account.accountName,
     name: account.name,
     roles: (rolesByAccount.get(account.id) ?? []).map((role) => t(`role.${role}`)).join(', '),
-    state: stateOf(account, t),
+    state: accountStatusBadge(account, t),
     lastSignInAt: account.lastSignInAt,
   }))
   const next = found.length > pageSize ? listPath({...search, after: accounts.at(-1)?.accountName ?? null}) : null
@@ -40,9 +40,9 @@ export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) 
     items,
     next,
     total,
-    pager: pagerOf(search.after ? listPath({...search, after: null}) : null, next),
+    pager: buildPager(search.after ? listPath({...search, after: null}) : null, next),
     ...listTools(search, t),
-    undone: lost.length > 0 ? await undoneCallout(deps, ability, lost, ctx.state.lang) : null,
+    undone: lost.length > 0 ? await buildVacantRolesCallout(deps, ability, lost, ctx.state.lang) : null,
     confirmations: canSome(ability, 'confirm', 'RoleGrant') ? '/accounts/confirmations' : null,
     can: {create: can(ability, 'create', 'Account', {})},
   }

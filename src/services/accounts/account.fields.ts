@@ -2,24 +2,24 @@
 import {langs, type Role} from '#core'
 import {type FormState, field} from '#web'
 import {optionalChoice, optionalText, requiredText} from '#web/fields'
-import {accountNamePattern, plainAccountName} from './account.ts'
-import {newPassword, typedPassword} from './new-password.ts'
+import {accountNamePattern, normaliseUsername} from './account.ts'
+import {newPasswordSchema, rawPasswordSchema} from './new-password.ts'
 import {protectedRoles} from './role-grant.ts'
 
 export const accountNameField = (extras: {autocomplete: string; width?: 'medium'}) =>
   field.parsedBy(
     field.text(40, {label: 'identity.account.accountName', help: 'identity.account.accountNameHelp', ...extras}),
     requiredText(40)
-      .transform(plainAccountName)
+      .transform(normaliseUsername)
       .refine((name) => accountNamePattern.test(name), 'identity.account.nameForm'),
   )
 
-export const nameField = (extras?: {autocomplete: string}) =>
+export const accountDisplayNameField = (extras?: {autocomplete: string}) =>
   field.text(255, {label: 'identity.account.name', help: 'identity.account.nameHelp', ...extras})
 
 export const newAccountFields = {
   accountName: accountNameField({autocomplete: 'off', width: 'medium'}),
-  name: nameField(),
+  name: accountDisplayNameField(),
   lang: field.parsedBy(
     field.radios(langs, 'layout.language', {label: 'identity.account.lang'}),
     optionalChoice(langs).transform((lang) => lang ?? 'th'),
@@ -50,7 +50,7 @@ export function passwordFields(which: 'first' | 'another') {
   const label = which === 'first' ? 'identity.password.one' : 'identity.password.new'
   const again = which === 'first' ? 'identity.password.oneAgain' : 'identity.password.again'
   return {
-    password: field.custom({...widget, label, help: 'identity.password.help'}, newPassword),
-    passwordAgain: field.custom({...widget, label: again}, typedPassword),
+    password: field.custom({...widget, label, help: 'identity.password.help'}, newPasswordSchema),
+    passwordAgain: field.custom({...widget, label: again}, rawPasswordSchema),
   }
 }

@@ -2,14 +2,14 @@ import {type Action, can, type Deps, type Translate} from '#core'
 import {newId} from '#lib'
 import {type Ctx, confirmButton, fact, formModel, pageHead, translatorFor} from '#web'
 import {type Account, accountNames} from './account.store.ts'
-import {openLinksOf} from './account-link.store.ts'
-import {type LinkState, linkState} from './account-link.ts'
-import {recordHistory} from './history.ts'
+import {listOpenPasswordLinks} from './account-link.store.ts'
+import {type PasswordLinkState, passwordLinkState} from './account-link.ts'
+import {loadAccountTimeline} from './history.ts'
 import {mfaCard} from './mfa/reset.page.ts'
 import {personById} from './person.store.ts'
-import {grantRows, nameOf, unusualScopesNotice} from './role-grant.page.ts'
-import {visibleGrantsOf} from './role-grant.store.ts'
-import {sessionsOf} from './session.store.ts'
+import {buildGrantRows, formatActorName, unusualScopesNotice} from './role-grant.page.ts'
+import {listVisibleAccountGrants} from './role-grant.store.ts'
+import {listActiveSessions} from './session.store.ts'
 
 export const accountsCrumb = (t: Translate) => ({label: t('identity.account.many'), href: '/accounts'})
 
@@ -18,7 +18,7 @@ export const accountCrumbs = ({id, name}: {id: string; name: string}, t: Transla
   {label: name, href: `/accounts/${id}`},
 ]
 
-export const stateOf = ({closedAt, lastSignInAt}: Pick<Account, 'closedAt' | 'lastSignInAt'>, t: Translate) => {
+export const accountStatusBadge = ({closedAt, lastSignInAt}: Pick<Account, 'closedAt' | 'lastSignInAt'>, t: Translate) => {
   if (closedAt !== null) return {label: t('identity.account.state.closed'), tone: 'neutral'}
   if (lastSignInAt === null) return {label: t('identity.account.state.unused'), tone: 'info'}
   return {label: t('identity.account.state.open'), tone: 'good'}
@@ -30,15 +30,15 @@ export async function accountPage(ctx: Ctx, deps: Deps, account: Account) {
   const {db, clock} = deps
   const {ability} = ctx.state.caller
   const {id, name, officialId} = account
-  const grants = await visibleGrantsOf(db, ability, id)
-  const rows = await grantRows(deps, ability, grants, ctx.state.lang)
+  const grants = await listVisibleAccountGrants(db, ability, id)
+  const rows = await buildGrantRows(deps, ability, grants, ctx.state.lang)
   const person = officialId === null ? null : await personById(db, officialId)
-  const sessions = await sessionsOf(db, id, {now: clock.now(), today: clock.today()})
+  const sessions = await listActiveSessions(db, id, {now: clock.now(), today: clock.today()})
   const may = permissions(ctx, account)
   return {
     ...pageHead(name, accountsCrumb(t)),
     id,
-    state: stateOf(account, t),
+    state: accountStatusBadge(account, t),
     facts: [
       fact(t('identity.account.accountName'), account.accountName),
       fact(t('identity.account.person'), person?.name ?? null, {note: person?.unit ?? null}),
@@ -52,13 +52,13 @@ export async function accountPage(ctx: Ctx, deps: Deps, account: Account) {
     past: rows.filter(({over}) => over),
     links: await linkRows(deps, id, t),
     factor: await mfaCard(deps, id, may.link, t),
-    history: await recordHistory(
+    history: await loadAccountTimeline(
       db,
       [['Account', id], ...grants.map((grant): [string, string] => ['RoleGrant', grant.id])],
       ctx.state.lang,
     ),
     own: id === ctx.state.account?.id,
-    menu: menuOf(id, may, t),
+    menu: buildMenu(id, may, t),
     link: may.link ? linkButton(account, t) : null,
     reopen: may.reopen ? button(t, `/accounts/${id}/reopening`) : null,
     can: may,
@@ -79,7 +79,7 @@ function permissions(ctx: Ctx, account: Account) {
   }
 }
 
-function menuOf(id: string, may: ReturnType<typeof permissions>, t: Translate) {
+function buildMenu(id: string, may: ReturnType<typeof permissions>, t: Translate) {
   return [
     ...(may.change ? [{label: t('identity.account.rename'), href: `/accounts/${id}/edit`, icon: 'pencil'}] : []),
     ...(may.tie ? [{label: t('identity.account.tie'), href: `/accounts/${id}/person`, icon: 'user'}] : []),
@@ -103,7 +103,7 @@ const linkButton = ({id, name}: Account, t: Translate) =>
     t,
   )
 
-const linkTones: Record<LinkState, string> = {
+const linkTones: Record<PasswordLinkState, string> = {
   open: 'info',
   waiting: 'attention',
   used: 'neutral',
@@ -113,16 +113,16 @@ const linkTones: Record<LinkState, string> = {
 
 async function linkRows(deps: Deps, accountId: string, t: Translate) {
   const now = deps.clock.now()
-  const links = await openLinksOf(deps.db, accountId, now)
+  const links = await listOpenPasswordLinks(deps.db, accountId, now)
   const names = await accountNames(
     deps.db,
     links.flatMap(({createdBy, confirmedBy}) => [createdBy, confirmedBy]),
   )
   return links.map((link) => {
-    const state = linkState(link, now)
+    const state = passwordLinkState(link, now)
     return {
       id: link.id,
-      createdBy: nameOf(names, link.createdBy, t),
+      createdBy: formatActorName(names, link.createdBy, t),
       createdAt: link.createdAt,
       expiresAt: link.expiresAt,
       state: {label: t(`identity.link.state.${state}`), tone: linkTones[state]},

@@ -3,17 +3,17 @@ import {forbidden, newId, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {cleanText} from '#thai'
 import {type Ctx, type FormState, formGroup, formModel, idParam, pageHead, type Routes, show, translatorFor} from '#web'
-import {closeAccount, renameAccount, reopenAccount, tieAccount} from './account.actions.ts'
-import {nameField, newAccountFields, removalFields, removalWidgets} from './account.fields.ts'
+import {closeAccount, renameAccount, reopenAccount, linkAccountToOfficial} from './account.actions.ts'
+import {accountDisplayNameField, newAccountFields, removalFields, removalWidgets} from './account.fields.ts'
 import {accountCrumbs, accountPage} from './account.page.ts'
 import {type Account, visibleAccount} from './account.store.ts'
 import {accountSearch} from './account.ts'
-import {linkFor, type MadeLink} from './account-link.actions.ts'
-import {madeLinkPage} from './account-link.page.ts'
+import {createPasswordLink, type CreatedPasswordLink} from './account-link.actions.ts'
+import {createdPasswordLinkPage} from './account-link.page.ts'
 import {accountsPage} from './account-list.page.ts'
-import {formView, refusedNotice} from './form-page.ts'
+import {buildAccountFormView, buildRefusalNotice} from './form-page.ts'
 import {findPeople, personById} from './person.store.ts'
-import {rolesOf} from './role-grant.store.ts'
+import {loadRolesByAccount} from './role-grant.store.ts'
 
 /** The administrator's pages of accounts. */
 export function accountRoutes(router: Routes, deps: Deps): void {
@@ -21,15 +21,15 @@ export function accountRoutes(router: Routes, deps: Deps): void {
     path: '/accounts',
     view: 'accounts/account/index',
     async page(ctx) {
-      administers(ctx)
+      assertAccountAdministrator(ctx)
       const search = accountSearch.parse({...ctx.query})
       return accountsPage(ctx, deps, search)
     },
   })
   router.get('/accounts/:id', async (ctx) => {
-    if (isOwn(ctx)) return ctx.redirect('/account')
-    administers(ctx)
-    const account = await accountOf(ctx, deps)
+    if (isOwnAccountRequest(ctx)) return ctx.redirect('/account')
+    assertAccountAdministrator(ctx)
+    const account = await loadRequestedAccount(ctx, deps)
     show(ctx, deps, 'accounts/account/show', await accountPage(ctx, deps, account))
   })
   changeRoutes(router, deps)
@@ -39,14 +39,14 @@ function changeRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'identity.account',
     flashOf: (name) => `identity.account.said.${name}`,
-    load: (ctx) => accountOf(ctx, deps),
+    load: (ctx) => loadRequestedAccount(ctx, deps),
     back: ({id}) => `/accounts/${id}`,
   })
   form('renamed', {
     path: '/accounts/:id/edit',
     postTo: '/accounts/:id',
-    load: (ctx) => accountOf(ctx, deps, 'change'),
-    fields: {name: nameField()},
+    load: (ctx) => loadRequestedAccount(ctx, deps, 'change'),
+    fields: {name: accountDisplayNameField()},
     requireVersion: true,
     values: (account) => account,
     version: ({version}) => version,
@@ -55,34 +55,34 @@ function changeRoutes(router: Routes, deps: Deps): void {
       const t = translatorFor(ctx)
       const theirs = {text: t('identity.account.theirs', {name: account.name}), href: null}
       return {
-        ...formView(t('identity.account.rename'), accountCrumbs(account, t), shown, t),
+        ...buildAccountFormView(t('identity.account.rename'), accountCrumbs(account, t), shown, t),
         action: `/accounts/${account.id}`,
         back: `/accounts/${account.id}`,
         submit: t('form.save'),
-        refused: refusedNotice(shown.state, t, [theirs]),
+        refused: buildRefusalNotice(shown.state, t, [theirs]),
       }
     },
     run: (tx, {id}, input, {version}) => renameAccount(tx, id, {...input, version}),
   })
   form('tied', {
     path: '/accounts/:id/person',
-    load: (ctx) => accountOf(ctx, deps, 'tie'),
+    load: (ctx) => loadRequestedAccount(ctx, deps, 'tie'),
     fields: {officialId: newAccountFields.officialId},
     view: 'accounts/account/person',
     model: (account, {state}, ctx) => personPage(ctx, deps, account, state),
-    run: (tx, {id}, input) => tieAccount(tx, id, input),
+    run: (tx, {id}, input) => linkAccountToOfficial(tx, id, input),
   })
   form('closed', {
     path: '/accounts/:id/closure',
-    load: (ctx) => accountOf(ctx, deps, 'close'),
+    load: (ctx) => loadRequestedAccount(ctx, deps, 'close'),
     fields: removalFields,
     widgets: async ({id}, _t, _ctx, state) =>
-      removalWidgets((await rolesOf(deps.db, [id], deps.clock.today())).get(id) ?? [], state),
+      removalWidgets((await loadRolesByAccount(deps.db, [id], deps.clock.today())).get(id) ?? [], state),
     view: 'accounts/account/closure',
     model(account, shown, ctx) {
       const t = translatorFor(ctx)
       return {
-        ...formView(t('identity.account.close'), accountCrumbs(account, t), shown, t),
+        ...buildAccountFormView(t('identity.account.close'), accountCrumbs(account, t), shown, t),
         what: t('identity.account.closeWhat', {name: account.name}),
         action: `/accounts/${account.id}/closure`,
         back: `/accounts/${account.id}`,
@@ -94,8 +94,8 @@ function changeRoutes(router: Routes, deps: Deps): void {
   form('reopened', {postTo: '/accounts/:id/reopening', run: (tx, {id}) => reopenAccount(tx, id)})
   form('link', {
     postTo: '/accounts/:id/links',
-    run: (tx, {id}) => linkFor(tx, id),
-    respond: (made, {id}, ctx) => showLink(ctx, deps, {id, made}, 200),
+    run: (tx, {id}) => createPasswordLink(tx, id),
+    respond: (made, {id}, ctx) => showPasswordLink(ctx, deps, {id, made}, 200),
   })
 }
 
@@ -105,14 +105,14 @@ const mayAdminister = (ctx: Ctx): boolean => can(ctx.state.caller.ability, 'crea
  * Requires permission to administer accounts. Other users see their own account at `/account`.
  * @throws Refusal forbidden
  */
-export function administers(ctx: Ctx): void {
+export function assertAccountAdministrator(ctx: Ctx): void {
   if (!mayAdminister(ctx)) throw forbidden()
 }
 
 /** Whether a non-administrator is requesting their own account, as links in the audit trail lead them to do. */
-const isOwn = (ctx: Ctx): boolean => !mayAdminister(ctx) && ctx.params.id === ctx.state.account?.id
+const isOwnAccountRequest = (ctx: Ctx): boolean => !mayAdminister(ctx) && ctx.params.id === ctx.state.account?.id
 
-export async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read') {
+export async function loadRequestedAccount(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read') {
   const {ability} = ctx.state.caller
   const account = orNotFound(await visibleAccount(deps.db, ability, idParam(ctx)))
   if (!can(ability, action, 'Account', account)) throw forbidden()
@@ -122,13 +122,13 @@ export async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> 
 /**
  * Shows a new password setup link, which is displayed only this once. Resubmitting the form redirects to the account.
  */
-export async function showLink(
+export async function showPasswordLink(
   ctx: Ctx,
   deps: Deps,
-  link: {id: string; made: MadeLink},
+  link: {id: string; made: CreatedPasswordLink},
   status: number,
 ): Promise<void> {
-  show(ctx, deps, 'accounts/account-link/made', await madeLinkPage(ctx, deps, link), status)
+  show(ctx, deps, 'accounts/account-link/made', await createdPasswordLinkPage(ctx, deps, link), status)
 }
 
 /** `GET /accounts/:id/person?q=`: searches officials by name, for linking the account to one of them. */
@@ -157,6 +157,6 @@ async function personPage(ctx: Ctx, deps: Deps, account: Account, formState: For
     asked: q !== '',
     people: found.map((person) => ({...person, tie: person.accountName === null ? button(person.id) : null})),
     empty: {why: t('identity.account.personNone', {q}), todo: t('identity.account.personNoneTodo'), action: null},
-    refused: refusedNotice({refused: formState.problems[0]?.message ?? formState.refused}, t),
+    refused: buildRefusalNotice({refused: formState.problems[0]?.message ?? formState.refused}, t),
   }
 }

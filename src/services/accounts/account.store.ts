@@ -1,8 +1,8 @@
 // All queries on `account`. The password's hash leaves this file only to be compared.
 import {sql} from 'kysely'
-import {type Ability, matches, type Reader, type Role, rowById, visible, type Writer} from '#core'
+import {type Ability, columnMatchesSearch, type Reader, type Role, rowById, visible, type Writer} from '#core'
 import type {AccountSearch} from './account.ts'
-import {holders} from './role-grant.store.ts'
+import {selectRoleHolders} from './role-grant.store.ts'
 import type {AccountTable} from './tables.ts'
 
 export type Account = Omit<AccountTable, 'passwordHash'> & {hasPassword: boolean}
@@ -20,7 +20,7 @@ const columns = [
   'account.version',
 ] as const
 
-const plain = ({passwordHash, ...account}: AccountTable): Account => ({
+const withoutPasswordHash = ({passwordHash, ...account}: AccountTable): Account => ({
   ...account,
   hasPassword: passwordHash !== null,
 })
@@ -33,29 +33,29 @@ export async function visibleAccount(db: Reader, ability: Ability, id: string): 
     .where('id', '=', id)
     .where(visible(ability, 'read', 'Account', 'account'))
     .executeTakeFirst()
-  return row ? plain(row) : null
+  return row ? withoutPasswordHash(row) : null
 }
 
 /** Loads an account without checking permissions, as during sign-in when no ability is known yet. */
 export async function accountById(db: Reader, id: string): Promise<Account | null> {
   const row = await rowById(db, 'account', id)
-  return row ? plain(row) : null
+  return row ? withoutPasswordHash(row) : null
 }
 
 /** The account a person signs in to, with the hash of its password. */
 export const accountToSignIn = (db: Reader, accountName: string) =>
   db.selectFrom('account').selectAll().where('accountName', '=', accountName).executeTakeFirst()
 
-export const passwordHashOf = async (db: Reader, id: string): Promise<string | null> =>
+export const findPasswordHash = async (db: Reader, id: string): Promise<string | null> =>
   (await db.selectFrom('account').select('passwordHash').where('id', '=', id).executeTakeFirst())?.passwordHash ?? null
 
 /** Whether any account exists. If not, the installation still needs its initial setup. */
-export const anyAccount = async (db: Reader): Promise<boolean> =>
+export const hasAnyAccount = async (db: Reader): Promise<boolean> =>
   (await db.selectFrom('account').select('id').limit(sql.lit(1)).executeTakeFirst()) !== undefined
 
 /** Accounts in the order of their names; one more than `limit` when there is a next page. */
 export function listAccounts(db: Reader, ability: Ability, search: AccountSearch, day: string, limit: number) {
-  let query = searched(db, ability, search, day)
+  let query = buildSearchQuery(db, ability, search, day)
     .select(columns)
     .orderBy('account.accountName')
     .limit(sql.lit(limit + 1))
@@ -64,20 +64,20 @@ export function listAccounts(db: Reader, ability: Ability, search: AccountSearch
 }
 
 export async function countAccounts(db: Reader, ability: Ability, search: AccountSearch, day: string): Promise<number> {
-  const {count} = await searched(db, ability, search, day)
+  const {count} = await buildSearchQuery(db, ability, search, day)
     .select((count) => count.fn.countAll<number>().as('count'))
     .executeTakeFirstOrThrow()
   return Number(count)
 }
 
-function searched(db: Reader, ability: Ability, {q, state, role}: AccountSearch, day: string) {
+function buildSearchQuery(db: Reader, ability: Ability, {q, state, role}: AccountSearch, day: string) {
   let query = db.selectFrom('account').where(visible(ability, 'read', 'Account', 'account'))
   if (q)
     query = query.where((where) =>
-      where.or([matches(sql.ref('account.accountName'), q.toLowerCase()), matches(sql.ref('account.name'), q)]),
+      where.or([columnMatchesSearch(sql.ref('account.accountName'), q.toLowerCase()), columnMatchesSearch(sql.ref('account.name'), q)]),
     )
   if (state) query = query.where('account.closedAt', state === 'open' ? 'is' : 'is not', null)
-  if (role) query = query.where('account.id', 'in', holders(db, [role], day))
+  if (role) query = query.where('account.id', 'in', selectRoleHolders(db, [role], day))
   return query
 }
 
@@ -85,7 +85,7 @@ function searched(db: Reader, ability: Ability, {q, state, role}: AccountSearch,
  * Whether an open account that is not in `others` holds one of the roles on `day`. With `used`, only accounts that have
  * signed in count.
  */
-export async function otherHolder(
+export async function hasOtherRoleHolder(
   db: Reader,
   roles: readonly Role[],
   others: readonly (string | null)[],
@@ -97,7 +97,7 @@ export async function otherHolder(
     .selectFrom('account')
     .select('account.id')
     .where('account.closedAt', 'is', null)
-    .where('account.id', 'in', holders(db, roles, day))
+    .where('account.id', 'in', selectRoleHolders(db, roles, day))
     .$if(used, (query) => query.where('account.lastSignInAt', 'is not', null))
     .$if(left.length > 0, (query) => query.where('account.id', 'not in', left))
     .limit(sql.lit(1))
@@ -123,7 +123,7 @@ export async function officialsWithAccount(db: Reader, officialIds: string[]): P
 export const insertAccount = (db: Writer, account: AccountTable) => db.insertInto('account').values(account).execute()
 
 /** Updates an account. Returns false if it has changed since `version`. */
-export async function changeAccount(
+export async function updateAccountRow(
   db: Writer,
   {id, version}: {id: string; version: number},
   changes: Partial<Pick<AccountTable, 'name' | 'officialId' | 'closedAt' | 'closedOn'>>,
@@ -138,7 +138,7 @@ export async function changeAccount(
 }
 
 /** Updates the fields that only the account's owner changes, so no version check is needed. */
-export const changeOwn = (
+export const updateOwnAccount = (
   db: Writer,
   id: string,
   changes: Partial<Pick<AccountTable, 'lang' | 'passwordHash' | 'lastSignInAt'>>,
@@ -160,7 +160,7 @@ export const visibleAccountIds = (db: Reader, ability: Ability) =>
     .where(visible(ability, 'read', 'Account', 'account'))
 
 /** Finds the ID of the open account with this username, or null. */
-export const accountIdOf = async (db: Reader, accountName: string): Promise<string | null> =>
+export const findOpenAccountId = async (db: Reader, accountName: string): Promise<string | null> =>
   (
     await db
       .selectFrom('account')

@@ -7,7 +7,7 @@ import {optionalChoice, optionalText} from '#web/fields'
 export const accountNamePattern = /^[a-z0-9][a-z0-9._-]{1,39}$/
 
 /** Normalises a username, which is case-insensitive. */
-export const plainAccountName = (typed: string): string => typed.trim().toLowerCase()
+export const normaliseUsername = (typed: string): string => typed.trim().toLowerCase()
 
 export const accountStates = ['open', 'closed'] as const
 type AccountState = (typeof accountStates)[number]

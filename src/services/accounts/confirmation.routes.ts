@@ -4,18 +4,18 @@ import {listRoutes} from '#services/lists'
 import {type Ctx, fact, formGroup, formModel, idParam, pageHead, type Routes, show, translatorFor} from '#web'
 import {reasonField} from './account.fields.ts'
 import {accountById, accountNames} from './account.store.ts'
-import {confirmLink, refuseLink} from './account-link.actions.ts'
-import {linksToConfirm, loadLink} from './account-link.store.ts'
-import {linkState} from './account-link.ts'
-import {formView} from './form-page.ts'
-import {resetPath} from './mfa/mfa.ts'
-import {resetsToConfirm} from './mfa/reset.store.ts'
+import {confirmPasswordLink, rejectPasswordLink} from './account-link.actions.ts'
+import {listPasswordLinksToConfirm, loadPasswordLink} from './account-link.store.ts'
+import {passwordLinkState} from './account-link.ts'
+import {buildAccountFormView} from './form-page.ts'
+import {factorResetPath} from './mfa/mfa.ts'
+import {listFactorResetsToConfirm} from './mfa/reset.store.ts'
 import {personById} from './person.store.ts'
-import {grantRows, nameOf} from './role-grant.page.ts'
-import {grantsToConfirm, rolesOf} from './role-grant.store.ts'
+import {buildGrantRows, formatActorName} from './role-grant.page.ts'
+import {grantsToConfirm, loadRolesByAccount} from './role-grant.store.ts'
 import type {AccountLinkTable} from './tables.ts'
 
-const waiting = '/accounts/confirmations'
+const confirmationsPath = '/accounts/confirmations'
 
 /**
  * Registers the list of everything that awaits a second person's confirmation, and the pages for confirming or
@@ -23,7 +23,7 @@ const waiting = '/accounts/confirmations'
  */
 export function confirmationRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
-    path: waiting,
+    path: confirmationsPath,
     view: 'accounts/confirmation/index',
     async page(ctx) {
       if (!canSome(ctx.state.caller.ability, 'confirm', 'RoleGrant')) throw forbidden()
@@ -31,20 +31,20 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
     },
   })
   router.get('/accounts/links/:id', async (ctx) => {
-    const link = await linkOf(ctx, deps)
-    requireConfirm(ctx, link)
+    const link = await loadRequestedLink(ctx, deps)
+    assertCanConfirmLink(ctx, link)
     show(ctx, deps, 'accounts/account-link/show', await linkPage(ctx, deps, link))
   })
   const form = formGroup(router, deps, {
     messages: 'identity.link',
     flashOf: (name) => `identity.link.said.${name}`,
-    load: (ctx) => linkOf(ctx, deps),
-    back: () => waiting,
+    load: (ctx) => loadRequestedLink(ctx, deps),
+    back: () => confirmationsPath,
   })
   form('confirmed', {
     postTo: '/accounts/links/:id/confirmation',
     requireVersion: true,
-    run: (tx, {id}, _, {version}) => confirmLink(tx, id, {version}),
+    run: (tx, {id}, _, {version}) => confirmPasswordLink(tx, id, {version}),
   })
   form('refused', {
     path: '/accounts/links/:id/refusal',
@@ -55,11 +55,11 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
     model(link, shown, ctx) {
       // The permission is checked here and not in `load`, because it ends once the link is decided. A late POST must
       // report that the link is already decided, not that it is forbidden.
-      requireConfirm(ctx, link)
+      assertCanConfirmLink(ctx, link)
       const t = translatorFor(ctx)
       const back = `/accounts/links/${link.id}`
       return {
-        ...formView(t('identity.link.refusal.title'), [{label: t('identity.link.reset'), href: back}], shown, t),
+        ...buildAccountFormView(t('identity.link.refusal.title'), [{label: t('identity.link.reset'), href: back}], shown, t),
         lead: null,
         follows: t('identity.link.refusal.follows'),
         action: `${back}/refusal`,
@@ -67,19 +67,19 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
         submit: t('identity.link.refusal.submit'),
       }
     },
-    run: (tx, {id}, input, {version}) => refuseLink(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => rejectPasswordLink(tx, id, {...input, version}),
   })
 }
 
-async function linkOf(ctx: Ctx, deps: Deps) {
-  return loadLink(deps.db, ctx.state.caller.ability, idParam(ctx), deps.clock.today())
+async function loadRequestedLink(ctx: Ctx, deps: Deps) {
+  return loadPasswordLink(deps.db, ctx.state.caller.ability, idParam(ctx), deps.clock.today())
 }
 
 /**
  * Throws `forbidden` unless the caller may confirm this password setup link. The link's creator does not need the page,
  * having seen the link already.
  */
-function requireConfirm(ctx: Ctx, link: AccountLinkTable): void {
+function assertCanConfirmLink(ctx: Ctx, link: AccountLinkTable): void {
   if (!can(ctx.state.caller.ability, 'confirm', 'AccountLink', link)) throw forbidden()
 }
 
@@ -91,9 +91,9 @@ async function confirmationsPage(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
-  const grants = await grantRows(deps, ability, await grantsToConfirm(db, ability, clock.today()), ctx.state.lang)
-  const links = await linksToConfirm(db, ability, clock)
-  const resets = await resetsToConfirm(db, ability, clock)
+  const grants = await buildGrantRows(deps, ability, await grantsToConfirm(db, ability, clock.today()), ctx.state.lang)
+  const links = await listPasswordLinksToConfirm(db, ability, clock)
+  const resets = await listFactorResetsToConfirm(db, ability, clock)
   const names = await accountNames(
     db,
     [...links, ...resets].flatMap(({accountId, createdBy}) => [accountId, createdBy]),
@@ -110,17 +110,17 @@ async function confirmationsPage(ctx: Ctx, deps: Deps) {
     ...links.map((link) => ({
       kind: 'link',
       href: `/accounts/links/${link.id}`,
-      what: t('identity.link.sentence', {name: nameOf(names, link.accountId, t)}),
+      what: t('identity.link.sentence', {name: formatActorName(names, link.accountId, t)}),
       where: null,
-      by: nameOf(names, link.createdBy, t),
+      by: formatActorName(names, link.createdBy, t),
       at: link.createdAt,
     })),
     ...resets.map((reset) => ({
       kind: 'factor-reset',
-      href: resetPath(reset.id),
-      what: t('factor.reset.sentence', {name: nameOf(names, reset.accountId, t)}),
+      href: factorResetPath(reset.id),
+      what: t('factor.reset.sentence', {name: formatActorName(names, reset.accountId, t)}),
       where: null,
-      by: nameOf(names, reset.createdBy, t),
+      by: formatActorName(names, reset.createdBy, t),
       at: reset.createdAt,
     })),
   ].sort((a, b) => (a.at < b.at ? -1 : 1))
@@ -140,9 +140,9 @@ async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
   const t = translatorFor(ctx)
   const account = orNotFound(await accountById(deps.db, link.accountId))
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
-  const currentRoles = (await rolesOf(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
+  const currentRoles = (await loadRolesByAccount(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
   const names = await accountNames(deps.db, [link.createdBy])
-  const waits = linkState(link, deps.clock.now()) === 'waiting'
+  const waits = passwordLinkState(link, deps.clock.now()) === 'waiting'
   return {
     title: t('identity.link.sentence', {name: account.name}),
     crumbs: [
@@ -150,14 +150,14 @@ async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
       {label: t('identity.link.reset'), href: null},
     ],
     state: {
-      label: t(`identity.link.state.${linkState(link, deps.clock.now())}`),
+      label: t(`identity.link.state.${passwordLinkState(link, deps.clock.now())}`),
       tone: waits ? 'attention' : 'neutral',
     },
     facts: [
       fact(t('identity.account.name'), account.name, {note: account.accountName}),
       fact(t('identity.account.person'), person?.name ?? null, {note: person?.unit ?? null}),
       fact(t('identity.grant.otherRoles'), currentRoles.map((role) => t(`role.${role}`)).join(', ') || null),
-      fact(t('identity.link.madeBy'), nameOf(names, link.createdBy, t)),
+      fact(t('identity.link.madeBy'), formatActorName(names, link.createdBy, t)),
     ],
     createdAt: link.createdAt,
     confirm: {

@@ -1,19 +1,19 @@
-import {countTask, type ReadTasks, readItems} from '#services/tasks'
+import {countTask, type ReadTasks, loadTaskItems} from '#services/tasks'
 import {accountNames} from './account.store.ts'
-import {linksToConfirm} from './account-link.store.ts'
-import {resetPath} from './mfa/mfa.ts'
-import {resetsToConfirm} from './mfa/reset.store.ts'
+import {listPasswordLinksToConfirm} from './account-link.store.ts'
+import {factorResetPath} from './mfa/mfa.ts'
+import {listFactorResetsToConfirm} from './mfa/reset.store.ts'
 import {grantsToConfirm} from './role-grant.store.ts'
 
 /** Lists the roles, password resets and second-factor resets that wait for the reader's confirmation. */
 export const confirmationTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const [grants, links, resets] = await Promise.all([
     grantsToConfirm(db, ability, clock.today()),
-    linksToConfirm(db, ability, clock),
-    resetsToConfirm(db, ability, clock),
+    listPasswordLinksToConfirm(db, ability, clock),
+    listFactorResetsToConfirm(db, ability, clock),
   ])
   const accountIds = [...grants, ...links, ...resets].map(({accountId}) => accountId)
-  const named = await readItems(accountIds.length, async () => {
+  const named = await loadTaskItems(accountIds.length, async () => {
     const names = await accountNames(db, accountIds)
     const about = (key: string, accountId: string, values = {}) => ({
       key,
@@ -28,7 +28,7 @@ export const confirmationTasks: ReadTasks = async ({db, clock}, {ability}) => {
         about: about('identity.link.sentence', accountId),
         form: `/accounts/links/${id}`,
       })),
-      ...resets.map(({id, accountId}) => ({about: about('factor.reset.sentence', accountId), form: resetPath(id)})),
+      ...resets.map(({id, accountId}) => ({about: about('factor.reset.sentence', accountId), form: factorResetPath(id)})),
     ]
   })
   return countTask('identity.confirmation.tile', accountIds.length, '/accounts/confirmations', {

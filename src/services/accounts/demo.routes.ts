@@ -1,11 +1,11 @@
 import {type Deps, demoCommand, type Role, roles, type Translate, transact} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, chosenLang, formGroup, type Routes, setLangCookie, tourStepPath, toursOf} from '#web'
+import {type Ctx, chosenLang, formGroup, type Routes, setLangCookie, tourStepPath, listTours} from '#web'
 import {accountToSignIn} from './account.store.ts'
-import {demoAccounts} from './demo.store.ts'
-import {browserOf, giveSession} from './session-cookie.ts'
-import {asOwner, startSession} from './sign-in.actions.ts'
-import {localPath} from './sign-in.ts'
+import {listDemoAccounts} from './demo.store.ts'
+import {readBrowserInfo, setSignInCookies} from './session-cookie.ts'
+import {buildOwnerCaller, startSession} from './sign-in.actions.ts'
+import {toSafeRedirectPath} from './sign-in.ts'
 
 type Person = {account: string; name: string; role: Role | 'official'; unit: string | null}
 
@@ -13,12 +13,12 @@ type Person = {account: string; name: string; role: Role | 'official'; unit: str
 export function demoRoutes(router: Routes, deps: Deps): void {
   if (!deps.config.demo) return
   router.get('/demo/people', async (ctx) => {
-    ctx.body = await people(deps)
+    ctx.body = await listDemoUsers(deps)
   })
   formGroup(router, deps, {messages: 'identity.signIn'})('demo', {
     postTo: '/demo/sign-in',
     handle: (_record, _input, {ctx}) => signInAs(ctx, deps, String(ctx.state.body.account ?? '')),
-    redirect: (_result, _record, ctx) => localPath(ctx.state.body.to),
+    redirect: (_result, _record, ctx) => toSafeRedirectPath(ctx.state.body.to),
     flash: null,
   })
 }
@@ -26,18 +26,18 @@ export function demoRoutes(router: Routes, deps: Deps): void {
 async function signInAs(ctx: Ctx, deps: Deps, accountName: string): Promise<void> {
   const account = await accountToSignIn(deps.db, accountName)
   if (!account || account.closedAt) throw notFound()
-  const signed = await transact(deps, asOwner(ctx.state.caller, account), (tx) =>
-    startSession(deps, tx, account, browserOf(ctx), {gated: false}),
+  const signed = await transact(deps, buildOwnerCaller(ctx.state.caller, account), (tx) =>
+    startSession(deps, tx, account, readBrowserInfo(ctx), {gated: false}),
   )
-  giveSession(ctx, deps.config, signed)
+  setSignInCookies(ctx, deps.config, signed)
 }
 
 /**
  * Lists the demo's users, sorted by role. The pseudo-role `official` marks a user without a role, who sees only their
  * own record.
  */
-async function people(deps: Deps): Promise<Person[]> {
-  const found = await demoAccounts(deps.db, deps.clock.today())
+async function listDemoUsers(deps: Deps): Promise<Person[]> {
+  const found = await listDemoAccounts(deps.db, deps.clock.today())
   const rank = (role: Person['role']) => (role === 'official' ? roles.length : roles.indexOf(role))
   return found
     .map(({accountName, name, grants, ownUnit}) => {
@@ -47,19 +47,19 @@ async function people(deps: Deps): Promise<Person[]> {
     .sort((a, b) => rank(a.role) - rank(b.role))
 }
 
-const byRole = (some: Person[], t: Translate) =>
+const groupByRole = (some: Person[], t: Translate) =>
   [...Map.groupBy(some, ({role}) => role)].map(([role, members]) => ({role: t(`role.${role}`), people: members}))
 
 /** Builds the model of the demo's start page: all users by role, the guided tours, and the users who have no tour. */
-export async function demoChoices(deps: Deps, t: Translate) {
-  const everybody = await people(deps)
-  const tours = toursOf(deps).filter((tour) => everybody.some(({account}) => account === tour.account))
+export async function buildDemoChoices(deps: Deps, t: Translate) {
+  const everybody = await listDemoUsers(deps)
+  const tours = listTours(deps).filter((tour) => everybody.some(({account}) => account === tour.account))
   const others = everybody.filter((person) => !tours.some(({account}) => account === person.account))
   const otherLang = deps.config.demoLang === 'en' ? 'th' : 'en'
   return {
     otherDemo: {text: t(`identity.demo.otherDemo.${otherLang}`), command: demoCommand(otherLang)},
-    demo: byRole(everybody, t),
-    others: {count: others.length, roles: byRole(others, t)},
+    demo: groupByRole(everybody, t),
+    others: {count: others.length, roles: groupByRole(others, t)},
     tours: tours.map(({account, steps}, at) => ({
       account,
       title: t(`tour.${account}.title`),

@@ -11,7 +11,7 @@ export type DemoAccount = {
 }
 
 /** Lists the open accounts of the demo province (about twenty) with their roles and units. */
-export async function demoAccounts(db: Reader, day: string): Promise<DemoAccount[]> {
+export async function listDemoAccounts(db: Reader, day: string): Promise<DemoAccount[]> {
   const accounts = await db
     .selectFrom('account')
     .select(['id', 'accountName', 'name', 'officialId'])

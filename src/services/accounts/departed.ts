@@ -13,7 +13,7 @@ declare module '#core' {
 type Person = {name: string; officialId?: string | null}
 
 /** Leaves out the people whose personnel file shows that they have retired or left by a day. */
-export async function withoutDeparted<P extends Person>(
+export async function excludeDepartedOfficials<P extends Person>(
   {modules}: Pick<Deps, 'modules'>,
   db: Reader,
   people: readonly P[],
@@ -26,4 +26,4 @@ export async function withoutDeparted<P extends Person>(
 }
 
 export const hasDeparted = async (deps: Pick<Deps, 'modules'>, db: Reader, person: Person, day: Day) =>
-  (await withoutDeparted(deps, db, [person], day)).length === 0
+  (await excludeDepartedOfficials(deps, db, [person], day)).length === 0

@@ -20,15 +20,15 @@ const systems: [RegExp, string][] = [
   [/\bLinux\b/, 'Linux'],
 ]
 
-const named = (agent: string, among: [RegExp, string][]) => among.find(([pattern]) => pattern.test(agent))?.[1]
+const findMatchingName = (agent: string, among: [RegExp, string][]) => among.find(([pattern]) => pattern.test(agent))?.[1]
 
 /**
  * Describes a User-Agent header as a message such as 'Chrome on Windows'. A client that is not a known browser gets a
  * generic label.
  */
-export function deviceOf(agent: string | null): Message {
-  const browser = named(agent ?? '', browsers)
-  const system = named(agent ?? '', systems)
+export function describeDevice(agent: string | null): Message {
+  const browser = findMatchingName(agent ?? '', browsers)
+  const system = findMatchingName(agent ?? '', systems)
   if (browser && system) return {key: 'identity.device.on', values: {browser, system}}
   if (browser) return {key: 'identity.device.only', values: {name: browser}}
   return {key: 'identity.device.unknown'}

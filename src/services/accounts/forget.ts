@@ -1,5 +1,5 @@
 // Removes expired sessions, ids of forms submitted long ago, and sign-in failures that no longer count.
-import {clearTableChanges, type Deps, system, transact} from '#core'
+import {clearTableChanges, type Deps, systemActor, transact} from '#core'
 import {addMs, dayMs} from '#lib'
 import {removeEndedSessions, removeOldSubmissions} from './session.store.ts'
 import {removeOldFailures} from './sign-in-failure.store.ts'
@@ -11,8 +11,8 @@ const submissionDays = 30
  * Deletes expired sessions, old submission ids and old sign-in failures, and returns the count of each. No audit events
  * are needed for these tables.
  */
-export async function forgetOld(deps: Deps): Promise<{sessions: number; submissions: number; failures: number}> {
-  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+export async function purgeExpiredSessionData(deps: Deps): Promise<{sessions: number; submissions: number; failures: number}> {
+  const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
   // This runs in a separate transaction, because it blocks every other commit.
   await transact(deps, caller, ({db}) => clearTableChanges(db))
   return transact(deps, caller, async ({db, now, today}) => {

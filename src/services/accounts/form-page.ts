@@ -3,13 +3,13 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {type Crumb, type Ctx, type FormState, pageHead, type ShownForm} from '#web'
-import {passwordProblems} from './new-password.ts'
+import {validateNewPassword} from './new-password.ts'
 
 /** Adds the page's language to a path, because a signed-out visitor has no account to take it from. */
-export const inLanguage = (ctx: Ctx, path: string): string => (ctx.state.lang === 'en' ? `${path}?lang=en` : path)
+export const addLanguageToPath = (ctx: Ctx, path: string): string => (ctx.state.lang === 'en' ? `${path}?lang=en` : path)
 
 /** Returns the text submitted in a form field, or an empty string. */
-export const sent = (ctx: Ctx, name: string): string => {
+export const readSubmittedText = (ctx: Ctx, name: string): string => {
   const value = ctx.state.body[name]
   return typeof value === 'string' ? value : ''
 }
@@ -18,27 +18,27 @@ export const sent = (ctx: Ctx, name: string): string => {
  * Validates the new password and its repetition. It reads the raw request body, so that a mismatch is reported even if
  * one of the two is too short.
  */
-export const newPasswordProblems = (ctx: Ctx, accountName: string): Problem[] =>
-  passwordProblems({password: sent(ctx, 'password'), passwordAgain: sent(ctx, 'passwordAgain')}, accountName)
+export const validateSubmittedPassword = (ctx: Ctx, accountName: string): Problem[] =>
+  validateNewPassword({password: readSubmittedText(ctx, 'password'), passwordAgain: readSubmittedText(ctx, 'passwordAgain')}, accountName)
 
 /**
  * Builds the notice above a form that explains why its submission was rejected. Returns null if it was not rejected.
  */
-export const refusedNotice = (
+export const buildRefusalNotice = (
   {refused}: Pick<FormState, 'refused'>,
   t: Translate,
   more: {text: string; href: null}[] = [],
 ) => (refused ? {tone: 'attention', title: null, text: t(refused.key, refused.values), items: more} : null)
 
 /** Builds the view model that all account forms share: page heading, form and rejection notice. */
-export const formView = (title: string, above: Crumb[], {form, state}: ShownForm, t: Translate) => ({
+export const buildAccountFormView = (title: string, above: Crumb[], {form, state}: ShownForm, t: Translate) => ({
   ...pageHead(title, ...above),
   form,
-  refused: refusedNotice(state, t),
+  refused: buildRefusalNotice(state, t),
 })
 
 /** Builds a form's view model for a signed-out visitor, without breadcrumbs or a submission id. */
-export function publicFormView(title: string, shown: ShownForm, t: Translate) {
-  const view = formView(title, [], shown, t)
+export function buildPublicFormView(title: string, shown: ShownForm, t: Translate) {
+  const view = buildAccountFormView(title, [], shown, t)
   return {...view, crumbs: [], form: {...view.form, submission: null}}
 }

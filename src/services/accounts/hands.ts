@@ -1,8 +1,8 @@
 // Recognises the events after which an account may have a new owner, so that access granted to the previous owner can
 // be ended.
-import type {Recorded} from '#core'
+import type {RecordedEvent} from '#core'
 
-const ending = [
+const accessResetEventTypes = [
   'identity.account.closed',
   'identity.account.link-used',
   'identity.account.sign-on-ended',
@@ -13,14 +13,14 @@ const ending = [
  * Returns the ids of the accounts that, in these events, were closed, had their password set through a link, had their
  * second factor reset, or were unlinked from the identity provider.
  */
-export const accountsWithResetAccess = (events: readonly Recorded[]): string[] =>
-  events.filter(({type}) => ending.includes(type)).map(({subjectId}) => subjectId)
+export const accountsWithResetAccess = (events: readonly RecordedEvent[]): string[] =>
+  events.filter(({type}) => accessResetEventTypes.includes(type)).map(({subjectId}) => subjectId)
 
 /**
  * Returns the ids of the accounts that set up their first app or passkey in these events. A first factor is recognised
  * by the recovery codes that are created with it.
  */
-export const accountsWithFirstFactor = (events: readonly Recorded[]): string[] =>
+export const accountsWithFirstFactor = (events: readonly RecordedEvent[]): string[] =>
   events.some(({type}) => /^identity\.factor\.\w+-added$/.test(type))
     ? events.filter(({type}) => type === 'identity.factor.codes-made').map(({subjectId}) => subjectId)
     : []

@@ -1,9 +1,9 @@
 // Formats the audit events of accounts and role grants as a timeline, newest first.
-import {historyOf, type Reader, translator} from '#core'
-import {eventText} from '#services/history'
+import {loadRecordEvents, type Reader, translator} from '#core'
+import {describeEventType} from '#services/history'
 import type {Lang} from '#thai'
 
-const mostShown = 50
+const maxEventsShown = 50
 
 const tones: Record<string, string> = {
   closed: 'attention',
@@ -13,23 +13,23 @@ const tones: Record<string, string> = {
 }
 
 /** Loads the latest audit events of several records and merges them into one timeline, newest first. */
-export async function recordHistory(db: Reader, records: [subject: string, id: string][], lang: Lang) {
+export async function loadAccountTimeline(db: Reader, records: [subject: string, id: string][], lang: Lang) {
   const t = translator(lang)
   const lists = []
-  for (const [subject, id] of records) lists.push(await historyOf(db, subject, id))
+  for (const [subject, id] of records) lists.push(await loadRecordEvents(db, subject, id))
   return lists
     .flat()
     .sort((a, b) => (a.id < b.id ? 1 : -1))
-    .slice(0, mostShown)
+    .slice(0, maxEventsShown)
     .map((event) => {
       const verb = event.type.split('.').at(-1) ?? ''
       const {after, before, reason} = event.payload ?? {}
       return {
-        what: eventText(event.type, t),
+        what: describeEventType(event.type, t),
         who: event.actor,
         actingFor: event.actingFor,
         at: event.at,
-        note: noteOf({before, after, reason}, t),
+        note: formatEventNote({before, after, reason}, t),
         tone: tones[verb] ?? 'neutral',
       }
     })
@@ -41,7 +41,7 @@ type HistoryEntry = {
   reason?: string | undefined
 }
 
-function noteOf({before, after, reason}: HistoryEntry, t: (key: string) => string): string | null {
+function formatEventNote({before, after, reason}: HistoryEntry, t: (key: string) => string): string | null {
   const parts = [
     typeof after?.role === 'string' ? t(`role.${after.role}`) : null,
     typeof after?.unit === 'string' ? after.unit : null,

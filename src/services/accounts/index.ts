@@ -1,102 +1,102 @@
 // The accounts service: user accounts, sign-in, sessions and role grants.
 
 import {canSome, hasRole, type Module} from '#core'
-import {tasksFor, whoCan} from '#services/tasks'
+import {defineTaskSource, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {accountLinkRoutes} from './account-link.routes.ts'
 import {confirmationTasks} from './confirmation.tasks.ts'
 import {demoRoutes} from './demo.routes.ts'
-import {forgetOld} from './forget.ts'
+import {purgeExpiredSessionData} from './forget.ts'
 import {invitationsPath} from './invitation/invitation.ts'
-import {renameOutdatedAccounts, renameWithOfficials} from './name-from-file.ts'
+import {renameOutdatedAccounts, syncAccountNames} from './name-from-file.ts'
 import {records} from './records.ts'
 import {confirmingRoles} from './role-grant.ts'
-import {firstRun, setupRoutes} from './setup.routes.ts'
+import {setupRedirectMiddleware, setupRoutes} from './setup.routes.ts'
 import {signInRoutes} from './sign-in.routes.ts'
-import {twoHoldersTasks} from './two-holders.ts'
-import {undonePanels, undoneTasks} from './undone.ts'
-import {untiedTasks} from './untied.tasks.ts'
+import {duplicateHolderTasks} from './two-holders.ts'
+import {vacantRolePanels, vacantRoleTasks} from './undone.ts'
+import {unlinkedHrAccountTasks} from './untied.tasks.ts'
 
-export {makeAccount, tieAlert} from './account.actions.ts'
+export {createAccount, buildOfficialLinkAlert} from './account.actions.ts'
 export {newAccountFields} from './account.fields.ts'
 export {
   accountById,
-  accountIdOf,
+  findOpenAccountId,
   accountNames,
-  anyAccount,
+  hasAnyAccount,
   invalidateAbility,
   officialsWithAccount,
-  otherHolder,
+  hasOtherRoleHolder,
 } from './account.store.ts'
 export {
-  actorAsOf,
-  actorNamed,
-  actorOfAccount,
-  actorOn,
+  findHistoricalActor,
+  loadActorByUsername,
+  findAccountActor,
+  buildAccountActor,
   cachedCaller,
-  mostCachedCallers,
-  renewAbilities,
+  maxCachedCallers,
+  invalidateAllAbilities,
 } from './account-actor.ts'
-export {linkFor} from './account-link.actions.ts'
+export {createPasswordLink} from './account-link.actions.ts'
 export {publicUrl} from './account-link.page.ts'
-export {type Called, nameAndPost, officialIndex, officialsCalled} from './called.store.ts'
-export {hasDeparted, withoutDeparted} from './departed.ts'
-export {forgetOld} from './forget.ts'
-export {inLanguage, publicFormView, refusedNotice} from './form-page.ts'
+export {type OfficialNameMatch, splitNameAndPositionNumber, officialIndex, findOfficialsByName} from './called.store.ts'
+export {hasDeparted, excludeDepartedOfficials} from './departed.ts'
+export {purgeExpiredSessionData} from './forget.ts'
+export {addLanguageToPath, buildPublicFormView, buildRefusalNotice} from './form-page.ts'
 export {accountsWithFirstFactor, accountsWithResetAccess} from './hands.ts'
-export {agencyList, mandatesBegun, matterList, standIns} from './mandate.store.ts'
+export {parseMandateAgencies, listMandateStartDates, parseMandateMatters, listMandateHolderIds} from './mandate.store.ts'
 export type {MandateTable} from './mandate.tables.ts'
 export {mfa, resetFactor} from './mfa/index.ts'
-export {isDemanded as isFactorDemanded, lacksDemandedFactor} from './mfa/mfa.store.ts'
-export {proofFor, requireRecentProof, visitOf} from './mfa/visit.ts'
-export {ownerOf} from './own-account.routes.ts'
-export {openUnits} from './person.store.ts'
+export {isSecondFactorRequired, lacksRequiredFactor} from './mfa/mfa.store.ts'
+export {reauthenticationPath, requireRecentAuthentication, loadMfaContext} from './mfa/visit.ts'
+export {requireSignedInAccount} from './own-account.routes.ts'
+export {listOpenUnitNames} from './person.store.ts'
 export {
   confirmGrant,
   endGrantsOverRecord,
-  endWithDuty,
-  grantOverRecord,
+  revokeGrantsForEndedDuty,
+  grantRoleOverRecord,
   grantRole,
-  type LostDuty,
-  redateWithDuty,
-  restoreWithDuty,
-  secureAccount,
+  type EndedDuty,
+  correctGrantEndDate,
+  restoreRevokedGrant,
+  secureAccountBeforeRestore,
 } from './role-grant.actions.ts'
-export {grantRows} from './role-grant.page.ts'
+export {buildGrantRows} from './role-grant.page.ts'
 export {
   allGrantsInForce,
-  grantsByOrder,
-  grantsHeldOn,
+  selectGrantsConfirmedByOrder,
+  listGrantsHeldOn,
   grantsToConfirm,
-  holders,
-  holdersOf,
+  selectRoleHolders,
+  listRoleHolderIds,
   roleStartDays,
-  rolesOfAccounts,
-  visibleGrant,
+  loadRolesEverGranted,
+  findVisibleGrant,
 } from './role-grant.store.ts'
 export {
   confirmingRoles,
-  isOfOneRecord,
+  isSingleRecordRole,
   protectedRoles,
-  roleNames,
-  scopeKindOf,
-  signersOffice,
-  wasOpenOn,
+  toRoleMessages,
+  getRoleScopeKind,
+  signerOfficeRoles,
+  wasAccountOpenOn,
 } from './role-grant.ts'
-export {overseerAccounts, standingMandates} from './second-person.store.ts'
-export {accountAlert} from './second-person.ts'
-export {endSessions as endSessionsOf, recentlySeenAccounts, wasSeenRecently} from './session.store.ts'
+export {overseerAccounts, selectUnexpiredMandates} from './second-person.store.ts'
+export {buildAccountAlert} from './second-person.ts'
+export {endAccountSessions, recentlySeenAccounts, wasSeenRecently} from './session.store.ts'
 export {confirmSetupCode, firstRunCode} from './setup.actions.ts'
-export {noteSignIn} from './sign-in.actions.ts'
+export {recordSignIn} from './sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'
-export {signedAfterWarnings} from './signed-after.store.ts'
-export {twoHoldersWarnings} from './two-holders.ts'
-export {unitsReached} from './unit-reach.store.ts'
-export {abilitiesOver, authenticate, sessionCookie, signedIn} from './who.ts'
+export {checkSignaturesAfterEndDate} from './signed-after.store.ts'
+export {listDuplicateHolderWarnings} from './two-holders.ts'
+export {listUnitsInRoleScope} from './unit-reach.store.ts'
+export {createAbilityBuilder, authenticate, sessionCookie, requireSignIn} from './who.ts'
 
 export const accounts: Module = {
   name: 'identity',
-  middleware: firstRun,
+  middleware: setupRedirectMiddleware,
   publicRoutes(router, deps) {
     setupRoutes(router, deps)
     signInRoutes(router, deps)
@@ -134,13 +134,13 @@ export const accounts: Module = {
   ],
   tasks: [
     {concerns: whoCan('confirm', 'RoleGrant'), read: confirmationTasks},
-    {concerns: whoCan('replace', 'RoleGrant'), read: undoneTasks},
-    {concerns: ({actor}) => hasRole(actor, 'administrator', 'hr-head'), read: twoHoldersTasks},
-    tasksFor(({actor}) => hasRole(actor, 'administrator', 'chief-auditor'), untiedTasks),
+    {concerns: whoCan('replace', 'RoleGrant'), read: vacantRoleTasks},
+    {concerns: ({actor}) => hasRole(actor, 'administrator', 'hr-head'), read: duplicateHolderTasks},
+    defineTaskSource(({actor}) => hasRole(actor, 'administrator', 'chief-auditor'), unlinkedHrAccountTasks),
   ],
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
-  panels: undonePanels,
-  listeners: [{hears: ['Official'], listen: renameWithOfficials}],
-  jobs: {'identity.forget': (deps) => forgetOld(deps), 'identity.update-names': renameOutdatedAccounts},
+  panels: vacantRolePanels,
+  listeners: [{hears: ['Official'], listen: syncAccountNames}],
+  jobs: {'identity.forget': (deps) => purgeExpiredSessionData(deps), 'identity.update-names': renameOutdatedAccounts},
   records,
 }

@@ -7,7 +7,7 @@ export const knownDeviceCookie = 'mukda_known'
 export const knownDeviceDays = 180
 
 /** The maximum number of accounts that one known-device cookie remembers. Several people may share a browser. */
-const mostMarks = 5
+const maxDeviceMarks = 5
 
 type Owner = {id: string; passwordHash: string | null}
 
@@ -18,8 +18,8 @@ const signature = (keys: Pick<Keys, 'index'>, device: string, {id, passwordHash}
  * Returns the device id if the known-device cookie has a valid signature for this account, or null for an unknown
  * browser.
  */
-export function knownDevice(keys: Pick<Keys, 'index'>, cookie: string | undefined, owner: Owner): string | null {
-  for (const mark of (cookie ?? '').split('~').slice(0, mostMarks)) {
+export function findKnownDeviceId(keys: Pick<Keys, 'index'>, cookie: string | undefined, owner: Owner): string | null {
+  for (const mark of (cookie ?? '').split('~').slice(0, maxDeviceMarks)) {
     const [device = '', signed = ''] = mark.split('.')
     if (device && signed === signature(keys, device, owner)) return device
   }
@@ -27,11 +27,11 @@ export function knownDevice(keys: Pick<Keys, 'index'>, cookie: string | undefine
 }
 
 /** Returns the known-device cookie's value with this account's signed device id added or moved to the front. */
-export function withMark(keys: Pick<Keys, 'index'>, cookie: string | undefined, owner: Owner): string {
-  const device = knownDevice(keys, cookie, owner) ?? randomBytes(9).toString('hex')
+export function addDeviceMark(keys: Pick<Keys, 'index'>, cookie: string | undefined, owner: Owner): string {
+  const device = findKnownDeviceId(keys, cookie, owner) ?? randomBytes(9).toString('hex')
   const mark = `${device}.${signature(keys, device, owner)}`
   const others = (cookie ?? '')
     .split('~')
     .filter((other) => /^[0-9a-f]{18}\.[0-9a-f]{32}$/.test(other) && other !== mark)
-  return [mark, ...others].slice(0, mostMarks).join('~')
+  return [mark, ...others].slice(0, maxDeviceMarks).join('~')
 }

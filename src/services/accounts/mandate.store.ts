@@ -12,19 +12,19 @@ const inForce = (db: Reader, day: string) =>
     .where('fromDay', '<=', day)
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
 
-export const matterList = ({matters}: Pick<MandateTable, 'matters'>): string[] | null =>
+export const parseMandateMatters = ({matters}: Pick<MandateTable, 'matters'>): string[] | null =>
   matters === null ? null : readJson(matters)
 
-export const agencyList = ({agencies}: Pick<MandateTable, 'agencies'>): string[] => readJson(agencies)
+export const parseMandateAgencies = ({agencies}: Pick<MandateTable, 'agencies'>): string[] => readJson(agencies)
 
-const mandateOf = (row: MandateTable): Mandate => ({
+const toMandate = (row: MandateTable): Mandate => ({
   id: row.id,
   kind: row.kind,
   office: row.office,
   position: row.position,
-  matters: matterList(row),
+  matters: parseMandateMatters(row),
   limit: row.amountLimit,
-  agencyIds: agencyList(row),
+  agencyIds: parseMandateAgencies(row),
 })
 
 const mandatesOn = cachedQuery((db: Reader, {accountId, day}: {accountId: string; day: string}) =>
@@ -32,18 +32,18 @@ const mandatesOn = cachedQuery((db: Reader, {accountId, day}: {accountId: string
 )
 
 export const mandatesInForce = async (db: Reader, accountId: string, day: string): Promise<Mandate[]> =>
-  (await mandatesOn(db, {accountId, day})).map(mandateOf)
+  (await mandatesOn(db, {accountId, day})).map(toMandate)
 
 /**
  * Lists the ids of the accounts that have a mandate to act for an office on a date, whichever document types it covers.
  */
-export async function standIns(db: Reader, office: Office, day: string): Promise<string[]> {
+export async function listMandateHolderIds(db: Reader, office: Office, day: string): Promise<string[]> {
   const rows = await inForce(db, day).select('accountId').distinct().where('office', '=', office).execute()
   return rows.map(({accountId}) => accountId)
 }
 
 /** Lists the start dates of an office's mandates that fall after `from` and no later than `to`. */
-export async function mandatesBegun(db: Reader, office: Office, from: string, to: string): Promise<string[]> {
+export async function listMandateStartDates(db: Reader, office: Office, from: string, to: string): Promise<string[]> {
   const rows = await db
     .selectFrom('mandate')
     .select('fromDay')

@@ -1,21 +1,21 @@
 // The form that creates an account, optionally linked to an official and with a first role.
 import type {Deps, Reader} from '#core'
-import {conflict, idsOf, type Problem} from '#lib'
-import {bareName, cleanText} from '#thai'
+import {conflict, pluckIds, type Problem} from '#lib'
+import {nameWithoutTitle, cleanText} from '#thai'
 import {field, formGroup, type Input, type Routes, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {makeAccount, personProblems} from './account.actions.ts'
+import {createAccount, validateAccountOfficial} from './account.actions.ts'
 import {newAccountFields} from './account.fields.ts'
 import {accountsCrumb} from './account.page.ts'
-import {administers, showLink} from './account.routes.ts'
-import {accountIdOf} from './account.store.ts'
-import {writeLink} from './account-link.actions.ts'
-import {linkEnd} from './account-link.ts'
-import {officialsCalled} from './called.store.ts'
-import {formView, sent} from './form-page.ts'
-import {findPeople, openUnits, peopleByIds, personById} from './person.store.ts'
-import {grantFields, grantFromForm, grantQuestions, grantWidgets} from './role-grant.routes.ts'
-import {grantedRoles, grantProblems} from './role-grant.ts'
+import {assertAccountAdministrator, showPasswordLink} from './account.routes.ts'
+import {findOpenAccountId} from './account.store.ts'
+import {writePasswordLink} from './account-link.actions.ts'
+import {passwordLinkExpiry} from './account-link.ts'
+import {findOfficialsByName} from './called.store.ts'
+import {buildAccountFormView, readSubmittedText} from './form-page.ts'
+import {findPeople, listOpenUnitNames, peopleByIds, personById} from './person.store.ts'
+import {grantFields, grantRoleFromForm, listGrantWarnings, grantWidgets} from './role-grant.routes.ts'
+import {grantableRoles, validateRoleGrant} from './role-grant.ts'
 
 const withRole = {optional: true, neededWhen: 'identity.account.withRole'} as const
 
@@ -29,7 +29,7 @@ const fields = {
     neededWhen: 'identity.account.withoutPerson',
   }),
   lang: newAccountFields.lang,
-  role: field.select(grantedRoles, 'role', {
+  role: field.select(grantableRoles, 'role', {
     ...grantFields.role.widget,
     optional: true,
     blank: 'identity.account.noRole',
@@ -40,53 +40,53 @@ const fields = {
   reason: field.textarea(2000, {...grantFields.reason.widget, ...withRole}),
 }
 
-type Typed = Partial<Input<typeof fields>>
+type NewAccountInput = Partial<Input<typeof fields>>
 
 /**
  * Searches for the official entered in the form. A full name that matches exactly one official selects that official;
  * otherwise `officialId` must select one of the results.
  */
-async function search(db: Reader, {person: text, officialId}: Typed) {
+async function searchOfficial(db: Reader, {person: text, officialId}: NewAccountInput) {
   if (!text) return {found: [], person: officialId ? await personById(db, officialId) : null}
-  const called = await peopleByIds(db, idsOf((await officialsCalled(db, null, [text])).get(text) ?? []))
+  const called = await peopleByIds(db, pluckIds((await findOfficialsByName(db, null, [text])).get(text) ?? []))
   if (called.length === 1 && !officialId) return {found: [], person: called[0] ?? null}
-  const found = called.length > 0 ? called : await findPeople(db, bareName(text).split(' ').slice(0, 4))
+  const found = called.length > 0 ? called : await findPeople(db, nameWithoutTitle(text).split(' ').slice(0, 4))
   return {found, person: found.find(({id}) => id === officialId) ?? null}
 }
 
-async function ownerProblems(db: Reader, input: Typed): Promise<Problem[]> {
-  if (!input.person && input.officialId) return personProblems(db, input.officialId)
+async function validateOwner(db: Reader, input: NewAccountInput): Promise<Problem[]> {
+  if (!input.person && input.officialId) return validateAccountOfficial(db, input.officialId)
   if (!input.person) return input.name ? [] : [problemAt('name', 'form.required')]
-  const {found, person} = await search(db, input)
-  if (person) return personProblems(db, person.id, 'person')
+  const {found, person} = await searchOfficial(db, input)
+  if (person) return validateAccountOfficial(db, person.id, 'person')
   if (found.length > 0) return [problemAt('officialId', 'form.choiceRequired')]
   return [problemAt('person', 'identity.account.personNone', {q: input.person})]
 }
 
-async function roleProblems({db, clock}: Deps, input: Typed): Promise<Problem[]> {
+async function validateFirstRole({db, clock}: Deps, input: NewAccountInput): Promise<Problem[]> {
   const {role, unitId = null, fromDay, toDay = null, reason} = input
   if (!role) return unitId || toDay || reason ? [problemAt('role', 'form.required')] : []
   const missing = (['fromDay', 'reason'] as const).filter((name) => !input[name])
   return [
     ...missing.map((name) => problemAt(name, 'form.required')),
-    ...grantProblems({role, unitId, fromDay: fromDay ?? '', toDay}, idsOf(await openUnits(db, clock.today()))),
+    ...validateRoleGrant({role, unitId, fromDay: fromDay ?? '', toDay}, pluckIds(await listOpenUnitNames(db, clock.today()))),
   ]
 }
 
-const grantOf = ({role, unitId, fromDay, toDay, reason}: Input<typeof fields>) =>
+const toGrantInput = ({role, unitId, fromDay, toDay, reason}: Input<typeof fields>) =>
   role && fromDay && reason ? {role, unitId, fromDay, toDay, reason} : null
 
 export function newAccountRoutes(router: Routes, deps: Deps): void {
   const {db} = deps
   const official = async (id: unknown) => (typeof id === 'string' && id !== '' ? personById(db, id) : null)
-  formGroup(router, deps, {messages: 'identity.account', load: administers})('new', {
+  formGroup(router, deps, {messages: 'identity.account', load: assertAccountAdministrator})('new', {
     path: '/accounts/new',
     postTo: '/accounts',
     fields,
     async widgets(_, t, ctx, {values}) {
-      const text = values ? cleanText(sent(ctx, 'person')).slice(0, 240) : ''
-      const officialId = values ? sent(ctx, 'officialId') : String(ctx.query.official ?? '')
-      const {found, person} = await search(db, {person: text, officialId})
+      const text = values ? cleanText(readSubmittedText(ctx, 'person')).slice(0, 240) : ''
+      const officialId = values ? readSubmittedText(ctx, 'officialId') : String(ctx.query.official ?? '')
+      const {found, person} = await searchOfficial(db, {person: text, officialId})
       const {role, unitId: unitChoice} = await grantWidgets(deps, person?.id ?? null)
       const unitId = {...unitChoice, ...withRole}
       if (person && !text) return {role, unitId, person: null}
@@ -110,28 +110,28 @@ export function newAccountRoutes(router: Routes, deps: Deps): void {
       const t = translatorFor(ctx)
       const {values} = shown.state
       return {
-        ...formView(t('identity.account.new'), [accountsCrumb(t)], shown, t),
+        ...buildAccountFormView(t('identity.account.new'), [accountsCrumb(t)], shown, t),
         person: shown.form.fields.person ? null : await official(values ? values.officialId : ctx.query.official),
         submit: t('identity.account.newSubmit'),
       }
     },
     async check(input) {
-      const isTaken = input.accountName && (await accountIdOf(db, input.accountName))
+      const isTaken = input.accountName && (await findOpenAccountId(db, input.accountName))
       return [
-        ...(await ownerProblems(db, input)),
+        ...(await validateOwner(db, input)),
         ...(isTaken ? [problemAt('accountName', 'identity.account.nameTaken')] : []),
-        ...(await roleProblems(deps, input)),
+        ...(await validateFirstRole(deps, input)),
       ]
     },
     questions(_, input) {
-      const grant = grantOf(input)
-      return grant ? grantQuestions(deps, '', grant) : []
+      const grant = toGrantInput(input)
+      return grant ? listGrantWarnings(deps, '', grant) : []
     },
     async run(tx, _, input) {
-      const {person} = await search(tx.db, input)
+      const {person} = await searchOfficial(tx.db, input)
       const name = input.name ?? person?.name
       if (!name || (!person && (input.person || input.officialId))) throw conflict('refusal.changed')
-      const id = await makeAccount(tx, {
+      const id = await createAccount(tx, {
         accountName: input.accountName,
         name,
         lang: input.lang,
@@ -139,12 +139,12 @@ export function newAccountRoutes(router: Routes, deps: Deps): void {
       })
       // The link is created before the role, as on the separate forms, so that the second person has to confirm only
       // the role and not the link too.
-      const made = await writeLink(tx, id, linkEnd(tx.now))
-      const grant = grantOf(input)
-      if (grant) await grantFromForm(tx, id, grant)
+      const made = await writePasswordLink(tx, id, passwordLinkExpiry(tx.now))
+      const grant = toGrantInput(input)
+      if (grant) await grantRoleFromForm(tx, id, grant)
       return {id, made}
     },
     redirect: ({id}) => `/accounts/${id}`,
-    respond: (link, _, ctx) => showLink(ctx, deps, link, 201),
+    respond: (link, _, ctx) => showPasswordLink(ctx, deps, link, 201),
   })
 }

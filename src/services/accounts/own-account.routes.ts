@@ -2,16 +2,16 @@ import {type Deps, langs, transact} from '#core'
 import {newId, notFound, orNotFound} from '#lib'
 import {
   type Ctx,
-  callerOf,
+  callerWithSubmission,
   fact,
   field,
   formGroup,
   formModel,
-  optionsOf,
+  buildTranslatedOptions,
   pageHead,
-  panelsOf,
+  loadRecordPanels,
   type Routes,
-  type SignedIn,
+  type SignedInAccount,
   setLangCookie,
   show,
   translatorFor,
@@ -19,13 +19,13 @@ import {
 import {chooseLanguage} from './account.actions.ts'
 import {newAccountFields, passwordFields} from './account.fields.ts'
 import {accountById} from './account.store.ts'
-import {formView, newPasswordProblems} from './form-page.ts'
-import {typedPassword} from './new-password.ts'
+import {buildAccountFormView, validateSubmittedPassword} from './form-page.ts'
+import {rawPasswordSchema} from './new-password.ts'
 import {changePassword} from './password.actions.ts'
 import {personById} from './person.store.ts'
-import {grantRows} from './role-grant.page.ts'
-import {visibleGrantsOf} from './role-grant.store.ts'
-import {browserOf, giveMarks} from './session-cookie.ts'
+import {buildGrantRows} from './role-grant.page.ts'
+import {listVisibleAccountGrants} from './role-grant.store.ts'
+import {readBrowserInfo, setKnownDeviceCookie} from './session-cookie.ts'
 import {withRetryAfter} from './sign-in.routes.ts'
 
 /** Registers the user's own account page and its forms for changing the language and the password. */
@@ -33,12 +33,12 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
   router.get('/account', async (ctx) => {
     show(ctx, deps, 'accounts/own-account/show', await ownPage(ctx, deps))
   })
-  const form = formGroup(router, deps, {messages: 'identity.account', load: ownerOf, back: () => '/account'})
+  const form = formGroup(router, deps, {messages: 'identity.account', load: requireSignedInAccount, back: () => '/account'})
   form('language', {
     postTo: '/account',
     fields: {lang: newAccountFields.lang},
     async handle({id}, {lang}, {ctx}) {
-      await transact(deps, callerOf(ctx), (tx) => chooseLanguage(tx, id, lang).then(() => '/account'))
+      await transact(deps, callerWithSubmission(ctx), (tx) => chooseLanguage(tx, id, lang).then(() => '/account'))
       ctx.state.lang = lang
       setLangCookie(ctx, null)
     },
@@ -46,11 +46,11 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
   })
   form('password', {
     path: '/account/password',
-    load: async (ctx) => ({...ownerOf(ctx), accountName: (await ownAccount(ctx, deps)).accountName}),
+    load: async (ctx) => ({...requireSignedInAccount(ctx), accountName: (await ownAccount(ctx, deps)).accountName}),
     fields: {
       oldPassword: field.custom(
         {kind: 'password', label: 'identity.password.old', autocomplete: 'current-password'},
-        typedPassword,
+        rawPasswordSchema,
       ),
       ...passwordFields('another'),
     },
@@ -59,29 +59,29 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
       const t = translatorFor(ctx)
       const title = t('identity.password.change')
       return {
-        ...formView(title, [{label: t('layout.account'), href: '/account'}], shown, t),
+        ...buildAccountFormView(title, [{label: t('layout.account'), href: '/account'}], shown, t),
         accountName,
         submit: title,
       }
     },
-    check: (_, {accountName}, ctx) => newPasswordProblems(ctx, accountName),
+    check: (_, {accountName}, ctx) => validateSubmittedPassword(ctx, accountName),
     async handle({id: accountId, sessionId}, {oldPassword, password}, {ctx}) {
       const change = {accountId, sessionId, oldPassword, password}
-      const marks = await withRetryAfter(ctx, () => changePassword(deps, callerOf(ctx), change, browserOf(ctx).marks))
-      giveMarks(ctx, deps.config, marks)
+      const marks = await withRetryAfter(ctx, () => changePassword(deps, callerWithSubmission(ctx), change, readBrowserInfo(ctx).marks))
+      setKnownDeviceCookie(ctx, deps.config, marks)
     },
     flash: 'identity.password.changed',
   })
 }
 
 /** Returns the signed-in account, for routes that are reachable only after sign-in. */
-export function ownerOf(ctx: Ctx): SignedIn {
+export function requireSignedInAccount(ctx: Ctx): SignedInAccount {
   if (!ctx.state.account) throw notFound()
   return ctx.state.account
 }
 
 async function ownAccount(ctx: Ctx, deps: Deps) {
-  return orNotFound(await accountById(deps.db, ownerOf(ctx).id))
+  return orNotFound(await accountById(deps.db, requireSignedInAccount(ctx).id))
 }
 
 async function ownPage(ctx: Ctx, deps: Deps) {
@@ -89,8 +89,8 @@ async function ownPage(ctx: Ctx, deps: Deps) {
   const account = await ownAccount(ctx, deps)
   const {ability} = ctx.state.caller
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
-  const grants = await visibleGrantsOf(deps.db, ability, account.id)
-  const options = optionsOf(langs, 'layout.language', t)
+  const grants = await listVisibleAccountGrants(deps.db, ability, account.id)
+  const options = buildTranslatedOptions(langs, 'layout.language', t)
   const fields = [{name: 'lang', kind: 'radios', label: 'identity.account.lang', options}] as const
   const language = formModel({fields, submission: newId()}, {lang: account.lang}, [], t)
   return {
@@ -100,8 +100,8 @@ async function ownPage(ctx: Ctx, deps: Deps) {
       fact(t('identity.account.accountName'), account.accountName),
       fact(t('identity.account.person'), person?.name ?? null, {note: person?.unit ?? null}),
     ],
-    grants: await grantRows(deps, ability, grants, ctx.state.lang),
-    panels: await panelsOf(deps, ctx.state.caller, {subject: 'Account', id: account.id}, ctx.state.lang),
+    grants: await buildGrantRows(deps, ability, grants, ctx.state.lang),
+    panels: await loadRecordPanels(deps, ctx.state.caller, {subject: 'Account', id: account.id}, ctx.state.lang),
     language,
     submit: t('form.save'),
     cancel: null,

@@ -6,16 +6,16 @@
 import {type Ability, can, canSome, type Reader, type Role, type Tx} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
-import {holders} from './role-grant.store.ts'
-import {isPowerful} from './role-grant.ts'
-import {standingMandates} from './second-person.store.ts'
-import {unitsReached} from './unit-reach.store.ts'
+import {selectRoleHolders} from './role-grant.store.ts'
+import {isPrivilegedRole} from './role-grant.ts'
+import {selectUnexpiredMandates} from './second-person.store.ts'
+import {listUnitsInRoleScope} from './unit-reach.store.ts'
 
 type Scoped = {scopeId: string | null}
 type Recovery = {accountId: string}
 
 /** Lists the privileged roles and mandates that the accounts hold or will hold, each with its unit. */
-export async function standingPowers(db: Reader, accountIds: string[], day: Day) {
+export async function listAccountPrivileges(db: Reader, accountIds: string[], day: Day) {
   const grants = await db
     .selectFrom('roleGrant')
     .select(['accountId', 'role', 'scopeId'])
@@ -23,21 +23,21 @@ export async function standingPowers(db: Reader, accountIds: string[], day: Day)
     .where('revokedAt', 'is', null)
     .where((where) => where('toDay', 'is', null).or('toDay', '>=', day))
     .execute()
-  const mandates = await standingMandates(db, day)
+  const mandates = await selectUnexpiredMandates(db, day)
     .select(['accountId', 'office as role', 'unitId as scopeId'])
     .where('accountId', 'in', accountIds)
     .execute()
-  return [...grants, ...mandates].filter(({role}) => isPowerful(role))
+  return [...grants, ...mandates].filter(({role}) => isPrivilegedRole(role))
 }
 
 /**
  * Filters recoveries (password setup links or second-factor resets) to the accounts whose privileged roles and mandates
  * all lie within the confirmer's scope.
  */
-export async function recoveriesInScope<Row extends Recovery>(db: Reader, ability: Ability, rows: Row[], day: Day) {
+export async function filterRecoveriesInScope<Row extends Recovery>(db: Reader, ability: Ability, rows: Row[], day: Day) {
   if (rows.length === 0 || can(ability, 'recover', 'RoleGrant', {})) return rows
   const accountIds = rows.map(({accountId}) => accountId)
-  const powers = Map.groupBy(await standingPowers(db, accountIds, day), ({accountId}) => accountId)
+  const powers = Map.groupBy(await listAccountPrivileges(db, accountIds, day), ({accountId}) => accountId)
   // An account with no privileged role or mandate left is excluded, because it has no peer who could confirm.
   return rows.filter(({accountId}) =>
     powers.get(accountId)?.every((power) => can(ability, 'recover', 'RoleGrant', power)),
@@ -54,14 +54,14 @@ export async function requireRecoveryInScope<Row extends Recovery>(
   row: Row | undefined,
   day: Day,
 ) {
-  const [inScope] = await recoveriesInScope(db, ability, [orNotFound(row)], day)
+  const [inScope] = await filterRecoveriesInScope(db, ability, [orNotFound(row)], day)
   if (!inScope) throw canSome(ability, 'link', 'Account') ? forbidden() : notFound()
   return inScope
 }
 
 /** Whether one person, who has signed in and is neither the actor nor the account's owner, holds `role` for all the scopes. */
-export async function hasPeer({db, actor, today}: Tx, role: Role, scopes: readonly Scoped[], accountId: string) {
-  const grants = await holders(db, [role], today)
+export async function hasPeerConfirmer({db, actor, today}: Tx, role: Role, scopes: readonly Scoped[], accountId: string) {
+  const grants = await selectRoleHolders(db, [role], today)
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
     .select(['scopeKind', 'scopeId'])
     .where('account.closedAt', 'is', null)
@@ -70,7 +70,7 @@ export async function hasPeer({db, actor, today}: Tx, role: Role, scopes: readon
     .execute()
   if (grants.length === 0) return false
   if (grants.some(({scopeKind}) => scopeKind === 'everywhere')) return true
-  const reach = await unitsReached(db, {roots: grants.flatMap(({scopeId}) => scopeId ?? [])})
+  const reach = await listUnitsInRoleScope(db, {roots: grants.flatMap(({scopeId}) => scopeId ?? [])})
   const includes = (grant: Scoped, wanted: Scoped) =>
     reach.some(({root, unitId}) => root === grant.scopeId && unitId === wanted.scopeId)
   return [...Map.groupBy(grants, (grant) => grant.accountId).values()].some((ownGrants) =>

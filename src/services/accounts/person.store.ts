@@ -2,11 +2,11 @@
 // from their published tables.
 
 import {sql} from 'kysely'
-import {cachedQuery, matches, type Reader, readInBatches} from '#core'
-import {idsOf} from '#lib'
+import {cachedQuery, columnMatchesSearch, type Reader, readInBatches} from '#core'
+import {pluckIds} from '#lib'
 import {fullName, inThaiOrder} from '#thai'
 
-export type Person = {
+export type LinkableOfficial = {
   id: string
   name: string
   post: string | null
@@ -15,7 +15,7 @@ export type Person = {
   accountName: string | null
 }
 
-const mostFound = 20
+const maxSearchResults = 20
 
 const people = (db: Reader) =>
   db
@@ -38,29 +38,29 @@ const toPerson = ({
   firstName,
   surname,
   ...rest
-}: {title: string; firstName: string; surname: string} & Omit<Person, 'name'>) => ({
+}: {title: string; firstName: string; surname: string} & Omit<LinkableOfficial, 'name'>) => ({
   ...rest,
   name: fullName({title, firstName, surname}),
 })
 
 /** At most twenty officials whose first name or surname contains each of the words, in Thai order. */
-export async function findPeople(db: Reader, words: string[]): Promise<Person[]> {
-  let query = people(db).orderBy('official.sortKey').orderBy('official.id').limit(sql.lit(mostFound))
+export async function findPeople(db: Reader, words: string[]): Promise<LinkableOfficial[]> {
+  let query = people(db).orderBy('official.sortKey').orderBy('official.id').limit(sql.lit(maxSearchResults))
   for (const word of words)
     query = query.where((where) =>
-      where.or([matches(sql.ref('official.firstName'), word), matches(sql.ref('official.surname'), word)]),
+      where.or([columnMatchesSearch(sql.ref('official.firstName'), word), columnMatchesSearch(sql.ref('official.surname'), word)]),
     )
   return (await query.execute()).map(toPerson)
 }
 
-export const peopleByIds = async (db: Reader, ids: string[]): Promise<Person[]> =>
+export const peopleByIds = async (db: Reader, ids: string[]): Promise<LinkableOfficial[]> =>
   ids.length === 0
     ? []
     : (await people(db).where('official.id', 'in', ids).orderBy('official.id').execute()).map(toPerson)
 
 const peopleById = cachedQuery((db: Reader, {id}: {id: string}) => people(db).where('official.id', '=', id))
 
-export async function personById(db: Reader, id: string): Promise<Person | null> {
+export async function personById(db: Reader, id: string): Promise<LinkableOfficial | null> {
   const [row] = await peopleById(db, {id})
   return row ? toPerson(row) : null
 }
@@ -69,8 +69,8 @@ export async function personById(db: Reader, id: string): Promise<Person | null>
  * Lists the accounts whose name differs from the name in their personnel file. `officialIds` optionally limits the
  * search.
  */
-export async function accountsNamedOtherwise(db: Reader, officialIds?: string[]) {
-  const tied = db
+export async function listAccountsWithOutdatedName(db: Reader, officialIds?: string[]) {
+  const linkedAccounts = db
     .selectFrom('account')
     .innerJoin('official', 'official.id', 'account.officialId')
     .select([
@@ -83,19 +83,19 @@ export async function accountsNamedOtherwise(db: Reader, officialIds?: string[])
       'surname',
     ])
   const rows = officialIds
-    ? await readInBatches(officialIds, (ids) => tied.where('account.officialId', 'in', ids))
-    : await tied.execute()
+    ? await readInBatches(officialIds, (ids) => linkedAccounts.where('account.officialId', 'in', ids))
+    : await linkedAccounts.execute()
   return rows.map((row) => ({...row, nameInFile: fullName(row)})).filter(({name, nameInFile}) => name !== nameInFile)
 }
 
 /** Units that are open on a day, in Thai order. */
-export async function openUnits(db: Reader, day: string): Promise<{id: string; name: string}[]> {
+export async function listOpenUnitNames(db: Reader, day: string): Promise<{id: string; name: string}[]> {
   const rows = await db
     .selectFrom('unit')
     .select(['id', 'name'])
     .where((where) => where.or([where('closedOn', 'is', null), where('closedOn', '>', day)]))
     .execute()
-  const names = await unitNames(db, idsOf(rows))
+  const names = await unitNames(db, pluckIds(rows))
   return rows.map(({id, name}) => ({id, name: names.get(id) ?? name})).sort((a, b) => inThaiOrder(a.name, b.name))
 }
 

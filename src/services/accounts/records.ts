@@ -2,7 +2,7 @@
 // events.
 import {canSome, type RecordKind} from '#core'
 import {accountNames, visibleAccountIds} from './account.store.ts'
-import {grantNames, visibleGrantIds} from './role-grant.store.ts'
+import {loadGranteeNames, visibleGrantIds} from './role-grant.store.ts'
 
 const account: RecordKind = {
   label: 'identity.account.one',
@@ -20,6 +20,6 @@ export const records: Record<string, RecordKind> = {
     table: 'role_grant',
     readable: (db, ability) => (canSome(ability, 'read', 'RoleGrant') ? visibleGrantIds(db, ability) : null),
     href: (id) => `/accounts/grants/${id}`,
-    names: grantNames,
+    names: loadGranteeNames,
   },
 }

@@ -1,14 +1,14 @@
 import {can, type Reader, type Translate} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import type {Responsibility, ResponsibilityKind} from '#services/handover'
 import {unitNames} from './person.store.ts'
-import {isOver, passGrant, returnGrant} from './role-grant.actions.ts'
+import {hasSameRoleAndScope, handOverGrant, undoGrantHandover} from './role-grant.actions.ts'
 import {grantsOfAccount} from './role-grant.store.ts'
-import {grantState, isOfOneRecord, lastDayOf} from './role-grant.ts'
+import {grantState, isSingleRecordRole, getGrantEndDate} from './role-grant.ts'
 import type {RoleGrantTable} from './tables.ts'
-import {vacantRoles} from './undone.ts'
+import {listVacantRoles} from './undone.ts'
 
-async function itemsOf(db: Reader, grants: readonly RoleGrantTable[], t: Translate): Promise<Responsibility[]> {
+async function toResponsibilities(db: Reader, grants: readonly RoleGrantTable[], t: Translate): Promise<Responsibility[]> {
   const units = await unitNames(
     db,
     grants.map(({scopeId}) => scopeId),
@@ -32,24 +32,24 @@ const role: ResponsibilityKind = {
     // A role that starts on or after the handover date is skipped, because it was granted for the official's next
     // position.
     const all = (await grantsOfAccount(db, {accountId})).filter(
-      ({role, fromDay, toDay}) => !isOfOneRecord(role) && fromDay < day && (toDay ?? day) >= day,
+      ({role, fromDay, toDay}) => !isSingleRecordRole(role) && fromDay < day && (toDay ?? day) >= day,
     )
     // Roles are revoked automatically when an official leaves, but they still need a successor.
-    const lost = all.filter((each) => grantState(each, day) === 'revoked' && lastDayOf(each)! >= each.fromDay)
-    const vacant = lost.length > 0 ? idsOf(await vacantRoles(db, clock)) : []
+    const lost = all.filter((each) => grantState(each, day) === 'revoked' && getGrantEndDate(each)! >= each.fromDay)
+    const vacant = lost.length > 0 ? pluckIds(await listVacantRoles(db, clock)) : []
     const grants = all.filter((each) => each.revokedAt === null || (lost.includes(each) && vacant.includes(each.id)))
-    return itemsOf(db, grants, t)
+    return toResponsibilities(db, grants, t)
   },
-  pass: passGrant,
+  pass: handOverGrant,
   back: {
-    of: async (db, {accountId}, t) => itemsOf(db, await grantsOfAccount(db, {accountId: accountId ?? ''}), t),
-    pass: returnGrant,
+    of: async (db, {accountId}, t) => toResponsibilities(db, await grantsOfAccount(db, {accountId: accountId ?? ''}), t),
+    pass: undoGrantHandover,
   },
   async setbacks(db, from, to, day) {
     const received = await grantsOfAccount(db, {accountId: to.accountId ?? ''})
     return (await grantsOfAccount(db, {accountId: from.accountId ?? ''})).flatMap((grant) => {
       const states = received
-        .filter((other) => isOver(other, grant) && (other.toDay ?? day) >= day)
+        .filter((other) => hasSameRoleAndScope(other, grant) && (other.toDay ?? day) >= day)
         .map((other) => grantState(other, other.fromDay))
       const state = states.findLast((each) => each === 'waiting' || each === 'in-force') ?? states.at(-1)
       return state === 'waiting' || state === 'refused' || state === 'revoked' ? [{id: grant.id, setback: state}] : []

@@ -1,36 +1,36 @@
-import {type Alert, historyOf, type NewEvent, type Tx} from '#core'
+import {type Alert, loadRecordEvents, type NewEvent, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
-import type {Passing} from '#services/handover'
+import type {ResponsibilityTransfer} from '#services/handover'
 import {addDays, type Day} from '#thai'
-import {accountById, invalidateAbility, otherHolder, visibleAccount} from './account.store.ts'
-import {endLinks, openLinksOf} from './account-link.store.ts'
-import {hasPeer} from './peer-scope.store.ts'
+import {accountById, invalidateAbility, hasOtherRoleHolder, visibleAccount} from './account.store.ts'
+import {endPasswordLinks, listOpenPasswordLinks} from './account-link.store.ts'
+import {hasPeerConfirmer} from './peer-scope.store.ts'
 import {unitNames} from './person.store.ts'
-import {type Confirming, changeGrant, holdersOf, insertGrant, standingGrants, visibleGrant} from './role-grant.store.ts'
+import {type GrantConfirmationMethod, changeGrant, listRoleHolderIds, insertGrant, lockUnrevokedGrants, findVisibleGrant} from './role-grant.store.ts'
 import {
-  gapsIn,
+  findUncoveredPeriods,
   grantState,
-  isOfOneRecord,
-  isPowerful,
-  keyRoles,
-  lastDayOf,
-  lastDayProblems,
+  isSingleRecordRole,
+  isPrivilegedRole,
+  secondPersonRoles,
+  getGrantEndDate,
+  validateGrantEndDate,
   type NewGrant,
-  overlaps,
+  grantPeriodsOverlap,
   protectedRoles,
 } from './role-grant.ts'
-import {usedLinkAfter} from './second-person.store.ts'
+import {wasPasswordLinkUsedAfter} from './second-person.store.ts'
 import {
-  accountAlert,
+  buildAccountAlert,
   checkConfirmer,
-  gainAlert,
-  hasSecond,
-  mayRefuse,
-  type Override,
-  removalAlert,
-  requirePerson,
-  type Second,
-  waitOrWaive,
+  buildAccessGainAlert,
+  hasSecondPerson,
+  canRefuseGrant,
+  type ConfirmationOverride,
+  buildRoleRemovalAlert,
+  assertHumanActor,
+  type ConfirmationRequirement,
+  decideConfirmationRequirement,
 } from './second-person.ts'
 import type {RoleGrantTable} from './tables.ts'
 
@@ -38,7 +38,7 @@ import type {RoleGrantTable} from './tables.ts'
  * Options for granting a role. With `inBatch`, the calling code raises one combined alert for all roles that need no
  * second person.
  */
-type Granting = Override & {inBatch?: boolean}
+type GrantOptions = ConfirmationOverride & {inBatch?: boolean}
 
 /**
  * Grants a role to an account and returns the grant's id. A privileged role awaits a second person's confirmation; a
@@ -46,27 +46,27 @@ type Granting = Override & {inBatch?: boolean}
  * @throws Refusal forbidden for the caller's own account; invalid if the account has the same role and scope in an
  * overlapping period
  */
-export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how: Granting = {}): Promise<string> {
+export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how: GrantOptions = {}): Promise<string> {
   const account = orNotFound(await visibleAccount(tx.db, tx.ability, accountId))
   if (accountId === tx.actor.accountId) throw forbidden('identity.grant.notSelf')
   tx.require('grant', 'RoleGrant', {...grant, accountId})
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
-  const second = isPowerful(grant.role)
-    ? await waitOrWaive(tx, await hasConfirmer(tx, accountId, grant), how)
+  const second = isPrivilegedRole(grant.role)
+    ? await decideConfirmationRequirement(tx, await hasConfirmer(tx, accountId, grant), how)
     : {awaitsSecond: 0, waived: null}
-  for (const other of await standingGrants(tx.db, accountId)) {
-    if (!isOver(other, grant) || !overlaps(other, grant)) continue
+  for (const other of await lockUnrevokedGrants(tx.db, accountId)) {
+    if (!hasSameRoleAndScope(other, grant) || !grantPeriodsOverlap(other, grant)) continue
     // An overlapping grant is an error, except that the server console may replace a grant that is still unconfirmed.
     if (second.waived !== 'console' || grantState(other, tx.today) !== 'waiting')
       throw invalidField('role', 'identity.grant.hasAlready')
-    await change(tx, other, revokedNow(tx), 'revoked')
+    await applyGrantChange(tx, other, revocationColumns(tx), 'revoked')
   }
   const key = second.waived ? 'identity.alert.waived' : 'identity.alert.granted'
   const isQuiet = second.awaitsSecond === 1 || (how.inBatch && !second.waived)
-  const alert = isQuiet ? undefined : await gainAlert(tx, accountId, key, roleOf(grant))
+  const alert = isQuiet ? undefined : await buildAccessGainAlert(tx, accountId, key, roleMessageValues(grant))
   const id = await writeGrant(tx, accountId, grant, second, alert)
-  if ((isPowerful(grant.role) && account.hasPassword) || (await hasLinkFromHr(tx, accountId)))
-    await endLinks(tx.db, accountId, tx.now)
+  if ((isPrivilegedRole(grant.role) && account.hasPassword) || (await hasLinkFromHr(tx, accountId)))
+    await endPasswordLinks(tx.db, accountId, tx.now)
   return id
 }
 
@@ -75,21 +75,21 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
  * of the role.
  */
 const hasConfirmer = async (tx: Tx, accountId: string, grant: NewGrant): Promise<boolean> =>
-  (await hasSecond(tx, keyRoles, accountId)) || hasPeer(tx, grant.role, [grant], accountId)
+  (await hasSecondPerson(tx, secondPersonRoles, accountId)) || hasPeerConfirmer(tx, grant.role, [grant], accountId)
 
 /**
  * Whether the account has an unused password setup link issued by HR rather than an administrator. HR may issue links
  * only for accounts without a role, so such a link must end when a role is granted.
  */
 async function hasLinkFromHr({db, now, today}: Tx, accountId: string): Promise<boolean> {
-  const makers = (await openLinksOf(db, accountId, now)).flatMap(({createdBy}) => createdBy ?? [])
+  const makers = (await listOpenPasswordLinks(db, accountId, now)).flatMap(({createdBy}) => createdBy ?? [])
   if (makers.length === 0) return false
-  const administrators = await holdersOf(db, 'administrator', today)
+  const administrators = await listRoleHolderIds(db, 'administrator', today)
   return makers.some((id) => !administrators.includes(id))
 }
 
 /** Writes a grant with its event. Permission must have been checked before. */
-export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, second: Second, alert?: Alert) {
+export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, second: ConfirmationRequirement, alert?: Alert) {
   const row: RoleGrantTable = {
     id: newId(),
     accountId,
@@ -107,9 +107,9 @@ export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, sec
   await insertGrant(tx.db, row)
   await invalidateAbility(tx.db, accountId)
   const {scopeKind, scopeId, fromDay, toDay, reason} = grant
-  const {after, ...happening} = await happened(tx, 'made', row)
+  const {after, ...grantEvent} = await buildGrantEvent(tx, 'made', row)
   tx.record({
-    ...happening,
+    ...grantEvent,
     alert,
     after: {...after, scopeKind, scopeId, fromDay, toDay, ...second},
     ...(reason ? {reason} : {}),
@@ -123,83 +123,83 @@ export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, sec
  * @throws Refusal forbidden for the caller's own account; conflict if the account is closed or has the same role and
  * scope in an overlapping period
  */
-export async function grantOverRecord(tx: Tx, accountId: string, grant: NewGrant, unitId: string): Promise<string> {
+export async function grantRoleOverRecord(tx: Tx, accountId: string, grant: NewGrant, unitId: string): Promise<string> {
   if (accountId === tx.actor.accountId) throw forbidden('identity.grant.notSelf')
   tx.require('grant', 'RoleGrant', {...grant, accountId, unitId})
   const account = orNotFound(await accountById(tx.db, accountId))
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
-  const standing = await standingGrants(tx.db, accountId)
-  if (standing.some((other) => isOver(other, grant) && overlaps(other, grant)))
+  const unrevoked = await lockUnrevokedGrants(tx.db, accountId)
+  if (unrevoked.some((other) => hasSameRoleAndScope(other, grant) && grantPeriodsOverlap(other, grant)))
     throw conflict('identity.grant.hasAlready')
   return writeGrant(tx, accountId, grant, {awaitsSecond: 0, waived: null})
 }
 
-type OverRecord = Pick<NewGrant, 'role' | 'scopeKind' | 'scopeId'>
+type RoleAndScope = Pick<NewGrant, 'role' | 'scopeKind' | 'scopeId'>
 
-export const isOver = (grant: OverRecord, {role, scopeKind, scopeId}: OverRecord): boolean =>
+export const hasSameRoleAndScope = (grant: RoleAndScope, {role, scopeKind, scopeId}: RoleAndScope): boolean =>
   grant.role === role && grant.scopeKind === scopeKind && grant.scopeId === scopeId
 
 /** Ends all of an account's grants over one record, from now on. */
 export async function endGrantsOverRecord(
   tx: Tx,
   accountId: string,
-  over: OverRecord,
+  over: RoleAndScope,
   {unitId, reason}: {unitId: string; reason: string},
 ): Promise<void> {
-  const grants = (await standingGrants(tx.db, accountId)).filter((grant) => isOver(grant, over))
+  const grants = (await lockUnrevokedGrants(tx.db, accountId)).filter((grant) => hasSameRoleAndScope(grant, over))
   for (const grant of grants) {
     tx.require('revoke', 'RoleGrant', {...grant, unitId})
-    await change(tx, grant, revokedNow(tx), 'revoked', {reason})
+    await applyGrantChange(tx, grant, revocationColumns(tx), 'revoked', {reason})
   }
 }
 
-const roleOf = ({role}: Pick<NewGrant, 'role'>) => ({role: {key: `role.${role}`}})
+const roleMessageValues = ({role}: Pick<NewGrant, 'role'>) => ({role: {key: `role.${role}`}})
 
-async function happened(tx: Tx, verb: string, {id, scopeKind, scopeId, accountId, role}: RoleGrantTable) {
+async function buildGrantEvent(tx: Tx, verb: string, {id, scopeKind, scopeId, accountId, role}: RoleGrantTable) {
   const unit = scopeKind === 'unit' ? (await unitNames(tx.db, [scopeId])).get(scopeId ?? '') : undefined
-  const happening: NewEvent = {
+  const grantEvent: NewEvent = {
     type: `identity.role-grant.${verb}`,
     subject: 'RoleGrant',
     subjectId: id,
     unitId: scopeKind === 'unit' ? scopeId : null,
     after: {accountId, role, ...(unit ? {unit} : {})},
   }
-  return happening
+  return grantEvent
 }
 
-type Seen = {version: number}
-type Revocation = Seen & {reason: string; orderNumber?: string | null; lastDay?: Day | null; isMistake?: boolean}
+type ExpectedVersion = {version: number}
+type Revocation = ExpectedVersion & {reason: string; orderNumber?: string | null; lastDay?: Day | null; isMistake?: boolean}
 
-const load = async (tx: Tx, id: string) => {
-  return orNotFound(await visibleGrant(tx.db, tx.ability, id))
+const loadGrant = async (tx: Tx, id: string) => {
+  return orNotFound(await findVisibleGrant(tx.db, tx.ability, id))
 }
 
 /**
  * Confirms a pending role grant as the second person, so that the role takes effect. The actor must be a user account.
  * @throws Refusal forbidden for the server console, the grantor and the grantee
  */
-export async function confirmGrant(tx: Tx, id: string, {version}: Seen, how: Confirming = 'confirm'): Promise<void> {
-  requirePerson(tx)
-  const grant = await load(tx, id)
+export async function confirmGrant(tx: Tx, id: string, {version}: ExpectedVersion, how: GrantConfirmationMethod = 'confirm'): Promise<void> {
+  assertHumanActor(tx)
+  const grant = await loadGrant(tx, id)
   if (grantState(grant, tx.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
   tx.require(how, 'RoleGrant', grant)
   const confirmed = {confirmedBy: tx.actor.accountId, confirmedAt: tx.now}
   const alert = await checkConfirmer(tx, grant.accountId, `role.${grant.role}`)
-  await change(tx, {...grant, version}, confirmed, 'confirmed', {alert})
+  await applyGrantChange(tx, {...grant, version}, confirmed, 'confirmed', {alert})
 }
 
 /**
  * Rejects a role grant as the second person. A pending role never takes effect, and a role that took effect without
  * confirmation ends.
  */
-export async function refuseGrant(tx: Tx, id: string, {version, reason}: Seen & {reason: string}): Promise<void> {
-  const grant = await load(tx, id)
-  if (!(await mayRefuse(tx.db, tx.ability, grant)))
+export async function refuseGrant(tx: Tx, id: string, {version, reason}: ExpectedVersion & {reason: string}): Promise<void> {
+  const grant = await loadGrant(tx, id)
+  if (!(await canRefuseGrant(tx.db, tx.ability, grant)))
     throw grantState(grant, tx.today) === 'waiting' ? forbidden() : conflict('identity.grant.notWaiting')
   const alert = grant.waived
-    ? await accountAlert(tx, grant.accountId, 'identity.alert.refused', roleOf(grant))
+    ? await buildAccountAlert(tx, grant.accountId, 'identity.alert.refused', roleMessageValues(grant))
     : undefined
-  await change(tx, {...grant, version}, revokedNow(tx, grant.fromDay), 'refused', {reason, alert})
+  await applyGrantChange(tx, {...grant, version}, revocationColumns(tx, grant.fromDay), 'refused', {reason, alert})
 }
 
 /**
@@ -209,75 +209,75 @@ export async function refuseGrant(tx: Tx, id: string, {version, reason}: Seen & 
  */
 export async function revokeGrant(tx: Tx, id: string, input: Revocation): Promise<void> {
   const {version, reason, orderNumber, lastDay = null, isMistake = false} = input
-  const grant = {...(await load(tx, id)), version}
+  const grant = {...(await loadGrant(tx, id)), version}
   tx.require('revoke', 'RoleGrant', grant)
   const state = grantState(grant, tx.today)
   const hasEnded = state === 'revoked' || state === 'ended'
   if (state === 'refused' || (hasEnded && !lastDay && !isMistake)) throw conflict('identity.grant.overAlready')
-  const problems = lastDayProblems(grant, input, tx.today)
+  const problems = validateGrantEndDate(grant, input, tx.today)
   if (problems.length > 0) throw invalid(problems)
   const isAhead = lastDay !== null && lastDay >= tx.today
   if (grant.role === 'administrator' && !hasEnded)
     for (const day of isAhead ? [addDays(lastDay, 1), grant.toDay ?? '9999-12-31'] : [tx.today])
-      if (!(await otherHolder(tx.db, ['administrator'], [grant.accountId], day)))
+      if (!(await hasOtherRoleHolder(tx.db, ['administrator'], [grant.accountId], day)))
         throw conflict('identity.grant.lastAdministrator')
-  let alert = await removalAlert(tx, grant.accountId, state === 'waiting' ? [] : [grant.role], orderNumber)
+  let alert = await buildRoleRemovalAlert(tx, grant.accountId, state === 'waiting' ? [] : [grant.role], orderNumber)
   if (alert && isMistake) alert = {...alert, key: 'identity.alert.mistake'}
   if (alert && lastDay) alert = {key: 'identity.alert.lastDay', values: {...alert.values, day: lastDay}}
   // A later end date raises an alert, because it makes the holder a valid signer of more past documents.
-  if (lastDay && lastDay > (lastDayOf(grant) ?? lastDay))
-    alert ??= await gainAlert(tx, grant.accountId, 'identity.alert.redated', {...roleOf(grant), day: lastDay})
-  if (isAhead) return change(tx, grant, {toDay: lastDay}, 'end-set', {reason, alert})
+  if (lastDay && lastDay > (getGrantEndDate(grant) ?? lastDay))
+    alert ??= await buildAccessGainAlert(tx, grant.accountId, 'identity.alert.redated', {...roleMessageValues(grant), day: lastDay})
+  if (isAhead) return applyGrantChange(tx, grant, {toDay: lastDay}, 'end-set', {reason, alert})
   const endedOn = isMistake ? grant.fromDay : lastDay ? addDays(lastDay, 1) : tx.today
-  if (state === 'revoked') return change(tx, grant, {endedOn}, 'end-set', {reason, alert})
-  await change(tx, grant, revokedNow(tx, endedOn), 'revoked', {reason, alert})
+  if (state === 'revoked') return applyGrantChange(tx, grant, {endedOn}, 'end-set', {reason, alert})
+  await applyGrantChange(tx, grant, revocationColumns(tx, endedOn), 'revoked', {reason, alert})
 }
 
 /**
  * Hands a role over: grants it to the successor from `day`, except for periods that the successor already holds, and
  * ends the original grant on the day before. For an oversight officer's role, `reason` must cite the order.
  */
-export async function passGrant(tx: Tx, {id, to, day, reason}: Passing): Promise<void> {
-  const grant = await load(tx, id)
+export async function handOverGrant(tx: Tx, {id, to, day, reason}: ResponsibilityTransfer): Promise<void> {
+  const grant = await loadGrant(tx, id)
   tx.require('revoke', 'RoleGrant', grant)
   if (to) {
     if (!to.accountId) throw new Refusal('conflict', {key: 'identity.grant.noAccount', values: {name: to.name}})
     const {role, scopeKind, scopeId, toDay} = grant
-    const own = (await standingGrants(tx.db, to.accountId)).filter((other) => isOver(other, grant))
-    for (const gap of gapsIn({fromDay: day, toDay}, own))
+    const own = (await lockUnrevokedGrants(tx.db, to.accountId)).filter((other) => hasSameRoleAndScope(other, grant))
+    for (const gap of findUncoveredPeriods({fromDay: day, toDay}, own))
       await grantRole(tx, to.accountId, {role, scopeKind, scopeId, ...gap, reason})
   }
   const lastDay = addDays(day, -1)
-  if (grant.revokedAt === null || (lastDayOf(grant) ?? day) >= day)
+  if (grant.revokedAt === null || (getGrantEndDate(grant) ?? day) >= day)
     await revokeGrant(tx, id, {version: grant.version, reason, orderNumber: reason, lastDay})
   // `toDay` is shortened too, so that the revoked role is neither offered for handover again nor restored alongside the
   // successor's grant.
-  const ended = await load(tx, id)
-  if ((ended.toDay ?? day) >= day) await change(tx, ended, {toDay: lastDay}, 'end-set', {reason})
+  const ended = await loadGrant(tx, id)
+  if ((ended.toDay ?? day) >= day) await applyGrantChange(tx, ended, {toDay: lastDay}, 'end-set', {reason})
 }
 
 /**
  * Undoes `handOverGrant`. The original holder gets a new grant for the remaining period, so a privileged role needs a
  * second person's confirmation again.
  */
-export async function returnGrant(tx: Tx, {id, to, day, reason}: Passing): Promise<void> {
-  const grant = await load(tx, id)
+export async function undoGrantHandover(tx: Tx, {id, to, day, reason}: ResponsibilityTransfer): Promise<void> {
+  const grant = await loadGrant(tx, id)
   const {accountId, role, scopeKind, scopeId} = grant
-  const alike = async (of: string) => (await standingGrants(tx.db, of)).filter((other) => isOver(other, grant))
+  const alike = async (of: string) => (await lockUnrevokedGrants(tx.db, of)).filter((other) => hasSameRoleAndScope(other, grant))
   // Only the audit trail has the grant's original end date and the handover's reason, which identifies the successor's
   // grants.
-  const history = await historyOf(tx.db, 'RoleGrant', id)
+  const history = await loadRecordEvents(tx.db, 'RoleGrant', id)
   const cut = history.findLast(({payload}) => payload?.after?.toDay === addDays(day, -1))?.payload
   if (!cut) throw conflict('refusal.changed')
   const rest = {fromDay: day > tx.today ? day : tx.today, toDay: (cut.before?.toDay ?? null) as Day | null}
-  for (const gap of gapsIn(rest, await alike(accountId)))
+  for (const gap of findUncoveredPeriods(rest, await alike(accountId)))
     await grantRole(tx, accountId, {role, scopeKind, scopeId, ...gap, reason})
   for (const other of await alike(to?.accountId ?? ''))
-    if (other.reason === cut.reason && overlaps(other, rest))
+    if (other.reason === cut.reason && grantPeriodsOverlap(other, rest))
       await revokeGrant(tx, other.id, {version: other.version, reason, orderNumber: reason})
 }
 
-export type LostDuty = {
+export type EndedDuty = {
   on: Day
   reason: string
   officialId: string
@@ -295,23 +295,23 @@ export type LostDuty = {
  * Roles over single records end with their records instead, and the last administrator keeps that role, because no one
  * else could grant it again.
  */
-export async function endWithDuty(
+export async function revokeGrantsForEndedDuty(
   tx: Tx,
   accountId: string,
-  {on, stays, reason, officialId, enteredBy}: LostDuty,
+  {on, stays, reason, officialId, enteredBy}: EndedDuty,
 ): Promise<void> {
-  const standing = (await standingGrants(tx.db, accountId)).filter(
+  const unrevoked = (await lockUnrevokedGrants(tx.db, accountId)).filter(
     (grant) =>
-      !isOfOneRecord(grant.role) && grantState(grant, tx.today) !== 'ended' && !stays(grant.fromDay, grant.grantedAt),
+      !isSingleRecordRole(grant.role) && grantState(grant, tx.today) !== 'ended' && !stays(grant.fromDay, grant.grantedAt),
   )
-  for (const grant of standing) {
-    if (grant.role === 'administrator' && !(await otherHolder(tx.db, ['administrator'], [accountId], tx.today)))
+  for (const grant of unrevoked) {
+    if (grant.role === 'administrator' && !(await hasOtherRoleHolder(tx.db, ['administrator'], [accountId], tx.today)))
       continue
     const isProtected = protectedRoles.includes(grant.role)
     const alert = isProtected
-      ? {...(await accountAlert(tx, accountId, 'identity.alert.ended', roleOf(grant))), concerns: await enteredBy()}
+      ? {...(await buildAccountAlert(tx, accountId, 'identity.alert.ended', roleMessageValues(grant))), concerns: await enteredBy()}
       : undefined
-    await change(tx, grant, revokedNow(tx, on), 'revoked', {reason, alert, after: {officialId}})
+    await applyGrantChange(tx, grant, revocationColumns(tx, on), 'revoked', {reason, alert, after: {officialId}})
   }
 }
 
@@ -319,31 +319,31 @@ export async function endWithDuty(
  * Ends an account's password setup links before a role or mandate is restored. Returns false if a link was used after
  * `sinceEventId`, because the account may then have changed owner without a second person's confirmation.
  */
-export async function secureAccount(tx: Tx, accountId: string, sinceEventId: string): Promise<boolean> {
-  if (await usedLinkAfter(tx.db, accountId, sinceEventId)) return false
-  await endLinks(tx.db, accountId, tx.now)
+export async function secureAccountBeforeRestore(tx: Tx, accountId: string, sinceEventId: string): Promise<boolean> {
+  if (await wasPasswordLinkUsedAfter(tx.db, accountId, sinceEventId)) return false
+  await endPasswordLinks(tx.db, accountId, tx.now)
   return true
 }
 
 /** Restores a role that `revokeGrantsForEndedDuty` revoked, unless the account may have changed owner since. */
-export async function restoreWithDuty(tx: Tx, grant: RoleGrantTable, revocationId: string): Promise<void> {
-  if (!(await secureAccount(tx, grant.accountId, revocationId))) return
-  const alert = await accountAlert(tx, grant.accountId, 'identity.alert.restored', roleOf(grant))
-  await change(tx, grant, {revokedBy: null, revokedAt: null, endedOn: null}, 'restored', {alert})
+export async function restoreRevokedGrant(tx: Tx, grant: RoleGrantTable, revocationId: string): Promise<void> {
+  if (!(await secureAccountBeforeRestore(tx, grant.accountId, revocationId))) return
+  const alert = await buildAccountAlert(tx, grant.accountId, 'identity.alert.restored', roleMessageValues(grant))
+  await applyGrantChange(tx, grant, {revokedBy: null, revokedAt: null, endedOn: null}, 'restored', {alert})
 }
 
 /** Updates a revoked role's end date after the date of the transfer or departure that ended it was corrected. */
-export async function redateWithDuty(tx: Tx, grant: RoleGrantTable, endedOn: Day): Promise<void> {
+export async function correctGrantEndDate(tx: Tx, grant: RoleGrantTable, endedOn: Day): Promise<void> {
   if (endedOn === grant.endedOn) return
   const alert = protectedRoles.includes(grant.role)
-    ? await accountAlert(tx, grant.accountId, 'identity.alert.redated', {...roleOf(grant), day: addDays(endedOn, -1)})
+    ? await buildAccountAlert(tx, grant.accountId, 'identity.alert.redated', {...roleMessageValues(grant), day: addDays(endedOn, -1)})
     : undefined
-  await change(tx, grant, {endedOn}, 'end-set', {alert})
+  await applyGrantChange(tx, grant, {endedOn}, 'end-set', {alert})
 }
 
-const revokedNow = (tx: Tx, endedOn = tx.today) => ({revokedBy: tx.actor.accountId, revokedAt: tx.now, endedOn})
+const revocationColumns = (tx: Tx, endedOn = tx.today) => ({revokedBy: tx.actor.accountId, revokedAt: tx.now, endedOn})
 
-async function change(
+async function applyGrantChange(
   tx: Tx,
   grant: RoleGrantTable,
   changes: Parameters<typeof changeGrant>[2],
@@ -352,7 +352,7 @@ async function change(
 ): Promise<void> {
   if (!(await changeGrant(tx.db, grant, changes))) throw conflict('refusal.changed')
   await invalidateAbility(tx.db, grant.accountId)
-  const event = await happened(tx, verb, grant)
+  const event = await buildGrantEvent(tx, verb, grant)
   const names = (['toDay', 'endedOn'] as const).filter((name) => name in changes)
   const days = (row: typeof changes) => Object.fromEntries(names.map((name) => [name, row[name]]))
   const before = names.length > 0 && {before: days(grant)}

@@ -1,16 +1,16 @@
 import {type Ability, can, type Deps, type Reader, type Translate, translator} from '#core'
 import {newId, notFound} from '#lib'
 import {formatDay, formatInstant, type Lang} from '#thai'
-import {type Ctx, callout, fact, formModel, panelsOf, translatorFor} from '#web'
+import {type Ctx, callout, fact, formModel, loadRecordPanels, translatorFor} from '#web'
 import {accountById, accountNames} from './account.store.ts'
-import {recordHistory} from './history.ts'
+import {loadAccountTimeline} from './history.ts'
 import {personById, unitNames} from './person.store.ts'
-import {rolesOf} from './role-grant.store.ts'
-import {type GrantState, grantState, lastDayOf} from './role-grant.ts'
-import {mayRefuse} from './second-person.ts'
+import {loadRolesByAccount} from './role-grant.store.ts'
+import {type GrantState, grantState, getGrantEndDate} from './role-grant.ts'
+import {canRefuseGrant} from './second-person.ts'
 import type {RoleGrantTable} from './tables.ts'
-import {twoHoldersWarnings} from './two-holders.ts'
-import {scopeWarnings} from './usual-scope.store.ts'
+import {listDuplicateHolderWarnings} from './two-holders.ts'
+import {listUnusualScopeWarnings} from './usual-scope.store.ts'
 
 const tones: Record<GrantState, string> = {
   'in-force': 'good',
@@ -24,19 +24,19 @@ const tones: Record<GrantState, string> = {
 const isOver = (state: GrantState) => state === 'ended' || state === 'revoked' || state === 'refused'
 
 /** Builds the display rows of role grants: role, scope, period, status, and who granted, confirmed or revoked each. */
-export async function grantRows(
+export async function buildGrantRows(
   deps: Pick<Deps, 'db' | 'clock'>,
   ability: Ability,
   grants: RoleGrantTable[],
   lang: Lang,
 ) {
-  const names = await namesFor(deps.db, grants)
+  const names = await loadAccountAndUnitNames(deps.db, grants)
   const t = translator(lang)
   return grants.map((grant) => {
     const state = grantState(grant, deps.clock.today())
-    const lastDay = lastDayOf(grant)
+    const lastDay = getGrantEndDate(grant)
     const wasNeverHeld = state === 'refused' || (lastDay !== null && lastDay < grant.fromDay)
-    const by = grant.waived === 'first-run' ? t('identity.grant.byNobody') : nameOf(names.accounts, grant.grantedBy, t)
+    const by = grant.waived === 'first-run' ? t('identity.grant.byNobody') : formatActorName(names.accounts, grant.grantedBy, t)
     return {
       id: grant.id,
       href: `/accounts/grants/${grant.id}`,
@@ -53,9 +53,9 @@ export async function grantRows(
       over: isOver(state),
       grantedBy: by,
       grantedAt: grant.grantedAt,
-      confirmedBy: grant.confirmedAt === null ? null : nameOf(names.accounts, grant.confirmedBy, t),
+      confirmedBy: grant.confirmedAt === null ? null : formatActorName(names.accounts, grant.confirmedBy, t),
       confirmedAt: grant.confirmedAt,
-      revokedBy: grant.revokedAt === null ? null : nameOf(names.accounts, grant.revokedBy, t),
+      revokedBy: grant.revokedAt === null ? null : formatActorName(names.accounts, grant.revokedBy, t),
       revokedAt: grant.revokedAt,
       waived: grant.waived === null ? null : t(`identity.waived.${grant.waived}`),
       reason: grant.reason,
@@ -68,19 +68,19 @@ export async function grantRows(
   })
 }
 
-export type GrantRow = Awaited<ReturnType<typeof grantRows>>[number]
+export type GrantRow = Awaited<ReturnType<typeof buildGrantRows>>[number]
 
 /** Lists an account's current roles that have an unusual scope, each linked to its grant. Returns null if there are none. */
 export async function unusualScopesNotice({db, clock}: Deps, grants: RoleGrantTable[], t: Translate) {
   const current = grants.filter((grant) => grant.scopeKind === 'unit' && !isOver(grantState(grant, clock.today())))
   const items = []
   for (const {id, role, scopeId} of current)
-    for (const {key, values} of await scopeWarnings(db, role, scopeId))
+    for (const {key, values} of await listUnusualScopeWarnings(db, role, scopeId))
       items.push({text: `${t(`role.${role}`)} · ${t(key, values)}`, href: `/accounts/grants/${id}`})
   return items.length > 0 ? {...callout('attention', t('identity.grant.scope.title')), items} : null
 }
 
-async function namesFor(db: Reader, grants: RoleGrantTable[]) {
+async function loadAccountAndUnitNames(db: Reader, grants: RoleGrantTable[]) {
   const ids = grants.flatMap((grant) => [grant.accountId, grant.grantedBy, grant.confirmedBy, grant.revokedBy])
   return {
     accounts: await accountNames(db, ids),
@@ -92,7 +92,7 @@ async function namesFor(db: Reader, grants: RoleGrantTable[]) {
 }
 
 /** Returns the display name of the account that acted. A null `id` means the server console. */
-export const nameOf = (names: Map<string, string>, id: string | null, t: (key: string) => string): string =>
+export const formatActorName = (names: Map<string, string>, id: string | null, t: (key: string) => string): string =>
   id === null ? t('identity.grant.byConsole') : (names.get(id) ?? t('identity.grant.byUnknown'))
 
 /**
@@ -102,19 +102,19 @@ export const nameOf = (names: Map<string, string>, id: string | null, t: (key: s
 export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
-  const [row] = await grantRows(deps, ability, [grant], ctx.state.lang)
+  const [row] = await buildGrantRows(deps, ability, [grant], ctx.state.lang)
   const account = await accountById(deps.db, grant.accountId)
   if (!row || !account) throw notFound()
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
-  const others = (await rolesOf(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
-  const warnings = row.over ? [] : await twoHoldersWarnings(deps.db, grant)
+  const others = (await loadRolesByAccount(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
+  const warnings = row.over ? [] : await listDuplicateHolderWarnings(deps.db, grant)
   const twoHolders = warnings.map(({key, values}) => t(key, values)).join(' ')
   const [unusual] =
-    row.over || grant.scopeKind !== 'unit' ? [] : await scopeWarnings(deps.db, grant.role, grant.scopeId)
+    row.over || grant.scopeKind !== 'unit' ? [] : await listUnusualScopeWarnings(deps.db, grant.role, grant.scopeId)
   const mayOpen = can(ability, 'create', 'Account', {})
   return {
     title: t('identity.grant.sentence', {role: row.role, name: account.name}),
-    crumbs: [crumbOf(ctx, account, mayOpen), {label: t('identity.grant.one'), href: null}],
+    crumbs: [buildParentCrumb(ctx, account, mayOpen), {label: t('identity.grant.one'), href: null}],
     ...row,
     twoHolders: twoHolders ? callout('attention', t('identity.twoHolders.title'), twoHolders) : null,
     unusualScope: unusual
@@ -123,7 +123,7 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
     isCorrectable:
       ['ended', 'revoked'].includes(grantState(grant, deps.clock.today())) &&
       can(ability, 'revoke', 'RoleGrant', grant),
-    isRefusable: grant.waived !== null && (await mayRefuse(deps.db, ability, grant)),
+    isRefusable: grant.waived !== null && (await canRefuseGrant(deps.db, ability, grant)),
     facts: [
       fact(t('identity.account.name'), account.name, {
         href: mayOpen ? `/accounts/${account.id}` : null,
@@ -148,15 +148,15 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
           : t('identity.account.neverSignedIn'),
       ),
     ],
-    word: wordOf(row, ctx.state.lang),
+    word: buildGrantFacts(row, ctx.state.lang),
     confirm: row.can.confirm
       ? {
           action: `/accounts/grants/${grant.id}/confirmation`,
           form: formModel({fields: [], submission: newId(), version: grant.version}, {}, [], t),
         }
       : null,
-    panels: await panelsOf(deps, ctx.state.caller, {subject: 'RoleGrant', id: grant.id}, ctx.state.lang),
-    history: await recordHistory(deps.db, [['RoleGrant', grant.id]], ctx.state.lang),
+    panels: await loadRecordPanels(deps, ctx.state.caller, {subject: 'RoleGrant', id: grant.id}, ctx.state.lang),
+    history: await loadAccountTimeline(deps.db, [['RoleGrant', grant.id]], ctx.state.lang),
   }
 }
 
@@ -164,7 +164,7 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
  * Builds the parent breadcrumb of a grant page: the grantee's account, the user's own account, or the list of
  * confirmations.
  */
-function crumbOf(ctx: Ctx, {id, name}: {id: string; name: string}, mayOpen: boolean) {
+function buildParentCrumb(ctx: Ctx, {id, name}: {id: string; name: string}, mayOpen: boolean) {
   const t = translatorFor(ctx)
   if (mayOpen) return {label: name, href: `/accounts/${id}`}
   if (id === ctx.state.account?.id) return {label: t('layout.account'), href: '/account'}
@@ -172,7 +172,7 @@ function crumbOf(ctx: Ctx, {id, name}: {id: string; name: string}, mayOpen: bool
 }
 
 /** The facts of a grant: its period, its reason, and who granted, confirmed or revoked it. */
-function wordOf(row: GrantRow, lang: Lang) {
+function buildGrantFacts(row: GrantRow, lang: Lang) {
   const t = translator(lang)
   const at = (instant: string | null) => (instant === null ? null : formatInstant(instant, lang))
   const noDay = t(row.wasNeverHeld ? 'identity.grant.neverHeld' : 'identity.grant.noEnd')

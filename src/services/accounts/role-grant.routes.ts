@@ -1,31 +1,31 @@
 import {can, type Deps, type Translate, type Tx} from '#core'
-import {forbidden, idsOf, invalid, orNotFound} from '#lib'
+import {forbidden, pluckIds, invalid, orNotFound} from '#lib'
 import {type Ctx, field, formGroup, type Input, idParam, type Routes, type ShownForm, show, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
 import {reasonField, removalFields, removalWidgets} from './account.fields.ts'
 import {accountCrumbs} from './account.page.ts'
-import {accountOf} from './account.routes.ts'
+import {loadRequestedAccount} from './account.routes.ts'
 import type {Account} from './account.store.ts'
-import {formView} from './form-page.ts'
-import {openUnits, personById} from './person.store.ts'
+import {buildAccountFormView} from './form-page.ts'
+import {listOpenUnitNames, personById} from './person.store.ts'
 import {confirmGrant, grantRole, refuseGrant, revokeGrant} from './role-grant.actions.ts'
-import {grantPage, grantRows} from './role-grant.page.ts'
-import {visibleGrant, visibleGrantsOf} from './role-grant.store.ts'
-import {grantedRoles, grantProblems, grantState, isPowerful, lastDayProblems, scopeKindOf} from './role-grant.ts'
-import {mayRefuse} from './second-person.ts'
-import {signedAfterWarnings} from './signed-after.store.ts'
+import {grantPage, buildGrantRows} from './role-grant.page.ts'
+import {findVisibleGrant, listVisibleAccountGrants} from './role-grant.store.ts'
+import {grantableRoles, validateRoleGrant, grantState, isPrivilegedRole, validateGrantEndDate, getRoleScopeKind} from './role-grant.ts'
+import {canRefuseGrant} from './second-person.ts'
+import {checkSignaturesAfterEndDate} from './signed-after.store.ts'
 import type {RoleGrantTable} from './tables.ts'
-import {twoHoldersWarnings} from './two-holders.ts'
-import {proposedScopes, scopeWarnings} from './usual-scope.store.ts'
+import {listDuplicateHolderWarnings} from './two-holders.ts'
+import {proposeRoleScopes, listUnusualScopeWarnings} from './usual-scope.store.ts'
 
 const roleOptions = (t: Translate) =>
-  grantedRoles.map((role) => ({
+  grantableRoles.map((role) => ({
     value: role,
-    label: t(isPowerful(role) ? 'identity.grant.powerfulRole' : 'identity.grant.plainRole', {role: t(`role.${role}`)}),
+    label: t(isPrivilegedRole(role) ? 'identity.grant.powerfulRole' : 'identity.grant.plainRole', {role: t(`role.${role}`)}),
   }))
 
 export const grantFields = {
-  role: field.select(grantedRoles, 'role', {
+  role: field.select(grantableRoles, 'role', {
     label: 'identity.grant.role',
     help: 'identity.grant.roleHelp',
     options: roleOptions,
@@ -41,9 +41,9 @@ export const grantFields = {
  * role is chosen.
  */
 export async function grantWidgets({db, clock}: Deps, officialId: string | null) {
-  const options = (await openUnits(db, clock.today())).map(({id, name}) => ({value: id, label: name}))
+  const options = (await listOpenUnitNames(db, clock.today())).map(({id, name}) => ({value: id, label: name}))
   return {
-    role: {fills: await proposedScopes(db, officialId, clock.today())},
+    role: {fills: await proposeRoleScopes(db, officialId, clock.today())},
     unitId: {options, help: options.length > 0 ? 'identity.grant.unitHelp' : 'identity.grant.noUnits'},
   }
 }
@@ -52,16 +52,16 @@ export async function grantWidgets({db, clock}: Deps, officialId: string | null)
  * Lists the warnings that the administrator must confirm before a role is granted. `accountId` is empty for a new
  * account.
  */
-export const grantQuestions = async ({db}: Deps, accountId: string, input: Input<typeof grantFields>) => [
-  ...(await scopeWarnings(db, input.role, input.unitId)),
-  ...(await twoHoldersWarnings(db, {...input, accountId, scopeId: input.unitId})),
+export const listGrantWarnings = async ({db}: Deps, accountId: string, input: Input<typeof grantFields>) => [
+  ...(await listUnusualScopeWarnings(db, input.role, input.unitId)),
+  ...(await listDuplicateHolderWarnings(db, {...input, accountId, scopeId: input.unitId})),
 ]
 
-export async function grantFromForm(tx: Tx, accountId: string, input: Input<typeof grantFields>): Promise<void> {
-  const problems = grantProblems(input, idsOf(await openUnits(tx.db, tx.today)))
+export async function grantRoleFromForm(tx: Tx, accountId: string, input: Input<typeof grantFields>): Promise<void> {
+  const problems = validateRoleGrant(input, pluckIds(await listOpenUnitNames(tx.db, tx.today)))
   if (problems.length > 0) throw invalid(problems)
   const {unitId, ...grant} = input
-  const scopeKind = scopeKindOf(grant.role)
+  const scopeKind = getRoleScopeKind(grant.role)
   await grantRole(tx, accountId, {...grant, scopeKind, scopeId: scopeKind === 'unit' ? unitId : null})
 }
 
@@ -70,20 +70,20 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'identity.grant'})('new', {
     path: '/accounts/:id/grants/new',
     postTo: '/accounts/:id/grants',
-    load: (ctx) => grantee(ctx, deps),
+    load: (ctx) => loadGrantee(ctx, deps),
     fields: grantFields,
     widgets: ({officialId}) => grantWidgets(deps, officialId),
     values: () => ({fromDay: deps.clock.today()}),
-    questions: ({id}, input) => grantQuestions(deps, id, input),
+    questions: ({id}, input) => listGrantWarnings(deps, id, input),
     view: 'accounts/role-grant/form',
     model: (account, shown, ctx) => newGrantPage(ctx, deps, account, shown),
-    run: (tx, {id}, input) => grantFromForm(tx, id, input),
+    run: (tx, {id}, input) => grantRoleFromForm(tx, id, input),
     redirect: (_, {id}) => `/accounts/${id}`,
     flash: (_, {name}) => ({key: 'identity.grant.said.made', values: {name}}),
     created: true,
   })
   router.get('/accounts/grants/:id', async (ctx) => {
-    const page = await grantPage(ctx, deps, await grantOf(ctx, deps))
+    const page = await grantPage(ctx, deps, await loadRequestedGrant(ctx, deps))
     show(ctx, deps, 'accounts/role-grant/show', page)
   })
 
@@ -92,7 +92,7 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'identity.grant',
     flashOf: (name) => `identity.grant.said.${name}`,
-    load: (ctx) => grantOf(ctx, deps),
+    load: (ctx) => loadRequestedGrant(ctx, deps),
     back: () => '/accounts/confirmations',
   })
   const withReason = (verb: 'refusal' | 'revocation') => ({
@@ -106,7 +106,7 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
       // report that the grant is already decided, not that it is forbidden.
       const {ability} = ctx.state.caller
       const may =
-        verb === 'refusal' ? await mayRefuse(deps.db, ability, grant) : can(ability, 'revoke', 'RoleGrant', grant)
+        verb === 'refusal' ? await canRefuseGrant(deps.db, ability, grant) : can(ability, 'revoke', 'RoleGrant', grant)
       if (!may) throw forbidden()
       return reasonPage(ctx, deps, grant, verb, shown)
     },
@@ -127,9 +127,9 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
       isMistake: field.checkbox({label: 'identity.grant.isMistake'}),
       ...removalFields,
     },
-    check: (input, grant) => lastDayProblems(grant, input, deps.clock.today()),
+    check: (input, grant) => validateGrantEndDate(grant, input, deps.clock.today()),
     questions: (grant, {lastDay}) =>
-      signedAfterWarnings(deps.db, {...grant, office: grant.role, mandateId: null}, lastDay),
+      checkSignaturesAfterEndDate(deps.db, {...grant, office: grant.role, mandateId: null}, lastDay),
     widgets: (grant, _t, _ctx, state) =>
       removalWidgets(grantState(grant, deps.clock.today()) === 'waiting' ? [] : [grant.role], state),
     run: (tx, {id}, input, {version}) => revokeGrant(tx, id, {...input, version}),
@@ -137,16 +137,16 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function grantee(ctx: Ctx, deps: Deps) {
-  const account = await accountOf(ctx, deps)
+async function loadGrantee(ctx: Ctx, deps: Deps) {
+  const account = await loadRequestedAccount(ctx, deps)
   if (account.id === ctx.state.account?.id) throw forbidden('identity.grant.notSelf')
   if (!can(ctx.state.caller.ability, 'grant', 'RoleGrant', {accountId: account.id})) throw forbidden()
   return account
 }
 
-async function grantOf(ctx: Ctx, deps: Deps) {
+async function loadRequestedGrant(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const grant = orNotFound(await visibleGrant(deps.db, ability, idParam(ctx)))
+  const grant = orNotFound(await findVisibleGrant(deps.db, ability, idParam(ctx)))
   if (!can(ability, 'read', 'RoleGrant', grant)) throw forbidden()
   return grant
 }
@@ -155,24 +155,24 @@ async function newGrantPage(ctx: Ctx, deps: Deps, account: Account, shown: Shown
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
-  const grants = await visibleGrantsOf(deps.db, caller.ability, account.id)
+  const grants = await listVisibleAccountGrants(deps.db, caller.ability, account.id)
   return {
-    ...formView(t('identity.grant.new'), accountCrumbs(account, t), shown, t),
+    ...buildAccountFormView(t('identity.grant.new'), accountCrumbs(account, t), shown, t),
     action: `/accounts/${account.id}/grants`,
     back: `/accounts/${account.id}`,
     submit: t('identity.grant.submit'),
     lead: t('identity.grant.newLead', {name: account.name}),
     person: person ? {name: person.name, unit: person.unit} : null,
-    held: (await grantRows(deps, caller.ability, grants, lang)).filter(({over}) => !over),
+    held: (await buildGrantRows(deps, caller.ability, grants, lang)).filter(({over}) => !over),
   }
 }
 
 async function reasonPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable, verb: string, shown: ShownForm) {
   const t = translatorFor(ctx)
-  const [row] = await grantRows(deps, ctx.state.caller.ability, [grant], ctx.state.lang)
+  const [row] = await buildGrantRows(deps, ctx.state.caller.ability, [grant], ctx.state.lang)
   const back = `/accounts/grants/${grant.id}`
   return {
-    ...formView(t(`identity.grant.${verb}.title`), [{label: t('identity.grant.one'), href: back}], shown, t),
+    ...buildAccountFormView(t(`identity.grant.${verb}.title`), [{label: t('identity.grant.one'), href: back}], shown, t),
     lead: t('identity.grant.sentence', {role: row?.role ?? '', name: row?.account ?? ''}),
     follows: t(`identity.grant.${verb}.follows`),
     action: `${back}/${verb}`,

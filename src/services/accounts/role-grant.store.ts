@@ -12,9 +12,9 @@ import {
   type SqlCondition,
   visible,
   type Writer,
-  whoHas,
+  createRowPrecheck,
 } from '#core'
-import {isHeldOn} from './role-grant.ts'
+import {isGrantHeldOn} from './role-grant.ts'
 import type {RoleGrantTable} from './tables.ts'
 
 /**
@@ -49,12 +49,12 @@ export const allGrantsInForce = (db: Reader, day: string) =>
   db.selectFrom('roleGrant').select(['id', 'accountId', 'role', 'scopeKind', 'scopeId']).where(inForce(day)).execute()
 
 /** Accounts that hold one of the roles on a day, as a subquery. */
-export const holders = (db: Reader, roles: readonly Role[], day: string) =>
+export const selectRoleHolders = (db: Reader, roles: readonly Role[], day: string) =>
   db.selectFrom('roleGrant').select('roleGrant.accountId').where('roleGrant.role', 'in', roles).where(inForce(day))
 
 /** Accounts that hold a role on a day. */
-export async function holdersOf(db: Reader, role: Role, day: string): Promise<string[]> {
-  const rows = await holders(db, [role], day).distinct().execute()
+export async function listRoleHolderIds(db: Reader, role: Role, day: string): Promise<string[]> {
+  const rows = await selectRoleHolders(db, [role], day).distinct().execute()
   return rows.map(({accountId}) => accountId)
 }
 
@@ -74,8 +74,8 @@ export const grantsOfRoles = cachedQuery((db: Reader, {roles}: {roles: readonly 
 /**
  * Lists the grants of a role that were held on a date, even if the role has since ended or the account has been closed.
  */
-export const grantsHeldOn = async (db: Reader, role: Role, day: string) =>
-  (await grantsOfRoles(db, {roles: [role]})).filter((grant) => isHeldOn(grant, day))
+export const listGrantsHeldOn = async (db: Reader, role: Role, day: string) =>
+  (await grantsOfRoles(db, {roles: [role]})).filter((grant) => isGrantHeldOn(grant, day))
 
 export const grantsOfAccount = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
   db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId).orderBy('id'),
@@ -95,7 +95,7 @@ export async function roleStartDays(db: Reader, role: Role, from: string, to: st
 }
 
 /** Roles in force on a day, by account. */
-export async function rolesOf(db: Reader, accountIds: string[], day: string): Promise<Map<string, Role[]>> {
+export async function loadRolesByAccount(db: Reader, accountIds: string[], day: string): Promise<Map<string, Role[]>> {
   const roles = new Map<string, Role[]>()
   if (accountIds.length === 0) return roles
   const rows = await db
@@ -117,10 +117,10 @@ const grantsAmong = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlCondit
 )
 
 /** All grants of an account that this ability may read, newest first. */
-export const visibleGrantsOf = (db: Reader, ability: Ability, accountId: string) =>
+export const listVisibleAccountGrants = (db: Reader, ability: Ability, accountId: string) =>
   grantsAmong(db, {rows: visible(ability, 'read', 'RoleGrant', 'roleGrant'), accountId})
 
-export const visibleGrant = (db: Reader, ability: Ability, id: string) =>
+export const findVisibleGrant = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('roleGrant')
     .selectAll()
@@ -129,7 +129,7 @@ export const visibleGrant = (db: Reader, ability: Ability, id: string) =>
     .executeTakeFirst()
 
 /** Locks and returns an account's unrevoked grants, so that they cannot change while another grant is being decided. */
-export const standingGrants = (db: Writer, accountId: string) =>
+export const lockUnrevokedGrants = (db: Writer, accountId: string) =>
   lockRow(
     db,
     db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId).where('revokedAt', 'is', null),
@@ -150,9 +150,9 @@ const unconfirmed = cachedQuery((db: Reader, {rows, day}: {rows: SqlCondition; d
  * How a role grant is confirmed: by the second person on screen (`confirm`), or recorded from a signed order
  * (`record`).
  */
-export type Confirming = 'confirm' | 'record'
+export type GrantConfirmationMethod = 'confirm' | 'record'
 
-const hasUnconfirmed = whoHas((db) =>
+const hasUnconfirmed = createRowPrecheck((db) =>
   db
     .selectFrom('roleGrant')
     .select('role')
@@ -160,13 +160,13 @@ const hasUnconfirmed = whoHas((db) =>
 )
 
 /** Lists the pending role grants that the user may confirm on a date, oldest first. */
-export const grantsToConfirm = async (db: Reader, ability: Ability, day: string, how: Confirming = 'confirm') =>
+export const grantsToConfirm = async (db: Reader, ability: Ability, day: string, how: GrantConfirmationMethod = 'confirm') =>
   (await hasUnconfirmed(db, ability.rulesFor(how, 'RoleGrant')))
     ? unconfirmed(db, {rows: visible(ability, how, 'RoleGrant', 'roleGrant'), day})
     : []
 
 /** Grants that were confirmed from a signed order, the latest first. */
-export const grantsByOrder = (db: Reader, ability: Ability) =>
+export const selectGrantsConfirmedByOrder = (db: Reader, ability: Ability) =>
   db
     .selectFrom('roleGrant')
     .innerJoin('paperRecord', 'paperRecord.subjectId', 'roleGrant.id')
@@ -175,7 +175,7 @@ export const grantsByOrder = (db: Reader, ability: Ability) =>
     .where(visible(ability, 'follow', 'RoleGrant', 'roleGrant'))
     .orderBy('paperRecord.id', 'desc')
 
-const unfilled = cachedQuery((db: Reader, {since, day}: {since: string; day: string}) =>
+const grantsWithoutSuccessor = cachedQuery((db: Reader, {since, day}: {since: string; day: string}) =>
   db
     .selectFrom('roleGrant')
     .selectAll()
@@ -202,9 +202,9 @@ const unfilled = cachedQuery((db: Reader, {since, day}: {since: string; day: str
  * Lists the unit roles that have ended since `since` and have no new holder, latest first. Their duties are unattended
  * until the role is granted again.
  */
-export async function rolesOfNobody(db: Reader, since: string, day: string): Promise<RoleGrantTable[]> {
+export async function listRolesVacatedSince(db: Reader, since: string, day: string): Promise<RoleGrantTable[]> {
   // The query takes a date instead of a timestamp, so that its result can be cached.
-  const rows = (await unfilled(db, {since: since.slice(0, 10), day})).filter(
+  const rows = (await grantsWithoutSuccessor(db, {since: since.slice(0, 10), day})).filter(
     ({revokedAt, toDay}) => (revokedAt ?? '') >= since || (toDay !== null && toDay >= since && toDay < day),
   )
   return [...new Map(rows.toReversed().map((row) => [`${row.role} ${row.scopeId}`, row])).values()].toReversed()
@@ -237,7 +237,7 @@ export const visibleGrantIds = (db: Reader, ability: Ability) =>
     .where(visible(ability, 'read', 'RoleGrant', 'roleGrant'))
 
 /** The names of the accounts that hold these grants, by grant id. */
-export async function grantNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+export async function loadGranteeNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()
   const rows = await db
     .selectFrom('roleGrant')
@@ -252,7 +252,7 @@ export async function grantNames(db: Reader, ids: string[]): Promise<Map<string,
  * Returns the distinct roles ever granted to each account. They are used to show officials in which role someone viewed
  * their personnel file.
  */
-export async function rolesOfAccounts(db: Reader, accountIds: readonly string[]): Promise<Map<string, string[]>> {
+export async function loadRolesEverGranted(db: Reader, accountIds: readonly string[]): Promise<Map<string, string[]>> {
   const ids = [...new Set(accountIds)]
   if (ids.length === 0) return new Map()
   const rows = await db

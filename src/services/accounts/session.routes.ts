@@ -4,7 +4,7 @@ import {listRoutes} from '#services/lists'
 import {
   type Ctx,
   confirmButton,
-  done,
+  redirectAfterChange,
   formGroup,
   formModel,
   pageHead,
@@ -12,10 +12,10 @@ import {
   translatorFor,
   wantsJson,
 } from '#web'
-import {deviceOf} from './device.ts'
-import {ownerOf} from './own-account.routes.ts'
-import {sessionLimits, sessionsOf} from './session.store.ts'
-import {takeSession} from './session-cookie.ts'
+import {describeDevice} from './device.ts'
+import {requireSignedInAccount} from './own-account.routes.ts'
+import {sessionLimits, listActiveSessions} from './session.store.ts'
+import {clearSessionCookie} from './session-cookie.ts'
 import {endOwnSession, signOutEverywhere} from './sign-in.actions.ts'
 
 /** Registers the page on which users see their sessions and end one or all of them. */
@@ -25,11 +25,11 @@ export function sessionRoutes(router: Routes, deps: Deps): void {
     view: 'accounts/session/index',
     page: (ctx) => sessionsPage(ctx, deps),
   })
-  const form = formGroup(router, deps, {messages: 'identity.session', load: ownerOf, back: () => '/sign-in'})
+  const form = formGroup(router, deps, {messages: 'identity.session', load: requireSignedInAccount, back: () => '/sign-in'})
   form('endAll', {
     postTo: '/account/sessions/removal',
     run: (tx, {id}) => signOutEverywhere(tx, id),
-    respond: (_result, _owner, ctx) => leave(ctx, deps, {key: 'identity.session.endedAll'}),
+    respond: (_result, _owner, ctx) => redirectAfterSignOut(ctx, deps, {key: 'identity.session.endedAll'}),
   })
   form('end', {
     postTo: '/account/sessions/:id/removal',
@@ -40,27 +40,27 @@ export function sessionRoutes(router: Routes, deps: Deps): void {
     redirect: ({isCurrent}) => (isCurrent ? '/sign-in' : '/account/sessions'),
     respond: ({isCurrent}, _, ctx) =>
       isCurrent
-        ? leave(ctx, deps, {key: 'identity.signIn.signedOut'})
-        : done(ctx, '/account/sessions', {key: 'identity.session.ended'}),
+        ? redirectAfterSignOut(ctx, deps, {key: 'identity.signIn.signedOut'})
+        : redirectAfterChange(ctx, '/account/sessions', {key: 'identity.session.ended'}),
   })
 }
 
 /** Clears the session cookie and redirects to the sign-in page, after the current session has ended. */
-async function leave(ctx: Ctx, deps: Deps, flash: Message): Promise<void> {
-  takeSession(ctx, deps.config)
+async function redirectAfterSignOut(ctx: Ctx, deps: Deps, flash: Message): Promise<void> {
+  clearSessionCookie(ctx, deps.config)
   if (wantsJson(ctx)) ctx.body = {location: '/sign-in'}
-  else await done(ctx, '/sign-in', flash)
+  else await redirectAfterChange(ctx, '/sign-in', flash)
 }
 
 async function sessionsPage(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
-  const {id, sessionId} = ownerOf(ctx)
+  const {id, sessionId} = requireSignedInAccount(ctx)
   const now = deps.clock.now()
   const today = deps.clock.today()
-  const sessions = await sessionsOf(deps.db, id, {now, today})
+  const sessions = await listActiveSessions(deps.db, id, {now, today})
   const button = () => formModel({fields: [], submission: newId()}, {}, [], t)
   const items = sessions.map(({agent, ...session}) => {
-    const device = deviceOf(agent)
+    const device = describeDevice(agent)
     return {
       ...session,
       device: t(device.key, device.values),

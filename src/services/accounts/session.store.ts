@@ -1,8 +1,8 @@
 // Sessions are stored in the database, so that any number of server processes can serve the same users.
 import type {Kysely} from 'kysely'
-import {cachedQuery, type Database, inBatches, type Reader, together, type Writer} from '#core'
+import {cachedQuery, type Database, inBatches, type Reader, batchLookups, type Writer} from '#core'
 import {addMs, type Clock, clockDriftMs, hashToken, hourMs, newId, newToken} from '#lib'
-import {readSetting, settingFrom, storedSetting} from '#services/settings'
+import {readSetting, parseSettingValue, selectSettingValue} from '#services/settings'
 import type {Day} from '#thai'
 
 /** A session ends after `idleHours` without a request, and at the latest `absoluteHours` after signing in. */
@@ -64,14 +64,14 @@ const sessionsByHash = cachedQuery((db: Reader, {today, ...hashes}: SessionQuery
       'account.officialId',
       'account.accessVersion',
       'account.closedAt',
-      storedSetting(db, 'sessions.idleHours', today).as('idleSaid'),
-      storedSetting(db, 'sessions.absoluteHours', today).as('absoluteSaid'),
+      selectSettingValue(db, 'sessions.idleHours', today).as('idleSaid'),
+      selectSettingValue(db, 'sessions.absoluteHours', today).as('absoluteSaid'),
     ])
     .where('session.tokenHash', 'in', Object.values(hashes)),
 )
 
 /** Pads the hashes to a power of two by repeating the last one, so that only a few queries need caching. */
-function sessionQueryOf(hashes: readonly string[], today: Day): SessionQuery {
+function buildSessionQuery(hashes: readonly string[], today: Day): SessionQuery {
   const query: SessionQuery = {today}
   const count = 2 ** Math.ceil(Math.log2(hashes.length))
   for (let at = 0; at < count; at++) query[`hash${at}`] = hashes[at] ?? hashes.at(-1) ?? ''
@@ -82,16 +82,16 @@ function sessionQueryOf(hashes: readonly string[], today: Day): SessionQuery {
  * Creates a function that finds a token's session and account. The function returns null if the session has expired or
  * was idle too long, or if the account is closed. Concurrent lookups are batched into one query.
  */
-export function sessionFinder(deps: {db: Reader; clock: Clock}) {
-  const rowOf = together(async (hashes: string[]) => {
-    const rows = await sessionsByHash(deps.db, sessionQueryOf(hashes, deps.clock.today()))
+export function createSessionFinder(deps: {db: Reader; clock: Clock}) {
+  const rowOf = batchLookups(async (hashes: string[]) => {
+    const rows = await sessionsByHash(deps.db, buildSessionQuery(hashes, deps.clock.today()))
     return new Map(rows.map((row) => [row.tokenHash, row]))
   })
   return async (token: string, now: string) => {
     const row = await rowOf(hashToken(token))
     if (!row || row.closedAt) return null
-    const idleHours = settingFrom('sessions.idleHours', row.idleSaid)
-    const absoluteHours = settingFrom('sessions.absoluteHours', row.absoluteSaid)
+    const idleHours = parseSettingValue('sessions.idleHours', row.idleSaid)
+    const absoluteHours = parseSettingValue('sessions.absoluteHours', row.absoluteSaid)
     // The absolute difference is used, because a session created while the clock was ahead would otherwise stay valid
     // until that future time.
     const since = (instant: string) => Math.abs(Date.parse(now) - Date.parse(instant)) / 3_600_000
@@ -109,14 +109,14 @@ export const wasSeenRecently = (lastSeenAt: string, now: string): boolean =>
  * timeout, so that no session expires while its update is pending.
  */
 const activeMs = 10 * 60_000
-const gatherMs = 5000
+const batchDelayMs = 5000
 
 /**
  * Creates a function that updates a session's `lastSeenAt`. Updates of active sessions are batched into one delayed
  * write, because every commit waits for the disk. A failed write is ignored, so that pages still load while the
  * database is not writable.
  */
-export function sessionToucher({db}: {db: Kysely<Database>}) {
+export function createSessionActivityRecorder({db}: {db: Kysely<Database>}) {
   const waiting = new Set<string>()
   const touch = (now: string) => db.updateTable('session').set({lastSeenAt: now})
   function writeWaiting(now: string): void {
@@ -127,7 +127,7 @@ export function sessionToucher({db}: {db: Kysely<Database>}) {
   return async ({sessionId, lastSeenAt}: {sessionId: string; lastSeenAt: string}, now: string): Promise<void> => {
     const idleMs = Date.parse(now) - Date.parse(lastSeenAt)
     if (idleMs > 0 && idleMs < activeMs) {
-      if (waiting.size === 0) setTimeout(writeWaiting, gatherMs, now).unref()
+      if (waiting.size === 0) setTimeout(writeWaiting, batchDelayMs, now).unref()
       waiting.add(sessionId)
     } else
       await touch(now)
@@ -138,7 +138,7 @@ export function sessionToucher({db}: {db: Kysely<Database>}) {
 }
 
 /** Lists the most recently active open accounts, latest first. */
-export const recentlySeenAccounts = (db: Reader, most: number) =>
+export const recentlySeenAccounts = (db: Reader, limit: number) =>
   db
     .selectFrom('account')
     .innerJoin(
@@ -153,11 +153,11 @@ export const recentlySeenAccounts = (db: Reader, most: number) =>
     .select(['id', 'name', 'officialId', 'accessVersion'])
     .where('closedAt', 'is', null)
     .orderBy('seen.at', 'desc')
-    .limit(most)
+    .limit(limit)
     .execute()
 
 /** The sessions of an account that can still be used, last used first. */
-export async function sessionsOf(db: Reader, accountId: string, {now, today}: Instant) {
+export async function listActiveSessions(db: Reader, accountId: string, {now, today}: Instant) {
   const {idleHours, absoluteHours} = await sessionLimits(db, today)
   return db
     .selectFrom('session')
@@ -180,14 +180,14 @@ export async function endSession(db: Writer, accountId: string, id: string): Pro
 }
 
 /** Ends all sessions of an account except the one to keep. */
-export async function endSessions(db: Writer, accountId: string, exceptId: string | null = null): Promise<void> {
+export async function endAccountSessions(db: Writer, accountId: string, exceptId: string | null = null): Promise<void> {
   let query = db.deleteFrom('session').where('accountId', '=', accountId)
   if (exceptId !== null) query = query.where('id', '!=', exceptId)
   await query.execute()
 }
 
 /** Deletes the session with this token, whichever account it belongs to. */
-export const endSessionOf = (db: Writer, token: string) =>
+export const endSessionByToken = (db: Writer, token: string) =>
   db.deleteFrom('session').where('tokenHash', '=', hashToken(token)).execute()
 
 /** Removes expired sessions and returns how many. */

@@ -1,16 +1,16 @@
 import {timingSafeEqual} from 'node:crypto'
-import {type Actor, type Caller, type Deps, isDuplicate, type Tx, transact} from '#core'
-import {blindIndex, conflict, invalidField, type Keys, networkOf} from '#lib'
+import {type Actor, type Caller, type Deps, isDuplicateKeyError, type Tx, transact} from '#core'
+import {blindIndex, conflict, invalidField, type Keys, toClientNetwork} from '#lib'
 import type {Lang} from '#thai'
-import {anyAccount, insertAccount} from './account.store.ts'
+import {hasAnyAccount, insertAccount} from './account.store.ts'
 import {hashPassword} from './password.ts'
 import {writeGrant} from './role-grant.actions.ts'
-import {type Browser, counted, type SignedIn, startSession, tooSoon} from './sign-in.actions.ts'
-import {type Counted, countAttempt, forgive} from './sign-in-failure.store.ts'
+import {type BrowserInfo, buildRateLimitKey, type SignInResult, startSession, tooManyAttempts} from './sign-in.actions.ts'
+import {type RateLimitKey, countAttempt, clearFailedAttempts} from './sign-in-failure.store.ts'
 
 
 /** The characters used in the setup code. I, L, O and U are omitted, because they are easily misread from a screen. */
-const letters = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
+const setupCodeAlphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 
 /**
  * Derives the one-time setup code (ten characters, 50 bits) from the installation's keys. The code therefore needs no
@@ -18,7 +18,7 @@ const letters = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
  */
 function setupCode(keys: Pick<Keys, 'index'>): string {
   const bytes = Buffer.from(blindIndex(keys, 'identity.first-run', 'code'), 'hex')
-  const code = [...bytes.subarray(0, 10)].map((byte) => letters[byte % 32]).join('')
+  const code = [...bytes.subarray(0, 10)].map((byte) => setupCodeAlphabet[byte % 32]).join('')
   return `${code.slice(0, 5)}-${code.slice(5)}`
 }
 
@@ -34,10 +34,10 @@ export function isSetupCode(keys: Pick<Keys, 'index'>, typed: string): boolean {
 /** The id of the first account. It is fixed, so that the second of two concurrent setups fails on the duplicate key. */
 export const firstAccountId = '0'.repeat(26)
 
-type First = {code: string; accountName: string; name: string; password: string; lang: Lang}
+type FirstAccountInput = {code: string; accountName: string; name: string; password: string; lang: Lang}
 
 /** The actor recorded in the audit trail during initial setup, when no account exists yet. */
-const firstRun: Actor = {
+const setupActor: Actor = {
   kind: 'nobody',
   accountId: null,
   name: 'การติดตั้งครั้งแรก (first run)',
@@ -51,12 +51,12 @@ const firstRun: Actor = {
  * console.
  * @throws Refusal invalid if the code is wrong; too-many; conflict if an account already exists
  */
-export async function setUp(deps: Deps, caller: Caller, first: First, browser: Browser): Promise<SignedIn> {
+export async function setUpFirstAccount(deps: Deps, caller: Caller, first: FirstAccountInput, browser: BrowserInfo): Promise<SignInResult> {
   const key = await confirmSetupCode(deps, caller, first.code)
   const passwordHash = await hashPassword(first.password)
-  return transact(deps, {...caller, actor: firstRun}, async (tx) => {
-    await forgive(tx.db, [key], [], tx.now)
-    await makeFirst(tx, first, passwordHash)
+  return transact(deps, {...caller, actor: setupActor}, async (tx) => {
+    await clearFailedAttempts(tx.db, [key], [], tx.now)
+    await createFirstAdministrator(tx, first, passwordHash)
     const {accountName: _, password: __, code: ___, ...owner} = first
     return startSession(deps, tx, {id: firstAccountId, officialId: null, passwordHash, ...owner}, browser)
   })
@@ -67,18 +67,18 @@ export async function setUp(deps: Deps, caller: Caller, first: First, browser: B
  * @returns the key under which the attempts are counted
  * @throws Refusal invalid, too-many
  */
-export async function confirmSetupCode(deps: Deps, caller: Caller, code: string): Promise<Counted> {
-  const key = counted(deps, 'code', `setup ${networkOf(caller.address ?? '')}`)
+export async function confirmSetupCode(deps: Deps, caller: Caller, code: string): Promise<RateLimitKey> {
+  const key = buildRateLimitKey(deps, 'code', `setup ${toClientNetwork(caller.address ?? '')}`)
   await transact(deps, {...caller, submission: null}, async (tx) => {
     const seconds = await countAttempt(tx.db, [key], tx.now)
-    if (seconds > 0) throw tooSoon(seconds)
+    if (seconds > 0) throw tooManyAttempts(seconds)
   })
   if (!isSetupCode(deps.keys, code)) throw invalidField('code', 'identity.setup.wrongCode')
   return key
 }
 
-async function makeFirst(tx: Tx, {accountName, name, lang}: First, passwordHash: string): Promise<void> {
-  if (await anyAccount(tx.db)) throw conflict('identity.setup.tooLate')
+async function createFirstAdministrator(tx: Tx, {accountName, name, lang}: FirstAccountInput, passwordHash: string): Promise<void> {
+  if (await hasAnyAccount(tx.db)) throw conflict('identity.setup.tooLate')
   const account = {
     id: firstAccountId,
     accountName,
@@ -93,7 +93,7 @@ async function makeFirst(tx: Tx, {accountName, name, lang}: First, passwordHash:
     version: 1,
   }
   await insertAccount(tx.db, account).catch((error: unknown) => {
-    throw isDuplicate(error) ? conflict('identity.setup.tooLate') : error
+    throw isDuplicateKeyError(error) ? conflict('identity.setup.tooLate') : error
   })
   tx.record({type: 'identity.account.created', subject: 'Account', subjectId: account.id, after: {accountName, name}})
   const grant = {
@@ -108,4 +108,4 @@ async function makeFirst(tx: Tx, {accountName, name, lang}: First, passwordHash:
 
 /** Returns the setup code to print on the server console, or null once an account exists. */
 export const firstRunCode = async (deps: Pick<Deps, 'db' | 'keys'>): Promise<string | null> =>
-  (await anyAccount(deps.db)) ? null : setupCode(deps.keys)
+  (await hasAnyAccount(deps.db)) ? null : setupCode(deps.keys)

@@ -1,17 +1,17 @@
 import type {Middleware, Next} from 'koa'
 import type {Deps} from '#core'
 import {notFound, Refusal} from '#lib'
-import {type Ctx, field, formGroup, type Routes, type State, translatorFor, wantsJson} from '#web'
-import {accountNameField, nameField, passwordFields} from './account.fields.ts'
-import {anyAccount} from './account.store.ts'
-import {inLanguage, newPasswordProblems, publicFormView, sent} from './form-page.ts'
-import {browserOf, giveSession} from './session-cookie.ts'
-import {setUp} from './setup.actions.ts'
+import {type Ctx, field, formGroup, type Routes, type RequestState, translatorFor, wantsJson} from '#web'
+import {accountNameField, accountDisplayNameField, passwordFields} from './account.fields.ts'
+import {hasAnyAccount} from './account.store.ts'
+import {addLanguageToPath, validateSubmittedPassword, buildPublicFormView, readSubmittedText} from './form-page.ts'
+import {readBrowserInfo, setSignInCookies} from './session-cookie.ts'
+import {setUpFirstAccount} from './setup.actions.ts'
 import {withRetryAfter} from './sign-in.routes.ts'
 
 /** Redirects every request to the setup page until there is an account. */
-export function firstRun(deps: Deps): Middleware<State> {
-  const isSetUp = knowsOnceSetUp(deps)
+export function setupRedirectMiddleware(deps: Deps): Middleware<RequestState> {
+  const isSetUp = createSetupCheck(deps)
   return function leadToSetup(context, next) {
     const ctx = context as unknown as Ctx
     return ctx.state.account || /^\/setup(\/|$)/.test(ctx.path) ? next() : lead(ctx, next)
@@ -21,13 +21,13 @@ export function firstRun(deps: Deps): Middleware<State> {
     ctx.set('Location', '/setup')
     if (wantsJson(ctx)) throw new Refusal('unauthenticated', {key: 'identity.setup.first'})
     ctx.status = 303
-    ctx.redirect(inLanguage(ctx, '/setup'))
+    ctx.redirect(addLanguageToPath(ctx, '/setup'))
   }
 }
 
 /** Registers the initial setup page, which answers 404 once an account exists. */
 export function setupRoutes(router: Routes, deps: Deps): void {
-  const isSetUp = knowsOnceSetUp(deps)
+  const isSetUp = createSetupCheck(deps)
   formGroup(router, deps, {messages: 'identity.setup'})('setup', {
     path: '/setup',
     async load() {
@@ -41,20 +41,20 @@ export function setupRoutes(router: Routes, deps: Deps): void {
         width: 'medium',
       }),
       accountName: accountNameField({autocomplete: 'username'}),
-      name: nameField({autocomplete: 'name'}),
+      name: accountDisplayNameField({autocomplete: 'name'}),
       ...passwordFields('first'),
     },
     view: 'accounts/setup/form',
     model(_, shown, ctx) {
       const t = translatorFor(ctx)
-      const links = {action: inLanguage(ctx, '/setup'), restore: inLanguage(ctx, '/setup/restore')}
-      return {...publicFormView(t('identity.setup.title'), shown, t), ...links}
+      const links = {action: addLanguageToPath(ctx, '/setup'), restore: addLanguageToPath(ctx, '/setup/restore')}
+      return {...buildPublicFormView(t('identity.setup.title'), shown, t), ...links}
     },
-    check: (_input, _record, ctx) => newPasswordProblems(ctx, sent(ctx, 'accountName')),
+    check: (_input, _record, ctx) => validateSubmittedPassword(ctx, readSubmittedText(ctx, 'accountName')),
     async handle(_, input, {ctx}) {
       const {caller, lang} = ctx.state
-      const signed = await withRetryAfter(ctx, () => setUp(deps, caller, {...input, lang}, browserOf(ctx)))
-      giveSession(ctx, deps.config, signed)
+      const signed = await withRetryAfter(ctx, () => setUpFirstAccount(deps, caller, {...input, lang}, readBrowserInfo(ctx)))
+      setSignInCookies(ctx, deps.config, signed)
     },
     flash: 'identity.setup.done',
     created: true,
@@ -65,10 +65,10 @@ export function setupRoutes(router: Routes, deps: Deps): void {
  * Creates a function that checks whether any account exists. A positive result is cached, because accounts are never
  * deleted.
  */
-function knowsOnceSetUp(deps: Deps) {
+function createSetupCheck(deps: Deps) {
   let known = false
   return async () => {
-    known ||= await anyAccount(deps.db)
+    known ||= await hasAnyAccount(deps.db)
     return known
   }
 }

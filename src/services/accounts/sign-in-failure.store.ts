@@ -1,26 +1,26 @@
 // Each attempt is stored as a failure before it is checked, so that parallel guesses are all counted.
 import {lockRow, upsert, type Writer} from '#core'
 import {addMs, clockDriftMs} from '#lib'
-import {type Limit, waitAfter} from './sign-in.ts'
+import {type BackoffPolicy, calculateBackoffSeconds} from './sign-in.ts'
 
 /**
  * A counter of failed attempts, with its rate limit. The counted account, address or device is stored only as an
  * irreversible keyed hash.
  */
-export type Counted = {keyHash: string; limit: Limit}
+export type RateLimitKey = {keyHash: string; limit: BackoffPolicy}
 
 /**
  * Counts an attempt as failed until `clearFailedAttempts` is called. Returns the seconds left to wait, or 0 if the
  * attempt may proceed.
  */
-export async function countAttempt(db: Writer, keys: Counted[], now: string): Promise<number> {
+export async function countAttempt(db: Writer, keys: RateLimitKey[], now: string): Promise<number> {
   const rows = []
   for (const {keyHash, limit} of [...keys].sort((a, b) => (a.keyHash < b.keyHash ? -1 : 1)))
-    rows.push({limit, ...(await lockedRow(db, keyHash, limit, now))})
+    rows.push({limit, ...(await lockCounter(db, keyHash, limit, now))})
   const left = Math.max(0, ...rows.map((row) => Date.parse(row.waitUntil) - Date.parse(now)))
   if (left > 0) return Math.ceil(left / 1000)
   for (const {keyHash, failures, limit} of rows) {
-    const waitUntil = addMs(now, waitAfter(failures + 1, limit) * 1000)
+    const waitUntil = addMs(now, calculateBackoffSeconds(failures + 1, limit) * 1000)
     const changes = {failures: failures + 1, lastAt: now, waitUntil}
     await db.updateTable('signInFailure').set(changes).where('keyHash', '=', keyHash).execute()
   }
@@ -31,29 +31,29 @@ export async function countAttempt(db: Writer, keys: Counted[], now: string): Pr
  * Locks and returns a key's failure counter. A missing row is created first, so that concurrent attempts wait for the
  * same lock.
  */
-async function lockedRow(db: Writer, keyHash: string, limit: Limit, now: string) {
+async function lockCounter(db: Writer, keyHash: string, limit: BackoffPolicy, now: string) {
   const empty = {keyHash, failures: 0, lastAt: now, waitUntil: now}
   await upsert(db, 'signInFailure', empty, ['keyHash'], {keyHash}).execute()
   const row = await lockRow(
     db,
     db.selectFrom('signInFailure').selectAll().where('keyHash', '=', keyHash),
   ).executeTakeFirstOrThrow()
-  return isForgotten(row.lastAt, limit, now) ? empty : row
+  return hasExpired(row.lastAt, limit, now) ? empty : row
 }
 
 /**
  * Whether a counter's failures have expired. Failures dated in the future, by a clock that was ahead, count as expired
  * too, because their wait could last for years.
  */
-function isForgotten(lastAt: string, limit: Limit, now: string): boolean {
+function hasExpired(lastAt: string, limit: BackoffPolicy, now: string): boolean {
   const age = Date.parse(now) - Date.parse(lastAt)
   return age > limit.forgotten * 1000 || age < -clockDriftMs
 }
 
 /** Returns the number of unexpired failures for a rate limit key. */
-export async function failuresOf(db: Writer, {keyHash, limit}: Counted, now: string): Promise<number> {
+export async function countRecentFailures(db: Writer, {keyHash, limit}: RateLimitKey, now: string): Promise<number> {
   const row = await db.selectFrom('signInFailure').selectAll().where('keyHash', '=', keyHash).executeTakeFirst()
-  if (!row || isForgotten(row.lastAt, limit, now)) return 0
+  if (!row || hasExpired(row.lastAt, limit, now)) return 0
   return row.failures
 }
 
@@ -61,7 +61,7 @@ export async function failuresOf(db: Writer, {keyHash, limit}: Counted, now: str
  * Resets the user's `own` failure counters after a successful attempt, and subtracts that attempt from the counters
  * `shared` with other users.
  */
-export async function forgive(db: Writer, own: Counted[], shared: Counted[], now: string): Promise<void> {
+export async function clearFailedAttempts(db: Writer, own: RateLimitKey[], shared: RateLimitKey[], now: string): Promise<void> {
   for (const {keyHash} of own) await db.deleteFrom('signInFailure').where('keyHash', '=', keyHash).execute()
   for (const {keyHash} of shared)
     await db

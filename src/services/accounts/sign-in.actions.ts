@@ -1,23 +1,23 @@
 import {buildAbility, type Caller, type Deps, type Tx, transact} from '#core'
-import {blindIndex, networkOf, notFound, Refusal} from '#lib'
-import {accountToSignIn, changeOwn} from './account.store.ts'
-import {knownDevice, withMark} from './known-device.ts'
-import {stopsAtGate} from './mfa/mfa.store.ts'
+import {blindIndex, toClientNetwork, notFound, Refusal} from '#lib'
+import {accountToSignIn, updateOwnAccount} from './account.store.ts'
+import {findKnownDeviceId, addDeviceMark} from './known-device.ts'
+import {needsSecondFactorStep} from './mfa/mfa.store.ts'
 import {verifyPassword} from './password.ts'
-import {endSession, endSessionOf, endSessions, openSession} from './session.store.ts'
-import {attackFrom, type Limit, limits} from './sign-in.ts'
-import {type Counted, countAttempt, failuresOf, forgive} from './sign-in-failure.store.ts'
+import {endSession, endSessionByToken, endAccountSessions, openSession} from './session.store.ts'
+import {attackFailureThreshold, type BackoffPolicy, signInRateLimits} from './sign-in.ts'
+import {type RateLimitKey, countAttempt, countRecentFailures, clearFailedAttempts} from './sign-in-failure.store.ts'
 
 /** A request's user agent, session token and known-device cookie (`marks`). */
-export type Browser = {agent: string; sessionToken: string | undefined; marks: string | undefined}
+export type BrowserInfo = {agent: string; sessionToken: string | undefined; marks: string | undefined}
 
 /** The result of signing in: the new session token, and the known-device cookie (`marks`) updated for this account. */
-export type SignedIn = {token: string; marks: string; accountId: string}
+export type SignInResult = {token: string; marks: string; accountId: string}
 
 type Owner = {id: string; name: string; officialId: string | null; passwordHash: string | null}
 
 /** Builds the `too-many` error, which states how long to wait before the next attempt. */
-export const tooSoon = (seconds: number) =>
+export const tooManyAttempts = (seconds: number) =>
   new Refusal(
     'too-many',
     seconds < 60
@@ -28,12 +28,12 @@ export const tooSoon = (seconds: number) =>
   )
 
 /** The key under which failures are counted; `text` is stored only as a keyed hash. */
-export const counted = (deps: Pick<Deps, 'keys'>, what: keyof typeof limits, text: string): Counted => ({
+export const buildRateLimitKey = (deps: Pick<Deps, 'keys'>, what: keyof typeof signInRateLimits, text: string): RateLimitKey => ({
   keyHash: blindIndex(deps.keys, 'identity.sign-in-failure', `${what} ${text}`),
-  limit: limits[what],
+  limit: signInRateLimits[what],
 })
 
-const wrong = () => {
+const wrongCredentials = () => {
   const message = {key: 'identity.signIn.wrong'}
   return new Refusal('invalid', message, [{field: '', message}])
 }
@@ -47,17 +47,17 @@ export async function signIn(
   deps: Deps,
   caller: Caller,
   {accountName, password}: {accountName: string; password: string},
-  browser: Browser,
+  browser: BrowserInfo,
   admit: (tx: Tx, owner: Owner) => Promise<void>,
-): Promise<SignedIn> {
+): Promise<SignInResult> {
   const account = await accountToSignIn(deps.db, accountName)
-  const device = account ? knownDevice(deps.keys, browser.marks, account) : null
+  const device = account ? findKnownDeviceId(deps.keys, browser.marks, account) : null
   const keys = await transact(deps, caller, (tx) => countSignIn(deps, tx, accountName, device))
   const right = await verifyPassword(account && !account.closedAt ? account.passwordHash : null, password)
-  if (!account || !right) throw wrong()
-  return transact(deps, asOwner(caller, account), async (tx) => {
+  if (!account || !right) throw wrongCredentials()
+  return transact(deps, buildOwnerCaller(caller, account), async (tx) => {
     await admit(tx, account)
-    await forgive(tx.db, keys.own, keys.shared, tx.now)
+    await clearFailedAttempts(tx.db, keys.own, keys.shared, tx.now)
     return startSession(deps, tx, account, browser)
   })
 }
@@ -67,20 +67,20 @@ export async function signIn(
  * @throws Refusal too-many
  */
 async function countSignIn(deps: Deps, tx: Tx, accountName: string, device: string | null) {
-  const network = networkOf(tx.caller.address ?? '')
-  const account = counted(deps, 'account', accountName)
-  const attacked = (await failuresOf(tx.db, account, tx.now)) >= attackFrom
-  const pair = counted(deps, 'pair', `${accountName} ${network}`)
-  const limit: Limit = attacked ? limits.pairUnderAttack : limits.pair
-  const own = device === null ? [{...pair, limit}] : [counted(deps, 'device', device)]
-  const shared = device === null ? [counted(deps, 'address', network), account] : []
+  const network = toClientNetwork(tx.caller.address ?? '')
+  const account = buildRateLimitKey(deps, 'account', accountName)
+  const attacked = (await countRecentFailures(tx.db, account, tx.now)) >= attackFailureThreshold
+  const pair = buildRateLimitKey(deps, 'pair', `${accountName} ${network}`)
+  const limit: BackoffPolicy = attacked ? signInRateLimits.pairUnderAttack : signInRateLimits.pair
+  const own = device === null ? [{...pair, limit}] : [buildRateLimitKey(deps, 'device', device)]
+  const shared = device === null ? [buildRateLimitKey(deps, 'address', network), account] : []
   const seconds = await countAttempt(tx.db, [...own, ...shared], tx.now)
-  if (seconds > 0) throw tooSoon(seconds)
+  if (seconds > 0) throw tooManyAttempts(seconds)
   return {own, shared}
 }
 
 /** Returns a caller that acts as the account's newly authenticated owner, with no permissions yet. */
-export const asOwner = (caller: Caller, {id, name, officialId}: Omit<Owner, 'passwordHash'>): Caller => {
+export const buildOwnerCaller = (caller: Caller, {id, name, officialId}: Omit<Owner, 'passwordHash'>): Caller => {
   const actor = {kind: 'account' as const, accountId: id, name, officialId, grants: [], mandates: []}
   return {...caller, actor, ability: buildAbility([], actor, new Map())}
 }
@@ -93,28 +93,28 @@ export async function startSession(
   deps: Pick<Deps, 'keys'>,
   tx: Tx,
   owner: Owner,
-  {agent, sessionToken, marks}: Browser,
+  {agent, sessionToken, marks}: BrowserInfo,
   {gated = true} = {},
-): Promise<SignedIn> {
-  if (sessionToken) await endSessionOf(tx.db, sessionToken)
+): Promise<SignInResult> {
+  if (sessionToken) await endSessionByToken(tx.db, sessionToken)
   const {now, caller} = tx
-  const atGate = gated && (await stopsAtGate(tx.db, owner.id, tx))
+  const atGate = gated && (await needsSecondFactorStep(tx.db, owner.id, tx))
   const token = await openSession(tx.db, {accountId: owner.id, now, address: caller.address ?? '', agent, atGate})
-  await noteSignIn(tx, owner.id)
-  return {token, marks: withMark(deps.keys, marks, owner), accountId: owner.id}
+  await recordSignIn(tx, owner.id)
+  return {token, marks: addDeviceMark(deps.keys, marks, owner), accountId: owner.id}
 }
 
 /**
  * Records a sign-in on the account and in the audit trail. From its first sign-in, an account counts as in use and as a
  * possible second person.
  */
-export async function noteSignIn(tx: Tx, accountId: string): Promise<void> {
-  await changeOwn(tx.db, accountId, {lastSignInAt: tx.now})
+export async function recordSignIn(tx: Tx, accountId: string): Promise<void> {
+  await updateOwnAccount(tx.db, accountId, {lastSignInAt: tx.now})
   tx.record({type: 'identity.sign-in.made', subject: 'SignIn', subjectId: accountId})
 }
 
 /** Signs out: ends the session of this token, even if it had expired. */
-export const signOut = (tx: Tx, token: string) => endSessionOf(tx.db, token)
+export const signOut = (tx: Tx, token: string) => endSessionByToken(tx.db, token)
 
 /** Ends one of the actor's own sessions. @throws Refusal not-found */
 export async function endOwnSession(tx: Tx, accountId: string, id: string): Promise<void> {
@@ -124,6 +124,6 @@ export async function endOwnSession(tx: Tx, accountId: string, id: string): Prom
 
 /** Ends all sessions of the actor, including this one. */
 export async function signOutEverywhere(tx: Tx, accountId: string): Promise<void> {
-  await endSessions(tx.db, accountId)
+  await endAccountSessions(tx.db, accountId)
   tx.record({type: 'identity.account.signed-out-everywhere', subject: 'Account', subjectId: accountId})
 }

@@ -3,13 +3,13 @@ import type {Message} from '#lib'
 import type {Day} from '#thai'
 
 /** An account's authority to sign for an office. `mandateId` is null if the account's owner is the post holder. */
-type Power = {accountId: string; office: string; mandateId: string | null; toDay: Day | null}
+type SigningAuthority = {accountId: string; office: string; mandateId: string | null; toDay: Day | null}
 
 /**
  * Returns a warning if a document was signed under this role or mandate after the proposed end date. The warning names
  * no document, because the document may be confidential.
  */
-export async function signedAfterWarnings(db: Reader, power: Power, lastDay: Day | null): Promise<Message[]> {
+export async function checkSignaturesAfterEndDate(db: Reader, power: SigningAuthority, lastDay: Day | null): Promise<Message[]> {
   if (!lastDay) return []
   const {accountId, mandateId} = power
   const office = power.office as Office

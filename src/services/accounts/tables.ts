@@ -46,7 +46,7 @@ export type SessionTable = {
  * The reason why a role grant or password setup link took effect without the required second person. It is always
  * displayed with the grant or link.
  */
-export type Waived = 'first-run' | 'nobody-could' | 'console'
+export type ConfirmationWaiver = 'first-run' | 'nobody-could' | 'console'
 
 export type RoleGrantTable = {
   id: string
@@ -59,7 +59,7 @@ export type RoleGrantTable = {
   grantedBy: string | null
   grantedAt: string
   awaitsSecond: number
-  waived: Waived | null
+  waived: ConfirmationWaiver | null
   confirmedBy: string | null
   confirmedAt: string | null
   revokedBy: string | null
@@ -86,7 +86,7 @@ export type AccountLinkTable = {
   expiresAt: string
   awaitsSecond: number
   confirmRole: Role | null
-  waived: Waived | null
+  waived: ConfirmationWaiver | null
   confirmedBy: string | null
   confirmedAt: string | null
   usedAt: string | null

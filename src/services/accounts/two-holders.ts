@@ -4,7 +4,7 @@ import {type Reader, type Role, rowById} from '#core'
 import type {Message} from '#lib'
 import type {ReadTasks} from '#services/tasks'
 import {grantsOfRoles} from './role-grant.store.ts'
-import {grantState, lastDayOf, overlaps} from './role-grant.ts'
+import {grantState, getGrantEndDate, grantPeriodsOverlap} from './role-grant.ts'
 
 const headRoles: readonly Role[] = ['governor', 'head-of-office', 'chief-auditor', 'unit-head']
 
@@ -12,22 +12,22 @@ type Grant = Awaited<ReturnType<typeof grantsOfRoles>>[number]
 type Term = Pick<Grant, 'accountId' | 'role' | 'scopeId' | 'fromDay' | 'toDay'>
 type PlacedTerm = Term & Pick<Grant, 'provinceId'>
 
-const officeOf = ({role, scopeId, provinceId}: PlacedTerm) => `${role} ${role === 'unit-head' ? scopeId : provinceId}`
+const officeKey = ({role, scopeId, provinceId}: PlacedTerm) => `${role} ${role === 'unit-head' ? scopeId : provinceId}`
 
-const collide = (one: PlacedTerm, other: PlacedTerm): boolean =>
-  one.accountId !== other.accountId && officeOf(one) === officeOf(other) && overlaps(one, other)
+const termsConflict = (one: PlacedTerm, other: PlacedTerm): boolean =>
+  one.accountId !== other.accountId && officeKey(one) === officeKey(other) && grantPeriodsOverlap(one, other)
 
 /**
  * Returns a warning for every other account that holds, or awaits confirmation for, the same head role during the given
  * term.
  */
-export async function twoHoldersWarnings(db: Reader, term: Term): Promise<Message[]> {
+export async function listDuplicateHolderWarnings(db: Reader, term: Term): Promise<Message[]> {
   if (!headRoles.includes(term.role)) return []
   const provinceId = (await rowById(db, 'unit', term.scopeId ?? ''))?.provinceId ?? null
   return (await grantsOfRoles(db, {roles: [term.role]}))
-    .map((other) => ({...other, toDay: lastDayOf(other)}))
+    .map((other) => ({...other, toDay: getGrantEndDate(other)}))
     .filter((other) => other.closedAt === null && grantState(other, other.fromDay) !== 'refused')
-    .filter((other) => (other.toDay ?? other.fromDay) >= other.fromDay && collide({...term, provinceId}, other))
+    .filter((other) => (other.toDay ?? other.fromDay) >= other.fromDay && termsConflict({...term, provinceId}, other))
     .map(({name, fromDay}) => ({
       key: 'identity.twoHolders.warning',
       values: {name, day: fromDay > term.fromDay ? fromDay : term.fromDay},
@@ -38,12 +38,12 @@ export async function twoHoldersWarnings(db: Reader, term: Term): Promise<Messag
  * Lists a task for each head role that two accounts hold at once. The task links to the earlier holder's grant, which
  * usually lacks an end date.
  */
-export const twoHoldersTasks: ReadTasks = async ({db, clock}) => {
+export const duplicateHolderTasks: ReadTasks = async ({db, clock}) => {
   const grants = (await grantsOfRoles(db, {roles: headRoles})).filter(
     (grant) => grant.closedAt === null && ['in-force', 'coming'].includes(grantState(grant, clock.today())),
   )
   return grants.flatMap((grant, at) => {
-    const later = grants.slice(0, at).find((other) => collide(grant, other))
+    const later = grants.slice(0, at).find((other) => termsConflict(grant, other))
     if (!later) return []
     return {
       label: {key: 'identity.twoHolders.task'},

@@ -3,34 +3,34 @@ import {type Ability, can, canSome, type Deps, type Reader, translator} from '#c
 import {addMs, dayMs} from '#lib'
 import type {Task} from '#services/tasks'
 import {bangkokDay, type Lang} from '#thai'
-import type {PanelsFor} from '#web'
-import {grantRows} from './role-grant.page.ts'
-import {rolesOfNobody} from './role-grant.store.ts'
+import type {PanelLoader} from '#web'
+import {buildGrantRows} from './role-grant.page.ts'
+import {listRolesVacatedSince} from './role-grant.store.ts'
 
 const shownDays = 90
 
-export const vacantRoles = (db: Reader, clock: Deps['clock']) =>
-  rolesOfNobody(db, addMs(clock.now(), -shownDays * dayMs), clock.today())
+export const listVacantRoles = (db: Reader, clock: Deps['clock']) =>
+  listRolesVacatedSince(db, addMs(clock.now(), -shownDays * dayMs), clock.today())
 
 /**
  * Lists the vacant roles that the user is responsible for filling: all of them for the administrator, and those of
  * their own office for a unit head.
  */
-export async function rolesUndone({db, clock}: Pick<Deps, 'db' | 'clock'>, ability: Ability) {
-  const lost = await vacantRoles(db, clock)
+export async function listRolesToFill({db, clock}: Pick<Deps, 'db' | 'clock'>, ability: Ability) {
+  const lost = await listVacantRoles(db, clock)
   return lost.filter((grant) => can(ability, 'replace', 'RoleGrant', grant))
 }
 
 /** Builds a callout that lists vacant roles, each with its last holder and end date. */
-export async function undoneCallout(
+export async function buildVacantRolesCallout(
   deps: Deps,
   ability: Ability,
-  lost: Awaited<ReturnType<typeof rolesUndone>>,
+  lost: Awaited<ReturnType<typeof listRolesToFill>>,
   lang: Lang,
 ) {
   const t = translator(lang)
   const opens = can(ability, 'create', 'Account', {})
-  const rows = await grantRows(deps, ability, lost, lang)
+  const rows = await buildGrantRows(deps, ability, lost, lang)
   return {
     tone: 'attention',
     title: t('identity.undone.title'),
@@ -48,19 +48,19 @@ export async function undoneCallout(
 }
 
 /** Shows a unit's vacant roles on the unit's page, for its head. */
-export const undonePanels: PanelsFor = async (deps, {ability}, {subject, id}, lang) => {
+export const vacantRolePanels: PanelLoader = async (deps, {ability}, {subject, id}, lang) => {
   if (subject !== 'Unit' || !canSome(ability, 'replace', 'RoleGrant')) return []
-  const lost = (await rolesUndone(deps, ability)).filter(({scopeId}) => scopeId === id)
+  const lost = (await listRolesToFill(deps, ability)).filter(({scopeId}) => scopeId === id)
   if (lost.length === 0) return []
-  return [{view: 'partials/callout', model: await undoneCallout(deps, ability, lost, lang)}]
+  return [{view: 'partials/callout', model: await buildVacantRolesCallout(deps, ability, lost, lang)}]
 }
 
 /**
  * Returns a task with the number of vacant roles. It links to the accounts page for the administrator, and to the first
  * affected unit for a unit head.
  */
-export async function undoneTasks(deps: Deps, {ability}: {ability: Ability}): Promise<Task[]> {
-  const lost = await rolesUndone(deps, ability)
+export async function vacantRoleTasks(deps: Deps, {ability}: {ability: Ability}): Promise<Task[]> {
+  const lost = await listRolesToFill(deps, ability)
   const [first] = lost
   if (!first) return []
   const unit = deps.modules.map(({records}) => records?.Unit).find((record) => record?.href)

@@ -7,7 +7,7 @@ import {cachedQuery, type Reader} from '#core'
  * Lists the units that a role over each of the `roots` covers. `union` ends the recursion if the hierarchy ever
  * contains a cycle.
  */
-export const unitsReached = cachedQuery((db: Reader, {roots}: {roots: readonly string[]}) =>
+export const listUnitsInRoleScope = cachedQuery((db: Reader, {roots}: {roots: readonly string[]}) =>
   db
     .withRecursive('reach(root, unitId)', (query) =>
       query

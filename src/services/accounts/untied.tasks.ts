@@ -1,22 +1,22 @@
 import {type Caller, type Deps, hasRole} from '#core'
 import type {Task} from '#services/tasks'
-import {holders} from './role-grant.store.ts'
-import {orderKeepers} from './role-grant.ts'
+import {selectRoleHolders} from './role-grant.store.ts'
+import {provincialHrRoles} from './role-grant.ts'
 
 /**
  * Lists a reminder for each HR account that is not linked to a personnel file. Only that link reliably stops HR staff
  * from handling their own file. The administrator creates the link, and the chief auditor monitors this.
  */
-export async function untiedTasks({db, clock}: Deps, {actor}: Caller): Promise<Task[]> {
+export async function unlinkedHrAccountTasks({db, clock}: Deps, {actor}: Caller): Promise<Task[]> {
   if (!hasRole(actor, 'administrator', 'chief-auditor')) return []
-  const untied = await db
+  const unlinked = await db
     .selectFrom('account')
     .select(['id', 'name'])
     .where((where) => where.and({officialId: null, closedAt: null}))
-    .where('id', 'in', holders(db, orderKeepers, clock.today()))
+    .where('id', 'in', selectRoleHolders(db, provincialHrRoles, clock.today()))
     .where(({exists}) => exists(db.selectFrom('official').select('official.id')))
     .execute()
-  return untied.map(({id, name}) => ({
+  return unlinked.map(({id, name}) => ({
     label: {key: 'identity.untied.tile'},
     about: {key: 'identity.untied.about', values: {name}},
     href: hasRole(actor, 'administrator') ? `/accounts/${id}/person` : '/help/reference/second-person',

@@ -3,7 +3,7 @@
 import {type Reader, type Role, rowById} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import {grantedRoles} from './role-grant.ts'
+import {grantableRoles} from './role-grant.ts'
 
 /** These roles are held over the holder's own agency, or over a part of it. */
 const agencyRoles: readonly Role[] = [
@@ -14,7 +14,7 @@ const agencyRoles: readonly Role[] = [
   'control-contact',
 ]
 
-function usualScopeOf(role: Role) {
+function getUsualScope(role: Role) {
   if (role === 'administrator') return null
   if (role === 'head-of-office') return 'provincial-office'
   return agencyRoles.includes(role) ? 'agency' : 'province'
@@ -24,7 +24,7 @@ function usualScopeOf(role: Role) {
  * Returns, for each role, the `unitId` to prefill when the role is selected. The value is empty if there is no
  * proposal, so that the province does not remain in the field from a previously selected role.
  */
-export async function proposedScopes(db: Reader, officialId: string | null, today: Day) {
+export async function proposeRoleScopes(db: Reader, officialId: string | null, today: Day) {
   const all = await db.selectFrom('unit').select(['id', 'kind', 'parentId', 'provinceId', 'closedOn']).execute()
   const units = all.filter(({closedOn}) => closedOn === null || closedOn > today)
   const official = officialId === null ? undefined : await rowById(db, 'official', officialId)
@@ -38,19 +38,19 @@ export async function proposedScopes(db: Reader, officialId: string | null, toda
     return found.length === 1 ? found[0] : undefined
   }
   const proposalFor = (role: Role) => {
-    const usual = usualScopeOf(role)
+    const usual = getUsualScope(role)
     if (usual !== 'agency') return onlyOfKind(usual)
     return agency?.kind === 'province' ? undefined : agency
   }
   return Object.fromEntries([
     ['', {unitId: ''}],
-    ...grantedRoles.map((role) => [role, {unitId: proposalFor(role)?.id ?? ''}] as const),
+    ...grantableRoles.map((role) => [role, {unitId: proposalFor(role)?.id ?? ''}] as const),
   ])
 }
 
 /** A warning if the role is not usually held over this kind of unit. It says what the holder would miss or gain. */
-export async function scopeWarnings(db: Reader, role: Role, unitId: string | null): Promise<Message[]> {
-  const usual = usualScopeOf(role)
+export async function listUnusualScopeWarnings(db: Reader, role: Role, unitId: string | null): Promise<Message[]> {
+  const usual = getUsualScope(role)
   const unit = usual && unitId ? await rowById(db, 'unit', unitId) : null
   if (!unit) return []
   const warning = (key: string) => [{key, values: {unit: unit.name}}]

@@ -1,28 +1,28 @@
 // Finds the caller from the session cookie: session, account, grants, ability. The session is looked up on every
 // request.
 
-import {awaitBriefly, buildAbility, type Deps, type Module, placeOf} from '#core'
+import {awaitBriefly, buildAbility, type Deps, type Module, mandateAgencyKey} from '#core'
 import {Refusal} from '#lib'
-import {chosenLang, cookieOf, type Middleware} from '#web'
+import {chosenLang, readCookie, type Middleware} from '#web'
 import {cachedCaller} from './account-actor.ts'
-import {gateMinutes, isWithin} from './mfa/mfa.ts'
-import {sessionFinder, sessionToucher, wasSeenRecently} from './session.store.ts'
+import {secondFactorTimeoutMinutes, isWithinMinutes} from './mfa/mfa.ts'
+import {createSessionFinder, createSessionActivityRecorder, wasSeenRecently} from './session.store.ts'
 
 export const sessionCookie = 'mukda_session'
 
 /** Sets `state.account` and `state.caller` from the session cookie; without one, nobody is signed in. */
 export function authenticate(deps: Deps): Middleware {
-  const sessionOf = sessionFinder(deps)
-  const touch = sessionToucher(deps)
+  const sessionOf = createSessionFinder(deps)
+  const touch = createSessionActivityRecorder(deps)
   return async function findCaller(ctx, next) {
-    const token = cookieOf(ctx, sessionCookie)
+    const token = readCookie(ctx, sessionCookie)
     if (!token) return next()
     const now = deps.clock.now()
     const today = deps.clock.today()
     const session = await sessionOf(token, now)
     if (!session) return next()
     if (session.awaitsSecond) {
-      if (isWithin(gateMinutes, session.createdAt, now)) ctx.state.sessionAtGate = session.sessionId
+      if (isWithinMinutes(secondFactorTimeoutMinutes, session.createdAt, now)) ctx.state.sessionAtGate = session.sessionId
       ctx.state.lang = chosenLang(ctx) ?? session.lang
       return next()
     }
@@ -40,7 +40,7 @@ export function authenticate(deps: Deps): Middleware {
  * Creates middleware that rejects requests from users who are not signed in.
  * @throws Refusal unauthenticated
  */
-export const signedIn = (): Middleware =>
+export const requireSignIn = (): Middleware =>
   function requireAccount(ctx, next) {
     if (ctx.state.account) return next()
     throw new Refusal('unauthenticated', {
@@ -52,7 +52,7 @@ export const signedIn = (): Middleware =>
  * Creates the function that builds an actor's ability. Each scope is resolved by the module that owns its type, and
  * then every module adds its permission rules.
  */
-export function abilitiesOver(modules: Module[], deps: Pick<Deps, 'db' | 'clock'>): Deps['abilityOf'] {
+export function createAbilityBuilder(modules: Module[], deps: Pick<Deps, 'db' | 'clock'>): Deps['abilityOf'] {
   const resolvers = new Map(modules.flatMap((module) => Object.entries(module.scopes ?? {})))
   const define = modules.flatMap(({abilities, records = {}}) =>
     [abilities, ...Object.values(records).map((kind) => kind.abilities)].filter((each) => each !== undefined),
@@ -60,7 +60,7 @@ export function abilitiesOver(modules: Module[], deps: Pick<Deps, 'db' | 'clock'
   return async (actor, db = deps.db) => {
     const reach = new Map<string, string[]>()
     const places = actor.mandates.flatMap((mandate) =>
-      mandate.agencyIds.map((unitId) => ({id: placeOf(mandate, unitId), scopeKind: 'unit', scopeId: unitId})),
+      mandate.agencyIds.map((unitId) => ({id: mandateAgencyKey(mandate, unitId), scopeKind: 'unit', scopeId: unitId})),
     )
     const today = deps.clock.today()
     const scopes = [...resolvers].map(async ([kind, resolve]) => {

@@ -2,7 +2,7 @@
 import type {Ability, Deps, Reader} from '#core'
 
 /** A record proposed for a committee's agenda. The committee sees only these fields. */
-export type Offer = {
+export type AgendaProposal = {
   /** The record's id, and the unit whose people may deal with it. */
   id: string
   unitId: string
@@ -13,13 +13,13 @@ export type Offer = {
 }
 
 /** A person affected by a proposed record. A committee member who is that person or a relative must be recused. */
-export type Concerned = {officialId: string | null; name: string}
+export type AffectedPerson = {officialId: string | null; name: string}
 
 /**
  * Describes a type of record that can be proposed for a committee's agenda. It is registered under its permission
  * subject name.
  */
-export type OfferKind = {
+export type AgendaProposalKind = {
   /** The plural name of the record type, used as a heading. */
   label: string
   /** Whether the user may propose any record of this type to a committee. */
@@ -32,8 +32,8 @@ export type OfferKind = {
     deps: Pick<Deps, 'clock'> & {db: Reader},
     ability: Ability,
     which: {ids: string[]} | {most: number},
-  ): Promise<Offer[]>
-  concerned(db: Reader, id: string): Promise<Concerned[]>
+  ): Promise<AgendaProposal[]>
+  concerned(db: Reader, id: string): Promise<AffectedPerson[]>
   /**
    * Configures the note that accompanies a proposal. `help` is the message key of its hint. `problem` validates the
    * note and returns an error's message key, or null.
@@ -50,6 +50,6 @@ export type OfferKind = {
 
 declare module '#core' {
   interface Module {
-    offers?: Record<string, OfferKind>
+    offers?: Record<string, AgendaProposalKind>
   }
 }

@@ -1,31 +1,31 @@
-import {actorText, type Deps, recordKinds, translator} from '#core'
+import {formatTrailActor, type Deps, recordKinds, translator} from '#core'
 import {readJson} from '#lib'
-import {type Disclosed, disclosedNames} from '#services/history'
+import {type DisclosedRow, loadDisclosedNames} from '#services/history'
 import {formatDay, type Lang} from '#thai'
-import {type AlertTable, alertText} from './alert.ts'
+import {type AlertTable, formatAlert} from './alert.ts'
 
 /**
  * Builds the table rows of alerts. For an alert about a confidential record that the user may not read, only the dates
  * are shown.
  */
-export async function alertRows(deps: Deps, alerts: readonly Disclosed<AlertTable>[], lang: Lang) {
+export async function alertRows(deps: Deps, alerts: readonly DisclosedRow<AlertTable>[], lang: Lang) {
   const t = translator(lang)
-  const names = await disclosedNames(deps, alerts, lang)
+  const names = await loadDisclosedNames(deps, alerts, lang)
   return alerts.map(({id, access, subject, subjectId, acknowledgedOn: day, ...alert}) => {
     const isSecret = access === 'secret'
     const shown = (name: string) => (isSecret ? t('paperRecord.withheld') : name)
     return {
       id,
-      name: isSecret ? t('alert.secret') : alertText(readJson(alert.message), t),
+      name: isSecret ? t('alert.secret') : formatAlert(readJson(alert.message), t),
       href: (access === 'open' && recordKinds(deps).get(subject)?.href?.(subjectId)) || null,
       under: isSecret ? t('paperRecord.askGovernor') : (names.get(subjectId) ?? null),
       cells: [
         formatDay(alert.raisedOn, lang, 'short'),
-        shown(actorText(alert.causedByName, alert.causedBy, t)),
+        shown(formatTrailActor(alert.causedByName, alert.causedBy, t)),
         day ? t('alert.acknowledgedBy', {name: shown(alert.acknowledgedByName ?? ''), day}) : t('alert.open'),
       ],
     }
   })
 }
 
-export const alertHeads = ['alert.one', 'alert.column.raisedOn', 'alert.column.causedBy', 'alert.column.state']
+export const alertColumnHeadings = ['alert.one', 'alert.column.raisedOn', 'alert.column.causedBy', 'alert.column.state']

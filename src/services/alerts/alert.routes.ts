@@ -1,23 +1,23 @@
 import {canSome, type Deps, withEvents} from '#core'
-import {forbidden, idsOf, notFound} from '#lib'
+import {forbidden, pluckIds, notFound} from '#lib'
 import {
   type Ctx,
-  checkTicks,
+  validateRowSelection,
   type DefinePages,
   formGroup,
   pageHead,
-  queryOf,
-  rowsBefore,
+  parseQueryParams,
+  readPageOffset,
   type ShownForm,
-  tickedAmong,
+  requireSelectedRows,
   tickFields,
   tickPage,
-  ticksOf,
-  ticksShown,
+  toRowSelection,
+  tickPageSize,
   translatorFor,
 } from '#web'
-import {alertHeads, alertRows} from './alert.page.ts'
-import {alertsToAcknowledge, readableAlerts, readsAlerts} from './alert.store.ts'
+import {alertColumnHeadings, alertRows} from './alert.page.ts'
+import {alertsToAcknowledge, readableAlerts, canReadAlerts} from './alert.store.ts'
 import {alertsPath} from './alert.ts'
 
 const alerts = withEvents('alert', {subject: 'Alert', event: 'alerts.alert', own: []})
@@ -27,11 +27,11 @@ const acknowledgedPath = `${alertsPath}?show=acknowledged`
 async function alertsPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const isOpen = queryOf(ctx).show !== 'acknowledged'
-  const before = rowsBefore(ctx)
+  const isOpen = parseQueryParams(ctx).show !== 'acknowledged'
+  const before = readPageOffset(ctx)
   const all = await readableAlerts(deps, caller.ability, {isOpen})
-  const own = isOpen ? idsOf(await alertsToAcknowledge(deps, caller)) : []
-  const rows = await alertRows(deps, all.slice(before, before + ticksShown + 1), lang)
+  const own = isOpen ? pluckIds(await alertsToAcknowledge(deps, caller)) : []
+  const rows = await alertRows(deps, all.slice(before, before + tickPageSize + 1), lang)
   const tabs = [
     {label: t('alert.open'), href: alertsPath, current: isOpen},
     {label: t('alert.acknowledged'), href: acknowledgedPath, current: !isOpen},
@@ -41,7 +41,7 @@ async function alertsPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
     lead: t('alert.lead'),
     address: isOpen ? alertsPath : acknowledgedPath,
     tabs: [{label: t('alert.column.state'), tabs}],
-    heads: alertHeads,
+    heads: alertColumnHeadings,
     none: t('alert.none'),
     act: {verb: t('alert.acknowledge'), total: own.length},
   }
@@ -53,15 +53,15 @@ export const alertRoutes: DefinePages = (router, deps) => {
   formGroup(router, deps, {messages: 'alert', back: () => alertsPath})('acknowledge', {
     path: alertsPath,
     load({method, state: {caller}}: Ctx) {
-      if (!readsAlerts(caller.ability)) throw notFound()
+      if (!canReadAlerts(caller.ability)) throw notFound()
       if (method === 'POST' && !canSome(caller.ability, 'acknowledge', 'Alert')) throw forbidden()
     },
     fields: tickFields,
     view: 'ticks',
     model: (_, shown, ctx) => alertsPage(ctx, deps, shown),
-    check: checkTicks,
+    check: validateRowSelection,
     async run(tx, _, input) {
-      const ticked = tickedAmong(await alertsToAcknowledge({...deps, db: tx.db}, tx.caller), ticksOf(input))
+      const ticked = requireSelectedRows(await alertsToAcknowledge({...deps, db: tx.db}, tx.caller), toRowSelection(input))
       const acknowledged = {acknowledgedOn: tx.today, acknowledgedByName: tx.actor.name}
       for (const alert of ticked) await alerts.change(tx, alert, acknowledged, 'acknowledged')
     },

@@ -10,9 +10,9 @@ import {
   type Reader,
   visible,
 } from '#core'
-import {believedInstant, newId} from '#lib'
-import {withDisclosure} from '#services/history'
-import {type AlertTable, firstOverseers} from './alert.ts'
+import {trustedInstantAfterLeap, newId} from '#lib'
+import {applyDisclosureRules} from '#services/history'
+import {type AlertTable, initialOverseerRoles} from './alert.ts'
 
 export const storeAlerts: Listener = {
   async listen({db, actor, now, today}, events) {
@@ -24,7 +24,7 @@ export const storeAlerts: Listener = {
         causedBy: actor.accountId,
         causedByName: actor.name,
         raisedOn: today,
-        raisedAt: believedInstant() ?? now,
+        raisedAt: trustedInstantAfterLeap() ?? now,
       }
       return [{id: newId(), ...about, ...cause, acknowledgedOn: null, acknowledgedByName: null}]
     })
@@ -32,10 +32,10 @@ export const storeAlerts: Listener = {
   },
 }
 
-export const readsAlerts = (ability: Ability): boolean =>
+export const canReadAlerts = (ability: Ability): boolean =>
   canSome(ability, 'read', 'Alert') || canSome(ability, 'follow', 'Alert')
 
-function alertsFor(db: Reader, ability: Ability, action: 'read' | 'acknowledge') {
+function selectPermittedAlerts(db: Reader, ability: Ability, action: 'read' | 'acknowledge') {
   const units = db
     .selectFrom('unit')
     .select('unit.id')
@@ -60,18 +60,18 @@ type Filter = {isOpen?: boolean; month?: string}
 
 /** Lists the alerts that the user may read and that match the filter, latest first. */
 export async function readableAlerts(deps: AlertDeps, ability: Ability, {isOpen, month}: Filter) {
-  const rows = await alertsFor(deps.db, ability, 'read')
+  const rows = await selectPermittedAlerts(deps.db, ability, 'read')
     .$if(isOpen !== undefined, (query) => query.where('acknowledgedOn', isOpen ? 'is' : 'is not', null))
     .$if(month !== undefined, (query) => query.where('raisedOn', 'like', `${month}-%`))
     .execute()
-  return withDisclosure(deps, ability, rows)
+  return applyDisclosureRules(deps, ability, rows)
 }
 
 /**
  * Lists the ids of the accounts that hold a role which no second person confirmed and whose alert is still
  * unacknowledged.
  */
-export async function uncheckedAccounts(db: Reader): Promise<(string | null)[]> {
+export async function listAccountsWithUncheckedRole(db: Reader): Promise<(string | null)[]> {
   const rows = await db
     .selectFrom('roleGrant')
     .innerJoin('alert', 'alert.subjectId', 'roleGrant.id')
@@ -85,20 +85,20 @@ export async function uncheckedAccounts(db: Reader): Promise<(string | null)[]> 
 }
 
 export const hasUncheckedRole = async (db: Reader, accountId: string | null): Promise<boolean> =>
-  (await uncheckedAccounts(db)).includes(accountId)
+  (await listAccountsWithUncheckedRole(db)).includes(accountId)
 
 /**
  * Whether the actor can be trusted to verify other users' actions. An account with an unverified role cannot, because
  * it may be a test account, unless it is the head of HR or the chief auditor.
  */
-export const isTrusted = async (db: Reader, actor: Actor): Promise<boolean> =>
-  hasRole(actor, ...firstOverseers) || !(await hasUncheckedRole(db, actor.accountId))
+export const isTrustedVerifier = async (db: Reader, actor: Actor): Promise<boolean> =>
+  hasRole(actor, ...initialOverseerRoles) || !(await hasUncheckedRole(db, actor.accountId))
 
 /** Lists the open alerts that the caller may acknowledge, which excludes alerts caused by or concerning the caller. */
 export async function alertsToAcknowledge(deps: AlertDeps, {ability, actor}: Caller) {
   const {accountId} = actor
-  if (!(await isTrusted(deps.db, actor))) return []
-  const rows = await alertsFor(deps.db, ability, 'acknowledge').where('acknowledgedOn', 'is', null).execute()
+  if (!(await isTrustedVerifier(deps.db, actor))) return []
+  const rows = await selectPermittedAlerts(deps.db, ability, 'acknowledge').where('acknowledgedOn', 'is', null).execute()
   const ofOthers = rows.filter(({causedBy, concerns}) => causedBy !== accountId && concerns !== accountId)
-  return withDisclosure(deps, ability, ofOthers)
+  return applyDisclosureRules(deps, ability, ofOthers)
 }

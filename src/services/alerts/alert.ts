@@ -37,26 +37,26 @@ export const alertsPath = '/alerts'
  * The oversight roles, whose holders act as each other's second person. Even the smallest office has two: the head of
  * HR and the chief auditor.
  */
-export const overseers = ['governor', 'head-of-office', 'chief-auditor', 'hr-head'] as const satisfies Role[]
+export const overseerRoles = ['governor', 'head-of-office', 'chief-auditor', 'hr-head'] as const satisfies Role[]
 
 /**
  * The oversight roles with which an office starts. Their holders are trusted even though no one was available to
  * confirm them.
  */
-export const firstOverseers: readonly Role[] = ['hr-head', 'chief-auditor']
+export const initialOverseerRoles: readonly Role[] = ['hr-head', 'chief-auditor']
 
 export const abilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (actor.kind !== 'account' || actor.token) return
-  allow('read', 'Alert', {provinceId: {$in: provinces(...overseers, 'auditor')}})
-  allow('acknowledge', 'Alert', {provinceId: {$in: provinces(...overseers)}})
+  allow('read', 'Alert', {provinceId: {$in: provinces(...overseerRoles, 'auditor')}})
+  allow('acknowledge', 'Alert', {provinceId: {$in: provinces(...overseerRoles)}})
   // If one of two oversight officers removes the other, only the administrator is left to see the alert.
   if (has('administrator')) allow('follow', 'Alert')
 }
 
-export function valueText(value: AlertValue, t: Translate): string | number {
+export function formatAlertValue(value: AlertValue, t: Translate): string | number {
   if (typeof value !== 'object') return value
-  return Array.isArray(value) ? value.map((each) => valueText(each, t)).join(', ') : alertText(value, t)
+  return Array.isArray(value) ? value.map((each) => formatAlertValue(each, t)).join(', ') : formatAlert(value, t)
 }
 
-export const alertText = ({key, values = {}}: Alert, t: Translate): string =>
-  t(key, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, valueText(value, t)])))
+export const formatAlert = ({key, values = {}}: Alert, t: Translate): string =>
+  t(key, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, formatAlertValue(value, t)])))

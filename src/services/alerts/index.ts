@@ -1,13 +1,13 @@
 // Alerts report sensitive actions that one person took alone. An alert is shown to the oversight officers until an
 // uninvolved officer acknowledges it.
 import {canSome, type Module} from '#core'
-import {anyOf, type ReadTasks, whoCan} from '#services/tasks'
-import {readableAlerts, readsAlerts, storeAlerts} from './alert.store.ts'
+import {anyAudience, type ReadTasks, whoCan} from '#services/tasks'
+import {readableAlerts, canReadAlerts, storeAlerts} from './alert.store.ts'
 import {abilities, alertsPath} from './alert.ts'
 
 export {alertRows} from './alert.page.ts'
-export {hasUncheckedRole, isTrusted, readableAlerts, uncheckedAccounts} from './alert.store.ts'
-export {firstOverseers, overseers, valueText} from './alert.ts'
+export {hasUncheckedRole, isTrustedVerifier, readableAlerts, listAccountsWithUncheckedRole} from './alert.store.ts'
+export {initialOverseerRoles, overseerRoles, formatAlertValue} from './alert.ts'
 
 const alertTasks: ReadTasks = async (deps, {ability, actor}) => {
   const acknowledges = canSome(ability, 'acknowledge', 'Alert')
@@ -25,6 +25,6 @@ export const alerts: Module = {
   pages: {under: ['alerts'], read: async () => (await import('./alert.routes.ts')).alertRoutes},
   abilities,
   listeners: [storeAlerts],
-  tasks: [{concerns: anyOf(whoCan('acknowledge', 'Alert'), whoCan('follow', 'Alert')), read: alertTasks}],
-  nav: [{label: 'alert.many', href: alertsPath, group: 'office', order: 5, hidden: 'when-empty', shows: readsAlerts}],
+  tasks: [{concerns: anyAudience(whoCan('acknowledge', 'Alert'), whoCan('follow', 'Alert')), read: alertTasks}],
+  nav: [{label: 'alert.many', href: alertsPath, group: 'office', order: 5, hidden: 'when-empty', shows: canReadAlerts}],
 }

@@ -1,13 +1,13 @@
 // The OpenAPI document is built from the routers, so a new route appears in it automatically.
 import {z} from 'zod'
 import {type Deps, langs} from '#core'
-import {type RefusalKind, statusOf} from '#lib'
-import {type FormRoute, formSentTo, portalsOf, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
-import type {DescribedList} from './programs.ts'
-import {areaOf, descriptionPath, isOpened} from './reach.ts'
+import {type RefusalKind, refusalHttpStatus} from '#lib'
+import {type FormRoute, findFormByAction, listPortals, buildPublicRouter, type Router, loadPortalRoutes, loadModuleRoutes} from '#web'
+import type {ApiListDescription} from './programs.ts'
+import {findRequiredTokenArea, openApiPath, isRouteOpenToTokens} from './reach.ts'
 import * as shapes from './shapes.ts'
 
-const about = `Every page answers with its view model for \`Accept: application/json\`, and always to a token.
+const apiIntroduction = `Every page answers with its view model for \`Accept: application/json\`, and always to a token.
 A change is a POST of the fields of its form, and is answered with the page it leads to.
 
 **Described:** every address with its path parameters, who is let in, and the refusals; the fields that a POST takes,
@@ -31,54 +31,54 @@ const refusals: Record<RefusalKind, string> = {
   busy: 'The database is busy or away. Try again after `Retry-After` seconds.',
 }
 
-const ofChanges = ['conflict', 'too-large', 'invalid', 'too-many']
+const postOnlyRefusals = ['conflict', 'too-large', 'invalid', 'too-many']
 
 const ref = (kind: string, name: string) => ({$ref: `#/components/${kind}/${name}`})
 const json = (schema: object) => ({'application/json': {schema}})
-const bodyOf = (schema: object) => ({
+const buildRequestBody = (schema: object) => ({
   description: 'The same fields may be sent as a form, and with files as `multipart/form-data`.',
   content: json(schema),
 })
-const templateOf = (path: string) => path.replace(/:(\w+)/g, '{$1}')
+const toPathTemplate = (path: string) => path.replace(/:(\w+)/g, '{$1}')
 
-function schemaOf(shape: z.ZodType) {
+function toJsonSchema(shape: z.ZodType) {
   const {$schema: _, ...schema} = z.toJSONSchema(shape)
   return schema
 }
 
 type Route = {method: string; path: string; names: string[]; form: FormRoute | undefined; isPublic: boolean}
 
-const routesIn = (router: Router, isPublic: boolean): Route[] =>
+const listRouterRoutes = (router: Router, isPublic: boolean): Route[] =>
   router.stack.flatMap(({methods, path, paramNames}) =>
     methods
       .filter((method) => method !== 'HEAD')
       .map((method) => ({
         ...{method, isPublic, path: String(path)},
         names: paramNames.map(({name}) => String(name)),
-        form: method === 'POST' ? formSentTo(router, String(path)) : undefined,
+        form: method === 'POST' ? findFormByAction(router, String(path)) : undefined,
       })),
   )
 
 export async function allRoutes(deps: Deps): Promise<Route[]> {
   const open = [
-    publicRoutesOf(deps),
-    ...(await Promise.all(portalsOf(deps).map((portal) => routesBehind(portal, deps)))),
+    buildPublicRouter(deps),
+    ...(await Promise.all(listPortals(deps).map((portal) => loadPortalRoutes(portal, deps)))),
   ]
-  return [...open.flatMap((router) => routesIn(router, true)), ...routesIn(await routesOf(deps), false)]
+  return [...open.flatMap((router) => listRouterRoutes(router, true)), ...listRouterRoutes(await loadModuleRoutes(deps), false)]
 }
 
-export async function describe(deps: Deps) {
+export async function buildOpenApiDocument(deps: Deps) {
   const routes = await allRoutes(deps)
-  const lists: Record<string, DescribedList> = {}
+  const lists: Record<string, ApiListDescription> = {}
   for (const {api: programs} of deps.modules) Object.assign(lists, await programs?.lists?.())
   const paths: Record<string, Record<string, object>> = {}
   for (const route of routes.toSorted((one, other) => one.path.localeCompare(other.path, 'en'))) {
     const list = route.method === 'GET' ? lists[route.path] : undefined
-    const template = templateOf(route.path)
-    const operation = operationOf(deps, route, list)
+    const template = toPathTemplate(route.path)
+    const operation = describeOperation(deps, route, list)
     paths[template] = {...paths[template], [route.method.toLowerCase()]: operation}
   }
-  const info = {title: 'Mukda', version: '1', description: about}
+  const info = {title: 'Mukda', version: '1', description: apiIntroduction}
   return {
     openapi: '3.1.0',
     info,
@@ -88,51 +88,51 @@ export async function describe(deps: Deps) {
   }
 }
 
-function operationOf({modules}: Deps, route: Route, list: DescribedList | undefined) {
+function describeOperation({modules}: Deps, route: Route, list: ApiListDescription | undefined) {
   const {method, path, names, form, isPublic} = route
   const shownAt = form?.path
   const fields = form?.takes?.()
   const changes = method === 'POST'
-  const area = isOpened(method, path) ? areaOf(modules, method, path) : null
+  const area = isRouteOpenToTokens(method, path) ? findRequiredTokenArea(modules, method, path) : null
   const byToken = area === null ? [] : [{token: [area, changes ? 'write' : 'read']}]
-  const refused = Object.entries(statusOf).filter(([kind]) => changes || !ofChanges.includes(kind))
+  const refused = Object.entries(refusalHttpStatus).filter(([kind]) => changes || !postOnlyRefusals.includes(kind))
   return {
     tags: [path.split('/')[1] || 'home', ...(list ? ['lists'] : [])],
     ...(list && {summary: list.summary}),
-    ...(shownAt && {description: `Its fields: GET ${templateOf(shownAt)}`, 'x-form': templateOf(shownAt)}),
+    ...(shownAt && {description: `Its fields: GET ${toPathTemplate(shownAt)}`, 'x-form': toPathTemplate(shownAt)}),
     security: isPublic ? [] : [{session: []}, ...byToken],
     parameters: [
       ...names.map((name) => ({name, in: 'path', required: true, schema: {type: 'string'}})),
-      ...(list ? queryOf(list) : []),
+      ...(list ? describeQueryParameters(list) : []),
       ref('parameters', 'lang'),
     ],
     ...(changes && {
-      requestBody: fields ? bodyOf({allOf: [ref('schemas', 'Sent'), fields]}) : ref('requestBodies', 'form'),
+      requestBody: fields ? buildRequestBody({allOf: [ref('schemas', 'Sent'), fields]}) : ref('requestBodies', 'form'),
     }),
     responses: {
-      ...answersOf(route, list),
+      ...describeResponses(route, list),
       ...Object.fromEntries(refused.map(([kind, status]) => [status, ref('responses', kind)])),
     },
   }
 }
 
-function answersOf({method, path}: Route, list: DescribedList | undefined) {
-  if (list) return {200: {description: 'One page of the list.', content: json(schemaOf(shapes.list(list)))}}
-  if (path === descriptionPath) return {200: {description: 'This document.', content: json({type: 'object'})}}
+function describeResponses({method, path}: Route, list: ApiListDescription | undefined) {
+  if (list) return {200: {description: 'One page of the list.', content: json(toJsonSchema(shapes.list(list)))}}
+  if (path === openApiPath) return {200: {description: 'This document.', content: json({type: 'object'})}}
   if (method === 'POST') return {'2XX': ref('responses', 'done')}
   return {200: ref('responses', 'page'), '3XX': ref('responses', 'elsewhere')}
 }
 
-function queryOf({query, place = 'after'}: DescribedList) {
+function describeQueryParameters({query, place = 'after'}: ApiListDescription) {
   const all = {...query, [place]: shapes.text.describe('Where the page begins. Do not make it: follow `next`.')}
   return Object.entries(all).map(([name, shape]) => {
-    const {description, ...schema} = schemaOf(shape)
+    const {description, ...schema} = toJsonSchema(shape)
     return {name, in: 'query', description, schema}
   })
 }
 
 function components() {
-  const page = schemaOf(shapes.page)
+  const page = toJsonSchema(shapes.page)
   const refused = Object.entries(refusals).map(([kind, description]) => [
     kind,
     {description, content: json(ref('schemas', 'Refusal'))},
@@ -145,11 +145,11 @@ function components() {
     parameters: {lang: {name: 'lang', in: 'query', description: 'The language of words.', schema: {enum: langs}}},
     schemas: {
       Page: {...page, properties: {...page.properties, form: {anyOf: [ref('schemas', 'Form'), {type: 'null'}]}}},
-      Form: schemaOf(shapes.form),
-      Sent: schemaOf(shapes.sent),
-      Refusal: schemaOf(shapes.refusal),
+      Form: toJsonSchema(shapes.form),
+      Sent: toJsonSchema(shapes.submittedForm),
+      Refusal: toJsonSchema(shapes.refusal),
     },
-    requestBodies: {form: bodyOf(ref('schemas', 'Sent'))},
+    requestBodies: {form: buildRequestBody(ref('schemas', 'Sent'))},
     responses: {
       page: {description: 'A page, or a file.', content: {...json(ref('schemas', 'Page')), '*/*': {}}},
       done: {

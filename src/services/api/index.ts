@@ -2,15 +2,15 @@
 
 import type {Module} from '#core'
 import {once} from '#lib'
-import {countTask, everybody, type ReadTasks} from '#services/tasks'
-import {descriptionPath} from './reach.ts'
-import {endWithAccount, endWithoutFactor} from './token.actions.ts'
-import {unknownTokensOf} from './token.store.ts'
-import {tokens, tokensPath} from './token.ts'
+import {countTask, allUsersAudience, type ReadTasks} from '#services/tasks'
+import {openApiPath} from './reach.ts'
+import {revokeTokensOnAccessChange, revokeTokensLackingFactor} from './token.actions.ts'
+import {listUnacknowledgedTokens} from './token.store.ts'
+import {apiTokens, tokensPath} from './token.ts'
 
-export {bearer} from './bearer.ts'
-export type {DescribedList} from './programs.ts'
-export {areasOf} from './reach.ts'
+export {bearerTokenMiddleware} from './bearer.ts'
+export type {ApiListDescription} from './programs.ts'
+export {listTokenAreas} from './reach.ts'
 export {
   arrangementQuery,
   badge,
@@ -19,33 +19,33 @@ export {
   id,
   linkTo,
   maybeText,
-  part,
-  parts,
+  opaqueObject,
+  opaqueObjects,
   text,
-  usualFields,
+  pickListFields,
   year,
 } from './shapes.ts'
-export {makeToken} from './token.actions.ts'
+export {createApiToken} from './token.actions.ts'
 export {tokenFields} from './token.fields.ts'
-export {usualLastDay} from './token.ts'
+export {defaultTokenExpiryDate} from './token.ts'
 
 const tokenTasks: ReadTasks = async ({db}, {actor}) =>
-  countTask('token.unknown.check', (await unknownTokensOf(db, actor.accountId)).length, tokensPath)
+  countTask('token.unknown.check', (await listUnacknowledgedTokens(db, actor.accountId)).length, tokensPath)
 
 export const api: Module = {
   name: 'api',
   publicRoutes(router, deps) {
-    const description = once(async () => JSON.stringify(await (await import('./description.ts')).describe(deps)))
-    router.get(descriptionPath, async (ctx) => {
+    const description = once(async () => JSON.stringify(await (await import('./description.ts')).buildOpenApiDocument(deps)))
+    router.get(openApiPath, async (ctx) => {
       ctx.body = await description()
       ctx.type = 'json'
     })
   },
   pages: {under: ['account', 'api'], read: async () => (await import('./token.routes.ts')).tokenRoutes},
-  records: tokens.record,
+  records: apiTokens.record,
   listeners: [
-    {hears: ['Account'], listen: endWithAccount},
-    {hears: ['RoleGrant', 'Setting'], listen: endWithoutFactor},
+    {hears: ['Account'], listen: revokeTokensOnAccessChange},
+    {hears: ['RoleGrant', 'Setting'], listen: revokeTokensLackingFactor},
   ],
-  tasks: [{concerns: everybody, read: tokenTasks}],
+  tasks: [{concerns: allUsersAudience, read: tokenTasks}],
 }

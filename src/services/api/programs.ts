@@ -2,7 +2,7 @@
 import type {z} from 'zod'
 
 /** A list in the OpenAPI description. `place` names its paging parameter, `after` by default. */
-export type DescribedList = {
+export type ApiListDescription = {
   summary: string
   query: Record<string, z.ZodType>
   item: Record<string, z.ZodType>
@@ -11,7 +11,7 @@ export type DescribedList = {
   place?: 'after' | 'before'
 }
 
-type Programs = {
+type ModuleApi = {
   /** The area of a token's scope to which the module's pages belong. Its label is `token.areas.<area>`. */
   area: string
   /**
@@ -20,11 +20,11 @@ type Programs = {
    */
   closed?: RegExp
   /** The module's lists, by path. */
-  lists?(): Promise<Record<string, DescribedList>>
+  lists?(): Promise<Record<string, ApiListDescription>>
 }
 
 declare module '#core' {
   interface Module {
-    api?: Programs
+    api?: ModuleApi
   }
 }

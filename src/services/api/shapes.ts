@@ -1,7 +1,7 @@
 // The Zod schemas that many API responses share.
 import {z} from 'zod'
-import {idPattern, statusOf} from '#lib'
-import type {DescribedList} from './programs.ts'
+import {idPattern, refusalHttpStatus} from '#lib'
+import type {ApiListDescription} from './programs.ts'
 
 export const text = z.string()
 export const maybeText = text.nullable()
@@ -38,7 +38,7 @@ export const page = z
   .looseObject({title: text, crumbs: z.array(z.looseObject({label: text, href: href.nullable()}))})
   .describe('The view model of a page. Its other fields are not described.')
 
-export const sent = z
+export const submittedForm = z
   .looseObject({
     submission: id.optional().describe('A new ULID. What is sent twice under it takes effect once.'),
     version: z.int().optional().describe('The version of the record that was read; 409 if it has changed since.'),
@@ -47,14 +47,14 @@ export const sent = z
 
 export const refusal = z.object({
   error: z.object({
-    kind: z.enum([...Object.keys(statusOf), 'unavailable', 'full', 'fault']),
+    kind: z.enum([...Object.keys(refusalHttpStatus), 'unavailable', 'full', 'fault']),
     message: text,
     fields: z.record(text, text).describe('What is wrong, by field; under "" what concerns no single field.'),
   }),
 })
 
-export const part = z.looseObject({})
-export const parts = z.array(part)
+export const opaqueObject = z.looseObject({})
+export const opaqueObjects = z.array(opaqueObject)
 export const linkTo = (what: string) =>
   href.nullable().describe(`The path of ${what}; null if the reader is not offered it.`)
 
@@ -67,17 +67,17 @@ const listFields = {
   previous: linkTo('the page before'),
   first: linkTo('the first page'),
   pages: z.boolean().describe('There are several pages.'),
-  pager: part.describe('The links to other pages.'),
+  pager: opaqueObject.describe('The links to other pages.'),
   lead: text.describe('What is listed, in a sentence.'),
   sentence: text.describe('What is listed, in a sentence.'),
-  search: part.describe('The search box.'),
-  filters: part.describe('The form of filters, or the link to it.'),
-  chips: parts.describe('The filters in force, each with the path that removes it.'),
+  search: opaqueObject.describe('The search box.'),
+  filters: opaqueObject.describe('The form of filters, or the link to it.'),
+  chips: opaqueObjects.describe('The filters in force, each with the path that removes it.'),
   clear: href.describe('The path of the list without filters.'),
-  tabs: parts.describe('The tabs above the list.'),
-  export: part.nullable().describe('Its `href` gives the list as a workbook; null if the list is empty.'),
-  arrangement: part.describe('The links that sort and count the list.'),
-  counts: part.nullable().describe('The counts that `countBy` asks for, each with the path of its rows; else null.'),
+  tabs: opaqueObjects.describe('The tabs above the list.'),
+  export: opaqueObject.nullable().describe('Its `href` gives the list as a workbook; null if the list is empty.'),
+  arrangement: opaqueObject.describe('The links that sort and count the list.'),
+  counts: opaqueObject.nullable().describe('The counts that `countBy` asks for, each with the path of its rows; else null.'),
   add: linkTo('the form for a new record'),
 }
 
@@ -87,15 +87,15 @@ export const arrangementQuery = {
   countBy: text.describe('One or two keys of `arrangement.headings`, separated by a comma.'),
 }
 
-export const usualFields = (...names: (keyof typeof listFields)[]) =>
+export const pickListFields = (...names: (keyof typeof listFields)[]) =>
   Object.fromEntries(names.map((name) => [name, listFields[name]]))
 
-export const list = ({item, page}: DescribedList) =>
+export const list = ({item, page}: ApiListDescription) =>
   z.looseObject({
     title: text.describe('The heading of the page.'),
     items: z.array(z.looseObject(item)).describe('The records of this page. Days are Gregorian, YYYY-MM-DD.'),
     next: href.nullable().describe('The path and query of the next page; null on the last.'),
     ...page,
-    crumbs: parts.describe('The pages above this one, and itself.'),
-    empty: part.nullable().describe('What the page says if it has no items. It may be set although there are some.'),
+    crumbs: opaqueObjects.describe('The pages above this one, and itself.'),
+    empty: opaqueObject.nullable().describe('What the page says if it has no items. It may be set although there are some.'),
   })

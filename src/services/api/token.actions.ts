@@ -1,32 +1,32 @@
-import {type Deps, type Recorded, type Tx, translator} from '#core'
+import {type Deps, type RecordedEvent, type Tx, translator} from '#core'
 import {conflict, hashToken, newToken, orNotFound} from '#lib'
 import {
   accountById,
   accountsWithFirstFactor,
   accountsWithResetAccess,
-  isFactorDemanded,
-  lacksDemandedFactor,
+  isSecondFactorRequired,
+  lacksRequiredFactor,
 } from '#services/accounts'
 import {mailLink, queueMail} from '#services/mail'
 import type {TokenInput} from './token.fields.ts'
-import {liveTokensOf, ownersOfLiveTokens} from './token.store.ts'
-import {mostTokens, tokenPrefix, tokens, tokensPath} from './token.ts'
+import {listActiveTokens, listActiveTokenOwners} from './token.store.ts'
+import {maxTokensPerAccount, tokenPrefix, apiTokens, tokensPath} from './token.ts'
 
 /** A newly created API token. `secret` is shown once and never stored. */
-type MadeToken = {id: string; secret: string}
+type CreatedToken = {id: string; secret: string}
 
 /**
  * Creates an API token and emails a notification to its owner. Users create tokens only for themselves. A token created
  * on the command line is shown on the owner's home page until acknowledged.
  * @throws Refusal forbidden; conflict if the account is closed, has too many tokens, or lacks a required second factor
  */
-export async function makeToken(tx: Tx, deps: Deps, accountId: string, input: TokenInput): Promise<MadeToken> {
+export async function createApiToken(tx: Tx, deps: Deps, accountId: string, input: TokenInput): Promise<CreatedToken> {
   const owner = orNotFound(await accountById(tx.db, accountId))
   if (owner.closedAt !== null) throw conflict('identity.account.closedAlready')
-  if ((await liveTokensOf(tx.db, accountId, tx.today)).length >= mostTokens) throw conflict('token.tooMany')
-  if (await lacksDemandedFactor(tx.db, accountId, tx.today)) throw conflict('factor.problem.demanded')
+  if ((await listActiveTokens(tx.db, accountId, tx.today)).length >= maxTokensPerAccount) throw conflict('token.tooMany')
+  if (await lacksRequiredFactor(tx.db, accountId, tx.today)) throw conflict('factor.problem.demanded')
   const secret = tokenPrefix + newToken()
-  const id = await tokens.add(
+  const id = await apiTokens.add(
     tx,
     'make',
     {
@@ -46,22 +46,22 @@ export async function makeToken(tx: Tx, deps: Deps, accountId: string, input: To
 
 /** Revokes an API token and returns its owner's account id. */
 export async function revokeToken(tx: Tx, id: string): Promise<string> {
-  const token = await tokens.lockForUpdate(tx, id, 'revoke', null)
+  const token = await apiTokens.lockForUpdate(tx, id, 'revoke', null)
   if (token.endedAt !== null) throw conflict('token.endedAlready')
   const isOwn = token.accountId === tx.actor.accountId
-  await tokens.change(tx, token, {endedAt: tx.now, knownAt: token.knownAt ?? (isOwn ? tx.now : null)}, 'revoked')
+  await apiTokens.change(tx, token, {endedAt: tx.now, knownAt: token.knownAt ?? (isOwn ? tx.now : null)}, 'revoked')
   return token.accountId
 }
 
 /** Records that the owner has acknowledged a token created for them on the command line. */
-export async function knowToken(tx: Tx, id: string): Promise<void> {
-  const token = await tokens.lockForUpdate(tx, id, 'know', null)
-  if (token.knownAt === null) await tokens.change(tx, token, {knownAt: tx.now}, 'known')
+export async function acknowledgeApiToken(tx: Tx, id: string): Promise<void> {
+  const token = await apiTokens.lockForUpdate(tx, id, 'know', null)
+  if (token.knownAt === null) await apiTokens.change(tx, token, {knownAt: tx.now}, 'known')
 }
 
-async function endTokensOf(tx: Tx, accountId: string, verb: 'ended' | 'ended-for-factor'): Promise<void> {
-  for (const token of await liveTokensOf(tx.db, accountId, tx.today))
-    await tokens.change(tx, token, {endedAt: tx.now}, verb)
+async function revokeAccountTokens(tx: Tx, accountId: string, verb: 'ended' | 'ended-for-factor'): Promise<void> {
+  for (const token of await listActiveTokens(tx.db, accountId, tx.today))
+    await apiTokens.change(tx, token, {endedAt: tx.now}, verb)
   await tx.flush()
 }
 
@@ -69,17 +69,17 @@ async function endTokensOf(tx: Tx, accountId: string, verb: 'ended' | 'ended-for
  * Permanently revokes the tokens of accounts that were closed, may have a new owner, or have only now set up a required
  * second factor.
  */
-export async function endWithAccount(tx: Tx, events: readonly Recorded[]): Promise<void> {
-  for (const accountId of accountsWithResetAccess(events)) await endTokensOf(tx, accountId, 'ended')
+export async function revokeTokensOnAccessChange(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+  for (const accountId of accountsWithResetAccess(events)) await revokeAccountTokens(tx, accountId, 'ended')
   for (const accountId of accountsWithFirstFactor(events))
-    if (await isFactorDemanded(tx.db, accountId, tx.today)) await endTokensOf(tx, accountId, 'ended-for-factor')
+    if (await isSecondFactorRequired(tx.db, accountId, tx.today)) await revokeAccountTokens(tx, accountId, 'ended-for-factor')
 }
 
 /**
  * Revokes the tokens of accounts that lack a required second factor, so that a token created with only a password
  * cannot bypass the requirement.
  */
-export async function endWithoutFactor(tx: Tx): Promise<void> {
-  for (const {accountId} of await ownersOfLiveTokens(tx.db, tx.today))
-    if (await lacksDemandedFactor(tx.db, accountId, tx.today)) await endTokensOf(tx, accountId, 'ended-for-factor')
+export async function revokeTokensLackingFactor(tx: Tx): Promise<void> {
+  for (const {accountId} of await listActiveTokenOwners(tx.db, tx.today))
+    if (await lacksRequiredFactor(tx.db, accountId, tx.today)) await revokeAccountTokens(tx, accountId, 'ended-for-factor')
 }

@@ -3,15 +3,15 @@ import {z} from 'zod'
 import {addYears, type Day} from '#thai'
 import {field, type Input} from '#web'
 import {choices, thaiDate} from '#web/fields'
-import {accesses, longestName} from './token.ts'
+import {tokenAccessLevels, maxTokenNameLength} from './token.ts'
 
 export const tokenFields = (areas: readonly string[], today: Day) => ({
-  name: field.text(longestName, {help: true}),
+  name: field.text(maxTokenNameLength, {help: true}),
   areas: field.parsedBy(
     field.checkboxes(areas, 'token.areas'),
     choices(areas).pipe(z.array(z.string()).min(1, 'form.choiceRequired')),
   ),
-  access: field.radios(accesses, 'token.access'),
+  access: field.radios(tokenAccessLevels, 'token.access'),
   lastDay: field.parsedBy(
     field.date({help: true}),
     thaiDate().pipe(z.string().refine((day) => day >= today && day <= addYears(today, 1), 'token.withinYear')),

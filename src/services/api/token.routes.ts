@@ -1,42 +1,42 @@
-import {actorText, can, type Deps, type Translate, transact} from '#core'
+import {formatTrailActor, can, type Deps, type Translate, transact} from '#core'
 import {notFound} from '#lib'
-import {accountNames, ownerOf, proofFor, requireRecentProof, visitOf} from '#services/accounts'
+import {accountNames, requireSignedInAccount, reauthenticationPath, requireRecentAuthentication, loadMfaContext} from '#services/accounts'
 import type {Day} from '#thai'
 import {type Ctx, confirmButton, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
 import {curlExample, powerQueryExample} from './examples.ts'
-import {areasOf, descriptionPath} from './reach.ts'
-import {knowToken, makeToken, revokeToken} from './token.actions.ts'
+import {listTokenAreas, openApiPath} from './reach.ts'
+import {acknowledgeApiToken, createApiToken, revokeToken} from './token.actions.ts'
 import {tokenFields} from './token.fields.ts'
-import {listedTokens} from './token.store.ts'
-import {allTokensPath, areasIn, type TokenTable, tokenState, tokensPath, usualLastDay} from './token.ts'
+import {listVisibleTokens} from './token.store.ts'
+import {allTokensPath, parseTokenAreas, type TokenTable, tokenState, tokensPath, defaultTokenExpiryDate} from './token.ts'
 
 const formPath = `${tokensPath}/new`
 
 export function tokenRoutes(router: Routes, deps: Deps): void {
-  router.get(tokensPath, (ctx) => showTokens(ctx, deps, ownerOf(ctx).id))
+  router.get(tokensPath, (ctx) => showTokens(ctx, deps, requireSignedInAccount(ctx).id))
   router.get(allTokensPath, (ctx) => showTokens(ctx, deps, null))
   // Creating a token requires recent authentication, because a token outlives the session and bypasses the second
   // factor.
   router.use(formPath, async (ctx, next) => {
-    const visit = await visitOf(ctx, deps)
-    return visit.isFresh ? next() : ctx.redirect(proofFor(visit, formPath))
+    const visit = await loadMfaContext(ctx, deps)
+    return visit.isFresh ? next() : ctx.redirect(reauthenticationPath(visit, formPath))
   })
-  const form = formGroup(router, deps, {messages: 'token', load: ownerOf, above: (_, t) => above(t)})
-  const fields = () => tokenFields(areasOf(deps.modules), deps.clock.today())
+  const form = formGroup(router, deps, {messages: 'token', load: requireSignedInAccount, above: (_, t) => parentCrumbs(t)})
+  const fields = () => tokenFields(listTokenAreas(deps.modules), deps.clock.today())
   form('add', {
     path: formPath,
     postTo: tokensPath,
-    load: (ctx) => requireRecentProof(ctx, deps, formPath).then(() => ownerOf(ctx)),
+    load: (ctx) => requireRecentAuthentication(ctx, deps, formPath).then(() => requireSignedInAccount(ctx)),
     fields: fields(),
     adapt: fields,
-    values: () => ({access: 'read', lastDay: usualLastDay(deps.clock.today())}),
+    values: () => ({access: 'read', lastDay: defaultTokenExpiryDate(deps.clock.today())}),
     page: (_, t) => ({title: t('token.add'), lead: t('token.limits'), verb: t('token.add')}),
-    run: async (tx, {id}, input) => ({input, made: await makeToken(tx, deps, id, input)}),
+    run: async (tx, {id}, input) => ({input, made: await createApiToken(tx, deps, id, input)}),
     // Only this response shows the secret: a form that is sent again leads to the list.
     respond({input, made}, _, ctx) {
       const t = translatorFor(ctx)
-      const place = {...pageHead(t('token.made', {name: input.name}), ...above(t)), back: tokensPath}
-      const page = {...place, ...input, id: made.id, token: made.secret, examples: examplesFor(ctx, deps)}
+      const place = {...pageHead(t('token.made', {name: input.name}), ...parentCrumbs(t)), back: tokensPath}
+      const page = {...place, ...input, id: made.id, token: made.secret, examples: buildExamples(ctx, deps)}
       show(ctx, deps, 'api/made', page, 201)
     },
   })
@@ -49,19 +49,19 @@ export function tokenRoutes(router: Routes, deps: Deps): void {
   form('acknowledge', {
     postTo: `${tokensPath}/:id/acknowledgement`,
     handle: (_owner, _input, {ctx, param}) =>
-      transact(deps, {...ctx.state.caller, submission: null}, (tx) => knowToken(tx, param('id'))),
+      transact(deps, {...ctx.state.caller, submission: null}, (tx) => acknowledgeApiToken(tx, param('id'))),
     flash: null,
   })
 }
 
-const above = (t: Translate) => [
+const parentCrumbs = (t: Translate) => [
   {label: t('layout.account'), href: '/account'},
   {label: t('token.many'), href: tokensPath},
 ]
 
-function examplesFor(ctx: Ctx, {config}: Deps) {
+function buildExamples(ctx: Ctx, {config}: Deps) {
   const site = config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`
-  return {curl: curlExample(site), powerQuery: powerQueryExample(site), description: descriptionPath}
+  return {curl: curlExample(site), powerQuery: powerQueryExample(site), description: openApiPath}
 }
 
 /** Renders the tokens of one account or, if `accountId` is null, the administrator's list of all tokens. */
@@ -71,7 +71,7 @@ async function showTokens(ctx: Ctx, deps: Deps, accountId: string | null): Promi
   const today = deps.clock.today()
   const own = accountId !== null
   if (!own && !can(ability, 'oversee', 'Token', {})) throw notFound()
-  const rows = await listedTokens(deps.db, ability, accountId, today)
+  const rows = await listVisibleTokens(deps.db, ability, accountId, today)
   const owners = await accountNames(deps.db, own ? [] : rows.map((row) => row.accountId))
   const parent = own
     ? {label: t('layout.account'), href: '/account'}
@@ -80,21 +80,21 @@ async function showTokens(ctx: Ctx, deps: Deps, accountId: string | null): Promi
     ...pageHead(t(own ? 'token.many' : 'token.all'), parent),
     lead: t(own ? 'token.lead' : 'token.leadAll'),
     add: own ? formPath : null,
-    unknown: rows.flatMap((row) => (own && row.knownAt === null ? unknownOf(row, t) : [])),
-    items: rows.map((row) => ({...itemOf(row, today, t), owner: owners.get(row.accountId) ?? null})),
-    examples: own ? examplesFor(ctx, deps) : null,
+    unknown: rows.flatMap((row) => (own && row.knownAt === null ? buildAcknowledgementPrompt(row, t) : [])),
+    items: rows.map((row) => ({...buildTokenItem(row, today, t), owner: owners.get(row.accountId) ?? null})),
+    examples: own ? buildExamples(ctx, deps) : null,
   })
 }
 
-const unknownOf = ({id, name, recordedAt: at, recordedByName}: TokenTable, t: Translate) => ({
-  text: t('token.unknown.text', {name, at, who: actorText(recordedByName, null, t)}),
+const buildAcknowledgementPrompt = ({id, name, recordedAt: at, recordedByName}: TokenTable, t: Translate) => ({
+  text: t('token.unknown.text', {name, at, who: formatTrailActor(recordedByName, null, t)}),
   action: `${tokensPath}/${id}/acknowledgement`,
 })
 
-function itemOf(row: TokenTable, today: Day, t: Translate) {
+function buildTokenItem(row: TokenTable, today: Day, t: Translate) {
   const {id, name, access, lastDay, lastUsedAt} = row
   const state = tokenState(row, today)
-  const areas = areasIn(row)
+  const areas = parseTokenAreas(row)
   const button = {action: `${tokensPath}/${id}/revocation`, label: t('token.revoke'), danger: true} as const
   return {
     ...{id, name, areas, access, lastDay, lastUsedAt, state},

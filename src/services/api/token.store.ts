@@ -1,22 +1,22 @@
-import {type Ability, cachedQuery, type Deps, type Reader, whoHas} from '#core'
+import {type Ability, cachedQuery, type Deps, type Reader, createRowPrecheck} from '#core'
 import {hashToken} from '#lib'
 import type {Day} from '#thai'
-import {tokens} from './token.ts'
+import {apiTokens} from './token.ts'
 
-const live = (db: Reader, today: Day) =>
+const selectActiveTokens = (db: Reader, today: Day) =>
   db.selectFrom('apiToken').where('endedAt', 'is', null).where('lastDay', '>=', today)
 
-export const liveTokensOf = (db: Reader, accountId: string, today: Day) =>
-  live(db, today).selectAll().where('accountId', '=', accountId).execute()
+export const listActiveTokens = (db: Reader, accountId: string, today: Day) =>
+  selectActiveTokens(db, today).selectAll().where('accountId', '=', accountId).execute()
 
-export const ownersOfLiveTokens = (db: Reader, today: Day) => live(db, today).select('accountId').distinct().execute()
+export const listActiveTokenOwners = (db: Reader, today: Day) => selectActiveTokens(db, today).select('accountId').distinct().execute()
 
 /**
  * Finds the token for a secret, together with its owner, provided that the token is valid today and the account is
  * open.
  */
-export const usableToken = (db: Reader, secret: string, today: Day) =>
-  live(db, today)
+export const findUsableToken = (db: Reader, secret: string, today: Day) =>
+  selectActiveTokens(db, today)
     .innerJoin('account', 'account.id', 'apiToken.accountId')
     .selectAll('apiToken')
     .select(['account.name as ownerName', 'account.lang', 'account.officialId'])
@@ -28,14 +28,14 @@ export async function touchToken(db: Deps['db'], id: string, now: string): Promi
   await db.updateTable('apiToken').set({lastUsedAt: now}).where('id', '=', id).execute()
 }
 
-const mostPast = 50
+const maxPastTokens = 50
 
 /**
  * Lists the active and unacknowledged tokens, followed by the latest revoked or expired tokens. A null `accountId`
  * includes all accounts.
  */
-export async function listedTokens(db: Reader, ability: Ability, accountId: string | null, today: Day) {
-  const seen = tokens.all(db, ability).orderBy('id', 'desc')
+export async function listVisibleTokens(db: Reader, ability: Ability, accountId: string | null, today: Day) {
+  const seen = apiTokens.all(db, ability).orderBy('id', 'desc')
   const some = accountId === null ? seen : seen.where('accountId', '=', accountId)
   const current = await some
     .where(({or, and, eb}) =>
@@ -45,16 +45,16 @@ export async function listedTokens(db: Reader, ability: Ability, accountId: stri
   const past = await some
     .where('knownAt', 'is not', null)
     .where(({or, eb}) => or([eb('endedAt', 'is not', null), eb('lastDay', '<', today)]))
-    .limit(mostPast)
+    .limit(maxPastTokens)
     .execute()
   return [...current, ...past]
 }
 
-const unknownTokens = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
+const unacknowledgedTokens = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
   db.selectFrom('apiToken').select('id').where('accountId', '=', accountId).where('knownAt', 'is', null),
 )
 
-const hasUnknown = whoHas((db) => db.selectFrom('apiToken').select('accountId').where('knownAt', 'is', null))
+const hasUnacknowledged = createRowPrecheck((db) => db.selectFrom('apiToken').select('accountId').where('knownAt', 'is', null))
 
-export const unknownTokensOf = async (db: Reader, accountId: string) =>
-  (await hasUnknown(db, {accountId})) ? unknownTokens(db, {accountId}) : []
+export const listUnacknowledgedTokens = async (db: Reader, accountId: string) =>
+  (await hasUnacknowledged(db, {accountId})) ? unacknowledgedTokens(db, {accountId}) : []

@@ -9,7 +9,7 @@ declare module '#core' {
   }
 }
 
-export const accesses = ['read', 'write'] as const
+export const tokenAccessLevels = ['read', 'write'] as const
 
 export type TokenTable = {
   id: string
@@ -18,7 +18,7 @@ export type TokenTable = {
   name: string
   /** The areas that the token may access, as a JSON array. */
   areas: Json<string[]>
-  access: (typeof accesses)[number]
+  access: (typeof tokenAccessLevels)[number]
   lastDay: Day
   lastUsedAt: string | null
   /**
@@ -43,18 +43,18 @@ export const allTokensPath = '/api/tokens'
 /** The prefix lets people and secret scanners recognise a token. */
 export const tokenPrefix = 'mukda_'
 
-export const longestName = 60
-export const mostTokens = 20
-export const usualLastDay = (today: Day): Day => addDays(today, 90)
+export const maxTokenNameLength = 60
+export const maxTokensPerAccount = 20
+export const defaultTokenExpiryDate = (today: Day): Day => addDays(today, 90)
 
-export const areasIn = ({areas}: Pick<TokenTable, 'areas'>): string[] => readJson(areas)
+export const parseTokenAreas = ({areas}: Pick<TokenTable, 'areas'>): string[] => readJson(areas)
 
 export function tokenState({endedAt, lastDay}: Pick<TokenTable, 'endedAt' | 'lastDay'>, today: Day) {
   if (endedAt !== null) return 'ended'
   return lastDay < today ? 'expired' : 'live'
 }
 
-export const tokens = entity('apiToken', {
+export const apiTokens = entity('apiToken', {
   subject: 'Token',
   event: 'api.token',
   name: 'name',

@@ -1,4 +1,4 @@
-import {type DefineAbilities, type Office, offices} from '#core'
+import {type DefineAbilities, type Office, approverOffices} from '#core'
 
 declare module '#core' {
   interface Permissions {
@@ -21,7 +21,7 @@ const throughFrontOffice = {office: {$in: ['governor', 'deputy-governor']}}
  * Returns the units whose requests an office handles. The Chief of the Provincial Office heads one unit, but also
  * handles the requests of the whole province.
  */
-const reachOf = (office: Office, units: string[], provinces: string[]): string[] =>
+const listUnitsHandled = (office: Office, units: string[], provinces: string[]): string[] =>
   office === 'head-of-office' ? [...units, ...provinces] : units
 
 /**
@@ -33,14 +33,14 @@ const reachOf = (office: Office, units: string[], provinces: string[]): string[]
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, provinces, mandates}) => {
   if (actor.kind !== 'account') return
   const me = actor.accountId
-  for (const office of offices)
+  for (const office of approverOffices)
     if (has(office)) {
-      const unitId = {$in: reachOf(office, units(office), provinces(office))}
+      const unitId = {$in: listUnitsHandled(office, units(office), provinces(office))}
       allow(['read', 'decide'], 'DecisionStep', {office, unitId})
     }
   for (const {mandate, ...place} of mandates()) {
     const {kind, office, matters, limit} = mandate
-    const reached = kind === 'delegated' ? place.units : reachOf(office, place.units, place.provinces)
+    const reached = kind === 'delegated' ? place.units : listUnitsHandled(office, place.units, place.provinces)
     allow(['read', 'decide'], 'DecisionStep', {
       office,
       unitId: {$in: reached},

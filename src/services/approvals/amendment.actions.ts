@@ -2,12 +2,12 @@
 // document for amendment and record the amendment.
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
-import {lockKnownDecision, requestsToAmend, updateDecision} from './decision.store.ts'
-import {approvalKind, readSignedDifferences} from './decision.ts'
-import {driftOf, maxDifferences, textDifferences} from './differences.ts'
-import {maskedReason} from './remarks.ts'
+import {lockVisibleDecision, requestsToAmend, updateDecision} from './decision.store.ts'
+import {loadApprovalKind, readSignedDifferences} from './decision.ts'
+import {findRequestSourceChanges, maxDifferences, findRequestTextDifferences} from './differences.ts'
+import {maskRequestReason} from './remarks.ts'
 import {isSecretRequest} from './secret-paper.ts'
-import {eventOf} from './steps.ts'
+import {buildDecisionEvent} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
 /**
@@ -22,28 +22,28 @@ const withoutHeadings = (differences: string | null | undefined): string =>
  * this before the decision changes the record.
  * @throws Refusal conflict if the record is gone or the frozen text does not match its hash
  */
-export async function acceptAsSigned(tx: Tx, deps: Deps, decision: DecisionTable, on = tx.today): Promise<void> {
-  const found = await textDifferences(deps, tx.db, decision)
+export async function recordSignedDifferences(tx: Tx, deps: Deps, decision: DecisionTable, on = tx.today): Promise<void> {
+  const found = await findRequestTextDifferences(deps, tx.db, decision)
   if (!found) throw conflict('decision.problem.changedSince')
-  found.unshift(...(await driftOf(deps, tx.db, decision, on)))
+  found.unshift(...(await findRequestSourceChanges(deps, tx.db, decision, on)))
   const differences = JSON.stringify(found.slice(0, maxDifferences))
   if (found.length === 0 || withoutHeadings(differences) === withoutHeadings(decision.differences)) return
   await updateDecision(tx.db, decision, {differences, toAmendSince: tx.today})
-  tx.record(eventOf('signed-with-differences', decision))
+  tx.record(buildDecisionEvent('signed-with-differences', decision))
 }
 
 /**
  * Clears the amendment flag of the other requests for the same record and document type, because this request replaces
  * them.
  */
-export async function supersedeEarlier(
+export async function supersedeEarlierRequests(
   tx: Tx,
   {id, matter, subjectId}: Pick<DecisionTable, 'id' | 'matter' | 'subjectId'>,
 ): Promise<void> {
   const earlier = requestsToAmend(tx.db).where(({and}) => and({matter, subjectId}))
   for (const decision of await earlier.selectAll().where('id', '<>', id).execute()) {
     await updateDecision(tx.db, decision, {toAmendSince: null})
-    tx.record(eventOf('amended', decision))
+    tx.record(buildDecisionEvent('amended', decision))
   }
 }
 
@@ -52,16 +52,16 @@ export async function supersedeEarlier(
  * alerted unless the request is confidential.
  */
 export async function recordAmendment(tx: Tx, deps: Deps, id: string, reason: string): Promise<void> {
-  const decision = await lockKnownDecision(tx, id)
+  const decision = await lockVisibleDecision(tx, id)
   if (!decision.isOwn) throw forbidden()
   if (!decision.toAmendSince) throw conflict('decision.problem.movedOn')
   await updateDecision(tx.db, decision, {toAmendSince: null})
-  const {label} = await approvalKind(deps.modules, decision.matter)
+  const {label} = await loadApprovalKind(deps.modules, decision.matter)
   const isSecret = await isSecretRequest({...deps, db: tx.db}, decision)
   const alert = {key: 'decision.alert.amended', values: {kind: {key: label}}}
   tx.record({
-    ...eventOf('amended', decision),
-    reason: await maskedReason(tx, deps, decision, reason),
+    ...buildDecisionEvent('amended', decision),
+    reason: await maskRequestReason(tx, deps, decision, reason),
     ...(!isSecret && {alert}),
   })
 }

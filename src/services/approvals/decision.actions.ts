@@ -2,38 +2,38 @@ import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import {hasDeparted} from '#services/accounts'
 import type {Day} from '#thai'
-import {approveEarlier, type EarlierApproval, routeTo} from './approved-earlier.ts'
-import {type Signature, signatureProblems} from './decision.fields.ts'
+import {recordEarlierApproval, type EarlierApproval, findRouteForSigner} from './approved-earlier.ts'
+import {type SignatureInput, validateSignatureInput} from './decision.fields.ts'
 import {
-  decisionsOf,
+  listRecordDecisions,
   insertDecision,
-  insertSteps,
-  lockedDecision,
-  lockKnownDecision,
-  openDecision,
-  saveReading,
-  stepsOf,
+  insertDecisionSteps,
+  lockDecision,
+  lockVisibleDecision,
+  findOpenDecision,
+  saveDecisionReading,
+  listDecisionSteps,
   updateDecision,
 } from './decision.store.ts'
-import {approvalKind, currentRound, currentStep, decisionPath, hashOf} from './decision.ts'
-import {assertNoDifferences, differencesOf} from './differences.ts'
-import {entitlement} from './entitled.ts'
-import {penHolders} from './holders.ts'
-import {headNames, namesOn, officeNames, proposerNames} from './office-names.ts'
-import type {Routing} from './paper.ts'
-import {assertProposableOn, proposalDay} from './proposal-day.ts'
-import {maskedReason} from './remarks.ts'
-import {drawRequest} from './request-wording.ts'
-import {close, settle} from './settle.ts'
-import {postOf} from './signature.ts'
-import {eventOf, hasSigner, moveOn, newStep} from './steps.ts'
+import {loadApprovalKind, currentRound, currentStep, decisionPath, hashRequestContent} from './decision.ts'
+import {assertNoDifferences, listRequestDifferences} from './differences.ts'
+import {findSigningAuthority} from './entitled.ts'
+import {listEligibleSigners} from './holders.ts'
+import {loadDocumentHeadNames, loadNamesAsOf, loadOfficeNames, loadProposerPostAndUnit} from './office-names.ts'
+import type {ApprovalRouting} from './paper.ts'
+import {assertProposableOn, resolveProposalDate} from './proposal-day.ts'
+import {maskRequestReason} from './remarks.ts'
+import {buildApprovalRequest} from './request-wording.ts'
+import {closeDecision, applySignature} from './settle.ts'
+import {formatOfficePosition} from './signature.ts'
+import {buildDecisionEvent, hasSigner, advanceToNextStep, buildDecisionStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /**
  * The input for a new approval request. With `earlier`, the document was already signed on paper, so the request is
  * decided immediately instead of being routed.
  */
-type Proposal = Routing & {
+type Proposal = ApprovalRouting & {
   matter: string
   subjectId: string
   /** The form's field for the date, if its name is not `proposedOn`. */
@@ -47,24 +47,24 @@ type Proposal = Routing & {
  * @throws Refusal invalid at `route` if every possible approver is excluded; conflict if the record already has an open
  * request
  */
-export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<string> {
+export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal): Promise<string> {
   const {matter, subjectId, route, note, earlier} = proposal
-  const kind = await approvalKind(deps.modules, matter)
-  const proposedOn = earlier?.doneOn ?? proposalDay(tx, proposal)
+  const kind = await loadApprovalKind(deps.modules, matter)
+  const proposedOn = earlier?.doneOn ?? resolveProposalDate(tx, proposal)
   const pastDay = earlier || proposedOn < tx.today ? proposedOn : undefined
-  const asToday = orNotFound(await drawRequest(tx.db, kind, subjectId, {isCopy: Boolean(earlier)}))
-  const names = pastDay && asToday.names && (await namesOn(deps, tx.db, asToday.names, pastDay))
+  const asToday = orNotFound(await buildApprovalRequest(tx.db, kind, subjectId, {isCopy: Boolean(earlier)}))
+  const names = pastDay && asToday.names && (await loadNamesAsOf(deps, tx.db, asToday.names, pastDay))
   const isRenamed = names && Object.keys(names).some((id) => names[id] !== asToday.names?.[id])
-  const drawn = isRenamed ? orNotFound(await drawRequest(tx.db, kind, subjectId, {names})) : asToday
-  if (await openDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
+  const drawn = isRenamed ? orNotFound(await buildApprovalRequest(tx.db, kind, subjectId, {names})) : asToday
+  if (await findOpenDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
   if (!earlier) await assertProposableOn(tx, kind, subjectId, proposedOn, proposal.dateField)
   if (!earlier && kind.outdated) assertNoDifferences(await kind.outdated(deps, tx.db, subjectId))
-  const chosen = route ?? (earlier && (await routeTo(tx, deps, kind.routes, {...drawn, matter}, earlier)))
+  const chosen = route ?? (earlier && (await findRouteForSigner(tx, deps, kind.routes, {...drawn, matter}, earlier)))
   const template = kind.routes.find(({id}) => id === (chosen ?? kind.routes[0].id))
   if (!template) throw invalidField('route', 'form.choiceUnknown')
-  const head = await headNames(deps, tx.db, drawn.unitId, pastDay)
+  const head = await loadDocumentHeadNames(deps, tx.db, drawn.unitId, pastDay)
   // The person who records an earlier approval need not have written its memorandum.
-  const cover = earlier ? {} : {...(await proposerNames(tx, deps, kind, head)), covers: drawn.covers ?? kind.covers}
+  const cover = earlier ? {} : {...(await loadProposerPostAndUnit(tx, deps, kind, head)), covers: drawn.covers ?? kind.covers}
   const decision: DecisionTable = {
     id: newId(),
     matter,
@@ -74,7 +74,7 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
     title: drawn.title,
     amount: drawn.amount,
     content: JSON.stringify(drawn.document),
-    contentHash: hashOf(drawn),
+    contentHash: hashRequestContent(drawn),
     names: JSON.stringify({...drawn.names, ...head, ...cover}),
     note,
     proposedBy: tx.actor.accountId,
@@ -93,14 +93,14 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
     // The submitter may sign for their own party. Only the last signature must come from the other party.
     const own = step.kind === 'signature' && at + 1 < needed.length
     const kind = step.kind === 'decision' ? (drawn.asks ?? step.kind) : step.kind
-    return newStep(decision, {...step, kind, place: at + 1, round: 1, ...(own ? {proposedBy: null} : {})})
+    return buildDecisionStep(decision, {...step, kind, place: at + 1, round: 1, ...(own ? {proposedBy: null} : {})})
   })
-  await insertSteps(tx.db, steps)
-  tx.record({...eventOf('proposed', decision), after: {title: decision.title, contentHash: decision.contentHash}})
-  if (earlier) await approveEarlier(tx, deps, {decision, steps}, earlier)
+  await insertDecisionSteps(tx.db, steps)
+  tx.record({...buildDecisionEvent('proposed', decision), after: {title: decision.title, contentHash: decision.contentHash}})
+  if (earlier) await recordEarlierApproval(tx, deps, {decision, steps}, earlier)
   else {
     await assertDecidable(tx, deps, steps, proposedOn)
-    await moveOn(tx, deps, steps, proposedOn)
+    await advanceToNextStep(tx, deps, steps, proposedOn)
   }
   return decision.id
 }
@@ -114,9 +114,9 @@ async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[], p
   for (const step of steps.filter(({kind}) => kind !== 'opinion')) {
     if (await hasSigner(tx, deps, step, proposedOn)) continue
     const {office, unitId, matter, amount} = step
-    const known = await penHolders(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, tx.today)
+    const known = await listEligibleSigners(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, tx.today)
     if (known.length === 0) continue
-    const post = postOf(office, await officeNames(deps, tx.db, unitId))
+    const post = formatOfficePosition(office, await loadOfficeNames(deps, tx.db, unitId))
     throw invalidField('route', 'decision.problem.vacant', {post})
   }
 }
@@ -125,35 +125,35 @@ async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[], p
  * Locks an open approval request and loads its current step.
  * @throws Refusal not-found; conflict if the request is closed or has changed since `version`
  */
-export async function openRequest(tx: Tx, id: string, version: number) {
-  const decision = await lockKnownDecision(tx, id)
-  const steps = await stepsOf(tx.db, id)
+export async function lockOpenRequest(tx: Tx, id: string, version: number) {
+  const decision = await lockVisibleDecision(tx, id)
+  const steps = await listDecisionSteps(tx.db, id)
   const step = currentStep(steps)
-  if (decision.state !== 'open' || !step || decision.version !== version) throw overtaken(steps)
+  if (decision.state !== 'open' || !step || decision.version !== version) throw concurrentChangeRefusal(steps)
   return {decision, steps, step}
 }
 
 /**
  * Builds the conflict error for a request that another user has acted on in the meantime. It names the latest signer.
  */
-function overtaken(steps: DecisionStepTable[]): Refusal {
+function concurrentChangeRefusal(steps: DecisionStepTable[]): Refusal {
   const name = steps.findLast(({signedByName}) => signedByName !== null)?.signedByName
   if (!name) return conflict('decision.problem.movedOn')
   return new Refusal('conflict', {key: 'decision.problem.signedMeanwhile', values: {name}})
 }
 
 /** Records an opinion or a decision given on the page. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function sign(tx: Tx, deps: Deps, id: string, signature: Signature): Promise<void> {
-  const found = await openRequest(tx, id, signature.version)
+export async function signApprovalRequest(tx: Tx, deps: Deps, id: string, signature: SignatureInput): Promise<void> {
+  const found = await lockOpenRequest(tx, id, signature.version)
   if (found.step.proposedBy !== null && found.step.proposedBy === tx.actor.accountId)
     throw forbidden('decision.problem.ownPaper')
   tx.require('decide', 'DecisionStep', found.step)
-  const problems = signatureProblems(signature, found.step)
+  const problems = validateSignatureInput(signature, found.step)
   if (problems.length > 0) throw invalid(problems)
-  const signer = await entitlement(deps, tx.db, tx.actor, found.step)
+  const signer = await findSigningAuthority(deps, tx.db, tx.actor, found.step)
   if (!signer) throw forbidden()
   if (await hasDeparted(deps, tx.db, signer, tx.today)) throw forbidden('decision.problem.departed')
-  await settle(tx, deps, found, signature, {signer, signedOn: tx.today, onPaper: false})
+  await applySignature(tx, deps, found, signature, {signer, signedOn: tx.today, onPaper: false})
 }
 
 /** Lets the proposing office take its request back before it is decided. */
@@ -163,41 +163,41 @@ export async function recallRequest(
   id: string,
   {reason: typed, version}: {reason: string; version: number},
 ): Promise<void> {
-  const decision = await lockKnownDecision(tx, id)
+  const decision = await lockVisibleDecision(tx, id)
   if (!decision.isOwn) throw forbidden()
   if (decision.state !== 'open' || decision.version !== version) throw conflict('decision.problem.movedOn')
-  await close(tx, decision, 'recalled', tx.today)
-  const reason = await maskedReason(tx, deps, decision, typed)
-  tx.record({...eventOf('recalled', decision), reason})
+  await closeDecision(tx, decision, 'recalled', tx.today)
+  const reason = await maskRequestReason(tx, deps, decision, typed)
+  tx.record({...buildDecisionEvent('recalled', decision), reason})
   const ended = {decisionId: id, state: 'recalled' as const, on: tx.today, office: null, words: reason}
-  const kind = await approvalKind(deps.modules, decision.matter)
+  const kind = await loadApprovalKind(deps.modules, decision.matter)
   await kind.ended(tx, decision.subjectId, ended, deps)
 }
 
 /**
  * Withdraws the returned approval request of an abandoned record. The request leaves all inboxes but can still be read.
  */
-export async function withdrawReturned(tx: Tx, subject: string, subjectId: string): Promise<void> {
-  const [latest] = await decisionsOf(tx.db, subject, subjectId)
+export async function withdrawReturnedRequest(tx: Tx, subject: string, subjectId: string): Promise<void> {
+  const [latest] = await listRecordDecisions(tx.db, subject, subjectId)
   if (latest?.state !== 'returned') return
   await updateDecision(tx.db, latest, {state: 'withdrawn'})
-  tx.record(eventOf('withdrawn', latest))
+  tx.record(buildDecisionEvent('withdrawn', latest))
 }
 
 /** Recalls or withdraws the open or returned approval request of a record that is being abandoned or rewritten. */
 export async function withdrawRequest(tx: Tx, subject: string, subjectId: string): Promise<void> {
-  const open = await openDecision(tx.db, subject, subjectId)
-  const decision = open && (await lockedDecision(tx.db, open.id))
-  if (decision?.state !== 'open') return withdrawReturned(tx, subject, subjectId)
-  await close(tx, decision, 'recalled', tx.today)
-  tx.record(eventOf('recalled', decision))
+  const open = await findOpenDecision(tx.db, subject, subjectId)
+  const decision = open && (await lockDecision(tx.db, open.id))
+  if (decision?.state !== 'open') return withdrawReturnedRequest(tx, subject, subjectId)
+  await closeDecision(tx, decision, 'recalled', tx.today)
+  tx.record(buildDecisionEvent('recalled', decision))
 }
 
 /** Records that the user has opened the request, which is required before they can sign it in a batch. */
-export async function noteReading(tx: Tx, decision: DecisionTable): Promise<void> {
+export async function markRequestRead(tx: Tx, decision: DecisionTable): Promise<void> {
   if (tx.actor.accountId === null) return
-  await saveReading(tx.db, decision.id, tx.actor.accountId, tx.now)
-  tx.record(eventOf('read', decision))
+  await saveDecisionReading(tx.db, decision.id, tx.actor.accountId, tx.now)
+  tx.record(buildDecisionEvent('read', decision))
 }
 
 /**
@@ -207,23 +207,23 @@ export async function noteReading(tx: Tx, decision: DecisionTable): Promise<void
  * @returns the path to redirect to
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function updateRequest(tx: Tx, deps: Deps, id: string, state: 'open' | 'approved'): Promise<string> {
-  const decision = await lockKnownDecision(tx, id)
+export async function replaceOutdatedRequest(tx: Tx, deps: Deps, id: string, state: 'open' | 'approved'): Promise<string> {
+  const decision = await lockVisibleDecision(tx, id)
   if (!decision.isOwn) throw forbidden()
   if (decision.state !== state) throw conflict('decision.problem.movedOn')
-  if ((await differencesOf(deps, tx.db, decision)).length === 0) throw conflict('decision.problem.upToDate')
+  if ((await listRequestDifferences(deps, tx.db, decision)).length === 0) throw conflict('decision.problem.upToDate')
   const {matter, subjectId, note} = decision
-  const kind = await approvalKind(deps.modules, matter)
+  const kind = await loadApprovalKind(deps.modules, matter)
   const path = (steps: readonly {office: string}[]) => steps.map(({office}) => office).join()
-  const taken = currentRound(await stepsOf(tx.db, id))
-  await assertAuthorStaysOut(tx, deps, decision, taken)
+  const taken = currentRound(await listDecisionSteps(tx.db, id))
+  await assertAuthorCannotSign(tx, deps, decision, taken)
   const input = {route: kind.routes.find(({steps}) => path(steps) === path(taken))?.id ?? null, note}
-  if (state === 'open') await close(tx, decision, 'recalled', tx.today)
+  if (state === 'open') await closeDecision(tx, decision, 'recalled', tx.today)
   else await updateDecision(tx.db, decision, {toAmendSince: null})
-  tx.record(eventOf('replaced', decision))
+  tx.record(buildDecisionEvent('replaced', decision))
   try {
     if (kind.proposeAnew) return await kind.proposeAnew(tx, deps, subjectId, input)
-    if (!kind.propose) return decisionPath(await propose(tx, deps, {matter, subjectId, ...input}))
+    if (!kind.propose) return decisionPath(await submitForApproval(tx, deps, {matter, subjectId, ...input}))
     await kind.ended(tx, subjectId, {decisionId: id, state: 'recalled', on: tx.today, office: null, words: null}, deps)
     return decisionPath(await kind.propose(tx, deps, subjectId, input))
   } catch (error) {
@@ -236,11 +236,11 @@ export async function updateRequest(tx: Tx, deps: Deps, id: string, state: 'open
  * Rejects the replacement of a request if its original author could then sign it. The user who replaces a request
  * becomes its submitter, which would lift the author's ban on signing.
  */
-async function assertAuthorStaysOut(tx: Tx, deps: Deps, decision: DecisionTable, steps: DecisionStepTable[]) {
+async function assertAuthorCannotSign(tx: Tx, deps: Deps, decision: DecisionTable, steps: DecisionStepTable[]) {
   for (const step of steps) {
     const {proposedBy} = step
     if (proposedBy === null || proposedBy === tx.actor.accountId) continue
-    const holders = await penHolders(deps, tx.db, {...step, amount: null, proposedBy: null}, tx.today)
+    const holders = await listEligibleSigners(deps, tx.db, {...step, amount: null, proposedBy: null}, tx.today)
     if (holders.some(({accountId}) => accountId === proposedBy))
       throw new Refusal('conflict', {key: 'decision.problem.authorSigns', values: {name: decision.proposedByName}})
   }

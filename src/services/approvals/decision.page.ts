@@ -2,22 +2,22 @@
 
 import type {Translate} from '#core'
 import {newId} from '#lib'
-import type {Note} from '#services/documents'
+import type {DocumentNote} from '#services/documents'
 import type {SignerNotes} from '#services/from-paper'
-import {type History, historyModel} from '#services/history'
-import {linePath} from '#services/notifications'
+import {type RecordTimeline, historyModel} from '#services/history'
+import {lineMessagePath} from '#services/notifications'
 import {bangkokDay, type Day, daysBetween} from '#thai'
-import {callout, type FormState, formModel, type Panel, pageHead, widgetsOf} from '#web'
+import {callout, type FormState, formModel, type Panel, pageHead, buildFormWidgets} from '#web'
 import {signatureFields} from './decision.fields.ts'
-import type {Known} from './decision.store.ts'
-import {contentOf, currentRound, currentStep, decisionPath, decisionsPath, outcomesOf} from './decision.ts'
-import type {Entitled} from './entitled.ts'
-import type {PenHolder} from './holders.ts'
-import {shownBlocks, shownDocument} from './paper.ts'
-import {isSupersededBySigner, type MarkedRequest, signedRequestIdOf} from './signer-changes.ts'
-import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
+import type {VisibleDecision} from './decision.store.ts'
+import {parseDecisionContent, currentRound, currentStep, decisionPath, decisionsPath, listStepOutcomes} from './decision.ts'
+import type {AuthorisedApprover} from './entitled.ts'
+import type {EligibleSigner} from './holders.ts'
+import {toBlockViews, toDocumentView} from './paper.ts'
+import {isSupersededBySigner, type SignerChangeMarkers, getSignedRequestId} from './signer-changes.ts'
+import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
-export type {Known}
+export type {VisibleDecision}
 
 type Tone = 'good' | 'attention' | 'neutral'
 
@@ -32,7 +32,7 @@ const stateTones: Record<DecisionTable['state'], Tone> = {
   withdrawn: 'neutral',
 }
 
-export const outcomeTones: Record<Outcome, Tone> = {
+export const outcomeTones: Record<StepOutcome, Tone> = {
   agree: 'good',
   sign: 'good',
   approve: 'good',
@@ -44,22 +44,22 @@ export const outcomeTones: Record<Outcome, Tone> = {
   return: 'attention',
 }
 
-export const stateBadge = (state: DecisionTable['state'], t: Translate) => ({
+export const decisionStateBadge = (state: DecisionTable['state'], t: Translate) => ({
   tone: stateTones[state],
   label: t(`decision.state.${state}`),
 })
 
 /** Returns the badge of a request that the signer changed by hand or that holds those changes, and otherwise null. */
-export function signerChangesBadge(request: MarkedRequest, t: Translate): {tone: Tone; label: string} | null {
+export function signerChangesBadge(request: SignerChangeMarkers, t: Translate): {tone: Tone; label: string} | null {
   const isSuperseded = isSupersededBySigner(request)
-  if (!signedRequestIdOf(request)) return isSuperseded ? {tone: 'good', label: t('decision.byHand.signed')} : null
+  if (!getSignedRequestId(request)) return isSuperseded ? {tone: 'good', label: t('decision.byHand.signed')} : null
   return isSuperseded
     ? {tone: 'neutral', label: t('decision.byHand.correctedAgain')}
     : {tone: 'good', label: t('decision.byHand.facts')}
 }
 
-function signerChangesNotice(decision: Known, t: Translate) {
-  const signedId = signedRequestIdOf(decision)
+function signerChangesNotice(decision: VisibleDecision, t: Translate) {
+  const signedId = getSignedRequestId(decision)
   if (!signedId) return isSupersededBySigner(decision) ? callout('info', null, t('decision.byHand.signedText')) : null
   const items = [{text: t('decision.byHand.openSigned'), href: decisionPath(signedId)}]
   return {tone: 'info', title: t('decision.byHand.factsText'), text: null, items}
@@ -69,11 +69,11 @@ function signerChangesNotice(decision: Known, t: Translate) {
  * Returns only the tables of a request that holds the signer's handwritten corrections, because no one submitted or
  * signed the surrounding sentences.
  */
-function correctedFacts(decision: Known) {
-  return {opening: '', blocks: contentOf(decision).blocks.filter(({kind}) => kind === 'table'), closing: ''}
+function correctedFacts(decision: VisibleDecision) {
+  return {opening: '', blocks: parseDecisionContent(decision).blocks.filter(({kind}) => kind === 'table'), closing: ''}
 }
 
-type Route = {steps: readonly DecisionStepTable[]; able: readonly PenHolder[]; readable: boolean; noteOn: SignerNotes}
+type Route = {steps: readonly DecisionStepTable[]; able: readonly EligibleSigner[]; readable: boolean; noteOn: SignerNotes}
 
 /**
  * The steps of the route. `able` are those who may sign the current one. A signer's remarks are shown only to those who
@@ -88,24 +88,24 @@ function stepItems({steps, able, readable, noteOn}: Route, today: Day, t: Transl
       post: t(`decision.office.${step.office}`),
       kind: t(`decision.kind.${step.kind}`),
       current: step.state === 'current',
-      badge: badgeOf(step, t),
+      badge: buildStepBadge(step, t),
       who: step.signedByName,
       capacity: step.capacity && step.capacity !== 'holder' ? t(`decision.capacity.${step.capacity}`) : null,
       signedOn: step.signedOn,
       onPaper: step.onPaper === 1 ? t('decision.onPaperBy', {name: step.recordedByName ?? ''}) : null,
       signerNote: step.onPaper === 1 ? noteOn(step.signedByName, step.signedOn) : null,
       words: readable ? step.words : null,
-      waits: step.state === 'current' ? waitsFor(step, able, today, t) : null,
+      waits: step.state === 'current' ? describeWait(step, able, today, t) : null,
     }))
 }
 
-function badgeOf(step: DecisionStepTable, t: Translate) {
+function buildStepBadge(step: DecisionStepTable, t: Translate) {
   if (step.outcome) return {tone: outcomeTones[step.outcome], label: t(`decision.outcome.${step.outcome}`)}
   const tone: Tone = step.state === 'current' ? 'attention' : 'neutral'
   return {tone, label: t(`decision.step.${step.state}`)}
 }
 
-function waitsFor({sinceOn}: DecisionStepTable, able: readonly PenHolder[], today: Day, t: Translate): string {
+function describeWait({sinceOn}: DecisionStepTable, able: readonly EligibleSigner[], today: Day, t: Translate): string {
   const count = daysBetween(sinceOn ?? today, today)
   const names = able.map(({name}) => name).join(', ')
   if (names === '') return t('decision.vacantNow')
@@ -114,7 +114,7 @@ function waitsFor({sinceOn}: DecisionStepTable, able: readonly PenHolder[], toda
 }
 
 /** Lists the options for returning a request: the submitter, and each earlier office that has signed. */
-const placesBefore = (steps: readonly DecisionStepTable[], place: number, t: Translate) => [
+const listReturnOptions = (steps: readonly DecisionStepTable[], place: number, t: Translate) => [
   {value: proposer, label: t('decision.proposer'), help: t('decision.follows.toProposer')},
   ...currentRound(steps)
     .filter((step) => step.place < place && step.state === 'done')
@@ -128,13 +128,13 @@ const placesBefore = (steps: readonly DecisionStepTable[], place: number, t: Tra
 const proposer = '0'
 
 /** The form's default: a request is returned to the proposer. */
-export const usualAnswer = {returnTo: proposer}
+export const defaultSignatureValues = {returnTo: proposer}
 
 /** Lists the outcomes available at a step as form options, each with help text that explains its effect. */
-function answersAt(step: DecisionStepTable, steps: readonly DecisionStepTable[], t: Translate) {
+function listOutcomeOptions(step: DecisionStepTable, steps: readonly DecisionStepTable[], t: Translate) {
   const above = currentRound(steps).find(({place}) => place > step.place)
   const next = above ? t(`decision.office.${above.office}`) : ''
-  return outcomesOf(step.kind).map((value) => ({
+  return listStepOutcomes(step.kind).map((value) => ({
     value,
     label: t(`decision.act.${value}`),
     help: t(`decision.follows.${value}`, {next}),
@@ -143,17 +143,17 @@ function answersAt(step: DecisionStepTable, steps: readonly DecisionStepTable[],
 
 /** Builds the options of the `outcome` and `returnTo` fields for a step. */
 export const signatureWidgets = (step: DecisionStepTable, steps: readonly DecisionStepTable[], t: Translate) => ({
-  outcome: {options: answersAt(step, steps, t)},
-  returnTo: {options: placesBefore(steps, step.place, t)},
+  outcome: {options: listOutcomeOptions(step, steps, t)},
+  returnTo: {options: listReturnOptions(steps, step.place, t)},
 })
 
 type DecisionPageData = {
-  decision: Known
+  decision: VisibleDecision
   steps: DecisionStepTable[]
-  able: PenHolder[]
+  able: EligibleSigner[]
   noteOn: SignerNotes
   /** The capacity in which the user may sign now, or null if the user may not sign. */
-  mine: Entitled | null
+  mine: AuthorisedApprover | null
   /** The oldest request in the user's inbox, offered when the displayed request needs no action from the user. */
   next: {title: string; href: string} | null
   may: {recall: boolean; record: boolean; addScan: boolean; takeBack: boolean}
@@ -163,8 +163,8 @@ type DecisionPageData = {
   files: object[]
   /** Other modules' panels about the record while the request is open, such as compliance results. */
   panels: Panel[]
-  since: Note[]
-  history: History
+  since: DocumentNote[]
+  history: RecordTimeline
   formState: FormState
 }
 
@@ -173,7 +173,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
   const step = currentStep(steps)
   const path = decisionPath(decision.id)
   const items = stepItems({steps, able, readable: decision.readable, noteOn: read.noteOn}, today, t)
-  const isCorrection = signedRequestIdOf(decision) !== undefined
+  const isCorrection = getSignedRequestId(decision) !== undefined
   const typedOn = bangkokDay(decision.proposedAt)
   const lead = typedOn > decision.proposedOn ? 'decision.leadTypedLater' : 'decision.lead'
   const lacksScan = decision.readable && read.files.length === 0 && steps.some(({onPaper}) => onPaper === 1)
@@ -186,7 +186,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
       day: decision.proposedOn,
       typedOn,
     }),
-    badge: signerChangesBadge(decision, t) ?? stateBadge(decision.state, t),
+    badge: signerChangesBadge(decision, t) ?? decisionStateBadge(decision.state, t),
     signerChanges: signerChangesNotice(decision, t),
     documentName: isCorrection ? null : read.kindLabel,
     documentTitle: t(isCorrection ? 'decision.byHand.facts' : 'decision.document'),
@@ -195,8 +195,8 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
         ? {tone: 'attention', title: t('decision.changedAfter'), text: null, items: read.since}
         : null,
     note: decision.readable ? decision.note : null,
-    document: decision.readable ? shownDocument(isCorrection ? correctedFacts(decision) : contentOf(decision)) : null,
-    attached: decision.readable ? shownBlocks(contentOf(decision).attached ?? []) : [],
+    document: decision.readable ? toDocumentView(isCorrection ? correctedFacts(decision) : parseDecisionContent(decision)) : null,
+    attached: decision.readable ? toBlockViews(parseDecisionContent(decision).attached ?? []) : [],
     subjectHref: read.subjectHref,
     hash: decision.contentHash.slice(0, 16),
     steps: items,
@@ -207,12 +207,12 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
       callout(
         'attention',
         t(formState.refused.key, formState.refused.values),
-        typedIn(formState.values) ? t('decision.typedKept') : null,
+        readEnteredComment(formState.values) ? t('decision.typedKept') : null,
       ),
     // Preserves the user's text when the form that it was entered in is no longer shown.
-    typed: formState.refused && !sign ? (typedIn(formState.values) ?? null) : null,
+    typed: formState.refused && !sign ? (readEnteredComment(formState.values) ?? null) : null,
     // The link names only the list, because the URL of a request may itself be secret.
-    line: may.recall || may.record ? linePath('paper', decisionsPath) : null,
+    line: may.recall || may.record ? lineMessagePath('paper', decisionsPath) : null,
     recall: may.recall ? `${path}/recall` : null,
     correctDate: may.recall ? `${path}/date` : null,
     record: may.record ? `${path}/paper` : null,
@@ -228,10 +228,10 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
   }
 }
 
-const typedIn = (values: FormState['values']) => [values?.words, values?.reason].flat().find(Boolean)
+const readEnteredComment = (values: FormState['values']) => [values?.words, values?.reason].flat().find(Boolean)
 
 function signForm(
-  mine: Entitled,
+  mine: AuthorisedApprover,
   step: DecisionStepTable,
   {decision, steps, formState, wordsHelp}: DecisionPageData,
   t: Translate,
@@ -242,13 +242,13 @@ function signForm(
     returnTo,
     words: wordsHelp ? {help: wordsHelp} : {},
   }
-  const fields = widgetsOf(signatureFields, 'decision', t, changes).visible
+  const fields = buildFormWidgets(signatureFields, 'decision', t, changes).visible
   const definition = {fields, submission: newId(), version: decision.version}
   return {
     action: `${decisionPath(decision.id)}/signature`,
     capacity: mine.mandate ? t(`decision.signAs.${mine.mandate.kind}`, {position: mine.mandate.position}) : null,
     title: t(`decision.signTitle.${step.kind}`, {post: t(`decision.office.${step.office}`)}),
     go: t(`decision.go.${step.kind}`),
-    form: formModel(definition, formState.values ?? usualAnswer, formState.problems, t),
+    form: formModel(definition, formState.values ?? defaultSignatureValues, formState.problems, t),
   }
 }

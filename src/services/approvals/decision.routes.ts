@@ -1,89 +1,89 @@
 import {z} from 'zod'
 import {type Deps, transact} from '#core'
-import {idPattern, idsOf, type Message, notFound, Refusal} from '#lib'
+import {idPattern, pluckIds, type Message, notFound, Refusal} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, callerOf, correctionReason, field, formGroup, parseFields, type Routes, translatorFor} from '#web'
+import {type Ctx, callerWithSubmission, correctionReason, field, formGroup, parseFields, type Routes, translatorFor} from '#web'
 import {optionalChoice, optionalText} from '#web/fields'
 import {recordAmendment} from './amendment.actions.ts'
-import {recallRequest, sign, updateRequest} from './decision.actions.ts'
+import {recallRequest, signApprovalRequest, replaceOutdatedRequest} from './decision.actions.ts'
 import {signatureFields} from './decision.fields.ts'
-import {hasRead, knownDecision, stepsOf} from './decision.store.ts'
-import {approvalKinds, currentStep, decisionsPath, outcomesOf} from './decision.ts'
-import {folderRoutes} from './folder.routes.ts'
-import {inboxPage, type ListedRow, type ListName, listPath, lists} from './inbox.page.ts'
-import {countWaiting, proposedByOffice, signedBy, waiting} from './inbox.store.ts'
+import {filterReadDecisionIds, findVisibleDecision, listDecisionSteps} from './decision.store.ts'
+import {loadApprovalKinds, currentStep, decisionsPath, listStepOutcomes} from './decision.ts'
+import {signatureFolderRoutes} from './folder.routes.ts'
+import {inboxPage, type InboxRow, type InboxListName, inboxListPath, inboxListNames} from './inbox.page.ts'
+import {countWaitingRequests, listOfficeRequests, listRequestsSignedBy, listWaitingRequests} from './inbox.store.ts'
 import {memorandumNumberRoutes} from './memorandum-number.routes.ts'
-import {onPaperRoutes} from './on-paper.routes.ts'
-import {otherPapers, recordsFromPaper} from './paper-list.ts'
-import {showPrint} from './print.routes.ts'
+import {paperSignatureRoutes} from './on-paper.routes.ts'
+import {listOtherPapersToRecord, canRecordAnyPaper} from './paper-list.ts'
+import {showRequestPrint} from './print.routes.ts'
 import {correctProposalDay} from './proposal-day.actions.ts'
-import {mayRecall, requestForms, requestOf, requestPage, requestView, whileAllowed} from './request-forms.ts'
+import {canRecallRequest, createRequestForms, loadDecisionFromPath, approvalRequestPage, requestView, guardRequestForm} from './request-forms.ts'
 
-const one = `${decisionsPath}/:id`
+const requestPathPattern = `${decisionsPath}/:id`
 
 /** The pages of approval requests: reading, giving an opinion, deciding, recording a signature on paper, recalling. */
 export function decisionRoutes(router: Routes, deps: Deps): void {
   inboxRoutes(router, deps)
-  folderRoutes(router, deps)
-  const form = requestForms(router, deps)
+  signatureFolderRoutes(router, deps)
+  const form = createRequestForms(router, deps)
   form('signature', {
-    path: one,
-    postTo: `${one}/signature`,
-    load: async (ctx) => ({decision: await requestOf(ctx, deps)}),
+    path: requestPathPattern,
+    postTo: `${requestPathPattern}/signature`,
+    load: async (ctx) => ({decision: await loadDecisionFromPath(ctx, deps)}),
     fields: signatureFields,
     view: requestView,
-    model: ({decision}, {state}, ctx) => requestPage(ctx, deps, decision, state),
-    run: (tx, {decision}, input, {version}) => sign(tx, deps, decision.id, {...input, version}),
+    model: ({decision}, {state}, ctx) => approvalRequestPage(ctx, deps, decision, state),
+    run: (tx, {decision}, input, {version}) => signApprovalRequest(tx, deps, decision.id, {...input, version}),
     flash: 'decision.said.signed',
   })
-  onPaperRoutes(form, deps)
+  paperSignatureRoutes(form, deps)
   memorandumNumberRoutes(form, deps)
   async function loadOwnOpenRequest(ctx: Ctx) {
-    const decision = await requestOf(ctx, deps)
-    return {decision, allowed: mayRecall(decision)}
+    const decision = await loadDecisionFromPath(ctx, deps)
+    return {decision, allowed: canRecallRequest(decision)}
   }
   form('date', {
-    ...whileAllowed(deps),
-    path: `${one}/date`,
+    ...guardRequestForm(deps),
+    path: `${requestPathPattern}/date`,
     load: loadOwnOpenRequest,
     fields: {proposedOn: field.actDay({label: 'decision.date.field'}), reason: correctionReason},
     values: ({decision}) => ({proposedOn: decision.proposedOn}),
     run: (tx, {decision}, input, {version}) => correctProposalDay(tx, deps, decision.id, {...input, version}),
   })
   form('recall', {
-    ...whileAllowed(deps),
-    path: `${one}/recall`,
+    ...guardRequestForm(deps),
+    path: `${requestPathPattern}/recall`,
     load: loadOwnOpenRequest,
     fields: {reason: field.textarea(2000, {label: 'decision.recall.reason'})},
     run: (tx, {decision}, {reason}, {version}) => recallRequest(tx, deps, decision.id, {reason, version}),
     flash: 'decision.said.recalled',
   })
   form('update', {
-    postTo: `${one}/update`,
-    load: async (ctx) => ({decision: await requestOf(ctx, deps)}),
-    run: (tx, {decision}) => updateRequest(tx, deps, decision.id, 'open'),
+    postTo: `${requestPathPattern}/update`,
+    load: async (ctx) => ({decision: await loadDecisionFromPath(ctx, deps)}),
+    run: (tx, {decision}) => replaceOutdatedRequest(tx, deps, decision.id, 'open'),
     redirect: (location) => location,
   })
   form('amendment', {
-    ...whileAllowed(deps),
-    path: `${one}/amendment`,
+    ...guardRequestForm(deps),
+    path: `${requestPathPattern}/amendment`,
     async load(ctx: Ctx) {
-      const decision = await requestOf(ctx, deps)
+      const decision = await loadDecisionFromPath(ctx, deps)
       return {decision, allowed: decision.isOwn && Boolean(decision.toAmendSince)}
     },
     fields: {reason: field.textarea(2000, {label: 'decision.amendment.reason', rows: 3})},
     run: (tx, {decision}, {reason}) => recordAmendment(tx, deps, decision.id, reason),
   })
-  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
+  router.get(`${requestPathPattern}/print`, (ctx) => showRequestPrint(ctx, deps))
 }
 
 
 const listQuery = {after: field.hidden(optionalText(26)), show: field.hidden(optionalChoice(['all']))}
 
 function inboxRoutes(router: Routes, deps: Deps): void {
-  for (const name of lists)
+  for (const name of inboxListNames)
     listRoutes(router, deps, {
-      path: listPath(name),
+      path: inboxListPath(name),
       view: 'approvals/paper/index',
       page: (ctx) => loadList(ctx, deps, name),
     })
@@ -95,31 +95,31 @@ function inboxRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function loadList(ctx: Ctx, deps: Deps, name: ListName) {
+async function loadList(ctx: Ctx, deps: Deps, name: InboxListName) {
   const {caller} = ctx.state
   const accountId = caller.actor.accountId ?? ''
   const {after} = parseFields(listQuery, ctx.query)
-  if (name === 'paper' && !recordsFromPaper(deps, caller.ability)) throw notFound()
-  const rows: ListedRow[] = await rowsOf(deps, ctx, name, accountId, after)
-  const read = await hasRead(deps.db, accountId, idsOf(rows))
+  if (name === 'paper' && !canRecordAnyPaper(deps, caller.ability)) throw notFound()
+  const rows: InboxRow[] = await loadListRows(deps, ctx, name, accountId, after)
+  const read = await filterReadDecisionIds(deps.db, accountId, pluckIds(rows))
   const action = permissionOfList[name]
-  const counted = action ? Number((await countWaiting(deps.db, caller.ability, action)).count) : null
-  const kinds = await approvalKinds(deps.modules)
+  const counted = action ? Number((await countWaitingRequests(deps.db, caller.ability, action)).count) : null
+  const kinds = await loadApprovalKinds(deps.modules)
   const t = translatorFor(ctx)
   return {
     ...inboxPage({name, rows, read, kinds, after, counted}, caller, t),
-    otherPapers: name === 'paper' ? await otherPapers(deps, caller, t) : null,
+    otherPapers: name === 'paper' ? await listOtherPapersToRecord(deps, caller, t) : null,
   }
 }
 
 /** The permission that the user needs on a request for it to appear in each list. */
-const permissionOfList: Partial<Record<ListName, 'decide' | 'record'>> = {waiting: 'decide', paper: 'record'}
+const permissionOfList: Partial<Record<InboxListName, 'decide' | 'record'>> = {waiting: 'decide', paper: 'record'}
 
-function rowsOf({db}: Deps, ctx: Ctx, name: ListName, accountId: string, after: string | null): Promise<ListedRow[]> {
+function loadListRows({db}: Deps, ctx: Ctx, name: InboxListName, accountId: string, after: string | null): Promise<InboxRow[]> {
   const {ability} = ctx.state.caller
-  if (name === 'proposed') return proposedByOffice(db, ability, after)
-  if (name === 'signed') return signedBy(db, {accountId, ability}, after)
-  return waiting(db, ability, permissionOfList[name] ?? 'decide', after)
+  if (name === 'proposed') return listOfficeRequests(db, ability, after)
+  if (name === 'signed') return listRequestsSignedBy(db, {accountId, ability}, after)
+  return listWaitingRequests(db, ability, permissionOfList[name] ?? 'decide', after)
 }
 
 /**
@@ -130,11 +130,11 @@ async function signMany(ctx: Ctx, deps: Deps, ticked: string[]): Promise<Message
   const {caller} = ctx.state
   const ids = ticked.filter((id) => idPattern.test(id))
   if (ids.length === 0) return {key: 'decision.said.noneChosen'}
-  await transact(deps, callerOf(ctx), async () => decisionsPath)
-  const read = await hasRead(deps.db, caller.actor.accountId ?? '', ids)
+  await transact(deps, callerWithSubmission(ctx), async () => decisionsPath)
+  const read = await filterReadDecisionIds(deps.db, caller.actor.accountId ?? '', ids)
   const results = await Array.fromAsync(
     ids.filter((id) => read.has(id)),
-    (id) => agree(deps, caller, id),
+    (id) => signInFavour(deps, caller, id),
   )
   const count = results.filter((each) => each === 'signed').length
   const outdated = results.filter((each) => each === 'outdated').length
@@ -144,14 +144,14 @@ async function signMany(ctx: Ctx, deps: Deps, ticked: string[]): Promise<Message
     : {key: 'decision.said.signedSome', values: {count, left: ids.length - count}}
 }
 
-async function agree(deps: Deps, caller: Ctx['state']['caller'], id: string) {
+async function signInFavour(deps: Deps, caller: Ctx['state']['caller'], id: string) {
   try {
     await transact(deps, caller, async (tx) => {
-      const known = await knownDecision(tx.db, tx.ability, id)
-      const step = currentStep(known ? await stepsOf(tx.db, id) : [])
+      const known = await findVisibleDecision(tx.db, tx.ability, id)
+      const step = currentStep(known ? await listDecisionSteps(tx.db, id) : [])
       if (!known || !step) throw notFound()
-      const [outcome] = outcomesOf(step.kind)
-      await sign(tx, deps, id, {outcome, words: null, returnTo: null, version: known.version})
+      const [outcome] = listStepOutcomes(step.kind)
+      await signApprovalRequest(tx, deps, id, {outcome, words: null, returnTo: null, version: known.version})
     })
     return 'signed'
   } catch (error) {

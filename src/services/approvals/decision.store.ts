@@ -14,8 +14,8 @@ import {
 } from '#core'
 import {notFound} from '#lib'
 import type {Day} from '#thai'
-import {outStates} from './decision.ts'
-import {ownRequests} from './own-requests.store.ts'
+import {issuedDecisionStates} from './decision.ts'
+import {ownRequestsCondition} from './own-requests.store.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 const stepsAllowed = (db: Reader, ability: Ability, actions: readonly Action<'DecisionStep'>[]) =>
@@ -32,15 +32,15 @@ const isOpenedTo = (db: Reader, ability: Ability) =>
  * Builds a subquery for the ids of the requests that the user may read: those that their office submitted, those routed
  * to their office, and those that a module opens to them.
  */
-export const readableIds = (db: Reader, ability: Ability) =>
+export const selectReadableDecisionIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('decision')
     .select('decision.id')
-    .where((where) => where.or([isOpenedTo(db, ability), ownRequests(db, ability)]))
+    .where((where) => where.or([isOpenedTo(db, ability), ownRequestsCondition(db, ability)]))
 
 /** Whether the reader may read or follow the request whose id is in this column. */
 const isKnown = (db: Reader, ability: Ability, column: string) =>
-  sql<boolean>`(${sql.ref(column)} in ${readableIds(db, ability)}
+  sql<boolean>`(${sql.ref(column)} in ${selectReadableDecisionIds(db, ability)}
     or ${sql.ref(column)} in ${stepsAllowed(db, ability, ['follow'])})`
 
 export const decisionById = (db: Reader, id: string): Promise<DecisionTable | undefined> => rowById(db, 'decision', id)
@@ -49,17 +49,17 @@ export const decisionById = (db: Reader, id: string): Promise<DecisionTable | un
  * An approval request that the user may know of. `readable` means that the user may also read its content, and `isOwn`
  * that the user's office submitted it.
  */
-export type Known = DecisionTable & {readable: boolean; isOwn: boolean}
+export type VisibleDecision = DecisionTable & {readable: boolean; isOwn: boolean}
 
 /** Finds an approval request that the user may read or follow, with the user's access flags. */
-export async function knownDecision(db: Reader, ability: Ability, id: string): Promise<Known | undefined> {
+export async function findVisibleDecision(db: Reader, ability: Ability, id: string): Promise<VisibleDecision | undefined> {
   const row = await decisionById(db, id)
   if (!row) return undefined
   const flag = (condition: Expression<unknown>) => sql<number>`case when ${condition} then 1 else 0 end`
   const access = await db
     .selectFrom('decision')
     .select([
-      flag(ownRequests(db, ability, [row.subject])).as('owns'),
+      flag(ownRequestsCondition(db, ability, [row.subject])).as('owns'),
       flag(isOpenedTo(db, ability)).as('opens'),
       flag(sql`decision.id in ${stepsAllowed(db, ability, ['follow'])}`).as('follows'),
     ])
@@ -74,17 +74,17 @@ export async function knownDecision(db: Reader, ability: Ability, id: string): P
  * Loads and locks an approval request that the user may read or follow.
  * @throws Refusal not-found
  */
-export async function lockKnownDecision({db, ability}: Tx, id: string): Promise<Known> {
-  const known = await knownDecision(db, ability, id)
-  const locked = known && (await lockedDecision(db, id))
+export async function lockVisibleDecision({db, ability}: Tx, id: string): Promise<VisibleDecision> {
+  const known = await findVisibleDecision(db, ability, id)
+  const locked = known && (await lockDecision(db, id))
   if (!locked) throw notFound()
   return {...known, ...locked}
 }
 
-export const lockedDecision = (db: Writer, id: string): Promise<DecisionTable | undefined> =>
+export const lockDecision = (db: Writer, id: string): Promise<DecisionTable | undefined> =>
   lockRow(db, db.selectFrom('decision').selectAll().where('id', '=', id)).executeTakeFirst()
 
-export const stepsOf = (db: Reader, decisionId: string): Promise<DecisionStepTable[]> =>
+export const listDecisionSteps = (db: Reader, decisionId: string): Promise<DecisionStepTable[]> =>
   db
     .selectFrom('decisionStep')
     .selectAll()
@@ -97,7 +97,7 @@ export const stepsOf = (db: Reader, decisionId: string): Promise<DecisionStepTab
  * Lists the names of people without an account who have signed for this step's office, latest first. Only requests
  * visible to the user are searched.
  */
-export async function earlierSigners(db: Reader, ability: Ability, {office, unitId}: DecisionStepTable) {
+export async function listPreviousSignerNames(db: Reader, ability: Ability, {office, unitId}: DecisionStepTable) {
   const rows = await db
     .selectFrom('decisionStep')
     .select('signedByName')
@@ -114,11 +114,11 @@ export async function earlierSigners(db: Reader, ability: Ability, {office, unit
 }
 
 /** The remarks given with the latest signature. */
-export const lastRemarks = async (db: Reader, decisionId: string): Promise<string | null> =>
-  (await stepsOf(db, decisionId)).findLast(({state}) => state === 'done')?.words ?? null
+export const findLastSignerComment = async (db: Reader, decisionId: string): Promise<string | null> =>
+  (await listDecisionSteps(db, decisionId)).findLast(({state}) => state === 'done')?.words ?? null
 
 /** The request of this record that is still open, if any. */
-export const openDecision = (db: Reader, subject: string, subjectId: string): Promise<DecisionTable | undefined> =>
+export const findOpenDecision = (db: Reader, subject: string, subjectId: string): Promise<DecisionTable | undefined> =>
   db
     .selectFrom('decision')
     .selectAll()
@@ -128,7 +128,7 @@ export const openDecision = (db: Reader, subject: string, subjectId: string): Pr
     .executeTakeFirst()
 
 /** All requests of a record, latest first. */
-export const decisionsOf = (db: Reader, subject: string, subjectId: string): Promise<DecisionTable[]> =>
+export const listRecordDecisions = (db: Reader, subject: string, subjectId: string): Promise<DecisionTable[]> =>
   db
     .selectFrom('decision')
     .selectAll()
@@ -141,35 +141,35 @@ export const decisionsOf = (db: Reader, subject: string, subjectId: string): Pro
  * Creates a `DocumentTemplate.unkept` query, which lists the records whose request of this matter was approved or noted
  * but has no archived document. The template must have the same name as the matter.
  */
-export const unarchivedDecided =
+export const unarchivedApprovalsQuery =
   (matter: string) =>
-  (db: Reader, after: string, most: number): Promise<{id: string; on: Day}[]> =>
+  (db: Reader, after: string, limit: number): Promise<{id: string; on: Day}[]> =>
     db
       .selectFrom('decision')
       .select(({fn}) => ['subjectId as id', fn.max<Day>('closedOn').as('on')])
       .where('matter', '=', matter)
-      .where('state', 'in', outStates)
+      .where('state', 'in', issuedDecisionStates)
       .where('subjectId', '>', after)
       .where('subjectId', 'not in', db.selectFrom('issuedPaper').select('subjectId').where('kind', '=', matter))
       .groupBy('subjectId')
       .orderBy('subjectId')
-      .limit(most)
+      .limit(limit)
       .execute()
 
 export const requestsToAmend = (db: Reader) => db.selectFrom('decision').where('toAmendSince', '>', '1900-01-01')
 
 export const insertDecision = (db: Writer, row: DecisionTable) => db.insertInto('decision').values(row).execute()
-export const insertSteps = (db: Writer, rows: DecisionStepTable[]) =>
+export const insertDecisionSteps = (db: Writer, rows: DecisionStepTable[]) =>
   db.insertInto('decisionStep').values(rows).execute()
 
 export const updateDecision = (db: Writer, row: DecisionTable, changes: Partial<DecisionTable>) =>
   updateRow(db, 'decision', row, changes)
 
-export const updateStep = (db: Writer, id: string, changes: Partial<DecisionStepTable>) =>
+export const updateDecisionStep = (db: Writer, id: string, changes: Partial<DecisionStepTable>) =>
   db.updateTable('decisionStep').set(changes).where('id', '=', id).execute()
 
 /** Whether the request's record is among the ids that the subquery `subjectIds` selects. */
-export async function isAbout(db: Reader, id: string, subjectIds: Expression<unknown>): Promise<boolean> {
+export async function isDecisionAboutAny(db: Reader, id: string, subjectIds: Expression<unknown>): Promise<boolean> {
   const row = await db
     .selectFrom('decision')
     .select('id')
@@ -180,7 +180,7 @@ export async function isAbout(db: Reader, id: string, subjectIds: Expression<unk
 }
 
 /** Marks a request's current and upcoming steps as dropped. */
-export const dropSteps = (db: Writer, decisionId: string) =>
+export const dropPendingSteps = (db: Writer, decisionId: string) =>
   db
     .updateTable('decisionStep')
     .set({state: 'dropped'})
@@ -192,16 +192,16 @@ export const dropSteps = (db: Writer, decisionId: string) =>
 export const deleteLaterRounds = (db: Writer, {decisionId, round}: DecisionStepTable) =>
   db.deleteFrom('decisionStep').where('decisionId', '=', decisionId).where('round', '>', round).execute()
 
-export async function accountOfOfficial(db: Reader, officialId: string): Promise<string | null> {
+export async function findOpenAccountIdByOfficial(db: Reader, officialId: string): Promise<string | null> {
   const open = db.selectFrom('account').select('id').where('officialId', '=', officialId).where('closedAt', 'is', null)
   return (await open.executeTakeFirst())?.id ?? null
 }
 
-export const saveReading = (db: Writer, decisionId: string, accountId: string, readAt: string) =>
+export const saveDecisionReading = (db: Writer, decisionId: string, accountId: string, readAt: string) =>
   upsert(db, 'decisionReading', {decisionId, accountId, readAt}, ['decisionId', 'accountId'], {readAt}).execute()
 
 /** Returns the ids of the given requests that the account has opened since they reached their current step. */
-export async function hasRead(db: Reader, accountId: string, decisionIds: string[]): Promise<Set<string>> {
+export async function filterReadDecisionIds(db: Reader, accountId: string, decisionIds: string[]): Promise<Set<string>> {
   const read = await readInBatches(decisionIds, (ids) =>
     db
       .selectFrom('decisionReading as reading')
@@ -224,7 +224,7 @@ export async function decisionTitles(db: Reader, ids: string[]): Promise<Map<str
  * Lists the ids of the other requests that share a folder's scan with this request. They are recognised by a file with
  * the same hash and storage time.
  */
-export async function scannedWith(db: Reader, id: string, fileId?: string): Promise<string[]> {
+export async function listRequestsSharingScan(db: Reader, id: string, fileId?: string): Promise<string[]> {
   const rows = await db
     .selectFrom('file')
     .innerJoin('file as copy', (on) =>

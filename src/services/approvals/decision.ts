@@ -6,17 +6,17 @@ import type {Module} from '#core'
 import {frozenJsonReader} from '#lib'
 import {readDocumentBody} from '#services/documents'
 import type {ApprovalKind, ApprovalRequest, DocumentBlock, DocumentBody, RequestedAct} from './paper.ts'
-import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
+import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
 export const decisionsPath = '/decisions'
 export const decisionPath = (id: string): string => `${decisionsPath}/${id}`
-export const folderPath = `${decisionsPath}/folder`
+export const signatureFolderPath = `${decisionsPath}/folder`
 
 /**
  * The maximum number of requests in one signature folder. Each request stores a copy of the scan, and all are recorded
  * in one transaction.
  */
-export const mostInFolder = 20
+export const maxRequestsInFolder = 20
 
 const outcomes = {
   opinion: ['agree', 'disagree', 'return'],
@@ -24,12 +24,12 @@ const outcomes = {
   decision: ['approve', 'reject', 'return'],
   information: ['note', 'return'],
   orders: ['order', 'note', 'return'],
-} as const satisfies Record<RequestedAct, readonly Outcome[]>
+} as const satisfies Record<RequestedAct, readonly StepOutcome[]>
 
 /** Lists the possible outcomes of a type of step. The first is the favourable outcome. */
-export const outcomesOf = (kind: RequestedAct) => outcomes[kind]
+export const listStepOutcomes = (kind: RequestedAct) => outcomes[kind]
 
-export const allOutcomes = [
+export const allStepOutcomes = [
   ...outcomes.opinion,
   ...outcomes.signature,
   ...outcomes.decision,
@@ -37,21 +37,21 @@ export const allOutcomes = [
 ] as const
 
 /** Loads the types of approval request from all modules, keyed by matter (document type). */
-export async function approvalKinds(modules: readonly Module[]): Promise<Map<string, ApprovalKind>> {
+export async function loadApprovalKinds(modules: readonly Module[]): Promise<Map<string, ApprovalKind>> {
   const all = modules.flatMap(({approvalKinds: papers}) => Object.entries(papers ?? {}))
   return new Map(await Promise.all(all.map(async ([matter, read]) => [matter, await read()] as const)))
 }
 
-export async function approvalKind(modules: readonly Module[], matter: string): Promise<ApprovalKind> {
-  const kind = (await approvalKinds(modules)).get(matter)
+export async function loadApprovalKind(modules: readonly Module[], matter: string): Promise<ApprovalKind> {
+  const kind = (await loadApprovalKinds(modules)).get(matter)
   if (!kind) throw new Error(`no kind of paper: ${matter}`)
   return kind
 }
 
-type Frozen = Pick<ApprovalRequest, 'title' | 'amount' | 'document'>
+type FrozenContent = Pick<ApprovalRequest, 'title' | 'amount' | 'document'>
 
 /** SHA-256 of everything that is decided: title, amount and text. */
-export const hashOf = ({title, amount, document}: Frozen): string =>
+export const hashRequestContent = ({title, amount, document}: FrozenContent): string =>
   createHash('sha256')
     .update(JSON.stringify([title, amount, document]))
     .digest('hex')
@@ -60,16 +60,16 @@ export const hashOf = ({title, amount, document}: Frozen): string =>
  * Whether two requests have the same text, ignoring layout and spaces before Thai words. Those carry no meaning and
  * vary between releases: `นิติกร ชำนาญการ` became `นิติกรชำนาญการ`.
  */
-export const readsTheSame = (one: Frozen, other: Frozen): boolean =>
-  unspaced(one) === unspaced(other) ||
+export const hasEquivalentText = (one: FrozenContent, other: FrozenContent): boolean =>
+  toComparableText(one) === toComparableText(other) ||
   // Earlier releases split tab-aligned text into different tables, so tables of different sizes are compared as plain
   // text.
-  (tableSizes(one) !== tableSizes(other) && unspaced(withoutTables(one)) === unspaced(withoutTables(other)))
+  (tableSizes(one) !== tableSizes(other) && toComparableText(withoutTables(one)) === toComparableText(withoutTables(other)))
 
-const tableSizes = ({document}: Frozen): string =>
+const tableSizes = ({document}: FrozenContent): string =>
   document.blocks.flatMap((block) => (block.kind === 'table' ? block.rows.map((row) => row.length) : [])).join()
 
-function withoutTables(request: Frozen): Frozen {
+function withoutTables(request: FrozenContent): FrozenContent {
   const blocks = request.document.blocks.map((block): DocumentBlock => {
     if (block.kind !== 'table') return block
     const cells = [block.head, ...block.rows].flat()
@@ -78,26 +78,26 @@ function withoutTables(request: Frozen): Frozen {
   return {...request, document: {...request.document, blocks}}
 }
 
-const unspaced = ({title, amount, document}: Frozen): string =>
-  JSON.stringify([title, amount, {...document, blocks: document.blocks.map(wordsOf).join(' ')}]).replace(
+const toComparableText = ({title, amount, document}: FrozenContent): string =>
+  JSON.stringify([title, amount, {...document, blocks: document.blocks.map(blockToText).join(' ')}]).replace(
     / (?=[ก-ฮเ-ไ])/g,
     '',
   )
 
-function wordsOf(block: DocumentBlock): string {
+function blockToText(block: DocumentBlock): string {
   if (block.kind === 'list') return block.items.map(({marker, text}) => `${marker} ${text}`).join(' ')
   if (block.kind === 'labelled') return `${block.label} ${block.text}`.trim()
   return block.kind === 'text' ? block.text : JSON.stringify(block)
 }
 
-export const contentOf = ({content}: Pick<DecisionTable, 'content'>): DocumentBody => readDocumentBody(content)
+export const parseDecisionContent = ({content}: Pick<DecisionTable, 'content'>): DocumentBody => readDocumentBody(content)
 
 /** Whether a request took effect or was noted, rather than sent back, rejected or given up. */
-export const isIssuedState = (state: DecisionTable['state']): boolean => outStates.some((each) => each === state)
-export const outStates = ['approved', 'noted', 'ordered'] as const
+export const isIssuedState = (state: DecisionTable['state']): boolean => issuedDecisionStates.some((each) => each === state)
+export const issuedDecisionStates = ['approved', 'noted', 'ordered'] as const
 
 /** The names that people and units had when the request was proposed. */
-export const namesOf = ({names}: Pick<DecisionTable, 'names'>): ApprovalRequest['names'] =>
+export const parseFrozenNames = ({names}: Pick<DecisionTable, 'names'>): ApprovalRequest['names'] =>
   names === null ? undefined : readFrozenNames(names)
 
 /** The step at which a request waits, if it is still open. */

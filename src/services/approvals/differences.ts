@@ -3,16 +3,16 @@ import type {Ability, Deps, Reader, Translate} from '#core'
 import {conflict, type Message} from '#lib'
 import {linesOfBlock} from '#services/documents'
 import {confirmButton} from '#web'
-import type {Known} from './decision.store.ts'
-import {approvalKinds, contentOf, hashOf, namesOf, readsTheSame} from './decision.ts'
+import type {VisibleDecision} from './decision.store.ts'
+import {loadApprovalKinds, parseDecisionContent, hashRequestContent, parseFrozenNames, hasEquivalentText} from './decision.ts'
 import type {DocumentBlock, DocumentBody} from './paper.ts'
-import {drawRequest} from './request-wording.ts'
-import {redacted} from './secret-paper.ts'
+import {buildApprovalRequest} from './request-wording.ts'
+import {loadRedactedContent} from './secret-paper.ts'
 import type {DecisionTable} from './tables.ts'
 
-type Paper = DocumentBody & {title?: string}
+type TitledDocument = DocumentBody & {title?: string}
 
-const linesOf = ({title = '', opening, blocks, attached = [], closing}: Paper) =>
+const collectLines = ({title = '', opening, blocks, attached = [], closing}: TitledDocument) =>
   new Set([title, opening, ...[...blocks, ...attached].flatMap(linesOfBlock), closing])
 
 /** Returns the rows of a table with the column heading before each cell that is not empty. */
@@ -28,7 +28,7 @@ function labelledRows(block: DocumentBlock): string[] {
 function quotedLines(
   key: string,
   lines: Iterable<string>,
-  {blocks, attached = []}: Pick<Paper, 'blocks' | 'attached'>,
+  {blocks, attached = []}: Pick<TitledDocument, 'blocks' | 'attached'>,
 ) {
   const labelledByText = new Map(
     [...blocks, ...attached].flatMap((block) => {
@@ -46,15 +46,15 @@ function quotedLines(
  * Compares a frozen document with its current version and returns the removed and added lines, alternating. The result
  * is empty if the texts are equivalent.
  */
-export function changedLines(frozen: Paper, now: Paper): Message[] {
-  const whole = ({title = '', opening, blocks, attached = [], closing}: Paper) => ({
+export function diffDocumentLines(frozen: TitledDocument, now: TitledDocument): Message[] {
+  const whole = ({title = '', opening, blocks, attached = [], closing}: TitledDocument) => ({
     title,
     amount: null,
     document: {opening, blocks, attached, closing},
   })
-  if (readsTheSame(whole(frozen), whole(now))) return []
-  const before = linesOf(frozen)
-  const after = linesOf(now)
+  if (hasEquivalentText(whole(frozen), whole(now))) return []
+  const before = collectLines(frozen)
+  const after = collectLines(now)
   const removed = quotedLines('decision.difference.onPaper', before.difference(after), frozen)
   const added = quotedLines('decision.difference.inRecords', after.difference(before), now)
   const pairs = Array.from({length: Math.max(removed.length, added.length)}, (_, at) => [removed[at], added[at]])
@@ -65,7 +65,7 @@ export function changedLines(frozen: Paper, now: Paper): Message[] {
  * Returns the lines of `parts` that the frozen document does not contain, ignoring layout. Use this when only parts of
  * a document are compared.
  */
-export function missingLines(frozen: DocumentBody, parts: DocumentBlock[]): Message[] {
+export function findMissingLines(frozen: DocumentBody, parts: DocumentBlock[]): Message[] {
   const unspaced = (text: string) => text.replace(/\s/g, '')
   const whole = unspaced(frozen.blocks.flatMap(linesOfBlock).join(''))
   const tables = frozen.blocks.filter((block) => block.kind === 'table')
@@ -86,28 +86,28 @@ export function missingLines(frozen: DocumentBody, parts: DocumentBlock[]): Mess
  * Lists the differences between a request's frozen text and the text that its record produces now, ignoring changed
  * names. Returns null if the record is gone or the frozen text does not match its hash.
  */
-export async function textDifferences(deps: Deps, db: Reader, decision: DecisionTable): Promise<Message[] | null> {
-  const kind = (await approvalKinds(deps.modules)).get(decision.matter)
+export async function findRequestTextDifferences(deps: Deps, db: Reader, decision: DecisionTable): Promise<Message[] | null> {
+  const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
   const now =
-    kind && (await drawRequest(db, kind, decision.subjectId, {names: namesOf(decision) ?? {}, requestId: decision.id}))
-  const frozen = {...decision, document: contentOf(decision)}
-  if (!now || hashOf(frozen) !== decision.contentHash) return null
-  if (readsTheSame(frozen, now)) return []
-  const lines = changedLines({...frozen.document, title: frozen.title}, {...now.document, title: now.title})
+    kind && (await buildApprovalRequest(db, kind, decision.subjectId, {names: parseFrozenNames(decision) ?? {}, requestId: decision.id}))
+  const frozen = {...decision, document: parseDecisionContent(decision)}
+  if (!now || hashRequestContent(frozen) !== decision.contentHash) return null
+  if (hasEquivalentText(frozen, now)) return []
+  const lines = diffDocumentLines({...frozen.document, title: frozen.title}, {...now.document, title: now.title})
   return lines.length > 0 ? lines : [{key: 'decision.difference.other'}]
 }
 
-export async function driftOf(deps: Deps, db: Reader, decision: DecisionTable, on = deps.clock.today()) {
-  const kind = (await approvalKinds(deps.modules)).get(decision.matter)
-  return kind?.drifted?.(deps, db, {...decision, document: contentOf(decision), names: namesOf(decision)}, on) ?? []
+export async function findRequestSourceChanges(deps: Deps, db: Reader, decision: DecisionTable, on = deps.clock.today()) {
+  const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
+  return kind?.drifted?.(deps, db, {...decision, document: parseDecisionContent(decision), names: parseFrozenNames(decision)}, on) ?? []
 }
 
-export async function differencesOf(deps: Deps, db: Reader, decision: DecisionTable): Promise<Message[]> {
-  const kind = (await approvalKinds(deps.modules)).get(decision.matter)
+export async function listRequestDifferences(deps: Deps, db: Reader, decision: DecisionTable): Promise<Message[]> {
+  const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
   return [
     ...((await kind?.outdated?.(deps, db, decision.subjectId)) ?? []),
-    ...(await driftOf(deps, db, decision)),
-    ...((await textDifferences(deps, db, decision)) ?? [{key: 'decision.difference.other'}]),
+    ...(await findRequestSourceChanges(deps, db, decision)),
+    ...((await findRequestTextDifferences(deps, db, decision)) ?? [{key: 'decision.difference.other'}]),
   ]
 }
 
@@ -123,8 +123,8 @@ export function assertNoDifferences(differences: readonly Message[]): void {
  * Whether the user may see a request's differences. They quote the records, so the user must be allowed to read the
  * request unredacted.
  */
-export const seesDifferences = async (deps: Deps, ability: Ability, decision: Known): Promise<boolean> =>
-  decision.readable && !(await redacted(deps, ability, decision))
+export const canSeeDifferences = async (deps: Deps, ability: Ability, decision: VisibleDecision): Promise<boolean> =>
+  decision.readable && !(await loadRedactedContent(deps, ability, decision))
 
 export const maxDifferences = 40
 

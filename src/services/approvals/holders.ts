@@ -1,15 +1,15 @@
 // Determines who may sign on paper: everyone who may sign on screen, and the officials whom a module's records show as
 // holding the office.
 import type {Actor, Deps, Mandate, Office, Reader} from '#core'
-import {withoutDeparted} from '#services/accounts'
+import {excludeDepartedOfficials} from '#services/accounts'
 import {type Day, isSameName} from '#thai'
-import {accountOfOfficial, decisionById} from './decision.store.ts'
-import {approvalKinds} from './decision.ts'
-import {type Entitled, entitled, entitledSince, entitlement, type Signed} from './entitled.ts'
+import {findOpenAccountIdByOfficial, decisionById} from './decision.store.ts'
+import {loadApprovalKinds} from './decision.ts'
+import {type AuthorisedApprover, listAuthorisedSigners, listAuthorisedSignersSinceArrival, findSigningAuthority, type SignableStep} from './entitled.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 /** A query for the holders of an office over a unit on any date from `from` to `to`. */
-export type HoldersSought = {office: Office; unitId: string; from: Day; to: Day}
+export type OfficeHolderQuery = {office: Office; unitId: string; from: Day; to: Day}
 
 /**
  * An official who holds an office over the unit `unitId`. `mandate` is set if the official only acts for the office.
@@ -19,7 +19,7 @@ export type OfficeHolder = {officialId: string; name: string; unitId: string; ma
 declare module '#core' {
   interface Module {
     /** Lists an office's holders according to this module's records, whether or not they have an account. */
-    officeHolders?(db: Reader, sought: HoldersSought): Promise<OfficeHolder[]>
+    officeHolders?(db: Reader, sought: OfficeHolderQuery): Promise<OfficeHolder[]>
   }
 }
 
@@ -27,7 +27,7 @@ declare module '#core' {
  * A person who may sign a step on paper. `id` identifies them in forms: the account id, or else the official id.
  * `onScreen` is true if they may also sign in Mukda.
  */
-export type PenHolder = Omit<Entitled, 'accountId'> & {
+export type EligibleSigner = Omit<AuthorisedApprover, 'accountId'> & {
   id: string
   accountId: string | null
   onScreen: boolean
@@ -36,52 +36,52 @@ export type PenHolder = Omit<Entitled, 'accountId'> & {
 type HoldersDeps = Pick<Deps, 'abilityOf' | 'modules'>
 
 /** Lists everyone who may sign a step on paper on a date, with or without an account. */
-export async function penHolders(deps: HoldersDeps, db: Reader, step: Signed, day: Day): Promise<PenHolder[]> {
+export async function listEligibleSigners(deps: HoldersDeps, db: Reader, step: SignableStep, day: Day): Promise<EligibleSigner[]> {
   const signed = await withConcernedUnits(deps, db, step)
-  return withRegister(deps, db, signed, {from: day, to: day}, await entitled(deps, db, signed, day))
+  return addRegisteredHolders(deps, db, signed, {from: day, to: day}, await listAuthorisedSigners(deps, db, signed, day))
 }
 
 /** Lists everyone who could sign on paper on any date since the request reached this step. */
-export async function penHoldersSince(deps: HoldersDeps, db: Reader, step: DecisionStepTable, today: Day) {
+export async function listEligibleSignersSinceArrival(deps: HoldersDeps, db: Reader, step: DecisionStepTable, today: Day) {
   const signed = await withConcernedUnits(deps, db, step)
-  const accounts = await entitledSince(deps, db, signed, today)
-  return withRegister(deps, db, signed, {from: step.sinceOn ?? today, to: today}, accounts)
+  const accounts = await listAuthorisedSignersSinceArrival(deps, db, signed, today)
+  return addRegisteredHolders(deps, db, signed, {from: step.sinceOn ?? today, to: today}, accounts)
 }
 
 /** Adds the units that the request concerns to a deciding step, if the kind of request names them. */
-async function withConcernedUnits<S extends Signed>({modules}: HoldersDeps, db: Reader, step: S): Promise<S> {
+async function withConcernedUnits<S extends SignableStep>({modules}: HoldersDeps, db: Reader, step: S): Promise<S> {
   if (!step.decisionId || step.kind === 'opinion') return step
-  const kind = (await approvalKinds(modules)).get(step.matter)
+  const kind = (await loadApprovalKinds(modules)).get(step.matter)
   if (!kind?.concernedUnits) return step
   const decision = await decisionById(db, step.decisionId)
   return decision ? {...step, concernedUnits: await kind.concernedUnits(db, decision.subjectId)} : step
 }
 
-async function withRegister(
+async function addRegisteredHolders(
   deps: HoldersDeps,
   db: Reader,
-  step: Signed,
+  step: SignableStep,
   days: {from: Day; to: Day},
-  accounts: Entitled[],
-): Promise<PenHolder[]> {
+  accounts: AuthorisedApprover[],
+): Promise<EligibleSigner[]> {
   const {office, unitId} = step
-  const serving = await withoutDeparted(deps, db, accounts, days.from)
-  const found: PenHolder[] = serving.map((each) => ({...each, id: each.accountId, onScreen: !each.isByConcernedUnits}))
+  const serving = await excludeDepartedOfficials(deps, db, accounts, days.from)
+  const found: EligibleSigner[] = serving.map((each) => ({...each, id: each.accountId, onScreen: !each.isByConcernedUnits}))
   for (const module of deps.modules)
     for (const holder of (await module.officeHolders?.(db, {office, unitId, ...days})) ?? []) {
-      const accountId = await accountOfOfficial(db, holder.officialId)
+      const accountId = await findOpenAccountIdByOfficial(db, holder.officialId)
       const id = accountId ?? holder.officialId
       if (found.some(({officialId}) => officialId === holder.officialId)) continue
       // An account with the same name is taken to be this official, even if it is not linked to the personnel file.
       if (serving.some((each) => isSameName(each.name, holder.name))) continue
-      const as = await entitlement(deps, db, actorOf(holder, id, office, days.from), step)
+      const as = await findSigningAuthority(deps, db, buildHolderActor(holder, id, office, days.from), step)
       if (as) found.push({...as, id, accountId, onScreen: false})
     }
   return found
 }
 
 /** Builds a synthetic actor for an office holder, so that the same limits and exclusions apply as for an account. */
-const actorOf = ({officialId, name, unitId, mandate}: OfficeHolder, id: string, role: Office, from: Day): Actor => ({
+const buildHolderActor = ({officialId, name, unitId, mandate}: OfficeHolder, id: string, role: Office, from: Day): Actor => ({
   kind: 'account',
   accountId: id,
   name,

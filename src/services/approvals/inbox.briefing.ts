@@ -1,24 +1,24 @@
 import {type Caller, canSome, type Deps, type Module} from '#core'
 import type {Message} from '#lib'
-import {asText, type BriefingNews, card, mostLines} from '#services/briefing'
-import {approvalKinds, decisionPath, decisionsPath} from './decision.ts'
-import {countWaiting, waiting} from './inbox.store.ts'
+import {literalMessage, type BriefingContribution, buildOverviewCard, maxBriefingLines} from '#services/briefing'
+import {loadApprovalKinds, decisionPath, decisionsPath} from './decision.ts'
+import {countWaitingRequests, listWaitingRequests} from './inbox.store.ts'
 
 /**
  * Builds the briefing section with the requests that have waited longest for the caller's signature. Confidential
  * requests have no title, because others may see a printed briefing or an open Today page.
  */
-export async function requestsToSign({db, modules}: Deps, {ability}: Caller): Promise<BriefingNews[]> {
+export async function buildSignatureBriefing({db, modules}: Deps, {ability}: Caller): Promise<BriefingContribution[]> {
   const [{count}, rows, kinds] = await Promise.all([
-    countWaiting(db, ability, 'decide'),
-    waiting(db, ability, 'decide', null),
-    approvalKinds(modules),
+    countWaitingRequests(db, ability, 'decide'),
+    listWaitingRequests(db, ability, 'decide', null),
+    loadApprovalKinds(modules),
   ])
   const isSecret = (matter: string, id: string) => kinds.get(matter)?.secrecy ?? kinds.get(matter)?.isSecret?.(db, id)
   const since = ({sinceOn, proposedOn}: (typeof rows)[number]) => sinceOn ?? proposedOn
-  const oldest = rows.toSorted((one, other) => since(one).localeCompare(since(other))).slice(0, mostLines)
+  const oldest = rows.toSorted((one, other) => since(one).localeCompare(since(other))).slice(0, maxBriefingLines)
   const items = oldest.map(async ({id, matter, subjectId, title, sinceOn, proposedOn}) => ({
-    text: (await isSecret(matter, subjectId)) ? {key: 'monday.secret'} : asText(title),
+    text: (await isSecret(matter, subjectId)) ? {key: 'monday.secret'} : literalMessage(title),
     note: {key: 'monday.since', values: {day: sinceOn ?? proposedOn}},
     href: decisionPath(id),
   }))
@@ -33,17 +33,17 @@ export async function requestsToSign({db, modules}: Deps, {ability}: Caller): Pr
   ]
 }
 
-const mostNamed = 3
+const maxOverviewRows = 3
 
 export const overview: NonNullable<Module['overview']> = async (deps, {ability, t}, caller) => {
   if (!canSome(ability, 'decide', 'DecisionStep')) return []
-  const say = ({key, values}: Message) => t(key, values)
-  return (await requestsToSign(deps, caller)).map(({count, href, lines}) =>
-    card({
+  const translateMessage = ({key, values}: Message) => t(key, values)
+  return (await buildSignatureBriefing(deps, caller)).map(({count, href, lines}) =>
+    buildOverviewCard({
       id: 'sign',
       title: t('overview.sign.title', {count}),
       href,
-      rows: lines.slice(0, mostNamed).map((row) => ({label: say(row.text), note: say(row.note), href: row.href})),
+      rows: lines.slice(0, maxOverviewRows).map((row) => ({label: translateMessage(row.text), note: translateMessage(row.note), href: row.href})),
       note: count === 0 ? {label: t('overview.sign.none'), href: null} : null,
       isWide: true,
     }),

@@ -2,34 +2,34 @@
 // recorded from paper.
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
-import {pageHead, pagerOf, withQuery} from '#web'
-import {outcomeTones, signerChangesBadge, stateBadge} from './decision.page.ts'
-import {type approvalKinds, decisionPath, decisionsPath, folderPath} from './decision.ts'
-import {perPage} from './inbox.store.ts'
+import {pageHead, buildPager, withQuery} from '#web'
+import {outcomeTones, signerChangesBadge, decisionStateBadge} from './decision.page.ts'
+import {type loadApprovalKinds, decisionPath, decisionsPath, signatureFolderPath} from './decision.ts'
+import {inboxPageSize} from './inbox.store.ts'
 import type {RequestedAct} from './paper.ts'
-import type {DecisionTable, Outcome} from './tables.ts'
+import type {DecisionTable, StepOutcome} from './tables.ts'
 
-export const lists = ['waiting', 'paper', 'proposed', 'signed'] as const
-export type ListName = (typeof lists)[number]
+export const inboxListNames = ['waiting', 'paper', 'proposed', 'signed'] as const
+export type InboxListName = (typeof inboxListNames)[number]
 
-export const listPath = (name: ListName): string => (name === 'waiting' ? decisionsPath : `${decisionsPath}/${name}`)
+export const inboxListPath = (name: InboxListName): string => (name === 'waiting' ? decisionsPath : `${decisionsPath}/${name}`)
 
-export type ListedRow = Pick<DecisionTable, 'id' | 'matter' | 'title' | 'state' | 'proposedByName' | 'proposedOn'> & {
+export type InboxRow = Pick<DecisionTable, 'id' | 'matter' | 'title' | 'state' | 'proposedByName' | 'proposedOn'> & {
   office: string | null
   kind: RequestedAct | null
   sinceOn: string | null
   names?: string | null
   stepId?: string
-  outcome?: Outcome | null
+  outcome?: StepOutcome | null
   signedOn?: string | null
   onPaper?: number
 }
 
 type InboxPageData = {
-  name: ListName
-  rows: ListedRow[]
+  name: InboxListName
+  rows: InboxRow[]
   read: ReadonlySet<string>
-  kinds: Awaited<ReturnType<typeof approvalKinds>>
+  kinds: Awaited<ReturnType<typeof loadApprovalKinds>>
   /** The entry after which this page begins; null for the first page. */
   after: string | null
   /** The length of the list; null when it was not counted. */
@@ -42,43 +42,43 @@ export function inboxPage(
   t: Translate,
 ) {
   const title = t(name === 'paper' ? 'decision.navPaper' : 'decision.nav')
-  const page = rows.slice(0, perPage)
+  const page = rows.slice(0, inboxPageSize)
   const last = page.at(-1)
-  const path = listPath(name)
+  const path = inboxListPath(name)
   const next = page.length < rows.length && last ? withQuery(path, {after: last.stepId ?? last.id}) : null
   const inFolder = name === 'proposed' || name === 'paper' ? page.filter(({state}) => state === 'open') : []
   const whole = after === null && next === null
   return {
     ...pageHead(title),
     lead: t(`decision.list.${name}Lead`),
-    tabs: tabsFor(name, ability, actor, t),
+    tabs: buildTabs(name, ability, actor, t),
     tabsLabel: title,
     stateLabel: t(name === 'waiting' ? 'decision.list.asked' : 'decision.list.state'),
-    items: page.map((row) => itemOf(row, name, read, kinds, t)),
+    items: page.map((row) => buildInboxItem(row, name, read, kinds, t)),
     next,
     total: counted ?? (whole ? page.length : null),
-    pager: pagerOf(after === null ? null : path, next),
+    pager: buildPager(after === null ? null : path, next),
     sign: name === 'waiting' && page.length > 1 ? {action: `${decisionsPath}/signatures`, submission: newId()} : null,
     folder:
-      inFolder.length > 1 ? {record: folderPath, print: name === 'proposed' ? `${folderPath}/print` : null} : null,
+      inFolder.length > 1 ? {record: signatureFolderPath, print: name === 'proposed' ? `${signatureFolderPath}/print` : null} : null,
     empty: {why: t(`decision.list.${name}None`), todo: t(`decision.list.${name}NoneTodo`), action: null},
   }
 }
 
-function tabsFor(current: ListName, ability: Caller['ability'], actor: Caller['actor'], t: Translate) {
-  const shown = (name: ListName) => {
+function buildTabs(current: InboxListName, ability: Caller['ability'], actor: Caller['actor'], t: Translate) {
+  const shown = (name: InboxListName) => {
     if (name === 'paper') return canSome(ability, 'record', 'DecisionStep')
     if (name === 'proposed') return actor.kind === 'account'
     return canSome(ability, 'decide', 'DecisionStep')
   }
-  return lists
+  return inboxListNames
     .filter((name) => name === current || shown(name))
-    .map((name) => ({label: t(`decision.list.${name}`), href: listPath(name), current: name === current}))
+    .map((name) => ({label: t(`decision.list.${name}`), href: inboxListPath(name), current: name === current}))
 }
 
-function itemOf(
-  row: ListedRow,
-  list: ListName,
+function buildInboxItem(
+  row: InboxRow,
+  list: InboxListName,
   read: ReadonlySet<string>,
   kinds: InboxPageData['kinds'],
   t: Translate,
@@ -93,7 +93,7 @@ function itemOf(
     proposedOn: row.proposedOn,
     at: row.office ? t(`decision.office.${row.office}`) : null,
     since: row.sinceOn,
-    badge: badgeFor(row, list, t),
+    badge: buildRowBadge(row, list, t),
     signedOn: row.signedOn ?? null,
     isOpen: row.state === 'open',
     onPaper: row.onPaper === 1,
@@ -105,10 +105,10 @@ function itemOf(
  * Builds a row's badge. The inbox shows the action requested of the user; other lists show the user's response or the
  * request's status.
  */
-function badgeFor({kind, outcome, state, names = null}: ListedRow, list: ListName, t: Translate) {
+function buildRowBadge({kind, outcome, state, names = null}: InboxRow, list: InboxListName, t: Translate) {
   if (list === 'waiting' && kind) return {tone: 'attention', label: t(`decision.kind.${kind}`)}
   const changed = signerChangesBadge({state, names}, t)
   if (changed && (!outcome || outcome === 'approve')) return changed
   if (outcome) return {tone: outcomeTones[outcome], label: t(`decision.outcome.${outcome}`)}
-  return stateBadge(state, t)
+  return decisionStateBadge(state, t)
 }

@@ -10,16 +10,16 @@ import {
   type Reader,
   type SqlCondition,
   visible,
-  whoHas,
+  createRowPrecheck,
   withoutIndex,
 } from '#core'
 import {requestsToAmend} from './decision.store.ts'
-import {ownRequests} from './own-requests.store.ts'
+import {ownRequestsCondition} from './own-requests.store.ts'
 import type {DecisionStepTable} from './tables.ts'
 
-export const perPage = 50
+export const inboxPageSize = 50
 
-const listed = [
+const listColumns = [
   'decision.id',
   'decision.matter',
   'decision.subjectId',
@@ -46,18 +46,18 @@ const currentSteps = cachedQuery((db: Reader, {rows, after}: {rows: SqlCondition
   db
     .selectFrom('decisionStep as step')
     .innerJoin('decision', 'decision.id', 'step.decisionId')
-    .select(listed)
+    .select(listColumns)
     .select('step.id as stepId')
     .where('step.state', '=', 'current')
     .where(rows)
     .$if(after !== undefined, (query) => query.where((where) => begunAfter(where, after ?? '')))
     .orderBy('step.since')
     .orderBy('step.id')
-    .limit(sql.lit(perPage + 1)),
+    .limit(sql.lit(inboxPageSize + 1)),
 )
 
 /** Requests that wait for this reader to decide, or to record what was signed on paper; the oldest first. */
-export const waiting = (db: Reader, ability: Ability, action: 'decide' | 'record', after: string | null) =>
+export const listWaitingRequests = (db: Reader, ability: Ability, action: 'decide' | 'record', after: string | null) =>
   currentSteps(db, {rows: visible(ability, action, 'DecisionStep', 'step'), after: after ?? undefined})
 
 const allCurrentSteps = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
@@ -73,13 +73,13 @@ const allCurrentSteps = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =
 )
 
 /** Lists the user's whole inbox without paging, oldest first, so that one query gives both the count and the titles. */
-export const allWaiting = (db: Reader, ability: Ability, action: 'decide' | 'record') =>
+export const listAllWaitingRequests = (db: Reader, ability: Ability, action: 'decide' | 'record') =>
   allCurrentSteps(db, {rows: visible(ability, action, 'DecisionStep', 'step')})
 
-const latestOf = (matters: readonly string[], column: string) =>
+const latestAmongMatters = (matters: readonly string[], column: string) =>
   sql<string | null>`max(case when matter in (${sql.join(['', ...matters])}) then ${sql.ref(column)} end)`
 
-export const noRequests = {count: 0, latest: null, latestSecret: null}
+export const emptyRequestCount = {count: 0, latest: null, latestSecret: null}
 
 const waitingCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
@@ -89,26 +89,26 @@ const waitingCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .where(rows),
 )
 
-export async function countWaiting(db: Reader, ability: Ability, action: 'decide' | 'record') {
-  const [row = noRequests] = await waitingCount(db, {rows: visible(ability, action, 'DecisionStep', 'step')})
+export async function countWaitingRequests(db: Reader, ability: Ability, action: 'decide' | 'record') {
+  const [row = emptyRequestCount] = await waitingCount(db, {rows: visible(ability, action, 'DecisionStep', 'step')})
   return row
 }
 
-type Asker = {accountId: string; ability: Ability}
+type InboxUser = {accountId: string; ability: Ability}
 
 /** The requests of the reader's office, latest first, with their current step. */
-export const proposedByOffice = (db: Reader, ability: Ability, after: string | null) =>
+export const listOfficeRequests = (db: Reader, ability: Ability, after: string | null) =>
   db
     .selectFrom('decision')
     .leftJoin('decisionStep as step', (join) =>
       join.onRef('step.decisionId', '=', 'decision.id').on('step.state', '=', 'current'),
     )
-    .select(listed)
+    .select(listColumns)
     .select('decision.names')
-    .where(withoutIndex(ownRequests(db, ability)))
+    .where(withoutIndex(ownRequestsCondition(db, ability)))
     .$if(after !== null, (query) => query.where('decision.id', '<', after ?? ''))
     .orderBy('decision.id', 'desc')
-    .limit(sql.lit(perPage + 1))
+    .limit(sql.lit(inboxPageSize + 1))
     .execute()
 
 /** The pagination condition for steps whose signature was recorded before that of the step `id`. */
@@ -119,11 +119,11 @@ function signedBefore(where: ExpressionBuilder<Database & {step: DecisionStepTab
 }
 
 /** Steps signed by the account, latest first. */
-export const signedBy = (db: Reader, {accountId, ability}: Asker, after: string | null) =>
+export const listRequestsSignedBy = (db: Reader, {accountId, ability}: InboxUser, after: string | null) =>
   db
     .selectFrom('decisionStep as step')
     .innerJoin('decision', 'decision.id', 'step.decisionId')
-    .select(listed)
+    .select(listColumns)
     .select(['step.id as stepId', 'step.outcome', 'step.signedOn', 'step.onPaper', 'decision.names'])
     .where('step.signedBy', '=', accountId)
     .where(({or}) =>
@@ -132,14 +132,14 @@ export const signedBy = (db: Reader, {accountId, ability}: Asker, after: string 
     .$if(after !== null, (query) => query.where((where) => signedBefore(where, after ?? '')))
     .orderBy('step.recordedAt', 'desc')
     .orderBy('step.id', 'desc')
-    .limit(sql.lit(perPage + 1))
+    .limit(sql.lit(inboxPageSize + 1))
     .execute()
 
 /**
  * Builds a query for the requests that are open, or were returned and not resubmitted. It filters on `proposedBy` even
  * without `author`, so that the index on that column is used.
  */
-const unsettled = (db: Reader, author: string | undefined) =>
+const selectUnresolved = (db: Reader, author: string | undefined) =>
   db
     .selectFrom('decision')
     .where('decision.proposedBy', author === undefined ? '>' : '=', author ?? '')
@@ -147,18 +147,18 @@ const unsettled = (db: Reader, author: string | undefined) =>
     .where(sql<SqlBool>`(decision.state = 'open' or not exists (select 1 from decision as later
       where later.subject = decision.subject and later.subject_id = decision.subject_id and later.id > decision.id))`)
 
-export const unsettledOf = (db: Reader, author: string) => unsettled(db, author).selectAll().orderBy('id').execute()
+export const listUnresolvedRequestsByAuthor = (db: Reader, author: string) => selectUnresolved(db, author).selectAll().orderBy('id').execute()
 
 const unsettledSubjects = cachedQuery((db: Reader, {author}: {author: string | undefined}) =>
-  unsettled(db, author).select(sql<string>`coalesce(decision.subject, '')`.as('subject')).distinct(),
+  selectUnresolved(db, author).select(sql<string>`coalesce(decision.subject, '')`.as('subject')).distinct(),
 )
 
-type Counted = {author: string | undefined; me: string; own: SqlCondition; decides: SqlCondition; secrets: string[]}
+type CountParameters = {author: string | undefined; me: string; own: SqlCondition; decides: SqlCondition; secrets: string[]}
 
-const unsettledCounts = cachedQuery((db: Reader, {author, me, own, decides, secrets}: Counted) =>
-  unsettled(db, author)
+const unsettledCounts = cachedQuery((db: Reader, {author, me, own, decides, secrets}: CountParameters) =>
+  selectUnresolved(db, author)
     .select(({fn}) => ['state', fn.countAll<number>().as('count'), fn.max('closedAt').as('latest')])
-    .select(latestOf(secrets, 'closedAt').as('latestSecret'))
+    .select(latestAmongMatters(secrets, 'closedAt').as('latestSecret'))
     .where(withoutIndex(own))
     // A colleague's request is not counted if it awaits the user's own signature or the user returned it.
     .where(sql<SqlBool>`(decision.proposed_by = ${me} or not exists (select 1 from decision_step as step
@@ -167,13 +167,13 @@ const unsettledCounts = cachedQuery((db: Reader, {author, me, own, decides, secr
     .groupBy('state'),
 )
 
-const hasUnsettled = whoHas((db) => unsettled(db, undefined).select('decision.proposedBy').distinct())
+const hasUnsettled = createRowPrecheck((db) => selectUnresolved(db, undefined).select('decision.proposedBy').distinct())
 
 /**
  * Counts the open and the returned requests of the user's office. For a user without a role, only their own submissions
  * count.
  */
-export async function countUnsettled(
+export async function countUnresolvedRequests(
   db: Reader,
   {actor, ability}: Pick<Caller, 'actor' | 'ability'>,
   secrets: string[],
@@ -182,10 +182,10 @@ export async function countUnsettled(
   const author = actor.grants.length > 0 ? undefined : me
   const mayHave = author === undefined || (await hasUnsettled(db, {proposedBy: author}))
   const subjects = mayHave ? (await unsettledSubjects(db, {author})).map(({subject}) => subject) : []
-  if (subjects.length === 0) return {open: noRequests, returned: noRequests}
+  if (subjects.length === 0) return {open: emptyRequestCount, returned: emptyRequestCount}
   const decides = visible(ability, 'decide', 'DecisionStep', 'step')
-  const rows = await unsettledCounts(db, {author, me, own: ownRequests(db, ability, subjects), decides, secrets})
-  const inState = (wanted: string) => rows.find(({state}) => state === wanted) ?? noRequests
+  const rows = await unsettledCounts(db, {author, me, own: ownRequestsCondition(db, ability, subjects), decides, secrets})
+  const inState = (wanted: string) => rows.find(({state}) => state === wanted) ?? emptyRequestCount
   return {open: inState('open'), returned: inState('returned')}
 }
 
@@ -194,11 +194,11 @@ const subjectsToAmend = cachedQuery((db: Reader, _: object) => requestsToAmend(d
 /**
  * Lists the requests of the user's office that need an amendment, because they differed from the records when signed.
  */
-export async function ownToAmend(db: Reader, ability: Ability) {
+export async function listOwnRequestsToAmend(db: Reader, ability: Ability) {
   const subjects = (await subjectsToAmend(db, {})).map(({subject}) => subject)
   if (subjects.length === 0) return []
   return requestsToAmend(db)
     .select(['id', 'matter', 'subjectId', 'title', 'toAmendSince'])
-    .where(withoutIndex(ownRequests(db, ability, subjects)))
+    .where(withoutIndex(ownRequestsCondition(db, ability, subjects)))
     .execute()
 }

@@ -1,11 +1,11 @@
 // The tasks that come from approval requests: to decide, to record from paper, to revise and to amend.
 import {type Ability, canSome, type Deps} from '#core'
 import type {Message} from '#lib'
-import {asText, mostLines} from '#services/briefing'
+import {literalMessage, maxBriefingLines} from '#services/briefing'
 import {countTask, type ReadTasks, type Task} from '#services/tasks'
-import {approvalKinds, decisionPath, decisionsPath} from './decision.ts'
-import {listPath} from './inbox.page.ts'
-import {allWaiting, countUnsettled, noRequests, ownToAmend} from './inbox.store.ts'
+import {loadApprovalKinds, decisionPath, decisionsPath} from './decision.ts'
+import {inboxListPath} from './inbox.page.ts'
+import {listAllWaitingRequests, countUnresolvedRequests, emptyRequestCount, listOwnRequestsToAmend} from './inbox.store.ts'
 import {isSecretRequest} from './secret-paper.ts'
 
 type Action = 'decide' | 'record'
@@ -16,13 +16,13 @@ type Inbox = {count: number; latest: string | null; latestSecret: string | null}
  * Today page. Where checking confidentiality needs a query, it runs only for the signer; a user who records the
  * signature sees the document type instead.
  */
-async function nameRequests({db, modules}: Deps, rows: Awaited<ReturnType<typeof allWaiting>>, action: Action) {
-  const kinds = await approvalKinds(modules)
+async function buildTaskItems({db, modules}: Deps, rows: Awaited<ReturnType<typeof listAllWaitingRequests>>, action: Action) {
+  const kinds = await loadApprovalKinds(modules)
   async function nameOf({matter, subjectId, title, proposedByName: name}: (typeof rows)[number]): Promise<Message> {
     const kind = kinds.get(matter)
     if (action === 'record' && !kind?.secrecy && kind?.isSecret)
       return {key: 'decision.tile.ofKind', values: {kind: kind.label, name}}
-    return (kind?.secrecy ?? (await kind?.isSecret?.(db, subjectId))) ? {key: 'monday.secret'} : asText(title)
+    return (kind?.secrecy ?? (await kind?.isSecret?.(db, subjectId))) ? {key: 'monday.secret'} : literalMessage(title)
   }
   return Promise.all(
     rows.map(async (row) => ({
@@ -38,14 +38,14 @@ async function nameRequests({db, modules}: Deps, rows: Awaited<ReturnType<typeof
  * latest request whose matter is in `secrets`.
  */
 async function readInbox(deps: Deps, ability: Ability, action: Action, secrets: string[]): Promise<Inbox> {
-  if (!canSome(ability, action, 'DecisionStep')) return noRequests
-  const rows = await allWaiting(deps.db, ability, action)
-  if (rows.length === 0) return noRequests
+  if (!canSome(ability, action, 'DecisionStep')) return emptyRequestCount
+  const rows = await listAllWaitingRequests(deps.db, ability, action)
+  if (rows.length === 0) return emptyRequestCount
   return {
     count: rows.length,
     latest: rows.at(-1)?.since ?? null,
     latestSecret: rows.findLast(({matter}) => secrets.includes(matter))?.since ?? null,
-    ...(rows.length <= mostLines && {items: await nameRequests(deps, rows, action)}),
+    ...(rows.length <= maxBriefingLines && {items: await buildTaskItems(deps, rows, action)}),
   }
 }
 
@@ -55,7 +55,7 @@ export const inboxTasks: ReadTasks = async (deps, {ability, actor}) => {
   const [toDecide, toRecord, {returned, open}] = await Promise.all([
     readInbox(deps, ability, 'decide', secrets),
     readInbox(deps, ability, 'record', secrets),
-    countUnsettled(db, {actor, ability}, secrets),
+    countUnresolvedRequests(db, {actor, ability}, secrets),
   ])
   const task = (name: string, count: number, href: string, more: Partial<Task>): Task[] =>
     countTask(`decision.tile.${name}`, Number(count), href, more)
@@ -63,18 +63,18 @@ export const inboxTasks: ReadTasks = async (deps, {ability, actor}) => {
   const news = ({latest, latestSecret, items = []}: Inbox) => ({latest, unlisted: latest === latestSecret, items})
   return [
     ...task('waiting', toDecide.count, decisionsPath, {kind: 'signature', notice: 'decide', ...news(toDecide)}),
-    ...task('paper', toRecord.count, listPath('paper'), {about: about('paper'), notice: 'decide', ...news(toRecord)}),
-    ...task('returned', returned.count, listPath('proposed'), {
+    ...task('paper', toRecord.count, inboxListPath('paper'), {about: about('paper'), notice: 'decide', ...news(toRecord)}),
+    ...task('returned', returned.count, inboxListPath('proposed'), {
       about: about('returned'),
       notice: 'returned',
       ...news(returned),
     }),
-    ...task('open', open.count, listPath('proposed'), {about: about('open'), tone: 'info', kind: 'note'}),
+    ...task('open', open.count, inboxListPath('proposed'), {about: about('open'), tone: 'info', kind: 'note'}),
   ]
 }
 
 export const amendmentTasks: ReadTasks = async (deps, {ability}) =>
-  Array.fromAsync(await ownToAmend(deps.db, ability), async ({id, title, toAmendSince, ...request}) => ({
+  Array.fromAsync(await listOwnRequestsToAmend(deps.db, ability), async ({id, title, toAmendSince, ...request}) => ({
     label: {key: 'decision.amendment.task'},
     about: (await isSecretRequest(deps, request))
       ? {key: 'decision.amendment.secret'}

@@ -1,69 +1,69 @@
 // Approval requests: plans, orders, reports and minutes are all submitted and decided the same way.
 import {canSome, type Module} from '#core'
-import {everybody} from '#services/tasks'
+import {allUsersAudience} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {decisionsPath} from './decision.ts'
-import {overview, requestsToSign} from './inbox.briefing.ts'
-import {listPath} from './inbox.page.ts'
+import {overview, buildSignatureBriefing} from './inbox.briefing.ts'
+import {inboxListPath} from './inbox.page.ts'
 import {amendmentTasks, inboxTasks} from './inbox.tasks.ts'
-import {recordsFromPaper} from './paper-list.ts'
+import {canRecordAnyPaper} from './paper-list.ts'
 import {records} from './records.ts'
 import {editableRequests} from './request-wording.ts'
 import {signedScans} from './signed-original.ts'
 
 export {proposerActions} from './abilities.ts'
-export {acceptAsSigned, supersedeEarlier} from './amendment.actions.ts'
+export {recordSignedDifferences, supersedeEarlierRequests} from './amendment.actions.ts'
 export {
-  approvalFields,
+  paperApprovalFields,
   correctEarlierApproval,
   withdrawEarlierApproval,
 } from './approved-earlier.ts'
-export {propose, sign, updateRequest, withdrawRequest, withdrawReturned} from './decision.actions.ts'
-export {stateBadge} from './decision.page.ts'
-export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
-export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedState, namesOf} from './decision.ts'
-export {assertNoDifferences, changedLines, differencesNotice, differencesOf, missingLines} from './differences.ts'
-export {type HoldersSought, type OfficeHolder, penHolders} from './holders.ts'
-export {requestsToSign} from './inbox.briefing.ts'
+export {submitForApproval, signApprovalRequest, replaceOutdatedRequest, withdrawRequest, withdrawReturnedRequest} from './decision.actions.ts'
+export {decisionStateBadge} from './decision.page.ts'
+export {listRecordDecisions, findVisibleDecision, findLastSignerComment, findOpenDecision, listDecisionSteps, unarchivedApprovalsQuery} from './decision.store.ts'
+export {loadApprovalKinds, parseDecisionContent, decisionPath, decisionsPath, hashRequestContent, isIssuedState, parseFrozenNames} from './decision.ts'
+export {assertNoDifferences, diffDocumentLines, differencesNotice, listRequestDifferences, findMissingLines} from './differences.ts'
+export {type OfficeHolderQuery, type OfficeHolder, listEligibleSigners} from './holders.ts'
+export {buildSignatureBriefing} from './inbox.briefing.ts'
 export {delegatedSignature, letterSignature, signerPostLines} from './letter-signature.ts'
 export {toDocumentBlocks} from './live-blocks.ts'
-export {letterheadOf, officeNames} from './office-names.ts'
-export {recordOnPaper} from './on-paper.actions.ts'
-export {isAuthor, isRequestFor} from './own-requests.store.ts'
+export {loadLetterhead, loadOfficeNames} from './office-names.ts'
+export {recordCurrentStepFromPaper} from './on-paper.actions.ts'
+export {authoredRequestsCondition, isRequestFor} from './own-requests.store.ts'
 export {
   type ApprovalKind,
   type ApprovalRequest,
-  cell,
+  documentCell,
   type DocumentBlock,
   type DocumentBody,
-  type Ended,
-  figure,
-  heading,
-  labelled,
-  lines,
+  type ApprovalResult,
+  numericCell,
+  headingBlock,
+  labelledBlocks,
+  linesToBlocks,
   markAmendment,
-  nameFreezer,
+  createNameFreezer,
   type RouteTemplate,
-  type Routing,
-  shownBlocks,
-  shownDocument,
-  text,
+  type ApprovalRouting,
+  toBlockViews,
+  toDocumentView,
+  textBlock,
 } from './paper.ts'
-export {paperForm} from './paper-list.ts'
-export {approvalPower, headPower, officePower, ownDuty, whenAmended} from './power.ts'
-export {memo} from './print.page.ts'
-export {proposalDay} from './proposal-day.ts'
-export {proposalFor, proposedOnField} from './proposal-form.ts'
-export {drawRequest, requestDocumentName} from './request-wording.ts'
+export {definePaperForm} from './paper-list.ts'
+export {createApprovalAuthority, loadUnitHeadAuthority, buildOfficeAuthority, dutyReliefStake, planAmendmentStake} from './power.ts'
+export {buildMemorandumModel} from './print.page.ts'
+export {resolveProposalDate} from './proposal-day.ts'
+export {buildProposalForm, proposedOnField} from './proposal-form.ts'
+export {buildApprovalRequest, requestDocumentName} from './request-wording.ts'
 export {findRequestForm, findSignatureCorrection, findSignatureForm} from './resolving-forms.ts'
-export {type Names, nameLine, postOf, signatureLines} from './signature.ts'
-export {correctSignedDay, penApproval} from './signed-day.actions.ts'
-export {type SignedSide, signedSides} from './signed-sides.ts'
+export {type OfficeNames, formatSignerNameLine, formatOfficePosition, signatureLines} from './signature.ts'
+export {correctSignedDay, findPaperApprovalStep} from './signed-day.actions.ts'
+export {type PartySignature, listPartySignatures} from './signed-sides.ts'
 export {repeatPaperApproval, withdrawPaperApproval} from './signer-changes.actions.ts'
-export {holderName, holderOn, likelySigner, type Signer, signersOf} from './signers.ts'
+export {findOfficeHolderName, findOfficeHolderOn, pickLikelySigner, type DocumentSigner, listDocumentSigners} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
 export {isBeingCorrected, type TextCorrection} from './text-correction.actions.ts'
-export {withCorrection} from './text-correction.routes.ts'
+export {withTextCorrection} from './text-correction.routes.ts'
 export {addYearlyProposalForms} from './yearly-document.routes.ts'
 export {
   describeDocumentRequests,
@@ -83,12 +83,12 @@ export const approvals: Module = {
   editableDocuments: editableRequests,
   signedScans,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
-  paperActs: {'request-signed': async () => (await import('./pen-signature.ts')).requestSigned},
+  paperActs: {'request-signed': async () => (await import('./pen-signature.ts')).requestSignedAct},
   tasks: [
-    {concerns: everybody, read: inboxTasks},
-    {concerns: everybody, read: amendmentTasks},
+    {concerns: allUsersAudience, read: inboxTasks},
+    {concerns: allUsersAudience, read: amendmentTasks},
   ],
-  briefing: requestsToSign,
+  briefing: buildSignatureBriefing,
   overview,
   nav: [
     {
@@ -101,12 +101,12 @@ export const approvals: Module = {
     },
     {
       label: 'decision.navPaper',
-      href: listPath('paper'),
+      href: inboxListPath('paper'),
       group: 'work',
       order: 4,
       // This entry also covers the other approval pages, for users who have no menu entry for the inbox.
       under: [decisionsPath],
-      shows: (ability, _, deps) => recordsFromPaper(deps, ability),
+      shows: (ability, _, deps) => canRecordAnyPaper(deps, ability),
     },
   ],
 }

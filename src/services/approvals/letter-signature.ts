@@ -1,31 +1,31 @@
 // Who signs a letter of the province: the Chief of the Provincial Office under a recorded delegation, or else the governor.
 import type {Deps, Office, Reader} from '#core'
-import {actorAsOf} from '#services/accounts'
+import {findHistoricalActor} from '#services/accounts'
 import {type Day, isSameName} from '#thai'
-import {penHolders} from './holders.ts'
-import {asNamedOn, officeNames} from './office-names.ts'
-import {postOf, signatureLines, withoutName} from './signature.ts'
-import {likelySigner} from './signers.ts'
+import {listEligibleSigners} from './holders.ts'
+import {withNameAsOf, loadOfficeNames} from './office-names.ts'
+import {formatOfficePosition, signatureLines, blankNameLine} from './signature.ts'
+import {pickLikelySigner} from './signers.ts'
 
 /** `unitId` is the province. A letter without a `matter` is covered only by a delegation of all matters. */
 type Letter = {unitId: string; day: Day; matter?: string}
 
 type SignerDeps = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
 
-const holdersOf = (deps: SignerDeps, db: Reader, office: Office, {unitId, day}: Letter) =>
-  penHolders(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day)
+const listLetterSigners = (deps: SignerDeps, db: Reader, office: Office, {unitId, day}: Letter) =>
+  listEligibleSigners(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day)
 
 /** Returns the name and signature of an office's holder to whom the governor has delegated the letter, or null. */
 export async function delegatedSignature(deps: Deps, db: Reader, office: Office, letter: Letter) {
   const {unitId, day, matter = ''} = letter
-  for (const holder of await holdersOf(deps, db, office, letter)) {
-    const actor = holder.accountId ? await actorAsOf(db, holder.accountId, day) : null
+  for (const holder of await listLetterSigners(deps, db, office, letter)) {
+    const actor = holder.accountId ? await findHistoricalActor(db, holder.accountId, day) : null
     const mandate = actor?.mandates
       .filter((each) => each.kind === 'delegated' && each.office === 'governor')
       .find(({agencyIds, matters}) => agencyIds.includes(unitId) && (matters?.includes(matter) ?? true))
     if (!mandate) continue
-    const {name} = await asNamedOn(deps, db, holder, day)
-    return {signerName: name, signature: signatureLines(name, 'governor', mandate, await officeNames(deps, db, unitId))}
+    const {name} = await withNameAsOf(deps, db, holder, day)
+    return {signerName: name, signature: signatureLines(name, 'governor', mandate, await loadOfficeNames(deps, db, unitId))}
   }
   return null
 }
@@ -34,20 +34,20 @@ export async function delegatedSignature(deps: Deps, db: Reader, office: Office,
 export async function letterSignature(deps: Deps, db: Reader, letter: Letter) {
   const delegated = await delegatedSignature(deps, db, 'head-of-office', letter)
   if (delegated) return delegated
-  const names = await officeNames(deps, db, letter.unitId)
-  const signer = likelySigner(await holdersOf(deps, db, 'governor', letter))
-  if (!signer) return {signerName: null, signature: [withoutName, postOf('governor', names)]}
-  const {name} = await asNamedOn(deps, db, signer, letter.day)
+  const names = await loadOfficeNames(deps, db, letter.unitId)
+  const signer = pickLikelySigner(await listLetterSigners(deps, db, 'governor', letter))
+  if (!signer) return {signerName: null, signature: [blankNameLine, formatOfficePosition('governor', names)]}
+  const {name} = await withNameAsOf(deps, db, signer, letter.day)
   return {signerName: name, signature: signatureLines(name, 'governor', signer.mandate, names)}
 }
 
 /** Returns the post of a signer of whom only the name was stored. It is empty if the signer held none of the offices. */
 export async function signerPostLines(deps: SignerDeps, db: Reader, name: string, offices: Office[], letter: Letter) {
   for (const office of new Set(offices))
-    for (const holder of await holdersOf(deps, db, office, letter)) {
-      if (!isSameName(holder.name, name) && !isSameName((await asNamedOn(deps, db, holder, letter.day)).name, name))
+    for (const holder of await listLetterSigners(deps, db, office, letter)) {
+      if (!isSameName(holder.name, name) && !isSameName((await withNameAsOf(deps, db, holder, letter.day)).name, name))
         continue
-      const names = await officeNames(deps, db, letter.unitId, letter.day)
+      const names = await loadOfficeNames(deps, db, letter.unitId, letter.day)
       return signatureLines(name, office, holder.mandate, names).slice(1)
     }
   return []

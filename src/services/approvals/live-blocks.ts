@@ -1,12 +1,12 @@
-import type {Block} from '#services/live-pages'
-import {cell, type DocumentBlock, figure, heading, lines} from './paper.ts'
+import type {LivePageBlock} from '#services/live-pages'
+import {documentCell, type DocumentBlock, numericCell, headingBlock, linesToBlocks} from './paper.ts'
 
-const toCells = (row: string[]) => row.map((text) => (/^[\d,.]+$/.test(text) ? figure(text) : cell(text)))
+const toCells = (row: string[]) => row.map((text) => (/^[\d,.]+$/.test(text) ? numericCell(text) : documentCell(text)))
 
 /** Converts the blocks of a live page into the blocks of a document that can be proposed. */
-export const toDocumentBlocks = (blocks: readonly Block[] = []): DocumentBlock[] =>
+export const toDocumentBlocks = (blocks: readonly LivePageBlock[] = []): DocumentBlock[] =>
   blocks.flatMap(({heading: title, text = null, table}) => [
-    ...(title ? [heading(title)] : []),
-    ...lines(text),
-    ...(table ? [{kind: 'table' as const, head: table.head.map(cell), rows: table.rows.map(toCells)}] : []),
+    ...(title ? [headingBlock(title)] : []),
+    ...linesToBlocks(text),
+    ...(table ? [{kind: 'table' as const, head: table.head.map(documentCell), rows: table.rows.map(toCells)}] : []),
   ])

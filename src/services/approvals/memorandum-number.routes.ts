@@ -6,13 +6,13 @@ import {type Ctx, field} from '#web'
 import {problemAt} from '#web/fields'
 import {decisionPath} from './decision.ts'
 import {readMemorandumNumber, recordMemorandumNumber} from './memorandum-number.ts'
-import {memorandumRequestOf, type RequestForms} from './request-forms.ts'
+import {loadMemorandumRequest, type RequestForms} from './request-forms.ts'
 
 export function memorandumNumberRoutes(form: RequestForms, deps: Deps): void {
   form('number', {
     path: `${decisionPath(':id')}/number`,
     async load(ctx: Ctx) {
-      const decision = await memorandumRequestOf(ctx, deps)
+      const decision = await loadMemorandumRequest(ctx, deps)
       if (!decision.isOwn) throw forbidden()
       return {decision, stored: await readMemorandumNumber(deps, deps.db, decision)}
     },

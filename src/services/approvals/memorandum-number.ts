@@ -2,10 +2,10 @@
 // document is the memorandum, and otherwise under the request's id.
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
-import {archivedMemorandumId, deleteOriginal, originalOf, saveOriginal, unarchivedKind} from '#services/documents'
-import {decisionsOf, lockKnownDecision} from './decision.store.ts'
-import {approvalKinds, isIssuedState} from './decision.ts'
-import {maskedReason} from './remarks.ts'
+import {archivedMemorandumId, deleteOriginal, findSignedOriginal, saveSignedOriginal, unarchivedKind} from '#services/documents'
+import {listRecordDecisions, lockVisibleDecision} from './decision.store.ts'
+import {loadApprovalKinds, isIssuedState} from './decision.ts'
+import {maskRequestReason} from './remarks.ts'
 import type {DecisionTable} from './tables.ts'
 
 /**
@@ -14,16 +14,16 @@ import type {DecisionTable} from './tables.ts'
  */
 async function findNumberOwner({modules}: Deps, db: Reader, {id, matter, subject, subjectId, state}: DecisionTable) {
   const request = {ownerId: id, document: {kind: unarchivedKind, subjectId: id}}
-  const printed = (await approvalKinds(modules)).get(matter)?.printed
+  const printed = (await loadApprovalKinds(modules)).get(matter)?.printed
   if (!printed || !isIssuedState(state)) return request
-  const next = (await decisionsOf(db, subject, subjectId)).findLast((each) => each.matter === matter && each.id > id)
+  const next = (await listRecordDecisions(db, subject, subjectId)).findLast((each) => each.matter === matter && each.id > id)
   const editionId = await archivedMemorandumId(db, printed, subjectId, next?.id)
   return editionId ? {ownerId: editionId, document: {kind: printed.name, subjectId}} : request
 }
 
 export async function readMemorandumNumber(deps: Deps, db: Reader, decision: DecisionTable) {
   const owner = await findNumberOwner(deps, db, decision)
-  const original = await originalOf(db, owner.ownerId)
+  const original = await findSignedOriginal(db, owner.ownerId)
   const datedOn = original?.signedOn ?? decision.proposedOn
   return {...owner, datedOn, letter: original?.letter ?? null, version: original?.version ?? 0}
 }
@@ -39,34 +39,34 @@ async function saveNumber(
   {letter, reason}: NumberChange,
 ) {
   const {id, unitId, proposedOn} = decision
-  const before = await originalOf(tx.db, ownerId)
+  const before = await findSignedOriginal(tx.db, ownerId)
   // A number stored under the request needs a date, because duplicates are checked per year. An archived edition has
   // its own date.
   const signedOn = ownerId === id ? proposedOn : (before?.signedOn ?? null)
   const changes = {numbered: {letter, signedOn: letter && signedOn}, signerChanges: before?.signerChanges, reason}
-  await saveOriginal(tx, deps, ownerId, {subject: 'Decision', subjectId: id, unitId}, changes)
+  await saveSignedOriginal(tx, deps, ownerId, {subject: 'Decision', subjectId: id, unitId}, changes)
 }
 
 /** Lets the proposing office record, correct or remove the number. @throws Refusal not-found, forbidden, conflict */
 export async function recordMemorandumNumber(tx: Tx, deps: Deps, id: string, input: NumberChange & {version: number}) {
-  const decision = await lockKnownDecision(tx, id)
+  const decision = await lockVisibleDecision(tx, id)
   if (!decision.isOwn) throw forbidden()
   const {ownerId, version} = await readMemorandumNumber(deps, tx.db, decision)
   if (version !== input.version) throw conflict('refusal.changed')
-  const reason = input.reason && (await maskedReason(tx, deps, decision, input.reason))
+  const reason = input.reason && (await maskRequestReason(tx, deps, decision, input.reason))
   await saveNumber(tx, deps, decision, ownerId, {...input, reason})
 }
 
 /** Stores the number of an open request under the request's corrected date. */
-export async function redateNumber(tx: Tx, deps: Deps, decision: DecisionTable, reason: string): Promise<void> {
-  const original = await originalOf(tx.db, decision.id)
+export async function redateMemorandumNumber(tx: Tx, deps: Deps, decision: DecisionTable, reason: string): Promise<void> {
+  const original = await findSignedOriginal(tx.db, decision.id)
   if (original?.letter && original.signedOn !== decision.proposedOn)
     await saveNumber(tx, deps, decision, decision.id, {letter: original.letter, reason})
 }
 
 /** Gives a memorandum that has just been archived the number that was recorded while its request was open. */
 export async function moveNumberToArchive(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
-  const letter = (await originalOf(tx.db, decision.id))?.letter
+  const letter = (await findSignedOriginal(tx.db, decision.id))?.letter
   if (!letter) return
   const {ownerId} = await findNumberOwner(deps, tx.db, decision)
   if (ownerId === decision.id) return

@@ -3,14 +3,14 @@ import {type Deps, type Reader, type Role, recordKinds, type Tx, translator} fro
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {ApprovalKind} from './paper.ts'
-import {type Names, postOf} from './signature.ts'
+import {type OfficeNames, formatOfficePosition} from './signature.ts'
 
-export async function officeNames(
+export async function loadOfficeNames(
   {modules, clock}: Pick<Deps, 'modules' | 'clock'>,
   db: Reader,
   unitId: string,
   on?: Day | null,
-): Promise<Names> {
+): Promise<OfficeNames> {
   const former = on ? await unitRecord(modules)?.formerNames?.(db, [unitId], on) : undefined
   const unit = former?.get(unitId) ?? (await unitRecord(modules)?.names?.(db, [unitId], 'th'))?.get(unitId) ?? ''
   const unitHead = await unitRecord(modules)?.headTitle?.(db, unitId, unit)
@@ -21,7 +21,7 @@ export async function officeNames(
  * Returns a unit's name for the letterhead (ส่วนราชการ), optionally as of a date. A group is named together with its
  * office.
  */
-export async function letterheadOf(
+export async function loadLetterhead(
   {modules}: Pick<Deps, 'modules'>,
   db: Reader,
   unitId: string,
@@ -29,13 +29,13 @@ export async function letterheadOf(
 ): Promise<string> {
   const head = (await unitRecord(modules)?.letterheads?.(db, [unitId], on))?.get(unitId)
   // Falls back to the current name, because the unit's recorded history may start after that date.
-  return head || (on ? letterheadOf({modules}, db, unitId) : '')
+  return head || (on ? loadLetterhead({modules}, db, unitId) : '')
 }
 
 /** The office and unit names in a document's head. They are frozen together with the names in its text. */
-export const headNames = async (deps: Pick<Deps, 'modules' | 'clock'>, db: Reader, unitId: string, on?: Day) => ({
-  ...(await officeNames(deps, db, unitId, on)),
-  letterhead: await letterheadOf(deps, db, unitId, on),
+export const loadDocumentHeadNames = async (deps: Pick<Deps, 'modules' | 'clock'>, db: Reader, unitId: string, on?: Day) => ({
+  ...(await loadOfficeNames(deps, db, unitId, on)),
+  letterhead: await loadLetterhead(deps, db, unitId, on),
 })
 
 /** The Provincial Office roles whose names can be printed as the position under a signature. */
@@ -50,15 +50,15 @@ const signingRoles: readonly Role[] = [
 ]
 
 /** Returns the proposer's post and unit as far as they are known, to be frozen with the names of a request. */
-export async function proposerNames(
+export async function loadProposerPostAndUnit(
   {db, actor}: Tx,
   deps: Pick<Deps, 'modules'>,
   kind: ApprovalKind,
-  names: Names & {letterhead: string},
+  names: OfficeNames & {letterhead: string},
 ): Promise<Record<string, string>> {
-  if (kind.isFromUnitHead) return {proposerPost: postOf('unit-head', names)}
+  if (kind.isFromUnitHead) return {proposerPost: formatOfficePosition('unit-head', names)}
   const posting = actor.officialId && (await recordKinds(deps).get('Official')?.posting?.(db, actor.officialId))
-  if (posting) return {proposerPost: posting.post, proposerUnit: await letterheadOf(deps, db, posting.unitId)}
+  if (posting) return {proposerPost: posting.post, proposerUnit: await loadLetterhead(deps, db, posting.unitId)}
   // Without a personnel file, the account's role supplies the position. It is omitted if the account has several such
   // roles.
   const [role, ...others] = signingRoles.filter((each) => actor.grants.some((grant) => grant.role === each))
@@ -71,7 +71,7 @@ export async function proposerNames(
 }
 
 /** The names of people and units, by id, as they were on a day. */
-export async function namesOn({modules}: Pick<Deps, 'modules'>, db: Reader, names: Record<string, string>, day: Day) {
+export async function loadNamesAsOf({modules}: Pick<Deps, 'modules'>, db: Reader, names: Record<string, string>, day: Day) {
   const then = {...names}
   for (const kind of recordKinds({modules}).values())
     for (const [id, former] of (await kind.formerNames?.(db, Object.keys(names), day)) ?? []) {
@@ -84,7 +84,7 @@ export async function namesOn({modules}: Pick<Deps, 'modules'>, db: Reader, name
 }
 
 /** Returns the person with the name that they had on a date. */
-export async function asNamedOn<Person extends {name: string; officialId?: string | null}>(
+export async function withNameAsOf<Person extends {name: string; officialId?: string | null}>(
   deps: Pick<Deps, 'modules'>,
   db: Reader,
   person: Person,

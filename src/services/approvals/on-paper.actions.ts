@@ -2,40 +2,40 @@
 
 import {type Ability, can, type Deps, type MandateKind, type Tx} from '#core'
 import {forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
-import type {Registration} from '#services/documents'
+import type {OriginalRegistration} from '#services/documents'
 import {storeFile} from '#services/files'
 import {
-  barOf,
+  findSignerConflict,
   identifySigner,
   isOwnMatter,
   isSamePerson,
   removeScans,
-  type Stake,
+  type DocumentInterests,
   scanKinds,
-  typingIn,
+  buildRecordingContext,
 } from '#services/from-paper'
 import type {Day} from '#thai'
 import {mentionsName} from '#thai'
 import type {Upload} from '#web'
-import {openRequest} from './decision.actions.ts'
-import {type Signature, signatureProblems} from './decision.fields.ts'
-import {knownDecision, lockedDecision, stepsOf} from './decision.store.ts'
-import {approvalKind, currentRound, currentStep, isIssuedState} from './decision.ts'
-import {type PenHolder, penHolders} from './holders.ts'
+import {lockOpenRequest} from './decision.actions.ts'
+import {type SignatureInput, validateSignatureInput} from './decision.fields.ts'
+import {findVisibleDecision, lockDecision, listDecisionSteps} from './decision.store.ts'
+import {loadApprovalKind, currentRound, currentStep, isIssuedState} from './decision.ts'
+import {type EligibleSigner, listEligibleSigners} from './holders.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
-import {asNamedOn} from './office-names.ts'
-import {listSignature, stakeIn, stepPower} from './pen-signature.ts'
-import {maskedReason} from './remarks.ts'
+import {withNameAsOf} from './office-names.ts'
+import {registerStepSignature, loadRequestStake, buildStepAuthority} from './pen-signature.ts'
+import {maskRequestReason} from './remarks.ts'
 import {isSecretRequest} from './secret-paper.ts'
-import {type Signing, settle} from './settle.ts'
-import {registerApproved} from './signed-original.ts'
+import {type StepSigner, applySignature} from './settle.ts'
+import {registerApprovedOriginal} from './signed-original.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /** The value of the `signer` field when the signer's name is entered by hand instead of chosen from the list. */
-export const typedSigner = 'typed'
+export const unlistedSignerOption = 'typed'
 
 /** One handwritten signature, as entered from the signed document. */
-export type Pen = Omit<Signature, 'version'> & {
+export type PaperSignatureInput = Omit<SignatureInput, 'version'> & {
   signer: string | null
   signedOn: Day
   signerName?: string | null
@@ -47,17 +47,17 @@ export type Pen = Omit<Signature, 'version'> & {
  * The signatures recorded from one signed printout. `pens` maps each step's number to its signature, and `fieldOf`
  * returns the form field for a part of a signature.
  */
-type Trip = {
+type SignedPrintout = {
   version: number
-  pens: ReadonlyMap<number, Pen>
+  pens: ReadonlyMap<number, PaperSignatureInput>
   scan: Upload | null
-  registration?: Registration
+  registration?: OriginalRegistration
   inFolder?: true
   /**
    * For a request created by the same form: the record under which a second person verifies the scan, and the facts
    * shown to that person.
    */
-  comparison?: Pick<Stake, 'about' | 'facts'>
+  comparison?: Pick<DocumentInterests, 'about' | 'facts'>
   fieldOf(part: string, step: DecisionStepTable): string
 }
 
@@ -65,7 +65,7 @@ type Trip = {
  * Whether the user may record this step's signature from paper. The signer's front office may do so without a scan, but
  * the submitting office needs a scan.
  */
-export const mayRecord = (ability: Ability, decision: DecisionTable, step: DecisionStepTable): boolean =>
+export const canRecordPaperSignature = (ability: Ability, decision: DecisionTable, step: DecisionStepTable): boolean =>
   can(ability, 'record', 'DecisionStep', step) || can(ability, 'record', 'Decision', decision)
 
 /**
@@ -73,28 +73,28 @@ export const mayRecord = (ability: Ability, decision: DecisionTable, step: Decis
  * @throws Refusal invalid if a date is in the future or before the request reached the step, a signer was not
  * authorised on that date, an office is skipped, or a required scan is missing
  */
-export async function recordTrip(tx: Tx, deps: Deps, id: string, trip: Trip): Promise<DecisionTable> {
-  const {decision, steps, step: first} = await openRequest(tx, id, trip.version)
-  const signed = currentRound(steps).filter(({place}) => place >= first.place && trip.pens.has(place))
-  if (signed.length === 0 || !signed.every((step) => mayRecord(tx.ability, decision, step))) throw forbidden()
-  const stake = {...(await stakeIn(tx, deps, decision)), ...trip.comparison}
-  const signatures = await checked(
+export async function recordPaperSignatures(tx: Tx, deps: Deps, id: string, printout: SignedPrintout): Promise<DecisionTable> {
+  const {decision, steps, step: first} = await lockOpenRequest(tx, id, printout.version)
+  const signed = currentRound(steps).filter(({place}) => place >= first.place && printout.pens.has(place))
+  if (signed.length === 0 || !signed.every((step) => canRecordPaperSignature(tx.ability, decision, step))) throw forbidden()
+  const stake = {...(await loadRequestStake(tx, deps, decision)), ...printout.comparison}
+  const signatures = await validateSignatures(
     tx,
     deps,
     {decision, stake, signed, earliest: first.sinceOn ?? decision.proposedOn},
-    trip,
+    printout,
   )
   for (const {step, pen, signer} of signatures) {
-    const now = {decision: (await lockedDecision(tx.db, id)) ?? decision, steps: await stepsOf(tx.db, id)}
+    const now = {decision: (await lockDecision(tx.db, id)) ?? decision, steps: await listDecisionSteps(tx.db, id)}
     if (currentStep(now.steps)?.id !== step.id)
-      throw invalid([{field: trip.fieldOf('signedOn', step), message: {key: 'decision.problem.notReached'}}])
+      throw invalid([{field: printout.fieldOf('signedOn', step), message: {key: 'decision.problem.notReached'}}])
     const signature = {...pen, version: now.decision.version}
-    await listSignature(tx, deps, decision, {...step, ...pen}, {signer, stake})
-    const letter = trip.registration?.letter
-    await settle(tx, deps, {...now, step}, signature, {signer, signedOn: pen.signedOn, onPaper: true, letter})
+    await registerStepSignature(tx, deps, decision, {...step, ...pen}, {signer, stake})
+    const letter = printout.registration?.letter
+    await applySignature(tx, deps, {...now, step}, signature, {signer, signedOn: pen.signedOn, onPaper: true, letter})
   }
-  if (trip.scan) await storeScan(tx, deps, decision, trip.scan, trip.inFolder)
-  if (trip.registration) await registerSigned(tx, deps, id, trip.registration)
+  if (printout.scan) await storeScan(tx, deps, decision, printout.scan, printout.inFolder)
+  if (printout.registration) await registerSigned(tx, deps, id, printout.registration)
   return decision
 }
 
@@ -102,49 +102,49 @@ export async function recordTrip(tx: Tx, deps: Deps, id: string, trip: Trip): Pr
  * Stores the registry number and the signer's handwritten changes, if any were entered.
  * @throws Refusal invalid if the signatures did not lead to the document being issued
  */
-async function registerSigned(tx: Tx, deps: Deps, id: string, registration: Registration): Promise<void> {
+async function registerSigned(tx: Tx, deps: Deps, id: string, registration: OriginalRegistration): Promise<void> {
   if (!registration.letter && !registration.signerChanges) return
-  const decision = await lockedDecision(tx.db, id)
+  const decision = await lockDecision(tx.db, id)
   if (!decision || !isIssuedState(decision.state))
     throw invalidField(registration.letter ? 'letter' : 'signerChanges', 'decision.problem.notIssued')
   // An empty field preserves the memorandum number that was already moved to the archived document.
   const stored = await readMemorandumNumber(deps, tx.db, decision)
   const letter = registration.letter ?? (stored.ownerId === id ? null : stored.letter)
-  await registerApproved(tx, deps, decision, {...registration, letter})
+  await registerApprovedOriginal(tx, deps, decision, {...registration, letter})
 }
 
 /** Records a signature from paper for the request's current step only, without a scan. */
-export async function recordOnPaper(tx: Tx, deps: Deps, id: string, {version, ...pen}: Pen & {version: number}) {
-  const {step} = await openRequest(tx, id, version)
-  return recordTrip(tx, deps, id, {version, pens: new Map([[step.place, pen]]), scan: null, fieldOf: (part) => part})
+export async function recordCurrentStepFromPaper(tx: Tx, deps: Deps, id: string, {version, ...pen}: PaperSignatureInput & {version: number}) {
+  const {step} = await lockOpenRequest(tx, id, version)
+  return recordPaperSignatures(tx, deps, id, {version, pens: new Map([[step.place, pen]]), scan: null, fieldOf: (part) => part})
 }
 
-type Signed = {decision: DecisionTable; stake: Stake; signed: DecisionStepTable[]; earliest: Day}
+type SignedSteps = {decision: DecisionTable; stake: DocumentInterests; signed: DecisionStepTable[]; earliest: Day}
 
-async function checked(tx: Tx, deps: Deps, {decision, stake, signed, earliest}: Signed, trip: Trip) {
-  const {pens, scan, fieldOf} = trip
+async function validateSignatures(tx: Tx, deps: Deps, {decision, stake, signed, earliest}: SignedSteps, printout: SignedPrintout) {
+  const {pens, scan, fieldOf} = printout
   const problems: Problem[] = []
-  const signatures: {step: DecisionStepTable; pen: Pen; signer: Signing | PenHolder}[] = []
+  const signatures: {step: DecisionStepTable; pen: PaperSignatureInput; signer: StepSigner | EligibleSigner}[] = []
   let day = earliest
   for (const step of signed) {
-    const pen = pens.get(step.place) as Pen
-    const found = signatureProblems(pen, step)
+    const pen = pens.get(step.place) as PaperSignatureInput
+    const found = validateSignatureInput(pen, step)
     const wrong = (field: string, key: string) =>
       found.push({field, message: {key: `decision.problem.${key}`, values: {day}}})
     if (pen.signedOn < day) wrong('signedOn', day === decision.proposedOn ? 'beforeProposalDate' : 'beforeProposal')
     else if (pen.signedOn > tx.today) wrong('signedOn', 'notYet')
     else day = pen.signedOn
-    const able = await penHolders(deps, tx.db, step, day)
+    const able = await listEligibleSigners(deps, tx.db, step, day)
     const listed = able.find(({id}) => id === pen.signer)
-    const signer = pen.signer === typedSigner ? typed(pen) : listed && (await asNamedOn(deps, tx.db, listed, day))
+    const signer = pen.signer === unlistedSignerOption ? buildUnlistedSigner(pen) : listed && (await withNameAsOf(deps, tx.db, listed, day))
     if (!signer) wrong('signer', pen.signer === null ? 'noSigner' : 'notEntitled')
     else signatures.push({step, pen, signer})
-    const power = stepPower(typingIn(tx, deps), step, stake)
-    const barred = listed && barOf(tx.actor, power, (person) => isSamePerson(person, listed))
+    const power = buildStepAuthority(buildRecordingContext(tx, deps), step, stake)
+    const barred = listed && findSignerConflict(tx.actor, power, (person) => isSamePerson(person, listed))
     if (barred) found.push({field: 'signer', message: barred})
     if (signer && !listed) {
       const own = [tx.actor.name, ...(step.proposedBy === null ? [] : [decision.proposedByName])]
-      const {holder, problem} = await identifySigner(typingIn(tx, deps), power, signer.name, day)
+      const {holder, problem} = await identifySigner(buildRecordingContext(tx, deps), power, signer.name, day)
       if (signer.name === '') wrong('signerName', 'noName')
       else if (holder) wrong('signerName', 'listed')
       else if (own.some((name) => mentionsName(signer.name, name))) wrong('signerName', 'ownName')
@@ -154,18 +154,18 @@ async function checked(tx: Tx, deps: Deps, {decision, stake, signed, earliest}: 
     problems.push(...found.map(({field, message}) => ({field: fieldOf(field, step), message})))
   }
   const needsScan = (step: DecisionStepTable) =>
-    !can(tx.ability, 'record', 'DecisionStep', step) || pens.get(step.place)?.signer === typedSigner
+    !can(tx.ability, 'record', 'DecisionStep', step) || pens.get(step.place)?.signer === unlistedSignerOption
   const isOwn = isOwnMatter(tx.actor, stake)
   // A request in which the user has an interest cannot be recorded in a folder, because the second person who verifies
   // it would see the whole folder's scan.
-  if (isOwn && trip.inFolder) problems.push({field: 'scan', message: {key: 'decision.folder.ownMatter'}})
+  if (isOwn && printout.inFolder) problems.push({field: 'scan', message: {key: 'decision.folder.ownMatter'}})
   if (!scan && (isOwn || stake.alert || signed.some(needsScan)))
     problems.push({field: 'scan', message: {key: 'decision.problem.scan'}})
   if (problems.length > 0) throw invalid(problems)
   return signatures
 }
 
-function typed({signerName, signerCapacity, signerPost}: Pen): Signing {
+function buildUnlistedSigner({signerName, signerCapacity, signerPost}: PaperSignatureInput): StepSigner {
   const capacity = signerCapacity ?? 'holder'
   const mandate = capacity === 'holder' ? null : {id: null, kind: capacity, position: signerPost ?? ''}
   return {accountId: null, name: signerName ?? '', capacity, mandate}
@@ -175,8 +175,8 @@ function typed({signerName, signerCapacity, signerPost}: Pen): Signing {
  * Whether the user may add a scan to a request. This is allowed at any time after a step that the user may record has
  * been signed.
  */
-export const mayAddScan = (ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]): boolean =>
-  steps.some((step) => step.state === 'done' && mayRecord(ability, decision, step))
+export const canAddRequestScan = (ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]): boolean =>
+  steps.some((step) => step.state === 'done' && canRecordPaperSignature(ability, decision, step))
 
 type NewScan = {scan: Upload; wrongScans: readonly string[]; reason: string | null}
 
@@ -185,16 +185,16 @@ type NewScan = {scan: Upload; wrongScans: readonly string[]; reason: string | nu
  * and is not personally affected by it.
  * @throws Refusal not-found, forbidden, invalid
  */
-export async function addScan(tx: Tx, deps: Deps, id: string, {scan, ...wrong}: NewScan): Promise<void> {
-  const known = await knownDecision(tx.db, tx.ability, id)
-  const decision = known && (await lockedDecision(tx.db, id))
+export async function addRequestScan(tx: Tx, deps: Deps, id: string, {scan, ...wrong}: NewScan): Promise<void> {
+  const known = await findVisibleDecision(tx.db, tx.ability, id)
+  const decision = known && (await lockDecision(tx.db, id))
   if (!decision) throw notFound()
-  if (!mayAddScan(tx.ability, known, await stepsOf(tx.db, id))) throw forbidden()
+  if (!canAddRequestScan(tx.ability, known, await listDecisionSteps(tx.db, id))) throw forbidden()
   if (wrong.wrongScans.length > 0 && !known.readable) throw forbidden()
-  const {concerned = []} = await stakeIn(tx, deps, decision)
+  const {concerned = []} = await loadRequestStake(tx, deps, decision)
   if (wrong.wrongScans.length > 0 && isOwnMatter(tx.actor, {concerned}))
     throw invalid([{field: 'wrongScans', message: {key: 'decision.problem.ownScan'}}])
-  const reason = wrong.reason && (await maskedReason(tx, deps, decision, wrong.reason))
+  const reason = wrong.reason && (await maskRequestReason(tx, deps, decision, wrong.reason))
   await removeScans(tx, 'Decision', id, {...wrong, reason})
   await storeScan(tx, deps, decision, scan)
 }
@@ -208,7 +208,7 @@ async function storeScan(
 ) {
   const owner = {subject: 'Decision', subjectId: decision.id, unitId: decision.unitId}
   // The copies of a folder's scan are recognised by their hash, which encryption would change.
-  const mayShowSealedName = !inFolder && (await approvalKind(modules, decision.matter)).scanReaders !== undefined
+  const mayShowSealedName = !inFolder && (await loadApprovalKind(modules, decision.matter)).scanReaders !== undefined
   const isSecret = mayShowSealedName || (await isSecretRequest({db: tx.db, modules}, decision))
   await storeFile(tx, {...owner, name, bytes, kinds: scanKinds, field: 'scan', ...(isSecret && {sealWith: keys})})
 }

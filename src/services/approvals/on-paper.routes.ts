@@ -2,68 +2,68 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden} from '#lib'
 import {duplicateNumberQuestions, takesRegistryNumber} from '#services/documents'
-import {filesSeenBy} from '#services/files'
-import {scanChoice, wrongScans} from '#services/from-paper'
+import {listFileViewsForUser} from '#services/files'
+import {buildScanOptions, wrongScansField} from '#services/from-paper'
 import {type Ctx, correctionReason, field, rowField, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {signatureWidgets, usualAnswer} from './decision.page.ts'
-import {stepsOf} from './decision.store.ts'
-import {approvalKinds, currentRound, decisionPath} from './decision.ts'
+import {signatureWidgets, defaultSignatureValues} from './decision.page.ts'
+import {listDecisionSteps} from './decision.store.ts'
+import {loadApprovalKinds, currentRound, decisionPath} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
-import {addScan, mayAddScan, type Pen, recordTrip} from './on-paper.actions.ts'
+import {addRequestScan, canAddRequestScan, type PaperSignatureInput, recordPaperSignatures} from './on-paper.actions.ts'
 import {
-  fieldsNamed,
-  laterOffices,
-  paperFields,
-  type Stop,
+  pickFormFields,
+  buildLaterStepFields,
+  paperSignatureFields,
+  type RecordableStep,
   scanField,
-  sectionOf,
+  buildSignatureSection,
   signerWidgets,
-  stopsOf,
-  usualSigner,
+  listRecordableSteps,
+  defaultSignerOption,
 } from './paper-form.ts'
-import {type RequestForms, requestOf, requestView, whileAllowed} from './request-forms.ts'
-import {requestDifferences} from './request-warnings.ts'
-import {takeBack, withdrawableSignatures} from './signature-withdrawal.actions.ts'
+import {type RequestForms, loadDecisionFromPath, requestView, guardRequestForm} from './request-forms.ts'
+import {buildRequestDifferencesNotice} from './request-warnings.ts'
+import {withdrawStepSignature, withdrawableSignatures} from './signature-withdrawal.actions.ts'
 import type {DecisionStepTable} from './tables.ts'
 
-const one = decisionPath(':id')
+const requestPathPattern = decisionPath(':id')
 
 /**
  * Returns a function that gives a step's form field names. Later steps have their number in the name; the current step
  * does not.
  */
-const namedAt = (stops: readonly Stop[], step: DecisionStepTable) => (part: string) =>
+const stepFieldNamer = (stops: readonly RecordableStep[], step: DecisionStepTable) => (part: string) =>
   step.place === stops[0]?.step.place ? part : rowField(part, step.place)
 
-export function onPaperRoutes(form: RequestForms, deps: Deps): void {
-  const guarded = whileAllowed(deps)
+export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
+  const guarded = guardRequestForm(deps)
   async function load(ctx: Ctx) {
-    const decision = await requestOf(ctx, deps)
-    return {decision, steps: await stepsOf(deps.db, decision.id), ability: ctx.state.caller.ability}
+    const decision = await loadDecisionFromPath(ctx, deps)
+    return {decision, steps: await listDecisionSteps(deps.db, decision.id), ability: ctx.state.caller.ability}
   }
   form('paper', {
     ...guarded,
-    path: `${one}/paper`,
+    path: `${requestPathPattern}/paper`,
     async load(ctx: Ctx) {
       const {decision, steps, ability} = await load(ctx)
-      const stops = await stopsOf(deps, ability, decision, steps)
+      const stops = await listRecordableSteps(deps, ability, decision, steps)
       const needsScan = stops.some(({step}) => !can(ability, 'record', 'DecisionStep', step))
       const reachesLastStep = stops.at(-1)?.step.id === currentRound(steps).at(-1)?.id
-      const printed = reachesLastStep ? (await approvalKinds(deps.modules)).get(decision.matter)?.printed : undefined
+      const printed = reachesLastStep ? (await loadApprovalKinds(deps.modules)).get(decision.matter)?.printed : undefined
       const takesNumber = printed && (await takesRegistryNumber(deps, deps.db, printed, decision.subjectId))
       return {decision, steps, stops, needsScan, printed, takesNumber, allowed: stops.length > 0}
     },
-    fields: paperFields,
+    fields: paperSignatureFields,
     adapt: ({stops, printed, takesNumber}) => ({
-      later: laterOffices(stops.slice(1).map(({step}) => step.place)),
+      later: buildLaterStepFields(stops.slice(1).map(({step}) => step.place)),
       ...(!takesNumber && {letter: null}),
       ...(!printed && {signerChanges: null}),
     }),
     async widgets({decision, steps, stops, needsScan}, t, ctx) {
-      const help = (await approvalKinds(deps.modules)).get(decision.matter)?.remarks?.help
+      const help = (await loadApprovalKinds(deps.modules)).get(decision.matter)?.remarks?.help
       const offices = stops.map(async (stop) => {
-        const named = namedAt(stops, stop.step)
+        const named = stepFieldNamer(stops, stop.step)
         const {outcome, returnTo} = signatureWidgets(stop.step, steps, t)
         const signer = await signerWidgets(ctx, deps, stop, named)
         // The outcome is optional for later offices, which may not have signed yet.
@@ -80,9 +80,9 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
     },
     values: ({stops}) =>
       Object.assign(
-        {...usualAnswer},
+        {...defaultSignatureValues},
         ...stops.map(({step, able}) => ({
-          [namedAt(stops, step)('signer')]: usualSigner(able),
+          [stepFieldNamer(stops, step)('signer')]: defaultSignerOption(able),
         })),
       ),
     view: ({allowed}) => (allowed ? 'approvals/paper/record' : requestView),
@@ -90,11 +90,11 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
       const {stops} = record
       const t = translatorFor(ctx)
       const sections = stops.map(({step}) =>
-        sectionOf(shown.form, t(`decision.office.${step.office}`), namedAt(stops, step)),
+        buildSignatureSection(shown.form, t(`decision.office.${step.office}`), stepFieldNamer(stops, step)),
       )
       const page = await guarded.model(record, shown, ctx)
       if (!record.allowed) return page
-      const notice = await requestDifferences(deps, ctx.state.caller.ability, record.decision, t)
+      const notice = await buildRequestDifferencesNotice(deps, ctx.state.caller.ability, record.decision, t)
       // The update button is hidden, because the user already has a signed document, which could no longer be recorded
       // after an update.
       const differences = notice && {...notice, update: null}
@@ -103,7 +103,7 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
         differences,
         first: null,
         sections,
-        last: fieldsNamed(shown.form, 'letter', 'scan', 'signerChanges'),
+        last: pickFormFields(shown.form, 'letter', 'scan', 'signerChanges'),
       }
     },
     check: ({later = []}) =>
@@ -115,49 +115,49 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
       return duplicateNumberQuestions(deps.db, letter, signedOn, {kind: printed.name, subjectId: decision.subjectId})
     },
     async run(tx, {decision, stops}, {later, scan, letter, signerChanges, ...first}, {version}) {
-      const pens = new Map<number, Pen>(stops[0] && [[stops[0].step.place, first]])
+      const pens = new Map<number, PaperSignatureInput>(stops[0] && [[stops[0].step.place, first]])
       for (const {key, signedOn, outcome, ...rest} of later)
-        if (signedOn && outcome) pens.set(Number(key), {...rest, ...usualAnswer, signedOn, outcome})
-      await recordTrip(tx, deps, decision.id, {
+        if (signedOn && outcome) pens.set(Number(key), {...rest, ...defaultSignatureValues, signedOn, outcome})
+      await recordPaperSignatures(tx, deps, decision.id, {
         version,
         pens,
         scan,
         registration: {letter, signerChanges},
-        fieldOf: (part, at) => namedAt(stops, at)(part),
+        fieldOf: (part, at) => stepFieldNamer(stops, at)(part),
       })
     },
     flash: 'decision.said.recorded',
   })
   form('addScan', {
-    path: `${one}/scans/new`,
-    postTo: `${one}/scans`,
+    path: `${requestPathPattern}/scans/new`,
+    postTo: `${requestPathPattern}/scans`,
     async load(ctx: Ctx) {
       const {decision, steps, ability} = await load(ctx)
-      if (!mayAddScan(ability, decision, steps)) throw forbidden()
+      if (!canAddRequestScan(ability, decision, steps)) throw forbidden()
       return {decision}
     },
     fields: {
       scan: field.file(scanField),
-      wrongScans,
+      wrongScans: wrongScansField,
       reason: field.textarea(2000, {...correctionReason.widget, optional: true}),
     },
     async widgets({decision}, t, ctx) {
-      const files = await filesSeenBy(deps, ctx.state.caller.ability, {subject: 'Decision', id: decision.id}, t)
-      const choice = scanChoice(decision.readable ? files.filter(({href}) => href) : [])
+      const files = await listFileViewsForUser(deps, ctx.state.caller.ability, {subject: 'Decision', id: decision.id}, t)
+      const choice = buildScanOptions(decision.readable ? files.filter(({href}) => href) : [])
       return {wrongScans: choice, reason: choice && {}}
     },
-    run: (tx, {decision}, input) => addScan(tx, deps, decision.id, input),
+    run: (tx, {decision}, input) => addRequestScan(tx, deps, decision.id, input),
   })
   form('mistake', {
     ...guarded,
-    path: `${one}/mistake`,
+    path: `${requestPathPattern}/mistake`,
     async load(ctx: Ctx) {
       const {decision, steps, ability} = await load(ctx)
       const signed = withdrawableSignatures(ability, decision, steps)
       return {decision, signed, allowed: signed.length > 0}
     },
     async requireOpen({decision: {state, matter}, allowed}) {
-      const kind = (await approvalKinds(deps.modules)).get(matter)
+      const kind = (await loadApprovalKinds(deps.modules)).get(matter)
       if (allowed && state !== 'open' && !kind?.reopen) throw conflict('decision.problem.tookEffect')
     },
     fields: {
@@ -174,7 +174,7 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
       },
     }),
     values: ({signed}) => ({stepId: signed.at(-1)?.id}),
-    run: (tx, {decision}, input, {version}) => takeBack(tx, deps, decision.id, {...input, version}),
+    run: (tx, {decision}, input, {version}) => withdrawStepSignature(tx, deps, decision.id, {...input, version}),
     redirect: (_, {decision}) => `${decisionPath(decision.id)}/paper`,
   })
 }

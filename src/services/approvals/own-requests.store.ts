@@ -3,15 +3,15 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
-  compiledCondition,
-  hasId,
-  modulesOf,
+  compileSqlCondition,
+  subqueryHasId,
+  listAbilityModules,
   type Reader,
   recordKinds,
   type SqlCondition,
   visible,
 } from '#core'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 
 declare module '#core' {
   interface RecordKind {
@@ -24,16 +24,16 @@ declare module '#core' {
   }
 }
 
-export const isAuthor = (ability: Ability) => visible(ability, 'author', 'Decision', 'decision')
+export const authoredRequestsCondition = (ability: Ability) => visible(ability, 'author', 'Decision', 'decision')
 
-const cached = cacheFor<Ability, SqlCondition>(3)
+const cached = createObjectCache<Ability, SqlCondition>(3)
 
 /**
  * Builds the SQL condition on `decision` for the requests of the user's office. Passing the `subjects` that occur makes
  * the condition shorter.
  */
-export function ownRequests(db: Reader, ability: Ability, subjects?: readonly string[]): SqlCondition {
-  const kinds = [...recordKinds({modules: modulesOf(ability)})].filter(
+export function ownRequestsCondition(db: Reader, ability: Ability, subjects?: readonly string[]): SqlCondition {
+  const kinds = [...recordKinds({modules: listAbilityModules(ability)})].filter(
     ([subject, kind]) => kind.ownRequests && (subjects?.includes(subject) ?? true),
   )
   return cached(ability, kinds.map(([subject]) => subject).join(), () => {
@@ -42,9 +42,9 @@ export function ownRequests(db: Reader, ability: Ability, subjects?: readonly st
       return own ? [sql`(decision.subject = ${subject} and ${own})`] : []
     })
     const all = [visible(ability, 'recall', 'Decision', 'decision'), ...byRecord]
-    return compiledCondition(db, sql`(${sql.join(all, sql` or `)})`)
+    return compileSqlCondition(db, sql`(${sql.join(all, sql` or `)})`)
   })
 }
 
 /** Builds the SQL condition that a request's record is among `ids`, for use in `RecordKind.ownRequests`. */
-export const isRequestFor = (ids: Expression<unknown>) => hasId(ids, sql.ref('decision.subjectId'))
+export const isRequestFor = (ids: Expression<unknown>) => subqueryHasId(ids, sql.ref('decision.subjectId'))

@@ -1,23 +1,23 @@
 // The form in which signatures on paper are recorded: a part for each office, and one scan.
 
 import {type Ability, type Deps, mandateKinds} from '#core'
-import {acceptedFiles} from '#lib/file-kinds'
+import {buildAcceptAttribute} from '#lib/file-kinds'
 import {originalFields} from '#services/documents'
 import {scanKinds} from '#services/from-paper'
 import {isSameName} from '#thai'
 import {type Ctx, type FormModel, field, translatorFor} from '#web'
 import {optionalChoice} from '#web/fields'
 import {signatureFields} from './decision.fields.ts'
-import {earlierSigners} from './decision.store.ts'
-import {allOutcomes, currentRound, currentStep} from './decision.ts'
-import {type PenHolder, penHoldersSince} from './holders.ts'
-import {mayRecord, typedSigner} from './on-paper.actions.ts'
+import {listPreviousSignerNames} from './decision.store.ts'
+import {allStepOutcomes, currentRound, currentStep} from './decision.ts'
+import {type EligibleSigner, listEligibleSignersSinceArrival} from './holders.ts'
+import {canRecordPaperSignature, unlistedSignerOption} from './on-paper.actions.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 export const scanField = {
   label: 'decision.paper.scan',
   help: 'decision.paper.scanHelp',
-  accept: acceptedFiles(scanKinds),
+  accept: buildAcceptAttribute(scanKinds),
 }
 
 /**
@@ -43,32 +43,32 @@ const signerFields = {
  * The fields for an office that may not have signed yet. If its date is empty, no signature is recorded for that
  * office.
  */
-export const officeFields = {
+export const optionalSignatureFields = {
   ...signerFields,
   signedOn: field.date({label: 'decision.paper.signedOn', help: 'decision.paper.laterHelp', optional: true}),
 }
 
-const words = {
+const commentField = {
   ...signatureFields.words,
   widget: {...signatureFields.words.widget, label: 'decision.paper.words', rows: 2},
 }
 
-export const laterOffices = (places: readonly number[]) =>
+export const buildLaterStepFields = (places: readonly number[]) =>
   field.rows({
     keys: places.map(String),
     fieldsOf: () => ({
-      ...officeFields,
-      outcome: field.parsedBy(signatureFields.outcome, optionalChoice(allOutcomes)),
-      words,
+      ...optionalSignatureFields,
+      outcome: field.parsedBy(signatureFields.outcome, optionalChoice(allStepOutcomes)),
+      words: commentField,
     }),
   })
 
-export const paperFields = {
+export const paperSignatureFields = {
   ...signerFields,
   signedOn: field.date({label: 'decision.paper.signedOn', help: 'decision.paper.signedOnHelp', usualWithin: 330}),
   ...signatureFields,
-  words,
-  later: laterOffices([]),
+  words: commentField,
+  later: buildLaterStepFields([]),
   letter: field.text(120, {label: 'original.field.letter', help: 'original.help.letter', optional: true}),
   scan: field.file({...scanField, optional: true}),
   signerChanges: originalFields.signerChanges,
@@ -78,29 +78,29 @@ export const paperFields = {
  * A step whose signature can be recorded now. `able` lists everyone who could sign it since the request reached its
  * current step.
  */
-export type Stop = {step: DecisionStepTable; able: PenHolder[]}
+export type RecordableStep = {step: DecisionStepTable; able: EligibleSigner[]}
 
 /**
  * Lists the current and following steps, as far as the user may record them from paper. Later opinion steps without any
  * signer are omitted, because they will be skipped.
  */
-export async function stopsOf(deps: Deps, ability: Ability, decision: DecisionTable, steps: DecisionStepTable[]) {
+export async function listRecordableSteps(deps: Deps, ability: Ability, decision: DecisionTable, steps: DecisionStepTable[]) {
   const current = currentStep(steps)
-  const stops: Stop[] = []
+  const stops: RecordableStep[] = []
   if (!current) return stops
   for (const step of currentRound(steps).filter(({place}) => place >= current.place)) {
-    const able = await penHoldersSince(deps, deps.db, {...step, sinceOn: current.sinceOn}, deps.clock.today())
+    const able = await listEligibleSignersSinceArrival(deps, deps.db, {...step, sinceOn: current.sinceOn}, deps.clock.today())
     if (step !== current && step.kind === 'opinion' && able.length === 0) continue
-    if (!mayRecord(ability, decision, step)) break
+    if (!canRecordPaperSignature(ability, decision, step)) break
     stops.push({step, able})
   }
   return stops
 }
 
 /** Builds the widgets for choosing a step's signer. `named` maps each part to its form field name. */
-export async function signerWidgets(ctx: Ctx, {db}: Deps, {step, able}: Stop, named: (part: string) => string) {
+export async function signerWidgets(ctx: Ctx, {db}: Deps, {step, able}: RecordableStep, named: (part: string) => string) {
   const t = translatorFor(ctx)
-  const earlier = await earlierSigners(db, ctx.state.caller.ability, step)
+  const earlier = await listPreviousSignerNames(db, ctx.state.caller.ability, step)
   const suggestions = earlier.filter((each) => !able.some(({name}) => isSameName(name, each)))
   const listed = able.map(({id, name, capacity, mandate}) => ({
     value: id,
@@ -108,7 +108,7 @@ export async function signerWidgets(ctx: Ctx, {db}: Deps, {step, able}: Stop, na
     ...(capacity !== 'holder' && {help: `${mandate?.position ?? ''} ${t(`decision.capacity.${capacity}`)}`}),
   }))
   return {
-    [named('signer')]: {options: [...listed, {value: typedSigner, label: t('decision.paper.typed')}], optional: false},
+    [named('signer')]: {options: [...listed, {value: unlistedSignerOption, label: t('decision.paper.typed')}], optional: false},
     [named('signerName')]: {optional: false, suggestions},
     [named('signerCapacity')]: {optional: false},
   }
@@ -118,16 +118,16 @@ export async function signerWidgets(ctx: Ctx, {db}: Deps, {step, able}: Stop, na
  * Returns the preselected signer option: the only eligible signer, manual entry if there is none, or null if there are
  * several.
  */
-export const usualSigner = (able: readonly PenHolder[]) => (able.length > 1 ? null : (able[0]?.id ?? typedSigner))
+export const defaultSignerOption = (able: readonly EligibleSigner[]) => (able.length > 1 ? null : (able[0]?.id ?? unlistedSignerOption))
 
 const typedParts = ['signerName', 'signerCapacity', 'signerPost']
 
 /** One office's part of the form, for the template. */
-export function sectionOf({list}: FormModel, title: string, named: (part: string) => string) {
+export function buildSignatureSection({list}: FormModel, title: string, named: (part: string) => string) {
   const of = (parts: string[]) => ({list: list.filter(({name}) => parts.some((part) => named(part) === name))})
   return {title, who: of(['signer']), typed: of(typedParts), what: of(['signedOn', 'outcome', 'returnTo', 'words'])}
 }
 
-export const fieldsNamed = ({list}: FormModel, ...wanted: string[]) => ({
+export const pickFormFields = ({list}: FormModel, ...wanted: string[]) => ({
   list: list.filter(({name}) => wanted.includes(name)),
 })

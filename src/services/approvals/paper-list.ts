@@ -5,11 +5,11 @@ import {
   type Caller,
   canSome,
   type Deps,
-  modulesFor,
+  listEnabledModules,
   type Subject,
   type Translate,
 } from '#core'
-import {availableTasks, splitIntoItems} from '#services/tasks'
+import {collectAvailableTasks, expandTaskItems} from '#services/tasks'
 
 /**
  * A link to a form that records a type of paper document at any time. With `choosesRecord`, `href` leads to a list in
@@ -23,7 +23,7 @@ declare module '#core' {
   }
 }
 
-export function paperForm<S extends Subject>(
+export function definePaperForm<S extends Subject>(
   label: string,
   href: string,
   [action, subject]: [Action<S>, S],
@@ -32,28 +32,28 @@ export function paperForm<S extends Subject>(
   return {label, href, choosesRecord, allows: (ability) => canSome(ability, action, subject)}
 }
 
-const formsFor = (deps: Pick<Deps, 'modules'>, ability: Ability) =>
-  modulesFor(deps, {ability}).flatMap(({paperForms = []}) => paperForms.filter(({allows}) => allows(ability)))
+const listAllowedForms = (deps: Pick<Deps, 'modules'>, ability: Ability) =>
+  listEnabledModules(deps, {ability}).flatMap(({paperForms = []}) => paperForms.filter(({allows}) => allows(ability)))
 
-export const recordsFromPaper = (deps: Pick<Deps, 'modules'>, ability: Ability): boolean =>
-  canSome(ability, 'record', 'DecisionStep') || formsFor(deps, ability).length > 0
+export const canRecordAnyPaper = (deps: Pick<Deps, 'modules'>, ability: Ability): boolean =>
+  canSome(ability, 'record', 'DecisionStep') || listAllowedForms(deps, ability).length > 0
 
 /**
  * Lists the records of all modules that await a signed document, and the forms with which the user may record other
  * documents from paper.
  */
-export async function otherPapers(deps: Deps, caller: Caller, t: Translate) {
-  const {tasks} = await availableTasks(deps, caller)
+export async function listOtherPapersToRecord(deps: Deps, caller: Caller, t: Translate) {
+  const {tasks} = await collectAvailableTasks(deps, caller)
   return {
     waiting: tasks
-      .flatMap(splitIntoItems)
+      .flatMap(expandTaskItems)
       .filter(({isFromPaper}) => isFromPaper)
       .map(({label, verb = label, about, href, form = href, count}) => ({
         label: t(verb.key, verb.values),
         note: about ? t(about.key, about.values) : t('decision.list.paperCount', {count: count ?? 1}),
         href: form,
       })),
-    forms: formsFor(deps, caller.ability).map(({label, href, choosesRecord}) => ({
+    forms: listAllowedForms(deps, caller.ability).map(({label, href, choosesRecord}) => ({
       label: t(label),
       note: choosesRecord ? t('decision.list.paperChoose') : null,
       href,

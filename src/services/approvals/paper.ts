@@ -7,16 +7,16 @@ import type {
   DocumentBody,
   DocumentCell,
   DocumentTemplate,
-  Note,
+  DocumentNote,
   RequireAuthor,
-  Sheet,
+  DocumentSheet,
   Wording,
 } from '#services/documents'
-import type {Stake, Typing} from '#services/from-paper'
+import type {DocumentInterests, RecordingContext} from '#services/from-paper'
 import {type Day, type Lang, typedBlocks} from '#thai'
 import type {Fact} from '#web'
 
-export {type DocumentBlock, type DocumentBody, shownBlocks, shownDocument} from '#services/documents'
+export {type DocumentBlock, type DocumentBody, toBlockViews, toDocumentView} from '#services/documents'
 
 export type ApprovalRequest = {
   /** The unit that the request belongs to; it determines who may decide. */
@@ -45,7 +45,7 @@ export type ApprovalRequest = {
  * renaming does not change what is decided. `say` returns the frozen name if there is one, and `usedNames` collects
  * every name returned.
  */
-export function nameFreezer(frozen: ApprovalRequest['names'] = {}) {
+export function createNameFreezer(frozen: ApprovalRequest['names'] = {}) {
   const usedNames: Record<string, string> = {}
   const frozenName = (id: string, nameNow: string): string => {
     // Only one name is stored per id, so a unit that appears twice in a document has the same name in both places.
@@ -74,12 +74,12 @@ export type RouteTemplate = {id: string; label: string; steps: RouteStep[]}
  */
 export type RequestedAct = RouteStep['kind'] | NonNullable<ApprovalRequest['asks']>
 
-export type Ending = 'approved' | 'noted' | 'ordered' | 'rejected' | 'returned' | 'recalled'
+export type ApprovalEndState = 'approved' | 'noted' | 'ordered' | 'rejected' | 'returned' | 'recalled'
 
 /** How a request ended. `on` is the day of the signature; `office` is the one that decided, whoever signed for it. */
-export type Ended = {
+export type ApprovalResult = {
   decisionId: string
-  state: Ending
+  state: ApprovalEndState
   on: Day
   office: Office | null
   words: string | null
@@ -90,7 +90,7 @@ export type Ended = {
 }
 
 type FrozenText = {document: DocumentBody; names: ApprovalRequest['names']}
-type Submitted = FrozenText & {subjectId: string; proposedOn: Day}
+type SubmittedRequest = FrozenText & {subjectId: string; proposedOn: Day}
 /**
  * Masks sealed names in comments. Masking would confirm a guessed name, so `mayRead` is true only for users who may
  * reveal the names.
@@ -98,7 +98,7 @@ type Submitted = FrozenText & {subjectId: string; proposedOn: Day}
 type RemarkFilter = {mask(text: string): string; mayRead: boolean}
 
 /** The submitter's choice of route, note and date. Without `proposedOn`, the request is dated today. */
-export type Routing = {route: string | null; note: string | null; proposedOn?: Day | null | undefined}
+export type ApprovalRouting = {route: string | null; note: string | null; proposedOn?: Day | null | undefined}
 
 /** The definition of one type of approval request, registered under its matter in `Module.approvalKinds`. */
 export type ApprovalKind = {
@@ -134,19 +134,19 @@ export type ApprovalKind = {
    * whose `draw` result therefore never changes. `on` is the date of the signature. Every reader of the request sees
    * the result.
    */
-  drifted?(deps: Deps, db: Reader, request: Submitted, on: Day): Promise<Message[]>
+  drifted?(deps: Deps, db: Reader, request: SubmittedRequest, on: Day): Promise<Message[]>
   /**
    * Submits the record with the module's own checks. An outdated request is updated by recalling it and then calling
    * this.
    * @returns the new request's id
    */
-  propose?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
+  propose?(tx: Tx, deps: Deps, subjectId: string, input: ApprovalRouting): Promise<string>
   /**
    * Replaces the recall and `propose` when an outdated request is updated, for a record that must be recalculated
    * first.
    * @returns the path to redirect to
    */
-  proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
+  proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: ApprovalRouting): Promise<string>
   /** Returns the latest day that the frozen document reports on, such as the day of its figures. No proposal is dated earlier. */
   earliestDay?(db: Reader, subjectId: string): Promise<Day | null | undefined>
   /** Updates a record that stores the date of its proposal, after that date was corrected. */
@@ -199,7 +199,7 @@ export type ApprovalKind = {
     signature: string[],
     caller: Caller,
     deps: Deps,
-  ): Promise<Sheet | Sheet[] | null>
+  ): Promise<DocumentSheet | DocumentSheet[] | null>
   /** The link to an annex that is kept out of the request, or null if this reader may not open it. `label` is a message key. */
   separateAnnex?(ability: Ability, subjectId: string): {label: string; href: string} | null
   /** The records that the request's record is part of. The signer is warned of their rule results too. */
@@ -212,13 +212,13 @@ export type ApprovalKind = {
   /** Warnings for the signer that do not prevent the signature. Every reader of the request gets them. */
   warnings?(deps: Deps, subjectId: string, lang: Lang): Promise<string[]>
   /** What has changed in the record since the request was approved or noted; shown beside the document. */
-  since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
+  since?(db: Reader, subjectId: string, t: Translate): Promise<DocumentNote[]>
   /** For a request of the province: the units that it concerns. A delegate for all of these units may sign it on paper. */
   concernedUnits?(db: Reader, subjectId: string): Promise<string[]>
   /** Returns who has a personal interest in the request, for the checks on a signature that is recorded from paper. */
-  stake?(typing: Typing, subjectId: string): Promise<Stake>
+  stake?(typing: RecordingContext, subjectId: string): Promise<DocumentInterests>
   /** Brings the record into the state that follows from the decision. */
-  ended(tx: Tx, subjectId: string, ended: Ended, deps: Deps): Promise<void>
+  ended(tx: Tx, subjectId: string, ended: ApprovalResult, deps: Deps): Promise<void>
   /**
    * Undoes `ended` after a signature was wrongly recorded from paper. If this is not implemented, a decided request
    * cannot be reopened.
@@ -231,18 +231,18 @@ export type ApprovalKind = {
 export const markAmendment = (title: string, number = '0'): string =>
   number === '0' ? title : `${title} (ฉบับแก้ไข ครั้งที่ ${number})`
 
-export const heading = (text: string): DocumentBlock => ({kind: 'heading', text})
-export const text = (text: string): DocumentBlock => ({kind: 'text', text})
+export const headingBlock = (text: string): DocumentBlock => ({kind: 'heading', text})
+export const textBlock = (text: string): DocumentBlock => ({kind: 'text', text})
 
 /** Converts multi-line text to one text block per line. Empty text gives no blocks. */
-export const lines = (typed: string | null): DocumentBlock[] =>
+export const linesToBlocks = (typed: string | null): DocumentBlock[] =>
   (typed ?? '')
     .split(/\n+/)
     .filter(Boolean)
-    .map((line) => text(line.trim()))
+    .map((line) => textBlock(line.trim()))
 
 /** Converts entered text to document blocks that start with a bold label. Empty text gives no blocks. */
-export function labelled(label: string, typed: string | null): DocumentBlock[] {
+export function labelledBlocks(label: string, typed: string | null): DocumentBlock[] {
   const [first, ...rest] = typedBlocks(typed)
   if (!first) return []
   return first.kind === 'text'
@@ -250,8 +250,8 @@ export function labelled(label: string, typed: string | null): DocumentBlock[] {
     : [{kind: 'labelled', label, text: ''}, first, ...rest]
 }
 
-export const cell = (text: string): DocumentCell => ({text, number: false})
-export const figure = (text: string): DocumentCell => ({text, number: true})
+export const documentCell = (text: string): DocumentCell => ({text, number: false})
+export const numericCell = (text: string): DocumentCell => ({text, number: true})
 
 declare module '#core' {
   interface Module {

@@ -1,15 +1,15 @@
 // Describes an office's signing authority for the checks on signatures recorded from paper.
 
-import {anyTable, type Office, type Table} from '#core'
-import type {ActedOn, Holder, Power, Stake, Typing} from '#services/from-paper'
+import {anyTable, type Office, type TableName} from '#core'
+import type {PaperActTarget, AuthorisedSigner, SigningPolicy, DocumentInterests, RecordingContext} from '#services/from-paper'
 import {addYears} from '#thai'
-import {approvalKind} from './decision.ts'
+import {loadApprovalKind} from './decision.ts'
 import type {ConcernedUnits} from './entitled.ts'
-import {penHolders} from './holders.ts'
-import {type DocumentBody, shownDocument} from './paper.ts'
+import {listEligibleSigners} from './holders.ts'
+import {type DocumentBody, toDocumentView} from './paper.ts'
 
 /** `matter`, `amount` and `concernedUnits` decide which delegations count. */
-type Sought = {
+type AuthorityQuery = {
   offices: readonly Office[]
   unitId: string | null
   matter: string
@@ -21,23 +21,23 @@ type Sought = {
  * Builds the signing authority of everyone who holds one of these offices over a unit, by position, role, acting order
  * or delegation.
  */
-export const officePower = (
-  typing: Typing,
-  {offices, unitId, matter, amount = null, concernedUnits}: Sought,
-): Power => ({
+export const buildOfficeAuthority = (
+  typing: RecordingContext,
+  {offices, unitId, matter, amount = null, concernedUnits}: AuthorityQuery,
+): SigningPolicy => ({
   agencyId: (offices.includes('unit-head') && unitId) || undefined,
   async holders(day) {
-    const found: Holder[] = []
+    const found: AuthorisedSigner[] = []
     for (const office of new Set(offices)) {
       const step = {office, unitId: unitId ?? '', matter, amount, concernedUnits, proposedBy: null}
-      for (const holder of await penHolders(typing, typing.db, step, day)) found.push({...holder, office})
+      for (const holder of await listEligibleSigners(typing, typing.db, step, day)) found.push({...holder, office})
     }
     return found
   },
 })
 
 /** Builds the signing authority of a unit's head, followed by the higher offices in `above`. */
-export async function headPower(typing: Typing, unitId: string, matter: string, above: Office[] = []): Promise<Power> {
+export async function loadUnitHeadAuthority(typing: RecordingContext, unitId: string, matter: string, above: Office[] = []): Promise<SigningPolicy> {
   const unit = await typing.db
     .selectFrom('unit')
     .leftJoin('unit as parent', 'parent.id', 'unit.parentId')
@@ -46,26 +46,26 @@ export async function headPower(typing: Typing, unitId: string, matter: string, 
     .executeTakeFirst()
   const offices: Office[] = unit?.kind === 'province' ? ['governor'] : ['unit-head']
   if ([unit?.kind, unit?.parentKind].includes('provincial-office')) offices.push('head-of-office')
-  return officePower(typing, {offices: [...offices, ...above], unitId, matter})
+  return buildOfficeAuthority(typing, {offices: [...offices, ...above], unitId, matter})
 }
 
 /** Returns a memorandum for display, together with the attached document that it submits for signature. */
-export const wholeDocument = (document: DocumentBody) =>
-  shownDocument({...document, blocks: [...document.blocks, ...(document.attached ?? [])]})
+export const documentWithAttachments = (document: DocumentBody) =>
+  toDocumentView({...document, blocks: [...document.blocks, ...(document.attached ?? [])]})
 
 /**
  * Creates the `power` function of a paper act that records an approval. The authorised signers are the final approvers
  * of any of the matter's routes.
  */
-export const approvalPower =
+export const createApprovalAuthority =
   (matter: string) =>
-  async (typing: Typing, {subjectId, unitId}: ActedOn): Promise<Power> => {
-    const kind = await approvalKind(typing.modules, matter)
+  async (typing: RecordingContext, {subjectId, unitId}: PaperActTarget): Promise<SigningPolicy> => {
+    const kind = await loadApprovalKind(typing.modules, matter)
     const offices = kind.routes.flatMap(({steps}) => steps.at(-1)?.office ?? [])
     const drawn = await kind.draw(typing.db, subjectId, undefined, true)
     return {
-      ...officePower(typing, {offices, matter, unitId: drawn?.unitId ?? unitId, amount: drawn?.amount ?? null}),
-      ...(drawn && {document: wholeDocument(drawn.document), ...(await kind.stake?.(typing, subjectId))}),
+      ...buildOfficeAuthority(typing, {offices, matter, unitId: drawn?.unitId ?? unitId, amount: drawn?.amount ?? null}),
+      ...(drawn && {document: documentWithAttachments(drawn.document), ...(await kind.stake?.(typing, subjectId))}),
     }
   }
 
@@ -73,7 +73,7 @@ export const approvalPower =
  * The `stake` of a document that relieves a unit of a duty. Only the governor's front office may record such a document
  * without a second person.
  */
-export const ownDuty = async ({actor: {grants}}: Typing): Promise<Stake> => ({
+export const dutyReliefStake = async ({actor: {grants}}: RecordingContext): Promise<DocumentInterests> => ({
   isOwnMatter: grants.length === 0 || grants.some(({role}) => role !== 'front-office'),
 })
 
@@ -81,16 +81,16 @@ export const ownDuty = async ({actor: {grants}}: Typing): Promise<Stake> => ({
  * The `stake` of a plan that binds the unit which records it. The unit has an interest in an amendment, and also in
  * recording the first approval again after withdrawing it.
  */
-export const whenAmended = async (typing: Typing, plan: Plan, isAmendment: boolean): Promise<Stake> =>
-  isAmendment || (await hadSignatureWithdrawn(typing, plan)) ? ownDuty(typing) : {}
+export const planAmendmentStake = async (typing: RecordingContext, plan: Plan, isAmendment: boolean): Promise<DocumentInterests> =>
+  isAmendment || (await hadSignatureWithdrawn(typing, plan)) ? dutyReliefStake(typing) : {}
 
-type Plan = {subject: string; table: Table; id: string}
+type Plan = {subject: string; table: TableName; id: string}
 
 /**
  * Whether a signature recorded from paper was withdrawn from this plan, or within the past year from a deleted plan
  * that this plan may replace.
  */
-async function hadSignatureWithdrawn({db, clock}: Typing, {subject, table, id}: Plan): Promise<boolean> {
+async function hadSignatureWithdrawn({db, clock}: RecordingContext, {subject, table, id}: Plan): Promise<boolean> {
   const withdrawn = await db
     .selectFrom('paperRecord as entry')
     .leftJoin('decision', 'decision.id', 'entry.subjectId')

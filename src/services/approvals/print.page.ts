@@ -3,10 +3,10 @@
 
 import {qrPicture, readSignatureLines} from '#services/documents'
 import {formatDay} from '#thai'
-import {contentOf, currentRound, decisionPath, namesOf} from './decision.ts'
-import type {PenHolder} from './holders.ts'
-import {type DocumentBlock, type DocumentBody, lines, shownBlocks, shownDocument} from './paper.ts'
-import {type Names, postOf, signatureLines, withoutName} from './signature.ts'
+import {parseDecisionContent, currentRound, decisionPath, parseFrozenNames} from './decision.ts'
+import type {EligibleSigner} from './holders.ts'
+import {type DocumentBlock, type DocumentBody, linesToBlocks, toBlockViews, toDocumentView} from './paper.ts'
+import {type OfficeNames, formatOfficePosition, signatureLines, blankNameLine} from './signature.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 const outcomeLabels = {
@@ -33,8 +33,8 @@ type PrintPageData = {
   decision: DecisionTable
   steps: readonly DecisionStepTable[]
   /** Who is expected to sign, by the id of the step. */
-  signers: ReadonlyMap<string, PenHolder | undefined>
-  names: Names
+  signers: ReadonlyMap<string, EligibleSigner | undefined>
+  names: OfficeNames
   from: string
   origin: string
   letter: string | null
@@ -44,7 +44,7 @@ type PrintPageData = {
   particulars: DocumentBlock[]
 }
 
-export function printPage({
+export function requestPrintPage({
   decision,
   steps,
   signers,
@@ -57,20 +57,20 @@ export function printPage({
   warnings,
   particulars,
 }: PrintPageData) {
-  const content = contentOf(decision)
+  const content = parseDecisionContent(decision)
   const route = currentRound(steps).filter(({state}) => state !== 'dropped' && state !== 'passed-over')
   const last = route.at(-1)
-  const frozen = namesOf(decision)
+  const frozen = parseFrozenNames(decision)
   return {
-    ...memo({
+    ...buildMemorandumModel({
       title: decision.title,
       day: datedOn,
-      to: last ? postOf(last.office, names) : '',
+      to: last ? formatOfficePosition(last.office, names) : '',
       from: frozen?.proposerUnit || from,
       letter,
       document: withNote({...content, blocks: [...particulars, ...content.blocks]}, decision.note),
     }),
-    attached: shownBlocks(contentOf(decision).attached ?? []),
+    attached: toBlockViews(parseDecisionContent(decision).attached ?? []),
     back: decisionPath(decision.id),
     signer: decision.proposedByName,
     signerPost: frozen?.proposerPost || 'ผู้เสนอ',
@@ -83,7 +83,7 @@ export function printPage({
     // A request decided without a snapshot is reprinted in its original layout: no subject on the slip and no line
     // after a quoted draft.
     hasPartLabels: decision.state === 'open' || Boolean(frozen?.signedSnapshot),
-    slip: route.map((step) => slipOf(step, names, signers.get(step.id))),
+    slip: route.map((step) => buildSlipEntry(step, names, signers.get(step.id))),
     reference: {
       draftCode: frozen?.draftCode ?? null,
       hash: decision.contentHash.slice(0, 16),
@@ -100,7 +100,7 @@ export function printPage({
 function withNote(document: DocumentBody, note: string | null): DocumentBody {
   const {blocks} = document
   const at = blocks.at(-1)?.kind === 'heading' ? blocks.length - 1 : blocks.length
-  return {...document, blocks: blocks.toSpliced(at, 0, ...lines(note && `ความเห็นของผู้เสนอ: ${note}`))}
+  return {...document, blocks: blocks.toSpliced(at, 0, ...linesToBlocks(note && `ความเห็นของผู้เสนอ: ${note}`))}
 }
 
 /**
@@ -109,23 +109,23 @@ function withNote(document: DocumentBody, note: string | null): DocumentBody {
 type Memo = {title: string; day: string; to: string; from: string; document: DocumentBody; letter?: string | null}
 
 /** Builds the view model of an official memorandum (บันทึกข้อความ). `from` is the letterhead of the sending unit. */
-export const memo = ({title, day, to, from, document, letter = null}: Memo) => ({
+export const buildMemorandumModel = ({title, day, to, from, document, letter = null}: Memo) => ({
   title,
   crumbs: [],
   letter,
   from,
   date: formatDay(day, 'th', 'long'),
   to,
-  document: shownDocument(document),
+  document: toDocumentView(document),
 })
 
-function slipOf(step: DecisionStepTable, names: Names, signer?: PenHolder) {
+function buildSlipEntry(step: DecisionStepTable, names: OfficeNames, signer?: EligibleSigner) {
   const signed = step.state === 'done'
   const expected = signer
     ? signatureLines(signer.name, step.office, signer.mandate, names)
-    : [withoutName, postOf(step.office, names)]
+    : [blankNameLine, formatOfficePosition(step.office, names)]
   return {
-    post: postOf(step.office, names),
+    post: formatOfficePosition(step.office, names),
     choices: signed ? [] : choices[step.kind],
     outcome: step.outcome ? outcomeLabels[step.outcome] : null,
     words: step.words,

@@ -3,28 +3,28 @@
 
 import {type Deps, translator} from '#core'
 import {notFound} from '#lib'
-import {type Note, reconstructAppearance, type Sheet, showTogether, showWithAppearance} from '#services/documents'
-import {type Ctx, queryOf, translatorFor, wantsJson} from '#web'
-import type {Known} from './decision.page.ts'
-import {approvalKinds, currentRound, decisionPath, namesOf} from './decision.ts'
-import {type PenHolder, penHolders} from './holders.ts'
+import {type DocumentNote, reconstructAppearance, type DocumentSheet, showCombinedDocuments, showWithAppearance} from '#services/documents'
+import {type Ctx, parseQueryParams, translatorFor, wantsJson} from '#web'
+import type {VisibleDecision} from './decision.page.ts'
+import {loadApprovalKinds, currentRound, decisionPath, parseFrozenNames} from './decision.ts'
+import {type EligibleSigner, listEligibleSigners} from './holders.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
-import {letterheadOf, officeNames} from './office-names.ts'
-import {printPage} from './print.page.ts'
-import {stepsSeenBy} from './remarks.ts'
-import {memorandumRequestOf, sinceDecided} from './request-forms.ts'
-import {printedWarnings} from './request-warnings.ts'
-import {requestSeenBy} from './secret-paper.ts'
-import {postOf, signatureLines, withoutName} from './signature.ts'
+import {loadLetterhead, loadOfficeNames} from './office-names.ts'
+import {requestPrintPage} from './print.page.ts'
+import {loadMaskedSteps} from './remarks.ts'
+import {loadMemorandumRequest, listPostDecisionNotes} from './request-forms.ts'
+import {buildSlipWarnings} from './request-warnings.ts'
+import {redactRequestForUser} from './secret-paper.ts'
+import {formatOfficePosition, signatureLines, blankNameLine} from './signature.ts'
 import {isChangedBySigner} from './signed-original.ts'
 import {signedSnapshotOf} from './signed-snapshot.ts'
-import {likelySigner} from './signers.ts'
+import {pickLikelySigner} from './signers.ts'
 
-export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const decision = await memorandumRequestOf(ctx, deps)
+export async function showRequestPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const decision = await loadMemorandumRequest(ctx, deps)
   if (!decision.readable) throw notFound()
-  const {sheets, outdated, others} = await sheetsOf(ctx, deps, decision)
-  const notes = [...outdated, ...(await sinceDecided(ctx, deps, decision))]
+  const {sheets, outdated, others} = await buildRequestSheets(ctx, deps, decision)
+  const notes = [...outdated, ...(await listPostDecisionNotes(ctx, deps, decision))]
   const [memorandum, toSign, ...rest] = sheets
   if (decision.closedOn) {
     const appearance =
@@ -33,68 +33,68 @@ export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   }
   // JSON clients get only the memorandum's model, because another sheet's model may contain more data than the sheet
   // displays.
-  if (toSign && queryOf(ctx).part === 'document' && !wantsJson(ctx))
-    return showTogether(
+  if (toSign && parseQueryParams(ctx).part === 'document' && !wantsJson(ctx))
+    return showCombinedDocuments(
       ctx,
       deps,
       [{...toSign, model: {...toSign.model, back: decisionPath(decision.id)}}, ...rest],
       notes,
     )
-  await showTogether(ctx, deps, sheets, [...notes, ...others])
+  await showCombinedDocuments(ctx, deps, sheets, [...notes, ...others])
 }
 
 /**
  * Returns the sheets of a request. `outdated` warns the person who prints that the records have changed. `others` are
  * links to the same paper made out for another signer (`?signer=`).
  */
-export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
+export async function buildRequestSheets(ctx: Ctx, deps: Deps, decision: VisibleDecision) {
   const {id, unitId, proposedOn, matter, subjectId, state} = decision
-  const frozen = namesOf(decision)
-  const now = await officeNames(deps, deps.db, unitId)
-  const steps = await stepsSeenBy(deps, ctx.state.caller.ability, decision, translator('th'))
-  const kind = (await approvalKinds(deps.modules)).get(matter)
-  const signers = new Map<string, PenHolder | undefined>()
+  const frozen = parseFrozenNames(decision)
+  const now = await loadOfficeNames(deps, deps.db, unitId)
+  const steps = await loadMaskedSteps(deps, ctx.state.caller.ability, decision, translator('th'))
+  const kind = (await loadApprovalKinds(deps.modules)).get(matter)
+  const signers = new Map<string, EligibleSigner | undefined>()
   for (const step of state === 'open' ? currentRound(steps) : []) {
-    const able = step.state === 'done' ? [] : await penHolders(deps, deps.db, step, deps.clock.today())
-    signers.set(step.id, able.find((each) => each.id === queryOf(ctx).signer) ?? likelySigner(able))
+    const able = step.state === 'done' ? [] : await listEligibleSigners(deps, deps.db, step, deps.clock.today())
+    signers.set(step.id, able.find((each) => each.id === parseQueryParams(ctx).signer) ?? pickLikelySigner(able))
   }
-  const {warnings, isOutdated} = await printedWarnings(
+  const {warnings, isOutdated} = await buildSlipWarnings(
     deps,
     ctx.state.caller,
     decision,
     signedSnapshotOf(decision)?.warnings,
   )
-  const outdated: Note[] = isOutdated
+  const outdated: DocumentNote[] = isOutdated
     ? [{text: translatorFor(ctx)('decision.difference.print', {title: decision.title}), href: decisionPath(id)}]
     : []
   const {letter, datedOn} = await readMemorandumNumber(deps, deps.db, decision)
-  const model = printPage({
+  const model = requestPrintPage({
     datedOn,
     isChangedBySigner: await isChangedBySigner(deps.db, kind, decision),
     warnings,
     particulars: (await kind?.particulars?.(deps.db, ctx.state.caller.ability, decision)) ?? [],
     letter: letter ?? (await kind?.memorandumNumber?.(deps.db, subjectId)) ?? null,
-    decision: await requestSeenBy(deps, ctx.state.caller.ability, decision),
+    decision: await redactRequestForUser(deps, ctx.state.caller.ability, decision),
     steps,
     signers,
     names: frozen?.office && frozen.unit ? {...frozen, office: frozen.office, unit: frozen.unit} : now,
-    from: frozen?.letterhead ?? (await letterheadOf(deps, deps.db, unitId, proposedOn)),
+    from: frozen?.letterhead ?? (await loadLetterhead(deps, deps.db, unitId, proposedOn)),
     origin: deps.config.publicUrl ?? ctx.origin,
   })
   const memo = {view: 'approvals/paper/print', model: {...model, secrecy: kind?.secrecy ?? null}}
-  const sheets: [Sheet, ...Sheet[]] = [memo]
+  const sheets: [DocumentSheet, ...DocumentSheet[]] = [memo]
   const last = currentRound(steps).at(-1)
   if (state !== 'open' || !last || !kind?.toSign) return {sheets, outdated, others: []}
-  const able = await penHolders(deps, deps.db, last, deps.clock.today())
+  const able = await listEligibleSigners(deps, deps.db, last, deps.clock.today())
   const signer = signers.get(last.id)
   const signature = signer
     ? signatureLines(signer.name, last.office, signer.mandate, now)
-    : [withoutName, postOf(last.office, now)]
+    : [blankNameLine, formatOfficePosition(last.office, now)]
   const clean = await kind.toSign(deps.db, subjectId, signature, ctx.state.caller, deps)
   if (!clean) return {sheets, outdated, others: []}
   memo.model.attached = []
   sheets.push(...[clean].flat())
-  const linkFor = ({id: signerId, name}: PenHolder): Note => ({
+  const linkFor = ({id: signerId, name}: EligibleSigner): DocumentNote => ({
     text: translatorFor(ctx)('decision.forSigner', {name}),
     href: `${decisionPath(id)}/print?signer=${signerId}`,
   })

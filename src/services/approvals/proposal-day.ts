@@ -3,11 +3,11 @@
 import type {Tx} from '#core'
 import {invalidField} from '#lib'
 import type {Day} from '#thai'
-import {decisionsOf} from './decision.store.ts'
-import type {ApprovalKind, Routing} from './paper.ts'
+import {listRecordDecisions} from './decision.store.ts'
+import type {ApprovalKind, ApprovalRouting} from './paper.ts'
 
 /** Returns the stated date of a proposal, or today. @throws Refusal invalid at `proposedOn` for a future date */
-export function proposalDay({today}: Tx, {proposedOn}: Pick<Routing, 'proposedOn'>): Day {
+export function resolveProposalDate({today}: Tx, {proposedOn}: Pick<ApprovalRouting, 'proposedOn'>): Day {
   if (proposedOn && proposedOn > today) throw invalidField('proposedOn', 'decision.date.future')
   return proposedOn ?? today
 }
@@ -26,7 +26,7 @@ export async function assertProposableOn(
 ) {
   if (day === tx.today) return
   // Recalled requests are ignored, because a recall is dated when it is entered. Only a signed answer limits the date.
-  const answered = (await decisionsOf(tx.db, kind.subject, subjectId)).find(
+  const answered = (await listRecordDecisions(tx.db, kind.subject, subjectId)).find(
     ({state, closedOn}) => closedOn && state !== 'recalled',
   )
   if (answered?.closedOn && day < answered.closedOn)

@@ -10,7 +10,7 @@ export const proposedOnField = field.actDay({label: 'decision.date.field', help:
  * Builds the shared part of a form that submits a record for approval: the route, the date and a note to the approvers.
  * The form's `run` must return the request's id. `labels` is the message prefix for `route` and `note`.
  */
-export function proposalFor(
+export function buildProposalForm(
   routes: readonly RouteTemplate[],
   labels: string,
   note: {help?: string; rows?: number} = {},

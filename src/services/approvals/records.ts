@@ -2,19 +2,19 @@
 // hidden from that user.
 
 import {canSome, type RecordKind, recordKinds} from '#core'
-import {decisionById, decisionTitles, readableIds} from './decision.store.ts'
+import {decisionById, decisionTitles, selectReadableDecisionIds} from './decision.store.ts'
 import {decisionPath} from './decision.ts'
-import {hidesScans, isSecretRequest} from './secret-paper.ts'
+import {areRequestScansHidden, isSecretRequest} from './secret-paper.ts'
 
 export const records: Record<string, RecordKind> = {
   Decision: {
     label: 'decision.record',
     table: 'decision',
-    readable: (db, ability) => (canSome(ability, 'author', 'Decision') ? readableIds(db, ability) : null),
+    readable: (db, ability) => (canSome(ability, 'author', 'Decision') ? selectReadableDecisionIds(db, ability) : null),
     href: decisionPath,
     names: decisionTitles,
     confidential: true,
-    hidesFiles: hidesScans,
+    hidesFiles: areRequestScansHidden,
     async isSecret(deps, id) {
       const decision = await decisionById(deps.db, id)
       return decision !== undefined && isSecretRequest(deps, decision)

@@ -1,13 +1,13 @@
 // Shared by the forms of an approval request: loading the request, and building its page, which replaces a form that no
 // longer applies.
 
-import {type Deps, recordKinds, recordSeen} from '#core'
+import {type Deps, recordKinds, recordReadAccess} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {hasDeparted} from '#services/accounts'
-import type {Note} from '#services/documents'
-import {filesSeenBy} from '#services/files'
-import {comparisonPanels, signerNotes} from '#services/from-paper'
-import {readableOf, timelineFor} from '#services/history'
+import type {DocumentNote} from '#services/documents'
+import {listFileViewsForUser} from '#services/files'
+import {comparisonPanels, loadSignerNotes} from '#services/from-paper'
+import {selectReadableIds, loadTimeline} from '#services/history'
 import {
   type Ctx,
   callout,
@@ -15,30 +15,30 @@ import {
   formGroup,
   idParam,
   type Panel,
-  panelsOf,
+  loadRecordPanels,
   type Routes,
   type ShownForm,
   translatorFor,
 } from '#web'
-import {noteReading} from './decision.actions.ts'
-import {decisionPage, type Known} from './decision.page.ts'
-import {hasRead, isAbout, knownDecision} from './decision.store.ts'
-import {approvalKinds, currentStep, decisionPath, decisionsPath, isIssuedState} from './decision.ts'
-import {entitlement} from './entitled.ts'
-import {penHolders} from './holders.ts'
-import {waiting} from './inbox.store.ts'
-import {mayAddScan, mayRecord} from './on-paper.actions.ts'
+import {markRequestRead} from './decision.actions.ts'
+import {decisionPage, type VisibleDecision} from './decision.page.ts'
+import {filterReadDecisionIds, isDecisionAboutAny, findVisibleDecision} from './decision.store.ts'
+import {loadApprovalKinds, currentStep, decisionPath, decisionsPath, isIssuedState} from './decision.ts'
+import {findSigningAuthority} from './entitled.ts'
+import {listEligibleSigners} from './holders.ts'
+import {listWaitingRequests} from './inbox.store.ts'
+import {canAddRequestScan, canRecordPaperSignature} from './on-paper.actions.ts'
 import type {ApprovalKind} from './paper.ts'
-import {stepsSeenBy} from './remarks.ts'
+import {loadMaskedSteps} from './remarks.ts'
 import {requestWarnings} from './request-warnings.ts'
-import {requestSeenBy} from './secret-paper.ts'
+import {redactRequestForUser} from './secret-paper.ts'
 import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
-import {signedRequestIdOf} from './signer-changes.ts'
+import {getSignedRequestId} from './signer-changes.ts'
 
 export const requestView = 'approvals/paper/show'
 
-export const requestForms = (router: Routes, deps: Deps) =>
-  formGroup<{decision: Known}>(router, deps, {
+export const createRequestForms = (router: Routes, deps: Deps) =>
+  formGroup<{decision: VisibleDecision}>(router, deps, {
     messages: 'decision',
     keyOf: (name) => `decision.${name}`,
     above: ({decision}, t) => [
@@ -47,77 +47,77 @@ export const requestForms = (router: Routes, deps: Deps) =>
     ],
   })
 
-export type RequestForms = ReturnType<typeof requestForms>
+export type RequestForms = ReturnType<typeof createRequestForms>
 
 /** `allowed`: the reader may use the form now. */
-type Guarded = {decision: Known; allowed: boolean}
+type Guarded = {decision: VisibleDecision; allowed: boolean}
 
 /**
  * Builds the form options that show a form only while it is `allowed`. If another user acted first, the request's
  * current page is shown instead, with the entered text preserved.
  */
-export const whileAllowed = (deps: Deps) => ({
+export const guardRequestForm = (deps: Deps) => ({
   version: ({decision}: Guarded) => decision.version,
   view: ({allowed}: Guarded) => (allowed ? 'form' : requestView),
   model({decision, allowed}: Guarded, {state, page}: ShownForm, ctx: Ctx) {
     if (allowed) return page()
     if (!state.refused) throw forbidden()
-    return requestPage(ctx, deps, decision, state)
+    return approvalRequestPage(ctx, deps, decision, state)
   },
 })
 
-export const mayRecall = (decision: Known): boolean => decision.state === 'open' && decision.isOwn
+export const canRecallRequest = (decision: VisibleDecision): boolean => decision.state === 'open' && decision.isOwn
 
 /** The request named in the path, if this reader may know of it. */
-export async function requestOf(ctx: Ctx, deps: Deps): Promise<Known> {
-  return orNotFound(await knownDecision(deps.db, ctx.state.caller.ability, idParam(ctx)))
+export async function loadDecisionFromPath(ctx: Ctx, deps: Deps): Promise<VisibleDecision> {
+  return orNotFound(await findVisibleDecision(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 /**
  * Loads the request in the URL or, if that request only holds the signer's corrections, the original request that has
  * the memorandum.
  */
-export async function memorandumRequestOf(ctx: Ctx, deps: Deps): Promise<Known> {
-  const decision = await requestOf(ctx, deps)
-  const signedId = signedRequestIdOf(decision)
-  return signedId ? orNotFound(await knownDecision(deps.db, ctx.state.caller.ability, signedId)) : decision
+export async function loadMemorandumRequest(ctx: Ctx, deps: Deps): Promise<VisibleDecision> {
+  const decision = await loadDecisionFromPath(ctx, deps)
+  const signedId = getSignedRequestId(decision)
+  return signedId ? orNotFound(await findVisibleDecision(deps.db, ctx.state.caller.ability, signedId)) : decision
 }
 
 async function panelsBeside(
   ctx: Ctx,
   deps: Deps,
   kind: ApprovalKind,
-  decision: Known,
+  decision: VisibleDecision,
   doubt?: string,
 ): Promise<Panel[]> {
   const {caller, lang} = ctx.state
   const id = decision.subjectId
   const panels = [
     ...(await comparisonPanels(deps, caller, {subject: 'Decision', id: decision.id}, lang)),
-    ...(await panelsOf(deps, caller, {subject: kind.subject, id, paperAct: kind.paperAct}, lang)),
+    ...(await loadRecordPanels(deps, caller, {subject: kind.subject, id, paperAct: kind.paperAct}, lang)),
   ]
   return doubt ? [{view: 'partials/callout', model: callout('info', null, doubt)}, ...panels] : panels
 }
 
-export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formState: FormState) {
+export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: VisibleDecision, formState: FormState) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const steps = await stepsSeenBy(deps, caller.ability, decision, t)
+  const steps = await loadMaskedSteps(deps, caller.ability, decision, t)
   const step = currentStep(steps)
   const today = deps.clock.today()
-  const entitled = step ? await entitlement(deps, deps.db, caller.actor, step) : null
+  const entitled = step ? await findSigningAuthority(deps, deps.db, caller.actor, step) : null
   const isDeparted = entitled !== null && (await hasDeparted(deps, deps.db, entitled, today))
   const mine = isDeparted ? null : entitled
-  const next = entitled ? undefined : (await waiting(deps.db, caller.ability, 'decide', null))[0]
-  const kind = (await approvalKinds(deps.modules)).get(decision.matter)
-  const subjects = kind && readableOf(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
+  const next = entitled ? undefined : (await listWaitingRequests(deps.db, caller.ability, 'decide', null))[0]
+  const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
+  const subjects = kind && selectReadableIds(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
   const {results, doubt, differences} = await requestWarnings(deps, caller, decision, lang)
   const page = decisionPage(
     {
-      decision: await requestSeenBy(deps, caller.ability, decision),
+      decision: await redactRequestForUser(deps, caller.ability, decision),
       steps,
-      able: step ? await penHolders(deps, deps.db, step, today) : [],
-      noteOn: await signerNotes(
+      able: step ? await listEligibleSigners(deps, deps.db, step, today) : [],
+      noteOn: await loadSignerNotes(
         deps.db,
         steps.some(({onPaper}) => onPaper) ? [decision.id, decision.subjectId] : [],
         t,
@@ -125,28 +125,28 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
       mine,
       next: next ? {title: next.title, href: decisionPath(next.id)} : null,
       may: {
-        recall: mayRecall(decision),
-        record: step !== undefined && mayRecord(caller.ability, decision, step),
-        addScan: mayAddScan(caller.ability, decision, steps),
+        recall: canRecallRequest(decision),
+        record: step !== undefined && canRecordPaperSignature(caller.ability, decision, step),
+        addScan: canAddRequestScan(caller.ability, decision, steps),
         takeBack: withdrawableSignatures(caller.ability, decision, steps).length > 0,
       },
       kindLabel: kind ? t(kind.label) : decision.matter,
       wordsHelp: kind?.remarks?.help,
       subjectHref:
-        kind && subjects && (await isAbout(deps.db, decision.id, subjects)) ? kind.href(decision.subjectId) : null,
+        kind && subjects && (await isDecisionAboutAny(deps.db, decision.id, subjects)) ? kind.href(decision.subjectId) : null,
       files: decision.readable
-        ? await filesSeenBy(deps, caller.ability, {subject: 'Decision', id: decision.id}, t)
+        ? await listFileViewsForUser(deps, caller.ability, {subject: 'Decision', id: decision.id}, t)
         : [],
       panels: kind && decision.state === 'open' ? await panelsBeside(ctx, deps, kind, decision, doubt) : [],
-      since: await sinceDecided(ctx, deps, decision),
-      history: await timelineFor(deps, caller, 'Decision', decision.id, lang),
+      since: await listPostDecisionNotes(ctx, deps, decision),
+      history: await loadTimeline(deps, caller, 'Decision', decision.id, lang),
       formState,
     },
     today,
     t,
   )
-  if (mine && !(await hasRead(deps.db, mine.accountId, [decision.id])).has(decision.id))
-    await recordSeen(deps, caller, (tx) => noteReading(tx, decision))
+  if (mine && !(await filterReadDecisionIds(deps.db, mine.accountId, [decision.id])).has(decision.id))
+    await recordReadAccess(deps, caller, (tx) => markRequestRead(tx, decision))
   const amend = decision.isOwn && decision.toAmendSince ? `${decisionPath(decision.id)}/amendment` : null
   const items = results.map(({text}) => ({text, href: null}))
   const warnings = items.length > 0 ? {tone: 'attention', title: t('decision.warnings.title'), text: null, items} : null
@@ -160,7 +160,7 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
   return {...page, refused, amend, differences, warnings, toSign, separateAnnex, summary}
 }
 
-export async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {
+export async function listPostDecisionNotes(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: VisibleDecision): Promise<DocumentNote[]> {
   if (!readable || !isIssuedState(state)) return []
-  return (await approvalKinds(deps.modules)).get(matter)?.since?.(deps.db, subjectId, translatorFor(ctx)) ?? []
+  return (await loadApprovalKinds(deps.modules)).get(matter)?.since?.(deps.db, subjectId, translatorFor(ctx)) ?? []
 }

@@ -1,9 +1,9 @@
 // Collects the warnings for the signer of an approval request, for both the request's page and its routing slip.
-import {type Ability, type Caller, type Deps, modulesFor, type Translate, translator} from '#core'
+import {type Ability, type Caller, type Deps, listEnabledModules, type Translate, translator} from '#core'
 import type {Lang} from '#thai'
-import type {Known} from './decision.store.ts'
-import {approvalKinds, decisionPath, readSignedDifferences} from './decision.ts'
-import {differencesNotice, differencesOf, seesDifferences} from './differences.ts'
+import type {VisibleDecision} from './decision.store.ts'
+import {loadApprovalKinds, decisionPath, readSignedDifferences} from './decision.ts'
+import {differencesNotice, listRequestDifferences, canSeeDifferences} from './differences.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import type {DecisionTable} from './tables.ts'
 
@@ -21,7 +21,7 @@ type RecordWarning = {
 /** `isUnfiltered`: the warnings will be stored and not shown, so they are not limited to what the caller may know. */
 type WarningOptions = {lang: Lang; isUnfiltered?: boolean}
 
-export type Warnings = {results: RecordWarning[]; doubt?: string | undefined}
+export type SignerWarnings = {results: RecordWarning[]; doubt?: string | undefined}
 
 declare module '#core' {
   interface Module {
@@ -41,40 +41,40 @@ declare module '#core' {
 }
 
 /** Returns the notice of how a request differs from the records, or null if they agree. */
-export async function requestDifferences(deps: Deps, ability: Ability, decision: Known, t: Translate) {
+export async function buildRequestDifferencesNotice(deps: Deps, ability: Ability, decision: VisibleDecision, t: Translate) {
   const {id, state, version, toAmendSince, differences, isOwn} = decision
   const signed = toAmendSince && differences ? readSignedDifferences(differences) : []
-  const found = state === 'open' ? await differencesOf(deps, deps.db, decision) : signed
-  const showsItems = found.length > 0 && (await seesDifferences(deps, ability, decision))
+  const found = state === 'open' ? await listRequestDifferences(deps, deps.db, decision) : signed
+  const showsItems = found.length > 0 && (await canSeeDifferences(deps, ability, decision))
   const action = state === 'open' && isOwn ? `${decisionPath(id)}/update` : null
   return differencesNotice(found, {state: state === 'open' ? 'unsigned' : 'signed', showsItems, action, version}, t)
 }
 
 /** Returns the rule results of an open request's record and of its parents, and the doubt about its legal basis. */
-export async function currentWarnings(
+export async function loadCurrentSignerWarnings(
   deps: Deps,
   caller: Caller,
   decision: DecisionTable,
   options: WarningOptions,
-): Promise<Warnings> {
+): Promise<SignerWarnings> {
   const {state, matter, subject, subjectId: id} = decision
-  const kind = state === 'open' ? (await approvalKinds(deps.modules)).get(matter) : undefined
+  const kind = state === 'open' ? (await loadApprovalKinds(deps.modules)).get(matter) : undefined
   if (!kind) return {results: []}
   const own = (await kind.warnings?.(deps, id, options.lang)) ?? []
   const results: RecordWarning[] = own.map((text) => ({text, isSecret: false}))
   for (const record of [{subject, id}, ...((await kind.parents?.(deps.db, id)) ?? [])])
-    for (const module of modulesFor(deps, caller))
+    for (const module of listEnabledModules(deps, caller))
       results.push(...((await module.recordWarnings?.(deps, caller, record, options)) ?? []))
   return {results, doubt: await kind.doubt?.(deps.db, id, translator(options.lang))}
 }
 
 /** Returns all warnings of a request for one reader. A request that has ended can only have differences. */
-export const requestWarnings = async (deps: Deps, caller: Caller, decision: Known, lang: Lang) => ({
-  ...(await currentWarnings(deps, caller, decision, {lang})),
-  differences: await requestDifferences(deps, caller.ability, decision, translator(lang)),
+export const requestWarnings = async (deps: Deps, caller: Caller, decision: VisibleDecision, lang: Lang) => ({
+  ...(await loadCurrentSignerWarnings(deps, caller, decision, {lang})),
+  differences: await buildRequestDifferencesNotice(deps, caller.ability, decision, translator(lang)),
 })
 
-async function slipLines(deps: Deps, decision: Known, {results, doubt}: Warnings): Promise<string[]> {
+async function slipLines(deps: Deps, decision: VisibleDecision, {results, doubt}: SignerWarnings): Promise<string[]> {
   // Confidential warnings are printed only on confidential requests, because people other than the user will handle the
   // slip.
   const printable = (await isSecretRequest(deps, decision)) ? results : results.filter(({isSecret}) => !isSecret)
@@ -89,10 +89,10 @@ async function slipLines(deps: Deps, decision: Known, {results, doubt}: Warnings
  * Returns the warnings as the Thai lines of a routing slip, and whether the request differs from the records.
  * @param stored the warnings that were stored when the request was decided
  */
-export async function printedWarnings(deps: Deps, caller: Caller, decision: Known, stored?: Warnings) {
+export async function buildSlipWarnings(deps: Deps, caller: Caller, decision: VisibleDecision, stored?: SignerWarnings) {
   if (stored) {
     const visible = await Promise.all(
-      modulesFor(deps, caller).map((module) => module.visibleWarnings?.(deps, caller.ability, stored.results) ?? []),
+      listEnabledModules(deps, caller).map((module) => module.visibleWarnings?.(deps, caller.ability, stored.results) ?? []),
     )
     const results = [...visible.flat(), ...stored.results.filter(({result}) => !result)]
     return {warnings: await slipLines(deps, decision, {...stored, results}), isOutdated: false}

@@ -2,8 +2,8 @@
 import type {Deps, Reader} from '#core'
 import {idPattern} from '#lib'
 import {type EditableDocument, rewordedBody} from '#services/documents'
-import {openDecision} from './decision.store.ts'
-import {approvalKinds} from './decision.ts'
+import {findOpenDecision} from './decision.store.ts'
+import {loadApprovalKinds} from './decision.ts'
 import type {ApprovalKind, ApprovalRequest} from './paper.ts'
 
 /** The name under which the wording editor knows the requests of a matter. */
@@ -12,24 +12,24 @@ export const requestDocumentName = (matter: string): string => `${matter}-reques
 /**
  * Options for building a request. With `requestId`, the wording that this earlier request was submitted with is used.
  */
-type Drawing = {names?: ApprovalRequest['names']; isCopy?: boolean; requestId?: string}
+type BuildOptions = {names?: ApprovalRequest['names']; isCopy?: boolean; requestId?: string}
 
 /** Builds a request from its record, in the office's wording. Returns null if there is no such record. */
-export async function drawRequest(db: Reader, kind: ApprovalKind, subjectId: string, drawing: Drawing = {}) {
+export async function buildApprovalRequest(db: Reader, kind: ApprovalKind, subjectId: string, drawing: BuildOptions = {}) {
   const drawn = await kind.draw(db, subjectId, drawing.names, drawing.isCopy)
   const body = drawn?.wording && (await rewordedBody(db, drawn.wording, subjectId, drawing))
   return drawn && body ? {...drawn, document: {...drawn.document, ...body}} : drawn
 }
 
 export async function editableRequests({modules}: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
-  return [...(await approvalKinds(modules))].flatMap(([matter, kind]): EditableDocument | [] => {
+  return [...(await loadApprovalKinds(modules))].flatMap(([matter, kind]): EditableDocument | [] => {
     const {requireAuthor} = kind
     if (!requireAuthor) return []
     return {
       name: requestDocumentName(matter),
       async requireAuthor(deps, db, caller, subjectId) {
         const author = await requireAuthor(deps, db, caller, subjectId)
-        return (await openDecision(db, kind.subject, subjectId)) ? {...author, stage: 'frozen'} : author
+        return (await findOpenDecision(db, kind.subject, subjectId)) ? {...author, stage: 'frozen'} : author
       },
       async draft(_, db, subjectId) {
         const drawn = await kind.draw(db, subjectId)

@@ -1,9 +1,9 @@
 // Finds the forms that resolve a compliance result which depends on a signature.
 import {can} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
-import {decisionsOf, knownDecision, openDecision, stepsOf} from './decision.store.ts'
-import {approvalKind, currentStep, decisionPath, isIssuedState} from './decision.ts'
-import {mayRecord} from './on-paper.actions.ts'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import {listRecordDecisions, findVisibleDecision, findOpenDecision, listDecisionSteps} from './decision.store.ts'
+import {loadApprovalKind, currentStep, decisionPath, isIssuedState} from './decision.ts'
+import {canRecordPaperSignature} from './on-paper.actions.ts'
 import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
 
 /**
@@ -12,20 +12,20 @@ import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
  */
 export async function findRequestForm(
   id: string,
-  {deps: {db}, caller: {ability}}: MendContext,
+  {deps: {db}, caller: {ability}}: ResolvingFormContext,
 ): Promise<ResolvingForm> {
-  const step = currentStep(await stepsOf(db, id))
+  const step = currentStep(await listDecisionSteps(db, id))
   if (!step) return null
-  const request = await knownDecision(db, ability, id)
+  const request = await findVisibleDecision(db, ability, id)
   if (request && can(ability, 'decide', 'DecisionStep', step))
     return {href: `${decisionPath(id)}#sign`, isAllowed: true}
-  const isAllowed = request !== undefined && mayRecord(ability, request, step)
+  const isAllowed = request !== undefined && canRecordPaperSignature(ability, request, step)
   return {href: `${decisionPath(id)}/paper`, isAllowed, role: step.office}
 }
 
 /** Finds the form for the signature that a record waits for. */
-export async function findSignatureForm(subject: string, id: string, context: MendContext): Promise<ResolvingForm> {
-  const request = await openDecision(context.deps.db, subject, id)
+export async function findSignatureForm(subject: string, id: string, context: ResolvingFormContext): Promise<ResolvingForm> {
+  const request = await findOpenDecision(context.deps.db, subject, id)
   return request ? findRequestForm(request.id, context) : null
 }
 
@@ -36,14 +36,14 @@ export async function findSignatureForm(subject: string, id: string, context: Me
 export async function findSignatureCorrection(
   subject: string,
   id: string,
-  {deps: {db, modules}, caller: {ability}}: MendContext,
+  {deps: {db, modules}, caller: {ability}}: ResolvingFormContext,
 ): Promise<ResolvingForm> {
-  const requests = await decisionsOf(db, subject, id)
+  const requests = await listRecordDecisions(db, subject, id)
   const first = requests.findLast(({state}) => isIssuedState(state))
-  if (!first || first !== requests[0] || !(await approvalKind(modules, first.matter)).reopen) return null
-  const steps = await stepsOf(db, first.id)
+  if (!first || first !== requests[0] || !(await loadApprovalKind(modules, first.matter)).reopen) return null
+  const steps = await listDecisionSteps(db, first.id)
   if (!steps.findLast(({state}) => state === 'done')?.onPaper) return null
-  const request = await knownDecision(db, ability, first.id)
+  const request = await findVisibleDecision(db, ability, first.id)
   const isAllowed = request !== undefined && withdrawableSignatures(ability, request, steps).length > 0
   return {href: `${decisionPath(first.id)}/mistake`, isAllowed}
 }

@@ -1,7 +1,7 @@
 import {can} from '#core'
 import type {Responsibility, ResponsibilityKind} from '#services/handover'
 import {decisionPath} from './decision.ts'
-import {unsettledOf} from './inbox.store.ts'
+import {listUnresolvedRequestsByAuthor} from './inbox.store.ts'
 import {isSecretRequest} from './secret-paper.ts'
 
 /**
@@ -15,7 +15,7 @@ const request: ResponsibilityKind = {
   mayLapse: true,
   async of(db, {accountId}, _day, t, {modules}) {
     const found: Responsibility[] = []
-    for (const row of accountId ? await unsettledOf(db, accountId) : []) {
+    for (const row of accountId ? await listUnresolvedRequestsByAuthor(db, accountId) : []) {
       const isDiscreet = modules.some(({discreet, approvalKinds = {}}) => discreet && row.matter in approvalKinds)
       if (isDiscreet || (await isSecretRequest({db, modules}, row))) continue
       found.push({

@@ -2,20 +2,20 @@
 
 import type {Ability, Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {paperEntriesOf, withdrawSignatures} from '#services/from-paper'
+import {listPaperEntries, withdrawSignatures} from '#services/from-paper'
 import {
-  decisionsOf,
+  listRecordDecisions,
   deleteLaterRounds,
-  lockKnownDecision,
-  stepsOf,
+  lockVisibleDecision,
+  listDecisionSteps,
   updateDecision,
-  updateStep,
+  updateDecisionStep,
 } from './decision.store.ts'
-import {approvalKind, isIssuedState} from './decision.ts'
-import {textDifferences} from './differences.ts'
-import {mayRecord} from './on-paper.actions.ts'
-import {registerApproved} from './signed-original.ts'
-import {eventOf, unsigned} from './steps.ts'
+import {loadApprovalKind, isIssuedState} from './decision.ts'
+import {findRequestTextDifferences} from './differences.ts'
+import {canRecordPaperSignature} from './on-paper.actions.ts'
+import {registerApprovedOriginal} from './signed-original.ts'
+import {buildDecisionEvent, unsignedStepColumns} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /**
@@ -25,7 +25,7 @@ import type {DecisionStepTable, DecisionTable} from './tables.ts'
 export function withdrawableSignatures(ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]) {
   if (decision.state === 'recalled' || decision.state === 'withdrawn') return []
   const done = steps.filter(({state}) => state === 'done')
-  return done.slice(done.findLastIndex((step) => step.onPaper === 0 || !mayRecord(ability, decision, step)) + 1)
+  return done.slice(done.findLastIndex((step) => step.onPaper === 0 || !canRecordPaperSignature(ability, decision, step)) + 1)
 }
 
 type Withdrawal = {stepId: string; reason: string; version: number}
@@ -35,10 +35,10 @@ type Withdrawal = {stepId: string; reason: string; version: number}
  * audit trail retains them.
  * @throws Refusal not-found, forbidden, invalid; conflict if a later action cannot be undone
  */
-export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, version}: Withdrawal): Promise<void> {
-  const decision = await lockKnownDecision(tx, id)
+export async function withdrawStepSignature(tx: Tx, deps: Deps, id: string, {stepId, reason, version}: Withdrawal): Promise<void> {
+  const decision = await lockVisibleDecision(tx, id)
   if (decision.version !== version) throw conflict('decision.problem.movedOn')
-  const steps = await stepsOf(tx.db, id)
+  const steps = await listDecisionSteps(tx.db, id)
   const open = withdrawableSignatures(tx.ability, decision, steps)
   if (open.length === 0) throw forbidden()
   const step = open.find((each) => each.id === stepId)
@@ -46,8 +46,8 @@ export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, 
   if (decision.state !== 'open') await reopenRecord(tx, deps, decision)
   await deleteLaterRounds(tx.db, step)
   for (const later of steps.filter(({round, place}) => round === step.round && place > step.place))
-    await updateStep(tx.db, later.id, {...unsigned, state: 'coming', since: null, sinceOn: null})
-  await updateStep(tx.db, step.id, {...unsigned, state: 'current', since: tx.now})
+    await updateDecisionStep(tx.db, later.id, {...unsignedStepColumns, state: 'coming', since: null, sinceOn: null})
+  await updateDecisionStep(tx.db, step.id, {...unsignedStepColumns, state: 'current', since: tx.now})
   await updateDecision(tx.db, decision, {
     state: 'open',
     closedAt: null,
@@ -58,22 +58,22 @@ export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, 
   for (const {id: partId, office, outcome, signedByName, capacity, signedOn} of open.slice(open.indexOf(step))) {
     await withdrawSignatures(tx, {subjectId: id, partId})
     const before = {office, outcome, signedBy: signedByName, capacity, signedOn}
-    tx.record({...eventOf('signature-taken-back', decision), before, reason})
+    tx.record({...buildDecisionEvent('signature-taken-back', decision), before, reason})
   }
 }
 
 async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
   const {id, matter, subject, subjectId, closedOn} = decision
   // An approval with a paper entry on the record must be withdrawn through that entry, which would otherwise remain.
-  if ((await paperEntriesOf(tx.db, {subject, id: subjectId})).some(({doneOn}) => doneOn === closedOn))
+  if ((await listPaperEntries(tx.db, {subject, id: subjectId})).some(({doneOn}) => doneOn === closedOn))
     throw conflict('decision.earlier.onRecord')
-  const {reopen} = await approvalKind(deps.modules, matter)
-  const [latest] = await decisionsOf(tx.db, subject, subjectId)
+  const {reopen} = await loadApprovalKind(deps.modules, matter)
+  const [latest] = await listRecordDecisions(tx.db, subject, subjectId)
   if (latest?.id !== id) throw conflict('decision.problem.proposedAgain')
   if (!reopen) throw conflict('decision.problem.tookEffect')
   await reopen(tx, subjectId)
-  if (isIssuedState(decision.state)) return registerApproved(tx, deps, decision, {letter: null, signerChanges: null})
+  if (isIssuedState(decision.state)) return registerApprovedOriginal(tx, deps, decision, {letter: null, signerChanges: null})
   // The record may have been edited after the request was returned or rejected. Recording the signature again would put
   // those edits into effect.
-  if ((await textDifferences(deps, tx.db, decision))?.length !== 0) throw conflict('decision.problem.editedSince')
+  if ((await findRequestTextDifferences(deps, tx.db, decision))?.length !== 0) throw conflict('decision.problem.editedSince')
 }

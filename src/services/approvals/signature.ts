@@ -1,18 +1,18 @@
 // The lines under a signature on Thai official documents.
 import type {Mandate, Office} from '#core'
-import type {Capacity} from './tables.ts'
+import type {SigningCapacity} from './tables.ts'
 
 /**
  * The names used under a signature: `office` is the Provincial Office ('สำนักงานจังหวัดมุกดาหาร'), `unit` is the
  * document's unit, and `unitHead` is the special title of that unit's head, if any ('คลังจังหวัดมุกดาหาร').
  */
-export type Names = {office: string; unit: string; unitHead?: string}
+export type OfficeNames = {office: string; unit: string; unitHead?: string}
 
 /**
  * Formats an office holder's position as printed under a signature, such as 'ผู้ว่าราชการจังหวัดมุกดาหาร' (Governor of
  * Mukdahan).
  */
-export function postOf(post: Office, {office, unit, unitHead}: Names): string {
+export function formatOfficePosition(post: Office, {office, unit, unitHead}: OfficeNames): string {
   const province = office.replace(/^สำนักงาน/, '')
   if (post === 'governor') return `ผู้ว่าราชการ${province}`
   if (post === 'deputy-governor') return `รองผู้ว่าราชการ${province}`
@@ -20,11 +20,11 @@ export function postOf(post: Office, {office, unit, unitHead}: Names): string {
 }
 
 /** Room for a name that is written in by hand. */
-export const withoutName = `(${' '.repeat(46)})`
+export const blankNameLine = `(${' '.repeat(46)})`
 
-export const nameLine = (name?: string | null): string => (name ? `(${name})` : withoutName)
+export const formatSignerNameLine = (name?: string | null): string => (name ? `(${name})` : blankNameLine)
 
-const labels: Record<Exclude<Capacity, 'holder'>, string> = {
+const labels: Record<Exclude<SigningCapacity, 'holder'>, string> = {
   delegated: 'ปฏิบัติราชการแทน',
   'acting-for': 'รักษาราชการแทน',
   'acting-in': 'รักษาการในตำแหน่ง',
@@ -38,9 +38,9 @@ export function signatureLines(
   name: string,
   post: Office,
   mandate: Pick<Mandate, 'kind' | 'position'> | null,
-  names: Names,
+  names: OfficeNames,
 ): string[] {
   const own = `(${name})`
-  if (!mandate) return [own, postOf(post, names)]
-  return [own, `${mandate.position} ${labels[mandate.kind]}`, postOf(post, names)]
+  if (!mandate) return [own, formatOfficePosition(post, names)]
+  return [own, `${mandate.position} ${labels[mandate.kind]}`, formatOfficePosition(post, names)]
 }

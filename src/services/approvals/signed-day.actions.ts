@@ -5,21 +5,21 @@ import type {Ability, Deps, Reader, Tx} from '#core'
 import {forbidden, invalidField} from '#lib'
 import {withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
-import {knownDecision, lockedDecision, stepsOf, updateDecision, updateStep} from './decision.store.ts'
-import {penHolders} from './holders.ts'
-import {asNamedOn} from './office-names.ts'
-import {listSignature, stakeIn} from './pen-signature.ts'
+import {findVisibleDecision, lockDecision, listDecisionSteps, updateDecision, updateDecisionStep} from './decision.store.ts'
+import {listEligibleSigners} from './holders.ts'
+import {withNameAsOf} from './office-names.ts'
+import {registerStepSignature, loadRequestStake} from './pen-signature.ts'
 import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
-import {eventOf} from './steps.ts'
+import {buildDecisionEvent} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Finds the step that approved a request, provided that it was signed on paper and the user may record it. */
-export const penApproval = async (db: Reader, ability: Ability, decision: DecisionTable | undefined) =>
+export const findPaperApprovalStep = async (db: Reader, ability: Ability, decision: DecisionTable | undefined) =>
   decision?.state === 'approved'
     ? withdrawableSignatures(
         ability,
-        (await knownDecision(db, ability, decision.id)) ?? decision,
-        await stepsOf(db, decision.id),
+        (await findVisibleDecision(db, ability, decision.id)) ?? decision,
+        await listDecisionSteps(db, decision.id),
       ).at(-1)
     : undefined
 
@@ -29,31 +29,31 @@ export const penApproval = async (db: Reader, ability: Ability, decision: Decisi
  * @throws Refusal forbidden; invalid at `signedOn`
  */
 export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn: Day, reason: string): Promise<void> {
-  const decision = await lockedDecision(tx.db, id)
-  const step = await penApproval(tx.db, tx.ability, decision)
+  const decision = await lockDecision(tx.db, id)
+  const step = await findPaperApprovalStep(tx.db, tx.ability, decision)
   if (!decision || !step?.signedOn) throw forbidden()
   if (signedOn < decision.proposedOn)
     throw invalidField('signedOn', 'decision.problem.beforeProposal', {day: decision.proposedOn})
   if (signedOn > tx.today) throw invalidField('signedOn', 'decision.problem.notYet')
   const recordedDay = step.signedOn
   const wasEntitled = async (day: Day) => {
-    const able = await penHolders(deps, tx.db, step, day)
-    const asThen = await Array.fromAsync(able, (each) => asNamedOn(deps, tx.db, each, recordedDay))
+    const able = await listEligibleSigners(deps, tx.db, step, day)
+    const asThen = await Array.fromAsync(able, (each) => withNameAsOf(deps, tx.db, each, recordedDay))
     return [...able, ...asThen].some(({name}) => name === step.signedByName)
   }
   // The new date is checked only for a signer who was authorised on the old date, because a manually entered signer
   // matches no holder on any date.
   if ((await wasEntitled(step.signedOn)) && !(await wasEntitled(signedOn)))
     throw invalidField('signedOn', 'decision.problem.notEntitledThen')
-  await updateStep(tx.db, step.id, {signedOn})
+  await updateDecisionStep(tx.db, step.id, {signedOn})
   await updateDecision(tx.db, decision, {closedOn: signedOn})
   tx.record({
-    ...eventOf('signed-day-corrected', decision),
+    ...buildDecisionEvent('signed-day-corrected', decision),
     before: {signedOn: step.signedOn},
     after: {signedOn},
     reason,
   })
   await withdrawSignatures(tx, {subjectId: id, partId: step.id})
-  const signed = {signer: {name: step.signedByName ?? ''}, stake: await stakeIn(tx, deps, decision), field: 'signedOn'}
-  await listSignature(tx, deps, decision, {...step, signedOn}, signed)
+  const signed = {signer: {name: step.signedByName ?? ''}, stake: await loadRequestStake(tx, deps, decision), field: 'signedOn'}
+  await registerStepSignature(tx, deps, decision, {...step, signedOn}, signed)
 }

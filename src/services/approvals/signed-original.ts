@@ -1,20 +1,20 @@
 // Connects an approval request to the signed original of the document that was archived when it was approved.
 
 import {type Ability, type Deps, type Module, type Reader, type Tx, translator} from '#core'
-import {editionsOf, originalOf, type Registration, registerOriginal} from '#services/documents'
-import {filesSeenBy} from '#services/files'
-import {paperEntriesOf, scansOf} from '#services/from-paper'
-import {readableRecords} from '#services/history'
-import {decisionsOf, knownDecision, stepsOf} from './decision.store.ts'
-import {approvalKind, approvalKinds, isIssuedState} from './decision.ts'
+import {listDocumentEditions, findSignedOriginal, type OriginalRegistration, registerOriginal} from '#services/documents'
+import {listFileViewsForUser} from '#services/files'
+import {listPaperEntries, parseScanIds} from '#services/from-paper'
+import {findReadableRecordIds} from '#services/history'
+import {listRecordDecisions, findVisibleDecision, listDecisionSteps} from './decision.store.ts'
+import {loadApprovalKind, loadApprovalKinds, isIssuedState} from './decision.ts'
 import type {ApprovalKind} from './paper.ts'
 import {isSupersededBySigner} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Stores the number and the signer's changes with the request's archived document, if its kind has one. */
-export async function registerApproved(tx: Tx, deps: Deps, decision: DecisionTable, registration: Registration) {
+export async function registerApprovedOriginal(tx: Tx, deps: Deps, decision: DecisionTable, registration: OriginalRegistration) {
   const {id, matter, subjectId, unitId} = decision
-  const {printed: template} = await approvalKind(deps.modules, matter)
+  const {printed: template} = await loadApprovalKind(deps.modules, matter)
   const record = {subject: 'Decision', subjectId: id, unitId}
   if (template) await registerOriginal(tx, deps, {template, subjectId, record}, registration)
 }
@@ -24,9 +24,9 @@ export async function isChangedBySigner(db: Reader, kind: ApprovalKind | undefin
   const {id, state, matter, subject, subjectId} = decision
   if (!isIssuedState(state)) return isSupersededBySigner(decision)
   if (!kind?.printed) return (await kind?.isChangedBySigner?.(db, subjectId)) ?? false
-  const next = (await decisionsOf(db, subject, subjectId)).findLast((each) => each.matter === matter && each.id > id)
-  const edition = (await editionsOf(db, kind.printed.name, subjectId)).findLast((each) => !next || each.id < next.id)
-  return Boolean(edition && (await originalOf(db, edition.id))?.signerChanges)
+  const next = (await listRecordDecisions(db, subject, subjectId)).findLast((each) => each.matter === matter && each.id > id)
+  const edition = (await listDocumentEditions(db, kind.printed.name, subjectId)).findLast((each) => !next || each.id < next.id)
+  return Boolean(edition && (await findSignedOriginal(db, edition.id))?.signerChanges)
 }
 
 /**
@@ -35,15 +35,15 @@ export async function isChangedBySigner(db: Reader, kind: ApprovalKind | undefin
  */
 export const signedScans: NonNullable<Module['signedScans']> = async (deps, ability, edition) => {
   const [matter, kind] =
-    [...(await approvalKinds(deps.modules))].find(([, each]) => each.printed?.name === edition.kind) ?? []
+    [...(await loadApprovalKinds(deps.modules))].find(([, each]) => each.printed?.name === edition.kind) ?? []
   if (!kind) return []
-  const decision = (await decisionsOf(deps.db, kind.subject, edition.subjectId)).find(
+  const decision = (await listRecordDecisions(deps.db, kind.subject, edition.subjectId)).find(
     (each) => each.matter === matter && each.id < edition.id && (!edition.afterwards || isIssuedState(each.state)),
   )
   if (!decision || !isIssuedState(decision.state)) return []
-  const last = (await stepsOf(deps.db, decision.id)).findLast(({state}) => state === 'done')
-  const mayRead = (await knownDecision(deps.db, ability, decision.id))?.readable
-  const own = mayRead ? await filesSeenBy(deps, ability, {subject: 'Decision', id: decision.id}, translator('th')) : []
+  const last = (await listDecisionSteps(deps.db, decision.id)).findLast(({state}) => state === 'done')
+  const mayRead = (await findVisibleDecision(deps.db, ability, decision.id))?.readable
+  const own = mayRead ? await listFileViewsForUser(deps, ability, {subject: 'Decision', id: decision.id}, translator('th')) : []
   const scans = [
     // Scans uploaded before the final signature was recorded do not show that signature.
     ...own.filter(({at}) => at >= (last?.recordedAt ?? '')),
@@ -58,8 +58,8 @@ export const signedScans: NonNullable<Module['signedScans']> = async (deps, abil
  */
 async function scansOnRecord(deps: Deps, ability: Ability, decision: DecisionTable, signer: string | null) {
   const record = {subject: decision.subject, id: decision.subjectId}
-  const entries = await paperEntriesOf(deps.db, record)
+  const entries = await listPaperEntries(deps.db, record)
   const entry = entries.findLast((each) => each.doneOn === decision.closedOn && each.signer === signer)
-  if (!entry || (await readableRecords(deps, ability, [entry])).size === 0) return []
-  return (await filesSeenBy(deps, ability, record, translator('th'))).filter(({id}) => scansOf(entry).includes(id))
+  if (!entry || (await findReadableRecordIds(deps, ability, [entry])).size === 0) return []
+  return (await listFileViewsForUser(deps, ability, record, translator('th'))).filter(({id}) => parseScanIds(entry).includes(id))
 }

@@ -2,16 +2,16 @@
 import type {Reader} from '#core'
 import {readSignatureLines} from '#services/documents'
 import type {Day} from '#thai'
-import {stepsOf} from './decision.store.ts'
+import {listDecisionSteps} from './decision.store.ts'
 import {currentRound} from './decision.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 /** One party's signature. `lines` are the lines under the signature, starting with the name in brackets. */
-export type SignedSide = {office: DecisionStepTable['office']; lines: string[]; signedOn: Day}
+export type PartySignature = {office: DecisionStepTable['office']; lines: string[]; signedOn: Day}
 
 /** Lists the parties' signatures on a request, in the order of signing. */
-export async function signedSides(db: Reader, decisionId: string): Promise<SignedSide[]> {
-  return currentRound(await stepsOf(db, decisionId)).flatMap(({office, outcome, signature, signedOn}) =>
+export async function listPartySignatures(db: Reader, decisionId: string): Promise<PartySignature[]> {
+  return currentRound(await listDecisionSteps(db, decisionId)).flatMap(({office, outcome, signature, signedOn}) =>
     outcome === 'sign' && signedOn ? {office, signedOn, lines: readSignatureLines(signature ?? '[]')} : [],
   )
 }

@@ -4,15 +4,15 @@
 
 import type {Deps, Tx} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
-import {type Appearance, readAppearance} from '#services/documents'
-import {namesOf} from './decision.ts'
-import {currentWarnings, type Warnings} from './request-warnings.ts'
+import {type DocumentAppearance, readAppearance} from '#services/documents'
+import {parseFrozenNames} from './decision.ts'
+import {loadCurrentSignerWarnings, type SignerWarnings} from './request-warnings.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import {signedSnapshotSchema} from './signed-snapshot.schema.ts'
 import {isSupersededBySigner} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
-type SignedSnapshot = {appearance: Appearance; warnings: Warnings}
+type SignedSnapshot = {appearance: DocumentAppearance; warnings: SignerWarnings}
 
 export const readSignedSnapshot = frozenJsonReader<AcceptedBy<typeof signedSnapshotSchema, SignedSnapshot>>(
   'signed snapshot',
@@ -23,7 +23,7 @@ export const readSignedSnapshot = frozenJsonReader<AcceptedBy<typeof signedSnaps
  * Blanks the text of a confidential warning. A non-confidential request never prints such a warning, so it stores only
  * that the warning existed.
  */
-function withoutSecretText(warning: Warnings['results'][number]): Warnings['results'][number] {
+function withoutSecretText(warning: SignerWarnings['results'][number]): SignerWarnings['results'][number] {
   const {isSecret, result} = warning
   return isSecret ? {isSecret, text: '', ...(result && {result: {...result, textWithoutValues: ''}})} : warning
 }
@@ -38,7 +38,7 @@ export async function namesWithSnapshot(
   // For a signature from paper the warnings are stored unfiltered, because the user who records it may see fewer
   // warnings than the signer did.
   const options = {lang: 'th', isUnfiltered: onPaper} as const
-  const {results, doubt} = await currentWarnings({...deps, db: tx.db}, tx.caller, decision, options)
+  const {results, doubt} = await loadCurrentSignerWarnings({...deps, db: tx.db}, tx.caller, decision, options)
   const isSecret = await isSecretRequest({...deps, db: tx.db}, decision)
   const snapshot: SignedSnapshot = {
     appearance: await readAppearance(tx.db, tx.today),
@@ -46,7 +46,7 @@ export async function namesWithSnapshot(
   }
   // If a request with the signer's corrections is reopened and signed on screen, it becomes a signed memorandum itself
   // and no longer refers to the original request.
-  const names = {...namesOf(decision), ...(!onPaper && {signedRequestId: undefined})}
+  const names = {...parseFrozenNames(decision), ...(!onPaper && {signedRequestId: undefined})}
   return JSON.stringify({...names, signedSnapshot: JSON.stringify(snapshot)})
 }
 
@@ -55,7 +55,7 @@ export async function namesWithSnapshot(
  * signature is ignored.
  */
 export function signedSnapshotOf(decision: DecisionTable): SignedSnapshot | null {
-  const stored = namesOf(decision)?.signedSnapshot
+  const stored = parseFrozenNames(decision)?.signedSnapshot
   const isSigned = decision.state === 'recalled' ? isSupersededBySigner(decision) : decision.state !== 'open'
   return stored && isSigned ? readSignedSnapshot(stored) : null
 }

@@ -2,20 +2,20 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
 import {readSignatureLines} from '#services/documents'
-import {copyFiles, filesOfRecord, unlessUnreadable, uploadsFrom} from '#services/files'
-import {type Stake, withdrawSignatures} from '#services/from-paper'
+import {copyFiles, filesOfRecord, nullIfUnreadable, readFilesAsUploads} from '#services/files'
+import {type DocumentInterests, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {lockKnownDecision, stepsOf, updateDecision, updateStep} from './decision.store.ts'
-import {approvalKind, currentStep, namesOf} from './decision.ts'
-import {penHolders} from './holders.ts'
-import {asNamedOn} from './office-names.ts'
-import {type Pen, recordTrip, typedSigner} from './on-paper.actions.ts'
-import {stakeIn} from './pen-signature.ts'
+import {lockVisibleDecision, listDecisionSteps, updateDecision, updateDecisionStep} from './decision.store.ts'
+import {loadApprovalKind, currentStep, parseFrozenNames} from './decision.ts'
+import {listEligibleSigners} from './holders.ts'
+import {withNameAsOf} from './office-names.ts'
+import {type PaperSignatureInput, recordPaperSignatures, unlistedSignerOption} from './on-paper.actions.ts'
+import {loadRequestStake} from './pen-signature.ts'
 import {isSecretRequest} from './secret-paper.ts'
-import {penApproval} from './signed-day.actions.ts'
-import {signedRequestIdOf} from './signer-changes.ts'
-import {eventOf} from './steps.ts'
+import {findPaperApprovalStep} from './signed-day.actions.ts'
+import {getSignedRequestId} from './signer-changes.ts'
+import {buildDecisionEvent} from './steps.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 /**
@@ -23,34 +23,34 @@ import type {DecisionStepTable} from './tables.ts'
  * caller returns its record to a draft. @throws Refusal forbidden unless the actor may withdraw that signature
  */
 export async function withdrawPaperApproval(tx: Tx, id: string, reason: string): Promise<void> {
-  const decision = await lockKnownDecision(tx, id)
-  const step = await penApproval(tx.db, tx.ability, decision)
+  const decision = await lockVisibleDecision(tx, id)
+  const step = await findPaperApprovalStep(tx.db, tx.ability, decision)
   if (!step || !decision.isOwn) throw forbidden()
   await withdrawSignatures(tx, {subjectId: id, partId: step.id})
-  const names = JSON.stringify({...namesOf(decision), supersededOn: tx.today})
+  const names = JSON.stringify({...parseFrozenNames(decision), supersededOn: tx.today})
   await updateDecision(tx.db, decision, {state: 'recalled', names, differences: null, toAmendSince: null})
-  tx.record({...eventOf('changed-by-signer', decision), reason})
+  tx.record({...buildDecisionEvent('changed-by-signer', decision), reason})
 }
 
 /** Returns a stored approval as the input of the form that records signatures from paper. */
-async function recordedPen({db}: Tx, deps: Deps, step: DecisionStepTable, signedOn: Day): Promise<Pen> {
+async function toPaperSignatureInput({db}: Tx, deps: Deps, step: DecisionStepTable, signedOn: Day): Promise<PaperSignatureInput> {
   const {signedBy, signedByName, capacity, words} = step
   const answer = {outcome: 'approve', words, returnTo: null, signedOn} as const
-  for (const holder of await penHolders(deps, db, step, signedOn)) {
-    const {name} = await asNamedOn(deps, db, holder, signedOn)
+  for (const holder of await listEligibleSigners(deps, db, step, signedOn)) {
+    const {name} = await withNameAsOf(deps, db, holder, signedOn)
     if (signedBy ? holder.accountId === signedBy : name === signedByName) return {...answer, signer: holder.id}
   }
   // The second line of a delegate's signature is the delegate's post, followed by one word for the capacity.
   const [, postLine = ''] = readSignatureLines(step.signature ?? '[]')
   const signerPost = postLine.replace(/ \S+$/, '')
-  return {...answer, signer: typedSigner, signerName: signedByName, signerCapacity: capacity, signerPost}
+  return {...answer, signer: unlistedSignerOption, signerName: signedByName, signerCapacity: capacity, signerPost}
 }
 
 /**
  * The input for copying a withdrawn approval to a new request. `scan` replaces the withdrawn approval's scans. `facts`
  * are shown to the second person, who may have no access to the draft.
  */
-type Repetition = {withdrawnId: string; requestId: string; scan: Upload | null; facts: NonNullable<Stake['facts']>}
+type Repetition = {withdrawnId: string; requestId: string; scan: Upload | null; facts: NonNullable<DocumentInterests['facts']>}
 
 /**
  * Records the signer, date and scans of a withdrawn approval on a new request with one step. The signature passes every
@@ -62,32 +62,32 @@ export async function repeatPaperApproval(
   deps: Deps,
   {withdrawnId, requestId, scan, facts}: Repetition,
 ): Promise<void> {
-  const withdrawn = await lockKnownDecision(tx, withdrawnId)
-  const signed = (await stepsOf(tx.db, withdrawnId)).findLast(({outcome}) => outcome === 'approve')
+  const withdrawn = await lockVisibleDecision(tx, withdrawnId)
+  const signed = (await listDecisionSteps(tx.db, withdrawnId)).findLast(({outcome}) => outcome === 'approve')
   if (withdrawn.state !== 'recalled' || !signed?.onPaper || !signed.signedOn) throw conflict('decision.problem.movedOn')
-  const request = await lockKnownDecision(tx, requestId)
+  const request = await lockVisibleDecision(tx, requestId)
   const {subject, subjectId, unitId, matter} = request
-  const stake = await stakeIn(tx, deps, request)
+  const stake = await loadRequestStake(tx, deps, request)
   // A new scan is required if a second person will verify it, because that person sees only the files submitted with
   // the form.
   if (!scan && (stake.isOwnMatter || stake.alert)) throw invalidField('scan', 'decision.problem.scan')
-  const step = orNotFound(currentStep(await stepsOf(tx.db, requestId)))
-  const names = JSON.stringify({...namesOf(request), signedRequestId: signedRequestIdOf(withdrawn) ?? withdrawnId})
+  const step = orNotFound(currentStep(await listDecisionSteps(tx.db, requestId)))
+  const names = JSON.stringify({...parseFrozenNames(request), signedRequestId: getSignedRequestId(withdrawn) ?? withdrawnId})
   await updateDecision(tx.db, request, {names, proposedOn: withdrawn.proposedOn})
-  await updateStep(tx.db, step.id, {sinceOn: signed.sinceOn})
+  await updateDecisionStep(tx.db, step.id, {sinceOn: signed.sinceOn})
 
   const files = scan ? [] : await filesOfRecord(tx.db, 'Decision', withdrawnId)
   // Scans uploaded before the approval was recorded do not show the approval.
   const scans = files.filter(({storedAt}) => storedAt >= (signed.recordedAt ?? ''))
   const reading = {...deps, db: tx.db}
-  const stored = await Array.fromAsync(uploadsFrom(reading, scans.slice(0, 1))).catch(unlessUnreadable)
-  await recordTrip(tx, deps, requestId, {
+  const stored = await Array.fromAsync(readFilesAsUploads(reading, scans.slice(0, 1))).catch(nullIfUnreadable)
+  await recordPaperSignatures(tx, deps, requestId, {
     version: request.version + 1,
-    pens: new Map([[step.place, await recordedPen(tx, deps, signed, signed.signedOn)]]),
+    pens: new Map([[step.place, await toPaperSignatureInput(tx, deps, signed, signed.signedOn)]]),
     scan: scan ?? stored?.[0] ?? null,
     comparison: {
       facts: [...facts, ...(stake.facts ?? [])],
-      about: {subject, subjectId, href: (await approvalKind(deps.modules, matter)).href(subjectId)},
+      about: {subject, subjectId, href: (await loadApprovalKind(deps.modules, matter)).href(subjectId)},
     },
     fieldOf: () => '',
   })

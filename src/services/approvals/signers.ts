@@ -2,29 +2,29 @@
 // acting on their behalf.
 import type {Deps, Office, Reader} from '#core'
 import type {Day} from '#thai'
-import {type PenHolder, penHolders} from './holders.ts'
-import {asNamedOn, officeNames} from './office-names.ts'
-import {postOf, signatureLines, withoutName} from './signature.ts'
+import {type EligibleSigner, listEligibleSigners} from './holders.ts'
+import {withNameAsOf, loadOfficeNames} from './office-names.ts'
+import {formatOfficePosition, signatureLines, blankNameLine} from './signature.ts'
 
 /**
  * A possible signer of a document. `id` identifies the signer in a form. If the office's holder is unknown, the name in
  * `lines` is blank.
  */
-export type Signer = {id: string; office: Office; lines: string[]}
+export type DocumentSigner = {id: string; office: Office; lines: string[]}
 
 /**
  * Lists today's possible signers for each office. If no one holds the first office, it is offered with its position and
  * a blank name.
  */
-export async function signersOf(
+export async function listDocumentSigners(
   deps: Pick<Deps, 'abilityOf' | 'modules' | 'clock'>,
   db: Reader,
   {offices, unitId, matter}: {offices: readonly Office[]; unitId: string; matter: string},
-): Promise<Signer[]> {
-  const names = await officeNames(deps, db, unitId)
-  const signers: Signer[] = []
+): Promise<DocumentSigner[]> {
+  const names = await loadOfficeNames(deps, db, unitId)
+  const signers: DocumentSigner[] = []
   for (const office of offices) {
-    const found = await penHolders(
+    const found = await listEligibleSigners(
       deps,
       db,
       {office, unitId, matter, amount: null, proposedBy: null},
@@ -33,7 +33,7 @@ export async function signersOf(
     for (const {id, name, mandate} of found)
       signers.push({id: `${office}.${id}`, office, lines: signatureLines(name, office, mandate, names)})
     if (found.length === 0 && office === offices[0])
-      signers.push({id: office, office, lines: [withoutName, postOf(office, names)]})
+      signers.push({id: office, office, lines: [blankNameLine, formatOfficePosition(office, names)]})
   }
   return signers
 }
@@ -42,29 +42,29 @@ export async function signersOf(
  * Picks the expected signer. Someone acting for the office is preferred, because the holder is then away. Returns
  * undefined unless there is exactly one candidate.
  */
-export function likelySigner(able: readonly PenHolder[]): PenHolder | undefined {
-  const acting = able.filter(({capacity}) => capacity === 'acting-for' || capacity === 'acting-in')
-  const likely = acting.length > 0 ? acting : able.filter(({capacity}) => capacity === 'holder')
+export function pickLikelySigner(candidates: readonly EligibleSigner[]): EligibleSigner | undefined {
+  const acting = candidates.filter(({capacity}) => capacity === 'acting-for' || capacity === 'acting-in')
+  const likely = acting.length > 0 ? acting : candidates.filter(({capacity}) => capacity === 'holder')
   return likely.length === 1 ? likely[0] : undefined
 }
 
 /** The name to print above an office's post. Null if it is not known, or somebody acts in the holder's place that day. */
-export async function holderName(deps: Deps, db: Reader, office: Office, unitId: string, day = deps.clock.today()) {
-  const signer = likelySigner(
-    await penHolders(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day),
+export async function findOfficeHolderName(deps: Deps, db: Reader, office: Office, unitId: string, day = deps.clock.today()) {
+  const signer = pickLikelySigner(
+    await listEligibleSigners(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day),
   )
-  return signer?.capacity === 'holder' ? (await asNamedOn(deps, db, signer, day)).name : null
+  return signer?.capacity === 'holder' ? (await withNameAsOf(deps, db, signer, day)).name : null
 }
 
 /** Finds an office's actual holder on a date, even while someone else acts for them. */
-export async function holderOn(
+export async function findOfficeHolderOn(
   deps: Pick<Deps, 'abilityOf' | 'modules'>,
   db: Reader,
   office: Office,
   unitId: string,
   day: Day,
 ) {
-  const holders = await penHolders(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day)
+  const holders = await listEligibleSigners(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day)
   const holder = holders.find(({mandate}) => !mandate)
-  return holder && asNamedOn(deps, db, holder, day)
+  return holder && withNameAsOf(deps, db, holder, day)
 }

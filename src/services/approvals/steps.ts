@@ -3,19 +3,19 @@
 import type {Deps, Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import {updateStep} from './decision.store.ts'
-import {penHolders} from './holders.ts'
+import {updateDecisionStep} from './decision.store.ts'
+import {listEligibleSigners} from './holders.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /** Builds the common fields of an approval request's audit event. */
-export const eventOf = (verb: string, {id, unitId}: DecisionTable) => ({
+export const buildDecisionEvent = (verb: string, {id, unitId}: DecisionTable) => ({
   type: `decision.paper.${verb}`,
   subject: 'Decision',
   subjectId: id,
   unitId,
 })
 
-export const unsigned = {
+export const unsignedStepColumns = {
   outcome: null,
   words: null,
   returnedTo: null,
@@ -30,7 +30,7 @@ export const unsigned = {
   recordedByName: null,
 }
 
-export const newStep = (
+export const buildDecisionStep = (
   decision: DecisionTable,
   step: Pick<DecisionStepTable, 'office' | 'kind' | 'place' | 'round'> & {proposedBy?: string | null},
 ): DecisionStepTable => ({
@@ -44,7 +44,7 @@ export const newStep = (
   ...step,
   since: null,
   sinceOn: null,
-  ...unsigned,
+  ...unsignedStepColumns,
 })
 
 /**
@@ -53,7 +53,7 @@ export const newStep = (
  */
 export async function hasSigner(tx: Tx, deps: Deps, step: DecisionStepTable, arrivedOn: Day): Promise<boolean> {
   for (const day of new Set([tx.today, arrivedOn]))
-    if ((await penHolders(deps, tx.db, step, day)).length > 0) return true
+    if ((await listEligibleSigners(deps, tx.db, step, day)).length > 0) return true
   return false
 }
 
@@ -61,7 +61,7 @@ export async function hasSigner(tx: Tx, deps: Deps, step: DecisionStepTable, arr
  * Starts the next step on the given date, skipping opinion steps that no one can sign. Returns the new current step, or
  * null if none is left.
  */
-export async function moveOn(
+export async function advanceToNextStep(
   tx: Tx,
   deps: Deps,
   coming: DecisionStepTable[],
@@ -69,7 +69,7 @@ export async function moveOn(
 ): Promise<DecisionStepTable | null> {
   for (const step of coming) {
     const passed = step.kind === 'opinion' && !(await hasSigner(tx, deps, step, on))
-    await updateStep(tx.db, step.id, {state: passed ? 'passed-over' : 'current', since: tx.now, sinceOn: on})
+    await updateDecisionStep(tx.db, step.id, {state: passed ? 'passed-over' : 'current', since: tx.now, sinceOn: on})
     if (!passed) return step
   }
   return null

@@ -1,6 +1,6 @@
 import type {MandateKind, Office} from '#core'
 import type {Json} from '#lib'
-import type {Ending, RequestedAct} from './paper.ts'
+import type {ApprovalEndState, RequestedAct} from './paper.ts'
 
 declare module '#core' {
   interface Database {
@@ -34,7 +34,7 @@ export type DecisionTable = {
    * The request's status. `withdrawn` means that the submitter abandoned it after it was returned, or that its approval
    * was recorded by mistake.
    */
-  state: 'open' | Ending | 'withdrawn'
+  state: 'open' | ApprovalEndState | 'withdrawn'
   closedAt: string | null
   closedOn: string | null
   /**
@@ -46,9 +46,9 @@ export type DecisionTable = {
   version: number
 }
 
-export type Outcome = 'agree' | 'disagree' | 'sign' | 'decline' | 'approve' | 'reject' | 'note' | 'order' | 'return'
+export type StepOutcome = 'agree' | 'disagree' | 'sign' | 'decline' | 'approve' | 'reject' | 'note' | 'order' | 'return'
 type StepState = 'coming' | 'current' | 'done' | 'passed-over' | 'dropped'
-export type Capacity = 'holder' | MandateKind
+export type SigningCapacity = 'holder' | MandateKind
 
 /**
  * One office's step on an approval route. A request that is returned to an earlier office repeats the steps in a new
@@ -69,13 +69,13 @@ export type DecisionStepTable = {
   since: string | null
   /** The day on which the request came to this office: the day the office before it signed. */
   sinceOn: string | null
-  outcome: Outcome | null
+  outcome: StepOutcome | null
   words: string | null
   /** The number (`place`) of the step to which the request was returned; 0 means the submitter. */
   returnedTo: number | null
   signedBy: string | null
   signedByName: string | null
-  capacity: Capacity | null
+  capacity: SigningCapacity | null
   mandateId: string | null
   /** The lines under the signature, as JSON. */
   signature: string | null

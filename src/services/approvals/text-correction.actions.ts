@@ -1,20 +1,20 @@
 import {isDeepStrictEqual} from 'node:util'
 import {type Ability, type Alert, type Deps, type NewEvent, type Reader, recordKinds, type Tx} from '#core'
 import {conflict, type Message} from '#lib'
-import {type PaperRecordTable, recordAgain, requireNoneWaiting} from '#services/from-paper'
-import {changedFields} from '#services/history'
-import {archiveCorrected, lastApproval} from './approved-earlier.ts'
+import {type PaperRecordTable, replacePaperEntry, assertNoPendingComparison} from '#services/from-paper'
+import {describeChangedFields} from '#services/history'
+import {archiveCorrectedApproval, requireEarlierApproval} from './approved-earlier.ts'
 import {updateDecision} from './decision.store.ts'
-import {approvalKind, hashOf, namesOf} from './decision.ts'
-import {textDifferences} from './differences.ts'
-import {drawRequest} from './request-wording.ts'
-import {eventOf} from './steps.ts'
+import {loadApprovalKind, hashRequestContent, parseFrozenNames} from './decision.ts'
+import {findRequestTextDifferences} from './differences.ts'
+import {buildApprovalRequest} from './request-wording.ts'
+import {buildDecisionEvent} from './steps.ts'
 
 /**
  * The paper entry of a text copied from a signed document. `decisionId` identifies its approval, in case a later
  * request was unsuccessful.
  */
-type Copy = PaperRecordTable & {decisionId?: string | null}
+type TranscriptionEntry = PaperRecordTable & {decisionId?: string | null}
 
 /** Declares how to correct a type of record whose text may have been copied from a signed document. */
 export type TextCorrection = {
@@ -28,7 +28,7 @@ export type TextCorrection = {
    * Finds the paper entry of the record's current text, if that text came from paper.
    * @throws Refusal conflict in every case in which the entry could not be withdrawn
    */
-  entryOf(db: Reader, id: string): Promise<Copy | undefined>
+  entryOf(db: Reader, id: string): Promise<TranscriptionEntry | undefined>
   /**
    * Validates the corrected text as on first entry, and updates the values calculated from it.
    * @throws Refusal
@@ -49,7 +49,7 @@ export const isBeingCorrected = (tx: Tx, id: string): boolean => correctedRecord
  * Returns the paper entry from which a record's text was copied.
  * @throws Refusal conflict if the text did not come from paper
  */
-export async function requireCopy(db: Reader, correction: TextCorrection, id: string): Promise<Copy> {
+export async function requireTranscriptionEntry(db: Reader, correction: TextCorrection, id: string): Promise<TranscriptionEntry> {
   const entry = await correction.entryOf(db, id)
   if (!entry) throw conflict('textCorrection.problem.notFromPaper')
   return entry
@@ -60,29 +60,29 @@ export async function requireCopy(db: Reader, correction: TextCorrection, id: st
  * edition.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
-export async function correctText(
+export async function correctTranscribedText(
   tx: Tx,
   deps: Deps,
   correction: TextCorrection,
   {id, part, reason, edit}: {id: string; part: string; reason: string; edit(tx: Tx): Promise<unknown>},
 ): Promise<void> {
   await correction.records.lockForUpdate(tx, id, 'propose', null)
-  const entry = await requireCopy(tx.db, correction, id)
-  const {decision} = await lastApproval(tx, entry)
-  await requireNoneWaiting({...deps, db: tx.db}, tx.caller, entry)
+  const entry = await requireTranscriptionEntry(tx.db, correction, id)
+  const {decision} = await requireEarlierApproval(tx, entry)
+  await assertNoPendingComparison({...deps, db: tx.db}, tx.caller, entry)
   const events: NewEvent[] = []
   const editing: Tx = {...tx, record: (...more) => events.push(...more)}
   correctedRecords.set(editing, id)
   await edit(editing)
   tx.record(...events)
   await correction.settle(tx, id, reason, deps)
-  const kind = await approvalKind(deps.modules, decision.matter)
-  const names = namesOf(decision) ?? {}
-  const drawn = await drawRequest(tx.db, kind, id, {names, requestId: decision.id})
-  const differences = await textDifferences(deps, tx.db, decision)
+  const kind = await loadApprovalKind(deps.modules, decision.matter)
+  const names = parseFrozenNames(decision) ?? {}
+  const drawn = await buildApprovalRequest(tx.db, kind, id, {names, requestId: decision.id})
+  const differences = await findRequestTextDifferences(deps, tx.db, decision)
   if (!drawn || !differences) throw conflict('decision.problem.changedSince')
   if (differences.length === 0 && !events.some(changesField)) throw conflict('textCorrection.problem.unchanged')
-  const after = {title: drawn.title, contentHash: hashOf(drawn)}
+  const after = {title: drawn.title, contentHash: hashRequestContent(drawn)}
   await updateDecision(tx.db, decision, {
     ...after,
     amount: drawn.amount,
@@ -90,15 +90,15 @@ export async function correctText(
     names: JSON.stringify({...names, ...drawn.names}),
   })
   const before = {title: decision.title, contentHash: decision.contentHash}
-  tx.record({...eventOf('text-corrected', decision), before, after, reason})
-  await archiveCorrected(tx, deps, decision, {on: entry.doneOn, reason})
+  tx.record({...buildDecisionEvent('text-corrected', decision), before, after, reason})
+  await archiveCorrectedApproval(tx, deps, decision, {on: entry.doneOn, reason})
   // The second person is shown the actual changes, and so need not rely on the stated reason.
   const facts = [
     {label: 'textCorrection.part', value: part},
     ...(await fieldFacts(tx, deps, events)),
     ...lineFacts(differences),
   ]
-  await recordAgain(tx, deps, entry, {label: 'textCorrection.title', reason, facts, alert: correction.alert})
+  await replacePaperEntry(tx, deps, entry, {label: 'textCorrection.title', reason, facts, alert: correction.alert})
 }
 
 const changesField = ({before = {}, after = {}}: NewEvent): boolean =>
@@ -109,7 +109,7 @@ const changesField = ({before = {}, after = {}}: NewEvent): boolean =>
  * printed.
  */
 async function fieldFacts({db}: Tx, deps: Deps, events: NewEvent[]) {
-  const changes = await Promise.all(events.map((event) => changedFields(db, recordKinds(deps), event)))
+  const changes = await Promise.all(events.map((event) => describeChangedFields(db, recordKinds(deps), event)))
   return changes.flat().map(({label, before, after}) => ({
     label: 'textCorrection.changed',
     value: `${label}: ${before ?? '–'} → ${after ?? '–'}`,

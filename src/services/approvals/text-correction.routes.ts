@@ -1,9 +1,9 @@
 // Reuses a draft's edit forms under `<record>/correction`, to correct a text that was copied from a signed document.
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
-import {type PaperRecordTable, paperAct, requireNoneWaiting} from '#services/from-paper'
-import {type Ctx, type Fields, type Form, field, type formGroup} from '#web'
-import {correctText, requireCopy, type TextCorrection} from './text-correction.actions.ts'
+import {type PaperRecordTable, loadPaperAct, assertNoPendingComparison} from '#services/from-paper'
+import {type Ctx, type Fields, type FormDeclaration, field, type formGroup} from '#web'
+import {correctTranscribedText, requireTranscriptionEntry, type TextCorrection} from './text-correction.actions.ts'
 
 /**
  * The field for the reason for a correction. It is not named `reason`, because some of the reused forms already have
@@ -11,16 +11,16 @@ import {correctText, requireCopy, type TextCorrection} from './text-correction.a
  */
 const correctionReason = field.textarea(2000, {label: 'textCorrection.reason', rows: 2})
 
-type Edit<R, F extends Fields> = Extract<Form<R, F, unknown>, {run: unknown}>
+type Edit<R, F extends Fields> = Extract<FormDeclaration<R, F, unknown>, {run: unknown}>
 type Load<R> = {load(ctx: Ctx): Promise<R>}
-type Differences<R, F extends Fields> = Partial<Load<R>> & Pick<Form<R, F, unknown>, 'adapt'>
+type CorrectionOverrides<R, F extends Fields> = Partial<Load<R>> & Pick<FormDeclaration<R, F, unknown>, 'adapt'>
 
 /**
  * Returns the label of the document part that the requested URL corrects.
  * @throws Refusal not-found
  */
-async function partAt({modules}: Deps, db: Reader, entry: PaperRecordTable, {path}: Ctx, t: Translate) {
-  const parts = await (await paperAct(modules, entry.act)).parts?.(db, entry, t)
+async function findPartLabel({modules}: Deps, db: Reader, entry: PaperRecordTable, {path}: Ctx, t: Translate) {
+  const parts = await (await loadPaperAct(modules, entry.act)).parts?.(db, entry, t)
   return orNotFound(parts?.find(({href}) => href === path)).label
 }
 
@@ -28,11 +28,11 @@ async function partAt({modules}: Deps, db: Reader, entry: PaperRecordTable, {pat
  * Wraps `form` so that each form is registered twice: for editing the draft, and for correcting the signed text. A
  * form's `inCorrection` holds the overrides for the correction.
  */
-export const withCorrection =
+export const withTextCorrection =
   <Base>(form: ReturnType<typeof formGroup<Base>>, deps: Deps, correction: TextCorrection) =>
   <R extends Base, F extends Fields = Record<never, never>>(
     name: string,
-    draft: Form<R, F, unknown> & Load<R> & {inCorrection?: NoInfer<Differences<R, F>>},
+    draft: FormDeclaration<R, F, unknown> & Load<R> & {inCorrection?: NoInfer<CorrectionOverrides<R, F>>},
   ): void => {
     form<R, F>(name, draft)
     const edit = {...draft, ...draft.inCorrection} as unknown as Edit<R, Fields> & Load<R>
@@ -44,12 +44,12 @@ export const withCorrection =
       async load(ctx: Ctx) {
         const id = String(ctx.params.id)
         await correction.records.require(deps.db, ctx.state.caller.ability, id, 'propose')
-        return {entry: await requireCopy(deps.db, correction, id), ...(await edit.load(ctx))}
+        return {entry: await requireTranscriptionEntry(deps.db, correction, id), ...(await edit.load(ctx))}
       },
-      requireOpen: ({entry}, ctx) => requireNoneWaiting(deps, ctx.state.caller, entry),
+      requireOpen: ({entry}, ctx) => assertNoPendingComparison(deps, ctx.state.caller, entry),
       fields: {...edit.fields, correctionReason},
       async page(record, t, ctx) {
-        const part = await partAt(deps, deps.db, record.entry, ctx, t)
+        const part = await findPartLabel(deps, deps.db, record.entry, ctx, t)
         return {
           ...(await edit.page?.(record, t, ctx)),
           title: t('textCorrection.title'),
@@ -57,11 +57,11 @@ export const withCorrection =
           verb: t('textCorrection.submit'),
         }
       },
-      follows: async (db, {entry}, t) => (await paperAct(deps.modules, entry.act)).follows?.(db, entry, t) ?? [],
+      follows: async (db, {entry}, t) => (await loadPaperAct(deps.modules, entry.act)).follows?.(db, entry, t) ?? [],
       run: async (tx, record, {correctionReason: reason, ...input}, submission) =>
-        correctText(tx, deps, correction, {
+        correctTranscribedText(tx, deps, correction, {
           id: record.entry.subjectId,
-          part: await partAt(deps, tx.db, record.entry, submission.ctx, translator('th')),
+          part: await findPartLabel(deps, tx.db, record.entry, submission.ctx, translator('th')),
           reason: String(reason),
           edit: (editing) => edit.run(editing, record, input, submission),
         }),

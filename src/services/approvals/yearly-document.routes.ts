@@ -2,8 +2,8 @@ import type {Deps, Translate, Tx} from '#core'
 import type {draftCallout} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {type Crumb, type Ctx, field, formGroup, type Routes} from '#web'
-import {approvalFields} from './approved-earlier.ts'
-import {proposalFor} from './proposal-form.ts'
+import {paperApprovalFields} from './approved-earlier.ts'
+import {buildProposalForm} from './proposal-form.ts'
 import {readDocumentRequests, type YearlyProposal, yearlyDocumentRoutes} from './yearly-document.ts'
 
 type ProposalForms<Row> = {
@@ -31,7 +31,7 @@ export function addYearlyProposalForms<Row extends {id: string; unitId: string}>
   {path, messages, subject, signedAct, load, above, draftLinks, warnings, propose}: ProposalForms<Row>,
 ): void {
   const form = formGroup<Row>(router, deps, {messages, load, above})
-  const proposal = proposalFor(yearlyDocumentRoutes, 'decision.yearly.field')
+  const proposal = buildProposalForm(yearlyDocumentRoutes, 'decision.yearly.field')
   const reason = field.textarea(2000, {label: 'decision.yearly.field.reason'})
   const shared = {
     adapt: async ({id}: Row) =>
@@ -50,7 +50,7 @@ export function addYearlyProposalForms<Row extends {id: string; unitId: string}>
   })
   form('paper', {
     path: `${path}/from-paper`,
-    fields: {...approvalFields, note: proposal.fields.note},
+    fields: {...paperApprovalFields, note: proposal.fields.note},
     ...shared,
     widgets: offerSigners(deps, signedAct),
     run: (tx, {id}, {note, ...earlier}) => propose(tx, deps, id, {route: null, note, earlier}),

@@ -6,16 +6,16 @@ import {conflict, type Problem} from '#lib'
 import type {Day} from '#thai'
 import type {Input} from '#web'
 import {problemAt} from '#web/fields'
-import type {approvalFields} from './approved-earlier.ts'
-import {stateBadge} from './decision.page.ts'
-import {decisionsOf} from './decision.store.ts'
+import type {paperApprovalFields} from './approved-earlier.ts'
+import {decisionStateBadge} from './decision.page.ts'
+import {listRecordDecisions} from './decision.store.ts'
 import {decisionPath} from './decision.ts'
-import type {ApprovalKind, Routing} from './paper.ts'
+import type {ApprovalKind, ApprovalRouting} from './paper.ts'
 
 /**
  * The input for submitting a yearly document. `earlier` holds the signature details if it was already signed on paper.
  */
-export type YearlyProposal = Routing & {earlier?: Input<typeof approvalFields>}
+export type YearlyProposal = ApprovalRouting & {earlier?: Input<typeof paperApprovalFields>}
 
 const governor = {office: 'governor', kind: 'decision'} as const
 
@@ -30,7 +30,7 @@ export const yearlyDocumentRoutes: ApprovalKind['routes'] = [
 
 /** Reads the approval requests of a document, latest first. A document that was not begun has no id and no requests. */
 export async function readDocumentRequests(db: Reader, subject: string, id: string | undefined) {
-  const all = id ? await decisionsOf(db, subject, id) : []
+  const all = id ? await listRecordDecisions(db, subject, id) : []
   return {all, open: all.find(({state}) => state === 'open'), approved: all.filter(({state}) => state === 'approved')}
 }
 
@@ -41,7 +41,7 @@ export const validateAmendmentDay = (field: string, stated: Day, previousDay?: D
   previousDay && stated < previousDay ? [problemAt(field, 'decision.yearly.beforePrevious', {day: previousDay})] : []
 
 /** An amendment must give its reason in the note. The first proposal needs no note. */
-export const validateAmendmentReason = ({approved}: DocumentRequests, {note}: Routing): Problem[] =>
+export const validateAmendmentReason = ({approved}: DocumentRequests, {note}: ApprovalRouting): Problem[] =>
   approved.length > 0 && !note ? [problemAt('note', 'form.required')] : []
 
 /**
@@ -60,10 +60,10 @@ export function findPaperApproval({all, open, approved}: DocumentRequests, entry
 export function describeDocumentRequests({all, open, approved}: DocumentRequests, path: string, t: Translate) {
   const current = open ?? approved[0]
   return {
-    status: current ? stateBadge(current.state, t) : {label: t('decision.yearly.draft'), tone: 'neutral'},
+    status: current ? decisionStateBadge(current.state, t) : {label: t('decision.yearly.draft'), tone: 'neutral'},
     next: open
       ? {label: t('decision.yearly.openRequest'), href: decisionPath(open.id)}
       : {label: t(current ? 'decision.yearly.amend' : 'decision.yearly.propose'), href: `${path}/proposal`},
-    requests: all.map(({id, title, state}) => ({title, href: decisionPath(id), badge: stateBadge(state, t)})),
+    requests: all.map(({id, title, state}) => ({title, href: decisionPath(id), badge: decisionStateBadge(state, t)})),
   }
 }

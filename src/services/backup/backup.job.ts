@@ -5,18 +5,18 @@ import {type Caller, type Deps, transact} from '#core'
 import {newId} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {readSetting} from '#services/settings'
-import {backupMade, backupSubject} from './backup.store.ts'
-import {addBackupToFolder, type Made} from './backup.ts'
+import {backupMadeEvent, backupSubject} from './backup.store.ts'
+import {addBackupToFolder, type BackupResult} from './backup.ts'
 import {listOwnBackups} from './existing-files.ts'
-import {type OnProgress, stepMessage} from './progress.ts'
+import {type BackupProgressListener, backupStepMessage} from './progress.ts'
 import {dailyBackupName, selectExpiredBackups} from './retention.ts'
 
 /** Records a finished backup in the audit trail. */
-export async function recordBackup(deps: Deps, caller: Caller, made: Made): Promise<void> {
+export async function recordBackup(deps: Deps, caller: Caller, made: BackupResult): Promise<void> {
   const {file, bytes, records, attachments} = made
   await transact(deps, caller, async (tx) =>
     tx.record({
-      type: backupMade,
+      type: backupMadeEvent,
       subject: backupSubject,
       subjectId: newId(),
       unitId: null,
@@ -30,8 +30,8 @@ export const runBackupJob: JobRunner = async (deps, {caller, progress}) => {
   if (backupDir === null) return {}
   const today = deps.clock.today()
   // Writing fills the first half of the job's progress bar, and verifying fills the second half.
-  const onProgress: OnProgress = (current) =>
-    progress((current.step === 'writing' ? 0 : 0.5) + current.fraction / 2, stepMessage(current))
+  const onProgress: BackupProgressListener = (current) =>
+    progress((current.step === 'writing' ? 0 : 0.5) + current.fraction / 2, backupStepMessage(current))
   const made = await addBackupToFolder(deps, backupDir, (number) => dailyBackupName(today, number), onProgress)
   await recordBackup(deps, caller, made)
   await deleteExpiredBackups(deps, backupDir)

@@ -1,8 +1,8 @@
 import {canSome, type Deps} from '#core'
 import {conflict, forbidden, newId} from '#lib'
-import {planJob} from '#services/jobs'
+import {scheduleJob} from '#services/jobs'
 import {formGroup, type Routes} from '#web'
-import {backupSubject, keyCopied, makeBackupJob} from './backup.store.ts'
+import {backupSubject, keyCopiedEvent, makeBackupJob} from './backup.store.ts'
 
 /** Registers the actions of the system status page that start a backup and confirm that the key file was copied. */
 export function backupRoutes(router: Routes, deps: Deps): void {
@@ -18,14 +18,14 @@ export function backupRoutes(router: Routes, deps: Deps): void {
     postTo: '/health/backups',
     handle({accountId}) {
       if (deps.config.backupDir === null) throw conflict('backup.problem.noFolder')
-      return planJob(deps.db, {kind: makeBackupJob, accountId, slot: 'backup asked for'})
+      return scheduleJob(deps.db, {kind: makeBackupJob, accountId, slot: 'backup asked for'})
     },
     redirect: (id) => `/jobs/${id}`,
     flash: null,
   })
   form('key', {
     postTo: '/health/key',
-    run: async (tx) => tx.record({type: keyCopied, subject: backupSubject, subjectId: newId(), unitId: null}),
+    run: async (tx) => tx.record({type: keyCopiedEvent, subject: backupSubject, subjectId: newId(), unitId: null}),
     flash: 'health.key.said',
   })
 }

@@ -5,20 +5,20 @@ import {clockDriftMs, readJson, trustedNow} from '#lib'
 
 export const makeBackupJob = 'backup.make'
 export const backupSubject = 'Backup'
-export const backupMade = 'backup.file.made'
+export const backupMadeEvent = 'backup.file.made'
 
-export const backupsMade = (db: Reader) =>
+export const selectBackupIds = (db: Reader) =>
   db.selectFrom('event').select('subjectId as id').where('subject', '=', backupSubject)
 
 /**
  * Returns the time of the last successful backup. Backups dated in the future are ignored, because they would hide that
  * no backup has been made since.
  */
-export async function lastBackup(db: Reader): Promise<string | null> {
+export async function findLastBackupTime(db: Reader): Promise<string | null> {
   const row = await db
     .selectFrom('event')
     .select('at')
-    .where('type', '=', backupMade)
+    .where('type', '=', backupMadeEvent)
     .where('at', '<', new Date(trustedNow() + clockDriftMs).toISOString())
     .orderBy('id', 'desc')
     .limit(1)
@@ -33,7 +33,7 @@ export async function recordedBackupFiles(db: Reader, limit?: number): Promise<{
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select('eventPayload.body')
     .where('event.subject', '=', backupSubject)
-    .where('event.type', '=', backupMade)
+    .where('event.type', '=', backupMadeEvent)
     .orderBy('event.id', 'desc')
   const rows = await (limit ? query.limit(limit) : query).execute()
   return rows.map(({body}) => readJson<{after: {file: string; bytes: number}}>(body).after)
@@ -53,7 +53,7 @@ export async function totalAttachmentBytes(db: Reader): Promise<number> {
 }
 
 /** The time of the first event in the trail. */
-export async function firstInstant(db: Reader): Promise<string | null> {
+export async function findFirstEventTime(db: Reader): Promise<string | null> {
   const row = await db.selectFrom('event').select('at').orderBy('id').limit(1).executeTakeFirst()
   return row?.at ?? null
 }
@@ -62,7 +62,7 @@ export async function firstInstant(db: Reader): Promise<string | null> {
  * Returns a fingerprint of the audit trail: its event count and newest id. It changes with every new event, even an
  * event dated before the newest.
  */
-export async function trailExtent(db: Reader): Promise<string> {
+export async function readTrailFingerprint(db: Reader): Promise<string> {
   const {count, newest} = await db
     .selectFrom('event')
     .select(({fn}) => [fn.countAll().as('count'), fn.max('id').as('newest')])
@@ -70,15 +70,15 @@ export async function trailExtent(db: Reader): Promise<string> {
   return `${count} ${newest}`
 }
 
-export const keyCopied = 'backup.key.copied'
+export const keyCopiedEvent = 'backup.key.copied'
 
 /** Whether an administrator has said that the key file was copied to another place. */
 export const isKeyCopied = async (db: Reader): Promise<boolean> =>
-  (await db.selectFrom('event').select('id').where('type', '=', keyCopied).limit(1).executeTakeFirst()) !== undefined
+  (await db.selectFrom('event').select('id').where('type', '=', keyCopiedEvent).limit(1).executeTakeFirst()) !== undefined
 
-export const anyOfficial = async (db: Reader): Promise<boolean> =>
+export const hasAnyOfficial = async (db: Reader): Promise<boolean> =>
   (await db.selectFrom('official').select('id').limit(1).executeTakeFirst()) !== undefined
 
-export const anyJobRunning = async (db: Reader, now: string): Promise<boolean> =>
+export const isAnyJobRunning = async (db: Reader, now: string): Promise<boolean> =>
   (await db.selectFrom('job').select('id').where('state', '=', 'running').where('leaseUntil', '>', now).execute())
     .length > 0

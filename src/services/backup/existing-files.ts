@@ -3,9 +3,9 @@ import {readdir, stat} from 'node:fs/promises'
 import {join, win32} from 'node:path'
 import type {Deps} from '#core'
 import {hasAllEvents, recordedBackupFiles} from './backup.store.ts'
-import type {Piece} from './backup.ts'
+import type {BackupChunk} from './backup.ts'
 import {dateOfBackup} from './retention.ts'
-import {DamagedBackup, isSealedWith, readSealed} from './sealed-file.ts'
+import {DamagedBackup, isBackupEncryptedWith, readEncryptedBackup} from './sealed-file.ts'
 
 type Installation = Pick<Deps, 'db' | 'keys'>
 
@@ -18,7 +18,7 @@ export async function listOwnBackups({db, keys}: Installation, folder: string): 
   const recorded = new Set((await recordedBackupFiles(db)).map(({file, bytes}) => `${win32.basename(file)} ${bytes}`))
   async function isOwn(name: string): Promise<boolean> {
     const file = join(folder, name)
-    return recorded.has(`${name} ${(await stat(file)).size}`) && isSealedWith(file, keys)
+    return recorded.has(`${name} ${(await stat(file)).size}`) && isBackupEncryptedWith(file, keys)
   }
   const names: string[] = []
   for (const name of await readdir(folder))
@@ -31,11 +31,11 @@ export async function listOwnBackups({db, keys}: Installation, folder: string): 
  * A damaged backup with this installation's key is judged by the part that can still be read.
  */
 export async function isEarlierBackup({db, keys}: Installation, file: string): Promise<boolean> {
-  if (!(await isSealedWith(file, keys))) return false
+  if (!(await isBackupEncryptedWith(file, keys))) return false
   let hasReachedEvents = false
   try {
-    for await (const text of readSealed(file, keys)) {
-      const {table, columns, rows} = JSON.parse(text) as Piece
+    for await (const text of readEncryptedBackup(file, keys)) {
+      const {table, columns, rows} = JSON.parse(text) as BackupChunk
       if (table === 'event') {
         hasReachedEvents = true
         const ids = rows.map((row) => String(row[columns.indexOf('id')]))

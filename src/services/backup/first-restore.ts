@@ -1,29 +1,29 @@
 // Restores a backup into an empty installation during initial setup.
 import {setTimeout as pause} from 'node:timers/promises'
-import {type Caller, type Deps, isDenied, isRestoring, NotEmpty, openDatabase, rebuild} from '#core'
+import {type Caller, type Deps, isTableAccessDenied, isRestoring, DatabaseNotEmptyError, openDatabase, rebuildDatabase} from '#core'
 import {conflict, invalidField} from '#lib'
-import {anyAccount, confirmSetupCode} from '#services/accounts'
-import {anyJobRunning, anyOfficial} from './backup.store.ts'
-import type {Head} from './backup.ts'
-import type {OnProgress} from './progress.ts'
-import {headOf, type Restored, restoreBackup, whyNot} from './restore.ts'
+import {hasAnyAccount, confirmSetupCode} from '#services/accounts'
+import {isAnyJobRunning, hasAnyOfficial} from './backup.store.ts'
+import type {BackupHeader} from './backup.ts'
+import type {BackupProgressListener} from './progress.ts'
+import {verifyRestorable, type RestoreResult, restoreBackup, classifyRestoreError} from './restore.ts'
 import {withRestoreProgress} from './while-restoring.ts'
 
 /**
  * Restores a backup during initial setup, after checking the setup code.
  * @throws Refusal invalid for a wrong code or an unusable file; conflict if the installation is already in use
  */
-export async function restoreFirst(
+export async function restoreDuringSetup(
   deps: Deps,
   caller: Caller,
   {code, file}: {code: string; file: string},
-): Promise<Restored> {
+): Promise<RestoreResult> {
   await confirmSetupCode(deps, caller, code)
   return withRestoreProgress(deps, (onProgress) => replaceInstallation(deps, file, onProgress))
 }
 
-async function replaceInstallation(deps: Deps, file: string, onProgress: OnProgress): Promise<Restored> {
-  const verifiedHead = await readThrough(deps, file, onProgress)
+async function replaceInstallation(deps: Deps, file: string, onProgress: BackupProgressListener): Promise<RestoreResult> {
+  const verifiedHead = await validateBackupFile(deps, file, onProgress)
   const {migrationDatabaseUrl} = deps.config
   const owner = migrationDatabaseUrl ? openDatabase(migrationDatabaseUrl) : deps.db
   try {
@@ -37,10 +37,10 @@ async function replaceInstallation(deps: Deps, file: string, onProgress: OnProgr
       },
     })
   } catch (error) {
-    if (error instanceof NotEmpty) throw conflict('backup.problem.inUse')
-    if (isDenied(error)) throw conflict('backup.problem.notOwner')
+    if (error instanceof DatabaseNotEmptyError) throw conflict('backup.problem.inUse')
+    if (isTableAccessDenied(error)) throw conflict('backup.problem.notOwner')
     // After a failed restore, the database is reset to empty, so that the restore page can be used again.
-    if (await isRestoring(owner)) await rebuild(owner, null, async () => false)
+    if (await isRestoring(owner)) await rebuildDatabase(owner, null, async () => false)
     throw error
   } finally {
     if (owner !== deps.db) await owner.destroy()
@@ -52,15 +52,15 @@ async function replaceInstallation(deps: Deps, file: string, onProgress: OnProgr
  * account). It first waits for running jobs, which would otherwise continue on the restored tables.
  */
 async function isUnused({db, clock}: Deps): Promise<boolean> {
-  while (await anyJobRunning(db, clock.now())) await pause(200)
-  return !(await anyAccount(db)) && !(await anyOfficial(db))
+  while (await isAnyJobRunning(db, clock.now())) await pause(200)
+  return !(await hasAnyAccount(db)) && !(await hasAnyOfficial(db))
 }
 
 /** Validates the whole file first, so that no table is dropped for a backup that cannot be used. */
-async function readThrough({db, keys, config}: Deps, file: string, onProgress: OnProgress): Promise<Head> {
+async function validateBackupFile({db, keys, config}: Deps, file: string, onProgress: BackupProgressListener): Promise<BackupHeader> {
   try {
-    return await headOf(db, keys, file, onProgress)
+    return await verifyRestorable(db, keys, file, onProgress)
   } catch (error) {
-    throw invalidField('file', `backup.problem.${whyNot(error) ?? 'noFile'}`, {file, secret: config.secretFile})
+    throw invalidField('file', `backup.problem.${classifyRestoreError(error) ?? 'noFile'}`, {file, secret: config.secretFile})
   }
 }

@@ -1,7 +1,7 @@
 // Encrypted one-file backups of the whole database, made nightly or on demand, and their restore.
 import {canSome, hasRole, type Module} from '#core'
 import {runBackupJob} from './backup.job.ts'
-import {backupSubject, backupsMade, makeBackupJob} from './backup.store.ts'
+import {backupSubject, selectBackupIds, makeBackupJob} from './backup.store.ts'
 import {restoreRoutes} from './restore.routes.ts'
 
 declare module '#core' {
@@ -11,12 +11,12 @@ declare module '#core' {
 }
 
 export {recordBackup} from './backup.job.ts'
-export {firstInstant, isKeyCopied, lastBackup, makeBackupJob, recordedBackupFiles} from './backup.store.ts'
+export {findFirstEventTime, isKeyCopied, findLastBackupTime, makeBackupJob, recordedBackupFiles} from './backup.store.ts'
 export {makeBackup} from './backup.ts'
 export {isEarlierBackup} from './existing-files.ts'
-export {type OnProgress, progressText} from './progress.ts'
-export {restoreBackup, whyNot} from './restore.ts'
-export {copyBeforeUpgrade} from './upgrade-copy.ts'
+export {type BackupProgressListener, formatBackupProgress} from './progress.ts'
+export {restoreBackup, classifyRestoreError} from './restore.ts'
+export {backUpBeforeUpgrade} from './upgrade-copy.ts'
 export {refuseWhileRestoring} from './while-restoring.ts'
 
 export const backup: Module = {
@@ -29,7 +29,7 @@ export const backup: Module = {
   records: {
     [backupSubject]: {
       label: 'backup.one',
-      readable: (db, ability) => (canSome(ability, 'read', backupSubject) ? backupsMade(db) : null),
+      readable: (db, ability) => (canSome(ability, 'read', backupSubject) ? selectBackupIds(db) : null),
     },
   },
   jobs: {[makeBackupJob]: runBackupJob},

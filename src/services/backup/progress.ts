@@ -3,7 +3,7 @@ import type {Message} from '#lib'
 
 /** `fraction` runs from 0 to 1 within each step. */
 export type BackupProgress = {step: keyof typeof stepMessages; fraction: number}
-export type OnProgress = (progress: BackupProgress) => void
+export type BackupProgressListener = (progress: BackupProgress) => void
 
 const stepMessages = {
   writing: 'backup.progress.writing',
@@ -13,8 +13,8 @@ const stepMessages = {
   upgrading: 'backup.progress.upgrading',
 }
 
-export const stepMessage = ({step}: BackupProgress): Message => ({key: stepMessages[step]})
+export const backupStepMessage = ({step}: BackupProgress): Message => ({key: stepMessages[step]})
 
 /** Returns the step and its percentage as one line of text. */
-export const progressText = (progress: BackupProgress, translate: (key: string) => string): string =>
+export const formatBackupProgress = (progress: BackupProgress, translate: (key: string) => string): string =>
   `${translate(stepMessages[progress.step])}: ${Math.floor(progress.fraction * 100)}%`

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {anyAccount, inLanguage, publicFormView} from '#services/accounts'
+import {hasAnyAccount, addLanguageToPath, buildPublicFormView} from '#services/accounts'
 import {field, formGroup, type Routes, translatorFor} from '#web'
 
 const path = '/setup/restore'
@@ -10,7 +10,7 @@ export function restoreRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'backup'})('restore', {
     path,
     async load() {
-      if (await anyAccount(deps.db)) throw notFound()
+      if (await hasAnyAccount(deps.db)) throw notFound()
     },
     fields: {
       code: field.text(40, {label: 'identity.setup.code', help: 'identity.setup.codeHelp', width: 'medium'}),
@@ -19,14 +19,14 @@ export function restoreRoutes(router: Routes, deps: Deps): void {
     view: 'accounts/setup/restore',
     model(_, shown, ctx) {
       const t = translatorFor(ctx)
-      const links = {action: inLanguage(ctx, path), setup: inLanguage(ctx, '/setup')}
-      return {...publicFormView(t('backup.restore.title'), shown, t), status: shown.state.status, ...links}
+      const links = {action: addLanguageToPath(ctx, path), setup: addLanguageToPath(ctx, '/setup')}
+      return {...buildPublicFormView(t('backup.restore.title'), shown, t), status: shown.state.status, ...links}
     },
     async handle(_, input, {ctx}) {
-      const {restoreFirst} = await import('./first-restore.ts')
-      return restoreFirst(deps, ctx.state.caller, input)
+      const {restoreDuringSetup} = await import('./first-restore.ts')
+      return restoreDuringSetup(deps, ctx.state.caller, input)
     },
-    redirect: (_result, _record, ctx) => inLanguage(ctx, '/sign-in'),
+    redirect: (_result, _record, ctx) => addLanguageToPath(ctx, '/sign-in'),
     flash: ({records, attachments}) => ({key: 'backup.restored', values: {records, attachments}}),
   })
 }

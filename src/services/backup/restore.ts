@@ -1,27 +1,27 @@
 // Restores a backup into an empty database of either supported engine.
 import type {Kysely} from 'kysely'
-import {type Database, LaterVersion, NotEmpty, pendingMigrations, type RebuildOptions, rebuild, tablesOf} from '#core'
+import {type Database, LaterVersionError, DatabaseNotEmptyError, pendingMigrations, type RebuildOptions, rebuildDatabase, readSchemaLines} from '#core'
 import type {Keys} from '#lib'
-import {asRestored} from '#services/mail'
-import {checkBackup, fromJson, type Head, type Piece} from './backup.ts'
-import type {OnProgress} from './progress.ts'
-import {DamagedBackup, ForeignBackup, readSealed} from './sealed-file.ts'
+import {dropRestoredUnsentMail} from '#services/mail'
+import {checkBackup, decodeBackupValue, type BackupHeader, type BackupChunk} from './backup.ts'
+import type {BackupProgressListener} from './progress.ts'
+import {DamagedBackup, ForeignBackup, readEncryptedBackup} from './sealed-file.ts'
 
-export type Restored = {records: number; attachments: number; madeAt: string}
+export type RestoreResult = {records: number; attachments: number; madeAt: string}
 
 /** Returns the message key suffix that explains why a backup cannot be restored, or null for an unrelated error. */
-export function whyNot(error: unknown): string | null {
-  if (error instanceof NotEmpty) return 'notEmpty'
+export function classifyRestoreError(error: unknown): string | null {
+  if (error instanceof DatabaseNotEmptyError) return 'notEmpty'
   if (error instanceof ForeignBackup) return 'otherKey'
-  if (error instanceof LaterVersion) return 'laterVersion'
+  if (error instanceof LaterVersionError) return 'laterVersion'
   return error instanceof DamagedBackup ? 'damaged' : null
 }
 
 type RestoreOptions = RebuildOptions & {
   isUnused?(): Promise<boolean>
-  onProgress?: OnProgress
+  onProgress?: BackupProgressListener
   /** The result of `verifyRestorable`, if the caller has already verified the file. */
-  verifiedHead?: Head
+  verifiedHead?: BackupHeader
 }
 
 /**
@@ -32,23 +32,23 @@ export async function restoreBackup(
   db: Kysely<Database>,
   keys: Keys,
   file: string,
-  {isUnused = async () => (await tablesOf(db)).length === 0, onProgress, verifiedHead, ...options}: RestoreOptions = {},
-): Promise<Restored> {
-  const {madeAt, migrations} = verifiedHead ?? (await headOf(db, keys, file, onProgress))
+  {isUnused = async () => (await readSchemaLines(db)).length === 0, onProgress, verifiedHead, ...options}: RestoreOptions = {},
+): Promise<RestoreResult> {
+  const {madeAt, migrations} = verifiedHead ?? (await verifyRestorable(db, keys, file, onProgress))
   const counted = {records: 0, attachments: 0}
   async function* pieces() {
     // Migrations may have queued jobs in the new tables; the backup has its own.
     await db.deleteFrom('job').execute()
-    for await (const text of readSealed(file, keys, (fraction) => onProgress?.({step: 'restoring', fraction}))) {
-      const {table, columns, rows} = JSON.parse(text) as Partial<Piece>
+    for await (const text of readEncryptedBackup(file, keys, (fraction) => onProgress?.({step: 'restoring', fraction}))) {
+      const {table, columns, rows} = JSON.parse(text) as Partial<BackupChunk>
       if (!table || !columns || !rows) continue
-      const named = rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, fromJson(row[at])])))
-      yield {table, rows: table === 'mail' ? named.map((row) => asRestored(row, madeAt)) : named}
+      const named = rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, decodeBackupValue(row[at])])))
+      yield {table, rows: table === 'mail' ? named.map((row) => dropRestoredUnsentMail(row, madeAt)) : named}
       counted.records += rows.length
       if (table === 'file') counted.attachments += rows.length
     }
   }
-  await rebuild(db, {migrations, pieces: pieces()}, isUnused, {
+  await rebuildDatabase(db, {migrations, pieces: pieces()}, isUnused, {
     ...options,
     onCreateStep: (_name, at, of) => onProgress?.({step: 'creatingTables', fraction: at / of}),
   })
@@ -59,7 +59,7 @@ export async function restoreBackup(
  * Verifies that a backup is intact and not from a later release, and returns its header. The whole file is read, so
  * that problems are found before anything is written.
  */
-export async function headOf(db: Kysely<Database>, keys: Keys, file: string, onProgress?: OnProgress): Promise<Head> {
+export async function verifyRestorable(db: Kysely<Database>, keys: Keys, file: string, onProgress?: BackupProgressListener): Promise<BackupHeader> {
   const found = await checkBackup(file, keys, onProgress)
   await pendingMigrations(db, found.migrations)
   return found

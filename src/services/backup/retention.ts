@@ -5,22 +5,22 @@ import type {Day} from '#thai'
  * Returns the file name suffix of a day's nth backup. The first has none, and the underscore makes later backups sort
  * after it.
  */
-export const numberSuffix = (number: number): string => (number === 1 ? '' : `_${String(number).padStart(2, '0')}`)
+export const backupNumberSuffix = (number: number): string => (number === 1 ? '' : `_${String(number).padStart(2, '0')}`)
 
-export const dailyBackupName = (day: Day, number: number): string => `mukda-${day}${numberSuffix(number)}.backup`
+export const dailyBackupName = (day: Day, number: number): string => `mukda-${day}${backupNumberSuffix(number)}.backup`
 
 /** Returns the date in a name that `dailyBackupName` made, or null for any other name. */
 export const dateOfBackup = (name: string): Day | null =>
   /^mukda-(\d{4}-\d\d-\d\d)(?:_\d{2,})?\.backup$/.exec(name)?.[1] ?? null
 
-export type Retention = {days: number; months: number}
+export type BackupRetention = {days: number; months: number}
 
 /**
  * Selects the backups to delete. All backups of the newest `days` days are kept, and the first backup of each of the
  * newest `months` months. Only days and months that have a backup count, so that a long shutdown expires nothing.
  * A backup that a wrong clock dated after today is kept and not counted.
  */
-export function selectExpiredBackups(names: readonly string[], today: Day, {days, months}: Retention): string[] {
+export function selectExpiredBackups(names: readonly string[], today: Day, {days, months}: BackupRetention): string[] {
   const backups = names.toSorted().flatMap((name) => {
     const day = dateOfBackup(name)
     return day !== null && day <= today ? {name, day} : []

@@ -13,43 +13,43 @@ const tagBytes = 16
  * The maximum size of a chunk, which is Node's limit for one string. It is checked because a chunk's length is read
  * before the chunk is authenticated.
  */
-const longestPiece = 2 ** 29
+const maxChunkBytes = 2 ** 29
 
 /**
  * Builds a chunk's authenticated data from its index and a last-chunk flag, so that removing or reordering chunks is
  * detected.
  */
-const boundTo = (at: number, isLast: boolean): Buffer => Buffer.from(`${at} ${isLast}`)
+const buildAuthenticatedData = (at: number, isLast: boolean): Buffer => Buffer.from(`${at} ${isLast}`)
 
 /** Derives a chunk's nonce from its index. This is safe, because each file has its own key. */
-const nonceOf = (at: number): Buffer => {
+const chunkNonce = (at: number): Buffer => {
   const nonce = Buffer.alloc(12)
   nonce.writeUInt32BE(at, 8)
   return nonce
 }
 
-const keyOf = (keys: Keys, salt: string): Buffer =>
+const deriveFileKey = (keys: Keys, salt: string): Buffer =>
   Buffer.from(hkdfSync('sha256', keys.file, Buffer.from(salt, 'hex'), kind, 32))
 
-const markOf = (keys: Keys): string => blindIndex(keys, kind, 'key')
+const keyFingerprint = (keys: Keys): string => blindIndex(keys, kind, 'key')
 
 /**
  * Compresses, encrypts and writes the chunks in order, then flushes the file to disk. Returns the file's size in bytes.
  */
-export async function writeSealed(path: string, keys: Keys, pieces: AsyncIterable<string>): Promise<number> {
+export async function writeEncryptedBackup(path: string, keys: Keys, pieces: AsyncIterable<string>): Promise<number> {
   const file = await open(path, 'wx', 0o600)
   try {
     const salt = randomBytes(32).toString('hex')
-    const key = keyOf(keys, salt)
+    const key = deriveFileKey(keys, salt)
     let size = 0
     const put = async (bytes: Buffer) => {
       await file.write(bytes)
       size += bytes.length
     }
-    await put(Buffer.from(`${JSON.stringify({kind, format, salt, key: markOf(keys)})}\n`))
+    await put(Buffer.from(`${JSON.stringify({kind, format, salt, key: keyFingerprint(keys)})}\n`))
     let at = 0
     const seal = async (text: string, isLast: boolean) => {
-      const cipher = createCipheriv('aes-256-gcm', key, nonceOf(at)).setAAD(boundTo(at, isLast))
+      const cipher = createCipheriv('aes-256-gcm', key, chunkNonce(at)).setAAD(buildAuthenticatedData(at, isLast))
       const body = Buffer.concat([cipher.update(await promisify(zstdCompress)(Buffer.from(text))), cipher.final()])
       const length = Buffer.alloc(4)
       length.writeUInt32BE(body.length)
@@ -74,7 +74,7 @@ export class ForeignBackup extends Error {}
  * @throws ForeignBackup if another key is needed; DamagedBackup if the file is not a backup, was altered or is
  * truncated
  */
-export async function* readSealed(
+export async function* readEncryptedBackup(
   path: string,
   keys: Keys,
   onRead?: (fraction: number) => void,
@@ -90,18 +90,18 @@ export async function* readSealed(
       return bytes
     }
     const {salt, key: mark, length} = await readFirstLine(file)
-    if (mark !== markOf(keys)) throw new ForeignBackup()
+    if (mark !== keyFingerprint(keys)) throw new ForeignBackup()
     place = length
-    const key = keyOf(keys, salt)
+    const key = deriveFileKey(keys, salt)
     const {size} = await file.stat()
     for (let at = 0; ; at++) {
       const bodyLength = (await take(4)).readUInt32BE()
-      if (bodyLength > Math.min(size, longestPiece)) throw new DamagedBackup()
+      if (bodyLength > Math.min(size, maxChunkBytes)) throw new DamagedBackup()
       const tag = await take(tagBytes)
       const body = await take(bodyLength)
       const isLast = place === size
-      const text = await opened(
-        createDecipheriv('aes-256-gcm', key, nonceOf(at)).setAAD(boundTo(at, isLast)),
+      const text = await decryptChunk(
+        createDecipheriv('aes-256-gcm', key, chunkNonce(at)).setAAD(buildAuthenticatedData(at, isLast)),
         tag,
         body,
       )
@@ -114,7 +114,7 @@ export async function* readSealed(
   }
 }
 
-async function opened(decipher: ReturnType<typeof createDecipheriv>, tag: Buffer, body: Buffer): Promise<string> {
+async function decryptChunk(decipher: ReturnType<typeof createDecipheriv>, tag: Buffer, body: Buffer): Promise<string> {
   const gcm = decipher as ReturnType<typeof createDecipheriv> & {setAuthTag(tag: Buffer): void}
   try {
     gcm.setAuthTag(tag)
@@ -126,10 +126,10 @@ async function opened(decipher: ReturnType<typeof createDecipheriv>, tag: Buffer
 }
 
 /** Whether the first line of a file says that the file is a backup made with these keys. */
-export async function isSealedWith(path: string, keys: Keys): Promise<boolean> {
+export async function isBackupEncryptedWith(path: string, keys: Keys): Promise<boolean> {
   const file = await open(path)
   try {
-    return (await readFirstLine(file)).key === markOf(keys)
+    return (await readFirstLine(file)).key === keyFingerprint(keys)
   } catch (error) {
     if (error instanceof DamagedBackup) return false
     throw error

@@ -2,11 +2,11 @@
 import {hash} from 'node:crypto'
 import {readdir} from 'node:fs/promises'
 import {join} from 'node:path'
-import {type Deps, seenMigrations} from '#core'
-import {trailExtent} from './backup.store.ts'
+import {type Deps, listAppliedMigrations} from '#core'
+import {readTrailFingerprint} from './backup.store.ts'
 import {addBackupToFolder, checkBackup} from './backup.ts'
-import type {OnProgress} from './progress.ts'
-import {numberSuffix} from './retention.ts'
+import type {BackupProgressListener} from './progress.ts'
+import {backupNumberSuffix} from './retention.ts'
 
 /**
  * Makes a backup before an upgrade, or reuses the backup of an earlier attempt. The file name contains a fingerprint of
@@ -15,13 +15,13 @@ import {numberSuffix} from './retention.ts'
  * @returns the backup's path
  * @throws Error with the reason for each folder that could not be written
  */
-export async function copyBeforeUpgrade(
+export async function backUpBeforeUpgrade(
   deps: Pick<Deps, 'config' | 'db' | 'keys' | 'clock'>,
-  onProgress?: OnProgress,
+  onProgress?: BackupProgressListener,
 ): Promise<string> {
   const {config, db, keys} = deps
-  const seen = await seenMigrations(db)
-  const ending = `-${hash('sha256', await trailExtent(db)).slice(0, 8)}.backup`
+  const seen = await listAppliedMigrations(db)
+  const ending = `-${hash('sha256', await readTrailFingerprint(db)).slice(0, 8)}.backup`
   // The data folder is the fallback, because a disconnected backup disk must not prevent Mukda from starting.
   const folders = config.backupDir && config.isBackupDirSet ? [config.backupDir, config.dataDir] : [config.dataDir]
   for (const folder of folders)
@@ -30,7 +30,7 @@ export async function copyBeforeUpgrade(
       if (head && head.migrations.length <= seen.length) return join(folder, name)
     }
   const version = `0.${Number.parseInt(seen.at(-1) ?? '', 10)}`
-  const nameFor = (number: number) => `before-upgrade-${version}${numberSuffix(number)}${ending}`
+  const nameFor = (number: number) => `before-upgrade-${version}${backupNumberSuffix(number)}${ending}`
   const reasons: string[] = []
   for (const folder of folders)
     try {

@@ -1,15 +1,15 @@
 // Emails the Monday briefing as the counts of its four sections and a link.
 import {can, type Deps, transact, translator} from '#core'
-import {accountById, actorOfAccount} from '#services/accounts'
-import {type JobRunner, planJob} from '#services/jobs'
-import {addressesOf, hasMail, mailLink, queueMail} from '#services/mail'
+import {accountById, findAccountActor} from '#services/accounts'
+import {type JobRunner, scheduleJob} from '#services/jobs'
+import {loadMailAddresses, isMailEnabled, mailLink, queueMail} from '#services/mail'
 import {weekdayOf} from '#thai'
 import type {Panel} from '#web'
 import {briefingPage} from './briefing.page.ts'
-import {wishers} from './briefing.store.ts'
+import {listBriefingSubscribers} from './briefing.store.ts'
 
-export async function wishPanel({db}: Deps, accountId: string): Promise<Panel> {
-  const [all, addresses] = await Promise.all([wishers(db), addressesOf(db, [accountId])])
+export async function briefingSubscriptionPanel({db}: Deps, accountId: string): Promise<Panel> {
+  const [all, addresses] = await Promise.all([listBriefingSubscribers(db), loadMailAddresses(db, [accountId])])
   return {view: 'monday/_wish', model: {wanted: all.includes(accountId), hasAddress: addresses.size > 0}}
 }
 
@@ -19,14 +19,14 @@ export async function wishPanel({db}: Deps, accountId: string): Promise<Panel> {
  */
 export const mailBriefing: JobRunner = async (deps, run) => {
   const day = deps.clock.today()
-  if (!hasMail(deps) || weekdayOf(day) !== 1) return {}
+  if (!isMailEnabled(deps) || weekdayOf(day) !== 1) return {}
   const runAt = `${day}T00:00:00.000Z`
   if (deps.clock.now() < runAt) {
-    await planJob(deps.db, {kind: 'monday.mail', slot: 'monday morning', runAt})
+    await scheduleJob(deps.db, {kind: 'monday.mail', slot: 'monday morning', runAt})
     return {}
   }
-  for (const accountId of await wishers(deps.db)) {
-    const actor = await actorOfAccount(deps.db, accountId, day)
+  for (const accountId of await listBriefingSubscribers(deps.db)) {
+    const actor = await findAccountActor(deps.db, accountId, day)
     const ability = actor && (await deps.abilityOf(actor))
     if (!actor || !ability || !can(ability, 'read', 'Monday', {})) continue
     const t = translator((await accountById(deps.db, accountId))?.lang === 'en' ? 'en' : 'th')

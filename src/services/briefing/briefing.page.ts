@@ -1,24 +1,24 @@
-import {type Caller, type Deps, modulesFor, type Translate} from '#core'
-import {collectTasks, toDo} from '#services/tasks'
+import {type Caller, type Deps, listEnabledModules, type Translate} from '#core'
+import {collectTasks, filterActionableTasks} from '#services/tasks'
 import {addDays} from '#thai'
-import {type BriefingNews, fitted} from './briefing.ts'
+import {type BriefingContribution, fitBriefingToPage} from './briefing.ts'
 
 /** Collects the briefing from every module's `briefing` hook. */
 export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
   const from = deps.clock.today()
   const week = {from, to: addDays(from, 6)}
   const news = await Promise.all([
-    ownLate(deps, caller),
-    ...modulesFor(deps, caller).map((module) => module.briefing?.(deps, caller, week) ?? []),
+    countOwnOverdueTasks(deps, caller),
+    ...listEnabledModules(deps, caller).map((module) => module.briefing?.(deps, caller, week) ?? []),
   ])
-  return {title: t('monday.title'), week: t('monday.week', week), parts: fitted(news.flat(), t)}
+  return {title: t('monday.title'), week: t('monday.week', week), parts: fitBriefingToPage(news.flat(), t)}
 }
 
 /**
  * Counts the user's overdue tasks for the briefing. They are not named, because some belong to confidential dockets.
  */
-async function ownLate(deps: Deps, caller: Caller): Promise<BriefingNews[]> {
-  const tasks = toDo(await collectTasks(deps, caller))
+async function countOwnOverdueTasks(deps: Deps, caller: Caller): Promise<BriefingContribution[]> {
+  const tasks = filterActionableTasks(await collectTasks(deps, caller))
   const {length: count} = tasks.filter(({dueOn}) => dueOn && dueOn < deps.clock.today())
   const list = 'monday.list.own'
   const href = '/#overdue'

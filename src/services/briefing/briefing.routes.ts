@@ -1,38 +1,38 @@
 import {can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {hasMail} from '#services/mail'
+import {isMailEnabled} from '#services/mail'
 import {fiscalQuarterOf, fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, type Routes, getPageReader, show, translatorFor} from '#web'
 import {choice} from '#web/fields'
-import {wishPanel} from './briefing.mail.ts'
+import {briefingSubscriptionPanel} from './briefing.mail.ts'
 import {briefingPage} from './briefing.page.ts'
-import {saveWish} from './briefing.store.ts'
+import {saveBriefingSubscription} from './briefing.store.ts'
 import {overviewCards} from './overview.ts'
 
-const overview = '/overview'
-const back = '/monday'
-const print = '/monday/print'
+const overviewPath = '/overview'
+const briefingPath = '/monday'
+const printPath = '/monday/print'
 
 /** Requires the permission to read the briefing, and returns the caller's account id. */
-function reader({state: {caller}}: Ctx): string {
+function requireBriefingReader({state: {caller}}: Ctx): string {
   if (!caller.actor.accountId || !can(caller.ability, 'read', 'Monday', {})) throw notFound()
   return caller.actor.accountId
 }
 
 export function briefingRoutes(router: Routes, deps: Deps): void {
-  router.get(overview, (ctx) => showOverview(ctx, deps))
-  router.get(back, (ctx) => showBriefing(ctx, deps))
-  router.get(print, (ctx) => showPrint(ctx, deps))
-  formGroup(router, deps, {messages: 'monday', back: () => back})('mail', {
+  router.get(overviewPath, (ctx) => showOverview(ctx, deps))
+  router.get(briefingPath, (ctx) => showBriefing(ctx, deps))
+  router.get(printPath, (ctx) => showPrint(ctx, deps))
+  formGroup(router, deps, {messages: 'monday', back: () => briefingPath})('mail', {
     postTo: '/monday/mail',
     load(ctx) {
-      if (!hasMail(deps)) throw notFound()
-      return reader(ctx)
+      if (!isMailEnabled(deps)) throw notFound()
+      return requireBriefingReader(ctx)
     },
     fields: {monday: field.hidden(choice(['on', 'off']))},
     async run(tx, subjectId, {monday}) {
-      await saveWish(tx.db, subjectId, monday === 'on')
+      await saveBriefingSubscription(tx.db, subjectId, monday === 'on')
       tx.record({type: `monday.mail.${monday}`, subject: 'Account', subjectId})
       return monday
     },
@@ -41,33 +41,33 @@ export function briefingRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
-  reader(ctx)
-  const pageReader = readerOf(ctx, deps)
+  requireBriefingReader(ctx)
+  const pageReader = getPageReader(ctx, deps)
   const {today, t} = pageReader
   const title = t('overview.title')
   show(ctx, deps, 'briefing/overview', {
     title,
     crumbs: [{label: title, href: null}],
     lead: t('overview.lead', {year: fiscalYearOf(today), quarter: fiscalQuarterOf(today), today}),
-    print: back,
+    print: briefingPath,
     cards: await overviewCards(deps, ctx.state.caller, pageReader),
   })
 }
 
 async function showBriefing(ctx: Ctx, deps: Deps): Promise<void> {
-  const accountId = reader(ctx)
+  const accountId = requireBriefingReader(ctx)
   const t = translatorFor(ctx)
   const page = await briefingPage(deps, ctx.state.caller, t)
-  const panels = hasMail(deps) ? [await wishPanel(deps, accountId)] : []
+  const panels = isMailEnabled(deps) ? [await briefingSubscriptionPanel(deps, accountId)] : []
   const crumbs = [
-    {label: t('overview.title'), href: overview},
+    {label: t('overview.title'), href: overviewPath},
     {label: page.title, href: null},
   ]
-  show(ctx, deps, 'briefing/show', {...page, crumbs, print, word: `${print}?as=word`, panels})
+  show(ctx, deps, 'briefing/show', {...page, crumbs, print: printPath, word: `${printPath}?as=word`, panels})
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  reader(ctx)
+  requireBriefingReader(ctx)
   const page = await briefingPage(deps, ctx.state.caller, translator('th'))
-  await showDocument(ctx, deps, 'briefing/print', {...page, crumbs: [], back})
+  await showDocument(ctx, deps, 'briefing/print', {...page, crumbs: [], back: briefingPath})
 }

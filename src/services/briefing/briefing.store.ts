@@ -7,10 +7,10 @@ declare module '#core' {
   }
 }
 
-export const wishers = async (db: Reader): Promise<string[]> =>
+export const listBriefingSubscribers = async (db: Reader): Promise<string[]> =>
   (await db.selectFrom('mondayWish').select('accountId').execute()).map(({accountId}) => accountId)
 
-export async function saveWish(db: Writer, accountId: string, wanted: boolean): Promise<void> {
+export async function saveBriefingSubscription(db: Writer, accountId: string, wanted: boolean): Promise<void> {
   await db.deleteFrom('mondayWish').where('accountId', '=', accountId).execute()
   if (wanted) await db.insertInto('mondayWish').values({accountId}).execute()
 }

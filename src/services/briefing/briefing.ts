@@ -19,7 +19,7 @@ type BriefingItem = {text: Message; note: Message; href: string; count?: number}
  * A module's contribution to one briefing section. `count` is the total number of records in the list at `href`, and
  * `list` is that list's message key. The most serious `lines` come first.
  */
-export type BriefingNews = {
+export type BriefingContribution = {
   part: (typeof briefingSections)[number]
   count: number
   list: string
@@ -28,19 +28,19 @@ export type BriefingNews = {
 }
 
 /** The number of table lines that fit below the headings on the briefing's A4 page. */
-export const mostLines = 18
-const lineLetters = 40
+export const maxBriefingLines = 18
+const maxLettersPerLine = 40
 
-export const asText = (text: string): Message => ({key: 'monday.text', values: {text}})
+export const literalMessage = (text: string): Message => ({key: 'monday.text', values: {text}})
 
 const total = (all: readonly {count: number}[]): number => all.reduce((sum, {count}) => sum + count, 0)
 
 /** Builds the briefing's 'late' contribution, with one line for each agency that has overdue items. */
-export const lateByAgency = (
+export const buildOverdueByAgency = (
   list: string,
   href: string,
   agencies: readonly {agency: string; count: number; href: string}[],
-): BriefingNews => ({
+): BriefingContribution => ({
   part: 'late',
   count: total(agencies),
   list,
@@ -54,20 +54,20 @@ export const lateByAgency = (
 })
 
 /** Interleaves the lists: the first of each, then the second of each. */
-const inTurns = <T>(lists: readonly T[][]): T[] =>
-  Array.from({length: mostLines}, (_, at) => lists.flatMap((list) => list.slice(at, at + 1))).flat()
+const interleave = <T>(lists: readonly T[][]): T[] =>
+  Array.from({length: maxBriefingLines}, (_, at) => lists.flatMap((list) => list.slice(at, at + 1))).flat()
 
 /** The width in Thai letters; the widest Latin letters count nearly double. */
-const widthOf = (text: string): number => textWidth(text) + 0.9 * (text.match(/[A-Zmw]/g)?.length ?? 0)
+const estimateWidth = (text: string): number => textWidth(text) + 0.9 * (text.match(/[A-Zmw]/g)?.length ?? 0)
 
 /** Cuts a text to two lines, with room for a word that wraps. */
-function clipped(text: string): string {
+function truncateToTwoLines(text: string): string {
   const letters = [...text.replace(/\s+/g, ' ').matchAll(/.\p{Mn}*/gu)].map(([letter]) => letter)
   let taken = 0
   let width = 0
   for (const letter of letters) {
-    width += widthOf(letter)
-    if (width > 2 * lineLetters - 8) return `${letters.slice(0, taken).join('')}…`
+    width += estimateWidth(letter)
+    if (width > 2 * maxLettersPerLine - 8) return `${letters.slice(0, taken).join('')}…`
     taken += 1
   }
   return letters.join('')
@@ -77,22 +77,22 @@ function clipped(text: string): string {
  * Fits the four briefing sections onto one page, adding a line from each in turn until the page is full. Each section
  * reserves a line for 'none' or 'and n more', unless all its items are shown.
  */
-export function fitted(news: readonly BriefingNews[], t: Translate) {
+export function fitBriefingToPage(news: readonly BriefingContribution[], t: Translate) {
   const formatMessage = ({key, values}: Message) => t(key, values)
   const sections = briefingSections.map((part) => {
     const own = news.filter((each) => each.part === part && each.count > 0)
-    const items = inTurns(own.map((each) => each.lines)).map(({text, note, href, count = 1}) => {
+    const items = interleave(own.map((each) => each.lines)).map(({text, note, href, count = 1}) => {
       const label = formatMessage(text)
-      return {part, label, short: clipped(label), note: formatMessage(note), href, count}
+      return {part, label, short: truncateToTwoLines(label), note: formatMessage(note), href, count}
     })
     return {part, own, lines: items, count: total(own)}
   })
-  let remaining = mostLines - sections.length
+  let remaining = maxBriefingLines - sections.length
   const shown = new Set<object>()
-  for (const {line, at, lines, count} of inTurns(
+  for (const {line, at, lines, count} of interleave(
     sections.map((part) => part.lines.map((item, at) => ({...part, line: item, at}))),
   )) {
-    const needs = (widthOf(line.short) > lineLetters ? 2 : 1) - (total(lines.slice(0, at + 1)) === count ? 1 : 0)
+    const needs = (estimateWidth(line.short) > maxLettersPerLine ? 2 : 1) - (total(lines.slice(0, at + 1)) === count ? 1 : 0)
     if (needs > remaining || !lines.slice(0, at).every((earlier) => shown.has(earlier))) continue
     remaining -= needs
     shown.add(line)
@@ -120,6 +120,6 @@ export function fitted(news: readonly BriefingNews[], t: Translate) {
 declare module '#core' {
   interface Module {
     /** Returns the module's contributions to the governor's weekly briefing. */
-    briefing?(deps: Deps, caller: Caller, week: Week): Promise<BriefingNews[]>
+    briefing?(deps: Deps, caller: Caller, week: Week): Promise<BriefingContribution[]>
   }
 }

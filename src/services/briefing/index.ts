@@ -1,11 +1,11 @@
 // The province overview page and its printed counterpart, the weekly briefing: one A4 page of documents to sign,
 // overdue work, the highest risks and the week's meetings.
 import {can, type Module} from '#core'
-import {hasMail} from '#services/mail'
-import {mailBriefing, wishPanel} from './briefing.mail.ts'
+import {isMailEnabled} from '#services/mail'
+import {mailBriefing, briefingSubscriptionPanel} from './briefing.mail.ts'
 
-export {asText, type BriefingNews, lateByAgency, mostLines} from './briefing.ts'
-export {beforeRecords, type Card, card, unrecordedCard} from './overview.ts'
+export {literalMessage, type BriefingContribution, buildOverdueByAgency, maxBriefingLines} from './briefing.ts'
+export {cardIfUnrecorded, type OverviewCard, buildOverviewCard, unrecordedCard} from './overview.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -30,8 +30,8 @@ export const briefing: Module = {
     },
   ],
   panels: async (deps, caller, {subject, id}) =>
-    subject === 'Account' && id === caller.actor.accountId && hasMail(deps) && can(caller.ability, 'read', 'Monday', {})
-      ? [await wishPanel(deps, id)]
+    subject === 'Account' && id === caller.actor.accountId && isMailEnabled(deps) && can(caller.ability, 'read', 'Monday', {})
+      ? [await briefingSubscriptionPanel(deps, id)]
       : [],
   jobs: {'monday.mail': mailBriefing},
 }

@@ -1,7 +1,7 @@
 // The cards that modules contribute to the province overview. Each module's own overview page starts with the same
 // cards.
-import {type Caller, type Deps, modulesFor, type Reader, type Translate} from '#core'
-import {type RecordSource, unrecordedOf} from '#services/settings'
+import {type Caller, type Deps, listEnabledModules, type Reader, type Translate} from '#core'
+import {type RecordSource, findUnrecordedPeriod} from '#services/settings'
 import type {PageReader} from '#web'
 import type {Chart} from '#web/charts'
 
@@ -9,7 +9,7 @@ import type {Chart} from '#web/charts'
  * A card on an overview page: a key figure with its `unit`, an optional chart, and a link (`href`) to the list that the
  * figure counts.
  */
-export type Card = {
+export type OverviewCard = {
   id: string
   title: string
   href: string
@@ -24,39 +24,39 @@ export type Card = {
   isWide: boolean
 }
 
-type Heading = Pick<Card, 'id' | 'title' | 'href'>
+type Heading = Pick<OverviewCard, 'id' | 'title' | 'href'>
 
 const blank = {figure: null, unit: null, isBreach: false, late: null, chart: null, rows: [], note: null, isWide: false}
 
-export const card = (content: Heading & Partial<Card>): Card => ({...blank, ...content})
+export const buildOverviewCard = (content: Heading & Partial<OverviewCard>): OverviewCard => ({...blank, ...content})
 
 /** Builds a card for data that has not been recorded. It shows a dash, because a zero would be read as 'none'. */
-export const unrecordedCard = (heading: Heading, why: string, t: Translate): Card =>
-  card({...heading, figure: '–', unit: t('setting.records.missing'), note: {label: why, href: null}})
+export const unrecordedCard = (heading: Heading, why: string, t: Translate): OverviewCard =>
+  buildOverviewCard({...heading, figure: '–', unit: t('setting.records.missing'), note: {label: why, href: null}})
 
 /**
  * Returns a 'not recorded' card to replace an empty card if the office has not yet started keeping the module's
  * records. Otherwise returns null.
  */
-export async function beforeRecords(db: Reader, source: RecordSource, heading: Heading, {today, t}: PageReader) {
-  const unrecorded = await unrecordedOf(db, source, {from: today, until: today, today}, t)
+export async function cardIfUnrecorded(db: Reader, source: RecordSource, heading: Heading, {today, t}: PageReader) {
+  const unrecorded = await findUnrecordedPeriod(db, source, {from: today, until: today, today}, t)
   return unrecorded && unrecordedCard(heading, unrecorded.text, t)
 }
 
 /** The display order of the overview's cards, by id. Unlisted cards come last. */
 const order = ['sign', 'cycle', 'engagements', 'findings', 'agreement', 'breaches', 'due', 'matters']
 
-export async function overviewCards(deps: Deps, caller: Caller, reader: PageReader): Promise<Card[]> {
+export async function overviewCards(deps: Deps, caller: Caller, reader: PageReader): Promise<OverviewCard[]> {
   const cards = (
-    await Promise.all(modulesFor(deps, caller).map((module) => module.overview?.(deps, reader, caller) ?? []))
+    await Promise.all(listEnabledModules(deps, caller).map((module) => module.overview?.(deps, reader, caller) ?? []))
   ).flat()
-  const rank = ({id}: Card) => (order.includes(id) ? order.indexOf(id) : order.length)
+  const rank = ({id}: OverviewCard) => (order.includes(id) ? order.indexOf(id) : order.length)
   return cards.sort((one, other) => rank(one) - rank(other))
 }
 
 declare module '#core' {
   interface Module {
     /** Returns the module's cards for the province overview, limited to those that the user may see. */
-    overview?(deps: Deps, reader: PageReader, caller: Caller): Promise<Card[]>
+    overview?(deps: Deps, reader: PageReader, caller: Caller): Promise<OverviewCard[]>
   }
 }

@@ -7,7 +7,7 @@ import type {Task} from '#services/tasks'
 import type {Day} from '#thai'
 
 /** A date range that includes its start and end dates. */
-export type Days = {from: Day; to: Day}
+export type CalendarRange = {from: Day; to: Day}
 
 export type CalendarEntry = {
   /** A stable id, such as `meeting-<id>`. */
@@ -44,14 +44,14 @@ type CalendarSource = {
    * Lists the module's calendar entries for the caller. Entries outside `days` are allowed and are filtered out
    * afterwards.
    */
-  entries?(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]>
+  entries?(deps: Deps, caller: Caller, days: CalendarRange): Promise<CalendarEntry[]>
 }
 
 /**
  * Labels a task's deadline as on the Today page, naming its record only if that name is public. Returns null for a
  * confidential task.
  */
-export const plainDeadline = ({label, verb = label, about, isAboutPublic, secret, unlisted}: Task) =>
+export const defaultDeadlineLabel = ({label, verb = label, about, isAboutPublic, secret, unlisted}: Task) =>
   secret || unlisted ? null : {label: verb, ...(about && isAboutPublic && {about})}
 
 declare module '#core' {

@@ -1,7 +1,7 @@
 import type {Tx} from '#core'
 import {conflict, hashToken, newToken} from '#lib'
-import {lacksDemandedFactor} from '#services/accounts'
-import {changeFeed, insertFeed, lockedFeed} from './feed.store.ts'
+import {lacksRequiredFactor} from '#services/accounts'
+import {changeFeed, insertFeed, lockAccountFeed} from './feed.store.ts'
 
 const recordEvent = (tx: Tx, accountId: string, verb: string) =>
   tx.record({type: `identity.account.calendar-${verb}`, subject: 'Account', subjectId: accountId})
@@ -11,10 +11,10 @@ const recordEvent = (tx: Tx, accountId: string, verb: string) =>
  * @returns the token, which is never stored
  * @throws Refusal conflict
  */
-export async function makeFeed(tx: Tx, accountId: string, version: number): Promise<{token: string}> {
-  const feed = await lockedFeed(tx.db, accountId)
+export async function createCalendarFeed(tx: Tx, accountId: string, version: number): Promise<{token: string}> {
+  const feed = await lockAccountFeed(tx.db, accountId)
   if ((feed?.version ?? 0) !== version) throw conflict('calendar.changed')
-  if (await lacksDemandedFactor(tx.db, accountId, tx.today)) throw conflict('factor.problem.demanded')
+  if (await lacksRequiredFactor(tx.db, accountId, tx.today)) throw conflict('factor.problem.demanded')
   const token = newToken()
   const made = {tokenHash: hashToken(token), madeAt: tx.now, usedAt: null, version: version + 1}
   if (feed) await changeFeed(tx.db, accountId, made)
@@ -24,8 +24,8 @@ export async function makeFeed(tx: Tx, accountId: string, version: number): Prom
   return {token}
 }
 
-export async function revokeFeed(tx: Tx, accountId: string): Promise<void> {
-  const feed = await lockedFeed(tx.db, accountId)
+export async function revokeCalendarFeed(tx: Tx, accountId: string): Promise<void> {
+  const feed = await lockAccountFeed(tx.db, accountId)
   if (!feed?.tokenHash) return
   await changeFeed(tx.db, accountId, {tokenHash: null, version: feed.version + 1})
   recordEvent(tx, accountId, 'revoked')

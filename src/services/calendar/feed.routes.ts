@@ -1,24 +1,24 @@
 import {hash} from 'node:crypto'
-import {awaitBriefly, type Caller, type Deps, type Module, modulesFor, transact} from '#core'
+import {awaitBriefly, type Caller, type Deps, type Module, listEnabledModules, transact} from '#core'
 import {hashToken, notFound} from '#lib'
-import {accountById, actorOn, ownerOf, publicUrl, refusedNotice, wasSeenRecently} from '#services/accounts'
-import {collectTasks, toDo} from '#services/tasks'
+import {accountById, buildAccountActor, requireSignedInAccount, publicUrl, buildRefusalNotice, wasSeenRecently} from '#services/accounts'
+import {collectTasks, filterActionableTasks} from '#services/tasks'
 import {addDays, formatInstant} from '#thai'
 import {
   type Ctx,
-  callerOf,
+  callerWithSubmission,
   confirmButton,
   type FormState,
   formGroup,
-  fresh,
+  initialFormState,
   type Routes,
   show,
   translatorFor,
 } from '#web'
-import type {CalendarEntry, Days} from './entry.ts'
-import {makeFeed, revokeFeed} from './feed.actions.ts'
-import {feedByToken, feedOf, noteUse} from './feed.store.ts'
-import {feedText} from './ics.ts'
+import type {CalendarEntry, CalendarRange} from './entry.ts'
+import {createCalendarFeed, revokeCalendarFeed} from './feed.actions.ts'
+import {feedByToken, findAccountFeed, recordFeedUse} from './feed.store.ts'
+import {formatIcsFeed} from './ics.ts'
 
 
 const daysBack = 90
@@ -28,52 +28,52 @@ const daysAhead = 400
  * Builds the iCalendar feed for a token. It is rebuilt on every request, with the owner's current permissions.
  * @throws Refusal not-found, whether the token is unknown, revoked or belongs to a closed account
  */
-async function feedFor(deps: Deps, token: string, site: string): Promise<string> {
+async function buildFeed(deps: Deps, token: string, site: string): Promise<string> {
   const {db} = deps
   const now = deps.clock.now()
   const today = deps.clock.today()
   const feed = await feedByToken(db, hashToken(token))
   const account = feed && (await accountById(db, feed.accountId))
   if (!feed || !account || account.closedAt) throw notFound()
-  const actor = await actorOn(db, account, today)
+  const actor = await buildAccountActor(db, account, today)
   const caller = {actor, ability: await deps.abilityOf(actor, db), address: null, requestId: null}
   const days = {from: addDays(today, -daysBack), to: addDays(today, daysAhead)}
-  const entries = await entriesBetween({...deps, db}, caller, days)
+  const entries = await listCalendarEntries({...deps, db}, caller, days)
   const digest = hash('sha256', JSON.stringify(entries.filter(({sequence}) => sequence === undefined)))
   const revision = feed.revision + (digest === feed.digest ? 0 : 1)
   // A failed write is ignored, so the feed is still sent while the database cannot be written.
   if (revision > feed.revision || !feed.usedAt || !wasSeenRecently(feed.usedAt, now))
     await awaitBriefly(
       deps,
-      noteUse(deps.db, feed, {usedAt: now, digest, revision}).catch(() => {}),
+      recordFeedUse(deps.db, feed, {usedAt: now, digest, revision}).catch(() => {}),
     )
   const numbered = entries.map((entry) => ({sequence: revision, ...entry}))
-  return feedText(numbered, {lang: account.lang, site, now})
+  return formatIcsFeed(numbered, {lang: account.lang, site, now})
 }
 
 const path = '/account/calendar'
 
-export async function sendFeed(ctx: Ctx, deps: Deps): Promise<void> {
-  ctx.body = await feedFor(deps, ctx.params.token ?? '', publicUrl(ctx, deps))
+export async function sendCalendarFeed(ctx: Ctx, deps: Deps): Promise<void> {
+  ctx.body = await buildFeed(deps, ctx.params.token ?? '', publicUrl(ctx, deps))
   ctx.type = 'text/calendar; charset=utf-8'
   ctx.set('X-Robots-Tag', 'noindex')
 }
 
 export function feedRoutes(router: Routes, deps: Deps): void {
-  const form = formGroup(router, deps, {messages: 'calendar', load: ownerOf, back: () => path})
+  const form = formGroup(router, deps, {messages: 'calendar', load: requireSignedInAccount, back: () => path})
   form('make', {
     path,
     view: 'calendar/feed',
     model: (_, {state}, ctx) => feedPage(ctx, deps, state),
     // This uses `handle` instead of `run`, so that a duplicate submission is reported: the link cannot be shown a
     // second time.
-    handle: ({id}, _, {version, ctx}) => transact(deps, callerOf(ctx), (tx) => makeFeed(tx, id, version)),
+    handle: ({id}, _, {version, ctx}) => transact(deps, callerWithSubmission(ctx), (tx) => createCalendarFeed(tx, id, version)),
     async respond({token}, _, ctx) {
       const link = `${publicUrl(ctx, deps)}/calendar/${token}.ics`
-      show(ctx, deps, 'calendar/feed', await feedPage(ctx, deps, fresh, link))
+      show(ctx, deps, 'calendar/feed', await feedPage(ctx, deps, initialFormState, link))
     },
   })
-  form('revoke', {postTo: `${path}/removal`, run: (tx, {id}) => revokeFeed(tx, id), flash: 'calendar.revoked'})
+  form('revoke', {postTo: `${path}/removal`, run: (tx, {id}) => revokeCalendarFeed(tx, id), flash: 'calendar.revoked'})
 }
 
 /**
@@ -82,7 +82,7 @@ export function feedRoutes(router: Routes, deps: Deps): void {
  */
 async function feedPage(ctx: Ctx, deps: Deps, formState: FormState, link: string | null = null) {
   const t = translatorFor(ctx)
-  const feed = await feedOf(deps.db, ownerOf(ctx).id)
+  const feed = await findAccountFeed(deps.db, requireSignedInAccount(ctx).id)
   const version = feed?.version ?? 0
   const button = (name: string, action: string) => {
     const label = t(`calendar.${name}.label`)
@@ -102,7 +102,7 @@ async function feedPage(ctx: Ctx, deps: Deps, formState: FormState, link: string
       {label: t('calendar.title'), href: null},
     ],
     lead: t('calendar.lead', {daysBack, daysAhead}),
-    refused: refusedNotice(formState, t),
+    refused: buildRefusalNotice(formState, t),
     version,
     link,
     subscribe: link?.replace(/^https?:/, 'webcal:') ?? null,
@@ -117,10 +117,10 @@ async function feedPage(ctx: Ctx, deps: Deps, formState: FormState, link: string
 }
 
 /** Lists the user's calendar entries that overlap a date range, including cancelled entries, in chronological order. */
-export async function entriesBetween(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]> {
-  const pending = modulesFor(deps, caller).flatMap((module) => [
+export async function listCalendarEntries(deps: Deps, caller: Caller, days: CalendarRange): Promise<CalendarEntry[]> {
+  const pending = listEnabledModules(deps, caller).flatMap((module) => [
     module.calendar?.entries?.(deps, caller, days) ?? [],
-    deadlinesOf(module, deps, caller),
+    listDeadlineEntries(module, deps, caller),
   ])
   const order = ({day, startsAt = '', key}: CalendarEntry) => `${day} ${startsAt} ${key}`
   return (await Promise.all(pending))
@@ -133,10 +133,10 @@ export async function entriesBetween(deps: Deps, caller: Caller, days: Days): Pr
  * Converts a module's tasks with due dates to calendar entries. An entry's key is derived from the task's page and
  * label, so that it stays the same when the due date changes.
  */
-async function deadlinesOf(module: Module, deps: Deps, caller: Caller): Promise<CalendarEntry[]> {
+async function listDeadlineEntries(module: Module, deps: Deps, caller: Caller): Promise<CalendarEntry[]> {
   const {calendar} = module
   if (!calendar?.deadline) return []
-  const tasks = toDo(await collectTasks(deps, caller, {modules: [module]}))
+  const tasks = filterActionableTasks(await collectTasks(deps, caller, {modules: [module]}))
   const alike = new Map<string, number>()
   return tasks.flatMap((task): CalendarEntry[] => {
     const deadline = task.dueOn && !task.hasCalendarEntry && calendar.deadline?.(task)

@@ -23,7 +23,7 @@ declare module '#core' {
 
 const feeds = (db: Reader) => db.selectFrom('calendarFeed').selectAll()
 
-export const feedOf = (db: Reader, accountId: string) => feeds(db).where('accountId', '=', accountId).executeTakeFirst()
+export const findAccountFeed = (db: Reader, accountId: string) => feeds(db).where('accountId', '=', accountId).executeTakeFirst()
 
 export const feedByToken = (db: Reader, tokenHash: string) =>
   feeds(db).where('tokenHash', '=', tokenHash).executeTakeFirst()
@@ -31,7 +31,7 @@ export const feedByToken = (db: Reader, tokenHash: string) =>
 /**
  * Locks and returns an account's calendar feed. The account row is locked too, because the feed row may not exist yet.
  */
-export async function lockedFeed(db: Writer, accountId: string): Promise<FeedTable | undefined> {
+export async function lockAccountFeed(db: Writer, accountId: string): Promise<FeedTable | undefined> {
   await lockRow(db, db.selectFrom('account').select('id').where('id', '=', accountId)).execute()
   return lockRow(db, feeds(db).where('accountId', '=', accountId)).executeTakeFirst()
 }
@@ -44,7 +44,7 @@ export const changeFeed = (db: Writer, accountId: string, changes: Partial<FeedT
 /**
  * Stores when a feed was last fetched, with its digest and revision. Like session activity, this writes no audit event.
  */
-export async function noteUse(
+export async function recordFeedUse(
   db: Pick<Writer, 'updateTable'>,
   {accountId, version}: FeedTable,
   use: Pick<FeedTable, 'usedAt' | 'digest' | 'revision'>,

@@ -16,9 +16,9 @@ const meetingMs = 2 * 3_600_000
 const prodId = '//Mukda//Calendar//TH'
 
 /** Options for writing iCalendar text. `site` is the base URL for links; if it is null, entries have no links. */
-type Writing = {lang: Lang; site: string | null; now: string}
+type IcsOptions = {lang: Lang; site: string | null; now: string}
 
-function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventData {
+function toIcsEvent(entry: CalendarEntry, {lang, site, now}: IcsOptions): ICalEventData {
   const t = translator(lang)
   // The text is sanitised: iCalendar allows no control characters except line breaks, and some clients interpret U+2028
   // or `END:` even inside a value.
@@ -57,33 +57,33 @@ const timeZone = [
   ...['TZOFFSETFROM:+0700', 'TZOFFSETTO:+0700', 'END:STANDARD', 'END:VTIMEZONE'],
 ].join('\r\n')
 
-export function feedText(entries: readonly CalendarEntry[], writing: Writing): string {
+export function formatIcsFeed(entries: readonly CalendarEntry[], writing: IcsOptions): string {
   const calendar = ical({
     prodId,
     name: translator(writing.lang)('calendar.name'),
     ttl: 3600,
     x: [{key: 'X-WR-TIMEZONE', value: 'Asia/Bangkok'}],
-    events: entries.map((entry) => eventOf(entry, writing)),
+    events: entries.map((entry) => toIcsEvent(entry, writing)),
   })
   const text = `${calendar}\r\n`
   return entries.length > 0 ? text : text.replace('END:VCALENDAR', `${timeZone}\r\n$&`)
 }
 
 /** The addresses of a mail's sender and of its one recipient. */
-export type Invited = {from: string; to: string; lang?: Lang}
+export type InvitationAddresses = {from: string; to: string; lang?: Lang}
 
 /**
  * Builds the iCalendar invitation or cancellation for an email, with the same UID as in the feeds. No RSVP is
  * requested, because members reply in Mukda.
  */
-export async function entryForMail(
+export async function buildIcsInvitation(
   {config, clock}: Pick<Deps, 'config' | 'clock'>,
   entry: CalendarEntry,
-  {from, to, lang = 'th'}: Invited,
+  {from, to, lang = 'th'}: InvitationAddresses,
 ): Promise<{method: 'REQUEST' | 'CANCEL'; content: string}> {
   const method = entry.status === 'cancelled' ? 'CANCEL' : 'REQUEST'
   const event = {
-    ...eventOf(entry, {lang, site: config.publicUrl, now: clock.now()}),
+    ...toIcsEvent(entry, {lang, site: config.publicUrl, now: clock.now()}),
     organizer: {name: translator(lang)('calendar.name'), email: /<(.+)>/.exec(from)?.[1] ?? from},
     attendees: [{email: to, rsvp: false}],
   }

@@ -2,15 +2,15 @@
 
 import type {Module} from '#core'
 import {accountsWithResetAccess} from '#services/accounts'
-import {revokeFeed} from './feed.actions.ts'
-import {sendFeed} from './feed.routes.ts'
+import {revokeCalendarFeed} from './feed.actions.ts'
+import {sendCalendarFeed} from './feed.routes.ts'
 
-export {type CalendarEntry, type Days, plainDeadline} from './entry.ts'
-export {entryForMail} from './ics.ts'
+export {type CalendarEntry, type CalendarRange, defaultDeadlineLabel} from './entry.ts'
+export {buildIcsInvitation} from './ics.ts'
 
 export const calendar: Module = {
   name: 'calendar',
-  publicRoutes: (router, deps) => void router.get('/calendar/:token.ics', (ctx) => sendFeed(ctx, deps)),
+  publicRoutes: (router, deps) => void router.get('/calendar/:token.ics', (ctx) => sendCalendarFeed(ctx, deps)),
   pages: {under: ['account'], read: async () => (await import('./feed.routes.ts')).feedRoutes},
   listeners: [
     {
@@ -18,7 +18,7 @@ export const calendar: Module = {
       // The feed is revoked for good, so reopening the account does not bring it back.
       async listen(tx, events) {
         for (const accountId of accountsWithResetAccess(events)) {
-          await revokeFeed(tx, accountId)
+          await revokeCalendarFeed(tx, accountId)
           await tx.flush()
         }
       },

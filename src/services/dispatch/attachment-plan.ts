@@ -2,11 +2,11 @@
 import {extname} from 'node:path'
 import type {Deps, Translate} from '#core'
 import {conflict} from '#lib'
-import {type Enclosure, fileName, isSecret} from '#services/documents'
-import {fileById, fileName as storedName} from '#services/files'
-import {mostMailBytes} from '#services/mail'
-import {type Attachment, type AttachmentCache, attachmentOf, numberedTitle, storedAttachment} from './attachments.ts'
-import type {Content} from './dispatch.ts'
+import {type Enclosure, toSafeFileName, isSecretEnclosure} from '#services/documents'
+import {fileById, readFileName} from '#services/files'
+import {maxMailBytes} from '#services/mail'
+import {type Attachment, type AttachmentCache, buildEnclosureAttachment, numberedTitle, loadStoredAttachment} from './attachments.ts'
+import type {DispatchContent} from './dispatch.ts'
 
 type NoScanReason = 'unarchived' | 'private' | 'missing' | 'redacted' | 'large' | 'unreadable'
 type PlannedDocument = {enclosure: Enclosure; scan: Attachment | NoScanReason}
@@ -17,7 +17,7 @@ type PlannedDocument = {enclosure: Enclosure; scan: Attachment | NoScanReason}
  */
 const copyBytes = 1024 * 1024
 
-const storedBytes = ({files = []}: Content): number => files.reduce((sum, {size}) => sum + size, 0)
+const storedBytes = ({files = []}: DispatchContent): number => files.reduce((sum, {size}) => sum + size, 0)
 const isChanged = ({enclosure}: PlannedDocument): boolean => enclosure.original?.isChanged ?? false
 
 /**
@@ -28,17 +28,17 @@ const needsNewScan = (planned: PlannedDocument): boolean =>
   isChanged(planned) && (planned.scan === 'large' || planned.scan === 'unreadable')
 
 /** The content without its secret enclosures; null when nothing is left. */
-export function mailable(content: Content | null): Content | null {
-  const enclosures = content?.enclosures.filter((each) => !isSecret(each)) ?? []
+export function removeSecretEnclosures(content: DispatchContent | null): DispatchContent | null {
+  const enclosures = content?.enclosures.filter((each) => !isSecretEnclosure(each)) ?? []
   if (!content || (enclosures.length === 0 && !content.entry)) return null
   if (enclosures.length === content.enclosures.length) return content
   // Stored files and scans are left out too, because they may contain the confidential enclosures.
   return {...content, enclosures: enclosures.map((each) => ({...each, isRedacted: true})), files: []}
 }
 
-async function planDocuments(deps: Deps, content: Content, cache: AttachmentCache): Promise<PlannedDocument[]> {
+async function planDocuments(deps: Deps, content: DispatchContent, cache: AttachmentCache): Promise<PlannedDocument[]> {
   const {enclosures} = content
-  let room = mostMailBytes - storedBytes(content) - enclosures.length * copyBytes
+  let room = maxMailBytes - storedBytes(content) - enclosures.length * copyBytes
   async function scanOf(enclosure: Enclosure): Promise<PlannedDocument['scan']> {
     const {original} = enclosure
     if (!original) return 'unarchived'
@@ -48,10 +48,10 @@ async function planDocuments(deps: Deps, content: Content, cache: AttachmentCach
     if (enclosures.some(({isRedacted}) => isRedacted)) return 'redacted'
     const file = await fileById(deps.db, original.scanId)
     if (file && file.size > room) return 'large'
-    const scan = file && (await storedAttachment(deps, file, cache))
+    const scan = file && (await loadStoredAttachment(deps, file, cache))
     if (!scan) return 'unreadable'
     room -= scan.bytes.length
-    return {...scan, name: fileName(`ต้นฉบับ ${numberedTitle(enclosure)}`, extname(scan.name).slice(1))}
+    return {...scan, name: toSafeFileName(`ต้นฉบับ ${numberedTitle(enclosure)}`, extname(scan.name).slice(1))}
   }
   const plan: PlannedDocument[] = []
   for (const enclosure of enclosures) plan.push({enclosure, scan: await scanOf(enclosure)})
@@ -59,26 +59,26 @@ async function planDocuments(deps: Deps, content: Content, cache: AttachmentCach
 }
 
 /** Makes all attachments of one mail. @throws Refusal conflict: a necessary file is too large or unreadable */
-export async function attachmentsOf(deps: Deps, content: Content, cache: AttachmentCache): Promise<Attachment[]> {
-  if (storedBytes(content) > mostMailBytes) throw conflict('dispatch.problem.large')
+export async function buildMailAttachments(deps: Deps, content: DispatchContent, cache: AttachmentCache): Promise<Attachment[]> {
+  if (storedBytes(content) > maxMailBytes) throw conflict('dispatch.problem.large')
   const attachments: Attachment[] = []
   for (const planned of await planDocuments(deps, content, cache)) {
     const {enclosure, scan} = planned
     if (needsNewScan(planned)) throw conflict('dispatch.problem.scanNeeded')
     if (typeof scan !== 'string') attachments.push(scan)
-    if (typeof scan === 'string' || !isChanged(planned)) attachments.push(await attachmentOf(deps, enclosure, cache))
+    if (typeof scan === 'string' || !isChanged(planned)) attachments.push(await buildEnclosureAttachment(deps, enclosure, cache))
   }
   for (const file of content.files ?? []) {
-    const attachment = await storedAttachment(deps, file, cache)
+    const attachment = await loadStoredAttachment(deps, file, cache)
     if (!attachment) throw conflict('dispatch.problem.unreadable')
     attachments.push(attachment)
   }
-  if (attachments.reduce((sum, {bytes}) => sum + bytes.length, 0) > mostMailBytes)
+  if (attachments.reduce((sum, {bytes}) => sum + bytes.length, 0) > maxMailBytes)
     throw conflict('dispatch.problem.large')
   return attachments
 }
 
-function describe(planned: PlannedDocument, t: Translate): string {
+function describeAttachment(planned: PlannedDocument, t: Translate): string {
   const {scan} = planned
   if (typeof scan !== 'string') return t(`dispatch.attached.${isChanged(planned) ? 'scan' : 'both'}`)
   if (scan === 'unarchived') return t('dispatch.attached.copy')
@@ -88,12 +88,12 @@ function describe(planned: PlannedDocument, t: Translate): string {
 }
 
 /** Builds the callout that shows the sender which files will be attached to the email. */
-export async function attachmentsCallout(deps: Deps, content: Content | null, t: Translate) {
+export async function attachmentsCallout(deps: Deps, content: DispatchContent | null, t: Translate) {
   if (!content?.enclosures.length) return null
   const plan = await planDocuments(deps, content, new Map())
   const lines = [
-    ...plan.map((planned) => `${numberedTitle(planned.enclosure)}: ${describe(planned, t)}`),
-    ...(content.files ?? []).map((file) => storedName(deps, file)),
+    ...plan.map((planned) => `${numberedTitle(planned.enclosure)}: ${describeAttachment(planned, t)}`),
+    ...(content.files ?? []).map((file) => readFileName(deps, file)),
   ]
   return {
     tone: plan.some((planned) => isChanged(planned) && typeof planned.scan === 'string') ? 'attention' : 'info',

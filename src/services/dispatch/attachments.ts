@@ -1,30 +1,30 @@
 // Makes the files that are attached to a mail: PDFs where LibreOffice can make them, and otherwise Word files.
 import type {Deps} from '#core'
-import {type Enclosure, enclosureInWord, fileName, wordType, write} from '#services/documents'
-import {type FileTable, fileName as storedName, unlessUnreadable, wholeFile} from '#services/files'
+import {type Enclosure, convertEnclosureToWord, toSafeFileName, wordMediaType, serialiseSheet} from '#services/documents'
+import {type FileTable, readFileName, nullIfUnreadable, readWholeFile} from '#services/files'
 
 export type Attachment = {name: string; type: string; bytes: Buffer}
 
 /** The files that were already made, by their content. Most recipients of a document get the same file. */
 export type AttachmentCache = Map<string, Attachment>
 
-const cacheKey = ({title, main, imprint}: Enclosure): string => JSON.stringify([title, write(main), imprint])
+const cacheKey = ({title, main, imprint}: Enclosure): string => JSON.stringify([title, serialiseSheet(main), imprint])
 
 /** The title under which a registry files an attachment: the letter's number comes first. */
 export const numberedTitle = ({title, number}: Enclosure): string =>
   number && !title.includes(number) ? `${number} ${title}` : title
 
 /** Loads a stored file as an email attachment, or returns null if the file cannot be read. */
-export async function storedAttachment(
+export async function loadStoredAttachment(
   deps: Deps,
   file: FileTable,
   cache: AttachmentCache,
 ): Promise<Attachment | null> {
   const cached = cache.get(file.id)
   if (cached) return cached
-  const content = await wholeFile(deps, file.id).catch(unlessUnreadable)
+  const content = await readWholeFile(deps, file.id).catch(nullIfUnreadable)
   if (!content) return null
-  const attachment = {name: storedName(deps, file), type: file.mediaType, bytes: Buffer.from(content.buffer)}
+  const attachment = {name: readFileName(deps, file), type: file.mediaType, bytes: Buffer.from(content.buffer)}
   cache.set(file.id, attachment)
   return attachment
 }
@@ -38,13 +38,13 @@ export async function convertEnclosures(
   const {convertToPdf} = await import('#lib/pdf')
   const cache: AttachmentCache = new Map()
   for (const [key, enclosure] of new Map(enclosures.map((each) => [cacheKey(each), each]))) {
-    const pdf = await convertToPdf(command, await enclosureInWord(deps, enclosure), 'docx').catch(String)
+    const pdf = await convertToPdf(command, await convertEnclosureToWord(deps, enclosure), 'docx').catch(String)
     if (typeof pdf === 'string') {
       if (pdf !== 'missing') deps.log.warn({reason: pdf}, 'a document could not be converted and is mailed as Word')
       // The remaining conversions are skipped, because the sender is waiting and they would probably fail too.
       break
     }
-    cache.set(key, {name: fileName(numberedTitle(enclosure), 'pdf'), type: 'application/pdf', bytes: pdf})
+    cache.set(key, {name: toSafeFileName(numberedTitle(enclosure), 'pdf'), type: 'application/pdf', bytes: pdf})
   }
   return cache
 }
@@ -53,10 +53,10 @@ export async function convertEnclosures(
  * Returns an enclosure as an attachment: the cached PDF of exactly this content if there is one, and otherwise a Word
  * file.
  */
-export async function attachmentOf(deps: Deps, enclosure: Enclosure, cache: AttachmentCache): Promise<Attachment> {
+export async function buildEnclosureAttachment(deps: Deps, enclosure: Enclosure, cache: AttachmentCache): Promise<Attachment> {
   const key = cacheKey(enclosure)
-  const name = fileName(numberedTitle(enclosure))
-  const attachment = cache.get(key) ?? {name, type: wordType, bytes: await enclosureInWord(deps, enclosure)}
+  const name = toSafeFileName(numberedTitle(enclosure))
+  const attachment = cache.get(key) ?? {name, type: wordMediaType, bytes: await convertEnclosureToWord(deps, enclosure)}
   cache.set(key, attachment)
   return attachment
 }

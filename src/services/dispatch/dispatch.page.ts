@@ -1,29 +1,29 @@
 // The delivery history on a record's page, and failed deliveries on the sender's home page.
 import {type Translate, translator} from '#core'
 import {addMs} from '#lib'
-import {readableRecords} from '#services/history'
+import {findReadableRecordIds} from '#services/history'
 import type {ReadTasks} from '#services/tasks'
 import {bangkokDay} from '#thai'
-import {callout, type PanelsFor} from '#web'
-import {type Delivery, deliveriesOf, isUnderWay, stateOf, untaken} from './dispatch.store.ts'
-import {dispatchPath, type Outgoing, withdrawalPath} from './dispatch.ts'
-import {outgoingOf} from './outgoing.ts'
+import {callout, type PanelLoader} from '#web'
+import {type Delivery, listRecordDeliveries, isQueuedOrSent, getDeliveryStatus, listUndeliveredDispatches} from './dispatch.store.ts'
+import {dispatchPath, type OutgoingDocument, dispatchWithdrawalPath} from './dispatch.ts'
+import {listOutgoingDocuments} from './outgoing.ts'
 
 const tones = {waiting: 'info', sent: 'good', failed: 'attention', withdrawn: 'neutral'}
 
-export const isOfEdition = (link: Delivery, {label, edition}: Outgoing): boolean =>
-  link.label === label && link.edition === edition
+export const isDeliveryOfEdition = (delivery: Delivery, {label, edition}: OutgoingDocument): boolean =>
+  delivery.label === label && delivery.edition === edition
 
 /** The last mail to each recipient of a document. */
-export const lastDeliveries = (links: readonly Delivery[], {name}: Outgoing): Delivery[] => [
+export const lastDeliveries = (deliveries: readonly Delivery[], {name}: OutgoingDocument): Delivery[] => [
   ...new Map(
-    links.filter(({paper}) => paper === name).map((link) => [link.accountId ?? link.recipient, link]),
+    deliveries.filter(({paper}) => paper === name).map((delivery) => [delivery.accountId ?? delivery.recipient, delivery]),
   ).values(),
 ]
 
-export function deliveryRow(link: Delivery, t: Translate) {
-  const {recipient, label, edition, recordedByName: sender, recordedAt: at, why, endedAt} = link
-  const state = stateOf(link)
+export function deliveryRow(delivery: Delivery, t: Translate) {
+  const {recipient, label, edition, recordedByName: sender, recordedAt: at, why, endedAt} = delivery
+  const state = getDeliveryStatus(delivery)
   const trouble = state === 'failed' ? (why === 'refused' ? 'refused' : 'other') : state === 'waiting' && why && 'again'
   return {
     recipient,
@@ -37,46 +37,46 @@ export function deliveryRow(link: Delivery, t: Translate) {
         : null,
     withdraw:
       state === 'waiting' || state === 'failed'
-        ? withdrawalPath({subject: link.subject, id: link.subjectId}, link.id)
+        ? dispatchWithdrawalPath({subject: delivery.subject, id: delivery.subjectId}, delivery.id)
         : null,
   }
 }
 
-export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
-  const [all, links] = await Promise.all([outgoingOf(deps, caller, of), deliveriesOf(deps.db, of)])
-  const documents = all.filter(({over, name}) => !over || links.some(({paper}) => paper === name))
+export const dispatchPanels: PanelLoader = async (deps, caller, of, lang) => {
+  const [all, deliveries] = await Promise.all([listOutgoingDocuments(deps, caller, of), listRecordDeliveries(deps.db, of)])
+  const documents = all.filter(({over, name}) => !over || deliveries.some(({paper}) => paper === name))
   if (documents.length === 0) return []
   const t = translator(lang)
   const rows = documents.map((paper) => {
-    const last = lastDeliveries(links, paper)
-    const behind = last.filter((link) => isUnderWay(link) && !isOfEdition(link, paper)).length
-    const sent = last.filter((link) => stateOf(link) === 'sent' && isOfEdition(link, paper)).length
+    const last = lastDeliveries(deliveries, paper)
+    const behind = last.filter((delivery) => isQueuedOrSent(delivery) && !isDeliveryOfEdition(delivery, paper)).length
+    const sent = last.filter((delivery) => getDeliveryStatus(delivery) === 'sent' && isDeliveryOfEdition(delivery, paper)).length
     return {
       label: paper.label,
       secret: paper.secret ?? false,
       href: paper.secret || paper.over ? null : dispatchPath(of, paper.name),
       behind: behind > 0 && !paper.over ? callout('attention', null, t('dispatch.behind', {behind})) : null,
-      ways: last.map((link) => deliveryRow(link, t)),
+      ways: last.map((delivery) => deliveryRow(delivery, t)),
       summary: t('dispatch.summary', {count: last.length, sent}),
-      open: last.length <= 3 || last.some((link) => stateOf(link) === 'failed'),
+      open: last.length <= 3 || last.some((delivery) => getDeliveryStatus(delivery) === 'failed'),
     }
   })
   return [{view: 'dispatch/_panel', model: {papers: rows}}]
 }
 
 const shownForMs = 14 * 86_400_000
-const patienceMs = 3_600_000
+const delayWarningMs = 3_600_000
 
 /** Tasks for the sender's mail that failed, or has waited for an hour. */
 export const dispatchTasks: ReadTasks = async ({db, clock, modules}, {actor, ability}) => {
   const ago = (ms: number) => addMs(clock.now(), -ms)
-  const links = (await untaken(db, {senderId: actor.accountId, since: ago(shownForMs)})).filter(
-    (link) => stateOf(link) === 'failed' || (stateOf(link) === 'waiting' && link.recordedAt < ago(patienceMs)),
+  const deliveries = (await listUndeliveredDispatches(db, {senderId: actor.accountId, since: ago(shownForMs)})).filter(
+    (delivery) => getDeliveryStatus(delivery) === 'failed' || (getDeliveryStatus(delivery) === 'waiting' && delivery.recordedAt < ago(delayWarningMs)),
   )
-  const readable = await readableRecords({db, modules}, ability, links)
-  const stillHis = links.filter(({subjectId}) => readable.has(subjectId))
-  return [...Map.groupBy(stillHis, ({href}) => href)].map(([href, some]) => ({
-    label: {key: `dispatch.task.${some.some((link) => stateOf(link) === 'failed') ? 'failed' : 'waiting'}`},
+  const readable = await findReadableRecordIds({db, modules}, ability, deliveries)
+  const stillReadable = deliveries.filter(({subjectId}) => readable.has(subjectId))
+  return [...Map.groupBy(stillReadable, ({href}) => href)].map(([href, some]) => ({
+    label: {key: `dispatch.task.${some.some((delivery) => getDeliveryStatus(delivery) === 'failed') ? 'failed' : 'waiting'}`},
     about: {key: 'dispatch.task.about', values: {label: some[0]?.label ?? '', count: some.length}},
     href: `${href}#dispatch`,
     cameOn: bangkokDay(some[0]?.recordedAt ?? clock.now()),

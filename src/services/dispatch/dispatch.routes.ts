@@ -1,15 +1,15 @@
 import type {Deps} from '#core'
 import {recordKinds, transact} from '#core'
 import {once} from '#lib'
-import {addressesOf} from '#services/mail'
+import {loadMailAddresses} from '#services/mail'
 import {sealTrail} from '#services/seals'
-import {type Ctx, callerOf, correctionReason, field, formGroup, type Routes, translatorFor} from '#web'
-import {anyTicked, optionalText} from '#web/fields'
-import {attachmentsCallout, mailable} from './attachment-plan.ts'
-import {documentToSend, ownDelivery, preparePdfs, sendByMail, standOf, withdrawDispatch} from './dispatch.actions.ts'
-import {deliveryRow, isOfEdition, lastDeliveries} from './dispatch.page.ts'
-import {type Delivery, deliveriesOf, isUnderWay} from './dispatch.store.ts'
-import {dispatchPath, type Of, withdrawalPath} from './dispatch.ts'
+import {type Ctx, callerWithSubmission, correctionReason, field, formGroup, type Routes, translatorFor} from '#web'
+import {optionalTickedValues, optionalText} from '#web/fields'
+import {attachmentsCallout, removeSecretEnclosures} from './attachment-plan.ts'
+import {requireSendableDocument, requireDelivery, preparePdfs, sendDocumentByMail, dispatchVersionStamp, withdrawDispatch} from './dispatch.actions.ts'
+import {deliveryRow, isDeliveryOfEdition, lastDeliveries} from './dispatch.page.ts'
+import {type Delivery, listRecordDeliveries, isQueuedOrSent} from './dispatch.store.ts'
+import {dispatchPath, type DispatchRecordRef, dispatchWithdrawalPath} from './dispatch.ts'
 
 export function dispatchRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'dispatch', keyOf: () => 'dispatch'})('send', {
@@ -22,7 +22,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
       return {record, name, read: once(() => readDispatch(ctx, deps, record, name))}
     },
     fields: {
-      accounts: field.custom({kind: 'checkboxes', optional: true}, anyTicked()),
+      accounts: field.custom({kind: 'checkboxes', optional: true}, optionalTickedValues()),
       addresses: field.textarea(4000, {rows: 3, optional: true}),
       stand: field.hidden(optionalText(400)),
     },
@@ -39,13 +39,13 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     },
     async values({read}) {
       const {paper, links, options} = await read()
-      const reached = lastDeliveries(links, paper).filter(isUnderWay)
+      const reached = lastDeliveries(links, paper).filter(isQueuedOrSent)
       return {
         accounts: options
           .map(({value}) => value)
-          .filter((id) => !reached.some((link) => link.accountId === id && isOfEdition(link, paper))),
+          .filter((id) => !reached.some((link) => link.accountId === id && isDeliveryOfEdition(link, paper))),
         addresses: reached
-          .flatMap((link) => (link.accountId || isOfEdition(link, paper) ? [] : link.recipient))
+          .flatMap((link) => (link.accountId || isDeliveryOfEdition(link, paper) ? [] : link.recipient))
           .join('\n'),
       }
     },
@@ -56,10 +56,10 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
       return {
         above: [{label: (await kind?.names?.(deps.db, [id], ctx.state.lang))?.get(id) ?? label, href: back}],
         lead: `${t('dispatch.lead', {label, edition})} ${t(help ?? 'dispatch.help.word')}`,
-        callout: await attachmentsCallout(deps, mailable(await paper.contentFor(null)), t),
+        callout: await attachmentsCallout(deps, removeSecretEnclosures(await paper.contentFor(null)), t),
         verb: t('dispatch.send'),
         back,
-        hidden: [{name: 'stand', value: standOf(paper, links)}],
+        hidden: [{name: 'stand', value: dispatchVersionStamp(paper, links)}],
       }
     },
     view: 'dispatch/form',
@@ -69,7 +69,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     },
     async handle({record, name}, input, {ctx}) {
       const pdfs = await preparePdfs(deps, ctx.state.caller, record, name, input)
-      return transact(deps, callerOf(ctx), async (tx) => (await sendByMail(tx, deps, record, name, input, pdfs)).back)
+      return transact(deps, callerWithSubmission(ctx), async (tx) => (await sendDocumentByMail(tx, deps, record, name, input, pdfs)).back)
     },
     redirect: (back) => back,
   })
@@ -78,8 +78,8 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
     keyOf: () => 'dispatch.withdrawal',
     above: ({label, href}) => [{label, href}],
   })('withdrawal', {
-    path: withdrawalPath({subject: ':subject', id: ':id'}, ':mail'),
-    load: ({state, params: {subject = '', id = '', mail = ''}}) => ownDelivery(deps, state.caller, {subject, id}, mail),
+    path: dispatchWithdrawalPath({subject: ':subject', id: ':id'}, ':mail'),
+    load: ({state, params: {subject = '', id = '', mail = ''}}) => requireDelivery(deps, state.caller, {subject, id}, mail),
     fields: {reason: correctionReason},
     lead: ({recipient}) => ({recipient}),
     run: (tx, delivery, {reason}) => withdrawDispatch(tx, deps, delivery, reason),
@@ -87,14 +87,14 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
 }
 
 /** The document, its deliveries so far, and its recipients with and without a known address. */
-async function readDispatch(ctx: Ctx, deps: Deps, record: Of, name: string) {
-  const document = await documentToSend(deps, ctx.state.caller, record, name)
+async function readDispatch(ctx: Ctx, deps: Deps, record: DispatchRecordRef, name: string) {
+  const document = await requireSendableDocument(deps, ctx.state.caller, record, name)
   // The audit trail is sealed now, because the document may print the seal, which cannot be created inside the sending
   // transaction.
   await sealTrail(deps)
-  const [recipients, links] = await Promise.all([document.recipients(), deliveriesOf(deps.db, record)])
+  const [recipients, links] = await Promise.all([document.recipients(), listRecordDeliveries(deps.db, record)])
   const ids = recipients.flatMap(({accountId}) => accountId ?? [])
-  const known = await addressesOf(deps.db, ids)
+  const known = await loadMailAddresses(deps.db, ids)
   const options = recipients.flatMap(({accountId, name: label}) =>
     accountId && known.has(accountId) ? [{value: accountId, label}] : [],
   )

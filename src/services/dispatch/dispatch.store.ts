@@ -1,6 +1,6 @@
 import {cachedQuery, type Deps, lockRow, type Reader, type Role, type Writer} from '#core'
-import {holders} from '#services/accounts'
-import type {DispatchTable, Of, Recipient} from './dispatch.ts'
+import {selectRoleHolders} from '#services/accounts'
+import type {DispatchTable, DispatchRecordRef, DispatchRecipient} from './dispatch.ts'
 
 const withMail = (db: Reader) =>
   db
@@ -10,24 +10,24 @@ const withMail = (db: Reader) =>
     .select(['mail.state as mailState', 'mail.why', 'mail.endedAt'])
     .orderBy('dispatch.id')
 
-export type Delivery = Awaited<ReturnType<typeof deliveriesOf>>[number]
+export type Delivery = Awaited<ReturnType<typeof listRecordDeliveries>>[number]
 
-export function stateOf({state, mailState}: Delivery): DispatchTable['state'] {
+export function getDeliveryStatus({state, mailState}: Delivery): DispatchTable['state'] {
   if (state === 'sent' || state === 'withdrawn') return state
   return mailState === 'sent' || mailState === 'waiting' ? mailState : 'failed'
 }
 
 /** Whether a delivery has been sent or is still queued. */
-export const isUnderWay = (delivery: Delivery): boolean => ['waiting', 'sent'].includes(stateOf(delivery))
+export const isQueuedOrSent = (delivery: Delivery): boolean => ['waiting', 'sent'].includes(getDeliveryStatus(delivery))
 
 /** Lists the email deliveries of a record's documents, oldest first. */
-export const deliveriesOf = (db: Reader, {subject, id}: Of) =>
+export const listRecordDeliveries = (db: Reader, {subject, id}: DispatchRecordRef) =>
   withMail(db).where('subjectId', '=', id).where('subject', '=', subject).execute()
 
 export const insertDispatch = (db: Writer, row: DispatchTable) => db.insertInto('dispatch').values(row).execute()
 
 /** Lists the dispatches whose outcome may still have to be logged, including failed emails that are being retried. */
-export const unsettled = (db: Reader) =>
+export const listPendingDispatches = (db: Reader) =>
   withMail(db)
     .where('dispatch.state', 'in', ['waiting', 'failed'])
     .where((where) => where('dispatch.state', '=', 'waiting').or('mail.state', 'in', ['waiting', 'sent']))
@@ -36,7 +36,7 @@ export const unsettled = (db: Reader) =>
 /**
  * Updates a dispatch's status. Returns false if the dispatch was deleted or another process changed its status first.
  */
-export async function settle(db: Writer, {id, state: was}: Delivery, state: DispatchTable['state']): Promise<boolean> {
+export async function updateDispatchStatus(db: Writer, {id, state: was}: Delivery, state: DispatchTable['state']): Promise<boolean> {
   const row = await lockRow(
     db,
     db.selectFrom('dispatch').select(['id', 'state']).where('id', '=', id),
@@ -50,7 +50,7 @@ export async function settle(db: Writer, {id, state: was}: Delivery, state: Disp
  * Lists a sender's dispatches that the mail server has not accepted, unless the document was later resent to the same
  * account or to a manually entered address.
  */
-export const untaken = cachedQuery((db: Reader, {senderId, since}: {senderId: string; since: string}) =>
+export const listUndeliveredDispatches = cachedQuery((db: Reader, {senderId, since}: {senderId: string; since: string}) =>
   withMail(db)
     .where('dispatch.state', 'in', ['waiting', 'failed'])
     .where('senderId', '=', senderId)
@@ -72,9 +72,9 @@ export const untaken = cachedQuery((db: Reader, {senderId, since}: {senderId: st
 )
 
 /** The open accounts that hold one of these roles for a unit today. */
-export async function holdersOver({db, clock, modules}: Deps, roles: Role[], unitId: string): Promise<Recipient[]> {
+export async function listRecipientsByRole({db, clock, modules}: Deps, roles: Role[], unitId: string): Promise<DispatchRecipient[]> {
   const today = clock.today()
-  const grants = await holders(db, roles, today)
+  const grants = await selectRoleHolders(db, roles, today)
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
     .select(['roleGrant.id', 'scopeKind', 'scopeId', 'account.name'])
     .where('scopeKind', '=', 'unit')

@@ -34,13 +34,13 @@ export type DispatchTable = {
   recordedByName: string
 }
 
-export type Of = {subject: string; id: string}
+export type DispatchRecordRef = {subject: string; id: string}
 
 /** A suggested recipient of a document. For a recipient without an account, the sender must enter the address. */
-export type Recipient = {name: string; accountId: string | null}
+export type DispatchRecipient = {name: string; accountId: string | null}
 
 /** The content of the email to one recipient. Every mail server in transit can read `subject` and `text`. */
-export type Content = {
+export type DispatchContent = {
   subject: string
   text?: string
   enclosures: Enclosure[]
@@ -53,7 +53,7 @@ export type Content = {
 }
 
 /** An issued document of a record. `name` is used in its URL; `label` is in Thai, as the document is. */
-export type Outgoing = {
+export type OutgoingDocument = {
   name: string
   label: string
   edition: number
@@ -66,38 +66,38 @@ export type Outgoing = {
   over?: boolean
   /** The key of a message that explains to the sender what the email includes and omits. */
   help?: string
-  recipients(): Promise<Recipient[]>
+  recipients(): Promise<DispatchRecipient[]>
   /**
    * Builds the email for a recipient with this ability, or for an external address if `ability` is null. Returns null
    * if the recipient may not read the document.
    */
-  contentFor(ability: Ability | null): Promise<Content | null>
+  contentFor(ability: Ability | null): Promise<DispatchContent | null>
 }
 
 /** The mail server accepted a document for these recipients. */
-type Taken = {id: string; paper: string; recipients: string[]; on: Day}
+type AcceptedDelivery = {id: string; paper: string; recipients: string[]; on: Day}
 
 /** The documents of one kind of record that may go by mail. */
-export type Dispatching = {
+export type DispatchSource = {
   /** The record's issued documents; none unless this caller may send them. */
-  papers(deps: Deps, caller: Caller, id: string): Promise<Outgoing[]>
+  papers(deps: Deps, caller: Caller, id: string): Promise<OutgoingDocument[]>
   /** Locks a record that could be destroyed while its document is being sent. */
   lock?(tx: Tx, id: string): Promise<unknown>
   /** Called when the mail server has accepted a document, to add the delivery to the record's own distribution list. */
-  taken?(tx: Tx, taken: Taken): Promise<void>
+  taken?(tx: Tx, taken: AcceptedDelivery): Promise<void>
 }
 
-export const followJob = 'dispatch.follow'
+export const dispatchTrackingJob = 'dispatch.follow'
 
-export const withdrawalPath = ({subject, id}: Of, dispatchId: string): string =>
+export const dispatchWithdrawalPath = ({subject, id}: DispatchRecordRef, dispatchId: string): string =>
   `/dispatch/${subject}/${id}/mails/${dispatchId}/withdrawal`
 
-export const dispatchPath = ({subject, id}: Of, documentName: string): string =>
+export const dispatchPath = ({subject, id}: DispatchRecordRef, documentName: string): string =>
   `/dispatch/${subject}/${id}/${documentName}`
 
 declare module '#core' {
   interface Module {
     /** The documents that the module can send by email, keyed by the record's subject name. */
-    dispatches?: Record<string, () => Promise<Dispatching>>
+    dispatches?: Record<string, () => Promise<DispatchSource>>
   }
 }

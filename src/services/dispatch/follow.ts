@@ -1,38 +1,38 @@
 // Logs the mail server's result for each dispatch, in the trail and in the record's own list.
 
 import {transact} from '#core'
-import {type JobRunner, planJob} from '#services/jobs'
-import {settle, stateOf, unsettled} from './dispatch.store.ts'
-import {followJob} from './dispatch.ts'
-import {dispatchingOf} from './outgoing.ts'
+import {type JobRunner, scheduleJob} from '#services/jobs'
+import {updateDispatchStatus, getDeliveryStatus, listPendingDispatches} from './dispatch.store.ts'
+import {dispatchTrackingJob} from './dispatch.ts'
+import {loadDispatchSource} from './outgoing.ts'
 
-const soonestMs = 5000
-const latestMs = 15 * 60_000
+const minPollMs = 5000
+const maxPollMs = 15 * 60_000
 
-export const followDispatches: JobRunner = async (deps, {caller}) => {
-  const links = await unsettled(deps.db)
-  const ended = links.filter((link) => stateOf(link) !== 'waiting')
-  const alike = Map.groupBy(ended, (link) =>
-    [link.subjectId, link.paper, link.label, link.edition, stateOf(link)].join(),
+export const trackDispatches: JobRunner = async (deps, {caller}) => {
+  const deliveries = await listPendingDispatches(deps.db)
+  const ended = deliveries.filter((delivery) => getDeliveryStatus(delivery) !== 'waiting')
+  const alike = Map.groupBy(ended, (delivery) =>
+    [delivery.subjectId, delivery.paper, delivery.label, delivery.edition, getDeliveryStatus(delivery)].join(),
   )
   for (const some of alike.values())
     await transact(deps, caller, async (tx) => {
       const settled = []
-      for (const link of some) if (await settle(tx.db, link, stateOf(link))) settled.push(link)
+      for (const delivery of some) if (await updateDispatchStatus(tx.db, delivery, getDeliveryStatus(delivery))) settled.push(delivery)
       const [first] = settled
       if (!first) return
       const {subject, subjectId, unitId, paper, label, edition} = first
       const recipients = settled.map(({recipient}) => recipient)
       const after = {mailedPaper: label, edition, mailedTo: recipients}
-      tx.record({type: `dispatch.mail.${stateOf(first)}`, subject, subjectId, unitId, after})
-      if (stateOf(first) === 'sent')
-        await (await dispatchingOf(deps, subject))?.taken?.(tx, {id: subjectId, paper, recipients, on: tx.today})
+      tx.record({type: `dispatch.mail.${getDeliveryStatus(first)}`, subject, subjectId, unitId, after})
+      if (getDeliveryStatus(first) === 'sent')
+        await (await loadDispatchSource(deps, subject))?.taken?.(tx, {id: subjectId, paper, recipients, on: tx.today})
     })
-  const latest = links.findLast((link) => stateOf(link) === 'waiting')
+  const latest = deliveries.findLast((delivery) => getDeliveryStatus(delivery) === 'waiting')
   if (latest) {
     const now = Date.parse(deps.clock.now())
-    const pause = Math.min(latestMs, Math.max(soonestMs, (now - Date.parse(latest.recordedAt)) / 2))
-    await planJob(deps.db, {kind: followJob, slot: followJob, runAt: new Date(now + pause).toISOString()})
+    const pause = Math.min(maxPollMs, Math.max(minPollMs, (now - Date.parse(latest.recordedAt)) / 2))
+    await scheduleJob(deps.db, {kind: dispatchTrackingJob, slot: dispatchTrackingJob, runAt: new Date(now + pause).toISOString()})
   }
   return {}
 }

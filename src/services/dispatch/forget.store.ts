@@ -1,13 +1,13 @@
 import type {Writer} from '#core'
-import {forgetMailAbout} from '#services/mail'
+import {deleteMailForRecords} from '#services/mail'
 
 /**
  * Deletes the dispatches and emails of records that are destroyed or hidden. Emails that are still queued are never
  * sent.
  */
-export async function forgetDispatches(db: Writer, subject: string, ids: string[]): Promise<void> {
+export async function deleteRecordDispatches(db: Writer, subject: string, ids: string[]): Promise<void> {
   await db.deleteFrom('dispatch').where('subjectId', 'in', ids).where('subject', '=', subject).execute()
-  await forgetMailAbout(db, subject, ids)
+  await deleteMailForRecords(db, subject, ids)
 }
 
 /**

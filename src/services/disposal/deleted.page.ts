@@ -1,20 +1,20 @@
 import {can, type Deps, type Subject} from '#core'
-import {codeOf, notFound} from '#lib'
-import {timelineFor} from '#services/history'
+import {shortIdCode, notFound} from '#lib'
+import {loadTimeline} from '#services/history'
 import type {Day} from '#thai'
 import {type Crumb, type Ctx, show} from '#web'
-import {deletedById} from './deleted.store.ts'
+import {findDeletionMarker} from './deleted.store.ts'
 
 /**
  * Renders the 'destroyed' page at the URL of a deleted record. The record's owner is no longer known, so only users who
  * may read all such records in the province see the page.
  * @throws Refusal not-found
  */
-export async function showDeleted(ctx: Ctx, deps: Deps, subject: Subject, above: Crumb): Promise<void> {
-  const row = await deletedById(deps.db, subject, String(ctx.params.id))
+export async function showDeletedRecord(ctx: Ctx, deps: Deps, subject: Subject, above: Crumb): Promise<void> {
+  const row = await findDeletionMarker(deps.db, subject, String(ctx.params.id))
   if (!row || !can(ctx.state.caller.ability, 'read', subject, {unitId: row.unitId})) throw notFound()
   const {id, destroyedOn} = row
-  await showDestroyed(ctx, deps, {subject, id, title: `${above.label} ${codeOf(id)}`, above: [above], destroyedOn})
+  await showDestroyedRecord(ctx, deps, {subject, id, title: `${above.label} ${shortIdCode(id)}`, above: [above], destroyedOn})
 }
 
 type Destroyed = {subject: string; id: string; title: string; above: Crumb[]; destroyedOn: Day}
@@ -23,7 +23,7 @@ type Destroyed = {subject: string; id: string; title: string; above: Crumb[]; de
  * Renders the placeholder page of a destroyed record. The calling code must have checked that the user may read the
  * record.
  */
-export async function showDestroyed(ctx: Ctx, deps: Deps, {subject, above, ...record}: Destroyed): Promise<void> {
-  const {events} = await timelineFor(deps, ctx.state.caller, subject, record.id, ctx.state.lang)
+export async function showDestroyedRecord(ctx: Ctx, deps: Deps, {subject, above, ...record}: Destroyed): Promise<void> {
+  const {events} = await loadTimeline(deps, ctx.state.caller, subject, record.id, ctx.state.lang)
   show(ctx, deps, 'destroyed', {...record, crumbs: [...above, {label: record.title, href: null}], history: events})
 }

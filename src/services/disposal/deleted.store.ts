@@ -9,22 +9,22 @@ import {
   type Reader,
   type RowOf,
   type Subject,
-  type Table,
+  type TableName,
   type Tx,
   visible,
 } from '#core'
-import {codeOf} from '#lib'
+import {shortIdCode} from '#lib'
 import type {Day} from '#thai'
-import {type Disposable, textsIn} from './disposable.ts'
+import {type Disposable, extractRowTexts} from './disposable.ts'
 
 declare module '#core' {
   interface Database {
-    deletedRecord: Counted & {id: string; subject: string; destroyedOn: Day}
+    deletedRecord: StatisticsScope & {id: string; subject: string; destroyedOn: Day}
   }
 }
 
 /** The record's province, and the fiscal year whose statistics included the record, if any. */
-type Counted = {unitId: string; fiscalYear: number | null}
+type StatisticsScope = {unitId: string; fiscalYear: number | null}
 
 type Kind<Row> = {
   subject: Subject
@@ -36,10 +36,10 @@ type Kind<Row> = {
    * Deletes the record's dependent rows and the data that services store about it. Returns the province and year for
    * the deletion marker.
    */
-  clear(tx: Tx, row: Row): Promise<Counted>
+  clear(tx: Tx, row: Row): Promise<StatisticsScope>
 }
 
-export function deletedWhole<T extends Table>(table: T, {subject, ...kind}: Kind<RowOf<T>>): Disposable {
+export function defineDeletingDisposable<T extends TableName>(table: T, {subject, ...kind}: Kind<RowOf<T>>): Disposable {
   const all = (db: Reader) =>
     anyTable(db)
       .selectFrom(table as 'any')
@@ -53,16 +53,16 @@ export function deletedWhole<T extends Table>(table: T, {subject, ...kind}: Kind
       const found = []
       for (const row of await rowsOf(id === undefined ? seen(db, ability) : seen(db, ability).where('id', '=', id))) {
         const endedOn = await kind.endedOn(row, db)
-        if (endedOn && endedOn <= until) found.push({id: row.id, reference: codeOf(row.id), endedOn})
+        if (endedOn && endedOn <= until) found.push({id: row.id, reference: shortIdCode(row.id), endedOn})
       }
       return found.sort((one, other) => one.endedOn.localeCompare(other.endedOn) || one.id.localeCompare(other.id))
     },
     numbered: async (db, ability, code) =>
-      (await rowsOf(seen(db, ability))).find(({id}) => codeOf(id) === code.toUpperCase())?.id,
+      (await rowsOf(seen(db, ability))).find(({id}) => shortIdCode(id) === code.toUpperCase())?.id,
     async contents({db}, ids) {
       const found = []
       for (const row of await rowsOf(all(db).where('id', 'in', ids)))
-        found.push({id: row.id, ids: [row.id], words: [...textsIn(row), ...((await kind.words?.(row, db)) ?? [])]})
+        found.push({id: row.id, ids: [row.id], words: [...extractRowTexts(row), ...((await kind.words?.(row, db)) ?? [])]})
       return found
     },
     lock,
@@ -81,16 +81,16 @@ export function deletedWhole<T extends Table>(table: T, {subject, ...kind}: Kind
 
 const deleted = (db: Reader, subject: string) => db.selectFrom('deletedRecord').where('subject', '=', subject)
 
-export const deletedById = (db: Reader, subject: string, id: string) =>
+export const findDeletionMarker = (db: Reader, subject: string, id: string) =>
   deleted(db, subject).selectAll().where('id', '=', id).executeTakeFirst()
 
-export const firstYearDeleted = cached(async (db, subject: string): Promise<number | undefined> => {
+export const findFirstYearWithDeletions = cached(async (db, subject: string): Promise<number | undefined> => {
   const counted = deleted(db, subject).select('fiscalYear').where('fiscalYear', 'is not', null)
   return (await counted.orderBy('fiscalYear').limit(1).executeTakeFirst())?.fiscalYear ?? undefined
 })
 
 /** How many deleted records are missing from a year's figures. */
-export const deletedOfYear = cached(
+export const countDeletedInYear = cached(
   async (db, subject: string, unitId: string, fiscalYear: number): Promise<number> => {
     const {count} = await deleted(db, subject)
       .select(({fn}) => fn.countAll().as('count'))

@@ -7,28 +7,28 @@ import type {Day} from '#thai'
  * A record that has ended. `reference` is its register number, which stays on the disposal list permanently and so must
  * not name anyone.
  */
-export type Ended = {id: string; reference: string; endedOn: Day}
+export type EndedRecord = {id: string; reference: string; endedOn: Day}
 
 /**
  * A record's searchable content. `ids` are its own id and those of the records destroyed with it, and `words` is all
  * its text that may contain a name.
  */
-export type Content = {id: string; ids: string[]; words: (string | null)[]}
+export type DisposableContent = {id: string; ids: string[]; words: (string | null)[]}
 
 /** Returns all string values of a row, except the name of the officer who entered it. */
-export const textsIn = (row: object): string[] =>
+export const extractRowTexts = (row: object): string[] =>
   Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
 
 export type Disposable = {
   subject: Subject
   /** The readable records that ended by `until` and still exist, the oldest first; with `id`, only that one. */
-  ended(db: Reader, ability: Ability, until: Day, id: string | undefined, today: Day): Promise<Ended[]>
+  ended(db: Reader, ability: Ability, until: Day, id: string | undefined, today: Day): Promise<EndedRecord[]>
   /**
    * Finds the id of the record with this register number, whether or not it has ended, provided that it still exists
    * and the user may read it.
    */
   numbered(db: Reader, ability: Ability, reference: string, today: Day): Promise<string | undefined>
-  contents(deps: {db: Reader; keys: Keys}, ids: string[]): Promise<Content[]>
+  contents(deps: {db: Reader; keys: Keys}, ids: string[]): Promise<DisposableContent[]>
   /**
    * The dependent records of another type that are destroyed together with these records, by owner id. A legal hold or
    * retention period on a dependent record also protects its owner.

@@ -1,9 +1,9 @@
 // Deletes what the services store about a record when the record is destroyed.
 import {inBatches, type Tx} from '#core'
-import {conflict, idsOf} from '#lib'
-import {forgetDispatches} from '#services/dispatch'
+import {conflict, pluckIds} from '#lib'
+import {deleteRecordDispatches} from '#services/dispatch'
 import {deleteFiles} from '#services/files'
-import {holdsOn} from '#services/jobs'
+import {listActiveLegalHolds} from '#services/jobs'
 
 type Records = Readonly<Record<string, readonly string[]>>
 
@@ -12,13 +12,13 @@ type Records = Readonly<Record<string, readonly string[]>>
  * audit events remain with their hashes, and each record that has events gets a final 'destroyed' event. Records in
  * `keepIssued` keep their issued documents.
  */
-export async function wipe(tx: Tx, records: Records, keepIssued: readonly string[] = []): Promise<void> {
+export async function wipeServiceData(tx: Tx, records: Records, keepIssued: readonly string[] = []): Promise<void> {
   await tx.flush()
   for (const [subject, ids] of Object.entries(records))
     await inBatches([...ids], async (some) => {
       const decisions = await wipeDecisions(tx, subject, some)
-      if (decisions.length > 0) await wipeSome(tx, 'Decision', decisions, keepIssued)
-      await wipeSome(tx, subject, some, keepIssued)
+      if (decisions.length > 0) await wipeBatch(tx, 'Decision', decisions, keepIssued)
+      await wipeBatch(tx, subject, some, keepIssued)
     })
 }
 
@@ -35,27 +35,27 @@ async function wipeDecisions({db}: Tx, subject: string, ids: string[]): Promise<
     await db.deleteFrom('decisionStep').where('decisionId', '=', id).execute()
     await db.deleteFrom('decision').where('id', '=', id).execute()
   }
-  return idsOf(rows)
+  return pluckIds(rows)
 }
 
 /** Deletes the signed originals of archived editions, with their scans. */
 async function wipeOriginals(tx: Tx, editionIds: string[]): Promise<void> {
-  const ids = idsOf(await tx.db.selectFrom('signedOriginal').select('id').where('id', 'in', editionIds).execute())
+  const ids = pluckIds(await tx.db.selectFrom('signedOriginal').select('id').where('id', 'in', editionIds).execute())
   if (ids.length === 0) return
   await tx.db.deleteFrom('signedOriginal').where('id', 'in', ids).execute()
-  await wipeSome(tx, 'IssuedPaper', ids, [])
+  await wipeBatch(tx, 'IssuedPaper', ids, [])
 }
 
-async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: readonly string[]): Promise<void> {
+async function wipeBatch(tx: Tx, subject: string, ids: string[], keepIssued: readonly string[]): Promise<void> {
   const {db} = tx
   const of = <T extends 'file' | 'event' | 'paperComparison'>(table: T) =>
     db
       .selectFrom(table as 'event')
       .where('subject', '=', subject)
       .where('subjectId', 'in', ids)
-  const files = idsOf(await of('file').select('id').execute())
+  const files = pluckIds(await of('file').select('id').execute())
   const issued = await db.selectFrom('issuedPaper').select(['id', 'subjectId']).where('subjectId', 'in', ids).execute()
-  const issuedIds = idsOf(issued.filter(({subjectId}) => !keepIssued.includes(subjectId)))
+  const issuedIds = pluckIds(issued.filter(({subjectId}) => !keepIssued.includes(subjectId)))
   await inBatches(issuedIds, (some) => wipeOriginals(tx, some))
   await db.deleteFrom('documentWording').where('subjectId', 'in', ids).execute()
   const events = await of('event')
@@ -76,9 +76,9 @@ async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: read
   // The database refuses to delete an issued document until its disposal event is written.
   await tx.flush()
 
-  const comparisons = idsOf(await of('paperComparison').select('id').execute())
-  if (comparisons.length > 0) await wipeSome(tx, 'PaperComparison', comparisons, [])
-  await forgetDispatches(db, subject, ids)
+  const comparisons = pluckIds(await of('paperComparison').select('id').execute())
+  if (comparisons.length > 0) await wipeBatch(tx, 'PaperComparison', comparisons, [])
+  await deleteRecordDispatches(db, subject, ids)
   for (const table of ['paperRecord', 'paperComparison', 'alert'] as const)
     await db.deleteFrom(table).where('subject', '=', subject).where('subjectId', 'in', ids).execute()
   await inBatches(files, (some) => deleteFiles(db, some))
@@ -89,7 +89,7 @@ async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: read
 /**
  * Deletes the payloads of the given audit events. Use this for a row whose events are part of another record's history.
  */
-export async function wipePayloads(tx: Tx, ids: string[]): Promise<void> {
+export async function wipeEventPayloads(tx: Tx, ids: string[]): Promise<void> {
   for (const subjectId of ids) tx.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
   await tx.flush()
   await inBatches(ids, (some) => tx.db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
@@ -101,7 +101,7 @@ export async function wipePayloads(tx: Tx, ids: string[]): Promise<void> {
  * record may not be, because no list would ever find its audit trail. `records` lists the record and its parts.
  * @throws Refusal conflict with the message `refusal` if the record was used, or a legal hold covers it or its type
  */
-export async function assertUnused(tx: Tx, kind: string, records: Records, refusal: string): Promise<void> {
+export async function assertRecordUnused(tx: Tx, kind: string, records: Records, refusal: string): Promise<void> {
   const ids = Object.values(records).flat()
   const events = await tx.db
     .selectFrom('event')
@@ -114,7 +114,7 @@ export async function assertUnused(tx: Tx, kind: string, records: Records, refus
     ({accountId, requestId}) => accountId && (!requestId || requestId !== events[0]?.requestId),
   )
   // Legal holds on people are not checked, because they are confidential and a refusal would reveal them.
-  const isHeld = (await holdsOn(tx.db, kind)).some(
+  const isHeld = (await listActiveLegalHolds(tx.db, kind)).some(
     ({scope, recordId}) => scope === 'kind' || ids.includes(recordId ?? ''),
   )
   if (isUsed || isHeld) throw conflict(refusal)

@@ -6,18 +6,18 @@ import {type Ctx, show} from '#web'
 import {emblemRecord} from './emblem/emblem.store.ts'
 import {withSignerNotes} from './layout/signer-notes.ts'
 import {blankStationery, readStationery, renderSheet, usesThaiDigits} from './layout/stationery.ts'
-import {type Note, type Sheet, sendSheet, wantsModel} from './show-document.ts'
+import {type DocumentNote, type DocumentSheet, sendSheet, wantsDocumentModel} from './show-document.ts'
 
-export type Appearance = {stationery: typeof blankStationery; thaiDigits: boolean}
+export type DocumentAppearance = {stationery: typeof blankStationery; thaiDigits: boolean}
 
 /** Reads the stationery and digit settings in force on a date, together with the current emblem. */
-export const readAppearance = async (db: Reader, day: Day): Promise<Appearance> => ({
+export const readAppearance = async (db: Reader, day: Day): Promise<DocumentAppearance> => ({
   stationery: await readStationery(db, day),
   thaiDigits: await usesThaiDigits(db, day),
 })
 
 /** For a document whose appearance was not stored: the settings of its day, and the last emblem uploaded by that day. */
-export async function reconstructAppearance(db: Reader, day: Day): Promise<Appearance> {
+export async function reconstructAppearance(db: Reader, day: Day): Promise<DocumentAppearance> {
   const {stationery, thaiDigits} = await readAppearance(db, day)
   const emblems = await filesOfRecord(db, emblemRecord.subject, emblemRecord.subjectId)
   const emblemId = emblems.findLast(({storedAt}) => bangkokDay(storedAt) <= day)?.id ?? null
@@ -25,9 +25,9 @@ export async function reconstructAppearance(db: Reader, day: Day): Promise<Appea
 }
 
 /** Responds like `showDocument`, but with the given stationery and default digits. */
-export async function showWithAppearance(ctx: Ctx, deps: Deps, sheet: Sheet, appearance: Appearance, notes: Note[]) {
+export async function showWithAppearance(ctx: Ctx, deps: Deps, sheet: DocumentSheet, appearance: DocumentAppearance, notes: DocumentNote[]) {
   const {view, model} = sheet
-  if (wantsModel(ctx)) return show(ctx, deps, view, model)
+  if (wantsDocumentModel(ctx)) return show(ctx, deps, view, model)
   const main = renderSheet(deps, view, model, {...blankStationery, ...appearance.stationery})
   await sendSheet(ctx, deps, withSignerNotes(main, notes, true), model, {
     view,

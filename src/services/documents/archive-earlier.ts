@@ -2,16 +2,16 @@
 
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
-import {archiveIssued} from './issued.ts'
+import {archiveIssuedDocument} from './issued.ts'
 import {documentTemplates} from './template.ts'
 
-const atOnce = 20
+const batchSize = 20
 
 /**
  * The job that archives previously issued documents. The payload's `only` limits it to some document types. A document
  * that fails to archive is still rendered from its record.
  */
-export const archiveEarlier: JobRunner = async (deps, run) => {
+export const archiveEarlierDocuments: JobRunner = async (deps, run) => {
   const {caller, signal} = run
   let archived = 0
   const forms = await documentTemplates(deps)
@@ -19,10 +19,10 @@ export const archiveEarlier: JobRunner = async (deps, run) => {
   for (const form of forms.filter(({name}) => only?.includes(name) ?? true))
     for (let after = ''; ; ) {
       if (signal.aborted) return null
-      const sent = await form.unkept(deps.db, after, atOnce)
+      const sent = await form.unkept(deps.db, after, batchSize)
       for (const {id, on} of sent) {
         const archiving = transact(deps, caller, async (tx) => {
-          await archiveIssued(tx, deps, form, id, {on, afterwards: true})
+          await archiveIssuedDocument(tx, deps, form, id, {on, afterwards: true})
           const after = {paper: form.name, day: on}
           tx.record({type: 'documents.paper.kept', subject: 'Job', subjectId: run.id, unitId: null, after})
         })

@@ -42,7 +42,7 @@ export const readDocumentBody = frozenJsonReader('document body', documentBodySc
  * Prepares blocks for the templates by adding the column heading to each table cell, because phones display cells
  * without the header row.
  */
-export const shownBlocks = (blocks: readonly DocumentBlock[]) =>
+export const toBlockViews = (blocks: readonly DocumentBlock[]) =>
   blocks.map((block) =>
     block.kind === 'table'
       ? {
@@ -52,9 +52,9 @@ export const shownBlocks = (blocks: readonly DocumentBlock[]) =>
       : block,
   )
 
-export const shownDocument = ({blocks, attached, ...document}: DocumentBody) => ({
+export const toDocumentView = ({blocks, attached, ...document}: DocumentBody) => ({
   ...document,
-  blocks: shownBlocks(blocks),
+  blocks: toBlockViews(blocks),
 })
 
 /** Returns a block as plain text, with one line for each row or item. */

@@ -10,7 +10,7 @@ const marks = /\p{Mn}/gu
  * The widths of digits and punctuation relative to an average letter. They slightly exceed those of Laksaman, the wider
  * font that is substituted when TH SarabunPSK is missing.
  */
-const unlikeLetters: [signs: RegExp, width: number][] = [
+const specialWidths: [signs: RegExp, width: number][] = [
   [/[๐-๙]/g, 1.3],
   [/\d/g, 1.08],
   [/[,.:]/g, 0.5],
@@ -19,58 +19,58 @@ const unlikeLetters: [signs: RegExp, width: number][] = [
 
 /** The width of a text in letters. */
 export const textWidth = (text: string): number =>
-  unlikeLetters.reduce(
+  specialWidths.reduce(
     (sum, [signs, width]) => sum + (text.match(signs)?.length ?? 0) * (width - 1),
     text.replace(marks, '').length,
   )
 
 /** The narrowest column, in letters; a single letter may be wider than the average. */
-const narrowest = 1.5
+const minColumnWidth = 1.5
 
 /** A number with the punctuation that stays on its line. No amount, day or id is longer than twenty characters. */
 const numbers = /[(-]?[\d๐-๙](?:[\d๐-๙,./:-]{0,18}[\d๐-๙])?[%).,:]{0,2}/g
 
-const widest = (texts: Iterable<string>): number => {
+const maxTextWidth = (texts: Iterable<string>): number => {
   let most = 0
   for (const text of texts) most = Math.max(most, textWidth(text))
   return most
 }
 
 /** Returns the width of a text's longest word, plus half a letter for words that consist only of wide letters. */
-const longestWord = (text: string): number => widest(splitWords(text)) + 0.5
+const longestWord = (text: string): number => maxTextWidth(splitWords(text)) + 0.5
 
-const longestNumber = (texts: readonly string[]): number => widest(texts.flatMap((text) => text.match(numbers) ?? []))
+const longestNumber = (texts: readonly string[]): number => maxTextWidth(texts.flatMap((text) => text.match(numbers) ?? []))
 
 /** The least width, in letters, at which broken words can still be read. */
-const readable = 4
+const minReadableWidth = 4
 
 /** The width, in letters, that a table needs so that no number is broken. */
-export const narrowestTable = (columns: Measured['columns']): number =>
-  columns.reduce((sum, texts) => sum + Math.max(narrowest, longestNumber(texts), Math.min(readable, widest(texts))), 0)
+export const minTableWidth = (columns: TableTexts['columns']): number =>
+  columns.reduce((sum, texts) => sum + Math.max(minColumnWidth, longestNumber(texts), Math.min(minReadableWidth, maxTextWidth(texts))), 0)
 
 /** A table's cell texts by column. `figures` marks the numeric columns, whose cells must not wrap. */
-export type Measured = {columns: readonly (readonly string[])[]; figures: readonly boolean[]}
+export type TableTexts = {columns: readonly (readonly string[])[]; figures: readonly boolean[]}
 
 /**
  * Column widths that add up to `width`. Each column gets room for its longest word or number, and the rest goes to those that
  * need it. All measures share one unit; `letter` is the usual width of a letter, `padding` what a cell adds to its
  * text.
  */
-export function columnWidths({columns, figures}: Measured, width: number, letter: number, padding: number): number[] {
-  const widthFor = (letters: number) => Math.max(narrowest, letters) * letter + padding
+export function columnWidths({columns, figures}: TableTexts, width: number, letter: number, padding: number): number[] {
+  const widthFor = (letters: number) => Math.max(minColumnWidth, letters) * letter + padding
   const needs = columns.map((texts, at) => {
     const lines = texts.flatMap((text) => text.split('\n'))
     const number = longestNumber(texts)
     // The first text of a column is its heading, which may wrap.
-    const unbroken = texts.map((text, row) => (figures[at] && row > 0 ? widest(text.split('\n')) : longestWord(text)))
+    const unbroken = texts.map((text, row) => (figures[at] && row > 0 ? maxTextWidth(text.split('\n')) : longestWord(text)))
     const least = unbroken.reduce((most, each) => Math.max(most, each), number)
-    return {number: widthFor(number), least: widthFor(least), most: widthFor(Math.max(least, widest(lines)))}
+    return {number: widthFor(number), least: widthFor(least), most: widthFor(Math.max(least, maxTextWidth(lines)))}
   })
   const least = needs.reduce((sum, need) => sum + need.least, 0)
   const most = needs.reduce((sum, need) => sum + need.most, 0)
   const shares =
     least > width
-      ? squeezed(needs, width)
+      ? shrinkToFit(needs, width)
       : most <= width
         ? needs.map((need) => (width * need.most) / most)
         : needs.map((need) => need.least + ((width - least) * (need.most - need.least)) / (most - least))
@@ -83,7 +83,7 @@ export function columnWidths({columns, figures}: Measured, width: number, letter
  * When there is not enough room for every longest word, the widest columns are narrowed until all fit, but none below
  * its numbers.
  */
-function squeezed(needs: readonly {number: number; least: number}[], width: number): number[] {
+function shrinkToFit(needs: readonly {number: number; least: number}[], width: number): number[] {
   const sum = (widths: number[]) => widths.reduce((all, each) => all + each, 0)
   const upTo = (most: number) => needs.map(({number, least}) => Math.max(number, Math.min(least, most)))
   if (sum(upTo(0)) > width) return needs.map(() => width / needs.length)

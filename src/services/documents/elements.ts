@@ -75,7 +75,7 @@ export const documentAttributes: ReadonlySet<string> = new Set([
   'alt',
 ])
 
-export const withoutEnd: ReadonlySet<string> = new Set(['br', 'img'])
+export const voidTags: ReadonlySet<string> = new Set(['br', 'img'])
 
 export type DocumentElement = {
   tag: string
@@ -91,18 +91,18 @@ export const hasClass = (node: DocumentNode, name: string): boolean =>
   typeof node !== 'string' && node.classes.includes(name)
 
 /** Returns an element's child elements, without the text nodes between them. */
-export const elementsIn = ({children}: DocumentElement): DocumentElement[] =>
+export const childElements = ({children}: DocumentElement): DocumentElement[] =>
   children.filter((node) => typeof node !== 'string')
 
-export const textOf = (node: DocumentNode): string =>
-  typeof node === 'string' ? node : node.children.map(textOf).join('')
+export const getNodeText = (node: DocumentNode): string =>
+  typeof node === 'string' ? node : node.children.map(getNodeText).join('')
 
 /** Whether a node, or any element within it, has this class. */
-export const holdsClass = (node: DocumentNode, name: string): boolean =>
-  typeof node !== 'string' && (hasClass(node, name) || node.children.some((child) => holdsClass(child, name)))
+export const containsClass = (node: DocumentNode, name: string): boolean =>
+  typeof node !== 'string' && (hasClass(node, name) || node.children.some((child) => containsClass(child, name)))
 
 /** Whether a node contains a confidentiality marking. */
-export const isMarked = (node: DocumentNode): boolean => holdsClass(node, 'secrecy')
+export const hasSecrecyMark = (node: DocumentNode): boolean => containsClass(node, 'secrecy')
 
 export const newElement = (tag: string, className: string, ...children: DocumentNode[]): DocumentElement => ({
   tag,

@@ -2,10 +2,10 @@
 // archived sheet.
 import {type Deps, translator} from '#core'
 import {qrPicture} from '#lib'
-import {sealLineAfter} from '#services/seals'
+import {getCoveringSealLine} from '#services/seals'
 import {readSetting} from '#services/settings'
-import {checkPath, codeAndHash} from './check-code.ts'
-import {type DocumentElement, isMarked} from './elements.ts'
+import {documentVerificationPath, deriveVerificationCode} from './check-code.ts'
+import {type DocumentElement, hasSecrecyMark} from './elements.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 
 export type Imprint = {lines: string[]; check: {qr: string; href: string} | null}
@@ -16,27 +16,27 @@ const thai = translator('th')
  * Builds an imprint with the audit trail seal that covers the document or event with this id, or null if there is no
  * such seal.
  */
-export async function sealImprint(deps: Deps, id: string): Promise<Imprint | null> {
-  const seal = await sealLineAfter(deps, id)
+export async function buildSealImprint(deps: Deps, id: string): Promise<Imprint | null> {
+  const seal = await getCoveringSealLine(deps, id)
   return seal ? {lines: [thai('print.seal', {seal})], check: null} : null
 }
 
-type Printing = {site: string | undefined; withSeal: boolean}
+type ImprintOptions = {site: string | undefined; withSeal: boolean}
 
-export async function imprintOf(
+export async function buildDocumentImprint(
   deps: Deps,
   row: IssuedDocumentTable,
   main: DocumentElement,
-  {site, withSeal}: Printing,
+  {site, withSeal}: ImprintOptions,
 ): Promise<Imprint | null> {
   // A document that was reconstructed later gets no imprint, because it may differ from what was issued.
   if (row.afterwards === 1) return null
-  const seal = withSeal ? await sealImprint(deps, row.id) : null
+  const seal = withSeal ? await buildSealImprint(deps, row.id) : null
   // A confidential document gets no QR code, which would invite photographs and confirm a leaked copy as genuine.
-  if (!site || isMarked(main) || (await readSetting(deps.db, 'office.paperCode', deps.clock.today())) === 'off')
+  if (!site || hasSecrecyMark(main) || (await readSetting(deps.db, 'office.paperCode', deps.clock.today())) === 'off')
     return seal
-  const {code, hash} = codeAndHash(deps.keys, row)
-  const href = checkPath(code)
+  const {code, hash} = deriveVerificationCode(deps.keys, row)
+  const href = documentVerificationPath(code)
   return {
     lines: [thai('print.check.line', {day: row.issuedOn, hash}), ...(seal?.lines ?? [])],
     check: {qr: qrPicture(site + href), href},

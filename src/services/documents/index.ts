@@ -1,15 +1,15 @@
 // Official documents: a print page and a Word file from one template and view model, archived once they are issued.
 
 import {canSome, type Module} from '#core'
-import {archiveEarlier} from './archive-earlier.ts'
-import {showCheck} from './check.routes.ts'
-import {checkPath} from './check-code.ts'
+import {archiveEarlierDocuments} from './archive-earlier.ts'
+import {showDocumentVerification} from './check.routes.ts'
+import {documentVerificationPath} from './check-code.ts'
 import {emblemRecordIds} from './emblem/emblem.store.ts'
 import {emblemPath} from './paths.ts'
 import {officeWordingIds} from './wording/wording.store.ts'
 
 export {qrPicture} from '#lib'
-export {type Appearance, readAppearance, reconstructAppearance, showWithAppearance} from './appearance.ts'
+export {type DocumentAppearance, readAppearance, reconstructAppearance, showWithAppearance} from './appearance.ts'
 export {
   type DocumentBlock,
   type DocumentBody,
@@ -18,67 +18,67 @@ export {
   documentBodySchema,
   linesOfBlock,
   readDocumentBody,
-  shownBlocks,
-  shownDocument,
+  toBlockViews,
+  toDocumentView,
 } from './body.ts'
 export {textWidth} from './column-widths.ts'
 export {draftCallout} from './draft-callout.ts'
 export {
-  drawnEnclosure,
+  renderEnclosure,
   type Enclosure,
-  enclosureInWord,
-  isSecret,
-  issuedEnclosure,
-  lastEdition,
-  lastModel,
+  convertEnclosureToWord,
+  isSecretEnclosure,
+  loadIssuedEnclosure,
+  findLastEditionNumber,
+  loadLastEditionModel,
 } from './enclosure.ts'
 export {readArchivedLetter, readArchivedModel, readSignatureLines} from './frozen-content.ts'
-export {sealImprint} from './imprint.ts'
-export {editionOf, editionsOf, unarchivedIn} from './issued.store.ts'
-export {archiveIssued, showIssued} from './issued.ts'
+export {buildSealImprint} from './imprint.ts'
+export {loadDocumentEdition, listDocumentEditions, unarchivedDocumentsQuery} from './issued.store.ts'
+export {archiveIssuedDocument, showIssuedDocument} from './issued.ts'
 export {signerNote} from './layout/signer-notes.ts'
 export {emptyLayout} from './layout/stationery.ts'
-export {attachOriginal, saveOriginal} from './original/original.actions.ts'
+export {attachSignedOriginal, saveSignedOriginal} from './original/original.actions.ts'
 export {type OriginalInput, originalFields, scanKinds} from './original/original.fields.ts'
-export {deleteOriginal, originalOf, unarchivedKind} from './original/original.store.ts'
+export {deleteOriginal, findSignedOriginal, unarchivedKind} from './original/original.store.ts'
 export {duplicateNumberQuestions} from './original/original.ts'
 export {
   archivedMemorandumId,
-  type Registration,
+  type OriginalRegistration,
   registerOriginal,
-  registryNumberOf,
-  signerChangesOf,
+  findRegistryNumber,
+  findSignerChanges,
   takesRegistryNumber,
 } from './original/registration.ts'
 export {originalPath, wordingPath} from './paths.ts'
-export {readSheet, write} from './sheet-html.ts'
+export {parseSheet, serialiseSheet} from './sheet-html.ts'
 export {
-  fileName,
-  type Note,
-  type Sheet,
+  toSafeFileName,
+  type DocumentNote,
+  type DocumentSheet,
   showDocument,
-  showDraft,
-  showTogether,
-  wordFile,
-  wordType,
+  showDraftDocument,
+  showCombinedDocuments,
+  buildOfficeWordFile,
+  wordMediaType,
 } from './show-document.ts'
 export {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
-export {signedCopiesOf} from './signed-copy/signed-copy.store.ts'
+export {listSignedCopies} from './signed-copy/signed-copy.store.ts'
 export {
   type Authorship,
   applyWording,
   type DocumentTemplate,
-  type Drawn,
-  type Named,
+  type BuiltDocument,
+  type NamedEntity,
   type RequireAuthor,
 } from './template.ts'
-export {filledIn, modelReadBy, readBy, withheld} from './withheld.ts'
+export {fillModelPassages, redactModelPassages, redactPassages, markWithheld} from './withheld.ts'
 export {rewordedBody} from './wording/current-wording.ts'
 export type {EditableDocument} from './wording/editable.ts'
-export {amountWithholder} from './wording/typed-facts.ts'
+export {createAmountWithholder} from './wording/typed-facts.ts'
 export {copyWording} from './wording/wording.actions.ts'
-export {ownWording} from './wording/wording.store.ts'
-export {type Fact, shippedBody, type Wording} from './wording/wording.ts'
+export {findCustomWording} from './wording/wording.store.ts'
+export {type PlaceholderValue, shippedBody, type Wording} from './wording/wording.ts'
 
 export const documents: Module = {
   name: 'documents',
@@ -95,9 +95,9 @@ export const documents: Module = {
     },
   },
   publicRoutes(router, deps) {
-    router.get(checkPath(':code'), (ctx) => showCheck(ctx, deps))
+    router.get(documentVerificationPath(':code'), (ctx) => showDocumentVerification(ctx, deps))
   },
   jobs: {
-    'documents.keep-earlier': archiveEarlier,
+    'documents.keep-earlier': archiveEarlierDocuments,
   },
 }

@@ -2,7 +2,7 @@ import {type Reader, rowById, type Writer} from '#core'
 import type {Day} from '#thai'
 import type {IssuedDocumentTable} from './tables.ts'
 
-export type Sent = {id: string; on: Day}
+export type UnarchivedDocument = {id: string; on: Day}
 
 /**
  * Creates a query for the issued but unarchived documents of a type, ordered by id. A row of `table` counts as issued
@@ -10,7 +10,7 @@ export type Sent = {id: string; on: Day}
  * @param only further column values that a row must have
  * @param key the column that holds the record's id
  */
-export const unarchivedIn =
+export const unarchivedDocumentsQuery =
   (
     kind: string,
     table: string,
@@ -18,7 +18,7 @@ export const unarchivedIn =
     only: Readonly<Record<string, string | readonly string[]>> = {},
     key = 'id',
   ) =>
-  (db: Reader, after: string, most: number): Promise<Sent[]> => {
+  (db: Reader, after: string, limit: number): Promise<UnarchivedDocument[]> => {
     let query = db
       .selectFrom(table as 'meeting')
       .select([`${key} as id` as 'id', `${column} as on` as 'heldOn as on'])
@@ -28,16 +28,16 @@ export const unarchivedIn =
     for (const [name, value] of Object.entries(only)) query = query.where(name as 'place', 'in', [value].flat())
     return query
       .orderBy(key as 'id')
-      .limit(most)
+      .limit(limit)
       .execute()
   }
 
-export const insertIssued = (db: Writer, row: IssuedDocumentTable) => db.insertInto('issuedPaper').values(row).execute()
+export const insertIssuedDocument = (db: Writer, row: IssuedDocumentTable) => db.insertInto('issuedPaper').values(row).execute()
 
-export type Edition = Pick<IssuedDocumentTable, 'id' | 'edition' | 'issuedOn' | 'reason' | 'hash'>
+export type EditionSummary = Pick<IssuedDocumentTable, 'id' | 'edition' | 'issuedOn' | 'reason' | 'hash'>
 
 /** Lists all editions of an issued document, oldest first, without their text. */
-export const editionsOf = (db: Reader, kind: string, subjectId: string): Promise<Edition[]> =>
+export const listDocumentEditions = (db: Reader, kind: string, subjectId: string): Promise<EditionSummary[]> =>
   db
     .selectFrom('issuedPaper')
     .select(['id', 'edition', 'issuedOn', 'reason', 'hash'])
@@ -46,7 +46,7 @@ export const editionsOf = (db: Reader, kind: string, subjectId: string): Promise
     .orderBy('edition')
     .execute()
 
-export const editionOf = (db: Reader, kind: string, subjectId: string, edition: number): Promise<IssuedDocumentTable> =>
+export const loadDocumentEdition = (db: Reader, kind: string, subjectId: string, edition: number): Promise<IssuedDocumentTable> =>
   db
     .selectFrom('issuedPaper')
     .selectAll()
@@ -55,5 +55,5 @@ export const editionOf = (db: Reader, kind: string, subjectId: string, edition: 
     .where('edition', '=', edition)
     .executeTakeFirstOrThrow()
 
-export const issuedById = (db: Reader, id: string): Promise<IssuedDocumentTable | undefined> =>
+export const issuedDocumentById = (db: Reader, id: string): Promise<IssuedDocumentTable | undefined> =>
   rowById(db, 'issuedPaper', id)

@@ -3,14 +3,14 @@
 import {hash} from 'node:crypto'
 import type {Deps, Translate, Tx} from '#core'
 import {recordKinds} from '#core'
-import {idsOf, newId, notFound, orNotFound} from '#lib'
+import {pluckIds, newId, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
-import {type Ctx, queryOf, show, translatorFor} from '#web'
+import {type Ctx, parseQueryParams, show, translatorFor} from '#web'
 import {newElement} from './elements.ts'
 import {readArchivedModel} from './frozen-content.ts'
-import {imprintOf} from './imprint.ts'
-import {type Edition, editionOf, editionsOf, insertIssued} from './issued.store.ts'
-import {withMark} from './layout/draft-mark.ts'
+import {buildDocumentImprint} from './imprint.ts'
+import {type EditionSummary, loadDocumentEdition, listDocumentEditions, insertIssuedDocument} from './issued.store.ts'
+import {insertPageMark} from './layout/draft-mark.ts'
 import {hasSameContent} from './layout/same-content.ts'
 import {withSignerNotes} from './layout/signer-notes.ts'
 import {
@@ -21,19 +21,19 @@ import {
   usesThaiDigits,
   withDefaultDigits,
 } from './layout/stationery.ts'
-import {originalNotes, sendScan} from './original/original.page.ts'
-import {copyOriginal, originalOf} from './original/original.store.ts'
-import {isRewordable, mayOpenScan, modelWithRegistryNumber, withOriginalFacts} from './original/original.ts'
+import {buildSignedOriginalNotes, sendEditionScan} from './original/original.page.ts'
+import {copyOriginal, findSignedOriginal} from './original/original.store.ts'
+import {isRewordable, canOpenEditionScan, modelWithRegistryNumber, withOriginalFacts} from './original/original.ts'
 import {originalPath, wordingPath} from './paths.ts'
-import {type Period, periodLabel} from './period.ts'
-import {readSheet, write, written} from './sheet-html.ts'
-import {type DocumentPage, type Note, pathWith, sendDocument, sendSheet, wantsModel} from './show-document.ts'
+import {type DocumentPeriod, periodLabel} from './period.ts'
+import {parseSheet, serialiseSheet, escapeSheetText} from './sheet-html.ts'
+import {type DocumentPage, type DocumentNote, currentPathWithQuery, sendDocument, sendSheet, wantsDocumentModel} from './show-document.ts'
 import {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 import {applyWording, type DocumentTemplate, nullIfRefused, readNamedRecords} from './template.ts'
-import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
+import {type PassageValues, fillPassages, fillModelPassages, redactModelPassages, redactPassages} from './withheld.ts'
 
-type Issued = {
+type IssueOptions = {
   on: Day
   reason?: string | null
   afterwards?: boolean
@@ -50,21 +50,21 @@ type Issued = {
  * Archives a document in the transaction that issues it. If it was archived before and its text has changed, it becomes
  * the next edition.
  */
-export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, subjectId: string, issued: Issued) {
+export async function archiveIssuedDocument(tx: Tx, deps: Deps, form: DocumentTemplate, subjectId: string, issued: IssueOptions) {
   const shipped = orNotFound(await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined))
   const drawn = issued.afterwards ? shipped : await applyWording(tx.db, form.name, subjectId, shipped)
   const stationery = issued.afterwards ? blankStationery : await readStationery(tx.db, tx.today)
   const main = renderSheet(deps, form.view, drawn.model, stationery)
-  const last = (await editionsOf(tx.db, form.name, subjectId)).at(-1)
-  const before = last && !issued.isAnew && (await editionOf(tx.db, form.name, subjectId, last.edition))
-  if (before && hasSameContent(readSheet(before.sheet), main)) return
+  const last = (await listDocumentEditions(tx.db, form.name, subjectId)).at(-1)
+  const before = last && !issued.isAnew && (await loadDocumentEdition(tx.db, form.name, subjectId, last.edition))
+  if (before && hasSameContent(parseSheet(before.sheet), main)) return
   const thaiDigits =
     before && issued.isSamePaper
-      ? await defaultsToThaiDigits(tx.db, readSheet(before.sheet), before.issuedOn)
+      ? await defaultsToThaiDigits(tx.db, parseSheet(before.sheet), before.issuedOn)
       : await usesThaiDigits(tx.db, issued.on)
-  const sheet = write(withDefaultDigits(main, thaiDigits))
+  const sheet = serialiseSheet(withDefaultDigits(main, thaiDigits))
   const id = newId()
-  await insertIssued(tx.db, {
+  await insertIssuedDocument(tx.db, {
     id,
     kind: form.name,
     subjectId,
@@ -82,16 +82,16 @@ export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, 
   if (last && issued.isSamePaper) await copyOriginal(tx.db, last.id, id)
 }
 
-type IssuedQuery = {
+type ShowIssuedOptions = {
   /** Whether the reader may read a withheld passage. */
   may?: (what: string) => boolean
-  fill?: Fill
+  fill?: PassageValues
   /** If true, a new edition is being drafted, and the draft is shown unless an archived edition is requested. */
   drafting?: boolean
   /** If true, the document has been submitted and will be signed as it is, so it has no draft mark. */
   isProposed?: boolean
   /** Notes shown beside the document or its draft, mainly on what has happened to its subject since. */
-  since?: Note[]
+  since?: DocumentNote[]
   /** A line in Thai that is printed above the archived text, such as that the document has been replaced. */
   stamp?: string
   /** The target of the back link, if it is not the record's page. */
@@ -105,14 +105,14 @@ type IssuedQuery = {
   /** Sets `DocumentPage.secretTitle`, including for editions that were archived without it. */
   secretTitle?: string
   /** The days that a recurring report covers. */
-  period?: Period
+  period?: DocumentPeriod
 }
 
 /**
  * Responds with the document as it was issued (`?edition=` for one that was corrected since), or with a draft while it
  * is not issued.
  */
-export async function showIssued(
+export async function showIssuedDocument(
   ctx: Ctx,
   deps: Deps,
   form: DocumentTemplate,
@@ -129,14 +129,14 @@ export async function showIssued(
     withSeal = false,
     secretTitle,
     period,
-  }: IssuedQuery = {},
+  }: ShowIssuedOptions = {},
 ): Promise<void> {
-  const editions = (await editionsOf(deps.db, form.name, subjectId)).slice(latestOnly ? -1 : 0)
+  const editions = (await listDocumentEditions(deps.db, form.name, subjectId)).slice(latestOnly ? -1 : 0)
   const shown = (model: DocumentPage) =>
-    modelReadBy(filledIn({...model, ...(back && {back}), ...(secretTitle && {secretTitle})}, fill), may)
-  const requested = Number(queryOf(ctx).edition)
+    redactModelPassages(fillModelPassages({...model, ...(back && {back}), ...(secretTitle && {secretTitle})}, fill), may)
+  const requested = Number(parseQueryParams(ctx).edition)
   const edition = editions.find((each) => each.edition === requested) ?? (drafting ? undefined : editions.at(-1))
-  const {as} = queryOf(ctx)
+  const {as} = parseQueryParams(ctx)
   const t = translatorFor(ctx)
   const author = (await form.requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)) ?? null
   const reword = {label: t('wording.form.edit.title'), href: wordingPath(form.name, subjectId)}
@@ -163,36 +163,36 @@ export async function showIssued(
       isDraft: !isProposed,
     })
   }
-  const row = await editionOf(deps.db, form.name, subjectId, edition.edition)
-  if (as === 'scan') return sendScan(ctx, deps, {template: form, row, author})
-  const original = await originalOf(deps.db, row.id)
+  const row = await loadDocumentEdition(deps.db, form.name, subjectId, edition.edition)
+  if (as === 'scan') return sendEditionScan(ctx, deps, {template: form, row, author})
+  const original = await findSignedOriginal(deps.db, row.id)
   const model = shown(modelWithRegistryNumber(readArchivedModel(row.model) as DocumentPage, original))
-  if (wantsModel(ctx)) return show(ctx, deps, form.view, model)
+  if (wantsDocumentModel(ctx)) return show(ctx, deps, form.view, model)
   const notes = [
-    ...(await originalNotes(ctx, deps, {template: form, row, author}, editions)),
+    ...(await buildSignedOriginalNotes(ctx, deps, {template: form, row, author}, editions)),
     ...since,
-    ...(await changedSince(deps, row, t)),
+    ...(await listRenamingNotes(deps, row, t)),
     ...editionNotes(ctx, row, editions, t),
   ]
   const recordOriginal = {label: t('original.form.record.title'), href: originalPath(form.name, subjectId, row.edition)}
   const actions = [
     ...(author?.stage === 'unsigned' && (await isRewordable(deps.db, author.stage, editions.at(-1))) ? [reword] : []),
-    ...(author && mayOpenScan(form, row, author) ? [recordOriginal] : []),
+    ...(author && canOpenEditionScan(form, row, author) ? [recordOriginal] : []),
   ]
-  const main = withOriginalFacts(readSheet(readBy(filled(row.sheet, fill, written), may)), original)
+  const main = withOriginalFacts(parseSheet(redactPassages(fillPassages(row.sheet, fill, escapeSheetText), may)), original)
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
-  const imprint = await imprintOf(deps, row, main, {site, withSeal})
+  const imprint = await buildDocumentImprint(deps, row, main, {site, withSeal})
   const {issuedOn} = row
-  const stamped = stamp ? withMark(main, newElement('p', 'draft-mark', stamp)) : main
+  const stamped = stamp ? insertPageMark(main, newElement('p', 'draft-mark', stamp)) : main
   await sendSheet(ctx, deps, withSignerNotes(stamped, notes, true), model, {notes, imprint, actions, issuedOn})
 }
 
 /** Notes on the people and units that were renamed since the document was issued. */
-async function changedSince(deps: Deps, {named}: IssuedDocumentTable, t: Translate): Promise<Note[]> {
-  const notes: Note[] = []
+async function listRenamingNotes(deps: Deps, {named}: IssuedDocumentTable, t: Translate): Promise<DocumentNote[]> {
+  const notes: DocumentNote[] = []
   for (const [kind, those] of Map.groupBy(readNamedRecords(named), (each) => each.kind)) {
     const record = recordKinds(deps).get(kind)
-    const ids = idsOf(those)
+    const ids = pluckIds(those)
     const names = await (record?.letterheads?.(deps.db, ids) ?? record?.names?.(deps.db, ids, 'th'))
     const renamed = those.filter(({id, name}) => names?.get(id) && names.get(id) !== name)
     if (renamed.length === 0) continue
@@ -206,14 +206,14 @@ async function changedSince(deps: Deps, {named}: IssuedDocumentTable, t: Transla
   return notes
 }
 
-function editionNotes(ctx: Ctx, row: IssuedDocumentTable, editions: readonly Edition[], t: Translate): Note[] {
+function editionNotes(ctx: Ctx, row: IssuedDocumentTable, editions: readonly EditionSummary[], t: Translate): DocumentNote[] {
   const others = editions.filter(({edition}) => edition !== row.edition)
   return [
     ...(row.afterwards === 1 ? [{text: t('print.afterwards'), href: null}] : []),
     ...(row.reason === null ? [] : [{text: t('print.corrected', {reason: row.reason}), href: null}]),
     ...others.map(({edition, issuedOn: day}) => ({
       text: t(edition > row.edition ? 'print.laterEdition' : 'print.earlierEdition', {edition, day}),
-      href: pathWith(ctx, {edition: String(edition)}),
+      href: currentPathWithQuery(ctx, {edition: String(edition)}),
     })),
   ]
 }

@@ -9,8 +9,8 @@ export const a4 = {width: 11906, height: 16838}
  * The portrait page margins from the guide to typing official letters (คำอธิบายการพิมพ์หนังสือราชการ): 3 cm on the
  * left, where holes are punched, and 2 cm on the right.
  */
-export const upright = {top: cm(2.5), right: cm(2), bottom: cm(2), left: cm(3), header: cm(1.25), footer: cm(1)}
-export const lying = {
+export const portraitMargins = {top: cm(2.5), right: cm(2), bottom: cm(2), left: cm(3), header: cm(1.25), footer: cm(1)}
+export const landscapeMargins = {
   top: cm(1.25),
   right: cm(1.25),
   bottom: cm(1.25),
@@ -20,18 +20,18 @@ export const lying = {
 }
 
 /** The width available for text. */
-export const uprightWidth = a4.width - upright.left - upright.right
-export const lyingWidth = a4.height - lying.left - lying.right
+export const portraitTextWidth = a4.width - portraitMargins.left - portraitMargins.right
+export const landscapeTextWidth = a4.height - landscapeMargins.left - landscapeMargins.right
 
 /** The first-line indent (ย่อหน้า) of a paragraph in an official letter. */
-export const firstLine = cm(2.5)
+export const firstLineIndent = cm(2.5)
 
 /** The height of the Garuda emblem on a letter, order or announcement. A memorandum uses `memoEmblemHeight`. */
-export const garuda = cm(3)
-export const smallGaruda = cm(1.5)
+export const letterEmblemHeight = cm(3)
+export const memoEmblemHeight = cm(1.5)
 
 /** Font sizes in half-points. */
-export const size = {
+export const fontSizes = {
   text: 32,
   label: 40,
   name: 58,

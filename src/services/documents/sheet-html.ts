@@ -1,5 +1,5 @@
 // Parses and writes a document's HTML. It accepts only our templates' output: well-formed, with the allowed elements.
-import {type DocumentElement, type DocumentNode, documentAttributes, documentElements, withoutEnd} from './elements.ts'
+import {type DocumentElement, type DocumentNode, documentAttributes, documentElements, voidTags} from './elements.ts'
 
 const tokens = /<(\/?)([a-z][a-z0-9]*)((?:\s+[a-z-]+="[^"<]*")*)\s*>|[^<]+|</g
 const attribute = /([a-z-]+)="([^"]*)"/g
@@ -17,29 +17,29 @@ const escapes: Readonly<Record<string, string>> = {
 }
 const escaped = new Map(Object.entries(escapes).map(([one, other]) => [other, one]))
 
-const meant = (text: string): string =>
+const unescapeHtml = (text: string): string =>
   text.replace(/&[^;\s]*;?/g, (found) => escapes[found] ?? refuse(`${found}, which no template writes`))
 
-export const written = (text: string): string => text.replace(/[&<>"'`=]/g, (found) => escaped.get(found) ?? found)
+export const escapeSheetText = (text: string): string => text.replace(/[&<>"'`=]/g, (found) => escaped.get(found) ?? found)
 
 /**
  * Parses the `<main>` element of a rendered page into a document tree.
  * @throws Error if the HTML is not well-formed or uses anything that is not allowed
  */
-export function readSheet(page: string): DocumentElement {
+export function parseSheet(page: string): DocumentElement {
   const root = element('root')
   const open = [root]
   for (const [token, end, tag, attributes = ''] of (sheet.exec(page)?.[0] ?? '').matchAll(tokens)) {
     const inside = open.at(-1) ?? root
     if (tag === undefined) {
       if (token === '<') refuse('"<"')
-      inside.children.push(meant(token))
+      inside.children.push(unescapeHtml(token))
     } else if (end) {
       if (open.pop()?.tag !== tag) refuse(`</${tag}> in <${inside.tag}>`)
     } else {
-      const made = known(element(tag, attributes))
+      const made = validateElement(element(tag, attributes))
       inside.children.push(made)
-      if (!withoutEnd.has(tag)) open.push(made)
+      if (!voidTags.has(tag)) open.push(made)
     }
   }
   const [main] = root.children
@@ -49,11 +49,11 @@ export function readSheet(page: string): DocumentElement {
 
 function element(tag: string, input = ''): DocumentElement {
   const attributes: Record<string, string> = {}
-  for (const [, name = '', value = ''] of input.matchAll(attribute)) attributes[name] = meant(value)
+  for (const [, name = '', value = ''] of input.matchAll(attribute)) attributes[name] = unescapeHtml(value)
   return {tag, classes: attributes.class?.split(' ') ?? [], attributes, children: []}
 }
 
-function known(made: DocumentElement): DocumentElement {
+function validateElement(made: DocumentElement): DocumentElement {
   const classes = documentElements[made.tag] ?? refuse(`<${made.tag}>`)
   for (const name of made.classes) if (!classes.includes(name)) refuse(`<${made.tag} class="${name}">`)
   for (const name of Object.keys(made.attributes)) if (!documentAttributes.has(name)) refuse(`<${made.tag} ${name}>`)
@@ -65,13 +65,13 @@ function refuse(what: string): never {
 }
 
 /** Returns the page's HTML with its `<main>` element replaced by the given document. */
-export const withSheet = (page: string, main: DocumentElement): string => page.replace(sheet, () => write(main))
+export const replaceSheetInPage = (page: string, main: DocumentElement): string => page.replace(sheet, () => serialiseSheet(main))
 
-export function write(node: DocumentNode): string {
-  if (typeof node === 'string') return written(node)
+export function serialiseSheet(node: DocumentNode): string {
+  if (typeof node === 'string') return escapeSheetText(node)
   const {tag, classes, attributes, children} = node
   const named = {...attributes, ...(classes.length > 0 ? {class: classes.join(' ')} : {})}
-  const all = Object.entries(named).map(([name, value]) => ` ${name}="${written(value)}"`)
+  const all = Object.entries(named).map(([name, value]) => ` ${name}="${escapeSheetText(value)}"`)
   const start = `<${tag}${all.join('')}>`
-  return withoutEnd.has(tag) ? start : `${start}${children.map(write).join('')}</${tag}>`
+  return voidTags.has(tag) ? start : `${start}${children.map(serialiseSheet).join('')}</${tag}>`
 }

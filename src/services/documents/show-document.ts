@@ -2,12 +2,12 @@
 import type {Deps} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import {type Ctx, layoutModel, type Page, queryOf, show, translatorFor, wantsJson} from '#web'
-import {type DocumentElement, type DocumentNode, elementsIn, isMarked, pageBreak} from './elements.ts'
+import {type Ctx, layoutModel, type Page, parseQueryParams, show, translatorFor, wantsJson} from '#web'
+import {type DocumentElement, type DocumentNode, childElements, hasSecrecyMark, pageBreak} from './elements.ts'
 import type {Imprint} from './imprint.ts'
-import {hasSignature, withDraftMark, withoutDraftMark} from './layout/draft-mark.ts'
+import {hasSignatureLine, withDraftMark, withoutDraftMark} from './layout/draft-mark.ts'
 import {withOwnPageNumbers} from './layout/page-numbers.ts'
-import {type Note, withSignerNotes} from './layout/signer-notes.ts'
+import {type DocumentNote, withSignerNotes} from './layout/signer-notes.ts'
 import {
   blankStationery,
   defaultsToThaiDigits,
@@ -15,37 +15,37 @@ import {
   readStationery,
   renderSheet,
 } from './layout/stationery.ts'
-import {withSheet} from './sheet-html.ts'
+import {replaceSheetInPage} from './sheet-html.ts'
 
-export type {Note}
+export type {DocumentNote}
 
 
-const textOf = (node: DocumentNode): string => (typeof node === 'string' ? node : node.children.map(textOf).join(' '))
+const joinNodeText = (node: DocumentNode): string => (typeof node === 'string' ? node : node.children.map(joinNodeText).join(' '))
 
-const within = (node: DocumentElement | undefined): DocumentElement[] =>
+const childElementsIfAny = (node: DocumentElement | undefined): DocumentElement[] =>
   (node?.children ?? []).filter((child) => typeof child !== 'string')
 
 /**
  * Labels each unlabelled table cell with its column heading. On a phone a row is displayed as a card, in which each
  * cell must name its column.
  */
-function withLabels(node: DocumentElement, above: readonly string[] = []): DocumentElement {
-  const head = within(node).find(({tag}) => tag === 'thead')
-  const headings = head ? within(within(head).at(-1)).map(textOf) : above
+function addCellLabels(node: DocumentElement, above: readonly string[] = []): DocumentElement {
+  const head = childElementsIfAny(node).find(({tag}) => tag === 'thead')
+  const headings = head ? childElementsIfAny(childElementsIfAny(head).at(-1)).map(joinNodeText) : above
   let column = 0
   const children = node.children.map((child) => {
     if (typeof child === 'string') return child
-    if (node.tag !== 'tr') return withLabels(child, headings)
+    if (node.tag !== 'tr') return addCellLabels(child, headings)
     const label = headings[column++]
     return child.tag === 'td' && label ? {...child, attributes: {'data-label': label, ...child.attributes}} : child
   })
   return {...node, children}
 }
 
-export const wordType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
+export const wordMediaType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
 /** Whether the request asks for a document's view model as JSON, instead of its page or Word file. */
-export const wantsModel = (ctx: Ctx): boolean => queryOf(ctx).as !== 'word' && wantsJson(ctx)
+export const wantsDocumentModel = (ctx: Ctx): boolean => parseQueryParams(ctx).as !== 'word' && wantsJson(ctx)
 
 /** A page in `layouts/sheet`. `back` is the page its reader came from; the title also names the file. */
 export type DocumentPage = Page & {
@@ -66,38 +66,38 @@ export async function showDocument<Model extends DocumentPage>(
   deps: Deps,
   view: string,
   model: Model,
-  notes: Note[] = [],
+  notes: DocumentNote[] = [],
   imprint: Imprint | null = null,
 ) {
   await sendDocument(ctx, deps, view, model, {notes, imprint})
 }
 
 /** Like `showDocument`, for a document outside the archive that is yet to be signed. It has a draft mark and a clean copy. */
-export async function showDraft<Model extends DocumentPage>(
+export async function showDraftDocument<Model extends DocumentPage>(
   ctx: Ctx,
   deps: Deps,
   view: string,
   model: Model,
-  notes: Note[] = [],
+  notes: DocumentNote[] = [],
 ) {
   await sendDocument(ctx, deps, view, model, {notes, isDraft: true})
 }
 
 /** A document before it is rendered. */
-export type Sheet = {view: string; model: DocumentPage}
+export type DocumentSheet = {view: string; model: DocumentPage}
 
 /** Like `showDocument` for the first sheet; the others follow it, each on a new page, and no page is numbered. */
-export async function showTogether(ctx: Ctx, deps: Deps, sheets: readonly [Sheet, ...Sheet[]], notes: Note[] = []) {
+export async function showCombinedDocuments(ctx: Ctx, deps: Deps, sheets: readonly [DocumentSheet, ...DocumentSheet[]], notes: DocumentNote[] = []) {
   const [{view, model}, ...others] = sheets
-  if (others.length === 0 || wantsModel(ctx)) return showDocument(ctx, deps, view, model, notes)
+  if (others.length === 0 || wantsDocumentModel(ctx)) return showDocument(ctx, deps, view, model, notes)
   const stationery = await readStationery(deps.db, deps.clock.today())
-  const read = (sheet: Sheet) => renderSheet(deps, sheet.view, sheet.model, stationery)
+  const read = (sheet: DocumentSheet) => renderSheet(deps, sheet.view, sheet.model, stationery)
   const main = withSignerNotes(read(sheets[0]), notes)
   main.classes.push('together')
   for (const other of others) {
     // A landscape part needs no page break, because it already ends its page.
-    if (!elementsIn(main).at(-1)?.classes.includes('sheet-wide')) main.children.push(pageBreak)
-    main.children.push(...elementsIn(read(other)).filter(({tag}) => tag !== 'h1'))
+    if (!childElements(main).at(-1)?.classes.includes('sheet-wide')) main.children.push(pageBreak)
+    main.children.push(...childElements(read(other)).filter(({tag}) => tag !== 'h1'))
   }
   await sendSheet(ctx, deps, main, model, {notes})
 }
@@ -111,7 +111,7 @@ type Extras = {
   issuedOn?: Day
   /** Whether to use Thai digits by default, as stored with the document. It overrides the office's setting. */
   thaiDigits?: boolean
-  notes: Note[]
+  notes: DocumentNote[]
   imprint?: Imprint | null
   /** Links to the forms that this reader may use on the document. */
   actions?: {label: string; href: string}[]
@@ -128,14 +128,14 @@ export async function sendDocument(
   model: DocumentPage,
   {isDraft = false, ...extras}: Extras & {isDraft?: boolean},
 ): Promise<void> {
-  if (wantsModel(ctx)) return show(ctx, deps, view, model)
+  if (wantsDocumentModel(ctx)) return show(ctx, deps, view, model)
   const stationery = await readStationery(deps.db, deps.clock.today())
   const main = withSignerNotes(renderSheet(deps, view, model, stationery), extras.notes)
-  if (!isDraft || !hasSignature(main)) return sendSheet(ctx, deps, main, model, {...extras, view})
-  const isClean = queryOf(ctx).copy === 'clean'
+  if (!isDraft || !hasSignatureLine(main)) return sendSheet(ctx, deps, main, model, {...extras, view})
+  const isClean = parseQueryParams(ctx).copy === 'clean'
   const otherCopy = {
     label: translatorFor(ctx)(isClean ? 'print.draftCopy' : 'print.cleanCopy'),
-    href: pathWith(ctx, {copy: isClean ? null : 'clean'}),
+    href: currentPathWithQuery(ctx, {copy: isClean ? null : 'clean'}),
   }
   const actions = [otherCopy, ...(extras.actions ?? [])]
   await sendSheet(ctx, deps, isClean ? withoutDraftMark(main) : withDraftMark(main), model, {...extras, view, actions})
@@ -149,17 +149,17 @@ export async function sendSheet(
   model: DocumentPage,
   {view = 'issued', notes, imprint = null, actions = [], issuedOn, thaiDigits}: Extras,
 ): Promise<void> {
-  const {as, digits} = queryOf(ctx)
+  const {as, digits} = parseQueryParams(ctx)
   const thaiByDefault = thaiDigits ?? (await defaultsToThaiDigits(deps.db, main, issuedOn ?? deps.clock.today()))
   const thai = digits === 'thai' || (thaiByDefault && digits !== 'arabic')
   const printable = await printableSheet(deps, main, thai)
   // A confidential document gets a neutral title, because its real title may contain an accusation and would remain in
   // the browser history and downloads folder.
-  const title = isMarked(main) ? (model.secretTitle ?? secretTitle) : model.title
+  const title = hasSecrecyMark(main) ? (model.secretTitle ?? secretTitle) : model.title
   if (as !== 'word') {
     const sheet = {
       ...blankStationery,
-      ...toolsOf(ctx, thai, thaiByDefault),
+      ...buildToolbarLinks(ctx, thai, thaiByDefault),
       notes,
       actions,
       imprint,
@@ -167,37 +167,37 @@ export async function sendSheet(
     }
     const page = deps.render(view, {...model, title, layout: layoutModel(ctx, deps), sheet}, ctx.state.lang)
     ctx.type = 'html'
-    ctx.body = withSheet(page, withLabels(withOwnPageNumbers(printable)))
+    ctx.body = replaceSheetInPage(page, addCellLabels(withOwnPageNumbers(printable)))
     return
   }
-  const file = await wordFile(deps, printable, title, imprint)
-  ctx.attachment(fileName(title), {fallback: 'paper.docx'})
-  ctx.type = wordType
+  const file = await buildOfficeWordFile(deps, printable, title, imprint)
+  ctx.attachment(toSafeFileName(title), {fallback: 'paper.docx'})
+  ctx.type = wordMediaType
   ctx.body = file
 }
 
 /** A document as a Word file in the office's typeface. */
-export async function wordFile(
+export async function buildOfficeWordFile(
   {db, clock}: Deps,
   main: DocumentElement,
   title: string,
   imprint: Imprint | null = null,
 ): Promise<Buffer> {
   const word = await import('./word/word.ts')
-  return word.wordFile(main, title, await readSetting(db, 'office.typeface', clock.today()), imprint)
+  return word.buildWordFile(main, title, await readSetting(db, 'office.typeface', clock.today()), imprint)
 }
 
 /** Links to the Word file and to the same document in the other digits. */
-function toolsOf(ctx: Ctx, thai: boolean, thaiByDefault: boolean) {
+function buildToolbarLinks(ctx: Ctx, thai: boolean, thaiByDefault: boolean) {
   const t = translatorFor(ctx)
   const other = thai ? 'arabic' : 'thai'
   return {
-    digits: {label: t(`print.digits.${other}`), href: pathWith(ctx, {digits: thai === thaiByDefault ? other : null})},
-    word: pathWith(ctx, {as: 'word'}),
+    digits: {label: t(`print.digits.${other}`), href: currentPathWithQuery(ctx, {digits: thai === thaiByDefault ? other : null})},
+    word: currentPathWithQuery(ctx, {as: 'word'}),
   }
 }
 
-export function pathWith({path, querystring}: Ctx, changes: Record<string, string | null>): string {
+export function currentPathWithQuery({path, querystring}: Ctx, changes: Record<string, string | null>): string {
   const query = new URLSearchParams(querystring)
   for (const [name, value] of Object.entries(changes))
     if (value === null) query.delete(name)
@@ -205,11 +205,11 @@ export function pathWith({path, querystring}: Ctx, changes: Record<string, strin
   return query.size > 0 ? `${path}?${query}` : path
 }
 
-const mostLetters = 100
+const maxFileNameLength = 100
 
 /** A file name without characters that file systems refuse. */
-export const fileName = (title: string, extension = 'docx'): string =>
+export const toSafeFileName = (title: string, extension = 'docx'): string =>
   `${title
     .replace(/[\\/:*?"<>|\p{Cc}]+/gu, '-')
-    .slice(0, mostLetters)
+    .slice(0, maxFileNameLength)
     .trim()}.${extension}`

@@ -4,24 +4,24 @@ import {z} from 'zod'
 import type {Caller, Deps, Reader, Tx} from '#core'
 import {frozenJsonReader, type Message, Refusal} from '#lib'
 import type {Day} from '#thai'
-import {shownDocument} from './body.ts'
-import {editionsOf, type Sent} from './issued.store.ts'
-import type {Period} from './period.ts'
+import {toDocumentView} from './body.ts'
+import {listDocumentEditions, type UnarchivedDocument} from './issued.store.ts'
+import type {DocumentPeriod} from './period.ts'
 import type {DocumentPage} from './show-document.ts'
 import type {ClosingBalance} from './tables.ts'
-import type {Fill} from './withheld.ts'
+import type {PassageValues} from './withheld.ts'
 import {rewordedBody} from './wording/current-wording.ts'
 import type {Wording} from './wording/wording.ts'
 
 /** A person or unit that a document names. `kind` is the record's permission subject name. */
 const namedSchema = z.object({kind: z.string(), id: z.string(), name: z.string()})
-export type Named = z.infer<typeof namedSchema>
+export type NamedEntity = z.infer<typeof namedSchema>
 
 export const readNamedRecords = frozenJsonReader('named records', z.array(namedSchema))
 
-export type Drawn<Model extends DocumentPage = DocumentPage> = {
+export type BuiltDocument<Model extends DocumentPage = DocumentPage> = {
   model: Model
-  named: Named[]
+  named: NamedEntity[]
   /** Makes the body editable. The office's wording then replaces `document` in the model. */
   wording?: Wording | undefined
   /** The approval request that has frozen the wording, if there is one. */
@@ -41,7 +41,7 @@ export type Authorship = {
   stage: 'draft' | 'unsigned' | 'frozen'
   /** Whether the author may read a withheld passage. By default the author may read none. */
   may?: (passage: string) => boolean
-  fill?: Fill
+  fill?: PassageValues
   /** Further rules for a typed wording and for the signer's changes, such as that neither names a petitioner. */
   checkText?: (text: string, asDefault?: boolean) => Message[]
   /**
@@ -79,9 +79,9 @@ export type DocumentTemplate = {
    * be wrapped with `markWithheld`.
    * @param on the date whose names to use, for a document that was issued then but not archived
    */
-  draw(deps: Deps, db: Reader, subjectId: string, on?: Day): Promise<Drawn | null>
+  draw(deps: Deps, db: Reader, subjectId: string, on?: Day): Promise<BuiltDocument | null>
   /** Lists the documents that were issued but not archived, ordered by id and starting after the id `after`. */
-  unkept(db: Reader, after: string, most: number): Promise<Sent[]>
+  unkept(db: Reader, after: string, limit: number): Promise<UnarchivedDocument[]>
   /** The document is always drawn from today's records. Its signed copies are listed beside it. */
   isNeverArchived?: boolean
   /**
@@ -90,7 +90,7 @@ export type DocumentTemplate = {
    */
   recurringKind?: string | undefined
   /** Returns this report's template for a reporting period, so that the wording editor previews the same period. */
-  forPeriod?(period: Period, caller: Caller): DocumentTemplate
+  forPeriod?(period: DocumentPeriod, caller: Caller): DocumentTemplate
   /** For a report that carries a balance forward: proposes the closing balance that a signed copy records. */
   readClosingBalance?(db: Reader, subjectId: string, day: Day): Promise<ClosingBalance>
   /** Lets the document's authors reword it and record its signed original. */
@@ -123,10 +123,10 @@ export function nullIfRefused(error: unknown): null {
 }
 
 /** Puts the office's wording into a drawn document. `name` is that of its template. */
-export async function applyWording<D extends Drawn>(db: Reader, name: string, subjectId: string, drawn: D): Promise<D> {
+export async function applyWording<D extends BuiltDocument>(db: Reader, name: string, subjectId: string, drawn: D): Promise<D> {
   const {wording, requestId, model} = drawn
   if (!wording) return drawn
-  const [first] = await editionsOf(db, name, subjectId)
+  const [first] = await listDocumentEditions(db, name, subjectId)
   const body = await rewordedBody(db, wording, subjectId, {requestId, firstEditionId: first?.id})
   if (!body) return drawn
   // Some models repeat the opening and closing paragraphs outside `document` for API clients, so those copies are
@@ -135,5 +135,5 @@ export async function applyWording<D extends Drawn>(db: Reader, name: string, su
     ...('opening' in model && {opening: body.opening}),
     ...('closing' in model && {closing: body.closing}),
   }
-  return {...drawn, model: {...model, ...copies, document: shownDocument(body)}}
+  return {...drawn, model: {...model, ...copies, document: toDocumentView(body)}}
 }

@@ -1,20 +1,20 @@
 // Exports a long list in the background to a file that only the requester may download. After a crash, the job restarts
 // from the beginning.
 import {can, canSome, type RecordKind, transact, translator} from '#core'
-import {addMs, dayMs, idsOf, type Message} from '#lib'
-import {completeFile, growFile} from '#services/files'
+import {addMs, dayMs, pluckIds, type Message} from '#lib'
+import {completeFile, storeFileStream} from '#services/files'
 import type {JobRunner} from '#services/jobs'
-import {mediaTypes, piecesOf, type Sheet, type SheetForm, type SheetOf, type SheetQuery} from '#services/lists'
+import {mediaTypes, streamSheetChunks, type Sheet, type ExportFileFormat, type SheetLoader, type SheetQuery} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {exportKinds, grantsBehind, readableExports} from './export.store.ts'
+import {exportKinds, listExportGrantIds, readableExports} from './export.store.ts'
 
-export type ExportPayload = SheetQuery & {form: SheetForm}
+export type ExportPayload = SheetQuery & {form: ExportFileFormat}
 
-const rowsATime = 500
+const rowsPerProgressUpdate = 500
 
 /** Creates the background job that exports a list, with the rows that the requester may export when the job runs. */
 export const exportJob =
-  (sheetOf: SheetOf): JobRunner =>
+  (sheetOf: SheetLoader): JobRunner =>
   async (deps, {id, payload, caller, progress, conclude, signal}) => {
     const {form, ...params} = payload as ExportPayload
     const sheet = await sheetOf(deps, caller, params)
@@ -22,14 +22,14 @@ export const exportJob =
     async function* rows() {
       for await (const row of sheet.rows) {
         if (signal.aborted) return
-        if (count % rowsATime === 0) progress(sheet.count ? count / sheet.count : 0, writing(sheet, count))
+        if (count % rowsPerProgressUpdate === 0) progress(sheet.count ? count / sheet.count : 0, progressMessage(sheet, count))
         count += 1
         yield row
       }
     }
     const name = `${sheet.name}.${form}`
     const made = {name, mediaType: mediaTypes[form], subject: 'Export', subjectId: id}
-    const file = await growFile(deps, caller, made, piecesOf({...sheet, rows: rows()}, form))
+    const file = await storeFileStream(deps, caller, made, streamSheetChunks({...sheet, rows: rows()}, form))
     if (signal.aborted) return null
     return transact(deps, caller, async (tx) => {
       const days = await readSetting(tx.db, 'exports.keptDays', tx.today)
@@ -37,7 +37,7 @@ export const exportJob =
       await completeFile(tx, file, until)
       tx.record(sheet.eventOf(count))
       const message = {key: 'export.ready', values: {name: sheet.name, count, until}}
-      const grantIds = idsOf(caller.actor.grants)
+      const grantIds = pluckIds(caller.actor.grants)
       const result = {
         location: `/files/${file.id}`,
         open: {key: 'export.download'},
@@ -50,7 +50,7 @@ export const exportJob =
     })
   }
 
-const writing = ({name, count: of}: Sheet, count: number): Message =>
+const progressMessage = ({name, count: of}: Sheet, count: number): Message =>
   of === null
     ? {key: 'export.writing', values: {name, count}}
     : {key: 'export.writingOf', values: {name, count, of: Math.max(of, count)}}
@@ -69,5 +69,5 @@ export const exportRecord: RecordKind = {
   },
   confidential: true,
   hidesFiles: async ({db}, ability, id) =>
-    (await grantsBehind(db, id)).some((grantId) => !can(ability, 'rely', 'Export', {grantId})),
+    (await listExportGrantIds(db, id)).some((grantId) => !can(ability, 'rely', 'Export', {grantId})),
 }

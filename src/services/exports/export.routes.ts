@@ -1,35 +1,35 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {planJob} from '#services/jobs'
-import {mediaTypes, mostDirect, type SheetForm, type SheetOf, takeSheet} from '#services/lists'
+import {scheduleJob} from '#services/jobs'
+import {mediaTypes, maxDirectExportRows, type ExportFileFormat, type SheetLoader, exportSheetFile} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {type Ctx, field, formGroup, parseFields, queryOf, type Routes} from '#web'
+import {type Ctx, field, formGroup, parseFields, parseQueryParams, type Routes} from '#web'
 import type {ExportPayload} from './export-job.ts'
 
-type ExportOf = {
+type ExportDefinition = {
   /** The path of the list. Its files are at `<list>/export.xlsx`, the form for long ones at `<list>/export`. */
   list: string
   /** The name of the list, as a message key. */
   title: string
-  forms: readonly [SheetForm, ...SheetForm[]]
+  forms: readonly [ExportFileFormat, ...ExportFileFormat[]]
   /** The name of the background job for long exports. The module must register `exportJob(sheetOf)` under this name. */
   job: string
-  sheetOf: SheetOf
+  sheetOf: SheetLoader
 }
 
 /**
  * Registers a list's export routes. A short list is downloaded immediately; a long list redirects to a page that starts
  * a background job.
  */
-export function exportRoutes(router: Routes, deps: Deps, of: ExportOf): void {
+export function exportRoutes(router: Routes, deps: Deps, of: ExportDefinition): void {
   for (const form of of.forms) router.get(`${of.list}/export.${form}`, (ctx) => sendFile(ctx, deps, of, form))
   jobForm(router, deps, of)
 }
 
-async function sendFile(ctx: Ctx, deps: Deps, {list, sheetOf}: ExportOf, form: SheetForm): Promise<void> {
+async function sendFile(ctx: Ctx, deps: Deps, {list, sheetOf}: ExportDefinition, form: ExportFileFormat): Promise<void> {
   const {caller, lang} = ctx.state
-  const sheet = await sheetOf(deps, caller, {query: queryOf(ctx), lang})
-  const taken = await takeSheet(deps, caller, sheet, {form, most: mostDirect})
+  const sheet = await sheetOf(deps, caller, {query: parseQueryParams(ctx), lang})
+  const taken = await exportSheetFile(deps, caller, sheet, {form, most: maxDirectExportRows})
   if (!taken) {
     ctx.status = 303
     ctx.redirect(`${list}/export?${new URLSearchParams({form, list: ctx.querystring})}`)
@@ -41,34 +41,34 @@ async function sendFile(ctx: Ctx, deps: Deps, {list, sheetOf}: ExportOf, form: S
   ctx.body = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 }
 
-const longestUrl = 4000
+const maxQueryLength = 4000
 
 /**
  * Registers the page that starts a background export. Its hidden field `list` holds the query string of the list as it
  * was displayed.
  */
-function jobForm(router: Routes, deps: Deps, {list, title, forms, job, sheetOf}: ExportOf): void {
+function jobForm(router: Routes, deps: Deps, {list, title, forms, job, sheetOf}: ExportDefinition): void {
   const fields = {
     form: field.hidden(z.enum(forms).catch(forms[0])),
-    list: field.hidden(z.string().max(longestUrl).catch('')),
+    list: field.hidden(z.string().max(maxQueryLength).catch('')),
   }
   formGroup(router, deps, {messages: 'export', keyOf: () => 'export'})('plan', {
     path: `${list}/export`,
     // The export permission is checked here, so that the user gets an immediate error instead of a failed job.
     async load(ctx) {
       const {caller, lang, body} = ctx.state
-      const chosen = parseFields(fields, ctx.method === 'POST' ? body : queryOf(ctx))
-      const payload: ExportPayload = {query: queryOf({querystring: chosen.list}), form: chosen.form, lang}
+      const chosen = parseFields(fields, ctx.method === 'POST' ? body : parseQueryParams(ctx))
+      const payload: ExportPayload = {query: parseQueryParams({querystring: chosen.list}), form: chosen.form, lang}
       return {chosen, payload, name: (await sheetOf(deps, caller, payload)).name}
     },
     fields,
-    lead: async () => ({most: mostDirect, days: await readSetting(deps.db, 'exports.keptDays', deps.clock.today())}),
+    lead: async () => ({most: maxDirectExportRows, days: await readSetting(deps.db, 'exports.keptDays', deps.clock.today())}),
     page({chosen, name}, t) {
       const back = chosen.list === '' ? list : `${list}?${chosen.list}`
       const hidden = Object.entries(chosen).map(([name, value]) => ({name, value}))
       return {title: t('export.title', {name}), above: [{label: t(title), href: back}], back, hidden}
     },
-    run: ({db, actor}, {payload}) => planJob(db, {kind: job, payload, accountId: actor.accountId}),
+    run: ({db, actor}, {payload}) => scheduleJob(db, {kind: job, payload, accountId: actor.accountId}),
     redirect: (id) => `/jobs/${id}`,
     flash: 'export.planned',
     created: true,

@@ -16,7 +16,7 @@ export const exportKinds = (db: Reader, ids: string[]) =>
  * Lists the ids of the role grants that the requester held when the export was written. Exports from earlier releases
  * have none.
  */
-export async function grantsBehind(db: Reader, id: string): Promise<string[]> {
+export async function listExportGrantIds(db: Reader, id: string): Promise<string[]> {
   const job = await db.selectFrom('job').select('result').where('id', '=', id).executeTakeFirst()
   return readJson<{grantIds?: string[]}>(job?.result ?? '{}').grantIds ?? []
 }

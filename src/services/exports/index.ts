@@ -1,6 +1,6 @@
 // Exports lists as Excel or CSV files: at once when they are short, by a job when they are long.
 import type {Module} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {exportRecord} from './export-job.ts'
 
 declare module '#core' {
@@ -16,6 +16,6 @@ export {exportJob} from './export-job.ts'
 /** The exports service. Each module must allow `read` on `Export` to the users for whom its jobs write files. */
 export const exports: Module = {
   name: 'exports',
-  abilities: ({actor, allow}) => allow('rely', 'Export', {grantId: {$in: idsOf(actor.grants)}}),
+  abilities: ({actor, allow}) => allow('rely', 'Export', {grantId: {$in: pluckIds(actor.grants)}}),
   records: {Export: exportRecord},
 }

@@ -2,7 +2,7 @@
 import {createHash} from 'node:crypto'
 import type {Deps, Tx} from '#core'
 import type {Upload} from '#web'
-import {fileName, type NewFile, storeFile, wholeFile} from './file.actions.ts'
+import {readFileName, type NewFile, storeFile, readWholeFile} from './file.actions.ts'
 import {filesOfRecords} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
@@ -16,33 +16,33 @@ type Owner = {subject: string; subjectId: string; unitId: string | null; earlier
 >
 
 /** The result of attaching files: the number stored (`kept`) and the names of the skipped duplicates (`repeated`). */
-export type Attached = {kept: number; repeated: string[]}
+export type AttachResult = {kept: number; repeated: string[]}
 
 /**
  * Stores the files of a record, all or none. Files with content that is there already are skipped.
  * @throws Refusal invalid at `files`: too large, or not an accepted type
  */
-export async function attachAll(
+export async function attachUploads(
   tx: Tx,
   uploads: readonly Upload[],
   {earlier = [], ...owner}: Owner,
-): Promise<Attached> {
+): Promise<AttachResult> {
   const known = uploads.length > 0 ? await filesOfRecords(tx.db, owner.subject, [owner.subjectId, ...earlier]) : []
-  const there = new Set(known.map(({sha256}) => sha256))
+  const knownHashes = new Set(known.map(({sha256}) => sha256))
   // Encrypted files are decrypted for the comparison, because their stored hash is that of the ciphertext.
   for (const {id, sealed, size} of known) {
     if (!owner.sealWith || !sealed || !uploads.some(({bytes}) => bytes.length === size)) continue
-    const content = await wholeFile({db: tx.db, keys: owner.sealWith}, id).catch(() => null)
-    if (content) there.add(createHash('sha256').update(content).digest('hex'))
+    const content = await readWholeFile({db: tx.db, keys: owner.sealWith}, id).catch(() => null)
+    if (content) knownHashes.add(createHash('sha256').update(content).digest('hex'))
   }
-  const attached: Attached = {kept: 0, repeated: []}
+  const attached: AttachResult = {kept: 0, repeated: []}
   for (const {name, bytes} of uploads) {
     const sha256 = createHash('sha256').update(bytes).digest('hex')
-    if (there.has(sha256)) {
+    if (knownHashes.has(sha256)) {
       attached.repeated.push(name)
       continue
     }
-    there.add(sha256)
+    knownHashes.add(sha256)
     await storeFile(tx, {...owner, name, bytes, field: 'files'})
     attached.kept += 1
   }
@@ -50,18 +50,18 @@ export async function attachAll(
 }
 
 /** Yields stored files as uploads, for attaching to another record. Only one file is in memory at a time. */
-export async function* uploadsFrom(
+export async function* readFilesAsUploads(
   deps: Pick<Deps, 'db' | 'keys'>,
   files: readonly FileTable[],
 ): AsyncIterable<Upload> {
   for (const file of files)
-    yield {field: 'files', name: fileName(deps, file), bytes: Buffer.from((await wholeFile(deps, file.id)).buffer)}
+    yield {field: 'files', name: readFileName(deps, file), bytes: Buffer.from((await readWholeFile(deps, file.id)).buffer)}
 }
 
 /** Builds the flash message after an upload, which names any skipped duplicates. */
-export const attachedFlash = (key: string, {repeated}: Attached) =>
+export const attachedFlash = (key: string, {repeated}: AttachResult) =>
   repeated.length > 0 ? {key: `${key}Repeated`, values: {names: repeated.join(', '), count: repeated.length}} : {key}
 
 /** The uploaded files of the field. */
-export const uploadsOf = (uploads: readonly Upload[], field = 'files'): Upload[] =>
+export const filterUploadsByField = (uploads: readonly Upload[], field = 'files'): Upload[] =>
   uploads.filter((upload) => upload.field === field)

@@ -1,8 +1,8 @@
 // Copies a record's attachments to the record that copies or continues it.
 
 import type {Tx} from '#core'
-import {type Keys, release} from '#lib'
-import {fileEventPayload, fileName, storeFile, typedTitle, unlessUnreadable, wholeFile} from './file.actions.ts'
+import {type Keys, releaseBuffer} from '#lib'
+import {fileEventPayload, readFileName, storeFile, readCustomFileTitle, nullIfUnreadable, readWholeFile} from './file.actions.ts'
 import type {FileOwner} from './seal-files.ts'
 import type {FileTable} from './tables.ts'
 
@@ -21,14 +21,14 @@ export async function copyFiles(
   for (const file of files) {
     const {id, mediaType, storedBy, storedByName, storedAt} = file
     const isSealed = secret || file.sealed === 1
-    const bytes = await wholeFile({db: tx.db, keys}, id).catch(unlessUnreadable)
+    const bytes = await readWholeFile({db: tx.db, keys}, id).catch(nullIfUnreadable)
     if (!bytes) {
       tx.record({type: 'files.file.not-copied', ...owner, after: fileEventPayload({...file, sealed: Number(isSealed)})})
       continue
     }
-    const copy = {name: prefix + fileName({keys}, file), bytes, mediaType, copyOf: {storedBy, storedByName, storedAt}}
-    ids.push(await storeFile(tx, {...owner, ...copy, title: typedTitle(keys, file), ...(isSealed && {sealWith: keys})}))
-    release(bytes)
+    const copy = {name: prefix + readFileName({keys}, file), bytes, mediaType, copyOf: {storedBy, storedByName, storedAt}}
+    ids.push(await storeFile(tx, {...owner, ...copy, title: readCustomFileTitle(keys, file), ...(isSealed && {sealWith: keys})}))
+    releaseBuffer(bytes)
   }
   return ids
 }

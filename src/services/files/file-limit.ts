@@ -8,12 +8,12 @@ import type {Middleware} from '#web'
  * The placeholder for the size limit that `partials/form/file` renders. User input cannot imitate it, because input is
  * escaped.
  */
-const place = '<span data-megabytes>'
+const limitPlaceholder = '<span data-megabytes>'
 
 export const fileLimitMiddleware = ({db, clock}: Deps): Middleware =>
   async function fillInLimit(ctx, next) {
     await next()
     const page = ctx.body
-    if (typeof page !== 'string' || !page.includes(place) || !ctx.response.is('html')) return
-    ctx.body = page.replaceAll(place, place + (await readSetting(db, 'files.megabytes', clock.today())))
+    if (typeof page !== 'string' || !page.includes(limitPlaceholder) || !ctx.response.is('html')) return
+    ctx.body = page.replaceAll(limitPlaceholder, limitPlaceholder + (await readSetting(db, 'files.megabytes', clock.today())))
   }

@@ -3,20 +3,20 @@ import {parse} from 'node:path'
 import {type Deps, type Tx, yieldToEventLoop} from '#core'
 import {
   conflict,
-  idsOf,
+  pluckIds,
   invalid,
   invalidField,
   type Keys,
   newId,
-  openBytes,
+  unsealBytes,
   orNotFound,
   Refusal,
-  release,
+  releaseBuffer,
   sealBytes,
 } from '#lib'
-import {detectFileKind, type FileKind, tidyName} from '#lib/file-kinds'
+import {detectFileKind, type FileKind, sanitiseFileName} from '#lib/file-kinds'
 import {readSetting} from '#services/settings'
-import {addChunk, addFile, chunkOf, deleteFiles, fileById, finishFile} from './file.store.ts'
+import {insertFileChunk, insertFileRow, readFileChunk, deleteFiles, fileById, finishFile} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
 /** Bytes of content per row. */
@@ -60,14 +60,14 @@ export type NewFile = {
  * accepted
  */
 export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
-  const {name, mediaType} = await accepted(tx, file)
+  const {name, mediaType} = await validateNewFile(tx, file)
   const id = file.id ?? newId()
   const {subject, subjectId, unitId = null, sealWith, expiresAt = null, category = null, title = null} = file
   const sha256 = createHash('sha256')
   const row: FileTable = {
     id,
-    name: sealWith ? sealedName(sealWith, id, name) : name,
-    title: sealWith ? sealedTitle(sealWith, id, title) : title,
+    name: sealWith ? encryptFileName(sealWith, id, name) : name,
+    title: sealWith ? encryptFileTitle(sealWith, id, title) : title,
     mediaType,
     size: file.bytes.length,
     sha256: '0'.repeat(64),
@@ -83,13 +83,13 @@ export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
     expiresAt,
     category,
   }
-  await addFile(tx.db, row)
+  await insertFileRow(tx.db, row)
   for (let position = 0; position < row.chunks; position += 1) {
     const piece = file.bytes.subarray(position * chunkSize, (position + 1) * chunkSize)
-    const bytes = sealWith ? sealBytes(sealWith.file, placeOf(id, position), piece) : piece
+    const bytes = sealWith ? sealBytes(sealWith.file, chunkEncryptionContext(id, position), piece) : piece
     sha256.update(bytes)
-    await addChunk(tx.db, {fileId: id, position, bytes})
-    if (sealWith) release(bytes)
+    await insertFileChunk(tx.db, {fileId: id, position, bytes})
+    if (sealWith) releaseBuffer(bytes)
     await yieldToEventLoop()
   }
   await finishFile(tx.db, id, {size: row.size, sha256: sha256.digest('hex'), chunks: row.chunks, expiresAt})
@@ -97,8 +97,8 @@ export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
   return id
 }
 
-async function accepted(tx: Tx, {name, bytes, kinds, mediaType, field = 'file'}: NewFile) {
-  if (mediaType !== undefined) return {name: tidyName(name), mediaType}
+async function validateNewFile(tx: Tx, {name, bytes, kinds, mediaType, field = 'file'}: NewFile) {
+  if (mediaType !== undefined) return {name: sanitiseFileName(name), mediaType}
   const megabytes = await readSetting(tx.db, 'files.megabytes', tx.today)
   if (bytes.length > megabytes * 1024 * 1024)
     throw invalidField(field, 'file.tooLarge', {name, megabytes, size: Math.ceil(bytes.length / 1024 / 1024)})
@@ -107,21 +107,21 @@ async function accepted(tx: Tx, {name, bytes, kinds, mediaType, field = 'file'}:
   return known
 }
 
-const nameOf = (id: string) => `file name ${id}`
+const nameEncryptionContext = (id: string) => `file name ${id}`
 
-export const sealedName = ({file}: Pick<Keys, 'file'>, id: string, name: string): string =>
-  sealBytes(file, nameOf(id), Buffer.from(name)).toString('base64url')
+export const encryptFileName = ({file}: Pick<Keys, 'file'>, id: string, name: string): string =>
+  sealBytes(file, nameEncryptionContext(id), Buffer.from(name)).toString('base64url')
 
-const titleOf = (id: string) => `file title ${id}`
+const titleEncryptionContext = (id: string) => `file title ${id}`
 
-export const sealedTitle = ({file}: Pick<Keys, 'file'>, id: string, title: string | null): string | null =>
-  title && sealBytes(file, titleOf(id), Buffer.from(title)).toString('base64url')
+export const encryptFileTitle = ({file}: Pick<Keys, 'file'>, id: string, title: string | null): string | null =>
+  title && sealBytes(file, titleEncryptionContext(id), Buffer.from(title)).toString('base64url')
 
 /**
  * Returns a chunk's encryption context. It binds the chunk to its file and position, so that a moved chunk cannot be
  * decrypted.
  */
-export const placeOf = (id: string, position: number) => `file ${id} ${position}`
+export const chunkEncryptionContext = (id: string, position: number) => `file ${id} ${position}`
 
 /** A file's entry in the trail. Name and title of an encrypted file are left out. */
 export const fileEventPayload = ({name, title, sealed, mediaType, size}: FileTable) => ({
@@ -131,28 +131,28 @@ export const fileEventPayload = ({name, title, sealed, mediaType, size}: FileTab
 })
 
 /** The name of a file, decrypted if necessary. */
-export const fileName = ({keys}: Pick<Deps, 'keys'>, file: Pick<FileTable, 'id' | 'name' | 'sealed'>): string =>
+export const readFileName = ({keys}: Pick<Deps, 'keys'>, file: Pick<FileTable, 'id' | 'name' | 'sealed'>): string =>
   file.sealed
-    ? (opened(keys, nameOf(file.id), Buffer.from(file.name, 'base64url'))?.toString() ?? `${file.id} (?)`)
+    ? (tryDecryptFileBytes(keys, nameEncryptionContext(file.id), Buffer.from(file.name, 'base64url'))?.toString() ?? `${file.id} (?)`)
     : file.name
 
 /** The title that somebody gave a file, decrypted if necessary. */
-export function typedTitle(keys: Pick<Keys, 'file'>, {id, title = null, sealed}: FileTable): string | null {
+export function readCustomFileTitle(keys: Pick<Keys, 'file'>, {id, title = null, sealed}: FileTable): string | null {
   if (!title || !sealed) return title
-  return opened(keys, titleOf(id), Buffer.from(title, 'base64url'))?.toString() ?? null
+  return tryDecryptFileBytes(keys, titleEncryptionContext(id), Buffer.from(title, 'base64url'))?.toString() ?? null
 }
 
 /** The title of a file that is not encrypted: by default its name, without extension and underscores. */
-export const plainTitle = ({name, title}: Pick<FileTable, 'name' | 'title'>): string =>
+export const fileTitleOrName = ({name, title}: Pick<FileTable, 'name' | 'title'>): string =>
   title || parse(name).name.replace(/[_ ]+/g, ' ').trim() || name
 
 export const fileTitle = (deps: Pick<Deps, 'keys'>, file: FileTable): string =>
-  plainTitle({name: fileName(deps, file), title: typedTitle(deps.keys, file)})
+  fileTitleOrName({name: readFileName(deps, file), title: readCustomFileTitle(deps.keys, file)})
 
 /** Decrypts bytes with the file key. Returns null if decryption fails, as when the key has been lost. */
-export function opened(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8Array): Buffer | null {
+export function tryDecryptFileBytes(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8Array): Buffer | null {
   try {
-    return openBytes(keys.file, purpose, sealed)
+    return unsealBytes(keys.file, purpose, sealed)
   } catch {
     return null
   }
@@ -164,7 +164,7 @@ class DamagedFile extends Error {}
 /**
  * A `catch` handler that returns null if a file is missing, damaged or cannot be decrypted, and rethrows other errors.
  */
-export function unlessUnreadable(error: unknown): null {
+export function nullIfUnreadable(error: unknown): null {
   if (error instanceof DamagedFile || error instanceof Refusal) return null
   throw error
 }
@@ -174,34 +174,34 @@ export function unlessUnreadable(error: unknown): null {
  * file that was changed or cut short in the database never arrives complete.
  * @throws Refusal not-found; conflict: its key is lost; DamagedFile when the content is not what was stored
  */
-export async function* fileContent({db, keys}: FileReader, id: string): AsyncGenerator<Buffer> {
+export async function* streamFileContent({db, keys}: FileReader, id: string): AsyncGenerator<Buffer> {
   const file = orNotFound(await fileById(db, id))
   const sha256 = createHash('sha256')
   for (let position = 0; position < file.chunks; position++) {
-    const stored = await chunkOf(db, id, position)
+    const stored = await readFileChunk(db, id, position)
     if (!stored) throw new DamagedFile(`file ${id} lacks chunk ${position}`)
     sha256.update(stored)
     if (position === file.chunks - 1 && sha256.digest('hex') !== file.sha256)
       throw new DamagedFile(`file ${id} is not what was stored`)
-    const bytes = file.sealed ? opened(keys, placeOf(id, position), stored) : stored
+    const bytes = file.sealed ? tryDecryptFileBytes(keys, chunkEncryptionContext(id, position), stored) : stored
     if (!bytes) throw conflict('file.keyLost')
-    if (file.sealed) release(stored)
+    if (file.sealed) releaseBuffer(stored)
     yield bytes as Buffer
   }
 }
 
 /** Reads a file's entire content into a dedicated buffer, which can be transferred to a worker thread. */
-export async function wholeFile(
+export async function readWholeFile(
   deps: FileReader,
   id: string,
   allocate = (size: number) => new Uint8Array(size),
 ): Promise<Uint8Array<ArrayBuffer>> {
   const whole = allocate((await fileById(deps.db, id))?.size ?? 0)
   let at = 0
-  for await (const piece of fileContent(deps, id)) {
+  for await (const piece of streamFileContent(deps, id)) {
     whole.set(piece, at)
     at += piece.length
-    release(piece)
+    releaseBuffer(piece)
     await yieldToEventLoop()
   }
   return whole
@@ -220,8 +220,8 @@ export async function removeFile(tx: Tx, id: string, reason?: string): Promise<v
 }
 
 /** Deletes expired files and records an audit event for each. */
-export async function forgetFiles(tx: Tx, files: FileTable[]): Promise<void> {
-  await deleteFiles(tx.db, idsOf(files))
+export async function deleteExpiredFiles(tx: Tx, files: FileTable[]): Promise<void> {
+  await deleteFiles(tx.db, pluckIds(files))
   for (const file of files) {
     const {subject, subjectId, unitId} = file
     tx.record({type: 'files.file.forgotten', subject, subjectId, unitId, before: fileEventPayload(file)})

@@ -1,5 +1,5 @@
 import {type Ability, type Deps, recordKinds, type Translate} from '#core'
-import {fileName} from './file.actions.ts'
+import {readFileName} from './file.actions.ts'
 import {filesOfRecord, filesOfRecords} from './file.store.ts'
 import {currentFiles} from './replace-file.ts'
 import type {FileTable} from './tables.ts'
@@ -7,7 +7,7 @@ import type {FileTable} from './tables.ts'
 const units = ['B', 'kB', 'MB'] as const
 
 /** A size as people read it: `340 kB`, `1.2 MB`. */
-export function fileSize(bytes: number): string {
+export function formatFileSize(bytes: number): string {
   const step = bytes < 1024 ? 0 : bytes < 1024 * 1024 ? 1 : 2
   const value = bytes / 1024 ** step
   return `${step === 2 ? value.toFixed(1) : Math.ceil(value)} ${units[step]}`
@@ -17,53 +17,53 @@ export function fileSize(bytes: number): string {
  * Lists a record's files for the `files` partial. No permission is checked, so call it only on the page of a record
  * that the user may read.
  */
-export async function filesFor(deps: Pick<Deps, 'db' | 'keys'>, subject: string, subjectId: string, t: Translate) {
+export async function listFileViews(deps: Pick<Deps, 'db' | 'keys'>, subject: string, subjectId: string, t: Translate) {
   const files = await filesOfRecord(deps.db, subject, subjectId)
-  return currentFiles(files).map((file) => shownFile(deps, file, t))
+  return currentFiles(files).map((file) => toFileView(deps, file, t))
 }
 
 /**
  * Lists a record's files for display, applying its type's `hidesFiles` check. A withheld file is listed without its
  * name or link.
  */
-export async function filesSeenBy(
+export async function listFileViewsForUser(
   deps: Pick<Deps, 'db' | 'keys' | 'modules'>,
   ability: Ability,
   {subject, id}: {subject: string; id: string},
   t: Translate,
-): Promise<ShownFile[]> {
+): Promise<FileView[]> {
   const kind = recordKinds(deps).get(subject)
-  const files = (await filesFor(deps, subject, id, t)).map(async (file) =>
-    (await kind?.hidesFiles?.(deps, ability, id, file.id)) ? withheldFile(file, t) : file,
+  const files = (await listFileViews(deps, subject, id, t)).map(async (file) =>
+    (await kind?.hidesFiles?.(deps, ability, id, file.id)) ? toWithheldFileView(file, t) : file,
   )
   return Promise.all(files)
 }
 
-export const withheldFile = (file: ShownFile, t: Translate): ShownFile => ({
+export const toWithheldFileView = (file: FileView, t: Translate): FileView => ({
   ...file,
   href: '',
   name: t('file.withheld'),
 })
 
 /** Lists the files of several records for display, keyed by record id, in one query. */
-export async function filesForMany(
+export async function listFileViewsByRecord(
   deps: Pick<Deps, 'db' | 'keys'>,
   subject: string,
   ids: readonly string[],
   t: Translate,
-): Promise<Map<string, ShownFile[]>> {
+): Promise<Map<string, FileView[]>> {
   const files = await filesOfRecords(deps.db, subject, ids)
   const byRecord = Map.groupBy(currentFiles(files), ({subjectId}) => subjectId)
-  return new Map([...byRecord].map(([id, own]) => [id, own.map((file) => shownFile(deps, file, t))]))
+  return new Map([...byRecord].map(([id, own]) => [id, own.map((file) => toFileView(deps, file, t))]))
 }
 
-export type ShownFile = ReturnType<typeof shownFile>
+export type FileView = ReturnType<typeof toFileView>
 
-export const shownFile = (deps: Pick<Deps, 'keys'>, file: FileTable, t: Translate) => ({
+export const toFileView = (deps: Pick<Deps, 'keys'>, file: FileTable, t: Translate) => ({
   id: file.id,
   href: `/files/${file.id}`,
-  name: fileName(deps, file),
-  size: fileSize(file.size),
+  name: readFileName(deps, file),
+  size: formatFileSize(file.size),
   sealed: file.sealed ? t('file.sealed') : null,
   by: file.storedByName,
   at: file.storedAt,

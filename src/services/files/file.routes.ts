@@ -2,9 +2,9 @@ import type {Deps, RecordKind} from '#core'
 import {recordKinds} from '#core'
 import {notFound} from '#lib'
 import type {Ctx, Routes} from '#web'
-import {fileName} from './file.actions.ts'
-import {fileById, isAmong} from './file.store.ts'
-import {convertedPdf} from './rendition.ts'
+import {readFileName} from './file.actions.ts'
+import {fileById, isFileRecordReadable} from './file.store.ts'
+import {loadConvertedPdf} from './rendition.ts'
 import {sendFile} from './send-file.ts'
 import type {FileTable} from './tables.ts'
 
@@ -18,9 +18,9 @@ export function fileRoutes(router: Routes, deps: Deps): void {
 
 async function download(ctx: Ctx, deps: Deps): Promise<void> {
   const {file, kind} = await readableFile(ctx, deps)
-  const own = fileName(deps, file)
+  const own = readFileName(deps, file)
   const name = (await kind.downloadName?.(deps.db, file, own)) ?? own
-  const pdf = ctx.query.pdf === undefined ? {} : {asPdf: await convertedPdf(deps, file)}
+  const pdf = ctx.query.pdf === undefined ? {} : {asPdf: await loadConvertedPdf(deps, file)}
   await sendFile(ctx, deps, file, kind.confidential === true, {name, ...pdf})
 }
 
@@ -28,7 +28,7 @@ async function readableFile(ctx: Ctx, deps: Deps): Promise<{file: FileTable; kin
   const file = await fileById(deps.db, String(ctx.params.id))
   const kind = file && recordKinds(deps).get(file.subject)
   const readable = (kind?.filesReadable ?? kind?.readable)?.(deps.db, ctx.state.caller.ability)
-  if (!file || !kind || !readable || !(await isAmong(deps.db, file.id, readable))) throw notFound()
+  if (!file || !kind || !readable || !(await isFileRecordReadable(deps.db, file.id, readable))) throw notFound()
   if (await kind.hidesFiles?.(deps, ctx.state.caller.ability, file.subjectId, file.id)) throw notFound()
   return {file, kind}
 }

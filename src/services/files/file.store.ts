@@ -1,15 +1,15 @@
 // Files are stored as rows of chunks, so that they are replicated and backed up with the records they belong to.
 import {type Expression, sql} from 'kysely'
-import {hasId, lockRow, type Reader, rowById, type Writer} from '#core'
-import {isSealedSince} from '#services/history'
+import {subqueryHasId, lockRow, type Reader, rowById, type Writer} from '#core'
+import {filesEncryptedAfterEvent} from '#services/history'
 import type {FileTable, RenditionTable} from './tables.ts'
 
-export const addFile = (db: Writer, row: FileTable) => db.insertInto('file').values(row).execute()
+export const insertFileRow = (db: Writer, row: FileTable) => db.insertInto('file').values(row).execute()
 
-export const addChunk = (db: Writer, chunk: {fileId: string; position: number; bytes: Uint8Array}) =>
+export const insertFileChunk = (db: Writer, chunk: {fileId: string; position: number; bytes: Uint8Array}) =>
   db.insertInto('fileChunk').values(chunk).execute()
 
-export async function chunkOf(db: Reader, fileId: string, position: number): Promise<Buffer | null> {
+export async function readFileChunk(db: Reader, fileId: string, position: number): Promise<Buffer | null> {
   const row = await db
     .selectFrom('fileChunk')
     .select('bytes')
@@ -22,12 +22,12 @@ export async function chunkOf(db: Reader, fileId: string, position: number): Pro
 export const fileById = (db: Reader, id: string): Promise<FileTable | undefined> => rowById(db, 'file', id)
 
 /** Whether the file's record is among the readable ones. */
-export async function isAmong(db: Reader, id: string, readable: Expression<unknown>): Promise<boolean> {
+export async function isFileRecordReadable(db: Reader, id: string, readable: Expression<unknown>): Promise<boolean> {
   const row = await db
     .selectFrom('file')
     .select('id')
     .where('id', '=', id)
-    .where(({ref}) => hasId(readable, ref('file.subjectId')))
+    .where(({ref}) => subqueryHasId(readable, ref('file.subjectId')))
     .executeTakeFirst()
   return row !== undefined
 }
@@ -60,19 +60,19 @@ export const filesOfRecords = (db: Reader, subject: string, ids: readonly string
         .orderBy('id')
         .execute()
 
-export const markReplaced = (db: Writer, id: string, replacedBy: string) =>
+export const markFileReplaced = (db: Writer, id: string, replacedBy: string) =>
   db.updateTable('file').set({replacedBy}).where('id', '=', id).execute()
 
-export const setTitle = (db: Writer, id: string, title: string | null) =>
+export const setFileTitle = (db: Writer, id: string, title: string | null) =>
   db.updateTable('file').set({title}).where('id', '=', id).execute()
 
 export const renditionText = (db: Reader, fileId: string) =>
   db.selectFrom('fileRendition').select('text').where('fileId', '=', fileId).executeTakeFirst()
 
-export const setSearchText = (db: Writer, fileId: string, searchText: string) =>
+export const setFileSearchText = (db: Writer, fileId: string, searchText: string) =>
   db.updateTable('fileRendition').set({searchText}).where('fileId', '=', fileId).execute()
 
-export const setCategory = (db: Writer, id: string, category: string | null) =>
+export const setFileCategory = (db: Writer, id: string, category: string | null) =>
   db.updateTable('file').set({category}).where('id', '=', id).execute()
 
 export const expiredFiles = (db: Reader, now: string, limit: number): Promise<FileTable[]> =>
@@ -100,7 +100,7 @@ export const lockPlainFiles = (db: Writer, subject: string, subjectId: string): 
 export const replaceChunk = (db: Writer, fileId: string, position: number, bytes: Uint8Array) =>
   db.updateTable('fileChunk').set({bytes}).where('fileId', '=', fileId).where('position', '=', position).execute()
 
-export const markSealed = (db: Writer, id: string, sealed: Pick<FileTable, 'name' | 'title' | 'sha256'>) =>
+export const markFileSealed = (db: Writer, id: string, sealed: Pick<FileTable, 'name' | 'title' | 'sha256'>) =>
   db
     .updateTable('file')
     .set({...sealed, sealed: 1})
@@ -111,13 +111,13 @@ const attachments = (db: Reader, subject: string) =>
   db.selectFrom('event').where('event.subject', '=', subject).where('event.type', '=', 'files.file.attached')
 
 /** Whether the record's history shows the name of a file, which may have been removed since. */
-export async function showsFileNames(db: Reader, subject: string, subjectId: string): Promise<boolean> {
+export async function historyShowsFileNames(db: Reader, subject: string, subjectId: string): Promise<boolean> {
   const event = await attachments(db, subject)
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select('event.id')
     .where('event.subjectId', '=', subjectId)
     .where('eventPayload.body', 'like', '%"file":%')
-    .where(({not}) => not(isSealedSince))
+    .where(({not}) => not(filesEncryptedAfterEvent))
     .executeTakeFirst()
   return event !== undefined
 }
@@ -129,7 +129,7 @@ export const recordsWithFiles = (db: Reader, subject: string) =>
 export type Rendition = Omit<RenditionTable, 'text' | 'searchText'>
 
 /** Loads the files' renditions, keyed by file id. Files without a rendition are omitted. */
-export async function renditionsOf(db: Reader, files: readonly {id: string}[]): Promise<Map<string, Rendition>> {
+export async function loadRenditions(db: Reader, files: readonly {id: string}[]): Promise<Map<string, Rendition>> {
   if (files.length === 0) return new Map()
   const ids = files.map(({id}) => id)
   const rows = await db
@@ -140,7 +140,7 @@ export async function renditionsOf(db: Reader, files: readonly {id: string}[]): 
   return new Map(rows.map((row) => [row.fileId, row]))
 }
 
-export const lockedFile = (db: Writer, id: string) =>
+export const lockFileRow = (db: Writer, id: string) =>
   lockRow(db, db.selectFrom('file').selectAll().where('id', '=', id)).executeTakeFirst()
 
 export const addRendition = (db: Writer, row: RenditionTable) => db.insertInto('fileRendition').values(row).execute()
@@ -150,5 +150,5 @@ export async function deleteRendition(db: Writer, {id, chunks}: FileTable): Prom
   await db.deleteFrom('fileRendition').where('fileId', '=', id).execute()
 }
 
-export const forgetText = (db: Writer, fileId: string) =>
+export const clearRenditionText = (db: Writer, fileId: string) =>
   db.updateTable('fileRendition').set({text: null, searchText: null}).where('fileId', '=', fileId).execute()

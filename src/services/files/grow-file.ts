@@ -2,12 +2,12 @@
 import {createHash} from 'node:crypto'
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {addMs, newId, sealBytes} from '#lib'
-import {tidyName} from '#lib/file-kinds'
-import {chunkSize, fileEventPayload, placeOf, sealedName} from './file.actions.ts'
-import {addChunk, addFile, deleteFiles, filesOfRecord, finishFile} from './file.store.ts'
+import {sanitiseFileName} from '#lib/file-kinds'
+import {chunkSize, fileEventPayload, chunkEncryptionContext, encryptFileName} from './file.actions.ts'
+import {insertFileChunk, insertFileRow, deleteFiles, filesOfRecord, finishFile} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
-export type GrowingFile = {name: string; mediaType: string; subject: string; subjectId: string}
+export type StreamedFile = {name: string; mediaType: string; subject: string; subjectId: string}
 
 /** The time after which an unfinished file expires, so that the nightly job deletes it. */
 const unfinishedMs = 86_400_000
@@ -16,10 +16,10 @@ const unfinishedMs = 86_400_000
  * Streams content into a record's only file, encrypted, replacing any file left by an earlier attempt. The file cannot
  * be read until `completeFile` is called.
  */
-export async function growFile(
+export async function storeFileStream(
   deps: Pick<Deps, 'db' | 'clock' | 'listeners' | 'keys'>,
   caller: Caller,
-  {name, mediaType, subject, subjectId}: GrowingFile,
+  {name, mediaType, subject, subjectId}: StreamedFile,
   pieces: AsyncIterable<Uint8Array>,
 ): Promise<FileTable> {
   const id = newId()
@@ -27,7 +27,7 @@ export async function growFile(
   const row = await transact(deps, caller, async (tx) => {
     const begun: FileTable = {
       id,
-      name: sealedName(deps.keys, id, tidyName(name)),
+      name: encryptFileName(deps.keys, id, sanitiseFileName(name)),
       mediaType,
       size: 0,
       sha256: '0'.repeat(64),
@@ -47,14 +47,14 @@ export async function growFile(
         tx.db,
         left.map((file) => file.id),
       )
-    await addFile(tx.db, begun)
+    await insertFileRow(tx.db, begun)
     tx.record({type: 'files.file.begun', subject, subjectId})
     return begun
   })
-  for await (const piece of ofSize(pieces, chunkSize)) {
-    const bytes = sealBytes(deps.keys.file, placeOf(id, row.chunks), piece)
+  for await (const piece of rechunk(pieces, chunkSize)) {
+    const bytes = sealBytes(deps.keys.file, chunkEncryptionContext(id, row.chunks), piece)
     sha256.update(bytes)
-    await transact(deps, caller, (tx) => addChunk(tx.db, {fileId: id, position: row.chunks, bytes}))
+    await transact(deps, caller, (tx) => insertFileChunk(tx.db, {fileId: id, position: row.chunks, bytes}))
     row.size += piece.length
     row.chunks += 1
   }
@@ -62,7 +62,7 @@ export async function growFile(
 }
 
 /** Cuts pieces of any size into chunks of one size. */
-async function* ofSize(pieces: AsyncIterable<Uint8Array>, size: number): AsyncGenerator<Uint8Array> {
+async function* rechunk(pieces: AsyncIterable<Uint8Array>, size: number): AsyncGenerator<Uint8Array> {
   let buffered: Uint8Array[] = []
   let length = 0
   for await (const piece of pieces) {

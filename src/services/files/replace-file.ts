@@ -1,19 +1,19 @@
 // Replaces a file with a corrected version. The earlier version stays stored with its record.
 import type {Tx} from '#core'
 import {fileEventPayload, type NewFile, storeFile} from './file.actions.ts'
-import {markReplaced} from './file.store.ts'
+import {markFileReplaced} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
 /** The files that this one has replaced, the latest first. */
-export function earlierVersions(files: readonly FileTable[], {id}: Pick<FileTable, 'id'>): FileTable[] {
+export function listEarlierFileVersions(files: readonly FileTable[], {id}: Pick<FileTable, 'id'>): FileTable[] {
   const before = files.find(({replacedBy}) => replacedBy === id)
-  return before ? [before, ...earlierVersions(files, before)] : []
+  return before ? [before, ...listEarlierFileVersions(files, before)] : []
 }
 
 /** The files that were not replaced, each at the place of its first version. */
 export function currentFiles(files: readonly FileTable[]): FileTable[] {
   if (!files.some(({replacedBy}) => replacedBy)) return [...files]
-  const placeOf = (file: FileTable) => files.indexOf(earlierVersions(files, file).at(-1) ?? file)
+  const placeOf = (file: FileTable) => files.indexOf(listEarlierFileVersions(files, file).at(-1) ?? file)
   return files.filter(({replacedBy}) => !replacedBy).sort((a, b) => placeOf(a) - placeOf(b))
 }
 
@@ -29,6 +29,6 @@ export async function replaceFile(
   const {subject, subjectId, unitId} = old
   tx.record({type: 'files.file.replaced', subject, subjectId, unitId, before: fileEventPayload(old)})
   const id = await storeFile(tx, {...file, subject, subjectId, unitId})
-  await markReplaced(tx.db, old.id, id)
+  await markFileReplaced(tx.db, old.id, id)
   return id
 }

@@ -11,17 +11,17 @@ import {
   transact,
   yieldToEventLoop,
 } from '#core'
-import {type Keys, release, sealBytes} from '#lib'
+import {type Keys, releaseBuffer, sealBytes} from '#lib'
 import type {JobRunner} from '#services/jobs'
-import {type NewFile, placeOf, sealedName, sealedTitle} from './file.actions.ts'
+import {type NewFile, chunkEncryptionContext, encryptFileName, encryptFileTitle} from './file.actions.ts'
 import {
-  chunkOf,
-  forgetText,
+  readFileChunk,
+  clearRenditionText,
   lockPlainFiles,
-  markSealed,
+  markFileSealed,
   recordsWithFiles,
   replaceChunk,
-  showsFileNames,
+  historyShowsFileNames,
 } from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
@@ -58,7 +58,7 @@ export type FileOwner = Pick<NewFile, 'subject' | 'subjectId'> & {unitId: string
 export async function sealFiles(tx: Tx, keys: Pick<Keys, 'file'>, owner: FileOwner): Promise<void> {
   const {subject, subjectId, unitId} = owner
   const files = await lockPlainFiles(tx.db, subject, subjectId)
-  if (files.length === 0 && !(await showsFileNames(tx.db, subject, subjectId))) return
+  if (files.length === 0 && !(await historyShowsFileNames(tx.db, subject, subjectId))) return
   for (const file of files) await sealFile(tx, keys, file)
   tx.record({type: 'files.file.sealed', subject, subjectId, unitId})
 }
@@ -68,21 +68,21 @@ async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, file: FileTable): Pr
   const plainHash = createHash('sha256')
   const sealedHash = createHash('sha256')
   for (let position = 0; position < chunks; position += 1) {
-    const plain = await chunkOf(db, id, position)
+    const plain = await readFileChunk(db, id, position)
     if (!plain) continue
-    const sealed = sealBytes(keys.file, placeOf(id, position), plain)
+    const sealed = sealBytes(keys.file, chunkEncryptionContext(id, position), plain)
     plainHash.update(plain)
     sealedHash.update(sealed)
     await replaceChunk(db, id, position, sealed)
-    release(sealed)
+    releaseBuffer(sealed)
     await yieldToEventLoop()
   }
-  await forgetText(db, id)
+  await clearRenditionText(db, id)
   // A damaged file keeps its old hash, so that it still fails verification after encryption.
   const isWhole = plainHash.digest('hex') === sha256
-  await markSealed(db, id, {
-    name: sealedName(keys, id, name),
-    title: sealedTitle(keys, id, title),
+  await markFileSealed(db, id, {
+    name: encryptFileName(keys, id, name),
+    title: encryptFileTitle(keys, id, title),
     sha256: isWhole ? sealedHash.digest('hex') : sha256,
   })
 }

@@ -1,9 +1,9 @@
 import {Readable} from 'node:stream'
-import {type Deps, recordSeen} from '#core'
+import {type Deps, recordReadAccess} from '#core'
 import {forbidden} from '#lib'
-import {shownInline} from '#lib/file-kinds'
+import {inlineMediaTypes} from '#lib/file-kinds'
 import type {Ctx} from '#web'
-import {fileContent, fileName} from './file.actions.ts'
+import {streamFileContent, readFileName} from './file.actions.ts'
 import type {FileTable} from './tables.ts'
 
 /** Sends a file; the caller must have checked the permission. Downloads of confidential or sealed files are logged. */
@@ -12,11 +12,11 @@ export async function sendFile(
   deps: Deps,
   file: FileTable,
   confidential: boolean,
-  {name = fileName(deps, file), asPdf}: {name?: string; asPdf?: Uint8Array} = {},
+  {name = readFileName(deps, file), asPdf}: {name?: string; asPdf?: Uint8Array} = {},
 ): Promise<void> {
   if (file.sealed && ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
   if (confidential || file.sealed) await recordDownload(ctx, deps, file)
-  const inline = ctx.query.inline !== undefined && shownInline.has(file.mediaType)
+  const inline = ctx.query.inline !== undefined && inlineMediaTypes.has(file.mediaType)
   ctx.status = 200
   ctx.attachment(asPdf ? `${name}.pdf` : name, {type: inline ? 'inline' : 'attachment', fallback: 'attachment'})
   ctx.type = asPdf ? 'application/pdf' : file.mediaType
@@ -24,11 +24,11 @@ export async function sendFile(
   // The content may come from anybody, so it must not run as a page of this site.
   ctx.set('Content-Security-Policy', "default-src 'none'; sandbox")
   ctx.set('X-Content-Type-Options', 'nosniff')
-  ctx.body = Readable.from(asPdf ? [asPdf] : fileContent(deps, file.id))
+  ctx.body = Readable.from(asPdf ? [asPdf] : streamFileContent(deps, file.id))
 }
 
 const recordDownload = (ctx: Ctx, deps: Deps, {id, name, sealed, subject, subjectId, unitId}: FileTable) =>
-  recordSeen(deps, ctx.state.caller, async (tx) =>
+  recordReadAccess(deps, ctx.state.caller, async (tx) =>
     tx.record({
       type: 'files.file.downloaded',
       subject,

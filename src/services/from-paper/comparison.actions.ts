@@ -14,32 +14,32 @@ import {
   transact,
   type Writer,
 } from '#core'
-import {conflict, forbidden, idsOf, Refusal} from '#lib'
-import {actorOfAccount} from '#services/accounts'
-import {deleteFiles, filesOfRecord, storeFile, uploadsFrom} from '#services/files'
+import {conflict, forbidden, pluckIds, Refusal} from '#lib'
+import {findAccountActor} from '#services/accounts'
+import {deleteFiles, filesOfRecord, storeFile, readFilesAsUploads} from '#services/files'
 import type {Day} from '#thai'
-import {type Ctx, callerOf, done, resubmit, type Upload} from '#web'
-import {storedForm, waitingWith, withParts} from './comparison.store.ts'
+import {type Ctx, callerWithSubmission, redirectAfterChange, replayFormSubmission, type Upload} from '#web'
+import {loadComparisonForm, listPendingComparisons, filterVisibleComparisons} from './comparison.store.ts'
 import {
-  type Claim,
+  type SignatureClaim,
   type ComparisonTable,
   comparisonPath,
   comparisonSubject,
-  comparisons,
-  type Excluded,
-  lastComparer,
+  paperComparisonRows,
+  type ExcludedComparers,
+  fallbackComparerRole,
   type StoredForm,
-  teams,
+  sameUnitRoles,
 } from './comparison.ts'
-import type {Person} from './signer.ts'
+import type {PersonIdentity} from './signer.ts'
 
-type OwnMatter = Pick<ComparisonTable, 'act' | 'label' | 'subject' | 'subjectId' | 'unitId' | 'href'> & {
+type EntryToCompare = Pick<ComparisonTable, 'act' | 'label' | 'subject' | 'subjectId' | 'unitId' | 'href'> & {
   isSecret: boolean
-  concerned: readonly Person[]
-  claim: Claim
+  concerned: readonly PersonIdentity[]
+  claim: SignatureClaim
 }
 
-const ownMatters = new WeakMap<Writer, OwnMatter[]>()
+const entriesToCompare = new WeakMap<Writer, EntryToCompare[]>()
 
 /**
  * The confirmations in progress, keyed by the actor object that `confirmComparison` creates for the original user. That
@@ -51,18 +51,18 @@ const confirmations = new WeakMap<Actor, {id: string; name: string; recordedOn: 
  * Returns the date on which the form was entered: today or, while a second person is confirming it, the date of its
  * first submission.
  */
-export const typedOn = (tx: Tx): Day => confirmations.get(tx.actor)?.recordedOn ?? tx.today
+export const getFormEntryDate = (tx: Tx): Day => confirmations.get(tx.actor)?.recordedOn ?? tx.today
 
 /** The name of the second person who is confirming this form, if there is one. */
-export const comparerOf = (tx: Tx): string | null => confirmations.get(tx.actor)?.name ?? null
+export const getComparerName = (tx: Tx): string | null => confirmations.get(tx.actor)?.name ?? null
 
 /**
  * Marks the transaction as needing a second person's comparison, without which it cannot commit.
  * @returns the second person's name if the form is being confirmed now, and otherwise null
  */
-export function awaitComparison(tx: Tx, matter: OwnMatter): string | null {
-  ownMatters.set(tx.db, [...(ownMatters.get(tx.db) ?? []), matter])
-  return comparerOf(tx)
+export function markForComparison(tx: Tx, matter: EntryToCompare): string | null {
+  entriesToCompare.set(tx.db, [...(entriesToCompare.get(tx.db) ?? []), matter])
+  return getComparerName(tx)
 }
 
 /**
@@ -70,21 +70,21 @@ export function awaitComparison(tx: Tx, matter: OwnMatter): string | null {
  * become stale.
  * @throws Refusal conflict, with a link to the pending entry if the caller may open it
  */
-export async function requireNoneWaiting(
+export async function assertNoPendingComparison(
   deps: Deps,
   caller: Caller,
   {act, subjectId}: Pick<ComparisonTable, 'act' | 'subjectId'>,
 ) {
-  const waiting = await waitingWith(deps.db, {act, subjectId})
+  const waiting = await listPendingComparisons(deps.db, {act, subjectId})
   if (waiting.length === 0 || confirmations.has(caller.actor)) return
-  const [readable] = await withParts(deps, caller, waiting)
+  const [readable] = await filterVisibleComparisons(deps, caller, waiting)
   const remedy = readable && {label: 'paperComparison.openWaiting', href: comparisonPath(readable.id)}
   throw conflict('paperComparison.problem.anotherWaits', {remedy})
 }
 
 class NotCompared extends Error {
-  readonly matters: OwnMatter[]
-  constructor(matters: OwnMatter[]) {
+  readonly matters: EntryToCompare[]
+  constructor(matters: EntryToCompare[]) {
     super('a signature on an own matter needs a second person')
     this.matters = matters
   }
@@ -94,7 +94,7 @@ class NotCompared extends Error {
  * Hashes the entered claims to detect later changes. The signer's `unverified` flag is ignored, because a name may be
  * verified in the meantime without the entry changing.
  */
-function digestOf(matters: readonly OwnMatter[]): string {
+function hashEntries(matters: readonly EntryToCompare[]): string {
   const typed = matters.map(({act, subjectId, claim}) => {
     const facts = claim.facts.filter(({repeatsDocument}) => !repeatsDocument)
     return [act, subjectId, {...claim, unverified: 0, facts}]
@@ -106,9 +106,9 @@ function digestOf(matters: readonly OwnMatter[]): string {
  * Rolls back a transaction that needs a comparison, or closes the comparison that is being confirmed. It is a listener,
  * so that it runs after the form has passed all its own checks.
  */
-export const requireComparison: Listener = {
+export const comparisonGuardListener: Listener = {
   async listen(tx) {
-    const matters = ownMatters.get(tx.db)
+    const matters = entriesToCompare.get(tx.db)
     const confirmed = confirmations.get(tx.actor)
     if (!confirmed || tx.caller.submission !== confirmed.id) {
       if (matters) throw new NotCompared(matters)
@@ -116,23 +116,23 @@ export const requireComparison: Listener = {
     }
     // Listeners may run several times in one transaction. An empty list means that this listener has already run.
     if (matters?.length === 0) return
-    ownMatters.set(tx.db, [])
+    entriesToCompare.set(tx.db, [])
     const {digest} = await closeComparison(tx, confirmed.id, 'confirmed', {closedByName: confirmed.name})
-    if (matters && digestOf(matters) !== digest) throw conflict('decision.problem.changedSince')
+    if (matters && hashEntries(matters) !== digest) throw conflict('decision.problem.changedSince')
     await tx.flush()
   },
 }
 
 /** Middleware that stores a form which needs a second person's comparison, and redirects to the comparison's page. */
-export const keepForComparison: NonNullable<Module['middleware']> = (deps) => async (request, next) => {
+export const comparisonMiddleware: NonNullable<Module['middleware']> = (deps) => async (request, next) => {
   try {
     await next()
   } catch (error) {
     if (!(error instanceof NotCompared)) throw error
     const ctx = request as Ctx
     if (ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
-    const location = await transact(deps, callerOf(ctx), (tx) => storeComparison(tx, deps, ctx, error.matters))
-    await done(ctx, location, {key: 'paperComparison.stored'})
+    const location = await transact(deps, callerWithSubmission(ctx), (tx) => storeComparison(tx, deps, ctx, error.matters))
+    await redirectAfterChange(ctx, location, {key: 'paperComparison.stored'})
   }
 }
 
@@ -140,17 +140,17 @@ export const keepForComparison: NonNullable<Module['middleware']> = (deps) => as
  * Stores a submitted form and its uploads for comparison, replacing the user's identical pending entry, if any.
  * @returns the path of the comparison's page
  */
-async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters: OwnMatter[]): Promise<string> {
-  const {claim, isSecret, concerned, ...about} = matters.at(-1) as OwnMatter
+async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters: EntryToCompare[]): Promise<string> {
+  const {claim, isSecret, concerned, ...about} = matters.at(-1) as EntryToCompare
   const {accountId, officialId, name} = tx.actor
   const recordedBy = accountId ?? ''
-  const digest = digestOf(matters)
-  for (const {id} of await waitingWith(tx.db, {recordedBy, digest})) await closeComparison(tx, id, 'withdrawn')
-  const roles = teams.filter((team) => hasRole(tx.actor, ...team)).flat()
-  if (!isSecret || !hasRole(tx.actor, 'chief-auditor')) roles.push(lastComparer)
-  const excluded = JSON.stringify({people: [{accountId, officialId, name}, ...concerned], roles} satisfies Excluded)
+  const digest = hashEntries(matters)
+  for (const {id} of await listPendingComparisons(tx.db, {recordedBy, digest})) await closeComparison(tx, id, 'withdrawn')
+  const roles = sameUnitRoles.filter((team) => hasRole(tx.actor, ...team)).flat()
+  if (!isSecret || !hasRole(tx.actor, 'chief-auditor')) roles.push(fallbackComparerRole)
+  const excluded = JSON.stringify({people: [{accountId, officialId, name}, ...concerned], roles} satisfies ExcludedComparers)
   const row = {...about, signer: claim.signer, doneOn: claim.doneOn, secret: Number(isSecret), digest, excluded}
-  const id = await comparisons.add(tx, {...row, recordedBy, recordedOn: tx.today, state: 'waiting'}, 'requested')
+  const id = await paperComparisonRows.add(tx, {...row, recordedBy, recordedOn: tx.today, state: 'waiting'}, 'requested')
   const owner = {subject: comparisonSubject, subjectId: id, sealWith: keys}
   const form: StoredForm = {url, body: state.body, uploads: [], claims: matters.map((each) => each.claim)}
   for (const upload of state.uploads)
@@ -168,10 +168,10 @@ type Closing = Partial<Pick<ComparisonTable, 'closedByName' | 'reason'>>
  * @throws Refusal conflict if the comparison is already closed
  */
 export async function closeComparison(tx: Tx, id: string, state: ComparisonTable['state'], more: Closing = {}) {
-  const row = await comparisons.locked(tx, id, null)
+  const row = await paperComparisonRows.locked(tx, id, null)
   if (row.state !== 'waiting') throw conflict('paperComparison.problem.closed')
-  await comparisons.change(tx, row, {state, closedOn: tx.today, closedByName: tx.actor.name, ...more}, state)
-  if (state === 'confirmed') await deleteFiles(tx.db, idsOf(await filesOfRecord(tx.db, comparisonSubject, id)))
+  await paperComparisonRows.change(tx, row, {state, closedOn: tx.today, closedByName: tx.actor.name, ...more}, state)
+  if (state === 'confirmed') await deleteFiles(tx.db, pluckIds(await filesOfRecord(tx.db, comparisonSubject, id)))
   return row
 }
 
@@ -186,14 +186,14 @@ export async function confirmComparison(
   {id, recordedBy, recordedOn, state}: ComparisonTable,
 ): Promise<void> {
   if (state !== 'waiting') throw conflict('paperComparison.problem.closed')
-  const form = await storedForm(deps, id)
-  const actor = await actorOfAccount(deps.db, recordedBy, deps.clock.today())
+  const form = await loadComparisonForm(deps, id)
+  const actor = await findAccountActor(deps.db, recordedBy, deps.clock.today())
   if (!form || !actor) throw conflict('paperComparison.problem.overtaken')
   confirmations.set(actor, {id, recordedOn, name: ctx.state.caller.actor.name})
   const files = await filesOfRecord(deps.db, comparisonSubject, id)
   const uploads: Upload[] = []
   for (const {field, id: fileId} of form.uploads)
-    for await (const upload of uploadsFrom(
+    for await (const upload of readFilesAsUploads(
       deps,
       files.filter((file) => file.id === fileId),
     ))
@@ -202,7 +202,7 @@ export async function confirmComparison(
   // have changed since.
   const {confirmed: _, ...body} = form.body
   const caller = {...ctx.state.caller, actor, ability: await deps.abilityOf(actor)}
-  await resubmit(deps, ctx, form.url, {caller, uploads, body: {...body, submission: id}}).catch((error) => {
+  await replayFormSubmission(deps, ctx, form.url, {caller, uploads, body: {...body, submission: id}}).catch((error) => {
     // The original error is replaced, because it is meant for the user who entered the form and may reveal data that
     // the second person may not read.
     throw error instanceof Refusal && error.kind !== 'busy' ? conflict('paperComparison.problem.overtaken') : error

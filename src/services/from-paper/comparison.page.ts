@@ -1,14 +1,14 @@
 import type {Caller, Deps, Translate} from '#core'
 import {cachedQuery, translator} from '#core'
-import {valueText} from '#services/alerts'
-import {fileById, shownFile} from '#services/files'
+import {formatAlertValue} from '#services/alerts'
+import {fileById, toFileView} from '#services/files'
 import type {Task} from '#services/tasks'
 import {addDays} from '#thai'
-import {callout, fact, type PanelsFor} from '#web'
-import {allComparisons, secondPeople, storedForm, withParts} from './comparison.store.ts'
-import {type Claim, type ComparisonTable, comparisonPath, comparisonsPath, type StoredForm} from './comparison.ts'
+import {callout, fact, type PanelLoader} from '#web'
+import {selectPaperComparisons, listComparerNames, loadComparisonForm, filterVisibleComparisons} from './comparison.store.ts'
+import {type SignatureClaim, type ComparisonTable, comparisonPath, comparisonsPath, type StoredForm} from './comparison.ts'
 
-export type Comparison = Awaited<ReturnType<typeof withParts>>[number]
+export type VisibleComparison = Awaited<ReturnType<typeof filterVisibleComparisons>>[number]
 
 const tones = {waiting: 'attention', confirmed: 'good', rejected: 'attention', withdrawn: 'neutral'} as const
 
@@ -17,11 +17,11 @@ export const comparisonBadge = ({state}: ComparisonTable, t: Translate) => ({
   label: t(`paperComparison.state.${state}`),
 })
 
-export const scanIds = ({uploads, claims}: StoredForm): string[] => [
+export const listComparisonScanIds = ({uploads, claims}: StoredForm): string[] => [
   ...new Set([...uploads.map(({id}) => id), ...claims.flatMap(({fileIds}) => fileIds)]),
 ]
 
-function claimFacts({signer, unverified, doneOn, paperNumber, facts}: Claim, seesPaper: boolean, t: Translate) {
+function claimFacts({signer, unverified, doneOn, paperNumber, facts}: SignatureClaim, seesPaper: boolean, t: Translate) {
   return [
     ...(signer
       ? [fact(t('paperRecord.field.signer'), signer, {note: unverified ? t('paperRecord.signer.unverified') : null})]
@@ -30,7 +30,7 @@ function claimFacts({signer, unverified, doneOn, paperNumber, facts}: Claim, see
     ...(paperNumber ? [fact(t('paperRecord.field.paperNumber'), paperNumber)] : []),
     ...facts
       .filter(({isPublic, value}) => (isPublic || seesPaper) && !(Array.isArray(value) && value.length === 0))
-      .map(({label, value}) => fact(t(label), valueText(value, t))),
+      .map(({label, value}) => fact(t(label), formatAlertValue(value, t))),
   ]
 }
 
@@ -41,21 +41,21 @@ function signerChangesFacts(form: StoredForm | null, seesScans: boolean, t: Tran
   return [fact(t('original.field.signerChanges'), seesScans ? changes : t('print.withheld'))]
 }
 
-async function statusText(deps: Deps, row: Comparison, t: Translate): Promise<string> {
+async function statusText(deps: Deps, row: VisibleComparison, t: Translate): Promise<string> {
   const {state, closedByName, closedOn, reason} = row
   if (state !== 'waiting')
     return t(`paperComparison.closed.${state}`, {name: closedByName ?? '', day: closedOn ?? '', reason: reason ?? ''})
   if (row.mayCompare) return t('paperComparison.howTo')
-  const names = await secondPeople(deps, row)
+  const names = await listComparerNames(deps, row)
   if (names.length > 0)
     return t(row.secret ? 'paperComparison.secretWaitsFor' : 'paperComparison.waitsFor', {names: names.join(', ')})
   return t(row.secret ? 'paperComparison.nobodyReads' : 'paperComparison.nobody')
 }
 
-export async function comparisonPage(deps: Deps, row: Comparison, t: Translate) {
+export async function comparisonPage(deps: Deps, row: VisibleComparison, t: Translate) {
   const {id, seesPaper, seesScans, state} = row
-  const form = await storedForm(deps, id)
-  const files = await Promise.all((form && seesScans ? scanIds(form) : []).map((each) => fileById(deps.db, each)))
+  const form = await loadComparisonForm(deps, id)
+  const files = await Promise.all((form && seesScans ? listComparisonScanIds(form) : []).map((each) => fileById(deps.db, each)))
   const path = comparisonPath(id)
   const bare = {...row, unverified: false, paperNumber: null, facts: [], document: undefined, fileIds: []}
   const claims = (form?.claims ?? [bare]).map((claim) => ({facts: claimFacts(claim, seesPaper, t)}))
@@ -66,7 +66,7 @@ export async function comparisonPage(deps: Deps, row: Comparison, t: Translate) 
     status: callout('info', null, await statusText(deps, row, t)),
     claims,
     document: (seesPaper && form?.claims.at(-1)?.document) || null,
-    files: files.flatMap((file) => (file ? {...shownFile(deps, file, t), href: `${path}/files/${file.id}`} : [])),
+    files: files.flatMap((file) => (file ? {...toFileView(deps, file, t), href: `${path}/files/${file.id}`} : [])),
     needsOriginal: state === 'waiting' && row.mayCompare && files.every((file) => !file),
     record: row.reads ? row.href : null,
     mayAnswer: state === 'waiting' && row.mayCompare,
@@ -78,14 +78,14 @@ export async function comparisonPage(deps: Deps, row: Comparison, t: Translate) 
 const rejectionDays = 14
 
 const recentComparisons = cachedQuery((db, {since}: {since: string}) =>
-  allComparisons(db)
+  selectPaperComparisons(db)
     .where('state', 'in', ['waiting', 'rejected'])
     .where((where) => where('closedOn', 'is', null).or('closedOn', '>=', since)),
 )
 
 export async function comparisonTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const recent = await recentComparisons(deps.db, {since: addDays(deps.clock.today(), -rejectionDays)})
-  const rows = await withParts(deps, caller, recent)
+  const rows = await filterVisibleComparisons(deps, caller, recent)
   const task = (key: string, state: string, isOwnSide: boolean, more: Partial<Task>): Task[] => {
     const [first, ...others] = rows.filter((row) => row.state === state && (isOwnSide ? !row.mayCompare : row.isAsked))
     if (!first) return []
@@ -100,14 +100,14 @@ export async function comparisonTasks(deps: Deps, caller: Caller): Promise<Task[
   ]
 }
 
-const waitingAbout = cachedQuery((db, {id}: {id: string}) =>
-  allComparisons(db).where('subjectId', '=', id).where('state', '=', 'waiting'),
+const pendingByRecord = cachedQuery((db, {id}: {id: string}) =>
+  selectPaperComparisons(db).where('subjectId', '=', id).where('state', '=', 'waiting'),
 )
 
 /** Shows a notice on a record's page that a signature has been entered but awaits a second person's comparison. */
-export const comparisonPanels: PanelsFor = async (deps, caller, {id}, lang) => {
+export const comparisonPanels: PanelLoader = async (deps, caller, {id}, lang) => {
   const t = translator(lang)
-  const rows = await withParts(deps, caller, await waitingAbout(deps.db, {id}))
+  const rows = await filterVisibleComparisons(deps, caller, await pendingByRecord(deps.db, {id}))
   const items = rows.map((row) => ({text: t(row.label), href: comparisonPath(row.id)}))
   const model = {tone: 'attention', title: t('paperComparison.stored'), text: null, items}
   return items.length > 0 ? [{view: 'partials/callout', model}] : []

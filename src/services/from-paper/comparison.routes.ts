@@ -2,11 +2,11 @@ import {type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {fileById, sendFile} from '#services/files'
 import {listRoutes, plainList} from '#services/lists'
-import {type Ctx, callerOf, field, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, callerWithSubmission, field, formGroup, type Routes, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {closeComparison, confirmComparison} from './comparison.actions.ts'
-import {type Comparison, comparisonBadge, comparisonPage, scanIds} from './comparison.page.ts'
-import {allComparisons, storedForm, withParts} from './comparison.store.ts'
+import {type VisibleComparison, comparisonBadge, comparisonPage, listComparisonScanIds} from './comparison.page.ts'
+import {selectPaperComparisons, loadComparisonForm, filterVisibleComparisons} from './comparison.store.ts'
 import {comparisonPath, comparisonsPath} from './comparison.ts'
 
 const comparisonList = (deps: Deps) =>
@@ -16,7 +16,7 @@ const comparisonList = (deps: Deps) =>
     lead: 'paperComparison.lead',
     allows: () => true,
     async items({t}, {offset, limit}, {state}) {
-      const rows = await withParts(deps, state.caller, await allComparisons(deps.db).execute())
+      const rows = await filterVisibleComparisons(deps, state.caller, await selectPaperComparisons(deps.db).execute())
       rows.sort((one, other) => Number(other.state === 'waiting') - Number(one.state === 'waiting'))
       return rows.slice(offset, offset + limit).map((row) => {
         const {id, label, signer, doneOn, recordedByName: recordedBy} = row
@@ -36,9 +36,9 @@ const comparisonList = (deps: Deps) =>
  * Loads the comparison in the URL.
  * @throws Refusal not-found; forbidden if the user lacks the access flag `part`
  */
-async function load({params: {id = ''}, state}: Ctx, deps: Deps, part?: 'mayCompare' | 'isTypist' | 'seesScans') {
-  const rows = idPattern.test(id) ? await allComparisons(deps.db).where('id', '=', id).execute() : []
-  const [row] = await withParts(deps, state.caller, rows)
+async function loadComparison({params: {id = ''}, state}: Ctx, deps: Deps, part?: 'mayCompare' | 'isTypist' | 'seesScans') {
+  const rows = idPattern.test(id) ? await selectPaperComparisons(deps.db).where('id', '=', id).execute() : []
+  const [row] = await filterVisibleComparisons(deps, state.caller, rows)
   if (!row) throw notFound()
   if (part && !row[part]) throw forbidden()
   return row
@@ -48,19 +48,19 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, comparisonList(deps))
   const one = comparisonPath(':id')
   router.get(`${one}/files/:file`, async (ctx) => {
-    const form = await storedForm(deps, (await load(ctx, deps, 'seesScans')).id)
+    const form = await loadComparisonForm(deps, (await loadComparison(ctx, deps, 'seesScans')).id)
     const id = String(ctx.params.file)
-    const file = form && scanIds(form).includes(id) && (await fileById(deps.db, id))
+    const file = form && listComparisonScanIds(form).includes(id) && (await fileById(deps.db, id))
     if (!file) throw notFound()
     await sendFile(ctx, deps, file, true)
   })
-  const form = formGroup<Comparison>(router, deps, {
+  const form = formGroup<VisibleComparison>(router, deps, {
     messages: 'paperComparison',
     above: (_, t) => [{label: t('paperComparison.many'), href: comparisonsPath}],
   })
   form('answer', {
     path: one,
-    load: (ctx: Ctx) => load(ctx, deps, ctx.method === 'POST' ? 'mayCompare' : undefined),
+    load: (ctx: Ctx) => loadComparison(ctx, deps, ctx.method === 'POST' ? 'mayCompare' : undefined),
     fields: {
       outcome: field.radios(['confirmed', 'rejected'], 'paperComparison.outcome'),
       reason: field.textarea(2000, {optional: true, neededWhen: 'paperComparison.reasonNeeded', rows: 2}),
@@ -72,14 +72,14 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
       outcome === 'rejected' && reason === null ? [problemAt('reason', 'form.required')] : [],
     async handle(row, {outcome, reason}, {ctx}) {
       if (outcome === 'confirmed') await confirmComparison(ctx, deps, row)
-      else await transact(deps, callerOf(ctx), (tx) => closeComparison(tx, row.id, outcome, {reason}))
+      else await transact(deps, callerWithSubmission(ctx), (tx) => closeComparison(tx, row.id, outcome, {reason}))
       return outcome
     },
     flash: (outcome) => `paperComparison.state.${outcome}`,
   })
   form('withdrawal', {
     path: `${one}/withdrawal`,
-    load: (ctx: Ctx) => load(ctx, deps, 'isTypist'),
+    load: (ctx: Ctx) => loadComparison(ctx, deps, 'isTypist'),
     run: (tx, {id}) => closeComparison(tx, id, 'withdrawn'),
     flash: 'paperComparison.state.withdrawn',
   })

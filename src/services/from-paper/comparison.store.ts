@@ -1,31 +1,31 @@
 import {type Caller, can, canSome, type Deps, hasRole, type Reader, recordKinds} from '#core'
 import {readJson} from '#lib'
-import {actorOfAccount, holders} from '#services/accounts'
-import {isTrusted} from '#services/alerts'
-import {unlessUnreadable, wholeFile} from '#services/files'
-import {readableRecords} from '#services/history'
+import {findAccountActor, selectRoleHolders} from '#services/accounts'
+import {isTrustedVerifier} from '#services/alerts'
+import {nullIfUnreadable, readWholeFile} from '#services/files'
+import {findReadableRecordIds} from '#services/history'
 import {mentionsName} from '#thai'
-import {type ComparisonTable, comparers, lastComparer, type StoredForm, usualComparers} from './comparison.ts'
-import {paperAct} from './paper-record.ts'
+import {type ComparisonTable, comparerRoles, fallbackComparerRole, type StoredForm, usualComparerRoles} from './comparison.ts'
+import {loadPaperAct} from './paper-record.ts'
 import {isSamePerson} from './signer.ts'
 
 /** Builds a query for all comparisons, latest first. */
-export const allComparisons = (db: Reader) => db.selectFrom('paperComparison').selectAll().orderBy('id', 'desc')
+export const selectPaperComparisons = (db: Reader) => db.selectFrom('paperComparison').selectAll().orderBy('id', 'desc')
 
-export const waitingWith = (db: Reader, columns: Partial<ComparisonTable>) =>
-  allComparisons(db)
+export const listPendingComparisons = (db: Reader, columns: Partial<ComparisonTable>) =>
+  selectPaperComparisons(db)
     .where((where) => where.and({state: 'waiting', ...columns}))
     .execute()
 
 /** Loads the form stored for a comparison. Returns null if it has been deleted or its encryption key is lost. */
-export async function storedForm(deps: Deps, id: string): Promise<StoredForm | null> {
-  const bytes = await wholeFile(deps, id).catch(unlessUnreadable)
+export async function loadComparisonForm(deps: Deps, id: string): Promise<StoredForm | null> {
+  const bytes = await readWholeFile(deps, id).catch(nullIfUnreadable)
   return bytes && readJson<StoredForm>(Buffer.from(bytes).toString())
 }
 
-async function readsRecord(deps: Deps, caller: Caller, row: ComparisonTable): Promise<boolean> {
-  const {readsAbout} = await paperAct(deps.modules, row.act)
-  return readsAbout?.(deps, caller, row.subjectId) ?? (await readableRecords(deps, caller.ability, [row])).size > 0
+async function canReadRecord(deps: Deps, caller: Caller, row: ComparisonTable): Promise<boolean> {
+  const {readsAbout} = await loadPaperAct(deps.modules, row.act)
+  return readsAbout?.(deps, caller, row.subjectId) ?? (await findReadableRecordIds(deps, caller.ability, [row])).size > 0
 }
 
 /**
@@ -35,11 +35,11 @@ async function readsRecord(deps: Deps, caller: Caller, row: ComparisonTable): Pr
 async function comparingRole({db}: Deps, {actor, ability}: Caller, {excluded, unitId}: ComparisonTable) {
   const {people, roles} = readJson(excluded)
   if (!canSome(ability, 'compare', 'PaperRecord') || people.some((each) => isSamePerson(each, actor))) return undefined
-  const isInTeam = hasRole(actor, ...roles.filter((each) => each !== lastComparer))
-  const role = comparers.find(
-    (each) => hasRole(actor, each) && (each === lastComparer ? !isInTeam : !roles.includes(each)),
+  const isInTeam = hasRole(actor, ...roles.filter((each) => each !== fallbackComparerRole))
+  const role = comparerRoles.find(
+    (each) => hasRole(actor, each) && (each === fallbackComparerRole ? !isInTeam : !roles.includes(each)),
   )
-  if (!role || !(await isTrusted(db, actor))) return undefined
+  if (!role || !(await isTrustedVerifier(db, actor))) return undefined
   const unit = await db.selectFrom('unit').select('provinceId').where('id', '=', unitId).executeTakeFirst()
   return !unit || can(ability, 'compare', 'PaperRecord', unit) ? role : undefined
 }
@@ -52,15 +52,15 @@ const hidesScans = async (deps: Deps, {ability}: Caller, {subject, subjectId}: C
  * they may compare the entry without being asked. `rank` is 0 if they may also open its scans, and otherwise their
  * position among the fallback candidates.
  */
-async function candidacyOf(deps: Deps, caller: Caller, row: ComparisonTable) {
+async function assessCandidate(deps: Deps, caller: Caller, row: ComparisonTable) {
   const role = await comparingRole(deps, caller, row)
   if (!role) return null
-  const isClosed = row.secret === 1 && !(await readsRecord(deps, caller, row))
+  const isClosed = row.secret === 1 && !(await canReadRecord(deps, caller, row))
   const kind = row.secret ? recordKinds(deps).get(row.subject) : undefined
   if ((await kind?.concernsPerson?.(deps, caller.actor, row.subjectId)) ?? isClosed) return null
   const {roles} = readJson(row.excluded)
   const isEntitled = !isClosed && !roles.includes(role)
-  return {isEntitled, rank: isEntitled && !(await hidesScans(deps, caller, row)) ? 0 : 1 + comparers.indexOf(role)}
+  return {isEntitled, rank: isEntitled && !(await hidesScans(deps, caller, row)) ? 0 : 1 + comparerRoles.indexOf(role)}
 }
 
 /** Yields a `Caller` with today's permissions for each account that holds a role which can compare entries. */
@@ -69,12 +69,12 @@ async function* comparingAccounts(deps: Deps, {hasSignedIn = false} = {}): Async
   const accounts = await deps.db
     .selectFrom('account')
     .select('id')
-    .where('id', 'in', holders(deps.db, comparers, today))
+    .where('id', 'in', selectRoleHolders(deps.db, comparerRoles, today))
     .$if(hasSignedIn, (query) => query.where('lastSignInAt', 'is not', null))
     .orderBy('id')
     .execute()
   for (const {id} of accounts) {
-    const actor = await actorOfAccount(deps.db, id, today)
+    const actor = await findAccountActor(deps.db, id, today)
     if (actor) yield {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   }
 }
@@ -84,12 +84,12 @@ async function* comparingAccounts(deps: Deps, {hasSignedIn = false} = {}): Async
  * better-ranked candidate is likely to respond, so that few people see a restricted document. The governor, who seldom
  * signs in, does not count; nor does the signer, who must not be the only person able to confirm their own document.
  */
-async function isAskedAt(deps: Deps, {actor}: Caller, row: ComparisonTable, rank: number): Promise<boolean> {
+async function isAskedToCompare(deps: Deps, {actor}: Caller, row: ComparisonTable, rank: number): Promise<boolean> {
   if (rank === 0) return true
   if (row.state !== 'waiting') return row.closedByName === actor.name
   for await (const other of comparingAccounts(deps, {hasSignedIn: true})) {
     if (hasRole(other.actor, 'governor') || mentionsName(row.signer ?? '', other.actor.name)) continue
-    if (((await candidacyOf(deps, other, row))?.rank ?? rank) < rank) return false
+    if (((await assessCandidate(deps, other, row))?.rank ?? rank) < rank) return false
   }
   return true
 }
@@ -99,36 +99,36 @@ async function isAskedAt(deps: Deps, {actor}: Caller, row: ComparisonTable, rank
  * compare may open the scans while the entry is pending, but gains no access to restricted amounts and scores or to the
  * record itself.
  */
-async function partIn(deps: Deps, caller: Caller, row: ComparisonTable) {
+async function loadComparisonAccess(deps: Deps, caller: Caller, row: ComparisonTable) {
   if (caller.actor.token) return null
   const isTypist = row.recordedBy === caller.actor.accountId
-  const candidacy = await candidacyOf(deps, caller, row)
-  const isAsked = candidacy !== null && (await isAskedAt(deps, caller, row, candidacy.rank))
+  const candidacy = await assessCandidate(deps, caller, row)
+  const isAsked = candidacy !== null && (await isAskedToCompare(deps, caller, row, candidacy.rank))
   const mayCompare = isAsked || candidacy?.isEntitled === true
   // The head of the unit that made the entry can see it too, because they may have to find a second person.
   const {roles} = readJson(row.excluded)
-  const isHead = hasRole(caller.actor, ...usualComparers.filter((role) => roles.includes(role)))
+  const isHead = hasRole(caller.actor, ...usualComparerRoles.filter((role) => roles.includes(role)))
   if (!(isTypist || mayCompare || isHead)) return null
-  const reads = await readsRecord(deps, caller, row)
+  const reads = await canReadRecord(deps, caller, row)
   if (!reads && !mayCompare && (row.secret || !isTypist)) return null
   const seesPaper = (reads || mayCompare) && !(await hidesScans(deps, caller, row))
   return {isTypist, isAsked, mayCompare, reads, seesPaper, seesScans: seesPaper || (isAsked && row.state === 'waiting')}
 }
 
 /** Filters comparisons to those that the user may know of, and adds the user's access flags to each. */
-export async function withParts(deps: Deps, caller: Caller, rows: readonly ComparisonTable[]) {
+export async function filterVisibleComparisons(deps: Deps, caller: Caller, rows: readonly ComparisonTable[]) {
   const found = []
   for (const row of rows) {
-    const part = await partIn(deps, caller, row)
+    const part = await loadComparisonAccess(deps, caller, row)
     if (part) found.push({...row, ...part})
   }
   return found
 }
 
 /** Lists the names of the users who are currently asked to compare an entry with its scan. */
-export async function secondPeople(deps: Deps, row: ComparisonTable): Promise<string[]> {
+export async function listComparerNames(deps: Deps, row: ComparisonTable): Promise<string[]> {
   const names: string[] = []
   for await (const caller of comparingAccounts(deps))
-    if ((await partIn(deps, caller, row))?.isAsked) names.push(caller.actor.name)
+    if ((await loadComparisonAccess(deps, caller, row))?.isAsked) names.push(caller.actor.name)
   return names
 }

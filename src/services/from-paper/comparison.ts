@@ -2,11 +2,11 @@
 // only after a second person has compared it with the scan.
 import {type Deps, type Role, withEvents} from '#core'
 import type {Json} from '#lib'
-import {overseers} from '#services/alerts'
+import {overseerRoles} from '#services/alerts'
 import type {Day} from '#thai'
-import type {State} from '#web'
+import type {RequestState} from '#web'
 import {lateEntriesPath, type PaperFacts} from './paper-record.ts'
-import type {Person, Stake} from './signer.ts'
+import type {PersonIdentity, DocumentInterests} from './signer.ts'
 
 /**
  * A form that needs a second person to verify its scan. `label` is a message key, `digest` is a hash of the form's
@@ -24,7 +24,7 @@ export type ComparisonTable = {
   digest: string
   signer: string | null
   doneOn: Day
-  excluded: Json<Excluded>
+  excluded: Json<ExcludedComparers>
   recordedBy: string
   recordedByName: string
   recordedOn: Day
@@ -44,7 +44,7 @@ declare module '#core' {
      * Returns whether this secret record concerns the person, or null if that is unknown. A second person who may not
      * read the record is shown one of its documents only if the result is false.
      */
-    concernsPerson?(deps: Pick<Deps, 'db' | 'modules' | 'clock'>, person: Person, id: string): Promise<boolean | null>
+    concernsPerson?(deps: Pick<Deps, 'db' | 'modules' | 'clock'>, person: PersonIdentity, id: string): Promise<boolean | null>
   }
 }
 
@@ -52,7 +52,7 @@ export const comparisonSubject = 'PaperComparison'
 export const comparisonsPath = `${lateEntriesPath}/comparisons`
 export const comparisonPath = (id: string): string => `${comparisonsPath}/${id}`
 
-export const comparisons = withEvents('paperComparison', {
+export const paperComparisonRows = withEvents('paperComparison', {
   subject: comparisonSubject,
   event: 'paper.comparison',
   own: ['recordedAt', 'recordedByName'],
@@ -74,28 +74,28 @@ export const comparisons = withEvents('paperComparison', {
   as: {signer: 'paperSigner', doneOn: 'paperDay', closedByName: 'comparedByName'},
 })
 
-export const usualComparers = [...overseers, 'deputy-governor'] as const satisfies Role[]
+export const usualComparerRoles = [...overseerRoles, 'deputy-governor'] as const satisfies Role[]
 
 /**
  * The role that verifies a scan as a last resort. In the smallest office, no one else is left when one of the two
  * oversight officers records a matter that concerns the other.
  */
-export const lastComparer = 'committee-secretary'
+export const fallbackComparerRole = 'committee-secretary'
 
 /**
  * The roles that may verify a scan, in the order in which they are asked when they may not otherwise read the document.
  */
-export const comparers = [
+export const comparerRoles = [
   'chief-auditor',
   'hr-head',
   'head-of-office',
   'deputy-governor',
   'governor',
-  lastComparer,
+  fallbackComparerRole,
 ] as const satisfies Role[]
 
 /** Groups of roles that work in the same unit. A unit's head cannot be the second person for the unit's own staff. */
-export const teams: Role[][] = [
+export const sameUnitRoles: Role[][] = [
   ['hr-head', 'hr-officer'],
   ['chief-auditor', 'auditor'],
 ]
@@ -104,14 +104,14 @@ export const teams: Role[][] = [
  * The people and roles that cannot be the second person. If `roles` includes `fallbackComparerRole`, that role is asked
  * only when no one else is left.
  */
-export type Excluded = {people: Person[]; roles: Role[]}
+export type ExcludedComparers = {people: PersonIdentity[]; roles: Role[]}
 
 /** The details of one signature on paper, as entered by the recording user and not yet verified. */
-export type Claim = PaperFacts &
-  Required<Pick<Stake, 'facts'>> & {unverified: boolean; document: object | undefined; fileIds: string[]}
+export type SignatureClaim = PaperFacts &
+  Required<Pick<DocumentInterests, 'facts'>> & {unverified: boolean; document: object | undefined; fileIds: string[]}
 
 /**
  * A submitted form that awaits verification, stored as an encrypted file with the comparison's id. `uploads` lists the
  * files submitted with the form.
  */
-export type StoredForm = {url: string; body: State['body']; uploads: {field: string; id: string}[]; claims: Claim[]}
+export type StoredForm = {url: string; body: RequestState['body']; uploads: {field: string; id: string}[]; claims: SignatureClaim[]}

@@ -2,43 +2,43 @@
 // and scans.
 
 import {canSome, hasRole, type Module} from '#core'
-import {keepForComparison, requireComparison} from './comparison.actions.ts'
+import {comparisonMiddleware, comparisonGuardListener} from './comparison.actions.ts'
 import {comparisonPanels, comparisonTasks} from './comparison.page.ts'
-import {comparers, comparisonsPath, usualComparers} from './comparison.ts'
-import {notePastDays} from './paper-record.actions.ts'
+import {comparerRoles, comparisonsPath, usualComparerRoles} from './comparison.ts'
+import {recordBackdatedEntries} from './paper-record.actions.ts'
 import {paperPanels} from './paper-record.panel.ts'
-import {anyPaperOf, hasEntryInNameOf} from './paper-record.store.ts'
+import {findAnyPaperEntry, hasEntrySignedBy} from './paper-record.store.ts'
 import {lateEntriesPath, ownEntriesPath} from './paper-record.ts'
 
-export {requireNoneWaiting, typedOn} from './comparison.actions.ts'
+export {assertNoPendingComparison, getFormEntryDate} from './comparison.actions.ts'
 export {comparisonPanels} from './comparison.page.ts'
 export {
-  assertPast,
+  assertActNotInFuture,
   markFromPaper,
   noteLateEntry,
   noteSignature,
-  recordAgain,
+  replacePaperEntry,
   removeScans,
-  restoreMark,
-  withdrawMarks,
+  restoreLatestPaperEntry,
+  withdrawPaperEntries,
   withdrawSignatures,
 } from './paper-record.actions.ts'
-export {paperFields, requiredScans, scanChoice, scanKinds, wrongScans} from './paper-record.fields.ts'
-export {paperEntriesOf} from './paper-record.store.ts'
-export type {ActedOn, Paper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
-export {entryPath, paperAct, scansOf} from './paper-record.ts'
-export {typingIn} from './signature.actions.ts'
-export {offerSigners, type SignerNotes, signerNotes, signerWidget} from './signer.page.ts'
+export {paperFields, requiredScansField, buildScanOptions, scanKinds, wrongScansField} from './paper-record.fields.ts'
+export {listPaperEntries} from './paper-record.store.ts'
+export type {PaperActTarget, ScannedPaper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
+export {paperEntryPath, loadPaperAct, parseScanIds} from './paper-record.ts'
+export {buildRecordingContext} from './signature.actions.ts'
+export {offerSigners, type SignerNotes, loadSignerNotes, signerWidget} from './signer.page.ts'
 export {
-  barOf,
-  type Holder,
+  findSignerConflict,
+  type AuthorisedSigner,
   identifySigner,
   isOwnMatter,
   isSamePerson,
-  type Person,
-  type Power,
-  type Stake,
-  type Typing,
+  type PersonIdentity,
+  type SigningPolicy,
+  type DocumentInterests,
+  type RecordingContext,
 } from './signer.ts'
 
 export const fromPaper: Module = {
@@ -51,14 +51,14 @@ export const fromPaper: Module = {
     // Only signed-in users get the permissions below, so that no API client learns that a complaint case exists.
     if (actor.kind !== 'account' || actor.token) return
     allow('inspect', 'PaperRecord', {provinceId: {$in: provinces('chief-auditor', 'auditor')}})
-    allow('compare', 'PaperRecord', {provinceId: {$in: provinces(...comparers)}})
+    allow('compare', 'PaperRecord', {provinceId: {$in: provinces(...comparerRoles)}})
   },
-  onPastDays: notePastDays,
-  listeners: [requireComparison],
-  middleware: keepForComparison,
+  onPastDays: recordBackdatedEntries,
+  listeners: [comparisonGuardListener],
+  middleware: comparisonMiddleware,
   tasks: [{concerns: ({actor}) => actor.grants.length > 0, read: comparisonTasks}],
   async panels(deps, caller, record, lang) {
-    if ((await anyPaperOf(deps.db, {id: record.id})).length === 0) return []
+    if ((await findAnyPaperEntry(deps.db, {id: record.id})).length === 0) return []
     return [...(await comparisonPanels(deps, caller, record, lang)), ...(await paperPanels(deps, caller, record, lang))]
   },
   nav: [
@@ -74,7 +74,7 @@ export const fromPaper: Module = {
       href: ownEntriesPath,
       group: 'office',
       order: 5,
-      isEmptyInbox: async (db, {actor}) => !(await hasEntryInNameOf(db, actor)),
+      isEmptyInbox: async (db, {actor}) => !(await hasEntrySignedBy(db, actor)),
       shows: (ability) => canSome(ability, 'decide', 'DecisionStep'),
     },
     {
@@ -83,7 +83,7 @@ export const fromPaper: Module = {
       group: 'office',
       order: 5,
       hidden: 'when-empty',
-      shows: (_, actor) => hasRole(actor, ...usualComparers),
+      shows: (_, actor) => hasRole(actor, ...usualComparerRoles),
     },
   ],
 }

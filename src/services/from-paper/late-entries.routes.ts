@@ -2,50 +2,50 @@
 // signer.
 
 import {type Ability, canSome, type Deps, recordKinds, type Translate} from '#core'
-import {type Disclosed, disclosedNames, eventText, withDisclosure} from '#services/history'
+import {type DisclosedRow, loadDisclosedNames, describeEventType, applyDisclosureRules} from '#services/history'
 import {plainList} from '#services/lists'
 import {daysBetween} from '#thai'
-import {type Ctx, type PageReader, queryOf, withQuery} from '#web'
-import {entriesInNameOf, listedEntries} from './paper-record.store.ts'
-import {actLabel, lateEntriesPath, monthPath, ownEntriesPath, type PaperRecordTable} from './paper-record.ts'
-import {signerNote} from './signer.page.ts'
+import {type Ctx, type PageReader, parseQueryParams, withQuery} from '#web'
+import {selectEntriesSignedBy, selectOverseenEntries} from './paper-record.store.ts'
+import {loadPaperActLabel, lateEntriesPath, monthlySignatureSheetPath, ownEntriesPath, type PaperRecordTable} from './paper-record.ts'
+import {formatSignerNote} from './signer.page.ts'
 
-type Range = {offset: number; limit: number; over: number; query: ReturnType<typeof listedEntries>}
+type Range = {offset: number; limit: number; over: number; query: ReturnType<typeof selectOverseenEntries>}
 
 const batchSize = 500
 
 /** The filter choices: the list can be limited to entries recorded more than this many days late. */
-const gaps = [0, 7, 30]
-const chosenGap = (ctx: Ctx): number => gaps.find((days) => String(days) === queryOf(ctx).over) ?? 0
-const gapOf = ({doneOn, recordedOn}: PaperRecordTable): number => daysBetween(doneOn, recordedOn)
+const delayFilterDays = [0, 7, 30]
+const readDelayFilter = (ctx: Ctx): number => delayFilterDays.find((days) => String(days) === parseQueryParams(ctx).over) ?? 0
+const countDelayDays = ({doneOn, recordedOn}: PaperRecordTable): number => daysBetween(doneOn, recordedOn)
 
 /**
  * Loads one page of the entries that the user may see. Hidden entries are removed before pagination, because a short
  * page would reveal that they exist.
  */
-async function entriesFor(deps: Deps, ability: Ability, {offset, limit, over, query}: Range) {
-  const found: Disclosed<PaperRecordTable>[] = []
+async function loadVisibleEntries(deps: Deps, ability: Ability, {offset, limit, over, query}: Range) {
+  const found: DisclosedRow<PaperRecordTable>[] = []
   for (let read = 0; ; read += batchSize) {
     const batch = await query.limit(batchSize).offset(read).execute()
-    const entries = batch.filter((entry) => over === 0 || gapOf(entry) > over)
-    found.push(...(await withDisclosure(deps, ability, entries)))
+    const entries = batch.filter((entry) => over === 0 || countDelayDays(entry) > over)
+    found.push(...(await applyDisclosureRules(deps, ability, entries)))
     if (found.length - offset >= limit || batch.length < batchSize) break
   }
   return found.slice(offset, offset + limit)
 }
 
 const actText = async (deps: Deps, entry: PaperRecordTable, t: Translate): Promise<string> =>
-  deps.modules.some(({paperActs}) => paperActs?.[entry.act]) ? t(await actLabel(deps, entry)) : eventText(entry.act, t)
+  deps.modules.some(({paperActs}) => paperActs?.[entry.act]) ? t(await loadPaperActLabel(deps, entry)) : describeEventType(entry.act, t)
 
 /**
  * Builds the rows of the list. For a record that the auditor may not read, a row shows the record type, the dates, the
  * signer and the recording user, but does not identify the record.
  */
-async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) {
-  const entries = await entriesFor(deps, ability, range)
-  const names = await disclosedNames(deps, entries, lang)
+async function buildLateEntryRows(deps: Deps, {ability, lang, t}: PageReader, range: Range) {
+  const entries = await loadVisibleEntries(deps, ability, range)
+  const names = await loadDisclosedNames(deps, entries, lang)
   const items = entries.map(async ({access, ...entry}) => {
-    const days = {doneOn: entry.doneOn, recordedOn: entry.recordedOn, days: gapOf(entry)}
+    const days = {doneOn: entry.doneOn, recordedOn: entry.recordedOn, days: countDelayDays(entry)}
     if (access === 'secret') {
       const labels = {name: t('paperRecord.secret'), under: t('paperRecord.askGovernor')}
       return {
@@ -66,7 +66,7 @@ async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) 
       under: entry.withdrawnOn ? t('paperRecord.withdrawnOn', {act, day: entry.withdrawnOn}) : act,
       ...days,
       recordedBy: entry.recordedByName,
-      signer: [entry.signer, signerNote(entry, t)].filter(Boolean).join(' · ') || null,
+      signer: [entry.signer, formatSignerNote(entry, t)].filter(Boolean).join(' · ') || null,
       // Unknown for other late entries, whose scans are stored with their own record.
       hasScan: entry.fromPaper ? entry.scans !== '[]' : null,
     }
@@ -74,7 +74,7 @@ async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) 
   return Promise.all(items)
 }
 
-export const lateList = (deps: Deps, {isOwn = false} = {}) =>
+export const lateEntryList = (deps: Deps, {isOwn = false} = {}) =>
   plainList(deps, {
     path: isOwn ? ownEntriesPath : lateEntriesPath,
     messages: isOwn ? 'paperRecord.mine' : 'paperRecord',
@@ -82,16 +82,16 @@ export const lateList = (deps: Deps, {isOwn = false} = {}) =>
     lead: isOwn ? 'paperRecord.mine.lead' : 'paperRecord.lead',
     allows: (ability) => isOwn || canSome(ability, 'list', 'PaperRecord'),
     items(reader, range, ctx) {
-      const query = isOwn ? entriesInNameOf(deps.db, ctx.state.caller.actor) : listedEntries(deps.db, reader.ability)
-      return listed(deps, reader, {...range, query, over: chosenGap(ctx)})
+      const query = isOwn ? selectEntriesSignedBy(deps.db, ctx.state.caller.actor) : selectOverseenEntries(deps.db, reader.ability)
+      return buildLateEntryRows(deps, reader, {...range, query, over: readDelayFilter(ctx)})
     },
     place: ({t}, _, ctx) => ({
-      otherAdd: isOwn ? null : {label: t('paperRecord.month.link'), href: monthPath},
+      otherAdd: isOwn ? null : {label: t('paperRecord.month.link'), href: monthlySignatureSheetPath},
       tabsLabel: t('paperRecord.column.days'),
-      tabs: gaps.map((days) => ({
+      tabs: delayFilterDays.map((days) => ({
         label: t(days === 0 ? 'paperRecord.anyGap' : 'paperRecord.gapOver', {days}),
         href: withQuery(isOwn ? ownEntriesPath : lateEntriesPath, {over: days || null}),
-        current: days === chosenGap(ctx),
+        current: days === readDelayFilter(ctx),
       })),
     }),
     columns: [

@@ -6,50 +6,50 @@ import {notFound} from '#lib'
 import {alertRows, readableAlerts} from '#services/alerts'
 import {showDocument} from '#services/documents'
 import {filesOfRecord} from '#services/files'
-import {type Disclosed, disclosedNames, withDisclosure} from '#services/history'
+import {type DisclosedRow, loadDisclosedNames, applyDisclosureRules} from '#services/history'
 import {readSetting} from '#services/settings'
 import {addDays, type Day, formatDay, formatMonth} from '#thai'
-import {type Ctx, queryOf, translatorFor} from '#web'
-import {allComparisons} from './comparison.store.ts'
-import {listedEntries, overseenUnits} from './paper-record.store.ts'
-import {actLabel, lateEntriesPath, monthPath, type PaperRecordTable, paperAct, scansOf} from './paper-record.ts'
-import {signerNote} from './signer.page.ts'
+import {type Ctx, parseQueryParams, translatorFor} from '#web'
+import {selectPaperComparisons} from './comparison.store.ts'
+import {selectOverseenEntries, selectOverseenUnits} from './paper-record.store.ts'
+import {loadPaperActLabel, lateEntriesPath, monthlySignatureSheetPath, type PaperRecordTable, loadPaperAct, parseScanIds} from './paper-record.ts'
+import {formatSignerNote} from './signer.page.ts'
 
 const t = translator('th')
-const short = (day: Day) => formatDay(day, 'th', 'numeric')
+const formatShortDate = (day: Day) => formatDay(day, 'th', 'numeric')
 
 /**
  * Marks the rows about secret records so that they are printed without details. Many people handle the sheet, so this
  * applies even if the user who prints it may read those records.
  */
-async function withoutSecrets<Row extends {subject: string; subjectId: string}>(deps: Deps, rows: Disclosed<Row>[]) {
+async function markSecretRows<Row extends {subject: string; subjectId: string}>(deps: Deps, rows: DisclosedRow<Row>[]) {
   for (const row of rows)
     if (await recordKinds(deps).get(row.subject)?.isSecret?.(deps, row.subjectId)) row.access = 'secret'
   return rows
 }
 
-async function signatureRow(deps: Deps, entry: Disclosed<PaperRecordTable>, name: string | undefined) {
+async function signatureRow(deps: Deps, entry: DisclosedRow<PaperRecordTable>, name: string | undefined) {
   const {access, subject, subjectId, paperNumber: number, withdrawnOn: day, doneOn} = entry
   const marked = (act: string) => (day ? t('paperRecord.withdrawnOn', {act, day}) : act)
-  if (access === 'secret') return [marked(t('paperRecord.secret')), short(doneOn), t('paperRecord.withheld')]
-  const title = (await (await paperAct(deps.modules, entry.act)).titleOf?.(deps, entry, t)) ?? name
-  const scans = entry.fromPaper ? scansOf(entry) : await filesOfRecord(deps.db, subject, subjectId)
+  if (access === 'secret') return [marked(t('paperRecord.secret')), formatShortDate(doneOn), t('paperRecord.withheld')]
+  const title = (await (await loadPaperAct(deps.modules, entry.act)).titleOf?.(deps, entry, t)) ?? name
+  const scans = entry.fromPaper ? parseScanIds(entry) : await filesOfRecord(deps.db, subject, subjectId)
   const act = [
     title ?? t(recordKinds(deps).get(subject)?.label ?? 'paperRecord.one'),
-    t(await actLabel(deps, entry)),
+    t(await loadPaperActLabel(deps, entry)),
     number && t('paperRecord.panel.number', {number}),
     scans.length === 0 && t('paperRecord.month.noScan'),
-    signerNote(entry, t),
+    formatSignerNote(entry, t),
   ]
     .filter(Boolean)
     .join(' · ')
-  return [marked(act), short(doneOn), entry.recordedByName]
+  return [marked(act), formatShortDate(doneOn), entry.recordedByName]
 }
 
 /** Builds one section for each signer, starting with the people who signed as the governor. */
-async function signatureSections(deps: Deps, entries: Disclosed<PaperRecordTable>[]) {
+async function signatureSections(deps: Deps, entries: DisclosedRow<PaperRecordTable>[]) {
   if (entries.length === 0) return [section('paperRecord.month.none', heads, [])]
-  const names = await disclosedNames(deps, entries, 'th')
+  const names = await loadDisclosedNames(deps, entries, 'th')
   const rank = ({signerOffice}: PaperRecordTable) => Number(signerOffice !== 'governor')
   const bySigner = Map.groupBy(
     entries.toSorted((one, other) => rank(one) - rank(other)),
@@ -65,14 +65,14 @@ async function signatureSections(deps: Deps, entries: Disclosed<PaperRecordTable
  * Builds the rows for the month's signatures that no second person has confirmed. The rows do not depend on who prints,
  * so that the recording user cannot hide one by denying the second person access to its record.
  */
-async function uncountedRows(deps: Deps, ability: Ability, month: string): Promise<string[][]> {
-  const rows = await allComparisons(deps.db)
+async function buildUnconfirmedRows(deps: Deps, ability: Ability, month: string): Promise<string[][]> {
+  const rows = await selectPaperComparisons(deps.db)
     .where('state', '<>', 'confirmed')
-    .where('unitId', 'in', overseenUnits(deps.db, ability))
+    .where('unitId', 'in', selectOverseenUnits(deps.db, ability))
     .where((where) => where('recordedOn', 'like', `${month}-%`).or('closedOn', 'like', `${month}-%`))
     .execute()
   // A secret result is omitted, because it has no record type that could determine whom it concerns.
-  const known = (await withDisclosure(deps, ability, rows)).filter(
+  const known = (await applyDisclosureRules(deps, ability, rows)).filter(
     ({secret, access}) => !secret || access !== 'nameless',
   )
   return known
@@ -81,7 +81,7 @@ async function uncountedRows(deps: Deps, ability: Ability, month: string): Promi
       [...(secret ? [t('paperRecord.secret')] : [t(label), signer]), t(`paperComparison.state.${state}`)]
         .filter(Boolean)
         .join(' · '),
-      short(doneOn),
+      formatShortDate(doneOn),
       secret ? t('paperRecord.withheld') : recordedByName,
     ])
 }
@@ -94,24 +94,24 @@ function section(title: string, heads: string[], rows: string[][], values = {}) 
 
 const heads = ['paperRecord.one', 'alert.column.raisedOn', 'paperRecord.column.recordedBy']
 
-export async function showMonth(ctx: Ctx, deps: Deps): Promise<void> {
+export async function showMonthlySignatureSheet(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const {ability} = caller
   const today = deps.clock.today()
-  const {month = today.slice(0, 7)} = queryOf(ctx)
+  const {month = today.slice(0, 7)} = parseQueryParams(ctx)
   const first = `${month}-01`
   if (!canSome(ability, 'list', 'PaperRecord') || !/^20\d\d-(0[1-9]|1[0-2])$/.test(month) || first > today)
     throw notFound()
-  const signed = listedEntries(deps.db, ability)
+  const signed = selectOverseenEntries(deps.db, ability)
     .where('signer', 'is not', null)
     .where('recordedOn', 'like', `${month}-%`)
-  const all = await withoutSecrets(deps, await withDisclosure(deps, ability, await signed.execute()))
+  const all = await markSecretRows(deps, await applyDisclosureRules(deps, ability, await signed.execute()))
   // Secret documents signed by another office are omitted, because another office signs when the document concerns the
   // governor.
   const shown = all.filter(({signerOffice: office, access}) =>
     access === 'secret' ? office === 'governor' || office === null : office !== 'unit-head',
   )
-  const alerts = await withoutSecrets(deps, await readableAlerts(deps, ability, {month}))
+  const alerts = await markSecretRows(deps, await readableAlerts(deps, ability, {month}))
   const open = alerts.filter(({acknowledgedOn}) => !acknowledgedOn).reverse()
   const alertCells = (await alertRows(deps, open, 'th')).map(({name, cells: [day, by]}) => [`${name} (${by} ${day})`])
   const counts = {
@@ -126,7 +126,7 @@ export async function showMonth(ctx: Ctx, deps: Deps): Promise<void> {
     lead: t('paperRecord.month.lead', {day: today, name: caller.actor.name}),
     sections: [
       ...(await signatureSections(deps, shown.reverse())),
-      section('paperRecord.month.uncounted', heads, await uncountedRows(deps, ability, month)),
+      section('paperRecord.month.uncounted', heads, await buildUnconfirmedRows(deps, ability, month)),
       section('paperRecord.month.alerts', ['alert.one'], alertCells),
     ],
     others: t('paperRecord.month.others', counts),
@@ -136,7 +136,7 @@ export async function showMonth(ctx: Ctx, deps: Deps): Promise<void> {
     .filter((other) => other >= '2000' && other <= today)
     .map((other) => ({
       text: translatorFor(ctx)('paperRecord.month.other', {month: formatMonth(`${other}-01`, lang)}),
-      href: `${monthPath}?month=${other}`,
+      href: `${monthlySignatureSheetPath}?month=${other}`,
     }))
   await showDocument(ctx, deps, 'from-paper/month', model, notes)
 }

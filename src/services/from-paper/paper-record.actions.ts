@@ -1,26 +1,26 @@
 import {type Alert, type Deps, type NewEvent, recordKinds, type Tx} from '#core'
-import {conflict, idsOf, invalidField, newId} from '#lib'
+import {conflict, pluckIds, invalidField, newId} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {scanKinds} from './paper-record.fields.ts'
-import {insertEntry, latestEntryOf, paperEntriesOf, signaturesOf, updateEntry} from './paper-record.store.ts'
+import {insertPaperEntry, findLatestPaperEntry, listPaperEntries, listPaperSignatures, updatePaperEntry} from './paper-record.store.ts'
 import {
-  type ActedOn,
-  eventOf,
-  type Paper,
+  type PaperActTarget,
+  buildPaperEvent,
+  type ScannedPaper,
   type PaperFacts,
   type PaperRecordTable,
-  paperAct,
-  scansOf,
+  loadPaperAct,
+  parseScanIds,
 } from './paper-record.ts'
-import {guardSignature, type SignerOptions} from './signature.actions.ts'
+import {verifyPaperSignature, type SignerOptions} from './signature.actions.ts'
 
 /**
  * Converts a document's details to audit event fields. The fields are prefixed, because the event appears in the
  * history of a record that may have its own `signer`.
  */
-export const logged = ({doneOn, paperNumber, signer}: PaperFacts) => ({
+export const toPaperEventFields = ({doneOn, paperNumber, signer}: PaperFacts) => ({
   paperDay: doneOn,
   paperNumber,
   paperSigner: signer,
@@ -30,11 +30,11 @@ export const logged = ({doneOn, paperNumber, signer}: PaperFacts) => ({
  * Asserts that the date of an act is today or earlier.
  * @throws Refusal invalid at `doneOn`
  */
-export function assertPast(tx: Tx, doneOn: Day): void {
+export function assertActNotInFuture(tx: Tx, doneOn: Day): void {
   if (doneOn > tx.today) throw invalidField('doneOn', 'paperRecord.problem.notYet')
 }
 
-function newEntry(tx: Tx, act: string, on: ActedOn & {subject: string}, facts: PaperFacts): PaperRecordTable {
+function newEntry(tx: Tx, act: string, on: PaperActTarget & {subject: string}, facts: PaperFacts): PaperRecordTable {
   return {
     id: newId(),
     act,
@@ -87,19 +87,19 @@ export async function markFromPaper(
   tx: Tx,
   deps: Deps,
   act: string,
-  on: ActedOn | ActedOn[],
-  paper: Paper,
+  on: PaperActTarget | PaperActTarget[],
+  paper: ScannedPaper,
   options?: SignerOptions,
 ) {
-  assertPast(tx, paper.doneOn)
-  const {subject} = await paperAct(deps.modules, act)
+  assertActNotInFuture(tx, paper.doneOn)
+  const {subject} = await loadPaperAct(deps.modules, act)
   let scans: string | undefined
   for (const record of [on].flat()) {
     const entry = newEntry(tx, act, {...record, subject}, paper)
-    const signature = await guardSignature(tx, deps, entry, options)
+    const signature = await verifyPaperSignature(tx, deps, entry, options)
     scans ??= JSON.stringify(await storeScans(tx, deps, entry, paper.scans))
-    await insertEntry(tx.db, {...entry, ...signature, scans})
-    tx.record({...eventOf('made', entry), after: logged(entry)})
+    await insertPaperEntry(tx.db, {...entry, ...signature, scans})
+    tx.record({...buildPaperEvent('made', entry), after: toPaperEventFields(entry)})
   }
 }
 
@@ -112,58 +112,58 @@ export async function noteSignature(
   tx: Tx,
   deps: Deps,
   act: string,
-  on: ActedOn,
+  on: PaperActTarget,
   facts: PaperFacts,
   options?: SignerOptions,
 ) {
-  const {subject} = await paperAct(deps.modules, act)
+  const {subject} = await loadPaperAct(deps.modules, act)
   const entry = newEntry(tx, act, {...on, subject}, facts)
-  await insertEntry(tx.db, {...entry, ...(await guardSignature(tx, deps, entry, options)), fromPaper: 0})
-  if (facts.doneOn < tx.today) tx.record({...eventOf('late', entry), after: {paperDay: facts.doneOn}})
+  await insertPaperEntry(tx.db, {...entry, ...(await verifyPaperSignature(tx, deps, entry, options)), fromPaper: 0})
+  if (facts.doneOn < tx.today) tx.record({...buildPaperEvent('late', entry), after: {paperDay: facts.doneOn}})
 }
 
-type Again = {label: string; reason: string; facts: NonNullable<SignerOptions['facts']>; alert: Alert | undefined}
+type EntryReplacement = {label: string; reason: string; facts: NonNullable<SignerOptions['facts']>; alert: Alert | undefined}
 
 /**
  * Withdraws an entry and records it again with the same scans, after its signed text was corrected. The signature
  * checks and the auditors' list then treat the correction like a manual withdrawal and re-entry.
  * @throws Refusal conflict; invalid
  */
-export async function recordAgain(tx: Tx, deps: Deps, entry: PaperRecordTable, again: Again) {
+export async function replacePaperEntry(tx: Tx, deps: Deps, entry: PaperRecordTable, again: EntryReplacement) {
   const {label, reason, facts, alert} = again
-  const fileIds = scansOf(entry)
+  const fileIds = parseScanIds(entry)
   if (fileIds.length === 0) throw conflict('paperRecord.problem.scanFirst')
-  await updateEntry(tx.db, entry, {withdrawnOn: tx.today})
+  await updatePaperEntry(tx.db, entry, {withdrawnOn: tx.today})
   const next = {...newEntry(tx, entry.act, entry, entry), scans: entry.scans}
   const options = {field: '', label, fileIds, facts: [{label: 'paperRecord.field.reason', value: reason}, ...facts]}
-  await insertEntry(tx.db, {...next, ...(await guardSignature(tx, deps, next, options))})
-  tx.record({...eventOf('corrected', next), after: logged(next), reason, ...(alert && {alert})})
+  await insertPaperEntry(tx.db, {...next, ...(await verifyPaperSignature(tx, deps, next, options))})
+  tx.record({...buildPaperEvent('corrected', next), after: toPaperEventFields(next), reason, ...(alert && {alert})})
 }
 
 /** Withdraws the entries that `noteSignature` created. Called when a record's signature is retracted or corrected. */
-export async function withdrawSignatures(tx: Tx, {subjectId, partId}: Omit<ActedOn, 'unitId'>): Promise<void> {
-  for (const entry of await signaturesOf(tx.db, [subjectId]))
+export async function withdrawSignatures(tx: Tx, {subjectId, partId}: Omit<PaperActTarget, 'unitId'>): Promise<void> {
+  for (const entry of await listPaperSignatures(tx.db, [subjectId]))
     if (!entry.fromPaper && (partId === undefined || entry.partId === partId))
-      await updateEntry(tx.db, entry, {withdrawnOn: tx.today})
+      await updatePaperEntry(tx.db, entry, {withdrawnOn: tx.today})
 }
 
 /**
  * Adds an act with a past date to the auditors' list of late entries, without marking the record's page. Needed when
  * the date does not come from a `field.actDay`, as in an import.
  */
-export async function noteLateEntry(tx: Tx, deps: Deps, act: string, on: ActedOn, doneOn: Day): Promise<void> {
+export async function noteLateEntry(tx: Tx, deps: Deps, act: string, on: PaperActTarget, doneOn: Day): Promise<void> {
   if (doneOn >= tx.today) return
-  const {subject} = await paperAct(deps.modules, act)
+  const {subject} = await loadPaperAct(deps.modules, act)
   const entry = newEntry(tx, act, {...on, subject}, {doneOn, paperNumber: null, signer: null})
-  await insertEntry(tx.db, {...entry, fromPaper: 0})
-  tx.record({...eventOf('late', entry), after: {paperDay: doneOn}})
+  await insertPaperEntry(tx.db, {...entry, fromPaper: 0})
+  tx.record({...buildPaperEvent('late', entry), after: {paperDay: doneOn}})
 }
 
 /**
  * Adds each past date entered in a form to the auditors' list of late entries. A date is attributed to the records
  * whose events contain it, or else to the records of the form's first event type.
  */
-export async function notePastDays(tx: Tx, days: readonly Day[], events: readonly NewEvent[]): Promise<void> {
+export async function recordBackdatedEntries(tx: Tx, days: readonly Day[], events: readonly NewEvent[]): Promise<void> {
   const acts = events.filter(({type}) => !/^(files|paper|trail)\./.test(type))
   for (const doneOn of days) {
     // Skip a date that the action has already added to the list.
@@ -172,7 +172,7 @@ export async function notePastDays(tx: Tx, days: readonly Day[], events: readonl
     const byRecord = new Map(acts.filter(({type}) => type === first?.type).map((event) => [event.subjectId, event]))
     for (const {type, subject, subjectId, unitId = null} of byRecord.values()) {
       const entry = newEntry(tx, type, {subject, subjectId, unitId}, {doneOn, paperNumber: null, signer: null})
-      await insertEntry(tx.db, {...entry, fromPaper: 0})
+      await insertPaperEntry(tx.db, {...entry, fromPaper: 0})
     }
   }
 }
@@ -183,35 +183,35 @@ export type WrongScans = {wrongScans: readonly string[]; reason: string | null}
 export async function removeScans(tx: Tx, subject: string, subjectId: string, {wrongScans, reason}: WrongScans) {
   if (wrongScans.length === 0) return
   if (reason === null) throw invalidField('reason', 'paperRecord.problem.reason')
-  const own = idsOf(await filesOfRecord(tx.db, subject, subjectId))
+  const own = pluckIds(await filesOfRecord(tx.db, subject, subjectId))
   if (!wrongScans.every((id) => own.includes(id))) throw invalidField('wrongScans', 'form.choiceUnknown')
   for (const id of new Set(wrongScans)) await removeFile(tx, id, reason)
 }
 
-export async function markWithdrawn(tx: Tx, entry: PaperRecordTable, reason: string): Promise<void> {
-  await updateEntry(tx.db, entry, {withdrawnOn: tx.today})
-  tx.record({...eventOf('withdrawn', entry), before: logged(entry), reason})
+export async function markPaperEntryWithdrawn(tx: Tx, entry: PaperRecordTable, reason: string): Promise<void> {
+  await updatePaperEntry(tx.db, entry, {withdrawnOn: tx.today})
+  tx.record({...buildPaperEvent('withdrawn', entry), before: toPaperEventFields(entry), reason})
 }
 
-type Withdrawn = {act?: string; subject: string; id: string; partId?: string}
+type WithdrawalTarget = {act?: string; subject: string; id: string; partId?: string}
 
 /**
  * Withdraws the entries recorded from paper for a record or one of its parts. A module calls this when it withdraws
  * that record or part as a mistake.
  */
-export async function withdrawMarks(tx: Tx, {subject, id, partId, act}: Withdrawn, reason: string): Promise<void> {
-  for (const entry of await paperEntriesOf(tx.db, {subject, id}))
+export async function withdrawPaperEntries(tx: Tx, {subject, id, partId, act}: WithdrawalTarget, reason: string): Promise<void> {
+  for (const entry of await listPaperEntries(tx.db, {subject, id}))
     if ((partId === undefined || entry.partId === partId) && (!act || entry.act === act))
-      await markWithdrawn(tx, entry, reason)
+      await markPaperEntryWithdrawn(tx, entry, reason)
 }
 
 /**
  * Restores the latest entry recorded from paper when a module reinstates the record. Earlier entries stay withdrawn,
  * because corrections replaced them.
  */
-export async function restoreMark(tx: Tx, record: {subject: string; id: string}, reason: string): Promise<void> {
-  const entry = await latestEntryOf(tx.db, record)
+export async function restoreLatestPaperEntry(tx: Tx, record: {subject: string; id: string}, reason: string): Promise<void> {
+  const entry = await findLatestPaperEntry(tx.db, record)
   if (!entry?.withdrawnOn) return
-  await updateEntry(tx.db, entry, {withdrawnOn: null})
-  tx.record({...eventOf('restored', entry), after: logged(entry), reason})
+  await updatePaperEntry(tx.db, entry, {withdrawnOn: null})
+  tx.record({...buildPaperEvent('restored', entry), after: toPaperEventFields(entry), reason})
 }

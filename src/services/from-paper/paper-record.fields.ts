@@ -1,13 +1,13 @@
 import {z} from 'zod'
-import {acceptedFiles} from '#lib/file-kinds'
+import {buildAcceptAttribute} from '#lib/file-kinds'
 import {scanKinds} from '#services/documents'
 import {field, type Upload} from '#web'
-import {anyTicked} from '#web/fields'
+import {optionalTickedValues} from '#web/fields'
 
 /** The upload field for scans or photographs of a document. */
 export {scanKinds}
 
-const scans = field.files({label: 'paperRecord.field.scans', accept: acceptedFiles(scanKinds)})
+const scans = field.files({label: 'paperRecord.field.scans', accept: buildAcceptAttribute(scanKinds)})
 
 /**
  * The fields shared by all forms that record an act from paper. A date about a year old or older is questioned, because
@@ -24,16 +24,16 @@ export const paperFields = {
  * A required variant of the `scans` field, for acts such as approvals where the scan is the only evidence of someone
  * else's decision.
  */
-export const requiredScans = field.custom(
+export const requiredScansField = field.custom(
   {...scans.widget, optional: false},
   z.custom<Upload[]>((uploads) => (uploads as Upload[]).length > 0, 'paperRecord.problem.scan'),
 )
 
 /** The field that selects scans attached by mistake. `buildScanOptions` supplies its options. */
-export const wrongScans = field.custom(
+export const wrongScansField = field.custom(
   {kind: 'checkboxes', label: 'paperRecord.field.wrongScans', help: 'paperRecord.help.wrongScans', optional: true},
-  anyTicked(),
+  optionalTickedValues(),
 )
 
-export const scanChoice = (files: readonly {id: string; name: string}[]) =>
+export const buildScanOptions = (files: readonly {id: string; name: string}[]) =>
   files.length === 0 ? null : {options: files.map(({id, name}) => ({value: id, label: name}))}

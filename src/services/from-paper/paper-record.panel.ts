@@ -1,38 +1,38 @@
 // The panel on a record's page that shows which acts were recorded from paper, when and by whom, with their scans.
 
 import {translator} from '#core'
-import {filesSeenBy} from '#services/files'
-import {readableRecords} from '#services/history'
-import type {PanelsFor} from '#web'
-import {paperEntriesOf} from './paper-record.store.ts'
-import {actLabel, entryPath, paperAct, scansOf} from './paper-record.ts'
-import {signerNote} from './signer.page.ts'
+import {listFileViewsForUser} from '#services/files'
+import {findReadableRecordIds} from '#services/history'
+import type {PanelLoader} from '#web'
+import {listPaperEntries} from './paper-record.store.ts'
+import {loadPaperActLabel, paperEntryPath, loadPaperAct, parseScanIds} from './paper-record.ts'
+import {formatSignerNote} from './signer.page.ts'
 
-export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
+export const paperPanels: PanelLoader = async (deps, {ability}, record, lang) => {
   const {db} = deps
-  const all = await paperEntriesOf(db, {subject: record.subject, id: record.id})
+  const all = await listPaperEntries(db, {subject: record.subject, id: record.id})
   const entries = all.filter(({act}) => !record.paperAct || act === record.paperAct)
   // Access is checked here, because some pages show part of a record to users who may not read its history and files.
-  if (entries.length === 0 || (await readableRecords(deps, ability, entries)).size === 0) return []
+  if (entries.length === 0 || (await findReadableRecordIds(deps, ability, entries)).size === 0) return []
   const t = translator(lang)
-  const files = await filesSeenBy(deps, ability, {subject: record.subject, id: record.id}, t)
+  const files = await listFileViewsForUser(deps, ability, {subject: record.subject, id: record.id}, t)
   const acts = entries.map(async (entry) => {
-    const act = await paperAct(deps.modules, entry.act)
+    const act = await loadPaperAct(deps.modules, entry.act)
     const mayEdit = await act.mayKeep?.(db, ability, entry)
     const {doneOn, paperNumber, signer, recordedOn, recordedByName} = entry
     return {
-      label: t(await actLabel(deps, entry)),
+      label: t(await loadPaperActLabel(deps, entry)),
       doneOn,
       paperNumber,
       signer,
-      signerNote: signerNote(entry, t),
+      signerNote: formatSignerNote(entry, t),
       recordedOn,
       recordedBy: recordedByName,
-      scans: files.filter(({id}) => scansOf(entry).includes(id)),
-      shared: scansOf(entry).flatMap((id) => (files.some((file) => file.id === id) ? [] : `/files/${id}`)),
-      correct: mayEdit ? `${entryPath(entry.id)}/correction` : null,
+      scans: files.filter(({id}) => parseScanIds(entry).includes(id)),
+      shared: parseScanIds(entry).flatMap((id) => (files.some((file) => file.id === id) ? [] : `/files/${id}`)),
+      correct: mayEdit ? `${paperEntryPath(entry.id)}/correction` : null,
       parts: mayEdit && act.parts ? await act.parts(db, entry, t) : [],
-      withdraw: mayEdit && act.withdraw ? `${entryPath(entry.id)}/withdrawal` : null,
+      withdraw: mayEdit && act.withdraw ? `${paperEntryPath(entry.id)}/withdrawal` : null,
     }
   })
   return [{view: 'from-paper/_panel', model: {acts: await Promise.all(acts)}}]

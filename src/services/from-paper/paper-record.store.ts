@@ -1,19 +1,19 @@
 import {type Ability, type Actor, cachedQuery, lockRow, type Reader, updateRow, visible, type Writer} from '#core'
 import type {PaperRecordTable} from './paper-record.ts'
 
-export const insertEntry = (db: Writer, row: PaperRecordTable) => db.insertInto('paperRecord').values(row).execute()
+export const insertPaperEntry = (db: Writer, row: PaperRecordTable) => db.insertInto('paperRecord').values(row).execute()
 
-export const updateEntry = (db: Writer, row: PaperRecordTable, changes: Partial<PaperRecordTable>) =>
+export const updatePaperEntry = (db: Writer, row: PaperRecordTable, changes: Partial<PaperRecordTable>) =>
   updateRow(db, 'paperRecord', row, changes)
 
 const withId = (db: Reader, id: string) => db.selectFrom('paperRecord').selectAll().where('id', '=', id)
 
-export const entryById = (db: Reader, id: string) => withId(db, id).executeTakeFirst()
+export const paperEntryById = (db: Reader, id: string) => withId(db, id).executeTakeFirst()
 
-export const lockedEntry = (db: Writer, id: string) => lockRow(db, withId(db, id)).executeTakeFirst()
+export const lockPaperEntry = (db: Writer, id: string) => lockRow(db, withId(db, id)).executeTakeFirst()
 
 /** Lists a record's entries from paper that are not withdrawn, the earliest act first. */
-export const paperEntriesOf = cachedQuery((db, {subject, id}: {subject: string; id: string}) =>
+export const listPaperEntries = cachedQuery((db, {subject, id}: {subject: string; id: string}) =>
   db
     .selectFrom('paperRecord')
     .selectAll()
@@ -25,7 +25,7 @@ export const paperEntriesOf = cachedQuery((db, {subject, id}: {subject: string; 
     .orderBy('id'),
 )
 
-export const latestEntryOf = (db: Reader, {subject, id}: {subject: string; id: string}) =>
+export const findLatestPaperEntry = (db: Reader, {subject, id}: {subject: string; id: string}) =>
   db
     .selectFrom('paperRecord')
     .selectAll()
@@ -38,7 +38,7 @@ export const entriesWithScan = (db: Reader, {act}: PaperRecordTable, fileId: str
   db.selectFrom('paperRecord').selectAll().where('act', '=', act).where('scans', 'like', `%"${fileId}"%`).execute()
 
 /** The signatures on these records that are not withdrawn. */
-export const signaturesOf = (db: Reader, subjectIds: string[]) =>
+export const listPaperSignatures = (db: Reader, subjectIds: string[]) =>
   db
     .selectFrom('paperRecord')
     .selectAll()
@@ -52,10 +52,10 @@ export const signaturesOf = (db: Reader, subjectIds: string[]) =>
  * Selects all entries, the most recently recorded first. Withdrawn entries are included, so that a withdrawal does not
  * hide that an entry was made.
  */
-const lastTypedFirst = (db: Reader) =>
+const selectNewestFirst = (db: Reader) =>
   db.selectFrom('paperRecord').selectAll().orderBy('recordedAt', 'desc').orderBy('id', 'desc')
 
-export const overseenUnits = (db: Reader, ability: Ability) =>
+export const selectOverseenUnits = (db: Reader, ability: Ability) =>
   db
     .selectFrom('unit')
     .select('unit.id')
@@ -64,29 +64,29 @@ export const overseenUnits = (db: Reader, ability: Ability) =>
 /**
  * Selects the entries that were recorded late, from paper or in a signer's name, in the units that the user oversees.
  */
-export function listedEntries(db: Reader, ability: Ability) {
-  return lastTypedFirst(db)
-    .where((where) => where('unitId', 'is', null).or('unitId', 'in', overseenUnits(db, ability)))
+export function selectOverseenEntries(db: Reader, ability: Ability) {
+  return selectNewestFirst(db)
+    .where((where) => where('unitId', 'is', null).or('unitId', 'in', selectOverseenUnits(db, ability)))
     .where((where) =>
       where('doneOn', '<', where.ref('recordedOn')).or('signer', 'is not', null).or('fromPaper', '=', 1),
     )
 }
 
 /** Selects the entries that name the actor as signer. Entries without a signer id are matched by name. */
-export const entriesInNameOf = (db: Reader, {accountId, officialId, name}: Actor) =>
-  lastTypedFirst(db).where((where) =>
+export const selectEntriesSignedBy = (db: Reader, {accountId, officialId, name}: Actor) =>
+  selectNewestFirst(db).where((where) =>
     where('signerId', 'in', [accountId, officialId]).or(where('signerId', 'is', null).and('signer', '=', name)),
   )
 
-export async function hasEntryInNameOf(db: Reader, actor: Actor): Promise<boolean> {
-  return (await entriesInNameOf(db, actor).clearOrderBy().limit(1).executeTakeFirst()) !== undefined
+export async function hasEntrySignedBy(db: Reader, actor: Actor): Promise<boolean> {
+  return (await selectEntriesSignedBy(db, actor).clearOrderBy().limit(1).executeTakeFirst()) !== undefined
 }
 
 /**
  * Returns a row if a record has any entry from paper or any scan comparison. Most records have neither, so their pages
  * need only this query.
  */
-export const anyPaperOf = cachedQuery((db, {id}: {id: string}) =>
+export const findAnyPaperEntry = cachedQuery((db, {id}: {id: string}) =>
   db
     .selectFrom('paperRecord')
     .select('subjectId')

@@ -3,7 +3,7 @@ import type {Ability, Caller, Deps, Module, Office, Reader, Translate, Tx} from 
 import {type Json, type Message, readJson} from '#lib'
 import type {Day} from '#thai'
 import type {Consequence, Upload} from '#web'
-import type {Power, Typing} from './signer.ts'
+import type {SigningPolicy, RecordingContext} from './signer.ts'
 
 /**
  * An act recorded from paper or after its date. `act` is a key of `paperActs`, or the event type of an ordinary form.
@@ -57,12 +57,12 @@ declare module '#core' {
 /** The date, number and signer written on a document. */
 export type PaperFacts = Pick<PaperRecordTable, 'doneOn' | 'paperNumber' | 'signer'>
 
-export type Paper = PaperFacts & {scans: readonly Upload[]}
+export type ScannedPaper = PaperFacts & {scans: readonly Upload[]}
 
 /**
  * The record on whose page an act is shown. `partId` identifies a row within the record, such as a step of a docket.
  */
-export type ActedOn = Pick<PaperRecordTable, 'subjectId' | 'unitId'> & {partId?: string | null}
+export type PaperActTarget = Pick<PaperRecordTable, 'subjectId' | 'unitId'> & {partId?: string | null}
 
 export type PaperAct = {
   /** The message key that describes the act, such as 'Signed by both sides'. */
@@ -70,7 +70,7 @@ export type PaperAct = {
   /** The record's subject type. Anyone who may read the record also sees the entry and its scans. */
   subject: string
   /** Returns a more specific `label` for one record. The label must not reveal the record's content. */
-  labelOf?(deps: Pick<Typing, 'db' | 'modules'>, subjectId: string): Promise<string | undefined>
+  labelOf?(deps: Pick<RecordingContext, 'db' | 'modules'>, subjectId: string): Promise<string | undefined>
   /**
    * Returns a title by which the signer can recognise the document on the monthly sheet. The user who prints the sheet
    * may have no access to the record.
@@ -80,7 +80,7 @@ export type PaperAct = {
    * Returns who may sign the act and who has an interest in it. Every act with a signer needs this policy, declared
    * here or passed when the act is recorded.
    */
-  power?(typing: Typing, on: ActedOn): Promise<Power>
+  power?(typing: RecordingContext, on: PaperActTarget): Promise<SigningPolicy>
   /**
    * Returns whether the caller may read the item named in the signing policy's `about`, when that item is not a
    * registered record type.
@@ -105,27 +105,27 @@ export type PaperAct = {
   follows?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<Consequence[]>
 }
 
-export async function paperAct(modules: readonly Module[], name: string): Promise<PaperAct> {
+export async function loadPaperAct(modules: readonly Module[], name: string): Promise<PaperAct> {
   const load = modules.find(({paperActs}) => paperActs?.[name])?.paperActs?.[name]
   if (!load) throw new Error(`no module declares the act ${name}`)
   return load()
 }
 
-export async function actLabel(deps: Pick<Typing, 'db' | 'modules'>, {act, subjectId}: PaperRecordTable) {
-  const {label, labelOf} = await paperAct(deps.modules, act)
+export async function loadPaperActLabel(deps: Pick<RecordingContext, 'db' | 'modules'>, {act, subjectId}: PaperRecordTable) {
+  const {label, labelOf} = await loadPaperAct(deps.modules, act)
   return (await labelOf?.(deps, subjectId)) ?? label
 }
 
-export const eventOf = (verb: string, {subject, subjectId, unitId}: PaperRecordTable) => ({
+export const buildPaperEvent = (verb: string, {subject, subjectId, unitId}: PaperRecordTable) => ({
   type: `paper.record.${verb}`,
   subject,
   subjectId,
   unitId,
 })
 
-export const scansOf = ({scans}: PaperRecordTable): string[] => readJson(scans)
+export const parseScanIds = ({scans}: PaperRecordTable): string[] => readJson(scans)
 
 export const lateEntriesPath = '/recorded-later'
 export const ownEntriesPath = `${lateEntriesPath}/mine`
-export const monthPath = `${lateEntriesPath}/print`
-export const entryPath = (id: string): string => `${lateEntriesPath}/${id}`
+export const monthlySignatureSheetPath = `${lateEntriesPath}/print`
+export const paperEntryPath = (id: string): string => `${lateEntriesPath}/${id}`

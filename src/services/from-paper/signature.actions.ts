@@ -3,31 +3,31 @@
 import {type Deps, type NewEvent, recordKinds, type Tx} from '#core'
 import {invalid} from '#lib'
 import {overseerAccounts} from '#services/accounts'
-import {awaitComparison, comparerOf, typedOn} from './comparison.actions.ts'
-import {actLabel, eventOf, type PaperRecordTable, paperAct} from './paper-record.ts'
-import {type Holder, identifySigner, isOwnMatter, type Power, type Typing} from './signer.ts'
+import {markForComparison, getComparerName, getFormEntryDate} from './comparison.actions.ts'
+import {loadPaperActLabel, buildPaperEvent, type PaperRecordTable, loadPaperAct} from './paper-record.ts'
+import {type AuthorisedSigner, identifySigner, isOwnMatter, type SigningPolicy, type RecordingContext} from './signer.ts'
 
-export const typingIn = ({db, actor}: Tx, deps: Deps): Typing => ({...deps, db, actor})
+export const buildRecordingContext = ({db, actor}: Tx, deps: Deps): RecordingContext => ({...deps, db, actor})
 
 export type SignerOptions = {
   /** Overrides the act's own signing policy, when the policy depends on more than the record. */
-  power?: Power | undefined
+  power?: SigningPolicy | undefined
   /** The form's field for the signer, if it is not `signer`. */
   field?: string
   /**
    * A signer who was already selected and validated. This avoids a lookup by name, which two authorised signers may
    * share.
    */
-  holder?: Holder | undefined
+  holder?: AuthorisedSigner | undefined
   /** Scans that are stored already, for a second person to compare. */
   fileIds?: string[]
   /** Extra details shown to the second person, in addition to the signing policy's `facts`. */
-  facts?: Power['facts']
+  facts?: SigningPolicy['facts']
   /** The message key for the title of the scan comparison, in place of the act's label. */
   label?: string
 }
 
-const unknownPower: Power = {holders: async () => []}
+const emptySigningPolicy: SigningPolicy = {holders: async () => []}
 
 const raisedAlerts = new WeakMap<Tx['db'], Set<string>>()
 
@@ -48,10 +48,10 @@ function recordAlertOnce(tx: Tx, event: NewEvent): void {
  * @returns the entry's signer and verification columns
  * @throws Refusal invalid at the signer's field
  */
-export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable, options: SignerOptions = {}) {
+export async function verifyPaperSignature(tx: Tx, deps: Deps, entry: PaperRecordTable, options: SignerOptions = {}) {
   const {act, subject, subjectId, unitId, signer, doneOn, paperNumber} = entry
-  const typing = typingIn(tx, deps)
-  const power = options.power ?? (await (await paperAct(deps.modules, act)).power?.(typing, entry)) ?? unknownPower
+  const typing = buildRecordingContext(tx, deps)
+  const power = options.power ?? (await (await loadPaperAct(deps.modules, act)).power?.(typing, entry)) ?? emptySigningPolicy
   const isTyped = signer !== null && !options.holder
   const {
     holder = options.holder,
@@ -60,21 +60,21 @@ export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable
   } = isTyped ? await identifySigner(typing, power, signer, doneOn) : {}
   if (problem) throw invalid([{field: options.field ?? 'signer', message: problem}])
   const unverified = signer !== null && !holder
-  const label = await actLabel(typing, entry)
+  const label = await loadPaperActLabel(typing, entry)
   const columns = {signerId: holder?.id ?? null, signerOffice: holder?.office ?? null, unverified: Number(unverified)}
   if (!isOwnMatter(tx.actor, power)) {
     const alert = {key: 'paperRecord.alert.unverified', values: {name: signer ?? '', act: {key: label}, day: doneOn}}
     if (unverified && !isOutsider) {
       const concerns =
         (await overseerAccounts(tx.db, tx.today)).find((each) => isOwnMatter(each, power))?.accountId ?? null
-      recordAlertOnce(tx, {...eventOf('unverified', entry), after: {paperSigner: signer}, alert: {...alert, concerns}})
+      recordAlertOnce(tx, {...buildPaperEvent('unverified', entry), after: {paperSigner: signer}, alert: {...alert, concerns}})
     }
     if (!power.alert) return {...columns, comparedByName: null}
     // An entry that an earlier release left waiting is still verified by a second person.
-    const comparedByName = comparerOf(tx)
+    const comparedByName = getComparerName(tx)
     const record = {...entry, ...power.about}
-    if (!comparedByName) recordAlertOnce(tx, {...eventOf('uncompared', record), alert: power.alert})
-    return {...columns, recordedOn: typedOn(tx), comparedByName}
+    if (!comparedByName) recordAlertOnce(tx, {...buildPaperEvent('uncompared', record), alert: power.alert})
+    return {...columns, recordedOn: getFormEntryDate(tx), comparedByName}
   }
   const kind = recordKinds(deps).get(subject)
   const {about = {subject, subjectId, href: kind?.href?.(subjectId) ?? '/'}, concerned = [], document} = power
@@ -83,8 +83,8 @@ export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable
   const claim = {signer, unverified, doneOn, paperNumber, facts, document, fileIds: options.fileIds ?? []}
   return {
     ...columns,
-    recordedOn: typedOn(tx),
-    comparedByName: awaitComparison(tx, {
+    recordedOn: getFormEntryDate(tx),
+    comparedByName: markForComparison(tx, {
       act,
       label: options.label ?? label,
       unitId,

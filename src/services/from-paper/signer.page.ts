@@ -3,20 +3,20 @@ import type {Deps, Reader, Translate} from '#core'
 import {addDays, type Day} from '#thai'
 import type {Ctx} from '#web'
 import {thaiDate} from '#web/fields'
-import {signaturesOf} from './paper-record.store.ts'
-import {type PaperRecordTable, paperAct} from './paper-record.ts'
-import {barOf, isSamePerson, type Power, type Typing} from './signer.ts'
+import {listPaperSignatures} from './paper-record.store.ts'
+import {type PaperRecordTable, loadPaperAct} from './paper-record.ts'
+import {findSignerConflict, isSamePerson, type SigningPolicy, type RecordingContext} from './signer.ts'
 
 /**
  * Builds the widget that suggests signer names. Until a date is entered, it suggests the authorised signers of today
  * and of the past year.
  */
-export async function signerWidget({actor, clock}: Typing, power: Power, typedDay?: unknown) {
+export async function signerWidget({actor, clock}: RecordingContext, power: SigningPolicy, typedDay?: unknown) {
   if (power.isOutside) return {}
   const day = thaiDate().safeParse(typedDay).data
   const days = day ? [day] : [0, -120, -365].map((back) => addDays(clock.today(), back))
   const byDay = await Promise.all(days.map(power.holders))
-  const free = byDay.flat().filter((holder) => !barOf(actor, power, (person) => isSamePerson(person, holder)))
+  const free = byDay.flat().filter((holder) => !findSignerConflict(actor, power, (person) => isSamePerson(person, holder)))
   const suggestions = [...new Set(free.map(({name}) => name))]
   if (suggestions.length === 0) return {help: 'paperRecord.signer.noneKnown'}
   const present = free.filter((holder) => byDay[0]?.includes(holder))
@@ -32,12 +32,12 @@ export const offerSigners =
   (deps: Deps, act: string, dayField = 'doneOn') =>
   async ({id = '', unitId}: {id?: string; unitId: string | null}, _: Translate, {state}: Ctx) => {
     const typing = {...deps, actor: state.caller.actor}
-    const power = await (await paperAct(deps.modules, act)).power?.(typing, {subjectId: id, unitId})
+    const power = await (await loadPaperAct(deps.modules, act)).power?.(typing, {subjectId: id, unitId})
     return {signer: power && (await signerWidget(typing, power, state.body[dayField]))}
   }
 
 /** Returns a note saying that the signer is unverified, or who verified the scan. Returns null if neither applies. */
-export const signerNote = ({unverified, comparedByName: name}: PaperRecordTable, t: Translate): string | null =>
+export const formatSignerNote = ({unverified, comparedByName: name}: PaperRecordTable, t: Translate): string | null =>
   [unverified ? t('paperRecord.signer.unverified') : null, name && t('paperRecord.signer.comparedBy', {name})]
     .filter(Boolean)
     .join(' · ') || null
@@ -46,12 +46,12 @@ export const signerNote = ({unverified, comparedByName: name}: PaperRecordTable,
  * Loads verification notes for a page that displays the signers of these records itself.
  * @returns a function that finds the note for a signer's name and date
  */
-export async function signerNotes(db: Reader, subjectIds: string[], t: Translate) {
-  const entries = subjectIds.length === 0 ? [] : await signaturesOf(db, subjectIds)
+export async function loadSignerNotes(db: Reader, subjectIds: string[], t: Translate) {
+  const entries = subjectIds.length === 0 ? [] : await listPaperSignatures(db, subjectIds)
   return (name: string | null, day: Day | null): string | null => {
     const entry = entries.findLast(({signer, doneOn}) => signer === name && doneOn === day)
-    return entry ? signerNote(entry, t) : null
+    return entry ? formatSignerNote(entry, t) : null
   }
 }
 
-export type SignerNotes = Awaited<ReturnType<typeof signerNotes>>
+export type SignerNotes = Awaited<ReturnType<typeof loadSignerNotes>>

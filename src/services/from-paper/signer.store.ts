@@ -1,12 +1,12 @@
 import {type SqlBool, sql} from 'kysely'
-import {offices, type Reader} from '#core'
-import {type Day, fullName, mentionsName, nameLetters, namesBorne} from '#thai'
+import {approverOffices, type Reader} from '#core'
+import {type Day, fullName, mentionsName, nameLetters, listCurrentAndFormerNames} from '#thai'
 
 /**
  * Finds the officials and account owners whose name appears in a text. `unitIds` holds an official's unit and its
  * parent unit.
  */
-export async function peopleNamedIn(db: Reader, text: string, day: Day) {
+export async function findPeopleNamedInText(db: Reader, text: string, day: Day) {
   const officials = await db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
@@ -19,7 +19,7 @@ export async function peopleNamedIn(db: Reader, text: string, day: Day) {
   const formerHolders = db
     .selectFrom('roleGrant')
     .select('accountId')
-    .where('role', 'in', offices)
+    .where('role', 'in', approverOffices)
     .where('endedOn', '=', day)
   const accounts = await db
     .selectFrom('account')
@@ -30,7 +30,7 @@ export async function peopleNamedIn(db: Reader, text: string, day: Day) {
     .execute()
   return [
     ...officials
-      .filter((row) => namesBorne(row).some((name) => mentionsName(text, name)))
+      .filter((row) => listCurrentAndFormerNames(row).some((name) => mentionsName(text, name)))
       .map((row) => ({officialId: row.id, name: fullName(row), unitIds: [row.unitId, row.parentId]})),
     ...accounts.filter(({name}) => mentionsName(text, name)).map((row) => ({...row, unitIds: [] as string[]})),
   ]

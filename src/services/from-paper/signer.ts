@@ -1,37 +1,37 @@
 // Determines whose signature may be recorded from paper. Every form that accepts a signer's name uses these checks.
 import type {Actor, Alert, AlertValue, Deps, Office, Reader} from '#core'
 import type {Message} from '#lib'
-import {withoutDeparted} from '#services/accounts'
+import {excludeDepartedOfficials} from '#services/accounts'
 import {type Day, isSameName, mentionsName, nameLetters} from '#thai'
-import {peopleNamedIn} from './signer.store.ts'
+import {findPeopleNamedInText} from './signer.store.ts'
 
-export type Person = {name: string; accountId?: string | null; officialId?: string | null}
+export type PersonIdentity = {name: string; accountId?: string | null; officialId?: string | null}
 
 /**
  * A person who may sign. `id` is the account id, or else the official id. `mandate` is set if the person signs on
  * behalf of the post holder. `isByConcernedUnits` means that the mandate covers only some agencies, so it does not show
  * who held the office.
  */
-export type Holder = Person & {id: string | null; office?: Office; mandate?: object | null; isByConcernedUnits?: true}
+export type AuthorisedSigner = PersonIdentity & {id: string | null; office?: Office; mandate?: object | null; isByConcernedUnits?: true}
 
 /**
  * The user who records a document, and the dependencies needed to check its signer. Inside a transaction, `db` is the
  * transaction's connection.
  */
-export type Typing = Pick<Deps, 'abilityOf' | 'modules' | 'clock'> & {db: Reader; actor: Actor}
+export type RecordingContext = Pick<Deps, 'abilityOf' | 'modules' | 'clock'> & {db: Reader; actor: Actor}
 
 /** The people who have an interest in a document, and the details that a second person needs to verify its scan. */
-export type Stake = {
+export type DocumentInterests = {
   /**
    * The people whom the document concerns. They may neither sign nor verify it, and if they record it, a second person
    * must verify it.
    */
-  concerned?: readonly Person[]
+  concerned?: readonly PersonIdentity[]
   /**
    * The people listed in the document. They are restricted like `concerned`, but may verify the scan, because a salary
    * round lists every oversight officer.
    */
-  listed?: readonly Person[]
+  listed?: readonly PersonIdentity[]
   /**
    * True if the document concerns the recording user's pay or their own unit's duty, so that a second person must
    * verify it.
@@ -58,9 +58,9 @@ export type Stake = {
   about?: {subject: string; subjectId: string; href: string}
 }
 
-export type Power = Stake & {
+export type SigningPolicy = DocumentInterests & {
   /** Lists the people authorised to sign on a date, the usual signer first. */
-  holders(day: Day): Promise<Holder[]>
+  holders(day: Day): Promise<AuthorisedSigner[]>
   /** If the head of this agency on that date is unknown, any of its officials is accepted as an unverified signer. */
   agencyId?: string | undefined
   /** Lets an authorised signer record their own signature, for acts that decide nothing for anyone else. */
@@ -74,54 +74,54 @@ export type Power = Stake & {
   isOutside?: boolean
 }
 
-export function isSamePerson(one: Person, other: Person): boolean {
+export function isSamePerson(one: PersonIdentity, other: PersonIdentity): boolean {
   if (one.accountId && one.accountId === other.accountId) return true
   return one.officialId && other.officialId ? one.officialId === other.officialId : isSameName(one.name, other.name)
 }
 
-const interested = ({concerned = [], listed = []}: Stake) => [...concerned, ...listed]
+const listInterestedPeople = ({concerned = [], listed = []}: DocumentInterests) => [...concerned, ...listed]
 
-export const isOwnMatter = (actor: Person, stake: Stake): boolean =>
-  stake.isOwnMatter === true || interested(stake).some((each) => isSamePerson(each, actor))
+export const isOwnMatter = (actor: PersonIdentity, stake: DocumentInterests): boolean =>
+  stake.isOwnMatter === true || listInterestedPeople(stake).some((each) => isSamePerson(each, actor))
 
 /**
  * Returns an error if the signer is the recording user or an interested person, regardless of signing authority.
  * `isSigner` tests whether a person is the signer.
  */
-export function barOf(actor: Actor, power: Omit<Power, 'holders'>, isHe: (person: Person) => boolean): Message | null {
-  if (!power.allowsTypist && isHe(actor)) return {key: 'paperRecord.signer.typist'}
-  return interested(power).some(isHe) ? {key: 'paperRecord.signer.concerned'} : null
+export function findSignerConflict(actor: Actor, power: Omit<SigningPolicy, 'holders'>, isSigner: (person: PersonIdentity) => boolean): Message | null {
+  if (!power.allowsTypist && isSigner(actor)) return {key: 'paperRecord.signer.typist'}
+  return listInterestedPeople(power).some(isSigner) ? {key: 'paperRecord.signer.concerned'} : null
 }
 
 /**
  * The result of looking up a signer. With neither `holder` nor `problem`, the name is accepted as unverified.
  * `isOutsider` means that an unknown name was expected, because an outside authority signs.
  */
-export type Identified = {holder?: Holder; problem?: Message; isOutsider?: boolean}
+export type SignerIdentification = {holder?: AuthorisedSigner; problem?: Message; isOutsider?: boolean}
 
 /** Identifies the person behind an entered name, and checks that they were authorised to sign on that date. */
-export async function identifySigner(typing: Typing, power: Power, typed: string, day: Day): Promise<Identified> {
+export async function identifySigner(typing: RecordingContext, power: SigningPolicy, typed: string, day: Day): Promise<SignerIdentification> {
   if (nameLetters(typed) === '') return {problem: {key: 'paperRecord.signer.noName'}}
   const {actor, db, clock} = typing
-  const isNamed = ({name}: Person) => mentionsName(typed, name)
+  const isNamed = ({name}: PersonIdentity) => mentionsName(typed, name)
   const holders = await power.holders(day)
   const exact = holders.find(({name}) => isSameName(name, typed))
-  const known = exact ? [] : await peopleNamedIn(db, typed, day)
+  const known = exact ? [] : await findPeopleNamedInText(db, typed, day)
   // The document may show a former name of the signer.
   const renamed = known.length === 1 ? holders.find((each) => isSamePerson(each, known[0]!)) : undefined
   const holder = exact ?? holders.find(isNamed) ?? renamed
-  const meant: Person[] = holder ? [holder, ...known] : known
-  const isHe = (person: Person) => (!exact && isNamed(person)) || meant.some((each) => isSamePerson(each, person))
+  const meant: PersonIdentity[] = holder ? [holder, ...known] : known
+  const isSigner = (person: PersonIdentity) => (!exact && isNamed(person)) || meant.some((each) => isSamePerson(each, person))
   // If the records of the office begin after that date, they cannot rule out that today's post holder was already in
   // office.
   const tookOfficeUnseen =
     holders.every((each) => each.isByConcernedUnits) && (await power.holders(clock.today())).some(isNamed)
-  const problem = barOf(actor, {...power, ...(!holder && !tookOfficeUnseen && {allowsTypist: false})}, isHe)
+  const problem = findSignerConflict(actor, {...power, ...(!holder && !tookOfficeUnseen && {allowsTypist: false})}, isSigner)
   if (problem) return {problem}
   if (holder) return {holder}
   if (known.length === 0) return {isOutsider: power.isOutside === true}
   if (power.allowsPowerless || tookOfficeUnseen) return {}
-  if ((await withoutDeparted(typing, db, known, day)).length === 0)
+  if ((await excludeDepartedOfficials(typing, db, known, day)).length === 0)
     return {problem: {key: 'paperRecord.signer.departed', values: {day}}}
   const isHeadUnknown = holders.every(({office}) => office === 'governor' || office === 'deputy-governor')
   const mayHaveHeaded = isHeadUnknown && known.some(({unitIds}) => unitIds.includes(power.agencyId ?? ''))

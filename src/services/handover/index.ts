@@ -1,3 +1,3 @@
 // Collects a person's responsibilities from all modules, so that they can be handed over to a successor.
-export type {Holder, Passing, Responsibility, ResponsibilityKind, Setback} from './responsibility.ts'
+export type {ResponsibilityHolder, ResponsibilityTransfer, Responsibility, ResponsibilityKind, TransferObstacle} from './responsibility.ts'
 export {readUnitStatus, type UnitStatus} from './unit-status.ts'

@@ -2,7 +2,7 @@ import type {Ability, Deps, Reader, Translate, Tx} from '#core'
 import type {Day} from '#thai'
 
 /** An official who hands over or receives responsibilities, with their account if they have one. */
-export type Holder = {officialId: string; accountId: string | null; name: string}
+export type ResponsibilityHolder = {officialId: string; accountId: string | null; name: string}
 
 /** One open item for which a person is responsible. */
 export type Responsibility = {
@@ -28,10 +28,10 @@ export type Responsibility = {
  * The transfer of one responsibility. `day` is the successor's start date. `to` is null only for a type with
  * `mayLapse`.
  */
-export type Passing = {id: string; from: Holder; to: Holder | null; day: Day; reason: string}
+export type ResponsibilityTransfer = {id: string; from: ResponsibilityHolder; to: ResponsibilityHolder | null; day: Day; reason: string}
 
 /** Why a transfer is not in effect. `waiting` means that a second person has not confirmed it yet. */
-export type Setback = 'waiting' | 'refused' | 'revoked'
+export type TransferObstacle = 'waiting' | 'refused' | 'revoked'
 
 export type ResponsibilityKind = {
   /** The message key of the heading for this type of responsibility. */
@@ -52,28 +52,28 @@ export type ResponsibilityKind = {
    * Lists the responsibilities that the holder would still have on or after `day`, even after leaving. Checks no
    * permission.
    */
-  of(db: Reader, holder: Holder, day: Day, t: Translate, deps: Deps): Promise<Responsibility[]>
+  of(db: Reader, holder: ResponsibilityHolder, day: Day, t: Translate, deps: Deps): Promise<Responsibility[]>
   /**
    * Transfers a responsibility through the action of the record's own form, with all its checks. Omitted if a transfer
    * needs more than a name, such as an order; the handover then links to `href`.
    * @throws Refusal
    */
-  pass?(tx: Tx, passing: Passing, deps: Deps): Promise<unknown>
+  pass?(tx: Tx, passing: ResponsibilityTransfer, deps: Deps): Promise<unknown>
   /** Reverses a transfer, for types that the successor cannot return through a handover of their own. */
   back?: {
     /** Lists every responsibility of this type that the holder ever had. Checks no permission. */
-    of(db: Reader, holder: Holder, t: Translate): Promise<Responsibility[]>
+    of(db: Reader, holder: ResponsibilityHolder, t: Translate): Promise<Responsibility[]>
     /**
      * Reverses the transfer for future dates, through the actions of the record's own forms.
      * @throws Refusal
      */
-    pass(tx: Tx, passing: Passing, deps: Deps): Promise<unknown>
+    pass(tx: Tx, passing: ResponsibilityTransfer, deps: Deps): Promise<unknown>
   }
   /**
    * Lists the responsibilities transferred to `to` from `day` that are not in effect, each under the id it had with
    * `from`.
    */
-  setbacks?(db: Reader, from: Holder, to: Holder, day: Day): Promise<{id: string; setback: Setback}[]>
+  setbacks?(db: Reader, from: ResponsibilityHolder, to: ResponsibilityHolder, day: Day): Promise<{id: string; setback: TransferObstacle}[]>
 }
 
 declare module '#core' {

@@ -3,47 +3,47 @@ import {stat} from 'node:fs/promises'
 import {dirname} from 'node:path'
 import {cliCommand, type Deps, pendingMigrations, translator} from '#core'
 import {hourMs, readJson} from '#lib'
-import {firstInstant, lastBackup, makeBackupJob, recordedBackupFiles} from '#services/backup'
-import {causeText, lastAttempt} from '#services/jobs'
+import {findFirstEventTime, findLastBackupTime, makeBackupJob, recordedBackupFiles} from '#services/backup'
+import {formatJobFailure, findLastJobAttempt} from '#services/jobs'
 import {bangkokDay, type Lang} from '#thai'
-import {type Answer, answer, type HealthCheck} from './check.ts'
-import {folderTrouble} from './folders.ts'
+import {type HealthResult, buildHealthResult, type HealthCheck} from './check.ts'
+import {findFolderProblem} from './folders.ts'
 
 /**
  * Returns a fault in the nightly backup, or null. The last job is checked as well as the folder, because a command runs
  * outside the server's sandbox and may be able to write where the server cannot.
  */
-async function nightlyFault({db}: Deps, folder: string, lang: Lang): Promise<Answer | null> {
-  const job = await lastAttempt(db, makeBackupJob)
-  const why = (await folderTrouble('BACKUP_DIR', folder, lang)) ?? (job && causeText(job, translator(lang)))
-  if (why) return answer(false, 'health.backup.failed', {why})
+async function findNightlyBackupFault({db}: Deps, folder: string, lang: Lang): Promise<HealthResult | null> {
+  const job = await findLastJobAttempt(db, makeBackupJob)
+  const why = (await findFolderProblem('BACKUP_DIR', folder, lang)) ?? (job && formatJobFailure(job, translator(lang)))
+  if (why) return buildHealthResult(false, 'health.backup.failed', {why})
   const {file, bytes} = readJson<{file?: string; bytes?: number}>(job?.result ?? '{}')
   if (!file || dirname(file) !== folder) return null
   const found = await stat(file).catch(() => null)
-  if (!found) return answer(false, 'health.backup.gone', {file})
+  if (!found) return buildHealthResult(false, 'health.backup.gone', {file})
   if (found.size === bytes) return null
   // The command `backup` may have replaced the job's file since.
   const isRecorded = (await recordedBackupFiles(db)).some((made) => made.file === file && made.bytes === found.size)
-  return isRecorded ? null : answer(false, 'health.backup.changed', {file})
+  return isRecorded ? null : buildHealthResult(false, 'health.backup.changed', {file})
 }
 
-const oldAfter = {nightly: 30 * hourMs, byHand: 8 * 24 * hourMs}
+const maxBackupAgeMs = {nightly: 30 * hourMs, byHand: 8 * 24 * hourMs}
 
 export const checkLastBackup: HealthCheck = async (deps, lang) => {
   const {db, clock} = deps
   const folder = deps.config.backupDir
-  const fault = folder && (await nightlyFault(deps, folder, lang))
+  const fault = folder && (await findNightlyBackupFault(deps, folder, lang))
   if (fault) return fault
-  const last = await lastBackup(db)
-  const since = last ?? (await firstInstant(db)) ?? clock.now()
-  const isOld = Date.parse(clock.now()) - Date.parse(since) > (folder ? oldAfter.nightly : oldAfter.byHand)
+  const last = await findLastBackupTime(db)
+  const since = last ?? (await findFirstEventTime(db)) ?? clock.now()
+  const isOld = Date.parse(clock.now()) - Date.parse(since) > (folder ? maxBackupAgeMs.nightly : maxBackupAgeMs.byHand)
   // A backup taken before migrating an earlier version's data records no event, so the date of the last backup is
   // unknown.
-  if (isOld && (await pendingMigrations(db)).length > 0) return {...answer(false, 'health.afterUpgrade'), pending: true}
+  if (isOld && (await pendingMigrations(db)).length > 0) return {...buildHealthResult(false, 'health.afterUpgrade'), pending: true}
   const how = {setting: 'BACKUP_DIR', command: `${cliCommand} backup FILE`}
-  if (last) return answer(!isOld, isOld ? 'health.backup.old' : 'health.backup.ok', {...how, day: bangkokDay(last)})
+  if (last) return buildHealthResult(!isOld, isOld ? 'health.backup.old' : 'health.backup.ok', {...how, day: bangkokDay(last)})
   const none = folder
-    ? answer(false, isOld ? 'health.backup.missed' : 'health.backup.soon', {folder})
-    : answer(false, 'health.backup.none', how)
+    ? buildHealthResult(false, isOld ? 'health.backup.missed' : 'health.backup.soon', {folder})
+    : buildHealthResult(false, 'health.backup.none', how)
   return {...none, pending: !isOld}
 }

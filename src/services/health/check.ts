@@ -13,21 +13,21 @@ type Caveat = 'warning' | 'unchecked'
  * The named and translated result of a health check. `pending` means that something has not happened yet but is not
  * overdue, which is neither OK nor a fault.
  */
-export type Check = {name: string; ok: boolean; pending: boolean; caveat: Caveat | null; message: string}
+export type HealthCheckReport = {name: string; ok: boolean; pending: boolean; caveat: Caveat | null; message: string}
 
-export const needsAttention = ({ok, pending}: Check): boolean => !ok && !pending
+export const needsAttention = ({ok, pending}: HealthCheckReport): boolean => !ok && !pending
 
 export type CheckStatus = 'ok' | Caveat | 'pending' | 'fault'
 
-export function statusOfCheck({ok, pending, caveat}: Check): CheckStatus {
+export function statusOfCheck({ok, pending, caveat}: HealthCheckReport): CheckStatus {
   if (ok) return caveat ?? 'ok'
   return pending ? 'pending' : 'fault'
 }
 
-export type Answer = {ok: boolean; pending?: boolean; caveat?: Caveat; message: Message | string}
-export type HealthCheck = (deps: Deps, lang: Lang) => Promise<Answer>
+export type HealthResult = {ok: boolean; pending?: boolean; caveat?: Caveat; message: Message | string}
+export type HealthCheck = (deps: Deps, lang: Lang) => Promise<HealthResult>
 
-export const answer = (ok: boolean, key: string, values?: Message['values']): Answer => ({
+export const buildHealthResult = (ok: boolean, key: string, values?: Message['values']): HealthResult => ({
   ok,
   message: values ? {key, values} : {key},
 })

@@ -5,43 +5,43 @@ import {
   type Deps,
   databaseVersion,
   hasTrigger,
-  isNoColumn,
-  isNoTable,
+  isMissingColumnError,
+  isMissingTableError,
   pendingMigrations,
   translator,
 } from '#core'
 import {addMs, dayMs, hourMs} from '#lib'
-import {jobsInTrouble} from '#services/jobs'
-import {hasMail, mailCheck} from '#services/mail'
+import {countProblemJobs} from '#services/jobs'
+import {isMailEnabled, checkMailDelivery} from '#services/mail'
 import type {Lang} from '#thai'
 import {checkLastBackup} from './backup-check.ts'
-import {type Answer, answer, type Check, type HealthCheck} from './check.ts'
-import {storedTime} from './clock.store.ts'
-import {clockTrouble, lastEventTime} from './clock.ts'
+import {type HealthResult, buildHealthResult, type HealthCheckReport, type HealthCheck} from './check.ts'
+import {readTrustedTime} from './clock.store.ts'
+import {findSystemClockProblem, lastEventTime} from './clock.ts'
 import {checkBackupDisk, checkDataDisk} from './disk-checks.ts'
-import {folderTroubles} from './folders.ts'
-import {hasSentMail, mailDueBefore} from './health.store.ts'
+import {listFolderProblems} from './folders.ts'
+import {hasSentMail, countMailDueBefore} from './health.store.ts'
 
 /**
  * Reports whether every secret record has a reader who has signed in. `readers` lists the permitted readers of each
  * record. The administrator may be the accused, so the message does not reveal whether there are any such records, or
  * how many.
  */
-export function readersAnswer(readers: readonly {lastSignInAt?: string | null}[][], key: string): Answer {
-  if (readers.every((some) => some.some(({lastSignInAt}) => lastSignInAt))) return answer(true, 'health.hasReaders')
+export function checkSecretRecordReaders(readers: readonly {lastSignInAt?: string | null}[][], key: string): HealthResult {
+  if (readers.every((some) => some.some(({lastSignInAt}) => lastSignInAt))) return buildHealthResult(true, 'health.hasReaders')
   return {ok: false, pending: readers.every((some) => some.length > 0), message: {key}}
 }
 
-const database: HealthCheck = async ({db}) => answer(true, 'health.database.ok', {version: await databaseVersion(db)})
+const database: HealthCheck = async ({db}) => buildHealthResult(true, 'health.database.ok', {version: await databaseVersion(db)})
 
 const migrateCommand = `${cliCommand} migrate`
 
 const migrations: HealthCheck = async ({db}) => {
   const pending = await pendingMigrations(db)
   return pending.length === 0
-    ? answer(true, 'health.migrations.ok')
+    ? buildHealthResult(true, 'health.migrations.ok')
     : {
-        ...answer(false, 'health.migrations.pending', {names: pending.join(', '), command: migrateCommand}),
+        ...buildHealthResult(false, 'health.migrations.pending', {names: pending.join(', '), command: migrateCommand}),
         pending: true,
       }
 }
@@ -54,30 +54,30 @@ const guard: HealthCheck = async ({db}) => {
   const guarded =
     (await hasTrigger(db, 'event', 'event_no_update')) && (await hasTrigger(db, 'event', 'event_no_delete'))
   const help = {command: migrateCommand, setting: 'MIGRATION_DATABASE_URL'}
-  return guarded ? answer(true, 'health.guard.ok') : answer(false, 'health.guard.missing', help)
+  return guarded ? buildHealthResult(true, 'health.guard.ok') : buildHealthResult(false, 'health.guard.missing', help)
 }
 
 const secret: HealthCheck = async ({config: {secretFile: file}}) => {
   const {mode} = await stat(file)
   // Windows protects files with access control lists, which Node.js cannot read.
-  if (process.platform === 'win32') return {...answer(true, 'health.secret.unchecked', {file}), caveat: 'unchecked'}
-  if ((mode & 0o077) === 0) return answer(true, 'health.secret.ok')
-  return answer(false, 'health.secret.open', {file, command: `chmod 600 ${file}`})
+  if (process.platform === 'win32') return {...buildHealthResult(true, 'health.secret.unchecked', {file}), caveat: 'unchecked'}
+  if ((mode & 0o077) === 0) return buildHealthResult(true, 'health.secret.ok')
+  return buildHealthResult(false, 'health.secret.open', {file, command: `chmod 600 ${file}`})
 }
 
-const patience = 10 * 60_000
+const maxJobDelayMs = 10 * 60_000
 
 const jobs: HealthCheck = async ({db, clock}) => {
-  const late = addMs(clock.now(), -patience)
+  const late = addMs(clock.now(), -maxJobDelayMs)
   const dayAgo = addMs(clock.now(), -dayMs)
-  const {overdue, failed} = await jobsInTrouble(db, {late, since: dayAgo})
-  if (overdue > 0) return answer(false, 'health.jobs.overdue', {count: overdue})
-  return failed > 0 ? answer(false, 'health.jobs.failed', {count: failed}) : answer(true, 'health.jobs.ok')
+  const {overdue, failed} = await countProblemJobs(db, {late, since: dayAgo})
+  if (overdue > 0) return buildHealthResult(false, 'health.jobs.overdue', {count: overdue})
+  return failed > 0 ? buildHealthResult(false, 'health.jobs.failed', {count: failed}) : buildHealthResult(true, 'health.jobs.ok')
 }
 
 const folders: HealthCheck = async ({config}, lang) => {
-  const troubles = await folderTroubles(config, lang)
-  return troubles.length > 0 ? {ok: false, message: troubles.join(' · ')} : answer(true, 'health.folders.ok')
+  const troubles = await listFolderProblems(config, lang)
+  return troubles.length > 0 ? {ok: false, message: troubles.join(' · ')} : buildHealthResult(true, 'health.folders.ok')
 }
 
 /**
@@ -85,33 +85,33 @@ const folders: HealthCheck = async ({config}, lang) => {
  * nothing before then.
  */
 const mail: HealthCheck = async (deps) => {
-  const found = await mailCheck(deps)
+  const found = await checkMailDelivery(deps)
   if (!found.ok || !deps.config.mail) return found
   const late = addMs(deps.clock.now(), -3 * hourMs)
-  if ((await mailDueBefore(deps.db, late)) > 0) return answer(false, 'health.mail.late')
-  return (await hasSentMail(deps.db)) ? found : {...answer(false, 'health.mail.none'), pending: true}
+  if ((await countMailDueBefore(deps.db, late)) > 0) return buildHealthResult(false, 'health.mail.late')
+  return (await hasSentMail(deps.db)) ? found : {...buildHealthResult(false, 'health.mail.none'), pending: true}
 }
 
-const tolerated = 60_000
+const clockToleranceMs = 60_000
 
 /**
  * Checks that the system clock has not jumped or gone back. Even a small step back matters, because events are ordered
  * by time.
  */
 const clock: HealthCheck = async (deps) => {
-  const trouble = clockTrouble()
+  const trouble = findSystemClockProblem()
   if (trouble) return {ok: false, message: trouble}
-  const stored = await storedTime(deps.db)
+  const stored = await readTrustedTime(deps.db)
   const last = stored === null ? await lastEventTime(deps.db) : Date.parse(stored)
   const now = deps.clock.now()
-  const back = last !== null && last > Date.parse(now) + tolerated
-  return answer(!back, back ? 'health.clock.back' : 'health.clock.ok', {now})
+  const back = last !== null && last > Date.parse(now) + clockToleranceMs
+  return buildHealthResult(!back, back ? 'health.clock.back' : 'health.clock.ok', {now})
 }
 
 const node: HealthCheck = async () => {
   const path = process.execPath
   const isBundled = /node_modules[\\/]node-/.test(path)
-  return answer(true, isBundled ? 'health.node.bundled' : 'health.node.own', {version: process.versions.node, path})
+  return buildHealthResult(true, isBundled ? 'health.node.bundled' : 'health.node.own', {version: process.versions.node, path})
 }
 
 const checks = {
@@ -130,12 +130,12 @@ const checks = {
 }
 
 /** Runs all health checks and translates their messages. A check that throws counts as failed. */
-export async function doctor(deps: Deps, lang: Lang = 'th'): Promise<Check[]> {
+export async function runHealthChecks(deps: Deps, lang: Lang = 'th'): Promise<HealthCheckReport[]> {
   const t = translator(lang)
   const all = [checks, ...deps.modules.map(({healthChecks = {}}) => healthChecks)].flatMap((some) =>
     Object.entries(some),
   )
-  const applicable = all.filter(([name]) => name !== 'mail' || hasMail(deps))
+  const applicable = all.filter(([name]) => name !== 'mail' || isMailEnabled(deps))
   return Promise.all(
     applicable.map(async ([name, ask]) => {
       const {
@@ -143,11 +143,11 @@ export async function doctor(deps: Deps, lang: Lang = 'th'): Promise<Check[]> {
         pending = false,
         caveat = null,
         message,
-      } = await ask(deps, lang).catch(async (error: unknown): Promise<Answer> => {
-        const isOld = (isNoTable(error) || isNoColumn(error)) && (await pendingMigrations(deps.db)).length > 0
-        if (isOld) return {...answer(false, 'health.afterUpgrade'), pending: true}
+      } = await ask(deps, lang).catch(async (error: unknown): Promise<HealthResult> => {
+        const isOld = (isMissingTableError(error) || isMissingColumnError(error)) && (await pendingMigrations(deps.db)).length > 0
+        if (isOld) return {...buildHealthResult(false, 'health.afterUpgrade'), pending: true}
         const {code, message: why} = error as {code?: string; message?: string}
-        return answer(false, 'health.impossible', {why: code ?? why ?? ''})
+        return buildHealthResult(false, 'health.impossible', {why: code ?? why ?? ''})
       })
       return {
         name,

@@ -1,25 +1,25 @@
 import {type Caller, can, type Deps, transact} from '#core'
-import {forbidden, hasClockLeapt, invalidField, newId, trustTime} from '#lib'
+import {forbidden, hasClockLeapt, invalidField, newId, setTrustedTime} from '#lib'
 import {bangkokDay, type Day} from '#thai'
-import {storeTime} from './clock.store.ts'
-import {buddhistYearTrouble, clockReadings, judgeClock} from './clock.ts'
+import {storeTrustedTime} from './clock.store.ts'
+import {findBuddhistYearProblem, clockReadings, evaluateSystemClock} from './clock.ts'
 
 /**
  * Accepts the system clock after a time jump. The user enters `day` from a calendar, so that a wrong clock is not
  * confirmed by a careless click.
  * @throws Refusal forbidden; invalid if `day` differs from the system date
  */
-export async function confirmDate(deps: Deps, caller: Caller, day: Day): Promise<void> {
+export async function confirmSystemDate(deps: Deps, caller: Caller, day: Day): Promise<void> {
   if (!can(caller.ability, 'confirm', 'Health', {})) throw forbidden()
   const {now, last} = clockReadings()
-  const era = buddhistYearTrouble()
+  const era = findBuddhistYearProblem()
   if (era) throw invalidField('day', era.key, era.values)
   if (day !== bangkokDay(now)) throw invalidField('day', 'health.clock.otherDay', {now})
   if (!hasClockLeapt()) return
   // Trust the new time first, so that the event is stamped with it.
-  trustTime(Date.parse(now))
+  setTrustedTime(Date.parse(now))
   await transact(deps, caller, async (tx) => {
-    await storeTime(tx.db, now)
+    await storeTrustedTime(tx.db, now)
     tx.record({
       type: 'health.clock.confirmed',
       subject: 'Health',
@@ -28,5 +28,5 @@ export async function confirmDate(deps: Deps, caller: Caller, day: Day): Promise
       after: {day},
       alert: {key: 'health.clock.alert', values: {now, last}},
     })
-  }).finally(() => judgeClock(deps.db))
+  }).finally(() => evaluateSystemClock(deps.db))
 }

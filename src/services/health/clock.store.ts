@@ -1,5 +1,5 @@
 import type {Kysely} from 'kysely'
-import {type Database, isNoTable, type Reader, upsert, type Writer} from '#core'
+import {type Database, isMissingTableError, type Reader, upsert, type Writer} from '#core'
 
 declare module '#core' {
   interface Database {
@@ -13,23 +13,23 @@ const name = 'clock'
  * Reads the last trusted time. Returns null for a new installation, a restored backup, or data from a version that did
  * not store the time.
  */
-export const storedTime = (db: Reader): Promise<string | null> =>
+export const readTrustedTime = (db: Reader): Promise<string | null> =>
   db
     .selectFrom('trustedTime')
     .select('at')
     .executeTakeFirst()
     .then(
       (row) => row?.at ?? null,
-      (error) => (isNoTable(error) ? null : Promise.reject(error)),
+      (error) => (isMissingTableError(error) ? null : Promise.reject(error)),
     )
 
 /** Updates the trusted time, unless another process has changed it since `from` was read. */
-export const advanceTime = (db: Kysely<Database>, from: string | null, at: string): Promise<unknown> =>
+export const advanceTrustedTime = (db: Kysely<Database>, from: string | null, at: string): Promise<unknown> =>
   from === null
     ? db.insertInto('trustedTime').values({name, at}).execute()
     : db.updateTable('trustedTime').set({at}).where('at', '=', from).execute()
 
-export const storeTime = (db: Writer, at: string) => upsert(db, 'trustedTime', {name, at}, ['name'], {at}).execute()
+export const storeTrustedTime = (db: Writer, at: string) => upsert(db, 'trustedTime', {name, at}, ['name'], {at}).execute()
 
-export const confirmations = (db: Reader) =>
+export const selectClockConfirmations = (db: Reader) =>
   db.selectFrom('event').select('subjectId as id').where('subject', '=', 'Health')

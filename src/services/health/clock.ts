@@ -2,19 +2,19 @@
 // database.
 import {setTimeout as pause} from 'node:timers/promises'
 import {decodeTime} from 'ulid'
-import {cliCommand, type Deps, isNoTable, isRestoring, newestEvent, type Reader, translator} from '#core'
+import {cliCommand, type Deps, isMissingTableError, isRestoring, findNewestEventId, type Reader, translator} from '#core'
 import {
   clockDriftMs,
   dayMs,
   hasClockLeapt,
   isBuddhistClock,
-  isLeapFrom,
+  hasClockLeaptSince,
   type Message,
   minuteMs,
   trustedNow,
-  trustTime,
+  setTrustedTime,
 } from '#lib'
-import {advanceTime, storedTime} from './clock.store.ts'
+import {advanceTrustedTime, readTrustedTime} from './clock.store.ts'
 
 export const clockPath = '/health/clock'
 
@@ -28,9 +28,9 @@ const pollMs = 2000
 
 /** Returns the time of the newest audit event, or null if the trail or the database is empty. */
 export const lastEventTime = (db: Reader): Promise<number | null> =>
-  newestEvent(db).then(
+  findNewestEventId(db).then(
     (id) => (id === null ? null : decodeTime(id)),
-    (error) => (isNoTable(error) ? null : Promise.reject(error)),
+    (error) => (isMissingTableError(error) ? null : Promise.reject(error)),
   )
 
 /**
@@ -38,26 +38,26 @@ export const lastEventTime = (db: Reader): Promise<number | null> =>
  * clock jumps. Writes nothing.
  * @returns the stored time
  */
-export async function judgeClock(db: Reader): Promise<string | null> {
-  const stored = await storedTime(db)
+export async function evaluateSystemClock(db: Reader): Promise<string | null> {
+  const stored = await readTrustedTime(db)
   const last = stored === null ? await lastEventTime(db) : Date.parse(stored)
-  if (last === null || !isLeapFrom(last, stored === null ? restoredAheadMs : undefined)) trustTime(Date.now())
+  if (last === null || !hasClockLeaptSince(last, stored === null ? restoredAheadMs : undefined)) setTrustedTime(Date.now())
   else {
     // The time is stored only once a minute, and new events must sort after the events of that minute.
     const newest = (await lastEventTime(db)) ?? last
-    trustTime(1 + (newest > last && newest < last + clockDriftMs ? newest : last))
+    setTrustedTime(1 + (newest > last && newest < last + clockDriftMs ? newest : last))
   }
   return stored
 }
 
 /** Checks the system clock and, if it is trusted, stores the current time at most once a minute. */
-export async function followClock({db, log}: Deps): Promise<void> {
-  const stored = await judgeClock(db)
+export async function syncTrustedTime({db, log}: Deps): Promise<void> {
+  const stored = await evaluateSystemClock(db)
   const now = trustedNow()
   if (hasClockLeapt() || (stored !== null && now - Date.parse(stored) < minuteMs)) return
   if (await isRestoring(db)) return
   // A failed write is only logged, because the `doctor` command must still work on a full disk.
-  await advanceTime(db, stored, new Date(now).toISOString()).catch((err) => log.debug({err}, 'clock'))
+  await advanceTrustedTime(db, stored, new Date(now).toISOString()).catch((err) => log.debug({err}, 'clock'))
 }
 
 /**
@@ -66,13 +66,13 @@ export async function followClock({db, log}: Deps): Promise<void> {
  */
 export async function watchClock(deps: Deps): Promise<() => Promise<void>> {
   const closing = new AbortController()
-  await judgeClock(deps.db)
+  await evaluateSystemClock(deps.db)
   async function loop() {
     let wasTrusted = true
     do {
       // An unreachable database is already reported by the jobs and by `/health`.
-      await followClock(deps).catch((err) => deps.log.debug({err}, 'clock'))
-      const trouble = clockTrouble()
+      await syncTrustedTime(deps).catch((err) => deps.log.debug({err}, 'clock'))
+      const trouble = findSystemClockProblem()
       if (trouble && wasTrusted) process.stderr.write(`Mukda: ${translator('en')(trouble.key, trouble.values)}\n`)
       wasTrusted = !trouble
     } while (await pause(pollMs, true, {signal: closing.signal, ref: false}).catch(() => false))
@@ -86,14 +86,14 @@ export async function watchClock(deps: Deps): Promise<() => Promise<void>> {
 
 export const clockReadings = () => ({now: new Date().toISOString(), last: new Date(trustedNow()).toISOString()})
 
-export function buddhistYearTrouble(): Message | null {
+export function findBuddhistYearProblem(): Message | null {
   const year = new Date().getFullYear()
   return isBuddhistClock() ? {key: 'health.clock.era', values: {year: `${year}`, meant: `${year - 543}`}} : null
 }
 
 /** Returns a message that explains the clock problem and its remedy, or null if the clock is trusted. */
-export function clockTrouble(): Message | null {
-  if (isBuddhistClock()) return buddhistYearTrouble()
+export function findSystemClockProblem(): Message | null {
+  if (isBuddhistClock()) return findBuddhistYearProblem()
   const how = {path: clockPath, command: `${cliCommand} clock confirm YYYY-MM-DD`}
   return hasClockLeapt() ? {key: 'health.clock.leapt', values: {...clockReadings(), ...how}} : null
 }
@@ -102,7 +102,7 @@ export function clockTrouble(): Message | null {
  * Asserts that the system clock is not set to a Buddhist Era year. Call this before opening a database.
  * @throws Error with the cause
  */
-export function refuseBuddhistClock(t = translator('en')): void {
-  const trouble = buddhistYearTrouble()
+export function assertGregorianClock(t = translator('en')): void {
+  const trouble = findBuddhistYearProblem()
   if (trouble) throw new Error(t(trouble.key, trouble.values))
 }

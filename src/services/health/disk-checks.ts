@@ -3,8 +3,8 @@ import {stat, statfs} from 'node:fs/promises'
 import {dirname} from 'node:path'
 import {type Deps, databaseSize, embeddedDatabaseFile, localServerFolder} from '#core'
 import {recordedBackupFiles} from '#services/backup'
-import {answer, type HealthCheck} from './check.ts'
-import {folderTrouble} from './folders.ts'
+import {buildHealthResult, type HealthCheck} from './check.ts'
+import {findFolderProblem} from './folders.ts'
 
 const gigabyte = 1024 ** 3
 const minFreeBytes = gigabyte
@@ -18,7 +18,7 @@ async function freeBytes(path: string): Promise<number> {
 export const checkDataDisk: HealthCheck = async ({config: {dataDir: folder}}) => {
   const free = await freeBytes(folder)
   const ok = free >= minFreeBytes
-  return answer(ok, ok ? 'health.disk.ok' : 'health.disk.low', {gigabytes: inGigabytes(free), folder})
+  return buildHealthResult(ok, ok ? 'health.disk.ok' : 'health.disk.low', {gigabytes: inGigabytes(free), folder})
 }
 
 /** Checks that the backup disk has room for two more backups, and that it is not the database's disk. */
@@ -26,17 +26,17 @@ export const checkBackupDisk: HealthCheck = async (deps, lang) => {
   const folder = deps.config.backupDir
   // `checkLastBackup` already reports an unset or unwritable folder. Querying a network share that hangs would block
   // this check.
-  if (folder === null || (await folderTrouble('BACKUP_DIR', folder, lang)))
-    return {...answer(true, 'health.backupDisk.unchecked'), caveat: 'unchecked'}
+  if (folder === null || (await findFolderProblem('BACKUP_DIR', folder, lang)))
+    return {...buildHealthResult(true, 'health.backupDisk.unchecked'), caveat: 'unchecked'}
   const disk = await findDisk(folder)
   const free = await freeBytes(disk.path)
   const needed = minFreeBytes + 2 * (await estimateBackupBytes(deps))
   const values = {folder, gigabytes: inGigabytes(free), needed: inGigabytes(needed), setting: 'BACKUP_DIR'}
-  if (free < needed) return answer(false, 'health.backupDisk.low', values)
+  if (free < needed) return buildHealthResult(false, 'health.backupDisk.low', values)
   const databasePath = embeddedDatabaseFile(deps.config.databaseUrl) ?? (await localServerFolder(deps.db))
   if (databasePath && (await findDisk(databasePath)).device === disk.device)
-    return {...answer(true, 'health.backupDisk.shared', values), caveat: 'warning'}
-  return answer(true, 'health.disk.ok', values)
+    return {...buildHealthResult(true, 'health.backupDisk.shared', values), caveat: 'warning'}
+  return buildHealthResult(true, 'health.disk.ok', values)
 }
 
 async function estimateBackupBytes({db}: Deps): Promise<number> {

@@ -1,6 +1,6 @@
 // Tells the administrator that the latest backup failed.
 import {makeBackupJob} from '#services/backup'
-import {lastAttempt} from '#services/jobs'
+import {findLastJobAttempt} from '#services/jobs'
 import type {ReadTasks} from '#services/tasks'
 
 /**
@@ -8,6 +8,6 @@ import type {ReadTasks} from '#services/tasks'
  * page hides a task that has the same link as a step.
  */
 export const failedBackupTasks: ReadTasks = async ({db, config}) =>
-  !config.demo && config.backupDir && (await lastAttempt(db, makeBackupJob))?.error
+  !config.demo && config.backupDir && (await findLastJobAttempt(db, makeBackupJob))?.error
     ? [{label: {key: 'health.backup.look'}, about: {key: 'health.title'}, href: '/health#checks'}]
     : []

@@ -1,14 +1,14 @@
 import {can, type DatabaseSize, type Deps, databaseSize, type Translate} from '#core'
 import {forbidden, hasClockLeapt, newId, Refusal} from '#lib'
 import {isKeyCopied} from '#services/backup'
-import {fileSize} from '#services/files'
-import {causeText, jobCounts, jobRow, unfinishedJobs} from '#services/jobs'
+import {formatFileSize} from '#services/files'
+import {formatJobFailure, jobCounts, jobRow, unfinishedJobs} from '#services/jobs'
 import {type Ctx, fact, field, formGroup, formModel, pageHead, type Routes, show, translatorFor} from '#web'
 import manifest from '../../../package.json' with {type: 'json'}
-import {type Check, type CheckStatus, needsAttention, statusOfCheck} from './check.ts'
-import {doctor} from './checks.ts'
-import {confirmDate} from './clock.actions.ts'
-import {buddhistYearTrouble, clockPath, clockReadings} from './clock.ts'
+import {type HealthCheckReport, type CheckStatus, needsAttention, statusOfCheck} from './check.ts'
+import {runHealthChecks} from './checks.ts'
+import {confirmSystemDate} from './clock.actions.ts'
+import {findBuddhistYearProblem, clockPath, clockReadings} from './clock.ts'
 
 /**
  * Registers the administrator's `/health` page and the clock confirmation form. Requests without a session are answered
@@ -27,12 +27,12 @@ export function healthRoutes(router: Routes, deps: Deps): void {
   form('clock', {
     path: clockPath,
     requireOpen() {
-      const trouble = buddhistYearTrouble()
+      const trouble = findBuddhistYearProblem()
       if (trouble) throw new Refusal('conflict', trouble)
     },
     fields: {day: field.date({label: 'health.clock.day'})},
     page: (_, t) => ({lead: t(hasClockLeapt() ? 'health.clock.ask' : 'health.clock.believed', clockReadings())}),
-    handle: (caller, {day}) => confirmDate(deps, caller, day),
+    handle: (caller, {day}) => confirmSystemDate(deps, caller, day),
   })
 }
 
@@ -41,7 +41,7 @@ async function showHealth(ctx: Ctx, deps: Deps): Promise<void> {
   if (!can(caller.ability, 'read', 'Health', {})) throw forbidden()
   const [isCopied, checks, counts, jobs, size] = await Promise.all([
     isKeyCopied(deps.db),
-    doctor(deps, lang),
+    runHealthChecks(deps, lang),
     jobCounts(deps.db),
     unfinishedJobs(deps.db),
     databaseSize(deps.db),
@@ -62,7 +62,7 @@ async function showHealth(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 type Health = {
-  checks: Check[]
+  checks: HealthCheckReport[]
   counts: Record<string, number>
   jobs: Awaited<ReturnType<typeof unfinishedJobs>>
   size: DatabaseSize
@@ -75,8 +75,8 @@ type Health = {
   uptime: number
 }
 
-const mostTables = 8
-const countedBy = 1000
+const maxTables = 8
+const rowCountRounding = 1000
 
 function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}: Health, t: Translate) {
   const button = () => formModel({fields: [], submission: newId()}, {}, [], t)
@@ -94,21 +94,21 @@ function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}:
       fact(t('health.fact.node'), process.versions.node),
       fact(t('health.fact.uptime'), uptimeText(uptime, t)),
       fact(t('health.fact.dataDir'), dataDir),
-      fact(t('health.fact.size'), fileSize(size.bytes)),
+      fact(t('health.fact.size'), formatFileSize(size.bytes)),
       fact(t('health.fact.jobs'), t('health.jobCounts', {waiting, running: counts.running ?? 0, failed})),
     ],
-    jobs: jobs.map((job) => ({...jobRow(job, t), cause: causeText(job, t)})),
+    jobs: jobs.map((job) => ({...jobRow(job, t), cause: formatJobFailure(job, t)})),
     tables: size.tables
       .filter(({table}) => !/^(kysely|migration)_/.test(table))
       // Counts are rounded, because an exact one could reveal a single secret record.
-      .map(({table, rows}) => ({table, rows: rows - (rows % countedBy)}))
+      .map(({table, rows}) => ({table, rows: rows - (rows % rowCountRounding)}))
       .sort((a, b) => b.rows - a.rows || a.table.localeCompare(b.table))
-      .slice(0, mostTables)
-      .map(({table, rows}) => ({table, rows: `${rows === 0 ? '< ' : ''}${(rows || countedBy).toLocaleString('en')}`})),
+      .slice(0, maxTables)
+      .map(({table, rows}) => ({table, rows: `${rows === 0 ? '< ' : ''}${(rows || rowCountRounding).toLocaleString('en')}`})),
   }
 }
 
-function summariseChecks(checks: Check[], t: Translate): string {
+function summariseChecks(checks: HealthCheckReport[], t: Translate): string {
   const {fault, warning, pending} = Object.groupBy(checks, statusOfCheck)
   if (fault) return t('health.wrong', {count: fault.length})
   if (warning) return t('health.hasWarning')
@@ -123,7 +123,7 @@ const badges: Record<CheckStatus, {key: string; tone: string}> = {
   fault: {key: 'health.bad', tone: 'attention'},
 }
 
-function checkRow(check: Check, t: Translate) {
+function checkRow(check: HealthCheckReport, t: Translate) {
   const {key, tone} = badges[statusOfCheck(check)]
   return {
     ...check,

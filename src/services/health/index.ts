@@ -2,10 +2,10 @@
 
 import {canSome, type Deps, hasRole, type Module} from '#core'
 import {once} from '#lib'
-import {tasksFor, whoCan} from '#services/tasks'
+import {defineTaskSource, whoCan} from '#services/tasks'
 import type {Middleware} from '#web'
 import type {HealthCheck} from './check.ts'
-import {confirmations} from './clock.store.ts'
+import {selectClockConfirmations} from './clock.store.ts'
 import {failedBackupTasks} from './failed-backup.tasks.ts'
 
 declare module '#core' {
@@ -19,14 +19,14 @@ declare module '#core' {
 }
 
 export {type CheckStatus, type HealthCheck, needsAttention, statusOfCheck} from './check.ts'
-export {doctor, readersAnswer} from './checks.ts'
-export {confirmDate} from './clock.actions.ts'
-export {followClock, judgeClock, refuseBuddhistClock, watchClock} from './clock.ts'
-export {folderTroubles} from './folders.ts'
+export {runHealthChecks, checkSecretRecordReaders} from './checks.ts'
+export {confirmSystemDate} from './clock.actions.ts'
+export {syncTrustedTime, evaluateSystemClock, assertGregorianClock, watchClock} from './clock.ts'
+export {listFolderProblems} from './folders.ts'
 
 /** Creates the metrics middleware lazily, so that prom-client is loaded only if metrics are enabled. */
-export function metrics(deps: Deps, token: string): Middleware {
-  const middleware = once(async () => (await import('./metrics.ts')).measure(deps, token))
+export function lazyMetricsMiddleware(deps: Deps, token: string): Middleware {
+  const middleware = once(async () => (await import('./metrics.ts')).createMetricsMiddleware(deps, token))
   return async (ctx, next) => (await middleware())(ctx, next)
 }
 
@@ -40,10 +40,10 @@ export const health: Module = {
   records: {
     Health: {
       label: 'health.title',
-      readable: (db, ability) => (canSome(ability, 'read', 'Health') ? confirmations(db) : null),
+      readable: (db, ability) => (canSome(ability, 'read', 'Health') ? selectClockConfirmations(db) : null),
     },
   },
-  tasks: [tasksFor(whoCan('read', 'Health'), failedBackupTasks)],
+  tasks: [defineTaskSource(whoCan('read', 'Health'), failedBackupTasks)],
   nav: [
     {
       label: 'health.nav',

@@ -4,16 +4,16 @@ import {hash, timingSafeEqual} from 'node:crypto'
 import {setTimeout as pause} from 'node:timers/promises'
 import {collectDefaultMetrics, Gauge, Histogram, Registry} from 'prom-client'
 import type {Deps} from '#core'
-import {lastBackup} from '#services/backup'
+import {findLastBackupTime} from '#services/backup'
 import {jobCounts} from '#services/jobs'
 import type {Ctx, Middleware} from '#web'
-import {doctor} from './checks.ts'
-import {mailDueBefore} from './health.store.ts'
+import {runHealthChecks} from './checks.ts'
+import {countMailDueBefore} from './health.store.ts'
 
 const digest = (text: string) => hash('sha256', text, 'buffer')
 
 /** Creates middleware that times every request and serves `/metrics` to clients with the bearer token. */
-export function measure(deps: Deps, token: string): Middleware {
+export function createMetricsMiddleware(deps: Deps, token: string): Middleware {
   const own = new Registry()
   collectDefaultMetrics({register: own})
   const requests = new Histogram({
@@ -30,7 +30,7 @@ export function measure(deps: Deps, token: string): Middleware {
       return ctx.set('WWW-Authenticate', 'Bearer')
     }
     ctx.set('Content-Type', own.contentType)
-    ctx.body = (await Promise.all([ofInstallation(deps), own.metrics()])).join('\n')
+    ctx.body = (await Promise.all([collectInstallationMetrics(deps), own.metrics()])).join('\n')
   }
 
   return async function measureRequest(ctx, next) {
@@ -43,20 +43,20 @@ export function measure(deps: Deps, token: string): Middleware {
 }
 
 /** Shorter than Prometheus's ten-second timeout, so that a hanging database is still reported. */
-const patienceMs = 8000
+const databaseTimeoutMs = 8000
 
 /**
  * Collects the database, health, job, backup and mail metrics. They are rebuilt for each scrape, so that unreadable
  * values are absent instead of stale.
  */
-async function ofInstallation(deps: Deps): Promise<string> {
+async function collectInstallationMetrics(deps: Deps): Promise<string> {
   const {db, clock} = deps
   const registry = new Registry()
   const gauge = (name: string, help: string, ...labelNames: string[]) =>
     new Gauge({name: `mukda_${name}`, help, labelNames, registers: [registry]})
   const read = await Promise.race([
-    Promise.all([doctor(deps), jobCounts(db), lastBackup(db), mailDueBefore(db, clock.now())]).catch(() => null),
-    pause(patienceMs, null, {ref: false}),
+    Promise.all([runHealthChecks(deps), jobCounts(db), findLastBackupTime(db), countMailDueBefore(db, clock.now())]).catch(() => null),
+    pause(databaseTimeoutMs, null, {ref: false}),
   ])
   gauge('database_up', 'Whether the database answers.').set(read ? 1 : 0)
   if (!read) return registry.metrics()

@@ -2,10 +2,10 @@ import {readFile} from 'node:fs/promises'
 import {join} from 'node:path'
 import type {Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {type Ctx, type DefinePages, pageHead, queryOf, show, translatorFor, trustedHtml} from '#web'
-import {guidesIn, isFor, tasksAt} from './find-tasks.ts'
-import {docsFolder, type ManualPage, manualFiles, manualPage, pathOfFile, type Section, sectionPath} from './manual.ts'
-import {htmlOf} from './markdown.ts'
+import {type Ctx, type DefinePages, pageHead, parseQueryParams, show, translatorFor, trustedHtml} from '#web'
+import {listHelpGuides, isHelpForActor, findHelpTasksForPath} from './find-tasks.ts'
+import {docsFolder, type ManualPage, manualFiles, loadManualPage, manualFileUrl, type ManualSection, manualSectionPath} from './manual.ts'
+import {renderManualHtml} from './markdown.ts'
 
 export const helpRoutes: DefinePages = (router, deps) => {
   router.get('/help', (ctx) => showHelp(ctx, deps))
@@ -20,13 +20,13 @@ export const helpRoutes: DefinePages = (router, deps) => {
   })
 }
 
-const sectionModel = (page: ManualPage, {id, title, markdown}: Section) => ({
+const sectionModel = (page: ManualPage, {id, title, markdown}: ManualSection) => ({
   id,
   title,
-  html: trustedHtml(htmlOf(page, markdown)),
+  html: trustedHtml(renderManualHtml(page, markdown)),
 })
 
-const linkTo = ({title, file}: ManualPage) => ({label: title, href: pathOfFile(file)})
+const linkTo = ({title, file}: ManualPage) => ({label: title, href: manualFileUrl(file)})
 
 function heading(ctx: Ctx, title: string) {
   const crumbs = [
@@ -39,7 +39,7 @@ function heading(ctx: Ctx, title: string) {
 /** Shows the help tasks for the page named by `?page=`, or the list of all guides if no task matches. */
 function showHelp(ctx: Ctx, deps: Deps): void {
   const {caller, lang} = ctx.state
-  const tasks = tasksAt(queryOf(ctx).page ?? '', caller.actor, lang)
+  const tasks = findHelpTasksForPath(parseQueryParams(ctx).page ?? '', caller.actor, lang)
   if (tasks.length === 0) show(ctx, deps, 'help/index', contentsModel(ctx))
   else
     show(ctx, deps, 'help/page', {
@@ -54,10 +54,10 @@ function showHelp(ctx: Ctx, deps: Deps): void {
 
 function contentsModel(ctx: Ctx) {
   const {caller, lang} = ctx.state
-  const guides = guidesIn(lang).map((guide) => ({
+  const guides = listHelpGuides(lang).map((guide) => ({
     ...linkTo(guide),
-    isOwn: isFor(caller.actor, guide),
-    tasks: guide.sections.map((task) => ({label: task.title, href: sectionPath(guide, task)})),
+    isOwn: isHelpForActor(caller.actor, guide),
+    tasks: guide.sections.map((task) => ({label: task.title, href: manualSectionPath(guide, task)})),
   }))
   return {
     ...pageHead(translatorFor(ctx)('help.title')),
@@ -67,12 +67,12 @@ function contentsModel(ctx: Ctx) {
 }
 
 function showManualPage(ctx: Ctx, deps: Deps, name: string): void {
-  const page = orNotFound(manualPage(name, ctx.state.lang))
+  const page = orNotFound(loadManualPage(name, ctx.state.lang))
   show(ctx, deps, 'help/page', {
     ...heading(ctx, page.title),
     lang: page.lang,
     isInOtherLanguage: page.lang !== ctx.state.lang,
-    lead: page.lead ? trustedHtml(htmlOf(page, page.lead)) : null,
+    lead: page.lead ? trustedHtml(renderManualHtml(page, page.lead)) : null,
     sections: page.sections.map((section) => sectionModel(page, section)),
     guides: [],
   })

@@ -1,7 +1,7 @@
 // Serves the manual under `docs/` as help pages inside Mukda.
 import type {Module} from '#core'
 
-export {pathsOfTasks, tasksWith} from './find-tasks.ts'
+export {searchHelpTaskPaths, searchHelpTasks} from './find-tasks.ts'
 
 export const help: Module = {
   name: 'help',

@@ -23,7 +23,7 @@ export const guideNames = [
  * A section of a manual page. `pages` lists the paths whose help button opens the section, `roles` the roles it is
  * limited to, and `keywords` extra search terms.
  */
-export type Section = {
+export type ManualSection = {
   id: string
   title: string
   markdown: string
@@ -35,7 +35,7 @@ export type Section = {
 /**
  * A parsed page of the manual. `file` is relative to `docs/`, and `roles` lists the roles that the page is written for.
  */
-export type ManualPage = {file: string; lang: Lang; title: string; lead: string; roles: string[]; sections: Section[]}
+export type ManualPage = {file: string; lang: Lang; title: string; lead: string; roles: string[]; sections: ManualSection[]}
 
 /**
  * The folders of the English pages; the few Thai pages are directly under `th/`. A page's URL does not include its
@@ -50,7 +50,7 @@ export const manualFiles = once(() => {
 })
 
 /** Converts a heading to an anchor as GitHub does, so that the same links work there. */
-export const anchorOf = (heading: string): string =>
+export const headingToAnchor = (heading: string): string =>
   heading
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N} _-]/gu, '')
@@ -62,13 +62,13 @@ export const anchorOf = (heading: string): string =>
  */
 const hiddenLine = /^<!--|^\[(English|ภาษาไทย)\]\(\S+\)$/
 
-function parseSection(text: string): Section {
+function parseSection(text: string): ManualSection {
   const [heading = '', ...lines] = text.split('\n')
   const title = heading.replace(/^#+ |`/g, '')
   const shown = lines.filter((line) => !hiddenLine.test(line))
   const list = (name: string) => new RegExp(`<!-- ${name}: (.+) -->`).exec(text)?.[1]?.split(' ') ?? []
   return {
-    id: anchorOf(title),
+    id: headingToAnchor(title),
     title,
     markdown: shown.join('\n').trim(),
     pages: list('pages'),
@@ -86,7 +86,7 @@ function parsePage(file: string): ManualPage {
 const cachedPages = new Map<string, ManualPage>()
 
 /** Loads a manual page such as `help/hr` or `install`, falling back to the other language if it has no translation. */
-export function manualPage(name: string, lang: Lang): ManualPage | null {
+export function loadManualPage(name: string, lang: Lang): ManualPage | null {
   const file = [`${lang}/`, '', ...folders, 'th/']
     .map((folder) => `${folder}${name}.md`)
     .find((each) => manualFiles().has(each))
@@ -94,11 +94,11 @@ export function manualPage(name: string, lang: Lang): ManualPage | null {
 }
 
 /** The path at which a file is served; null if it is not. */
-export function pathOfFile(file: string): string | null {
+export function manualFileUrl(file: string): string | null {
   if (!manualFiles().has(file)) return null
   const name = file.replace(/^.*\/|\.md$/g, '')
   if (name.endsWith('.webp')) return `/help/images/${file.startsWith('th/') ? 'th' : 'en'}/${name}`
   return file.includes('help/') ? `/help/${name}` : `/help/reference/${name}`
 }
 
-export const sectionPath = ({file}: ManualPage, {id}: Section): string => `${pathOfFile(file)}#${id}`
+export const manualSectionPath = ({file}: ManualPage, {id}: ManualSection): string => `${manualFileUrl(file)}#${id}`

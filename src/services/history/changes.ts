@@ -10,28 +10,28 @@ import {
   translator,
 } from '#core'
 import type {Lang} from '#thai'
-import {readableOf} from './reach.store.ts'
-import {describeValue, fieldLabel, idsIn, type RecordNames} from './text.ts'
-import {readableAmong} from './trail-list.store.ts'
+import {selectReadableIds} from './reach.store.ts'
+import {describeValue, findTrailFieldLabel, listReferencedIds, type RecordNames} from './text.ts'
+import {findReadableEventSubjects} from './trail-list.store.ts'
 
-export type Change = {field: string; label: string; before: string | null; after: string | null}
+export type AuditFieldChange = {field: string; label: string; before: string | null; after: string | null}
 
 type EventWithPayload = {event: Pick<EventTable, 'subject' | 'subjectId' | 'unitId'>; payload: Payload | null}
 
 /** All changed fields that have a label and that the reader may see. */
-export function changesOf(
+export function listVisibleChanges(
   {event, payload}: EventWithPayload,
   kind: RecordKind,
   ability: Ability,
   lang: Lang,
   names: RecordNames,
-): Change[] {
+): AuditFieldChange[] {
   const {before = {}, after = {}} = payload ?? {}
   const may = kind.fields?.(ability, event) ?? (() => true)
   const t = translator(lang)
   // Fields of `after` come first, because they begin with the unchanged ones that say what the change is about.
-  return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): Change[] => {
-    const label = may(field) ? fieldLabel(event.subject, field, t, kind) : null
+  return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): AuditFieldChange[] => {
+    const label = may(field) ? findTrailFieldLabel(event.subject, field, t, kind) : null
     const was = describeValue(field, before[field], lang, names, kind)
     const is = describeValue(field, after[field], lang, names, kind)
     const isShown = label !== null && was !== undefined && is !== undefined && (was !== null || is !== null)
@@ -43,7 +43,7 @@ export function changesOf(
  * Returns an event's reason only if the reader may see all of the event's changed fields, because the reason may
  * mention any of them.
  */
-export function reasonFor({event, payload}: EventWithPayload, kind: RecordKind, ability: Ability): string | null {
+export function getVisibleReason({event, payload}: EventWithPayload, kind: RecordKind, ability: Ability): string | null {
   const may = kind.fields?.(ability, event) ?? (() => true)
   const fields = [...Object.keys(payload?.before ?? {}), ...Object.keys(payload?.after ?? {})]
   if (kind.reasonField) fields.push(kind.reasonField)
@@ -51,7 +51,7 @@ export function reasonFor({event, payload}: EventWithPayload, kind: RecordKind, 
 }
 
 /** Loads the names of records by id, with caching and without a permission check. */
-export const recordNames = cached(
+export const loadRecordNames = cached(
   async (db, kind: RecordKind | undefined, ids: string[], lang: Lang) => (await kind?.names?.(db, ids, lang)) ?? [],
 )
 
@@ -59,7 +59,7 @@ export const recordNames = cached(
  * Loads the names of the readable records that these payloads refer to. Uses one query to check access, and one per
  * record type for the names.
  */
-export async function namesIn(
+export async function loadReferencedNames(
   db: Reader,
   kinds: Map<string, RecordKind>,
   ability: Ability,
@@ -68,19 +68,19 @@ export async function namesIn(
 ): Promise<RecordNames> {
   const bySubject = new Map<string, Set<string>>()
   for (const payload of payloads)
-    for (const [subject, id] of [...idsIn(payload?.before ?? {}), ...idsIn(payload?.after ?? {})])
+    for (const [subject, id] of [...listReferencedIds(payload?.before ?? {}), ...listReferencedIds(payload?.after ?? {})])
       bySubject.set(subject, (bySubject.get(subject) ?? new Set()).add(id))
   const names = new Map<string, string>()
   const lookups = [...bySubject].flatMap(([subject, ids]) => {
     const kind = kinds.get(subject)
-    const readable = kind?.names ? readableOf(db, ability, kind) : null
+    const readable = kind?.names ? selectReadableIds(db, ability, kind) : null
     return readable ? [{subject, ids: [...ids], readable}] : []
   })
-  const seen = await readableAmong(db, lookups)
+  const seen = await findReadableEventSubjects(db, lookups)
   for (const {subject} of lookups) {
     const ids = seen.filter((each) => each.subject === subject).map(({subjectId}) => subjectId)
     if (ids.length === 0) continue
-    for (const [id, name] of await recordNames(db, kinds.get(subject), ids, lang)) names.set(`${subject} ${id}`, name)
+    for (const [id, name] of await loadRecordNames(db, kinds.get(subject), ids, lang)) names.set(`${subject} ${id}`, name)
   }
   return (subject, id) => names.get(`${subject} ${id}`) ?? null
 }
@@ -89,17 +89,17 @@ export async function namesIn(
  * Lists the fields that an event changes, formatted in Thai. Checks no permission, so the caller must decide who sees
  * the result.
  */
-export async function changedFields(
+export async function describeChangedFields(
   db: Reader,
   kinds: Map<string, RecordKind>,
   {subject, before, after = {}}: NewEvent,
-): Promise<Change[]> {
+): Promise<AuditFieldChange[]> {
   const names = new Map<string, string | undefined>()
-  for (const [of, id] of [...idsIn(before ?? {}), ...idsIn(after)])
+  for (const [of, id] of [...listReferencedIds(before ?? {}), ...listReferencedIds(after)])
     names.set(id, (await kinds.get(of)?.names?.(db, [id], 'th'))?.get(id))
   const kind = kinds.get(subject)
   return Object.keys(before ?? after).flatMap((field) => {
-    const label = fieldLabel(subject, field, translator('th'), kind)
+    const label = findTrailFieldLabel(subject, field, translator('th'), kind)
     const text = (value: unknown) => describeValue(field, value, 'th', (_, id) => names.get(id) ?? null, kind) ?? null
     const change = {before: text(before?.[field]), after: text(after[field])}
     return label && change.before !== change.after ? {field, label, ...change} : []

@@ -2,7 +2,7 @@
 import {sql} from 'kysely'
 import {type Ability, canSome, type Deps, inBatches, type Reader, recordKinds} from '#core'
 import type {Lang} from '#thai'
-import {readableOf} from './reach.store.ts'
+import {selectReadableIds} from './reach.store.ts'
 
 declare module '#core' {
   interface RecordKind {
@@ -19,17 +19,17 @@ type RecordRef = {subject: string; subjectId: string}
  * A row with the reader's level of access to its record. `nameless` reveals the record's type but not its identity.
  * `secret` reveals only dates, so that all secret rows look alike.
  */
-export type Disclosed<Row> = Row & {access: 'open' | 'nameless' | 'secret'}
+export type DisclosedRow<Row> = Row & {access: 'open' | 'nameless' | 'secret'}
 
 /** Returns the ids of the given records that the reader may read. */
-export async function readableRecords(
+export async function findReadableRecordIds(
   deps: Pick<Deps, 'modules'> & {db: Reader},
   ability: Ability,
   records: readonly RecordRef[],
 ) {
   const found = new Set<string>()
   for (const [subject, some] of Map.groupBy(records, (record) => record.subject)) {
-    const readable = readableOf(deps.db, ability, recordKinds(deps).get(subject))
+    const readable = selectReadableIds(deps.db, ability, recordKinds(deps).get(subject))
     if (!readable) continue
     await inBatches([...new Set(some.map(({subjectId}) => subjectId))], async (ids) => {
       const query = sql<{id: string}>`select id from ${readable} as known where id in (${sql.join(ids)})`
@@ -43,32 +43,32 @@ export async function readableRecords(
  * Returns the access level for a record that the reader may not read, or null if its existence must be hidden. A
  * complaint counts as secret if the reader may read other complaints, because it would stand out.
  */
-async function accessToClosed(deps: DisclosureDeps, ability: Ability, {subject, subjectId}: RecordRef) {
+async function resolveRestrictedAccess(deps: DisclosureDeps, ability: Ability, {subject, subjectId}: RecordRef) {
   const kind = recordKinds(deps).get(subject)
   const isDiscreet = deps.modules.some(({discreet, records}) => discreet && records?.[subject])
-  const standsOut = isDiscreet && readableOf(deps.db, ability, kind) !== null
+  const standsOut = isDiscreet && selectReadableIds(deps.db, ability, kind) !== null
   if (!standsOut && !(await kind?.isSecret?.(deps, subjectId))) return 'nameless'
   if (!canSome(ability, 'inspect', 'PaperRecord')) return null
   return (await kind?.isBarred?.(deps, ability, subjectId)) ? null : 'secret'
 }
 
 /** Adds the reader's access level to each row, and removes the rows whose record must stay unknown to the reader. */
-export async function withDisclosure<Row extends RecordRef>(
+export async function applyDisclosureRules<Row extends RecordRef>(
   deps: DisclosureDeps,
   ability: Ability,
   rows: readonly Row[],
 ) {
-  const readable = await readableRecords(deps, ability, rows)
-  const found: Disclosed<Row>[] = []
+  const readable = await findReadableRecordIds(deps, ability, rows)
+  const found: DisclosedRow<Row>[] = []
   for (const row of rows) {
-    const access = readable.has(row.subjectId) ? 'open' : await accessToClosed(deps, ability, row)
+    const access = readable.has(row.subjectId) ? 'open' : await resolveRestrictedAccess(deps, ability, row)
     if (access) found.push({...row, access})
   }
   return found
 }
 
 /** The names of the records that are open to the reader, by their ids. */
-export async function disclosedNames(deps: RecordDeps, rows: readonly Disclosed<RecordRef>[], lang: Lang) {
+export async function loadDisclosedNames(deps: RecordDeps, rows: readonly DisclosedRow<RecordRef>[], lang: Lang) {
   const names = new Map<string, string>()
   const open = rows.filter(({access}) => access === 'open')
   for (const [subject, some] of Map.groupBy(open, (row) => row.subject)) {

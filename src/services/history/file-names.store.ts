@@ -5,13 +5,13 @@ import type {Ability, Deps, Payload, RecordKind} from '#core'
 import {readJson} from '#lib'
 
 /** An SQL condition that is true if the files of an event's record were encrypted after the event. */
-export const isSealedSince = sql<SqlBool>`exists (select 1 from event as later
+export const filesEncryptedAfterEvent = sql<SqlBool>`exists (select 1 from event as later
   where later.subject = event.subject and later.subject_id = event.subject_id
   and coalesce(later.type, '') = 'files.file.sealed' and later.id > event.id)`
 
 /** An SQL column that is 1 for events about a file that was encrypted later. */
-export const namesSealedFile =
-  sql<number>`case when event.type not like 'files.%' then 0 when ${isSealedSince} then 1 else 0 end`.as('isSealed')
+export const encryptedFileColumn =
+  sql<number>`case when event.type not like 'files.%' then 0 when ${filesEncryptedAfterEvent} then 1 else 0 end`.as('isSealed')
 
 function dropNames(payload: Payload | null): void {
   for (const fields of [payload?.before, payload?.after]) {
@@ -21,7 +21,7 @@ function dropNames(payload: Payload | null): void {
 }
 
 /** Parses an event's payload, and removes file names if the files were encrypted later. */
-export function payloadOf(body: string | null, isSealed: number): Payload | null {
+export function parseEventPayload(body: string | null, isSealed: number): Payload | null {
   if (body === null) return null
   const payload = readJson<Payload>(body)
   if (Number(isSealed) === 1) dropNames(payload)
@@ -29,7 +29,7 @@ export function payloadOf(body: string | null, isSealed: number): Payload | null
 }
 
 /** Removes file names from the events of one record, if the reader may not see the record's files. */
-export async function dropWithheldNames(
+export async function removeWithheldFileNames(
   deps: Pick<Deps, 'db' | 'modules'>,
   ability: Ability,
   kind: RecordKind,

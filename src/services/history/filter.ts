@@ -16,7 +16,7 @@ export type TrailFilter = {
 }
 
 const names = ['subject', 'id', 'type', 'account', 'from', 'to'] as const
-export type FilterName = (typeof names)[number]
+export type TrailFilterName = (typeof names)[number]
 
 const schema = z.object({
   subject: optionalText(255),
@@ -28,7 +28,7 @@ const schema = z.object({
 })
 
 /** Reads the filter from a query string. Parts that cannot be read are left out and reported. */
-export function readFilter(query: Record<string, unknown>): {
+export function parseTrailFilter(query: Record<string, unknown>): {
   filter: TrailFilter
   problems: Problem[]
   mistyped: Record<string, string>
@@ -44,20 +44,20 @@ export function readFilter(query: Record<string, unknown>): {
 }
 
 /** Converts the filter to query parameters, omitting empty values and the names in `without`. */
-export const filterFields = (filter: TrailFilter, ...without: FilterName[]): [FilterName, string][] =>
-  names.flatMap((name): [FilterName, string][] => {
+export const trailFilterParameters = (filter: TrailFilter, ...without: TrailFilterName[]): [TrailFilterName, string][] =>
+  names.flatMap((name): [TrailFilterName, string][] => {
     const value = filter[name]
     return value === null || without.includes(name) ? [] : [[name, value]]
   })
 
 export const trailPath = (fields: [string, string][]): string => withQuery('/trail', fields)
 
-export const eventFilter = ({type, account, from, to}: TrailFilter): EventFilter => ({
+export const toEventFilter = ({type, account, from, to}: TrailFilter): EventFilter => ({
   type: type ?? undefined,
   accountId: account ?? undefined,
   from: from ? bangkokInstant(from) : undefined,
   until: to ? bangkokInstant(addDays(to, 1)) : undefined,
 })
 
-export const readBefore = (input: unknown): string | null =>
+export const parseBeforeCursor = (input: unknown): string | null =>
   typeof input === 'string' && idPattern.test(input) ? input : null

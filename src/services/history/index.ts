@@ -7,14 +7,14 @@ declare module '#core' {
   }
 }
 
-export {changedFields} from './changes.ts'
-export {type Disclosed, disclosedNames, readableRecords, withDisclosure} from './disclosure.store.ts'
-export {isSealedSince} from './file-names.store.ts'
-export {eventFilter, readBefore} from './filter.ts'
-export {reachOf, readableOf} from './reach.store.ts'
-export {describeValue, eventText, fieldLabel, type RecordNames, subjectOfField} from './text.ts'
-export {type History, historyModel, timelineFor, timelineOfRemoved} from './timeline.ts'
-export {eventsReached, readableAmong} from './trail-list.store.ts'
+export {describeChangedFields} from './changes.ts'
+export {type DisclosedRow, loadDisclosedNames, findReadableRecordIds, applyDisclosureRules} from './disclosure.store.ts'
+export {filesEncryptedAfterEvent} from './file-names.store.ts'
+export {toEventFilter, parseBeforeCursor} from './filter.ts'
+export {loadReadableRecordSets, selectReadableIds} from './reach.store.ts'
+export {describeValue, describeEventType, findTrailFieldLabel, type RecordNames, subjectOfField} from './text.ts'
+export {type RecordTimeline, historyModel, loadTimeline, loadRemovedRecordTimeline} from './timeline.ts'
+export {listReadableEvents, findReadableEventSubjects} from './trail-list.store.ts'
 
 export const history: Module = {
   name: 'trail',

@@ -1,53 +1,53 @@
 // Turns the trail into readable text. A field or value without a translation is hidden rather than shown raw.
-import {type RecordKind, readAreas, type Translate, translator} from '#core'
+import {type RecordKind, readMessageAreas, type Translate, translator} from '#core'
 import {idPattern, once} from '#lib'
-import {kindWord} from '#lib/file-kinds'
+import {mediaTypeLabel} from '#lib/file-kinds'
 import {formatBaht, formatDay, formatInstant, isDay, type Lang} from '#thai'
 
-const pathsOf = (labels: unknown, before = ''): string[] =>
+const listKeyPaths = (labels: unknown, before = ''): string[] =>
   typeof labels === 'object' && labels !== null
-    ? Object.entries(labels).flatMap(([name, more]) => pathsOf(more, before ? `${before}.${name}` : name))
+    ? Object.entries(labels).flatMap(([name, more]) => listKeyPaths(more, before ? `${before}.${name}` : name))
     : [before]
 
 type TrailLabels = {field?: object; fieldOf?: object; value?: object}
 
 /** All event types, fields and values that have a translation. */
-const known = once(() => {
-  const areas = readAreas('th')
+const translatedKeys = once(() => {
+  const areas = readMessageAreas('th')
   const {event, trail} = areas
   const {field, fieldOf, value} = (trail ?? {}) as TrailLabels
   const fields = new Set([
-    ...pathsOf(field).map((path) => `field.${path}`),
-    ...pathsOf(fieldOf).map((path) => `fieldOf.${path}`),
+    ...listKeyPaths(field).map((path) => `field.${path}`),
+    ...listKeyPaths(fieldOf).map((path) => `fieldOf.${path}`),
   ])
-  return {areas, types: new Set(pathsOf(event)), fields, values: new Set(pathsOf(value))}
+  return {areas, types: new Set(listKeyPaths(event)), fields, values: new Set(listKeyPaths(value))}
 })
 
 /** The event types that the filter offers; those of `personal` record kinds are left out. */
-export function eventTypes(kinds: Iterable<Pick<RecordKind, 'personal' | 'event'>>): string[] {
+export function listFilterableEventTypes(kinds: Iterable<Pick<RecordKind, 'personal' | 'event'>>): string[] {
   const all = [...kinds]
   const personal = new Set(all.map((kind) => kind.personal))
-  const types = [...known().types]
+  const types = [...translatedKeys().types]
   const described = types.filter((type) => type.split('.').length === 3 && !personal.has(type.split('.')[1]))
-  const untold = all.flatMap(({event}) => (event && !types.some((type) => type.startsWith(`${event}.`)) ? [event] : []))
-  return [...described, ...untold.flatMap((event) => everyday.map((verb) => `${event}.${verb}`))]
+  const untranslated = all.flatMap(({event}) => (event && !types.some((type) => type.startsWith(`${event}.`)) ? [event] : []))
+  return [...described, ...untranslated.flatMap((event) => genericVerbs.map((verb) => `${event}.${verb}`))]
 }
 
-const readingVerbs =
+const accessVerbPattern =
   /[.-](viewed|revealed|downloaded|exported|printed|found-by-person|complainant-opened)$|(paper\.|answers-|file-)read$/
 
 /** The event types that record someone viewing or copying data. */
-export const readingTypes = once(() => [...known().types].filter((type) => readingVerbs.test(type)))
+export const accessEventTypes = once(() => [...translatedKeys().types].filter((type) => accessVerbPattern.test(type)))
 
 /** Event verbs that apply to any record type. Their text needs only the type's singular name (the message `one`). */
-const everyday = ['added', 'changed', 'removed']
+const genericVerbs = ['added', 'changed', 'removed']
 
 /** Returns the translated description of an event type. */
-export function eventText(type: string, t: Translate): string {
-  if (known().types.has(type)) return t(`event.${type}`)
+export function describeEventType(type: string, t: Translate): string {
+  if (translatedKeys().types.has(type)) return t(`event.${type}`)
   const [, noun = '', verb = ''] = type.split('.')
-  const named = typeof (known().areas[noun] as Tree | undefined)?.one === 'string'
-  return named && [...everyday, 'exported'].includes(verb)
+  const named = typeof (translatedKeys().areas[noun] as Tree | undefined)?.one === 'string'
+  return named && [...genericVerbs, 'exported'].includes(verb)
     ? t(`trail.everyday.${verb}`, {what: t(`${noun}.one`)})
     : t('event.other')
 }
@@ -55,32 +55,32 @@ export function eventText(type: string, t: Translate): string {
 /** Returns whether a field is stored encrypted: its name ends in `Sealed`, or it is the national ID. */
 const isSealed = (field: string) => field.endsWith('Sealed') || field === 'nationalId'
 
-const stemOf = (field: string) => field.replace(/Sealed$/, '')
+const stripSealedSuffix = (field: string) => field.replace(/Sealed$/, '')
 
 /** Returns whether a record type's own message file has a label, such as `field.title` or `state.open`. */
-function hasOwn({messages: text}: Worded, group: string, name: unknown): boolean {
-  const own = text === undefined ? undefined : (known().areas[text] as Tree | undefined)?.[group]
+function hasOwnLabel({messages: text}: KindMessages, group: string, name: unknown): boolean {
+  const own = text === undefined ? undefined : (translatedKeys().areas[text] as Tree | undefined)?.[group]
   return typeof own === 'object' && typeof (own as Tree)[String(name)] === 'string'
 }
 
 type Tree = Record<string, unknown>
-type Worded = Pick<RecordKind, 'messages'>
+type KindMessages = Pick<RecordKind, 'messages'>
 
 /**
  * Returns a field's label for the trail. Tries the trail label specific to the subject, then the label on the record's
  * pages, then the shared trail label.
  */
-export function fieldLabel(subject: string, field: string, t: Translate, kind: Worded = {}): string | null {
-  const stem = stemOf(field)
-  if (known().fields.has(`fieldOf.${subject}.${stem}`)) return t(`trail.fieldOf.${subject}.${stem}`)
-  if (hasOwn(kind, 'field', stem)) return t(`${kind.messages}.field.${stem}`)
-  return known().fields.has(`field.${stem}`) ? t(`trail.field.${stem}`) : null
+export function findTrailFieldLabel(subject: string, field: string, t: Translate, kind: KindMessages = {}): string | null {
+  const stem = stripSealedSuffix(field)
+  if (translatedKeys().fields.has(`fieldOf.${subject}.${stem}`)) return t(`trail.fieldOf.${subject}.${stem}`)
+  if (hasOwnLabel(kind, 'field', stem)) return t(`${kind.messages}.field.${stem}`)
+  return translatedKeys().fields.has(`field.${stem}`) ? t(`trail.field.${stem}`) : null
 }
 
 const moneyFields =
   /(^|[a-z])(salary|amount|amountLimit|budget|ceiling|cost|returned|disbursed)$|^(base|calculated|raised|specialPay)$/i
 /** Boolean fields, which the database stores as 1 and 0. */
-const yesOrNo = new Set([
+const booleanFields = new Set([
   'closureVerified',
   'coversAllStandards',
   'assessorsConfirmed',
@@ -117,7 +117,7 @@ export const subjectOfField = (field: string): string | null => {
 }
 
 /** The ids of records in the fields of a payload, by subject. */
-export function idsIn(fields: Record<string, unknown>): [subject: string, id: string][] {
+export function listReferencedIds(fields: Record<string, unknown>): [subject: string, id: string][] {
   return Object.entries(fields).flatMap(([field, value]): [string, string][] => {
     const subject = subjectOfField(field)
     const ids = [value].flat().filter((each) => typeof each === 'string' && idPattern.test(each))
@@ -128,7 +128,7 @@ export function idsIn(fields: Record<string, unknown>): [subject: string, id: st
 /**
  * Returns whether a value is empty. This includes the text `[]`, because some stored events hold an empty list as JSON.
  */
-const isNothing = (value: unknown): boolean =>
+const isEmptyValue = (value: unknown): boolean =>
   Array.isArray(value) ? value.length === 0 : value === null || value === undefined || value === '' || value === '[]'
 
 /**
@@ -140,14 +140,14 @@ export function describeValue(
   value: unknown,
   lang: Lang,
   names: RecordNames,
-  kind: Worded = {},
+  kind: KindMessages = {},
 ): string | null | undefined {
   const t = translator(lang)
-  if (isNothing(value)) return null
-  if (hasOwn(kind, field, value)) return t(`${kind.messages}.${field}.${value}`)
+  if (isEmptyValue(value)) return null
+  if (hasOwnLabel(kind, field, value)) return t(`${kind.messages}.${field}.${value}`)
   if (isSealed(field)) return t('trail.sealed')
   if (Array.isArray(value)) return describeList(field, value, lang, names, kind)
-  if (typeof value === 'boolean' || yesOrNo.has(field)) return t(value ? 'layout.yes' : 'layout.no')
+  if (typeof value === 'boolean' || booleanFields.has(field)) return t(value ? 'layout.yes' : 'layout.no')
   if (typeof value === 'number') return describeNumber(field, value, lang)
   return typeof value === 'string' ? describeText(field, value, lang, names) : undefined
 }
@@ -157,7 +157,7 @@ function describeList(
   values: unknown[],
   lang: Lang,
   names: RecordNames,
-  kind: Worded,
+  kind: KindMessages,
 ): string | undefined {
   const texts = values
     .map((value) => describeValue(field, value, lang, names, kind))
@@ -174,7 +174,7 @@ function describeText(field: string, value: string, lang: Lang, names: RecordNam
   if (isDay(value)) return formatDay(value, lang, 'long')
   if (instantForm.test(value) && !Number.isNaN(Date.parse(value))) return formatInstant(value, lang)
   if (idPattern.test(value)) return names(subjectOfField(field) ?? '', value) ?? undefined
-  if (field === 'mediaType') return kindWord(value)
+  if (field === 'mediaType') return mediaTypeLabel(value)
   const key = `${field}.${value}`
-  return known().values.has(key) ? translator(lang)(`trail.value.${key}`) : value
+  return translatedKeys().values.has(key) ? translator(lang)(`trail.value.${key}`) : value
 }

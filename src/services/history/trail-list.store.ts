@@ -5,27 +5,27 @@ import {
   cachedQuery,
   type Database,
   type EventTable,
-  hasId,
+  subqueryHasId,
   type Payload,
   type Reader,
   type RecordKind,
   visible,
 } from '#core'
 import {once, readJson} from '#lib'
-import {namesSealedFile, payloadOf} from './file-names.store.ts'
-import {type Reached, readableOf} from './reach.store.ts'
-import {readingTypes} from './text.ts'
+import {encryptedFileColumn, parseEventPayload} from './file-names.store.ts'
+import {type ReadableRecordSet, selectReadableIds} from './reach.store.ts'
+import {accessEventTypes} from './text.ts'
 
 /** The event types for viewing or copying a record, as an SQL list. */
-const readingList = once(() => sql.raw(`'${readingTypes().join("', '")}'`))
+const accessEventTypesSql = once(() => sql.raw(`'${accessEventTypes().join("', '")}'`))
 
 /**
  * Builds a condition that shows events of viewing or copying a record only to their actor and to the people responsible
  * for the record. Modules name those people with `allow('read', 'Reading', …)`, a condition on the event's columns. For
  * an approval request, they are its author and anyone who may recall it.
  */
-const unlessOthersReading = (ability: Ability): Expression<SqlBool> =>
-  sql<SqlBool>`(case when event.type not in (${readingList()}) then 1
+const restrictAccessEvents = (ability: Ability): Expression<SqlBool> =>
+  sql<SqlBool>`(case when event.type not in (${accessEventTypesSql()}) then 1
     when ${visible(ability, 'read', 'Reading', 'event')} then 1
     when event.subject = 'Decision' and exists (select 1 from decision
       where decision.id = event.subject_id and (${visible(ability, 'recall', 'Decision', 'decision')}
@@ -47,23 +47,23 @@ type Events = SelectQueryBuilder<Database, 'event', object>
  * records, events are looked up by record id. For the other types, the trail is scanned backwards, within one event
  * type or account if filtered.
  */
-export async function eventsReached(
+export async function listReadableEvents(
   db: Reader,
   ability: Ability,
-  reached: Reached[],
+  reached: ReadableRecordSet[],
   filter: EventFilter,
   before: string | null,
   limit: number,
 ): Promise<EventTable[]> {
   const few = reached.flatMap(({subject, few}) => (few && few.length > 0 ? [{subject, ids: few}] : []))
   const many = reached.filter((each) => each.few === null)
-  const events = narrowed(db, filter, before).where(unlessOthersReading(ability))
-  const ofFew = few.length > 0 ? await byRecords(events, filter, few, limit) : []
+  const events = selectFilteredEvents(db, filter, before).where(restrictAccessEvents(ability))
+  const ofFew = few.length > 0 ? await listEventsByRecords(events, filter, few, limit) : []
   if (many.length === 0) return ofFew
   // Once a page is full, older events cannot appear on it, and searching for them might scan the whole trail.
   const oldest = ofFew[limit - 1]
   const newer = oldest ? events.where('event.id', '>', oldest.id) : events
-  const ofMany = await backThroughTime(ofType(newer, filter), many, limit)
+  const ofMany = await scanEventsBackwards(ofType(newer, filter), many, limit)
   return [...ofFew, ...ofMany].sort((a, b) => (a.id < b.id ? 1 : -1)).slice(0, limit)
 }
 
@@ -74,7 +74,7 @@ const newestPages = 4
  * Tries to fill a page from the newest events only, and returns null if too few of them are readable. These events
  * involve few record types, so this avoids resolving a user's access to all the other types.
  */
-export async function amongNewest(
+export async function findPageAmongNewest(
   db: Reader,
   ability: Ability,
   kinds: ReadonlyMap<string, RecordKind>,
@@ -82,7 +82,7 @@ export async function amongNewest(
   before: string | null,
   limit: number,
 ): Promise<EventTable[] | null> {
-  const events = ofType(narrowed(db, filter, before), filter)
+  const events = ofType(selectFilteredEvents(db, filter, before), filter)
   const newest = events
     .select(['id', 'subject'])
     .orderBy('id', 'desc')
@@ -93,13 +93,13 @@ export async function amongNewest(
     .groupBy('subject')
     .execute()
   const reached = bySubject.flatMap((each) => {
-    const readable = readableOf(db, ability, kinds.get(each.subject))
+    const readable = selectReadableIds(db, ability, kinds.get(each.subject))
     return readable ? {...each, readable} : []
   })
   if (reached.reduce((sum, {count}) => sum + Number(count), 0) < limit) return null
   const [oldest = ''] = reached.map((each) => each.oldest).sort()
-  const found = await backThroughTime(
-    events.where('event.id', '>=', oldest).where(unlessOthersReading(ability)),
+  const found = await scanEventsBackwards(
+    events.where('event.id', '>=', oldest).where(restrictAccessEvents(ability)),
     reached,
     limit,
   )
@@ -112,16 +112,16 @@ const ofType = (query: Events, {type}: EventFilter) => (type === undefined ? que
  * Selects events by cursor, account and period. The period also limits the id range, because an event's id is generated
  * after its timestamp.
  */
-function narrowed(db: Reader, {accountId, from, until}: EventFilter, before: string | null): Events {
+function selectFilteredEvents(db: Reader, {accountId, from, until}: EventFilter, before: string | null): Events {
   return db
     .selectFrom('event')
     .$if(before !== null, (query) => query.where('event.id', '<', before ?? ''))
     .$if(accountId !== undefined, (query) => query.where('accountId', '=', accountId ?? ''))
     .$if(from !== undefined, (query) =>
-      query.where('event.id', '>=', firstIdAt(from ?? '')).where('at', '>=', from ?? ''),
+      query.where('event.id', '>=', minIdAtInstant(from ?? '')).where('at', '>=', from ?? ''),
     )
     .$if(until !== undefined, (query) =>
-      query.where('event.id', '<', firstIdAt(dayLater(until ?? ''))).where('at', '<', until ?? ''),
+      query.where('event.id', '<', minIdAtInstant(dayLater(until ?? ''))).where('at', '<', until ?? ''),
     ) as Events
 }
 
@@ -131,7 +131,7 @@ const alphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
  * Returns the smallest id that can be generated at an instant. An id's first ten characters encode its time in
  * milliseconds.
  */
-export function firstIdAt(instant: string): string {
+export function minIdAtInstant(instant: string): string {
   let left = Math.max(0, Date.parse(instant))
   let text = ''
   for (let place = 0; place < 10; place++) {
@@ -148,7 +148,7 @@ const dayLater = (instant: string) => new Date(Date.parse(instant) + 86_400_000)
  * Lists the newest events of the given records. `coalesce` stops the database from using the id index or the type
  * index, which would scan all events or all events of that type.
  */
-const byRecords = (
+const listEventsByRecords = (
   events: Events,
   filter: EventFilter,
   few: {subject: string; ids: string[]}[],
@@ -168,38 +168,38 @@ const byRecords = (
  * Scans events from the newest backwards and keeps those of readable records. The CASE condition forces the database to
  * use the chronological index and to look up only the records of the scanned events.
  */
-function backThroughTime(
+function scanEventsBackwards(
   query: Events,
-  many: Pick<Reached, 'subject' | 'readable'>[],
+  many: Pick<ReadableRecordSet, 'subject' | 'readable'>[],
   limit: number,
 ): Promise<EventTable[]> {
   const cases = many.map(
-    ({subject, readable}) => sql`when event.subject = ${subject} then ${hasId(readable, sql.ref('event.subjectId'))}`,
+    ({subject, readable}) => sql`when event.subject = ${subject} then ${subqueryHasId(readable, sql.ref('event.subjectId'))}`,
   )
   const seen: Expression<SqlBool> = sql<SqlBool>`(case ${sql.join(cases, sql` `)} else 0 end) = 1`
   return query.where(seen).selectAll().orderBy('event.id', 'desc').limit(sql.lit(limit)).execute()
 }
 
 /** An event with its payload, if its record is readable. */
-export async function eventReached(db: Reader, ability: Ability, id: string, readable: Expression<string>) {
+export async function findReadableEvent(db: Reader, ability: Ability, id: string, readable: Expression<string>) {
   const row = await db
     .selectFrom('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .selectAll('event')
-    .select(['eventPayload.body', namesSealedFile])
+    .select(['eventPayload.body', encryptedFileColumn])
     .where('event.id', '=', id)
-    .where(hasId(readable, sql.ref('event.subjectId')))
-    .where(unlessOthersReading(ability))
+    .where(subqueryHasId(readable, sql.ref('event.subjectId')))
+    .where(restrictAccessEvents(ability))
     .executeTakeFirst()
   if (!row) return null
   const {body, isSealed, ...event} = row
-  return {event, payload: payloadOf(body, isSealed)}
+  return {event, payload: parseEventPayload(body, isSealed)}
 }
 
 /**
  * Returns the fictional time (`Payload.storyAt`) of each event by id. Only the demo province's events have such a time.
  */
-export async function readStoryInstants(db: Reader, events: EventTable[]): Promise<Map<string, string | undefined>> {
+export async function readDemoEventTimes(db: Reader, events: EventTable[]): Promise<Map<string, string | undefined>> {
   if (events.length === 0) return new Map()
   const ids = events.map(({id}) => id)
   const rows = await db.selectFrom('eventPayload').select(['eventId', 'body']).where('eventId', 'in', ids).execute()
@@ -210,39 +210,39 @@ export const subjectOfEvent = (db: Reader, id: string) =>
   db.selectFrom('event').select('subject').where('id', '=', id).executeTakeFirst()
 
 /** One more event than a record's page shows. */
-export const mostOfRecord = 21
+export const maxRecordEvents = 21
 
 /**
  * Creates a query for the newest events of a readable record, with their payloads. Events of `excludedTypes` are
  * omitted.
  */
-export function eventsOfRecords(
+export function createRecordEventsQuery(
   ability: Ability,
   subject: string,
   readable: Expression<string>,
-  but: string[],
-  most = mostOfRecord,
+  excludedTypes: string[],
+  maxEvents = maxRecordEvents,
 ) {
   const newest = cachedQuery((db, {id}: {id: string}) =>
     db
       .selectFrom('event')
       .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
       .selectAll('event')
-      .select(['eventPayload.body', namesSealedFile])
+      .select(['eventPayload.body', encryptedFileColumn])
       .where('event.subject', '=', subject)
       .where('event.subjectId', '=', id)
-      .where(hasId(readable, id))
-      .where(unlessOthersReading(ability))
-      .$if(but.length > 0, (query) => query.where('event.type', 'not in', but))
+      .where(subqueryHasId(readable, id))
+      .where(restrictAccessEvents(ability))
+      .$if(excludedTypes.length > 0, (query) => query.where('event.type', 'not in', excludedTypes))
       .orderBy('event.id', 'desc')
-      .limit(sql.lit(most)),
+      .limit(sql.lit(maxEvents)),
   )
   return async (db: Reader, id: string) =>
-    (await newest(db, {id})).map(({body, isSealed, ...event}) => ({event, payload: payloadOf(body, isSealed)}))
+    (await newest(db, {id})).map(({body, isSealed, ...event}) => ({event, payload: parseEventPayload(body, isSealed)}))
 }
 
 /** Which of these ids belong to readable records with a history, in one query for all kinds. */
-export async function readableAmong(
+export async function findReadableEventSubjects(
   db: Reader,
   subjects: {subject: string; ids: string[]; readable: Expression<string>}[],
 ): Promise<Pick<EventTable, 'subject' | 'subjectId'>[]> {

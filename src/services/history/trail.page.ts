@@ -1,16 +1,16 @@
-import {actorText, type EventTable, type Payload, type RecordKind, type Translate, translator} from '#core'
-import {cacheFor, type Problem} from '#lib'
+import {formatTrailActor, type EventTable, type Payload, type RecordKind, type Translate, translator} from '#core'
+import {createObjectCache, type Problem} from '#lib'
 import {formatDay, type Lang} from '#thai'
-import {type Filtered, fact, filtersForm, pageHead, pagerOf, withQuery} from '#web'
-import type {Change} from './changes.ts'
-import {type FilterName, filterFields, type TrailFilter, trailPath} from './filter.ts'
-import {eventText, eventTypes, type RecordNames} from './text.ts'
-import {toneOf} from './timeline.ts'
+import {type ListFilterField, fact, filtersForm, pageHead, buildPager, withQuery} from '#web'
+import type {AuditFieldChange} from './changes.ts'
+import {type TrailFilterName, trailFilterParameters, type TrailFilter, trailPath} from './filter.ts'
+import {describeEventType, listFilterableEventTypes, type RecordNames} from './text.ts'
+import {getEventTone} from './timeline.ts'
 
 type Kinds = Map<string, RecordKind>
 
 /** The record of an event: its kind, its name, and the path of its page. */
-function recordOf({subject, subjectId}: EventTable, kinds: Kinds, names: RecordNames, t: Translate) {
+function describeEventRecord({subject, subjectId}: EventTable, kinds: Kinds, names: RecordNames, t: Translate) {
   const kind = kinds.get(subject)
   return {
     subject,
@@ -29,12 +29,12 @@ const eventRow = (event: EventTable, kinds: Kinds, names: RecordNames, t: Transl
   id: event.id,
   href: `/trail/${event.id}`,
   at: storyAt ?? event.at,
-  what: eventText(event.type, t),
-  tone: toneOf(event.type),
-  who: actorText(event.actor, event.accountId, t),
+  what: describeEventType(event.type, t),
+  tone: getEventTone(event.type),
+  who: formatTrailActor(event.actor, event.accountId, t),
   whoHref: event.accountId ? trailPath([['account', event.accountId]]) : null,
   actingFor: event.actingFor,
-  record: recordOf(event, kinds, names, t),
+  record: describeEventRecord(event, kinds, names, t),
 })
 
 export type TrailList = {
@@ -59,65 +59,65 @@ export function trailPage(list: TrailList) {
   const {events, storyInstants, onFrom, before, filter, kinds, names, lang} = list
   const t = translator(lang)
   const items = events.map((event) => eventRow(event, kinds, names, t, storyInstants?.get(event.id)))
-  const fields = filterFields(filter)
+  const fields = trailFilterParameters(filter)
   const next = onFrom === null ? null : trailPath([...fields, ['before', onFrom]])
-  const chips = chipsOf(list, t)
+  const chips = buildFilterChips(list, t)
   return {
     ...pageHead(t('trail.title')),
     lead: t(filter.id === null ? 'trail.lead' : 'trail.leadRecord'),
     mine: list.accountId && filter.account === null ? trailPath([...fields, ['account', list.accountId]]) : null,
-    filters: filtersOf(list, t),
+    filters: buildFiltersModel(list, t),
     chips,
     clear: '/trail',
     problems: list.problems.map(({message}) => t(message.key, message.values)),
     items,
     next,
     total: null,
-    pager: pagerOf(before === null ? null : trailPath(fields), next),
-    empty: emptyOf(fields.length > 0, t),
+    pager: buildPager(before === null ? null : trailPath(fields), next),
+    empty: buildEmptyState(fields.length > 0, t),
   }
 }
 
-const emptyOf = (narrowed: boolean, t: Translate) => ({
+const buildEmptyState = (narrowed: boolean, t: Translate) => ({
   why: t(narrowed ? 'trail.noneFound' : 'trail.none'),
   todo: t(narrowed ? 'trail.searchOtherwise' : 'trail.noneWhy'),
   action: narrowed ? {label: t('list.clear'), href: '/trail'} : null,
 })
 
-function chipsOf({filter, kinds, events, names, accountId, lang}: TrailList, t: Translate) {
-  const labels: Record<FilterName, (value: string) => string | null> = {
+function buildFilterChips({filter, kinds, events, names, accountId, lang}: TrailList, t: Translate) {
+  const labels: Record<TrailFilterName, (value: string) => string | null> = {
     subject: (subject) => (filter.id === null ? t(kinds.get(subject)?.label ?? 'trail.otherKind') : null),
     id: (id) => names(filter.subject ?? '', id) ?? t('trail.oneRecord'),
-    type: (type) => eventText(type, t),
+    type: (type) => describeEventType(type, t),
     account: (account) => (account === accountId ? t('trail.mine') : (events[0]?.actor ?? t('trail.oneAccount'))),
     from: (day) => t('trail.from', {day: formatDay(day, lang, 'short')}),
     to: (day) => t('trail.to', {day: formatDay(day, lang, 'short')}),
   }
-  return filterFields(filter).flatMap(([name, value]) => {
+  return trailFilterParameters(filter).flatMap(([name, value]) => {
     const label = labels[name](value)
-    const without: FilterName[] = name === 'id' ? ['id', 'subject'] : [name]
-    return label === null ? [] : [{label, href: trailPath(filterFields(filter, ...without))}]
+    const without: TrailFilterName[] = name === 'id' ? ['id', 'subject'] : [name]
+    return label === null ? [] : [{label, href: trailPath(trailFilterParameters(filter, ...without))}]
   })
 }
 
 type Option = {value: string; label: string}
 
-const optionsOf = (values: string[], textOf: (value: string) => string, lang: Lang): Option[] =>
+const buildSortedOptions = (values: string[], textOf: (value: string) => string, lang: Lang): Option[] =>
   values.map((value) => ({value, label: textOf(value)})).sort((a, b) => a.label.localeCompare(b.label, lang))
 
 /** Caches the filter options for the hundreds of event types, which are the same for every user. */
-const cachedTypes = cacheFor<Kinds, Option[]>(2)
-const cachedSubjects = cacheFor<Kinds, Option[]>(2)
+const cachedTypes = createObjectCache<Kinds, Option[]>(2)
+const cachedSubjects = createObjectCache<Kinds, Option[]>(2)
 
 export function trailFilters(filter: TrailFilter, kinds: Kinds, subjects: string[], lang: Lang) {
   const t = translator(lang)
   const types = cachedTypes(kinds, lang, () =>
-    optionsOf(eventTypes(kinds.values()), (type) => eventText(type, t), lang),
+    buildSortedOptions(listFilterableEventTypes(kinds.values()), (type) => describeEventType(type, t), lang),
   )
   const allSubjects = cachedSubjects(kinds, lang, () =>
-    optionsOf([...kinds.keys()], (subject) => t(kinds.get(subject)?.label ?? ''), lang),
+    buildSortedOptions([...kinds.keys()], (subject) => t(kinds.get(subject)?.label ?? ''), lang),
   )
-  const filters: Filtered[] = [
+  const filters: ListFilterField[] = [
     {name: 'subject', label: 'trail.kind', options: allSubjects.filter(({value}) => subjects.includes(value))},
     {name: 'type', label: 'trail.type', options: types},
     {name: 'from', kind: 'date', label: 'trail.fromDay', options: []},
@@ -125,7 +125,7 @@ export function trailFilters(filter: TrailFilter, kinds: Kinds, subjects: string
   ]
   return {
     list: t('trail.title'),
-    back: trailPath(filterFields(filter)),
+    back: trailPath(trailFilterParameters(filter)),
     filters,
     chosen: {
       subject: filter.subject,
@@ -133,23 +133,23 @@ export function trailFilters(filter: TrailFilter, kinds: Kinds, subjects: string
       from: filter.from && formatDay(filter.from, lang, 'numeric'),
       to: filter.to && formatDay(filter.to, lang, 'numeric'),
     },
-    count: filterFields(filter, 'account', 'id').length,
-    keep: filterFields(filter, 'subject', 'id', 'type', 'from', 'to').map(([name, value]) => ({name, value})),
+    count: trailFilterParameters(filter, 'account', 'id').length,
+    keep: trailFilterParameters(filter, 'subject', 'id', 'type', 'from', 'to').map(([name, value]) => ({name, value})),
   }
 }
 
-function filtersOf({filter, kinds, subjects, problems, mistyped, lang}: TrailList, t: Translate) {
+function buildFiltersModel({filter, kinds, subjects, problems, mistyped, lang}: TrailList, t: Translate) {
   const {filters, chosen, count, keep} = trailFilters(filter, kinds, subjects ?? [], lang)
   const fields = subjects && filtersForm(filters, {...chosen, ...mistyped}, problems, t).list
-  return {action: '/trail', href: withQuery('/trail/filters', filterFields(filter)), count, keep, fields}
+  return {action: '/trail', href: withQuery('/trail/filters', trailFilterParameters(filter)), count, keep, fields}
 }
 
-type OneEvent = {
+type EventPageData = {
   event: EventTable
   payload: Payload | null
   /** The event's reason. Null if there is none, or if the reader may not see all of the event's changes. */
   reason: string | null
-  changes: Change[]
+  changes: AuditFieldChange[]
   kinds: Kinds
   names: RecordNames
   /** The event's IP address is shown only to its actor and to the administrator. */
@@ -157,7 +157,7 @@ type OneEvent = {
   lang: Lang
 }
 
-export function eventPage({event, payload, reason, changes, kinds, names, showsAddress, lang}: OneEvent) {
+export function eventPage({event, payload, reason, changes, kinds, names, showsAddress, lang}: EventPageData) {
   const t = translator(lang)
   const row = eventRow(event, kinds, names, t, payload?.storyAt)
   const {record} = row

@@ -2,18 +2,18 @@ import {canSome, type Deps, type EventTable, hasRole, type RecordKind, recordKin
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, show, wantsJson} from '#web'
-import {changesOf, namesIn, reasonFor, recordNames} from './changes.ts'
-import {dropWithheldNames} from './file-names.store.ts'
-import {eventFilter, readBefore, readFilter, type TrailFilter} from './filter.ts'
-import {type Reached, reachOf, readableOf} from './reach.store.ts'
+import {listVisibleChanges, loadReferencedNames, getVisibleReason, loadRecordNames} from './changes.ts'
+import {removeWithheldFileNames} from './file-names.store.ts'
+import {toEventFilter, parseBeforeCursor, parseTrailFilter, type TrailFilter} from './filter.ts'
+import {type ReadableRecordSet, loadReadableRecordSets, selectReadableIds} from './reach.store.ts'
 import type {RecordNames} from './text.ts'
 import {eventPage, trailFilters, trailPage} from './trail.page.ts'
 import {
-  amongNewest,
-  eventReached,
-  eventsReached,
-  readableAmong,
-  readStoryInstants,
+  findPageAmongNewest,
+  findReadableEvent,
+  listReadableEvents,
+  findReadableEventSubjects,
+  readDemoEventTimes,
   subjectOfEvent,
 } from './trail-list.store.ts'
 
@@ -26,7 +26,7 @@ export function trailRoutes(router: Routes, deps: Deps): void {
     view: 'history/event/index',
     page: (ctx) => loadEvents(ctx, deps),
     filters: (ctx) =>
-      trailFilters(readFilter(ctx.query).filter, recordKinds(deps), readableSubjects(ctx, deps), ctx.state.lang),
+      trailFilters(parseTrailFilter(ctx.query).filter, recordKinds(deps), readableSubjects(ctx, deps), ctx.state.lang),
   })
   router.get('/trail/:id', (ctx) => showEvent(ctx, deps))
 }
@@ -36,18 +36,18 @@ const readableSubjects = ({state}: Ctx, deps: Deps) =>
 
 async function loadEvents(ctx: Ctx, deps: Deps) {
   const {lang, caller} = ctx.state
-  const {filter, problems, mistyped} = readFilter(ctx.query)
-  const before = readBefore(ctx.query.before)
+  const {filter, problems, mistyped} = parseTrailFilter(ctx.query)
+  const before = parseBeforeCursor(ctx.query.before)
   const kinds = recordKinds(deps)
-  const page = [eventFilter(filter), before, pageSize + 1] as const
+  const page = [toEventFilter(filter), before, pageSize + 1] as const
   // Users without a role skip the shortcut through the newest events, because their own records rarely fill a page.
   const readsMuch = caller.actor.grants.length > 0 && filter.subject === null && filter.id === null
   const found =
-    (readsMuch && (await amongNewest(deps.db, caller.ability, kinds, ...page))) ||
-    (await eventsReached(deps.db, caller.ability, await reachFor(deps, ctx, filter), ...page))
+    (readsMuch && (await findPageAmongNewest(deps.db, caller.ability, kinds, ...page))) ||
+    (await listReadableEvents(deps.db, caller.ability, await loadFilteredRecordSets(deps, ctx, filter), ...page))
   const events = found.slice(0, pageSize)
-  const names = await namesOf(deps, kinds, events, ctx)
-  const storyInstants = deps.config.demo ? await readStoryInstants(deps.db, events) : null
+  const names = await loadEventRecordNames(deps, kinds, events, ctx)
+  const storyInstants = deps.config.demo ? await readDemoEventTimes(deps.db, events) : null
   const subjects = wantsJson(ctx) || problems.length > 0 ? readableSubjects(ctx, deps) : null
   const {accountId} = caller.actor
   const onFrom = found.length > pageSize ? (events.at(-1)?.id ?? null) : null
@@ -74,14 +74,14 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
 }
 
 /** Loads the readable record sets for the filter, narrowed to a single record if the filter names one. */
-async function reachFor(deps: Deps, ctx: Ctx, {subject, id}: TrailFilter): Promise<Reached[]> {
-  const reached = await reachOf(deps, ctx.state.caller.ability, subject)
+async function loadFilteredRecordSets(deps: Deps, ctx: Ctx, {subject, id}: TrailFilter): Promise<ReadableRecordSet[]> {
+  const reached = await loadReadableRecordSets(deps, ctx.state.caller.ability, subject)
   const [only] = reached
   if (id === null || subject === null || !only) return id === null ? reached : []
   return [
     {
       ...only,
-      few: (await readableAmong(deps.db, [{subject, ids: [id], readable: only.readable}])).map(
+      few: (await findReadableEventSubjects(deps.db, [{subject, ids: [id], readable: only.readable}])).map(
         (each) => each.subjectId,
       ),
     },
@@ -92,7 +92,7 @@ async function reachFor(deps: Deps, ctx: Ctx, {subject, id}: TrailFilter): Promi
  * Loads the names of the events' records, with one query per record type. The events must already be limited to
  * readable records.
  */
-async function namesOf(
+async function loadEventRecordNames(
   deps: Deps,
   kinds: Map<string, RecordKind>,
   events: EventTable[],
@@ -101,7 +101,7 @@ async function namesOf(
   const names = new Map<string, string>()
   for (const [subject, some] of Map.groupBy(events, (event) => event.subject)) {
     const ids = [...new Set(some.map((event) => event.subjectId))]
-    for (const [id, name] of await recordNames(deps.db, kinds.get(subject), ids, ctx.state.lang))
+    for (const [id, name] of await loadRecordNames(deps.db, kinds.get(subject), ids, ctx.state.lang))
       names.set(`${subject} ${id}`, name)
   }
   return (subject, id) => names.get(`${subject} ${id}`) ?? null
@@ -112,15 +112,15 @@ async function showEvent(ctx: Ctx, deps: Deps): Promise<void> {
   const id = String(ctx.params.id)
   const kinds = recordKinds(deps)
   const kind = kinds.get((await subjectOfEvent(deps.db, id))?.subject ?? '')
-  const readable = readableOf(deps.db, caller.ability, kind)
-  const found = readable && (await eventReached(deps.db, caller.ability, id, readable))
+  const readable = selectReadableIds(deps.db, caller.ability, kind)
+  const found = readable && (await findReadableEvent(deps.db, caller.ability, id, readable))
   if (!kind || !found) throw notFound()
-  await dropWithheldNames(deps, caller.ability, kind, [found])
+  await removeWithheldFileNames(deps, caller.ability, kind, [found])
   const {event, payload} = found
-  const mentioned = await namesIn(deps.db, kinds, caller.ability, [payload], lang)
-  const changes = changesOf(found, kind, caller.ability, lang, mentioned)
-  const reason = reasonFor(found, kind, caller.ability)
-  const names = await namesOf(deps, kinds, [event], ctx)
+  const mentioned = await loadReferencedNames(deps.db, kinds, caller.ability, [payload], lang)
+  const changes = listVisibleChanges(found, kind, caller.ability, lang, mentioned)
+  const reason = getVisibleReason(found, kind, caller.ability)
+  const names = await loadEventRecordNames(deps, kinds, [event], ctx)
   const own = event.accountId !== null && event.accountId === caller.actor.accountId
   const showsAddress = event.address !== null && (own || hasRole(caller.actor, 'administrator'))
   show(ctx, deps, 'history/event/show', eventPage({event, payload, reason, changes, kinds, names, showsAddress, lang}))

@@ -1,25 +1,25 @@
 // The template workbook that an upload form offers for download, with the headings and an optional example row.
 import {langs, translator} from '#core'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {type Column, periodSheetName, type Target} from '#lib/tables'
+import {type Column, periodSheetName, type ImportTarget} from '#lib/tables'
 import {type Ctx, sendWorkbook, translatorFor} from '#web'
 
 /**
  * Returns a heading's translation in every language. Use the result as a column's `fallback`, so that an exported file
  * can be imported.
  */
-export const exportedAs = (key: string): string[] => langs.map((lang) => translator(lang)(key))
+export const listExportedHeadings = (key: string): string[] => langs.map((lang) => translator(lang)(key))
 
 /**
  * Sends a template workbook as a download. `title` is the message key of the file name. The caller must check the
  * permission.
  */
-export async function sendExample(
+export async function sendExampleWorkbook(
   ctx: Ctx,
   title: string,
   columns: readonly Pick<Column, 'heading' | 'field'>[],
   row?: Record<string, WrittenCell>,
-  target?: Target,
+  target?: ImportTarget,
 ) {
   const t = translatorFor(ctx)
   const headings = columns.map(({heading}) => heading)

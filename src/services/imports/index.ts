@@ -1,24 +1,24 @@
 // Imports uploaded tables, asks the user about unrecognised columns and values, and saves the answers.
 import type {Module} from '#core'
 import {tableAnswers} from './answer/answer.ts'
-import {sentTables} from './sent/sent.ts'
+import {uploadedTables} from './sent/sent.ts'
 
-export {answersOf, markOf, type Office, remember} from './answer/answer.ts'
-export {answeredBy, type QuestionView, questionViews} from './question-views.ts'
-export {refusedWorkbook} from './refused-workbook.ts'
+export {loadSavedImportAnswers, hashQuestionKey, type ImportScope, saveImportAnswers} from './answer/answer.ts'
+export {matchAnswersToQuestions, type QuestionView, buildQuestionViews} from './question-views.ts'
+export {buildRejectedRowsWorkbook} from './refused-workbook.ts'
 export {
-  dropTable,
+  deleteUploadedFile,
   receiveTable,
-  refuseUnread,
-  retainedUntil,
+  assertTableHasRows,
+  calculateUploadExpiry,
   saveImportReading,
-  storedTable,
-  tableIn,
+  loadUploadedFile,
+  parseTableFile,
 } from './sent/sent.actions.ts'
-export type {Intake, Taken} from './sent/sent.intake.ts'
-export {readingPanel, tableUpload} from './sent/sent.page.ts'
-export {type About, sentOf} from './sent/sent.ts'
-export {type AtColumn, atColumns, problemText, versionSeen} from './whole-table.ts'
+export type {ImportHandler, UploadReference} from './sent/sent.intake.ts'
+export {buildImportPanel, tableUploadField} from './sent/sent.page.ts'
+export {type ImportParameters, findUploadedTable} from './sent/sent.ts'
+export {type ColumnProblem, collectColumnProblems, formatColumnProblem, parsePreviewVersion} from './whole-table.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -32,20 +32,20 @@ export const imports: Module = {
   pages: {
     under: ['settings', 'tables'],
     async read() {
-      const [{answerRoutes}, {sentRoutes}] = await Promise.all([
+      const [{importAnswerRoutes}, {tableUploadRoutes}] = await Promise.all([
         import('./answer/answer.routes.ts'),
         import('./sent/sent.routes.ts'),
       ])
       return (router, deps) => {
-        answerRoutes(router, deps)
-        sentRoutes(router, deps)
+        importAnswerRoutes(router, deps)
+        tableUploadRoutes(router, deps)
       }
     },
   },
-  records: {...sentTables.record, ...tableAnswers.record},
+  records: {...uploadedTables.record, ...tableAnswers.record},
 }
 
-export {exportedAs, sendExample} from './example-workbook.ts'
-export {previewing, receiving} from './receiving.ts'
-export {countNoted, differingFields, noteKnown, noteRow} from './row-notes.ts'
-export {type Checked, wholeTable} from './whole-table.ts'
+export {listExportedHeadings, sendExampleWorkbook} from './example-workbook.ts'
+export {importPreviewOptions, buildImportFormOptions} from './receiving.ts'
+export {countRowNotes, differingFields, noteExistingRow, addRowNote} from './row-notes.ts'
+export {type RowCheckResult, readAllRowsOrReject} from './whole-table.ts'

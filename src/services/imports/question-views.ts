@@ -1,6 +1,6 @@
 // Import questions and answers in the format used by the command line and API clients.
 import type {Translate} from '#core'
-import {type Answers, chosen, message, openQuestions, type Question, type Reading} from '#lib/tables'
+import {type ImportAnswers, findAnswerChoice, tableMessage, openQuestions, type ImportQuestion, type TableReadReport} from '#lib/tables'
 
 /**
  * An open import question. `choices` lists the accepted answers, and `rows` is the number of rows that depend on the
@@ -16,7 +16,7 @@ export type QuestionView = {
 }
 
 /** Returns the unanswered questions of an import, translated. */
-export const questionViews = (reading: Reading, t: Translate): QuestionView[] =>
+export const buildQuestionViews = (reading: TableReadReport, t: Translate): QuestionView[] =>
   openQuestions(reading).map(({id, asks, column, value, choices, rows}) => ({
     id,
     question: t(asks.key, asks.values),
@@ -30,9 +30,9 @@ export const questionViews = (reading: Reading, t: Translate): QuestionView[] =>
  * Returns the questions that the supplied answers resolve. Adds a remark to the parse result for each answer that
  * matches no question.
  */
-export const answeredBy = (answers: Answers, {questions, remarks}: Reading): Question[] =>
+export const matchAnswersToQuestions = (answers: ImportAnswers, {questions, remarks}: TableReadReport): ImportQuestion[] =>
   Object.entries(answers).flatMap(([id, answer]) => {
-    const question = questions.find((each) => each.id === id && chosen(each.choices, answer))
-    if (!question) remarks.push({problem: message('remark.notAsked', {id})})
+    const question = questions.find((each) => each.id === id && findAnswerChoice(each.choices, answer))
+    if (!question) remarks.push({problem: tableMessage('remark.notAsked', {id})})
     return question ?? []
   })

@@ -3,7 +3,7 @@
 
 import {langs, type Translate, translator} from '#core'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {type CellProblem, type PlainTable, rowsNamed} from '#lib/tables'
+import {type CellProblem, type PlainTable, formatRowPositions} from '#lib/tables'
 import type {Lang} from '#thai'
 
 type Reason = Pick<CellProblem, 'column' | 'problem' | 'hint'>
@@ -15,15 +15,15 @@ const reasonWidth = 48
 const cellWidth = 18
 
 /** An output column: either a column of the uploaded file, or the errors for such a column. */
-type Written = {heading: string; width: number; cell(row: RefusedRow): WrittenCell}
+type OutputColumn = {heading: string; width: number; cell(row: RefusedRow): WrittenCell}
 
 /**
  * Builds an `.xlsx` file of the rejected rows. Every cell is text, so that formulas and scripts never run. The original
  * headings are kept so that the corrected file can be uploaded again; the error columns are then ignored.
  */
-export function refusedWorkbook(table: PlainTable, refused: readonly RefusedRow[], lang: Lang): Promise<Uint8Array> {
+export function buildRejectedRowsWorkbook(table: PlainTable, refused: readonly RefusedRow[], lang: Lang): Promise<Uint8Array> {
   const t = translator(lang)
-  const columns = writtenColumns(table, refused, t)
+  const columns = buildOutputColumns(table, refused, t)
   return writeWorkbook({
     sheet: t('workbook.refused.sheet'),
     headings: columns.map(({heading}) => heading),
@@ -34,39 +34,39 @@ export function refusedWorkbook(table: PlainTable, refused: readonly RefusedRow[
 }
 
 /** The columns of the file and the former row number. Each column with problems is followed by one with the reasons. */
-function writtenColumns(
+function buildOutputColumns(
   {headings, columns, cells, sheets}: PlainTable,
   refused: readonly RefusedRow[],
   t: Translate,
-): Written[] {
+): OutputColumn[] {
   const withReasons = new Set(refused.flatMap(({problems}) => problems.map(({column}) => column)))
-  const reasons = (column: string): Written => ({
+  const reasons = (column: string): OutputColumn => ({
     heading: t('workbook.refused.reason', {column}),
     width: reasonWidth,
-    cell: ({problems}) => reasonsAt(problems, column, t),
+    cell: ({problems}) => formatColumnErrors(problems, column, t),
   })
-  const written = headings.flatMap((heading, at): Written[] => {
-    if (isOurs(heading)) return []
-    const cell: Written = {heading, width: cellWidth, cell: ({row}) => cells.get(row)?.[at] ?? null}
+  const written = headings.flatMap((heading, at): OutputColumn[] => {
+    if (isGeneratedColumn(heading)) return []
+    const cell: OutputColumn = {heading, width: cellWidth, cell: ({row}) => cells.get(row)?.[at] ?? null}
     const column = columns[at]
     return column && withReasons.delete(column) ? [cell, reasons(column)] : [cell]
   })
-  const number: Written = {
+  const number: OutputColumn = {
     heading: t('workbook.refused.row'),
     width: cellWidth,
-    cell: ({row}) => (sheets.length > 1 ? rowsNamed([row], sheets) : row),
+    cell: ({row}) => (sheets.length > 1 ? formatRowPositions([row], sheets) : row),
   }
   return [...written, ...[...withReasons].map(reasons), number]
 }
 
-const reasonsAt = (problems: readonly Reason[], column: string, t: Translate): WrittenCell =>
+const formatColumnErrors = (problems: readonly Reason[], column: string, t: Translate): WrittenCell =>
   problems
     .filter((problem) => problem.column === column)
     .map(({problem, hint}) => [problem, hint].flatMap((each) => (each ? [t(each.key, each.values)] : [])).join('\n'))
     .join('\n') || null
 
 /** Returns whether a column was added by an earlier export of rejected rows. Such columns are regenerated. */
-const isOurs = (heading: string): boolean =>
+const isGeneratedColumn = (heading: string): boolean =>
   langs.some((lang) => {
     const t = translator(lang)
     const [before = ''] = t('workbook.refused.reason', {column: '\n'}).split('\n')

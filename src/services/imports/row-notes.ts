@@ -1,17 +1,17 @@
 // Notes for users and API clients about rows and columns that an import skipped or flagged.
 import type {Translate} from '#core'
-import {type Column, type NoteKind, noteKinds, type Reading, type RowNote, rowsNamed, shown} from '#lib/tables'
+import {type Column, type NoteKind, noteKinds, type TableReadReport, type RowNote, formatRowPositions, truncateAndMaskIds} from '#lib/tables'
 import {sameText} from '#thai'
 
 const maxListed = 200
 
 /** Adds a note about a row to the parse result, for `buildImportPanel` to display. */
-export function noteRow(reading: Reading, kind: NoteKind, {place, name, message}: RowNote): void {
+export function addRowNote(reading: TableReadReport, kind: NoteKind, {place, name, message}: RowNote): void {
   reading.notes ??= {}
   reading.notes[kind] ??= {count: 0, rows: []}
   const notes = reading.notes[kind]
   notes.count += 1
-  if (notes.count <= maxListed) notes.rows.push({place, name: shown(name), message})
+  if (notes.count <= maxListed) notes.rows.push({place, name: truncateAndMaskIds(name), message})
 }
 
 /** Lists the fields in which an imported row differs from the stored record. Empty cells are ignored. */
@@ -21,19 +21,19 @@ export const differingFields = (row: object, stored: object): string[] =>
   )
 
 /** Notes that a row was skipped because its record already exists, naming any columns that differ. */
-export function noteKnown(reading: Reading, row: RowNote, columns: readonly Column[], differing: string[]): void {
+export function noteExistingRow(reading: TableReadReport, row: RowNote, columns: readonly Column[], differing: string[]): void {
   const names = columns.flatMap(({field, heading}) => (differing.includes(field) ? heading : [])).join(', ')
-  if (names) noteRow(reading, 'differs', {...row, message: {key: 'table.notes.differsIn', values: {names}}})
-  else noteRow(reading, 'known', row)
+  if (names) addRowNote(reading, 'differs', {...row, message: {key: 'table.notes.differsIn', values: {names}}})
+  else addRowNote(reading, 'known', row)
 }
 
-export const countNoted = ({notes}: Reading, ...kinds: NoteKind[]): number =>
+export const countRowNotes = ({notes}: TableReadReport, ...kinds: NoteKind[]): number =>
   kinds.reduce((sum, kind) => sum + (notes?.[kind]?.count ?? 0), 0)
 
-export const unreadColumns = ({questions}: Reading): string[] =>
+export const listUnreadColumns = ({questions}: TableReadReport): string[] =>
   questions.flatMap(({samples, answer, column = ''}) => (samples && (answer ?? 'unread') === 'unread' ? column : []))
 
-export const noteViews = ({notes, sheets}: Reading, t: Translate) =>
+export const buildRowNoteViews = ({notes, sheets}: TableReadReport, t: Translate) =>
   noteKinds.flatMap((kind) => {
     if (!notes?.[kind]) return []
     const {count, rows} = notes[kind]
@@ -43,7 +43,7 @@ export const noteViews = ({notes, sheets}: Reading, t: Translate) =>
       title: t(`table.notes.${kind}`, {count}),
       unfolded: kind !== 'known',
       rows: rows.map(({place, name, message = []}) => ({
-        row: rowsNamed([place], sheets),
+        row: formatRowPositions([place], sheets),
         name,
         text:
           [message]

@@ -1,15 +1,15 @@
 // All-or-nothing imports, in which one invalid cell rejects the whole table.
 import {type Translate, translator} from '#core'
 import {invalid, type Message, type Problem, Refusal} from '#lib'
-import {type Column, cleanCell, type NoteKind, rowsNamed, type Table, type TableRow} from '#lib/tables'
-import {field, parseFields, type State} from '#web'
-import {noteKnown, noteRow} from './row-notes.ts'
+import {type Column, cleanCell, type NoteKind, formatRowPositions, type ParsedTable, type TableRow} from '#lib/tables'
+import {field, parseFields, type RequestState} from '#web'
+import {noteExistingRow, addRowNote} from './row-notes.ts'
 
 /**
  * The outcome of checking one imported row; see `noteKinds`. In an import without a preview, `unmatched` and `skipped`
  * reject the whole table.
  */
-export type Checked<T> = {
+export type RowCheckResult<T> = {
   data?: T | undefined
   problems?: readonly Problem[]
   unmatched?: Problem
@@ -28,10 +28,10 @@ export type Checked<T> = {
  * invalid refusal. `read` may write, because a refusal or a preview rolls the transaction back.
  * @throws Refusal invalid at `file`, listing every invalid cell
  */
-export async function wholeTable<T>(
-  {rows, reading}: Table,
+export async function readAllRowsOrReject<T>(
+  {rows, reading}: ParsedTable,
   columns: readonly Column[],
-  read: (values: TableRow['values'], row: TableRow) => Checked<T> | Promise<Checked<T>>,
+  read: (values: TableRow['values'], row: TableRow) => RowCheckResult<T> | Promise<RowCheckResult<T>>,
 ): Promise<T[]> {
   const thai = translator('th')
   const keys = columns.filter(({key}) => key)
@@ -39,7 +39,7 @@ export async function wholeTable<T>(
   const problems: Problem[] = []
   let isWrong = false
   for (const row of rows) {
-    let checked: Checked<T>
+    let checked: RowCheckResult<T>
     try {
       checked = await read(row.values, row)
     } catch (error) {
@@ -48,15 +48,15 @@ export async function wholeTable<T>(
     }
     const {data, unmatched, skipped, known, outside, noted, problems: found = []} = checked
     if (data !== undefined) all.push(data)
-    const about = {place: row.place, name: nameOf(row, keys)}
+    const about = {place: row.place, name: formatRowName(row, keys)}
     const messages = {unmatched: unmatched?.message, outside, skipped: skipped?.message, noted}
     for (const [kind, message = []] of Object.entries(messages))
-      if ([message].flat().length > 0) noteRow(reading, kind as NoteKind, {...about, message})
-    if (known) noteKnown(reading, about, columns, known === true ? [] : known)
+      if ([message].flat().length > 0) addRowNote(reading, kind as NoteKind, {...about, message})
+    if (known) noteExistingRow(reading, about, columns, known === true ? [] : known)
     isWrong ||= row.problems.length + found.length > 0
-    for (const cell of atColumns(row, columns, found.concat(unmatched ?? skipped ?? []))) {
-      const what = problemText({...cell, column: cell.column || (keys[0]?.heading ?? '')}, thai)
-      const values = {place: rowsNamed([row.place], reading.sheets), what}
+    for (const cell of collectColumnProblems(row, columns, found.concat(unmatched ?? skipped ?? []))) {
+      const what = formatColumnProblem({...cell, column: cell.column || (keys[0]?.heading ?? '')}, thai)
+      const values = {place: formatRowPositions([row.place], reading.sheets), what}
       problems.push({field: 'file', message: {key: 'table.problem.inRow', values}})
     }
   }
@@ -64,21 +64,21 @@ export async function wholeTable<T>(
   return all
 }
 
-const nameOf = ({written}: TableRow, keys: readonly Column[]): string =>
+const formatRowName = ({written}: TableRow, keys: readonly Column[]): string =>
   keys.flatMap(({field}) => cleanCell(written[field]) || []).join(' · ')
 
 /** A validation error in one column of an imported row. */
-export type AtColumn = {column: string; message: Message; hint?: Message | null}
+export type ColumnProblem = {column: string; message: Message; hint?: Message | null}
 
 /**
  * Combines a row's cell errors with the field validation errors in `found`, keeping only the first error for each
  * column.
  */
-export function atColumns(
+export function collectColumnProblems(
   row: Pick<TableRow, 'problems'>,
   columns: readonly Pick<Column, 'field' | 'heading'>[],
   found: readonly Problem[],
-): AtColumn[] {
+): ColumnProblem[] {
   const all = [
     ...row.problems.map(({column, problem, hint}) => ({column, message: problem, hint})),
     ...found.map(({field, message}) => ({
@@ -89,10 +89,10 @@ export function atColumns(
   return all.filter((one, at) => all.findIndex(({column}) => column === one.column) === at)
 }
 
-export const problemText = ({column, message, hint}: AtColumn, t: Translate): string =>
+export const formatColumnProblem = ({column, message, hint}: ColumnProblem, t: Translate): string =>
   `${column}: ${t(message.key, message.values)}${hint ? ` · ${t(hint.key, hint.values)}` : ''}`
 
-const seen = {version: field.integer(0, 1_000_000, {optional: true})}
+const previewVersionFields = {version: field.integer(0, 1_000_000, {optional: true})}
 
 /** Reads the version of the preview that the user confirmed. API clients may omit the version. */
-export const versionSeen = (body: State['body']): number | null => parseFields(seen, body).version
+export const parsePreviewVersion = (body: RequestState['body']): number | null => parseFields(previewVersionFields, body).version

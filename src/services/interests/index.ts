@@ -10,11 +10,11 @@ type Matter = {names?: string[]; words?: string; agencyId?: string}
  * Returns the ids of the people who have a private interest in the matter's agency, or in a party named in its list of
  * names or its text.
  */
-export type TiedTo = (deps: Deps, people: readonly Person[], matter: Matter) => Promise<string[]>
+export type InterestConflictFinder = (deps: Deps, people: readonly Person[], matter: Matter) => Promise<string[]>
 
 declare module '#core' {
   interface Module {
-    tiedTo?: TiedTo
+    tiedTo?: InterestConflictFinder
   }
 }
 
@@ -22,5 +22,5 @@ declare module '#core' {
  * Returns the ids of the people with a possible conflict of interest in a matter. Show the result only to the person
  * concerned and to the user who decides who takes part.
  */
-export const tiedTo = async (deps: Deps, people: readonly Person[], matter: Matter) =>
+export const findConflictedPeople = async (deps: Deps, people: readonly Person[], matter: Matter) =>
   new Set((await Promise.all(deps.modules.map((module) => module.tiedTo?.(deps, people, matter) ?? []))).flat())

@@ -10,7 +10,7 @@ import type {JobTable} from './tables.ts'
  */
 export type JobError = Message & {cause?: Message}
 
-const explained: Record<string, string> = {
+const causeByErrorCode: Record<string, string> = {
   EROFS: 'readOnly',
   EACCES: 'denied',
   EPERM: 'denied',
@@ -23,13 +23,13 @@ const explained: Record<string, string> = {
   ER_TABLEACCESS_DENIED_ERROR: 'grants',
 }
 
-export function causeOf(error: unknown): Message {
+export function describeErrorCause(error: unknown): Message {
   const {name = 'Error', code = name, syscall, path} = (error ?? {}) as Partial<NodeJS.ErrnoException>
-  return {key: `job.cause.${explained[code] ?? 'other'}`, values: {what: syscall && path ? `${code} ${path}` : code}}
+  return {key: `job.cause.${causeByErrorCode[code] ?? 'other'}`, values: {what: syscall && path ? `${code} ${path}` : code}}
 }
 
 /** Why the last attempt at a job failed; null if it did not. */
-export function causeText({error, accountId}: Pick<JobTable, 'error' | 'accountId'>, t: Translate): string | null {
+export function formatJobFailure({error, accountId}: Pick<JobTable, 'error' | 'accountId'>, t: Translate): string | null {
   if (error === null) return null
   const {key, values, cause} = readJson<JobError>(error)
   if (cause) return t(cause.key, cause.values)

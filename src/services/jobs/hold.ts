@@ -2,39 +2,39 @@
 
 import type {Deps} from '#core'
 import type {Message} from '#lib'
-import {type Lease, renewLease} from './job.store.ts'
+import {type JobLease, renewLease} from './job.store.ts'
 
-export type Progress = {thousandths: number; said: Message | null}
+export type RunningJobProgress = {thousandths: number; said: Message | null}
 
 /**
  * The progress of this process's jobs. On the embedded database a job's transaction holds the only writing connection,
  * so until it is over the progress is known only here. Ids are never reused, so one map serves all jobs.
  */
-const underWay = new Map<string, Progress>()
+const progressByJobId = new Map<string, RunningJobProgress>()
 
 /** Returns the progress of a job running in this process, or null for any other job. */
-export const progressHere = (id: string): Progress | null => underWay.get(id) ?? null
+export const getLocalJobProgress = (id: string): RunningJobProgress | null => progressByJobId.get(id) ?? null
 
-export type Hold = {
+export type JobHeartbeat = {
   progress(done: number, message?: Message): void
   /** Aborted when this process shuts down, or when another one has taken the job over. */
   signal: AbortSignal
   release(): Promise<void>
 }
 
-const beat = 1000
+const heartbeatMs = 1000
 
 /**
  * Starts a heartbeat that stores a job's progress at most once a second, and renews the lease when a third of it has
  * elapsed.
  */
-export function holdJob(deps: Deps, lease: Lease, leaseMs: number, closing: AbortSignal): Hold {
+export function startJobHeartbeat(deps: Deps, lease: JobLease, leaseMs: number, closing: AbortSignal): JobHeartbeat {
   const lost = new AbortController()
-  let latest: Progress = {thousandths: 0, said: null}
+  let latest: RunningJobProgress = {thousandths: 0, said: null}
   let written = latest
   let renewed = Date.now()
   let writing: Promise<void> | null = null
-  underWay.set(lease.id, latest)
+  progressByJobId.set(lease.id, latest)
 
   const write = async () => {
     const now = Date.now()
@@ -54,18 +54,18 @@ export function holdJob(deps: Deps, lease: Lease, leaseMs: number, closing: Abor
   const timer = setInterval(() => {
     if (writing || (latest === written && Date.now() - renewed < leaseMs / 3)) return
     writing = write()
-  }, beat)
+  }, heartbeatMs)
 
   return {
     progress(done, message) {
       latest = {thousandths: Math.round(Math.min(1, Math.max(0, done)) * 1000), said: message ?? latest.said}
-      underWay.set(lease.id, latest)
+      progressByJobId.set(lease.id, latest)
     },
     signal: AbortSignal.any([closing, lost.signal]),
     async release() {
       clearInterval(timer)
       await writing
-      underWay.delete(lease.id)
+      progressByJobId.delete(lease.id)
     },
   }
 }

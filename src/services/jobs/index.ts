@@ -1,7 +1,7 @@
 // Background jobs: a queue in the database, the nightly schedule, and the pages that show their progress.
 import {hasRole, type Module} from '#core'
 import {addMs, dayMs} from '#lib'
-import {forgetJobs} from './job.store.ts'
+import {deleteFinishedJobs} from './job.store.ts'
 import type {JobRunner} from './job.ts'
 
 declare module '#core' {
@@ -10,22 +10,22 @@ declare module '#core' {
   }
 }
 
-export {causeOf, causeText} from './cause.ts'
+export {describeErrorCause, formatJobFailure} from './cause.ts'
 export {jobRow} from './job.page.ts'
-export {planJob} from './job.store.ts'
+export {scheduleJob} from './job.store.ts'
 export type {JobResult, JobRun, JobRunner} from './job.ts'
-export {jobCounts, jobsInTrouble, lastAttempt, unfinishedJobs} from './job-list.store.ts'
-export {isUnderWay, type JobProgress, jobProgress} from './job-progress.ts'
-export {type HoldTable, holdsOn, unlessCopiesHeld} from './legal-hold.store.ts'
-export {renewKeys} from './renew-keys.ts'
-export {planNightNow, runJobs, startJobs} from './start-jobs.ts'
+export {jobCounts, countProblemJobs, findLastJobAttempt, unfinishedJobs} from './job-list.store.ts'
+export {isJobActive, type JobProgress, jobProgress} from './job-progress.ts'
+export {type LegalHoldTable, listActiveLegalHolds, skipUnderLegalHold} from './legal-hold.store.ts'
+export {rebuildDerivedKeys} from './renew-keys.ts'
+export {scheduleNightlyJobsNow, runJobs, startJobs} from './start-jobs.ts'
 
 const retentionDays = 90
 
 /** Deletes finished jobs after the retention period, because their payloads and results may name people. */
-const forgetOldJobs: JobRunner = async (deps) => {
+const deleteOldJobs: JobRunner = async (deps) => {
   const before = addMs(deps.clock.now(), -retentionDays * dayMs)
-  return {forgotten: await forgetJobs(deps.db, before)}
+  return {forgotten: await deleteFinishedJobs(deps.db, before)}
 }
 
 export const jobs: Module = {
@@ -35,5 +35,5 @@ export const jobs: Module = {
     if (actor.accountId) allow('read', 'Job', {accountId: actor.accountId})
     if (hasRole(actor, 'administrator')) allow('oversee', 'Job')
   },
-  jobs: {'jobs.forget': forgetOldJobs},
+  jobs: {'jobs.forget': deleteOldJobs},
 }

@@ -2,28 +2,28 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 
-const shown = ['id', 'kind', 'state', 'accountId', 'progress', 'createdAt', 'runAt', 'finishedAt'] as const
+const summaryColumns = ['id', 'kind', 'state', 'accountId', 'progress', 'createdAt', 'runAt', 'finishedAt'] as const
 
 /**
  * Finds a job that the reader requested or oversees. Show its result and messages only to the user who requested it.
  */
-export const jobForReader = (db: Reader, ability: Ability, id: string) =>
+export const findVisibleJob = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('job')
-    .select([...shown, 'attempts', 'result', 'error', 'said'])
+    .select([...summaryColumns, 'attempts', 'result', 'error', 'said'])
     .where('id', '=', id)
     .where((where) => where.or([visible(ability, 'read', 'Job', 'job'), visible(ability, 'oversee', 'Job', 'job')]))
     .executeTakeFirst()
 
 /** Reads a job's status and progress without a permission check. */
-export const jobStanding = (db: Reader, id: string) =>
+export const findJobStatus = (db: Reader, id: string) =>
   db.selectFrom('job').select(['id', 'state', 'progress', 'said', 'error']).where('id', '=', id).executeTakeFirst()
 
 const latestJobs = cachedQuery(
   (db: Reader, {rows, before, limit}: {rows: SqlCondition; before: string | undefined; limit: number}) =>
     db
       .selectFrom('job')
-      .select([...shown])
+      .select([...summaryColumns])
       .where(rows)
       .$if(before !== undefined, (query) => query.where('id', '<', before ?? ''))
       .orderBy('id', 'desc')
@@ -31,18 +31,18 @@ const latestJobs = cachedQuery(
 )
 
 /** Lists the user's own jobs that are older than the id `before`, newest first. */
-export const jobsOf = (db: Reader, ability: Ability, before: string | null, limit: number) =>
+export const listOwnJobs = (db: Reader, ability: Ability, before: string | null, limit: number) =>
   latestJobs(db, {rows: visible(ability, 'read', 'Job', 'job'), before: before ?? undefined, limit})
 
 /** Hides `-secret` jobs from the administrator, because they would reveal that a secret record has changed. */
-const openJobs = (db: Reader) => db.selectFrom('job').where('kind', 'not like', '%-secret')
+const selectNonSecretJobs = (db: Reader) => db.selectFrom('job').where('kind', 'not like', '%-secret')
 
 /**
  * Counts overdue jobs (due, or with a lease that expired, before `late`) and failed jobs (failed since `since`, or
  * being retried).
  */
-export async function jobsInTrouble(db: Reader, {late, since}: {late: string; since: string}) {
-  const counted = openJobs(db)
+export async function countProblemJobs(db: Reader, {late, since}: {late: string; since: string}) {
+  const counted = selectNonSecretJobs(db)
     .select((select) => select.fn.countAll<number | string>().as('count'))
     .where('state', 'in', ['waiting', 'running', 'failed'])
   const overdue = await counted
@@ -62,8 +62,8 @@ export async function jobsInTrouble(db: Reader, {late, since}: {late: string; si
  * would fill the page.
  */
 export const unfinishedJobs = (db: Reader) =>
-  openJobs(db)
-    .select([...shown, 'error'])
+  selectNonSecretJobs(db)
+    .select([...summaryColumns, 'error'])
     .where('state', 'in', ['waiting', 'running', 'failed'])
     .orderBy((by) => by('error', 'is', null))
     .orderBy('id', 'desc')
@@ -71,8 +71,8 @@ export const unfinishedJobs = (db: Reader) =>
     .execute()
 
 /** The job of a kind that last succeeded or failed. */
-export const lastAttempt = (db: Reader, kind: string) =>
-  openJobs(db)
+export const findLastJobAttempt = (db: Reader, kind: string) =>
+  selectNonSecretJobs(db)
     .select(['accountId', 'error', 'result'])
     .where('kind', '=', kind)
     .where((where) => where('state', '=', 'done').or('error', 'is not', null))
@@ -82,7 +82,7 @@ export const lastAttempt = (db: Reader, kind: string) =>
 
 /** How many jobs are in each state. */
 export async function jobCounts(db: Reader) {
-  const counts = await openJobs(db)
+  const counts = await selectNonSecretJobs(db)
     .select(['state', (select) => select.fn.countAll<number | string>().as('count')])
     .groupBy('state')
     .execute()

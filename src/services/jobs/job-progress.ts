@@ -1,8 +1,8 @@
 import type {Reader} from '#core'
 import {type Message, readJson} from '#lib'
-import {progressHere} from './hold.ts'
+import {getLocalJobProgress} from './hold.ts'
 import type {JobState} from './job.ts'
-import {jobStanding} from './job-list.store.ts'
+import {findJobStatus} from './job-list.store.ts'
 
 export type JobProgress = {state: JobState; percent: number; said: Message | null; error: Message | null}
 
@@ -10,18 +10,18 @@ export type JobProgress = {state: JobState; percent: number; said: Message | nul
  * Loads a job's progress for the page of the record that the job works on. The calling page must check the permission.
  */
 export async function jobProgress(db: Reader, id: string): Promise<JobProgress | null> {
-  const job = await jobStanding(db, id)
+  const job = await findJobStatus(db, id)
   if (!job) return null
-  const here = job.state === 'running' ? progressHere(id) : null
+  const here = job.state === 'running' ? getLocalJobProgress(id) : null
   return {
     state: job.state,
     percent: Math.floor((here?.thousandths ?? job.progress) / 10),
-    said: here?.said ?? read(job.said),
-    error: job.state === 'failed' ? read(job.error) : null,
+    said: here?.said ?? parseMessage(job.said),
+    error: job.state === 'failed' ? parseMessage(job.error) : null,
   }
 }
 
-export const isUnderWay = (job: {state: JobState} | null): boolean =>
+export const isJobActive = (job: {state: JobState} | null): boolean =>
   job?.state === 'waiting' || job?.state === 'running'
 
-const read = (json: string | null): Message | null => (json === null ? null : readJson<Message>(json))
+const parseMessage = (json: string | null): Message | null => (json === null ? null : readJson<Message>(json))

@@ -1,9 +1,9 @@
 import {canSome, type Deps} from '#core'
 import {idPattern, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, pageHead, pagerOf, type Routes, show, translatorFor, withQuery} from '#web'
+import {type Ctx, pageHead, buildPager, type Routes, show, translatorFor, withQuery} from '#web'
 import {jobPage, jobRow} from './job.page.ts'
-import {jobForReader, jobsOf} from './job-list.store.ts'
+import {findVisibleJob, listOwnJobs} from './job-list.store.ts'
 
 const pageSize = 50
 
@@ -16,7 +16,7 @@ export function jobRoutes(router: Routes, deps: Deps): void {
 async function loadJobs(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
   const before = typeof ctx.query.before === 'string' && idPattern.test(ctx.query.before) ? ctx.query.before : null
-  const rows = await jobsOf(deps.db, ctx.state.caller.ability, before, pageSize + 1)
+  const rows = await listOwnJobs(deps.db, ctx.state.caller.ability, before, pageSize + 1)
   const items = rows.slice(0, pageSize).map((job) => jobRow(job, t))
   const next = rows.length > pageSize ? withQuery('/jobs', {before: items.at(-1)?.id}) : null
   return {
@@ -24,14 +24,14 @@ async function loadJobs(ctx: Ctx, deps: Deps) {
     items,
     next,
     total: null,
-    pager: pagerOf(before && '/jobs', next),
+    pager: buildPager(before && '/jobs', next),
     empty: {why: t('job.none'), todo: t('job.noneWhy'), action: null},
   }
 }
 
 async function showJob(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const job = orNotFound(await jobForReader(deps.db, caller.ability, String(ctx.params.id)))
+  const job = orNotFound(await findVisibleJob(deps.db, caller.ability, String(ctx.params.id)))
   const mine = job.accountId !== null && job.accountId === caller.actor.accountId
   show(ctx, deps, 'jobs/job/show', jobPage(job, {mine, oversees: canSome(caller.ability, 'oversee', 'Job')}, lang))
 }

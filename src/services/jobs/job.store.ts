@@ -2,7 +2,7 @@
 import type {Kysely} from 'kysely'
 import {sql} from 'kysely'
 import {decodeTime} from 'ulid'
-import {cachedQuery, type Database, isDuplicate, type Reader, tryAgain, type Writer} from '#core'
+import {cachedQuery, type Database, isDuplicateKeyError, type Reader, retryOnLockConflict, type Writer} from '#core'
 import {addMs, clockDriftMs, type Message, newId} from '#lib'
 import type {JobPlan, JobResult} from './job.ts'
 import type {JobTable} from './tables.ts'
@@ -13,20 +13,20 @@ type Planner = Pick<Kysely<Database>, 'insertInto' | 'selectFrom' | 'updateTable
  * Queues a job, which starts after the transaction commits. If a job with the same `slot` is already waiting, returns
  * that job's id, and that job runs at the earlier of the two times.
  */
-export const planJob = (db: Planner, plan: JobPlan): Promise<string> =>
+export const scheduleJob = (db: Planner, plan: JobPlan): Promise<string> =>
   // Retry only outside a transaction, where the slot prevents duplicates. A transaction is retried as a whole.
-  plan.slot && !db.isTransaction ? tryAgain(() => insertJob(db, plan)) : insertJob(db, plan)
+  plan.slot && !db.isTransaction ? retryOnLockConflict(() => insertJob(db, plan)) : insertJob(db, plan)
 
 async function insertJob(db: Planner, plan: JobPlan): Promise<string> {
   for (;;) {
     const id = newId()
     try {
-      await db.insertInto('job').values(rowOf(id, plan)).execute()
+      await db.insertInto('job').values(buildJobRow(id, plan)).execute()
       return id
     } catch (error) {
-      if (!plan.slot || !isDuplicate(error)) throw error
+      if (!plan.slot || !isDuplicateKeyError(error)) throw error
     }
-    const waiting = await hastened(db, plan.slot, plan.runAt ?? instantOf(id))
+    const waiting = await advanceWaitingJob(db, plan.slot, plan.runAt ?? instantOf(id))
     if (waiting) return waiting
   }
 }
@@ -34,7 +34,7 @@ async function insertJob(db: Planner, plan: JobPlan): Promise<string> {
 /** Returns the creation time encoded in an id. */
 const instantOf = (id: string): string => new Date(decodeTime(id)).toISOString()
 
-const rowOf = (id: string, {kind, payload = {}, accountId = null, slot, runAt}: JobPlan): JobTable => ({
+const buildJobRow = (id: string, {kind, payload = {}, accountId = null, slot, runAt}: JobPlan): JobTable => ({
   id,
   kind,
   state: 'waiting',
@@ -53,7 +53,7 @@ const rowOf = (id: string, {kind, payload = {}, accountId = null, slot, runAt}: 
   finishedAt: null,
 })
 
-async function hastened(db: Planner, slot: string, runAt: string): Promise<string | null> {
+async function advanceWaitingJob(db: Planner, slot: string, runAt: string): Promise<string | null> {
   const waiting = await db.selectFrom('job').select(['id', 'runAt']).where('slot', '=', slot).executeTakeFirst()
   if (!waiting) return null
   if (waiting.runAt > runAt)
@@ -62,24 +62,24 @@ async function hastened(db: Planner, slot: string, runAt: string): Promise<strin
 }
 
 /** Identifies the worker that holds a job; updates from any other are ignored. */
-export type Lease = Pick<JobTable, 'id' | 'attempts'> & {holder: string}
+export type JobLease = Pick<JobTable, 'id' | 'attempts'> & {holder: string}
 
-export type TakenJob = Pick<JobTable, 'id' | 'kind' | 'payload' | 'accountId' | 'attempts'>
+export type ClaimedJob = Pick<JobTable, 'id' | 'kind' | 'payload' | 'accountId' | 'attempts'>
 
 type Db = Kysely<Database>
 
 /** Takes the next job of these kinds that is due, or whose holder's lease has expired; null when there is none. */
-export async function takeJob(
+export async function claimNextJob(
   db: Db,
   kinds: string[],
   lease: {holder: string; now: string; until: string},
-): Promise<TakenJob | null> {
+): Promise<ClaimedJob | null> {
   if (kinds.length === 0) return null
   for (;;) {
     const [next] = await nextJob(db, {kinds, now: lease.now})
     if (!next) return null
     const attempts = next.attempts + 1
-    const {numUpdatedRows} = await tryAgain(() =>
+    const {numUpdatedRows} = await retryOnLockConflict(() =>
       db
         .updateTable('job')
         .set({state: 'running', leasedBy: lease.holder, leaseUntil: lease.until, attempts, slot: null})
@@ -114,7 +114,7 @@ const nextJob = cachedQuery((db: Reader, {kinds, now}: {kinds: string[]; now: st
 /** Updates a job under this lease. Returns false if another worker has claimed the job or the job has ended. */
 async function update(
   db: Pick<Writer, 'updateTable'>,
-  {id, attempts, holder}: Lease,
+  {id, attempts, holder}: JobLease,
   changes: Partial<JobTable>,
 ): Promise<boolean> {
   const {numUpdatedRows} = await db
@@ -131,7 +131,7 @@ async function update(
 /** Renews the lease and stores the progress. */
 export const renewLease = (
   db: Db,
-  lease: Lease,
+  lease: JobLease,
   until: string,
   progress: {thousandths: number; said: Message | null},
 ) =>
@@ -141,11 +141,11 @@ export const renewLease = (
     said: progress.said && JSON.stringify(progress.said),
   })
 
-const over = {leaseUntil: null, leasedBy: null, said: null}
+const clearedLease = {leaseUntil: null, leasedBy: null, said: null}
 
-export const finishJob = (db: Pick<Writer, 'updateTable'>, lease: Lease, result: JobResult, now: string) =>
+export const finishJob = (db: Pick<Writer, 'updateTable'>, lease: JobLease, result: JobResult, now: string) =>
   update(db, lease, {
-    ...over,
+    ...clearedLease,
     state: 'done',
     error: null,
     progress: 1000,
@@ -153,12 +153,12 @@ export const finishJob = (db: Pick<Writer, 'updateTable'>, lease: Lease, result:
     finishedAt: now,
   })
 
-export const failJob = (db: Db, lease: Lease, error: Message, now: string) =>
-  update(db, lease, {...over, state: 'failed', error: JSON.stringify(error), finishedAt: now})
+export const failJob = (db: Db, lease: JobLease, error: Message, now: string) =>
+  update(db, lease, {...clearedLease, state: 'failed', error: JSON.stringify(error), finishedAt: now})
 
 /** Puts a job back in the queue, to be taken again from `runAt` on. */
-export const returnJob = (db: Db, lease: Lease, runAt: string, attempts: number, error?: Message) =>
-  update(db, lease, {...over, state: 'waiting', runAt, attempts, ...(error && {error: JSON.stringify(error)})})
+export const requeueJob = (db: Db, lease: JobLease, runAt: string, attempts: number, error?: Message) =>
+  update(db, lease, {...clearedLease, state: 'waiting', runAt, attempts, ...(error && {error: JSON.stringify(error)})})
 
 /**
  * Requeues jobs that were scheduled or claimed while the clock was ahead. They would otherwise wait until that time
@@ -169,14 +169,14 @@ export function reclaimFutureJobs(db: Db) {
   const ahead = addMs(now, clockDriftMs)
   return db
     .updateTable('job')
-    .set({...over, state: 'waiting', createdAt: now, runAt: now})
+    .set({...clearedLease, state: 'waiting', createdAt: now, runAt: now})
     .where('state', 'in', ['waiting', 'running'])
     .where((where) => where('createdAt', '>', ahead).or('leaseUntil', '>', ahead))
     .execute()
 }
 
 /** Deletes jobs that ended before an instant; returns how many. */
-export async function forgetJobs(db: Db, before: string): Promise<number> {
+export async function deleteFinishedJobs(db: Db, before: string): Promise<number> {
   const {numDeletedRows} = await db
     .deleteFrom('job')
     .where('state', 'in', ['done', 'failed'])

@@ -52,16 +52,16 @@ export type JobPlan = {
   runAt?: string
 }
 
-export const mostAttempts = 3
+export const maxJobAttempts = 3
 
 /** How long a job waits before it is tried again after a fault, in milliseconds. */
-export const pauseAfter = (attempts: number): number => attempts * 30_000
+export const jobRetryDelayMs = (attempts: number): number => attempts * 30_000
 
 /**
  * The jobs scheduled each night, in running order. Jobs that change records come before the compliance check of all
  * records.
  */
-export const nightly = [
+export const nightlyJobKinds = [
   'identity.forget',
   'files.forget',
   'jobs.forget',
@@ -89,7 +89,7 @@ export const nightly = [
 ]
 
 /** The next 01:00 in Bangkok (18:00 UTC) after an instant. */
-export function nextNight(now: string): string {
+export function nextNightlyRunTime(now: string): string {
   const tonight = `${now.slice(0, 10)}T18:00:00.000Z`
   return now < tonight ? tonight : addMs(tonight, dayMs)
 }

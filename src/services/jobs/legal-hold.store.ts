@@ -5,7 +5,7 @@ import type {JobRunner} from './job.ts'
 
 declare module '#core' {
   interface Database {
-    legalHold: HoldTable
+    legalHold: LegalHoldTable
   }
 }
 
@@ -13,7 +13,7 @@ declare module '#core' {
  * A legal hold. With the scope `person`, `kind` is null. With the scope `record`, `recordId` and `reference` identify
  * the record.
  */
-export type HoldTable = {
+export type LegalHoldTable = {
   id: string
   unitId: string
   scope: 'record' | 'person' | 'kind'
@@ -31,7 +31,7 @@ export type HoldTable = {
 }
 
 /** The holds in force that may concern records of a kind, whoever placed them. */
-export const holdsOn = (db: Reader, kind: string): Promise<HoldTable[]> =>
+export const listActiveLegalHolds = (db: Reader, kind: string): Promise<LegalHoldTable[]> =>
   db
     .selectFrom('legalHold')
     .selectAll()
@@ -40,7 +40,7 @@ export const holdsOn = (db: Reader, kind: string): Promise<HoldTable[]> =>
     .execute()
 
 /** Skips a job that deletes uploaded tables and exports while these are under a legal hold. */
-export const unlessCopiesHeld =
+export const skipUnderLegalHold =
   (job: JobRunner): JobRunner =>
   async (deps, run) =>
-    (await holdsOn(deps.db, 'working-copy')).some(({scope}) => scope === 'kind') ? {held: true} : job(deps, run)
+    (await listActiveLegalHolds(deps.db, 'working-copy')).some(({scope}) => scope === 'kind') ? {held: true} : job(deps, run)

@@ -1,17 +1,17 @@
 // Recalculates stored search and sort keys after a release has changed how they are generated.
-import {anyTable, changeMany, type Deps, differs, lockRow, type RowOf, type Table, type Tx, transact} from '#core'
+import {anyTable, changeMany, type Deps, hasChangedFields, lockRow, type RowOf, type TableName, type Tx, transact} from '#core'
 import type {JobRun} from './job.ts'
 
-const atOnce = 500
+const batchSize = 500
 
-type Renewed<T extends Table> = {row: RowOf<T>; next: RowOf<T>}
+type Renewed<T extends TableName> = {row: RowOf<T>; next: RowOf<T>}
 
 /**
  * Recalculates the search and sort keys of a table's rows in batches. Row versions are unchanged, because no user data
  * changes. Safe to stop and run again.
  * @returns the number of rows updated
  */
-export async function renewKeys<T extends Table>(
+export async function rebuildDerivedKeys<T extends TableName>(
   deps: Deps,
   run: JobRun,
   table: T,
@@ -26,11 +26,11 @@ export async function renewKeys<T extends Table>(
         .selectAll()
         .where('id', '>', after)
         .orderBy('id')
-        .limit(atOnce)
+        .limit(batchSize)
       const rows = (await lockRow(tx.db, some).execute()) as unknown as RowOf<T>[]
       const changes = rows
         .map((row) => ({row, next: {...row, ...keysOf(row)}}))
-        .filter(({row, next}) => differs(row, next))
+        .filter(({row, next}) => hasChangedFields(row, next))
       await write(tx.db, changes)
       if (changes.length > 0)
         tx.record({

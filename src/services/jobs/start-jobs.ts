@@ -1,16 +1,16 @@
 // Runs jobs: in a loop within the server's process, or all at once for a test or the command line.
-import {type Deps, isNoTable, isRestoring} from '#core'
+import {type Deps, isMissingTableError, isRestoring} from '#core'
 import {addMs, hasClockLeapt, newId} from '#lib'
-import {planJob, reclaimFutureJobs} from './job.store.ts'
-import {nextNight, nightly} from './job.ts'
-import {type Runners, runNext, runnersOf, type Taker} from './run-job.ts'
+import {scheduleJob, reclaimFutureJobs} from './job.store.ts'
+import {nextNightlyRunTime, nightlyJobKinds} from './job.ts'
+import {type JobRunners, runNextJob, collectJobRunners, type JobWorker} from './run-job.ts'
 
 const leaseMs = 60_000
 const closingMs = 10_000
 
 type Options = {pollMs?: number; leaseMs?: number}
 
-export type Jobs = {
+export type JobLoop = {
   /** Takes no more jobs, asks the running one to stop and waits for it, ten seconds at most. */
   stop(): Promise<void>
   /** Looks for due jobs at once instead of within half a second. */
@@ -18,11 +18,11 @@ export type Jobs = {
 }
 
 /** Starts doing jobs, one at a time, until stopped. */
-export function startJobs(deps: Deps, {pollMs = 500, leaseMs: lease = leaseMs}: Options = {}): Jobs {
+export function startJobs(deps: Deps, {pollMs = 500, leaseMs: lease = leaseMs}: Options = {}): JobLoop {
   const closing = new AbortController()
-  const taker: Taker = {holder: newId(), leaseMs: lease, closing: closing.signal}
-  const bell = doorbell(closing.signal)
-  const ended = loop(deps, taker, (times = 1) => bell.wait(pollMs * times))
+  const worker: JobWorker = {holder: newId(), leaseMs: lease, closing: closing.signal}
+  const bell = createInterruptibleSleep(closing.signal)
+  const ended = loop(deps, worker, (times = 1) => bell.wait(pollMs * times))
   return {
     nudge: bell.ring,
     async stop() {
@@ -33,52 +33,52 @@ export function startJobs(deps: Deps, {pollMs = 500, leaseMs: lease = leaseMs}: 
   }
 }
 
-async function loop(deps: Deps, taker: Taker, wait: (times?: number) => Promise<void>): Promise<void> {
-  const runners = runnersOf(deps)
+async function loop(deps: Deps, worker: JobWorker, wait: (times?: number) => Promise<void>): Promise<void> {
+  const runners = collectJobRunners(deps)
   let planned = false
   // Waits at start, so that the first requests are served before any job.
   await wait(4)
-  while (!taker.closing.aborted) {
+  while (!worker.closing.aborted) {
     try {
       if (hasClockLeapt() || (await isRestoring(deps.db))) {
         planned = false
         await wait()
         continue
       }
-      if (!planned) await planNights(deps, runners)
+      if (!planned) await scheduleNightlyJobs(deps, runners)
       planned = true
-      const ran = await runNext(deps, runners, taker)
-      if (ran) planned = !nightly.includes(ran.kind)
+      const ran = await runNextJob(deps, runners, worker)
+      if (ran) planned = !nightlyJobKinds.includes(ran.kind)
       else await wait()
     } catch (error) {
       // Tables may be missing while the setup page restores a backup.
-      if (!isNoTable(error)) deps.log.error({err: error}, 'jobs')
+      if (!isMissingTableError(error)) deps.log.error({err: error}, 'jobs')
       // Backs off, because an unreachable database would fill the log.
       await wait(10)
     }
   }
 }
 
-async function planNights(deps: Deps, runners: Runners): Promise<void> {
+async function scheduleNightlyJobs(deps: Deps, runners: JobRunners): Promise<void> {
   await reclaimFutureJobs(deps.db)
-  const runAt = nextNight(deps.clock.now())
-  for (const kind of nightly) if (runners.has(kind)) await planJob(deps.db, {kind, slot: `nightly ${kind}`, runAt})
+  const runAt = nextNightlyRunTime(deps.clock.now())
+  for (const kind of nightlyJobKinds) if (runners.has(kind)) await scheduleJob(deps.db, {kind, slot: `nightly ${kind}`, runAt})
 }
 
 /**
  * Schedules the nightly jobs to run now, in their usual order. The backup is skipped, because it would displace an
  * older backup.
  */
-export async function planNightNow(deps: Deps): Promise<void> {
-  const runners = runnersOf(deps)
-  const kinds = nightly.filter((kind) => runners.has(kind) && kind !== 'backup.make')
+export async function scheduleNightlyJobsNow(deps: Deps): Promise<void> {
+  const runners = collectJobRunners(deps)
+  const kinds = nightlyJobKinds.filter((kind) => runners.has(kind) && kind !== 'backup.make')
   const now = deps.clock.now()
   for (const [at, kind] of kinds.entries())
-    await planJob(deps.db, {kind, slot: `nightly ${kind}`, runAt: addMs(now, at - kinds.length)})
+    await scheduleJob(deps.db, {kind, slot: `nightly ${kind}`, runAt: addMs(now, at - kinds.length)})
 }
 
 /** A sleep that `ring` ends early. */
-function doorbell(closing: AbortSignal) {
+function createInterruptibleSleep(closing: AbortSignal) {
   let answer = () => {}
   return {
     ring: () => answer(),
@@ -96,11 +96,11 @@ function doorbell(closing: AbortSignal) {
 
 /** Runs every job that is due, one after another. Returns what was run. */
 export async function runJobs(deps: Deps): Promise<{id: string; kind: string}[]> {
-  const runners = runnersOf(deps)
-  const taker: Taker = {holder: newId(), leaseMs, closing: new AbortController().signal}
+  const runners = collectJobRunners(deps)
+  const worker: JobWorker = {holder: newId(), leaseMs, closing: new AbortController().signal}
   const ran: {id: string; kind: string}[] = []
   for (;;) {
-    const one = await runNext(deps, runners, taker)
+    const one = await runNextJob(deps, runners, worker)
     if (!one) return ran
     ran.push(one)
   }

@@ -1,6 +1,6 @@
 // Selects, sorts and counts the rows of a list in memory. The rows are already limited to what the reader may see.
 import {type Arrangement, columnsInUse} from './arrangement.ts'
-import {groupKey, hiddenValue, isKnownKey, type ListColumn, sortValues} from './list-column.ts'
+import {listGroupKey, hiddenValue, isKnownGroupKey, type ListColumn, sortValues} from './list-column.ts'
 
 /** What a list declares so that it can be sorted and counted. */
 export type ListSource<Row> = {
@@ -25,7 +25,7 @@ export async function readArrangedRows<Row>(source: ListSource<Row>, arrangement
   if (inUse.length === 0 && !source.filtersInMemory) return null
   const summed = countBy.length > 0 ? summedColumns(source) : []
   const all = await source.readAll([...inUse, ...summed].map(({name}) => name))
-  const rows = all.filter((row) => selections.every(({column, key}) => groupKey(column, row) === key))
+  const rows = all.filter((row) => selections.every(({column, key}) => listGroupKey(column, row) === key))
   return sort && countBy.length === 0 ? sortRows(rows, sort.column, sort.isDescending) : rows
 }
 
@@ -56,13 +56,13 @@ export function countRows<Row>(
 ): CountedGroup {
   const sums = summed.map(({value}) => rows.map(value).reduce(addNumber, 0))
   if (!column) return {key: '', count: rows.length, sums, groups: []}
-  const byKey = Map.groupBy(rows, (row) => groupKey(column, row))
+  const byKey = Map.groupBy(rows, (row) => listGroupKey(column, row))
   const countKey = (key: string) => ({...countRows(byKey.get(key) ?? [], further, summed), key})
   const keys = [...byKey.keys()]
-  const known = sortValues(column, keys.filter(isKnownKey)).map(countKey)
+  const known = sortValues(column, keys.filter(isKnownGroupKey)).map(countKey)
   // Values without an order of their own, such as agencies, are listed with the largest group first.
   if (!column.kind && !column.order) known.sort((one, other) => other.count - one.count)
-  const unknown = keys.filter((key) => !isKnownKey(key)).map(countKey)
+  const unknown = keys.filter((key) => !isKnownGroupKey(key)).map(countKey)
   return {key: '', count: rows.length, sums, groups: [...known, ...unknown]}
 }
 

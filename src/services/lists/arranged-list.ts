@@ -1,5 +1,5 @@
 // Adds sorting and counting to the page of a list.
-import {type Ctx, pagerOf, queryOf, translatorFor, withQuery} from '#web'
+import {type Ctx, buildPager, parseQueryParams, translatorFor, withQuery} from '#web'
 import {type ListSource, readArrangedRows} from './arrange-rows.ts'
 import {arrangementChips, arrangementModel, countsModel} from './arrangement.page.ts'
 import {type Arrangement, arrangementParameters, isArrangementParameter, readArrangement} from './arrangement.ts'
@@ -40,7 +40,7 @@ const skipParameter = 'skip'
 export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging: Paging = {}) {
   const {pageSize = Number.POSITIVE_INFINITY, pagingParameters = ['after', 'before']} = paging
   const {path} = ctx
-  const query = queryOf(ctx)
+  const query = parseQueryParams(ctx)
   const t = translatorFor(ctx)
   const arrangement = readArrangement(query, source.columns)
   const all = await readArrangedRows(source, arrangement)
@@ -64,7 +64,7 @@ export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging
       ...(carried.export && 'href' in carried.export && {export: {...carried.export, count: isCounted ? null : total}}),
       total,
       next,
-      pager: pagerOf(skipped > 0 ? linkTo({}) : null, next),
+      pager: buildPager(skipped > 0 ? linkTo({}) : null, next),
     }
   }
 

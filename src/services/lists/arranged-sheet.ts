@@ -3,7 +3,7 @@ import {type Translate, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import {type CountedGroup, countRows, type ListSource, readArrangedRows, summedColumns} from './arrange-rows.ts'
 import {readArrangement} from './arrangement.ts'
-import {groupLabel, type ListColumn} from './list-column.ts'
+import {listGroupLabel, type ListColumn} from './list-column.ts'
 import type {Sheet, SheetQuery} from './sheet.ts'
 
 /**
@@ -39,7 +39,7 @@ export async function arrangeSheet<Row>(
 }
 
 /** Splits rows into batches, for an export that loads further data for each batch. */
-export function* batchesOf<Row>(rows: readonly Row[], size: number) {
+export function* splitRowsIntoBatches<Row>(rows: readonly Row[], size: number) {
   for (let start = 0; start < rows.length; start += size) yield rows.slice(start, start + size)
 }
 
@@ -57,6 +57,6 @@ function countLines<Row>(
 ): WrittenCell[][] {
   if (!column) return [figureCells(group, summed)]
   return group.groups.flatMap((each) =>
-    countLines(each, further, summed, t).map((cells) => [groupLabel(column, each.key, t), ...cells]),
+    countLines(each, further, summed, t).map((cells) => [listGroupLabel(column, each.key, t), ...cells]),
   )
 }

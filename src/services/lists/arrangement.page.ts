@@ -1,9 +1,9 @@
 // View models for sorting and counting a list: the menus, heading links, chips and table of counts.
 import type {Translate} from '#core'
-import {grouped} from '#thai'
+import {formatWithCommas} from '#thai'
 import {type CountedGroup, countRows, type ListSource, summedColumns} from './arrange-rows.ts'
 import {type Arrangement, maxCountedColumns} from './arrangement.ts'
-import {formatSum, groupLabel, type ListColumn} from './list-column.ts'
+import {formatSum, listGroupLabel, type ListColumn} from './list-column.ts'
 
 /**
  * The context for rendering a sorted or counted list. `linkTo` returns the URL of the list's first page with part of
@@ -61,7 +61,7 @@ export function countsModel<Row>({source, arrangement, linkTo, t}: ArrangedView<
   const lineOf = ({count, sums}: CountedGroup, label: string, selections: Arrangement<Row>['selections']) => ({
     label,
     count,
-    countText: grouped(count),
+    countText: formatWithCommas(count),
     sums: summed.map((column, index) => formatSum(column, sums[index] ?? 0)),
     href: linkTo({countBy: [], selections}),
   })
@@ -72,7 +72,7 @@ export function countsModel<Row>({source, arrangement, linkTo, t}: ArrangedView<
     const level = countBy.length === 1 ? 'single' : depth === 0 ? 'group' : 'subgroup'
     return parent.groups.flatMap((group) => {
       const narrowed = [...selections.filter((other) => other.column !== column), {column, key: group.key}]
-      const line = {...lineOf(group, groupLabel(column, group.key, t), narrowed), level}
+      const line = {...lineOf(group, listGroupLabel(column, group.key, t), narrowed), level}
       return [line, ...linesOf(group, depth + 1, narrowed)]
     })
   }
@@ -90,7 +90,7 @@ export function arrangementChips<Row>({arrangement: {sort, countBy, selections},
   const sortLabel = sort && t(sort.isDescending ? 'list.sortedDown' : 'list.sortedUp', {column: sort.column.label})
   return [
     ...selections.map((selection) => ({
-      label: `${selection.column.label} · ${groupLabel(selection.column, selection.key, t)}`,
+      label: `${selection.column.label} · ${listGroupLabel(selection.column, selection.key, t)}`,
       href: linkTo({selections: selections.filter((other) => other !== selection)}),
     })),
     ...countBy.map((column) => ({

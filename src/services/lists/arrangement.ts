@@ -2,7 +2,7 @@
 // to the rows behind a count. The address holds it, as in `?sort=-dueOn&countBy=agency,state&is.severity=high`.
 import type {ListColumn} from './list-column.ts'
 
-export type Query = Readonly<Record<string, string>>
+export type ListQueryParameters = Readonly<Record<string, string>>
 
 export type Arrangement<Row> = {
   sort: {column: ListColumn<Row>; isDescending: boolean} | null
@@ -20,7 +20,7 @@ export const isArrangementParameter = (name: string): boolean =>
 /**
  * Parses the sorting, counting and selection from a query string. Column names not available to the reader are ignored.
  */
-export function readArrangement<Row>(query: Query, columns: readonly ListColumn<Row>[]): Arrangement<Row> {
+export function readArrangement<Row>(query: ListQueryParameters, columns: readonly ListColumn<Row>[]): Arrangement<Row> {
   const {sort = '', countBy = ''} = query
   const isDescending = sort.startsWith('-')
   const sorted = columns.find(({name}) => name === (isDescending ? sort.slice(1) : sort))

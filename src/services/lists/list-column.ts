@@ -29,16 +29,16 @@ const unrecordedKey = '(none)'
 const hiddenKey = '(hidden)'
 
 /** Returns the key of the group in which a row is counted. The key also selects the group's rows in an address. */
-export function groupKey<Row>(column: ListColumn<Row>, row: Row): string {
+export function listGroupKey<Row>(column: ListColumn<Row>, row: Row): string {
   const value = column.value(row)
   if (value === hiddenValue) return hiddenKey
   if (value === null || value === '') return unrecordedKey
   return String(column.kind === 'day' ? fiscalYearOf(String(value)) : value)
 }
 
-export const isKnownKey = (key: string): boolean => key !== hiddenKey && key !== unrecordedKey
+export const isKnownGroupKey = (key: string): boolean => key !== hiddenKey && key !== unrecordedKey
 
-export function groupLabel<Row>({kind, valueLabel}: ListColumn<Row>, key: string, t: Translate): string {
+export function listGroupLabel<Row>({kind, valueLabel}: ListColumn<Row>, key: string, t: Translate): string {
   if (key === hiddenKey) return t('list.hiddenValue')
   if (key === unrecordedKey) return t('layout.none')
   if (kind === 'day') return t('list.ofYear', {year: key})

@@ -1,36 +1,36 @@
 import {type Caller, type Deps, transact} from '#core'
 import {
   type Ctx,
-  type Filtered,
-  type FiltersPlace,
+  type ListFilterField,
+  type FiltersPageOptions,
   filtersPage,
-  isFetched,
+  isHtmxRequest,
   type Page,
-  queryOf,
+  parseQueryParams,
   type Routes,
   sendWorkbook,
   show,
   translatorFor,
 } from '#web'
 import {isArrangementParameter} from './arrangement.ts'
-import {piecesOf, type Sheet, type SheetForm} from './sheet.ts'
+import {streamSheetChunks, type Sheet, type ExportFileFormat} from './sheet.ts'
 
 type Awaitable<T> = T | Promise<T>
 
 /** A response that replaces the list with another view, such as 'no round yet', or has a status other than 200. */
-type Answer = {model: Page; view?: string; status?: number}
+type ListResponse = {model: Page; view?: string; status?: number}
 
 /**
  * Defines a list's page, filters and export. Each function must check the user's permission itself.
  * @throws Refusal not-found, forbidden
  */
-export type List = {
+export type ListDefinition = {
   path: string
   /** The template, if it is not `list`. */
   view?: string
-  page(ctx: Ctx): Awaitable<Page | Answer>
+  page(ctx: Ctx): Awaitable<Page | ListResponse>
   /** Builds the filter form, served at `<path>/filters`. */
-  filters?(ctx: Ctx): Awaitable<Omit<FiltersPlace, 'action' | 'fetched'> & {filters: readonly Filtered[]}>
+  filters?(ctx: Ctx): Awaitable<Omit<FiltersPageOptions, 'action' | 'fetched'> & {filters: readonly ListFilterField[]}>
   /**
    * Builds the export, served at `<path>/export.xlsx`. A list that can be too long to send directly uses `exportRoutes`
    * instead.
@@ -42,18 +42,18 @@ export type List = {
  * Registers a list's page, filter and export routes. Call this before registering `<path>/:id`, which would also match
  * those paths.
  */
-export function listRoutes(router: Routes, deps: Deps, {path, view = 'list', page, filters, sheet}: List): void {
+export function listRoutes(router: Routes, deps: Deps, {path, view = 'list', page, filters, sheet}: ListDefinition): void {
   router.get(path, async (ctx) => {
     const shown = await page(ctx)
-    const answer: Answer = 'title' in shown ? {model: shown} : shown
+    const answer: ListResponse = 'title' in shown ? {model: shown} : shown
     show(ctx, deps, answer.view ?? view, answer.model, answer.status)
   })
   if (filters)
     router.get(`${path}/filters`, async (ctx) => {
       const {filters: fields, ...place} = await filters(ctx)
-      const arranged = Object.entries(queryOf(ctx)).filter(([name]) => isArrangementParameter(name))
+      const arranged = Object.entries(parseQueryParams(ctx)).filter(([name]) => isArrangementParameter(name))
       const keep = [...place.keep, ...arranged.map(([name, value]) => ({name, value}))]
-      const model = filtersPage({...place, keep, action: path, fetched: isFetched(ctx)}, fields, translatorFor(ctx))
+      const model = filtersPage({...place, keep, action: path, fetched: isHtmxRequest(ctx)}, fields, translatorFor(ctx))
       show(ctx, deps, 'filters', model)
     })
   if (sheet) router.get(`${path}/export.xlsx`, async (ctx) => sendSheet(ctx, deps, await sheet(ctx)))
@@ -63,11 +63,11 @@ export function listRoutes(router: Routes, deps: Deps, {path, view = 'list', pag
  * Builds an export file and records the export in the trail. Returns null and records nothing if the sheet has more
  * than `most` rows.
  */
-export async function takeSheet(
+export async function exportSheetFile(
   deps: Pick<Deps, 'db' | 'clock' | 'keys' | 'listeners'>,
   caller: Caller,
   sheet: Sheet,
-  {form, most = Number.POSITIVE_INFINITY}: {form: SheetForm; most?: number},
+  {form, most = Number.POSITIVE_INFINITY}: {form: ExportFileFormat; most?: number},
 ): Promise<{count: number; bytes: Uint8Array} | null> {
   if (sheet.count !== null && sheet.count > most) return null
   let count = 0
@@ -80,7 +80,7 @@ export async function takeSheet(
       yield row
     }
   }
-  const bytes = Buffer.concat(await Array.fromAsync(piecesOf({...sheet, rows: rows()}, form)))
+  const bytes = Buffer.concat(await Array.fromAsync(streamSheetChunks({...sheet, rows: rows()}, form)))
   if (more) return null
   await transact(deps, caller, async (tx) => tx.record(sheet.eventOf(count)))
   return {count, bytes}
@@ -88,6 +88,6 @@ export async function takeSheet(
 
 /** Sends the whole list as a workbook, and records that in the trail. */
 export async function sendSheet(ctx: Ctx, deps: Deps, sheet: Sheet): Promise<void> {
-  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
+  const taken = await exportSheetFile(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
 }

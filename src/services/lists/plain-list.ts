@@ -7,21 +7,21 @@ import {
   type Column,
   type Crumb,
   type Ctx,
-  type ListPlace,
+  type ListPageOptions,
   listPage,
-  type Named,
+  type NamedListItem,
   type PageReader,
   pageHead,
-  pagerOf,
-  queryOf,
-  readerOf,
-  rowsBefore,
+  buildPager,
+  parseQueryParams,
+  getPageReader,
+  readPageOffset,
   withQuery,
 } from '#web'
 import type {ListSource} from './arrange-rows.ts'
 import {arrangeList} from './arranged-list.ts'
 import {arrangeSheet} from './arranged-sheet.ts'
-import type {List} from './list.routes.ts'
+import type {ListDefinition} from './list.routes.ts'
 import type {ListColumn} from './list-column.ts'
 
 /**
@@ -35,7 +35,7 @@ type PlainColumn<Item> = Omit<Column<Item>, 'of' | 'name'> & {
   arranged?: Omit<ListColumn<Item>, 'label' | 'value'> & Partial<Pick<ListColumn<Item>, 'value'>>
 }
 
-type PlainList<Item extends Named> = {
+type PlainList<Item extends NamedListItem> = {
   path: string
   /**
    * The key prefix of the list's messages: `many` (the title), `one` (the heading of the name column) and `none` (the
@@ -61,14 +61,14 @@ type PlainList<Item extends Named> = {
   /** The button for a new record, with the key of its label. */
   add?: {path: string; label: string; allows(ability: Ability): boolean}
   /** Adds or overrides parts of the page around the table, such as tabs. */
-  place?(reader: PageReader, items: readonly NoInfer<Item>[], ctx: Ctx): Partial<ListPlace>
+  place?(reader: PageReader, items: readonly NoInfer<Item>[], ctx: Ctx): Partial<ListPageOptions>
   /** Enables the workbook export, and names the audit event recorded for each download. */
   exportEvent?: {type: string; subject: string}
 }
 
-const everything = {offset: 0, limit: Number.MAX_SAFE_INTEGER}
+const unlimitedRange = {offset: 0, limit: Number.MAX_SAFE_INTEGER}
 
-const onPage = <Item>({of, isDay, arranged, ...column}: PlainColumn<Item>, reader: PageReader): Column<Item> => ({
+const toPageColumn = <Item>({of, isDay, arranged, ...column}: PlainColumn<Item>, reader: PageReader): Column<Item> => ({
   ...column,
   ...(arranged && {name: arranged.name}),
   of(item) {
@@ -77,7 +77,7 @@ const onPage = <Item>({of, isDay, arranged, ...column}: PlainColumn<Item>, reade
   },
 })
 
-function inSheet<Item>({of, isDay}: PlainColumn<Item>, item: Item, reader: PageReader): WrittenCell {
+function toSheetCell<Item>({of, isDay}: PlainColumn<Item>, item: Item, reader: PageReader): WrittenCell {
   const value = of(item, reader)
   if (typeof value !== 'string') return value?.label ?? null
   return isDay ? {date: value} : value
@@ -91,13 +91,13 @@ function listColumn<Item>({label, of, isDay, arranged}: PlainColumn<Item>, reade
   return arranged ? [{label: reader.t(label), value, ...(isDay && {kind: 'day'}), ...arranged}] : []
 }
 
-export function plainList<Item extends Named>(deps: Deps, list: PlainList<Item>): List {
+export function plainList<Item extends NamedListItem>(deps: Deps, list: PlainList<Item>): ListDefinition {
   const {path, messages, head = `${messages}.one`, lead, todo, columns, perPage, add, exportEvent} = list
   const titleKey = list.title ?? `${messages}.many`
 
   function allowedReader(ctx: Ctx): PageReader {
     if (!list.allows(ctx.state.caller.ability)) throw notFound()
-    return readerOf(ctx, deps)
+    return getPageReader(ctx, deps)
   }
 
   const canBeArranged = columns.some(({arranged}) => arranged)
@@ -105,29 +105,29 @@ export function plainList<Item extends Named>(deps: Deps, list: PlainList<Item>)
     const byName: ListColumn<Item> = {name: 'name', label: reader.t(head), value: ({name}) => name, sortOnly: true}
     return {
       columns: canBeArranged ? [byName, ...columns.flatMap((column) => listColumn(column, reader))] : [],
-      readAll: () => list.items(reader, everything, ctx),
+      readAll: () => list.items(reader, unlimitedRange, ctx),
     }
   }
 
   async function page(ctx: Ctx) {
     const reader = allowedReader(ctx)
     const {ability, t} = reader
-    const offset = rowsBefore(ctx)
+    const offset = readPageOffset(ctx)
     const arranged = await arrangeList(ctx, sourceFor(reader, ctx), {pageSize: perPage, pagingParameters: ['from']})
-    const found = arranged.rows ?? (await list.items(reader, perPage ? {offset, limit: perPage + 1} : everything, ctx))
+    const found = arranged.rows ?? (await list.items(reader, perPage ? {offset, limit: perPage + 1} : unlimitedRange, ctx))
     const items = found.slice(0, perPage)
-    const at = (end: string, from: number | null) => withQuery(path + end, {...queryOf(ctx), from})
+    const at = (end: string, from: number | null) => withQuery(path + end, {...parseQueryParams(ctx), from})
     const next = found.length > items.length ? at('', offset + items.length) : null
     const place = {
       ...pageHead(t(titleKey), ...(list.above?.(t) ?? [])),
       empty: {why: t(`${messages}.none`), todo: todo ? t(todo) : null, action: null},
       ...(lead && {lead: t(lead)}),
       ...(add && {add: add.allows(ability) ? add.path : null, addLabel: t(add.label)}),
-      ...(perPage && {next, pager: pagerOf(offset > 0 ? at('', null) : null, next)}),
+      ...(perPage && {next, pager: buildPager(offset > 0 ? at('', null) : null, next)}),
       ...(exportEvent && items.length > 0 && {export: {href: at('/export.xlsx', null), count: null}}),
       ...list.place?.(reader, items, ctx),
     }
-    const shown = columns.map((column) => onPage(column, reader))
+    const shown = columns.map((column) => toPageColumn(column, reader))
     const model = listPage(place, head, items, shown, t)
     return canBeArranged ? arranged.complete(model) : model
   }
@@ -135,13 +135,13 @@ export function plainList<Item extends Named>(deps: Deps, list: PlainList<Item>)
   async function sheet(ctx: Ctx, event: NonNullable<typeof exportEvent>) {
     const reader = allowedReader(ctx)
     const name = reader.t(titleKey)
-    return arrangeSheet(sourceFor(reader, ctx), {query: queryOf(ctx), lang: reader.lang}, async (arranged) => {
-      const items = arranged ?? (await list.items(reader, everything, ctx))
+    return arrangeSheet(sourceFor(reader, ctx), {query: parseQueryParams(ctx), lang: reader.lang}, async (arranged) => {
+      const items = arranged ?? (await list.items(reader, unlimitedRange, ctx))
       return {
         name,
         sheet: name,
         headings: [head, ...columns.map(({label}) => label)].map((key) => reader.t(key)),
-        rows: items.map((item) => [item.name, ...columns.map((column) => inSheet(column, item, reader))]),
+        rows: items.map((item) => [item.name, ...columns.map((column) => toSheetCell(column, item, reader))]),
         count: items.length,
         eventOf: (rows: number) => ({...event, subjectId: 'all', after: {rows}}),
       }

@@ -1,13 +1,13 @@
 // A list for export: sent at once when it is short, written by a job when it is long.
 
 import type {Caller, Deps, Tx} from '#core'
-import {csvPieces, type WrittenCell, workbookPieces} from '#lib/sheets'
+import {streamCsv, type WrittenCell, streamWorkbook} from '#lib/sheets'
 import type {Lang} from '#thai'
 
 /** The maximum number of rows exported within a request. Longer lists are exported by a background job. */
-export const mostDirect = 20_000
+export const maxDirectExportRows = 20_000
 
-export type SheetForm = 'xlsx' | 'csv'
+export type ExportFileFormat = 'xlsx' | 'csv'
 
 export type Sheet = {
   /** The file's name without its extension. */
@@ -31,15 +31,15 @@ export type SheetQuery = {query: Record<string, string>; lang: Lang}
  * Loads a sheet with the rows that the caller may export now.
  * @throws Refusal forbidden
  */
-export type SheetOf = (deps: Deps, caller: Caller, query: SheetQuery) => Promise<Sheet>
+export type SheetLoader = (deps: Deps, caller: Caller, query: SheetQuery) => Promise<Sheet>
 
-export const mediaTypes: Record<SheetForm, string> = {
+export const mediaTypes: Record<ExportFileFormat, string> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
   csv: 'text/csv; charset=utf-8',
 }
 
 /** Generates the CSV or XLSX file in chunks. */
-export const piecesOf = (
+export const streamSheetChunks = (
   {sheet, headings, widths, wrap, rows}: Pick<Sheet, 'sheet' | 'headings' | 'widths' | 'wrap' | 'rows'>,
-  form: SheetForm,
-) => (form === 'csv' ? csvPieces({headings, rows}) : workbookPieces({sheet, headings, widths, wrap, rows}))
+  form: ExportFileFormat,
+) => (form === 'csv' ? streamCsv({headings, rows}) : streamWorkbook({sheet, headings, widths, wrap, rows}))

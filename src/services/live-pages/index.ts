@@ -1,13 +1,13 @@
 // Live pages: a module's report on a year, built on each request, to serve as evidence or to be published.
 
 import type {Deps, Reader, Translate} from '#core'
-import {type RecordSource, unrecordedOf} from '#services/settings'
+import {type RecordSource, findUnrecordedPeriod} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 
 /**
  * A part of a live page: an optional heading, text and table, shown in that order. All content is formatted Thai text.
  */
-export type Block = {
+export type LivePageBlock = {
   heading?: string
   text?: string
   table?: {head: string[]; rows: string[][]}
@@ -27,7 +27,7 @@ export type LivePageRequest = {
   on: Day
   t: Translate
   /** Reads the last published edition of the same page about a fiscal year. */
-  readPublished?: (fiscalYear: number) => Promise<Block[] | undefined>
+  readPublished?: (fiscalYear: number) => Promise<LivePageBlock[] | undefined>
 }
 
 /**
@@ -35,7 +35,7 @@ export type LivePageRequest = {
  * the page may be published, so it must contain only counts and generally issued information, never personal data or
  * secrets. The title is the message `live.<name>`.
  */
-export type LivePage = ((context: LivePageRequest) => Promise<Block[] | null>) & {
+export type LivePage = ((context: LivePageRequest) => Promise<LivePageBlock[] | null>) & {
   counts?: RecordSource
   /**
    * The records counted by a page that also has content independent of them. Used instead of `counts`; the page adds
@@ -45,11 +45,11 @@ export type LivePage = ((context: LivePageRequest) => Promise<Block[] | null>) &
 }
 
 /** Wraps a page that counts records, so that a year before the records begin shows a note instead of figures. */
-export const counting = (counts: RecordSource, page: LivePage): LivePage =>
+export const withRecordCoverage = (counts: RecordSource, page: LivePage): LivePage =>
   Object.assign(
     async (context: LivePageRequest) => {
       const blocks = await page(context)
-      return blocks && asFarAsRecorded(context, counts, blocks)
+      return blocks && addRecordCoverageNote(context, counts, blocks)
     },
     {counts},
   )
@@ -58,23 +58,23 @@ export const counting = (counts: RecordSource, page: LivePage): LivePage =>
  * Adds a note if the records begin after the first day of the year. If the whole year is unrecorded, returns only the
  * note.
  */
-export async function asFarAsRecorded(
+export async function addRecordCoverageNote(
   {db, fiscalYear, on, t}: Pick<LivePageRequest, 'db' | 'fiscalYear' | 'on' | 't'>,
   counts: RecordSource,
-  blocks: Block[],
-): Promise<Block[]> {
+  blocks: LivePageBlock[],
+): Promise<LivePageBlock[]> {
   const year = {from: fiscalYearStart(fiscalYear), until: fiscalYearEnd(fiscalYear), today: on}
-  const unrecorded = await unrecordedOf(db, counts, year, t)
+  const unrecorded = await findUnrecordedPeriod(db, counts, year, t)
   if (!unrecorded) return blocks
   if (unrecorded.isWhole) return [{text: unrecorded.text, missingBecause: 'unrecorded'}]
   return [{text: unrecorded.text}, ...blocks.filter(({text}) => text !== unrecorded.text)]
 }
 
-export const livePagesOf = ({modules}: Pick<Deps, 'modules'>): Map<string, LivePage> =>
+export const collectLivePages = ({modules}: Pick<Deps, 'modules'>): Map<string, LivePage> =>
   new Map(modules.flatMap(({livePages: live = {}}) => Object.entries(live)))
 
 /** Converts blocks to the view model of the partial `paper/blocks`. */
-export const blocksModel = (blocks: readonly Block[]) =>
+export const blocksModel = (blocks: readonly LivePageBlock[]) =>
   blocks.map(({heading = null, text = null, table = null}) => ({heading, text, table}))
 
 declare module '#core' {

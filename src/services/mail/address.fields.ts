@@ -1,11 +1,11 @@
 import {z} from 'zod'
-import {isMailAddress, longestAddress, pastedAddress} from '#lib'
+import {isMailAddress, maxMailAddressLength, parsePastedAddress} from '#lib'
 import {field} from '#web'
 import {requiredText} from '#web/fields'
 
-export const addressField = field.custom(
-  {kind: 'email', label: 'mail.address', max: longestAddress},
-  requiredText(longestAddress)
-    .transform(pastedAddress)
+export const mailAddressField = field.custom(
+  {kind: 'email', label: 'mail.address', max: maxMailAddressLength},
+  requiredText(maxMailAddressLength)
+    .transform(parsePastedAddress)
     .pipe(z.string().refine(isMailAddress, 'mail.problem.address').toLowerCase()),
 )

@@ -1,11 +1,11 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, confirmButton, field, formGroup, queryOf, type Routes, translatorFor} from '#web'
-import {askForAddress, confirmAddress, confirmationPath, removeAddress, wishOfToken} from './address.actions.ts'
-import {addressField} from './address.fields.ts'
-import {addressCard} from './address.page.ts'
-import {hasMail} from './mail.ts'
+import {type Ctx, confirmButton, field, formGroup, parseQueryParams, type Routes, translatorFor} from '#web'
+import {requestAddressChange, confirmMailAddress, mailConfirmationPath, removeMailAddress, requireAddressChangeByToken} from './address.actions.ts'
+import {mailAddressField} from './address.fields.ts'
+import {mailAddressCard} from './address.page.ts'
+import {isMailEnabled} from './mail.ts'
 
 const path = '/account/mail'
 
@@ -13,27 +13,27 @@ const path = '/account/mail'
  * Returns the signed-in account's id for the email pages.
  * @throws Refusal not-found if email is not configured or no one is signed in
  */
-export function ownId(ctx: Ctx, deps: Deps): string {
-  if (!hasMail(deps) || !ctx.state.account) throw notFound()
+export function requireMailAccountId(ctx: Ctx, deps: Deps): string {
+  if (!isMailEnabled(deps) || !ctx.state.account) throw notFound()
   return ctx.state.account.id
 }
 
-export function addressRoutes(router: Routes, deps: Deps): void {
+export function mailAddressRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'mail',
     keyOf: (name) => `mail.${name}`,
-    load: (ctx) => ({id: ownId(ctx, deps)}),
+    load: (ctx) => ({id: requireMailAccountId(ctx, deps)}),
     above: (_, t) => [{label: t('layout.account'), href: '/account'}],
     back: () => path,
   })
   form('own', {
     path,
     async load(ctx) {
-      const id = ownId(ctx, deps)
-      const card = await addressCard(deps, id, ctx.state.lang)
+      const id = requireMailAccountId(ctx, deps)
+      const card = await mailAddressCard(deps, id, ctx.state.lang)
       return {id, card, email: card.wanted ?? card.offered ?? ''}
     },
-    fields: {email: addressField},
+    fields: {email: mailAddressField},
     widgets: ({card, email}, _, __, {values: typed}) => ({
       email: {
         autocomplete: 'email',
@@ -49,21 +49,21 @@ export function addressRoutes(router: Routes, deps: Deps): void {
       const remove = {action: `${path}/removal`, label: t('mail.own.remove'), what: t('mail.own.removeWhat')}
       return {...(await shown.page()), ...card, removal: card.address ? confirmButton(remove, t) : null}
     },
-    run: (tx, _, {email}) => askForAddress(tx, deps, email),
+    run: (tx, _, {email}) => requestAddressChange(tx, deps, email),
     flash: 'mail.said.asked',
   })
   // Opening the link only shows a confirmation form, because email scanners open links too.
   form('link', {
-    path: confirmationPath,
+    path: mailConfirmationPath,
     fields: {token: field.hidden(z.coerce.string())},
-    values: (_, ctx) => queryOf(ctx),
+    values: (_, ctx) => parseQueryParams(ctx),
     async lead({id}, _, ctx) {
-      const {address} = await wishOfToken(deps.db, id, deps.clock.now(), queryOf(ctx).token ?? '')
+      const {address} = await requireAddressChangeByToken(deps.db, id, deps.clock.now(), parseQueryParams(ctx).token ?? '')
       return {address}
     },
     page: (_, t) => ({verb: t('mail.link.title')}),
-    run: (tx, _, {token}) => confirmAddress(tx, deps, token),
+    run: (tx, _, {token}) => confirmMailAddress(tx, deps, token),
     flash: 'mail.said.confirmed',
   })
-  form('remove', {postTo: `${path}/removal`, run: (tx) => removeAddress(tx, deps), flash: 'mail.said.removed'})
+  form('remove', {postTo: `${path}/removal`, run: (tx) => removeMailAddress(tx, deps), flash: 'mail.said.removed'})
 }

@@ -3,38 +3,38 @@
 import type {Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
-import {ownId} from './address.routes.ts'
-import {contentOf, sentTo, unsealAddress} from './mail.store.ts'
-import {type Content, mailLink} from './mail.ts'
+import {requireMailAccountId} from './address.routes.ts'
+import {loadMailContent, listMailSentToAccount, decryptMailAddress} from './mail.store.ts'
+import {type MailContent, mailLink} from './mail.ts'
 
 const path = '/account/mail/inbox'
 
 async function ownMail(ctx: Ctx, deps: Deps) {
   if (!deps.config.demo) throw notFound()
   const found = []
-  for (const row of await sentTo(deps.db, ownId(ctx, deps))) {
-    const content = await contentOf(deps.db, deps.keys, row.id)
+  for (const row of await listMailSentToAccount(deps.db, requireMailAccountId(ctx, deps))) {
+    const content = await loadMailContent(deps.db, deps.keys, row.id)
     if (content) found.push({...row, ...content})
   }
   return found
 }
 
-const filesOf = ({attachments = [], calendar}: Content) => [
+const listAttachments = ({attachments = [], calendar}: MailContent) => [
   ...attachments,
   ...(calendar ? [{name: 'invite.ics', type: 'text/calendar', bytes: Buffer.from(calendar.text)}] : []),
 ]
 
-export function demoRoutes(router: Routes, deps: Deps): void {
+export function demoInboxRoutes(router: Routes, deps: Deps): void {
   router.get(path, async (ctx) => {
     const t = translatorFor(ctx)
     const site = mailLink(deps, '/')
     const word = (text: string) => ({text, href: text.startsWith(site) ? `/${text.slice(site.length)}` : null})
     const mails = (await ownMail(ctx, deps)).map((mail) => ({
       subject: mail.subject,
-      to: unsealAddress(deps.keys, mail.sentTo),
+      to: decryptMailAddress(deps.keys, mail.sentTo),
       at: mail.queuedAt,
       lines: mail.text.split('\n').map((line) => ({words: line.split(/(http:\/\/\S+)/).map(word)})),
-      files: filesOf(mail).map(({name}, place) => ({name, href: `${path}/${mail.id}/${place}`})),
+      files: listAttachments(mail).map(({name}, place) => ({name, href: `${path}/${mail.id}/${place}`})),
     }))
     const title = t('mail.inbox.title')
     const crumbs = [
@@ -45,7 +45,7 @@ export function demoRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${path}/:id/:place`, async (ctx) => {
     const mail = (await ownMail(ctx, deps)).find(({id}) => id === ctx.params.id)
-    const file = orNotFound(mail && filesOf(mail)[Number(ctx.params.place)])
+    const file = orNotFound(mail && listAttachments(mail)[Number(ctx.params.place)])
     ctx.attachment(file.name)
     ctx.body = Buffer.from(file.bytes)
   })

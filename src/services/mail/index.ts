@@ -1,26 +1,26 @@
 // Mail: the outbox, and the addresses of accounts. No other code talks to the mail server.
 import {canSome, type Deps, type Module} from '#core'
-import type {ReadTasks, Task, Tone} from '#services/tasks'
-import {addressCard} from './address.page.ts'
-import {addressesOf} from './address.store.ts'
-import {mailCheck} from './check.ts'
+import type {ReadTasks, Task, TaskTone} from '#services/tasks'
+import {mailAddressCard} from './address.page.ts'
+import {loadMailAddresses} from './address.store.ts'
+import {checkMailDelivery} from './check.ts'
 import {startMailSender} from './keep-sending.ts'
-import {hasMail} from './mail.ts'
-import {forgetOldMail} from './outbox.store.ts'
+import {isMailEnabled} from './mail.ts'
+import {deleteOldMail} from './outbox.store.ts'
 
-export {addressField} from './address.fields.ts'
-export {accountOfConfirmedAddress, addressesOf, putAddress, withoutAddress} from './address.store.ts'
-export {mailCheck} from './check.ts'
-export {forgetMailAbout, mailAbout, queueMail, stopMail} from './mail.store.ts'
-export {asRestored, hasMail, type Mail, mailLink, mostMailBytes} from './mail.ts'
-export {sendDue} from './send.ts'
+export {mailAddressField} from './address.fields.ts'
+export {accountOfConfirmedAddress, loadMailAddresses, saveMailAddress, listAccountsWithoutEmail} from './address.store.ts'
+export {checkMailDelivery} from './check.ts'
+export {deleteMailForRecords, listMailForRecord, queueMail, cancelQueuedMail} from './mail.store.ts'
+export {dropRestoredUnsentMail, isMailEnabled, type Mail, mailLink, maxMailBytes} from './mail.ts'
+export {sendDueMail} from './send.ts'
 
 const mailTasks: ReadTasks = async (deps, {actor: {accountId}, ability}) => {
-  if (!hasMail(deps)) return []
-  const link = (key: string, href: string, tone: Tone): Task => ({label: {key}, href, tone, icon: 'mail'})
+  if (!isMailEnabled(deps)) return []
+  const link = (key: string, href: string, tone: TaskTone): Task => ({label: {key}, href, tone, icon: 'mail'})
   const [own, check] = await Promise.all([
-    addressesOf(deps.db, [accountId]),
-    canSome(ability, 'read', 'Health') ? mailCheck(deps) : null,
+    loadMailAddresses(deps.db, [accountId]),
+    canSome(ability, 'read', 'Health') ? checkMailDelivery(deps) : null,
   ])
   return [
     ...(check && !check.ok ? [link('mail.tile', '/health/mail', 'due')] : []),
@@ -33,23 +33,23 @@ const stops = new WeakMap<Deps, () => Promise<void>>()
 export const mail: Module = {
   name: 'mail',
   pages: {under: ['account', 'health'], read: async () => (await import('./routes.ts')).routes},
-  tasks: [{concerns: (_, deps) => hasMail(deps), read: mailTasks}],
+  tasks: [{concerns: (_, deps) => isMailEnabled(deps), read: mailTasks}],
   nav: [
     {
       label: 'mail.title',
       href: '/health/mail',
       group: 'office',
       order: 9,
-      shows: (ability, _, deps) => hasMail(deps) && canSome(ability, 'read', 'Health'),
+      shows: (ability, _, deps) => isMailEnabled(deps) && canSome(ability, 'read', 'Health'),
     },
   ],
   panels: async (deps, {actor}, {subject, id}, lang) =>
-    subject === 'Account' && id === actor.accountId && hasMail(deps)
-      ? [{view: 'mail/_card', model: await addressCard(deps, id, lang)}]
+    subject === 'Account' && id === actor.accountId && isMailEnabled(deps)
+      ? [{view: 'mail/_card', model: await mailAddressCard(deps, id, lang)}]
       : [],
-  jobs: {'mail.forget': ({db, clock}) => forgetOldMail(db, clock.now())},
+  jobs: {'mail.forget': ({db, clock}) => deleteOldMail(db, clock.now())},
   async start(deps) {
-    if (hasMail(deps)) stops.set(deps, startMailSender(deps))
+    if (isMailEnabled(deps)) stops.set(deps, startMailSender(deps))
   },
   stop: async (deps) => stops.get(deps)?.(),
 }

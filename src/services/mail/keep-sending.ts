@@ -1,12 +1,12 @@
 // Polls the outbox every second while the server runs.
 import {setTimeout as pause} from 'node:timers/promises'
-import {type Deps, isNoTable, isRestoring} from '#core'
+import {type Deps, isMissingTableError, isRestoring} from '#core'
 import {hasClockLeapt} from '#lib'
-import {dueMail} from './outbox.store.ts'
-import {sendDue} from './send.ts'
+import {listDueMail} from './outbox.store.ts'
+import {sendDueMail} from './send.ts'
 
 /** The minimum interval between emails, which keeps pages responsive. Sending 5,000 emails takes four minutes. */
-export const apartMs = 48
+export const mailIntervalMs = 48
 
 /** Starts a loop that polls the outbox and sends due emails. Returns a function that stops the loop. */
 export function startMailSender(deps: Deps, pollMs = 1000): () => Promise<void> {
@@ -17,11 +17,11 @@ export function startMailSender(deps: Deps, pollMs = 1000): () => Promise<void> 
     while (await wait(pollMs)) {
       if (hasClockLeapt()) continue
       try {
-        if ((await dueMail(deps.db, deps.clock.now())).length > 0 && !(await isRestoring(deps.db)))
-          await sendDue(deps, {closing, apartMs: deps.config.mail ? apartMs : 0})
+        if ((await listDueMail(deps.db, deps.clock.now())).length > 0 && !(await isRestoring(deps.db)))
+          await sendDueMail(deps, {closing, apartMs: deps.config.mail ? mailIntervalMs : 0})
       } catch (error) {
         // Tables may be missing while the setup page restores a backup.
-        if (!isNoTable(error)) deps.log.error({err: error}, 'mail')
+        if (!isMissingTableError(error)) deps.log.error({err: error}, 'mail')
         await wait(10 * pollMs)
       }
     }

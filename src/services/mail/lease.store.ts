@@ -1,6 +1,6 @@
 // A lease that lets only one process send email at a time, because the mail server's connection and rate limits apply
 // to all processes together.
-import {type Deps, isDuplicate, tryAgain} from '#core'
+import {type Deps, isDuplicateKeyError, retryOnLockConflict} from '#core'
 import {addMs, newId} from '#lib'
 
 const leaseMs = 30_000
@@ -9,19 +9,19 @@ const leaseMs = 30_000
  * Acquires the lease for sending email, which renews itself until released. Returns null while another process holds
  * the lease or sending is paused.
  */
-export async function takeLease({db, clock}: Deps) {
+export async function acquireMailLease({db, clock}: Deps) {
   const heldBy = newId()
   const ending = (ms: number) => ({endsAt: addMs(clock.now(), ms)})
-  await tryAgain(() => db.deleteFrom('mailLease').where('endsAt', '<=', clock.now()).execute())
+  await retryOnLockConflict(() => db.deleteFrom('mailLease').where('endsAt', '<=', clock.now()).execute())
   try {
     const take = db.insertInto('mailLease').values({name: 'smtp', heldBy, ...ending(leaseMs)})
-    await tryAgain(() => take.execute())
+    await retryOnLockConflict(() => take.execute())
   } catch (error) {
-    if (isDuplicate(error)) return null
+    if (isDuplicateKeyError(error)) return null
     throw error
   }
   const extend = (ms: number) =>
-    tryAgain(() => db.updateTable('mailLease').set(ending(ms)).where('heldBy', '=', heldBy).executeTakeFirst())
+    retryOnLockConflict(() => db.updateTable('mailLease').set(ending(ms)).where('heldBy', '=', heldBy).executeTakeFirst())
   const lost = new AbortController()
   const renewing = setInterval(async () => {
     const renewed = await extend(leaseMs).catch(() => null)
@@ -33,7 +33,7 @@ export async function takeLease({db, clock}: Deps) {
     async release(restMs: number): Promise<void> {
       clearInterval(renewing)
       if (restMs > 0) await extend(restMs)
-      else await tryAgain(() => db.deleteFrom('mailLease').where('heldBy', '=', heldBy).execute())
+      else await retryOnLockConflict(() => db.deleteFrom('mailLease').where('heldBy', '=', heldBy).execute())
     },
   }
 }

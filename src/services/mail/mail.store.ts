@@ -1,14 +1,14 @@
 // The mail API for other code: queue a mail in the caller's transaction, and look up its state.
 
 import {deserialize, serialize} from 'node:v8'
-import {type Deps, isDuplicate, type Reader, type Tx, type Writer} from '#core'
-import {addMs, blindIndex, type Keys, newId, openBytes, seal, sealBytes, unseal} from '#lib'
-import {type Content, hasMail, type Mail, triedForMs} from './mail.ts'
+import {type Deps, isDuplicateKeyError, type Reader, type Tx, type Writer} from '#core'
+import {addMs, blindIndex, type Keys, newId, unsealBytes, seal, sealBytes, unseal} from '#lib'
+import {type MailContent, isMailEnabled, type Mail, mailRetryPeriodMs} from './mail.ts'
 
-export const sealAddress = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
+export const encryptMailAddress = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
 
 /** Decrypts a stored email address. Returns null if there is no address or it was encrypted with another key. */
-export function unsealAddress(keys: Keys, sealed: string | null): string | null {
+export function decryptMailAddress(keys: Keys, sealed: string | null): string | null {
   try {
     return sealed === null ? null : unseal(keys, 'mail.address', sealed)
   } catch {
@@ -25,13 +25,13 @@ export async function queueMail(
   deps: Pick<Deps, 'config' | 'keys'>,
   {to, once, about, secret, until, ...content}: Mail,
 ): Promise<string | null> {
-  if (!hasMail(deps)) return null
+  if (!isMailEnabled(deps)) return null
   const {keys} = deps
   const id = newId()
   const row = {
     id,
     accountId: to.accountId ?? null,
-    address: to.address === undefined ? null : sealAddress(keys, to.address),
+    address: to.address === undefined ? null : encryptMailAddress(keys, to.address),
     once: once ? blindIndex(keys, 'mail.once', `${to.accountId ?? to.address.toLowerCase()} ${once}`) : null,
     aboutSubject: about?.subject ?? null,
     aboutId: about?.id ?? null,
@@ -40,13 +40,13 @@ export async function queueMail(
     attempts: 0,
     queuedAt: now,
     dueAt: now,
-    giveUpAt: addMs(now, triedForMs),
+    giveUpAt: addMs(now, mailRetryPeriodMs),
     usefulUntil: until ?? null,
   }
   try {
     await db.insertInto('mail').values(row).execute()
   } catch (error) {
-    if (isDuplicate(error)) return null
+    if (isDuplicateKeyError(error)) return null
     throw error
   }
   await saveContent(db, keys, id, content)
@@ -57,7 +57,7 @@ export async function queueMail(
  * Lists the delivery status of the emails about a record, oldest first. The caller must check that the user may read
  * the record.
  */
-export async function mailAbout(db: Reader, keys: Keys, about: {subject: string; id: string}) {
+export async function listMailForRecord(db: Reader, keys: Keys, about: {subject: string; id: string}) {
   const rows = await db
     .selectFrom('mail')
     .select(['id', 'accountId', 'address', 'sentTo', 'state', 'why', 'answer', 'queuedAt', 'endedAt'])
@@ -65,11 +65,11 @@ export async function mailAbout(db: Reader, keys: Keys, about: {subject: string;
     .where('aboutSubject', '=', about.subject)
     .orderBy('id')
     .execute()
-  return rows.map(({sentTo, ...row}) => ({...row, address: unsealAddress(keys, sentTo ?? row.address)}))
+  return rows.map(({sentTo, ...row}) => ({...row, address: decryptMailAddress(keys, sentTo ?? row.address)}))
 }
 
 /** Deletes the emails about records that are being destroyed or hidden, so that queued emails are never sent. */
-export async function forgetMailAbout(db: Writer, subject: string, ids: readonly string[]): Promise<void> {
+export async function deleteMailForRecords(db: Writer, subject: string, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return
   const rows = db.selectFrom('mail').select('id').where('aboutId', 'in', ids).where('aboutSubject', '=', subject)
   await db.deleteFrom('mailPiece').where('mailId', 'in', rows).execute()
@@ -77,7 +77,7 @@ export async function forgetMailAbout(db: Writer, subject: string, ids: readonly
 }
 
 /** Lists the 50 newest emails sent to an account. */
-export const sentTo = (db: Reader, accountId: string) =>
+export const listMailSentToAccount = (db: Reader, accountId: string) =>
   db
     .selectFrom('mail')
     .select(['id', 'sentTo', 'queuedAt'])
@@ -88,7 +88,7 @@ export const sentTo = (db: Reader, accountId: string) =>
     .execute()
 
 /** Cancels an unsent email. Returns false if the email was already sent or dropped, or is being sent right now. */
-export async function stopMail({db, now}: Pick<Tx, 'db' | 'now'>, id: string): Promise<boolean> {
+export async function cancelQueuedMail({db, now}: Pick<Tx, 'db' | 'now'>, id: string): Promise<boolean> {
   const {numUpdatedRows} = await db
     .updateTable('mail')
     .set({state: 'dropped', why: 'stale', endedAt: now})
@@ -104,7 +104,7 @@ export async function stopMail({db, now}: Pick<Tx, 'db' | 'now'>, id: string): P
 /** The chunk size for an email's encrypted content, which is stored only while the email may still be sent. */
 const pieceBytes = 512 * 1024
 
-async function saveContent(db: Writer, keys: Keys, mailId: string, content: Content): Promise<void> {
+async function saveContent(db: Writer, keys: Keys, mailId: string, content: MailContent): Promise<void> {
   const sealed = sealBytes(keys.file, `mail ${mailId}`, serialize(content))
   for (let place = 0; place * pieceBytes < sealed.length; place += 1) {
     const bytes = sealed.subarray(place * pieceBytes, (place + 1) * pieceBytes)
@@ -113,10 +113,10 @@ async function saveContent(db: Writer, keys: Keys, mailId: string, content: Cont
 }
 
 /** Loads and decrypts an email's content. Returns null if the content was deleted or encrypted with another key. */
-export async function contentOf(db: Reader, keys: Keys, id: string): Promise<Content | null> {
+export async function loadMailContent(db: Reader, keys: Keys, id: string): Promise<MailContent | null> {
   const pieces = await db.selectFrom('mailPiece').select('bytes').where('mailId', '=', id).orderBy('place').execute()
   try {
-    return deserialize(openBytes(keys.file, `mail ${id}`, Buffer.concat(pieces.map(({bytes}) => bytes))))
+    return deserialize(unsealBytes(keys.file, `mail ${id}`, Buffer.concat(pieces.map(({bytes}) => bytes))))
   } catch {
     return null
   }

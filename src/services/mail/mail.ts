@@ -2,7 +2,7 @@
 import type {Config} from '#core'
 import {dayMs, minuteMs} from '#lib'
 
-export type Content = {
+export type MailContent = {
   subject: string
   text: string
   attachments?: {name: string; type: string; bytes: Uint8Array}[]
@@ -10,7 +10,7 @@ export type Content = {
   calendar?: {method: 'PUBLISH' | 'REQUEST' | 'CANCEL'; text: string}
 }
 
-export type Mail = Content & {
+export type Mail = MailContent & {
   /** The recipient. With only `accountId`, the account's address is looked up at sending time. */
   to: {accountId: string; address?: string} | {accountId?: undefined; address: string}
   /** A deduplication key. A second email with the same key and recipient is not queued. */
@@ -33,35 +33,35 @@ export type Mail = Content & {
 export type MailState = 'waiting' | 'sent' | 'failed' | 'dropped'
 
 /** Server failures, which hold up all mail. */
-export const serverWhys = ['down', 'silent', 'tls', 'signIn', 'token', 'sender', 'quota', 'busy'] as const
+export const serverFailureReasons = ['down', 'silent', 'tls', 'signIn', 'token', 'sender', 'quota', 'busy'] as const
 
 /** Why a mail was not sent; its text is the message `mail.why.<why>`. */
-export type Why =
-  | (typeof serverWhys)[number]
+export type MailFailureReason =
+  | (typeof serverFailureReasons)[number]
   // `policy` is not a server failure, because a server that refuses to relay still accepts email for its own domain.
   | 'policy'
   | ('refused' | 'later' | 'content' | 'noAddress' | 'closed' | 'restored' | 'unreadable' | 'stale')
 
-export const isOfServer = (why: Why | null): boolean => serverWhys.some((one) => one === why)
+export const isMailServerFailure = (why: MailFailureReason | null): boolean => serverFailureReasons.some((one) => one === why)
 
 /** Returns whether email is enabled: a mail server is configured, or this is the demo, which shows emails on a page. */
-export const hasMail = ({config}: {config: Config}): boolean => config.mail !== null || config.demo
+export const isMailEnabled = ({config}: {config: Config}): boolean => config.mail !== null || config.demo
 
 /** The absolute URL of a page, for a mail. */
 export const mailLink = ({config}: {config: Config}, path: string): string =>
   (config.mail?.site ?? config.publicUrl ?? `http://127.0.0.1:${config.port}`) + path
 
 /** The limit for all attachments of one mail together; few servers accept more. */
-export const mostMailBytes = 15 * 1024 * 1024
+export const maxMailBytes = 15 * 1024 * 1024
 
 /** How long delivery is retried. Five days outlast a long weekend. */
-export const triedForMs = 5 * dayMs
+export const mailRetryPeriodMs = 5 * dayMs
 
 /** Returns the delay before the next delivery attempt: one minute, doubling each time up to an hour. */
-export const pauseAfter = (attempts: number): number => Math.min(2 ** (attempts - 1), 60) * minuteMs
+export const mailRetryDelayMs = (attempts: number): number => Math.min(2 ** (attempts - 1), 60) * minuteMs
 
 /** Drops the unsent mail of a restored backup, as it has probably been sent since. `row` has SQL column names. */
-export const asRestored = <Row extends Record<string, unknown>>(row: Row, madeAt: string): Row =>
+export const dropRestoredUnsentMail = <Row extends Record<string, unknown>>(row: Row, madeAt: string): Row =>
   row.state === 'waiting' || row.state === 'failed'
     ? {...row, state: 'dropped', why: 'restored', held_by: null, ended_at: madeAt}
     : row

@@ -10,20 +10,20 @@ type Token = {value: string; expires: number}
  * Thrown when no OAuth access token could be obtained. `answer` is the provider's error code. The error description is
  * discarded, because it may quote the request.
  */
-export class NoToken extends Error {
+export class MailTokenError extends Error {
   answer: string | null = null
 }
 
-const granted = z.object({access_token: z.string().min(1), expires_in: z.coerce.number().catch(0)})
-const denied = z.object({error: z.string().regex(/^[a-z_]{1,24}$/)})
+const tokenResponseSchema = z.object({access_token: z.string().min(1), expires_in: z.coerce.number().catch(0)})
+const errorResponseSchema = z.object({error: z.string().regex(/^[a-z_]{1,24}$/)})
 
 const tokens = new WeakMap<Client, Promise<Token | null>>()
 
-export const forgetToken = (client: Client) => tokens.delete(client)
+export const clearCachedMailToken = (client: Client) => tokens.delete(client)
 
 /** Returns an OAuth access token, which is cached for all connections until a minute before it expires. */
-export function accessToken(client: Client, patienceMs: number): Promise<Token> {
-  const signal = AbortSignal.timeout(patienceMs)
+export function getMailAccessToken(client: Client, timeoutMs: number): Promise<Token> {
+  const signal = AbortSignal.timeout(timeoutMs)
   const token = Promise.resolve(tokens.get(client)).then((last) =>
     last && last.expires > Date.now() ? last : requestToken(client, signal),
   )
@@ -41,7 +41,7 @@ async function requestToken({url, id, secret, refreshToken}: Client, signal: Abo
   const answer = await fetch(url, {method: 'POST', body, redirect: 'error', signal})
     .then((response) => response.json())
     .catch(() => null)
-  const {data} = granted.safeParse(answer)
-  if (!data) throw Object.assign(new NoToken(), {answer: denied.safeParse(answer).data?.error ?? null})
+  const {data} = tokenResponseSchema.safeParse(answer)
+  if (!data) throw Object.assign(new MailTokenError(), {answer: errorResponseSchema.safeParse(answer).data?.error ?? null})
   return {value: data.access_token, expires: Date.now() + data.expires_in * 1000 - minuteMs}
 }

@@ -1,8 +1,8 @@
 // Outbox queries for the sending process. An email is claimed with a conditional update, so only one process sends it.
 import type {Kysely} from 'kysely'
-import {cachedQuery, type Database, type Reader, tryAgain} from '#core'
+import {cachedQuery, type Database, type Reader, retryOnLockConflict} from '#core'
 import {addMs, dayMs} from '#lib'
-import {pauseAfter, serverWhys, type Why} from './mail.ts'
+import {mailRetryDelayMs, serverFailureReasons, type MailFailureReason} from './mail.ts'
 import type {MailTable} from './tables.ts'
 
 type Db = Kysely<Database>
@@ -17,29 +17,29 @@ const dueBy = cachedQuery((db: Reader, {now}: {now: string}) =>
     .limit(200),
 )
 
-export const dueMail = (db: Reader, now: string) => dueBy(db, {now})
+export const listDueMail = (db: Reader, now: string) => dueBy(db, {now})
 
-export type Due = Awaited<ReturnType<typeof dueMail>>[number]
+export type DueMail = Awaited<ReturnType<typeof listDueMail>>[number]
 
 const waiting = (db: Db) => db.updateTable('mail').where('state', '=', 'waiting')
 
 /** Claims an email for sending until the given time. Returns false if another process claimed it first. */
-export async function holdMail(db: Db, {id, dueAt}: Due, heldBy: string, until: string): Promise<boolean> {
+export async function claimMail(db: Db, {id, dueAt}: DueMail, heldBy: string, until: string): Promise<boolean> {
   // Also match `heldBy`, in case an earlier try was committed but the database node failed before confirming it.
   const hold = waiting(db)
     .set({heldBy, dueAt: until})
     .where('id', '=', id)
     .where(({or}) => or({dueAt, heldBy}))
-  return (await tryAgain(() => hold.executeTakeFirst())).numUpdatedRows === 1n
+  return (await retryOnLockConflict(() => hold.executeTakeFirst())).numUpdatedRows === 1n
 }
 
 export async function releaseMail(db: Db, id: string, heldBy: string, changes: Partial<MailTable>): Promise<void> {
   const release = waiting(db).set({...changes, heldBy: null})
-  await tryAgain(() => release.where('id', '=', id).where('heldBy', '=', heldBy).execute())
+  await retryOnLockConflict(() => release.where('id', '=', id).where('heldBy', '=', heldBy).execute())
 }
 
 /** Reads a recipient account's current email address and whether the account is closed. */
-export const addressee = (db: Reader, accountId: string) =>
+export const findMailRecipient = (db: Reader, accountId: string) =>
   db
     .selectFrom('account')
     .leftJoin('mailAddress', 'mailAddress.accountId', 'account.id')
@@ -48,12 +48,12 @@ export const addressee = (db: Reader, accountId: string) =>
     .executeTakeFirst()
 
 /** Postpones all due mail at once while the server accepts nothing, instead of trying each one. */
-export async function putOff(db: Db, now: string, trouble: {why: Why; answer: string | null}): Promise<void> {
+export async function postponeDueMail(db: Db, now: string, trouble: {why: MailFailureReason; answer: string | null}): Promise<void> {
   const due = db.selectFrom('mail').where('state', '=', 'waiting').where('dueAt', '<=', now)
   for (const {attempts} of await due.select('attempts').distinct().execute()) {
-    const retry = {...trouble, attempts: attempts + 1, heldBy: null, dueAt: addMs(now, pauseAfter(attempts + 1))}
+    const retry = {...trouble, attempts: attempts + 1, heldBy: null, dueAt: addMs(now, mailRetryDelayMs(attempts + 1))}
     const these = waiting(db).set(retry).where('dueAt', '<=', now).where('attempts', '=', attempts)
-    await tryAgain(() => these.where('giveUpAt', '>=', now).execute())
+    await retryOnLockConflict(() => these.where('giveUpAt', '>=', now).execute())
   }
 }
 
@@ -61,17 +61,17 @@ export async function putOff(db: Db, now: string, trouble: {why: Why; answer: st
  * The server failures after which email is retried as soon as the server is back. Timeouts are excluded, because such
  * an email may have arrived.
  */
-const quick = serverWhys.filter((why) => why !== 'silent')
+const earlyRetryReasons = serverFailureReasons.filter((why) => why !== 'silent')
 
 /** Makes the mail that waited for the server due at once, now that the server is back. */
-export const wake = (db: Db, now: string) =>
-  tryAgain(() => waiting(db).set({dueAt: now}).where('why', 'in', quick).where('heldBy', 'is', null).execute())
+export const resumePostponedMail = (db: Db, now: string) =>
+  retryOnLockConflict(() => waiting(db).set({dueAt: now}).where('why', 'in', earlyRetryReasons).where('heldBy', 'is', null).execute())
 
-export const forgetContents = (db: Db, ids: string[]) =>
-  tryAgain(() => db.deleteFrom('mailPiece').where('mailId', 'in', ids).execute())
+export const deleteMailContents = (db: Db, ids: string[]) =>
+  retryOnLockConflict(() => db.deleteFrom('mailPiece').where('mailId', 'in', ids).execute())
 
 /** Deletes old mail data. Failed mail can be retried for two weeks. */
-export async function forgetOldMail(db: Db, now: string): Promise<{forgotten: number}> {
+export async function deleteOldMail(db: Db, now: string): Promise<{forgotten: number}> {
   const ago = (days: number) => addMs(now, -days * dayMs)
   const old = db
     .updateTable('mail')

@@ -1,8 +1,8 @@
 import type {DefinePages} from '#web'
-import {addressRoutes} from './address.routes.ts'
-import {demoRoutes} from './demo.routes.ts'
+import {mailAddressRoutes} from './address.routes.ts'
+import {demoInboxRoutes} from './demo.routes.ts'
 import {outboxRoutes} from './outbox.routes.ts'
 
 export const routes: DefinePages = (router, deps) => {
-  for (const add of [addressRoutes, outboxRoutes, demoRoutes]) add(router, deps)
+  for (const add of [mailAddressRoutes, outboxRoutes, demoInboxRoutes]) add(router, deps)
 }

@@ -1,12 +1,12 @@
 // The only place that talks to the mail server.
 import {createSecureContext, getCACertificates, type SecureContext} from 'node:tls'
 import type {MailConfig} from '#core'
-import type {Content, Why} from './mail.ts'
-import {accessToken, forgetToken, NoToken} from './oauth.ts'
+import type {MailContent, MailFailureReason} from './mail.ts'
+import {getMailAccessToken, clearCachedMailToken, MailTokenError} from './oauth.ts'
 
 export type SmtpConnection = {
   /** Sends one email. Returns null if the server accepted it, and otherwise the failure. */
-  send(mail: Content & {to: string; key: string; date: string}, signal: AbortSignal): Promise<Trouble | null>
+  send(mail: MailContent & {to: string; key: string; date: string}, signal: AbortSignal): Promise<MailFailure | null>
   close(): void
 }
 
@@ -16,13 +16,13 @@ const contexts = new Map<string, SecureContext>()
  * Returns a TLS context that also trusts `ca`. Cached, because loading all CA certificates for every connection would
  * block page requests.
  */
-const trusting = (ca: string) =>
+const getSecureContext = (ca: string) =>
   contexts.getOrInsertComputed(ca, () => createSecureContext({ca: [...getCACertificates(), ca]}))
 
 /** Opens a pool of SMTP connections. `timeoutMs` limits the wait for an unresponsive server. */
-export async function openConnection(
+export async function openSmtpConnection(
   {host, port, tls, auth, oauth, ca, from, site, connections}: MailConfig,
-  patienceMs: number,
+  timeoutMs: number,
 ): Promise<SmtpConnection> {
   const {createTransport} = await import('nodemailer')
   const transport = createTransport({
@@ -35,31 +35,31 @@ export async function openConnection(
     secure: tls === 'at-once',
     requireTLS: tls === 'demanded',
     ignoreTLS: tls === 'none',
-    tls: {rejectUnauthorized: true, ...(ca && {secureContext: trusting(ca)})},
+    tls: {rejectUnauthorized: true, ...(ca && {secureContext: getSecureContext(ca)})},
     ...(auth && {auth}),
     ...(oauth && {
       auth: {
         type: 'OAuth2',
         user: oauth.user,
         provisionCallback(_: string, renew: boolean, done: (error: Error | null, token?: string, at?: number) => void) {
-          if (renew) forgetToken(oauth)
+          if (renew) clearCachedMailToken(oauth)
           // The token request must time out before the SMTP connection does, or the failure would be attributed to the
           // mail server.
-          accessToken(oauth, Math.ceil(patienceMs / 2)).then(({value, expires}) => done(null, value, expires), done)
+          getMailAccessToken(oauth, Math.ceil(timeoutMs / 2)).then(({value, expires}) => done(null, value, expires), done)
         },
       },
     }),
-    connectionTimeout: patienceMs,
-    greetingTimeout: patienceMs,
-    socketTimeout: patienceMs,
+    connectionTimeout: timeoutMs,
+    greetingTimeout: timeoutMs,
+    socketTimeout: timeoutMs,
     disableFileAccess: true,
     disableUrlAccess: true,
   })
   const failed = (error: Error) => {
-    const trouble = troubleOf(error)
+    const failure = classifySmtpError(error)
     // Discard the cached token, because it would not include a permission that is granted later.
-    if (oauth && trouble.why === 'signIn') forgetToken(oauth)
-    return trouble
+    if (oauth && failure.why === 'signIn') clearCachedMailToken(oauth)
+    return failure
   }
   return {
     send: ({to, key, date, subject, text, attachments = [], calendar}, signal) =>
@@ -91,7 +91,7 @@ export async function openConnection(
  * A delivery failure. `answer` holds only the status codes of the server's reply, because the reply's text may quote
  * the address and subject.
  */
-export type Trouble = {why: Why; answer: string | null}
+export type MailFailure = {why: MailFailureReason; answer: string | null}
 
 type SmtpError = Error & {code?: string; command?: string; response?: string; responseCode?: number}
 
@@ -100,7 +100,7 @@ type SmtpError = Error & {code?: string; command?: string; response?: string; re
  * the failed command, because servers may reject a sender only after the recipient or the body. The reply's text is
  * matched if the code is vague (Microsoft's 5.2.0) or missing.
  */
-const replies: [RegExp, Why][] = [
+const replies: [RegExp, MailFailureReason][] = [
   [/^(421|432) 4\.(3\.2|4\.[25]|7\.\d+)\b|^4.*(submission rate|too much mail)/i, 'busy'],
   [/^530|^\d+ 5\.7\.(8|57|139)\b/, 'signIn'],
   [/^\d+ 5\.(4\.5|1\.90|2\.251)\b|Submission\.Exception:\w*QuotaExceeded/, 'quota'],
@@ -112,19 +112,19 @@ const replies: [RegExp, Why][] = [
   [/^\d+ 5\.7\.|relay(ing)? (access )?(denied|not permitted)|unable to relay/i, 'policy'],
 ]
 
-function troubleOf(error: SmtpError): Trouble {
-  if (error instanceof NoToken) return {why: 'token', answer: error.answer}
+function classifySmtpError(error: SmtpError): MailFailure {
+  if (error instanceof MailTokenError) return {why: 'token', answer: error.answer}
   const reply = (error.response ?? '').replace(/^(\d{3})-/, '$1 ')
   const why = replies.find(([pattern]) => pattern.test(reply))?.[1]
   // A rejection that comes before any recipient is named applies to all email.
   const isEarly = why === 'policy' && error.command !== 'RCPT TO' && error.command !== 'DATA'
   return {
-    why: why && !isEarly ? why : byCommand(error),
+    why: why && !isEarly ? why : classifyByCommand(error),
     answer: /^\d{3}(?: \d\.\d{1,3}\.\d{1,3}\b)?/.exec(reply)?.[0] ?? null,
   }
 }
 
-function byCommand({name, code, command, message, responseCode = 0}: SmtpError): Why {
+function classifyByCommand({name, code, command, message, responseCode = 0}: SmtpError): MailFailureReason {
   if (code === 'EAUTH' || code === 'ENOAUTH') return 'signIn'
   if (code === 'ETIMEDOUT' || name === 'AbortError') return 'silent'
   if (responseCode === 421) return 'down'

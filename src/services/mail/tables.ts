@@ -1,4 +1,4 @@
-import type {MailState, Why} from './mail.ts'
+import type {MailState, MailFailureReason} from './mail.ts'
 
 declare module '#core' {
   interface Database {
@@ -28,7 +28,7 @@ export type MailTable = {
   aboutId: string | null
   secret: number
   state: MailState
-  why: Why | null
+  why: MailFailureReason | null
   answer: string | null
   attempts: number
   queuedAt: string

@@ -1,19 +1,19 @@
 // Queries on undelivered mail. They never read its content.
 import type {Reader, Writer} from '#core'
 import {addMs, dayMs} from '#lib'
-import {triedForMs} from './mail.ts'
+import {mailRetryPeriodMs} from './mail.ts'
 
 const unsent = (db: Reader) =>
   db.selectFrom('mail').where('mail.state', 'in', ['waiting', 'failed']).where('mail.why', 'is not', null)
 
-const open = (db: Reader) => unsent(db).where('mail.secret', '=', 0)
+const selectNonSecretUnsent = (db: Reader) => unsent(db).where('mail.secret', '=', 0)
 
 /**
  * Lists the recipients of undelivered email, with one row per recipient and failure reason. Permanent failures come
  * first.
  */
-export const unreached = (db: Reader, most: number) =>
-  open(db)
+export const listUnreachedRecipients = (db: Reader, limit: number) =>
+  selectNonSecretUnsent(db)
     .leftJoin('account', 'account.id', 'mail.accountId')
     .where('account.closedAt', 'is', null)
     .select(['mail.accountId', 'account.name', 'mail.address', 'mail.state', 'mail.why', 'mail.answer'])
@@ -22,12 +22,12 @@ export const unreached = (db: Reader, most: number) =>
     .orderBy('mail.state')
     .orderBy('since')
     .orderBy(({fn}) => fn.min('mail.id'))
-    .limit(most)
+    .limit(limit)
     .execute()
 
 /** Lists the distinct failure reasons of emails that are waiting or that failed within the last day. */
-export async function presentWhys(db: Reader, now: string) {
-  const rows = await open(db)
+export async function listCurrentMailFailures(db: Reader, now: string) {
+  const rows = await selectNonSecretUnsent(db)
     .select('mail.why')
     .distinct()
     .where((where) => where.or([where('mail.state', '=', 'waiting'), where('mail.endedAt', '>', addMs(now, -dayMs))]))
@@ -36,7 +36,7 @@ export async function presentWhys(db: Reader, now: string) {
 }
 
 /** Returns why the latest attempted email to an account was not delivered, or null. Shown to the account's owner. */
-export async function ownTrouble(db: Reader, accountId: string) {
+export async function findAccountMailFailure(db: Reader, accountId: string) {
   const last = await db
     .selectFrom('mail')
     .select(['state', 'why'])
@@ -50,7 +50,7 @@ export async function ownTrouble(db: Reader, accountId: string) {
 }
 
 /** Retries waiting and failed mail now, with a new deadline: all of it, or what goes to one account's address. */
-export async function tryAgainFor(db: Writer, now: string, accountId?: string): Promise<void> {
+export async function retryUnsentMail(db: Writer, now: string, accountId?: string): Promise<void> {
   const all = db
     .updateTable('mail')
     .set({
@@ -60,7 +60,7 @@ export async function tryAgainFor(db: Writer, now: string, accountId?: string): 
       attempts: 0,
       dueAt: now,
       endedAt: null,
-      giveUpAt: addMs(now, triedForMs),
+      giveUpAt: addMs(now, mailRetryPeriodMs),
     })
     .where('state', 'in', ['waiting', 'failed'])
     .where('heldBy', 'is', null)

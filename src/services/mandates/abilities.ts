@@ -1,4 +1,4 @@
-import {type DefineAbilities, offices, type Role} from '#core'
+import {type DefineAbilities, approverOffices, type Role} from '#core'
 
 declare module '#core' {
   interface Permissions {
@@ -7,8 +7,8 @@ declare module '#core' {
 }
 
 /** Those who may confirm a mandate. */
-const confirming = ['governor', 'deputy-governor', 'head-of-office'] as const
-const recording = ['governor', 'front-office', 'head-of-office'] as const
+const mandateConfirmerRoles = ['governor', 'deputy-governor', 'head-of-office'] as const
+const mandateRecorderRoles = ['governor', 'front-office', 'head-of-office'] as const
 
 /**
  * Defines the permissions for mandates. The front office records orders, which take effect once the governor, a deputy
@@ -22,12 +22,12 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, pr
   const chief = provinces('head-of-office')
   const within = (...roles: Role[]) => ({unitId: {$in: [...new Set([...units(...roles), ...chief])]}})
   allow('read', 'Mandate', {accountId: me})
-  if (has(...confirming, ...recording)) allow('read', 'Mandate', within(...confirming, ...recording))
-  if (has(...recording)) allow(['record', 'end'], 'Mandate', within(...recording))
-  for (const office of offices) if (has(office)) allow('give', 'Mandate', {office, unitId: {$in: units(office)}})
-  if (has(...confirming))
+  if (has(...mandateConfirmerRoles, ...mandateRecorderRoles)) allow('read', 'Mandate', within(...mandateConfirmerRoles, ...mandateRecorderRoles))
+  if (has(...mandateRecorderRoles)) allow(['record', 'end'], 'Mandate', within(...mandateRecorderRoles))
+  for (const office of approverOffices) if (has(office)) allow('give', 'Mandate', {office, unitId: {$in: units(office)}})
+  if (has(...mandateConfirmerRoles))
     allow('confirm', 'Mandate', {
-      ...within(...confirming),
+      ...within(...mandateConfirmerRoles),
       awaitsSecond: true,
       confirmedAt: null,
       endedOn: null,

@@ -2,23 +2,23 @@
 // a position), and orders that assign roles.
 
 import {canSome, hasRole, type Module} from '#core'
-import {signersOffice} from '#services/accounts'
-import {anyOf, countTask, type ReadTasks, tasksFor, whoCan} from '#services/tasks'
+import {signerOfficeRoles} from '#services/accounts'
+import {anyAudience, countTask, type ReadTasks, defineTaskSource, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
 import {mandatePath, mandateState, mandatesPath} from './mandate.ts'
 import {roleOrderTasks} from './role-order.tasks.ts'
-import {orderedAct} from './role-order.ts'
+import {roleOrderActName} from './role-order.ts'
 
-export {confirmMandate, reachOf, recordMandate} from './mandate.actions.ts'
-export {type MandateRow, mandatesOf} from './mandate.store.ts'
-export {lastDayOf, type MandateState, mandatePath, mandateState} from './mandate.ts'
+export {confirmMandate, loadUnitsUnderOffice, recordMandate} from './mandate.actions.ts'
+export {type MandateRow, listMandates} from './mandate.store.ts'
+export {mandateEndDate, type MandateState, mandatePath, mandateState} from './mandate.ts'
 export {
-  citeAnew,
-  endByLines,
-  endByOrder,
-  endOfOfficials,
-  giveByOrder,
+  updateMandateCitations,
+  endOrderMandatesForOfficials,
+  endMandatesByOrder,
+  endMandatesOfOfficials,
+  createMandateByOrder,
   mandatesBetween,
   restoreMandate,
 } from './mandate-by-order.ts'
@@ -52,13 +52,13 @@ export const mandates: Module = {
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   tasks: [
     {concerns: whoCan('confirm', 'Mandate'), read: mandateTasks},
-    tasksFor(
-      anyOf(whoCan('record', 'RoleGrant'), ({actor}) => hasRole(actor, ...signersOffice)),
+    defineTaskSource(
+      anyAudience(whoCan('record', 'RoleGrant'), ({actor}) => hasRole(actor, ...signerOfficeRoles)),
       roleOrderTasks,
     ),
   ],
   paperActs: {
-    [orderedAct]: async () => (await import('./role-order.act.ts')).roleOrdered,
+    [roleOrderActName]: async () => (await import('./role-order.act.ts')).roleOrderPaperAct,
   },
   nav: [
     {

@@ -1,6 +1,6 @@
 // Mandates given by an order in this system: the order creates them, and only another order ends them.
-import {cachedQuery, differs, historyOf, type Reader, readInBatches, type Tx, type Writer} from '#core'
-import {accountAlert, invalidateAbility, type LostDuty, type MandateTable, secureAccount} from '#services/accounts'
+import {cachedQuery, hasChangedFields, loadRecordEvents, type Reader, readInBatches, type Tx, type Writer} from '#core'
+import {buildAccountAlert, invalidateAbility, type EndedDuty, type MandateTable, secureAccountBeforeRestore} from '#services/accounts'
 import type {Day} from '#thai'
 import {mandates} from './mandate.store.ts'
 
@@ -25,7 +25,7 @@ export type OrderedMandate = Pick<
 /**
  * Creates the mandate that an order grants. `awaitsSecond` is set if only one person has confirmed the order so far.
  */
-export async function giveByOrder(tx: Tx, input: OrderedMandate): Promise<void> {
+export async function createMandateByOrder(tx: Tx, input: OrderedMandate): Promise<void> {
   await mandates.add(tx, null, {...input, recordedBy: tx.actor.accountId}, 'recorded')
   await invalidateAbility(tx.db, input.accountId)
 }
@@ -34,13 +34,13 @@ export async function giveByOrder(tx: Tx, input: OrderedMandate): Promise<void> 
  * Builds the alert for the early end of a mandate to act for the governor, a deputy or the Chief of the Provincial
  * Office.
  */
-export async function endAlert(tx: Tx, {office, accountId, orderNumber: order}: MandateTable) {
+export async function buildMandateEndAlert(tx: Tx, {office, accountId, orderNumber: order}: MandateTable) {
   if (office === 'unit-head') return undefined
-  return accountAlert(tx, accountId, 'mandate.alert.ended', {office: {key: `role.${office}`}, order})
+  return buildAccountAlert(tx, accountId, 'mandate.alert.ended', {office: {key: `role.${office}`}, order})
 }
 
-async function end(tx: Tx, row: MandateTable, on: Day, lost?: LostDuty): Promise<void> {
-  const alert = await endAlert(tx, row)
+async function end(tx: Tx, row: MandateTable, on: Day, lost?: EndedDuty): Promise<void> {
+  const alert = await buildMandateEndAlert(tx, row)
   await mandates.change(tx, row, {endedOn: on}, 'ended', {
     alert: alert && lost ? {...alert, concerns: await lost.enteredBy()} : alert,
     ...(lost && {after: {officialId: lost.officialId}}),
@@ -49,31 +49,31 @@ async function end(tx: Tx, row: MandateTable, on: Day, lost?: LostDuty): Promise
 }
 
 /** Ends all mandates granted by an order, on the given date. Earlier signatures remain valid. */
-export async function endByOrder(tx: Tx, orderId: string, on: Day): Promise<void> {
-  for (const row of await givenBy(tx.db, orderId, on)) await end(tx, row, on)
+export async function endMandatesByOrder(tx: Tx, orderId: string, on: Day): Promise<void> {
+  for (const row of await listOrderMandates(tx.db, orderId, on)) await end(tx, row, on)
 }
 
 /** Ends, as of today, the mandates that an order granted to the given officials. */
-export async function endByLines(tx: Tx, orderId: string, officialIds: readonly string[]): Promise<void> {
+export async function endOrderMandatesForOfficials(tx: Tx, orderId: string, officialIds: readonly string[]): Promise<void> {
   for (const row of await lockMandatesFrom(tx.db, officialIds, tx.today))
     if (row.orderId === orderId) await end(tx, row, tx.today)
 }
 
 /** Updates the order's number and day in its mandates, after the order was corrected. */
-export async function citeAnew(
+export async function updateMandateCitations(
   tx: Tx,
   orderId: string,
   cited: Pick<MandateTable, 'orderNumber' | 'orderedOn'>,
 ): Promise<void> {
   const rows = await tx.db.selectFrom('mandate').selectAll().where('orderId', '=', orderId).execute()
-  for (const row of rows.filter((each) => differs(each, cited))) {
+  for (const row of rows.filter((each) => hasChangedFields(each, cited))) {
     await mandates.change(tx, row, cited, 'cited-anew')
     await invalidateAbility(tx.db, row.accountId)
   }
 }
 
 /** Ends all mandates of officials who leave on the given date, whichever order granted them. */
-export async function endOfOfficials(tx: Tx, officialIds: readonly string[], on: Day, lost?: LostDuty): Promise<void> {
+export async function endMandatesOfOfficials(tx: Tx, officialIds: readonly string[], on: Day, lost?: EndedDuty): Promise<void> {
   for (const row of await lockMandatesFrom(tx.db, officialIds, on))
     if (!lost?.stays(row.fromDay, row.recordedAt)) await end(tx, row, on, lost)
 }
@@ -83,13 +83,13 @@ export async function endOfOfficials(tx: Tx, officialIds: readonly string[], on:
  * since.
  */
 export async function restoreMandate(tx: Tx, row: MandateTable, officialId: string): Promise<void> {
-  const history = await historyOf(tx.db, 'Mandate', row.id)
+  const history = await loadRecordEvents(tx.db, 'Mandate', row.id)
   // Find the first of the end events, because correcting the date may have ended the mandate more than once.
   const ending = history[history.findIndex(({payload}) => payload?.after?.officialId !== officialId) - 1]
-  const [ofOrder] = row.orderId ? await historyOf(tx.db, 'Order', row.orderId, 1) : []
-  if (!ending || (ofOrder && ofOrder.id > ending.id) || !(await secureAccount(tx, row.accountId, ending.id))) return
+  const [ofOrder] = row.orderId ? await loadRecordEvents(tx.db, 'Order', row.orderId, 1) : []
+  if (!ending || (ofOrder && ofOrder.id > ending.id) || !(await secureAccountBeforeRestore(tx, row.accountId, ending.id))) return
   const values = {office: {key: `role.${row.office}`}, order: row.orderNumber}
-  const alert = await accountAlert(tx, row.accountId, 'mandate.alert.restored', values)
+  const alert = await buildAccountAlert(tx, row.accountId, 'mandate.alert.restored', values)
   await mandates.change(tx, row, {endedOn: (ending.payload?.before?.day ?? null) as Day | null}, 'restored', {alert})
   await invalidateAbility(tx.db, row.accountId)
 }
@@ -107,7 +107,7 @@ function lockMandatesFrom(db: Writer, officialIds: readonly string[], on: Day): 
   )
 }
 
-const givenBy = (db: Writer, orderId: string, on: Day): Promise<MandateTable[]> =>
+const listOrderMandates = (db: Writer, orderId: string, on: Day): Promise<MandateTable[]> =>
   db
     .selectFrom('mandate')
     .selectAll()
@@ -115,7 +115,7 @@ const givenBy = (db: Writer, orderId: string, on: Day): Promise<MandateTable[]> 
     .where((where) => where.or([where('endedOn', 'is', null), where('endedOn', '>', on)]))
     .execute()
 
-const overUnits = cachedQuery((db: Reader, {unitIds, from, to}: {unitIds: readonly string[]; from: Day; to: Day}) =>
+const queryMandatesInPeriod = cachedQuery((db: Reader, {unitIds, from, to}: {unitIds: readonly string[]; from: Day; to: Day}) =>
   db
     .selectFrom('mandate')
     .selectAll()
@@ -127,4 +127,4 @@ const overUnits = cachedQuery((db: Reader, {unitIds, from, to}: {unitIds: readon
 
 /** Mandates over the offices of some units that are in force on some day of a period. */
 export const mandatesBetween = (db: Reader, unitIds: readonly string[], from: Day, to: Day): Promise<MandateTable[]> =>
-  overUnits(db, {unitIds, from, to})
+  queryMandatesInPeriod(db, {unitIds, from, to})

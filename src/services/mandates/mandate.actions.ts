@@ -1,11 +1,11 @@
 import {type Action, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
-import {accountById, invalidateAbility, type MandateTable, openUnits} from '#services/accounts'
-import {orderRegister, typedNumberProblem} from '#services/registers'
+import {accountById, invalidateAbility, type MandateTable, listOpenUnitNames} from '#services/accounts'
+import {orderRegister, validateTypedNumber} from '#services/registers'
 import {addDays, type Day} from '#thai'
 import type {NewMandate} from './mandate.fields.ts'
 import {mandates} from './mandate.store.ts'
-import {endAlert} from './mandate-by-order.ts'
+import {buildMandateEndAlert} from './mandate-by-order.ts'
 
 /**
  * Records a mandate. It takes effect immediately if the post holder records it, and otherwise when a second person
@@ -14,49 +14,49 @@ import {endAlert} from './mandate-by-order.ts'
  * authority; forbidden
  */
 export async function recordMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: NewMandate): Promise<string> {
-  await assertKnown(tx, deps, input)
+  await assertValidMandate(tx, deps, input)
   const {matters, agencies, limit, ...rest} = input
-  const drawn = {
+  const draft = {
     ...rest,
     matters: matters.length === 0 ? null : JSON.stringify(matters),
     amountLimit: limit,
     agencies: JSON.stringify(agencies.length === 0 ? [input.unitId] : agencies),
     recordedBy: tx.actor.accountId,
   }
-  const own = tx.actor.kind === 'account' && can(tx.ability, 'give', 'Mandate', drawn)
-  const id = await mandates.add(tx, 'record', {...drawn, awaitsSecond: own ? 0 : 1}, 'recorded')
+  const own = tx.actor.kind === 'account' && can(tx.ability, 'give', 'Mandate', draft)
+  const id = await mandates.add(tx, 'record', {...draft, awaitsSecond: own ? 0 : 1}, 'recorded')
   await invalidateAbility(tx.db, input.accountId)
   return id
 }
 
-async function assertKnown(tx: Tx, deps: Pick<Deps, 'modules'>, input: NewMandate): Promise<void> {
-  const units = new Set((await openUnits(tx.db, tx.today)).map(({id}) => id))
+async function assertValidMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: NewMandate): Promise<void> {
+  const units = new Set((await listOpenUnitNames(tx.db, tx.today)).map(({id}) => id))
   const account = await accountById(tx.db, input.accountId)
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
   if (!units.has(input.unitId)) wrong('unitId', 'form.choiceUnknown')
   if (account?.closedAt !== null) wrong('accountId', 'form.choiceUnknown')
-  const reached = await reachOf(tx, deps, input.unitId)
+  const reached = await loadUnitsUnderOffice(tx, deps, input.unitId)
   if (input.agencies.some((id) => !units.has(id) || !reached.has(id))) wrong('agencies', 'mandate.problem.beyondOffice')
   if (input.accountId === tx.actor.accountId) wrong('accountId', 'mandate.problem.oneself')
   // Only the governor's orders are checked against the register, because a lower office may have its own number
   // register.
   if (input.office === 'governor') {
     const typed = {text: input.orderNumber, on: input.orderedOn, cited: true} as const
-    const message = await typedNumberProblem(tx.db, {provinceId: input.unitId, code: orderRegister}, typed)
+    const message = await validateTypedNumber(tx.db, {provinceId: input.unitId, code: orderRegister}, typed)
     if (message) problems.push({field: 'orderNumber', message})
   }
   if (problems.length > 0) throw invalid(problems)
 }
 
 /** The units whose approval requests reach an office of this unit: the unit itself and those that report to it. */
-export async function reachOf({db, today}: Tx, {modules}: Pick<Deps, 'modules'>, unitId: string): Promise<Set<string>> {
+export async function loadUnitsUnderOffice({db, today}: Tx, {modules}: Pick<Deps, 'modules'>, unitId: string): Promise<Set<string>> {
   const resolve = modules.map(({scopes}) => scopes?.unit).find(Boolean)
   const reached = await resolve?.(db, [{id: unitId, scopeKind: 'unit', scopeId: unitId}], today)
   return new Set(reached?.get(unitId))
 }
 
-async function mandateFor(tx: Tx, id: string, version: number, action: Action<'Mandate'>): Promise<MandateTable> {
+async function lockOpenMandate(tx: Tx, id: string, version: number, action: Action<'Mandate'>): Promise<MandateTable> {
   if (!(await mandates.one(tx.db, tx.ability, id))) throw notFound()
   const row = await mandates.locked(tx, id, null)
   if (row.version !== version || row.endedOn !== null) throw conflict('mandate.problem.changed')
@@ -65,7 +65,7 @@ async function mandateFor(tx: Tx, id: string, version: number, action: Action<'M
 }
 
 export async function confirmMandate(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
-  const row = await mandateFor(tx, id, version, 'confirm')
+  const row = await lockOpenMandate(tx, id, version, 'confirm')
   const {accountId, name} = tx.actor
   const confirmed = {confirmedAt: tx.now, confirmedBy: accountId, confirmedByName: name}
   await mandates.change(tx, row, confirmed, 'confirmed')
@@ -78,7 +78,7 @@ export async function endMandate(
   id: string,
   {version, reason, lastDay}: {version: number; reason: string | null; lastDay?: Day | null},
 ): Promise<void> {
-  const row = await mandateFor(tx, id, version, 'end')
+  const row = await lockOpenMandate(tx, id, version, 'end')
   if (row.orderId !== null) throw conflict('mandate.problem.endedByOrder')
   if (lastDay && (lastDay < row.fromDay || lastDay > (row.toDay ?? lastDay)))
     throw invalidField('lastDay', 'mandate.problem.lastDay')
@@ -86,10 +86,10 @@ export async function endMandate(
   // then.
   const end = lastDay && lastDay >= tx.today ? {toDay: lastDay} : {endedOn: lastDay ? addDays(lastDay, 1) : tx.today}
   // No alert is raised when post holders revoke authority that is their own.
-  const alert = can(tx.ability, 'give', 'Mandate', row) ? undefined : await endAlert(tx, row)
+  const alert = can(tx.ability, 'give', 'Mandate', row) ? undefined : await buildMandateEndAlert(tx, row)
   await mandates.change(tx, row, end, 'ended', {alert, ...(reason !== null && {reason})})
   await invalidateAbility(tx.db, row.accountId)
 }
 
-export const mayRecord = (ability: Tx['ability'], unitId: string): boolean =>
+export const canRecordMandate = (ability: Tx['ability'], unitId: string): boolean =>
   can(ability, 'record', 'Mandate', {unitId, accountId: null})

@@ -1,12 +1,12 @@
 // The fields of the form that records a mandate.
 
-import {mandateKinds, offices} from '#core'
+import {mandateKinds, approverOffices} from '#core'
 import type {Problem} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
+import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, type Input} from '#web'
-import {anyTicked, choices, problemAt} from '#web/fields'
+import {optionalTickedValues, choices, problemAt} from '#web/fields'
 
-export const scans = ['pdf', 'png', 'jpg'] as const
+export const mandateScanKinds = ['pdf', 'png', 'jpg'] as const
 
 const texts = (name: string) => ({label: `mandate.${name}`, help: `mandate.${name}Help`})
 
@@ -24,7 +24,7 @@ export const mandateFields = (matters: readonly string[]) => ({
         help: t(`mandate.kindHelp.${value}`),
       })),
   }),
-  office: field.radios(offices.toReversed(), 'decision.office', texts('office')),
+  office: field.radios(approverOffices.toReversed(), 'decision.office', texts('office')),
   unitId: field.reference(texts('unit')),
   accountId: field.text(300, texts('account')),
   position: field.text(200, texts('position')),
@@ -34,14 +34,14 @@ export const mandateFields = (matters: readonly string[]) => ({
   toDay: field.date({...texts('toDay'), optional: true}),
   matters: field.custom({kind: 'checkboxes', ...texts('matters'), optional: true}, choices(matters)),
   limit: field.money({}, {...texts('limit'), optional: true}),
-  agencies: field.custom({kind: 'checkboxes', ...texts('agencies'), optional: true}, anyTicked()),
+  agencies: field.custom({kind: 'checkboxes', ...texts('agencies'), optional: true}, optionalTickedValues()),
 })
 
 export type NewMandate = Input<ReturnType<typeof mandateFields>>
 
-export const scanField = field.file({...texts('scan'), optional: true, accept: acceptedFiles(scans)})
+export const mandateScanField = field.file({...texts('scan'), optional: true, accept: buildAcceptAttribute(mandateScanKinds)})
 
-export const checkMandate = ({fromDay, toDay, orderedOn}: Partial<NewMandate>): Problem[] => [
+export const validateMandateDates = ({fromDay, toDay, orderedOn}: Partial<NewMandate>): Problem[] => [
   ...(fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'mandate.problem.endsBeforeItBegins')] : []),
   ...(fromDay && orderedOn && fromDay < orderedOn ? [problemAt('fromDay', 'mandate.problem.beforeOrder')] : []),
 ]

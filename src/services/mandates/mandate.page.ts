@@ -1,13 +1,13 @@
 import {type Action, type Caller, can, canSome, type Translate} from '#core'
-import {agencyList, matterList} from '#services/accounts'
-import {type ApprovalKind, type Names, signatureLines} from '#services/approvals'
-import {type History, historyModel} from '#services/history'
+import {parseMandateAgencies, parseMandateMatters} from '#services/accounts'
+import {type ApprovalKind, type OfficeNames, signatureLines} from '#services/approvals'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {callout, confirmButton, fact, pageHead} from '#web'
 import type {MandateRow} from './mandate.store.ts'
-import {lastDayOf, mandatePath, mandateState, mandatesPath} from './mandate.ts'
+import {mandateEndDate, mandatePath, mandateState, mandatesPath} from './mandate.ts'
 
-export type Reading = {
+export type MandatePageContext = {
   caller: Caller
   today: string
   lang: Lang
@@ -18,13 +18,13 @@ export type Reading = {
 
 const tones = {waiting: 'attention', coming: 'info', 'in-force': 'good', over: 'neutral', ended: 'neutral'} as const
 
-const badgeOf = (row: MandateRow, {today, t}: Reading) => {
+const buildStatusBadge = (row: MandateRow, {today, t}: MandatePageContext) => {
   const state = mandateState(row, today)
   return {tone: tones[state], label: t(`mandate.state.${state}`)}
 }
 
-export function mandatesPage(rows: MandateRow[], reading: Reading) {
-  const {caller, t} = reading
+export function mandatesPage(rows: MandateRow[], context: MandatePageContext) {
+  const {caller, t} = context
   const mayRecord = canSome(caller.ability, 'record', 'Mandate')
   return {
     ...pageHead(t('mandate.title')),
@@ -39,8 +39,8 @@ export function mandatesPage(rows: MandateRow[], reading: Reading) {
       office: t(`decision.office.${row.office}`),
       order: row.orderNumber,
       fromDay: row.fromDay,
-      toDay: lastDayOf(row),
-      badge: badgeOf(row, reading),
+      toDay: mandateEndDate(row),
+      badge: buildStatusBadge(row, context),
     })),
     next: null,
     total: rows.length,
@@ -48,12 +48,12 @@ export function mandatesPage(rows: MandateRow[], reading: Reading) {
   }
 }
 
-type Shown = {row: MandateRow; names: Names; files: object[]; history: History; orderHref: string | null}
+type MandatePageData = {row: MandateRow; names: OfficeNames; files: object[]; history: RecordTimeline; orderHref: string | null}
 
-export function mandatePage({row, names, files, history, orderHref}: Shown, reading: Reading) {
-  const {caller, lang, units, kinds, t} = reading
+export function mandatePage({row, names, files, history, orderHref}: MandatePageData, context: MandatePageContext) {
+  const {caller, lang, units, kinds, t} = context
   const path = mandatePath(row.id)
-  const matters = matterList(row)
+  const matters = parseMandateMatters(row)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   const may = (action: Action<'Mandate'>) => row.endedOn === null && can(caller.ability, action, 'Mandate', row)
   return {
@@ -62,8 +62,8 @@ export function mandatePage({row, names, files, history, orderHref}: Shown, read
       {label: t('mandate.title'), href: mandatesPath},
       {label: row.orderNumber, href: null},
     ],
-    badge: badgeOf(row, reading),
-    waits: mandateState(row, reading.today) === 'waiting' ? waitingLabels(may('confirm'), t) : null,
+    badge: buildStatusBadge(row, context),
+    waits: mandateState(row, context.today) === 'waiting' ? waitingLabels(may('confirm'), t) : null,
     signature: signatureLines(row.accountOwner, row.office, row, names),
     facts: [
       fact(t('mandate.office'), t(`decision.office.${row.office}`)),
@@ -71,7 +71,7 @@ export function mandatePage({row, names, files, history, orderHref}: Shown, read
       fact(t('mandate.position'), row.position),
       fact(t('mandate.order'), t('mandate.orderOf', {number: row.orderNumber, day: row.orderedOn}), {href: orderHref}),
       fact(t('mandate.fromDay'), day(row.fromDay)),
-      fact(t('mandate.toDay'), day(lastDayOf(row)) ?? t('mandate.noEnd')),
+      fact(t('mandate.toDay'), day(mandateEndDate(row)) ?? t('mandate.noEnd')),
       fact(
         t('mandate.matters'),
         matters === null
@@ -84,7 +84,7 @@ export function mandatePage({row, names, files, history, orderHref}: Shown, read
       ),
       fact(
         t('mandate.agencies'),
-        agencyList(row)
+        parseMandateAgencies(row)
           .map((id) => units.get(id) ?? '')
           .filter(Boolean)
           .join(', '),

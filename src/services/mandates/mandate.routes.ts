@@ -1,22 +1,22 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {signedAfterWarnings} from '#services/accounts'
-import {approvalKinds, officeNames} from '#services/approvals'
-import {filesFor, storeFile} from '#services/files'
-import {timelineFor} from '#services/history'
+import {checkSignaturesAfterEndDate} from '#services/accounts'
+import {loadApprovalKinds, loadOfficeNames} from '#services/approvals'
+import {listFileViews, storeFile} from '#services/files'
+import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {orderRegister, typedNumberQuestions} from '#services/registers'
 import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor, wantsJson} from '#web'
 import {problemAt} from '#web/fields'
-import {confirmMandate, endMandate, mayRecord, recordMandate} from './mandate.actions.ts'
-import {checkMandate, mandateFields, scanField, scans} from './mandate.fields.ts'
-import {mandatePage, mandatesPage, type Reading} from './mandate.page.ts'
+import {confirmMandate, endMandate, canRecordMandate, recordMandate} from './mandate.actions.ts'
+import {validateMandateDates, mandateFields, mandateScanField, mandateScanKinds} from './mandate.fields.ts'
+import {mandatePage, mandatesPage, type MandatePageContext} from './mandate.page.ts'
 import {
-  findAccount,
+  findAccountByText,
   likelySigners,
   type MandateRow,
   officeUnits,
-  openAccounts,
+  selectOpenAccountNames,
   visibleMandate,
   visibleMandates,
 } from './mandate.store.ts'
@@ -36,17 +36,17 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     postTo: mandatesPath,
     async load({state: {caller}}) {
       if (!canSome(caller.ability, 'record', 'Mandate')) throw forbidden()
-      const units = (await officeUnits(deps.db, deps.clock.today())).filter(({id}) => mayRecord(caller.ability, id))
-      return {units, kinds: await approvalKinds(deps.modules)}
+      const units = (await officeUnits(deps.db, deps.clock.today())).filter(({id}) => canRecordMandate(caller.ability, id))
+      return {units, kinds: await loadApprovalKinds(deps.modules)}
     },
-    fields: {...mandateFields([]), scan: scanField},
+    fields: {...mandateFields([]), scan: mandateScanField},
     adapt: ({kinds}) => mandateFields([...kinds.keys()]),
     async widgets({units, kinds}, t, ctx) {
       const options = units.map(({id, label}) => ({value: id, label}))
       const isOther = ({id}: {id: string}) => id !== ctx.state.caller.actor.accountId
       const accounts = (await likelySigners(deps.db)).filter(isOther)
       // Only API clients get the full list of account ids. In the browser, the user enters a name.
-      const all = wantsJson(ctx) ? (await openAccounts(deps.db).execute()).filter(isOther) : []
+      const all = wantsJson(ctx) ? (await selectOpenAccountNames(deps.db).execute()).filter(isOther) : []
       return {
         unitId: {options},
         accountId: {
@@ -59,16 +59,16 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     },
     values: ({units}) => ({unitId: units.find(({province}) => province)?.id}),
     page: (_, t) => ({title: t('mandate.new'), lead: t('mandate.newLead'), verb: t('mandate.record')}),
-    check: async (input) => [...(await signerProblems(deps, input.accountId)), ...checkMandate(input)],
+    check: async (input) => [...(await validateMandateAccount(deps, input.accountId)), ...validateMandateDates(input)],
     questions: (_, {office, unitId, orderNumber: text, orderedOn: on}) =>
       office === 'governor'
         ? typedNumberQuestions(deps.db, {provinceId: unitId, code: orderRegister}, {text, on, cited: true})
         : [],
     async run(tx, _, {scan, ...input}) {
-      const {meant} = await findAccount(tx.db, input.accountId)
+      const {meant} = await findAccountByText(tx.db, input.accountId)
       const id = await recordMandate(tx, deps, {...input, accountId: meant?.id ?? ''})
       const owner = {subject: 'Mandate', subjectId: id, unitId: input.unitId} as const
-      if (scan) await storeFile(tx, {name: scan.name, bytes: scan.bytes, ...owner, kinds: scans, field: 'scan'})
+      if (scan) await storeFile(tx, {name: scan.name, bytes: scan.bytes, ...owner, kinds: mandateScanKinds, field: 'scan'})
       return id
     },
     redirect: mandatePath,
@@ -79,7 +79,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'mandate',
     flashOf: (name) => `mandate.said.${name}`,
-    load: (ctx) => mandateOf(ctx, deps),
+    load: (ctx) => loadMandate(ctx, deps),
     back: ({id}) => mandatePath(id),
   })
   form('confirmed', {
@@ -92,7 +92,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
       if (!can(ctx.state.caller.ability, 'end', 'Mandate', row)) throw forbidden()
     },
     fields: {lastDay: field.plannedDay({optional: true}), reason: field.textarea(2000, {optional: true})},
-    questions: (row, {lastDay}) => signedAfterWarnings(deps.db, {...row, mandateId: row.id}, lastDay),
+    questions: (row, {lastDay}) => checkSignaturesAfterEndDate(deps.db, {...row, mandateId: row.id}, lastDay),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => endMandate(tx, id, {...input, version}),
   })
@@ -100,47 +100,47 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
 
 const withAccountName = ({name, accountName}: {name: string; accountName: string}) => `${name} (${accountName})`
 
-async function signerProblems({db}: Deps, name: string | undefined) {
+async function validateMandateAccount({db}: Deps, name: string | undefined) {
   if (!name) return []
-  const {meant, found} = await findAccount(db, name)
+  const {meant, found} = await findAccountByText(db, name)
   if (meant) return []
   if (found.length === 0) return [problemAt('accountId', 'mandate.problem.noAccount', {name})]
   return [problemAt('accountId', 'mandate.problem.whichAccount', {names: found.map(withAccountName).join(', ')})]
 }
 
-async function readingOf(ctx: Ctx, deps: Deps): Promise<Reading> {
+async function loadPageContext(ctx: Ctx, deps: Deps): Promise<MandatePageContext> {
   const {caller, lang} = ctx.state
   const today = deps.clock.today()
   // The early date includes closed units, which an older order may name.
   const units = new Map((await officeUnits(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
-  return {caller, lang, today, units, kinds: await approvalKinds(deps.modules), t: translatorFor(ctx)}
+  return {caller, lang, today, units, kinds: await loadApprovalKinds(deps.modules), t: translatorFor(ctx)}
 }
 
 async function loadMandates(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Mandate')) throw notFound()
-  return mandatesPage(await visibleMandates(deps.db, ability), await readingOf(ctx, deps))
+  return mandatesPage(await visibleMandates(deps.db, ability), await loadPageContext(ctx, deps))
 }
 
-async function mandateOf(ctx: Ctx, deps: Deps): Promise<MandateRow> {
+async function loadMandate(ctx: Ctx, deps: Deps): Promise<MandateRow> {
   return orNotFound(await visibleMandate(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function showMandate(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await mandateOf(ctx, deps)
-  const files = await filesFor(deps, 'Mandate', row.id, translatorFor(ctx))
-  const history = await timelineFor(deps, caller, 'Mandate', row.id, lang)
-  const names = await officeNames(deps, deps.db, row.unitId)
+  const row = await loadMandate(ctx, deps)
+  const files = await listFileViews(deps, 'Mandate', row.id, translatorFor(ctx))
+  const history = await loadTimeline(deps, caller, 'Mandate', row.id, lang)
+  const names = await loadOfficeNames(deps, deps.db, row.unitId)
   const page = mandatePage(
-    {row, names, files, history, orderHref: await orderPathOf(deps, caller, row)},
-    await readingOf(ctx, deps),
+    {row, names, files, history, orderHref: await findOrderPath(deps, caller, row)},
+    await loadPageContext(ctx, deps),
   )
   show(ctx, deps, 'approvals/mandate/show', page)
 }
 
 /** The page of the order that gave the mandate, for those who may read that order. */
-async function orderPathOf({db, modules}: Deps, {ability}: Ctx['state']['caller'], {orderId}: MandateRow) {
+async function findOrderPath({db, modules}: Deps, {ability}: Ctx['state']['caller'], {orderId}: MandateRow) {
   const kind = modules.map(({records}) => records?.Order).find(Boolean)
   const readable = orderId === null ? null : kind?.readable(db, ability)
   if (orderId === null || !readable) return null

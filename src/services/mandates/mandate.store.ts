@@ -1,6 +1,6 @@
-import {type Ability, cachedQuery, entity, matches, offices, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cachedQuery, entity, columnMatchesSearch, approverOffices, type Reader, type SqlCondition, visible} from '#core'
 import type {MandateTable} from '#services/accounts'
-import {bareName, inThaiOrder, isSameName} from '#thai'
+import {nameWithoutTitle, inThaiOrder, isSameName} from '#thai'
 import {mandatePath} from './mandate.ts'
 
 export const mandates = entity('mandate', {
@@ -25,7 +25,7 @@ const withName = (db: Reader) =>
 export type MandateRow = MandateTable & {accountOwner: string}
 
 /** All mandates over the offices of a unit, or given to an official; latest first. */
-export const mandatesOf = cachedQuery((db, {unitId, officialId}: {unitId?: string; officialId?: string}) =>
+export const listMandates = cachedQuery((db, {unitId, officialId}: {unitId?: string; officialId?: string}) =>
   withName(db)
     .$if(unitId !== undefined, (query) => query.where('mandate.unitId', '=', unitId ?? ''))
     .$if(officialId !== undefined, (query) => query.where('account.officialId', '=', officialId ?? ''))
@@ -67,7 +67,7 @@ export async function officeUnits(db: Reader, day: string): Promise<OfficeUnit[]
     }))
 }
 
-export const openAccounts = (db: Reader) =>
+export const selectOpenAccountNames = (db: Reader) =>
   db.selectFrom('account').select(['id', 'name', 'accountName']).where('closedAt', 'is', null).orderBy('accountName')
 
 /** Lists the accounts likely to sign on another's behalf: post holders, and anyone who has had a mandate. */
@@ -75,9 +75,9 @@ export function likelySigners(db: Reader) {
   const holders = db
     .selectFrom('roleGrant')
     .select('accountId')
-    .where('role', 'in', [...offices, 'deputy-governor', 'unit-head'])
+    .where('role', 'in', [...approverOffices, 'deputy-governor', 'unit-head'])
     .where('revokedAt', 'is', null)
-  return openAccounts(db)
+  return selectOpenAccountNames(db)
     .where('id', 'in', holders.union(db.selectFrom('mandate').select('accountId')))
     .execute()
 }
@@ -86,14 +86,14 @@ export function likelySigners(db: Reader) {
  * Looks up an open account by id, username, 'Name (username)' or a unique full name. `meant` is the account if exactly
  * identified. `found` lists up to ten accounts whose names contain the text.
  */
-export async function findAccount(db: Reader, text: string) {
+export async function findAccountByText(db: Reader, text: string) {
   const key = /(?:^|\()([\w.-]+)\)?$/.exec(text)?.[1] ?? ''
-  const exact = await openAccounts(db)
+  const exact = await selectOpenAccountNames(db)
     .where((where) => where.or({id: key, accountName: key.toLowerCase()}))
     .executeTakeFirst()
   if (exact) return {meant: exact, found: []}
-  const found = await openAccounts(db)
-    .where(({ref}) => matches(ref('name'), bareName(text)))
+  const found = await selectOpenAccountNames(db)
+    .where(({ref}) => columnMatchesSearch(ref('name'), nameWithoutTitle(text)))
     .limit(10)
     .execute()
   return {meant: found.length === 1 ? found.find(({name}) => isSameName(name, text)) : undefined, found}

@@ -17,7 +17,7 @@ export function mandateState(row: MandateTable, day: string): MandateState {
 /**
  * Returns the last date on which a mandate is in force, allowing for an early end. Returns null if it is open-ended.
  */
-export function lastDayOf({fromDay, toDay, endedOn}: MandateTable): Day | null {
+export function mandateEndDate({fromDay, toDay, endedOn}: MandateTable): Day | null {
   const ended = endedOn === null || endedOn <= fromDay ? null : addDays(endedOn, -1)
   return ended !== null && (toDay === null || ended < toDay) ? ended : toDay
 }

@@ -1,6 +1,6 @@
 import {can} from '#core'
 import type {ResponsibilityKind} from '#services/handover'
-import {mandatesOf} from './mandate.store.ts'
+import {listMandates} from './mandate.store.ts'
 import {mandatePath, mandateState} from './mandate.ts'
 
 /**
@@ -12,7 +12,7 @@ const mandate: ResponsibilityKind = {
   dated: true,
   mayLapse: true,
   of: async (db, {officialId}, day, t) =>
-    (await mandatesOf(db, {officialId}))
+    (await listMandates(db, {officialId}))
       .filter((row) => row.fromDay < day && ['in-force', 'waiting'].includes(mandateState(row, day)))
       .map((row) => ({
         id: row.id,

@@ -1,9 +1,9 @@
 import {canSome} from '#core'
-import {officePower} from '#services/approvals'
+import {buildOfficeAuthority} from '#services/approvals'
 import type {PaperAct} from '#services/from-paper'
-import {orderedAct} from './role-order.ts'
+import {roleOrderActName} from './role-order.ts'
 
-export const roleOrdered: PaperAct = {
+export const roleOrderPaperAct: PaperAct = {
   label: 'identity.order.act',
   subject: 'RoleGrant',
   mayKeep: async (_, ability) => canSome(ability, 'record', 'RoleGrant'),
@@ -16,7 +16,7 @@ export const roleOrdered: PaperAct = {
       .execute()
     const over = unitId ?? typing.actor.grants.find(({scopeKind}) => scopeKind === 'unit')?.scopeId ?? null
     return {
-      ...officePower(typing, {offices: ['governor', 'deputy-governor'], unitId: over, matter: orderedAct}),
+      ...buildOfficeAuthority(typing, {offices: ['governor', 'deputy-governor'], unitId: over, matter: roleOrderActName}),
       concerned,
     }
   },

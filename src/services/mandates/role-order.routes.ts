@@ -1,38 +1,38 @@
 // Confirms role assignments from a signed paper order, for signers who do not sign in to Mukda.
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField} from '#lib'
-import {confirmGrant, grantRows, grantsByOrder, grantsToConfirm, twoHoldersWarnings} from '#services/accounts'
-import {markFromPaper, offerSigners, paperFields, requiredScans} from '#services/from-paper'
+import {confirmGrant, buildGrantRows, selectGrantsConfirmedByOrder, grantsToConfirm, listDuplicateHolderWarnings} from '#services/accounts'
+import {markFromPaper, offerSigners, paperFields, requiredScansField} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {field, formGroup, type Routes} from '#web'
-import {anyTicked, problemAt} from '#web/fields'
-import {orderedAct, orderedPath} from './role-order.ts'
+import {optionalTickedValues, problemAt} from '#web/fields'
+import {roleOrderActName, roleOrdersPath} from './role-order.ts'
 
 const fields = {
-  grants: field.custom({kind: 'checkboxes'}, anyTicked()),
+  grants: field.custom({kind: 'checkboxes'}, optionalTickedValues()),
   ...paperFields,
   paperNumber: field.text(100, {width: 'medium'}),
-  scans: requiredScans,
+  scans: requiredScansField,
 }
 
 export function roleOrderRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   formGroup(router, deps, {
     messages: 'identity.order',
-    above: (_, t) => [{label: t('identity.order.many'), href: orderedPath}],
+    above: (_, t) => [{label: t('identity.order.many'), href: roleOrdersPath}],
   })('confirm', {
-    path: `${orderedPath}/new`,
+    path: `${roleOrdersPath}/new`,
     async load({state: {caller, lang}}) {
       if (!canSome(caller.ability, 'record', 'RoleGrant')) throw forbidden()
       const grants = await grantsToConfirm(db, caller.ability, clock.today(), 'record')
-      const rows = await grantRows(deps, caller.ability, grants, lang)
-      return Array.fromAsync(rows, async (row, at) => ({...row, warnings: await twoHoldersWarnings(db, grants[at]!)}))
+      const rows = await buildGrantRows(deps, caller.ability, grants, lang)
+      return Array.fromAsync(rows, async (row, at) => ({...row, warnings: await listDuplicateHolderWarnings(db, grants[at]!)}))
     },
     elsewhere: (waiting) =>
-      waiting.length > 0 ? null : {location: orderedPath, flash: {key: 'identity.order.noneWaits'}},
+      waiting.length > 0 ? null : {location: roleOrdersPath, flash: {key: 'identity.order.noneWaits'}},
     fields,
     widgets: async (waiting, t, ctx) => ({
-      ...(await offerSigners(deps, orderedAct)({unitId: null}, t, ctx)),
+      ...(await offerSigners(deps, roleOrderActName)({unitId: null}, t, ctx)),
       grants: {
         options: waiting.map(({id, role, account, where, warnings}) => ({
           value: id,
@@ -48,17 +48,17 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
       if (ticked.length < new Set(input.grants).size) throw invalidField('grants', 'identity.grant.notWaiting')
       for (const grant of ticked) await confirmGrant(tx, grant.id, grant, 'record')
       const grants = ticked.map(({id, scopeId}) => ({subjectId: id, unitId: scopeId}))
-      await markFromPaper(tx, deps, orderedAct, grants, input)
+      await markFromPaper(tx, deps, roleOrderActName, grants, input)
     },
   })
   const list = plainList(deps, {
-    path: orderedPath,
+    path: roleOrdersPath,
     messages: 'identity.order',
     lead: 'identity.order.lead',
     allows: (ability) => canSome(ability, 'follow', 'RoleGrant'),
     async items({ability, lang, t}, {offset, limit}) {
-      const grants = await grantsByOrder(db, ability).limit(limit).offset(offset).execute()
-      return (await grantRows(deps, ability, grants, lang)).map((row, at) => ({
+      const grants = await selectGrantsConfirmedByOrder(db, ability).limit(limit).offset(offset).execute()
+      return (await buildGrantRows(deps, ability, grants, lang)).map((row, at) => ({
         ...row,
         name: t('identity.grant.sentence', {role: row.role, name: row.account ?? ''}),
         under: row.where,
@@ -73,7 +73,7 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
     ],
     perPage: 50,
     add: {
-      path: `${orderedPath}/new`,
+      path: `${roleOrdersPath}/new`,
       label: 'identity.order.form.confirm.title',
       allows: (ability) => canSome(ability, 'record', 'RoleGrant'),
     },

@@ -1,8 +1,8 @@
 import {type Caller, canSome, type Deps, hasRole} from '#core'
-import {confirmingRoles, grantsByOrder, grantsToConfirm, otherHolder, signersOffice} from '#services/accounts'
+import {confirmingRoles, selectGrantsConfirmedByOrder, grantsToConfirm, hasOtherRoleHolder, signerOfficeRoles} from '#services/accounts'
 import type {Task} from '#services/tasks'
 import {addDays} from '#thai'
-import {orderedPath} from './role-order.ts'
+import {roleOrdersPath} from './role-order.ts'
 
 const shownDays = 14
 
@@ -18,13 +18,13 @@ export async function roleOrderTasks(
   const tasks: Task[] = []
   const waiting = canSome(ability, 'record', 'RoleGrant') ? await grantsToConfirm(db, ability, today, 'record') : []
   if (waiting.length > 0) {
-    const tone = (await otherHolder(db, confirmingRoles, [], today, {used: true})) ? 'info' : 'due'
-    tasks.push({label: {key: 'identity.order.waiting'}, count: waiting.length, href: `${orderedPath}/new`, tone})
+    const tone = (await hasOtherRoleHolder(db, confirmingRoles, [], today, {used: true})) ? 'info' : 'due'
+    tasks.push({label: {key: 'identity.order.waiting'}, count: waiting.length, href: `${roleOrdersPath}/new`, tone})
   }
-  if (!hasRole(actor, ...signersOffice)) return tasks
-  const recent = await grantsByOrder(db, ability).where('recordedOn', '>=', addDays(today, -shownDays)).execute()
+  if (!hasRole(actor, ...signerOfficeRoles)) return tasks
+  const recent = await selectGrantsConfirmedByOrder(db, ability).where('recordedOn', '>=', addDays(today, -shownDays)).execute()
   const latest = recent[0]?.confirmedAt
   if (!latest) return tasks
   const label = {key: 'identity.order.told'}
-  return [...tasks, {label, count: recent.length, href: orderedPath, isReminder: true, latest}]
+  return [...tasks, {label, count: recent.length, href: roleOrdersPath, isReminder: true, latest}]
 }

@@ -1,2 +1,2 @@
-export const orderedAct = 'role-ordered'
-export const orderedPath = '/role-orders'
+export const roleOrderActName = 'role-ordered'
+export const roleOrdersPath = '/role-orders'

@@ -1,19 +1,19 @@
 // Finds the accounts that recent changes may concern. An approximate result is safe, because each account is then
 // checked with its own permissions: extra accounts only cost time, and anyone missed is notified in the morning.
 
-import {anyTable, columnsOfTable, type Deps, historyOf, inBatches, type Reader, type Role, recordKinds} from '#core'
-import {idsOf} from '#lib'
+import {anyTable, columnsOfTable, type Deps, loadRecordEvents, inBatches, type Reader, type Role, recordKinds} from '#core'
+import {pluckIds} from '#lib'
 import {allGrantsInForce} from '#services/accounts'
 
 type Change = {id: string; subject: string; subjectId: string}
 
-export const changesMade = (db: Reader): Promise<Change[]> => db.selectFrom('noticeChange').selectAll().execute()
+export const listPendingNoticeChanges = (db: Reader): Promise<Change[]> => db.selectFrom('noticeChange').selectAll().execute()
 
-export const forgetChanges = (db: Deps['db'], changes: readonly Change[]) =>
-  inBatches(idsOf(changes), (ids) => db.deleteFrom('noticeChange').where('id', 'in', ids).execute())
+export const deleteNoticeChanges = (db: Deps['db'], changes: readonly Change[]) =>
+  inBatches(pluckIds(changes), (ids) => db.deleteFrom('noticeChange').where('id', 'in', ids).execute())
 
 /** Roles with holders in each agency or committee. Holders of other roles are few, so they are always checked. */
-const rolesOfMany: readonly Role[] = [
+const widelyHeldRoles: readonly Role[] = [
   'unit-head',
   'agency-hr-clerk',
   'auditee-contact',
@@ -23,26 +23,26 @@ const rolesOfMany: readonly Role[] = [
 ]
 
 /** Beyond this many records it is cheaper to check everybody who has a role. */
-const mostRecords = 500
+const maxRecords = 500
 
 /**
  * Returns the accounts that the changes may concern: people referenced by the changed records or their latest events,
  * and people whose role covers a referenced unit or committee.
  */
-export async function concernedBy(deps: Deps, changes: readonly Change[]): Promise<string[]> {
+export async function findAffectedAccounts(deps: Deps, changes: readonly Change[]): Promise<string[]> {
   const {db} = deps
   const today = deps.clock.today()
   const records = [...new Map(changes.map((it) => [`${it.subject} ${it.subjectId}`, it])).values()]
   const named = new Set<string>()
-  for (const record of records.slice(0, mostRecords)) for (const id of await idsIn(deps, record)) named.add(id)
+  for (const record of records.slice(0, maxRecords)) for (const id of await loadReferencedIds(deps, record)) named.add(id)
   const grants = await allGrantsInForce(db, today)
   const reach = new Map<string, string[]>()
   for (const [kind, resolve] of deps.modules.flatMap(({scopes = {}}) => Object.entries(scopes))) {
-    const some = grants.filter(({role, scopeKind}) => scopeKind === kind && rolesOfMany.includes(role))
+    const some = grants.filter(({role, scopeKind}) => scopeKind === kind && widelyHeldRoles.includes(role))
     if (some.length > 0) for (const [id, ids] of await resolve(db, some, today)) reach.set(id, ids)
   }
   const holders = grants.filter(
-    ({id}) => records.length > mostRecords || (reach.get(id)?.some((it) => named.has(it)) ?? true),
+    ({id}) => records.length > maxRecords || (reach.get(id)?.some((it) => named.has(it)) ?? true),
   )
   const found = new Set(holders.map(({accountId}) => accountId))
   const standIns = db
@@ -61,13 +61,13 @@ export async function concernedBy(deps: Deps, changes: readonly Change[]): Promi
   return [...found]
 }
 
-async function idsIn(deps: Deps, {subject, subjectId}: Change): Promise<string[]> {
+async function loadReferencedIds(deps: Deps, {subject, subjectId}: Change): Promise<string[]> {
   const table = recordKinds(deps).get(subject)?.table ?? subject.replace(/(?<=.)[A-Z]/g, '_$&').toLowerCase()
   const columns = columnsOfTable(table) ?? []
   const own = anyTable(deps.db)
     .selectFrom(table as 'any')
     .select(columns.filter((name) => /(^id|_id|_by)$/.test(name)))
   const row = columns.includes('id') ? await own.where('id', '=', subjectId).execute() : []
-  const events = await historyOf(deps.db, subject, subjectId, 5)
+  const events = await loadRecordEvents(deps.db, subject, subjectId, 5)
   return JSON.stringify([row, events]).match(/\b[0-9A-HJKMNP-TV-Z]{26}\b/g) ?? []
 }

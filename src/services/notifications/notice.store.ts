@@ -1,6 +1,6 @@
 import {entity, lockRow, type Reader, type Writer} from '#core'
 import type {Day} from '#thai'
-import type {NoticeToldTable} from './tables.ts'
+import type {NotificationStateTable} from './tables.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -8,7 +8,7 @@ declare module '#core' {
   }
 }
 
-export const choices = entity('noticeChoice', {
+export const noticePreferences = entity('noticeChoice', {
   subject: 'NoticeChoice',
   event: 'account.notice',
   name: null,
@@ -24,7 +24,7 @@ export const choices = entity('noticeChoice', {
   },
 })
 
-export const choicesOf = (db: Reader, accountIds: string[]) =>
+export const loadNoticePreferences = (db: Reader, accountIds: string[]) =>
   db.selectFrom('noticeChoice').selectAll().where('accountId', 'in', accountIds).execute()
 
 /** Open accounts with a confirmed address. */
@@ -35,27 +35,27 @@ const reachable = (db: Reader) =>
     .where('closedAt', 'is', null)
     .select(['account.id', 'name', 'officialId', 'lang'])
 
-export type Addressee = Awaited<ReturnType<typeof reachableOf>>[number]
+export type NoticeRecipient = Awaited<ReturnType<typeof loadNoticeRecipients>>[number]
 
-export const reachableOf = (db: Reader, ids: string[]) => reachable(db).where('account.id', 'in', ids).execute()
+export const loadNoticeRecipients = (db: Reader, ids: string[]) => reachable(db).where('account.id', 'in', ids).execute()
 
 /** Accounts that have not been checked for this day's digest. */
-export const withoutDigest = (db: Reader, day: Day, most: number) =>
+export const listAccountsAwaitingDigest = (db: Reader, day: Day, limit: number) =>
   reachable(db)
     .leftJoin('noticeTold', 'noticeTold.accountId', 'account.id')
     .where((where) => where.or([where('digestOn', 'is', null), where('digestOn', '<', day)]))
     .orderBy('account.id')
-    .limit(most)
+    .limit(limit)
     .execute()
 
-export const lockNotified = (db: Writer, accountIds: string[]): Promise<NoticeToldTable[]> =>
+export const lockNotificationStates = (db: Writer, accountIds: string[]): Promise<NotificationStateTable[]> =>
   lockRow(db, db.selectFrom('noticeTold').selectAll().where('accountId', 'in', accountIds)).execute()
 
 /**
  * Saves which items an account has been notified of. If two processes both insert the account's first row, one insert
  * fails and its email is rolled back.
  */
-export const saveNotified = (db: Writer, row: NoticeToldTable, isThere: boolean) =>
-  isThere
+export const saveNotificationState = (db: Writer, row: NotificationStateTable, rowExists: boolean) =>
+  rowExists
     ? db.updateTable('noticeTold').set(row).where('accountId', '=', row.accountId).execute()
     : db.insertInto('noticeTold').values(row).execute()

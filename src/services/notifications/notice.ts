@@ -5,12 +5,12 @@ import {withQuery} from '#web'
 const kinds = ['meeting', 'decide', 'returned', 'asked', 'deadline', 'other'] as const
 type Kind = (typeof kinds)[number]
 
-export const paces = ['now', 'day', 'week', 'never'] as const
-export type Pace = (typeof paces)[number]
+export const noticeFrequencies = ['now', 'day', 'week', 'never'] as const
+export type NoticeFrequency = (typeof noticeFrequencies)[number]
 
-export type Choices = Record<Kind, Pace>
+export type NoticePreferences = Record<Kind, NoticeFrequency>
 
-export const usual: Choices = {
+export const defaultNoticePreferences: NoticePreferences = {
   meeting: 'now',
   decide: 'now',
   returned: 'now',
@@ -23,14 +23,14 @@ export const usual: Choices = {
 export type NoticeItem = {label: string | null; day: Day | null; href: string; when: 'near' | 'late' | null}
 
 /** A pending task, reduced to what notifications need. `key` is an opaque id that is unique among the user's items. */
-export type Waiting = NoticeItem & {key: string; kind: Kind; count: number; latest: string; unlisted: boolean}
+export type PendingNoticeItem = NoticeItem & {key: string; kind: Kind; count: number; latest: string; unlisted: boolean}
 
 /**
  * The items that a user was already notified of, by key, with each item's count and latest arrival time at that point.
  */
-export type Known = Record<string, [count: number, latest: string]>
+export type NotifiedItems = Record<string, [count: number, latest: string]>
 
-function isNews({key, count, latest}: Waiting, known: Known): boolean {
+function isNews({key, count, latest}: PendingNoticeItem, known: NotifiedItems): boolean {
   const was = known[key]
   return !was || count > was[0] || latest > was[1]
 }
@@ -41,9 +41,9 @@ function isNews({key, count, latest}: Waiting, known: Known): boolean {
  * one email.
  * @param due the notification frequencies that are due now
  */
-export function toNotify(all: readonly Waiting[], before: Known | null, choices: Choices, due: readonly Pace[]) {
+export function selectItemsToNotify(all: readonly PendingNoticeItem[], before: NotifiedItems | null, choices: NoticePreferences, due: readonly NoticeFrequency[]) {
   const known = before ?? {}
-  const paceOf = ({kind}: Waiting) => choices[kind]
+  const paceOf = ({kind}: PendingNoticeItem) => choices[kind]
   const wanted = all.filter((it) => paceOf(it) !== 'never')
   const fresh = wanted.filter((it) => isNews(it, known))
   const dueNews = fresh.filter((it) => due.includes(paceOf(it)))
@@ -52,10 +52,10 @@ export function toNotify(all: readonly Waiting[], before: Known | null, choices:
   if (before === null && dueNews.length === 0) return {news: [], still: [], known: null, secret}
   const news = before === null ? fresh : dueNews
   const isDigest = news.some((it) => paceOf(it) !== 'now')
-  const untold = new Set(fresh).difference(new Set(news))
-  const after = all.flatMap((it): [string, Known[string]][] => {
+  const deferred = new Set(fresh).difference(new Set(news))
+  const after = all.flatMap((it): [string, NotifiedItems[string]][] => {
     const was = known[it.key]
-    if (!untold.has(it)) return [[it.key, [it.count, it.latest]]]
+    if (!deferred.has(it)) return [[it.key, [it.count, it.latest]]]
     return was ? [[it.key, was]] : []
   })
   const still = isDigest ? wanted.filter((it) => !isNews(it, known)) : []
@@ -63,14 +63,14 @@ export function toNotify(all: readonly Waiting[], before: Known | null, choices:
 }
 
 export const noticesPath = '/account/notices'
-export const linesPath = '/line'
+export const lineMessagesPath = '/line'
 
 /**
  * The things that a LINE message can ask another person to attend to. The labels are the messages
  * `notice.for.<occasion>`.
  */
-export const occasions = ['request', 'meeting', 'paper', 'something'] as const
+export const lineMessageTopics = ['request', 'meeting', 'paper', 'something'] as const
 
 /** Returns the path of the page that prepares a LINE message directing another person to `href`. */
-export const linePath = (occasion: (typeof occasions)[number], href: string, day: Day | null = null): string =>
-  withQuery(linesPath, {for: occasion, to: href, on: day})
+export const lineMessagePath = (occasion: (typeof lineMessageTopics)[number], href: string, day: Day | null = null): string =>
+  withQuery(lineMessagesPath, {for: occasion, to: href, on: day})

@@ -1,9 +1,9 @@
-import type {Choices} from './notice.ts'
+import type {NoticePreferences} from './notice.ts'
 
 declare module '#core' {
   interface Database {
-    noticeChoice: Choices & {id: string; accountId: string; version: number}
-    noticeTold: NoticeToldTable
+    noticeChoice: NoticePreferences & {id: string; accountId: string; version: number}
+    noticeTold: NotificationStateTable
     /** A record that has changed; the row stays until the people it may concern have been checked. */
     noticeChange: {id: string; subject: string; subjectId: string}
   }
@@ -13,4 +13,4 @@ declare module '#core' {
  * An account's notification state. `known` is `NotifiedItems` as JSON, or null before the first email. `digestOn` is
  * the date of the account's last digest check.
  */
-export type NoticeToldTable = {accountId: string; known: string | null; digestOn: string | null}
+export type NotificationStateTable = {accountId: string; known: string | null; digestOn: string | null}

@@ -1,27 +1,27 @@
 // The text of a notification is built from messages and days alone, so that no record's data can leak into it.
 
-import {readAreas, translator} from '#core'
+import {readMessageAreas, translator} from '#core'
 import {once} from '#lib'
 import {endOfTime, type Lang} from '#thai'
 import {type NoticeItem, noticesPath} from './notice.ts'
 
 type Tree = Record<string, unknown> | undefined
 
-const areas = {th: once(() => readAreas('th')), en: once(() => readAreas('en'))}
+const areas = {th: once(() => readMessageAreas('th')), en: once(() => readMessageAreas('en'))}
 
 const messageAt = (key: string, lang: Lang): unknown =>
   key.split('.').reduce<unknown>((tree, name) => (tree as Tree)?.[name], areas[lang]())
 
 /** A label cut off at its first placeholder, unless `notice.bare` has a better text for it. */
-function bare(key: string, lang: Lang): string {
+function labelWithoutValues(key: string, lang: Lang): string {
   const message = messageAt(`notice.bare.${key}`, lang) ?? messageAt(key, lang) ?? messageAt(`${key}_other`, lang)
   if (typeof message !== 'string') return ''
   return message.replace(/\s*(\$t\(|\{\{).*/s, ' …').replace(/(^|[:·]) …$/, '')
 }
 
-function textOf({label, day, when}: Omit<NoticeItem, 'href'>, lang: Lang): string {
+function formatItemText({label, day, when}: Omit<NoticeItem, 'href'>, lang: Lang): string {
   const t = translator(lang)
-  const what = (label && bare(label, lang)) || t('notice.for.something')
+  const what = (label && labelWithoutValues(label, lang)) || t('notice.for.something')
   return day === null ? what : t(`notice.day.${when ?? 'plain'}`, {what, day})
 }
 
@@ -29,33 +29,33 @@ function textOf({label, day, when}: Omit<NoticeItem, 'href'>, lang: Lang): strin
  * Formats items as lines of text with links, earliest date first. Items with the same text share one line, as do all
  * secret items. If their links differ, the line links to the home page.
  */
-export function linesOf(all: readonly NoticeItem[], lang: Lang): {words: string; href: string}[] {
+export function buildNoticeLines(all: readonly NoticeItem[], lang: Lang): {words: string; href: string}[] {
   const sorted = all.toSorted((one, other) => (one.day ?? endOfTime).localeCompare(other.day ?? endOfTime))
   const secret = sorted.find(({label}) => label === null)
-  return [...Map.groupBy(sorted, (it) => textOf((it.label === null && secret) || it, lang))].map(([text, alike]) => {
+  return [...Map.groupBy(sorted, (it) => formatItemText((it.label === null && secret) || it, lang))].map(([text, alike]) => {
     const [href = '/', other] = new Set(alike.map((it) => it.href))
     return {words: text, href: other ? '/' : href}
   })
 }
 
-const mostLines = 12
+const maxLines = 12
 
 /**
  * Builds the subject and body of a notification email.
  * @param link turns a path into an absolute URL
  */
-export function letterOf(
+export function buildNoticeMail(
   notice: {news: NoticeItem[]; still: NoticeItem[]},
   lang: Lang,
   link: (path: string) => string,
 ) {
   const t = translator(lang)
-  const news = linesOf(notice.news, lang)
-  const still = linesOf(notice.still, lang).filter(({words: text}) => !news.some((it) => it.words === text))
+  const news = buildNoticeLines(notice.news, lang)
+  const still = buildNoticeLines(notice.still, lang).filter(({words: text}) => !news.some((it) => it.words === text))
   const list = (heading: string, lines: typeof news) => [
     ...(lines.length > 0 ? [t(`notice.mail.${heading}`)] : []),
-    ...lines.slice(0, mostLines).map(({words: text, href}) => `${text}\n${link(href)}`),
-    ...(lines.length > mostLines ? [`${t('notice.mail.more')}\n${link('/')}`] : []),
+    ...lines.slice(0, maxLines).map(({words: text, href}) => `${text}\n${link(href)}`),
+    ...(lines.length > maxLines ? [`${t('notice.mail.more')}\n${link('/')}`] : []),
   ]
   const foot = `${t('notice.mail.foot')}\n${link(noticesPath)}`
   return {

@@ -1,25 +1,25 @@
 // Collects somebody's tasks from the modules, as the home page does, and strips all personal data.
 
-import {type Caller, type Deps, type Module, modulesFor} from '#core'
+import {type Caller, type Deps, type Module, listEnabledModules} from '#core'
 import {blindIndex, once} from '#lib'
 import {holidayCalendar} from '#services/settings'
-import {collectTasks, type Task, waits} from '#services/tasks'
+import {collectTasks, type Task, isTaskPending} from '#services/tasks'
 import {addWorkingDays, type Day} from '#thai'
-import type {Waiting} from './notice.ts'
+import type {PendingNoticeItem} from './notice.ts'
 
 /**
  * Collects a user's pending tasks from all modules, without personal data. `between` is awaited before each module.
  * @throws any error of a module, because items missing from a partial result would later count as new
  */
-export async function waitingFor(deps: Deps, caller: Caller, between?: () => Promise<void>): Promise<Waiting[]> {
-  const found = new Map<string, Waiting>()
+export async function collectPendingNoticeItems(deps: Deps, caller: Caller, between?: () => Promise<void>): Promise<PendingNoticeItem[]> {
+  const found = new Map<string, PendingNoticeItem>()
   const today = deps.clock.today()
   const next = once(() => nextWorkingDay(deps, today))
-  for (const module of modulesFor(deps, caller).filter(({tasks}) => tasks)) {
+  for (const module of listEnabledModules(deps, caller).filter(({tasks}) => tasks)) {
     await between?.()
-    const all = (await collectTasks(deps, caller, {modules: [module]})).filter(waits)
+    const all = (await collectTasks(deps, caller, {modules: [module]})).filter(isTaskPending)
     const near = all.some(({dueOn}) => dueOn && dueOn > today) ? await next() : today
-    for (const it of all.flatMap((it) => stripped(deps, module, it, near)))
+    for (const it of all.flatMap((it) => toNoticeItems(deps, module, it, near)))
       found.set(it.key, {...it, count: it.count + (found.get(it.key)?.count ?? 0)})
   }
   return [...found.values()]
@@ -33,7 +33,7 @@ const nextWorkingDay = async ({db}: Deps, today: Day): Promise<Day> =>
   addWorkingDays(today, 1, {...(await holidayCalendar(db)), covers: () => true}) ?? today
 
 /** Strips an item of personal data. A deadline adds an item of its own when it is near, and again when it is late. */
-function stripped({keys, clock}: Deps, module: Module, it: Task, near: Day): Waiting[] {
+function toNoticeItems({keys, clock}: Deps, module: Module, it: Task, near: Day): PendingNoticeItem[] {
   if (it.notice === 'none') return []
   const day = it.dueOn ?? null
   const today = clock.today()

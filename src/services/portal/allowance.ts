@@ -1,12 +1,12 @@
 // An in-memory token bucket rate limiter: each key is allowed a burst, and then refills at a fixed rate.
 
 /** A rate limit that allows a burst of `most` units and refills one unit every `seconds`. */
-export type Rate = {most: number; seconds: number}
+export type RateLimit = {most: number; seconds: number}
 
 const maxSenders = 20_000
 
 /** Creates a rate limiter with a separate allowance for each key. Times are passed in milliseconds. */
-export function allowance({most, seconds}: Rate) {
+export function createRateLimiter({most, seconds}: RateLimit) {
   /** When each key will have its whole allowance again. */
   const wholeAt = new Map<string, number>()
   const after = (key: string, now: number, cost: number) => Math.max(wholeAt.get(key) ?? 0, now) + cost * seconds * 1000
@@ -28,9 +28,9 @@ export function allowance({most, seconds}: Rate) {
 }
 
 /** Creates a rate limiter with one limit for each sender and another for all senders together. */
-export function limit(each: Rate, together: Rate) {
-  const own = allowance(each)
-  const all = allowance(together)
+export function createTwoLevelLimiter(each: RateLimit, together: RateLimit) {
+  const own = createRateLimiter(each)
+  const all = createRateLimiter(together)
   return {
     wait: (key: string, now: number, cost = 1) => Math.max(own.wait(key, now, cost), all.wait('', now, cost)),
     take(key: string, now: number, cost = 1): void {

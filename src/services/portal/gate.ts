@@ -5,17 +5,17 @@ import {setTimeout as pause} from 'node:timers/promises'
 import type {Deps} from '#core'
 import {Refusal, seal, unseal} from '#lib'
 import type {Ctx} from '#web'
-import {limit} from './allowance.ts'
+import {createTwoLevelLimiter} from './allowance.ts'
 
-const writingMs = 20_000
+const minWritingMs = 20_000
 const longestRestMs = 300
-const validMs = 86_400_000
+const ticketLifetimeMs = 86_400_000
 
 /**
  * Rejects the request with a `Retry-After` header unless `seconds` is 0.
  * @throws Refusal too-many
  */
-export function refuseFor(ctx: Ctx, seconds: number): void {
+export function assertNotRateLimited(ctx: Ctx, seconds: number): void {
   if (seconds === 0) return
   ctx.set('Retry-After', String(seconds))
   throw new Refusal('too-many', {key: 'door.wait', values: {count: Math.ceil(seconds / 60)}})
@@ -25,7 +25,7 @@ export function refuseFor(ctx: Ctx, seconds: number): void {
  * Runs calls one by one, each followed by a pause nine times as long (at most `longestRestMs`), so that they take about
  * a tenth of the time.
  */
-function paced() {
+function createThrottledQueue() {
   let free: Promise<unknown> = Promise.resolve()
   return <T>(act: () => Promise<T>): Promise<T> => {
     let began = 0
@@ -39,10 +39,10 @@ function paced() {
   }
 }
 
-export function gateOf({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
-  const patient = limit({most: 10, seconds: 300}, {most: 200, seconds: 10})
-  const hasty = limit({most: 5, seconds: 600}, {most: 20, seconds: 180})
-  const inTurn = paced()
+export function createSubmissionGate({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
+  const patient = createTwoLevelLimiter({most: 10, seconds: 300}, {most: 200, seconds: 10})
+  const hasty = createTwoLevelLimiter({most: 5, seconds: 600}, {most: 20, seconds: 180})
+  const inTurn = createThrottledQueue()
   /** Used tickets, each remembered until it would have expired anyway. */
   const spent = new Map<string, number>()
 
@@ -50,7 +50,7 @@ export function gateOf({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
     try {
       const [id = '', made] = unseal(keys, 'door ticket', String(body.ticket ?? '')).split(' ')
       const age = now - Number(made)
-      return age < validMs && !spent.has(id) ? {id, age} : null
+      return age < ticketLifetimeMs && !spent.has(id) ? {id, age} : null
     } catch {
       return null
     }
@@ -59,7 +59,7 @@ export function gateOf({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
   function standing(ctx: Ctx) {
     const now = Date.parse(clock.now())
     const ticket = ctx.state.body.ticket ? ticketIn(ctx, now) : null
-    const lane = ticket && ticket.age >= writingMs ? patient : hasty
+    const lane = ticket && ticket.age >= minWritingMs ? patient : hasty
     return {now, ticket, lane, wait: lane.wait(ctx.state.address, now)}
   }
 
@@ -88,13 +88,13 @@ export function gateOf({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
      */
     pass<T>(ctx: Ctx, save: () => Promise<T>): Promise<T> {
       const {now, ticket, lane, wait} = standing(ctx)
-      refuseFor(ctx, ticket && lane === hasty ? Math.min(wait, writingMs / 1000) : wait)
+      assertNotRateLimited(ctx, ticket && lane === hasty ? Math.min(wait, minWritingMs / 1000) : wait)
       lane.take(ctx.state.address, now)
       for (const [id, until] of spent) {
         if (until > now) break
         spent.delete(id)
       }
-      if (ticket) spent.set(ticket.id, now + validMs)
+      if (ticket) spent.set(ticket.id, now + ticketLifetimeMs)
       return inTurn(save)
     },
   }

@@ -1,9 +1,9 @@
 // What is sent electronically outside office hours counts as received when the office next opens.
 
 import type {Reader} from '#core'
-import {type Clock, dayBegan} from '#lib'
+import {type Clock, startOfBangkokDay} from '#lib'
 import {holidayCalendar, readSettings} from '#services/settings'
-import {type Calendar, type Day, dayNumber, isWorkingDay, numberedDay} from '#thai'
+import {type Calendar, type Day, dayNumber, isWorkingDay, dayFromNumber} from '#thai'
 
 /**
  * Returns the date on which a submission counts as received. Times are `HH:MM`. In a year without a holiday table every
@@ -11,15 +11,15 @@ import {type Calendar, type Day, dayNumber, isWorkingDay, numberedDay} from '#th
  */
 export function dayOfReceipt(day: Day, time: string, closesAt: string, calendar: Calendar): Day {
   let count = dayNumber(day) + (time >= closesAt ? 1 : 0)
-  while (isWorkingDay(numberedDay(count), calendar) === false) count += 1
-  return numberedDay(count)
+  while (isWorkingDay(dayFromNumber(count), calendar) === false) count += 1
+  return dayFromNumber(count)
 }
 
 /** Returns the official date of receipt for a submission that arrives now. */
-export async function receivedNow(db: Reader, clock: Clock): Promise<Day> {
+export async function currentReceiptDate(db: Reader, clock: Clock): Promise<Day> {
   const now = clock.now()
   const today = clock.today()
-  const time = new Date(Date.parse(now) - Date.parse(dayBegan(now))).toISOString().slice(11, 16)
+  const time = new Date(Date.parse(now) - Date.parse(startOfBangkokDay(now))).toISOString().slice(11, 16)
   const setting = await readSettings(db, ['office.closesAt'], today)
   return dayOfReceipt(today, time, setting('office.closesAt'), await holidayCalendar(db))
 }

@@ -3,52 +3,52 @@
 
 import {type Deps, type Reader, type Tx, transact} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
-import {refusedNotice} from '#services/accounts'
-import {type CleanedUpload, cleanUploads, fileProblems, uploadsOf} from '#services/files'
+import {buildRefusalNotice} from '#services/accounts'
+import {type CleanedUpload, cleanUploads, validateUploads, filterUploadsByField} from '#services/files'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
-  callerOf,
-  done,
+  callerWithSubmission,
+  redirectAfterChange,
   type Fields,
-  type Form,
+  type FormDeclaration,
   formGroup,
   formRoute,
-  fresh,
+  initialFormState,
   type Input,
   type Portal,
   parseFields,
-  portalsOf,
+  listPortals,
   type Routes,
   show,
   translatorFor,
   wantsJson,
 } from '#web'
-import {allowance, limit} from './allowance.ts'
-import {gateOf, refuseFor} from './gate.ts'
-import {asSender, codeFields, codePage, type Following, type Sender, type Sent} from './portal.ts'
+import {createRateLimiter, createTwoLevelLimiter} from './allowance.ts'
+import {createSubmissionGate, assertNotRateLimited} from './gate.ts'
+import {asPortalSender, receiptCodeFields, receiptCodePage, type PortalTracking, type PortalSender, type SubmittedPortalForm} from './portal.ts'
 import {receiptHash} from './receipt-code.ts'
-import {strangersFiles} from './strangers-files.ts'
-import {type Visit, visitsAt} from './visit.ts'
+import {createPublicUploadReceiver} from './strangers-files.ts'
+import {type PortalVisit, createVisitCookie} from './visit.ts'
 
 /** Something that a sender adds later: how to store it, and the message shown afterwards. */
 type Addition = {keep(tx: Tx): Promise<unknown>; flash: Message}
 
-export type PortalHandlers<S extends Sender> = {
+export type PortalHandlers<S extends PortalSender> = {
   portal: Omit<Portal, 'read'>
   /**
    * The portal's message namespace, which must define `title`, `follow`, `another`, `lost.signed` and `lost.anonymous`.
    */
   area: string
   senderOf(db: Reader, receiptHash: string): Promise<S | undefined>
-  showProgress(ctx: Ctx, following: Following<S>, sent: Sent): Promise<void>
+  showProgress(ctx: Ctx, following: PortalTracking<S>, sent: SubmittedPortalForm): Promise<void>
   /** The forms on the progress page, by the last segment of their paths. */
   forms: Record<string, (ctx: Ctx, sender: S) => Addition>
   files(ctx: Ctx, sender: S, files: CleanedUpload[]): Addition
 }
 
 /** A portal's submission form, which issues a receipt code. */
-type Letter<F extends Fields> = Pick<Form<unknown, NoInfer<F>, unknown>, 'adapt' | 'widgets' | 'values' | 'check'> & {
+type SubmissionForm<F extends Fields> = Pick<FormDeclaration<unknown, NoInfer<F>, unknown>, 'adapt' | 'widgets' | 'values' | 'check'> & {
   fields: F
   view: string
   /** Loads the data that the template needs in addition to the form. */
@@ -56,17 +56,17 @@ type Letter<F extends Fields> = Pick<Form<unknown, NoInfer<F>, unknown>, 'adapt'
   send(tx: Tx, input: Input<NoInfer<F>>): Promise<{code: string}>
 }
 
-export function portalRoutes<S extends Sender, F extends Fields>(
+export function portalRoutes<S extends PortalSender, F extends Fields>(
   router: Routes,
   deps: Deps,
-  {letter, ...handlers}: PortalHandlers<S> & {letter: Letter<F>},
+  {letter, ...handlers}: PortalHandlers<S> & {letter: SubmissionForm<F>},
 ): void {
   const path = `/${handlers.portal.under}`
-  const gate = gateOf(deps)
-  const visiting = visitsOf(deps, handlers)
+  const gate = createSubmissionGate(deps)
+  const visiting = createVisitHandlers(deps, handlers)
   router.use(async (ctx, next) => {
     const wait = ctx.method === 'POST' && ctx.path === path ? gate.turnsAway(ctx) : 0
-    if (wait > 0) return turnAway(ctx, wait)
+    if (wait > 0) return respondTooManyRequests(ctx, wait)
     if (!(await handlers.portal.isOpen(deps))) throw notFound()
     return next()
   })
@@ -81,40 +81,40 @@ export function portalRoutes<S extends Sender, F extends Fields>(
         ...(await letter.details()),
         ticket: gate.ticketFor(ctx),
         form: {...form, submission: null},
-        refused: refusedNotice(state, t),
+        refused: buildRefusalNotice(state, t),
       }
     },
     handle: (_, input, {ctx}) =>
-      gate.pass(ctx, () => transact(deps, asSender(ctx.state.caller), (tx) => letter.send(tx, input))),
+      gate.pass(ctx, () => transact(deps, asPortalSender(ctx.state.caller), (tx) => letter.send(tx, input))),
     respond: ({code}, _, ctx) => visiting.letIn(ctx, {code, isNew: true}),
   })
   codeRoutes(router, deps, visiting)
-  addingRoutes(router, deps, handlers, visiting)
+  followUpRoutes(router, deps, handlers, visiting)
 }
 
 /** Refuses a flood cheaply, without a query or a rendered page. */
-function turnAway(ctx: Ctx, seconds: number): void {
+function respondTooManyRequests(ctx: Ctx, seconds: number): void {
   const message = translatorFor(ctx)('door.turnedAway')
   ctx.status = 429
   ctx.set('Retry-After', String(seconds))
   ctx.body = wantsJson(ctx) ? {error: {kind: 'too-many', message, fields: {}}} : message
 }
 
-type Visiting<S extends Sender> = ReturnType<typeof visitsOf<S>>
+type VisitHandlers<S extends PortalSender> = ReturnType<typeof createVisitHandlers<S>>
 
-function visitsOf<S extends Sender>(deps: Deps, handlers: PortalHandlers<S>) {
+function createVisitHandlers<S extends PortalSender>(deps: Deps, handlers: PortalHandlers<S>) {
   const {db, keys, clock} = deps
   const path = `/${handlers.portal.under}`
-  const visits = visitsAt(deps, path)
+  const visits = createVisitCookie(deps, path)
   const pagePath = `${path}/follow`
 
-  async function following(visit: Visit | null): Promise<Following<S> | null> {
+  async function following(visit: PortalVisit | null): Promise<PortalTracking<S> | null> {
     const sender = visit && (await handlers.senderOf(db, receiptHash(keys, visit.code)))
     return sender ? {sender, visit, megabytes: await readSetting(db, 'files.megabytes', clock.today())} : null
   }
 
   /** Shows the progress page, or else the form that asks for the code. */
-  async function showVisit(ctx: Ctx, visit: Visit | null, sent: Sent): Promise<void> {
+  async function showVisit(ctx: Ctx, visit: PortalVisit | null, sent: SubmittedPortalForm): Promise<void> {
     const found = await following(visit)
     const {formState} = sent
     if (!found)
@@ -122,7 +122,7 @@ function visitsOf<S extends Sender>(deps: Deps, handlers: PortalHandlers<S>) {
         ctx,
         deps,
         'portal/code',
-        codePage(handlers.area, path, formState, translatorFor(ctx)),
+        receiptCodePage(handlers.area, path, formState, translatorFor(ctx)),
         formState.status,
       )
     visits.keep(ctx, found.visit)
@@ -130,27 +130,27 @@ function visitsOf<S extends Sender>(deps: Deps, handlers: PortalHandlers<S>) {
   }
 
   /** Redirects to the progress page; a JSON client gets it directly. */
-  async function letIn(ctx: Ctx, visit: Visit, flash?: Message): Promise<void> {
-    if (wantsJson(ctx)) return showVisit(ctx, visit, {form: null, formState: fresh})
+  async function letIn(ctx: Ctx, visit: PortalVisit, flash?: Message): Promise<void> {
+    if (wantsJson(ctx)) return showVisit(ctx, visit, {form: null, formState: initialFormState})
     visits.keep(ctx, visit)
-    await done(ctx, pagePath, flash)
+    await redirectAfterChange(ctx, pagePath, flash)
   }
   return {address: pagePath, visits, following, showVisit, letIn}
 }
 
-function codeRoutes<S extends Sender>(router: Routes, deps: Deps, visiting: Visiting<S>): void {
+function codeRoutes<S extends PortalSender>(router: Routes, deps: Deps, visiting: VisitHandlers<S>): void {
   const {address: path, visits, following, showVisit, letIn} = visiting
-  const guesses = allowance({most: 10, seconds: 30})
+  const guesses = createRateLimiter({most: 10, seconds: 30})
   formRoute(router, {
     path,
     show: (ctx, formState) => showVisit(ctx, formState.values ? null : visits.of(ctx), {form: null, formState}),
     async submit(ctx) {
-      const visit = {code: parseFields(codeFields, ctx.state.body).code, isNew: false}
+      const visit = {code: parseFields(receiptCodeFields, ctx.state.body).code, isNew: false}
       const now = Date.parse(deps.clock.now())
-      refuseFor(ctx, guesses.wait(ctx.state.address, now))
+      assertNotRateLimited(ctx, guesses.wait(ctx.state.address, now))
       guesses.take(ctx.state.address, now)
       if (await following(visit)) await letIn(ctx, visit)
-      else await leadToOwnPortal(ctx, deps, visit)
+      else await redirectToIssuingPortal(ctx, deps, visit)
       guesses.take(ctx.state.address, now, -1)
       return null
     },
@@ -167,30 +167,30 @@ function codeRoutes<S extends Sender>(router: Routes, deps: Deps, visiting: Visi
  * portal.
  * @throws Refusal invalid if no open portal knows the code
  */
-async function leadToOwnPortal(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
-  for (const {under, senderOf, isOpen} of portalsOf(deps)) {
+async function redirectToIssuingPortal(ctx: Ctx, deps: Deps, visit: PortalVisit): Promise<void> {
+  for (const {under, senderOf, isOpen} of listPortals(deps)) {
     if (!(await isOpen(deps)) || !(await senderOf?.(deps.db, receiptHash(deps.keys, visit.code)))) continue
-    visitsAt(deps, `/${under}`).keep(ctx, visit)
-    return done(ctx, `/${under}/follow`)
+    createVisitCookie(deps, `/${under}`).keep(ctx, visit)
+    return redirectAfterChange(ctx, `/${under}/follow`)
   }
   throw invalidField('code', 'door.problem.code')
 }
 
-function addingRoutes<S extends Sender>(
+function followUpRoutes<S extends PortalSender>(
   router: Routes,
   deps: Deps,
   handlers: PortalHandlers<S>,
-  visiting: Visiting<S>,
+  visiting: VisitHandlers<S>,
 ) {
   const {address: path, visits, following, showVisit, letIn} = visiting
-  const additions = limit({most: 30, seconds: 600}, {most: 600, seconds: 2})
-  const takeFiles = strangersFiles(deps)
+  const additions = createTwoLevelLimiter({most: 30, seconds: 600}, {most: 600, seconds: 2})
+  const takeFiles = createPublicUploadReceiver(deps)
 
   /**
    * Registers a form for a sender who has entered a receipt code. It does not use `formGroup`, because the request is
    * rate-limited before its body is read.
    */
-  const route = (form: string, submit: (ctx: Ctx, found: Following<S>) => Promise<void>) =>
+  const route = (form: string, submit: (ctx: Ctx, found: PortalTracking<S>) => Promise<void>) =>
     formRoute(router, {
       path: `${path}/${form}`,
       show: (ctx, formState) => showVisit(ctx, visits.of(ctx), {form, formState}),
@@ -198,17 +198,17 @@ function addingRoutes<S extends Sender>(
         const found = await following(visits.of(ctx))
         const now = Date.parse(deps.clock.now())
         if (!found) throw conflict('door.problem.left')
-        refuseFor(ctx, additions.wait(found.sender.id, now))
+        assertNotRateLimited(ctx, additions.wait(found.sender.id, now))
         additions.take(found.sender.id, now)
         await submit(ctx, found)
         return null
       },
     })
 
-  async function add(ctx: Ctx, {sender, visit}: Following<S>, {keep, flash}: Addition) {
+  async function add(ctx: Ctx, {sender, visit}: PortalTracking<S>, {keep, flash}: Addition) {
     // The sender may have entered a different receipt code in another tab since this page was shown.
     if (ctx.state.body.reference !== sender.reference) throw conflict('door.problem.other')
-    await transact(deps, asSender(callerOf(ctx)), async (tx) => {
+    await transact(deps, asPortalSender(callerWithSubmission(ctx)), async (tx) => {
       await keep(tx)
       return path
     })
@@ -219,7 +219,7 @@ function addingRoutes<S extends Sender>(
     route(form, (ctx, found) => add(ctx, found, read(ctx, found.sender)))
   route('files', (ctx, found) =>
     takeFiles(ctx, found.sender.id, found.megabytes, async () =>
-      add(ctx, found, handlers.files(ctx, found.sender, await filesIn(ctx, found.megabytes))),
+      add(ctx, found, handlers.files(ctx, found.sender, await readValidUploads(ctx, found.megabytes))),
     ),
   )
 }
@@ -228,10 +228,10 @@ function addingRoutes<S extends Sender>(
  * Validates and cleans the files uploaded with the request.
  * @throws Refusal invalid
  */
-async function filesIn({state}: Ctx, megabytes: number): Promise<CleanedUpload[]> {
-  const uploads = uploadsOf(state.uploads)
+async function readValidUploads({state}: Ctx, megabytes: number): Promise<CleanedUpload[]> {
+  const uploads = filterUploadsByField(state.uploads)
   if (uploads.length === 0) throw invalidField('files', 'door.problem.noFile')
-  const problems = await fileProblems(uploads, megabytes)
+  const problems = await validateUploads(uploads, megabytes)
   if (problems.length > 0) throw invalid(problems)
   return cleanUploads(uploads)
 }

@@ -1,30 +1,30 @@
 // Types and forms for a member of the public who tracks a submission without an account.
 import {z} from 'zod'
-import {type Caller, nobody, type Translate} from '#core'
+import {type Caller, anonymousActor, type Translate} from '#core'
 import {newId} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
-import {refusedNotice} from '#services/accounts'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {buildRefusalNotice} from '#services/accounts'
 import type {CleanedUpload} from '#services/files'
-import {type Fields, type FormState, field, formModel, parseFields, type State, widgetsOf} from '#web'
+import {type Fields, type FormState, field, formModel, parseFields, type RequestState, buildFormWidgets} from '#web'
 import {fromThaiKeyboard} from './receipt-code.ts'
-import {mostAtOnce} from './strangers-files.ts'
-import type {Visit} from './visit.ts'
+import {maxPortalUploadMegabytes} from './strangers-files.ts'
+import type {PortalVisit} from './visit.ts'
 
 /** The sender of a portal submission. `reference` is the submission's number as shown to the sender. */
-export type Sender = {id: string; reference: string}
+export type PortalSender = {id: string; reference: string}
 
-export type Following<S extends Sender> = {sender: S; visit: Visit; megabytes: number}
+export type PortalTracking<S extends PortalSender> = {sender: S; visit: PortalVisit; megabytes: number}
 
 /** Which of the forms on the progress page was submitted. */
-export type Sent = {form: string | null; formState: FormState}
+export type SubmittedPortalForm = {form: string | null; formState: FormState}
 
 /** The trail records a sender only as 'the complainant'. */
-export const asSender = (caller: Caller): Caller => ({...caller, actor: {...nobody, name: 'ผู้ร้อง'}})
+export const asPortalSender = (caller: Caller): Caller => ({...caller, actor: {...anonymousActor, name: 'ผู้ร้อง'}})
 
 /** Builds the view model of a form on the progress page. `messages` is the key prefix of its labels. */
-export function addingForm(name: string, fields: Fields, messages: string, {form, formState}: Sent, t: Translate) {
+export function buildPortalFollowUpForm(name: string, fields: Fields, messages: string, {form, formState}: SubmittedPortalForm, t: Translate) {
   const own = form === name ? formState : null
-  const {visible} = widgetsOf(fields, messages, t)
+  const {visible} = buildFormWidgets(fields, messages, t)
   return formModel({fields: visible, submission: newId()}, own?.values ?? {}, own?.problems ?? [], t)
 }
 
@@ -34,12 +34,12 @@ const showsWriterField = field.checkbox({label: 'publicReport.field.showsWriter'
  * Builds the portal's file upload fields. If the sender's identity is secret, adds a checkbox for declaring that the
  * files identify the sender.
  */
-export const fileFields = (megabytes: number, isSecret: boolean): Fields => ({
+export const portalFileFields = (megabytes: number, isSecret: boolean): Fields => ({
   files: field.files({
     label: 'door.files',
     help: 'door.filesHelp',
-    values: {together: mostAtOnce(megabytes)},
-    accept: acceptedFiles(),
+    values: {together: maxPortalUploadMegabytes(megabytes)},
+    accept: buildAcceptAttribute(),
     optional: false,
   }),
   ...(isSecret && {showsWriter: showsWriterField}),
@@ -49,7 +49,7 @@ export const fileFields = (megabytes: number, isSecret: boolean): Fields => ({
  * Prepares the uploads of a sender whose identity is secret, and the flash message. If the sender declares that the
  * files identify them, no file is marked `isClean`.
  */
-export function secretFiles(body: State['body'], sent: readonly CleanedUpload[]) {
+export function prepareSecretSenderFiles(body: RequestState['body'], sent: readonly CleanedUpload[]) {
   const {showsWriter} = parseFields({showsWriter: showsWriterField}, body)
   const files = sent.map((file) => ({...file, isClean: file.isClean && !showsWriter}))
   const values = {count: files.length, sealed: files.filter(({isClean}) => !isClean).length}
@@ -67,19 +67,19 @@ const typedCode = z.preprocess(
   codeText.schema,
 )
 
-export const codeFields = {code: field.parsedBy(codeText, typedCode)}
+export const receiptCodeFields = {code: field.parsedBy(codeText, typedCode)}
 
-export const codePage = (area: string, path: string, formState: FormState, t: Translate) => ({
+export const receiptCodePage = (area: string, path: string, formState: FormState, t: Translate) => ({
   title: t(`${area}.follow`),
   crumbs: [],
   path,
   form: formModel(
-    {fields: widgetsOf(codeFields, area, t).visible, submission: null},
+    {fields: buildFormWidgets(receiptCodeFields, area, t).visible, submission: null},
     formState.values ?? {},
     formState.problems,
     t,
   ),
-  refused: refusedNotice(formState, t),
+  refused: buildRefusalNotice(formState, t),
   unsent: typeof formState.values?.words === 'string' ? formState.values.words : null,
   lost: [t(`${area}.lost.signed`), t(`${area}.lost.anonymous`)],
   another: t(`${area}.another`),

@@ -4,28 +4,28 @@ import {blindIndex, type Keys} from '#lib'
 import {arabicDigits} from '#thai'
 
 /** The characters used in codes. Easily confused characters are left out. */
-const signs = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
+const codeAlphabet = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
 
 export const randomCode = (count: number): string =>
-  Array.from({length: count}, () => signs[randomInt(signs.length)]).join('')
+  Array.from({length: count}, () => codeAlphabet[randomInt(codeAlphabet.length)]).join('')
 
 /** Generates a receipt code of twenty random characters (98 bits), in groups of four. */
 export const newReceiptCode = (): string => Array.from({length: 5}, () => randomCode(4)).join('-')
 
 /** Returns whether a code generated elsewhere has the format of `newReceiptCode`. */
-export const isReceiptCode = (code: string): boolean => new RegExp(`^[${signs}]{4}(-[${signs}]{4}){4}$`).test(code)
+export const isReceiptCode = (code: string): boolean => new RegExp(`^[${codeAlphabet}]{4}(-[${codeAlphabet}]{4}){4}$`).test(code)
 
 /** The characters that the keys of `codeAlphabet` produce on the Thai (Kedmanee) keyboard, without and with Shift. */
 const thaiKeys = [
   '/ - ภ ถ ุ ึ ค ต ฟ ิ แ ก ำ ด เ ้ ่ า ท ื ย ๆ พ ห ะ อ ไ ป ั ผ',
   '๑ ๒ ๓ ๔ ู ฿ ๕ ๖ ฤ ฺ ฉ ฏ ฎ โ ฌ ็ ๋ ษ ? ์ ญ ๐ ฑ ฆ ธ ฮ " ) ํ (',
 ]
-const signOfKey = new Map(thaiKeys.flatMap((row) => row.split(' ').map((key, at) => [key, signs[at]] as const)))
+const characterByThaiKey = new Map(thaiKeys.flatMap((row) => row.split(' ').map((key, at) => [key, codeAlphabet[at]] as const)))
 
 /** Converts a code typed with the Thai keyboard layout to the intended characters. Other text is returned unchanged. */
 export function fromThaiKeyboard(typed: string): string {
   if (/[a-z]/i.test(typed) || !/[ก-์]/.test(typed)) return typed
-  const read = (text: string) => text.replace(/\D/g, (key) => signOfKey.get(key) ?? '')
+  const read = (text: string) => text.replace(/\D/g, (key) => characterByThaiKey.get(key) ?? '')
   // The Thai layout's 3 key produces a dash, but a dash from the number pad is a separator, so both are tried.
   return [typed, typed.replaceAll('-', '')].map(read).find(({length}) => length === 20) ?? typed
 }

@@ -2,7 +2,7 @@
 
 import type {Deps} from '#core'
 import {readJson, seal, unseal} from '#lib'
-import {type Ctx, cookieOf} from '#web'
+import {type Ctx, readCookie} from '#web'
 
 const name = 'mukda_visit'
 const idleMs = 30 * 60_000
@@ -11,22 +11,22 @@ const idleMs = 30 * 60_000
  * A sender's session on a portal. `isNew` means that the receipt code was issued during this visit and is still
  * displayed.
  */
-export type Visit = {code: string; isNew: boolean}
+export type PortalVisit = {code: string; isNew: boolean}
 
 /** Returns functions that set, clear and read the visit cookie of the portal under `path`. */
-export function visitsAt({keys, clock, config}: Pick<Deps, 'keys' | 'clock' | 'config'>, path: string) {
+export function createVisitCookie({keys, clock, config}: Pick<Deps, 'keys' | 'clock' | 'config'>, path: string) {
   const secure = config.tls || config.publicUrl?.startsWith('https:') ? '; Secure' : ''
   const set = (ctx: Ctx, value: string) =>
     ctx.append('Set-Cookie', `${name}=${value}; Path=${path}; HttpOnly; SameSite=Strict${secure}`)
   return {
-    keep(ctx: Ctx, {code, isNew}: Visit): void {
+    keep(ctx: Ctx, {code, isNew}: PortalVisit): void {
       set(ctx, seal(keys, `visit ${path}`, JSON.stringify({code, isNew, until: Date.parse(clock.now()) + idleMs})))
     },
     end: (ctx: Ctx): void => set(ctx, '; Max-Age=0'),
-    of(ctx: Ctx): Visit | null {
+    of(ctx: Ctx): PortalVisit | null {
       try {
-        const {until, ...visit} = readJson<Visit & {until: number}>(
-          unseal(keys, `visit ${path}`, cookieOf(ctx, name) ?? ''),
+        const {until, ...visit} = readJson<PortalVisit & {until: number}>(
+          unseal(keys, `visit ${path}`, readCookie(ctx, name) ?? ''),
         )
         return until > Date.parse(clock.now()) ? visit : null
       } catch {

@@ -10,8 +10,8 @@ declare module '#core' {
 /** HR edits the registers of its province, and the Chief of the Provincial Office may read them. */
 export const abilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (actor.kind !== 'account') return
-  const keeping: Role[] = ['hr-head', 'hr-officer']
-  if (has(...keeping)) allow(['read', 'edit'], 'Register', {unitId: {$in: provinces(...keeping)}})
+  const editorRoles: Role[] = ['hr-head', 'hr-officer']
+  if (has(...editorRoles)) allow(['read', 'edit'], 'Register', {unitId: {$in: provinces(...editorRoles)}})
   if (has('administrator')) allow('open', 'Register')
   if (has('head-of-office')) allow('read', 'Register', {unitId: {$in: provinces('head-of-office')}})
 }

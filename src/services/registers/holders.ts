@@ -2,13 +2,13 @@
 
 import type {Ability, Deps, Reader} from '#core'
 import {recordKinds} from '#core'
-import {readableAmong, readableOf} from '#services/history'
+import {findReadableEventSubjects, selectReadableIds} from '#services/history'
 import type {RegisterNumberTable} from './tables.ts'
 
 type NumberHolder = Pick<RegisterNumberTable, 'id' | 'subject' | 'subjectId'>
 
 /** The paths of the readable records that have these numbers, by the id of the number's row. */
-export async function readableHolders(
+export async function loadNumberedDocumentPaths(
   {db, modules}: {db: Reader; modules: Deps['modules']},
   ability: Ability,
   numbers: readonly NumberHolder[],
@@ -19,10 +19,10 @@ export async function readableHolders(
     ({subject}) => subject ?? '',
   )
   const lookups = [...bySubject].flatMap(([subject, rows]) => {
-    const readable = readableOf(db, ability, kinds.get(subject))
+    const readable = selectReadableIds(db, ability, kinds.get(subject))
     return readable ? [{subject, ids: rows.map(({subjectId}) => subjectId ?? ''), readable}] : []
   })
-  const seen = new Set((await readableAmong(db, lookups)).map(({subject, subjectId}) => `${subject} ${subjectId}`))
+  const seen = new Set((await findReadableEventSubjects(db, lookups)).map(({subject, subjectId}) => `${subject} ${subjectId}`))
   return new Map(
     numbers
       .filter(({subject, subjectId}) => seen.has(`${subject} ${subjectId}`))

@@ -5,7 +5,7 @@ import {abilities} from './abilities.ts'
 import {registerNames, visibleRegisterIds} from './register.store.ts'
 import {registerPath} from './register.ts'
 
-export {freeOutsideNumber, type Holder, recordOutsideNumber, takeNumber, type WantedNumber} from './number.actions.ts'
+export {freeOutsideNumber, type NumberedDocument, recordOutsideNumber, issueRegisterNumber, type RegisterNumberRequest} from './number.actions.ts'
 export {openRegister, unusedRegisters} from './opening.actions.ts'
 export {nextOrderNumber, provinceName} from './register.store.ts'
 export {
@@ -13,13 +13,13 @@ export {
   certificateRegister,
   letterRegister,
   orderRegister,
-  paperYears,
-  readPaperNumber,
+  documentYearRange,
+  parseDocumentNumber,
   registersPath,
   registerYear,
-  writtenNumber,
+  formatDocumentNumber,
 } from './register.ts'
-export {numberGapQuestions, recordTypedOrderNumber, typedNumberProblem, typedNumberQuestions} from './typed-number.ts'
+export {numberGapQuestions, recordTypedOrderNumber, validateTypedNumber, typedNumberQuestions} from './typed-number.ts'
 
 export const registers: Module = {
   name: 'registers',

@@ -1,16 +1,16 @@
 // Issues document numbers. A number is issued in its document's transaction, so that no number lacks a document and no
 // document has two numbers.
-import {type Deps, isDuplicate, type Tx} from '#core'
+import {type Deps, isDuplicateKeyError, type Tx} from '#core'
 import {invalidField, newId, type Refusal} from '#lib'
 import type {Day} from '#thai'
-import {readableHolders} from './holders.ts'
-import {deleteOutside, insertOutside, outsideDocuments, outsideDocumentsIn, outsideNumber} from './outside.store.ts'
-import {insertNumbers, lockRegister, numberIn, settledKind, updateNumber, updateRegister} from './register.store.ts'
-import {firstKinds, orderRegister, registerYear, writtenNumber} from './register.ts'
-import type {NumberManner, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
+import {loadNumberedDocumentPaths} from './holders.ts'
+import {deleteOutsideNumber, insertOutsideNumber, loadProvinceOutsideDocuments, loadRegisterOutsideDocuments, findOutsideNumber} from './outside.store.ts'
+import {insertRegisterNumbers, lockRegister, findRegisterNumber, findOrInsertRegisterKind, updateRegisterNumber, updateRegister} from './register.store.ts'
+import {defaultRegisterKinds, orderRegister, registerYear, formatDocumentNumber} from './register.ts'
+import type {NumberIssueMethod, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
 /** The document that receives a number: a record in Mukda, or an outside document (`subject` is null). */
-export type Holder = {subject: string | null; subjectId: string | null; label: string; on: Day}
+export type NumberedDocument = {subject: string | null; subjectId: string | null; label: string; on: Day}
 
 export type NumberInput = {number: number; year: number}
 
@@ -18,13 +18,13 @@ export type NumberInput = {number: number; year: number}
  * The number to issue: the next number, a reserved number, a skipped number, or a number from e-saraban (the
  * government's correspondence system).
  */
-export type WantedNumber =
+export type RegisterNumberRequest =
   | {manner: 'next'}
   | {manner: 'reserved' | 'back-filled' | 'external'; number: number; reason: string | null}
 
-export type Which = {provinceId: string; code: string}
+export type RegisterKey = {provinceId: string; code: string}
 
-export const eventOf = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | 'unitId'>) => ({
+export const buildRegisterEvent = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | 'unitId'>) => ({
   type: `registers.register.${verb}`,
   subject: 'Register',
   subjectId: id,
@@ -37,62 +37,62 @@ export const eventOf = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | '
  * @throws Refusal invalid at `number` if it is in use (naming the document to users who may see it) or was never
  * skipped
  */
-export async function takeNumber(
+export async function issueRegisterNumber(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
-  which: Which,
-  wanted: WantedNumber,
-  holder: Holder,
+  registerKey: RegisterKey,
+  wanted: RegisterNumberRequest,
+  holder: NumberedDocument,
 ): Promise<NumberInput> {
-  const kind = await kindOf(tx, which)
+  const kind = await ensureRegisterKind(tx, registerKey)
   const register = await lockRegister(tx.db, kind, registerYear(holder.on))
-  return takeFrom(tx, deps, register, wanted, holder)
+  return issueFromLockedRegister(tx, deps, register, wanted, holder)
 }
 
 /** Returns the register type with this code, and creates it if the province does not have it yet. */
-export async function kindOf(tx: Tx, {provinceId, code}: Which): Promise<RegisterKindTable> {
-  const first = firstKinds.find((kind) => kind.code === code)
+export async function ensureRegisterKind(tx: Tx, {provinceId, code}: RegisterKey): Promise<RegisterKindTable> {
+  const first = defaultRegisterKinds.find((kind) => kind.code === code)
   const named = first ?? {code, nameTh: code, nameEn: code}
-  return settledKind(tx.db, {...named, unitId: provinceId, recordedAt: tx.now})
+  return findOrInsertRegisterKind(tx.db, {...named, unitId: provinceId, recordedAt: tx.now})
 }
 
 /** Issues a number like `issueRegisterNumber`, from a register that is already locked. */
-export async function takeFrom(
+export async function issueFromLockedRegister(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
   register: RegisterTable,
-  wanted: WantedNumber,
-  holder: Holder,
+  wanted: RegisterNumberRequest,
+  holder: NumberedDocument,
 ): Promise<NumberInput> {
   const number = wanted.manner === 'next' ? register.lastNumber + 1 : wanted.number
-  const known = wanted.manner === 'next' ? undefined : await numberIn(tx.db, register.id, number)
-  if (known?.state === 'taken') throw await usedBy(tx, deps, known, register.year)
-  const outsideDocument = wanted.manner === 'next' ? undefined : (await outsideDocumentsIn(tx.db, register)).get(number)
-  if (outsideDocument) throw await usedBy(tx, deps, outsideDocument, register.year)
+  const known = wanted.manner === 'next' ? undefined : await findRegisterNumber(tx.db, register.id, number)
+  if (known?.state === 'taken') throw await buildNumberInUseRefusal(tx, deps, known, register.year)
+  const outsideDocument = wanted.manner === 'next' ? undefined : (await loadRegisterOutsideDocuments(tx.db, register)).get(number)
+  if (outsideDocument) throw await buildNumberInUseRefusal(tx, deps, outsideDocument, register.year)
   if (wanted.manner === 'reserved' && known?.state !== 'reserved')
     throw invalidField('number', 'register.problem.notReserved', {number})
   if (wanted.manner !== 'reserved' && known?.state === 'reserved')
     throw invalidField('number', 'register.problem.reservedFor', {number, label: known.label})
-  if (wanted.manner === 'back-filled') assertPassedOver(register, number)
+  if (wanted.manner === 'back-filled') assertNumberWasSkipped(register, number)
   const {on, ...input} = holder
   const recorded = {...input, takenOn: on, recordedAt: tx.now, recordedByName: tx.actor.name}
   const reason = wanted.manner === 'next' ? null : wanted.reason
-  if (known) await updateNumber(tx.db, known, {...recorded, state: 'taken', manner: wanted.manner, reason})
+  if (known) await updateRegisterNumber(tx.db, known, {...recorded, state: 'taken', manner: wanted.manner, reason})
   else
-    await insertNumbers(tx.db, [
-      {...numberRow(register, number, wanted.manner), ...recorded, state: 'taken', reason, reservedBy: null},
+    await insertRegisterNumbers(tx.db, [
+      {...buildRegisterNumberRow(register, number, wanted.manner), ...recorded, state: 'taken', reason, reservedBy: null},
     ])
   if (wanted.manner !== 'reserved' && number > register.lastNumber)
     await updateRegister(tx.db, register, {lastNumber: number})
   tx.record({
-    ...eventOf('given', register),
-    after: {number: writtenNumber({number, year: register.year}), numberManner: wanted.manner, label: holder.label},
+    ...buildRegisterEvent('given', register),
+    after: {number: formatDocumentNumber({number, year: register.year}), numberManner: wanted.manner, label: holder.label},
     ...(reason === null ? {} : {reason}),
   })
   return {number, year: register.year}
 }
 
-export const numberRow = ({id, unitId}: RegisterTable, number: number, manner: NumberManner) => ({
+export const buildRegisterNumberRow = ({id, unitId}: RegisterTable, number: number, manner: NumberIssueMethod) => ({
   id: newId(),
   registerId: id,
   unitId,
@@ -102,7 +102,7 @@ export const numberRow = ({id, unitId}: RegisterTable, number: number, manner: N
 })
 
 /** Asserts that a number can be issued late, which requires that it was skipped after Mukda took over the register. */
-function assertPassedOver(register: RegisterTable, number: number): void {
+function assertNumberWasSkipped(register: RegisterTable, number: number): void {
   if (number > register.lastNumber)
     throw invalidField('number', 'register.problem.notPassed', {number, last: register.lastNumber})
   if (number <= register.begunAfter)
@@ -110,7 +110,7 @@ function assertPassedOver(register: RegisterTable, number: number): void {
 }
 
 /** The refusal of a number that is taken; it names the document to those who may see it. */
-async function usedBy(
+async function buildNumberInUseRefusal(
   tx: Tx,
   {modules}: Pick<Deps, 'modules'>,
   {
@@ -124,10 +124,10 @@ async function usedBy(
   },
   year: number,
 ): Promise<Refusal> {
-  const written = writtenNumber({number, year})
+  const written = formatDocumentNumber({number, year})
   const {db, ability} = tx
   const shown =
-    subject === null || (await readableHolders({db, modules}, ability, [{id: '', subject, subjectId}])).size > 0
+    subject === null || (await loadNumberedDocumentPaths({db, modules}, ability, [{id: '', subject, subjectId}])).size > 0
   return shown
     ? invalidField('number', 'register.problem.usedBy', {number: written, label, day: takenOn})
     : invalidField('number', 'register.problem.used', {number: written})
@@ -141,27 +141,27 @@ export async function recordOutsideNumber(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
   from: {provinceId: string; issuer: string; year: number; number: string},
-  {on, ...holder}: Holder,
+  {on, ...holder}: NumberedDocument,
 ): Promise<void> {
   const {provinceId: unitId, ...place} = from
-  const known = await outsideNumber(tx.db, {unitId, ...place})
-  if (known) throw await usedBy(tx, deps, known, place.year)
+  const known = await findOutsideNumber(tx.db, {unitId, ...place})
+  if (known) throw await buildNumberInUseRefusal(tx, deps, known, place.year)
   const recorded = {takenOn: on, recordedAt: tx.now, recordedByName: tx.actor.name}
   try {
-    await insertOutside(tx.db, {id: newId(), unitId, ...place, ...holder, ...recorded}).execute()
+    await insertOutsideNumber(tx.db, {id: newId(), unitId, ...place, ...holder, ...recorded}).execute()
   } catch (error) {
-    if (!isDuplicate(error)) throw error
-    throw invalidField('number', 'register.problem.used', {number: writtenNumber(place)})
+    if (!isDuplicateKeyError(error)) throw error
+    throw invalidField('number', 'register.problem.used', {number: formatDocumentNumber(place)})
   }
   const running = Number(place.number)
-  if ((await outsideDocuments(tx.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
+  if ((await loadProvinceOutsideDocuments(tx.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
   // The province's own document cannot have a number that its register gave to another record.
-  const register = await lockRegister(tx.db, await kindOf(tx, {provinceId: unitId, code: orderRegister}), place.year)
-  const input = await numberIn(tx.db, register.id, running)
-  if (input?.subject) throw await usedBy(tx, deps, input, place.year)
+  const register = await lockRegister(tx.db, await ensureRegisterKind(tx, {provinceId: unitId, code: orderRegister}), place.year)
+  const input = await findRegisterNumber(tx.db, register.id, running)
+  if (input?.subject) throw await buildNumberInUseRefusal(tx, deps, input, place.year)
 }
 
 /** Releases the outside number recorded for a document that never took effect or that now has a different number. */
 export async function freeOutsideNumber(tx: Tx, subject: string, subjectId: string): Promise<void> {
-  await deleteOutside(tx.db, subject, subjectId)
+  await deleteOutsideNumber(tx.db, subject, subjectId)
 }

@@ -2,18 +2,18 @@
 import type {Reader, Tx} from '#core'
 import {invalidField} from '#lib'
 import type {Day} from '#thai'
-import {kindOf} from './number.actions.ts'
-import {beginAfter} from './register.actions.ts'
-import {hasNumbers, lockRegister, registerOf} from './register.store.ts'
-import {firstKinds, registerYear} from './register.ts'
+import {ensureRegisterKind} from './number.actions.ts'
+import {continueRegisterAfter} from './register.actions.ts'
+import {hasRegisterEntries, lockRegister, findRegisterForYear} from './register.store.ts'
+import {defaultRegisterKinds, registerYear} from './register.ts'
 
 /** Lists this year's default registers that have not issued a number yet. */
 export async function unusedRegisters(db: Reader, provinceId: string | null, today: Day) {
   const unused = []
-  for (const kind of firstKinds) {
-    const register = provinceId ? await registerOf(db, {provinceId, code: kind.code}, registerYear(today)) : undefined
+  for (const kind of defaultRegisterKinds) {
+    const register = provinceId ? await findRegisterForYear(db, {provinceId, code: kind.code}, registerYear(today)) : undefined
     const {lastNumber = 0, version = 0} = register ?? {}
-    if (!register || !(await hasNumbers(db, register.id))) unused.push({...kind, lastNumber, version})
+    if (!register || !(await hasRegisterEntries(db, register.id))) unused.push({...kind, lastNumber, version})
   }
   return unused
 }
@@ -28,7 +28,7 @@ export async function openRegister(
   {code, lastNumber, field}: {code: string; lastNumber: number; field: string},
 ): Promise<void> {
   tx.require('open', 'Register', {unitId: provinceId})
-  const register = await lockRegister(tx.db, await kindOf(tx, {provinceId, code}), registerYear(tx.today))
-  if (await hasNumbers(tx.db, register.id)) throw invalidField(field, 'register.problem.inUse')
-  await beginAfter(tx, register, lastNumber, field)
+  const register = await lockRegister(tx.db, await ensureRegisterKind(tx, {provinceId, code}), registerYear(tx.today))
+  if (await hasRegisterEntries(tx.db, register.id)) throw invalidField(field, 'register.problem.inUse')
+  await continueRegisterAfter(tx, register, lastNumber, field)
 }

@@ -2,30 +2,30 @@
 // register. This is calculated when the register is read, so that a mistyped number blocks nothing once corrected.
 import type {Reader, Writer} from '#core'
 import {numberKey} from '#thai'
-import {orderRegister, sameIssuer, writtenNumber} from './register.ts'
+import {orderRegister, isSameIssuer, formatDocumentNumber} from './register.ts'
 import type {RegisterOutsideTable, RegisterTable} from './tables.ts'
 
-type Place = Pick<RegisterOutsideTable, 'unitId' | 'issuer' | 'year' | 'number'>
+type OutsideNumberKey = Pick<RegisterOutsideTable, 'unitId' | 'issuer' | 'year' | 'number'>
 
 /** Finds the outside document with this issuer and number, ignoring differences in how they are written. */
-export async function outsideNumber(db: Reader, place: Place): Promise<RegisterOutsideTable | undefined> {
+export async function findOutsideNumber(db: Reader, place: OutsideNumberKey): Promise<RegisterOutsideTable | undefined> {
   const rows = await db
     .selectFrom('registerOutside')
     .selectAll()
     .where('unitId', '=', place.unitId)
     .where('year', '=', place.year)
     .execute()
-  const key = numberKey(writtenNumber(place))
-  return rows.find((row) => numberKey(writtenNumber(row)) === key && sameIssuer(row.issuer, place.issuer))
+  const key = numberKey(formatDocumentNumber(place))
+  return rows.find((row) => numberKey(formatDocumentNumber(row)) === key && isSameIssuer(row.issuer, place.issuer))
 }
 
-export const insertOutside = (db: Writer, row: RegisterOutsideTable) => db.insertInto('registerOutside').values(row)
+export const insertOutsideNumber = (db: Writer, row: RegisterOutsideTable) => db.insertInto('registerOutside').values(row)
 
-export const deleteOutside = (db: Writer, subject: string, subjectId: string) =>
+export const deleteOutsideNumber = (db: Writer, subject: string, subjectId: string) =>
   db.deleteFrom('registerOutside').where('subject', '=', subject).where('subjectId', '=', subjectId).execute()
 
 /** Loads the documents that the province itself issued outside Mukda in a year, by running number. */
-export async function outsideDocuments(
+export async function loadProvinceOutsideDocuments(
   db: Reader,
   unitId: string,
   year: number,
@@ -40,8 +40,8 @@ export async function outsideDocuments(
     .execute()
   return new Map(
     rows.flatMap((row) => {
-      const [, running] = /^(\d{1,6})\/\d{4}$/.exec(writtenNumber(row)) ?? []
-      return running && sameIssuer(row.issuer, row.province) ? [[Number(running), row] as const] : []
+      const [, running] = /^(\d{1,6})\/\d{4}$/.exec(formatDocumentNumber(row)) ?? []
+      return running && isSameIssuer(row.issuer, row.province) ? [[Number(running), row] as const] : []
     }),
   )
 }
@@ -49,13 +49,13 @@ export async function outsideDocuments(
 type Register = RegisterTable & {code?: string}
 
 /** Loads the outside documents whose numbers count as used in this register. Only the order register has any. */
-export async function outsideDocumentsIn(
+export async function loadRegisterOutsideDocuments(
   db: Reader,
   {kindId, code, unitId, year}: Register,
-): ReturnType<typeof outsideDocuments> {
+): ReturnType<typeof loadProvinceOutsideDocuments> {
   const kind =
     code ?? (await db.selectFrom('registerKind').select('code').where('id', '=', kindId).executeTakeFirst())?.code
-  return kind === orderRegister ? outsideDocuments(db, unitId, year) : new Map()
+  return kind === orderRegister ? loadProvinceOutsideDocuments(db, unitId, year) : new Map()
 }
 
 /**
@@ -63,6 +63,6 @@ export async function outsideDocumentsIn(
  * number yet starts after that number.
  */
 export async function withOutsideDocuments<R extends Register>(db: Reader, register: R): Promise<R> {
-  const lastNumber = Math.max(register.lastNumber, ...(await outsideDocumentsIn(db, register)).keys())
+  const lastNumber = Math.max(register.lastNumber, ...(await loadRegisterOutsideDocuments(db, register)).keys())
   return {...register, lastNumber, ...(register.lastNumber === register.begunAfter && {begunAfter: lastNumber})}
 }

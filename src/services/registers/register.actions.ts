@@ -1,30 +1,30 @@
 import {type Ability, can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, newId, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
-import {eventOf, kindOf, type NumberInput, numberRow, takeFrom, type WantedNumber} from './number.actions.ts'
-import {outsideDocumentsIn} from './outside.store.ts'
+import {buildRegisterEvent, ensureRegisterKind, type NumberInput, buildRegisterNumberRow, issueFromLockedRegister, type RegisterNumberRequest} from './number.actions.ts'
+import {loadRegisterOutsideDocuments} from './outside.store.ts'
 import {
-  freeNumbers,
-  insertKind,
-  insertNumbers,
-  kindsOf,
-  lockedRegister,
+  findNextFreeNumbers,
+  insertRegisterKind,
+  insertRegisterNumbers,
+  listRegisterKinds,
+  lockRegisterById,
   lockRegister,
-  numberIn,
-  updateNumber,
+  findRegisterNumber,
+  updateRegisterNumber,
   updateRegister,
   visibleRegister,
 } from './register.store.ts'
-import {firstKinds, registerYear, writtenNumber} from './register.ts'
+import {defaultRegisterKinds, registerYear, formatDocumentNumber} from './register.ts'
 import type {RegisterTable} from './tables.ts'
 
 /** Creates any of a year's registers that do not exist yet. */
-export async function beginYear(tx: Tx, provinceId: string, year: number): Promise<void> {
+export async function createYearRegisters(tx: Tx, provinceId: string, year: number): Promise<void> {
   tx.require('edit', 'Register', {unitId: provinceId})
-  for (const {code} of firstKinds) await kindOf(tx, {provinceId, code})
-  for (const kind of await kindsOf(tx.db, provinceId)) {
+  for (const {code} of defaultRegisterKinds) await ensureRegisterKind(tx, {provinceId, code})
+  for (const kind of await listRegisterKinds(tx.db, provinceId)) {
     if (kind.closed === 1) continue
-    tx.record(eventOf('begun', await lockRegister(tx.db, kind, year)))
+    tx.record(buildRegisterEvent('begun', await lockRegister(tx.db, kind, year)))
   }
 }
 
@@ -34,12 +34,12 @@ export async function reserveNumbers(
   registerId: string,
   {count, label}: {count: number; label: string},
 ): Promise<number[]> {
-  const register = await registerFor(tx, registerId)
-  const numbers = await freeNumbers(tx.db, register, count)
-  await insertNumbers(
+  const register = await lockEditableRegister(tx, registerId)
+  const numbers = await findNextFreeNumbers(tx.db, register, count)
+  await insertRegisterNumbers(
     tx.db,
     numbers.map((number) => ({
-      ...numberRow(register, number, 'reserved'),
+      ...buildRegisterNumberRow(register, number, 'reserved'),
       state: 'reserved' as const,
       reason: null,
       reservedBy: tx.actor.accountId,
@@ -52,17 +52,17 @@ export async function reserveNumbers(
     })),
   )
   await updateRegister(tx.db, register, {lastNumber: Math.max(...numbers)})
-  tx.record({...eventOf('reserved', register), after: {number: `${numbers[0]}–${numbers.at(-1)}`, label}})
+  tx.record({...buildRegisterEvent('reserved', register), after: {number: `${numbers[0]}–${numbers.at(-1)}`, label}})
   return numbers
 }
 
 /** Releases a reserved number that is not needed. It may be given to something else later, with a reason. */
 export async function releaseNumber(tx: Tx, registerId: string, number: number): Promise<void> {
-  const register = await registerFor(tx, registerId)
-  const known = await numberIn(tx.db, register.id, number)
+  const register = await lockEditableRegister(tx, registerId)
+  const known = await findRegisterNumber(tx.db, register.id, number)
   if (known?.state !== 'reserved') throw conflict('register.problem.changed')
-  await updateNumber(tx.db, known, {state: 'released'})
-  tx.record({...eventOf('released', register), after: {number: writtenNumber({number, year: register.year})}})
+  await updateRegisterNumber(tx.db, known, {state: 'released'})
+  tx.record({...buildRegisterEvent('released', register), after: {number: formatDocumentNumber({number, year: register.year})}})
 }
 
 /** Gives a number to a document that exists only outside this program. */
@@ -70,41 +70,41 @@ export async function enterOutsideDocument(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
   registerId: string,
-  wanted: WantedNumber,
+  wanted: RegisterNumberRequest,
   {label, takenOn}: {label: string; takenOn: Day},
 ): Promise<NumberInput> {
-  const register = await registerFor(tx, registerId)
-  assertDayOf(tx, register, takenOn)
-  return takeFrom(tx, deps, register, wanted, {subject: null, subjectId: null, label, on: takenOn})
+  const register = await lockEditableRegister(tx, registerId)
+  assertRegisterEntryDate(tx, register, takenOn)
+  return issueFromLockedRegister(tx, deps, register, wanted, {subject: null, subjectId: null, label, on: takenOn})
 }
 
 /**
  * Sets the last number issued before Mukda took over the register. Numbers issued since then are kept.
  * @throws Refusal conflict, invalid
  */
-export async function settleStanding(
+export async function setRegisterStart(
   tx: Tx,
   registerId: string,
   {lastNumber, reason, version}: {lastNumber: number; reason: string | null; version: number},
 ): Promise<void> {
-  const register = await registerFor(tx, registerId)
+  const register = await lockEditableRegister(tx, registerId)
   if (register.version !== version) throw conflict('register.problem.changed')
-  await beginAfter(tx, register, lastNumber, 'lastNumber', reason)
+  await continueRegisterAfter(tx, register, lastNumber, 'lastNumber', reason)
 }
 
 /** Makes a locked register continue after `lastNumber`. A validation error is reported at `field`. */
-export async function beginAfter(
+export async function continueRegisterAfter(
   tx: Tx,
   register: RegisterTable,
   lastNumber: number,
   field: string,
   reason: string | null = null,
 ): Promise<void> {
-  const last = Math.max(0, ...(await outsideDocumentsIn(tx.db, register)).keys())
+  const last = Math.max(0, ...(await loadRegisterOutsideDocuments(tx.db, register)).keys())
   if (lastNumber < last) throw invalidField(field, 'register.problem.belowRecorded', {last})
   await updateRegister(tx.db, register, {lastNumber, begunAfter: lastNumber})
   tx.record({
-    ...eventOf('settled', register),
+    ...buildRegisterEvent('settled', register),
     before: {number: register.begunAfter},
     after: {number: lastNumber},
     ...(reason ? {reason} : {}),
@@ -112,34 +112,34 @@ export async function beginAfter(
 }
 
 /** Adds another kind of numbered document, with its register of the year. */
-export async function addKind(
+export async function addRegisterKind(
   tx: Tx,
   provinceId: string,
   {nameTh, nameEn}: {nameTh: string; nameEn: string},
   year: number,
 ): Promise<string> {
   tx.require('edit', 'Register', {unitId: provinceId})
-  const known = await kindsOf(tx.db, provinceId)
+  const known = await listRegisterKinds(tx.db, provinceId)
   if (known.some((kind) => kind.nameTh === nameTh)) throw invalidField('nameTh', 'register.problem.kindThere')
   const id = newId()
   const kind = {id, unitId: provinceId, code: id, nameTh, nameEn, closed: 0, recordedAt: tx.now, version: 1}
-  await insertKind(tx.db, kind).execute()
+  await insertRegisterKind(tx.db, kind).execute()
   const register = await lockRegister(tx.db, kind, year)
-  tx.record({...eventOf('kind-added', register), after: {name: nameTh}})
+  tx.record({...buildRegisterEvent('kind-added', register), after: {name: nameTh}})
   return register.id
 }
 
-export function assertDayOf(tx: Tx, register: RegisterTable, takenOn: Day): void {
+export function assertRegisterEntryDate(tx: Tx, register: RegisterTable, takenOn: Day): void {
   if (takenOn > tx.today) throw invalidField('takenOn', 'register.problem.notYet')
   if (registerYear(takenOn) !== register.year)
     throw invalidField('takenOn', 'register.problem.otherYear', {year: register.year})
 }
 
-export async function registerFor(tx: Tx, id: string): Promise<RegisterTable> {
+export async function lockEditableRegister(tx: Tx, id: string): Promise<RegisterTable> {
   if (!(await visibleRegister(tx.db, tx.ability, id))) throw notFound()
-  const register = orNotFound(await lockedRegister(tx.db, id))
+  const register = orNotFound(await lockRegisterById(tx.db, id))
   tx.require('edit', 'Register', register)
   return register
 }
 
-export const mayEdit = (ability: Ability, unitId: string): boolean => can(ability, 'edit', 'Register', {unitId})
+export const canEditRegister = (ability: Ability, unitId: string): boolean => can(ability, 'edit', 'Register', {unitId})

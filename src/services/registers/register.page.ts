@@ -1,28 +1,28 @@
 import {type Ability, canSome, type Translate} from '#core'
-import {type History, historyModel} from '#services/history'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {formatNumber, type Lang} from '#thai'
-import {type Column, confirmButton, listPage, pageHead, pagerOf, withQuery} from '#web'
-import {mayEdit} from './register.actions.ts'
+import {type Column, confirmButton, listPage, pageHead, buildPager, withQuery} from '#web'
+import {canEditRegister} from './register.actions.ts'
 import type {RegisterRow} from './register.store.ts'
 import {registerPath, registersPath} from './register.ts'
 import type {NumberState, RegisterNumberTable} from './tables.ts'
 
 const tones = {taken: 'good', reserved: 'info', released: 'attention'} as const satisfies Record<NumberState, string>
-export const numberStates = Object.keys(tones) as NumberState[]
+export const registerNumberStates = Object.keys(tones) as NumberState[]
 
 const nameOf = ({nameTh, nameEn}: Pick<RegisterRow, 'nameTh' | 'nameEn'>, lang: Lang): string =>
   lang === 'th' ? nameTh : nameEn
 
 export const registerTitle = (row: RegisterRow, lang: Lang): string => `${nameOf(row, lang)} ${row.year}`
 
-type Listed = {
+type RegisterListData = {
   rows: readonly RegisterRow[]
   counts: ReadonlyMap<string, ReadonlyMap<string, number>>
   /** The year whose registers can still be started by this reader; null when there is none. */
   toBegin: number | null
 }
 
-export function registersPage({rows, counts, toBegin}: Listed, ability: Ability, lang: Lang, t: Translate) {
+export function registersPage({rows, counts, toBegin}: RegisterListData, ability: Ability, lang: Lang, t: Translate) {
   const place = {
     ...pageHead(t('register.title')),
     lead: t('register.lead'),
@@ -58,7 +58,7 @@ export function registersPage({rows, counts, toBegin}: Listed, ability: Ability,
   return listPage(place, 'register.one', items, columns, t)
 }
 
-type Shown = {
+type RegisterPageData = {
   row: RegisterRow
   numbers: readonly RegisterNumberTable[]
   state: NumberState | null
@@ -66,12 +66,12 @@ type Shown = {
   more: boolean
   /** The path of each number's document, as far as this reader may see it. */
   hrefs: ReadonlyMap<string, string>
-  history: History
+  history: RecordTimeline
 }
 
-export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Translate) {
+export function registerPage(shown: RegisterPageData, ability: Ability, lang: Lang, t: Translate) {
   const {row, numbers, state, below, more, hrefs, history} = shown
-  const canEdit = mayEdit(ability, row.unitId)
+  const canEdit = canEditRegister(ability, row.unitId)
   const path = registerPath(row.id)
   const next = more ? withQuery(path, {state, below: numbers.at(-1)?.number ?? 0}) : null
   return {
@@ -86,7 +86,7 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
           {label: t('register.rename.title'), href: `${path}/name`, icon: 'settings'},
         ]
       : [],
-    tabs: [null, ...numberStates].map((each) => ({
+    tabs: [null, ...registerNumberStates].map((each) => ({
       label: t(`register.state.${each ?? 'all'}`),
       href: each === null ? path : `${path}?state=${each}`,
       current: each === state,
@@ -118,7 +118,7 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
     })),
     next,
     total: null,
-    pager: pagerOf(below === null ? null : withQuery(path, {state}), next),
+    pager: buildPager(below === null ? null : withQuery(path, {state}), next),
     empty: {why: t('register.noNumbers'), todo: null, action: null},
     ...historyModel(history),
   }

@@ -1,34 +1,34 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
-import {forbidden, idsOf, orNotFound} from '#lib'
-import {timelineFor} from '#services/history'
+import {forbidden, pluckIds, orNotFound} from '#lib'
+import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, translatorFor} from '#web'
-import {correctNumber, renameKind, typedEntry} from './correction.actions.ts'
-import {readableHolders} from './holders.ts'
+import {correctRegisterEntry, renameRegisterKind, requireManualRegisterEntry} from './correction.actions.ts'
+import {loadNumberedDocumentPaths} from './holders.ts'
 import {
-  addKind,
-  beginYear,
+  addRegisterKind,
+  createYearRegisters,
   enterOutsideDocument,
-  mayEdit,
+  canEditRegister,
   releaseNumber,
   reserveNumbers,
-  settleStanding,
+  setRegisterStart,
 } from './register.actions.ts'
-import {numberStates, registerPage, registersPage, registerTitle} from './register.page.ts'
+import {registerNumberStates, registerPage, registersPage, registerTitle} from './register.page.ts'
 import {
-  countsOf,
-  editableProvince,
-  hasNumbers,
-  numbersOf,
+  countRegisterNumbers,
+  findEditableRegisterProvince,
+  hasRegisterEntries,
+  listRegisterNumbers,
   type RegisterRow,
   visibleRegister,
   visibleRegisters,
 } from './register.store.ts'
-import {firstKinds, registerPath, registersPath, registerYear} from './register.ts'
+import {defaultRegisterKinds, registerPath, registersPath, registerYear} from './register.ts'
 
-const one = `${registersPath}/:id`
+const registerRoutePath = `${registersPath}/:id`
 const pageSize = 50
-const highest = 999_999
+const maxNumber = 999_999
 
 const kindFields = {
   nameTh: field.text(120, {label: 'register.kind.nameTh'}),
@@ -49,7 +49,7 @@ export function registerRoutes(router: Routes, deps: Deps): void {
   })
   form('begin', {
     postTo: registersPath,
-    run: async (tx) => beginYear(tx, await requireEditableProvince(tx), registerYear(tx.today)),
+    run: async (tx) => createYearRegisters(tx, await requireEditableProvince(tx), registerYear(tx.today)),
     flash: 'register.said.begun',
     created: true,
   })
@@ -57,19 +57,19 @@ export function registerRoutes(router: Routes, deps: Deps): void {
     path: `${registersPath}/new`,
     postTo: `${registersPath}/kinds`,
     fields: kindFields,
-    run: async (tx, _, input) => addKind(tx, await requireEditableProvince(tx), input, registerYear(tx.today)),
+    run: async (tx, _, input) => addRegisterKind(tx, await requireEditableProvince(tx), input, registerYear(tx.today)),
     redirect: registerPath,
     flash: 'register.said.kindAdded',
     created: true,
   })
-  listRoutes(router, deps, {path: one, view: 'registers/show', page: (ctx) => loadRegister(ctx, deps)})
+  listRoutes(router, deps, {path: registerRoutePath, view: 'registers/show', page: (ctx) => loadRegister(ctx, deps)})
   numberRoutes(router, deps)
 }
 
 function numberRoutes(router: Routes, deps: Deps): void {
   async function load(ctx: Ctx) {
-    const row = await registerOf(ctx, deps)
-    if (!mayEdit(ctx.state.caller.ability, row.unitId)) throw forbidden()
+    const row = await requireVisibleRegister(ctx, deps)
+    if (!canEditRegister(ctx.state.caller.ability, row.unitId)) throw forbidden()
     return {...row, title: registerTitle(row, ctx.state.lang)}
   }
   const form = formGroup(router, deps, {
@@ -79,7 +79,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
     above: ({id, title}, t) => [listCrumb(t), {label: title, href: registerPath(id)}],
   })
   const lead = ({lastNumber}: RegisterRow) => ({next: lastNumber + 1})
-  const adding = (segment: string) => ({path: `${one}/${segment}/new`, postTo: `${one}/${segment}`, lead})
+  const adding = (segment: string) => ({path: `${registerRoutePath}/${segment}/new`, postTo: `${registerRoutePath}/${segment}`, lead})
   const entry = {
     label: field.text(200, {label: 'register.label', help: 'register.labelHelp'}),
     takenOn: field.actDay({label: 'register.takenOn'}),
@@ -103,7 +103,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
   form('late', {
     ...adding('late-entries'),
     fields: {
-      number: field.integer(1, highest, {label: 'register.number', help: 'register.late.numberHelp'}),
+      number: field.integer(1, maxNumber, {label: 'register.number', help: 'register.late.numberHelp'}),
       ...entry,
       reason: field.textarea(1000, {label: 'register.late.reason'}),
     },
@@ -112,47 +112,47 @@ function numberRoutes(router: Routes, deps: Deps): void {
     flash: 'register.said.given',
   })
   form('settle', {
-    path: `${one}/standing`,
+    path: `${registerRoutePath}/standing`,
     fields: {
-      lastNumber: field.integer(0, highest, {
+      lastNumber: field.integer(0, maxNumber, {
         label: 'register.settle.lastNumber',
         help: 'register.settle.lastNumberHelp',
       }),
       reason: field.textarea(2000, {label: 'paperRecord.field.reason', optional: true}),
     },
-    adapt: async ({id}) => ({reason: (await hasNumbers(deps.db, id)) ? correctionReason : null}),
+    adapt: async ({id}) => ({reason: (await hasRegisterEntries(deps.db, id)) ? correctionReason : null}),
     version: ({version}) => version,
     lead,
-    run: (tx, {id}, input, {version}) => settleStanding(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => setRegisterStart(tx, id, {...input, version}),
     flash: 'register.said.settled',
   })
   form('correct', {
-    path: `${one}/entries/:number`,
+    path: `${registerRoutePath}/entries/:number`,
     async load(ctx: Ctx) {
       const register = await load(ctx)
-      return {...register, typed: await typedEntry(deps.db, register.id, Number(ctx.params.number))}
+      return {...register, typed: await requireManualRegisterEntry(deps.db, register.id, Number(ctx.params.number))}
     },
     fields: {...entry, withdraw: field.checkbox({label: 'register.correct.withdraw'}), reason: correctionReason},
     lead: ({typed, year}) => ({number: `${typed.number}/${year}`}),
     values: ({typed: {label, takenOn}}) => ({label, takenOn}),
     version: ({typed}) => typed.version,
-    run: (tx, {id, typed}, input, {version}) => correctNumber(tx, id, typed.number, {...input, version}),
+    run: (tx, {id, typed}, input, {version}) => correctRegisterEntry(tx, id, typed.number, {...input, version}),
   })
   form('rename', {
-    path: `${one}/name`,
+    path: `${registerRoutePath}/name`,
     fields: kindFields,
     values: (register) => register,
     version: ({version}) => version,
-    run: (tx, {id}, input, {version}) => renameKind(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => renameRegisterKind(tx, id, {...input, version}),
   })
   form('release', {
-    postTo: `${one}/reservations/:number/removal`,
+    postTo: `${registerRoutePath}/reservations/:number/removal`,
     run: (tx, {id}, _, {param}) => releaseNumber(tx, id, Number(param('number'))),
     flash: 'register.said.released',
   })
 }
 
-async function registerOf(ctx: Ctx, deps: Deps): Promise<RegisterRow> {
+async function requireVisibleRegister(ctx: Ctx, deps: Deps): Promise<RegisterRow> {
   return orNotFound(await visibleRegister(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
@@ -161,28 +161,28 @@ async function loadRegisters(ctx: Ctx, deps: Deps) {
   if (!canSome(ability, 'read', 'Register')) throw forbidden()
   const rows = await visibleRegisters(deps.db, ability)
   const year = registerYear(deps.clock.today())
-  const counts = await countsOf(deps.db, idsOf(rows))
-  const isBegun = firstKinds.every(({code}) => rows.some((row) => row.year === year && row.code === code))
+  const counts = await countRegisterNumbers(deps.db, pluckIds(rows))
+  const isBegun = defaultRegisterKinds.every(({code}) => rows.some((row) => row.year === year && row.code === code))
   const toBegin = canSome(ability, 'edit', 'Register') && !isBegun ? year : null
   return registersPage({rows, counts, toBegin}, ability, ctx.state.lang, translatorFor(ctx))
 }
 
 async function requireEditableProvince({db, ability}: Tx): Promise<string> {
-  const unitId = await editableProvince(db, ability)
+  const unitId = await findEditableRegisterProvince(db, ability)
   if (unitId === null) throw forbidden()
   return unitId
 }
 
 async function loadRegister(ctx: Ctx, deps: Deps) {
-  const row = await registerOf(ctx, deps)
+  const row = await requireVisibleRegister(ctx, deps)
   const {caller, lang} = ctx.state
-  const state = numberStates.find((each) => each === ctx.query.state) ?? null
+  const state = registerNumberStates.find((each) => each === ctx.query.state) ?? null
   const number = Number(ctx.query.below)
   const below = Number.isInteger(number) && number > 0 ? number : null
-  const found = await numbersOf(deps.db, row.id, {state, below, limit: pageSize + 1})
+  const found = await listRegisterNumbers(deps.db, row.id, {state, below, limit: pageSize + 1})
   const numbers = found.slice(0, pageSize)
-  const hrefs = await readableHolders(deps, caller.ability, numbers)
-  const history = await timelineFor(deps, caller, 'Register', row.id, lang)
+  const hrefs = await loadNumberedDocumentPaths(deps, caller.ability, numbers)
+  const history = await loadTimeline(deps, caller, 'Register', row.id, lang)
   const shown = {row, numbers, state, below, more: found.length > pageSize, hrefs, history}
   return registerPage(shown, caller.ability, lang, translatorFor(ctx))
 }

@@ -1,6 +1,6 @@
 import {type Ability, lockRow, type Reader, updateRow, upsert, visible, type Writer} from '#core'
 import {newId} from '#lib'
-import {outsideDocuments, withOutsideDocuments} from './outside.store.ts'
+import {loadProvinceOutsideDocuments, withOutsideDocuments} from './outside.store.ts'
 import {orderRegister} from './register.ts'
 import type {NumberState, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
@@ -17,7 +17,7 @@ const withKind = (db: Reader) =>
  * Returns the next `count` unused numbers. Entries above `lastNumber` exist only if a starting number that was too high
  * has been corrected.
  */
-export async function freeNumbers(db: Reader, {id, lastNumber}: RegisterTable, count: number): Promise<number[]> {
+export async function findNextFreeNumbers(db: Reader, {id, lastNumber}: RegisterTable, count: number): Promise<number[]> {
   const rows = await db
     .selectFrom('registerNumber')
     .select('number')
@@ -31,14 +31,14 @@ export async function freeNumbers(db: Reader, {id, lastNumber}: RegisterTable, c
 }
 
 /** Returns the register with `lastNumber` raised until the next number is unused. */
-async function asItStands<R extends RegisterTable>(db: Reader, row: R): Promise<R> {
+async function withEffectiveLastNumber<R extends RegisterTable>(db: Reader, row: R): Promise<R> {
   const register = await withOutsideDocuments(db, row)
-  const [next = 1] = await freeNumbers(db, register, 1)
+  const [next = 1] = await findNextFreeNumbers(db, register, 1)
   return {...register, lastNumber: next - 1}
 }
 
-export const hasNumbers = async (db: Reader, registerId: string): Promise<boolean> =>
-  (await numbersOf(db, registerId, {state: null, below: null, limit: 1})).length > 0
+export const hasRegisterEntries = async (db: Reader, registerId: string): Promise<boolean> =>
+  (await listRegisterNumbers(db, registerId, {state: null, below: null, limit: 1})).length > 0
 
 /** Registers the reader may see, latest year first. */
 export const visibleRegisters = (db: Reader, ability: Ability): Promise<RegisterRow[]> =>
@@ -47,14 +47,14 @@ export const visibleRegisters = (db: Reader, ability: Ability): Promise<Register
     .orderBy('register.year', 'desc')
     .orderBy('registerKind.id')
     .execute()
-    .then((rows) => Promise.all(rows.map((row) => asItStands(db, row))))
+    .then((rows) => Promise.all(rows.map((row) => withEffectiveLastNumber(db, row))))
 
 export const visibleRegister = (db: Reader, ability: Ability, id: string): Promise<RegisterRow | undefined> =>
   withKind(db)
     .where('register.id', '=', id)
     .where(visible(ability, 'read', 'Register', 'register'))
     .executeTakeFirst()
-    .then((row) => row && asItStands(db, row))
+    .then((row) => row && withEffectiveLastNumber(db, row))
 
 export const visibleRegisterIds = (db: Reader, ability: Ability) =>
   db
@@ -62,13 +62,13 @@ export const visibleRegisterIds = (db: Reader, ability: Ability) =>
     .select('register.id')
     .where(visible(ability, 'read', 'Register', 'register'))
 
-export const kindsOf = (db: Reader, unitId: string): Promise<RegisterKindTable[]> =>
+export const listRegisterKinds = (db: Reader, unitId: string): Promise<RegisterKindTable[]> =>
   db.selectFrom('registerKind').selectAll().where('unitId', '=', unitId).orderBy('id').execute()
 
-export const insertKind = (db: Writer, row: RegisterKindTable) => db.insertInto('registerKind').values(row)
+export const insertRegisterKind = (db: Writer, row: RegisterKindTable) => db.insertInto('registerKind').values(row)
 
 /** Returns the register type with this code, and creates it if missing. Concurrent calls return the same row. */
-export async function settledKind(
+export async function findOrInsertRegisterKind(
   db: Writer,
   row: Omit<RegisterKindTable, 'id' | 'closed' | 'version'>,
 ): Promise<RegisterKindTable> {
@@ -97,21 +97,21 @@ export async function lockRegister(
     db,
     db.selectFrom('register').selectAll().where('kindId', '=', id).where('year', '=', year),
   ).executeTakeFirstOrThrow()
-  return asItStands(db, {...locked, code})
+  return withEffectiveLastNumber(db, {...locked, code})
 }
 
-export const lockedRegister = (db: Writer, id: string): Promise<RegisterTable | undefined> =>
+export const lockRegisterById = (db: Writer, id: string): Promise<RegisterTable | undefined> =>
   lockRow(db, db.selectFrom('register').selectAll().where('id', '=', id))
     .executeTakeFirst()
-    .then((row) => row && asItStands(db, row))
+    .then((row) => row && withEffectiveLastNumber(db, row))
 
-export const updateKind = (db: Writer, row: RegisterKindTable, changes: Partial<RegisterKindTable>) =>
+export const updateRegisterKind = (db: Writer, row: RegisterKindTable, changes: Partial<RegisterKindTable>) =>
   updateRow(db, 'registerKind', row, changes)
 
 export const updateRegister = (db: Writer, row: RegisterTable, changes: Partial<RegisterTable>) =>
   updateRow(db, 'register', row, {begunAfter: row.begunAfter, ...changes})
 
-export const numberIn = (db: Reader, registerId: string, number: number): Promise<RegisterNumberTable | undefined> =>
+export const findRegisterNumber = (db: Reader, registerId: string, number: number): Promise<RegisterNumberTable | undefined> =>
   db
     .selectFrom('registerNumber')
     .selectAll()
@@ -119,16 +119,16 @@ export const numberIn = (db: Reader, registerId: string, number: number): Promis
     .where('number', '=', number)
     .executeTakeFirst()
 
-export const insertNumbers = (db: Writer, rows: RegisterNumberTable[]) =>
+export const insertRegisterNumbers = (db: Writer, rows: RegisterNumberTable[]) =>
   db.insertInto('registerNumber').values(rows).execute()
 
-export const updateNumber = (db: Writer, row: RegisterNumberTable, changes: Partial<RegisterNumberTable>) =>
+export const updateRegisterNumber = (db: Writer, row: RegisterNumberTable, changes: Partial<RegisterNumberTable>) =>
   updateRow(db, 'registerNumber', row, changes)
 
-type Wanted = {state: NumberState | null; below: number | null; limit: number}
+type NumberFilter = {state: NumberState | null; below: number | null; limit: number}
 
 /** Lists a register's entries, highest number first, optionally limited to one status and to numbers under `below`. */
-export function numbersOf(db: Reader, registerId: string, {state, below, limit}: Wanted) {
+export function listRegisterNumbers(db: Reader, registerId: string, {state, below, limit}: NumberFilter) {
   let query = db.selectFrom('registerNumber').selectAll().where('registerId', '=', registerId)
   if (state !== null) query = query.where('state', '=', state)
   if (below !== null) query = query.where('number', '<', below)
@@ -136,7 +136,7 @@ export function numbersOf(db: Reader, registerId: string, {state, below, limit}:
 }
 
 /** How many numbers are in each state, by register. */
-export async function countsOf(db: Reader, ids: string[]): Promise<Map<string, Map<string, number>>> {
+export async function countRegisterNumbers(db: Reader, ids: string[]): Promise<Map<string, Map<string, number>>> {
   const counts = new Map<string, Map<string, number>>()
   if (ids.length === 0) return counts
   const rows = await db
@@ -150,25 +150,25 @@ export async function countsOf(db: Reader, ids: string[]): Promise<Map<string, M
   return counts
 }
 
-export const registerOf = (db: Reader, {provinceId, code}: {provinceId: string; code: string}, year: number) =>
+export const findRegisterForYear = (db: Reader, {provinceId, code}: {provinceId: string; code: string}, year: number) =>
   withKind(db)
     .where('register.unitId', '=', provinceId)
     .where('code', '=', code)
     .where('year', '=', year)
     .executeTakeFirst()
-    .then((row) => row && asItStands(db, row))
+    .then((row) => row && withEffectiveLastNumber(db, row))
 
 export const provinceName = async (db: Reader, id: string): Promise<string> =>
   (await db.selectFrom('unit').select('name').where('id', '=', id).executeTakeFirstOrThrow()).name
 
 /** The number that the province's next order of a year would get. */
 export async function nextOrderNumber(db: Reader, unitId: string, year: number): Promise<number> {
-  const register = await registerOf(db, {provinceId: unitId, code: orderRegister}, year)
-  return Math.max(register?.lastNumber ?? 0, ...(await outsideDocuments(db, unitId, year)).keys()) + 1
+  const register = await findRegisterForYear(db, {provinceId: unitId, code: orderRegister}, year)
+  return Math.max(register?.lastNumber ?? 0, ...(await loadProvinceOutsideDocuments(db, unitId, year)).keys()) + 1
 }
 
 /** The province whose registers an ability may edit; null where there is none. */
-export async function editableProvince(db: Reader, ability: Ability): Promise<string | null> {
+export async function findEditableRegisterProvince(db: Reader, ability: Ability): Promise<string | null> {
   const provinces = db
     .selectFrom('unit')
     .select('id as unitId')

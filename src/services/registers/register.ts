@@ -5,7 +5,7 @@ export const registersPath = '/registers'
 export const registerPath = (id: string): string => `${registersPath}/${id}`
 
 /** The kinds every province starts with; an office can add its own. */
-export const firstKinds = [
+export const defaultRegisterKinds = [
   {code: 'order', nameTh: 'คำสั่งจังหวัด', nameEn: 'Orders of the province'},
   {code: 'announcement', nameTh: 'ประกาศจังหวัด', nameEn: 'Announcements of the province'},
   {code: 'letter', nameTh: 'หนังสือส่งออก', nameEn: 'Outgoing letters'},
@@ -27,17 +27,17 @@ export const letterRegister = 'letter'
 export const registerYear = (day: Day): number => yearOf(day) + buddhistOffset
 
 /** The number as written on the document: `12/2570`. Earlier versions stored some numbers together with their year. */
-export const writtenNumber = ({number, year}: {number: number | string; year: number}): string =>
+export const formatDocumentNumber = ({number, year}: {number: number | string; year: number}): string =>
   String(number).endsWith(`/${year}`) ? String(number) : `${number}/${year}`
 
 /** The range of years allowed in a document's number. */
-export const paperYears = {from: 2480, to: 2700}
+export const documentYearRange = {from: 2480, to: 2700}
 
 /**
  * Parses a typed document number, such as `ที่ ๒๔๕/๒๕๗๐`. What follows the last slash belongs to the number unless it
  * can be a year, as in `มท 0208/145`.
  */
-export function readPaperNumber(text: string): {number: string; year: number | null} {
+export function parseDocumentNumber(text: string): {number: string; year: number | null} {
   const typed = plainNumber(text)
     .replace(/^(?:เลข)?ที่ ?(?=.)/, '')
     .replace(/ ?\/ ?/g, '/')
@@ -46,11 +46,11 @@ export function readPaperNumber(text: string): {number: string; year: number | n
   const offsets = /^\d+$/.test(number) ? [0, buddhistOffset, 2500] : [0]
   const year = offsets
     .map((offset) => Number(end) + offset)
-    .find((each) => each >= paperYears.from && each <= paperYears.to)
+    .find((each) => each >= documentYearRange.from && each <= documentYearRange.to)
   return year === undefined ? {number: typed, year: null} : {number, year}
 }
 
 const bareIssuer = (name: string): string => searchText(name).replace(/^(คำสั่ง)?(ผู้ว่าราชการ)?(จังหวัด|จ\.)?/, '')
 
 /** Returns whether two issuer names mean the same office. A governor and their province count as the same issuer. */
-export const sameIssuer = (a: string, b: string): boolean => bareIssuer(a) === bareIssuer(b)
+export const isSameIssuer = (a: string, b: string): boolean => bareIssuer(a) === bareIssuer(b)

@@ -1,10 +1,10 @@
 // Indexes manually entered and reserved register numbers for search. A number that belongs to a record is found through
 // that record.
 import {canSome, type Reader, visible} from '#core'
-import {indexed} from '#services/search'
-import {registerPath, writtenNumber} from './register.ts'
+import {createIndexedSource} from '#services/search'
+import {registerPath, formatDocumentNumber} from './register.ts'
 
-const numbers = indexed({
+const numbers = createIndexedSource({
   kind: 'letters',
   part: 1,
   table: 'registerNumber',
@@ -18,13 +18,13 @@ const numbers = indexed({
       .where('registerNumber.state', '<>', 'released'),
   follows: {Register: 'registerNumber.registerId'},
   writtenAt: 'registerNumber.recordedAt',
-  texts: (row) => [writtenNumber(row), row.label],
+  texts: (row) => [formatDocumentNumber(row), row.label],
   day: ({takenOn}) => takenOn,
   may: (ability) => canSome(ability, 'read', 'Register'),
   readable: (ability) => visible(ability, 'read', 'Register', 'register'),
   show: (row, _, lang) => ({
     href: `${registerPath(row.registerId)}?below=${row.number + 1}`,
-    title: `${writtenNumber(row)} ${row.label}`,
+    title: `${formatDocumentNumber(row)} ${row.label}`,
     under: lang === 'th' ? row.nameTh : row.nameEn,
   }),
 })

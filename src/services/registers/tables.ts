@@ -45,9 +45,9 @@ export type RegisterTable = {
 export type NumberState = 'taken' | 'reserved' | 'released'
 
 /** How a number was given: as the next one, from a reservation, after it had been skipped, or by e-saraban. */
-export type NumberManner = 'next' | 'reserved' | 'back-filled' | 'external'
+export type NumberIssueMethod = 'next' | 'reserved' | 'back-filled' | 'external'
 
-type Taken = {
+type NumberAssignment = {
   subject: string | null
   subjectId: string | null
   /** The subject of the numbered document, or the purpose of the reservation. */
@@ -57,17 +57,17 @@ type Taken = {
   recordedByName: string
 }
 
-export type RegisterNumberTable = Taken & {
+export type RegisterNumberTable = NumberAssignment & {
   id: string
   registerId: string
   unitId: string
   number: number
   state: NumberState
-  manner: NumberManner
+  manner: NumberIssueMethod
   reason: string | null
   reservedBy: string | null
   version: number
 }
 
 /** A number of another office's register, as written on its document. */
-export type RegisterOutsideTable = Taken & {id: string; unitId: string; issuer: string; year: number; number: string}
+export type RegisterOutsideTable = NumberAssignment & {id: string; unitId: string; issuer: string; year: number; number: string}

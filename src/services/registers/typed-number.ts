@@ -3,10 +3,10 @@
 import type {Deps, Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import {type Holder, recordOutsideNumber, type Which} from './number.actions.ts'
-import {outsideDocumentsIn} from './outside.store.ts'
-import {hasNumbers, numberIn, provinceName, registerOf} from './register.store.ts'
-import {readPaperNumber, registerYear, writtenNumber} from './register.ts'
+import {type NumberedDocument, recordOutsideNumber, type RegisterKey} from './number.actions.ts'
+import {loadRegisterOutsideDocuments} from './outside.store.ts'
+import {hasRegisterEntries, findRegisterNumber, provinceName, findRegisterForYear} from './register.store.ts'
+import {parseDocumentNumber, registerYear, formatDocumentNumber} from './register.ts'
 
 /**
  * A manually entered document number and date. `cited` means that the document was issued outside Mukda, so the
@@ -15,7 +15,7 @@ import {readPaperNumber, registerYear, writtenNumber} from './register.ts'
 type TypedNumber = {text: string; on: Day; cited?: true}
 
 function runningNumber({text, on}: TypedNumber) {
-  const {number, year} = readPaperNumber(text.replace(/^(?:คำสั่ง|ประกาศ)(?:จังหวัด[ก-๎]*)?\s*/, ''))
+  const {number, year} = parseDocumentNumber(text.replace(/^(?:คำสั่ง|ประกาศ)(?:จังหวัด[ก-๎]*)?\s*/, ''))
   return /^\d{1,6}$/.test(number) ? {number: Number(number), year: year ?? registerYear(on)} : null
 }
 
@@ -29,32 +29,32 @@ const maxUsualGap = 500
  * Returns a confirmation question if a number is far above the register's last number, because numbering would continue
  * from there.
  */
-export async function numberGapQuestions(db: Reader, which: Which, number: number, on: Day): Promise<Message[]> {
-  const last = (await registerOf(db, which, registerYear(on)))?.lastNumber ?? 0
+export async function numberGapQuestions(db: Reader, registerKey: RegisterKey, number: number, on: Day): Promise<Message[]> {
+  const last = (await findRegisterForYear(db, registerKey, registerYear(on)))?.lastNumber ?? 0
   return number > last + maxUsualGap ? [{key: 'register.farAhead', values: {number, last}}] : []
 }
 
 /** Returns a problem if another document has the number. The message does not name that document. */
-export async function typedNumberProblem(db: Reader, which: Which, typed: TypedNumber): Promise<Message | null> {
+export async function validateTypedNumber(db: Reader, registerKey: RegisterKey, typed: TypedNumber): Promise<Message | null> {
   const running = runningNumber(typed)
-  const register = running && (await registerOf(db, which, running.year))
+  const register = running && (await findRegisterForYear(db, registerKey, running.year))
   if (!running || !register) return null
   const next = register.lastNumber + 1
-  const values = {number: writtenNumber(running), next: writtenNumber({number: next, year: running.year})}
-  const entry = await numberIn(db, register.id, running.number)
-  const holder = entry?.state === 'taken' ? entry : (await outsideDocumentsIn(db, register)).get(running.number)
+  const values = {number: formatDocumentNumber(running), next: formatDocumentNumber({number: next, year: running.year})}
+  const entry = await findRegisterNumber(db, register.id, running.number)
+  const holder = entry?.state === 'taken' ? entry : (await loadRegisterOutsideDocuments(db, register)).get(running.number)
   const isSameDocument = typed.cited && !entry?.subject && holder?.takenOn === typed.on
   if (!holder || isSameDocument) return null
   return {key: typed.cited ? 'register.problem.givenCited' : 'register.problem.givenTyped', values}
 }
 
 /** Returns a confirmation question if an entered number is far above the last number of a register that is in use. */
-export async function typedNumberQuestions(db: Reader, which: Which, typed: TypedNumber): Promise<Message[]> {
+export async function typedNumberQuestions(db: Reader, registerKey: RegisterKey, typed: TypedNumber): Promise<Message[]> {
   const running = runningNumber(typed)
-  const register = running && (await registerOf(db, which, running.year))
+  const register = running && (await findRegisterForYear(db, registerKey, running.year))
   if (!running || !register || running.number <= register.lastNumber + maxUsualGap) return []
   // A register without entries cannot know how far the office's own numbering has reached.
-  if (!(await hasNumbers(db, register.id))) return []
+  if (!(await hasRegisterEntries(db, register.id))) return []
   const values = {number: running.number, last: register.lastNumber}
   return [{key: typed.cited ? 'register.farAheadCited' : 'register.farAhead', values}]
 }
@@ -67,7 +67,7 @@ export async function recordTypedOrderNumber(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
   {provinceId, text}: {provinceId: string; text: string},
-  holder: Holder,
+  holder: NumberedDocument,
 ): Promise<void> {
   const running = runningNumber({text, on: holder.on})
   if (!running) return

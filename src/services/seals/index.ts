@@ -1,8 +1,8 @@
 // Creates and distributes seals (signed checkpoints) of the audit trail, and verifies the trail against them.
 import type {Deps, Module} from '#core'
-import {keepSealing} from './seal.actions.ts'
-import {mailSeal, verifyNow} from './seal.jobs.ts'
-import {readableIds, recipients, sealsPath, verifyJob} from './seal.store.ts'
+import {startPeriodicSealing} from './seal.actions.ts'
+import {verifyAndMailSeal, runTrailVerification} from './seal.jobs.ts'
+import {readableSealSubjectIds, sealRecipients, sealsPath, verifyTrailJob} from './seal.store.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -13,9 +13,9 @@ declare module '#core' {
 }
 
 export {leafText} from './leaves.ts'
-export {retireSigningKeys, sealLineAfter, sealTrail} from './seal.actions.ts'
-export {longestSealText, readSeal, sealText} from './seal.ts'
-export {isKnownSeal, type Verification, verifyTrail} from './verify.ts'
+export {retireSigningKeys, getCoveringSealLine, sealTrail} from './seal.actions.ts'
+export {maxSealTextLength, parseSealReference, sealText} from './seal.ts'
+export {isKnownSeal, type TrailVerification, verifyTrail} from './verify.ts'
 
 const stops = new WeakMap<Deps, () => Promise<void>>()
 
@@ -30,13 +30,13 @@ export const seals: Module = {
     if (has('governor')) allow('name', 'SealRecipient')
   },
   records: {
-    ...recipients.record,
-    Seal: {label: 'seal.title', messages: 'seal', href: () => sealsPath, readable: readableIds('Seal')},
+    ...sealRecipients.record,
+    Seal: {label: 'seal.title', messages: 'seal', href: () => sealsPath, readable: readableSealSubjectIds('Seal')},
   },
   jobs: {
-    [verifyJob]: verifyNow,
-    'trail.mail-seal': mailSeal,
+    [verifyTrailJob]: runTrailVerification,
+    'trail.mail-seal': verifyAndMailSeal,
   },
-  start: async (deps) => void stops.set(deps, keepSealing(deps)),
+  start: async (deps) => void stops.set(deps, startPeriodicSealing(deps)),
   stop: async (deps) => stops.get(deps)?.(),
 }

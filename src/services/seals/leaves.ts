@@ -1,40 +1,40 @@
 // The leaves of a seal's Merkle tree: each event's id and a digest that reveals nothing about the event.
 import {hash} from 'node:crypto'
-import {type Database, eventContent, eventMac} from '#core'
-import {type Keys, openBytes, readJson, sealBytes} from '#lib'
+import {type Database, serialiseEvent, eventMac} from '#core'
+import {type Keys, unsealBytes, readJson, sealBytes} from '#lib'
 import {merkleRoot} from './merkle.ts'
 
 export type StoredEvent = Database['event']
 
-export type Leaf = {id: string; digest: string}
+export type SealLeaf = {id: string; digest: string}
 
 /**
  * Builds an event's leaf. The event's MAC salts the digest, so that an outsider cannot confirm a guess about the
  * content.
  */
-export const leafOf = (event: StoredEvent): Leaf => ({
+export const buildSealLeaf = (event: StoredEvent): SealLeaf => ({
   id: event.id,
-  digest: hash('sha256', `${eventContent(event)}\0${event.mac ?? '\x01'}`),
+  digest: hash('sha256', `${serialiseEvent(event)}\0${event.mac ?? '\x01'}`),
 })
 
-export const hasTrueMac = (keys: Keys, event: StoredEvent): boolean =>
-  event.mac !== null && event.mac === eventMac(keys, event.id, eventContent(event))
+export const hasValidEventMac = (keys: Keys, event: StoredEvent): boolean =>
+  event.mac !== null && event.mac === eventMac(keys, event.id, serialiseEvent(event))
 
-export const leafText = ({id, digest}: Leaf): string => `${id} ${digest}`
+export const leafText = ({id, digest}: SealLeaf): string => `${id} ${digest}`
 
-export const rootOf = (leaves: readonly Leaf[]): string => merkleRoot(leaves.map(leafText))
+export const calculateLeavesRoot = (leaves: readonly SealLeaf[]): string => merkleRoot(leaves.map(leafText))
 
 /**
  * Truncates a digest for storage. The Merkle root proves that the trail changed; the short digest only has to locate
  * the change.
  */
-const shortened = (digest: string) => digest.slice(0, 16)
+const truncateDigest = (digest: string) => digest.slice(0, 16)
 
-export const encryptLeaves = (keys: Keys, number: number, leaves: readonly Leaf[]): Buffer =>
+export const encryptLeaves = (keys: Keys, number: number, leaves: readonly SealLeaf[]): Buffer =>
   sealBytes(
     keys.field,
     `trail seal ${number}`,
-    Buffer.from(JSON.stringify(leaves.map(({id, digest}) => [id, shortened(digest)]))),
+    Buffer.from(JSON.stringify(leaves.map(({id, digest}) => [id, truncateDigest(digest)]))),
   )
 
 /**
@@ -43,22 +43,22 @@ export const encryptLeaves = (keys: Keys, number: number, leaves: readonly Leaf[
  */
 export function decryptLeaves(keys: Keys, number: number, encrypted: Uint8Array): Map<string, string> | null {
   try {
-    return new Map(readJson<[string, string][]>(openBytes(keys.field, `trail seal ${number}`, encrypted).toString()))
+    return new Map(readJson<[string, string][]>(unsealBytes(keys.field, `trail seal ${number}`, encrypted).toString()))
   } catch {
     return null
   }
 }
 
-export type Difference = {event: string; problem: 'altered' | 'removed' | 'inserted' | 'reordered'}
+export type SealedEventDifference = {event: string; problem: 'altered' | 'removed' | 'inserted' | 'reordered'}
 
 /**
  * Compares the current leaves with the sealed digests. An event counts as reordered if its digest was sealed under
  * another id, which no longer has that digest.
  */
-export function differences(sealed: ReadonlyMap<string, string>, leaves: readonly Leaf[]): Difference[] {
-  const present = new Map(leaves.map(({id, digest}) => [id, shortened(digest)]))
+export function compareSealedLeaves(sealed: ReadonlyMap<string, string>, leaves: readonly SealLeaf[]): SealedEventDifference[] {
+  const present = new Map(leaves.map(({id, digest}) => [id, truncateDigest(digest)]))
   const displaced = new Set([...sealed].flatMap(([id, digest]) => (present.get(id) === digest ? [] : digest)))
-  const found: Difference[] = []
+  const found: SealedEventDifference[] = []
   for (const [event, digest] of present)
     if (sealed.get(event) !== digest)
       found.push({event, problem: displaced.has(digest) ? 'reordered' : sealed.has(event) ? 'altered' : 'inserted'})

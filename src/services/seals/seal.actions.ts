@@ -1,22 +1,22 @@
 // Creates seals of the audit trail, outside the transactions that write events, so that no writer waits for a seal.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
-import {type Deps, isRestoring, type Tx, tryAgain} from '#core'
-import {hasClockLeapt, idsOf, requireTrustedClock} from '#lib'
-import {encryptLeaves, hasTrueMac, leafOf, rootOf, type StoredEvent} from './leaves.ts'
+import {type Deps, isRestoring, type Tx, retryOnLockConflict} from '#core'
+import {hasClockLeapt, pluckIds, requireTrustedClock} from '#lib'
+import {encryptLeaves, hasValidEventMac, buildSealLeaf, calculateLeavesRoot, type StoredEvent} from './leaves.ts'
 import {
-  batchSize,
+  sealBatchSize,
   eventsBetween,
   eventsWithIds,
   firstSealAfter,
   insertSeal,
-  keyRetired,
+  keyRetiredEventType,
   newestSeal,
   sealByNumber,
-  sealedLate,
+  loadLateSealedIds,
   signingKeys,
 } from './seal.store.ts'
-import {noPrevious, publicKeyOf, type Seal, sealHash, sealLine, sealMac, signSeal} from './seal.ts'
+import {noPreviousSealHash, deriveSealPublicKey, type Seal, sealHash, sealLine, sealMac, signSeal} from './seal.ts'
 import type {SealRow} from './tables.ts'
 
 type SealDeps = Pick<Deps, 'db' | 'keys'>
@@ -29,24 +29,24 @@ async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, event
   requireTrustedClock()
   // Use the real system time, as event ids do, even if Mukda is configured to assume another date.
   const sealedAt = new Date().toISOString()
-  const leaves = events.map(leafOf)
+  const leaves = events.map(buildSealLeaf)
   const seal = signSeal(keys, {
     number: (last?.number ?? 0) + 1,
     events: (last?.events ?? 0) + events.length,
     sealedAt,
     since: last?.since ?? sealedAt,
-    root: rootOf(leaves),
-    previous: last ? sealHash(last) : noPrevious,
+    root: calculateLeavesRoot(leaves),
+    previous: last ? sealHash(last) : noPreviousSealHash,
   })
   const row = {
     ...seal,
     lastEventId: (isLate ? last?.lastEventId : events.at(-1)?.id) ?? '',
-    lateIds: isLate ? JSON.stringify(idsOf(events)) : null,
+    lateIds: isLate ? JSON.stringify(pluckIds(events)) : null,
     leaves: encryptLeaves(keys, seal.number, leaves),
-    mac: events.every((event) => hasTrueMac(keys, event)) ? sealMac(keys, seal) : null,
+    mac: events.every((event) => hasValidEventMac(keys, event)) ? sealMac(keys, seal) : null,
   }
   try {
-    await tryAgain(() => insertSeal(db, row))
+    await retryOnLockConflict(() => insertSeal(db, row))
     return true
   } catch (error) {
     if (await sealByNumber(db, seal.number)) return false
@@ -55,11 +55,11 @@ async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, event
 }
 
 /** Seals the events up to a timestamp in milliseconds. Safe to run in several processes at once. */
-export async function sealUntil(deps: SealDeps, time: number, signal?: AbortSignal): Promise<void> {
+export async function sealEventsUntil(deps: SealDeps, time: number, signal?: AbortSignal): Promise<void> {
   // Do not seal during a restore, which inserts the backup's own seals after its events.
   while (!signal?.aborted && !hasClockLeapt() && !(await isRestoring(deps.db))) {
     const last = await newestSeal(deps.db)
-    const events = await eventsBetween(deps.db, last?.lastEventId ?? '', encodeTime(time + 1), batchSize)
+    const events = await eventsBetween(deps.db, last?.lastEventId ?? '', encodeTime(time + 1), sealBatchSize)
     if (events.length === 0) return
     await appendSeal(deps, last, events)
     await nextTurn()
@@ -72,7 +72,7 @@ export async function sealUntil(deps: SealDeps, time: number, signal?: AbortSign
  */
 export async function sealTrail(deps: SealDeps): Promise<Seal> {
   requireTrustedClock()
-  await sealUntil(deps, Date.now())
+  await sealEventsUntil(deps, Date.now())
   const seal = await newestSeal(deps.db)
   if (seal) return seal
   await appendSeal(deps, undefined, [])
@@ -80,15 +80,15 @@ export async function sealTrail(deps: SealDeps): Promise<Seal> {
 }
 
 /** Seals the events that a verification has found to be genuine, but committed late. */
-export async function sealLate(deps: SealDeps, ids: readonly string[]): Promise<void> {
+export async function sealLateEvents(deps: SealDeps, ids: readonly string[]): Promise<void> {
   for (let at = 0; at < ids.length; ) {
     const last = await newestSeal(deps.db)
-    const sealed = await sealedLate(deps.db, last?.number ?? 0)
+    const sealed = await loadLateSealedIds(deps.db, last?.number ?? 0)
     const events = await eventsWithIds(
       deps.db,
-      ids.slice(at, at + batchSize).filter((id) => !sealed.has(id)),
+      ids.slice(at, at + sealBatchSize).filter((id) => !sealed.has(id)),
     )
-    if (events.length === 0 || (await appendSeal(deps, last, events, true))) at += batchSize
+    if (events.length === 0 || (await appendSeal(deps, last, events, true))) at += sealBatchSize
   }
 }
 
@@ -96,7 +96,7 @@ export async function sealLate(deps: SealDeps, ids: readonly string[]): Promise<
  * Returns the printable short form of the first seal that covers this id, creating the seal if needed. Returns null
  * instead of creating a seal inside a transaction or after a clock jump.
  */
-export async function sealLineAfter(deps: SealDeps, id: string): Promise<string | null> {
+export async function getCoveringSealLine(deps: SealDeps, id: string): Promise<string | null> {
   const known = await firstSealAfter(deps.db, id)
   if (known) return sealLine(known)
   if (hasClockLeapt() || (deps.db as {isTransaction?: boolean}).isTransaction) return null
@@ -110,10 +110,10 @@ export async function sealLineAfter(deps: SealDeps, id: string): Promise<string 
  */
 export async function retireSigningKeys(tx: Tx, {keys}: SealDeps): Promise<void> {
   for (const {publicKey} of await signingKeys(tx.db))
-    if (publicKey !== publicKeyOf(keys)) tx.record({type: keyRetired, subject: 'Seal', subjectId: publicKey})
+    if (publicKey !== deriveSealPublicKey(keys)) tx.record({type: keyRetiredEventType, subject: 'Seal', subjectId: publicKey})
 }
 
-const everyMs = 10 * 60_000
+const sealIntervalMs = 10 * 60_000
 /** Events younger than this are left for the next seal, because earlier events may still be in open transactions. */
 const settledMs = 30_000
 
@@ -121,14 +121,14 @@ const settledMs = 30_000
  * Seals the trail soon after startup and then every ten minutes, aligned to the clock so that several processes create
  * no extra seals. Returns a function that stops the timer.
  */
-export function keepSealing(deps: Deps): () => Promise<void> {
+export function startPeriodicSealing(deps: Deps): () => Promise<void> {
   const closing = new AbortController()
   let running = Promise.resolve()
   let timer = setTimeout(tick, settledMs).unref()
   function tick() {
-    timer = setTimeout(tick, everyMs - (Date.now() % everyMs)).unref()
+    timer = setTimeout(tick, sealIntervalMs - (Date.now() % sealIntervalMs)).unref()
     running = running
-      .then(() => sealUntil(deps, Date.now() - settledMs, closing.signal))
+      .then(() => sealEventsUntil(deps, Date.now() - settledMs, closing.signal))
       .catch((err) => deps.log.error({err}, 'sealing the trail'))
   }
   return () => {

@@ -1,13 +1,13 @@
-import {canSome, type Deps, historyOf, isDuplicate, type Reasoned, translator} from '#core'
+import {canSome, type Deps, loadRecordEvents, isDuplicateKeyError, type ReasonOnlyInput, translator} from '#core'
 import {forbidden, invalidField} from '#lib'
-import {planJob} from '#services/jobs'
-import {addressField, hasMail, queueMail} from '#services/mail'
+import {scheduleJob} from '#services/jobs'
+import {mailAddressField, isMailEnabled, queueMail} from '#services/mail'
 import {type Ctx, field, formGroup, loadById, pageHead, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
 import {sealTrail} from './seal.actions.ts'
-import {type Verified, verdictOf} from './seal.jobs.ts'
-import {allRecipients, newestSeal, recipients, sealsPath, verifications, verifyJob} from './seal.store.ts'
-import {longestSealText, readSeal, sealFileName, sealLine, sealText} from './seal.ts'
+import {type TrailVerificationSummary, trailVerificationMessage} from './seal.jobs.ts'
+import {listSealRecipients, newestSeal, sealRecipients, sealsPath, trailVerificationSubject, verifyTrailJob} from './seal.store.ts'
+import {maxSealTextLength, parseSealReference, sealFileName, sealLine, sealText} from './seal.ts'
 import {isKnownSeal} from './verify.ts'
 
 const recipientPath = (id: string) => `${sealsPath}/recipients/${id}`
@@ -21,8 +21,8 @@ async function sealsPage(ctx: Ctx, deps: Deps) {
   const {ability} = requireReader(ctx)
   const t = translatorFor(ctx)
   const seal = await newestSeal(deps.db)
-  const [last] = await historyOf(deps.db, verifications.subject, verifications.subjectId, 1)
-  const verified = last?.payload?.after as Verified | undefined
+  const [last] = await loadRecordEvents(deps.db, trailVerificationSubject.subject, trailVerificationSubject.subjectId, 1)
+  const verified = last?.payload?.after as TrailVerificationSummary | undefined
   const mayName = canSome(ability, 'edit', 'SealRecipient')
   return {
     ...pageHead(t('seal.title'), {label: t('trail.title'), href: '/trail'}),
@@ -32,7 +32,7 @@ async function sealsPage(ctx: Ctx, deps: Deps) {
         ? {
             at: last.at,
             tone: verified.problems === 0 ? 'good' : 'attention',
-            title: t(verdictOf(verified).key, verdictOf(verified).values),
+            title: t(trailVerificationMessage(verified).key, trailVerificationMessage(verified).values),
             text: verified.problems === 0 ? null : t('seal.whatToDo'),
             items: verified.differences.map((each) => {
               const [problem, event] = each.split(' ')
@@ -40,9 +40,9 @@ async function sealsPage(ctx: Ctx, deps: Deps) {
             }),
           }
         : null,
-    hasMail: hasMail(deps),
+    hasMail: isMailEnabled(deps),
     add: mayName ? recipientPath('new') : null,
-    recipients: (await allRecipients(deps.db)).map(({id, name, address, namedIn, namedOn}) => ({
+    recipients: (await listSealRecipients(deps.db)).map(({id, name, address, namedIn, namedOn}) => ({
       name,
       address,
       namedIn,
@@ -52,16 +52,16 @@ async function sealsPage(ctx: Ctx, deps: Deps) {
   }
 }
 
-const recipientWithdrawal = recipients.withdrawal({
+const recipientWithdrawal = sealRecipients.withdrawal({
   action: 'edit',
   version: 'none',
-  async apply(tx, recipient, {reason}: Reasoned, {deps}) {
-    await recipients.remove(tx, recipient, 'removed', {reason})
+  async apply(tx, recipient, {reason}: ReasonOnlyInput, {deps}) {
+    await sealRecipients.remove(tx, recipient, 'removed', {reason})
     // Notify the removed recipient, because anyone planning to rewrite the trail would first stop the seals from being
     // sent.
     const t = translator('th')
     const text = t('seal.mail.removed', {name: tx.actor.name})
-    if (hasMail(deps))
+    if (isMailEnabled(deps))
       await queueMail(tx, deps, {to: {address: recipient.address}, subject: t('seal.mail.subjectRemoved'), text})
   },
 })
@@ -78,15 +78,15 @@ export function sealRoutes(router: Routes, deps: Deps): void {
   form('verify', {
     path: `${sealsPath}/verification`,
     load: requireReader,
-    fields: {seal: field.textarea(longestSealText, {optional: true, rows: 8, help: true})},
+    fields: {seal: field.textarea(maxSealTextLength, {optional: true, rows: 8, help: true})},
     async check({seal}) {
       if (!seal) return []
-      const reference = readSeal(seal)
+      const reference = parseSealReference(seal)
       if (!reference) return [problemAt('seal', 'seal.problem.unreadable')]
       return (await isKnownSeal(deps.db, reference)) ? [] : [problemAt('seal', 'seal.problem.unknown')]
     },
     async handle({actor: {accountId}}, {seal}) {
-      return {seal, job: await planJob(deps.db, {kind: verifyJob, accountId, slot: `verify trail ${accountId}`})}
+      return {seal, job: await scheduleJob(deps.db, {kind: verifyTrailJob, accountId, slot: `verify trail ${accountId}`})}
     },
     redirect: ({job}) => `/jobs/${job}`,
     flash: ({seal}) => (seal ? 'seal.form.verify.said' : null),
@@ -99,7 +99,7 @@ export function sealRoutes(router: Routes, deps: Deps): void {
     },
     fields: {
       name: field.text(200, {help: true}),
-      address: addressField,
+      address: mailAddressField,
       namedIn: field.text(200, {optional: true}),
       namedOn: field.actDay(),
     },
@@ -108,14 +108,14 @@ export function sealRoutes(router: Routes, deps: Deps): void {
     check: ({namedOn}) =>
       namedOn && namedOn > deps.clock.today() ? [problemAt('namedOn', 'seal.problem.future')] : [],
     run: (tx, _, input) =>
-      recipients.add(tx, 'edit', input).catch((error) => {
-        throw isDuplicate(error) ? invalidField('address', 'seal.problem.twice') : error
+      sealRecipients.add(tx, 'edit', input).catch((error) => {
+        throw isDuplicateKeyError(error) ? invalidField('address', 'seal.problem.twice') : error
       }),
     created: true,
   })
   form('remove', {
     path: `${recipientPath(':id')}/removal`,
-    load: loadById(deps, recipients, 'edit'),
+    load: loadById(deps, sealRecipients, 'edit'),
     ...withdrawalForm(deps, recipientWithdrawal),
     lead: ({name}) => ({name}),
     fields: {reason: field.textarea(1000, {rows: 2})},

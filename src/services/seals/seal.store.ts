@@ -3,32 +3,32 @@ import {canSome, type Deps, entity, type Reader, type RecordKind} from '#core'
 import type {SealRow, SealTable} from './tables.ts'
 
 export const sealsPath = '/seals'
-export const verifyJob = 'trail.verify'
-export const batchSize = 1000
-export const keyRetired = 'trail.key.retired'
+export const verifyTrailJob = 'trail.verify'
+export const sealBatchSize = 1000
+export const keyRetiredEventType = 'trail.key.retired'
 
 /** The audit trail subject under which verification results are recorded. */
-export const verifications = {subject: 'Seal', subjectId: 'verification'}
+export const trailVerificationSubject = {subject: 'Seal', subjectId: 'verification'}
 
 /**
  * Builds the query for a subject's readable ids. The ids come from the events, so that a removed recipient's history
  * stays visible in the trail.
  */
-export const readableIds =
+export const readableSealSubjectIds =
   (subject: string): RecordKind['readable'] =>
   (db, ability) =>
     canSome(ability, 'read', 'Seal')
       ? db.selectFrom('event').select('subjectId as id').where('subject', '=', subject)
       : null
 
-export const recipients = entity('sealRecipient', {
+export const sealRecipients = entity('sealRecipient', {
   subject: 'SealRecipient',
   event: 'trail.recipient',
   name: 'name',
-  page: {label: 'seal.recipient', messages: 'seal', href: () => sealsPath, readable: readableIds('SealRecipient')},
+  page: {label: 'seal.recipient', messages: 'seal', href: () => sealsPath, readable: readableSealSubjectIds('SealRecipient')},
 })
 
-export const allRecipients = (db: Reader) => db.selectFrom('sealRecipient').selectAll().orderBy('id').execute()
+export const listSealRecipients = (db: Reader) => db.selectFrom('sealRecipient').selectAll().orderBy('id').execute()
 
 const seals = (db: Reader) =>
   db
@@ -74,10 +74,10 @@ export const leavesOfSeal = async (db: Reader, number: number): Promise<Uint8Arr
  * Extracts the ids of a seal's late events. Avoids `JSON.parse`, because verification must continue even if the column
  * is corrupt.
  */
-export const lateIdsOf = ({lateIds}: Pick<SealRow, 'lateIds'>): string[] =>
-  lateIds?.match(/\w{26}/g)?.slice(0, batchSize) ?? []
+export const parseLateEventIds = ({lateIds}: Pick<SealRow, 'lateIds'>): string[] =>
+  lateIds?.match(/\w{26}/g)?.slice(0, sealBatchSize) ?? []
 
-export async function sealedLate(db: Reader, last: number): Promise<Set<string>> {
+export async function loadLateSealedIds(db: Reader, last: number): Promise<Set<string>> {
   const rows = await db
     .selectFrom('trailSeal')
     .select('lateIds')
@@ -85,7 +85,7 @@ export async function sealedLate(db: Reader, last: number): Promise<Set<string>>
     .where('number', '>', 0)
     .where('number', '<=', last)
     .execute()
-  return new Set(rows.flatMap(lateIdsOf))
+  return new Set(rows.flatMap(parseLateEventIds))
 }
 
 /**
@@ -109,4 +109,4 @@ export const eventsWithIds = async (db: Reader, ids: string[]) =>
 
 export const signingKeys = (db: Reader) => db.selectFrom('trailSeal').select('publicKey').distinct().execute()
 
-export const retirements = (db: Reader) => db.selectFrom('event').selectAll().where('type', '=', keyRetired).execute()
+export const listKeyRetirementEvents = (db: Reader) => db.selectFrom('event').selectAll().where('type', '=', keyRetiredEventType).execute()

@@ -1,6 +1,6 @@
 // A seal as text, and its signature. `bin/verify-trail.mjs` reads the same format, which docs/reference/seals.md describes.
 import {createPrivateKey, createPublicKey, hash, type KeyObject, sign, verify} from 'node:crypto'
-import {blindIndex, cacheFor, type Keys, keyFor} from '#lib'
+import {blindIndex, createObjectCache, type Keys, derivePurposeKey} from '#lib'
 import {arabicDigits} from '#thai'
 
 export type Seal = {
@@ -20,7 +20,7 @@ export type Seal = {
 /** Identifies a seal and, through the hash chain, all earlier seals. */
 export type SealReference = {number: number; hash: string}
 
-export const noPrevious = '0'.repeat(64)
+export const noPreviousSealHash = '0'.repeat(64)
 
 const signedText = (seal: Omit<Seal, 'signature'>): string => `mukda-seal ${seal.number}
 events: ${seal.events}
@@ -42,50 +42,50 @@ export const sealLine = (seal: Seal): string => `mukda-seal ${seal.number} ${sea
 
 export const sealFileName = ({number}: Seal): string => `mukda-seal-${number}.txt`
 
-export const longestSealText = 20_000
+export const maxSealTextLength = 20_000
 
-const whole =
+const fullSealPattern =
   /mukda-seal(\d{1,9})events:(\d{1,10})sealed-at:(.{24})sealed-since:(.{24})root:(\w{64})previous:(\w{64})key:(.{43})signature:(.{86})/
-const short = /mukda-seal[\s>]+(\d{1,9})\s((?:[\s>]*[\da-f]){64})(?![\da-f])/i
+const shortSealPattern = /mukda-seal[\s>]+(\d{1,9})\s((?:[\s>]*[\da-f]){64})(?![\da-f])/i
 const withoutLayout = (text: string) => text.replace(/[\s>]/g, '')
 
 /** Parses a seal in its full or short form, even from a quoted or line-wrapped email. */
-export function readSeal(input: string): SealReference | null {
-  if (input.length > longestSealText) return null
+export function parseSealReference(input: string): SealReference | null {
+  if (input.length > maxSealTextLength) return null
   // Remove the NUL characters that appear when a UTF-16 file from Notepad is read as UTF-8.
   const text = arabicDigits(input).replace(/[\0\p{Cf}]/gu, '')
-  const found = whole.exec(withoutLayout(text))
+  const found = fullSealPattern.exec(withoutLayout(text))
   if (found) {
     const [, number, events, sealedAt = '', since = '', root = '', previous = '', publicKey = '', signature = ''] =
       found
     const seal = {number: Number(number), events: Number(events), sealedAt, since, root, previous, publicKey, signature}
     return {number: seal.number, hash: sealHash(seal)}
   }
-  const [, number, digits] = short.exec(text) ?? []
+  const [, number, digits] = shortSealPattern.exec(text) ?? []
   return digits ? {number: Number(number), hash: withoutLayout(digits).toLowerCase()} : null
 }
 
 /** What PKCS #8 puts before the 32 bytes of an Ed25519 key. */
 const pkcs8Head = Buffer.from('302e020100300506032b657004220420', 'hex')
-const cachedKey = cacheFor<Keys, KeyObject>(1)
+const cachedKey = createObjectCache<Keys, KeyObject>(1)
 
-const privateKeyOf = (keys: Keys): KeyObject =>
+const deriveSealPrivateKey = (keys: Keys): KeyObject =>
   cachedKey(keys, '', () =>
-    createPrivateKey({key: Buffer.concat([pkcs8Head, keyFor(keys, 'trail seal')]), format: 'der', type: 'pkcs8'}),
+    createPrivateKey({key: Buffer.concat([pkcs8Head, derivePurposeKey(keys, 'trail seal')]), format: 'der', type: 'pkcs8'}),
   )
 
-export const publicKeyOf = (keys: Keys): string => privateKeyOf(keys).export({format: 'jwk'}).x ?? ''
+export const deriveSealPublicKey = (keys: Keys): string => deriveSealPrivateKey(keys).export({format: 'jwk'}).x ?? ''
 
 export function signSeal(keys: Keys, content: Omit<Seal, 'publicKey' | 'signature'>): Seal {
-  const unsigned = {...content, publicKey: publicKeyOf(keys)}
+  const unsigned = {...content, publicKey: deriveSealPublicKey(keys)}
   return {
     ...unsigned,
-    signature: sign(null, Buffer.from(signedText(unsigned)), privateKeyOf(keys)).toString('base64url'),
+    signature: sign(null, Buffer.from(signedText(unsigned)), deriveSealPrivateKey(keys)).toString('base64url'),
   }
 }
 
 /** Returns whether a seal's signature is valid for the public key stated in the seal. */
-export function isSigned(seal: Seal): boolean {
+export function hasValidSealSignature(seal: Seal): boolean {
   try {
     const key = createPublicKey({key: {kty: 'OKP', crv: 'Ed25519', x: seal.publicKey}, format: 'jwk'})
     return verify(null, Buffer.from(signedText(seal)), key, Buffer.from(seal.signature, 'base64url'))

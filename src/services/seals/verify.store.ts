@@ -3,7 +3,7 @@ import {cachedQuery, type Database, type Reader} from '#core'
 
 export type VerifiedEvent = Database['event'] & {salt: string | null; body: string | null}
 
-export const atOnce = 2000
+export const verificationBatchSize = 2000
 
 const eventsAfter = cachedQuery((db: Reader, {after, last}: {after: string; last: string | undefined}) =>
   db
@@ -14,11 +14,11 @@ const eventsAfter = cachedQuery((db: Reader, {after, last}: {after: string; last
     .where('event.id', '>', after)
     .$if(last !== undefined, (query) => query.where('event.id', '<=', last ?? ''))
     .orderBy('event.id')
-    .limit(sql.lit(atOnce)),
+    .limit(sql.lit(verificationBatchSize)),
 )
 
 /** The next events after an id and up to `last`, with those payloads that still exist. */
-export const nextEvents = (db: Reader, after: string, last?: string): Promise<VerifiedEvent[]> =>
+export const loadNextEventBatch = (db: Reader, after: string, last?: string): Promise<VerifiedEvent[]> =>
   eventsAfter(db, {after, last})
 
 /**
@@ -39,7 +39,7 @@ export async function unloggedRows(
 }
 
 /** Which of these events had their payload deleted by a logged disposal. */
-export async function disposedAmong(db: Reader, ids: string[]): Promise<Set<string>> {
+export async function findDisposedEventIds(db: Reader, ids: string[]): Promise<Set<string>> {
   if (ids.length === 0) return new Set()
   const rows = await db
     .selectFrom('event')
@@ -55,4 +55,4 @@ export async function disposedAmong(db: Reader, ids: string[]): Promise<Set<stri
  * Lists the events that `loadNextEventBatch` would miss, because MariaDB sorts an id that begins with a control
  * character before the empty string.
  */
-export const eventsBeforeAll = (db: Reader) => db.selectFrom('event').select('id').where('id', '<=', '').execute()
+export const listEventsBeforeEmptyId = (db: Reader) => db.selectFrom('event').select('id').where('id', '<=', '').execute()

@@ -3,27 +3,27 @@
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
 import {type Deps, pendingMigrations, type Reader} from '#core'
-import {decryptLeaves, differences, hasTrueMac, type Leaf, leafOf, rootOf, type StoredEvent} from './leaves.ts'
+import {decryptLeaves, compareSealedLeaves, hasValidEventMac, type SealLeaf, buildSealLeaf, calculateLeavesRoot, type StoredEvent} from './leaves.ts'
 import {
   eventsWithIds,
-  lateIdsOf,
+  parseLateEventIds,
   leavesOfSeal,
   newestSeal,
-  retirements,
+  listKeyRetirementEvents,
   sealByNumber,
-  sealedLate,
+  loadLateSealedIds,
   sealsUpTo,
 } from './seal.store.ts'
-import {isSigned, noPrevious, publicKeyOf, type Seal, type SealReference, sealHash, sealMac} from './seal.ts'
+import {hasValidSealSignature, noPreviousSealHash, deriveSealPublicKey, type Seal, type SealReference, sealHash, sealMac} from './seal.ts'
 import type {SealRow} from './tables.ts'
-import {atOnce, eventsBeforeAll, nextEvents} from './verify.store.ts'
-import {type Problem, type TrailProblem, unloggedRecords, verifyEvents} from './verify-events.ts'
+import {verificationBatchSize, listEventsBeforeEmptyId, loadNextEventBatch} from './verify.store.ts'
+import {type TrailVerificationIssue, type TrailProblem, unloggedRecords, verifyEvents} from './verify-events.ts'
 
-export type Verification = {
+export type TrailVerification = {
   events: number
   ok: boolean
   /** The problems found, limited to the first 100,000. */
-  problems: Problem[]
+  problems: TrailVerificationIssue[]
   /** The number of payloads deleted by a logged disposal. */
   disposed: number
   seals: number
@@ -41,13 +41,13 @@ type Options = {
   /** The modules whose records are checked for having an audit event. */
   modules?: Deps['modules']
   /** Called for each seal, with the leaves calculated from the current state of its events. */
-  onSeal?(seal: Seal, leaves: readonly Leaf[]): Promise<void> | void
+  onSeal?(seal: Seal, leaves: readonly SealLeaf[]): Promise<void> | void
 }
 
 type VerifyDeps = Pick<Deps, 'db' | 'keys'>
 
-type Walk = VerifyDeps & {
-  found: Verification
+type VerificationState = VerifyDeps & {
+  found: TrailVerification
   trustedKeys: string[]
   /**
    * The event id from which a valid MAC is required, based on the time of the first seal. Before that, a process of an
@@ -61,7 +61,7 @@ type Walk = VerifyDeps & {
   hasSeenMac: boolean
 }
 
-const mostProblems = 100_000
+const maxProblems = 100_000
 
 export async function isKnownSeal(db: Reader, {number, hash}: SealReference): Promise<boolean> {
   const stored = await sealByNumber(db, number)
@@ -71,12 +71,12 @@ export async function isKnownSeal(db: Reader, {number, hash}: SealReference): Pr
 export async function verifyTrail(
   deps: VerifyDeps,
   {against, modules = [], onSeal}: Options = {},
-): Promise<Verification> {
+): Promise<TrailVerification> {
   const {db, keys} = deps
   // Data from an earlier version is verified without migrating it.
   const pending = await pendingMigrations(db)
   const newest = pending.includes('0144-trail-seals') ? undefined : await newestSeal(db)
-  const found: Verification = {
+  const found: TrailVerification = {
     events: 0,
     ok: true,
     problems: [],
@@ -88,34 +88,34 @@ export async function verifyTrail(
     sealedLate: [],
   }
   const macsFrom = newest ? firstIdAt(newest.since) : null
-  const walk: Walk = {db, keys, found, trustedKeys: await trustedKeys(deps), macsFrom, hasSeenMac: false}
+  const walk: VerificationState = {db, keys, found, trustedKeys: await trustedKeys(deps), macsFrom, hasSeenMac: false}
   if (against && !(newest && (await isKnownSeal(db, against)))) {
-    report(walk, [ofSeal(against, 'seal-unknown')])
+    report(walk, [buildSealIssue(against, 'seal-unknown')])
     // The stored seals were regenerated, so their claim about when sealing began cannot be trusted.
     walk.macsFrom = ''
   }
   for await (const problems of unloggedRecords({db, modules}, pending.length > 0)) report(walk, problems)
-  for (const {id} of await eventsBeforeAll(db)) report(walk, [{event: id, problem: 'inserted'}])
+  for (const {id} of await listEventsBeforeEmptyId(db)) report(walk, [{event: id, problem: 'inserted'}])
 
-  const late = newest ? await sealedLate(db, found.seals) : new Set()
-  let previous = noPrevious
+  const late = newest ? await loadLateSealedIds(db, found.seals) : new Set()
+  let previous = noPreviousSealHash
   let after = ''
   for await (const seal of sealsUpTo(db, found.seals)) {
-    if (seal.previous !== previous) report(walk, [ofSeal(seal, 'seal-unchained')])
-    const events: StoredEvent[] = await eventsWithIds(db, lateIdsOf(seal))
-    for await (const some of checkedEvents(walk, after, seal.lastEventId))
+    if (seal.previous !== previous) report(walk, [buildSealIssue(seal, 'seal-unchained')])
+    const events: StoredEvent[] = await eventsWithIds(db, parseLateEventIds(seal))
+    for await (const some of readAndCheckEvents(walk, after, seal.lastEventId))
       events.push(...(late.size === 0 ? some : some.filter(({id}) => !late.has(id))))
     const known = found.problems.length
     const leaves = await verifySeal(walk, seal, events)
     // Check `lastEventId`, which is not signed. If it were moved forward, no new events would be sealed.
     const end = (seal.lateIds === null && leaves.at(-1)?.id) || after
-    if (found.problems.length === known && seal.lastEventId !== end) report(walk, [ofSeal(seal, 'seal-differs')])
-    if (against && seal.number > against.number) found.sealedLate.push(...lateIdsOf(seal))
+    if (found.problems.length === known && seal.lastEventId !== end) report(walk, [buildSealIssue(seal, 'seal-differs')])
+    if (against && seal.number > against.number) found.sealedLate.push(...parseLateEventIds(seal))
     await onSeal?.(seal, leaves)
     previous = sealHash(seal)
     if (seal.lastEventId > after) after = seal.lastEventId
   }
-  for await (const unsealed of checkedEvents(walk, after)) report(walk, forgedAmong(walk, unsealed))
+  for await (const unsealed of readAndCheckEvents(walk, after)) report(walk, findForgedEvents(walk, unsealed))
   return found
 }
 
@@ -128,21 +128,21 @@ function firstIdAt(instant: string): string {
 }
 
 async function trustedKeys({db, keys}: VerifyDeps): Promise<string[]> {
-  const retired = (await retirements(db)).filter((event) => hasTrueMac(keys, event))
-  return [publicKeyOf(keys), ...retired.map(({subjectId}) => subjectId)]
+  const retired = (await listKeyRetirementEvents(db)).filter((event) => hasValidEventMac(keys, event))
+  return [deriveSealPublicKey(keys), ...retired.map(({subjectId}) => subjectId)]
 }
 
 /** Yields a range of the trail in batches, and reports the problems that can be found in each event without a seal. */
-async function* checkedEvents(walk: Walk, from: string, last?: string): AsyncGenerator<StoredEvent[]> {
+async function* readAndCheckEvents(walk: VerificationState, from: string, last?: string): AsyncGenerator<StoredEvent[]> {
   const {db, found} = walk
   for (let after: string | undefined = from; after !== undefined; ) {
-    const events = await nextEvents(db, after, last)
+    const events = await loadNextEventBatch(db, after, last)
     const {problems, disposed} = await verifyEvents(db, events)
     found.events += events.length
     found.disposed += disposed
     report(walk, problems)
     yield events
-    after = events[atOnce - 1]?.id
+    after = events[verificationBatchSize - 1]?.id
     // Yield to the event loop, because the embedded database is synchronous.
     await nextTurn()
   }
@@ -152,56 +152,56 @@ async function* checkedEvents(walk: Walk, from: string, last?: string): AsyncGen
  * Verifies one seal against its events and reports any problems.
  * @returns the events' leaves, without those of events that were merely committed late
  */
-async function verifySeal(walk: Walk, seal: SealRow, events: StoredEvent[]): Promise<Leaf[]> {
-  const leaves = events.map(leafOf)
-  const hasItsRoot = rootOf(leaves) === seal.root
+async function verifySeal(walk: VerificationState, seal: SealRow, events: StoredEvent[]): Promise<SealLeaf[]> {
+  const leaves = events.map(buildSealLeaf)
+  const hasItsRoot = calculateLeavesRoot(leaves) === seal.root
   if (hasItsRoot && seal.mac === sealMac(walk.keys, seal)) {
     walk.hasSeenMac ||= events.length > 0
     return leaves
   }
-  const isTrusted = walk.trustedKeys.includes(seal.publicKey) && isSigned(seal)
-  if (!isTrusted) report(walk, [ofSeal(seal, 'seal-unsigned')])
-  if (!isTrusted || !hasItsRoot) return nameDifferences(walk, seal, events)
+  const isTrusted = walk.trustedKeys.includes(seal.publicKey) && hasValidSealSignature(seal)
+  if (!isTrusted) report(walk, [buildSealIssue(seal, 'seal-unsigned')])
+  if (!isTrusted || !hasItsRoot) return reportSealDifferences(walk, seal, events)
   // Late events always need a valid MAC, whatever their age, because only the MAC distinguishes them from inserted
   // events.
-  report(walk, forgedAmong(walk, events, seal.lateIds === null ? walk.macsFrom : ''))
+  report(walk, findForgedEvents(walk, events, seal.lateIds === null ? walk.macsFrom : ''))
   return leaves
 }
 
-async function nameDifferences(walk: Walk, seal: SealRow, events: StoredEvent[]): Promise<Leaf[]> {
+async function reportSealDifferences(walk: VerificationState, seal: SealRow, events: StoredEvent[]): Promise<SealLeaf[]> {
   const {db, keys, found} = walk
   const sealed = decryptLeaves(keys, seal.number, await leavesOfSeal(db, seal.number))
-  const leaves: Leaf[] = []
+  const leaves: SealLeaf[] = []
   for (const event of events)
-    if (sealed && !sealed.has(event.id) && hasTrueMac(keys, event)) found.late.push(event.id)
-    else leaves.push(leafOf(event))
-  const named = sealed ? differences(sealed, leaves) : []
+    if (sealed && !sealed.has(event.id) && hasValidEventMac(keys, event)) found.late.push(event.id)
+    else leaves.push(buildSealLeaf(event))
+  const named = sealed ? compareSealedLeaves(sealed, leaves) : []
   const ids = new Set(named.map(({event}) => event))
   // If the stored leaves cannot be decrypted, the MACs still show which events were altered.
-  const forged = forgedAmong(walk, events, sealed ? walk.macsFrom : '')
+  const forged = findForgedEvents(walk, events, sealed ? walk.macsFrom : '')
   report(walk, [...named, ...forged.filter(({event}) => !ids.has(event))])
-  if (named.length === 0 && rootOf(leaves) !== seal.root) report(walk, [ofSeal(seal, 'seal-differs')])
+  if (named.length === 0 && calculateLeavesRoot(leaves) !== seal.root) report(walk, [buildSealIssue(seal, 'seal-differs')])
   return leaves
 }
 
-function forgedAmong(walk: Walk, events: readonly StoredEvent[], from = walk.macsFrom): Problem[] {
+function findForgedEvents(walk: VerificationState, events: readonly StoredEvent[], from = walk.macsFrom): TrailVerificationIssue[] {
   if (from === null) return []
   const hadNoOtherKeys = walk.trustedKeys.length === 1
-  const forged: Problem[] = []
+  const forged: TrailVerificationIssue[] = []
   for (const event of events)
-    if (hasTrueMac(walk.keys, event)) walk.hasSeenMac = true
+    if (hasValidEventMac(walk.keys, event)) walk.hasSeenMac = true
     else if (event.id >= from && (walk.hasSeenMac || (event.mac !== null && hadNoOtherKeys)))
       forged.push({event: event.id, problem: 'forged'})
   return forged
 }
 
-const ofSeal = ({number}: {number: number}, problem: TrailProblem): Problem => ({
+const buildSealIssue = ({number}: {number: number}, problem: TrailProblem): TrailVerificationIssue => ({
   event: String(number),
   problem,
   record: 'Seal',
 })
 
-function report({found}: Walk, problems: readonly Problem[]): void {
+function report({found}: VerificationState, problems: readonly TrailVerificationIssue[]): void {
   if (problems.length > 0) found.ok = false
-  for (const problem of problems.slice(0, mostProblems - found.problems.length)) found.problems.push(problem)
+  for (const problem of problems.slice(0, maxProblems - found.problems.length)) found.problems.push(problem)
 }

@@ -1,76 +1,76 @@
 // Groups search entries into sixteen buckets per date. The latest date has the lowest bucket numbers, so that a search
 // decodes only as much of a trigram's bucket list as one page needs.
-import {type Buckets, bytesOf} from '#core'
+import {type Buckets, sumByteLengths} from '#core'
 import {type Day, dayNumber, endOfTime} from '#thai'
 
 /** The bucket of entries whose trigrams are not indexed yet. */
-export const loose = 0
+export const unindexedBucket = 0
 
 /** The placeholder date under which records without a date are indexed. */
-export const firstDay: Day = '1800-01-01'
+export const undatedEntryDay: Day = '1800-01-01'
 
-const ofOneDay = 16
-const firstBucketOf = (day: Day): number => (dayNumber(endOfTime) - dayNumber(day) + 1) * ofOneDay
-const dayBegins = (bucket = 0): number => bucket - (bucket % ofOneDay)
+const bucketsPerDay = 16
+const firstBucketOf = (day: Day): number => (dayNumber(endOfTime) - dayNumber(day) + 1) * bucketsPerDay
+const dayBegins = (bucket = 0): number => bucket - (bucket % bucketsPerDay)
 
-export function bucketOf(day: Day, id: string): number {
+export function calculateSearchBucket(day: Day, id: string): number {
   let spread = 0
   for (let at = 0; at < id.length; at++) spread = (Math.imul(spread, 31) + id.charCodeAt(at)) | 0
-  return firstBucketOf(day) + (spread & (ofOneDay - 1))
+  return firstBucketOf(day) + (spread & (bucketsPerDay - 1))
 }
 
 /** A cursor in a packed list: `shelf` is the current bucket, `at` the offset of the next. */
-type Reading = {bytes: Uint8Array; at: number; shelf: number}
+type ListCursor = {bytes: Uint8Array; at: number; shelf: number}
 
-const ended = 2 ** 30 - 1
+const endOfList = 2 ** 30 - 1
 
 /**
  * Advances a cursor to the bucket `until`, incrementing the match count of each bucket that has exactly `had` matches
  * so far. Returns how many counts were incremented.
  */
-function mark(reading: Reading, marks: Uint8Array, begin: number, until: number, had: number): number {
-  let {bytes, at, shelf: bucket} = reading
+function mark(cursor: ListCursor, marks: Uint8Array, begin: number, until: number, had: number): number {
+  let {bytes, at, shelf: bucket} = cursor
   let count = 0
   while (bucket < until) {
     if (bucket >= begin && marks[bucket - begin] === had) {
       marks[bucket - begin] = had + 1
       count++
     }
-    if (at === bytes.length) bucket = ended
+    if (at === bytes.length) bucket = endOfList
     else
       for (let shift = 0, byte = 0; byte < 0x80; shift += 7) {
         byte = bytes[at++] ?? 0x80
         bucket += (byte & 0x7f) << shift
       }
   }
-  reading.at = at
-  reading.shelf = bucket
+  cursor.at = at
+  cursor.shelf = bucket
   return count
 }
 
 /** How many trigram lists are read in addition to each word's rarest trigram. */
 const furtherLists = 3
-const widest = 2 ** 16
+const maxRangeWidth = 2 ** 16
 
 /**
  * Yields the buckets from `first` up to but excluding `last` that appear in all selected trigram lists, in growing
  * ranges of whole days.
  */
-function* stretchesOf(words: Uint8Array[][][], first: number, last: number): Generator<number[]> {
-  const rarest = (lists: Uint8Array[][]) => lists.sort((a, b) => bytesOf(a) - bytesOf(b))
+function* intersectBucketLists(words: Uint8Array[][][], first: number, last: number): Generator<number[]> {
+  const rarest = (lists: Uint8Array[][]) => lists.sort((a, b) => sumByteLengths(a) - sumByteLengths(b))
   const further = rarest(words.flatMap((lists) => lists.slice(1))).slice(0, furtherLists)
   const trigrams = rarest([...words.map(([lists = []]) => lists), ...further]).map((lists) =>
-    lists.map((bytes): Reading => ({bytes, at: 0, shelf: 0})),
+    lists.map((bytes): ListCursor => ({bytes, at: 0, shelf: 0})),
   )
   const [leading = []] = trigrams
-  for (const reading of leading) mark(reading, new Uint8Array(), first, first, 0)
-  for (let width = 4 * ofOneDay; ; width = Math.min(width * 8, widest)) {
-    const begin = dayBegins(leading.reduce((least, {shelf: bucket}) => Math.min(least, bucket), ended))
+  for (const cursor of leading) mark(cursor, new Uint8Array(), first, first, 0)
+  for (let width = 4 * bucketsPerDay; ; width = Math.min(width * 8, maxRangeWidth)) {
+    const begin = dayBegins(leading.reduce((least, {shelf: bucket}) => Math.min(least, bucket), endOfList))
     if (begin >= last) return
     const until = Math.min(begin + width, last)
     const marks = new Uint8Array(until - begin)
-    const isLeft = (readings: Reading[], had: number) =>
-      readings.reduce((sum, reading) => sum + mark(reading, marks, begin, until, had), 0) > 0
+    const isLeft = (cursors: ListCursor[], had: number) =>
+      cursors.reduce((sum, cursor) => sum + mark(cursor, marks, begin, until, had), 0) > 0
     if (!trigrams.every(isLeft)) continue
     const found: number[] = []
     for (let at = marks.indexOf(trigrams.length); at >= 0; at = marks.indexOf(trigrams.length, at + 1))
@@ -86,9 +86,9 @@ const sizes = [16, 64, 256, 1024]
  * whole days, latest first, and grow in size. A batch is padded with a repeated bucket, so that few distinct SQL
  * statements are needed.
  */
-export function* lotsOf(words: Uint8Array[][][], from: Day | null, to: Day): Generator<Buckets> {
+export function* candidateBucketBatches(words: Uint8Array[][][], from: Day | null, to: Day): Generator<Buckets> {
   let lot = 0
-  for (const buckets of stretchesOf(words, firstBucketOf(to), firstBucketOf(from ?? '0001-01-01') + ofOneDay))
+  for (const buckets of intersectBucketLists(words, firstBucketOf(to), firstBucketOf(from ?? '0001-01-01') + bucketsPerDay))
     for (let at = 0; at < buckets.length; lot++) {
       const most = sizes[lot] ?? 1024
       let end = Math.min(buckets.length, at + most)

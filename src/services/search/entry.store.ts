@@ -4,7 +4,7 @@
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
-  bucketsIn,
+  createBucketIndex,
   cachedQuery,
   changeMany,
   inBatches,
@@ -15,11 +15,11 @@ import {
   type Writer,
   withoutIndex,
 } from '#core'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 import {type Day, type Lang, searchText} from '#thai'
-import {bucketOf, firstDay, loose, lotsOf} from './bucket.ts'
-import {leadingOf, startOf} from './search.ts'
-import type {Hit, Index, Kind, Question, Source} from './source.ts'
+import {calculateSearchBucket, undatedEntryDay, unindexedBucket, candidateBucketBatches} from './bucket.ts'
+import {selectLookupWords, parseSearchCursor} from './search.ts'
+import type {SearchHit, SearchIndex, SearchKind, SearchRequest, SearchSource} from './source.ts'
 
 declare module '#core' {
   interface Database {
@@ -31,8 +31,8 @@ declare module '#core' {
 // biome-ignore lint/suspicious/noExplicitAny: each source joins tables of its own
 type Rows<R> = SelectQueryBuilder<any, any, R>
 
-export type Indexed<R> = {
-  kind: Kind
+export type IndexedSourceDefinition<R> = {
+  kind: SearchKind
   /**
    * The source's partition of the index, from 1 to 127. The number is stored, so it must be unique and never change.
    */
@@ -58,39 +58,39 @@ export type Indexed<R> = {
   day(row: R): Day | null
   may(ability: Ability): boolean
   readable(ability: Ability): Expression<SqlBool>
-  show(row: R, ability: Ability, lang: Lang): Pick<Hit, 'href' | 'title' | 'under'>
+  show(row: R, ability: Ability, lang: Lang): Pick<SearchHit, 'href' | 'title' | 'under'>
   /** Locates the match within a long record, and returns hit properties that override those from `show`. */
-  locate?(db: Reader, row: R, question: Question): Promise<Partial<Hit>>
+  locate?(db: Reader, row: R, question: SearchRequest): Promise<Partial<SearchHit>>
 }
 
 type Values = Record<string, string | number>
 type Entry = {id: string; onDay: Day}
 
-const atOnce = 500
-const bucketedAtOnce = 2000
+const entryBatchSize = 500
+const bucketingBatchSize = 2000
 
 /** A source whose records are in the shared search index. */
-export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
+export function createIndexedSource<R extends {id: string}>(about: IndexedSourceDefinition<R>): SearchSource {
   const {kind, may, part, table, rows} = about
-  const buckets = bucketsIn('searchTrigram', part)
+  const buckets = createBucketIndex('searchTrigram', part)
   const queryFor = (ability: Ability) => cachedQuery((db, values: Values) => entriesQuery(db, about, ability, values))
   const withIds = cachedQuery((db, ids: Values) => rows(db).where(`${table}.id`, 'in', Object.values(ids)))
-  const cache = cacheFor<Ability, ReturnType<typeof queryFor>>(1)
+  const cache = createObjectCache<Ability, ReturnType<typeof queryFor>>(1)
   return {
     kind,
     may,
-    index: indexOf(about, buckets),
+    index: createSourceIndex(about, buckets),
     async find(db, ability, question) {
       const {words, number, limit, lang} = question
-      const params = {...startOf(question), from: question.from ?? '', number, limit, ...numbered('word', words)}
+      const params = {...parseSearchCursor(question), from: question.from ?? '', number, limit, ...toNumberedParameters('word', words)}
       const query = cache(ability, '', () => queryFor(ability))
-      const on = (lot: Iterable<number>) => query(db, {...params, ...numbered('shelf', lot)})
+      const on = (lot: Iterable<number>) => query(db, {...params, ...toNumberedParameters('shelf', lot)})
       // Unindexed entries are read first, so that an entry moved to its bucket in the meantime is seen twice rather
       // than missed.
-      const fresh = await on([loose])
+      const fresh = await on([unindexedBucket])
       const bucketed: Entry[] = []
-      const lists = await Promise.all(leadingOf(words).map((word) => buckets.listsOf(db, word)))
-      for (const lot of lotsOf(lists, question.from, params.day)) {
+      const lists = await Promise.all(selectLookupWords(words).map((word) => buckets.listsOf(db, word)))
+      for (const lot of candidateBucketBatches(lists, question.from, params.day)) {
         bucketed.push(...(await on(lot)))
         if (bucketed.length >= limit) break
       }
@@ -99,14 +99,14 @@ export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
       if (first.length === 0) return []
       const found = await withIds(
         db,
-        numbered(
+        toNumberedParameters(
           'id',
           first.map(([, id]) => id),
         ),
       )
       const byId = new Map((found as R[]).map((row) => [row.id, row]))
       const texts = about.passages ?? about.texts
-      const hits: Hit[] = []
+      const hits: SearchHit[] = []
       for (const [place, id] of first) {
         const row = byId.get(id)
         if (!row) continue
@@ -118,14 +118,14 @@ export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
   }
 }
 
-function numbered(name: string, all: Iterable<string | number>): Values {
+function toNumberedParameters(name: string, all: Iterable<string | number>): Values {
   const values: Values = {}
   let at = 0
   for (const each of all) values[name + at++] = each
   return values
 }
 
-function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: Indexed<R>, ability: Ability, values: Values) {
+function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: IndexedSourceDefinition<R>, ability: Ability, values: Values) {
   const all = (name: string) => Object.entries(values).flatMap(([each, is]) => (each.startsWith(name) ? [is] : []))
   const columns = ['searchEntry.searchText', ...(key ? [key] : [])]
   const has = (word: unknown) =>
@@ -158,7 +158,7 @@ function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: Indexed
     .limit(limit)
 }
 
-function indexOf<R extends {id: string}>(about: Indexed<R>, buckets: ReturnType<typeof bucketsIn>): Index {
+function createSourceIndex<R extends {id: string}>(about: IndexedSourceDefinition<R>, buckets: ReturnType<typeof createBucketIndex>): SearchIndex {
   const {part, table, rows, key, writtenAt} = about
   const id = `${table}.id`
   // Search keys contain no spaces, so joining with a space prevents a match across two fields.
@@ -174,8 +174,8 @@ function indexOf<R extends {id: string}>(about: Indexed<R>, buckets: ReturnType<
       found.map((row) => ({
         id: row.id,
         part,
-        shelf: loose,
-        onDay: about.day(row) ?? firstDay,
+        shelf: unindexedBucket,
+        onDay: about.day(row) ?? undatedEntryDay,
         searchText: textOf(row),
       })),
     )
@@ -205,7 +205,7 @@ function indexOf<R extends {id: string}>(about: Indexed<R>, buckets: ReturnType<
       // A transaction that read a record while it was being destroyed may have indexed it again.
       const there = rows(db).clearSelect().select(id)
       await db.deleteFrom('searchEntry').where('part', '=', part).where('id', 'not in', there).execute()
-      await db.updateTable('searchEntry').set({shelf: loose}).where('part', '=', part).execute()
+      await db.updateTable('searchEntry').set({shelf: unindexedBucket}).where('part', '=', part).execute()
       await buckets.clear(db)
     },
     async enterMissing(db, after) {
@@ -213,14 +213,14 @@ function indexOf<R extends {id: string}>(about: Indexed<R>, buckets: ReturnType<
         .where(id, '>', after)
         .where(withoutIndex(sql`not exists (select 1 from search_entry where search_entry.id = ${sql.ref(id)})`))
         .orderBy(id)
-        .limit(atOnce)
+        .limit(entryBatchSize)
       const found = (await lockRow(db, missing).execute()) as R[]
       await enter(db, found)
       return found.at(-1)?.id ?? null
     },
     async shelve(db) {
-      const waiting = db.selectFrom('searchEntry').selectAll().where('part', '=', part).where('shelf', '=', loose)
-      const entries = await lockRow(db, waiting.limit(bucketedAtOnce)).execute()
+      const waiting = db.selectFrom('searchEntry').selectAll().where('part', '=', part).where('shelf', '=', unindexedBucket)
+      const entries = await lockRow(db, waiting.limit(bucketingBatchSize)).execute()
       const keys = new Map<string, string>()
       if (key)
         await inBatches(entries, async (some) => {
@@ -234,7 +234,7 @@ function indexOf<R extends {id: string}>(about: Indexed<R>, buckets: ReturnType<
             )
           for (const row of (await own.execute()) as {id: string; text: string}[]) keys.set(row.id, row.text)
         })
-      const changes = entries.map((row) => ({row, next: {...row, shelf: bucketOf(row.onDay, row.id)}}))
+      const changes = entries.map((row) => ({row, next: {...row, shelf: calculateSearchBucket(row.onDay, row.id)}}))
       for (const {next} of changes) await buckets.note(db, next.shelf, `${next.searchText} ${keys.get(next.id) ?? ''}`)
       await buckets.write({db})
       await changeMany(db, 'searchEntry', changes)

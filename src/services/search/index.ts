@@ -2,14 +2,14 @@
 
 import type {Listener, Module} from '#core'
 import {once} from '#lib'
-import {indexAll} from './sources.ts'
+import {updateSearchIndex} from './sources.ts'
 
-export {indexed} from './entry.store.ts'
+export {createIndexedSource} from './entry.store.ts'
 export type {SearchPage} from './pages.ts'
-export {leadingOf, startOf} from './search.ts'
-export type {Question, Source} from './source.ts'
+export {selectLookupWords, parseSearchCursor} from './search.ts'
+export type {SearchRequest, SearchSource} from './source.ts'
 
-const listenersOf = (modules: Module[]): Listener[] =>
+const createIndexListeners = (modules: Module[]): Listener[] =>
   modules.flatMap(({search}) => {
     if (!search?.hears) return []
     const sources = once(() => search.sources(modules))
@@ -24,6 +24,6 @@ const listenersOf = (modules: Module[]): Listener[] =>
 export const search: Module = {
   name: 'search',
   pages: {under: ['search'], read: async () => (await import('./search.routes.ts')).searchRoutes},
-  listeners: ({modules}) => listenersOf(modules),
-  jobs: {'search.index': indexAll},
+  listeners: ({modules}) => createIndexListeners(modules),
+  jobs: {'search.index': updateSearchIndex},
 }

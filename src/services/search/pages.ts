@@ -1,10 +1,10 @@
 // Searches the pages and forms that the user may open, and the help tasks.
-import {type Ability, type Actor, type Caller, type Deps, langs, modulesFor, type Translate, translator} from '#core'
-import {cacheFor} from '#lib'
-import {pathsOfTasks, tasksWith} from '#services/help'
+import {type Ability, type Actor, type Caller, type Deps, langs, listEnabledModules, type Translate, translator} from '#core'
+import {createObjectCache} from '#lib'
+import {searchHelpTaskPaths, searchHelpTasks} from '#services/help'
 import {type Lang, searchText, splitWords} from '#thai'
-import {entriesFor, entryAt} from '#web'
-import type {Reading} from './query.ts'
+import {listNavEntries, findNavEntry} from '#web'
+import type {QueryVariant} from './query.ts'
 
 /** A page or form that the search offers although it has no entry in the navigation. */
 export type SearchPage = {
@@ -32,7 +32,7 @@ export type PageHit = {href: string; title: string; under: string}
 type OpenPage = {label: string; href: string; under: string; names: string[]; text: string}
 
 /** Builds a search key without dots, because people type abbreviations with or without them. */
-const keyOf = (text: string): string => searchText(text).replaceAll('.', '')
+const toDotlessKey = (text: string): string => searchText(text).replaceAll('.', '')
 
 async function readOpenPages(deps: Deps, caller: Caller): Promise<OpenPage[]> {
   const {ability, actor} = caller
@@ -43,8 +43,8 @@ async function readOpenPages(deps: Deps, caller: Caller): Promise<OpenPage[]> {
     {label: 'job.list', href: '/jobs'},
     {label: 'help.title', href: '/help'},
   ]
-  const entries = entriesFor(deps, caller)
-  const others = (await Promise.all(modulesFor(deps, caller).map((module) => module.searchPages?.() ?? [])))
+  const entries = listNavEntries(deps, caller)
+  const others = (await Promise.all(listEnabledModules(deps, caller).map((module) => module.searchPages?.() ?? [])))
     .flat()
     .filter(({href}) => actor.officialId !== null || !href.includes(':own'))
     .filter(({shows}) => shows(ability, actor))
@@ -52,25 +52,25 @@ async function readOpenPages(deps: Deps, caller: Caller): Promise<OpenPage[]> {
       label,
       keywords,
       href: href.replace(':own', actor.officialId ?? ''),
-      under: entryAt(href.replace(':own', 'own'), entries)?.label ?? 'search.ownPages',
+      under: findNavEntry(href.replace(':own', 'own'), entries)?.label ?? 'search.ownPages',
     }))
   return [
     ...entries.map(({label, href, group}) => ({label, href, keywords: '', under: `layout.group.${group}`})),
     ...own.map((page) => ({...page, keywords: '', under: 'search.ownPages'})),
     ...others,
   ].map(({keywords, ...page}) => {
-    const names = langs.map((lang) => keyOf(translator(lang)(page.label)))
-    return {...page, names, text: [...names, ...keywords.split(' ').map(keyOf)].join(' ')}
+    const names = langs.map((lang) => toDotlessKey(translator(lang)(page.label)))
+    return {...page, names, text: [...names, ...keywords.split(' ').map(toDotlessKey)].join(' ')}
   })
 }
 
-const cachedPages = cacheFor<Ability, Promise<OpenPage[]>>(1)
+const cachedPages = createObjectCache<Ability, Promise<OpenPage[]>>(1)
 
 const maxHelpTasks = 5
 const maxPages = 8
 
-export const helpAbout = ({actor}: Caller, readings: readonly Reading[], lang: Lang) =>
-  tasksWith(
+export const findHelpHits = ({actor}: Caller, readings: readonly QueryVariant[], lang: Lang) =>
+  searchHelpTasks(
     readings.map(({words}) => words),
     actor,
     lang,
@@ -86,11 +86,11 @@ const hasAll = (text: string, readings: string[][]): boolean =>
 export async function findPages(
   deps: Deps,
   caller: Caller,
-  readings: readonly Reading[],
+  readings: readonly QueryVariant[],
   t: Translate,
 ): Promise<PageHit[]> {
   const pages = await cachedPages(caller.ability, '', () => readOpenPages(deps, caller))
-  const typed = readings.map(({words}) => words.map(keyOf).filter(Boolean))
+  const typed = readings.map(({words}) => words.map(toDotlessKey).filter(Boolean))
   // Discard splits that produce a single letter, which would match nearly every name.
   const split = typed.map((words) => words.flatMap(splitWords)).filter((words) => words.every(({length}) => length > 1))
   const shortestFirst = pages.toSorted((a, b) => t(a.label).length - t(b.label).length)
@@ -99,7 +99,7 @@ export async function findPages(
     ...shortestFirst.filter(({text}) => hasAll(text, typed)),
   ]
   const direct = named.length > 0 ? named : shortestFirst.filter(({text}) => hasAll(text, split))
-  const ofTasks = direct.length > 0 ? [] : pathsOfTasks(readings.map(({words}) => words))
+  const ofTasks = direct.length > 0 ? [] : searchHelpTaskPaths(readings.map(({words}) => words))
   const found = [...direct, ...ofTasks.flatMap((path) => pages.filter(({href}) => href === path && href !== '/'))]
   return [...new Map(found.map((page) => [page.href, page])).values()]
     .slice(0, maxPages)

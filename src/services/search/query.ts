@@ -1,26 +1,26 @@
 // Parses a search query, including quoted phrases, labelled document numbers and abbreviations.
 import {arabicDigits, cleanText, searchText} from '#thai'
-import type {ShortForms} from './short-forms.ts'
-import type {Kind} from './source.ts'
+import type {AbbreviationMap} from './short-forms.ts'
+import type {SearchKind} from './source.ts'
 
 /**
  * One interpretation of a query. `words` holds the search keys, longest first. `spaced` holds the same words with the
  * spaces inside phrases preserved.
  */
-export type Reading = {words: string[]; spaced: string[]}
+export type QueryVariant = {words: string[]; spaced: string[]}
 
 /**
  * A record matches if it has all words of one of the `readings`; the first is the query as typed.
  * `named`: the kind and number in a query such as 'คำสั่งที่ 12/2570'.
  */
-export type ParsedQuery = {readings: [Reading, ...Reading[]]; named: {kind: Kind; number: string} | null}
+export type ParsedQuery = {readings: [QueryVariant, ...QueryVariant[]]; named: {kind: SearchKind; number: string} | null}
 
 /** Matches a quoted phrase. A single quote counts only at the edge of a word, because it is also an apostrophe. */
 const quoted = /["“”„«]([^"“”„«»]*)["“”»]|(?<!\S)['‘]([^'‘’]*)['’](?!\S)/g
 const strayQuote = /["“”„«»]/g
 
 /** Maps the words that people type before a record's number to the record type. Records store only the number. */
-const nouns = new Map<string, Kind>([
+const nouns = new Map<string, SearchKind>([
   ['เรื่อง', 'matters'],
   ['matter', 'matters'],
   ['คำสั่ง', 'orders'],
@@ -55,7 +55,7 @@ const word = /\S*\/ว \d\S*|\S+/g
  * Returns another way a word may be written in a record: '75/70' with the full year, 'อกพ' with dots, or 'ส.ต.ง.' with
  * only the last dot.
  */
-function otherWriting(text: string): string {
+function alternativeSpelling(text: string): string {
   return text
     .replace(/^([1-9]\d*)\/(\d\d)$/, '$1/25$2')
     .replace(/^(?:([ก-ฮ]{2,5})(?:\.|$|(?=จังหวัด))|((?:[ก-ฮ]\.){2,5}))/, (all, bare?: string, dotted = '') => {
@@ -68,15 +68,15 @@ function otherWriting(text: string): string {
  * Limits the variants of a query, because each alternative spelling multiplies them and each variant is a separate
  * search.
  */
-const mostReadings = 8
+const maxVariants = 8
 
-function readingOf(texts: string[]): Reading {
+function buildQueryVariant(texts: string[]): QueryVariant {
   const byKey = new Map(texts.map((text) => [searchText(text), text.trim()]))
   const sorted = [...byKey].filter(([key]) => key !== '').sort(([a], [b]) => b.length - a.length)
   return {words: sorted.map(([key]) => key), spaced: sorted.map(([, text]) => text)}
 }
 
-export function parseQuery(query: string, shortForms: ShortForms = new Map()): ParsedQuery {
+export function parseSearchQuery(query: string, shortForms: AbbreviationMap = new Map()): ParsedQuery {
   const text = arabicDigits(cleanText(query.replace(/\p{Cc}/gu, ' '))).toLowerCase()
   const phrases = [...text.matchAll(quoted)].map(([, double, single]) => double ?? single ?? '')
   const rest = cleanText(text.replace(quoted, ' ').replace(strayQuote, ' ')).replace(/ ?\/ ?/g, '/')
@@ -84,15 +84,15 @@ export function parseQuery(query: string, shortForms: ShortForms = new Map()): P
   let others: string[][] = []
   for (const each of typed) {
     const earlier = [typed, ...others]
-    for (const other of [otherWriting(each), shortForms.get(each.replaceAll('.', '')) ?? each]) {
-      if (other === each || others.length + earlier.length >= mostReadings) continue
+    for (const other of [alternativeSpelling(each), shortForms.get(each.replaceAll('.', '')) ?? each]) {
+      if (other === each || others.length + earlier.length >= maxVariants) continue
       others = [...others, ...earlier.map((texts) => texts.map((it) => (it === each ? other : it)))]
     }
   }
   const [, marked, unmarked, number = ''] = [...rest.matchAll(numberLabel)][0] ?? []
   const kind = nouns.get(marked ?? unmarked ?? '')
   return {
-    readings: [readingOf([...phrases, ...typed]), ...others.map((texts) => readingOf([...phrases, ...texts]))],
-    named: kind ? {kind, number: otherWriting(number)} : null,
+    readings: [buildQueryVariant([...phrases, ...typed]), ...others.map((texts) => buildQueryVariant([...phrases, ...texts]))],
+    named: kind ? {kind, number: alternativeSpelling(number)} : null,
   }
 }

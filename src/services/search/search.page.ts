@@ -1,53 +1,53 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import {type FieldDefinition, formModel, pageHead, pagerOf, withQuery} from '#web'
+import {type FieldDefinition, formModel, pageHead, buildPager, withQuery} from '#web'
 import type {PageHit} from './pages.ts'
-import type {Reading} from './query.ts'
-import {excerptOf, longestQuestion, type SearchQuery, searchPath} from './search.ts'
-import type {Hit, Kind} from './source.ts'
+import type {QueryVariant} from './query.ts'
+import {buildHitExcerpt, maxSearchQueryLength, type SearchQuery, searchPath} from './search.ts'
+import type {SearchHit, SearchKind} from './source.ts'
 
-export type Found = {
+export type SearchResults = {
   asked: SearchQuery
-  readings: Reading[]
+  readings: QueryVariant[]
   pages: PageHit[]
   /** Records whose names differ slightly from what was typed. */
-  similar: Hit[]
+  similar: SearchHit[]
   help: (PageHit & {inTitle: boolean})[]
-  groups: {kind: Kind; hits: Hit[]; more: boolean}[]
+  groups: {kind: SearchKind; hits: SearchHit[]; more: boolean}[]
 }
 
-type Typed = Record<string, string>
+type SearchInput = Record<string, string>
 
-const resultsPath = ({q, from, to}: Typed, more: Typed = {}) => withQuery(searchPath, {q, from, to, ...more})
+const resultsPath = ({q, from, to}: SearchInput, more: SearchInput = {}) => withQuery(searchPath, {q, from, to, ...more})
 
-const mostSuggested = 8
-const mostPagesSuggested = 3
+const maxSuggestedRecords = 8
+const maxSuggestedPages = 3
 
 /**
  * Builds the suggestions shown while typing, with pages first and help last. Every record type gets one hit before any
  * type gets a second.
  */
-export function suggestions({pages, help, groups, similar}: Found, typed: Typed, t: Translate) {
+export function buildSearchSuggestions({pages, help, groups, similar}: SearchResults, typed: SearchInput, t: Translate) {
   const all = groups.flatMap(({kind, hits}) =>
     hits.map(({href, title, under, day}, rank) => ({href, title, under, day, rank, kind: t(`search.kind.${kind}`)})),
   )
-  const best = new Set(all.toSorted((a, b) => a.rank - b.rank).slice(0, mostSuggested))
-  const named = pages.slice(0, mostPagesSuggested).map((page) => ({...page, day: null, kind: t('search.page')}))
+  const best = new Set(all.toSorted((a, b) => a.rank - b.rank).slice(0, maxSuggestedRecords))
+  const named = pages.slice(0, maxSuggestedPages).map((page) => ({...page, day: null, kind: t('search.page')}))
   const near = similar.map(({href, title, under}) => ({href, title, under, day: null, kind: t('search.similar')}))
   const tasks = help
     .filter(({inTitle}) => inTitle || named.length + all.length + near.length === 0)
-    .slice(0, mostPagesSuggested)
+    .slice(0, maxSuggestedPages)
     .map((task) => ({...task, day: null, kind: t('help.title')}))
   return {items: [...named, ...all.filter((item) => best.has(item)), ...near, ...tasks], all: resultsPath(typed)}
 }
 
-type Shown = {typed: Typed; problems: Problem[]; offered: Kind[]; found: Found | null}
+type SearchPageData = {typed: SearchInput; problems: Problem[]; offered: SearchKind[]; found: SearchResults | null}
 
-export function searchPage({typed, problems, offered, found}: Shown, t: Translate) {
+export function searchPage({typed, problems, offered, found}: SearchPageData, t: Translate) {
   const title = t('search.title')
   const options = offered.map((value) => ({value, label: t(`search.kind.${value}`)}))
   const fields: FieldDefinition[] = [
-    {name: 'q', kind: 'text', label: 'search.field.q', max: longestQuestion, autocomplete: 'off'},
+    {name: 'q', kind: 'text', label: 'search.field.q', max: maxSearchQueryLength, autocomplete: 'off'},
     {name: 'kind', kind: 'select', label: 'search.field.kind', blank: 'search.allKinds', options},
     {name: 'from', kind: 'date', label: 'search.field.from', optional: true},
     {name: 'to', kind: 'date', label: 'search.field.to', optional: true},
@@ -58,7 +58,7 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
     label: t(`search.kind.${kind}`),
     items: hits.map((hit) => {
       const {href, title, under, day} = hit
-      return {href, title, under, day, excerpt: excerptOf(hit, found?.readings ?? [])}
+      return {href, title, under, day, excerpt: buildHitExcerpt(hit, found?.readings ?? [])}
     }),
     more: more && !only ? resultsPath(typed, {kind}) : null,
   }))
@@ -78,7 +78,7 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
     help,
     groups,
     similar,
-    pager: pagerOf(first, next),
+    pager: buildPager(first, next),
     empty:
       found && pages.length + help.length + groups.length + similar.length === 0
         ? {why: t('search.none'), todo: t('search.noneTodo'), action: everywhere}

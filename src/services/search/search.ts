@@ -2,26 +2,26 @@
 import {z} from 'zod'
 import {arabicDigits, cleanText, type Day, endOfTime, isDay, searchText} from '#thai'
 import {optionalChoice, optionalText, optionalThaiDate, problemAt, withCrossChecks} from '#web/fields'
-import {parseQuery, type Reading} from './query.ts'
-import {type Hit, kinds, type Question} from './source.ts'
+import {parseSearchQuery, type QueryVariant} from './query.ts'
+import {type SearchHit, searchKinds, type SearchRequest} from './source.ts'
 
 export const searchPath = '/search'
-export const longestQuestion = 200
-const maxTextLength = 12
+export const maxSearchQueryLength = 200
+const maxQueryWords = 12
 
 /**
  * Returns whether the longest search word has at least two characters. A single letter would match nearly everything.
  */
-export const isEnough = (words: readonly string[]): boolean => (words[0]?.length ?? 0) > 1
+export const isQueryLongEnough = (words: readonly string[]): boolean => (words[0]?.length ?? 0) > 1
 
 /** Selects up to three words for the trigram lookup: the longest word, and others with at least three characters. */
-export const leadingOf = (words: readonly string[]): string[] =>
+export const selectLookupWords = (words: readonly string[]): string[] =>
   words.filter((word, at) => at === 0 || word.length > 2).slice(0, 3)
 
 export const searchForm = withCrossChecks(
   z.object({
-    q: optionalText(longestQuestion),
-    kind: optionalChoice(kinds),
+    q: optionalText(maxSearchQueryLength),
+    kind: optionalChoice(searchKinds),
     from: optionalThaiDate(),
     to: optionalThaiDate(),
     after: z
@@ -31,8 +31,8 @@ export const searchForm = withCrossChecks(
       .catch(null),
   }),
   ({q, from, to}) => [
-    ...(q && parseQuery(q).readings[0].words.length > maxTextLength
-      ? [problemAt('q', 'search.problem.manyWords', {most: maxTextLength})]
+    ...(q && parseSearchQuery(q).readings[0].words.length > maxQueryWords
+      ? [problemAt('q', 'search.problem.manyWords', {most: maxQueryWords})]
       : []),
     ...(from && to && to < from ? [problemAt('to', 'search.problem.beforeFrom')] : []),
   ],
@@ -40,17 +40,17 @@ export const searchForm = withCrossChecks(
 export type SearchQuery = z.output<typeof searchForm>
 
 /** The paging cursor for records sorted latest first: all wanted hits come before this day and id. */
-export function startOf({after, to}: Pick<Question, 'after' | 'to'>): {day: Day; id: string} {
+export function parseSearchCursor({after, to}: Pick<SearchRequest, 'after' | 'to'>): {day: Day; id: string} {
   const day = after?.slice(0, 10) ?? ''
   const last = to ?? endOfTime
   return after && isDay(day) && day <= last ? {day, id: after.slice(10)} : {day: last, id: '~'}
 }
 
-const around = 40
+const excerptContextLength = 40
 const escaped = (letter: string) => letter.replace(/[$()*+.?[\\\]^{|}]/, '\\$&')
 
 /** Returns an excerpt around the first search word that the hit's title and subtitle do not contain. */
-export function excerptOf({title, under, texts = []}: Hit, readings: readonly Reading[]): string | null {
+export function buildHitExcerpt({title, under, texts = []}: SearchHit, readings: readonly QueryVariant[]): string | null {
   const shown = searchText(title, under ?? '')
   const all = shown + searchText(...texts.map((text) => text ?? ''))
   const matching = readings.find(({words}) => words.every((each) => all.includes(each))) ?? readings[0]
@@ -60,8 +60,8 @@ export function excerptOf({title, under, texts = []}: Hit, readings: readonly Re
   for (const text of texts.map((each) => cleanText(each ?? ''))) {
     const found = sought.exec(arabicDigits(text))
     if (!found) continue
-    const from = Math.max(0, found.index - around)
-    const to = found.index + found[0].length + around
+    const from = Math.max(0, found.index - excerptContextLength)
+    const to = found.index + found[0].length + excerptContextLength
     return `${from > 0 ? '…' : ''}${text.slice(from, to).replace(/^\p{M}+/u, '')}${to < text.length ? '…' : ''}`
   }
   return null

@@ -1,10 +1,10 @@
 // The abbreviations that provincial offices use in speech and writing. A query finds their full forms too.
 
 /** Full forms by their abbreviations, which are written without dots. */
-export type ShortForms = ReadonlyMap<string, string>
+export type AbbreviationMap = ReadonlyMap<string, string>
 
 /** The built-in abbreviations. Each expands to the part of the full name that is the same in every province. */
-export const usualShortForms: ShortForms = new Map([
+export const defaultAbbreviations: AbbreviationMap = new Map([
   ['ผวจ', 'ผู้ว่าราชการจังหวัด'],
   ['ผู้ว่าฯ', 'ผู้ว่าราชการจังหวัด'],
   ['หนสนจ', 'หัวหน้าสำนักงานจังหวัด'],

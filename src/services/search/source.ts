@@ -1,9 +1,9 @@
 // The interface through which a module makes one type of record searchable.
-import type {Ability, Deps, Reader, Recorded, Tx, Writer} from '#core'
+import type {Ability, Deps, Reader, RecordedEvent, Tx, Writer} from '#core'
 import type {Day, Lang} from '#thai'
 
 /** The searchable record types, in display order. The labels are the messages `search.kind.<kind>`. */
-export const kinds = [
+export const searchKinds = [
   'units',
   'people',
   'posts',
@@ -19,16 +19,16 @@ export const kinds = [
   'matters',
   'rules',
 ] as const
-export type Kind = (typeof kinds)[number]
+export type SearchKind = (typeof searchKinds)[number]
 
 /** The record types without a date, which are omitted when the search has a date filter. */
-export const undated: readonly Kind[] = ['units', 'people', 'posts', 'rules']
+export const undatedSearchKinds: readonly SearchKind[] = ['units', 'people', 'posts', 'rules']
 
 /**
  * A search request to one source. All search keys in `words` must match. `after` is the `place` of the last hit on the
  * previous page.
  */
-export type Question = {
+export type SearchRequest = {
   words: string[]
   /** `words` with the spaces inside phrases preserved, for searching texts that have no search key. */
   spaced: string[]
@@ -48,7 +48,7 @@ export type Question = {
  * A search result. `texts` holds further searched fields, for the excerpt. `place` is the paging cursor in printable
  * ASCII; for a dated record it is the date followed by the id.
  */
-export type Hit = {
+export type SearchHit = {
   href: string
   title: string
   under: string | null
@@ -58,9 +58,9 @@ export type Hit = {
 }
 
 /** Maintains the shared index for one source. `enterMissing` and `shelve` do one batch per call. */
-export type Index = {
+export type SearchIndex = {
   part: number
-  follow(tx: Tx, events: readonly Pick<Recorded, 'subject' | 'subjectId'>[]): Promise<void>
+  follow(tx: Tx, events: readonly Pick<RecordedEvent, 'subject' | 'subjectId'>[]): Promise<void>
   /** Empties the buckets of an `erasable` source, so that erased text leaves no trace in them. */
   forget(db: Writer): Promise<void>
   /**
@@ -79,22 +79,22 @@ export type Index = {
  * A provider of search results for one record type. If several sources share a type, each must return the latest hits
  * first.
  */
-export type Source = {
-  kind: Kind
+export type SearchSource = {
+  kind: SearchKind
   may(ability: Ability): boolean
-  find(db: Reader, ability: Ability, question: Question, deps: Deps): Promise<Hit[]>
+  find(db: Reader, ability: Ability, question: SearchRequest, deps: Deps): Promise<SearchHit[]>
   /**
    * Finds records whose names are spelt almost like the search words. Called only if no record of this type was found.
    */
-  findSimilar?(db: Reader, ability: Ability, question: Question): Promise<Hit[]>
+  findSimilar?(db: Reader, ability: Ability, question: SearchRequest): Promise<SearchHit[]>
   /** Lists the abbreviations of the source's records, without dots, each with its full form. */
   shortForms?(db: Reader): Promise<[short: string, full: string][]>
-  index?: Index
+  index?: SearchIndex
 }
 
 declare module '#core' {
   interface Module {
     /** The module's search sources. `hears` lists the record types whose events update the index. */
-    search?: {hears?: readonly string[]; sources(modules: readonly Module[]): Promise<Source[]>}
+    search?: {hears?: readonly string[]; sources(modules: readonly Module[]): Promise<SearchSource[]>}
   }
 }

@@ -1,46 +1,46 @@
 // Queries the search sources of all modules, and maintains their index.
 import {type Ability, type Deps, type Module, transact, yieldToEventLoop} from '#core'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 import type {JobRunner} from '#services/jobs'
-import {type ShortForms, usualShortForms} from './short-forms.ts'
-import {type Hit, type Kind, type Question, type Source, undated} from './source.ts'
+import {type AbbreviationMap, defaultAbbreviations} from './short-forms.ts'
+import {type SearchHit, type SearchKind, type SearchRequest, type SearchSource, undatedSearchKinds} from './source.ts'
 
-const cache = cacheFor<readonly Module[], Promise<Source[]>>(1)
+const cache = createObjectCache<readonly Module[], Promise<SearchSource[]>>(1)
 
-export const sourcesOf = ({modules}: Pick<Deps, 'modules'>): Promise<Source[]> =>
+export const loadSearchSources = ({modules}: Pick<Deps, 'modules'>): Promise<SearchSource[]> =>
   cache(modules, '', async () => (await Promise.all(modules.map(({search}) => search?.sources(modules) ?? []))).flat())
 
 /** Returns the first hits of one record type that match any of the search requests. */
-export async function hitsOf(deps: Deps, ability: Ability, kind: Kind, questions: Question[]): Promise<Hit[]> {
-  const sources = (await sourcesOf(deps)).filter((source) => source.kind === kind && source.may(ability))
+export async function findSearchHits(deps: Deps, ability: Ability, kind: SearchKind, requests: SearchRequest[]): Promise<SearchHit[]> {
+  const sources = (await loadSearchSources(deps)).filter((source) => source.kind === kind && source.may(ability))
   const lists = await Promise.all(
-    questions.flatMap((each) => sources.map(({find}) => find(deps.db, ability, each, deps))),
+    requests.flatMap((each) => sources.map(({find}) => find(deps.db, ability, each, deps))),
   )
   // Records without a day have an order of their own, so their lists cannot be merged.
-  if (undated.includes(kind)) return lists.find((hits) => hits.length > 0) ?? []
+  if (undatedSearchKinds.includes(kind)) return lists.find((hits) => hits.length > 0) ?? []
   const byPlace = new Map(lists.flat().map((hit) => [hit.place, hit]))
-  return [...byPlace.values()].sort((a, b) => (a.place < b.place ? 1 : -1)).slice(0, questions[0]?.limit)
+  return [...byPlace.values()].sort((a, b) => (a.place < b.place ? 1 : -1)).slice(0, requests[0]?.limit)
 }
 
 /** Finds records of the given types whose names almost match the query. */
-export async function similarHitsOf(deps: Deps, ability: Ability, among: Kind[], question: Question): Promise<Hit[]> {
-  const sources = (await sourcesOf(deps)).filter((source) => among.includes(source.kind) && source.may(ability))
-  return (await Promise.all(sources.map(({findSimilar}) => findSimilar?.(deps.db, ability, question) ?? []))).flat()
+export async function findSimilarHits(deps: Deps, ability: Ability, among: SearchKind[], request: SearchRequest): Promise<SearchHit[]> {
+  const sources = (await loadSearchSources(deps)).filter((source) => among.includes(source.kind) && source.may(ability))
+  return (await Promise.all(sources.map(({findSimilar}) => findSimilar?.(deps.db, ability, request) ?? []))).flat()
 }
 
 /** The usual abbreviations and those of the office's own records, which take precedence. */
-export async function shortFormsFor(deps: Deps, ability: Ability): Promise<ShortForms> {
-  const sources = (await sourcesOf(deps)).filter((source) => source.shortForms && source.may(ability))
+export async function loadAbbreviations(deps: Deps, ability: Ability): Promise<AbbreviationMap> {
+  const sources = (await loadSearchSources(deps)).filter((source) => source.shortForms && source.may(ability))
   const own = await Promise.all(sources.map(({shortForms}) => shortForms?.(deps.db) ?? []))
-  return new Map([...usualShortForms, ...own.flat()])
+  return new Map([...defaultAbbreviations, ...own.flat()])
 }
 
 /**
  * Indexes records from earlier versions and moves new entries into their buckets. Returns no count, because other users
  * can open the job's page.
  */
-export const indexAll: JobRunner = async (deps, {caller, signal}) => {
-  for (const {index} of await sourcesOf(deps)) {
+export const updateSearchIndex: JobRunner = async (deps, {caller, signal}) => {
+  for (const {index} of await loadSearchSources(deps)) {
     if (!index) continue
     await transact(deps, caller, ({db}) => index.forget(db))
     for (let after: string | null = ''; after !== null && !signal.aborted; await yieldToEventLoop()) {

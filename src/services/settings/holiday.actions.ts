@@ -1,10 +1,10 @@
-import {isDuplicate, type Tx} from '#core'
+import {isDuplicateKeyError, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound} from '#lib'
 import {buddhistOffset, type Day, shippedHolidays, yearOf} from '#thai'
 import type {HolidayChange, NewHoliday} from './holiday.fields.ts'
-import {addChanges, addYear, changesOfDay, holidaysOf, officeHolidays} from './holiday.store.ts'
-import {type HolidayEntry, holidayEntries, readYear} from './holiday.ts'
-import {setBy} from './setting.actions.ts'
+import {insertHolidayChanges, insertHolidayYear, listHolidayChanges, listYearHolidays, officeHolidays} from './holiday.store.ts'
+import {type HolidayEntry, holidayEntries, parseHolidayYear} from './holiday.ts'
+import {buildSetByColumns} from './setting.actions.ts'
 import {holidayAlert} from './setting.alert.ts'
 import type {HolidayChangeTable, HolidayVerb} from './tables.ts'
 
@@ -14,16 +14,16 @@ import type {HolidayChangeTable, HolidayVerb} from './tables.ts'
  */
 export async function addHoliday(tx: Tx, {day, name, reason}: NewHoliday): Promise<void> {
   tx.require('change', 'Holiday', {day})
-  const known = await holidayEntryOf(tx, day)
+  const known = await findHolidayEntry(tx, day)
   if (known && !known.removed) throw invalidField('day', 'setting.holiday.problem.already', {name: known.nameTh})
-  const [latest] = await changesOfDay(tx.db, day)
+  const [latest] = await listHolidayChanges(tx.db, day)
   await recordChange(tx, day, 'added', name, reason, latest?.version ?? 0)
 }
 
 /** Removes a holiday: offices are open on that day. */
 export async function removeHoliday(tx: Tx, day: Day, {reason, version}: HolidayChange): Promise<void> {
   tx.require('change', 'Holiday', {day})
-  const row = orNotFound(await holidayEntryOf(tx, day))
+  const row = orNotFound(await findHolidayEntry(tx, day))
   if (row.removed) throw changedMeanwhile(row)
   await recordChange(tx, day, 'removed', row.source === 'office' ? row.nameTh : null, reason, version)
 }
@@ -31,23 +31,23 @@ export async function removeHoliday(tx: Tx, day: Day, {reason, version}: Holiday
 /** Undoes a removal: the day is a holiday again, with its old name. */
 export async function restoreHoliday(tx: Tx, day: Day, {reason, version}: HolidayChange): Promise<void> {
   tx.require('change', 'Holiday', {day})
-  const row = orNotFound(await holidayEntryOf(tx, day))
+  const row = orNotFound(await findHolidayEntry(tx, day))
   if (!row.removed) throw changedMeanwhile(row)
   const own = row.source === 'office'
   await recordChange(tx, day, own ? 'added' : 'restored', own ? row.nameTh : null, reason, version)
 }
 
-async function holidayEntryOf(tx: Tx, day: Day): Promise<HolidayEntry | null> {
-  const rows = await holidaysOf(tx.db, yearOf(day))
+async function findHolidayEntry(tx: Tx, day: Day): Promise<HolidayEntry | null> {
+  const rows = await listYearHolidays(tx.db, yearOf(day))
   return rows.find((row) => row.day === day) ?? null
 }
 
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})
 
 async function recordChange(tx: Tx, day: Day, verb: HolidayVerb, name: string | null, reason: string, version: number) {
-  await insertChanges(tx, [{...setBy(tx), id: newId(), day, verb, name, reason, version: version + 1}])
+  await insertChanges(tx, [{...buildSetByColumns(tx), id: newId(), day, verb, name, reason, version: version + 1}])
   tx.record({
-    ...happened[verb],
+    ...eventByVerb[verb],
     subject: 'Holiday',
     subjectId: day,
     after: {day, ...(name ? {name} : {})},
@@ -56,7 +56,7 @@ async function recordChange(tx: Tx, day: Day, verb: HolidayVerb, name: string | 
   })
 }
 
-const happened: Record<HolidayVerb, {type: string}> = {
+const eventByVerb: Record<HolidayVerb, {type: string}> = {
   added: {type: 'settings.holiday.added'},
   removed: {type: 'settings.holiday.removed'},
   restored: {type: 'settings.holiday.restored'},
@@ -65,9 +65,9 @@ const happened: Record<HolidayVerb, {type: string}> = {
 async function insertChanges(tx: Tx, rows: HolidayChangeTable[]): Promise<void> {
   if (rows.length === 0) return
   try {
-    await addChanges(tx.db, rows)
+    await insertHolidayChanges(tx.db, rows)
   } catch (error) {
-    if (isDuplicate(error)) throw changedMeanwhile(rows.map(({day}) => day))
+    if (isDuplicateKeyError(error)) throw changedMeanwhile(rows.map(({day}) => day))
     throw error
   }
 }
@@ -79,7 +79,7 @@ async function insertChanges(tx: Tx, rows: HolidayChangeTable[]): Promise<void> 
  */
 export async function addHolidayYear(tx: Tx, input: {year: number; days: string; reason: string}): Promise<number> {
   tx.require('change', 'Holiday', {})
-  const {days, problems} = readYear(input.days, input.year)
+  const {days, problems} = parseHolidayYear(input.days, input.year)
   if (problems.length > 0) throw invalid(problems)
   const year = input.year - buddhistOffset
   const {latest, years} = await officeHolidays(tx.db, year)
@@ -88,15 +88,15 @@ export async function addHolidayYear(tx: Tx, input: {year: number; days: string;
   const before = holidayEntries(shipped, {latest, years}).filter(({removed}) => !removed)
   const gone = before.filter(({day}) => !listed.has(day))
   const known = new Set(before.map(({day}) => day))
-  const word = (day: Day, verb: HolidayVerb, name: string | null): HolidayChangeTable => {
+  const buildChange = (day: Day, verb: HolidayVerb, name: string | null): HolidayChangeTable => {
     const version = (latest.get(day)?.version ?? 0) + 1
-    return {...setBy(tx), id: newId(), day, verb, name, reason: input.reason, version}
+    return {...buildSetByColumns(tx), id: newId(), day, verb, name, reason: input.reason, version}
   }
   await insertChanges(tx, [
-    ...days.map(({day, name}) => word(day, 'added', name)),
-    ...gone.map((row) => word(row.day, 'removed', row.source === 'office' ? row.nameTh : null)),
+    ...days.map(({day, name}) => buildChange(day, 'added', name)),
+    ...gone.map((row) => buildChange(row.day, 'removed', row.source === 'office' ? row.nameTh : null)),
   ])
-  await addYear(tx.db, {...setBy(tx), id: newId(), year, reason: input.reason})
+  await insertHolidayYear(tx.db, {...buildSetByColumns(tx), id: newId(), year, reason: input.reason})
   tx.record({
     type: 'settings.holiday.year-added',
     subject: 'Holiday',

@@ -1,8 +1,8 @@
 // The fields of the forms that change the office's holidays.
 import {field, type Input} from '#web'
 import {requiredText} from '#web/fields'
-import {buddhistYear} from './holiday.ts'
-import {seenVersion} from './setting.fields.ts'
+import {buddhistYearSchema} from './holiday.ts'
+import {seenVersionField} from './setting.fields.ts'
 
 const reason = field.textarea(1000, {label: 'setting.reason', help: 'setting.holiday.reasonHelp', rows: 3})
 
@@ -13,11 +13,11 @@ export const newHolidayFields = {
 }
 export type NewHoliday = Input<typeof newHolidayFields>
 
-export const holidayChangeFields = {reason, version: seenVersion}
+export const holidayChangeFields = {reason, version: seenVersionField}
 export type HolidayChange = Input<typeof holidayChangeFields>
 
 export const newYearFields = {
-  year: field.custom({kind: 'number', label: 'setting.holiday.yearLabel'}, buddhistYear()),
+  year: field.custom({kind: 'number', label: 'setting.holiday.yearLabel'}, buddhistYearSchema()),
   days: field.custom(
     {kind: 'textarea', label: 'setting.holiday.days', help: 'setting.holiday.daysHelp', rows: 14},
     requiredText(20_000),

@@ -5,29 +5,29 @@ import type {HolidayEntry} from './holiday.ts'
 import {refusedCallout} from './setting.page.ts'
 import type {HolidayChangeTable} from './tables.ts'
 
-const list = '/settings/holidays'
+const holidaysPath = '/settings/holidays'
 
 const crumbsTo = (t: Translate, ...more: {label: string; href: string | null}[]) => [
-  {label: t('setting.holiday.title'), href: more.length > 0 ? list : null},
+  {label: t('setting.holiday.title'), href: more.length > 0 ? holidaysPath : null},
   ...more,
 ]
 
-const badgeOf = ({source, certainty, removed}: HolidayEntry, t: Translate) => {
+const buildSourceBadge = ({source, certainty, removed}: HolidayEntry, t: Translate) => {
   if (removed) return {label: t('setting.holiday.source.removed'), tone: 'neutral'}
   if (source === 'office') return {label: t('setting.holiday.source.office'), tone: 'info'}
   if (certainty === 'doubtful') return {label: t('setting.holiday.source.doubtful'), tone: 'attention'}
   return {label: t('setting.holiday.source.shipped'), tone: 'good'}
 }
 
-const rowOf = (row: HolidayEntry, t: Translate, lang: Lang) => ({
+const buildHolidayRow = (row: HolidayEntry, t: Translate, lang: Lang) => ({
   day: row.day,
-  href: `${list}/${row.day}`,
+  href: `${holidaysPath}/${row.day}`,
   weekday: t(`setting.weekday.${weekdayOf(row.day)}`),
   name: lang === 'th' ? row.nameTh : row.nameEn,
   source: row.source,
   certainty: row.certainty,
   removed: row.removed,
-  badge: badgeOf(row, t),
+  badge: buildSourceBadge(row, t),
   by: row.change?.setByName ?? null,
 })
 
@@ -46,28 +46,28 @@ export function holidaysPage({year, years, lines, may, t, lang}: YearPage) {
     lead: t('setting.holiday.lead', {year, count: open.length}),
     years: [...new Set([...years, year])].sort().map((each) => ({
       label: t('setting.holiday.year', {year: each}),
-      href: `${list}?year=${each}`,
+      href: `${holidaysPath}?year=${each}`,
       current: each === year,
     })),
     warning:
       warning &&
       callout('attention', t(`setting.holiday.${warning}.title`, {year}), t(`setting.holiday.${warning}.text`)),
     can: {change: may},
-    more: may ? [{label: t('setting.holiday.addYear'), href: `${list}/years/new?year=${year}`, icon: 'calendar'}] : [],
-    items: lines.map((row) => rowOf(row, t, lang)),
+    more: may ? [{label: t('setting.holiday.addYear'), href: `${holidaysPath}/years/new?year=${year}`, icon: 'calendar'}] : [],
+    items: lines.map((row) => buildHolidayRow(row, t, lang)),
     next: null,
     total: lines.length,
   }
 }
 
 /** The page of the form that adds a day or a whole year. */
-export function addingPage(titleKey: string, action: string, {form, state}: ShownForm, t: Translate) {
+export function holidayFormPage(titleKey: string, action: string, {form, state}: ShownForm, t: Translate) {
   const title = t(titleKey)
   return {title, crumbs: crumbsTo(t, {label: title, href: null}), form, refused: refusedCallout(state, t), action}
 }
 
 /** Formats holidays one per line, in the format that `parseHolidayYear` reads. */
-export const yearText = (rows: HolidayEntry[]): string =>
+export const formatHolidayYear = (rows: HolidayEntry[]): string =>
   rows
     .filter(({removed}) => !removed)
     .map(({day, nameTh}) => `${formatDay(day, 'th', 'short')} ${nameTh}`)
@@ -84,23 +84,23 @@ type DayPage = {
 
 /** Builds the page of one holiday, with its change history and the form to remove or restore it. */
 export function holidayPage({line, changes, may, shown: {form, state}, t, lang}: DayPage) {
-  const row = rowOf(line, t, lang)
+  const row = buildHolidayRow(line, t, lang)
   const title = row.name
   const year = Number(line.day.slice(0, 4)) + buddhistOffset
   const verb = line.removed ? 'restoration' : 'removal'
   return {
     title,
     crumbs: [
-      {label: t('setting.holiday.title'), href: list},
-      {label: t('setting.holiday.year', {year}), href: `${list}?year=${year}`},
+      {label: t('setting.holiday.title'), href: holidaysPath},
+      {label: t('setting.holiday.year', {year}), href: `${holidaysPath}?year=${year}`},
       {label: formatDay(line.day, lang, 'short'), href: null},
     ],
     holiday: row,
     state: row.badge,
     what: t(`setting.holiday.${verb}.what`),
     verb: t(`setting.holiday.${verb}.submit`),
-    action: `${list}/${line.day}/${verb}`,
-    back: `${list}?year=${year}`,
+    action: `${holidaysPath}/${line.day}/${verb}`,
+    back: `${holidaysPath}?year=${year}`,
     can: {change: may},
     form,
     refused: refusedCallout(state, t),

@@ -1,7 +1,7 @@
 // The office's changes to the holidays, and the calendar with which deadlines are counted.
 import {sql} from 'kysely'
 import {cached, cachedQuery, type Reader, type Writer} from '#core'
-import {type Calendar, calendarOf, type Day, shippedHolidays, shippedYears, yearOf} from '#thai'
+import {type Calendar, buildHolidayCalendar, type Day, shippedHolidays, shippedHolidayYears, yearOf} from '#thai'
 import {type HolidayEntry, holidayEntries, type OfficeHolidays} from './holiday.ts'
 import type {HolidayChangeTable} from './tables.ts'
 
@@ -19,11 +19,11 @@ export async function officeHolidays(db: Reader, year?: number): Promise<OfficeH
 }
 
 /** All changes of one day, latest first. */
-export const changesOfDay = (db: Reader, day: Day): Promise<HolidayChangeTable[]> =>
+export const listHolidayChanges = (db: Reader, day: Day): Promise<HolidayChangeTable[]> =>
   db.selectFrom('holidayChange').selectAll().where('day', '=', day).orderBy('version', 'desc').execute()
 
 /** Lists the holidays of a Gregorian year, with the office's changes applied. */
-export const holidaysOf = cached(async (db, year: number): Promise<HolidayEntry[]> => {
+export const listYearHolidays = cached(async (db, year: number): Promise<HolidayEntry[]> => {
   const shipped = shippedHolidays().filter(({day}) => yearOf(day) === year)
   return holidayEntries(shipped, await officeHolidays(db, year))
 })
@@ -31,17 +31,17 @@ export const holidaysOf = cached(async (db, year: number): Promise<HolidayEntry[
 /** Lists the Gregorian years that have a holiday table, either built in or entered by the office. */
 export const holidayYears = cached(async (db): Promise<number[]> => {
   const own = await db.selectFrom('holidayYear').select('year').distinct().execute()
-  return [...new Set([...shippedYears(), ...own.map(({year}) => year)])].sort()
+  return [...new Set([...shippedHolidayYears(), ...own.map(({year}) => year)])].sort()
 })
 
 /**
  * Inserts holiday changes.
  * @throws a duplicate error if someone else has changed one of these dates in the meantime
  */
-export const addChanges = (db: Writer, rows: HolidayChangeTable[]) =>
+export const insertHolidayChanges = (db: Writer, rows: HolidayChangeTable[]) =>
   db.insertInto('holidayChange').values(rows).execute()
 
-export const addYear = (
+export const insertHolidayYear = (
   db: Writer,
   row: {id: string; year: number} & Omit<HolidayChangeTable, 'day' | 'verb' | 'name' | 'version'>,
 ) => db.insertInto('holidayYear').values(row).execute()
@@ -50,7 +50,7 @@ export const addYear = (
  * Reads a version stamp of the holiday tables. Rows are only ever added, so the row count and the latest ids identify
  * the content.
  */
-const stampOf = cachedQuery((db: Reader) =>
+const readHolidayStamp = cachedQuery((db: Reader) =>
   db
     .selectFrom('holidayChange')
     .select((select) => [select.fn.countAll<number | string>().as('changes'), select.fn.max('id').as('latest')])
@@ -65,14 +65,14 @@ const cache = new WeakMap<object, {stamp: string; calendar: Calendar}>()
 
 /** The office's calendar. One small query each time; the calendar is rebuilt only after a change. */
 export async function holidayCalendar(db: Reader): Promise<Calendar> {
-  const stamp = JSON.stringify(await stampOf(db, {}))
+  const stamp = JSON.stringify(await readHolidayStamp(db, {}))
   // The adapter is the cache key, because a database and all its transactions share one adapter.
   const key = db.getExecutor().adapter
   const known = cache.get(key)
   if (known?.stamp === stamp) return known.calendar
   const rows = holidayEntries(shippedHolidays(), await officeHolidays(db))
   const days = rows.filter(({removed}) => !removed).map(({day, nameTh}) => ({day, name: nameTh}))
-  const calendar = calendarOf(days, await holidayYears(db))
+  const calendar = buildHolidayCalendar(days, await holidayYears(db))
   cache.set(key, {stamp, calendar})
   return calendar
 }

@@ -1,6 +1,6 @@
 import {canSome} from '#core'
 import type {ReadTasks} from '#services/tasks'
-import {addMonths, buddhistOffset, shippedYears, yearOf} from '#thai'
+import {addMonths, buddhistOffset, shippedHolidayYears, yearOf} from '#thai'
 import {holidayYears} from './holiday.store.ts'
 import {newHolidayYearPath} from './setting.ts'
 
@@ -13,7 +13,7 @@ const monthsAhead = 2
 export const holidayTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'change', 'Holiday')) return []
   const needed = [clock.today(), addMonths(clock.today(), monthsAhead)].map(yearOf)
-  if (needed.every((year) => shippedYears().includes(year))) return []
+  if (needed.every((year) => shippedHolidayYears().includes(year))) return []
   const known = await holidayYears(db)
   const missing = needed.find((year) => !known.includes(year))
   if (missing === undefined) return []

@@ -22,10 +22,10 @@ export type HolidayEntry = {
 export function holidayEntries(shipped: readonly Holiday[], {latest, years}: OfficeHolidays): HolidayEntry[] {
   const known = new Map(shipped.map((holiday) => [holiday.day, holiday]))
   const days = [...new Set([...known.keys(), ...latest.keys()])].sort()
-  return days.flatMap((day) => holidayEntryOf(day, known.get(day), latest.get(day) ?? null, years) ?? [])
+  return days.flatMap((day) => buildHolidayEntry(day, known.get(day), latest.get(day) ?? null, years) ?? [])
 }
 
-function holidayEntryOf(
+function buildHolidayEntry(
   day: Day,
   shipped: Holiday | undefined,
   change: HolidayChangeTable | null,
@@ -41,28 +41,28 @@ function holidayEntryOf(
 }
 
 /** A schema for a Buddhist Era year in a URL or form, limited to a plausible range. */
-export const buddhistYear = () => wholeNumber(2500, 2700)
+export const buddhistYearSchema = () => wholeNumber(2500, 2700)
 
-const longestName = 200
-const row = /^(\d{4}-\d\d-\d\d|.*?[\d๐-๙]{4})[\s:–-]+(.+)$/u
+const maxNameLength = 200
+const holidayLinePattern = /^(\d{4}-\d\d-\d\d|.*?[\d๐-๙]{4})[\s:–-]+(.+)$/u
 
 /**
  * Reads a pasted table of a year: one holiday per line, with the date before the name. Every line that cannot be read
  * is reported with its number.
  */
-export function readYear(text: string, year: number): {days: {day: Day; name: string}[]; problems: Problem[]} {
+export function parseHolidayYear(text: string, year: number): {days: {day: Day; name: string}[]; problems: Problem[]} {
   const days: {day: Day; name: string}[] = []
   const problems: Problem[] = []
   const refuse = (key: string, number: number, values: Record<string, string | number> = {}) =>
     problems.push({field: 'days', message: {key: `setting.holiday.line.${key}`, values: {line: number, ...values}}})
   for (const [index, written] of text.split('\n').entries()) {
     if (written.trim() === '') continue
-    const [, date = '', name = ''] = row.exec(written.trim()) ?? []
+    const [, date = '', name = ''] = holidayLinePattern.exec(written.trim()) ?? []
     const read = date ? readThaiDate(date) : null
     if (!read?.ok) refuse('unreadable', index + 1)
     else if (yearOf(read.day) + buddhistOffset !== year) refuse('otherYear', index + 1, {year})
     else if (days.some(({day}) => day === read.day)) refuse('twice', index + 1)
-    else if (name.trim().length > longestName) refuse('tooLong', index + 1, {max: longestName})
+    else if (name.trim().length > maxNameLength) refuse('tooLong', index + 1, {max: maxNameLength})
     else days.push({day: read.day, name: name.trim()})
   }
   return {days, problems}

@@ -1,6 +1,6 @@
 // The office's settings, each valid from a day on, and its calendar of holidays.
 import {canSome, hasRole, type Module, translator} from '#core'
-import {tasksFor, whoCan} from '#services/tasks'
+import {defineTaskSource, whoCan} from '#services/tasks'
 import {formatDay, isDay} from '#thai'
 import {holidayTasks} from './holiday.tasks.ts'
 import {settingLabel} from './setting.page.ts'
@@ -14,29 +14,29 @@ declare module '#core' {
 }
 
 export {holidayCalendar} from './holiday.store.ts'
-export {moduleNeeds, modulesOff} from './optional-modules.ts'
-export {type RecordSource, type Unrecorded, unrecordedOf} from './records-begin.ts'
+export {moduleDependencies, listDisabledModules} from './optional-modules.ts'
+export {type RecordSource, type UnrecordedPeriod, findUnrecordedPeriod} from './records-begin.ts'
 export {changeSetting, changeSettings} from './setting.actions.ts'
 export {refusedCallout} from './setting.page.ts'
 export {
-  firstDaysIn,
+  listEarliestDates,
   isSettingStored,
   isSourceConfirmed,
   letterPrefix,
   readSetting,
   readSettings,
-  settingFrom,
+  parseSettingValue,
   settingRows,
-  storedSetting,
+  selectSettingValue,
 } from './setting.store.ts'
 export {
   newHolidayYearPath,
   optionalModules,
   type SettingKey,
-  settingField,
+  settingFieldLabels,
   settingKeys,
   startPath,
-  wrongDays,
+  validateSettingPeriod,
 } from './setting.ts'
 
 export const settings: Module = {
@@ -47,7 +47,7 @@ export const settings: Module = {
     if (hasRole(actor, 'administrator', 'hr-head')) allow('change', 'Holiday')
     if (hasRole(actor, 'administrator') || actor.kind === 'console') allow(['read', 'change'], 'Setting')
   },
-  tasks: [tasksFor(whoCan('change', 'Holiday'), holidayTasks)],
+  tasks: [defineTaskSource(whoCan('change', 'Holiday'), holidayTasks)],
   nav: [
     {label: 'setting.holiday.nav', href: '/settings/holidays', group: 'office', order: 3, shows: () => true},
     {

@@ -8,7 +8,7 @@ import {type OptionalModule, optionalModules} from './setting.ts'
  * The module that each optional module depends on. The Damrongtham centre needs `integrity`, to which it hands over
  * complaints against officials.
  */
-export const moduleNeeds: Partial<Record<OptionalModule, OptionalModule>> = {
+export const moduleDependencies: Partial<Record<OptionalModule, OptionalModule>> = {
   quality: 'audit',
   damrongtham: 'integrity',
   development: 'duties',
@@ -17,7 +17,7 @@ export const moduleNeeds: Partial<Record<OptionalModule, OptionalModule>> = {
 }
 
 /** Lists the modules that are disabled on a date, including those that depend on a disabled module. */
-export async function modulesOff(db: Reader, day: Day): Promise<Module['name'][]> {
+export async function listDisabledModules(db: Reader, day: Day): Promise<Module['name'][]> {
   const off = await readSetting(db, 'modules.off', day)
-  return optionalModules.filter((name) => off.includes(name) || off.includes(moduleNeeds[name] ?? ''))
+  return optionalModules.filter((name) => off.includes(name) || off.includes(moduleDependencies[name] ?? ''))
 }

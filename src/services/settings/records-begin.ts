@@ -1,7 +1,7 @@
 // Determines the date on which a module's records begin. Before that date, a count of zero means 'not recorded', not
 // 'none'.
 import type {Reader, Translate} from '#core'
-import {type Day, dayFrom, daysBetween, monthOf, yearOf} from '#thai'
+import {type Day, dayFromParts, daysBetween, monthOf, yearOf} from '#thai'
 import {readSetting} from './setting.store.ts'
 import type {SettingKey} from './setting.ts'
 
@@ -18,26 +18,26 @@ export type RecordSource = {
  * The part of a period that has no records: the whole period (`isWhole`), or the time before `beginsOn`. `text` is the
  * note for readers.
  */
-export type Unrecorded = {beginsOn: Day | null; isWhole: boolean; text: string}
+export type UnrecordedPeriod = {beginsOn: Day | null; isWhole: boolean; text: string}
 
 /**
  * Returns the first day of the month in which the records begin. A record more than a year before the next is treated
  * as entered retrospectively and skipped. Only the month is revealed, because a record's date may be secret.
  */
-export function beginningOf(days: readonly Day[]): Day | null {
+export function inferRecordsStart(days: readonly Day[]): Day | null {
   const sorted = days.toSorted()
   const first = sorted.find((day, at) => daysBetween(day, sorted[at + 1] ?? day) <= 366)
-  return first ? dayFrom(yearOf(first), monthOf(first), 1) : null
+  return first ? dayFromParts(yearOf(first), monthOf(first), 1) : null
 }
 
 /** Returns the part of a period before the records begin, or null if the records cover the whole period. */
-export async function unrecordedOf(
+export async function findUnrecordedPeriod(
   db: Reader,
   source: RecordSource,
   {from, until, today}: {from: Day; until: Day; today: Day},
   t: Translate,
-): Promise<Unrecorded | null> {
-  const beginsOn = (await readSetting(db, source.setting, today)) || beginningOf(await source.firstDays(db, today))
+): Promise<UnrecordedPeriod | null> {
+  const beginsOn = (await readSetting(db, source.setting, today)) || inferRecordsStart(await source.firstDays(db, today))
   if (beginsOn === null) return {beginsOn, isWhole: true, text: t('setting.records.notBegun')}
   if (beginsOn <= from) return null
   const isWhole = beginsOn > until

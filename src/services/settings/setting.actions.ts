@@ -1,9 +1,9 @@
-import {isDuplicate, type Tx} from '#core'
+import {isDuplicateKeyError, type Tx} from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import {settingAlert} from './setting.alert.ts'
 import type {SettingChange} from './setting.fields.ts'
-import {addSetting, readSetting, settingRows} from './setting.store.ts'
-import {definitionOf, type SettingKey, type SettingValue, wrongDays} from './setting.ts'
+import {insertSetting, readSetting, settingRows} from './setting.store.ts'
+import {getSettingDefinition, type SettingKey, type SettingValue, validateSettingPeriod} from './setting.ts'
 
 /**
  * Changes a setting from a start date (today by default), until an end date or indefinitely. Earlier values are kept.
@@ -18,7 +18,7 @@ export async function changeSetting(
 ): Promise<void> {
   tx.require('change', 'Setting', {settingKey: key})
   const from = change.from ?? tx.today
-  const wrong = wrongDays(from, change.to, tx.today)
+  const wrong = validateSettingPeriod(from, change.to, tx.today)
   if (wrong) throw invalidField(wrong.field, wrong.key)
   const before = await readSetting(tx.db, key, from)
   const earlier = await settingRows(tx.db, key)
@@ -26,7 +26,7 @@ export async function changeSetting(
   if ((latest?.version ?? 0) !== change.version) throw changedMeanwhile(latest)
   const {value, to, reason} = change
   try {
-    await addSetting(tx.db, {
+    await insertSetting(tx.db, {
       id: newId(),
       settingKey: key,
       value: JSON.stringify(value),
@@ -34,14 +34,14 @@ export async function changeSetting(
       toDay: to,
       version: change.version + 1,
       reason,
-      ...setBy(tx),
+      ...buildSetByColumns(tx),
     })
   } catch (error) {
-    if (isDuplicate(error)) throw changedMeanwhile((await settingRows(tx.db, key))[0])
+    if (isDuplicateKeyError(error)) throw changedMeanwhile((await settingRows(tx.db, key))[0])
     throw error
   }
   // The trail translates role names only in a field called `role`.
-  const field = definitionOf(key).kind === 'roles' ? 'role' : 'value'
+  const field = getSettingDefinition(key).kind === 'roles' ? 'role' : 'value'
   tx.record({
     type: 'settings.setting.changed',
     subject: 'Setting',
@@ -70,4 +70,4 @@ export async function changeSettings(
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})
 
 /** Who changes the setting, and when. */
-export const setBy = ({actor, now}: Tx) => ({setBy: actor.accountId, setByName: actor.name, setAt: now})
+export const buildSetByColumns = ({actor, now}: Tx) => ({setBy: actor.accountId, setByName: actor.name, setAt: now})

@@ -2,13 +2,13 @@
 // close a complaint channel or weaken a safeguard.
 import type {Alert, Tx} from '#core'
 import {addDays, type Day} from '#thai'
-import {textOf, valueMessage} from './setting.page.ts'
-import {hasStaff, readSetting} from './setting.store.ts'
+import {settingMessageKey, describeSettingValue} from './setting.page.ts'
+import {hasStaffRoles, readSetting} from './setting.store.ts'
 import type {SettingKey} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
 /** The settings that can change without an alert. All others, including any added later, raise an alert. */
-const harmless: readonly SettingKey[] = [
+const settingsWithoutAlert: readonly SettingKey[] = [
   'office.name',
   'office.address',
   'office.phone',
@@ -30,17 +30,17 @@ export async function settingAlert({db, today}: Tx, key: SettingKey, change: Cha
   const {before, value, from, to, earlier} = change
   // Saving the current value again also counts as a change if it overrides a scheduled future value.
   const wasToChange = earlier.some(({fromDay, toDay}) => fromDay > from || (toDay !== null && toDay >= from))
-  if (harmless.includes(key) || (!wasToChange && JSON.stringify(before) === JSON.stringify(value))) return
+  if (settingsWithoutAlert.includes(key) || (!wasToChange && JSON.stringify(before) === JSON.stringify(value))) return
   const opens = channels.includes(key) && value === 'on'
-  if (from === today && to === null && (opens || !(await hasStaff(db)))) return
+  if (from === today && to === null && (opens || !(await hasStaffRoles(db)))) return
   const values = {
-    name: {key: textOf(key, 'label')},
-    old: valueMessage(key, before),
-    now: valueMessage(key, value),
+    name: {key: settingMessageKey(key, 'label')},
+    old: describeSettingValue(key, before),
+    now: describeSettingValue(key, value),
     from,
   }
   if (to === null) return {key: 'setting.alert.changed', values}
-  const next = valueMessage(key, await readSetting(db, key, addDays(to, 1)))
+  const next = describeSettingValue(key, await readSetting(db, key, addDays(to, 1)))
   return {key: 'setting.alert.changedUntil', values: {...values, to, next}}
 }
 
@@ -51,5 +51,5 @@ export async function settingAlert({db, today}: Tx, key: SettingKey, change: Cha
 export async function holidayAlert({db, today}: Tx, added: Day[], removed: Day[]): Promise<Alert | undefined> {
   const past = (days: Day[], key: string) => days.filter((day) => day <= today).map((day) => ({key, values: {day}}))
   const days = [...past(added, 'setting.alert.holidayAdded'), ...past(removed, 'setting.alert.holidayRemoved')]
-  return days.length > 0 && (await hasStaff(db)) ? {key: 'setting.alert.holidays', values: {days}} : undefined
+  return days.length > 0 && (await hasStaffRoles(db)) ? {key: 'setting.alert.holidays', values: {days}} : undefined
 }

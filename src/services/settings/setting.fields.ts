@@ -3,11 +3,11 @@ import {z} from 'zod'
 import {roles} from '#core'
 import {plainNumber, readClockTime} from '#thai'
 import {field, type Input} from '#web'
-import {choices, optionalText, optionalThaiDate, optionalWholeNumber, requiredText, words} from '#web/fields'
-import {definitionOf, optionalModules, type SettingKey, settingField, switched} from './setting.ts'
+import {choices, optionalText, optionalThaiDate, optionalWholeNumber, requiredText, requiredLineList} from '#web/fields'
+import {getSettingDefinition, optionalModules, type SettingKey, settingFieldLabels, switchValues} from './setting.ts'
 
 /** The hidden field with the version that the user saw. It defaults to 0 for a setting that was never changed. */
-export const seenVersion = field.hidden(
+export const seenVersionField = field.hidden(
   optionalWholeNumber(0, Number.MAX_SAFE_INTEGER).transform((version) => version ?? 0),
 )
 
@@ -17,7 +17,7 @@ export const settingFields = {
   from: field.date({label: 'setting.from', help: 'setting.fromHelp', optional: true}),
   to: field.date({label: 'setting.to', help: 'setting.toHelp', optional: true}),
   reason: field.textarea(1000, {label: 'setting.reason', help: 'setting.reasonHelp', rows: 3}),
-  version: seenVersion,
+  version: seenVersionField,
 }
 export type SettingChange = Input<typeof settingFields>
 
@@ -32,14 +32,14 @@ const bands = optionalText(60)
   .refine((scores) => scores.length === 0 || areBands(scores), 'setting.problem.bands')
   .transform((scores) => scores.join(', '))
 
-export function valueField(key: SettingKey) {
-  const definition = definitionOf(key)
-  const texts = settingField(key)
+export function settingValueField(key: SettingKey) {
+  const definition = getSettingDefinition(key)
+  const texts = settingFieldLabels(key)
   if (definition.kind === 'modules') return field.checkboxes(optionalModules, 'setting.module', texts)
   if (definition.kind === 'number') return field.integer(definition.min, definition.max, texts)
-  if (definition.kind === 'list') return field.custom({kind: 'textarea', ...texts}, words(definition.max))
+  if (definition.kind === 'list') return field.custom({kind: 'textarea', ...texts}, requiredLineList(definition.max))
   if (definition.kind === 'text') return field.text(definition.max, texts)
-  if (definition.kind === 'switch') return field.radios(switched, 'setting.switch', texts)
+  if (definition.kind === 'switch') return field.radios(switchValues, 'setting.switch', texts)
   if (definition.kind === 'roles') {
     const inOrder = choices(roles).transform((ticked) => roles.filter((role) => ticked.includes(role)))
     return field.parsedBy(field.checkboxes(roles, 'role', texts), inOrder)

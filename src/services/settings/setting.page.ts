@@ -1,17 +1,17 @@
-import {actorText, type Translate} from '#core'
+import {formatTrailActor, type Translate} from '#core'
 import {readJson} from '#lib'
 import {type Day, formatDay} from '#thai'
 import {callout, type FormState, pageHead, type ShownForm} from '#web'
-import {definitionOf, type SettingKey} from './setting.ts'
+import {getSettingDefinition, type SettingKey} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
-export const textOf = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
+export const settingMessageKey = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
 
 type Part = string | {key: string; values?: Record<string, string | number>}
 
 /** Describes a setting's value and unit as message parts that are translated later. */
-export function valueMessage(key: SettingKey, value: unknown): Part[] {
-  const {kind} = definitionOf(key)
+export function describeSettingValue(key: SettingKey, value: unknown): Part[] {
+  const {kind} = getSettingDefinition(key)
   const orElse = (parts: Part[], none: string) => (parts.length > 0 ? parts : [{key: none}])
   const named = (prefix: string) => (value as string[]).map((name) => ({key: `${prefix}.${name}`}))
   if (kind === 'roles') return orElse(named('role'), 'setting.noRole')
@@ -21,40 +21,40 @@ export function valueMessage(key: SettingKey, value: unknown): Part[] {
   if (value === '')
     return [{key: kind === 'day' && key !== 'records.office' ? 'setting.records.first' : 'setting.notSet'}]
   if (kind === 'day') return [{key: 'setting.records.day', values: {day: String(value)}}]
-  return [kind === 'number' ? {key: textOf(key, 'unit'), values: {count: Number(value)}} : String(value)]
+  return [kind === 'number' ? {key: settingMessageKey(key, 'unit'), values: {count: Number(value)}} : String(value)]
 }
 
 const settingValue = (key: SettingKey, value: unknown, t: Translate): string =>
-  valueMessage(key, value)
+  describeSettingValue(key, value)
     .map((part) => (typeof part === 'string' ? part : t(part.key, part.values)))
     .join(' · ')
 
 /** Formats a setting's value for a form input. */
 function typedValue(key: SettingKey, value: string | number | string[]): string {
   if (Array.isArray(value)) return value.join('\n')
-  return value && definitionOf(key).kind === 'day' ? formatDay(String(value), 'th', 'numeric') : String(value)
+  return value && getSettingDefinition(key).kind === 'day' ? formatDay(String(value), 'th', 'numeric') : String(value)
 }
 
-export const settingLabel = (key: SettingKey, t: Translate): string => t(textOf(key, 'label'))
+export const settingLabel = (key: SettingKey, t: Translate): string => t(settingMessageKey(key, 'label'))
 
 const inForceOn = (rows: SettingTable[], day: Day) =>
   rows.find(({fromDay, toDay}) => fromDay <= day && (toDay === null || toDay >= day))
 
 /** Builds the view model of a setting's current and scheduled values. `rows` are the setting's rows, latest first. */
-export function standing(key: SettingKey, rows: SettingTable[], today: Day, t: Translate) {
+export function buildSettingSummary(key: SettingKey, rows: SettingTable[], today: Day, t: Translate) {
   const row = inForceOn(rows, today)
-  const value = row ? readJson(row.value) : definitionOf(key).default
+  const value = row ? readJson(row.value) : getSettingDefinition(key).default
   return {
     key,
     label: settingLabel(key, t),
-    help: t(textOf(key, 'help')),
+    help: t(settingMessageKey(key, 'help')),
     href: `/settings/${key}`,
     value: settingValue(key, value, t),
     plain: typedValue(key, value),
     shipped: row === undefined,
     since: row?.fromDay ?? null,
     until: row?.toDay ?? null,
-    by: row ? actorText(row.setByName, row.setBy, t) : null,
+    by: row ? formatTrailActor(row.setByName, row.setBy, t) : null,
     at: row?.setAt ?? null,
     reason: row?.reason ?? null,
     coming: rows
@@ -65,7 +65,7 @@ export function standing(key: SettingKey, rows: SettingTable[], today: Day, t: T
 
 /** `/settings/<key>`: the present value, the form to change it, and all earlier values. */
 export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, {form, state}: ShownForm, t: Translate) {
-  const now = standing(key, rows, today, t)
+  const now = buildSettingSummary(key, rows, today, t)
   const row = inForceOn(rows, today)
   return {
     ...pageHead(now.label, {label: t('setting.title'), href: '/settings'}),
@@ -76,7 +76,7 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, {
       value: settingValue(key, readJson(each.value), t),
       from: each.fromDay,
       to: each.toDay,
-      by: actorText(each.setByName, each.setBy, t),
+      by: formatTrailActor(each.setByName, each.setBy, t),
       at: each.setAt,
       reason: each.reason,
       inForce: each === row,

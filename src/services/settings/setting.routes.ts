@@ -2,15 +2,15 @@ import {can, type Deps, langs, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {cleanText, type Day, searchText} from '#thai'
-import {type Ctx, formGroup, pageHead, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, formGroup, pageHead, parseQueryParams, type Routes, translatorFor} from '#web'
 import {changeSetting} from './setting.actions.ts'
-import {settingFields, valueField} from './setting.fields.ts'
-import {settingLabel, settingPage, standing, textOf} from './setting.page.ts'
+import {settingFields, settingValueField} from './setting.fields.ts'
+import {settingLabel, settingPage, buildSettingSummary, settingMessageKey} from './setting.page.ts'
 import {settingRows} from './setting.store.ts'
-import {definitionOf, isSettingKey, type SettingKey, settingKeys} from './setting.ts'
+import {getSettingDefinition, isSettingKey, type SettingKey, settingKeys} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
-const longestSearch = 200
+const maxSearchLength = 200
 
 /** `/settings` and `/settings/<key>`, for the administrator. */
 export function settingRoutes(router: Routes, deps: Deps): void {
@@ -18,16 +18,16 @@ export function settingRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'setting'})('change', {
     path: '/settings/:key',
     async load(ctx) {
-      mayRead(ctx)
+      assertCanReadSettings(ctx)
       const key = String(ctx.params.key)
       if (!isSettingKey(key)) throw notFound()
       return {key, label: settingLabel(key, translatorFor(ctx)), rows: await settingRows(deps.db, key)}
     },
     fields: settingFields,
-    adapt: ({key}) => ({value: valueField(key)}),
+    adapt: ({key}) => ({value: settingValueField(key)}),
     values({key, rows}, ctx) {
-      const {plain} = standing(key, rows, deps.clock.today(), translatorFor(ctx))
-      return {value: ['roles', 'modules'].includes(definitionOf(key).kind) ? plain.split('\n') : plain}
+      const {plain} = buildSettingSummary(key, rows, deps.clock.today(), translatorFor(ctx))
+      return {value: ['roles', 'modules'].includes(getSettingDefinition(key).kind) ? plain.split('\n') : plain}
     },
     version: ({rows}) => rows[0]?.version ?? 0,
     view: 'settings/setting/show',
@@ -38,13 +38,13 @@ export function settingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-function mayRead(ctx: Ctx): void {
+function assertCanReadSettings(ctx: Ctx): void {
   if (!can(ctx.state.caller.ability, 'read', 'Setting', {})) throw forbidden()
 }
 
 async function loadSettings(ctx: Ctx, deps: Deps) {
-  mayRead(ctx)
-  const q = cleanText(queryOf(ctx).q ?? '').slice(0, longestSearch)
+  assertCanReadSettings(ctx)
+  const q = cleanText(parseQueryParams(ctx).q ?? '').slice(0, maxSearchLength)
   return settingsPage(await settingRows(deps.db), q, deps.clock.today(), translatorFor(ctx))
 }
 
@@ -88,7 +88,7 @@ const groupOf = (key: SettingKey): Group =>
 
 /** A setting is found by its key, its value, and its name, help and group in either language. */
 function searchedText({key, value}: {key: SettingKey; value: string}): string {
-  const messages = [textOf(key, 'label'), textOf(key, 'help'), `setting.group.${groupOf(key)}`]
+  const messages = [settingMessageKey(key, 'label'), settingMessageKey(key, 'help'), `setting.group.${groupOf(key)}`]
   const texts = langs.flatMap((lang) => messages.map((message) => translator(lang)(message)))
   return [key, value, ...texts].map((text) => searchText(text)).join(' ')
 }
@@ -97,7 +97,7 @@ function settingsPage(rows: SettingTable[], q: string, today: Day, t: Translate)
   const words = q.split(/\s+/).flatMap((word) => searchText(word) || [])
   const isSearch = words.length > 0
   const rowsByKey = Map.groupBy(rows, (row) => row.settingKey)
-  const all = settingKeys.map((key) => standing(key, rowsByKey.get(key) ?? [], today, t))
+  const all = settingKeys.map((key) => buildSettingSummary(key, rowsByKey.get(key) ?? [], today, t))
   const items = all.filter((item) => {
     const text = isSearch ? searchedText(item) : ''
     return words.every((word) => text.includes(word))

@@ -15,18 +15,18 @@ const inForce = (db: Reader, day: Day) =>
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
 
 /** Selects a setting's stored value on a date, usable as a subquery. Pass the result to `parseSettingValue`. */
-export const storedSetting = (db: Reader, key: SettingKey, day: Day) =>
+export const selectSettingValue = (db: Reader, key: SettingKey, day: Day) =>
   inForce(db, day).select('value').where('settingKey', '=', key).orderBy('version', 'desc').limit(sql.lit(1))
 
 /** Parses a setting's stored JSON value, or returns the default if nothing is stored. */
-export const settingFrom = <K extends SettingKey>(key: K, text: string | null | undefined): SettingValue<K> =>
+export const parseSettingValue = <K extends SettingKey>(key: K, text: string | null | undefined): SettingValue<K> =>
   (text == null ? knownSettings[key].default : readJson(text)) as SettingValue<K>
 
-const stored = cachedQuery((db: Reader, {key, day}: {key: SettingKey; day: Day}) => storedSetting(db, key, day))
+const stored = cachedQuery((db: Reader, {key, day}: {key: SettingKey; day: Day}) => selectSettingValue(db, key, day))
 
 /** Reads a setting's value on a date, or the default if the office has not set one. */
 export async function readSetting<K extends SettingKey>(db: Reader, key: K, day: Day): Promise<SettingValue<K>> {
-  return settingFrom(key, (await stored(db, {key, day}))[0]?.value)
+  return parseSettingValue(key, (await stored(db, {key, day}))[0]?.value)
 }
 
 /**
@@ -54,7 +54,7 @@ export async function readSettings(db: Reader, keys: readonly SettingKey[], day:
     .orderBy('version')
     .execute()
   const payload = new Map(rows.map(({settingKey, value}) => [settingKey, value]))
-  return <K extends SettingKey>(key: K): SettingValue<K> => settingFrom(key, payload.get(key))
+  return <K extends SettingKey>(key: K): SettingValue<K> => parseSettingValue(key, payload.get(key))
 }
 
 /** All rows of one setting or of all, latest first. */
@@ -71,7 +71,7 @@ export const settingRows = (db: Reader, key?: SettingKey): Promise<SettingTable[
  * Inserts a new version of a setting.
  * @throws a duplicate error if someone else changed the setting in the meantime, because versions are consecutive
  */
-export const addSetting = (db: Writer, row: SettingTable) => db.insertInto('setting').values(row).execute()
+export const insertSetting = (db: Writer, row: SettingTable) => db.insertInto('setting').values(row).execute()
 
 /** Returns whether the office has ever stored a value for the setting. */
 export const isSettingStored = async (db: Reader, key: SettingKey): Promise<boolean> =>
@@ -81,17 +81,17 @@ export const isSettingStored = async (db: Reader, key: SettingKey): Promise<bool
  * Returns whether any role other than administrator has been assigned. Until then, the office counts as still being set
  * up.
  */
-export const hasStaff = async (db: Reader): Promise<boolean> =>
+export const hasStaffRoles = async (db: Reader): Promise<boolean> =>
   (await db.selectFrom('roleGrant').select('id').where('role', '<>', 'administrator').limit(1).execute()).length > 0
 
 /**
  * How many of the earliest dates are read: enough to see past isolated records entered retrospectively for earlier
  * years.
  */
-const most = 30
+const maxEarliestDates = 30
 
 /** The earliest days in a column of these rows. */
-export async function firstDaysIn<DB, Table extends keyof DB>(
+export async function listEarliestDates<DB, Table extends keyof DB>(
   rows: SelectQueryBuilder<DB, Table, object>,
   column: keyof DB[Table] & string,
 ): Promise<Day[]> {
@@ -101,7 +101,7 @@ export async function firstDaysIn<DB, Table extends keyof DB>(
     .distinct()
     .where(day, 'is not', null)
     .orderBy(day)
-    .limit(most)
+    .limit(maxEarliestDates)
     .$castTo<{day: Day}>()
     .execute()
   return found.map(({day}) => (isDay(day) ? day : bangkokDay(day)))

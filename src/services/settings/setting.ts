@@ -31,10 +31,10 @@ type ListSetting = {kind: 'list'; default: string[]; max: number}
  * A setting stored as a formatted string. `switch` is `on` or `off`, `time` is `HH:MM`, `day` is a date or empty, and
  * `bands` is comma-separated descending scores or empty.
  */
-type WordSetting = {kind: 'switch' | 'time' | 'day' | 'bands'; default: string}
+type FormattedStringSetting = {kind: 'switch' | 'time' | 'day' | 'bands'; default: string}
 type RolesSetting = {kind: 'roles'; default: Role[]}
 type ModulesSetting = {kind: 'modules'; default: OptionalModule[]}
-export type SettingDefinition = RolesSetting | ModulesSetting | NumberSetting | TextSetting | ListSetting | WordSetting
+export type SettingDefinition = RolesSetting | ModulesSetting | NumberSetting | TextSetting | ListSetting | FormattedStringSetting
 
 /** All settings by key. Their texts are the messages `setting.known.<key>`: label, help, and a unit for numbers. */
 export const knownSettings = {
@@ -148,18 +148,18 @@ export const settingKeys = Object.keys(knownSettings) as SettingKey[]
 
 export const isSettingKey = (key: string): key is SettingKey => Object.hasOwn(knownSettings, key)
 
-export const definitionOf = (key: SettingKey): SettingDefinition => knownSettings[key]
+export const getSettingDefinition = (key: SettingKey): SettingDefinition => knownSettings[key]
 
 /** The message keys of a field that changes this setting. */
-export const settingField = (key: SettingKey) => ({
+export const settingFieldLabels = (key: SettingKey) => ({
   label: `setting.known.${key}.label`,
   help: `setting.known.${key}.help`,
 })
 
-export const switched = ['on', 'off'] as const
+export const switchValues = ['on', 'off'] as const
 
 /** Checks the days of a change: it cannot begin in the past or end before it begins. Returns the problem, or null. */
-export function wrongDays(from: Day, to: Day | null, today: Day): {field: 'from' | 'to'; key: string} | null {
+export function validateSettingPeriod(from: Day, to: Day | null, today: Day): {field: 'from' | 'to'; key: string} | null {
   if (from < today) return {field: 'from', key: 'setting.problem.past'}
   if (to !== null && to < from) return {field: 'to', key: 'setting.problem.endsBeforeBegin'}
   return null

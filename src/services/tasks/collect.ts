@@ -1,4 +1,4 @@
-import {type Caller, type Deps, type Module, modulesFor} from '#core'
+import {type Caller, type Deps, type Module, listEnabledModules} from '#core'
 import type {AccountCaller} from './source.ts'
 import type {Task} from './task.ts'
 
@@ -17,7 +17,7 @@ const hasAccount = (caller: Caller): caller is AccountCaller => caller.actor.acc
  */
 export async function collectTasks(deps: Deps, caller: Caller, options: Options = {}): Promise<Task[]> {
   if (!hasAccount(caller)) return []
-  const {modules = modulesFor(deps, caller), onError} = options
+  const {modules = listEnabledModules(deps, caller), onError} = options
   const sources = modules.flatMap(({tasks = []}) => tasks).filter(({concerns}) => concerns(caller, deps))
   return (await Promise.all(sources.map(({read}) => read(deps, caller).catch(onError)))).flat()
 }
@@ -26,7 +26,7 @@ export async function collectTasks(deps: Deps, caller: Caller, options: Options 
  * Collects tasks for a page. A failing source is logged and sets `incomplete`, so that it does not break the page for
  * everyone.
  */
-export async function availableTasks(deps: Deps, caller: Caller): Promise<{tasks: Task[]; incomplete: boolean}> {
+export async function collectAvailableTasks(deps: Deps, caller: Caller): Promise<{tasks: Task[]; incomplete: boolean}> {
   let incomplete = false
   const tasks = await collectTasks(deps, caller, {
     onError(err) {

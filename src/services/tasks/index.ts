@@ -1,16 +1,16 @@
 // A user's pending tasks. Modules supply the tasks, and the Today page, navigation, briefing, calendar and
 // notifications read them.
-export {availableTasks, collectTasks} from './collect.ts'
-export {type FirstSteps, openFirstSteps} from './first-steps.ts'
-export {buildQueue, type QueuedTask, queueDays, type Section, splitIntoItems} from './queue.ts'
+export {collectAvailableTasks, collectTasks} from './collect.ts'
+export {type FirstSteps, listIncompleteFirstSteps} from './first-steps.ts'
+export {buildTaskQueue, type QueuedTask, taskQueueDays, type TaskQueueSection, expandTaskItems} from './queue.ts'
 export {
   type AccountCaller,
-  anyOf,
+  anyAudience,
   anyOfficial,
-  everybody,
+  allUsersAudience,
   type ReadTasks,
   type TaskSource,
-  tasksFor,
+  defineTaskSource,
   whoCan,
 } from './source.ts'
-export {countTask, maxItems, readItems, soleItem, type Task, type TaskItem, type Tone, toDo, waits} from './task.ts'
+export {countTask, maxTaskItems, loadTaskItems, singleTaskItem, type Task, type TaskItem, type TaskTone, filterActionableTasks, isTaskPending} from './task.ts'

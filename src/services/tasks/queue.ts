@@ -1,10 +1,10 @@
 // Ranks the tasks of all modules in one queue, used by the Today page, the navigation counts and the next-task
 // suggestion.
 import {addDays, type Day} from '#thai'
-import {maxItems, type Task, toDo} from './task.ts'
+import {maxTaskItems, type Task, filterActionableTasks} from './task.ts'
 
 /** Work that is due after more days than this is not in the queue yet. */
-export const queueDays = 30
+export const taskQueueDays = 30
 
 /** A task without a due date is ranked as if it were due in this many days. */
 const undatedDays = 7
@@ -12,27 +12,27 @@ const undatedDays = 7
 /** The sections of the queue, in their order. `later` is not shown until the reader asks for it. */
 const sections = ['running', 'signature', 'request', 'overdue', 'meeting', 'soon', 'later'] as const
 
-export type Section = (typeof sections)[number]
+export type TaskQueueSection = (typeof sections)[number]
 
 /** `isCounted`: the task is included in the count of its entry in the navigation. */
-export type QueuedTask = Task & {section: Section; isCounted: boolean}
+export type QueuedTask = Task & {section: TaskQueueSection; isCounted: boolean}
 
 /** Expands a summary task into one task per record, if its source listed the records in `items`. */
-export function splitIntoItems(task: Task): Task[] {
+export function expandTaskItems(task: Task): Task[] {
   const {items, count: _, ...shared} = task
-  return items?.length && items.length <= maxItems ? items.map((item) => ({...shared, ...item})) : [task]
+  return items?.length && items.length <= maxTaskItems ? items.map((item) => ({...shared, ...item})) : [task]
 }
 
-function sectionOf({isRunning, kind, dueOn, tone}: Task, today: Day): Section {
+function chooseSection({isRunning, kind, dueOn, tone}: Task, today: Day): TaskQueueSection {
   if (isRunning) return 'running'
   if (kind === 'signature' || kind === 'request') return kind
   if (dueOn ? dueOn <= today : tone === 'breached') return 'overdue'
-  return dueOn && dueOn > addDays(today, queueDays) ? 'later' : 'soon'
+  return dueOn && dueOn > addDays(today, taskQueueDays) ? 'later' : 'soon'
 }
 
 /** Returns the tasks that the user must act on, without duplicates, most urgent first. */
-export function buildQueue(tasks: readonly Task[], today: Day): QueuedTask[] {
-  const work = new Set(toDo(tasks))
+export function buildTaskQueue(tasks: readonly Task[], today: Day): QueuedTask[] {
+  const work = new Set(filterActionableTasks(tasks))
   const [nextMeeting] = tasks
     .filter(({kind, isRunning}) => kind === 'meeting' && !isRunning)
     .sort((one, other) => `${one.dueOn}`.localeCompare(`${other.dueOn}`))
@@ -42,20 +42,20 @@ export function buildQueue(tasks: readonly Task[], today: Day): QueuedTask[] {
   return tasks
     .filter((task) => (task.kind ? task.kind !== 'standing' && task.kind !== 'note' : work.has(task)))
     .flatMap((task) =>
-      splitIntoItems(task).map((each): QueuedTask => {
-        const section = task === nextMeeting ? 'meeting' : sectionOf(each, today)
+      expandTaskItems(task).map((each): QueuedTask => {
+        const section = task === nextMeeting ? 'meeting' : chooseSection(each, today)
         return {...each, section, isCounted: work.has(task) && section !== 'later'}
       }),
     )
     .sort((one, other) => rank(one).localeCompare(rank(other)))
-    .filter(isFirstForItsForm())
+    .filter(createDuplicateFilter())
 }
 
 /**
  * Creates a filter that keeps one row per record when several summary tasks include it, such as a referral that is
  * overdue and also has a reminder.
  */
-function isFirstForItsForm() {
+function createDuplicateFilter() {
   const firstLabels = new Map<string, string>()
   return ({form, about, label}: QueuedTask): boolean =>
     !form || !about || firstLabels.getOrInsert(`${form} ${JSON.stringify(about)}`, label.key) === label.key

@@ -7,25 +7,25 @@ export type AccountCaller = Caller & {actor: {accountId: string}}
 
 export type ReadTasks = (deps: Deps, caller: AccountCaller) => Promise<Task[]>
 
-type Concerns = (caller: Caller, deps: Pick<Deps, 'config' | 'modules'>) => boolean
+type TaskAudience = (caller: Caller, deps: Pick<Deps, 'config' | 'modules'>) => boolean
 
 /**
  * A provider of tasks. `concerns` only avoids running `read` for users who cannot have such tasks. It is not a
  * permission check: `read` itself must return nothing for those users.
  */
-export type TaskSource = {concerns: Concerns; read: ReadTasks}
+export type TaskSource = {concerns: TaskAudience; read: ReadTasks}
 
-export const tasksFor = (concerns: Concerns, read: ReadTasks): TaskSource => ({concerns, read})
+export const defineTaskSource = (concerns: TaskAudience, read: ReadTasks): TaskSource => ({concerns, read})
 
-export const everybody: Concerns = () => true
+export const allUsersAudience: TaskAudience = () => true
 
-export const anyOfficial: Concerns = ({actor}) => actor.officialId !== null
+export const anyOfficial: TaskAudience = ({actor}) => actor.officialId !== null
 
-export function whoCan<S extends Subject>(action: Action<S>, subject: S): Concerns {
+export function whoCan<S extends Subject>(action: Action<S>, subject: S): TaskAudience {
   return ({ability}) => canSome(ability, action, subject)
 }
 
-export function anyOf(...groups: Concerns[]): Concerns {
+export function anyAudience(...groups: TaskAudience[]): TaskAudience {
   return (caller, deps) => groups.some((concerns) => concerns(caller, deps))
 }
 

@@ -5,13 +5,13 @@ import type {Day} from '#thai'
  * A task's urgency. `due` and `breached` need the user's action. `info` and `neutral` only inform, and a task with such
  * a tone and a `count` is not shown on the Today page.
  */
-export type Tone = 'due' | 'breached' | 'info' | 'neutral'
+export type TaskTone = 'due' | 'breached' | 'info' | 'neutral'
 
 /** One of the records included in a task's `count`. */
 export type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'tone' | 'isFromPaper'> & {about: Message; form: string}
 
 /** A task that counts more records than this stays a single row, which links to their list. */
-export const maxItems = 20
+export const maxTaskItems = 20
 
 /** A row on a user's Today page. A task without `dueOn` has been waiting since `cameOn`, or has no date. */
 export type Task = {
@@ -49,7 +49,7 @@ export type Task = {
   dueOn?: Day | null
   cameOn?: Day
   /** The task's urgency. Defaults to `due`. */
-  tone?: Tone
+  tone?: TaskTone
   /**
    * Marks a task that triggers a notification but is only a note on the Today page, because it repeats another task or
    * is someone else's work.
@@ -84,18 +84,18 @@ export const countTask = (key: string, count: number, href: string, more?: Parti
   count > 0 ? [{label: {key}, count, href, ...more}] : []
 
 /** Adds the record to a task that counts exactly one record, so that Today can name the record and open its form. */
-export const soleItem = (count: number, item: TaskItem): Pick<Task, 'items'> => (count === 1 ? {items: [item]} : {})
+export const singleTaskItem = (count: number, item: TaskItem): Pick<Task, 'items'> => (count === 1 ? {items: [item]} : {})
 
 /** Loads the records of a summary task, but only if there are few enough to list on the Today page. */
-export async function readItems(count: number, read: () => Promise<TaskItem[]>): Promise<Pick<Task, 'items'>> {
-  if (count === 0 || count > maxItems) return {}
+export async function loadTaskItems(count: number, read: () => Promise<TaskItem[]>): Promise<Pick<Task, 'items'>> {
+  if (count === 0 || count > maxTaskItems) return {}
   const items = await read()
   // Somebody may have changed a record since the count was read.
   return items.length === count ? {items} : {}
 }
 
-export const waits = ({tone = 'due', count}: Task): boolean => (tone === 'due' || tone === 'breached') && count !== 0
+export const isTaskPending = ({tone = 'due', count}: Task): boolean => (tone === 'due' || tone === 'breached') && count !== 0
 
 /** Returns the tasks that need the user's action, without reminders and tasks covered by other tasks. */
-export const toDo = (tasks: readonly Task[]): Task[] =>
-  tasks.filter((task) => waits(task) && task.notice !== 'none' && !task.isReminder)
+export const filterActionableTasks = (tasks: readonly Task[]): Task[] =>
+  tasks.filter((task) => isTaskPending(task) && task.notice !== 'none' && !task.isReminder)

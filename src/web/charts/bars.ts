@@ -7,21 +7,21 @@ type Shade = 'strong' | 'mid' | 'pale' | 'hollow' | 'late' | 'rest'
 type Mark = {x: number; width: number; shade: Shade}
 
 /** The data of one bar. `late` is how many of `count` are overdue. */
-type Counted = {label: string; count: number; href?: string; late?: number; shade?: Shade}
+type BarRow = {label: string; count: number; href?: string; late?: number; shade?: Shade}
 
 /** Up to this total count, each item is drawn as a separate block instead of a continuous bar. */
-const mostBlocks = 19
+const maxBlocks = 19
 
 /** The minimum length of the scale, which keeps a single block from filling the row. */
-const fewestPlaces = 5
+const minScaleLength = 5
 
-export function bars(title: string, rows: readonly Counted[], t: Translate) {
+export function buildBarChart(title: string, rows: readonly BarRow[], t: Translate) {
   const counts = rows.map(({count}) => count)
-  const areBlocks = counts.reduce((sum, count) => sum + count, 0) <= mostBlocks
-  const x = percentScale(0, Math.max(fewestPlaces, ...counts))
+  const areBlocks = counts.reduce((sum, count) => sum + count, 0) <= maxBlocks
+  const x = percentScale(0, Math.max(minScaleLength, ...counts))
   // If any items are overdue, the others are drawn hollow, so that they can be told apart without colour.
   const usual = rows.some(({late}) => late) ? 'hollow' : 'mid'
-  const marksOf = ({count, late = 0, shade = usual}: Counted): Mark[] =>
+  const marksOf = ({count, late = 0, shade = usual}: BarRow): Mark[] =>
     areBlocks
       ? Array.from({length: count}, (_, at) => ({x: x(at), width: x(0.86), shade: at < late ? 'late' : shade}))
       : [
@@ -46,7 +46,7 @@ export function bars(title: string, rows: readonly Counted[], t: Translate) {
  * The data of one gauge. `width` is a percentage, or null if there is nothing to measure, in which case `value` says
  * why.
  */
-type Measured = {label: string; href: string | null; value: string; width: number | null}
+type GaugeRow = {label: string; href: string | null; value: string; width: number | null}
 
 /** Bars that each show a share of a whole. */
-export const gauges = (title: string, rows: Measured[]) => ({kind: 'gauges' as const, title, rows})
+export const buildGaugeChart = (title: string, rows: GaugeRow[]) => ({kind: 'gauges' as const, title, rows})

@@ -23,14 +23,14 @@ function dayScale(from: Day, to: Day): (day: Day) => number {
   return (day) => scale(dayNumber(day))
 }
 
-const rowsOf = (points: readonly Point[], lang: Lang) =>
+const buildTableRows = (points: readonly Point[], lang: Lang) =>
   points.map(({day, count}) => ({label: formatDay(day, lang, 'short'), value: formatNumber(count)}))
 
 /**
  * Builds a line chart of overdue counts from points in date order. Returns null for fewer than two points, which show
  * no trend.
  */
-export function trend(title: string, points: readonly Point[], lang: Lang) {
+export function buildTrendChart(title: string, points: readonly Point[], lang: Lang) {
   const [first, ...later] = points
   const last = later.at(-1)
   if (!first || !last) return null
@@ -51,17 +51,17 @@ export function trend(title: string, points: readonly Point[], lang: Lang) {
     area: area(x, axisY, y)(points),
     first: end(first),
     last: end(last),
-    rows: rowsOf(points, lang),
+    rows: buildTableRows(points, lang),
   }
 }
 
 /** The maximum number of date labels under a column chart. */
-const mostLabels = 4
+const maxLabels = 4
 
 /** Builds a chart with one column per period, labelled with the period's start date. */
-export function columns(title: string, points: readonly Point[], lang: Lang) {
+export function buildColumnChart(title: string, points: readonly Point[], lang: Lang) {
   const days = points.map(({day}) => day)
-  const every = Math.max(4, Math.ceil(points.length / mostLabels))
+  const every = Math.max(4, Math.ceil(points.length / maxLabels))
   // A label starts at its column's left edge, so the last columns have no room for one.
   const hasLabel = (at: number) => at === 0 || (at % every === 0 && at + every / 2 < points.length)
   const band = scaleBand(days, [0, 1000]).paddingInner(0.25).round(true)
@@ -79,14 +79,14 @@ export function columns(title: string, points: readonly Point[], lang: Lang) {
       value: count > 0 ? formatNumber(count) : null,
       label: hasLabel(at) ? formatDay(day, lang, 'short').replace(/ \d+$/, '') : null,
     })),
-    rows: rowsOf(points, lang),
+    rows: buildTableRows(points, lang),
   }
 }
 
 type Moment = {day: Day; label: string}
 
 /** Builds a timeline from a start date to a due date, with markers for events and for today. */
-export function timeline(title: string, moments: Record<'from' | 'now' | 'due', Moment>, events: Moment[], lang: Lang) {
+export function buildTimelineChart(title: string, moments: Record<'from' | 'now' | 'due', Moment>, events: Moment[], lang: Lang) {
   const {from, now, due} = moments
   const isLate = due.day < now.day
   const x = dayScale(from.day, isLate ? now.day : due.day)

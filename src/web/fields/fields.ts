@@ -11,9 +11,9 @@ const cleanedBy = (clean: (text: string) => string) =>
     .nullish()
     .transform((text) => clean(text ?? ''))
 
-const typed = cleanedBy(cleanLines)
+const cleanedText = cleanedBy(cleanLines)
 
-export const withTabs = cleanedBy(cleanProse)
+export const textWithTabs = cleanedBy(cleanProse)
 
 const refuse = (context: z.RefinementCtx, {key, values}: Message) => {
   context.addIssue({code: 'custom', message: key, params: values})
@@ -21,11 +21,11 @@ const refuse = (context: z.RefinementCtx, {key, values}: Message) => {
 }
 
 /** Required text of at most `max` characters. */
-export const requiredText = (max: number, input = typed) =>
+export const requiredText = (max: number, input = cleanedText) =>
   input.pipe(z.string().min(1, 'form.required').max(max, 'form.tooLong'))
 
 /** Text or null, at most `max` characters. */
-export const optionalText = (max: number, input = typed) =>
+export const optionalText = (max: number, input = cleanedText) =>
   input.pipe(z.string().max(max, 'form.tooLong')).transform((text) => text || null)
 
 /** A required identifying number that is stored as text, such as a position number. */
@@ -38,8 +38,8 @@ export const optionalNumberText = (max: number) => optionalText(max).transform((
  * A list entered one item per line, in order and without duplicates. It needs at least one item, and each has at most
  * `max` characters.
  */
-export const words = (max: number) =>
-  typed.transform((text, context) => {
+export const requiredLineList = (max: number) =>
+  cleanedText.transform((text, context) => {
     const lines = [...new Set(text.split('\n'))].filter(Boolean)
     const long = lines.find((line) => line.length > max)
     if (long) return refuse(context, {key: 'form.lineTooLong', values: {line: long.slice(0, 30), max}})
@@ -53,26 +53,26 @@ function readDay(text: string, context: z.RefinementCtx) {
 
 /** A required date in any format that Thai officials use, parsed to `YYYY-MM-DD`. */
 export const thaiDate = () =>
-  typed.transform((text, context) => (text ? readDay(text, context) : refuse(context, {key: 'form.required'})))
+  cleanedText.transform((text, context) => (text ? readDay(text, context) : refuse(context, {key: 'form.required'})))
 
 /** An optional date in any format that Thai officials use, parsed to `YYYY-MM-DD`. Null if empty. */
-export const optionalThaiDate = () => typed.transform((text, context) => (text ? readDay(text, context) : null))
+export const optionalThaiDate = () => cleanedText.transform((text, context) => (text ? readDay(text, context) : null))
 
 /** Options for a money field. Set `zero` to accept an amount of zero. */
-type Amount = {zero?: boolean}
+type AmountOptions = {zero?: boolean}
 
-function readSatang(text: string, amount: Amount, context: z.RefinementCtx) {
+function readSatang(text: string, amount: AmountOptions, context: z.RefinementCtx) {
   const read = readBaht(text, amount)
   return read.ok ? read.satang : refuse(context, read.problem)
 }
 
 /** An amount typed in baht, returned in satang. */
-export const baht = (amount: Amount = {}) =>
-  typed.transform((text, context) => readSatang(text, amount, context) ?? refuse(context, {key: 'form.required'}))
+export const baht = (amount: AmountOptions = {}) =>
+  cleanedText.transform((text, context) => readSatang(text, amount, context) ?? refuse(context, {key: 'form.required'}))
 
 /** An optional amount entered in baht and returned in satang. Null if empty. */
-export const optionalBaht = (amount: Amount = {}) =>
-  typed.transform((text, context) => readSatang(text, amount, context))
+export const optionalBaht = (amount: AmountOptions = {}) =>
+  cleanedText.transform((text, context) => readSatang(text, amount, context))
 
 function readWhole(text: string, context: z.RefinementCtx) {
   const digits = arabicDigits(text).replaceAll(',', '')
@@ -81,38 +81,38 @@ function readWhole(text: string, context: z.RefinementCtx) {
 }
 
 const between = (min: number, max: number) => z.number().min(min, 'form.tooSmall').max(max, 'form.tooLarge')
-const written = z.preprocess((value) => (typeof value === 'number' ? String(value) : value), typed)
+const numberAsText = z.preprocess((value) => (typeof value === 'number' ? String(value) : value), cleanedText)
 
 /** A whole number, in Arabic or Thai digits. */
 export const wholeNumber = (min: number, max: number) =>
-  written
+  numberAsText
     .transform((text, context) => (text ? readWhole(text, context) : refuse(context, {key: 'form.required'})))
     .pipe(between(min, max))
 
 /** An optional whole number in Arabic or Thai digits. Null if empty. */
 export const optionalWholeNumber = (min: number, max: number) =>
-  written.transform((text, context) => (text ? readWhole(text, context) : null)).pipe(between(min, max).nullable())
+  numberAsText.transform((text, context) => (text ? readWhole(text, context) : null)).pipe(between(min, max).nullable())
 
-const chosen = <const V extends string>(values: readonly V[], text: string, context: z.RefinementCtx): V =>
+const parseChoice = <const V extends string>(values: readonly V[], text: string, context: z.RefinementCtx): V =>
   values.find((value) => value === text) ?? refuse(context, {key: text ? 'form.choiceUnknown' : 'form.choiceRequired'})
 
 /** A required choice of one of `values`. */
 export const choice = <const V extends string>(values: readonly V[]) =>
-  typed.transform((text, context) => chosen(values, text, context))
+  cleanedText.transform((text, context) => parseChoice(values, text, context))
 
 /** One of the values, or null when none was chosen. */
 export const optionalChoice = <const V extends string>(values: readonly V[]) =>
-  typed.transform((text, context) => (text ? chosen(values, text, context) : null))
+  cleanedText.transform((text, context) => (text ? parseChoice(values, text, context) : null))
 
 /** Any number of the values, from checkboxes. */
 export const choices = <const V extends string>(values: readonly V[]) =>
   z
     .union([z.string(), z.array(z.string())])
     .nullish()
-    .transform((sent, context) => [sent ?? []].flat().map((text) => chosen(values, text, context)))
+    .transform((sent, context) => [sent ?? []].flat().map((text) => parseChoice(values, text, context)))
 
 /** The distinct values of the ticked checkboxes, unvalidated, for an action that validates them itself. */
-export const anyTicked = () =>
+export const optionalTickedValues = () =>
   z
     .union([z.string(), z.array(z.string())])
     .nullish()
@@ -121,18 +121,18 @@ export const anyTicked = () =>
 /**
  * The maximum number of ticked checkboxes. No page offers more, and databases limit the number of values in one query.
  */
-const mostTicked = 1000
+const maxTicked = 1000
 
 /** The distinct IDs of the ticked checkboxes. At least one is required. */
-export const ticked = () =>
+export const requiredTickedIds = () =>
   z
     .union([z.string(), z.array(z.string())])
     .nullish()
     .transform((sent) => [...new Set([sent ?? []].flat())])
-    .pipe(z.array(z.string()).min(1, 'form.choiceRequired').max(mostTicked, 'form.tooMany'))
+    .pipe(z.array(z.string()).min(1, 'form.choiceRequired').max(maxTicked, 'form.tooMany'))
 
 /** A checkbox: ticked or not. */
-export const flag = () =>
+export const checkboxFlag = () =>
   z
     .union([z.boolean(), z.string()])
     .nullish()
@@ -141,10 +141,10 @@ export const flag = () =>
 const answers: Readonly<Record<string, boolean>> = {yes: true, true: true, on: true, no: false, false: false}
 
 /** Yes, no, or null when unknown. */
-export const answer = () =>
+export const optionalYesNo = () =>
   z.preprocess(
     (input) => (typeof input === 'boolean' ? String(input) : input),
-    typed.transform((text, context) => {
+    cleanedText.transform((text, context) => {
       if (text === '') return null
       return answers[text] ?? refuse(context, {key: 'form.choiceUnknown'})
     }),

@@ -1,12 +1,12 @@
 // The schemas that read what people type into a field. They load nothing of the web server, so workers use them too.
 export {problemAt, withCrossChecks} from './cross-checks.ts'
 export {
-  answer,
-  anyTicked,
+  optionalYesNo,
+  optionalTickedValues,
   baht,
   choice,
   choices,
-  flag,
+  checkboxFlag,
   numberText,
   optionalBaht,
   optionalChoice,
@@ -16,9 +16,9 @@ export {
   optionalWholeNumber,
   requiredText,
   thaiDate,
-  ticked,
+  requiredTickedIds,
   wholeNumber,
-  withTabs,
-  words,
+  textWithTabs,
+  requiredLineList,
 } from './fields.ts'
 export {zodProblems} from './zod-problems.ts'

@@ -4,7 +4,7 @@ import type {Message, Problem} from '#lib'
 
 type Issue = ZodError['issues'][number]
 
-const key = /^[a-z][\w-]*(\.[\w-]+)+$/
+const messageKeyPattern = /^[a-z][\w-]*(\.[\w-]+)+$/
 
 function sizeKey(issue: Issue & {code: 'too_small' | 'too_big'}): string {
   const small = issue.code === 'too_small'
@@ -21,16 +21,16 @@ function standardKey(issue: Issue): string {
   return 'form.unreadable'
 }
 
-function valuesOf(issue: Issue): Message['values'] {
+function extractMessageValues(issue: Issue): Message['values'] {
   if (issue.code === 'too_small') return {min: Number(issue.minimum)}
   if (issue.code === 'too_big') return {max: Number(issue.maximum)}
   if (issue.code === 'unrecognized_keys') return {names: issue.keys.join(', ')}
   return issue.code === 'custom' ? (issue.params as Message['values']) : undefined
 }
 
-function messageOf(issue: Issue): Message {
-  const values = valuesOf(issue)
-  const named = key.test(issue.message) ? issue.message : standardKey(issue)
+function issueToMessage(issue: Issue): Message {
+  const values = extractMessageValues(issue)
+  const named = messageKeyPattern.test(issue.message) ? issue.message : standardKey(issue)
   return values ? {key: named, values} : {key: named}
 }
 
@@ -39,7 +39,7 @@ export function zodProblems(error: ZodError): Problem[] {
   const first = new Map<string, Problem>()
   for (const issue of error.issues) {
     const field = issue.path.map(String).join('.')
-    if (!first.has(field)) first.set(field, {field, message: messageOf(issue)})
+    if (!first.has(field)) first.set(field, {field, message: issueToMessage(issue)})
   }
   return [...first.values()]
 }

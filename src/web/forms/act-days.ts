@@ -2,7 +2,7 @@
 // module's `onPastDays`.
 import type {Deps, NewEvent, Tx} from '#core'
 import {type Day, isDay} from '#thai'
-import type {Present} from './field-set.ts'
+import type {ResolvedFields} from './field-set.ts'
 
 declare module '#core' {
   interface Module {
@@ -15,10 +15,10 @@ declare module '#core' {
 }
 
 /** The values of the form's `actDay` fields that lie before today, with the names of their fields. */
-export const pastActDays = (fields: Present, input: object, today: Day): [name: string, day: Day][] =>
+export const pastActDays = (fields: ResolvedFields, input: object, today: Day): [name: string, day: Day][] =>
   Object.entries(input).filter(([name, day]) => fields[name]?.widget.isActDay && isDay(String(day)) && day < today)
 
-export async function withPastDays<T>(tx: Tx, {modules}: Deps, days: Day[], run: (tx: Tx) => Promise<T>): Promise<T> {
+export async function withPastDateHooks<T>(tx: Tx, {modules}: Deps, days: Day[], run: (tx: Tx) => Promise<T>): Promise<T> {
   if (days.length === 0) return run(tx)
   const events: NewEvent[] = []
   const result = await run({

@@ -5,7 +5,7 @@ import type {Translate} from '#core'
 import {conflict} from '#lib'
 import {cleanProse, type Day, daysBetween, firstUncertainRow, isDay} from '#thai'
 import type {Ctx} from '../http/context.ts'
-import {flattened, type Present} from './field-set.ts'
+import {flattenFormFields, type ResolvedFields} from './field-set.ts'
 import type {FormState} from './form-route.ts'
 
 /** A value derived from a record, such as a deadline, formatted for display. Labels must be unique within a list. */
@@ -17,30 +17,30 @@ export type Consequence = {label: string; value: string | null}
  */
 const confirmedField = 'confirmed'
 
-export const hasUsualDays = (fields: Present): boolean =>
+export const hasDistantDateCheck = (fields: ResolvedFields): boolean =>
   Object.values(fields).some((field) => field?.widget.usualWithin !== undefined)
 
-const proseFields = (fields: Present) => flattened(fields).filter(([, {widget}]) => widget?.keepsTables)
+const proseFields = (fields: ResolvedFields) => flattenFormFields(fields).filter(([, {widget}]) => widget?.keepsTables)
 
-export const hasProse = (fields: Present): boolean => proseFields(fields).length > 0
+export const hasProse = (fields: ResolvedFields): boolean => proseFields(fields).length > 0
 
-export const canBeAsked = ({state}: Ctx): boolean => state.body[confirmedField] !== undefined
+export const acceptsConfirmationQuestions = ({state}: Ctx): boolean => state.body[confirmedField] !== undefined
 
 /**
  * Builds the hidden `confirmed` value of a form's model, which every template submits along with `submission` and
  * `version`.
  */
-export const confirmation = ({detail, values}: FormState) => ({
+export const buildConfirmedField = ({detail, values}: FormState) => ({
   confirmed: String(detail.digest ?? values?.[confirmedField] ?? 'none'),
 })
 
-type FarDays = {fields: Present; input: object; stored: object | null | undefined; messages: string; today: Day}
+type DistantDateInput = {fields: ResolvedFields; input: object; stored: object | null | undefined; messages: string; today: Day}
 
 /**
  * Builds a confirmation question for each date that is unusually far from today. Dates that are already stored are not
  * questioned again.
  */
-export function farDays({fields, input, stored, messages, today}: FarDays, t: Translate): string[] {
+export function listDistantDateQuestions({fields, input, stored, messages, today}: DistantDateInput, t: Translate): string[] {
   const before = new Map(Object.entries(stored ?? {}))
   return Object.entries(input).flatMap(([name, day]) => {
     const {usualWithin, label = `${messages}.field.${name}`} = fields[name]?.widget ?? {}
@@ -51,18 +51,18 @@ export function farDays({fields, input, stored, messages, today}: FarDays, t: Tr
   })
 }
 
-type SentTexts = Pick<FarDays, 'fields' | 'stored' | 'messages'> & {body: Readonly<Record<string, unknown>>}
+type SentTexts = Pick<DistantDateInput, 'fields' | 'stored' | 'messages'> & {body: Readonly<Record<string, unknown>>}
 
 const maxQuotedLength = 80
 
-const proseOf = (value: unknown): string => (typeof value === 'string' ? cleanProse(value) : '')
+const toCleanProse = (value: unknown): string => (typeof value === 'string' ? cleanProse(value) : '')
 
 /** Asks about each new or changed text with rows that will not be printed as a table. */
-export function uncertainRows({fields, body, stored, messages}: SentTexts, t: Translate): string[] {
+export function listTableRowQuestions({fields, body, stored, messages}: SentTexts, t: Translate): string[] {
   const before = new Map(Object.entries(stored ?? {}))
   return proseFields(fields).flatMap(([name, {widget}]) => {
-    const text = proseOf(body[name])
-    const first = text === proseOf(before.get(name)) ? null : firstUncertainRow(text)
+    const text = toCleanProse(body[name])
+    const first = text === toCleanProse(before.get(name)) ? null : firstUncertainRow(text)
     if (first === null) return []
     const row = first.length > maxQuotedLength ? `${first.slice(0, maxQuotedLength)}…` : first
     return [
@@ -71,7 +71,7 @@ export function uncertainRows({fields, body, stored, messages}: SentTexts, t: Tr
   })
 }
 
-export function differences(before: readonly Consequence[], after: readonly Consequence[], t: Translate): string[] {
+export function describeConsequenceChanges(before: readonly Consequence[], after: readonly Consequence[], t: Translate): string[] {
   const valueIn = (list: readonly Consequence[], label: string) =>
     list.find((each) => each.label === label)?.value ?? t('layout.none')
   return [...new Set([...before, ...after].map(({label}) => label))].flatMap((label) => {

@@ -5,7 +5,7 @@
  * Shows a field only while another `field` (a select, radio group or checkbox) has one of the values in `is`. A ticked
  * checkbox has the value `yes`.
  */
-export type Condition = {field: string; is: readonly string[]}
+export type VisibilityCondition = {field: string; is: readonly string[]}
 
 /**
  * The maximum number of visibility conditions per form, because `conditions.css` has one rule for each. Fields with
@@ -13,18 +13,18 @@ export type Condition = {field: string; is: readonly string[]}
  */
 const maxConditions = 8
 
-const keyOf = ({field, is}: Condition): string => JSON.stringify([field, is])
+const conditionKey = ({field, is}: VisibilityCondition): string => JSON.stringify([field, is])
 
 /** Numbers the conditions of a form. A condition on a field that the form does not have is ignored. */
-export function numberConditions(fields: readonly {name: string; shownIf?: Condition | undefined}[]) {
+export function numberConditions(fields: readonly {name: string; shownIf?: VisibilityCondition | undefined}[]) {
   const declared = fields.flatMap(({shownIf}) =>
     shownIf && fields.some(({name}) => name === shownIf.field) ? shownIf : [],
   )
-  const conditions = [...new Map(declared.map((each) => [keyOf(each), each])).values()].slice(0, maxConditions)
+  const conditions = [...new Map(declared.map((each) => [conditionKey(each), each])).values()].slice(0, maxConditions)
   return {
     /** The number of a field's condition, or null for a field that is always shown. */
-    numberOf: (condition: Condition | undefined): number | null =>
-      (condition && conditions.map(keyOf).indexOf(keyOf(condition)) + 1) || null,
+    numberOf: (condition: VisibilityCondition | undefined): number | null =>
+      (condition && conditions.map(conditionKey).indexOf(conditionKey(condition)) + 1) || null,
     /** The numbers of the conditions that this choice meets, separated by spaces. */
     metBy: (name: string, value: string): string | null =>
       conditions.flatMap(({field, is}, index) => (field === name && is.includes(value) ? index + 1 : [])).join(' ') ||
@@ -32,4 +32,4 @@ export function numberConditions(fields: readonly {name: string; shownIf?: Condi
   }
 }
 
-export type Conditions = ReturnType<typeof numberConditions>
+export type NumberedConditions = ReturnType<typeof numberConditions>

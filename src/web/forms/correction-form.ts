@@ -1,5 +1,5 @@
 // Builds the common parts of a form declaration for a correction or withdrawal. The caller adds `path` and `load`.
-import type {Declared, Deps, Reader, Tx} from '#core'
+import type {DeclaredCorrection, Deps, Reader, Tx} from '#core'
 import {notFound} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import * as field from './field.ts'
@@ -13,17 +13,17 @@ type Identified = {id: string; version?: number}
 /** What the form has loaded: the row itself, or a record with the row as its `entry`. */
 type Loaded<Row> = Row | (Identified & {entry: Row})
 
-const rowOf = <Row extends Identified>(record: Loaded<Row>): Row => ('entry' in record ? record.entry : record)
+const getTargetRow = <Row extends Identified>(record: Loaded<Row>): Row => ('entry' in record ? record.entry : record)
 
-function declaredForm<Row extends Identified, Input, Result>(deps: Deps, declared: Declared<Row, Input, Result>) {
+function declaredForm<Row extends Identified, Input, Result>(deps: Deps, declared: DeclaredCorrection<Row, Input, Result>) {
   return {
-    requireOpen: (record: Loaded<Row>) => declared.guard?.(deps.db, rowOf(record)),
+    requireOpen: (record: Loaded<Row>) => declared.guard?.(deps.db, getTargetRow(record)),
     version(record: Loaded<Row>) {
       if (declared.version === 'none') return undefined
-      return (declared.version === 'parent' ? record : rowOf(record)).version
+      return (declared.version === 'parent' ? record : getTargetRow(record)).version
     },
     run: (tx: Tx, record: Loaded<Row>, input: Input, {version}: Submission) =>
-      declared.run(tx, deps, {id: rowOf(record).id, parentId: record.id, version}, input),
+      declared.run(tx, deps, {id: getTargetRow(record).id, parentId: record.id, version}, input),
   }
 }
 
@@ -33,17 +33,17 @@ function declaredForm<Row extends Identified, Input, Result>(deps: Deps, declare
  */
 export const correctionForm = <Row extends Identified, Input, Result>(
   deps: Deps,
-  correction: Declared<Row, Input, Result>,
+  correction: DeclaredCorrection<Row, Input, Result>,
 ) => ({
   ...declaredForm(deps, correction),
-  values: (record: Loaded<Row>): object => rowOf(record),
+  values: (record: Loaded<Row>): object => getTargetRow(record),
   merges: true,
 })
 
 /** Builds the form options for a withdrawal. The form asks only for a reason, unless the caller overrides `fields`. */
 export const withdrawalForm = <Row extends Identified, Input, Result>(
   deps: Deps,
-  withdrawal: Declared<Row, Input, Result>,
+  withdrawal: DeclaredCorrection<Row, Input, Result>,
 ) => ({
   ...declaredForm(deps, withdrawal),
   fields: {reason: correctionReason},
@@ -53,7 +53,7 @@ export const withdrawalForm = <Row extends Identified, Input, Result>(
  * Builds the form options for a withdrawal button that has no page or fields of its own. The path parameter `param`
  * identifies the row, and `:id` its parent record. The row is not loaded first, so a second click causes no error.
  */
-export const withdrawalButton = <Row, Result>(deps: Deps, withdrawal: Declared<Row, object, Result>, param = 'id') => ({
+export const withdrawalButton = <Row, Result>(deps: Deps, withdrawal: DeclaredCorrection<Row, object, Result>, param = 'id') => ({
   run: (tx: Tx, _record: unknown, input: object, sent: Submission) =>
     withdrawal.run(tx, deps, {id: sent.param(param), parentId: sent.param('id'), version: sent.version}, input),
 })

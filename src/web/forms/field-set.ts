@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {invalid, type Problem} from '#lib'
 import {formatBaht, formatDay, isDay, type Lang} from '#thai'
 import {zodProblems} from '#web/fields'
-import type {State} from '../http/context.ts'
+import type {RequestState} from '../http/context.ts'
 import type {Field, Widget} from './field.ts'
 import type {FieldDefinition, FormValues} from './form.ts'
 
@@ -16,23 +16,23 @@ export type Input<F extends Fields> = {[Name in keyof F]: z.output<F[Name]['sche
 /**
  * Validated form input with the record version that the form showed, for an action that checks for concurrent changes.
  */
-export type Versioned<F extends Fields> = Input<F> & {version: number}
+export type VersionedInput<F extends Fields> = Input<F> & {version: number}
 
 /**
  * Overrides of a form's fields for one record. Null removes a field, whose value is then null regardless of what was
  * submitted.
  */
-export type Adapted<F extends Fields> = {
+export type FieldOverrides<F extends Fields> = {
   [Name in keyof F]?: Field<Input<F>[Name]> | (null extends Input<F>[Name] ? null : never)
 }
 
 export type WidgetChanges<F extends Fields> = {[Name in keyof F]?: Partial<Widget> | null | undefined}
 
 /** A form's fields after `adapt` has been applied for one record. Removed fields are null. */
-export type Present = Record<string, Field | null>
+export type ResolvedFields = Record<string, Field | null>
 
 /** Lists a form's fields under their submitted names, expanding repeated rows into the fields of each row. */
-export const flattened = (fields: Present): [string, Field][] =>
+export const flattenFormFields = (fields: ResolvedFields): [string, Field][] =>
   Object.entries(fields).flatMap(([name, field]): [string, Field][] => {
     if (!field?.rows) return field ? [[name, field]] : []
     const {keys, fieldsOf, nameOf} = field.rows
@@ -44,10 +44,10 @@ export const flattened = (fields: Present): [string, Field][] =>
     )
   })
 
-export function widgetsOf(fields: Present, messages: string, t: Translate, changes: WidgetChanges<Fields> = {}) {
+export function buildFormWidgets(fields: ResolvedFields, messages: string, t: Translate, changes: WidgetChanges<Fields> = {}) {
   const visible: FieldDefinition[] = []
   const hidden: FieldDefinition[] = []
-  for (const [name, {widget}] of flattened(fields)) {
+  for (const [name, {widget}] of flattenFormFields(fields)) {
     if (changes[name] === null) continue
     const {
       label = `${messages}.field.${name}`,
@@ -76,13 +76,13 @@ export function widgetsOf(fields: Present, messages: string, t: Translate, chang
  * Formats stored values, such as dates and money, for form inputs. Text that is not in the stored format, such as a
  * query parameter, is left unchanged.
  */
-export function typedValues(widgets: readonly FieldDefinition[], row: object, lang: Lang): FormValues {
+export function formatFormValues(widgets: readonly FieldDefinition[], row: object, lang: Lang): FormValues {
   const stored = new Map<string, unknown>(Object.entries(row))
   const known = widgets.filter(({name}) => stored.has(name))
-  return Object.fromEntries(known.map(({name, kind}) => [name, typed(kind, stored.get(name), lang)]))
+  return Object.fromEntries(known.map(({name, kind}) => [name, formatFieldValue(kind, stored.get(name), lang)]))
 }
 
-function typed(kind: FieldDefinition['kind'], value: unknown, lang: Lang): string | string[] {
+function formatFieldValue(kind: FieldDefinition['kind'], value: unknown, lang: Lang): string | string[] {
   if (value === null || value === undefined) return ''
   if (Array.isArray(value)) return value.map(String)
   if (kind === 'date' && isDay(String(value))) return formatDay(String(value), lang, 'numeric')
@@ -91,13 +91,13 @@ function typed(kind: FieldDefinition['kind'], value: unknown, lang: Lang): strin
   return String(value)
 }
 
-type Sent = {body: Readonly<Record<string, unknown>>; uploads?: State['uploads']}
+type SubmittedData = {body: Readonly<Record<string, unknown>>; uploads?: RequestState['uploads']}
 
 /**
  * Parses a submitted form. `partial` holds the valid fields. `problemsWith(more)` returns the field errors, plus those
  * errors in `more` whose fields have none yet.
  */
-export function readInput<T extends object>(fields: Present, {body, uploads = []}: Sent) {
+export function parseFormInput<T extends object>(fields: ResolvedFields, {body, uploads = []}: SubmittedData) {
   const problems: Problem[] = []
   function readField(name: string, {widget, schema}: Field): unknown {
     const sent = Object.hasOwn(body, name) ? body[name] : undefined
@@ -128,10 +128,10 @@ export function readInput<T extends object>(fields: Present, {body, uploads = []
  */
 export function parseFields<F extends Fields>(
   fields: F,
-  body: Sent['body'],
+  body: SubmittedData['body'],
   check?: (input: Partial<Input<F>>) => readonly Problem[],
 ): Input<F> {
-  const {partial, problemsWith} = readInput<Input<F>>(fields, {body})
+  const {partial, problemsWith} = parseFormInput<Input<F>>(fields, {body})
   const problems = problemsWith(check?.(partial) ?? [])
   if (problems.length > 0) throw invalid(problems)
   return partial as Input<F>
@@ -149,7 +149,7 @@ const rowPatterns = (fields: Fields) =>
 const typedKinds = new Set<unknown>(['text', 'textarea', 'email', 'tel', 'number', 'money', 'date'])
 
 /** Lists the text that the user typed, in submission order. Choices, hidden values and passwords are excluded. */
-export function typedTexts(fields: Fields, body: State['body']): string[] {
+export function listEnteredTexts(fields: Fields, body: RequestState['body']): string[] {
   const patterns = rowPatterns(fields)
   const fieldOf = (name: string) => fields[name] ?? patterns.find(([pattern]) => name.match(pattern))?.[1]
   return Object.entries(body).flatMap(([name, text]) =>
@@ -166,7 +166,7 @@ const jsonTypes: Partial<Record<Widget['kind'], object>> = {
   file: {contentMediaType: 'application/octet-stream'},
 }
 
-const jsonTypeOf = ({widget: {kind, max}}: Field) => ({
+const buildFieldJsonSchema = ({widget: {kind, max}}: Field) => ({
   ...(jsonTypes[kind] ?? {type: ['string', 'null']}),
   ...(max && {maxLength: max}),
 })
@@ -175,12 +175,12 @@ const jsonTypeOf = ({widget: {kind, max}}: Field) => ({
  * Builds the JSON schema of a form for API clients. It omits choices and required fields, which can depend on the
  * record and appear only on the form's page.
  */
-export function jsonSchemaOf(fields: Fields): object {
+export function buildFormJsonSchema(fields: Fields): object {
   const single = Object.entries(fields).filter(([, {rows}]) => !rows)
-  const patterns = rowPatterns(fields).map(([pattern, each]) => [pattern, jsonTypeOf(each)])
+  const patterns = rowPatterns(fields).map(([pattern, each]) => [pattern, buildFieldJsonSchema(each)])
   return {
     type: 'object',
-    properties: Object.fromEntries(single.map(([name, field]) => [name, jsonTypeOf(field)])),
+    properties: Object.fromEntries(single.map(([name, field]) => [name, buildFieldJsonSchema(field)])),
     ...(patterns.length > 0 && {patternProperties: Object.fromEntries(patterns)}),
   }
 }

@@ -45,7 +45,7 @@ export const parsedBy = <T>({widget}: Field, schema: z.ZodType<T>): Field<T> => 
 /** Types a required field as nullable, so that the form's `adapt` may remove it. */
 export const omissible = <T>(field: Field<T>): Field<T | null> => field
 
-function either<T, E extends Extras>(
+function requiredOrOptional<T, E extends Extras>(
   widget: Widget,
   required: z.ZodType<T>,
   optional: z.ZodType<T | null>,
@@ -55,26 +55,26 @@ function either<T, E extends Extras>(
 }
 
 export const text = <const E extends Extras>(max: number, extras?: E) =>
-  either({kind: 'text', max}, parse.requiredText(max), parse.optionalText(max), extras)
+  requiredOrOptional({kind: 'text', max}, parse.requiredText(max), parse.optionalText(max), extras)
 
 export const textarea = <const E extends Extras>(max: number, extras?: E) =>
-  either({kind: 'textarea', max}, parse.requiredText(max), parse.optionalText(max), extras)
+  requiredOrOptional({kind: 'textarea', max}, parse.requiredText(max), parse.optionalText(max), extras)
 
 /**
  * A textarea that preserves pasted tables. Render its value with `partials/paper/typed`, and in printed documents with
  * `typedBlocks`.
  */
 export const prose = <const E extends Extras>(max: number, extras?: E) =>
-  either(
+  requiredOrOptional(
     {kind: 'textarea', max, keepsTables: true},
-    parse.requiredText(max, parse.withTabs),
-    parse.optionalText(max, parse.withTabs),
+    parse.requiredText(max, parse.textWithTabs),
+    parse.optionalText(max, parse.textWithTabs),
     extras,
   )
 
 /** A date field that accepts any format that Thai officials use. Its value is `YYYY-MM-DD`. */
 export const date = <const E extends Extras>(extras?: E) =>
-  either({kind: 'date'}, parse.thaiDate(), parse.optionalThaiDate(), extras)
+  requiredOrOptional({kind: 'date'}, parse.thaiDate(), parse.optionalThaiDate(), extras)
 
 /**
  * A field for the date on which something was sent, received, held or decided. A date before today is listed for the
@@ -88,15 +88,15 @@ export const plannedDay = <const E extends Extras>(extras?: E) =>
   date({usualWithin: 330, ...extras}) as Field<Value<Day, E>>
 
 export const integer = <const E extends Extras>(min: number, max: number, extras?: E) =>
-  either({kind: 'number'}, parse.wholeNumber(min, max), parse.optionalWholeNumber(min, max), extras)
+  requiredOrOptional({kind: 'number'}, parse.wholeNumber(min, max), parse.optionalWholeNumber(min, max), extras)
 
 /** A money field, entered in baht, whose value is in satang. Set `zero` to accept an amount of zero. */
 export const money = <const E extends Extras>(amount: {zero?: boolean}, extras?: E) =>
-  either({kind: 'money'}, parse.baht(amount), parse.optionalBaht(amount), extras)
+  requiredOrOptional({kind: 'money'}, parse.baht(amount), parse.optionalBaht(amount), extras)
 
-export const checkbox = (extras?: Extras) => custom({kind: 'checkbox', ...extras}, parse.flag())
+export const checkbox = (extras?: Extras) => custom({kind: 'checkbox', ...extras}, parse.checkboxFlag())
 
-const labelled = (values: readonly string[], keyPrefix: string) => (t: Translate) =>
+const translatedOptions = (values: readonly string[], keyPrefix: string) => (t: Translate) =>
   values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))
 
 /** Radio buttons for choosing one of `values`, each labelled by the message `<keyPrefix>.<value>`. */
@@ -105,8 +105,8 @@ export const radios = <const V extends string, const E extends Extras>(
   keyPrefix: string,
   extras?: E,
 ) =>
-  either(
-    {kind: 'radios', options: labelled(values, keyPrefix)},
+  requiredOrOptional(
+    {kind: 'radios', options: translatedOptions(values, keyPrefix)},
     parse.choice(values),
     parse.optionalChoice(values),
     extras,
@@ -124,14 +124,14 @@ export const select = <const V extends string, const E extends Extras>(
  * is a valid choice.
  */
 export const reference = <const E extends Extras>(extras?: E) =>
-  either({kind: 'select'}, parse.requiredText(26), parse.optionalText(26), extras)
+  requiredOrOptional({kind: 'select'}, parse.requiredText(26), parse.optionalText(26), extras)
 
 /** A hidden field. Its value comes from the form's `values`, and the field is omitted from the page when empty. */
 export const hidden = <T>(schema: z.ZodType<T>) => custom({kind: 'hidden'}, schema)
 
 /** Any number of the values, each labelled by the message `<keyPrefix>.<value>`. */
 export const checkboxes = <const V extends string>(values: readonly V[], keyPrefix: string, extras?: Extras) =>
-  custom({kind: 'checkboxes', options: labelled(values, keyPrefix), ...extras}, parse.choices(values))
+  custom({kind: 'checkboxes', options: translatedOptions(values, keyPrefix), ...extras}, parse.choices(values))
 
 /** A field for uploading several files. Their type and size are validated when they are stored. */
 export const files = (extras?: Extras) =>
@@ -141,7 +141,7 @@ export const files = (extras?: Extras) =>
 export function file<const E extends Extras>(extras?: E) {
   const first = z.custom<Upload[]>().transform(([upload]) => upload ?? null)
   const required = first.pipe(z.custom<Upload>((upload) => upload !== null, 'form.required'))
-  return either({kind: 'file'}, required, first, extras)
+  return requiredOrOptional({kind: 'file'}, required, first, extras)
 }
 
 /** The name under which a field of a row is sent, unless the form has a `nameOf` of its own. */

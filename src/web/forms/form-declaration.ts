@@ -4,15 +4,15 @@ import type {Message, Problem} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Crumb, Page} from '../rendering/page.ts'
 import type {Consequence} from './ask-back.ts'
-import type {Adapted, Fields, Input, WidgetChanges} from './field-set.ts'
+import type {FieldOverrides, Fields, Input, WidgetChanges} from './field-set.ts'
 import type {FormModel} from './form.ts'
-import type {FormPlace, formPage} from './form-page.ts'
+import type {FormPageOptions, formPage} from './form-page.ts'
 import type {FormState} from './form-route.ts'
 
 type Awaitable<T> = T | Promise<T>
 
 /** The options shared by all forms of one record type. */
-export type Group<Base> = {
+export type FormGroupOptions<Base> = {
   /** The prefix of the group's message keys. */
   messages: string
   /**
@@ -77,7 +77,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   /** The prefix of the fields' labels, if it is not the group's `messages`. */
   messages?: string
   /** Replaces the fields whose validation or presence depends on the record. */
-  adapt?(record: R, ctx: Ctx): Awaitable<Adapted<NoInfer<F>>>
+  adapt?(record: R, ctx: Ctx): Awaitable<FieldOverrides<NoInfer<F>>>
   /** Changes only how fields are shown, such as the choices that are read from the database. Null hides a field. */
   widgets?(record: R, t: Translate, ctx: Ctx, state: FormState): Awaitable<WidgetChanges<NoInfer<F>>>
   /** Returns the form's initial values in their stored format: dates as `YYYY-MM-DD`, money in satang. */
@@ -104,7 +104,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   /** Values for the message `lead`. */
   lead?(record: R, t: Translate, ctx: Ctx): Awaitable<Message['values']>
   /** Overrides the page's title, lead text, breadcrumbs and other options. */
-  page?(record: R, t: Translate, ctx: Ctx): Awaitable<Partial<FormPlace>>
+  page?(record: R, t: Translate, ctx: Ctx): Awaitable<Partial<FormPageOptions>>
   /** The template, if it is not `form`. */
   view?: string | ((record: R) => Awaitable<string>)
   /** The view model, if it is not that of a plain form. */
@@ -140,6 +140,6 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   respond?(result: NoInfer<Result>, record: R, ctx: Ctx): Awaitable<void>
 }
 
-export type Form<Loaded, F extends Fields, Result> = Paths &
+export type FormDeclaration<Loaded, F extends Fields, Result> = Paths &
   Steps<Loaded, F, Result, NoInfer<Loaded>> &
   Change<NoInfer<Loaded>, Input<NoInfer<F>>, Result>

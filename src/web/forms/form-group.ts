@@ -4,36 +4,36 @@ import {type Ability, type Deps, type Reader, type Translate, transact} from '#c
 import {invalid, newId, type Problem, Refusal} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
-import {done, show, translatorFor, wantsJson} from '../rendering/page.ts'
-import {pastActDays, withPastDays} from './act-days.ts'
+import {redirectAfterChange, show, translatorFor, wantsJson} from '../rendering/page.ts'
+import {pastActDays, withPastDateHooks} from './act-days.ts'
 import {
-  canBeAsked,
-  confirmation,
-  differences,
-  farDays,
+  acceptsConfirmationQuestions,
+  buildConfirmedField,
+  describeConsequenceChanges,
+  listDistantDateQuestions,
   hasProse,
-  hasUsualDays,
+  hasDistantDateCheck,
   questionsNotice,
   requireConfirmed,
-  uncertainRows,
+  listTableRowQuestions,
 } from './ask-back.ts'
 import {createBaseline, readBaseline} from './baseline.ts'
 import {
   type Fields,
   type Input,
-  jsonSchemaOf,
-  type Present,
-  readInput,
-  typedTexts,
-  typedValues,
+  buildFormJsonSchema,
+  type ResolvedFields,
+  parseFormInput,
+  listEnteredTexts,
+  formatFormValues,
   type WidgetChanges,
-  widgetsOf,
+  buildFormWidgets,
 } from './field-set.ts'
 import {formModel} from './form.ts'
-import type {Form, Group} from './form-declaration.ts'
-import {type FormPlace, formPage} from './form-page.ts'
-import {callerOf, type Done, type FormState, formRoute, fresh} from './form-route.ts'
-import {type CurrentForm, mergeChanges, namesIn, shownValuesOf} from './merge.ts'
+import type {FormDeclaration, FormGroupOptions} from './form-declaration.ts'
+import {type FormPageOptions, formPage} from './form-page.ts'
+import {callerWithSubmission, type FormResult, type FormState, formRoute, initialFormState} from './form-route.ts'
+import {type CurrentForm, mergeChanges, listFormFieldNames, getInitialFormValues} from './merge.ts'
 
 const versionSchema = z.coerce.number().int()
 const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
@@ -42,7 +42,7 @@ const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
  * Replaces standard errors on hidden fields with a general message, because 'Fill in this field' does not help a user
  * who cannot see the field.
  */
-const rewordUnseen = (problems: Problem[], fields: Present, changes: WidgetChanges<Fields> = {}): Problem[] =>
+const rewordHiddenFieldErrors = (problems: Problem[], fields: ResolvedFields, changes: WidgetChanges<Fields> = {}): Problem[] =>
   problems.map(({field, message}) => {
     const kind = changes[field]?.kind ?? fields[field]?.widget?.kind
     const isUnseen = kind === 'hidden' ? !fields[field]?.rows : changes[field] === null
@@ -59,7 +59,7 @@ function versionToShow({values, problems, refused, detail}: FormState, current: 
   return current !== undefined && isConflictUntold && /^\d{1,15}$/.test(sent) ? Number(sent) : current
 }
 
-const filledIn = (path: string, {params}: Ctx) =>
+const fillPathParams = (path: string, {params}: Ctx) =>
   path.replace(/:(\w+)/g, (_, name: string) => encodeURIComponent(params[name] ?? ''))
 
 /**
@@ -67,26 +67,26 @@ const filledIn = (path: string, {params}: Ctx) =>
  * @returns a function that registers the routes of a form, given its name and declaration
  */
 export const formGroup =
-  <Base>(router: Routes, deps: Deps, group: Group<Base>) =>
+  <Base>(router: Routes, deps: Deps, group: FormGroupOptions<Base>) =>
   <R extends Base = Base, F extends Fields = Record<never, never>, Result = unknown>(
     name: string,
-    form: Form<R, F, Result>,
+    form: FormDeclaration<R, F, Result>,
   ): void => {
     const key = form.wording ?? group.keyOf?.(name) ?? `${group.messages}.form.${name}`
     const messages = form.messages ?? group.messages
     const postTo = form.postTo ?? String(form.path)
     const load = async (ctx: Ctx) => (await (form.load ?? group.load)?.(ctx)) as R
-    const fieldsFor = async (record: R, ctx: Ctx) => ({...form.fields, ...(await form.adapt?.(record, ctx))}) as Present
+    const fieldsFor = async (record: R, ctx: Ctx) => ({...form.fields, ...(await form.adapt?.(record, ctx))}) as ResolvedFields
     const backOf = (record: R, t: Translate) => group.back?.(record) ?? group.above?.(record, t).at(-1)?.href ?? '/'
 
-    async function placeOf(record: R, ctx: Ctx, t: Translate): Promise<FormPlace> {
+    async function placeOf(record: R, ctx: Ctx, t: Translate): Promise<FormPageOptions> {
       const own = await form.page?.(record, t, ctx)
       return {
         title: own?.title ?? t(`${key}.title`),
         lead: own?.lead ?? t(`${key}.lead`, await form.lead?.(record, t, ctx)),
         verb: own?.verb ?? t(`${key}.submit`),
         above: own?.above ?? group.above?.(record, t) ?? [],
-        action: filledIn(postTo, ctx),
+        action: fillPathParams(postTo, ctx),
         back: backOf(record, t),
         ...own,
       }
@@ -101,13 +101,13 @@ export const formGroup =
       const t = translatorFor(ctx)
       const changes = await form.widgets?.(record, t, ctx, state)
       const fields = await fieldsFor(record, ctx)
-      const {visible, hidden} = widgetsOf(fields, messages, t, changes)
-      const stored = typedValues([...visible, ...hidden], {...(await form.values?.(record, ctx))}, ctx.state.lang)
+      const {visible, hidden} = buildFormWidgets(fields, messages, t, changes)
+      const stored = formatFormValues([...visible, ...hidden], {...(await form.values?.(record, ctx))}, ctx.state.lang)
       return {version, changes, fields, visible, hidden, stored}
     }
 
     const baselineFor = (ctx: Ctx, version: number, current: CurrentForm) =>
-      createBaseline(deps.keys, ctx, version, namesIn(current), shownValuesOf(current))
+      createBaseline(deps.keys, ctx, version, listFormFieldNames(current), getInitialFormValues(current))
 
     /**
      * Chooses the baseline (the hashes of the original values) to embed. A form that keeps an outdated version also
@@ -143,7 +143,7 @@ export const formGroup =
       try {
         if (Number(body.version) === (await form.version?.(record))) return
         await form.requireOpen?.(record, ctx)
-        const current = await currentForm(record, ctx, {...fresh, values: body})
+        const current = await currentForm(record, ctx, {...initialFormState, values: body})
         const merge = mergeChanges(baseline, current, body)
         if (!merge?.isClean || current.version === undefined) return
         const renewed = {version: String(current.version), baseline: baselineFor(ctx, current.version, current)}
@@ -157,7 +157,7 @@ export const formGroup =
       const record = await load(ctx)
       const elsewhere = state.values === null && (await form.elsewhere?.(record, ctx))
       if (elsewhere) {
-        if (typeof elsewhere !== 'string') return done(ctx, elsewhere.location, elsewhere.flash)
+        if (typeof elsewhere !== 'string') return redirectAfterChange(ctx, elsewhere.location, elsewhere.flash)
         ctx.status = 303
         return ctx.redirect(elsewhere)
       }
@@ -169,14 +169,14 @@ export const formGroup =
       const baseline = baselineToShow(ctx, version, current)
       state = {
         ...withOthersChanges(ctx, state, version, current),
-        problems: rewordUnseen(state.problems, fields, changes),
+        problems: rewordHiddenFieldErrors(state.problems, fields, changes),
       }
       const suggested = state.values === null ? await form.suggest?.(record, ctx) : null
-      const values = {...stored, ...typedValues([...visible, ...hidden], {...suggested}, ctx.state.lang)}
+      const values = {...stored, ...formatFormValues([...visible, ...hidden], {...suggested}, ctx.state.lang)}
       const shownValues = state.values ?? values
       const versioned = version === undefined ? {} : {version}
-      const mayAsk = form.follows || form.questions || hasUsualDays(fields) || hasProse(fields)
-      const askBack = mayAsk ? confirmation(state) : {}
+      const mayAsk = form.follows || form.questions || hasDistantDateCheck(fields) || hasProse(fields)
+      const askBack = mayAsk ? buildConfirmedField(state) : {}
       const page = async () => {
         const carried = hidden.flatMap(({name}) => [shownValues[name] ?? []].flat().map((value) => ({name, value})))
         const place = {hidden: carried.filter(({value}) => value), ...versioned, ...(await placeOf(record, ctx, t))}
@@ -215,34 +215,34 @@ export const formGroup =
       }
     }
 
-    async function submit(ctx: Ctx): Promise<Done | null> {
+    async function submit(ctx: Ctx): Promise<FormResult | null> {
       const record = await load(ctx)
       await mergeIntoRequest(record, ctx)
       const fields = await fieldsFor(record, ctx)
-      const read = readInput<Input<F>>(fields, ctx.state)
+      const read = parseFormInput<Input<F>>(fields, ctx.state)
       const isUnchecked = form.uncheckedIf && read.partial[form.uncheckedIf]
       const problems = isUnchecked ? [] : read.problemsWith((await form.check?.(read.partial, record, ctx)) ?? [])
       const {data: version = 0, success} = versionSchema.safeParse(ctx.state.body.version)
       if (form.requireVersion && !success) problems.push(versionMissing)
       const input = () => {
-        if (problems.length > 0) throw invalid(form.path || wantsJson(ctx) ? problems : rewordUnseen(problems, fields))
+        if (problems.length > 0) throw invalid(form.path || wantsJson(ctx) ? problems : rewordHiddenFieldErrors(problems, fields))
         return read.partial as Input<F>
       }
       if (form.previewIf && read.partial[form.previewIf] && problems.length === 0) {
         // The preview embeds the current version, so the user must be warned of any concurrent change.
         const isStale = version !== ((await form.version?.(record)) ?? 0)
-        await showForm(ctx, {...fresh, values: ctx.state.body, refused: isStale ? {key: 'refusal.changed'} : null})
+        await showForm(ctx, {...initialFormState, values: ctx.state.body, refused: isStale ? {key: 'refusal.changed'} : null})
         return null
       }
       const submission = {version, param: (name: string) => String(ctx.params[name]), ctx}
       const t = translatorFor(ctx)
-      const isAsked = canBeAsked(ctx) && problems.length === 0
+      const isAsked = acceptsConfirmationQuestions(ctx) && problems.length === 0
       const today = deps.clock.today()
       const past = pastActDays(fields, read.partial, today)
       const stored = isAsked || past.length > 0 ? await storedValues(record, ctx) : null
       const newlyPast = past.flatMap(([name, day]) => (stored && Reflect.get(stored, name) === day ? [] : day))
-      const far = isAsked ? farDays({fields, input: read.partial, stored, messages, today}, t) : []
-      const uncertain = isAsked ? uncertainRows({fields, body: ctx.state.body, stored, messages}, t) : []
+      const far = isAsked ? listDistantDateQuestions({fields, input: read.partial, stored, messages, today}, t) : []
+      const uncertain = isAsked ? listTableRowQuestions({fields, body: ctx.state.body, stored, messages}, t) : []
       const own = (isAsked && (await form.questions?.(record, input(), ctx))) || []
       const questions = [...far, ...uncertain, ...own.map(({key, values}) => t(key, values))]
       const follows = async (db: Reader) => (isAsked && (await form.follows?.(db, record, t))) || []
@@ -257,12 +257,12 @@ export const formGroup =
       const location =
         'handle' in form
           ? locate()
-          : await transact(deps, callerOf(ctx), async (tx) => {
+          : await transact(deps, callerWithSubmission(ctx), async (tx) => {
               const before = await follows(tx.db)
-              result = await withPastDays(tx, deps, newlyPast, (tx) => form.run(tx, record, input(), submission))
+              result = await withPastDateHooks(tx, deps, newlyPast, (tx) => form.run(tx, record, input(), submission))
               // The change has already run, so that its consequences can be compared. An unconfirmed question rolls it
               // back.
-              requireConfirmed(ctx, [...questions, ...differences(before, await follows(tx.db), t)])
+              requireConfirmed(ctx, [...questions, ...describeConsequenceChanges(before, await follows(tx.db), t)])
               return locate()
             })
       if (form.respond) {
@@ -273,8 +273,8 @@ export const formGroup =
       return {location, ...(flash && {flash}), ...(form.created && {created: true})}
     }
 
-    const takes = () => jsonSchemaOf(form.fields ?? {})
-    const typed = ({state}: Ctx) => typedTexts(form.fields ?? {}, state.body)
+    const takes = () => buildFormJsonSchema(form.fields ?? {})
+    const typed = ({state}: Ctx) => listEnteredTexts(form.fields ?? {}, state.body)
     const version = async (ctx: Ctx) => form.version?.(await load(ctx))
     formRoute(router, {
       action: postTo,

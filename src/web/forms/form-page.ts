@@ -7,7 +7,7 @@ import {questionsNotice} from './ask-back.ts'
 import {type FieldDefinition, type FormValues, formModel} from './form.ts'
 import type {FormState} from './form-route.ts'
 
-export type FormPlace = {
+export type FormPageOptions = {
   title: string
   /** The breadcrumbs that lead to the page. The page's own title is appended. */
   above: Crumb[]
@@ -29,14 +29,14 @@ export type FormPlace = {
 
 /** Builds the view model of a form page. Submitted values in `formState` take precedence over the record's `values`. */
 export function formPage(
-  place: FormPlace,
+  place: FormPageOptions,
   fields: readonly FieldDefinition[],
   formState: FormState,
   t: Translate,
   values: FormValues | null = {},
 ) {
   const {title, above, lead, verb, action, back, version, hidden = [], grave} = place
-  const others = meanwhile(place, fields, formState, values ?? {}, t)
+  const others = listConcurrentChanges(place, fields, formState, values ?? {}, t)
   const remedy = formState.detail.remedy as Remedy | undefined
   const definition = {submission: newId(), fields, ...(version === undefined ? {} : {version})}
   return {
@@ -70,8 +70,8 @@ function headingOfChanges({merge}: FormState): string {
  * none, of each field that the other user changed. Without a baseline it is unknown who changed a field, so every field
  * that differs from the input is listed.
  */
-function meanwhile(
-  {version, rowLabelOf}: FormPlace,
+function listConcurrentChanges(
+  {version, rowLabelOf}: FormPageOptions,
   fields: readonly FieldDefinition[],
   formState: FormState,
   now: FormValues,

@@ -2,12 +2,12 @@
 // input.
 
 import type {Caller} from '#core'
-import {idPattern, type Message, type Problem, Refusal, type RefusalKind, statusOf} from '#lib'
-import {wrongKinds} from '#lib/file-kinds'
+import {idPattern, type Message, type Problem, Refusal, type RefusalKind, refusalHttpStatus} from '#lib'
+import {validateFileKinds} from '#lib/file-kinds'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
-import {done, wantsJson} from '../rendering/page.ts'
-import type {Merge} from './merge.ts'
+import {redirectAfterChange, wantsJson} from '../rendering/page.ts'
+import type {FormMergeResult} from './merge.ts'
 
 /**
  * The state with which a form is rendered: empty at first, and after a rejection the submitted values and the errors.
@@ -24,11 +24,11 @@ export type FormState = {
   /**
    * After a version conflict, the fields that another user has changed. Known only if the page submitted its baseline.
    */
-  merge?: Pick<Merge, 'conflicts' | 'adopted'>
+  merge?: Pick<FormMergeResult, 'conflicts' | 'adopted'>
 }
 
 /** The result of a saved form: the redirect location, the success message, and whether a record was created. */
-export type Done = {location: string; flash?: Message; created?: true}
+export type FormResult = {location: string; flash?: Message; created?: true}
 
 export type FormRoute = {
   /** The path of the form's page. A button without its own page has neither `path` nor `show`. */
@@ -45,20 +45,20 @@ export type FormRoute = {
   typed?(ctx: Ctx): string[]
   show?(ctx: Ctx, formState: FormState): Promise<void>
   /** Handles the POST. Returns null if it has already sent the response, such as content that is shown only once. */
-  submit(ctx: Ctx): Promise<Done | null>
+  submit(ctx: Ctx): Promise<FormResult | null>
 }
 
-export const fresh: FormState = {values: null, problems: [], refused: null, detail: {}, status: 200}
+export const initialFormState: FormState = {values: null, problems: [], refused: null, detail: {}, status: 200}
 
 const forms = new WeakMap<Routes, Map<string, FormRoute>>()
 
 /** Finds the form that is submitted to the route `action`. */
-export const formSentTo = (router: Routes, action: string): FormRoute | undefined => forms.get(router)?.get(action)
+export const findFormByAction = (router: Routes, action: string): FormRoute | undefined => forms.get(router)?.get(action)
 
 export function formRoute(router: Routes, route: FormRoute): void {
   const {path, show, action = String(path)} = route
   forms.getOrInsert(router, new Map()).set(action, route)
-  if (path && show) router.get(path, (ctx) => show(ctx, fresh))
+  if (path && show) router.get(path, (ctx) => show(ctx, initialFormState))
   router.post(action, (ctx) => sendForm(ctx, route))
 }
 
@@ -69,10 +69,10 @@ async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
   try {
     if (ctx.state.unread) throw ctx.state.unread
     const after = await submit(ctx)
-    if (after) await done(ctx, after.location, after.flash, after.created)
+    if (after) await redirectAfterChange(ctx, after.location, after.flash, after.created)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    if (typeof error.detail.location === 'string') return done(ctx, error.detail.location)
+    if (typeof error.detail.location === 'string') return redirectAfterChange(ctx, error.detail.location)
     const atFields = error.kind === 'invalid' || error === ctx.state.unread
     if (!(atFields || shownOverForm.has(error.kind)) || wantsJson(ctx)) throw error
     // If the form cannot be shown, the error page displays the reason for the conflict and the text that was entered.
@@ -84,10 +84,10 @@ async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
     if (!show) return refuse(error)
     await show(ctx, {
       values: ctx.state.body,
-      problems: [...error.problems, ...(error.kind === 'invalid' ? await wrongAttachments(ctx, error.problems) : [])],
+      problems: [...error.problems, ...(error.kind === 'invalid' ? await validateAttachmentTypes(ctx, error.problems) : [])],
       refused: atFields ? null : error.reason,
       detail: error.detail,
-      status: statusOf[error.kind],
+      status: refusalHttpStatus[error.kind],
     }).catch(refuse)
   }
 }
@@ -96,15 +96,15 @@ async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
  * Validates the types of all attachments of a rejected form. Attachments are normally checked one by one as they are
  * stored, so some may not have been checked yet.
  */
-async function wrongAttachments({state}: Ctx, found: readonly Problem[]): Promise<Problem[]> {
+async function validateAttachmentTypes({state}: Ctx, found: readonly Problem[]): Promise<Problem[]> {
   if (!state.account) return []
   const named = new Set(found.map(({field, message}) => field === 'files' && message.values?.name))
-  const wrong = await wrongKinds(state.uploads.filter(({field}) => field === 'files'))
+  const wrong = await validateFileKinds(state.uploads.filter(({field}) => field === 'files'))
   return wrong.filter(({message}) => !named.has(message.values?.name))
 }
 
 /** The caller of this request, with the one-time id of the submitted form. */
-export function callerOf(ctx: Ctx): Caller {
+export function callerWithSubmission(ctx: Ctx): Caller {
   const submission = ctx.state.body.submission
   return typeof submission === 'string' && idPattern.test(submission)
     ? {...ctx.state.caller, submission}

@@ -1,8 +1,8 @@
 // The view model of a form: each field with its label, what the person typed, and what is wrong with it.
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import {mostFiles, uploadMegabytes} from '../http/sent.ts'
-import {type Condition, type Conditions, numberConditions} from './conditions.ts'
+import {maxFiles, uploadMegabytes} from '../http/sent.ts'
+import {type VisibilityCondition, type NumberedConditions, numberConditions} from './conditions.ts'
 
 type FieldKind =
   | 'text'
@@ -61,7 +61,7 @@ export type FieldDefinition = {
    */
   fills?: Readonly<Record<string, Record<string, string>>>
   /** Shows the field only under this condition. A hidden field is still sent, so the action must ignore its value. */
-  shownIf?: Condition
+  shownIf?: VisibilityCondition
   /**
    * Names a group of fields that together state one fact. Concurrent changes to different fields of a group count as a
    * conflict.
@@ -72,7 +72,7 @@ export type FieldDefinition = {
 }
 
 /** Builds options whose labels are the messages `<keyPrefix>.<value>`. */
-export const optionsOf = (values: readonly string[], keyPrefix: string, t: Translate): Option[] =>
+export const buildTranslatedOptions = (values: readonly string[], keyPrefix: string, t: Translate): Option[] =>
   values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))
 
 /** Builds options that use their values as labels, without translation. */
@@ -93,7 +93,7 @@ export type FormModel = ReturnType<typeof formModel>
  * The `inputmode` for each field type. `type=email` is avoided, because browsers would then report that field alone, in
  * their own language, before the form is submitted.
  */
-const keyboards: Partial<Record<FieldKind, string>> = {email: 'email', number: 'decimal', tel: 'tel'}
+const inputModes: Partial<Record<FieldKind, string>> = {email: 'email', number: 'decimal', tel: 'tel'}
 const oneLine = new Set<FieldKind>(['text', 'email', 'tel', 'number'])
 /** A select with more options than this gets a search box. */
 const manyOptions = 7
@@ -102,20 +102,20 @@ const manyOptions = 7
  * Builds the HTML ID of a field. Thai letters become hexadecimal codes, so that names that differ only in Thai letters
  * get different IDs.
  */
-const idOf = (name: string) =>
+const fieldElementId = (name: string) =>
   `f-${name.replace(/[ก-๛]/g, (letter) => letter.charCodeAt(0).toString(16)).replace(/[^\w-]/g, '-')}`
 
 /** Returns the element ID that the error summary links to. For a group of choices, this is its first input. */
-const targetOf = ({name, kind, options}: FieldDefinition) =>
-  (kind === 'radios' || kind === 'checkboxes') && options?.length ? `${idOf(name)}-0` : idOf(name)
+const errorTargetId = ({name, kind, options}: FieldDefinition) =>
+  (kind === 'radios' || kind === 'checkboxes') && options?.length ? `${fieldElementId(name)}-0` : fieldElementId(name)
 
-function helpOf(field: FieldDefinition, t: Translate): string | null {
+function buildHelpText(field: FieldDefinition, t: Translate): string | null {
   if (field.help) return t(field.help, field.values)
   return field.kind === 'date' ? t('form.dateHelp') : null
 }
 
-function shownOptions(field: FieldDefinition, chosen: readonly string[], conditions: Conditions) {
-  const id = idOf(field.name)
+function shownOptions(field: FieldDefinition, chosen: readonly string[], conditions: NumberedConditions) {
+  const id = fieldElementId(field.name)
   return (field.options ?? []).map(({value, label, help, fixed}, index) => ({
     id: `${id}-${index}`,
     value,
@@ -127,21 +127,21 @@ function shownOptions(field: FieldDefinition, chosen: readonly string[], conditi
   }))
 }
 
-const blankOf = ({kind, blank}: FieldDefinition, t: Translate) =>
+const blankOptionLabel = ({kind, blank}: FieldDefinition, t: Translate) =>
   kind === 'select' && blank !== null ? t(blank ?? 'form.choose') : null
 
 /**
  * Builds a file field's limits, so that the browser can reject a file before uploading it. `fileLimitMiddleware` adds
  * the office's limit for attachments.
  */
-function limitOf({kind, limits}: FieldDefinition, t: Translate) {
+function buildFileLimits({kind, limits}: FieldDefinition, t: Translate) {
   if (kind !== 'file') return null
   const megabytes = limits?.mb ?? uploadMegabytes
   return {
     isAttachment: !limits,
     mostBytes: megabytes * 1024 * 1024,
     binaryBytes: limits?.binaryMb ? limits.binaryMb * 1024 * 1024 : null,
-    mostFiles,
+    mostFiles: maxFiles,
     tooLarge: t('refusal.tooLarge', {megabytes}),
     binaryTooLarge: limits?.binaryMb ? t('sheet.binaryTooLarge', {mb: limits.binaryMb}) : null,
   }
@@ -151,22 +151,22 @@ function fieldModel(
   field: FieldDefinition,
   typed: FormValues[string],
   problem: Problem | undefined,
-  conditions: Conditions,
+  conditions: NumberedConditions,
   t: Translate,
 ) {
-  const id = idOf(field.name)
+  const id = fieldElementId(field.name)
   // A refused form comes back with what was typed, but never with a password.
   const chosen = field.kind === 'password' ? [] : [typed ?? field.initial ?? []].flat()
-  const help = helpOf(field, t)
+  const help = buildHelpText(field, t)
   const error = problem ? t(problem.message.key, problem.message.values) : null
-  const limit = limitOf(field, t)
+  const limit = buildFileLimits(field, t)
   const describing = [help && 'help', limit?.isAttachment && 'limit', error && 'error'].filter(Boolean)
   return {
     id,
     name: field.name,
     kind: oneLine.has(field.kind) ? 'text' : field.kind,
     type: field.kind === 'tel' ? 'tel' : 'text',
-    inputmode: keyboards[field.kind] ?? null,
+    inputmode: inputModes[field.kind] ?? null,
     label: t(field.label, field.values),
     help,
     error,
@@ -179,7 +179,7 @@ function fieldModel(
     shownIf: conditions.numberOf(field.shownIf),
     meets: field.kind === 'checkbox' ? conditions.metBy(field.name, 'yes') : null,
     searchable: (field.options?.length ?? 0) > manyOptions,
-    blank: blankOf(field, t),
+    blank: blankOptionLabel(field, t),
     max: field.max ?? null,
     width: field.width ?? (field.kind === 'number' ? 'short' : null),
     rows: field.rows ?? 4,
@@ -192,17 +192,17 @@ function fieldModel(
   }
 }
 
-function errorOf(problem: Problem, fields: readonly FieldDefinition[], t: Translate) {
+function buildErrorLink(problem: Problem, fields: readonly FieldDefinition[], t: Translate) {
   const field = fields.find(({name}) => name === problem.field)
   const text = t(problem.message.key, problem.message.values)
   if (!field) return {href: null, text}
-  return {href: `#${targetOf(field)}`, text: `${t(field.label, field.values)}${t('layout.colon')}${text}`}
+  return {href: `#${errorTargetId(field)}`, text: `${t(field.label, field.values)}${t('layout.colon')}${text}`}
 }
 
 /**
  * Rewords the 'required' error of a select or radio group, so that it asks the user to choose rather than to fill in.
  */
-function worded(problem: Problem, fields: readonly FieldDefinition[]): Problem {
+function rewordChoiceError(problem: Problem, fields: readonly FieldDefinition[]): Problem {
   const isChoice = fields.some(({name, kind}) => name === problem.field && (kind === 'select' || kind === 'radios'))
   return isChoice && problem.message.key === 'form.required'
     ? {...problem, message: {key: 'form.choiceRequired'}}
@@ -210,14 +210,14 @@ function worded(problem: Problem, fields: readonly FieldDefinition[]): Problem {
 }
 
 /** Sorts errors in the order of their fields, with errors of the whole form last. */
-function inOrder(problems: readonly Problem[], fields: readonly FieldDefinition[]): Problem[] {
+function sortByFieldOrder(problems: readonly Problem[], fields: readonly FieldDefinition[]): Problem[] {
   const names = fields.map(({name}) => name)
   const place = ({field}: Problem) => (names.includes(field) ? names.indexOf(field) : names.length)
   return [...problems].sort((a, b) => place(a) - place(b))
 }
 
 /** Builds the error summary above the form. If the only error concerns the whole form, its text becomes the title. */
-function summaryOf(errors: ReturnType<typeof errorOf>[], t: Translate) {
+function buildErrorSummary(errors: ReturnType<typeof buildErrorLink>[], t: Translate) {
   const [only] = errors
   if (!only) return null
   if (errors.length === 1 && only.href === null) return {title: only.text, items: []}
@@ -234,7 +234,7 @@ export function formModel(
   found: readonly Problem[],
   t: Translate,
 ) {
-  const problems = found.map((problem) => worded(problem, fields))
+  const problems = found.map((problem) => rewordChoiceError(problem, fields))
   const conditions = numberConditions(fields)
   const list = fields.map((field) =>
     fieldModel(
@@ -245,12 +245,12 @@ export function formModel(
       t,
     ),
   )
-  const errors = inOrder(problems, fields).map((problem) => errorOf(problem, fields, t))
+  const errors = sortByFieldOrder(problems, fields).map((problem) => buildErrorLink(problem, fields, t))
   return {
     list,
     fields: Object.fromEntries(list.map((field) => [field.name, field])),
     errors,
-    summary: summaryOf(errors, t),
+    summary: buildErrorSummary(errors, t),
     submission,
     version: version ?? null,
     baseline: null as string | null,

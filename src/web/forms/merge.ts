@@ -1,11 +1,11 @@
 // Merges what a person typed into an outdated page with what somebody else has saved since that page was drawn.
-import type {State} from '../http/context.ts'
+import type {RequestState} from '../http/context.ts'
 import {type Baseline, isSameValue} from './baseline.ts'
 import type {FieldDefinition, FormValues} from './form.ts'
 
-export type Merge = {
+export type FormMergeResult = {
   /** What was sent, with the other person's value in each field that only the other person changed. */
-  values: State['body']
+  values: RequestState['body']
   /** The names of the fields that both people changed. */
   conflicts: string[]
   /** The names of the fields that took the other person's value. */
@@ -19,10 +19,10 @@ export type Merge = {
 /** A form's current fields, with their stored values formatted for input. */
 export type CurrentForm = {visible: FieldDefinition[]; hidden: FieldDefinition[]; stored: FormValues}
 
-export const namesIn = ({visible, hidden}: CurrentForm): string[] => [...visible, ...hidden].map(({name}) => name)
+export const listFormFieldNames = ({visible, hidden}: CurrentForm): string[] => [...visible, ...hidden].map(({name}) => name)
 
 /** Returns each field's value before the user edits it: the stored value, or else the field's `initial`. */
-export const shownValuesOf = ({visible, stored}: CurrentForm): FormValues => ({
+export const getInitialFormValues = ({visible, stored}: CurrentForm): FormValues => ({
   ...Object.fromEntries(visible.map(({name, initial}) => [name, initial])),
   ...stored,
 })
@@ -37,9 +37,9 @@ const isInNumberedRow = ({rowKey}: FieldDefinition): boolean => /^\d{1,4}$/.test
  * Merges the submitted values with the currently stored ones, using the baseline as the common original. Returns null
  * if a hidden value has changed, since the visible fields may then refer to something else.
  */
-export function mergeChanges(baseline: Baseline, form: CurrentForm, sent: State['body']): Merge | null {
+export function mergeChanges(baseline: Baseline, form: CurrentForm, sent: RequestState['body']): FormMergeResult | null {
   const {visible, hidden} = form
-  const stored = shownValuesOf(form)
+  const stored = getInitialFormValues(form)
   const isChangedByOther = ({name}: FieldDefinition) => !baseline.matches(name, stored[name])
   if (hidden.some(isChangedByOther)) return null
   const differing = visible.filter(({name}) => !isSameValue(sent[name], stored[name]))
@@ -52,9 +52,9 @@ export function mergeChanges(baseline: Baseline, form: CurrentForm, sent: State[
   const keepsMine = (field: FieldDefinition) => mine.has(field) || (keepsMyRows && isInNumberedRow(field))
   const conflicts = theirs.filter((field) => keepsMine(field) || myGroups.has(field.mergeGroup ?? ''))
   const adopted = theirs.filter((field) => !keepsMine(field))
-  const values: State['body'] = Object.assign(Object.create(null), sent)
+  const values: RequestState['body'] = Object.assign(Object.create(null), sent)
   for (const {name, kind} of adopted) putValue(values, name, kind, stored[name])
-  const names = namesIn(form)
+  const names = listFormFieldNames(form)
   const isSameForm = names.length === baseline.size && names.every(baseline.has)
   return {
     values,
@@ -65,7 +65,7 @@ export function mergeChanges(baseline: Baseline, form: CurrentForm, sent: State[
 }
 
 /** Sets a value as a browser would send it. A browser sends nothing for boxes that are not ticked. */
-function putValue(body: State['body'], name: string, kind: FieldDefinition['kind'], value: FormValues[string]): void {
+function putValue(body: RequestState['body'], name: string, kind: FieldDefinition['kind'], value: FormValues[string]): void {
   const [first = '', ...more] = [value ?? []].flat()
   if (first === '' && (kind === 'checkbox' || kind === 'checkboxes')) delete body[name]
   else body[name] = more.length > 0 ? [first, ...more] : first

@@ -3,22 +3,22 @@
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {conflict, type Problem} from '#lib'
-import {flag, ticked} from '#web/fields'
+import {checkboxFlag, requiredTickedIds} from '#web/fields'
 import type {Ctx} from '../http/context.ts'
-import {queryOf} from '../http/query.ts'
+import {parseQueryParams} from '../http/query.ts'
 import type {Page} from '../rendering/page.ts'
 import {custom, hidden} from './field.ts'
 import type {Input} from './field-set.ts'
 import type {ShownForm} from './form-declaration.ts'
 
-export const ticksShown = 50
+export const tickPageSize = 50
 
 /** A row without an id cannot be ticked. */
 export type TickRow = {id: string | null; name: string; href: string | null; under: string | null; cells: string[]}
 
 type Tab = {label: string; href: string; current: boolean}
 
-type Place = Page & {
+type TickPageOptions = Page & {
   lead: string
   /** The list's URL, including its query but not the page offset. */
   address: string
@@ -31,13 +31,13 @@ type Place = Page & {
 }
 
 /** Reads the page offset (the number of rows to skip) from the query parameter `from`. */
-export const rowsBefore = (ctx: Ctx): number => Number(/^\d{1,7}$/.exec(queryOf(ctx).from ?? '') ?? 0)
+export const readPageOffset = (ctx: Ctx): number => Number(/^\d{1,7}$/.exec(parseQueryParams(ctx).from ?? '') ?? 0)
 
 /**
  * Builds the view model of a list with checkboxes. `rows` start at the offset `before`, and more than `tickPageSize`
  * rows mean that there is a next page.
  */
-export function tickPage<P extends Place>(
+export function tickPage<P extends TickPageOptions>(
   {act, heads, ...place}: P,
   rows: readonly TickRow[],
   before: number,
@@ -45,7 +45,7 @@ export function tickPage<P extends Place>(
   t: Translate,
 ) {
   const from = (count: number) => `${place.address}${place.address.includes('?') ? '&' : '?'}from=${count}`
-  const next = rows.length > ticksShown ? from(before + ticksShown) : null
+  const next = rows.length > tickPageSize ? from(before + tickPageSize) : null
   const [head, ...columns] = heads.map((key) => t(key))
   const chosen = new Set([state.values?.ids ?? []].flat())
   // The 'select all' label is set here, because the row count is not yet known when the fields are built.
@@ -57,7 +57,7 @@ export function tickPage<P extends Place>(
     head,
     columns,
     act: act && act.total > 0 ? {verb: act.verb, total: act.total, action: from(before)} : null,
-    items: rows.slice(0, ticksShown).map((row) => ({
+    items: rows.slice(0, tickPageSize).map((row) => ({
       ...row,
       checked: chosen.has(row.id ?? ''),
       cells: row.cells.map((text, at) => ({label: columns[at], text})),
@@ -74,27 +74,27 @@ export function tickPage<P extends Place>(
 }
 
 /** The user's selection: specific IDs, or all rows, in which case `total` is the row count that the user saw. */
-export type Ticks = {ids: string[]} | {total: number}
+export type RowSelection = {ids: string[]} | {total: number}
 
 /** The selection fields that begin a bulk-action form. The view renders `ids` and `total` itself. */
 export const tickFields = {
-  all: custom({kind: 'checkbox', label: 'list.tickAll', values: {count: 0}}, flag().catch(false)),
-  ids: hidden(ticked().catch([])),
+  all: custom({kind: 'checkbox', label: 'list.tickAll', values: {count: 0}}, checkboxFlag().catch(false)),
+  ids: hidden(requiredTickedIds().catch([])),
   total: hidden(z.coerce.number().catch(Number.NaN)),
 }
 
 type TickInput = Input<typeof tickFields>
 
-export const checkTicks = ({all, ids = []}: Partial<TickInput>): Problem[] =>
+export const validateRowSelection = ({all, ids = []}: Partial<TickInput>): Problem[] =>
   all || ids.length > 0 ? [] : [{field: '', message: {key: 'list.tickSome'}}]
 
-export const ticksOf = ({all, ids, total}: TickInput): Ticks => (all ? {total} : {ids})
+export const toRowSelection = ({all, ids, total}: TickInput): RowSelection => (all ? {total} : {ids})
 
 /**
  * Returns the rows that the user selected.
  * @throws Refusal conflict if the list has changed since the user saw it
  */
-export function tickedAmong<Row extends {id: string}>(rows: readonly Row[], ticks: Ticks): Row[] {
+export function requireSelectedRows<Row extends {id: string}>(rows: readonly Row[], ticks: RowSelection): Row[] {
   const ids = new Set('ids' in ticks ? ticks.ids : rows.map(({id}) => id))
   const meant = rows.filter(({id}) => ids.has(id))
   if (meant.length === 0 || meant.length !== ('ids' in ticks ? ids.size : ticks.total))

@@ -1,9 +1,9 @@
 // Parses request bodies (forms, JSON and uploads), enforcing the size limits while reading.
 import {parse} from 'node:querystring'
 import type {Context, Middleware, ParameterizedContext} from 'koa'
-import {Refusal, release} from '#lib'
-import type {State} from './context.ts'
-import {add, textLimit, tooLarge} from './sent.ts'
+import {Refusal, releaseBuffer} from '#lib'
+import type {RequestState} from './context.ts'
+import {appendFieldValue, maxTextBodyBytes, tooLargeRefusal} from './sent.ts'
 
 type Limits = {fileMegabytes: number}
 
@@ -11,28 +11,28 @@ type Limits = {fileMegabytes: number}
  * Reads the body of a POST into `state.body` and `state.uploads`.
  * @throws Refusal too-large, bad-request, unauthenticated
  */
-export const body = ({fileMegabytes}: Limits): Middleware<State> =>
+export const bodyMiddleware = ({fileMegabytes}: Limits): Middleware<RequestState> =>
   function readBody(ctx, next) {
     return ctx.method === 'POST' ? read(ctx, fileMegabytes).then(next) : next()
   }
 
-async function read(ctx: ParameterizedContext<State>, fileMegabytes: number): Promise<void> {
-  if (!ctx.is('multipart')) return readFields(ctx)
+async function read(ctx: ParameterizedContext<RequestState>, fileMegabytes: number): Promise<void> {
+  if (!ctx.is('multipart')) return readBodyFields(ctx)
   // Uploads are held in memory, so anonymous uploads are accepted only by a public portal, which limits their total
   // size.
   if (!ctx.state.account) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
-  await readFiles(ctx, fileMegabytes)
+  await readUploadedFiles(ctx, fileMegabytes)
 }
 
-export async function readFiles(ctx: ParameterizedContext<State>, megabytes: number): Promise<void> {
+export async function readUploadedFiles(ctx: ParameterizedContext<RequestState>, megabytes: number): Promise<void> {
   const {readMultipart} = await import('./multipart.ts')
   Object.assign(ctx.state, await readMultipart(ctx, megabytes))
   ctx.res.once('finish', () => {
-    for (const {bytes} of ctx.state.uploads) release(bytes)
+    for (const {bytes} of ctx.state.uploads) releaseBuffer(bytes)
   })
 }
 
-export async function readFields(ctx: ParameterizedContext<State>): Promise<void> {
+export async function readBodyFields(ctx: ParameterizedContext<RequestState>): Promise<void> {
   const kind = ctx.is('urlencoded', 'json')
   if (kind === 'json') ctx.state.body = fromJson(await readText(ctx))
   else if (kind === 'urlencoded') ctx.state.body = fromForm(await readText(ctx))
@@ -45,7 +45,7 @@ async function readText(ctx: Context): Promise<string> {
   try {
     for await (const chunk of ctx.req.iterator({destroyOnReturn: false}) as AsyncIterable<Buffer>) {
       size += chunk.length
-      if (size > textLimit) throw tooLarge(1)
+      if (size > maxTextBodyBytes) throw tooLargeRefusal(1)
       chunks.push(chunk)
     }
   } catch (error) {
@@ -61,14 +61,14 @@ async function readText(ctx: Context): Promise<string> {
 /**
  * Parses a URL-encoded body. `URLSearchParams` would take seconds for the half a million fields that fit into a body.
  */
-const fromForm = (text: string): State['body'] => parse(text, '&', '=', {maxKeys: 0}) as State['body']
+const fromForm = (text: string): RequestState['body'] => parse(text, '&', '=', {maxKeys: 0}) as RequestState['body']
 
 /** Parses a JSON body into form fields. Numbers and booleans are converted to strings. */
-function fromJson(text: string): State['body'] {
-  const fields: State['body'] = Object.create(null)
+function fromJson(text: string): RequestState['body'] {
+  const fields: RequestState['body'] = Object.create(null)
   for (const [name, value] of Object.entries(parseObject(text)))
     for (const each of Array.isArray(value) ? value : [value])
-      if (each !== null && each !== undefined) add(fields, name, typeof each === 'string' ? each : JSON.stringify(each))
+      if (each !== null && each !== undefined) appendFieldValue(fields, name, typeof each === 'string' ? each : JSON.stringify(each))
   return fields
 }
 

@@ -9,14 +9,14 @@ import type {Lang} from '#thai'
 /** An uploaded file. The name is only what the sender says; the kind is found from the content. */
 export type Upload = {field: string; name: string; bytes: Buffer}
 
-export type SignedIn = {id: string; name: string; lang: Lang; sessionId: string; officialId: string | null}
+export type SignedInAccount = {id: string; name: string; lang: Lang; sessionId: string; officialId: string | null}
 
-export type State = {
+export type RequestState = {
   requestId: string
   address: string
   lang: Lang
   caller: Caller
-  account: SignedIn | null
+  account: SignedInAccount | null
   /** The id of a session that has yet to pass the second factor. Until then nobody is signed in. */
   sessionAtGate?: string
   /** The fields that were sent; a field sent several times is a list. */
@@ -41,9 +41,9 @@ export type State = {
   dispatch(ctx: Ctx): Promise<void>
 }
 
-export type Ctx = RouterContext<State>
+export type Ctx = RouterContext<RequestState>
 
-export type Middleware = KoaMiddleware<State>
+export type Middleware = KoaMiddleware<RequestState>
 
 /**
  * Returns the ID in a path parameter.

@@ -1,7 +1,7 @@
 import type {Context} from 'koa'
 
 /** The value of a cookie as the browser sent it, or null. Ours are plain ASCII, so nothing needs decoding. */
-export function cookieOf(ctx: Pick<Context, 'get'>, name: string): string | null {
+export function readCookie(ctx: Pick<Context, 'get'>, name: string): string | null {
   const header = ctx.get('Cookie')
   const sought = `${name}=`
   for (let at = header.indexOf(sought); at >= 0; at = header.indexOf(sought, at + 1)) {

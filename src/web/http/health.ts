@@ -1,8 +1,8 @@
 // Tells monitoring programs whether the application and its database answer. Comes before sessions and everything else.
 
 import type {Context, Middleware} from 'koa'
-import {type Deps, isRestoring, writeProbe} from '#core'
-import type {State} from './context.ts'
+import {type Deps, isRestoring, createWriteProbe} from '#core'
+import type {RequestState} from './context.ts'
 
 const failedSignInMs = 30_000
 
@@ -10,8 +10,8 @@ const failedSignInMs = 30_000
  * Middleware that answers `/health` for monitors without a session: 200 or 503 with a one-word status. With a session,
  * the same path is the administrator's status page.
  */
-export function health({db, clock}: Pick<Deps, 'db' | 'clock'>): Middleware<State> {
-  const canWrite = writeProbe(db)
+export function healthMiddleware({db, clock}: Pick<Deps, 'db' | 'clock'>): Middleware<RequestState> {
+  const canWrite = createWriteProbe(db)
   // Track sign-ins that fail on a full disk. On a server each table has its own remaining space, so a sign-in can fail
   // while the probe still passes.
   let failedAt = 0

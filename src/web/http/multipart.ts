@@ -2,22 +2,22 @@
 import {Busboy} from '@fastify/busboy'
 import type {Context} from 'koa'
 import {type Problem, Refusal} from '#lib'
-import type {State, Upload} from './context.ts'
-import {add, mostFiles, textLimit, tooLarge} from './sent.ts'
+import type {RequestState, Upload} from './context.ts'
+import {appendFieldValue, maxFiles, maxTextBodyBytes, tooLargeRefusal} from './sent.ts'
 
 /** The maximum number of files parsed. Files beyond `maxFiles` are parsed only to name them in the error. */
-const mostRead = 100
+const maxParsedFiles = 100
 
-type Named = Omit<Upload, 'bytes'>
+type UploadName = Omit<Upload, 'bytes'>
 
-const namesOf = (files: readonly Named[]) =>
+const formatFileNames = (files: readonly UploadName[]) =>
   files
     .slice(0, 5)
     .map(({name}) => name)
     .join(', ')
 
-function tooMany(beyond: readonly Named[]): Refusal {
-  const message = {key: 'refusal.tooManyFiles', values: {most: mostFiles, names: namesOf(beyond)}}
+function tooManyFilesRefusal(beyond: readonly UploadName[]): Refusal {
+  const message = {key: 'refusal.tooManyFiles', values: {most: maxFiles, names: formatFileNames(beyond)}}
   return new Refusal('too-large', message, [{field: beyond[0]?.field ?? '', message}])
 }
 
@@ -25,11 +25,11 @@ function tooMany(beyond: readonly Named[]): Refusal {
  * Builds the refusal for oversized files. The field errors state no size, because each field shows its own limit, which
  * may be below `megabytes`.
  */
-function overLimit(large: readonly Named[], megabytes: number): Refusal {
+function oversizedFilesRefusal(large: readonly UploadName[], megabytes: number): Refusal {
   const problems = [...Map.groupBy(large, ({field}) => field)].map(
-    ([field, files]): Problem => ({field, message: {key: 'file.overLimit', values: {name: namesOf(files)}}}),
+    ([field, files]): Problem => ({field, message: {key: 'file.overLimit', values: {name: formatFileNames(files)}}}),
   )
-  return new Refusal('too-large', tooLarge(megabytes).reason, problems)
+  return new Refusal('too-large', tooLargeRefusal(megabytes).reason, problems)
 }
 
 /**
@@ -37,12 +37,12 @@ function overLimit(large: readonly Named[], megabytes: number): Refusal {
  * read.
  * @throws Refusal too-large, bad-request
  */
-export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<State, 'body' | 'uploads' | 'unread'>> {
+export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<RequestState, 'body' | 'uploads' | 'unread'>> {
   return new Promise((resolve, reject) => {
-    const fields: State['body'] = Object.create(null)
+    const fields: RequestState['body'] = Object.create(null)
     const uploads: Upload[] = []
-    const beyond: Named[] = []
-    const large: Named[] = []
+    const beyond: UploadName[] = []
+    const large: UploadName[] = []
     let files = 0
     const stop = (refusal: unknown) => {
       ctx.req.unpipe(parser)
@@ -50,29 +50,29 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
       reject(refusal)
     }
     const broken = () => stop(new Refusal('bad-request', {key: 'refusal.bodyMultipart'}))
-    const parser = parserOf(ctx, megabytes, stop)
+    const parser = createParser(ctx, megabytes, stop)
     if (ctx.req.destroyed) return broken()
     ctx.req.once('close', () => ctx.req.readableEnded || broken())
     // A form may have several files, so reject by Content-Length only if it exceeds their combined limit.
-    if (ctx.request.length > (mostFiles + 1) * megabytes * 1024 * 1024) return stop(tooLarge(megabytes))
-    parser.on('field', (name, value, _nameCut, valueCut) => (valueCut ? stop(tooLarge(1)) : add(fields, name, value)))
+    if (ctx.request.length > (maxFiles + 1) * megabytes * 1024 * 1024) return stop(tooLargeRefusal(megabytes))
+    parser.on('field', (name, value, _nameCut, valueCut) => (valueCut ? stop(tooLargeRefusal(1)) : appendFieldValue(fields, name, value)))
     parser.on('file', (field, stream, name) => {
       stream.on('error', broken)
-      if (name && ++files > mostFiles) {
+      if (name && ++files > maxFiles) {
         beyond.push({field, name})
         stream.resume()
         return
       }
-      const gathered = gathering(megabytes * 1024 * 1024)
+      const gathered = createGrowingBuffer(megabytes * 1024 * 1024)
       stream.on('data', (chunk: Buffer) => large.length === 0 && gathered.add(chunk))
       stream.on('limit', () => large.push({field, name}))
       stream.on('end', () => {
         if (name && large.length === 0) uploads.push({field, name, bytes: gathered.whole()})
       })
     })
-    parser.on('filesLimit', () => stop(tooMany(beyond)))
+    parser.on('filesLimit', () => stop(tooManyFilesRefusal(beyond)))
     parser.on('finish', () => {
-      const unread = large.length > 0 ? overLimit(large, megabytes) : beyond.length > 0 ? tooMany(beyond) : null
+      const unread = large.length > 0 ? oversizedFilesRefusal(large, megabytes) : beyond.length > 0 ? tooManyFilesRefusal(beyond) : null
       resolve(unread ? {body: fields, uploads: [], unread} : {body: fields, uploads})
     })
     parser.on('error', broken)
@@ -81,8 +81,8 @@ export function readMultipart(ctx: Context, megabytes: number): Promise<Pick<Sta
 }
 
 /** A buffer that grows in place and is freed at once. A list of chunks would stay in memory beside the joined copy. */
-function gathering(most: number) {
-  const grown = new ArrayBuffer(0, {maxByteLength: most})
+function createGrowingBuffer(maxBytes: number) {
+  const grown = new ArrayBuffer(0, {maxByteLength: maxBytes})
   return {
     add(piece: Uint8Array): void {
       const at = grown.byteLength
@@ -93,9 +93,9 @@ function gathering(most: number) {
   }
 }
 
-function parserOf(ctx: Context, megabytes: number, stop: (refusal: unknown) => void) {
+function createParser(ctx: Context, megabytes: number, stop: (refusal: unknown) => void) {
   try {
-    const limits = {fileSize: megabytes * 1024 * 1024, files: mostRead, fields: 500, fieldSize: textLimit, parts: 600}
+    const limits = {fileSize: megabytes * 1024 * 1024, files: maxParsedFiles, fields: 500, fieldSize: maxTextBodyBytes, parts: 600}
     return new Busboy({
       headers: ctx.req.headers as {'content-type': string},
       limits,

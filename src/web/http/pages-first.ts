@@ -18,8 +18,8 @@ export const countRequests = (): Middleware =>
  * Returns a function to await between the steps of a background job, which resolves when no request is in progress.
  * Waiting stops `maxWaitMs` after the start, so that a busy day or a slow upload does not stall the job.
  */
-export function pagesFirst(mostMs: number): () => Promise<void> {
-  const until = performance.now() + mostMs
+export function createIdleWaiter(maxWaitMs: number): () => Promise<void> {
+  const until = performance.now() + maxWaitMs
   return async () => {
     await setImmediate()
     while (inFlight > 0 && performance.now() < until) await pause(2)

@@ -2,36 +2,36 @@
 // request.
 import {randomUUID} from 'node:crypto'
 import type {Middleware, Next, ParameterizedContext} from 'koa'
-import {buildAbility, type Config, type Deps, langs, nobody} from '#core'
+import {buildAbility, type Config, type Deps, langs, anonymousActor} from '#core'
 import type {Lang} from '#thai'
-import type {Ctx, State} from './context.ts'
-import {cookieOf} from './cookie.ts'
+import type {Ctx, RequestState} from './context.ts'
+import {readCookie} from './cookie.ts'
 
-const nobodys = buildAbility([], nobody, new Map())
+const anonymousAbility = buildAbility([], anonymousActor, new Map())
 
 const langCookie = 'mukda_lang'
 
-const langIn = (value: unknown): Lang | null => langs.find((lang) => lang === value) ?? null
+const parseLang = (value: unknown): Lang | null => langs.find((lang) => lang === value) ?? null
 
 /** The language from the query string, or else from the cookie of the language switch; null if none was chosen. */
 export function chosenLang(ctx: Pick<ParameterizedContext, 'get' | 'querystring' | 'query'>): Lang | null {
-  const requested = ctx.querystring.includes('lang=') ? langIn(ctx.query.lang) : null
-  return requested ?? langIn(cookieOf(ctx, langCookie))
+  const requested = ctx.querystring.includes('lang=') ? parseLang(ctx.query.lang) : null
+  return requested ?? parseLang(readCookie(ctx, langCookie))
 }
 
 /**
  * Stores the language chosen on a page. The choice lasts until the browser is closed or the account's language is
  * changed.
  */
-export function setLangCookie(ctx: ParameterizedContext<State>, lang: Lang | null): void {
+export function setLangCookie(ctx: ParameterizedContext<RequestState>, lang: Lang | null): void {
   ctx.cookies.set(langCookie, lang, {httpOnly: true, sameSite: 'lax', path: '/'})
 }
 
 /** Sets up the state that all later steps rely on: nobody signed in, Thai (except in the English demo), an empty body. */
-export const begin = (config: Config): Middleware<State> =>
+export const requestStateMiddleware = (config: Config): Middleware<RequestState> =>
   function beginRequest(ctx, next) {
     const requestId = randomUUID()
-    const address = senderOf(config, ctx.ip, ctx.get('X-Forwarded-For'))
+    const address = resolveClientAddress(config, ctx.ip, ctx.get('X-Forwarded-For'))
     ctx.state = {
       requestId,
       address,
@@ -39,10 +39,10 @@ export const begin = (config: Config): Middleware<State> =>
       account: null,
       body: {},
       uploads: [],
-      caller: {actor: nobody, ability: nobodys, address, requestId},
+      caller: {actor: anonymousActor, ability: anonymousAbility, address, requestId},
       dispatch: answerLocation,
     }
-    if (ctx.querystring.includes('lang=') && ctx.accepts('html') === 'html') setLangCookie(ctx, langIn(ctx.query.lang))
+    if (ctx.querystring.includes('lang=') && ctx.accepts('html') === 'html') setLangCookie(ctx, parseLang(ctx.query.lang))
     ctx.set('X-Request-Id', requestId)
     ctx.set('Cache-Control', 'no-store')
     ctx.set('Vary', 'Accept, HX-Request, Cookie')
@@ -61,10 +61,10 @@ const answerLocation = async (again: Ctx): Promise<void> => {
  * Determines the client's IP address. `X-Forwarded-For` counts only through trusted proxies: the client is the last
  * address in the chain that is not such a proxy.
  */
-export function senderOf(config: Pick<Config, 'trustedProxies'>, socket: string, forwarded: string): string {
-  if (forwarded === '') return plain(socket)
-  const trusted = new Set(config.trustedProxies.map(plain))
-  const chain = [...forwarded.split(',').map(plain).filter(Boolean), plain(socket)]
+export function resolveClientAddress(config: Pick<Config, 'trustedProxies'>, socket: string, forwarded: string): string {
+  if (forwarded === '') return normaliseIpAddress(socket)
+  const trusted = new Set(config.trustedProxies.map(normaliseIpAddress))
+  const chain = [...forwarded.split(',').map(normaliseIpAddress).filter(Boolean), normaliseIpAddress(socket)]
   while (chain.length > 1 && trusted.has(chain.at(-1) ?? '')) chain.pop()
   return chain.at(-1) ?? ''
 }
@@ -73,21 +73,21 @@ export function senderOf(config: Pick<Config, 'trustedProxies'>, socket: string,
  * Strips the port, brackets and IPv4-mapping prefix from an IP address. Some proxies add the client's port, which
  * changes with each connection and would reset the rate limits.
  */
-const plain = (address: string) =>
+const normaliseIpAddress = (address: string) =>
   address
     .trim()
     .replace(/^\[(.+)\](?::\d+)?$|^([\d.]+):\d+$/, '$1$2')
     .replace(/^::ffff:/, '')
 
 /** The path for the log. Paths that contain a secret token are cut after their first segment. */
-export const loggedPath = (path: string): string => path.replace(/^\/(links|calendar|verify)\/.+/i, '/$1/...')
+export const redactPathForLog = (path: string): string => path.replace(/^\/(links|calendar|verify)\/.+/i, '/$1/...')
 
 /** One log line per request, without query, body, names or tokens. */
-export function logged(deps: Pick<Deps, 'log'>): Middleware<State> {
+export function requestLogMiddleware(deps: Pick<Deps, 'log'>): Middleware<RequestState> {
   return function logRequest(ctx, next) {
     return deps.log.isLevelEnabled('debug') ? timed(ctx, next) : next()
   }
-  async function timed(ctx: ParameterizedContext<State>, next: Next): Promise<void> {
+  async function timed(ctx: ParameterizedContext<RequestState>, next: Next): Promise<void> {
     const start = performance.now()
     try {
       await next()
@@ -98,7 +98,7 @@ export function logged(deps: Pick<Deps, 'log'>): Middleware<State> {
         deps.log.debug({
           id: ctx.state.requestId,
           method: ctx.method,
-          path: loggedPath(ctx.path),
+          path: redactPathForLog(ctx.path),
           status: ctx.status,
           ms,
         })

@@ -1,8 +1,8 @@
 import {createRequire} from 'node:module'
 import type * as koaRouter from '@koa/router'
-import type {State} from './context.ts'
+import type {RequestState} from './context.ts'
 
-export type Router = koaRouter.Router<State>
+export type Router = koaRouter.Router<RequestState>
 
 const required = createRequire(import.meta.url)('@koa/router') as typeof koaRouter
 

@@ -4,7 +4,7 @@ import type {Middleware, ParameterizedContext} from 'koa'
 import helmet from 'koa-helmet'
 import type {Config} from '#core'
 import {Refusal} from '#lib'
-import type {State} from './context.ts'
+import type {RequestState} from './context.ts'
 
 /**
  * The Content Security Policy: no inline styles or scripts, and nothing from other hosts. `data:` images are allowed
@@ -17,7 +17,7 @@ const policy =
  * Computes Helmet's headers once, because they are the same for every request. HSTS is set only with HTTPS, and not for
  * subdomains, which may lack HTTPS.
  */
-function headersOf(config: Config): [string, string][] {
+function buildSecurityHeaders(config: Config): [string, string][] {
   const headers: [string, string][] = [['Content-Security-Policy', policy]]
   const response = {
     setHeader: (name: string, value: string) => void headers.push([name, value]),
@@ -35,8 +35,8 @@ function headersOf(config: Config): [string, string][] {
   return headers
 }
 
-export function securityHeaders(config: Config): Middleware<State> {
-  const headers = headersOf(config)
+export function securityHeaders(config: Config): Middleware<RequestState> {
+  const headers = buildSecurityHeaders(config)
   return function setSecurityHeaders(ctx, next) {
     for (const [name, value] of headers) ctx.res.setHeader(name, value)
     return next()
@@ -48,7 +48,7 @@ export function securityHeaders(config: Config): Middleware<State> {
  * rejected if it has neither. Requests with an API token are exempt, because browsers never add a token automatically
  * and their cookies are ignored.
  */
-export const sameOrigin = (config: Config): Middleware<State> =>
+export const requireSameOrigin = (config: Config): Middleware<RequestState> =>
   function sameOriginCheck(ctx, next) {
     if (ctx.method === 'GET' || ctx.method === 'HEAD') return next()
     if (ctx.method !== 'POST') throw new Refusal('bad-request', {key: 'refusal.method'})
@@ -65,7 +65,7 @@ export const sameOrigin = (config: Config): Middleware<State> =>
  * Middleware for the demo that accepts only direct requests to localhost, and rejects other host names and forwarded
  * requests.
  */
-export const localhostOnly = (): Middleware<State> =>
+export const localhostOnly = (): Middleware<RequestState> =>
   async function onlyThisComputer(ctx, next) {
     const here = /^(localhost|127\.0\.0\.1)$/.test(ctx.hostname)
     if (here && !ctx.get('X-Forwarded-For') && !ctx.get('Forwarded')) return next()

@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import type {Crumb} from '../rendering/page.ts'
 
 type Badge = {tone: string; label: string}
-export type Named = {href: string; name: string; under?: string | null}
+export type NamedListItem = {href: string; name: string; under?: string | null}
 
 export type Column<Item> = {
   /** The message key of the heading. */
@@ -15,7 +15,7 @@ export type Column<Item> = {
   name?: string
 }
 
-export type ListPlace = {
+export type ListPageOptions = {
   title: string
   crumbs?: Crumb[]
   lead?: string
@@ -34,7 +34,7 @@ export type ListPlace = {
   empty: {why: string; todo: string | null; action: {label: string; href: string} | null}
 }
 
-const nothing = {
+const listDefaults = {
   lead: null,
   export: null,
   add: null,
@@ -54,14 +54,14 @@ const nothing = {
  * Builds the view model of a list page. `head` is the message key of the first column's heading. Items keep their own
  * fields, for the JSON response.
  */
-export const listPage = <P extends ListPlace, Item extends Named>(
+export const listPage = <P extends ListPageOptions, Item extends NamedListItem>(
   place: P,
   head: string,
   items: readonly Item[],
   columns: readonly Column<Item>[],
   t: Translate,
 ) => ({
-  ...(nothing as Omit<typeof nothing, keyof P>),
+  ...(listDefaults as Omit<typeof listDefaults, keyof P>),
   ...place,
   head: t(head),
   columns: columns.map(({label, as, name = null}) => ({

@@ -8,7 +8,7 @@ type OpenItem = {label: string; note: string; href: string}
 export const maxOpenItems = 200
 const maxUnfolded = 8
 
-export function openWork(id: string, title: string, all: readonly OpenItem[]) {
+export function buildOpenWorkCard(id: string, title: string, all: readonly OpenItem[]) {
   if (all.length === 0) return null
   const items = all.slice(0, maxOpenItems).map((item) => ({...item, tone: 'attention'}))
   const rows = items.slice(0, maxUnfolded)
@@ -20,17 +20,17 @@ export function openWork(id: string, title: string, all: readonly OpenItem[]) {
  * Loads the card of unfinished work from earlier years. Returns null unless `year` is the current fiscal year, so that
  * other years show only their own records.
  */
-export const earlierWork = async (
+export const loadEarlierWorkCard = async (
   year: number,
   {today, t}: {today: Day; t: Translate},
   read: () => Promise<OpenItem[]>,
-) => (year === fiscalYearOf(today) ? openWork('earlier', t('list.earlier'), await read()) : null)
+) => (year === fiscalYearOf(today) ? buildOpenWorkCard('earlier', t('list.earlier'), await read()) : null)
 
 /**
  * Builds links to the cards of unfinished work, for `partials/list/quick-filters`. The cards are below the list, so the
  * links make them visible without scrolling.
  */
-export const linksToOpenWork = (...cards: ReturnType<typeof openWork>[]) =>
+export const linksToOpenWork = (...cards: ReturnType<typeof buildOpenWorkCard>[]) =>
   cards.flatMap((card) =>
     card ? {label: card.title, href: `#${card.id}`, value: card.rows.length + card.more.length} : [],
   )

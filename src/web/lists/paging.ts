@@ -12,7 +12,7 @@ export function withQuery(path: string, query: Query): string {
 }
 
 /** Builds the view model of a list's page links. `first` is null on the first page, and `next` on the last. */
-export const pagerOf = (first: string | null, next: string | null) => ({
+export const buildPager = (first: string | null, next: string | null) => ({
   more: first !== null || next !== null,
   first,
   next,

@@ -8,7 +8,7 @@ import {brotliCompress, constants, gzip} from 'node:zlib'
 import type {Context, Middleware, Next} from 'koa'
 import {once, readText} from '#lib'
 import {readViews, viewsFolder} from './read-views.ts'
-import {fonts, stylesheet} from './stylesheet.ts'
+import {webFonts, buildStylesheet} from './stylesheet.ts'
 
 const ownDir = new URL('../../../views/assets/', import.meta.url)
 const htmx = new URL(import.meta.resolve('htmx.org/dist/htmx.min.js'))
@@ -56,15 +56,15 @@ function asset(name: string, body: Buffer): Asset {
 const commentLines = /^ *(\/\/.*|\/\*\*[\s\S]*?\*\/)\n/gm
 const shared = ['notice.js', 'sought.js']
 
-const standsAlone = (name: string) => name === 'theme.js' || /\.(worker|page)\.js$/.test(name)
+const isStandaloneScript = (name: string) => name === 'theme.js' || /\.(worker|page)\.js$/.test(name)
 
 /**
  * Bundles the common scripts into one module. The `shared` scripts come first, and each other script gets its own block
  * so that names cannot clash. Not bundled are `theme.js` (which runs before the first paint), workers, and `.page.js`
  * files (loaded only by the pages that use them).
  */
-function script(names: readonly string[]): string {
-  const scripts = names.filter((name) => name.endsWith('.js') && !standsAlone(name) && !shared.includes(name))
+function bundleScripts(names: readonly string[]): string {
+  const scripts = names.filter((name) => name.endsWith('.js') && !isStandaloneScript(name) && !shared.includes(name))
   const read = (name: string) => readText(new URL(name, ownDir)).replace(commentLines, '')
   return shared.map(read).join('') + scripts.map((name) => `{\n${read(name)}}\n`).join('')
 }
@@ -73,29 +73,29 @@ type Collection = {byName: Map<string, Asset>; byPath: Map<string, Asset>}
 
 function collect(): Collection {
   const byName = new Map<string, Asset>()
-  for (const {name, file} of fonts) byName.set(name, asset(name, readFileSync(file)))
+  for (const {name, file} of webFonts) byName.set(name, asset(name, readFileSync(file)))
   byName.set(
     'htmx.js',
     asset('htmx.js', Buffer.from(readFileSync(htmx, 'utf8').replace(/\n\/\/# sourceMappingURL.*/, ''))),
   )
   const names = readdirSync(ownDir)
-  for (const name of names.filter((name) => standsAlone(name) || /\.(svg|png|page\.css)$/.test(name))) {
+  for (const name of names.filter((name) => isStandaloneScript(name) || /\.(svg|png|page\.css)$/.test(name))) {
     const file = new URL(name, ownDir)
     byName.set(name, asset(name, name.endsWith('.png') ? readFileSync(file) : Buffer.from(readText(file))))
   }
-  const js = script(names)
+  const js = bundleScripts(names)
   byName.set('mukda.js', asset('mukda.js', Buffer.from(js)))
   const pages = [...readViews(viewsFolder).values(), js]
-  const css = stylesheet(pages, ownDir, (name) => byName.get(name)?.path ?? '')
+  const css = buildStylesheet(pages, ownDir, (name) => byName.get(name)?.path ?? '')
   byName.set('mukda.css', asset('mukda.css', Buffer.from(css)))
   return {byName, byPath: new Map([...byName.values()].map((one) => [one.path, one]))}
 }
 
-const collected = once(collect)
+const getAssets = once(collect)
 
 /** The address of a static file by its plain name, such as `mukda.css`. */
 export function assetUrl(name: string): string {
-  const found = collected().byName.get(name)
+  const found = getAssets().byName.get(name)
   if (!found) throw new Error(`No such asset: ${name}`)
   return found.path
 }
@@ -136,8 +136,8 @@ const pdfjs = once(() => {
 export const pdfjsUrl = (): string => pdfjs().path
 
 /** Answers GET and HEAD under `/assets/` and passes everything else on. Comes before sessions and abilities. */
-export function assets(): Middleware {
-  const {byPath} = collected()
+export function assetsMiddleware(): Middleware {
+  const {byPath} = getAssets()
   return (ctx: Context, next: Next) => {
     if (!ctx.path.startsWith('/assets/') || (ctx.method !== 'GET' && ctx.method !== 'HEAD')) return next()
     const found = (ctx.path.startsWith(pdfjsPath) ? pdfjs().byPath : byPath).get(ctx.path)

@@ -12,14 +12,14 @@ export function cachedText(name: string, module: string, sources: readonly strin
   if (!folder) return make()
   const key = hash('sha256', [readFileSync(new URL(module), 'utf8'), ...sources].join('\0'))
   const file = join(folder, name)
-  const cached = textOf(file)
+  const cached = tryReadFile(file)
   if (cached?.startsWith(key)) return cached.slice(key.length)
   const made = make()
   write(file, key + made)
   return made
 }
 
-function textOf(file: string): string | null {
+function tryReadFile(file: string): string | null {
   try {
     return readFileSync(file, 'utf8')
   } catch {

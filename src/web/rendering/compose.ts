@@ -2,7 +2,7 @@
 // inlined beforehand.
 import type {Translate} from '#core'
 import {assetUrl} from './assets.ts'
-import {runtime} from './handlebars.ts'
+import {handlebarsRuntime} from './handlebars.ts'
 
 type Sources = ReadonlyMap<string, string>
 
@@ -10,7 +10,7 @@ const slot = /\{\{#\*inline "(\w+)"\}\}([\s\S]*?)\{\{\/inline\}\}/g
 const layoutCall = /\{\{> (layouts\/[\w-]+)\}\}/
 const slotPlace = /\{\{#> (\w+)\}\}([\s\S]*?)\{\{\/\1\}\}|\{\{> (\w+)\}\}/g
 const plainPart = /\{\{> ([\w-]+(?:\/[\w-]+)+)\}\}/g
-const fixedWord = /\{\{t "([^"]+)"\}\}/g
+const fixedMessage = /\{\{t "([^"]+)"\}\}/g
 const staticFile = /\{\{asset "([^"]+)"\}\}/g
 
 const lastCall = /\{\{> ([\w-]+(?:\/[\w-]+)*)\}\}\s*$/
@@ -19,7 +19,7 @@ const lastCall = /\{\{> ([\w-]+(?:\/[\w-]+)*)\}\}\s*$/
  * Resolves view inheritance. A view extends another by defining some slots and then calling the other view instead of a
  * layout.
  */
-function withOther(source: string, sources: Sources): string {
+function extendParentView(source: string, sources: Sources): string {
   const [call, path] = lastCall.exec(source) ?? []
   const other = call && path && source.startsWith('{{#*inline') ? sources.get(path) : undefined
   const [layout] = (other && layoutCall.exec(other)) ?? []
@@ -53,7 +53,7 @@ function withPartials(source: string, sources: Sources, depth: number): string {
 }
 
 /** The source of one template in one language, ready to compile. */
-export const compose = (source: string, sources: Sources, t: Translate): string =>
-  withPartials(inLayout(withOther(source, sources), sources), sources, 5)
-    .replace(fixedWord, (_, key) => runtime.escapeExpression(t(key)))
+export const composeTemplate = (source: string, sources: Sources, t: Translate): string =>
+  withPartials(inLayout(extendParentView(source, sources), sources), sources, 5)
+    .replace(fixedMessage, (_, key) => handlebarsRuntime.escapeExpression(t(key)))
     .replace(staticFile, (_, name) => assetUrl(name))

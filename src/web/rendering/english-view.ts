@@ -5,7 +5,7 @@
  * Templates that are not rewritten: printed documents, cells of uploaded files, help on which Thai words to type, and
  * `parts`, whose titles the calling page translates.
  */
-const asStored =
+const untranslatedViews =
   /^parts\/|^partials\/(?:paper\/|table\/|form\/(?:help|error))|\/(?:import|listed|annex|ledger|analysis)\b/
 
 const textarea = /<textarea[\s\S]*?<\/textarea>/
@@ -27,7 +27,7 @@ const piece = new RegExp(
 
 /** Passes each value that is shown, and each message with values, through the helper `inEnglish`. */
 export function englishView(path: string, source: string): string {
-  if (asStored.test(path)) return source
+  if (untranslatedViews.test(path)) return source
   return source.replace(partTitle, '(inEnglish $&)').replace(piece, (unchanged, _tag, value, message) => {
     if (value) return `{{inEnglish ${value}}}`
     return message ? `{{inEnglish (${message})}}` : unchanged

@@ -1,11 +1,11 @@
 // Turns errors into HTTP responses. A refusal is explained according to its kind, and an internal error reveals only
 // the request ID.
 import type {Middleware} from 'koa'
-import {type Deps, isDatabaseUnavailable, isFull, isNoTable, translator} from '#core'
-import {Refusal, type Remedy, statusOf} from '#lib'
-import type {Ctx, State} from '../http/context.ts'
-import {loggedPath} from '../http/request.ts'
-import {shownUrl} from './layout.ts'
+import {type Deps, isDatabaseUnavailable, isDiskFullError, isMissingTableError, translator} from '#core'
+import {Refusal, type Remedy, refusalHttpStatus} from '#lib'
+import type {Ctx, RequestState} from '../http/context.ts'
+import {redactPathForLog} from '../http/request.ts'
+import {currentPageUrl} from './layout.ts'
 import {show, wantsJson} from './page.ts'
 
 /** The content of an error response. `problems` lists all error messages in the order in which they were found. */
@@ -21,18 +21,18 @@ type Failure = {
   askBack?: {questions: unknown; confirmed: unknown}
 }
 
-export const failures = (deps: Deps): Middleware<State> =>
+export const errorMiddleware = (deps: Deps): Middleware<RequestState> =>
   async function answerFailures(context, next) {
     const ctx = context as unknown as Ctx
     try {
       await next()
       if (ctx.status === 404 && ctx.body == null) throw new Refusal('not-found', {key: 'refusal.notFound'})
     } catch (error) {
-      answer(ctx, deps, failureOf(ctx, deps, error))
+      sendFailure(ctx, deps, describeFailure(ctx, deps, error))
     }
   }
 
-function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
+function describeFailure(ctx: Ctx, deps: Deps, error: unknown): Failure {
   const t = translator(ctx.state.lang)
   if (error instanceof Refusal) {
     const texts = error.problems.map(({field, message}) => ({field, text: t(message.key, message.values)}))
@@ -43,7 +43,7 @@ function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
     const problems = [...new Set(texts.map(({text}) => text))]
     const remedy = error.detail.remedy as Remedy | undefined
     return {
-      status: statusOf[error.kind],
+      status: refusalHttpStatus[error.kind],
       kind: error.kind,
       message: t(error.reason.key, error.reason.values),
       fields,
@@ -56,22 +56,22 @@ function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
   const {status} = error as {status?: number}
   if (status === 400 || status === 404 || status === 413)
     return {status, kind: 'bad-request', message: t('refusal.badRequest'), fields: {}, problems: []}
-  deps.log.error({err: error, id: ctx.state.requestId, path: loggedPath(ctx.path)})
+  deps.log.error({err: error, id: ctx.state.requestId, path: redactPathForLog(ctx.path)})
   // Tables are missing while a backup is being restored over a new installation.
-  if (isDatabaseUnavailable(error) || isNoTable(error))
+  if (isDatabaseUnavailable(error) || isMissingTableError(error))
     return {status: 503, kind: 'unavailable', message: t('refusal.databaseAway'), fields: {}, problems: []}
-  if (isFull(error)) return {status: 507, kind: 'full', message: t('refusal.diskFull'), fields: {}, problems: []}
+  if (isDiskFullError(error)) return {status: 507, kind: 'full', message: t('refusal.diskFull'), fields: {}, problems: []}
   return {status: 500, kind: 'fault', message: t('refusal.fault', {id: ctx.state.requestId}), fields: {}, problems: []}
 }
 
 /** Builds the sign-in URL, which leads back to the requested page or to the form that was not saved. */
 function signInUrl(ctx: Ctx): string {
-  const back = `/sign-in?to=${encodeURIComponent(shownUrl(ctx))}`
+  const back = `/sign-in?to=${encodeURIComponent(currentPageUrl(ctx))}`
   if (ctx.method === 'POST') return ctx.get('Referer') ? `${back}&unsaved=yes` : '/sign-in'
   return ctx.path === '/' ? '/sign-in' : back
 }
 
-function answer(ctx: Ctx, deps: Deps, failure: Failure): void {
+function sendFailure(ctx: Ctx, deps: Deps, failure: Failure): void {
   const {status, kind, message, fields, problems, typed = null, remedy = null} = failure
   if (status === 503) ctx.set('Retry-After', '5')
   if (wantsJson(ctx)) {

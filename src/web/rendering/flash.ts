@@ -2,7 +2,7 @@
 import {translator} from '#core'
 import type {Message} from '#lib'
 import type {Ctx} from '../http/context.ts'
-import {cookieOf} from '../http/cookie.ts'
+import {readCookie} from '../http/cookie.ts'
 
 const flashCookie = 'mukda_said'
 
@@ -10,32 +10,32 @@ const flashCookie = 'mukda_said'
  * The cookie that marks a change without a flash message. It is separate so that a double click does not erase the
  * first click's message.
  */
-const saved = 'mukda_saved'
+const savedCookie = 'mukda_saved'
 
 export const setFlash = (ctx: Ctx, message?: Message): unknown =>
   message
     ? ctx.cookies.set(flashCookie, Buffer.from(JSON.stringify(message)).toString('base64url'), {sameSite: 'lax'})
-    : ctx.cookies.set(saved, 'yes', {sameSite: 'lax'})
+    : ctx.cookies.set(savedCookie, 'yes', {sameSite: 'lax'})
 
 /** Whether this page will say that something was saved. */
-export const hasFlash = (ctx: Pick<Ctx, 'get'>): boolean => Boolean(cookieOf(ctx, flashCookie))
+export const hasFlash = (ctx: Pick<Ctx, 'get'>): boolean => Boolean(readCookie(ctx, flashCookie))
 
 /** Whether the browser was sent here after a change. */
-export const followsChange = (ctx: Pick<Ctx, 'get'>): boolean => Boolean(cookieOf(ctx, saved)) || hasFlash(ctx)
+export const followsChange = (ctx: Pick<Ctx, 'get'>): boolean => Boolean(readCookie(ctx, savedCookie)) || hasFlash(ctx)
 
 /**
  * Whether this page follows an accepted form, so that the browser may discard the form's draft. Clears the marker
  * cookie.
  */
-export function takeSaved(ctx: Ctx): boolean {
-  const isMarked = Boolean(cookieOf(ctx, saved))
-  if (isMarked) ctx.cookies.set(saved, null)
+export function consumeSavedMarker(ctx: Ctx): boolean {
+  const isMarked = Boolean(readCookie(ctx, savedCookie))
+  if (isMarked) ctx.cookies.set(savedCookie, null)
   return ctx.method === 'POST' ? ctx.status < 400 : isMarked || hasFlash(ctx)
 }
 
 /** The message to show once, taken from its cookie. */
 export function takeFlash(ctx: Ctx): string | null {
-  const cookie = cookieOf(ctx, flashCookie)
+  const cookie = readCookie(ctx, flashCookie)
   if (!cookie) return null
   ctx.cookies.set(flashCookie, null)
   try {

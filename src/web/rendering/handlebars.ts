@@ -5,7 +5,7 @@ import {cachedText} from './cached-text.ts'
 
 const require = createRequire(import.meta.url)
 
-export const runtime = require('handlebars/runtime') as typeof Handlebars
+export const handlebarsRuntime = require('handlebars/runtime') as typeof Handlebars
 
 /** Built-in helpers that our templates may not use. */
 export const refusedHelpers = ['with', 'lookup', 'log', 'helperMissing', 'blockHelperMissing']
@@ -28,7 +28,7 @@ function compile(source: string, helpers: readonly string[]): string {
  * Compiles a template and caches the result on disk under `name`, because compiling takes ten times as long as reading
  * the cache.
  */
-export function precompiled(name: string, source: string, helpers: readonly string[]): TemplateSpecification {
-  const code = cachedText(name, import.meta.url, [source, runtime.VERSION, ...helpers], () => compile(source, helpers))
+export function loadCompiledTemplate(name: string, source: string, helpers: readonly string[]): TemplateSpecification {
+  const code = cachedText(name, import.meta.url, [source, handlebarsRuntime.VERSION, ...helpers], () => compile(source, helpers))
   return new Function(`return ${code}`)()
 }

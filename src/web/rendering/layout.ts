@@ -3,8 +3,8 @@
 import {canSome, type Deps, translator} from '#core'
 import {hasClockLeapt} from '#lib'
 import type {Ctx} from '../http/context.ts'
-import {takeFlash, takeSaved} from './flash.ts'
-import {entriesFor, navigation} from './navigation.ts'
+import {takeFlash, consumeSavedMarker} from './flash.ts'
+import {listNavEntries, buildNavigation} from './navigation.ts'
 import {tourBar} from './tour.ts'
 
 export function layoutModel(ctx: Ctx, deps: Deps) {
@@ -25,7 +25,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
           href: canSome(caller.ability, 'confirm', 'Health') ? '/health/clock' : null,
         }
       : null,
-    nav: account ? navigation(entriesFor(deps, caller), navPath, navCounts, caller.actor, lang, emptyInboxes) : [],
+    nav: account ? buildNavigation(listNavEntries(deps, caller), navPath, navCounts, caller.actor, lang, emptyInboxes) : [],
     tour: deps.config.demo ? tourBar(ctx, deps) : null,
     user: account
       ? {
@@ -36,8 +36,8 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
       : null,
     path: ctx.path,
     help: `/help?page=${navPath.replace(/\b[0-9A-Z]{26}\b/g, ':id')}`,
-    saved: takeSaved(ctx),
-    formPage: ctx.method === 'POST' && ctx.status >= 400 && ctx.status < 500 ? shownUrl(ctx) : null,
+    saved: consumeSavedMarker(ctx),
+    formPage: ctx.method === 'POST' && ctx.status >= 400 && ctx.status < 500 ? currentPageUrl(ctx) : null,
     flash: takeFlash(ctx),
     nextTask: nextTask
       ? {
@@ -53,19 +53,19 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
  * Returns the location of the page that the user is on. For a POST this is the Referer, because the POST path may have
  * no page.
  */
-function shownAt(ctx: Ctx): {path: string; querystring: string} {
+function currentPageLocation(ctx: Ctx): {path: string; querystring: string} {
   const from = ctx.method === 'POST' ? URL.parse(ctx.get('Referer')) : null
   return from ? {path: from.pathname, querystring: from.search.slice(1)} : ctx
 }
 
 /** Returns the URL of the page that the user is on: the form's page for a POST, and otherwise the requested URL. */
-export function shownUrl(ctx: Ctx): string {
-  const {path, querystring} = shownAt(ctx)
+export function currentPageUrl(ctx: Ctx): string {
+  const {path, querystring} = currentPageLocation(ctx)
   return querystring === '' ? path : `${path}?${querystring}`
 }
 
 function withLang(ctx: Ctx, lang: string): string {
-  const {path, querystring} = shownAt(ctx)
+  const {path, querystring} = currentPageLocation(ctx)
   if (querystring === '') return `${path}?lang=${lang}`
   if (!querystring.includes('lang=')) return `${path}?${querystring}&lang=${lang}`
   const query = new URLSearchParams(querystring)

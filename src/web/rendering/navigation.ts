@@ -1,7 +1,7 @@
 // The navigation menu. Each module declares its entries, and every user sees the permitted entries in the same groups
 // and order.
-import {type Ability, type Actor, type Caller, type Deps, modulesFor, type Reader, type Role, translator} from '#core'
-import {cacheFor} from '#lib'
+import {type Ability, type Actor, type Caller, type Deps, listEnabledModules, type Reader, type Role, translator} from '#core'
+import {createObjectCache} from '#lib'
 import type {Lang} from '#thai'
 
 /** The groups in their order, each with its icon. */
@@ -46,16 +46,16 @@ declare module '#core' {
 const groups = Object.keys(groupIcons)
 
 /** The permitted navigation entries, cached for the lifetime of each ability. */
-const cachedEntries = cacheFor<Ability, NavEntry[]>(1)
+const cachedEntries = createObjectCache<Ability, NavEntry[]>(1)
 
 /** Lists the navigation entries that a caller may see, in menu order. */
-export function entriesFor(
+export function listNavEntries(
   deps: Pick<Deps, 'modules' | 'config'>,
   {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
 ) {
   const rank = ({group, order = 99}: NavEntry) => groups.indexOf(group) * 100 + order
   return cachedEntries(ability, '', () =>
-    modulesFor(deps, {ability})
+    listEnabledModules(deps, {ability})
       .flatMap((module) => module.nav ?? [])
       .filter((entry) => entry.shows(ability, actor, deps))
       .sort((one, other) => rank(one) - rank(other)),
@@ -66,7 +66,7 @@ const isUnder = (path: string, href: string) =>
   href === '/' ? path === '/' : path === href || path.startsWith(`${href}/`)
 
 /** Finds the navigation entry whose `href` or `under` path is the longest prefix of `path`. */
-export function entryAt(path: string, entries: readonly NavEntry[]): NavEntry | null {
+export function findNavEntry(path: string, entries: readonly NavEntry[]): NavEntry | null {
   let found: NavEntry | null = null
   let longest = 0
   for (const entry of entries)
@@ -79,16 +79,16 @@ export function entryAt(path: string, entries: readonly NavEntry[]): NavEntry | 
 }
 
 /** Pages that are opened from the top bar or the account's menu. */
-const besideEntries = ['/account', '/help', '/jobs', '/search']
+const pathsOutsideMenu = ['/account', '/help', '/jobs', '/search']
 
 /**
  * Chooses the entry to highlight. A user who has no entry for the page reached it from a task, so Today is highlighted.
  */
-const markedAt = (path: string, entries: readonly NavEntry[]): NavEntry | null =>
-  entryAt(path, entries) ?? (besideEntries.some((href) => isUnder(path, href)) ? null : entryAt('/', entries))
+const findHighlightedEntry = (path: string, entries: readonly NavEntry[]): NavEntry | null =>
+  findNavEntry(path, entries) ?? (pathsOutsideMenu.some((href) => isUnder(path, href)) ? null : findNavEntry('/', entries))
 
 /** With at most this many entries, all groups are expanded, because they still fit on a small screen. */
-const mostWhenAllOpen = 14
+const maxWhenAllOpen = 14
 
 /**
  * The number of the user's pending tasks, keyed by the path of a navigation entry. Entries with no tasks at all are
@@ -118,7 +118,7 @@ const ownGroup = ({grants}: Actor): NavEntry['group'] =>
  * Builds the view model of the navigation. The `work` group and the current group are expanded. On a page of the `work`
  * group, the main group of the user's role is expanded too.
  */
-export function navigation(
+export function buildNavigation(
   allowed: readonly NavEntry[],
   path: string,
   counts: NavCounts | undefined,
@@ -127,7 +127,7 @@ export function navigation(
   emptyInboxes?: ReadonlySet<string>,
 ) {
   const t = translator(lang)
-  const current = markedAt(path, allowed)
+  const current = findHighlightedEntry(path, allowed)
   const isHidden = ({hidden, href}: NavEntry) =>
     hidden === 'always' || ((hidden || emptyInboxes?.has(href)) && counts && !counts.has(href))
   const entries = allowed.filter((entry) => entry === current || !isHidden(entry))
@@ -149,6 +149,6 @@ export function navigation(
   return all.map(({group, ...shown}) => ({
     ...shown,
     isLink: shown.entries.length === 1,
-    isOpen: entries.length <= mostWhenAllOpen || group === 'work' || group === second,
+    isOpen: entries.length <= maxWhenAllOpen || group === 'work' || group === second,
   }))
 }

@@ -1,8 +1,8 @@
 // The building blocks of pages, such as `{{#card}}` and `{{#table}}`. They are helpers rather than partial blocks,
 // because a partial's arguments would shadow the page's own `title` or `id` inside the block.
 import type {HelperOptions} from 'handlebars'
-import {runtime} from './handlebars.ts'
-import {present} from './view-labels.ts'
+import {handlebarsRuntime} from './handlebars.ts'
+import {requireTemplateValue} from './view-labels.ts'
 
 /**
  * The parameters of each template in `views/parts`, with their defaults. The first parameter may be passed
@@ -34,10 +34,10 @@ const templateValues: Record<string, Record<string, unknown>> = {
  * Merges a block's named arguments with its defaults.
  * @throws Error for an unknown name or an undefined value
  */
-function valuesOf<T extends object>(part: string, defaults: T, hash: Record<string, unknown>): T {
+function resolveArguments<T extends object>(part: string, defaults: T, hash: Record<string, unknown>): T {
   for (const name in hash) {
     if (!(name in defaults)) throw new Error(`{{#${part}}} takes no ${name}`)
-    present(hash[name], `#${part} ${name}`)
+    requireTemplateValue(hash[name], `#${part} ${name}`)
   }
   return {...defaults, ...hash}
 }
@@ -50,8 +50,8 @@ function templatePart(name: string, defaults: Record<string, unknown>, render: R
     const {fn, hash} = args.pop() as HelperOptions
     if (!fn) throw new Error(`{{${name}}} is a block; a value of that name is {{this.${name}}}`)
     if (args.length > 0) hash[first] = args[0]
-    const values = valuesOf(name, defaults, hash)
-    values.content = new runtime.SafeString(fn(this))
+    const values = resolveArguments(name, defaults, hash)
+    values.content = new handlebarsRuntime.SafeString(fn(this))
     return render(`parts/${name}`, values)
   }
 }
@@ -87,7 +87,7 @@ type Table = {columns: Column[]; rowAttributes?: RowBlock; rowHeading?: RowBlock
 
 const tables = collector<Table>('table')
 
-const attribute = (name: string, value: string | null) => (value ? ` ${name}="${runtime.escapeExpression(value)}"` : '')
+const attribute = (name: string, value: string | null) => (value ? ` ${name}="${handlebarsRuntime.escapeExpression(value)}"` : '')
 
 function tableRow({columns, rowAttributes, rowHeading}: Table, row: Row): string {
   const heading = rowHeading?.(row)
@@ -102,11 +102,11 @@ function tableRow({columns, rowAttributes, rowHeading}: Table, row: Row): string
  * The `{{#table}}` helper. Its block runs once to declare the columns, and each column's block then runs for every row.
  */
 function table(this: Row, rows: Row[] | undefined, {fn, hash}: HelperOptions): string {
-  const values = valuesOf('table', {class: '', card: false, lastRow: null}, hash)
+  const values = resolveArguments('table', {class: '', card: false, lastRow: null}, hash)
   const declared = tables.collect({columns: []}, () => fn(this))
   const head = declared.columns.map(({heading}) => heading).join('')
   let body = ''
-  for (const row of present(rows, '#table')) body += tableRow(declared, row)
+  for (const row of requireTemplateValue(rows, '#table')) body += tableRow(declared, row)
   if (values.lastRow) body += tableRow(declared, values.lastRow)
   const foot = declared.tableFoot ? `<tfoot>${declared.tableFoot(this)}</tfoot>` : ''
   const classes = attribute('class', `list ${values.class}`.trim())
@@ -128,13 +128,13 @@ function columnHeading(html: string, isNumber: boolean, sort: SortLink | null): 
 
 function column(title: string | undefined, {fn, hash}: HelperOptions): string {
   const {columns} = tables.piecesFor('column')
-  const text = present(title, '#column')
+  const text = requireTemplateValue(title, '#column')
   const head: boolean = hash.head ?? columns.length === 0
   const defaults = {class: '', from: '', head, hidden: false, label: head || hash.hidden ? null : text}
   // A reader who may not sort by this column has no link for it, and gets a plain heading.
   const {sort = null, ...others} = hash
-  const {class: classes, from, hidden, label} = valuesOf('column', defaults, others)
-  const escaped = runtime.escapeExpression(text)
+  const {class: classes, from, hidden, label} = resolveArguments('column', defaults, others)
+  const escaped = handlebarsRuntime.escapeExpression(text)
   const heading = hidden
     ? `<th scope="col"><span class="visually-hidden">${escaped}</span></th>`
     : columnHeading(escaped, classes?.split(' ').includes('number'), sort)
@@ -146,7 +146,7 @@ function column(title: string | undefined, {fn, hash}: HelperOptions): string {
   // row.
   const index = columns.filter((other) => other.from === from).length
   function listedCell(row: Row): string {
-    const item = present((row[from] as {as?: string}[] | undefined)?.[index], `#column from="${from}"`)
+    const item = requireTemplateValue((row[from] as {as?: string}[] | undefined)?.[index], `#column from="${from}"`)
     return (item.as ? startTag(item.as) : start) + fn(item) + end
   }
   columns.push({heading, from, cell: from ? listedCell : (row) => start + fn(row) + end})
@@ -164,8 +164,8 @@ const records = collector<object[]>('recordTabs')
 
 /** The `{{#recordTab}}` helper, which declares both a tab's link and its panel. */
 function recordTab(this: unknown, label: string | undefined, {fn, hash}: HelperOptions): string {
-  const values = valuesOf('recordTab', {label: '', id: '', count: null, columns: false}, {...hash, label})
-  records.piecesFor('recordTab').push({...values, content: new runtime.SafeString(fn(this))})
+  const values = resolveArguments('recordTab', {label: '', id: '', count: null, columns: false}, {...hash, label})
+  records.piecesFor('recordTab').push({...values, content: new handlebarsRuntime.SafeString(fn(this))})
   return ''
 }
 
@@ -179,7 +179,7 @@ export const pageParts = (render: RenderPart) => ({
   recordTab,
   recordTabs(this: unknown, {fn, hash}: HelperOptions): string {
     const tabs = records.collect([], () => fn(this))
-    return render('parts/recordTabs', {...valuesOf('recordTabs', {links: true}, hash), tabs})
+    return render('parts/recordTabs', {...resolveArguments('recordTabs', {links: true}, hash), tabs})
   },
   ...Object.fromEntries(
     Object.entries(templateValues).map(([name, values]) => [name, templatePart(name, values, render)]),

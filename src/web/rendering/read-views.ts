@@ -11,23 +11,23 @@ const tagOrMustache = /<[a-z](?:\{\{[^}]*\}\}|[^>])*>|\{\{[^}]*\}\}/g
  * Line ends and indentation are for the reader of a template and never reach a page, where they would put a space into
  * a Thai sentence. Inside a tag or a Handlebars expression they count as one space.
  */
-export const joinLines = (source: string): string =>
+export const joinTemplateLines = (source: string): string =>
   source
     .replace(tagOrMustache, (tag) => tag.replace(/\n */g, ' '))
     .replace(/\n */g, '')
     .replaceAll('{{space}}', ' ')
     .replaceAll('{{lineEnd}}', '\n')
 
-const read = new Map<string, ReadonlyMap<string, string>>()
+const viewsByFolder = new Map<string, ReadonlyMap<string, string>>()
 
 /** `{path: source}` of every template, read once; a template's path is also its name as a partial. */
 export function readViews(viewsDir: string): ReadonlyMap<string, string> {
-  const known = read.get(viewsDir)
+  const known = viewsByFolder.get(viewsDir)
   if (known) return known
   const names = readdirSync(viewsDir, {recursive: true, encoding: 'utf8'}).filter((name) => name.endsWith('.hbs'))
   const views = new Map(
-    names.map((name) => [name.slice(0, -4).replaceAll('\\', '/'), joinLines(readText(join(viewsDir, name)))]),
+    names.map((name) => [name.slice(0, -4).replaceAll('\\', '/'), joinTemplateLines(readText(join(viewsDir, name)))]),
   )
-  read.set(viewsDir, views)
+  viewsByFolder.set(viewsDir, views)
   return views
 }

@@ -4,12 +4,12 @@ import type Handlebars from 'handlebars'
 import {langs, translator} from '#core'
 import {once} from '#lib'
 import type {Lang} from '#thai'
-import {compose} from './compose.ts'
+import {composeTemplate} from './compose.ts'
 import {englishView} from './english-view.ts'
-import {precompiled, refusedHelpers, runtime} from './handlebars.ts'
+import {loadCompiledTemplate, refusedHelpers, handlebarsRuntime} from './handlebars.ts'
 import {pageParts} from './parts.ts'
 import {readViews, viewsFolder} from './read-views.ts'
-import {present, viewLabels} from './view-labels.ts'
+import {requireTemplateValue, createTemplateHelpers} from './view-labels.ts'
 
 /**
  * Fills a view, named by its path under `views/` without `.hbs`. Throws when the model lacks a name that the view uses.
@@ -29,9 +29,9 @@ type RenderOptions = Handlebars.RuntimeOptions & {hash?: Record<string, unknown>
 const runtimeOptions = {allowProtoPropertiesByDefault: true}
 
 /** The templates in one language. Each is assembled and compiled when it is first shown. */
-function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<string, Handlebars.TemplateDelegate> {
-  const handlebars = runtime.create()
-  const helpers = {...viewLabels(lang), ...pageParts((path, model) => handlebars.partials[path](model))}
+function buildTemplates(lang: Lang, sources: ReadonlyMap<string, string>): Map<string, Handlebars.TemplateDelegate> {
+  const handlebars = handlebarsRuntime.create()
+  const helpers = {...createTemplateHelpers(lang), ...pageParts((path, model) => handlebars.partials[path](model))}
   for (const name of refusedHelpers) handlebars.unregisterHelper(name)
   handlebars.registerHelper(helpers)
   const t = translator(lang)
@@ -39,10 +39,10 @@ function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<stri
   for (const [path, source] of sources) {
     const template = once(() => {
       const name = `${path.replaceAll('/', '.')}.${lang}.js`
-      return handlebars.template(precompiled(name, compose(source, sources, t), Object.keys(helpers)))
+      return handlebars.template(loadCompiledTemplate(name, composeTemplate(source, sources, t), Object.keys(helpers)))
     })
     templates.set(path, (model, input: RenderOptions = runtimeOptions) => {
-      for (const name in input.hash) present(input.hash[name], `> ${path} ${name}`)
+      for (const name in input.hash) requireTemplateValue(input.hash[name], `> ${path} ${name}`)
       return template()(model, input)
     })
   }
@@ -55,7 +55,7 @@ export function createRenderer(viewsDir: string = viewsFolder): Render {
   const sources = readViews(viewsDir)
   const english = () => new Map([...sources].map(([path, source]) => [path, englishView(path, source)]))
   const byLang = new Map(
-    langs.map((lang) => [lang, once(() => templatesIn(lang, lang === 'en' ? english() : sources))]),
+    langs.map((lang) => [lang, once(() => buildTemplates(lang, lang === 'en' ? english() : sources))]),
   )
   return (view, model, lang) => {
     const template = byLang.get(lang)?.().get(view)

@@ -6,7 +6,7 @@ import {cachedText} from './cached-text.ts'
 const tabler = new URL(import.meta.resolve('@tabler/core/dist/css/tabler.min.css'))
 
 /** The names of Mukda's own CSS files, in cascade order. */
-export const own = [
+export const ownStylesheets = [
   'colours',
   'ground',
   'controls',
@@ -65,7 +65,7 @@ export const own = [
 ]
 
 /** The font files, by the name under which they are served, each with the characters it holds. */
-export const fonts = ['thai', 'latin'].flatMap((script) =>
+export const webFonts = ['thai', 'latin'].flatMap((script) =>
   [400, 600, 700].map((weight) => ({
     name: `sarabun-${script}-${weight}.woff2`,
     file: new URL(import.meta.resolve(`@fontsource/sarabun/files/sarabun-${script}-${weight}-normal.woff2`)),
@@ -78,12 +78,12 @@ export const fonts = ['thai', 'latin'].flatMap((script) =>
 )
 
 /** All words in the views and their scripts. A class that is not among them cannot be on a page. */
-const wordsOf = (texts: readonly string[]) => new Set(texts.flatMap((text) => text.match(/[\w-]+/g) ?? []))
+const collectWords = (texts: readonly string[]) => new Set(texts.flatMap((text) => text.match(/[\w-]+/g) ?? []))
 
 const marks = /\\.|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[{};]/g
 
 /** Splits CSS into its top-level rules as `[prelude, body]`. A statement such as `@charset` has a null body. */
-function* rulesOf(css: string): Generator<[string, string | null]> {
+function* splitCssRules(css: string): Generator<[string, string | null]> {
   let start = 0
   let depth = 0
   let open = 0
@@ -105,22 +105,22 @@ const classNames = (selector: string) =>
     name.slice(1).replaceAll('\\', ''),
   )
 
-function usable(selectors: string, words: Set<string>): string {
+function filterUsedSelectors(selectors: string, words: Set<string>): string {
   const used = selectors.split(/,(?![^(]*\))/).filter((one) => classNames(one).every((name) => words.has(name)))
   return used.join(',')
 }
 
 /** Removes unused CSS. It keeps the selectors whose classes all occur in `words`, and those without a class. */
-export function subset(css: string, words: Set<string>): string {
+export function removeUnusedCss(css: string, words: Set<string>): string {
   let out = ''
-  for (const [prelude, body] of rulesOf(css)) {
+  for (const [prelude, body] of splitCssRules(css)) {
     if (body === null) continue
     if (/^@(media|supports|layer|container)/.test(prelude)) {
-      const inner = subset(body, words)
+      const inner = removeUnusedCss(body, words)
       if (inner) out += `${prelude}{${inner}}`
     } else if (prelude.startsWith('@')) out += `${prelude}{${body}}`
     else {
-      const selectors = usable(prelude, words)
+      const selectors = filterUsedSelectors(prelude, words)
       if (selectors) out += `${selectors}{${body}}`
     }
   }
@@ -141,14 +141,14 @@ const compact = (css: string): string =>
  * The whole stylesheet. `pages`: the texts of the views and their scripts; `ownDir`: the folder of our own rules;
  * `urlOf` gives the address of a font by its name.
  */
-export function stylesheet(pages: readonly string[], ownDir: URL, urlOf: (name: string) => string): string {
-  const faces = fonts.map(
+export function buildStylesheet(pages: readonly string[], ownDir: URL, urlOf: (name: string) => string): string {
+  const faces = webFonts.map(
     ({name, weight, range}) =>
       `@font-face{font-family:Sarabun;font-weight:${weight};font-display:swap;src:url(${urlOf(name)}) format("woff2");unicode-range:${range}}`,
   )
   const css = readFileSync(tabler, 'utf8')
-  const make = () => subset(css.replace(comments, ''), wordsOf(pages))
+  const make = () => removeUnusedCss(css.replace(comments, ''), collectWords(pages))
   const theirs = cachedText('tabler.css', import.meta.url, [css, ...pages], make)
-  const ours = own.map((name) => compact(readText(new URL(`${name}.css`, ownDir))))
+  const ours = ownStylesheets.map((name) => compact(readText(new URL(`${name}.css`, ownDir))))
   return [...faces, theirs, ...ours].join('')
 }

@@ -1,7 +1,7 @@
 // The demo's tours. A cookie holds the step that the visitor has reached, and every page shows it in a bar.
 import {type Deps, translator} from '#core'
 import type {Ctx} from '../http/context.ts'
-import {cookieOf} from '../http/cookie.ts'
+import {readCookie} from '../http/cookie.ts'
 
 /**
  * A guided tour of the demo for one account. Each step's text comes from the messages `tour.<account>.<step>.title` and
@@ -17,7 +17,7 @@ declare module '#core' {
 
 const tourCookie = 'mukda_tour'
 
-export const toursOf = ({modules}: Pick<Deps, 'modules'>): Tour[] => modules.flatMap(({tours}) => tours ?? [])
+export const listTours = ({modules}: Pick<Deps, 'modules'>): Tour[] => modules.flatMap(({tours}) => tours ?? [])
 
 /** The path of a tour step. Steps are numbered from 1. */
 export const tourStepPath = (account: string, step: number): string => `/demo/tours/${account}/${step}`
@@ -32,8 +32,8 @@ export function setTourStep(ctx: Ctx, at: {account: string; step: number} | null
 }
 
 export function tourBar(ctx: Ctx, deps: Deps) {
-  const [sessionId, account, place] = cookieOf(ctx, tourCookie)?.split('.') ?? []
-  const tour = toursOf(deps).find((each) => each.account === account)
+  const [sessionId, account, place] = readCookie(ctx, tourCookie)?.split('.') ?? []
+  const tour = listTours(deps).find((each) => each.account === account)
   const step = Number(place)
   const name = tour?.steps[step - 1]?.name
   if (!tour || !name || sessionId !== ctx.state.account?.sessionId) return null

@@ -1,7 +1,7 @@
 // The helpers of our templates: messages, dates and money in one language. All refuse undefined, so that a misspelt
 // name is reported.
 import type {HelperOptions} from 'handlebars'
-import {citationIn, termsInEnglish, translator} from '#core'
+import {translateCitation, termsInEnglish, translator} from '#core'
 import {
   formatBaht,
   formatDay,
@@ -13,14 +13,14 @@ import {
   withoutPrivateUse,
 } from '#thai'
 import {assetUrl} from './assets.ts'
-import {runtime} from './handlebars.ts'
+import {handlebarsRuntime} from './handlebars.ts'
 import {yearChoice} from './year-choice.ts'
 
 /**
  * Returns `value` if it is defined.
  * @throws Error that names the template tag, if the value is undefined
  */
-export function present<T>(value: T | undefined, name: string): T {
+export function requireTemplateValue<T>(value: T | undefined, name: string): T {
   if (value === undefined) throw new Error(`{{${name}}} was given undefined`)
   return value
 }
@@ -29,10 +29,10 @@ export function present<T>(value: T | undefined, name: string): T {
  * Creates a helper that formats one value and renders null as empty. It throws if called without a value, as happens
  * when a model field has the helper's name.
  */
-const one =
+const formatHelper =
   <T>(name: string, format: (value: T) => string) =>
   (value: T | null | undefined, options?: HelperOptions) => {
-    const input = present(options && value, name)
+    const input = requireTemplateValue(options && value, name)
     return input === null ? '' : format(input)
   }
 
@@ -48,63 +48,63 @@ function each(this: unknown, list: unknown, options: HelperOptions): string {
  * Whether a template condition is truthy. It throws for undefined, whereas Handlebars' own `if` and `unless` treat a
  * misspelt name as false.
  */
-function holds(condition: unknown, block: string): boolean {
-  const input = present(condition, `#${block}`)
+function isTruthy(condition: unknown, block: string): boolean {
+  const input = requireTemplateValue(condition, `#${block}`)
   return Array.isArray(input) ? input.length > 0 : Boolean(input)
 }
 
 /** The helpers of one language by their names in templates. */
-export function viewLabels(lang: Lang) {
+export function createTemplateHelpers(lang: Lang) {
   const t = translator(lang)
   return {
     each,
     if(this: unknown, condition: unknown, {fn, inverse}: HelperOptions): string {
-      return holds(condition, 'if') ? fn(this) : inverse(this)
+      return isTruthy(condition, 'if') ? fn(this) : inverse(this)
     },
     unless(this: unknown, condition: unknown, {fn, inverse}: HelperOptions): string {
-      return holds(condition, 'unless') ? inverse(this) : fn(this)
+      return isTruthy(condition, 'unless') ? inverse(this) : fn(this)
     },
     /**
      * Whether a value is neither null nor empty, for conditions where 0 must count as true: `{{#if (known score)}}`.
      */
-    known: (value: unknown) => present(value, 'known') !== null && value !== '',
+    known: (value: unknown) => requireTemplateValue(value, 'known') !== null && value !== '',
     /** Returns `value` if the condition is true, and otherwise null: `class=(onlyIf isNumber "number")`. */
-    onlyIf: (condition: unknown, value: unknown) => (holds(condition, 'onlyIf') ? value : null),
+    onlyIf: (condition: unknown, value: unknown) => (isTruthy(condition, 'onlyIf') ? value : null),
     /**
      * Converts undefined to null, for a shared partial whose callers do not all have the field: `{{#if (orNull
      * responsibleUnit)}}`.
      */
     orNull: (value: unknown) => value ?? null,
-    prefixed: (prefix: string, value: unknown) => `${prefix}${present(value, 'prefixed')}`,
+    prefixed: (prefix: string, value: unknown) => `${prefix}${requireTemplateValue(value, 'prefixed')}`,
     t(key: string | undefined, {hash}: HelperOptions): string {
-      for (const name in hash) present(hash[name], `t "${key}" ${name}`)
-      return t(present(key, 't'), hash)
+      for (const name in hash) requireTemplateValue(hash[name], `t "${key}" ${name}`)
+      return t(requireTemplateValue(key, 't'), hash)
     },
-    day: one<string>('day', (day) => formatDay(day, lang, 'short')),
-    longDay: one<string>('longDay', (day) => formatDay(day, lang, 'long')),
-    instant: one<string>('instant', (iso) => formatInstant(iso, lang)),
-    baht: one<number>('baht', (satang) => formatBaht(satang)),
-    number: one<number>('number', formatNumber),
+    day: formatHelper<string>('day', (day) => formatDay(day, lang, 'short')),
+    longDay: formatHelper<string>('longDay', (day) => formatDay(day, lang, 'long')),
+    instant: formatHelper<string>('instant', (iso) => formatInstant(iso, lang)),
+    baht: formatHelper<number>('baht', (satang) => formatBaht(satang)),
+    number: formatHelper<number>('number', formatNumber),
     typedBlocks: (text: string | null | undefined) =>
-      typedBlocks(withoutPrivateUse(present(text, 'typedBlocks') ?? '')),
-    pastedBlocks: (text: string | null | undefined) => pastedBlocks(present(text, 'pastedBlocks') ?? ''),
+      typedBlocks(withoutPrivateUse(requireTemplateValue(text, 'typedBlocks') ?? '')),
+    pastedBlocks: (text: string | null | undefined) => pastedBlocks(requireTemplateValue(text, 'pastedBlocks') ?? ''),
     /**
      * Escapes text and converts its line breaks to `<br>`, for parts of a document that would otherwise join the lines.
      */
     withBreaks: (text: string | null | undefined) =>
-      new runtime.SafeString(runtime.escapeExpression(present(text, 'withBreaks') ?? '').replaceAll('\n', '<br>')),
+      new handlebarsRuntime.SafeString(handlebarsRuntime.escapeExpression(requireTemplateValue(text, 'withBreaks') ?? '').replaceAll('\n', '<br>')),
     /** An instrument and its clause, if given. An English title is followed by the Thai original in small type. */
     lawCitation(instrument: string | undefined, clause: string | null | undefined | HelperOptions) {
-      const parts = [present(instrument, 'lawCitation'), present(clause, 'lawCitation')]
+      const parts = [requireTemplateValue(instrument, 'lawCitation'), requireTemplateValue(clause, 'lawCitation')]
       const original = parts.filter((part) => part && typeof part === 'string').join(' ')
-      const shown = citationIn(lang, original)
+      const shown = translateCitation(lang, original)
       if (shown === original) return original
-      const english = runtime.escapeExpression(shown)
-      const thai = runtime.escapeExpression(original)
-      return new runtime.SafeString(`${english} · <small lang="th">${thai}</small>`)
+      const english = handlebarsRuntime.escapeExpression(shown)
+      const thai = handlebarsRuntime.escapeExpression(original)
+      return new handlebarsRuntime.SafeString(`${english} · <small lang="th">${thai}</small>`)
     },
     /** A citation or a clause without the Thai original, for places that show or link to the original elsewhere. */
-    shortCitation: one<string>('shortCitation', (citation) => citationIn(lang, citation)),
+    shortCitation: formatHelper<string>('shortCitation', (citation) => translateCitation(lang, citation)),
     /** Whether the page is in English, for content that only readers without Thai need: `{{#if (isEnglish)}}`. */
     isEnglish: () => lang === 'en',
     /**
@@ -113,13 +113,13 @@ export function viewLabels(lang: Lang) {
      */
     inEnglish: (value: unknown) => (typeof value === 'string' ? termsInEnglish(value) : value),
     /** The path of a partial whose last word comes from the model: `{{> (partial "partials/icon/" icon)}}`. */
-    partial: (folder: string, name: string | undefined) => `${folder}${present(name, 'partial')}`,
+    partial: (folder: string, name: string | undefined) => `${folder}${requireTemplateValue(name, 'partial')}`,
     /**
      * Builds the year selector. If the template passes no year, the second argument is Handlebars' options object and
      * is ignored.
      */
     yearChoice: (links: Parameters<typeof yearChoice>[0] | undefined, year: unknown) =>
-      yearChoice(present(links, 'yearChoice'), typeof year === 'number' ? year : undefined),
+      yearChoice(requireTemplateValue(links, 'yearChoice'), typeof year === 'number' ? year : undefined),
     /** Filters the panels that belong to a tab or, if `tab` is null, those that have no tab. */
     ofTab: (panels: {tab?: string}[], tab: string | null) => panels.filter((panel) => (panel.tab ?? null) === tab),
     /**

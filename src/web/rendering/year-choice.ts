@@ -6,7 +6,7 @@
  */
 type YearLink = {href: string; label?: string; year?: number; current?: boolean}
 
-const yearOf = ({year, label = ''}: YearLink): number => year ?? Number(/\d{4}/.exec(label)?.[0] ?? Infinity)
+const getLinkYear = ({year, label = ''}: YearLink): number => year ?? Number(/\d{4}/.exec(label)?.[0] ?? Infinity)
 
 /**
  * Builds the view model of the year selector, whose arrows lead to the nearest available years. `shown` is the page's
@@ -15,7 +15,7 @@ const yearOf = ({year, label = ''}: YearLink): number => year ?? Number(/\d{4}/.
 export function yearChoice(links: readonly YearLink[], shown?: number) {
   const all = links
     .map((link) => {
-      const year = yearOf(link)
+      const year = getLinkYear(link)
       const label = Number.isFinite(year) ? String(year) : (link.label ?? '')
       return {year, label, href: link.href, current: link.current ?? false}
     })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {allDone, insertMany, transact} from '#core'
+import {awaitStatements, insertMany, transact} from '#core'
 import {newId} from '#lib'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
@@ -11,7 +11,7 @@ test('when one statement passed to awaitStatements fails, all of them are rolled
   const taken = row()
   const rows = Array.from({length: 20}, row)
   const act = transact(deps, caller, ({db}) =>
-    allDone([
+    awaitStatements([
       insertMany(db, 'submission', [taken, taken]),
       ...rows.map((each) => insertMany(db, 'submission', [each])),
     ]),

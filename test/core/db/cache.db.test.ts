@@ -3,7 +3,7 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {sql} from 'kysely'
 import {
-  asReadingRequest,
+  runReadOnlyRequest,
   cached,
   cachedQuery,
   cachedRows,
@@ -15,8 +15,8 @@ import {
 } from '#core'
 import {SqlCondition} from '#core/db/sql-condition.ts'
 import {newId} from '#lib'
-import {compareAnswers} from '../../support/cached-answers.ts'
-import {freshDatabaseUrl, runs} from '../../support/database.ts'
+import {createCacheChecker} from '../../support/cached-answers.ts'
+import {freshDatabaseUrl, propertyRunCount} from '../../support/database.ts'
 
 type Db = Deps['db']
 
@@ -78,11 +78,11 @@ test('after any writes by two processes, cached results match the database, incl
       await write(writer)
       await nextTurn()
       const fresh = await query(reader).execute()
-      t.deepEqual(await asReadingRequest(() => rows(reader, {})), fresh)
+      t.deepEqual(await runReadOnlyRequest(() => rows(reader, {})), fresh)
       t.deepEqual([await inner(reader), await outer(reader)], [fresh, fresh])
     }
   })
-  await fc.assert(property, {seed: 2570, numRuns: runs(50)})
+  await fc.assert(property, {seed: 2570, numRuns: propertyRunCount(50)})
 })
 
 test('a call made after a write does not reuse a read that started before the write', async (t) => {
@@ -104,9 +104,9 @@ test('a call made after a write does not reuse a read that started before the wr
 
 test('a read request sees its own write, and mutating the returned rows does not affect the cache', async (t) => {
   const [db] = await twoPrograms(t)
-  const compared = compareAnswers(db)
+  const compared = createCacheChecker(db)
   const rows = cachedQuery(query)
-  await asReadingRequest(async () => {
+  await runReadOnlyRequest(async () => {
     t.deepEqual(await rows(db, {}), [])
     await add(db, 'a')
     for (const row of await rows(db, {})) row.subject = 'altered'
@@ -151,7 +151,7 @@ test('similar but unequal arguments get separate cache entries', async (t) => {
 
 test('errors and reads of the session table are not cached, and a mutated cached result is detected', async (t) => {
   const [db] = await twoPrograms(t)
-  const compared = compareAnswers(db)
+  const compared = createCacheChecker(db)
   let calls = 0
   const failsFirst = cached((reader) => (++calls === 1 ? Promise.reject(new Error('away')) : subjectsIn(reader)))
   await t.throwsAsync(failsFirst(db), {message: 'away'})
@@ -179,7 +179,7 @@ test('the oldest entries are evicted when the cache is full', async (t) => {
 test('cachedRows returns copies, caches by parameter values, and is invalidated by a write', async (t) => {
   const [db] = await twoPrograms(t)
   const read = (subject: string) =>
-    asReadingRequest(() => cachedRows(db, query(db).select('markedAt').where('subject', '=', subject)))
+    runReadOnlyRequest(() => cachedRows(db, query(db).select('markedAt').where('subject', '=', subject)))
   await add(db, 'a')
   for (const row of await read('a')) row.subject = 'altered'
   t.deepEqual(await read('a'), [{subject: 'a', markedAt: rowOf('a').markedAt}])

@@ -3,7 +3,7 @@ import {setImmediate as turn} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {sql} from 'kysely'
-import {openDatabase, tryAgain} from '#core'
+import {openDatabase, retryOnLockConflict} from '#core'
 import {freshDatabaseUrl} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 
@@ -37,7 +37,7 @@ test('among concurrent transactions, only those that fail are rolled back', asyn
       await db.deleteFrom('submission').execute()
       const ends = await Promise.allSettled(
         changes.map(({fails, waits}, at) =>
-          tryAgain(() =>
+          retryOnLockConflict(() =>
             db.transaction().execute(async (work) => {
               await write(work, `n${at}`)
               for (let time = 0; time < waits; time++) await turn()
@@ -63,7 +63,7 @@ test('among concurrent transactions, only those that fail are rolled back', asyn
 test('when one transaction’s error also rolls back concurrent transactions, those are retried', async (t) => {
   const {db, names} = await opened(t)
   const changes = ['a', 'b', 'c', 'd'].map((name) =>
-    tryAgain(() =>
+    retryOnLockConflict(() =>
       db.transaction().execute(async (work) => {
         await write(work, name)
         // SQLite rolls back like this by itself when the disk is full.
@@ -86,7 +86,7 @@ test('on SQLite, a transaction that was rolled back unexpectedly is not reported
   await sql`create table submission (id text primary key, account_id text, at text, location text)`.execute(db)
   let lost = true
   const changes = ['a', 'b', 'c'].map((name) =>
-    tryAgain(() =>
+    retryOnLockConflict(() =>
       db.transaction().execute(async (work) => {
         await write(work, name)
         // Simulates a rollback whose error is caught, so that the work continues as if nothing had happened.

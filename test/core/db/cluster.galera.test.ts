@@ -4,13 +4,13 @@ import {setTimeout as pause} from 'node:timers/promises'
 import anyTest, {type ExecutionContext, type TestFn} from 'ava'
 import type {KyselyPlugin} from 'kysely'
 import {createConnection} from 'mysql2/promise'
-import {type Deps, isDatabaseUnavailable, lockRow, openDatabase, type Tx, tablesOf, transact} from '#core'
+import {type Deps, isDatabaseUnavailable, lockRow, openDatabase, type Tx, readSchemaLines, transact} from '#core'
 import {newId} from '#lib'
-import {planJob, takeJob} from '#services/jobs/job.store.ts'
-import {touchedColumn} from '../../../src/core/db/mysql/cluster.ts'
-import {ask, type Host, type Line, rankOf, type Servers} from '../../../src/core/db/mysql/host.ts'
-import {soak} from '../../soak/soak.ts'
-import {depsOn} from '../../support/app.ts'
+import {scheduleJob, claimNextJob} from '#services/jobs/job.store.ts'
+import {findLockTouchColumn} from '../../../src/core/db/mysql/cluster.ts'
+import {sendStatement, type DatabaseHost, type HostConnection, rankHost, type DatabaseServers} from '../../../src/core/db/mysql/host.ts'
+import {runSoakTest} from '../../soak/soak.ts'
+import {depsWithDatabase} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
@@ -25,7 +25,7 @@ const theCluster = () => (started ??= galeraCluster())
 function programOn(t: ExecutionContext, url: string): Deps {
   const db = openDatabase(url)
   t.teardown(() => db.destroy())
-  return depsOn(db)
+  return depsWithDatabase(db)
 }
 
 const save = async <T>(deps: Deps, act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
@@ -114,7 +114,7 @@ for (const table of ['account', 'savedList'] as const)
 
 test('the statement that replicates a row lock is valid for every table', async (t) => {
   const deps = programOn(t, (await theCluster()).url(0))
-  const tables = (await tablesOf(deps.db)).filter((line) => / id( |$)/.test(line)).map((line) => line.split(' ')[0])
+  const tables = (await readSchemaLines(deps.db)).filter((line) => / id( |$)/.test(line)).map((line) => line.split(' ')[0])
   const oneRow: KyselyPlugin = {
     transformQuery: ({node}) => node,
     transformResult: async () => ({rows: [{id: newId()}]}),
@@ -137,7 +137,7 @@ test('a row lock never writes to an append-only table, and throws if the query u
   const {url, nodes} = await theCluster()
   const triggers = await nodes[0].query("show triggers from office where event = 'UPDATE'")
   t.not(triggers.length, 0)
-  t.deepEqual(triggers.map(({Table}) => String(Table)).filter(touchedColumn), [])
+  t.deepEqual(triggers.map(({Table}) => String(Table)).filter(findLockTouchColumn), [])
   const deps = programOn(t, url(0))
   await person(deps)
   const aliased = save(deps, ({db}) => lockRow(db, db.selectFrom('account as a').select('id')).execute())
@@ -186,29 +186,29 @@ test('when a node fails, a read is retried on the next node, but a write outside
 test('a worker still gets the job that it claimed when the database’s response is lost', async (t) => {
   const {deps, wasCut} = await cutOff(t, /update `job`/, 'after')
   const now = deps.clock.now()
-  const id = await planJob(deps.db, {kind: 'test.job', runAt: now})
-  t.like(await takeJob(deps.db, ['test.job'], {holder: newId(), now, until: now}), {id, attempts: 1})
+  const id = await scheduleJob(deps.db, {kind: 'test.job', runAt: now})
+  t.like(await claimNextJob(deps.db, ['test.job'], {holder: newId(), now, until: now}), {id, attempts: 1})
   t.true(wasCut())
 })
 
 test('a job is queued exactly once when the database’s response to the insert is lost', async (t) => {
   const {deps, wasCut} = await cutOff(t, /insert into `job`/, 'after')
-  const id = await planJob(deps.db, {kind: 'test.planned', slot: 'test'})
+  const id = await scheduleJob(deps.db, {kind: 'test.planned', slot: 'test'})
   t.deepEqual(await deps.db.selectFrom('job').select('id').where('kind', '=', 'test.planned').execute(), [{id}])
   t.true(wasCut())
 })
 
 test('a node that has failed ranks below a node that was only recently slow', async (t) => {
-  const servers: Servers = {hosts: [], isCluster: true, answeredAt: 0}
+  const servers: DatabaseServers = {hosts: [], isCluster: true, answeredAt: 0}
   t.teardown(() => void servers.hosts.splice(0))
   const spare = {promise: () => ({query: async () => [[{Value: 'Initialized'}]]})}
-  const host = (awayUntil: number) => ({servers, spare, awayUntil, waiting: new Set()}) as unknown as Host
+  const host = (awayUntil: number) => ({servers, spare, awayUntil, waiting: new Set()}) as unknown as DatabaseHost
   const [failed, late] = [host(0), host(Number.POSITIVE_INFINITY)]
   servers.hosts.push(failed, late)
   const query = (_text: string, _values: unknown, answer: () => void) => setTimeout(answer, 10_000).unref()
-  const line = {host: failed, connection: {query, destroy() {}}} as unknown as Line
-  await t.throwsAsync(ask(line, 'select 1'), {code: 'ETIMEDOUT'})
-  t.true(rankOf(late) < rankOf(failed))
+  const line = {host: failed, connection: {query, destroy() {}}} as unknown as HostConnection
+  await t.throwsAsync(sendStatement(line, 'select 1'), {code: 'ETIMEDOUT'})
+  t.true(rankHost(late) < rankHost(failed))
 })
 
 test('data stays consistent in a short soak test that kills a node and a process and freezes a node', async (t) => {
@@ -216,5 +216,5 @@ test('data stays consistent in a short soak test that kills a node and a process
   t.teardown(cluster.stop)
   // The accounts of the earlier tests have no events, which `trail verify` would report.
   for (const table of ['session', 'account']) await cluster.nodes[0].query(`delete from office.${table}`)
-  t.deepEqual((await soak(cluster, 3, t.log)).problems, [])
+  t.deepEqual((await runSoakTest(cluster, 3, t.log)).problems, [])
 })

@@ -6,11 +6,11 @@ import {newId} from '#lib'
 import {makeBackup} from '#services/backup/backup.ts'
 import {restoreBackup} from '#services/backup/restore.ts'
 import {up as meetingPack} from '../../../migrations/0133-meeting-pack.ts'
-import {depsOn} from '../../support/app.ts'
-import {contentsOf} from '../../support/contents.ts'
+import {depsWithDatabase} from '../../support/app.ts'
+import {summariseDatabase} from '../../support/contents.ts'
 import {emptyDatabaseUrl} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {withInterruption} from '../../support/interruption.ts'
+import {withInterruptedMigration} from '../../support/interruption.ts'
 import {slow} from '../../support/marks.ts'
 import {releasedDatabase} from '../../support/released.ts'
 import {lastMigrations, releasedFormats} from '../../support/released-formats.ts'
@@ -60,10 +60,10 @@ slow(test.serial)('every migration gives the same result when it is interrupted 
     const db = await open()
     const names = (await pendingMigrations(calm)).filter((name) => name.slice(0, 4) <= last)
     for (const name of await migrate(calm, names)) {
-      await withInterruption(db, name, () => t.throwsAsync(migrate(db, [name]), {message: /power cut/}))
+      await withInterruptedMigration(db, name, () => t.throwsAsync(migrate(db, [name]), {message: /power cut/}))
       await t.notThrowsAsync(migrate(db, [name]), name)
     }
-    t.deepEqual(await contentsOf(db, since), await contentsOf(calm, since))
+    t.deepEqual(await summariseDatabase(db, since), await summariseDatabase(calm, since))
   }
 })
 
@@ -71,7 +71,7 @@ slow(test.serial)('a database left halfway through migration 0133 can be upgrade
   const db = await releasedDatabase(t, 2)
   await migrate(db, await pendingBefore(db, '0133'))
   await meetingPack(db.withoutPlugins())
-  const deps = depsOn(db)
+  const deps = depsWithDatabase(db)
   const folder = tempFolder(t)
   const {file} = await makeBackup(deps, join(folder, 'half'))
   await migrate(db)

@@ -3,8 +3,8 @@ import {once} from 'node:events'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {openDatabase} from '#core'
-import {isServer} from '#core/db/dialect.ts'
-import {withLease} from '#core/db/migration-lease.ts'
+import {isDatabaseServer} from '#core/db/dialect.ts'
+import {withMigrationLease} from '#core/db/migration-lease.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {slow} from '../../support/marks.ts'
 
@@ -24,20 +24,20 @@ async function leasedToAnother(t: ExecutionContext) {
 slow(test.serial)('the migration lease is available immediately after its holder is stopped with Ctrl+C', async (t) => {
   const {db, end} = await leasedToAnother(t)
   await end('SIGINT')
-  await withLease(db, async () => t.pass(), {onWait: () => t.fail()})
+  await withMigrationLease(db, async () => t.pass(), {onWait: () => t.fail()})
 })
 
 slow(onceOf(test))('a process waits, and reports the wait, until the running holder of the migration lease is killed', async (t) => {
   const {db, other, end} = await leasedToAnother(t)
-  await withLease(db, async () => t.true(other.killed), {leaseMs: 1e9, onWait: () => void end('SIGKILL')})
+  await withMigrationLease(db, async () => t.true(other.killed), {leaseMs: 1e9, onWait: () => void end('SIGKILL')})
 })
 
 test.serial('an abandoned migration lease whose expiry is years in the future is taken over', async (t) => {
   const db = openDatabase(await emptyDatabaseUrl())
   t.teardown(() => db.destroy())
-  await withLease(db, async () => {})
+  await withMigrationLease(db, async () => {})
   await sql`insert into migration_lease values ('migrate', 'dead', '2569-01-01T00:00:00.000Z')`.execute(db)
   let waits = 0
-  await withLease(db, async () => {}, {leaseMs: 600, onWait: () => void waits++})
-  t.is(waits, isServer(db) ? 1 : 0)
+  await withMigrationLease(db, async () => {}, {leaseMs: 600, onWait: () => void waits++})
+  t.is(waits, isDatabaseServer(db) ? 1 : 0)
 })

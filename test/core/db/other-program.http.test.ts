@@ -6,9 +6,9 @@ import type {Deps} from '#core'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/official-form.ts'
-import {office} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {withoutReplay} from '../../support/replay.ts'
 
 /** Simulates another process by opening the same SQLite file and leaving a write transaction open. */
@@ -23,11 +23,11 @@ onceOf(test)('while another process holds the write lock, pages still load, and 
   t.timeout(30_000)
   const deps = await testDeps(t)
   withoutReplay(deps)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const nobody = await serve(t, deps)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
   const hr = nobody.as(cookie)
-  const official = await officialIn(deps, 1, id(office))
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const file = `/personnel/officials/${official.id}`
 
   const other = await writerBeside(deps)
@@ -56,7 +56,7 @@ onceOf(test)('a write queued behind a long transaction of the same process times
   t.timeout(30_000)
   const deps = await testDeps(t)
   withoutReplay(deps)
-  const {units} = await province(deps)
+  const {units} = await insertExampleUnits(deps)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
   const hr = (await serve(t, deps)).as(cookie)
   const change = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/2/2570'}

@@ -1,10 +1,10 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {confirmTables, isRestoring, migrate, NotEmpty, openDatabase, rebuild, seenMigrations, tablesOf} from '#core'
-import {markRestoring, unmarkRestoring, withLease} from '#core/db/migration-lease.ts'
+import {assertSchemaComplete, isRestoring, migrate, DatabaseNotEmptyError, openDatabase, rebuildDatabase, listAppliedMigrations, readSchemaLines} from '#core'
+import {markRestoring, unmarkRestoring, withMigrationLease} from '#core/db/migration-lease.ts'
 import {runMigrations} from '#core/db/migrator.ts'
-import {planJob, startJobs} from '#services/jobs'
+import {scheduleJob, startJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {emptyDatabaseUrl, onServer} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
@@ -24,7 +24,7 @@ test('an interrupted restore blocks migration, and only one of two concurrent re
     if (breaks) throw new Error('power cut')
   }
   const restore = (id: number, breaks = false) =>
-    rebuild(db, {migrations: ['0001-trail'], pieces: pieces(id, breaks)}, async () => (await tablesOf(db)).length === 0)
+    rebuildDatabase(db, {migrations: ['0001-trail'], pieces: pieces(id, breaks)}, async () => (await readSchemaLines(db)).length === 0)
   const copied = async () => (await sql`select id from copied`.execute(db)).rows
   await t.throwsAsync(restore(1, true), {message: 'power cut'})
   t.deepEqual(await copied(), [{id: 1}])
@@ -32,12 +32,12 @@ test('an interrupted restore blocks migration, and only one of two concurrent re
 
   const ends = await Promise.allSettled([restore(2), restore(2)])
   t.deepEqual(
-    ends.flatMap((end) => (end.status === 'rejected' ? end.reason instanceof NotEmpty : [])),
+    ends.flatMap((end) => (end.status === 'rejected' ? end.reason instanceof DatabaseNotEmptyError : [])),
     [true],
   )
   t.deepEqual(await copied(), [{id: 2}])
   t.false(await isRestoring(db))
-  await confirmTables(db)
+  await assertSchemaComplete(db)
 })
 
 test('a database that comes into use just before a restore marks it is neither wiped nor left marked as restoring', async (t) => {
@@ -45,8 +45,8 @@ test('a database that comes into use just before a restore marks it is neither w
   await person(deps)
   for (const answers of [[false], [true, false], [true, true, false]]) {
     await t.throwsAsync(
-      rebuild(deps.db, null, async () => answers.shift() ?? true),
-      {instanceOf: NotEmpty},
+      rebuildDatabase(deps.db, null, async () => answers.shift() ?? true),
+      {instanceOf: DatabaseNotEmptyError},
     )
     t.false(await isRestoring(deps.db))
     t.is((await deps.db.selectFrom('account').select('id').execute()).length, 1)
@@ -61,7 +61,7 @@ test('during a restore the server returns 503 and runs no jobs, and it resumes a
   await markRestoring(db)
   t.teardown(async () => void (await unmarkRestoring(db)))
   const client = nobody.as((await person(deps)).cookie)
-  await planJob(db, {kind: 'jobs.forget', slot: 'test'})
+  await scheduleJob(db, {kind: 'jobs.forget', slot: 'test'})
   const jobs = startJobs(deps, {pollMs: 5})
   t.teardown(jobs.stop)
   const begun = async () => (await db.selectFrom('job').select('id').where('attempts', '>', 0).execute()).length
@@ -86,15 +86,15 @@ test('the migration lease is renewed during a long step', async (t) => {
     for (let tries = 0; tries < 500 && (await until()) === first; tries++) await pause(10)
     t.not(await until(), first)
   }
-  await withLease(db, step, {leaseMs: 120})
+  await withMigrationLease(db, step, {leaseMs: 120})
   t.is(await until(), undefined)
 })
 
 onServer(test)('an expired migration lease is taken over, and its former holder stops migrating', async (t) => {
   const db = await empty(t)
-  await withLease(db, async (renew) => {
+  await withMigrationLease(db, async (renew) => {
     await sql`update migration_lease set until = '2000-01-01'`.execute(db)
-    await withLease(db, () => t.throwsAsync(runMigrations(db, renew), {message: /taken over/}))
+    await withMigrationLease(db, () => t.throwsAsync(runMigrations(db, renew), {message: /taken over/}))
   })
-  t.deepEqual(await seenMigrations(db), [])
+  t.deepEqual(await listAppliedMigrations(db), [])
 })

@@ -6,10 +6,10 @@ import {setTimeout as pause} from 'node:timers/promises'
 import anyTest, {type TestFn} from 'ava'
 import {sql} from 'kysely'
 import {openDatabase} from '#core'
-import {installed} from '../../support/installed.ts'
-import {asCluster, type PrivateServer, privateServer} from '../../support/servers/mariadb.ts'
+import {findInstalledProgram} from '../../support/installed.ts'
+import {singleNodeClusterOptions, type PrivateServer, privateServer} from '../../support/servers/mariadb.ts'
 
-const test = (installed('mariadbd') ? anyTest.serial : anyTest.serial.skip) as TestFn
+const test = (findInstalledProgram('mariadbd') ? anyTest.serial : anyTest.serial.skip) as TestFn
 
 /** A server that belongs to this test alone, with an empty database. */
 async function databaseServer(
@@ -112,7 +112,7 @@ test('queries fail over to the second host while the first is down or frozen, an
 
 test('queries fail over when a node that has left the cluster accepts connections but rejects queries', async (t) => {
   const [first, second] = await Promise.all([
-    asCluster().then((cluster) => databaseServer((stop) => t.teardown(stop), cluster)),
+    singleNodeClusterOptions().then((cluster) => databaseServer((stop) => t.teardown(stop), cluster)),
     databaseServer((stop) => t.teardown(stop)),
   ])
   const both = openDatabase(`mysql://root@127.0.0.1:${first.port},127.0.0.1:${second.port}/office`)

@@ -3,9 +3,9 @@ import {sql} from 'kysely'
 import {migrate, openDatabase} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {readText} from '#lib'
-import {doctor} from '#services/health'
+import {runHealthChecks} from '#services/health'
 import {sealTrail} from '#services/seals'
-import {depsOn} from '../../support/app.ts'
+import {depsWithDatabase} from '../../support/app.ts'
 import {freshDatabase, onServer} from '../../support/database.ts'
 import {isMysqlPass, privateServer} from '../../support/servers/mariadb.ts'
 
@@ -27,14 +27,14 @@ onServer(test)('with the database users and grants from the installation guide, 
   const {rows} = await sql.raw<object>(readText('docs/mariadb-grants.sql')).execute(root)
   for (const grant of rows.flatMap(Object.values)) await sql.raw(grant).execute(root)
 
-  const deps = depsOn(open('mukda:PASSWORD2', 'mukda'))
+  const deps = depsWithDatabase(open('mukda:PASSWORD2', 'mukda'))
   await seedProvince(deps)
   t.true((await sealTrail(deps)).events > 0)
   for (const change of [sql`delete from event`, sql`update event set type = 'x'`]) {
     await t.throwsAsync(change.execute(deps.db), {message: /denied/})
     await t.throwsAsync(change.execute(owner), {message: /append-only/})
   }
-  const check = async (wanted: string) => (await doctor(deps, 'en')).find(({name}) => name === wanted)
+  const check = async (wanted: string) => (await runHealthChecks(deps, 'en')).find(({name}) => name === wanted)
   t.regex((await check('database'))?.message ?? '', isMysqlPass ? /MySQL \d/ : /MariaDB \d/)
   const drop = sql`drop trigger event_no_delete`
   await t.throwsAsync(drop.execute(deps.db), {message: /denied/})

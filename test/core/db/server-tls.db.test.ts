@@ -6,7 +6,7 @@ import {sql} from 'kysely'
 import {openDatabase} from '#core'
 import {onServer} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {certificateFor} from '../../support/servers/certificate.ts'
+import {createTestCertificate} from '../../support/servers/certificate.ts'
 import {isMysqlPass, privateServer} from '../../support/servers/mariadb.ts'
 
 async function cipherOf(url: string): Promise<string> {
@@ -21,9 +21,9 @@ onServer(test)('a TLS connection to the database succeeds only with the right ce
     writeFileSync(join(folder, name), content)
     return join(folder, name)
   }
-  const authority = certificateFor('authority')
+  const authority = createTestCertificate('authority')
   const issue = (name: string, host: string) => {
-    const {cert, key} = certificateFor(host, authority)
+    const {cert, key} = createTestCertificate(host, authority)
     return [`ssl-cert=${file(`${name}.pem`, cert)}`, `ssl-key=${file(`${name}.key`, key)}`]
   }
   const ca = `ssl-ca=${file('ca.pem', authority.cert)}`
@@ -43,7 +43,7 @@ onServer(test)('a TLS connection to the database succeeds only with the right ce
   await accepts('localhost,127.0.0.1', ca)
   await refuses('127.0.0.1', '', /at 127\.0\.0\.1:\d+.*ssl=true/)
   await refuses('127.0.0.1', 'ssl=true', /certificate.*ssl-ca=FILE/)
-  await refuses('127.0.0.1', `ssl-ca=${file('other.pem', certificateFor('authority').cert)}`, /certificate/)
+  await refuses('127.0.0.1', `ssl-ca=${file('other.pem', createTestCertificate('authority').cert)}`, /certificate/)
   await refuses('localhost', ca, /does not match/)
 
   issue('server', 'localhost')

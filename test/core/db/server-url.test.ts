@@ -1,10 +1,10 @@
 import {writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
-import {ConfigError, readConfig, shownUrl} from '#core'
+import {ConfigError, readConfig, redactDatabaseUrl} from '#core'
 import {parseServerUrl} from '#core/db/mysql/url.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {certificate} from '../../support/servers/certificate.ts'
+import {loopbackCertificate} from '../../support/servers/certificate.ts'
 
 const url = 'mysql://mukda:geheim@127.0.0.1/mukda'
 const sslOf = (options: string) => parseServerUrl(`${url}?${options}`).ssl
@@ -24,7 +24,7 @@ test('every URL option that enables TLS also verifies the certificate and the ho
 })
 
 test('a custom certificate authority can be given as a file or as text, and enables TLS', (t) => {
-  const {cert: ca} = certificate()
+  const {cert: ca} = loopbackCertificate()
   const file = join(tempFolder(t), 'ca.pem')
   writeFileSync(file, ca)
   const inJson = [file, ca, [ca]].map((ca) => `ssl=${encodeURIComponent(JSON.stringify({ca}))}`)
@@ -33,7 +33,7 @@ test('a custom certificate authority can be given as a file or as text, and enab
 })
 
 test('invalid TLS options fail at startup, and are reported for both database URLs without their values', (t) => {
-  const cert = `ssl-cert=${encodeURIComponent(certificate().cert)}`
+  const cert = `ssl-cert=${encodeURIComponent(loopbackCertificate().cert)}`
   const files = ['ssl-ca=geheim.pem', 'ssl-ca=package.json', 'ssl-ca=', cert, `${cert}&ssl-key=package.json`]
   for (const options of ['ssl=geheim', 'ssl={geheim', 'ssl=false&ssl-mode=REQUIRED', ...files]) {
     const env = {DATABASE_URL: `${url}?${options}`, MIGRATION_DATABASE_URL: `${url}?${options}`}
@@ -57,6 +57,6 @@ test('warnings name unknown URL options without their values, and report when on
 test('no part of a password is parsed as a host or shown in the redacted URL', (t) => {
   const typed = 'mysql://mukda:ge@he?im@127.0.0.1,[::1]:3307/mukda?password=ge@heim'
   t.like(parseServerUrl(typed), {login: {password: 'ge@he?im'}, hosts: [{host: '127.0.0.1'}, {host: '::1'}]})
-  t.is(shownUrl(typed), 'mysql://127.0.0.1,[::1]:3307/mukda')
+  t.is(redactDatabaseUrl(typed), 'mysql://127.0.0.1,[::1]:3307/mukda')
   t.throws(() => readConfig({DATABASE_URL: url.replace('geheim', '100%')}), {message: /as %25$/})
 })

@@ -3,7 +3,7 @@ import {DatabaseSync} from 'node:sqlite'
 import test from 'ava'
 import {sql} from 'kysely'
 import {openDatabase} from '#core'
-import {sharedView} from '#core/db/sqlite/shared-view.ts'
+import {createSharedReadTransaction} from '#core/db/sqlite/shared-view.ts'
 import {statementCache} from '#core/db/sqlite/statements.ts'
 import {tempFolder} from '../../support/folder.ts'
 
@@ -31,7 +31,7 @@ test('on SQLite a LIMIT is inlined in the SQL, because a bound limit makes the s
 
 test('closing a shared read view after the database has closed does not throw', (t) => {
   const db = new DatabaseSync(':memory:')
-  const view = sharedView(db)
+  const view = createSharedReadTransaction(db)
   view.open()
   db.close()
   t.notThrows(view.close)

@@ -1,10 +1,10 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {together} from '#core'
+import {batchLookups} from '#core'
 
 test('concurrent lookups are batched into one call, and each caller gets its own result', async (t) => {
   const asked: string[][] = []
-  const lengthOf = together(async (words: string[]) => {
+  const lengthOf = batchLookups(async (words: string[]) => {
     asked.push(words)
     return new Map(words.filter((word) => word !== 'unknown').map((word) => [word, word.length]))
   })
@@ -15,7 +15,7 @@ test('concurrent lookups are batched into one call, and each caller gets its own
 
 test('a failed batch rejects every caller, and the next lookup starts a new batch', async (t) => {
   let away = true
-  const same = together(async (words: string[]) => {
+  const same = batchLookups(async (words: string[]) => {
     if (away) throw new Error('away')
     return new Map(words.map((word) => [word, word]))
   })
@@ -32,7 +32,7 @@ test('a lookup never gets a result that was read before the lookup was made', (t
   fc.assert(
     fc.asyncProperty(fc.array(fc.integer({min: 0, max: 3}), {maxLength: 30}), async (pauses) => {
       let now = 0
-      const moment = together(async (keys: string[]) => {
+      const moment = batchLookups(async (keys: string[]) => {
         const read = now
         await new Promise(setImmediate)
         return new Map(keys.map((key) => [key, read]))

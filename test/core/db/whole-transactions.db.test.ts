@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {sql} from 'kysely'
-import {isDuplicate, isServer, openDatabase, type Writer} from '#core'
-import {freshDatabaseUrl, runs} from '../../support/database.ts'
+import {isDuplicateKeyError, isDatabaseServer, openDatabase, type Writer} from '#core'
+import {freshDatabaseUrl, propertyRunCount} from '../../support/database.ts'
 
 const row = (id: string, location: string | null = null) => ({
   id: id.padEnd(26, '-'),
@@ -15,7 +15,7 @@ type Open = ReturnType<typeof openDatabase>
 
 /** Forces the database to roll back a transaction: by a full disk on SQLite, or by a deadlock on a database server. */
 async function breakOff(work: Writer, other: Open): Promise<void> {
-  if (!isServer(work)) {
+  if (!isDatabaseServer(work)) {
     const {rows} = await sql<{pages: number}>`select page_count as pages from pragma_page_count`.execute(work)
     await sql.raw(`pragma max_page_count = ${rows[0]?.pages}`).execute(work)
     const many = Array.from({length: 500}, (_, at) => row(`large${at}`, 'x'.repeat(255)))
@@ -75,10 +75,10 @@ test('a transaction that the database aborts at any statement stores nothing, ev
       () => null,
       (error: unknown) => error,
     )
-    t.false(isDuplicate(errors[0]) || errors[0] === undefined)
+    t.false(isDuplicateKeyError(errors[0]) || errors[0] === undefined)
     t.is(reported, errors[0], 'the first error, not what followed from it')
-    if (!isServer(db)) await sql`pragma max_page_count = 1073741823`.execute(db)
+    if (!isDatabaseServer(db)) await sql`pragma max_page_count = 1073741823`.execute(db)
     t.is(await count(), before)
   })
-  await fc.assert(holds, {numRuns: runs(30), seed: 25})
+  await fc.assert(holds, {numRuns: propertyRunCount(30), seed: 25})
 })

@@ -1,6 +1,6 @@
 import {join} from 'node:path'
 import test from 'ava'
-import {langs, readAreas, translator} from '#core'
+import {langs, readMessageAreas, translator} from '#core'
 import {messageFiles} from '#core/i18n/translator.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 
@@ -17,7 +17,7 @@ const variables = (text: string) =>
 
 /** Maps each message key, without its plural suffix, to the names of the message's variables. */
 const shapeOf = (lang: 'th' | 'en') =>
-  new Map(flat(readAreas(lang)).map(([key, text]) => [key.replace(plural, ''), variables(text)]))
+  new Map(flat(readMessageAreas(lang)).map(([key, text]) => [key.replace(plural, ''), variables(text)]))
 
 const th = shapeOf('th')
 const en = shapeOf('en')
@@ -46,11 +46,11 @@ test('a message uses the same variables in both languages', (t) => {
 
 test('no message is empty or ends in a space', (t) => {
   const wrong = langs.flatMap((lang) =>
-    flat(readAreas(lang)).filter(([key, text]) => key !== 'layout.colon' && text.trim() !== text),
+    flat(readMessageAreas(lang)).filter(([key, text]) => key !== 'layout.colon' && text.trim() !== text),
   )
   t.deepEqual(wrong, [])
   t.deepEqual(
-    langs.flatMap((lang) => flat(readAreas(lang)).filter(([, text]) => text === '')),
+    langs.flatMap((lang) => flat(readMessageAreas(lang)).filter(([, text]) => text === '')),
     [],
   )
 })
@@ -69,7 +69,7 @@ const ofRuleFiles = /^rules\.(load|input)\./
 const notWords = /\{\{[^}]*\}\}|\$t\([^)]*\)|\S+@\S+|https?:\S*|\.[a-z]{3,4}\b|\s\/\w+|เช่น [^\u0e00-\u0e7f]+/g
 
 test('Thai messages contain no English words except the allowed names', (t) => {
-  const wrong = flat(readAreas('th'))
+  const wrong = flat(readMessageAreas('th'))
     .filter(([key]) => !ofRuleFiles.test(key))
     .flatMap(([key, text]) => (text.replace(notWords, '').match(/[A-Za-z]+/g) ?? []).map((word) => ({key, word})))
     .filter(({word}) => !names.has(word))

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {termsInEnglish} from '#core'
-import {readTerms} from '#core/i18n/terms.ts'
+import {readTermTranslations} from '#core/i18n/terms.ts'
 import {readText} from '#lib'
 import {penalties} from '#modules/committee/resolution/penalty.ts'
 import {decorationNames} from '#modules/personnel/entry/decorations.ts'
@@ -33,7 +33,7 @@ const closedLists: Record<string, readonly string[]> = {
 }
 
 test('every stored Thai value from a fixed list has an English translation', (t) => {
-  const english = new Map(readTerms())
+  const english = new Map(readTermTranslations())
   for (const [name, members] of Object.entries(closedLists)) {
     t.true(members.length > 2, name)
     t.deepEqual(
@@ -45,7 +45,7 @@ test('every stored Thai value from a fixed list has an English translation', (t)
 })
 
 test('no term is translated in two places', (t) => {
-  const terms = readTerms().map(([thai]) => thai)
+  const terms = readTermTranslations().map(([thai]) => thai)
   t.deepEqual(
     terms.filter((thai, at) => terms.indexOf(thai) !== at),
     [],

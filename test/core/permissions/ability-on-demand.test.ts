@@ -1,7 +1,7 @@
 import {createMongoAbility, subject} from '@casl/ability'
 import test from 'ava'
 import fc from 'fast-check'
-import {AbilityOnDemand, type Untyped} from '#core/permissions/ability-on-demand.ts'
+import {AbilityOnDemand, type UntypedAbility} from '#core/permissions/ability-on-demand.ts'
 
 const action = fc.constantFrom('read', 'edit', 'manage')
 const type = fc.constantFrom('Order', 'Unit', 'all')
@@ -18,7 +18,7 @@ test('AbilityOnDemand gives the same results as a complete CASL ability, for sub
   const question = fc.tuple(action, type, fc.option(row), fc.option(field, {nil: undefined}))
   fc.assert(
     fc.property(fc.array(rule, {maxLength: 8}), fc.array(question, {minLength: 5}), (rules, questions) => {
-      const whole = createMongoAbility<Untyped>(rules)
+      const whole = createMongoAbility<UntypedAbility>(rules)
       const onDemand = new AbilityOnDemand(whole.rules)
       for (const [verb, kind, values, name] of questions) {
         const about = values ? subject(kind, {...values}) : kind

@@ -1,6 +1,6 @@
 // Type-level tests that are never run. The type check fails if any of these mistakes compiles.
 
-import {type Abilities, type Ability, can, canOn, canSome, type TiesOf, type Tx, visible} from '#core'
+import {type Abilities, type Ability, can, buildFieldPermissionCheck, canSome, type LoadActorLinks, type Tx, visible} from '#core'
 import {gifts} from '#modules/integrity/gift/gift.store.ts'
 
 export function misspeltRules({allow, forbid, tied}: Abilities): void {
@@ -17,11 +17,11 @@ export function misspeltRules({allow, forbid, tied}: Abilities): void {
   forbid('correct', 'Official', {id: {$in: tied('committee.bared-items')}})
 }
 
-export function misspeltQuestions(ability: Ability, tx: Tx): void {
+export function misspeltPermissionChecks(ability: Ability, tx: Tx): void {
   // @ts-expect-error an action of another subject
   can(ability, 'decide', 'Official', {})
   // @ts-expect-error an action of another subject
-  canOn(ability, 'decide', 'Official', {})
+  buildFieldPermissionCheck(ability, 'decide', 'Official', {})
   // @ts-expect-error an action of another subject
   canSome(ability, 'decide', 'Official')
   // @ts-expect-error an action of another subject
@@ -35,4 +35,4 @@ export function misspeltQuestions(ability: Ability, tx: Tx): void {
 }
 
 // @ts-expect-error a misspelt tie
-export const misspeltTies: TiesOf = async () => ({'committee.bared-items': []})
+export const misspeltRelationKeys: LoadActorLinks = async () => ({'committee.bared-items': []})

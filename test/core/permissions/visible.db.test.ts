@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {type Kysely, sql} from 'kysely'
-import {type Ability, branches, buildAbility, type ConditionSource, can, nobody, reaches, visible} from '#core'
+import {type Ability, listPermissionBranches, buildAbility, type ConditionSource, can, anonymousActor, canOnMatchingRows, visible} from '#core'
 import {freshDatabase} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
 
@@ -52,7 +52,7 @@ const abilityOf = (rules: {inverted: boolean; condition: ConditionSource | undef
         for (const {inverted, condition: of} of rules) (inverted ? forbid : allow)('read', 'Thing', ...(of ? [of] : []))
       },
     ],
-    nobody,
+    anonymousActor,
     new Map(),
   )
 
@@ -95,11 +95,11 @@ quick(test)('a condition operator without an exact SQL equivalent throws', (t) =
 quick(test)('allow rules are split into indexable branches, unless there is a forbid rule', (t) => {
   const units = {inverted: false, condition: {unitId: {$in: ['a', 'b']}}}
   const own = {inverted: false, condition: {id: 'x'}}
-  t.deepEqual(branches(abilityOf([units, own]), 'read', 'Thing'), [
+  t.deepEqual(listPermissionBranches(abilityOf([units, own]), 'read', 'Thing'), [
     {field: 'id', values: ['x']},
     {field: 'unitId', values: ['a', 'b']},
   ])
-  t.is(branches(abilityOf([units, {...own, inverted: true}]), 'read', 'Thing'), null)
+  t.is(listPermissionBranches(abilityOf([units, {...own, inverted: true}]), 'read', 'Thing'), null)
 })
 
 quick(test)(
@@ -108,7 +108,7 @@ quick(test)(
     const units = {inverted: false, condition: {unitId: {$in: ['a', 'b']}}}
     const own = {inverted: false, condition: {id: 'x'}}
     const reached = (rules: Parameters<typeof abilityOf>[0], known: Record<string, string>) =>
-      reaches(abilityOf(rules), 'read', 'Thing', known)
+      canOnMatchingRows(abilityOf(rules), 'read', 'Thing', known)
     t.true(reached([units, own], {unitId: 'b', id: 'y'}))
     t.true(reached([units, own], {unitId: 'c', id: 'x'}))
     t.false(reached([units, own], {unitId: 'c', id: 'y'}))
@@ -137,7 +137,7 @@ test('the SQL filter for one field selects exactly the rows in which that field 
                 ? (inverted ? forbid : allow)('read', 'Thing', of, when)
                 : (inverted ? forbid : allow)('read', 'Thing', when),
         )
-        const ability = buildAbility(define, nobody, new Map())
+        const ability = buildAbility(define, anonymousActor, new Map())
         const listed = await db
           .selectFrom('thing')
           .select('id')

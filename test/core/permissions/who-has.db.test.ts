@@ -1,11 +1,11 @@
 import test from 'ava'
-import {type ConditionSource, insertMany, whoHas} from '#core'
+import {type ConditionSource, insertMany, createRowPrecheck} from '#core'
 import {AbilityOnDemand} from '#core/permissions/ability-on-demand.ts'
 import {newId} from '#lib'
 import {testDeps} from '../../support/app.ts'
 import {onBoth} from '../../support/database.ts'
 
-const has = whoHas((db, day) => db.selectFrom('checkPending').select('subject').where('markedAt', '>=', day))
+const has = createRowPrecheck((db, day) => db.selectFrom('checkPending').select('subject').where('markedAt', '>=', day))
 const day = '2999-01-15'
 const rowOf = (subject: string) => ({id: newId(), subject, markedAt: `${day}T03:00:00.000Z`})
 

@@ -1,19 +1,19 @@
 // Creates disciplinary cases that produce the step documents which the example province lacks.
 import type {ExecutionContext} from 'ava'
 import type {docketOffice} from '../../support/integrity/dockets.ts'
-import {charge, inquiryOffice, report} from '../../support/integrity/inquiries.ts'
-import {cut, decidingOffice, suspension} from '../../support/services/decided.ts'
-import {type Office, smallOffice} from './office.ts'
+import {chargeInput, inquiryOffice, inquiryReportInput} from '../../support/integrity/inquiries.ts'
+import {salaryDeductionInput, decidingOffice, suspensionInput} from '../../support/services/decided.ts'
+import {type SampleOffice, buildSingleReaderOffice} from './office.ts'
 
 /** Gives a test office a realistic letterhead, and assigns its case officer to the HR group. */
 async function withLetterhead({deps, head, officer, named}: Awaited<ReturnType<typeof docketOffice>>) {
-  const office = await smallOffice(deps, head)
+  const office = await buildSingleReaderOffice(deps, head)
   const posting = {unitId: named('กลุ่มงานบริหารทรัพยากรบุคคล').id, positionTitle: 'นักทรัพยากรบุคคล'}
   await deps.db.updateTable('official').set(posting).where('id', '=', officer.officialId).execute()
   return office
 }
 
-async function inquiries(t: ExecutionContext): Promise<Office> {
+async function inquiries(t: ExecutionContext): Promise<SampleOffice> {
   const province = await inquiryOffice(t, {chair: 'ประสิทธิ์ วงศ์คำ', lawyer: 'ธีระ แสนสุข', secretary: 'มานพ ศรีบุญเรือง'})
   const {caseOf, order, lawyer, colleague, turnTo} = province
   const office = await withLetterhead(province)
@@ -21,7 +21,7 @@ async function inquiries(t: ExecutionContext): Promise<Office> {
   const resumed = await caseOf('serious', {}, [await colleague('ไพโรจน์ นาโสก')])
   await resumed.appoint({letter: 'ลับ 101/2570'})
   await resumed.inquire()
-  await resumed.take('inquiry-reported', {...report, guilt1: 'serious', section1: charge.section, penalty1: 'ไล่ออก'})
+  await resumed.take('inquiry-reported', {...inquiryReportInput, guilt1: 'serious', section1: chargeInput.section, penalty1: 'ไล่ออก'})
   await resumed.take('inquiry-resumed', {letter: 'ลับ 103/2570', words: 'ให้สอบพยานฝ่ายผู้ถูกกล่าวหาเพิ่มเติม'})
 
   const {appoint, take, meeting, keysOf, latest} = await caseOf('serious', {}, [await colleague('วีระ โพนทราย')])
@@ -49,16 +49,16 @@ async function inquiries(t: ExecutionContext): Promise<Office> {
   return office
 }
 
-async function decisions(t: ExecutionContext): Promise<Office> {
+async function decisions(t: ExecutionContext): Promise<SampleOffice> {
   const province = await decidingOffice(t)
   const {begun, minor, colleague} = province
   const office = await withLetterhead(province)
 
   const suspended = await begun('serious', await colleague('สมพร ดงหลวง'))
-  await suspended.take('suspended', {...suspension, words: 'พนักงานอัยการยื่นฟ้องต่อศาลในข้อหาเรียกรับเงินจากผู้รับจ้าง'})
+  await suspended.take('suspended', {...suspensionInput, words: 'พนักงานอัยการยื่นฟ้องต่อศาลในข้อหาเรียกรับเงินจากผู้รับจ้าง'})
   const removed = await begun('serious', await colleague('สุชาติ หว้านใหญ่'))
   await removed.take('suspended', {
-    ...suspension,
+    ...suspensionInput,
     how: 'removed',
     cause: 'suspected',
     words: 'พนักงานสอบสวนแจ้งข้อหายักยอกเงินของทางราชการ',
@@ -67,7 +67,7 @@ async function decisions(t: ExecutionContext): Promise<Office> {
   await discharged.take('discharged', {letter: 'ลับ 106/2570', way: 'no-guilt', words: 'พยานหลักฐานฟังไม่ได้ว่ามีการรับเงิน'})
 
   const amended = await minor(await colleague('ประยูร ดอนตาล'))
-  await amended.take('penalty-ordered', {...cut, words: 'มาปฏิบัติราชการสาย 9 ครั้ง'})
+  await amended.take('penalty-ordered', {...salaryDeductionInput, words: 'มาปฏิบัติราชการสาย 9 ครั้ง'})
   await amended.take('amended', {
     letter: 'ลับ 107/2570',
     step: (await amended.page()).steps[0].id,
@@ -76,7 +76,7 @@ async function decisions(t: ExecutionContext): Promise<Office> {
     words: 'คำสั่งดังกล่าวพิมพ์จำนวนครั้งคลาดเคลื่อน',
   })
   const revoked = await minor(await colleague('บุญมี คำสร้อย'))
-  await revoked.take('penalty-ordered', cut)
+  await revoked.take('penalty-ordered', salaryDeductionInput)
   await revoked.take('revoked', {
     letter: 'ลับ 108/2570',
     step: (await revoked.page()).steps[0].id,
@@ -87,7 +87,7 @@ async function decisions(t: ExecutionContext): Promise<Office> {
   return office
 }
 
-async function referralsAndGrievances(t: ExecutionContext): Promise<Office> {
+async function referralsAndGrievances(t: ExecutionContext): Promise<SampleOffice> {
   const province = await decidingOffice(t)
   const {docket, colleague} = province
   const office = await withLetterhead(province)

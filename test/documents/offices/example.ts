@@ -4,17 +4,17 @@ import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {type Client, serve, testDay} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
+import {signedInClient} from '../../support/people.ts'
 import {withoutReplay} from '../../support/replay.ts'
-import type {Candidate} from '../candidates.ts'
-import {type Office, post, submit} from './office.ts'
+import type {SampleCandidate} from '../candidates.ts'
+import {type SampleOffice, postFormOrThrow, submitPrefilledForm} from './office.ts'
 
-export async function exampleOffice(t: ExecutionContext): Promise<Office> {
+export async function openExampleOffice(t: ExecutionContext): Promise<SampleOffice> {
   const deps = await seeded(t, exampleProvince)
   withoutReplay(deps)
   const nobody = await serve(t, deps)
   const clients = new Map<string, Client>()
-  for (const {account} of demoPeople) clients.set(account, await signedIn(deps, nobody, account))
+  for (const {account} of demoPeople) clients.set(account, await signedInClient(deps, nobody, account))
   return {
     deps,
     clientFor: (reader) => clients.get(reader) ?? nobody,
@@ -26,7 +26,7 @@ export async function exampleOffice(t: ExecutionContext): Promise<Office> {
  * Lists candidates for the royal decorations list. They are added separately, because the list shares its route with
  * the development plan, which is that route's sample.
  */
-async function decorationLists({db}: Deps): Promise<Candidate[]> {
+async function decorationLists({db}: Deps): Promise<SampleCandidate[]> {
   const lists = await db
     .selectFrom('developmentDocument')
     .select('id')
@@ -45,7 +45,7 @@ async function decorationLists({db}: Deps): Promise<Candidate[]> {
  * Lists candidates for receipts and invitation slips, which contain a code that is shown only once, in response to a
  * form.
  */
-async function formsWithCodes({db}: Deps): Promise<Candidate[]> {
+async function formsWithCodes({db}: Deps): Promise<SampleCandidate[]> {
   const matters = await db.selectFrom('matter').select(['id', 'version']).orderBy('id', 'desc').limit(10).execute()
   const complainants = await db.selectFrom('complainant').select(['id', 'docketId']).orderBy('id').execute()
   const treasury = await db
@@ -55,7 +55,7 @@ async function formsWithCodes({db}: Deps): Promise<Candidate[]> {
     .executeTakeFirstOrThrow()
   return [
     ...matters.map(
-      ({id, version}): Candidate => ({
+      ({id, version}): SampleCandidate => ({
         name: 'damrongtham-receipt',
         pattern: '/damrongtham/matters/:id/code',
         address: `/damrongtham/matters/${id}/code`,
@@ -64,7 +64,7 @@ async function formsWithCodes({db}: Deps): Promise<Candidate[]> {
       }),
     ),
     ...complainants.map(
-      ({id, docketId}): Candidate => ({
+      ({id, docketId}): SampleCandidate => ({
         name: 'integrity-receipt',
         pattern: '/integrity/dockets/:id/complainant/:complainant/receipt',
         address: `/integrity/dockets/${docketId}/complainant/${id}/receipt`,
@@ -82,45 +82,45 @@ async function formsWithCodes({db}: Deps): Promise<Candidate[]> {
   ]
 }
 
-async function sendQualityReport({deps: {db}, clientFor}: Office) {
+async function sendQualityReport({deps: {db}, clientFor}: SampleOffice) {
   const {id} = await db
     .selectFrom('qualityAssessment')
     .select('id')
     .where('reportedOn', 'is not', null)
     .orderBy('id')
     .executeTakeFirstOrThrow()
-  await submit(clientFor('chief-auditor'), `/audit/quality/assessments/${id}/sending`, {
+  await submitPrefilledForm(clientFor('chief-auditor'), `/audit/quality/assessments/${id}/sending`, {
     sentOn: testDay,
     sentLetter: 'มห 0017.6/901',
   })
 }
 
-async function discloseImpairment({deps: {db}, clientFor}: Office) {
+async function discloseImpairment({deps: {db}, clientFor}: SampleOffice) {
   const chief = clientFor('chief-auditor')
   const {id} = await db.selectFrom('engagement').select('id').where('state', '=', 'planned').executeTakeFirstOrThrow()
   const team = `/audit/engagements/${id}/team`
-  await submit(chief, `${team}/impairments/new`, {what: 'เคยเป็นที่ปรึกษาของโครงการที่จะตรวจสอบ'})
+  await submitPrefilledForm(chief, `${team}/impairments/new`, {what: 'เคยเป็นที่ปรึกษาของโครงการที่จะตรวจสอบ'})
   const impairment = await db.selectFrom('impairment').select('id').executeTakeFirstOrThrow()
-  await submit(chief, `${team}/impairments/${impairment.id}/disclosure`, {
+  await submitPrefilledForm(chief, `${team}/impairments/${impairment.id}/disclosure`, {
     safeguard: 'มอบหมายให้ผู้ตรวจสอบภายในคนอื่นตรวจสอบและสอบทานโครงการดังกล่าว',
     disclosureLetter: 'มห 0017.6/902',
   })
 }
 
-async function sendResolutionLetter({deps: {db}, clientFor}: Office) {
+async function sendResolutionLetter({deps: {db}, clientFor}: SampleOffice) {
   const {resolutionId} = await db
     .selectFrom('resolutionTask')
     .select('resolutionId')
     .orderBy('id')
     .executeTakeFirstOrThrow()
-  await submit(clientFor('secretary'), `/resolutions/${resolutionId}/letters/new`, {
+  await submitPrefilledForm(clientFor('secretary'), `/resolutions/${resolutionId}/letters/new`, {
     addressee: 'คลังจังหวัดมุกดาหาร',
     letter: 'มห 0017.5/903',
     sentOn: testDay,
   })
 }
 
-async function sendOversightLetter({deps: {db}, clientFor}: Office) {
+async function sendOversightLetter({deps: {db}, clientFor}: SampleOffice) {
   const secretary = clientFor('secretary')
   const {projectId} = await db.selectFrom('oversightVisit').select('projectId').executeTakeFirstOrThrow()
   const project = `/oversight/${projectId}`
@@ -129,12 +129,12 @@ async function sendOversightLetter({deps: {db}, clientFor}: Office) {
     text: 'ควรกำชับให้หน่วยงานเจ้าของโครงการติดตั้งป้ายเตือนและไฟส่องสว่างบริเวณก่อสร้าง เพื่อความปลอดภัยของผู้ใช้ทาง',
     dueOn: '15/2/2570',
   }
-  await post(secretary, `${project}/advice`, advice)
+  await postFormOrThrow(secretary, `${project}/advice`, advice)
   const [draft] = (await secretary.getJson(project)).json().drafts
-  await post(secretary, draft.edit, {...advice, letter: 'มห 0017.2/914', sentOn: testDay, version: '1'})
+  await postFormOrThrow(secretary, draft.edit, {...advice, letter: 'มห 0017.2/914', sentOn: testDay, version: '1'})
 }
 
-async function handOutSecretCopy({deps: {db}, clientFor}: Office) {
+async function handOutSecretCopy({deps: {db}, clientFor}: SampleOffice) {
   const secretary = clientFor('secretary')
   const {id, meetingId} = await db
     .selectFrom('agendaItem')
@@ -144,10 +144,10 @@ async function handOutSecretCopy({deps: {db}, clientFor}: Office) {
     .executeTakeFirstOrThrow()
   const path = `/meetings/${meetingId}/items/${id}/copies`
   const [member] = (await secretary.getJson(path)).json().form.fields.memberIds.options
-  await submit(secretary, path, {memberIds: member.value})
+  await submitPrefilledForm(secretary, path, {memberIds: member.value})
 }
 
-async function writePersonalNote({deps: {db}, clientFor}: Office) {
+async function writePersonalNote({deps: {db}, clientFor}: SampleOffice) {
   const called = db.selectFrom('meeting').select('id').where('state', '=', 'called')
   const {id, meetingId} = await db
     .selectFrom('agendaItem')
@@ -155,40 +155,40 @@ async function writePersonalNote({deps: {db}, clientFor}: Office) {
     .where('meetingId', 'in', called)
     .orderBy('id')
     .executeTakeFirstOrThrow()
-  await post(clientFor('secretary'), `/meetings/${meetingId}/items/${id}/note`, {
+  await postFormOrThrow(clientFor('secretary'), `/meetings/${meetingId}/items/${id}/note`, {
     text: 'เตรียมเอกสารประกอบเพิ่มเติม',
     was: '',
   })
 }
 
-async function sendCentreReport({clientFor}: Office) {
-  await submit(clientFor('centre-head'), '/damrongtham/reports/sending?month=2026-12', {reason: 'ส่งรายงานฉบับสมบูรณ์'})
+async function sendCentreReport({clientFor}: SampleOffice) {
+  await submitPrefilledForm(clientFor('centre-head'), '/damrongtham/reports/sending?month=2026-12', {reason: 'ส่งรายงานฉบับสมบูรณ์'})
 }
 
 /**
  * Reveals a petitioner's identity. The postal copy of a letter shows the petitioner's name, so it opens only after a
  * reason is given.
  */
-async function revealPetitioner({deps: {db}, clientFor}: Office) {
+async function revealPetitioner({deps: {db}, clientFor}: SampleOffice) {
   const {id, matterId} = await db
     .selectFrom('telling')
     .select(['id', 'matterId'])
     .where('id', 'in', db.selectFrom('issuedPaper').select('subjectId'))
     .orderBy('id', 'desc')
     .executeTakeFirstOrThrow()
-  await submit(clientFor('centre-head'), `/damrongtham/matters/${matterId}/telling/${id}/copy`)
+  await submitPrefilledForm(clientFor('centre-head'), `/damrongtham/matters/${matterId}/telling/${id}/copy`)
 }
 
 /**
  * Submits the year-end score sheet for approval, because the open request is printed with the agencies' result notices.
  */
-async function proposeClosingSheet({clientFor}: Office) {
+async function proposeClosingSheet({clientFor}: SampleOffice) {
   const hr = clientFor('hr-head')
-  const closing = await post(hr, '/agreements/closings/new?year=2569', {})
-  await post(hr, `${closing}/proposal`, {route: 'governor'})
+  const closing = await postFormOrThrow(hr, '/agreements/closings/new?year=2569', {})
+  await postFormOrThrow(hr, `${closing}/proposal`, {route: 'governor'})
 }
 
-export const exampleAdditions = [
+export const exampleDocumentCreators = [
   proposeClosingSheet,
   sendQualityReport,
   discloseImpairment,

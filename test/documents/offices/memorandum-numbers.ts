@@ -1,5 +1,5 @@
 // Records document numbers for the approval requests that become samples.
-import {type Office, submit} from './office.ts'
+import {type SampleOffice, submitPrefilledForm} from './office.ts'
 
 /** The accounts that submit approval requests, each with the document number prefix of its unit. */
 const proposers = [
@@ -11,7 +11,7 @@ const proposers = [
 ] as const
 
 /** Gives a document number to the first decided request of each document type, unless the request already has one. */
-export async function numberMemoranda({deps: {db}, clientFor}: Office): Promise<void> {
+export async function numberMemoranda({deps: {db}, clientFor}: SampleOffice): Promise<void> {
   const requests = await db
     .selectFrom('decision')
     .select(({fn}) => fn.min<string>('id').as('id'))
@@ -25,7 +25,7 @@ export async function numberMemoranda({deps: {db}, clientFor}: Office): Promise<
       const path = `/decisions/${id}/number`
       const page = await client.getJson(path)
       if (page.status !== 200) continue
-      if (!page.json().form.fields.letter.value) await submit(client, path, {letter: `${prefix}/${6001 + at}`})
+      if (!page.json().form.fields.letter.value) await submitPrefilledForm(client, path, {letter: `${prefix}/${6001 + at}`})
       break
     }
 }

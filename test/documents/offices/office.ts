@@ -1,27 +1,27 @@
 // Defines a running test installation that supplies sample documents, and functions that submit its forms.
 import type {Deps} from '#core'
-import type {Who} from '../../support/addresses.ts'
+import type {TestAccountName} from '../../support/addresses.ts'
 import type {Client} from '../../support/app.ts'
-import {problemsIn} from '../../support/committee/meetings.ts'
-import {asShown} from '../../support/personnel/official-form.ts'
+import {extractErrorText} from '../../support/committee/meetings.ts'
+import {prefilledValues} from '../../support/personnel/official-form.ts'
 import {withoutReplay} from '../../support/replay.ts'
-import type {Candidate} from '../candidates.ts'
+import type {SampleCandidate} from '../candidates.ts'
 import {applyRealisticNames} from './realistic-names.ts'
 
-export type Office = {
+export type SampleOffice = {
   deps: Deps
-  clientFor(reader: Who): Client
+  clientFor(reader: TestAccountName): Client
   /** Documents that no query finds, such as those shown only as the answer to a form. */
-  extras?: Candidate[]
+  extras?: SampleCandidate[]
 }
 
-export type Fields = Record<string, string | string[]>
+export type SampleFormFields = Record<string, string | string[]>
 
 /**
  * Wraps a fixture from `test/support` as an office in which one user reads every document. Permissions are tested
  * elsewhere.
  */
-export async function smallOffice(deps: Deps, reader: Client): Promise<Office> {
+export async function buildSingleReaderOffice(deps: Deps, reader: Client): Promise<SampleOffice> {
   withoutReplay(deps)
   await applyRealisticNames(deps)
   return {deps, clientFor: () => reader}
@@ -31,17 +31,17 @@ export async function smallOffice(deps: Deps, reader: Client): Promise<Office> {
  * Posts form fields and returns the path that the response redirects to.
  * @throws Error if the form is rejected.
  */
-export async function post(client: Client, path: string, fields: Fields): Promise<string> {
+export async function postFormOrThrow(client: Client, path: string, fields: SampleFormFields): Promise<string> {
   const {status, location, text} = await client.post(path, fields)
-  if (status !== 303 || !location) throw new Error(`${path} answers ${status}: ${problemsIn(text)}`)
+  if (status !== 303 || !location) throw new Error(`${path} answers ${status}: ${extractErrorText(text)}`)
   return location.replace(/[?#].*/, '')
 }
 
 /** Opens a form and submits its prefilled values, overridden by `typed`. */
-export async function submit(client: Client, path: string, typed: Fields = {}): Promise<string> {
+export async function submitPrefilledForm(client: Client, path: string, typed: SampleFormFields = {}): Promise<string> {
   const page = await client.getJson(path)
   if (page.status !== 200) throw new Error(`${path} answers ${page.status}: ${page.text}`)
   const {action, form, hidden} = page.json()
   const unseen = (hidden ?? []).map(({name, value}: {name: string; value: string}) => [name, value])
-  return post(client, action ?? path, {...asShown(form), ...Object.fromEntries(unseen), ...typed})
+  return postFormOrThrow(client, action ?? path, {...prefilledValues(form), ...Object.fromEntries(unseen), ...typed})
 }

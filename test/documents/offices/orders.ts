@@ -3,8 +3,8 @@ import type {ExecutionContext} from 'ava'
 import type {OrderKind} from '#modules/personnel/order/order.ts'
 import {runJobs} from '#services/jobs'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {officialIn} from '../../support/personnel/official-form.ts'
-import {type Fields, type Office, post, smallOffice, submit} from './office.ts'
+import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {type SampleFormFields, type SampleOffice, postFormOrThrow, buildSingleReaderOffice, submitPrefilledForm} from './office.ts'
 
 const civilServiceAct = (sections: string) => `มาตรา ${sections} แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551`
 const administrationAct = 'พระราชบัญญัติระเบียบบริหารราชการแผ่นดิน พ.ศ. 2534'
@@ -14,11 +14,11 @@ const probation = civilServiceAct('57 และมาตรา 59')
 const firstNames = ['กิตติ', 'ชาญชัย', 'ณรงค์', 'ธีระ', 'ประวิทย์']
 const surnames = ['แสงโขง', 'ภูผา', 'คำชะอี', 'ศรีมุกดา', 'ดอนตาล']
 
-export async function ordersOffice(t: ExecutionContext): Promise<Office> {
+export async function openOrderSamplesOffice(t: ExecutionContext): Promise<SampleOffice> {
   const {deps, as, named, province, treasury, official, inForce} = await hrDesk(t)
   const hr = await as({roles: ['hr-head'], name: 'นางสาวศิริพร ศรีลาไพร'})
   const governor = await as({roles: ['governor'], name: 'นายเกรียง เมืองมั่น'})
-  const office = await smallOffice(deps, hr)
+  const office = await buildSingleReaderOffice(deps, hr)
   const toUnitId = named('สำนักงานจังหวัดมุกดาหาร').id
   let count = 1
 
@@ -26,26 +26,26 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
    * Creates an official with an account, and returns the fields of an order entry for that official. `file` overrides
    * values of the personnel file.
    */
-  async function line(fields: Fields = {}, file: Record<string, string> = {}): Promise<Fields> {
+  async function line(fields: SampleFormFields = {}, file: Record<string, string> = {}): Promise<SampleFormFields> {
     count += 1
     const name = {firstName: firstNames[count % 5] ?? '', surname: surnames[Math.floor(count / 5) % 5] ?? ''}
-    const {id: officialId} = await officialIn(deps, count, treasury, {...name, ...file})
+    const {id: officialId} = await insertOfficialFromForm(deps, count, treasury, {...name, ...file})
     await as({officialId, name: `นาย${name.firstName} ${name.surname}`})
     return {officialId, ...fields}
   }
 
-  async function propose(heading: Fields, ...lines: Fields[]) {
-    const order = await post(hr, '/personnel/orders', {effectiveOn: '15/1/2570', ...heading})
-    for (const fields of lines) await post(hr, `${order}/lines`, fields)
-    return {order, request: await submit(hr, `${order}/proposal`, {route: 'governor'})}
+  async function propose(heading: SampleFormFields, ...lines: SampleFormFields[]) {
+    const order = await postFormOrThrow(hr, '/personnel/orders', {effectiveOn: '15/1/2570', ...heading})
+    for (const fields of lines) await postFormOrThrow(hr, `${order}/lines`, fields)
+    return {order, request: await submitPrefilledForm(hr, `${order}/proposal`, {route: 'governor'})}
   }
 
   /** Drafts, submits, signs and numbers an order, and returns its ID. */
-  async function issue(kind: OrderKind, subject: string, heading: Fields, ...lines: Fields[]): Promise<string> {
+  async function issue(kind: OrderKind, subject: string, heading: SampleFormFields, ...lines: SampleFormFields[]): Promise<string> {
     try {
       const {order, request} = await propose({kind, subject, ...heading}, ...lines)
-      await post(governor, `${request}/signature`, {outcome: 'approve', version: '1'})
-      await submit(hr, `${order}/issue`)
+      await postFormOrThrow(governor, `${request}/signature`, {outcome: 'approve', version: '1'})
+      await submitPrefilledForm(hr, `${order}/issue`)
       await runJobs(deps)
       return order.slice(order.lastIndexOf('/') + 1)
     } catch (cause) {
@@ -117,7 +117,7 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
     await line({}, employee),
   )
 
-  const salary = (fields: Fields) => issue('salary', 'ให้ข้าราชการได้รับเงินเดือน', {cites: civilServiceAct('57')}, fields)
+  const salary = (fields: SampleFormFields) => issue('salary', 'ให้ข้าราชการได้รับเงินเดือน', {cites: civilServiceAct('57')}, fields)
   await salary(await line({toSalary: '26,100'}))
   const mistyped = await line({toSalary: '26,020'})
   await issue(
@@ -131,7 +131,7 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
     correctsOrderId: await salary(await line({toSalary: '26,300'})),
   })
 
-  await officialIn(deps, 90, treasury, {firstName: 'สิทธิชัย', positionTitle: 'คลังจังหวัด'})
+  await insertOfficialFromForm(deps, 90, treasury, {firstName: 'สิทธิชัย', positionTitle: 'คลังจังหวัด'})
   // The acting and delegation orders take effect later, so that the governor still signs every order of this office.
   const power = {cites: administrationAct, effectiveOn: '1/2/2570'}
   const acting = {position: 'นักวิชาการเงินและบัญชีชำนาญการ', untilOn: '28/2/2570'}

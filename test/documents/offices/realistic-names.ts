@@ -2,7 +2,7 @@
 import {type Deps, type Role, transact} from '#core'
 import {deputyGovernorName, governorName} from '#example/people.ts'
 import {exampleSettings} from '#example/settings.ts'
-import {clockOn} from '#lib'
+import {fixedDateClock} from '#lib'
 import {changeSettings} from '#services/settings'
 import {addYears} from '#thai'
 import {consoleCaller} from '../../support/console.ts'
@@ -23,7 +23,7 @@ const namesByRole: [Role, string][] = [
 export async function applyRealisticNames(deps: Deps): Promise<void> {
   const {db, clock} = deps
   const letterhead = exampleSettings.filter(([key]) => key.startsWith('office.')).map(([key, value]) => [key, value])
-  const longAgo = {...deps, clock: clockOn(addYears(clock.today(), -10))}
+  const longAgo = {...deps, clock: fixedDateClock(addYears(clock.today(), -10))}
   await transact(longAgo, await consoleCaller(deps), (tx) =>
     changeSettings(tx, 'ข้อมูลของสำนักงาน', Object.fromEntries(letterhead)),
   )

@@ -1,9 +1,9 @@
-import {notices} from '#modules/damrongtham/consumer/consumer.ts'
+import {consumerNotices} from '#modules/damrongtham/consumer/consumer.ts'
 import {consumerDispute, permissionRequest, sentLetter, triagedMatter} from '../../support/damrongtham/duties.ts'
-import {recordsBegin} from '../../support/services/live.ts'
-import type {Rows} from '../row.ts'
+import {setRecordsBeginDate} from '../../support/services/live.ts'
+import type {RuleTestRows} from '../row.ts'
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     {
       rule: 'prime-minister/complaint-answered-in-15-days',
@@ -48,7 +48,7 @@ export const rows: Rows = {
       secondDueOn: '2027-03-10',
       async arrange(t) {
         const office = await triagedMatter(t)
-        await recordsBegin(office.deps, 'records.centre', '2027-01-01')
+        await setRecordsBeginDate(office.deps, 'records.centre', '2027-01-01')
         return {
           ...office,
           dueOn: '2027-02-10',
@@ -61,7 +61,7 @@ export const rows: Rows = {
       arrange: async (t) => ({
         ...(await consumerDispute(t)),
         dueOn: '2027-01-04',
-        perform: (noticesToldOn, form) => form.send({noticesToldOn, notices: [...notices]}),
+        perform: (noticesToldOn, form) => form.send({noticesToldOn, notices: [...consumerNotices]}),
       }),
     },
     {

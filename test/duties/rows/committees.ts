@@ -1,7 +1,7 @@
 import {emptyCommittee} from '../../support/committee/appointments.ts'
-import {committeeOf, send} from '../../support/committee/meetings.ts'
-import type {DeadlineRow, Rows} from '../row.ts'
-import {checkedResults} from '../scenarios.ts'
+import {committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
+import type {DeadlineRow, RuleTestRows} from '../row.ts'
+import {checkAndListRuleResults} from '../scenarios.ts'
 
 type Periods = {rule: string; kind: string; meetings: number; dueOn: string; secondDueOn: string}
 
@@ -9,8 +9,8 @@ const meetingsRow = ({rule, kind, meetings, dueOn, secondDueOn}: Periods): Deadl
   rule,
   secondDueOn,
   async arrange(t) {
-    const {deps, secretary: owner, members} = await committeeOf(t, {kind, members: 1, today: '2026-10-01'})
-    await checkedResults({deps}, rule)
+    const {deps, secretary: owner, members} = await committeeWithMembers(t, {kind, members: 1, today: '2026-10-01'})
+    await checkAndListRuleResults({deps}, rule)
     return {
       deps,
       owner,
@@ -23,7 +23,7 @@ const meetingsRow = ({rule, kind, meetings, dueOn, secondDueOn}: Periods): Deadl
   },
 })
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     {
       rule: 'civil-service/vacancy-filled-in-30-days',
@@ -80,7 +80,7 @@ export const rows: Rows = {
       rule: 'civil-service/subcommittee-composition',
       async arrange(t) {
         const office = await emptyCommittee(t)
-        await send(t, office.owner, `${office.path}/members`, {
+        await postAcceptedForm(t, office.owner, `${office.path}/members`, {
           way: 'post',
           capacity: 'chair',
           positionId: 'governor',

@@ -1,15 +1,15 @@
-import {paperYear, risk, riskResult} from '../../support/control/paper-year.ts'
-import type {Rows} from '../row.ts'
+import {controlOfficeOnPaper, plannedRiskInput, riskResultInput} from '../../support/control/paper-year.ts'
+import type {RuleTestRows} from '../row.ts'
 
 const letter = 'มห 0017/9'
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     {
       rule: 'comptroller-general/internal-control-report-in-90-days',
       secondDueOn: '2027-12-29',
       async arrange(t) {
-        const office = await paperYear(t)
+        const office = await controlOfficeOnPaper(t)
         await office.signedReport()
         return {...office, dueOn: '2026-12-29', perform: (sentOn, form) => form.send({letter, sentOn})}
       },
@@ -19,12 +19,12 @@ export const rows: Rows = {
       step: 'approval',
       secondDueOn: '2027-12-30',
       async arrange(t) {
-        const office = await paperYear(t)
+        const office = await controlOfficeOnPaper(t)
         return {
           ...office,
           dueOn: '2026-12-30',
           async perform(doneOn, form) {
-            await form.send(risk)
+            await form.send(plannedRiskInput)
             await office.sign(office.plan, doneOn)
             await office.recordResult()
             await office.sign(`${office.plan}/results`, doneOn)
@@ -36,14 +36,14 @@ export const rows: Rows = {
       rule: 'comptroller-general/risk-plan-yearly',
       step: 'report',
       async arrange(t) {
-        const office = await paperYear(t)
-        await office.send(`${office.plan}/risks/new`, risk)
+        const office = await controlOfficeOnPaper(t)
+        await office.send(`${office.plan}/risks/new`, plannedRiskInput)
         await office.sign(office.plan, '2026-11-20')
         return {
           ...office,
           dueOn: '2027-09-30',
           async perform(doneOn, form) {
-            await form.send(riskResult)
+            await form.send(riskResultInput)
             await office.sign(`${office.plan}/results`, doneOn)
           },
         }
@@ -54,7 +54,7 @@ export const rows: Rows = {
     {
       rule: 'comptroller-general/internal-control-forms-complete',
       async arrange(t) {
-        const office = await paperYear(t)
+        const office = await controlOfficeOnPaper(t)
         await office.send(`${await office.signedReport()}/sending`, {
           letter,
           sentOn: '2026-11-25',

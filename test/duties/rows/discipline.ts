@@ -1,27 +1,27 @@
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import type {Day} from '#thai'
-import {correct, reason} from '../../support/integrity/docket-corrections.ts'
-import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
-import {report} from '../../support/integrity/inquiries.ts'
+import {postDocketCorrection, docketCorrectionReason} from '../../support/integrity/docket-corrections.ts'
+import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
+import {inquiryReportInput} from '../../support/integrity/inquiries.ts'
 import {
-  appointment,
+  inquiryAppointmentSteps,
   type CaseStep,
-  committee,
-  confession,
-  dismissal,
-  hearing,
-  meeting,
-  minorGrounds,
-  objection,
+  inquiryCommitteeInput,
+  confessionCaseStep,
+  expulsionCaseSteps,
+  hearingCaseSteps,
+  meetingCaseStep,
+  minorGroundsSteps,
+  objectionCaseStep,
   paperCase,
-  quashing,
-  reprimanded,
-  screening,
-  seriousGrounds,
-  seriousReport,
+  quashingCaseStep,
+  reprimandCaseSteps,
+  screeningCaseStep,
+  seriousGroundsSteps,
+  seriousReportStep,
 } from '../../support/integrity/paper-case.ts'
-import {act, cut, decidingOffice, reprimand, ruling, suspension} from '../../support/services/decided.ts'
-import type {DeadlineRow, Rows} from '../row.ts'
+import {offenceInput, salaryDeductionInput, decidingOffice, reprimandInput, appealRulingInput, suspensionInput} from '../../support/services/decided.ts'
+import type {DeadlineRow, RuleTestRows} from '../row.ts'
 
 /**
  * Builds a deadline test row for a disciplinary case. The steps in `before` trigger the duty, and those in `acts`
@@ -44,27 +44,27 @@ const caseRow = (rule: string, dueOn: Day, before: CaseStep[], acts: CaseStep[],
   },
 })
 
-const inquiry = [...seriousGrounds, ...appointment]
-const heard = [...inquiry, ...hearing()]
-const minorHeard = [...minorGrounds, ...appointment, ...hearing(reprimand.section)]
-const minorReport: CaseStep = ['inquiry-reported', {...report, guilt1: 'minor', section1: reprimand.section}]
-const minorPenalty: CaseStep = ['penalty-ordered', reprimand]
+const inquiry = [...seriousGroundsSteps, ...inquiryAppointmentSteps]
+const heard = [...inquiry, ...hearingCaseSteps()]
+const minorHeard = [...minorGroundsSteps, ...inquiryAppointmentSteps, ...hearingCaseSteps(reprimandInput.section)]
+const minorReport: CaseStep = ['inquiry-reported', {...inquiryReportInput, guilt1: 'minor', section1: reprimandInput.section}]
+const minorPenalty: CaseStep = ['penalty-ordered', reprimandInput]
 const extension: CaseStep = ['extended', {days: '60'}]
-const retired: CaseStep[] = [['accused-left', {how: 'retired', onDay: '2026-09-01'}], ...seriousGrounds]
+const retired: CaseStep[] = [['accused-left', {how: 'retired', onDay: '2026-09-01'}], ...seriousGroundsSteps]
 const appeal: CaseStep[] = [['penalty-served', {way: 'hand'}], ['appealed']]
 const anonymousRule = 'prime-minister/anonymous-complaint-needs-evidence'
 const compositionRule = 'civil-service/inquiry-committee-composition'
 const onEvidence: CaseStep = ['screened', {marks: '*', end: 'ours', unsigned: 'evidence'}]
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     caseRow('prime-minister/complaint-answered-in-15-days', '2026-10-16', [], [['told']], 'complaint case'),
     caseRow(
       'civil-service/fact-finding-time',
       '2026-12-17',
-      [screening],
+      [screeningCaseStep],
       [
-        ['fact-finding-ordered', committee],
+        ['fact-finding-ordered', inquiryCommitteeInput],
         ['fact-finding-reported', {reasons: 'ตรงกัน', grounds: 'yes'}],
       ],
     ),
@@ -72,31 +72,31 @@ export const rows: Rows = {
       'anti-corruption/finding-acted-on',
       '2026-12-02',
       [['finding-received', {finder: 'nacc', offence: 'corruption'}]],
-      dismissal,
+      expulsionCaseSteps,
     ),
     caseRow('anti-corruption/inquiry-notified', '2026-12-02', inquiry, [['nacc-told']]),
-    caseRow('civil-service/decision-reported-up', '2026-12-02', reprimanded, [['reported-up']]),
-    caseRow('civil-service/inquiry-after-leaving', '2027-09-01', retired, [['inquiry-ordered', committee]]),
-    caseRow('civil-service/inquiry-report-sent', '2026-12-17', [...heard, seriousReport], dismissal.slice(0, 1)),
+    caseRow('civil-service/decision-reported-up', '2026-12-02', reprimandCaseSteps, [['reported-up']]),
+    caseRow('civil-service/inquiry-after-leaving', '2027-09-01', retired, [['inquiry-ordered', inquiryCommitteeInput]]),
+    caseRow('civil-service/inquiry-report-sent', '2026-12-17', [...heard, seriousReportStep], expulsionCaseSteps.slice(0, 1)),
     caseRow(
       'civil-service/inquiry-time',
       '2026-11-09',
       inquiry,
-      [...hearing().with(0, ['meeting', {...meeting[1], whyLate: 'ประธานติดราชการ'}]), seriousReport],
+      [...hearingCaseSteps().with(0, ['meeting', {...meetingCaseStep[1], whyLate: 'ประธานติดราชการ'}]), seriousReportStep],
       'first meeting',
     ),
-    caseRow('civil-service/inquiry-time', '2027-03-02', heard, [seriousReport], 'report'),
+    caseRow('civil-service/inquiry-time', '2027-03-02', heard, [seriousReportStep], 'report'),
     caseRow(
       'civil-service/inquiry-time',
       '2027-05-01',
       [...heard, extension, extension],
-      [['delay-reported'], seriousReport],
+      [['delay-reported'], seriousReportStep],
       'report of delay',
     ),
     caseRow(
       'civil-service/minor-case-time',
       '2026-12-17',
-      [...minorGrounds, confession],
+      [...minorGroundsSteps, confessionCaseStep],
       [minorPenalty],
       'no committee',
     ),
@@ -105,36 +105,36 @@ export const rows: Rows = {
     caseRow(
       'civil-service/suspension-over-a-year',
       '2027-11-02',
-      [...seriousGrounds, ['suspended', suspension]],
+      [...seriousGroundsSteps, ['suspended', suspensionInput]],
       [['brought-back']],
     ),
-    caseRow('civil-service/penalty-after-leaving', '2029-09-01', [...retired, confession], dismissal),
+    caseRow('civil-service/penalty-after-leaving', '2029-09-01', [...retired, confessionCaseStep], expulsionCaseSteps),
     caseRow(
       'civil-service/proceedings-anew',
       '2028-11-02',
       [
         ...retired,
-        confession,
-        ...dismissal,
+        confessionCaseStep,
+        ...expulsionCaseSteps,
         ...appeal,
-        quashing,
+        quashingCaseStep,
         ['penalty-cancelled'],
         ['anew', {as: 'serious'}],
-        confession,
+        confessionCaseStep,
       ],
-      dismissal,
+      expulsionCaseSteps,
     ),
     caseRow(
       'civil-service/appeal-clock',
       '2027-03-02',
-      [...reprimanded, ...appeal],
-      [['appeal-decided', {...ruling, outcome: 'upheld'}]],
+      [...reprimandCaseSteps, ...appeal],
+      [['appeal-decided', {...appealRulingInput, outcome: 'upheld'}]],
       'ruling',
     ),
     caseRow(
       'civil-service/appeal-clock',
       '2026-12-02',
-      [...reprimanded, ...appeal, quashing],
+      [...reprimandCaseSteps, ...appeal, quashingCaseStep],
       [['penalty-cancelled']],
       'carrying out',
     ),
@@ -142,7 +142,7 @@ export const rows: Rows = {
       rule: 'civil-service/objection-decided',
       isRecordableLate: true,
       async arrange(t) {
-        const {deps, owner, submit} = await paperCase(t, [...inquiry, objection])
+        const {deps, owner, submit} = await paperCase(t, [...inquiry, objectionCaseStep])
         const dueOn = '2026-11-17'
         return {
           deps,
@@ -181,7 +181,7 @@ export const rows: Rows = {
       rule: anonymousRule,
       async arrange(t) {
         const {deps, owner, page} = await paperCase(t, [['added'], onEvidence], {anonymous: 1})
-        await owner.postJson((await page()).steps.at(-1).withdraw, {reason})
+        await owner.postJson((await page()).steps.at(-1).withdraw, {reason: docketCorrectionReason})
         return {deps, owner, resolve: (form) => form.send({words: 'ผู้ร้องส่งรายการโอนเงินมาด้วย'})}
       },
     },
@@ -189,10 +189,10 @@ export const rows: Rows = {
       rule: compositionRule,
       async arrange(t) {
         const {deps, owner} = await paperCase(t, [
-          ...seriousGrounds,
-          ['inquiry-ordered', {...committee, members: '', asSigned: 'yes'}],
+          ...seriousGroundsSteps,
+          ['inquiry-ordered', {...inquiryCommitteeInput, members: '', asSigned: 'yes'}],
         ])
-        return {deps, owner, resolve: ({href}) => correct(owner, href, committee)}
+        return {deps, owner, resolve: ({href}) => postDocketCorrection(owner, href, inquiryCommitteeInput)}
       },
     },
   ],
@@ -208,12 +208,12 @@ export const rows: Rows = {
     {
       rules: [compositionRule, 'civil-service/inquiry-committee'],
       async prove(t) {
-        const {send, submit, record, order, accusedIds} = await paperCase(t, seriousGrounds)
+        const {send, submit, record, order, accusedIds} = await paperCase(t, seriousGroundsSteps)
         const tooFew = {...order, accused: accusedIds, members: '', asSigned: 'yes'}
-        t.deepEqual(refusedAt(await send('inquiry-ordered', tooFew)), ['members', 'qualified'])
-        await record([...appointment, meeting, meeting, ['meeting', {...meeting[1], purpose: 'opinion'}]])
-        t.is((await submit(seriousReport)).status, 422)
-        await record([...hearing().slice(2), seriousReport])
+        t.deepEqual(listInvalidFields(await send('inquiry-ordered', tooFew)), ['members', 'qualified'])
+        await record([...inquiryAppointmentSteps, meetingCaseStep, meetingCaseStep, ['meeting', {...meetingCaseStep[1], purpose: 'opinion'}]])
+        t.is((await submit(seriousReportStep)).status, 422)
+        await record([...hearingCaseSteps().slice(2), seriousReportStep])
       },
     },
     {
@@ -221,17 +221,17 @@ export const rows: Rows = {
       async prove(t) {
         const {send, take, paper} = await (await decidingOffice(t)).minor()
         for (const [name, value] of Object.entries({penalty: 'ไล่ออก', section: '', cutPercent: '5', cutMonths: '4'}))
-          t.deepEqual(refusedAt(await send('penalty-ordered', {...cut, [name]: value})), [name])
-        await take('penalty-ordered', cut)
+          t.deepEqual(listInvalidFields(await send('penalty-ordered', {...salaryDeductionInput, [name]: value})), [name])
+        await take('penalty-ordered', salaryDeductionInput)
         t.regex(await paper(), /1,130/)
       },
     },
     {
       rules: ['civil-service/serious-penalty-after-resolution'],
       async prove(t) {
-        const {send, record} = await paperCase(t, [...seriousGrounds, confession])
-        t.is((await send('penalty-ordered', {...act, penalty: 'ไล่ออก'})).status, 409)
-        await record(dismissal)
+        const {send, record} = await paperCase(t, [...seriousGroundsSteps, confessionCaseStep])
+        t.is((await send('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})).status, 409)
+        await record(expulsionCaseSteps)
       },
     },
   ],

@@ -1,28 +1,28 @@
 import type {ExecutionContext} from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {approvedOnPaper, fill, scan} from '../../support/audit/audit-paper.ts'
-import {send} from '../../support/audit/audit-plans.ts'
-import {asHead, evidence, importFindings, treasury, verifiedOn} from '../../support/audit/duties.ts'
-import {audited} from '../../support/audit/findings.ts'
+import {approvedOnPaper, submitWithScan, scan} from '../../support/audit/audit-paper.ts'
+import {postAccepted} from '../../support/audit/audit-plans.ts'
+import {asChiefAuditor, evidenceUploads, importFindings, treasury, verificationInput} from '../../support/audit/duties.ts'
+import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
-import {meeting} from '../../support/audit/programmes.ts'
-import {letter} from '../../support/others.ts'
-import type {Rows} from '../row.ts'
+import {auditMeetingInput} from '../../support/audit/programmes.ts'
+import {externalFindingInput} from '../../support/others.ts'
+import type {RuleTestRows} from '../row.ts'
 
 /** A demand of the Auditor General that was received on 5 January 2027. */
 async function demand(t: ExecutionContext) {
   const office = await auditOffice(t)
-  const fields = letter(office.id(treasury), {source: 'auditor-general', receivedOn: '5/1/2570', replyDueOn: ''})
-  return {...asHead(t, office), finding: await send(t, office.chief, '/audit/findings/others', fields)}
+  const fields = externalFindingInput(office.id(treasury), {source: 'auditor-general', receivedOn: '5/1/2570', replyDueOn: ''})
+  return {...asChiefAuditor(t, office), finding: await postAccepted(t, office.chief, '/audit/findings/others', fields)}
 }
 
 async function issuedFinding(t: ExecutionContext) {
   const office = await auditedAgency(t)
   await office.issued()
-  return asHead(t, office)
+  return asChiefAuditor(t, office)
 }
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     {
       rule: 'comptroller-general/finding-followed-up',
@@ -54,7 +54,7 @@ export const rows: Rows = {
       arrange: async (t) => ({
         ...(await issuedFinding(t)),
         dueOn: '2027-03-31',
-        perform: (day, form) => form.send(verifiedOn(day), evidence),
+        perform: (day, form) => form.send(verificationInput(day), evidenceUploads),
       }),
     },
     {
@@ -62,7 +62,7 @@ export const rows: Rows = {
       arrange: async (t) => ({
         ...(await demand(t)),
         dueOn: '2027-09-02',
-        perform: (day, form) => form.send(verifiedOn(day), evidence),
+        perform: (day, form) => form.send(verificationInput(day), evidenceUploads),
       }),
     },
     {
@@ -82,7 +82,7 @@ export const rows: Rows = {
         const office = await auditOffice(t)
         await importFindings(t, office, ['15/12/2569'])
         const parts = {criteria: 'ระเบียบ', cause: 'ไม่ทราบระเบียบ', effect: 'ขาดหลักฐาน', owner: 'หัวหน้าฝ่าย'}
-        return {...asHead(t, office), resolve: (form) => form.send({...parts, reason: 'เพิ่มตามรายงานเดิม'})}
+        return {...asChiefAuditor(t, office), resolve: (form) => form.send({...parts, reason: 'เพิ่มตามรายงานเดิม'})}
       },
     },
   ],
@@ -92,19 +92,19 @@ export const rows: Rows = {
       async prove(t) {
         const {owner, form, finding} = await demand(t)
         t.is((await owner.post(`${finding}/closure`, {words: 'ยุติ', version: '1'})).status, 409)
-        await form(`${finding}/verification`).send(verifiedOn('15/1/2570'), evidence)
+        await form(`${finding}/verification`).send(verificationInput('15/1/2570'), evidenceUploads)
         await form(`${finding}/closure`).send({words: 'ยุติ'})
       },
     },
     {
       rules: ['internal-auditors/finding-five-parts'],
       async prove(t) {
-        const office = await audited(t, {state: 'draft-report', fieldworkEndedOn: '2027-01-10'})
-        const {owner, form} = asHead(t, office)
+        const office = await setUpAuditInFieldwork(t, {state: 'draft-report', fieldworkEndedOn: '2027-01-10'})
+        const {owner, form} = asChiefAuditor(t, office)
         const finding = await office.add({cause: ''})
-        await send(t, office.chief, `${office.address}/meetings`, meeting({kind: 'closing', heldOn: '10/1/2570'}))
+        await postAccepted(t, office.chief, `${office.address}/meetings`, auditMeetingInput({kind: 'closing', heldOn: '10/1/2570'}))
         const draft = {onDay: '15/1/2570', letter: 'มห 1/3', responseDueOn: '14/2/2570'}
-        t.is((await fill(owner, `${office.address}/draft-report`, draft, [])).status, 409)
+        t.is((await submitWithScan(owner, `${office.address}/draft-report`, draft, [])).status, 409)
         await form(`${finding}/edit`).send({cause: 'ไม่ทราบระเบียบ'})
         await form(`${office.address}/draft-report`).send(draft)
       },

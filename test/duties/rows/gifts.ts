@@ -1,13 +1,13 @@
 import type {ExecutionContext} from 'ava'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
-import {addLine} from '#modules/personnel/order/line/line.actions.ts'
-import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {signer} from '../../support/moving-in/case.ts'
-import {lineOf, orderHead} from '../../support/personnel/orders.ts'
-import {formAt} from '../linked-form.ts'
-import type {Rows} from '../row.ts'
+import {orderLineInput, orderHeadingInput} from '../../support/personnel/orders.ts'
+import {createLinkedForm} from '../linked-form.ts'
+import type {RuleTestRows} from '../row.ts'
 
 const rule = 'prime-minister/gift-reported'
 const ruling = {ruling: 'returned', decidedByName: signer}
@@ -24,30 +24,30 @@ async function reportedGift(t: ExecutionContext) {
     receivedOn: '2027-01-01',
     doneOn: '2027-01-04',
   })
-  return {deps, owner, formOf: (name: string) => formAt(t, owner, `${location}/${name}`)}
+  return {deps, owner, formOf: (name: string) => createLinkedForm(t, owner, `${location}/${name}`)}
 }
 
 /** Sets up an order of 5 January 2027 that promotes a shareholder to an NACC-designated position from 10 January. */
 async function promotion(t: ExecutionContext) {
   const {deps, officer: owner, accused, province, bySystem} = await docketOffice(t)
   await bySystem(async (tx) => {
-    const id = await recordOrder(tx, deps, province, orderHead({kind: 'promote'}))
-    await addLine(
+    const id = await recordOrder(tx, deps, province, orderHeadingInput({kind: 'promote'}))
+    await addOrderLine(
       tx,
       id,
-      lineOf(accused.officialId, {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'}),
+      orderLineInput(accused.officialId, {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'}),
     )
-    await enforceRecorded(tx, deps, id, {version: 1})
+    await putRecordedOrderInForce(tx, deps, id, {version: 1})
     await applyOrder(tx, id)
   })
-  await formAt(t, owner, `/integrity/interests/officials/${accused.officialId}/new`).send({
+  await createLinkedForm(t, owner, `/integrity/interests/officials/${accused.officialId}/new`).send({
     nature: 'shares',
     party: 'บริษัท โขงทอง จำกัด',
   })
   return {deps, owner}
 }
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     {
       rule,

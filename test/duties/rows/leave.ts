@@ -1,7 +1,7 @@
-import {leaveOfPath, leavesPath} from '#modules/personnel/leave/leave.ts'
+import {officialLeavePath, leavesPath} from '#modules/personnel/leave/leave.ts'
 import {leaveOffice} from '../../support/personnel/leave.ts'
-import type {BreachRow, EnforcedRow, Rows} from '../row.ts'
-import {checkedResults} from '../scenarios.ts'
+import type {BreachRow, EnforcedRow, RuleTestRows} from '../row.ts'
+import {checkAndListRuleResults} from '../scenarios.ts'
 
 type Typed = Record<string, string>
 type Case = [rule: string, wrong: Typed, right: Typed, official?: Parameters<typeof leaveOffice>[1]]
@@ -39,8 +39,8 @@ const paperRow = ([rule, wrong, right, official]: Case): BreachRow => ({
   rule,
   async arrange(t) {
     const {deps, id, clerk} = await leaveOffice(t, official)
-    t.is((await clerk.post(`${leaveOfPath(id)}/paper`, {...signed, ...wrong})).status, 303)
-    t.like(await checkedResults({deps}, rule, {full: true}), [{state: 'past'}])
+    t.is((await clerk.post(`${officialLeavePath(id)}/paper`, {...signed, ...wrong})).status, 303)
+    t.like(await checkAndListRuleResults({deps}, rule, {full: true}), [{state: 'past'}])
     return {deps, owner: clerk, resolve: (form) => form.send({...right, why: 'พิมพ์ผิด'})}
   },
 })
@@ -49,14 +49,14 @@ const refusalRow = ([rule, wrong, right, official]: Case): EnforcedRow => ({
   rules: [rule],
   async prove(t) {
     const {id, self, clerk} = await leaveOffice(t, official)
-    const asked = await clerk.post(`${leaveOfPath(id)}/paper`, {...signed, ...wrong, confirmed: 'none'})
+    const asked = await clerk.post(`${officialLeavePath(id)}/paper`, {...signed, ...wrong, confirmed: 'none'})
     t.regex(asked.text, /หากข้อมูลตรงกับใบลาที่ลงนามแล้ว/)
     t.is((await self.post(`${leavesPath}/new`, wrong)).status, 422)
     t.is((await self.post(`${leavesPath}/new`, {...wrong, ...right})).status, 303)
   },
 })
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [],
   breaches: [
     ...[...refusedOnScreen, ...warnedOnScreen].map(paperRow),

@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
 import {electronicControls} from '#modules/committee/meeting/meeting.ts'
-import {confirmWithCorrections, room} from '../../support/committee/meeting-room.ts'
-import {committeeOf, matter, send} from '../../support/committee/meetings.ts'
-import {away, row} from '../../support/committee/proceedings.ts'
-import type {Rows} from '../row.ts'
-import {checkedResults, setToday} from '../scenarios.ts'
+import {confirmWithCorrections, meetingWithClock} from '../../support/committee/meeting-room.ts'
+import {committeeWithMembers, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {absentFromItemInput, proceedingsRowInput} from '../../support/committee/proceedings.ts'
+import type {RuleTestRows} from '../row.ts'
+import {checkAndListRuleResults, setToday} from '../scenarios.ts'
 
-type Office = Awaited<ReturnType<typeof committeeOf>>
+type Office = Awaited<ReturnType<typeof committeeWithMembers>>
 
 const reason = 'พิมพ์ผิด'
 const nextOn = '2027-02-15'
@@ -14,20 +14,20 @@ const interested = 'นางสาวมาลี รักไทย'
 const notice = {letter: 'ว 2', sentOn: '2027-01-12', version: '1'}
 
 const plan = (t: ExecutionContext, {secretary, committeeId}: Office, heldOn: string, fields = {}) =>
-  send(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ห้อง 1', ...fields})
+  postAcceptedForm(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ห้อง 1', ...fields})
 
 async function openOn(t: ExecutionContext, office: Office, heldOn: string, fields = {}) {
   setToday(office.deps, heldOn)
   const path = await plan(t, office, heldOn, fields)
-  await send(t, office.secretary, `${path}/notice`, notice)
-  for (const {id} of office.members) await send(t, office.secretary, `${path}/arrivals`, {memberId: id})
-  await send(t, office.secretary, `${path}/opening`)
+  await postAcceptedForm(t, office.secretary, `${path}/notice`, notice)
+  for (const {id} of office.members) await postAcceptedForm(t, office.secretary, `${path}/arrivals`, {memberId: id})
+  await postAcceptedForm(t, office.secretary, `${path}/opening`)
   return path
 }
 
 /** Sets up a finished meeting of six members that passed one resolution. */
 async function decided(t: ExecutionContext, {vote = {}, there = 6, item = {}} = {}) {
-  const office = await room(t, [matter(item)], there)
+  const office = await meetingWithClock(t, [agendaItemInput(item)], there)
   const {post, meeting, items} = office
   await post(`${meeting}/opening`)
   await post(`${items[0]}/opening`)
@@ -35,11 +35,11 @@ async function decided(t: ExecutionContext, {vote = {}, there = 6, item = {}} = 
   office.at('09:40')
   await post(`${meeting}/ending`)
   await office.continueOn('2027-01-15')
-  const correctItem = (fields: object) => office.edit(`${items[0]}/correction`, {...matter(), ...fields})
+  const correctItem = (fields: object) => office.edit(`${items[0]}/correction`, {...agendaItemInput(), ...fields})
   return {...office, owner: office.secretary, correctItem}
 }
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     {
       rule: 'prime-minister/minutes-form-11',
@@ -82,7 +82,7 @@ export const rows: Rows = {
       async arrange(t) {
         const office = await decided(t)
         await office.correctItem({parties: interested})
-        return {...office, resolve: (form) => form.send(away(office.items[0], office.members[2], 'party'))}
+        return {...office, resolve: (form) => form.send(absentFromItemInput(office.items[0], office.members[2], 'party'))}
       },
     },
     {
@@ -90,16 +90,16 @@ export const rows: Rows = {
       async arrange(t) {
         const office = await decided(t, {there: 3})
         await office.correctItem({recusedId: office.members[2]!.id, ground: 'kin'})
-        const everybodyCame = Object.assign({}, ...office.members.map(({id}) => row(id, {attendance: 'room'})))
+        const everybodyCame = Object.assign({}, ...office.members.map(({id}) => proceedingsRowInput(id, {attendance: 'room'})))
         return {...office, resolve: (form) => form.send(everybodyCame)}
       },
     },
     {
       rule: 'prime-minister/electronic-meeting-controls',
       async arrange(t) {
-        const office = await committeeOf(t, {members: 1})
+        const office = await committeeWithMembers(t, {members: 1})
         const meeting = await openOn(t, office, '2027-01-15', {electronic: 'yes', controls: 'identity'})
-        await send(t, office.secretary, `${meeting}/ending`)
+        await postAcceptedForm(t, office.secretary, `${meeting}/ending`)
         return {
           ...office,
           owner: office.secretary,
@@ -112,16 +112,16 @@ export const rows: Rows = {
     {
       rules: ['administrative-procedure/notice-three-days'],
       async prove(t) {
-        const office = await committeeOf(t, {members: 1})
+        const office = await committeeWithMembers(t, {members: 1})
         const path = `${await plan(t, office, '2027-01-15')}/notice`
         t.is((await office.secretary.post(path, {...notice, sentOn: '2027-01-13'})).status, 422)
-        await send(t, office.secretary, path, notice)
+        await postAcceptedForm(t, office.secretary, path, notice)
       },
     },
     {
       rules: ['administrative-procedure/quorum-half', 'administrative-procedure/resolution-majority'],
       async prove(t) {
-        const {deps, secretary, meeting, items, member, post} = await room(t, [matter()], 2)
+        const {deps, secretary, meeting, items, member, post} = await meetingWithClock(t, [agendaItemInput()], 2)
         t.is((await secretary.post(`${meeting}/opening`, {})).status, 409)
         await member('arrivals', 2)
         await post(`${meeting}/opening`)
@@ -139,7 +139,7 @@ export const rows: Rows = {
       async prove(t) {
         const {deps} = await decided(t, {item: {parties: interested}})
         t.like(await deps.db.selectFrom('resolution').selectAll().execute(), [{members: 6, present: 5}])
-        t.like(await checkedResults({deps}, 'administrative-procedure/recusal'), [{state: 'met'}])
+        t.like(await checkAndListRuleResults({deps}, 'administrative-procedure/recusal'), [{state: 'met'}])
       },
     },
   ],

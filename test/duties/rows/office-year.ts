@@ -3,12 +3,12 @@ import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
 import {pmqaOffice} from '../../support/duties/pmqa.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {samples} from '../../support/services/files.ts'
-import {formAt} from '../linked-form.ts'
-import type {BreachRow, Rows} from '../row.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {createLinkedForm} from '../linked-form.ts'
+import type {BreachRow, RuleTestRows} from '../row.ts'
 
 const url = 'https://www.example.org/about'
-const picture = {field: 'files', name: 'page.png', bytes: samples.png}
+const picture = {field: 'files', name: 'page.png', bytes: sampleFileBytes.png}
 const reason = 'ปรับปรุงคำตอบ'
 
 async function approvedAssessment(t: ExecutionContext) {
@@ -32,7 +32,7 @@ const submittedUnfinished = (rule: string): BreachRow => ({
   },
 })
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     {
       rule: 'anti-corruption/disclosure-items-published',
@@ -68,7 +68,7 @@ export const rows: Rows = {
             await form.send()
             // Mukda always dates its own publication today, so an earlier publication is recorded as an external link.
             if (publishedOn < deps.clock.today())
-              await formAt(t, owner, `${address}/disclosure/link`).send({url, publishedOn}, picture)
+              await createLinkedForm(t, owner, `${address}/disclosure/link`).send({url, publishedOn}, picture)
           },
         }
       },
@@ -79,7 +79,7 @@ export const rows: Rows = {
       async arrange(t) {
         const {deps, hr: owner, year} = await dutyOffice(t)
         const {id} = await year('ethics')
-        await formAt(t, owner, `/duties/ethics/years/${id}/responsible`).send({responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
+        await createLinkedForm(t, owner, `/duties/ethics/years/${id}/responsible`).send({responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
         return {deps, owner, dueOn: '2027-10-31', perform: (sentOn, form) => form.send({sentOn, letter: 'มห 0017/9'})}
       },
     },
@@ -101,7 +101,7 @@ export const rows: Rows = {
       async arrange(t) {
         const office = await approvedAssessment(t)
         const {address, evidenceId} = office.answered
-        await formAt(t, office.owner, `${address}/withdrawal/${evidenceId}`).send({reason})
+        await createLinkedForm(t, office.owner, `${address}/withdrawal/${evidenceId}`).send({reason})
         return {...office, resolve: (form) => form.send({reason})}
       },
     },

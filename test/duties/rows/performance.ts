@@ -1,21 +1,21 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../../support/app.ts'
-import {agreementOffice, indicators, sent} from '../../support/performance/agreements.ts'
-import {formOf, provinceName} from '../../support/performance/appraisals.ts'
+import {agreementOffice, agreementIndicatorInputs, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {loadOfficialAppraisal, provinceName} from '../../support/performance/appraisals.ts'
 import {paperRound, sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {typeOver} from '../../support/salary/salary.ts'
-import {sign} from '../../support/services/paper-office.ts'
-import {formAt, type LinkedForm} from '../linked-form.ts'
-import type {OwedDuty, Rows} from '../row.ts'
+import {submitWithOverrides} from '../../support/salary/salary.ts'
+import {signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {createLinkedForm, type LinkedForm} from '../linked-form.ts'
+import type {OutstandingDutyScenario, RuleTestRows} from '../row.ts'
 
 /** Sets up a provincial performance agreement that the governor has signed and the ministry has not. */
-async function halfSignedAgreement(t: ExecutionContext): Promise<OwedDuty> {
+async function halfSignedAgreement(t: ExecutionContext): Promise<OutstandingDutyScenario> {
   const office = await agreementOffice(t, {today: '2026-10-20'})
   const owner = office.hr.client
   const path = await office.drafted({kind: 'ministry.province', unitId: office.id(provinceName)})
-  await sent(t, owner, `${path}/indicators`, {...indicators[0], weight: '100'})
-  const request = await sent(t, owner, `${path}/proposal`, {version: String((await office.pageVersion(path)).version)})
-  t.is((await sign(office, office.governor, request, {outcome: 'sign'})).status, 303)
+  await postExpectingRedirect(t, owner, `${path}/indicators`, {...agreementIndicatorInputs[0], weight: '100'})
+  const request = await postExpectingRedirect(t, owner, `${path}/proposal`, {version: String((await office.pageVersion(path)).version)})
+  t.is((await signRequestOnScreen(office, office.governor, request, {outcome: 'sign'})).status, 303)
   return {
     deps: office.deps,
     owner,
@@ -28,7 +28,7 @@ async function halfSignedAgreement(t: ExecutionContext): Promise<OwedDuty> {
 async function underweightDraft(t: ExecutionContext) {
   const {deps, hr, drafted} = await agreementOffice(t)
   const path = await drafted()
-  await sent(t, hr.client, `${path}/indicators`, indicators[0])
+  await postExpectingRedirect(t, hr.client, `${path}/indicators`, agreementIndicatorInputs[0])
   const {id} = await deps.db.selectFrom('indicator').select('id').executeTakeFirstOrThrow()
   return {deps, owner: hr.client, path, resolve: (form: LinkedForm) => form.send({[`weight-${id}`]: '100'})}
 }
@@ -39,7 +39,7 @@ async function importScore(t: ExecutionContext, hr: Client, form: LinkedForm, do
   t.is((await sendWithScan(hr, location?.replace(/\?.*/, '') ?? '', {doneOn})).status, 303)
 }
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     {rule: 'public-sector-development/agreement-complete', arrange: halfSignedAgreement},
     {rule: 'public-sector-development/agreement-made-yearly', secondDueOn: '2027-10-31', arrange: halfSignedAgreement},
@@ -59,9 +59,9 @@ export const rows: Rows = {
       rules: ['public-sector-development/agreement-weights'],
       async prove(t) {
         const {owner, path, resolve} = await underweightDraft(t)
-        t.is((await typeOver(owner, `${path}/proposal`)).status, 422)
-        await resolve(formAt(t, owner, `${path}/weights`))
-        t.is((await typeOver(owner, `${path}/proposal`)).status, 303)
+        t.is((await submitWithOverrides(owner, `${path}/proposal`)).status, 422)
+        await resolve(createLinkedForm(t, owner, `${path}/weights`))
+        t.is((await submitWithOverrides(owner, `${path}/proposal`)).status, 303)
       },
     },
     {
@@ -69,12 +69,12 @@ export const rows: Rows = {
       async prove(t) {
         const {deps, hr, official, path, announce, row} = await paperRound(t)
         const weigh = async (resultsWeight: string, behaviourWeight: string) =>
-          (await typeOver(hr, `${path}/edit`, {resultsWeight, behaviourWeight})).status
+          (await submitWithOverrides(hr, `${path}/edit`, {resultsWeight, behaviourWeight})).status
         t.deepEqual([await weigh('69', '31'), await weigh('80', '30'), await weigh('80', '20')], [422, 422, 303])
         await announce()
-        await importScore(t, hr, formAt(t, hr, `${path}/paper-scores`), '2027-04-20')
+        await importScore(t, hr, createLinkedForm(t, hr, `${path}/paper-scores`), '2027-04-20')
         t.like(await row(), {startsOn: '2026-10-01', endsOn: '2027-03-31'})
-        t.like((await formOf(deps, official.id)).form, {grade: 'ดีเด่น', resultsWeight: 8000, behaviourWeight: 2000})
+        t.like((await loadOfficialAppraisal(deps, official.id)).form, {grade: 'ดีเด่น', resultsWeight: 8000, behaviourWeight: 2000})
       },
     },
   ],

@@ -1,8 +1,8 @@
-import {correct} from '../../support/personnel/official-form.ts'
-import {idOf} from '../../support/personnel/personnel-file.ts'
+import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
+import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
 import {officeWithFile} from '../../support/personnel/probation.ts'
-import {formAt} from '../linked-form.ts'
-import type {BreachRow, DeadlineRow, Rows} from '../row.ts'
+import {createLinkedForm} from '../linked-form.ts'
+import type {BreachRow, DeadlineRow, RuleTestRows} from '../row.ts'
 
 type Typed = Record<string, string>
 
@@ -43,7 +43,7 @@ const orderRow = (rule: string, heading: Typed, line: Typed, right: Typed): Brea
         // A changed order entry may refer to another position, so HR must state again whether the position belongs to
         // the provincial administration.
         const changed = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
-        await formAt(t, owner, `/personnel/orders/lines/${changed.id}/facts`).send({administration: 'provincial'})
+        await createLinkedForm(t, owner, `/personnel/orders/lines/${changed.id}/facts`).send({administration: 'provincial'})
       },
     }
   },
@@ -51,7 +51,7 @@ const orderRow = (rule: string, heading: Typed, line: Typed, right: Typed): Brea
 
 const post = (toPositionLevel: string) => ({toPositionType: 'วิชาการ', toPositionLevel, administration: 'provincial'})
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     {...evaluationRow('initial period', '1', '2027-02-01'), secondDueOn: '2027-05-01'},
     evaluationRow('first extension', '2', '2027-05-01'),
@@ -111,9 +111,9 @@ export const rows: Rows = {
       rules: ['interior/national-id-valid', 'civil-service/retirement-date'],
       async prove(t) {
         const {deps, owner, id, change} = await officeWithFile(t)
-        const refused = await correct(owner, id, {nationalId: '1234567890122'})
+        const refused = await postOfficialCorrection(owner, id, {nationalId: '1234567890122'})
         t.regex(refused.text, /href="#f-nationalId"/)
-        await change({nationalId: idOf(7), birthDate: '1987-03-05', retiresOn: ''})
+        await change({nationalId: fakeNationalId(7), birthDate: '1987-03-05', retiresOn: ''})
         t.like(await deps.db.selectFrom('official').select('retiresOn').execute(), [{retiresOn: '2047-10-01'}])
       },
     },

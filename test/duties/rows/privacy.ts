@@ -1,8 +1,8 @@
 import {dataBreach, dataRequest} from '../../support/privacy/duties.ts'
 import {privacyOffice} from '../../support/privacy/privacy.ts'
-import type {Rows} from '../row.ts'
+import type {RuleTestRows} from '../row.ts'
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     {
       rule: 'data-protection/access-in-30-days',

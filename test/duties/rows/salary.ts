@@ -1,4 +1,4 @@
-import {correct} from '../../support/personnel/official-form.ts'
+import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {
   approveOrder,
   draftedRound,
@@ -6,9 +6,9 @@ import {
   type OrderedRound,
   orderedRound,
 } from '../../support/salary/ordered-round.ts'
-import {fitting, salaryOffice, typeOver} from '../../support/salary/salary.ts'
+import {ratesWithinBudget, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
 import type {LinkedForm} from '../linked-form.ts'
-import type {BreachRow, DeadlineRow, Rows} from '../row.ts'
+import type {BreachRow, DeadlineRow, RuleTestRows} from '../row.ts'
 import {setToday} from '../scenarios.ts'
 
 const ruleId = (name: string) => `civil-service/${name}`
@@ -51,7 +51,7 @@ const afterCorrection = (name: string, change: (office: OrderedRound) => Promise
 const suspension = {status: 'พักราชการ', statusManner: 'change', statusSince: '1/1/2570'}
 const salarySince = (salary: string, since: string) => ({salary, salaryManner: 'change', salarySince: since})
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     notification('publication', (publishedOn) => ({publishedOn})),
     notification('names', (publishedOn) => ({publishedOn, number: '30/2570'})),
@@ -85,19 +85,19 @@ export const rows: Rows = {
   breaches: [
     afterCorrection('pay-rise-eligibility', ({correctLeave}) => correctLeave({leaveDays: '40', leaveTimes: '2'})),
     afterCorrection('pay-rise-times-absent', ({correctLeave}) => correctLeave({lateTimes: '19'})),
-    afterCorrection('pay-rise-suspension-and-sentence', ({hr, people}) => correct(hr, people.เอก.id, suspension)),
+    afterCorrection('pay-rise-suspension-and-sentence', ({hr, people}) => postOfficialCorrection(hr, people.เอก.id, suspension)),
     afterCorrection('pay-rise-arithmetic', ({hr, people}) =>
-      correct(hr, people.เอก.id, salarySince('28500', '1/2/2570')),
+      postOfficialCorrection(hr, people.เอก.id, salarySince('28500', '1/2/2570')),
     ),
     afterCorrection('pay-rise-base-and-ceiling', ({hr, people}) =>
-      correct(hr, people.เอก.id, salarySince('29500', '1/2/2570')),
+      postOfficialCorrection(hr, people.เอก.id, salarySince('29500', '1/2/2570')),
     ),
     {
       rule: ruleId('employee-rise'),
       async arrange(t) {
         const office = await employeeRound(t)
         await office.issue(await office.draftOrder())
-        await correct(office.hr, office.employee.id, salarySince('19000', '1/8/2569'))
+        await postOfficialCorrection(office.hr, office.employee.id, salarySince('19000', '1/8/2569'))
         return {...office, resolve: amend(office)}
       },
     },
@@ -121,11 +121,11 @@ export const rows: Rows = {
       async prove(t) {
         const {hr, answered, save} = await salaryOffice(t)
         const {pool, row} = await answered()
-        const none = Object.fromEntries(Object.keys(fitting).map((name) => [name, '0']))
-        t.is((await typeOver(hr, pool, {...none, 'rate-วิชาการ-ดีเด่น': '6.01'})).status, 422)
+        const none = Object.fromEntries(Object.keys(ratesWithinBudget).map((name) => [name, '0']))
+        t.is((await submitWithOverrides(hr, pool, {...none, 'rate-วิชาการ-ดีเด่น': '6.01'})).status, 422)
         await save(pool, {...none, 'rate-วิชาการ-ดีเด่น': '6'})
-        t.is((await typeOver(hr, pool, {...fitting, 'rate-วิชาการ-ดีเด่น': '3.6'})).status, 422)
-        await save(pool, fitting)
+        t.is((await submitWithOverrides(hr, pool, {...ratesWithinBudget, 'rate-วิชาการ-ดีเด่น': '3.6'})).status, 422)
+        await save(pool, ratesWithinBudget)
         t.is((await row('เอก')).raised, '860', '3.5 % of the base of 24,410 baht, rounded up')
       },
     },
@@ -148,7 +148,7 @@ export const rows: Rows = {
       rules: ['employee-rise', 'employee-rise-budget'].map(ruleId),
       async prove(t) {
         const {hr, pool, result} = await employeeRound(t)
-        t.is((await typeOver(hr, pool, {'rate-พนักงานราชการ-ดีเด่น': '4.5'})).status, 422)
+        t.is((await submitWithOverrides(hr, pool, {'rate-พนักงานราชการ-ดีเด่น': '4.5'})).status, 422)
         t.is((await result()).raised, '570', '3 % of 18,900 baht, rounded up')
       },
     },

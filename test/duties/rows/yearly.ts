@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
-import {read, send} from '../../support/audit/audit-plans.ts'
-import {approveCharter, concludeOverall, enterPastAssessment, yearlyOffice} from '../../support/audit/yearly-duties.ts'
-import {conclude, practice, score} from '../../support/quality/assessments.ts'
-import {assessor, assessors, selected} from '../../support/quality/assessors.ts'
-import {external, externals} from '../../support/quality/quality.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {approveCharter, concludeWithOverallResult, enterPastAssessment, yearlyOffice} from '../../support/audit/yearly-duties.ts'
+import {submitAssessmentConclusion, submitPracticeForm, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {assessorInput, assessorsUrl, assessorAppointmentInput} from '../../support/quality/assessors.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 import {scan} from '../../support/services/pen-office.ts'
-import {formAt} from '../linked-form.ts'
-import type {BreachRow, Rows} from '../row.ts'
+import {createLinkedForm} from '../linked-form.ts'
+import type {BreachRow, RuleTestRows} from '../row.ts'
 
 const dueOn = '2027-09-30'
 const secondDueOn = '2028-09-30'
@@ -14,11 +14,11 @@ const secondDueOn = '2028-09-30'
 /** Starts an external quality assessment whose scores are entered by the chief audit executive. */
 async function runningAssessment(t: ExecutionContext) {
   const office = await yearlyOffice(t)
-  const assessment = await send(t, office.chief, externals, external({kind: 'comptroller-general'}))
-  await send(t, office.chief, `${assessment}/start`)
+  const assessment = await postAccepted(t, office.chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'comptroller-general'}))
+  await postAccepted(t, office.chief, `${assessment}/start`)
   async function select(fields: Record<string, string | string[]> = {}) {
-    const page = await send(t, office.chief, assessors, assessor(fields))
-    const {status} = await office.owner.post(`${assessment}/assessors`, selected(page.split('/').at(-1) ?? ''))
+    const page = await postAccepted(t, office.chief, assessorsUrl, assessorInput(fields))
+    const {status} = await office.owner.post(`${assessment}/assessors`, assessorAppointmentInput(page.split('/').at(-1) ?? ''))
     return {page, status}
   }
   return {...office, assessment, select}
@@ -29,12 +29,12 @@ const otherDuty = (rule: string, kind: string): BreachRow => ({
   staysAfterEnding: true,
   async arrange(t) {
     const office = await yearlyOffice(t)
-    await send(t, office.chief, `${office.auditorPage}/duties`, {kind, what: 'หน้าที่อื่น', fromDay: '2026-10-01'})
+    await postAccepted(t, office.chief, `${office.auditorPage}/duties`, {kind, what: 'หน้าที่อื่น', fromDay: '2026-10-01'})
     return {...office, resolve: (form) => form.send({toDay: '2027-01-14'})}
   },
 })
 
-export const rows: Rows = {
+export const rows: RuleTestRows = {
   deadlines: [
     {
       rule: 'comptroller-general/code-of-ethics-acknowledged',
@@ -55,7 +55,7 @@ export const rows: Rows = {
       secondDueOn,
       async arrange(t) {
         const {deps, owner, chief, auditorId, auditorPage} = await yearlyOffice(t)
-        await send(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-01-15', hours: '30'})
+        await postAccepted(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-01-15', hours: '30'})
         return {
           deps,
           owner,
@@ -94,8 +94,8 @@ export const rows: Rows = {
           dueOn,
           async perform(completedOn, form) {
             const assessment = (await form.send()).location ?? ''
-            await score(t, chief, assessment, '5')
-            await formAt(t, owner, `${assessment}/conclusion`).send({summary: 'ดี', completedOn})
+            await submitAllPracticeScores(t, chief, assessment, '5')
+            await createLinkedForm(t, owner, `${assessment}/conclusion`).send({summary: 'ดี', completedOn})
           },
         }
       },
@@ -105,10 +105,10 @@ export const rows: Rows = {
       secondDueOn,
       async arrange(t) {
         const {deps, owner, chief, governor} = await yearlyOffice(t)
-        const assessment = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
-        await score(t, chief, assessment, '5')
-        await conclude(t, chief, assessment)
-        await send(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
+        const assessment = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
+        await submitAllPracticeScores(t, chief, assessment, '5')
+        await submitAssessmentConclusion(t, chief, assessment)
+        await postAccepted(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
         return {
           deps,
           owner,
@@ -129,7 +129,7 @@ export const rows: Rows = {
           dueOn,
           async perform(completedOn, form) {
             const {location} = await form.send({year: '2570', dueOn})
-            await concludeOverall(t, chief, location ?? '', completedOn)
+            await concludeWithOverallResult(t, chief, location ?? '', completedOn)
           },
         }
       },
@@ -138,9 +138,9 @@ export const rows: Rows = {
       rule: 'internal-auditors/improvement-plan-after-assessment',
       async arrange(t) {
         const {deps, owner, chief, assessment, auditorId} = await runningAssessment(t)
-        await score(t, chief, assessment, '5')
-        await practice(t, chief, assessment, '1000.1', {gap: 'ไม่ได้เผยแพร่', remedy: 'แจ้งเวียน'})
-        await conclude(t, chief, assessment)
+        await submitAllPracticeScores(t, chief, assessment, '5')
+        await submitPracticeForm(t, chief, assessment, '1000.1', {gap: 'ไม่ได้เผยแพร่', remedy: 'แจ้งเวียน'})
+        await submitAssessmentConclusion(t, chief, assessment)
         return {
           deps,
           owner,
@@ -165,7 +165,7 @@ export const rows: Rows = {
       rule: 'internal-auditors/assessors-independent-and-qualified',
       async arrange(t) {
         const {deps, owner, select} = await runningAssessment(t)
-        await formAt(t, owner, `${(await select()).page}/edit`).send({workedUntil: '2026-12-31'})
+        await createLinkedForm(t, owner, `${(await select()).page}/edit`).send({workedUntil: '2026-12-31'})
         return {
           deps,
           owner,
@@ -198,12 +198,12 @@ export const rows: Rows = {
       rules: ['internal-auditors/assessment-covers-all-standards'],
       async prove(t) {
         const {owner, chief, assessment} = await runningAssessment(t)
-        await score(t, chief, assessment, '5', {'1000.1': ''})
-        const {form} = await read(chief, `${assessment}/conclusion`)
+        await submitAllPracticeScores(t, chief, assessment, '5', {'1000.1': ''})
+        const {form} = await readPageJson(chief, `${assessment}/conclusion`)
         const fields = {summary: 'ดี', completedOn: '2027-01-15', version: String(form.version)}
         t.is((await owner.post(`${assessment}/conclusion`, fields)).status, 409)
-        await score(t, chief, assessment, '5')
-        await conclude(t, chief, assessment)
+        await submitAllPracticeScores(t, chief, assessment, '5')
+        await submitAssessmentConclusion(t, chief, assessment)
       },
     },
     {

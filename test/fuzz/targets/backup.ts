@@ -8,12 +8,12 @@ import {join} from 'node:path'
 import {Readable} from 'node:stream'
 import {sql} from 'kysely'
 import {migrate, openDatabase, pendingMigrations} from '#core'
-import {clockAt} from '#lib'
-import {checkBackup, fromJson, makeBackup, type Piece} from '#services/backup/backup.ts'
-import {headOf, whyNot} from '#services/backup/restore.ts'
-import {readSealed, writeSealed} from '#services/backup/sealed-file.ts'
-import {mutateText, mutatorOf} from '../mutate.ts'
-import type {Target} from '../watch.ts'
+import {fixedInstantClock} from '#lib'
+import {checkBackup, decodeBackupValue, makeBackup, type BackupChunk} from '#services/backup/backup.ts'
+import {verifyRestorable, classifyRestoreError} from '#services/backup/restore.ts'
+import {readEncryptedBackup, writeEncryptedBackup} from '#services/backup/sealed-file.ts'
+import {mutateText, createFileMutator} from '../mutate.ts'
+import type {FuzzTarget} from '../watch.ts'
 
 // Makes the salt constant in this thread, because a seed would otherwise not reproduce the same file.
 Object.assign(crypto, {randomBytes: (size: number) => Buffer.alloc(size, 7)})
@@ -30,16 +30,16 @@ async function smallBackup(folder: string) {
       db,
     )
   const {file} = await makeBackup(
-    {db, keys, clock: clockAt('2027-01-15', '2027-01-15T03:00:00.000Z')},
+    {db, keys, clock: fixedInstantClock('2027-01-15', '2027-01-15T03:00:00.000Z')},
     join(folder, 'good'),
   )
-  return {db, pieces: await Array.fromAsync(readSealed(file, keys)), damaged: await mutatorOf(readFileSync(file))}
+  return {db, pieces: await Array.fromAsync(readEncryptedBackup(file, keys)), damaged: await createFileMutator(readFileSync(file))}
 }
 
 let good: Awaited<ReturnType<typeof smallBackup>>
 let written: string[]
 
-export const target: Target = {
+export const target: FuzzTarget = {
   async make(random, folder) {
     good ??= await smallBackup(folder)
     written = [...good.pieces]
@@ -49,7 +49,7 @@ export const target: Target = {
     else written[at] = mutateText(written[at]!, random, random.pick(written))
     const file = join(folder, 'input')
     rmSync(file, {force: true})
-    await writeSealed(file, keys, Readable.from(written))
+    await writeEncryptedBackup(file, keys, Readable.from(written))
     return readFileSync(file)
   },
   async read(input, _, folder) {
@@ -57,14 +57,14 @@ export const target: Target = {
     writeFileSync(file, input)
     try {
       await checkBackup(file, keys)
-      await headOf(good.db, keys, file)
+      await verifyRestorable(good.db, keys, file)
     } catch (error) {
-      if (whyNot(error)) return false
+      if (classifyRestoreError(error)) return false
       throw error
     }
-    const pieces = await Array.fromAsync(readSealed(file, keys))
+    const pieces = await Array.fromAsync(readEncryptedBackup(file, keys))
     deepEqual(pieces, written)
-    for (const text of pieces.slice(1)) for (const row of (JSON.parse(text) as Piece).rows) row.map(fromJson)
+    for (const text of pieces.slice(1)) for (const row of (JSON.parse(text) as BackupChunk).rows) row.map(decodeBackupValue)
     return true
   },
 }

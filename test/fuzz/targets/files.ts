@@ -3,10 +3,10 @@
 import {Refusal} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {cleanUploads} from '#services/files/clean/index.ts'
-import {zipOf} from '../../support/formats/zip.ts'
+import {buildTestZip} from '../../support/formats/zip.ts'
 import {jpeg, m4a, maker, mp3, packedObject, pdf, png, riff} from '../../support/telling-files.ts'
-import {mutatorOf} from '../mutate.ts'
-import type {Target} from '../watch.ts'
+import {createFileMutator} from '../mutate.ts'
+import type {FuzzTarget} from '../watch.ts'
 
 const word = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml'
 
@@ -21,22 +21,22 @@ const files = await Promise.all(
     pdf(),
     pdf(packedObject('<</Type/Page/T()>>')),
     await writeWorkbook({sheet: 'แผ่นงาน', headings: ['ชื่อ'], rows: [[maker]]}),
-    await zipOf({
+    await buildTestZip({
       '[Content_Types].xml': `<Types><Override PartName="/word/document.xml" ContentType="${word}"/></Types>`,
       'word/document.xml': `<w:document><w:ins w:author="${maker}" w:date="2026"/><x15ac:absPath url="a"/></w:document>`,
       'word/media/1.jpg': jpeg(),
       'docProps/core.xml': `<cp:coreProperties><dc:creator>${maker}</dc:creator></cp:coreProperties>`,
       'customXml/item1.xml': '<b:Sources a="b"/>',
     }),
-    await zipOf({
+    await buildTestZip({
       mimetype: 'application/vnd.oasis.opendocument.text',
       'content.xml': `<office:text><dc:creator>${maker}</dc:creator></office:text>`,
       'Thumbnails/thumbnail.png': png(maker),
     }),
-  ].map(mutatorOf),
+  ].map(createFileMutator),
 )
 
-export const target: Target = {
+export const target: FuzzTarget = {
   make: (random) => random.pick(files)(random),
   async read(bytes) {
     try {

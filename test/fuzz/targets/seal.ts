@@ -2,11 +2,11 @@
 // passes verification.
 import {equal, match, ok} from 'node:assert/strict'
 import {hash} from 'node:crypto'
-import {leafText, rootOf} from '#services/seals/leaves.ts'
-import {noPrevious, readSeal, type Seal, sealHash, sealLine, sealText, signSeal} from '#services/seals/seal.ts'
+import {leafText, calculateLeavesRoot} from '#services/seals/leaves.ts'
+import {noPreviousSealHash, parseSealReference, type Seal, sealHash, sealLine, sealText, signSeal} from '#services/seals/seal.ts'
 import {thaiDigits} from '#thai'
 import {mutateText} from '../mutate.ts'
-import type {Target} from '../watch.ts'
+import type {FuzzTarget} from '../watch.ts'
 
 const {verifyExport} = await import(new URL('../../../bin/verify-trail.mjs', import.meta.url).href)
 
@@ -20,8 +20,8 @@ for (const length of [0, 3, 5]) {
   const {number = 0, events = 0} = last ?? {}
   const ids = Array.from({length}, (_, at) => String(events + at).padStart(26, '0'))
   const leaves = ids.map((id) => ({id, digest: hash('sha256', id)}))
-  const chained = {number: number + 1, events: events + length, previous: last ? sealHash(last) : noPrevious}
-  last = signSeal(keys, {...chained, sealedAt: since, since, root: rootOf(leaves)})
+  const chained = {number: number + 1, events: events + length, previous: last ? sealHash(last) : noPreviousSealHash}
+  last = signSeal(keys, {...chained, sealedAt: since, since, root: calculateLeavesRoot(leaves)})
   trail += [...leaves.map(leafText), sealText(last)].join('\n')
 }
 const held = last!
@@ -36,14 +36,14 @@ ok((await verifyExport(trail.split('\n'), evidence)).ok)
 
 let isTrail = false
 
-export const target: Target = {
+export const target: FuzzTarget = {
   make(random) {
     isTrail = random.oneIn(2)
     return Buffer.from(isTrail ? mutateText(trail, random) : mutateText(random.pick(pasted), random, trail, 19_000))
   },
   async read(input) {
     const text = input.toString()
-    const seal = readSeal(text)
+    const seal = parseSealReference(text)
     if (seal) match(`${seal.number} ${seal.hash}`, /^\d+ [\da-f]{64}$/)
     const {ok: holds} = await verifyExport(text.split(/\r\n?|\n/), evidence)
     if (holds) equal(text.replace(/\s/g, ''), trail.replace(/\s/g, ''), 'An altered trail holds')

@@ -2,20 +2,20 @@
 // the whole file is rejected.
 import {read, write} from '@e965/xlsx'
 import {Refusal} from '#lib'
-import {limits, textOf, writeWorkbook} from '#lib/sheets'
+import {sheetLimits, formatCellAsText, writeWorkbook} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {writeCsv} from '#lib/sheets/write-csv.ts'
 import {readLargeTable, readTable, type TableForm} from '#lib/tables'
-import {ledgerForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
+import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
 import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
-import {rawWorkbook} from '../../lib/sheets/parse/raw-workbook.ts'
-import {ods, windows874, xml2003} from '../../lib/sheets/parse/written-as.ts'
-import {laidOut, layouts, workbookOf} from '../../support/formats/table-forms.ts'
-import {mutatorOf} from '../mutate.ts'
-import type {Target} from '../watch.ts'
+import {buildRawWorkbook} from '../../lib/sheets/parse/raw-workbook.ts'
+import {buildOdsFile, encodeWindows874, buildXml2003Workbook} from '../../lib/sheets/parse/written-as.ts'
+import {applyTableLayouts, tableLayouts, writeThirdPartyWorkbook} from '../../support/formats/table-forms.ts'
+import {createFileMutator} from '../mutate.ts'
+import type {FuzzTarget} from '../watch.ts'
 
 const today = '2027-01-15'
-const forms: TableForm[] = [officialsForm([], today), ledgerForm('payments'), ledgerForm('contracts')]
+const forms: TableForm[] = [officialsForm([], today), ledgerImportForm('payments'), ledgerImportForm('contracts')]
 const table = {
   headings: 'เลขประจำตัวประชาชน ชื่อ-สกุล ตำแหน่ง หน่วยงาน วันเกิด เลขที่เอกสาร วันที่ ผู้ขาย จำนวนเงิน'.split(' '),
   rows: [
@@ -24,7 +24,7 @@ const table = {
   ],
 }
 const joined = (row: (cells: string) => string, cell: (text: string) => string) =>
-  [table.headings, ...table.rows].map((cells) => row(cells.map(textOf).map(cell).join(''))).join('\n')
+  [table.headings, ...table.rows].map((cells) => row(cells.map(formatCellAsText).map(cell).join(''))).join('\n')
 const tag = (name: string) => (content: string) => `<${name}>${content}</${name}>`
 
 const workbook = await writeWorkbook({sheet: 'แผ่นงาน', ...table})
@@ -34,8 +34,8 @@ const savedAs = (bookType: 'ods' | 'xls' | 'xlsb'): Buffer => write(read(workboo
 const files = await Promise.all(
   [
     workbook,
-    workbookOf(laidOut(table, layouts)),
-    await rawWorkbook({
+    writeThirdPartyWorkbook(applyTableLayouts(table, tableLayouts)),
+    await buildRawWorkbook({
       strings: '<si><r><rPr><strike/></rPr><t>a_x000D_&amp;</t></r></si>',
       formats: ['[$-107041E]d mmm yyyy;@', '000"-"000', '0%'],
       workbookProperties: '<workbookPr date1904="1"/>',
@@ -50,33 +50,33 @@ const files = await Promise.all(
       ],
     }),
     csv,
-    windows874(`sep=;\n${csv.slice(1).replaceAll(',', ';')}`),
+    encodeWindows874(`sep=;\n${csv.slice(1).replaceAll(',', ';')}`),
     Buffer.from(csv.replaceAll(',', '\t'), 'utf16le'),
     `<html><style>a{}</style><!-- a --><table><col span="2" hidden><tr><th colspan="9" rowspan="1">ก&nbsp;<br>&#3585;
       ${joined(tag('tr'), tag('td'))}</table></html>`,
     savedAs('ods'),
-    await ods(`<table:table table:name="a"><table:table-column table:number-columns-repeated="2"/>
+    await buildOdsFile(`<table:table table:name="a"><table:table-column table:number-columns-repeated="2"/>
       <table:table-row table:number-rows-repeated="2"><table:table-cell table:number-columns-repeated="2"
        table:number-rows-spanned="2" office:value="42"><text:p>0<text:s text:c="1"/>42</text:p></table:table-cell>
       </table:table-row></table:table>`),
-    xml2003(`<Style ss:ID="a"><NumberFormat ss:Format="d/m/bb"/></Style><Worksheet ss:Name="a"><Column ss:Span="1"/>
+    buildXml2003Workbook(`<Style ss:ID="a"><NumberFormat ss:Format="d/m/bb"/></Style><Worksheet ss:Name="a"><Column ss:Span="1"/>
       ${joined(tag('Row'), (text) => `<Cell><Data ss:Type="String">${text}</Data></Cell>`)}<Row ss:Index="5">
       <Cell ss:Index="2" ss:MergeDown="1" ss:StyleID="a"><Data ss:Type="Number">46000</Data></Cell></Row></Worksheet>`),
-  ].map(mutatorOf),
+  ].map(createFileMutator),
 )
 /**
  * Mutators for .xls and .xlsb, which are rarely picked: a library parses them in a thread whose startup takes as long
  * as a hundred other inputs.
  */
-const binary = await Promise.all([savedAs('xls'), savedAs('xlsb')].map(mutatorOf))
+const binary = await Promise.all([savedAs('xls'), savedAs('xlsb')].map(createFileMutator))
 
-export const target: Target = {
+export const target: FuzzTarget = {
   make: (random) => random.pick(random.oneIn(500) ? binary : files)(random),
   async read(bytes, {pick, oneIn}) {
     const isLarge = oneIn(3)
     try {
       const sheets = await parseSheets(bytes, {
-        ...limits,
+        ...sheetLimits,
         rows: 5000,
         binaryMs: 10_000,
         ...(isLarge && {unpackedRows: 60}),

@@ -1,12 +1,12 @@
 // Fuzzes the parsers of typed text. Every parser gets every input. An input counts as accepted if it is a date, time,
 // amount, national ID, title or email address.
 import {equal, ok} from 'node:assert/strict'
-import {isMailAddress, pastedAddresses} from '#lib'
-import {tidyName} from '#lib/file-kinds'
-import {parseQuery} from '#services/search/query.ts'
+import {isMailAddress, parsePastedAddresses} from '#lib'
+import {sanitiseFileName} from '#lib/file-kinds'
+import {parseSearchQuery} from '#services/search/query.ts'
 import * as thai from '#thai'
 import {mutateText} from '../mutate.ts'
-import type {Target} from '../watch.ts'
+import type {FuzzTarget} from '../watch.ts'
 
 const texts = [
   thai.formatDay('1988-02-29', 'th', 'short'),
@@ -24,14 +24,14 @@ const texts = [
 ]
 
 const readers = [
-  ...[thai.cleanLines, thai.cleanProse, thai.typedBlocks, thai.numberKey, thai.phonesIn, thai.readPersonName],
-  ...[thai.splitTitle, thai.bareName, thai.searchText, thai.writingsOf, thai.sortKey, tidyName, parseQuery],
+  ...[thai.cleanLines, thai.cleanProse, thai.typedBlocks, thai.numberKey, thai.listPhoneNumbers, thai.readPersonName],
+  ...[thai.splitTitle, thai.nameWithoutTitle, thai.searchText, thai.listSpellingVariants, thai.sortKey, sanitiseFileName, parseSearchQuery],
 ]
 
 /** The maximum length of a spreadsheet cell. */
 const longest = 32_767
 
-export const target: Target = {
+export const target: FuzzTarget = {
   make(random) {
     const text = mutateText(random.pick(texts), random, random.pick(texts), longest).slice(0, 2 * longest)
     return Buffer.from(random.oneIn(4) ? thai.thaiDigits(text) : text, 'utf16le')
@@ -39,19 +39,19 @@ export const target: Target = {
   read(input, {pick, oneIn}) {
     const text = input.toString('utf16le')
     for (const read of readers) read(text)
-    pastedAddresses(text.slice(0, 8000))
+    parsePastedAddresses(text.slice(0, 8000))
     const clean = thai.cleanText(text)
     equal(thai.cleanText(` ${clean}`), clean)
     const date = thai.readThaiDate(text, {monthFirst: oneIn(4), era: pick([null, 'buddhist', 'christian'] as const)})
     ok(!date.ok || thai.isDay(date.day))
-    const amount = thai.readBookAmount(text)
+    const amount = thai.readLedgerAmount(text)
     ok(amount === null || Number.isSafeInteger(amount))
     // These functions run rarely, because they compile the input into regular expressions, which is far slower than the
     // rest.
     if (oneIn(200)) {
       const own = pick([clean, pick(texts)]).slice(0, 240)
-      thai.mentionsOf(text, {name: own, address: own, phone: own, email: own})
-      thai.hiderOf(thai.linesOf(own))(text)
+      thai.findPersonMentions(text, {name: own, address: own, phone: own, email: own})
+      thai.createPhraseRedactor(thai.splitNonEmptyLines(own))(text)
     }
     const others = [
       thai.readNationalId(text).ok,

@@ -2,23 +2,23 @@ import {execFileSync} from 'node:child_process'
 import {PDFDocument, PDFHexString, PDFName, PDFString} from '@cantoo/pdf-lib'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {bindBook, copyOf, examine, type Section} from '#lib/pdf'
+import {bindBook, buildStampedCopy, examineBookFiles, type Section} from '#lib/pdf'
 import {withoutLayers} from '#lib/pdf/layers.ts'
 import {loadPdf} from '#lib/pdf/load.ts'
-import {entryOf, stringOf} from '#lib/pdf/objects.ts'
-import {bytesOf, newSheet, paginate} from '#lib/pdf/typeset.ts'
+import {getPdfEntry, readPdfString} from '#lib/pdf/objects.ts'
+import {finishPdfDocument, createPdfKitDocument, paginateBlocks} from '#lib/pdf/typeset.ts'
 import {isWindows} from '../../support/folder.ts'
-import {pagesIn} from '../../support/formats/pdf.ts'
-import {installed} from '../../support/installed.ts'
+import {extractPdfPages} from '../../support/formats/pdf.ts'
+import {findInstalledProgram} from '../../support/installed.ts'
 import {quick} from '../../support/marks.ts'
 
 const examined = (...files: Uint8Array[]) =>
-  examine(files.map((bytes) => ({kind: 'pdf', bytes: new Uint8Array(bytes)})))
+  examineBookFiles(files.map((bytes) => ({kind: 'pdf', bytes: new Uint8Array(bytes)})))
 
 async function book(sections: Section[], files: Uint8Array[] = [], stamps = {}) {
   const copies = files.map((bytes) => new Uint8Array(bytes))
   const body = await bindBook({title: 'เล่ม', pageWord: 'หน้า', sections, attachments: []}, copies)
-  return Buffer.concat(await copyOf(body, stamps))
+  return Buffer.concat(await buildStampedCopy(body, stamps))
 }
 const bound = (...files: Uint8Array[]) =>
   book(
@@ -53,7 +53,7 @@ async function draft() {
 const fileOf = async (parts: Parts) => (await draft()).save(parts)
 
 /** Without poppler these tests are reported as skipped. In CI on Unix they fail instead. */
-const withPoppler = !isWindows && (installed('pdftoppm') || process.env.CI === 'true') ? test : test.skip
+const withPoppler = !isWindows && (findInstalledProgram('pdftoppm') || process.env.CI === 'true') ? test : test.skip
 
 /**
  * Renders each file with poppler, alone and as a page of a merged book, and asserts that at most `share` of its dark
@@ -76,10 +76,10 @@ async function lockedFiles(t: ExecutionContext) {
   const value = 'a) \\n 1,250'
   const files: Uint8Array[] = []
   for (const pdfVersion of ['1.3', '1.4', '1.7', '1.7ext3'] as const) {
-    const sheet = newSheet({pdfVersion, font: 'Helvetica', ownerPassword: 'owner', info: {Title: value}})
-    const file = await bytesOf(sheet.addPage({size}).fontSize(20).text('Amount:', 60, 60))
+    const sheet = createPdfKitDocument({pdfVersion, font: 'Helvetica', ownerPassword: 'owner', info: {Title: value}})
+    const file = await finishPdfDocument(sheet.addPage({size}).fontSize(20).text('Amount:', 60, 60))
     const {context} = await loadPdf(file)
-    t.is(stringOf(entryOf(context.lookup(context.trailerInfo.Info), 'Title')), value)
+    t.is(readPdfString(getPdfEntry(context.lookup(context.trailerInfo.Info), 'Title')), value)
     files.push(file)
   }
   for (const algorithm of ['RC4-128', 'AES-128', 'AES-256'] as const) {
@@ -93,17 +93,17 @@ async function lockedFiles(t: ExecutionContext) {
 test('a PDF with only an owner password can be merged, including its encrypted strings and object streams', async (t) => {
   const files = await lockedFiles(t)
   for (const found of await examined(...files)) t.deepEqual(found, {outcome: 'pages', pages: 1, text: 'Amount:\f'})
-  t.is((await pagesIn(await bound(...files))).length, files.length)
+  t.is((await extractPdfPages(await bound(...files))).length, files.length)
 })
 
 quick(test)('an encrypted stream without a declared length is not truncated, whatever its last byte', async (t) => {
-  const sheet = newSheet({ownerPassword: 'owner', compress: false})
+  const sheet = createPdfKitDocument({ownerPassword: 'owner', compress: false})
   // About one encrypted stream in 256 ends in a carriage return.
   for (let count = 0; count < 1000; count += 1) sheet.ref({}).end(Buffer.from('the end'))
-  const file = (await bytesOf(sheet.addPage())).toString('latin1').replace(/\/Length(?= \d+\n>>\nstream)/g, '/Absent')
+  const file = (await finishPdfDocument(sheet.addPage())).toString('latin1').replace(/\/Length(?= \d+\n>>\nstream)/g, '/Absent')
   t.regex(file, /Absent/)
   const {context} = await loadPdf(Buffer.from(file, 'latin1'))
-  t.is(context.enumerateIndirectObjects().filter(([, object]) => stringOf(object) === 'the end').length, 1000)
+  t.is(context.enumerateIndirectObjects().filter(([, object]) => readPdfString(object) === 'the end').length, 1000)
 })
 
 quick(test)(
@@ -143,7 +143,7 @@ quick(test)(
     })
     t.like(await examined(stale, stored), [{outcome: 'pages'}, {outcome: 'pages'}])
     t.deepEqual(
-      (await pagesIn(await bound(stale, stored))).map((page) => page.replace(/\s/g, '')),
+      (await extractPdfPages(await bound(stale, stored))).map((page) => page.replace(/\s/g, '')),
       ['Amount:ค่าน้ำ๑,๒๕๐บาทinheritedfreshfirstsecond***49000มุกดาหาร✔ticked', 'Amount:filled1,250.00โปรดแก้ไข'],
     )
   },
@@ -178,7 +178,7 @@ test('a PDF that cannot be reproduced faithfully is flagged, and does not make t
     annotated({Subtype: 'Widget', FT: 'Tx', V: text('long '.repeat(99))}),
   ])
   for (const found of await examined(...untrue)) t.deepEqual(found, {outcome: 'unfaithful'})
-  t.is((await pagesIn(await bound(...untrue))).length, untrue.length)
+  t.is((await extractPdfPages(await bound(...untrue))).length, untrue.length)
   const harmless = await Promise.all(['Link', 'Popup', 'Text', 'Widget'].map((Subtype) => annotated({Subtype})))
   for (const {outcome} of await examined(...harmless)) t.is(outcome, 'pages')
 })
@@ -213,7 +213,7 @@ test('hidden layers are left out of the merged pages and the extracted text, acc
     (await examined(...files)).map((found) => 'text' in found && words(found.text)),
     ['Awhole', 'BNotApart'],
   )
-  t.deepEqual((await pagesIn(await bound(...files))).map(words), ['Awhole', 'BNotApartstamp'])
+  t.deepEqual((await extractPdfPages(await bound(...files))).map(words), ['Awhole', 'BNotApartstamp'])
 })
 
 withPoppler('encrypted PDFs and PDFs with hidden layers look the same after merging as in a viewer', async (t) => {
@@ -246,7 +246,7 @@ quick(test)(
   'symbols that Sarabun lacks are rendered in text, footer and stamp, and a character in no font is shown as its code point',
   async (t) => {
     const blocks = [{style: 'heading', text: '✓ ● ➢ \uf0fc \uf0b7 ✔\ufe0f ✅ 中'} as const]
-    const [page = ''] = await pagesIn(await book([{id: 'a', content: {blocks}, footer: '①', stamp: 's'}], [], {s: '☒'}))
+    const [page = ''] = await extractPdfPages(await book([{id: 'a', content: {blocks}, footer: '①', stamp: 's'}], [], {s: '☒'}))
     t.regex(page.replace(/\s/g, ''), /^✓●➢✓•✔☑\[U\+4E2D\]①.*☒/)
   },
 )
@@ -258,7 +258,7 @@ test('a pasted table keeps its columns, never splits a number, and repeats its h
   const blocks = [
     {style: 'text', text: [...wide, '➢\tก่อน', '➢\tตาราง', head.join('\t'), ...rows, 'หลัง'].join('\n')} as const,
   ]
-  const pages = paginate(newSheet(), blocks)
+  const pages = paginateBlocks(createPdfKitDocument(), blocks)
   t.deepEqual(
     pages[1]?.[0]?.row?.cells.map((cell) => cell.text),
     head,
@@ -268,6 +268,6 @@ test('a pasted table keeps its columns, never splits a number, and repeats its h
     pages.flat().flatMap((each) => each.text || []),
     ['➢ ก่อน', '➢ ตาราง', 'หลัง'],
   )
-  const printed = (await pagesIn(await book([{id: 'a', content: {blocks}}]))).join()
+  const printed = (await extractPdfPages(await book([{id: 'a', content: {blocks}}]))).join()
   t.is(printed.match(/1,250,\d+\.00/g)?.length, 64)
 })

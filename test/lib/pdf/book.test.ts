@@ -3,35 +3,35 @@ import {degrees, PDFDocument, PDFName, PDFString} from '@cantoo/pdf-lib'
 import test from 'ava'
 import fc from 'fast-check'
 import {getDocumentProxy} from 'unpdf'
-import {type Book, bindBook, copyOf, examine, type Section} from '#lib/pdf'
-import {linesOf, newSheet, widthOf} from '#lib/pdf/typeset.ts'
-import {pagesIn, pdfOf} from '../../support/formats/pdf.ts'
+import {type Book, bindBook, buildStampedCopy, examineBookFiles, type Section} from '#lib/pdf'
+import {wrapPdfText, createPdfKitDocument, measureTextWidth} from '#lib/pdf/typeset.ts'
+import {extractPdfPages, buildTestPdf} from '../../support/formats/pdf.ts'
 import {slow} from '../../support/marks.ts'
 
 const asPdf = (bytes: Uint8Array) => ({kind: 'pdf', bytes: new Uint8Array(bytes)}) as const
 const bookOf = (sections: Section[]): Book => ({title: 'เล่ม', pageWord: 'หน้า', sections, attachments: []})
 const bound = async (sections: Section[], files: Uint8Array[]) =>
-  new Uint8Array(Buffer.concat(await copyOf(await bindBook(bookOf(sections), files), {})))
+  new Uint8Array(Buffer.concat(await buildStampedCopy(await bindBook(bookOf(sections), files), {})))
 
 test('wrapped lines keep all characters in order, fit their width, and never begin with a combining mark', (t) => {
-  const sheet = newSheet()
+  const sheet = createPdfKitDocument()
   const type = {font: 'regular', size: 12} as const
   const word = fc.constantFrom('น้ำท่วม', 'ผู้ว่าราชการจังหวัด', 'ที่', ' ', '\n', '2570', 'x'.repeat(90), 'กี่'.repeat(60))
   fc.assert(
     fc.property(fc.array(word, {maxLength: 30}), (words) => {
       const text = words.join('')
-      const lines = linesOf(sheet, text, type, 200)
+      const lines = wrapPdfText(sheet, text, type, 200)
       t.is(lines.join('').replaceAll(/\s/g, ''), text.replaceAll(/\s/g, ''))
-      for (const line of lines) t.true(widthOf(sheet, line, type) < 205 && !/^\p{M}/u.test(line), line)
+      for (const line of lines) t.true(measureTextWidth(sheet, line, type) < 205 && !/^\p{M}/u.test(line), line)
     }),
     {numRuns: 40},
   )
 })
 
 test('Thai text is extracted from a PDF unchanged, and encrypted or corrupt files are reported as such', async (t) => {
-  const plain = await pdfOf(['คำสั่งเรื่องน้ำท่วม', 'หน้าสอง'])
-  const files = [await pdfOf(['ก'], {userPassword: 'x'}), plain.subarray(0, 300), plain].map(asPdf)
-  t.deepEqual(await examine([...files, {kind: 'picture', bytes: new Uint8Array(plain)}]), [
+  const plain = await buildTestPdf(['คำสั่งเรื่องน้ำท่วม', 'หน้าสอง'])
+  const files = [await buildTestPdf(['ก'], {userPassword: 'x'}), plain.subarray(0, 300), plain].map(asPdf)
+  t.deepEqual(await examineBookFiles([...files, {kind: 'picture', bytes: new Uint8Array(plain)}]), [
     {outcome: 'encrypted'},
     {outcome: 'broken'},
     {outcome: 'pages', pages: 2, text: 'คำสั่งเรื่องน้ำท่วม\fหน้าสอง\f'},
@@ -43,13 +43,13 @@ slow(test)('a PDF that exceeds the memory limit is reported as broken, and the n
   const large = await PDFDocument.create()
   const blanks = large.context.stream(deflateSync(Buffer.alloc(30_000_000, ' ')), {Filter: 'FlateDecode'})
   large.addPage().node.set(PDFName.of('Contents'), large.context.obj(Array(6).fill(large.context.register(blanks))))
-  const files = [await large.save(), await pdfOf(['ก'])].map(asPdf)
-  const found = await examine(files, {mostSilentMs: 600_000, mostMb: 512, mostBufferMb: 80})
+  const files = [await large.save(), await buildTestPdf(['ก'])].map(asPdf)
+  const found = await examineBookFiles(files, {mostSilentMs: 600_000, mostMb: 512, mostBufferMb: 80})
   t.like(found, [{outcome: 'broken'}, {outcome: 'pages'}])
 })
 
 test('a merged page keeps its orientation and visible signature, and loses its scripts, links and embedded files', async (t) => {
-  const source = await PDFDocument.load(await pdfOf(['เนื้อหา']))
+  const source = await PDFDocument.load(await buildTestPdf(['เนื้อหา']))
   const page = source.getPage(0)
   const script = {S: 'JavaScript', JS: PDFString.of('app.alert("left-behind")')}
   const signature = source.getForm().createTextField('signature')
@@ -64,7 +64,7 @@ test('a merged page keeps its orientation and visible signature, and loses its s
 
   const pdf = await bound([{id: 'a', content: {pdf: 0, pages: 1}, footer: ''}], [await source.save()])
   t.is(/left-behind|JavaScript|\/URI|\/Annot\b|EmbeddedFile/.exec(Buffer.from(pdf).toString('latin1'))?.[0], undefined)
-  const [text = ''] = await pagesIn(pdf)
+  const [text = ''] = await extractPdfPages(pdf)
   t.regex(text.replaceAll(/\s/g, ''), /Signedbythegovernor/)
   const {width, height} = (await PDFDocument.load(pdf)).getPage(0).getSize()
   t.true(width > height)
@@ -80,7 +80,7 @@ test('PDF page labels match the printed page numbers, even after an omitted sect
     ],
     [],
   )
-  t.regex((await pagesIn(pdf))[1] ?? '', /หน้า\s42/)
+  t.regex((await extractPdfPages(pdf))[1] ?? '', /หน้า\s42/)
   const viewed = await getDocumentProxy(pdf)
   t.deepEqual(await viewed.getPageLabels(), ['1', '42'])
   t.like(await viewed.getOutline(), [{title: 'ก', items: [{title: 'ข'}]}])

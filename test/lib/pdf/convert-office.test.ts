@@ -5,11 +5,11 @@ import fc from 'fast-check'
 import {getDocumentProxy} from 'unpdf'
 import {allFileKinds, detectFileKind} from '#lib/file-kinds'
 import {convertToPdf, missingOfficeParts} from '#lib/pdf'
-import {readableFormat} from '#lib/pdf/convert-formats.ts'
-import {printableSource} from '#lib/pdf/convert-source.ts'
+import {toLibreOfficeFormat} from '#lib/pdf/convert-formats.ts'
+import {prepareForConversion} from '#lib/pdf/convert-source.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {dayAs, savedAs, slides, trackedWord, wordOf, workbookOf} from '../../support/formats/office.ts'
-import {pagesIn} from '../../support/formats/pdf.ts'
+import {dateCellWithFormat, saveWithLibreOffice, slidesXml, wordWithTrackedChange, buildTestWordFile, buildOneColumnWorkbook} from '../../support/formats/office.ts'
+import {extractPdfPages} from '../../support/formats/pdf.ts'
 import {inLibreOffice} from '../../support/formats/word.ts'
 
 async function converted(bytes: Buffer, extension: string) {
@@ -19,7 +19,7 @@ async function converted(bytes: Buffer, extension: string) {
   return new Uint8Array(pdf)
 }
 const printed = async (bytes: Buffer, extension: string) =>
-  (await pagesIn(await converted(bytes, extension))).map((page) => page.replaceAll(' ', '').trim())
+  (await extractPdfPages(await converted(bytes, extension))).map((page) => page.replaceAll(' ', '').trim())
 
 inLibreOffice(test)('a workbook converted to PDF shows Thai dates and cached formula results, and omits hidden sheets', async (t) => {
   t.timeout(240_000)
@@ -35,8 +35,8 @@ inLibreOffice(test)('a workbook converted to PDF shows Thai dates and cached for
     '[$-en-US]d mmm yyyy': '3Jan2027',
     '[Blue]#,##0 "bbl"': '46,390bbl',
   }
-  const cells = [dayAs('[$-x-sysdate]dddd, mmmm dd, yyyy'), {...dayAs('d/m/yyyy'), f: 'TODAY()'}]
-  const pages = await printed(workbookOf([...cells, ...Object.keys(days).map(dayAs)]), 'xlsx')
+  const cells = [dateCellWithFormat('[$-x-sysdate]dddd, mmmm dd, yyyy'), {...dateCellWithFormat('d/m/yyyy'), f: 'TODAY()'}]
+  const pages = await printed(buildOneColumnWorkbook([...cells, ...Object.keys(days).map(dateCellWithFormat)]), 'xlsx')
   const expected = ['วันอาทิตย์ที่3มกราคมพ.ศ.2570', '3/1/2027', ...Object.values(days)]
   t.deepEqual(pages.join().split('\n').sort(), expected.sort())
 })
@@ -47,7 +47,7 @@ inLibreOffice(test)('text in TH Sarabun keeps its width and line spacing when co
   const text = 'รายงานผลการตรวจสอบภายใน ของกองกลาง'
   const line = (font: string) => new TextRun({text, font, size: 32, break: 1})
   const page = (font: string) => new Paragraph({children: [line(font), line(font)], pageBreakBefore: true})
-  const pdf = await getDocumentProxy(await converted(await wordOf(...Object.keys(lineHeights).map(page)), 'docx'))
+  const pdf = await getDocumentProxy(await converted(await buildTestWordFile(...Object.keys(lineHeights).map(page)), 'docx'))
   for (const [at, height] of Object.values(lineHeights).entries()) {
     const {items} = await (await pdf.getPage(at + 1)).getTextContent()
     const runs = items.flatMap((item) => ('str' in item && item.str ? item : []))
@@ -64,26 +64,26 @@ inLibreOffice(test)('slides, WebP images and legacy Office files are converted t
   const folder = tempFolder(t)
   t.deepEqual(await missingOfficeParts('soffice'), [])
   for (const kind of ['pptx', 'ppt'])
-    t.deepEqual(await printed(savedAs(folder, slides, 'fodp', kind), kind), ['First', 'Last'])
-  t.deepEqual(await printed(savedAs(folder, slides, 'fodp', 'webp'), 'webp'), [''])
-  t.deepEqual(await printed(savedAs(folder, await wordOf(new Paragraph('รายงาน')), 'docx', 'doc'), 'doc'), ['รายงาน'])
-  t.deepEqual(await printed(workbookOf([dayAs('[$-107041E]d/m/yyyy')], 40, 'xls'), 'xls'), ['3/1/2570'])
+    t.deepEqual(await printed(saveWithLibreOffice(folder, slidesXml, 'fodp', kind), kind), ['First', 'Last'])
+  t.deepEqual(await printed(saveWithLibreOffice(folder, slidesXml, 'fodp', 'webp'), 'webp'), [''])
+  t.deepEqual(await printed(saveWithLibreOffice(folder, await buildTestWordFile(new Paragraph('รายงาน')), 'docx', 'doc'), 'doc'), ['รายงาน'])
+  t.deepEqual(await printed(buildOneColumnWorkbook([dateCellWithFormat('[$-107041E]d/m/yyyy')], 40, 'xls'), 'xls'), ['3/1/2570'])
   for (const kind of ['doc', 'webp']) t.is(await convertToPdf('soffice', Buffer.from('mere text'), kind), 'failed')
 })
 
 test('a file with tracked changes, or with a number format that cannot be rewritten, is not converted', async (t) => {
-  t.is(await printableSource(await trackedWord(), 'docx'), null)
-  t.truthy(await printableSource(await wordOf(new Paragraph('ก')), 'docx'))
-  t.is(await printableSource(workbookOf([dayAs('[$-ja-JP]d mmm')]), 'xlsx'), null)
-  t.is(await printableSource(workbookOf([dayAs('d/m/bb')], 40, 'xls'), 'xls'), null)
-  t.truthy(await printableSource(workbookOf([dayAs('d/m/yy')], 40, 'xls'), 'xls'))
+  t.is(await prepareForConversion(await wordWithTrackedChange(), 'docx'), null)
+  t.truthy(await prepareForConversion(await buildTestWordFile(new Paragraph('ก')), 'docx'))
+  t.is(await prepareForConversion(buildOneColumnWorkbook([dateCellWithFormat('[$-ja-JP]d mmm')]), 'xlsx'), null)
+  t.is(await prepareForConversion(buildOneColumnWorkbook([dateCellWithFormat('d/m/bb')], 40, 'xls'), 'xls'), null)
+  t.truthy(await prepareForConversion(buildOneColumnWorkbook([dateCellWithFormat('d/m/yy')], 40, 'xls'), 'xls'))
 })
 
 test('rewriting a number format is idempotent and keeps its quoted text', (t) => {
   const piece = fc.constantFrom('[$-th-TH,107]', '[Black]', 'bb', 'ปป', 'd', '/', ';', '\\b', '"bb;ปป"', ' ')
   const property = fc.property(fc.array(piece), (pieces) => {
-    const mended = readableFormat(pieces.join('')) ?? '?'
-    return readableFormat(mended) === mended && mended.includes('"bb;ปป"') === pieces.includes('"bb;ปป"')
+    const mended = toLibreOfficeFormat(pieces.join('')) ?? '?'
+    return toLibreOfficeFormat(mended) === mended && mended.includes('"bb;ปป"') === pieces.includes('"bb;ปป"')
   })
   t.notThrows(() => fc.assert(property, {seed: 1}))
 })
@@ -114,10 +114,10 @@ inLibreOffice(test)(
     t.timeout(240_000)
     const box = (char: string) => new SymbolRun({char, symbolfont: 'Wingdings 2'})
     const fields = [new SimpleField('DATE \\@ "d/M/bbbb"', '3/12/2569'), new SimpleField(' FILENAME ', 'memo.docx')]
-    const file = await wordOf(new Paragraph({children: [...fields, box('F052'), box('F0A3')]}))
+    const file = await buildTestWordFile(new Paragraph({children: [...fields, box('F052'), box('F0A3')]}))
     t.deepEqual(await printed(file, 'docx'), ['3/12/2569memo.docx☑☐'])
-    t.is(await printableSource(savedAs(tempFolder(t), file, 'docx', 'doc'), 'doc'), null)
+    t.is(await prepareForConversion(saveWithLibreOffice(tempFolder(t), file, 'docx', 'doc'), 'doc'), null)
     const equation = new Paragraph({children: [new Equation({children: [new MathRun('1+1')]})]})
-    t.is(await printableSource(await wordOf(equation), 'docx'), null)
+    t.is(await prepareForConversion(await buildTestWordFile(equation), 'docx'), null)
   },
 )

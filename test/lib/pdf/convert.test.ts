@@ -13,24 +13,24 @@ import {tempFolder} from '../../support/folder.ts'
 import {
   addRelationship,
   contentXml,
-  editParts,
-  embeddedWidth,
+  editZipParts,
+  embeddedPictureWidth,
   filesWithLinkedPicture,
-  frame,
-  image,
+  odfFrame,
+  odfImage,
   odfXml,
-  openDocument,
-  paragraph,
-  sheet,
+  buildOdfFile,
+  odfParagraph,
+  odfSheet,
   squarePicture,
-  svgWith,
+  svgWithLinkedImage,
   textWithBackground,
   wordWithPicture,
 } from '../../support/formats/linked-files.ts'
-import {savedAs} from '../../support/formats/office.ts'
-import {pagesIn} from '../../support/formats/pdf.ts'
+import {saveWithLibreOffice} from '../../support/formats/office.ts'
+import {extractPdfPages} from '../../support/formats/pdf.ts'
 import {inLibreOffice} from '../../support/formats/word.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const linkedWidth = 37
 const hasPicture = (pdf: Buffer | string, width: number) =>
@@ -78,22 +78,22 @@ async function linkTargets(t: ExecutionContext) {
 }
 
 const textIn = async (pdf: Buffer | string) =>
-  typeof pdf === 'string' ? pdf : (await pagesIn(new Uint8Array(pdf))).join()
+  typeof pdf === 'string' ? pdf : (await extractPdfPages(new Uint8Array(pdf))).join()
 
 /**
  * Builds a text document, a workbook and a presentation that contain `frames`, each in its legacy and its current
  * Microsoft format.
  */
 async function inMicrosoftFormats(folder: string, frames: string, options = {}): Promise<Record<string, Buffer>> {
-  const slide = `<draw:page>${frames}${frame(`<draw:text-box>${paragraph()}</draw:text-box>`)}</draw:page>`
+  const slide = `<draw:page>${frames}${odfFrame(`<draw:text-box>${odfParagraph()}</draw:text-box>`)}</draw:page>`
   const originals = [
-    ['odt', 'doc', await openDocument('text', paragraph(frames), options)],
-    ['ods', 'xls', await openDocument('spreadsheet', sheet(frames), options)],
-    ['odp', 'ppt', await openDocument('presentation', slide, options)],
+    ['odt', 'doc', await buildOdfFile('text', odfParagraph(frames), options)],
+    ['ods', 'xls', await buildOdfFile('spreadsheet', odfSheet(frames), options)],
+    ['odp', 'ppt', await buildOdfFile('presentation', slide, options)],
   ] as const
   return Object.fromEntries(
     originals.flatMap(([from, old, file]) =>
-      [old, `${old}x`].map((to) => [`file.${to}`, savedAs(folder, file, from, to)]),
+      [old, `${old}x`].map((to) => [`file.${to}`, saveWithLibreOffice(folder, file, from, to)]),
     ),
   )
 }
@@ -108,8 +108,8 @@ inLibreOffice(test)('conversion does not fetch a linked picture from the disk or
 inLibreOffice(test)('a linked picture is not read in any Microsoft format', async (t) => {
   const {folder, picture, convert} = await linkTargets(t)
   // LibreOffice would save a copy of the picture, so the copy is made to differ from the picture that is linked.
-  writeFileSync(new URL(picture), squarePicture(embeddedWidth))
-  const files = await inMicrosoftFormats(folder, image(picture))
+  writeFileSync(new URL(picture), squarePicture(embeddedPictureWidth))
+  const files = await inMicrosoftFormats(folder, odfImage(picture))
   writeFileSync(new URL(picture), squarePicture(linkedWidth))
   for (const [name, file] of Object.entries(files))
     t.regex(await textIn(await convert(name, file)), /^linked$|Own words/, name)
@@ -117,9 +117,9 @@ inLibreOffice(test)('a linked picture is not read in any Microsoft format', asyn
 
 inLibreOffice(test)('conversion does not follow a link inside an embedded document', async (t) => {
   const {folder, picture, convert} = await linkTargets(t)
-  const parts = {'Object 1/content.xml': contentXml('spreadsheet', sheet(image(picture)))}
-  const object = frame('<draw:object xlink:href="./Object 1"/>')
-  writeFileSync(new URL(picture), squarePicture(embeddedWidth))
+  const parts = {'Object 1/content.xml': contentXml('spreadsheet', odfSheet(odfImage(picture)))}
+  const object = odfFrame('<draw:object xlink:href="./Object 1"/>')
+  writeFileSync(new URL(picture), squarePicture(embeddedPictureWidth))
   const files = await inMicrosoftFormats(folder, object, {parts, objectKind: 'spreadsheet'})
   for (const [name, file] of Object.entries(files)) t.regex(await textIn(await convert(name, file)), /Own words/, name)
 })
@@ -128,7 +128,7 @@ inLibreOffice(test)('a file whose content does not match its extension is not co
   const {picture, convert} = await linkTargets(t)
   const files = {
     'rtf.ppt': Buffer.from(`{\\rtf1 {\\field{\\*\\fldinst INCLUDEPICTURE "${picture}" \\\\d}{\\fldrslt x}}}`),
-    'svg.webp': Buffer.from(svgWith(picture)),
+    'svg.webp': Buffer.from(svgWithLinkedImage(picture)),
     'odt.pptx': await textWithBackground(picture),
   }
   for (const [name, file] of Object.entries(files)) t.is(typeof (await convert(name, file)), 'string', name)
@@ -138,11 +138,11 @@ inLibreOffice(test)('an INCLUDEPICTURE field in a .doc shows its saved picture',
   const {folder, url, convert} = await linkTargets(t)
   // A hyperlink field is saved, and then its text and its type are overwritten.
   const placeholder = `${url}${'a'.repeat(90)}`
-  const text = await openDocument(
+  const text = await buildOdfFile(
     'text',
-    paragraph(`<text:a xlink:href="${placeholder}">a${image('Pictures/own.png')}b</text:a>`),
+    odfParagraph(`<text:a xlink:href="${placeholder}">a${odfImage('Pictures/own.png')}b</text:a>`),
   )
-  const container = CFB.read(savedAs(folder, text, 'odt', 'doc'), {type: 'buffer'})
+  const container = CFB.read(saveWithLibreOffice(folder, text, 'odt', 'doc'), {type: 'buffer'})
   const document: Buffer = CFB.find(container, 'WordDocument').content
   const table: Buffer = CFB.find(container, '1Table').content
   const oldCode = `HYPERLINK "${placeholder}"`
@@ -152,20 +152,20 @@ inLibreOffice(test)('an INCLUDEPICTURE field in a .doc shows its saved picture',
     'utf16le',
   )
   table.write('1343', table.indexOf('1358', document.readUInt32LE(0x11a), 'hex'), 'hex')
-  t.true(hasPicture(await convert('field.doc', CFB.write(container, {type: 'buffer'})), embeddedWidth))
+  t.true(hasPicture(await convert('field.doc', CFB.write(container, {type: 'buffer'})), embeddedPictureWidth))
 })
 
 inLibreOffice(test)('linked sections, include fields and formulas read no external file or URL during conversion', async (t) => {
   const {folder, picture, table, url, convert} = await linkTargets(t)
   const sections = [table, url].map(
     (address, at) =>
-      `<text:section text:name="s${at}"><text:section-source xlink:href="${address}"/>${paragraph()}</text:section>`,
+      `<text:section text:name="s${at}"><text:section-source xlink:href="${address}"/>${odfParagraph()}</text:section>`,
   )
-  t.regex(await textIn(await convert('section.odt', await openDocument('text', sections.join('')))), /Own words/)
+  t.regex(await textIn(await convert('section.odt', await buildOdfFile('text', sections.join('')))), /Own words/)
   const fields = [`INCLUDEPICTURE "${picture}" \\d`, `INCLUDETEXT "${table}"`].map(
     (code) => `<w:fldSimple w:instr='${code}'><w:r><w:t>Saved</w:t></w:r></w:fldSimple>`,
   )
-  const word = await editParts(await wordWithPicture(), {
+  const word = await editZipParts(await wordWithPicture(), {
     'word/document.xml': (xml) => xml.replace('</w:p>', `${fields.join('')}$&`),
   })
   t.regex(await textIn(await convert('fields.docx', word)), /Own words/)
@@ -175,11 +175,11 @@ inLibreOffice(test)('linked sections, include fields and formulas read no extern
     `COM.MICROSOFT.WEBSERVICE("${table}")`,
     `DDE("soffice";"${table}";"A1")`,
   ]
-  const sheets = formulas.map((formula) => sheet('', `table:formula="of:=${formula.replaceAll('"', '&quot;')}"`))
-  const workbook = await openDocument('spreadsheet', sheets.join(''))
+  const sheets = formulas.map((formula) => odfSheet('', `table:formula="of:=${formula.replaceAll('"', '&quot;')}"`))
+  const workbook = await buildOdfFile('spreadsheet', sheets.join(''))
   t.true(Buffer.isBuffer(await convert('formulas.ods', workbook)))
   for (const to of ['xls', 'xlsx'])
-    t.true(Buffer.isBuffer(await convert(`formulas.${to}`, savedAs(folder, workbook, 'ods', to))))
+    t.true(Buffer.isBuffer(await convert(`formulas.${to}`, saveWithLibreOffice(folder, workbook, 'ods', to))))
 })
 
 inLibreOffice(test)(
@@ -193,14 +193,14 @@ inLibreOffice(test)(
       'meta.xml': odfXml('office:document-meta', `<office:meta><meta:template xlink:href="${table}"/></office:meta>`),
     }
     const options = {parts, objectKind: 'chart'}
-    const hyperlink = frame(
+    const hyperlink = odfFrame(
       `<draw:text-box><text:p><text:a xlink:href="${url}">Website</text:a></text:p></draw:text-box>`,
     )
-    const frames = image('Pictures/own.png') + frame('<draw:object xlink:href="./Object 1"/>') + hyperlink
+    const frames = odfImage('Pictures/own.png') + odfFrame('<draw:object xlink:href="./Object 1"/>') + hyperlink
     const files = await inMicrosoftFormats(folder, frames, options)
-    files['file.odt'] = savedAs(folder, await openDocument('text', paragraph(frames), options), 'ott', 'odt')
-    files['file.ods'] = await openDocument('spreadsheet', sheet(frames), options)
-    files['file.docx'] = await editParts(files['file.docx']!, {
+    files['file.odt'] = saveWithLibreOffice(folder, await buildOdfFile('text', odfParagraph(frames), options), 'ott', 'odt')
+    files['file.ods'] = await buildOdfFile('spreadsheet', odfSheet(frames), options)
+    files['file.docx'] = await editZipParts(files['file.docx']!, {
       'word/settings.xml': (xml) =>
         xml.replace(
           '</w:settings>',
@@ -214,7 +214,7 @@ inLibreOffice(test)(
       for (const expected of [/Own words/, /Website/]) t.regex(text, expected, name)
       // In a .doc, LibreOffice saves the chart's preview as a bitmap, 6 cm wide at 96 dpi.
       t.true(text.includes('Budget') || hasPicture(pdf, 227), name)
-      t.true(hasPicture(pdf, embeddedWidth), name)
+      t.true(hasPicture(pdf, embeddedPictureWidth), name)
     }
   },
 )
@@ -242,5 +242,5 @@ inLibreOffice(test)('Mukda’s LibreOffice profile alone prevents a URL request 
 })
 
 test('without LibreOffice nothing is converted', async (t) => {
-  t.is(await convertToPdf('no-such-libreoffice', samples.xlsx, 'xlsx'), 'missing')
+  t.is(await convertToPdf('no-such-libreoffice', sampleFileBytes.xlsx, 'xlsx'), 'missing')
 })

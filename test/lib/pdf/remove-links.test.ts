@@ -8,10 +8,10 @@ import {unzipParts} from '#lib/pdf/zip-parts.ts'
 import {
   addRelationship,
   compoundFile,
-  editParts,
+  editZipParts,
   embeddedPicture,
   filesWithLinkedPicture,
-  svgWith,
+  svgWithLinkedImage,
   textWithBackground,
   textWithPicture,
   wordWithPicture,
@@ -37,7 +37,7 @@ test('a file that needs a linked picture is refused, wherever the link is', asyn
   for (const [name, file] of Object.entries(await filesWithLinkedPicture(address)))
     t.is(await outcome(file, name.split('.')[1]), 'linked', name)
   t.is(
-    await outcome(textWithPicture(svgWith(`data:image/png;base64,${embeddedPicture.toString('base64')}`))),
+    await outcome(textWithPicture(svgWithLinkedImage(`data:image/png;base64,${embeddedPicture.toString('base64')}`))),
     'accepted',
   )
 })
@@ -94,7 +94,7 @@ test('XML that could hide a link is refused', async (t) => {
 test('a linked picture with a saved copy loses its link, and an embedded document is kept only if it can be cleaned', async (t) => {
   const ordinary = await textWithBackground('Pictures/own.png')
   const inner = await textWithBackground(address)
-  const file = await editParts(await wordWithPicture(), {
+  const file = await editZipParts(await wordWithPicture(), {
     'word/document.xml': (xml) => xml.replace('r:embed', 'r:link="added" r:embed'),
     'word/_rels/document.xml.rels': addRelationship('image', address),
     zip: () => inner,
@@ -111,7 +111,7 @@ test('a linked picture with a saved copy loses its link, and an embedded documen
 
 test('a file whose content does not match its extension is rejected', async (t) => {
   for (const extension of ['doc', 'xls', 'ppt', 'docx', 'xlsx', 'pptx', 'odt', 'ods', 'webp'])
-    for (const text of ['{\\rtf1 text}', '<html></html>', svgWith(address)])
+    for (const text of ['{\\rtf1 text}', '<html></html>', svgWithLinkedImage(address)])
       t.is(await outcome(Buffer.from(text), extension), 'failed')
 })
 
@@ -139,7 +139,7 @@ test('SVG with a link is found among the pictures of an old Office file, also wh
       gzipSync(picture),
       Buffer.concat([words(0x3d40, 0xf01a, 50, 0), Buffer.alloc(50), deflateSync(picture)]),
     ].map((form) => compoundFile({Pictures: Buffer.concat([embeddedPicture, form, embeddedPicture])}))
-  for (const file of forms(Buffer.from(svgWith(address)))) t.is(await outcome(file, 'ppt'), 'linked')
+  for (const file of forms(Buffer.from(svgWithLinkedImage(address)))) t.is(await outcome(file, 'ppt'), 'linked')
   for (const file of forms(embeddedPicture)) t.is(await outcome(file, 'ppt'), 'accepted')
 })
 

@@ -2,9 +2,9 @@ import test from 'ava'
 import fc from 'fast-check'
 import {addDays, formatDay, formatInstant, formatMonth, readThaiDate, thaiDigits} from '#thai'
 import {anyDay} from './days.ts'
-import {problemOf, said} from './said.ts'
+import {getParseError, translateToBothLanguages} from './said.ts'
 
-const keyOf = (text: string) => problemOf(readThaiDate(text))?.key
+const keyOf = (text: string) => getParseError(readThaiDate(text))?.key
 
 test('a date is parsed from all the common Thai formats', (t) => {
   const written = [
@@ -38,26 +38,26 @@ test('a year from 2401 to 2643 is Buddhist Era, a year from 1900 to 2100 is Chri
 })
 
 test('a two-digit year is rejected as ambiguous, and the error shows both possible dates', (t) => {
-  t.deepEqual(problemOf(readThaiDate('5/3/31')), {
+  t.deepEqual(getParseError(readThaiDate('5/3/31')), {
     key: 'date.twoDigitYearReadings',
     values: {year: '31', buddhist: '1988-03-05', christian: '2031-03-05'},
   })
-  t.deepEqual(problemOf(readThaiDate('5 มี.ค. 98'))?.values, {
+  t.deepEqual(getParseError(readThaiDate('5 มี.ค. 98'))?.values, {
     year: '98',
     buddhist: '1955-03-05',
     christian: '1998-03-05',
   })
   for (const text of ['5 มี.ค. พ.ศ. 31', '5/3/5', '๕/๓/๓๑']) t.is(keyOf(text), 'date.twoDigitYearReadings', text)
   t.is(keyOf('29/2/31'), 'date.twoDigitYear')
-  const labels = said(problemOf(readThaiDate('5/3/31'))!)
+  const labels = translateToBothLanguages(getParseError(readThaiDate('5/3/31'))!)
   t.regex(labels.th, /5 มีนาคม พ\.ศ\. 2531.*5 มีนาคม พ\.ศ\. 2574/)
   t.regex(labels.en, /5 March 1988.*5 March 2031/)
 })
 
 test('a date that does not exist is rejected with an error that names the date', (t) => {
-  t.regex(said(problemOf(readThaiDate('31 เมษายน 2531'))!).th, /31 เมษายน/)
-  t.regex(said(problemOf(readThaiDate('31/4/2531'))!).en, /31 April/)
-  t.regex(said(problemOf(readThaiDate('29/2/2530'))!).th, /29 กุมภาพันธ์.*2530/)
+  t.regex(translateToBothLanguages(getParseError(readThaiDate('31 เมษายน 2531'))!).th, /31 เมษายน/)
+  t.regex(translateToBothLanguages(getParseError(readThaiDate('31/4/2531'))!).en, /31 April/)
+  t.regex(translateToBothLanguages(getParseError(readThaiDate('29/2/2530'))!).th, /29 กุมภาพันธ์.*2530/)
   for (const [month, key] of [2, 4, 6, 9, 11].map((month) => [month, `date.noSuchDayIn.${month}`] as const)) {
     t.is(keyOf(`31/${month}/2531`), key)
     t.is(keyOf(`31/${month}/31`), key)
@@ -82,14 +82,14 @@ test('text that is not clearly a date is rejected with a specific reason', (t) =
   for (const [reason, texts] of Object.entries(refused)) {
     for (const text of texts) {
       t.is(keyOf(text), `date.${reason}`, text)
-      t.notThrows(() => said(problemOf(readThaiDate(text))!), text)
+      t.notThrows(() => translateToBothLanguages(getParseError(readThaiDate(text))!), text)
     }
   }
 })
 
 test('every date error has a message in both languages', (t) => {
   for (const text of ['5/13/2531', '32/1/2531', '5/3/31', '29/2/31', '29/2/2530', '5/3/2300', '5 มี.ค. พ.ศ. 1988'])
-    t.notThrows(() => said(problemOf(readThaiDate(text))!), text)
+    t.notThrows(() => translateToBothLanguages(getParseError(readThaiDate(text))!), text)
 })
 
 test('the date parser never throws, and every date that it accepts can be formatted and parsed again', (t) => {
@@ -98,7 +98,7 @@ test('the date parser never throws, and every date that it accepts can be format
     fc.property(fc.oneof(fc.string({unit: piece}), fc.string({unit: 'binary'})), (text) => {
       const read = readThaiDate(text)
       if (read.ok) t.deepEqual(readThaiDate(formatDay(read.day, 'th', 'numeric')), read)
-      else t.notThrows(() => said(read.problem), text)
+      else t.notThrows(() => translateToBothLanguages(read.problem), text)
     }),
     {numRuns: 2000},
   )
@@ -161,5 +161,5 @@ test('the month names agree with those of the locale data', (t) => {
 test('an ISO timestamp may have a leap day in a Buddhist Era year, and any number of fractional digits', (t) => {
   for (const text of ['2531-02-29T03:00Z', '1988-02-29T23:59:59.9999999999+07:00'])
     t.deepEqual(readThaiDate(text), {ok: true, day: '1988-02-29'})
-  t.deepEqual(problemOf(readThaiDate('2531-02-28T17:00Z'))?.values, {written: '1988-02-28', there: '1988-02-29'})
+  t.deepEqual(getParseError(readThaiDate('2531-02-28T17:00Z'))?.values, {written: '1988-02-28', there: '1988-02-29'})
 })

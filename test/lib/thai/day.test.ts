@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {addDays, addMonths, addYears, bangkokDay, bangkokMinute, daysBetween, isDay, weekdayOf} from '#thai'
+import {addDays, addMonths, addYears, bangkokDay, bangkokDateTime, daysBetween, isDay, weekdayOf} from '#thai'
 import {anyDay} from './days.ts'
 
 const plain = (day: string) => Temporal.PlainDate.from(day)
@@ -48,8 +48,8 @@ test('the date changes at midnight in Bangkok, whatever the server’s time zone
   t.is(bangkokDay('2026-12-31T20:00:00Z'), '2027-01-01')
   t.is(bangkokDay('2026-10-01T00:30:00+07:00'), '2026-10-01')
   t.is(bangkokDay('2026-09-30T13:30:00-04:00'), '2026-10-01')
-  t.is(bangkokMinute('2026-11-23T07:05:59.000Z'), '2026-11-23T14:05')
-  t.is(bangkokMinute('2026-11-23T17:05:00.000Z'), '2026-11-24T00:05')
+  t.is(bangkokDateTime('2026-11-23T07:05:59.000Z'), '2026-11-23T14:05')
+  t.is(bangkokDateTime('2026-11-23T17:05:00.000Z'), '2026-11-24T00:05')
 })
 
 test('an instant without a zone is refused rather than read in the zone of the server', (t) => {
@@ -61,7 +61,7 @@ test('any timestamp converts to the same Bangkok date and time as with Temporal'
     fc.property(fc.date({min: new Date('1950-01-01'), max: new Date('2100-01-01'), noInvalidDate: true}), (date) => {
       const there = Temporal.Instant.from(date.toISOString()).toZonedDateTimeISO('+07:00')
       t.is(bangkokDay(date.toISOString()), there.toPlainDate().toString())
-      t.is(bangkokMinute(date.toISOString()), there.toPlainDateTime().toString({smallestUnit: 'minute'}))
+      t.is(bangkokDateTime(date.toISOString()), there.toPlainDateTime().toString({smallestUnit: 'minute'}))
     }),
   )
 })

@@ -1,9 +1,9 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {addDays, addWorkingDays, calendarOf, daysBetween, isWorkingDay, shippedCalendar, weekdayOf} from '#thai'
+import {addDays, addWorkingDays, buildHolidayCalendar, daysBetween, isWorkingDay, shippedCalendar, weekdayOf} from '#thai'
 
 const calendar = shippedCalendar()
-const empty = calendarOf([], [2026, 2027])
+const empty = buildHolidayCalendar([], [2026, 2027])
 const dayOfTable = fc.integer({min: 0, max: 364 + 250}).map((count) => addDays('2026-01-01', count))
 
 test('weekends and holidays are not working days, but Labour Day is a working day for government offices', (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {isDay, shippedCalendar, shippedHolidays, shippedYears, weekdayOf} from '#thai'
+import {isDay, shippedCalendar, shippedHolidays, shippedHolidayYears, weekdayOf} from '#thai'
 
 const holidays = shippedHolidays()
 const ofYear = (year: number) => holidays.filter(({day}) => day.startsWith(String(year))).map(({day}) => day.slice(5))
@@ -38,7 +38,7 @@ test('the substitution days for holidays on a weekend all fall on weekdays', (t)
 })
 
 test('the shipped calendar covers the years it has a table for and no other', (t) => {
-  t.deepEqual(shippedYears(), [2026, 2027])
+  t.deepEqual(shippedHolidayYears(), [2026, 2027])
   const calendar = shippedCalendar()
   t.true(calendar.covers('2026-01-01'))
   t.true(calendar.covers('2027-12-31'))

@@ -1,10 +1,10 @@
 import test from 'ava'
 import fc from 'fast-check'
-import type {Person} from '#lib/thai/mentions.ts'
-import {mentionsOf, thaiDigits, withoutMentions} from '#thai'
+import type {PersonIdentifiers} from '#lib/thai/mentions.ts'
+import {findPersonMentions, thaiDigits, redactMentions} from '#thai'
 
 const nobody = {name: null, address: null, phone: null, email: null}
-const found = (text: string, person: Partial<Person>) => mentionsOf(text, {...nobody, ...person}).length > 0
+const found = (text: string, person: Partial<PersonIdentifiers>) => findPersonMentions(text, {...nobody, ...person}).length > 0
 
 test('a first name or surname is detected as a mention when its context shows that it is a name', (t) => {
   const name = 'นางบัวลา ผาสุข'
@@ -51,8 +51,8 @@ test('a person’s phone number is found and redacted in any format', (t) => {
     (number, between, first, isThai) => {
       const typed = first + [...number].map((digit, at) => (at === 0 ? '' : between[at]) + digit).join('')
       const text = `โทร ${isThai ? thaiDigits(typed) : typed} ได้`
-      const mentions = mentionsOf(text, {...nobody, phone: `042-611-000, 0${number}`})
-      return withoutMentions(text, mentions) === 'โทร [ปกปิด] ได้'
+      const mentions = findPersonMentions(text, {...nobody, phone: `042-611-000, 0${number}`})
+      return redactMentions(text, mentions) === 'โทร [ปกปิด] ได้'
     },
   )
   t.notThrows(() => fc.assert(written, {seed: 1, numRuns: 100}))
@@ -61,7 +61,7 @@ test('a person’s phone number is found and redacted in any format', (t) => {
 test('searching for mentions never throws, whatever characters the name, address or phone number contains', (t) => {
   const typed = fc.string({unit: fc.constantFrom(...'นาย ก.1๒/-([\\*+$\n')})
   const any = fc.property(typed, typed, typed, typed, (text, name, address, phone) =>
-    mentionsOf(text + name + address, {name, address, phone, email: name}).every(({start, end}) => start < end),
+    findPersonMentions(text + name + address, {name, address, phone, email: name}).every(({start, end}) => start < end),
   )
   t.notThrows(() => fc.assert(any, {seed: 1, numRuns: 200}))
 })

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {formatBaht, readBaht, thaiDigits} from '#thai'
-import {problemOf, said} from './said.ts'
+import {getParseError, translateToBothLanguages} from './said.ts'
 
 test('a baht amount in any common format is parsed into satang', (t) => {
   const written = {
@@ -49,8 +49,8 @@ test('an invalid or ambiguous amount is rejected with a specific reason', (t) =>
     tooLarge: ['1234567890123'],
   }
   for (const [reason, texts] of Object.entries(refused)) {
-    for (const text of texts) t.is(problemOf(readBaht(text))?.key, `money.${reason}`, text)
-    const labels = said({key: `money.${reason}`})
+    for (const text of texts) t.is(getParseError(readBaht(text))?.key, `money.${reason}`, text)
+    const labels = translateToBothLanguages({key: `money.${reason}`})
     t.not(labels.th, labels.en)
   }
 })

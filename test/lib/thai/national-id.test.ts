@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {formatNationalId, isNationalId, maskNationalId, readNationalId, thaiDigits} from '#thai'
-import {problemOf, said} from './said.ts'
+import {getParseError, translateToBothLanguages} from './said.ts'
 
 const valid = '1234567890121'
 const anyId = fc
@@ -32,13 +32,13 @@ test('a national ID number is parsed with dashes, spaces or Thai digits', (t) =>
 })
 
 test('an invalid national ID number is rejected, and the error does not contain the number', (t) => {
-  t.deepEqual(problemOf(readNationalId('')), {key: 'person.nationalId.missing'})
-  t.deepEqual(problemOf(readNationalId('ไม่มี')), {key: 'person.nationalId.notDigits'})
-  t.deepEqual(problemOf(readNationalId('1.23457E+12')), {key: 'person.nationalId.notDigits'})
-  t.deepEqual(problemOf(readNationalId('123456789012')), {key: 'person.nationalId.length', values: {digits: 12}})
-  t.deepEqual(problemOf(readNationalId('1234567890123')), {key: 'person.nationalId.checkDigit'})
+  t.deepEqual(getParseError(readNationalId('')), {key: 'person.nationalId.missing'})
+  t.deepEqual(getParseError(readNationalId('ไม่มี')), {key: 'person.nationalId.notDigits'})
+  t.deepEqual(getParseError(readNationalId('1.23457E+12')), {key: 'person.nationalId.notDigits'})
+  t.deepEqual(getParseError(readNationalId('123456789012')), {key: 'person.nationalId.length', values: {digits: 12}})
+  t.deepEqual(getParseError(readNationalId('1234567890123')), {key: 'person.nationalId.checkDigit'})
   for (const text of ['', 'ไม่มี', '123456789012', '1234567890123'])
-    t.notThrows(() => said(problemOf(readNationalId(text))!), text)
+    t.notThrows(() => translateToBothLanguages(getParseError(readNationalId(text))!), text)
 })
 
 test('a national ID number is formatted as on the ID card, or masked except for its last three digits', (t) => {

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {readsTheSame} from '#services/approvals/decision.ts'
-import {missingLines} from '#services/approvals/differences.ts'
+import {hasEquivalentText} from '#services/approvals/decision.ts'
+import {findMissingLines} from '#services/approvals/differences.ts'
 import type {DocumentBlock} from '#services/documents'
 import {
   cleanLines,
@@ -11,7 +11,7 @@ import {
   printableText,
   searchText,
   typedBlocks,
-  writingsOf,
+  listSpellingVariants,
 } from '#thai'
 
 const seeded = {numRuns: 300, seed: 11}
@@ -47,7 +47,7 @@ test('every text cleaner replaces the private-use glyphs of legacy Thai fonts wi
 
 test('a search also tries the private-use spelling of text that was pasted from an old PDF', (t) => {
   for (const stored of ['ผู\uf70bว\uf70aา', 'เป\uf712นที่', 'ฝ\uf710\uf713งน้ำ', 'ฝ\uf705าย'])
-    t.true(writingsOf(cleanText(stored)).includes(stored), stored)
+    t.true(listSpellingVariants(cleanText(stored)).includes(stored), stored)
 })
 
 test('pasted ticked and empty checkboxes become distinct markers of one list', (t) => {
@@ -106,14 +106,14 @@ test('an approval request that was stored with misaligned columns counts as chan
     {kind: 'table', head: cells('รายการ||งบประมาณ|เบิกจ่าย'), rows: [cells('ค่าวิทยากร|80,000|45,000|')]},
   ])
   const typed = (text: string) => request(typedBlocks(text))
-  t.deepEqual(missingLines(frozen.document, typedBlocks(aligned)), [])
-  t.is(missingLines(frozen.document, typedBlocks(aligned.replace('45', '46'))).length, 1)
-  t.true(readsTheSame(frozen, typed(aligned)))
-  t.true(readsTheSame(request([{kind: 'text', text: 'ก 5'}]), typed('\tก\t\t5')))
+  t.deepEqual(findMissingLines(frozen.document, typedBlocks(aligned)), [])
+  t.is(findMissingLines(frozen.document, typedBlocks(aligned.replace('45', '46'))).length, 1)
+  t.true(hasEquivalentText(frozen, typed(aligned)))
+  t.true(hasEquivalentText(request([{kind: 'text', text: 'ก 5'}]), typed('\tก\t\t5')))
   const lines = request(['รายการ รับ จ่าย', 'ก 100', 'ข 50'].map((text) => ({kind: 'text', text})))
-  t.true(readsTheSame(lines, typed('รายการ\tรับ\tจ่าย\nก\t100\nข\t\t50')))
-  t.false(readsTheSame(frozen, typed(aligned.replace('45', '46'))))
-  t.false(readsTheSame(typed('ก\tรับ\tจ่าย\nข\t5\t'), typed('ก\tรับ\tจ่าย\nข\t\t5')))
+  t.true(hasEquivalentText(lines, typed('รายการ\tรับ\tจ่าย\nก\t100\nข\t\t50')))
+  t.false(hasEquivalentText(frozen, typed(aligned.replace('45', '46'))))
+  t.false(hasEquivalentText(typed('ก\tรับ\tจ่าย\nข\t5\t'), typed('ก\tรับ\tจ่าย\nข\t\t5')))
 })
 
 test('a ledger without tabs at the ends of its rows keeps each figure under its heading', (t) => {

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {fullName, readPersonName} from '#thai'
-import {problemOf, said} from './said.ts'
+import {getParseError, translateToBothLanguages} from './said.ts'
 
 test('a name may hold letters and marks of any script, spaces, full stops, hyphens, apostrophes and brackets', (t) => {
   for (const name of [
@@ -32,25 +32,25 @@ test('tags, formulas, emoji and digits are refused, naming the character', (t) =
     'ก\u0007ข': 'U+0007',
   }
   for (const [text, character] of Object.entries(refused)) {
-    const problem = problemOf(readPersonName(text))
+    const problem = getParseError(readPersonName(text))
     t.deepEqual(problem, {key: 'person.name.characters', values: {character}}, text)
-    t.notThrows(() => said(problem!))
+    t.notThrows(() => translateToBothLanguages(problem!))
   }
 })
 
 test('a name is not empty and begins with a letter', (t) => {
-  t.is(problemOf(readPersonName(' '))?.key, 'person.name.missing')
+  t.is(getParseError(readPersonName(' '))?.key, 'person.name.missing')
   for (const text of ['-', '.', '()', '-SUM(A)', '\u0e34กา']) {
-    t.is(problemOf(readPersonName(text))?.key, 'person.name.noLetter', text)
+    t.is(getParseError(readPersonName(text))?.key, 'person.name.noLetter', text)
   }
-  t.notThrows(() => [said({key: 'person.name.missing'}), said({key: 'person.name.noLetter'})])
+  t.notThrows(() => [translateToBothLanguages({key: 'person.name.missing'}), translateToBothLanguages({key: 'person.name.noLetter'})])
 })
 
 test('a name is limited to 255 characters, not UTF-16 code units', (t) => {
   t.true(readPersonName('𠮷'.repeat(255)).ok)
-  const problem = problemOf(readPersonName('ก'.repeat(256)))
+  const problem = getParseError(readPersonName('ก'.repeat(256)))
   t.deepEqual(problem, {key: 'person.name.tooLong', values: {length: 256, longest: 255}})
-  t.regex(said(problem!).th, /ไม่เกิน 255.*ยาว 256/)
+  t.regex(translateToBothLanguages(problem!).th, /ไม่เกิน 255.*ยาว 256/)
 })
 
 test('the title joins the first name without a space', (t) => {

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {phonesIn, thaiDigits} from '#thai'
+import {listPhoneNumbers, thaiDigits} from '#thai'
 
 const cases: [field: string, ...numbers: string[]][] = [
   ['081-000-0012', '0810000012'],
@@ -14,7 +14,7 @@ const cases: [field: string, ...numbers: string[]][] = [
 ]
 for (const [field, ...numbers] of cases)
   test(`extracts the phone numbers from ${field}`, (t) => {
-    t.deepEqual(phonesIn(field), numbers)
+    t.deepEqual(listPhoneNumbers(field), numbers)
   })
 
 test('every phone number in a field is extracted, whatever the format and separator', (t) => {
@@ -23,8 +23,8 @@ test('every phone number in a field is extracted, whatever the format and separa
   const within = fc.constantFrom('', '-', ' ', '.')
   const property = fc.property(numbers, between, within, fc.constantFrom('0', '+66'), (all, comma, dash, start) => {
     const field = all.map((each) => [start + each.slice(1, 3), each.slice(3, 6), each.slice(6)].join(dash)).join(comma)
-    t.deepEqual(phonesIn(field), all)
-    t.deepEqual(phonesIn(thaiDigits(field)), all)
+    t.deepEqual(listPhoneNumbers(field), all)
+    t.deepEqual(listPhoneNumbers(thaiDigits(field)), all)
   })
   fc.assert(property)
 })

@@ -2,11 +2,11 @@
 import {translator} from '#core'
 import type {Message} from '#lib'
 
-export const said = ({key, values}: Message): {th: string; en: string} => ({
+export const translateToBothLanguages = ({key, values}: Message): {th: string; en: string} => ({
   th: translator('th')(key, values),
   en: translator('en')(key, values),
 })
 
 /** Returns the error of a parse result, or undefined if parsing succeeded. */
-export const problemOf = (read: {ok: true} | {ok: false; problem: Message}): Message | undefined =>
+export const getParseError = (read: {ok: true} | {ok: false; problem: Message}): Message | undefined =>
   read.ok ? undefined : read.problem

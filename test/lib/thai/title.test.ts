@@ -1,6 +1,6 @@
 import test from 'ava'
-import {fullName, isSameName, readTitle, splitTitle, titles} from '#thai'
-import {problemOf, said} from './said.ts'
+import {fullName, isSameName, readTitle, splitTitle, personTitles} from '#thai'
+import {getParseError, translateToBothLanguages} from './said.ts'
 
 test('all spellings and abbreviations of a personal title are normalised to one stored form', (t) => {
   const written: Record<string, string[]> = {
@@ -32,22 +32,22 @@ test('all spellings and abbreviations of a personal title are normalised to one 
 
 test('an unknown personal title is rejected with an error that lists the valid titles', (t) => {
   for (const text of ['ดร.', 'ผศ.', 'คุณ', 'Dr.', 'เด็กชาย', 'นายแพทย์', 'ว่าที่', 'หญิง', 'ว่าที่นาย'])
-    t.is(problemOf(readTitle(text))?.key, 'person.title.unknown', text)
-  t.regex(said(problemOf(readTitle('ดร.'))!).th, /“ดร\.”.*นาย, นาง, นางสาว, ม\.ร\.ว\., ม\.ล\./)
-  t.is(problemOf(readTitle(' '))?.key, 'person.title.missing')
-  t.notThrows(() => said(problemOf(readTitle(''))!))
+    t.is(getParseError(readTitle(text))?.key, 'person.title.unknown', text)
+  t.regex(translateToBothLanguages(getParseError(readTitle('ดร.'))!).th, /“ดร\.”.*นาย, นาง, นางสาว, ม\.ร\.ว\., ม\.ล\./)
+  t.is(getParseError(readTitle(' '))?.key, 'person.title.missing')
+  t.notThrows(() => translateToBothLanguages(getParseError(readTitle(''))!))
 })
 
 test('an abbreviation shared by two ranks is rejected with an error that names both', (t) => {
   for (const text of ['น.ต.', 'น.ท.', 'น.อ.', 'จ.ต.', 'จ.ท.', 'จ.อ.', 'ว่าที่ น.ต.'])
-    t.is(problemOf(readTitle(text))?.key, 'person.title.ambiguous', text)
-  t.regex(said(problemOf(readTitle('น.ต.'))!).th, /นาวาตรี, นาวาอากาศตรี/)
+    t.is(getParseError(readTitle(text))?.key, 'person.title.ambiguous', text)
+  t.regex(translateToBothLanguages(getParseError(readTitle('น.ต.'))!).th, /นาวาตรี, นาวาอากาศตรี/)
 })
 
 test('every stored title is unique and parses to itself', (t) => {
-  t.is(new Set(titles).size, titles.length)
-  t.deepEqual(titles.slice(0, 3), ['นาย', 'นาง', 'นางสาว'])
-  for (const title of titles) t.deepEqual(readTitle(title), {ok: true, title})
+  t.is(new Set(personTitles).size, personTitles.length)
+  t.deepEqual(personTitles.slice(0, 3), ['นาย', 'นาง', 'นางสาว'])
+  for (const title of personTitles) t.deepEqual(readTitle(title), {ok: true, title})
 })
 
 test('a title written directly before the first name is split from the name', (t) => {
@@ -76,7 +76,7 @@ test('a name that only looks like a title is left whole', (t) => {
 })
 
 test('every known title can be split from a full name', (t) => {
-  for (const title of titles)
+  for (const title of personTitles)
     t.deepEqual(splitTitle(fullName({title, firstName: 'แก้ว', surname: ''})), {title, rest: 'แก้ว'})
 })
 

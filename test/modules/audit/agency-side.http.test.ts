@@ -1,25 +1,25 @@
 import {createConnection} from 'node:net'
 import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
-import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
-import {answer, auditedAgency} from '../../support/audit/follow-up.ts'
+import {extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {findingResponseInput, auditedAgency} from '../../support/audit/follow-up.ts'
 
 const ask = {what: 'ใบสำคัญเดือนตุลาคม\n\nทะเบียนคุมเงิน', letter: 'มห 0017.6/1', askedOn: '5/1/2570', dueOn: '10/1/2570'}
 
 test('each typed line becomes one document request, which shows as overdue and is visible to the auditee but no other agency', async (t) => {
   const {auditor, contact, stranger, address: path} = await auditedAgency(t)
-  await send(t, auditor, `${path}/requests`, ask)
-  const {items} = await read(auditor, `${path}/requests`)
+  await postAccepted(t, auditor, `${path}/requests`, ask)
+  const {items} = await readPageJson(auditor, `${path}/requests`)
   t.deepEqual(
     items.map(({what}: {what: string}) => what),
     ['ใบสำคัญเดือนตุลาคม', 'ทะเบียนคุมเงิน'],
   )
   t.is(items[0].badge.label, 'เกินกำหนด 5 วัน')
-  const {requests} = await read(contact, '/audits')
+  const {requests} = await readPageJson(contact, '/audits')
   t.is(requests.length, 2)
   t.regex((await contact.client.get('/audits')).text, /#requests">ดูเอกสารที่ส่งแล้ว/)
   t.is((await stranger.client.get(requests[0].href)).status, 404)
-  t.deepEqual((await read(stranger, '/audits')).requests, [])
+  t.deepEqual((await readPageJson(stranger, '/audits')).requests, [])
   t.true((await contact.client.get('/audits')).text.includes('ใบสำคัญเดือนตุลาคม'))
   t.is((await contact.client.get(`${path}/requests`)).status, 404)
 })
@@ -35,17 +35,17 @@ test('documents cannot be requested before the auditee is notified, or by an aud
 
 test('a file that the auditee has already uploaded is reported as a duplicate and not stored again', async (t) => {
   const {auditor, contact, stranger, deps, address: path} = await auditedAgency(t)
-  await send(t, auditor, `${path}/requests`, ask)
-  const [{href, id}] = (await read(contact, '/audits')).requests
+  await postAccepted(t, auditor, `${path}/requests`, ask)
+  const [{href, id}] = (await readPageJson(contact, '/audits')).requests
   const file = (name: string, text: string) => ({field: 'files', name, bytes: Buffer.from(text)})
   t.is((await contact.client.upload(`${href}/delivery`, {note: ''}, file('ก.txt', 'หนึ่ง'))).status, 303)
   const again = await contact.client.upload(`${href}/delivery`, {note: ''}, file('ข.txt', 'หนึ่ง'))
   t.is(again.status, 422)
-  t.regex(problemsOf(again.text), /ได้รับไฟล์ ข\.txt ไว้แล้ว/)
+  t.regex(extractFormErrors(again.text), /ได้รับไฟล์ ข\.txt ไว้แล้ว/)
   t.is((await contact.client.upload(`${href}/delivery`, {note: 'แก้ไข'}, file('ข.txt', 'หนึ่ง'))).status, 303)
   const files = await deps.db.selectFrom('file').select(['id', 'name']).where('subjectId', '=', id).execute()
   t.is(files.length, 1)
-  const row = (await read(auditor, `${path}/requests`)).items.find((each: {id: string}) => each.id === id)
+  const row = (await readPageJson(auditor, `${path}/requests`)).items.find((each: {id: string}) => each.id === id)
   t.is(row.files.length, 1)
   t.is((await auditor.client.get(`/files/${files[0]?.id}`)).status, 200)
   t.is((await stranger.client.get(`/files/${files[0]?.id}`)).status, 404)
@@ -54,8 +54,8 @@ test('a file that the auditee has already uploaded is reported as a duplicate an
 
 test('an interrupted upload stores nothing', async (t) => {
   const {auditor, contact, deps, address: path} = await auditedAgency(t)
-  await send(t, auditor, `${path}/requests`, ask)
-  const [{href, id}] = (await read(contact, '/audits')).requests
+  await postAccepted(t, auditor, `${path}/requests`, ask)
+  const [{href, id}] = (await readPageJson(contact, '/audits')).requests
   const {hostname, port, origin} = new URL(contact.client.url)
   const socket = createConnection({host: hostname, port: Number(port)})
   const head = '--x\r\ncontent-disposition: form-data; name="files"; filename="a.txt"\r\n\r\n'
@@ -67,22 +67,22 @@ test('an interrupted upload stores nothing', async (t) => {
   await pause(200)
   t.deepEqual(await deps.db.selectFrom('file').select('id').where('subjectId', '=', id).execute(), [])
   t.deepEqual(await deps.db.selectFrom('fileChunk').select('fileId').execute(), [])
-  t.is((await read(contact, '/audits')).requests.length, 2)
+  t.is((await readPageJson(contact, '/audits')).requests.length, 2)
 })
 
 test('a document request can be withdrawn with a reason or recorded as hand-delivered, and a conflicting second action is rejected', async (t) => {
   const {auditor, chief, contact, address: path} = await auditedAgency(t)
-  await send(t, auditor, `${path}/requests`, ask)
-  const [first, second] = (await read(auditor, `${path}/requests`)).items
-  await send(t, auditor, first.withdrawal, {reason: 'ได้จากระบบแล้ว', version: '1'})
+  await postAccepted(t, auditor, `${path}/requests`, ask)
+  const [first, second] = (await readPageJson(auditor, `${path}/requests`)).items
+  await postAccepted(t, auditor, first.withdrawal, {reason: 'ได้จากระบบแล้ว', version: '1'})
   t.is(
     (await chief.client.post(first.delivery, {deliveredOn: '12/1/2570', deliveredByName: 'ก', note: '', version: '1'}))
       .status,
     409,
   )
-  await send(t, chief, second.delivery, {deliveredOn: '12/1/2570', deliveredByName: 'นางสาวใจ', note: '', version: '1'})
-  t.deepEqual((await read(contact, '/audits')).requests, [])
-  const rows = (await read(auditor, `${path}/requests`)).items
+  await postAccepted(t, chief, second.delivery, {deliveredOn: '12/1/2570', deliveredByName: 'นางสาวใจ', note: '', version: '1'})
+  t.deepEqual((await readPageJson(contact, '/audits')).requests, [])
+  const rows = (await readPageJson(auditor, `${path}/requests`)).items
   t.deepEqual(
     rows.map(({badge}: {badge: {label: string}}) => badge.label),
     ['ส่งแล้ว ช้ากว่ากำหนด 2 วัน', 'ถอนคำขอ'],
@@ -93,10 +93,10 @@ test('a finding is hidden from the auditee until it is issued, and from other ag
   const {contact, head, stranger, staff, governor, add, issued, id} = await auditedAgency(t)
   const draft = (await add({title: 'ร่างที่ยังไม่แจ้ง'})).split('/').at(-1)
   t.is((await contact.client.get(`/audits/findings/${draft}`)).status, 404)
-  t.deepEqual((await read(head, '/audits')).findings, [])
+  t.deepEqual((await readPageJson(head, '/audits')).findings, [])
   const finding = await issued({title: 'อีกข้อ'})
   t.is((await contact.client.get(`/audits/findings/${finding}`)).status, 200)
-  const shown = JSON.stringify(await read(contact, `/audits/findings/${finding}`))
+  const shown = JSON.stringify(await readPageJson(contact, `/audits/findings/${finding}`))
   t.false(shown.includes('สูง'))
   const page = (await contact.client.get(`/audit/findings/${finding}`)).status
   t.is(page, 404)
@@ -110,7 +110,7 @@ test('a finding is hidden from the auditee until it is issued, and from other ag
   ]
   for (const who of others) {
     t.is((await who.client.get(`/audits/findings/${finding}`)).status, 404)
-    t.is((await who.client.post(`/audits/findings/${finding}/response`, answer())).status, 404)
+    t.is((await who.client.post(`/audits/findings/${finding}/response`, findingResponseInput())).status, 404)
   }
 })
 
@@ -118,19 +118,19 @@ test('the auditee contact drafts a response, and the unit head returns it with a
   const {contact, head, issued, rowOf, auditor} = await auditedAgency(t)
   const finding = await issued()
   const path = `/audits/findings/${finding}`
-  const incomplete = await contact.client.post(`${path}/response`, answer({stance: 'in-part', action: ''}))
+  const incomplete = await contact.client.post(`${path}/response`, findingResponseInput({stance: 'in-part', action: ''}))
   t.is(incomplete.status, 422)
   t.is(incomplete.text.match(/href="#f-/g)?.length, 2)
-  await send(t, contact, `${path}/response`, answer())
+  await postAccepted(t, contact, `${path}/response`, findingResponseInput())
   t.is((await contact.client.post(`${path}/confirmation`, {version: '1'})).status, 403)
-  t.is((await contact.client.post(`${path}/response`, answer({confirm: 'yes', version: '1'}))).status, 403)
+  t.is((await contact.client.post(`${path}/response`, findingResponseInput({confirm: 'yes', version: '1'}))).status, 403)
   t.is((await rowOf(finding)).state, 'issued')
-  await send(t, head, `${path}/return`, {words: 'ระบุวันที่ใหม่', version: '1'})
+  await postAccepted(t, head, `${path}/return`, {words: 'ระบุวันที่ใหม่', version: '1'})
   t.true((await contact.client.get(path)).text.includes('ระบุวันที่ใหม่'))
   t.is((await head.client.post(`${path}/confirmation`, {version: '2'})).status, 409)
-  await send(t, contact, `${path}/response`, answer({actionDueOn: '15/2/2570', version: '2'}))
+  await postAccepted(t, contact, `${path}/response`, findingResponseInput({actionDueOn: '15/2/2570', version: '2'}))
   t.is((await head.client.post(`${path}/confirmation`, {version: '2'})).status, 409)
-  await send(t, head, `${path}/confirmation`, {version: '3'})
+  await postAccepted(t, head, `${path}/confirmation`, {version: '3'})
   const row = await rowOf(finding)
   t.is(row.state, 'responded')
   t.is(row.respondedOn, '2027-01-15')
@@ -145,8 +145,8 @@ test('the auditee’s findings are sorted by their next due date, whether for a 
   const of = {agencyId: agency, title: 'ชี้แจง สตง. ภายใน 1 กุมภาพันธ์', source: 'state-audit-office', severity: 'สูง'}
   const payload = {conditionFound: 'ไม่ประกาศราคากลาง', recommendation: 'ให้ประกาศทุกโครงการ'}
   const days = {sourceLetter: 'ตผ 0001/1', issuedOn: '5/1/2570', dueOn: '1/2/2570'}
-  await send(t, auditor, '/audit/findings/others', {...of, ...payload, ...days})
-  const {findings} = await read(contact, '/audits')
+  await postAccepted(t, auditor, '/audit/findings/others', {...of, ...payload, ...days})
+  const {findings} = await readPageJson(contact, '/audits')
   t.deepEqual(
     findings.map(({title, dueOn}: {title: string; dueOn: string}) => [title, dueOn]),
     [
@@ -163,10 +163,10 @@ test('the response form ticks the confirmation box by default for the unit head,
   const ticked = /name="confirm"[^>]* checked/
   t.regex((await head.client.get(path)).text, ticked)
   t.notRegex((await contact.client.get(path)).text, /name="confirm"/)
-  const refused = await head.client.post(path, answer({owner: ''}))
+  const refused = await head.client.post(path, findingResponseInput({owner: ''}))
   t.is(refused.status, 422)
   t.notRegex(refused.text, ticked, 'he had unticked it')
-  await send(t, contact, path, answer())
+  await postAccepted(t, contact, path, findingResponseInput())
   t.regex((await head.client.get(path)).text, ticked, 'also where he corrects what others prepared')
 })
 
@@ -174,14 +174,14 @@ test('a unit head can respond and confirm in one step, and can revise the respon
   const {head, issued, rowOf, bring} = await auditedAgency(t)
   const finding = await issued()
   const path = `/audits/findings/${finding}`
-  await send(t, head, `${path}/response`, answer({confirm: 'yes'}))
+  await postAccepted(t, head, `${path}/response`, findingResponseInput({confirm: 'yes'}))
   t.is((await rowOf(finding)).state, 'responded')
-  await send(t, head, `${path}/response`, answer({stance: 'disagree', reasons: 'มีใบสำคัญครบ', confirm: 'yes'}))
-  const page = await read(head, path)
+  await postAccepted(t, head, `${path}/response`, findingResponseInput({stance: 'disagree', reasons: 'มีใบสำคัญครบ', confirm: 'yes'}))
+  const page = await readPageJson(head, path)
   t.is(page.confirmed.stance, 'ไม่เห็นด้วย')
   t.is(page.earlier.length, 1)
   await bring({reportSubmittedOn: '2027-01-14'})
-  t.is((await head.client.post(`${path}/response`, answer({confirm: 'yes'}))).status, 409)
+  t.is((await head.client.post(`${path}/response`, findingResponseInput({confirm: 'yes'}))).status, 409)
 })
 
 test('when an auditee is merged during an audit, its successor sees a notice of the merger and can respond', async (t) => {
@@ -190,16 +190,16 @@ test('when an auditee is merged during an audit, its successor sees a notice of 
   const into = 'สำนักงานที่ดินจังหวัดมุกดาหาร'
   await merge('สำนักงานคลังจังหวัดมุกดาหาร', into)
   const successor = await staff('unit-head', 'หัวหน้าที่รับช่วง', {unitId: id(into)})
-  const notice = await read(successor, `/audits/${engagementId}`)
+  const notice = await readPageJson(successor, `/audits/${engagementId}`)
   t.regex(notice.merged, /รวมเข้ากับสำนักงานที่ดิน/)
   t.is((await successor.client.get(`/audits/${engagementId}`)).status, 200)
-  await send(t, successor, `/audits/findings/${finding}/response`, answer({confirm: 'yes'}))
+  await postAccepted(t, successor, `/audits/findings/${finding}/response`, findingResponseInput({confirm: 'yes'}))
 })
 
 test('on a rejected form, the language link points to the form’s page and not to the POST URL', async (t) => {
   const {auditor, contact, address: path} = await auditedAgency(t)
-  await send(t, auditor, `${path}/requests`, ask)
-  const [{href}] = (await read(contact, '/audits')).requests
+  await postAccepted(t, auditor, `${path}/requests`, ask)
+  const [{href}] = (await readPageJson(contact, '/audits')).requests
   const refused = await contact.client.post(`${href}/delivery`, {}, {referer: `http://localhost${href}`})
   t.is(refused.status, 422)
   t.true(
@@ -213,5 +213,5 @@ test('the agency’s list says whether a finding’s date is for the response or
   const finding = await issued()
   t.regex((await contact.client.get('/audits')).text, /ชี้แจงภายในวันที่<\/span><span class="nowrap">10 ก\.พ\. 2570/)
   await answered(finding)
-  t.is((await read(contact, '/audits')).findings[0].dueLabel, 'กำหนดแล้วเสร็จ')
+  t.is((await readPageJson(contact, '/audits')).findings[0].dueLabel, 'กำหนดแล้วเสร็จ')
 })

@@ -1,61 +1,61 @@
 import test from 'ava'
 import {decisionPath} from '#services/approvals'
 import {verifyTrail} from '#services/seals'
-import {approvedOnPaper, fill, marksOf, scan, unitWithPast} from '../../support/audit/audit-paper.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
-import {scores, thing} from '../../support/audit/auditables.ts'
-import {retype} from '../../support/retype.ts'
+import {approvedOnPaper, submitWithScan, readPaperActs, scan, auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {riskScoreInput, auditableInput} from '../../support/audit/auditables.ts'
+import {submitWithReason} from '../../support/retype.ts'
 
 const paper = {...approvedOnPaper, riskAssessedOn: '20/8/2569'}
 const published = {publishedOn: '28/9/2569', publishedLetter: 'ยส 0017.5/ว 42'}
 const reason = 'พิมพ์ผิด'
 
-type Office = Awaited<ReturnType<typeof unitWithPast>>
+type Office = Awaited<ReturnType<typeof auditUnitWithDraftPlan>>
 const planRow = ({deps}: Office) => deps.db.selectFrom('annualAuditPlan').selectAll().executeTakeFirstOrThrow()
 const risks = ({deps}: Office) => deps.db.selectFrom('riskAssessment').selectAll().executeTakeFirstOrThrow()
 
 test('a plan recorded from paper keeps its actual approval date in September and its risk assessment date in August', async (t) => {
-  const office = await unitWithPast(t)
+  const office = await auditUnitWithDraftPlan(t)
   const {plan, chief, auditor, record, refused, deps} = office
-  t.is((await fill(auditor.client, `${plan}/from-paper`, paper)).status, 403)
+  t.is((await submitWithScan(auditor.client, `${plan}/from-paper`, paper)).status, 403)
   await record(`${plan}/from-paper`, {...paper, ...published})
   t.like(await planRow(office), {approvedOn: '2026-09-25', approvedBy: 'governor', publishedOn: '2026-09-28'})
   t.like(await risks(office), {completedOn: '2026-08-20'})
-  t.is((await marksOf(chief.client, plan)).length, 2)
-  t.is((await read(chief, '/recorded-later')).items.length, 3, 'assessment, approval and publication')
+  t.is((await readPaperActs(chief.client, plan)).length, 2)
+  t.is((await readPageJson(chief, '/recorded-later')).items.length, 3, 'assessment, approval and publication')
   await refused(`${plan}/from-paper`, paper)
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('entering the risk scores later keeps the paper assessment’s date, and the scores are then locked', async (t) => {
-  const office = await unitWithPast(t)
+  const office = await auditUnitWithDraftPlan(t)
   const {plan, chief, agency, record} = office
-  const road = await send(t, chief, '/audit/universe', thing(agency, {year: '2570'}))
+  const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
   await record(`${plan}/from-paper`, paper)
-  await send(t, chief, '/audit/risk/reopening/2570')
-  await send(t, chief, `${road}/risk`, scores('3'))
-  await send(t, chief, '/audit/risk/conclusion', {year: '2570', summary: 'ตามเอกสาร'})
+  await postAccepted(t, chief, '/audit/risk/reopening/2570')
+  await postAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
+  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2570', summary: 'ตามเอกสาร'})
   t.like(await risks(office), {completedOn: '2026-08-20'})
   t.is((await chief.client.post('/audit/risk/reopening/2570', {})).status, 409)
 })
 
 test('a paper approval without a scan or with impossible dates is rejected', async (t) => {
-  const office = await unitWithPast(t)
+  const office = await auditUnitWithDraftPlan(t)
   const {plan, chief, agency, refused} = office
   const path = `${plan}/from-paper`
   t.regex(await refused(path, {...paper, publishedOn: '1/9/2569'}, []), /โปรดแนบไฟล์สแกน.*ต้องเป็นวันเดียวกับหรือหลังวันที่อนุมัติ/s)
   t.regex(await refused(path, {...paper, riskAssessedOn: '20/8/2570'}), /ยังไม่ถึงวันที่ที่ระบุ/)
-  const road = await send(t, chief, '/audit/universe', thing(agency, {year: '2570'}))
-  await send(t, chief, `${road}/risk`, scores('3'))
-  await send(t, chief, '/audit/risk/conclusion', {year: '2570', summary: 'ตามเอกสาร'})
+  const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
+  await postAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
+  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2570', summary: 'ตามเอกสาร'})
   t.regex(await refused(path, approvedOnPaper), /โปรดระบุวันที่ประเมินจริง/)
-  const empty = await send(t, chief, '/audit/plans', {year: '2569'})
+  const empty = await postAccepted(t, chief, '/audit/plans', {year: '2569'})
   t.regex(await refused(`${empty}/from-paper`, paper), /นำเข้ารายการตรวจสอบของแผนก่อน/)
   t.is((await planRow(office)).approvedOn, null)
 })
 
 test('a plan’s mistyped dates can be corrected, and its printed memorandum never shows the date of data entry', async (t) => {
-  const office = await unitWithPast(t)
+  const office = await auditUnitWithDraftPlan(t)
   const {plan, chief, record, refused, mark} = office
   await record(`${plan}/from-paper`, {...paper, ...published})
   await record((await mark(plan, 'ประเมินความเสี่ยง')).correct, {doneOn: '2/8/2569', reason}, [])
@@ -76,26 +76,26 @@ test('a plan’s mistyped dates can be corrected, and its printed memorandum nev
 })
 
 test('withdrawing a plan’s approval returns it to draft and keeps its engagements; withdrawing a later version restores the previous one', async (t) => {
-  const office = await unitWithPast(t)
+  const office = await auditUnitWithDraftPlan(t)
   const {plan, chief, deps, record, refused, mark} = office
   await record(`${plan}/from-paper`, {...paper, ...published})
   const {lineageId} = await deps.db.selectFrom('planItem').selectAll().executeTakeFirstOrThrow()
-  await send(t, chief, `/audit/engagements/planned/${lineageId}`)
+  await postAccepted(t, chief, `/audit/engagements/planned/${lineageId}`)
   const {withdraw} = await mark(plan, 'อนุมัติ')
   t.regex(await refused(withdraw, {reason, confirmed: 'none'}, []), /จำนวนงานตรวจสอบที่อยู่ในแผน/)
   await record(withdraw, {reason}, [])
   t.like(await planRow(office), {approvedOn: null, publishedOn: null})
   t.like(await risks(office), {completedOn: null, frozenAt: null})
-  t.deepEqual(await marksOf(chief.client, plan), [])
+  t.deepEqual(await readPaperActs(chief.client, plan), [])
   t.regex(await refused(`${plan}/removal`, {reason}, []), /จึงลบไม่ได้/)
 
   await office.recordOwn(`${plan}/from-paper`, paper)
   const first = await mark(plan, 'อนุมัติ')
-  await send(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
+  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
   t.regex(await refused(first.withdraw, {reason}, []), /มีฉบับถัดไปแล้ว/)
   t.regex(await refused(`${plan}/from-paper`, {...approvedOnPaper, doneOn: '1/9/2569'}), /ฉบับก่อนหน้า/)
   await office.recordOwn(`${plan}/from-paper`, {...approvedOnPaper, doneOn: '1/12/2569'})
-  const second = (await marksOf(chief.client, plan)).find(({doneOn}) => doneOn === '2026-12-01')
+  const second = (await readPaperActs(chief.client, plan)).find(({doneOn}) => doneOn === '2026-12-01')
   await record(second?.withdraw ?? '', {reason}, [])
   const editions = await deps.db.selectFrom('planEdition').select('state').orderBy('number').execute()
   t.deepEqual(editions, [{state: 'approved'}, {state: 'draft'}])
@@ -103,8 +103,8 @@ test('withdrawing a plan’s approval returns it to draft and keeps its engageme
 })
 
 test('a charter is recorded from paper, corrected, and withdrawn unless it has been reviewed', async (t) => {
-  const {chief, deps, record, recordOwn, refused, mark} = await unitWithPast(t)
-  const charter = await send(t, chief, '/audit/charter', {text: 'กฎบัตร'})
+  const {chief, deps, record, recordOwn, refused, mark} = await auditUnitWithDraftPlan(t)
+  const charter = await postAccepted(t, chief, '/audit/charter', {text: 'กฎบัตร'})
   const row = () => deps.db.selectFrom('auditCharter').selectAll().executeTakeFirstOrThrow()
   await record(`${charter}/from-paper`, {...approvedOnPaper, ...published})
   await record((await mark(charter, 'อนุมัติ')).correct, {...approvedOnPaper, doneOn: '5/9/2569', reason}, [])
@@ -117,14 +117,14 @@ test('a charter is recorded from paper, corrected, and withdrawn unless it has b
 })
 
 test('a long-term plan is recorded from paper, corrected, and withdrawn unless an annual plan cites it', async (t) => {
-  const {chief, agency, deps, record, recordOwn, refused, mark} = await unitWithPast(t)
-  const plan = await send(t, chief, '/audit/long-term-plans', {
+  const {chief, agency, deps, record, recordOwn, refused, mark} = await auditUnitWithDraftPlan(t)
+  const plan = await postAccepted(t, chief, '/audit/long-term-plans', {
     fromYear: '2569',
     toYear: '2573',
     strategy: 'ตามความเสี่ยง',
   })
   await refused(`${plan}/from-paper`, approvedOnPaper)
-  await send(t, chief, `${plan}/items`, {
+  await postAccepted(t, chief, `${plan}/items`, {
     what: 'การเงิน',
     agencyId: agency,
     kind: 'financial',
@@ -138,14 +138,14 @@ test('a long-term plan is recorded from paper, corrected, and withdrawn unless a
   await record((await mark(plan, 'อนุมัติ')).withdraw, {reason}, [])
   t.like(await row(), {state: 'draft'})
   await recordOwn(`${plan}/from-paper`, approvedOnPaper)
-  await send(t, chief, '/audit/plans', {year: '2571'})
+  await postAccepted(t, chief, '/audit/plans', {year: '2571'})
   t.regex(await refused((await mark(plan, 'อนุมัติ')).withdraw, {reason}, []), /อ้างอิงแผนฉบับนี้/)
 })
 
 test('a wrongly recorded signature on a submitted plan can be withdrawn until the plan is published', async (t) => {
-  const office = await unitWithPast(t)
+  const office = await auditUnitWithDraftPlan(t)
   const {plan, chief, governor, deps, record, refused} = office
-  await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   const path = decisionPath(id)
   const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '25/1/2570'}
@@ -160,11 +160,11 @@ test('a wrongly recorded signature on a submitted plan can be withdrawn until th
 })
 
 test('a paper signature that confirms an earlier approval must be verified by a second person', async (t) => {
-  const office = await unitWithPast(t)
+  const office = await auditUnitWithDraftPlan(t)
   const {plan, chief, governor, recordOwn} = office
   const earlier = {earlierOn: '25/9/2569', earlierBy: 'governor', earlierLetter: 'มห 1/1'}
-  t.is(await retype(chief.client, `${plan}/foundation`, earlier), 303)
-  const request = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  t.is(await submitWithReason(chief.client, `${plan}/foundation`, earlier), 303)
+  const request = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '25/1/2570'}
   await recordOwn(`${request}/paper`, signed, [{...scan, field: 'scan'}])
   t.like(await planRow(office), {approvedOn: '2026-09-25'})

@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
-import {engagementIn, findingIn, type Place} from '../../support/compliance/rule-subjects.ts'
-import {letter} from '../../support/others.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {insertTestEngagement, insertTestFinding, type AuditUnitIds} from '../../support/compliance/rule-subjects.ts'
+import {externalFindingInput} from '../../support/others.ts'
 
 type Item = {outcome: string; sentence: string | null; rule: {id: string}; record: {id: string; label: string}}
 
 async function itemsOf(who: Staff): Promise<Item[]> {
   const items: Item[] = []
   for (let next: string | null = '/compliance/results'; next; ) {
-    const page: {items: Item[]; next: string | null} = await read(who, next)
+    const page: {items: Item[]; next: string | null} = await readPageJson(who, next)
     items.push(...page.items)
     next = page.next
   }
@@ -23,13 +23,13 @@ async function audited(t: ExecutionContext) {
   const office = await auditOffice(t)
   const {deps, id, unit} = office
   const agencyId = id('สำนักงานคลังจังหวัดมุกดาหาร')
-  const place: Place = {unitId: unit, provinceId: id('จังหวัดมุกดาหาร'), agencyId}
-  const engagement = await engagementIn(deps, place, {programmeApprovedOn: null})
-  const issued = await findingIn(deps, place, {engagementId: engagement, cause: null})
-  const draft = await findingIn(deps, place, {
+  const place: AuditUnitIds = {unitId: unit, provinceId: id('จังหวัดมุกดาหาร'), agencyId}
+  const engagement = await insertTestEngagement(deps, place, {programmeApprovedOn: null})
+  const issued = await insertTestFinding(deps, place, {engagementId: engagement, cause: null})
+  const draft = await insertTestFinding(deps, place, {
     ...{engagementId: engagement, state: 'draft', issuedOn: null, seriousNotedOn: '2027-01-04'},
   })
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   return {...office, agencyId, engagement, issued, draft}
 }
 
@@ -64,8 +64,8 @@ test('the audit unit and the governor see the compliance results of engagements 
 
 test('an external body’s finding must be followed up, but the rules on a finding’s parts and response time do not apply', async (t) => {
   const {deps, id, auditor, chief} = await auditOffice(t)
-  await send(t, auditor, '/audit/findings/others', letter(id('สำนักงานคลังจังหวัดมุกดาหาร')))
-  await checkAll(deps, {full: true})
+  await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(id('สำนักงานคลังจังหวัดมุกดาหาร')))
+  await runComplianceCheck(deps, {full: true})
   const ofFinding = (await itemsOf(chief)).filter(({record}) => record.label.includes('ตรวจรับงาน'))
   const of = (rule: string) => ofFinding.find((item) => item.rule.id.endsWith(`/${rule}`))
   for (const rule of ['finding-five-parts', 'finding-responded']) {
@@ -96,15 +96,15 @@ test('a breach that was frozen when the report was submitted is shown on the eng
     .set({state: 'final-report', reportSubmittedOn: '2027-01-10', scope: null})
     .where('id', '=', engagement)
     .execute()
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const page = `/audit/engagements/${engagement}`
-  const linesOf = async (who: Staff) => (await read(who, page)).panels[0].model.lines
+  const linesOf = async (who: Staff) => (await readPageJson(who, page)).panels[0].model.lines
   const [line] = (await linesOf(chief)).filter(({rule}: {rule: {id: string}}) =>
     rule.id.endsWith('/final-communication-complete'),
   )
   t.is(line.outcome, 'breached')
   t.is(line.mend, null)
-  t.regex((await read(chief, line.href)).ask, /ไม่สามารถดำเนินการในระบบเพื่อเปลี่ยนผลการตรวจได้/)
+  t.regex((await readPageJson(chief, line.href)).ask, /ไม่สามารถดำเนินการในระบบเพื่อเปลี่ยนผลการตรวจได้/)
   const [seen] = (await linesOf(governor)).filter(({outcome}: {outcome: string}) => outcome === 'breached')
   t.is(seen.mend, null, 'the governor reads, and does not mend')
 })

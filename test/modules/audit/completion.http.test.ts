@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
-import {isHeaded} from '#modules/audit/follow-up/auditee/notice.store.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
-import {past} from '../../support/audit/findings.ts'
+import {hasAgencyHeadAccount} from '#modules/audit/follow-up/auditee/notice.store.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
 
 const done = {words: 'เรียกใบสำคัญครบแล้ว', percent: '100'}
@@ -13,8 +13,8 @@ async function reported(t: ExecutionContext) {
   const finding = await issued()
   await answered(finding)
   const agency = `/audits/findings/${finding}`
-  await send(t, contact, `${agency}/progress`, {words: 'ครึ่งหนึ่ง', percent: '50'})
-  await send(t, contact, `${agency}/progress`, done)
+  await postAccepted(t, contact, `${agency}/progress`, {words: 'ครึ่งหนึ่ง', percent: '50'})
+  await postAccepted(t, contact, `${agency}/progress`, done)
   const row = () => rowOf(finding)
   const version = async () => ({version: String((await row()).version)})
   return {...office, finding, agency, audit: `/audit/findings/${finding}`, row, version}
@@ -25,24 +25,24 @@ const tile = 'ยืนยันผลการแก้ไขข้อตรว
 test('a completion reported by the contact reaches the auditors for verification only after the unit head confirms it', async (t) => {
   const {auditor, contact, head, stranger, agency, audit, row, version} = await reported(t)
   t.like(await row(), {doneReportedOn: null, doneAwaitsHeadOn: '2027-01-15', percent: 50})
-  const toVerify = async () => (await read(auditor, '/audit/findings?what=verification')).items.length
+  const toVerify = async () => (await readPageJson(auditor, '/audit/findings?what=verification')).items.length
   t.is(await toVerify(), 0)
   t.regex((await contact.client.get(agency)).text, /ยังไม่ได้ยืนยันว่าแก้ไขแล้วเสร็จ ระบบจึงยังไม่ได้แจ้ง/)
   t.notRegex((await contact.client.get(agency)).text, /ยืนยันว่าแก้ไขแล้วเสร็จ/)
-  t.is((await read(head, '/audits')).findings[0].badge.label, 'รอหัวหน้ายืนยันผล')
+  t.is((await readPageJson(head, '/audits')).findings[0].badge.label, 'รอหัวหน้ายืนยันผล')
   t.true((await head.client.get('/')).text.includes(tile))
   t.false((await contact.client.get('/')).text.includes(tile))
   t.regex((await head.client.get(agency)).text, /ยืนยันว่าแก้ไขแล้วเสร็จ/)
   t.is((await contact.client.post(`${agency}/completion`, await version())).status, 403)
   t.is((await stranger.client.post(`${agency}/completion`, await version())).status, 404)
   t.is((await head.client.post(`${agency}/completion`, {version: '1'})).status, 409, 'he saw an earlier state')
-  await send(t, head, `${agency}/completion`, await version())
+  await postAccepted(t, head, `${agency}/completion`, await version())
   t.like(await row(), {doneReportedOn: '2027-01-15', doneAwaitsHeadOn: null, percent: 100})
   t.is(await toVerify(), 1)
   t.regex((await auditor.client.get(audit)).text, /หน่วยรับตรวจยืนยันว่าแก้ไขแล้วเสร็จ/)
   t.false((await head.client.get('/')).text.includes(tile))
   t.is((await head.client.post(`${agency}/completion`, await version())).status, 409)
-  await send(t, contact, `${agency}/progress`, done)
+  await postAccepted(t, contact, `${agency}/progress`, done)
   t.like(await row(), {doneReportedOn: '2027-01-15', doneAwaitsHeadOn: null}, 'a contact only adds to it')
 })
 
@@ -53,9 +53,9 @@ test('the unit head returns a completion report with a reason that the auditee�
   t.is((await contact.client.get(way)).status, 403)
   t.is((await head.client.get(way)).status, 200)
   t.is((await head.client.post(way, {words: '', ...(await version())})).status, 422)
-  await send(t, head, way, {words: reason, ...(await version())})
+  await postAccepted(t, head, way, {words: reason, ...(await version())})
   t.like(await row(), {doneReportedOn: null, doneAwaitsHeadOn: null, percent: 50})
-  t.is((await read(contact, agency)).completion.returned.words, reason)
+  t.is((await readPageJson(contact, agency)).completion.returned.words, reason)
   t.true((await contact.client.get(agency)).text.includes(reason))
   for (const who of [auditor, chief])
     for (const page of [audit, '/audit/findings', `${path}/follow-up/print`, '/trail']) {
@@ -67,23 +67,23 @@ test('the unit head returns a completion report with a reason that the auditee�
       t.notRegex(text, /ส่งผลการแก้ไขกลับ|ส่งรายงานผลการแก้ไขกลับ/, page)
     }
   t.is((await head.client.get(way)).status, 409)
-  await send(t, contact, `${agency}/progress`, done)
-  t.is((await read(contact, agency)).completion.returned, null)
-  await send(t, contact, `${agency}/progress`, {words: 'ยังไม่ครบ', percent: '80'})
+  await postAccepted(t, contact, `${agency}/progress`, done)
+  t.is((await readPageJson(contact, agency)).completion.returned, null)
+  await postAccepted(t, contact, `${agency}/progress`, {words: 'ยังไม่ครบ', percent: '80'})
   t.like(await row(), {doneAwaitsHeadOn: null, percent: 80})
 })
 
 test('a finding past its due date stays overdue while its completion awaits the unit head’s confirmation', async (t) => {
   const {contact, deps, finding} = await reported(t)
-  await past(deps, (db) => db.updateTable('finding').set({dueOn: '2027-01-14'}).where('id', '=', finding).execute())
+  await writeFixture(deps, (db) => db.updateTable('finding').set({dueOn: '2027-01-14'}).where('id', '=', finding).execute())
   t.true((await contact.client.getJson('/')).text.includes('ข้อตรวจพบที่เกินกำหนดแก้ไข'))
-  t.true((await read(contact, '/audits')).findings[0].late)
+  t.true((await readPageJson(contact, '/audits')).findings[0].late)
 })
 
 test('an auditee without a unit head is told how to proceed, and an auditor can verify without the head’s confirmation', async (t) => {
   const {auditor, contact, head, deps, agency, audit, row, version, merge, id} = await reported(t)
   const treasury = (await row()).agencyId
-  const headed = (unit = treasury) => isHeaded(deps.db, unit, '2027-01-15')
+  const headed = (unit = treasury) => hasAgencyHeadAccount(deps.db, unit, '2027-01-15')
   t.true(await headed())
   t.false(await headed(id('จังหวัดมุกดาหาร')))
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', head.accountId).execute()

@@ -1,24 +1,24 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
-import {teamFrom} from '#modules/audit/planning/schedule/slot.store.ts'
-import {checkAll} from '#modules/compliance'
+import {listTeamMembersFrom} from '#modules/audit/planning/schedule/slot.store.ts'
+import {runComplianceCheck} from '#modules/compliance'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {idIn, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
-import {approvedItem, blocksOf} from '../../support/audit/engagements.ts'
-import {procedure} from '../../support/audit/programmes.ts'
+import {idFromPath, planItemInput, setUpAuditPlanning, extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {setUpApprovedPlan, readEngagementBlockers} from '../../support/audit/engagements.ts'
+import {procedureInput} from '../../support/audit/programmes.ts'
 import {
-  accepting,
-  placing,
-  proposalYear,
-  relativeAt,
-  scheduleYear,
-  slotsShown,
-  toPlace,
+  acceptScheduleInput,
+  scheduleSlotInput,
+  scheduleProposal2571Path,
+  auditorRelativeInput,
+  schedule2571Path,
+  readScheduleSlots,
+  engagementToSchedule,
 } from '../../support/audit/schedule.ts'
-import {fieldwork} from '../../support/audit/working-papers.ts'
-import {ordered, restingWith, retires} from '../../support/personnel/leaving.ts'
-import {asShown, correct} from '../../support/personnel/official-form.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {workingPaperOffice} from '../../support/audit/working-papers.ts'
+import {recordAndEnforceOrder, loadModuleResponsibilities, setRetirementDate} from '../../support/personnel/leaving.ts'
+import {prefilledValues, postOfficialCorrection} from '../../support/personnel/official-form.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 const textOf = async (who: Staff, path: string) => (await who.client.get(path)).text
 const reassign = /มอบหมายผู้รับงานแทนผู้ตรวจสอบที่พ้นจากหน่วย/
@@ -28,20 +28,20 @@ const reassign = /มอบหมายผู้รับงานแทนผ�
  * third auditor has no assignments.
  */
 async function office(t: ExecutionContext) {
-  const made = await toPlace(t)
+  const made = await engagementToSchedule(t)
   const {deps, unit, staff, chief, other, agency, engagement, place} = made
-  const thirdId = await officialIn(deps, unit, {firstName: 'สาม'})
+  const thirdId = await insertTestOfficial(deps, unit, {firstName: 'สาม'})
   const third = await staff('auditor', 'ผู้รับมอบ', {officialId: thirdId})
   const hr = (await staff('hr-head', 'ฝ่ายบุคคล')).client
   await place(other, {fromDay: '1/11/2570', toDay: '26/11/2570', personDays: '20'})
-  await send(t, chief, `${engagement}/programme/procedures`, procedure({officialId: other, dueOn: '26/11/2570'}))
+  await postAccepted(t, chief, `${engagement}/programme/procedures`, procedureInput({officialId: other, dueOn: '26/11/2570'}))
   const transfer = (effectiveOn: string) =>
-    ordered(t, deps, hr, {kind: 'relocate', effectiveOn}, {officialId: other, toUnitId: agency})
-  const rowOf = async (id: string) => (await read(chief, scheduleYear)).items.find((row: {id: string}) => row.id === id)
+    recordAndEnforceOrder(t, deps, hr, {kind: 'relocate', effectiveOn}, {officialId: other, toUnitId: agency})
+  const rowOf = async (id: string) => (await readPageJson(chief, schedule2571Path)).items.find((row: {id: string}) => row.id === id)
   async function notify(more: Record<string, string> = {}) {
-    const {form} = await read(chief, `${engagement}/preparation`)
-    await send(t, chief, `${engagement}/preparation`, {...asShown(form), scope: 'ทั้งปี', letter: 'มห 1/1', ...more})
-    return (await read(chief, `${engagement}/notice/print`)).team
+    const {form} = await readPageJson(chief, `${engagement}/preparation`)
+    await postAccepted(t, chief, `${engagement}/preparation`, {...prefilledValues(form), scope: 'ทั้งปี', letter: 'มห 1/1', ...more})
+    return (await readPageJson(chief, `${engagement}/notice/print`)).team
   }
   return {...made, third, thirdId, hr, transfer, rowOf, notify}
 }
@@ -50,19 +50,19 @@ test('an auditor’s days after a transfer order count neither as scheduled nor 
   const {deps, hr, chief, other, what, place, engagement, transfer, rowOf} = await office(t)
   const order = await transfer('15/11/2570')
   t.like(await rowOf(other), {taken: 10, months: {1: {working: 10, left: 0}, 2: {working: 0, left: 0}}})
-  t.like((await read(chief, scheduleYear)).unplaced, [{left: 20}])
-  t.regex(await textOf(chief, scheduleYear), /มีกำหนดการตรวจหลังวันที่ผู้ตรวจสอบพ้นจากหน่วย/)
+  t.like((await readPageJson(chief, schedule2571Path)).unplaced, [{left: 20}])
+  t.regex(await textOf(chief, schedule2571Path), /มีกำหนดการตรวจหลังวันที่ผู้ตรวจสอบพ้นจากหน่วย/)
   t.notRegex(await textOf(chief, `${engagement}/programme/print`), /นายสอง/)
   const december = {fromDay: '13/12/2570', toDay: '17/12/2570', personDays: '5'}
   t.regex(
-    problemsOf((await chief.client.post('/audit/schedule/slots', placing(what, other, december))).text),
+    extractFormErrors((await chief.client.post('/audit/schedule/slots', scheduleSlotInput(what, other, december))).text),
     /ถึงวันที่ 14/,
   )
   const assign = (dueOn: string) =>
-    chief.client.post(`${engagement}/programme/procedures`, procedure({officialId: other, dueOn}))
+    chief.client.post(`${engagement}/programme/procedures`, procedureInput({officialId: other, dueOn}))
   t.is((await assign('15/11/2570')).status, 422)
   t.is((await assign('14/11/2570')).status, 303)
-  await ordered(t, deps, hr, {kind: 'cancel', number: '78', correctsOrderId: idIn(order), effectiveOn: '15/11/2570'})
+  await recordAndEnforceOrder(t, deps, hr, {kind: 'cancel', number: '78', correctsOrderId: idFromPath(order), effectiveOn: '15/11/2570'})
   t.like(await rowOf(other), {taken: 20})
   await place(other, december)
 })
@@ -70,21 +70,21 @@ test('an auditor’s days after a transfer order count neither as scheduled nor 
 test('an audit notice omits an auditor who leaves before the audit, and requires a lead who is staying', async (t) => {
   const {chief, thirdId, engagement, transfer, notify} = await office(t)
   await transfer('1/10/2570')
-  t.regex((await blocksOf(chief, engagement)).join(), /หัวหน้าคณะจะพ้นหน้าที่/)
+  t.regex((await readEngagementBlockers(chief, engagement)).join(), /หัวหน้าคณะจะพ้นหน้าที่/)
   t.deepEqual(await notify({team: thirdId, leadId: thirdId, fromDay: '8/11/2570', toDay: '12/11/2570'}), [
     'นายสาม ใจดี (หัวหน้าคณะ)',
   ])
   t.notRegex(await textOf(chief, `${engagement}/plan/print`), /นายสอง/)
-  t.is((await read(chief, `${engagement}/notice/print`)).opening.includes('ระหว่างวันที่ 8 พฤศจิกายน'), true)
+  t.is((await readPageJson(chief, `${engagement}/notice/print`)).opening.includes('ระหว่างวันที่ 8 พฤศจิกายน'), true)
 })
 
 test('the proposed schedule reassigns a retiring auditor’s days to other auditors', async (t) => {
   const {deps, chief, auditor, other, rowOf} = await office(t)
-  await retires(deps, auditor, '2027-11-15')
-  await send(t, chief, proposalYear, accepting(await read(chief, proposalYear)))
+  await setRetirementDate(deps, auditor, '2027-11-15')
+  await postAccepted(t, chief, scheduleProposal2571Path, acceptScheduleInput(await readPageJson(chief, scheduleProposal2571Path)))
   t.like(await rowOf(other), {taken: 10})
-  t.deepEqual((await read(chief, scheduleYear)).unplaced, [])
-  t.notRegex(await textOf(chief, scheduleYear), /มีกำหนดการตรวจหลัง/)
+  t.deepEqual((await readPageJson(chief, schedule2571Path)).unplaced, [])
+  t.notRegex(await textOf(chief, schedule2571Path), /มีกำหนดการตรวจหลัง/)
 })
 
 test('a departed auditor’s work is a task for the chief audit executive until it is handed over', async (t) => {
@@ -92,9 +92,9 @@ test('a departed auditor’s work is a task for the chief audit executive until 
   t.notRegex(await textOf(chief, '/'), reassign)
   await transfer('15/1/2570')
   t.regex(await textOf(chief, '/'), reassign)
-  t.deepEqual(await slotsShown(chief), [])
-  t.like((await read(chief, `${engagement}/team`)).members, [{toDay: '2027-01-14'}])
-  const his = await restingWith(deps, 'audit', auditor)
+  t.deepEqual(await readScheduleSlots(chief), [])
+  t.like((await readPageJson(chief, `${engagement}/team`)).members, [{toDay: '2027-01-14'}])
+  const his = await loadModuleResponsibilities(deps, 'audit', auditor)
   await his.passAll(chief, third)
   t.deepEqual(await his.rows(), [])
   t.notRegex(await textOf(chief, '/'), reassign)
@@ -107,7 +107,7 @@ test('a new lead can be assigned once the personnel file says that the current l
     chief.client.post(`${engagement}/team/members`, {officialId: thirdId, role: 'lead', fromDay: '15/1/2570'})
   t.is((await assign()).status, 422)
   t.is(
-    (await correct(hr, other, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '15/1/2570'})).status,
+    (await postOfficialCorrection(hr, other, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '15/1/2570'})).status,
     303,
   )
   t.is((await assign()).status, 303)
@@ -115,7 +115,7 @@ test('a new lead can be assigned once the personnel file says that the current l
 
 test('a handover transfers the lead role, scheduled days and procedures from its date, and leaves earlier days unchanged', async (t) => {
   const {deps, chief, auditor, third, thirdId, other, rowOf, notify} = await office(t)
-  const his = await restingWith(deps, 'audit', auditor, '2027-11-15')
+  const his = await loadModuleResponsibilities(deps, 'audit', auditor, '2027-11-15')
   const rows = await his.rows()
   t.deepEqual(
     rows.map(({kind}) => kind),
@@ -144,13 +144,13 @@ async function passedInVain(t: ExecutionContext, wasMember: boolean) {
   const made = await office(t)
   const {deps, hr, chief, other, thirdId, engagement, transfer} = made
   if (wasMember)
-    await send(t, chief, `${engagement}/team/members`, {officialId: thirdId, role: 'member', fromDay: '15/1/2570'})
+    await postAccepted(t, chief, `${engagement}/team/members`, {officialId: thirdId, role: 'member', fromDay: '15/1/2570'})
   const order = await transfer('15/11/2570')
   const path = `/personnel/officials/${other}/handover`
-  await send(t, chief, path, {...asShown((await read(chief, path)).form), fromDay: '15/11/2570', successor: 'สาม ใจดี'})
-  await ordered(t, deps, hr, {kind: 'cancel', number: '78', correctsOrderId: idIn(order), effectiveOn: '15/11/2570'})
+  await postAccepted(t, chief, path, {...prefilledValues((await readPageJson(chief, path)).form), fromDay: '15/11/2570', successor: 'สาม ใจดี'})
+  await recordAndEnforceOrder(t, deps, hr, {kind: 'cancel', number: '78', correctsOrderId: idFromPath(order), effectiveOn: '15/11/2570'})
   async function roles() {
-    const team = await teamFrom(deps.db, idIn(engagement), '2027-11-15')
+    const team = await listTeamMembersFrom(deps.db, idFromPath(engagement), '2027-11-15')
     return [other, thirdId].map((id) => team.flatMap(({officialId, role}) => (officialId === id ? role : [])).join())
   }
   t.deepEqual(await roles(), ['', 'lead'])
@@ -160,35 +160,35 @@ async function passedInVain(t: ExecutionContext, wasMember: boolean) {
 for (const wasMember of [true, false])
   test(`reversing a handover restores the lead, and a successor who was ${wasMember ? 'a member stays' : 'no member goes'}`, async (t) => {
     const {chief, thirdId, back, roles} = await passedInVain(t, wasMember)
-    const [team, days] = (await read(chief, back)).rows
+    const [team, days] = (await readPageJson(chief, back)).rows
     const settled = {[team.outcome.name]: 'back', [days.outcome.name]: 'returned'}
     t.regex((await chief.client.post(back, settled)).text, /ยังไม่ได้คืนงานนี้ให้ นายสอง/)
     const his = `/personnel/officials/${thirdId}/handover`
-    const {form, groups} = await read(chief, his)
+    const {form, groups} = await readPageJson(chief, his)
     const onlyDays = {fromDay: '15/11/2570', successor: 'สอง ใจดี', [groups.at(-1).rows[0].way.name]: 'pass'}
-    await send(t, chief, his, {version: String(asShown(form).version), ...onlyDays})
+    await postAccepted(t, chief, his, {version: String(prefilledValues(form).version), ...onlyDays})
     t.deepEqual(await roles(), ['member', 'lead'])
-    await send(t, chief, back, settled)
+    await postAccepted(t, chief, back, settled)
     t.deepEqual(await roles(), ['lead', wasMember ? 'member' : ''])
   })
 
 test('scheduling other days on the same audit does not count as returning the days that were handed over', async (t) => {
   const {chief, other, place, back} = await passedInVain(t, false)
   await place(other, {fromDay: '29/11/2570', toDay: '29/11/2570', personDays: '1'})
-  const [, days] = (await read(chief, back)).rows
+  const [, days] = (await readPageJson(chief, back)).rows
   t.is((await chief.client.post(back, {[days.outcome.name]: 'returned'})).status, 422)
-  await send(t, chief, back, {[days.outcome.name]: 'keep'})
+  await postAccepted(t, chief, back, {[days.outcome.name]: 'keep'})
 })
 
 test('a successor who keeps the scheduled days stays on the team when the lead role is returned', async (t) => {
   const {chief, back, roles} = await passedInVain(t, false)
-  await send(t, chief, back, {[(await read(chief, back)).rows[0].outcome.name]: 'back'})
+  await postAccepted(t, chief, back, {[(await readPageJson(chief, back)).rows[0].outcome.name]: 'back'})
   t.deepEqual(await roles(), ['lead', 'member'])
 })
 
 test('a future lead role can be handed to an auditor whose own team membership ends before the role begins', async (t) => {
   const {deps, chief, auditor, third, roles} = await passedInVain(t, false)
-  await (await restingWith(deps, 'audit', third)).passAll(chief, auditor)
+  await (await loadModuleResponsibilities(deps, 'audit', third)).passAll(chief, auditor)
   t.deepEqual(await roles(), ['lead', ''])
 })
 
@@ -200,45 +200,45 @@ test('the handover memorandum cites the transfer order with its issuer and date'
 
 test('a successor who is busy or not independent is refused', async (t) => {
   const {deps, chief, auditor, third, thirdId, agency, special} = await office(t)
-  const his = await restingWith(deps, 'audit', auditor, '2027-10-01')
+  const his = await loadModuleResponsibilities(deps, 'audit', auditor, '2027-10-01')
   const why = async () =>
     (await t.throwsAsync(his.passAll(chief, third), {instanceOf: Refusal})).problems[0]?.message.key
-  await send(t, chief, '/audit/schedule/slots', placing(await special('งานอื่น'), thirdId))
+  await postAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(await special('งานอื่น'), thirdId))
   t.is(await why(), 'schedule.warning.engagement')
-  await send(t, third, `/audit/auditors/${thirdId}/kin`, relativeAt(agency))
+  await postAccepted(t, third, `/audit/auditors/${thirdId}/kin`, auditorRelativeInput(agency))
   t.is(await why(), 'team.problem.barred')
   await his.passAll(chief, chief)
 })
 
 test('a draft plan cannot be submitted until an item whose auditor retires beforehand has been handed over', async (t) => {
-  const {deps, chief, auditor, agency, auditors, plan, propose} = await planned(t)
-  await send(t, chief, `${plan}/items`, item({agency, auditors}))
-  await retires(deps, auditor, '2027-10-01')
+  const {deps, chief, auditor, agency, auditors, plan, propose} = await setUpAuditPlanning(t)
+  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}))
+  await setRetirementDate(deps, auditor, '2027-10-01')
   t.regex(await textOf(chief, `${plan}/proposal`), /เริ่มหลังวันที่ นายสอง/)
   t.is((await chief.client.post(`${plan}/proposal`, {route: 'governor', note: ''})).status, 409)
-  await (await restingWith(deps, 'audit', auditor, '2027-10-01')).passAll(chief, chief)
+  await (await loadModuleResponsibilities(deps, 'audit', auditor, '2027-10-01')).passAll(chief, chief)
   t.notRegex(await textOf(chief, await propose()), /นายสอง/)
 })
 
 test('handing over an item of an approved plan opens its engagement for the successor, and leaves the signed plan unchanged', async (t) => {
-  const {deps, chief, auditor, plan} = await approvedItem(t)
-  const his = await restingWith(deps, 'audit', auditor)
+  const {deps, chief, auditor, plan} = await setUpApprovedPlan(t)
+  const his = await loadModuleResponsibilities(deps, 'audit', auditor)
   t.true((await his.rows())[0]?.mayPass(chief.caller.ability))
   await his.passAll(chief, chief)
   t.deepEqual(await his.rows(), [])
-  const [{href}] = (await read(chief, '/audit/engagements?year=2571')).items
-  t.like((await read(chief, `${href}/team`)).members, [{name: 'นายหนึ่ง ใจดี'}])
+  const [{href}] = (await readPageJson(chief, '/audit/engagements?year=2571')).items
+  t.like((await readPageJson(chief, `${href}/team`)).members, [{name: 'นายหนึ่ง ใจดี'}])
   t.regex(await textOf(chief, plan), /นายสอง/)
 })
 
 for (const at of [0, 1])
   test(`a planned audit keeps its lead and colleague when auditor ${at + 1} hands it over and gets it back`, async (t) => {
-    const {deps, unit, staff, chief, auditors, agency} = await approvedItem(t)
-    const thirdId = await officialIn(deps, unit, {firstName: 'สาม'})
+    const {deps, unit, staff, chief, auditors, agency} = await setUpApprovedPlan(t)
+    const thirdId = await insertTestOfficial(deps, unit, {firstName: 'สาม'})
     await staff('auditor', 'ผู้รับมอบ', {officialId: thirdId})
     const hr = (await staff('hr-head', 'ฝ่ายบุคคล')).client
     const effectiveOn = '1/3/2570'
-    const order = await ordered(
+    const order = await recordAndEnforceOrder(
       t,
       deps,
       hr,
@@ -246,51 +246,51 @@ for (const at of [0, 1])
       {officialId: String(auditors[at]), toUnitId: agency},
     )
     const path = `/personnel/officials/${auditors[at]}/handover`
-    const {form, groups} = await read(chief, path)
+    const {form, groups} = await readPageJson(chief, path)
     const onlyAudit = {fromDay: '15/1/2570', successor: 'สาม ใจดี', [groups.at(-1).rows[0].way.name]: 'pass'}
-    await send(t, chief, path, {version: String(asShown(form).version), ...onlyAudit})
-    const [{href}] = (await read(chief, '/audit/engagements?year=2571')).items
+    await postAccepted(t, chief, path, {version: String(prefilledValues(form).version), ...onlyAudit})
+    const [{href}] = (await readPageJson(chief, '/audit/engagements?year=2571')).items
     const team = async () =>
-      (await teamFrom(deps.db, idIn(href), '2027-01-20')).map(({role, officialId}) => [role, officialId]).sort()
+      (await listTeamMembersFrom(deps.db, idFromPath(href), '2027-01-20')).map(({role, officialId}) => [role, officialId]).sort()
     const led = ([lead, member]: string[]) => [
       ['lead', lead],
       ['member', member],
     ]
     t.deepEqual(await team(), led(auditors.with(at, thirdId)))
-    await ordered(t, deps, hr, {kind: 'cancel', number: '78', correctsOrderId: idIn(order), effectiveOn})
+    await recordAndEnforceOrder(t, deps, hr, {kind: 'cancel', number: '78', correctsOrderId: idFromPath(order), effectiveOn})
     deps.clock.today = () => '2027-01-20'
-    await send(t, chief, `${path}/return`, asShown((await read(chief, `${path}/return`)).form))
+    await postAccepted(t, chief, `${path}/return`, prefilledValues((await readPageJson(chief, `${path}/return`)).form))
     t.deepEqual(await team(), led(auditors))
   })
 
 test('a review note on a departed auditor’s working paper becomes a task for the rest of the team', async (t) => {
-  const {deps, unit, staff, chief, auditor, engagementId, paper} = await fieldwork(t)
-  const officialId = await officialIn(deps, unit)
+  const {deps, unit, staff, chief, auditor, engagementId, paper} = await workingPaperOffice(t)
+  const officialId = await insertTestOfficial(deps, unit)
   const third = await staff('auditor', 'ผู้รับมอบ', {officialId})
-  await send(t, chief, `/audit/engagements/${engagementId}/team/members`, {
+  await postAccepted(t, chief, `/audit/engagements/${engagementId}/team/members`, {
     officialId,
     role: 'member',
     fromDay: '15/1/2570',
   })
-  await send(t, chief, `${await paper()}/notes`, {note: 'ขาดหลักฐาน'})
+  await postAccepted(t, chief, `${await paper()}/notes`, {note: 'ขาดหลักฐาน'})
   t.notRegex(await textOf(third, '/'), /#note-/)
-  await retires(deps, auditor, '2027-01-15')
+  await setRetirementDate(deps, auditor, '2027-01-15')
   t.regex(await textOf(third, '/'), /#note-/)
 })
 
 test('compliance results for past dates still include an auditor who has since left the unit', async (t) => {
   const {deps, chief, transfer} = await office(t)
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   deps.clock.today = () => '2027-01-20'
-  const knownThen = async () => (await read(chief, '/compliance/look-back?day=2027-01-15')).tallies
+  const knownThen = async () => (await readPageJson(chief, '/compliance/look-back?day=2027-01-15')).tallies
   const before = await knownThen()
   await transfer('18/1/2570')
   t.deepEqual(await knownThen(), before)
 })
 
 test('a plan can be submitted even if all auditors are leaving, and then names their successors by position', async (t) => {
-  const {deps, chief, auditor, agency, auditors, plan, propose} = await planned(t)
-  await send(t, chief, `${plan}/items`, item({agency, auditors}))
-  for (const each of [chief, auditor]) await retires(deps, each, '2027-10-01')
+  const {deps, chief, auditor, agency, auditors, plan, propose} = await setUpAuditPlanning(t)
+  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}))
+  for (const each of [chief, auditor]) await setRetirementDate(deps, each, '2027-10-01')
   t.regex(await textOf(chief, await propose()), /ผู้มาดำรงตำแหน่งแทนนายสอง/)
 })

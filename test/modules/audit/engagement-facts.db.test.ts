@@ -5,15 +5,15 @@ import {newId} from '#lib'
 import {engagementRuleSubject} from '#modules/audit/fieldwork/engagement/engagement.rule-subject.ts'
 import type {WorkingPaperTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {testDeps} from '../../support/app.ts'
-import {engagementIn, findingIn, type Place, recorded} from '../../support/compliance/rule-subjects.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertTestEngagement, insertTestFinding, type AuditUnitIds, recordedColumns} from '../../support/compliance/rule-subjects.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {countQueries} from '../../support/queries.ts'
 
 async function auditUnit(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
-  const place: Place = {
+  const {id, units} = await insertExampleUnits(deps)
+  const place: AuditUnitIds = {
     unitId: id('หน่วยงานตรวจสอบภายใน'),
     provinceId: units[0]?.provinceId ?? '',
     agencyId: id('สำนักงานคลังจังหวัดมุกดาหาร'),
@@ -43,7 +43,7 @@ const reported = {
   atReport: JSON.stringify(frozen),
 } as const
 
-async function paperIn(deps: Deps, {unitId}: Place, engagementId: string, own: Partial<WorkingPaperTable> = {}) {
+async function paperIn(deps: Deps, {unitId}: AuditUnitIds, engagementId: string, own: Partial<WorkingPaperTable> = {}) {
   const id = newId()
   const row: WorkingPaperTable = {
     ...{id, engagementId, unitId, procedureId: null, reference: id, referenceKey: id, title: 'ตรวจนับ'},
@@ -59,7 +59,7 @@ async function paperIn(deps: Deps, {unitId}: Place, engagementId: string, own: P
       conclusion: null,
     },
     ...{state: 'draft', preparerId: null, reviewerId: null, editedById: null, hands: '[]', preparedOn: null},
-    ...recorded,
+    ...recordedColumns,
     version: 1,
     ...own,
   }
@@ -71,14 +71,14 @@ async function memberIn(deps: Deps, engagementId: string, officialId: string, to
   const span = {fromDay: '2026-11-02', toDay, reason: null}
   await deps.db
     .insertInto('engagementMember')
-    .values({id: newId(), engagementId, officialId, role: 'lead', ...span, ...recorded, version: 1})
+    .values({id: newId(), engagementId, officialId, role: 'lead', ...span, ...recordedColumns, version: 1})
     .execute()
 }
 
 test('an engagement’s rule facts are frozen when its report is submitted, and ignore later changes', async (t) => {
   const {deps, place} = await auditUnit(t)
-  const id = await engagementIn(deps, place, reported)
-  const posted = await officialIn(deps, place.agencyId)
+  const id = await insertTestEngagement(deps, place, reported)
+  const posted = await insertTestOfficial(deps, place.agencyId)
   await paperIn(deps, place, id)
   await memberIn(deps, id, posted)
   t.like(await factsOf(deps, id), frozen)
@@ -88,12 +88,12 @@ test('an engagement’s rule facts are frozen when its report is submitted, and 
 
 test('before the report, the rule facts come from current records: working papers, objectives and the team’s former postings', async (t) => {
   const {deps, place} = await auditUnit(t)
-  const id = await engagementIn(deps, place, {conclusion: 'มีข้อบกพร่อง'})
+  const id = await insertTestEngagement(deps, place, {conclusion: 'มีข้อบกพร่อง'})
   const preparer = newId()
   await paperIn(deps, place, id)
   await paperIn(deps, place, id, {state: 'reviewed', preparerId: preparer, reviewerId: newId()})
   await paperIn(deps, place, id, {state: 'reviewed', preparerId: preparer, reviewerId: preparer})
-  await memberIn(deps, id, await officialIn(deps, place.unitId))
+  await memberIn(deps, id, await insertTestOfficial(deps, place.unitId))
   t.like(await factsOf(deps, id), {
     kind: 'assurance',
     workingPapersUnreviewed: 1,
@@ -104,7 +104,7 @@ test('before the report, the rule facts come from current records: working paper
     hasScope: true,
     hasConclusion: true,
   })
-  const came = await officialIn(deps, place.agencyId)
+  const came = await insertTestOfficial(deps, place.agencyId)
   await memberIn(deps, id, came)
   t.like(await factsOf(deps, id), {auditorsWithinLookBack: 0}, 'whoever is posted elsewhere is on the team no longer')
   const posting = await deps.db
@@ -116,7 +116,7 @@ test('before the report, the rule facts come from current records: working paper
     .insertInto('officialPosting')
     .values({...posting, id: newId(), unitId: place.unitId, validFrom: '2026-10-01'})
     .execute()
-  const left = await officialIn(deps, place.agencyId)
+  const left = await insertTestOfficial(deps, place.agencyId)
   await memberIn(deps, id, left, '2026-11-30')
   t.like(await factsOf(deps, id), {auditorsWithinLookBack: 1})
   t.like(await factsOf(deps, id, '2026-11-30'), {auditorsWithinLookBack: 2})
@@ -129,7 +129,7 @@ test('before the report, the rule facts come from current records: working paper
 
 test('a self-check that the report discloses does not count as a self-review', async (t) => {
   const {deps, place} = await auditUnit(t)
-  const id = await engagementIn(deps, place)
+  const id = await insertTestEngagement(deps, place)
   const preparer = newId()
   await paperIn(deps, place, id, {state: 'reviewed', preparerId: preparer, reviewerId: preparer})
   t.like(await factsOf(deps, id), {workingPapersSelfReviewed: 1})
@@ -137,7 +137,7 @@ test('a self-check that the report discloses does not count as a self-review', a
   const draft = {state: 'draft', governorWords: null, decisionId: null} as const
   await deps.db
     .insertInto('engagementReport')
-    .values({id: newId(), engagementId: id, unitId: place.unitId, ...text, ...draft, ...recorded, version: 1})
+    .values({id: newId(), engagementId: id, unitId: place.unitId, ...text, ...draft, ...recordedColumns, version: 1})
     .execute()
   t.like(await factsOf(deps, id), {workingPapersSelfReviewed: 0})
 })
@@ -154,7 +154,7 @@ test('an engagement counts as planned if its item is in the plan version that wa
       unitId: place.unitId,
       provinceId: place.provinceId,
       fiscalYear: 2570,
-      ...recorded,
+      ...recordedColumns,
       ...none,
       approvedBy: null,
     })
@@ -168,7 +168,7 @@ test('an engagement counts as planned if its item is in the plan version that wa
     const editionId = newId()
     await deps.db
       .insertInto('planEdition')
-      .values({id: editionId, planId, unitId: place.unitId, ...edition, ...approval, ...blank, ...recorded, version: 1})
+      .values({id: editionId, planId, unitId: place.unitId, ...edition, ...approval, ...blank, ...recordedColumns, version: 1})
       .execute()
     for (const lineageId of items)
       await deps.db
@@ -176,7 +176,7 @@ test('an engagement counts as planned if its item is in the plan version that wa
         .values(itemOf(editionId, lineageId, place))
         .execute()
   }
-  const planned = (startedOn: string | null) => engagementIn(deps, place, {planId, planItemId, startedOn})
+  const planned = (startedOn: string | null) => insertTestEngagement(deps, place, {planId, planItemId, startedOn})
   const inPlan = async (id: string, on: string | null = null) => (await factsOf(deps, id, on))?.inApprovedPlan
   t.true(await inPlan(await planned('2026-11-02')))
   t.true(await inPlan(await planned('2026-11-30')))
@@ -185,7 +185,7 @@ test('an engagement counts as planned if its item is in the plan version that wa
   const waiting = await planned(null)
   t.false(await inPlan(waiting))
   t.true(await inPlan(waiting, '2026-11-30'))
-  const special = await engagementIn(deps, place, {specialReason: 'ผู้ว่าราชการจังหวัดสั่งการ'})
+  const special = await insertTestEngagement(deps, place, {specialReason: 'ผู้ว่าราชการจังหวัดสั่งการ'})
   t.like(await factsOf(deps, special), {inApprovedPlan: false, specialRequestReason: 'ผู้ว่าราชการจังหวัดสั่งการ'})
 })
 
@@ -194,7 +194,7 @@ const blank = {
   ...{longTermPlanId: null, foundation: null, auditors: 2, leaveDays: 0, trainingDays: 0, otherDays: 0},
   ...{reserveDays: 0, reserveBudget: 0, changeReason: null, earlierOn: null, earlierBy: null, earlierLetter: null},
 }
-const itemOf = (editionId: string, lineageId: string, {agencyId}: Place) => ({
+const itemOf = (editionId: string, lineageId: string, {agencyId}: AuditUnitIds) => ({
   ...{id: newId(), editionId, lineageId, position: 1, what: 'ถนน', agencyId, auditableId: null, kind: 'compliance'},
   ...{objective: 'ถูกต้อง', why: null, months: '[11]', times: 1, auditors: '[]', personDays: 10, budget: 0},
   ...{orderedBy: null, orderLetter: null, orderedOn: null, version: 1},
@@ -202,15 +202,15 @@ const itemOf = (editionId: string, lineageId: string, {agencyId}: Place) => ({
 
 test('the facts use the oldest unreported serious finding, or else the one that took the most working days to report', async (t) => {
   const {deps, place} = await auditUnit(t)
-  const engagementId = await engagementIn(deps, place)
+  const engagementId = await insertTestEngagement(deps, place)
   const days = async () => {
     const facts = await factsOf(deps, engagementId)
     return [facts?.seriousFindingNotedOn, facts?.seriousFindingReportedOn]
   }
   const serious = (seriousNotedOn: string, seriousReportedOn: string | null, more = {}) =>
-    findingIn(deps, place, {engagementId, state: 'draft', issuedOn: null, seriousNotedOn, seriousReportedOn, ...more})
+    insertTestFinding(deps, place, {engagementId, state: 'draft', issuedOn: null, seriousNotedOn, seriousReportedOn, ...more})
   t.deepEqual(await days(), [null, null])
-  await findingIn(deps, place, {engagementId})
+  await insertTestFinding(deps, place, {engagementId})
   // Friday to Monday is one working day, and Monday to Wednesday is two.
   await serious('2026-11-20', '2026-11-23')
   await serious('2026-11-23', '2026-11-25')
@@ -223,7 +223,7 @@ test('the facts use the oldest unreported serious finding, or else the one that 
 
 test('an unstarted engagement is evaluated only for dates between its creation and its cancellation', async (t) => {
   const {deps, place} = await auditUnit(t)
-  const id = await engagementIn(deps, place, {
+  const id = await insertTestEngagement(deps, place, {
     state: 'cancelled',
     cancelledOn: '2026-12-10',
     cancelReason: 'ซ้ำ',
@@ -232,30 +232,30 @@ test('an unstarted engagement is evaluated only for dates between its creation a
   t.is(await factsOf(deps, id), undefined)
   t.truthy(await factsOf(deps, id, '2026-12-09'))
   t.is(await factsOf(deps, id, '2026-12-10'), undefined)
-  const later = await engagementIn(deps, place, {recordedAt: '2026-12-09T17:00:00.000Z', startedOn: null})
+  const later = await insertTestEngagement(deps, place, {recordedAt: '2026-12-09T17:00:00.000Z', startedOn: null})
   t.is(await factsOf(deps, later, '2026-12-09'), undefined)
   t.truthy(await factsOf(deps, later, '2026-12-10'))
 })
 
 test('the advice given counts as the conclusion of a consulting engagement', async (t) => {
   const {deps, place} = await auditUnit(t)
-  const id = await engagementIn(deps, place, {kind: 'consulting', answer: 'ควรแยกผู้อนุมัติออก'})
+  const id = await insertTestEngagement(deps, place, {kind: 'consulting', answer: 'ควรแยกผู้อนุมัติออก'})
   t.like(await factsOf(deps, id), {kind: 'consulting', hasConclusion: true})
 })
 
 test('an event about a working paper, finding, auditor or unit maps to the engagements that must be rechecked', async (t) => {
   const {deps, place} = await auditUnit(t)
-  const one = await engagementIn(deps, place)
-  const two = await engagementIn(deps, place)
-  const over = await engagementIn(deps, place, reported)
+  const one = await insertTestEngagement(deps, place)
+  const two = await insertTestEngagement(deps, place)
+  const over = await insertTestEngagement(deps, place, reported)
   const paper = await paperIn(deps, place, one)
-  const finding = await findingIn(deps, place, {engagementId: two})
+  const finding = await insertTestFinding(deps, place, {engagementId: two})
   const of = (subject: string, subjectId: string) =>
     engagementRuleSubject.touchedBy?.ids(deps.db, [{type: 'test.happened', subject, subjectId}])
   t.deepEqual(await of('WorkingPaper', paper), [one])
   t.deepEqual(await of('Finding', finding), [two])
   t.deepEqual(await of('Complaint', paper), [])
-  const auditor = await officialIn(deps, place.unitId)
+  const auditor = await insertTestOfficial(deps, place.unitId)
   for (const id of [one, over]) await memberIn(deps, id, auditor)
   t.deepEqual(await of('Auditor', auditor), [one])
   t.deepEqual((await of('Unit', place.agencyId))?.sort(), [one, two].sort())
@@ -266,9 +266,9 @@ test('an event about a working paper, finding, auditor or unit maps to the engag
 
 test('loading the facts of many engagements takes as many queries as for one engagement', async (t) => {
   const {deps, place} = await auditUnit(t)
-  for (let at = 0; at < 60; at++) await engagementIn(deps, place, reported)
-  const engagementId = await engagementIn(deps, place, reported)
-  await findingIn(deps, place, {engagementId, seriousNotedOn: '2026-12-01'})
+  for (let at = 0; at < 60; at++) await insertTestEngagement(deps, place, reported)
+  const engagementId = await insertTestEngagement(deps, place, reported)
+  await insertTestFinding(deps, place, {engagementId, seriousNotedOn: '2026-12-01'})
   // Warms the cache of the holiday table, which is read only once.
   await engagementRuleSubject.facts(deps, {ids: [engagementId]})
   const queries = countQueries(deps)

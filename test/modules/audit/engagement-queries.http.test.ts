@@ -1,8 +1,8 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {idIn, read} from '../../support/audit/audit-plans.ts'
-import {engagementOffice, stages} from '../../support/audit/engagement-walk.ts'
-import {past} from '../../support/audit/findings.ts'
+import {idFromPath, readPageJson} from '../../support/audit/audit-plans.ts'
+import {engagementOffice, engagementWalkStages} from '../../support/audit/engagement-walk.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
 import {onceOf} from '../../support/database.ts'
 import {countQueries} from '../../support/queries.ts'
 
@@ -10,17 +10,17 @@ import {countQueries} from '../../support/queries.ts'
 // queries that follow them are not batched and the count varies.
 onceOf(test)('the page of an engagement costs at most sixteen queries, however much is on it', async (t) => {
   const office = await engagementOffice(t)
-  for (const {state, come} of stages) if (state !== 'closed') await come(t, office)
+  for (const {state, come} of engagementWalkStages) if (state !== 'closed') await come(t, office)
   const {deps, people, engagement} = office
   const queries = countQueries(deps)
   const cost = async () => {
-    await read(people.chief, engagement)
+    await readPageJson(people.chief, engagement)
     queries.reset()
-    await read(people.chief, engagement)
+    await readPageJson(people.chief, engagement)
     return queries.count()
   }
   const few = await cost()
-  const id = idIn(engagement)
+  const id = idFromPath(engagement)
   const tables = [
     'engagementObjective',
     'engagementMember',
@@ -34,7 +34,7 @@ onceOf(test)('the page of an engagement costs at most sixteen queries, however m
     'distribution',
     'engagementStep',
   ] as const
-  await past(deps, async (db) => {
+  await writeFixture(deps, async (db) => {
     for (const table of tables) {
       const [row] = await db.selectFrom(table).selectAll().where('engagementId', '=', id).execute()
       if (!row) throw new Error(`the walk made no ${table}`)
@@ -51,6 +51,6 @@ onceOf(test)('the page of an engagement costs at most sixteen queries, however m
   const many = await cost()
   t.is(many, few)
   t.true(many <= 16, `${many}`)
-  const page = await read(people.chief, engagement)
+  const page = await readPageJson(people.chief, engagement)
   t.true(page.objectives.length >= 40)
 })

@@ -1,11 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {addDays} from '#thai'
-import {runs} from '../../support/database.ts'
-import {deeds, verbs, wrote} from '../../support/sequence/deeds.ts'
-import {broken, type Hands} from '../../support/sequence/laws.ts'
-import {attempt, firstDay, names, openAt, sceneOf, sequenceOffice, staffed} from '../../support/sequence/office.ts'
-import {sensible, unsettling} from '../../support/sequence/sense.ts'
+import {propertyRunCount} from '../../support/database.ts'
+import {sequenceOperations, operationNames, trackProcedureAuthors} from '../../support/sequence/deeds.ts'
+import {listViolatedInvariants, type ProcedureAuthors} from '../../support/sequence/laws.ts'
+import {attemptAsUser, firstDay, sequenceUsers, openEngagementAtAgency, loadEngagementSnapshot, sequenceOffice, setAbsentUsers} from '../../support/sequence/office.ts'
+import {chooseProgressOperation, chooseReworkOperation} from '../../support/sequence/sense.ts'
 
 const step = fc.record({
   kind: fc.constantFrom(
@@ -20,14 +20,14 @@ const step = fc.record({
     'unsettling',
     'blind',
   ),
-  who: fc.constantFrom(...names),
-  verb: fc.constantFrom(...verbs),
+  who: fc.constantFrom(...sequenceUsers),
+  verb: fc.constantFrom(...operationNames),
   pick: fc.nat({max: 1000}),
   much: fc.nat({max: 1000}),
   days: fc.constantFrom(0, 0, 0, 0, 0, 1, 8),
 })
 
-const reviewMethodOf = {sensible, unsettling, blind: () => null}
+const reviewMethodOf = {sensible: chooseProgressOperation, unsettling: chooseReworkOperation, blind: () => null}
 
 const absences = fc.constantFrom<('first' | 'second' | 'served')[][]>(
   [],
@@ -43,33 +43,33 @@ test('no sequence of user actions leads to a self-review, a closed audit with an
   const steps = fc.array(step, {minLength: 90, maxLength: 140, size: 'max'})
   await fc.assert(
     fc.asyncProperty(fc.constantFrom('treasury', 'land'), absences, steps, async (agency, absent, sequence) => {
-      await staffed(office, absent)
-      const id = await openAt(office, office[agency])
-      const hands: Hands = new Map()
+      await setAbsentUsers(office, absent)
+      const id = await openEngagementAtAgency(office, office[agency])
+      const hands: ProcedureAuthors = new Map()
       const known = new Set<string>()
       const told: string[] = []
       let today = firstDay
-      let scene = await sceneOf(office, id, today)
+      let scene = await loadEngagementSnapshot(office, id, today)
       for (const {kind, days, ...blind} of sequence) {
         today = addDays(today, days)
-        if (scene.today !== today) scene = await sceneOf(office, id, today)
+        if (scene.today !== today) scene = await loadEngagementSnapshot(office, id, today)
         const {who, verb, pick, much} = {...blind, ...reviewMethodOf[kind](scene, blind)}
-        const done = await attempt(office, who, today, async (tx, then) => {
-          const made = await deeds[verb](scene, {pick, much})(tx, then)
-          wrote(hands, scene, {verb, pick, much}, made, office.people[who].accountId)
+        const done = await attemptAsUser(office, who, today, async (tx, then) => {
+          const made = await sequenceOperations[verb](scene, {pick, much})(tx, then)
+          trackProcedureAuthors(hands, scene, {verb, pick, much}, made, office.people[who].accountId)
         })
         if (!done) continue
         told.push(`${today} ${who}: ${verb}`)
-        t.deepEqual(await broken(office, id, today, hands, known), [], told.join('\n'))
-        scene = await sceneOf(office, id, today)
+        t.deepEqual(await listViolatedInvariants(office, id, today, hands, known), [], told.join('\n'))
+        scene = await loadEngagementSnapshot(office, id, today)
         if (scene.engagement.state !== reached.at(-1)) reached.push(scene.engagement.state)
       }
     }),
     // Shrinking is turned off because it takes minutes, and a failing sequence is already printed in full up to its
     // first error.
-    {numRuns: runs(24), endOnFailure: true},
+    {numRuns: propertyRunCount(24), endOnFailure: true},
   )
-  if (runs(24) < 24) return
+  if (propertyRunCount(24) < 24) return
   const ways = await office.deps.db.selectFrom('signOff').select('way').execute()
   t.true(reached.filter((state) => state === 'closed').length > 2, 'whole audits were gone through')
   for (const wanted of ['colleague', 'second-look'] as const)

@@ -1,14 +1,14 @@
 import test from 'ava'
 import type {EngagementState} from '#modules/audit/tables.ts'
-import {problemsOf, read} from '../../support/audit/audit-plans.ts'
+import {extractFormErrors, readPageJson} from '../../support/audit/audit-plans.ts'
 import {
-  type Early,
+  type PrematureStep,
   engagementOffice,
-  type Office,
-  stages,
-  stateOf,
-  steps,
-  type Who,
+  type EngagementOffice,
+  engagementWalkStages,
+  loadEngagementState,
+  prematureSteps,
+  type EngagementUser,
 } from '../../support/audit/engagement-walk.ts'
 import {quick} from '../../support/marks.ts'
 
@@ -16,17 +16,17 @@ quick(test)(
   'an engagement can be taken from the plan to closure through the links on its pages, with each role doing its own steps',
   async (t) => {
     const office = await engagementOffice(t)
-    for (const {state, come} of stages) {
+    for (const {state, come} of engagementWalkStages) {
       await come(t, office)
-      t.is((await stateOf(office)).state, state)
+      t.is((await loadEngagementState(office)).state, state)
       await readable(office, state)
     }
-    t.is((await read(office.people.chief, office.engagement)).badge.label, 'ปิดงาน')
+    t.is((await readPageJson(office.people.chief, office.engagement)).badge.label, 'ปิดงาน')
 
     /** Asserts that the engagement's page and the pages that it links to open for the team and the governor. */
-    async function readable({people: {chief, auditor, governor}, engagement}: Office, state: string) {
+    async function readable({people: {chief, auditor, governor}, engagement}: EngagementOffice, state: string) {
       for (const who of [chief, auditor, governor]) {
-        const page = await read(who, engagement)
+        const page = await readPageJson(who, engagement)
         const ways = [...page.rooms, ...page.prints, ...page.papers].map(({href}: {href: string}) => href)
         const next = page.gate?.go ? [page.gate.go.href] : []
         for (const href of [engagement, ...ways, ...next])
@@ -38,17 +38,17 @@ quick(test)(
 
 test('in every status, each later step is rejected, with an explanation for users who could take that step later', async (t) => {
   const office = await engagementOffice(t)
-  const states = stages.map(({state}) => state)
+  const states = engagementWalkStages.map(({state}) => state)
   const before = (one: EngagementState, other: EngagementState) => states.indexOf(one) < states.indexOf(other)
-  for (const {state, come} of stages) {
+  for (const {state, come} of engagementWalkStages) {
     await come(t, office)
-    const {version} = await stateOf(office)
-    for (const early of steps.filter(({from}) => before(state, from)))
-      for (const who of Object.keys(office.people) as Who[]) await refuses(early, who, state, String(version))
-    t.deepEqual(await stateOf(office), {state, version} as never, 'nothing of it stands')
+    const {version} = await loadEngagementState(office)
+    for (const early of prematureSteps.filter(({from}) => before(state, from)))
+      for (const who of Object.keys(office.people) as EngagementUser[]) await refuses(early, who, state, String(version))
+    t.deepEqual(await loadEngagementState(office), {state, version} as never, 'nothing of it stands')
   }
 
-  async function refuses(early: Early, who: Who, state: EngagementState, version: string) {
+  async function refuses(early: PrematureStep, who: EngagementUser, state: EngagementState, version: string) {
     const {status, text} = await early.try(office.people[who], office, version)
     const told = `${state}: ${early.name} by ${who}`
     // The finding does not exist yet, or has not been issued to the auditee.
@@ -56,7 +56,7 @@ test('in every status, each later step is rejected, with an explanation for user
     if (unseen || !early.by.includes(who)) return t.true([403, 404].includes(status), `${told} ${status}`)
     // The auditor is not on the team yet, so both 403 and 409 are correct.
     if (who === 'auditor' && state === 'planned') return t.true([403, 409].includes(status), `${told} ${status}`)
-    t.is(status, 409, `${told} ${problemsOf(text)}`)
+    t.is(status, 409, `${told} ${extractFormErrors(text)}`)
     t.regex(text, /<p class="notice-title">[^<]+|<h1>[^<]+<\/h1>\s*<p>[^<]+/, told)
   }
 })

@@ -1,16 +1,16 @@
 // What a reader without Thai gets from the findings' workbook and from a report that awaits a decision.
 import {read as readWorkbook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {read, send, sendBack} from '../../support/audit/audit-plans.ts'
-import {past} from '../../support/audit/findings.ts'
+import {readPageJson, postAccepted, returnInput} from '../../support/audit/audit-plans.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
-import {answered, sentUp} from '../../support/audit/reports.ts'
-import {letter} from '../../support/others.ts'
+import {engagementReadyForReport, writeAndSubmitReport} from '../../support/audit/reports.ts'
+import {externalFindingInput} from '../../support/others.ts'
 
 test('the English workbook of findings adds English agencies and severities, and can still be imported', async (t) => {
   const {auditor, agency} = await auditedAgency(t)
   const {client} = auditor
-  await send(t, auditor, '/audit/findings/others', letter(agency, {severity: 'ต่ำ'}))
+  await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency, {severity: 'ต่ำ'}))
   async function download(lang: string) {
     const headers = {cookie: client.cookie ?? ''}
     const bytes = await (await fetch(`${client.url}/audit/findings/export.xlsx?lang=${lang}`, {headers})).bytes()
@@ -25,18 +25,18 @@ test('the English workbook of findings adds English agencies and severities, and
   t.deepEqual([row[0], row[4]], [thai.row[0], 'ต่ำ'], 'programs find the stored values in the same columns')
   const other = (await auditedAgency(t)).auditor
   await other.client.upload('/audit/findings/import', {}, {field: 'file', name: 'findings.xlsx', bytes})
-  t.like((await read(other, '/audit/findings')).items, [{severity: {label: 'ต่ำ'}}])
+  t.like((await readPageJson(other, '/audit/findings')).items, [{severity: {label: 'ต่ำ'}}])
 })
 
 const summaryIn = (html: string) => /id="request-summary".*?<article class="paper"/s.exec(html)?.[0] ?? ''
 
 test('an English page summarises the report that awaits a decision, above the Thai document', async (t) => {
-  const {deps, auditor, chief, governor, agency, report} = await answered(t)
+  const {deps, auditor, chief, governor, agency, report} = await engagementReadyForReport(t)
   const finding = {title: 'No vouchers', conditionFound: 'Three claims lack receipts', severity: 'ต่ำ'}
-  await past(deps, (db) => db.updateTable('finding').set(finding).execute())
-  await send(t, auditor, `${report}/edit`, {summary: 'Controls are weak', rating: 'ควรปรับปรุง', version: '0'})
-  await send(t, auditor, `${report}/orders`, {agencyId: agency, what: 'Recover the money', byWhen: '31/3/2570'})
-  const request = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  await writeFixture(deps, (db) => db.updateTable('finding').set(finding).execute())
+  await postAccepted(t, auditor, `${report}/edit`, {summary: 'Controls are weak', rating: 'ควรปรับปรุง', version: '0'})
+  await postAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what: 'Recover the money', byWhen: '31/3/2570'})
+  const request = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
   const summary = summaryIn((await governor.client.get(`${request}?lang=en`)).text)
   for (const expected of [
     /Mukdahan Treasury Office/,
@@ -50,10 +50,10 @@ test('an English page summarises the report that awaits a decision, above the Th
 })
 
 test('a returned report has no summary, because the records now hold its next version', async (t) => {
-  const office = await answered(t)
-  const request = await sentUp(t, office)
+  const office = await engagementReadyForReport(t)
+  const request = await writeAndSubmitReport(t, office)
   const summary = async () => summaryIn((await office.governor.client.get(`${request}?lang=en`)).text)
   t.not(await summary(), '')
-  await send(t, office.governor, `${request}/signature`, sendBack)
+  await postAccepted(t, office.governor, `${request}/signature`, returnInput)
   t.is(await summary(), '')
 })

@@ -1,13 +1,13 @@
 import {request} from 'node:http'
 import test from 'ava'
-import {fieldwork, peer} from '../../support/audit/working-papers.ts'
-import {samples} from '../../support/services/files.ts'
+import {workingPaperOffice, createExternalPeer} from '../../support/audit/working-papers.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
-const pdf = (text: string) => Buffer.concat([samples.pdf, Buffer.from(`% ${text}\n`)])
+const pdf = (text: string) => Buffer.concat([sampleFileBytes.pdf, Buffer.from(`% ${text}\n`)])
 const file = (name: string, bytes: Buffer) => ({field: 'file', name, bytes})
 
 test('evidence is stored with its hash, and a duplicate file is rejected with the working paper that already has it', async (t) => {
-  const {auditor, paper, read} = await fieldwork(t)
+  const {auditor, paper, read} = await workingPaperOffice(t)
   const first = await paper()
   const second = await paper()
   const bytes = pdf('ใบสำคัญ')
@@ -20,12 +20,12 @@ test('evidence is stored with its hash, and a duplicate file is rejected with th
   t.is(again.status, 422)
   t.regex(again.text, /แนบอยู่แล้วในกระดาษทำการ A-1/)
   t.is((await read(auditor, second)).evidence.length, 0)
-  t.is((await auditor.client.upload(`${second}/evidence`, {}, file('x.pdf', samples.exe))).status, 422)
+  t.is((await auditor.client.upload(`${second}/evidence`, {}, file('x.pdf', sampleFileBytes.exe))).status, 422)
   t.is((await auditor.client.post(`${second}/evidence`, {})).status, 422, 'no file is told at the field')
 })
 
 test('replaced evidence is kept as an earlier version, and the sign-off shows that it covered that version', async (t) => {
-  const {auditor, chief, paper, sign, review, read} = await fieldwork(t)
+  const {auditor, chief, paper, sign, review, read} = await workingPaperOffice(t)
   const path = await paper()
   await auditor.client.upload(`${path}/evidence`, {}, file('ก.pdf', pdf('เดิม')))
   const [old] = (await read(auditor, path)).evidence
@@ -46,11 +46,11 @@ test('replaced evidence is kept as an earlier version, and the sign-off shows th
 })
 
 test('downloading evidence is recorded in the audit trail, and requires permission to read the working paper', async (t) => {
-  const {deps, auditor, chief, staff, engagementId, paper, read, id} = await fieldwork(t)
+  const {deps, auditor, chief, staff, engagementId, paper, read, id} = await workingPaperOffice(t)
   const path = await paper()
   await auditor.client.upload(`${path}/evidence`, {}, file('ก.pdf', pdf('หลักฐาน')))
   const {href} = (await read(auditor, path)).evidence[0]
-  const outsider = await peer(deps, engagementId, chief.client)
+  const outsider = await createExternalPeer(deps, engagementId, chief.client)
   t.is((await outsider.client.get(href)).status, 200)
   const taken = await deps.db.selectFrom('event').select('actor').where('type', '=', 'files.file.downloaded').execute()
   t.is(taken.length, 1)
@@ -59,7 +59,7 @@ test('downloading evidence is recorded in the audit trail, and requires permissi
 })
 
 test('an interrupted upload of a large evidence file stores nothing and can be retried', async (t) => {
-  const {deps, auditor, paper, read} = await fieldwork(t)
+  const {deps, auditor, paper, read} = await workingPaperOffice(t)
   const path = await paper()
   const {url} = auditor.client
   const head =
@@ -83,12 +83,12 @@ test('an interrupted upload of a large evidence file stores nothing and can be r
     })
     sent.on('error', () => resolve())
     sent.write(head)
-    sent.write(Buffer.concat([samples.pdf, Buffer.alloc(12 * 1024 * 1024, 32)]), () =>
+    sent.write(Buffer.concat([sampleFileBytes.pdf, Buffer.alloc(12 * 1024 * 1024, 32)]), () =>
       sent.destroy(new Error('broken')),
     )
   })
   t.deepEqual(await counts(), before)
-  const whole = Buffer.concat([samples.pdf, Buffer.alloc(24 * 1024 * 1024, 32)])
+  const whole = Buffer.concat([sampleFileBytes.pdf, Buffer.alloc(24 * 1024 * 1024, 32)])
   t.is(
     (await auditor.client.upload(`${path}/evidence`, {}, file('a.pdf', whole))).status,
     303,

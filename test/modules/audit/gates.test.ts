@@ -1,8 +1,8 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {readText} from '#lib'
-import {assurancePath} from '#modules/audit/fieldwork/engagement/engagement.ts'
-import {blocksBefore, isOpen} from '#modules/audit/fieldwork/engagement/gates.ts'
+import {assuranceStates} from '#modules/audit/fieldwork/engagement/engagement.ts'
+import {listEngagementBlockers, isFindingOpenOrDraft} from '#modules/audit/fieldwork/engagement/gates.ts'
 import type {EngagementFile} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
 import type {EngagementState} from '#modules/audit/tables.ts'
 
@@ -53,7 +53,7 @@ const file = fc
     } as unknown as EngagementFile
   })
 
-const free = (to: EngagementState, of: EngagementFile) => blocksBefore(to, of, '2027-01-15').length === 0
+const free = (to: EngagementState, of: EngagementFile) => listEngagementBlockers(to, of, '2027-01-15').length === 0
 
 test('an engagement cannot be closed while a finding is open or was closed without verification', (t) => {
   let closed = 0
@@ -62,7 +62,7 @@ test('an engagement cannot be closed while a finding is open or was closed witho
       if (!free('closed', of)) return
       closed += 1
       for (const finding of of.findings) {
-        t.false(isOpen(finding))
+        t.false(isFindingOpenOrDraft(finding))
         t.true(finding.state !== 'closed' || finding.closureVerified === 1)
       }
     }),
@@ -100,7 +100,7 @@ test('a finding without a response blocks the report exactly until the response 
   fc.assert(
     fc.property(file, fc.constantFrom(null, '2027-01-14', '2027-01-15', '2027-01-16'), (of, responseDueOn) => {
       const params = {...of, engagement: {...of.engagement, responseDueOn}}
-      const keys = blocksBefore('final-report', params, '2027-01-15').map(({message}) => message.key)
+      const keys = listEngagementBlockers('final-report', params, '2027-01-15').map(({message}) => message.key)
       const waits = of.findings.some(({state}) => state === 'issued') && responseDueOn !== '2027-01-14'
       t.is(keys.includes('engagement.block.responsesMissing'), waits)
     }),
@@ -127,8 +127,8 @@ test('every unmet prerequisite of an engagement links to a page or anchor that e
   const page = readText('views/audit/engagement/show.hbs')
   const rooms = new Set(['programme', 'papers', 'meetings', 'findings', 'report', 'team', 'distribution'])
   for (const kind of ['compliance', 'consulting'])
-    for (const to of assurancePath)
-      for (const {href} of blocksBefore(to, bare(kind), '2027-01-15')) {
+    for (const to of assuranceStates)
+      for (const {href} of listEngagementBlockers(to, bare(kind), '2027-01-15')) {
         const [path = '', place] = href.split('#')
         const room = path.split('/')[4]
         t.true(place === undefined ? rooms.has(room ?? '') : page.includes(`id="${place}"`), href)

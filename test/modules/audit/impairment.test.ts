@@ -2,10 +2,10 @@ import test from 'ava'
 import fc from 'fast-check'
 import type {ImpairmentTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {
-  auditorsWithinLookBack,
+  countAuditorsWithinLookBack,
   findImpairments,
   type ImpairmentRecords,
-  impairmentsUndisclosed,
+  countUndisclosedImpairments,
   type Posting,
 } from '#modules/audit/fieldwork/team/impairment.ts'
 import type {UnitState} from '#modules/audit/fieldwork/team/units-concerned.ts'
@@ -178,8 +178,8 @@ test('the report’s facts count the auditors within the cooling-off period and 
       {id: 'd', officialId: 'one', kind: 'committee', what: 'x', agencyId: null, fromDay: '2026-12-01', toDay: null},
     ],
   })
-  t.is(auditorsWithinLookBack({impairments}), 2)
-  t.is(impairmentsUndisclosed({impairments}), 2)
+  t.is(countAuditorsWithinLookBack({impairments}), 2)
+  t.is(countUndisclosedImpairments({impairments}), 2)
 })
 
 const days = fc.integer({min: -800, max: 800}).map((count) => addDays(start, count))

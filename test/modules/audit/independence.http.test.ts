@@ -2,24 +2,24 @@ import test, {type ExecutionContext} from 'ava'
 import {can, type Role, roles} from '#core'
 import {newId} from '#lib'
 import {visibleAuditors} from '#modules/audit/planning/auditor/auditor.store.ts'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {countQueries} from '../../support/queries.ts'
 
 const list = '/audit/auditors'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
-  const head = await officialIn(deps, unit, {firstName: 'หนึ่ง'})
-  const other = await officialIn(deps, unit, {firstName: 'สอง'})
-  const elsewhere = await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'), {firstName: 'สาม'})
+  const head = await insertTestOfficial(deps, unit, {firstName: 'หนึ่ง'})
+  const other = await insertTestOfficial(deps, unit, {firstName: 'สอง'})
+  const elsewhere = await insertTestOfficial(deps, id('สำนักงานจังหวัดมุกดาหาร'), {firstName: 'สาม'})
   const client = await serve(t, deps)
   const sign = async (role: Role, officialId: string | null = null, unitId = id('จังหวัดมุกดาหาร')) =>
     client.as((await person(deps, {roles: [role], unitId, officialId})).cookie)
@@ -122,7 +122,7 @@ test('auditors acknowledge the code of ethics only for themselves, and cannot re
 test('only the chief auditor confirms the unit’s independence, which meets the yearly rule', async (t) => {
   const {deps, sign, head, unit} = await office(t)
   const chief = await sign('chief-auditor', head)
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const panel = async () =>
     (await chief.getJson(list))
       .json()
@@ -165,7 +165,7 @@ test('the page of auditors costs the same few queries however many there are', a
   const queries = countQueries(deps)
   await chief.get(list)
   const few = queries.count()
-  for (let n = 0; n < 12; n++) await officialIn(deps, unit)
+  for (let n = 0; n < 12; n++) await insertTestOfficial(deps, unit)
   queries.reset()
   await chief.get(list)
   t.is(queries.count(), few)
@@ -203,7 +203,7 @@ test('a check for a past date uses the auditors and the independence confirmatio
     .insertInto('independenceConfirmation')
     .values(['2026-03-01', '2027-01-10'].map((confirmedOn) => ({id: newId(), ...confirmed, confirmedOn})))
     .execute()
-  await checkAll(deps, {asOf: '2026-09-30'})
+  await runComplianceCheck(deps, {asOf: '2026-09-30'})
   const found = await deps.db
     .selectFrom('ruleResultOfDay')
     .select(['subject', 'subjectId', 'ruleId', 'outcome'])

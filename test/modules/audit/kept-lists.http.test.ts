@@ -1,35 +1,35 @@
 import test from 'ava'
-import {idIn, item, read, send} from '../../support/audit/audit-plans.ts'
-import {opened} from '../../support/audit/engagements.ts'
-import {peer} from '../../support/audit/working-papers.ts'
+import {idFromPath, planItemInput, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
+import {createExternalPeer} from '../../support/audit/working-papers.ts'
 
 test('the cached list of engagements is separate for each user, and is refreshed after a change', async (t) => {
-  const {chief, auditor, governor, deps, plan, agency, auditors, engagement} = await opened(t)
+  const {chief, auditor, governor, deps, plan, agency, auditors, engagement} = await setUpOpenedEngagement(t)
   const path = '/audit/engagements?year=2571'
-  const first = await read(chief, path)
+  const first = await readPageJson(chief, path)
   t.truthy(first.add)
-  t.deepEqual(await read(chief, path), first)
-  for (const who of [auditor, governor]) t.is((await read(who, path)).add, null)
-  const context = await peer(deps, idIn(engagement), chief.client)
-  const seen = await read(context, path)
+  t.deepEqual(await readPageJson(chief, path), first)
+  for (const who of [auditor, governor]) t.is((await readPageJson(who, path)).add, null)
+  const context = await createExternalPeer(deps, idFromPath(engagement), chief.client)
+  const seen = await readPageJson(context, path)
   t.is(seen.add, null)
   t.not(seen.lead, first.lead)
-  t.not((await read(chief, `${path}&lang=en`)).title, first.title)
-  await send(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
-  await send(t, chief, `${plan}/items`, item({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ'}))
-  const paper = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
-  await send(t, governor, `${paper}/signature`, {outcome: 'approve', words: '', returnTo: '', version: '1'})
-  const after = await read(chief, path)
+  t.not((await readPageJson(chief, `${path}&lang=en`)).title, first.title)
+  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
+  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ'}))
+  const paper = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await postAccepted(t, governor, `${paper}/signature`, {outcome: 'approve', words: '', returnTo: '', version: '1'})
+  const after = await readPageJson(chief, path)
   t.is(after.unopened.length, first.unopened.length + 1)
   t.not(after.lead, first.lead)
-  await send(t, chief, after.unopened[0].open.action)
-  const again = await read(chief, path)
+  await postAccepted(t, chief, after.unopened[0].open.action)
+  const again = await readPageJson(chief, path)
   t.is(again.lead, first.lead)
   t.is(again.items.length, first.items.length + 1)
 })
 
 test('the cached menu marks the current page, and is separate for each user', async (t) => {
-  const {chief, governor} = await opened(t)
+  const {chief, governor} = await setUpOpenedEngagement(t)
   const menuOf = async (who: typeof chief, path: string) => {
     const {text} = await who.client.get(path)
     const entries = [...text.matchAll(/class="rail-link" href="([^"]+)"( aria-current="page")?/g)]

@@ -1,17 +1,17 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {addDays} from '#thai'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {fill} from '../../support/audit/audit-paper.ts'
-import {approval, idIn, item, read, send} from '../../support/audit/audit-plans.ts'
-import {asHead, evidence, importFindings, verifiedOn} from '../../support/audit/duties.ts'
-import {opened} from '../../support/audit/engagements.ts'
-import {audited, past} from '../../support/audit/findings.ts'
+import {submitWithScan} from '../../support/audit/audit-paper.ts'
+import {approveInput, idFromPath, planItemInput, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {asChiefAuditor, evidenceUploads, importFindings, verificationInput} from '../../support/audit/duties.ts'
+import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
+import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
-import {answered} from '../../support/audit/reports.ts'
+import {engagementReadyForReport} from '../../support/audit/reports.ts'
 
-const results = (deps: Deps, name: string) => checkedResults({deps}, `comptroller-general/${name}`, {full: true})
+const results = (deps: Deps, name: string) => checkAndListRuleResults({deps}, `comptroller-general/${name}`, {full: true})
 const states = async (deps: Deps, name: string) =>
   (await results(deps, name)).map(({state, dueOn}) => `${state} ${dueOn}`)
 const followUp = 'finding-followed-up'
@@ -19,7 +19,7 @@ const reportRule = 'audit-report-within-two-months'
 
 test('one late follow-up call on each of 15 long-overdue findings does not remove any breach', async (t) => {
   const office = await auditOffice(t)
-  const {deps, form} = asHead(t, office)
+  const {deps, form} = asChiefAuditor(t, office)
   await importFindings(
     t,
     office,
@@ -37,21 +37,21 @@ test('one late follow-up call on each of 15 long-overdue findings does not remov
 
 test('an imported finding’s next follow-up is due from its last follow-up, and a late result links to the late follow-up', async (t) => {
   const office = await auditOffice(t)
-  const {deps, form} = asHead(t, office)
+  const {deps, form} = asChiefAuditor(t, office)
   await importFindings(t, office, ['1/11/2569'])
   const unanswered = ['open 2026-12-31', 'due 2027-03-01']
   t.deepEqual(await states(deps, followUp), unanswered)
   const linked = async () =>
-    form((await read(office.chief, `/compliance/results/${(await results(deps, followUp))[0]?.id}`)).mend.href)
+    form((await readPageJson(office.chief, `/compliance/results/${(await results(deps, followUp))[0]?.id}`)).mend.href)
   await (await linked()).send({words: 'โทรศัพท์ติดตาม'})
   t.deepEqual(await states(deps, followUp), ['late 2026-12-31', 'due 2027-03-16'])
-  t.is((await fill(office.chief.client, (await linked()).href, {reason: 'ผิดเรื่อง'}, [])).status, 303)
+  t.is((await submitWithScan(office.chief.client, (await linked()).href, {reason: 'ผิดเรื่อง'}, [])).status, 303)
   t.deepEqual(await states(deps, followUp), unanswered)
 })
 
 test('a finding with a last follow-up date but no follow-up records gets its next due date from that date', async (t) => {
-  const {deps} = await answered(t)
-  await past(deps, (db) =>
+  const {deps} = await engagementReadyForReport(t)
+  await writeFixture(deps, (db) =>
     db.updateTable('finding').set({issuedOn: '2026-01-05', lastFollowedUpOn: '2027-01-10'}).execute(),
   )
   t.deepEqual(await states(deps, followUp), ['due 2027-03-11'])
@@ -59,10 +59,10 @@ test('a finding with a last follow-up date but no follow-up records gets its nex
 
 test('closing a finding keeps its missed follow-ups as breaches, and reopening it adds none for the time it was closed', async (t) => {
   const office = await auditedAgency(t)
-  const {deps, form} = asHead(t, office)
+  const {deps, form} = asChiefAuditor(t, office)
   const finding = `/audit/findings/${await office.issued({toReturn: ''})}`
   setToday(deps, '2027-05-20')
-  await form(`${finding}/verification`).send(verifiedOn('2027-05-20'), evidence)
+  await form(`${finding}/verification`).send(verificationInput('2027-05-20'), evidenceUploads)
   await form(`${finding}/closure`).send({words: 'แก้ไขแล้ว'})
   const missed = ['late 2027-03-11', 'past 2027-05-10']
   t.deepEqual(await states(deps, followUp), missed)
@@ -78,18 +78,18 @@ for (const [amendedOn, expected] of [
 ] as const)
   test(`an amendment on ${amendedOn} restarts the time to respond, but erases no delay and postpones no follow-up`, async (t) => {
     const office = await auditedAgency(t)
-    const {deps, form} = asHead(t, office)
+    const {deps, form} = asChiefAuditor(t, office)
     const finding = `/audit/findings/${await office.issued()}`
     setToday(deps, amendedOn)
     const {location} = await form(`${finding}/editions/amendment`).send({cause: 'ขาดการสอบทาน', reason: 'พบข้อมูลใหม่'})
-    await send(t, office.auditor, `${location}/issue`, {letter: 'มห 1/5', version: '1'})
+    await postAccepted(t, office.auditor, `${location}/issue`, {letter: 'มห 1/5', version: '1'})
     t.deepEqual(await states(deps, 'finding-responded'), [...expected])
     t.deepEqual(await states(deps, followUp), ['due 2027-03-11'])
   })
 
 test('each serious finding and each obstruction keeps its compliance result when the engagement is cancelled', async (t) => {
-  const office = await audited(t)
-  const {deps, form} = asHead(t, office)
+  const office = await setUpAuditInFieldwork(t)
+  const {deps, form} = asChiefAuditor(t, office)
   const {address, add, chief} = office
   const finding = await add({severity: 'ร้ายแรง', seriousNotedOn: '5/1/2570'})
   await add({severity: 'ร้ายแรง', seriousNotedOn: '12/1/2570'})
@@ -99,7 +99,7 @@ test('each serious finding and each obstruction keeps its compliance result when
     ['2/12/2569', ''],
     ['3/12/2569', '4/12/2569'],
   ] as const)
-    await send(t, chief, `${address}/referrals/new`, {
+    await postAccepted(t, chief, `${address}/referrals/new`, {
       kind: 'obstruction',
       particulars: 'ไม่ส่งเอกสาร',
       arisesOn,
@@ -115,8 +115,8 @@ for (const [cancelledOn, state] of [
   ['2027-03-01', 'past'],
 ] as const)
   test(`a report that is due on 28 February is ${state} after a cancellation on ${cancelledOn}`, async (t) => {
-    const office = await answered(t)
-    const {deps, form} = asHead(t, office)
+    const office = await engagementReadyForReport(t)
+    const {deps, form} = asChiefAuditor(t, office)
     setToday(deps, cancelledOn)
     await form(`${office.address}/cancellation`).send({reason: 'ยุบหน่วยงาน'})
     setToday(deps, '2027-06-01')
@@ -124,16 +124,16 @@ for (const [cancelledOn, state] of [
   })
 
 test('a report’s submission date must be between the draft report’s date and today, and can be corrected', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   setToday(office.deps, '2027-03-05')
-  const {deps, form} = asHead(t, office)
+  const {deps, form} = asChiefAuditor(t, office)
   const {chief, report, address} = office
-  await send(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})
+  await postAccepted(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})
   for (const submittedOn of ['4/1/2570', '6/3/2570']) {
     const {error} = (await chief.client.postJson(`${report}/proposal`, {route: 'governor', submittedOn})).json()
     t.deepEqual(Object.keys(error.fields), ['submittedOn'])
   }
-  await send(t, chief, `${report}/proposal`, {route: 'governor'})
+  await postAccepted(t, chief, `${report}/proposal`, {route: 'governor'})
   await form(`${address}/correction`).send({title: 'ตรวจการเงิน', reportSubmittedOn: '', reason: 'พิมพ์ผิด'})
   t.deepEqual(await states(deps, reportRule), ['late 2027-02-28'])
   await form(`${address}/correction`).send({reportSubmittedOn: '26/2/2570', reason: 'เสนอเป็นกระดาษไปก่อน'})
@@ -145,31 +145,31 @@ for (const [droppedOn, state] of [
   ['2028-10-01', 'late'],
 ] as const)
   test(`the duty to carry out the plan is ${state} when its last open audit is dropped on ${droppedOn}`, async (t) => {
-    const office = await opened(t)
+    const office = await setUpOpenedEngagement(t)
     const {deps, chief, governor, plan, engagement} = office
-    await past(deps, (db) =>
-      db.updateTable('engagement').set({fieldworkEndedOn: '2027-12-01'}).where('id', '=', idIn(engagement)).execute(),
+    await writeFixture(deps, (db) =>
+      db.updateTable('engagement').set({fieldworkEndedOn: '2027-12-01'}).where('id', '=', idFromPath(engagement)).execute(),
     )
     async function amend(change: () => Promise<unknown>) {
-      await send(t, chief, `${plan}/editions`, {reason: 'ปรับแผน'})
+      await postAccepted(t, chief, `${plan}/editions`, {reason: 'ปรับแผน'})
       await change()
-      await send(t, governor, `${await office.propose()}/signature`, approval)
+      await postAccepted(t, governor, `${await office.propose()}/signature`, approveInput)
     }
-    await amend(() => send(t, chief, `${plan}/items`, item(office, {what: 'ตรวจพัสดุ'})))
+    await amend(() => postAccepted(t, chief, `${plan}/items`, planItemInput(office, {what: 'ตรวจพัสดุ'})))
     setToday(deps, droppedOn)
-    await amend(async () => send(t, chief, (await read(chief, plan)).items[1].edit.replace(/edit$/, 'removal')))
+    await amend(async () => postAccepted(t, chief, (await readPageJson(chief, plan)).items[1].edit.replace(/edit$/, 'removal')))
     t.deepEqual(await states(deps, 'annual-plan-carried-out'), [`${state} 2028-09-30`])
   })
 
 test('a backdated closure ends the duty to follow up on the closure date, not the date of entry', async (t) => {
   const office = await auditedAgency(t)
-  const {deps, form} = asHead(t, office)
+  const {deps, form} = asChiefAuditor(t, office)
   const finding = `/audit/findings/${await office.issued({toReturn: ''})}`
   setToday(deps, '2027-05-20')
-  await form(`${finding}/verification`).send(verifiedOn('2027-03-01'), evidence)
+  await form(`${finding}/verification`).send(verificationInput('2027-03-01'), evidenceUploads)
   t.deepEqual(await states(deps, followUp), ['met 2027-03-11', 'open 2027-04-30', 'due 2027-06-29'])
   for (const onDay of ['2027-02-28', '2027-05-21'])
-    t.is((await fill(office.chief.client, `${finding}/closure`, {onDay, words: 'แก้ไขแล้ว'}, [])).status, 422)
+    t.is((await submitWithScan(office.chief.client, `${finding}/closure`, {onDay, words: 'แก้ไขแล้ว'}, [])).status, 422)
   await form(`${finding}/closure`).send({onDay: '2027-03-01', words: 'แก้ไขแล้ว'})
   t.deepEqual(await states(deps, followUp), ['met 2027-03-11'])
 })

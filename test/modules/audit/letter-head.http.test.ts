@@ -1,11 +1,11 @@
 import test from 'ava'
 import {transact} from '#core'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
-import {officeNames, postOf} from '#services/approvals'
+import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {engagementOffice, stages} from '../../support/audit/engagement-walk.ts'
+import {engagementOffice, engagementWalkStages} from '../../support/audit/engagement-walk.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
 
 type Office = Pick<Awaited<ReturnType<typeof auditOffice>>, 'deps'>
@@ -20,7 +20,7 @@ const post = async ({deps}: Office, unitId: string, title: string) =>
 test('audit letters have space for the Garuda emblem, show their number, and address the agency’s head by title', async (t) => {
   const office = await engagementOffice(t)
   await post(office, office.agency, 'คลังจังหวัด')
-  for (const {state, come} of stages) {
+  for (const {state, come} of engagementWalkStages) {
     await come(t, office)
     if (state === 'response') break
   }
@@ -38,10 +38,10 @@ test('audit letters have space for the Garuda emblem, show their number, and add
 test('a unit head’s title comes from the register of positions, or else from the personnel files', async (t) => {
   const office = await auditOffice(t)
   const {deps, id, unit} = office
-  const called = async (unitId: string) => postOf('unit-head', await officeNames(deps, deps.db, unitId))
+  const called = async (unitId: string) => formatOfficePosition('unit-head', await loadOfficeNames(deps, deps.db, unitId))
   const health = id('สำนักงานสาธารณสุขจังหวัดมุกดาหาร')
   t.is(await called(health), 'หัวหน้าสำนักงานสาธารณสุขจังหวัดมุกดาหาร')
-  await officialIn(deps, health, {positionTitle: 'สาธารณสุขจังหวัด', positionType: 'อำนวยการ', positionLevel: 'สูง'})
+  await insertTestOfficial(deps, health, {positionTitle: 'สาธารณสุขจังหวัด', positionType: 'อำนวยการ', positionLevel: 'สูง'})
   t.is(await called(health), 'สาธารณสุขจังหวัดมุกดาหาร')
   await post(office, health, 'นายแพทย์สาธารณสุขจังหวัด')
   t.is(await called(health), 'นายแพทย์สาธารณสุขจังหวัดมุกดาหาร', 'although the post is vacant')

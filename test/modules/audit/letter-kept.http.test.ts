@@ -1,8 +1,8 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {archiveEarlier} from '#services/documents/archive-earlier.ts'
+import {archiveEarlierDocuments} from '#services/documents/archive-earlier.ts'
 import type {JobRun} from '#services/jobs'
-import {engagementOffice, stages} from '../../support/audit/engagement-walk.ts'
+import {engagementOffice, engagementWalkStages} from '../../support/audit/engagement-walk.ts'
 import {consoleCaller} from '../../support/console.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
@@ -10,7 +10,7 @@ const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 test('sent audit letters do not change when dates, titles or unit names are edited later', async (t) => {
   const office = await engagementOffice(t)
   const {deps, people, engagement, made} = office
-  for (const {state, come} of stages) {
+  for (const {state, come} of engagementWalkStages) {
     await come(t, office)
     if (state === 'response') break
   }
@@ -37,7 +37,7 @@ test('an audit notice sent before letters were archived is archived by the post-
   const {deps, people, engagement} = await engagementOffice(t)
   await deps.db.updateTable('engagement').set({notifiedOn: '2027-01-10', noticeLetter: 'มห 9'}).execute()
   const run = {id: newId(), caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
-  t.deepEqual(await archiveEarlier(deps, run), {kept: 1})
+  t.deepEqual(await archiveEarlierDocuments(deps, run), {kept: 1})
   const page = (await people.chief.client.get(`${engagement}/notice/print`)).text
   t.regex(page, /มห 9/)
   t.regex(page, /จัดทำสำเนานี้ขึ้นในภายหลัง โดยใช้ข้อมูล ณ วันที่ออกเอกสาร/)

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {newId} from '#lib'
-import {longTermPlansFor} from '#modules/audit/planning/long-term-plan/long-term-audit-plan.store.ts'
+import {listLongTermPlansCoveringYear} from '#modules/audit/planning/long-term-plan/long-term-audit-plan.store.ts'
 import {mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {verifyTrail} from '#services/seals'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
@@ -78,7 +78,7 @@ test('a long-term plan is drafted, submitted, returned, resubmitted and approved
     [1, 0, 1, 0, 0],
   )
   t.is(draft.propose, null, 'an auditor drafts; the head proposes')
-  t.deepEqual(await longTermPlansFor(deps.db, unit, 2572), [])
+  t.deepEqual(await listLongTermPlansCoveringYear(deps.db, unit, 2572), [])
 
   const first = await propose(t, office, path)
   t.is(await stateOf(auditor, path), 'อยู่ระหว่างเสนอ')
@@ -95,8 +95,8 @@ test('a long-term plan is drafted, submitted, returned, resubmitted and approved
   t.is(after.matrix.rows.length, 2)
   t.deepEqual([after.edit, after.addItem, after.propose, after.matrix.rows[0].edit], [null, null, null, null])
   t.is(after.papers.length, 2)
-  for (const year of [2571, 2575]) t.is((await longTermPlansFor(deps.db, unit, year)).length, 1)
-  for (const year of [2570, 2576]) t.deepEqual(await longTermPlansFor(deps.db, unit, year), [])
+  for (const year of [2571, 2575]) t.is((await listLongTermPlansCoveringYear(deps.db, unit, year)).length, 1)
+  for (const year of [2570, 2576]) t.deepEqual(await listLongTermPlansCoveringYear(deps.db, unit, year), [])
   const print = await governor.client.get(`${path}/print`)
   t.is(print.status, 200)
   t.regex(print.text, /ระบบสารสนเทศ[\s\S]*✓[\s\S]*รวม \(เรื่อง\)/)
@@ -129,12 +129,12 @@ test('a new plan version copies the items of the current version, which stays in
   t.is((await auditor.client.post(`${next}/items`, item(office, {what: 'กองทุน'}))).status, 303)
   t.is(await stateOf(chief, path), 'อนุมัติแล้ว')
   const paper = await propose(t, office, next)
-  t.is((await longTermPlansFor(deps.db, unit, 2573))[0]?.edition, 1)
+  t.is((await listLongTermPlansCoveringYear(deps.db, unit, 2573))[0]?.edition, 1)
   await decide(t, office, paper, 'approve')
   t.is(await stateOf(chief, next), 'อนุมัติแล้ว')
   t.is(await stateOf(chief, path), 'ใช้ฉบับใหม่แทนแล้ว')
   t.deepEqual(
-    (await longTermPlansFor(deps.db, unit, 2573)).map(({edition}) => edition),
+    (await listLongTermPlansCoveringYear(deps.db, unit, 2573)).map(({edition}) => edition),
     [2],
   )
   t.is((await auditor.client.post(`${path}/editions`, {})).status, 409, 'only the one in force has a next')

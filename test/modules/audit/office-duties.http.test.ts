@@ -1,8 +1,8 @@
 import test from 'ava'
 import duties from '../../../src/modules/audit/planning/universe/office-duties.json' with {type: 'json'}
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {approval, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
-import {thing} from '../../support/audit/auditables.ts'
+import {approveInput, planItemInput, setUpAuditPlanning, extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {auditableInput} from '../../support/audit/auditables.ts'
 import {quick} from '../../support/marks.ts'
 
 const page = '/audit/universe/duties'
@@ -13,7 +13,7 @@ type Field = {
   options: {value: string; label: string; fixed: boolean; help: string | null}[]
 }
 
-const fields = async (who: Staff): Promise<Field[]> => (await read(who, `${page}?year=2571`)).form.list
+const fields = async (who: Staff): Promise<Field[]> => (await readPageJson(who, `${page}?year=2571`)).form.list
 
 test('auditors put several duties of the Provincial Office into the universe in one step, each with its group', async (t) => {
   const {auditor} = await auditOffice(t)
@@ -24,8 +24,8 @@ test('auditors put several duties of the Provincial Office into the universe in 
     /href="\/audit\/universe\/duties\?year&#x3D;2571"/,
   )
   const chosen = {year: '2571', administration: ['administration-10', 'administration-11'], office: 'office-1'}
-  t.is(await send(t, auditor, page, chosen), '/audit/universe?year=2571&kind=duty')
-  const {items} = await read(auditor, '/audit/universe?year=2571&kind=duty')
+  t.is(await postAccepted(t, auditor, page, chosen), '/audit/universe?year=2571&kind=duty')
+  const {items} = await readPageJson(auditor, '/audit/universe?year=2571&kind=duty')
   t.deepEqual(
     items.map(({name, agency}: {name: string; agency: string}) => [name, agency]).sort(),
     [
@@ -34,14 +34,14 @@ test('auditors put several duties of the Provincial Office into the universe in 
       ['แปลงยุทธศาสตร์การพัฒนาระดับชาติไปเป็นยุทธศาสตร์การพัฒนาจังหวัดในพื้นที่', 'สำนักงานจังหวัดมุกดาหาร'],
     ].sort(),
   )
-  const history = JSON.stringify((await read(auditor, items[0].href)).history)
+  const history = JSON.stringify((await readPageJson(auditor, items[0].href)).history)
   t.regex(history, /เพิ่มเรื่องในขอบเขตงานตรวจสอบ/)
 })
 
 test('a duty that is already in the year’s audit universe is marked and not added again, even if it was entered by hand', async (t) => {
   const {auditor, id} = await auditOffice(t)
   const name = 'งานพัสดุของ สำนักงานจังหวัด'
-  await send(t, auditor, '/audit/universe', thing(id('กลุ่มงานอำนวยการ'), {kind: 'duty', name, budgetSource: ''}))
+  await postAccepted(t, auditor, '/audit/universe', auditableInput(id('กลุ่มงานอำนวยการ'), {kind: 'duty', name, budgetSource: ''}))
   const marked = async () => (await fields(auditor)).flatMap(({options}) => options).filter(({fixed}) => fixed)
   t.deepEqual(
     (await marked()).map(({value, help}) => [value, help]),
@@ -49,28 +49,28 @@ test('a duty that is already in the year’s audit universe is marked and not ad
   )
   t.regex((await auditor.client.get(`${page}?year=2571`)).text, /value="administration-10" checked disabled/)
   t.regex((await auditor.client.get(`${page}?year=2571&lang=en`)).text, /Already added for this year/)
-  await send(t, auditor, page, {year: '2571', administration: ['administration-10', 'administration-11']})
-  await send(t, auditor, page, {year: '2571', administration: ['administration-10', 'administration-11']})
-  t.is((await read(auditor, '/audit/universe?year=2571')).total, 2)
+  await postAccepted(t, auditor, page, {year: '2571', administration: ['administration-10', 'administration-11']})
+  await postAccepted(t, auditor, page, {year: '2571', administration: ['administration-10', 'administration-11']})
+  t.is((await readPageJson(auditor, '/audit/universe?year=2571')).total, 2)
   t.is((await marked()).length, 2)
 })
 
 test('adding duties is rejected with an empty selection, after the year’s plan is submitted, and for users who are not auditors', async (t) => {
-  const office = await planned(t)
+  const office = await setUpAuditPlanning(t)
   const {auditor, governor, staff, agency, plan, propose} = office
   const none = await auditor.client.post(page, {year: '2571', administration: 'administration-99'})
   t.is(none.status, 422)
-  t.regex(problemsOf(none.text), /เลือกอย่างน้อยหนึ่งภารกิจ/)
-  t.regex(problemsOf((await auditor.client.post(`${page}?lang=en`, {year: '2571'})).text), /Choose at least one duty/)
+  t.regex(extractFormErrors(none.text), /เลือกอย่างน้อยหนึ่งภารกิจ/)
+  t.regex(extractFormErrors((await auditor.client.post(`${page}?lang=en`, {year: '2571'})).text), /Choose at least one duty/)
   const head = await staff('unit-head', 'คลังจังหวัด', {unitId: agency})
   const one = {year: '2571', office: 'office-1'}
   for (const who of [governor, head]) t.true([403, 404].includes((await who.client.post(page, one)).status))
-  await send(t, auditor, `${plan}/items`, item(office))
+  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   const paper = await propose()
   t.is((await auditor.client.post(page, one)).status, 409)
   t.is((await auditor.client.get(`${page}?year=2571`)).status, 409)
-  await send(t, governor, `${paper}/signature`, approval)
-  t.is((await read(auditor, '/audit/universe?year=2571')).duties, null)
+  await postAccepted(t, governor, `${paper}/signature`, approveInput)
+  t.is((await readPageJson(auditor, '/audit/universe?year=2571')).duties, null)
 })
 
 test('the duties of a group that no longer exists are assigned to the Provincial Office itself', async (t) => {
@@ -78,8 +78,8 @@ test('the duties of a group that no longer exists are assigned to the Provincial
   await merge('กลุ่มงานศูนย์ดำรงธรรมจังหวัด', 'กลุ่มงานอำนวยการ')
   const labels = (await fields(auditor)).map(({label}) => label)
   t.is(labels.filter((label) => label === 'ภารกิจของสำนักงานจังหวัดมุกดาหาร').length, 2)
-  await send(t, auditor, page, {year: '2571', damrongdhama: 'damrongdhama-3'})
-  t.is((await read(auditor, '/audit/universe?year=2571')).items[0].agency, 'สำนักงานจังหวัดมุกดาหาร')
+  await postAccepted(t, auditor, page, {year: '2571', damrongdhama: 'damrongdhama-3'})
+  t.is((await readPageJson(auditor, '/audit/universe?year=2571')).items[0].agency, 'สำนักงานจังหวัดมุกดาหาร')
 })
 
 test('the name field of an auditable area suggests the Provincial Office’s duties', async (t) => {

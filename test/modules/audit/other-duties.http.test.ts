@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
-import {needsAction} from '#modules/compliance/result.ts'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
+import {resultNeedsAction} from '#modules/compliance/result.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
 import {yearlyOffice} from '../../support/audit/yearly-duties.ts'
-import {ordered} from '../../support/personnel/leaving.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {recordAndEnforceOrder} from '../../support/personnel/leaving.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 const rule = 'comptroller-general/auditor-no-incompatible-duty'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -12,17 +12,17 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 async function dutyOffice(t: ExecutionContext) {
   const office = await yearlyOffice(t)
   const {deps, chief, auditorId, staff} = office
-  const results = (subjectId = auditorId) => checkedResults({deps, subjectId}, rule, {full: true})
+  const results = (subjectId = auditorId) => checkAndListRuleResults({deps, subjectId}, rule, {full: true})
   return {
     ...office,
     results,
     states: async (id = auditorId) => (await results(id)).map(({state, countsOn}) => `${state} ${countsOn}`).sort(),
     record: (fromDay: string, toDay = '', id = auditorId) =>
-      send(t, chief, `/audit/auditors/${id}/duties`, {kind: 'procurement', what: 'เจ้าหน้าที่พัสดุ', fromDay, toDay}),
+      postAccepted(t, chief, `/audit/auditors/${id}/duties`, {kind: 'procurement', what: 'เจ้าหน้าที่พัสดุ', fromDay, toDay}),
     async moveInMarch(officialId: string, toUnitId: string) {
       setToday(deps, '2027-03-01')
       const {client} = await staff('hr-head', 'ฝ่ายบุคคล')
-      await ordered(t, deps, client, {kind: 'relocate', effectiveOn: '1/3/2570'}, {officialId, toUnitId})
+      await recordAndEnforceOrder(t, deps, client, {kind: 'relocate', effectiveOn: '1/3/2570'}, {officialId, toUnitId})
     },
   }
 }
@@ -33,9 +33,9 @@ test('an incompatible duty that is entered after it ended remains a past breach 
   await record('2026-10-15', '2027-01-14')
   t.deepEqual(await states(), ['past 2026-10-15'])
   const found = await results()
-  t.false(found.some(needsAction))
+  t.false(found.some(resultNeedsAction))
   t.regex(found[0]?.label ?? '', /เจ้าหน้าที่พัสดุ ตั้งแต่ 15.*2569 ถึง 14.*2570/)
-  await send(t, chief, (await read(chief, auditorPage)).duties[0].mistake, {reason: 'บันทึกผิดคน'})
+  await postAccepted(t, chief, (await readPageJson(chief, auditorPage)).duties[0].mistake, {reason: 'บันทึกผิดคน'})
   t.deepEqual(await states(), ['met null'])
 })
 
@@ -52,7 +52,7 @@ test('each incompatible duty between the start of the records and today has its 
 
 test('an incompatible duty is a breach only from the date on which the official joined the audit unit', async (t) => {
   const {deps, id, unit, record, states, moveInMarch} = await dutyOffice(t)
-  const newcomer = await officialIn(deps, id(treasury), {firstName: 'สาม'})
+  const newcomer = await insertTestOfficial(deps, id(treasury), {firstName: 'สาม'})
   await moveInMarch(newcomer, unit)
   setToday(deps, '2027-04-01')
   await record('2026-10-15', '2027-02-28', newcomer)
@@ -65,5 +65,5 @@ test('leaving the audit unit ends the breach for an incompatible duty, and the r
   await record('2026-10-15')
   await moveInMarch(auditorId, id(treasury))
   t.deepEqual(await states(), ['past 2026-10-15'])
-  t.is((await read(chief, `/compliance/results/${(await results())[0]?.id}`)).mend, null)
+  t.is((await readPageJson(chief, `/compliance/results/${(await results())[0]?.id}`)).mend, null)
 })

@@ -1,16 +1,16 @@
 import test from 'ava'
-import {unitWithPast} from '../../support/audit/audit-paper.ts'
-import {previewOf} from '../../support/services/sent-tables.ts'
+import {auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
+import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 test('a plan import parses periods, person-days and auditors from free text', async (t) => {
-  const {deps, chief, plan} = await unitWithPast(t)
+  const {deps, chief, plan} = await auditUnitWithDraftPlan(t)
   const [one, other] = (await chief.client.getJson('/audit/auditors')).json().items
   const rows = [
     `พัสดุ,1-15 พ.ย. 69 และ 1-15 พ.ค. 70,2 วัน,1. ${one.name} (หัวหน้าทีม) 2. ${other.name}`,
     `รถ,ไตรมาส 2,10 คน/วัน,${other.name} และนายไม่มี ตัวตน`,
     'เงินยืม,ตลอดปี,12,',
   ]
-  const preview = await previewOf(chief.client, `${plan}/import`, [
+  const preview = await uploadAndPreview(chief.client, `${plan}/import`, [
     'หน่วยรับตรวจ,ประเภท,วัตถุประสงค์,เรื่อง,ระยะเวลา,คนวัน,ผู้รับผิดชอบ',
     ...rows.map((row) => `สำนักงานคลังจังหวัดมุกดาหาร,ตรวจสอบทางการเงิน,ถูกต้อง,${row}`),
   ])
@@ -25,9 +25,9 @@ test('a plan import parses periods, person-days and auditors from free text', as
 })
 
 test('a plan import warns about a month outside the plan’s fiscal year', async (t) => {
-  const {chief, plan} = await unitWithPast(t)
+  const {chief, plan} = await auditUnitWithDraftPlan(t)
   const periods = ['พ.ย. 68', 'พ.ย. 69 - ธ.ค. 70', '1/3/2571', 'พ.ย. 69 - ม.ค. 70', 'มีนาคม 2027', 'ไตรมาส 1 ปี 2570']
-  const {html} = await previewOf(chief.client, `${plan}/import`, [
+  const {html} = await uploadAndPreview(chief.client, `${plan}/import`, [
     'หน่วยรับตรวจ,ประเภท,วัตถุประสงค์,เรื่อง,ระยะเวลา,คนวัน',
     ...periods.map((period, at) => `สำนักงานคลังจังหวัดมุกดาหาร,ตรวจสอบทางการเงิน,ถูกต้อง,พัสดุ ${at},${period},2`),
   ])

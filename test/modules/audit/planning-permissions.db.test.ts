@@ -4,13 +4,13 @@ import {type Ability, can, type Deps, type Role, roles} from '#core'
 import {newId} from '#lib'
 import {charters, visibleCharters} from '#modules/audit/planning/charter/audit-charter.store.ts'
 import {longTermPlans} from '#modules/audit/planning/long-term-plan/long-term-audit-plan.store.ts'
-import {plans, visiblePlans} from '#modules/audit/planning/plan/annual-audit-plan.store.ts'
+import {annualAuditPlans, visiblePlans} from '#modules/audit/planning/plan/annual-audit-plan.store.ts'
 import {riskAssessments} from '#modules/audit/planning/risk/risk-assessment.store.ts'
 import {auditables} from '#modules/audit/planning/universe/auditable.store.ts'
 import {testDeps} from '../../support/app.ts'
-import {manyThings} from '../../support/audit/auditables.ts'
+import {insertManyAuditables} from '../../support/audit/auditables.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 const states = ['draft', 'proposed', 'approved', 'rejected', 'superseded'] as const
 const published = [null, '2027-01-15']
@@ -68,7 +68,7 @@ async function rowsOf(deps: Deps, units: readonly string[], provinces: readonly 
     .execute()
   const things: Row[] = []
   for (const unitId of units)
-    for (const id of await manyThings(deps, unitId, 4, (at) => ({budgetSource: at % 2 ? null : 'province'})))
+    for (const id of await insertManyAuditables(deps, unitId, 4, (at) => ({budgetSource: at % 2 ? null : 'province'})))
       things.push({id, unitId})
   return {
     Auditable: things,
@@ -111,7 +111,7 @@ const listings: Listing[] = [
   {
     subject: 'AnnualAuditPlan',
     action: 'inspect',
-    ids: (db, of) => idsTold(db, 'annualAuditPlan', plans.readable(db, of)),
+    ids: (db, of) => idsTold(db, 'annualAuditPlan', annualAuditPlans.readable(db, of)),
   },
   {subject: 'AuditCharter', action: 'read', ids: (db, of) => idsOf(visibleCharters(db, of))},
   {subject: 'AuditCharter', action: 'inspect', ids: (db, of) => idsTold(db, 'auditCharter', charters.readable(db, of))},
@@ -122,7 +122,7 @@ const audience: readonly Role[] = ['deputy-governor', 'head-of-office', 'front-o
 
 test('each list of planning records contains exactly the records that the user may open, for every role and scope', async (t) => {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'หน่วยงานตรวจสอบภายใน', 'สำนักงานคลังจังหวัดมุกดาหาร']
   const rows = await rowsOf(deps, places.map(id), [units[0]?.provinceId ?? '', newId()])
   for (const role of roles)

@@ -1,31 +1,31 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
-import {approval, idIn, item, planned, send} from '../../support/audit/audit-plans.ts'
-import {scores, thing} from '../../support/audit/auditables.ts'
-import {pageFaults} from '../../support/page-faults.ts'
+import {approveInput, idFromPath, planItemInput, setUpAuditPlanning, postAccepted} from '../../support/audit/audit-plans.ts'
+import {riskScoreInput, auditableInput} from '../../support/audit/auditables.ts'
+import {listBrokenPages} from '../../support/page-faults.ts'
 
 /** A marker that is put into every text that only the audit unit and the governor may see. */
 const secret = 'ความลับ'
 
 test('auditees cannot learn of draft plans or risks through any page, list, history, count or export', async (t) => {
-  const office = await planned(t)
+  const office = await setUpAuditPlanning(t)
   const {deps, chief, auditor, governor, staff, agency, id, plan, well} = office
-  const hidden = await send(t, auditor, '/audit/universe', thing(agency, {name: `${secret}ของคลัง`, detail: secret}))
-  await send(t, chief, '/audit/risk/reopening/2571')
-  await send(t, auditor, `${hidden}/risk`, scores('3', {reason: secret, evidence: secret}))
-  await send(t, chief, '/audit/risk/conclusion', {year: '2571', summary: secret})
-  const more = {what: 'ตรวจที่เปิดเผย', why: secret, auditableId: idIn(hidden)}
-  await send(t, auditor, `${plan}/items`, item(office, more))
-  await send(t, auditor, `${plan}/omissions/${idIn(well)}`, {reason: secret})
-  const charter = await send(t, chief, '/audit/charter', {text: secret})
-  const longTerm = await send(t, chief, '/audit/long-term-plans', {fromYear: '2571', toYear: '2574', strategy: secret})
-  const paper = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: secret})
-  await send(t, governor, `${paper}/signature`, approval)
-  await send(t, chief, `${plan}/publication`, {publishedOn: '15 ม.ค. 2570', publishedLetter: 'ว 12'})
-  await send(t, chief, `${plan}/editions`, {reason: secret})
-  await send(t, auditor, `${plan}/items`, item(office, {what: `${secret}ฉบับร่าง`}))
-  await checkAll(deps, {full: true})
+  const hidden = await postAccepted(t, auditor, '/audit/universe', auditableInput(agency, {name: `${secret}ของคลัง`, detail: secret}))
+  await postAccepted(t, chief, '/audit/risk/reopening/2571')
+  await postAccepted(t, auditor, `${hidden}/risk`, riskScoreInput('3', {reason: secret, evidence: secret}))
+  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2571', summary: secret})
+  const more = {what: 'ตรวจที่เปิดเผย', why: secret, auditableId: idFromPath(hidden)}
+  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, more))
+  await postAccepted(t, auditor, `${plan}/omissions/${idFromPath(well)}`, {reason: secret})
+  const charter = await postAccepted(t, chief, '/audit/charter', {text: secret})
+  const longTerm = await postAccepted(t, chief, '/audit/long-term-plans', {fromYear: '2571', toYear: '2574', strategy: secret})
+  const paper = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: secret})
+  await postAccepted(t, governor, `${paper}/signature`, approveInput)
+  await postAccepted(t, chief, `${plan}/publication`, {publishedOn: '15 ม.ค. 2570', publishedLetter: 'ว 12'})
+  await postAccepted(t, chief, `${plan}/editions`, {reason: secret})
+  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, {what: `${secret}ฉบับร่าง`}))
+  await runComplianceCheck(deps, {full: true})
   await runJobs(deps)
   const strangers = [
     await staff('administrator', 'ผู้ดูแล', {unitId: null}),
@@ -38,9 +38,9 @@ test('auditees cannot learn of draft plans or risks through any page, list, hist
     await staff('external-assessor', 'ผู้ประเมิน'),
   ]
   const records = [
-    `/trail?subject=AnnualAuditPlan&id=${idIn(plan)}`,
-    `/trail?subject=Auditable&id=${idIn(hidden)}`,
-    `/trail?subject=Decision&id=${idIn(paper)}`,
+    `/trail?subject=AnnualAuditPlan&id=${idFromPath(plan)}`,
+    `/trail?subject=Auditable&id=${idFromPath(hidden)}`,
+    `/trail?subject=Decision&id=${idFromPath(paper)}`,
   ]
   const places = [
     '/',
@@ -74,7 +74,7 @@ test('auditees cannot learn of draft plans or risks through any page, list, hist
     ...records,
   ]
   // The risk scoring form is locked once the plan has been submitted.
-  t.deepEqual(await pageFaults([chief.client, governor.client], places), [`${hidden}/risk: 409,403`])
+  t.deepEqual(await listBrokenPages([chief.client, governor.client], places), [`${hidden}/risk: 409,403`])
   for (const place of [hidden, charter, longTerm, paper, `${plan}?edition=2`])
     t.true((await chief.client.get(place)).text.includes(secret), place)
   for (const {client, caller} of strangers) {

@@ -4,11 +4,11 @@ import {Refusal} from '#lib'
 import type {AuditProcedureTable, SignOffTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {programmeContent} from '#modules/audit/fieldwork/programme/programme.ts'
 import {
-  preparersOf,
+  programmePreparerIds,
   programmeState,
   requireReviewMethod,
-  returnOf,
-  submissionOf,
+  findProgrammeReturn,
+  findProgrammeSubmission,
 } from '#modules/audit/fieldwork/programme/programme-review.ts'
 
 const accounts = ['นภา', 'ปิติ', 'มานี', 'ชูใจ']
@@ -72,7 +72,7 @@ test('a co-author of a work programme can approve it only by a self-check, and o
         ])
         const params = {
           auditors: auditors.map((accountId) => ({accountId, officialId: null})),
-          preparerIds: preparersOf(signed),
+          preparerIds: programmePreparerIds(signed),
           peers: peers.map((accountId) => ({accountId})),
           preparedOn: '2027-01-15',
           today,
@@ -117,13 +117,13 @@ test('a returned programme counts as submitted again only after its text is chan
       const content = programmeContent(rows)
       const signOffs = [signature('preparer', who, content), signature('returner', other, content)]
       t.is(programmeState({procedures: rows, signOffs}), 'returned')
-      t.is(submissionOf({procedures: rows, signOffs}), undefined)
+      t.is(findProgrammeSubmission({procedures: rows, signOffs}), undefined)
       const reworded = rows.map((row, at) => (at === 0 ? {...row, what: `${row.what} อีก`} : row))
       t.is(programmeState({procedures: reworded, signOffs}), 'changed')
-      t.is(returnOf({procedures: reworded, signOffs})?.accountId, other)
+      t.is(findProgrammeReturn({procedures: reworded, signOffs})?.accountId, other)
       const next = [...signOffs, signature('preparer', who, programmeContent(reworded))]
       t.is(programmeState({procedures: reworded, signOffs: next}), 'submitted')
-      t.is(returnOf({procedures: reworded, signOffs: next}), undefined)
+      t.is(findProgrammeReturn({procedures: reworded, signOffs: next}), undefined)
     }),
   )
 })

@@ -1,16 +1,16 @@
 import {deepEqual} from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'
-import {firstFreeTogether} from '#modules/audit/planning/schedule/free-days.ts'
-import type {Situation, Work} from '#modules/audit/planning/schedule/proposal/proposal.ts'
-import {propose} from '#modules/audit/planning/schedule/proposal/proposer.ts'
-import {shortNames} from '#modules/audit/planning/schedule/timeline/short-name.ts'
-import {workingDaysIn} from '#modules/audit/planning/schedule/working-time.ts'
-import {addDays, calendarOf} from '#thai'
-import {faultsOf} from '../../support/audit/proposal-checker.ts'
+import {findFirstSharedFreePeriod} from '#modules/audit/planning/schedule/free-days.ts'
+import type {SchedulingInput, SchedulableWork} from '#modules/audit/planning/schedule/proposal/proposal.ts'
+import {proposeSchedule} from '#modules/audit/planning/schedule/proposal/proposer.ts'
+import {shortenAuditTitles} from '#modules/audit/planning/schedule/timeline/short-name.ts'
+import {countSpanWorkingDays} from '#modules/audit/planning/schedule/working-time.ts'
+import {addDays, buildHolidayCalendar} from '#thai'
+import {listScheduleViolations} from '../../support/audit/proposal-checker.ts'
 
 const holidays = ['2027-10-13', '2027-10-25', '2027-12-06', '2027-12-10', '2027-12-31', '2028-01-03']
-const calendar = calendarOf(
+const calendar = buildHolidayCalendar(
   holidays.map((day) => ({day, name: 'วันหยุด'})),
   [2027, 2028],
 )
@@ -62,7 +62,7 @@ const anySituation = fc
           id: `s${at}.${nth}`,
           what: `w${at}`,
           version: 1,
-          personDays: Math.ceil(share * workingDaysIn(days, calendar)),
+          personDays: Math.ceil(share * countSpanWorkingDays(days, calendar)),
         })),
       )
       .filter(({personDays}) => personDays > 0),
@@ -71,16 +71,16 @@ const anySituation = fc
 test('for any input, the proposed schedule passes an independent checker and is deterministic', (t) => {
   fc.assert(
     fc.property(anySituation, (situation) => {
-      const proposal = propose(situation)
-      deepEqual(faultsOf(situation, proposal), [])
-      deepEqual(propose(situation), proposal)
+      const proposal = proposeSchedule(situation)
+      deepEqual(listScheduleViolations(situation, proposal), [])
+      deepEqual(proposeSchedule(situation), proposal)
     }),
     {numRuns: 200},
   )
   t.pass()
 })
 
-const work = (what: string, more: Partial<Work> = {}): Work => ({
+const work = (what: string, more: Partial<SchedulableWork> = {}): SchedulableWork => ({
   what,
   unplaced: 10,
   months: [10, 11, 12],
@@ -97,8 +97,8 @@ const work = (what: string, more: Partial<Work> = {}): Work => ({
 const high = {risk: 300, level: 'high'} as const
 
 /** Proposes a schedule and returns each new slot as a string of audit, auditor and start date. */
-const starts = (works: Work[], more: Partial<Situation> = {}) =>
-  propose({works, auditors: people, slots: [], leaves: [], calendar, span, isAnew: false, ...more}).items.flatMap(
+const starts = (works: SchedulableWork[], more: Partial<SchedulingInput> = {}) =>
+  proposeSchedule({works, auditors: people, slots: [], leaves: [], calendar, span, isAnew: false, ...more}).items.flatMap(
     ({work: {what}, additions}) => additions.map((slot) => `${what} ${slot.officialId} ${slot.fromDay.slice(5)}`),
   )
 
@@ -111,7 +111,7 @@ test('an audit with several possible months leaves a month free for an audit tha
 })
 
 test('an audit without a team goes to the least busy auditors, and a team gets another auditor only if it lacks free days', (t) => {
-  const who = (works: Work[]) => starts(works).map((each) => each.slice(0, 3))
+  const who = (works: SchedulableWork[]) => starts(works).map((each) => each.slice(0, 3))
   t.deepEqual(who([work('x', {team: []}), work('y', {team: []})]), ['x a', 'x b', 'y c', 'y d'])
   t.deepEqual(who([work('x', {months: [10], unplaced: 20})]), ['x a', 'x b'])
 })
@@ -141,7 +141,7 @@ test('a specially ordered audit uses free auditors, or else displaces the audit 
 
 test('the search for a team’s first common free period agrees with a brute-force search', (t) => {
   const days = Array.from({length: 123}, (_, at) => addDays(span.fromDay, at)).filter((each) =>
-    workingDaysIn({fromDay: each, toDay: each}, calendar),
+    countSpanWorkingDays({fromDay: each, toDay: each}, calendar),
   )
   fc.assert(
     fc.property(fc.array(period), fc.subarray(people, {minLength: 1}), fc.nat(15), (leaves, team, more) => {
@@ -152,7 +152,7 @@ test('the search for a team’s first common free period agrees with a brute-for
             toDay &&
             !leaves.some((each) => team.includes(each.officialId) && each.fromDay <= toDay && each.toDay >= fromDay),
         )
-      deepEqual(firstFreeTogether({slots: [], leaves, calendar}, team, more + 1, span), tried ?? null)
+      deepEqual(findFirstSharedFreePeriod({slots: [], leaves, calendar}, team, more + 1, span), tried ?? null)
     }),
   )
   t.pass()
@@ -167,7 +167,7 @@ test('a shortened title drops the common prefix, ends at a word boundary, and ke
     'ตรวจสอบ',
   ]
   t.deepEqual(
-    [...shortNames(titles, 16).values()],
+    [...shortenAuditTitles(titles, 16).values()],
     ['การเงินและบัญชี', 'ใช้รถราชการ…', 'พัสดุประจำ…ดอนตาล', 'พัสดุประจำ…หนองสูง', 'ตรวจสอบ'],
   )
 })

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
-import {auditResults} from '#modules/audit/follow-up/annual-report/live.ts'
-import {checkAll} from '#modules/compliance'
+import {auditResultsLivePage} from '#modules/audit/follow-up/annual-report/live.ts'
+import {runComplianceCheck} from '#modules/compliance'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {fill, marksOf, scan} from '../../support/audit/audit-paper.ts'
-import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
-import {audited, past} from '../../support/audit/findings.ts'
-import {type Answered, answered, sentUp} from '../../support/audit/reports.ts'
-import {auditMovesIn, fieldwork} from '../../support/moving-in/audit.ts'
+import {submitWithScan, readPaperActs, scan} from '../../support/audit/audit-paper.ts'
+import {extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
+import {type EngagementReadyForReport, engagementReadyForReport, writeAndSubmitReport} from '../../support/audit/reports.ts'
+import {enterExistingAuditWork, fieldworkFromPaperInput} from '../../support/moving-in/audit.ts'
 
 const reason = 'พิมพ์ผิด'
 const noted = {doneOn: '21/12/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/61'}
@@ -18,42 +18,42 @@ const sending = {others: 'สตง.', letter: 'ยส 1/9', sentOn: '15/1/2570'
 
 /** Returns a function that submits a form as the chief auditor and asserts the response status. */
 const sender =
-  (t: ExecutionContext, {chief}: Pick<Answered, 'chief'>) =>
+  (t: ExecutionContext, {chief}: Pick<EngagementReadyForReport, 'chief'>) =>
   async (status: number, path: string, fields: Record<string, string>, files: (typeof scan)[] = []) => {
-    const sent = await fill(chief.client, path, fields, files)
-    t.is(sent.status, status, `${path}: ${problemsOf(sent.text)}`)
+    const sent = await submitWithScan(chief.client, path, fields, files)
+    t.is(sent.status, status, `${path}: ${extractFormErrors(sent.text)}`)
     return sent.location ?? sent.text
   }
 
 async function movedIn(t: ExecutionContext) {
   const office = await auditOffice(t, {today: '2027-01-25'})
-  const {engagement} = await auditMovesIn(office.chief.client, 'สำนักงานคลังจังหวัดมุกดาหาร')
+  const {engagement} = await enterExistingAuditWork(office.chief.client, 'สำนักงานคลังจังหวัดมุกดาหาร')
   const row = () => office.deps.db.selectFrom('engagement').selectAll().executeTakeFirstOrThrow()
   return {...office, engagement, row, form: `${engagement}/report/from-paper`, post: sender(t, office)}
 }
 
 test('last year’s annual report recorded from paper shows only its scan, and the entry can be corrected and withdrawn', async (t) => {
   const {deps, chief, auditor, post, row} = await movedIn(t)
-  await past(deps, (db) => db.updateTable('annualAuditPlan').set({fiscalYear: 2569}).execute())
+  await writeFixture(deps, (db) => db.updateTable('annualAuditPlan').set({fiscalYear: 2569}).execute())
   const {provinceId} = await row()
   const published = () =>
-    auditResults({deps, db: deps.db, provinceId, fiscalYear: 2569, on: '2027-01-25', t: translator('th')})
+    auditResultsLivePage({deps, db: deps.db, provinceId, fiscalYear: 2569, on: '2027-01-25', t: translator('th')})
   const stored = () => deps.db.selectFrom('annualAuditReport').selectAll().executeTakeFirst()
   const paper = {...noted, year: '2569'}
   t.true((await chief.client.get('/audit/annual-reports')).text.includes(annualForm))
-  t.is((await fill(auditor.client, annualForm, paper)).status, 403)
+  t.is((await submitWithScan(auditor.client, annualForm, paper)).status, 403)
   await post(422, annualForm, paper)
   for (const wrong of [{year: '2570'}, {doneOn: '1/9/2568'}, {doneOn: '1/2/2570'}])
     await post(422, annualForm, {...paper, ...wrong}, [scan])
   t.truthy(await published())
   const report = await post(303, annualForm, paper, [scan])
   t.is(await published(), null)
-  t.is((await read(chief, report)).figures, undefined)
+  t.is((await readPageJson(chief, report)).figures, undefined)
   t.regex((await chief.client.get(report)).text, /หนังสือ\.pdf/)
   t.is((await chief.client.get(`${report}/print`)).status, 404)
   await post(422, annualForm, paper, [scan])
   await post(409, `${report}/revision`, {reason})
-  const [{correct = '', withdraw = ''} = {}] = await marksOf(chief.client, report)
+  const [{correct = '', withdraw = ''} = {}] = await readPaperActs(chief.client, report)
   await post(422, correct, {...noted, doneOn: '1/9/2568', reason})
   await post(303, correct, {...noted, doneOn: '20/11/2569', reason})
   t.like(await stored(), {state: 'noted', notedOn: '2026-11-20'})
@@ -78,7 +78,7 @@ test('an audit reported on paper counts as completed on its actual dates, and de
   t.notRegex(text, /ร่างที่พิมพ์ไว้/)
   for (const sheet of ['report', 'follow-up'])
     t.is((await chief.client.get(`${engagement}/${sheet}/print`)).status, 404)
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const results = await deps.db.selectFrom('ruleResult').selectAll().where('subject', '=', 'engagement').execute()
   t.like(Object.fromEntries(results.map(({ruleId, outcome}) => [ruleId.split('/')[1], outcome])), {
     'audit-report-within-two-months': 'met',
@@ -87,8 +87,8 @@ test('an audit reported on paper counts as completed on its actual dates, and de
     'final-communication-complete': 'undecided',
   })
   await post(303, `${engagement}/closure`, {onDay: '25/12/2569'})
-  const annual = await send(t, chief, '/audit/annual-reports', {year: '2570'})
-  t.like((await read(chief, annual)).figures, {reported: 1, inTime: 1, closed: 1})
+  const annual = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  t.like((await readPageJson(chief, annual)).figures, {reported: 1, inTime: 1, closed: 1})
   for (const path of [engagement, `${engagement}/distribution`, '/recorded-later'])
     t.is((await chief.client.get(path)).status, 200, path)
 })
@@ -97,10 +97,10 @@ test('a paper report’s dates can be corrected if they stay in sequence, and th
   const {chief, engagement, form, post, row} = await movedIn(t)
   await post(303, form, reported, [scan])
   await post(303, `${engagement}/closure`, {onDay: '25/12/2569'})
-  const [, {correct = '', withdraw = ''} = {}] = await marksOf(chief.client, engagement)
+  const [, {correct = '', withdraw = ''} = {}] = await readPaperActs(chief.client, engagement)
   for (const doneOn of ['14/12/2569', '26/12/2569']) await post(422, correct, {...noted, doneOn, reason})
   await post(303, correct, {...noted, doneOn: '22/12/2569', reason})
-  const typed = {...reported, ...fieldwork, title: (await row()).title, closedOn: '25/12/2569', reason}
+  const typed = {...reported, ...fieldworkFromPaperInput, title: (await row()).title, closedOn: '25/12/2569', reason}
   await post(422, `${engagement}/correction`, {...typed, reportSubmittedOn: '23/12/2569'})
   await post(303, `${engagement}/correction`, {...typed, reportSubmittedOn: '16/12/2569'})
   t.like(await row(), {reportSubmittedOn: '2026-12-16', reportDecidedOn: '2026-12-22'})
@@ -110,14 +110,14 @@ test('a paper report’s dates can be corrected if they stay in sequence, and th
   t.like(await row(), {state: 'fieldwork', fieldworkEndedOn: null, reportDecidedOn: null, atReport: null})
   await post(303, form, reported, [scan])
   await post(303, `${engagement}/distribution/report`, sending)
-  await post(409, (await marksOf(chief.client, engagement))[1]?.withdraw ?? '', {reason})
+  await post(409, (await readPaperActs(chief.client, engagement))[1]?.withdraw ?? '', {reason})
 })
 
 test('a report cannot be recorded from paper for an audit that has findings in Mukda', async (t) => {
   const {deps, chief, engagement, form, post, row} = await movedIn(t)
   const {id} = await deps.db.selectFrom('finding').select('id').executeTakeFirstOrThrow()
   const tie = (engagementId: string | null) =>
-    past(deps, (db) => db.updateTable('finding').set({engagementId}).where('id', '=', id).execute())
+    writeFixture(deps, (db) => db.updateTable('finding').set({engagementId}).where('id', '=', id).execute())
   const paper = {...reported, version: String((await row()).version)}
   await tie((await row()).id)
   t.false((await chief.client.get(engagement)).text.includes(form))
@@ -127,12 +127,12 @@ test('a report cannot be recorded from paper for an audit that has findings in M
 })
 
 test('a report cannot be recorded from paper for an audit that was started in Mukda', async (t) => {
-  const office = await audited(t, {state: 'fieldwork'})
+  const office = await setUpAuditInFieldwork(t, {state: 'fieldwork'})
   const paper = {...reported, version: String((await office.engagement()).version)}
   t.regex(await sender(t, office)(409, `${office.address}/report/from-paper`, paper, [scan]), /ใช้ได้เฉพาะ/)
 })
 
-function pen(t: ExecutionContext, office: Answered) {
+function pen(t: ExecutionContext, office: EngagementReadyForReport) {
   const post = sender(t, office)
   const signature = {signer: office.governor.accountId, outcome: 'note', signedOn: '15/1/2570'}
   return {
@@ -147,10 +147,10 @@ function pen(t: ExecutionContext, office: Answered) {
 }
 
 test('a report’s paper signature can be withdrawn until the report is amended or distributed', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   const {deps, report, engagement, rowOf, finding, address} = office
   const {post, sign, takeBack} = pen(t, office)
-  const first = await sentUp(t, office)
+  const first = await writeAndSubmitReport(t, office)
   await sign(first)
   await takeBack(303, first)
   t.like(await engagement(), {state: 'final-report', reportDecidedOn: null})
@@ -160,7 +160,7 @@ test('a report’s paper signature can be withdrawn until the report is amended 
   await takeBack(409, first)
   const second = await post(303, `${report}/proposal`, proposal)
   const hr = await office.staff('hr-head', 'ผู้ตรวจเทียบ')
-  const signAmended = async () => send(t, hr, await sign(second), {outcome: 'confirmed'})
+  const signAmended = async () => postAccepted(t, hr, await sign(second), {outcome: 'confirmed'})
   await signAmended()
   await takeBack(303, second)
   const editions = await deps.db.selectFrom('engagementReport').select('state').orderBy('edition').execute()
@@ -175,7 +175,7 @@ test('a report’s paper signature can be withdrawn until the report is amended 
 })
 
 test('an annual report’s paper signature can be withdrawn, and withdrawing an amendment’s signature keeps the original date', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   const {post, sign, takeBack} = pen(t, office)
   const stored = () => office.deps.db.selectFrom('annualAuditReport').selectAll().executeTakeFirst()
   const report = await post(303, '/audit/annual-reports', {year: '2570'})

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {newId, Refusal} from '#lib'
-import {proposeReport} from '#modules/audit/fieldwork/report/report.actions.ts'
-import {ordered, read, send, sendBack, takenNote} from '../../support/audit/audit-plans.ts'
-import {paperOf, past} from '../../support/audit/findings.ts'
-import {type Answered, answered, sentUp} from '../../support/audit/reports.ts'
+import {proposeEngagementReport} from '#modules/audit/fieldwork/report/report.actions.ts'
+import {giveOrdersInput, readPageJson, postAccepted, returnInput, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {insertTestWorkingPaper, writeFixture} from '../../support/audit/findings.ts'
+import {type EngagementReadyForReport, engagementReadyForReport, writeAndSubmitReport} from '../../support/audit/reports.ts'
 
 const order = (agencyId: string, more: Record<string, string> = {}) => ({
   agencyId,
@@ -18,24 +18,24 @@ const order = (agencyId: string, more: Record<string, string> = {}) => ({
  */
 async function sentUpOrdering(
   t: ExecutionContext,
-  {auditor, chief, report}: Answered,
+  {auditor, chief, report}: EngagementReadyForReport,
   ...orders: ReturnType<typeof order>[]
 ) {
-  await send(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: '', version: '0'})
-  for (const each of orders) await send(t, auditor, `${report}/orders`, each)
-  return send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  await postAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: '', version: '0'})
+  for (const each of orders) await postAccepted(t, auditor, `${report}/orders`, each)
+  return postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
 }
 
 test('a report is submitted to the governor with proposed orders, and the governor’s decision starts the follow-up', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   const {chief, auditor, governor, agency, report, rowOf, finding, engagement} = office
   t.is((await auditor.client.post(`${report}/orders`, order(agency))).status, 409, 'not before there is a report')
-  await send(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: 'ควรปรับปรุง', version: '0'})
-  await send(t, auditor, `${report}/orders`, order(agency))
-  const [line] = (await read(auditor, report)).orders
-  await send(t, auditor, line.edit, order(agency, {what: 'ให้เรียกเงินคืนทั้งหมด'}))
+  await postAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: 'ควรปรับปรุง', version: '0'})
+  await postAccepted(t, auditor, `${report}/orders`, order(agency))
+  const [line] = (await readPageJson(auditor, report)).orders
+  await postAccepted(t, auditor, line.edit, order(agency, {what: 'ให้เรียกเงินคืนทั้งหมด'}))
   t.is((await auditor.client.post(`${report}/proposal`, {route: 'governor', note: ''})).status, 403)
-  const paper = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  const paper = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
   t.like(await engagement(), {state: 'final-report', reportSubmittedOn: '2027-01-15'})
   t.deepEqual(JSON.parse((await engagement()).atReport ?? ''), {
     workingPapersUnreviewed: 0,
@@ -52,11 +52,11 @@ test('a report is submitted to the governor with proposed orders, and the govern
   const shown = await governor.client.get(paper)
   for (const labels of [/ให้เรียกเงินคืนทั้งหมด/, /31 มีนาคม พ.ศ. 2570/, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, /12,500.50/])
     t.regex(shown.text, labels)
-  await past(office.deps, (db) => db.updateTable('finding').set({title: 'แก้ภายหลัง'}).execute())
-  t.is((await governor.client.post(`${paper}/signature`, {...ordered, outcome: 'approve'})).status, 422)
-  await send(t, governor, `${paper}/signature`, ordered)
+  await writeFixture(office.deps, (db) => db.updateTable('finding').set({title: 'แก้ภายหลัง'}).execute())
+  t.is((await governor.client.post(`${paper}/signature`, {...giveOrdersInput, outcome: 'approve'})).status, 422)
+  await postAccepted(t, governor, `${paper}/signature`, giveOrdersInput)
   t.like(await engagement(), {state: 'follow-up', reportDecidedOn: '2027-01-15'})
-  t.like(await read(auditor, report), {badge: {label: 'สั่งการแล้ว'}, ordersTitle: 'ข้อสั่งการของผู้ว่าราชการจังหวัด'})
+  t.like(await readPageJson(auditor, report), {badge: {label: 'สั่งการแล้ว'}, ordersTitle: 'ข้อสั่งการของผู้ว่าราชการจังหวัด'})
   t.is((await rowOf(finding)).state, 'in-progress')
   const printed = (await governor.client.get(`${report}/print`)).text
   t.regex(printed, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, 'as it was decided')
@@ -64,12 +64,12 @@ test('a report is submitted to the governor with proposed orders, and the govern
 })
 
 test('returning a report moves the engagement back to the response stage, and creates a new draft with the same content', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   const {chief, auditor, governor, agency, report, engagement} = office
   const paper = await sentUpOrdering(t, office, order(agency))
-  await send(t, governor, `${paper}/signature`, sendBack)
+  await postAccepted(t, governor, `${paper}/signature`, returnInput)
   t.like(await engagement(), {state: 'response', reportSubmittedOn: null, atReport: null})
-  const page = await read(auditor, report)
+  const page = await readPageJson(auditor, report)
   t.deepEqual(
     page.editions.map(({badge, current}: {badge: {label: string}; current: boolean}) => [badge.label, current]),
     [
@@ -78,9 +78,9 @@ test('returning a report moves the engagement back to the response stage, and cr
     ],
   )
   t.is(page.orders.length, 1)
-  await send(t, auditor, `${report}/edit`, {summary: 'ฉบับที่สอง', rating: '', version: '1'})
-  const again = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  await send(t, governor, `${again}/signature`, ordered)
+  await postAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับที่สอง', rating: '', version: '1'})
+  const again = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  await postAccepted(t, governor, `${again}/signature`, giveOrdersInput)
   t.regex((await governor.client.get(`${report}/print?edition=1`)).text, /ฉบับแรก/)
   const steps = await office.deps.db.selectFrom('engagementStep').select('state').orderBy('id').execute()
   t.deepEqual(
@@ -90,14 +90,14 @@ test('returning a report moves the engagement back to the response stage, and cr
 })
 
 test('an auditee sees the governor’s orders only after they are signed, and never the orders for other agencies', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   const {auditor, governor, staff, agency, id, engagementId, report} = office
   const head = await staff('unit-head', 'คลังจังหวัด', {unitId: agency})
   const others = order(id('ที่ทำการปกครองจังหวัดมุกดาหาร'), {what: 'ให้ตั้งกรรมการสอบ'})
   const paper = await sentUpOrdering(t, office, order(agency), others)
-  const seen = async () => (await read(head, `/audits/${engagementId}`)).orders.map(({what}: {what: string}) => what)
+  const seen = async () => (await readPageJson(head, `/audits/${engagementId}`)).orders.map(({what}: {what: string}) => what)
   t.deepEqual(await seen(), [])
-  await send(t, governor, `${paper}/signature`, {...ordered, words: 'เร่งภายในเดือนนี้'})
+  await postAccepted(t, governor, `${paper}/signature`, {...giveOrdersInput, words: 'เร่งภายในเดือนนี้'})
   t.deepEqual(await seen(), ['ให้เรียกเงินคืน'])
   for (const [who, page] of [
     [head, `/audits/${engagementId}`],
@@ -107,40 +107,40 @@ test('an auditee sees the governor’s orders only after they are signed, and ne
 })
 
 test('a governor who only takes note gives none of the proposed orders, and the follow-up begins', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   const {auditor, governor, agency, report, engagement} = office
   const paper = await sentUpOrdering(t, office, order(agency))
   t.deepEqual(
-    (await read(governor, paper)).sign.form.list[0].options.map(({value}: {value: string}) => value),
+    (await readPageJson(governor, paper)).sign.form.list[0].options.map(({value}: {value: string}) => value),
     ['order', 'note', 'return'],
   )
-  await send(t, governor, `${paper}/signature`, takenNote)
+  await postAccepted(t, governor, `${paper}/signature`, takeNoteInput)
   t.is((await engagement()).state, 'follow-up')
-  t.like(await read(auditor, report), {badge: {label: 'รับทราบแล้ว'}, orders: [{what: order(agency).what}]})
-  t.regex((await read(auditor, report)).ordersTitle, /ไม่ได้สั่งการ/)
+  t.like(await readPageJson(auditor, report), {badge: {label: 'รับทราบแล้ว'}, orders: [{what: order(agency).what}]})
+  t.regex((await readPageJson(auditor, report)).ordersTitle, /ไม่ได้สั่งการ/)
 })
 
 test('a recalled report becomes a draft again without a new version', async (t) => {
-  const office = await answered(t)
-  const paper = await sentUp(t, office)
-  await send(t, office.chief, `${paper}/recall`, {reason: 'แก้ตัวเลข', version: '1'})
+  const office = await engagementReadyForReport(t)
+  const paper = await writeAndSubmitReport(t, office)
+  await postAccepted(t, office.chief, `${paper}/recall`, {reason: 'แก้ตัวเลข', version: '1'})
   t.like(await office.engagement(), {state: 'response', reportSubmittedOn: null})
-  const page = await read(office.auditor, office.report)
+  const page = await readPageJson(office.auditor, office.report)
   t.is(page.badge.label, 'ฉบับร่าง')
   t.is(page.editions.length, 1)
 })
 
 test('a report cannot be submitted before the end of fieldwork, or while a prerequisite is unmet', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   const {deps, chief, auditor, report, engagementId, bring} = office
-  await send(t, auditor, `${report}/edit`, {summary: 'เร็วไป', rating: '', version: '0'})
+  await postAccepted(t, auditor, `${report}/edit`, {summary: 'เร็วไป', rating: '', version: '0'})
   await bring({fieldworkEndedOn: '2027-01-16'})
   const early = await chief.client.post(`${report}/proposal`, {route: 'governor', note: ''})
   t.is(early.status, 409)
   t.regex(early.text, /หรือหลังวันสิ้นสุดการปฏิบัติงาน/)
   await bring({fieldworkEndedOn: '2026-12-30', conclusion: null})
   const refused = await t.throwsAsync(
-    transact(deps, chief.caller, (tx) => proposeReport(tx, deps, engagementId, {route: null, note: null})),
+    transact(deps, chief.caller, (tx) => proposeEngagementReport(tx, deps, engagementId, {route: null, note: null})),
     {instanceOf: Refusal},
   )
   t.is(refused?.reason.key, 'engagement.problem.blocked')
@@ -148,12 +148,12 @@ test('a report cannot be submitted before the end of fieldwork, or while a prere
 })
 
 test('a self-checked working paper is disclosed in the report, and then does not count as a self-review', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   const {deps, auditor, governor, report, engagement} = office
   const row = await engagement()
   const same = {preparerId: auditor.accountId, reviewerId: auditor.accountId, state: 'reviewed'}
-  const paperId = await paperOf(deps, row, 'A-1', same)
-  await past(deps, (db) =>
+  const paperId = await insertTestWorkingPaper(deps, row, 'A-1', same)
+  await writeFixture(deps, (db) =>
     db
       .insertInto('signOff')
       .values({
@@ -176,16 +176,16 @@ test('a self-checked working paper is disclosed in the report, and then does not
       })
       .execute(),
   )
-  const paper = await sentUp(t, office)
-  t.regex((await read(auditor, report)).disclosure, /กระดาษทำการ 1 ฉบับสอบทานโดยผู้จัดทำทบทวนซ้ำด้วยตนเอง/)
+  const paper = await writeAndSubmitReport(t, office)
+  t.regex((await readPageJson(auditor, report)).disclosure, /กระดาษทำการ 1 ฉบับสอบทานโดยผู้จัดทำทบทวนซ้ำด้วยตนเอง/)
   t.regex((await governor.client.get(paper)).text, /ทบทวนซ้ำด้วยตนเอง/)
   t.like(JSON.parse((await engagement()).atReport ?? ''), {workingPapersUnreviewed: 0, workingPapersSelfReviewed: 0})
 })
 
 test('when two users edit one report, the second gets a conflict that shows both texts', async (t) => {
-  const {chief, auditor, report} = await answered(t)
-  await send(t, auditor, `${report}/edit`, {summary: 'เริ่มต้น', rating: '', version: '0'})
-  await send(t, chief, `${report}/edit`, {summary: 'ของหัวหน้า', rating: '', version: '1'})
+  const {chief, auditor, report} = await engagementReadyForReport(t)
+  await postAccepted(t, auditor, `${report}/edit`, {summary: 'เริ่มต้น', rating: '', version: '0'})
+  await postAccepted(t, chief, `${report}/edit`, {summary: 'ของหัวหน้า', rating: '', version: '1'})
   const second = await auditor.client.post(`${report}/edit`, {summary: 'ของผู้ตรวจ', rating: '', version: '1'})
   t.is(second.status, 409)
   t.regex(second.text, /ของหัวหน้า/)
@@ -193,7 +193,7 @@ test('when two users edit one report, the second gets a conflict that shows both
 })
 
 test('a consulting engagement’s report contains the advice, and no follow-up stage begins', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   await office.bring({
     kind: 'consulting',
     state: 'fieldwork',
@@ -201,16 +201,16 @@ test('a consulting engagement’s report contains the advice, and no follow-up s
     askedBy: 'คลังจังหวัด',
     draftIssuedOn: null,
   })
-  const paper = await sentUp(t, office)
+  const paper = await writeAndSubmitReport(t, office)
   t.regex((await office.governor.client.get(paper)).text, /ควรแยกหน้าที่/)
-  await send(t, office.governor, `${paper}/signature`, takenNote)
+  await postAccepted(t, office.governor, `${paper}/signature`, takeNoteInput)
   t.like(await office.engagement(), {state: 'final-report', reportDecidedOn: '2027-01-15'})
 })
 
 test('the draft report’s letter lists the issued findings and the response due date; other roles cannot read the report', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   const {staff, id, auditor, report} = office
-  await sentUp(t, office)
+  await writeAndSubmitReport(t, office)
   const letter = await auditor.client.get(`${report}/draft-letter`)
   t.regex(letter.text, /14 มกราคม พ.ศ. 2570/)
   t.regex(letter.text, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/)
@@ -229,10 +229,10 @@ test('the draft report’s letter lists the issued findings and the response due
 })
 
 test('an order is removed from a draft report', async (t) => {
-  const {auditor, agency, report} = await answered(t)
-  await send(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: '', version: '0'})
-  await send(t, auditor, `${report}/orders`, order(agency))
-  const [{removal}] = (await read(auditor, report)).orders
-  await send(t, auditor, removal.action)
-  t.deepEqual((await read(auditor, report)).orders, [])
+  const {auditor, agency, report} = await engagementReadyForReport(t)
+  await postAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: '', version: '0'})
+  await postAccepted(t, auditor, `${report}/orders`, order(agency))
+  const [{removal}] = (await readPageJson(auditor, report)).orders
+  await postAccepted(t, auditor, removal.action)
+  t.deepEqual((await readPageJson(auditor, report)).orders, [])
 })

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {originalPath} from '#services/documents'
-import {hearing} from '../../support/answers.ts'
-import {resend} from '../../support/audit/audit-corrections.ts'
+import {setUpFindingResponses} from '../../support/answers.ts'
+import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {approval, idIn, item, planned, problemsOf, read, send, takenNote} from '../../support/audit/audit-plans.ts'
-import {engagementOffice, fill, stages, today} from '../../support/audit/engagement-walk.ts'
-import {editorLinkedFrom, rewordAs} from '../../support/audit/rewording.ts'
-import {documentOf} from '../../support/formats/word.ts'
-import {conclude, score} from '../../support/quality/assessments.ts'
+import {approveInput, idFromPath, planItemInput, setUpAuditPlanning, extractFormErrors, readPageJson, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {engagementOffice, submitLinkedForm, engagementWalkStages, today} from '../../support/audit/engagement-walk.ts'
+import {findWordingEditorLink, rewordAs} from '../../support/audit/rewording.ts'
+import {readWordXml} from '../../support/formats/word.ts'
+import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
 import {printedText, reword} from '../../support/services/wording.ts'
@@ -16,10 +16,10 @@ const route = {route: 'governor', note: ''}
 
 /** Sends a form with a scan, and asserts that the document's print page then serves the scan. */
 async function sendWithScan(t: ExecutionContext, who: Staff, path: string, fields: object, print: string) {
-  const {action, form} = await read(who, path)
+  const {action, form} = await readPageJson(who, path)
   const input = {...fields, version: String(form.version ?? 0)}
   const sent = await who.client.upload(action, input, pdfNamed('signed.pdf', 'scan'))
-  t.is(sent.status, 303, `${path}: ${problemsOf(sent.text)}`)
+  t.is(sent.status, 303, `${path}: ${extractFormErrors(sent.text)}`)
   t.regex((await who.client.get(`${print}?as=scan`)).text, /^%PDF/, print)
 }
 
@@ -30,49 +30,49 @@ async function issueMemorandum(
   t: ExecutionContext,
   {chief, auditor, governor}: People,
   page: string,
-  outcome = approval,
+  outcome = approveInput,
 ) {
   const print = `${page}/print`
   const assertIssued = await rewordAs(t, chief, auditor, {from: `${page}/proposal`, print})
-  const request = await send(t, chief, `${page}/proposal`, route)
-  await send(t, governor, `${request}/signature`, outcome)
+  const request = await postAccepted(t, chief, `${page}/proposal`, route)
+  await postAccepted(t, governor, `${request}/signature`, outcome)
   await assertIssued()
 
   const [form = ''] = /\/documents\/[\w/-]+\/originals\/1/.exec((await chief.client.get(print)).text) ?? []
   t.is((await auditor.client.get(form)).status, 403)
-  t.is((await read(chief, print)).letter, null)
+  t.is((await readPageJson(chief, print)).letter, null)
   t.notRegex(await printedText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
   const signed = {letter: 'มห 0017.6/4321', signedOn: '14/1/2570', signerChanges: 'ตัดย่อหน้าสุดท้าย'}
   await sendWithScan(t, chief, form, signed, print)
   t.regex(await printedText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
   t.regex(await printedText(governor.client, print), /ที่ มห 0017\.6\/4321\s*วันที่ 14 มกราคม 2570/)
   for (const address of [print, `${request}/print`])
-    t.like(await read(governor, address), {letter: 'มห 0017.6/4321', date: '14 มกราคม พ.ศ. 2570'})
+    t.like(await readPageJson(governor, address), {letter: 'มห 0017.6/4321', date: '14 มกราคม พ.ศ. 2570'})
   const file = await fetch(`${chief.client.url}${print}?as=word`, {headers: {cookie: chief.cookie}})
-  t.regex((await documentOf(await file.bytes())).replace(/<[^>]*>/g, ''), /0017\.6\/4321/)
+  t.regex((await readWordXml(await file.bytes())).replace(/<[^>]*>/g, ''), /0017\.6\/4321/)
 }
 
 test('the memoranda of plans, charter and annual report can be reworded, and get their number after the decision', async (t) => {
-  const office = await planned(t)
+  const office = await setUpAuditPlanning(t)
   const {auditor, chief, agency, plan} = office
   await rewordAs(t, chief, auditor, {print: '/audit/risk/print?year=2571'})
   await recordSignedCopy(t, chief.client, auditor.client, '/audit/risk/print?year=2571')
-  await send(t, auditor, `${plan}/items`, item(office))
+  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   const years = {fromYear: '2571', toYear: '2573', strategy: 'ตรวจเรื่องเสี่ยงสูงก่อน', version: '0'}
-  const longTerm = await send(t, auditor, '/audit/long-term-plans', years)
+  const longTerm = await postAccepted(t, auditor, '/audit/long-term-plans', years)
   const road = {what: 'ถนน', agencyId: agency, kind: 'compliance', years: ['2571'], why: '', version: '0'}
-  await send(t, auditor, `${longTerm}/items`, road)
-  const charter = await send(t, auditor, '/audit/charter', {text: 'วัตถุประสงค์', version: '0'})
+  await postAccepted(t, auditor, `${longTerm}/items`, road)
+  const charter = await postAccepted(t, auditor, '/audit/charter', {text: 'วัตถุประสงค์', version: '0'})
   for (const page of [plan, longTerm, charter]) await issueMemorandum(t, office, page)
 
-  const report = await send(t, auditor, '/audit/annual-reports', {year: '2570'})
+  const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   const parts = ['overview', 'significantRisks', 'fraudRisk', 'complaintSystem', 'financialControl', 'lawsuits']
-  await fill(t, auditor, `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่มี'])))
-  await issueMemorandum(t, office, report, takenNote)
+  await submitLinkedForm(t, auditor, `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่มี'])))
+  await issueMemorandum(t, office, report, takeNoteInput)
 })
 
 test('the audit report and the letters about its findings can be reworded, and accept their signed scans', async (t) => {
-  const office = await hearing(t)
+  const office = await setUpFindingResponses(t)
   const {auditor, chief, governor, report, address} = office
   const id = await office.issued({severity: 'ร้ายแรง', seriousNotedOn: today})
   const urgent = `/audit/findings/${id}/urgent-report`
@@ -80,7 +80,7 @@ test('the audit report and the letters about its findings can be reworded, and a
   await sendWithScan(t, auditor, urgent, {reportedOn: today, letter: 'มห 1'}, `${urgent}/print`)
   await assertUrgent()
   await office.answers(id)
-  await issueMemorandum(t, office, report, takenNote)
+  await issueMemorandum(t, office, report, takeNoteInput)
 
   const assertCovering = await rewordAs(t, auditor, governor, {from: `${address}/closing`, print: `${report}/letter`})
   const sending = {others: 'สำนักงานคลังจังหวัดมุกดาหาร', letter: 'มห 2', sentOn: today, way: 'letter'}
@@ -94,46 +94,46 @@ test('the audit report and the letters about its findings can be reworded, and a
   }
 
   const edition = await office.withdraws(id)
-  const editor = await editorLinkedFrom(chief, `${edition}/proposal`)
+  const editor = await findWordingEditorLink(chief, `${edition}/proposal`)
   t.is((await auditor.client.get(editor)).status, 403)
   await reword(chief.client, editor, (text) => `${text} โดยด่วน`)
-  const request = await send(t, chief, `${edition}/proposal`, route)
-  await send(t, governor, `${request}/signature`, approval)
+  const request = await postAccepted(t, chief, `${edition}/proposal`, route)
+  await postAccepted(t, governor, `${request}/signature`, approveInput)
   t.regex(await printedText(chief.client, `${request}/print`), /ต่อไป โดยด่วน/)
   const print = `${edition}/print`
   const assertEdition = await rewordAs(t, auditor, governor, {from: `${edition}/letter`, print})
-  const original = originalPath('finding-edition', idIn(edition), 2)
+  const original = originalPath('finding-edition', idFromPath(edition), 2)
   await sendWithScan(t, auditor, original, {letter: 'มห 3', signedOn: today}, print)
   await assertEdition()
-  t.is((await read(auditor, `${edition}/letter`)).form.fields.letter.value, 'มห 3')
+  t.is((await readPageJson(auditor, `${edition}/letter`)).form.fields.letter.value, 'มห 3')
 })
 
 test('the draft report’s letter can be printed before it has a number, and signed documents keep the names as of signing', async (t) => {
   const office = await engagementOffice(t)
   const {deps, chief, auditor, engagement, agency, people} = office
-  t.is((await read(chief, engagement)).prints[0].href, `${engagement}/notice/print`)
-  for (const {come} of stages.slice(0, 5)) await come(t, office)
+  t.is((await readPageJson(chief, engagement)).prints[0].href, `${engagement}/notice/print`)
+  for (const {come} of engagementWalkStages.slice(0, 5)) await come(t, office)
   const from = `${engagement}/draft-report`
   const print = `${engagement}/report/draft-letter`
   const assertIssued = await rewordAs(t, chief, auditor, {from, print})
-  t.like(await read(chief, print), {letter: null, date: null})
+  t.like(await readPageJson(chief, print), {letter: null, date: null})
   t.regex(await printedText(chief.client, print), /มีข้อตรวจพบ 1 ข้อ.*เบิกค่าเดินทาง/s)
   await sendWithScan(t, chief, from, {onDay: today, letter: 'มห 3', responseDueOn: '14/2/2570'}, print)
   await assertIssued()
   t.notRegex(await printedText(chief.client, print), /\.{4}/)
   for (const letter of [print, `${engagement}/notice/print`])
-    t.regex((await read(chief, letter)).responsibleUnit, /ตรวจสอบภายใน/)
+    t.regex((await readPageJson(chief, letter)).responsibleUnit, /ตรวจสอบภายใน/)
 
   deps.clock.today = () => '2027-01-20'
   const naming = {manner: 'change', since: '18/1/2570', version: '1', ministry: 'กระทรวงการคลัง'}
-  await send(t, people.hr, `/personnel/units/${agency}/naming`, {...naming, name: 'สำนักงานชื่อใหม่'})
-  await send(t, people.hr, `/personnel/officials/${auditor.caller.actor.officialId}/entries/name`, {
+  await postAccepted(t, people.hr, `/personnel/units/${agency}/naming`, {...naming, name: 'สำนักงานชื่อใหม่'})
+  await postAccepted(t, people.hr, `/personnel/officials/${auditor.caller.actor.officialId}/entries/name`, {
     ...{formerTitle: 'นาย', formerFirstName: 'สอง', formerSurname: 'ใจดี', nameCause: 'choice'},
     ...{newTitle: 'นาย', newFirstName: 'สอง', newSurname: 'สกุลใหม่', validFrom: '18/1/2570'},
   })
-  t.regex((await read(chief, engagement)).lead, /ชื่อใหม่/)
+  t.regex((await readPageJson(chief, engagement)).lead, /ชื่อใหม่/)
   t.regex((await chief.client.get(`${engagement}/team`)).text, /สกุลใหม่/)
-  const paper = (await read(chief, `${engagement}/papers`)).items[0].href
+  const paper = (await readPageJson(chief, `${engagement}/papers`)).items[0].href
   for (const page of [`${engagement}/plan`, `${engagement}/programme`, paper])
     t.notRegex(await printedText(chief.client, `${page}/print`), /ชื่อใหม่|สกุลใหม่/, page)
 })
@@ -141,10 +141,10 @@ test('the draft report’s letter can be printed before it has a number, and sig
 test('a quality report and its letter can be reworded, and show a caveat until the office confirms the rating levels', async (t) => {
   const office = await auditOffice(t)
   const {chief, auditor} = office
-  const page = await send(t, auditor, '/audit/quality/assessments', {year: '2569'})
-  await score(t, auditor, page, '4')
-  await conclude(t, chief, page)
-  await issueMemorandum(t, office, page, takenNote)
+  const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year: '2569'})
+  await submitAllPracticeScores(t, auditor, page, '4')
+  await submitAssessmentConclusion(t, chief, page)
+  await issueMemorandum(t, office, page, takeNoteInput)
   const print = `${page}/letter`
   const assertIssued = await rewordAs(t, chief, auditor, {from: `${page}/sending`, print})
 
@@ -154,12 +154,12 @@ test('a quality report and its letter can be reworded, and show a caveat until t
     )
   t.deepEqual(await caveats(), [true, true, true])
   const administrator = await office.staff('administrator', 'ผู้ดูแลระบบ')
-  await send(t, administrator, '/settings/audit.qualityLevelsChecked', {value: 'on', reason: 'เทียบแล้ว'})
+  await postAccepted(t, administrator, '/settings/audit.qualityLevelsChecked', {value: 'on', reason: 'เทียบแล้ว'})
   t.deepEqual(await caveats(), [false, false, false])
 
   await sendWithScan(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: today}, print)
   await assertIssued()
   // The added sentence does not change the assessment's findings, so an amendment can still be discarded.
-  await resend(t, chief, `${page}/revision`)
-  await resend(t, chief, `${page}/revision/removal`)
+  await resubmitForm(t, chief, `${page}/revision`)
+  await resubmitForm(t, chief, `${page}/revision/removal`)
 })

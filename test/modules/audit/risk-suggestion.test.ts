@@ -1,21 +1,21 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {sizesAmong, suggestionOf} from '#modules/audit/planning/risk/risk-suggestion.ts'
+import {buildBudgetRanker, suggestRiskScores} from '#modules/audit/planning/risk/risk-suggestion.ts'
 
 const seeded = {seed: 2571, numRuns: 200}
 const clean = {lastAuditedOn: null, openFindings: 0, followed: 0, audits: [], others: [], othersAtAgency: []}
 const plain = {fiscalYear: 2571, scale: 5, size: null, last: null}
 
 test('the suggested score counts the time since the last audit in fiscal years', (t) => {
-  const of = (lastAuditedOn: string | null) => suggestionOf({...plain, track: {...clean, lastAuditedOn}}).operations
+  const of = (lastAuditedOn: string | null) => suggestRiskScores({...plain, track: {...clean, lastAuditedOn}}).operations
   t.deepEqual([null, '2025-09-30', '2025-10-01', '2026-09-30', '2026-10-01'].map(of), [5, 5, 3, 3, 1])
 })
 
 test('budgets are ranked into thirds, and equal budgets get the same rank', (t) => {
   const budgets = [60, 10, null, 30, 20, 50, 40]
-  t.deepEqual(budgets.map(sizesAmong(budgets)), [2, 0, null, 1, 0, 2, 1])
-  t.deepEqual([7, 7, 7].map(sizesAmong([7, 7, 7])), [0, 0, 0])
-  t.is(sizesAmong([1, 2])(2), null)
+  t.deepEqual(budgets.map(buildBudgetRanker(budgets)), [2, 0, null, 1, 0, 2, 1])
+  t.deepEqual([7, 7, 7].map(buildBudgetRanker([7, 7, 7])), [0, 0, 0])
+  t.is(buildBudgetRanker([1, 2])(2), null)
 })
 
 test('an additional finding never lowers a suggested score or takes it above the scale', (t) => {
@@ -33,7 +33,7 @@ test('an additional finding never lowers a suggested score or takes it above the
   const holds = fc.property(grounds, ({lastAuditedOn, openFindings, money, ...rest}) => {
     const found = [{id: '', title: '', source: '', agencyId: '', money}]
     const of = (more: object) =>
-      suggestionOf({...plain, ...rest, track: {...clean, lastAuditedOn, openFindings, ...more}})
+      suggestRiskScores({...plain, ...rest, track: {...clean, lastAuditedOn, openFindings, ...more}})
     const worse = [{openFindings: openFindings + 1}, {othersAtAgency: found}, {others: found, othersAtAgency: found}]
     return worse.every((more) =>
       (['finance', 'compliance'] as const).every((key) => {

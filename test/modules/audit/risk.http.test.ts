@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
-import {manyThings, scores, thing} from '../../support/audit/auditables.ts'
+import {extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {insertManyAuditables, riskScoreInput, auditableInput} from '../../support/audit/auditables.ts'
 
 const risk = '/audit/risk'
 const year = '2571'
@@ -9,7 +9,7 @@ const year = '2571'
 async function scored(t: ExecutionContext) {
   const office = await auditOffice(t)
   const {auditor, id} = office
-  const road = await send(t, auditor, '/audit/universe', thing(id('สำนักงานคลังจังหวัดมุกดาหาร')))
+  const road = await postAccepted(t, auditor, '/audit/universe', auditableInput(id('สำนักงานคลังจังหวัดมุกดาหาร')))
   return {...office, road}
 }
 
@@ -17,10 +17,10 @@ type Row = {name: string; rank: number; risk: {label: string}; assessors: number
 
 test('each auditor has one set of scores per auditable area, and scoring again replaces it', async (t) => {
   const {chief, auditor, road} = await scored(t)
-  await send(t, auditor, `${road}/risk`, scores('1', {reason: 'ความเห็นแรก'}))
-  await send(t, auditor, `${road}/risk`, scores('3', {reason: 'ความเห็นที่สอง', evidence: 'รายงาน สตง.'}))
-  await send(t, chief, `${road}/risk`, scores('2'))
-  const page = await read(chief, road)
+  await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('1', {reason: 'ความเห็นแรก'}))
+  await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('3', {reason: 'ความเห็นที่สอง', evidence: 'รายงาน สตง.'}))
+  await postAccepted(t, chief, `${road}/risk`, riskScoreInput('2'))
+  const page = await readPageJson(chief, road)
   t.deepEqual(
     page.assessors.map(({risk: of}: {risk: string}) => of),
     ['3.00', '2.00'],
@@ -31,9 +31,9 @@ test('each auditor has one set of scores per auditable area, and scoring again r
   t.regex(html, /รายงาน สตง\./)
   t.regex((await auditor.client.get(`${road}/risk`)).text, /value="3"[^>]*checked/, 'his own scores stand in his form')
   t.regex((await auditor.client.get(`${road}/risk`)).text, /id="centre-matters"/, 'beside what the public brought')
-  const {items} = await read(chief, `${risk}?year=${year}`)
+  const {items} = await readPageJson(chief, `${risk}?year=${year}`)
   t.like(items[0], {rank: 1, assessors: 2})
-  const wrong = await auditor.client.post(`${road}/risk`, {...scores('4'), finance: '', reason: ''})
+  const wrong = await auditor.client.post(`${road}/risk`, {...riskScoreInput('4'), finance: '', reason: ''})
   t.is(wrong.status, 422)
   for (const field of ['strategy', 'operations', 'finance', 'compliance', 'knowledge', 'reason'])
     t.regex(wrong.text, new RegExp(`href="#f-${field}(-0)?"`), field)
@@ -42,27 +42,27 @@ test('each auditor has one set of scores per auditable area, and scoring again r
 test('a finalised risk assessment cannot be scored until it is reopened, and both actions are recorded', async (t) => {
   const {chief, auditor, governor, road} = await scored(t)
   const conclusion = {year, summary: 'หนึ่งเรื่อง'}
-  await send(t, auditor, `${road}/risk`, scores('3'))
+  await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('3'))
   t.is((await auditor.client.post(`${risk}/conclusion`, conclusion)).status, 403, 'the head concludes')
-  await send(t, chief, `${risk}/conclusion`, conclusion)
+  await postAccepted(t, chief, `${risk}/conclusion`, conclusion)
   t.is((await chief.client.post(`${risk}/conclusion`, conclusion)).status, 409)
-  t.is((await read(auditor, road)).score, null)
-  const late = await auditor.client.post(`${road}/risk`, scores('1', {reason: 'มาช้าไป'}))
+  t.is((await readPageJson(auditor, road)).score, null)
+  const late = await auditor.client.post(`${road}/risk`, riskScoreInput('1', {reason: 'มาช้าไป'}))
   t.is(late.status, 409)
   t.regex(late.text, /มาช้าไป/)
   t.regex((await governor.client.get(`${risk}?year=${year}`)).text, /สรุปผลเมื่อ 15 มกราคม พ\.ศ\. 2570 โดย หัวหน้าตรวจสอบ/)
-  await send(t, chief, `${risk}/reopening/${year}`)
-  await send(t, auditor, `${road}/risk`, scores('1'))
+  await postAccepted(t, chief, `${risk}/reopening/${year}`)
+  await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('1'))
   const trail = (await chief.client.get('/trail')).text
   t.regex(trail, /การประเมินความเสี่ยง พ\.ศ\. 2571/)
 })
 
 test('the risk ranking continues across pages, highest first, and lists each auditable area once', async (t) => {
   const {deps, unit, chief} = await scored(t)
-  await manyThings(deps, unit, 120, (at) => ({name: `เรื่อง ${at}`, risk: 100 + ((at * 37) % 60), assessors: 1}))
+  await insertManyAuditables(deps, unit, 120, (at) => ({name: `เรื่อง ${at}`, risk: 100 + ((at * 37) % 60), assessors: 1}))
   const rows: Row[] = []
   for (let next: string | null = `${risk}?year=${year}`; next !== null; ) {
-    const page: {items: Row[]; next: string | null} = await read(chief, next)
+    const page: {items: Row[]; next: string | null} = await readPageJson(chief, next)
     rows.push(...page.items)
     next = page.next
   }
@@ -90,25 +90,25 @@ const basis = (fromYear: string, more: Record<string, string | string[]> = {}) =
 test('planning criteria for a later year apply to scores, risk levels and remit only from that year on', async (t) => {
   const {chief, auditor, id, road} = await scored(t)
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
-  const later = await send(t, auditor, '/audit/universe', thing(agency, {year: '2573'}))
-  const latest = await send(t, auditor, '/audit/universe', thing(agency, {year: '2575'}))
+  const later = await postAccepted(t, auditor, '/audit/universe', auditableInput(agency, {year: '2573'}))
+  const latest = await postAccepted(t, auditor, '/audit/universe', auditableInput(agency, {year: '2575'}))
   const listed = async () => {
-    const {items} = await read(chief, '/audit/universe?year=2573')
+    const {items} = await readPageJson(chief, '/audit/universe?year=2573')
     return items.map(({outside}: {outside: string | null}) => outside !== null)
   }
   t.deepEqual(await listed(), [false])
-  await send(t, chief, `${risk}/basis`, basis('2575', {sources: ['province']}))
-  await send(t, chief, `${risk}/basis`, basis('2573'))
+  await postAccepted(t, chief, `${risk}/basis`, basis('2575', {sources: ['province']}))
+  await postAccepted(t, chief, `${risk}/basis`, basis('2573'))
   t.deepEqual(await listed(), [true], 'a list that was open before shows what was settled since')
   t.regex((await chief.client.get(later)).text, /นอกอำนาจหน้าที่ของหน่วยนี้/)
   t.regex((await chief.client.get(latest)).text, /อยู่ในอำนาจหน้าที่ของหน่วยนี้/, 'a later year keeps its own')
   t.regex((await chief.client.get(road)).text, /อยู่ในอำนาจหน้าที่ของหน่วยนี้/, 'an earlier year too')
-  await send(t, auditor, `${later}/risk`, scores('5'))
-  t.is((await read(chief, later)).risk.label, '5.00 สูง')
-  t.is((await auditor.client.post(`${road}/risk`, scores('5'))).status, 422)
+  await postAccepted(t, auditor, `${later}/risk`, riskScoreInput('5'))
+  t.is((await readPageJson(chief, later)).risk.label, '5.00 สูง')
+  t.is((await auditor.client.post(`${road}/risk`, riskScoreInput('5'))).status, 422)
   const used = await chief.client.post(`${risk}/basis`, basis('2573', {scale: '3', highFrom: '2.30'}))
   t.is(used.status, 422)
-  t.regex(problemsOf(used.text), /มีการให้คะแนน.*ตามเกณฑ์เดิมแล้ว/)
+  t.regex(extractFormErrors(used.text), /มีการให้คะแนน.*ตามเกณฑ์เดิมแล้ว/)
   t.is((await auditor.client.post(`${risk}/basis`, basis('2580'))).status, 403)
   t.regex((await chief.client.get(`${risk}?year=2573`)).text, /1–5/)
 })

@@ -1,28 +1,28 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {capacityOf} from '#modules/audit/planning/plan/annual-audit-plan.ts'
+import {calculatePlanCapacity} from '#modules/audit/planning/plan/annual-audit-plan.ts'
 import {
-  basisFor,
-  boundsOf,
+  pickPlanningBasis,
+  riskLevelThresholds,
   budgetSources,
-  type Factor,
-  factorKeys,
-  levelOf,
-  riskOf,
-  shippedBasis,
+  type RiskFactor,
+  riskFactorKeys,
+  classifyRiskScore,
+  calculateRiskScore,
+  defaultPlanningBasis,
 } from '#modules/audit/planning/plan/planning-basis.ts'
-import {workingDaysOf} from '#modules/audit/planning/plan/working-days.ts'
+import {countFiscalYearWorkingDays} from '#modules/audit/planning/plan/working-days.ts'
 import {
-  basisFields,
-  checkBasis,
-  type NewBasis,
-  opinionFields,
+  planningBasisFields,
+  validatePlanningBasis,
+  type PlanningBasisInput,
+  riskScoreFields,
 } from '#modules/audit/planning/risk/risk-assessment.fields.ts'
 import {formatRisk, meanRisk} from '#modules/audit/planning/risk/risk-assessment.ts'
-import {calendarOf} from '#thai'
-import {readInput} from '#web/forms/field-set.ts'
+import {buildHolidayCalendar} from '#thai'
+import {parseFormInput} from '#web/forms/field-set.ts'
 
-type Scores = Record<(typeof factorKeys)[number], number>
+type Scores = Record<(typeof riskFactorKeys)[number], number>
 
 /** Generates five whole-number weights, in hundredths, that add up to 100. */
 const weights = fc
@@ -30,18 +30,18 @@ const weights = fc
   .map((cuts) => [0, ...[...cuts].sort((a, b) => a - b), 100])
   .map((bounds) => bounds.slice(1).map((bound, at) => bound - (bounds[at] ?? 0)))
 
-const factorsOf = (of: readonly number[]): Factor[] => factorKeys.map((key, at) => ({key, weight: of[at] ?? 0}))
+const factorsOf = (of: readonly number[]): RiskFactor[] => riskFactorKeys.map((key, at) => ({key, weight: of[at] ?? 0}))
 const factors = weights.map(factorsOf)
 
 const scoresUpTo = (scale: number) =>
   fc
     .array(fc.integer({min: 1, max: scale}), {minLength: 5, maxLength: 5})
-    .map((of) => Object.fromEntries(factorKeys.map((key, at) => [key, of[at]])) as Scores)
+    .map((of) => Object.fromEntries(riskFactorKeys.map((key, at) => [key, of[at]])) as Scores)
 
 test('a risk score is the weighted mean of the factor scores in hundredths, and lies between the lowest and the highest', (t) => {
   fc.assert(
     fc.property(factors, scoresUpTo(5), (of, scores) => {
-      const risk = riskOf(scores, {factors: of})
+      const risk = calculateRiskScore(scores, {factors: of})
       const said = Object.values(scores)
       t.true(Number.isInteger(risk))
       t.true(risk >= Math.min(...said) * 100 && risk <= Math.max(...said) * 100)
@@ -57,12 +57,12 @@ test('raising a factor score never lowers the risk score or the risk level', (t)
     fc.property(
       factors,
       scoresUpTo(4),
-      fc.constantFrom(...factorKeys),
+      fc.constantFrom(...riskFactorKeys),
       fc.integer({min: 100, max: 500}),
       (of, scores, key, highFrom) => {
-        const [before, after] = [scores, {...scores, [key]: scores[key] + 1}].map((each) => riskOf(each, {factors: of}))
+        const [before, after] = [scores, {...scores, [key]: scores[key] + 1}].map((each) => calculateRiskScore(each, {factors: of}))
         t.true((after ?? 0) >= (before ?? 0))
-        t.true(rank[levelOf(after ?? 0, {highFrom})] >= rank[levelOf(before ?? 0, {highFrom})])
+        t.true(rank[classifyRiskScore(after ?? 0, {highFrom})] >= rank[classifyRiskScore(before ?? 0, {highFrom})])
       },
     ),
   )
@@ -71,8 +71,8 @@ test('raising a factor score never lowers the risk score or the risk level', (t)
 test('the bounds used to filter by risk level agree with the level that each score gets', (t) => {
   fc.assert(
     fc.property(fc.integer({min: 100, max: 500}), fc.integer({min: 100, max: 500}), (risk, highFrom) => {
-      const bounds = boundsOf({highFrom})
-      t.is(levelOf(risk, {highFrom}), risk >= bounds.highFrom ? 'high' : risk >= bounds.mediumFrom ? 'medium' : 'low')
+      const bounds = riskLevelThresholds({highFrom})
+      t.is(classifyRiskScore(risk, {highFrom}), risk >= bounds.highFrom ? 'high' : risk >= bounds.mediumFrom ? 'medium' : 'low')
     }),
   )
 })
@@ -94,19 +94,19 @@ const typedBasis = (of: readonly number[], more: Record<string, unknown> = {}) =
   fromYear: '2571',
   scale: '3',
   highFrom: '2.30',
-  ...Object.fromEntries(factorKeys.map((key, at) => [key, ((of[at] ?? 0) / 100).toFixed(2)])),
+  ...Object.fromEntries(riskFactorKeys.map((key, at) => [key, ((of[at] ?? 0) / 100).toFixed(2)])),
   sources: [...budgetSources],
   reason: 'ตามมติหน่วย',
   ...more,
 })
 
 const told = (body: Record<string, unknown>) => {
-  const {partial, problemsWith} = readInput<NewBasis>(basisFields, {body})
-  return problemsWith(checkBasis(partial))
+  const {partial, problemsWith} = parseFormInput<PlanningBasisInput>(planningBasisFields, {body})
+  return problemsWith(validatePlanningBasis(partial))
 }
 
 const wrongInOpinion = (scale: 3 | 5, body: Record<string, unknown>) =>
-  readInput(opinionFields({scale}), {body})
+  parseFormInput(riskScoreFields({scale}), {body})
     .problemsWith([])
     .map(({field}) => field)
 
@@ -140,20 +140,20 @@ test('each factor score must be a whole number from 1 to the scale’s maximum, 
   t.deepEqual(wrongInOpinion(3, input), [])
   for (const odd of ['0', '4', '1.5', '-1', 'สูง', ' ', '1e0x', ['1', '2']])
     t.deepEqual(wrongInOpinion(3, {...input, finance: odd}), ['finance'], String(odd))
-  t.deepEqual(wrongInOpinion(5, {}), [...factorKeys, 'reason'])
+  t.deepEqual(wrongInOpinion(5, {}), [...riskFactorKeys, 'reason'])
 })
 
 test('a fiscal year uses the latest planning criteria that start in or before that year', (t) => {
   const row = (id: string, fromYear: number, highFrom: number, unitId = 'u') => ({
     ...{id, unitId, fromYear, highFrom, scale: 5, reason: '', recordedAt: '', recordedByName: ''},
-    factors: JSON.stringify(shippedBasis.factors),
+    factors: JSON.stringify(defaultPlanningBasis.factors),
     sources: '[]',
   })
   const rows = [row('1', 2571, 201), row('2', 2573, 202), row('3', 2571, 203), row('4', 2560, 204, 'other')]
-  t.is(basisFor(rows, 'u', 2570), shippedBasis)
-  t.is(basisFor(rows, 'u', 2571).highFrom, 203)
-  t.is(basisFor([...rows].reverse(), 'u', 2572).highFrom, 203)
-  t.is(basisFor(rows, 'u', 2580).highFrom, 202)
+  t.is(pickPlanningBasis(rows, 'u', 2570), defaultPlanningBasis)
+  t.is(pickPlanningBasis(rows, 'u', 2571).highFrom, 203)
+  t.is(pickPlanningBasis([...rows].reverse(), 'u', 2572).highFrom, 203)
+  t.is(pickPlanningBasis(rows, 'u', 2580).highFrom, 202)
 })
 
 test('remaining capacity falls by each added audit’s person-days, and rises by each added auditor’s available days', (t) => {
@@ -168,11 +168,11 @@ test('remaining capacity falls by each added audit’s person-days, and rises by
   const items = fc.array(fc.record({personDays: fc.integer({min: 1, max: 90})}), {maxLength: 9})
   fc.assert(
     fc.property(spent, items, fc.integer({min: 200, max: 250}), (of, asked, workingDays) => {
-      const before = capacityOf(of, asked, workingDays)
+      const before = calculatePlanCapacity(of, asked, workingDays)
       t.is(before.available - before.asked - before.reserve, before.left)
-      t.is(capacityOf(of, [...asked, {personDays: 7}], workingDays).left, before.left - 7)
+      t.is(calculatePlanCapacity(of, [...asked, {personDays: 7}], workingDays).left, before.left - 7)
       const each = workingDays - of.leaveDays - of.trainingDays - of.otherDays
-      t.is(capacityOf({...of, auditors: of.auditors + 1}, asked, workingDays).left, before.left + each)
+      t.is(calculatePlanCapacity({...of, auditors: of.auditors + 1}, asked, workingDays).left, before.left + each)
     }),
   )
 })
@@ -188,11 +188,11 @@ test('a fiscal year’s working days equal a day-by-day count of the weekdays th
         const off = holidays.some((each) => each.day === date.toISOString().slice(0, 10))
         if (![0, 6].includes(date.getUTCDay()) && !off) plain += 1
       }
-      t.deepEqual(workingDaysOf(2570, calendarOf(holidays, [2026, 2027])), {days: plain, certain: true})
+      t.deepEqual(countFiscalYearWorkingDays(2570, buildHolidayCalendar(holidays, [2026, 2027])), {days: plain, certain: true})
     }),
     {numRuns: 40},
   )
-  const half = workingDaysOf(2570, calendarOf([{day: '2026-12-10', name: 'วันรัฐธรรมนูญ'}], [2026]))
+  const half = countFiscalYearWorkingDays(2570, buildHolidayCalendar([{day: '2026-12-10', name: 'วันรัฐธรรมนูญ'}], [2026]))
   t.deepEqual(
     half,
     {days: 260, certain: false},

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {readTable} from '#lib/tables'
-import {populationForm, populationIn} from '#modules/audit/fieldwork/paper/sample-params.ts'
-import {fieldwork} from '../../support/audit/working-papers.ts'
+import {populationForm, populationFromTable} from '#modules/audit/fieldwork/paper/sample-params.ts'
+import {workingPaperOffice} from '../../support/audit/working-papers.ts'
 import {onceOf} from '../../support/database.ts'
-import {answerAt, mixtures} from '../../support/formats/table-answers.ts'
-import {type CleanTable, type Layout, laidOut, layouts, workbookOf} from '../../support/formats/table-forms.ts'
+import {answerImportQuestions, layoutCombinations} from '../../support/formats/table-answers.ts'
+import {type CleanTable, type Layout, applyTableLayouts, tableLayouts, writeThirdPartyWorkbook} from '../../support/formats/table-forms.ts'
 import {quick} from '../../support/marks.ts'
 
 const once = onceOf(test)
@@ -15,7 +15,7 @@ const register: CleanTable = {
 }
 
 async function desk(t: ExecutionContext) {
-  const {auditor, paper, read} = await fieldwork(t)
+  const {auditor, paper, read} = await workingPaperOffice(t)
   const path = await paper()
   const {client} = auditor
   async function send(table: CleanTable, forms: Layout[], more = {}) {
@@ -24,14 +24,14 @@ async function desk(t: ExecutionContext) {
     return client.upload(`${path}/sample`, fields, {
       field: 'file',
       name: 'ก.xlsx',
-      bytes: workbookOf(laidOut(table, forms)),
+      bytes: writeThirdPartyWorkbook(applyTableLayouts(table, forms)),
     })
   }
   return {client, address: path, send, sample: async () => (await read(auditor, path)).sample}
 }
 
 const linesOf = (table: CleanTable, forms: Layout[], heading: string) =>
-  populationIn(readTable(laidOut(table, forms), populationForm(heading), {today: '2026-12-01'}), '').lines
+  populationFromTable(readTable(applyTableLayouts(table, forms), populationForm(heading), {today: '2026-12-01'}), '').lines
 
 once('a workbook in any layout gives the same sample as its pasted items, once any skipped rows are confirmed', async (t) => {
   const {client, address, send, sample} = await desk(t)
@@ -39,16 +39,16 @@ once('a workbook in any layout gives the same sample as its pasted items, once a
   const {drawn} = await sample()
   t.is((await send(register, [])).location, address)
   t.like(await sample(), {drawn, source: 'ก.xlsx · เลขที่ฎีกา'})
-  for (const layout of layouts) {
+  for (const layout of tableLayouts) {
     const {location} = await send(register, [layout], {column: 'เลขที่ฎีกา'})
-    if (layout === 'total' || location !== address) t.is((await answerAt(client, location)).location, address, layout)
+    if (layout === 'total' || location !== address) t.is((await answerImportQuestions(client, location)).location, address, layout)
     t.deepEqual((await sample()).drawn, drawn, layout)
   }
 })
 
 quick(test)('title, total, signature and repeated header rows are excluded from the population in any combination', (t) => {
   const second = {headings: ['ผู้เบิก', ...register.headings], rows: register.rows.map((cells) => ['คลัง', ...cells])}
-  for (const forms of mixtures) {
+  for (const forms of layoutCombinations) {
     for (const table of [register, second]) t.deepEqual(linesOf(table, forms, 'เลขที่ฎีกา'), items, forms.join())
     if (!forms.includes('counted')) t.deepEqual(linesOf(register, forms, ''), items, forms.join())
   }
@@ -79,16 +79,16 @@ quick(test)('items that only look like notes or totals stay in the population', 
 })
 
 quick(test)('a single-column first sheet is used even if a wider sheet follows, and a warning names the other sheet', (t) => {
-  const list = laidOut({headings: ['ฎีกา'], rows: items.map((item) => [item])}, [])
-  const table = readTable([...list, ...laidOut(register, [])], populationForm(''), {today: '2026-12-01'})
-  t.is(populationIn(table, 'ก').source, 'ก · ฎีกา')
+  const list = applyTableLayouts({headings: ['ฎีกา'], rows: items.map((item) => [item])}, [])
+  const table = readTable([...list, ...applyTableLayouts(register, [])], populationForm(''), {today: '2026-12-01'})
+  t.is(populationFromTable(table, 'ก').source, 'ก · ฎีกา')
   t.like(table.reading.remarks, [{problem: {key: 'table.remark.otherSheet'}}])
 })
 
 test('an unknown column name causes a question, whose answer is saved and applies only to that name', async (t) => {
   const {client, address, send, sample} = await desk(t)
   const {location} = await send(register, [], {column: 'เรื่อง'})
-  t.is((await answerAt(client, location, {รายการ: 'item'})).location, address)
+  t.is((await answerImportQuestions(client, location, {รายการ: 'item'})).location, address)
   t.is((await client.get(location ?? '')).status, 404)
   t.is((await send(register, [], {column: 'เรื่อง'})).location, address)
   t.is((await sample()).source, 'ก.xlsx · รายการ')
@@ -101,11 +101,11 @@ once('no sample is drawn if the population has an error cell or is smaller than 
   const broken = {...register, rows: [...register.rows, ['#N/A']]}
   for (const {status, text} of [
     await send(broken, []),
-    await answerAt(client, (await send(broken, ['total'])).location),
+    await answerImportQuestions(client, (await send(broken, ['total'])).location),
   ]) {
     t.is(status, 422)
     t.regex(text, /อ่านรายการในแถว 14 ไม่ได้/)
   }
-  t.regex((await answerAt(client, (await send(register, ['total'], {size: '13'})).location)).text, /ซึ่งมี 12 รายการ/)
+  t.regex((await answerImportQuestions(client, (await send(register, ['total'], {size: '13'})).location)).text, /ซึ่งมี 12 รายการ/)
   t.is(await sample(), null)
 })

@@ -1,14 +1,14 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {fieldwork} from '../../support/audit/working-papers.ts'
-import {sendAsProgram} from '../../support/formats/table-answers.ts'
-import {samples} from '../../support/services/files.ts'
+import {workingPaperOffice} from '../../support/audit/working-papers.ts'
+import {uploadAsApiClient} from '../../support/formats/table-answers.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const asked = {population: 'numbers', count: '500', lines: '', column: '', method: 'random', size: '10', seed: ''}
 type Drawn = {number: number; text: string | null}
 
 test('a sample’s seed is stored, and the same seed draws the same sample again', async (t) => {
-  const {auditor, paper, read} = await fieldwork(t)
+  const {auditor, paper, read} = await workingPaperOffice(t)
   const path = await paper()
   const draw = async (more: Record<string, string> = {}) => {
     const {version} = await read(auditor, path)
@@ -33,7 +33,7 @@ test('a sample’s seed is stored, and the same seed draws the same sample again
 })
 
 test('a sample can be drawn from a pasted list or a workbook column, and shows each item’s text', async (t) => {
-  const {auditor, paper, read} = await fieldwork(t)
+  const {auditor, paper, read} = await workingPaperOffice(t)
   const path = await paper()
   const lines = ['ฎีกา 1', '', ' ฎีกา 2 ', 'ฎีกา 3'].join('\r\n')
   const sent = await auditor.client.post(`${path}/sample`, {
@@ -49,9 +49,9 @@ test('a sample can be drawn from a pasted list or a workbook column, and shows e
     sample.drawn.map(({text}: Drawn) => text),
     ['ฎีกา 1', 'ฎีกา 2', 'ฎีกา 3'],
   )
-  const book = {field: 'file', name: 'ทะเบียน.xlsx', bytes: samples.xlsx}
+  const book = {field: 'file', name: 'ทะเบียน.xlsx', bytes: sampleFileBytes.xlsx}
   const fields = {...asked, population: 'workbook', size: '1', version: '2'}
-  const unknown = await sendAsProgram(auditor, `${path}/sample`, {...fields, column: 'ไม่มี'}, book.bytes)
+  const unknown = await uploadAsApiClient(auditor, `${path}/sample`, {...fields, column: 'ไม่มี'}, book.bytes)
   t.is(unknown.status, 422)
   t.regex(await unknown.text(), /"column"/)
   t.is((await auditor.client.upload(`${path}/sample`, {...fields, column: 'ชื่อ'}, book)).status, 303)
@@ -61,7 +61,7 @@ test('a sample can be drawn from a pasted list or a workbook column, and shows e
 })
 
 test('invalid sampling parameters are reported at their fields', async (t) => {
-  const {auditor, paper} = await fieldwork(t)
+  const {auditor, paper} = await workingPaperOffice(t)
   const path = await paper()
   const send = (more: Record<string, string>) =>
     auditor.client.post(`${path}/sample`, {...asked, ...more, version: '1'})

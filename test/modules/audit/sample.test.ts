@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {drawSample} from '#modules/audit'
-import {type Draw, sampleMethods} from '#modules/audit/fieldwork/paper/sample.ts'
+import {type SampleDrawParams, sampleMethods} from '#modules/audit/fieldwork/paper/sample.ts'
 
 const draws = fc
   .record({
@@ -11,7 +11,7 @@ const draws = fc
     seed: fc.string({minLength: 1, maxLength: 60}),
   })
   .map(
-    ({count, part, ...rest}): Draw => ({...rest, count, size: Math.max(1, Math.min(2000, Math.round(part * count)))}),
+    ({count, part, ...rest}): SampleDrawParams => ({...rest, count, size: Math.max(1, Math.min(2000, Math.round(part * count)))}),
   )
 
 test('the same population, size, method and seed give the same sample', (t) => {

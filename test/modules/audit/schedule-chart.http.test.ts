@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
-import {idIn, read, send} from '../../support/audit/audit-plans.ts'
-import {fill} from '../../support/audit/engagement-walk.ts'
-import {placing, relativeAt, scheduleYear, toPlace} from '../../support/audit/schedule.ts'
+import {idFromPath, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {submitLinkedForm} from '../../support/audit/engagement-walk.ts'
+import {scheduleSlotInput, auditorRelativeInput, schedule2571Path, engagementToSchedule} from '../../support/audit/schedule.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 
 const undoPath = '/audit/schedule/undo'
@@ -14,7 +14,7 @@ const november = (from: number, to: number) => ({
 
 /** Sets up a schedule, with functions that submit slot forms as the Gantt chart's script does. */
 async function chart(t: ExecutionContext) {
-  const office = await toPlace(t)
+  const office = await engagementToSchedule(t)
   const {deps, chief} = office
   const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('fromDay').orderBy('id').execute()
   async function save(path: string, fields: Record<string, string>) {
@@ -39,8 +39,8 @@ test('undoing the move of a notified audit restores the whole team’s slots, an
   const {chief, engagement, head, other, place, moveFirst, save, days} = await chart(t)
   await place(head, november(1, 5))
   await place(other, november(3, 5))
-  await fill(t, chief, `${engagement}/plan`, {scope: 'ปีงบประมาณ 2570'})
-  await fill(t, chief, `${engagement}/notice`, {onDay: '15/1/2570', letter: 'มห 1/1'})
+  await submitLinkedForm(t, chief, `${engagement}/plan`, {scope: 'ปีงบประมาณ 2570'})
+  await submitLinkedForm(t, chief, `${engagement}/notice`, {onDay: '15/1/2570', letter: 'มห 1/1'})
   const {undo, letter} = await moveFirst(november(8, 12))
   t.deepEqual([await days(), letter], [['08-12:5', '10-12:3'], `${engagement}/notice/new-days`])
   t.like(await save(undoPath, {undo: JSON.stringify(undo)}), {letter: null})
@@ -57,11 +57,11 @@ test('the message after undoing mentions the team only if a member is left witho
 
 test('undoing separates merged slots, and restores the reason of an accepted warning', async (t) => {
   const {chief, what, head, place, moveFirst, save, undo, days, slots} = await chart(t)
-  await send(t, chief, '/audit/schedule/leaves', {officialId: head, kind: 'training', ...november(2, 2)})
+  await postAccepted(t, chief, '/audit/schedule/leaves', {officialId: head, kind: 'training', ...november(2, 2)})
   await place(head, {...november(1, 5), accept: 'leave', reason: 'อบรมครึ่งวัน'})
   await place(head, november(15, 19))
   const moved = await moveFirst(november(8, 12))
-  const added = await save('/audit/schedule/slots', placing(what, head, november(22, 23)))
+  const added = await save('/audit/schedule/slots', scheduleSlotInput(what, head, november(22, 23)))
   t.deepEqual(await days(), ['08-23:12'])
   t.is(await undo(moved.undo), 409, 'the later change must be undone first')
   t.deepEqual([await undo(added.undo), await undo(moved.undo)], [303, 303])
@@ -83,30 +83,30 @@ test('undo is rejected for an ordinary auditor, for invalid input, and if the sl
   t.is(await undo({...sent, changes: [...sent.changes, ...sent.changes]}), 409)
   t.is(await undo(sent), 303)
   const again = await moveFirst({...november(1, 5), officialId: head})
-  await send(t, auditor, `/audit/auditors/${other}/kin`, relativeAt(agency))
+  await postAccepted(t, auditor, `/audit/auditors/${other}/kin`, auditorRelativeInput(agency))
   t.is(await undo(again.undo), 422)
   t.like(await slots(), [{officialId: head}])
 })
 
 test('only the head of the unit gets the chart’s editor, and only in the view by auditor', async (t) => {
-  const {chief, auditor, engagement} = await toPlace(t)
-  t.like((await read(chief, scheduleYear)).timeline.editor.works, [{value: `engagement.${idIn(engagement)}`}])
+  const {chief, auditor, engagement} = await engagementToSchedule(t)
+  t.like((await readPageJson(chief, schedule2571Path)).timeline.editor.works, [{value: `engagement.${idFromPath(engagement)}`}])
   for (const [{client}, view, hasEditor] of [
     [chief, '', true],
     [chief, '&by=agency', false],
     [chief, '&view=table', false],
     [auditor, '', false],
   ] as const) {
-    const {status, text} = await client.get(scheduleYear + view)
+    const {status, text} = await client.get(schedule2571Path + view)
     t.deepEqual([status, text.includes('gantt-panel'), text.includes('schedule.page.')], [200, hasEditor, hasEditor])
   }
 })
 
 test('the schedule’s Excel export lists slots by month, unscheduled days, and absences without their type', async (t) => {
-  const {chief, auditor, head, other, place} = await toPlace(t)
+  const {chief, auditor, head, other, place} = await engagementToSchedule(t)
   await place(head, {fromDay: '29/11/2570', toDay: '3/12/2570', personDays: '5'})
-  await send(t, chief, '/audit/schedule/leaves', {officialId: other, kind: 'training', note: 'ลับ', ...november(2, 3)})
-  const {workbook} = await read(auditor, scheduleYear)
+  await postAccepted(t, chief, '/audit/schedule/leaves', {officialId: other, kind: 'training', note: 'ลับ', ...november(2, 3)})
+  const {workbook} = await readPageJson(auditor, schedule2571Path)
   const response = await fetch(auditor.client.url + workbook, {headers: {cookie: auditor.cookie}})
   const {rows} = await parseSheet(Buffer.from(await response.arrayBuffer()))
   const [headings = [], slot = [], unscheduled = [], absence = []] = rows.map(({cells}) => cells)
@@ -117,5 +117,5 @@ test('the schedule’s Excel export lists slots by month, unscheduled days, and 
   t.regex(String(slot[19]), /^\d+\/25\d\d$/)
   t.deepEqual([headings[19], unscheduled[19]], ['เลขที่งาน', slot[19]])
   t.deepEqual([absence[0], ...absence.slice(2, 6)], ['ไม่อยู่', null, null, {date: '2027-11-02'}, {date: '2027-11-03'}])
-  t.is((await read(chief, '/trail?type=audit.schedule.exported')).items.length, 1)
+  t.is((await readPageJson(chief, '/trail?type=audit.schedule.exported')).items.length, 1)
 })

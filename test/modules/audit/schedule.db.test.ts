@@ -2,17 +2,17 @@ import test from 'ava'
 import fc from 'fast-check'
 import {type Tx, transact} from '#core'
 import {Refusal} from '#lib'
-import {moveSlot, placeSlot, removeSlot, splitSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
-import {problemsOf, splitAt, type WarningKind, warningKinds, warningsOf} from '#modules/audit/planning/schedule/slot.ts'
+import {moveSlot, scheduleAuditor, removeSlot, splitSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
+import {validateSlot, splitSlotPeriod, type SlotWarningKind, slotWarningKinds, listSlotWarnings} from '#modules/audit/planning/schedule/slot.ts'
 import {
-  lengthOf,
-  overlap,
+  countSpanDays,
+  intersectSpans,
   personDaysByMonth,
-  spread,
-  workingDaysInAny,
+  apportionByWeight,
+  countDistinctWorkingDays,
 } from '#modules/audit/planning/schedule/working-time.ts'
 import {addDays, daysBetween, shippedCalendar} from '#thai'
-import {toPlace} from '../../support/audit/schedule.ts'
+import {engagementToSchedule} from '../../support/audit/schedule.ts'
 import {quick} from '../../support/marks.ts'
 
 const calendar = shippedCalendar()
@@ -32,7 +32,7 @@ const slotOf = ({fromDay, length, part}: {fromDay: string; length: number; part:
 quick(test)('distributing a total by weights preserves the total, and gives nothing to a zero weight', (t) => {
   fc.assert(
     fc.property(fc.nat(400), fc.array(fc.nat(31), {minLength: 1, maxLength: 14}), (total, weights) => {
-      const parts = spread(total, weights)
+      const parts = apportionByWeight(total, weights)
       t.is(
         parts.reduce((sum, each) => sum + each, 0),
         total,
@@ -58,7 +58,7 @@ quick(test)('a slot’s monthly person-days add up to the slot’s total', (t) =
 
 quick(test)('working days in overlapping periods are counted once', (t) => {
   const span = {fromDay: '2027-11-01', toDay: '2027-11-05'}
-  t.is(workingDaysInAny([span, {fromDay: '2027-11-03', toDay: '2027-11-08'}, span], calendar), 6)
+  t.is(countDistinctWorkingDays([span, {fromDay: '2027-11-03', toDay: '2027-11-08'}, span], calendar), 6)
 })
 
 quick(test)(
@@ -67,14 +67,14 @@ quick(test)(
     fc.assert(
       fc.property(slot, fc.nat(58), (input, after) => {
         const own = slotOf(input)
-        fc.pre(lengthOf(own) > 1 && own.personDays > 1)
-        const onDay = addDays(own.fromDay, 1 + (after % (lengthOf(own) - 1)))
-        const [first, second] = splitAt(own, onDay, calendar)
+        fc.pre(countSpanDays(own) > 1 && own.personDays > 1)
+        const onDay = addDays(own.fromDay, 1 + (after % (countSpanDays(own) - 1)))
+        const [first, second] = splitSlotPeriod(own, onDay, calendar)
         t.is(first.fromDay, own.fromDay)
         t.is(second.toDay, own.toDay)
         t.is(daysBetween(first.toDay, second.fromDay), 1)
         t.is(first.personDays + second.personDays, own.personDays)
-        for (const part of [first, second]) t.true(part.personDays >= 1 && part.personDays <= lengthOf(part))
+        for (const part of [first, second]) t.true(part.personDays >= 1 && part.personDays <= countSpanDays(part))
       }),
       {numRuns: 500},
     )
@@ -96,9 +96,9 @@ quick(test)('a slot gets an overlap error or warning exactly when it overlaps an
         calendar,
       }
       const told = same
-        ? problemsOf(placed, around).some(({message}) => message.key === 'schedule.problem.placedAlready')
-        : warningsOf(placed, around).some(({kind}) => kind === 'engagement')
-      t.is(told, overlap(placed, there) !== null)
+        ? validateSlot(placed, around).some(({message}) => message.key === 'schedule.problem.placedAlready')
+        : listSlotWarnings(placed, around).some(({kind}) => kind === 'engagement')
+      t.is(told, intersectSpans(placed, there) !== null)
     }),
   )
 })
@@ -124,7 +124,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 )
 
 test('after any sequence of schedule changes, an auditor’s slots overlap only with a recorded reason', async (t) => {
-  const {deps, chief, head, other, what, special} = await toPlace(t)
+  const {deps, chief, head, other, what, special} = await engagementToSchedule(t)
   const works = [what, await special('ตรวจสอบ ก'), await special('ตรวจสอบ ข')]
   const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
   const act = async (one: Step, tx: Tx) => {
@@ -134,10 +134,10 @@ test('after any sequence of schedule changes, an auditor’s slots overlap only 
       fromDay: addDays('2027-11-01', of.from),
       toDay: addDays('2027-11-01', of.from + of.length - 1),
       personDays: Math.min(of.days, of.length),
-      accept: (of.accept ? warningKinds : []) as readonly WarningKind[],
+      accept: (of.accept ? slotWarningKinds : []) as readonly SlotWarningKind[],
       reason: of.accept ? 'เร่งด่วน' : null,
     })
-    if (one.verb === 'place') return placeSlot(tx, {what: works[one.what] ?? what, ...placing(one)})
+    if (one.verb === 'place') return scheduleAuditor(tx, {what: works[one.what] ?? what, ...placing(one)})
     const row = rows[one.which % Math.max(1, rows.length)]
     if (!row) return null
     if (one.verb === 'move') return moveSlot(tx, row.id, {...placing(one), version: row.version})
@@ -167,7 +167,7 @@ test('after any sequence of schedule changes, an auditor’s slots overlap only 
         const rows = await slots()
         for (const [at, a] of rows.entries())
           for (const b of rows.slice(at + 1)) {
-            if (a.officialId !== b.officialId || !overlap(a, b)) continue
+            if (a.officialId !== b.officialId || !intersectSpans(a, b)) continue
             over += 1
             t.not(a.engagementId, b.engagementId)
             t.true(a.reason !== null || b.reason !== null)

@@ -1,19 +1,19 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {type Tx, transact} from '#core'
-import {clockOn, newId, Refusal} from '#lib'
+import {fixedDateClock, newId, Refusal} from '#lib'
 import {
-  addNote,
-  answerNote,
-  clearNote,
-  reviewPaper,
-  signPaper,
+  addReviewNote,
+  answerReviewNote,
+  clearReviewNote,
+  reviewWorkingPaper,
+  signWorkingPaper,
 } from '#modules/audit/fieldwork/paper/paper-sign-off.actions.ts'
-import {samplePaper} from '#modules/audit/fieldwork/paper/sample.actions.ts'
-import {editPaper, openPaper} from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
-import {secondLookChecklist} from '#modules/audit/fieldwork/paper/working-paper.ts'
-import {fieldwork, peer, written} from '../../support/audit/working-papers.ts'
-import {runs} from '../../support/database.ts'
+import {drawWorkingPaperSample} from '#modules/audit/fieldwork/paper/sample.actions.ts'
+import {editWorkingPaper, createWorkingPaper} from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
+import {paperSelfCheckItems} from '#modules/audit/fieldwork/paper/working-paper.ts'
+import {workingPaperOffice, createExternalPeer, workingPaperInput} from '../../support/audit/working-papers.ts'
+import {propertyRunCount} from '../../support/database.ts'
 
 const days = ['2027-01-15', '2027-01-17', '2027-01-18', '2027-01-25']
 const verbs = ['edit', 'sample', 'sign', 'review', 'note', 'answer', 'clear', 'leave', 'return'] as const
@@ -48,8 +48,8 @@ const signedThen = (absent: number[], who: number): [number[], Step[]] => [
 ]
 
 test('no sequence of allowed actions lets a co-author review a working paper, except by a disclosed self-check', async (t) => {
-  const {deps, chief, auditor, engagementId} = await fieldwork(t)
-  const outsider = await peer(deps, engagementId, chief.client)
+  const {deps, chief, auditor, engagementId} = await workingPaperOffice(t)
+  const outsider = await createExternalPeer(deps, engagementId, chief.client)
   const people = [auditor, chief, outsider]
   const seen = new Set<string>()
   const leave = (id: string, left: boolean) =>
@@ -66,7 +66,7 @@ test('no sequence of allowed actions lets a co-author review a working paper, ex
       for (const who of away) await leave(people[who]?.accountId ?? '', true)
       number += 1
       const id = await transact(deps, auditor.caller, (tx) =>
-        openPaper(tx, engagementId, {...written, procedureId: null, reference: `A-${number}`, version: 0}),
+        createWorkingPaper(tx, engagementId, {...workingPaperInput, procedureId: null, reference: `A-${number}`, version: 0}),
       )
       const hands = new Set([auditor.accountId])
       for (const {who, verb, day} of sequence) {
@@ -87,15 +87,15 @@ test('no sequence of allowed actions lets a co-author review a working paper, ex
         const {version} = paper
         const acts: Record<Exclude<(typeof verbs)[number], 'leave' | 'return'>, (tx: Tx) => Promise<void>> = {
           edit: (tx) =>
-            editPaper(tx, engagementId, id, {
-              ...written,
+            editWorkingPaper(tx, engagementId, id, {
+              ...workingPaperInput,
               procedureId: null,
               reference: paper.reference,
               result: newId(),
               version,
             }),
           sample: (tx) =>
-            samplePaper(tx, engagementId, id, {
+            drawWorkingPaperSample(tx, engagementId, id, {
               ...{
                 population: 'numbers',
                 source: null,
@@ -107,14 +107,14 @@ test('no sequence of allowed actions lets a co-author review a working paper, ex
                 version,
               },
             }),
-          sign: (tx) => signPaper(tx, engagementId, id, {version}),
-          review: (tx) => reviewPaper(tx, engagementId, id, {version, note: null, checklist: secondLookChecklist}),
-          note: (tx) => addNote(tx, engagementId, id, {note: 'ถาม'}),
+          sign: (tx) => signWorkingPaper(tx, engagementId, id, {version}),
+          review: (tx) => reviewWorkingPaper(tx, engagementId, id, {version, note: null, checklist: paperSelfCheckItems}),
+          note: (tx) => addReviewNote(tx, engagementId, id, {note: 'ถาม'}),
           answer: (tx) =>
-            answerNote(tx, engagementId, id, note?.id ?? '', {answer: 'ตอบ', version: note?.version ?? 0}),
-          clear: (tx) => clearNote(tx, engagementId, id, note?.id ?? '', {version: note?.version ?? 0}),
+            answerReviewNote(tx, engagementId, id, note?.id ?? '', {answer: 'ตอบ', version: note?.version ?? 0}),
+          clear: (tx) => clearReviewNote(tx, engagementId, id, note?.id ?? '', {version: note?.version ?? 0}),
         }
-        const done = await transact({...deps, clock: clockOn(day)}, person.caller, acts[verb]).then(
+        const done = await transact({...deps, clock: fixedDateClock(day)}, person.caller, acts[verb]).then(
           () => true,
           (error: unknown) => {
             if (error instanceof Refusal) return false
@@ -132,7 +132,7 @@ test('no sequence of allowed actions lets a co-author review a working paper, ex
         const last = signatures.at(-1)
         seen.add(last?.way ?? '')
         if (last?.way === 'second-look') {
-          t.deepEqual(JSON.parse(last.checklist ?? '[]'), [...secondLookChecklist])
+          t.deepEqual(JSON.parse(last.checklist ?? '[]'), [...paperSelfCheckItems])
           const open = await deps.db.selectFrom('account').select('id').where('closedAt', 'is', null).execute()
           for (const each of [auditor, chief])
             if (open.some((account) => account.id === each.accountId))
@@ -140,7 +140,7 @@ test('no sequence of allowed actions lets a co-author review a working paper, ex
         } else t.false(hands.has(person.accountId), `${last?.way} by who had a hand in it`)
       }
     }),
-    {numRuns: runs(150), examples: [signedThen([], 1), signedThen([1], 2), signedThen([1, 2], 0)]},
+    {numRuns: propertyRunCount(150), examples: [signedThen([], 1), signedThen([1], 2), signedThen([1, 2], 0)]},
   )
   t.deepEqual([...seen].sort(), ['colleague', 'peer', 'second-look'], 'every way was gone')
 })

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
-import {unitWithPast} from '../../support/audit/audit-paper.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
-import {fieldwork} from '../../support/audit/working-papers.ts'
+import {auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {workingPaperOffice} from '../../support/audit/working-papers.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 test('in a new office, audit forms link to their missing prerequisites before anything is typed', async (t) => {
   const {deps, as, addUnits} = await newOffice(t)
@@ -31,19 +31,19 @@ test('in a new office, audit forms link to their missing prerequisites before an
     'quality/assessors/new',
   ])
     await leads(`/audit/${page}`, '/personnel/units', outsider)
-  const plan = await send(t, {client}, '/audit/plans', {year: '2570'})
+  const plan = await postAccepted(t, {client}, '/audit/plans', {year: '2570'})
   await leads(`${plan}/from-paper`, `${plan}/import`)
   for (const path of [`${plan}/items/new`, '/audit/schedule/leaves/new', '/audit/schedule/slots/new'])
     await leads(path, '/audit/auditors')
-  await officialIn(deps, units.find(({kind}) => kind === 'audit-unit')!.id)
-  t.like(await read({client}, '/audit/schedule/slots/new'), {refused: {items: [{href: '/audit/plans'}]}})
-  t.like(await read({client}, '/audit/auditors'), {isUnlisted: true, items: [{withoutAccount: true}]})
+  await insertTestOfficial(deps, units.find(({kind}) => kind === 'audit-unit')!.id)
+  t.like(await readPageJson({client}, '/audit/schedule/slots/new'), {refused: {items: [{href: '/audit/plans'}]}})
+  t.like(await readPageJson({client}, '/audit/auditors'), {isUnlisted: true, items: [{withoutAccount: true}]})
   const concluded = await client.post('/audit/risk/conclusion', {year: '2570', summary: 'ก'})
   t.regex(concluded.text, /<li><a href="\/audit\/universe/)
 })
 
 test('the auditors who count as possible reviewers come from the personnel register, whether or not they have an account', async (t) => {
-  const {deps, unit, staff, chief, auditor, paper, sign, review} = await fieldwork(t)
+  const {deps, unit, staff, chief, auditor, paper, sign, review} = await workingPaperOffice(t)
   const page = await paper(chief)
   await sign(chief, page)
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', auditor.accountId).execute()
@@ -52,7 +52,7 @@ test('the auditors who count as possible reviewers come from the personnel regis
 })
 
 test('an import template’s example row is imported only after an agency is filled in', async (t) => {
-  const {chief, plan, deps} = await unitWithPast(t)
+  const {chief, plan, deps} = await auditUnitWithDraftPlan(t)
   for (const [path, table, count] of [
     [`${plan}/import`, 'planItem', 1],
     ['/audit/findings/import', 'finding', 0],
@@ -76,6 +76,6 @@ test('in a new office, an empty risk plan links the internal control secretary t
   const {provinceId} = await deps.db.selectFrom('unit').select('provinceId').executeTakeFirstOrThrow()
   const client = await as('control-secretary', provinceId)
   t.is((await client.get('/duties/control/reports/new')).status, 200)
-  const plan = await send(t, {client}, '/duties/control/plans/new', {fiscalYear: '2570'})
+  const plan = await postAccepted(t, {client}, '/duties/control/plans/new', {fiscalYear: '2570'})
   t.true((await client.get(`${plan}/from-paper`)).text.includes(`href="${plan}/risks/new"`))
 })

@@ -1,15 +1,15 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {sum} from '#lib'
-import {type NewDemand, spreadOverMonths} from '#modules/audit/planning/new-year/spread-months.ts'
+import {sumCounts} from '#lib'
+import {type AuditNeedingMonths, spreadOverMonths} from '#modules/audit/planning/new-year/spread-months.ts'
 import {fiscalMonths} from '#modules/audit/planning/plan/annual-audit-plan.ts'
-import {freeDays} from '#modules/audit/planning/schedule/free-days.ts'
-import {propose} from '#modules/audit/planning/schedule/proposal/proposer.ts'
-import {monthsOfYear, spanOfYear} from '#modules/audit/planning/schedule/working-time.ts'
-import {addDays, calendarOf} from '#thai'
+import {listAuditorFreeDays} from '#modules/audit/planning/schedule/free-days.ts'
+import {proposeSchedule} from '#modules/audit/planning/schedule/proposal/proposer.ts'
+import {listFiscalYearMonths, fiscalYearSpan} from '#modules/audit/planning/schedule/working-time.ts'
+import {addDays, buildHolidayCalendar} from '#thai'
 
-const span = spanOfYear(2571)
-const calendar = calendarOf([], [2027, 2028])
+const span = fiscalYearSpan(2571)
+const calendar = buildHolidayCalendar([], [2027, 2028])
 const openMonths: number[] = [...fiscalMonths]
 
 /**
@@ -21,17 +21,17 @@ function unitWith(departures: readonly (number | null)[]) {
   const leaves = departures.flatMap((days, at) =>
     days === null ? [] : {officialId: `auditor ${at}`, fromDay: addDays(span.fromDay, days), toDay: span.toDay},
   )
-  const capacity = monthsOfYear(2571).flatMap((month) =>
+  const capacity = listFiscalYearMonths(2571).flatMap((month) =>
     auditors.map((officialId) => ({
       officialId,
       month: month.month,
-      days: freeDays({slots: [], leaves, calendar}, officialId, month).length,
+      days: listAuditorFreeDays({slots: [], leaves, calendar}, officialId, month).length,
     })),
   )
   return {auditors, leaves, capacity, openMonths, planned: []}
 }
 
-const audit = (id: string, personDays: number, more: Partial<NewDemand> = {}): NewDemand => ({
+const audit = (id: string, personDays: number, more: Partial<AuditNeedingMonths> = {}): AuditNeedingMonths => ({
   ...{id, personDays, months: [], barred: [], times: 1, isUrgent: false},
   ...more,
 })
@@ -56,9 +56,9 @@ const anyYear = (share: number) =>
     })
     .map(({departures, wishes}) => {
       const unit = unitWith([null, ...departures])
-      const limit = share * sum(unit.capacity.map(({days}) => days))
+      const limit = share * sumCounts(unit.capacity.map(({days}) => days))
       const audits = wishes
-        .filter((_, at) => sum(wishes.slice(0, at + 1).map(({personDays}) => personDays)) <= limit)
+        .filter((_, at) => sumCounts(wishes.slice(0, at + 1).map(({personDays}) => personDays)) <= limit)
         .map(({personDays, ...wish}, at) => audit(`audit ${at}`, personDays, wish))
       const chosen = spreadOverMonths(unit, [audits])
       return {...unit, audits: audits.map((each) => ({...each, ...chosen.get(each.id)!}))}
@@ -73,8 +73,8 @@ test('if the year has room for the audits, no period gets more person-days than 
       )
       return periods.every((period) => {
         const within = audits.filter(({months}) => months.every((month) => period.includes(month)))
-        const available = sum(capacity.map(({month, days}) => (period.includes(month) ? days : 0)))
-        return sum(within.map(({personDays}) => personDays)) <= available
+        const available = sumCounts(capacity.map(({month, days}) => (period.includes(month) ? days : 0)))
+        return sumCounts(within.map(({personDays}) => personDays)) <= available
       })
     }),
     {seed: 2571, numRuns: 200},
@@ -87,7 +87,7 @@ test('a plan spread over the months can be fully scheduled if it needs at most t
       ...{what: id, unplaced: personDays, months, times, isOrdered: false, risk: null, level: null},
       ...{team: auditors, tied: [], rivals: [], barOf: () => null},
     }))
-    const {unfit} = propose({works, auditors, leaves, calendar, span, slots: [], isAnew: false})
+    const {unfit} = proposeSchedule({works, auditors, leaves, calendar, span, slots: [], isAnew: false})
     return unfit.map(({missing}) => missing)
   })
   t.deepEqual(unplaced, [])

@@ -2,27 +2,27 @@ import test, {type ExecutionContext} from 'ava'
 import type {EngagementState} from '#modules/audit/tables.ts'
 import type {FormModel} from '#web'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {idIn, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
-import {engagementOffice, fill, stages, stateOf, today} from '../../support/audit/engagement-walk.ts'
-import {meeting, procedure} from '../../support/audit/programmes.ts'
-import {written} from '../../support/audit/working-papers.ts'
-import {samples} from '../../support/services/files.ts'
-import {programOf} from '../../support/services/tokens.ts'
+import {idFromPath, extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {engagementOffice, submitLinkedForm, engagementWalkStages, loadEngagementState, today} from '../../support/audit/engagement-walk.ts'
+import {auditMeetingInput, procedureInput} from '../../support/audit/programmes.ts'
+import {workingPaperInput} from '../../support/audit/working-papers.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {createApiClient} from '../../support/services/tokens.ts'
 
 type Typed = Record<string, string | string[]>
 
 /** Sets up an engagement and advances it to `state` through the individual step forms. */
 async function officeAt(t: ExecutionContext, state: EngagementState) {
   const office = await engagementOffice(t)
-  for (const {come} of stages.slice(0, stages.findIndex((each) => each.state === state) + 1)) await come(t, office)
+  for (const {come} of engagementWalkStages.slice(0, engagementWalkStages.findIndex((each) => each.state === state) + 1)) await come(t, office)
   const ofFinding = (typed: Typed) =>
     Object.fromEntries(Object.entries(typed).map(([name, value]) => [`${name}-${office.made.finding}`, value]))
-  return {...office, ...office.people, ofFinding, responses: `/audits/${idIn(office.engagement)}/responses`}
+  return {...office, ...office.people, ofFinding, responses: `/audits/${idFromPath(office.engagement)}/responses`}
 }
 
 /** Opens a form, and returns its current values with functions that submit those values plus overrides. */
 async function open(who: Staff, path: string) {
-  const {form, action}: {form: FormModel; action: string} = await read(who, path)
+  const {form, action}: {form: FormModel; action: string} = await readPageJson(who, path)
   const values = form.list.map(({name, kind, value, options}) => [
     name,
     kind === 'checkboxes' ? options.filter(({selected}) => selected).map((each) => each.value) : value,
@@ -32,7 +32,7 @@ async function open(who: Staff, path: string) {
     shown,
     post: (typed: Typed = {}) => who.client.post(action, {...shown, ...typed}),
     upload: (typed: Typed, field: string) =>
-      who.client.upload(action, {...shown, ...typed}, {field, name: 'ก.pdf', bytes: samples.pdf}),
+      who.client.upload(action, {...shown, ...typed}, {field, name: 'ก.pdf', bytes: sampleFileBytes.pdf}),
   }
 }
 
@@ -61,7 +61,7 @@ test('the preparation form reports all fields missing for the audit notice toget
 test('the team defaults to the plan item’s auditors, except any auditor with an impairment', async (t) => {
   const {chief, auditor, engagement, auditors} = await officeAt(t, 'planned')
   t.deepEqual((await open(chief, `${engagement}/preparation`)).shown.team, auditors)
-  await send(t, auditor, `${engagement}/team/impairments`, interest)
+  await postAccepted(t, auditor, `${engagement}/team/impairments`, interest)
   const form = await open(chief, `${engagement}/preparation`)
   t.deepEqual(form.shown.team, [idOf(chief)])
   t.deepEqual(wrongFields(await form.post({...prepared, team: auditors})), ['team'])
@@ -92,11 +92,11 @@ test('a preparation can be saved without sending the notice, which is sent later
   const first = await open(chief, `${engagement}/preparation`)
   t.is((await first.post({...prepared, leadId: idOf(chief), notify: '', letter: ''})).status, 303)
   t.is((await first.post(prepared)).status, 409)
-  t.is((await stateOf(office)).state, 'planned')
+  t.is((await loadEngagementState(office)).state, 'planned')
   await (await open(chief, `${engagement}/preparation`)).post({letter: 'มห 1', leadId: idOf(auditor)})
-  t.is((await stateOf(office)).state, 'notified')
+  t.is((await loadEngagementState(office)).state, 'notified')
   t.is((await deps.db.selectFrom('engagementSlot').select('id').execute()).length, 2)
-  t.regex((await read(chief, `${engagement}/notice/print`)).team[0], /สอง.*หัวหน้าคณะ/)
+  t.regex((await readPageJson(chief, `${engagement}/notice/print`)).team[0], /สอง.*หัวหน้าคณะ/)
 })
 
 test('a notice with no audit dates or with past dates needs one extra confirmation', async (t) => {
@@ -105,7 +105,7 @@ test('a notice with no audit dates or with past dates needs one extra confirmati
   deps.clock.today = () => '2027-11-09'
   const late = await (await open(chief, `${engagement}/preparation`)).post({...prepared, confirmed: 'none'})
   t.regex(late.text, /เป็นวันก่อนวันที่ของหนังสือ/)
-  t.deepEqual((await read(chief, engagement)).next.links, [], 'the notice is not offered a second time')
+  t.deepEqual((await readPageJson(chief, engagement)).next.links, [], 'the notice is not offered a second time')
   const alone = await open(chief, `${engagement}/notice`)
   t.regex((await alone.post({letter: 'มห 1', confirmed: 'none'})).text, /งานนี้ยังไม่ได้กำหนดวันเข้าตรวจ/)
   const form = await open(chief, `${engagement}/preparation`)
@@ -117,29 +117,29 @@ test('a notice with no audit dates or with past dates needs one extra confirmati
 
 test('a team member can affirm independence only once, and not after declaring an impairment', async (t) => {
   const {chief, auditor, engagement} = await officeAt(t, 'notified')
-  const {action} = (await read(chief, `${engagement}/team`)).affirm
-  await send(t, chief, action)
-  await send(t, auditor, `${engagement}/team/impairments`, interest)
+  const {action} = (await readPageJson(chief, `${engagement}/team`)).affirm
+  await postAccepted(t, chief, action)
+  await postAccepted(t, auditor, `${engagement}/team/impairments`, interest)
   for (const who of [chief, auditor]) t.is((await who.client.post(action)).status, 409)
-  t.like((await read(chief, `${engagement}/team`)).members, [{affirmedOn: '2027-01-15'}, {affirmedOn: null}])
+  t.like((await readPageJson(chief, `${engagement}/team`)).members, [{affirmedOn: '2027-01-15'}, {affirmedOn: null}])
 })
 
 test('the sign-off checkbox is refused for an API token and for incomplete work, and the signer cannot then review the work', async (t) => {
   const {auditor, engagement} = await officeAt(t, 'fieldwork')
-  const program = await programOf(auditor.client)
-  const paper = {...written, reference: 'A-1', sign: 'yes'}
+  const program = await createApiClient(auditor.client)
+  const paper = {...workingPaperInput, reference: 'A-1', sign: 'yes'}
   const procedures = `${engagement}/programme/procedures`
   t.is((await program.post(`${engagement}/papers`, paper)).status, 403)
   for (const tick of ['sign', 'affirm'])
-    t.is((await program.post(procedures, procedure({officialId: idOf(auditor), [tick]: 'yes'}))).status, 403)
-  t.deepEqual(wrongFields(await auditor.client.post(procedures, procedure({sign: 'yes'}))), ['officialId'])
+    t.is((await program.post(procedures, procedureInput({officialId: idOf(auditor), [tick]: 'yes'}))).status, 403)
+  t.deepEqual(wrongFields(await auditor.client.post(procedures, procedureInput({sign: 'yes'}))), ['officialId'])
   t.deepEqual(wrongFields(await auditor.client.post(`${engagement}/papers`, {...paper, source: '', result: ''})), [
     'source',
     'result',
   ])
-  const path = await send(t, auditor, `${engagement}/papers`, paper)
+  const path = await postAccepted(t, auditor, `${engagement}/papers`, paper)
   t.is(
-    (await auditor.client.post(`${path}/review`, {version: String((await read(auditor, path)).version)})).status,
+    (await auditor.client.post(`${path}/review`, {version: String((await readPageJson(auditor, path)).version)})).status,
     403,
   )
 })
@@ -165,22 +165,22 @@ test('the wrap-up form ends fieldwork and issues the draft report only if the pr
   const path = `${engagement}/wrap-up`
   const typed = {minutes: 'แจ้งผล', letter: 'มห 2'}
   t.is((await chief.client.get(path)).status, 409)
-  const [{id}] = (await read(chief, `${engagement}/programme`)).items
-  await fill(t, chief, `${engagement}/programme/procedures/${id}/not-done`, {reason: 'ไม่มีรายการ'})
-  await send(t, chief, `${engagement}/meetings`, meeting())
-  await send(t, chief, `${engagement}/findings`, {title: 'ยังไม่ครบ', severity: 'สูง', agencyId: agency})
+  const [{id}] = (await readPageJson(chief, `${engagement}/programme`)).items
+  await submitLinkedForm(t, chief, `${engagement}/programme/procedures/${id}/not-done`, {reason: 'ไม่มีรายการ'})
+  await postAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput())
+  await postAccepted(t, chief, `${engagement}/findings`, {title: 'ยังไม่ครบ', severity: 'สูง', agencyId: agency})
   const form = await open(chief, path)
   t.deepEqual(wrongFields(await form.post({heldOn: '16/1/2570'})), ['heldOn', 'minutes', 'letter'])
   t.deepEqual(wrongFields(await form.post({...typed, endedOn: '1/1/2570', responseDueOn: '1/1/2570'})), [
     'endedOn',
     'responseDueOn',
   ])
-  t.regex(problemsOf((await form.post(typed)).text), /องค์ประกอบยังไม่ครบ/)
+  t.regex(extractFormErrors((await form.post(typed)).text), /องค์ประกอบยังไม่ครบ/)
   t.is((await deps.db.selectFrom('auditMeeting').select('id').execute()).length, 1)
-  await send(t, chief, `${engagement}/meetings`, meeting({kind: 'closing'}))
+  await postAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput({kind: 'closing'}))
   t.is((await form.post({...typed, issue: ''})).status, 409, 'the minutes were written meanwhile')
   await (await open(chief, path)).post({issue: ''})
-  t.is((await stateOf(office)).state, 'draft-report')
+  t.is((await loadEngagementState(office)).state, 'draft-report')
 })
 
 test('only the unit head confirms the combined response, a stale confirmation is rejected, and the author’s name is kept', async (t) => {
@@ -251,7 +251,7 @@ test('only the chief auditor submits the report, after the auditee has responded
   const reply = ofFinding({reply: 'ยืนยันข้อตรวจพบ'})
   const draft = await open(auditor, path)
   t.is((await draft.post({...texts, ...reply, propose: 'yes'})).status, 403)
-  t.is((await (await programOf(chief.client)).post(path)).status, 403)
+  t.is((await (await createApiClient(chief.client)).post(path)).status, 403)
   await draft.post(texts)
   const [order] = await orders()
   t.like(order, {what: 'ให้เรียกใบสำคัญและเรียกเงินคืน\n(ผู้รับผิดชอบ: หัวหน้ากลุ่มงานบัญชี)', byWhen: '2027-03-31'})
@@ -263,7 +263,7 @@ test('only the chief auditor submits the report, after the auditee has responded
   const form = await open(chief, path)
   t.deepEqual(wrongFields(await form.post()), ['reply'])
   await form.post({...reply, [`what-${order?.id}`]: ''})
-  t.is((await stateOf(office)).state, 'final-report')
+  t.is((await loadEngagementState(office)).state, 'final-report')
   t.deepEqual(await orders(), [])
 })
 
@@ -283,12 +283,12 @@ test('the closing form requires evidence to close a finding, and closes the enga
   t.is((await (await open(auditor, path)).upload({...done, close: 'yes'}, files)).status, 403)
   t.is((await form.post({...done, ...ofFinding({outcome: 'not-verified', returned: ''})})).status, 303)
   t.is((await form.upload(done, files)).status, 409)
-  t.is((await stateOf(office)).state, 'follow-up')
+  t.is((await loadEngagementState(office)).state, 'follow-up')
   const again = await open(chief, path)
   t.is((await again.post()).status, 422)
   t.deepEqual(wrongFields(await again.upload({...done, ...ofFinding({returned: '500'})}, files)), ['unreturnedReason'])
   await again.upload(done, files)
-  t.is((await stateOf(office)).state, 'closed')
+  t.is((await loadEngagementState(office)).state, 'closed')
 })
 
 test('a finding that was verified earlier is closed without a second verification', async (t) => {
@@ -305,14 +305,14 @@ test('a finding that was verified earlier is closed without a second verificatio
     {kind: 'verified'},
     {kind: 'closed'},
   ])
-  t.is((await read(chief, engagement)).gate, null)
+  t.is((await readPageJson(chief, engagement)).gate, null)
 })
 
 test('the preparation form of an unplanned audit also requires an objective', async (t) => {
   const {chief, agency} = await officeAt(t, 'planned')
   const special = {title: 'ตรวจเงินสด', agencyId: agency, kind: 'compliance', specialReason: 'ผู้ว่าสั่ง', personDays: '2'}
-  const engagement = await send(t, chief, '/audit/engagements', special)
-  const form = await open(chief, (await read(chief, engagement)).next.main.href)
+  const engagement = await postAccepted(t, chief, '/audit/engagements', special)
+  const form = await open(chief, (await readPageJson(chief, engagement)).next.main.href)
   const typed = {...prepared, team: idOf(chief), leadId: idOf(chief)}
   t.deepEqual(wrongFields(await form.post(typed)), ['objective'])
   t.is((await form.post({...typed, objective: 'เงินสดครบ'})).status, 303)
@@ -329,11 +329,11 @@ test('the opening and wrap-up forms start and end fieldwork even without meeting
   const office = await officeAt(t, 'programme-approved')
   const {deps, chief, engagement} = office
   t.is((await (await open(chief, `${engagement}/opening`)).post()).status, 303)
-  const [{id}] = (await read(chief, `${engagement}/programme`)).items
-  await fill(t, chief, `${engagement}/programme/procedures/${id}/not-done`, {reason: 'ไม่มีรายการ'})
-  await send(t, chief, `${engagement}/meetings`, meeting())
+  const [{id}] = (await readPageJson(chief, `${engagement}/programme`)).items
+  await submitLinkedForm(t, chief, `${engagement}/programme/procedures/${id}/not-done`, {reason: 'ไม่มีรายการ'})
+  await postAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput())
   t.is((await (await open(chief, `${engagement}/wrap-up`)).post({issue: ''})).status, 303)
-  t.is((await stateOf(office)).state, 'draft-report')
+  t.is((await loadEngagementState(office)).state, 'draft-report')
   t.is((await deps.db.selectFrom('auditMeeting').select('id').execute()).length, 1)
 })
 
@@ -344,5 +344,5 @@ test('the reporting form saves a draft without conclusions, but requires them to
   const typed = {summary: 'สรุป', rating: 'ควรปรับปรุง'}
   t.true(wrongFields(await form.post({...typed, propose: 'yes'})).includes('conclusion'))
   t.is((await form.post({...typed, propose: ''})).status, 303)
-  t.like(await read(chief, `${engagement}/report`), {summary: 'สรุป', conclusion: null})
+  t.like(await readPageJson(chief, `${engagement}/report`), {summary: 'สรุป', conclusion: null})
 })

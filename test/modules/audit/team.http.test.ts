@@ -1,27 +1,27 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {visibleEngagement} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
-import {impairmentsOf} from '#modules/audit/fieldwork/team/impairment.store.ts'
-import {wordType} from '#services/documents'
+import {listImpairments} from '#modules/audit/fieldwork/team/impairment.store.ts'
+import {wordMediaType} from '#services/documents'
 import {verifyTrail} from '#services/seals'
-import {idIn, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
-import {blocksOf, opened} from '../../support/audit/engagements.ts'
-import {procedure} from '../../support/audit/programmes.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {idFromPath, extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {readEngagementBlockers, setUpOpenedEngagement} from '../../support/audit/engagements.ts'
+import {procedureInput} from '../../support/audit/programmes.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {countQueries} from '../../support/queries.ts'
 
 const today = '15/1/2570'
 
 /** An engagement that has just been opened, and the two auditors of the unit. */
 async function office(t: ExecutionContext) {
-  const made = await opened(t)
+  const made = await setUpOpenedEngagement(t)
   const {chief, auditor, engagement} = made
   const team = `${engagement}/team`
   const head = chief.caller.actor.officialId ?? ''
   const second = auditor.caller.actor.officialId ?? ''
   const assign = (officialId: string, role = 'member', fromDay = today) =>
     chief.client.post(`${team}/members`, {officialId, role, fromDay})
-  const page = () => read(chief, team)
+  const page = () => readPageJson(chief, team)
   /** Backdates an official's postings: in `unitId` at first, and in the audit unit from the date `on`. */
   const cameFrom = async (officialId: string, unitId: string, on: string) => {
     const {deps} = made
@@ -47,10 +47,10 @@ test('the chief auditor assigns a lead and a member once each, after which the t
   t.is((await chief.client.get(`${team}/members/new`)).status, 200)
   t.is((await assign(second, 'lead')).status, 303)
   t.is((await assign(head)).status, 303)
-  t.deepEqual(await blocksOf(chief, engagement), ['ยังไม่ได้กำหนดขอบเขต'])
+  t.deepEqual(await readEngagementBlockers(chief, engagement), ['ยังไม่ได้กำหนดขอบเขต'])
   const again = await assign(second, 'lead')
   t.is(again.status, 422)
-  t.regex(problemsOf(again.text), /อยู่ในคณะผู้ตรวจสอบแล้ว.*มีหัวหน้าคณะแล้ว/)
+  t.regex(extractFormErrors(again.text), /อยู่ในคณะผู้ตรวจสอบแล้ว.*มีหัวหน้าคณะแล้ว/)
   const empty = await chief.client.post(`${team}/members`, {officialId: '', role: '', fromDay: '31/2/2570'})
   t.is(empty.status, 422)
   t.regex(empty.text, /value="31\/2\/2570"/)
@@ -61,8 +61,8 @@ test('the chief auditor assigns a lead and a member once each, after which the t
 
 test('only auditors of the audit unit can be assigned to a team', async (t) => {
   const {deps, id, assign} = await office(t)
-  const elsewhere = await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'))
-  t.regex(problemsOf((await assign(elsewhere)).text), /ผู้ตรวจสอบ/)
+  const elsewhere = await insertTestOfficial(deps, id('สำนักงานจังหวัดมุกดาหาร'))
+  t.regex(extractFormErrors((await assign(elsewhere)).text), /ผู้ตรวจสอบ/)
   t.is((await assign('x')).status, 422)
 })
 
@@ -99,7 +99,7 @@ test('a change of lead applies from today, the former lead stays as a member, an
 test('an auditor removed mid-engagement loses write access, and the team page lists their unfinished work', async (t) => {
   const {deps, chief, auditor, engagement, team, second, assign, page} = await office(t)
   await assign(second, 'lead', '1/1/2570')
-  const engagementId = idIn(engagement)
+  const engagementId = idFromPath(engagement)
   await deps.db
     .insertInto('auditProcedure')
     .values({
@@ -126,12 +126,12 @@ test('an auditor removed mid-engagement loses write access, and the team page li
   t.regex(early.text, /value="31\/12\/2569"/)
   t.is((await chief.client.post(removal, {toDay: '31/12/2569', reason: 'ย้าย', version: '1'})).status, 422)
   t.is((await chief.client.post(removal, {toDay: '14/1/2570', reason: 'ย้าย', version: '9'})).status, 409)
-  await send(t, chief, removal, {toDay: '14/1/2570', reason: 'ย้ายไปจังหวัดอื่น', version: '1'})
+  await postAccepted(t, chief, removal, {toDay: '14/1/2570', reason: 'ย้ายไปจังหวัดอื่น', version: '1'})
   const [left] = (await page()).members
   t.like(left, {reason: 'ย้ายไปจังหวัดอื่น', toDay: '2027-01-14', removal: null})
   t.regex(left.leftOpen, /วิธีการตรวจสอบที่ยังไม่เริ่ม 1 ข้อ/)
   t.is((await auditor.client.post(`${engagement}/objectives`, {objective: 'x', version: '0'})).status, 403)
-  t.true((await blocksOf(chief, engagement)).includes('ยังไม่ได้มอบหมายหัวหน้าคณะผู้ตรวจสอบ'))
+  t.true((await readEngagementBlockers(chief, engagement)).includes('ยังไม่ได้มอบหมายหัวหน้าคณะผู้ตรวจสอบ'))
   t.is((await chief.client.post(`${team}/members/${newId()}/removal`, {version: '1'})).status, 404)
 })
 
@@ -142,7 +142,7 @@ test('an auditor who served at the agency within the past year cannot be assigne
   await cameFrom(head, agency, '2026-01-15')
   const refused = await assign(second)
   t.is(refused.status, 422)
-  t.regex(problemsOf(refused.text), /มอบหมายไม่ได้ เนื่องจากเคยปฏิบัติหน้าที่ที่สำนักงานคลังจังหวัดมุกดาหาร .* จนถึง 15 ม\.ค\. 2569/)
+  t.regex(extractFormErrors(refused.text), /มอบหมายไม่ได้ เนื่องจากเคยปฏิบัติหน้าที่ที่สำนักงานคลังจังหวัดมุกดาหาร .* จนถึง 15 ม\.ค\. 2569/)
   t.regex((await chief.client.get(`${team}/members/new`)).text, /มอบหมายไม่ได้ เนื่องจากเคยปฏิบัติหน้าที่/)
   t.is((await assign(head)).status, 303)
   t.like(linesOf(await page(), /สอง/)[0], {disclose: null, state: {label: 'มอบหมายไม่ได้', tone: 'attention'}})
@@ -151,7 +151,7 @@ test('an auditor who served at the agency within the past year cannot be assigne
 test('the cooling-off check includes postings in a group under the agency and in an agency since merged into it', async (t) => {
   const {deps, id, chief, head, second, cameFrom, merge} = await office(t)
   const agencyId = id('สำนักงานจังหวัดมุกดาหาร')
-  const ordered = await send(t, chief, '/audit/engagements', {
+  const ordered = await postAccepted(t, chief, '/audit/engagements', {
     title: 'ตรวจสอบการบริหารงบประมาณ',
     agencyId,
     kind: 'special',
@@ -159,7 +159,7 @@ test('the cooling-off check includes postings in a group under the agency and in
     specialLetter: '',
     personDays: '5',
   })
-  const lookBacks = async (name: RegExp) => linesOf(await read(chief, `${ordered}/team`), name).length
+  const lookBacks = async (name: RegExp) => linesOf(await readPageJson(chief, `${ordered}/team`), name).length
   const group = await deps.db
     .selectFrom('unit')
     .select('id')
@@ -178,7 +178,7 @@ test('the cooling-off check includes postings in a group under the agency and in
 test('work scheduled for after an auditor’s cooling-off year cannot start within that year', async (t) => {
   const {deps, chief, agency, second, cameFrom} = await office(t)
   await cameFrom(second, agency, '2026-06-01')
-  const work = await send(t, chief, '/audit/engagements', {
+  const work = await postAccepted(t, chief, '/audit/engagements', {
     title: 'ให้คำปรึกษา',
     agencyId: agency,
     kind: 'consulting',
@@ -192,7 +192,7 @@ test('work scheduled for after an auditor’s cooling-off year cannot start with
     .insertInto('engagementSlot')
     .values({
       id: newId(),
-      engagementId: idIn(work),
+      engagementId: idFromPath(work),
       officialId: second,
       fromDay: '2027-06-02',
       toDay: '2027-06-10',
@@ -203,13 +203,13 @@ test('work scheduled for after an auditor’s cooling-off year cannot start with
     })
     .execute()
   t.is((await assign()).status, 303)
-  await send(t, chief, `${work}/objectives`, {objective: 'ให้คำปรึกษา', version: '0'})
-  await send(t, chief, `${work}/agreement`, {askedBy: 'คลังจังหวัด', askedOn: today, scope: 'การควบคุม', version: '1'})
-  await send(t, chief, `${work}/notice`, {onDay: today, letter: 'มห 1', version: '2'})
-  t.deepEqual(await blocksOf(chief, work), [])
+  await postAccepted(t, chief, `${work}/objectives`, {objective: 'ให้คำปรึกษา', version: '0'})
+  await postAccepted(t, chief, `${work}/agreement`, {askedBy: 'คลังจังหวัด', askedOn: today, scope: 'การควบคุม', version: '1'})
+  await postAccepted(t, chief, `${work}/notice`, {onDay: today, letter: 'มห 1', version: '2'})
+  t.deepEqual(await readEngagementBlockers(chief, work), [])
   const start = await chief.client.post(`${work}/start`, {onDay: today, version: '3'})
   t.is(start.status, 409)
-  t.regex(problemsOf(start.text), /เหตุ/)
+  t.regex(extractFormErrors(start.text), /เหตุ/)
 })
 
 test('disclosure does not lift the chief auditor’s own cooling-off period', async (t) => {
@@ -229,39 +229,39 @@ test('a team member who becomes impaired is marked for removal and blocks the st
   const declared = {what: 'ได้รับการทาบทามให้ไปดำรงตำแหน่งที่หน่วยรับตรวจ', declaredOn: today}
   t.is((await auditor.client.post(`${team}/impairments`, {...declared, what: ''})).status, 422)
   t.is((await auditor.client.post(`${team}/impairments`, {...declared, declaredOn: '16/1/2570'})).status, 422)
-  await send(t, auditor, `${team}/impairments`, declared)
+  await postAccepted(t, auditor, `${team}/impairments`, declared)
   t.regex((await chief.client.get(team)).text, /ต้องพ้นจากคณะของงานนี้/)
-  t.true((await blocksOf(chief, engagement)).some((text) => /เหตุ/.test(text)))
-  const [line] = linesOf(await read(auditor, team), /สอง/)
+  t.true((await readEngagementBlockers(chief, engagement)).some((text) => /เหตุ/.test(text)))
+  const [line] = linesOf(await readPageJson(auditor, team), /สอง/)
   t.is(line?.disclose, null, 'only the chief auditor discloses')
   const end = String(line?.end)
   t.is((await chief.client.post(end, {endedOn: today, endReason: 'x', version: '1'})).status, 403)
   t.is((await auditor.client.post(end, {endedOn: '14/1/2570', endReason: 'x', version: '1'})).status, 422)
   t.is((await auditor.client.post(end, {endedOn: today, endReason: '', version: '1'})).status, 422)
-  await send(t, auditor, end, {endedOn: today, endReason: 'ไม่ไปแล้ว', version: '1'})
+  await postAccepted(t, auditor, end, {endedOn: today, endReason: 'ไม่ไปแล้ว', version: '1'})
   t.is((await auditor.client.post(end, {endedOn: today, endReason: 'x', version: '2'})).status, 409)
   t.is((await auditor.client.get(`${team}/impairments/new`)).status, 200)
 })
 
 test('only the auditor, the chief auditor and the governor read a declared impairment; other auditors see only that it exists', async (t) => {
   const {deps, chief, auditor, governor, staff, unit, team, engagement} = await office(t)
-  const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
+  const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await insertTestOfficial(deps, unit, {firstName: 'สาม'})})
   const secret = 'คู่สมรสเป็นผู้รับจ้างของหน่วยงานนี้'
-  await send(t, auditor, `${team}/impairments`, {what: secret, declaredOn: today})
+  await postAccepted(t, auditor, `${team}/impairments`, {what: secret, declaredOn: today})
   for (const who of [auditor, chief, governor])
-    t.true(JSON.stringify(await read(who, team)).includes(secret), who.caller.actor.name)
+    t.true(JSON.stringify(await readPageJson(who, team)).includes(secret), who.caller.actor.name)
   for (const path of [team, engagement]) {
-    const seen = JSON.stringify(await read(third, path))
+    const seen = JSON.stringify(await readPageJson(third, path))
     t.false(seen.includes(secret), path)
     t.false((await third.client.get(path)).text.includes(secret), path)
   }
-  t.regex(JSON.stringify(await read(third, team)), /มีเหตุส่วนบุคคลที่เกี่ยวข้องกับหน่วยรับตรวจ/)
+  t.regex(JSON.stringify(await readPageJson(third, team)), /มีเหตุส่วนบุคคลที่เกี่ยวข้องกับหน่วยรับตรวจ/)
   t.false((await third.client.get('/trail')).text.includes(secret))
 })
 
 test('the chief auditor can be assigned after disclosing their own impairment with a safeguard and a letter, and the disclosure can be printed', async (t) => {
   const {chief, auditor, governor, team, head, assign, page} = await office(t)
-  await send(t, chief, `${team}/impairments`, {what: 'เคยเป็นที่ปรึกษาโครงการนี้', declaredOn: today})
+  await postAccepted(t, chief, `${team}/impairments`, {what: 'เคยเป็นที่ปรึกษาโครงการนี้', declaredOn: today})
   t.is((await assign(head)).status, 422)
   const {disclose} = linesOf(await page(), /หนึ่ง/)[0] as {disclose: string}
   t.is((await chief.client.get(disclose)).status, 200)
@@ -270,22 +270,22 @@ test('the chief auditor can be assigned after disclosing their own impairment wi
   t.is((await chief.client.post(disclose, {...input, disclosedOn: '16/1/2570'})).status, 422)
   t.is((await auditor.client.post(disclose, input)).status, 403)
   t.is((await chief.client.post(disclose, {...input, version: '7'})).status, 409)
-  await send(t, chief, disclose, input)
+  await postAccepted(t, chief, disclose, input)
   t.is((await chief.client.post(disclose, {...input, version: '2'})).status, 409)
   t.is((await assign(head, 'lead')).status, 303)
-  const {print} = linesOf(await read(governor, team), /หนึ่ง/)[0] as {print: string}
+  const {print} = linesOf(await readPageJson(governor, team), /หนึ่ง/)[0] as {print: string}
   const sheet = await governor.client.get(print)
   t.regex(sheet.text, /บันทึกข้อความ/)
   t.regex(sheet.text, /ที่<\/strong> มห 0017\.6\/40</)
   t.regex(sheet.text, /ให้ผู้ตรวจสอบอื่นทำส่วนนั้น/)
-  t.is((await governor.client.get(`${print}?as=word`)).headers.get('content-type'), wordType)
+  t.is((await governor.client.get(`${print}?as=word`)).headers.get('content-type'), wordMediaType)
   for (const path of [print, `${print}?as=word`]) t.is((await auditor.client.get(path)).status, 404)
-  t.regex((await read(governor, print)).signerName, /หนึ่ง/)
+  t.regex((await readPageJson(governor, print)).signerName, /หนึ่ง/)
 })
 
 test('only the auditor and the chief auditor see an auditor’s relatives, and a relative at the agency bars assignment', async (t) => {
   const {deps, id, chief, auditor, governor, staff, unit, team, second, assign, page} = await office(t)
-  const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
+  const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await insertTestOfficial(deps, unit, {firstName: 'สาม'})})
   const path = `/audit/auditors/${second}/kin`
   const input = {
     relation: 'spouse',
@@ -296,7 +296,7 @@ test('only the auditor and the chief auditor see an auditor’s relatives, and a
   const wrong = await auditor.client.post(path, {...input, relation: 'friend', name: ''})
   t.is(wrong.status, 422)
   t.is((await auditor.client.post(path, {...input, agencyId: newId()})).status, 422)
-  await send(t, auditor, path, input)
+  await postAccepted(t, auditor, path, input)
   t.regex((await chief.client.get(path)).text, /สมหญิง/)
   const viewed = await deps.db.selectFrom('event').select('type').where('type', 'like', '%kin.viewed').execute()
   t.is(viewed.length, 1, 'his own look is not noted, his head’s is')
@@ -311,16 +311,16 @@ test('only the auditor and the chief auditor see an auditor’s relatives, and a
   t.is(refused.status, 422)
   t.notRegex(refused.text, /สมหญิง/)
   t.is(linesOf(await page(), /สอง/)[0]?.kin, path)
-  const [kin] = (await read(auditor, path)).items
+  const [kin] = (await readPageJson(auditor, path)).items
   t.is((await auditor.client.get(kin.end)).status, 200)
-  await send(t, auditor, kin.end, {endedOn: '14/1/2570', version: '1'})
+  await postAccepted(t, auditor, kin.end, {endedOn: '14/1/2570', version: '1'})
   t.is((await auditor.client.post(kin.end, {endedOn: '13/1/2570', version: '1'})).status, 409)
   t.is((await assign(second)).status, 303)
 })
 
 test('the impairment check finds an auditor’s other duties and consulting work for the agency', async (t) => {
   const {chief, head, second, agency, assign, page} = await office(t)
-  await send(t, chief, `/audit/auditors/${head}/duties`, {
+  await postAccepted(t, chief, `/audit/auditors/${head}/duties`, {
     kind: 'committee',
     what: 'กรรมการตรวจรับพัสดุ',
     fromDay: '1/10/2569',
@@ -329,29 +329,29 @@ test('the impairment check finds an auditor’s other duties and consulting work
   t.like(linesOf(await page(), /หนึ่ง/)[0], {state: {label: 'ข้อควรระวัง', tone: 'info'}})
   t.is((await assign(head)).status, 303)
   const special = {specialReason: 'หน่วยงานขอคำปรึกษา', specialLetter: '', personDays: '5'}
-  const advice = await send(t, chief, '/audit/engagements', {
+  const advice = await postAccepted(t, chief, '/audit/engagements', {
     title: 'ให้คำปรึกษาการควบคุมภายใน',
     agencyId: agency,
     kind: 'consulting',
     ...special,
   })
-  await send(t, chief, `${advice}/team/members`, {officialId: second, role: 'lead', fromDay: today})
-  t.regex(problemsOf((await assign(second)).text), /ให้คำปรึกษาการควบคุมภายใน/)
+  await postAccepted(t, chief, `${advice}/team/members`, {officialId: second, role: 'lead', fromDay: today})
+  t.regex(extractFormErrors((await assign(second)).text), /ให้คำปรึกษาการควบคุมภายใน/)
 })
 
 test('impairments of many auditors load in one query, and the team page’s query count does not grow with the auditors', async (t) => {
   const {deps, chief, unit, engagement, team} = await office(t)
-  const row = await visibleEngagement(deps.db, chief.caller.ability, idIn(engagement))
+  const row = await visibleEngagement(deps.db, chief.caller.ability, idFromPath(engagement))
   if (!row) throw new Error('no engagement')
   const queries = countQueries(deps)
   const ids = [newId(), newId(), newId(), newId()]
-  await impairmentsOf(deps.db, row, ids, '2027-01-15')
+  await listImpairments(deps.db, row, ids, '2027-01-15')
   t.is(queries.count(), 1)
   await chief.client.get(team)
   queries.reset()
   await chief.client.get(team)
   const few = queries.count()
-  for (const name of ['สาม', 'สี่', 'ห้า']) await officialIn(deps, unit, {firstName: name})
+  for (const name of ['สาม', 'สี่', 'ห้า']) await insertTestOfficial(deps, unit, {firstName: name})
   await chief.client.get(team)
   queries.reset()
   await chief.client.get(team)
@@ -361,20 +361,20 @@ test('impairments of many auditors load in one query, and the team page’s quer
 test('a future team member’s cooling-off period blocks fieldwork if the work begins sooner than planned', async (t) => {
   const {deps, chief, agency, engagement, head, second, assign, cameFrom} = await office(t)
   await cameFrom(second, agency, '2026-07-01')
-  const slot = {what: `engagement.${idIn(engagement)}`, officialId: head, toDay: '12/11/2570', personDays: '3'}
+  const slot = {what: `engagement.${idFromPath(engagement)}`, officialId: head, toDay: '12/11/2570', personDays: '3'}
   const accept = {accept: ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths'], reason: 'ตามแผน'}
-  await send(t, chief, '/audit/schedule/slots', {...slot, ...accept, fromDay: '1/11/2570'})
+  await postAccepted(t, chief, '/audit/schedule/slots', {...slot, ...accept, fromDay: '1/11/2570'})
   t.is((await assign(second, 'member', '1/11/2570')).status, 303, 'a year and more after he left there')
-  t.deepEqual(await blocksOf(chief, engagement), ['ยังไม่ได้กำหนดขอบเขต'])
+  t.deepEqual(await readEngagementBlockers(chief, engagement), ['ยังไม่ได้กำหนดขอบเขต'])
   const {id} = await deps.db.selectFrom('engagementSlot').select('id').executeTakeFirstOrThrow()
-  await send(t, chief, `/audit/schedule/slots/${id}/removal`, {version: '1'})
-  t.regex((await blocksOf(chief, engagement)).join(), /มีเหตุบั่นทอนความเป็นอิสระที่ยังไม่ได้จัดการ 1 เรื่อง/)
+  await postAccepted(t, chief, `/audit/schedule/slots/${id}/removal`, {version: '1'})
+  t.regex((await readEngagementBlockers(chief, engagement)).join(), /มีเหตุบั่นทอนความเป็นอิสระที่ยังไม่ได้จัดการ 1 เรื่อง/)
 })
 
 test('a chief auditor who served at the agency within the past year cannot sign anything in its audit, even when not on the team', async (t) => {
   const {chief, agency, engagement, head, cameFrom} = await office(t)
   await cameFrom(head, agency, '2026-07-01')
-  await send(t, chief, `${engagement}/programme/procedures`, procedure())
+  await postAccepted(t, chief, `${engagement}/programme/procedures`, procedureInput())
   const sent = await chief.client.post(`${engagement}/programme/submission`, {})
   t.is(sent.status, 403)
   t.regex(sent.text, /ท่านมีเหตุบั่นทอนความเที่ยงธรรมที่เกี่ยวข้องกับหน่วยรับตรวจนี้ จึงไม่สามารถลงนาม/)

@@ -3,10 +3,10 @@ import {transact} from '#core'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import type {EngagementTable, FindingState} from '#modules/audit/tables.ts'
-import {idIn, read, send} from '../../support/audit/audit-plans.ts'
-import {thing} from '../../support/audit/auditables.ts'
-import {opened} from '../../support/audit/engagements.ts'
-import {audited} from '../../support/audit/findings.ts'
+import {idFromPath, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {auditableInput} from '../../support/audit/auditables.ts'
+import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
+import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
 
 const list = '/audit/universe'
 const road = 'โครงการปรับปรุงถนน'
@@ -16,15 +16,15 @@ type Listed = {href: string; name: string; lastAuditedOn: string | null}
  * Sets up an engagement for the road project of fiscal year 2571, with functions that set its status and add findings.
  */
 async function underWay(t: ExecutionContext) {
-  const office = await opened(t)
+  const office = await setUpOpenedEngagement(t)
   const {deps, chief, engagement, agency} = office
   const bring = (changes: Partial<EngagementTable>) =>
     transact(deps, chief.caller, async (tx) =>
-      engagements.change(tx, await engagements.locked(tx, idIn(engagement), null), changes),
+      engagements.change(tx, await engagements.locked(tx, idFromPath(engagement), null), changes),
     )
   const found = (...states: FindingState[]) =>
     transact(deps, chief.caller, async (tx) => {
-      const {id: engagementId, unitId, provinceId} = await engagements.locked(tx, idIn(engagement), null)
+      const {id: engagementId, unitId, provinceId} = await engagements.locked(tx, idFromPath(engagement), null)
       const row = {
         unitId,
         provinceId,
@@ -40,9 +40,9 @@ async function underWay(t: ExecutionContext) {
       )
     })
   const listed = async (year: number, name = road): Promise<Listed> =>
-    (await read(chief, `${list}?year=${year}`)).items.find((each: Listed) => each.name === name)
+    (await readPageJson(chief, `${list}?year=${year}`)).items.find((each: Listed) => each.name === name)
   const said = async (address: string): Promise<string[]> =>
-    (await read(chief, address)).facts.slice(5, 7).map(({value}: {value: string}) => value)
+    (await readPageJson(chief, address)).facts.slice(5, 7).map(({value}: {value: string}) => value)
   return {...office, bring, found, listed, said}
 }
 
@@ -65,61 +65,61 @@ test('an auditable area’s last audit date is the end date of its engagement’
 
 test('an auditable area keeps its audit history in later years when copied, renamed or re-entered, and manually entered history also counts', async (t) => {
   const {bring, found, listed, said, chief, agency} = await underWay(t)
-  await send(t, chief, `${list}/copies/2572`)
+  await postAccepted(t, chief, `${list}/copies/2572`)
   await bring(ended)
   await found('issued', 'responded', 'in-progress', 'draft', 'closed', 'withdrawn')
   const {href} = await listed(2572)
   t.deepEqual(await said(href), ['18 ธันวาคม พ.ศ. 2569', '3'])
   const renamed = {name: 'ถนนสายใหม่', lastAuditedOn: '1/3/2565', openFindings: '2'}
-  await send(t, chief, href, {...thing(agency, renamed), version: '1'})
+  await postAccepted(t, chief, href, {...auditableInput(agency, renamed), version: '1'})
   t.deepEqual(await said(href), ['18 ธันวาคม พ.ศ. 2569', '5'])
-  t.is((await read(chief, `${href}/edit`)).form.fields.openFindings.value, '2', 'the form keeps what was typed')
-  await send(t, chief, `${list}/copies/2573`)
-  await send(t, chief, `${href}/removal`)
+  t.is((await readPageJson(chief, `${href}/edit`)).form.fields.openFindings.value, '2', 'the form keeps what was typed')
+  await postAccepted(t, chief, `${list}/copies/2573`)
+  await postAccepted(t, chief, `${href}/removal`)
   t.deepEqual(await said((await listed(2573, 'ถนนสายใหม่')).href), ['18 ธันวาคม พ.ศ. 2569', '5'])
-  const anew = await send(t, chief, list, thing(agency, {year: '2574', name: 'ถนน สายใหม่', lastAuditedOn: '5/1/2570'}))
+  const anew = await postAccepted(t, chief, list, auditableInput(agency, {year: '2574', name: 'ถนน สายใหม่', lastAuditedOn: '5/1/2570'}))
   t.deepEqual(await said(anew), ['5 มกราคม พ.ศ. 2570', '3'])
-  const plan = await send(t, chief, '/audit/long-term-plans', {fromYear: '2572', toYear: '2575', strategy: 'ครบ'})
-  await send(t, chief, `${plan}/items`, {what: 'ถนนสายใหม่', agencyId: agency, kind: 'compliance', years: ['2572']})
-  t.regex((await read(chief, plan)).matrix.rows[0].track, /5 ม\.ค\. 2570 · ข้อตรวจพบค้าง 3 ข้อ/)
+  const plan = await postAccepted(t, chief, '/audit/long-term-plans', {fromYear: '2572', toYear: '2575', strategy: 'ครบ'})
+  await postAccepted(t, chief, `${plan}/items`, {what: 'ถนนสายใหม่', agencyId: agency, kind: 'compliance', years: ['2572']})
+  t.regex((await readPageJson(chief, plan)).matrix.rows[0].track, /5 ม\.ค\. 2570 · ข้อตรวจพบค้าง 3 ข้อ/)
 })
 
 test('the export includes the audit history, and importing it into another year counts no finding twice', async (t) => {
   const {bring, found, listed, said, chief, agency} = await underWay(t)
   await bring(ended)
   await found('issued', 'issued')
-  await send(t, chief, list, thing(agency, {year: '2572', openFindings: '1'}))
+  await postAccepted(t, chief, list, auditableInput(agency, {year: '2572', openFindings: '1'}))
   const {client, cookie} = chief
   const bytes = Buffer.from(
     await (await fetch(`${client.url}${list}/export.xlsx?year=2572`, {headers: {cookie}})).arrayBuffer(),
   )
   const {location} = await client.upload(`${list}/import`, {year: '2573'}, {field: 'file', name: 'ขอบเขต.xlsx', bytes})
-  await send(t, chief, `${location}/application`)
+  await postAccepted(t, chief, `${location}/application`)
   const {href} = await listed(2573)
   t.deepEqual(await said(href), ['18 ธันวาคม พ.ศ. 2569', '3'])
-  t.like((await read(chief, `${href}/edit`)).form.fields, {
+  t.like((await readPageJson(chief, `${href}/edit`)).form.fields, {
     lastAuditedOn: {value: '18/12/2569'},
     openFindings: {value: '1'},
   })
 })
 
 test('an unplanned engagement counts for the auditable area it is linked to, until it is unlinked', async (t) => {
-  const {chief, auditor, governor, agency, engagementId, id} = await audited(t, ended)
-  const path = await send(t, chief, list, thing(agency))
-  const other = await send(t, chief, list, thing(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))
-  const last = async () => (await read(chief, `${list}?year=2571&agency=${agency}`)).items[0].lastAuditedOn
+  const {chief, auditor, governor, agency, engagementId, id} = await setUpAuditInFieldwork(t, ended)
+  const path = await postAccepted(t, chief, list, auditableInput(agency))
+  const other = await postAccepted(t, chief, list, auditableInput(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))
+  const last = async () => (await readPageJson(chief, `${list}?year=2571&agency=${agency}`)).items[0].lastAuditedOn
   t.is(await last(), null)
-  t.is((await read(auditor, `${path}/audits`)).form.fields.engagements.options[0].value, engagementId)
+  t.is((await readPageJson(auditor, `${path}/audits`)).form.fields.engagements.options[0].value, engagementId)
   t.is((await governor.client.post(`${path}/audits`, {engagements: engagementId})).status, 403)
   t.is((await auditor.client.post(`${other}/audits`, {engagements: engagementId})).status, 422, 'of another agency')
-  await send(t, auditor, `${path}/audits`, {engagements: engagementId})
+  await postAccepted(t, auditor, `${path}/audits`, {engagements: engagementId})
   t.is(await last(), '2026-12-18')
   t.is((await chief.client.post(`${path}/removal`, {})).status, 409)
-  await send(t, chief, `${list}/copies/2572`)
-  const [{href}] = (await read(chief, `${list}?year=2572&agency=${agency}`)).items
-  await send(t, chief, `${href}/audits`, {})
+  await postAccepted(t, chief, `${list}/copies/2572`)
+  const [{href}] = (await readPageJson(chief, `${list}?year=2572&agency=${agency}`)).items
+  await postAccepted(t, chief, `${href}/audits`, {})
   t.is(await last(), '2026-12-18', 'a form that did not show the tie leaves it')
-  await send(t, chief, `${href}/audits`, {was: engagementId})
+  await postAccepted(t, chief, `${href}/audits`, {was: engagementId})
   t.is(await last(), null)
   t.regex((await chief.client.get(href)).text, /ตรวจสอบการเบิกจ่าย/, 'its history names the engagement')
 })

@@ -2,13 +2,13 @@ import test, {type ExecutionContext} from 'ava'
 import type {Writer} from '#core'
 import {newId} from '#lib'
 import {readTable} from '#lib/tables'
-import {universeForm} from '#modules/audit/planning/universe/universe-reading.ts'
-import {directoryOn, unitsFor, unitVocabularies} from '#modules/personnel'
+import {buildUniverseTableForm} from '#modules/audit/planning/universe/universe-reading.ts'
+import {loadUnitDirectoryOnDate, toImportUnits, unitVocabularies} from '#modules/personnel'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {read} from '../../support/audit/audit-plans.ts'
+import {readPageJson} from '../../support/audit/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
-import {answerAt, mixtures} from '../../support/formats/table-answers.ts'
-import {cleanTable, formFile, type Layout, laidOut, layouts, workbookOf} from '../../support/formats/table-forms.ts'
+import {answerImportQuestions, layoutCombinations} from '../../support/formats/table-answers.ts'
+import {readCleanTable, formFile, type Layout, applyTableLayouts, tableLayouts, writeThirdPartyWorkbook} from '../../support/formats/table-forms.ts'
 
 const once = onceOf(test)
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -59,18 +59,18 @@ once('the example file yields the same items in every layout and combination of 
   const example = await fetch(`${auditor.client.url}/audit/universe/import/example.xlsx`, {
     headers: {cookie: auditor.cookie},
   })
-  const {headings} = await cleanTable(await example.bytes())
-  const clean = {headings, rows: (await cleanTable(formFile('71-universe-control.xlsx'))).rows}
+  const {headings} = await readCleanTable(await example.bytes())
+  const clean = {headings, rows: (await readCleanTable(formFile('71-universe-control.xlsx'))).rows}
   const inputs = async (...forms: Layout[]) =>
-    (await rowsAt(await send(workbookOf(laidOut(clean, forms))))).map(({input}) => input)
+    (await rowsAt(await send(writeThirdPartyWorkbook(applyTableLayouts(clean, forms))))).map(({input}) => input)
   const wanted = await inputs()
   t.like(wanted[0], {budget: 485_000_000, lastAuditedOn: '2024-05-14', contract: '12/2569'})
-  for (const layout of layouts) t.deepEqual(await inputs(layout), wanted, layout)
-  t.like((await read(auditor, await send(workbookOf(laidOut(clean, ['sheets']))))).items[3], {row: 2, sheet: 'ชุด 2'})
-  const form = universeForm(unitVocabularies(unitsFor((await directoryOn(deps.db)).values(), () => true)).unit)
+  for (const layout of tableLayouts) t.deepEqual(await inputs(layout), wanted, layout)
+  t.like((await readPageJson(auditor, await send(writeThirdPartyWorkbook(applyTableLayouts(clean, ['sheets']))))).items[3], {row: 2, sheet: 'ชุด 2'})
+  const form = buildUniverseTableForm(unitVocabularies(toImportUnits((await loadUnitDirectoryOnDate(deps.db)).values(), () => true)).unit)
   const values = (forms: Layout[]) =>
-    readTable(laidOut(clean, forms), form, {today: '2026-12-01'}).rows.map((row) => row.values)
-  for (const forms of mixtures) t.deepEqual(values(forms), values([]), forms.join())
+    readTable(applyTableLayouts(clean, forms), form, {today: '2026-12-01'}).rows.map((row) => row.values)
+  for (const forms of layoutCombinations) t.deepEqual(values(forms), values([]), forms.join())
 })
 
 once('agencies are read from subheading rows or the title, and a missing type column prompts for a type', async (t) => {
@@ -78,7 +78,7 @@ once('agencies are read from subheading rows or the title, and a missing type co
   const between = await send(csv('ชื่อ,ประเภท,วงเงิน', treasury, 'ก,Assets,1', `2. ${health}`, 'ข,Assets,2'))
   t.like(await rowsAt(between), [{input: {agencyId: id(treasury)}}, {input: {agencyId: id(health)}}])
   const titled = await send(csv(`โครงการของ${health},,`, 'โครงการ,แหล่งงบ,วงเงิน', 'ก,งบจังหวัด,1'))
-  const {location} = await answerAt(auditor.client, titled, {ประเภท: 'project'})
+  const {location} = await answerImportQuestions(auditor.client, titled, {ประเภท: 'project'})
   t.like(await rowsAt(location), [{agency: health, input: {kind: 'project'}}])
 })
 
@@ -93,25 +93,25 @@ test('the import asks once about an unknown heading or value, and saves the choi
   const {client} = auditor
   const file = csv('หน่วยงาน,ประเภท,สิ่งที่จะดู', 'สสจ.,Assets,ก', 'สสจ.,Assets,ข', `${treasury},Assets,ค`)
   const asking = await send(file)
-  const address = (await answerAt(client, asking, {สิ่งที่จะดู: 'name'})).location ?? ''
-  const {reading, apply} = await read(auditor, address)
+  const address = (await answerImportQuestions(client, asking, {สิ่งที่จะดู: 'name'})).location ?? ''
+  const {reading, apply} = await readPageJson(auditor, address)
   t.like(reading.questions, {length: 1, 0: {value: 'สสจ.', rows: 2}})
-  t.is((await answerAt(client, address, {'สสจ.': id(health)})).location, address)
+  t.is((await answerImportQuestions(client, address, {'สสจ.': id(health)})).location, address)
   t.is(
     (await client.post(apply.action, {version: String(apply.form.version)})).status,
     409,
     'he saw one item, not three',
   )
-  const again = await read(chief, await send(file, chief))
+  const again = await readPageJson(chief, await send(file, chief))
   t.like(again, {apply: {label: 'นำเข้า 3 เรื่อง'}, reading: {questions: {length: 0}}})
   await chief.client.post(again.discard.action)
   t.is((await chief.client.get(again.reading.action)).status, 404)
   t.is((await client.post(apply.action, {version: '2'})).status, 303)
-  t.is((await answerAt(client, asking)).status, 409, 'what was applied is not read again')
-  const {items} = await read(chief, '/settings/words')
+  t.is((await answerImportQuestions(client, asking)).status, 409, 'what was applied is not read again')
+  const {items} = await readPageJson(chief, '/settings/words')
   t.is(items.length, 2)
   const hr = await staff('hr-head', 'ฝ่ายบุคคล')
-  t.deepEqual((await read(hr, '/settings/words')).items, [])
+  t.deepEqual((await readPageJson(hr, '/settings/words')).items, [])
   for (const path of [items[0].href, asking]) t.is((await hr.client.get(path)).status, 404)
 })
 

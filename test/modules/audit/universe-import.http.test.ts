@@ -2,11 +2,11 @@ import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
 import {universeColumns} from '#modules/audit/planning/universe/universe-columns.ts'
-import {rawWorkbook} from '../../lib/sheets/parse/raw-workbook.ts'
+import {buildRawWorkbook} from '../../lib/sheets/parse/raw-workbook.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
-import {manyThings, thing} from '../../support/audit/auditables.ts'
-import {sendAsProgram} from '../../support/formats/table-answers.ts'
+import {extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {insertManyAuditables, auditableInput} from '../../support/audit/auditables.ts'
+import {uploadAsApiClient} from '../../support/formats/table-answers.ts'
 
 const list = '/audit/universe'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -38,9 +38,9 @@ type Shown = {row: number; name: string; badge: {label: string}; problems: strin
 
 async function preview(t: ExecutionContext, who: Staff, bytes: Uint8Array, name?: string) {
   const sent = await upload(who, bytes, name)
-  t.is(sent.status, 303, problemsOf(sent.text))
+  t.is(sent.status, 303, extractFormErrors(sent.text))
   const path = sent.location ?? ''
-  const {items, ...page} = await read(who, path)
+  const {items, ...page} = await readPageJson(who, path)
   return {address: path, items: items as Shown[], ...page}
 }
 
@@ -49,7 +49,7 @@ const outcomes = (items: Shown[]) =>
 
 test('the preview marks each row as new, existing, or rejected with all its errors, and adds nothing', async (t) => {
   const {auditor, id} = await auditOffice(t)
-  await send(t, auditor, list, thing(id(treasury), {name: 'โครงการ ถนน'}))
+  await postAccepted(t, auditor, list, auditableInput(id(treasury), {name: 'โครงการ ถนน'}))
   const bad = {kind: 'ปราสาท', budgetSource: 'ธนาคาร', budget: 'มาก', lastAuditedOn: '31/2/2568', openFindings: 'สอง'}
   const {items, total, apply} = await preview(
     t,
@@ -74,7 +74,7 @@ test('the preview marks each row as new, existing, or rejected with all its erro
     ['เบิกจ่ายแล้ว (บาท)', 'แหล่งเงิน'],
   ])
   t.regex(found[4]?.[1] ?? '', /มีหน่วยงานชื่อ “ฝ่ายบริหารทั่วไป” หลายแห่ง/)
-  t.is((await read(auditor, `${list}?year=2571`)).total, 1, 'nothing has happened yet')
+  t.is((await readPageJson(auditor, `${list}?year=2571`)).total, 1, 'nothing has happened yet')
 })
 
 test('applying an import adds each new row once and skips the rejected rows', async (t) => {
@@ -82,8 +82,8 @@ test('applying an import adds each new row once and skips the rejected rows', as
   const {address} = await preview(t, auditor, await fileOf([row('หนึ่ง'), row('สอง', {kind: 'ปราสาท'}), row('สาม')]))
   t.is((await governor.client.post(`${address}/application`)).status, 403, 'the governor reads, and drafts nothing')
   const submission = newId()
-  for (let twice = 0; twice < 2; twice += 1) await send(t, auditor, `${address}/application`, {submission})
-  const {items} = await read(auditor, `${list}?year=2571`)
+  for (let twice = 0; twice < 2; twice += 1) await postAccepted(t, auditor, `${address}/application`, {submission})
+  const {items} = await readPageJson(auditor, `${list}?year=2571`)
   t.deepEqual(items.map(({name}: {name: string}) => name).sort(), ['สาม', 'หนึ่ง'].sort())
   t.is((await auditor.client.post(`${address}/application`)).status, 409)
   t.is((await auditor.client.post(`${address}/removal`)).status, 409)
@@ -100,15 +100,15 @@ test('an import that is discarded leaves nothing behind', async (t) => {
     t.true([403, 404].includes((await outsider.client.get(path)).status), path)
   t.true([403, 404].includes((await upload(outsider, await fileOf([row('หนึ่ง')]))).status))
   t.is((await outsider.client.post(`${address}/removal`)).status, 404)
-  await send(t, auditor, `${address}/removal`)
+  await postAccepted(t, auditor, `${address}/removal`)
   t.is((await auditor.client.get(address)).status, 404)
-  t.is((await read(auditor, `${list}?year=2571`)).total, 0)
+  t.is((await readPageJson(auditor, `${list}?year=2571`)).total, 0)
 })
 
 test('an unreadable or empty file, or one that lacks a column, is rejected with an error at the file field', async (t) => {
   const {auditor} = await auditOffice(t)
   const lacking = writeWorkbook({sheet: 'x', headings: ['หน่วยรับตรวจ', 'งบประมาณ'], rows: [['ก', 1]]})
-  const refused = await sendAsProgram(auditor, `${list}/import`, {year: '2571'}, await lacking)
+  const refused = await uploadAsApiClient(auditor, `${list}/import`, {year: '2571'}, await lacking)
   t.is(refused.status, 422)
   t.regex(await refused.text(), /ประเภท, ชื่อโครงการ\/กิจกรรม/)
   const told: [Uint8Array, RegExp][] = [
@@ -120,7 +120,7 @@ test('an unreadable or empty file, or one that lacks a column, is rejected with 
   for (const [bytes, labels] of told) {
     const sent = await upload(auditor, bytes)
     t.true(sent.status >= 400 && sent.status < 500, String(sent.status))
-    t.regex(problemsOf(sent.text), labels)
+    t.regex(extractFormErrors(sent.text), labels)
     t.regex(sent.text, /href="#f-file"/)
   }
   t.is((await auditor.client.post(`${list}/import`, {year: '2571'})).status, 422, 'no file at all')
@@ -150,7 +150,7 @@ test('an uncalculated formula and an error cell are reported as row errors', asy
     `<row>${start}${text('ผิดพลาด')}<c t="e"><v>#REF!</v></c></row>`,
     `<row>${start}${text('คำนวณแล้ว')}<c><f>1+1</f><v>2</v></c></row>`,
   ]
-  const {items} = await preview(t, auditor, await rawWorkbook({sheets: [{name: 'ก', rows: rows.join('')}]}))
+  const {items} = await preview(t, auditor, await buildRawWorkbook({sheets: [{name: 'ก', rows: rows.join('')}]}))
   const [formula, error, calculated] = outcomes(items)
   t.deepEqual([formula?.length, error?.length, calculated], [2, 2, ['ใหม่']])
   for (const told of [formula?.[1], error?.[1]]) t.regex(told ?? '', /^งบประมาณ \(บาท\): /)
@@ -171,7 +171,7 @@ test('re-importing an export marks every row as existing, in either language', a
     'duty',
   ]
   const sources = ['province', 'cluster', 'interior', 'department', 'advance', 'off-budget']
-  await manyThings(deps, unit, 60, (at, agencies) => ({
+  await insertManyAuditables(deps, unit, 60, (at, agencies) => ({
     agencyId: agencies[at % agencies.length] ?? '',
     kind: kinds[at % kinds.length] ?? '',
     budgetSource: sources[at % sources.length] ?? '',
@@ -182,7 +182,7 @@ test('re-importing an export marks every row as existing, in either language', a
     openFindings: at,
     detail: 'บรรทัดหนึ่ง\nบรรทัดสอง',
   }))
-  await send(t, auditor, list, thing(id(treasury)))
+  await postAccepted(t, auditor, list, auditableInput(id(treasury)))
   for (const lang of ['th', 'en']) {
     const response = await fetch(`${client.url}${list}/export.xlsx?year=2571&lang=${lang}`, {headers: {cookie}})
     const {items, total, apply} = await preview(t, auditor, Buffer.from(await response.arrayBuffer()))
@@ -199,8 +199,8 @@ test('five thousand rows can be previewed and imported', async (t) => {
   t.is(total, 5000)
   const page = await auditor.client.get(address)
   t.regex(page.text, /4,500/, 'the page shows the first of them and says how many more')
-  await send(t, auditor, `${address}/application`)
-  t.is((await read(auditor, `${list}?year=2571`)).total, 5000)
+  await postAccepted(t, auditor, `${address}/application`)
+  t.is((await readPageJson(auditor, `${list}?year=2571`)).total, 5000)
 })
 
 test('a file with more than the 20,000 items allowed per year is rejected', async (t) => {
@@ -208,13 +208,13 @@ test('a file with more than the 20,000 items allowed per year is rejected', asyn
   const rows = Array.from({length: 20_001}, (_, at) => row(`โครงการที่ ${at}`))
   const sent = await upload(auditor, await fileOf(rows))
   t.is(sent.status, 422)
-  t.regex(problemsOf(sent.text), /20,000/)
+  t.regex(extractFormErrors(sent.text), /20,000/)
 })
 
 test('the preview names the differing column when an existing item has another budget', async (t) => {
   const {chief} = await auditOffice(t)
   const {address} = await preview(t, chief, await fileOf([row('ฝาย'), row('ถนน')]))
-  await send(t, chief, `${address}/application`)
+  await postAccepted(t, chief, `${address}/application`)
   const {reading} = await preview(t, chief, await fileOf([row('ฝาย'), row('ถนน', {budget: 9000})]))
   t.like(reading.notes, [{kind: 'differs', rows: [{name: 'ถนน', text: 'ต่างกันที่ งบประมาณ (บาท)'}]}, {kind: 'known'}])
 })

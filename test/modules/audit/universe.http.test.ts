@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
-import {manyThings, scores, thing} from '../../support/audit/auditables.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {insertManyAuditables, riskScoreInput, auditableInput} from '../../support/audit/auditables.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {countQueries} from '../../support/queries.ts'
 
@@ -13,7 +13,7 @@ const health = 'สำนักงานสาธารณสุขจังห�
 async function universe(t: ExecutionContext) {
   const office = await auditOffice(t)
   const {auditor, id} = office
-  const add = (more: Record<string, string> = {}, agency = treasury) => send(t, auditor, list, thing(id(agency), more))
+  const add = (more: Record<string, string> = {}, agency = treasury) => postAccepted(t, auditor, list, auditableInput(id(agency), more))
   return {...office, agency: id(treasury), add}
 }
 
@@ -21,7 +21,7 @@ type Item = {id: string; name: string; agency: string}
 
 /** All items of the list, page by page. */
 async function allPages(who: Staff, from: string): Promise<Item[]> {
-  const {items, next} = (await read(who, from)) as {items: Item[]; next: string | null}
+  const {items, next} = (await readPageJson(who, from)) as {items: Item[]; next: string | null}
   return next === null ? items : [...items, ...(await allPages(who, next))]
 }
 
@@ -40,27 +40,27 @@ test('an auditable area can be added with its budget, edited and removed', async
     t.regex(page.text, payload)
   const form = await auditor.client.get(`${path}/edit`)
   t.regex(form.text, /value="15\/3\/2568"/)
-  await send(t, auditor, path, {...thing(agency, {name: 'โครงการขุดลอกคลอง', disbursed: '0'}), version: '1'})
-  t.is((await read(auditor, path)).title, 'โครงการขุดลอกคลอง')
+  await postAccepted(t, auditor, path, {...auditableInput(agency, {name: 'โครงการขุดลอกคลอง', disbursed: '0'}), version: '1'})
+  t.is((await readPageJson(auditor, path)).title, 'โครงการขุดลอกคลอง')
   t.is((await auditor.client.post(`${path}/removal`, {})).status, 303)
   t.is((await auditor.client.get(path)).status, 404)
-  t.is((await read(auditor, `${list}?year=2571`)).total, 0)
+  t.is((await readPageJson(auditor, `${list}?year=2571`)).total, 0)
 })
 
 test('when two users edit one auditable area, the second gets a conflict and keeps the input', async (t) => {
   const {auditor, chief, agency, add} = await universe(t)
   const path = await add()
-  t.is((await auditor.client.post(path, {...thing(agency, {name: 'ของคนแรก'}), version: '1'})).status, 303)
-  const second = await chief.client.post(path, {...thing(agency, {name: 'ของคนที่สอง'}), version: '1'})
+  t.is((await auditor.client.post(path, {...auditableInput(agency, {name: 'ของคนแรก'}), version: '1'})).status, 303)
+  const second = await chief.client.post(path, {...auditableInput(agency, {name: 'ของคนที่สอง'}), version: '1'})
   t.is(second.status, 409)
   t.regex(second.text, /value="ของคนที่สอง"/)
   t.regex(second.text, /มีผู้อื่นแก้ไขข้อมูลนี้หลังจากที่ท่านเปิดหน้า/)
-  t.is((await read(chief, path)).title, 'ของคนแรก')
+  t.is((await readPageJson(chief, path)).title, 'ของคนแรก')
 })
 
 test('all validation errors are shown at once, each at its field', async (t) => {
   const {auditor, agency} = await universe(t)
-  const wrong = {...thing(agency), kind: 'castle', name: ' ', budgetSource: 'bank', budget: 'มาก', disbursed: '-5'}
+  const wrong = {...auditableInput(agency), kind: 'castle', name: ' ', budgetSource: 'bank', budget: 'มาก', disbursed: '-5'}
   const sent = await auditor.client.post(list, {
     ...wrong,
     lastAuditedOn: '31/2/2569',
@@ -81,24 +81,24 @@ test('all validation errors are shown at once, each at its field', async (t) => 
     t.regex(sent.text, new RegExp(`href="#f-${field}"`), field)
   t.regex(sent.text, /value="31\/2\/2569"/)
   const between = {kind: 'fund', budgetSource: '', budget: '100', disbursed: '100.01'}
-  const answer = await auditor.client.postJson(list, {...thing(agency), ...between})
+  const answer = await auditor.client.postJson(list, {...auditableInput(agency), ...between})
   t.is(answer.status, 422)
   t.regex(answer.text, /ต้องระบุแหล่งเงิน/)
   t.regex(answer.text, /ยอดเบิกจ่ายสูงกว่างบประมาณ/)
-  const unknown = await auditor.client.post(list, thing(newId()))
+  const unknown = await auditor.client.post(list, auditableInput(newId()))
   t.is(unknown.status, 422)
   t.regex(unknown.text, /href="#f-agencyId"/)
   for (const odd of [{year: '9999'}, {year: ''}, {name: 'ก'.repeat(241)}, {agencyId: ['a', 'b']}])
-    t.is((await auditor.client.post(list, {...thing(agency), ...odd})).status, 422, JSON.stringify(odd))
+    t.is((await auditor.client.post(list, {...auditableInput(agency), ...odd})).status, 422, JSON.stringify(odd))
 })
 
 test('submitting the same form twice adds one auditable area', async (t) => {
   const {auditor, agency} = await universe(t)
-  const form = {...thing(agency), submission: newId()}
+  const form = {...auditableInput(agency), submission: newId()}
   const first = await auditor.client.post(list, form)
   const second = await auditor.client.post(list, form)
   t.is(second.location, first.location)
-  t.is((await read(auditor, `${list}?year=2571`)).total, 1)
+  t.is((await readPageJson(auditor, `${list}?year=2571`)).total, 1)
 })
 
 test('a department’s budget is outside the audit unit’s remit, and the province’s budget is within it', async (t) => {
@@ -106,7 +106,7 @@ test('a department’s budget is outside the audit unit’s remit, and the provi
   const outside = await add({budgetSource: 'department', name: 'ระบบของกรม'})
   await add({name: 'โครงการของจังหวัด'})
   t.regex((await auditor.client.get(outside)).text, /นอกอำนาจหน้าที่ของหน่วยนี้/)
-  const {items} = await read(auditor, `${list}?year=2571`)
+  const {items} = await readPageJson(auditor, `${list}?year=2571`)
   t.deepEqual(
     items.map((item: {name: string; outside: string | null}) => [item.name, item.outside !== null]),
     [
@@ -121,9 +121,9 @@ test('the list can be searched and filtered, and each filter has a chip that rem
   await add({name: 'โครงการถนนสายบุญ'})
   await add({name: 'การใช้รถราชการ', kind: 'vehicles', budgetSource: 'interior'})
   const dear = await add({name: 'กองทุนยา', kind: 'fund', budgetSource: 'off-budget'}, health)
-  await auditor.client.post(`${dear}/risk`, scores('3'))
+  await auditor.client.post(`${dear}/risk`, riskScoreInput('3'))
   const names = async (query: string) => {
-    const {items, total} = await read(auditor, `${list}?year=2571&${query}`)
+    const {items, total} = await readPageJson(auditor, `${list}?year=2571&${query}`)
     t.is(total, items.length, query)
     return items.map(({name}: Item) => name)
   }
@@ -136,12 +136,12 @@ test('the list can be searched and filtered, and each filter has a chip that rem
   t.deepEqual(await names('level=low'), [])
   t.is((await names('level=none')).length, 2)
   t.is((await names('kind=castle&source=x&level=y&agency=z&after=%00')).length, 3, 'what cannot be is left out')
-  const both = await read(auditor, `${list}?year=2571&kind=fund&source=off-budget`)
+  const both = await readPageJson(auditor, `${list}?year=2571&kind=fund&source=off-budget`)
   t.deepEqual(
     both.chips.map(({label}: {label: string}) => label),
     ['กองทุน/เงินนอกงบประมาณ', 'เงินนอกงบประมาณ'],
   )
-  t.is((await read(auditor, both.chips[0].href)).chips.length, 1)
+  t.is((await readPageJson(auditor, both.chips[0].href)).chips.length, 1)
   const none = await auditor.client.get(`${list}?year=2571&kind=fund&source=province`)
   t.regex(none.text, /ไม่พบรายการตามเงื่อนไข/)
 })
@@ -149,7 +149,7 @@ test('the list can be searched and filtered, and each filter has a chip that rem
 test('paging lists every auditable area once, sorted by agency and name', async (t) => {
   const {deps, unit, chief} = await universe(t)
   const words = ['ก่อสร้าง', 'เกษตร', 'แกะ', 'กุ้ง', 'ไก่', 'ขนส่ง']
-  await manyThings(deps, unit, 120, (at, agencies) => ({
+  await insertManyAuditables(deps, unit, 120, (at, agencies) => ({
     agencyId: agencies[(at * 7) % 5] ?? '',
     name: `${words[at % words.length]} ${at % 40}`,
   }))
@@ -171,7 +171,7 @@ test('the export holds exactly what the list shows, and a formula in a name is t
   const {chief, add} = await universe(t)
   await add({name: '=HYPERLINK("http://x")', kind: 'vehicles', budgetSource: '', lastAuditedOn: '1 ต.ค. 2568'})
   const road = await add({name: 'โครงการถนน', budget: '1,234.50'})
-  await chief.client.post(`${road}/risk`, scores('2'))
+  await chief.client.post(`${road}/risk`, riskScoreInput('2'))
   const all = await exported(chief, `${list}/export.xlsx?year=2571`)
   t.deepEqual(
     all.map((cells) => [cells[0], cells[1], cells[2], cells[4] ?? null, cells[10] ?? null]),
@@ -183,18 +183,18 @@ test('the export holds exactly what the list shows, and a formula in a name is t
   t.deepEqual(all[0]?.[7], {date: '2025-10-01'})
   t.is((await exported(chief, `${list}/export.xlsx?year=2571&kind=project`)).length, 1)
   t.is((await exported(chief, `${list}/export.xlsx?year=2570`)).length, 0)
-  const {items: said} = await read(chief, '/trail?type=audit.universe.exported')
+  const {items: said} = await readPageJson(chief, '/trail?type=audit.universe.exported')
   t.is(said.length, 3, 'whoever took the universe along stands in the trail')
 })
 
 test('copying the previous year adds each auditable area once and skips those of closed agencies', async (t) => {
   const {chief, auditor, id, add, staff, merge} = await universe(t)
   const road = await add({name: 'โครงการถนน'})
-  await auditor.client.post(`${road}/risk`, scores('3'))
+  await auditor.client.post(`${road}/risk`, riskScoreInput('3'))
   await add({name: 'โครงการของหน่วยที่ยุบ'}, health)
   await merge(health, treasury)
-  await send(t, chief, `${list}/copies/2572`)
-  const {items} = await read(chief, `${list}?year=2572`)
+  await postAccepted(t, chief, `${list}/copies/2572`)
+  const {items} = await readPageJson(chief, `${list}?year=2572`)
   t.deepEqual(
     items.map((item: Item & {risk: unknown}) => [item.name, item.risk]),
     [['โครงการถนน', null]],
@@ -202,11 +202,11 @@ test('copying the previous year adds each auditable area once and skips those of
   const page = await chief.client.get(`${list}/${items[0].id}`)
   t.regex(page.text, /ผลการประเมินปีงบประมาณ 2571: 3\.00/)
   t.regex((await chief.client.get(`${list}/${items[0].id}/risk`)).text, /ปีก่อน: ผู้ตรวจสอบ/)
-  t.is((await read(chief, `${list}?year=2572`)).copy, null, 'nothing is left to copy')
+  t.is((await readPageJson(chief, `${list}?year=2572`)).copy, null, 'nothing is left to copy')
   const again = await chief.client.post(`${list}/copies/2572`, {})
   t.is(again.status, 409)
   t.regex(again.text, /ไม่มีเรื่องใหม่ให้คัดลอก/)
-  t.is((await read(chief, `${list}?year=2572`)).total, 1)
+  t.is((await readPageJson(chief, `${list}?year=2572`)).total, 1)
   for (const odd of ['1', 'x', '9999']) t.true((await chief.client.post(`${list}/copies/${odd}`, {})).status < 500, odd)
   const head = await staff('unit-head', 'สาธารณสุขจังหวัด', {unitId: id(treasury)})
   t.true([403, 404].includes((await head.client.post(`${list}/copies/2573`, {})).status))
@@ -214,20 +214,20 @@ test('copying the previous year adds each auditable area once and skips those of
 
 test('copying from last year is offered only while uncopied areas remain, and a renamed copy still counts as copied', async (t) => {
   const {chief, id, add, merge} = await universe(t)
-  const offered = async () => (await read(chief, `${list}?year=2572`)).copy !== null
+  const offered = async () => (await readPageJson(chief, `${list}?year=2572`)).copy !== null
   t.false(await offered(), 'last year is empty')
   await add({name: 'โครงการถนน'})
   await add({name: 'โครงการสถานีอนามัย'}, health)
   t.true(await offered())
-  await send(t, chief, `${list}/copies/2572`)
+  await postAccepted(t, chief, `${list}/copies/2572`)
   t.false(await offered())
-  const {items} = await read(chief, `${list}?year=2572`)
+  const {items} = await readPageJson(chief, `${list}?year=2572`)
   const copied = `${list}/${items[0].id}`
-  await send(t, chief, copied, {...thing(id(treasury), {name: 'โครงการถนนสายใหม่', year: ''}), version: '1'})
+  await postAccepted(t, chief, copied, {...auditableInput(id(treasury), {name: 'โครงการถนนสายใหม่', year: ''}), version: '1'})
   t.false(await offered(), 'a copy that is called otherwise is still the copy')
   const late = await add({name: 'โครงการขุดบ่อ'}, health)
   t.true(await offered(), 'something came to last year')
-  await send(t, chief, `${late}/removal`)
+  await postAccepted(t, chief, `${late}/removal`)
   t.false(await offered())
   await add({name: 'โครงการขุดบ่อ'}, health)
   await merge(health, treasury)
@@ -236,9 +236,9 @@ test('copying from last year is offered only while uncopied areas remain, and a 
 
 test('a list page takes three queries at any list size, and the first page takes two until the data changes', async (t) => {
   const {deps, unit, chief, add} = await universe(t)
-  await manyThings(deps, unit, 60, (at) => ({name: `เรื่อง ${at}`}))
+  await insertManyAuditables(deps, unit, 60, (at) => ({name: `เรื่อง ${at}`}))
   const beginning = `${list}?year=2571`
-  const {next} = await read(chief, beginning)
+  const {next} = await readPageJson(chief, beginning)
   const queries = countQueries(deps)
   const cost = async (path: string) => {
     queries.reset()
@@ -248,14 +248,14 @@ test('a list page takes three queries at any list size, and the first page takes
   await cost(beginning)
   t.is(await cost(beginning), 2)
   t.is(await cost(next), 3)
-  await manyThings(deps, unit, 300, (at) => ({name: `อีกเรื่อง ${at}`}))
+  await insertManyAuditables(deps, unit, 300, (at) => ({name: `อีกเรื่อง ${at}`}))
   t.is(await cost(beginning), 7, 'with the track records of all things')
   t.is(await cost(beginning), 2)
   t.is(await cost(next), 3)
   t.is(await cost(`${beginning}&kind=project`), 4, 'and counts')
   t.is(await cost(`${beginning}&kind=project`), 2)
   await add({name: 'กกก เรื่องใหม่'})
-  t.true((await read(chief, `${beginning}&kind=project`)).items.some(({name}: Item) => name === 'กกก เรื่องใหม่'))
+  t.true((await readPageJson(chief, `${beginning}&kind=project`)).items.some(({name}: Item) => name === 'กกก เรื่องใหม่'))
 })
 
 test('the filters are served as a full page, or as a fragment for an htmx request', async (t) => {

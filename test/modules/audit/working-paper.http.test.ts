@@ -1,11 +1,11 @@
 import test from 'ava'
 import {formatDay} from '#thai'
-import {comeTo, engagementAt, fieldwork, peer, written} from '../../support/audit/working-papers.ts'
+import {forceEngagementState, createEngagementInState, workingPaperOffice, createExternalPeer, workingPaperInput} from '../../support/audit/working-papers.ts'
 import {countQueries} from '../../support/queries.ts'
 import {rowOpening} from '../../support/tasks.ts'
 
 test('a paper is written, signed by its preparer and reviewed by the other auditor', async (t) => {
-  const {auditor, chief, papers, paper, sign, review, read} = await fieldwork(t)
+  const {auditor, chief, papers, paper, sign, review, read} = await workingPaperOffice(t)
   const path = await paper()
   t.is((await review(chief, path)).status, 409, 'not before it is signed')
   t.is((await sign(chief, path)).status, 403, 'not by who wrote nothing of it')
@@ -41,7 +41,7 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
 })
 
 test('the sign button appears only for users who may sign, and other auditors are shown why they may not', async (t) => {
-  const {auditor, chief, deps, engagementId, paper, sign, read} = await fieldwork(t)
+  const {auditor, chief, deps, engagementId, paper, sign, read} = await workingPaperOffice(t)
   const address = await paper(chief)
   const offered = await read(chief, address)
   t.truthy(offered.sign)
@@ -60,12 +60,12 @@ test('the sign button appears only for users who may sign, and other auditors ar
 })
 
 test('editing a signed working paper returns it to draft, and each signature keeps the text that was signed', async (t) => {
-  const {auditor, chief, paper, sign, review, read} = await fieldwork(t)
+  const {auditor, chief, paper, sign, review, read} = await workingPaperOffice(t)
   const path = await paper()
   await sign(auditor, path)
   await review(chief, path)
   const {version} = await read(auditor, path)
-  const edit = {...written, reference: 'A-1', result: 'ขาดไป 1 ฉบับ', version: String(version)}
+  const edit = {...workingPaperInput, reference: 'A-1', result: 'ขาดไป 1 ฉบับ', version: String(version)}
   t.is((await auditor.client.post(`${path}/edit`, edit)).status, 303)
   const page = await read(chief, path)
   t.is(page.badge.label, 'ร่าง')
@@ -79,10 +79,10 @@ test('editing a signed working paper returns it to draft, and each signature kee
 })
 
 test('when two users edit one working paper, the second sees both texts and neither text is lost', async (t) => {
-  const {auditor, chief, paper, read} = await fieldwork(t)
+  const {auditor, chief, paper, read} = await workingPaperOffice(t)
   const path = await paper()
   const {version} = await read(auditor, path)
-  const seen = {...written, reference: 'A-1', version: String(version)}
+  const seen = {...workingPaperInput, reference: 'A-1', version: String(version)}
   t.is((await auditor.client.post(`${path}/edit`, {...seen, result: 'ข้อความของคนแรก'})).status, 303)
   const second = await chief.client.post(`${path}/edit`, {...seen, result: 'ข้อความของคนที่สอง'})
   t.is(second.status, 409)
@@ -95,7 +95,7 @@ test('when two users edit one working paper, the second sees both texts and neit
 })
 
 test('a procedure of the programme leads to its working paper, with its subject and purpose filled in', async (t) => {
-  const {auditor, papers, read} = await fieldwork(t)
+  const {auditor, papers, read} = await workingPaperOffice(t)
   const programme = papers.replace('/papers', '/programme')
   const labels = {subject: 'เงินยืม', purpose: 'ให้ทราบว่าส่งใช้ทันกำหนด', what: 'ตรวจทะเบียนคุม'}
   const rest = {population: '', sample: '', officialId: '', dueOn: '', version: '0'}
@@ -105,30 +105,30 @@ test('a procedure of the programme leads to its working paper, with its subject 
   const {id, newPaper} = await procedure()
   const {fields} = (await read(auditor, newPaper)).form
   t.deepEqual([fields.title.value, fields.purpose.value], [labels.subject, labels.purpose])
-  const sent = await auditor.client.post(papers, {...written, reference: 'B-1', procedureId: id})
+  const sent = await auditor.client.post(papers, {...workingPaperInput, reference: 'B-1', procedureId: id})
   t.is(sent.status, 303)
   t.is((await procedure()).newPaper, null, 'it has one')
-  const edit = {...written, reference: 'B-1', procedureId: '', version: '1'}
+  const edit = {...workingPaperInput, reference: 'B-1', procedureId: '', version: '1'}
   t.is((await auditor.client.post(`${sent.location}/edit`, edit)).status, 303)
   const [{note}] = (await read(auditor, sent.location ?? '')).history
   t.regex(note, /: เงินยืม → /, 'the history tells of the procedure it belonged to')
 })
 
 test('all errors in a working paper are shown at once at their fields, and a reference must be unique', async (t) => {
-  const {auditor, papers, paper} = await fieldwork(t)
+  const {auditor, papers, paper} = await workingPaperOffice(t)
   await paper()
-  const wrong = await auditor.client.post(papers, {...written, reference: 'หนึ่ง', title: ''})
+  const wrong = await auditor.client.post(papers, {...workingPaperInput, reference: 'หนึ่ง', title: ''})
   t.is(wrong.status, 422)
   for (const field of ['reference', 'title']) t.regex(wrong.text, new RegExp(`href="#f-${field}"`))
   t.regex(wrong.text, /ตรวจใบสำคัญ 25 ฉบับ/, 'what was typed stays')
-  const twice = await auditor.client.post(papers, {...written, reference: ' a - 01 '})
+  const twice = await auditor.client.post(papers, {...workingPaperInput, reference: ' a - 01 '})
   t.is(twice.status, 422, 'A-1 in other letters')
   t.regex(twice.text, /มีกระดาษทำการอื่นที่ใช้เลขอ้างอิงนี้แล้ว/)
   t.is((await auditor.client.getJson(`${papers}/new`)).json().form.fields.reference.value, 'A-2')
 })
 
 test('an incomplete working paper cannot be signed, and only an unsigned one can be removed', async (t) => {
-  const {auditor, papers, paper, sign, read} = await fieldwork(t)
+  const {auditor, papers, paper, sign, read} = await workingPaperOffice(t)
   const path = await paper(auditor, {conclusion: '', result: ''})
   t.is((await sign(auditor, path)).status, 409)
   t.is((await read(auditor, path)).waits.items.length, 2)
@@ -140,22 +140,22 @@ test('an incomplete working paper cannot be signed, and only an unsigned one can
 })
 
 test('working papers are editable from fieldwork until the final report, and at other times the page explains why not', async (t) => {
-  const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign, review} = await fieldwork(t)
-  const planned = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'planned')
-  t.is((await chief.client.post(`/audit/engagements/${planned}/papers`, {...written, reference: 'A-1'})).status, 409)
+  const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign, review} = await workingPaperOffice(t)
+  const planned = await createEngagementInState(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'planned')
+  t.is((await chief.client.post(`/audit/engagements/${planned}/papers`, {...workingPaperInput, reference: 'A-1'})).status, 409)
   t.regex((await chief.client.get(`/audit/engagements/${planned}/papers`)).text, /เมื่อเริ่มปฏิบัติงาน/)
   const path = await paper()
   await sign(auditor, path)
-  await comeTo(deps, engagementId, 'final-report')
+  await forceEngagementState(deps, engagementId, 'final-report')
   t.is((await review(chief, path)).status, 409)
-  const late = await auditor.client.post(papers, {...written, reference: 'A-9'})
+  const late = await auditor.client.post(papers, {...workingPaperInput, reference: 'A-9'})
   t.is(late.status, 409)
   t.regex(late.text, /ตรวจใบสำคัญ 25 ฉบับ/, 'what was typed stays')
   t.regex((await auditor.client.get(path)).text, /เสนอรายงานแล้ว/)
 })
 
 test('an auditor who is not on the team can read working papers, and is shown why they cannot add one', async (t) => {
-  const {deps, auditor, papers, engagementId} = await fieldwork(t)
+  const {deps, auditor, papers, engagementId} = await workingPaperOffice(t)
   const {officialId} = auditor.caller.actor
   await deps.db
     .updateTable('engagementMember')
@@ -164,13 +164,13 @@ test('an auditor who is not on the team can read working papers, and is shown wh
     .where('engagementId', '=', engagementId)
     .execute()
   t.is((await auditor.client.get(papers)).status, 200)
-  const refused = await auditor.client.post(papers, {...written, reference: 'A-1'})
+  const refused = await auditor.client.post(papers, {...workingPaperInput, reference: 'A-1'})
   t.is(refused.status, 403)
   t.regex(refused.text, /ไม่ได้อยู่ในคณะผู้ตรวจสอบ/)
 })
 
 test('review sign-off is blocked until the preparer answers a review note and the reviewer clears it', async (t) => {
-  const {auditor, chief, paper, sign, review, read} = await fieldwork(t)
+  const {auditor, chief, paper, sign, review, read} = await workingPaperOffice(t)
   const path = await paper()
   await sign(auditor, path)
   t.is((await auditor.client.post(`${path}/notes`, {note: 'ถามตัวเอง'})).status, 403, 'not by the preparer')
@@ -188,28 +188,28 @@ test('review sign-off is blocked until the preparer answers a review note and th
 })
 
 test('an auditor who edited a working paper cannot review it, but a peer reviewer can', async (t) => {
-  const {deps, auditor, chief, engagementId, paper, sign, review, read} = await fieldwork(t)
+  const {deps, auditor, chief, engagementId, paper, sign, review, read} = await workingPaperOffice(t)
   const path = await paper()
   const {version} = await read(chief, path)
-  await chief.client.post(`${path}/edit`, {...written, reference: 'A-1', result: 'แก้คำ', version: String(version)})
+  await chief.client.post(`${path}/edit`, {...workingPaperInput, reference: 'A-1', result: 'แก้คำ', version: String(version)})
   await sign(auditor, path)
   t.is((await review(chief, path)).status, 403)
-  const outsider = await peer(deps, engagementId, chief.client)
+  const outsider = await createExternalPeer(deps, engagementId, chief.client)
   t.is((await review(auditor, path)).status, 403, 'no second look while a peer can review')
   t.is((await review(outsider, path)).status, 303)
   t.is((await read(chief, path)).signatures[0].way, 'สอบทานโดยผู้ตรวจสอบจากภายนอก')
 })
 
 test('a peer reviewer can read only the assigned engagement and cannot edit its working papers', async (t) => {
-  const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign} = await fieldwork(t)
+  const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign} = await workingPaperOffice(t)
   const path = await paper()
   await sign(auditor, path)
-  const outsider = await peer(deps, engagementId, chief.client)
+  const outsider = await createExternalPeer(deps, engagementId, chief.client)
   t.is((await outsider.client.get(papers)).status, 200)
   t.is((await outsider.client.get(path)).status, 200)
-  t.is((await outsider.client.post(papers, {...written, reference: 'A-5'})).status, 403)
-  t.is((await outsider.client.post(`${path}/edit`, {...written, reference: 'A-1', version: '2'})).status, 403)
-  const other = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  t.is((await outsider.client.post(papers, {...workingPaperInput, reference: 'A-5'})).status, 403)
+  t.is((await outsider.client.post(`${path}/edit`, {...workingPaperInput, reference: 'A-1', version: '2'})).status, 403)
+  const other = await createEngagementInState(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   t.is((await outsider.client.get(`/audit/engagements/${other}/papers`)).status, 404)
   const crossed = `/audit/engagements/${other}/papers/${path.split('/').at(-1)}`
   t.is((await outsider.client.get(crossed)).status, 404)
@@ -217,7 +217,7 @@ test('a peer reviewer can read only the assigned engagement and cannot edit its 
 })
 
 test('working papers are hidden from roles outside the audit unit, including the auditee', async (t) => {
-  const {auditor, staff, id, papers, paper} = await fieldwork(t)
+  const {auditor, staff, id, papers, paper} = await workingPaperOffice(t)
   const path = await paper()
   const strangers = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}),
@@ -238,12 +238,12 @@ test('working papers are hidden from roles outside the audit unit, including the
   for (const {client} of strangers) {
     for (const where of places)
       for (const {status} of [await client.get(where), await client.getJson(where)]) t.is(status, 404, where)
-    t.is((await client.post(papers, {...written, reference: 'B-1'})).status, 404)
+    t.is((await client.post(papers, {...workingPaperInput, reference: 'B-1'})).status, 404)
   }
 })
 
 test('a sole auditor can self-check with a checklist after the configured waiting period, and the sign-off is labelled as a self-check', async (t) => {
-  const {deps, auditor, chief, paper, sign, review, read} = await fieldwork(t)
+  const {deps, auditor, chief, paper, sign, review, read} = await workingPaperOffice(t)
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', chief.accountId).execute()
   const path = await paper()
   await sign(auditor, path)
@@ -260,7 +260,7 @@ test('a sole auditor can self-check with a checklist after the configured waitin
 })
 
 test('a cross-reference between working papers is shown at both ends and can be removed from either', async (t) => {
-  const {auditor, engagementId, paper, read} = await fieldwork(t)
+  const {auditor, engagementId, paper, read} = await workingPaperOffice(t)
   const first = await paper()
   const second = await paper()
   const idOf = (address: string) => address.split('/').at(-1) ?? ''
@@ -277,7 +277,7 @@ test('a cross-reference between working papers is shown at both ends and can be 
 })
 
 test('working papers are sorted by reference, filtered and paged with a constant number of queries', async (t) => {
-  const {deps, auditor, engagementId, unit, papers, paper, read} = await fieldwork(t)
+  const {deps, auditor, engagementId, unit, papers, paper, read} = await workingPaperOffice(t)
   await paper()
   await read(auditor, papers)
   const queries = countQueries(deps)
@@ -312,7 +312,7 @@ test('working papers are sorted by reference, filtered and paged with a constant
 })
 
 test('a working paper with many notes and cross-references loads in a bounded number of queries', async (t) => {
-  const {deps, auditor, chief, engagementId, paper, read} = await fieldwork(t)
+  const {deps, auditor, chief, engagementId, paper, read} = await workingPaperOffice(t)
   const bare = await paper()
   const full = await paper()
   const idOf = (address: string) => address.split('/').at(-1) ?? ''

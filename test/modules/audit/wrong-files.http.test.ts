@@ -1,9 +1,9 @@
 import test from 'ava'
-import {mistakeLinks, resend} from '../../support/audit/audit-corrections.ts'
-import {fill, scan} from '../../support/audit/audit-paper.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
-import {answer, auditedAgency} from '../../support/audit/follow-up.ts'
-import {written} from '../../support/audit/working-papers.ts'
+import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
+import {submitWithScan, scan} from '../../support/audit/audit-paper.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {findingResponseInput, auditedAgency} from '../../support/audit/follow-up.ts'
+import {workingPaperInput} from '../../support/audit/working-papers.ts'
 
 const files = [{...scan, field: 'files'}]
 
@@ -14,26 +14,26 @@ test('an auditor can delete attachments of a response or progress report, but no
   const form = `${page}/agency-files/removal`
   const fileOf = async (subject: string) =>
     (await deps.db.selectFrom('file').select('id').where('subject', '=', subject).executeTakeFirstOrThrow()).id
-  await fill(contact.client, `/audits/findings/${id}/response`, answer(), files)
+  await submitWithScan(contact.client, `/audits/findings/${id}/response`, findingResponseInput(), files)
   const wrongScans = await fileOf('AgencyAnswer')
-  await resend(t, auditor, form, {wrongScans, version: String((await rowOf(id)).version)}, 422)
-  await send(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
-  await fill(head.client, `/audits/findings/${id}/progress`, {percent: '100', words: 'ครบ'}, files)
-  await resend(t, auditor, `${page}/verification`, {outcome: 'verified', words: 'ครบ'})
+  await resubmitForm(t, auditor, form, {wrongScans, version: String((await rowOf(id)).version)}, 422)
+  await postAccepted(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
+  await submitWithScan(head.client, `/audits/findings/${id}/progress`, {percent: '100', words: 'ครบ'}, files)
+  await resubmitForm(t, auditor, `${page}/verification`, {outcome: 'verified', words: 'ครบ'})
   t.true((await auditor.client.get(page)).text.includes(form))
-  await resend(t, contact, form, {wrongScans}, 404)
-  await resend(t, auditor, form, {wrongScans, reason: ''}, 422)
-  const paper = await send(t, auditor, `${address}/papers`, {...written, reference: 'A-1'})
-  await send(t, auditor, `${paper}/evidence/sent`, {sent: wrongScans})
-  await resend(t, auditor, form, {wrongScans}, 422)
+  await resubmitForm(t, contact, form, {wrongScans}, 404)
+  await resubmitForm(t, auditor, form, {wrongScans, reason: ''}, 422)
+  const paper = await postAccepted(t, auditor, `${address}/papers`, {...workingPaperInput, reference: 'A-1'})
+  await postAccepted(t, auditor, `${paper}/evidence/sent`, {sent: wrongScans})
+  await resubmitForm(t, auditor, form, {wrongScans}, 422)
   const evidence = await deps.db.selectFrom('evidence').select('id').executeTakeFirstOrThrow()
-  await send(t, auditor, `${paper}/evidence/${evidence.id}/removal`)
-  await resend(t, auditor, form, {wrongScans})
+  await postAccepted(t, auditor, `${paper}/evidence/${evidence.id}/removal`)
+  await resubmitForm(t, auditor, form, {wrongScans})
   t.is((await head.client.get(`/files/${wrongScans}`)).status, 404)
   const last = {wrongScans: await fileOf('AgencyFollowUp')}
-  await resend(t, auditor, form, last, 409)
-  await resend(t, auditor, (await mistakeLinks(auditor, page))[0])
-  await resend(t, auditor, form, last)
+  await resubmitForm(t, auditor, form, last, 409)
+  await resubmitForm(t, auditor, (await listWithdrawalLinks(auditor, page))[0])
+  await resubmitForm(t, auditor, form, last)
   const {text} = await auditor.client.get(page)
   t.false(text.includes(form))
   t.regex(text, /ลบไฟล์ที่หน่วยรับตรวจส่งผิด/)
@@ -42,15 +42,15 @@ test('an auditor can delete attachments of a response or progress report, but no
 test('the team can delete a file from a document request and the receipt stays, but a file used as evidence cannot be deleted', async (t) => {
   const {auditor, contact, address, bring} = await auditedAgency(t)
   await bring({notifiedOn: '2026-11-01'})
-  const items = async () => (await read(auditor, `${address}/requests`)).items
-  await resend(t, auditor, `${address}/requests/new`, {what: 'สัญญา\nทะเบียน', dueOn: '1/2/2570'})
+  const items = async () => (await readPageJson(auditor, `${address}/requests`)).items
+  await resubmitForm(t, auditor, `${address}/requests/new`, {what: 'สัญญา\nทะเบียน', dueOn: '1/2/2570'})
   for (const {id} of await items()) await contact.client.upload(`/audits/requests/${id}/delivery`, {}, files)
   const [one, other] = await items()
-  await resend(t, auditor, one.wrongFiles, {wrongScans: other.files[0].id}, 422)
-  await resend(t, contact, one.wrongFiles, {wrongScans: one.files[0].id}, 404)
-  await resend(t, auditor, one.wrongFiles, {wrongScans: one.files[0].id})
+  await resubmitForm(t, auditor, one.wrongFiles, {wrongScans: other.files[0].id}, 422)
+  await resubmitForm(t, contact, one.wrongFiles, {wrongScans: one.files[0].id}, 404)
+  await resubmitForm(t, auditor, one.wrongFiles, {wrongScans: one.files[0].id})
   t.deepEqual(await items(), [{...one, files: [], wrongFiles: null}, other])
-  const paper = await send(t, auditor, `${address}/papers`, {...written, reference: 'A-1'})
-  await send(t, auditor, `${paper}/evidence/sent`, {sent: other.files[0].id})
-  t.regex(await resend(t, auditor, other.wrongFiles, {wrongScans: other.files[0].id}, 422), /ใช้เป็นหลักฐาน/)
+  const paper = await postAccepted(t, auditor, `${address}/papers`, {...workingPaperInput, reference: 'A-1'})
+  await postAccepted(t, auditor, `${paper}/evidence/sent`, {sent: other.files[0].id})
+  t.regex(await resubmitForm(t, auditor, other.wrongFiles, {wrongScans: other.files[0].id}, 422), /ใช้เป็นหลักฐาน/)
 })

@@ -1,16 +1,16 @@
 import test from 'ava'
 import type {Deps} from '#core'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
-import {formAt} from '../../duties/linked-form.ts'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
-import {idIn, read, send} from '../../support/audit/audit-plans.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
+import {idFromPath, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
 import {approveCharter, enterPastAssessment, yearlyOffice} from '../../support/audit/yearly-duties.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {ordered} from '../../support/personnel/leaving.ts'
-import {conclude, score} from '../../support/quality/assessments.ts'
-import {assessor, assessors, selected} from '../../support/quality/assessors.ts'
-import {external, externals} from '../../support/quality/quality.ts'
+import {recordAndEnforceOrder} from '../../support/personnel/leaving.ts'
+import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {assessorInput, assessorsUrl, assessorAppointmentInput} from '../../support/quality/assessors.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
 const ethics = 'comptroller-general/code-of-ethics-acknowledged'
 const training = 'internal-auditors/auditor-training-hours'
@@ -19,7 +19,7 @@ const cycle = 'comptroller-general/external-assessment-every-five-years'
 const reason = 'พิมพ์ผิด'
 
 const statesOf = async (deps: Deps, rule: string, subjectId?: string) =>
-  (await checkedResults({deps, ...(subjectId && {subjectId})}, rule, {full: true})).map(({state}) => state)
+  (await checkAndListRuleResults({deps, ...(subjectId && {subjectId})}, rule, {full: true})).map(({state}) => state)
 
 test('an independence confirmation without a year counts for the oldest overdue year, and can be corrected and withdrawn', async (t) => {
   const {deps, chief, owner, unit} = await yearlyOffice(t)
@@ -27,48 +27,48 @@ test('an independence confirmation without a year counts for the oldest overdue 
   setToday(deps, '2028-10-05')
   for (const wrong of [{confirmedOn: '2028-10-06'}, {fiscalYear: '2573'}, {fiscalYear: 'x'}])
     t.is((await owner.post(path, {confirmedOn: '', fiscalYear: '', ...wrong})).status, 422)
-  await send(t, chief, path)
+  await postAccepted(t, chief, path)
   t.deepEqual(await statesOf(deps, independence), ['late', 'open', 'due'])
   t.deepEqual(await htmlProblems((await owner.get('/audit/auditors')).text), [])
-  const [entry] = (await read(chief, '/audit/auditors')).units[0].confirmations
-  await formAt(t, owner, entry.correction).send({confirmedOn: '2028-09-30', fiscalYear: '2571', reason})
+  const [entry] = (await readPageJson(chief, '/audit/auditors')).units[0].confirmations
+  await createLinkedForm(t, owner, entry.correction).send({confirmedOn: '2028-09-30', fiscalYear: '2571', reason})
   t.deepEqual(await statesOf(deps, independence), ['open', 'met', 'due'])
-  await send(t, chief, entry.mistake, {reason})
+  await postAccepted(t, chief, entry.mistake, {reason})
   t.deepEqual(await statesOf(deps, independence), ['open', 'open', 'due'])
 })
 
 test('only the auditor can correct or withdraw their acknowledgement of the code of ethics', async (t) => {
   const {deps, auditor, owner, auditorId, auditorPage} = await yearlyOffice(t)
   setToday(deps, '2027-10-05')
-  await send(t, auditor, `${auditorPage}/acknowledgement`)
+  await postAccepted(t, auditor, `${auditorPage}/acknowledgement`)
   t.deepEqual(await statesOf(deps, ethics, auditorId), ['late', 'due'])
   t.deepEqual(await htmlProblems((await auditor.client.get(auditorPage)).text), [])
-  const [entry] = (await read(auditor, auditorPage)).acknowledgements
+  const [entry] = (await readPageJson(auditor, auditorPage)).acknowledgements
   const corrected = {acknowledgedOn: '2027-09-30', reason}
   for (const path of [entry.correction, entry.mistake]) t.is((await owner.post(path, corrected)).status, 403)
-  await formAt(t, auditor.client, entry.correction).send(corrected)
+  await createLinkedForm(t, auditor.client, entry.correction).send(corrected)
   t.deepEqual(await statesOf(deps, ethics, auditorId), ['met', 'due'])
-  await send(t, auditor, entry.mistake, {reason})
+  await postAccepted(t, auditor, entry.mistake, {reason})
   t.deepEqual(await statesOf(deps, ethics, auditorId), ['open', 'due'])
 })
 
 test('a training record, including one from before the upgrade, counts for the year of its date unless another year is entered', async (t) => {
   const {deps, chief, owner, auditorId, auditorPage} = await yearlyOffice(t)
   setToday(deps, '2027-10-05')
-  await send(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-10-05', hours: '40'})
+  await postAccepted(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-10-05', hours: '40'})
   t.deepEqual(await statesOf(deps, training, auditorId), ['open', 'met'])
   await deps.db.updateTable('auditorTraining').set({fiscalYear: null}).execute()
   t.deepEqual(await statesOf(deps, training, auditorId), ['open', 'met'])
-  await formAt(t, owner, (await read(chief, auditorPage)).trainings[0].correction).send({fiscalYear: '2570', reason})
+  await createLinkedForm(t, owner, (await readPageJson(chief, auditorPage)).trainings[0].correction).send({fiscalYear: '2570', reason})
   t.deepEqual(await statesOf(deps, training, auditorId), ['late', 'due'])
 })
 
 test('an auditor who leaves the unit keeps the breaches of past years and has no further annual duties', async (t) => {
   const {deps, staff, id, auditorId} = await yearlyOffice(t)
   setToday(deps, '2027-10-05')
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   const {client} = await staff('hr-head', 'ฝ่ายบุคคล')
-  await ordered(
+  await recordAndEnforceOrder(
     t,
     deps,
     client,
@@ -86,9 +86,9 @@ test('correcting a review changes its result and the date of the charter’s las
   const rule = 'comptroller-general/charter-reviewed-yearly'
   const charter = await approveCharter(t, office)
   setToday(deps, '2028-10-05')
-  await formAt(t, owner, `${charter}/review`).send({reviewedOn: '2028-10-05', result: 'fit'})
+  await createLinkedForm(t, owner, `${charter}/review`).send({reviewedOn: '2028-10-05', result: 'fit'})
   t.deepEqual(await statesOf(deps, rule), ['met', 'late', 'due'])
-  await formAt(t, owner, (await read(chief, charter)).reviews[0].correction).send({reviewedOn: '2028-09-05', reason})
+  await createLinkedForm(t, owner, (await readPageJson(chief, charter)).reviews[0].correction).send({reviewedOn: '2028-09-05', reason})
   t.deepEqual(await statesOf(deps, rule), ['met', 'met', 'due'])
   t.like(await deps.db.selectFrom('auditCharter').selectAll().execute(), [{reviewedOn: '2028-09-05'}])
 })
@@ -96,13 +96,13 @@ test('correcting a review changes its result and the date of the charter’s las
 test('a self-assessment concluded in the following year does not also satisfy that year’s requirement', async (t) => {
   const {deps, chief, owner} = await yearlyOffice(t)
   const rule = 'internal-auditors/internal-assessment-yearly'
-  const assessment = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
-  await score(t, chief, assessment, '5')
+  const assessment = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
+  await submitAllPracticeScores(t, chief, assessment, '5')
   t.is((await owner.get(`${assessment}/dates`)).status, 409)
   setToday(deps, '2027-10-20')
-  await conclude(t, chief, assessment)
+  await submitAssessmentConclusion(t, chief, assessment)
   t.deepEqual(await statesOf(deps, rule), ['late', 'due'])
-  await formAt(t, owner, `${assessment}/dates`).send({completedOn: '2027-09-20', reason})
+  await createLinkedForm(t, owner, `${assessment}/dates`).send({completedOn: '2027-09-20', reason})
   t.deepEqual(await statesOf(deps, rule), ['met', 'due'])
 })
 
@@ -117,17 +117,17 @@ test('an external assessment that was 82 days late stays late, even before the r
 
 test('an assessment is checked as of its completion date, even if it is recorded late or an assessor is removed afterwards', async (t) => {
   const {deps, chief, owner} = await yearlyOffice(t)
-  const assessment = await send(t, chief, externals, external({kind: 'comptroller-general'}))
-  const page = await send(t, chief, assessors, assessor())
-  await send(t, chief, `${assessment}/assessors`, selected(idIn(page)))
-  await formAt(t, owner, `${page}/edit`).send({workedUntil: '2026-12-31'})
-  await send(t, chief, `${assessment}/start`)
-  await score(t, chief, assessment, '5')
+  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'comptroller-general'}))
+  const page = await postAccepted(t, chief, assessorsUrl, assessorInput())
+  await postAccepted(t, chief, `${assessment}/assessors`, assessorAppointmentInput(idFromPath(page)))
+  await createLinkedForm(t, owner, `${page}/edit`).send({workedUntil: '2026-12-31'})
+  await postAccepted(t, chief, `${assessment}/start`)
+  await submitAllPracticeScores(t, chief, assessment, '5')
   setToday(deps, '2027-05-15')
-  await formAt(t, owner, `${assessment}/conclusion`).send({verdict: 'ผ่าน', summary: 'ดี', completedOn: '2027-01-15'})
+  await createLinkedForm(t, owner, `${assessment}/conclusion`).send({verdict: 'ผ่าน', summary: 'ดี', completedOn: '2027-01-15'})
   t.deepEqual(await statesOf(deps, 'internal-auditors/improvement-plan-after-assessment'), ['met'])
   const part = await deps.db.selectFrom('assessmentAssessor').select('id').executeTakeFirstOrThrow()
-  await formAt(t, owner, `${assessment}/assessors/${part.id}/end`).send({reason})
+  await createLinkedForm(t, owner, `${assessment}/assessors/${part.id}/end`).send({reason})
   t.deepEqual(await statesOf(deps, 'internal-auditors/assessors-independent-and-qualified'), ['past'])
 })
 
@@ -142,8 +142,8 @@ test('the ethics acknowledgement and independence confirmation forms state when 
 
 test('ethics and training results are not counted for a year before the first check, even if an earlier release found breaches', async (t) => {
   const {deps} = await yearlyOffice(t)
-  await checkAll(deps)
-  await checkAll(deps, {asOf: '2026-09-30'})
+  await runComplianceCheck(deps)
+  await runComplianceCheck(deps, {asOf: '2026-09-30'})
   const countedIn = async (year: number) =>
     (await readOfficeFigures(deps, deps.db, year)).tallies.filter(({ruleId}) => [ethics, training].includes(ruleId))
   t.deepEqual(await countedIn(2569), [])

@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
-import {resolvedMeeting, task, treasury} from '../../support/committee/assignments.ts'
-import {room} from '../../support/committee/meeting-room.ts'
-import {committeeOf, matter, send} from '../../support/committee/meetings.ts'
-import {samples} from '../../support/services/files.ts'
+import {resolvedMeeting, resolutionTaskInput, treasury} from '../../support/committee/assignments.ts'
+import {meetingWithClock} from '../../support/committee/meeting-room.ts'
+import {committeeWithMembers, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const link = 'https://meet.example/j/123?pwd=secret'
 const called = {heldOn: '15/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
 
 test('a meeting can be moved online after the invitation; members see its link, which stays out of documents and history', async (t) => {
-  const {secretary, meeting, members, edit, post, read, end, versionOf} = await room(t, [matter()], 5)
+  const {secretary, meeting, members, edit, post, read, end, versionOf} = await meetingWithClock(t, [agendaItemInput()], 5)
   const path = `${meeting}/correction`
   const sendWith = async (fields: object) =>
     secretary.post(path, {...called, reason: 'น้ำท่วม', version: await versionOf(path), ...fields})
@@ -36,18 +36,18 @@ test('a meeting can be moved online after the invitation; members see its link, 
 })
 
 test('an invitation can be recorded after the meeting with its actual date, and the Today page prompts for it until then', async (t) => {
-  const {deps, secretary, committeeId} = await committeeOf(t)
-  const meeting = await send(t, secretary, '/meetings', {committeeId, ...called})
+  const {deps, secretary, committeeId} = await committeeWithMembers(t)
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...called})
   await deps.db.updateTable('meeting').set({heldOn: '2027-01-08'}).execute()
   t.regex((await secretary.get('/')).text, new RegExp(`href="${meeting}/notice"`))
   const notice = {letter: 'มห 0017/ว 12', announcedBefore: 'yes', version: '1'}
   t.is((await secretary.post(`${meeting}/notice`, {...notice, sentOn: '9/1/2570'})).status, 422)
-  await send(t, secretary, `${meeting}/notice`, {...notice, sentOn: '4/1/2570'})
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, {...notice, sentOn: '4/1/2570'})
   t.regex((await secretary.get('/')).text, new RegExp(`href="${meeting}/proceedings"`))
 })
 
 test('printed minutes say that they are a draft until a meeting confirms them', async (t) => {
-  const {deps, secretary, meeting, post, end} = await room(t)
+  const {deps, secretary, meeting, post, end} = await meetingWithClock(t)
   await post(`${meeting}/opening`)
   await end()
   const printed = async () => (await secretary.get(`${meeting}/minutes/print`)).text
@@ -58,13 +58,13 @@ test('printed minutes say that they are a draft until a meeting confirms them', 
 })
 
 test('a noted item can have a task, which appears in the minutes and the next agenda, but a deferred item cannot', async (t) => {
-  const {secretary, meeting, items, committeeId, post, read, end, minutes} = await room(t, [matter(), matter()])
+  const {secretary, meeting, items, committeeId, post, read, end, minutes} = await meetingWithClock(t, [agendaItemInput(), agendaItemInput()])
   await post(`${meeting}/opening`)
   await post(`${items[0]}/closing`, {as: 'noted'})
   await post(`${items[1]}/closing`, {as: 'deferred'})
   await end()
-  t.is((await secretary.post(`${items[1]}/tasks`, task)).status, 404)
-  await post((await read(items[0] ?? '')).task, task)
+  t.is((await secretary.post(`${items[1]}/tasks`, resolutionTaskInput)).status, 404)
+  await post((await read(items[0] ?? '')).task, resolutionTaskInput)
   const [noting, given, ...more] = (await minutes()).parts[3].items[0].resolution
   t.deepEqual([noting, more], ['ที่ประชุมรับทราบ', []])
   t.regex(given, /^มอบหมาย สำนักงานคลัง.*สำรวจครุภัณฑ์/)
@@ -76,8 +76,8 @@ test('a member recused from a follow-up item can read the resolution, but cannot
   const {deps, secretary, head, members, item, give, plan, followUps} = await resolvedMeeting(t)
   const path = await give()
   const [followUp] = await followUps(await plan())
-  await send(t, head, `${path}/answer`, {state: 'done', outcome: 'พบของหายสามรายการ', version: '1'})
-  await send(t, secretary, `${followUp?.path}/recusals`, {
+  await postAcceptedForm(t, head, `${path}/answer`, {state: 'done', outcome: 'พบของหายสามรายการ', version: '1'})
+  await postAcceptedForm(t, secretary, `${followUp?.path}/recusals`, {
     memberId: members[2]?.id ?? '',
     way: 'declared',
     ground: 'kin',
@@ -104,19 +104,19 @@ async function followedLetter(t: ExecutionContext) {
   const office = await resolvedMeeting(t, {}, 'good-governance')
   const {secretary, members, committeeId, treasuryId, plan, followUps} = office
   const chosen = {fiscalYear: '2570', name: 'ถนนสายหลัก', agency: treasury}
-  const project = await send(t, secretary, `/committees/${committeeId}/oversight`, chosen)
+  const project = await postAcceptedForm(t, secretary, `/committees/${committeeId}/oversight`, chosen)
   const letter = {addressee: 'agency', ownerUnitId: treasuryId, letter: 'มห 1/1', sentOn: '5/1/2570', text: 'ให้ติดป้าย'}
-  await send(t, secretary, `${project}/advice`, letter)
+  await postAcceptedForm(t, secretary, `${project}/advice`, letter)
   const {id, href: path} = (await secretary.getJson(project)).json().letters[0]
   const next = await plan('15/1/2570')
   const followUp = (await followUps(next))[0]?.path ?? ''
-  await send(t, secretary, `${followUp}/recusals`, {memberId: members[2]?.id ?? '', way: 'declared', ground: 'kin'})
+  await postAcceptedForm(t, secretary, `${followUp}/recusals`, {memberId: members[2]?.id ?? '', way: 'declared', ground: 'kin'})
   return {...office, project, path, next, followUp, answerForm: `${project}/letters/${id}/answer`}
 }
 
 test('a member recused from the follow-up of an oversight letter can read the letter, but cannot see its answer on any page', async (t) => {
   const {deps, secretary, head, members, committeeId, project, path} = await followedLetter(t)
-  const scan = {field: 'files', name: 'ป้ายหาย.pdf', bytes: samples.pdf}
+  const scan = {field: 'files', name: 'ป้ายหาย.pdf', bytes: sampleFileBytes.pdf}
   t.is((await head.upload(`${path}/answer`, {answer: 'ป้ายหายไป', version: '1'}, scan)).status, 303)
   const events = deps.db.selectFrom('event').select('id')
   const event = await events.where('type', '=', 'committee.oversight.answered').executeTakeFirstOrThrow()
@@ -134,11 +134,11 @@ test('a member recused from the follow-up of an oversight letter can read the le
 
 test('a secretary who is a party to a letter’s follow-up item cannot open the letter’s answer forms', async (t) => {
   const {deps, secretary, followUp, answerForm} = await followedLetter(t)
-  await send(t, secretary, answerForm, {answeredOn: '14/1/2570', answer: 'ป้ายหายไป', version: '1'})
+  await postAcceptedForm(t, secretary, answerForm, {answeredOn: '14/1/2570', answer: 'ป้ายหายไป', version: '1'})
   t.is((await secretary.get(answerForm)).status, 200)
   const {version} = (await secretary.getJson(`${followUp}/edit`)).json().form
   await secretary.post(`${followUp}/edit`, {
-    ...matter({part: '3', kind: '', parties: 'เลขา ถนัดจด'}),
+    ...agendaItemInput({part: '3', kind: '', parties: 'เลขา ถนัดจด'}),
     version: String(version),
   })
   t.is((await deps.db.selectFrom('keeperRecusal').select('id').execute()).length, 1)
@@ -148,14 +148,14 @@ test('a secretary who is a party to a letter’s follow-up item cannot open the 
 test('a recusal from one follow-up passes to the next follow-up of the same letter', async (t) => {
   const {secretary, members, next, followUp, plan, followUps} = await followedLetter(t)
   const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', announcedBefore: 'yes', version: '1'}
-  await send(t, secretary, `${next}/notice`, notice)
-  for (const {id} of members) await send(t, secretary, `${next}/arrivals`, {memberId: id})
-  await send(t, secretary, `${next}/opening`)
-  await send(t, secretary, `${followUp}/opening`)
-  await send(t, secretary, `${followUp}/closing`, {as: 'noted'})
-  await send(t, secretary, `${next}/ending`)
+  await postAcceptedForm(t, secretary, `${next}/notice`, notice)
+  for (const {id} of members) await postAcceptedForm(t, secretary, `${next}/arrivals`, {memberId: id})
+  await postAcceptedForm(t, secretary, `${next}/opening`)
+  await postAcceptedForm(t, secretary, `${followUp}/opening`)
+  await postAcceptedForm(t, secretary, `${followUp}/closing`, {as: 'noted'})
+  await postAcceptedForm(t, secretary, `${next}/ending`)
   const later = await plan()
-  await send(t, secretary, `${later}/notice`, {...notice, letter: 'มห 0017/ว 14'})
+  await postAcceptedForm(t, secretary, `${later}/notice`, {...notice, letter: 'มห 0017/ว 14'})
   const again = (await followUps(later))[0]?.path ?? ''
   t.is((await members[3]?.client.get(again))?.status, 200)
   t.is((await members[2]?.client.get(again))?.status, 404)

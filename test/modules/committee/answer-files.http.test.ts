@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
-import {deleteFiles, fileName, filesOfRecord} from '#services/files'
-import {planJob, runJobs} from '#services/jobs'
-import {correctionOf, resolvedMeeting, task, treasury} from '../../support/committee/assignments.ts'
-import {send} from '../../support/committee/meetings.ts'
-import {samples} from '../../support/services/files.ts'
+import {deleteFiles, readFileName, filesOfRecord} from '#services/files'
+import {scheduleJob, runJobs} from '#services/jobs'
+import {toTaskCorrectionPath, resolvedMeeting, resolutionTaskInput, treasury} from '../../support/committee/assignments.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', announcedBefore: 'yes', version: '1'}
 const pdf = (name: string, field = 'files') => ({
   field,
   name,
-  bytes: Buffer.concat([samples.pdf, Buffer.from(`%${name}`)]),
+  bytes: Buffer.concat([sampleFileBytes.pdf, Buffer.from(`%${name}`)]),
 })
 
 /**
@@ -25,10 +25,10 @@ async function answered(t: ExecutionContext, more = {}) {
   }
   await answer('a.pdf', '1')
   const next = await plan('15/1/2570')
-  await send(t, secretary, `${next}/notice`, notice)
+  await postAcceptedForm(t, secretary, `${next}/notice`, notice)
   const files = async (meeting = next) => filesOfRecord(deps.db, 'AgendaItem', (await followUps(meeting))[0]?.id ?? '')
   const names = async (meeting = next) =>
-    (await files(meeting)).map((file) => fileName(deps, file).replace(treasury, 'คลัง'))
+    (await files(meeting)).map((file) => readFileName(deps, file).replace(treasury, 'คลัง'))
   return {...office, path, next, answer, files, names}
 }
 
@@ -39,23 +39,23 @@ test('a follow-up item’s enclosures are updated when the answer is corrected, 
   t.deepEqual(await names(), ['คลัง - b.pdf'])
   const changes = await deps.db.selectFrom('agendaChange').select('kind').orderBy('id').execute()
   t.deepEqual(changes, [{kind: 'paperWithdrawn'}, {kind: 'papers'}])
-  await send(t, secretary, correctionOf(path), {...task, reopen: 'yes', reason: 'ผิดเรื่อง', version: '3'})
+  await postAcceptedForm(t, secretary, toTaskCorrectionPath(path), {...resolutionTaskInput, reopen: 'yes', reason: 'ผิดเรื่อง', version: '3'})
   t.deepEqual(await names(), [])
   const done = {doneOn: '15/1/2570', outcome: 'เสร็จ', version: '4'}
   await secretary.upload(path.replace('/assignments', '/resolutions'), done, pdf('scan.pdf', 'scans'))
   t.true((await names()).includes('คลัง - scan.pdf'))
-  await send(t, secretary, correctionOf(path), {...task, remove: 'yes', reason: 'บันทึกผิด', version: '5'})
+  await postAcceptedForm(t, secretary, toTaskCorrectionPath(path), {...resolutionTaskInput, remove: 'yes', reason: 'บันทึกผิด', version: '5'})
   t.deepEqual(await names(), [])
 })
 
 test('a deferred follow-up has each file once, without the one that the secretary withdrew', async (t) => {
   const {secretary, members, next, plan, followUps, answer, files, names} = await answered(t)
-  await send(t, secretary, `${(await followUps(next))[0]?.path}/papers/${(await files())[0]?.id}/removal`)
+  await postAcceptedForm(t, secretary, `${(await followUps(next))[0]?.path}/papers/${(await files())[0]?.id}/removal`)
   await answer('b.pdf', '2')
-  for (const {id} of members) await send(t, secretary, `${next}/arrivals`, {memberId: id})
-  await send(t, secretary, `${next}/opening`)
+  for (const {id} of members) await postAcceptedForm(t, secretary, `${next}/arrivals`, {memberId: id})
+  await postAcceptedForm(t, secretary, `${next}/opening`)
   await answer('c.pdf', '3')
-  await send(t, secretary, `${next}/ending`)
+  await postAcceptedForm(t, secretary, `${next}/ending`)
   t.deepEqual(await names(await plan()), ['คลัง - b.pdf', 'คลัง - c.pdf'])
   t.deepEqual(await names(), ['คลัง - b.pdf'], 'a meeting keeps what it had when it began')
 })
@@ -78,7 +78,7 @@ test('the upgrade job copies attachments of existing answers to their follow-up 
   const [copy] = await files()
   await deps.db.transaction().execute((db) => deleteFiles(db, [copy?.id ?? '']))
   await deps.db.deleteFrom('answerCopy').execute()
-  await planJob(deps.db, {kind: 'committee.upgrade-papers'})
+  await scheduleJob(deps.db, {kind: 'committee.upgrade-papers'})
   await runJobs(deps)
   t.deepEqual(await names(), ['คลัง - a.pdf'])
 })

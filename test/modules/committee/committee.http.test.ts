@@ -2,17 +2,17 @@ import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {type Client, serve, testDeps} from '../../support/app.ts'
-import {committeeIn, memberOf} from '../../support/committee/committees.ts'
+import {insertTestCommittee, insertTestMember} from '../../support/committee/committees.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {countQueries} from '../../support/queries.ts'
-import {retype} from '../../support/retype.ts'
+import {submitWithReason} from '../../support/retype.ts'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
   const client = await serve(t, deps)
   const someone = (more: Parameters<typeof person>[1]) => person(deps, {unitId: id('จังหวัดมุกดาหาร'), ...more})
@@ -43,10 +43,10 @@ test('a secretary establishes a committee and appoints an official, the governor
   const from = {fromDay: '1 พ.ค. 2567', toDay: '', letter: '', replacesId: ''}
   const name = (fields: Record<string, string | string[]>) => secretary.post(`${path}/members`, {...from, ...fields})
   t.is((await name({way: 'post', capacity: 'chair', positionId: 'governor'})).status, 303)
-  const officialId = await officialIn(deps, unitId, {firstName: 'สมหญิง', positionTitle: 'หัวหน้ากลุ่มงาน'})
+  const officialId = await insertTestOfficial(deps, unitId, {firstName: 'สมหญิง', positionTitle: 'หัวหน้ากลุ่มงาน'})
   const found = await secretary.get(`${path}/members/new?way=official&capacity=elected&q=สมหญิง`)
   t.regex(found.text, /นายสมหญิง ใจดี · หัวหน้ากลุ่มงาน/)
-  const renamed = await officialIn(deps, unitId, {firstName: 'มาลัย'})
+  const renamed = await insertTestOfficial(deps, unitId, {firstName: 'มาลัย'})
   await deps.db.updateTable('official').set({searchText: 'มาลัยใจดี นามเดิม'}).where('id', '=', renamed).execute()
   const former = await secretary.get(`${path}/members/new?way=official&capacity=elected&q=นามเดิม`)
   t.notRegex(former.text, /นายมาลัย/, 'whom he seats he knows by the name of today')
@@ -84,7 +84,7 @@ test('a secretary establishes a committee and appoints an official, the governor
 
 test('all errors in a new member form are shown at once at their fields, and the input is kept', async (t) => {
   const {deps, unitId, secretary} = await office(t)
-  const path = `/committees/${await committeeIn(deps, unitId)}`
+  const path = `/committees/${await insertTestCommittee(deps, unitId)}`
   const sent = await secretary.post(`${path}/members`, {
     way: 'person',
     capacity: 'expert',
@@ -107,9 +107,9 @@ test('all errors in a new member form are shown at once at their fields, and the
 
 test('a mid-term replacement serves the rest of the term, and the predecessor is listed as a former member', async (t) => {
   const {deps, unitId, secretary} = await office(t)
-  const committee = await committeeIn(deps, unitId)
+  const committee = await insertTestCommittee(deps, unitId)
   const path = `/committees/${committee}`
-  const before = await memberOf(deps, committee, {
+  const before = await insertTestMember(deps, committee, {
     capacity: 'elected',
     name: 'นายเดิม ก่อนหน้า',
     ministry: 'กระทรวงมหาดไทย',
@@ -146,8 +146,8 @@ test('a mid-term replacement serves the rest of the term, and the predecessor is
 
 test('renewing a term creates a new seat, and a duplicate renewal gets a conflict', async (t) => {
   const {deps, unitId, secretary} = await office(t)
-  const committee = await committeeIn(deps, unitId)
-  const seat = await memberOf(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 0})
+  const committee = await insertTestCommittee(deps, unitId)
+  const seat = await insertTestMember(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 0})
   const path = `/committees/${committee}`
   const renewal = {fromDay: '1 พ.ค. 2570', toDay: '', letter: 'คำสั่งที่ 7/2570', version: '1'}
   t.is((await secretary.post(`${path}/members/${seat}/renewal`, renewal)).status, 303)
@@ -158,8 +158,8 @@ test('renewing a term creates a new seat, and a duplicate renewal gets a conflic
 
 test('a member can read only their own committee, and only until their seat ends', async (t) => {
   const {deps, unitId, secretary, client, someone} = await office(t)
-  const own = await committeeIn(deps, unitId)
-  const other = await committeeIn(deps, unitId, {name: 'คณะอื่น', kind: 'ethics'})
+  const own = await insertTestCommittee(deps, unitId)
+  const other = await insertTestCommittee(deps, unitId, {name: 'คณะอื่น', kind: 'ethics'})
   const member = await someone({name: 'นายกรรมการ ภายนอก'})
   const reader = client.as(member.cookie)
   const named = await secretary.post(`/committees/${own}/members`, {
@@ -183,14 +183,14 @@ test('a member can read only their own committee, and only until their seat ends
 
 test('the nightly job gives a new governor access to the committee that the governor chairs', async (t) => {
   const {deps, unitId, someone, client} = await office(t)
-  const committee = await committeeIn(deps, unitId)
-  await memberOf(deps, committee, {capacity: 'chair', office: 'governor', toDay: null})
+  const committee = await insertTestCommittee(deps, unitId)
+  await insertTestMember(deps, committee, {capacity: 'chair', office: 'governor', toDay: null})
   const governor = await someone({roles: ['governor']})
-  const {followSeats} = await import('#modules/committee/committee/member-access.actions.ts')
+  const {syncAllSeatAccess} = await import('#modules/committee/committee/member-access.actions.ts')
   const {consoleCaller} = await import('../../support/console.ts')
   const job = {caller: await consoleCaller(deps), signal: new AbortController().signal}
-  t.deepEqual(await followSeats(deps, job as never), {changed: 1})
-  t.deepEqual(await followSeats(deps, job as never), {changed: 0})
+  t.deepEqual(await syncAllSeatAccess(deps, job as never), {changed: 1})
+  t.deepEqual(await syncAllSeatAccess(deps, job as never), {changed: 0})
   const grants = await deps.db.selectFrom('roleGrant').select('accountId').where('scopeId', '=', committee).execute()
   t.deepEqual(grants, [{accountId: governor.accountId}])
   t.is((await client.as(governor.cookie).get(`/committees/${committee}`)).status, 200)
@@ -198,7 +198,7 @@ test('the nightly job gives a new governor access to the committee that the gove
 
 test('a closed committee is listed separately and accepts no new members', async (t) => {
   const {deps, unitId, secretary} = await office(t)
-  const committee = await committeeIn(deps, unitId)
+  const committee = await insertTestCommittee(deps, unitId)
   const path = `/committees/${committee}`
   const early = await secretary.post(`${path}/closure`, {closedOn: '1 ก.พ. 2570', reason: 'หมดภารกิจ', version: '1'})
   t.is(early.status, 422)
@@ -215,21 +215,21 @@ test('a closed committee is listed separately and accepts no new members', async
 
 test('every committee page and form is valid HTML in both languages, for every type of member', async (t) => {
   const {deps, id, unitId, secretary} = await office(t)
-  const committee = await committeeIn(deps, unitId)
-  const officialId = await officialIn(deps, unitId)
+  const committee = await insertTestCommittee(deps, unitId)
+  const officialId = await insertTestOfficial(deps, unitId)
   const seats = [
-    await memberOf(deps, committee, {capacity: 'chair', office: 'governor', toDay: null}),
-    await memberOf(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 1}),
-    await memberOf(deps, committee, {capacity: 'elected', officialId, ministry: 'กระทรวงการคลัง'}),
-    await memberOf(deps, committee, {
+    await insertTestMember(deps, committee, {capacity: 'chair', office: 'governor', toDay: null}),
+    await insertTestMember(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 1}),
+    await insertTestMember(deps, committee, {capacity: 'elected', officialId, ministry: 'กระทรวงการคลัง'}),
+    await insertTestMember(deps, committee, {
       capacity: 'elected',
       name: 'นายเก่า',
       endedOn: '2026-12-01',
       endedReason: 'ลาออก',
     }),
-    await memberOf(deps, committee, {capacity: 'elected', name: 'นายใหม่', fromDay: '2027-02-01'}),
+    await insertTestMember(deps, committee, {capacity: 'elected', name: 'นายใหม่', fromDay: '2027-02-01'}),
   ]
-  const council = await committeeIn(deps, id('จังหวัดมุกดาหาร'), {kind: 'good-governance'})
+  const council = await insertTestCommittee(deps, id('จังหวัดมุกดาหาร'), {kind: 'good-governance'})
   const path = `/committees/${committee}`
   const pages = [
     '/committees',
@@ -259,8 +259,8 @@ test('every committee page and form is valid HTML in both languages, for every t
 
 test('the form that corrects a member is prefilled with the current values and saves the changes', async (t) => {
   const {deps, unitId, secretary} = await office(t)
-  const committee = await committeeIn(deps, unitId)
-  const expert = await memberOf(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 1})
+  const committee = await insertTestCommittee(deps, unitId)
+  const expert = await insertTestMember(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 1})
   const form = `/committees/${committee}/members/${expert}/change`
   t.regex((await secretary.get(form)).text, /value="1\/5\/2567"/)
   const input = {name: 'นางสาวจันทร์ ดีงาม', post: 'ทนายความ', accountName: '', letter: '', version: '1'}
@@ -276,9 +276,9 @@ test('the committee list runs as many queries for many committees as for few', a
   const {deps, unitId, secretary} = await office(t)
   const add = async (count: number) => {
     for (let at = 0; at < count; at++) {
-      const committee = await committeeIn(deps, unitId, {name: `คณะที่ ${at}`})
-      await memberOf(deps, committee, {officialId: await officialIn(deps, unitId)})
-      await memberOf(deps, committee, {capacity: 'chair', office: 'governor', toDay: null})
+      const committee = await insertTestCommittee(deps, unitId, {name: `คณะที่ ${at}`})
+      await insertTestMember(deps, committee, {officialId: await insertTestOfficial(deps, unitId)})
+      await insertTestMember(deps, committee, {capacity: 'chair', office: 'governor', toDay: null})
     }
   }
   const queries = countQueries(deps)
@@ -296,7 +296,7 @@ test('the committee list runs as many queries for many committees as for few', a
 
 test('the secretary renames a committee', async (t) => {
   const {deps, unitId, secretary} = await office(t)
-  const path = `/committees/${await committeeIn(deps, unitId)}`
-  t.is(await retype(secretary, `${path}/change`, {name: 'คณะทำงานชุดใหม่'}), 303)
+  const path = `/committees/${await insertTestCommittee(deps, unitId)}`
+  t.is(await submitWithReason(secretary, `${path}/change`, {name: 'คณะทำงานชุดใหม่'}), 303)
   t.is((await secretary.getJson(path)).json().title, 'คณะทำงานชุดใหม่')
 })

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {movedInto} from '#modules/committee/correction/correction.ts'
-import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
+import {rescaleMeetingTime} from '#modules/committee/correction/correction.ts'
+import {meetingCalledForToday, agendaItemInput, extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
@@ -10,17 +10,17 @@ const text = (html: string) =>
   (/<main[\s\S]*<\/main>/.exec(html)?.[0] ?? '').replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
 
 test('a meeting’s record can be corrected with a reason, even after the minutes are sent, until they are confirmed', async (t) => {
-  const {deps, secretary, members, meeting, items} = await heldMeeting(t, {there: 5, items: [matter()]})
+  const {deps, secretary, members, meeting, items} = await meetingCalledForToday(t, {there: 5, items: [agendaItemInput()]})
   const [item = ''] = items
   const record = `${meeting}/record`
   t.is((await secretary.get(record)).status, 409, 'it is not over')
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
   const vote = {way: 'show', for: '3', against: '2', text: 'เห็นชอบให้ย้าย'}
-  await send(t, secretary, `${item}/resolution`, vote)
-  await send(t, secretary, `${meeting}/ending`)
-  await send(t, secretary, `${meeting}/minutes`)
-  await send(t, secretary, `${meeting}/minutes/sending`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, vote)
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
 
   const came = members.filter((_, at) => at !== 1).map(({id}) => id)
   const {version: seen} = await deps.db
@@ -32,11 +32,11 @@ test('a meeting’s record can be corrected with a reason, even after the minute
   const form = await secretary.get(record)
   t.deepEqual(await htmlProblems(form.text), [])
   t.regex(
-    problemsIn((await secretary.post(record, {...real, came, ended: '07:00'})).text),
+    extractErrorText((await secretary.post(record, {...real, came, ended: '07:00'})).text),
     /เวลาเลิกประชุมต้องอยู่หลังเวลาเริ่มประชุม/,
   )
-  t.regex(problemsIn((await secretary.post(record, {...real, came: came.slice(0, 1)})).text), /องค์ประชุม/)
-  t.regex(problemsIn((await secretary.post(record, {...real, came, reason: ''})).text), /เหตุผล/)
+  t.regex(extractErrorText((await secretary.post(record, {...real, came: came.slice(0, 1)})).text), /องค์ประชุม/)
+  t.regex(extractErrorText((await secretary.post(record, {...real, came, reason: ''})).text), /เหตุผล/)
   t.is((await secretary.post(record, {...real, came})).status, 303)
   t.is(
     (await secretary.post(record, {...real, came, opened: '08:00'})).status,
@@ -56,11 +56,11 @@ test('a meeting’s record can be corrected with a reason, even after the minute
     .executeTakeFirstOrThrow()
   const counted = {way: 'show', for: '2', against: '3', text: 'เห็นชอบให้ย้าย', version: String(version)}
   t.deepEqual(await htmlProblems((await secretary.get(correction)).text), [])
-  t.regex(problemsIn((await secretary.post(correction, {...counted, for: '9', reason: 'นับผิด'})).text), /คะแนน|เสียง/)
-  await send(t, secretary, correction, {...counted, reason: 'นับผิด'})
+  t.regex(extractErrorText((await secretary.post(correction, {...counted, for: '9', reason: 'นับผิด'})).text), /คะแนน|เสียง/)
+  await postAcceptedForm(t, secretary, correction, {...counted, reason: 'นับผิด'})
   t.regex(text((await secretary.get(`${meeting}/minutes/print`)).text), /ไม่เห็นชอบ/)
 
-  const next = await send(t, secretary, '/meetings', {
+  const next = await postAcceptedForm(t, secretary, '/meetings', {
     committeeId: (await deps.db.selectFrom('committee').select('id').executeTakeFirstOrThrow()).id,
     ...{heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้องเดิม'},
   })
@@ -75,7 +75,7 @@ test('a meeting’s record can be corrected with a reason, even after the minute
   const seal = async () =>
     /mukda-seal \d+( [\da-f]{8}){8}/.exec((await secretary.get(`${meeting}/minutes/print?digits=thai`)).text)?.[0]
   t.falsy(await seal())
-  await send(t, secretary, `${meeting}/minutes/confirmation`, confirmed)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes/confirmation`, confirmed)
   const sealed = await seal()
   t.truthy(sealed)
   await person(deps, {roles: ['administrator']})
@@ -92,7 +92,7 @@ quick(test)('correcting a meeting’s start and end times keeps its events in or
   })
   fc.assert(
     fc.property(fc.array(at), span, span, (moments, was, is) => {
-      const moved = moments.toSorted().map((each) => movedInto(each, was, is))
+      const moved = moments.toSorted().map((each) => rescaleMeetingTime(each, was, is))
       t.deepEqual(moved, moved.toSorted())
       t.true(moved.every((each) => each >= is.from && each <= is.to))
     }),

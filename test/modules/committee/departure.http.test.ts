@@ -1,27 +1,27 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
-import {isOnToday, resolvedMeeting} from '../../support/committee/assignments.ts'
-import {memberOf} from '../../support/committee/committees.ts'
-import {clientOf, person} from '../../support/people.ts'
-import {doJobs} from '../../support/performance/appraisals.ts'
-import {departures, holder} from '../../support/personnel/departures.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {isLinkedFromToday, resolvedMeeting} from '../../support/committee/assignments.ts'
+import {insertTestMember} from '../../support/committee/committees.ts'
+import {clientForAccountId, person} from '../../support/people.ts'
+import {runJobsOrFail} from '../../support/performance/appraisals.ts'
+import {setUpDepartures, responsibilityHolder} from '../../support/personnel/departures.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 async function officeWithLeaver(t: ExecutionContext, item: Record<string, string> = {}) {
   const office = await resolvedMeeting(t, item)
   const {deps, treasuryId, unitId, committeeId, secretary} = office
-  const officialId = await officialIn(deps, treasuryId, {firstName: 'เกษม'})
+  const officialId = await insertTestOfficial(deps, treasuryId, {firstName: 'เกษม'})
   const {accountId} = await person(deps, {officialId})
   const path = `/committees/${committeeId}`
   return {
     ...office,
-    ...(await departures(t, office, office.nobody)),
+    ...(await setUpDepartures(t, office, office.nobody)),
     path,
     from: {officialId, accountId, name: 'นายเกษม ใจดี'},
-    to: holder(await officialIn(deps, treasuryId, {firstName: 'สืบ'}), 'นายสืบ ใจดี'),
+    to: responsibilityHolder(await insertTestOfficial(deps, treasuryId, {firstName: 'สืบ'}), 'นายสืบ ใจดี'),
     keeper: (await person(deps, {roles: ['committee-secretary'], unitId})).accountId,
-    seat: (capacity: string) => memberOf(deps, committeeId, {capacity, officialId, name: 'นายเกษม ใจดี', toDay: null}),
-    opens: async (href: string) => (await (await clientOf(deps, office.nobody, accountId)).get(href)).status,
+    seat: (capacity: string) => insertTestMember(deps, committeeId, {capacity, officialId, name: 'นายเกษม ใจดี', toDay: null}),
+    opens: async (href: string) => (await (await clientForAccountId(deps, office.nobody, accountId)).get(href)).status,
     members: async (query = '') => JSON.stringify((await secretary.getJson(path + query)).json().members),
   }
 }
@@ -32,7 +32,7 @@ test('a member who leaves the service loses their seat and access, and regains t
   await night()
   t.is(await opens(path), 200)
   await leave(from.officialId, '10/1/2570')
-  await doJobs(t, deps)
+  await runJobsOrFail(t, deps)
   t.notRegex(await members(), /เกษม/)
   t.regex(await members('?on=9/1/2570'), /เกษม/)
   t.is(await opens(path), 404)
@@ -72,7 +72,7 @@ test('a member who was seated again after a return hands over only the later sea
   const {deps, committeeId, from, to, keeper, seat, kind} = await officeWithLeaver(t)
   await seat('secretary')
   const {officialId, name} = from
-  const id = await memberOf(deps, committeeId, {
+  const id = await insertTestMember(deps, committeeId, {
     capacity: 'secretary',
     officialId,
     name,
@@ -100,9 +100,9 @@ test('the secret task of an official who has left returns to the secretary, who 
   const {from, to, keeper, secretary, give, leave, kind, opens} = await officeWithLeaver(t, {secrecy: 'secret'})
   const task = await give({who: from.name})
   const list = '/resolutions/tasks'
-  t.deepEqual([await opens(task), await isOnToday(secretary, list)], [200, false])
+  t.deepEqual([await opens(task), await isLinkedFromToday(secretary, list)], [200, false])
   await leave(from.officialId, '15/1/2570')
-  t.deepEqual([await opens(task), await isOnToday(secretary, list)], [404, true])
+  t.deepEqual([await opens(task), await isLinkedFromToday(secretary, list)], [404, true])
   t.false((await secretary.getJson('/')).text.includes(from.name), 'Today does not quote a secret task')
   t.like((await secretary.getJson(list)).json().items, [{hasOwner: false}])
   const {of, pass} = await kind('committee', 'resolutionTask', keeper)
@@ -116,11 +116,11 @@ test('the committee composition rule does not count a secretary who has left', a
   const {deps, from, path, committeeId, secretary, seat, leave} = await officeWithLeaver(t)
   await deps.db.updateTable('committee').set({kind: 'ocsc-subcommittee'}).execute()
   await deps.db.updateTable('committeeMember').set({endedOn: '2027-01-01'}).execute()
-  await memberOf(deps, committeeId, {capacity: 'chair', office: 'governor'})
+  await insertTestMember(deps, committeeId, {capacity: 'chair', office: 'governor'})
   await seat('secretary')
-  await doJobs(t, deps)
+  await runJobsOrFail(t, deps)
   t.regex((await secretary.get(path)).text, /เลขานุการ 1 คน \(ต้องมี 1 คน/)
   await leave(from.officialId, '10/1/2570')
-  await doJobs(t, deps)
+  await runJobsOrFail(t, deps)
   t.regex((await secretary.get(path)).text, /เลขานุการ 0 คน \(ต้องมี 1 คน/)
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
+import {committeeWithMembers, meetingCalledForToday, agendaItemInput, extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 
 test('an item can only be deferred if the quorum is lost during its discussion', async (t) => {
   const {
@@ -7,16 +7,16 @@ test('an item can only be deferred if the quorum is lost during its discussion',
     secretary,
     members,
     items: [item = ''],
-  } = await heldMeeting(t, {there: 3})
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
-  await send(t, secretary, `${item}/discussion`, {discussion: 'อภิปรายไปแล้ว', version: '2'})
-  await send(t, secretary, `${meeting}/departures`, {memberId: members[2]?.id ?? ''})
+  } = await meetingCalledForToday(t, {there: 3})
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/discussion`, {discussion: 'อภิปรายไปแล้ว', version: '2'})
+  await postAcceptedForm(t, secretary, `${meeting}/departures`, {memberId: members[2]?.id ?? ''})
   t.regex((await secretary.get(`${meeting}/room`)).text, /ไม่ครบองค์ประชุม/)
   const noted = await secretary.post(`${item}/closing`, {as: 'noted'})
   t.is(noted.status, 409)
-  t.regex(problemsIn(noted.text), /ผู้มีสิทธิอยู่ในห้อง 2 คน แต่ต้องมีอย่างน้อย 3 คน/)
-  await send(t, secretary, `${item}/closing`, {as: 'deferred'})
+  t.regex(extractErrorText(noted.text), /ผู้มีสิทธิอยู่ในห้อง 2 คน แต่ต้องมีอย่างน้อย 3 คน/)
+  await postAcceptedForm(t, secretary, `${item}/closing`, {as: 'deferred'})
   t.regex((await secretary.get(`${item}/discussion`)).text, /อภิปรายไปแล้ว/, 'what was said is kept')
 })
 
@@ -26,11 +26,11 @@ test('when a vote is recorded twice at once, one request succeeds and the other 
     meeting,
     secretary,
     items: [item = ''],
-  } = await heldMeeting(t)
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
+  } = await meetingCalledForToday(t)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
   const before = (await secretary.getJson(`${meeting}/room`)).json()
-  t.is(before.current.title, matter().title)
+  t.is(before.current.title, agendaItemInput().title)
   const votes = await Promise.all(
     ['5', '4'].map((count) =>
       secretary.post(`${item}/resolution`, {way: 'show', for: count, against: '1', text: `ได้ ${count} เสียง`}),
@@ -44,28 +44,28 @@ test('when a vote is recorded twice at once, one request succeeds and the other 
 })
 
 test('a member’s arrival is rejected until their substitute has left', async (t) => {
-  const {meeting, secretary, members} = await heldMeeting(t, {kind: 'working-group', items: [], there: 0})
+  const {meeting, secretary, members} = await meetingCalledForToday(t, {kind: 'working-group', items: [], there: 0})
   const memberId = members[1]?.id ?? ''
-  await send(t, secretary, `${meeting}/substitutes`, {memberId, substitute: 'นายแทน ขยัน'})
+  await postAcceptedForm(t, secretary, `${meeting}/substitutes`, {memberId, substitute: 'นายแทน ขยัน'})
   const himself = await secretary.post(`${meeting}/arrivals`, {memberId})
   t.is(himself.status, 409)
-  t.regex(problemsIn(himself.text), /นายแทน ขยัน เข้าประชุมแทน นายวีระ กล้าหาญ โปรดบันทึกว่าผู้แทนออกจากห้องประชุมก่อน/)
-  await send(t, secretary, `${meeting}/departures`, {memberId})
-  await send(t, secretary, `${meeting}/arrivals`, {memberId})
+  t.regex(extractErrorText(himself.text), /นายแทน ขยัน เข้าประชุมแทน นายวีระ กล้าหาญ โปรดบันทึกว่าผู้แทนออกจากห้องประชุมก่อน/)
+  await postAcceptedForm(t, secretary, `${meeting}/departures`, {memberId})
+  await postAcceptedForm(t, secretary, `${meeting}/arrivals`, {memberId})
 })
 
 test('when an agenda changes after the notice, members see the changes, both versions and which document was withdrawn', async (t) => {
-  const {committeeId, secretary, members} = await committeeOf(t)
+  const {committeeId, secretary, members} = await committeeWithMembers(t)
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
-  const meeting = await send(t, secretary, '/meetings', plan)
-  const item = await send(t, secretary, `${meeting}/items`, matter({title: 'แผนพัฒนา', proposal: 'ข้อเสนอเดิม'}))
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)
+  const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title: 'แผนพัฒนา', proposal: 'ข้อเสนอเดิม'}))
   const file = {field: 'files', name: 'บัญชีเก่า.txt', bytes: Buffer.from('รายชื่อ')}
   t.is((await secretary.upload(`${item}/papers`, {}, file)).status, 303)
-  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
   const member = members[0]?.client ?? secretary
   const [paper] = (await member.getJson(item)).json().papers
-  await send(t, secretary, `${item}/papers/${paper.id}/removal`)
-  await send(t, secretary, `${item}/edit`, matter({title: 'แผนพัฒนา', proposal: 'ข้อเสนอใหม่', version: '1'}))
+  await postAcceptedForm(t, secretary, `${item}/papers/${paper.id}/removal`)
+  await postAcceptedForm(t, secretary, `${item}/edit`, agendaItemInput({title: 'แผนพัฒนา', proposal: 'ข้อเสนอใหม่', version: '1'}))
   const {changes} = (await member.getJson(meeting)).json()
   t.deepEqual(
     changes.map(({what}: {what: string}) => what),

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
-import {committeeOf, heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {committeeWithMembers, meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
 
 type Change = {label: string; before: string | null; after: string | null}
 
@@ -13,11 +13,11 @@ async function latest(client: Client, subject: string, address: string): Promise
 }
 
 test('a meeting’s history lists every changed field with readable labels and values', async (t) => {
-  const {committeeId, secretary} = await committeeOf(t)
+  const {committeeId, secretary} = await committeeWithMembers(t)
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องเดิม'}
-  const meeting = await send(t, secretary, '/meetings', plan)
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)
   const changed = {heldOn: '26/1/2570', startsAt: '13:00', place: '', number: '7', electronic: 'on', controls: 'voting'}
-  await send(t, secretary, `${meeting}/edit`, {...changed, version: '1'})
+  await postAcceptedForm(t, secretary, `${meeting}/edit`, {...changed, version: '1'})
   t.deepEqual(await latest(secretary, 'Meeting', meeting), [
     'ครั้งที่: 1 → 7',
     'ประชุมผ่านสื่ออิเล็กทรอนิกส์: ไม่ใช่ → ใช่',
@@ -29,10 +29,10 @@ test('a meeting’s history lists every changed field with readable labels and v
 })
 
 test('an item’s history shows its parties to the secretary but not to members', async (t) => {
-  const {secretary, members, items} = await heldMeeting(t)
+  const {secretary, members, items} = await meetingCalledForToday(t)
   const [item = ''] = items
-  const changed = matter({secrecy: 'secret', parties: 'นายคนนอก ไกลบ้าน', version: '1'})
-  await send(t, secretary, `${item}/edit`, changed)
+  const changed = agendaItemInput({secrecy: 'secret', parties: 'นายคนนอก ไกลบ้าน', version: '1'})
+  await postAcceptedForm(t, secretary, `${item}/edit`, changed)
   const secrecy = 'ชั้นความลับ: ปกติ → ลับ'
   const concerned = 'ผู้ที่เกี่ยวข้องกับเรื่องนี้: null → นายคนนอก ไกลบ้าน'
   t.deepEqual(await latest(secretary, 'AgendaItem', item), [secrecy, concerned])
@@ -40,12 +40,12 @@ test('an item’s history shows its parties to the secretary but not to members'
 })
 
 test('a resolution’s history shows the vote and what a correction changed', async (t) => {
-  const {deps, secretary, meeting, items} = await heldMeeting(t)
+  const {deps, secretary, meeting, items} = await meetingCalledForToday(t)
   const [item = ''] = items
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
-  await send(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '2', text: 'เห็นชอบ'})
-  await send(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '2', text: 'เห็นชอบ'})
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   t.deepEqual(await latest(secretary, 'Resolution', id), [
     'งดออกเสียง: null → 0',
@@ -61,15 +61,15 @@ test('a resolution’s history shows the vote and what a correction changed', as
     .select('version')
     .where('part', '=', 4)
     .executeTakeFirstOrThrow()
-  await send(t, secretary, `${item}/vote`, {...counted, version: String(version)})
+  await postAcceptedForm(t, secretary, `${item}/vote`, {...counted, version: String(version)})
   t.deepEqual(await latest(secretary, 'Resolution', id), ['ผ่าน: ใช่ → ไม่ใช่', 'เห็นชอบ: 4 → 2', 'ไม่เห็นชอบ: 2 → 4'])
 })
 
 test('the history of minutes shows the text that was entered', async (t) => {
-  const {deps, secretary, meeting} = await heldMeeting(t)
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${meeting}/ending`)
-  await send(t, secretary, `${meeting}/minutes`)
+  const {deps, secretary, meeting} = await meetingCalledForToday(t)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
   const labels = {
     opening: 'ประธานกล่าวเปิด',
     closing: '',
@@ -77,7 +77,7 @@ test('the history of minutes shows the text that was entered', async (t) => {
     checkedBy: 'นายตรวจ ทาน',
     version: '1',
   }
-  await send(t, secretary, `${meeting}/minutes/edit`, labels)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes/edit`, labels)
   const {id} = await deps.db.selectFrom('minutes').select('id').executeTakeFirstOrThrow()
   t.deepEqual(await latest(secretary, 'Minutes', id), [
     'ข้อความเมื่อเริ่มประชุม: null → ประธานกล่าวเปิด',

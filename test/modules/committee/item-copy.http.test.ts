@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
-import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 
 /** The notice that names the members who still have a copy. */
@@ -10,8 +10,8 @@ async function copiesOut(secretary: Client, meeting: string): Promise<{items: {t
 }
 
 test('copies of secret documents are numbered, issued to members and due for return once the meeting is over', async (t) => {
-  const items = [matter({title: 'เรื่องลับ', secrecy: 'secret', parties: 'ปิติ ยินดี'}), matter()]
-  const office = await heldMeeting(t, {items})
+  const items = [agendaItemInput({title: 'เรื่องลับ', secrecy: 'secret', parties: 'ปิติ ยินดี'}), agendaItemInput()]
+  const office = await meetingCalledForToday(t, {items})
   const {secretary, members, meeting} = office
   const [secret = '', open = ''] = office.items
   const copies = `${secret}/copies`
@@ -36,11 +36,11 @@ test('copies of secret documents are numbered, issued to members and due for ret
   )
   const [first] = out
   t.is((await secretary.post(`${copies}/returns`, {copyIds: first.value, returnedOn: '13/1/2570'})).status, 422)
-  await send(t, secretary, `${copies}/returns`, {copyIds: first.value, returnedOn: '15/1/2570'})
+  await postAcceptedForm(t, secretary, `${copies}/returns`, {copyIds: first.value, returnedOn: '15/1/2570'})
   t.is((await secretary.post(`${copies}/returns`, {copyIds: first.value, returnedOn: '15/1/2570'})).status, 422)
   t.deepEqual((await secretary.getJson(meeting)).json().notices, [], 'while it lasts members need them')
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
   const [notice] = await copiesOut(secretary, meeting)
   t.is(notice?.items.length, 1)
   t.regex(notice?.items[0]?.text ?? '', new RegExp(`ฉบับที่ 2 ${vice.name}`))
@@ -49,20 +49,20 @@ test('copies of secret documents are numbered, issued to members and due for ret
     for (const lang of ['th', 'en'])
       t.deepEqual(await htmlProblems((await secretary.get(`${path}?lang=${lang}`)).text), [], path)
   const last = (await secretary.getJson(`${copies}/returns`)).json().form.list[0].options[0].value
-  await send(t, secretary, `${copies}/returns`, {copyIds: last, returnedOn: '15/1/2570'})
+  await postAcceptedForm(t, secretary, `${copies}/returns`, {copyIds: last, returnedOn: '15/1/2570'})
   t.deepEqual(await copiesOut(secretary, meeting), [])
 })
 
 test('numbered copies of a deferred item carry over with it to the next meeting', async (t) => {
-  const office = await heldMeeting(t, {items: [matter({title: 'เรื่องลับ', secrecy: 'secret'})]})
+  const office = await meetingCalledForToday(t, {items: [agendaItemInput({title: 'เรื่องลับ', secrecy: 'secret'})]})
   const {secretary, members, meeting, committeeId} = office
   const [item = ''] = office.items
   const [chair, vice] = members.map(({id}) => id)
-  await send(t, secretary, `${item}/copies`, {memberIds: chair ?? '', givenOn: '14/1/2570'})
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${item}/copies`, {memberIds: chair ?? '', givenOn: '14/1/2570'})
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
   t.is((await copiesOut(secretary, meeting)).length, 1)
-  const next = await send(t, secretary, '/meetings', {
+  const next = await postAcceptedForm(t, secretary, '/meetings', {
     committeeId,
     heldOn: '26/2/2570',
     startsAt: '09:30',
@@ -70,7 +70,7 @@ test('numbered copies of a deferred item carry over with it to the next meeting'
   })
   const again = (await secretary.getJson(next)).json().agenda[2].items[0].href
   t.deepEqual(await copiesOut(secretary, meeting), [], 'he needs it for the next meeting')
-  await send(t, secretary, `${again}/copies`, {memberIds: vice ?? '', givenOn: '15/1/2570'})
+  await postAcceptedForm(t, secretary, `${again}/copies`, {memberIds: vice ?? '', givenOn: '15/1/2570'})
   const {rows} = (await secretary.getJson(again)).json().copies
   t.deepEqual(
     rows.map(({number}: {number: number}) => number),

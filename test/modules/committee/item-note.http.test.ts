@@ -1,13 +1,13 @@
 import test from 'ava'
-import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
 
 test('a member’s private note is hidden from everyone else, on pages and in the audit trail', async (t) => {
   const wording = 'ถามเรื่องงบประมาณก่อนลงมติ'
-  const {deps, secretary, members, items} = await heldMeeting(t, {items: [matter({parties: 'ปิติ ยินดี'})]})
+  const {deps, secretary, members, items} = await meetingCalledForToday(t, {items: [agendaItemInput({parties: 'ปิติ ยินดี'})]})
   const [item = ''] = items
   const [chair, other, , concerned] = members.map(({client}) => client)
   if (!chair || !other || !concerned) return t.fail()
-  await send(t, chair, `${item}/note`, {text: wording, version: '0'})
+  await postAcceptedForm(t, chair, `${item}/note`, {text: wording, version: '0'})
   t.is((await chair.getJson(item)).json().note.text, wording)
   for (const client of [secretary, other]) {
     t.is((await client.getJson(item)).json().note.text, null)
@@ -25,6 +25,6 @@ test('a member’s private note is hidden from everyone else, on pages and in th
   const late = await chair.post(`${item}/note`, {text: 'จากหน้าต่างเดิม', version: '0'})
   t.is(late.status, 409)
   t.true(late.text.includes('จากหน้าต่างเดิม') && late.text.includes(wording), 'both stand before him')
-  await send(t, chair, `${item}/note`, {text: '', version: '1'})
+  await postAcceptedForm(t, chair, `${item}/note`, {text: '', version: '1'})
   t.is((await chair.getJson(item)).json().note.text, null)
 })

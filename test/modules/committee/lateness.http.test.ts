@@ -1,43 +1,43 @@
 import test, {type ExecutionContext} from 'ava'
-import {formAt} from '../../duties/linked-form.ts'
-import {checkedResults} from '../../duties/scenarios.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
+import {checkAndListRuleResults} from '../../duties/scenarios.ts'
 import {emptyCommittee} from '../../support/committee/appointments.ts'
-import {room} from '../../support/committee/meeting-room.ts'
-import {matter} from '../../support/committee/meetings.ts'
+import {meetingWithClock} from '../../support/committee/meeting-room.ts'
+import {agendaItemInput} from '../../support/committee/meetings.ts'
 
 test('closing a committee keeps an overdue vacancy as a breach, and drops one that still had time', async (t) => {
   const office = await emptyCommittee(t)
   for (const lastDay of ['2026-10-31', '2027-01-10']) await office.end(await office.appoint('elected'), lastDay)
   const states = async () =>
-    (await checkedResults(office, 'civil-service/vacancy-filled-in-30-days')).map(({state}) => state).sort()
+    (await checkAndListRuleResults(office, 'civil-service/vacancy-filled-in-30-days')).map(({state}) => state).sort()
   t.deepEqual(await states(), ['due', 'open'])
-  await formAt(t, office.owner, `${office.path}/closure`).send({closedOn: '2027-01-15', reason: 'หมดภารกิจ'})
+  await createLinkedForm(t, office.owner, `${office.path}/closure`).send({closedOn: '2027-01-15', reason: 'หมดภารกิจ'})
   t.deepEqual(await states(), ['not-applicable', 'past'])
 })
 
 test('the term renewal rule follows the successor’s corrected start date, not the former member’s end date', async (t) => {
   const office = await emptyCommittee(t)
-  const results = () => checkedResults(office, 'civil-service/subcommittee-renewed-in-60-days')
+  const results = () => checkAndListRuleResults(office, 'civil-service/subcommittee-renewed-in-60-days')
   await office.end(await office.appoint('elected', {toDay: '2026-09-30'}), '2026-10-10')
   t.like(await results(), [{state: 'open'}])
   const successor = await office.appoint('elected', {fromDay: '2026-12-01'})
   t.like(await results(), [{state: 'late'}])
-  await formAt(t, office.owner, `${successor}/change`).send({fromDay: '2026-11-01'})
+  await createLinkedForm(t, office.owner, `${successor}/change`).send({fromDay: '2026-11-01'})
   t.like(await results(), [{state: 'met'}])
 })
 
 /** Minutes of 15 January that were due on 15 February. Today is 20 February. */
 async function minutesAfterDeadline(t: ExecutionContext, {there = 6, typedOn = '2027-01-15'} = {}) {
-  const office = await room(t, [matter()], there)
+  const office = await meetingWithClock(t, [agendaItemInput()], there)
   const {deps, post, meeting, committeeId, secretary} = office
   Object.assign(deps.clock, {today: () => typedOn})
   for (const step of ['opening', 'ending', 'minutes']) await post(`${meeting}/${step}`)
   await post('/meetings', {committeeId, heldOn: '2027-02-15', startsAt: '09:30', place: 'ห้อง 1'})
   await office.continueOn('2027-02-20')
   async function expectState(state: string) {
-    const [result] = await checkedResults(office, 'prime-minister/minutes-form-11', {full: true})
+    const [result] = await checkAndListRuleResults(office, 'prime-minister/minutes-form-11', {full: true})
     t.is<unknown, string>(result?.state, state)
-    return formAt(t, secretary, (await office.read(`/compliance/results/${result?.id}`)).mend?.href)
+    return createLinkedForm(t, secretary, (await office.read(`/compliance/results/${result?.id}`)).mend?.href)
   }
   return {...office, expectState}
 }
@@ -54,7 +54,7 @@ test('a reason for absence that is added late makes the minutes late, until an e
 
 test('the reasons of a result name the fact from which a value is computed', async (t) => {
   const office = await minutesAfterDeadline(t, {typedOn: '2027-01-16'})
-  const [result] = await checkedResults(office, 'prime-minister/minutes-form-11', {full: true})
+  const [result] = await checkAndListRuleResults(office, 'prime-minister/minutes-form-11', {full: true})
   const {reasons} = await office.read(`/compliance/results/${result?.id}`)
   t.regex(reasons.find(({fact}: {fact: string}) => fact === 'countOf').label, /^จำนวน.*ขาด/)
 })

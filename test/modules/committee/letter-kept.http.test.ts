@@ -1,10 +1,10 @@
 import test from 'ava'
-import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 
 test('a sent invitation keeps the committee’s name at that time, and a postponement creates a new version', async (t) => {
-  const {deps, secretary, meeting} = await heldMeeting(t, {there: 0, items: [matter({secrecy: 'secret'})]})
+  const {deps, secretary, meeting} = await meetingCalledForToday(t, {there: 0, items: [agendaItemInput({secrecy: 'secret'})]})
   const letter = `${meeting}/invitation`
   const before = sheetOf((await secretary.get(letter)).text)
   t.regex(before, /<strong>ลับ<\/strong>/, 'it bears the mark of what it encloses')
@@ -13,7 +13,7 @@ test('a sent invitation keeps the committee’s name at that time, and a postpon
   t.is(sheetOf(page), before)
   t.regex(page, /ปัจจุบันชื่อ อ\.ก\.พ\.จังหวัด \(ชื่อใหม่\)/)
   const put = {heldOn: '1/2/2570', startsAt: '09:30', place: 'ห้องประชุม', reason: 'ประธานติดราชการ'}
-  await send(t, secretary, `${meeting}/postponement`, {...put, letter: 'มห 2', sentOn: '15/1/2570', version: '2'})
+  await postAcceptedForm(t, secretary, `${meeting}/postponement`, {...put, letter: 'มห 2', sentOn: '15/1/2570', version: '2'})
   const later = (await secretary.get(letter)).text
   t.regex(later, /ขอเลื่อนการประชุม/)
   t.regex(later, /ประธานติดราชการ/)
@@ -21,8 +21,8 @@ test('a sent invitation keeps the committee’s name at that time, and a postpon
 })
 
 test('the printed agenda reveals nothing of a secret item, whose documents are issued as numbered copies', async (t) => {
-  const secret = matter({title: 'สอบสวนนายปิติ', background: 'ถูกกล่าวหาว่าทุจริต', secrecy: 'secret'})
-  const {secretary, members, meeting, items} = await heldMeeting(t, {there: 0, items: [secret, matter()]})
+  const secret = agendaItemInput({title: 'สอบสวนนายปิติ', background: 'ถูกกล่าวหาว่าทุจริต', secrecy: 'secret'})
+  const {secretary, members, meeting, items} = await meetingCalledForToday(t, {there: 0, items: [secret, agendaItemInput()]})
   const agenda = await secretary.get(`${meeting}/print`)
   const program = await secretary.getJson(`${meeting}/print`)
   for (const {text} of [agenda, program]) {
@@ -41,14 +41,14 @@ test('the printed agenda reveals nothing of a secret item, whose documents are i
 })
 
 test('sent minutes keep their attendance list when member records change afterwards', async (t) => {
-  const {deps, secretary, members, meeting, items} = await heldMeeting(t)
+  const {deps, secretary, members, meeting, items} = await meetingCalledForToday(t)
   const [item = ''] = items
   const dissenter = members[2]
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
-  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ'})
-  await send(t, secretary, `${meeting}/ending`)
-  await send(t, secretary, `${meeting}/minutes`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ'})
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
   const minutes = `${meeting}/minutes/print`
   const draft = sheetOf((await secretary.get(minutes)).text)
   const ended = {endedOn: '2027-01-10', name: 'ชื่อใหม่'}
@@ -58,13 +58,13 @@ test('sent minutes keep their attendance list when member records change afterwa
     .where('id', '=', dissenter?.id ?? '')
     .execute()
   t.is(sheetOf((await secretary.get(minutes)).text), draft, 'who came was a member')
-  await send(t, secretary, `${meeting}/minutes/sending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
   await deps.db.updateTable('committeeMember').set({name: ended.name}).execute()
   await deps.db.updateTable('committee').set({name: ended.name}).execute()
   const sent = sheetOf((await secretary.get(minutes)).text)
   t.true(sent.includes(dissenter?.name ?? '-'))
   t.false(sent.includes(ended.name))
-  await send(t, secretary, `${item}/tasks`, {what: 'ทำคำสั่ง', who: 'สำนักงานจังหวัด', dueOn: ''})
+  await postAcceptedForm(t, secretary, `${item}/tasks`, {what: 'ทำคำสั่ง', who: 'สำนักงานจังหวัด', dueOn: ''})
   const later = sheetOf((await secretary.get(minutes)).text)
   t.regex(later, /มอบหมาย สำนักงานจังหวัด: ทำคำสั่ง/, 'what the meeting gave to do is added')
   t.true(later.includes(dissenter?.name ?? '-'))

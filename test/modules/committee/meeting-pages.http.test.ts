@@ -1,20 +1,20 @@
 import test from 'ava'
-import {wordType} from '#services/documents'
-import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {wordMediaType} from '#services/documents'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {countQueries} from '../../support/queries.ts'
 
 test('every page and form of a meeting is valid HTML in both languages, before, during and after it', async (t) => {
-  const items = [matter({parties: 'ปิติ ยินดี', secrecy: 'secret'}), matter({title: 'เรื่องที่สอง'})]
+  const items = [agendaItemInput({parties: 'ปิติ ยินดี', secrecy: 'secret'}), agendaItemInput({title: 'เรื่องที่สอง'})]
   const {
     committeeId,
     meeting,
     secretary,
     members,
     items: [first = '', second = ''],
-  } = await heldMeeting(t, {items})
+  } = await meetingCalledForToday(t, {items})
   const member = members[0]?.client ?? secretary
-  const draft = await send(t, secretary, '/meetings', {
+  const draft = await postAcceptedForm(t, secretary, '/meetings', {
     committeeId,
     heldOn: '1/3/2570',
     startsAt: '9:30',
@@ -45,23 +45,23 @@ test('every page and form of a meeting is valid HTML in both languages, before, 
     {href: first, icon: 'eye'},
     'a member is offered the agenda first',
   )
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${second}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${second}/opening`)
   const ways = ['assent', 'show', 'by-name', 'secret'].map((way) => `${second}/resolution?way=${way}`)
   await look(secretary, [`${meeting}/room`, `${second}/discussion`, ...ways])
   await look(member, [meeting, `${meeting}/now`])
-  await send(t, secretary, `${second}/resolution`, {way: 'show', for: '4', against: '2', text: 'เห็นชอบ'})
+  await postAcceptedForm(t, secretary, `${second}/resolution`, {way: 'show', for: '4', against: '2', text: 'เห็นชอบ'})
   await look(secretary, [`${second}/dissents`, `${second}/tasks`])
-  await send(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
   await look(secretary, [meeting, second, `${meeting}/room`])
   await look(member, [meeting, second])
   const word = await member.get(`${meeting}/print?as=word&digits=thai`)
   t.is(word.status, 200)
-  t.regex(word.headers.get('content-type') ?? '', new RegExp(wordType.replace(/[.+]/g, '.')))
+  t.regex(word.headers.get('content-type') ?? '', new RegExp(wordMediaType.replace(/[.+]/g, '.')))
 })
 
 test('the meeting, room and live pages run as many queries for a long agenda as for a short one', async (t) => {
-  const {deps, meeting, secretary, members} = await heldMeeting(t, {items: [matter(), matter()]})
+  const {deps, meeting, secretary, members} = await meetingCalledForToday(t, {items: [agendaItemInput(), agendaItemInput()]})
   const queries = countQueries(deps)
   const asked = async () => {
     const counts: number[] = []
@@ -78,14 +78,14 @@ test('the meeting, room and live pages run as many queries for a long agenda as 
     return counts
   }
   const few = await asked()
-  for (let at = 0; at < 12; at++) await send(t, secretary, `${meeting}/items`, matter({title: `เรื่องที่ ${at}`}))
+  for (let at = 0; at < 12; at++) await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title: `เรื่องที่ ${at}`}))
   t.deepEqual(await asked(), few)
 })
 
 test('the meeting list marks today’s meeting and shows the days remaining until a later one', async (t) => {
-  const {committeeId, secretary} = await heldMeeting(t, {items: []})
+  const {committeeId, secretary} = await meetingCalledForToday(t, {items: []})
   const plan = {committeeId, heldOn: '18/1/2570', startsAt: '09:30', place: 'ที่เดิม'}
-  await send(t, secretary, '/meetings', plan)
+  await postAcceptedForm(t, secretary, '/meetings', plan)
   const {coming} = (await secretary.getJson('/meetings')).json()
   t.deepEqual(
     coming.map(({days}: {days: string}) => days),

@@ -1,17 +1,17 @@
 import test from 'ava'
-import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
+import {committeeWithMembers, meetingCalledForToday, agendaItemInput, extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 
 const planned = {startsAt: '09.30', place: 'ห้องประชุมแก้วมุกดา', number: ''}
 
 test('a secretary plans a meeting, builds its agenda and invites the members, who reply', async (t) => {
-  const {committeeId, secretary, members} = await committeeOf(t)
+  const {committeeId, secretary, members} = await committeeWithMembers(t)
   const wrong = await secretary.post('/meetings', {committeeId, heldOn: '1/1/2570', startsAt: '25:00'})
   t.is(wrong.status, 422)
-  t.regex(problemsIn(wrong.text), /09:30/)
-  const meeting = await send(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
-  const first = await send(t, secretary, `${meeting}/items`, matter())
-  const second = await send(t, secretary, `${meeting}/items`, matter({title: 'เรื่องที่สอง', kind: ''}))
-  await send(t, secretary, `${second}/place`, {to: 'up'})
+  t.regex(extractErrorText(wrong.text), /09:30/)
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
+  const first = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput())
+  const second = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title: 'เรื่องที่สอง', kind: ''}))
+  await postAcceptedForm(t, secretary, `${second}/place`, {to: 'up'})
   const page = (await secretary.getJson(meeting)).json()
   t.regex(page.title, /ครั้งที่ 1\/2570/)
   t.deepEqual(
@@ -20,14 +20,14 @@ test('a secretary plans a meeting, builds its agenda and invites the members, wh
   )
   const [chair] = members
   t.is((await chair?.client.get(meeting))?.status, 404, 'members know nothing before the notice')
-  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
   const seen = (await chair?.client.getJson(meeting))?.json()
   t.is(seen.agenda[3].items.length, 2)
   t.regex((await chair?.client.get(meeting))?.text ?? '', /answer(=|&#x3D;)cannot">เข้าประชุมไม่ได้/)
   const declining = (await chair?.client.getJson(`${seen.reply.other}?answer=cannot`))?.json()
   t.like(declining.form.fields, {answer: {value: 'cannot'}})
   t.notRegex((await chair?.client.get(seen.reply.other))?.text ?? '', /ไม่บังคับ/)
-  await send(t, chair?.client ?? secretary, seen.reply.attends.action, {answer: 'attends'})
+  await postAcceptedForm(t, chair?.client ?? secretary, seen.reply.attends.action, {answer: 'attends'})
   const refused = await members[1]?.client.post(`${meeting}/members/${members[1]?.id}/reply`, {answer: 'cannot'})
   t.is(refused?.status, 422, 'without a reason')
   await members[1]?.client.post(`${meeting}/members/${members[1]?.id}/reply`, {answer: 'cannot', reason: 'ติดราชการ'})
@@ -41,22 +41,22 @@ test('a secretary plans a meeting, builds its agenda and invites the members, wh
 })
 
 test('a notice sent less than three days before the meeting shows its due date and requires a reason for urgency', async (t) => {
-  const {committeeId, secretary} = await committeeOf(t)
-  const meeting = await send(t, secretary, '/meetings', {...planned, committeeId, heldOn: '17/1/2570'})
+  const {committeeId, secretary} = await committeeWithMembers(t)
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {...planned, committeeId, heldOn: '17/1/2570'})
   const notice = {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'}
   const late = await secretary.post(`${meeting}/notice`, notice)
   t.is(late.status, 422)
   t.regex(late.text, /14 มกราคม/)
-  await send(t, secretary, `${meeting}/notice`, {...notice, urgentReason: 'ครบกำหนดสั่งการของ ก.พ.'})
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, {...notice, urgentReason: 'ครบกำหนดสั่งการของ ก.พ.'})
 })
 
 test('members see agenda changes made after the notice, including an item’s former title', async (t) => {
-  const {committeeId, secretary, members} = await committeeOf(t)
-  const meeting = await send(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
-  const item = await send(t, secretary, `${meeting}/items`, matter({title: 'ชื่อเดิม'}))
-  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
-  await send(t, secretary, `${item}/edit`, matter({title: 'ชื่อใหม่', version: '1'}))
-  await send(t, secretary, `${meeting}/items`, matter({title: 'เรื่องเร่งด่วน'}))
+  const {committeeId, secretary, members} = await committeeWithMembers(t)
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
+  const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title: 'ชื่อเดิม'}))
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
+  await postAcceptedForm(t, secretary, `${item}/edit`, agendaItemInput({title: 'ชื่อใหม่', version: '1'}))
+  await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title: 'เรื่องเร่งด่วน'}))
   const {changes} = (await members[0]?.client.getJson(meeting))?.json() ?? {}
   t.deepEqual(
     changes.map(({what}: {what: string}) => what),
@@ -66,12 +66,12 @@ test('members see agenda changes made after the notice, including an item’s fo
 })
 
 test('a member who is a party to an item cannot see the item or its attachments', async (t) => {
-  const {committeeId, secretary, members} = await committeeOf(t)
-  const meeting = await send(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
-  const item = await send(t, secretary, `${meeting}/items`, matter({title: 'เรื่องลับของปิติ', parties: 'ปิติ ยินดี'}))
+  const {committeeId, secretary, members} = await committeeWithMembers(t)
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
+  const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title: 'เรื่องลับของปิติ', parties: 'ปิติ ยินดี'}))
   const file = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ข้อเท็จจริง')}
   t.is((await secretary.upload(`${item}/papers`, {}, file)).status, 303)
-  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
   const paper = (await members[0]?.client.getJson(item))?.json().papers[0].href
   t.is((await members[0]?.client.get(paper))?.status, 200)
   const concerned = members[3]?.client
@@ -84,10 +84,10 @@ test('a member who is a party to an item cannot see the item or its attachments'
 })
 
 test('an item offers only the possible up and down moves, and none when it is alone in its agenda part', async (t) => {
-  const {committeeId, secretary} = await committeeOf(t)
-  const meeting = await send(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
-  for (const title of ['หนึ่ง', 'สอง', 'สาม']) await send(t, secretary, `${meeting}/items`, matter({title}))
-  await send(t, secretary, `${meeting}/items`, matter({part: '5', title: 'อื่น ๆ', kind: ''}))
+  const {committeeId, secretary} = await committeeWithMembers(t)
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
+  for (const title of ['หนึ่ง', 'สอง', 'สาม']) await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title}))
+  await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({part: '5', title: 'อื่น ๆ', kind: ''}))
   const {agenda} = (await secretary.getJson(meeting)).json()
   const moves = (part: number) =>
     agenda[part].items.map((item: {moves: {label: string}[]}) => item.moves.map(({label}) => label))
@@ -96,20 +96,20 @@ test('an item offers only the possible up and down moves, and none when it is al
 })
 
 test('postponing a meeting after the invitation issues a new notice, keeps the agenda and clears the members’ replies', async (t) => {
-  const {committeeId, secretary, members} = await committeeOf(t)
-  const meeting = await send(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
-  const item = await send(t, secretary, `${meeting}/items`, matter())
+  const {committeeId, secretary, members} = await committeeWithMembers(t)
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
+  const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput())
   t.is((await secretary.get(`${meeting}/postponement`)).status, 409, 'nobody was called yet')
-  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
   const member = members[0]?.client ?? secretary
-  await send(t, member, `${meeting}/members/${members[0]?.id}/reply`, {answer: 'attends'})
+  await postAcceptedForm(t, member, `${meeting}/members/${members[0]?.id}/reply`, {answer: 'attends'})
   const put = {startsAt: '13:30', place: 'ห้องประชุมแก้วมุกดา', reason: 'ประธานติดราชการด่วน', version: '2'}
   const letter = {letter: 'มห 0017/ว 15', sentOn: '15/1/2570'}
   const tooSoon = await secretary.post(`${meeting}/postponement`, {...put, ...letter, heldOn: '17/1/2570'})
   t.is(tooSoon.status, 422)
   t.regex(tooSoon.text, /14 มกราคม/, 'the days of notice count for the new day')
   t.is((await member.post(`${meeting}/postponement`, {...put, ...letter, heldOn: '1/2/2570'})).status, 403)
-  await send(t, secretary, `${meeting}/postponement`, {...put, ...letter, heldOn: '1/2/2570'})
+  await postAcceptedForm(t, secretary, `${meeting}/postponement`, {...put, ...letter, heldOn: '1/2/2570'})
   const seen = (await member.getJson(meeting)).json()
   t.regex(seen.lead, /1 กุมภาพันธ์ .*13:30/)
   t.is(seen.agenda[3].items[0].href, item)
@@ -123,7 +123,7 @@ test('postponing a meeting after the invitation issues a new notice, keeps the a
 })
 
 test('postponing a meeting to a mistyped year asks for confirmation', async (t) => {
-  const {secretary, meeting} = await heldMeeting(t, {there: 0})
+  const {secretary, meeting} = await meetingCalledForToday(t, {there: 0})
   const {form} = (await secretary.getJson(`${meeting}/postponement`)).json()
   const fields = {startsAt: '09:30', place: 'ห้องประชุม', reason: 'น้ำท่วม', sentOn: '15/1/2570', letter: 'มห 0017/ว 13'}
   const sent = {...fields, heldOn: '25/1/2571', version: String(form.version), confirmed: 'none'}

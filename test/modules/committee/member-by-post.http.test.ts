@@ -1,23 +1,23 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../support/app.ts'
-import {committeeIn} from '../../support/committee/committees.ts'
-import {send} from '../../support/committee/meetings.ts'
+import {insertTestCommittee} from '../../support/committee/committees.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
   const {cookie} = await person(deps, {roles: ['committee-secretary'], unitId: id('จังหวัดมุกดาหาร')})
   const secretary = (await serve(t, deps)).as(cookie)
   const head = {positionType: 'อำนวยการ', positionLevel: 'สูง'} as const
-  await officialIn(deps, unitId, {firstName: 'ปกครอง', positionTitle: 'ผู้ว่าราชการจังหวัด'})
-  await officialIn(deps, unitId, {firstName: 'สำรอง', positionTitle: 'รองผู้ว่าราชการจังหวัด'})
-  await officialIn(deps, unitId, {firstName: 'ประสาน', positionTitle: 'หัวหน้าสำนักงานจังหวัด', ...head})
-  await officialIn(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'มั่งมี', positionTitle: 'ผู้อำนวยการ', ...head})
-  const path = `/committees/${await committeeIn(deps, unitId, {kind: 'working-group'})}`
+  await insertTestOfficial(deps, unitId, {firstName: 'ปกครอง', positionTitle: 'ผู้ว่าราชการจังหวัด'})
+  await insertTestOfficial(deps, unitId, {firstName: 'สำรอง', positionTitle: 'รองผู้ว่าราชการจังหวัด'})
+  await insertTestOfficial(deps, unitId, {firstName: 'ประสาน', positionTitle: 'หัวหน้าสำนักงานจังหวัด', ...head})
+  await insertTestOfficial(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'มั่งมี', positionTitle: 'ผู้อำนวยการ', ...head})
+  const path = `/committees/${await insertTestCommittee(deps, unitId, {kind: 'working-group'})}`
   async function offered(q: string): Promise<{value: string; label: string; selected: boolean}[]> {
     const {form} = (await secretary.getJson(`${path}/members/new?way=post&capacity=member&q=${q}`)).json()
     return form.fields.positionId.options.filter(({value}: {value: string}) => value !== '')
@@ -29,7 +29,7 @@ test('the governor, a deputy, the Chief of the Provincial Office and an agency h
   const {secretary, path, offered} = await office(t)
   const options = [...(await offered('')), ...(await offered('คลังจังหวัด'))]
   for (const {value: positionId} of options)
-    await send(t, secretary, `${path}/members`, {way: 'post', capacity: 'member', positionId, fromDay: '1/5/2567'})
+    await postAcceptedForm(t, secretary, `${path}/members`, {way: 'post', capacity: 'member', positionId, fromDay: '1/5/2567'})
   const {members} = (await secretary.getJson(path)).json()
   t.deepEqual(
     members.map(({name}: {name: string}) => name),

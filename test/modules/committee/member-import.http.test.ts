@@ -1,24 +1,24 @@
 import test from 'ava'
-import {planJob, runJobs} from '#services/jobs'
-import {committeeOf} from '../../support/committee/meetings.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
+import {committeeWithMembers} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {previewOf} from '../../support/services/sent-tables.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const headings = 'ชื่อ-สกุล,ตำแหน่งในคณะ'
 
 test('the import matches members by their names in the order, and namesakes only by position number', async (t) => {
-  const {deps, unitId, secretary, nobody, committeeId} = await committeeOf(t, {kind: 'screening', members: 0})
-  const chair = await officialIn(deps, unitId, {title: 'นางสาว', firstName: 'วราภรณ์', surname: 'ปากดี'})
-  const married = await officialIn(deps, unitId, {title: 'นาง', firstName: 'มาลี'})
+  const {deps, unitId, secretary, nobody, committeeId} = await committeeWithMembers(t, {kind: 'screening', members: 0})
+  const chair = await insertTestOfficial(deps, unitId, {title: 'นางสาว', firstName: 'วราภรณ์', surname: 'ปากดี'})
+  const married = await insertTestOfficial(deps, unitId, {title: 'นาง', firstName: 'มาลี'})
   await deps.db.updateTable('official').set({formerNames: 'มาลี รักไทย'}).where('id', '=', married).execute()
-  await planJob(deps.db, {kind: 'personnel.renew-keys'})
+  await scheduleJob(deps.db, {kind: 'personnel.renew-keys'})
   await runJobs(deps)
-  await officialIn(deps, unitId)
-  const namesake = await officialIn(deps, unitId, {positionNumber: '9077'})
+  await insertTestOfficial(deps, unitId)
+  const namesake = await insertTestOfficial(deps, unitId, {positionNumber: '9077'})
   const {cookie} = await person(deps, {officialId: chair})
   const path = `/committees/${committeeId}`
-  const send = (...rows: string[]) => previewOf(secretary, `${path}/members/import`, [headings, ...rows])
+  const send = (...rows: string[]) => uploadAndPreview(secretary, `${path}/members/import`, [headings, ...rows])
   const preview = await send(
     'น.ส.วราภรณ์ ปากดี,ประธานกรรมการ',
     'นางสาวมาลี รักไทย,กรรมการและเลขานุการ',
@@ -40,8 +40,8 @@ test('the import matches members by their names in the order, and namesakes only
 })
 
 test('the import preview says that a secretary who is not a member has no vote', async (t) => {
-  const {secretary, committeeId} = await committeeOf(t, {members: 0})
-  const {html} = await previewOf(secretary, `/committees/${committeeId}/members/import`, [
+  const {secretary, committeeId} = await committeeWithMembers(t, {members: 0})
+  const {html} = await uploadAndPreview(secretary, `/committees/${committeeId}/members/import`, [
     headings,
     'หัวหน้าสำนักงานจังหวัด,อนุกรรมการและเลขานุการ',
   ])
@@ -49,7 +49,7 @@ test('the import preview says that a secretary who is not a member has no vote',
 })
 
 test('a vice-chair is seated as a member where there is no such seat, and the preview says so', async (t) => {
-  const {secretary, committeeId} = await committeeOf(t, {kind: 'screening', members: 0})
+  const {secretary, committeeId} = await committeeWithMembers(t, {kind: 'screening', members: 0})
   const lines = [headings, 'หัวหน้าสำนักงานจังหวัด,รองประธานกรรมการ']
-  t.like(await previewOf(secretary, `/committees/${committeeId}/members/import`, lines), {taken: 1, rows: {noted: [2]}})
+  t.like(await uploadAndPreview(secretary, `/committees/${committeeId}/members/import`, lines), {taken: 1, rows: {noted: [2]}})
 })

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {motion, room} from '../../support/committee/meeting-room.ts'
-import {committeeOf, matter, send} from '../../support/committee/meetings.ts'
-import {documentOf} from '../../support/formats/word.ts'
+import {motionText, meetingWithClock} from '../../support/committee/meeting-room.ts'
+import {committeeWithMembers, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {readWordXml} from '../../support/formats/word.ts'
 
 const decision = 'ไม่อนุมัติให้ย้ายนายดำ และให้ทบทวน'
 const lost = {way: 'show', for: '2', against: '4'}
@@ -9,19 +9,19 @@ const assent = {way: 'assent', text: 'เห็นชอบ'}
 const plan = {heldOn: '15/2/2570', startsAt: '09:30', place: 'ห้อง 1'}
 
 test('a defeated motion and the decision taken instead are separate texts, which the secretary previews as they will print', async (t) => {
-  const {deps, secretary, meeting, items, post, read, end, edit, versionOf, committeeId} = await room(t)
+  const {deps, secretary, meeting, items, post, read, end, edit, versionOf, committeeId} = await meetingWithClock(t)
   const [item = ''] = items
   const vote = `${item}/resolution`
   for (const path of [meeting, item]) await post(`${path}/opening`)
   t.is((await read(`${vote}?way=show`)).form.fields.text.label, 'ข้อเสนอที่นำมาลงคะแนน')
   t.regex((await secretary.post(vote, {...lost, text: decision})).text, /มีความหมายตรงกันข้าม/)
-  const typed = {...lost, text: `ที่ประชุมพิจารณาแล้ว มีมติ${motion}`, instead: decision}
+  const typed = {...lost, text: `ที่ประชุมพิจารณาแล้ว มีมติ${motionText}`, instead: decision}
   t.regex((await secretary.post(vote, {...typed, for: '4', against: '2'})).text, /ผลคะแนนที่ระบุแสดงว่าข้อเสนอผ่าน/)
   t.regex(
     (await secretary.post(vote, {...assent, text: 'เห็นชอบร่างประกาศ พ.ศ. …', confirmed: 'none'})).text,
     /จะระบุข้อความว่า/,
   )
-  const printed = new RegExp(`ไม่เห็นชอบข้อเสนอต่อไปนี้: ${motion}[^]{1,200}และมีมติว่า ${decision}`)
+  const printed = new RegExp(`ไม่เห็นชอบข้อเสนอต่อไปนี้: ${motionText}[^]{1,200}และมีมติว่า ${decision}`)
   const asked = (await secretary.post(vote, {...typed, confirmed: 'none'})).text
   t.regex(asked, printed)
   await post(vote, {...typed, confirmed: /name="confirmed" value="(\w+)"/.exec(asked)?.[1]})
@@ -45,7 +45,7 @@ test('a defeated motion and the decision taken instead are separate texts, which
   const wrong = {...lost, text: decision, reason: 'พิมพ์ผิด', version: await versionOf(`${item}/vote`)}
   t.regex((await secretary.post(`${item}/vote`, wrong)).text, /มีความหมายตรงกันข้าม/)
   t.notRegex((await secretary.get(letter)).text, /หนังสือนี้ไม่เป็นปัจจุบันแล้ว/)
-  await edit(`${item}/vote`, {...lost, text: motion, instead: 'ให้รอปีหน้า'})
+  await edit(`${item}/vote`, {...lost, text: motionText, instead: 'ให้รอปีหน้า'})
   t.is((await read('/resolutions?q=รอปีหน้า')).items.length, 1)
   const issued = (await secretary.get(letter)).text
   t.regex(issued, printed)
@@ -53,8 +53,8 @@ test('a defeated motion and the decision taken instead are separate texts, which
 })
 
 test('only what the meeting resolved is minuted as a resolution, and a lost quorum is stated', async (t) => {
-  const agenda = [matter(), matter(), matter({parties: 'มานะ อดทน'}), matter(), matter({part: '1'})]
-  const {secretary, meeting, items, post, member, end} = await room(t, agenda, 3)
+  const agenda = [agendaItemInput(), agendaItemInput(), agendaItemInput({parties: 'มานะ อดทน'}), agendaItemInput(), agendaItemInput({part: '1'})]
+  const {secretary, meeting, items, post, member, end} = await meetingWithClock(t, agenda, 3)
   await post(`${items[3]}/withdrawal`, {reason: 'ซ้ำ', version: '1'})
   for (const path of [meeting, items[0]]) await post(`${path}/opening`)
   await post(`${items[0]}/closing`, {as: 'deferred'})
@@ -73,7 +73,7 @@ test('only what the meeting resolved is minuted as a resolution, and a lost quor
 })
 
 test('minutes include proposals, who presided, the order of items, departures, guests and positions, and reflect corrections', async (t) => {
-  const office = await room(t, [matter({proposal: motion}), matter()])
+  const office = await meetingWithClock(t, [agendaItemInput({proposal: motionText}), agendaItemInput()])
   const {deps, secretary, meeting, members, items, at, post, member, end, edit, minutes, versionOf} = office
   const came = members.map(({id}) => id)
   await deps.db.updateTable('committeeMember').set({post: 'ปลัดจังหวัด'}).where('capacity', '=', 'chair').execute()
@@ -86,7 +86,7 @@ test('minutes include proposals, who presided, the order of items, departures, g
   await member('presider', 3)
   await post(`${items[0]}/opening`)
   const choices = Object.fromEntries(came.map((id, nth) => [`choice-${id}`, nth === 5 ? 'against' : 'for']))
-  await post(`${items[0]}/resolution`, {way: 'by-name', text: motion, ...choices})
+  await post(`${items[0]}/resolution`, {way: 'by-name', text: motionText, ...choices})
   at('09:45')
   const {present, course, parts} = await end()
   t.regex(present[0], /^นายสมชาย ใจดี – ปลัดจังหวัด – ประธาน.*\(ออกจากห้องประชุมเวลา 09\.35 น\.\)$/)
@@ -99,7 +99,7 @@ test('minutes include proposals, who presided, the order of items, departures, g
   const word = await fetch(`${secretary.url}${meeting}/minutes/print?as=word`, {
     headers: {cookie: secretary.cookie ?? ''},
   })
-  const xml = await documentOf(await word.bytes())
+  const xml = await readWordXml(await word.bytes())
   t.regex(xml.replace(/<[^>]+>|\u200b/g, ''), /นายแขก.*ประธานในที่ประชุม/)
 
   const record = `${meeting}/record`
@@ -115,7 +115,7 @@ test('minutes include proposals, who presided, the order of items, departures, g
 })
 
 test('a meeting recorded on a later date does not print the data entry times as its own times', async (t) => {
-  const {deps, meeting, members, post, end, edit, minutes} = await room(t)
+  const {deps, meeting, members, post, end, edit, minutes} = await meetingWithClock(t)
   deps.clock.today = () => '2027-01-18'
   await post(`${meeting}/opening`)
   t.is((await end()).begins, 'เริ่มประชุมเวลา (ไม่ได้บันทึก)')
@@ -124,7 +124,7 @@ test('a meeting recorded on a later date does not print the data entry times as 
 })
 
 test('minutes that were sent in an older wording keep it when a letter is written', async (t) => {
-  const {deps, secretary, meeting, items, post, end, minutes} = await room(t)
+  const {deps, secretary, meeting, items, post, end, minutes} = await meetingWithClock(t)
   for (const path of [meeting, items[0]]) await post(`${path}/opening`)
   await post(`${items[0]}/resolution`, assent)
   const {course: _, ...older} = await end()
@@ -140,15 +140,15 @@ test('minutes that were sent in an older wording keep it when a letter is writte
 })
 
 test('a meeting is numbered within the year of its date', async (t) => {
-  const {secretary, committeeId} = await committeeOf(t, {today: '2026-12-10'})
-  const second = await send(t, secretary, '/meetings', {committeeId, ...plan, heldOn: '20/12/2569', number: '2'})
+  const {secretary, committeeId} = await committeeWithMembers(t, {today: '2026-12-10'})
+  const second = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...plan, heldOn: '20/12/2569', number: '2'})
   t.falsy((await secretary.getJson('/meetings/new')).json().form.fields.number.value)
-  await send(t, secretary, `${second}/edit`, {...plan, number: '2', version: '1'})
+  await postAcceptedForm(t, secretary, `${second}/edit`, {...plan, number: '2', version: '1'})
   t.regex((await secretary.getJson(second)).json().title, / 1\/2570/)
 })
 
 test('a corrected number reaches invitation, minutes and the next agenda, until the minutes are confirmed', async (t) => {
-  const {deps, secretary, meeting, committeeId, post, read, edit, end, minutes, versionOf} = await room(t)
+  const {deps, secretary, meeting, committeeId, post, read, edit, end, minutes, versionOf} = await meetingWithClock(t)
   const path = `${meeting}/number`
   await edit(path, {number: '3'})
   t.regex((await read(`${meeting}/invitation`)).title, /3\/2570/)
@@ -166,9 +166,9 @@ test('a corrected number reaches invitation, minutes and the next agenda, until 
 })
 
 test('the items of a cancelled meeting keep their agenda parts in the next meeting, and are counted once', async (t) => {
-  const {meeting, committeeId, post, read, edit} = await room(
+  const {meeting, committeeId, post, read, edit} = await meetingWithClock(
     t,
-    ['1', '4', '5'].map((part) => matter({part})),
+    ['1', '4', '5'].map((part) => agendaItemInput({part})),
     0,
   )
   await edit(`${meeting}/cancellation`, {})
@@ -183,7 +183,7 @@ test('the items of a cancelled meeting keep their agenda parts in the next meeti
 })
 
 test('an invitation to a reconvened meeting states the reduced quorum only if that quorum will apply', async (t) => {
-  const {meeting, committeeId, post, read, edit} = await room(t, [], 1)
+  const {meeting, committeeId, post, read, edit} = await meetingWithClock(t, [], 1)
   await post(`${meeting}/failure`)
   for (const [heldOn, recallStated, sentences] of [
     ['25/1/2570', 'yes', 1],

@@ -1,19 +1,19 @@
 import test, {type ExecutionContext} from 'ava'
 import {resolutionRuleSubject} from '#modules/committee/resolution/resolution.rule-subject.ts'
-import {confirmWithCorrections, motion, room} from '../../support/committee/meeting-room.ts'
-import {matter} from '../../support/committee/meetings.ts'
-import {documentOf} from '../../support/formats/word.ts'
+import {confirmWithCorrections, motionText, meetingWithClock} from '../../support/committee/meeting-room.ts'
+import {agendaItemInput} from '../../support/committee/meetings.ts'
+import {readWordXml} from '../../support/formats/word.ts'
 import {withMail} from '../../support/services/smtp.ts'
 import {printedText} from '../../support/services/wording.ts'
 
-const lost = {way: 'show', for: '2', against: '4', text: motion}
+const lost = {way: 'show', for: '2', against: '4', text: motionText}
 const plan = {heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้อง 1'}
 const letter = {addressee: 'นายดำ', text: 'เพื่อทราบ', signer: 'ประธาน', letter: 'มห 1', sentOn: '15/1/2570'}
 const hours = {opened: '09:00', ended: '10:00'}
 
 /** A meeting whose first item is open. */
-async function sitting(t: ExecutionContext, agenda?: Parameters<typeof room>[1], there = 6) {
-  const office = await room(t, agenda, there)
+async function sitting(t: ExecutionContext, agenda?: Parameters<typeof meetingWithClock>[1], there = 6) {
+  const office = await meetingWithClock(t, agenda, there)
   const {deps, secretary, meeting, members, committeeId, post} = office
   const [item = ''] = office.items
   const ids = members.map(({id}) => id)
@@ -37,7 +37,7 @@ async function sitting(t: ExecutionContext, agenda?: Parameters<typeof room>[1],
 test('a vote that no longer matches the attendance is flagged, and must be corrected before the minutes are sent', async (t) => {
   const {secretary, meeting, item, ids, post, edit, html, facts, versionOf} = await sitting(t)
   const choices = Object.fromEntries(ids.map((id, nth) => [`choice-${id}`, nth < 3 ? 'against' : 'for']))
-  const vote = {way: 'by-name', text: motion, ...choices}
+  const vote = {way: 'by-name', text: motionText, ...choices}
   await post(`${item}/resolution`, {...vote, casting: 'for'})
   for (const step of ['ending', 'minutes']) await post(`${meeting}/${step}`)
   const path = `${meeting}/record`
@@ -74,7 +74,7 @@ test('sent minutes cannot be confirmed while they record a dissent by an absent 
 
 test('a resolution passed without a vote count takes its number present from the corrected attendance', async (t) => {
   const {meeting, item, ids, post, edit, end, facts} = await sitting(t, undefined, 5)
-  await post(`${item}/resolution`, {way: 'assent', text: motion})
+  await post(`${item}/resolution`, {way: 'assent', text: motionText})
   await end()
   await edit(`${meeting}/record`, {...hours, came: ids})
   t.like(await facts(), {present: 6})
@@ -144,7 +144,7 @@ test('a defeated motion is printed before its vote count, and the decision after
 test('those who voted for a lost motion are its dissenters', async (t) => {
   const {secretary, item, ids, post, edit, end, facts} = await sitting(t)
   const choices = Object.fromEntries(ids.map((id, nth) => [`choice-${id}`, nth < 2 ? 'for' : 'against']))
-  const vote = {way: 'by-name', text: motion, ...choices}
+  const vote = {way: 'by-name', text: motionText, ...choices}
   await post(`${item}/resolution`, vote)
   t.like(await facts(), {dissentersWithoutReason: 2})
   t.is((await secretary.post(`${item}/dissents`, {memberId: ids[5] ?? '', reason: 'เร็วไป'})).status, 422)
@@ -155,7 +155,7 @@ test('those who voted for a lost motion are its dissenters', async (t) => {
 })
 
 test('ending a meeting closes an open announcement item, and the minutes name the member elected to preside', async (t) => {
-  const {secretary, meeting, item, member, end, read} = await sitting(t, [matter({part: '1'})])
+  const {secretary, meeting, item, member, end, read} = await sitting(t, [agendaItemInput({part: '1'})])
   for (const nth of [0, 1]) await member('departures', nth)
   await member('presider', 2)
   t.regex((await end()).parts[0].items[0].paragraphs.join(), /สำหรับเรื่องนี้: นางสาวมาลี/)
@@ -163,12 +163,12 @@ test('ending a meeting closes an open announcement item, and the minutes name th
   const word = await fetch(`${secretary.url}${meeting}/minutes/print?as=word`, {
     headers: {cookie: secretary.cookie ?? ''},
   })
-  const paragraphs = (await documentOf(await word.bytes())).split('</w:p>')
+  const paragraphs = (await readWordXml(await word.bytes())).split('</w:p>')
   t.regex(paragraphs.find((xml) => xml.includes('>1.1')) ?? '', /<w:keepNext\/>/)
 })
 
 test('an item from a cancelled meeting is labelled as carried over, not as a matter arising', async (t) => {
-  const {meeting, committeeId, post, read, edit} = await room(t, undefined, 0)
+  const {meeting, committeeId, post, read, edit} = await meetingWithClock(t, undefined, 0)
   await edit(`${meeting}/cancellation`, {})
   const {agenda} = await read(await post('/meetings', {committeeId, ...plan}))
   t.regex((await read(agenda[3].items[0].href)).from.label, /^ยกมาจาก.*ไม่ได้ประชุม/)

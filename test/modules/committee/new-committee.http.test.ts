@@ -1,6 +1,6 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
-import {committeeIn} from '../../support/committee/committees.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {insertTestCommittee} from '../../support/committee/committees.ts'
 import {newOffice} from '../../support/new-office.ts'
 
 test('an office without a committee is prompted to add one, and composition rules stay undecided until a member is entered', async (t) => {
@@ -8,9 +8,9 @@ test('an office without a committee is prompted to add one, and composition rule
   const unitId = (await addUnits()).units.find(({kind}) => kind === 'province')?.id ?? ''
   const secretary = await as('committee-secretary', unitId)
   t.is((await secretary.getJson('/meetings')).json().empty.action.href, '/committees/new')
-  const id = await committeeIn(deps, unitId)
+  const id = await insertTestCommittee(deps, unitId)
   async function outcomes() {
-    await checkAll(deps)
+    await runComplianceCheck(deps)
     const rules = ['civil-service/subcommittee-composition', 'civil-service/expert-fields-covered']
     const rows = await deps.db.selectFrom('ruleResult').select('outcome').where('ruleId', 'in', rules).execute()
     return rows.map(({outcome}) => outcome)

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
-import {committeeIn} from '../../support/committee/committees.ts'
-import {committeeOf, send} from '../../support/committee/meetings.ts'
+import {insertTestCommittee} from '../../support/committee/committees.ts'
+import {committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {agreementRow, indicatorRow} from '../../support/performance/agreement-rows.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestAgreement, insertTestIndicator} from '../../support/performance/agreement-rows.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 const meetingOf = (committeeId: string) => ({
   committeeId,
@@ -28,7 +28,7 @@ const panelIn = (page: {panels: {view: string; model: never}[]}) =>
 async function overdue(t: ExecutionContext) {
   const office = await auditedAgency(t, {today: '2027-04-15'})
   const finding = await office.issued()
-  const committeeId = await committeeIn(office.deps, office.id('จังหวัดมุกดาหาร'), {kind: 'good-governance'})
+  const committeeId = await insertTestCommittee(office.deps, office.id('จังหวัดมุกดาหาร'), {kind: 'good-governance'})
   const secretary = await office.staff('committee-secretary', 'เลขานุการ')
   return {...office, finding, committeeId, secretary}
 }
@@ -41,7 +41,7 @@ test('an overdue finding can be proposed to a committee, which sees only what wa
   const form = await auditor.client.get(make)
   t.regex(form.text, /value="[0-9A-Z]{26}" checked/, 'the finding he came from is ticked')
   t.deepEqual(await htmlProblems(form.text), [])
-  await send(t, auditor.client, '/meetings/offers', {subject: 'Finding', ids: finding, committeeId, note: 'ค้างนาน'})
+  await postAcceptedForm(t, auditor.client, '/meetings/offers', {subject: 'Finding', ids: finding, committeeId, note: 'ค้างนาน'})
   const twice = await auditor.client.post('/meetings/offers', {subject: 'Finding', ids: finding, committeeId})
   t.is(twice.status, 422)
   t.regex(twice.text, /เสนอต่อคณะกรรมการนี้แล้วและอยู่ระหว่างรอพิจารณา/)
@@ -52,11 +52,11 @@ test('an overdue finding can be proposed to a committee, which sees only what wa
   t.notRegex(JSON.stringify(offer), /ผู้เบิกไม่ทราบระเบียบ|12 รายการ/, 'cause and evidence stay with the audit')
   t.regex((await secretary.client.get('/')).text, /บรรจุเรื่องเข้าวาระการประชุม/)
   t.is((await secretary.client.get(offer.place)).status, 409, 'no meeting lies ahead')
-  const meeting = await send(t, secretary.client, '/meetings', {...meetingOf(committeeId), heldOn: '20/4/2570'})
+  const meeting = await postAcceptedForm(t, secretary.client, '/meetings', {...meetingOf(committeeId), heldOn: '20/4/2570'})
   t.regex((await secretary.client.get(meeting)).text, /มี 1 เรื่องรอบรรจุในระเบียบวาระ/)
   t.deepEqual(await htmlProblems((await secretary.client.get('/meetings/offers')).text), [])
   const meetingId = meeting.split('/').at(-1) ?? ''
-  const item = await send(t, secretary.client, offer.place, {meetingId, part: '4', version: '1'})
+  const item = await postAcceptedForm(t, secretary.client, offer.place, {meetingId, part: '4', version: '1'})
   t.regex((await secretary.client.get(item)).text, /ค้างนาน/)
   t.is((await secretary.client.post(offer.place, {meetingId, part: '4', version: '1'})).status, 409)
 
@@ -70,46 +70,46 @@ test('a rejected agenda proposal shows the secretary’s reason, and the propose
   const {auditor, finding, committeeId, secretary} = await overdue(t)
   const offered = {subject: 'Finding', ids: finding, committeeId}
   const page = `/audit/findings/${finding}`
-  await send(t, auditor.client, '/meetings/offers', offered)
+  await postAcceptedForm(t, auditor.client, '/meetings/offers', offered)
   const [first] = (await secretary.client.getJson('/meetings/offers')).json().items
-  await send(t, secretary.client, first.refuse, {reason: 'อยู่นอกอำนาจของคณะกรรมการ', version: '1'})
+  await postAcceptedForm(t, secretary.client, first.refuse, {reason: 'อยู่นอกอำนาจของคณะกรรมการ', version: '1'})
   t.like(panelIn((await auditor.client.getJson(page)).json())?.offers[0], {
     reason: 'อยู่นอกอำนาจของคณะกรรมการ',
     withdraw: null,
   })
-  await send(t, auditor.client, '/meetings/offers', offered)
+  await postAcceptedForm(t, auditor.client, '/meetings/offers', offered)
   const withdraw = panelIn((await auditor.client.getJson(page)).json())?.offers[0]?.withdraw?.action ?? ''
   t.is((await secretary.client.post(withdraw, {version: '1'})).status, 404)
-  await send(t, auditor.client, withdraw, {version: '1'})
+  await postAcceptedForm(t, auditor.client, withdraw, {version: '1'})
   t.is((await secretary.client.getJson('/meetings/offers')).json().total, 0)
 })
 
 test('putting a draft order on an agenda recuses the members named in it, and the order’s page shows the resolution', async (t) => {
-  const {deps, unitId, committeeId, secretary, members} = await committeeOf(t)
-  const officialId = await officialIn(deps, unitId, {title: 'นาย', firstName: 'ปิติ', surname: 'ยินดี'})
+  const {deps, unitId, committeeId, secretary, members} = await committeeWithMembers(t)
+  const officialId = await insertTestOfficial(deps, unitId, {title: 'นาย', firstName: 'ปิติ', surname: 'ยินดี'})
   const hr = secretary.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   const head = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/4/2570', cites: '', delegationCited: 'yes'}
-  const order = await send(t, hr, '/personnel/orders', head)
-  await send(t, hr, `${order}/lines`, {officialId, toSalary: '30,000'})
+  const order = await postAcceptedForm(t, hr, '/personnel/orders', head)
+  await postAcceptedForm(t, hr, `${order}/lines`, {officialId, toSalary: '30,000'})
   const make = panelIn((await hr.getJson(order)).json())?.make ?? ''
   t.is((await hr.get(make)).status, 200)
   const ids = order.split('/').at(-1) ?? ''
-  await send(t, hr, '/meetings/offers', {subject: 'Order', ids, committeeId})
+  await postAcceptedForm(t, hr, '/meetings/offers', {subject: 'Order', ids, committeeId})
 
-  const meeting = await send(t, secretary, '/meetings', meetingOf(committeeId))
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', meetingOf(committeeId))
   const [offer] = (await secretary.getJson('/meetings/offers')).json().items
   t.regex(offer.background, /จำนวน 1 ราย/)
   const placed = {meetingId: meeting.split('/').at(-1) ?? '', part: '4', version: '1'}
-  const item = await send(t, secretary, offer.place, placed)
-  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 1', sentOn: '5/1/2570', version: '1'})
+  const item = await postAcceptedForm(t, secretary, offer.place, placed)
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 1', sentOn: '5/1/2570', version: '1'})
   const [chair, , , concerned] = members
   t.is((await chair?.client.get(item))?.status, 200)
   t.is((await concerned?.client.get(item))?.status, 404, 'the order is about him')
 
-  for (const {id} of members) await send(t, secretary, `${meeting}/arrivals`, {memberId: id})
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
-  await send(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '0', text: 'เห็นชอบให้ออกคำสั่ง'})
+  for (const {id} of members) await postAcceptedForm(t, secretary, `${meeting}/arrivals`, {memberId: id})
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '0', text: 'เห็นชอบให้ออกคำสั่ง'})
   const read = panelIn((await hr.getJson(order)).json())
   t.like(read?.items[0], {text: 'เห็นชอบให้ออกคำสั่ง', badge: {label: 'ผ่าน'}})
 
@@ -119,7 +119,7 @@ test('putting a draft order on an agenda recuses the members named in it, and th
   const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   const unknown = {resolutionId: committeeId, version: String(version)}
   t.is((await hr.post(read?.cite ?? '', unknown)).status, 422)
-  await send(t, hr, read?.cite ?? '', {resolutionId, version: String(version)})
+  await postAcceptedForm(t, hr, read?.cite ?? '', {resolutionId, version: String(version)})
   const print = await hr.get(`${order}/print`)
   t.regex(print.text, /ตามมติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570 เมื่อวันที่ 15 มกราคม พ\.ศ\. 2570 จึงให้/)
 
@@ -134,12 +134,12 @@ test('putting a draft order on an agenda recuses the members named in it, and th
 })
 
 test('HR can propose an office’s performance agreement to a committee, but never an individual’s', async (t) => {
-  const {deps, unitId, committeeId, secretary} = await committeeOf(t)
+  const {deps, unitId, committeeId, secretary} = await committeeWithMembers(t)
   const hr = secretary.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
-  const agreement = await agreementRow(deps, unitId, {state: 'draft'})
-  await indicatorRow(deps, agreement, {number: 1})
-  const officialId = await officialIn(deps, unitId)
-  const own = await agreementRow(deps, unitId, {state: 'draft', level: 'person', officialId})
+  const agreement = await insertTestAgreement(deps, unitId, {state: 'draft'})
+  await insertTestIndicator(deps, agreement, {number: 1})
+  const officialId = await insertTestOfficial(deps, unitId)
+  const own = await insertTestAgreement(deps, unitId, {state: 'draft', level: 'person', officialId})
   const page = `/agreements/${agreement}`
   const make = panelIn((await hr.getJson(page)).json())?.make ?? ''
   const form = await hr.get(make)
@@ -147,7 +147,7 @@ test('HR can propose an office’s performance agreement to a committee, but nev
   t.true(form.text.includes(agreement))
   t.false(form.text.includes(own))
   t.is((await hr.post('/meetings/offers', {subject: 'Agreement', ids: own, committeeId})).status, 422)
-  await send(t, hr, '/meetings/offers', {subject: 'Agreement', ids: agreement, committeeId})
+  await postAcceptedForm(t, hr, '/meetings/offers', {subject: 'Agreement', ids: agreement, committeeId})
   const [offer] = (await secretary.getJson('/meetings/offers')).json().items
   t.regex(offer.background, /กำหนดตัวชี้วัดไว้ 1 ตัว/)
   t.is(panelIn((await hr.getJson(page)).json())?.offers.length, 1)

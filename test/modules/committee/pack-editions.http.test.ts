@@ -1,14 +1,14 @@
 import {PDFDocument, PDFHexString} from '@cantoo/pdf-lib'
 import test, {type ExecutionContext} from 'ava'
 import {getDocumentProxy} from 'unpdf'
-import {pageLabelsOf, setRevisions} from '#modules/committee/pack/pack.store.ts'
+import {loadPackPageLabels, replacePackRevisions} from '#modules/committee/pack/pack.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {committeeOf, heldMeeting, matter, seat, send} from '../../support/committee/meetings.ts'
-import {attach, meetingWithPack, secretWords} from '../../support/committee/packs.ts'
-import {bytesAt, enclosure, pagesAt, pagesIn} from '../../support/formats/pdf.ts'
-import {releasedDatabase, upgraded} from '../../support/released.ts'
-import {programOf} from '../../support/services/tokens.ts'
+import {committeeWithMembers, meetingCalledForToday, agendaItemInput, seatTestMember, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {attachItemEnclosures, meetingWithPack, secretItemPattern} from '../../support/committee/packs.ts'
+import {downloadBytes, buildPdfUpload, downloadPdfPages, extractPdfPages} from '../../support/formats/pdf.ts'
+import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {createApiClient} from '../../support/services/tokens.ts'
 
 const model = async (client: Client, path: string) => (await client.getJson(path)).json()
 const idOf = (path: string) => path.split('/').at(-1) ?? ''
@@ -16,8 +16,8 @@ const plan = {heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้อง'}
 const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', version: '1'}
 
 async function read(client: Client, path: string) {
-  const bytes = await bytesAt(client, path)
-  const pages = await pagesIn(bytes)
+  const bytes = await downloadBytes(client, path)
+  const pages = await extractPdfPages(bytes)
   const labels = (await (await getDocumentProxy(bytes)).getPageLabels()) ?? []
   const where = (words: string) => labels.filter((_, at) => pages[at]?.includes(words)).join(' ')
   return {labels: labels.join(' '), text: pages.join('\n'), where}
@@ -25,7 +25,7 @@ async function read(client: Client, path: string) {
 
 async function replace(t: ExecutionContext, secretary: Client, item: string, ...pages: string[]) {
   const [old] = (await model(secretary, item)).papers
-  const file = {...(await enclosure('เอกสาร.pdf', ...pages)), field: 'file'}
+  const file = {...(await buildPdfUpload('เอกสาร.pdf', ...pages)), field: 'file'}
   t.is((await secretary.upload(old.replace, {}, file)).status, 303)
 }
 
@@ -35,7 +35,7 @@ test('after the invitation, pack pages keep their numbers and only changed pages
   await replace(t, secretary, first, 'หนึ่ง', 'สอง', 'สาม', 'สี่')
   await runJobs(deps)
   const [{id}] = (await model(secretary, first)).papers
-  t.deepEqual((await pageLabelsOf(deps.db, idOf(meeting))).get(id), ['4', '5', '5ก', '5ข'])
+  t.deepEqual((await loadPackPageLabels(deps.db, idOf(meeting))).get(id), ['4', '5', '5ก', '5ข'])
   const longer = await read(member.client, `${pack}?since=1`)
   t.is(longer.labels, 'i 1 4 5 5ก 5ข')
   t.regex(longer.text, /ใช้แทนหน้าเดิม: หน้า 1, 4–5\s+แทรกเพิ่ม: หน้า 5ก–5ข/)
@@ -43,23 +43,23 @@ test('after the invitation, pack pages keep their numbers and only changed pages
   t.is((await read(member.client, pack)).where('ปรับปรุงเมื่อจัดทำครั้งที่ 2'), '4 5 5ก 5ข')
 
   await replace(t, secretary, secret, 'พยานปากเอก')
-  await send(t, secretary, `${last}/withdrawal`, {reason: 'ยังไม่พร้อม', version: '1'})
-  await send(t, secretary, `${meeting}/items`, matter({part: '3', title: 'เรื่องแทรก'}))
+  await postAcceptedForm(t, secretary, `${last}/withdrawal`, {reason: 'ยังไม่พร้อม', version: '1'})
+  await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({part: '3', title: 'เรื่องแทรก'}))
   const [whole, without] = await Promise.all([read(member.client, pack), read(recused.client, pack)])
   t.is(whole.labels, '1 2 2ก 3 4 5 5ก 5ข 6 7')
   t.is(without.labels, '1 2 2ก 3 4 5 5ก 5ข 6')
   t.regex(whole.text, /เรื่องแทรก\s+2ก/)
   t.is(whole.where('ยกเลิกหน้า 8–9'), '1 7')
-  t.false((await pageLabelsOf(deps.db, idOf(meeting))).has(idOf(last)))
+  t.false((await loadPackPageLabels(deps.db, idOf(meeting))).has(idOf(last)))
 
   const onPaper = `${pack}?member=${member.id}&since=2`
-  t.notRegex((await read(recused.client, `${pack}?since=2`)).text, secretWords)
-  t.notRegex((await read(secretary, onPaper)).text, secretWords, 'no copy is entered yet')
-  const page = await send(t, secretary, `${meeting}/pack/paper`, {memberId: member.id})
+  t.notRegex((await read(recused.client, `${pack}?since=2`)).text, secretItemPattern)
+  t.notRegex((await read(secretary, onPaper)).text, secretItemPattern, 'no copy is entered yet')
+  const page = await postAcceptedForm(t, secretary, `${meeting}/pack/paper`, {memberId: member.id})
   const changes = await read(secretary, onPaper)
   t.regex(changes.text, /นำออก: หน้า 8–9, 10, 11/)
   t.is(changes.where(`ฉบับที่ 2 ${member.name}`), '7')
-  await bytesAt(secretary, `${pack}?member=${member.id}`)
+  await downloadBytes(secretary, `${pack}?member=${member.id}`)
   t.is((await model(secretary, page)).changes[0].href, onPaper)
   for (const since of ['0', '99', 'x', '1&since=2']) t.is((await secretary.get(`${pack}?since=${since}`)).status, 404)
 })
@@ -69,80 +69,80 @@ test('a postponement changes only the cover, and a reprocessed file creates a ne
   const [{id}] = (await model(secretary, first)).papers
   const rendition = deps.db.updateTable('fileRendition').where('fileId', '=', id)
   await rendition.set({outcome: 'other', pages: 0}).execute()
-  await bytesAt(secretary, pack)
+  await downloadBytes(secretary, pack)
   const later = {...plan, ...notice, heldOn: '28/1/2570', reason: 'ติดราชการ', version: '2'}
-  await send(t, secretary, `${meeting}/postponement`, later)
+  await postAcceptedForm(t, secretary, `${meeting}/postponement`, later)
   t.is((await read(secretary, `${pack}?since=1`)).labels, 'i 1')
   await rendition.set({outcome: 'pdf', pages: 2}).execute()
   t.is((await read(secretary, `${pack}?since=2`)).labels, 'i 1 2 3 3ก 3ข')
 })
 
 test('a draft pack is renumbered on every change, but page numbers are fixed as soon as the invitation is sent', async (t) => {
-  const {deps, secretary, committeeId} = await committeeOf(t)
-  const meeting = await send(t, secretary, '/meetings', {committeeId, ...plan})
+  const {deps, secretary, committeeId} = await committeeWithMembers(t)
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...plan})
   const labels = async () => (await read(secretary, `${meeting}/pack.pdf`)).labels
-  await send(t, secretary, `${meeting}/items`, matter())
+  await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput())
   t.is(await labels(), '1 2 3')
-  const item = await send(t, secretary, `${meeting}/items`, matter({part: '3'}))
+  const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({part: '3'}))
   t.is(await labels(), '1 2 3 4')
-  t.is((await pageLabelsOf(deps.db, idOf(meeting))).size, 0)
-  await send(t, secretary, `${meeting}/notice`, notice)
-  await attach(t, secretary, item, await enclosure('เอกสาร.pdf', 'ก'))
+  t.is((await loadPackPageLabels(deps.db, idOf(meeting))).size, 0)
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, notice)
+  await attachItemEnclosures(t, secretary, item, await buildPdfUpload('เอกสาร.pdf', 'ก'))
   t.is(await labels(), '1 2 3 3ก 4')
 })
 
 test('sent minutes are included in the pack, filtered for each reader but with the same page numbers', async (t) => {
-  const items = [matter({title: 'การลงโทษ', secrecy: 'secret', parties: 'ปิติ ยินดี'}), matter({title: 'แผนพัฒนา'})]
-  const office = await heldMeeting(t, {items})
+  const items = [agendaItemInput({title: 'การลงโทษ', secrecy: 'secret', parties: 'ปิติ ยินดี'}), agendaItemInput({title: 'แผนพัฒนา'})]
+  const office = await meetingCalledForToday(t, {items})
   const {deps, nobody, unitId, secretary, meeting, members, committeeId} = office
   const recused = members.find(({name}) => name.includes('ปิติ'))!
-  await send(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
   for (const item of office.items) {
-    await send(t, secretary, `${item}/opening`)
-    await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ', version: '1'})
+    await postAcceptedForm(t, secretary, `${item}/opening`)
+    await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ', version: '1'})
   }
-  for (const step of ['ending', 'minutes']) await send(t, secretary, `${meeting}/${step}`)
-  const newcomer = await seat(deps, nobody, {committeeId, unitId, name: 'นายใหม่ มาแรง', capacity: 'elected'})
-  const next = await send(t, secretary, '/meetings', {committeeId, ...plan})
-  await send(t, secretary, `${next}/items`, matter())
-  await send(t, secretary, `${next}/notice`, notice)
+  for (const step of ['ending', 'minutes']) await postAcceptedForm(t, secretary, `${meeting}/${step}`)
+  const newcomer = await seatTestMember(deps, nobody, {committeeId, unitId, name: 'นายใหม่ มาแรง', capacity: 'elected'})
+  const next = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...plan})
+  await postAcceptedForm(t, secretary, `${next}/items`, agendaItemInput())
+  await postAcceptedForm(t, secretary, `${next}/notice`, notice)
   const pack = `${next}/pack.pdf`
   await runJobs(deps)
   t.is((await read(newcomer.client, pack)).labels, '1 2 3 4')
 
-  await send(t, secretary, `${meeting}/minutes/sending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
   await runJobs(deps)
   const [{href}] = (await model(secretary, next)).agenda[1].items
-  t.deepEqual((await pageLabelsOf(deps.db, idOf(next))).get(`minutes-${idOf(href)}`), ['3ก', '3ข', '3ค'])
+  t.deepEqual((await loadPackPageLabels(deps.db, idOf(next))).get(`minutes-${idOf(href)}`), ['3ก', '3ข', '3ค'])
   const whole = await read(newcomer.client, pack)
   const sought = ['ลงโทษ', `ฉบับที่ 1 ${newcomer.name}`, 'ลับ', 'แผนพัฒนา']
   t.deepEqual(sought.map(whole.where), ['3ข', '3ข', '1 3ข', '3ค'])
   t.deepEqual(sought.map((await read(recused.client, pack)).where), ['', '', '', '3ค'])
 
-  const {secret: token} = await programOf(newcomer.client)
+  const {secret: token} = await createApiClient(newcomer.client)
   const answer = await fetch(secretary.url + pack, {headers: {authorization: `Bearer ${token}`}})
-  const text = (await pagesIn(await answer.bytes())).join()
+  const text = (await extractPdfPages(await answer.bytes())).join()
   t.regex(text, /เรื่องที่ 4\.1 ไม่มีในเล่มนี้.*แผนพัฒนา/s)
-  t.notRegex(text, secretWords)
+  t.notRegex(text, secretItemPattern)
 
   const onPaper = ({id}: {id: string}) => read(secretary, `${pack}?member=${id}`)
-  t.notRegex((await onPaper(newcomer)).text, secretWords, 'no copy is entered yet')
-  for (const {id} of [newcomer, recused]) await send(t, secretary, `${next}/pack/paper`, {memberId: id})
+  t.notRegex((await onPaper(newcomer)).text, secretItemPattern, 'no copy is entered yet')
+  for (const {id} of [newcomer, recused]) await postAcceptedForm(t, secretary, `${next}/pack/paper`, {memberId: id})
   t.is((await onPaper(newcomer)).where(`ฉบับที่ 2 ${newcomer.name}`), '3ข')
-  t.notRegex((await onPaper(recused)).text, secretWords)
+  t.notRegex((await onPaper(recused)).text, secretItemPattern)
   t.is((await model(secretary, office.items[0]!)).copies.rows.length, 2)
 
-  await deps.db.transaction().execute((db) => setRevisions(db, idOf(next), []))
+  await deps.db.transaction().execute((db) => replacePackRevisions(db, idOf(next), []))
   t.is((await read(secretary, pack)).labels, '1 2 3 4 5 6 7')
   const marker = {sectionId: 'before-upgrade', labels: [], fingerprint: '0'.repeat(64), edition: 0}
-  await deps.db.transaction().execute((db) => setRevisions(db, idOf(next), [marker]))
+  await deps.db.transaction().execute((db) => replacePackRevisions(db, idOf(next), [marker]))
   t.is((await read(secretary, pack)).labels, '1 2 3 3ก 3ข 3ค 4', 'it was invited before packs had minutes')
 })
 
 test('the upgrade numbers the packs of meetings with a sent invitation, and inserts the minutes as lettered pages', async (t) => {
-  const {db} = await upgraded(await releasedDatabase(t, 3))
+  const {db} = await upgradeTestDatabase(await releasedDatabase(t, 3))
   const called = await db.selectFrom('meeting').select('id').where('state', '=', 'called').execute()
-  const sections = (await Promise.all(called.map(({id}) => pageLabelsOf(db, id)))).flatMap((each) => [...each])
+  const sections = (await Promise.all(called.map(({id}) => loadPackPageLabels(db, id)))).flatMap((each) => [...each])
   t.true(sections.some(([id]) => id.startsWith('minutes')))
   for (const [id, [first = '']] of sections) t.is(/\D/.test(first), id.startsWith('minutes'))
   const renditions = await db
@@ -156,7 +156,7 @@ test('the upgrade numbers the packs of meetings with a sent invitation, and inse
 
 for (const isSecret of [false, true])
   test(`the scan of minutes ${isSecret ? 'with secret matters stays out of' : 'on paper is in'} the pack`, async (t) => {
-    const {secretary, members, committeeId} = await committeeOf(t)
+    const {secretary, members, committeeId} = await committeeWithMembers(t)
     const paper = {
       committeeId,
       number: '3',
@@ -164,11 +164,11 @@ for (const isSecret of [false, true])
       signer: members[0]!.name,
       ...(isSecret && {secret: 'on'}),
     }
-    const scan = {...(await enclosure('รายงาน.pdf', 'ข้อความในกระดาษ')), field: 'scans'}
+    const scan = {...(await buildPdfUpload('รายงาน.pdf', 'ข้อความในกระดาษ')), field: 'scans'}
     t.is((await secretary.upload('/meetings/from-paper', paper, scan)).status, 303)
-    const next = await send(t, secretary, '/meetings', {committeeId, ...plan})
-    await send(t, secretary, `${next}/notice`, notice)
-    const text = (await pagesAt(members[1]!.client, `${next}/pack.pdf`)).join()
+    const next = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...plan})
+    await postAcceptedForm(t, secretary, `${next}/notice`, notice)
+    const text = (await downloadPdfPages(members[1]!.client, `${next}/pack.pdf`)).join()
     t.is(text.includes('ข้อความในกระดาษ'), !isSecret)
     t.is(text.includes('ไม่อยู่ในเล่มนี้'), isSecret)
   })
@@ -176,10 +176,10 @@ for (const isSecret of [false, true])
 test('enclosures keep their numbers when one before them is withdrawn', async (t) => {
   const {secretary, first, pack} = await meetingWithPack(t)
   const papers = async () => (await model(secretary, first)).papers
-  const add = async (name: string) => secretary.upload(`${first}/papers`, {}, await enclosure(`${name}.pdf`, name))
+  const add = async (name: string) => secretary.upload(`${first}/papers`, {}, await buildPdfUpload(`${name}.pdf`, name))
   for (const name of ['ข', 'ค']) await add(name)
-  await bytesAt(secretary, pack)
-  for (const at of [1, 0]) await send(t, secretary, `${first}/papers/${(await papers())[at].id}/removal`, {})
+  await downloadBytes(secretary, pack)
+  for (const at of [1, 0]) await postAcceptedForm(t, secretary, `${first}/papers/${(await papers())[at].id}/removal`, {})
   t.is((await read(secretary, `${pack}?since=3`)).labels, 'i 1 2 3')
   await add('ง')
   t.like(await papers(), [{title: '4.1-3 ค'}, {title: '4.1-4 ง'}])

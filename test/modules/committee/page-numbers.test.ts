@@ -1,10 +1,10 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {compareLabels, reserveLabels} from '#modules/committee/pack/page-numbers.ts'
+import {comparePageLabels, reservePageLabels} from '#modules/committee/pack/page-numbers.ts'
 
 function after(...editions: Record<string, number>[]) {
   let reserved = new Map<string, string[]>()
-  for (const pages of editions) reserved = reserveLabels(reserved, new Map(Object.entries(pages)))
+  for (const pages of editions) reserved = reservePageLabels(reserved, new Map(Object.entries(pages)))
   return [...reserved.values()].map((labels) => labels.join(' ')).join(' | ')
 }
 
@@ -23,7 +23,7 @@ test('after any additions, moves, resizes and withdrawals, page numbers stay wit
   const property = fc.property(fc.array(edition), (editions) => {
     let reserved = new Map<string, string[]>()
     for (const pages of editions) {
-      const next = reserveLabels(reserved, new Map(pages))
+      const next = reservePageLabels(reserved, new Map(pages))
       for (const [id, labels] of reserved) t.is(next.get(id)?.slice(0, labels.length).join(), labels.join())
       const order = [...next.keys()].filter((id) => new Map(pages).has(id))
       for (const [at, [id, count]] of pages.entries()) {
@@ -32,7 +32,7 @@ test('after any additions, moves, resizes and withdrawals, page numbers stay wit
       }
       const all = [...next.values()].flat()
       t.is(new Set(all).size, all.length)
-      t.true(all.every((label, at) => compareLabels(all[at - 1], label) < 0))
+      t.true(all.every((label, at) => comparePageLabels(all[at - 1], label) < 0))
       reserved = next
     }
   })

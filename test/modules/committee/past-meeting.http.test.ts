@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {verifyTrail} from '#services/seals'
-import {committeeOf, problemsIn, send} from '../../support/committee/meetings.ts'
+import {committeeWithMembers, extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {sendNow} from '../../support/performance/appraisals.ts'
-import {samples} from '../../support/services/files.ts'
+import {postWithCurrentVersion} from '../../support/performance/appraisals.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const minutes = {
   number: '3',
@@ -20,21 +20,21 @@ const minutes = {
 const reason = 'พิมพ์ผิด'
 
 async function office(t: ExecutionContext) {
-  const made = await committeeOf(t, {members: 3})
+  const made = await committeeWithMembers(t, {members: 3})
   const {deps, secretary, committeeId} = made
-  const scan = {field: 'scans', name: 'รายงาน.pdf', bytes: samples.pdf}
+  const scan = {field: 'scans', name: 'รายงาน.pdf', bytes: sampleFileBytes.pdf}
   const record = (fields = {}) => secretary.upload('/meetings/from-paper', {committeeId, ...minutes, ...fields}, scan)
   async function recorded(fields = {}) {
     const answer = await record(fields)
-    t.is(answer.status, 303, problemsIn(answer.text))
+    t.is(answer.status, 303, extractErrorText(answer.text))
     return answer.location ?? ''
   }
   const page = async (path: string) => (await secretary.getJson(path)).json()
   const plan = () =>
-    send(t, secretary, '/meetings', {committeeId, heldOn: '15/1/2570', startsAt: '9:30', place: 'ห้อง 1'})
+    postAcceptedForm(t, secretary, '/meetings', {committeeId, heldOn: '15/1/2570', startsAt: '9:30', place: 'ห้อง 1'})
   const confirms = async (path: string) => (await page(path)).agenda[1].items.map(({title}: {title: string}) => title)
   async function outcomes() {
-    await checkAll(deps)
+    await runComplianceCheck(deps)
     const results = deps.db.selectFrom('ruleResult').select(['ruleId', 'outcome'])
     return results.where('subject', 'in', ['meeting', 'resolution']).execute()
   }
@@ -68,13 +68,13 @@ test('details not collected for a past meeting cause no breach, and the next mee
   const past = await recorded()
   const next = await plan()
   t.deepEqual([...new Set((await outcomes()).map(({outcome}) => outcome))].sort(), ['not-applicable', 'undecided'])
-  await send(t, secretary, `${next}/notice`, {letter: 'ว 1', sentOn: '11/1/2570', version: '1'})
-  for (const {id} of members) await send(t, secretary, `${next}/arrivals`, {memberId: id})
-  await send(t, secretary, `${next}/opening`)
+  await postAcceptedForm(t, secretary, `${next}/notice`, {letter: 'ว 1', sentOn: '11/1/2570', version: '1'})
+  for (const {id} of members) await postAcceptedForm(t, secretary, `${next}/arrivals`, {memberId: id})
+  await postAcceptedForm(t, secretary, `${next}/opening`)
   const item = (await page(next)).agenda[1].items[0].href
-  await send(t, secretary, `${item}/opening`)
-  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'รับรอง'})
-  await send(t, secretary, `${next}/ending`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'รับรอง'})
+  await postAcceptedForm(t, secretary, `${next}/ending`)
   const confirmations = (await outcomes()).filter(({ruleId}) => ruleId.endsWith('minutes-confirmed-next-meeting'))
   t.deepEqual(confirmations.map(({outcome}) => outcome).sort(), ['met', 'not-applicable', 'undecided'])
   t.is((await secretary.post(`${past}/withdrawal`, {reason, version: '1'})).status, 409)
@@ -103,14 +103,14 @@ test('correcting a past meeting’s date, number and wording updates the resolut
   t.is((await members[0]!.client.post(correct, fields)).status, 403)
   t.regex((await secretary.post(correct, {...fields, paperNumber: '3/2570'})).text, /เช่น 3\/2569/)
   t.regex((await secretary.post(correct, {...fields, doneOn: '8/1/2570', paperNumber: '1/2570'})).text, /อยู่แล้ว/)
-  await send(t, secretary, correct, fields)
+  await postAcceptedForm(t, secretary, correct, fields)
   t.deepEqual(await confirms(next), ['รับรองรายงานการประชุม ครั้งที่ 9/2569'])
   t.like((await page('/resolutions?q=สำรวจ')).items, [{resolvedOn: '2026-12-08'}])
   const [first, second] = (await page(past)).agenda[3].items
   const wording = {title: 'แผนอัตรากำลัง', text: 'ให้ทบทวนกรอบ', reason, version: '1'}
-  await send(t, secretary, `${first.href}/wording`, wording)
-  await send(t, secretary, `${second.href}/wording`, {...wording, remove: 'on'})
-  await send(t, secretary, `${past}/resolutions/new`, {title: 'การฝึกอบรม', text: 'รับทราบ'})
+  await postAcceptedForm(t, secretary, `${first.href}/wording`, wording)
+  await postAcceptedForm(t, secretary, `${second.href}/wording`, {...wording, remove: 'on'})
+  await postAcceptedForm(t, secretary, `${past}/resolutions/new`, {title: 'การฝึกอบรม', text: 'รับทราบ'})
   t.deepEqual(
     (await page('/resolutions')).items.map(({text}: {text: string}) => text),
     ['รับทราบ', 'ให้ทบทวนกรอบ'],
@@ -125,14 +125,14 @@ test('a withdrawn meeting leaves no task, result or item behind, and frees its n
   const past = await recorded()
   const next = await plan()
   await outcomes()
-  t.is(await send(t, secretary, `${past}/withdrawal`, {reason, version: '1'}), '/meetings')
+  t.is(await postAcceptedForm(t, secretary, `${past}/withdrawal`, {reason, version: '1'}), '/meetings')
   t.deepEqual(await confirms(next), ['รับรองรายงานการประชุม ครั้งที่ 2/2570'])
   t.deepEqual((await page('/resolutions/tasks')).items, [])
   t.is((await outcomes()).length, before)
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1)
   const again = await recorded()
   const [{id}] = (await page('/resolutions')).items
-  await send(t, secretary, `/resolutions/${id}/letters`, {addressee: 'คลังจังหวัด', text: 'เพื่อทราบ', signer: 'เลขานุการ'})
+  await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, {addressee: 'คลังจังหวัด', text: 'เพื่อทราบ', signer: 'เลขานุการ'})
   t.regex((await secretary.post(`${again}/withdrawal`, {reason, version: '1'})).text, /มีหนังสือแจ้งมติแล้ว/)
 })
 
@@ -141,16 +141,16 @@ test('a task’s answer can be recorded from a letter and withdrawn, and the tas
   await recorded()
   const [{done, href}] = (await page('/resolutions/tasks')).items
   const answer = {doneOn: '12/1/2570', outcome: 'สำรวจแล้ว', paperNumber: 'มห 0003/45', version: '1'}
-  t.is((await secretary.upload(done, answer, {field: 'scans', name: 'ตอบ.pdf', bytes: samples.pdf})).status, 303)
+  t.is((await secretary.upload(done, answer, {field: 'scans', name: 'ตอบ.pdf', bytes: sampleFileBytes.pdf})).status, 303)
   t.regex((await secretary.get(href)).text, /สำรวจแล้ว[\s\S]*เลขที่ มห 0003/)
   const path = `${done}/correction`
   const task = {what: 'สำรวจ', who: 'คลังจังหวัด', reason, reopen: 'on', version: '2'}
   t.is((await members[0]!.client.post(path, task)).status, 403)
   t.is((await secretary.post(path, {...task, dueOn: '1/1/2570'})).status, 422)
-  await send(t, secretary, path, task)
+  await postAcceptedForm(t, secretary, path, task)
   t.like((await page('/resolutions/tasks')).items, [{who: 'คลังจังหวัด'}])
   t.is((await secretary.post(path, task)).status, 409)
-  await send(t, secretary, path, {...task, remove: 'on', version: '3'})
+  await postAcceptedForm(t, secretary, path, {...task, remove: 'on', version: '3'})
   t.deepEqual((await page('/resolutions/tasks')).items, [])
 })
 
@@ -162,7 +162,7 @@ for (const when of ['at once', 'afterwards'])
     const past = await recorded(when === 'at once' ? {secret: 'on'} : {})
     await member.get('/')
     const secrecy = `${past}/secrecy`
-    if (when === 'afterwards') await sendNow(t, secretary, secrecy, {secret: 'on', reason})
+    if (when === 'afterwards') await postWithCurrentVersion(t, secretary, secrecy, {secret: 'on', reason})
     await outcomes()
     const [secret, open] = (await page(past)).agenda[3].items
     const scan = await deps.db.selectFrom('file').selectAll().executeTakeFirstOrThrow()
@@ -190,9 +190,9 @@ for (const when of ['at once', 'afterwards'])
     t.is((await member.post(secrecy, {reason})).status, 403)
     t.is((await secretary.post(secrecy, {openIds: open.id, reason})).status, 422)
     t.is((await secretary.post(`${await plan()}/secrecy`, {secret: 'on', reason, version: '1'})).status, 409)
-    await sendNow(t, secretary, secrecy, {secret: 'on', openIds: open.id, reason})
+    await postWithCurrentVersion(t, secretary, secrecy, {secret: 'on', openIds: open.id, reason})
     t.deepEqual(await statuses(), [404, 404, 200])
-    await sendNow(t, secretary, secrecy, {reason})
+    await postWithCurrentVersion(t, secretary, secrecy, {reason})
     t.deepEqual(await statuses(), [200, 200, 200])
   })
 
@@ -202,18 +202,18 @@ test('the time and place of a past meeting can be corrected, and a mistaken lett
   const fields = {startsAt: '13.30', place: 'ห้องภูผาเทิบ', reason, version: '1'}
   t.is((await secretary.post(`${await plan()}/place`, fields)).status, 409)
   t.is((await secretary.post(`${meeting}/place`, {...fields, startsAt: '25.00'})).status, 422)
-  await send(t, secretary, `${meeting}/place`, fields)
+  await postAcceptedForm(t, secretary, `${meeting}/place`, fields)
   t.regex(JSON.stringify((await page(meeting)).facts), /13.30.*ห้องภูผาเทิบ/)
 
   const {id, itemId} = await deps.db.selectFrom('resolution').selectAll().executeTakeFirstOrThrow()
   const letter = {addressee: 'นายอำเภอ', text: 'เพื่อทราบ', signer: 'ประธาน', letter: 'ว 55', sentOn: '12/1/2570'}
-  await send(t, secretary, `/resolutions/${id}/letters`, letter)
+  await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, letter)
   const [removal = ''] =
     /\/resolutions[\w/]+removal/.exec((await secretary.get(`${meeting}/items/${itemId}`)).text) ?? []
   t.is((await members[0]!.client.post(removal, fields)).status, 403)
-  await send(t, secretary, removal, fields)
+  await postAcceptedForm(t, secretary, removal, fields)
   t.is((await secretary.get(removal)).status, 404)
-  await sendNow(t, secretary, `${meeting}/withdrawal`, {reason})
+  await postWithCurrentVersion(t, secretary, `${meeting}/withdrawal`, {reason})
 })
 
 test('a resolution recorded from paper is not counted as passed, and a task without a due date is not counted as on time', async (t) => {

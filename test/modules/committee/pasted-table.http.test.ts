@@ -1,18 +1,18 @@
 import test from 'ava'
-import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
-import {bytesAt} from '../../support/formats/pdf.ts'
-import {documentOf} from '../../support/formats/word.ts'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {downloadBytes} from '../../support/formats/pdf.ts'
+import {readWordXml} from '../../support/formats/word.ts'
 
 test('a pasted table keeps its columns from the item to the minutes, and a recused member sees none of it', async (t) => {
   const table = 'อำเภอ\tงบลงทุน\tตรวจแล้ว\nดอนตาล\t1,250\t\uf0fc\n<b>หว้านใหญ่\t\t'
-  const {secretary, members, meeting, items} = await heldMeeting(t, {
-    items: [matter({background: table, proposal: table, parties: 'ปิติ ยินดี'})],
+  const {secretary, members, meeting, items} = await meetingCalledForToday(t, {
+    items: [agendaItemInput({background: table, proposal: table, parties: 'ปิติ ยินดี'})],
     there: 5,
   })
   const [item = ''] = items
-  for (const step of [`${meeting}/opening`, `${item}/opening`]) await send(t, secretary, step)
-  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ', version: '1'})
-  for (const step of ['ending', 'minutes', 'minutes/sending']) await send(t, secretary, `${meeting}/${step}`)
+  for (const step of [`${meeting}/opening`, `${item}/opening`]) await postAcceptedForm(t, secretary, step)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ', version: '1'})
+  for (const step of ['ending', 'minutes', 'minutes/sending']) await postAcceptedForm(t, secretary, `${meeting}/${step}`)
 
   // The secretary's copy of the agenda goes to everyone and shows only this item's number, so the test reads as a
   // member.
@@ -25,7 +25,7 @@ test('a pasted table keeps its columns from the item to the minutes, and a recus
   }
   const recused = members.find(({name}) => name.includes('ปิติ'))!.client
   for (const path of sheets) {
-    t.regex(await documentOf(await bytesAt(reader, `${path}?as=word`)), /<w:tbl>.*1,250.*<\/w:tbl>/s)
+    t.regex(await readWordXml(await downloadBytes(reader, `${path}?as=word`)), /<w:tbl>.*1,250.*<\/w:tbl>/s)
     const {status, text} = await recused.get(path)
     t.is(status, 200)
     t.notRegex(text, /งบลงทุน|ดอนตาล|1,250|<\/?table/)

@@ -1,19 +1,19 @@
 import test from 'ava'
-import {room} from '../../support/committee/meeting-room.ts'
-import {matter} from '../../support/committee/meetings.ts'
+import {meetingWithClock} from '../../support/committee/meeting-room.ts'
+import {agendaItemInput} from '../../support/committee/meetings.ts'
 import {
-  away,
-  idOf,
+  absentFromItemInput,
+  trailingId,
   meetingTypedLater,
-  proceedingsOf,
-  row,
-  shownProceedings,
+  proceedingsFormActions,
+  proceedingsRowInput,
+  readProceedingsDefaults,
 } from '../../support/committee/proceedings.ts'
 
 const ballot = (item: string | undefined, member: {id: string} | undefined, votes: string, index = 0) => ({
-  [`challenged-${idOf(item ?? '')}-${index}`]: member?.id ?? '',
-  [`challengeGround-${idOf(item ?? '')}-${index}`]: member ? 'kin' : '',
-  [`keepVotesFor-${idOf(item ?? '')}-${index}`]: votes,
+  [`challenged-${trailingId(item ?? '')}-${index}`]: member?.id ?? '',
+  [`challengeGround-${trailingId(item ?? '')}-${index}`]: member ? 'kin' : '',
+  [`keepVotesFor-${trailingId(item ?? '')}-${index}`]: votes,
 })
 
 test('a secret ballot that retained a challenged member can be recorded, corrected and removed after the meeting', async (t) => {
@@ -21,7 +21,7 @@ test('a secret ballot that retained a challenged member can be recorded, correct
   const printed = async () => (await minutes()).parts[3].items[0].paragraphs.join()
   const counted = () =>
     deps.db.selectFrom('resolution').select(['present', 'challengedPresent', 'keepVotesFor', 'unchallenged']).execute()
-  await record({...plain, ...row(items[0], {outcome: 'resolved'}), ...ballot(items[0], members[2], '4')})
+  await record({...plain, ...proceedingsRowInput(items[0], {outcome: 'resolved'}), ...ballot(items[0], members[2], '4')})
   t.regex(await printed(), /มาลี.*ถูกคัดค้าน แต่ที่ประชุมให้ร่วมพิจารณา.*ให้อยู่ต่อ 4 เสียง จากกรรมการที่ไม่ถูกคัดค้าน 5 คน/)
   t.deepEqual(await counted(), [{present: 6, challengedPresent: 1, keepVotesFor: 4, unchallenged: 5}])
   t.is((await members[2]?.client.get(items[0] ?? ''))?.status, 200)
@@ -33,16 +33,16 @@ test('a secret ballot that retained a challenged member can be recorded, correct
 })
 
 test('an incomplete, impossible or defeated ballot on a challenge is rejected with a field error', async (t) => {
-  const office = await meetingTypedLater(t, [matter(), matter({parties: 'มานะ อดทน'})])
+  const office = await meetingTypedLater(t, [agendaItemInput(), agendaItemInput({parties: 'มานะ อดทน'})])
   const {members, items, plain, submit, record} = office
   for (const [typed, error] of [
     [ballot(items[0], members[2], ''), /#f-keepVotesFor/],
     [ballot(items[0], undefined, '4'), /#f-challenged/],
     [ballot(items[0], members[2], '6'), /4\.1 .*มากกว่าจำนวนกรรมการที่อยู่ในห้องประชุม ซึ่งมี 5/],
     [ballot(items[0], members[2], '3'), /ไม่ถึงสองในสาม/],
-    [{...ballot(items[0], members[2], '4'), ...away(items[0], members[2], 'out')}, /เลือกกรรมการที่ร่วมพิจารณา/],
+    [{...ballot(items[0], members[2], '4'), ...absentFromItemInput(items[0], members[2], 'out')}, /เลือกกรรมการที่ร่วมพิจารณา/],
     [
-      {...ballot(items[1], members[5], '5'), ...away(items[1], members[5], '')},
+      {...ballot(items[1], members[5], '5'), ...absentFromItemInput(items[1], members[5], '')},
       /นายมานะ \S+ ร่วมพิจารณาไม่ได้ เนื่องจากเป็นผู้เกี่ยวข้องโดยตรง/,
     ],
   ] as const) {
@@ -54,7 +54,7 @@ test('an incomplete, impossible or defeated ballot on a challenge is rejected wi
 })
 
 test('a ballot recorded live appears in the proceedings form, and survives a submission that omits its fields', async (t) => {
-  const office = await room(t)
+  const office = await meetingWithClock(t)
   const {deps, secretary, meeting, members, items, at, post, end} = office
   await post(`${meeting}/opening`)
   await post(`${items[0]}/recusals`, {memberId: members[2]?.id, way: 'challenged', ground: 'kin', keepVotesFor: '4'})
@@ -63,10 +63,10 @@ test('a ballot recorded live appears in the proceedings form, and survives a sub
   await end()
   const stored = () => deps.db.selectFrom('recusal').selectAll().execute()
   const before = await stored()
-  const shown = await shownProceedings(secretary, meeting)
+  const shown = await readProceedingsDefaults(secretary, meeting)
   t.like(shown, ballot(items[0], members[2], '4'))
   const others = Object.entries(shown).filter(([name]) => !/^(challenge|keepVotes)/.test(name))
   await post(`${meeting}/proceedings`, {...Object.fromEntries(others), reason: 'ตรวจทาน'})
-  await proceedingsOf(t, office).record({reason: 'ตรวจทาน'})
+  await proceedingsFormActions(t, office).record({reason: 'ตรวจทาน'})
   t.deepEqual(await stored(), before)
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {meetingTypedLater, row, shownProceedings, type Typed} from '../../support/committee/proceedings.ts'
+import {meetingTypedLater, proceedingsRowInput, readProceedingsDefaults, type ProceedingsFields} from '../../support/committee/proceedings.ts'
 
 const hiddenValue = (html: string, name: string) => new RegExp(`name="${name}" value="([^"]*)"`).exec(html)?.[1] ?? ''
 
@@ -13,8 +13,8 @@ async function stalePage(t: Parameters<typeof meetingTypedLater>[0]) {
   const path = `${meeting}/proceedings`
   await record(plain)
   const baseline = hiddenValue((await secretary.get(path)).text, 'baseline')
-  const stale: Typed = {...(await shownProceedings(secretary, meeting)), baseline}
-  await record({ended: '12.15', ...row(items[1], {outcome: 'resolved'})})
+  const stale: ProceedingsFields = {...(await readProceedingsDefaults(secretary, meeting)), baseline}
+  await record({ended: '12.15', ...proceedingsRowInput(items[1], {outcome: 'resolved'})})
   return {...office, path, stale}
 }
 
@@ -29,8 +29,8 @@ test('after a conflict, fields that the secretary did not touch show what was sa
   const {secretary, items, path, stale} = await stalePage(t)
   const answer = await secretary.post(path, {
     ...stale,
-    ...row(items[0], {outcome: 'deferred'}),
-    ...row(items[1], {outcome: 'deferred'}),
+    ...proceedingsRowInput(items[0], {outcome: 'deferred'}),
+    ...proceedingsRowInput(items[1], {outcome: 'deferred'}),
   })
   t.is(answer.status, 409)
   t.regex(answer.text, /<input[^>]*name="ended"[^>]*value="12:15"/)
@@ -41,10 +41,10 @@ test('after a conflict, fields that the secretary did not touch show what was sa
 test('a draft holds only what was typed, so it does not bring back older values of other fields', async (t) => {
   const {secretary, meeting, items, path, stale, post, record} = await stalePage(t)
   await post(`${path}/draft`, {...stale, guests: 'นายแขก นิติกร'})
-  t.like(await shownProceedings(secretary, meeting), {
+  t.like(await readProceedingsDefaults(secretary, meeting), {
     guests: 'นายแขก นิติกร',
     ended: '12:15',
-    ...row(items[1], {outcome: 'resolved'}),
+    ...proceedingsRowInput(items[1], {outcome: 'resolved'}),
   })
   await post(`${path}/draft/discard`)
   await record({})

@@ -2,18 +2,18 @@
 import assert from 'node:assert/strict'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {room} from '../../support/committee/meeting-room.ts'
-import {matter} from '../../support/committee/meetings.ts'
+import {meetingWithClock} from '../../support/committee/meeting-room.ts'
+import {agendaItemInput} from '../../support/committee/meetings.ts'
 import {
-  away,
+  absentFromItemInput,
   meetingTypedLater,
-  proceedingsOf,
-  row,
-  shownProceedings,
-  type Typed,
+  proceedingsFormActions,
+  proceedingsRowInput,
+  readProceedingsDefaults,
+  type ProceedingsFields,
 } from '../../support/committee/proceedings.ts'
 
-const agenda = ['3', '3', '4', '4', '5'].map((part, index) => matter({part, title: `เรื่อง ${index + 1}`}))
+const agenda = ['3', '3', '4', '4', '5'].map((part, index) => agendaItemInput({part, title: `เรื่อง ${index + 1}`}))
 const positions = [...agenda.keys()]
 const everybody = [0, 1, 2, 3, 4, 5]
 
@@ -66,7 +66,7 @@ function courseOf({order, absent, lastMember, isLastCutOff, items}: Meeting) {
 }
 
 async function recordLive(t: ExecutionContext, meeting: Meeting) {
-  const office = await room(t, agenda, 0)
+  const office = await meetingWithClock(t, agenda, 0)
   const {members, items, at, post, member} = office
   const {absent, lastMember} = meeting
   const inRoom = new Set(
@@ -110,30 +110,30 @@ async function typeLater(t: ExecutionContext, meeting: Meeting) {
   const course = courseOf(meeting)
   const last = course.at(-1)
   const leftAt = `10:0${course.length - 1}`
-  const saveDraft = async (typed: Typed) =>
-    post(`${office.meeting}/proceedings/draft`, {...(await shownProceedings(secretary, office.meeting)), ...typed})
+  const saveDraft = async (typed: ProceedingsFields) =>
+    post(`${office.meeting}/proceedings/draft`, {...(await readProceedingsDefaults(secretary, office.meeting)), ...typed})
   for (const position of meeting.typingOrder) {
     const item = items[position]
     const taken = course.find((each) => each.position === position)
     if (!taken) {
-      await saveDraft(row(item, {outcome: 'skipped'}))
+      await saveDraft(proceedingsRowInput(item, {outcome: 'skipped'}))
       continue
     }
     const {outcome, discussion, out, recused, needsPresider} = taken
     const isVoted = outcome === 'show' || outcome === 'by-name'
-    const own = row(item, {
+    const own = proceedingsRowInput(item, {
       ...{outcome: isVoted ? 'voted' : outcome, discussion, order: String(course.indexOf(taken) + 1), text: 'เห็นชอบ'},
       ...(isVoted && {way: outcome, for: '2', against: '1', opponents: [members[4]?.id ?? '']}),
       presider: needsPresider ? (members[3]?.id ?? '') : '',
     })
     const absences = [
-      ...out.map((each) => away(item, members[each], 'out')),
-      ...recused.map((each) => away(item, members[each], 'kin')),
+      ...out.map((each) => absentFromItemInput(item, members[each], 'out')),
+      ...recused.map((each) => absentFromItemInput(item, members[each], 'kin')),
     ]
     await saveDraft(Object.assign(own, ...absences))
   }
   const attendance = everybody.map((each) =>
-    row(members[each]?.id, {
+    proceedingsRowInput(members[each]?.id, {
       attendance: meeting.absent.includes(each) ? 'absent' : 'room',
       arrived: each === 5 && meeting.lastMember === 'comesLate' ? '10.01' : '',
       left: last?.out.includes(each) && (each === 5 || last.outcome === 'unfinished') ? leftAt : '',
@@ -155,7 +155,7 @@ test('a meeting has the same minutes whether it was recorded live or typed later
       const later = await typeLater(t, meeting)
       assert.deepEqual(withoutIds(await later.minutes()), minutes)
       // Submitting the page of a live meeting unchanged must not change its minutes either.
-      await proceedingsOf(t, live).record({})
+      await proceedingsFormActions(t, live).record({})
       assert.deepEqual(withoutIds(await live.minutes()), minutes)
     }),
     {numRuns: 8, endOnFailure: true},

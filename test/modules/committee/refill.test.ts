@@ -1,5 +1,5 @@
 import test from 'ava'
-import {factsOf} from '#modules/committee/committee/committee.rule-subject.ts'
+import {buildCommitteeFacts} from '#modules/committee/committee/committee.rule-subject.ts'
 import type {CommitteeMemberTable} from '#modules/committee/tables.ts'
 
 const term = {capacity: 'elected', toDay: '2028-12-31', ministry: null, officialId: null, otherCommittees: null}
@@ -8,7 +8,7 @@ const seats = [
   {...term, id: 'next', name: 'ข', fromDay: '2026-12-01', endedOn: null, replacesId: 'left'},
 ] as unknown as CommitteeMemberTable[]
 
-const on = (day: string) => factsOf({kind: 'ocsc-subcommittee'}, seats, new Set(), day)
+const on = (day: string) => buildCommitteeFacts({kind: 'ocsc-subcommittee'}, seats, new Set(), day)
 
 test('the delay in filling a vacancy is reported from the date it was filled until the term ends', (t) => {
   t.like(on('2026-11-30'), {oldestVacancyOn: '2026-10-01', slowestRefillDays: undefined})

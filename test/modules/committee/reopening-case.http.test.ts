@@ -1,7 +1,7 @@
 import test from 'ava'
-import {send} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
-import {sendNow} from '../../support/performance/appraisals.ts'
+import {postWithCurrentVersion} from '../../support/performance/appraisals.ts'
 
 test('a disciplinary case that was wrongly deferred and wrongly noted still gets its resolution', async (t) => {
   const {reported, meeting, secretary} = await subcommitteeOffice(t)
@@ -12,12 +12,12 @@ test('a disciplinary case that was wrongly deferred and wrongly noted still gets
   await first.invite()
   await first.open()
   await meeting()
-  await send(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
   for (const as of ['deferred', 'noted']) {
-    await send(t, secretary, `${item}/closing`, {as})
-    await sendNow(t, secretary, `${item}/reopening`, {reason: 'กดผิด'})
+    await postAcceptedForm(t, secretary, `${item}/closing`, {as})
+    await postWithCurrentVersion(t, secretary, `${item}/reopening`, {reason: 'กดผิด'})
   }
-  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'ให้ลงโทษไล่ออกจากราชการ'})
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'ให้ลงโทษไล่ออกจากราชการ'})
   await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
   t.like(await page(), {state: 'resolved'})
 })

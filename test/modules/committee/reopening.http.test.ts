@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
-import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
-import {sendNow} from '../../support/performance/appraisals.ts'
+import {meetingCalledForToday, agendaItemInput, extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {postWithCurrentVersion} from '../../support/performance/appraisals.ts'
 
 const reason = 'กดผิด'
 
-async function office(t: ExecutionContext, options: Parameters<typeof heldMeeting>[1] = {}) {
-  const made = await heldMeeting(t, options)
+async function office(t: ExecutionContext, options: Parameters<typeof meetingCalledForToday>[1] = {}) {
+  const made = await meetingCalledForToday(t, options)
   const {deps, secretary, committeeId, members} = made
-  const post = (path: string, fields = {}) => send(t, secretary, path, fields)
+  const post = (path: string, fields = {}) => postAcceptedForm(t, secretary, path, fields)
   const rowOf = (path: string) =>
     deps.db
       .selectFrom(path.includes('items') ? 'agendaItem' : 'meeting')
@@ -25,13 +25,13 @@ async function office(t: ExecutionContext, options: Parameters<typeof heldMeetin
     states: async (path: string) => (await agenda(path)).map(({state}) => state),
     plan: (more = {}) =>
       post('/meetings', {committeeId, heldOn: '15/1/2570', startsAt: '14:00', place: 'ห้อง 2', ...more}),
-    reopen: (path: string) => sendNow(t, secretary, `${path}/reopening`, {reason}),
+    reopen: (path: string) => postWithCurrentVersion(t, secretary, `${path}/reopening`, {reason}),
     async refusal(path: string, form = 'reopening', fields = {}) {
       const version = String((await rowOf(path)).version)
-      return problemsIn((await secretary.post(`${path}/${form}`, {reason, version, ...fields})).text)
+      return extractErrorText((await secretary.post(`${path}/${form}`, {reason, version, ...fields})).text)
     },
     async begin(path: string) {
-      await sendNow(t, secretary, `${path}/notice`, {letter: 'ว 2', sentOn: '5/1/2570'})
+      await postWithCurrentVersion(t, secretary, `${path}/notice`, {letter: 'ว 2', sentOn: '5/1/2570'})
       for (const {id} of members) await post(`${path}/arrivals`, {memberId: id})
       await post(`${path}/opening`)
     },
@@ -39,16 +39,16 @@ async function office(t: ExecutionContext, options: Parameters<typeof heldMeetin
 }
 
 test('reopening a wrongly deferred item restores its numbered copies and keeps recusals added in the meantime', async (t) => {
-  const secret = matter({secrecy: 'secret'})
+  const secret = agendaItemInput({secrecy: 'secret'})
   const {secretary, members, meeting, item, items, post, plan, reopen, refusal, states, firstItem} = await office(t, {
-    items: [secret, matter()],
+    items: [secret, agendaItemInput()],
   })
   const next = await plan()
   await post(`${item}/copies`, {memberIds: members[0]!.id, givenOn: '15/1/2570'})
   for (const path of [meeting, item]) await post(`${path}/opening`)
   t.regex(await refusal(item), /เฉพาะเรื่องที่รับทราบ/)
   await post(`${item}/closing`, {as: 'deferred'})
-  await sendNow(t, secretary, `${await firstItem(next)}/edit`, {...secret, part: '3', parties: 'ปิติ ยินดี'})
+  await postWithCurrentVersion(t, secretary, `${await firstItem(next)}/edit`, {...secret, part: '3', parties: 'ปิติ ยินดี'})
   await post(`${items[1]}/opening`)
   await refusal(item)
   t.deepEqual(await states(meeting), ['deferred', 'open'])
@@ -66,7 +66,7 @@ test('reopening a wrongly deferred item restores its numbered copies and keeps r
 
 test('reopening a wrongly ended meeting restores its attendance, and its minutes must be sent again', async (t) => {
   const {deps, secretary, members, meeting, item, items, post, plan, reopen, refusal, states} = await office(t, {
-    items: [matter(), matter()],
+    items: [agendaItemInput(), agendaItemInput()],
   })
   const next = await plan()
   const minutes = `${meeting}/minutes`
@@ -94,7 +94,7 @@ test('a meeting that failed for lack of a quorum can be reopened once the reconv
   const recall = await plan({recallOf: meeting.slice(-26), heldOn: '22/1/2570'})
   const third = await plan({heldOn: '22/2/2570'})
   t.regex(await refusal(meeting), /งดประชุมครั้งนั้นก่อน/)
-  await sendNow(t, secretary, `${recall}/cancellation`, {reason})
+  await postWithCurrentVersion(t, secretary, `${recall}/cancellation`, {reason})
   await reopen(meeting)
   t.like(await rowOf(meeting), {state: 'called'})
   for (const path of [recall, third]) t.deepEqual(await states(path), ['withdrawn'])
@@ -105,7 +105,7 @@ test('undoing a cancellation asks members to reply again, and is rejected if a l
   const {deps, secretary, members, meeting, post, plan, reopen, refusal, rowOf, begin, firstItem} = await office(t, {
     there: 0,
   })
-  const cancel = (path: string) => sendNow(t, secretary, `${path}/cancellation`, {reason})
+  const cancel = (path: string) => postWithCurrentVersion(t, secretary, `${path}/cancellation`, {reason})
   await post(`${meeting}/members/${members[1]!.id}/reply`, {answer: 'attends'})
   await cancel(meeting)
   await reopen(meeting)
@@ -128,7 +128,7 @@ test('undoing a cancellation asks members to reply again, and is rejected if a l
 
 test('a recusal can be recorded after the vote, once the vote no longer counts the member', async (t) => {
   const {deps, secretary, members, meeting, item, items, post, refusal, plan, begin, firstItem} = await office(t, {
-    items: [matter(), matter()],
+    items: [agendaItemInput(), agendaItemInput()],
   })
   const {id, client} = members[3]!
   const next = await plan()
@@ -141,8 +141,8 @@ test('a recusal can be recorded after the vote, once the vote no longer counts t
   for (const wrong of [{ground: ''}, {recusedId: ''}, {recusedId: 'x'}])
     t.regex(await refusal(item, 'correction', {...fields, ...wrong}), /เลือก/)
   t.regex(await refusal(item, 'correction', fields), /ยังนับเสียง/)
-  await sendNow(t, secretary, `${item}/vote`, {...vote, [`choice-${id}`]: 'abstain', reason})
-  for (const path of items) await sendNow(t, secretary, `${path}/correction`, fields)
+  await postWithCurrentVersion(t, secretary, `${item}/vote`, {...vote, [`choice-${id}`]: 'abstain', reason})
+  for (const path of items) await postWithCurrentVersion(t, secretary, `${path}/correction`, fields)
   t.regex(await refusal(item, 'correction', fields), /นายปิติ/)
   t.like(await deps.db.selectFrom('resolution').selectAll().execute(), [{entitled: 5, present: 5, abstained: 0}])
   t.is((await secretary.getJson(item)).json().decision.ballots.length, 5)
@@ -164,14 +164,14 @@ test('confirmed minutes are amended by a later resolution, and both stay', async
   await begin(next)
   await decide(await firstItem(next), 'รับรอง')
   t.regex(await refusal(meeting), /เพื่อลงมติแก้ไข/)
-  await decide(await post(`${next}/items`, matter({title: 'แก้ไขมติครั้งที่ 1/2570'})), 'ให้สำรวจ 6 อำเภอ')
+  await decide(await post(`${next}/items`, agendaItemInput({title: 'แก้ไขมติครั้งที่ 1/2570'})), 'ให้สำรวจ 6 อำเภอ')
   t.regex((await secretary.get(`${meeting}/minutes`)).text, /เพื่อลงมติแก้ไข[\s\S]*ให้สำรวจ 9 อำเภอ/)
   t.is((await secretary.getJson('/resolutions?q=สำรวจ')).json().items.length, 2)
 })
 
 test('a vote on the wrong item is withdrawn with its tasks, unless another record depends on it', async (t) => {
   const {deps, secretary, members, meeting, item, items, post, reopen, refusal, states} = await office(t, {
-    items: [matter(), matter()],
+    items: [agendaItemInput(), agendaItemInput()],
   })
   const form = 'vote/withdrawal'
   const choices = Object.fromEntries(members.map(({id}) => [`choice-${id}`, 'for']))
@@ -193,7 +193,7 @@ test('a vote on the wrong item is withdrawn with its tasks, unless another recor
   await deps.db.updateTable('agendaItem').set({sourceSubject: null}).execute()
   t.is((await members[0]!.client.post(`${item}/${form}`, {reason})).status, 403)
   t.regex(await refusal(item, form, {confirmed: 'none'}), /สำรวจถนน/)
-  await sendNow(t, secretary, (await secretary.getJson(item)).json().menu.at(-1).href, {reason})
+  await postWithCurrentVersion(t, secretary, (await secretary.getJson(item)).json().menu.at(-1).href, {reason})
   await vote(items[1])
   t.deepEqual(await states(meeting), ['waiting', 'decided'])
   t.deepEqual(await deps.db.selectFrom('resolutionTask').select('id').execute(), [])
@@ -202,13 +202,13 @@ test('a vote on the wrong item is withdrawn with its tasks, unless another recor
 
 test('a withdrawn vote stays hidden from the member whom its item concerns', async (t) => {
   const {deps, secretary, members, meeting, item, post} = await office(t, {
-    items: [matter({secrecy: 'secret', parties: 'ปิติ ยินดี'})],
+    items: [agendaItemInput({secrecy: 'secret', parties: 'ปิติ ยินดี'})],
   })
   for (const path of [meeting, item]) await post(`${path}/opening`)
   await post(`${item}/resolution`, {way: 'assent', text: 'ให้สำรวจ'})
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const {memberId} = await deps.db.selectFrom('recusal').select('memberId').executeTakeFirstOrThrow()
-  await sendNow(t, secretary, `${item}/vote/withdrawal`, {reason})
+  await postWithCurrentVersion(t, secretary, `${item}/vote/withdrawal`, {reason})
   const {client} = members.find((member) => member.id === memberId)!
   // Ignores `<option>` text, because the audit trail's filters list every event type for every user.
   const trace = /ให้สำรวจ|ถอนมติที่บันทึกผิดเรื่อง(?!<\/option>)/

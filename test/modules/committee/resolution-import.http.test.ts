@@ -1,6 +1,6 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
-import {committeeOf, heldMeeting, problemsIn, send} from '../../support/committee/meetings.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {committeeWithMembers, meetingCalledForToday, extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 
 const tableOf = (...rows: string[]) => ({
   field: 'file',
@@ -10,9 +10,9 @@ const tableOf = (...rows: string[]) => ({
 const survey = '4/2569,18/11/2569,แผนอัตรากำลัง,ให้สำรวจตำแหน่งว่าง,สำนักงานจังหวัด,,28/2/2570'
 
 test('importing open resolutions creates their meetings and tasks once, and causes no breach', async (t) => {
-  const {deps, secretary, members, committeeId, meeting} = await heldMeeting(t, {items: []})
+  const {deps, secretary, members, committeeId, meeting} = await meetingCalledForToday(t, {items: []})
   await deps.db.updateTable('meeting').set({heldOn: '2027-01-12'}).execute()
-  for (const step of ['opening', 'ending']) await send(t, secretary, `${meeting}/${step}`)
+  for (const step of ['opening', 'ending']) await postAcceptedForm(t, secretary, `${meeting}/${step}`)
   const path = `/committees/${committeeId}/resolutions/import`
   const table = tableOf(
     survey,
@@ -21,7 +21,7 @@ test('importing open resolutions creates their meetings and tasks once, and caus
   )
   t.is((await members[0]!.client.upload(path, {}, table)).status, 403)
   const answer = await secretary.upload(path, {}, table)
-  t.regex(answer.location ?? '', /^\/resolutions\/tasks/, problemsIn(answer.text))
+  t.regex(answer.location ?? '', /^\/resolutions\/tasks/, extractErrorText(answer.text))
   const items = async (list: string) => (await secretary.getJson(list)).json().items
   t.like(await items('/resolutions'), [{meeting: '4/2569', resolvedOn: '2026-11-18'}, {meeting: '2/2569'}])
   t.like(await items('/resolutions/tasks'), [
@@ -31,7 +31,7 @@ test('importing open resolutions creates their meetings and tasks once, and caus
   ])
   t.is((await secretary.upload(path, {}, table)).status, 303)
   t.is((await items('/resolutions/tasks')).length, 3)
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   const breached = deps.db.selectFrom('ruleResult').select('ruleId').where('outcome', '=', 'breached')
   t.deepEqual(
     await breached
@@ -43,7 +43,7 @@ test('importing open resolutions creates their meetings and tasks once, and caus
 })
 
 test('an import with invalid rows records nothing and reports each invalid row', async (t) => {
-  const {secretary, committeeId} = await heldMeeting(t)
+  const {secretary, committeeId} = await meetingCalledForToday(t)
   const wrong = [
     ['4,19/11/2569,ก,ข,ค,,', 'วันที่ประชุม: ข้อมูลในระบบ'],
     ['5/2568,19/12/2569,ก,ข,ค,,', 'ครั้งที่ประชุม: โปรดกรอกครั้งที่และปี'],
@@ -61,7 +61,7 @@ test('an import with invalid rows records nothing and reports each invalid row',
 })
 
 test('the member and resolution import forms offer an example workbook to the secretary', async (t) => {
-  const {secretary, members, committeeId} = await committeeOf(t, {members: 1})
+  const {secretary, members, committeeId} = await committeeWithMembers(t, {members: 1})
   for (const what of ['members', 'resolutions']) {
     const path = `/committees/${committeeId}/${what}/import`
     t.true((await secretary.get(path)).text.includes(`${path}/example.xlsx`))

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
+import {meetingCalledForToday, agendaItemInput, extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 
 test('a letter quotes a resolution verbatim to a party or task owner, and gets its number when it is sent', async (t) => {
   const {
@@ -8,11 +8,11 @@ test('a letter quotes a resolution verbatim to a party or task owner, and gets i
     secretary,
     members,
     items: [item = ''],
-  } = await heldMeeting(t, {items: [matter({title: 'ย้ายนายปิติ', parties: 'นายปิติ ยินดี', secrecy: 'secret'})]})
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
-  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบให้ย้าย'})
-  await send(t, secretary, `${item}/tasks`, {what: 'ทำคำสั่งย้าย', who: 'สำนักงานจังหวัด', dueOn: '31/1/2570'})
+  } = await meetingCalledForToday(t, {items: [agendaItemInput({title: 'ย้ายนายปิติ', parties: 'นายปิติ ยินดี', secrecy: 'secret'})]})
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบให้ย้าย'})
+  await postAcceptedForm(t, secretary, `${item}/tasks`, {what: 'ทำคำสั่งย้าย', who: 'สำนักงานจังหวัด', dueOn: '31/1/2570'})
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const letters = `/resolutions/${id}/letters`
 
@@ -38,14 +38,14 @@ test('a letter quotes a resolution verbatim to a party or task owner, and gets i
   const input = {...drafted, concerned: 'สำนักงานจังหวัด', addressee: 'หัวหน้าสำนักงานจังหวัด'}
   const early = await secretary.post(letters, {...input, letter: 'มห 0017.2/55', sentOn: '14/1/2570'})
   t.is(early.status, 422)
-  t.regex(problemsIn(early.text), /ต้องเป็นวันเดียวกับหรือหลังวันที่มีมติ/)
-  t.regex(problemsIn((await secretary.post(letters, {...input, letter: 'มห 1'})).text), /โปรดระบุวันที่ของหนังสือด้วย/)
-  await send(t, secretary, letters, input)
+  t.regex(extractErrorText(early.text), /ต้องเป็นวันเดียวกับหรือหลังวันที่มีมติ/)
+  t.regex(extractErrorText((await secretary.post(letters, {...input, letter: 'มห 1'})).text), /โปรดระบุวันที่ของหนังสือด้วย/)
+  await postAcceptedForm(t, secretary, letters, input)
   const {letters: written, untold: left} = await panel()
   t.is(left.length, 1)
   t.is(written[0].sent, null)
   const page = `${letters}/${written[0].edit.split('/').at(-1)}`
-  await send(t, secretary, page, {...input, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '1'})
+  await postAcceptedForm(t, secretary, page, {...input, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '1'})
   t.is((await secretary.post(page, {...input, version: '1'})).status, 409, 'changed meanwhile')
 
   const print = await secretary.get(`${page}/print`)
@@ -53,7 +53,7 @@ test('a letter quotes a resolution verbatim to a party or task owner, and gets i
     t.true(print.text.includes(text), text)
   t.is((await secretary.get(`${page}/print?as=word`)).status, 200)
   const sent = {...input, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '2'}
-  await send(t, secretary, page, {...sent, text: 'โปรดรายงานตัวภายในสิบวัน', reason: 'ลืมบอกวันรายงานตัว'})
+  await postAcceptedForm(t, secretary, page, {...sent, text: 'โปรดรายงานตัวภายในสิบวัน', reason: 'ลืมบอกวันรายงานตัว'})
   const corrected = (await secretary.get(`${page}/print`)).text
   t.regex(corrected, /sheet-notes[\s\S]*ลืมบอกวันรายงานตัว[\s\S]*โปรดรายงานตัวภายในสิบวัน/)
   t.false((await secretary.get(`${page}/print?edition=1`)).text.includes('โปรดรายงานตัวภายในสิบวัน'))
@@ -68,19 +68,19 @@ test('a defeated motion is shown as defeated in the letter to its party, the min
     meeting,
     secretary,
     items: [item = ''],
-  } = await heldMeeting(t, {items: [matter({title: 'การลงโทษทางวินัย', proposal: motion})]})
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
-  await send(t, secretary, `${item}/resolution`, {way: 'show', for: '2', against: '4', text: motion})
+  } = await meetingCalledForToday(t, {items: [agendaItemInput({title: 'การลงโทษทางวินัย', proposal: motion})]})
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'show', for: '2', against: '4', text: motion})
   const defeated = `ไม่เห็นชอบข้อเสนอต่อไปนี้: ${motion}`
   const vote = 'เห็นชอบ 2 ไม่เห็นชอบ 4 งดออกเสียง 0: ไม่ผ่าน'
 
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const written = {concerned: 'ปิติ ยินดี', addressee: 'ปิติ ยินดี', text: 'จึงเรียนมาเพื่อโปรดทราบ', signer: 'ประธาน'}
-  await send(t, secretary, `/resolutions/${id}/letters`, written)
+  await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, written)
   const letter = await deps.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
-  await send(t, secretary, `${meeting}/ending`)
-  await send(t, secretary, `${meeting}/minutes`)
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
   const papers = [
     `/resolutions/${id}/letters/${letter.id}/print`,
     `${meeting}/minutes/print`,

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {confirmWithCorrections} from '../../support/committee/meeting-room.ts'
-import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {quick} from '../../support/marks.ts'
-import {pageFaults} from '../../support/page-faults.ts'
+import {listBrokenPages} from '../../support/page-faults.ts'
 import {person} from '../../support/people.ts'
 import {withoutReplay} from '../../support/replay.ts'
 
@@ -36,19 +36,19 @@ quick(test)('a party to an item sees no trace of it on any page, even after the 
     secretary,
     members,
     items: [item = ''],
-  } = await heldMeeting(t, {
-    items: [matter({title: secret, parties: 'นายปิติ ยินดี'})],
+  } = await meetingCalledForToday(t, {
+    items: [agendaItemInput({title: secret, parties: 'นายปิติ ยินดี'})],
   })
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
-  await send(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '1', text: secret})
-  await send(t, secretary, `${meeting}/ending`)
-  await checkAll(deps, {full: true})
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '1', text: secret})
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await runComplianceCheck(deps, {full: true})
   const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
-  await send(t, secretary, `${meeting}/minutes`)
-  await send(t, secretary, `${meeting}/minutes/sending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
   const [chair, , , concerned] = members
-  t.deepEqual(await pageFaults([secretary], wherever(meeting, 'ปิติ')), [])
+  t.deepEqual(await listBrokenPages([secretary], wherever(meeting, 'ปิติ')), [])
   t.is((await concerned?.client.get(meeting))?.status, 200)
   for (const path of wherever(meeting, 'ปิติ'))
     for (const answer of [await concerned?.client.get(path), await concerned?.client.getJson(path)])
@@ -63,17 +63,17 @@ quick(test)('a party to an item sees no trace of it on any page, even after the 
 
 test('the projector and the shared agenda hide items that are secret or have a recusal, whoever is signed in', async (t) => {
   const hidden = {title: 'ห้ามเผยชื่อ', background: 'ห้ามเผยที่มา', proposal: 'ห้ามเผยข้อเสนอ'}
-  const {deps, meeting, secretary, members, items} = await heldMeeting(t, {
+  const {deps, meeting, secretary, members, items} = await meetingCalledForToday(t, {
     items: [
-      matter({...hidden, secrecy: 'secret'}),
-      matter({...hidden, parties: 'ปิติ ยินดี'}),
-      matter(hidden),
-      matter(hidden),
-      matter({title: 'เรื่องเปิดเผย'}),
+      agendaItemInput({...hidden, secrecy: 'secret'}),
+      agendaItemInput({...hidden, parties: 'ปิติ ยินดี'}),
+      agendaItemInput(hidden),
+      agendaItemInput(hidden),
+      agendaItemInput({title: 'เรื่องเปิดเผย'}),
     ],
   })
   const [, concerning = '', declared = '', followUp = ''] = items
-  await send(t, secretary, `${declared}/recusals`, {memberId: members[4]?.id ?? '', way: 'declared', ground: 'kin'})
+  await postAcceptedForm(t, secretary, `${declared}/recusals`, {memberId: members[4]?.id ?? '', way: 'declared', ground: 'kin'})
   const source = {sourceSubject: 'AgendaItem', sourceId: concerning.slice(-26)}
   await deps.db.updateTable('agendaItem').set(source).where('id', '=', followUp.slice(-26)).execute()
   async function shows(
@@ -88,21 +88,21 @@ test('the projector and the shared agenda hide items that are secret or have a r
       }
   }
   await shows(`${meeting}/print`, 'เรื่องเปิดเผย', [secretary])
-  await send(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
   for (const item of items.slice(0, 4)) {
     await shows(`${meeting}/projector`, 'ไม่แสดงบนจอ')
-    await send(t, secretary, `${item}/opening`)
+    await postAcceptedForm(t, secretary, `${item}/opening`)
     await shows(`${meeting}/projector`, 'ไม่แสดงบนจอ')
-    await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'ห้ามเผยมติ'})
+    await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'ห้ามเผยมติ'})
   }
   await shows(`${meeting}/projector`, 'เรื่องเปิดเผย')
 })
 
 test('the room names a secret item only while it is open', async (t) => {
-  const {meeting, secretary, items} = await heldMeeting(t, {items: [matter({title: 'ห้ามเผย', secrecy: 'secret'})]})
+  const {meeting, secretary, items} = await meetingCalledForToday(t, {items: [agendaItemInput({title: 'ห้ามเผย', secrecy: 'secret'})]})
   const named = []
   for (const step of [`${meeting}/opening`, `${items[0]}/opening`, `${items[0]}/closing`]) {
-    await send(t, secretary, step, {as: 'noted'})
+    await postAcceptedForm(t, secretary, step, {as: 'noted'})
     named.push((await secretary.get(`${meeting}/room`)).text.includes('ห้ามเผย'))
   }
   t.deepEqual(named, [false, true, false])
@@ -116,16 +116,16 @@ test('a renewed term does not lift a member’s recusal, on the original item or
     secretary,
     members,
     items: [item = ''],
-  } = await heldMeeting(t)
+  } = await meetingCalledForToday(t)
   const concerned = members[3]
-  await send(t, secretary, `${item}/recusals`, {memberId: concerned?.id ?? '', way: 'declared', ground: 'kin'})
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${item}/recusals`, {memberId: concerned?.id ?? '', way: 'declared', ground: 'kin'})
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
   const renewal = {fromDay: '15/1/2570', toDay: '', letter: 'คำสั่งที่ 7/2570', version: '1'}
-  await send(t, secretary, `/committees/${committeeId}/members/${concerned?.id}/renewal`, renewal)
+  await postAcceptedForm(t, secretary, `/committees/${committeeId}/members/${concerned?.id}/renewal`, renewal)
   t.is((await concerned?.client.get(meeting))?.status, 200, 'he is a member still')
   t.is((await concerned?.client.get(item))?.status, 404)
-  await send(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
+  await postAcceptedForm(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
   const out = await deps.db
     .selectFrom('recusal')
     .innerJoin('committeeMember', 'committeeMember.id', 'recusal.memberId')
@@ -142,25 +142,25 @@ test('a member recused from a carried-over item also loses access to it in the e
     secretary,
     members,
     items: [item = ''],
-  } = await heldMeeting(t)
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${meeting}/ending`)
+  } = await meetingCalledForToday(t)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
   const plan = {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'}
-  const next = await send(t, secretary, '/meetings', plan)
+  const next = await postAcceptedForm(t, secretary, '/meetings', plan)
   const again = (await secretary.getJson(next)).json().agenda[2].items[0].href
   const [, , , concerned] = members
   t.is((await concerned?.client.get(item))?.status, 200)
   const recusal = {memberId: concerned?.id ?? '', way: 'declared', ground: 'kin'}
-  await send(t, secretary, `${again}/recusals`, recusal)
+  await postAcceptedForm(t, secretary, `${again}/recusals`, recusal)
   t.is((await concerned?.client.get(item))?.status, 404)
   t.is((await members[0]?.client.get(item))?.status, 200)
 })
 
 test('a secretary who is a party to an item cannot see it, and another secretary or the chair manages it', async (t) => {
-  const {deps, unitId, meeting, secretary, members, items} = await heldMeeting(t)
+  const {deps, unitId, meeting, secretary, members, items} = await meetingCalledForToday(t)
   withoutReplay(deps)
   const name = 'ให้เลขานุการไปช่วยราชการ'
-  const sent = await secretary.post(`${meeting}/items`, matter({title: name, parties: 'เลขา ถนัดจด'}))
+  const sent = await secretary.post(`${meeting}/items`, agendaItemInput({title: name, parties: 'เลขา ถนัดจด'}))
   t.is(sent.location, meeting)
   const [, text = ''] = /mukda_said=([\w-]+)/.exec(sent.headers.getSetCookie().join()) ?? []
   t.is(JSON.parse(Buffer.from(text, 'base64url').toString()).key, 'agenda.said.concernsYou')
@@ -175,7 +175,7 @@ test('a secretary who is a party to an item cannot see it, and another secretary
 
   const [chair, vice] = members
   if (!chair || !vice) return t.fail()
-  await send(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
   t.is((await vice.client.get(`${meeting}/room`)).status, 403)
   const room = (await chair.client.getJson(`${meeting}/room`)).json()
   t.deepEqual(
@@ -184,12 +184,12 @@ test('a secretary who is a party to an item cannot see it, and another secretary
     'he deals with this one alone',
   )
   t.is((await chair.client.post(`${items[0]}/opening`)).status, 403)
-  await send(t, chair.client, `${item}/opening`)
-  await send(t, chair.client, `${item}/resolution`, {way: 'assent', text: `เห็นชอบ${name}`})
-  await send(t, other, `${item}/tasks`, {what: `ทำคำสั่ง${name}`, who: 'สำนักงานจังหวัด'})
-  await send(t, secretary, `${meeting}/ending`)
-  await send(t, secretary, `${meeting}/minutes`)
-  await checkAll(deps, {full: true})
+  await postAcceptedForm(t, chair.client, `${item}/opening`)
+  await postAcceptedForm(t, chair.client, `${item}/resolution`, {way: 'assent', text: `เห็นชอบ${name}`})
+  await postAcceptedForm(t, other, `${item}/tasks`, {what: `ทำคำสั่ง${name}`, who: 'สำนักงานจังหวัด'})
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
+  await runComplianceCheck(deps, {full: true})
   const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   for (const path of [...wherever(meeting, 'ช่วยราชการ'), `/trail?subject=AgendaItem&id=${item.split('/').at(-1)}`])
     for (const answer of [await secretary.get(path), await secretary.getJson(path)])
@@ -201,24 +201,24 @@ test('a secretary who is a party to an item cannot see it, and another secretary
 })
 
 test('a chair who managed an item in place of the secretary loses that permission once the minutes are confirmed', async (t) => {
-  const {deps, committeeId, meeting, secretary, members} = await heldMeeting(t)
+  const {deps, committeeId, meeting, secretary, members} = await meetingCalledForToday(t)
   withoutReplay(deps)
   const [chair] = members
   if (!chair) return t.fail()
-  await secretary.post(`${meeting}/items`, matter({title: 'ให้เลขานุการไปช่วยราชการ', parties: 'เลขา ถนัดจด'}))
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${meeting}/ending`)
-  await send(t, secretary, `${meeting}/minutes`)
-  await send(t, secretary, `${meeting}/minutes/sending`)
+  await secretary.post(`${meeting}/items`, agendaItemInput({title: 'ให้เลขานุการไปช่วยราชการ', parties: 'เลขา ถนัดจด'}))
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
   const plan = {committeeId, heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้องเดิม'}
-  const next = await send(t, secretary, '/meetings', plan)
-  await send(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})
-  for (const {id} of members) await send(t, secretary, `${next}/arrivals`, {memberId: id})
-  await send(t, secretary, `${next}/opening`)
+  const next = await postAcceptedForm(t, secretary, '/meetings', plan)
+  await postAcceptedForm(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})
+  for (const {id} of members) await postAcceptedForm(t, secretary, `${next}/arrivals`, {memberId: id})
+  await postAcceptedForm(t, secretary, `${next}/opening`)
   await confirmWithCorrections(t, secretary, next)
   const version = String((await secretary.getJson(`${meeting}/minutes/confirmation`)).json().form.version)
   const confirmation = {meetingId: next.split('/').at(-1) ?? '', version}
   t.is((await chair.client.get(`${meeting}/room`)).status, 200)
-  await send(t, secretary, `${meeting}/minutes/confirmation`, confirmation)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes/confirmation`, confirmation)
   t.is((await chair.client.get(`${meeting}/room`)).status, 403)
 })

@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
-import {correctionOf, resolvedMeeting, task, treasury} from '../../support/committee/assignments.ts'
-import {send} from '../../support/committee/meetings.ts'
-import {previewOf} from '../../support/services/sent-tables.ts'
+import {toTaskCorrectionPath, resolvedMeeting, resolutionTaskInput, treasury} from '../../support/committee/assignments.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const who = 'ทุกส่วนราชการ'
-const correction = {...task, who, reason: 'พิมพ์ผิด', version: '1'}
+const correction = {...resolutionTaskInput, who, reason: 'พิมพ์ผิด', version: '1'}
 
 /** Assigns one task to all agencies, and has the treasury report it as done. */
 async function forAll(t: ExecutionContext) {
   const office = await resolvedMeeting(t)
   const {deps, secretary, meeting, head, give, treasuryId} = office
   await give({who})
-  const minutes = await send(t, secretary, `${meeting}/minutes`)
-  await send(t, secretary, `${minutes}/sending`)
+  const minutes = await postAcceptedForm(t, secretary, `${meeting}/minutes`)
+  await postAcceptedForm(t, secretary, `${minutes}/sending`)
   const rows = () => deps.db.selectFrom('resolutionTask').selectAll().orderBy('id').execute()
   const own: string = (await head.getJson('/assignments')).json().items[0].href
-  await send(t, head, `${own}/answer`, {state: 'done', outcome: 'พบสี่รายการ', version: '1'})
+  await postAcceptedForm(t, head, `${own}/answer`, {state: 'done', outcome: 'พบสี่รายการ', version: '1'})
   const other = (await rows()).findLast(({ownerUnitId}) => ownerUnitId !== treasuryId)!
   const minuted = async () => [...((await secretary.get(`${minutes}/print`)).text.match(/มอบหมาย [^<]+/g) ?? [])]
   return {...office, rows, own, other, otherPath: `/assignments/tasks/${other.id}`, minuted}
@@ -25,10 +25,10 @@ test('each agency answers a shared task separately, and documents and lists show
   const {secretary, item, staff, rows, own, other, otherPath, minuted, plan, followUps} = await forAll(t)
   const neighbour = await staff('unit-head', 'นายอื่น ไกล', other.ownerUnitId ?? '')
   t.deepEqual([(await neighbour.get(otherPath)).status, (await neighbour.get(own)).status], [200, 404])
-  t.deepEqual(await minuted(), [`มอบหมาย ${who}: ${task.what} ภายในวันที่ 29 มกราคม พ.ศ. 2570`])
+  t.deepEqual(await minuted(), [`มอบหมาย ${who}: ${resolutionTaskInput.what} ภายในวันที่ 29 มกราคม พ.ศ. 2570`])
   const letter = `/resolutions/${other.resolutionId}/letters/new?to=${encodeURIComponent(who)}`
   for (const path of [item, '/resolutions/tasks', letter])
-    t.is((await secretary.get(path)).text.split(task.what).length, 2, path)
+    t.is((await secretary.get(path)).text.split(resolutionTaskInput.what).length, 2, path)
   const [item3, ...more] = await followUps(await plan())
   const lines = item3?.background?.split('\n') ?? []
   t.deepEqual([lines.length, more], [5, []])
@@ -38,24 +38,24 @@ test('each agency answers a shared task separately, and documents and lists show
 
 test('a shared task is corrected or removed for all owners at once, and an owner who has answered cannot be left out', async (t) => {
   const {secretary, rows, otherPath, minuted} = await forAll(t)
-  const path = `${correctionOf(otherPath)}/all`
+  const path = `${toTaskCorrectionPath(otherPath)}/all`
   const answers = async () => (await rows()).map(({id, outcome}) => [id, outcome])
   const before = await answers()
   t.regex((await secretary.get(path)).text, /<input[^>]+value="ทุกส่วนราชการ"/)
   t.is((await secretary.postJson(path, {...correction, who: 'ทุกอำเภอ'})).status, 422)
-  await send(t, secretary, path, {...correction, what: 'สำรวจรถ', dueOn: ''})
+  await postAcceptedForm(t, secretary, path, {...correction, what: 'สำรวจรถ', dueOn: ''})
   t.deepEqual([await minuted(), await answers()], [[`มอบหมาย ${who}: สำรวจรถ`], before])
   t.is((await secretary.postJson(path, correction)).status, 409)
-  await send(t, secretary, path, {...correction, remove: 'yes', version: '2'})
+  await postAcceptedForm(t, secretary, path, {...correction, remove: 'yes', version: '2'})
   t.deepEqual([await minuted(), await rows()], [[], []])
 })
 
 test('minutes list the owners instead of “all agencies” once one agency is removed from a shared task', async (t) => {
   const {secretary, own, other, otherPath, minuted} = await forAll(t)
-  await send(t, secretary, correctionOf(own), {...correction, who: treasury, reopen: 'yes', version: '2'})
+  await postAcceptedForm(t, secretary, toTaskCorrectionPath(own), {...correction, who: treasury, reopen: 'yes', version: '2'})
   t.regex((await minuted()).join(), /^มอบหมาย ทุกส่วนราชการ:/)
-  t.is((await secretary.postJson(correctionOf(otherPath), {...correction, who: treasury})).status, 422)
-  await send(t, secretary, correctionOf(otherPath), {...correction, remove: 'yes'})
+  t.is((await secretary.postJson(toTaskCorrectionPath(otherPath), {...correction, who: treasury})).status, 422)
+  await postAcceptedForm(t, secretary, toTaskCorrectionPath(otherPath), {...correction, remove: 'yes'})
   const text = (await minuted()).join()
   t.deepEqual(
     [who, other.who, treasury].map((name) => text.includes(name)),
@@ -66,14 +66,14 @@ test('minutes list the owners instead of “all agencies” once one agency is r
 test('task owners can be ticked or entered by name, and no owner gets a task twice', async (t) => {
   const {deps, secretary, item, give, treasuryId} = await resolvedMeeting(t)
   const refused = async (fields: object) =>
-    Object.keys((await secretary.postJson(`${item}/tasks`, {...task, ...fields})).json().error.fields).sort()
+    Object.keys((await secretary.postJson(`${item}/tasks`, {...resolutionTaskInput, ...fields})).json().error.fields).sort()
   t.deepEqual(await refused({who: '', what: ''}), ['what', 'who'])
   t.deepEqual(await refused({agencies: 'x', dueOn: '1/1/2570'}), ['agencies', 'dueOn'])
   await give({who: '', agencies: treasuryId})
   await give({who: `${treasury}, หอการค้า และสภาเกษตรกร,`})
-  const path = `${correctionOf(await give({who: 'ABC Co., Ltd.'}))}/all`
+  const path = `${toTaskCorrectionPath(await give({who: 'ABC Co., Ltd.'}))}/all`
   const shown = (await secretary.getJson(path)).json().form.fields.who.value
-  await send(t, secretary, path, {...correction, who: shown, agencies: treasuryId})
+  await postAcceptedForm(t, secretary, path, {...correction, who: shown, agencies: treasuryId})
   const rows = await deps.db.selectFrom('resolutionTask').select('who').orderBy('id').execute()
   t.deepEqual(
     rows.map((row) => row.who),
@@ -84,13 +84,13 @@ test('task owners can be ticked or entered by name, and no owner gets a task twi
 test('an import and a resolution recorded from paper can each assign a task to all districts', async (t) => {
   const {secretary, committeeId} = await resolvedMeeting(t)
   const table = ['ครั้งที่ประชุม,วันที่ประชุม,เรื่อง,มติ,ผู้รับผิดชอบ', '3,1/12/2569,ภัยแล้ง,สำรวจแหล่งน้ำ,ทุกอำเภอ']
-  const preview = () => previewOf(secretary, `/committees/${committeeId}/resolutions/import`, table)
+  const preview = () => uploadAndPreview(secretary, `/committees/${committeeId}/resolutions/import`, table)
   await (await preview()).confirm()
   t.deepEqual((await preview()).rows, {known: [2]})
   const groups = async (): Promise<{href: string; owners: unknown[]}[]> =>
     (await secretary.getJson('/resolutions/tasks')).json().groups
   const meeting = (await groups())[0]?.href.split('/items')[0]
-  await send(t, secretary, `${meeting}/resolutions/new`, {title: 'ไฟป่า', text: 'ทำแนวกันไฟ', who: 'ทุกอำเภอ'})
+  await postAcceptedForm(t, secretary, `${meeting}/resolutions/new`, {title: 'ไฟป่า', text: 'ทำแนวกันไฟ', who: 'ทุกอำเภอ'})
   t.deepEqual(
     (await groups()).map(({owners}) => owners.length),
     [7, 7],

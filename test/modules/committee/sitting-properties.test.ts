@@ -1,9 +1,9 @@
 import test from 'ava'
-import {isOut} from '#modules/committee/agenda/recusal.ts'
+import {isRecusalActive} from '#modules/committee/agenda/recusal.ts'
 import {staysAfterChallenge} from '#modules/committee/meeting/procedure.ts'
 import type {Seat} from '#modules/committee/meeting/seat.store.ts'
-import {tallyOf, type Vote} from '#modules/committee/resolution/vote.ts'
-import {presiderOf, quorumIn, takingPart} from '#modules/committee/room/sitting.ts'
+import {tallyVote, type Vote} from '#modules/committee/resolution/vote.ts'
+import {findPresider, calculateRoomQuorum, listParticipants} from '#modules/committee/room/sitting.ts'
 import type {AttendanceTable, RecusalTable} from '#modules/committee/tables.ts'
 
 /** Random numbers that are the same in every run. */
@@ -109,13 +109,13 @@ test('whatever the attendance, recusals and votes, a meeting decides as sections
       .map((each) => recusalOf(each, size))
     const stays = people.flatMap((each) => (each.there ? [stayOf(each, '2'), stayOf(each, null)] : [stayOf(each, '2')]))
     const room = {seats: people.map(seatOf), stays, recalled}
-    const quorum = quorumIn(room, recusals)
-    const there = takingPart(room, recusals)
+    const quorum = calculateRoomQuorum(room, recusals)
+    const there = listParticipants(room, recusals)
     const about = JSON.stringify({people, recalled})
     t.is(quorum.holds, expected !== null, about)
     t.is(there.length, quorum.present, about)
     t.false(
-      there.some(({id}) => recusals.some((each) => each.memberId === id && isOut(each))),
+      there.some(({id}) => recusals.some((each) => each.memberId === id && isRecusalActive(each))),
       about,
     )
     if (expected === null) {
@@ -126,7 +126,7 @@ test('whatever the attendance, recusals and votes, a meeting decides as sections
     const choices = new Map(people.map(({id}) => [id, textOf(id)]))
     const present = there.map(({id}) => id)
     const vote: Vote = {way: 'by-name', for: null, against: null, casting: null, choices}
-    const first = tallyOf(vote, present)
+    const first = tallyVote(vote, present)
     const silent = present.every((id) => textOf(id) === 'abstain')
     if (silent) {
       t.true('problems' in first, about)
@@ -134,11 +134,11 @@ test('whatever the attendance, recusals and votes, a meeting decides as sections
     }
     const tied = 'problems' in first
     if (tied) seen.ties += 1
-    const last = tied ? tallyOf({...vote, casting: chairSays}, present) : first
+    const last = tied ? tallyVote({...vote, casting: chairSays}, present) : first
     t.is('tally' in last && last.tally.carried, expected, about)
-    if (!tied) t.true('problems' in tallyOf({...vote, casting: chairSays}, present), 'a casting vote without a tie')
+    if (!tied) t.true('problems' in tallyVote({...vote, casting: chairSays}, present), 'a casting vote without a tie')
     seen[expected ? 'carried' : 'lost'] += 1
-    const presider = presiderOf(there, {presiderId: null})
+    const presider = findPresider(there, {presiderId: null})
     t.is(presider?.id ?? null, present.includes('0') ? '0' : null, about)
   }
   for (const [what, count] of Object.entries(seen)) t.true(count > 500, `${what}: ${count}`)

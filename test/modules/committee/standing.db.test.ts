@@ -1,15 +1,15 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
-import {kindOn} from '#modules/committee/committee/committee-kind.ts'
+import {committeeRequirementsOn} from '#modules/committee/committee/committee-kind.ts'
 import {
-  forewarnings,
-  lastTerm,
+  listSeatWarnings,
+  findLastEndedTerm,
   type SeatTerm,
   termEnd,
-  termLaw,
-  termsInRow,
+  loadTermRules,
+  countConsecutiveTerms,
   termYears,
-  vacanciesOn,
+  listSeatVacancies,
 } from '#modules/committee/committee/standing.ts'
 import {testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
@@ -23,7 +23,7 @@ function seat(more: Partial<SeatTerm> = {}): SeatTerm {
   return {id: String(last), capacity: 'expert', name: `คนที่ ${last}`, officialId: null, ...term, ...more}
 }
 
-const kind = kindOn('ocsc-subcommittee', '2027-01-15')
+const kind = committeeRequirementsOn('ocsc-subcommittee', '2027-01-15')
 
 quick(test)('a three-year term ends the day before the third anniversary of its start date', (t) => {
   t.is(termEnd('2024-05-01', 3), '2027-04-30')
@@ -34,38 +34,38 @@ quick(test)('a three-year term ends the day before the third anniversary of its 
 
 quick(test)('a seat left before its term ends is vacant until it is filled or the term ends', (t) => {
   const left = seat({endedOn: '2026-12-16'})
-  t.like(vacanciesOn([left], '2026-12-16')[0], {since: '2026-12-16', daysLeft: 136})
-  t.deepEqual(vacanciesOn([left], '2026-12-15'), [])
+  t.like(listSeatVacancies([left], '2026-12-16')[0], {since: '2026-12-16', daysLeft: 136})
+  t.deepEqual(listSeatVacancies([left], '2026-12-15'), [])
   const next = seat({fromDay: '2027-01-10', replacesId: left.id})
-  t.is(vacanciesOn([left, next], '2027-01-09').length, 1)
-  t.deepEqual(vacanciesOn([left, next], '2027-01-10'), [])
-  t.deepEqual(vacanciesOn([left], '2027-05-01'), [])
+  t.is(listSeatVacancies([left, next], '2027-01-09').length, 1)
+  t.deepEqual(listSeatVacancies([left, next], '2027-01-10'), [])
+  t.deepEqual(listSeatVacancies([left], '2027-05-01'), [])
 })
 
 quick(test)('a vacancy warning has a legal due date, unless fewer than 180 days of the term remain', async (t) => {
-  const law = await termLaw(await testDeps(t))
-  const warn = (endedOn: string) => forewarnings([seat({endedOn})], law, '2026-12-01')[0]
+  const law = await loadTermRules(await testDeps(t))
+  const warn = (endedOn: string) => listSeatWarnings([seat({endedOn})], law, '2026-12-01')[0]
   t.like(warn('2026-11-02'), {about: 'vacancy', optional: false, dueOn: '2026-12-02'})
   t.like(warn('2026-11-03'), {about: 'vacancy', optional: true, dueOn: null})
 })
 
 quick(test)('a member who stays on after their term causes a warning until a successor is appointed', async (t) => {
-  const law = await termLaw(await testDeps(t))
+  const law = await loadTermRules(await testDeps(t))
   const held = seat({fromDay: '2023-11-01', toDay: '2026-10-31'})
-  t.deepEqual(lastTerm([held], '2026-10-31'), {endedOn: null, renewedOn: null})
-  t.deepEqual(lastTerm([held], '2027-01-15'), {endedOn: '2026-10-31', renewedOn: null})
-  t.like(forewarnings([held], law, '2027-01-15')[0], {about: 'term-ended', dueOn: '2026-12-30'})
+  t.deepEqual(findLastEndedTerm([held], '2026-10-31'), {endedOn: null, renewedOn: null})
+  t.deepEqual(findLastEndedTerm([held], '2027-01-15'), {endedOn: '2026-10-31', renewedOn: null})
+  t.like(listSeatWarnings([held], law, '2027-01-15')[0], {about: 'term-ended', dueOn: '2026-12-30'})
   const followed = {...held, endedOn: '2026-12-20'}
-  t.deepEqual(lastTerm([followed, seat()], '2027-01-15'), {endedOn: '2026-10-31', renewedOn: '2026-12-20'})
-  t.deepEqual(forewarnings([followed], law, '2027-01-15'), [])
+  t.deepEqual(findLastEndedTerm([followed, seat()], '2027-01-15'), {endedOn: '2026-10-31', renewedOn: '2026-12-20'})
+  t.deepEqual(listSeatWarnings([followed], law, '2027-01-15'), [])
 })
 
 quick(test)('terms count as consecutive only if one person holds them without a gap', (t) => {
   const first = seat({name: 'ก', fromDay: '2021-05-01', toDay: '2024-04-30', endedOn: '2024-05-01'})
   const second = seat({name: 'ก'})
-  t.is(termsInRow(second, [first, second]), 2)
-  t.is(termsInRow(second, [{...first, endedOn: '2023-05-01'}, second]), 1)
-  t.is(termsInRow(second, [{...first, name: 'ข'}, second]), 1)
+  t.is(countConsecutiveTerms(second, [first, second]), 2)
+  t.is(countConsecutiveTerms(second, [{...first, endedOn: '2023-05-01'}, second]), 1)
+  t.is(countConsecutiveTerms(second, [{...first, name: 'ข'}, second]), 1)
 })
 
 quick(test)('the committee type’s seat limits and term length match the parameters of the compliance rules', (t) => {

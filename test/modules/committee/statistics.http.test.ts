@@ -1,6 +1,6 @@
 import test from 'ava'
-import {standingOf} from '#modules/committee/statistics/statistics.ts'
-import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {classifyTaskTimeliness} from '#modules/committee/statistics/statistics.ts'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
@@ -16,16 +16,16 @@ test('a committee’s annual statistics show attendance, items considered and wh
     secretary,
     members,
     items: [first = '', second = ''],
-  } = await heldMeeting(t, {items: [matter({parties: 'ปิติ ยินดี'}), matter({title: 'อีกเรื่อง', kind: ''})], there: 5})
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${first}/opening`)
-  await send(t, secretary, `${first}/resolution`, {way: 'show', for: '2', against: '2', casting: 'for', text: 'เห็นชอบ'})
-  await send(t, secretary, `${first}/tasks`, {what: 'แจ้ง', who: 'สำนักงานจังหวัด', dueOn: '31/1/2570'})
-  await send(t, secretary, `${meeting}/departures`, {memberId: members[1]?.id ?? ''})
-  await send(t, secretary, `${meeting}/arrivals`, {memberId: members[1]?.id ?? ''})
-  await send(t, secretary, `${second}/opening`)
-  await send(t, secretary, `${second}/closing`, {as: 'deferred'})
-  await send(t, secretary, `${meeting}/ending`)
+  } = await meetingCalledForToday(t, {items: [agendaItemInput({parties: 'ปิติ ยินดี'}), agendaItemInput({title: 'อีกเรื่อง', kind: ''})], there: 5})
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${first}/opening`)
+  await postAcceptedForm(t, secretary, `${first}/resolution`, {way: 'show', for: '2', against: '2', casting: 'for', text: 'เห็นชอบ'})
+  await postAcceptedForm(t, secretary, `${first}/tasks`, {what: 'แจ้ง', who: 'สำนักงานจังหวัด', dueOn: '31/1/2570'})
+  await postAcceptedForm(t, secretary, `${meeting}/departures`, {memberId: members[1]?.id ?? ''})
+  await postAcceptedForm(t, secretary, `${meeting}/arrivals`, {memberId: members[1]?.id ?? ''})
+  await postAcceptedForm(t, secretary, `${second}/opening`)
+  await postAcceptedForm(t, secretary, `${second}/closing`, {as: 'deferred'})
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
 
   const path = `/committees/${committeeId}/statistics`
   const queries = countQueries(deps)
@@ -58,7 +58,7 @@ test('a committee’s annual statistics show attendance, items considered and wh
   t.is((await secretary.as(governor.cookie).get(`/committees/${committeeId}`)).status, 200)
   t.is((await secretary.as(governor.cookie).get(path)).status, 404, 'he does not follow its meetings')
 
-  await send(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
+  await postAcceptedForm(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
   // The new agenda copies a recusal, so the first request rebuilds the secretary's permissions and is not counted.
   await secretary.getJson(path)
   queries.reset()
@@ -68,9 +68,9 @@ test('a committee’s annual statistics show attendance, items considered and wh
 
 quick(test)('a task is on time on its due date, and overdue from the next day', (t) => {
   const dueOn = '2027-01-15'
-  t.is(standingOf({dueOn, doneOn: '2027-01-15'}, '2027-03-01'), 'inTime')
-  t.is(standingOf({dueOn, doneOn: '2027-01-16'}, '2027-03-01'), 'late')
-  t.is(standingOf({dueOn, doneOn: null}, '2027-01-15'), 'open')
-  t.is(standingOf({dueOn, doneOn: null}, '2027-01-16'), 'overdue')
-  t.is(standingOf({dueOn: null, doneOn: null}, '2030-01-01'), 'openUndated')
+  t.is(classifyTaskTimeliness({dueOn, doneOn: '2027-01-15'}, '2027-03-01'), 'inTime')
+  t.is(classifyTaskTimeliness({dueOn, doneOn: '2027-01-16'}, '2027-03-01'), 'late')
+  t.is(classifyTaskTimeliness({dueOn, doneOn: null}, '2027-01-15'), 'open')
+  t.is(classifyTaskTimeliness({dueOn, doneOn: null}, '2027-01-16'), 'overdue')
+  t.is(classifyTaskTimeliness({dueOn: null, doneOn: null}, '2030-01-01'), 'openUndated')
 })

@@ -3,12 +3,12 @@ import test from 'ava'
 import type {Deps} from '#core'
 import {hashPayload} from '#core'
 import {newId} from '#lib'
-import {fileName, filesOfRecord, wholeFile} from '#services/files'
-import {planJob, runJobs} from '#services/jobs'
+import {readFileName, filesOfRecord, readWholeFile} from '#services/files'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {serve} from '../../support/app.ts'
-import {pagesAt, pdfOf} from '../../support/formats/pdf.ts'
-import {signedIn} from '../../support/people.ts'
-import {earlyFormats, longJobs, releasedDatabase, upgraded} from '../../support/released.ts'
+import {downloadPdfPages, buildTestPdf} from '../../support/formats/pdf.ts'
+import {signedInClient} from '../../support/people.ts'
+import {earlyFormats, longJobs, releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 import {isStoredPlain, pdfNamed} from '../../support/services/stored-files.ts'
 
 /** Stores a file unencrypted, as the released version did. */
@@ -81,9 +81,9 @@ test.serial('the upgrade encrypts the files of secret records and copies attachm
     .executeTakeFirstOrThrow()
   await oldFile(db, 'Decision', paper.id, 'ปกปิด บันทึก.pdf')
 
-  const deps = await upgraded(db, longJobs)
+  const deps = await upgradeTestDatabase(db, longJobs)
   const namesOf = async (id: string) =>
-    (await filesOfRecord(db, 'AgendaItem', id)).map((file) => fileName(deps, file)).sort()
+    (await filesOfRecord(db, 'AgendaItem', id)).map((file) => readFileName(deps, file)).sort()
   t.false(await isStoredPlain(deps, 'ปกปิด'))
   t.true(await isStoredPlain(deps, 'คำสั่งทั่วไป'))
   const offers = await db.selectFrom('agendaOffer').select('secrecy').where('id', '=', offer.id).execute()
@@ -93,11 +93,11 @@ test.serial('the upgrade encrypts the files of secret records and copies attachm
   t.deepEqual(await namesOf(third), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'], 'one was attached again by hand')
   t.deepEqual(await namesOf(second), [], 'its meeting is over')
   const [copy] = await filesOfRecord(db, 'AgendaItem', secret)
-  t.deepEqual(Buffer.from(await wholeFile(deps, copy?.id ?? '')), pdfNamed('ปกปิด วาระ.pdf').bytes)
+  t.deepEqual(Buffer.from(await readWholeFile(deps, copy?.id ?? '')), pdfNamed('ปกปิด วาระ.pdf').bytes)
 
   const fileEvents = () => db.selectFrom('event').select('id').where('type', 'like', 'files.%').orderBy('id').execute()
   const before = await fileEvents()
-  for (const kind of ['files.seal', 'committee.upgrade-papers']) await planJob(db, {kind, runAt: deps.clock.now()})
+  for (const kind of ['files.seal', 'committee.upgrade-papers']) await scheduleJob(db, {kind, runAt: deps.clock.now()})
   await runJobs(deps)
   t.deepEqual(await fileEvents(), before, 'done again, it changes nothing')
 })
@@ -106,10 +106,10 @@ for (const format of earlyFormats)
   test.serial(`after an upgrade from database format ${format}, items and enclosures are searchable and appear in the pack`, async (t) => {
     const db = await releasedDatabase(t, format)
     const item = await db.selectFrom('agendaItem').selectAll().where('secrecy', '=', 'open').executeTakeFirstOrThrow()
-    await oldFile(db, 'AgendaItem', item.id, 'เดิม.pdf', await pdfOf(['ข้อความในเอกสารเดิม']))
-    const deps = await upgraded(db, ['search.index'])
-    const secretary = await signedIn(deps, await serve(t, deps), 'secretary')
+    await oldFile(db, 'AgendaItem', item.id, 'เดิม.pdf', await buildTestPdf(['ข้อความในเอกสารเดิม']))
+    const deps = await upgradeTestDatabase(db, ['search.index'])
+    const secretary = await signedInClient(deps, await serve(t, deps), 'secretary')
     for (const q of [item.title, 'ข้อความในเอกสารเดิม'])
       t.true((await secretary.getJson(`/search?q=${encodeURIComponent(q)}`)).text.includes(`/items/${item.id}`), q)
-    t.regex((await pagesAt(secretary, `/meetings/${item.meetingId}/pack.pdf`)).join(), /ข้อความในเอกสารเดิม/)
+    t.regex((await downloadPdfPages(secretary, `/meetings/${item.meetingId}/pack.pdf`)).join(), /ข้อความในเอกสารเดิม/)
   })

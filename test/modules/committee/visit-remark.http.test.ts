@@ -1,18 +1,18 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
-import {committeeOf, type Member, send} from '../../support/committee/meetings.ts'
+import {committeeWithMembers, type Member, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
-const photo = {field: 'pictures', name: 'ป้าย.png', bytes: samples.png}
+const photo = {field: 'pictures', name: 'ป้าย.png', bytes: sampleFileBytes.png}
 
 async function visited(t: ExecutionContext) {
-  const office = await committeeOf(t, {kind: 'good-governance'})
+  const office = await committeeWithMembers(t, {kind: 'good-governance'})
   const {secretary, committeeId} = office
   const road = {fiscalYear: '2570', name: 'ถนนเลียบโขง', agency: 'แขวงทางหลวง'}
-  const project = await send(t, secretary, `/committees/${committeeId}/oversight`, road)
+  const project = await postAcceptedForm(t, secretary, `/committees/${committeeId}/oversight`, road)
   const visit = {visitedOn: '12/1/2570', others: 'กำนัน', observations: 'ล่าช้า', found: 'nothing'}
-  await send(t, secretary, `${project}/visits`, visit)
+  await postAcceptedForm(t, secretary, `${project}/visits`, visit)
   const remarks = async () => (await secretary.getJson(project)).json().visits[0].remarks
   const [own, other] = office.members as [Member, Member]
   return {...office, project, own, other, remarks, add: String((await remarks()).add.href)}
@@ -30,7 +30,7 @@ test('a member can add photos and a comment to a visit, and can withdraw only th
   const governor = secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie)
   for (const path of [add, pictures[0].href]) t.is((await governor.get(path)).status, 404)
   t.is((await other.client.post(withdraw.action, {})).status, 403)
-  await send(t, own.client, withdraw.action)
+  await postAcceptedForm(t, own.client, withdraw.action)
   t.deepEqual((await remarks()).items, [])
   t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
   t.like((await verifyTrail(deps)) as object, {problems: []})
@@ -40,7 +40,7 @@ test('the secretary can add photos for a member, and removing the visit deletes 
   const {deps, secretary, own, remarks, add} = await visited(t)
   t.is((await secretary.upload(add, {memberId: own.id}, photo)).status, 303)
   t.like((await remarks()).items, [{name: own.name, text: null}])
-  await send(t, secretary, add.replace(/remarks$/, 'removal'), {reason: 'บันทึกผิดโครงการ'})
+  await postAcceptedForm(t, secretary, add.replace(/remarks$/, 'removal'), {reason: 'บันทึกผิดโครงการ'})
   t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
 })
 

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
 
 test('a recused member sees that an item is withheld rather than absent, and nothing else about it', async (t) => {
   const title = 'ย้ายนายปิติไปต่างอำเภอ'
-  const office = await heldMeeting(t, {items: [matter({title, parties: 'ปิติ ยินดี'})]})
+  const office = await meetingCalledForToday(t, {items: [agendaItemInput({title, parties: 'ปิติ ยินดี'})]})
   const {
     secretary,
     members,
@@ -12,12 +12,12 @@ test('a recused member sees that an item is withheld rather than absent, and not
   } = office
   const [chair, , , concerned] = members
   if (!chair || !concerned) return t.fail()
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
-  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
-  await send(t, secretary, `${meeting}/ending`)
-  await send(t, secretary, `${meeting}/minutes`)
-  await send(t, secretary, `${meeting}/minutes/sending`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
   const text = 'เรื่องที่ 4.1 ไม่แสดงให้ท่าน เพราะท่านไม่มีส่วนร่วมในเรื่องนั้น'
   const sheet = (await concerned.client.get(`${meeting}/print`)).text
   t.regex(sheet, /4\.1 ไม่แสดง/)
@@ -38,11 +38,11 @@ test('a recused member sees that an item is withheld rather than absent, and not
 })
 
 test('items of a meeting cancelled before its notice are not shown to members as withheld', async (t) => {
-  const {secretary, members, committeeId} = await heldMeeting(t, {items: []})
+  const {secretary, members, committeeId} = await meetingCalledForToday(t, {items: []})
   const plan = {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'}
-  const draft = await send(t, secretary, '/meetings', plan)
-  await send(t, secretary, `${draft}/items`, matter())
-  await send(t, secretary, `${draft}/cancellation`, {reason: 'ประธานติดราชการ', version: '1'})
+  const draft = await postAcceptedForm(t, secretary, '/meetings', plan)
+  await postAcceptedForm(t, secretary, `${draft}/items`, agendaItemInput())
+  await postAcceptedForm(t, secretary, `${draft}/cancellation`, {reason: 'ประธานติดราชการ', version: '1'})
   const {agenda} = (await members[0]?.client.getJson(draft))?.json() ?? {}
   t.is(agenda[3].withheld, null)
 })

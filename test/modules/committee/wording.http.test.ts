@@ -1,19 +1,19 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {heldMeeting, send} from '../../support/committee/meetings.ts'
+import {meetingCalledForToday, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
-const scan = {field: 'scan', name: 'signed.pdf', bytes: samples.pdf}
+const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
 const extractOf = (item: string) => `${item.replace('/items', '/minutes/items')}/extract`
 
 test('an invitation and a postponement are reworded and printed before they get their number and scan', async (t) => {
-  const {secretary, members, committeeId} = await heldMeeting(t, {there: 0, items: []})
+  const {secretary, members, committeeId} = await meetingCalledForToday(t, {there: 0, items: []})
   const member = members[0]!.client
   const when = {heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุม'}
-  const meeting = await send(t, secretary, '/meetings', {committeeId, ...when})
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...when})
   const letter = `${meeting}/invitation`
   const editor = await rewordFrom(t, `${meeting}/notice`, secretary, member)
   t.regex(await printedText(secretary, letter), addedSentence)
@@ -23,7 +23,7 @@ test('an invitation and a postponement are reworded and printed before they get 
   t.is((await secretary.get(editor)).status, 409)
 
   const moved = {...when, heldOn: '17/1/2570', reason: 'เนื่องจากประธานติดราชการ', sentOn: '14/1/2570', version: '2'}
-  await send(t, secretary, `${meeting}/postponement`, moved)
+  await postAcceptedForm(t, secretary, `${meeting}/postponement`, moved)
   t.regex(await printedText(secretary, letter), /นั้น เนื่องจากประธาน/)
   t.notRegex(await printedText(secretary, letter), addedSentence)
   await rewordFrom(t, letter, secretary, member)
@@ -36,19 +36,19 @@ test('an invitation and a postponement are reworded and printed before they get 
 })
 
 test('a reworded letter about a resolution is archived, and a blank in the resolution prevents certification', async (t) => {
-  const {deps, secretary, members, meeting, items} = await heldMeeting(t)
+  const {deps, secretary, members, meeting, items} = await meetingCalledForToday(t)
   const [item = ''] = items
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
   const unfilled = 'มีมติให้ … ออกจากราชการ'
   t.regex(
     (await secretary.post(`${item}/resolution`, {way: 'assent', text: unfilled, confirmed: 'none'})).text,
     /จะระบุข้อความว่า/,
   )
-  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบร่างประกาศ พ.ศ. ....'})
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบร่างประกาศ พ.ศ. ....'})
   const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const input = {addressee: 'คลังจังหวัด', text: 'จึงเรียนมาเพื่อโปรดทราบ', signer: 'ประธาน'}
-  await send(t, secretary, `/resolutions/${resolution.id}/letters`, input)
+  await postAcceptedForm(t, secretary, `/resolutions/${resolution.id}/letters`, input)
   const {id} = await deps.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
   const letter = `/resolutions/${resolution.id}/letters/${id}`
   await rewordFrom(t, letter, secretary, members[0]!.client)
@@ -56,8 +56,8 @@ test('a reworded letter about a resolution is archived, and a blank in the resol
   t.regex(await printedText(secretary, `${letter}/print`), addedSentence)
   t.is((await secretary.get(`${letter}/print?as=scan`)).status, 200)
 
-  await send(t, secretary, `${meeting}/ending`)
-  await send(t, secretary, `${meeting}/minutes`)
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
   t.regex(await printedText(secretary, extractOf(item)), /สำเนาถูกต้อง/)
   await deps.db.updateTable('resolution').set({text: unfilled}).execute()
   t.notRegex(await printedText(secretary, extractOf(item)), /สำเนาถูกต้อง/)
@@ -73,7 +73,7 @@ test('the extract of a disciplinary item names the accused and has the chosen pe
   await meeting.open()
   await meeting.resolve(item, {text: 'มีมติให้ลงโทษ … ออกจากราชการ', penalty: 'ไล่ออก'})
   await meeting.end()
-  await send(t, secretary, `${meeting.address}/minutes`)
+  await postAcceptedForm(t, secretary, `${meeting.address}/minutes`)
   const party = await deps.db.selectFrom('itemParty').selectAll().executeTakeFirstOrThrow()
   const certified = new RegExp(`ราย ${party.name}.*ให้ลงโทษไล่ออกจากราชการ.*สำเนาถูกต้อง`, 's')
   t.regex(await printedText(secretary, extractOf(item)), certified)

@@ -1,12 +1,12 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {Facts, Rule, Subject} from '#core/rules'
-import {type Catalogue, evaluateByClosures, loadCatalogue, type OfficeParameter, periodsOf} from '#core/rules/engine'
+import {type Catalogue, evaluateByClosures, loadCatalogue, type OfficeParameter, listRulePeriods} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
-import {againOn, everyDay, nextEvent, standingOf} from '#modules/compliance/again-on.ts'
-import {writeGrounds} from '#modules/compliance/grounds.ts'
+import {nextRecheckDate, recheckDaily, nextEventDate, snapshotFacts} from '#modules/compliance/again-on.ts'
+import {serializeGrounds} from '#modules/compliance/grounds.ts'
 import {addDays, type Day, daysBetween, fiscalYearEnd, fiscalYearOf, shippedCalendar} from '#thai'
-import {subjects} from '../../support/compliance/subjects.ts'
+import {allRuleSubjects} from '../../support/compliance/subjects.ts'
 
 const calendar = shippedCalendar()
 const asOf = '2026-11-15'
@@ -134,20 +134,20 @@ const numbers = fc.array(
 
 /** Evaluates a rule and serialises every stored part of its result into one string. */
 function stored(rule: Rule, input: Facts, day: Day, own: OfficeParameter[]): string {
-  const standing = standingOf(rule.subject, input, day, calendar)
+  const standing = snapshotFacts(rule.subject, input, day, calendar)
   if (!standing) throw new Error('facts that cannot be')
-  const evaluation = evaluateByClosures(rule, periodsOf(rule, own), standing)
+  const evaluation = evaluateByClosures(rule, listRulePeriods(rule, own), standing)
   const {outcome, dueOn, nextOn, fingerprint} = evaluation
-  return JSON.stringify([outcome, dueOn, nextOn, fingerprint, writeGrounds(rule, evaluation)])
+  return JSON.stringify([outcome, dueOn, nextOn, fingerprint, serializeGrounds(rule, evaluation)])
 }
 
 /** Lists the rules whose result changes before its recheck date. */
 function early(catalogue: Catalogue, input: Facts, on: Day, own: OfficeParameter[] = []): string[] {
   return [...catalogue.rules.values()].flatMap((rule) => {
-    const standing = standingOf(rule.subject, input, on, calendar)
+    const standing = snapshotFacts(rule.subject, input, on, calendar)
     if (!standing) throw new Error('facts that cannot be')
-    const again = againOn(periodsOf(rule, own), standing, nextEvent(rule.subject, standing))
-    if (again === everyDay) return []
+    const again = nextRecheckDate(listRulePeriods(rule, own), standing, nextEventDate(rule.subject, standing))
+    if (again === recheckDaily) return []
     const today = stored(rule, input, on, own)
     const days = Array.from({length: Math.max(0, daysBetween(on, again ?? addDays(on, 120)))}, (_, at) =>
       addDays(on, at),
@@ -166,7 +166,7 @@ test('a result does not change before its recheck date, for every type of date-d
   )
 })
 
-const shipped = loadCatalogue('rules', subjects)
+const shipped = loadCatalogue('rules', allRuleSubjects)
 
 const rulesAbout = (name: string) => ({
   ...shipped,
@@ -218,12 +218,12 @@ test('a result does not change before its recheck date, for every rule about off
 
 test('a rule with a value computed from the check date is rechecked every day', (t) => {
   const rule = errands.rules.get('interior/day-within-a-term') as Rule
-  const standing = standingOf(errand, {begunOn: '2026-11-01'}, asOf, calendar)
-  t.is(standing && againOn(periodsOf(rule, []), standing, null), everyDay)
+  const standing = snapshotFacts(errand, {begunOn: '2026-11-01'}, asOf, calendar)
+  t.is(standing && nextRecheckDate(listRulePeriods(rule, []), standing, null), recheckDaily)
 })
 
 test('a result that cannot change over time has no recheck date', (t) => {
   const rule = errands.rules.get('interior/due-by-days') as Rule
-  const standing = standingOf(errand, {begunOn: null, doneOn: null}, asOf, calendar)
-  t.is(standing && againOn(periodsOf(rule, []), standing, nextEvent(errand, standing)), null)
+  const standing = snapshotFacts(errand, {begunOn: null, doneOn: null}, asOf, calendar)
+  t.is(standing && nextRecheckDate(listRulePeriods(rule, []), standing, nextEventDate(errand, standing)), null)
 })

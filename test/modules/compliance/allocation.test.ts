@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {Facts} from '#core/rules'
-import {allocateActs, fiscalYearsBetween, intervalOccurrences, type YearlyAct, yearlyDates} from '#modules/compliance'
+import {allocateActsToYears, fiscalYearsBetween, intervalOccurrences, type YearlyAct, yearlyDutyDates} from '#modules/compliance'
 import type {IntervalAct} from '#modules/compliance/calendar-duty/intervals.ts'
 import {addDays, addYears, type Day, daysBetween, fiscalYearOf} from '#thai'
 
@@ -60,7 +60,7 @@ testAllocation<YearlyAct>('fiscal years', {
   deadlineAfter: (day) => addYears(day, 1),
   occurrences(acts, recordsBeginOn, today) {
     const years = fiscalYearsBetween(recordsBeginOn ?? startsOn, today)
-    const datesOf = yearlyDates({acts, recordsBeginOn, today}, years)
+    const datesOf = yearlyDutyDates({acts, recordsBeginOn, today}, years)
     return years.map((year) => ({key: String(year), facts: datesOf(year)}))
   },
 })
@@ -117,7 +117,7 @@ test('intervals: a late act does not displace the round that a timely act of the
 
 test('an act without a stated year counts for its own year, and only a surplus act makes up for an earlier year', (t) => {
   const yearsOf = (...days: Day[]) => [
-    ...allocateActs(
+    ...allocateActsToYears(
       days.map((day) => ({day, forYear: null})),
       [2570, 2571, 2572],
     ).keys(),
@@ -128,7 +128,7 @@ test('an act without a stated year counts for its own year, and only a surplus a
 
 test('a year after a skipped year counts from the end of that year, unless the act may have been done on paper', (t) => {
   const countsFrom = (acts: YearlyAct[]) =>
-    yearlyDates({acts, recordsBeginOn: '2026-10-16', today: '2027-10-20'}, [2570, 2571])(2571).countsFrom
+    yearlyDutyDates({acts, recordsBeginOn: '2026-10-16', today: '2027-10-20'}, [2570, 2571])(2571).countsFrom
   t.is(countsFrom([{day: '2026-09-21', forYear: 2569}]), '2027-09-30')
   t.is(countsFrom([]), '2026-10-15')
 })

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {addDays} from '#thai'
-import {formAt} from '../../duties/linked-form.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
 import {rows as centre} from '../../duties/rows/centre.ts'
 import {rows as findings} from '../../duties/rows/findings.ts'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
-import {fill} from '../../support/audit/audit-paper.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
+import {submitWithScan} from '../../support/audit/audit-paper.ts'
 
 const followUp = {rule: 'comptroller-general/finding-followed-up', days: 60}
 const report = {rule: 'state-audit/demand-reported', days: 60}
@@ -18,15 +18,15 @@ async function skippedRounds(t: ExecutionContext, {rule, days}: typeof delay) {
   const deadline = (round: number) => addDays(duty.dueOn, (round - 1) * days)
   setToday(duty.deps, addDays(deadline(4), 2))
   async function link(round: number): Promise<string> {
-    const result = (await checkedResults(duty, rule))[round - 1]
+    const result = (await checkAndListRuleResults(duty, rule))[round - 1]
     return (await duty.owner.getJson(`/compliance/results/${result?.id}`)).json().mend.href
   }
   return {
     ...duty,
     deadline,
     link,
-    states: async () => (await checkedResults(duty, rule)).map(({state}) => state).join(' '),
-    answer: async (round: number, day: string) => duty.perform(day, formAt(t, duty.owner, await link(round))),
+    states: async () => (await checkAndListRuleResults(duty, rule)).map(({state}) => state).join(' '),
+    answer: async (round: number, day: string) => duty.perform(day, createLinkedForm(t, duty.owner, await link(round))),
   }
 }
 
@@ -57,7 +57,7 @@ for (const duty of [followUp, report])
     await answer(3, deadline(3))
     await answer(1, addDays(deadline(4), 1))
     t.is(await states(), 'late open met open due')
-    t.is((await fill(owner, await link(1), {reason: 'เลือกรอบผิด'}, [])).status, 303)
+    t.is((await submitWithScan(owner, await link(1), {reason: 'เลือกรอบผิด'}, [])).status, 303)
     t.is(await states(), 'open open met open due')
   })
 

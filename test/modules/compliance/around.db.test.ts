@@ -1,19 +1,19 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {langs, translator} from '#core'
-import {checkAll, compliance} from '#modules/compliance'
+import {runComplianceCheck, compliance} from '#modules/compliance'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {collectTasks} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {officialIn, unitIn} from './support.ts'
+import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 test('a record’s page shows its compliance results, with those that need action first', async (t) => {
   const deps = await testDeps(t)
-  const unit = await unitIn(deps, 'จังหวัดมุกดาหาร')
-  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
-  await checkAll(deps, {full: true})
+  const unit = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await runComplianceCheck(deps, {full: true})
   const hr = await person(deps, {roles: ['hr-head'], unitId: unit})
   const [panel] = (await compliance.panels?.(deps, hr.caller, {subject: 'Official', id}, 'th')) ?? []
   const model = panel?.model as {lines: {outcome: string; said: string; href: string}[]; open: number; others: number}
@@ -31,20 +31,20 @@ test('a record’s page shows its compliance results, with those that need actio
 
 test('the compliance panel is hidden from a user who may not read the record', async (t) => {
   const deps = await testDeps(t)
-  const unit = await unitIn(deps, 'จังหวัดมุกดาหาร')
-  const id = await officialIn(deps, unit)
-  await checkAll(deps, {full: true})
+  const unit = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  const id = await insertCompliantOfficial(deps, unit)
+  await runComplianceCheck(deps, {full: true})
   const other = await person(deps, {roles: ['administrator'], unitId: unit})
   t.deepEqual(await compliance.panels?.(deps, other.caller, {subject: 'Official', id}, 'th'), [])
 })
 
 test('the Today page counts only the breaches within the user’s scope', async (t) => {
   const deps = await testDeps(t)
-  const province = await unitIn(deps, 'จังหวัดมุกดาหาร')
-  const here = await unitIn(deps, 'หน่วย ก', province)
-  const there = await unitIn(deps, 'หน่วย ข', province)
-  for (const unit of [here, there, there]) await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
-  await checkAll(deps, {full: true})
+  const province = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  const here = await insertProvinceOrAgency(deps, 'หน่วย ก', province)
+  const there = await insertProvinceOrAgency(deps, 'หน่วย ข', province)
+  for (const unit of [here, there, there]) await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await runComplianceCheck(deps, {full: true})
   const counts = async (roles: Parameters<typeof person>[1]) =>
     (await collectTasks(deps, (await person(deps, roles)).caller, {modules: [compliance]})).flatMap(
       ({count}) => count ?? [],
@@ -57,8 +57,8 @@ test('the Today page counts only the breaches within the user’s scope', async 
 
 test('the menu links to compliance only for users who may see other people’s results', async (t) => {
   const deps = await testDeps(t)
-  const unit = await unitIn(deps, 'จังหวัดมุกดาหาร')
-  const official = await officialIn(deps, unit)
+  const unit = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  const official = await insertCompliantOfficial(deps, unit)
   const client = await serve(t, deps)
   const shows = async (who: Parameters<typeof person>[1]) =>
     (await client.as((await person(deps, who)).cookie).get('/compliance')).text.includes(

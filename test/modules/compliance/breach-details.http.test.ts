@@ -3,29 +3,29 @@ import {translator} from '#core'
 import {orNotFound} from '#lib'
 import {engagementResolvingForm} from '#modules/audit/fieldwork/engagement/resolving-forms.ts'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
-import {readingOf} from '#modules/compliance/reading.ts'
-import {findResolution} from '#modules/compliance/resolving-form.ts'
-import {assertOpensForm, formAt} from '../../duties/linked-form.ts'
-import type {Rows} from '../../duties/row.ts'
+import {buildResultViewContext} from '#modules/compliance/reading.ts'
+import {findResultRemedy} from '#modules/compliance/resolving-form.ts'
+import {assertOpensForm, createLinkedForm} from '../../duties/linked-form.ts'
+import type {RuleTestRows} from '../../duties/row.ts'
 import {rows as centre} from '../../duties/rows/centre.ts'
 import {rows as findings} from '../../duties/rows/findings.ts'
 import {rows as gifts} from '../../duties/rows/gifts.ts'
 import {rows as meetings} from '../../duties/rows/meetings.ts'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {pageText} from '../../support/audit/audit-figures.ts'
-import {idIn, send} from '../../support/audit/audit-plans.ts'
-import {audited} from '../../support/audit/findings.ts'
+import {idFromPath, postAccepted} from '../../support/audit/audit-plans.ts'
+import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
 
 /** Arranges a duty and opens the form of its first result on the deadline. */
-async function arrangeDuty(t: ExecutionContext, {deadlines}: Rows, name: string) {
+async function arrangeDuty(t: ExecutionContext, {deadlines}: RuleTestRows, name: string) {
   const {rule, arrange} = orNotFound(deadlines.find((row) => row.rule.endsWith(name)))
   const duty = await arrange(t)
   setToday(duty.deps, duty.dueOn)
-  const check = async () => (await checkedResults(duty, rule)).filter(({dueOn}) => dueOn !== null)
+  const check = async () => (await checkAndListRuleResults(duty, rule)).filter(({dueOn}) => dueOn !== null)
   const id = (await check()).find(({dueOn}) => dueOn === duty.dueOn)?.id
   const readResult = async () => (await duty.owner.getJson(`/compliance/results/${id}`)).json()
   const {mend, record} = await readResult()
-  return {...duty, check, readResult, record, form: formAt(t, duty.owner, mend.href)}
+  return {...duty, check, readResult, record, form: createLinkedForm(t, duty.owner, mend.href)}
 }
 
 test('a second reminder within one round does not count for the next round', async (t) => {
@@ -54,7 +54,7 @@ test('changing the completion date of confirmed minutes records a reason and rej
   const path = `${record.href}/minutes/completion`
   const version = String((await owner.getJson(path)).json().form.version)
   t.regex((await owner.post(path, {completedOn: '2027-04-01', version})).text, /โปรดระบุวันเดียวกันหรือก่อนหน้านั้น/)
-  await formAt(t, owner, path).send({completedOn: dueOn, reason: 'ตามสมุดส่งหนังสือ'})
+  await createLinkedForm(t, owner, path).send({completedOn: dueOn, reason: 'ตามสมุดส่งหนังสือ'})
   t.regex(await pageText(owner, `${record.href}/minutes`), /ตามสมุดส่งหนังสือ/)
 })
 
@@ -83,37 +83,37 @@ test('one day of delay is written in the singular', (t) => {
 test('the breach of an electronic meeting names the missing controls only', async (t) => {
   const {rule, arrange} = orNotFound(meetings.breaches.find((row) => row.rule.endsWith('electronic-meeting-controls')))
   const office = await arrange(t)
-  const [result] = await checkedResults(office, rule)
+  const [result] = await checkAndListRuleResults(office, rule)
   const {sentence} = (await office.owner.getJson(`/compliance/results/${result?.id}`)).json()
   t.regex(sentence, /จัดซื้อจัดจ้าง.*ลงคะแนน.*เก็บข้อมูลจราจร/)
   t.notRegex(sentence, /แสดงตน/)
 })
 
 test('results for an unreviewed working paper and for a referral without an occurrence link to their forms', async (t) => {
-  const {deps, chief, address} = await audited(t)
-  await formAt(t, chief.client, `${address}/papers/new`).send({title: 'ตรวจใบสำคัญ', purpose: 'ตรวจความครบถ้วน'})
+  const {deps, chief, address} = await setUpAuditInFieldwork(t)
+  await createLinkedForm(t, chief.client, `${address}/papers/new`).send({title: 'ตรวจใบสำคัญ', purpose: 'ตรวจความครบถ้วน'})
   for (const [ruleId, fact, expected] of [
     ['office/papers', 'workingPapersUnreviewed', /papers\/.+#signatures$/],
     ['comptroller-general/obstruction-reported', '', /referrals\/new$/],
   ] as const) {
     const context = {deps, caller: chief.caller, ruleId, unitId: null, occurrence: '', isPast: false}
-    const {href} = (await engagementResolvingForm(idIn(address), fact, context)) as {href: string}
+    const {href} = (await engagementResolvingForm(idFromPath(address), fact, context)) as {href: string}
     t.regex(href, expected)
     await assertOpensForm(t, chief.client, href)
   }
 })
 
 test('an office’s own rule links to the record when the module knows no form for it', async (t) => {
-  const {deps, chief, address} = await audited(t)
-  await send(t, chief, `${address}/referrals/new`, {
+  const {deps, chief, address} = await setUpAuditInFieldwork(t)
+  await postAccepted(t, chief, `${address}/referrals/new`, {
     kind: 'obstruction',
     arisesOn: '15/1/2570',
     particulars: 'ไม่ให้เอกสาร',
   })
-  const row = orNotFound((await checkedResults({deps}, 'comptroller-general/obstruction-reported'))[0])
-  const reading = readingOf(deps, chief.caller.ability, 'th')
+  const row = orNotFound((await checkAndListRuleResults({deps}, 'comptroller-general/obstruction-reported'))[0])
+  const reading = buildResultViewContext(deps, chief.caller.ability, 'th')
   const rule = {...orNotFound(reading.catalogue.rules.get(row.ruleId)), id: 'office/obstruction'}
   const catalogue = {...reading.catalogue, rules: new Map([[rule.id, rule]])}
   const result = {...row, ruleId: rule.id, unitName: null}
-  t.is((await findResolution(deps, chief.caller, {...reading, catalogue}, result)).mend?.href, address)
+  t.is((await findResultRemedy(deps, chief.caller, {...reading, catalogue}, result)).mend?.href, address)
 })

@@ -2,23 +2,23 @@ import test from 'ava'
 import {cached} from '#core'
 import {writeExample} from '#example'
 import {demoPeople} from '#example/people.ts'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
 import type {ResultCount} from '#modules/compliance/result.ts'
-import {knownCounts, resultCounts} from '#modules/compliance/result-counts.store.ts'
+import {countVisibleResults, resultCounts} from '#modules/compliance/result-counts.store.ts'
 import {visibleResults} from '#modules/compliance/visible-results.store.ts'
-import {actorNamed} from '#services/accounts'
+import {loadActorByUsername} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
 import {seeded} from '../../support/example.ts'
-import {changeOfficial, officialIn, onDay, unitIn} from './support.ts'
+import {changeOfficial, insertCompliantOfficial, depsWithToday, insertProvinceOrAgency} from './support.ts'
 
 test('a check that changes no result does not invalidate the cached results and forecast', async (t) => {
-  const deps = onDay(await testDeps(t), '2026-09-15')
-  const id = await officialIn(deps, await unitIn(deps, 'จังหวัดทดสอบ'), {
+  const deps = depsWithToday(await testDeps(t), '2026-09-15')
+  const id = await insertCompliantOfficial(deps, await insertProvinceOrAgency(deps, 'จังหวัดทดสอบ'), {
     absentSince: '2026-09-10',
     absenceExcused: 0,
   })
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   await makeForecast(deps, null, {})
   const read = cached(async (db) => ({
     results: await db.selectFrom('ruleResult').selectAll().execute(),
@@ -26,10 +26,10 @@ test('a check that changes no result does not invalidate the cached results and 
   }))
   const before = await read(deps.db)
   await changeOfficial(deps, id, {phone: '021234567'})
-  t.true((await checkAll(deps)).judged > 0)
+  t.true((await runComplianceCheck(deps)).judged > 0)
   t.is(await read(deps.db), before)
   await changeOfficial(deps, id, {firstName: 'สมปอง'})
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   t.regex((await read(deps.db)).forecast[0]?.label ?? '', /สมปอง/)
 })
 
@@ -46,12 +46,12 @@ test('the shared cached counts match the results that each user may list', async
   }
   const sizes = new Set<number>()
   for (const {account} of demoPeople) {
-    const ability = await deps.abilityOf(await actorNamed(deps, account))
+    const ability = await deps.abilityOf(await loadActorByUsername(deps, account))
     const listed = await resultCounts(db, visibleResults(db, deps, ability))
-    t.deepEqual(added(await knownCounts(db, deps, ability)), added(listed), account)
+    t.deepEqual(added(await countVisibleResults(db, deps, ability)), added(listed), account)
     const among = ['breached', 'met', 'not-applicable'] as const
     const some = listed.filter(({outcome}) => among.some((each) => each === outcome))
-    t.deepEqual(added(await knownCounts(db, deps, ability, among)), added(some), account)
+    t.deepEqual(added(await countVisibleResults(db, deps, ability, among)), added(some), account)
     sizes.add(listed.filter(({subject}) => subject === 'official').length)
   }
   t.true(sizes.size > 3, 'their reaches differ')

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, type Role, translator} from '#core'
-import {clockOn} from '#lib'
-import {checkAll, forecastReport} from '#modules/compliance'
+import {fixedDateClock} from '#lib'
+import {runComplianceCheck, forecastReport} from '#modules/compliance'
 import {optionalModules} from '#services/settings'
 import {up} from '../../../migrations/0156-calendar-duties.ts'
 import type {Client} from '../../support/app.ts'
-import {approval, idIn, item, planned, send} from '../../support/audit/audit-plans.ts'
+import {approveInput, idFromPath, planItemInput, setUpAuditPlanning, postAccepted} from '../../support/audit/audit-plans.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {energy, roundsPath, salaryOffice, typeOver} from '../../support/salary/salary.ts'
+import {energyOfficeName, roundsPath, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
 
 const planRule = 'annual-plan-approved-in-september'
 
@@ -18,8 +18,8 @@ const breachedOn = async (deps: Deps, rule: string) =>
   (await resultsOf(deps, rule)).flatMap(({outcome, dueOn}) => (outcome === 'breached' ? dueOn : []))
 
 async function dawns(deps: Deps, day: string): Promise<void> {
-  Object.assign(deps.clock, clockOn(day))
-  await checkAll(deps)
+  Object.assign(deps.clock, fixedDateClock(day))
+  await runComplianceCheck(deps)
 }
 
 /** Sets up an office whose records begin on 15 January 2570 and that performs none of its duties. */
@@ -27,7 +27,7 @@ async function idleOffice(t: ExecutionContext, fields: Record<string, string[]> 
   const office = await newOffice(t)
   await office.start(fields)
   const provinceId = (await office.addUnits()).named('จังหวัดยโสธร').id
-  await checkAll(office.deps)
+  await runComplianceCheck(office.deps)
   return {...office, provinceId, as: (role: Role) => office.as(role, provinceId)}
 }
 
@@ -70,7 +70,7 @@ test('the result for a salary round that was never started links to a form with 
   const {deps, as} = await idleOffice(t)
   await dawns(deps, '2027-10-20')
   const hr = await as('hr-head')
-  await typeOver(hr, `${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'})
+  await submitWithOverrides(hr, `${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'})
   const result = (await resultsOf(deps, 'pay-rise-ordered')).find(({dueOn}) => dueOn === '2027-06-30')
   const {mend} = (await hr.getJson(`/compliance/results/${result?.id}`)).json()
   t.regex((await hr.get(mend.href)).text, /<input[^>]*value="2027-04-01-officials"[^>]* checked/)
@@ -89,25 +89,25 @@ test('an audit plan that was never started appears in the forecast and on the To
   const before = await resultsOf(deps, planRule)
   t.like(before, [{outcome: 'breached', missed: null}])
   const draft = (await chief.post('/audit/plans', {year: '2571'})).headers.get('location')
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   t.deepEqual(await resultsOf(deps, planRule), before)
   t.is((await chief.post(`${draft}/removal`, {reason: 'เริ่มผิดปี', version: '1'})).status, 303)
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   t.deepEqual(await resultsOf(deps, planRule), before)
   t.true(await hasPlanTask(chief))
 })
 
 test('a plan submitted in September and signed in October breaks no law, and leaves the Today page', async (t) => {
-  const office = await planned(t, {today: '2027-09-30'})
+  const office = await setUpAuditPlanning(t, {today: '2027-09-30'})
   const {deps, chief, governor, plan} = office
-  await send(t, chief, `${plan}/items`, item(office))
-  const paper = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
-  await checkAll(deps)
+  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  const paper = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await runComplianceCheck(deps)
   t.regex((await chief.client.get(plan)).text, /เสนอแผนเมื่อ 30 กันยายน[^<]+ยังไม่ได้รับอนุมัติ/)
   await dawns(deps, '2027-10-02')
   t.true(await hasPlanTask(chief.client))
-  await send(t, governor, `${paper}/signature`, approval)
-  await checkAll(deps)
+  await postAccepted(t, governor, `${paper}/signature`, approveInput)
+  await runComplianceCheck(deps)
   t.like(await resultsOf(deps, planRule), [{outcome: 'breached', missed: 1, unitId: office.unit}])
   t.regex((await chief.client.get(plan)).text, /ทันกำหนด.*ยังไม่ชัดเจนว่าต้องลงนาม/)
   t.false(await hasPlanTask(chief.client))
@@ -128,7 +128,7 @@ test('moving the records start date later logs every breach that it removes', as
   const {length} = await breachedOn(deps, '%')
   await dawns(deps, '2028-10-06')
   await start({recordsBegin: '1/9/2571'})
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   const removed = await deps.db.selectFrom('removedBreach').select('cause').execute()
   t.deepEqual([...new Set(removed.map(({cause}) => cause))], ['setting'])
   t.is(removed.length + (await breachedOn(deps, '%')).length, length)
@@ -151,10 +151,10 @@ test('a committee’s duty to meet starts with its first full period', async (t)
 })
 
 test('the upgrade moves a result from the plan record to the plan’s period', async (t) => {
-  const {deps, plan} = await planned(t, {today: '2027-10-01'})
-  await checkAll(deps)
+  const {deps, plan} = await setUpAuditPlanning(t, {today: '2027-10-01'})
+  await runComplianceCheck(deps)
   const before = await resultsOf(deps, planRule)
-  const asStored = {subject: 'annual-audit-plan', subjectId: idIn(plan)}
+  const asStored = {subject: 'annual-audit-plan', subjectId: idFromPath(plan)}
   await deps.db.updateTable('ruleResult').set(asStored).where('subject', '=', 'audit-plan-year').execute()
   await up(deps.db.withoutPlugins() as never)
   t.like(before, [{outcome: 'breached'}])
@@ -180,12 +180,12 @@ test('a duty over a year overdue stays on the Today page until a later period re
 
 test('a salary round for government employees requires an order only once it has been started', async (t) => {
   const {deps, hr, somebody, confirmTable, begin} = await salaryOffice(t)
-  await somebody(energy, {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000})
+  await somebody(energyOfficeName, {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000})
   await confirmTable()
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   t.deepEqual(await resultsOf(deps, 'employee-rise-ordered'), [])
   await begin('2026-10-01-employees')
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   t.deepEqual(await breachedOn(deps, 'employee-rise-ordered'), ['2026-12-30'])
   t.regex((await hr.get('/')).text, /ออกคำสั่งเลื่อนค่าตอบแทนพนักงานราชการ/)
 })

@@ -1,20 +1,20 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {type Deps, system, transact} from '#core'
+import {type Deps, systemActor, transact} from '#core'
 import {newId} from '#lib'
-import {checkAll, compliance, loadRules} from '#modules/compliance'
+import {runComplianceCheck, compliance, loadRules} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
 import {testDeps} from '../../support/app.ts'
-import {onBoth, runs} from '../../support/database.ts'
-import {changeOfficial, officialIn, onDay, unitIn, withoutRule} from './support.ts'
+import {onBoth, propertyRunCount} from '../../support/database.ts'
+import {changeOfficial, insertCompliantOfficial, depsWithToday, insertProvinceOrAgency, depsWithoutRule} from './support.ts'
 
 const absence = 'civil-service/absence-over-15-days'
 
 async function province(t: ExecutionContext, today?: string) {
   const deps = await testDeps(t, today ? {today} : {})
-  const root = await unitIn(deps, 'จังหวัดมุกดาหาร')
-  const unit = await unitIn(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', root)
+  const root = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  const unit = await insertProvinceOrAgency(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', root)
   return {deps, root, unit}
 }
 
@@ -43,22 +43,22 @@ const runsInTrail = async (deps: Deps) =>
 
 test('a full check gives every official a result for every rule, and repeating it changes nothing', async (t) => {
   const {deps, unit} = await province(t)
-  for (const surname of ['ก', 'ข', 'ค']) await officialIn(deps, unit, {surname})
-  const first = await checkAll(deps, {full: true})
+  for (const surname of ['ก', 'ข', 'ค']) await insertCompliantOfficial(deps, unit, {surname})
+  const first = await runComplianceCheck(deps, {full: true})
   t.like(first, {asOf: '2027-01-15', subjects: 3, evaluations: 12, judged: 12, changed: 12})
   t.is(
     Object.values(first.outcomes).reduce((sum, count) => sum + count),
     12,
   )
-  const again = await checkAll(deps, {full: true})
+  const again = await runComplianceCheck(deps, {full: true})
   t.like(again, {subjects: 3, evaluations: 12, judged: 12, changed: 0, outcomes: first.outcomes})
-  t.like(await checkAll(deps), {subjects: 3, evaluations: 12, judged: 0, changed: 0, outcomes: first.outcomes})
+  t.like(await runComplianceCheck(deps), {subjects: 3, evaluations: 12, judged: 0, changed: 0, outcomes: first.outcomes})
 })
 
 test('a breach appears when a record is edited, and disappears when the cause is fixed', async (t) => {
   const {deps, unit} = await province(t)
-  const id = await officialIn(deps, unit)
-  await checkAll(deps, {full: true})
+  const id = await insertCompliantOfficial(deps, unit)
+  await runComplianceCheck(deps, {full: true})
   t.is(await outcomeOf(deps, id), 'not-applicable')
   await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0})
   t.deepEqual(
@@ -77,8 +77,8 @@ test('a breach appears when a record is edited, and disappears when the cause is
 
 test('an unrecorded fact leaves a rule undecided, and the result names the missing fact', async (t) => {
   const {deps, unit} = await province(t)
-  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: null})
-  await checkAll(deps, {full: true})
+  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: null})
+  await runComplianceCheck(deps, {full: true})
   const row = await rowOf(deps, id)
   t.is(row?.outcome, 'undecided')
   t.deepEqual(JSON.parse(row?.grounds ?? '{}').missing.facts, ['absenceExcused'])
@@ -87,18 +87,18 @@ test('an unrecorded fact leaves a rule undecided, and the result names the missi
 test('a burst of changes schedules one check, which evaluates only the changed records', async (t) => {
   const {deps, unit} = await province(t)
   const ids = []
-  for (let place = 0; place < 6; place++) ids.push(await officialIn(deps, unit))
-  await checkAll(deps, {full: true})
+  for (let place = 0; place < 6; place++) ids.push(await insertCompliantOfficial(deps, unit))
+  await runComplianceCheck(deps, {full: true})
   for (const id of ids.slice(0, 3)) await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0})
   const waiting = await deps.db.selectFrom('job').select('kind').where('state', '=', 'waiting').execute()
   t.deepEqual(waiting, [{kind: 'compliance.check'}])
-  t.like(await checkAll(deps), {judged: 12, changed: 3})
+  t.like(await runComplianceCheck(deps), {judged: 12, changed: 3})
 })
 
 onBoth(test)('more than five hundred changes at once mark the whole subject for checking', async (t) => {
   const {deps, unit} = await province(t)
-  const id = await officialIn(deps, unit)
-  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  const id = await insertCompliantOfficial(deps, unit)
+  const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
   await transact(deps, caller, async (tx) => {
     for (let place = 0; place < 501; place++)
       tx.record({
@@ -109,14 +109,14 @@ onBoth(test)('more than five hundred changes at once mark the whole subject for 
   })
   const marks = await deps.db.selectFrom('checkPending').select(['subject', 'subjectId']).execute()
   t.deepEqual(marks, [{subject: 'official', subjectId: null}])
-  t.like(await checkAll(deps), {judged: 4, changed: 4})
+  t.like(await runComplianceCheck(deps), {judged: 4, changed: 4})
   t.deepEqual(await deps.db.selectFrom('checkPending').select('id').execute(), [])
 })
 
 test('viewing a record or changing an unrelated record schedules no check', async (t) => {
   const {deps, unit} = await province(t)
-  const id = await officialIn(deps, unit)
-  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  const id = await insertCompliantOfficial(deps, unit)
+  const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
   await transact(deps, caller, async (tx) => {
     tx.record({type: 'personnel.official.revealed', subject: 'Official', subjectId: id})
     tx.record({type: 'identity.account.renamed', subject: 'Account', subjectId: id})
@@ -126,34 +126,34 @@ test('viewing a record or changing an unrelated record schedules no check', asyn
 
 test('a new day re-evaluates only the records whose results depend on that date', async (t) => {
   const {deps, unit} = await province(t, '2027-01-15')
-  const absent = await officialIn(deps, unit, {absentSince: '2027-01-02', absenceExcused: 0})
-  for (let place = 0; place < 5; place++) await officialIn(deps, unit)
-  await checkAll(deps, {full: true})
-  t.like(await checkAll(onDay(deps, '2027-01-16')), {judged: 0, changed: 0})
+  const absent = await insertCompliantOfficial(deps, unit, {absentSince: '2027-01-02', absenceExcused: 0})
+  for (let place = 0; place < 5; place++) await insertCompliantOfficial(deps, unit)
+  await runComplianceCheck(deps, {full: true})
+  t.like(await runComplianceCheck(depsWithToday(deps, '2027-01-16')), {judged: 0, changed: 0})
   t.is(await outcomeOf(deps, absent), 'not-applicable')
-  t.like(await checkAll(onDay(deps, '2027-01-17')), {judged: 4, changed: 1})
+  t.like(await runComplianceCheck(depsWithToday(deps, '2027-01-17')), {judged: 4, changed: 1})
   t.like(await rowOf(deps, absent), {outcome: 'breached', since: '2027-01-17', asOf: '2027-01-17'})
 })
 
 test('a new day alone does not replace a result whose outcome is unchanged', async (t) => {
   const {deps, unit} = await province(t)
-  const id = await officialIn(deps, unit, {
+  const id = await insertCompliantOfficial(deps, unit, {
     absentSince: '2026-12-01',
     absenceExcused: 0,
     onProbationSince: '2027-01-15',
   })
-  await checkAll(deps, {full: true})
-  t.like(await checkAll(onDay(deps, '2027-01-20'), {full: true}), {changed: 0})
+  await runComplianceCheck(deps, {full: true})
+  t.like(await runComplianceCheck(depsWithToday(deps, '2027-01-20'), {full: true}), {changed: 0})
   t.like(await rowOf(deps, id), {outcome: 'breached', since: '2027-01-15'})
 })
 
 test('an official who has left is no longer checked, and their past results are kept', async (t) => {
   const {deps, unit} = await province(t)
-  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
-  const stays = await officialIn(deps, unit)
-  await checkAll(deps, {full: true})
+  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  const stays = await insertCompliantOfficial(deps, unit)
+  await runComplianceCheck(deps, {full: true})
   await changeOfficial(deps, id, {status: 'พ้นจากราชการ'})
-  t.like(await checkAll(deps), {subjects: 1, evaluations: 4, changed: 4})
+  t.like(await runComplianceCheck(deps), {subjects: 1, evaluations: 4, changed: 4})
   t.is(await outcomeOf(deps, id), null)
   t.is(await outcomeOf(deps, stays), 'not-applicable')
   t.like((await pastOf(deps, id))[0], {outcome: 'breached', endedOn: '2027-01-15'})
@@ -161,27 +161,27 @@ test('an official who has left is no longer checked, and their past results are 
 
 test('a full check removes the results of records that are no longer checked', async (t) => {
   const {deps, unit} = await province(t)
-  for (let place = 0; place < 3; place++) await officialIn(deps, unit)
-  const last = await officialIn(deps, unit)
-  await checkAll(deps, {full: true})
+  for (let place = 0; place < 3; place++) await insertCompliantOfficial(deps, unit)
+  const last = await insertCompliantOfficial(deps, unit)
+  await runComplianceCheck(deps, {full: true})
   await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', last).execute()
-  t.like(await checkAll(deps, {full: true}), {subjects: 3, changed: 4})
+  t.like(await runComplianceCheck(deps, {full: true}), {subjects: 3, changed: 4})
 })
 
 test('a rule taken out of the catalogue leaves no current result', async (t) => {
   const {deps, unit} = await province(t)
-  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
-  await checkAll(deps, {full: true})
-  t.like(await checkAll(withoutRule(deps, absence)), {evaluations: 3, changed: 1})
+  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await runComplianceCheck(deps, {full: true})
+  t.like(await runComplianceCheck(depsWithoutRule(deps, absence)), {evaluations: 3, changed: 1})
   t.is(await outcomeOf(deps, id), null)
   t.like((await pastOf(deps, id))[0], {outcome: 'breached'})
-  t.like(await checkAll(deps), {evaluations: 4, changed: 1})
+  t.like(await runComplianceCheck(deps), {evaluations: 4, changed: 1})
 })
 
 test('startup schedules one check and one forecast, because a new release may have changed the rules', async (t) => {
   const {deps, unit} = await province(t)
-  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
-  await checkAll(withoutRule(deps, absence), {full: true})
+  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await runComplianceCheck(depsWithoutRule(deps, absence), {full: true})
   await compliance.start?.(deps)
   await compliance.start?.(deps)
   await compliance.stop?.(deps)
@@ -200,32 +200,32 @@ test('an invalid rule library fails to load with an error that names the file', 
 
 test('checking a single rule leaves changes pending for the other rules', async (t) => {
   const {deps, unit} = await province(t)
-  const id = await officialIn(deps, unit)
-  await checkAll(deps, {full: true})
+  const id = await insertCompliantOfficial(deps, unit)
+  await runComplianceCheck(deps, {full: true})
   await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0, retiresOn: null})
-  t.like(await checkAll(deps, {rule: absence}), {subjects: 1, evaluations: 1, changed: 1})
+  t.like(await runComplianceCheck(deps, {rule: absence}), {subjects: 1, evaluations: 1, changed: 1})
   t.is(await outcomeOf(deps, id, 'civil-service/retirement-date'), 'met')
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   t.is(await outcomeOf(deps, id, 'civil-service/retirement-date'), 'breached')
-  await t.throwsAsync(checkAll(deps, {rule: 'civil-service/no-such'}), {message: /not-found/})
+  await t.throwsAsync(runComplianceCheck(deps, {rule: 'civil-service/no-such'}), {message: /not-found/})
 })
 
 test('the audit trail has one event for each check that changed a result', async (t) => {
   const {deps, unit} = await province(t)
-  await officialIn(deps, unit)
-  await officialIn(deps, unit)
-  await checkAll(deps, {full: true})
+  await insertCompliantOfficial(deps, unit)
+  await insertCompliantOfficial(deps, unit)
+  await runComplianceCheck(deps, {full: true})
   t.is(await runsInTrail(deps), 1)
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   t.is(await runsInTrail(deps), 1)
 })
 
 test('a long check does not block other writes', async (t) => {
   const {deps, unit} = await province(t)
-  for (let place = 0; place < 700; place++) await officialIn(deps, unit)
-  const id = await officialIn(deps, unit)
+  for (let place = 0; place < 700; place++) await insertCompliantOfficial(deps, unit)
+  const id = await insertCompliantOfficial(deps, unit)
   let checked = false
-  const check = checkAll(deps, {full: true}).then((report) => {
+  const check = runComplianceCheck(deps, {full: true}).then((report) => {
     checked = true
     return report
   })
@@ -238,9 +238,9 @@ test('a long check does not block other writes', async (t) => {
 
 test('invalid facts leave a record undecided for every rule, and do not affect other records', async (t) => {
   const {deps, unit} = await province(t)
-  const wrong = await officialIn(deps, unit, {personnelType: 'ผู้มาเยือน'})
-  const right = await officialIn(deps, unit)
-  t.like(await checkAll(deps, {full: true}), {subjects: 2, outcomes: {undecided: 4}})
+  const wrong = await insertCompliantOfficial(deps, unit, {personnelType: 'ผู้มาเยือน'})
+  const right = await insertCompliantOfficial(deps, unit)
+  t.like(await runComplianceCheck(deps, {full: true}), {subjects: 2, outcomes: {undecided: 4}})
   t.is(await outcomeOf(deps, wrong), 'undecided')
   t.is(await outcomeOf(deps, right), 'not-applicable')
 })
@@ -251,7 +251,7 @@ const daysBefore = (today: string, offsets: Record<string, number | null | undef
 test('an incremental check matches a full check after any sequence of changes and dates', async (t) => {
   const {deps, unit} = await province(t, '2026-11-15')
   const ids: string[] = []
-  for (let place = 0; place < 4; place++) ids.push(await officialIn(deps, unit))
+  for (let place = 0; place < 4; place++) ids.push(await insertCompliantOfficial(deps, unit))
   const ago = fc.integer({min: -5, max: 25})
   const change = fc.record({
     who: fc.integer({min: 0, max: 3}),
@@ -280,18 +280,18 @@ test('an incremental check matches a full check after any sequence of changes an
         today = addDays(today, days)
         for (const {who, days: offsets, plain} of changes)
           await changeOfficial(deps, ids[who] ?? '', {...plain, ...daysBefore(today, offsets)})
-        await checkAll(onDay(deps, today))
-        const {changed} = await checkAll(onDay(deps, today), {full: true})
+        await runComplianceCheck(depsWithToday(deps, today))
+        const {changed} = await runComplianceCheck(depsWithToday(deps, today), {full: true})
         t.is(changed, 0, `what a full check found beside on ${today}`)
       }
     }),
-    {numRuns: runs(25)},
+    {numRuns: propertyRunCount(25)},
   )
 })
 
 onBoth(test)('an import of more officials than the SQL parameter limit marks the whole subject for checking', async (t) => {
   const {deps} = await province(t)
-  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
   await transact(deps, caller, async (tx) => {
     for (let count = 0; count < 33_000; count++)
       tx.record({type: 'personnel.official.imported', subject: 'Official', subjectId: newId()})

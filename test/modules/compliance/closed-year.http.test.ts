@@ -1,22 +1,22 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
-import {readOfficeFigures, readSecretTallies, requireYear} from '#modules/compliance/statement/figures.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {readOfficeFigures, readSecretTallies, requireComplianceYear} from '#modules/compliance/statement/figures.ts'
 import {countTallies} from '#modules/compliance/statement/statement.ts'
 import {serve} from '../../support/app.ts'
-import {fill} from '../../support/audit/audit-paper.ts'
-import {problemsIn} from '../../support/committee/meetings.ts'
+import {submitWithScan} from '../../support/audit/audit-paper.ts'
+import {extractErrorText} from '../../support/committee/meetings.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {absence, lawOffice} from './law-office.ts'
-import {changeOfficial, onDay} from './support.ts'
+import {absenceRuleId, setUpComplianceOffice} from './law-office.ts'
+import {changeOfficial, depsWithToday} from './support.ts'
 
 /** A request for personal data of 2 August 2570 has no recorded answer on 30 September. Today is 5 October. */
 async function overdueAtYearEnd(t: ExecutionContext) {
-  const {deps, as} = await lawOffice(t)
+  const {deps, as} = await setUpComplianceOffice(t)
   const {cookie} = await as({roles: ['privacy-officer']})
   async function saveOn(day: string, path: string, typed: Record<string, string>) {
-    const answer = await fill((await serve(t, onDay(deps, day))).as(cookie), path, typed, [])
-    t.is(answer.status, 303, problemsIn(answer.text))
-    await checkAll(onDay(deps, day))
+    const answer = await submitWithScan((await serve(t, depsWithToday(deps, day))).as(cookie), path, typed, [])
+    t.is(answer.status, 303, extractErrorText(answer.text))
+    await runComplianceCheck(depsWithToday(deps, day))
     return answer.location?.replace(/\?.*/, '') ?? ''
   }
   const letter = {kind: 'see', from: 'public', applicant: 'ก', contact: 'ข', identifiedBy: 'บัตร', words: 'ขอดู'}
@@ -27,7 +27,7 @@ async function overdueAtYearEnd(t: ExecutionContext) {
     .where((where) => where.and({subjectId: request.split('/').at(-1) ?? '', outcome: 'breached'}))
     .executeTakeFirstOrThrow()
   async function countsIn(year: number) {
-    const {tallies} = await readOfficeFigures(onDay(deps, '2027-10-05'), deps.db, year)
+    const {tallies} = await readOfficeFigures(depsWithToday(deps, '2027-10-05'), deps.db, year)
     return countTallies(tallies.filter((tally) => tally.ruleId === ruleId && !tally.isOlder))
   }
   const answerOn = (answeredOn: string) =>
@@ -51,13 +51,13 @@ for (const [what, answeredOn, expected] of [
   })
 
 test('a breach corrected after 30 September still counts in its fiscal year, but is no longer open', async (t) => {
-  const {deps, absent} = await lawOffice(t)
+  const {deps, absent} = await setUpComplianceOffice(t)
   await changeOfficial(deps, absent, {absentSince: null, retiresOn: '2060-10-01'})
-  await checkAll(deps)
-  const october = onDay(deps, '2027-10-05')
+  await runComplianceCheck(deps)
+  const october = depsWithToday(deps, '2027-10-05')
   async function statusWith(retiresOn: string) {
     await changeOfficial(october, absent, {retiresOn})
-    await checkAll(october)
+    await runComplianceCheck(october)
     const {tallies} = await readOfficeFigures(october, deps.db, 2570)
     return tallies
       .filter(({ruleId}) => ruleId === 'civil-service/retirement-date')
@@ -72,29 +72,29 @@ for (const [openedOn, status] of [
   ['2027-10-11', 'past'],
 ] as const)
   test(`an absence counts once in the closed year when its disciplinary case, opened on ${openedOn}, is recorded in October`, async (t) => {
-    const {deps, absent} = await lawOffice(t)
-    await checkAll(onDay(deps, '2027-02-01'))
-    const october = onDay(deps, '2027-10-12')
+    const {deps, absent} = await setUpComplianceOffice(t)
+    await runComplianceCheck(depsWithToday(deps, '2027-02-01'))
+    const october = depsWithToday(deps, '2027-10-12')
     await changeOfficial(october, absent, {disciplinaryCaseOpenedOn: openedOn})
-    await checkAll(october)
-    const groups = await readSecretTallies(october, deps.db, await requireYear(october, deps.db, 2570))
+    await runComplianceCheck(october)
+    const groups = await readSecretTallies(october, deps.db, await requireComplianceYear(october, deps.db, 2570))
     t.deepEqual(
-      groups.flatMap(({tally}) => (tally.ruleId === absence ? tally.status : [])),
+      groups.flatMap(({tally}) => (tally.ruleId === absenceRuleId ? tally.status : [])),
       [status],
     )
   })
 
 test('a duty whose deadline has moved to the next year does not return to the closed year when it is missed', async (t) => {
-  const {deps, absent} = await lawOffice(t)
+  const {deps, absent} = await setUpComplianceOffice(t)
   await changeOfficial(deps, absent, {onProbationSince: '2027-01-10', probationEvaluations: 0})
-  await checkAll(onDay(deps, '2027-09-30'))
+  await runComplianceCheck(depsWithToday(deps, '2027-09-30'))
   await changeOfficial(deps, absent, {onProbationSince: '2027-05-10'})
   for (const [day, status] of [
     ['2027-10-05', 'due'],
     ['2027-12-01', 'open'],
   ] as const) {
-    const later = onDay(deps, day)
-    await checkAll(later)
+    const later = depsWithToday(deps, day)
+    await runComplianceCheck(later)
     const statusesIn = async (year: number) =>
       (await readOfficeFigures(later, deps.db, year)).tallies.flatMap((tally) =>
         tally.ruleId === 'civil-service/probation-evaluated' ? tally.status : [],
@@ -122,15 +122,15 @@ for (const [what, change, expected] of [
       toPositionType: 'วิชาการ',
       toPositionLevel: 'ชำนาญการพิเศษ',
     })
-    await checkAll(deps)
+    await runComplianceCheck(deps)
     const {ruleId} = await deps.db
       .selectFrom('ruleResult')
       .select('ruleId')
       .where((where) => where.and({subject: 'appointment', outcome: 'breached'}))
       .executeTakeFirstOrThrow()
     await deps.db.updateTable('personnelOrder').set(change).execute()
-    const october = onDay(deps, '2027-10-05')
-    await checkAll(october, {full: true})
+    const october = depsWithToday(deps, '2027-10-05')
+    await runComplianceCheck(october, {full: true})
     const years = await Array.fromAsync([2570, 2571], (year) => readOfficeFigures(october, deps.db, year))
     t.deepEqual(
       years.map(({tallies}) => tallies.filter((tally) => tally.ruleId === ruleId).length),

@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {newId} from '#lib'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {testDeps} from '../../support/app.ts'
-import {changeOfficial, officialIn, onDay, unitIn, withoutRule} from './support.ts'
+import {changeOfficial, insertCompliantOfficial, depsWithToday, insertProvinceOrAgency, depsWithoutRule} from './support.ts'
 
 const absence = 'civil-service/absence-over-15-days'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t, {today: '2027-01-15'})
-  const root = await unitIn(deps, 'จังหวัดมุกดาหาร')
-  const unit = await unitIn(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', root)
+  const root = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  const unit = await insertProvinceOrAgency(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', root)
   return {deps, root, unit}
 }
 
@@ -29,8 +29,8 @@ const ofDay = async (deps: Deps, day: string, rule = absence) =>
 
 test('checking any other date leaves the current results unchanged', async (t) => {
   const {deps, unit} = await office(t)
-  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
-  await checkAll(deps, {full: true})
+  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await runComplianceCheck(deps, {full: true})
   const before = await standing(deps)
   const state = await deps.db.selectFrom('checkState').select(['asOf', 'checkedAt', 'law']).execute()
   for (const [asOf, outcome] of [
@@ -40,9 +40,9 @@ test('checking any other date leaves the current results unchanged', async (t) =
     ['2015-02-28', 'not-applicable'],
     ['2031-02-28', 'breached'],
   ] as const) {
-    t.like(await checkAll(deps, {asOf}), {asOf, standing: false, subjects: 1, evaluations: 4, judged: 4, changed: 4})
+    t.like(await runComplianceCheck(deps, {asOf}), {asOf, standing: false, subjects: 1, evaluations: 4, judged: 4, changed: 4})
     t.deepEqual(await ofDay(deps, asOf), [{subjectId: id, unitId: unit, outcome}], asOf)
-    t.like(await checkAll(deps, {asOf}), {changed: 0, evaluations: 4})
+    t.like(await runComplianceCheck(deps, {asOf}), {changed: 0, evaluations: 4})
   }
   t.deepEqual(await standing(deps), before)
   t.deepEqual(await deps.db.selectFrom('ruleResultPast').select('id').execute(), [])
@@ -51,26 +51,26 @@ test('checking any other date leaves the current results unchanged', async (t) =
 
 test('pending changes stay pending after another date has been checked', async (t) => {
   const {deps, unit} = await office(t)
-  const id = await officialIn(deps, unit)
-  await checkAll(deps, {full: true})
+  const id = await insertCompliantOfficial(deps, unit)
+  await runComplianceCheck(deps, {full: true})
   await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0})
-  await checkAll(deps, {asOf: '2026-09-30'})
-  t.like(await checkAll(deps), {standing: true, judged: 4, changed: 1})
+  await runComplianceCheck(deps, {asOf: '2026-09-30'})
+  t.like(await runComplianceCheck(deps), {standing: true, judged: 4, changed: 1})
 })
 
 test('a check as of the current results’ date uses the current results, whatever today’s date is', async (t) => {
   const {deps, unit} = await office(t)
-  await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
-  await checkAll(deps, {full: true})
-  t.like(await checkAll(onDay(deps, '2026-11-23'), {asOf: '2027-01-15'}), {standing: true, changed: 0})
+  await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await runComplianceCheck(deps, {full: true})
+  t.like(await runComplianceCheck(depsWithToday(deps, '2026-11-23'), {asOf: '2027-01-15'}), {standing: true, changed: 0})
 })
 
 test('a check of another date covers the officials in service on that date, in their units at the time', async (t) => {
   const {deps, root, unit} = await office(t)
-  const other = await unitIn(deps, 'สำนักงานเกษตรจังหวัดมุกดาหาร', root)
-  const moved = await officialIn(deps, other)
-  const left = await officialIn(deps, unit, {status: 'พ้นจากราชการ'})
-  const newcomer = await officialIn(deps, unit, {enteredOn: '2026-11-02'})
+  const other = await insertProvinceOrAgency(deps, 'สำนักงานเกษตรจังหวัดมุกดาหาร', root)
+  const moved = await insertCompliantOfficial(deps, other)
+  const left = await insertCompliantOfficial(deps, unit, {status: 'พ้นจากราชการ'})
+  const newcomer = await insertCompliantOfficial(deps, unit, {enteredOn: '2026-11-02'})
   const dated = {pending: 0, recordedAt: deps.clock.now(), supersededAt: null}
   const post = {positionNumber: null, positionTitle: null, positionType: null, positionLevel: null, positionSince: null}
   await deps.db
@@ -87,7 +87,7 @@ test('a check of another date covers the officials in service on that date, in t
       {id: newId(), officialId: left, validFrom: '2026-10-01', ...dated, status: 'พ้นจากราชการ'},
     ])
     .execute()
-  t.like(await checkAll(deps, {asOf: '2026-09-30'}), {subjects: 2})
+  t.like(await runComplianceCheck(deps, {asOf: '2026-09-30'}), {subjects: 2})
   t.deepEqual(
     (await ofDay(deps, '2026-09-30')).map(({subjectId, unitId}) => [subjectId, unitId]),
     [
@@ -95,7 +95,7 @@ test('a check of another date covers the officials in service on that date, in t
       [left, unit],
     ],
   )
-  t.like(await checkAll(deps, {asOf: '2026-11-30'}), {subjects: 2})
+  t.like(await runComplianceCheck(deps, {asOf: '2026-11-30'}), {subjects: 2})
   t.deepEqual(
     (await ofDay(deps, '2026-11-30')).map(({subjectId, unitId}) => [subjectId, unitId]),
     [
@@ -108,32 +108,32 @@ test('a check of another date covers the officials in service on that date, in t
 test('a check of a past date reaches the last official, even if most had not yet entered service', async (t) => {
   const {deps, unit} = await office(t)
   for (let place = 0; place < 700; place++)
-    await officialIn(deps, unit, place % 100 === 99 ? {} : {enteredOn: '2026-11-02'})
-  t.like(await checkAll(deps, {asOf: '2026-09-30'}), {subjects: 7})
-  t.like(await checkAll(deps, {asOf: '2026-12-30'}), {subjects: 700})
+    await insertCompliantOfficial(deps, unit, place % 100 === 99 ? {} : {enteredOn: '2026-11-02'})
+  t.like(await runComplianceCheck(deps, {asOf: '2026-09-30'}), {subjects: 7})
+  t.like(await runComplianceCheck(deps, {asOf: '2026-12-30'}), {subjects: 700})
 })
 
 test('a date counts as checked only after all rules were checked, not after a single rule', async (t) => {
   const {deps, unit} = await office(t)
-  await officialIn(deps, unit)
+  await insertCompliantOfficial(deps, unit)
   const days = async () => (await deps.db.selectFrom('checkedDay').select('day').execute()).map(({day}) => day)
-  t.like(await checkAll(deps, {asOf: '2026-09-30', rule: absence}), {evaluations: 1, changed: 1})
+  t.like(await runComplianceCheck(deps, {asOf: '2026-09-30', rule: absence}), {evaluations: 1, changed: 1})
   t.deepEqual(await days(), [])
-  t.like(await checkAll(deps, {asOf: '2026-09-30'}), {evaluations: 4, changed: 3})
+  t.like(await runComplianceCheck(deps, {asOf: '2026-09-30'}), {evaluations: 4, changed: 3})
   t.deepEqual(await days(), ['2026-09-30'])
-  t.like(await checkAll(withoutRule(deps, absence), {asOf: '2026-09-30'}), {evaluations: 3})
+  t.like(await runComplianceCheck(depsWithoutRule(deps, absence), {asOf: '2026-09-30'}), {evaluations: 3})
   const runs = await deps.db.selectFrom('event').select('id').where('type', '=', 'compliance.check.ran').execute()
   t.is(runs.length, 3)
 })
 
 test('a superseded result records its end date and the outcome that followed', async (t) => {
   const {deps, unit} = await office(t)
-  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
-  await checkAll(deps, {full: true})
+  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await runComplianceCheck(deps, {full: true})
   await changeOfficial(deps, id, {disciplinaryCaseOpenedOn: '2027-01-20'})
-  await checkAll(onDay(deps, '2027-01-20'))
+  await runComplianceCheck(depsWithToday(deps, '2027-01-20'))
   await changeOfficial(deps, id, {status: 'พ้นจากราชการ'})
-  await checkAll(onDay(deps, '2027-01-25'))
+  await runComplianceCheck(depsWithToday(deps, '2027-01-25'))
   const past = await deps.db
     .selectFrom('ruleResultPast')
     .select(['label', 'outcome', 'asOf', 'became', 'endedOn'])

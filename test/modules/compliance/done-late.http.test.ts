@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {forecastReport} from '#modules/compliance'
 import {up} from '../../../migrations/0172-duty-occurrences.ts'
-import {formAt} from '../../duties/linked-form.ts'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
 import {onBoth} from '../../support/database.ts'
 
@@ -13,15 +13,15 @@ async function neglectedFinding(t: ExecutionContext) {
   const {deps, chief, governor, issued} = await auditedAgency(t)
   const id = await issued()
   setToday(deps, '2027-05-20')
-  const results = (options?: {full: true}) => checkedResults({deps}, rule, options)
+  const results = (options?: {full: true}) => checkAndListRuleResults({deps}, rule, options)
   const [first, second] = (await results()).map((result) => `/compliance/results/${result.id}`) as [string, string]
   return {
     ...{deps, chief, governor, results, first, second},
     read: async (path: string) => (await chief.client.getJson(path)).json(),
     followUp: (onDay: string) =>
-      formAt(t, chief.client, `/audit/findings/${id}/follow-ups`).send({onDay, words: 'โทรศัพท์ติดตาม'}),
+      createLinkedForm(t, chief.client, `/audit/findings/${id}/follow-ups`).send({onDay, words: 'โทรศัพท์ติดตาม'}),
     assignFirst: () =>
-      formAt(t, chief.client, `${first}/assignment`).send({assigneeId: chief.accountId, dueOn: '2027-06-30'}),
+      createLinkedForm(t, chief.client, `${first}/assignment`).send({assigneeId: chief.accountId, dueOn: '2027-06-30'}),
   }
 }
 

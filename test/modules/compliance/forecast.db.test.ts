@@ -3,26 +3,26 @@ import fc from 'fast-check'
 import type {Deps} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {newId} from '#lib'
-import {checkAll, forecastReport} from '#modules/compliance'
-import {rulesOf} from '#modules/compliance/catalogue.ts'
-import {openCheck} from '#modules/compliance/check.ts'
-import {factsFor} from '#modules/compliance/check-steps.ts'
-import {knownForecast} from '#modules/compliance/forecast/forecast.page.ts'
-import {factsAhead, foresee} from '#modules/compliance/forecast/foresee.ts'
+import {runComplianceCheck, forecastReport} from '#modules/compliance'
+import {listRulesOfSubject} from '#modules/compliance/catalogue.ts'
+import {beginCheck} from '#modules/compliance/check.ts'
+import {loadFactsForCheck} from '#modules/compliance/check-steps.ts'
+import {listVisibleForecast} from '#modules/compliance/forecast/forecast.page.ts'
+import {loadFutureFactSpans, predictBreaches} from '#modules/compliance/forecast/foresee.ts'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
-import {judge} from '#modules/compliance/judging.ts'
-import {readingOf} from '#modules/compliance/reading.ts'
-import {ruleSubjectsOf, secretSubjects} from '#modules/compliance/rule-subject.ts'
+import {evaluateRecords} from '#modules/compliance/judging.ts'
+import {buildResultViewContext} from '#modules/compliance/reading.ts'
+import {listRuleSubjects, secretRuleSubjectNames} from '#modules/compliance/rule-subject.ts'
 import {leftService} from '#modules/personnel/official/official-status.ts'
-import {actorNamed} from '#services/accounts'
+import {loadActorByUsername} from '#services/accounts'
 import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {absence, lawOffice} from './law-office.ts'
-import {changeOfficial, officialIn, onDay, unitIn} from './support.ts'
+import {absenceRuleId, setUpComplianceOffice} from './law-office.ts'
+import {changeOfficial, insertCompliantOfficial, depsWithToday, insertProvinceOrAgency} from './support.ts'
 
 const once = onceOf(test)
 const path = '/compliance/forecast'
@@ -31,9 +31,9 @@ const keyOf = (row: {subjectId: string; ruleId: string}) => `${row.subjectId} ${
 once(
   'for any rule and any change of facts, the forecast gives the first date on which a daily check finds a breach',
   async (t) => {
-    const open = await openCheck(await testDeps(t), {})
+    const open = await beginCheck(await testDeps(t), {})
     const horizon = 40
-    const subjects = open.subjects.map((ruleSubject) => ({ruleSubject, rules: rulesOf(open.catalogue, ruleSubject)}))
+    const subjects = open.subjects.map((ruleSubject) => ({ruleSubject, rules: listRulesOfSubject(open.catalogue, ruleSubject)}))
     const worlds = fc
       .constantFrom(...subjects.flatMap(({ruleSubject, rules}) => rules.map((rule) => ({ruleSubject, rule}))))
       .chain(({ruleSubject, rule}) =>
@@ -76,12 +76,12 @@ once(
         let expected: string[] = []
         for (let ahead = 0; ahead <= horizon; ahead++) {
           const day = addDays(asOf, ahead)
-          const [found] = await judge({...check, asOf: day}, invented, [rule], recordsOn(day))
+          const [found] = await evaluateRecords({...check, asOf: day}, invented, [rule], recordsOn(day))
           if (found?.outcome !== 'breached') continue
           expected = ahead === 0 ? [] : [day]
           break
         }
-        const batches = await Array.fromAsync(foresee(check, invented, addDays(asOf, horizon)))
+        const batches = await Array.fromAsync(predictBreaches(check, invented, addDays(asOf, horizon)))
         const days = batches.flatMap(({breaches}) => breaches.map(({breachedOn}) => breachedOn))
         foreseen += days.length
         return days.join() === expected.join()
@@ -93,7 +93,7 @@ once(
 )
 
 async function breachedOn(deps: Deps, day: string) {
-  await checkAll(deps, {asOf: day})
+  await runComplianceCheck(deps, {asOf: day})
   const rows = await deps.db
     .selectFrom('ruleResultOfDay')
     .selectAll()
@@ -118,7 +118,7 @@ once(
     )
     for (const day of [addDays(today, 17), addDays(today, 90)]) {
       const foreseen = new Set(stored.filter(({breachedOn}) => breachedOn <= day).map(keyOf))
-      await checkAll(deps, {asOf: day})
+      await runComplianceCheck(deps, {asOf: day})
       const later = await deps.db
         .selectFrom('ruleResultOfDay')
         .selectAll()
@@ -128,11 +128,11 @@ once(
       const found = new Set(later.filter((row) => !now.has(occurrenceOf(row))).map(keyOf))
       t.deepEqual([...foreseen.symmetricDifference(found)], [])
     }
-    const isSecret = ({subject}: {subject: string}) => secretSubjects(deps.modules).includes(subject)
+    const isSecret = ({subject}: {subject: string}) => secretRuleSubjectNames(deps.modules).includes(subject)
     t.true(stored.some(isSecret))
     const secretsKnownTo = async (account: string) => {
-      const reading = readingOf(deps, await deps.abilityOf(await actorNamed(deps, account)), 'th')
-      return (await knownForecast(deps, reading, today, addDays(today, 90))).some(isSecret)
+      const reading = buildResultViewContext(deps, await deps.abilityOf(await loadActorByUsername(deps, account)), 'th')
+      return (await listVisibleForecast(deps, reading, today, addDays(today, 90))).some(isSecret)
     }
     t.deepEqual([await secretsKnownTo('hr-head'), await secretsKnownTo('chief-auditor')], [true, false])
     t.false((await forecastReport(deps, addDays(today, 90))).some(isSecret))
@@ -144,7 +144,7 @@ once('every breach found on a later date was in the forecast, including those wi
   const breaches = deps.db.selectFrom('ruleResult').selectAll().where('outcome', '=', 'breached')
   const foreseen = await deps.db.selectFrom('ruleForecast').selectAll().execute()
   const known = new Set([...foreseen, ...(await breaches.execute())].map(keyOf))
-  await checkAll(onDay(deps, '2027-04-15'), {full: true})
+  await runComplianceCheck(depsWithToday(deps, '2027-04-15'), {full: true})
   t.deepEqual(
     (await breaches.execute()).filter((row) => !known.has(keyOf(row))),
     [],
@@ -155,7 +155,7 @@ once('every breach found on a later date was in the forecast, including those wi
 once('every rule subject returns the same records for a past date in small batches as in one batch', async (t) => {
   const deps = await seeded(t, exampleProvince)
   for (const day of [-5, -60, -200].map((days) => addDays(deps.clock.today(), days)))
-    for (const {subject, facts} of ruleSubjectsOf(deps.modules)) {
+    for (const {subject, facts} of listRuleSubjects(deps.modules)) {
       const all = (await facts(deps, {after: null, limit: 12}, day)).map(({id}) => id)
       for (const [at, id] of all.entries())
         t.is((await facts(deps, {after: all[at - 1] ?? null, limit: 1}, day))[0]?.id, id, `${subject.name} ${day}`)
@@ -172,13 +172,13 @@ once('every rule subject’s projected facts match its facts on each date, even 
   const {agencyId} = await deps.db.selectFrom('engagement').select('agencyId').executeTakeFirstOrThrow()
   await deps.db.updateTable('engagement').set({agencyId}).execute()
   await deps.db.updateTable('officialPosting').set({unitId: agencyId}).execute()
-  const check = await openCheck(deps, {asOf: day(-10)})
+  const check = await beginCheck(deps, {asOf: day(-10)})
   const which = {after: null, limit: 30}
   for (const ruleSubject of check.subjects) {
     const turns = (await ruleSubject.turningDays?.(deps.db, check.asOf, null)) ?? []
-    const {spans, through} = await factsAhead(check, ruleSubject, which, day(10), turns)
+    const {spans, through} = await loadFutureFactSpans(check, ruleSubject, which, day(10), turns)
     for (const on of [-7, -3, 2, 8, 9].map(day)) {
-      const records = await factsFor({deps, asOf: on, on}, deps, ruleSubject, which)
+      const records = await loadFactsForCheck({deps, asOf: on, on}, deps, ruleSubject, which)
       const ahead = spans.flatMap((own) => own.findLast(({from}) => from <= on)?.record ?? [])
       t.deepEqual(
         ahead.sort((one, other) => (one.id < other.id ? -1 : 1)),
@@ -190,8 +190,8 @@ once('every rule subject’s projected facts match its facts on each date, even 
 })
 
 test('the forecast covers an official who serves for only part of the period, and postpones a breach while an official is out of service', async (t) => {
-  const {deps, treasury, absent} = await lawOffice(t)
-  const brief = await officialIn(deps, treasury, {
+  const {deps, treasury, absent} = await setUpComplianceOffice(t)
+  const brief = await insertCompliantOfficial(deps, treasury, {
     enteredOn: '2027-02-01',
     absentSince: '2027-02-02',
     absenceExcused: 0,
@@ -220,19 +220,19 @@ test('the forecast covers an official who serves for only part of the period, an
 })
 
 test('a forecast breach is shown with its remedy to permitted readers, and disappears when the cause is fixed', async (t) => {
-  const {deps, hr, as, model, absent, province} = await lawOffice(t)
-  await checkAll(deps)
+  const {deps, hr, as, model, absent, province} = await setUpComplianceOffice(t)
+  await runComplianceCheck(deps)
   t.like(await model(path), {isReady: false, total: null})
   await makeForecast(deps)
   const page = await model(path)
-  t.like(page, {total: 1, items: [{rule: absence, subjectId: absent, breachedOn: '2027-01-20'}], units: [{count: 1}]})
+  t.like(page, {total: 1, items: [{rule: absenceRuleId, subjectId: absent, breachedOn: '2027-01-20'}], units: [{count: 1}]})
   t.regex(page.items[0].remedy, /ดำเนินการทางวินัย/)
   t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
   const totals = ['until=19/1/2570', 'until=2027-01-20', 'q=หายไป', 'q=อื่น', `unit=${province}`].map(
     (query) => `${path}?${query}`,
   )
   for (const [at, total] of [0, 1, 1, 0, 0].entries()) t.like(await model(totals[at] ?? ''), {total})
-  const stranger = await as({roles: ['unit-head'], unitId: await unitIn(deps, 'อื่น', province)})
+  const stranger = await as({roles: ['unit-head'], unitId: await insertProvinceOrAgency(deps, 'อื่น', province)})
   t.like(await model(path, stranger), {total: 0, chart: null})
   t.is((await stranger.post(path, {until: '2027-12-01'})).status, 403)
   await changeOfficial(deps, absent, {absenceExcused: 1})
@@ -241,8 +241,8 @@ test('a forecast breach is shown with its remedy to permitted readers, and disap
 })
 
 test('the forecast can be extended on request, up to one year ahead', async (t) => {
-  const {deps, hr, model, treasury} = await lawOffice(t)
-  await officialIn(deps, treasury, {absentSince: '2027-06-01', absenceExcused: 0})
+  const {deps, hr, model, treasury} = await setUpComplianceOffice(t)
+  await insertCompliantOfficial(deps, treasury, {absentSince: '2027-06-01', absenceExcused: 0})
   for (const until of ['2027-01-15', '2028-01-17', 'พรุ่งนี้เช้า']) {
     t.is((await hr.getJson(`${path}?until=${until}`)).status, 422)
     t.regex((await hr.get(`${path}?until=${until}`)).text, /aria-invalid/)
@@ -257,16 +257,16 @@ test('the forecast can be extended on request, up to one year ahead', async (t) 
 })
 
 test('an interrupted check resumes where it stopped and includes changes made meanwhile; a forecast covers all batches', async (t) => {
-  const {deps, treasury, absent, outcome} = await lawOffice(t)
+  const {deps, treasury, absent, outcome} = await setUpComplianceOffice(t)
   for (let made = 1; made < 260; made++)
-    await officialIn(deps, treasury, {absentSince: '2027-01-05', absenceExcused: 0})
+    await insertCompliantOfficial(deps, treasury, {absentSince: '2027-01-05', absenceExcused: 0})
   t.is((await forecastReport(deps, '2027-01-20')).length, 260)
   const stop = new AbortController()
-  const first = await checkAll(deps, {full: true, signal: stop.signal, onProgress: () => stop.abort()})
+  const first = await runComplianceCheck(deps, {full: true, signal: stop.signal, onProgress: () => stop.abort()})
   await changeOfficial(deps, absent, {absentSince: '2026-12-01'})
-  const second = await checkAll(deps, {full: true})
+  const second = await runComplianceCheck(deps, {full: true})
   t.is(await outcome(), 'breached')
-  const whole = await checkAll(deps, {full: true})
+  const whole = await runComplianceCheck(deps, {full: true})
   t.like(whole, {changed: 0, judged: whole.evaluations})
   t.is(first.judged + second.judged, (whole.judged / 260) * 261)
 })

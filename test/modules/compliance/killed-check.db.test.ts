@@ -7,11 +7,11 @@ import {fileURLToPath} from 'node:url'
 import test from 'ava'
 import {type Deps, openDatabase} from '#core'
 import {readKeys} from '#lib'
-import {checkAll} from '#modules/compliance'
-import {depsOn, testDay} from '../../support/app.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {depsWithDatabase, testDay} from '../../support/app.ts'
 import {freshDatabaseUrl, onceOf} from '../../support/database.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
-import {changeOfficial, officialIn, unitIn} from './support.ts'
+import {changeOfficial, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 const cli = fileURLToPath(new URL('../../../src/cli.ts', import.meta.url))
 const quickStart = new URL('../../../src/quick-start.js', import.meta.url)
@@ -38,16 +38,16 @@ onceOf(test)('a killed check resumes from its cursor and ends with the same resu
   function open(url: string) {
     const db = openDatabase(url)
     t.teardown(() => db.destroy())
-    return depsOn(db, {keys: readKeys(join(folder, 'secret'))})
+    return depsWithDatabase(db, {keys: readKeys(join(folder, 'secret'))})
   }
   const url = await freshDatabaseUrl()
   const first = open(url)
-  const unit = await unitIn(first, 'จังหวัดมุกดาหาร')
+  const unit = await insertProvinceOrAgency(first, 'จังหวัดมุกดาหาร')
   // Makes the test date the date of the current results, whatever the child process's clock says.
-  await checkAll(first)
+  await runComplianceCheck(first)
   const absent = {absentSince: '2026-12-01', absenceExcused: 0}
   const ids: string[] = []
-  for (let at = 0; at < 260; at++) ids.push(await officialIn(first, unit, at % 7 === 1 ? absent : {}))
+  for (let at = 0; at < 260; at++) ids.push(await insertCompliantOfficial(first, unit, at % 7 === 1 ? absent : {}))
   await first.db.destroy()
   copyFileSync(url.slice('sqlite:'.length), join(folder, 'unbroken.db'))
 
@@ -61,7 +61,7 @@ onceOf(test)('a killed check resumes from its cursor and ends with the same resu
   // Changes a record that the killed check had already processed.
   for (const deps of [killed, unbroken]) await changeOfficial(deps, ids[0] ?? '', absent)
   const judgedAgain = kept.filter(({subjectId}) => subjectId === ids[0]).length
-  const {judged, outcomes} = await checkAll(unbroken, {full: true})
+  const {judged, outcomes} = await runComplianceCheck(unbroken, {full: true})
   t.is(outcomes.breached, 38)
   t.like(JSON.parse((await runCheck(folder, url)).output), {outcomes, judged: judged - kept.length + judgedAgain})
   t.deepEqual(await resultsIn(killed), await resultsIn(unbroken))

@@ -1,24 +1,24 @@
 import type {ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {problemsIn} from '../../support/committee/meetings.ts'
+import {extractErrorText} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {asShown} from '../../support/personnel/official-form.ts'
-import {officialIn, unitIn} from './support.ts'
+import {prefilledValues} from '../../support/personnel/official-form.ts'
+import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
-export const absence = 'civil-service/absence-over-15-days'
-export const absencePath = `/compliance/rules/${absence}`
+export const absenceRuleId = 'civil-service/absence-over-15-days'
+export const absenceRulePath = `/compliance/rules/${absenceRuleId}`
 
 /**
  * Sets up a province on 15 January 2570 with an official who has been absent since the 5th. The absence is a breach
  * from the 20th.
  */
-export async function lawOffice(t: ExecutionContext) {
+export async function setUpComplianceOffice(t: ExecutionContext) {
   const deps = await testDeps(t, {today: '2027-01-15'})
-  const province = await unitIn(deps, 'จังหวัดมุกดาหาร')
-  const treasury = await unitIn(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
-  const absent = await officialIn(deps, treasury, {firstName: 'หายไป', absentSince: '2027-01-05', absenceExcused: 0})
+  const province = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  const treasury = await insertProvinceOrAgency(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
+  const absent = await insertCompliantOfficial(deps, treasury, {firstName: 'หายไป', absentSince: '2027-01-05', absenceExcused: 0})
   const nobody = await serve(t, deps)
   const as = async (who: Parameters<typeof person>[1]) =>
     nobody.as((await person(deps, {unitId: province, ...who})).cookie)
@@ -28,11 +28,11 @@ export async function lawOffice(t: ExecutionContext) {
 
   /** Submits a form with its prefilled values and a scan, overriding the fields in `typed`. */
   const send = async (path: string, typed: Record<string, string> = {}, by = hr) =>
-    sendWithScan(by, path, {...(asShown((await model(path, by)).form) as Record<string, string>), ...typed})
+    sendWithScan(by, path, {...(prefilledValues((await model(path, by)).form) as Record<string, string>), ...typed})
 
   async function save(path: string, typed: Record<string, string> = {}, by = hr) {
     const answer = await send(path, typed, by)
-    t.is(answer.status, 303, `${path}: ${problemsIn(answer.text)}`)
+    t.is(answer.status, 303, `${path}: ${extractErrorText(answer.text)}`)
     return answer.location?.replace(/\?.*/, '') ?? ''
   }
 
@@ -43,7 +43,7 @@ export async function lawOffice(t: ExecutionContext) {
     await runJobs(deps)
   }
 
-  const outcome = async (ruleId = absence) =>
+  const outcome = async (ruleId = absenceRuleId) =>
     (
       await deps.db
         .selectFrom('ruleResult')

@@ -1,12 +1,12 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
-import {paths} from '#modules/compliance/addresses.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {compliancePaths} from '#modules/compliance/addresses.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {absence, lawOffice} from './law-office.ts'
+import {absenceRuleId, setUpComplianceOffice} from './law-office.ts'
 import {changeOfficial} from './support.ts'
 
 test("a rule's page shows each cited fact with its instrument, certainty and public source", async (t) => {
-  const {hr, model} = await lawOffice(t)
+  const {hr, model} = await setUpComplianceOffice(t)
   const path = '/compliance/rules/civil-service/pay-rise-eligibility'
   const [recalled, related] = (await model(path)).legalFacts
   t.like(recalled, {code: 'SL-02', certainty: 'recalled', instrument: 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552'})
@@ -23,16 +23,16 @@ test("a rule's page shows each cited fact with its instrument, certainty and pub
 })
 
 test("a result's page shows the English title before the Thai one only to English readers", async (t) => {
-  const {deps, hr, absent, model} = await lawOffice(t)
+  const {deps, hr, absent, model} = await setUpComplianceOffice(t)
   await changeOfficial(deps, absent, {absentSince: '2026-12-01'})
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const {id} = await deps.db
     .selectFrom('ruleResult')
     .select('id')
     .where('subjectId', '=', absent)
-    .where('ruleId', '=', absence)
+    .where('ruleId', '=', absenceRuleId)
     .executeTakeFirstOrThrow()
-  const path = paths.result(id)
+  const path = compliancePaths.result(id)
   const {citation} = await model(path)
   const original = [citation.instrument, citation.clause].filter(Boolean).join(' ')
   const thai = (await hr.get(path)).text

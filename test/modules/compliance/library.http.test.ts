@@ -1,19 +1,19 @@
 import test, {type ExecutionContext} from 'ava'
-import {clockOn} from '#lib'
-import {checkAll, deadlines, lawNumbers} from '#modules/compliance'
-import {catalogueOn} from '#modules/compliance/catalogue.ts'
+import {fixedDateClock} from '#lib'
+import {runComplianceCheck, loadRuleDeadlines, lawNumbers} from '#modules/compliance'
+import {ruleCatalogueOnDate} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
 import {htmlProblems} from '../../support/html.ts'
-import {asShown} from '../../support/personnel/official-form.ts'
-import {lawOffice} from './law-office.ts'
-import {officialIn, onDay} from './support.ts'
+import {prefilledValues} from '../../support/personnel/official-form.ts'
+import {setUpComplianceOffice} from './law-office.ts'
+import {insertCompliantOfficial, depsWithToday} from './support.ts'
 
 const probation = '/compliance/rules/civil-service/probation-evaluated'
 const own = {source: 'office', reason: 'นโยบายของจังหวัด', fromDay: '15/1/2570'}
 
 /** Sets up an office-defined practice rule that the absent official's record has failed since 8 January. */
 async function withPractice(t: ExecutionContext) {
-  const office = await lawOffice(t)
+  const office = await setUpComplianceOffice(t)
   const {deps, save, approve, model} = office
   const change = await save('/compliance/rule-changes/new/official/within', {
     ...{title: 'เริ่มสืบสวนโดยเร็ว', remedy: 'เริ่มสืบสวน', authority: 'interior', severity: 'medium', instrument: 'คู่มือ'},
@@ -22,8 +22,8 @@ async function withPractice(t: ExecutionContext) {
   })
   await approve(change)
   for (const table of ['ruleResult', 'ruleResultPast', 'checkState'] as const) await deps.db.deleteFrom(table).execute()
-  await checkAll(onDay(deps, '2027-01-08'))
-  await checkAll(deps)
+  await runComplianceCheck(depsWithToday(deps, '2027-01-08'))
+  await runComplianceCheck(deps)
   const {ruleId} = await model(change)
   const today = async () => (await model(`/compliance/results?rule=${ruleId}`)).items[0].outcomeName
   return {...office, ruleId, path: `/compliance/rules/${ruleId}`, today}
@@ -38,7 +38,7 @@ test('confirming a rule as law does not reclassify the results of earlier dates,
   t.like((await model('/compliance/look-back?day=2027-01-08&view=known-then')).items, [
     {ruleId, knownThen: 'missed', knownNow: 'missed'},
   ])
-  const certainty = (day: string) => catalogueOn(deps, day).rules.get(ruleId)?.citation.certainty
+  const certainty = (day: string) => ruleCatalogueOnDate(deps, day).rules.get(ruleId)?.citation.certainty
   t.deepEqual(['2027-01-14', '2027-01-15'].map(certainty), ['practice', 'confirmed-office'])
 })
 
@@ -55,9 +55,9 @@ test('confirming a duty does not make its parameter law until a legal text confi
 })
 
 test('failing a confirmed parameter is a breach, even if another parameter is office-defined', async (t) => {
-  const {deps, treasury, save, approve, model} = await lawOffice(t)
+  const {deps, treasury, save, approve, model} = await setUpComplianceOffice(t)
   const onProbation = (onProbationSince: string) =>
-    officialIn(deps, treasury, {onProbationSince, probationEvaluations: 0, probationExtended: 0})
+    insertCompliantOfficial(deps, treasury, {onProbationSince, probationEvaluations: 0, probationExtended: 0})
   await onProbation('2026-06-01')
   const overAYear = await onProbation('2025-06-01')
   await approve(await save(`${probation}/confirmation`, {clause: 'ข้อ 1', 'source-monthsInAll': 'text'}))
@@ -67,12 +67,12 @@ test('failing a confirmed parameter is a breach, even if another parameter is of
 })
 
 test('the parameter form applies an office-defined value at once, and drafts a rule change for a value from a legal text', async (t) => {
-  const {hr, as, send, save, model} = await lawOffice(t)
+  const {hr, as, send, save, model} = await setUpComplianceOffice(t)
   const form = `${probation}/numbers`
   const months = `${probation}/parameters/months`
   t.notRegex((await hr.get(months)).text, /name="value"/)
   const set = (typed: object, by = hr) =>
-    hr.getJson(form).then((shown) => by.post(form, {...asShown(shown.json().form), ...own, ...typed}))
+    hr.getJson(form).then((shown) => by.post(form, {...prefilledValues(shown.json().form), ...own, ...typed}))
   for (const [wrong, field] of [
     [{fromDay: '14/1/2570'}, 'fromDay'],
     [{to: '1/1/2570'}, 'to'],
@@ -94,9 +94,9 @@ test('the parameter form applies an office-defined value at once, and drafts a r
 })
 
 test('a non-configurable parameter cannot be set without approval, even together with a configurable one', async (t) => {
-  const {hr, model} = await lawOffice(t)
+  const {hr, model} = await setUpComplianceOffice(t)
   const form = '/compliance/rules/civil-service/salary-cut-arithmetic/numbers'
-  const shown = {...asShown((await model(form)).form), ...own, 'number-lowReductionPercent': '3'}
+  const shown = {...prefilledValues((await model(form)).form), ...own, 'number-lowReductionPercent': '3'}
   t.regex((await hr.post(form, {...shown, 'number-mostCutMonths': '4'})).text, /href="#f-number-mostCutMonths"/)
   t.is((await hr.post(form, shown)).status, 303)
 })
@@ -109,7 +109,7 @@ test('an office-defined rule also has a summary sentence, above its collapsed co
 })
 
 test('the rule library lists five missing source documents, each with the rules awaiting confirmation from it', async (t) => {
-  const {model, save, approve} = await lawOffice(t)
+  const {model, save, approve} = await setUpComplianceOffice(t)
   const papers = async (): Promise<{rules: {href: string}[]}[]> => (await model('/compliance/rules')).papers
   const waiting = async () => (await papers()).flatMap(({rules}) => rules.map(({href}) => href))
   const limit = '/compliance/rules/civil-service/pay-rise-limit'
@@ -120,7 +120,7 @@ test('the rule library lists five missing source documents, each with the rules 
 })
 
 test('a parameter confirmed from a legal text replaces the office-defined value from its date, and then cannot be changed without approval', async (t) => {
-  const {deps, as, save, approve, model} = await lawOffice(t)
+  const {deps, as, save, approve, model} = await setUpComplianceOffice(t)
   const chief = await as({roles: ['chief-auditor']})
   const rule = 'comptroller-general/finding-followed-up'
   const path = `/compliance/rules/${rule}`
@@ -130,22 +130,22 @@ test('a parameter confirmed from a legal text replaces the office-defined value 
   t.is((await chief.post(days, {value: '80', reason: own.reason, version: '0'})).status, 303)
   t.regex((await chief.get(path)).text, /การพ้นรอบจึงไม่ผิดกฎหมาย/)
 
-  Object.assign(deps.clock, clockOn('2027-01-16'))
+  Object.assign(deps.clock, fixedDateClock('2027-01-16'))
   const change = await confirm('text')
   t.regex((await chief.get(change)).text, /ใช้ตัวเลขนี้แทนเป้าหมายที่สำนักงานกำหนด/)
   await approve(change, chief)
   t.like(await model(days, chief), {value: '60', own: false, fixed: true})
-  const {number} = await deadlines(deps, deps.db, {}, {days: {rule, name: 'days'}})
+  const {number} = await loadRuleDeadlines(deps, deps.db, {}, {days: {rule, name: 'days'}})
   t.deepEqual([number('days', '2027-01-15'), number('days', '2027-01-16')], [80, 60])
   t.notRegex((await chief.get(path)).text, /การพ้นรอบจึงไม่ผิดกฎหมาย/)
   t.is((await chief.post(days, {value: '90', reason: own.reason, version: '1'})).status, 409)
-  const shown = asShown((await model(`${path}/numbers`, chief)).form)
+  const shown = prefilledValues((await model(`${path}/numbers`, chief)).form)
   const refused = await chief.post(`${path}/numbers`, {...shown, ...own, fromDay: '16/1/2570', 'number-days': '90'})
   t.regex(refused.text, /href="#f-number-days"/)
 })
 
 test('explanations do not print 0 for a disabled minimum or for a resolution passed without a vote', async (t) => {
-  const {deps, model} = await lawOffice(t)
+  const {deps, model} = await setUpComplianceOffice(t)
   t.notRegex((await model('/compliance/rules/civil-service/employee-rise')).versions[0].sentence, / 0 /)
   const {judge} = await lawNumbers(deps, 'administrative-procedure/resolution-majority')
   const assent = {entitled: 7, present: 4, votesFor: 0, votesAgainst: 0, castingVote: null, carried: true}

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
-import {pressing} from '#modules/compliance/result.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {actionableOutcomes} from '#modules/compliance/result.ts'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
+import {signedInClient} from '../../support/people.ts'
 import {withoutReplay} from '../../support/replay.ts'
 
 const readers = [
@@ -21,7 +21,7 @@ const readers = [
 async function checked(t: ExecutionContext) {
   t.timeout(120_000)
   const deps = await seeded(t, exampleProvince)
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   return {deps, rows: await deps.db.selectFrom('ruleResult').selectAll().execute()}
 }
 
@@ -29,14 +29,14 @@ onceOf(test)('every result that needs action links to a page that its reader can
   const {deps, rows} = await checked(t)
   withoutReplay(deps)
   const nobody = await serve(t, deps)
-  const open = rows.filter(({outcome}) => pressing.includes(outcome))
+  const open = rows.filter(({outcome}) => actionableOutcomes.includes(outcome))
   const samples = [
     ...Map.groupBy(open, ({subject, ruleId, urgency}) => `${subject} ${ruleId} ${urgency}`).values(),
   ].flatMap((alike) => alike.slice(0, 2))
   const faults: string[] = []
   const linked = new Set<string>()
   for (const account of readers) {
-    const reader = await signedIn(deps, nobody, account)
+    const reader = await signedInClient(deps, nobody, account)
     for (const {id, ruleId} of samples) {
       const page = await reader.getJson(`/compliance/results/${id}`)
       if (page.status === 404) continue

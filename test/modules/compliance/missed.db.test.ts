@@ -3,17 +3,17 @@ import {modules} from '#app/modules.ts'
 import {migrate} from '#core'
 import {evalRule} from '#core/rules/engine'
 import {newId} from '#lib'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
-import {formAt} from '../../duties/linked-form.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {earlyFormats, longJobs, releasedDatabase, upgraded} from '../../support/released.ts'
-import {officialIn, unitIn} from './support.ts'
+import {earlyFormats, longJobs, releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 const breach = 'ไม่เป็นไปตามเกณฑ์'
 const missed = 'ไม่เป็นไปตามแนวปฏิบัติ'
@@ -25,16 +25,16 @@ const probation = 'civil-service/probation-evaluated'
  */
 async function strictOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const unitId = await unitIn(deps, 'จังหวัดมุกดาหาร')
-  const id = await officialIn(deps, unitId, {firstName: 'ห้าเดือน', onProbationSince: '2026-08-15'})
-  await officialIn(deps, unitId, {firstName: 'เจ็ดเดือน', onProbationSince: '2026-06-15'})
+  const unitId = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  const id = await insertCompliantOfficial(deps, unitId, {firstName: 'ห้าเดือน', onProbationSince: '2026-08-15'})
+  await insertCompliantOfficial(deps, unitId, {firstName: 'เจ็ดเดือน', onProbationSince: '2026-06-15'})
   const set = {ruleId: probation, name: 'months', value: '4', fromDay: '2026-01-01', toDay: null, version: 1}
   const author = {setBy: null, setByName: 'หัวหน้า', setAt: deps.clock.now(), reason: 'มติ อ.ก.พ.'}
   await deps.db
     .insertInto('officeParameter')
     .values({id: newId(), ...set, ...author})
     .execute()
-  const report = await checkAll(deps, {full: true})
+  const report = await runComplianceCheck(deps, {full: true})
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId})
   return {deps, id, report, cookie, hr: (await serve(t, deps)).as(cookie)}
 }
@@ -86,12 +86,12 @@ test('the workbook, checks of earlier dates and a result’s history also mark d
     'นายห้าเดือน ทดสอบ': missed,
     'นายเจ็ดเดือน ทดสอบ': breach,
   })
-  t.like(await checkAll(deps, {asOf: '2026-09-30'}), {missed: 0})
-  t.like(await checkAll(deps, {asOf: '2026-10-16'}), {outcomes: {breached: 1}, missed: 1})
+  t.like(await runComplianceCheck(deps, {asOf: '2026-09-30'}), {missed: 0})
+  t.like(await runComplianceCheck(deps, {asOf: '2026-10-16'}), {outcomes: {breached: 1}, missed: 1})
   const [item] = (await hr.getJson('/compliance/results?missed=yes')).json().items
   for (const evaluatedOn of ['2026-10-15', '2026-12-15'])
-    await formAt(t, hr, `/personnel/officials/${id}/probation-evaluation`).send({evaluatedOn})
-  await checkAll(deps, {full: true})
+    await createLinkedForm(t, hr, `/personnel/officials/${id}/probation-evaluation`).send({evaluatedOn})
+  await runComplianceCheck(deps, {full: true})
   t.like((await hr.getJson(item.href)).json(), {outcome: 'met', history: [{outcome: 'breached', missed: true}]})
 })
 
@@ -124,13 +124,13 @@ for (const format of earlyFormats)
       .executeTakeFirstOrThrow()
     const extended = {onProbationSince: '2025-10-15', probationExtended: 1}
     await db.updateTable('official').set(extended).where('id', '=', old.subjectId).execute()
-    const deps = await upgraded(db, longJobs)
+    const deps = await upgradeTestDatabase(db, longJobs)
     const ofExtension = db.selectFrom('ruleResult').selectAll().where('occurrence', '=', '1-extension')
     t.like(await ofExtension.where('subjectId', '=', old.subjectId).execute(), [{outcome: 'breached'}])
     await runJobs(deps)
     const results = db.selectFrom('ruleResult').select(['id', 'outcome', 'missed', 'digest']).orderBy('id')
     const atStart = await results.execute()
-    await checkAll(deps, {full: true})
+    await runComplianceCheck(deps, {full: true})
     t.deepEqual(await results.execute(), atStart, 'a full check finds nothing more')
   })
 

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
-import {numbersInForce} from '#modules/compliance/office-parameter.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {resolveParameterPeriods} from '#modules/compliance/office-parameter.ts'
 import type {OfficeParameterTable} from '#modules/compliance/tables.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {officialIn, onDay, unitIn} from './support.ts'
+import {insertCompliantOfficial, depsWithToday, insertProvinceOrAgency} from './support.ts'
 
 const probation = 'civil-service/probation-evaluated'
 const path = `/compliance/rules/${probation}/parameters/months`
@@ -14,8 +14,8 @@ const why = 'ตามหนังสือจังหวัด ที่ ม�
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const province = await unitIn(deps, 'จังหวัดมุกดาหาร')
-  const treasury = await unitIn(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
+  const province = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  const treasury = await insertProvinceOrAgency(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
   const client = await serve(t, deps)
   const keeper = await person(deps, {roles: ['hr-head'], unitId: province, name: 'นางสาวสุดา ใจดี'})
   return {deps, province, treasury, client, keeper}
@@ -42,7 +42,7 @@ quick(test)('the latest value applies during its period, and earlier values appl
     said('2027-06-01', null, null, 3),
   ]
   t.deepEqual(
-    numbersInForce(rows).map(({value, from, to}) => [value, from, to]),
+    resolveParameterPeriods(rows).map(({value, from, to}) => [value, from, to]),
     [
       [8, '2027-01-01', '2027-02-28'],
       [7, '2027-03-01', '2027-03-31'],
@@ -53,13 +53,13 @@ quick(test)('the latest value applies during its period, and earlier values appl
 
 test('an office-defined value applies from its start date, and a probation that began earlier keeps the old value', async (t) => {
   const {deps, treasury, client, keeper} = await office(t)
-  const before = await officialIn(deps, treasury, {onProbationSince: '2027-01-10'})
-  const after = await officialIn(deps, treasury, {onProbationSince: '2027-02-01'})
-  await checkAll(onDay(deps, '2027-02-01'), {full: true})
+  const before = await insertCompliantOfficial(deps, treasury, {onProbationSince: '2027-01-10'})
+  const after = await insertCompliantOfficial(deps, treasury, {onProbationSince: '2027-02-01'})
+  await runComplianceCheck(depsWithToday(deps, '2027-02-01'), {full: true})
   const sent = await client.as(keeper.cookie).post(path, {value: '8', reason: why, version: '0'})
   t.is(sent.status, 303)
   t.deepEqual(
-    (await runJobs(onDay(deps, '2027-02-01'))).map(({kind}) => kind),
+    (await runJobs(depsWithToday(deps, '2027-02-01'))).map(({kind}) => kind),
     ['compliance.check'],
   )
   const dueOf = (id: string) =>

@@ -1,40 +1,40 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Rule} from '#core/rules'
-import {checkAll, forgetResults} from '#modules/compliance'
+import {runComplianceCheck, deleteResultsOfRecords} from '#modules/compliance'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
-import {reportByRule} from '#modules/compliance/statement/rule-report.ts'
+import {buildRuleReport} from '#modules/compliance/statement/rule-report.ts'
 import {runJobs} from '#services/jobs'
-import {plainText, sheetOf} from '../../documents/text.ts'
+import {documentToPlainText, extractDocumentHtml} from '../../documents/text.ts'
 import {type Client, serve} from '../../support/app.ts'
-import {fill, scan} from '../../support/audit/audit-paper.ts'
-import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
-import {bytesAt} from '../../support/formats/pdf.ts'
-import {documentOf} from '../../support/formats/word.ts'
+import {submitWithScan, scan} from '../../support/audit/audit-paper.ts'
+import {meetingCalledForToday, agendaItemInput, extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {downloadBytes} from '../../support/formats/pdf.ts'
+import {readWordXml} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {workbook} from '../../support/traces.ts'
-import {changeOfficial, onDay} from './support.ts'
+import {downloadWorkbookAsCsv} from '../../support/traces.ts'
+import {changeOfficial, depsWithToday} from './support.ts'
 
 const year = '/compliance/years/2570'
 const begin = `${year}/statement/new`
 const probation = 'civil-service/probation-evaluated'
 const retirement = 'civil-service/retirement-date'
 const read = async (who: Client, path: string) => (await who.getJson(path)).json()
-const printed = async (who: Client, path: string) => plainText(sheetOf((await who.get(path)).text))
+const printed = async (who: Client, path: string) => documentToPlainText(extractDocumentHtml((await who.get(path)).text))
 const wordText = async (who: Client, path: string) =>
-  (await documentOf(await bytesAt(who, `${path}?as=word`))).replace(/<[^>]+>/g, '')
+  (await readWordXml(await downloadBytes(who, `${path}?as=word`))).replace(/<[^>]+>/g, '')
 
 /** An office in which the probation of one official of the treasury was not evaluated in time. */
 async function office(t: ExecutionContext) {
   const people = await docketOffice(t)
   const {deps, accused, head, governor} = people
   await changeOfficial(deps, accused.officialId, {onProbationSince: '2026-06-01', probationEvaluations: 0})
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   async function save(path: string, typed: Record<string, string> = {}, who: Client = head) {
-    const answer = await fill(who, path, typed, [])
-    t.is(answer.status, 303, `${path}: ${problemsIn(answer.text)}`)
+    const answer = await submitWithScan(who, path, typed, [])
+    t.is(answer.status, 303, `${path}: ${extractErrorText(answer.text)}`)
     return answer.location?.replace(/\?.*/, '') ?? ''
   }
   const propose = (edition: string, who: Client = head) => save(`${edition}/proposal`, {route: 'governor'}, who)
@@ -42,7 +42,7 @@ async function office(t: ExecutionContext) {
     (await who.post(`${request}/signature`, {outcome, words: 'พิจารณาแล้ว', returnTo: '0', version: '1'})).status
   async function misdateRetirement() {
     await changeOfficial(deps, accused.officialId, {retiresOn: '2060-10-01'})
-    await checkAll(deps)
+    await runComplianceCheck(deps)
   }
   return {...people, save, propose, decide, misdateRetirement}
 }
@@ -59,7 +59,7 @@ test('all readers of the statement get the same figures, and others only an unsi
   const outsider = await colleague('คน นอก', ['centre-officer'])
   t.like(await read(outsider, path), {kind: 'extract', total: {breached: 0}})
   t.regex(await printed(outsider, path), /ไม่มีการลงนามรับรอง/)
-  t.regex((await workbook(outsider, `${year}/statement.xlsx`)).text, /ไม่มีการลงนามรับรอง/)
+  t.regex((await downloadWorkbookAsCsv(outsider, `${year}/statement.xlsx`)).text, /ไม่มีการลงนามรับรอง/)
   t.is((await read(outsider, year)).officeStatement, null)
   t.like(await read(auditor, `${path}?scope=own`), {kind: 'extract', total: {breached: 0}})
 })
@@ -67,13 +67,13 @@ test('all readers of the statement get the same figures, and others only an unsi
 test('the statement names neither the person concerned nor that person’s unit, also after the breach was removed', async (t) => {
   const {deps, head, accused, misdateRetirement} = await office(t)
   await misdateRetirement()
-  const later = onDay(deps, '2027-01-16')
+  const later = depsWithToday(deps, '2027-01-16')
   await changeOfficial(later, accused.officialId, {onProbationSince: null})
-  await checkAll(later)
+  await runComplianceCheck(later)
   const reader = (await serve(t, later)).as(head.cookie)
   const model = await read(reader, `${year}/statement/print`)
   t.is(model.removed.length, 1)
-  t.notRegex(JSON.stringify(model) + (await workbook(reader, `${year}/statement.xlsx`)).text, /จำเลย|สำนักงานคลัง/)
+  t.notRegex(JSON.stringify(model) + (await downloadWorkbookAsCsv(reader, `${year}/statement.xlsx`)).text, /จำเลย|สำนักงานคลัง/)
   t.regex((await reader.get(`${year}/removed`)).text, /จำเลย สมมุติ · สำนักงานคลัง/)
 })
 
@@ -95,10 +95,10 @@ test('a signed statement keeps its text and figures, shows what differs today, a
 
   await misdateRetirement()
   t.like((await read(head, first)).differences, {length: 1})
-  t.regex((await workbook(head, `${first}/export.xlsx`)).text, /รวม,รวม,\d+,\d+,\d+,1,/)
+  t.regex((await downloadWorkbookAsCsv(head, `${first}/export.xlsx`)).text, /รวม,รวม,\d+,\d+,\d+,1,/)
   t.is((await head.postJson(`${first}/edit`, {conclusion: 'แก้', version: 5})).status, 409)
   t.is((await head.postJson(`${first}/withdrawal`, {reason: 'ลบ', version: 5})).status, 409)
-  t.deepEqual(refusedAt(await head.postJson(begin, {})), ['reason'])
+  t.deepEqual(listInvalidFields(await head.postJson(begin, {})), ['reason'])
   const second = await save(begin, {reason: 'พบข้อบกพร่องเพิ่ม'})
   t.is(await printed(head, `${year}/statement/print`), signed)
   for (const path of [
@@ -121,7 +121,7 @@ test('a signed statement keeps its text and figures, shows what differs today, a
     superseded,
     await printed(head, `${first}/annex/print`),
     await wordText(head, `${first}/print`),
-    (await workbook(head, `${first}/export.xlsx`)).text,
+    (await downloadWorkbookAsCsv(head, `${first}/export.xlsx`)).text,
   ])
     t.regex(text, /เลิกใช้แล้ว ให้ใช้ฉบับที่ 2/)
   t.regex((await governor.get(`${first}/print`)).text, /ใช้แทนฉบับนี้/)
@@ -151,13 +151,13 @@ test('a signature on paper gives the statement its own date, and can be withdraw
   const {deps, head, save, propose} = await office(t)
   const edition = await save(begin)
   const request = await propose(edition)
-  const typist = (await serve(t, onDay(deps, '2027-01-25'))).as(head.cookie)
+  const typist = (await serve(t, depsWithToday(deps, '2027-01-25'))).as(head.cookie)
   async function recordSignature(signedOn: string) {
     const signer = (await read(typist, `${request}/paper`)).form.fields.signer.options[0].value
-    const answer = await fill(typist, `${request}/paper`, {outcome: 'approve', signer, signedOn}, [
+    const answer = await submitWithScan(typist, `${request}/paper`, {outcome: 'approve', signer, signedOn}, [
       {...scan, field: 'scan'},
     ])
-    t.is(answer.status, 303, problemsIn(answer.text))
+    t.is(answer.status, 303, extractErrorText(answer.text))
   }
   await recordSignature('18/1/2570')
   t.regex(await wordText(typist, `${edition}/print`), /เกรียง เมืองมั่น.*18 มกราคม/)
@@ -179,17 +179,17 @@ test('the year’s page prints and exports the edition that it names, also while
 
 test('signing a new edition closes the task to amend an edition that was signed on paper with outdated figures', async (t) => {
   const {deps, head, governor, save, propose, decide, colleague} = await office(t)
-  const october = onDay(deps, '2027-10-05')
-  await checkAll(october)
+  const october = depsWithToday(deps, '2027-10-05')
+  await runComplianceCheck(october)
   const client = await serve(t, october)
   const staff = client.as(head.cookie)
   const request = await propose(await save(begin, {}, staff), staff)
   const letter = {kind: 'see', from: 'public', applicant: 'ก', contact: 'ข', identifiedBy: 'บัตร', words: 'ขอดู'}
   const privacyOfficer = client.as((await colleague('คุ้มครอง ข้อมูล', ['privacy-officer'])).cookie)
   await save('/duties/privacy/requests/new', {...letter, receivedOn: '2/8/2570'}, privacyOfficer)
-  await checkAll(october)
+  await runComplianceCheck(october)
   const signer = (await read(staff, `${request}/paper`)).form.fields.signer.options[0].value
-  await fill(staff, `${request}/paper`, {outcome: 'approve', signer, signedOn: '5/10/2570'}, [{...scan, field: 'scan'}])
+  await submitWithScan(staff, `${request}/paper`, {outcome: 'approve', signer, signedOn: '5/10/2570'}, [{...scan, field: 'scan'}])
   const hasTask = async () => (await staff.get('/')).text.includes('แก้ไขเอกสารที่ลงนามแล้วแต่ไม่ตรงกับข้อมูล')
   const second = await propose(await save(begin, {reason: 'พบข้อบกพร่องเพิ่ม'}, staff), staff)
   t.true(await hasTask())
@@ -199,15 +199,15 @@ test('signing a new edition closes the task to amend an edition that was signed 
 
 test('a closed year’s statement cannot be signed on screen if it omits a breach found since submission', async (t) => {
   const {deps, head, colleague, governor, save, propose, decide} = await office(t)
-  const october = onDay(deps, '2027-10-05')
-  await checkAll(october)
+  const october = depsWithToday(deps, '2027-10-05')
+  await runComplianceCheck(october)
   const client = await serve(t, october)
   const staff = client.as(head.cookie)
   const request = await propose(await save(begin, {}, staff), staff)
   const privacyOfficer = client.as((await colleague('คุ้มครอง ข้อมูล', ['privacy-officer'])).cookie)
   const letter = {kind: 'see', from: 'public', applicant: 'ก', contact: 'ข', identifiedBy: 'บัตร', words: 'ขอดู'}
   await save('/duties/privacy/requests/new', {...letter, receivedOn: '2/8/2570'}, privacyOfficer)
-  await checkAll(october)
+  await runComplianceCheck(october)
   t.is(await decide(request, 'approve', client.as(governor.cookie)), 409)
   const updated = (await staff.post(`${request}/update`, {version: '1'})).location?.replace(/\?.*/, '') ?? ''
   t.is(await decide(updated, 'approve', client.as(governor.cookie)), 303)
@@ -247,7 +247,7 @@ test('secret matters change only the annex, which is frozen and hides a case fro
   const frozen = deps.db.selectFrom('statementSecretResult').select('subject').where('subjectId', '=', id)
   const {subject} = await frozen.executeTakeFirstOrThrow()
   await bySystem(async (tx) => {
-    await forgetResults(tx, subject, [id, ...accusedIds])
+    await deleteResultsOfRecords(tx, subject, [id, ...accusedIds])
     tx.record({type: 'compliance.check.ran', subject: 'Check', subjectId: 'all'})
   })
   t.deepEqual(await frozen.execute(), [])
@@ -258,13 +258,13 @@ test('a long absence and its disciplinary case count only in the secret annex', 
   const edition = await save(begin)
   const before = await read(head, `${edition}/print`)
   await changeOfficial(deps, accused.officialId, {absentSince: '2026-11-01', absenceExcused: 0})
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   t.deepEqual(await read(head, `${edition}/print`), before)
   const request = await propose(edition)
   t.true((await governor.get(request)).text.includes(`${edition}/annex/print`))
   for (const who of [head, governor]) t.like((await read(who, `${edition}/annex/print`)).total, {breached: 1})
   await changeOfficial(deps, accused.officialId, {disciplinaryCaseOpenedOn: '2026-12-01'})
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   t.deepEqual((await read(head, edition)).differences, [])
 })
 
@@ -276,7 +276,7 @@ test('each row of failures proposes its own units as responsible, and orders the
     {...tally, status: 'late', isOlder: false, unit: 'Treasury'},
     {...tally, status: 'open', isOlder: true, unit: 'Health'},
   ]
-  const {law, older} = reportByRule(figures, {}, 'en')
+  const {law, older} = buildRuleReport(figures, {}, 'en')
   t.regex(`${law[0]?.owner} ${law[0]?.remedy}`, /\(Treasury\) Establish the cause/)
   t.regex(`${older[0]?.owner} ${older[0]?.remedy}`, /\(Health\) (?!Establish the cause)/)
 })
@@ -288,7 +288,7 @@ test('a rule that Mukda enforces is listed separately, and its breach is still a
     enforced: {th: 'ระบบคำนวณ', en: 'Computed'},
   })
   async function partsWithRule() {
-    const report = reportByRule(await readOfficeFigures({...deps, modules}, deps.db, 2570), {}, 'en')
+    const report = buildRuleReport(await readOfficeFigures({...deps, modules}, deps.db, 2570), {}, 'en')
     return Object.entries(report).flatMap(([part, lines]) => (lines.some(({id}) => id === retirement) ? part : []))
   }
   t.deepEqual(await partsWithRule(), ['enforced'])
@@ -299,7 +299,7 @@ test('a rule that Mukda enforces is listed separately, and its breach is still a
 test('the results of an order count in the statement only while the order is signed and not secret', async (t) => {
   const {deps, hr, official} = await hrDesk(t)
   const tallies = async () => (await readOfficeFigures(deps, deps.db, 2570)).tallies
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   const before = await tallies()
   const promotion = {
     kind: 'promote',
@@ -310,7 +310,7 @@ test('the results of an order count in the statement only while the order is sig
   }
   const order = (await hr.post('/personnel/orders', promotion)).location?.split('?')[0]
   await hr.post(`${order}/lines`, {officialId: official.id, toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'})
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   t.deepEqual(await tallies(), before)
   await deps.db.updateTable('personnelOrder').set({state: 'approved'}).execute()
   t.notDeepEqual(await tallies(), before)
@@ -322,11 +322,11 @@ test('the results of an order count in the statement only while the order is sig
 
 /** The statement's figures after one meeting of a committee of this kind, which passed one resolution. */
 async function figuresAfterMeeting(t: ExecutionContext, kind: string) {
-  const {deps, secretary, meeting, items} = await heldMeeting(t, {kind, items: [matter({kind: ''})]})
-  for (const path of [meeting, items[0]]) await send(t, secretary, `${path}/opening`)
-  await send(t, secretary, `${items[0]}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
-  await send(t, secretary, `${meeting}/ending`)
-  await checkAll(deps)
+  const {deps, secretary, meeting, items} = await meetingCalledForToday(t, {kind, items: [agendaItemInput({kind: ''})]})
+  for (const path of [meeting, items[0]]) await postAcceptedForm(t, secretary, `${path}/opening`)
+  await postAcceptedForm(t, secretary, `${items[0]}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await runComplianceCheck(deps)
   return {deps, tallies: async () => (await readOfficeFigures(deps, deps.db, 2570)).tallies}
 }
 

@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {officialIn, unitIn} from './support.ts'
+import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 /** Loads the compliance overview as the head of HR, in an office with these officials. */
-async function overview(t: ExecutionContext, officials: Parameters<typeof officialIn>[2][]) {
+async function overview(t: ExecutionContext, officials: Parameters<typeof insertCompliantOfficial>[2][]) {
   const deps = await testDeps(t)
-  const unitId = await unitIn(deps, 'จังหวัดมุกดาหาร')
-  for (const own of officials) await officialIn(deps, unitId, own)
-  await checkAll(deps, {full: true})
+  const unitId = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  for (const own of officials) await insertCompliantOfficial(deps, unitId, own)
+  await runComplianceCheck(deps, {full: true})
   const client = (await serve(t, deps)).as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   return {model: (await client.getJson('/compliance')).json(), html: (await client.get('/compliance')).text}
 }

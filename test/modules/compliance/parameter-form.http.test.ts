@@ -1,5 +1,5 @@
 import test from 'ava'
-import {formsIn} from '../../compare/html.ts'
+import {parseHtmlForms} from '../../compare/html.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
@@ -11,7 +11,7 @@ test('a rule’s parameter can be changed for the first time by submitting its f
   const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
   const head = (await serve(t, deps)).as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   async function rendered() {
-    const form = formsIn((await head.get(path)).text, path).find(({action}) => action === path)
+    const form = parseHtmlForms((await head.get(path)).text, path).find(({action}) => action === path)
     return Object.fromEntries(form?.fields.map(({name, value}) => [name, value]) ?? [])
   }
   const first = await rendered()

@@ -1,15 +1,15 @@
 import test from 'ava'
 import type {Caller, Deps} from '#core'
 import type {Facts, Rule} from '#core/rules'
-import {clockOn} from '#lib'
+import {fixedDateClock} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {checkAll} from '#modules/compliance'
-import {catalogueOf} from '#modules/compliance/catalogue.ts'
-import {judge} from '#modules/compliance/judging.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
+import {evaluateRecords} from '#modules/compliance/judging.ts'
 import {periodsByRule} from '#modules/compliance/law.ts'
-import {readingOf} from '#modules/compliance/reading.ts'
-import {findResolution} from '#modules/compliance/resolving-form.ts'
-import {ruleSubjectsOf} from '#modules/compliance/rule-subject.ts'
+import {buildResultViewContext} from '#modules/compliance/reading.ts'
+import {findResultRemedy} from '#modules/compliance/resolving-form.ts'
+import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import {importOfficials} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
 import {holidayCalendar} from '#services/settings'
@@ -19,7 +19,7 @@ import {consoleCaller} from '../../support/console.ts'
 import {newOffice} from '../../support/new-office.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
-import {recordsBegin} from '../../support/services/live.ts'
+import {setRecordsBeginDate} from '../../support/services/live.ts'
 
 const breached = async ({db}: Deps) =>
   (await db.selectFrom('ruleResult').select('ruleId').distinct().where('outcome', '=', 'breached').execute()).map(
@@ -37,16 +37,16 @@ test('a new province that starts in January with 400 officials and an audit unit
   t.is((await importOfficials(deps, await consoleCaller(deps), workbook)).created, 400)
   await runJobs(deps)
   t.deepEqual(await breached(deps), [])
-  Object.assign(deps.clock, clockOn('2027-10-01'))
-  await checkAll(deps)
+  Object.assign(deps.clock, fixedDateClock('2027-10-01'))
+  await runComplianceCheck(deps)
   t.false((await breached(deps)).includes('comptroller-general/code-of-ethics-acknowledged'))
   const auditor = await as('chief-auditor', named('จังหวัดยโสธร').id)
   const {items} = (await auditor.getJson('/compliance/results?outcome=undecided')).json()
   t.regex(JSON.stringify(items), /code-of-ethics-acknowledged/, 'the first year may be on paper')
 
-  await checkAll({...deps, clock: clockOn('2028-01-14')})
+  await runComplianceCheck({...deps, clock: fixedDateClock('2028-01-14')})
   t.false((await breached(deps)).includes(independence))
-  await checkAll({...deps, clock: clockOn('2028-01-15')})
+  await runComplianceCheck({...deps, clock: fixedDateClock('2028-01-15')})
   t.true((await breached(deps)).includes(independence))
 })
 
@@ -55,22 +55,22 @@ test('a module’s records start date overrides the office’s', async (t) => {
   await start()
   await addUnits()
   await runJobs(deps)
-  await recordsBegin(deps, 'records.audit', '2024-10-01')
+  await setRecordsBeginDate(deps, 'records.audit', '2024-10-01')
   await runJobs(deps)
   t.true((await breached(deps)).includes(independence))
 })
 
 test('an act missing from before the records start date is undecided, but a recorded or later failure is a breach', async (t) => {
   const deps = await testDeps(t)
-  const catalogue = catalogueOf(deps)
+  const catalogue = currentRuleCatalogue(deps)
   const calendar = await holidayCalendar(deps.db)
   async function outcomeOf(id: string, facts: Facts, beginsOn: string) {
     const rules = [...catalogue.rules.values()].filter((rule) => rule.id.endsWith(`/${id}`))
-    const subject = ruleSubjectsOf(deps.modules).find((each) => each.subject.name === rules[0]?.subject.name)
+    const subject = listRuleSubjects(deps.modules).find((each) => each.subject.name === rules[0]?.subject.name)
     if (!subject) throw new Error(`no rule ${id}`)
     const law = {deps, asOf: testDay, catalogue, calendar, numbers: [], periods: periodsByRule(rules, [])}
     const recordsBegin = new Map([[subject.subject.name, beginsOn]])
-    return (await judge({...law, recordsBegin}, subject, rules, [{id: '1', label: '', unitId: null, facts}]))[0]
+    return (await evaluateRecords({...law, recordsBegin}, subject, rules, [{id: '1', label: '', unitId: null, facts}]))[0]
       ?.outcome
   }
   const plan = {fiscalYearStartsOn: '2026-10-01', approvedOn: null}
@@ -91,12 +91,12 @@ test('an act missing from before the records start date is undecided, but a reco
 
 test('a result that lacks only a holiday table links to the holiday form, or says whom to ask', async (t) => {
   const deps = await testDeps(t)
-  const rule = catalogueOf(deps).rules.get(independence) as Rule
+  const rule = currentRuleCatalogue(deps).rules.get(independence) as Rule
   const grounds = JSON.stringify({missing: {facts: [], holidayYears: [2035]}})
   const row = {subject: 'audit-unit', subjectId: '1', unitId: null, outcome: 'undecided', grounds, asOf: testDay}
   const remedyWith = (reader: Caller) =>
-    findResolution(deps, reader, readingOf(deps, reader.ability, 'th'), {...row, ruleId: rule.id} as Parameters<
-      typeof findResolution
+    findResultRemedy(deps, reader, buildResultViewContext(deps, reader.ability, 'th'), {...row, ruleId: rule.id} as Parameters<
+      typeof findResultRemedy
     >[3])
   t.is((await remedyWith(await consoleCaller(deps))).mend?.href, '/settings/holidays/years/new?year=2578')
   const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id

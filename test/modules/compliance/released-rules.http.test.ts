@@ -2,12 +2,12 @@ import test from 'ava'
 import type {Deps} from '#core'
 import {ruleSchema} from '#core/rules'
 import {newId} from '#lib'
-import {catalogueOf} from '#modules/compliance/catalogue.ts'
-import type {Edit} from '#modules/compliance/change/change.ts'
-import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
+import type {RuleEdit} from '#modules/compliance/change/change.ts'
+import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 import {releasedFormats} from '../../support/released-formats.ts'
 import {releasedRules} from '../../support/released-rules.ts'
-import {lawOffice} from './law-office.ts'
+import {setUpComplianceOffice} from './law-office.ts'
 
 const independence = 'internal-auditors/independence-confirmed-yearly'
 const monthlyReport = 'interior/monthly-report-sent'
@@ -22,7 +22,7 @@ function exportedRule(id: string, numbers = {}) {
   return {file: {...file, versions}, cases: released.cases}
 }
 
-async function storeApprovedChange(db: Deps['db'], ruleId: string, edit: Edit) {
+async function storeApprovedChange(db: Deps['db'], ruleId: string, edit: RuleEdit) {
   const province = await db.selectFrom('unit').select('id').where('kind', '=', 'province').executeTakeFirstOrThrow()
   const summary = {title: ruleId, lines: []}
   await db
@@ -48,7 +48,7 @@ async function storeApprovedChange(db: Deps['db'], ruleId: string, edit: Edit) {
 }
 
 test('rules that an earlier release exported are imported and approved', async (t) => {
-  const {deps, as, approve} = await lawOffice(t)
+  const {deps, as, approve} = await setUpComplianceOffice(t)
   const chief = await as({roles: ['head-of-office']})
   for (const id of [independence, 'internal-auditors/agreed-action-on-time']) {
     const {file, cases} = exportedRule(id)
@@ -63,7 +63,7 @@ test('rules that an earlier release exported are imported and approved', async (
     await approve(location?.replace(/\?.*/, '') ?? '', chief)
     t.true((await chief.get(`/compliance/rules/${id}`)).text.includes(title.th))
   }
-  t.is(catalogueOf(deps).broken.size, 0)
+  t.is(currentRuleCatalogue(deps).broken.size, 0)
 })
 
 // Offices can change rules since data format 3.
@@ -80,8 +80,8 @@ for (const format of releasedFormats.filter((each) => each >= 3))
       const own = exportedRule(independence, {months: 24})
       await storeApprovedChange(db, ownId, {kind: 'add', ...own, file: {...own.file, id: ownId}})
 
-      const deps = await upgraded(db, ['compliance.check'])
-      t.deepEqual([...catalogueOf(deps).broken], [])
+      const deps = await upgradeTestDatabase(db, ['compliance.check'])
+      t.deepEqual([...currentRuleCatalogue(deps).broken], [])
       const latestResult = (ruleId: string) =>
         db
           .selectFrom('ruleResult')

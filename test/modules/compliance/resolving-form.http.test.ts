@@ -1,8 +1,8 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
-import {assertOpensForm, formAt} from '../../duties/linked-form.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {assertOpensForm, createLinkedForm} from '../../duties/linked-form.ts'
 import {rows} from '../../duties/rows/performance.ts'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import type {Client} from '../../support/app.ts'
 import {employeeRound} from '../../support/salary/ordered-round.ts'
 
@@ -12,12 +12,12 @@ test('a result links to each step of an order, and gives the signer and the staf
   const office = await employeeRound(t)
   const {deps, hr, governor} = office
   setToday(deps, '2026-12-30')
-  const [result] = await checkedResults(office, 'civil-service/employee-rise-ordered')
+  const [result] = await checkAndListRuleResults(office, 'civil-service/employee-rise-ordered')
   async function follow(reader: Client, expected: RegExp) {
     const {href} = (await readResult(reader, result?.id)).mend
     t.regex(href, expected)
     await assertOpensForm(t, reader, href)
-    return formAt(t, reader, href)
+    return createLinkedForm(t, reader, href)
   }
   await follow(hr, /#next$/)
   await office.draftOrder()
@@ -25,7 +25,7 @@ test('a result links to each step of an order, and gives the signer and the staf
   await follow(hr, /decisions.*paper$/)
   await (await follow(governor, /#sign$/)).send({outcome: 'approve'})
   await (await follow(hr, /issue$/)).send()
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   t.is((await readResult(hr, result?.id)).outcome, 'met')
 })
 
@@ -34,17 +34,17 @@ test('a wrong appraisal rating links to the score’s withdrawal form, and the r
   if (!office) return t.fail('the row is missing')
   const {deps, owner, perform} = office
   const round = await deps.db.selectFrom('appraisalRound').select('id').executeTakeFirstOrThrow()
-  await perform('2027-04-20', formAt(t, owner, `/appraisal/rounds/${round.id}/paper-scores`))
+  await perform('2027-04-20', createLinkedForm(t, owner, `/appraisal/rounds/${round.id}/paper-scores`))
   // Writes directly to the database, because the forms reject both the wrong rating and the wrong weights.
   await deps.db.updateTable('appraisal').set({grade: 'ดี', resultsWeight: 1000, behaviourWeight: 9000}).execute()
   const findBreach = async (name: string) =>
-    (await checkedResults(office, `civil-service/appraisal-${name}`, {full: true})).find(
+    (await checkAndListRuleResults(office, `civil-service/appraisal-${name}`, {full: true})).find(
       ({outcome}) => outcome === 'breached',
     )?.id
   const weights = await readResult(owner, await findBreach('weights'))
   t.is(weights.mend, null)
   t.regex(weights.ask, /ไม่สามารถดำเนินการในระบบเพื่อเปลี่ยนผลการตรวจ/)
   const {mend} = await readResult(owner, await findBreach('grade'))
-  await formAt(t, owner, mend.href).send({reason: 'บันทึกระดับผิด'})
+  await createLinkedForm(t, owner, mend.href).send({reason: 'บันทึกระดับผิด'})
   t.is(await findBreach('grade'), undefined)
 })

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {can, type Role} from '#core'
-import {checkAll} from '#modules/compliance'
-import {catalogueOf} from '#modules/compliance/catalogue.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
@@ -9,7 +9,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
-import {changeOfficial, officialIn, unitIn} from './support.ts'
+import {changeOfficial, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 const rules = {
   absence: 'civil-service/absence-over-15-days',
@@ -28,18 +28,18 @@ const demanded: Record<string, string[]> = {
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const province = await unitIn(deps, 'จังหวัดมุกดาหาร')
-  const treasury = await unitIn(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
-  const health = await unitIn(deps, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
-  const absent = await officialIn(deps, treasury, {surname: 'ขาดงาน', absentSince: '2026-12-01', absenceExcused: 0})
-  const newcomer = await officialIn(deps, treasury, {surname: 'มาใหม่', onProbationSince: '2026-07-20'})
-  const misdated = await officialIn(deps, health, {surname: 'ผิดวัน', retiresOn: '2050-10-01'})
+  const province = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  const treasury = await insertProvinceOrAgency(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
+  const health = await insertProvinceOrAgency(deps, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
+  const absent = await insertCompliantOfficial(deps, treasury, {surname: 'ขาดงาน', absentSince: '2026-12-01', absenceExcused: 0})
+  const newcomer = await insertCompliantOfficial(deps, treasury, {surname: 'มาใหม่', onProbationSince: '2026-07-20'})
+  const misdated = await insertCompliantOfficial(deps, health, {surname: 'ผิดวัน', retiresOn: '2050-10-01'})
   const officials = [
     {id: absent, unitId: treasury},
     {id: newcomer, unitId: treasury},
     {id: misdated, unitId: health},
   ]
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   return {deps, province, treasury, health, absent, newcomer, misdated, officials}
 }
 
@@ -206,11 +206,11 @@ test('filters in the URL are shown as chips, each linking to the list without th
 
 test('the authority and severity filters apply to the list, its count, its paging and its workbook', async (t) => {
   const {deps, province, treasury} = await office(t)
-  for (let place = 0; place < 30; place++) await officialIn(deps, treasury, {surname: `ที่${place}`})
-  await checkAll(deps, {full: true})
+  for (let place = 0; place < 30; place++) await insertCompliantOfficial(deps, treasury, {surname: `ที่${place}`})
+  await runComplianceCheck(deps, {full: true})
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
-  const {rules: catalogue} = catalogueOf(deps)
+  const {rules: catalogue} = currentRuleCatalogue(deps)
   const whole = await everyItem(client)
   for (const [question, belongs] of [
     ['authority=civil-service', (id: string) => id.startsWith('civil-service/')],
@@ -279,8 +279,8 @@ test('the overview counts results by severity and by authority, and each count l
 
 test('paging lists each result once, the most urgent first', async (t) => {
   const {deps, province, treasury} = await office(t)
-  for (let place = 0; place < 30; place++) await officialIn(deps, treasury, {surname: `ที่${place}`})
-  await checkAll(deps, {full: true})
+  for (let place = 0; place < 30; place++) await insertCompliantOfficial(deps, treasury, {surname: `ที่${place}`})
+  await runComplianceCheck(deps, {full: true})
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
   const items = await everyItem((await serve(t, deps)).as(cookie))
   t.is(items.length, 33 * 4)
@@ -355,11 +355,11 @@ test('pages run as many queries for many results as for few', async (t) => {
   await counts()
   const before = await counts()
   for (let place = 0; place < 40; place++)
-    await officialIn(few.deps, await unitIn(few.deps, `หน่วย ${place}`, few.province), {
+    await insertCompliantOfficial(few.deps, await insertProvinceOrAgency(few.deps, `หน่วย ${place}`, few.province), {
       absentSince: '2026-12-01',
       absenceExcused: 0,
     })
-  await checkAll(few.deps, {full: true})
+  await runComplianceCheck(few.deps, {full: true})
   await counts()
   t.deepEqual(await counts(), before)
   t.true(

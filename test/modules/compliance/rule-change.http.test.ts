@@ -3,32 +3,32 @@ import test from 'ava'
 import {fromBufferPromise} from 'yauzl'
 import {modules} from '#app/modules.ts'
 import {transact} from '#core'
-import {readOneRule, ruleOf, runCases} from '#core/rules/engine'
-import {checkAll, deadlines, forecastReport, refreshOfficeLaw} from '#modules/compliance'
-import {keepers} from '#modules/compliance/abilities.ts'
-import {catalogueOf, shippedCatalogue} from '#modules/compliance/catalogue.ts'
-import {applyChanges} from '#modules/compliance/change/apply.ts'
-import {reopenChange} from '#modules/compliance/change/change.actions.ts'
-import {isInRange, numbersOf, rangeOf} from '#modules/compliance/change/change.fields.ts'
+import {readOneRule, requireCatalogueRule, runRuleCases} from '#core/rules/engine'
+import {runComplianceCheck, loadRuleDeadlines, forecastReport, refreshOfficeLaw} from '#modules/compliance'
+import {ruleKeeperRoles} from '#modules/compliance/abilities.ts'
+import {currentRuleCatalogue, shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {applyRuleChanges} from '#modules/compliance/change/apply.ts'
+import {reopenRuleChange} from '#modules/compliance/change/change.actions.ts'
+import {isInRange, latestNumericParameters, allowedParameterRange} from '#modules/compliance/change/change.fields.ts'
 import {
   dateFacts,
-  demandable,
-  fits,
-  fromPattern,
-  isOfDays,
-  patterns,
-  restrictions,
+  listTestableFacts,
+  subjectSupportsPattern,
+  buildRuleFromPattern,
+  isDatePattern,
+  rulePatterns,
+  listRuleRestrictions,
 } from '#modules/compliance/change/patterns.ts'
 import {zipOfRules} from '#modules/compliance/change/rule-files.ts'
-import {openCheck} from '#modules/compliance/check.ts'
-import {ruleSubjectsOf} from '#modules/compliance/rule-subject.ts'
+import {beginCheck} from '#modules/compliance/check.ts'
+import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {problemsIn} from '../../support/committee/meetings.ts'
+import {extractErrorText} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {absence, absencePath, lawOffice} from './law-office.ts'
-import {changeOfficial, onDay, unitIn} from './support.ts'
+import {absenceRuleId, absenceRulePath, setUpComplianceOffice} from './law-office.ts'
+import {changeOfficial, depsWithToday, insertProvinceOrAgency} from './support.ts'
 
 const changes = '/compliance/rule-changes'
 const shorter = {
@@ -43,8 +43,8 @@ const shipped = shippedCatalogue({modules})
 quick(test)(
   'a parameter change is previewed, applies from its date once approved, and leaves earlier dates unchanged',
   async (t) => {
-    const {deps, hr, model, save, approve, outcome} = await lawOffice(t)
-    const change = await save(`${absencePath}/numbers`, shorter)
+    const {deps, hr, model, save, approve, outcome} = await setUpComplianceOffice(t)
+    const change = await save(`${absenceRulePath}/numbers`, shorter)
     t.is((await hr.post(`${change}/proposal`, {route: 'governor'})).status, 409, 'its impact is not known yet')
     await runJobs(deps)
     t.like((await model(change)).impact, {
@@ -52,71 +52,71 @@ quick(test)(
     })
     t.is(await outcome(), 'not-applicable')
     await approve(change)
-    t.like(await checkAll(deps), {outcomes: {breached: 1}, missed: 0})
-    t.is((await checkAll(deps, {asOf: '2027-01-13'})).outcomes.breached, 0)
-    t.like(await model(absencePath), {
+    t.like(await runComplianceCheck(deps), {outcomes: {breached: 1}, missed: 0})
+    t.is((await runComplianceCheck(deps, {asOf: '2027-01-13'})).outcomes.breached, 0)
+    t.like(await model(absenceRulePath), {
       title: shorter.title,
       casesHold: true,
       versions: [{from: '2027-01-14'}, {to: '2027-01-13'}],
     })
-    for (const path of [change, absencePath, changes]) t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+    for (const path of [change, absenceRulePath, changes]) t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
     const another = {...deps, officeLaw: {changes: [], today: ''}}
     await refreshOfficeLaw(another)
-    const {number} = await deadlines(another, deps.db, {}, {days: {rule: absence, name: 'days'}})
+    const {number} = await loadRuleDeadlines(another, deps.db, {}, {days: {rule: absenceRuleId, name: 'days'}})
     t.deepEqual([number('days', '2027-01-13'), number('days', '2027-01-14')], [15, 7])
   },
 )
 
 test('only the responsible role drafts a rule change, no one approves their own, and the impact shows only results that the reader may see', async (t) => {
-  const {deps, as, model, save, province} = await lawOffice(t)
+  const {deps, as, model, save, province} = await setUpComplianceOffice(t)
   const centre = await as({roles: ['centre-head']})
   const officer = await as({roles: ['hr-officer']})
-  const ofAgency = await as({roles: ['hr-head'], unitId: await unitIn(deps, 'อื่น', province)})
-  for (const other of [centre, officer, ofAgency]) t.is((await other.post(`${absencePath}/end`, shorter)).status, 403)
+  const ofAgency = await as({roles: ['hr-head'], unitId: await insertProvinceOrAgency(deps, 'อื่น', province)})
+  for (const other of [centre, officer, ofAgency]) t.is((await other.post(`${absenceRulePath}/end`, shorter)).status, 403)
   const chief = await as({roles: ['head-of-office']})
-  const change = await save(`${absencePath}/numbers`, shorter, chief)
+  const change = await save(`${absenceRulePath}/numbers`, shorter, chief)
   await runJobs(deps)
   const {impact} = await model(change, ofAgency)
   t.deepEqual([impact.items, impact.counts], [[], []])
   t.is((await centre.post(`${change}/withdrawal`)).status, 403)
   t.is((await officer.get(change)).status, 404)
-  t.deepEqual((await model(absencePath, officer)).changes, [])
+  t.deepEqual((await model(absenceRulePath, officer)).changes, [])
   t.is((await chief.post(`${change}/proposal`, {route: 'head-of-office'})).status, 422)
-  t.deepEqual(new Set(ruleSubjectsOf(modules).flatMap(({keeper}) => keeper ?? [])), new Set(keepers))
+  t.deepEqual(new Set(listRuleSubjects(modules).flatMap(({keeper}) => keeper ?? [])), new Set(ruleKeeperRoles))
 })
 
 test('invalid values, a second open change and an overlap are rejected; a draft can be corrected and a change revoked', async (t) => {
-  const {deps, hr, model, send, save, approve, outcome} = await lawOffice(t)
-  const numbers = `${absencePath}/numbers`
+  const {deps, hr, model, send, save, approve, outcome} = await setUpComplianceOffice(t)
+  const numbers = `${absenceRulePath}/numbers`
   for (const days of ['15', '0', '7.5', '401', 'เจ็ด'])
     t.is((await send(numbers, {...shorter, 'number-days': days})).status, 422, days)
   t.is((await hr.post(numbers, {...shorter, remedy: 'แก้ไข'})).status, 422, 'without a copy of the text')
   const slip = await save(numbers, {...shorter, 'number-days': '70'})
-  t.is((await hr.post(`${absencePath}/end`, shorter)).status, 409)
+  t.is((await hr.post(`${absenceRulePath}/end`, shorter)).status, 409)
   await hr.post(`${slip}/withdrawal`)
   const first = await save((await model(slip)).again, {'number-days': '7'})
   await approve(first)
   for (const end of ['withdrawal', 'impact']) t.is((await hr.post(`${first}/${end}`)).status, 409)
   const overlap = await send(numbers, {...shorter, title: 'ขาดราชการ', 'number-days': '9', fromDay: '1/1/2570'})
-  t.regex(String(problemsIn(overlap.text)), /ซ้อนกับฉบับที่เริ่มใช้เมื่อ 14 ม.ค. 2570/)
-  const end = await save(`${absencePath}/end`, {fromDay: '15/1/2570', reason: 'ยกเลิก'})
+  t.regex(String(extractErrorText(overlap.text)), /ซ้อนกับฉบับที่เริ่มใช้เมื่อ 14 ม.ค. 2570/)
+  const end = await save(`${absenceRulePath}/end`, {fromDay: '15/1/2570', reason: 'ยกเลิก'})
   await approve(end)
   t.is(await outcome(), 'not-applicable')
-  t.regex((await send(`${absencePath}/end`, {fromDay: '1/3/2570', reason: 'ซ้ำ'})).text, /ไม่มีเกณฑ์ฉบับใดใช้บังคับ/)
+  t.regex((await send(`${absenceRulePath}/end`, {fromDay: '1/3/2570', reason: 'ซ้ำ'})).text, /ไม่มีเกณฑ์ฉบับใดใช้บังคับ/)
   t.is((await hr.post(`${first}/revocation`, {reason: 'ผิด'})).status, 409)
   const revocation = await save(`${end}/revocation`, {reason: 'ผิด'})
   await approve(revocation)
   t.is(await outcome(), 'breached')
   t.is((await model(end)).badge.label, 'เพิกถอนแล้ว')
-  const {caller} = await openCheck(deps, {})
-  const reopen = (path: string) => transact(deps, caller, (tx) => reopenChange(tx, path.slice(-26)))
+  const {caller} = await beginCheck(deps, {})
+  const reopen = (path: string) => transact(deps, caller, (tx) => reopenRuleChange(tx, path.slice(-26)))
   t.like(await t.throwsAsync(reopen(end)), {kind: 'conflict'})
   await reopen(revocation)
-  t.is((await model(absencePath)).versions[0].to, '2027-01-14')
+  t.is((await model(absenceRulePath)).versions[0].to, '2027-01-14')
 })
 
 test('a confirmed rule leaves the review list until its next review is due or the shipped rule changes', async (t) => {
-  const {deps, as, model, send, save, approve} = await lawOffice(t)
+  const {deps, as, model, send, save, approve} = await setUpComplianceOffice(t)
   const auditor = await as({roles: ['chief-auditor']})
   const toRead = async (): Promise<{id: string; why: string}[]> => (await model('/compliance/rules/to-read')).items
   const id = 'comptroller-general/annual-plan-from-risk-assessment'
@@ -133,7 +133,7 @@ test('a confirmed rule leaves the review list until its next review is due or th
   t.is(await why(), 'due')
   await approve(await save(`${path}/confirmation`, {clause: 'ข้อใหม่', fromDay: '1/3/2570'}, auditor), auditor)
   t.is((await model(path)).citation.clause, 'ข้อทดสอบ')
-  await refreshOfficeLaw(onDay(deps, '2027-03-01'))
+  await refreshOfficeLaw(depsWithToday(deps, '2027-03-01'))
   t.is((await model(path)).citation.clause, 'ข้อใหม่')
   deps.officeLaw.changes = deps.officeLaw.changes.map((change) => ({
     ...change,
@@ -141,7 +141,7 @@ test('a confirmed rule leaves the review list until its next review is due or th
   }))
   t.is(await why(), 'shippedChanged')
   t.like(await model(path), {
-    citation: {certainty: ruleOf(shipped, id).citation.certainty},
+    citation: {certainty: requireCatalogueRule(shipped, id).citation.certainty},
     warning: {tone: 'attention'},
   })
 })
@@ -161,7 +161,7 @@ const within = {
 const addPath = `${changes}/new/official/within`
 
 test('a rule built from a pattern must pass its test cases, and is then checked, forecast and searchable like any other', async (t) => {
-  const {deps, hr, model, send, save, approve, outcome} = await lawOffice(t)
+  const {deps, hr, model, send, save, approve, outcome} = await setUpComplianceOffice(t)
   const refusals = [
     [{limit: '13'}, /href="#f-breached-laterDay">[^<]*ควรได้ผล/],
     [{fact: 'nationalId'}, /href="#f-fact"/],
@@ -186,15 +186,15 @@ test('a rule built from a pattern must pass its test cases, and is then checked,
 })
 
 test('an unreadable rule change, or a rule that throws on a record, does not affect other rules', async (t) => {
-  const {deps, hr, model, save, approve, outcome} = await lawOffice(t)
+  const {deps, hr, model, save, approve, outcome} = await setUpComplianceOffice(t)
   const change = await save(addPath, within)
   await approve(change)
-  await approve(await save(`${absencePath}/numbers`, shorter))
+  await approve(await save(`${absenceRulePath}/numbers`, shorter))
   const {ruleId} = await model(change)
   const stored = deps.officeLaw.changes
   const spoil = async (old: string, wrong: string) => {
     deps.officeLaw.changes = stored.map((each) => ({...each, content: each.content.replaceAll(old, wrong)}))
-    await checkAll(deps)
+    await runComplianceCheck(deps)
     await forecastReport(deps, '2027-02-01')
     return [await outcome(ruleId), await outcome()]
   }
@@ -212,14 +212,14 @@ const upload = (client: Client, ...texts: string[]) =>
   )
 
 test('another province can import exported rule files, and errors name their location in the files', async (t) => {
-  const first = await lawOffice(t)
-  await first.approve(await first.save(`${absencePath}/numbers`, shorter))
-  t.true((await first.hr.get(`${changes}/rules.zip`)).text.includes(`${absence}.cases.json`))
-  const zip = await fromBufferPromise(await buffer(zipOfRules([ruleOf(catalogueOf(first.deps), absence)])))
+  const first = await setUpComplianceOffice(t)
+  await first.approve(await first.save(`${absenceRulePath}/numbers`, shorter))
+  t.true((await first.hr.get(`${changes}/rules.zip`)).text.includes(`${absenceRuleId}.cases.json`))
+  const zip = await fromBufferPromise(await buffer(zipOfRules([requireCatalogueRule(currentRuleCatalogue(first.deps), absenceRuleId)])))
   const texts: string[] = []
   for await (const entry of zip.eachEntry()) texts.push(String(await buffer(await zip.openReadStreamPromise(entry))))
   const [rule = '', cases = ''] = texts
-  const {hr, as, model, approve, outcome} = await lawOffice(t)
+  const {hr, as, model, approve, outcome} = await setUpComplianceOffice(t)
   const refusals = [
     [[rule], /สองไฟล์ของเกณฑ์เดียวกัน คือ/],
     [[rule, '{'], /1.json ไม่ใช่ไฟล์เกณฑ์/],
@@ -234,7 +234,7 @@ test('another province can import exported rule files, and errors name their loc
     ],
     [[rule.replace('"settings": []', '"alsoUsed": ["days"]'), cases], /เงื่อนไขในไฟล์ต่างจาก/],
   ] as const
-  for (const [files, why] of refusals) t.regex(String(problemsIn((await upload(hr, ...files)).text)), why)
+  for (const [files, why] of refusals) t.regex(String(extractErrorText((await upload(hr, ...files)).text)), why)
   t.is((await upload(await as({roles: ['centre-head']}), rule, cases)).status, 403)
   await approve(
     (
@@ -242,22 +242,22 @@ test('another province can import exported rule files, and errors name their loc
     ).location?.replace(/\?.*/, '') ?? '',
   )
   t.is(await outcome(), 'breached')
-  t.like(await model(absencePath), {title: shorter.title, citation: {certainty: 'recalled'}})
+  t.like(await model(absenceRulePath), {title: shorter.title, citation: {certainty: 'recalled'}})
 })
 
 test('every pattern produces a valid rule for every fact that it offers', async (t) => {
-  const {file} = ruleOf(shipped, absence)
+  const {file} = requireCatalogueRule(shipped, absenceRuleId)
   for (const subject of shipped.subjects.values())
-    for (const pattern of patterns.filter((each) => fits(subject, each)))
-      for (const [at, [fact]] of demandable(subject, pattern).entries()) {
+    for (const pattern of rulePatterns.filter((each) => subjectSupportsPattern(subject, each)))
+      for (const [at, [fact]] of listTestableFacts(subject, pattern).entries()) {
         const since = pattern === 'every' ? null : (dateFacts(subject).find(([name]) => name !== fact)?.[0] ?? null)
         const examples = ['met', 'breached'].map((key, fails) =>
-          isOfDays(pattern)
+          isDatePattern(pattern)
             ? {key, day: '2027-01-31', laterDay: fails ? '2027-12-01' : '2027-02-01'}
             : {key, value: (pattern === 'at-most') === Boolean(fails) ? 9 : 0},
         )
-        const only = restrictions(subject)[at]?.key ?? null
-        const {cases, ...meaning} = fromPattern(pattern, subject, {
+        const only = listRuleRestrictions(subject)[at]?.key ?? null
+        const {cases, ...meaning} = buildRuleFromPattern(pattern, subject, {
           fact,
           since,
           limit: 3,
@@ -265,9 +265,9 @@ test('every pattern produces a valid rule for every fact that it offers', async 
           fromDay: '2027-01-31',
           examples,
         })
-        const rule = readOneRule(shipped, absence, {...file, subject: subject.name, ...meaning}, cases)
+        const rule = readOneRule(shipped, absenceRuleId, {...file, subject: subject.name, ...meaning}, cases)
         t.deepEqual(
-          (await runCases({...shipped, rules: new Map([[absence, rule]])})).failed,
+          (await runRuleCases({...shipped, rules: new Map([[absenceRuleId, rule]])})).failed,
           [],
           `${subject.name} ${fact}`,
         )
@@ -277,12 +277,12 @@ test('every pattern produces a valid rule for every fact that it offers', async 
 quick(test)('every parameter of every shipped rule can be set to both ends of its range', (t) => {
   for (const {id, title, remedy, versions} of shipped.rules.values())
     for (const end of ['min', 'max'] as const) {
-      const old = Object.entries(numbersOf({versions}))
+      const old = Object.entries(latestNumericParameters({versions}))
       t.true(
-        old.every(([name, value]) => isInRange(value, rangeOf(name, value))),
+        old.every(([name, value]) => isInRange(value, allowedParameterRange(name, value))),
         id,
       )
-      const numbers = Object.fromEntries(old.map(([name, value]) => [name, rangeOf(name, value)[end]]))
+      const numbers = Object.fromEntries(old.map(([name, value]) => [name, allowedParameterRange(name, value)[end]]))
       const content = JSON.stringify({kind: 'numbers', numbers, title, remedy})
       const change = {
         id,
@@ -292,12 +292,12 @@ quick(test)('every parameter of every shipped rule can be set to both ends of it
         fromDay: versions.at(-1)?.from ?? '',
         shippedFingerprint: null,
       } as const
-      t.deepEqual([...applyChanges(shipped, [change], '2027-01-15').broken], [])
+      t.deepEqual([...applyRuleChanges(shipped, [change], '2027-01-15').broken], [])
     }
 })
 
 test('a rule’s page states when any one of several conditions is enough', async (t) => {
-  const {hr} = await lawOffice(t)
+  const {hr} = await setUpComplianceOffice(t)
   const rule = [...shipped.rules.values()].find(({versions}) =>
     versions.some(({requires}) => 'any' in requires && requires.any.length > 1),
   )
@@ -305,7 +305,7 @@ test('a rule’s page states when any one of several conditions is enough', asyn
 })
 
 test('adding a rule about a restricted field does not reveal that field', async (t) => {
-  const {deps, as, model, save, absent} = await lawOffice(t)
+  const {deps, as, model, save, absent} = await setUpComplianceOffice(t)
   await changeOfficial(deps, absent, {onProbationSince: '2027-01-02'})
   const chief = await as({roles: ['head-of-office']})
   const change = await save(
@@ -320,12 +320,12 @@ test('adding a rule about a restricted field does not reveal that field', async 
 })
 
 test('an approved parameter replaces the office’s target, and cannot be set directly until the change is revoked', async (t) => {
-  const {deps, hr, model, save, approve} = await lawOffice(t)
+  const {deps, hr, model, save, approve} = await setUpComplianceOffice(t)
   const rule = 'civil-service/probation-evaluated'
   const path = `/compliance/rules/${rule}/parameters/months`
   const set = async (value: string, version: string) => (await hr.post(path, {value, version, reason: 'เป้า'})).status
   const months = async () =>
-    (await deadlines(deps, deps.db, {}, {months: {rule, name: 'months'}})).number('months', '2027-02-01')
+    (await loadRuleDeadlines(deps, deps.db, {}, {months: {rule, name: 'months'}})).number('months', '2027-02-01')
   t.is(await set('9', '0'), 303)
   const wording = {title: 'ทดลองงาน', titleEn: '', remedy: 'ประเมิน', remedyEn: '', reason: 'ตามตัวบท'}
   const change = await save(`/compliance/rules/${rule}/numbers`, {
@@ -345,18 +345,18 @@ test('an approved parameter replaces the office’s target, and cannot be set di
 })
 
 test('an earlier result keeps the citation that was in force on its date', async (t) => {
-  const {deps, hr, save, approve} = await lawOffice(t)
-  await approve(await save(`${absencePath}/confirmation`, {clause: 'ข้อใหม่', fromDay: '1/2/2570'}))
-  await checkAll(onDay(deps, '2027-01-25'))
+  const {deps, hr, save, approve} = await setUpComplianceOffice(t)
+  await approve(await save(`${absenceRulePath}/confirmation`, {clause: 'ข้อใหม่', fromDay: '1/2/2570'}))
+  await runComplianceCheck(depsWithToday(deps, '2027-01-25'))
   const {id} = await deps.db
     .selectFrom('ruleResult')
     .select('id')
-    .where('ruleId', '=', absence)
+    .where('ruleId', '=', absenceRuleId)
     .executeTakeFirstOrThrow()
   const page = async () => (await hr.get(`/compliance/results/${id}`)).text
   t.notRegex(await page(), /แหล่งอ้างอิงในขณะนั้น:|ข้อใหม่/)
-  await refreshOfficeLaw(onDay(deps, '2027-02-01'))
-  const {instrument, clause} = ruleOf(shipped, absence).citation
+  await refreshOfficeLaw(depsWithToday(deps, '2027-02-01'))
+  const {instrument, clause} = requireCatalogueRule(shipped, absenceRuleId).citation
   t.true((await page()).includes(`แหล่งอ้างอิงในขณะนั้น: ${instrument} ${clause}`))
   t.regex(await page(), /ข้อใหม่/)
 })
@@ -375,8 +375,8 @@ quick(test)('only rules about a present state lack a reference date, so a later 
 })
 
 test('the impact of a draft is recalculated on request', async (t) => {
-  const {deps, hr, model, save} = await lawOffice(t)
-  const change = await save(`${absencePath}/numbers`, shorter)
+  const {deps, hr, model, save} = await setUpComplianceOffice(t)
+  const change = await save(`${absenceRulePath}/numbers`, shorter)
   await runJobs(deps)
   t.is((await hr.post(`${change}/impact`)).status, 303)
   t.is((await model(change)).impact, null)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
-import {breachState, inText, leavesOf, sentenceOf} from '#core/rules'
-import {evaluate} from '#core/rules/engine/evaluate.ts'
+import {breachState, formatFactValue, listRuleComparisons, formatResultSentence} from '#core/rules'
+import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {shippedCalendar} from '#thai'
 
@@ -15,13 +15,13 @@ test('an explanation states the finding’s due date even though the rule has no
     issuedOn: '2026-11-02',
     dueOn: '2027-02-01',
   }
-  const evaluation = await evaluate(catalogue, rule.id, {
+  const evaluation = await evaluateRule(catalogue, rule.id, {
     asOf: '2027-01-15',
     facts,
     calendar: {holidays: new Map()},
   } as never)
   t.is(evaluation.outcome, 'met')
-  t.regex(sentenceOf(rule, evaluation, 'th'), /1 กุมภาพันธ์ พ\.ศ\. 2570/)
+  t.regex(formatResultSentence(rule, evaluation, 'th'), /1 กุมภาพันธ์ พ\.ศ\. 2570/)
 })
 
 test('the explanation of every shipped late test case states the date of the late act, in both languages', async (t) => {
@@ -30,20 +30,20 @@ test('the explanation of every shipped late test case states the date of the lat
   let lateCases = 0
   for (const rule of catalogue.rules.values())
     for (const {name, asOf, facts} of rule.cases.filter(({expect}) => expect === 'breached')) {
-      const evaluation = await evaluate(catalogue, rule.id, {asOf, facts, calendar: shippedCalendar()})
+      const evaluation = await evaluateRule(catalogue, rule.id, {asOf, facts, calendar: shippedCalendar()})
       // Only a breach without a deadline needs the facts, and such a breach is never late.
       if (breachState(rule, evaluation, {facts: {}, asOf}) !== 'late') continue
       lateCases += 1
       const applies = rule.versions.find(({from}) => from === evaluation.version)?.applies
-      const reasons = evaluation.reasons.slice(applies ? leavesOf(applies).length : 0)
+      const reasons = evaluation.reasons.slice(applies ? listRuleComparisons(applies).length : 0)
       const lateDates = reasons.flatMap(({fact, operator, actual, holds}) => {
         if (holds !== false || actual === null || fact === 'asOf') return []
         if (fact === 'hoursBetween') return [String(facts.notifiedAt)]
         return operator === 'onOrBefore' ? [actual] : []
       })
       for (const lang of ['th', 'en'] as const) {
-        const sentence = sentenceOf(rule, evaluation, lang)
-        if (!lateDates.some((date) => sentence.includes(` ${inText(date, lang)}`)))
+        const sentence = formatResultSentence(rule, evaluation, lang)
+        if (!lateDates.some((date) => sentence.includes(` ${formatFactValue(date, lang)}`)))
           undated.push(`${rule.id}, ${name}: ${sentence}`)
       }
     }

@@ -1,37 +1,37 @@
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {isSecretResult} from '#modules/compliance/follow-up/record.store.ts'
 import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
-import {reportByRule} from '#modules/compliance/statement/rule-report.ts'
-import {openResults} from '#modules/compliance/statement/secrecy.store.ts'
-import {totalsOf} from '#modules/compliance/statement/statement.ts'
+import {buildRuleReport} from '#modules/compliance/statement/rule-report.ts'
+import {nonSecretResultCondition} from '#modules/compliance/statement/secrecy.store.ts'
+import {sumStatementTotals} from '#modules/compliance/statement/statement.ts'
 import {runJobs} from '#services/jobs'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
+import {signedInClient} from '../../support/people.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {asShown} from '../../support/personnel/official-form.ts'
-import {lawOffice} from './law-office.ts'
-import {changeOfficial, officialIn, onDay} from './support.ts'
+import {prefilledValues} from '../../support/personnel/official-form.ts'
+import {setUpComplianceOffice} from './law-office.ts'
+import {changeOfficial, insertCompliantOfficial, depsWithToday} from './support.ts'
 
 const printed = (year: number) => `/compliance/years/${year}/statement/print`
 
 async function example(t: ExecutionContext) {
   const deps = await seeded(t, exampleProvince)
-  const chief = await signedIn(deps, await serve(t, deps), 'chief-auditor')
+  const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
   return {deps, chief, read: async (path: string) => (await chief.getJson(path)).json()}
 }
 
 test('a year without any activity has no met results, even if no check ran in that year', async (t) => {
-  const later = onDay((await example(t)).deps, '2028-10-05')
-  await checkAll(later, {full: true})
-  const idle = totalsOf(await readOfficeFigures(later, later.db, 2571), translator('th'))
+  const later = depsWithToday((await example(t)).deps, '2028-10-05')
+  await runComplianceCheck(later, {full: true})
+  const idle = sumStatementTotals(await readOfficeFigures(later, later.db, 2571), translator('th'))
   t.like(idle.total, {met: 0, due: 0})
   t.true(idle.total.breached > 0 && idle.olderOpen.breached > 0)
   const busy = await readOfficeFigures(later, later.db, 2570)
-  t.true(totalsOf(busy, translator('th')).total.met > 100)
-  for (const {id, checked, met, late, open, past, excepted, undecided} of reportByRule(busy, {}, 'th').judged)
+  t.true(sumStatementTotals(busy, translator('th')).total.met > 100)
+  for (const {id, checked, met, late, open, past, excepted, undecided} of buildRuleReport(busy, {}, 'th').judged)
     t.is(met + late + open + past + excepted + undecided, checked, id)
 })
 
@@ -47,20 +47,20 @@ test('the statement counts exactly the results that are not secret', async (t) =
   const isSecret = await Array.fromAsync(all, (record) => isSecretResult(deps, {...record, ruleId: ''}))
   t.true(isSecret.includes(true))
   t.deepEqual(
-    await records.where(openResults(deps.db, deps)).execute(),
+    await records.where(nonSecretResultCondition(deps.db, deps)).execute(),
     all.filter((_, at) => !isSecret[at]),
   )
 })
 
 test('a duty due on 30 September and one recorded later count in their own year, and as older breaches in the next', async (t) => {
-  const {deps, treasury, absent, hr, model} = await lawOffice(t)
+  const {deps, treasury, absent, hr, model} = await setUpComplianceOffice(t)
   await changeOfficial(deps, absent, {absentSince: null})
   const onProbation = (onProbationSince: string) =>
-    officialIn(deps, treasury, {onProbationSince, probationEvaluations: 1})
+    insertCompliantOfficial(deps, treasury, {onProbationSince, probationEvaluations: 1})
   await onProbation('2027-03-30')
   async function statementOn(day: string, year: number) {
-    await checkAll(onDay(deps, day), {full: true})
-    return model(printed(year), (await serve(t, onDay(deps, day))).as(hr.cookie))
+    await runComplianceCheck(depsWithToday(deps, day), {full: true})
+    return model(printed(year), (await serve(t, depsWithToday(deps, day))).as(hr.cookie))
   }
   const {total} = await statementOn('2027-09-30', 2570)
   t.true(total.due > 0)
@@ -102,18 +102,18 @@ test('an overdue finding has one row in the list, whatever rules it breaks', asy
 
 test('a year that ends without a risk plan is a breach, and confirming a rule later does not reclassify that year’s results', async (t) => {
   const {deps} = await example(t)
-  await checkAll(onDay(deps, '2028-09-30'))
-  const later = onDay(deps, '2028-10-05')
-  await checkAll(later)
+  await runComplianceCheck(depsWithToday(deps, '2028-09-30'))
+  const later = depsWithToday(deps, '2028-10-05')
+  await runComplianceCheck(later)
   const lineOf = async (id: string) =>
-    reportByRule(await readOfficeFigures(later, later.db, 2571), {}, 'th').judged.find((line) => line.id === id)
+    buildRuleReport(await readOfficeFigures(later, later.db, 2571), {}, 'th').judged.find((line) => line.id === id)
   t.like(await lineOf('comptroller-general/risk-plan-yearly'), {breached: 1, missed: 0})
 
   const ruleId = 'anti-corruption/gift-policy-yearly'
   const nobody = await serve(t, later)
-  const hr = await signedIn(later, nobody, 'hr-head')
+  const hr = await signedInClient(later, nobody, 'hr-head')
   const path = `/compliance/rules/${ruleId}/confirmation`
-  const shown = asShown((await (await hr.getJson(path)).json()).form) as Record<string, string>
+  const shown = prefilledValues((await (await hr.getJson(path)).json()).form) as Record<string, string>
   const change = (await sendWithScan(hr, path, {...shown, clause: 'ข้อ 1', fromDay: '1/10/2568'})).location?.replace(
     /\?.*/,
     '',
@@ -123,7 +123,7 @@ test('a year that ends without a risk plan is a breach, and confirming a rule la
   const request = (
     await hr.post(`${change}/proposal`, {route: 'governor', version: String(version)})
   ).location?.replace(/\?.*/, '')
-  await (await signedIn(later, nobody, 'governor')).post(`${request}/signature`, {outcome: 'approve', version: '1'})
+  await (await signedInClient(later, nobody, 'governor')).post(`${request}/signature`, {outcome: 'approve', version: '1'})
   await runJobs(later)
   t.true((await hr.getJson(`/compliance/results?rule=${ruleId}&outcome=breached&missed=no`)).json().total > 0)
   t.like(await lineOf(ruleId), {breached: 0, missed: 1})
@@ -134,7 +134,7 @@ test('a user’s own extract says how many rules it omits, and an overdue follow
   t.regex((await chief.get(`${printed(2570)}?scope=own`)).text, /จึงไม่รวมเกณฑ์ \d+ ข้อ/)
   const [{record}] = (await read('/compliance/results?rule=comptroller-general/finding-followed-up')).items
   const before = await read(printed(2570))
-  const later = onDay(deps, '2027-01-16')
+  const later = depsWithToday(deps, '2027-01-16')
   const then = (await serve(t, later)).as(chief.cookie)
   const {version} = await deps.db
     .selectFrom('finding')
@@ -143,7 +143,7 @@ test('a user’s own extract says how many rules it omits, and an overdue follow
     .executeTakeFirstOrThrow()
   const typed = {onDay: '16/1/2570', words: 'โทรสอบถาม', version: String(version)}
   t.is((await then.post(`${record.href}/follow-ups`, typed)).status, 303)
-  await checkAll(later)
+  await runComplianceCheck(later)
   const after = (await then.getJson(printed(2570))).json()
   t.is(after.total.late + after.olderPast.late, before.total.late + before.olderPast.late + 1)
   t.deepEqual(after.removed, before.removed)

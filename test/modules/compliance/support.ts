@@ -1,14 +1,14 @@
 import type {Insertable} from 'kysely'
-import {type Deps, system, transact} from '#core'
+import {type Deps, systemActor, transact} from '#core'
 import type {Rule} from '#core/rules'
-import {clockOn, newId} from '#lib'
+import {fixedDateClock, newId} from '#lib'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
-import {newRow} from '#modules/personnel/official/official-row.ts'
+import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
 import type {OfficialTable} from '#modules/personnel/tables.ts'
 import {officialIndex} from '#services/accounts'
 
 /** Inserts an agency under `parentId`, or a province if there is no parent, and returns its ID. */
-export async function unitIn(deps: Deps, name: string, parentId: string | null = null): Promise<string> {
+export async function insertProvinceOrAgency(deps: Deps, name: string, parentId: string | null = null): Promise<string> {
   const id = newId()
   await deps.db
     .insertInto('unit')
@@ -40,9 +40,9 @@ function nextNationalId(): string {
 }
 
 /** Inserts a civil servant born on 1 May 1980 who meets every rule, and returns the ID. `own` overrides columns. */
-export async function officialIn(deps: Deps, unitId: string, own: Partial<Insertable<OfficialTable>> = {}) {
+export async function insertCompliantOfficial(deps: Deps, unitId: string, own: Partial<Insertable<OfficialTable>> = {}) {
   const id = newId()
-  const row = newRow(
+  const row = buildNewOfficialRow(
     deps.keys,
     id,
     {
@@ -80,7 +80,7 @@ export async function officialIn(deps: Deps, unitId: string, own: Partial<Insert
 
 /** Updates an official and records an audit trail event, as the personnel register does. */
 export async function changeOfficial(deps: Deps, id: string, set: Partial<Insertable<OfficialTable>>) {
-  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
   await transact(deps, caller, async (tx) => {
     await tx.db.updateTable('official').set(set).where('id', '=', id).execute()
     tx.record({type: 'personnel.official.corrected', subject: 'Official', subjectId: id, after: set})
@@ -88,10 +88,10 @@ export async function changeOfficial(deps: Deps, id: string, set: Partial<Insert
 }
 
 /** Returns a copy of `deps` whose clock is set to another date. */
-export const onDay = (deps: Deps, day: string): Deps => ({...deps, clock: clockOn(day)})
+export const depsWithToday = (deps: Deps, day: string): Deps => ({...deps, clock: fixedDateClock(day)})
 
 /** Returns a copy of `deps` whose rule library lacks the rule with this ID. */
-export function withoutRule(deps: Deps, id: string): Deps {
+export function depsWithoutRule(deps: Deps, id: string): Deps {
   const modules = [...deps.modules]
   const {rules} = shippedCatalogue({modules})
   ;(rules as Map<string, Rule>).delete(id)

@@ -1,23 +1,23 @@
 import test from 'ava'
-import {leavesOf} from '#core/rules'
+import {listRuleComparisons} from '#core/rules'
 import {loadCatalogue} from '#core/rules/engine'
 import {type ConditionText, describeCondition} from '#modules/compliance/text.ts'
-import {catalogueWith, plainSentences} from '../../core/rules/engine/matter.ts'
-import {subjects} from '../../support/compliance/subjects.ts'
+import {buildTestCatalogue, plainSentences} from '../../core/rules/engine/matter.ts'
+import {allRuleSubjects} from '../../support/compliance/subjects.ts'
 
 test('a condition that uses `dayBefore` is described in Thai and English', (t) => {
   const requires = {
     all: [{fact: 'answeredOn', operator: 'onOrBefore', value: {fact: 'dayBefore', params: {day: 'receivedOn'}}}],
   }
-  const catalogue = catalogueWith({requires, parameters: {}, settings: [], dueOn: undefined}, plainSentences)
+  const catalogue = buildTestCatalogue({requires, parameters: {}, settings: [], dueOn: undefined}, plainSentences)
   const rule = catalogue.rules.get('interior/answered')!
-  const [leaf] = leavesOf(rule.versions[0]!.requires)
+  const [leaf] = listRuleComparisons(rule.versions[0]!.requires)
   const said = (['th', 'en'] as const).map((lang) => describeCondition(leaf!, {rule, parameters: {}, lang}).text)
   t.deepEqual(said, ['วันตอบ ไม่ช้ากว่า วันก่อนวันรับเรื่อง', 'day answered is on or before the day before the day received'])
 })
 
 test('the Thai description of every shipped rule contains no untranslated identifiers', (t) => {
-  const catalogue = loadCatalogue('rules', subjects)
+  const catalogue = loadCatalogue('rules', allRuleSubjects)
   const texts = (labels: ConditionText): string[] => [labels.text ?? '', ...labels.of.flatMap(texts)]
   for (const rule of catalogue.rules.values())
     for (const {applies, requires, parameters} of rule.versions)

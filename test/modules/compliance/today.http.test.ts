@@ -1,7 +1,7 @@
 import test from 'ava'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
+import {signedInClient} from '../../support/people.ts'
 
 type Row = {href: string; value?: string; note?: string}
 
@@ -13,7 +13,7 @@ test('breaches are a task for the head of HR and a tile for the governor, and bo
     ['hr-head', 'awaits', 'tiles'],
     ['governor', 'tiles', 'awaits'],
   ] as const) {
-    const client = await signedIn(deps, nobody, account)
+    const client = await signedInClient(deps, nobody, account)
     const today = (await client.getJson('/')).json()
     const {href, value, note} = today[shownIn].find(isBreaches)
     t.false(today[notIn].some(isBreaches), account)

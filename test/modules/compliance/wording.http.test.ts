@@ -1,10 +1,10 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {printedText, reword} from '../../support/services/wording.ts'
-import {absencePath, lawOffice} from './law-office.ts'
+import {absenceRulePath, setUpComplianceOffice} from './law-office.ts'
 
 test('the drafter can reword a rule change’s memorandum until it is submitted, and it is signed with that wording', async (t) => {
-  const {deps, hr, governor, save} = await lawOffice(t)
+  const {deps, hr, governor, save} = await setUpComplianceOffice(t)
   const numbers = {
     'number-days': '7',
     fromDay: '14/1/2570',
@@ -12,7 +12,7 @@ test('the drafter can reword a rule change’s memorandum until it is submitted,
     title: 'ขาดราชการเกิน 7 วัน',
     titleEn: '',
   }
-  const change = await save(`${absencePath}/numbers`, numbers)
+  const change = await save(`${absenceRulePath}/numbers`, numbers)
   await runJobs(deps)
   const editor = /href="(\/documents\/[^"]+\/wording)"/.exec((await hr.get(`${change}/proposal`)).text)?.[1] ?? ''
   t.is((await governor.get(editor)).status, 403)

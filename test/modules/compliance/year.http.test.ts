@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps, Role} from '#core'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
-import {changeOfficial, officialIn, onDay, unitIn} from './support.ts'
+import {changeOfficial, insertCompliantOfficial, depsWithToday, insertProvinceOrAgency} from './support.ts'
 
 const absence = 'civil-service/absence-over-15-days'
 const retirement = 'civil-service/retirement-date'
@@ -13,23 +13,23 @@ const retirement = 'civil-service/retirement-date'
 /** Sets up an office with results stored since 1 September 2026. Today is 15 January 2027. */
 async function office(t: ExecutionContext) {
   const begun = await testDeps(t, {today: '2026-09-01'})
-  const province = await unitIn(begun, 'จังหวัดมุกดาหาร')
-  const treasury = await unitIn(begun, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
-  const health = await unitIn(begun, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
-  const absent = await officialIn(begun, treasury, {surname: 'ขาดงาน', absentSince: '2026-08-01', absenceExcused: 0})
-  const misdated = await officialIn(begun, treasury, {surname: 'ผิดวัน'})
-  const leaving = await officialIn(begun, health, {surname: 'ลาออก'})
-  const brief = await officialIn(begun, health, {surname: 'วันเดียว'})
-  await checkAll(begun, {full: true})
+  const province = await insertProvinceOrAgency(begun, 'จังหวัดมุกดาหาร')
+  const treasury = await insertProvinceOrAgency(begun, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
+  const health = await insertProvinceOrAgency(begun, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
+  const absent = await insertCompliantOfficial(begun, treasury, {surname: 'ขาดงาน', absentSince: '2026-08-01', absenceExcused: 0})
+  const misdated = await insertCompliantOfficial(begun, treasury, {surname: 'ผิดวัน'})
+  const leaving = await insertCompliantOfficial(begun, health, {surname: 'ลาออก'})
+  const brief = await insertCompliantOfficial(begun, health, {surname: 'วันเดียว'})
+  await runComplianceCheck(begun, {full: true})
   const then = async (day: string, id: string, set: Parameters<typeof changeOfficial>[2]) => {
-    await changeOfficial(onDay(begun, day), id, set)
-    await checkAll(onDay(begun, day))
+    await changeOfficial(depsWithToday(begun, day), id, set)
+    await runComplianceCheck(depsWithToday(begun, day))
   }
   await then('2026-09-20', absent, {disciplinaryCaseOpenedOn: '2026-09-20'})
   await then('2026-09-25', misdated, {retiresOn: '2050-10-01'})
   await then('2026-09-26', misdated, {retiresOn: '2051-10-01'})
   await then('2026-09-28', leaving, {retiresOn: '2050-10-01'})
-  await checkAll(onDay(begun, '2026-09-30'))
+  await runComplianceCheck(depsWithToday(begun, '2026-09-30'))
   const yearEnd = await standing(begun)
   await then('2026-10-05', leaving, {status: 'พ้นจากราชการ'})
   // An unchanged outcome with a different reason does not count as a new breach.
@@ -39,8 +39,8 @@ async function office(t: ExecutionContext) {
   await then('2026-12-05', brief, {absentSince: '2026-11-01', absenceExcused: 0})
   await then('2026-12-10', absent, {retiresOn: '2050-10-01'})
   await then('2026-12-10', absent, {retiresOn: '2040-10-01'})
-  const deps = onDay(begun, '2027-01-15')
-  await checkAll(deps)
+  const deps = depsWithToday(begun, '2027-01-15')
+  await runComplianceCheck(deps)
   return {deps, province, treasury, health, yearEnd}
 }
 
@@ -149,8 +149,8 @@ test('a year before results were stored shows the command that checks it, and af
   t.is(before.previous, null)
   t.like(before.next, {href: '/compliance/years/2569'})
 
-  await officialIn(deps, treasury, {surname: 'ขาดนาน', absentSince: '2025-01-01', absenceExcused: 0})
-  const report = await checkAll(deps, {asOf: '2025-09-30'})
+  await insertCompliantOfficial(deps, treasury, {surname: 'ขาดนาน', absentSince: '2025-01-01', absenceExcused: 0})
+  const report = await runComplianceCheck(deps, {asOf: '2025-09-30'})
   const after = await year(2568)
   t.like(after, {source: 'checked', asOf: '2025-09-30', changes: null, command: null})
   t.deepEqual(
@@ -162,7 +162,7 @@ test('a year before results were stored shows the command that checks it, and af
     after.years.map(({label}: {label: string}) => label),
     ['2570', '2569', '2568'],
   )
-  const clerk = await reader(t, deps, 'agency-hr-clerk', await unitIn(deps, 'สำนักงานอื่น', province))
+  const clerk = await reader(t, deps, 'agency-hr-clerk', await insertProvinceOrAgency(deps, 'สำนักงานอื่น', province))
   t.like(await clerk.year(2568), {rules: []})
 })
 
@@ -176,7 +176,7 @@ test('a future or invalid year gets 404, and a signed-out user gets 401', async 
 
 test('the year page’s query count does not grow with the number of results', async (t) => {
   const {deps, province, treasury} = await office(t)
-  await checkAll(deps, {asOf: '2025-09-30'})
+  await runComplianceCheck(deps, {asOf: '2025-09-30'})
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
   const queries = countQueries(deps)
   const client = (await serve(t, deps)).as(cookie)
@@ -190,9 +190,9 @@ test('the year page’s query count does not grow with the number of results', a
     return found
   }
   const more = async () => {
-    for (let place = 0; place < 20; place++) await officialIn(deps, treasury, {retiresOn: '2050-10-01'})
-    await checkAll(deps, {full: true})
-    await checkAll(deps, {asOf: '2025-09-30'})
+    for (let place = 0; place < 20; place++) await insertCompliantOfficial(deps, treasury, {retiresOn: '2050-10-01'})
+    await runComplianceCheck(deps, {full: true})
+    await runComplianceCheck(deps, {asOf: '2025-09-30'})
   }
   await counts()
   await more()
@@ -206,9 +206,9 @@ test('the year page’s query count does not grow with the number of results', a
 
 test('the year’s lists show the ten latest entries and count the rest', async (t) => {
   const {deps, province, treasury} = await office(t)
-  for (let place = 0; place < 30; place++) await officialIn(deps, treasury, {retiresOn: '2050-10-01'})
-  await checkAll(onDay(deps, '2027-01-20'), {full: true})
-  const {year} = await reader(t, onDay(deps, '2027-01-20'), 'hr-head', province)
+  for (let place = 0; place < 30; place++) await insertCompliantOfficial(deps, treasury, {retiresOn: '2050-10-01'})
+  await runComplianceCheck(depsWithToday(deps, '2027-01-20'), {full: true})
+  const {year} = await reader(t, depsWithToday(deps, '2027-01-20'), 'hr-head', province)
   const [begun] = (await year(2570)).changes
   t.is(begun.count, 31)
   t.is(begun.lines.length, 10)
@@ -218,7 +218,7 @@ test('the year’s lists show the ten latest entries and count the rest', async 
 
 test('every page of a year is valid HTML in both languages', async (t) => {
   const {deps, province} = await office(t)
-  await checkAll(deps, {asOf: '2025-09-30'})
+  await runComplianceCheck(deps, {asOf: '2025-09-30'})
   const {client} = await reader(t, deps, 'hr-head', province)
   for (const year of [2567, 2568, 2569, 2570])
     for (const lang of ['th', 'en']) {

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {agencyNames, components, controlOffice, fill, row, sectionOf} from '../../support/control/control.ts'
+import {agencyNames, controlComponentsInput, controlOffice, submitControlForm, controlRowInput, readControlSection} from '../../support/control/control.ts'
 
 const [treasury = '', land = '', fishery = ''] = agencyNames
 
@@ -13,7 +13,7 @@ async function officeWithWeakness(t: ExecutionContext) {
   async function callTreasury(fiscalYear: string): Promise<string> {
     const input = {fiscalYear, dueOn: '30/1/2570', agencies: office.id(treasury)}
     const report = await office.send(office.secretary, '/duties/control/reports/new', input)
-    return (await sectionOf(office.secretary, report, 'agencies')).entries[0].href
+    return (await readControlSection(office.secretary, report, 'agencies')).entries[0].href
   }
   return {...office, head: first.head, callTreasury}
 }
@@ -21,26 +21,26 @@ async function officeWithWeakness(t: ExecutionContext) {
 test('a successor agency follows up a merged agency’s improvements once, even after a second merger', async (t) => {
   const {merge, send, head, callTreasury} = await officeWithWeakness(t)
   const own = await callTreasury('2568')
-  await send(head, `${own}/components`, components)
-  await send(head, `${own}/rows/new`, {...row, risk: 'ความเสี่ยงของคลัง'})
-  t.is((await fill(head, `${own}/copy`)).status, 409)
+  await send(head, `${own}/components`, controlComponentsInput)
+  await send(head, `${own}/rows/new`, {...controlRowInput, risk: 'ความเสี่ยงของคลัง'})
+  t.is((await submitControlForm(head, `${own}/copy`)).status, 409)
   await merge(land, fishery)
   await merge(fishery, treasury)
-  t.is((await fill(head, `${own}/submission`)).status, 409)
+  t.is((await submitControlForm(head, `${own}/submission`)).status, 409)
   await send(head, `${own}/copy`)
-  const [, inherited] = (await sectionOf(head, own, 'rows')).entries
-  await send(head, inherited.ways[0].href, {...row, progress: 'under-way', progressWords: 'รับโอนงานแล้ว'})
+  const [, inherited] = (await readControlSection(head, own, 'rows')).entries
+  await send(head, inherited.ways[0].href, {...controlRowInput, progress: 'under-way', progressWords: 'รับโอนงานแล้ว'})
   await send(head, `${own}/submission`)
 
   const next = await callTreasury('2569')
   await send(head, `${next}/copy`)
-  t.is((await sectionOf(head, next, 'rows')).entries.length, 2)
+  t.is((await readControlSection(head, next, 'rows')).entries.length, 2)
 })
 
 test('an agency asked for an assessment before its merger follows up its improvements in its own assessment', async (t) => {
   const {merge, send, call, head} = await officeWithWeakness(t)
   const {first, second} = await call('2568')
   await merge(land, treasury)
-  t.is((await fill(head, `${first.own}/copy`)).status, 409)
+  t.is((await submitControlForm(head, `${first.own}/copy`)).status, 409)
   await send(head, `${second.own}/copy`)
 })

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {reportRuleSubject} from '#modules/control/rule-subject.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {controlOffice, fill, pageOf, row, sectionOf} from '../../support/control/control.ts'
+import {controlOffice, submitControlForm, readControlPage, controlRowInput, readControlSection} from '../../support/control/control.ts'
 import {onceOf} from '../../support/database.ts'
-import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {compared} from '../../support/personnel/comparison.ts'
-import {penOf} from '../../support/services/pen.ts'
+import {readLastPaperAct, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {paperSignatureActions} from '../../support/services/pen.ts'
 import {watchWrites} from '../../support/written.ts'
 
 const paper = {doneOn: '20/11/2569', paperNumber: 'มห 0003/55', signer: 'นายสมชาย ใจดี'}
@@ -18,22 +18,22 @@ async function officeOf(t: ExecutionContext) {
   const record = async (path: string, fields = {}) =>
     (await sendWithScan(client, `${path}/from-paper`, {...paper, ...fields})).status
   const correct = async (path: string, doneOn: string) =>
-    (await sendWithScan(client, (await markOf(client, path)).correct, {...paper, doneOn, reason}, [])).status
+    (await sendWithScan(client, (await readLastPaperAct(client, path)).correct, {...paper, doneOn, reason}, [])).status
   const withdraw = async (path: string) =>
-    (await sendWithScan(client, (await markOf(client, path)).withdraw, {reason}, [])).status
+    (await sendWithScan(client, (await readLastPaperAct(client, path)).withdraw, {reason}, [])).status
   return {...office, second: audit.chief, governorId: audit.governor.accountId, record, correct, withdraw}
 }
 
 test('an agency’s assessment recorded from paper counts from the letter’s date, so it is not late', async (t) => {
   const {secretary, auditor, send, call, record, correct, withdraw} = await officeOf(t)
   const {report, first} = await call()
-  await send(secretary, `${first.own}/rows/new`, row)
-  t.is((await fill(auditor, `${first.own}/rows/new`, row)).status, 403)
+  await send(secretary, `${first.own}/rows/new`, controlRowInput)
+  t.is((await submitControlForm(auditor, `${first.own}/rows/new`, controlRowInput)).status, 403)
   t.is((await sendWithScan(first.head.client, `${first.own}/from-paper`, paper)).status, 403)
-  t.is((await fill(secretary, `${first.own}/from-paper`, paper)).status, 422, 'it needs its scan')
+  t.is((await submitControlForm(secretary, `${first.own}/from-paper`, paper)).status, 422, 'it needs its scan')
   t.is(await record(first.own), 303)
   t.is(await record(first.own), 409)
-  const badge = async () => (await sectionOf(secretary, report, 'agencies')).entries.at(-1).badge.label
+  const badge = async () => (await readControlSection(secretary, report, 'agencies')).entries.at(-1).badge.label
   t.notRegex(await badge(), /วัน/)
   t.notRegex((await secretary.client.get(`${report}/merge`)).text, /: null/)
   t.regex((await auditor.client.get(`${first.own}/print`)).text, /นายสมชาย ใจดี/)
@@ -52,10 +52,10 @@ test('a report signed and sent on paper needs no agency assessment or review in 
   t.is(await record(report, {doneOn: '20/9/2569'}), 422)
   t.is(await record(report), 303)
   await send(secretary, `${report}/sending`, {letter: 'มห 0017/9', sentOn: '25/11/2569'})
-  t.deepEqual((await pageOf(secretary, report)).notices, [])
+  t.deepEqual((await readControlPage(secretary, report)).notices, [])
   t.notRegex((await live('control-report', 2569)) ?? '', /ยังไม่ได้ดำเนินการ/)
   t.regex((await secretary.client.get(`${report}/print/1`)).text, /ตามไฟล์สแกน/)
-  t.is((await fill(secretary, `${report}/revision`, {reason})).status, 409)
+  t.is((await submitControlForm(secretary, `${report}/revision`, {reason})).status, 409)
   t.is(await correct(report, '26/11/2569'), 422)
   t.is(await correct(report, '24/11/2569'), 303)
   t.regex((await live('control-report', 2569)) ?? '', /24 พฤศจิกายน/)
@@ -75,12 +75,12 @@ test('a risk plan counts from the day on which it was approved on paper', async 
   t.regex((await live('risk-plan', 2570)) ?? '', /20 ตุลาคม/)
   t.is(await withdraw(plan), 303)
   t.is(await live('risk-plan', 2570), null)
-  await compared(second.client, await sendWithScan(secretary.client, `${plan}/from-paper`, paper))
+  await confirmAsSecondPerson(second.client, await sendWithScan(secretary.client, `${plan}/from-paper`, paper))
   await send(secretary, `${plan}/revision`, {reason: 'เพิ่มความเสี่ยง'})
   t.deepEqual([await record(plan), await withdraw(plan)], [409, 409])
   await send(secretary, `${plan}/proposal`, {route: 'governor'})
   const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()
-  await penOf(t, secretary.client, `/decisions/${id}`, governorId).record('approve', '25/1/2570', second.client)
+  await paperSignatureActions(t, secretary.client, `/decisions/${id}`, governorId).record('approve', '25/1/2570', second.client)
 })
 
 onceOf(test)(
@@ -95,22 +95,22 @@ onceOf(test)(
     }
     const judged = () => reportRuleSubject.facts(deps, {after: null, limit: 5})
     await reviewed()
-    t.is((await fill(secretary, `${report}/revision`, {reason})).status, 409)
+    t.is((await submitControlForm(secretary, `${report}/revision`, {reason})).status, 409)
     await signAndSend()
     await deps.db.updateTable('controlReport').set({signedOn: '2026-12-01', sentOn: '2026-12-02'}).execute()
     const first = await judged()
-    t.is((await fill(auditor, `${report}/revision`, {reason})).status, 403)
+    t.is((await submitControlForm(auditor, `${report}/revision`, {reason})).status, 403)
     for (const addressee of ['ผู้รับที่สอง', 'ผู้รับที่สาม']) {
-      await send(secretary, (await sectionOf(secretary, report, 'merged')).ways.at(-1).href, {reason})
+      await send(secretary, (await readControlSection(secretary, report, 'merged')).ways.at(-1).href, {reason})
       await merge({addressee})
       t.deepEqual(await judged(), first)
-      t.is((await fill(secretary, `${report}/proposal`)).status, 409, 'it needs a new review')
+      t.is((await submitControlForm(secretary, `${report}/proposal`)).status, 409, 'it needs a new review')
       t.is(await record(report), 422, 'not before the first was signed')
       await review()
       await signAndSend()
     }
     t.deepEqual(await judged(), first)
-    t.is((await pageOf(secretary, report)).papers.length, 3)
+    t.is((await readControlPage(secretary, report)).papers.length, 3)
     t.regex((await auditor.client.get(`${report}/print/1`)).text, /ผู้รับที่สาม.*พิมพ์ผิด/s)
     t.regex((await auditor.client.get(`${report}/print/1?edition=1`)).text, /ปลัดกระทรวงมหาดไทย/)
     t.deepEqual(found().unread, [])
@@ -120,7 +120,7 @@ onceOf(test)(
 onceOf(test)('an amendment can be discarded to restore the signed report, until the auditors review it again', async (t) => {
   const {secretary, auditor, send, call, decide, deps} = await officeOf(t)
   const {report, reviewed, merge, review} = await call()
-  const drop = async (who = secretary) => (await fill(who, `${report}/revision/removal`, {reason})).status
+  const drop = async (who = secretary) => (await submitControlForm(who, `${report}/revision/removal`, {reason})).status
   const stored = (table: 'controlReport' | 'controlReview') =>
     deps.db.selectFrom(table).selectAll().executeTakeFirstOrThrow()
   async function amend() {
@@ -135,7 +135,7 @@ onceOf(test)('an amendment can be discarded to restore the signed report, until 
   const found = await watchWrites(deps)
   await amend()
   t.is(await drop(auditor), 403)
-  await send(secretary, (await sectionOf(secretary, report, 'merged')).ways.at(-1).href, {reason})
+  await send(secretary, (await readControlSection(secretary, report, 'merged')).ways.at(-1).href, {reason})
   t.like(await stored('controlReport'), signed)
   t.like(await stored('controlReview'), {state: 'signed'})
   t.deepEqual(found().unread, [])

@@ -1,35 +1,35 @@
 import test from 'ava'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
-import {paperYear, risk} from '../../support/control/paper-year.ts'
-import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
+import {controlOfficeOnPaper, plannedRiskInput} from '../../support/control/paper-year.ts'
+import {readLastPaperAct, sendWithScan} from '../../support/performance/paper-rounds.ts'
 
 test('the completeness of a paper report’s forms is undecided until they are recorded', async (t) => {
-  const office = await paperYear(t)
+  const office = await controlOfficeOnPaper(t)
   await office.send(`${await office.signedReport()}/sending`, {letter: 'มห 1', sentOn: '2026-11-25'})
-  t.like(await checkedResults(office, 'comptroller-general/internal-control-forms-complete'), [{state: 'undecided'}])
+  t.like(await checkAndListRuleResults(office, 'comptroller-general/internal-control-forms-complete'), [{state: 'undecided'}])
 })
 
 test('a risk plan approved late counts as late rather than open while its report is not yet due', async (t) => {
-  const office = await paperYear(t)
+  const office = await controlOfficeOnPaper(t)
   setToday(office.deps, '2027-01-15')
-  await office.send(`${office.plan}/risks/new`, risk)
+  await office.send(`${office.plan}/risks/new`, plannedRiskInput)
   await office.sign(office.plan, '2027-01-05')
-  t.like(await checkedResults(office, 'comptroller-general/risk-plan-yearly'), [{state: 'late', dueOn: '2027-09-30'}])
+  t.like(await checkAndListRuleResults(office, 'comptroller-general/risk-plan-yearly'), [{state: 'late', dueOn: '2027-09-30'}])
 })
 
 test('a report on risks from paper can be corrected, and its withdrawal restores the approved plan', async (t) => {
-  const {deps, owner, plan, send, sign, recordResult} = await paperYear(t)
+  const {deps, owner, plan, send, sign, recordResult} = await controlOfficeOnPaper(t)
   const stored = () =>
     deps.db
       .selectFrom('riskPlan')
       .select(['state', 'signedOn', 'signature', 'reportedOn', 'figures'])
       .executeTakeFirst()
-  await send(`${plan}/risks/new`, risk)
+  await send(`${plan}/risks/new`, plannedRiskInput)
   await sign(plan, '2026-10-05')
   const approved = await stored()
   await recordResult()
   await sign(`${plan}/results`, '2026-11-20')
-  const {correct, withdraw} = await markOf(owner, plan)
+  const {correct, withdraw} = await readLastPaperAct(owner, plan)
   const fields = {signer: 'นายสมชาย ใจดี', reason: 'พิมพ์ผิด'}
   t.is((await sendWithScan(owner, correct, {...fields, doneOn: '2026-10-04'}, [])).status, 422)
   t.is((await sendWithScan(owner, correct, {...fields, doneOn: '2026-11-10'}, [])).status, 303)

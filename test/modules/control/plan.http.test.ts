@@ -1,9 +1,9 @@
 import test from 'ava'
 import {can, type Role} from '#core'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import {planDuty} from '#modules/control/rule-subject.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {controlOffice, fill, sectionOf} from '../../support/control/control.ts'
+import {controlOffice, submitControlForm, readControlSection} from '../../support/control/control.ts'
 import {person} from '../../support/people.ts'
 
 const risk = {
@@ -16,21 +16,21 @@ test('a risk plan is approved, reported on and revised, and only what the govern
   const {secretary, auditor, send, decide, live, deps} = await controlOffice(t, await auditOffice(t))
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   t.regex((await secretary.client.get('/')).text, /เกินกำหนด 16 วัน/, 'the day of the plan is the office’s setting')
-  t.is((await fill(secretary, `${plan}/proposal`)).status, 409)
-  t.is((await fill(auditor, `${plan}/risks/new`, risk)).status, 403)
-  t.is((await fill(secretary, `${plan}/risks/new`, {...risk, dueOn: ''})).status, 422)
+  t.is((await submitControlForm(secretary, `${plan}/proposal`)).status, 409)
+  t.is((await submitControlForm(auditor, `${plan}/risks/new`, risk)).status, 403)
+  t.is((await submitControlForm(secretary, `${plan}/risks/new`, {...risk, dueOn: ''})).status, 422)
   await send(secretary, `${plan}/risks/new`, {...risk, kind: 'technology', risk: 'ไฟดับ', likelihood: '1'})
   await send(secretary, `${plan}/risks/new`, risk)
   const paper = await send(secretary, `${plan}/proposal`)
-  t.is((await fill(secretary, `${plan}/risks/new`, risk)).status, 409)
+  t.is((await submitControlForm(secretary, `${plan}/risks/new`, risk)).status, 409)
   t.is(await live('risk-plan', 2570), null)
   t.notRegex((await secretary.client.get(`${plan}/print`)).text, /\(ร่าง\)/, 'it may be signed with a pen')
   await decide(paper, 'approve')
   t.regex((await live('risk-plan', 2570)) ?? '', /เอื้อผู้ขาย","สูง \(3 × 4 = 12\).*ไฟดับ/)
   t.notRegex((await live('corruption-risks', 2570)) ?? 'สมใจ', /ไฟดับ|สมใจ/)
 
-  t.is((await fill(secretary, `${plan}/results`)).status, 409)
-  for (const {ways} of (await sectionOf(secretary, plan, 'risks')).entries) await send(secretary, ways[0].href, result)
+  t.is((await submitControlForm(secretary, `${plan}/results`)).status, 409)
+  for (const {ways} of (await readControlSection(secretary, plan, 'risks')).entries) await send(secretary, ways[0].href, result)
   t.is(await live('corruption-risk-report', 2570), null)
   t.regex((await auditor.client.get(`${plan}/results/print`)).text, /\(ร่าง\)/)
   await decide(await send(secretary, `${plan}/results`), 'note')
@@ -52,19 +52,19 @@ test('a risk plan is approved, reported on and revised, and only what the govern
   t.notRegex((await auditor.client.get(`${plan}/print?edition=1`)).text, /สินบน/)
 
   const next = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2571', copy: 'yes'})
-  const {entries} = await sectionOf(secretary, next, 'risks')
+  const {entries} = await readControlSection(secretary, next, 'risks')
   t.deepEqual(
     entries.map(({badge}: {badge: {label: string}}) => badge.label),
     ['สูง (3 × 4 = 12)', 'ต่ำ (1 × 4 = 4)', 'ต่ำ (1 × 4 = 4)'],
   )
   t.regex(JSON.stringify(entries), /30 มิ.ย. 2571/)
   await decide(await send(secretary, `${next}/proposal`), 'approve')
-  t.is((await fill(secretary, `${entries[0].ways[0].href}/result`, result)).status, 409, 'its year has not begun')
+  t.is((await submitControlForm(secretary, `${entries[0].ways[0].href}/result`, result)).status, 409, 'its year has not begun')
 })
 
 test('an auditor can edit neither the risk plan nor the control report, even with the control secretary role', async (t) => {
   const {deps} = await auditOffice(t)
-  const unitId = String(await provinceUnit(deps.db))
+  const unitId = String(await findRootUnitId(deps.db))
   const mayEdit = async (...roles: Role[]) => {
     const {ability} = (await person(deps, {roles, unitId})).caller
     return [can(ability, 'edit', 'RiskPlan', {unitId}), can(ability, 'edit', 'ControlReport', {unitId})]
@@ -82,21 +82,21 @@ test('a draft plan for the wrong year can be removed with its risks, unless it h
   }
   const reason = 'ผิดปี'
   const wrong = await begin()
-  const {href} = (await sectionOf(secretary, wrong, 'risks')).ways.at(-1)
-  t.is((await fill(auditor, href, {reason})).status, 403)
-  t.is((await fill(secretary, href)).status, 422)
+  const {href} = (await readControlSection(secretary, wrong, 'risks')).ways.at(-1)
+  t.is((await submitControlForm(auditor, href, {reason})).status, 403)
+  t.is((await submitControlForm(secretary, href)).status, 422)
   await send(secretary, href, {reason})
   t.is((await secretary.client.get(wrong)).status, 404)
   const plan = await begin()
   await send(secretary, `${plan}/proposal`)
-  t.is((await fill(secretary, `${plan}/removal`, {reason})).status, 409)
+  t.is((await submitControlForm(secretary, `${plan}/removal`, {reason})).status, 409)
 })
 
 test('a risk of a draft plan is changed and removed', async (t) => {
   const {secretary, send} = await controlOffice(t, await auditOffice(t))
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   await send(secretary, `${plan}/risks/new`, risk)
-  const risks = async () => (await sectionOf(secretary, plan, 'risks')).entries
+  const risks = async () => (await readControlSection(secretary, plan, 'risks')).entries
   const [{ways}] = await risks()
   await send(secretary, ways[0].href, {...risk, risk: 'แบ่งซื้อ'})
   t.regex(JSON.stringify(await risks()), /แบ่งซื้อ/)

@@ -3,13 +3,13 @@ import {transact} from '#core'
 import {reportRuleSubject} from '#modules/control/rule-subject.ts'
 import {dutyPath, openDuty} from '#modules/duties'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {audited, past} from '../../support/audit/findings.ts'
-import {agencyNames, components, controlOffice, fill, pageOf, row, sectionOf} from '../../support/control/control.ts'
+import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
+import {agencyNames, controlComponentsInput, controlOffice, submitControlForm, readControlPage, controlRowInput, readControlSection} from '../../support/control/control.ts'
 import {onceOf} from '../../support/database.ts'
-import {documentOf} from '../../support/formats/word.ts'
+import {readWordXml} from '../../support/formats/word.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const officeOf = async (t: ExecutionContext) => controlOffice(t, await auditOffice(t, {today: '2026-12-10'}))
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
@@ -21,20 +21,20 @@ quick(test)(
     const {report, reviewed, first, second, state} = await call()
     t.regex((await secretary.client.get('/')).text, /รวมผลการประเมินของหน่วยงาน/)
     t.regex((await first.head.client.get('/')).text, /จัดทำและส่ง ปค.4 และ ปค.5/)
-    t.is((await pageOf(secretary, report)).lead, 'จังหวัดต้องส่งรายงานภายใน 29 ธ.ค. 2569')
+    t.is((await readControlPage(secretary, report)).lead, 'จังหวัดต้องส่งรายงานภายใน 29 ธ.ค. 2569')
     await reviewed()
-    const listed = (await sectionOf(secretary, report, 'agencies')).entries
+    const listed = (await readControlSection(secretary, report, 'agencies')).entries
     t.is(listed[0].badge.label, 'ร่าง · ล่าช้า 10 วัน')
     t.is(listed[2].name, agencyNames[0])
-    t.is((await fill(secretary, `${report}/sending`, {letter: '1', sentOn: '10/12/2569'})).status, 409)
+    t.is((await submitControlForm(secretary, `${report}/sending`, {letter: '1', sentOn: '10/12/2569'})).status, 409)
 
     await decide(await send(secretary, `${report}/proposal`), 'return', {returnTo: '0', words: 'ขอดูอีกครั้ง'})
-    t.is((await pageOf(secretary, report)).notices[0].text, 'ขอดูอีกครั้ง')
+    t.is((await readControlPage(secretary, report)).notices[0].text, 'ขอดูอีกครั้ง')
     const paper = await send(secretary, `${report}/proposal`)
-    t.is((await fill(second.head, `${second.own}/components`, components)).status, 409)
-    t.is((await fill(secretary, `${first.own}/return`, {returnedWords: 'แก้'})).status, 409)
+    t.is((await submitControlForm(second.head, `${second.own}/components`, controlComponentsInput)).status, 409)
+    t.is((await submitControlForm(secretary, `${first.own}/return`, {returnedWords: 'แก้'})).status, 409)
     await decide(paper, 'sign')
-    t.deepEqual(fieldsOf((await fill(secretary, `${report}/sending`, {sentOn: '9/12/2569'})).text), [
+    t.deepEqual(fieldsOf((await submitControlForm(secretary, `${report}/sending`, {sentOn: '9/12/2569'})).text), [
       'letter',
       'sentOn',
     ])
@@ -52,7 +52,7 @@ quick(test)(
     for (const [form, labels] of Object.entries(says)) {
       t.regex((await secretary.client.get(`${report}/print/${form}`)).text, labels)
       const word = await fetch(`${url}${report}/print/${form}?as=word`, {headers: {cookie: cookie ?? ''}})
-      t.regex((await documentOf(await word.bytes())).replace(/<[^>]*>|\u200b/g, ''), labels)
+      t.regex((await readWordXml(await word.bytes())).replace(/<[^>]*>|\u200b/g, ''), labels)
     }
     t.regex((await live('control-report', 2569)) ?? '', /"หน่วยงานที่แจ้งให้ประเมิน","3".*"ส่งรายงาน","10 ธันวาคม/)
     t.notRegex((await live('control-report', 2569)) ?? '', /เงินยืม|สมใจ/)
@@ -67,8 +67,8 @@ test('submitting an assessment gets a conflict if its rows changed after the hea
   const rowPath = async () =>
     `${own}/rows/${(await deps.db.selectFrom('controlRow').select('id').orderBy('id', 'desc').execute())[0]?.id}`
   const changes = {
-    added: () => send(head, `${own}/rows/new`, {...row, risk: 'แถวที่เพิ่มภายหลัง'}),
-    changed: async () => send(head, await rowPath(), {...row, risk: 'แถวที่แก้ภายหลัง'}),
+    added: () => send(head, `${own}/rows/new`, {...controlRowInput, risk: 'แถวที่เพิ่มภายหลัง'}),
+    changed: async () => send(head, await rowPath(), {...controlRowInput, risk: 'แถวที่แก้ภายหลัง'}),
     removed: async () => send(head, `${await rowPath()}/removal`),
   }
   for (const [name, change] of Object.entries(changes)) {
@@ -84,7 +84,7 @@ test('the Monday briefing names the agencies whose assessment is late', async (t
   const {first} = await call()
   await first.write()
   await first.submit()
-  const late = (await pageOf(governor, '/monday')).parts[1].items.map(({label}: {label: string}) => label)
+  const late = (await readControlPage(governor, '/monday')).parts[1].items.map(({label}: {label: string}) => label)
   t.deepEqual(
     late.sort(),
     agencyNames
@@ -130,8 +130,8 @@ onceOf(test)('the text of an agency that submits late is offered at the next mer
   await reviewed()
   await second.write()
   await second.submit()
-  const {environment} = (await pageOf(secretary, `${report}/merge`)).form.fields
-  t.is(environment.value, `${components.environment}\n${agencyNames[1]}: ${components.environment}`)
+  const {environment} = (await readControlPage(secretary, `${report}/merge`)).form.fields
+  t.is(environment.value, `${controlComponentsInput.environment}\n${agencyNames[1]}: ${controlComponentsInput.environment}`)
 })
 
 onceOf(test)('every page that shows a Por Kor form warns, outside the printed sheet, that its wording is unverified', async (t) => {
@@ -160,13 +160,13 @@ test('any change after the review voids the review, but saving unchanged text do
   ]
   for (const change of changes) {
     await change()
-    t.is((await fill(secretary, `${report}/proposal`)).status, 409)
+    t.is((await submitControlForm(secretary, `${report}/proposal`)).status, 409)
     t.regex((await secretary.client.get(`${report}/print/6`)).text, /ต้องสอบทานและลงนามใหม่/)
     await merge()
     await review()
     t.is(await state(), 'สอบทานแล้ว')
   }
-  t.is((await pageOf(first.head, first.own)).notices[0].text, 'ขาดงานพัสดุ')
+  t.is((await readControlPage(first.head, first.own)).notices[0].text, 'ขาดงานพัสดุ')
 
   await merge({conclusion: 'หนึ่ง'})
   const version = /name="version" value="(\d+)"/.exec((await chief.client.get(`${report}/review/signature`)).text)?.[1]
@@ -180,8 +180,8 @@ test('agencies, the secretary and auditors can each edit only their own part', a
   const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: id(agencyNames[0] ?? '')})
   const made = await person(deps, {roles: ['auditor', 'control-secretary', 'unit-head'], unitId: id('จังหวัดมุกดาหาร')})
   const both = {...made, client: secretary.client.as(made.cookie)}
-  await send(contact, `${first.own}/components`, components)
-  await send(contact, `${first.own}/rows/new`, row)
+  await send(contact, `${first.own}/components`, controlComponentsInput)
+  await send(contact, `${first.own}/rows/new`, controlRowInput)
   const refused = [
     [403, `${first.own}/submission`, contact, secretary, auditor, both],
     [403, `${first.own}/components`, auditor, governor, both],
@@ -194,9 +194,9 @@ test('agencies, the secretary and auditors can each edit only their own part', a
   ] as const
   for (const [status, address, ...people] of refused)
     for (const who of people)
-      t.is((await fill(who, address, {...components, opinion: 'adequate'})).status, status, address)
+      t.is((await submitControlForm(who, address, {...controlComponentsInput, opinion: 'adequate'})).status, status, address)
   await first.submit()
-  t.is((await fill(contact, `${first.own}/rows/new`, row)).status, 409)
+  t.is((await submitControlForm(contact, `${first.own}/rows/new`, controlRowInput)).status, 409)
   await merge()
   await send(auditor, `${report}/review`, {opinion: 'inadequate', observations: 'ยังเป็นความลับ'})
   t.regex((await auditor.client.get(`${report}/print/6`)).text, /\(ร่าง\).*ยังไม่เพียงพอตาม.*ยังเป็นความลับ/s)
@@ -207,18 +207,18 @@ test('agencies, the secretary and auditors can each edit only their own part', a
 test('a row form shows all its errors at once, and a conflict with a second tab keeps the input', async (t) => {
   const {call, secretary} = await officeOf(t)
   const {first} = await call()
-  const wrong = await fill(first.head, `${first.own}/rows/new`, {risk: 'พิมพ์ไว้', remaining: 'ยังมี', dueOn: '31/2/2570'})
+  const wrong = await submitControlForm(first.head, `${first.own}/rows/new`, {risk: 'พิมพ์ไว้', remaining: 'ยังมี', dueOn: '31/2/2570'})
   t.deepEqual(fieldsOf(wrong.text).sort(), ['control', 'dueOn', 'evaluation', 'improvement', 'owner', 'process'])
-  t.is((await fill(first.head, `${first.own}/submission`)).status, 409)
+  t.is((await submitControlForm(first.head, `${first.own}/submission`)).status, 409)
   await first.write()
   const late = await first.head.client.post(`${first.own}/components`, {
-    ...components,
+    ...controlComponentsInput,
     conclusion: 'อีกแท็บ',
     version: '1',
   })
   t.is(late.status, 409)
   t.regex(late.text, /ผลการประเมินโดยรวม: ?เพียงพอ.*อีกแท็บ/s)
-  const again = await fill(secretary, '/duties/control/reports/new', {
+  const again = await submitControlForm(secretary, '/duties/control/reports/new', {
     fiscalYear: '2569',
     dueOn: '1/12/2569',
     agencies: 'x',
@@ -232,43 +232,43 @@ test("last year's rows are evaluated anew and their improvements followed up", a
   const {first, report, merge, review} = await call('2570')
   const {head, own} = first
   await first.write()
-  t.is((await fill(head, `${own}/submission`)).status, 409)
+  t.is((await submitControlForm(head, `${own}/submission`)).status, 409)
   await send(head, `${own}/copy`)
-  t.is((await fill(head, `${own}/copy`)).status, 409)
-  t.is((await fill(head, `${own}/submission`)).status, 409)
-  const [added, copied] = (await sectionOf(head, own, 'rows')).entries
+  t.is((await submitControlForm(head, `${own}/copy`)).status, 409)
+  t.is((await submitControlForm(head, `${own}/submission`)).status, 409)
+  const [added, copied] = (await readControlSection(head, own, 'rows')).entries
   await send(head, added.ways[1].href)
-  t.is((await fill(head, `${copied.ways[0].href}/removal`)).status, 409)
-  t.deepEqual(fieldsOf((await fill(head, copied.ways[0].href, row)).text), ['progress', 'progressWords'])
-  await send(head, copied.ways[0].href, {...row, progress: 'done', progressWords: 'เตือนครบทุกราย'})
+  t.is((await submitControlForm(head, `${copied.ways[0].href}/removal`)).status, 409)
+  t.deepEqual(fieldsOf((await submitControlForm(head, copied.ways[0].href, controlRowInput)).text), ['progress', 'progressWords'])
+  await send(head, copied.ways[0].href, {...controlRowInput, progress: 'done', progressWords: 'เตือนครบทุกราย'})
   await first.submit()
   t.regex((await head.client.get(`${own}/print`)).text, /ของปีก่อน.*เตือนก่อนครบกำหนด.*แล้วเสร็จ.*เตือนครบทุกราย.*\(หัวหน้า 1\)/s)
   await merge()
   await review()
-  t.deepEqual((await pageOf(secretary, report)).next, [])
-  t.regex((await fill(secretary, `${report}/proposal`)).text, /เสนอได้เมื่อสิ้นปีงบประมาณแล้ว/)
+  t.deepEqual((await readControlPage(secretary, report)).next, [])
+  t.regex((await submitControlForm(secretary, `${report}/proposal`)).text, /เสนอได้เมื่อสิ้นปีงบประมาณแล้ว/)
 })
 
 quick(test)('open findings are offered as assessment rows once, and only to users who may read them', async (t) => {
-  const engagement = await audited(t)
+  const engagement = await setUpAuditInFieldwork(t)
   const {call, send, staff, deps, secretary} = await controlOffice(t, engagement)
   const {first, second} = await call()
   const {id} = await engagement.rowOf(await engagement.add())
   await engagement.add({title: 'ยังเป็นร่าง'})
-  await past(deps, (db) =>
+  await writeFixture(deps, (db) =>
     db.updateTable('finding').set({state: 'issued', issuedOn: '2026-12-01'}).where('id', '=', id).execute(),
   )
   const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: engagement.agency})
-  for (const who of [contact, secretary]) t.is(await sectionOf(who, first.own, 'findings'), undefined)
-  t.is(await sectionOf(second.head, second.own, 'findings'), undefined)
+  for (const who of [contact, secretary]) t.is(await readControlSection(who, first.own, 'findings'), undefined)
+  t.is(await readControlSection(second.head, second.own, 'findings'), undefined)
   const path = `${first.own}/findings/${id}`
   t.is((await contact.client.get(path)).status, 404)
-  t.notRegex((await fill(contact, path, {})).text, /ใบสำคัญ/)
-  t.is((await fill(contact, path, row)).status, 409)
-  t.is((await sectionOf(first.head, first.own, 'findings')).entries.length, 1)
+  t.notRegex((await submitControlForm(contact, path, {})).text, /ใบสำคัญ/)
+  t.is((await submitControlForm(contact, path, controlRowInput)).status, 409)
+  t.is((await readControlSection(first.head, first.own, 'findings')).entries.length, 1)
   t.regex((await first.head.client.get(path)).text, /ให้เรียกใบสำคัญและเรียกเงินคืน.*31\/0?3\/2570/s)
-  await send(first.head, path, row)
-  t.is(await sectionOf(first.head, first.own, 'findings'), undefined)
+  await send(first.head, path, controlRowInput)
+  t.is(await readControlSection(first.head, first.own, 'findings'), undefined)
 })
 
 test('the front office records a signature on paper, and the annual duty page links to the report', async (t) => {
@@ -280,7 +280,7 @@ test('the front office records a signature on paper, and the annual duty page li
   for (const form of [1, 4, 5]) t.notRegex((await secretary.client.get(`${report}/print/${form}`)).text, /\(ร่าง\)/)
   const pen = {outcome: 'sign', signer: governor.accountId, signedOn: '10/12/2569', version: '1'}
   const {client} = await staff('front-office', 'หน้าห้อง')
-  await client.upload(`${paper}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: samples.pdf})
+  await client.upload(`${paper}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: sampleFileBytes.pdf})
   t.is(await state(), 'ลงนามแล้ว')
   t.regex((await secretary.client.get(`${report}/print/1`)).text, /\(ผู้ว่า\).*10 ธันวาคม พ.ศ. 2569/s)
   const year = {unitId: id('จังหวัดมุกดาหาร'), kind: 'control', fiscalYear: 2569, copy: false} as const
@@ -298,9 +298,9 @@ test('a request for assessments for the wrong year can be withdrawn with its tas
   t.notRegex((await first.head.client.get('/')).text, /จัดทำและส่ง ปค.4 และ ปค.5/)
 
   const right = await call()
-  await send(right.first.head, `${right.first.own}/components`, components)
+  await send(right.first.head, `${right.first.own}/components`, controlComponentsInput)
   t.notRegex((await secretary.client.get(right.report)).text, /\/withdrawal"/)
-  t.is((await fill(secretary, `${right.report}/withdrawal`)).status, 409)
+  t.is((await submitControlForm(secretary, `${right.report}/withdrawal`)).status, 409)
 })
 
 test('the secretary cannot open the form in which the auditors write their review', async (t) => {
@@ -314,10 +314,10 @@ onceOf(test)('Por Kor 1 requires an explicitly chosen verdict, and counts the ag
   const {report, first, merge} = await call()
   await first.write()
   await first.submit()
-  const {form} = await pageOf(secretary, `${report}/merge`)
+  const {form} = await readControlPage(secretary, `${report}/merge`)
   t.falsy(form.fields.verdict.value)
   const input = {
-    ...components,
+    ...controlComponentsInput,
     addressee: 'ปลัด',
     rows: form.fields.rows.options[0].value,
     version: String(form.version),

@@ -1,23 +1,23 @@
 import test from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {scan} from '../../support/audit/audit-paper.ts'
-import {controlOffice, fill, pageOf} from '../../support/control/control.ts'
+import {controlOffice, submitControlForm, readControlPage} from '../../support/control/control.ts'
 
 test('Por Kor 6 shows the entered date, which must fall between the agencies’ forms and the submission for approval', async (t) => {
   const {call, send, secretary, auditor, chief} = await controlOffice(t, await auditOffice(t, {today: '2027-01-15'}))
   const {report, first, merge} = await call()
   await first.write()
-  const {version} = await pageOf(secretary, first.own)
+  const {version} = await readControlPage(secretary, first.own)
   const letter = {version: String(version), doneOn: '20/11/2569', signer: 'หัวหน้า 1'}
   t.is((await secretary.client.upload(`${first.own}/from-paper`, letter, scan)).status, 303)
   await merge()
   await send(auditor, `${report}/review`, {opinion: 'adequate'})
   for (const signedOn of ['19/11/2569', '16/1/2570'])
-    t.regex((await fill(chief, `${report}/review/signature`, {signedOn})).text, /href="#f-signedOn/)
+    t.regex((await submitControlForm(chief, `${report}/review/signature`, {signedOn})).text, /href="#f-signedOn/)
   await send(chief, `${report}/review/signature`, {signedOn: '25/12/2569'})
   t.regex((await chief.client.get(report)).text, /แก้ไขวันที่ของ ปค.6/)
   await send(chief, `${report}/review/signature`, {signedOn: '25/11/2569'})
   t.regex((await chief.client.get(`${report}/print/6`)).text, /(25|๒๕).{1,8}พฤศจิกายน/)
-  t.regex((await fill(secretary, `${report}/proposal`, {proposedOn: '24/11/2569'})).text, /href="#f-proposedOn/)
+  t.regex((await submitControlForm(secretary, `${report}/proposal`, {proposedOn: '24/11/2569'})).text, /href="#f-proposedOn/)
   await send(secretary, `${report}/proposal`, {proposedOn: '25/11/2569'})
 })

@@ -2,8 +2,8 @@ import test from 'ava'
 import {planApprovals} from '#modules/control/plan/plan.paper.ts'
 import {changeSettings} from '#services/settings'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {past} from '../../support/audit/findings.ts'
-import {controlOffice, sectionOf} from '../../support/control/control.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
+import {controlOffice, readControlSection} from '../../support/control/control.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
@@ -19,7 +19,7 @@ test('all three internal control approval requests keep the secretary’s edited
   const {report, reviewed} = await call()
   await reviewed()
   t.regex((await secretary.client.get(`${report}/print/1`)).text, /ยังไม่ได้ตรวจสอบกับต้นฉบับ/)
-  await past(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'control.formsChecked': 'on'}))
+  await writeFixture(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'control.formsChecked': 'on'}))
   t.notRegex((await secretary.client.get(`${report}/print/1`)).text, /ยังไม่ได้ตรวจสอบกับต้นฉบับ/)
   await rewordAndDecide(`${report}/proposal`, 'sign')
 
@@ -38,7 +38,7 @@ test('all three internal control approval requests keep the secretary’s edited
   t.notRegex(await printedText(secretary.client, `${plan}/print`), /เกณฑ์ที่ระบบกำหนด/)
   t.regex(await printedText(secretary.client, `${plan}/results/print`), /บันทึกผลอีก 1 รายการ/)
   const result = {progress: 'done', progressWords: 'หมุนเวียนแล้ว', likelihoodAfter: '1', impactAfter: '4'}
-  await send(secretary, (await sectionOf(secretary, plan, 'risks')).entries[0].ways[0].href, result)
+  await send(secretary, (await readControlSection(secretary, plan, 'risks')).entries[0].ways[0].href, result)
   await rewordAndDecide(`${plan}/results`, 'note')
 })
 

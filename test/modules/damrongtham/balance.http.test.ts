@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {readSheets, textOf} from '#lib/sheets'
+import {readSheets, formatCellAsText} from '#lib/sheets'
 import {damrongtham} from '#modules/damrongtham'
 import {linkRuleSubject} from '#modules/damrongtham/link/rule-subject.ts'
 import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
-import {attempt, putRight, type Typed, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
+import {postCorrectionJson, submitAndConfirm, type CentreFormFields, listRejectedCorrectionFields} from '../../support/damrongtham/centre-corrections.ts'
 import {consumerDispute} from '../../support/damrongtham/duties.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 
@@ -18,9 +18,9 @@ async function setUpCentre(t: ExecutionContext) {
   const {head} = office
   return {
     ...office,
-    act: ({address}: {address: string}, name: string, fields: Typed = {}) =>
-      putRight(t, head, `${address}/${name}`, fields),
-    send: (month: string, fields: Typed = {}) => putRight(t, head, reportPath(month, '/sending'), fields),
+    act: ({address}: {address: string}, name: string, fields: CentreFormFields = {}) =>
+      submitAndConfirm(t, head, `${address}/${name}`, fields),
+    send: (month: string, fields: CentreFormFields = {}) => submitAndConfirm(t, head, reportPath(month, '/sending'), fields),
     read: async (month: string) => (await head.getJson(reportPath(month))).json(),
     receive: () => office.sorted({receivedOn: '2026-09-01'}),
   }
@@ -128,9 +128,9 @@ test('a closing whose date is corrected counts in one month only', async (t) => 
 test('an action cannot be dated in the future or before the matter’s last status change', async (t) => {
   const {head, receive, act} = await setUpCentre(t)
   const [leading, matter] = [await receive(), await receive()]
-  async function check(target: {address: string}, name: string, field: string, earliest: string, fields: Typed) {
+  async function check(target: {address: string}, name: string, field: string, earliest: string, fields: CentreFormFields) {
     for (const day of [addDays(earliest, -1), '2027-01-16'])
-      t.deepEqual(await wrongFields(head, `${target.address}/${name}`, {...fields, [field]: day}), [field])
+      t.deepEqual(await listRejectedCorrectionFields(head, `${target.address}/${name}`, {...fields, [field]: day}), [field])
     await act(target, name, {...fields, [field]: addDays(earliest, 1)})
   }
   await check(matter, 'sorting', 'sortedOn', '2026-09-01', triage)
@@ -154,13 +154,13 @@ test('an opening balance that differs from the last reported closing balance get
   t.regex((await head.get(reportPath('2026-10', '/sending'))).text, /รับใหม่ จาก 3 เป็น 2/)
   await send('2026-10', {openingDifference: 'พิมพ์ผด'})
   await send('2026-10', {openingDifference: 'ถอนรายการซ้ำ'})
-  t.is((await attempt(head, reportPath('2026-10', '/sending'))).status, 409)
+  t.is((await postCorrectionJson(head, reportPath('2026-10', '/sending'))).status, 409)
   const wording = /ต่างจากยอดคงเหลือ 3 เรื่อง.*เนื่องจากถอนรายการซ้ำ/
   for (const end of ['', '/print', '/memo', '/letter'])
     t.regex((await head.get(reportPath('2026-10', end))).text, wording)
   const file = await fetch(head.url + reportPath('2026-10', '/export.xlsx'), {headers: {cookie: head.cookie ?? ''}})
   const [sheet] = await readSheets(await file.bytes())
-  t.regex(sheet?.rows.flatMap(({cells}) => cells.map(textOf)).join('\n') ?? '', wording)
+  t.regex(sheet?.rows.flatMap(({cells}) => cells.map(formatCellAsText)).join('\n') ?? '', wording)
   t.is((await read('2026-11')).openingDifference, null)
 })
 
@@ -171,9 +171,9 @@ test('the opening balance is compared across an unsent month, and with a report 
   await matter({receivedOn: '2026-10-05'})
   t.regex((await read('2026-11')).openingDifference.explanation, /^มีความเคลื่อนไหว.*จาก 1 เป็น 2 เรื่อง$/)
   const paper = {sentOn: '2026-11-05', letterNumber: 'มห 1'}
-  await putRight(t, head, reportPath('2026-10', '/from-paper'), paper)
+  await submitAndConfirm(t, head, reportPath('2026-10', '/from-paper'), paper)
   t.is((await read('2026-11')).openingDifference, null)
-  await putRight(t, head, reportPath('2026-10', '/from-paper'), {...paper, closingBalance: '5'})
+  await submitAndConfirm(t, head, reportPath('2026-10', '/from-paper'), {...paper, closingBalance: '5'})
   t.like((await read('2026-11')).openingDifference, {closingBalance: 5, letterNumber: 'มห 1'})
 })
 
@@ -232,7 +232,7 @@ for (const corrected of ['month=2026-09', 'year=2569'])
   test(`a year is compared with a year and a month with a month, after correcting only ${corrected}`, async (t) => {
     const {head, on, receive, act, read} = await setUpCentre(t)
     const send = (query: string, letterNumber: string) =>
-      putRight(t, head, `/damrongtham/reports/sending?${query}`, {letterNumber})
+      submitAndConfirm(t, head, `/damrongtham/reports/sending?${query}`, {letterNumber})
     const [matter] = [await receive(), await receive()]
     await send('month=2026-09', 'มห 1')
     await send('year=2569', 'มห 2')

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {serve} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 test('the upgrade hides existing matters from the people they mention, and existing handovers keep their first receipt date', async (t) => {
   const db = await releasedDatabase(t, 2)
@@ -18,7 +18,7 @@ test('the upgrade hides existing matters from the people they mention, and exist
     .values({id: fromHr, matterId: fromHr, docketId: docket.id, cameOn: docket.receivedOn, ...recorded})
     .execute()
 
-  const deps = await upgraded(db)
+  const deps = await upgradeTestDatabase(db)
   const nobody = await serve(t, deps)
   const governor = nobody.as((await person(deps, {roles: ['governor'], unitId: docket.unitId})).cookie)
   const officer = nobody.as((await person(deps, {roles: ['centre-officer'], unitId: docket.unitId})).cookie)

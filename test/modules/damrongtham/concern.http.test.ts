@@ -1,24 +1,24 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Office, Role} from '#core'
 import {newId} from '#lib'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {letter, linkOffice} from '../../support/damrongtham/links.ts'
-import {petitionsIn} from '../../support/damrongtham/petitions.ts'
+import {referralLetterInput, linkOffice} from '../../support/damrongtham/links.ts'
+import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 
 const entry = '/damrongtham/matters/new'
 const bribe = {what: 'รับเงินสองแสนจากผู้รับเหมา', channel: 'มาด้วยตนเอง', nature: 'complaint', petitionerKind: 'unnamed'}
 const ours = {end: 'ours', nature: 'complaint', topic: 'ถนน น้ำ และไฟฟ้า'}
-const toNacc = {...letter, what: bribe.what, title: 'เงินสองแสน', outside: 'สำนักงาน ป.ป.ช.'}
+const toNacc = {...referralLetterInput, what: bribe.what, title: 'เงินสองแสน', outside: 'สำนักงาน ป.ป.ช.'}
 
 async function office(t: ExecutionContext) {
   const centre = await linkOffice(t)
   const {deps, nobody, province, officer} = centre
-  const petitions = await petitionsIn(t, centre)
+  const petitions = await setUpPetitionPortals(t, centre)
   const at = (id: string) => ({id, address: `/damrongtham/matters/${id}`})
 
   async function enter(fields: object = {}, who = officer) {
@@ -63,7 +63,7 @@ quick(test)('a matter about the governor is hidden from the governor but readabl
   const attachment = {field: 'files', name: 'โอน.txt', bytes: Buffer.from('200')}
   await officer.upload(`${matter.address}/noting`, {words: 'มีใบโอน'}, attachment)
   const file = (await officer.getJson(matter.address)).json().notes[0].files[0].href
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   await runJobs(deps)
   for (const address of [matter.address, file]) t.deepEqual(await statuses(address, governor, chief), [404, 200])
   const lists = ['/damrongtham', '/damrongtham/matters', '/damrongtham/matters?q=1/2570', '/search?q=ผู้รับเหมา']
@@ -314,7 +314,7 @@ test('an agency head whom a matter concerns loses access to its referral, and no
   for (const page of ['/', '/damrongtham/links']) t.false((await sheriff.get(page)).text.includes(link.id), page)
   const other = await sorted()
   await take(other, 'concern', {headOf: district})
-  t.deepEqual(await errors(officer.postJson(`${other.address}/links/new`, {...letter, agencyId: district})), [
+  t.deepEqual(await errors(officer.postJson(`${other.address}/links/new`, {...referralLetterInput, agencyId: district})), [
     'agencyId',
   ])
 })

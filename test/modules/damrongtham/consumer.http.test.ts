@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {consumerDemo} from '#example/damrongtham/courses.ts'
-import {checkAll} from '#modules/compliance'
-import {notices} from '#modules/damrongtham/consumer/consumer.ts'
-import type {Entry} from '#modules/damrongtham/matter/matter.actions.ts'
-import type {Identity} from '#modules/damrongtham/matter/petitioner.ts'
-import {committeeIn} from '../../support/committee/committees.ts'
-import {send} from '../../support/committee/meetings.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {consumerNotices} from '#modules/damrongtham/consumer/consumer.ts'
+import type {NewMatter} from '#modules/damrongtham/matter/matter.actions.ts'
+import type {PetitionerIdentity} from '#modules/damrongtham/matter/petitioner.ts'
+import {insertTestCommittee} from '../../support/committee/committees.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {centreOffice, villager} from '../../support/damrongtham/centre.ts'
-import {officeOn, tasksOf} from '../../support/damrongtham/counter.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {centreOfficeOnDay, loadCounterDueDates} from '../../support/damrongtham/counter.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 const sheet = {
   firmName: 'ร้านโขงการไฟฟ้า',
@@ -17,20 +17,20 @@ const sheet = {
   damage: 'ไม่เย็น',
   wish: 'ขอเงินคืน',
   evidenceComplete: 'yes',
-  notices: [...notices],
+  notices: [...consumerNotices],
   noticesToldOn: '4/1/2570',
   mayName: 'yes',
 }
 const invitation = (plannedOn: string) => ({plannedOn, beginsAt: '๙.๓๐', venue: 'ห้องไกล่เกลี่ย'})
 const record = (heldOn: string, result: string) => ({heldOn, result, present: 'สองฝ่าย'})
 
-async function dispute(t: ExecutionContext, entry: Partial<Entry> = {}, identity: Identity = villager) {
+async function dispute(t: ExecutionContext, entry: Partial<NewMatter> = {}, identity: PetitionerIdentity = villager) {
   const office = await centreOffice(t)
   const matter = await office.matter({nature: 'consumer', ...entry}, identity)
   await matter.put({state: 'ours'})
   const at = `${matter.address}/consumer`
   const on = async (today: string) => {
-    const {officer, deps} = await officeOn(t, office, today)
+    const {officer, deps} = await centreOfficeOnDay(t, office, today)
     const send = (step: string, form: object) => officer.postJson(`${at}/${step}`, form)
     return {
       officer,
@@ -45,7 +45,7 @@ async function dispute(t: ExecutionContext, entry: Partial<Entry> = {}, identity
       wrong: async (step: string, form: object) => Object.keys((await send(step, form)).json().error.fields),
       next: async () =>
         (await matter.page(officer)).next.flatMap(({name}: {name: string}) => name.match(/^consumer-(.*)/)?.[1] ?? []),
-      dues: () => tasksOf(deps, office, 'consumer.due.'),
+      dues: () => loadCounterDueDates(deps, office, 'consumer.due.'),
       paper: async (name: string) => (await officer.get(`${at}/papers/${name}`)).text,
     }
   }
@@ -66,7 +66,7 @@ test('mediation that starts on 1 February ends on Sunday 2 May, and a dispute kn
   t.deepEqual(await may.next(), ['unsettled'])
   await may.take('unsettled', {unsettledWhy: 'expired', unsettledKnownOn: '3/5/2570'})
   t.deepEqual(await may.dues(), {referral: '2027-06-02'})
-  await checkAll(may.deps, {full: true})
+  await runComplianceCheck(may.deps, {full: true})
   const results = may.deps.db
     .selectFrom('ruleResult')
     .select('outcome')
@@ -198,11 +198,11 @@ test('a dispute is proposed to its committee with the names of the people whom i
   await take('invitation', invitation('14/1/2570'))
   await take('record', record('14/1/2570', 'failed'))
   await take('referral', {opinion: 'ควรคืนเงิน', referredOn: '15/1/2570'})
-  await officialIn(deps, province, {firstName: 'หุ้นส่วน', surname: 'ของร้าน'})
+  await insertTestOfficial(deps, province, {firstName: 'หุ้นส่วน', surname: 'ของร้าน'})
   const {version} = await deps.db.selectFrom('matter').select('version').executeTakeFirstOrThrow()
-  await send(t, officer, `${path}/concern`, {accused: 'หุ้นส่วน ของร้าน', version: String(version)})
-  const committeeId = await committeeIn(deps, province, {kind: 'fact-finding'})
-  await send(t, officer, '/meetings/offers', {subject: 'ConsumerDispute', ids: id, committeeId})
+  await postAcceptedForm(t, officer, `${path}/concern`, {accused: 'หุ้นส่วน ของร้าน', version: String(version)})
+  const committeeId = await insertTestCommittee(deps, province, {kind: 'fact-finding'})
+  await postAcceptedForm(t, officer, '/meetings/offers', {subject: 'ConsumerDispute', ids: id, committeeId})
   const {concerned} = await deps.db.selectFrom('agendaOffer').select('concerned').executeTakeFirstOrThrow()
   t.regex(concerned, /ร้านโขงการไฟฟ้า.*หุ้นส่วน ของร้าน/)
 })

@@ -1,23 +1,23 @@
 import test, {type ExecutionContext} from 'ava'
-import {actNames} from '#modules/damrongtham/link/entry.ts'
-import type {ActName} from '#modules/damrongtham/link/tables.ts'
+import {linkActNames} from '#modules/damrongtham/link/entry.ts'
+import type {LinkActName} from '#modules/damrongtham/link/tables.ts'
 import {countMatters} from '#modules/damrongtham/report/report.store.ts'
-import {yearPeriod} from '#modules/damrongtham/report/report.ts'
-import {mattersToJudge} from '#modules/damrongtham/telling/telling.store.ts'
+import {yearReportPeriod} from '#modules/damrongtham/report/report.ts'
+import {mattersToEvaluate} from '#modules/damrongtham/telling/telling.store.ts'
 import {villager} from '../../support/damrongtham/centre.ts'
-import {attempt, putRight, reason, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
+import {postCorrectionJson, submitAndConfirm, centreCorrectionReason, listRejectedCorrectionFields} from '../../support/damrongtham/centre-corrections.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
-import {petitionsIn} from '../../support/damrongtham/petitions.ts'
+import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 async function office(t: ExecutionContext) {
   const centre = await linkOffice(t)
-  return {...centre, ...(await petitionsIn(t, centre))}
+  return {...centre, ...(await setUpPetitionPortals(t, centre))}
 }
 
 const typed = {what: 'สะพานขาด', channel: 'มาด้วยตนเอง', nature: 'complaint'}
-const photo = {field: 'files', name: 'ผิด.png', bytes: samples.png}
+const photo = {field: 'files', name: 'ผิด.png', bytes: sampleFileBytes.png}
 
 test('a new office must confirm a receipt date in 2569, and correcting it to 2570 assigns a new number', async (t) => {
   const {start, addUnits, as, deps} = await newOffice(t)
@@ -35,8 +35,8 @@ test('a new office must confirm a receipt date in 2569, and correcting it to 257
   const {number, back} = (await enter(error.confirmed)).json()
   t.is(number, '1/2569')
   const right = {...typed, receivedOn: '5/1/2570'}
-  t.deepEqual(await wrongFields(officer, `${back}/correction`, {...right, reason: ''}), ['reason'])
-  t.regex(await putRight(t, officer, `${back}/correction`, right), /1\/2569 เป็น 1\/2570/)
+  t.deepEqual(await listRejectedCorrectionFields(officer, `${back}/correction`, {...right, reason: ''}), ['reason'])
+  t.regex(await submitAndConfirm(t, officer, `${back}/correction`, right), /1\/2569 เป็น 1\/2570/)
   t.is((await officer.getJson(back)).json().number, '1/2570')
   const late = await deps.db.selectFrom('paperRecord').select('doneOn').orderBy('id').execute()
   t.deepEqual(late, [{doneOn: '2026-01-05'}, {doneOn: '2027-01-05'}])
@@ -50,9 +50,9 @@ test('correcting the receipt date updates the matter’s letters, and a matter n
   const unsigned = await matter.proposed({agencyId: land})
   const path = `${matter.address}/correction`
   on('2027-01-20')
-  t.deepEqual(await wrongFields(officer, path, {...typed, receivedOn: '19/1/2570'}), ['receivedOn'])
-  t.deepEqual(await wrongFields(officer, path, {...typed, receivedOn: '4/1/2570', newNumber: '1'}), ['newNumber'])
-  await putRight(t, officer, path, {...typed, receivedOn: '4/1/2570', newNumber: '7'})
+  t.deepEqual(await listRejectedCorrectionFields(officer, path, {...typed, receivedOn: '19/1/2570'}), ['receivedOn'])
+  t.deepEqual(await listRejectedCorrectionFields(officer, path, {...typed, receivedOn: '4/1/2570', newNumber: '1'}), ['newNumber'])
+  await submitAndConfirm(t, officer, path, {...typed, receivedOn: '4/1/2570', newNumber: '7'})
   t.is((await matter.page()).number, '7/2570')
   t.like(await sent.row(), {readyOn: '2027-01-04', state: 'sent'})
   t.is((await unsigned.row()).state, 'returned')
@@ -62,9 +62,9 @@ test('an unsigned letter is returned when the receipt date that it cites is corr
   const {sorted, officer} = await office(t)
   const matter = await sorted({receivedOn: '2027-01-04'})
   const unsigned = await matter.proposed()
-  await putRight(t, officer, `${matter.address}/correction`, {...typed, receivedOn: '4/1/2570'})
+  await submitAndConfirm(t, officer, `${matter.address}/correction`, {...typed, receivedOn: '4/1/2570'})
   t.is((await unsigned.row()).state, 'proposed')
-  await putRight(t, officer, `${matter.address}/correction`, {...typed, receivedOn: '5/1/2570'})
+  await submitAndConfirm(t, officer, `${matter.address}/correction`, {...typed, receivedOn: '5/1/2570'})
   t.is((await unsigned.row()).state, 'returned')
 })
 
@@ -74,25 +74,25 @@ test('a withdrawn notification disappears from all its petitioners’ pages, and
   const other = await enter({}, {...villager, name: 'นายสมปอง ทองดี', phone: null})
   await take(matter, 'joining', {ids: [other.id]})
   await take(matter, 'telling', {what: 'result', way: 'letter', words: 'หนี้ของท่านได้รับการพักชำระ', letter: 'มห 1/11'})
-  await take(other, 'parting', {reason})
+  await take(other, 'parting', {reason: centreCorrectionReason})
   const [{correct, withdraw, letter, copy}] = (await matter.page()).sections.aside.find(({view}: {view: string}) =>
     view.includes('telling'),
   ).model.told
-  t.deepEqual(await wrongFields(officer, correct, {onDay: '1/1/2570', reason: ''}), ['onDay', 'reason'])
-  await putRight(t, officer, correct, {onDay: '8/1/2570', letter: 'มห 1/12'})
+  t.deepEqual(await listRejectedCorrectionFields(officer, correct, {onDay: '1/1/2570', reason: ''}), ['onDay', 'reason'])
+  await submitAndConfirm(t, officer, correct, {onDay: '8/1/2570', letter: 'มห 1/12'})
   t.is((await rowOf(other.id)).toldOn, '2027-01-08')
   t.is((await officer.getJson(letter)).json().letter, 'มห 1/12')
   t.is((await officer.getJson(`${letter}?edition=1`)).json().letter, 'มห 1/11')
   t.is((await follow(other.code)).told.length, 1)
-  t.is((await governor.postJson(withdraw, {reason})).status, 403)
-  t.regex(await putRight(t, officer, withdraw), /จาก 2 เป็น 0/)
+  t.is((await governor.postJson(withdraw, {reason: centreCorrectionReason})).status, 403)
+  t.regex(await submitAndConfirm(t, officer, withdraw), /จาก 2 เป็น 0/)
   for (const {id, code} of [matter, other]) {
     t.deepEqual((await follow(code)).told, [])
     t.is((await rowOf(id)).toldOn, null)
   }
   t.is((await officer.get(letter)).status, 200)
   t.is((await officer.get(copy)).status, 404)
-  t.is((await officer.postJson(withdraw, {reason})).status, 409)
+  t.is((await officer.postJson(withdraw, {reason: centreCorrectionReason})).status, 409)
   await take(matter, 'telling', {what: 'result', way: 'phone', words: 'ซ่อมถนนแล้ว'})
 })
 
@@ -114,7 +114,7 @@ test('notes and visits can be withdrawn, but the petitioner’s additions cannot
   t.is((await rowOf(matter.id)).closedOn, '2027-01-08')
   const page = await matter.page()
   for (const {withdraw} of [...page.notes, ...page.sections.main.at(-1).model.visits])
-    if (withdraw) await putRight(t, officer, withdraw)
+    if (withdraw) await submitAndConfirm(t, officer, withdraw)
   const {notes} = await matter.page()
   t.is(notes.map(({kind}: {kind: string}) => kind).join(), 'mistaken,mistaken,added,mistaken,mistaken')
   t.is(notes[0].files.length, 1)
@@ -124,7 +124,7 @@ test('notes and visits can be withdrawn, but the petitioner’s additions cannot
     .select('id')
     .where('kind', '=', 'added')
     .executeTakeFirstOrThrow()
-  t.is((await post(matter, `notes/${added.id}/withdrawal`, {reason})).status, 409)
+  t.is((await post(matter, `notes/${added.id}/withdrawal`, {reason: centreCorrectionReason})).status, 409)
 })
 
 test('a matter that the head withdraws as a mistake leaves counts and compliance checks, and its referral can resume after reopening', async (t) => {
@@ -132,22 +132,22 @@ test('a matter that the head withdraws as a mistake leaves counts and compliance
   const matter = await sorted()
   const link = await matter.sent()
   const path = `${matter.address}/mistake`
-  t.is((await attempt(officer, path)).status, 403)
-  await putRight(t, head, path)
+  t.is((await postCorrectionJson(officer, path)).status, 403)
+  await submitAndConfirm(t, head, path)
   t.is((await follow(matter.code)).progress, 'mistaken')
-  t.deepEqual(await mattersToJudge(deps.db, {ids: [matter.id]}), [])
-  t.deepEqual(await countMatters(deps.db, {provinceId: (await link.row()).unitId}, yearPeriod(2570, '2027-01-31')), [])
+  t.deepEqual(await mattersToEvaluate(deps.db, {ids: [matter.id]}), [])
+  t.deepEqual(await countMatters(deps.db, {provinceId: (await link.row()).unitId}, yearReportPeriod(2570, '2027-01-31')), [])
   const [{withdraw}] = (await link.page()).entries
-  t.is((await attempt(officer, withdraw)).status, 409)
+  t.is((await postCorrectionJson(officer, withdraw)).status, 409)
   await take(matter, 'reopening', {words: 'ถอนผิดเรื่อง'}, head)
-  await putRight(t, officer, withdraw)
+  await submitAndConfirm(t, officer, withdraw)
   t.is((await matter.page()).state, 'sent')
 })
 
 /**
  * The entries that must precede each type of referral entry. Null for revealing the informant, which cannot be undone.
  */
-const before: Record<ActName, ActName[] | null> = {
+const before: Record<LinkActName, LinkActName[] | null> = {
   receipt: [],
   progress: ['receipt'],
   answer: ['answer', 'more'],
@@ -162,7 +162,7 @@ const before: Record<ActName, ActName[] | null> = {
 
 test('every type of referral entry can be corrected, and withdrawing it restores the referral and the matter', async (t) => {
   const {sorted, head} = await office(t)
-  for (const name of actNames) {
+  for (const name of linkActNames) {
     const matter = await sorted({mayShare: Number(name === 'revealed')})
     const link = await matter.sent()
     for (const earlier of before[name] ?? []) await link.act(head, earlier, {words: 'ก่อน'})
@@ -172,9 +172,9 @@ test('every type of referral entry can be corrected, and withdrawing it restores
     const [{correct, withdraw}] = (await link.page(head)).entries
     t.is(withdraw === null, before[name] === null)
     if (!withdraw) continue
-    await putRight(t, head, correct, {words: 'ถูก', onDay: '15/1/2570', dueOn: '1/3/2570'})
+    await submitAndConfirm(t, head, correct, {words: 'ถูก', onDay: '15/1/2570', dueOn: '1/3/2570'})
     t.is((await link.page(head)).entries[0].words, name === 'receipt' ? null : 'ถูก')
-    await putRight(t, head, withdraw)
+    await submitAndConfirm(t, head, withdraw)
     t.deepEqual(await standing(), was, name)
   }
 })
@@ -189,15 +189,15 @@ test('a district can replace a wrong file until its answer is accepted; after th
     photo,
   )
   const [{correct, withdraw, files, onDay}] = (await link.page(contact)).entries
-  t.is((await attempt(await as('centre-contact', land), withdraw)).status, 404)
-  t.is((await attempt(officer, correct, {words: 'เขียนแทน'})).status, 403)
-  t.is((await attempt(contact, withdraw, {version: '1'})).status, 409)
-  await putRight(t, contact, correct, {words: 'ซ่อมแล้ว', remove: files[0].id, onDay: '1/1/2570'})
+  t.is((await postCorrectionJson(await as('centre-contact', land), withdraw)).status, 404)
+  t.is((await postCorrectionJson(officer, correct, {words: 'เขียนแทน'})).status, 403)
+  t.is((await postCorrectionJson(contact, withdraw, {version: '1'})).status, 409)
+  await submitAndConfirm(t, contact, correct, {words: 'ซ่อมแล้ว', remove: files[0].id, onDay: '1/1/2570'})
   t.like((await link.page()).entries[0], {words: 'ซ่อมแล้ว', onDay})
   t.is((await officer.get(files[0].href)).status, 404)
   await link.act(officer, 'accepted')
-  t.is((await attempt(contact, withdraw)).status, 403)
-  t.regex(await putRight(t, officer, withdraw), /สถานะของเรื่อง/)
+  t.is((await postCorrectionJson(contact, withdraw)).status, 403)
+  t.regex(await submitAndConfirm(t, officer, withdraw), /สถานะของเรื่อง/)
   t.deepEqual((await link.page(contact)).entries, [])
   t.like(await link.row(), {state: 'sent', reportedOn: null})
   t.regex((await matter.page()).notes[0].words, /ซ่อมแล้ว/)
@@ -211,9 +211,9 @@ test('an answer is recorded from its letter, and the dates of earlier entries ca
   await link.act(officer, 'answer', {onDay: '3/2/2570', letter: 'มห 0418/77', words: 'ซ่อมแล้ว'})
   const [answer, receipt] = (await link.page()).entries
   t.is(answer.paperNumber, 'มห 0418/77')
-  t.is((await attempt(contact, answer.withdraw)).status, 403)
-  t.deepEqual(await wrongFields(officer, receipt.correct, {onDay: '4/2/2570'}), ['onDay'])
-  await putRight(t, officer, receipt.correct, {onDay: '20/1/2570'})
+  t.is((await postCorrectionJson(contact, answer.withdraw)).status, 403)
+  t.deepEqual(await listRejectedCorrectionFields(officer, receipt.correct, {onDay: '4/2/2570'}), ['onDay'])
+  await submitAndConfirm(t, officer, receipt.correct, {onDay: '20/1/2570'})
   t.like(await link.row(), {state: 'answered', dueOn: '2027-02-04', reportedOn: '2027-02-03'})
 })
 
@@ -224,10 +224,10 @@ test('a correction cannot name a secret petitioner, and a withdrawal revives no 
   await first.act(officer, 'ended', {words: 'เรียกคืน'})
   const second = await matter.sent()
   const [{correct, withdraw}] = (await first.page()).entries
-  t.deepEqual(await wrongFields(officer, correct, {words: `${villager.name} ถอนเรื่อง`}), ['words'])
-  t.is((await attempt(officer, withdraw)).status, 409)
+  t.deepEqual(await listRejectedCorrectionFields(officer, correct, {words: `${villager.name} ถอนเรื่อง`}), ['words'])
+  t.is((await postCorrectionJson(officer, withdraw)).status, 409)
   for (const name of ['answer', 'accepted']) await second.act(officer, name, {words: 'เสร็จ'})
   await take(matter, 'closing', {outcome: 'solved', words: 'เสร็จ'}, head)
-  await putRight(t, officer, (await second.page()).entries[1].withdraw)
+  await submitAndConfirm(t, officer, (await second.page()).entries[1].withdraw)
   t.like(await second.row(), {state: 'ended', reportedOn: null})
 })

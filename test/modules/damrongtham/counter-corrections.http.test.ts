@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {disputeSteps} from '#modules/damrongtham/consumer/consumer.actions.ts'
-import {disputeOf, meetingsOf} from '#modules/damrongtham/consumer/consumer.store.ts'
-import {requestSteps} from '#modules/damrongtham/permission/permission.steps.ts'
-import {delaysOf, requestOf} from '#modules/damrongtham/permission/permission.store.ts'
+import {findDispute, listMediations} from '#modules/damrongtham/consumer/consumer.store.ts'
+import {permitSteps} from '#modules/damrongtham/permission/permission.steps.ts'
+import {listPermitDelays, permitRequestById} from '#modules/damrongtham/permission/permission.store.ts'
 import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
-import {attempt, putRight, type Typed, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
+import {postCorrectionJson, submitAndConfirm, type CentreFormFields, listRejectedCorrectionFields} from '../../support/damrongtham/centre-corrections.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 
 const ofDispute = {
@@ -23,7 +23,7 @@ async function dispute(t: ExecutionContext) {
   const {sorted, officer, deps} = await linkOffice(t)
   const matter = await sorted({nature: 'consumer'})
   const at = `${matter.address}/consumer`
-  const take = (name: string, fields: Typed) => putRight(t, officer, `${at}/${name}`, fields)
+  const take = (name: string, fields: CentreFormFields) => submitAndConfirm(t, officer, `${at}/${name}`, fields)
   return {matter, officer, db: deps.db, at, take}
 }
 
@@ -33,8 +33,8 @@ test('withdrawing any step of a dispute restores the previous state, and the ste
   const {matter, db, take, officer, at} = await dispute(t)
   t.deepEqual(Object.keys(ofDispute), Object.keys(disputeSteps))
   const standing = async () => [
-    {...(await disputeOf(db, matter.id)), version: 0, evidence: null},
-    await meetingsOf(db, [matter.id]),
+    {...(await findDispute(db, matter.id)), version: 0, evidence: null},
+    await listMediations(db, [matter.id]),
     await matter.stands(),
   ]
   for (const [name, fields] of Object.entries(ofDispute)) {
@@ -44,11 +44,11 @@ test('withdrawing any step of a dispute restores the previous state, and the ste
     t.deepEqual(await standing(), was, name)
     await take(name, fields)
   }
-  for (const step of ['sheet', 'other']) t.is((await attempt(officer, `${at}/mistake`, {step})).status, 409)
+  for (const step of ['sheet', 'other']) t.is((await postCorrectionJson(officer, `${at}/mistake`, {step})).status, 409)
   await matter.put({state: 'closed', outcome: 'referred', closedOn: '2027-01-15'})
-  t.is((await attempt(officer, `${at}/mistake`, {step: 'outcome'})).status, 409)
+  t.is((await postCorrectionJson(officer, `${at}/mistake`, {step: 'outcome'})).status, 409)
   const all = Object.assign({}, ...Object.values(ofDispute))
-  t.deepEqual(await wrongFields(officer, `${at}/correction`, {...all, settledOn: '6/1/2570', decidedOn: '1/1/2571'}), [
+  t.deepEqual(await listRejectedCorrectionFields(officer, `${at}/correction`, {...all, settledOn: '6/1/2570', decidedOn: '1/1/2571'}), [
     'settledOn',
     'decidedOn',
   ])
@@ -63,17 +63,17 @@ test('a mediation that was marked as failed can be corrected after the referral'
   for (const [name, fields] of Object.entries({sheet, invitation, record: {...record, result: 'failed'}, referral}))
     await take(name, fields)
   t.is((await db.selectFrom('paperRecord').select('id').where('doneOn', '=', '2027-01-07').execute()).length, 1)
-  t.is((await attempt(officer, `${at}/mistake`, {step: 'unsettled'})).status, 409)
+  t.is((await postCorrectionJson(officer, `${at}/mistake`, {step: 'unsettled'})).status, 409)
   const [{correct}] = (await matter.page()).sections.main.at(-1).model.meetings
   const failed = {...invitation, ...record, result: 'failed'}
-  t.deepEqual(await wrongFields(officer, correct, {...failed, heldOn: '13/1/2570', offer: 'ครึ่งหนึ่ง'}), [
+  t.deepEqual(await listRejectedCorrectionFields(officer, correct, {...failed, heldOn: '13/1/2570', offer: 'ครึ่งหนึ่ง'}), [
     'heldOn',
     'mayRecord',
   ])
-  await putRight(t, officer, correct, {...failed, heldOn: '8/1/2570'})
-  t.like(await disputeOf(db, matter.id), {unsettledKnownOn: '2027-01-08', referredOn: '2027-01-12'})
-  t.regex(await putRight(t, officer, correct, {...invitation, ...record}), /จาก บันทึกไว้/)
-  t.like(await disputeOf(db, matter.id), {unsettledKnownOn: null, unsettledWhy: null, referredOn: null})
+  await submitAndConfirm(t, officer, correct, {...failed, heldOn: '8/1/2570'})
+  t.like(await findDispute(db, matter.id), {unsettledKnownOn: '2027-01-08', referredOn: '2027-01-12'})
+  t.regex(await submitAndConfirm(t, officer, correct, {...invitation, ...record}), /จาก บันทึกไว้/)
+  t.like(await findDispute(db, matter.id), {unsettledKnownOn: null, unsettledWhy: null, referredOn: null})
   await take('agreement', agreement)
 })
 
@@ -88,7 +88,7 @@ const ofRequest = {
 
 test('every step of a permit application can be withdrawn, and its dates and numbers can be corrected after it ends', async (t) => {
   const {officer, deps} = await linkOffice(t)
-  t.deepEqual(Object.keys(ofRequest).sort(), Object.keys(requestSteps).sort())
+  t.deepEqual(Object.keys(ofRequest).sort(), Object.keys(permitSteps).sort())
   const manual = {title: 'ค้าของเก่า', agency: 'ปกครอง', steps: 'ยื่น', papers: 'คำขอ\nแผนที่', days: '15', fee: '0'}
   const request = {
     applicant: 'นายคำพอง',
@@ -99,9 +99,9 @@ test('every step of a permit application can be withdrawn, and its dates and num
   }
   const {location} = await officer.post(`${manualsPath}/new`, manual)
   const at = (await officer.post(`${location}/request`, request)).location ?? ''
-  const row = () => requestOf(deps.db, at.slice(-26))
-  const take = (name: string, fields: Typed) => putRight(t, officer, `${at}/${name}`, fields)
-  const standing = async () => [{...(await row()), version: 0}, await delaysOf(deps.db, [at.slice(-26)])]
+  const row = () => permitRequestById(deps.db, at.slice(-26))
+  const take = (name: string, fields: CentreFormFields) => submitAndConfirm(t, officer, `${at}/${name}`, fields)
+  const standing = async () => [{...(await row()), version: 0}, await listPermitDelays(deps.db, [at.slice(-26)])]
   for (const [name, fields] of Object.entries(ofRequest)) {
     const was = await standing()
     await take(name, fields)
@@ -116,12 +116,12 @@ test('every step of a permit application can be withdrawn, and its dates and num
     receivedOn: '1/12/2569',
     completeOn: '3/12/2569',
   }
-  t.deepEqual(await wrongFields(officer, `${at}/correction`, {...right, decidedOn: '21/12/2569'}), ['decidedOn'])
+  t.deepEqual(await listRejectedCorrectionFields(officer, `${at}/correction`, {...right, decidedOn: '21/12/2569'}), ['decidedOn'])
   t.regex(await take('correction', {...right, letter: 'มห 1/12'}), /1\/2569 เป็น 1\/2570/)
   t.like(await row(), {dueOn: '2026-12-18', letter: 'มห 1/12', state: 'ended'})
   const [{correct}] = (await officer.getJson(at)).json().delays
-  t.deepEqual(await wrongFields(officer, correct, {why: 'รอ', explainedOn: '26/12/2569'}), ['explainedOn'])
-  await putRight(t, officer, correct, {why: 'รอผลตรวจ', explainedOn: '21/12/2569'})
+  t.deepEqual(await listRejectedCorrectionFields(officer, correct, {why: 'รอ', explainedOn: '26/12/2569'}), ['explainedOn'])
+  await submitAndConfirm(t, officer, correct, {why: 'รอผลตรวจ', explainedOn: '21/12/2569'})
   t.regex((await officer.get(`${at}/papers/delay?round=1`)).text, /รอผลตรวจ/)
   await take('mistake', {step: 'request'})
   t.like(await row(), {state: 'ended', decision: 'mistaken'})

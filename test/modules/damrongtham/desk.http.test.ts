@@ -1,11 +1,11 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {blindIndex, newId} from '#lib'
-import {addNote} from '#modules/damrongtham/matter/matter.actions.ts'
-import {matters, petitionerOf} from '#modules/damrongtham/matter/matter.store.ts'
+import {addMatterNote} from '#modules/damrongtham/matter/matter.actions.ts'
+import {matters, loadPetitioner} from '#modules/damrongtham/matter/matter.store.ts'
 import {runJobs} from '#services/jobs'
 import {receiptHash} from '#services/portal'
-import {hiderOf} from '#thai'
+import {createPhraseRedactor} from '#thai'
 import {up as indexOtherPhones} from '../../../migrations/0108-other-phone.ts'
 import {centreOffice, villager} from '../../support/damrongtham/centre.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
@@ -92,7 +92,7 @@ test('a lost receipt code can be replaced, except for an anonymous petitioner', 
   const unnamed = await matter({petitionerKind: 'unnamed'}, null)
   const {code} = (await officer.postJson(`${known.address}/code`, {reason})).json()
   t.not(code, known.code)
-  t.is((await petitionerOf(deps.db, known.id)).receiptHash, receiptHash(deps.keys, code))
+  t.is((await loadPetitioner(deps.db, known.id)).receiptHash, receiptHash(deps.keys, code))
   t.is((await officer.post(`${unnamed.address}/code`, {reason})).status, 409)
 })
 
@@ -157,7 +157,7 @@ test('the head redacts a third party’s data in text, notes, merged matters and
   await joined.put({state: 'joined', joinedToId: main.id})
   const uploads = [{field: 'files', name: 'ใบรับรองแพทย์.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF')}]
   await bySystem(async (tx) =>
-    addNote(tx, deps, await matters.locked(tx, main.id, null), {kind: 'note', words: 'พบคำมีใจเย็นแล้ว', uploads}),
+    addMatterNote(tx, deps, await matters.locked(tx, main.id, null), {kind: 'note', words: 'พบคำมีใจเย็นแล้ว', uploads}),
   )
   const [file] = (await head.getJson(`${main.address}/hiding`)).json().form.fields.fileIds.options
   const sent = {phrases: 'คำมี ใจเย็น\n0861112222', fileIds: file.value, reason: 'คำมี ใจเย็น ขอให้ปกปิด'}
@@ -172,7 +172,7 @@ test('the head redacts a third party’s data in text, notes, merged matters and
 })
 
 quick(test)('redaction matches phrases literally, including special characters, and the longest phrase first', (t) => {
-  t.is(hiderOf(['a.b(', 'คำมี', 'คำมี ใจเย็น'])('A.B( axb( คำมี ใจเย็น'), '[ปกปิด] axb( [ปกปิด]')
+  t.is(createPhraseRedactor(['a.b(', 'คำมี', 'คำมี ใจเย็น'])('A.B( axb( คำมี ใจเย็น'), '[ปกปิด] axb( [ปกปิด]')
 })
 
 test('redacted text also disappears from the agency’s page', async (t) => {

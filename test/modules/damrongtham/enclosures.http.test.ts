@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Entry} from '#modules/damrongtham/matter/matter.actions.ts'
+import type {NewMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {villager} from '../../support/damrongtham/centre.ts'
-import {attempt, putRight, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
-import {letter, linkOffice} from '../../support/damrongtham/links.ts'
+import {postCorrectionJson, submitAndConfirm, listRejectedCorrectionFields} from '../../support/damrongtham/centre-corrections.ts'
+import {referralLetterInput, linkOffice} from '../../support/damrongtham/links.ts'
 import {quick} from '../../support/marks.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 import {withMail} from '../../support/services/smtp.ts'
 import {jpeg, maker} from '../../support/telling-files.ts'
 
-async function withPhoto(t: ExecutionContext, entry: Partial<Entry> = {}) {
+async function withPhoto(t: ExecutionContext, entry: Partial<NewMatter> = {}) {
   const office = await linkOffice(t)
   const smtp = await withMail(t, office.deps)
   const matter = await office.sorted(entry)
@@ -26,7 +26,7 @@ quick(test)(
   'an enclosed photo reaches the agency on its page, by email and in print, without its identifying metadata',
   async (t) => {
     const {matter, chosen, attach, officer, contact, as, land, mail, smtp} = await withPhoto(t)
-    await attach('บัตร.png', samples.png)
+    await attach('บัตร.png', sampleFileBytes.png)
     const link = await matter.proposed({...chosen, enclosures: 'แผนที่สังเขป'})
     const [file, other] = (await link.page()).text.files
     t.deepEqual([file.name, other], ['ไฟล์-1.jpg', undefined])
@@ -53,26 +53,26 @@ quick(test)(
 test('enclosures are rejected if they are unreviewed, cannot be sanitised, belong to another matter or name a secret petitioner', async (t) => {
   const {matter, chosen, attach, officer, district, sorted} = await withPhoto(t, {petitionerKind: 'secret'})
   const wrong = (fields: object) =>
-    wrongFields(officer, `${matter.address}/links/new`, {...letter, agencyId: district, ...chosen, ...fields})
+    listRejectedCorrectionFields(officer, `${matter.address}/links/new`, {...referralLetterInput, agencyId: district, ...chosen, ...fields})
   t.deepEqual((await wrong({filesChecked: '', title: '', enclosures: `คำร้องของ${villager.name}`})).sort(), [
     'enclosures',
     'filesChecked',
     'title',
   ])
-  t.deepEqual(await wrong({fileIds: await attach('เสีย.jpg', samples.jpeg)}), ['fileIds'])
-  t.deepEqual(await wrong({fileIds: await attach('อื่น.png', samples.png, await sorted())}), ['fileIds'])
+  t.deepEqual(await wrong({fileIds: await attach('เสีย.jpg', sampleFileBytes.jpeg)}), ['fileIds'])
+  t.deepEqual(await wrong({fileIds: await attach('อื่น.png', sampleFileBytes.png, await sorted())}), ['fileIds'])
 })
 
 test('a file is removed from its letters when it is redacted or the petitioner asks for secrecy', async (t) => {
   const {matter, chosen, attach, officer, head, land, mail, smtp} = await withPhoto(t, {mayShare: 1})
-  const sent = await matter.sent({fileIds: await attach('คำร้อง.png', samples.png)})
+  const sent = await matter.sent({fileIds: await attach('คำร้อง.png', sampleFileBytes.png)})
   const unsigned = await matter.proposed({...chosen, agencyId: land})
-  await putRight(t, head, `${matter.address}/hiding`, chosen)
+  await submitAndConfirm(t, head, `${matter.address}/hiding`, chosen)
   t.is((await unsigned.row()).state, 'returned')
   t.deepEqual((await unsigned.page()).text.files, [])
   t.is((await sent.page()).text.files.length, 1)
   await mail(sent)
-  await putRight(t, officer, `${matter.address}/contact`, {petitionerKind: 'secret'})
+  await submitAndConfirm(t, officer, `${matter.address}/contact`, {petitionerKind: 'secret'})
   t.deepEqual((await sent.page()).text.files, [])
   t.deepEqual(await smtp.deliver(), [])
 })
@@ -82,11 +82,11 @@ test('an email to a mistyped address can be cancelled until it is sent', async (
   const link = await matter.sent()
   await mail(link, 'wrong@example.go.th right@example.go.th')
   const [right, wrong] = (await officer.getJson(`/dispatch/Link/${link.id}/letter`)).json().ways
-  t.is((await attempt(contact, wrong.withdraw)).status, 404)
-  await putRight(t, officer, wrong.withdraw)
+  t.is((await postCorrectionJson(contact, wrong.withdraw)).status, 404)
+  await submitAndConfirm(t, officer, wrong.withdraw)
   t.deepEqual(
     (await smtp.deliver()).map(({rcpt}) => rcpt),
     ['right@example.go.th'],
   )
-  t.is((await attempt(officer, right.withdraw)).status, 409)
+  t.is((await postCorrectionJson(officer, right.withdraw)).status, 409)
 })

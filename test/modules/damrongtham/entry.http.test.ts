@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {takenOn} from '#modules/damrongtham/entry/entry.ts'
+import {calculateOfflineReceiptDate} from '#modules/damrongtham/entry/entry.ts'
 import {newReceiptCode} from '#services/portal'
 import {centreOffice, villager} from '../../support/damrongtham/centre.ts'
 import {quick} from '../../support/marks.ts'
@@ -56,7 +56,7 @@ test('a matter that is sent again is registered once, whoever sends it and howev
 
 quick(test)('a matter entered before midnight and submitted after midnight keeps its entry date', (t) => {
   const at = {now: '2027-01-14T17:10:00.000Z', today: '2027-01-15'}
-  t.deepEqual([takenOn(at, 600), takenOn(at, 601)], ['2027-01-15', '2027-01-14'])
+  t.deepEqual([calculateOfflineReceiptDate(at, 600), calculateOfflineReceiptDate(at, 601)], ['2027-01-15', '2027-01-14'])
 })
 
 test('looking up a person’s matters is recorded in the audit trail and never returns secret or handed-over matters', async (t) => {

@@ -3,7 +3,7 @@ import {matterStates} from '#modules/damrongtham/matter/matter.ts'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
+import {signedInClient} from '../../support/people.ts'
 
 onceOf(test)(
   'the demo data has matters of two years, old matters for disposal, seven districts and every status, and auditors see their counts',
@@ -17,7 +17,7 @@ onceOf(test)(
     t.is(new Set(rows.flatMap(({district}) => district ?? [])).size, 7)
     const nobody = await serve(t, deps)
     t.is((await nobody.get('/tell')).status, 200)
-    const auditor = await signedIn(deps, nobody, 'auditor')
+    const auditor = await signedInClient(deps, nobody, 'auditor')
     t.regex((await auditor.get('/audit/risk')).text, /id="centre-matters".*ที่ทำการปกครองอำเภอดอนตาล/s)
   },
 )

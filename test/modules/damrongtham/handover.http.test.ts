@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {checkAll} from '#modules/compliance'
-import {identityOf} from '#modules/damrongtham/matter/petitioner.ts'
-import {identityOf as complainantOf} from '#modules/integrity/complainant/complainant.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {decryptPetitionerIdentity} from '#modules/damrongtham/matter/petitioner.ts'
+import {decryptComplainantIdentity} from '#modules/integrity/complainant/complainant.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
+import {type NewStep, buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {addDays} from '#thai'
 import type {Client} from '../../support/app.ts'
-import {byName, petitionsIn} from '../../support/damrongtham/petitions.ts'
-import {letter, writer} from '../../support/integrity/complaints.ts'
+import {namedPetitionerInput, setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
+import {complaintInput, namedComplainantInput} from '../../support/integrity/complaints.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 
-const accusation = {...byName, title: 'ปลัดเรียกเงิน', what: `ข้าพเจ้า ${byName.name} ถูกเรียกค่าน้ำชา`}
+const accusation = {...namedPetitionerInput, title: 'ปลัดเรียกเงิน', what: `ข้าพเจ้า ${namedPetitionerInput.name} ถูกเรียกค่าน้ำชา`}
 const handing = {category: 'corruption', against: 'ปลัดอำเภอ'}
 const toCentre = {kind: 'sent-on', details: {to: 'ศูนย์ดำรงธรรม', route: 'service'}} as const
 
@@ -22,14 +22,14 @@ async function bothGroups(t: ExecutionContext) {
   const lastDocket = () => deps.db.selectFrom('docket').selectAll().orderBy('id', 'desc').executeTakeFirstOrThrow()
   const write = async (step: NewStep) => {
     const {id} = await lastDocket()
-    return bySystem(async (tx) => (await writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), step)).id)
+    return bySystem(async (tx) => (await writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id)), step)).id)
   }
   const matters = () => deps.db.selectFrom('matter').selectAll().orderBy('id').execute()
   const names = async () =>
     (await deps.db.selectFrom('petitioner').selectAll().orderBy('id').execute()).map(
-      (row) => identityOf(deps.keys, row)?.name,
+      (row) => decryptPetitionerIdentity(deps.keys, row)?.name,
     )
-  return {...hr, ...(await petitionsIn(t, {...hr, officer: clerk})), clerk, lastDocket, write, matters, names}
+  return {...hr, ...(await setUpPetitionPortals(t, {...hr, officer: clerk})), clerk, lastDocket, write, matters, names}
 }
 
 test('a handed-over matter becomes a docket, and the centre keeps only its number, date and notification date', async (t) => {
@@ -42,7 +42,7 @@ test('a handed-over matter becomes a docket, and the centre keeps only its numbe
     {field: 'files', name: 'โอน.txt', bytes: Buffer.from('500')},
   )
   const file = (await clerk.getJson(one.address)).json().notes[0].files[0].href
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   await take(one, 'handover', {...handing, named: ['head-of-office']})
 
   const docket = await lastDocket()
@@ -53,8 +53,8 @@ test('a handed-over matter becomes a docket, and the centre keeps only its numbe
   t.is((await head.get(/\/files\/\w+/.exec(text)?.[0] ?? '')).text, '500')
   const sealed = await deps.db.selectFrom('complainant').selectAll().execute()
   t.deepEqual(
-    sealed.map((row) => complainantOf(deps.keys, row)?.name),
-    [byName.name, byName.name],
+    sealed.map((row) => decryptComplainantIdentity(deps.keys, row)?.name),
+    [namedPetitionerInput.name, namedPetitionerInput.name],
   )
 
   const left = JSON.stringify([await matters(), await deps.db.selectFrom('matterNote').selectAll().execute()])
@@ -110,7 +110,7 @@ test('HR sends a matter back under its number and code, and it can be handed ove
   t.like(await matters(), [{id: one.id, state: 'new', title: accusation.title, petitionerKind: 'secret'}])
   t.is((await matters()).length, 1)
   t.notRegex(JSON.stringify(await matters()), /พยาน/)
-  t.deepEqual(await names(), [byName.name])
+  t.deepEqual(await names(), [namedPetitionerInput.name])
   t.true((await follow(one.code, '/report')).atCentre)
   await take(one, 'handover', handing)
   t.is((await follow(one.code, '/report')).progress, 'received')
@@ -133,19 +133,19 @@ test('a referral to the centre omits the name if the complainant wants secrecy, 
   const {nobody, write, matters, names, follow} = await bothGroups(t)
   const codes = []
   for (const more of [{}, {what: 'สอง', wantsSecrecy: true}, {what: 'สาม', named: ['governor']}]) {
-    codes.push((await nobody.postJson('/report', {...letter, ...writer, ...more})).json().code)
+    codes.push((await nobody.postJson('/report', {...complaintInput, ...namedComplainantInput, ...more})).json().code)
     await write(toCentre)
   }
-  t.deepEqual(await names(), [writer.name, undefined, writer.name])
+  t.deepEqual(await names(), [namedComplainantInput.name, undefined, namedComplainantInput.name])
   const [open, secret, withheld] = await matters()
-  t.like(open, {petitionerKind: 'secret', mayShare: 0, what: letter.what})
+  t.like(open, {petitionerKind: 'secret', mayShare: 0, what: complaintInput.what})
   t.like(secret, {petitionerKind: 'unnamed', replyWay: 'page'})
   t.notRegex(JSON.stringify(withheld), /สาม|เรียกรับเงิน/)
   t.is((await follow(codes[1])).reference, '2/2570')
 })
 
 const answerBy = async (deps: Deps, subject: string) => {
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   return deps.db
     .selectFrom('ruleResult')
     .select('dueOn')
@@ -172,7 +172,7 @@ test('a handover does not restart the 15-day reply deadline, and the centre’s 
 
 test('the 15-day reply deadline does not restart when HR refers a complaint to the centre', async (t) => {
   const {deps, nobody, write, matters, follow, clerk, lastDocket} = await bothGroups(t)
-  const {code} = (await nobody.postJson('/report', {...letter, ...writer})).json()
+  const {code} = (await nobody.postJson('/report', {...complaintInput, ...namedComplainantInput})).json()
   const {receivedOn} = await lastDocket()
   deps.clock.today = () => addDays(receivedOn, 10)
   await write(toCentre)
@@ -182,7 +182,7 @@ test('the 15-day reply deadline does not restart when HR refers a complaint to t
   for (const page of ['/', `/damrongtham/matters/${(await matters())[0]?.id}`])
     t.true((await clerk.getJson(page)).text.includes(dueOn), page)
 
-  await nobody.postJson('/report', {...letter, ...writer, what: 'สอง'})
+  await nobody.postJson('/report', {...complaintInput, ...namedComplainantInput, what: 'สอง'})
   deps.clock.today = () => addDays(receivedOn, 12)
   await write({kind: 'told', details: {what: 'progress'}})
   await write(toCentre)
@@ -199,7 +199,7 @@ test('exclusions carry over when a matter becomes a docket or a docket becomes a
   t.is(docket.desk, 'governor')
   t.is((await deps.db.selectFrom('docketBar').select('id').where('docketId', '=', docket.id).execute()).length, 3)
 
-  await nobody.postJson('/report', {...letter, ...writer, named: ['governor']})
+  await nobody.postJson('/report', {...complaintInput, ...namedComplainantInput, named: ['governor']})
   await write(toCentre)
   const path = `/damrongtham/matters/${(await matters()).at(-1)?.id}`
   t.deepEqual([(await governor.get(path)).status, (await chief.get(path)).status], [404, 200])
@@ -217,7 +217,7 @@ test('a matter is hidden from a relative of the accused, as a docket is', async 
 test('a complaint that HR refers to the centre is hidden from a centre officer whom its text names', async (t) => {
   const {nobody, write, matters, colleague, clerk} = await bothGroups(t)
   const named = await colleague('สมปอง ทองดี', ['centre-officer'])
-  await nobody.postJson('/report', {...letter, ...writer, what: 'นายสมปอง ทองดี ไม่ยอมรับเรื่อง'})
+  await nobody.postJson('/report', {...complaintInput, ...namedComplainantInput, what: 'นายสมปอง ทองดี ไม่ยอมรับเรื่อง'})
   await write(toCentre)
   const path = `/damrongtham/matters/${(await matters()).at(-1)?.id}`
   t.deepEqual([(await named.get(path)).status, (await clerk.get(path)).status], [404, 200])

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {linkOffice} from '../../support/damrongtham/links.ts'
-import {petitionsIn} from '../../support/damrongtham/petitions.ts'
+import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 
 const kham = {petitionerKind: 'secret', name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045'}
 const bun = {petitionerKind: 'person', name: 'นายบุญมา แสงใส', what: 'นาของผมก็แห้ง'}
@@ -10,7 +10,7 @@ const progress = (text: string) => ({what: 'progress', way: 'page', words: text}
 /** Sets up two neighbours with one matter each. The first matter has been triaged. */
 async function neighbours(t: ExecutionContext) {
   const links = await linkOffice(t)
-  const office = {...links, ...(await petitionsIn(t, links))}
+  const office = {...links, ...(await setUpPetitionPortals(t, links))}
   const a = await office.send(kham)
   const b = await office.send(bun)
   await office.take(a, 'sorting', ours)

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {notices} from '#modules/damrongtham/consumer/consumer.ts'
-import type {Situation} from '../../duties/row.ts'
-import {checkedResults} from '../../duties/scenarios.ts'
-import {putRight} from '../../support/damrongtham/centre-corrections.ts'
-import {tasksOf} from '../../support/damrongtham/counter.ts'
+import {consumerNotices} from '#modules/damrongtham/consumer/consumer.ts'
+import type {RuleScenario} from '../../duties/row.ts'
+import {checkAndListRuleResults} from '../../duties/scenarios.ts'
+import {submitAndConfirm} from '../../support/damrongtham/centre-corrections.ts'
+import {loadCounterDueDates} from '../../support/damrongtham/counter.ts'
 import {
   consumerDispute,
   consumerSheet,
@@ -17,8 +17,8 @@ const noticeRule = 'consumer-protection/consumer-told-four-things'
 const delayRule = 'public-sector-development/permission-delay-explained'
 const answerRule = 'prime-minister/complaint-answered-in-15-days'
 
-const states = async (office: Situation, rule: string) =>
-  (await checkedResults(office, rule, {full: true}))
+const states = async (office: RuleScenario, rule: string) =>
+  (await checkAndListRuleResults(office, rule, {full: true}))
     .map(({state}) => state)
     .filter((state) => state !== 'not-applicable')
 
@@ -44,7 +44,7 @@ test('an overdue answer stays a breach unless the referral was withdrawn by its 
   on('2027-02-07')
   await link.act(owner, 'ended', {words: 'ศูนย์ดำเนินการเอง'})
   t.deepEqual(await states(office, 'interior/agency-reports-in-15-days'), ['past'])
-  await putRight(t, owner, (await link.page()).entries[0].correct, {words: 'ศูนย์ดำเนินการเอง', onDay: '2027-02-06'})
+  await submitAndConfirm(t, owner, (await link.page()).entries[0].correct, {words: 'ศูนย์ดำเนินการเอง', onDay: '2027-02-06'})
   t.deepEqual(await states(office, 'interior/agency-reports-in-15-days'), [])
 })
 
@@ -66,7 +66,7 @@ test('a matter that belonged with HR still breaches the routing rule if the cent
   await office.matter.put({state: 'closed', outcome: 'solved', closedOn: '2027-01-15'})
   t.deepEqual(await states(office, 'interior/complaint-routed'), ['met'])
   await office.matter.put({topic: 'การใช้อำนาจของเจ้าหน้าที่รัฐ'})
-  t.like(await checkedResults(office, 'interior/complaint-routed'), [{outcome: 'breached'}])
+  t.like(await checkAndListRuleResults(office, 'interior/complaint-routed'), [{outcome: 'breached'}])
 })
 
 test('undated consumer notices are met only if the sheet was saved in time, and their date can be added after the matter is closed', async (t) => {
@@ -75,7 +75,7 @@ test('undated consumer notices are met only if the sheet was saved in time, and 
   const savedAt = (recordedAt: string) =>
     deps.db
       .updateTable('consumerDispute')
-      .set({notices: JSON.stringify(notices), recordedAt})
+      .set({notices: JSON.stringify(consumerNotices), recordedAt})
       .execute()
   on('2027-02-01')
   await savedAt('2027-01-04T16:59:00.000Z')
@@ -90,8 +90,8 @@ test('undated consumer notices are met only if the sheet was saved in time, and 
 test('a sheet that is sent without the date of the notices keeps the recorded date', async (t) => {
   const office = await consumerDispute(t)
   office.on('2027-02-01')
-  await office.take('sheet', {...consumerSheet, notices: [...notices], noticesToldOn: '2027-01-20'})
-  await office.take('sheet', {...consumerSheet, notices: [...notices]})
+  await office.take('sheet', {...consumerSheet, notices: [...consumerNotices], noticesToldOn: '2027-01-20'})
+  await office.take('sheet', {...consumerSheet, notices: [...consumerNotices]})
   t.deepEqual(await states(office, noticeRule), ['late'])
 })
 
@@ -109,7 +109,7 @@ test('a missed delay explanation is a task until the decision, and its letter ca
   on('2027-02-14')
   await take('delay', {why: 'รอตรวจสถานที่', explainedOn: '2027-02-14'})
   t.deepEqual(await states(office, delayRule), ['late', 'open', 'due'])
-  t.is((await tasksOf(deps, office, 'permission.due.')).delay, '2027-02-13')
+  t.is((await loadCounterDueDates(deps, office, 'permission.due.')).delay, '2027-02-13')
   on('2027-02-25')
   await take('decision', {decision: 'granted', decidedOn: '2027-02-18'})
   t.deepEqual(await states(office, delayRule), ['late', 'past'])

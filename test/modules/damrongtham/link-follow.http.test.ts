@@ -1,18 +1,18 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {reminderDay} from '#modules/damrongtham/link/rule-subject.ts'
+import {calculateReminderDueDate} from '#modules/damrongtham/link/rule-subject.ts'
 import {closeUnit, mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {runJobs} from '#services/jobs'
 import {dayOfReceipt} from '#services/portal/office-hours.ts'
-import {addDays, calendarOf, daysBetween} from '#thai'
-import {letter, linkOffice} from '../../support/damrongtham/links.ts'
+import {addDays, buildHolidayCalendar, daysBetween} from '#thai'
+import {referralLetterInput, linkOffice} from '../../support/damrongtham/links.ts'
 import {quick} from '../../support/marks.ts'
 
 const labels = {words: 'เป็นที่สาธารณประโยชน์'}
 
 test('an agency’s answer is due 15 days after receipt, including holidays', async (t) => {
   const {contact, on, sorted} = await linkOffice(t)
-  const saturdayNight = dayOfReceipt('2027-01-09', '20:00', '16:30', calendarOf([], [2027]))
+  const saturdayNight = dayOfReceipt('2027-01-09', '20:00', '16:30', buildHolidayCalendar([], [2027]))
   for (const [receivedOn, dueOn] of [
     ['2026-12-22', '2027-01-06'],
     [saturdayNight, '2027-01-26'],
@@ -74,7 +74,7 @@ quick(test)('each reminder follows the previous one by its configured interval',
   const pauses = fc.array(fc.integer({min: 1, max: 90}), {minLength: 3, maxLength: 3})
   const holds = fc.property(fc.nat(3000), pauses, (offset, pauses) => {
     const from = addDays('2024-01-01', offset)
-    const days = [from, ...pauses.map((_, input) => reminderDay(from, input, pauses))]
+    const days = [from, ...pauses.map((_, input) => calculateReminderDueDate(from, input, pauses))]
     t.deepEqual(
       days.slice(1).map((day, at) => daysBetween(days[at] ?? '', day)),
       pauses,
@@ -93,8 +93,8 @@ test('an agency that returns a referral can name the right agency, and the centr
   t.notRegex((await contact.get(`${link.address}/print`)).text, /บัวลา/)
   t.true((await matter.page()).next.some(({name}: {name: string}) => name === 'on'))
   t.regex((await officer.get(`${link.address}/on`)).text, new RegExp(`value="${land}" selected`))
-  const next = linkAt((await link.act(officer, 'on', {...letter, agencyId: land})).location ?? '')
-  t.is((await link.send(officer, 'on', {...letter, outside: 'เทศบาล'})).status, 409)
+  const next = linkAt((await link.act(officer, 'on', {...referralLetterInput, agencyId: land})).location ?? '')
+  t.is((await link.send(officer, 'on', {...referralLetterInput, outside: 'เทศบาล'})).status, 409)
   await next.sign()
   t.deepEqual(await matter.stands(), ['sent', land])
   t.is((await contact.get(next.address)).status, 404)

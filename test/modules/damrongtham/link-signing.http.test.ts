@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {proposedLetter} from '#modules/damrongtham/link/letter.paper.ts'
-import {letter, linkOffice} from '../../support/damrongtham/links.ts'
-import {rewording} from '../../support/damrongtham/rewording.ts'
+import {linkApprovalKind} from '#modules/damrongtham/link/letter.paper.ts'
+import {referralLetterInput, linkOffice} from '../../support/damrongtham/links.ts'
+import {letterRewordingSteps} from '../../support/damrongtham/rewording.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
-import {programOf} from '../../support/services/tokens.ts'
+import {createApiClient} from '../../support/services/tokens.ts'
 import {printedText, reword} from '../../support/services/wording.ts'
 
 const scan = pdfNamed('signed.pdf', 'scan')
@@ -29,7 +29,7 @@ test('the printed memorandum names subject and addressee until a handover, and h
   const link = await matter.proposed()
   const print = `/decisions/${(await link.paper()).id}/print`
   const [memorandum = '', rest = ''] = (await printedText(chief, print)).split('ใบสั่งการ')
-  t.true(memorandum.includes(`ถึงนายอำเภอดอนตาล เรื่อง ${letter.title}`))
+  t.true(memorandum.includes(`ถึงนายอำเภอดอนตาล เรื่อง ${referralLetterInput.title}`))
   t.notRegex(memorandum, /รหัสร่าง/)
   t.regex(rest, /รหัสร่างหนังสือ (\w{12}).*น้ำเซาะถนนขาด.*รหัสร่าง \1/s)
   t.notRegex(rest, /บัวลา/)
@@ -42,12 +42,12 @@ test('the printed memorandum names subject and addressee until a handover, and h
 test('an earlier request keeps the draft code in its text, and a changed letter cannot be signed', async (t) => {
   const {deps, sorted, chief} = await linkOffice(t)
   const link = await (await sorted()).proposed()
-  const earlier = await proposedLetter.draw(deps.db, link.id, {letterWording: ''})
+  const earlier = await linkApprovalKind.draw(deps.db, link.id, {letterWording: ''})
   t.regex(earlier?.document.opening ?? '', /ที่เสนอมาพร้อมนี้ \(รหัสร่าง \w{12}\)$/)
   const {id, version} = await link.paper()
   await deps.db.updateTable('link').set({what: 'ข้อความอื่น'}).execute()
   t.is((await chief.post(`/decisions/${id}/signature`, {version: String(version), outcome: 'approve'})).status, 409)
-  await deps.db.updateTable('link').set({what: letter.what}).execute()
+  await deps.db.updateTable('link').set({what: referralLetterInput.what}).execute()
   await link.sign()
 })
 
@@ -60,7 +60,7 @@ test('a draft is shown as returned only after its signer has sent it back', asyn
   ]
   t.deepEqual(await labels(), ['ร่าง', 'ร่าง'])
   t.regex((await officer.get('/')).text, /เสนอร่างหนังสือส่งต่อ/)
-  await link.act(officer, 'correct', {...letter, agencyId: district})
+  await link.act(officer, 'correct', {...referralLetterInput, agencyId: district})
   await link.sign({outcome: 'return', returnTo: '0', words: 'ควรส่งที่ดิน'})
   t.deepEqual(await labels(), ['ส่งคืนให้แก้ไข', 'ส่งคืนให้แก้ไข'])
 })
@@ -71,7 +71,7 @@ test('letters and reminders take the number from the correspondence registry, an
   const onScreen = await (await sorted()).sent()
   const before = await onScreen.row()
   t.is(before.number, 1)
-  const {linkOn} = rewording(t, officer, governor)
+  const {linkOn} = letterRewordingSteps(t, officer, governor)
   const record = async (page: string, number: string, signedOn: string) =>
     officer.upload(
       await linkOn(page, '/originals/'),
@@ -111,7 +111,7 @@ test('the scan on an approval request opens only for the officer who has reveale
   await officer.post(`${matter.address}/reveal`, {reason: 'ตรวจต้นฉบับ'})
   t.deepEqual(await opens(), [200, 404, 404])
   t.true((await officer.get(`${link.address}/print`)).text.includes(address))
-  t.true([403, 404].includes((await (await programOf(officer)).get(address)).status))
+  t.true([403, 404].includes((await (await createApiClient(officer)).get(address)).status))
   await head.post(`${matter.address}/reveal`, {reason: 'ตรวจต้นฉบับ'})
   await head.post(`${matter.address}/hiding`, {phrases: 'น้ำเซาะ', reason: 'เจ้าตัวขอ'})
   t.deepEqual(await opens(), [404, 200, 404])
@@ -122,7 +122,7 @@ test('the scan on an approval request opens only for the officer who has reveale
 test('the signer’s changes are readable only after revealing the petitioner, and survive a correction', async (t) => {
   const {matter, link, officer, head, governor, contact} = await signedByPen(t, {signerChanges: 'เติมชื่อนางบัวลา ผาสุข'})
   const print = `${link.address}/print`
-  const form = await rewording(t, officer, governor).linkOn(print, '/originals/')
+  const form = await letterRewordingSteps(t, officer, governor).linkOn(print, '/originals/')
   const showsChanges = async (who = officer) =>
     (await Promise.all([who.get(print), who.get(form), who.getJson(form)])).map(({text}) => text.includes('เติมชื่อ'))
   const correct = (version: string, fields = {}) => officer.upload(form, {version, reason: 'สแกนใหม่', ...fields}, scan)
@@ -143,7 +143,7 @@ test('the signer’s changes are readable only after revealing the petitioner, a
 test('edited wording is rejected if it contains the petitioner’s first name, unless a different surname follows', async (t) => {
   const {sorted, officer, governor} = await linkOffice(t)
   const link = await (await sorted({mayShare: 1})).proposed({asDraft: 'on'})
-  const editor = await rewording(t, officer, governor).linkOn(link.address, 'service-link/')
+  const editor = await letterRewordingSteps(t, officer, governor).linkOn(link.address, 'service-link/')
   const add = async (words: string) => (await reword(officer, editor, (text) => `${text}\nติดต่อ${words}`)).status
   for (const words of ['นางบัวลา', 'คุณบัวลาโดยตรง', 'นาง บัวลา ได้ทุกวัน', 'นางบัวลา\nขอบคุณ', 'นางบัวลา ผาสุข'])
     t.is(await add(words), 422, words)

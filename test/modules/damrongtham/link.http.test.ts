@@ -1,16 +1,16 @@
 import test from 'ava'
 import {transact} from '#core'
-import {enterAct} from '#modules/damrongtham/link/entry.actions.ts'
-import {entryFields} from '#modules/damrongtham/link/link.fields.ts'
+import {recordLinkAct} from '#modules/damrongtham/link/entry.actions.ts'
+import {linkEntryFields} from '#modules/damrongtham/link/link.fields.ts'
 import {parseFields} from '#web'
 import type {Client} from '../../support/app.ts'
 import {villager} from '../../support/damrongtham/centre.ts'
-import {letter, linkOffice} from '../../support/damrongtham/links.ts'
-import {documentOf} from '../../support/formats/word.ts'
+import {referralLetterInput, linkOffice} from '../../support/damrongtham/links.ts'
+import {readWordXml} from '../../support/formats/word.ts'
 import {person} from '../../support/people.ts'
-import {unreadable} from '../../support/readable.ts'
-import {samples} from '../../support/services/files.ts'
-import {programOf} from '../../support/services/tokens.ts'
+import {listUnlabelledEventFields} from '../../support/readable.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {createApiClient} from '../../support/services/tokens.ts'
 
 const labels = {words: 'ซ่อมถนนแล้ว'}
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
@@ -21,7 +21,7 @@ test('a matter goes to the district, and its answer is checked, sent back and ac
   const link = await matter.proposed()
   t.deepEqual(await matter.stands(), ['ours', null])
   t.is((await contact.get(link.address)).status, 404)
-  t.true((await chief.get(`/decisions/${(await link.paper()).id}`)).text.includes(letter.what))
+  t.true((await chief.get(`/decisions/${(await link.paper()).id}`)).text.includes(referralLetterInput.what))
   await link.sign()
   t.deepEqual(await matter.stands(), ['sent', district])
   const {text} = await contact.get(`${link.address}/print`)
@@ -30,7 +30,7 @@ test('a matter goes to the district, and its answer is checked, sent back and ac
   t.regex((await contact.get('/')).text, /ลงรับเรื่องจากศูนย์ดำรงธรรม/)
   await link.act(contact, 'receipt')
   await link.act(contact, 'progress', labels)
-  const file = {field: 'files', name: 'ภาพ.pdf', bytes: samples.pdf}
+  const file = {field: 'files', name: 'ภาพ.pdf', bytes: sampleFileBytes.pdf}
   const version = String((await link.row()).version)
   t.is((await contact.upload(`${link.address}/answer`, {...labels, version}, file)).status, 303)
   t.deepEqual(await matter.stands(), ['answered', district])
@@ -51,7 +51,7 @@ test('a matter goes to the district, and its answer is checked, sent back and ac
     .where('subject', '=', 'Link')
     .execute()
   t.deepEqual(
-    events.flatMap(({subject, body}) => unreadable({subject, ...JSON.parse(body)})),
+    events.flatMap(({subject, body}) => listUnlabelledEventFields({subject, ...JSON.parse(body)})),
     [],
   )
 })
@@ -77,7 +77,7 @@ test('a returned letter is corrected, and a colleague records its signature from
   const link = await (await sorted()).proposed()
   await link.sign({outcome: 'return', returnTo: '0', words: 'ควรส่งที่ดิน'})
   t.like(await link.page(), {state: 'returned', notice: {text: 'ควรส่งที่ดิน'}})
-  await link.act(officer, 'correct', {...letter, agencyId: land, addressee: 'นายอำเภอดอนตาล'})
+  await link.act(officer, 'correct', {...referralLetterInput, agencyId: land, addressee: 'นายอำเภอดอนตาล'})
   t.regex((await link.row()).addressee, /ที่ดิน/)
   on('2027-01-19')
   const {id, version} = await link.paper()
@@ -88,7 +88,7 @@ test('a returned letter is corrected, and a colleague records its signature from
     .execute()
   const pen = {signer: signer[0]?.accountId ?? '', signedOn: '18/1/2570', outcome: 'approve', version: String(version)}
   const record = (who: Client) =>
-    who.upload(`/decisions/${id}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: samples.pdf})
+    who.upload(`/decisions/${id}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: sampleFileBytes.pdf})
   t.is((await officer.post(`/decisions/${id}/paper`, pen)).status, 422, 'its proposer needs the scan')
   t.is((await record(head)).status, 303)
   const late = await deps.db.selectFrom('paperRecord').selectAll().where('subjectId', '=', id).execute()
@@ -127,7 +127,7 @@ test('the informant is named only to the agency and only with consent, and is no
   t.deepEqual(await reads(contact), [true, true, true])
   for (const who of [officer, governor]) t.deepEqual(await reads(who), nothing)
   const word = await fetch(`${contact.url}${link.address}/print?as=word`, {headers: {cookie: contact.cookie ?? ''}})
-  t.regex(await documentOf(new Uint8Array(await word.arrayBuffer())), /081-000-0012/)
+  t.regex(await readWordXml(new Uint8Array(await word.arrayBuffer())), /081-000-0012/)
   await link.act(officer, 'revealed', {words: 'พิมพ์ส่งไปรษณีย์'})
   t.deepEqual([await reads(officer), await reads(head)], [[false, true, true], nothing])
   on('2027-01-16')
@@ -181,7 +181,7 @@ test('all errors in a referral or a report are shown at once, and a conflicting 
   const matter = await sorted()
   const wrong = await matter.write({agencyId: '', title: '', what: 'นาง บัวลา  ผาสุข แจ้งว่า', spot: 'โทร 0810000012'})
   t.deepEqual(fieldsOf(wrong.text), ['agencyId', 'title', 'spot', 'what'])
-  t.is((await officer.post(`${(await unsorted()).address}/links/new`, {...letter, agencyId: district})).status, 409)
+  t.is((await officer.post(`${(await unsorted()).address}/links/new`, {...referralLetterInput, agencyId: district})).status, 409)
   const link = await matter.sent()
   t.deepEqual(fieldsOf((await matter.write()).text), ['agencyId'])
   t.deepEqual(fieldsOf((await link.send(officer, 'answer', {onDay: '14/1/2570'})).text), ['onDay', 'words'])
@@ -195,8 +195,8 @@ test('`enterAct` rejects an answer from a user with read-only access to the refe
   const {deps, province, sorted} = await linkOffice(t)
   const {id} = await (await sorted()).sent()
   const {caller} = await person(deps, {roles: ['governor'], unitId: province})
-  const input = parseFields(entryFields, labels)
-  const answering = transact(deps, caller, (tx) => enterAct(tx, deps, {id, name: 'answer', version: null}, input))
+  const input = parseFields(linkEntryFields, labels)
+  const answering = transact(deps, caller, (tx) => recordLinkAct(tx, deps, {id, name: 'answer', version: null}, input))
   t.like(await t.throwsAsync(answering), {kind: 'forbidden'})
 })
 
@@ -206,7 +206,7 @@ test('a read-only user cannot open a referral’s correction form, and an API to
   t.is((await governor.get(`${link.address}/correct`)).status, 403)
   const search = ['/damrongtham/matters', {person: 'บัว'}] as const
   t.is((await officer.postJson(...search)).status, 200)
-  t.is((await (await programOf(officer)).post(...search)).status, 403)
+  t.is((await (await createApiClient(officer)).post(...search)).status, 403)
 })
 
 test('a read-only user cannot open a referral’s answer form', async (t) => {
@@ -223,7 +223,7 @@ test('correcting the date of a signature on paper keeps the letter’s number an
   const {id, version} = await link.paper()
   const [chief] = await deps.db.selectFrom('roleGrant').selectAll().where('role', '=', 'head-of-office').execute()
   const pen = {signer: chief!.accountId, signedOn: '21/1/2570', outcome: 'approve', version: String(version)}
-  await head.upload(`/decisions/${id}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: samples.pdf})
+  await head.upload(`/decisions/${id}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: sampleFileBytes.pdf})
   const slip = {signedOn: '18/1/2570', reason: 'พิมพ์ผิด'}
   on('2027-02-05')
   await link.act(contact, 'answer', {words: 'ซ่อมแล้ว'})

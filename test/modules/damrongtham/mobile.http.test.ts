@@ -1,21 +1,21 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {serviceField} from '#modules/damrongtham/mobile/outing.ts'
-import {send} from '../../support/committee/meetings.ts'
+import {serviceCountFieldName} from '#modules/damrongtham/mobile/outing.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const mobile = '/damrongtham/mobile'
 const plan = {onDay: '15/1/2570', place: 'ดอนตาล ป่าไร่', villages: 'บ้านนาป่ง หมู่ 4', officers: 'นายก้อง\nนางแก้ว'}
-const health = serviceField('สุขภาพ')
-const law = serviceField('ให้คำปรึกษากฎหมาย')
+const health = serviceCountFieldName('สุขภาพ')
+const law = serviceCountFieldName('ให้คำปรึกษากฎหมาย')
 
 test('a mobile service day can be planned, postponed, cancelled and rescheduled, and takes no result before its date', async (t) => {
   const {officer, governor, contact} = await centreOffice(t)
   const wrong = await officer.postJson(`${mobile}/new`, {...plan, onDay: '15/1/2590', place: 'ลอนดอน', villages: ''})
   t.deepEqual(Object.keys(wrong.json().error.fields).sort(), ['onDay', 'place', 'villages'])
-  const outing = await send(t, officer, `${mobile}/new`, plan)
+  const outing = await postAcceptedForm(t, officer, `${mobile}/new`, plan)
   const status = async (way: string, sent: Record<string, string>) =>
     (await officer.post(`${outing}/${way}`, sent)).status
   t.is(await status('postponement', {onDay: plan.onDay, why: 'ฝนตก', version: '1'}), 422)
@@ -32,17 +32,17 @@ test('a mobile service day can be planned, postponed, cancelled and rescheduled,
 
 test('the annual summary totals the people served on mobile service days, overall and by service', async (t) => {
   const {officer} = await centreOffice(t)
-  const add = (onDay: string) => send(t, officer, `${mobile}/new`, {...plan, onDay})
+  const add = (onDay: string) => postAcceptedForm(t, officer, `${mobile}/new`, {...plan, onDay})
   const first = await add('1/10/2569')
   const second = await add('15/1/2570')
   const before = await add('30/9/2569')
   const tooMany = await officer.postJson(`${first}/result`, {people: '10', [health]: '11', [law]: '-1', version: '1'})
   t.deepEqual(Object.keys(tooMany.json().error.fields).sort(), [health, law].sort())
-  const picture = {field: 'files', name: 'ศาลา.png', bytes: samples.png}
+  const picture = {field: 'files', name: 'ศาลา.png', bytes: sampleFileBytes.png}
   await officer.upload(`${first}/result`, {people: '๔๐', [health]: '30', [law]: '25', version: '1'}, picture)
-  await send(t, officer, `${second}/result`, {people: '9', [health]: '9', version: '1'})
-  await send(t, officer, `${second}/result`, {people: '12', [health]: '7', version: '2'})
-  await send(t, officer, `${before}/result`, {people: '100', [health]: '100', version: '1'})
+  await postAcceptedForm(t, officer, `${second}/result`, {people: '9', [health]: '9', version: '1'})
+  await postAcceptedForm(t, officer, `${second}/result`, {people: '12', [health]: '7', version: '2'})
+  await postAcceptedForm(t, officer, `${before}/result`, {people: '100', [health]: '100', version: '1'})
   t.like((await officer.getJson(`${mobile}/print`)).json(), {
     totals: {all: 2, held: 2, people: 52},
     services: [
@@ -59,7 +59,7 @@ test('the annual summary totals the people served on mobile service days, overal
 
 test('a matter is linked to its mobile service day once, is accepted even if that day is unknown, and is unlinked on handover to HR', async (t) => {
   const {officer, matter} = await centreOffice(t)
-  const outing = await send(t, officer, `${mobile}/new`, plan)
+  const outing = await postAcceptedForm(t, officer, `${mobile}/new`, plan)
   const id = outing.split('/').at(-1) ?? ''
   const taken = async () => (await officer.getJson(outing)).json().matters.map(({named}: {named: string}) => named)
   const entry = {what: 'ไฟดับ', channel: 'มาด้วยตนเอง', nature: 'complaint', petitionerKind: 'unnamed'}
@@ -68,7 +68,7 @@ test('a matter is linked to its mobile service day once, is accepted even if tha
   t.deepEqual(await taken(), ['1/2570'])
   const {address: path, put} = await matter()
   t.regex((await officer.get(`${path}/outing`)).text, /บ้านนาป่ง/)
-  for (const to of [id, '', id]) await send(t, officer, `${path}/outing`, {mobile: to})
+  for (const to of [id, '', id]) await postAcceptedForm(t, officer, `${path}/outing`, {mobile: to})
   t.deepEqual(await taken(), ['1/2570', '3/2570'])
   t.regex((await officer.get(path)).text, /บ้านนาป่ง/)
   await put({state: 'handed-over'})
@@ -78,7 +78,7 @@ test('a matter is linked to its mobile service day once, is accepted even if tha
 
 test('the villages of a mobile service day can be corrected', async (t) => {
   const {officer} = await centreOffice(t)
-  const outing = await send(t, officer, `${mobile}/new`, plan)
-  await send(t, officer, `${outing}/edit`, {...plan, villages: 'บ้านนามน หมู่ 5', version: '1'})
+  const outing = await postAcceptedForm(t, officer, `${mobile}/new`, plan)
+  await postAcceptedForm(t, officer, `${outing}/edit`, {...plan, villages: 'บ้านนามน หมู่ 5', version: '1'})
   t.regex((await officer.get(mobile)).text, /บ้านนามน หมู่ 5/)
 })

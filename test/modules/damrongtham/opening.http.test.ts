@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
-import {openingPath} from '#modules/damrongtham/opening/opening.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {openMattersImportPath} from '#modules/damrongtham/opening/opening.ts'
 import {changeSettings} from '#services/settings'
-import {attempt, putRight, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
+import {postCorrectionJson, submitAndConfirm, listRejectedCorrectionFields} from '../../support/damrongtham/centre-corrections.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
-import {cleanTable} from '../../support/formats/table-forms.ts'
-import {fileIn} from '../../support/services/sent-tables.ts'
+import {readCleanTable} from '../../support/formats/table-forms.ts'
+import {workbookWithLayouts} from '../../support/services/sent-tables.ts'
 
 const sent = {หน่วยงานที่ส่งต่อ: 'ที่ทำการปกครองอำเภอดอนตาล', เลขที่หนังสือส่ง: 'มห 0017.1/901', วันที่ส่งต่อ: '5/10/2569'}
 const bridge = {
@@ -24,16 +24,16 @@ const register = [
 async function movingIn(t: ExecutionContext) {
   const office = await linkOffice(t)
   const {officer, deps} = office
-  const example = await fetch(`${officer.url}${openingPath}/example.xlsx`, {headers: {cookie: officer.cookie ?? ''}})
-  const {headings} = await cleanTable(new Uint8Array(await example.arrayBuffer()))
+  const example = await fetch(`${officer.url}${openMattersImportPath}/example.xlsx`, {headers: {cookie: officer.cookie ?? ''}})
+  const {headings} = await readCleanTable(new Uint8Array(await example.arrayBuffer()))
   function send(rows: Record<string, string>[]) {
     t.deepEqual(
       rows.flatMap(Object.keys).filter((heading) => !headings.includes(heading)),
       [],
       headings.join(),
     )
-    const bytes = fileIn({headings, rows: rows.map((row) => headings.map((heading) => row[heading] ?? ''))})
-    return officer.upload(openingPath, {}, {field: 'file', name: 'ค้าง.xlsx', bytes})
+    const bytes = workbookWithLayouts({headings, rows: rows.map((row) => headings.map((heading) => row[heading] ?? ''))})
+    return officer.upload(openMattersImportPath, {}, {field: 'file', name: 'ค้าง.xlsx', bytes})
   }
   const matters = () => deps.db.selectFrom('matter').select(['number', 'state', 'toldOn']).orderBy('number').execute()
   const links = async () =>
@@ -46,7 +46,7 @@ async function movingIn(t: ExecutionContext) {
 test('open matters are imported once with their numbers and actual dates, and cause no false breach or reminder', async (t) => {
   const {send, matters, links, deps, bySystem, night, contact, officer} = await movingIn(t)
   await bySystem((tx) => changeSettings(tx, 'เริ่มใช้', {'records.centre': '2027-01-15'}))
-  t.true((await officer.get(openingPath)).text.includes('example.xlsx'))
+  t.true((await officer.get(openMattersImportPath)).text.includes('example.xlsx'))
   for (const _ of [1, 2]) t.is((await send(register)).location, '/damrongtham')
   t.deepEqual(await matters(), [
     {number: 1, state: 'answered', toldOn: null},
@@ -54,7 +54,7 @@ test('open matters are imported once with their numbers and actual dates, and ca
     {number: 13, state: 'ours', toldOn: null},
   ])
   await night('2027-01-16')
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const results = await deps.db
     .selectFrom('ruleResult')
     .select(['ruleId', 'outcome'])
@@ -93,10 +93,10 @@ test('an imported letter is corrected, or withdrawn from the wrong agency', asyn
     (await of?.page())?.panels.find(({view}: {view: string}) => view === 'from-paper/_panel').model.acts[0]
   const {correct, withdraw} = await markOf()
   const paper = {paperNumber: 'มห 0017.1/910', signer: 'หัวหน้าสำนักงานจังหวัด'}
-  t.deepEqual(await wrongFields(officer, correct, {...paper, doneOn: '1/10/2569'}), ['doneOn'])
-  await putRight(t, officer, correct, {...paper, doneOn: '6/10/2569'})
+  t.deepEqual(await listRejectedCorrectionFields(officer, correct, {...paper, doneOn: '1/10/2569'}), ['doneOn'])
+  await submitAndConfirm(t, officer, correct, {...paper, doneOn: '6/10/2569'})
   t.like(await link?.row(), {letter: paper.paperNumber, dueOn: '2026-10-28', lastNewsOn: '2027-01-15'})
-  t.is((await attempt(officer, (await markOf(answered)).withdraw)).status, 409)
-  await putRight(t, officer, withdraw)
+  t.is((await postCorrectionJson(officer, (await markOf(answered)).withdraw)).status, 409)
+  await submitAndConfirm(t, officer, withdraw)
   t.is((await contact.get(link?.address ?? '')).status, 404)
 })

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {readSheets, textOf} from '#lib/sheets'
+import {readSheets, formatCellAsText} from '#lib/sheets'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 
 const path = '/damrongtham/outside'
@@ -67,7 +67,7 @@ test('the export uses the configured columns, names no petitioner, and can be im
   await officer.post(`${path}/columns`, {ours: 'ทะเบียนจังหวัด', reference: 'Ticket', title: 'Subject', version: '0'})
   const [sheet] = await readSheets(await exported())
   t.deepEqual(
-    sheet?.rows.map(({cells}) => cells.map(textOf)),
+    sheet?.rows.map(({cells}) => cells.map(formatCellAsText)),
     [
       ['ทะเบียนจังหวัด', 'Ticket', 'Subject'],
       ['1/2570', '', '=1+1'],
@@ -124,7 +124,7 @@ test('the workbook for another system does not name a secret petitioner in a tit
   const {matter, exported} = await office(t)
   await matter({petitionerKind: 'secret', title: 'นางบัวลาร้องเรื่องถนน'})
   const [sheet] = await readSheets(await exported())
-  t.regex(sheet?.rows.flatMap(({cells}) => cells.map(textOf)).join() ?? '', /นาง\[ปกปิด\]ร้องเรื่องถนน/)
+  t.regex(sheet?.rows.flatMap(({cells}) => cells.map(formatCellAsText)).join() ?? '', /นาง\[ปกปิด\]ร้องเรื่องถนน/)
 })
 
 test('the workbook for another system omits the text of a restricted matter', async (t) => {
@@ -133,7 +133,7 @@ test('the workbook for another system omits the text of a restricted matter', as
   await matter({title: 'ปลัดอำเภอเรียกสินบน', centreOnly: 1})
   await matter({title: 'ฝายแตก'})
   const [sheet] = await readSheets(await exported())
-  const text = sheet?.rows.flatMap(({cells}) => cells.map(textOf)).join() ?? ''
+  const text = sheet?.rows.flatMap(({cells}) => cells.map(formatCellAsText)).join() ?? ''
   t.notRegex(text, /สินบน/)
   t.regex(text, /ฝายแตก.*2\/2570.*ไม่ส่งออก.*1\/2570.*ไม่ส่งออก/s)
 })

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Rule} from '#core/rules'
 import {permissionDemo} from '#example/damrongtham/permission.ts'
-import {checkAll} from '#modules/compliance'
-import {catalogueOf} from '#modules/compliance/catalogue.ts'
-import {manualsPath, requestsPath} from '#modules/damrongtham/permission/permission.ts'
-import {checkedResults} from '../../duties/scenarios.ts'
-import type {Answer} from '../../support/app.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
+import {manualsPath, permitRequestsPath} from '#modules/damrongtham/permission/permission.ts'
+import {checkAndListRuleResults} from '../../duties/scenarios.ts'
+import type {TestResponse} from '../../support/app.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
-import {officeOn, tasksOf} from '../../support/damrongtham/counter.ts'
+import {centreOfficeOnDay, loadCounterDueDates} from '../../support/damrongtham/counter.ts'
 
 const manual = {
   title: 'ค้าของเก่า',
@@ -19,17 +19,17 @@ const manual = {
 }
 const applicant = {applicant: 'นายคำพอง ใจตรง', contact: '089-000-0077', papers: ['คำขอ', 'แผนที่', 'รูปถ่าย']}
 
-const wrong = (answer: Answer) => Object.keys(answer.json().error.fields)
+const wrong = (answer: TestResponse) => Object.keys(answer.json().error.fields)
 
 async function counter(t: ExecutionContext) {
   const office = await centreOffice(t)
   const first = (await office.officer.post(`${manualsPath}/new`, manual)).location ?? ''
   const on = async (today: string) => {
-    const {officer, deps} = await officeOn(t, office, today)
+    const {officer, deps} = await centreOfficeOnDay(t, office, today)
     return {
       officer,
       deps,
-      dues: () => tasksOf(deps, office, 'permission.due.'),
+      dues: () => loadCounterDueDates(deps, office, 'permission.due.'),
       async take(path: string, form: Record<string, string | string[]>) {
         t.is((await officer.get(path)).status, 200, path)
         const {status, location} = await officer.post(path, form)
@@ -54,7 +54,7 @@ test('a 15-day application complete on 1 March is due on 16 March, and delay exp
   await take(`${at}/delay`, {why: 'รอตรวจสถานที่', explainedOn: '23/3/2570'})
   t.is((await dues()).delay, '2027-03-30')
   t.regex((await officer.get(`${at}/papers/delay?round=1`)).text, /นายคำพอง[\s\S]*รอตรวจสถานที่[\s\S]*เลขาธิการ ก\.พ\.ร\./)
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const results = deps.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'permission-request')
   t.deepEqual(await results.orderBy('ruleId').orderBy('dueOn').execute(), [
     {outcome: 'met'},
@@ -82,15 +82,15 @@ test('when a rule counts working days, the task and the compliance result have t
   // A copy of the module list gets its own rule library, so the change below affects no other test.
   const deps = {...shipped.deps, modules: [...shipped.deps.modules]}
   const id = 'public-sector-development/permission-delay-explained'
-  const rules = catalogueOf(deps).rules as Map<string, Rule>
+  const rules = currentRuleCatalogue(deps).rules as Map<string, Rule>
   const rule = rules.get(id) as Rule
   const dueOn = [{day: {fact: 'later', params: {than: 'countsFrom', workingDays: 'days'}}}]
   rules.set(id, {...rule, versions: rule.versions.map((version) => ({...version, dueOn}))})
 
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const results = await deps.db.selectFrom('ruleResult').select('dueOn').where('ruleId', '=', id).execute()
   t.deepEqual(results, [{dueOn: '2027-04-22'}], 'two weekends and Songkran lie between')
-  t.is((await tasksOf(deps, office, 'permission.due.')).delay, '2027-04-22')
+  t.is((await loadCounterDueDates(deps, office, 'permission.due.')).delay, '2027-04-22')
 })
 
 test('one delay letter does not clear twelve weeks of missed explanations', async (t) => {
@@ -98,7 +98,7 @@ test('one delay letter does not clear twelve weeks of missed explanations', asyn
   const at = await (await on('2027-03-01')).take(`${first}/request`, {...applicant, receivedOn: '1/3/2570'})
   const {deps, take} = await on('2027-06-10')
   const states = async () =>
-    (await checkedResults({deps}, 'public-sector-development/permission-delay-explained')).map(({state}) => state)
+    (await checkAndListRuleResults({deps}, 'public-sector-development/permission-delay-explained')).map(({state}) => state)
   await take(`${at}/delay`, {why: 'รอตรวจสถานที่', explainedOn: '8/6/2570'})
   t.deepEqual(await states(), ['late', ...Array(10).fill('open'), 'due'])
   await take(`${at}/delay`, {why: 'รอลงนาม', explainedOn: '9/6/2570'})
@@ -163,7 +163,7 @@ test('an application with missing documents can be returned only after the deadl
 test('the demo data has open and ended permit applications, and one can be withdrawn', async (t) => {
   const {deps, bySystem, officer} = await centreOffice(t)
   await bySystem((tx) => permissionDemo(tx, deps))
-  const listed = async (query = '') => (await officer.getJson(requestsPath + query)).json().items
+  const listed = async (query = '') => (await officer.getJson(permitRequestsPath + query)).json().items
   const [latest, ...others] = await listed()
   t.deepEqual(
     others.map(({badge}: {badge: {label: string}}) => badge.label),

@@ -1,14 +1,14 @@
 import test from 'ava'
-import {addNote} from '#modules/damrongtham/matter/matter.actions.ts'
+import {addMatterNote} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
-import {tellings} from '#modules/damrongtham/telling/telling.store.ts'
-import {fileName, wholeFile} from '#services/files'
+import {petitionerNotifications} from '#modules/damrongtham/telling/telling.store.ts'
+import {readFileName, readWholeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {up} from '../../../migrations/0094-protect-petitioners.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
-import {petitionsIn} from '../../support/damrongtham/petitions.ts'
-import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
+import {earlyFormats, releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 import {jpeg, maker, pdf} from '../../support/telling-files.ts'
 
 const neighbour = {name: 'นายบุญมา แสงใส', address: null, phone: null, email: null}
@@ -16,15 +16,15 @@ const neighbour = {name: 'นายบุญมา แสงใส', address: nu
 test('the upgrade separates petitioners’ data in previously merged matters, and protects the files and letters of secret petitioners', async (t) => {
   const office = await linkOffice(t)
   const {deps, bySystem, matter, sorted} = office
-  const {follow, rowOf} = await petitionsIn(t, office)
+  const {follow, rowOf} = await setUpPetitionPortals(t, office)
   // These functions write data as the earlier release did.
   const change = ({id}: {id: string}, changes: Partial<MatterTable>, verb: string) =>
     bySystem(async (tx) => matters.change(tx, await matters.locked(tx, id, null), changes, verb))
   const join = (one: {id: string}, {id}: {id: string}) => change(one, {state: 'joined', joinedToId: id}, 'joined')
   const tell = ({id}: {id: string}, text: string, stands: number) =>
     bySystem(async (tx) => {
-      const noteId = await addNote(tx, deps, await matters.locked(tx, id, null), {kind: 'told', words: text})
-      await tellings.add(
+      const noteId = await addMatterNote(tx, deps, await matters.locked(tx, id, null), {kind: 'told', words: text})
+      await petitionerNotifications.add(
         tx,
         {matterId: id, noteId, what: stands ? 'result' : 'progress', way: 'phone', onDay: tx.today, stands},
         'told',
@@ -55,7 +55,7 @@ test('the upgrade separates petitioners’ data in previously merged matters, an
     {field: 'files', name: `${maker}.jpg`, bytes: jpeg()},
   ]
   await bySystem(async (tx) =>
-    addNote(tx, deps, await matters.locked(tx, secret.id, null), {kind: 'added', words: 'ภาพ', uploads}),
+    addMatterNote(tx, deps, await matters.locked(tx, secret.id, null), {kind: 'added', words: 'ภาพ', uploads}),
   )
 
   for (const _ of ['once', 'again after a stop']) {
@@ -78,13 +78,13 @@ test('the upgrade separates petitioners’ data in previously merged matters, an
       ['Petitioner', 'Petitioner', 'MatterNote'],
     )
     for (const copy of files.slice(2))
-      t.false(`${fileName(deps, copy)}${Buffer.from(await wholeFile(deps, copy.id))}`.includes(maker))
+      t.false(`${readFileName(deps, copy)}${Buffer.from(await readWholeFile(deps, copy.id))}`.includes(maker))
   }
 })
 
 for (const format of earlyFormats)
   test(`the job that protects petitioners runs at the first startup after an upgrade from format ${format}`, async (t) => {
-    const {db} = await upgraded(await releasedDatabase(t, format))
+    const {db} = await upgradeTestDatabase(await releasedDatabase(t, format))
     const jobs = await db
       .selectFrom('job')
       .select('state')

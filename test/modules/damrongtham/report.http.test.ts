@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {transact} from '#core'
-import {clockOn} from '#lib'
-import {readSheets, textOf} from '#lib/sheets'
+import {fixedDateClock} from '#lib'
+import {readSheets, formatCellAsText} from '#lib/sheets'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
-import {matterStates, natures} from '#modules/damrongtham/matter/matter.ts'
+import {matterStates, matterNatures} from '#modules/damrongtham/matter/matter.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
-import {originsOf, periodOf} from '#modules/damrongtham/report/report.ts'
+import {buildDistrictCounts, parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {addDays} from '#thai'
 import {consoleCaller} from '../../support/console.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
@@ -18,7 +18,7 @@ async function office(t: ExecutionContext) {
   return {
     ...centre,
     on: (day: string, id: string, changes: Partial<MatterTable>) =>
-      transact({...centre.deps, clock: clockOn(day)}, caller, async (tx) =>
+      transact({...centre.deps, clock: fixedDateClock(day)}, caller, async (tx) =>
         matters.change(tx, await matters.locked(tx, id, null), changes),
       ),
     report: async (query: string) => (await centre.governor.getJson(`/damrongtham/reports?${query}`)).json(),
@@ -29,7 +29,7 @@ const topic = fc.constantFrom('หนี้สิน', 'ป่าไม้', '�
 const life = fc.record({
   start: fc.integer({min: 0, max: 100}),
   topic,
-  nature: fc.constantFrom(...natures),
+  nature: fc.constantFrom(...matterNatures),
   steps: fc.array(
     fc.record({
       after: fc.integer({min: 0, max: 30}),
@@ -112,7 +112,7 @@ test('handing a matter over to HR also removes its topic from past reports', asy
 
 quick(test)('an invalid or future period defaults to the current month', (t) => {
   for (const params of [{month: '2027-02'}, {month: '2026-13'}, {month: '0000-01'}, {year: '2571'}, {year: 'x'}])
-    t.deepEqual(periodOf(params, '2027-01-15'), {year: 2570, month: '2027-01', from: '2027-01-01', until: '2027-01-15'})
+    t.deepEqual(parseReportPeriod(params, '2027-01-15'), {year: 2570, month: '2027-01', from: '2027-01-01', until: '2027-01-15'})
 })
 
 quick(test)('no suppressed small count can be derived from the chart’s totals', (t) => {
@@ -124,7 +124,7 @@ quick(test)('no suppressed small count can be derived from the chart’s totals'
       subdistrict: `${1 + Math.floor(at / 3)}`,
       count,
     }))
-    const origins = originsOf(groups, places, 5)
+    const origins = buildDistrictCounts(groups, places, 5)
     const all = {count: some.reduce((sum, count) => sum + count), subdistricts: origins}
     for (const {count, subdistricts: parts} of [all, ...origins]) {
       if (count === null) t.deepEqual(parts, [])
@@ -146,7 +146,7 @@ test('the memorandum, letter, Word file and workbook have the same figures as th
   }
   const file = await fetch(`${officer.url}/damrongtham/reports/export.xlsx`, {headers: {cookie: officer.cookie ?? ''}})
   const [sheet] = await readSheets(await file.bytes())
-  const rows = sheet?.rows.map(({cells}) => cells.map(textOf).join(' '))
+  const rows = sheet?.rows.map(({cells}) => cells.map(formatCellAsText).join(' '))
   t.true(rows?.includes('ถนน น้ำ และไฟฟ้า 1 0 0 0 0 0 0 0 0 1 1 2 2 0 0'))
 })
 

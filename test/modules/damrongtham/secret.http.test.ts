@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
 import type {Client} from '../../support/app.ts'
-import {letter, linkOffice} from '../../support/damrongtham/links.ts'
-import {byName, petitionsIn} from '../../support/damrongtham/petitions.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {referralLetterInput, linkOffice} from '../../support/damrongtham/links.ts'
+import {namedPetitionerInput, setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {jpeg, maker, pdf} from '../../support/telling-files.ts'
 
 const kham = {name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045', email: null}
@@ -16,7 +16,7 @@ const photo = {field: 'files', name: `${maker}.jpg`, bytes: jpeg()}
 
 async function centre(t: ExecutionContext) {
   const links = await linkOffice(t)
-  const office = {...links, ...(await petitionsIn(t, links))}
+  const office = {...links, ...(await setUpPetitionPortals(t, links))}
   /** The page of a matter and every file that it links. */
   async function reachedBy(who: Client, path: string): Promise<string> {
     const {text} = await who.get(path)
@@ -30,7 +30,7 @@ async function centre(t: ExecutionContext) {
     return one
   }
   const write = ({address: path}: {address: string}, fields: object) =>
-    office.officer.postJson(`${path}/links/new`, {...letter, agencyId: office.district, ...fields})
+    office.officer.postJson(`${path}/links/new`, {...referralLetterInput, agencyId: office.district, ...fields})
   return {...office, reachedBy, sealed, secret, write}
 }
 
@@ -53,17 +53,17 @@ test('a file that may identify an anonymous petitioner is available only to the 
       [404, 403],
     ],
   )
-  const other = await send({what: 'อื่น', ...byName})
+  const other = await send({what: 'อื่น', ...namedPetitionerInput})
   await head.post(`${other.address}/reveal`, {reason: 'ดูไฟล์'})
   t.is((await head.get(`${other.address}/reveal/files/${id}`)).status, 404)
 })
 
 test('a secret petitioner can have an identifying file sealed, and a named petitioner’s files are not sealed', async (t) => {
   const {send, sealed} = await centre(t)
-  const named = await send(byName)
+  const named = await send(namedPetitionerInput)
   await named.visitor.upload('/tell/follow/files', {reference: named.reference}, commented)
   t.is((await sealed()).length, 0)
-  const {visitor, reference} = await send({...byName, petitionerKind: 'secret'})
+  const {visitor, reference} = await send({...namedPetitionerInput, petitionerKind: 'secret'})
   await visitor.upload('/tell/follow/files', {reference, showsWriter: 'yes'}, photo)
   t.is((await sealed()).length, 1)
 })
@@ -101,11 +101,11 @@ test('a referral containing a secret petitioner’s first name, surname, phone o
   const {secret, write} = await centre(t)
   const one = await secret()
   for (const what of ['ดิฉันนางคำมี อยู่บ้านนาทดลอง', 'ครอบครัวทองดีเดือดร้อน', 'โทร +๖๖ ๘๑ ๐๐๐ ๐๐๔๕', 'บ้านเลขที่ ๔๕/๒ น้ำท่วม'])
-    t.deepEqual(refusedAt(await write(one, {what})), ['what'], what)
+    t.deepEqual(listInvalidFields(await write(one, {what})), ['what'], what)
   t.regex((await write(one, {what: 'ป้าคำมีแจ้ง'})).text, /“คำมี”/)
-  t.deepEqual(refusedAt(await write(one, {what: 'ดิฉันนางคำมี', namesake: 'yes'})), ['what'])
+  t.deepEqual(listInvalidFields(await write(one, {what: 'ดิฉันนางคำมี', namesake: 'yes'})), ['what'])
   const ordinary = {what: 'ทองคำมีราคา นายสม ทองดี ปิดทางน้ำ', spot: 'ฝายบ้านนาทดลอง'}
-  t.deepEqual(refusedAt(await write(one, ordinary)), ['what'])
+  t.deepEqual(listInvalidFields(await write(one, ordinary)), ['what'])
   t.is((await write(one, {...ordinary, namesake: 'yes'})).status, 201)
 })
 
@@ -113,7 +113,7 @@ test('a referral requires confirmation if a secret petitioner’s first name app
   const {secret, sorted, write} = await centre(t)
   const one = await secret()
   const what = 'ที่นาที่คำมีทำกินถูกบุกรุก'
-  t.deepEqual(refusedAt(await write(one, {what})), ['what'])
+  t.deepEqual(listInvalidFields(await write(one, {what})), ['what'])
   t.is((await write(one, {what, namesake: 'yes'})).status, 201)
   t.is((await write(await secret(), {what: 'ทองคำมีราคา'})).status, 201)
   t.is((await write(await sorted(), {what: 'ที่นาที่บัวลาทำกินถูกบุกรุก'})).status, 201, 'she is not secret')
@@ -123,7 +123,7 @@ test('neither a referral nor a message to the agency can name the secret petitio
   const {secret, sorted, take, write, officer} = await centre(t)
   const lead = await sorted()
   await take(lead, 'joining', {ids: [(await secret()).id]})
-  t.deepEqual(refusedAt(await write(lead, {what: 'นางคำมีแจ้ง'})), ['what'])
+  t.deepEqual(listInvalidFields(await write(lead, {what: 'นางคำมีแจ้ง'})), ['what'])
   const link = await lead.sent()
   t.is((await link.send(officer, 'ended', {words: 'นางคำมีได้น้ำแล้ว'})).status, 422)
 })
@@ -142,5 +142,5 @@ test("a consumer's sheet, which firm and sub-committee read, does not name a sec
   const one = await secret()
   await one.put({nature: 'consumer'})
   const sheet = {firmName: 'ร้านปุ๋ย', goods: 'ปุ๋ย', damage: 'นางคำมีเสียเงิน', wish: 'คืนเงิน'}
-  t.deepEqual(refusedAt(await officer.postJson(`${one.address}/consumer/sheet`, sheet)), ['damage'])
+  t.deepEqual(listInvalidFields(await officer.postJson(`${one.address}/consumer/sheet`, sheet)), ['damage'])
 })

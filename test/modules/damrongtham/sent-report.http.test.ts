@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
-import {readSheets, textOf} from '#lib/sheets'
+import {readSheets, formatCellAsText} from '#lib/sheets'
 import type {Client} from '../../support/app.ts'
 import {serve} from '../../support/app.ts'
-import {putRight} from '../../support/damrongtham/centre-corrections.ts'
+import {submitAndConfirm} from '../../support/damrongtham/centre-corrections.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {releasedDatabase, upgraded} from '../../support/released.ts'
-import {recordsBegin} from '../../support/services/live.ts'
+import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {setRecordsBeginDate} from '../../support/services/live.ts'
 
 const december = (end = '') => `/damrongtham/reports${end}?month=2026-12`
 const sheetOf = async (who: Client, path: string) =>
@@ -52,7 +52,7 @@ test('a sent monthly report stays unchanged, and later entries are shown beside 
     t.deepEqual(await htmlProblems(text), [])
   }
   const file = await fetch(officer.url + december('/export.xlsx'), {headers: {cookie: officer.cookie ?? ''}})
-  const rows = (await readSheets(await file.bytes()))[0]?.rows.map(({cells}) => cells.map(textOf).join(' ')) ?? []
+  const rows = (await readSheets(await file.bytes()))[0]?.rows.map(({cells}) => cells.map(formatCellAsText).join(' ')) ?? []
   t.true(rows.some((row) => /^รวม .* 0 2 2 2 0 0$/.test(row)))
   t.true(rows.some((row) => row.includes('รับใหม่: รายงานไว้ 2 ปัจจุบัน 3')))
   t.is((await officer.getJson(`${december()}&view=today`)).json().counts.total.received, 3)
@@ -92,7 +92,7 @@ test('only the centre can send a report, only for a completed period, and only w
   await matter({receivedOn: '2026-12-28'})
   t.is((await officer.post(december('/sending'), seen)).status, 409)
   t.deepEqual(await deps.db.selectFrom('registerNumber').selectAll().execute(), [])
-  await recordsBegin(deps, 'records.centre', '2025-10-01')
+  await setRecordsBeginDate(deps, 'records.centre', '2025-10-01')
   t.is((await officer.post('/damrongtham/reports/sending?year=2569', {})).status, 303)
 })
 
@@ -100,7 +100,7 @@ test('the differences from a sent report reveal neither a matter nor its topic',
   const {deps, officer, governor, first, send, page} = await office(t)
   await send()
   const before = await page()
-  await putRight(t, officer, `${first.address}/handover`, {category: 'duty', against: 'ปลัด', handedOn: '2026-12-30'})
+  await submitAndConfirm(t, officer, `${first.address}/handover`, {category: 'duty', against: 'ปลัด', handedOn: '2026-12-30'})
   const {sent, counts} = await page()
   t.deepEqual(counts, before.counts)
   t.deepEqual(sent.differences.at(-1), {column: 'handedOver', sent: 0, now: 1})
@@ -141,7 +141,7 @@ test('each reminder has its own number from the register, and stays as it was is
 })
 
 test('reminders from before the upgrade are archived without a number and marked as generated later', async (t) => {
-  const deps = await upgraded(await releasedDatabase(t, 2))
+  const deps = await upgradeTestDatabase(await releasedDatabase(t, 2))
   const {db} = deps
   const reminders = await db.selectFrom('linkEntry').selectAll().where('kind', '=', 'reminder').execute()
   const kept = await db.selectFrom('issuedPaper').selectAll().where('kind', '=', 'link-reminder').execute()

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
-import {byName, openCentre, petitionsIn, trouble} from '../../support/damrongtham/petitions.ts'
-import {everythingIn} from '../../support/integrity/complaints.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {namedPetitionerInput, centreWithPortal, setUpPetitionPortals, anonymousPetitionInput} from '../../support/damrongtham/petitions.ts'
+import {dumpDatabaseJson} from '../../support/integrity/complaints.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 
 test('the public page returns 404 until it is enabled', async (t) => {
   const {nobody} = await centreOffice(t)
-  const answers = [await nobody.get('/tell'), await nobody.post('/tell', trouble), await nobody.get('/tell/follow')]
+  const answers = [await nobody.get('/tell'), await nobody.post('/tell', anonymousPetitionInput), await nobody.get('/tell/follow')]
   t.deepEqual(
     answers.map(({status}) => status),
     [404, 404, 404],
@@ -14,12 +14,12 @@ test('the public page returns 404 until it is enabled', async (t) => {
 })
 
 test('a matter from the public page gets a tracking code, and neither the code nor the name is stored in plain text', async (t) => {
-  const {deps, send, follow, rowOf, officer, nobody} = await openCentre(t)
-  const {id, code, reference, visitor, address} = await send({...byName, replyWay: 'phone', mayShare: true})
+  const {deps, send, follow, rowOf, officer, nobody} = await centreWithPortal(t)
+  const {id, code, reference, visitor, address} = await send({...namedPetitionerInput, replyWay: 'phone', mayShare: true})
   t.like(await rowOf(id), {district: 'ดอนตาล', subdistrict: 'ป่าไร่', replyWay: 'phone', mayShare: 1, channel: 'เว็บไซต์'})
-  t.notRegex(await everythingIn(deps), new RegExp(`คำพัน|${byName.phone}|${code}`))
+  t.notRegex(await dumpDatabaseJson(deps), new RegExp(`คำพัน|${namedPetitionerInput.phone}|${code}`))
   t.like(await follow(code.toLowerCase()), {reference, progress: 'new', code: null})
-  t.deepEqual(refusedAt(await nobody.postJson('/tell/follow', {code: 'AAAA'})), ['code'])
+  t.deepEqual(listInvalidFields(await nobody.postJson('/tell/follow', {code: 'AAAA'})), ['code'])
   await visitor.postJson('/tell/follow/words', {reference, words: 'ตอนนี้ข้าวเริ่มตาย'})
   await visitor.upload('/tell/follow/files', {reference}, {field: 'files', name: 'คำพัน.txt', bytes: Buffer.from('ภาพ')})
   const {notes} = (await officer.getJson(address)).json()
@@ -30,8 +30,8 @@ test('a matter from the public page gets a tracking code, and neither the code n
 })
 
 test('inconsistent fields are all rejected at once, each with its own error', async (t) => {
-  const {nobody} = await openCentre(t)
-  const refused = async (fields: object) => refusedAt(await nobody.postJson('/tell', {...trouble, ...fields})).sort()
+  const {nobody} = await centreWithPortal(t)
+  const refused = async (fields: object) => listInvalidFields(await nobody.postJson('/tell', {...anonymousPetitionInput, ...fields})).sort()
   const unnamed = {title: '', place: 'ดอนตาล กกตูม', name: 'ก', replyWay: 'phone', mayShare: true}
   t.deepEqual(await refused(unnamed), ['mayShare', 'name', 'place', 'replyWay', 'title'])
   t.deepEqual(await refused({petitionerKind: 'secret', replyWay: 'letter', mayShare: true}), [
@@ -45,15 +45,15 @@ test('a matter submitted on Saturday 9 January 2570 at 20:00 is received on Mond
   const office = await centreOffice(t)
   const {deps} = office
   Object.assign(deps.clock, {now: () => '2027-01-09T13:00:00.000Z', today: () => '2027-01-09'})
-  const {send} = await petitionsIn(t, office)
+  const {send} = await setUpPetitionPortals(t, office)
   t.like(await send(), {receivedOn: '2027-01-11', dueOn: '2027-01-26'})
 })
 
 test('a repeated submission is merged and answered once, but the same text from another person is not merged', async (t) => {
-  const {send, follow, take, post, rowOf} = await openCentre(t)
-  const first = await send(byName)
-  const again = await send(byName)
-  const other = await send({...byName, name: 'นางอื่น ไกล'})
+  const {send, follow, take, post, rowOf} = await centreWithPortal(t)
+  const first = await send(namedPetitionerInput)
+  const again = await send(namedPetitionerInput)
+  const other = await send({...namedPetitionerInput, name: 'นางอื่น ไกล'})
   t.deepEqual([(await rowOf(again.id)).joinedToId, (await rowOf(other.id)).joinedToId], [first.id, null])
   const told = {what: 'progress', way: 'page', words: 'ช่างจะไปดูวันจันทร์'}
   await take(first, 'telling', told)
@@ -64,18 +64,18 @@ test('a repeated submission is merged and answered once, but the same text from 
 })
 
 test('a flood of submissions is rate-limited, but a visitor who spent time on the form can still submit', async (t) => {
-  const {deps, nobody} = await openCentre(t)
+  const {deps, nobody} = await centreWithPortal(t)
   const {ticket} = (await nobody.getJson('/tell')).json()
   const statuses = []
-  for (let at = 0; at < 8; at += 1) statuses.push((await nobody.postJson('/tell', {...trouble, what: `${at}`})).status)
+  for (let at = 0; at < 8; at += 1) statuses.push((await nobody.postJson('/tell', {...anonymousPetitionInput, what: `${at}`})).status)
   t.deepEqual(statuses, [200, 200, 200, 200, 200, 429, 429, 429])
   const later = new Date(Date.parse(deps.clock.now()) + 60_000).toISOString()
   deps.clock.now = () => later
-  t.is((await nobody.postJson('/tell', {...trouble, ticket})).json().reference, '6/2570')
+  t.is((await nobody.postJson('/tell', {...anonymousPetitionInput, ticket})).json().reference, '6/2570')
 })
 
 test('a petitioner sees why a matter was not solved and where to go, and can give feedback once, which notifies the centre', async (t) => {
-  const {send, follow, take, head} = await openCentre(t)
+  const {send, follow, take, head} = await centreWithPortal(t)
   const matter = await send()
   const {visitor, reference} = matter
   const answer = () => visitor.postJson('/tell/follow/helped', {reference, helped: 'no', comment: 'น้ำยังไม่มา'})

@@ -1,10 +1,10 @@
 import test from 'ava'
-import {tellingDemo} from '#example/damrongtham/courses.ts'
-import {checkAll} from '#modules/compliance'
+import {applyDemoMatterSteps} from '#example/damrongtham/courses.ts'
+import {runComplianceCheck} from '#modules/compliance'
 import {consoleCaller} from '../../support/console.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
-import {openCentre} from '../../support/damrongtham/petitions.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {centreWithPortal} from '../../support/damrongtham/petitions.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 
 const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน'}
 const ofOfficials = 'การใช้อำนาจของเจ้าหน้าที่รัฐ'
@@ -12,12 +12,12 @@ const result = {what: 'result', way: 'phone', words: 'ซ่อมถนนแ�
 const nextOn = ({next}: {next: {name: string}[]}) => next.map(({name}) => name)
 
 test('triage can give advice and close a matter in one step, and directing a petitioner elsewhere requires naming the body', async (t) => {
-  const {matter, take, post, rowOf, deps, officer} = await openCentre(t)
+  const {matter, take, post, rowOf, deps, officer} = await centreWithPortal(t)
   const one = await matter()
   const other = await matter()
   await take(one, 'sorting', {...ours, end: 'advised', words: 'ยื่นคำร้องที่ อบต.', way: 'in-person'})
   t.like(await rowOf(one.id), {state: 'closed', outcome: 'advised', toldOn: deps.clock.today()})
-  t.deepEqual(refusedAt(await post(other, 'sorting', {...ours, end: 'referred'})), ['words', 'elsewhere'])
+  t.deepEqual(listInvalidFields(await post(other, 'sorting', {...ours, end: 'referred'})), ['words', 'elsewhere'])
   await take(other, 'sorting', {...ours, end: 'referred', words: 'เป็นคดีแพ่ง', elsewhere: 'อัยการ', way: 'later'})
   t.like(await rowOf(other.id), {outcome: 'referred', toldOn: null})
   t.regex((await officer.get('/')).text, /แจ้งผลแก่ผู้ร้อง/)
@@ -26,17 +26,17 @@ test('triage can give advice and close a matter in one step, and directing a pet
 })
 
 test('triage suggests a handover for a topic assigned to HR, and keeping the matter requires a reason', async (t) => {
-  const {matter, take, post, officer} = await openCentre(t)
+  const {matter, take, post, officer} = await centreWithPortal(t)
   const one = await matter({topic: ofOfficials})
   const {options} = (await officer.getJson(`${one.address}/sorting`)).json().form.fields.end
   t.is(options.find(({selected}: {selected: boolean}) => selected).value, 'hr')
-  t.deepEqual(refusedAt(await post(one, 'sorting', {...ours, topic: ofOfficials})), ['words'])
+  t.deepEqual(listInvalidFields(await post(one, 'sorting', {...ours, topic: ofOfficials})), ['words'])
   await take(one, 'sorting', {...ours, topic: ofOfficials, words: 'เป็นพนักงานเทศบาล'})
   t.is((await one.page()).state, 'ours')
 })
 
 test('a result can be notified only after the agency’s answer is checked, and only once', async (t) => {
-  const {matter, take, post, head} = await openCentre(t)
+  const {matter, take, post, head} = await centreWithPortal(t)
   const one = await matter()
   await one.put({state: 'answered'})
   t.is((await post(one, 'telling', result)).status, 409)
@@ -69,14 +69,14 @@ test('the notification form suggests the agency’s answer once the centre has a
 })
 
 test('a notification requires a channel that reaches the petitioner and a valid date', async (t) => {
-  const {matter, post} = await openCentre(t)
+  const {matter, post} = await centreWithPortal(t)
   const one = await matter({petitionerKind: 'unnamed', replyWay: 'none'}, null)
   const refused = await post(one, 'telling', {what: 'progress', way: 'phone', onDay: '2027-01-03'})
-  t.deepEqual(refusedAt(refused), ['way', 'onDay', 'words'])
+  t.deepEqual(listInvalidFields(refused), ['way', 'onDay', 'words'])
 })
 
 test('a letter is archived as sent, and the petitioner’s address appears only on the copy made after a reveal', async (t) => {
-  const {matter, take, officer, governor, contact, head, deps} = await openCentre(t)
+  const {matter, take, officer, governor, contact, head, deps} = await centreWithPortal(t)
   const one = await matter({replyWay: 'letter'})
   await take(one, 'telling', {what: 'progress', way: 'letter', letter: 'มห 0017.1/9', words: 'ส่งช่างไปแล้ว'})
   const [letter = ''] =
@@ -95,7 +95,7 @@ test('a letter is archived as sent, and the petitioner’s address appears only 
 })
 
 test('the head closes and reopens matters, an officer closes advice matters, and a matter with an agency can be closed only as withdrawn', async (t) => {
-  const {matter, take, post, head, governor, rowOf} = await openCentre(t)
+  const {matter, take, post, head, governor, rowOf} = await centreWithPortal(t)
   const one = await matter()
   const advice = await matter({nature: 'advice'})
   const solved = {outcome: 'solved', words: 'ซ่อมแล้ว'}
@@ -107,7 +107,7 @@ test('the head closes and reopens matters, an officer closes advice matters, and
   )
   await take(one, 'closing', {outcome: 'withdrawn'}, head)
   t.is((await post(one, 'reopening', {words: 'เปลี่ยนใจ'})).status, 403)
-  t.deepEqual(refusedAt(await post(one, 'reopening', {}, head)), ['words'])
+  t.deepEqual(listInvalidFields(await post(one, 'reopening', {}, head)), ['words'])
   await take(one, 'reopening', {words: 'เปลี่ยนใจ'}, head)
   t.like(await rowOf(one.id), {state: 'ours', outcome: null, closedOn: null})
   await advice.put({state: 'ours'})
@@ -115,18 +115,18 @@ test('the head closes and reopens matters, an officer closes advice matters, and
 })
 
 test('closing as not solved after a result was notified requires a reason, an alternative body and a new notification', async (t) => {
-  const {matter, take, post, head, follow} = await openCentre(t)
+  const {matter, take, post, head, follow} = await centreWithPortal(t)
   const one = await matter()
   await one.put({state: 'checked'})
   await take(one, 'telling', result)
-  t.deepEqual(refusedAt(await post(one, 'closing', {outcome: 'not-solved'}, head)), ['words', 'elsewhere'])
+  t.deepEqual(listInvalidFields(await post(one, 'closing', {outcome: 'not-solved'}, head)), ['words', 'elsewhere'])
   await take(one, 'closing', {outcome: 'not-solved', words: 'ถนนขาดอีก ไม่มีงบ', elsewhere: 'อบจ.'}, head)
   t.deepEqual(nextOn(await one.page()), ['telling'])
   t.regex((await follow(one.code)).closing, /ไม่มีงบ\n.*อบจ/)
 })
 
 test('My work lists matters to triage, petitioners to notify with their due dates, and matters to close', async (t) => {
-  const {matter, head, officer, governor, take} = await openCentre(t)
+  const {matter, head, officer, governor, take} = await centreWithPortal(t)
   const [, untold, done] = [await matter(), await matter(), await matter()]
   await untold.put({state: 'sent'})
   await done.put({state: 'checked'})
@@ -141,7 +141,7 @@ test('My work lists matters to triage, petitioners to notify with their due date
 })
 
 test('the reply and routing rules also check matters, and only readers of a matter see its results', async (t) => {
-  const {deps, matter, take, officer, as} = await openCentre(t)
+  const {deps, matter, take, officer, as} = await centreWithPortal(t)
   const late = await matter({receivedOn: '2026-12-01'})
   const told = await matter()
   const silent = await matter({replyWay: 'none'})
@@ -149,7 +149,7 @@ test('the reply and routing rules also check matters, and only readers of a matt
   await take(told, 'sorting', ours)
   await take(told, 'telling', result)
   await astray.put({state: 'sent'})
-  for (const full of [true, false]) await checkAll(deps, {full})
+  for (const full of [true, false]) await runComplianceCheck(deps, {full})
   const rows = await deps.db
     .selectFrom('ruleResult')
     .selectAll()
@@ -172,7 +172,7 @@ test('the reply and routing rules also check matters, and only readers of a matt
 })
 
 test('the demo data reaches every outcome of a matter through the real actions', async (t) => {
-  const {deps, matter, rowOf} = await openCentre(t)
+  const {deps, matter, rowOf} = await centreWithPortal(t)
   const ends = []
   for (const steps of [
     ['advised'],
@@ -183,7 +183,7 @@ test('the demo data reaches every outcome of a matter through the real actions',
     ['ours', 'not-solved', 'result'],
   ] as const) {
     const {id} = await matter({replyWay: 'letter'})
-    await tellingDemo(deps, await consoleCaller(deps), id, '2027-01-05', steps)
+    await applyDemoMatterSteps(deps, await consoleCaller(deps), id, '2027-01-05', steps)
     const {outcome, state, toldOn} = await rowOf(id)
     ends.push(`${outcome ?? state}${toldOn ? '' : ' untold'}`)
   }

@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
-import {proposedLetter} from '#modules/damrongtham/link/letter.paper.ts'
+import {linkApprovalKind} from '#modules/damrongtham/link/letter.paper.ts'
 import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
-import {categories} from '#modules/integrity'
+import {complaintCategories} from '#modules/integrity'
 import {verifyTrail} from '#services/seals'
-import {letter, linkOffice} from '../../support/damrongtham/links.ts'
-import {petitionsIn} from '../../support/damrongtham/petitions.ts'
-import {added, rewording} from '../../support/damrongtham/rewording.ts'
-import {tablesWith} from '../../support/privacy/remains.ts'
+import {referralLetterInput, linkOffice} from '../../support/damrongtham/links.ts'
+import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
+import {addedLetterSentence, letterRewordingSteps} from '../../support/damrongtham/rewording.ts'
+import {findTablesContaining} from '../../support/privacy/remains.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
 import {printedText, reword} from '../../support/services/wording.ts'
 
 async function centre(t: ExecutionContext) {
   const office = await linkOffice(t)
   const {officer, governor} = office
-  const {take} = await petitionsIn(t, office)
+  const {take} = await setUpPetitionPortals(t, office)
   async function notify(matter: {id: string; address: string}): Promise<string> {
     await take(matter, 'telling', {what: 'progress', way: 'letter', words: 'ส่งช่างไปแล้ว'})
     return /\/damrongtham\/matters\/\w+\/telling\/\w+\/print/.exec((await officer.get(matter.address)).text)?.[0] ?? ''
@@ -25,7 +25,7 @@ async function centre(t: ExecutionContext) {
     t.true(answer.status < 300, answer.text)
     return answer.headers.get('location') ?? ''
   }
-  return {...office, ...rewording(t, officer, governor), take, notify, send}
+  return {...office, ...letterRewordingSteps(t, officer, governor), take, notify, send}
 }
 
 test('a referral, its memorandum and its reminder can be reworded, and later redaction also covers the edited text', async (t) => {
@@ -35,25 +35,25 @@ test('a referral, its memorandum and its reminder can be reworded, and later red
   const editor = await addSentence(link.address, 'service-link/')
   t.is((await reword(officer, editor, (text) => `${text} นางบัวลา ผาสุข`)).status, 422)
   await addSentence(link.address, 'service-link-request/')
-  await link.act(officer, 'correct', {...letter, agencyId: district})
+  await link.act(officer, 'correct', {...referralLetterInput, agencyId: district})
   t.is((await officer.get(editor)).status, 409)
-  t.true((await link.paper()).content.includes(added))
-  t.is((await link.page(chief)).text.reworded.closing, added)
+  t.true((await link.paper()).content.includes(addedLetterSentence))
+  t.is((await link.page(chief)).text.reworded.closing, addedLetterSentence)
   await link.sign()
   await addSentence(link.address, 'link-reminder/')
-  t.true((await printedText(officer, `${link.address}/reminders/next`)).includes(added))
+  t.true((await printedText(officer, `${link.address}/reminders/next`)).includes(addedLetterSentence))
   await night('2027-02-26')
   const pages = ['', '/print', '/print?edition=1', '/reminders/1'].map((page) => link.address + page)
-  for (const page of pages) t.true((await printedText(contact, page)).includes(added), page)
-  t.is((await head.post(`${matter.address}/hiding`, {phrases: added, reason: 'เจ้าตัวขอ'})).status, 303)
-  for (const page of pages) t.false((await printedText(contact, page)).includes(added), page)
+  for (const page of pages) t.true((await printedText(contact, page)).includes(addedLetterSentence), page)
+  t.is((await head.post(`${matter.address}/hiding`, {phrases: addedLetterSentence, reason: 'เจ้าตัวขอ'})).status, 303)
+  for (const page of pages) t.false((await printedText(contact, page)).includes(addedLetterSentence), page)
 })
 
 test('an approval request from before letters could be reworded keeps its closing sentence', async (t) => {
   const {deps, sorted} = await linkOffice(t)
   const {id} = await (await sorted()).proposed()
-  t.regex((await proposedLetter.draw(deps.db, id, {}))?.document.closing ?? '', /ลงนามในหนังสือแทนผู้ว่าราชการจังหวัด$/)
-  t.regex((await proposedLetter.draw(deps.db, id))?.document.closing ?? '', /ลงนามในหนังสือ$/)
+  t.regex((await linkApprovalKind.draw(deps.db, id, {}))?.document.closing ?? '', /ลงนามในหนังสือแทนผู้ว่าราชการจังหวัด$/)
+  t.regex((await linkApprovalKind.draw(deps.db, id))?.document.closing ?? '', /ลงนามในหนังสือ$/)
 })
 
 test('the Chief signs for the governor only the letters that a recorded delegation covers', async (t) => {
@@ -95,14 +95,14 @@ test('the scan of a letter to a petitioner opens only after a reveal; a handover
   t.deepEqual(await opens(), [404, 404, 404])
   const copy = print.replace('/print', '/copy')
   for (const who of [officer, head]) await who.post(copy, {reason: 'จ่าหน้าซอง'})
-  t.true((await printedText(officer, copy)).includes(added))
+  t.true((await printedText(officer, copy)).includes(addedLetterSentence))
   t.deepEqual(await opens(), [200, 200, 404])
   await head.post(`${matter.address}/hiding`, {phrases: 'ส่งช่าง', reason: 'เจ้าตัวขอ'})
   t.deepEqual(await opens(), [404, 200, 404])
 
   await as('hr-head')
-  await take(matter, 'handover', {against: 'เจ้าหน้าที่', category: categories[0]})
-  t.deepEqual(await tablesWith(deps, added), ['issued_paper'])
+  await take(matter, 'handover', {against: 'เจ้าหน้าที่', category: complaintCategories[0]})
+  t.deepEqual(await findTablesContaining(deps, addedLetterSentence), ['issued_paper'])
   for (const who of [officer, head, governor]) t.is((await who.get(print)).status, 404)
   const files = await deps.db.selectFrom('file').select('subject').execute()
   t.deepEqual(
@@ -110,7 +110,7 @@ test('the scan of a letter to a petitioner opens only after a reveal; a handover
     [false],
   )
   await bySystem((tx) => disposableMatters.destroy(tx, matter.id))
-  t.deepEqual(await tablesWith(deps, added), [])
+  t.deepEqual(await findTablesContaining(deps, addedLetterSentence), [])
   t.deepEqual((await verifyTrail(deps)).problems, [])
 })
 
@@ -146,7 +146,7 @@ test('the monthly report is reworded as a draft, and takes the number, date and 
   const december = (page: string) => `/damrongtham/reports/${page}?month=2026-12`
   for (const kind of ['memo', 'letter']) {
     await addSentence(december('sending'), `centre-report-${kind}/`)
-    t.true((await printedText(officer, december(kind))).includes(added))
+    t.true((await printedText(officer, december(kind))).includes(addedLetterSentence))
   }
   const send = (sentOn: string) =>
     officer.upload(
@@ -155,7 +155,7 @@ test('the monthly report is reworded as a draft, and takes the number, date and 
       pdfNamed('a.pdf', 'scan'),
     )
   t.deepEqual([(await send('30/12/2569')).status, (await send('14/1/2570')).status], [422, 303])
-  t.true((await printedText(governor, december('memo'))).includes(added))
-  t.regex(await printedText(governor, december('letter')), new RegExp(`/1450.*14 มกราคม.*${added}`, 's'))
+  t.true((await printedText(governor, december('memo'))).includes(addedLetterSentence))
+  t.regex(await printedText(governor, december('letter')), new RegExp(`/1450.*14 มกราคม.*${addedLetterSentence}`, 's'))
   t.regex((await governor.get(`${december('letter')}&as=scan`)).text, /^%PDF/)
 })

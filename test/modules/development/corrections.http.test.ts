@@ -1,15 +1,15 @@
 import test from 'ava'
-import {course, development} from '../../support/development/development.ts'
+import {courseInput, developmentRootPath} from '../../support/development/development.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {retype} from '../../support/retype.ts'
+import {submitWithReason} from '../../support/retype.ts'
 
 test('the annual development plan counts as done on its approval date', async (t) => {
   const {deps, hr, year} = await dutyOffice(t)
   await year('development')
-  t.is(await retype(hr, `${development}/courses/new`, course()), 303)
-  t.is(await retype(hr, `${development}/edit`, {aims: 'พัฒนา', budget: '1', approvedOn: '9/10/2570'}), 422)
-  t.is(await retype(hr, `${development}/edit`, {aims: 'พัฒนา', budget: '1', approvedOn: '9/10/2569'}), 303)
+  t.is(await submitWithReason(hr, `${developmentRootPath}/courses/new`, courseInput()), 303)
+  t.is(await submitWithReason(hr, `${developmentRootPath}/edit`, {aims: 'พัฒนา', budget: '1', approvedOn: '9/10/2570'}), 422)
+  t.is(await submitWithReason(hr, `${developmentRootPath}/edit`, {aims: 'พัฒนา', budget: '1', approvedOn: '9/10/2569'}), 303)
   t.deepEqual(await deps.db.selectFrom('dutyItem').select('doneOn').where('state', '=', 'done').execute(), [
     {doneOn: '2026-10-09'},
   ])
@@ -18,17 +18,17 @@ test('the annual development plan counts as done on its approval date', async (t
 test('HR records an individual plan signed on paper, and can undo its signature date and an activity’s move to the next year', async (t) => {
   const {deps, hr, official, page} = await hrDesk(t)
   const plan =
-    (await hr.post(`${development}/plans/new`, {names: `${official.firstName} ${official.surname}`})).location ?? ''
-  t.is(await retype(hr, `${plan}/activities/new`, {need: 'ทีม', way: 'ฝึก'}), 303)
-  t.is(await retype(hr, `${plan}/withdrawal`), 409)
-  t.is(await retype(hr, `${plan}/paper`, {signedOn: '25/10/2569'}), 303)
+    (await hr.post(`${developmentRootPath}/plans/new`, {names: `${official.firstName} ${official.surname}`})).location ?? ''
+  t.is(await submitWithReason(hr, `${plan}/activities/new`, {need: 'ทีม', way: 'ฝึก'}), 303)
+  t.is(await submitWithReason(hr, `${plan}/withdrawal`), 409)
+  t.is(await submitWithReason(hr, `${plan}/paper`, {signedOn: '25/10/2569'}), 303)
   const [{follow}] = (await page(plan)).activities
-  t.is(await retype(hr, follow, {progress: 'moved', result: 'เลื่อน'}), 303)
-  t.is(await retype(hr, follow, {progress: 'done'}), 303)
-  const [next] = (await page(`${development}/plans?year=2571`)).items
-  t.is(await retype(hr, (await page(next.href)).withdrawal), 409, 'its trail holds the activity')
-  t.is(await retype(hr, `${plan}/withdrawal`), 303)
-  t.is(await retype(hr, `${plan}/paper`, {signedOn: '15/10/2569'}), 303)
+  t.is(await submitWithReason(hr, follow, {progress: 'moved', result: 'เลื่อน'}), 303)
+  t.is(await submitWithReason(hr, follow, {progress: 'done'}), 303)
+  const [next] = (await page(`${developmentRootPath}/plans?year=2571`)).items
+  t.is(await submitWithReason(hr, (await page(next.href)).withdrawal), 409, 'its trail holds the activity')
+  t.is(await submitWithReason(hr, `${plan}/withdrawal`), 303)
+  t.is(await submitWithReason(hr, `${plan}/paper`, {signedOn: '15/10/2569'}), 303)
   t.like(await deps.db.selectFrom('individualPlan').selectAll().executeTakeFirstOrThrow(), {
     state: 'done',
     superiorAgreedOn: '2026-10-15',
@@ -37,14 +37,14 @@ test('HR records an individual plan signed on paper, and can undo its signature 
 
 test('reopening a course undoes its cancellation or results, including the entries in personnel files', async (t) => {
   const {deps, hr, as, official} = await hrDesk(t)
-  const at = (await hr.post(`${development}/courses/new`, course({startsOn: '4/1/2570', endsOn: '5/1/2570'}))).location
-  t.is(await retype(hr, `${at}/reopening`), 409)
-  t.is(await retype(hr, `${at}/cancellation`), 303)
-  t.is(await retype(hr, `${at}/reopening`), 303)
-  t.is(await retype(hr, `${at}/participants`, {names: `${official.firstName} ${official.surname}`}), 303)
-  t.is(await retype(hr, `${at}/results`, {cost: '1'}), 303)
-  t.is(await retype(await as({roles: ['hr-officer'], officialId: official.id}), `${at}/reopening`), 403)
-  t.is(await retype(hr, `${at}/reopening`), 303)
+  const at = (await hr.post(`${developmentRootPath}/courses/new`, courseInput({startsOn: '4/1/2570', endsOn: '5/1/2570'}))).location
+  t.is(await submitWithReason(hr, `${at}/reopening`), 409)
+  t.is(await submitWithReason(hr, `${at}/cancellation`), 303)
+  t.is(await submitWithReason(hr, `${at}/reopening`), 303)
+  t.is(await submitWithReason(hr, `${at}/participants`, {names: `${official.firstName} ${official.surname}`}), 303)
+  t.is(await submitWithReason(hr, `${at}/results`, {cost: '1'}), 303)
+  t.is(await submitWithReason(await as({roles: ['hr-officer'], officialId: official.id}), `${at}/reopening`), 403)
+  t.is(await submitWithReason(hr, `${at}/reopening`), 303)
   t.like(await deps.db.selectFrom('officialEntry').select('removed').where('kind', '=', 'training').execute(), [
     {removed: 1},
   ])

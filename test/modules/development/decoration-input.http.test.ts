@@ -1,7 +1,7 @@
 import test from 'ava'
 import {serviceMedal} from '#modules/personnel'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {previewOf, sendOnForm} from '../../support/services/sent-tables.ts'
+import {uploadAndPreview, uploadCsvLines} from '../../support/services/sent-tables.ts'
 
 const importPath = '/duties/decorations/import'
 const table = (...rows: string[]) => ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', ...rows.map((row) => `นายสมชาย ใจดี,${row}`)]
@@ -23,11 +23,11 @@ test('nominating a different class requires a reason and cannot be done for ones
 test('earlier decorations are imported once, in the spellings that offices use', async (t) => {
   const {deps, hr} = await hrDesk(t)
   const rows = table('บม,5 ธ.ค. 2556', 'จตุรถาภรณ์มงกุฏไทย,๕/๑๒/๒๕๕๘', 'ต.ช. (ตริตาภรณ์ช้างเผือก),28/7/2563', 'ต.ช,28/7/2563')
-  const preview = await previewOf(hr, importPath, rows)
+  const preview = await uploadAndPreview(hr, importPath, rows)
   t.like(preview, {taken: 3, rows: {known: [5]}})
   await preview.confirm()
-  t.like(await previewOf(hr, importPath, rows), {taken: 0})
-  t.like(await previewOf(hr, importPath, table('บ.ม.,5/12/2557')), {taken: 0, rows: {differs: [2]}})
+  t.like(await uploadAndPreview(hr, importPath, rows), {taken: 0})
+  t.like(await uploadAndPreview(hr, importPath, table('บ.ม.,5/12/2557')), {taken: 0, rows: {differs: [2]}})
   const entries = await deps.db
     .selectFrom('officialEntry')
     .selectAll()
@@ -42,19 +42,19 @@ test('earlier decorations are imported once, in the spellings that offices use',
 
 test('the import reports all invalid cells at once, and skips the importing user’s own row', async (t) => {
   const {hr, as, official} = await hrDesk(t)
-  const {text} = await sendOnForm(hr, importPath, table('บ.ม.,28/7/2575', ',28/7/2560', 'ต.ม.,', 'ต.ช.,1/1/2520'))
+  const {text} = await uploadCsvLines(hr, importPath, table('บ.ม.,28/7/2575', ',28/7/2560', 'ต.ม.,', 'ต.ช.,1/1/2520'))
   t.regex(text, /แถว\D*2.*แถว\D*3.*แถว\D*4.*แถว\D*5/s)
   const self = await as({roles: ['hr-officer'], officialId: official.id})
-  t.like(await previewOf(self, importPath, table('บ.ม.,28/7/2560')), {taken: 0, rows: {skipped: [2]}})
+  t.like(await uploadAndPreview(self, importPath, table('บ.ม.,28/7/2560')), {taken: 0, rows: {skipped: [2]}})
 })
 
 test('a row without a name belongs to the person above, and a date before the appointment is noted', async (t) => {
   const {hr} = await hrDesk(t)
   const rows = [...table('บ.ม.,5/12/2545'), ',จ.ม.,28/7/2563', '-,ต.ม.,28/7/2566', ',รวม,3', ',ลงชื่อ,1/1/2570']
-  t.like(await previewOf(hr, importPath, rows), {taken: 3, rows: {noted: [2]}})
+  t.like(await uploadAndPreview(hr, importPath, rows), {taken: 3, rows: {noted: [2]}})
 })
 
 test('a roster may list people who have no decoration', async (t) => {
   const {hr} = await hrDesk(t)
-  t.like(await previewOf(hr, importPath, table('-,-', ',', 'บ.ม.,5/12/2560')), {taken: 1, rows: {skipped: [2, 3]}})
+  t.like(await uploadAndPreview(hr, importPath, table('-,-', ',', 'บ.ม.,5/12/2560')), {taken: 1, rows: {skipped: [2, 3]}})
 })

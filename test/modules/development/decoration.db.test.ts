@@ -1,17 +1,17 @@
 import test from 'ava'
 import {transact} from '#core'
-import {advance} from '#modules/development/decoration/decoration.actions.ts'
-import {medalFor, orderFor, type Terms, termsOf, usualName} from '#modules/development/decoration/reach.ts'
-import {type Career, decorationNames, levelsOf, positionTypes} from '#modules/personnel'
+import {applyDecorationStep} from '#modules/development/decoration/decoration.actions.ts'
+import {checkMedalEligibility, checkOrderEligibility, type DecorationCriteria, findDecorationCriteria, normaliseDecorationName} from '#modules/development/decoration/reach.ts'
+import {type Career, decorationNames, levelsByPositionType, positionTypes} from '#modules/personnel'
 import {parseFields, tickFields} from '#web'
-import {cleanTable} from '../../support/formats/table-forms.ts'
+import {readCleanTable} from '../../support/formats/table-forms.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {correct, officialIn} from '../../support/personnel/official-form.ts'
-import {officialIn as addOfficial} from '../../support/personnel/officials.ts'
+import {postOfficialCorrection, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
-const terms = termsOf(2570) as Terms
+const terms = findDecorationCriteria(2570) as DecorationCriteria
 const paid = (baht: number, since = '2026-10-01') => ({pay: [{since, salary: baht * 100}]})
 const had = (name: string, year: number) => ({decorations: [{name, on: `${year - 543}-07-28`}]})
 const career = (more: Partial<Career>): Career => ({
@@ -20,7 +20,7 @@ const career = (more: Partial<Career>): Career => ({
 })
 
 function textOf(more: Partial<Career>): string {
-  const {decoration, why} = orderFor(career(more), terms)
+  const {decoration, why} = checkOrderEligibility(career(more), terms)
   return decoration?.replace(/.*\(|\)/g, '') ?? why.map(({key}) => key.split('.').at(-1)).join(' ')
 }
 
@@ -54,18 +54,18 @@ quick(test)('an official qualifies for the highest class whose conditions are me
 })
 
 quick(test)('the decoration table covers every position level, and uses only class names that a personnel file accepts', (t) => {
-  for (const type of positionTypes) for (const level of levelsOf[type]) t.truthy(terms.ladders[`${type} ${level}`])
+  for (const type of positionTypes) for (const level of levelsByPositionType[type]) t.truthy(terms.ladders[`${type} ${level}`])
   for (const step of Object.values(terms.ladders).flat())
-    t.truthy(usualName(step.class) && usualName(step.after ?? step.class))
-  t.deepEqual(decorationNames.map(usualName), decorationNames)
+    t.truthy(normaliseDecorationName(step.class) && normaliseDecorationName(step.after ?? step.class))
+  t.deepEqual(decorationNames.map(normaliseDecorationName), decorationNames)
 })
 
 quick(test)('the service medal requires 25 years of service without a penalty', (t) => {
   const enteredOn = '2002-07-29'
-  t.regex(medalFor(career({enteredOn}), terms)?.decoration ?? '', /จักรพรรดิมาลา/)
-  t.is(medalFor(career({enteredOn: '2002-07-30'}), terms), null)
-  t.is(medalFor(career({enteredOn, ...had('ร.จ.พ.', 2569)}), terms), null)
-  t.is(medalFor(career({enteredOn, penalties: [{name: 'ภาคทัณฑ์', on: '2005-01-01'}]}), terms)?.decoration, null)
+  t.regex(checkMedalEligibility(career({enteredOn}), terms)?.decoration ?? '', /จักรพรรดิมาลา/)
+  t.is(checkMedalEligibility(career({enteredOn: '2002-07-30'}), terms), null)
+  t.is(checkMedalEligibility(career({enteredOn, ...had('ร.จ.พ.', 2569)}), terms), null)
+  t.is(checkMedalEligibility(career({enteredOn, penalties: [{name: 'ภาคทัณฑ์', on: '2005-01-01'}]}), terms)?.decoration, null)
 })
 
 const list = (view: string, year = 2570) => `/duties/decorations?year=${year}&view=${view}`
@@ -76,7 +76,7 @@ test('a nomination proceeds from the list to the gazette announcement, which add
   t.regex((await hr.get(list('reach'))).text, /ยังไม่ได้ตรวจสอบกับตัวบท.*ทวีติยาภรณ์มงกุฎไทย/s)
   async function exported(view: string) {
     const file = await fetch(hr.url + list(view).replace('?', '/export.xlsx?'), {headers: {cookie: hr.cookie ?? ''}})
-    return JSON.stringify(await cleanTable(new Uint8Array(await file.arrayBuffer())))
+    return JSON.stringify(await readCleanTable(new Uint8Array(await file.arrayBuffer())))
   }
   t.regex(await exported('reach'), /ยังไม่ได้ตรวจสอบกับตัวบท/)
   t.is((await hr.post(list('reach'), {all: 'yes', total: '1'})).status, 303)
@@ -93,7 +93,7 @@ test('a nomination proceeds from the list to the gazette announcement, which add
 
 test('HR can nominate an ineligible official with a reason, is warned when eligibility changes, and can withdraw a nomination', async (t) => {
   const {deps, hr, as, treasury, page, official} = await hrDesk(t)
-  const young = await officialIn(deps, 2, treasury, {enteredOn: '1/10/2566', positionSince: '1/10/2566'})
+  const young = await insertOfficialFromForm(deps, 2, treasury, {enteredOn: '1/10/2566', positionSince: '1/10/2566'})
   const byHand = {ids: `${young.id}-order`, decoration: 'ตริตาภรณ์ช้างเผือก (ต.ช.)'}
   t.is((await hr.post(list('not'), byHand)).status, 422)
   t.is((await hr.post(list('not'), {...byHand, ground: 'นับเวลาที่เป็นข้าราชการท้องถิ่น'})).status, 303)
@@ -101,7 +101,7 @@ test('HR can nominate an ineligible official with a reason, is warned when eligi
   t.is((await (await as({roles: ['hr-officer'], officialId: official.id})).post(list('reach'), {ids})).status, 409)
   t.is((await (await as({roles: ['agency-hr-clerk'], unitId: treasury})).post(list('reach'), {ids})).status, 403)
   await hr.post(list('reach'), {ids})
-  await correct(hr, official.id, {status: 'พักราชการ', statusManner: 'change', statusSince: '10/1/2570'})
+  await postOfficialCorrection(hr, official.id, {status: 'พักราชการ', statusManner: 'change', statusSince: '10/1/2570'})
   t.regex((await hr.get(list('proposed'))).text, /ไม่เข้าเกณฑ์เสนอขอชั้นตรานี้แล้ว · อยู่ระหว่างพักราชการ/)
   t.is((await hr.post(list('proposed'), {ids, step: 'drop', whyDropped: 'พักราชการ'})).status, 303)
   t.is((await hr.post(list('dropped'), {ids})).status, 303)
@@ -123,7 +123,7 @@ test('an official is not eligible while an earlier year’s nomination awaits th
 test('a long list is fully counted and paged by name, although personnel files are read in batches', async (t) => {
   const {deps, treasury, page} = await hrDesk(t)
   const names = Array.from({length: 260}, (_, at) => `ก${String(at).padStart(3, '0')}`)
-  for (const firstName of names.toReversed()) await addOfficial(deps, treasury, {firstName, enteredOn: '2025-10-01'})
+  for (const firstName of names.toReversed()) await insertTestOfficial(deps, treasury, {firstName, enteredOn: '2025-10-01'})
   const from = async (count: number) => await page(`${list('not')}&from=${count}`)
   const namesIn = ({items}: {items: {name: string}[]}) => items.map(({name}) => /ก\d+/.exec(name)?.[0])
   const middle = await from(180)
@@ -144,6 +144,6 @@ test('the action that advances nominations rejects a read-only user', async (t) 
   const {deps, treasury} = await hrDesk(t)
   const {caller} = await person(deps, {roles: ['agency-hr-clerk'], unitId: treasury})
   const all = parseFields(tickFields, {all: 'yes', total: '1'})
-  const advancing = transact(deps, caller, (tx) => advance(tx, {year: 2570, view: 'reach'}, all))
+  const advancing = transact(deps, caller, (tx) => applyDecorationStep(tx, {year: 2570, view: 'reach'}, all))
   t.like(await t.throwsAsync(advancing), {kind: 'forbidden'})
 })

@@ -1,20 +1,20 @@
 import test, {type ExecutionContext} from 'ava'
-import {plannedOn} from '#modules/development/year/year.store.ts'
+import {findPlanCompletionDate} from '#modules/development/year/year.store.ts'
 import {serviceMedal} from '#modules/personnel'
-import {fill} from '../../support/audit/audit-paper.ts'
-import {send} from '../../support/committee/meetings.ts'
-import {course, development} from '../../support/development/development.ts'
+import {submitWithScan} from '../../support/audit/audit-paper.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {courseInput, developmentRootPath} from '../../support/development/development.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {awaitsComparison} from '../../support/personnel/comparison.ts'
+import {isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {previewOf} from '../../support/services/sent-tables.ts'
+import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const paper = {doneOn: '20/11/2569', signer: 'นายอดีต ผู้ว่า', paperNumber: 'มห 0017/5'}
 
 async function officeWithDocument(t: ExecutionContext, matter = 'development-plan') {
   const desk = await hrDesk(t)
   const governor = await desk.as({roles: ['governor'], name: 'นายเกรียง ไกรศรี'})
-  const path = await send(t, desk.hr, `${development}/documents/new?matter=${matter}&year=2570`)
+  const path = await postAcceptedForm(t, desk.hr, `${developmentRootPath}/documents/new?matter=${matter}&year=2570`)
   return {
     ...desk,
     path,
@@ -22,7 +22,7 @@ async function officeWithDocument(t: ExecutionContext, matter = 'development-pla
     sign: ({location}: {location: string | null}) =>
       governor.post(`${location?.split('?')[0]}/signature`, {outcome: 'approve', version: '1'}),
     print: async (query = '') => (await desk.hr.get(`${path}/print?digits=arabic${query}`)).text,
-    setAims: (aims: string) => desk.send(`${development}/edit`, {aims, budget: '50000'}),
+    setAims: (aims: string) => desk.send(`${developmentRootPath}/edit`, {aims, budget: '50000'}),
   }
 }
 
@@ -37,7 +37,7 @@ test('the plan is reworded, signed, frozen, and amended with a reason', async (t
   t.is((await setAims('พัฒนาภาษา')).status, 409)
   t.is((await sign(request)).status, 303)
   t.is((await page(path)).changes, null)
-  const livePlan = async () => (await hr.getJson(`${development}/plan/print`)).text
+  const livePlan = async () => (await hr.getJson(`${developmentRootPath}/plan/print`)).text
   t.notRegex(await livePlan(), /ยังไม่ได้รับอนุมัติ/)
   t.is((await setAims('พัฒนาภาษา')).status, 303)
   t.regex(await livePlan(), /ยังไม่ได้รับอนุมัติ/)
@@ -55,24 +55,24 @@ test('the plan is reworded, signed, frozen, and amended with a reason', async (t
 test('an approval from paper counts from its own date, and can be corrected and withdrawn', async (t) => {
   const {deps, hr, province, path, page, print, setAims} = await officeWithDocument(t)
   await setAims('พัฒนาทีม')
-  await send(t, hr, `${development}/courses/new`, course())
-  const doneOn = () => plannedOn(deps.db, {unitId: province, fiscalYear: 2570}, null)
-  t.is((await fill(hr, `${path}/from-paper`, paper)).status, 303)
+  await postAcceptedForm(t, hr, `${developmentRootPath}/courses/new`, courseInput())
+  const doneOn = () => findPlanCompletionDate(deps.db, {unitId: province, fiscalYear: 2570}, null)
+  t.is((await submitWithScan(hr, `${path}/from-paper`, paper)).status, 303)
   t.is(await doneOn(), '2026-11-20')
   const marks = JSON.stringify((await page(path)).panels)
   t.regex(marks, /"label":"แผนพัฒนาบุคลากร"/)
   const link = (name: string) => new RegExp(`"${name}":"([^"]+)"`).exec(marks)?.[1] ?? ''
-  t.is((await fill(hr, link('correct'), {...paper, doneOn: '2/12/2569', reason: 'พิมพ์ผิด'}, [])).status, 303)
+  t.is((await submitWithScan(hr, link('correct'), {...paper, doneOn: '2/12/2569', reason: 'พิมพ์ผิด'}, [])).status, 303)
   t.is(await doneOn(), '2026-12-02')
   t.regex(await print(), /อดีต.*2.ธันวาคม/s)
-  t.is((await fill(hr, link('withdraw'), {reason: 'ผิดปี'}, [])).status, 303)
+  t.is((await submitWithScan(hr, link('withdraw'), {reason: 'ผิดปี'}, [])).status, 303)
   t.notRegex(await print(), /อดีต/)
 })
 
 test('changing a decoration class blocks signing of the submitted list, but later steps need no amendment', async (t) => {
   const {hr, path, page, official, propose, sign, print} = await officeWithDocument(t, 'decoration-list')
   const step = (view: string, fields = {}) =>
-    send(t, hr, `/duties/decorations?view=${view}`, {ids: `${official.id}-order`, ...fields})
+    postAcceptedForm(t, hr, `/duties/decorations?view=${view}`, {ids: `${official.id}-order`, ...fields})
   const choice = {step: 'change', decoration: 'ตริตาภรณ์ช้างเผือก (ต.ช.)', ground: 'ตามที่กรมแจ้ง'}
   await step('reach', choice)
   const request = await propose()
@@ -88,10 +88,10 @@ test('changing a decoration class blocks signing of the submitted list, but late
 
 test('a signed list that includes the user who recorded it awaits verification by a second person', async (t) => {
   const {hr, as, path, treasury, official} = await officeWithDocument(t, 'decoration-list')
-  await send(t, hr, '/duties/decorations?view=reach', {ids: `${official.id}-order`})
+  await postAcceptedForm(t, hr, '/duties/decorations?view=reach', {ids: `${official.id}-order`})
   const listed = await as({roles: ['hr-officer'], officialId: official.id})
-  t.true(awaitsComparison(await fill(listed, `${path}/from-paper`, paper)))
-  t.is((await fill(hr, `${path}/from-paper`, paper)).location?.split('?')[0], path)
+  t.true(isAwaitingVerification(await submitWithScan(listed, `${path}/from-paper`, paper)))
+  t.is((await submitWithScan(hr, `${path}/from-paper`, paper)).location?.split('?')[0], path)
   t.is((await (await as({roles: ['hr-officer'], unitId: treasury})).get(`${path}/print`)).status, 404)
 })
 
@@ -101,22 +101,22 @@ test('after an amendment from paper is withdrawn, the previous approved text is 
   await sign(await propose())
   await setAims('พัฒนาภาษา')
   const amendment = {...paper, note: 'นโยบายเปลี่ยน'}
-  t.is((await fill(hr, `${path}/from-paper`, amendment)).status, 422)
-  t.is((await fill(hr, `${path}/from-paper`, {...amendment, doneOn: '15/1/2570'})).status, 303)
+  t.is((await submitWithScan(hr, `${path}/from-paper`, amendment)).status, 422)
+  t.is((await submitWithScan(hr, `${path}/from-paper`, {...amendment, doneOn: '15/1/2570'})).status, 303)
   t.regex(await print(), /พัฒนาภาษา/)
   const [, withdrawal = ''] = /"withdraw":"([^"]+)"/.exec(JSON.stringify((await page(path)).panels)) ?? []
-  t.is((await fill(hr, withdrawal, {reason: 'ผิดปี'}, [])).status, 303)
+  t.is((await submitWithScan(hr, withdrawal, {reason: 'ผิดปี'}, [])).status, 303)
   t.regex(await print(), /พัฒนาทีม.*เกรียง/s)
 })
 
 test('the proposer and the signer are warned of a class that was granted already', async (t) => {
   const {hr, path, official, propose} = await officeWithDocument(t, 'decoration-list')
   const choice = {ids: `${official.id}-order`, decoration: 'ทวีติยาภรณ์ช้างเผือก (ท.ช.)', ground: 'ตามที่กรมแจ้ง'}
-  await send(t, hr, '/duties/decorations?view=reach', choice)
+  await postAcceptedForm(t, hr, '/duties/decorations?view=reach', choice)
   const warning = /ได้รับชั้นที่ขอ/
   t.notRegex((await hr.get(`${path}/proposal`)).text, warning)
   await (
-    await previewOf(hr, '/duties/decorations/import', ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', 'นายสมชาย ใจดี,ท.ช.,28/7/2566'])
+    await uploadAndPreview(hr, '/duties/decorations/import', ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', 'นายสมชาย ใจดี,ท.ช.,28/7/2566'])
   ).confirm()
   const request = String((await propose()).location?.split('?')[0])
   for (const address of ['/duties/decorations?view=proposed', `${path}/proposal`, request, `${request}/print`])
@@ -143,9 +143,9 @@ test('sending a nomination that is not on the signed list requires confirmation,
 test('the proposer and the signer are warned when the courses exceed the budget', async (t) => {
   const {hr, path, propose, setAims} = await officeWithDocument(t)
   await setAims('พัฒนาทีม')
-  await send(t, hr, `${development}/courses/new`, course({budget: '50000'}))
+  await postAcceptedForm(t, hr, `${developmentRootPath}/courses/new`, courseInput({budget: '50000'}))
   t.notRegex((await hr.get(`${path}/proposal`)).text, /เกินงบประมาณ/)
-  await send(t, hr, `${development}/courses/new`, course({title: 'การบริการ', budget: '1200'}))
+  await postAcceptedForm(t, hr, `${developmentRootPath}/courses/new`, courseInput({title: 'การบริการ', budget: '1200'}))
   const request = String((await propose()).location?.split('?')[0])
   for (const address of [`${path}/proposal`, request, `${request}/print`])
     t.regex((await hr.getJson(address)).text, /เกินงบประมาณประจำปี 1,200/, address)
@@ -158,9 +158,9 @@ for (const [decoration, expected] of [
   test(`the signer is told that HR's choice of ${decoration} differs from the table`, async (t) => {
     const {hr, path, official, propose} = await officeWithDocument(t, 'decoration-list')
     const ids = `${official.id}-order`
-    await send(t, hr, '/duties/decorations?view=reach', {ids})
+    await postAcceptedForm(t, hr, '/duties/decorations?view=reach', {ids})
     t.notRegex((await hr.getJson(`${path}/proposal`)).text, expected)
-    await send(t, hr, '/duties/decorations?view=proposed', {ids, step: 'change', decoration, ground: 'ผลงานดีเด่น'})
+    await postAcceptedForm(t, hr, '/duties/decorations?view=proposed', {ids, step: 'change', decoration, ground: 'ผลงานดีเด่น'})
     const request = String((await propose()).location?.split('?')[0])
     for (const address of [`${path}/proposal`, request, `${request}/print`])
       t.regex((await hr.getJson(address)).text, expected, address)
@@ -169,10 +169,10 @@ for (const [decoration, expected] of [
 test('sending a signed nomination requires confirmation once the personnel file shows that its class was granted', async (t) => {
   const {hr, official, propose, sign} = await officeWithDocument(t, 'decoration-list')
   const ids = `${official.id}-order`
-  await send(t, hr, '/duties/decorations?view=reach', {ids})
+  await postAcceptedForm(t, hr, '/duties/decorations?view=reach', {ids})
   await sign(await propose())
   await (
-    await previewOf(hr, '/duties/decorations/import', ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', 'นายสมชาย ใจดี,ป.ม.,28/7/2566'])
+    await uploadAndPreview(hr, '/duties/decorations/import', ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', 'นายสมชาย ใจดี,ป.ม.,28/7/2566'])
   ).confirm()
   const post = (confirmed = 'no') =>
     hr.post('/duties/decorations?view=proposed', {ids, letter: 'มห 1', sentOn: '15/1/2570', confirmed})

@@ -1,11 +1,11 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {newId} from '#lib'
-import {provinceUnit} from '#modules/compliance'
-import {needsOf} from '#modules/development/year/year.store.ts'
+import {findRootUnitId} from '#modules/compliance'
+import {countDevelopmentNeeds} from '#modules/development/year/year.store.ts'
 import {atWork, leftService} from '#modules/personnel'
-import {send} from '../../support/committee/meetings.ts'
-import {appraisedOffice, course, development} from '../../support/development/development.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {appraisedOffice, courseInput, developmentRootPath} from '../../support/development/development.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 
 async function retire({db, clock}: Deps, officialId: string, goneOn: string) {
@@ -27,9 +27,9 @@ for (const [goneOn, expected] of [
     const {deps, official, tell} = await appraisedOffice(t)
     await tell()
     await retire(deps, official.id, goneOn)
-    const unitId = (await provinceUnit(deps.db)) ?? ''
+    const unitId = (await findRootUnitId(deps.db)) ?? ''
     const count = async (fiscalYear: number) =>
-      (await needsOf(deps.db, null, {unitId, fiscalYear}, '2029-01-10')).appraised
+      (await countDevelopmentNeeds(deps.db, null, {unitId, fiscalYear}, '2029-01-10')).appraised
     t.deepEqual([await count(2570), await count(2571)], [...expected])
   })
 
@@ -41,17 +41,17 @@ test('a retired official’s course and plan can be recorded afterwards, but onl
     ['30/9/2569', 2569, 303],
     ['1/10/2569', 2570, 422],
   ] as const) {
-    const path = await send(t, hr, `${development}/courses/new`, course({startsOn: day, endsOn: day}))
+    const path = await postAcceptedForm(t, hr, `${developmentRootPath}/courses/new`, courseInput({startsOn: day, endsOn: day}))
     t.is((await hr.post(`${path}/participants`, names)).status, status)
-    t.is((await hr.post(`${development}/plans/new?year=${year}`, names)).status, status)
+    t.is((await hr.post(`${developmentRootPath}/plans/new?year=${year}`, names)).status, status)
   }
 })
 
 test('a later move and retirement do not change the lists of a past year', async (t) => {
   const {deps, hr, named, treasury, official, page, inForce} = await hrDesk(t)
-  await send(t, hr, `${development}/plans/new?year=2569`, {names: 'สมชาย ใจดี'})
+  await postAcceptedForm(t, hr, `${developmentRootPath}/plans/new?year=2569`, {names: 'สมชาย ใจดี'})
   async function readYear() {
-    const [plan] = (await page(`${development}/plans?year=2569`)).items
+    const [plan] = (await page(`${developmentRootPath}/plans?year=2569`)).items
     const {post, agency} = await page(`${plan.href}/print`)
     const {items} = await page(`/duties/decorations?year=2569&view=reach&unit=${treasury}`)
     return {unit: plan.under, post, agency, items}

@@ -1,35 +1,35 @@
 import test, {type ExecutionContext} from 'ava'
 import {can} from '#core'
-import {followJob, planSubject} from '#modules/development/plan/plan.ts'
-import {planJob} from '#services/jobs'
+import {syncSuperiorsJob, individualPlanSubject} from '#modules/development/plan/plan.ts'
+import {scheduleJob} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {send} from '../../support/committee/meetings.ts'
-import {appraisedOffice, course, development, read, teamwork} from '../../support/development/development.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {appraisedOffice, courseInput, developmentRootPath, readDevelopmentPage, teamworkCompetency} from '../../support/development/development.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {
   appraisalOffice,
-  culture,
-  doJobs,
-  moved,
+  cultureOfficeName,
+  runJobsOrFail,
+  moveOfficialToUnit,
   provinceName,
-  sendNow,
+  postWithCurrentVersion,
   treasury,
 } from '../../support/performance/appraisals.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
-const activity = {need: teamwork, way: 'ร่วมคณะทำงาน', method: 'work', startsOn: '5/4/2570', endsOn: '5/4/2570'}
+const activity = {need: teamworkCompetency, way: 'ร่วมคณะทำงาน', method: 'work', startsOn: '5/4/2570', endsOn: '5/4/2570'}
 
 async function agree(t: ExecutionContext, client: Client, plan: string) {
-  await send(t, client, `${plan}/agreement`, {version: String((await read(client, plan)).version)})
+  await postAcceptedForm(t, client, `${plan}/agreement`, {version: String((await readDevelopmentPage(client, plan)).version)})
 }
 
 async function agreedPlan(t: ExecutionContext) {
   const office = await appraisedOffice(t)
   await office.tell()
-  const plan = await send(t, office.official.client, office.begin)
-  const [first, second] = (await read(office.hr, plan)).activities.map(({edit}: {edit: string}) => edit)
-  await sendNow(t, office.official.client, first, activity)
+  const plan = await postAcceptedForm(t, office.official.client, office.begin)
+  const [first, second] = (await readDevelopmentPage(office.hr, plan)).activities.map(({edit}: {edit: string}) => edit)
+  await postWithCurrentVersion(t, office.official.client, first, activity)
   await agree(t, office.head.client, plan)
   await agree(t, office.official.client, plan)
   return {...office, plan, first, second}
@@ -37,30 +37,30 @@ async function agreedPlan(t: ExecutionContext) {
 
 test('a competency gap is hidden until the appraisal result is released; then it is counted and can start one individual plan', async (t) => {
   const {hr, head, official, colleague, form, begin, tell} = await appraisedOffice(t)
-  t.deepEqual((await read(hr, development)).needs.rows, [])
+  t.deepEqual((await readDevelopmentPage(hr, developmentRootPath)).needs.rows, [])
   for (const client of [official.client, head.client]) {
     t.is((await client.post(begin)).status, 404)
     t.notRegex((await client.get(form)).text, /เริ่มจัดทำแผนพัฒนา/)
   }
   await tell()
-  const counted = (await read(hr, development)).needs.rows.map(({need, people}: never) => [need, people])
-  t.deepEqual(Object.fromEntries(counted), {[teamwork]: 1, การใช้ตารางคำนวณ: 1})
-  t.is((await read(colleague.client, development)).needs, null)
+  const counted = (await readDevelopmentPage(hr, developmentRootPath)).needs.rows.map(({need, people}: never) => [need, people])
+  t.deepEqual(Object.fromEntries(counted), {[teamworkCompetency]: 1, การใช้ตารางคำนวณ: 1})
+  t.is((await readDevelopmentPage(colleague.client, developmentRootPath)).needs, null)
   t.is((await colleague.client.post(begin)).status, 404)
-  const plan = await send(t, head.client, begin)
-  t.is(await send(t, official.client, begin), plan)
-  const {activities, agree} = await read(official.client, plan)
+  const plan = await postAcceptedForm(t, head.client, begin)
+  t.is(await postAcceptedForm(t, official.client, begin), plan)
+  const {activities, agree} = await readDevelopmentPage(official.client, plan)
   t.deepEqual(
     activities.map(({need, way}: never) => [need, way]),
     [
-      [teamwork, null],
+      [teamworkCompetency, null],
       ['การใช้ตารางคำนวณ', 'เรียนออนไลน์ (พฤษภาคม)'],
     ],
   )
   t.is(agree, null)
   t.is((await official.client.post(`${plan}/agreement`, {version: '2'})).status, 409)
-  await send(t, hr, `${development}/edit`, {aims: 'พัฒนาทีม', budget: '29,999', staffBudget: '1,000,000'})
-  const paper = (await colleague.client.get(`${development}/plan/print`)).text
+  await postAcceptedForm(t, hr, `${developmentRootPath}/edit`, {aims: 'พัฒนาทีม', budget: '29,999', staffBudget: '1,000,000'})
+  const paper = (await colleague.client.get(`${developmentRootPath}/plan/print`)).text
   t.regex(paper, /<p>สำนักงานจังหวัด<\/p>\s*<p>ข้อมูล ณ/)
   t.regex(paper, /ร้อยละ 2\.99 ของงบบุคลากร/)
   t.notRegex(paper, /การทำงานเป็นทีม|ตารางคำนวณ/)
@@ -76,25 +76,25 @@ quick(test)(
     }
     t.deepEqual(await opens(official.client, head.client, governor, hr), [200])
     t.deepEqual(await opens(colleague.client, otherHead.client, clerk, admin), [404])
-    t.deepEqual((await read(colleague.client, `${development}/plans`)).items, [])
+    t.deepEqual((await readDevelopmentPage(colleague.client, `${developmentRootPath}/plans`)).items, [])
     t.is((await governor.get(`${plan}/activities/new`)).status, 403)
-    const {signers} = await read(hr, `${plan}/print`)
-    await moved(deps, official.id, id(culture), '2027-04-05')
-    await planJob(deps.db, {kind: followJob})
-    await doJobs(t, deps)
+    const {signers} = await readDevelopmentPage(hr, `${plan}/print`)
+    await moveOfficialToUnit(deps, official.id, id(cultureOfficeName), '2027-04-05')
+    await scheduleJob(deps.db, {kind: syncSuperiorsJob})
+    await runJobsOrFail(t, deps)
     t.deepEqual([await opens(head.client), await opens(otherHead.client)], [[404], [200]])
-    t.deepEqual((await read(hr, `${plan}/print`)).signers, signers, 'who agreed stays on the paper')
+    t.deepEqual((await readDevelopmentPage(hr, `${plan}/print`)).signers, signers, 'who agreed stays on the paper')
   },
 )
 
 test('changing a plan requires both parties to agree again, and agreeing to a stale version gets a conflict', async (t) => {
   const {plan, first, head, official, hr} = await agreedPlan(t)
-  await sendNow(t, official.client, first, {...activity, way: 'ดูงานต่างประเทศ'})
+  await postWithCurrentVersion(t, official.client, first, {...activity, way: 'ดูงานต่างประเทศ'})
   await agree(t, official.client, plan)
   t.regex((await head.client.get('/')).text, /เห็นชอบแผนพัฒนารายบุคคล/)
-  const {version, status} = await read(head.client, plan)
+  const {version, status} = await readDevelopmentPage(head.client, plan)
   t.is(status.label, 'รออีกฝ่ายเห็นชอบ')
-  await sendNow(t, official.client, first, activity)
+  await postWithCurrentVersion(t, official.client, first, activity)
   t.is((await head.client.post(`${plan}/agreement`, {version: String(version)})).status, 409)
   t.is((await hr.post(`${plan}/agreement`, {version: String(version + 1)})).status, 403)
   const wrong = await official.client.post(first, {
@@ -104,35 +104,35 @@ test('changing a plan requires both parties to agree again, and agreeing to a st
   })
   const fields = [...wrong.text.matchAll(/href="#f-(\w+)"/g)].map(([, name]) => name)
   t.deepEqual(fields, ['need', 'way', 'startsOn', 'endsOn'])
-  await sendNow(t, hr, `${plan}/paper`, {signedOn: '4/4/2570'})
+  await postWithCurrentVersion(t, hr, `${plan}/paper`, {signedOn: '4/4/2570'})
   t.regex((await head.client.get('/recorded-later/mine')).text, /ลงนามแผนพัฒนารายบุคคล/)
-  t.is((await read(hr, plan)).status.label, 'ตกลงแล้ว')
+  t.is((await readDevelopmentPage(hr, plan)).status.label, 'ตกลงแล้ว')
 })
 
 test('the superior marks an activity as done or moves it to next year, and development days are counted', async (t) => {
   const {deps, id: unit, plan, first, second, head, otherHead, official, hr} = await agreedPlan(t)
   t.regex((await head.client.get('/')).text, /ติดตามผลแผนพัฒนารายบุคคล/)
-  const path = await send(t, hr, `${development}/courses/new`, course())
+  const path = await postAcceptedForm(t, hr, `${developmentRootPath}/courses/new`, courseInput())
   const offered = (await hr.get(`${path}/participants`)).text
   t.true(offered.includes(`value="${official.id}"`))
-  await send(t, hr, `${path}/participants`, {planned: official.id})
-  const [{id}] = (await read(hr, path)).rows
-  await sendNow(t, hr, `${path}/results`, {cost: '0', [`result-${id}`]: 'passed'})
-  await sendNow(t, official.client, `${first}/follow-up`, {progress: 'running', result: 'ประชุมแล้ว'})
+  await postAcceptedForm(t, hr, `${path}/participants`, {planned: official.id})
+  const [{id}] = (await readDevelopmentPage(hr, path)).rows
+  await postWithCurrentVersion(t, hr, `${path}/results`, {cost: '0', [`result-${id}`]: 'passed'})
+  await postWithCurrentVersion(t, official.client, `${first}/follow-up`, {progress: 'running', result: 'ประชุมแล้ว'})
   const done = {progress: 'done', result: 'ทำได้ดี', hours: '48'}
-  const version = String((await read(hr, plan)).version)
+  const version = String((await readDevelopmentPage(hr, plan)).version)
   t.is((await official.client.post(`${first}/follow-up`, {...done, version})).status, 403)
-  await sendNow(t, head.client, `${first}/follow-up`, {...done, hours: '47'})
-  t.is((await read(hr, development)).tiles[3].value, '0')
-  await sendNow(t, head.client, `${first}/follow-up`, done)
-  t.is((await read(hr, development)).tiles[3].value, '1')
-  await sendNow(t, head.client, `${second}/follow-up`, {progress: 'moved', result: 'ติดงานเร่งด่วน'})
-  t.is((await read(hr, plan)).status.label, 'ติดตามผลครบแล้ว')
-  const next = await read(official.client, (await read(official.client, `${development}/plans?year=2571`)).own)
+  await postWithCurrentVersion(t, head.client, `${first}/follow-up`, {...done, hours: '47'})
+  t.is((await readDevelopmentPage(hr, developmentRootPath)).tiles[3].value, '0')
+  await postWithCurrentVersion(t, head.client, `${first}/follow-up`, done)
+  t.is((await readDevelopmentPage(hr, developmentRootPath)).tiles[3].value, '1')
+  await postWithCurrentVersion(t, head.client, `${second}/follow-up`, {progress: 'moved', result: 'ติดงานเร่งด่วน'})
+  t.is((await readDevelopmentPage(hr, plan)).status.label, 'ติดตามผลครบแล้ว')
+  const next = await readDevelopmentPage(official.client, (await readDevelopmentPage(official.client, `${developmentRootPath}/plans?year=2571`)).own)
   t.like(next, {status: {label: 'ร่าง'}, activities: [{need: 'การใช้ตารางคำนวณ', under: '1 ต.ค. 2570 – 30 ก.ย. 2571'}]})
-  await moved(deps, official.id, unit(culture), '2027-04-05')
-  await planJob(deps.db, {kind: followJob})
-  await doJobs(t, deps)
+  await moveOfficialToUnit(deps, official.id, unit(cultureOfficeName), '2027-04-05')
+  await scheduleJob(deps.db, {kind: syncSuperiorsJob})
+  await runJobsOrFail(t, deps)
   const statuses = [(await head.client.get(plan)).status, (await otherHead.client.get(plan)).status]
   t.deepEqual(statuses, [404, 200], 'a plan that is done goes with him too while its year runs')
 })
@@ -142,8 +142,8 @@ test('concurrent requests to create the same individual or annual plan create on
   await tell()
   const begun = await Promise.all([head.client, official.client, hr].map((client) => client.post(begin)))
   for (const {status} of begun) t.true([303, 409].includes(status), String(status))
-  t.is((await read(hr, `${development}/plans`)).items.length, 1)
-  const aims = await Promise.all(['ก', 'ข', 'ค'].map((aims) => hr.post(`${development}/edit`, {aims, budget: '1'})))
+  t.is((await readDevelopmentPage(hr, `${developmentRootPath}/plans`)).items.length, 1)
+  const aims = await Promise.all(['ก', 'ข', 'ค'].map((aims) => hr.post(`${developmentRootPath}/edit`, {aims, budget: '1'})))
   t.deepEqual(aims.map(({status}) => status).sort(), [303, 409, 409])
 })
 
@@ -152,11 +152,11 @@ test('an HR officer can neither record the signatures on their own plan nor sett
   const {caller} = await person(deps, {
     roles: ['hr-officer'],
     unitId: id(provinceName),
-    officialId: await officialIn(deps, id(treasury)),
+    officialId: await insertTestOfficial(deps, id(treasury)),
   })
   const may = (officialId: string | null) =>
     (['transcribe', 'settle'] as const).map((action) =>
-      can(caller.ability, action, planSubject, {unitId: id(treasury), officialId}),
+      can(caller.ability, action, individualPlanSubject, {unitId: id(treasury), officialId}),
     )
   t.deepEqual(may(colleague.id), [true, true])
   t.deepEqual(may(caller.actor.officialId), [false, false])
@@ -164,10 +164,10 @@ test('an HR officer can neither record the signatures on their own plan nor sett
 
 test('an official removes an activity from his plan', async (t) => {
   const {official, plan, first, second} = await agreedPlan(t)
-  const {version} = await read(official.client, plan)
-  await send(t, official.client, `${second.replace(/\/edit$/, '')}/removal`, {version: String(version)})
+  const {version} = await readDevelopmentPage(official.client, plan)
+  await postAcceptedForm(t, official.client, `${second.replace(/\/edit$/, '')}/removal`, {version: String(version)})
   t.deepEqual(
-    (await read(official.client, plan)).activities.map(({edit}: {edit: string}) => edit),
+    (await readDevelopmentPage(official.client, plan)).activities.map(({edit}: {edit: string}) => edit),
     [first],
   )
 })

@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, transact} from '#core'
-import {type DutyKind, itemsOf} from '#modules/duties'
-import {listFor} from '#modules/duties/list/list.ts'
+import {type DutyKind, listDutyItems} from '#modules/duties'
+import {loadChecklist} from '#modules/duties/list/list.ts'
 import {openDuty} from '#modules/duties/year/year.actions.ts'
-import {planJob, runJobs} from '#services/jobs'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {bangkokDay} from '#thai'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {controlOffice, sectionOf} from '../../support/control/control.ts'
-import {course, development} from '../../support/development/development.ts'
+import {controlOffice, readControlSection} from '../../support/control/control.ts'
+import {courseInput, developmentRootPath} from '../../support/development/development.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
-import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 /** Returns the completion dates of a duty year's completed items, keyed by item code. */
 const doneIn = async ({db}: Deps, dutyId: string) =>
   Object.fromEntries(
-    (await itemsOf(db, dutyId)).flatMap(({code, state, doneOn}) => (state === 'done' ? [[code, doneOn]] : [])),
+    (await listDutyItems(db, dutyId)).flatMap(({code, state, doneOn}) => (state === 'done' ? [[code, doneOn]] : [])),
   )
 
 async function ethicsYear(t: ExecutionContext) {
@@ -69,7 +69,7 @@ test('an item reopens when its record is withdrawn, except in a closed year', as
 
   await deps.db.updateTable('duty').set({closedOn: '2027-01-15'}).execute()
   await deps.db.updateTable('ethicsYear').set({namedBy: null}).execute()
-  await planJob(deps.db, {kind: 'duties.follow-records'})
+  await scheduleJob(deps.db, {kind: 'duties.follow-records'})
   await runJobs(deps)
   t.deepEqual(await done(), {1: today})
 })
@@ -78,11 +78,11 @@ test('the development plan item is completed once the plan has aims and a course
   const {deps, hr, year} = await dutyOffice(t)
   const today = bangkokDay(deps.clock.now())
   const {id} = await year('development')
-  await hr.postJson(`${development}/edit?year=2570`, {aims: 'ทำงานเป็นทีม', budget: '1,000', version: 0})
+  await hr.postJson(`${developmentRootPath}/edit?year=2570`, {aims: 'ทำงานเป็นทีม', budget: '1,000', version: 0})
   t.deepEqual(await doneIn(deps, id), {})
-  await hr.postJson(`${development}/courses/new`, course())
+  await hr.postJson(`${developmentRootPath}/courses/new`, courseInput())
   await deps.db.updateTable('developmentYear').set({recordedAt: '2040-01-01T03:00:00.000Z'}).execute()
-  await hr.postJson(`${development}/courses/new`, course())
+  await hr.postJson(`${developmentRootPath}/courses/new`, courseInput())
   t.deepEqual(await doneIn(deps, id), {D1: today})
 })
 
@@ -116,7 +116,7 @@ test('sending Por Kor 1 completes its item without ticking requirements that no 
   await decide(await send(secretary, `${report}/proposal`), 'sign')
   t.deepEqual(await doneIn(deps, year), {})
   await send(secretary, `${report}/sending`, {letter: 'มห 0017/1', sentOn: '10/12/2569'})
-  t.like((await itemsOf(deps.db, year)).at(-1), {code: 'C5', state: 'done', doneOn: '2026-12-10', met: '[]'})
+  t.like((await listDutyItems(deps.db, year)).at(-1), {code: 'C5', state: 'done', doneOn: '2026-12-10', met: '[]'})
 })
 
 test('opening a duty year late completes its items from existing records', async (t) => {
@@ -129,7 +129,7 @@ test('opening a duty year late completes its items from existing records', async
   await decide(await send(secretary, `${plan}/proposal`), 'approve')
   const year = await open('control', 2570)
   t.deepEqual(await doneIn(deps, year), {C2: '2026-12-10'})
-  const [{ways}] = (await sectionOf(secretary, plan, 'risks')).entries
+  const [{ways}] = (await readControlSection(secretary, plan, 'risks')).entries
   await send(secretary, ways[0].href, {progress: 'done', progressWords: 'แล้ว', likelihoodAfter: '1', impactAfter: '4'})
   await decide(await send(secretary, `${plan}/results`), 'note')
   t.deepEqual(await doneIn(deps, year), {C2: '2026-12-10', C4: '2026-12-10'})
@@ -146,7 +146,7 @@ test('the upgrade completes existing items from their records, without marking t
     ])
   const closedBefore = await closed()
   t.like(await open().where('code', 'in', ['3', 'C3']).execute(), [{state: 'open'}, {state: 'open'}])
-  const deps = await upgraded(db)
+  const deps = await upgradeTestDatabase(db)
   const policy = await db.selectFrom('giftPolicy').selectAll().orderBy('fiscalYear', 'desc').executeTakeFirstOrThrow()
   const plan = await db.selectFrom('riskPlan').selectAll().orderBy('fiscalYear', 'desc').executeTakeFirstOrThrow()
   t.like(await open().where('code', 'in', ['3', 'C3']).execute(), [
@@ -155,5 +155,5 @@ test('the upgrade completes existing items from their records, without marking t
   ])
   t.deepEqual(await closed(), closedBefore)
   for (const {kind, fiscalYear, listHash} of await db.selectFrom('duty').selectAll().execute())
-    t.is(listHash, listFor(deps, kind, fiscalYear).head.listHash, kind)
+    t.is(listHash, loadChecklist(deps, kind, fiscalYear).head.listHash, kind)
 })

@@ -1,43 +1,43 @@
 import test from 'ava'
 import {dutyOffice} from '../../support/duties/duties.ts'
 import {pmqaOffice} from '../../support/duties/pmqa.ts'
-import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {rowsWith} from '../../support/privacy/remains.ts'
-import {retype} from '../../support/retype.ts'
-import {samples} from '../../support/services/files.ts'
-import {penOf} from '../../support/services/pen.ts'
+import {readLastPaperAct, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {findRowsContaining} from '../../support/privacy/remains.ts'
+import {submitWithReason} from '../../support/retype.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {paperSignatureActions} from '../../support/services/pen.ts'
 
 test('a self-assessment approved on paper continues from that date, and its steps can be undone one by one', async (t) => {
   const {deps, hr, year} = await pmqaOffice(t)
   const at = `${year.address}/pmqa`
   t.is((await sendWithScan(hr, `${at}/from-paper`, {doneOn: '1/12/2569', signer: 'นายวิชัย ปกครองดี'})).status, 303)
-  t.is(await retype(hr, `${at}/submission`, {submittedOn: '5/12/2569'}), 303)
-  t.is(await retype(hr, `${at}/assessor`), 303)
-  const {correct} = await markOf(hr, year.address)
-  t.is(await retype(hr, correct, {doneOn: '6/12/2569'}), 422)
-  t.is(await retype(hr, correct, {doneOn: '2/12/2569'}), 303)
-  t.is(await retype(hr, `${at}/correction`, {submittedOn: ''}), 422)
-  t.is(await retype(hr, `${at}/correction`, {submittedOn: '4/12/2569'}), 303)
+  t.is(await submitWithReason(hr, `${at}/submission`, {submittedOn: '5/12/2569'}), 303)
+  t.is(await submitWithReason(hr, `${at}/assessor`), 303)
+  const {correct} = await readLastPaperAct(hr, year.address)
+  t.is(await submitWithReason(hr, correct, {doneOn: '6/12/2569'}), 422)
+  t.is(await submitWithReason(hr, correct, {doneOn: '2/12/2569'}), 303)
+  t.is(await submitWithReason(hr, `${at}/correction`, {submittedOn: ''}), 422)
+  t.is(await submitWithReason(hr, `${at}/correction`, {submittedOn: '4/12/2569'}), 303)
   t.like(await deps.db.selectFrom('pmqaAssessment').selectAll().executeTakeFirstOrThrow(), {
     state: 'assessed',
     approvedOn: '2026-12-02',
     submittedOn: '2026-12-04',
   })
-  t.is(await retype(hr, `${at}/correction`, {submittedOn: '', assessedOn: ''}), 303)
+  t.is(await submitWithReason(hr, `${at}/correction`, {submittedOn: '', assessedOn: ''}), 303)
   t.like(await deps.db.selectFrom('pmqaAssessment').selectAll().executeTakeFirstOrThrow(), {
     state: 'approved',
     assessorScores: null,
   })
-  t.is(await retype(hr, `${at}/amendment`), 303)
-  t.is(await markOf(hr, year.address), undefined)
-  t.is(await retype(hr, `${year.address}/removal`), 409)
+  t.is(await submitWithReason(hr, `${at}/amendment`), 303)
+  t.is(await readLastPaperAct(hr, year.address), undefined)
+  t.is(await submitWithReason(hr, `${year.address}/removal`), 409)
 })
 
 test('a year that was opened by mistake is removed', async (t) => {
   const {deps, hr, head, ...office} = await dutyOffice(t)
   const year = await office.year('pmqa')
-  t.is(await retype(head, `${year.address}/removal`), 403)
-  t.is(await retype(hr, `${year.address}/removal`), 303)
+  t.is(await submitWithReason(head, `${year.address}/removal`), 403)
+  t.is(await submitWithReason(hr, `${year.address}/removal`), 303)
   t.deepEqual(await deps.db.selectFrom('duty').select('id').execute(), [])
   t.is((await hr.get('/duties')).status, 200)
 })
@@ -47,12 +47,12 @@ test('naming the ethics officer counts from the order’s date, and a wrong send
   const {id, address} = await year('ethics', 2569)
   const at = `/duties/ethics/years/${id}`
   const order = {responsible: 'กลุ่มงาน', namedBy: 'คำสั่งที่ 1/2568'}
-  t.is(await retype(hr, `${at}/responsible`, {...order, namedOn: '16/1/2570'}), 422)
-  t.is(await retype(hr, `${at}/responsible`, {...order, namedOn: '9/10/2568'}), 303)
-  t.is(await retype(hr, `${at}/sending/withdrawal`), 409)
-  t.is(await retype(hr, `${at}/sending`, {sentOn: '2/10/2569', letter: 'มห 1'}), 303)
-  t.is(await retype(hr, `${at}/sending/withdrawal`), 303)
-  t.is(await retype(hr, `${at}/sending`, {sentOn: '20/10/2569', letter: 'มห 2'}), 303)
+  t.is(await submitWithReason(hr, `${at}/responsible`, {...order, namedOn: '16/1/2570'}), 422)
+  t.is(await submitWithReason(hr, `${at}/responsible`, {...order, namedOn: '9/10/2568'}), 303)
+  t.is(await submitWithReason(hr, `${at}/sending/withdrawal`), 409)
+  t.is(await submitWithReason(hr, `${at}/sending`, {sentOn: '2/10/2569', letter: 'มห 1'}), 303)
+  t.is(await submitWithReason(hr, `${at}/sending/withdrawal`), 303)
+  t.is(await submitWithReason(hr, `${at}/sending`, {sentOn: '20/10/2569', letter: 'มห 2'}), 303)
   const items = await deps.db
     .selectFrom('dutyItem')
     .select('doneOn')
@@ -60,20 +60,20 @@ test('naming the ethics officer counts from the order’s date, and a wrong send
     .orderBy('doneOn')
     .execute()
   t.deepEqual(items, [{doneOn: '2025-10-09'}, {doneOn: '2026-10-20'}])
-  t.is(await retype(hr, `${address}/removal`), 409)
+  t.is(await submitWithReason(hr, `${address}/removal`), 409)
 })
 
 test('only HR can withdraw ethics advice, and only the asker can then withdraw the question', async (t) => {
   const {deps, hr, head} = await dutyOffice(t)
-  t.is(await retype(head, '/duties/ethics/questions/new', {question: 'รับได้ไหม'}), 303)
+  t.is(await submitWithReason(head, '/duties/ethics/questions/new', {question: 'รับได้ไหม'}), 303)
   const at = `/duties/ethics/questions/${(await deps.db.selectFrom('ethicsQuestion').selectAll().executeTakeFirstOrThrow()).id}`
-  t.is(await retype(hr, `${at}/withdrawal`), 403)
-  t.is(await retype(hr, `${at}/answer`, {answer: 'ได้'}), 303)
-  t.is(await retype(head, `${at}/withdrawal`), 403)
-  t.is(await retype(hr, `${at}/withdrawal`), 303)
-  t.is(await retype(head, `${at}/withdrawal`), 303)
+  t.is(await submitWithReason(hr, `${at}/withdrawal`), 403)
+  t.is(await submitWithReason(hr, `${at}/answer`, {answer: 'ได้'}), 303)
+  t.is(await submitWithReason(head, `${at}/withdrawal`), 403)
+  t.is(await submitWithReason(hr, `${at}/withdrawal`), 303)
+  t.is(await submitWithReason(head, `${at}/withdrawal`), 303)
   t.notRegex((await hr.get('/duties/ethics')).text, /รับได้ไหม/)
-  t.deepEqual([await retype(head, `${at}/withdrawal`), await retype(hr, `${at}/answer`)], [403, 403])
+  t.deepEqual([await submitWithReason(head, `${at}/withdrawal`), await submitWithReason(hr, `${at}/answer`)], [403, 403])
 })
 
 test('an item’s completion and a link’s publication take their actual dates, and mistaken scores can be removed', async (t) => {
@@ -82,31 +82,31 @@ test('an item’s completion and a link’s publication take their actual dates,
   const ethics = await year('ethics')
   const {address} = await ethics.item('A')
   const url = 'https://example.org/a'
-  t.is(await retype(hr, `${address}/link`, {title: 'หน้าเว็บ', url}), 303)
-  t.is(await retype(hr, `${address}/answer`, {done: 'yes', doneOn: '16/1/2570'}), 422)
-  t.is(await retype(hr, `${address}/answer`, {done: 'yes', doneOn: '9/10/2569'}), 303)
+  t.is(await submitWithReason(hr, `${address}/link`, {title: 'หน้าเว็บ', url}), 303)
+  t.is(await submitWithReason(hr, `${address}/answer`, {done: 'yes', doneOn: '16/1/2570'}), 422)
+  t.is(await submitWithReason(hr, `${address}/answer`, {done: 'yes', doneOn: '9/10/2569'}), 303)
   t.like(await ethics.item('A'), {doneOn: '2026-10-09'})
-  t.is(await retype(hr, `${ethics.address}/removal`), 409)
+  t.is(await submitWithReason(hr, `${ethics.address}/removal`), 409)
   const at = `${(await (await year('openness')).item('A')).address}/disclosure`
   await sendWithScan(hr, `${at}/link`, {url, publishedOn: '9/10/2569'}, [
-    {field: 'files', name: 'a.png', bytes: samples.png},
+    {field: 'files', name: 'a.png', bytes: sampleFileBytes.png},
   ])
   t.like(await deps.db.selectFrom('disclosure').selectAll().executeTakeFirstOrThrow(), {publishedOn: '2026-10-09'})
-  t.is(await retype(hr, `${at}/score`, {score: '100'}), 303)
-  t.is(await retype(hr, `${at}/score`, {remove: 'yes', reason: ''}), 422)
-  t.is(await retype(hr, `${at}/score`, {remove: 'yes'}), 303)
+  t.is(await submitWithReason(hr, `${at}/score`, {score: '100'}), 303)
+  t.is(await submitWithReason(hr, `${at}/score`, {remove: 'yes', reason: ''}), 422)
+  t.is(await submitWithReason(hr, `${at}/score`, {remove: 'yes'}), 303)
   t.deepEqual(await deps.db.selectFrom('disclosureScore').select('id').execute(), [])
-  t.is(await retype(hr, '/duties/measures/result', {iit: '90', eit: '90', oit: '90', total: '90'}), 303)
-  t.is(await retype(hr, '/duties/measures/result', {remove: 'yes', reason: ''}), 422)
-  t.is(await retype(hr, '/duties/measures/result', {remove: 'yes'}), 303)
+  t.is(await submitWithReason(hr, '/duties/measures/result', {iit: '90', eit: '90', oit: '90', total: '90'}), 303)
+  t.is(await submitWithReason(hr, '/duties/measures/result', {remove: 'yes', reason: ''}), 422)
+  t.is(await submitWithReason(hr, '/duties/measures/result', {remove: 'yes'}), 303)
   t.deepEqual(await deps.db.selectFrom('itaResult').select('id').execute(), [])
-  t.is((await rowsWith(deps, 'บันทึกผิด')).length, 2)
+  t.is((await findRowsContaining(deps, 'บันทึกผิด')).length, 2)
 })
 
 test('a wrongly recorded paper signature can be withdrawn until the self-assessment is submitted', async (t) => {
   const {deps, hr, governor, step} = await pmqaOffice(t)
   await step('review')
-  const pen = penOf(
+  const pen = paperSignatureActions(
     t,
     hr,
     `/decisions/${(await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()).id}`,
@@ -122,8 +122,8 @@ test('a wrongly recorded paper signature can be withdrawn until the self-assessm
 test('a wrongly recorded paper signature on the No Gift Policy can be withdrawn', async (t) => {
   const {deps, hr, as} = await dutyOffice(t)
   const governor = await as('governor')
-  t.is(await retype(hr, '/integrity/gift-policies/new', {route: 'governor'}), 303)
-  const pen = penOf(
+  t.is(await submitWithReason(hr, '/integrity/gift-policies/new', {route: 'governor'}), 303)
+  const pen = paperSignatureActions(
     t,
     hr,
     `/decisions/${(await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()).id}`,

@@ -1,20 +1,20 @@
 import test from 'ava'
 import {dutyOffice} from '../../support/duties/duties.ts'
 import {person} from '../../support/people.ts'
-import {restingWith, retires} from '../../support/personnel/leaving.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {loadModuleResponsibilities, setRetirementDate} from '../../support/personnel/leaving.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 test('a retiring official cannot be assigned an item due after retirement, and their open items pass to a successor', async (t) => {
   const {deps, agency, hr, head, year} = await dutyOffice(t)
-  const owner = await person(deps, {roles: [], officialId: await officialIn(deps, agency)})
-  await retires(deps, owner, '2027-10-01')
+  const owner = await person(deps, {roles: [], officialId: await insertTestOfficial(deps, agency)})
+  await setRetirementDate(deps, owner, '2027-10-01')
   const {address, item} = await year('ethics')
   const {id, code} = await deps.db.selectFrom('dutyItem').selectAll().executeTakeFirstOrThrow()
   const assign = (dueOn: string) => hr.post(`${address}/owners`, {items: id, ownerId: owner.accountId, dueOn})
   t.is((await assign('1/10/2570')).status, 422)
   t.is((await assign('30/9/2570')).status, 303)
   t.is((await (await year('ethics', 2571, true)).item(code)).ownerId, null)
-  const his = await restingWith(deps, 'duties', owner)
+  const his = await loadModuleResponsibilities(deps, 'duties', owner)
   const [row] = await his.rows()
   t.deepEqual(
     [hr, head].map(({caller}) => row?.mayPass(caller.ability)),

@@ -1,27 +1,27 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll, periodId} from '#modules/compliance'
-import {itemsOf} from '#modules/duties'
-import {tablesOfYear} from '#modules/duties/disposal/years.store.ts'
-import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
-import {drawLive} from '#modules/duties/evidence/live.ts'
-import {waiveItem} from '#modules/duties/item/item.actions.ts'
-import {calendarDuties} from '#modules/duties/office-year.ts'
-import {planGap} from '#modules/duties/pmqa/answer.actions.ts'
+import {runComplianceCheck, dutyPeriodId} from '#modules/compliance'
+import {listDutyItems} from '#modules/duties'
+import {dutyYearTables} from '#modules/duties/disposal/years.store.ts'
+import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import {generateLivePage} from '#modules/duties/evidence/live.ts'
+import {waiveDutyItem} from '#modules/duties/item/item.actions.ts'
+import {yearlyDutyRuleSubjects} from '#modules/duties/office-year.ts'
+import {planPmqaImprovement} from '#modules/duties/pmqa/answer.actions.ts'
 import {closeDuty, reopenDuty} from '#modules/duties/year/year.actions.ts'
 import {verifyTrail} from '#services/seals'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
-import {publishLinkOf, publishReady} from '../../support/duties/openness.ts'
+import {postDisclosureLink, publishReadyDisclosures} from '../../support/duties/openness.ts'
 import {pmqaOffice} from '../../support/duties/pmqa.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {pageFaults} from '../../support/page-faults.ts'
-import {signedIn} from '../../support/people.ts'
-import {destroying} from '../../support/privacy/destroying.ts'
-import {pointingTo, rowsWith, tablesWith} from '../../support/privacy/remains.ts'
-import {samples} from '../../support/services/files.ts'
-import {recordsBegin} from '../../support/services/live.ts'
+import {listBrokenPages} from '../../support/page-faults.ts'
+import {signedInClient} from '../../support/people.ts'
+import {hrDisposalActions} from '../../support/privacy/destroying.ts'
+import {findReferencingTables, findRowsContaining, findTablesContaining} from '../../support/privacy/remains.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {setRecordsBeginDate} from '../../support/services/live.ts'
 
 const word = 'ควายเผือก'
 const other = 'ช้างเผือก'
@@ -37,10 +37,10 @@ async function withLists<Office extends Omit<Awaited<ReturnType<typeof dutyOffic
   const governor = await as('governor')
   const close = (id: string, reason = word) =>
     bySystem(async (tx) => {
-      for (const item of await itemsOf(tx.db, id)) if (item.state === 'open') await waiveItem(tx, item.id, null, reason)
+      for (const item of await listDutyItems(tx.db, id)) if (item.state === 'open') await waiveDutyItem(tx, item.id, null, reason)
       await closeDuty(tx, deps, id)
     })
-  return {...office, ...destroying(t, deps, {head: lister, chief, governor}), lister, chief, close}
+  return {...office, ...hrDisposalActions(t, deps, {head: lister, chief, governor}), lister, chief, close}
 }
 
 async function ethicsOffice(t: ExecutionContext) {
@@ -52,7 +52,7 @@ async function ethicsOffice(t: ExecutionContext) {
     const at = `/duties/ethics/years/${year.id}`
     const item = await year.item('E1')
     const held = {kind: 'training', title: keyPrefix, heldOn: `9/3/${fiscalYear}`, staff: '4', citizens: '0'}
-    const file = {field: 'files', name: `${keyPrefix}.png`, bytes: samples.png}
+    const file = {field: 'files', name: `${keyPrefix}.png`, bytes: sampleFileBytes.png}
     const answers = [
       await hr.post(`${at}/responsible`, {responsible: keyPrefix}),
       await hr.post(`${at}/activity`, held),
@@ -60,7 +60,7 @@ async function ethicsOffice(t: ExecutionContext) {
       await hr.upload(`${item.address}/file`, {title: keyPrefix, onDay: '1/1/2570'}, file),
     ]
     t.deepEqual(new Set(answers.map(({status}) => status)), new Set([303]))
-    await bySystem((tx) => addEvidence(tx, deps, item.id, {form: 'page', page: 'ethics-report', fiscalYear}))
+    await bySystem((tx) => addDutyEvidence(tx, deps, item.id, {form: 'page', page: 'ethics-report', fiscalYear}))
     return {...year, at, item}
   }
   return {...office, filled}
@@ -71,20 +71,20 @@ test('destroying a closed duty year deletes all its content, marks it as destroy
   const year = await filled(2568, word)
   const next = await filled(2569, other)
   await close(year.id)
-  await checkAll(deps, {full: true})
-  await checkAll(deps, {asOf: '2026-12-01'})
-  const neighbour = await rowsWith(deps, other)
-  const period = periodId(province, '2024-10-01')
-  t.true((await tablesWith(deps, period)).includes('rule_result_of_day'))
+  await runComplianceCheck(deps, {full: true})
+  await runComplianceCheck(deps, {asOf: '2026-12-01'})
+  const neighbour = await findRowsContaining(deps, other)
+  const period = dutyPeriodId(province, '2024-10-01')
+  t.true((await findTablesContaining(deps, period)).includes('rule_result_of_day'))
   on('2037-01-15')
   t.deepEqual(await offered('duty'), [])
   on('2037-01-16')
   t.deepEqual(await destroyed('duty'), [year.address])
 
-  t.deepEqual(await tablesWith(deps, word), [])
-  t.deepEqual(await tablesWith(deps, year.id), ['disposal_line', 'duty', 'event'])
-  t.deepEqual(await tablesWith(deps, period), [])
-  t.deepEqual(await rowsWith(deps, other), neighbour)
+  t.deepEqual(await findTablesContaining(deps, word), [])
+  t.deepEqual(await findTablesContaining(deps, year.id), ['disposal_line', 'duty', 'event'])
+  t.deepEqual(await findTablesContaining(deps, period), [])
+  t.deepEqual(await findRowsContaining(deps, other), neighbour)
   t.is((await deps.db.selectFrom('fileChunk').select('fileId').execute()).length, 1)
   const {text} = await head.get(year.address)
   t.regex(text, /จริยธรรม ปีงบประมาณ 2568[\s\S]*ถูกทำลายตามบัญชี.*16 ม.ค. 2580[\s\S]*ทำลายข้อมูลตามบัญชีขอทำลายที่ได้รับอนุมัติ/)
@@ -104,7 +104,7 @@ test('a duty year is not destroyed while it is under a legal hold, reopened, or 
   const year = await filled(2568, 'นางบัว ที่ก')
   const next = await filled(2569, other)
   await close(year.id)
-  await bySystem((tx) => addEvidence(tx, deps, next.item.id, {form: 'page', page: 'ethics-code', fiscalYear: 2568}))
+  await bySystem((tx) => addDutyEvidence(tx, deps, next.item.id, {form: 'page', page: 'ethics-code', fiscalYear: 2568}))
   on(runOut)
   t.deepEqual(await offered('duty'), [])
   await close(next.id)
@@ -132,20 +132,20 @@ test('destroying an openness year removes its public pages and leaves the ethics
   ])
   const open = await year('openness')
   await year('ethics')
-  await recordsBegin(deps, 'records.gifts', '2026-10-01')
-  await publishReady(hr, open.address)
+  await setRecordsBeginDate(deps, 'records.gifts', '2026-10-01')
+  await publishReadyDisclosures(hr, open.address)
   const {address: path} = await open.item('O2')
-  await publishLinkOf(hr, path, `https://www.example.org/${word}`)
+  await postDisclosureLink(hr, path, `https://www.example.org/${word}`)
   t.is((await hr.postJson(`${path}/disclosure/score`, {score: '50', remark: word, version: 0})).status, 200)
   await close(open.id)
-  const facts = await calendarDuties[0]!.facts(deps, {after: null, limit: 1})
+  const facts = await yearlyDutyRuleSubjects[0]!.facts(deps, {after: null, limit: 1})
   t.like(facts, [{facts: {giftReportPublishedOn: '2027-01-15'}}])
   on('2037-09-30')
   t.deepEqual([await offered('duty'), (await nobody.get('/open/2570/O1')).status], [[], 200])
   on(runOut)
   await destroyed('duty')
-  t.deepEqual(await tablesWith(deps, word), [])
-  t.deepEqual(await calendarDuties[0]!.facts(deps, {after: null, limit: 1}), facts)
+  t.deepEqual(await findTablesContaining(deps, word), [])
+  t.deepEqual(await yearlyDutyRuleSubjects[0]!.facts(deps, {after: null, limit: 1}), facts)
   for (const page of ['/open/2570', '/open/2570/O1']) t.is((await nobody.get(page)).status, 404)
 })
 
@@ -159,22 +159,22 @@ test('destroying a self-assessment also deletes its approval request and the imp
   await step('submission', {submittedOn: '15/1/2570'})
   const {id} = await year.item('1.1')
   const gap = {opportunity: other, action: other, dueOn: '2027-03-01'}
-  await bySystem((tx) => planGap(tx, id, {...gap, ownerId: hr.accountId}))
+  await bySystem((tx) => planPmqaImprovement(tx, id, {...gap, ownerId: hr.accountId}))
   const {close, on, destroyed} = await withLists(t, office)
   await close(year.id)
   const next = await office.open('pmqa', 2570, true)
-  const copies = await rowsWith(deps, next.id)
+  const copies = await findRowsContaining(deps, next.id)
   on(runOut)
   await destroyed('duty')
 
-  t.deepEqual(await tablesWith(deps, other), [])
-  t.deepEqual(await tablesWith(deps, year.id), ['disposal_line', 'duty', 'event'])
+  t.deepEqual(await findTablesContaining(deps, other), [])
+  t.deepEqual(await findTablesContaining(deps, year.id), ['disposal_line', 'duty', 'event'])
   // The drafts copied to the next year belong to that year, so they remain.
-  t.deepEqual(await tablesWith(deps, word), ['event_payload', 'pmqa_answer', 'pmqa_assessment'])
+  t.deepEqual(await findTablesContaining(deps, word), ['event_payload', 'pmqa_answer', 'pmqa_assessment'])
   const own = (rows: string[]) => rows.filter((row) => /^(duty|pmqa)/.test(row))
-  t.deepEqual(own(await rowsWith(deps, next.id)), own(copies))
+  t.deepEqual(own(await findRowsContaining(deps, next.id)), own(copies))
   for (const page of [next.address, (await next.item('1.1')).address]) t.is((await hr.get(page)).status, 200)
-  t.is(await drawLive(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2569}), null)
+  t.is(await generateLivePage(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2569}), null)
 })
 
 test('a year that is copied from a destroyed one begins empty', async (t) => {
@@ -187,19 +187,19 @@ test('a year that is copied from a destroyed one begins empty', async (t) => {
 })
 
 onceOf(test)('disposal covers every table that references a duty year or its content', async (t) => {
-  const tables = tablesOfYear.map((name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`))
-  t.deepEqual(await pointingTo(await testDeps(t), ['duty', ...tables]), tables.toSorted())
+  const tables = dutyYearTables.map((name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`))
+  t.deepEqual(await findReferencingTables(await testDeps(t), ['duty', ...tables]), tables.toSorted())
 })
 
 onceOf(test)('the example province’s pages still open after its duty years, gifts, advice and plans are destroyed', async (t) => {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const as = (account: string) => signedIn(deps, nobody, account)
+  const as = (account: string) => signedInClient(deps, nobody, account)
   const head = await as('hr-head')
   const chief = await as('head-of-office')
   const governor = await as('governor')
-  const {on, destroyed} = destroying(t, deps, {head, chief, governor})
+  const {on, destroyed} = hrDisposalActions(t, deps, {head, chief, governor})
   on(runOut)
   for (const kind of ['duty', 'gift', 'advice', 'development-plan'])
     for (const path of await destroyed(kind)) t.is((await head.getJson(path)).json().destroyedOn, runOut, path)
@@ -212,5 +212,5 @@ onceOf(test)('the example province’s pages still open after its duty years, gi
     ),
     ...years.map(({id}) => `/duties/years/${id}`),
   ]
-  t.deepEqual(await pageFaults([head, governor, await as('official')], pages), [])
+  t.deepEqual(await listBrokenPages([head, governor, await as('official')], pages), [])
 })

@@ -1,29 +1,29 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
-import {dueIn} from '#modules/duties/list/list.ts'
-import type {Block} from '#services/live-pages'
+import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import {resolveFiscalDate} from '#modules/duties/list/list.ts'
+import type {LivePageBlock} from '#services/live-pages'
 import {addDays, fiscalYearOf} from '#thai'
-import type {Answer, Client} from '../../support/app.ts'
+import type {TestResponse, Client} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
-import {retype} from '../../support/retype.ts'
-import {samples} from '../../support/services/files.ts'
+import {submitWithReason} from '../../support/retype.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const first = {code: 'ก', title: 'แผน', demands: ['มีงบประมาณ', 'มีเป้าหมาย'], due: '11-30', page: 'hr-plan'}
 const second = {code: 'ข', title: 'รายงาน', due: '+10-31'}
 const link = {title: 'ประกาศ', url: 'https://www.example.org/a', onDay: '14/1/2570'}
 
 const pageOf = async (who: Client, path: string) => (await who.getJson(path)).json()
-const fieldsOf = (answer: Answer) => Object.keys(answer.json().error.fields)
+const fieldsOf = (answer: TestResponse) => Object.keys(answer.json().error.fields)
 
 /** Sets up a duty year with two items, and a generated page whose content the test controls. */
 async function office(t: ExecutionContext) {
   const all = await dutyOffice(t)
-  const live: {blocks: Block[] | null} = {blocks: [{text: 'ข้าราชการ 10 คน'}]}
+  const live: {blocks: LivePageBlock[] | null} = {blocks: [{text: 'ข้าราชการ 10 คน'}]}
   const module = {name: 'figures', livePages: {'hr-plan': async () => live.blocks}}
   all.deps.modules = [...all.deps.modules, module]
   all.list('development', 2570, [first, second])
@@ -47,10 +47,10 @@ async function office(t: ExecutionContext) {
 quick(onceOf(test))('a due date falls in its fiscal year, or in the next one if it has a plus prefix', (t) => {
   const holds = fc.property(fc.integer({min: 2560, max: 2600}), fc.nat(364), (year, days) => {
     const due = addDays('2001-01-01', days).slice(5)
-    t.deepEqual([fiscalYearOf(dueIn(year, due)), fiscalYearOf(dueIn(year, `+${due}`))], [year, year + 1])
+    t.deepEqual([fiscalYearOf(resolveFiscalDate(year, due)), fiscalYearOf(resolveFiscalDate(year, `+${due}`))], [year, year + 1])
   })
   fc.assert(holds, {seed: 1, numRuns: 200})
-  t.is(dueIn(2569, '+10-31'), '2026-10-31')
+  t.is(resolveFiscalDate(2569, '+10-31'), '2026-10-31')
 })
 
 test('a new year loads its own checklist file and copies owners, answers and custom items; the old year keeps its checklist', async (t) => {
@@ -164,7 +164,7 @@ test('a withdrawn file no longer opens for those who only read the item', async 
   await hr.upload(
     `${path}/file`,
     {title: 'แนบผิด', onDay: '14/1/2570'},
-    {field: 'files', name: 'a.pdf', bytes: samples.pdf},
+    {field: 'files', name: 'a.pdf', bytes: sampleFileBytes.pdf},
   )
   const [{withdraw, files}] = (await pageOf(hr, path)).evidence
   const seenBy = async (who: Client) => [
@@ -211,7 +211,7 @@ test('a generated page without content cannot be used as evidence', async (t) =>
   const {deps, duty, live, bySystem} = await office(t)
   live.blocks = null
   const {id} = await duty.item('ก')
-  await t.throwsAsync(bySystem((tx) => addEvidence(tx, deps, id, {form: 'page', page: 'hr-plan', fiscalYear: 2570})))
+  await t.throwsAsync(bySystem((tx) => addDutyEvidence(tx, deps, id, {form: 'page', page: 'hr-plan', fiscalYear: 2570})))
 })
 
 test('everyone in the province can read an item, but only its owner and the roles responsible for the duty can edit it', async (t) => {
@@ -277,8 +277,8 @@ test('a year’s page runs as many queries for 500 items as for two, and pages t
 test('a waived item can be reopened and given another due date', async (t) => {
   const {hr, duty} = await office(t)
   const {address} = await duty.item('ก')
-  t.is(await retype(hr, `${address}/waiver`), 303)
-  t.is(await retype(hr, `${address}/reopening`), 303)
-  t.is(await retype(hr, `${address}/edit`, {ownerId: hr.accountId, dueOn: '31/3/2570'}), 303)
+  t.is(await submitWithReason(hr, `${address}/waiver`), 303)
+  t.is(await submitWithReason(hr, `${address}/reopening`), 303)
+  t.is(await submitWithReason(hr, `${address}/edit`, {ownerId: hr.accountId, dueOn: '31/3/2570'}), 303)
   t.like(await duty.item('ก'), {state: 'open', dueOn: '2027-03-31'})
 })

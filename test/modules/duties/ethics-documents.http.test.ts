@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {wordingPath} from '#services/documents/paths.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
-import {formOf, panelOf} from '../../support/duties/pmqa.ts'
-import {sent} from '../../support/performance/agreements.ts'
+import {readFormModel, readPmqaPanel} from '../../support/duties/pmqa.ts'
+import {postExpectingRedirect} from '../../support/performance/agreements.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 
 async function ethicsOffice(t: ExecutionContext, fiscalYear = 2569) {
@@ -11,7 +11,7 @@ async function ethicsOffice(t: ExecutionContext, fiscalYear = 2569) {
   const duty = await office.year('ethics', fiscalYear)
   const governor = await office.as('governor')
   const at = `/duties/ethics/years/${duty.id}`
-  const send = (name: string, fields = {}) => sent(t, hr, `${at}/${name}`, fields)
+  const send = (name: string, fields = {}) => postExpectingRedirect(t, hr, `${at}/${name}`, fields)
   const planned = {kind: 'training', title: 'อบรมตามแผน', plannedOn: `1/8/${fiscalYear}`}
   async function plan(title: string) {
     await send('planned', {...planned, title})
@@ -76,7 +76,7 @@ test('a report cannot be signed on screen after its records have changed, and is
   const {location} = await hr.post(`${at}/report/proposal`, {proposedOn: '1/10/2569'})
   await send('activity', activity)
   t.is(await decide(), 409)
-  await sent(t, hr, `${location}/update`, {})
+  await postExpectingRedirect(t, hr, `${location}/update`, {})
   t.is(await decide(), 303)
   const signed = await printed('report')
   await send('activity', {...activity, title: 'ลืมบันทึก'})
@@ -90,8 +90,8 @@ for (const kind of ['plan', 'report']) {
   test(`the ${kind} is signed in the office's wording, and has a Word file`, async (t) => {
     const {hr, governor, duty, at, send, decide, printed} = await ethicsOffice(t)
     const editor = wordingPath(`ethics-${kind}-request`, duty.id)
-    const {fields, version} = await formOf(hr, editor)
-    await sent(t, hr, editor, {wording: `${fields.wording.value}\nถ้อยคำของจังหวัด`, version: String(version)})
+    const {fields, version} = await readFormModel(hr, editor)
+    await postExpectingRedirect(t, hr, editor, {wording: `${fields.wording.value}\nถ้อยคำของจังหวัด`, version: String(version)})
     await send(`${kind}/proposal`)
     t.is(await decide(), 303)
     t.regex(await printed(kind), new RegExp(`ถ้อยคำของจังหวัด.*${governor.caller.actor.name}`))
@@ -106,10 +106,10 @@ for (const kind of ['plan', 'report']) {
     for (const each of [kind, other]) t.is((await sendWithScan(hr, `${at}/${each}/from-paper`, paper)).status, 303)
     const entries = deps.db.selectFrom('paperRecord').select('id').where('act', '=', `ethics-${kind}-approved`)
     const entry = `/recorded-later/${(await entries.executeTakeFirstOrThrow()).id}`
-    await sent(t, hr, `${entry}/correction`, {...paper, doneOn: '21/10/2569', reason: 'พิมพ์ผิด', version: '1'})
+    await postExpectingRedirect(t, hr, `${entry}/correction`, {...paper, doneOn: '21/10/2569', reason: 'พิมพ์ผิด', version: '1'})
     t.regex(await printed(kind), /2026-10-21/)
-    await sent(t, hr, `${entry}/withdrawal`, {reason: 'ผิดปี', version: '2'})
-    const {documents} = await panelOf(hr, duty.address)
+    await postExpectingRedirect(t, hr, `${entry}/withdrawal`, {reason: 'ผิดปี', version: '2'})
+    const {documents} = await readPmqaPanel(hr, duty.address)
     t.like(
       Object.groupBy(documents, (each: {kind: string}) => each.kind),
       {[kind]: [{state: 'draft'}], [other]: [{state: 'approved'}]},
@@ -152,7 +152,7 @@ test('abandoning an amendment restores the signed plan’s activities and their 
   await send('plan/proposal')
   await decide()
   await send('activity', {...activity, plannedId})
-  const [before, report] = [await panelOf(hr, duty.address), await printed('report')]
+  const [before, report] = [await readPmqaPanel(hr, duty.address), await printed('report')]
   await send('plan/amendment', {reason: 'ปรับกิจกรรม'})
   await send(`planned/${plannedId}`, {remove: 'yes', version: '1'})
   await send(`planned/${secondId}`, {...planned, title: 'สัมมนา', version: '1'})
@@ -160,7 +160,7 @@ test('abandoning an amendment restores the signed plan’s activities and their 
   t.is(await printed('report'), report)
   t.is((await hr.get(`${at}/plan/abandonment`)).status, 200)
   await send('plan/abandonment')
-  t.deepEqual(await panelOf(hr, duty.address), before)
+  t.deepEqual(await readPmqaPanel(hr, duty.address), before)
 })
 
 for (const kind of ['plan', 'report']) {
@@ -176,7 +176,7 @@ for (const kind of ['plan', 'report']) {
 
   test(`the reason for amending the ${kind} is offered as the note to the signer`, async (t) => {
     const {hr, at, send, decide} = await ethicsOffice(t)
-    const note = async (name: string) => (await formOf(hr, `${at}/${name}/proposal`)).fields.note.value
+    const note = async (name: string) => (await readFormModel(hr, `${at}/${name}/proposal`)).fields.note.value
     for (const reason of ['งบประมาณถูกปรับลด', 'เลื่อนกำหนดจัด']) {
       await send(`${kind}/proposal`)
       await decide()

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {dutyOffice} from '../../support/duties/duties.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {linesOf, recordsBegin} from '../../support/services/live.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {readLivePageLines, setRecordsBeginDate} from '../../support/services/live.ts'
 
 const responsible = 'กลุ่มงานบริหารทรัพยากรบุคคล'
 const activity = {kind: 'training', title: 'อบรมจริยธรรม', heldOn: '9/3/2569', staff: '40', citizens: '0'}
@@ -13,7 +13,7 @@ async function office(t: ExecutionContext) {
   const at = `/duties/ethics/years/${(await all.year('ethics', 2569)).id}`
   await all.hr.postJson(`${at}/responsible`, {responsible})
   await all.deps.db.updateTable('ethicsYear').set({recordedAt: '2027-01-15T03:00:00.000Z'}).execute()
-  const live = async (name: string) => (await linesOf(all, name, 2569))?.join('\n') ?? ''
+  const live = async (name: string) => (await readLivePageLines(all, name, 2569))?.join('\n') ?? ''
   return {...all, at, live}
 }
 
@@ -38,7 +38,7 @@ test('the annual report says “none” rather than “not recorded” only once
     return (await hr.get(`${at}/report`)).text
   }
   t.regex(await sent('30/10/2569'), /ตักเตือน<\/td><td[^>]*>ไม่ได้บันทึก</)
-  await recordsBegin(deps, 'records.ethics', '2025-10-01')
+  await setRecordsBeginDate(deps, 'records.ethics', '2025-10-01')
   const again = await sent('5/11/2569')
   t.regex(again, /ขอคำปรึกษา 0 เรื่อง.*ตักเตือน<\/td><td[^>]*>ไม่มี</s)
   t.notRegex(again, />ไม่ได้บันทึก<.*ข้อเสนอแนะ|เริ่มบันทึก/s)
@@ -46,9 +46,9 @@ test('the annual report says “none” rather than “not recorded” only once
 
 test('a recorded ethics breach is counted, with a note that the records do not cover the whole year', async (t) => {
   const {deps, hr, agency, live} = await office(t)
-  await hr.postJson(`/duties/ethics/breaches/of/${await officialIn(deps, agency)}`, {...breach, orderedOn: '9/6/2569'})
+  await hr.postJson(`/duties/ethics/breaches/of/${await insertTestOfficial(deps, agency)}`, {...breach, orderedOn: '9/6/2569'})
   t.regex(await live('ethics-report'), /1 มิ\.ย\. 2569 ตัวเลขจึงไม่ครบ.*ตักเตือน \| 1/s)
-  await recordsBegin(deps, 'records.ethics', '2026-10-01')
+  await setRecordsBeginDate(deps, 'records.ethics', '2026-10-01')
   t.regex(await live('ethics-report'), /จึงไม่ทราบจำนวน.*ตักเตือน \| 1/s)
 })
 

@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
-import {clockOn} from '#lib'
-import {kindOn} from '#modules/committee/committee/committee-kind.ts'
-import {composition} from '#modules/committee/committee/standing.ts'
-import {drawLive} from '#modules/duties/evidence/live.ts'
-import {calendarDuties} from '#modules/duties/office-year.ts'
+import {fixedDateClock} from '#lib'
+import {committeeRequirementsOn} from '#modules/committee/committee/committee-kind.ts'
+import {countSeatsByCapacity} from '#modules/committee/committee/standing.ts'
+import {generateLivePage} from '#modules/duties/evidence/live.ts'
+import {yearlyDutyRuleSubjects} from '#modules/duties/office-year.ts'
 import type {Client} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {recordsBegin} from '../../support/services/live.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {setRecordsBeginDate} from '../../support/services/live.ts'
 
 const activity = {kind: 'training', title: 'อบรมจริยธรรม', heldOn: '9/3/2569', staff: '40', citizens: '0'}
 const breach = {
@@ -24,12 +24,12 @@ const breach = {
 async function office(t: ExecutionContext) {
   const all = await dutyOffice(t)
   const {deps, nobody, agency} = all
-  await recordsBegin(deps, 'records.ethics', '2025-10-01')
+  await setRecordsBeginDate(deps, 'records.ethics', '2025-10-01')
   const duty = await all.year('ethics', 2569)
   const at = `/duties/ethics/years/${duty.id}`
   await all.hr.postJson(`${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
   async function official(more: Parameters<typeof person>[1] = {}) {
-    const id = await officialIn(deps, agency)
+    const id = await insertTestOfficial(deps, agency)
     return Object.assign(nobody.as((await person(deps, {officialId: id, ...more})).cookie), {id})
   }
   return {...all, duty, at, official, report: async () => (await all.head.get(`${at}/report`)).text}
@@ -68,7 +68,7 @@ test('the yearly report counts what was recorded, names nobody, and stays as it 
     letter: 'มห 0017.5/1',
   })
   t.regex((await hr.get(duty.address)).text, /มห 0017\.5\/2/)
-  const [judged] = await calendarDuties[0]!.facts(deps, {after: null, limit: 1})
+  const [judged] = await yearlyDutyRuleSubjects[0]!.facts(deps, {after: null, limit: 1})
   t.like(judged?.facts, {ethicsReportSentOn: '2026-10-30', fiscalYearEndsOn: '2026-09-30', giftPolicyDeclaredOn: null})
 })
 
@@ -84,7 +84,7 @@ test('future activities are neither accepted nor shown, and a report cannot be s
   await hr.postJson(`${at}/activity`, activity)
   const told = async (day: string) =>
     JSON.stringify(
-      await drawLive({...deps, clock: clockOn(day)}, deps.db, province, {page: 'ethics-code', fiscalYear: 2569}),
+      await generateLivePage({...deps, clock: fixedDateClock(day)}, deps.db, province, {page: 'ethics-code', fiscalYear: 2569}),
     ).includes(activity.title)
   t.deepEqual([await told('2026-03-08'), await told('2026-03-09')], [false, true])
 })
@@ -122,12 +122,12 @@ test('an ethics breach takes one of three measures and appears in the official�
 quick(onceOf(test))(
   'the ethics committee for local staff has at most twelve members, and seats of a former type are still shown',
   (t) => {
-    const kind = kindOn('ethics', '2027-01-15')
+    const kind = committeeRequirementsOn('ethics', '2027-01-15')
     const members = kind.seats.filter(({capacity}) => capacity !== 'secretary')
     t.is(
       members.reduce((sum, {most}) => sum + Number(most), 0),
       12,
     )
-    t.like(composition(['chair', 'member', 'member'], kind).at(-1), {capacity: 'member', have: 2, state: 'over'})
+    t.like(countSeatsByCapacity(['chair', 'member', 'member'], kind).at(-1), {capacity: 'member', have: 2, state: 'over'})
   },
 )

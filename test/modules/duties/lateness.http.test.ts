@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import {formAt} from '../../duties/linked-form.ts'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
-import {publishLinkOf} from '../../support/duties/openness.ts'
+import {postDisclosureLink} from '../../support/duties/openness.ts'
 import {pmqaOffice} from '../../support/duties/pmqa.ts'
 
 const reason = 'บันทึกภายหลัง'
@@ -15,24 +15,24 @@ async function overdueItem(t: ExecutionContext) {
   return {
     hr,
     address,
-    result: async () => (await checkedResults({deps}, 'anti-corruption/disclosure-items-published'))[0],
+    result: async () => (await checkAndListRuleResults({deps}, 'anti-corruption/disclosure-items-published'))[0],
   }
 }
 
 test('a link’s corrected publication date counts, and publishing a later version does not make the item late', async (t) => {
   const {hr, address, result} = await overdueItem(t)
-  await publishLinkOf(hr, address)
+  await postDisclosureLink(hr, address)
   const late = await result()
   t.like(late, {state: 'late'})
   const {mend} = (await hr.getJson(`/compliance/results/${late?.id}`)).json()
-  await formAt(t, hr, mend.href).send({publishedOn: '2027-04-30', reason})
-  t.is(await publishLinkOf(hr, address, 'https://www.example.org/new'), 200)
+  await createLinkedForm(t, hr, mend.href).send({publishedOn: '2027-04-30', reason})
+  t.is(await postDisclosureLink(hr, address, 'https://www.example.org/new'), 200)
   t.like(await result(), {state: 'met'})
 })
 
 test('an item is excused only if it was waived by the publication deadline', async (t) => {
   const {hr, address, result} = await overdueItem(t)
-  const waiver = formAt(t, hr, `${address}/waiver`)
+  const waiver = createLinkedForm(t, hr, `${address}/waiver`)
   await waiver.send({reason})
   t.like(await result(), {outcome: 'breached'})
   await waiver.send({waivedOn: '2027-04-30'})
@@ -41,7 +41,7 @@ test('an item is excused only if it was waived by the publication deadline', asy
 
 test('the first submission of an amended self-assessment counts, and its date can be corrected', async (t) => {
   const {deps, step, decide} = await pmqaOffice(t)
-  const results = () => checkedResults({deps}, 'public-sector-development/pmqa-submitted')
+  const results = () => checkAndListRuleResults({deps}, 'public-sector-development/pmqa-submitted')
   async function submit(submittedOn: string) {
     setToday(deps, submittedOn)
     await step('review')

@@ -1,20 +1,20 @@
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
-import {itemsOf} from '#modules/duties'
-import {dutyKinds, keepersOf} from '#modules/duties/duty.ts'
-import type {Answer, Client} from '../../support/app.ts'
+import {listDutyItems} from '#modules/duties'
+import {dutyKinds, editorRolesByDutyKind} from '#modules/duties/duty.ts'
+import type {TestResponse, Client} from '../../support/app.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
-import {publishLinkOf} from '../../support/duties/openness.ts'
-import {panelOf, pmqaOffice} from '../../support/duties/pmqa.ts'
-import {samples} from '../../support/services/files.ts'
+import {postDisclosureLink} from '../../support/duties/openness.ts'
+import {readPmqaPanel, pmqaOffice} from '../../support/duties/pmqa.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const pageOf = async (who: Client, path: string) => (await who.getJson(path)).json()
-const fieldsOf = (answer: Answer) => Object.keys(answer.json().error?.fields ?? {}).sort()
+const fieldsOf = (answer: TestResponse) => Object.keys(answer.json().error?.fields ?? {}).sort()
 const send = async (who: Client, path: string, fields: object = {}) =>
   who.postJson(path, {version: (await pageOf(who, path)).form.version, ...fields})
 const download = async ({url, cookie}: Client, path: string) =>
   (await fetch(url + path, {headers: {cookie: cookie ?? ''}})).bytes()
-const pdf = {field: 'files', name: 'ประกาศ.pdf', bytes: samples.pdf}
+const pdf = {field: 'files', name: 'ประกาศ.pdf', bytes: sampleFileBytes.pdf}
 
 async function preview(who: Client, year: string, table: string | Uint8Array) {
   const {location} = await who.upload(`${year}/workbook`, {}, {field: 'file', name: 'list', bytes: Buffer.from(table)})
@@ -28,7 +28,7 @@ async function office(t: ExecutionContext) {
   const all = await dutyOffice(t)
   const duty = await all.year('openness')
   const codes = async (id = duty.id) =>
-    (await itemsOf(all.deps.db, id)).flatMap(({code, state}) => (state === 'dropped' ? [] : code))
+    (await listDutyItems(all.deps.db, id)).flatMap(({code, state}) => (state === 'dropped' ? [] : code))
   const add = (fields: object) =>
     all.hr.postJson(`${duty.address}/item`, {title: 'ผู้บริหาร', ownerId: all.hr.accountId, dueOn: '30/4/2570', ...fields})
   return {...all, duty, codes, add}
@@ -37,12 +37,12 @@ async function office(t: ExecutionContext) {
 test('exporting and re-importing any shipped checklist leaves it unchanged', async (t) => {
   const {deps, as, year} = await dutyOffice(t)
   for (const kind of dutyKinds) {
-    const keeper = await as(keepersOf[kind][0]!)
+    const keeper = await as(editorRolesByDutyKind[kind][0]!)
     const {id, address} = await year(kind)
-    const before = await itemsOf(deps.db, id)
+    const before = await listDutyItems(deps.db, id)
     const {use, said} = await preview(keeper, address, await download(keeper, `${address}/workbook/example.xlsx`))
     t.deepEqual([said, (await use()).status], ['', 200], kind)
-    t.deepEqual(await itemsOf(deps.db, id), before)
+    t.deepEqual(await listDutyItems(deps.db, id), before)
     t.not((await pageOf(keeper, `${address}/source`)).refused, null)
   }
 })
@@ -52,7 +52,7 @@ test('importing a workbook that renumbers, rewords and drops items loses no evid
   const before = await codes()
   const old = await download(hr, `${duty.address}/workbook/example.xlsx`)
   const [structure, contact, manual] = await Promise.all([duty.item('O1'), duty.item('O3'), duty.item('O8')])
-  for (const {address} of [structure, contact, manual]) await publishLinkOf(hr, address)
+  for (const {address} of [structure, contact, manual]) await postDisclosureLink(hr, address)
   const table = 'ข้อ,ข้อมูล\no1,ข้อมูลการติดต่อ\nO 2,ผู้บริหาร\nO8,โครงสร้าง\nO18,แผนการใช้จ่าย'
   const {said, use} = await preview(hr, duty.address, table)
   t.true(said.split('\n')[0].includes(translator('th')('duty.change.noPage')), 'lost pages come first')
@@ -156,7 +156,7 @@ test('PMQA is scored with the office’s own check points, which are locked once
   const {title, more} = await year.item('1.1')
   const row = `1.2,${title},"${JSON.parse(more).points[0][0]}\nจุดใหม่",เชื่อมโยง,เป็นแบบอย่าง`
   await (await preview(hr, year.address, `ข้อ,รายการ,Basic,Advance,Significance\n${row}`)).use({source: 'แบบประเมิน'})
-  t.like(await panelOf(hr, year.address), {overall: '150.00', notice: null, plan: [{gap: '1.2'}]})
+  t.like(await readPmqaPanel(hr, year.address), {overall: '150.00', notice: null, plan: [{gap: '1.2'}]})
   const entry = {code: '2.9', title: 'ใหม่', 'points-0': 'ก', 'points-1': 'ข', 'points-2': 'ค'}
   const add = (fields = {}) =>
     hr.postJson(`${year.address}/item`, {...entry, ownerId: hr.accountId, dueOn: '1/6/2570', ...fields})
@@ -169,7 +169,7 @@ test('PMQA is scored with the office’s own check points, which are locked once
   t.deepEqual(fieldsOf(await add({title: '', 'points-1': 'ก'.repeat(501)})), ['points-1', 'title'])
   t.is((await send(hr, `${(await year.item('+1')).address}/wording`, entry)).status, 404)
   await add()
-  t.is((await panelOf(hr, year.address)).overall, '75.00')
+  t.is((await readPmqaPanel(hr, year.address)).overall, '75.00')
   await step('review')
   t.is((await add({code: '2.8'})).status, 409)
 })
@@ -182,7 +182,7 @@ test('only the files of the current version are public, and only until they are 
     hr.upload(path, {version: String((await duty.item('O3')).version), ...fields}, pdf)
   const statusOf = async ({files}: {files: {id: string}[]}) =>
     (await nobody.get(`/open/2570/O3/${files[0]?.id}`)).status
-  await publishLinkOf(hr, address)
+  await postDisclosureLink(hr, address)
   await hr.upload(`${address}/file`, {title: 'แนบไว้', onDay: '15/1/2570'}, pdf)
   await upload()
   const [picture, attached, sent] = (await pageOf(hr, address)).evidence
@@ -190,7 +190,7 @@ test('only the files of the current version are public, and only until they are 
   t.deepEqual(await statuses(), [404, 404, 200])
   const [file] = (await pageOf(nobody, '/open/2570/O3')).files
   t.deepEqual(Object.keys(file), ['name', 'size', 'href'])
-  t.deepEqual(Buffer.from(await download(nobody, file.href)), Buffer.from(samples.pdf))
+  t.deepEqual(Buffer.from(await download(nobody, file.href)), Buffer.from(sampleFileBytes.pdf))
   t.deepEqual(fieldsOf(await send(hr, path)), ['files'])
   t.deepEqual(fieldsOf(await send(hr, path, {evidenceId: picture.id})), ['evidenceId'])
   t.is((await upload({evidenceId: attached.id})).status, 422)
@@ -223,7 +223,7 @@ const numberedTable = (titles: readonly string[], firstNumber: number) =>
 for (const firstNumber of [11, 12, 13])
   test(`reworded items that are numbered from O${firstNumber} keep their generated pages`, async (t) => {
     const {deps, hr, duty} = await office(t)
-    const before = await itemsOf(deps.db, duty.id)
+    const before = await listDutyItems(deps.db, duty.id)
     const {said, use} = await preview(
       hr,
       duty.address,

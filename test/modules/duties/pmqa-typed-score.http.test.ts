@@ -1,19 +1,19 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
-import {drawLive} from '#modules/duties/evidence/live.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {generateLivePage} from '#modules/duties/evidence/live.ts'
 import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
-import {panelOf, pmqaOffice, texts} from '../../support/duties/pmqa.ts'
+import {readPmqaPanel, pmqaOffice, pmqaAnswerTexts} from '../../support/duties/pmqa.ts'
 
 async function unconfirmedYear(t: ExecutionContext) {
   const office = await pmqaOffice(t, 2570, {isConfirmed: false})
   const {deps, hr, year, province} = office
   return {
     ...office,
-    panel: () => panelOf(hr, year.address),
+    panel: () => readPmqaPanel(hr, year.address),
     facts: async () => (await pmqaRuleSubject.facts(deps, {ids: [year.id]}))[0]?.facts,
     document: async () => (await hr.getJson(`${year.address}/pmqa/print`)).text,
     livePage: async () =>
-      JSON.stringify(await drawLive(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})),
+      JSON.stringify(await generateLivePage(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})),
   }
 }
 
@@ -40,10 +40,10 @@ test('an answer keeps its check points while they are hidden', async (t) => {
   const {hr, year, answer, post, confirmList} = await pmqaOffice(t)
   const {address} = await answer('1.1', [0, 1])
   await post(hr, `${year.address}/source`, {source: ''})
-  t.is((await post(hr, `${address}/pmqa/answer`, texts)).status, 303)
-  t.is((await panelOf(hr, address)).score, null)
+  t.is((await post(hr, `${address}/pmqa/answer`, pmqaAnswerTexts)).status, 303)
+  t.is((await readPmqaPanel(hr, address)).score, null)
   await confirmList()
-  t.is((await panelOf(hr, address)).score, '300.00')
+  t.is((await readPmqaPanel(hr, address)).score, '300.00')
 })
 
 test('a score received after submission can be entered and corrected without changing the signed document', async (t) => {
@@ -87,8 +87,8 @@ test('a score that an earlier release computed from the shipped checklist is mar
   await post(hr, `${year.address}/source`, {source: ''})
   t.like(await facts(), {overall: 10.71})
   await step('submission', {submittedOn: '15/1/2570'})
-  await checkAll(deps, {full: true})
-  const checkTarget = () => checkAll(deps, {full: true, rule: 'public-sector-development/pmqa-first-target'})
+  await runComplianceCheck(deps, {full: true})
+  const checkTarget = () => runComplianceCheck(deps, {full: true, rule: 'public-sector-development/pmqa-first-target'})
   t.like(await checkTarget(), {changed: 0})
   const {marks} = await deps.db.selectFrom('pmqaAssessment').select('marks').executeTakeFirstOrThrow()
   const {categories, levels, items} = JSON.parse(marks ?? '')

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {translator} from '#core'
 import {dutyById} from '#modules/duties/duty.store.ts'
-import {doubtNotes} from '#modules/duties/list/doubt.ts'
+import {buildChecklistWarningNotes} from '#modules/duties/list/doubt.ts'
 import {pmqaApproval} from '#modules/duties/pmqa/pmqa.paper.ts'
 import {pmqaOffice} from '../../support/duties/pmqa.ts'
-import {sent} from '../../support/performance/agreements.ts'
+import {postExpectingRedirect} from '../../support/performance/agreements.ts'
 import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
@@ -16,7 +16,7 @@ test('the PMQA memorandum is approved in the office’s wording, and the signer 
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   t.regex(await printedText(hr, `/decisions/${id}/print`), addedSentence)
   t.is((await hr.get(editor)).status, 409)
-  t.regex(doubtNotes(await dutyById(deps.db, year.id), translator('en'))[0]?.forSigner ?? '', /^[ก-๎]/)
+  t.regex(buildChecklistWarningNotes(await dutyById(deps.db, year.id), translator('en'))[0]?.forSigner ?? '', /^[ก-๎]/)
 })
 
 test('the PMQA memorandum names the level in Thai, and its approval slip warns of check points without evidence', async (t) => {
@@ -24,7 +24,7 @@ test('the PMQA memorandum names the level in Thai, and its approval slip warns o
   const [first, ...others] = (await hr.getJson(year.address)).json().items
   for (const {code} of others) await answer(code, [0, 1, 2])
   const {address, evidenceId} = await answer(first.code, [0])
-  await sent(t, hr, `${address}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  await postExpectingRedirect(t, hr, `${address}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
   const earlier = await pmqaApproval.draw(deps.db, year.id, {})
   t.regex(earlier?.document.opening ?? '', /ระดับ Basic ดังนี้/, 'an earlier request keeps its text')
   await step('review')

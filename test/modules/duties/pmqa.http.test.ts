@@ -1,19 +1,19 @@
 import {mkdirSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
-import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
-import {drawLive} from '#modules/duties/evidence/live.ts'
-import {pageLimits, profileParts} from '#modules/duties/pmqa/pmqa.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import {generateLivePage} from '#modules/duties/evidence/live.ts'
+import {pmqaPageLimits, pmqaProfileParts} from '#modules/duties/pmqa/pmqa.ts'
 import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {formatDay} from '#thai'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
-import {formOf, panelOf, pmqaOffice, texts} from '../../support/duties/pmqa.ts'
-import {inLibreOffice, pagesOf} from '../../support/formats/word.ts'
+import {readFormModel, readPmqaPanel, pmqaOffice, pmqaAnswerTexts} from '../../support/duties/pmqa.ts'
+import {inLibreOffice, renderWordPages} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {sent} from '../../support/performance/agreements.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
 
 type Office = Awaited<ReturnType<typeof pmqaOffice>>
@@ -30,7 +30,7 @@ async function submitted(office: Office) {
 
 test('the profile counts the staff automatically, and a category’s owner can write only that category’s answers', async (t) => {
   const {deps, agency, hr, head, year, step, post} = await pmqaOffice(t)
-  await officialIn(deps, agency)
+  await insertTestOfficial(deps, agency)
   await step('profile', {mission: 'พันธกิจ'})
   t.regex((await head.get(`${year.address}/pmqa/print`)).text, /รวม 1 คน ตามทะเบียนประวัติ/)
   await step('owners', {'category-3': head.accountId})
@@ -43,34 +43,34 @@ test('the profile counts the staff automatically, and a category’s owner can w
   )
   const own = await year.item('3.1')
   const other = await year.item('1.1')
-  t.is((await post(head, `${own.address}/pmqa/answer`, texts)).status, 303)
-  t.is((await head.post(`${other.address}/pmqa/answer`, {...texts, version: '0'})).status, 403)
+  t.is((await post(head, `${own.address}/pmqa/answer`, pmqaAnswerTexts)).status, 303)
+  t.is((await head.post(`${other.address}/pmqa/answer`, {...pmqaAnswerTexts, version: '0'})).status, 403)
   t.is((await head.post(`${year.address}/pmqa/review`, {version: '2'})).status, 403)
-  t.is((await panelOf(head, other.address)).score, '0.00')
+  t.is((await readPmqaPanel(head, other.address)).score, '0.00')
 })
 
 test('check points above an incomplete level or without evidence are shown but not counted', async (t) => {
   const {hr, answer} = await pmqaOffice(t)
   const {address: path, evidenceId} = await answer('1.1', [0, 2, 3, 4])
   const marks = async () => {
-    const {score, levels} = await panelOf(hr, path)
+    const {score, levels} = await readPmqaPanel(hr, path)
     return [score, ...levels.flatMap(({points}: {points: {is: string}[]}) => points.map(({is}) => is))]
   }
   t.deepEqual(await marks(), ['150.00', 'met', 'unmet', 'shut', 'shut', 'shut'])
-  await sent(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  await postExpectingRedirect(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
   t.deepEqual(await marks(), ['0.00', 'bare', 'unmet', 'bare', 'bare', 'bare'])
 })
 
 test('choosing a suggested generated page adds it as evidence, and another item’s evidence is rejected', async (t) => {
   const {deps, agency, hr, year, post, answer} = await pmqaOffice(t)
-  await officialIn(deps, agency)
+  await insertTestOfficial(deps, agency)
   const {address: pagePath} = await year.item('5.1')
   const path = `${pagePath}/pmqa/answer`
-  const {name, options} = (await formOf(hr, path)).list[3]
+  const {name, options} = (await readFormModel(hr, path)).list[3]
   t.true(options.some(({value}: {value: string}) => value === 'page:structure'))
   t.is((await post(hr, path, {[name]: (await answer('1.1', [])).evidenceId})).status, 422)
   t.is((await post(hr, path, {[name]: 'page:structure'})).status, 303)
-  t.is((await panelOf(hr, pagePath)).score, '150.00')
+  t.is((await readPmqaPanel(hr, pagePath)).score, '150.00')
   t.is((await hr.getJson(pagePath)).json().evidence[0].form, 'page')
 })
 
@@ -78,31 +78,31 @@ test('when two users write one answer, the second gets a conflict that shows bot
   const {hr, as, year} = await pmqaOffice(t)
   const path = `${(await year.item('2.1')).address}/pmqa/answer`
   const other = await as('hr-head')
-  await sent(t, hr, path, {approach: 'ของคนแรก', version: '0'})
+  await postExpectingRedirect(t, hr, path, {approach: 'ของคนแรก', version: '0'})
   const second = await other.post(path, {approach: 'ของคนที่สอง', version: '0'})
   t.is(second.status, 409)
   t.true(second.text.includes('ของคนแรก') && second.text.includes('ของคนที่สอง'))
-  t.is((await formOf(hr, path)).fields.approach.value, 'ของคนแรก')
+  t.is((await readFormModel(hr, path)).fields.approach.value, 'ของคนแรก')
 })
 
 test('all validation errors of an answer are shown at once', async (t) => {
   const {hr, year, post} = await pmqaOffice(t)
   const path = `${(await year.item('2.1')).address}/pmqa/answer`
-  const {status, text} = await post(hr, path, {approach: 'ก\n'.repeat(pageLimits.lines + 1), done: 'yes'})
+  const {status, text} = await post(hr, path, {approach: 'ก\n'.repeat(pmqaPageLimits.lines + 1), done: 'yes'})
   t.is(status, 422)
-  for (const name of Object.keys(texts)) t.true(text.includes(`id="f-${name}-error"`), name)
+  for (const name of Object.keys(pmqaAnswerTexts)) t.true(text.includes(`id="f-${name}-error"`), name)
 })
 
 quick(test)('a self-assessment proceeds from review to the assessor’s score, and each step is allowed only at its stage', async (t) => {
   const office = await pmqaOffice(t)
   const {deps, province, hr, year, step, post, answer, decide} = office
   const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status
-  const stands = async () => (await panelOf(hr, year.address)).stage
-  const live = () => drawLive(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})
+  const stands = async () => (await readPmqaPanel(hr, year.address)).stage
+  const live = () => generateLivePage(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})
   const {address: path} = await answer('1.1', all)
   t.is(await refused('submission', {submittedOn: today(office)}), 409)
   await step('review')
-  t.is((await post(hr, `${path}/pmqa/answer`, texts)).status, 409)
+  t.is((await post(hr, `${path}/pmqa/answer`, pmqaAnswerTexts)).status, 409)
   await decide('return', {words: 'เพิ่มหลักฐาน', returnTo: '0'})
   t.deepEqual([await stands(), await live()], ['drafting', null])
   await submitted(office)
@@ -129,9 +129,9 @@ test('withdrawing evidence after approval changes neither score nor document, an
   const {hr, year, step, answer} = office
   const {address: path, evidenceId} = await answer('1.1', all)
   await submitted(office)
-  await sent(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  await postExpectingRedirect(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
   t.like(await factsOf(office), {overall: 17.86, meanOfCategories: 0, itemsScoredPastGate: 1})
-  t.regex((await panelOf(hr, year.address)).notice.items[0].text, /ข้อ 1\.1 /)
+  t.regex((await readPmqaPanel(hr, year.address)).notice.items[0].text, /ข้อ 1\.1 /)
   t.regex((await hr.get(`${year.address}/pmqa/print`)).text, /หลักฐาน 1\.1/)
   await step('amendment', {reason: 'หลักฐานผิด'})
   await submitted(office)
@@ -145,13 +145,13 @@ test('an item that lost its evidence after the review can be completed with othe
   const {address: path, evidenceId} = await answer('1.1', all)
   t.is((await hr.get(`${path}/answer`)).status, 404)
   await submitted(office)
-  await sent(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
-  await sent(t, hr, `${path}/link`, {title: 'ฉบับที่ถูก', url: 'https://www.example.org/1', onDay: today(office)})
+  await postExpectingRedirect(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  await postExpectingRedirect(t, hr, `${path}/link`, {title: 'ฉบับที่ถูก', url: 'https://www.example.org/1', onDay: today(office)})
   t.like((await hr.getJson(path)).json(), {state: 'open', next: [{name: 'answer'}]})
   const {version, demands} = (await hr.getJson(path)).json()
   await hr.postJson(`${path}/answer`, {version, met: Object.keys(demands), done: 'yes'})
   t.is((await hr.getJson(path)).json().state, 'done')
-  t.is((await post(hr, `${path}/pmqa/answer`, texts)).status, 409)
+  t.is((await post(hr, `${path}/pmqa/answer`, pmqaAnswerTexts)).status, 409)
 })
 
 test('a PMQA year’s page shows its compliance results', async (t) => {
@@ -159,7 +159,7 @@ test('a PMQA year’s page shows its compliance results', async (t) => {
   const {deps, hr, year} = office
   await office.answer('1.1', all)
   await submitted(office)
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const {text} = await hr.get(year.address)
   for (const message of ['มี 29 ข้อที่ขาด', 'ไม่ได้ส่งภายใน 31 ', 'คะแนนรวม 17.86 ยังไม่ถึงเป้าหมาย 300', 'ไม่มีข้อใดนับคะแนนข้ามขั้น'])
     t.true(text.includes(message), message)
@@ -170,26 +170,26 @@ test('a new year copies draft answers and open actions from the previous year, a
   const {hr, head, year, answer, open} = office
   const {address: path} = await answer('1.1', [0, 1, 2])
   const gap = {opportunity: 'ยังไม่ทบทวน', ownerId: head.accountId, dueOn: '30/9/2572'}
-  for (const action of ['ทบทวนทิศทาง', 'เลิกทำ']) await sent(t, hr, `${path}/pmqa/gap`, {...gap, action})
+  for (const action of ['ทบทวนทิศทาง', 'เลิกทำ']) await postExpectingRedirect(t, hr, `${path}/pmqa/gap`, {...gap, action})
   await office.post(hr, `${(await year.item('+2')).address}/waiver`, {reason: 'ซ้ำ'})
   await submitted(office)
   const next = await open('pmqa', 2570, true)
-  t.is((await panelOf(hr, next.address)).overall, null, 'last year’s confirmation does not hold')
+  t.is((await readPmqaPanel(hr, next.address)).overall, null, 'last year’s confirmation does not hold')
   await office.confirmList(next.address)
-  const {stage, rows, plan} = await panelOf(hr, next.address)
+  const {stage, rows, plan} = await readPmqaPanel(hr, next.address)
   t.deepEqual([stage, ...rows[0].cells.map(({text}: {text: string}) => text)], ['profile', '0.00', '87.50'])
   t.is(plan.length, 1)
   t.like(await next.item('+1'), {title: 'ทบทวนทิศทาง', dueOn: '2029-09-30', ownerId: head.accountId, state: 'open'})
   t.is((await year.item('+1')).state, 'waived')
-  const copied = await panelOf(hr, (await next.item('1.1')).address)
-  t.deepEqual([copied.texts[0].text, copied.levels[0].points[0].is], [texts.approach, 'bare'])
+  const copied = await readPmqaPanel(hr, (await next.item('1.1')).address)
+  t.deepEqual([copied.texts[0].text, copied.levels[0].points[0].is], [pmqaAnswerTexts.approach, 'bare'])
 })
 
 test('an open action’s evidence is copied to the new year, but an answer’s evidence is not', async (t) => {
   const {hr, head, year, answer, open} = await pmqaOffice(t, 2569)
   const {address: path} = await answer('1.1', [0, 1, 2])
   const gap = {opportunity: 'ยังไม่ทบทวน', action: 'ทบทวนทิศทาง', ownerId: head.accountId, dueOn: '30/9/2572'}
-  await sent(t, hr, `${path}/pmqa/gap`, gap)
+  await postExpectingRedirect(t, hr, `${path}/pmqa/gap`, gap)
   for (const item of [path, (await year.item('+1')).address])
     t.is((await hr.upload(`${item}/file`, {title: 'ร่าง', onDay: '1/1/2569'}, pdfNamed('ร่างทิศทาง.pdf'))).status, 303)
   const next = await open('pmqa', 2570, true)
@@ -208,8 +208,8 @@ test('a year’s own checklist file defines its scoring levels, and an item with
     JSON.stringify({...shipped, certainty: 'confirmed', more: {...shipped.more, levels}, items}),
   )
   const {address: path, item} = await open('pmqa', 2570)
-  t.is((await panelOf(hr, (await item('1.1')).address)).levels[0].name, 'ขั้น Basic 0/2')
-  t.regex((await panelOf(hr, path)).notice.items[0].text, /จุดตรวจในส่วน 9 /)
+  t.is((await readPmqaPanel(hr, (await item('1.1')).address)).levels[0].name, 'ขั้น Basic 0/2')
+  t.regex((await readPmqaPanel(hr, path)).notice.items[0].text, /จุดตรวจในส่วน 9 /)
   await post(hr, `${path}/pmqa/profile`, {mission: 'พันธกิจ'})
   t.is((await post(hr, `${path}/pmqa/review`)).status, 422)
 })
@@ -217,13 +217,13 @@ test('a year’s own checklist file defines its scoring levels, and an item with
 test('the PMQA score is copied to the province’s performance agreement without manual entry', async (t) => {
   const office = await pmqaOffice(t)
   const {deps, province, hr, year, step, answer, decide} = office
-  const agreement = await sent(t, hr, '/agreements', {
+  const agreement = await postExpectingRedirect(t, hr, '/agreements', {
     kind: 'public-sector-development.province',
     fiscalYear: '2570',
     unitId: province,
   })
   const indicator = (name: string, [target1, target2, target3]: [string, string, string]) =>
-    sent(t, hr, `${agreement}/indicators`, {
+    postExpectingRedirect(t, hr, `${agreement}/indicators`, {
       name,
       weight: '50',
       measure: 'คะแนน',
@@ -235,18 +235,18 @@ test('the PMQA score is copied to the province’s performance agreement without
   await indicator('ร้อยละการเบิกจ่าย', ['80', '90', '100'])
   await indicator('ระบบราชการ 4.0', ['300', '400', '470'])
   const {version} = await deps.db.selectFrom('agreement').select('version').executeTakeFirstOrThrow()
-  await sent(t, hr, `${agreement}/proposal`, {version: String(version)})
+  await postExpectingRedirect(t, hr, `${agreement}/proposal`, {version: String(version)})
   await decide('sign')
   await answer('1.1', all)
   await submitted(office)
-  const {options, value: indicatorId} = (await formOf(hr, `${year.address}/pmqa/indicator`)).fields.indicatorId
+  const {options, value: indicatorId} = (await readFormModel(hr, `${year.address}/pmqa/indicator`)).fields.indicatorId
   t.is(options.length, 1)
   const result = () => deps.db.selectFrom('indicatorResult').selectAll().executeTakeFirstOrThrow()
   await step('indicator', {indicatorId})
   t.like(await result(), {indicatorId, period: 12, value: 178_600})
   const scores = Object.fromEntries(shipped.items.map((_, at) => [`score-${at + 1}`, '322.20']))
   await step('assessor', {assessedOn: today(office), ...scores})
-  t.regex((await panelOf(hr, year.address)).facts.at(-1).note, /17\.86 ซึ่งต่างจาก/)
+  t.regex((await readPmqaPanel(hr, year.address)).facts.at(-1).note, /17\.86 ซึ่งต่างจาก/)
   await step('indicator', {indicatorId})
   t.like(await result(), {value: 3_222_000, score: 5_555_000})
 })
@@ -257,11 +257,11 @@ inLibreOffice(test)('answers of maximum length fit on two pages in LibreOffice',
   const prose = 'จังหวัดกำหนดแนวทางและมอบหมายหน่วยงานรายงานผลการดำเนินงานตามแผนทุกไตรมาส '.repeat(40)
   const taking = (lines: number) => {
     const letters = prose.match(/\P{Mn}\p{Mn}*/gu) ?? []
-    return letters.slice(0, lines * pageLimits.letters - pageLimits.indent).join('')
+    return letters.slice(0, lines * pmqaPageLimits.letters - pmqaPageLimits.indent).join('')
   }
   const cases = {
-    '2.2': taking(pageLimits.lines / 3),
-    '7.6': Array(pageLimits.lines / 3)
+    '2.2': taking(pmqaPageLimits.lines / 3),
+    '7.6': Array(pmqaPageLimits.lines / 3)
       .fill(taking(1))
       .join('\n'),
   }
@@ -273,16 +273,16 @@ inLibreOffice(test)('answers of maximum length fit on two pages in LibreOffice',
   for (const [code, text] of Object.entries(cases)) {
     const link = {form: 'link', title: prose.slice(0, 240), url: 'https://example.org/a'} as const
     const {id} = await year.item(code)
-    await bySystem((tx) => addEvidence(tx, deps, id, link))
+    await bySystem((tx) => addDutyEvidence(tx, deps, id, link))
     const {address} = await answer(code, all, {
       approach: text,
       deployment: text,
       outcome: text,
-      ties: [...profileParts],
+      ties: [...pmqaProfileParts],
     })
     files.push(await word(address))
   }
-  const [first, second, whole] = pagesOf([...files, await word(year.address)])
+  const [first, second, whole] = renderWordPages([...files, await word(year.address)])
   t.deepEqual([first?.length, second?.length], [2, 2])
   const pageOf = (code: string) => whole?.findIndex((page) => page.includes(`\n${code} `)) ?? 0
   const itemPages = whole?.filter((page) => /[ก-ฮ]/.test(page)) ?? []

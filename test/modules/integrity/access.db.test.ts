@@ -2,8 +2,8 @@ import test from 'ava'
 import fc from 'fast-check'
 import type {Actor, Role} from '#core'
 import {newId} from '#lib'
-import {type Action, docketsFor, knownDocket} from '#modules/integrity/docket/access.store.ts'
-import {desks} from '#modules/integrity/docket/docket.ts'
+import {type DocketAction, selectAccessibleDockets, findReadableDocket} from '#modules/integrity/docket/access.store.ts'
+import {caseManagerRoles} from '#modules/integrity/docket/docket.ts'
 import {testDay, testDeps} from '../../support/app.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 
@@ -22,7 +22,7 @@ const duty = fc.record({
 })
 const bar = fc.record({...somebody, why: some('accused', 'named', 'kin', 'recused'), liftedReason: some(null, 'ชื่อพ้อง')})
 const docket = fc.record({
-  desk: some(null, ...desks),
+  desk: some(null, ...caseManagerRoles),
   state: some('received', 'screening', 'inquiry', 'final'),
   isHere: some(true, true, true, false),
   duties: fc.array(duty, {maxLength: 4}),
@@ -36,14 +36,14 @@ const mandate = fc.record({
 const reader = fc.record({
   accountId: some(...accounts),
   officialId: some(null, ...officials),
-  roles: fc.subarray<Role>([...desks, 'hr-officer', 'administrator', 'chief-auditor', 'front-office'], {maxLength: 3}),
+  roles: fc.subarray<Role>([...caseManagerRoles, 'hr-officer', 'administrator', 'chief-auditor', 'front-office'], {maxLength: 3}),
   mandates: fc.array(mandate, {maxLength: 2}),
 })
 
 type Value<A> = A extends fc.Arbitrary<infer V> ? V : never
 
 /** An independent implementation of the docket access rules, to compare with the SQL filter. */
-function mayPlainly(who: Value<typeof reader>, it: Value<typeof docket>, action: Action): boolean {
+function mayPlainly(who: Value<typeof reader>, it: Value<typeof docket>, action: DocketAction): boolean {
   for (const {accountId, officialId, liftedReason} of it.bars) {
     const isHis = accountId === who.accountId || (officialId !== null && officialId === who.officialId)
     if (isHis && liftedReason === null) return false
@@ -132,9 +132,9 @@ test('the SQL filter matches the reference implementation for any roles, mandate
       })),
     }
     const ability = await deps.abilityOf(actor)
-    const known = await knownDocket(db, ability, one.id)
+    const known = await findReadableDocket(db, ability, one.id)
     for (const action of ['read', 'inquire', 'edit', 'assign'] as const) {
-      const listed = await docketsFor(db, ability, action).select('id').orderBy('id').execute()
+      const listed = await selectAccessibleDockets(db, ability, action).select('id').orderBy('id').execute()
       t.deepEqual(
         listed.map(({id}) => id),
         all.flatMap((each) => (mayPlainly(who, each, action) ? each.id : [])),

@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {refusedAt} from '../../support/integrity/dockets.ts'
-import {inquiryOffice, report} from '../../support/integrity/inquiries.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
+import {inquiryOffice, inquiryReportInput} from '../../support/integrity/inquiries.ts'
 
-const guilty = {...report, guilt1: 'serious', section1: 'มาตรา 85 (1)', penalty1: 'ไล่ออก'}
-const innocent = {...report, guilt1: 'none'}
+const guilty = {...inquiryReportInput, guilt1: 'serious', section1: 'มาตรา 85 (1)', penalty1: 'ไล่ออก'}
+const innocent = {...inquiryReportInput, guilt1: 'none'}
 
 async function appointed(t: ExecutionContext) {
   const office = await inquiryOffice(t)
@@ -21,7 +21,7 @@ test('an accused who was never charged cannot be punished, warned or referred to
   const others = await possible()
   t.deepEqual([others.includes('penalty-ordered'), others.includes('sent-to-committee')], [false, false])
   t.true(others.includes('inquiry-resumed'))
-  t.deepEqual(refusedAt(await send('discharged', {way: 'warning', words: 'ตักเตือน'})), ['way'])
+  t.deepEqual(listInvalidFields(await send('discharged', {way: 'warning', words: 'ตักเตือน'})), ['way'])
 })
 
 test('if the committee heard the accused and found no guilt, a penalty is possible but is not the suggested next step', async (t) => {
@@ -90,7 +90,7 @@ test('a step form gets a conflict if another step was recorded since it was open
 test('while one decision about the accused awaits signature, the alternative decision is not suggested', async (t) => {
   const {take, send, inquire, next} = await appointed(t)
   await inquire()
-  t.deepEqual(refusedAt(await send('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: ''})), ['section1'])
+  t.deepEqual(listInvalidFields(await send('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: ''})), ['section1'])
   await take('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: '', section1: '82 (2)'})
   t.deepEqual(await next(), ['penalty-ordered', 'discharged'])
   await send('discharged', {way: 'warning', words: 'ผิดเล็กน้อย'})
@@ -103,13 +103,13 @@ test('an order served on the accused cannot name a witness', async (t) => {
   await put('statement', {of: 'witness', witness: {name: 'นางมาลี เห็นจริง', post: null, address: null}})
   const text = 'นางมาลี เห็นจริง ยืนยันว่ารับเงิน'
   t.deepEqual(
-    refusedAt(await send('suspended', {how: 'suspended', cause: 'serious', ground: 'disturbs', words: text})),
+    listInvalidFields(await send('suspended', {how: 'suspended', cause: 'serious', ground: 'disturbs', words: text})),
     ['words'],
   )
   await take('inquiry-reported', {...guilty, guilt1: 'minor', penalty1: '', section1: '82 (2)'})
-  t.deepEqual(refusedAt(await send('discharged', {way: 'warning', words: text})), ['words'])
+  t.deepEqual(listInvalidFields(await send('discharged', {way: 'warning', words: text})), ['words'])
   const penalty = {penalty: 'ภาคทัณฑ์', leniency: 'slight', section: '82 (2)', words: text}
-  t.deepEqual(refusedAt(await send('penalty-ordered', penalty)), ['words'])
+  t.deepEqual(listInvalidFields(await send('penalty-ordered', penalty)), ['words'])
 })
 
 test('the case officer can word a referral letter’s subject, and the signer sees it with the addressee', async (t) => {

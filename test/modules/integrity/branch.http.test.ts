@@ -1,23 +1,23 @@
 import test from 'ava'
-import {awaitsDecision, basisOf, isCorruption, isSerious, needsResolution} from '#modules/integrity/branch/basis.ts'
+import {awaitsGovernorDecision, determineProceedingsBasis, isCorruptionCase, isSeriousOffence, needsSubcommissionResolution} from '#modules/integrity/branch/basis.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {addDays} from '#thai'
-import {clerk, nextOn, offeredOn, panelsOn, screeningOffice} from '../../support/audit/triage.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {provincialPostInput, listNextStepKinds, listOfferedStepKinds, docketPanelsText, screeningOffice} from '../../support/audit/triage.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 
 type Office = Awaited<ReturnType<typeof screeningOffice>>
 
 const text = 'ตามเอกสาร'
 const finding = {finder: 'nacc', offence: 'corruption', letter: 'ปช 0026/1', words: text}
 const serious = {grounds: 'serious', corruption: false} as const
-const away = {...clerk, administration: 'elsewhere', commander: 'ผู้ว่าราชการจังหวัดนครพนม'}
+const away = {...provincialPostInput, administration: 'elsewhere', commander: 'ผู้ว่าราชการจังหวัดนครพนม'}
 
 /** Describes the first accused's case: its legal basis, followed by the names of the predicates that are true. */
 async function basisIn({bySystem}: Office, {id}: {id: string}): Promise<string> {
   const dossier = await bySystem((tx) => lockDocket(tx, id))
   const whose = {...dossier, who: dossier.accused[0] ?? null}
-  const holding = [isSerious, isCorruption, needsResolution, awaitsDecision].filter((holds) => holds(whose))
-  return [basisOf(whose), ...holding.map(({name}) => name)].join(' ')
+  const holding = [isSeriousOffence, isCorruptionCase, needsSubcommissionResolution, awaitsGovernorDecision].filter((holds) => holds(whose))
+  return [determineProceedingsBasis(whose), ...holding.map(({name}) => name)].join(' ')
 }
 
 test('an NACC or PACC finding needs neither screening nor inquiry, and a finding of unusual wealth needs no resolution', async (t) => {
@@ -28,10 +28,10 @@ test('an NACC or PACC finding needs neither screening nor inquiry, and a finding
     ['nacc-unusual-wealth', 'serious', 'nacc-unusual-wealth isSerious awaitsDecision'],
   ] as const) {
     const one = await office.docket({channel: 'nacc'})
-    t.is(nextOn(await one.page()).filter((kind) => kind !== 'told')[0], 'finding-received')
+    t.is(listNextStepKinds(await one.page()).filter((kind) => kind !== 'told')[0], 'finding-received')
     await one.take('finding-received', {...finding, finder, offence})
     t.is(await basisIn(office, one), holds)
-    t.false(offeredOn(await one.page()).includes('screened'))
+    t.false(listOfferedStepKinds(await one.page()).includes('screened'))
   }
 })
 
@@ -53,7 +53,7 @@ test('a review of a finding must be requested within thirty days, and no decisio
     await one.take('finding-received', {...finding, onDay: addDays(office.deps.clock.today(), -daysAgo)})
     return one
   }
-  t.deepEqual(refusedAt(await (await found(31)).send('review-asked', {words: text})), ['words'])
+  t.deepEqual(listInvalidFields(await (await found(31)).send('review-asked', {words: text})), ['words'])
   for (const [answer, state] of [
     ['stands', 'report'],
     ['withdrawn', 'no-grounds'],
@@ -74,7 +74,7 @@ test('an absence is a manifest offence from its sixteenth day, if the official n
   await one.put('grounds-decided', serious, undefined, one.accusedIds[0])
   const since = (days: number) => addDays(office.deps.clock.today(), 1 - days)
   const absence = {ground: 'absence', proof: 'บัญชีลงเวลา', words: text}
-  t.deepEqual(refusedAt(await one.send('manifest', {...absence, absentFrom: since(15)})), ['neverBack', 'absentFrom'])
+  t.deepEqual(listInvalidFields(await one.send('manifest', {...absence, absentFrom: since(15)})), ['neverBack', 'absentFrom'])
   t.regex((await one.send('manifest', {...absence, absentFrom: '4/1/2570'})).text, /19 ม\.ค\. 2570/)
   await one.take('manifest', {...absence, absentFrom: since(16), neverBack: 'yes'})
   t.regex(await office.paperOf(one, 'manifest'), /รวม 16 วัน/)
@@ -85,7 +85,7 @@ test('only a confession can make a minor offence manifest', async (t) => {
   const office = await screeningOffice(t)
   const one = await office.open()
   await one.take('grounds-decided', {grounds: 'minor', words: text})
-  t.deepEqual(refusedAt(await one.send('manifest', {ground: 'sentence', proof: text, words: text})), ['ground'])
+  t.deepEqual(listInvalidFields(await one.send('manifest', {ground: 'sentence', proof: text, words: text})), ['ground'])
   await one.take('manifest', {ground: 'confession', proof: text, words: text})
   t.is(await basisIn(office, one), 'manifest awaitsDecision')
 })
@@ -97,7 +97,7 @@ test('a minor charge can be upgraded to serious, but cannot be dropped without a
   await one.put('charged', {section: '82 (2)'}, undefined, one.accusedIds[0])
   await one.put('heard', {answer: 'denies'}, undefined, one.accusedIds[0])
   t.is(await basisIn(office, one), 'inquiry awaitsDecision')
-  t.deepEqual(refusedAt(await one.send('grounds-decided', {grounds: 'none', words: text})), ['grounds'])
+  t.deepEqual(listInvalidFields(await one.send('grounds-decided', {grounds: 'none', words: text})), ['grounds'])
   await one.take('grounds-decided', {grounds: 'serious', words: text})
   t.is(await basisIn(office, one), 'inquiry isSerious needsResolution')
 })
@@ -110,8 +110,8 @@ test('when the accused transfers elsewhere, the existing committee finishes and 
   await put('inquiry-ordered', {accusedIds, serious: true, members: [], chairBelowAccused: false})
   await take('accused-moved', away)
   t.is((await page()).state, 'inquiry')
-  t.false(offeredOn(await page()).includes('sent-on'))
-  t.regex(panelsOn(await page(), 'aside'), /other-governor/)
+  t.false(listOfferedStepKinds(await page()).includes('sent-on'))
+  t.regex(docketPanelsText(await page(), 'aside'), /other-governor/)
   const opinions = [{accusedId: accusedIds[0] ?? '', guilt: 'serious', section: null, penalty: null} as const]
   await put('inquiry-reported', {accusedIds, opinions})
   t.is((await page()).state, 'to-send-on')
@@ -125,7 +125,7 @@ test('when the accused transfers elsewhere, the existing committee finishes and 
 test('a move under the same disciplinary authority does not change the status, and a mistaken move can be withdrawn', async (t) => {
   const {open, officer} = await screeningOffice(t)
   const {take, page} = await open()
-  await take('accused-moved', {...clerk, post: 'นักวิชาการคลัง'})
+  await take('accused-moved', {...provincialPostInput, post: 'นักวิชาการคลัง'})
   await take('accused-moved', away)
   t.is((await page()).state, 'to-send-on')
   await officer.post((await page(officer)).steps[0].withdraw, {reason: 'ผิดคน'})
@@ -144,7 +144,7 @@ test('the death of one accused ends only that person’s case', async (t) => {
 test('the docket page shows changes from the personnel register until they are recorded in the docket', async (t) => {
   const {open, deps, accused, province} = await screeningOffice(t)
   const {page, take} = await open()
-  const top = async () => panelsOn(await page(), 'top')
+  const top = async () => docketPanelsText(await page(), 'top')
   t.notRegex(await top(), /ทะเบียนประวัติ/)
   const dated = {officialId: accused.officialId, validFrom: '2026-09-01', pending: 0, recordedAt: deps.clock.now()}
   await deps.db
@@ -167,7 +167,7 @@ test('a resignation appears in the docket once it is drafted, but the docket app
   const {page, reference} = await open()
   const {location} = await head.post('/personnel/orders', {kind: 'resign', subject: 'ลาออก', effectiveOn: '20/2/2570'})
   t.is((await head.post(`${location}/lines`, {officialId: accused.officialId})).status, 303)
-  const top = panelsOn(await page(), 'top')
+  const top = docketPanelsText(await page(), 'top')
   t.regex(top, /ขอลาออกจากราชการ มีผลวันที่ 20 ก\.พ\. 2570.*20 ก\.พ\. 2573/)
   t.notRegex(top, /เริ่มสอบสวน/)
   for (const path of [location ?? '', `/personnel/officials/${accused.officialId}`])

@@ -1,7 +1,7 @@
 // Generates random histories of a disciplinary case. Each history has the steps of a docket and the deadlines that the
 // law sets for them. The deadlines are calculated independently of the production code.
 import {readFileSync} from 'node:fs'
-import type {Details, StepName} from '#modules/integrity/docket/details.ts'
+import type {DocketStepDetails, DocketStepName} from '#modules/integrity/docket/details.ts'
 
 const table = JSON.parse(readFileSync('rules/parameters/holidays.json', 'utf8')) as {years: {days: {day: string}[]}[]}
 const holidays = table.years.flatMap(({days}) => days.map(({day}) => day))
@@ -19,8 +19,8 @@ const isClosed = (day: string) => /^S/.test(new Date(day).toUTCString()) || holi
 const ofPerson = (day: string): string => (isClosed(day) ? ofPerson(plus(day, 1)) : day)
 
 type Written = {name: string; lastDay: string; metOn: string | null}
-type Told = {id: string; kind: StepName; onDay: string; details: object}
-export type Story = {receivedOn: string; steps: Told[]; written: Written[]; today: string}
+type Told = {id: string; kind: DocketStepName; onDay: string; details: object}
+export type CaseScenario = {receivedOn: string; steps: Told[]; written: Written[]; today: string}
 
 const members = ['chair', 'member', 'secretary'].map((capacity) => ({
   key: capacity,
@@ -32,7 +32,7 @@ const members = ['chair', 'member', 'secretary'].map((capacity) => ({
  * Generates the steps and expected deadlines of one case. Each integer in `dice` decides one random choice, and the
  * case stops when the integers run out.
  */
-export function storyOf(dice: readonly number[]): Story {
+export function generateCaseScenario(dice: readonly number[]): CaseScenario {
   const left = [...dice]
   const steps: Told[] = []
   const written = new Map<string, Written>()
@@ -45,7 +45,7 @@ export function storyOf(dice: readonly number[]): Story {
   let day = receivedOn
 
   /** Advances the date, often to a running deadline or the day after it, and records a step. */
-  function take<K extends StepName>(kind: K, details: Details[K] | ((on: string) => Details[K])): string {
+  function take<K extends DocketStepName>(kind: K, details: DocketStepDetails[K] | ((on: string) => DocketStepDetails[K])): string {
     const ahead = [...written.values()].filter(({lastDay, metOn}) => metOn === null && lastDay > day)
     const thrown = roll(1000)
     const near = thrown % 3 === 0 ? ahead.at(-1) : undefined

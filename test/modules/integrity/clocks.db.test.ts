@@ -4,32 +4,32 @@ import fc from 'fast-check'
 import {modules} from '#app/modules.ts'
 import {translator} from '#core'
 import {percentRoundedDown} from '#core/rules'
-import {evaluateByClosures, periodsOf, readFacts, ruleOf} from '#core/rules/engine'
+import {evaluateByClosures, listRulePeriods, parseSubjectFacts, requireCatalogueRule} from '#core/rules/engine'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
-import {type ClockName, clockKinds, isOpen, timingOf} from '#modules/integrity/clock/clock.ts'
-import {clocksOf} from '#modules/integrity/clock/clocks.ts'
+import {type DocketDeadlineName, docketDeadlineKinds, isDeadlineOpen, calculateDeadlineTiming} from '#modules/integrity/clock/clock.ts'
+import {listDocketDeadlines} from '#modules/integrity/clock/clocks.ts'
 import type {Dossier} from '#modules/integrity/docket/dossier.ts'
-import {quorumOf} from '#modules/integrity/inquiry/meeting.ts'
-import {type Law, lawNumbers, lawOf} from '#modules/integrity/law.ts'
-import {cutOf} from '#modules/integrity/penalty/penalty.ts'
-import {caseFacts} from '#modules/integrity/rule-subject/case-facts.ts'
-import {appealFacts, complaintFacts, penaltyFacts} from '#modules/integrity/rule-subject/facts.ts'
+import {calculateInquiryQuorum} from '#modules/integrity/inquiry/meeting.ts'
+import {type DisciplineLaw, disciplineParameters, loadDisciplineLaw} from '#modules/integrity/law.ts'
+import {calculateSalaryCut} from '#modules/integrity/penalty/penalty.ts'
+import {buildDisciplinaryCaseFacts} from '#modules/integrity/rule-subject/case-facts.ts'
+import {buildAppealFacts, buildComplaintFacts, buildPenaltyFacts} from '#modules/integrity/rule-subject/facts.ts'
 import {shippedCalendar} from '#thai'
 import {testDeps} from '../../support/app.ts'
-import {type Story, storyOf} from './clock-stories.ts'
+import {type CaseScenario, generateCaseScenario} from './clock-stories.ts'
 
 const catalogue = shippedCatalogue({modules})
 const calendar = shippedCalendar()
 
-async function shippedLaw(t: ExecutionContext): Promise<Law> {
+async function shippedLaw(t: ExecutionContext): Promise<DisciplineLaw> {
   const deps = await testDeps(t)
-  return lawOf({deps, db: deps.db})
+  return loadDisciplineLaw({deps, db: deps.db})
 }
 
-const stories = fc.array(fc.noBias(fc.nat(9999)), {minLength: 3, maxLength: 60, size: 'max'}).map(storyOf)
+const stories = fc.array(fc.noBias(fc.nat(9999)), {minLength: 3, maxLength: 60, size: 'max'}).map(generateCaseScenario)
 const runs = {seed: 2570, numRuns: 600}
 
-const dossierOf = ({receivedOn, steps}: Story) =>
+const dossierOf = ({receivedOn, steps}: CaseScenario) =>
   ({
     docket: {kind: 'complaint', channel: 'letter', anonymous: 0, receivedOn, caseOn: receivedOn, closedOn: null},
     accused: [{id: 'him', personnelType: 'ข้าราชการ', administration: null}],
@@ -37,8 +37,8 @@ const dossierOf = ({receivedOn, steps}: Story) =>
     proposed: [],
   }) as unknown as Dossier
 
-const timed = (story: Story, law: Law) =>
-  clocksOf(dossierOf(story), law, story.today).map((clock) => ({...clock, ...timingOf(clock, calendar, story.today)}))
+const timed = (story: CaseScenario, law: DisciplineLaw) =>
+  listDocketDeadlines(dossierOf(story), law, story.today).map((clock) => ({...clock, ...calculateDeadlineTiming(clock, calendar, story.today)}))
 
 const byName = <T extends {name: string}>(all: T[]) => all.toSorted((one, other) => one.name.localeCompare(other.name))
 
@@ -54,12 +54,12 @@ test('the deadlines of any generated case match an independent calculation from 
     runs,
   )
   t.deepEqual(
-    Object.keys(clockKinds).filter((name) => !seen.has(name)),
+    Object.keys(docketDeadlineKinds).filter((name) => !seen.has(name)),
     ['answerCharge', 'inquireAfterLeaving', 'fileGrievance'],
   )
 })
 
-const clocksOfRule: Record<string, ClockName[]> = {
+const clocksOfRule: Record<string, DocketDeadlineName[]> = {
   'prime-minister/complaint-answered-in-15-days': ['tellComplainant'],
   'civil-service/fact-finding-time': ['findFacts'],
   'civil-service/minor-case-time': ['decideMinor', 'minorInquiry', 'decideOnReport'],
@@ -76,20 +76,20 @@ const clocksOfRule: Record<string, ClockName[]> = {
   'anti-corruption/finding-acted-on': ['actOnFinding'],
 }
 
-function judged(story: Story, id: string) {
-  const rule = ruleOf(catalogue, id)
+function judged(story: CaseScenario, id: string) {
+  const rule = requireCatalogueRule(catalogue, id)
   const dossier = dossierOf(story)
   const asOf = story.today
   const whose = {...dossier, who: {id: 'him'}}
   const input = {
-    complaint: () => complaintFacts(dossier),
-    'disciplinary-case': () => caseFacts(dossier, whose, asOf),
-    'penalty-order': () => penaltyFacts(dossier, whose),
-    appeal: () => appealFacts(whose),
+    complaint: () => buildComplaintFacts(dossier),
+    'disciplinary-case': () => buildDisciplinaryCaseFacts(dossier, whose, asOf),
+    'penalty-order': () => buildPenaltyFacts(dossier, whose),
+    appeal: () => buildAppealFacts(whose),
   }[rule.subject.name as 'appeal']()
-  const read = readFacts(rule.subject, input, asOf)
+  const read = parseSubjectFacts(rule.subject, input, asOf)
   assert.ok(read.ok)
-  return evaluateByClosures(rule, periodsOf(rule, []), {asOf, calendar, facts: read.facts})
+  return evaluateByClosures(rule, listRulePeriods(rule, []), {asOf, calendar, facts: read.facts})
 }
 
 test('a rule is breached if one of its deadlines was missed, and is otherwise due on the date of a running deadline', async (t) => {
@@ -103,7 +103,7 @@ test('a rule is breached if one of its deadlines was missed, and is otherwise du
         const clocks = all.filter(({name, whose, metOn}) => names.includes(name) && (whose !== 'person' || metOn))
         const {outcome, dueOn} = judged(story, id)
         if (outcome === 'undecided' && clocks.some(({holiday}) => holiday === 'unknown')) continue
-        const open = clocks.filter(({state}) => isOpen(state))
+        const open = clocks.filter(({state}) => isDeadlineOpen(state))
         const isMissed = clocks.some(({state}) => ['overdue', 'late', 'lapsed'].includes(state))
         const expected = isMissed ? 'breached' : open.length > 0 ? 'due' : clocks.length > 0 ? 'met' : 'not-applicable'
         assert.equal(`${id} ${outcome}`, `${id} ${expected}`)
@@ -122,9 +122,9 @@ test('a rule is breached if one of its deadlines was missed, and is otherwise du
 
 test('every legal time limit has a rule, and every deadline has Thai labels', async (t) => {
   const law = await shippedLaw(t)
-  for (const name of Object.keys(lawNumbers)) t.true(law(name as never, '2027-01-01') > 0, name)
+  for (const name of Object.keys(disciplineParameters)) t.true(law(name as never, '2027-01-01') > 0, name)
   const say = translator('th')
-  for (const name of Object.keys(clockKinds))
+  for (const name of Object.keys(docketDeadlineKinds))
     for (const part of ['name', 'from', 'missed'])
       t.notRegex(say(`deadline.${name}.${part}`, {day: '2027-01-01'}), /[a-z]/i)
 })
@@ -133,14 +133,14 @@ test('forms and rules calculate the same salary deduction and the same quorums',
   const law = await shippedLaw(t)
   fc.assert(
     fc.property(fc.integer({min: 1, max: 200_000_00}), fc.constantFrom(2, 4), (salary, percent) => {
-      assert.equal(percentRoundedDown(salary / 100, percent, 10) * 100, cutOf(salary, percent, 10_00))
+      assert.equal(percentRoundedDown(salary / 100, percent, 10) * 100, calculateSalaryCut(salary, percent, 10_00))
     }),
     {seed: 2570},
   )
   const day = '2027-01-01'
   for (let members = 3; members < 12; members++) {
     const share = Math.ceil((members * law('presentPercent', day)) / 100)
-    t.is(quorumOf('questioning', members, law('leastMembers', day)), share)
-    t.is(quorumOf('charge', members, law('leastMembers', day)), Math.max(share, law('leastPresent', day)))
+    t.is(calculateInquiryQuorum('questioning', members, law('leastMembers', day)), share)
+    t.is(calculateInquiryQuorum('charge', members, law('leastMembers', day)), Math.max(share, law('leastPresent', day)))
   }
 })

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
-import {evaluate} from '#core/rules/engine/evaluate.ts'
+import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
-import type {Details, Member} from '#modules/integrity/docket/details.ts'
-import {giveDuty} from '#modules/integrity/docket/guard.ts'
+import type {DocketStepDetails, InquiryMember} from '#modules/integrity/docket/details.ts'
+import {assignDocketDuty} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {knownOn} from '#modules/integrity/step/serving.ts'
+import {calculateDeemedServiceDate} from '#modules/integrity/step/serving.ts'
 import {shippedCalendar} from '#thai'
 import type {Client} from '../../support/app.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
@@ -15,7 +15,7 @@ import {countQueries} from '../../support/queries.ts'
 type Shown = {name: string; lastDay: string; state: string; reference: string; way: {href: string} | null}
 
 const members = (['chair', 'member', 'secretary'] as const).map(
-  (capacity): Member => ({
+  (capacity): InquiryMember => ({
     key: capacity,
     officialId: null,
     name: capacity,
@@ -27,7 +27,7 @@ const members = (['chair', 'member', 'secretary'] as const).map(
   }),
 )
 
-const dismissal: Details['penalty-ordered'] = {
+const dismissal: DocketStepDetails['penalty-ordered'] = {
   penalty: 'ไล่ออก',
   serious: true,
   section: '85(1)',
@@ -99,7 +99,7 @@ test('the time to object runs from deemed service, and the time to decide the ob
   const {clock, inquired, put, him} = await taken()
   setDay('2027-04-06')
   await inquired(true, '2027-02-01')
-  await put('order-served', {way: 'post', knownOn: knownOn('order', 'post', '2027-03-10')}, '2027-03-10', him)
+  await put('order-served', {way: 'post', knownOn: calculateDeemedServiceDate('order', 'post', '2027-03-10')}, '2027-03-10', him)
   t.like(await clock('object'), {whose: 'person', from: '2027-03-17', lastDay: '2027-03-24', state: 'lapsed'})
   await put('objection', {memberKey: 'member', ground: 'kin', decideBy: '2027-04-06'}, '2027-03-22', him)
   t.like(await clock('decideObjection'), {
@@ -119,7 +119,7 @@ test('the time to answer a charge served by post runs from the date of deemed se
   const {clock, put, him} = await taken()
   await put('grounds-decided', {grounds: 'minor', corruption: false}, '2026-12-10', him)
   await put('charged', {section: '82(2)', answerDays: 15}, '2026-12-17', him)
-  await put('charge-served', {way: 'post', knownOn: knownOn('charge', 'post', '2026-12-17')}, '2026-12-17', him)
+  await put('charge-served', {way: 'post', knownOn: calculateDeemedServiceDate('charge', 'post', '2026-12-17')}, '2026-12-17', him)
   t.like(await clock('answerCharge'), {from: '2027-01-01', lastDay: '2027-01-18', holiday: 'rolls', source: null})
 })
 
@@ -161,7 +161,7 @@ test('without a holiday table, an official’s deadline moves past the weekend a
 quick(test)('an absence from 4 January is over 15 days on the 19th', async (t) => {
   const facts = {absentSince: '2027-01-04', absenceExcused: false, disciplinaryCaseOpenedOn: null}
   const on = (asOf: string) =>
-    evaluate(shippedCatalogue({modules}), 'civil-service/absence-over-15-days', {
+    evaluateRule(shippedCatalogue({modules}), 'civil-service/absence-over-15-days', {
       asOf,
       facts,
       calendar: shippedCalendar(),
@@ -227,7 +227,7 @@ test('My work lists the user’s own case deadlines, identified only by referenc
   const investigator = await colleague('สืบ สอบสวน')
   const inquiry = await taken()
   const fresh = await docket({receivedOn: '2027-01-14'})
-  await bySystem(async (tx) => giveDuty(tx, await lockDocket(tx, inquiry.id), investigator, 'investigator'))
+  await bySystem(async (tx) => assignDocketDuty(tx, await lockDocket(tx, inquiry.id), investigator, 'investigator'))
   const work = async (who: Client): Promise<string[]> =>
     (await who.getJson('/'))
       .json()

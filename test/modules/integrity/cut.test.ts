@@ -1,9 +1,9 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {cutOf} from '#modules/integrity/penalty/penalty.ts'
+import {calculateSalaryCut} from '#modules/integrity/penalty/penalty.ts'
 
 test('4 % of 28,455 baht is a cut of 1,130 a month', (t) => {
-  t.is(cutOf(2_845_500, 4, 1000), 113_000)
+  t.is(calculateSalaryCut(2_845_500, 4, 1000), 113_000)
 })
 
 test('a salary deduction is the percentage of the salary, rounded down to whole tens of baht', (t) => {
@@ -11,7 +11,7 @@ test('a salary deduction is the percentage of the salary, rounded down to whole 
   const nearRound = fc.tuple(round, fc.integer({min: -1, max: 1})).map(([satang, off]) => satang + off)
   fc.assert(
     fc.property(fc.oneof(nearRound, fc.integer({min: 1, max: 10 ** 9})), fc.constantFrom(2, 4), (salary, percent) => {
-      const cut = BigInt(cutOf(salary, percent, 1000))
+      const cut = BigInt(calculateSalaryCut(salary, percent, 1000))
       const exact = BigInt(salary) * BigInt(percent)
       t.true(cut % 1000n === 0n && cut * 100n <= exact && exact < (cut + 1000n) * 100n)
     }),

@@ -1,16 +1,16 @@
 import test from 'ava'
 import {Refusal} from '#lib'
-import {send} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
-import {departures} from '../../support/personnel/departures.ts'
+import {setUpDepartures} from '../../support/personnel/departures.ts'
 
 test('only the case manager can reassign a case’s officer and custodian, and not to the accused', async (t) => {
   const office = await docketOffice(t)
   const {head, chief, officer, accused, colleague} = office
-  const {kind} = await departures(t, office, office.nobody)
+  const {kind} = await setUpDepartures(t, office, office.nobody)
   const {id, address} = await office.docket()
   const successor = await colleague('สืบ ต่องาน', ['hr-officer'])
-  await send(t, head, `${address}/complainant/custodian`, {accountId: officer.accountId})
+  await postAcceptedForm(t, head, `${address}/complainant/custodian`, {accountId: officer.accountId})
   const cases = await kind('integrity', 'caseOfficer', head.accountId)
   const custody = await kind('integrity', 'custodian', head.accountId)
   const other = await kind('integrity', 'caseOfficer', chief.accountId)
@@ -29,11 +29,11 @@ test('only the case manager can reassign a case’s officer and custodian, and n
 test('an authorised reader who moves to another unit loses access, and the case manager is asked to name a new custodian', async (t) => {
   const office = await docketOffice(t)
   const {deps, head, colleague, named} = office
-  const {kind, move, night} = await departures(t, office, office.nobody)
+  const {kind, move, night} = await setUpDepartures(t, office, office.nobody)
   const {id, address} = await office.docket()
   const reader = await colleague('อ่าน ตรวจดี', ['auditor'])
-  await send(t, head, `${address}/readers/new`, {account: reader.accountId, letter: '1/2570', untilOn: '1/3/2570'})
-  await send(t, head, `${address}/complainant/custodian`, {accountId: reader.accountId})
+  await postAcceptedForm(t, head, `${address}/readers/new`, {account: reader.accountId, letter: '1/2570', untilOn: '1/3/2570'})
+  await postAcceptedForm(t, head, `${address}/complainant/custodian`, {accountId: reader.accountId})
   await deps.db.updateTable('docketDuty').set({recordedAt: '2026-10-01T03:00:00.000Z'}).execute()
   t.like(await (await kind('integrity', 'caseDutyByOrder')).of(reader), [{id, secret: true}])
   const state = async () => [

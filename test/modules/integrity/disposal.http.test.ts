@@ -1,35 +1,35 @@
 import test, {type ExecutionContext} from 'ava'
-import {allRecorded, type Deps, transact} from '#core'
+import {awaitPendingAccessRecords, type Deps, transact} from '#core'
 import {newId} from '#lib'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {destroyDockets} from '#modules/integrity/disposal/disposable.store.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {readYear} from '#modules/integrity/statistics/statistics.store.ts'
-import {figuresOf} from '#modules/integrity/statistics/statistics.ts'
-import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
-import {planJob, runJobs} from '#services/jobs'
+import {loadComplaintsOfYear} from '#modules/integrity/statistics/statistics.store.ts'
+import {calculateComplaintFigures} from '#modules/integrity/statistics/statistics.ts'
+import {type NewStep, buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {changeSetting} from '#services/settings'
 import {serve} from '../../support/app.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {byName, petitionsIn} from '../../support/damrongtham/petitions.ts'
+import {namedPetitionerInput, setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {tablesIn} from '../../support/formats/tables.ts'
+import {listTablesWithColumns} from '../../support/formats/tables.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {type Colleague, docketOffice} from '../../support/integrity/dockets.ts'
-import {pageFaults} from '../../support/page-faults.ts'
-import {signedIn} from '../../support/people.ts'
-import {at, disposalsIn} from '../../support/privacy/disposals.ts'
-import {rowsWith, tablesWith} from '../../support/privacy/remains.ts'
-import {onDay} from '../../support/secrecy.ts'
-import {act} from '../../support/services/decided.ts'
-import {samples} from '../../support/services/files.ts'
+import {listBrokenPages} from '../../support/page-faults.ts'
+import {signedInClient} from '../../support/people.ts'
+import {privacyRootPath, disposalListActions} from '../../support/privacy/disposals.ts'
+import {findRowsContaining, findTablesContaining} from '../../support/privacy/remains.ts'
+import {setCurrentDay} from '../../support/secrecy.ts'
+import {offenceInput} from '../../support/services/decided.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const word = 'ควายเผือก'
 const runOut = '2037-01-16'
-const file = (field: string) => ({field, name: `${word}.pdf`, bytes: Buffer.concat([samples.pdf, Buffer.from(field)])})
+const file = (field: string) => ({field, name: `${word}.pdf`, bytes: Buffer.concat([sampleFileBytes.pdf, Buffer.from(field)])})
 const bucketed = {kind: 'screened', details: {end: 'closed', proposedOn: '2027-01-15'}} as const
 
 type Office = Awaited<ReturnType<typeof docketOffice>>
@@ -48,15 +48,15 @@ async function openAllDay(t: ExecutionContext): Promise<Office> {
 function within(t: ExecutionContext, office: Office) {
   const {deps, bySystem} = office
   const write = (id: string, step: NewStep) =>
-    bySystem(async (tx) => writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), step))
+    bySystem(async (tx) => writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id)), step))
   async function closed(...args: Parameters<Office['docket']>) {
     const docket = await office.docket(...args)
     await write(docket.id, bucketed)
     return docket
   }
-  const lists = disposalsIn(t, deps, office)
+  const lists = disposalListActions(t, deps, office)
   async function destroyAll() {
-    onDay(deps, runOut)
+    setCurrentDay(deps, runOut)
     const list = await lists.listed(office.head, 'docket')
     await list.approve()
     return list.destroy()
@@ -66,7 +66,7 @@ function within(t: ExecutionContext, office: Office) {
 
 async function night(t: ExecutionContext, deps: Deps): Promise<void> {
   for (const kind of ['integrity.guard', 'integrity.follow-members', 'compliance.check-all'])
-    await planJob(deps.db, {kind})
+    await scheduleJob(deps.db, {kind})
   await runJobs(deps)
   t.deepEqual(await deps.db.selectFrom('job').select(['kind', 'error']).where('error', 'is not', null).execute(), [])
 }
@@ -93,7 +93,7 @@ test('destroying a docket deletes its complainant, files, documents and merged d
   await post(head, `${path}/complainant/custodian`, {accountId: officer.accountId})
   await post(officer, `${path}/complainant/opening`, {reason: word})
   await post(officer, `${path}/steps/new/told`, {what: 'receipt', words: word})
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   for (const outcome of ['return', 'approve']) {
     await post(officer, `${path}/steps/new/screened`, {end: 'closed', words: word})
     const waiting = deps.db.selectFrom('decision').selectAll().where('closedAt', 'is', null)
@@ -110,30 +110,30 @@ test('destroying a docket deletes its complainant, files, documents and merged d
   }
   const neighbour = await closed()
   await neighbour.put('screened', {end: 'ours', proposedOn: '2027-01-15'})
-  onDay(deps, '2037-01-15')
+  setCurrentDay(deps, '2037-01-15')
   t.deepEqual(await offered(), [])
-  onDay(deps, runOut)
+  setCurrentDay(deps, runOut)
   await night(t, deps)
-  await checkAll(deps, {asOf: '2027-09-30'})
+  await runComplianceCheck(deps, {asOf: '2027-09-30'})
   const figures = () =>
     Promise.all(['own', 'public'].map(async (is) => (await head.getJson(`${statistics}&edition=${is}`)).json().tables))
   const statistics = '/integrity/statistics?year=2570'
-  await allRecorded()
+  await awaitPendingAccessRecords()
   const counted = await figures()
-  const beside = await rowsWith(deps, neighbour.id)
+  const beside = await findRowsContaining(deps, neighbour.id)
   t.truthy(counted[0])
-  t.deepEqual(await tablesWith(deps, word), [
+  t.deepEqual(await findTablesContaining(deps, word), [
     ...['decision', 'decision_step', 'docket', 'docket_step', 'event_payload', 'issued_paper', 'unsealing'],
   ])
 
   t.deepEqual(await destroyAll(), ['destroyed'])
-  t.deepEqual(await rowsWith(deps, neighbour.id), beside)
+  t.deepEqual(await findRowsContaining(deps, neighbour.id), beside)
   await night(t, deps)
-  t.deepEqual([await tablesWith(deps, word), await figures(), await offered()], [[], counted, []])
+  t.deepEqual([await findTablesContaining(deps, word), await figures(), await offered()], [[], counted, []])
   for (const table of ['file', 'fileChunk', 'issuedPaper', 'complainant', 'custodian'] as const)
     t.deepEqual(await deps.db.selectFrom(table).selectAll().execute(), [], table)
   for (const gone of [id, second.id]) {
-    const left = (await rowsWith(deps, gone)).filter((row) => !row.startsWith('event '))
+    const left = (await findRowsContaining(deps, gone)).filter((row) => !row.startsWith('event '))
     t.notRegex(left.join(), new RegExp(`นาย|${accused.officialId}|${accused.accountId}|${officer.accountId}`))
     t.notRegex(left.join('\n'), /^(?!docket |docket_step |accused |disposal_line )/m)
   }
@@ -170,7 +170,7 @@ test('orders, the personnel file entry and the resolution survive destruction, w
   t.is((await member.get(item)).status, 200)
   t.is((await head.postJson(`${path}/bars/new`, {official: member.name, why: 'kin', reason: word})).status, 200)
   await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
-  await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  await take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
   const [{paper}] = (await page()).steps
   await put('closed', {}, undefined, accusedIds[0])
   const tables = ['personnelOrder', 'officialEntry', 'registerNumber', 'agendaItem', 'resolution', 'itemParty'] as const
@@ -183,7 +183,7 @@ test('orders, the personnel file entry and the resolution survive destruction, w
   t.deepEqual(await within(t, office).destroyAll(), ['destroyed'])
   const successor = await colleague('ใหม่ มาแทน', ['hr-head'])
   await night(t, deps)
-  t.deepEqual([await tablesWith(deps, word), await kept()], [[], before])
+  t.deepEqual([await findTablesContaining(deps, word), await kept()], [[], before])
   t.deepEqual(await deps.db.selectFrom('issuedPaper').select('kind').where('kind', '=', 'docket-paper').execute(), [
     {kind: 'docket-paper'},
   ])
@@ -209,12 +209,12 @@ test('a docket is not offered for disposal while anything is pending in it or in
   await write(waiting.id, {...bucketed, isProposed: true})
   await suspended.put('suspended', {orderId: null}, undefined, suspended.accusedIds[0])
   const later = await office.docket()
-  onDay(office.deps, '2027-03-01')
+  setCurrentDay(office.deps, '2027-03-01')
   await later.put('joined', {docketId: first.id})
   await office.docket()
-  onDay(office.deps, runOut)
+  setCurrentDay(office.deps, runOut)
   t.deepEqual(await offered(), [plain.id, reopened.id])
-  onDay(office.deps, '2037-03-02')
+  setCurrentDay(office.deps, '2037-03-02')
   const list = await listed(office.head, 'docket')
   t.like((await list.page()).lines[2], {reference: `${first.reference}, ${later.reference}`, endedOn: '2027-03-01'})
   await list.approve()
@@ -230,12 +230,12 @@ test('a docket that concerns someone who can see disposal lists or legal holds i
   const deputy = await colleague('รอง มั่น', ['deputy-governor'])
   const dockets = []
   for (const who of [deputy, head, chief, governor, dpo]) dockets.push(await closed({}, [who]))
-  onDay(deps, runOut)
+  setCurrentDay(deps, runOut)
   t.deepEqual(await offered(), [])
-  const hold = (reference: string) => head.postJson(`${at}/holds/new/record`, {kind: 'docket', reference, reason: 'คดี'})
+  const hold = (reference: string) => head.postJson(`${privacyRootPath}/holds/new/record`, {kind: 'docket', reference, reason: 'คดี'})
   const unknown = (await hold('2570-AAAAAAA')).json().error.fields
   for (const {reference} of dockets) t.deepEqual((await hold(reference)).json().error.fields, unknown)
-  t.notRegex((await dpo.get(`${at}/holds/new/record`)).text, /value="docket"/)
+  t.notRegex((await dpo.get(`${privacyRootPath}/holds/new/record`)).text, /value="docket"/)
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', deputy.accountId).execute()
   t.deepEqual(await offered(), [dockets[0]?.id])
 })
@@ -263,9 +263,9 @@ test('an accused’s current or future role or mandate keeps a docket off dispos
       .execute()
   const dockets = []
   for (const who of [auditor, acting, recalled, coming]) dockets.push(await closed({}, [who]))
-  onDay(deps, runOut)
+  setCurrentDay(deps, runOut)
   t.deepEqual(await offered(), [])
-  onDay(deps, '2037-01-17')
+  setCurrentDay(deps, '2037-01-17')
   const list = await listed(head, 'docket')
   await list.approve()
   await hold(head, 'record', {kind: 'docket', reference: dockets[0]?.reference ?? ''})
@@ -291,7 +291,7 @@ test('a legal hold protects a docket by its reference, a merged docket’s refer
   const later = await deps.db.selectFrom('docket').selectAll().where('title', '=', word).executeTakeFirstOrThrow()
   await write(later.id, {kind: 'joined', details: {docketId: first.id}})
   await first.put('statement', {of: 'witness', witness: {name: 'นายเห็น กับตา', post: null, address: null}})
-  onDay(deps, runOut)
+  setCurrentDay(deps, runOut)
   for (const place of [
     ...[first, later].map(
       ({reference}) =>
@@ -314,10 +314,10 @@ test('a handed-over matter is destroyed with its docket unless it returned to th
   const {deps, colleague} = office
   const {write, destroyAll, hold} = within(t, office)
   const clerk = await colleague('ศูนย์ ใจดี', ['centre-officer', 'centre-head'])
-  const {send, take, rowOf} = await petitionsIn(t, {...office, officer: clerk})
+  const {send, take, rowOf} = await setUpPetitionPortals(t, {...office, officer: clerk})
   const [matters, holds] = [[], []] as [Awaited<ReturnType<typeof send>>[], Awaited<ReturnType<typeof hold>>[]]
   for (const title of [word, 'กลับมาที่ศูนย์', 'มีคดี']) {
-    const matter = await send({...byName, title, what: title})
+    const matter = await send({...namedPetitionerInput, title, what: title})
     await take(matter, 'noting', {words: title})
     if (title === 'มีคดี') holds.push(await hold(clerk, 'record', {kind: 'matter', reference: matter.reference}))
     await take(matter, 'handover', {category: 'duty', against: 'ปลัดอำเภอ'})
@@ -326,7 +326,7 @@ test('a handed-over matter is destroyed with its docket unless it returned to th
     matters.push(matter)
   }
   t.deepEqual(await destroyAll(), ['destroyed', 'destroyed'])
-  t.deepEqual(await tablesWith(deps, word), [])
+  t.deepEqual(await findTablesContaining(deps, word), [])
   const rows = await Promise.all(matters.map(({id}) => rowOf(id)))
   t.like(rows, [{destroyedOn: runOut}, {destroyedOn: null, title: 'กลับมาที่ศูนย์'}, {destroyedOn: null}])
   for (const {address} of matters) t.is((await clerk.get(address)).status, 200)
@@ -344,8 +344,8 @@ for (const why of ['person', 'kind', 'period'] as const)
     const {write, closed, listed, offered, hold} = within(t, office)
     const clerk = await colleague('ศูนย์ ใจดี', ['centre-officer', 'centre-head'])
     const dpo = await colleague('ส่วน บุคคล', ['privacy-officer'])
-    const {send, take, rowOf} = await petitionsIn(t, {...office, officer: clerk})
-    const matter = await send(byName)
+    const {send, take, rowOf} = await setUpPetitionPortals(t, {...office, officer: clerk})
+    const matter = await send(namedPetitionerInput)
     await take(matter, 'handover', {category: 'duty', against: 'ปลัดอำเภอ'})
     // Adds a name that appears only in the centre's records.
     await deps.db.updateTable('matter').set({spot: 'บ้านนายเห็น กับตา'}).execute()
@@ -353,15 +353,15 @@ for (const why of ['person', 'kind', 'period'] as const)
     const first = await closed()
     await write(id, {kind: 'joined', details: {docketId: first.id}})
     await closed()
-    onDay(deps, runOut)
+    setCurrentDay(deps, runOut)
     const list = await listed(head, 'docket')
     await list.approve()
     const held = why !== 'period' && (await hold(dpo, why, {person: 'เห็น กับตา', kind: 'matter'}))
-    if (!held) await dpo.postJson(`${at}/retention/matter`, {years: 11, reason: 'ตามตารางของกระทรวง', version: 0})
+    if (!held) await dpo.postJson(`${privacyRootPath}/retention/matter`, {years: 11, reason: 'ตามตารางของกระทรวง', version: 0})
     t.deepEqual(await list.destroy(), [held ? 'held' : 'changed', 'destroyed'])
     t.deepEqual([await offered(), (await rowOf(matter.id)).destroyedOn], [[], null])
     if (held) await held.release()
-    else onDay(deps, '2038-01-16')
+    else setCurrentDay(deps, '2038-01-16')
     t.deepEqual(await offered(), [first.id])
   })
 
@@ -372,7 +372,7 @@ test('destroying the example province’s dockets keeps their statistics and non
   const figures = () =>
     Promise.all(
       [2568, 2569, 2570].map(async (year) =>
-        figuresOf(await readYear(db, db.selectFrom('docket'), year, runOut), year, runOut),
+        calculateComplaintFigures(await loadComplaintsOfYear(db, db.selectFrom('docket'), year, runOut), year, runOut),
       ),
     )
   const before = await figures()
@@ -381,12 +381,12 @@ test('destroying the example province’s dockets keeps their statistics and non
   const said = await db.selectFrom('docketStep').select('words').where('kind', 'in', ofPeople).execute()
   const matters = await db.selectFrom('matter').select('what').execute()
   const ids = dockets.map(({id}) => id)
-  const allBefore = (await rowsWith(deps, '')).join()
+  const allBefore = (await findRowsContaining(deps, '')).join()
   await db.updateTable('docket').set({state: 'final'}).execute()
   await transact(deps, await consoleCaller(deps), (tx) => destroyDockets(tx, ids))
   await night(t, deps)
   t.deepEqual(await figures(), before)
-  const all = (await rowsWith(deps, '')).join()
+  const all = (await findRowsContaining(deps, '')).join()
   // Skips texts that also occur in the centre's demo matters, which reuse each text many times.
   const own = dockets.filter(({what}) => !matters.some((matter) => matter.what === what))
   const words = [...own.flatMap(({what, witnesses}) => [what, witnesses]), ...said.map(({words: text}) => text)]
@@ -396,15 +396,15 @@ test('destroying the example province’s dockets keeps their statistics and non
   const nobody = await serve(t, deps)
   const readers = []
   for (const account of ['hr-head', 'hr-officer', 'governor', 'official'])
-    readers.push(await signedIn(deps, nobody, account))
+    readers.push(await signedInClient(deps, nobody, account))
   const pages = ['/', '/integrity/own', '/integrity/cases', '/decisions', '/trail', '/compliance', '/meetings']
-  t.deepEqual(await pageFaults(readers, pages), [])
+  t.deepEqual(await listBrokenPages(readers, pages), [])
   t.true((await verifyTrail(deps)).ok)
 })
 
 onceOf(test)('destruction accounts for every table and column that holds docket data', async (t) => {
   const {db} = (await docketOffice(t)).deps
-  const tables = await tablesIn(db)
+  const tables = await listTablesWithColumns(db)
   const pointing = tables.filter(({columns}) =>
     columns.some(({name}) => /(docket|accused|complainant|docket_step)_id$/.test(name)),
   )

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
 
 const grounds = {grounds: 'serious', words: 'มีหลักฐานการโอนเงิน'}
@@ -41,7 +41,7 @@ quick(test)('a docket bypasses a case manager whom it accuses, names or identifi
 test('a step that needs a signature takes effect when it is signed, and its document is archived', async (t) => {
   const {open, officer} = await takenUp(t)
   const {send, sign, page} = await open()
-  t.deepEqual(refusedAt(await send('grounds-decided', {grounds: 'minor', corruption: 'yes'})), ['words', 'grounds'])
+  t.deepEqual(listInvalidFields(await send('grounds-decided', {grounds: 'minor', corruption: 'yes'})), ['words', 'grounds'])
   t.is((await send('grounds-decided', grounds)).status, 200)
   t.like(await page(), {state: 'investigating', waiting: [{kind: 'grounds-decided'}]})
   t.is((await send('grounds-decided', grounds)).status, 409, 'the second of two people')
@@ -96,7 +96,7 @@ test('a submitted step cannot be signed once a later step has made it obsolete',
 test('a step recorded by mistake is withdrawn and stays in the docket', async (t) => {
   const {docket, officer} = await docketOffice(t)
   const {send, page} = await docket()
-  t.deepEqual(refusedAt(await send('note', {onDay: '1/1/2580'})), ['words', 'onDay'])
+  t.deepEqual(listInvalidFields(await send('note', {onDay: '1/1/2580'})), ['words', 'onDay'])
   await send('note', {words: 'โทรนัดพยาน'})
   t.is((await officer.post((await page(officer)).steps[0].withdraw, {reason: 'ผิดแฟ้ม'})).status, 303)
   t.like((await page()).steps, [{state: 'withdrawn', words: 'โทรนัดพยาน', withdraw: null}])

@@ -1,15 +1,15 @@
 // Records every type of step (from paper if it needs a signature), corrects it through its own form, and withdraws it.
 
 import test from 'ava'
-import type {StepName} from '#modules/integrity/docket/details.ts'
-import {kindOf, kinds} from '#modules/integrity/kinds.ts'
-import {correct, prefilled, reason} from '../../support/integrity/docket-corrections.ts'
+import type {DocketStepName} from '#modules/integrity/docket/details.ts'
+import {findDocketStepKind, docketStepKinds} from '#modules/integrity/kinds.ts'
+import {postDocketCorrection, readPrefilledFields, docketCorrectionReason} from '../../support/integrity/docket-corrections.ts'
 import {inquiryOffice} from '../../support/integrity/inquiries.ts'
-import {stories, storyAnswers} from '../../support/integrity/step-stories.ts'
+import {caseStepScenarios, resolveWildcardAnswers} from '../../support/integrity/step-stories.ts'
 import {quick} from '../../support/marks.ts'
 import {scan, signer} from '../../support/moving-in/case.ts'
 
-const otherWay: Partial<Record<StepName, string>> = {
+const otherWay: Partial<Record<DocketStepName, string>> = {
   'taken-over': 'Its days are corrected with the receipt of the docket.',
   'committee-answered': 'Nobody types it; it follows when the secretary corrects the resolution.',
   joined: 'It is withdrawn, and the docket joined to the right one.',
@@ -18,18 +18,18 @@ const otherWay: Partial<Record<StepName, string>> = {
 
 quick(test)('every type of step is covered by a scenario or listed as having another means of correction', (t) => {
   const covered = new Set([
-    ...Object.values(stories)
+    ...Object.values(caseStepScenarios)
       .flat()
       .map(([kind]) => kind),
     ...Object.keys(otherWay),
   ])
-  t.deepEqual([...covered].sort(), kinds.map(({kind}) => kind).sort())
+  t.deepEqual([...covered].sort(), docketStepKinds.map(({kind}) => kind).sort())
 })
 
 /** Puts the dismissal scenario in the quick test tier, because it is the module's main workflow. */
 const declarationFor = (story: string) => (story === 'dismissal' ? quick(test) : test)
 
-for (const [name, story] of Object.entries(stories))
+for (const [name, story] of Object.entries(caseStepScenarios))
   declarationFor(name)(
     `each step of the scenario '${name}' can be corrected and withdrawn, even after later steps`,
     async (t) => {
@@ -60,7 +60,7 @@ for (const [name, story] of Object.entries(stories))
       })
       const atFirst = await standing()
       async function sendAgain({id, kind}: {id: string; kind: string}) {
-        const answer = await correct(officer, `${address}/steps/${id}/correction`)
+        const answer = await postDocketCorrection(officer, `${address}/steps/${id}/correction`)
         t.is(answer.status, 200, `${kind}: ${answer.text.slice(0, 400)}`)
       }
 
@@ -72,10 +72,10 @@ for (const [name, story] of Object.entries(stories))
           words: 'ตามเอกสาร',
           signer,
         }
-        const file = {...scan, field: kindOf(kind)?.signed ? 'scans' : 'files'}
+        const file = {...scan, field: findDocketStepKind(kind)?.signed ? 'scans' : 'files'}
         const answer = await officer.upload(
           path,
-          {...(await prefilled(officer, path)), ...shared, ...(await storyAnswers(officer, path, own))},
+          {...(await readPrefilledFields(officer, path)), ...shared, ...(await resolveWildcardAnswers(officer, path, own))},
           file,
         )
         t.is(answer.status, 303, kind)
@@ -90,7 +90,7 @@ for (const [name, story] of Object.entries(stories))
       t.deepEqual(await stored(), before)
 
       for (let [first] = before; first; [first] = await stored()) {
-        const answer = await officer.postJson(`${address}/steps/${first.id}/withdrawal`, {reason})
+        const answer = await officer.postJson(`${address}/steps/${first.id}/withdrawal`, {reason: docketCorrectionReason})
         t.is(answer.status, 200, `${first.kind}: ${answer.text.slice(0, 400)}`)
       }
       t.deepEqual(await standing(), atFirst)

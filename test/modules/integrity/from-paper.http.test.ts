@@ -1,12 +1,12 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
 import {inquiryOffice} from '../../support/integrity/inquiries.ts'
-import {caseUnderWay, scan, signer} from '../../support/moving-in/case.ts'
+import {enterExistingCase, scan, signer} from '../../support/moving-in/case.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {act, cut, decidingOffice, reduction, suspension} from '../../support/services/decided.ts'
-import {programOf} from '../../support/services/tokens.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {offenceInput, salaryDeductionInput, decidingOffice, salaryReductionInput, suspensionInput} from '../../support/services/decided.ts'
+import {createApiClient} from '../../support/services/tokens.ts'
 
 const dated = {onDay: '5/11/2569', letter: '2101/2569'}
 
@@ -15,11 +15,11 @@ test('a head of HR working alone can enter a September case in January without c
   await start()
   const {named} = await addUnits()
   const official = async (firstName: string) => {
-    await officialIn(deps, named('สำนักงานคลังจังหวัดยโสธร').id, {firstName})
+    await insertTestOfficial(deps, named('สำนักงานคลังจังหวัดยโสธร').id, {firstName})
     return `${firstName} ใจดี`
   }
   const hr = await as('hr-head', named('จังหวัดยโสธร').id)
-  const {path, statuses, mend} = await caseUnderWay(hr, {
+  const {path, statuses, mend} = await enterExistingCase(hr, {
     accused: await official('ก้อง'),
     chair: await official('ขจร'),
     member: await official('คมสัน'),
@@ -68,7 +68,7 @@ test('auditors see only how late a backdated step was recorded, and nothing if t
   const [{name, href, cells}] = (await auditor.getJson('/recorded-later')).json().items
   t.deepEqual([name, href, cells[2].text, cells[3].text], ['เรื่องลับ', '', '71', 'ไม่เปิดเผย'])
   t.deepEqual((await concerned.getJson('/recorded-later')).json().items, [])
-  const program = await programOf(auditor)
+  const program = await createApiClient(auditor)
   for (const path of ['/recorded-later', '/recorded-later/export.xlsx'])
     t.is((await program.get(path)).status, 403, 'no token reads the list')
 })
@@ -79,7 +79,7 @@ test('a step recorded from paper requires a valid date, number, signer and scan'
   const form = `${address}/steps/new/inquiry-ordered`
   const {href} = (await officer.getJson(form)).json().otherForm
   const refused = async (fields: object) =>
-    refusedAt(await officer.postJson(href, {...order, accused: accusedIds, ...fields})).sort()
+    listInvalidFields(await officer.postJson(href, {...order, accused: accusedIds, ...fields})).sort()
   t.deepEqual(await refused({}), ['letter', 'onDay', 'scans', 'signer'])
   for (const onDay of ['1/11/2569', '1/1/2500', '1/1/2571'])
     t.deepEqual(await refused({...dated, signer, onDay}), ['onDay', 'scans'], onDay)
@@ -109,7 +109,7 @@ test('an objection rejected in time on paper does not remove the member', async 
 
 test('a penalty recorded from paper enters the personnel file with its own number, date and signer', async (t) => {
   const {minor, orders, notes, deps} = await decidingOffice(t)
-  await (await minor()).fromPaper('penalty-ordered', {...cut, ...dated, onDay: '15/12/2569'})
+  await (await minor()).fromPaper('penalty-ordered', {...salaryDeductionInput, ...dated, onDay: '15/12/2569'})
   t.like(await orders(), [
     {number: '2101', numberYear: 2569, orderedOn: '2026-12-15', effectiveOn: '2026-12-01', signedByName: signer},
   ])
@@ -123,11 +123,11 @@ test('an official who was already suspended when registered can be dismissed on 
   const {fromPaper, address} = await begun('serious', accused)
   const resolution = {onDay: '1/12/2569', letter: 'ครั้งที่ 4/2569', guilt: 'serious', penalty: 'ปลดออก'}
   const answers = [
-    await fromPaper('suspended', {...suspension, ...dated}),
+    await fromPaper('suspended', {...suspensionInput, ...dated}),
     await fromPaper('manifest', {onDay: '9/11/2569', ground: 'confession', proof: 'หนังสือ', words: 'รับสารภาพ'}),
     await fromPaper('sent-to-committee', {onDay: '12/11/2569', to: 'province', decidedOutside: 'yes', words: 'ส่ง'}),
     await officer.upload(`${address}/steps/new/resolved`, resolution, {...scan, field: 'files'}),
-    await fromPaper('penalty-ordered', {...act, penalty: 'ปลดออก', onDay: '8/12/2569', letter: '2300/2569'}),
+    await fromPaper('penalty-ordered', {...offenceInput, penalty: 'ปลดออก', onDay: '8/12/2569', letter: '2300/2569'}),
   ]
   t.deepEqual(
     answers.map(({status}) => status),
@@ -172,7 +172,7 @@ test('a salary reduction recorded from paper asks whether the personnel register
   const {minor, file, officer} = await decidingOffice(t)
   const {fromPaper, page} = await minor()
   const record = async (fields: object) =>
-    (await fromPaper('penalty-ordered', {...reduction, ...dated, onDay: '15/12/2569', ...fields})).status
+    (await fromPaper('penalty-ordered', {...salaryReductionInput, ...dated, onDay: '15/12/2569', ...fields})).status
   for (const unclear of [{}, {inRegister: 'reduced'}, {inRegister: 'unreduced', salary: '29635'}])
     t.is(await record(unclear), 422)
   t.is(await record({inRegister: 'reduced', salary: '29635'}), 303)

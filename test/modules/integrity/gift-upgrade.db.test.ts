@@ -1,12 +1,12 @@
 import test from 'ava'
-import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 // Uses database format 2, because format 1 has no gifts.
 test('the upgrade leaves existing gifts unchanged and makes their account optional', async (t) => {
   const db = await releasedDatabase(t, 2)
   const gifts = db.selectFrom('gift').selectAll().orderBy('id')
   const before = await gifts.execute()
-  await upgraded(db)
+  await upgradeTestDatabase(db)
   t.not(before.length, 0)
   const after = await gifts.execute()
   t.is(after.length, before.length)

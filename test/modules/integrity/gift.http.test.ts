@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
-import {buildAbility, can, type Mandate, nobody, placeOf, provinceOfGrant, translator} from '#core'
-import {checkAll} from '#modules/compliance'
+import {buildAbility, can, type Mandate, anonymousActor, mandateAgencyKey, grantProvinceKey, translator} from '#core'
+import {runComplianceCheck} from '#modules/compliance'
 import {giftPolicyDeclaredOn} from '#modules/integrity'
 import {giftAbilities} from '#modules/integrity/gift/gift.ts'
-import {wordType} from '#services/documents'
+import {wordMediaType} from '#services/documents'
 import {runJobs} from '#services/jobs'
-import {livePagesOf} from '#services/live-pages'
+import {collectLivePages} from '#services/live-pages'
 import type {Client} from '../../support/app.ts'
-import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
-import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {retype} from '../../support/retype.ts'
+import {readLastPaperAct, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {submitWithReason} from '../../support/retype.ts'
 import {attachment, fileIds} from '../../support/services/attachments.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 import {rowOpening} from '../../support/tasks.ts'
-import {onDay} from '../compliance/support.ts'
+import {depsWithToday} from '../compliance/support.ts'
 
 const silk = {
   what1: 'ผ้าไหม',
@@ -40,7 +40,7 @@ async function giftOffice(t: ExecutionContext) {
     return {address: path, page, send}
   }
   const live = async (name: string, fiscalYear = 2570) =>
-    livePagesOf(deps).get(name)?.({deps, db: deps.db, provinceId, fiscalYear, on: '2027-01-15', t: translator('th')})
+    collectLivePages(deps).get(name)?.({deps, db: deps.db, provinceId, fiscalYear, on: '2027-01-15', t: translator('th')})
   const results = async () => {
     await runJobs(deps)
     return deps.db.selectFrom('ruleResult').select(['outcome', 'dueOn']).where('subject', '=', 'gift-report').execute()
@@ -55,14 +55,14 @@ test('a gift above the customary limit is reported, ordered to be returned, retu
   const {address: path, page, send} = await report(official, {value1: '3,000', what2: 'บัตร <b>', value2: '0.01'})
   t.deepEqual(await results(), [{outcome: 'due', dueOn: '2027-02-14'}])
   t.true(await asks(governor, 'วินิจฉัยรายงานการรับของขวัญ'))
-  t.deepEqual(refusedAt(await send(governor, 'decision', {ruling: 'kept'})), ['ruling'])
+  t.deepEqual(listInvalidFields(await send(governor, 'decision', {ruling: 'kept'})), ['ruling'])
   t.is((await send(governor, 'decision', {ruling: 'returned'})).status, 200)
   t.is((await send(governor, 'decision', {ruling: 'handed-over'})).status, 409)
   t.is((await send(official, 'edit', silk)).status, 409)
   t.true(await asks(official, 'ส่งคืนของขวัญแก่ผู้ให้'))
   t.truthy(await rowOpening(official, `${path}/settlement`))
   const wrong = await send(official, 'settlement', {outcome: 'handed-over', settledOn: '31/12/2569'})
-  t.deepEqual(refusedAt(wrong), ['settledOn', 'settledWords'])
+  t.deepEqual(listInvalidFields(wrong), ['settledOn', 'settledWords'])
   await send(official, 'settlement', {outcome: 'returned', settledOn: '15/1/2570'})
   t.like(await page(), {state: 'closed', amount: 300_001, main: null})
   t.like(await results(), [{outcome: 'met'}])
@@ -70,7 +70,7 @@ test('a gift above the customary limit is reported, ordered to be returned, retu
     (await official.get(`${path}/print`)).text,
     /นายซื่อ ตรงดี.*บัตร &lt;b&gt;.*3,000\.01.*นายเกรียง.*<p>ผู้ว่าราชการ.*ส่งคืนผู้ให้แล้ว/s,
   )
-  t.is((await official.get(`${path}/print?as=word`)).headers.get('content-type'), wordType)
+  t.is((await official.get(`${path}/print?as=word`)).headers.get('content-type'), wordMediaType)
 })
 
 test('the deadline to return a gift runs from the ruling, and missing it is only a departure from practice', async (t) => {
@@ -81,7 +81,7 @@ test('the deadline to return a gift runs from the ruling, and missing it is only
   await results()
   const returnedOn = async (settledOn: string) => {
     await deps.db.updateTable('gift').set({decidedOn: '2027-01-20', settledOn}).execute()
-    await checkAll(onDay(deps, '2027-03-01'), {full: true})
+    await runComplianceCheck(depsWithToday(deps, '2027-03-01'), {full: true})
     return (await officer.getJson('/compliance/results?subject=gift-report')).json().items
   }
   t.like(await returnedOn('2027-02-16'), [{outcome: 'met'}])
@@ -96,7 +96,7 @@ test('a gift ordered to be handed over cannot be closed as returned, but a gift 
     const {address: path, page, send} = await report()
     await send(governor, 'decision', {ruling})
     if (ruling === 'handed-over') {
-      t.deepEqual(refusedAt(await send(official, 'settlement', {...done, outcome: 'returned'})), ['outcome'])
+      t.deepEqual(listInvalidFields(await send(official, 'settlement', {...done, outcome: 'returned'})), ['outcome'])
       t.notRegex((await official.get(`${path}/settlement`)).text, /value="returned"/)
     }
     await send(official, 'settlement', {...done, outcome: 'handed-over'})
@@ -122,7 +122,7 @@ test('a small gift and one from a relative may be kept; one given back at once i
   const {page, send} = await report()
   await send(official, 'settlement', {outcome: 'returned', settledOn: '2/1/2570'})
   t.is((await page()).state, 'reported')
-  t.deepEqual(refusedAt(await send(governor, 'decision', {ruling: 'handed-over'})), ['ruling'])
+  t.deepEqual(listInvalidFields(await send(governor, 'decision', {ruling: 'handed-over'})), ['ruling'])
   await send(governor, 'decision', {ruling: 'returned'})
   t.is((await page()).state, 'closed')
 })
@@ -145,7 +145,7 @@ test('an invalid gift report shows all its errors at once and expands the collap
   const {official} = await giftOffice(t)
   const typed = {what3: 'ปากกา', receivedOn: '16/1/2570', relation: 'บุตร', agencyId: 'x'}
   t.deepEqual(
-    refusedAt(await official.postJson('/integrity/gifts/new', typed)).sort(),
+    listInvalidFields(await official.postJson('/integrity/gifts/new', typed)).sort(),
     'agencyId giver giverIs occasion receivedOn receiver value1 value3 what1'.split(' '),
   )
   const {text} = await official.post('/integrity/gifts/new', typed)
@@ -162,7 +162,7 @@ test('no one rules on their own gift, and the governor’s report goes to the mi
   t.is((await send(officer, 'paper-decision', answer)).status, 409)
   t.true(await asks(officer, 'เสนอรายงานการรับของขวัญต่อกระทรวง'))
   await send(officer, 'sending', {sentUpTo: answer.decidedByName, sentUpLetter: 'มห 0017/1', sentUpOn: '15/1/2570'})
-  t.deepEqual(refusedAt(await send(officer, 'paper-decision', {...answer, decidedByName: governor.name})), [
+  t.deepEqual(listInvalidFields(await send(officer, 'paper-decision', {...answer, decidedByName: governor.name})), [
     'decidedByName',
   ])
   await send(officer, 'paper-decision', answer)
@@ -183,8 +183,8 @@ quick(test)(
         limit: null,
         agencyIds: ['p'],
       }
-      const reach = new Map([[provinceOfGrant(placeOf(mandate, 'p')), ['p']]])
-      const actor = {...nobody, kind: 'account' as const, accountId: 'he', officialId: 'his', mandates: [mandate]}
+      const reach = new Map([[grantProvinceKey(mandateAgencyKey(mandate, 'p')), ['p']]])
+      const actor = {...anonymousActor, kind: 'account' as const, accountId: 'he', officialId: 'his', mandates: [mandate]}
       const gift = {unitId: 'p', accountId: 'other', officialId: null, ofGovernor: 0}
       return [gift, {...gift, accountId: 'he'}, {...gift, officialId: 'his'}, {...gift, ofGovernor: 1}].map((row) =>
         can(buildAbility([giftAbilities], actor, reach), 'decide', 'Gift', row),
@@ -197,7 +197,7 @@ quick(test)(
 
 test('only the reporter, the governor and HR find a gift, its photograph or its result', async (t) => {
   const {deps, official, governor, officer, colleague, results, live} = await giftOffice(t)
-  const sent = await official.upload('/integrity/gifts/new', silk, {field: 'files', name: 'a.pdf', bytes: samples.pdf})
+  const sent = await official.upload('/integrity/gifts/new', silk, {field: 'files', name: 'a.pdf', bytes: sampleFileBytes.pdf})
   await results()
   const {id} = await deps.db.selectFrom('file').select('id').executeTakeFirstOrThrow()
   const own = [sent.location ?? '', `${sent.location}/print`, `/files/${id}`]
@@ -241,26 +241,26 @@ test('a year’s No Gift Policy is declared by the governor’s signature, and e
 
 test('a gift reported on paper by an official without an account is recorded, and each step can be corrected separately', async (t) => {
   const {deps, officer, official, province} = await giftOffice(t)
-  const form = `/integrity/gifts/officials/${await officialIn(deps, province)}/from-paper`
-  t.is(await retype(official, form), 404)
-  t.is(await retype(officer, `/integrity/gifts/officials/${officer.officialId}/from-paper`), 404)
+  const form = `/integrity/gifts/officials/${await insertTestOfficial(deps, province)}/from-paper`
+  t.is(await submitWithReason(official, form), 404)
+  t.is(await submitWithReason(officer, `/integrity/gifts/officials/${officer.officialId}/from-paper`), 404)
   t.is((await officer.post(form, {...silk, doneOn: '31/12/2569'})).status, 422)
   const path = (await officer.post(form, {...silk, doneOn: '4/1/2570'})).location ?? ''
   t.is((await official.get(path)).status, 404)
   t.is(
-    await retype(officer, `${path}/paper-decision`, {
+    await submitWithReason(officer, `${path}/paper-decision`, {
       ruling: 'returned',
       decidedByName: 'นายวิชัย ปกครองดี',
       decidedOn: '6/1/2570',
     }),
     303,
   )
-  t.is(await retype(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '7/1/2570'}), 303)
-  t.is(await retype(officer, `${path}/correction`, {value1: '5,000'}), 303)
-  const mark = await markOf(officer, path)
-  t.is(await retype(officer, mark.correct, {doneOn: '7/1/2570'}), 422)
-  t.is(await retype(officer, mark.correct, {doneOn: '5/1/2570'}), 303)
-  t.is(await retype(officer, `${path}/mistake`, {step: 'ruling'}), 303)
+  t.is(await submitWithReason(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '7/1/2570'}), 303)
+  t.is(await submitWithReason(officer, `${path}/correction`, {value1: '5,000'}), 303)
+  const mark = await readLastPaperAct(officer, path)
+  t.is(await submitWithReason(officer, mark.correct, {doneOn: '7/1/2570'}), 422)
+  t.is(await submitWithReason(officer, mark.correct, {doneOn: '5/1/2570'}), 303)
+  t.is(await submitWithReason(officer, `${path}/mistake`, {step: 'ruling'}), 303)
   t.like(await deps.db.selectFrom('gift').selectAll().executeTakeFirstOrThrow(), {
     accountId: null,
     reportedOn: '2027-01-05',
@@ -269,8 +269,8 @@ test('a gift reported on paper by an official without an account is recorded, an
     ruling: null,
     outcome: 'returned',
   })
-  t.is(await retype(officer, `${path}/mistake`, {step: 'settlement'}), 303)
-  t.is(await retype(officer, mark.withdraw), 303)
+  t.is(await submitWithReason(officer, `${path}/mistake`, {step: 'settlement'}), 303)
+  t.is(await submitWithReason(officer, mark.withdraw), 303)
   t.like(await deps.db.selectFrom('gift').selectAll().executeTakeFirstOrThrow(), {state: 'withdrawn', outcome: null})
 })
 
@@ -279,12 +279,12 @@ test('only the governor can withdraw a ruling that the governor made on screen',
   const {address: path, send} = await report(official, {value1: '300'})
   await send(governor, 'decision', {ruling: 'kept'})
   for (const who of [officer, official])
-    t.deepEqual(refusedAt(await send(who, 'mistake', {step: 'ruling', reason: 'ผิด'})), ['step'])
-  t.is(await retype(official, `${path}/correction`), 403)
-  t.is(await retype(officer, `${path}/correction`, {value1: '30,000'}), 409)
-  t.is(await retype(governor, `${path}/mistake`, {step: 'ruling'}), 303)
-  t.is(await retype(official, `${path}/withdrawal`), 303)
-  t.is(await retype(official, `${path}/mistake`, {step: 'withdrawal'}), 303)
+    t.deepEqual(listInvalidFields(await send(who, 'mistake', {step: 'ruling', reason: 'ผิด'})), ['step'])
+  t.is(await submitWithReason(official, `${path}/correction`), 403)
+  t.is(await submitWithReason(officer, `${path}/correction`, {value1: '30,000'}), 409)
+  t.is(await submitWithReason(governor, `${path}/mistake`, {step: 'ruling'}), 303)
+  t.is(await submitWithReason(official, `${path}/withdrawal`), 303)
+  t.is(await submitWithReason(official, `${path}/mistake`, {step: 'withdrawal'}), 303)
   t.like(await deps.db.selectFrom('gift').selectAll().executeTakeFirstOrThrow(), {state: 'reported', outcome: null})
 })
 
@@ -293,15 +293,15 @@ test('a No Gift Policy signed on paper is recorded with its date, and can be cor
   const form = '/integrity/gift-policies/from-paper'
   const paper = {fiscalYear: '2570', words: 'งดรับ', doneOn: '25/10/2569', signer: 'นายวิชัย ปกครองดี'}
   t.is((await sendWithScan(official, form, paper)).status, 403)
-  t.deepEqual(refusedAt(await officer.postJson(form, {...paper, fiscalYear: '2569'})).sort(), ['doneOn', 'scans'])
+  t.deepEqual(listInvalidFields(await officer.postJson(form, {...paper, fiscalYear: '2569'})).sort(), ['doneOn', 'scans'])
   t.is((await sendWithScan(officer, form, paper)).status, 303)
   const [{href}] = (await officer.getJson('/integrity/gift-policies')).json().items
-  const mark = await markOf(officer, href)
-  t.is(await retype(official, mark.correct), 404)
-  t.is(await retype(officer, mark.correct, {doneOn: '15/10/2569', signer: 'นายวิชิต ปกครองดี'}), 303)
+  const mark = await readLastPaperAct(officer, href)
+  t.is(await submitWithReason(official, mark.correct), 404)
+  t.is(await submitWithReason(officer, mark.correct, {doneOn: '15/10/2569', signer: 'นายวิชิต ปกครองดี'}), 303)
   t.is(await giftPolicyDeclaredOn(deps.db, province, 2570), '2026-10-15')
   t.regex((await official.get(`${href}/print`)).text, /15 ตุลาคม.*วิชิต/s)
-  t.is(await retype(officer, mark.withdraw), 303)
+  t.is(await submitWithReason(officer, mark.withdraw), 303)
   t.is(await giftPolicyDeclaredOn(deps.db, province, 2570), null)
   t.notRegex((await officer.get(`${href}/print`)).text, /วิชิต/)
 })
@@ -315,19 +315,19 @@ test('a gift’s referral to the ministry can be withdrawn after its ruling, and
   const rule = (decidedOn: string) =>
     send(officer, 'paper-decision', {ruling: 'returned', decidedByName: 'ปลัดกระทรวง', decidedOn})
   await sendUp('6/1/2570')
-  t.deepEqual(refusedAt(await rule('5/1/2570')), ['decidedOn'])
+  t.deepEqual(listInvalidFields(await rule('5/1/2570')), ['decidedOn'])
   await rule('8/1/2570')
-  t.deepEqual(refusedAt(await send(governor, 'mistake', {step: 'sending', reason: 'ผิด'})), ['step'])
-  t.is(await retype(officer, `${path}/mistake`, {step: 'sending'}), 303)
+  t.deepEqual(listInvalidFields(await send(governor, 'mistake', {step: 'sending', reason: 'ผิด'})), ['step'])
+  t.is(await submitWithReason(officer, `${path}/mistake`, {step: 'sending'}), 303)
   t.like(await deps.db.selectFrom('gift').selectAll().execute(), [
     {state: 'decided', sentUpOn: null, sentUpLetter: null},
   ])
-  for (const day of ['4/1/2570', '9/1/2570']) t.deepEqual(refusedAt(await sendUp(day)), ['sentUpOn'])
+  for (const day of ['4/1/2570', '9/1/2570']) t.deepEqual(listInvalidFields(await sendUp(day)), ['sentUpOn'])
   t.is((await sendUp('8/1/2570')).status, 200)
-  t.is(await retype(officer, `${path}/correction`, {receivedOn: '6/1/2570'}), 422)
-  t.is(await retype(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '3/1/2570'}), 303)
-  t.is(await retype(officer, `${path}/correction`, {receivedOn: '4/1/2570'}), 422)
-  t.is(await retype(officer, `${path}/correction`, {receivedOn: '3/1/2570'}), 303)
+  t.is(await submitWithReason(officer, `${path}/correction`, {receivedOn: '6/1/2570'}), 422)
+  t.is(await submitWithReason(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '3/1/2570'}), 303)
+  t.is(await submitWithReason(officer, `${path}/correction`, {receivedOn: '4/1/2570'}), 422)
+  t.is(await submitWithReason(officer, `${path}/correction`, {receivedOn: '3/1/2570'}), 303)
 })
 
 test('the correction form can remove a gift’s wrong attachment, but not the scan of its paper report', async (t) => {
@@ -337,7 +337,7 @@ test('the correction form can remove a gift’s wrong attachment, but not the sc
   await sendWithScan(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '5/1/2570'}, [attachment])
   const [scan = '', wrong = ''] = await fileIds(deps)
   t.regex((await officer.get(`${path}/correction`)).text, /wrong\.png/)
-  t.is(await retype(officer, `${path}/correction`, {wrongScans: scan}), 422)
-  t.is(await retype(officer, `${path}/correction`, {wrongScans: wrong}), 303)
+  t.is(await submitWithReason(officer, `${path}/correction`, {wrongScans: scan}), 422)
+  t.is(await submitWithReason(officer, `${path}/correction`, {wrongScans: wrong}), 303)
   t.deepEqual(await fileIds(deps), [scan])
 })

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {newGrievancePath} from '#modules/integrity/grievance/grievance.ts'
 import type {Client} from '../../support/app.ts'
-import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
 
 const letter = {
   aggrieved: 'จำเลย สมมุติ',
@@ -44,8 +44,8 @@ test('the governor decides a grievance about a lower-ranking superior, and no di
     kindsOf(otherWays).filter((kind) => !['note', 'evidence'].includes(kind)),
     ['grievance-sent'],
   )
-  t.deepEqual(refusedAt(await send('grievance-decided', {outcome: 'upheld'})), ['words', 'remedy'])
-  t.deepEqual(refusedAt(await send('grievance-decided', {outcome: 'late', words: 'ช้า'})), ['outcome'])
+  t.deepEqual(listInvalidFields(await send('grievance-decided', {outcome: 'upheld'})), ['words', 'remedy'])
+  t.deepEqual(listInvalidFields(await send('grievance-decided', {outcome: 'late', words: 'ช้า'})), ['outcome'])
   await send('grievance-decided', {outcome: 'upheld', remedy: 'ให้มอบหมายงานภายในเดือนนี้', words: 'ฟังได้ตามคำร้อง'})
   await sign(chief, 'agree')
   await sign(governor, 'approve')
@@ -80,7 +80,7 @@ test('a late grievance is marked as late, and an invalid one is rejected with al
   t.regex(JSON.stringify((await page()).steps[0].facts), /ยื่นเกินกำหนด \(ครบกำหนดวันที่ 14 มกราคม/)
   t.is((await send('grievance-decided', {outcome: 'late', words: 'ยื่นช้า'})).status, 200)
   const wrong = {...letter, superior: letter.aggrieved, title: '', causeKnownOn: '20/1/2570', receivedOn: '16/1/2570'}
-  t.deepEqual(refusedAt(await officer.postJson(newGrievancePath, wrong)), [
+  t.deepEqual(listInvalidFields(await officer.postJson(newGrievancePath, wrong)), [
     'title',
     'superior',
     'receivedOn',

@@ -2,8 +2,8 @@ import {hash} from 'node:crypto'
 import test from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {onBoth} from '../../support/database.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
-import {charge, inquiryOffice, report} from '../../support/integrity/inquiries.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
+import {chargeInput, inquiryOffice, inquiryReportInput} from '../../support/integrity/inquiries.ts'
 
 const witness = {
   of: 'witness',
@@ -18,7 +18,7 @@ test('a sole investigator has access to the docket from the order until grounds 
   const {caseOf, lawyer, accused, night} = await inquiryOffice(t)
   const {send, take, put, next, opens, paper, accusedIds} = await caseOf(null)
   t.deepEqual(await next(), ['fact-finding-ordered'])
-  t.deepEqual(refusedAt(await send('fact-finding-ordered', {chair: accused.name, members: 'ไม่มี คนนี้'})), [
+  t.deepEqual(listInvalidFields(await send('fact-finding-ordered', {chair: accused.name, members: 'ไม่มี คนนี้'})), [
     'members',
     'chair',
   ])
@@ -48,11 +48,11 @@ test('a serious inquiry suggests each step in turn, and every document opens in 
     ['chair-informed', {}],
     ['meeting', await meeting('first')],
     ['meeting', await meeting('charge')],
-    ['charged', {...charge, signers: await keysOf(lawyer)}],
+    ['charged', {...chargeInput, signers: await keysOf(lawyer)}],
     ['charge-served', {way: 'hand'}],
     ['heard', {answer: 'denies', words: 'เป็นเงินกู้ยืม'}],
     ['meeting', await meeting('opinion')],
-    ['inquiry-reported', {...report, ...guilty, dissenters: await keysOf(lawyer), dissent: 'ควรปลดออก'}],
+    ['inquiry-reported', {...inquiryReportInput, ...guilty, dissenters: await keysOf(lawyer), dissent: 'ควรปลดออก'}],
   ] as const) {
     t.deepEqual(await next(secretary), [kind])
     if (kind === 'charged') await take('statement', {...witness, present}, secretary)
@@ -77,7 +77,7 @@ test('all errors in an inquiry committee’s composition are reported at once', 
   const junior = await colleague('น้อย ใหม่มา', [], {positionLevel: 'ปฏิบัติการ'})
   const hired = await colleague('จ้าง มาทำ', [], {personnelType: 'พนักงานราชการ'})
   const refused = async (fields: object) =>
-    refusedAt(await send('inquiry-ordered', {accused: accusedIds, ...fields})).sort()
+    listInvalidFields(await send('inquiry-ordered', {accused: accusedIds, ...fields})).sort()
   t.deepEqual(await refused({chair: junior.name}), ['chair', 'members', 'qualified', 'secretary', 'words'])
   t.deepEqual(await refused({...order, members: accused.name, secretary: hired.name}), [
     'members',
@@ -98,7 +98,7 @@ test('the officer must confirm the chair’s rank if position types differ, and 
   const {send, take, latest, accusedIds} = await caseOf()
   const director = await colleague('อำนวย การดี', [], {positionType: 'อำนวยการ', positionLevel: 'ต้น'})
   const fields = {...order, accused: accusedIds, chair: director.name}
-  t.deepEqual(refusedAt(await send('inquiry-ordered', fields)), ['rankConfirmed'])
+  t.deepEqual(listInvalidFields(await send('inquiry-ordered', fields)), ['rankConfirmed'])
   await take('inquiry-ordered', {...fields, rankConfirmed: 'yes'})
   t.regex(JSON.stringify((await latest('inquiry-ordered')).facts), /ได้เทียบแล้ว/)
 })
@@ -132,8 +132,8 @@ test('accused under two disciplinary authorities need a joint order, which may i
     tx.record({type: 'test.official.made', subject: 'Official', subjectId: other.officialId, unitId: null})
   })
   const fields = {...order, outside: 'นางกลาง กรมดี, นิติกรชำนาญการ กรมส่งเสริมการเกษตร'}
-  t.deepEqual(refusedAt(await send('inquiry-ordered', {...fields, accused: accusedIds})), ['together'])
-  t.deepEqual(refusedAt(await send('inquiry-ordered', {...fields, accused: accusedIds.slice(1)})), [
+  t.deepEqual(listInvalidFields(await send('inquiry-ordered', {...fields, accused: accusedIds})), ['together'])
+  t.deepEqual(listInvalidFields(await send('inquiry-ordered', {...fields, accused: accusedIds.slice(1)})), [
     'outside',
     'accused',
   ])
@@ -147,18 +147,18 @@ test('an inquiry meeting requires a quorum, and a late first meeting requires a 
   const {appoint, send, take, meeting} = await caseOf()
   await appoint()
   turnTo('2027-01-23')
-  t.deepEqual(refusedAt(await send('meeting', await meeting('first', chair))), ['whyLate', 'present'])
-  t.deepEqual(refusedAt(await send('meeting', await meeting('opinion'))), ['purpose'])
+  t.deepEqual(listInvalidFields(await send('meeting', await meeting('first', chair))), ['whyLate', 'present'])
+  t.deepEqual(listInvalidFields(await send('meeting', await meeting('opinion'))), ['purpose'])
   await take('meeting', {...(await meeting('first', chair, lawyer)), onDay: '2027-01-22'})
   await take('meeting', await meeting('questioning', chair, lawyer))
-  t.deepEqual(refusedAt(await send('meeting', await meeting('charge', chair, lawyer))), ['present'])
+  t.deepEqual(listInvalidFields(await send('meeting', await meeting('charge', chair, lawyer))), ['present'])
 })
 
 test('a charge cannot name a witness, and naming any other person requires confirmation', async (t) => {
   const {caseOf} = await inquiryOffice(t)
   const {send, take} = await caseOf('minor', {witnesses: '1. นายแดง ยืนดู คนขับรถ\nเขียว นั่งฟัง'})
   await take('statement', witness)
-  const refused = async (fields: object) => refusedAt(await send('charged', {...charge, ...fields}))
+  const refused = async (fields: object) => listInvalidFields(await send('charged', {...chargeInput, ...fields}))
   for (const text of ['สมพร  เห็นจริงให้การว่า', 'ตามที่นางสมพร เล่า', 'เจ้าของร้านสมพรการช่างยืนยัน', 'แดง ยืนดู', 'เขียวนั่งฟัง'])
     t.deepEqual(await refused({words: text, namesChecked: 'yes'}), ['words'], text)
   const act = 'นายจำเลย สมมุติ ขัดคำสั่งนายอำเภอ'
@@ -173,14 +173,14 @@ test('a minor case needs no committee, and the defence counts as waived only aft
   t.deepEqual(await next(), ['charged'])
   t.true((await possible()).includes('inquiry-ordered'))
   turnTo('2027-03-14')
-  await take('charged', charge)
+  await take('charged', chargeInput)
   t.regex(await paper('charged'), /มาตรา 92[\s\S]*ภายใน 15 วัน[\s\S]*ผู้ว่าราชการจังหวัด/)
-  t.deepEqual(refusedAt(await send('charge-served', {way: 'refused'})), ['witness'])
+  t.deepEqual(listInvalidFields(await send('charge-served', {way: 'refused'})), ['witness'])
   // The charge is deemed served on 29 March, so the fifteen days end on the first day of Songkran.
   await take('charge-served', {way: 'post'})
   turnTo('2027-04-16')
-  t.deepEqual(refusedAt(await send('heard', {answer: 'waived'})), ['answer'])
-  t.deepEqual(refusedAt(await send('heard', {answer: 'admits'})), ['words'])
+  t.deepEqual(listInvalidFields(await send('heard', {answer: 'waived'})), ['answer'])
+  t.deepEqual(listInvalidFields(await send('heard', {answer: 'admits'})), ['words'])
   turnTo('2027-04-17')
   await take('heard', {answer: 'waived'})
   t.is((await page()).state, 'heard')
@@ -199,7 +199,7 @@ test('evidence shows the hash of each file as it was sent, and the report lists 
   t.true((await officer.get(path)).text.includes(hash('sha256', bytes)))
   await appoint()
   await inquire()
-  await take('inquiry-reported', {...report, ...guilty})
+  await take('inquiry-reported', {...inquiryReportInput, ...guilty})
   t.true((await paper('inquiry-reported')).includes(hash('sha256', bytes)))
 })
 
@@ -208,20 +208,20 @@ test('an inquiry report requires a consistent opinion on each accused, and a sta
   const second = await colleague('ร่วม ทำผิด')
   const {appoint, inquire, send, take, keysOf, dossier, accusedIds} = await caseOf('serious', {}, [accused, second])
   await appoint()
-  t.is((await send('inquiry-reported', {...report, ...guilty})).status, 409)
+  t.is((await send('inquiry-reported', {...inquiryReportInput, ...guilty})).status, 409)
   await inquire()
   const present = await keysOf(chair, lawyer)
   await take('statement', {of: accusedIds[1] ?? '', place: 'ศาลากลาง', words: 'ไม่รู้เห็น', present})
   t.like((await dossier()).steps.at(-1), {accusedId: accusedIds[1], details: {of: 'accused'}})
   const wrong = {guilt1: 'serious', penalty1: 'ภาคทัณฑ์', guilt2: 'none', penalty2: 'ไล่ออก', dissenters: present}
-  t.deepEqual(refusedAt(await send('inquiry-reported', {...report, ...wrong})), [
+  t.deepEqual(listInvalidFields(await send('inquiry-reported', {...inquiryReportInput, ...wrong})), [
     'dissent',
     'dissenters',
     'section1',
     'penalty1',
     'penalty2',
   ])
-  await take('inquiry-reported', {...report, ...guilty, guilt2: 'none'})
+  await take('inquiry-reported', {...inquiryReportInput, ...guilty, guilt2: 'none'})
   t.like((await dossier()).steps.at(-1)?.details, {
     opinions: [{accusedId: accusedIds[0], penalty: 'ไล่ออก'}, {guilt: 'none'}],
   })
@@ -232,8 +232,8 @@ test('an accused who was never charged can only be found not guilty', async (t) 
   const {appoint, send, take, meeting} = await caseOf()
   await appoint()
   for (const purpose of ['first', 'charge', 'opinion']) await take('meeting', await meeting(purpose))
-  t.deepEqual(refusedAt(await send('inquiry-reported', {...report, ...guilty})), ['guilt1'])
-  await take('inquiry-reported', {...report, guilt1: 'none'})
+  t.deepEqual(listInvalidFields(await send('inquiry-reported', {...inquiryReportInput, ...guilty})), ['guilt1'])
+  await take('inquiry-reported', {...inquiryReportInput, guilt1: 'none'})
 })
 
 test('an extension is at most sixty days, and an inquiry that reaches 180 days prompts a delay report', async (t) => {
@@ -242,7 +242,7 @@ test('an extension is at most sixty days, and an inquiry that reaches 180 days p
   turnTo('2027-02-05')
   await appoint()
   await take('meeting', await meeting('first'))
-  t.deepEqual(refusedAt(await send('extended', {of: 'inquiry', days: '61'})), ['days', 'words'])
+  t.deepEqual(listInvalidFields(await send('extended', {of: 'inquiry', days: '61'})), ['days', 'words'])
   await take('extended', {of: 'inquiry', days: '60', words: 'รอเอกสารจากธนาคาร'})
   turnTo('2027-08-03')
   t.false((await next()).includes('delay-reported'))
@@ -257,7 +257,7 @@ test('a minor inquiry that finds a serious offence, and proceedings begun anew, 
   const {appoint, inquire, take, put, next, opens, dossier, accusedIds} = await caseOf('minor')
   await appoint()
   await inquire()
-  await take('inquiry-reported', {...report, guilt1: 'serious', section1: 'มาตรา 85 (1)'})
+  await take('inquiry-reported', {...inquiryReportInput, guilt1: 'serious', section1: 'มาตรา 85 (1)'})
   t.deepEqual(await next(), ['inquiry-ordered'])
   await appoint()
   t.like((await dossier()).steps.findLast(({kind}) => kind === 'inquiry-ordered')?.details, {serious: true})
@@ -272,7 +272,7 @@ test('a minor inquiry that finds a serious offence, and proceedings begun anew, 
 onBoth(test)('a minor case can still become serious after the hearing, even with texts of maximum length', async (t) => {
   const {caseOf} = await inquiryOffice(t)
   const {take, appoint, inquire, paper} = await caseOf('minor')
-  await take('charged', {...charge, act: 'ก'.repeat(8000), words: 'ข'.repeat(20_000)})
+  await take('charged', {...chargeInput, act: 'ก'.repeat(8000), words: 'ข'.repeat(20_000)})
   await take('charge-served', {way: 'hand'})
   await take('heard', {answer: 'denies', words: 'ค'.repeat(20_000)})
   await appoint()

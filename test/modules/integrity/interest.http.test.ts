@@ -1,20 +1,20 @@
 import test, {type ExecutionContext} from 'ava'
-import {clockOn} from '#lib'
-import {isListed} from '#modules/integrity/interest/interest.ts'
+import {fixedDateClock} from '#lib'
+import {isDesignatedPosition} from '#modules/integrity/interest/interest.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
-import {addLine} from '#modules/personnel/order/line/line.actions.ts'
-import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {opened} from '../../support/audit/engagements.ts'
-import {send} from '../../support/committee/meetings.ts'
+import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
-import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {lineOf, orderHead} from '../../support/personnel/orders.ts'
-import {retype} from '../../support/retype.ts'
+import {orderLineInput, orderHeadingInput} from '../../support/personnel/orders.ts'
+import {submitWithReason} from '../../support/retype.ts'
 import {attachment, fileIds} from '../../support/services/attachments.ts'
 import {rowOpening} from '../../support/tasks.ts'
 
@@ -28,11 +28,11 @@ const declare = (who: Client, officialId: string | null, more: object = {}) =>
 async function orderOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {deps, province, bySystem} = office
-  const order = (head: Parameters<typeof orderHead>[0], ...lines: ReturnType<typeof lineOf>[]) =>
+  const order = (head: Parameters<typeof orderHeadingInput>[0], ...lines: ReturnType<typeof orderLineInput>[]) =>
     bySystem(async (tx) => {
-      const id = await recordOrder(tx, deps, province, orderHead(head))
-      for (const line of lines) await addLine(tx, id, line)
-      await enforceRecorded(tx, deps, id, {version: 1})
+      const id = await recordOrder(tx, deps, province, orderHeadingInput(head))
+      for (const line of lines) await addOrderLine(tx, id, line)
+      await putRecordedOrderInForce(tx, deps, id, {version: 1})
       await applyOrder(tx, id)
       return id
     })
@@ -55,7 +55,7 @@ quick(test)('a line of the designated positions setting matches a position type,
   const held = {post: 'รองผู้ว่าราชการจังหวัด บริหารต้น', positionType: 'บริหาร', positionLevel: 'ต้น'}
   const lines = ['บริหาร', 'บริหาร ต้น', 'บริหารระดับต้น', 'รองผู้ว่า', 'บริหาร สูง', 'ผู้ว่าราชการจังหวัด']
   t.deepEqual(
-    lines.filter((line) => isListed(held, [line])),
+    lines.filter((line) => isDesignatedPosition(held, [line])),
     lines.slice(0, 4),
   )
 })
@@ -66,8 +66,8 @@ test('appointment to a designated position requires a declaration, giving up sha
   const other = await colleague('อยู่ ที่เดิม')
   await order(
     {kind: 'promote'},
-    lineOf(who.officialId, director),
-    lineOf(other.officialId, {toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'}),
+    orderLineInput(who.officialId, director),
+    orderLineInput(other.officialId, {toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'}),
   )
   const [{href, name, postLeft}, ...more] = await listed()
   t.deepEqual([name, postLeft, more], [who.name, null, []])
@@ -77,7 +77,7 @@ test('appointment to a designated position requires a declaration, giving up sha
 
   t.is((await declare(who, who.officialId)).status, 201)
   t.truthy(await rowOpening(who, `${href}/declaration`))
-  t.deepEqual(refusedAt(await who.postJson(`${href}/declaration`, {version: 1})), ['affirmed'])
+  t.deepEqual(listInvalidFields(await who.postJson(`${href}/declaration`, {version: 1})), ['affirmed'])
   await who.postJson(`${href}/declaration`, {affirmed: 'yes', version: 1})
   t.deepEqual(await outcomes(), ['2027-02-09', '2027-02-04'])
   t.regex((await who.get('/')).text, /สละหุ้น/)
@@ -103,7 +103,7 @@ test('appointment to a designated position requires a declaration, giving up sha
 test('leaving a designated position requires only the NACC notice, and a cancelled order requires nothing', async (t) => {
   const {colleague, officer, order, listed, outcomes} = await orderOffice(t)
   const who = await colleague('ลา ออกไป', [], {positionType: 'อำนวยการ', positionLevel: 'สูง'})
-  const correctsOrderId = await order({kind: 'resign'}, lineOf(who.officialId))
+  const correctsOrderId = await order({kind: 'resign'}, orderLineInput(who.officialId))
   t.deepEqual(await outcomes(), ['not-applicable', '2027-02-04'])
   t.regex((await officer.get((await listed())[0].href)).text, /อีก 2 ปี จนถึงวันที่ 9 ม\.ค\. 2572/)
   await order({kind: 'cancel', correctsOrderId})
@@ -116,9 +116,9 @@ test('the Today page stops asking for the declaration of an official who has lef
   const who = await colleague('ก้าว หน้าดี')
   const declarations = async () =>
     (await officer.getJson('/')).json().queue.filter(({href}: {href: string}) => /post-changes\/\w+$/.test(href))
-  await order({kind: 'promote'}, lineOf(who.officialId, director))
+  await order({kind: 'promote'}, orderLineInput(who.officialId, director))
   t.is((await declarations()).length, 1)
-  await order({kind: 'resign', effectiveOn: '2027-01-12'}, lineOf(who.officialId))
+  await order({kind: 'resign', effectiveOn: '2027-01-12'}, orderLineInput(who.officialId))
   t.deepEqual(await declarations(), [])
   t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\. เรื่องการพ้นจากตำแหน่ง/)
 })
@@ -129,15 +129,15 @@ test('the NACC notice deadline runs from the order’s signature, even if the or
   const taker = await colleague('ก้าว หน้าดี')
   const effectiveOn = '2027-10-01'
   const ids = [
-    await order({kind: 'resign', effectiveOn}, lineOf(leaver.officialId)),
-    await order({kind: 'promote', effectiveOn}, lineOf(taker.officialId, director)),
+    await order({kind: 'resign', effectiveOn}, orderLineInput(leaver.officialId)),
+    await order({kind: 'promote', effectiveOn}, orderLineInput(taker.officialId, director)),
   ]
   t.deepEqual(await outcomes(), ['not-applicable', 'not-applicable', '2027-02-04', '2027-02-04'])
   t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\./)
   t.notRegex((await taker.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
   for (const {href} of await listed())
     await officer.postJson(`${href}/notice`, {naccLetter: 'มห 0017/5', naccToldOn: '15/1/2570', version: 1})
-  Object.assign(deps.clock, clockOn(effectiveOn))
+  Object.assign(deps.clock, fixedDateClock(effectiveOn))
   for (const id of ids) await bySystem((tx) => applyOrder(tx, id))
   t.deepEqual((await outcomes()).slice(2), ['met', 'met'])
   t.regex((await taker.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
@@ -152,7 +152,7 @@ test('the person running a meeting is warned of members with a possible conflict
   await input.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย'})
   await longAgo.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย', receivedOn: '14/1/2569'})
   const {address: path, invite, open} = await meeting()
-  await send(t, secretary, `${path}/items`, {
+  await postAcceptedForm(t, secretary, `${path}/items`, {
     part: '4',
     title: 'จ้าง บจก.โขงทองก่อสร้าง',
     parties: 'นายสมปอง ขอย้าย',
@@ -168,14 +168,14 @@ test('the person running a meeting is warned of members with a possible conflict
       .sort()
   const both = [holder.name, input.name].sort()
   t.deepEqual([await warned(secretary), await warned(input), await warned(free)], [both, [input.name], undefined])
-  await send(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
   t.notRegex((await secretary.get(`${path}/room`)).text, /ผ้าไหม|คู่สมรส|หุ้น/)
-  await send(t, secretary, `${item}/recusals`, {memberId: input.memberId, way: 'declared', ground: 'party'})
+  await postAcceptedForm(t, secretary, `${item}/recusals`, {memberId: input.memberId, way: 'declared', ground: 'party'})
   t.deepEqual(await warned(secretary, `${path}/room`), [holder.name])
 })
 
 test('the chief auditor is warned of an auditor’s possible conflict of interest with the agency, but a colleague is not', async (t) => {
-  const {chief, auditor, engagement, agency} = await opened(t)
+  const {chief, auditor, engagement, agency} = await setUpOpenedEngagement(t)
   const warning = /อาจมีส่วนได้เสียกับหน่วยรับตรวจ/
   const team = `${engagement}/team`
   await declare(chief.client, chief.caller.actor.officialId, {agencyId: agency})
@@ -191,7 +191,7 @@ test('the chief auditor is warned of an auditor’s possible conflict of interes
 test('a position is shown as designated by the office’s own setting, and marking it as not designated suspends its duties until undone', async (t) => {
   const {colleague, officer, order, listed} = await orderOffice(t)
   const who = await colleague('ก้าว หน้าดี')
-  await order({kind: 'promote'}, lineOf(who.officialId, director))
+  await order({kind: 'promote'}, orderLineInput(who.officialId, director))
   const [{href}] = await listed()
   t.regex((await who.get(href)).text, /สำนักงานเป็นผู้ตั้งค่ารายการตำแหน่ง/)
   await officer.postJson(`${href}/waiver`, {reason: 'ไม่อยู่ในประกาศ', version: 1})
@@ -217,7 +217,7 @@ test("the governor reads an official's interests, but cannot open the form that 
 
 test('an HR officer cannot mark their own new position as not designated', async (t) => {
   const {head, officer, order, listed} = await orderOffice(t)
-  await order({kind: 'promote'}, lineOf(officer.officialId, director))
+  await order({kind: 'promote'}, orderLineInput(officer.officialId, director))
   const [{href}] = await listed()
   const waive = async (who: Client) =>
     (await who.postJson(`${href}/waiver`, {reason: 'ไม่อยู่ในประกาศ', version: 1})).status
@@ -227,27 +227,27 @@ test('an HR officer cannot mark their own new position as not designated', async
 test('HR staff can backdate and correct declarations of interest, except their own', async (t) => {
   const {deps, colleague, officer, order, listed} = await orderOffice(t)
   const who = await colleague('ก้าว หน้าดี')
-  await order({kind: 'promote'}, lineOf(who.officialId, director))
+  await order({kind: 'promote'}, orderLineInput(who.officialId, director))
   const [{href}] = await listed()
   await declare(officer, who.officialId, {declaredOn: '11/1/2570'})
   const {id, declaredOn} = await deps.db.selectFrom('interest').selectAll().executeTakeFirstOrThrow()
   t.is(declaredOn, '2027-01-11')
-  t.is(await retype(officer, `${href}/declaration`, {affirmed: 'yes', declaredOn: '11/1/2570'}), 303)
+  t.is(await submitWithReason(officer, `${href}/declaration`, {affirmed: 'yes', declaredOn: '11/1/2570'}), 303)
   await sendWithScan(officer, `${href}/notice`, {naccLetter: 'มห 1', naccToldOn: '15/1/2570'}, [attachment])
   const [wrongScans = 'none'] = await fileIds(deps)
-  t.is(await retype(who, `${href}/correction`), 403)
-  t.is(await retype(officer, `${href}/correction`, {naccToldOn: '', wrongScans}), 303)
+  t.is(await submitWithReason(who, `${href}/correction`), 403)
+  t.is(await submitWithReason(officer, `${href}/correction`, {naccToldOn: '', wrongScans}), 303)
   t.deepEqual(await fileIds(deps), [])
   t.like(await deps.db.selectFrom('postChange').selectAll().executeTakeFirstOrThrow(), {
     declaredOn,
     naccToldOn: null,
     naccLetter: null,
   })
-  t.is(await retype(officer, `/integrity/interests/${id}/correction`, {party: 'ร้านใหม่'}), 303)
+  t.is(await submitWithReason(officer, `/integrity/interests/${id}/correction`, {party: 'ร้านใหม่'}), 303)
   t.like(await deps.db.selectFrom('interest').selectAll().executeTakeFirstOrThrow(), {party: 'ร้านใหม่'})
-  t.is(await retype(officer, `/integrity/interests/${id}/correction`, {remove: 'yes'}), 303)
+  t.is(await submitWithReason(officer, `/integrity/interests/${id}/correction`, {remove: 'yes'}), 303)
   await declare(officer, officer.officialId, {declaredOn: '11/1/2570'})
   const own = await deps.db.selectFrom('interest').selectAll().where('id', '!=', id).executeTakeFirstOrThrow()
   t.is(own.declaredOn, '2027-01-15')
-  t.is(await retype(officer, `/integrity/interests/${own.id}/correction`), 403)
+  t.is(await submitWithReason(officer, `/integrity/interests/${own.id}/correction`), 403)
 })

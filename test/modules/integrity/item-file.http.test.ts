@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
-import {allRecorded} from '#core'
-import {addBar} from '#modules/integrity/docket/guard.ts'
+import {awaitPendingAccessRecords} from '#core'
+import {addDocketBar} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
+import {type NewStep, buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import type {Client} from '../../support/app.ts'
-import {send} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
-import {meant} from '../../support/html.ts'
+import {unescapeTemplateHtml} from '../../support/html.ts'
 import type {Colleague} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
 import {withoutReplay} from '../../support/replay.ts'
-import {takeOver} from '../../support/secrecy.ts'
+import {takeOverAccount} from '../../support/secrecy.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
 const fileOf = (item: string) => `/integrity/items/${item.split('/').at(-1)}`
@@ -20,7 +20,7 @@ const statuses = (people: Client[], path: string) =>
 async function office(t: ExecutionContext) {
   const made = await subcommitteeOffice(t)
   const bar = (id: string, who: Colleague) =>
-    made.bySystem(async (tx) => addBar(tx, (await lockDocket(tx, id)).docket, who, 'named'))
+    made.bySystem(async (tx) => addDocketBar(tx, (await lockDocket(tx, id)).docket, who, 'named'))
   return {...made, bar, members: made.members as [Seated, Seated, Seated, Seated, Seated]}
 }
 type Seated = Colleague & {memberId: string}
@@ -32,7 +32,7 @@ test('members can read the case bundle from the invitation until the end of each
   const write = (accusedId: string | null, step: Partial<NewStep>) =>
     bySystem(async (tx) => {
       const uploads = [{field: 'files', name: `${step.words}.pdf`, bytes: Buffer.from('%PDF-1.4\n%%EOF')}]
-      const at = stepContext(tx, deps, await lockDocket(tx, docket.id), accusedId)
+      const at = buildStepContext(tx, deps, await lockDocket(tx, docket.id), accusedId)
       await writeStep(tx, at, {details: {}, uploads, ...step} as never)
     })
   await write(null, {kind: 'evidence', words: 'ใบโอนเงิน'})
@@ -60,7 +60,7 @@ test('members can read the case bundle from the invitation until the end of each
     for (const link of [`${file}/files/${step.files[0].id}`, step.files[0].href, `${file}/steps/${step.id}/paper`])
       t.is((await member.get(link)).status, 404, link)
   t.is((await member.get(docket.address)).status, 404)
-  await allRecorded()
+  await awaitPendingAccessRecords()
   const views = await deps.db
     .selectFrom('event')
     .select('id')
@@ -103,7 +103,7 @@ async function tracesFor(who: Client, telling: RegExp): Promise<string[]> {
     const {text} = await who.get(path)
     if (telling.test(text)) found.push(path)
     for (const [, href = ''] of text.matchAll(/<a [^>]*href="(\/(?:meetings|committees|resolutions)[^"#]*)/g))
-      if (!/\.xlsx|\?/.test(href)) ahead.add(meant(href))
+      if (!/\.xlsx|\?/.test(href)) ahead.add(unescapeTemplateHtml(href))
   }
   return found
 }
@@ -126,8 +126,8 @@ test('a person excluded before or after the meeting sees no trace of the item', 
   await held.resolve(item)
   t.like(await deps.db.selectFrom('resolution').selectAll().executeTakeFirst(), {members: 5, entitled: 3, present: 3})
   await held.end()
-  await send(t, secretary, `${held.address}/minutes`, {takenBy: secretary.name})
-  await send(t, secretary, `${held.address}/minutes/sending`, {sentOn: '15/1/2570', version: '1'})
+  await postAcceptedForm(t, secretary, `${held.address}/minutes`, {takenBy: secretary.name})
+  await postAcceptedForm(t, secretary, `${held.address}/minutes/sending`, {sentOn: '15/1/2570', version: '1'})
   await bar(docket.id, chair)
   const seated = await seat(accused)
   for (const who of [named, during, chair, other, seated]) {
@@ -151,7 +151,7 @@ test('a recused member loses access to the docket, and regains it when the recus
       ({status}) => status,
     )
   t.deepEqual(await reads(), [200, 200, 200])
-  await send(t, secretary, `${item}/recusals`, {
+  await postAcceptedForm(t, secretary, `${item}/recusals`, {
     memberId: governor.memberId,
     way: 'declared',
     ground: 'other',
@@ -159,7 +159,7 @@ test('a recused member loses access to the docket, and regains it when the recus
   })
   t.deepEqual(await reads(), [404, 404, 404])
   const {id} = await deps.db.selectFrom('recusal').select('id').executeTakeFirstOrThrow()
-  await send(t, secretary, `${item}/recusals/${id}/lifting`)
+  await postAcceptedForm(t, secretary, `${item}/recusals/${id}/lifting`)
   t.deepEqual(await reads(), [200, 200, 200])
 })
 
@@ -173,7 +173,7 @@ test('the secretary’s own case is put on the agenda from the docket, and the c
   t.is((await officer.get(place)).status, 409, 'no meeting yet')
   const held = await meeting()
   t.is((await officer.get(place)).status, 200)
-  await send(t, officer, place, {meetingId: held.id})
+  await postAcceptedForm(t, officer, place, {meetingId: held.id})
   t.is((await officer.post(place, {meetingId: held.id})).status, 409)
   withoutReplay(deps)
   await held.invite()
@@ -194,7 +194,7 @@ test('after a member’s password is set through a link, the account cannot read
   const item = await called.place()
   await called.invite()
   const [, member, other] = members
-  const taker = await takeOver(admin, member)
+  const taker = await takeOverAccount(admin, member)
   t.deepEqual(await statuses([taker, other], fileOf(item)), [404, 200])
   t.regex((await taker.get(item)).text, /ยืนยันบัญชี/)
   const [admission = ''] = /[^"]+members[^"]+admission/.exec((await head.get(docket.address)).text) ?? []
@@ -203,5 +203,5 @@ test('after a member’s password is set through a link, the account cannot read
   t.deepEqual(await statuses([taker], fileOf(item)), [200])
   t.notRegex((await taker.get((await taker.getJson(fileOf(item))).json().steps[0].paper)).text, /สมศรี/)
   t.is((await head.postJson(admission, {reason: 'อีกครั้ง'})).status, 404)
-  t.deepEqual(await statuses([await takeOver(admin, member)], fileOf(item)), [404])
+  t.deepEqual(await statuses([await takeOverAccount(admin, member)], fileOf(item)), [404])
 })

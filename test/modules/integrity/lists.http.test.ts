@@ -1,5 +1,5 @@
 import test from 'ava'
-import {atOnce} from '#modules/integrity/docket/list/list.ts'
+import {docketPageSize} from '#modules/integrity/docket/list/list.ts'
 import type {Client} from '../../support/app.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 
@@ -41,7 +41,7 @@ test('complaints and cases have separate lists, which show open dockets by defau
 test('paging neither skips nor repeats a docket, even among dockets with the same date', async (t) => {
   const {docket, head} = await docketOffice(t)
   const all = []
-  for (let count = 0; count < atOnce + 2; count++)
+  for (let count = 0; count < docketPageSize + 2; count++)
     all.push((await docket({receivedOn: count % 2 ? '2026-10-01' : '2026-10-02'}, [])).reference)
   const {next} = (await head.getJson('/integrity/complaints')).json()
   const seen = [...(await references(head, '/integrity/complaints')), ...(await references(head, next))]

@@ -1,28 +1,28 @@
 import test from 'ava'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
-import {everythingIn, openOffice, writer} from '../../support/integrity/complaints.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
+import {dumpDatabaseJson, officeWithComplaintPortal, namedComplainantInput} from '../../support/integrity/complaints.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 
 const telling = 'คนเดียวที่นั่งหน้าห้องการเงิน'
 
 test('identifying phrases in an anonymous complaint can be redacted, and the original text is sealed', async (t) => {
-  const {deps, report, head, accused} = await openOffice(t)
+  const {deps, report, head, accused} = await officeWithComplaintPortal(t)
   const {address, visitor, reference} = await report({what: `ฉันเป็น${telling} จึงเห็นซอง`, witnesses: telling})
   await visitor.post('/report/follow/words', {reference, words: `อย่าบอกว่า${telling}`})
   const form = `${address}/complainant/masking`
   t.true((await head.get(address)).text.includes(form))
   t.is((await accused.postJson(form, {phrases: telling, reason: 'ก'})).status, 404)
-  t.deepEqual(refusedAt(await head.postJson(form, {phrases: 'ไม่มีคำนี้'})).sort(), ['phrases', 'reason'])
-  t.deepEqual(refusedAt(await head.postJson(form, {phrases: 'ซอ', reason: 'ก'})), ['phrases'])
+  t.deepEqual(listInvalidFields(await head.postJson(form, {phrases: 'ไม่มีคำนี้'})).sort(), ['phrases', 'reason'])
+  t.deepEqual(listInvalidFields(await head.postJson(form, {phrases: 'ซอ', reason: 'ก'})), ['phrases'])
   t.is((await head.post(form, {phrases: telling, reason: `${telling} บอกตัวผู้ร้อง`})).status, 303)
   t.regex((await head.get(address)).text, /ฉันเป็น\[ปกปิด\] จึงเห็นซอง/)
-  t.false((await everythingIn(deps)).includes(telling))
+  t.false((await dumpDatabaseJson(deps)).includes(telling))
   t.like(await deps.db.selectFrom('file').selectAll().execute(), [{subject: 'Complainant', sealed: 1}])
 })
 
 test('the cover sheet contains no text from the complaint', async (t) => {
-  const {report, head} = await openOffice(t)
+  const {report, head} = await officeWithComplaintPortal(t)
   const {address} = await report({against: 'หัวหน้าฝ่าย', witnesses: telling})
   const {status, text} = await head.get(`${address}/cover`)
   t.is(status, 200)
@@ -30,17 +30,17 @@ test('the cover sheet contains no text from the complaint', async (t) => {
 })
 
 test('a complainant’s first name is removed from their text, but a namesake’s is not', async (t) => {
-  const {report, deps} = await openOffice(t)
-  await report({...writer, address: '7 หมู่ 2 บ้านนาทดลอง', what: 'ดิฉันนางสมศรี อยู่บ้านนาทดลอง ถูกนางสมศรี ใจร้าย ขอเงิน'})
+  const {report, deps} = await officeWithComplaintPortal(t)
+  await report({...namedComplainantInput, address: '7 หมู่ 2 บ้านนาทดลอง', what: 'ดิฉันนางสมศรี อยู่บ้านนาทดลอง ถูกนางสมศรี ใจร้าย ขอเงิน'})
   const {what} = await deps.db.selectFrom('docket').select('what').executeTakeFirstOrThrow()
   t.is(what, 'ดิฉันนาง[ผู้ร้อง] อยู่บ้าน[ผู้ร้อง] ถูกนางสมศรี ใจร้าย ขอเงิน')
 })
 
 test('a complainant with a duplicate or merged complaint sees no earlier notifications and no other complainant’s name', async (t) => {
-  const {deps, head, report, bySystem} = await openOffice(t)
+  const {deps, head, report, bySystem} = await officeWithComplaintPortal(t)
   const write = (id: string, step: object) =>
-    bySystem(async (tx) => writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), step as never))
-  const first = await report(writer)
+    bySystem(async (tx) => writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id)), step as never))
+  const first = await report(namedComplainantInput)
   await write(first.id, {kind: 'told', details: {what: 'result'}, words: 'ก่อนหน้า'})
   const same = await report()
   const joined = await report({what: 'เรื่องเดียวกัน'})
@@ -56,10 +56,10 @@ test('a complainant with a duplicate or merged complaint sees no earlier notific
 })
 
 test('a complainant cannot read a result that was notified in another docket before the merge', async (t) => {
-  const {deps, report, bySystem} = await openOffice(t)
+  const {deps, report, bySystem} = await officeWithComplaintPortal(t)
   const write = (id: string, step: object) =>
-    bySystem(async (tx) => writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), step as never))
-  const first = await report(writer)
+    bySystem(async (tx) => writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id)), step as never))
+  const first = await report(namedComplainantInput)
   const joined = await report({what: 'เรื่องเดียวกัน'})
   await write(first.id, {kind: 'told', details: {what: 'result'}, words: 'ก่อนรวม'})
   await write(joined.id, {kind: 'joined', details: {docketId: first.id}})

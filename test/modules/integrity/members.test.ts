@@ -1,9 +1,9 @@
 import test from 'ava'
-import type {Member} from '#modules/integrity/docket/details.ts'
-import type {Step} from '#modules/integrity/docket/dossier.ts'
-import {isBelow} from '#modules/integrity/inquiry/appointing.ts'
-import {quorumOf} from '#modules/integrity/inquiry/meeting.ts'
-import {membersOf, restingOf} from '#modules/integrity/inquiry/members.ts'
+import type {InquiryMember} from '#modules/integrity/docket/details.ts'
+import type {DocketStep} from '#modules/integrity/docket/dossier.ts'
+import {isChairRankedBelow} from '#modules/integrity/inquiry/appointing.ts'
+import {calculateInquiryQuorum} from '#modules/integrity/inquiry/meeting.ts'
+import {listInquiryMembers, listSuspendedMembers} from '#modules/integrity/inquiry/members.ts'
 import {addDays} from '#thai'
 
 test('a quorum is half of the members, and also at least three for charge and opinion meetings', (t) => {
@@ -12,7 +12,7 @@ test('a quorum is half of the members, and also at least three for charge and op
     for (let members = 3; members <= 32; members++)
       for (let present = 0; present <= members; present++) {
         const holds = present * 2 >= members && (present >= 3 || purpose === 'first' || purpose === 'questioning')
-        if (holds !== present >= quorumOf(purpose, members, 3)) wrong.push({purpose, members, present})
+        if (holds !== present >= calculateInquiryQuorum(purpose, members, 3)) wrong.push({purpose, members, present})
       }
   t.deepEqual(wrong, [])
 })
@@ -21,7 +21,7 @@ test('levels are compared only within one position type', (t) => {
   const post = (name: string) => ({positionType: name.split(' ')[0] ?? null, positionLevel: name.split(' ')[1] ?? null})
   const chairs = ['วิชาการ ปฏิบัติการ', 'วิชาการ ชำนาญการ', 'วิชาการ เชี่ยวชาญ', 'ทั่วไป อาวุโส', 'วิชาการ']
   t.deepEqual(
-    chairs.map((chair) => isBelow(post(chair), post('วิชาการ ชำนาญการ'))),
+    chairs.map((chair) => isChairRankedBelow(post(chair), post('วิชาการ ชำนาญการ'))),
     [true, false, false, null, null],
   )
 })
@@ -34,13 +34,13 @@ test('the active and suspended members on every date match a day-by-day simulati
   }
   const wrong = []
   for (let run = 0; run < 60; run++) {
-    const steps: Step[] = []
+    const steps: DocketStep[] = []
     let day = '2027-02-01'
     let seats = ['a', 'b', 'c', 'd', 'e']
     let open: {id: string; key: string; waited: number}[] = []
     const write = (kind: string, details: object) =>
-      String(steps.push({id: String(steps.length + 1), kind, onDay: day, accusedId: null, details} as Step))
-    const named = () => ({members: seats.map((key) => ({key}) as Member)})
+      String(steps.push({id: String(steps.length + 1), kind, onDay: day, accusedId: null, details} as DocketStep))
+    const named = () => ({members: seats.map((key) => ({key}) as InquiryMember)})
     write('inquiry-ordered', named())
     for (let count = 0; count < 60; count++) {
       day = addDays(day, 1)
@@ -62,7 +62,7 @@ test('the active and suspended members on every date match a day-by-day simulati
         seats.push(`new ${count}`)
         write('members-changed', named())
       }
-      const found = [membersOf, restingOf].map((of) => of({steps, proposed: []}, day).map((member) => member.key))
+      const found = [listInquiryMembers, listSuspendedMembers].map((of) => of({steps, proposed: []}, day).map((member) => member.key))
       const kept = [seats, seats.filter((each) => open.some((objection) => objection.key === each))]
       if (JSON.stringify(found) !== JSON.stringify(kept)) wrong.push({run, day, found, kept})
     }

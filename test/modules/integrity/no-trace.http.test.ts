@@ -1,22 +1,22 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, roles} from '#core'
-import {planJob, runJobs} from '#services/jobs'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {onceOf} from '../../support/database.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
-import {charge, report} from '../../support/integrity/inquiries.ts'
+import {chargeInput, inquiryReportInput} from '../../support/integrity/inquiries.ts'
 import {withoutReplay} from '../../support/replay.ts'
-import {openAlerts} from '../../support/services/alerts.ts'
-import {samples} from '../../support/services/files.ts'
+import {readOpenAlerts} from '../../support/services/alerts.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 import {
   changedPages,
   type Outsiders,
-  pagesOf,
-  pagesWith,
-  type Rows,
-  rowsIn,
-  unlikeAbsent,
+  snapshotAllPages,
+  findSecretsInPages,
+  type RowIdsByTable,
+  loadRowIdsByTable,
+  findExistenceLeaks,
 } from '../../support/traces.ts'
 
 const once = onceOf(test)
@@ -25,7 +25,7 @@ const marker = 'คำลับ'
 const file = (field: string) => ({
   field,
   name: `${marker}.pdf`,
-  bytes: Buffer.concat([samples.pdf, Buffer.from(field)]),
+  bytes: Buffer.concat([sampleFileBytes.pdf, Buffer.from(field)]),
 })
 
 const members = {chair: 'ประธาน เที่ยงธรรม', members: 'นิติ รู้กฎ', secretary: 'จด ครบถ้วน'}
@@ -36,12 +36,12 @@ const linksIn = (pages: object): string[] =>
   JSON.stringify(pages).match(/\/(integrity|decisions|files)\/[\w/-]+/g) ?? []
 
 async function night({deps}: Office): Promise<void> {
-  for (const kind of ['integrity.guard', 'compliance.check-all']) await planJob(deps.db, {kind})
+  for (const kind of ['integrity.guard', 'compliance.check-all']) await scheduleJob(deps.db, {kind})
   await runJobs(deps)
 }
 
 /** Lists the text, references and IDs that must not appear on any outsider's page. */
-async function secretsOf({deps}: Office, rows: Rows): Promise<string[]> {
+async function secretsOf({deps}: Office, rows: RowIdsByTable): Promise<string[]> {
   const ids = [...rows].flatMap(([table, all]) =>
     /^(docket|accused|complainant|decision|file$)/.test(table) ? all : [],
   )
@@ -129,15 +129,15 @@ async function secretDockets(
   })
   await write({kind: 'evidence', details: {}, words: marker, uploads: [file('evidence')]} as never)
   await meet('charge')
-  await take('charged', {...charge, signers: present.slice(1, 2)}, officer, his)
+  await take('charged', {...chargeInput, signers: present.slice(1, 2)}, officer, his)
   await take('charge-served', {way: 'hand'}, officer, his)
   await take('heard', {answer: 'denies', words: 'เป็นเงินกู้ยืม'}, officer, his)
   await meet('opinion')
   await take('inquiry-reported', {
-    ...report,
+    ...inquiryReportInput,
     words: marker,
     guilt1: 'serious',
-    section1: charge.section,
+    section1: chargeInput.section,
     penalty1: 'ไล่ออก',
   })
   t.is((await send('grounds-decided', {grounds: 'minor', words: marker}, officer, other)).status, 200)
@@ -170,8 +170,8 @@ once('no concerned or unassigned user sees a trace of a docket at any URL', asyn
     ...['', '/record'].map((page) => `/personnel/officials/${accused.officialId}${page}`),
   ]
   await night(office)
-  const before = await pagesOf(outsiders.all, more)
-  const earlier = await rowsIn(deps)
+  const before = await snapshotAllPages(outsiders.all, more)
+  const earlier = await loadRowIdsByTable(deps)
 
   const {links, address: path} = await secretDockets(t, office, outsiders)
   t.notRegex(
@@ -182,23 +182,23 @@ once('no concerned or unassigned user sees a trace of a docket at any URL', asyn
     /ลับ/,
   )
   await runJobs(deps)
-  const rows = await rowsIn(deps, earlier)
+  const rows = await loadRowIdsByTable(deps, earlier)
   const secrets = await secretsOf(office, rows)
-  const after = await pagesOf(outsiders.all, more, before)
+  const after = await snapshotAllPages(outsiders.all, more, before)
   // Expected exception: auditors whom the docket does not concern see how late its backdated steps were recorded.
   const isGapList = (page: string) => /^\/recorded-later\S* as chief-auditor/.test(page)
   t.deepEqual(
     changedPages(before, after).filter((page) => !isGapList(page)),
     [],
   )
-  t.deepEqual(pagesWith(after, secrets), [])
-  t.deepEqual(await unlikeAbsent(outsiders.all, rows, links), [])
+  t.deepEqual(findSecretsInPages(after, secrets), [])
+  t.deepEqual(await findExistenceLeaks(outsiders.all, rows, links), [])
 
   t.true(
     (rows.get('rule_result')?.length ?? 0) > 0 && (rows.get('file')?.length ?? 0) > 2,
     'there was something to find',
   )
-  t.not(pagesWith(new Map([[path, await chief.get(path)]]), secrets).length, 0, 'its keeper finds it')
+  t.not(findSecretsInPages(new Map([[path, await chief.get(path)]]), secrets).length, 0, 'its keeper finds it')
 })
 
 once('the governor sees no trace of a docket about the governor, nor of its approval request', async (t) => {
@@ -206,18 +206,18 @@ once('the governor sees no trace of a docket about the governor, nor of its appr
   withoutReplay(office.deps)
   const {deps, governor, chief} = office
   await night(office)
-  const before = await pagesOf({governor}, [])
-  const earlier = await rowsIn(deps)
+  const before = await snapshotAllPages({governor}, [])
+  const earlier = await loadRowIdsByTable(deps)
   const {send, sign, page} = await office.docket({title: marker, what: marker}, [governor])
   const screened = await send('screened', {end: 'other-commander', words: marker})
   t.is(screened.status, 200, screened.text)
   const links = linksIn(await page())
   await sign([chief])
   await runJobs(deps)
-  const rows = await rowsIn(deps, earlier)
-  const after = await pagesOf({governor}, [], before)
-  t.deepEqual([...changedPages(before, after), ...pagesWith(after, await secretsOf(office, rows))], [])
-  t.deepEqual(await unlikeAbsent({governor}, rows, links, 'of dockets'), [])
+  const rows = await loadRowIdsByTable(deps, earlier)
+  const after = await snapshotAllPages({governor}, [], before)
+  t.deepEqual([...changedPages(before, after), ...findSecretsInPages(after, await secretsOf(office, rows))], [])
+  t.deepEqual(await findExistenceLeaks({governor}, rows, links, 'of dockets'), [])
 })
 
 once('an agenda item and an order reveal their docket to no outsider, including a recused member', async (t) => {
@@ -233,7 +233,7 @@ once('an agenda item and an order reveal their docket to no outsider, including 
     officer: await colleague('อื่น ไกลเรื่อง', ['hr-officer']),
     others: await colleague('หลาย หน้าที่', ['administrator', 'deputy-governor', 'chief-auditor', 'unit-head']),
   }
-  const earlier = await rowsIn(deps)
+  const earlier = await loadRowIdsByTable(deps)
   const {take, write, page} = await reported({title: marker, what: marker})
   await write({kind: 'evidence', details: {}, words: marker, uploads: [file('evidence')]} as never)
   await take('sent-to-committee', {to: 'province', words: marker})
@@ -245,12 +245,12 @@ once('an agenda item and an order reveal their docket to no outsider, including 
   t.true(read?.text.includes(marker), 'the other members read the file')
   await meeting.resolve(item)
   await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
-  await take('penalty-ordered', {penalty: 'ไล่ออก', section: charge.section, words: marker})
+  await take('penalty-ordered', {penalty: 'ไล่ออก', section: chargeInput.section, words: marker})
   await runJobs(deps)
 
   // The existence of a meeting with a secret item, and of an order, is not secret, so their events and results are
   // ignored.
-  const rows = await rowsIn(deps, earlier)
+  const rows = await loadRowIdsByTable(deps, earlier)
   for (const table of ['event', 'rule_result']) rows.delete(table)
   const order = `/personnel/orders/${rows.get('personnel_order')?.[0]?.id}`
   const more = [
@@ -259,8 +259,8 @@ once('an agenda item and an order reveal their docket to no outsider, including 
     ...['', '/record', '/entries/penalty'].map((end) => `/personnel/officials/${accused.officialId}${end}`),
   ]
   const links = linksIn([await page(), read?.json(), `/integrity/items/${item.split('/').at(-1)}`])
-  t.deepEqual(pagesWith(await pagesOf(outsiders, more), await secretsOf(office, rows)), [])
-  t.deepEqual(await unlikeAbsent(outsiders, rows, links, 'of dockets'), [])
+  t.deepEqual(findSecretsInPages(await snapshotAllPages(outsiders, more), await secretsOf(office, rows)), [])
+  t.deepEqual(await findExistenceLeaks(outsiders, rows, links, 'of dockets'), [])
 })
 
 once('alerts on a docket, open or acknowledged, leave no trace for those whom it concerns', async (t) => {
@@ -271,12 +271,12 @@ once('alerts on a docket, open or acknowledged, leave no trace for those whom it
   const outsiders = {head, auditor, admin: await colleague('แอด ระบบ', ['administrator'])}
   const more = ['/alerts', '/alerts?show=acknowledged', '/trail?subject=Alert', `/trail?account=${governor.accountId}`]
   await night(office)
-  const before = await pagesOf(outsiders, more)
+  const before = await snapshotAllPages(outsiders, more)
   const {address} = await office.docket({title: marker, what: auditor.name}, [head, outsiders.admin])
   for (const form of ['withdrawal', 'reinstatement', 'withdrawal'])
     t.is((await chief.post(`${address}/${form}`, {reason: marker})).status, 303)
-  t.is((await governor.post('/alerts', {ids: String((await openAlerts(governor))[0]?.id)})).status, 303)
+  t.is((await governor.post('/alerts', {ids: String((await readOpenAlerts(governor))[0]?.id)})).status, 303)
   await runJobs(deps)
-  t.deepEqual(changedPages(before, await pagesOf(outsiders, more, before)), [])
+  t.deepEqual(changedPages(before, await snapshotAllPages(outsiders, more, before)), [])
   t.is((await auditor.get(address)).status, 404)
 })

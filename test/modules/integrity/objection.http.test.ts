@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkedResults} from '../../duties/scenarios.ts'
-import {tryOut} from '../../support/integrity/docket-corrections.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {checkAndListRuleResults} from '../../duties/scenarios.ts'
+import {previewDocketCorrection} from '../../support/integrity/docket-corrections.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {inquiryOffice} from '../../support/integrity/inquiries.ts'
 
 /** Sets up an inquiry whose order is posted on 10 March 2570 and is deemed served on the 17th. */
@@ -35,14 +35,14 @@ test('an objection suspends a member, who resumes work when the objection is rej
       ['objection-answered', 'objection-decided'],
     ],
   )
-  t.deepEqual(refusedAt(await send('meeting', await meeting('questioning'))), ['present'])
+  t.deepEqual(listInvalidFields(await send('meeting', await meeting('questioning'))), ['present'])
   await take('objection-answered', {objection, words: 'ไม่เคยมีคดีกัน'})
   turnTo('2027-04-06')
   await take('objection-decided', {objection, outcome: 'refused', words: 'ไม่มีหลักฐาน'})
   turnTo('2027-04-07')
   await night()
   t.deepEqual([await opens(lawyer), await next()], [[true], ['meeting']])
-  t.deepEqual(refusedAt(await send('meeting', {...(await meeting('charge')), onDay: '2027-04-01'})), ['present'])
+  t.deepEqual(listInvalidFields(await send('meeting', {...(await meeting('charge')), onDay: '2027-04-01'})), ['present'])
 })
 
 test('an objection is late from the eighth day, unless the accused learnt of its ground later', async (t) => {
@@ -93,7 +93,7 @@ test('an upheld objection requires a new member and a notice to the accused, and
   const before = await keysOf(chair)
   await take('objection-decided', {objection: await object('2027-03-22'), outcome: 'upheld', words: 'มีคดีกันจริง'})
   t.deepEqual(await next(), ['members-changed'])
-  t.deepEqual(refusedAt(await send('members-changed', order)), ['members'])
+  t.deepEqual(listInvalidFields(await send('members-changed', order)), ['members'])
   const other = await colleague('ใหม่ หมดจด', [], {positionTitle: 'นิติกร'})
   await take('members-changed', {...order, members: other.name})
   t.deepEqual(
@@ -129,7 +129,7 @@ test('a member recorded as having left the service is not counted and is removed
       .execute()
     tx.record({type: 'test.official.made', subject: 'Official', subjectId: lawyer.officialId, unitId: null})
   })
-  t.deepEqual(refusedAt(await send('meeting', await meeting('charge'))), ['present'])
+  t.deepEqual(listInvalidFields(await send('meeting', await meeting('charge'))), ['present'])
   await night()
   t.like((await dossier()).steps.at(-1), {kind: 'member-out', details: {why: 'left'}})
   t.deepEqual(await next(), ['members-changed'])
@@ -150,7 +150,7 @@ test('a late rejection recorded from paper does not restore the member, unless i
   const {deps, object, turnTo, night, send, fromPaper, opens, lawyer, latest, officer} = await posted(t)
   const decision = {objection: await object('2027-03-22'), outcome: 'refused', words: 'ฟังไม่ขึ้น', letter: '220/2570'}
   const readState = async () => [
-    (await checkedResults({deps}, 'civil-service/objection-decided'))[0]?.state,
+    (await checkAndListRuleResults({deps}, 'civil-service/objection-decided'))[0]?.state,
     ...(await opens(lawyer)),
   ]
   turnTo('2027-04-20')
@@ -160,8 +160,8 @@ test('a late rejection recorded from paper does not restore the member, unless i
   t.deepEqual(await readState(), ['late', false])
   const {facts, correct} = await latest('objection-decided')
   t.regex(JSON.stringify(facts), /สั่งคำคัดค้านหลังพ้นกำหนด/)
-  await (await tryOut(officer, correct, {onDay: '5/4/2570', reason: 'พิมพ์วันที่ผิด'})).confirm()
+  await (await previewDocketCorrection(officer, correct, {onDay: '5/4/2570', reason: 'พิมพ์วันที่ผิด'})).confirm()
   t.deepEqual(await readState(), ['met', true])
-  await (await tryOut(officer, correct, {onDay: '8/4/2570', reason: 'พิมพ์วันที่ผิด'})).confirm()
+  await (await previewDocketCorrection(officer, correct, {onDay: '8/4/2570', reason: 'พิมพ์วันที่ผิด'})).confirm()
   t.deepEqual(await readState(), ['late', false])
 })

@@ -1,31 +1,31 @@
 import test from 'ava'
 import type {Deps} from '#core'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {
-  appointment,
+  inquiryAppointmentSteps,
   type CaseStep,
-  committee,
-  confession,
-  dismissal,
-  hearing,
-  minorGrounds,
-  objection,
+  inquiryCommitteeInput,
+  confessionCaseStep,
+  expulsionCaseSteps,
+  hearingCaseSteps,
+  minorGroundsSteps,
+  objectionCaseStep,
   paperCase,
-  quashing,
-  screening,
-  seriousGrounds,
-  seriousReport,
+  quashingCaseStep,
+  screeningCaseStep,
+  seriousGroundsSteps,
+  seriousReportStep,
 } from '../../support/integrity/paper-case.ts'
-import {reprimand, suspension} from '../../support/services/decided.ts'
+import {reprimandInput, suspensionInput} from '../../support/services/decided.ts'
 
-const states = async (deps: Deps, rule: string) => (await checkedResults({deps}, rule)).map(({state}) => state)
-const inquiry = [...seriousGrounds, ...appointment]
+const states = async (deps: Deps, rule: string) => (await checkAndListRuleResults({deps}, rule)).map(({state}) => state)
+const inquiry = [...seriousGroundsSteps, ...inquiryAppointmentSteps]
 
 test('a lapsed objection stays a breach after a later objection is decided, and the results name no one', async (t) => {
-  const {deps, record, reference, night} = await paperCase(t, [...inquiry, objection])
+  const {deps, record, reference, night} = await paperCase(t, [...inquiry, objectionCaseStep])
   await night()
-  await record([objection, ['objection-decided', {outcome: 'refused'}]], '2027-01-10')
-  t.like(await checkedResults({deps}, 'civil-service/objection-decided'), [
+  await record([objectionCaseStep, ['objection-decided', {outcome: 'refused'}]], '2027-01-10')
+  t.like(await checkAndListRuleResults({deps}, 'civil-service/objection-decided'), [
     {state: 'past', label: `เรื่องลับที่ ${reference} (ครั้งที่ 1)`},
     {state: 'met', label: `เรื่องลับที่ ${reference} (ครั้งที่ 2)`},
   ])
@@ -41,23 +41,23 @@ test('the accused’s death cancels a duty that was not yet overdue, and keeps a
 
 test('a new committee erases neither a missed meeting nor a late notice', async (t) => {
   const {deps, record} = await paperCase(t, inquiry)
-  await record([['nacc-told'], ...appointment], '2027-01-10')
+  await record([['nacc-told'], ...inquiryAppointmentSteps], '2027-01-10')
   t.deepEqual(await states(deps, 'civil-service/inquiry-time'), ['past', 'due'])
   t.deepEqual(await states(deps, 'anti-corruption/inquiry-notified'), ['late'])
 })
 
 test('new proceedings keep the late result of the first proceedings, which links to its correction form', async (t) => {
-  const {deps, record, owner, page} = await paperCase(t, [...minorGrounds, confession])
-  await record([['penalty-ordered', reprimand]], '2026-12-18')
+  const {deps, record, owner, page} = await paperCase(t, [...minorGroundsSteps, confessionCaseStep])
+  await record([['penalty-ordered', reprimandInput]], '2026-12-18')
   const {correct} = (await page()).steps[0]
-  await record([['appealed'], quashing, ['penalty-cancelled'], ['anew', {as: 'minor'}]], '2027-01-10')
-  const results = await checkedResults({deps}, 'civil-service/minor-case-time')
+  await record([['appealed'], quashingCaseStep, ['penalty-cancelled'], ['anew', {as: 'minor'}]], '2027-01-10')
+  const results = await checkAndListRuleResults({deps}, 'civil-service/minor-case-time')
   t.like(results, [{state: 'late'}, {state: 'due'}])
   t.is((await owner.getJson(`/compliance/results/${results[0]?.id}`)).json().mend.href, correct)
 })
 
 test('an overlong suspension stays a breach after the official retires', async (t) => {
-  const {deps, record} = await paperCase(t, [...seriousGrounds, ['suspended', suspension]])
+  const {deps, record} = await paperCase(t, [...seriousGroundsSteps, ['suspended', suspensionInput]])
   setToday(deps, '2027-12-01')
   await record([['accused-left', {how: 'retired'}]], '2027-11-03')
   t.deepEqual(await states(deps, 'civil-service/suspension-over-a-year'), ['past'])
@@ -65,10 +65,10 @@ test('an overlong suspension stays a breach after the official retires', async (
 
 test('letters that were forgotten stay open after the case is closed, and can be recorded late', async (t) => {
   const extension: CaseStep = ['extended', {days: '60'}]
-  const {deps, record} = await paperCase(t, [...inquiry, ...hearing(), extension, extension])
+  const {deps, record} = await paperCase(t, [...inquiry, ...hearingCaseSteps(), extension, extension])
   setToday(deps, '2027-05-10')
   await record(
-    [seriousReport, ...dismissal, ['penalty-served', {way: 'hand'}], ['reported-up'], ['closed']],
+    [seriousReportStep, ...expulsionCaseSteps, ['penalty-served', {way: 'hand'}], ['reported-up'], ['closed']],
     '2027-05-03',
   )
   for (const [rule, kind] of [
@@ -82,12 +82,12 @@ test('letters that were forgotten stay open after the case is closed, and can be
 })
 
 test('an order recorded from paper with a chair ranked below the accused stays a breach after the chair is replaced', async (t) => {
-  const {deps, record, submit, colleague} = await paperCase(t, seriousGrounds)
+  const {deps, record, submit, colleague} = await paperCase(t, seriousGroundsSteps)
   const {name: chair} = await colleague('น้อย อาวุโส', [], {positionLevel: 'ปฏิบัติการ'})
-  t.is((await submit(['inquiry-ordered', {...committee, chair}])).status, 422)
+  t.is((await submit(['inquiry-ordered', {...inquiryCommitteeInput, chair}])).status, 422)
   await record([
-    ['inquiry-ordered', {...committee, chair, asSigned: 'yes'}],
-    ['members-changed', committee],
+    ['inquiry-ordered', {...inquiryCommitteeInput, chair, asSigned: 'yes'}],
+    ['members-changed', inquiryCommitteeInput],
   ])
   t.deepEqual((await states(deps, 'civil-service/inquiry-committee-composition')).sort(), ['met', 'past'])
 })
@@ -99,13 +99,13 @@ test('the fact-finding deadline runs from the entered date on which the complain
     ['2026-11-03', 422],
     ['2026-10-05', 303],
   ] as const)
-    t.is((await submit(['screened', {...screening[1], proposedOn}])).status, status)
-  t.like(await checkedResults({deps}, 'civil-service/fact-finding-time'), [{dueOn: '2026-11-19'}])
+    t.is((await submit(['screened', {...screeningCaseStep[1], proposedOn}])).status, status)
+  t.like(await checkAndListRuleResults({deps}, 'civil-service/fact-finding-time'), [{dueOn: '2026-11-19'}])
 })
 
 test('a result shows its link only to users who may take the step, and links to the approval request once the step is submitted', async (t) => {
   const {deps, owner, governor, chair, accused, send} = await paperCase(t, inquiry)
-  const [result] = await checkedResults({deps}, 'anti-corruption/inquiry-notified')
+  const [result] = await checkAndListRuleResults({deps}, 'anti-corruption/inquiry-notified')
   const path = `/compliance/results/${result?.id}`
   for (const reader of [governor, chair]) t.is((await reader.getJson(path)).json().mend, null)
   t.is((await accused.get(path)).status, 404)

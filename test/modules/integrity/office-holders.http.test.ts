@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {scan} from '../../support/moving-in/case.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 const governor = 'เกรียง ใจดี'
 const deputy = 'รอบคอบ ใจดี'
@@ -14,8 +14,8 @@ async function office(t: ExecutionContext) {
   const province = (await addUnits()).named('จังหวัดยโสธร').id
   const hr = await as('hr-head', province)
   const register = async () => ({
-    governorId: await officialIn(deps, province, {firstName: 'เกรียง', positionTitle: 'ผู้ว่าราชการจังหวัด'}),
-    deputyId: await officialIn(deps, province, {firstName: 'รอบคอบ', positionTitle: 'รองผู้ว่าราชการจังหวัด'}),
+    governorId: await insertTestOfficial(deps, province, {firstName: 'เกรียง', positionTitle: 'ผู้ว่าราชการจังหวัด'}),
+    deputyId: await insertTestOfficial(deps, province, {firstName: 'รอบคอบ', positionTitle: 'รองผู้ว่าราชการจังหวัด'}),
   })
   async function complain(fields: object) {
     const letter = {

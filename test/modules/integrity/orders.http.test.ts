@@ -1,11 +1,11 @@
 // Tests that a disciplinary order matches the resolution and the law, and has a unique number.
 import test, {type ExecutionContext} from 'ava'
-import {clockOn} from '#lib'
-import {newStepPath, stepPath} from '#modules/integrity/docket/docket.ts'
-import {postsHeldOn} from '#modules/personnel'
+import {fixedDateClock} from '#lib'
+import {newStepPath, docketStepPath} from '#modules/integrity/docket/docket.ts'
+import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
-import {act, cut, decidingOffice, reduction, reprimand, ruling} from '../../support/services/decided.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
+import {offenceInput, salaryDeductionInput, decidingOffice, salaryReductionInput, reprimandInput, appealRulingInput} from '../../support/services/decided.ts'
 
 const innocent = {way: 'no-guilt', words: 'พยานหลักฐานไม่พอ'}
 
@@ -25,11 +25,11 @@ async function inRoom(t: ExecutionContext) {
 test('the penalty is taken from the resolution, whose text is shown to the governor but not to the accused', async (t) => {
   const {room, item, send, take, sign, page, officer, signersPage} = await inRoom(t)
   await room.resolve(item, {text: 'ให้ลงโทษปลดออกจากราชการ ตามคำให้การของพยานปากเอก'})
-  t.deepEqual(refusedAt(await send('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})), ['penalty'])
-  t.deepEqual(refusedAt(await send('resolved', {guilt: 'none'})), ['guilt'])
+  t.deepEqual(listInvalidFields(await send('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})), ['penalty'])
+  t.deepEqual(listInvalidFields(await send('resolved', {guilt: 'none'})), ['guilt'])
   await take('resolved', {guilt: 'serious'})
-  t.deepEqual(refusedAt(await send('penalty-ordered', {...act, penalty: 'ไล่ออก'})), ['penalty'])
-  await send('penalty-ordered', {...act, penalty: 'ปลดออก'})
+  t.deepEqual(listInvalidFields(await send('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})), ['penalty'])
+  await send('penalty-ordered', {...offenceInput, penalty: 'ปลดออก'})
   t.regex(await signersPage(), /ให้ลงโทษปลดออกจากราชการ ตามคำให้การของพยานปากเอก/)
   await sign()
   t.notRegex((await officer.get((await page()).steps[0].paper)).text, /พยานปากเอก/)
@@ -40,26 +40,26 @@ test('the secretary must choose the resolved penalty if the resolution’s text 
   await secretary.postJson(`${item}/opening`, {})
   const vote = (fields: object) => secretary.postJson(`${item}/resolution`, {way: 'assent', ...fields})
   const text = 'คณะกรรมการสอบสวนเสนอไล่ออก ที่ประชุมลดเป็นปลดออก'
-  t.deepEqual(refusedAt(await vote({text})), ['penalty'])
-  t.deepEqual(refusedAt(await vote({text, penalty: 'ภาคทัณฑ์'})), ['penalty'])
+  t.deepEqual(listInvalidFields(await vote({text})), ['penalty'])
+  t.deepEqual(listInvalidFields(await vote({text, penalty: 'ภาคทัณฑ์'})), ['penalty'])
   await vote({text, penalty: 'ปลดออก'})
   t.is((await page()).steps[0].words, `${text}\nโทษตามมติ: ปลดออก`)
-  t.deepEqual(refusedAt(await send('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})), ['penalty'])
+  t.deepEqual(listInvalidFields(await send('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})), ['penalty'])
 })
 
 test('a salary deduction cannot exceed the rate and months in the resolution', async (t) => {
   const {room, item, send, take} = await inRoom(t)
   await room.resolve(item, {text: 'ให้ลงโทษตัดเงินเดือนร้อยละ ๒ เป็นเวลา ๑ เดือน'})
   await take('resolved', {guilt: 'minor'})
-  t.deepEqual(refusedAt(await send('penalty-ordered', cut)), ['cutPercent', 'cutMonths'])
-  await take('penalty-ordered', {...cut, cutPercent: '2', cutMonths: '1'})
+  t.deepEqual(listInvalidFields(await send('penalty-ordered', salaryDeductionInput)), ['cutPercent', 'cutMonths'])
+  await take('penalty-ordered', {...salaryDeductionInput, cutPercent: '2', cutMonths: '1'})
 })
 
 test('the governor is warned of a resolution that names no penalty', async (t) => {
   const {room, item, send, take, signersPage} = await inRoom(t)
   await room.resolve(item, {text: 'เห็นชอบตามที่เสนอ'})
   await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
-  await send('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  await send('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
   t.regex(await signersPage(), /เห็นชอบตามที่เสนอ.*ไม่ได้ระบุโทษไว้ชัดเจน/)
 })
 
@@ -71,8 +71,8 @@ test('a resolution’s text overrides a stored guilt or penalty that contradicts
   await read('none', null)
   t.regex((await send('discharged', innocent)).text, /ไม่ตรงกับถ้อยคำของมติ/)
   await read('serious', 'ไล่ออก')
-  t.deepEqual(refusedAt(await send('penalty-ordered', {...act, penalty: 'ไล่ออก'})), ['penalty'])
-  t.is((await send('penalty-ordered', {...act, penalty: 'ปลดออก'})).status, 200)
+  t.deepEqual(listInvalidFields(await send('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})), ['penalty'])
+  t.is((await send('penalty-ordered', {...offenceInput, penalty: 'ปลดออก'})).status, 200)
 })
 
 test('the cited section must match the penalty’s severity and be on the office’s list', async (t) => {
@@ -80,24 +80,24 @@ test('the cited section must match the penalty’s severity and be on the office
   const slight = await minor()
   const grave = await serious('ปลดออก', await colleague('ร้าย แรงจริง'))
   for (const section of ['85 (5)', 'ม.๘๕(๕)', '82 (2) และ 85 (5)', 'ตามระเบียบ'])
-    t.deepEqual(refusedAt(await slight.send('penalty-ordered', {...cut, section})), ['section'], section)
-  t.deepEqual(refusedAt(await grave.send('penalty-ordered', {...act, penalty: 'ปลดออก', section: '82 (2)'})), [
+    t.deepEqual(listInvalidFields(await slight.send('penalty-ordered', {...salaryDeductionInput, section})), ['section'], section)
+  t.deepEqual(listInvalidFields(await grave.send('penalty-ordered', {...offenceInput, penalty: 'ปลดออก', section: '82 (2)'})), [
     'section',
   ])
-  await grave.take('penalty-ordered', {...act, penalty: 'ปลดออก', section: 'มาตรา 85 (7) ประกอบมาตรา 82 (2)'})
+  await grave.take('penalty-ordered', {...offenceInput, penalty: 'ปลดออก', section: 'มาตรา 85 (7) ประกอบมาตรา 82 (2)'})
 
   const administrator = await colleague('ดูแล ระบบดี', ['administrator'])
   const list = {value: '82 (2)\n85 (1)', reason: 'ตามพระราชบัญญัติ'}
   t.is((await administrator.postJson('/settings/integrity.offenceSections', list)).status, 200)
   const form = (await officer.get(newStepPath(slight.id, 'penalty-ordered'))).text
   t.deepEqual([form.includes('value="82 (2)"'), form.includes('value="85 (1)"')], [true, false])
-  t.deepEqual(refusedAt(await slight.send('penalty-ordered', {...cut, section: '28 (2)'})), ['section'])
-  await slight.take('penalty-ordered', {...cut, section: 'มาตรา 82(2)'})
+  t.deepEqual(listInvalidFields(await slight.send('penalty-ordered', {...salaryDeductionInput, section: '28 (2)'})), ['section'])
+  await slight.take('penalty-ordered', {...salaryDeductionInput, section: 'มาตรา 82(2)'})
 })
 
 test('the personnel file entry of a salary deduction shows its amount and months, and clerks cannot change or remove it', async (t) => {
   const {minor, colleague, notesAddress: notesPath, head, officer} = await decidingOffice(t)
-  await (await minor()).take('penalty-ordered', cut)
+  await (await minor()).take('penalty-ordered', salaryDeductionInput)
   const clerk = await colleague('ธุรการ หน่วยงาน', ['agency-hr-clerk'])
   const [note] = (await clerk.getJson(notesPath)).json().items
   t.regex(note.beside, /เดือนละ 1,130 บาท ตั้งแต่เดือนมกราคม 2570 ถึงเดือนมีนาคม 2570 รวม 3,390 บาท/)
@@ -115,7 +115,7 @@ test('the paying office must be notified of a salary deduction and of its cancel
   const {minor, officer} = await decidingOffice(t)
   const {id, take, send, paper, nextSteps} = await minor()
   const isTask = async () => (await officer.get('/')).text.includes(`/${id}/steps/new/payer-told`)
-  await take('penalty-ordered', cut)
+  await take('penalty-ordered', salaryDeductionInput)
   await take('penalty-served', {way: 'hand'})
   await take('reported-up', {to: 'ministry-subcommittee'})
   t.true(await isTask())
@@ -124,7 +124,7 @@ test('the paying office must be notified of a salary deduction and of its cancel
   t.regex(await paper(), /คลังจังหวัดมุกดาหาร.*ที่ 1\/2570.*1,130 บาท ตั้งแต่เดือนมกราคม 2570 ถึงเดือนมีนาคม 2570/)
   t.notRegex(await paper(), /เรียกรับเงิน|มาตรา 82/)
   t.false(await isTask())
-  await take('appeal-decided', {...ruling, by: 'court', outcome: 'quashed'})
+  await take('appeal-decided', {...appealRulingInput, by: 'court', outcome: 'quashed'})
   await take('penalty-cancelled')
   t.deepEqual(await nextSteps(), ['payer-told'])
   await take('payer-told', {to: 'คลังจังหวัดมุกดาหาร'})
@@ -136,61 +136,61 @@ async function lowered(t: ExecutionContext, first: Record<string, string>, secon
   const docket = await (first.penalty === 'ไล่ออก' ? office.serious() : office.minor())
   await docket.take('penalty-ordered', first)
   await docket.take('appealed')
-  Object.assign(office.deps.clock, clockOn('2027-06-10'))
-  await docket.take('appeal-decided', {...ruling, outcome: 'reduced', penalty: second.penalty ?? ''})
+  Object.assign(office.deps.clock, fixedDateClock('2027-06-10'))
+  await docket.take('appeal-decided', {...appealRulingInput, outcome: 'reduced', penalty: second.penalty ?? ''})
   await docket.take('penalty-ordered', second)
   const [note] = (await office.head.getJson(office.notesAddress)).json().items
   return {...office, note, paper: await docket.paper(), order: (await office.orders()).at(-1)}
 }
 
 test('an expulsion reduced to a dismissal keeps its effective date', async (t) => {
-  const {note, paper, order} = await lowered(t, {...act, penalty: 'ไล่ออก'}, {...act, penalty: 'ปลดออก'})
+  const {note, paper, order} = await lowered(t, {...offenceInput, penalty: 'ไล่ออก'}, {...offenceInput, penalty: 'ปลดออก'})
   t.like([order, note], [{orderedOn: '2027-06-10', effectiveOn: '2027-01-15'}, {from: '2027-01-15'}])
   t.regex(paper, /ลงโทษปลด นายผิด วินัยจริง ออกจากราชการ ตั้งแต่วันที่ 15 มกราคม/)
 })
 
 test('an expulsion reduced to a salary deduction leaves no gap in service, and the deduction runs from the original month', async (t) => {
-  const {note, paper, deps, accused} = await lowered(t, {...act, penalty: 'ไล่ออก'}, cut)
-  t.like(await postsHeldOn(deps.db, [accused.officialId], '2027-02-01'), [{status: 'ปฏิบัติราชการ'}])
+  const {note, paper, deps, accused} = await lowered(t, {...offenceInput, penalty: 'ไล่ออก'}, salaryDeductionInput)
+  t.like(await loadOfficialPositionsOnDate(deps.db, [accused.officialId], '2027-02-01'), [{status: 'ปฏิบัติราชการ'}])
   t.regex(paper, /3,390 บาท ตั้งแต่เดือนมกราคม 2570 ถึงเดือนมีนาคม 2570/)
   t.regex(note.beside, /มกราคม 2570 ถึงเดือนมีนาคม 2570/)
 })
 
 test('a salary reduction changed to a reprimand restores the salary from the original month', async (t) => {
-  const {note, paper, order, file} = await lowered(t, reduction, reprimand)
+  const {note, paper, order, file} = await lowered(t, salaryReductionInput, reprimandInput)
   t.like([order, note, await file()], [{effectiveOn: '2027-01-01'}, {from: '2027-01-15'}, {salary: 2_845_500}])
   t.regex(paper, /ลงโทษภาคทัณฑ์ นายผิด วินัยจริง ตั้งแต่วันที่ 15 มกราคม/)
 })
 
 test('a salary deduction reduced on appeal must be smaller than the original deduction', async (t) => {
   const {take, send} = await (await decidingOffice(t)).minor()
-  await take('penalty-ordered', {...cut, cutPercent: '2'})
+  await take('penalty-ordered', {...salaryDeductionInput, cutPercent: '2'})
   await take('appealed')
-  await take('appeal-decided', {...ruling, outcome: 'reduced', penalty: cut.penalty})
+  await take('appeal-decided', {...appealRulingInput, outcome: 'reduced', penalty: salaryDeductionInput.penalty})
   for (const cutPercent of ['4', '2'])
-    t.deepEqual(refusedAt(await send('penalty-ordered', {...cut, cutPercent})), ['cutPercent'])
-  await take('penalty-ordered', {...cut, cutMonths: '1'})
+    t.deepEqual(listInvalidFields(await send('penalty-ordered', {...salaryDeductionInput, cutPercent})), ['cutPercent'])
+  await take('penalty-ordered', {...salaryDeductionInput, cutMonths: '1'})
 })
 
 test('a salary deduction raised by a higher authority runs from the month of the new order', async (t) => {
   const {minor, deps, head, notesAddress: notesPath} = await decidingOffice(t)
   const {take} = await minor()
-  await take('penalty-ordered', {...cut, cutPercent: '2'})
+  await take('penalty-ordered', {...salaryDeductionInput, cutPercent: '2'})
   await take('reported-up', {to: 'ministry-subcommittee'})
-  Object.assign(deps.clock, clockOn('2027-06-10'))
-  await take('superior-answered', {letter: 'มท 1/2570', answer: 'penalty', penalty: cut.penalty})
-  await take('penalty-ordered', cut)
+  Object.assign(deps.clock, fixedDateClock('2027-06-10'))
+  await take('superior-answered', {letter: 'มท 1/2570', answer: 'penalty', penalty: salaryDeductionInput.penalty})
+  await take('penalty-ordered', salaryDeductionInput)
   t.regex((await head.getJson(notesPath)).json().items[0].beside, /มิถุนายน 2570 ถึงเดือนสิงหาคม 2570/)
 })
 
 test('a manually entered order number is rejected if the register has already issued it', async (t) => {
   const {minor, orders, officer, chief, governor} = await decidingOffice(t)
-  await (await minor()).take('penalty-ordered', cut)
+  await (await minor()).take('penalty-ordered', salaryDeductionInput)
   const second = await minor()
   const third = await minor()
   const fourth = await minor()
   for (const letter of ['1/2570', 'ที่ ๑/๒๕๗๐', 'คำสั่งจังหวัดมุกดาหาร ที่ 1/2570', '1'])
-    t.deepEqual(refusedAt(await second.send('discharged', {...innocent, letter})), ['letter'], letter)
+    t.deepEqual(listInvalidFields(await second.send('discharged', {...innocent, letter})), ['letter'], letter)
   await second.send('discharged', {...innocent, letter: '2/2570'})
   await second.sign([chief, governor], {outcome: 'reject', words: 'แก้ถ้อยคำ'})
   await second.take('discharged', {...innocent, letter: '2/2570'})
@@ -198,15 +198,15 @@ test('a manually entered order number is rejected if the register has already is
   await third.take('discharged', innocent)
   const {number} = (await third.page(officer)).steps[0]
   for (const letter of ['1/2570', '2/2570'])
-    t.deepEqual(refusedAt(await officer.postJson(number, {letter})), ['letter'])
+    t.deepEqual(listInvalidFields(await officer.postJson(number, {letter})), ['letter'])
   t.is((await officer.postJson(number, {letter: '3/2570'})).status, 200)
-  await fourth.take('penalty-ordered', cut)
+  await fourth.take('penalty-ordered', salaryDeductionInput)
   t.is((await orders()).at(-1)?.number, '4')
 })
 
 test('a manually entered number may leave a gap in the register, but a number far ahead requires confirmation', async (t) => {
   const {minor} = await decidingOffice(t)
-  await (await minor()).take('penalty-ordered', cut)
+  await (await minor()).take('penalty-ordered', salaryDeductionInput)
   const {send, take} = await minor()
   t.regex((await send('discharged', {...innocent, letter: '7000/2570', confirmed: 'none'})).text, /ห่างจากเลขล่าสุด/)
   await take('discharged', {...innocent, letter: '7000/2570'})
@@ -216,15 +216,15 @@ test('a manually entered number may leave a gap in the register, but a number fa
 test('a numbered document cannot be numbered again', async (t) => {
   const {minor, officer} = await decidingOffice(t)
   const {id, take, page} = await minor()
-  await take('penalty-ordered', cut)
+  await take('penalty-ordered', salaryDeductionInput)
   const [step] = (await page()).steps
-  t.is((await officer.postJson(`${stepPath(id, step.id)}/number`, {letter: 'ลับ 7/2570'})).status, 409)
+  t.is((await officer.postJson(`${docketStepPath(id, step.id)}/number`, {letter: 'ลับ 7/2570'})).status, 409)
   t.is((await page()).steps[0].letter, '1/2570')
 })
 
 test('a mandate cannot cite a number issued to another order, and a number far ahead requires confirmation', async (t) => {
   const {minor, governor, chief, province} = await decidingOffice(t)
-  await (await minor()).take('penalty-ordered', cut)
+  await (await minor()).take('penalty-ordered', salaryDeductionInput)
   const days = {orderedOn: '15/1/2570', fromDay: '15/1/2570'}
   const mandate = {
     kind: 'acting-for',
@@ -234,7 +234,7 @@ test('a mandate cannot cite a number issued to another order, and a number far a
     position: 'ปลัด',
   }
   const record = (orderNumber: string) => governor.postJson('/mandates', {...mandate, ...days, orderNumber})
-  t.deepEqual(refusedAt(await record('1/2570')), ['orderNumber'])
+  t.deepEqual(listInvalidFields(await record('1/2570')), ['orderNumber'])
   const asked = await governor.post('/mandates', {...mandate, ...days, orderNumber: '2000/2570', confirmed: 'none'})
   t.regex(asked.text, /ห่างจากเลขล่าสุด.*name="confirmed"/s)
   t.is((await record('มท 2/2570')).status, 201)
@@ -249,11 +249,11 @@ test('an alternative penalty after a defeated motion needs its own vote, even in
   const vote = (path: string, fields: object) => secretary.postJson(`${item}/${path}`, {...lost, ...fields})
   const instead = 'ให้ลงโทษปลดออก'
   for (const fields of [{instead}, {instead: 'ให้ลดโทษลง', penalty: 'ปลดออก'}])
-    t.deepEqual(refusedAt(await vote('resolution', fields)), ['instead'])
+    t.deepEqual(listInvalidFields(await vote('resolution', fields)), ['instead'])
   await vote('resolution', {instead: 'ให้สอบสวนเพิ่มเติม', penalty: 'ไล่ออก'})
   await room.end()
   const correction = {reason: 'พิมพ์ผิด', version: String((await formAt('vote')).version)}
-  t.deepEqual(refusedAt(await vote('vote', {...correction, instead})), ['instead'])
+  t.deepEqual(listInvalidFields(await vote('vote', {...correction, instead})), ['instead'])
   await vote('vote', {...correction, for: '4', against: '1', text: instead})
   t.is((await page()).steps[0].words, instead)
 })

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Details, StepName} from '#modules/integrity/docket/details.ts'
+import type {DocketStepDetails, DocketStepName} from '#modules/integrity/docket/details.ts'
 import type {Client} from '../../support/app.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
-import {takeOver, wayTo} from '../../support/secrecy.ts'
+import {takeOverAccount, findDocketFormUrl} from '../../support/secrecy.ts'
 
 const own = '/integrity/own'
 const byHand = {way: 'hand', knownOn: '2027-01-15'} as const
@@ -14,7 +14,7 @@ async function inquiry(t: ExecutionContext) {
   const docket = await office.docket({}, [office.accused, other])
   const [his = '', hers = ''] = docket.accusedIds
   const papers: Record<string, string> = {}
-  async function paper<K extends StepName>(name: string, kind: K, details: Details[K], accusedId?: string) {
+  async function paper<K extends DocketStepName>(name: string, kind: K, details: DocketStepDetails[K], accusedId?: string) {
     const drawn = {form: 'record' as const, title: name, opening: `paper:${name}`, blocks: [], closing: ''}
     papers[name] = await docket.write({kind, details, paper: drawn} as never, accusedId)
   }
@@ -67,7 +67,7 @@ test('once served, the accused can read the served documents, their own statemen
     accusedIds: [his, hers],
     opinions: [opinion(hers, 'none'), opinion(his, 'serious')],
   })
-  await paper('penalty', 'penalty-ordered', {penalty: 'ไล่ออก'} as Details['penalty-ordered'], his)
+  await paper('penalty', 'penalty-ordered', {penalty: 'ไล่ออก'} as DocketStepDetails['penalty-ordered'], his)
   t.notRegex((await accused.get(own)).text, /ผลการสอบสวน|คำสั่งลงโทษ/)
   await put('penalty-served', byHand, undefined, his)
   t.deepEqual(await readBy(accused), ['early', 'order', 'change', 'his charge', 'his answer', 'penalty'])
@@ -88,11 +88,11 @@ test('each view by the accused is recorded in the docket’s audit trail, which 
 
 test('after a password reset the accused’s documents stay locked until the account is confirmed, which is offered only after service', async (t) => {
   const {accused, officer, colleague, readBy, put, page, his} = await inquiry(t)
-  const taker = await takeOver(await colleague('แอด ระบบ', ['administrator']), accused)
-  t.is(wayTo(await page(), 'ownAdmission'), '')
+  const taker = await takeOverAccount(await colleague('แอด ระบบ', ['administrator']), accused)
+  t.is(findDocketFormUrl(await page(), 'ownAdmission'), '')
   await put('order-served', byHand, undefined, his)
   t.deepEqual(await readBy(taker), [])
-  await officer.postJson(wayTo(await page(), 'ownAdmission'), {reason: 'เจ้าตัวยืนยันต่อหน้า'})
+  await officer.postJson(findDocketFormUrl(await page(), 'ownAdmission'), {reason: 'เจ้าตัวยืนยันต่อหน้า'})
   t.deepEqual(await readBy(taker), ['early', 'order'])
 })
 

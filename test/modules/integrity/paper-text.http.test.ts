@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
-import {proposedStep} from '#modules/integrity/step/proposal.ts'
+import {docketStepApproval} from '#modules/integrity/step/proposal.ts'
 import {changeSettings} from '#services/settings'
-import {committeeIn} from '../../support/committee/committees.ts'
+import {insertTestCommittee} from '../../support/committee/committees.ts'
 import {onceOf} from '../../support/database.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {inquiryOffice} from '../../support/integrity/inquiries.ts'
-import {act, decidingOffice, suspension} from '../../support/services/decided.ts'
+import {offenceInput, decidingOffice, suspensionInput} from '../../support/services/decided.ts'
 
 const once = onceOf(test)
 
@@ -27,7 +27,7 @@ async function acceptsEarlierText(t: ExecutionContext, deps: Deps, present: RegE
   t.regex(JSON.stringify(document), present)
   await store(JSON.stringify(document).replace(present, earlier))
   const request = {subjectId: step.id, proposedOn: step.onDay, document, names: {}}
-  t.deepEqual(await proposedStep.drifted?.(deps, deps.db, request, step.onDay), [])
+  t.deepEqual(await docketStepApproval.drifted?.(deps, deps.db, request, step.onDay), [])
   await store(step.paper)
 }
 
@@ -69,24 +69,24 @@ once('a suspension order states one criminal ground, and an API client may still
   ] as const) {
     const {id, take, paper} = await begun('serious', await colleague(name))
     t.is((await officer.get(newStepPath(id, 'suspended'))).text.includes(`value="${cause}"`), cause !== 'criminal')
-    await take('suspended', {...suspension, cause})
+    await take('suspended', {...suspensionInput, cause})
     t.true((await paper()).includes(` ${ground} ในเรื่อง`), cause)
   }
 })
 
 once('an expulsion order puts the name inside the Thai verb phrase, and an order submitted in the earlier wording can still be signed', async (t) => {
   const {deps, serious} = await decidingOffice(t)
-  await (await serious()).send('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  await (await serious()).send('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
   await acceptsEarlierText(t, deps, /ลงโทษไล่ (นายผิด วินัยจริง) ออกจากราชการ/, 'ลงโทษไล่ออกจากราชการ $1')
 })
 
 once('the letter to the committee states the accusation of a manifest offence, or refers to the file', async (t) => {
   const {deps, caseOf, province} = await inquiryOffice(t)
-  await committeeIn(deps, province)
+  await insertTestCommittee(deps, province)
   const manifest = {ground: 'sentence', proof: 'คำพิพากษา', words: 'คดีถึงที่สุด'}
   const letter = {to: 'province', words: 'เห็นควรลงโทษ'}
   const stated = await caseOf('serious', {witnesses: 'นางสมพร เห็นจริง'})
-  t.deepEqual(refusedAt(await stated.send('manifest', {...manifest, matter: 'ยักยอกเงินของนางสมพร เห็นจริง'})), ['matter'])
+  t.deepEqual(listInvalidFields(await stated.send('manifest', {...manifest, matter: 'ยักยอกเงินของนางสมพร เห็นจริง'})), ['matter'])
   await stated.take('manifest', {...manifest, matter: 'ยักยอกเงินค่าสินค้า'})
   await stated.take('sent-to-committee', letter)
   t.regex(await stated.paper('sent-to-committee'), /ในเรื่อง ยักยอกเงินค่าสินค้า และ/)

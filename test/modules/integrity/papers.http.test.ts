@@ -1,12 +1,12 @@
 import test from 'ava'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import type {StepDocument} from '#modules/integrity/step/step.ts'
-import {stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
-import {lines} from '#services/approvals'
-import {readSheet} from '#services/documents'
-import {wordFile} from '#services/documents/word/word.ts'
+import {buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
+import {linesToBlocks} from '#services/approvals'
+import {parseSheet} from '#services/documents'
+import {buildWordFile} from '#services/documents/word/word.ts'
 import {onceOf} from '../../support/database.ts'
-import {inLibreOffice, pagesOf} from '../../support/formats/word.ts'
+import {inLibreOffice, renderWordPages} from '../../support/formats/word.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {inquiryOffice} from '../../support/integrity/inquiries.ts'
 
@@ -20,15 +20,15 @@ inLibreOffice(test)('every page of each document type is marked secret at the to
   const {id, address: path} = await docket()
   const files: Uint8Array[] = []
   for (const form of ['order', 'letter', 'memo', 'record'] as const) {
-    const blocks = lines('ข้อความ\n'.repeat(60))
+    const blocks = linesToBlocks('ข้อความ\n'.repeat(60))
     const signers = form === 'record' ? ['ประธาน', 'กรรมการ', 'เลขานุการ'].map((post) => ['(นายสอบ สวน)', post]) : []
     const paper: StepDocument = {form, title: 'เรื่อง', to: 'ผู้รับ', opening: 'ด้วย', blocks, closing: 'จบ', signers}
     const step = await bySystem(async (tx) =>
-      writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), {kind: 'note', details: {}, paper}),
+      writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id)), {kind: 'note', details: {}, paper}),
     )
-    files.push(await wordFile(readSheet((await officer.get(`${path}/steps/${step.id}/paper`)).text), form))
+    files.push(await buildWordFile(parseSheet((await officer.get(`${path}/steps/${step.id}/paper`)).text), form))
   }
-  for (const pages of pagesOf(files)) {
+  for (const pages of renderWordPages(files)) {
     t.true(pages.length > 1)
     for (const page of pages) t.regex(page, /^ลับ\n[\s\S]*\nลับ\n?$/)
   }

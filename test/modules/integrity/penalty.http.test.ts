@@ -1,12 +1,12 @@
 import test from 'ava'
-import {clockOn} from '#lib'
+import {fixedDateClock} from '#lib'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {caseFacts} from '#modules/integrity/rule-subject/case-facts.ts'
-import {proposedStep} from '#modules/integrity/step/proposal.ts'
+import {buildDisciplinaryCaseFacts} from '#modules/integrity/rule-subject/case-facts.ts'
+import {docketStepApproval} from '#modules/integrity/step/proposal.ts'
 import {officialPath} from '#modules/personnel'
 import {orderPath, ordersPath} from '#modules/personnel/order/order.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
-import {act, cut, decidingOffice, reduction, reprimand, suspension} from '../../support/services/decided.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
+import {offenceInput, salaryDeductionInput, decidingOffice, salaryReductionInput, reprimandInput, suspensionInput} from '../../support/services/decided.ts'
 
 const atWork = 'ปฏิบัติราชการ'
 const left = 'พ้นจากราชการ'
@@ -17,7 +17,7 @@ test('a salary deduction enters the personnel register only when signed, under o
   const {minor, orders, file, notes, head} = await decidingOffice(t)
   const {send, sign, paper, page, nextSteps} = await minor()
   t.deepEqual(await nextSteps(), ['penalty-ordered', 'discharged'])
-  await send('penalty-ordered', cut)
+  await send('penalty-ordered', salaryDeductionInput)
   t.deepEqual(await orders(), [])
   await sign()
   const [order] = await orders()
@@ -34,7 +34,7 @@ test('a salary deduction enters the personnel register only when signed, under o
 test('the personnel register reveals nothing of the case, and cannot be used to cancel or correct a penalty order', async (t) => {
   const {serious, orders, colleague, chief} = await decidingOffice(t)
   const {take, reference, id} = await serious()
-  await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  await take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
   const other = await colleague('อื่น ไกลเรื่อง', ['hr-officer'])
   const orderId = (await orders())[0]?.id ?? ''
   const {text} = await other.get(orderPath(orderId))
@@ -44,13 +44,13 @@ test('the personnel register reveals nothing of the case, and cannot be used to 
   t.is((await other.get(`${orderPath(orderId)}/print`)).status, 404)
   const heading = {subject: 'ยกเลิก', effectiveOn: '15/1/2570', correctsOrderId: orderId}
   for (const kind of ['cancel', 'correct'])
-    t.deepEqual(refusedAt(await other.postJson(ordersPath, {...heading, kind})), ['correctsOrderId'])
-  t.deepEqual(refusedAt(await other.postJson(ordersPath, {...heading, kind: 'punish'})), ['kind'])
+    t.deepEqual(listInvalidFields(await other.postJson(ordersPath, {...heading, kind})), ['correctsOrderId'])
+  t.deepEqual(listInvalidFields(await other.postJson(ordersPath, {...heading, kind: 'punish'})), ['kind'])
 })
 
 test('a penalty entry is visible only to the official and to roles that may read conduct records, and removing it requires a reason', async (t) => {
   const {minor, notes, notesAddress: notesPath, head, governor, chief, accused, colleague} = await decidingOffice(t)
-  await (await minor()).take('penalty-ordered', reprimand)
+  await (await minor()).take('penalty-ordered', reprimandInput)
   for (const who of [governor, accused]) t.deepEqual(await notes(who), ['ภาคทัณฑ์'])
   const file = officialPath(accused.officialId)
   for (const who of [chief, await colleague('หน่วย หัวหน้า', ['unit-head'])]) {
@@ -58,7 +58,7 @@ test('a penalty entry is visible only to the official and to roles that may read
     t.notRegex((await who.get(file)).text, /ภาคทัณฑ์|ลงโทษ/)
   }
   const removal = (await head.getJson(notesPath)).json().items[0].verbs.at(-1).href
-  t.deepEqual(refusedAt(await head.postJson(removal, {version: 1})), ['reason'])
+  t.deepEqual(listInvalidFields(await head.postJson(removal, {version: 1})), ['reason'])
   await head.postJson(removal, {version: 1, reason: 'กฎหมายว่าด้วยการล้างมลทิน'})
   t.deepEqual(await notes(), [])
   t.notRegex((await accused.get(file)).text, /ภาคทัณฑ์/)
@@ -69,13 +69,13 @@ test('a penalty must match the offence and the resolution, and have all its requ
   const slight = await minor()
   const grave = await serious('ปลดออก')
   const refused = async (docket: typeof slight, fields: object) =>
-    refusedAt(
-      await docket.send('penalty-ordered', {...act, ...(docket === slight && {section: cut.section}), ...fields}),
+    listInvalidFields(
+      await docket.send('penalty-ordered', {...offenceInput, ...(docket === slight && {section: salaryDeductionInput.section}), ...fields}),
     )
   t.deepEqual(await refused(slight, {penalty: 'ปลดออก'}), ['penalty'])
   t.deepEqual(await refused(slight, {penalty: 'ภาคทัณฑ์', cutMonths: '1'}), ['leniency', 'cutMonths'])
   t.deepEqual(await refused(slight, {penalty: 'ตัดเงินเดือน', words: ''}), ['words', 'cutPercent', 'cutMonths'])
-  t.deepEqual(await refused(slight, {...cut, cutPercent: '5'}), ['cutPercent'])
+  t.deepEqual(await refused(slight, {...salaryDeductionInput, cutPercent: '5'}), ['cutPercent'])
   t.deepEqual(await refused(grave, {penalty: 'ไล่ออก'}), ['penalty'])
   t.deepEqual(await refused(grave, {penalty: 'ปลดออก', effectiveOn: '16/1/2570'}), ['effectiveOn'])
   t.deepEqual(await grave.nextSteps(), ['penalty-ordered'])
@@ -85,8 +85,8 @@ test('a salary reduction lowers the salary, and a penalty calculated from the ol
   const {minor, file, governor} = await decidingOffice(t)
   const first = await minor()
   const second = await minor()
-  await second.send('penalty-ordered', cut)
-  await first.take('penalty-ordered', reduction)
+  await second.send('penalty-ordered', salaryDeductionInput)
+  await first.take('penalty-ordered', salaryReductionInput)
   t.is((await file()).salary, 2_732_500)
   const late = await second.sign()
   t.is(late.status, 409)
@@ -95,8 +95,8 @@ test('a salary reduction lowers the salary, and a penalty calculated from the ol
 
 test('a salary deduction runs from its own month even if the same order ends a suspension', async (t) => {
   const {take, paper} = await (await decidingOffice(t)).minor()
-  await take('suspended', {...suspension, effectiveOn: '1/12/2569'})
-  await take('penalty-ordered', {...cut, effectiveOn: '20/12/2569'})
+  await take('suspended', {...suspensionInput, effectiveOn: '1/12/2569'})
+  await take('penalty-ordered', {...salaryDeductionInput, effectiveOn: '20/12/2569'})
   t.regex(await paper(), /3,390 บาท ตั้งแต่เดือนที่มีคำสั่งนี้.*ในตำแหน่งเดิม ตั้งแต่วันที่ 20 ธันวาคม/)
 })
 
@@ -104,7 +104,7 @@ test('a dismissal ends service and roles, and names the resolution', async (t) =
   const {serious, colleague, file, deps} = await decidingOffice(t)
   const auditor = await colleague('ตรวจ ผิดเอง', ['auditor'])
   const {take, paper} = await serious('ไล่ออก', auditor)
-  await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  await take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
   t.is((await file(auditor)).status, left)
   t.regex(await paper(), /มาตรา 97.*มติ อ.ก.พ.จังหวัด เมื่อวันที่ 20 ธันวาคม/)
   const grants = deps.db.selectFrom('roleGrant').select('role').where('accountId', '=', auditor.accountId)
@@ -118,12 +118,12 @@ test('a penalty on an NACC finding can be challenged in court, and unusual wealt
   await found.put('finding-received', {finder: 'nacc', serious: true, corruption: true, section: '85 (1)'})
   t.false((await found.nextSteps()).includes('penalty-ordered'))
   await found.resolve('ไล่ออก')
-  await found.take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  await found.take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})
   t.regex(await found.paper(), /ศาลปกครองภายใน 90 วัน/)
   await rich.put('finding-received', {finder: 'nacc-unusual-wealth', serious: true, corruption: true, section: null})
-  t.deepEqual(refusedAt(await rich.send('penalty-ordered', {...act, penalty: 'ปลดออก'})), ['penalty'])
-  t.deepEqual(refusedAt(await rich.send('penalty-ordered', {...act, penalty: 'ไล่ออก'})), ['section'])
-  await rich.take('penalty-ordered', {...act, penalty: 'ไล่ออก', section: '122'})
+  t.deepEqual(listInvalidFields(await rich.send('penalty-ordered', {...offenceInput, penalty: 'ปลดออก'})), ['penalty'])
+  t.deepEqual(listInvalidFields(await rich.send('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'})), ['section'])
+  await rich.take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก', section: '122'})
 })
 
 test('an official who has left can be punished only for a serious offence, and only within three years', async (t) => {
@@ -132,15 +132,15 @@ test('an official who has left can be punished only for a serious offence, and o
   const slight = await minor(gone)
   const inTime = await serious('ปลดออก', gone)
   const lapsed = await serious('ปลดออก', gone)
-  const dismissal = {...act, penalty: 'ปลดออก'}
+  const dismissal = {...offenceInput, penalty: 'ปลดออก'}
   t.regex((await inTime.send('penalty-ordered', dismissal)).text, /พ้นจากราชการแล้ว โปรดบันทึก/)
   await slight.put('accused-left', {how: 'resigned'})
   await inTime.put('accused-left', {how: 'resigned'}, '2024-01-15')
   await lapsed.put('accused-left', {how: 'resigned'}, '2024-01-14')
   t.deepEqual(await slight.nextSteps(), ['discharged'])
-  t.deepEqual(refusedAt(await slight.send('discharged', {...innocent, way: 'warning'})), ['way'])
+  t.deepEqual(listInvalidFields(await slight.send('discharged', {...innocent, way: 'warning'})), ['way'])
   await slight.take('discharged', {...innocent, way: 'left'})
-  t.deepEqual(refusedAt(await inTime.send('discharged', {...innocent, way: 'lapsed'})), ['way'])
+  t.deepEqual(listInvalidFields(await inTime.send('discharged', {...innocent, way: 'lapsed'})), ['way'])
   await inTime.take('penalty-ordered', dismissal)
   t.regex((await lapsed.send('penalty-ordered', dismissal)).text, /14 มกราคม พ.ศ. 2570/)
   await lapsed.take('discharged', {...innocent, way: 'lapsed'})
@@ -151,8 +151,8 @@ test('a penalty for someone outside the personnel register uses a manually enter
   const {minor, deps, orders} = await decidingOffice(t)
   const {send, take, page, paper} = await minor()
   await deps.db.updateTable('accused').set({officialId: null}).execute()
-  t.deepEqual(refusedAt(await send('penalty-ordered', cut)), ['salary'])
-  await take('penalty-ordered', {...cut, salary: '28,455'})
+  t.deepEqual(listInvalidFields(await send('penalty-ordered', salaryDeductionInput)), ['salary'])
+  await take('penalty-ordered', {...salaryDeductionInput, salary: '28,455'})
   t.regex(await paper(), /รวม 3,390/)
   t.is((await page()).steps[0].letter, '1/2570')
   t.deepEqual(await orders(), [])
@@ -167,8 +167,8 @@ test('a suspension ends with its case, whatever the outcome', async (t) => {
   }
   const ends: [string, (docket: Case) => Promise<unknown>][] = [
     [atWork, (it) => it.heard().then(() => it.take('discharged', innocent))],
-    [atWork, (it) => it.heard().then(() => it.take('penalty-ordered', reduction))],
-    [left, (it) => it.resolve('ไล่ออก').then(() => it.take('penalty-ordered', {...act, penalty: 'ไล่ออก'}))],
+    [atWork, (it) => it.heard().then(() => it.take('penalty-ordered', salaryReductionInput))],
+    [left, (it) => it.resolve('ไล่ออก').then(() => it.take('penalty-ordered', {...offenceInput, penalty: 'ไล่ออก'}))],
     [atWork, (it) => it.put('grounds-decided', {grounds: 'none', corruption: false}).then(() => back(it))],
     [left, (it) => it.put('accused-died', {}, '2027-01-15').then(() => back(it))],
     [atWork, (it) => it.take('suspension-reviewed', {need: 'no-more', words: 'สอบพยานครบแล้ว'}).then(() => back(it))],
@@ -177,7 +177,7 @@ test('a suspension ends with its case, whatever the outcome', async (t) => {
     const who = await colleague(`พัก คนที่${'กขคงจฉ'[at]}`)
     const removed = at % 2 === 1
     const docket = await begun('minor', who)
-    await docket.take('suspended', {...suspension, how: removed ? 'removed' : 'suspended'})
+    await docket.take('suspended', {...suspensionInput, how: removed ? 'removed' : 'suspended'})
     t.is((await file(who)).status, removed ? left : suspended)
     await end(docket)
     t.is((await file(who)).status, status, `end ${at}`)
@@ -188,7 +188,7 @@ test('a suspension ends with its case, whatever the outcome', async (t) => {
 test('signing a decision that there are no grounds also ends a suspension', async (t) => {
   const {begun, file} = await decidingOffice(t)
   const {take, page} = await begun('minor')
-  await take('suspended', suspension)
+  await take('suspended', suspensionInput)
   await take('grounds-decided', {grounds: 'none', words: 'ไม่พบหลักฐาน'})
   t.is((await file()).status, atWork)
   t.deepEqual(
@@ -201,10 +201,10 @@ test('a suspension needs a case and a ground, and another docket neither repeats
   const {minor, file} = await decidingOffice(t)
   const one = await minor()
   const other = await minor()
-  t.deepEqual(refusedAt(await one.send('suspended', {...suspension, cause: 'serious'})), ['cause'])
-  t.deepEqual(refusedAt(await one.send('suspended', {...suspension, ground: 'other'})), ['otherGround'])
-  await one.take('suspended', suspension)
-  t.regex((await other.send('suspended', suspension)).text, /พักราชการ” อยู่แล้ว/)
+  t.deepEqual(listInvalidFields(await one.send('suspended', {...suspensionInput, cause: 'serious'})), ['cause'])
+  t.deepEqual(listInvalidFields(await one.send('suspended', {...suspensionInput, ground: 'other'})), ['otherGround'])
+  await one.take('suspended', suspensionInput)
+  t.regex((await other.send('suspended', suspensionInput)).text, /พักราชการ” อยู่แล้ว/)
   await other.take('discharged', innocent)
   t.is((await file()).status, suspended)
 })
@@ -213,7 +213,7 @@ test('if a penalty and a discharge both await signature, only the first can be s
   const {minor, orders} = await decidingOffice(t)
   const {send, sign} = await minor()
   await send('discharged', innocent)
-  await send('penalty-ordered', cut)
+  await send('penalty-ordered', salaryDeductionInput)
   t.deepEqual([(await sign()).status, (await sign()).status], [200, 409])
   t.deepEqual(await orders(), [])
 })
@@ -234,18 +234,18 @@ test('an absence case is not written to the personnel file automatically, and th
 test('a penalty after more than a year of suspension sets the date of return to work', async (t) => {
   const {minor, deps, bySystem} = await decidingOffice(t)
   const {take, id} = await minor()
-  await take('suspended', suspension)
-  Object.assign(deps.clock, clockOn('2028-02-01'))
-  await take('penalty-ordered', cut)
+  await take('suspended', suspensionInput)
+  Object.assign(deps.clock, fixedDateClock('2028-02-01'))
+  await take('penalty-ordered', salaryDeductionInput)
   const dossier = await bySystem((tx) => lockDocket(tx, id))
-  t.like(caseFacts(dossier, {...dossier, who: dossier.accused[0] ?? null}, '2028-02-01'), {backAtWorkOn: '2028-02-01'})
+  t.like(buildDisciplinaryCaseFacts(dossier, {...dossier, who: dossier.accused[0] ?? null}, '2028-02-01'), {backAtWorkOn: '2028-02-01'})
 })
 
 test('suspension and reinstatement orders name the official before the verb, and the earlier wording is not reported as outdated', async (t) => {
   const {deps, begun} = await decidingOffice(t)
   const {send, sign, paper} = await begun('serious')
   for (const [kind, fields, sentence, earlier] of [
-    ['suspended', suspension, /จึงให้ \S+ วินัยจริง พักราชการ/, 'จึงให้พักราชการ'],
+    ['suspended', suspensionInput, /จึงให้ \S+ วินัยจริง พักราชการ/, 'จึงให้พักราชการ'],
     ['brought-back', {words: 'หมดเหตุ'}, /สั่งให้ (.*?) พักราชการ นั้น บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้/, 'สั่งให้พักราชการแก่ $1 นั้น บัดนี้'],
   ] as const) {
     await send(kind, fields)
@@ -255,7 +255,7 @@ test('suspension and reinstatement orders name the official before the verb, and
     const document = {...JSON.parse(step.paper ?? ''), wording: undefined}
     await store(JSON.stringify(document).replace(sentence, earlier))
     const request = {subjectId: step.id, proposedOn: step.onDay, document, names: {}}
-    t.deepEqual(await proposedStep.drifted?.(deps, deps.db, request, step.onDay), [])
+    t.deepEqual(await docketStepApproval.drifted?.(deps, deps.db, request, step.onDay), [])
     await store(step.paper)
     await sign()
     t.regex(await paper(), sentence)

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
-import {type DocketPage, onDay, peopleOf, planGuard, wayTo} from '../../support/secrecy.ts'
+import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
+import {type DocketPage, setCurrentDay, docketPeoplePanel, planDocketGuardJob, findDocketFormUrl} from '../../support/secrecy.ts'
 
 const reason = {reason: 'ตามบันทึกของกลุ่มงาน'}
 const statusOf = async (who: Client, path: string) => (await who.get(path)).status
@@ -11,10 +11,10 @@ test('an accused is added from the register or from outside it, once', async (t)
   const {docket, officer, accused} = await docketOffice(t)
   const {address: pagePath, page} = await docket({}, [])
   const add = (path: string, fields: object) => officer.postJson(`${pagePath}/accused/${path}`, fields)
-  t.deepEqual(refusedAt(await add('new', {official: 'ไม่มี คนนี้'})), ['official'])
+  t.deepEqual(listInvalidFields(await add('new', {official: 'ไม่มี คนนี้'})), ['official'])
   t.is((await add('new', {official: accused.name})).status, 200)
-  t.deepEqual(refusedAt(await add('new', {official: accused.name})), ['official'])
-  t.deepEqual(refusedAt(await add('outside', {name: 'สมปอง', rank: 'สูงมาก'})), ['post', 'rank', 'name'])
+  t.deepEqual(listInvalidFields(await add('new', {official: accused.name})), ['official'])
+  t.deepEqual(listInvalidFields(await add('outside', {name: 'สมปอง', rank: 'สูงมาก'})), ['post', 'rank', 'name'])
   const outside = {name: 'นายสมปอง ต่างถิ่น', post: 'วิศวกร', rank: 'วิชาการ ชำนาญการ', ministry: 'กระทรวงคมนาคม'}
   t.is((await add('outside', outside)).status, 200)
   t.like((await page()).accused, [{name: accused.name}, {name: outside.name, post: 'วิศวกร'}])
@@ -44,7 +44,7 @@ test('a person accused by mistake can be removed, and stays excluded until the c
   await write({kind: 'manifest', details: {ground: 'confession'}, isProposed: true}, accusedIds[1])
   const remove = (at: number) => officer.postJson(`${path}/accused/${accusedIds[at]}/removal`, reason)
   t.deepEqual([(await remove(1)).status, (await remove(0)).status, await statusOf(head, path)], [409, 200, 404])
-  const lifted = await chief.post(wayTo(await page(chief), 'lifting'), reason)
+  const lifted = await chief.post(findDocketFormUrl(await page(chief), 'lifting'), reason)
   t.deepEqual([lifted.location, await statusOf(head, path), await statusOf(chief, path)], ['/', 200, 404])
 })
 
@@ -62,10 +62,10 @@ test('an officer can be assigned unless the docket concerns them, and loses acce
   const {address: path, page} = await docket({witnesses: 'สาม รู้เห็น'})
   const assign = (fields: object) => head.postJson(`${path}/duties/new`, fields)
   for (const account of ['', named.accountId, officer.accountId])
-    t.deepEqual(refusedAt(await assign({account})), ['account'])
-  t.deepEqual(refusedAt(await assign({official: accused.name})), ['official'])
+    t.deepEqual(listInvalidFields(await assign({account})), ['account'])
+  t.deepEqual(listInvalidFields(await assign({official: accused.name})), ['official'])
   await assign({account: second.accountId})
-  await head.postJson(wayTo(await page(), 'ending'), reason)
+  await head.postJson(findDocketFormUrl(await page(), 'ending'), reason)
   t.deepEqual([await statusOf(second, path), await statusOf(officer, path)], [200, 404])
 })
 
@@ -76,7 +76,7 @@ test('an authorised reader has read-only access until their end date', async (t)
   const {address: path, send, page} = await docket()
   const admit = (fields: object) => head.postJson(`${path}/readers/new`, {account: auditor.accountId, ...fields})
   for (const untilOn of ['14/1/2570', '16/1/2571'])
-    t.deepEqual(refusedAt(await admit({untilOn})), ['letter', 'untilOn'])
+    t.deepEqual(listInvalidFields(await admit({untilOn})), ['letter', 'untilOn'])
   await admit({letter: '12/2570', untilOn: '15/1/2570'})
   t.deepEqual([await statusOf(auditor, path), (await send('note', {words: 'อ่านแล้ว'}, auditor)).status], [200, 403])
   await head.postJson(`${(await docket()).address}/readers/new`, {
@@ -84,10 +84,10 @@ test('an authorised reader has read-only access until their end date', async (t)
     letter: '13',
     untilOn: '1/2/2570',
   })
-  onDay(deps, '2027-01-16')
+  setCurrentDay(deps, '2027-01-16')
   t.is(await statusOf(auditor, path), 404, 'before any job has run')
-  t.is(peopleOf(await page()).duties.length, 1)
-  await planGuard(deps)
+  t.is(docketPeoplePanel(await page()).duties.length, 1)
+  await planDocketGuardJob(deps)
   await runJobs(deps)
   t.like((await page()).history[0], {what: 'พ้นจากหน้าที่ในเรื่องร้องเรียน'})
 })
@@ -102,7 +102,7 @@ test('a user who recuses or excludes themselves is redirected and loses access',
     [await statusOf(officer, one.address), await statusOf(head, other.address), await statusOf(chief, other.address)],
     [404, 404, 200],
   )
-  t.like(peopleOf(await one.page()), {duties: [], bars: [{name: officer.name, why: 'recused'}]})
+  t.like(docketPeoplePanel(await one.page()), {duties: [], bars: [{name: officer.name, why: 'recused'}]})
 })
 
 test('the last possible case manager cannot recuse themselves', async (t) => {
@@ -128,7 +128,7 @@ test('correcting the subject and category requires a reason, and a stale correct
   const {address: path, page} = await docket()
   const {version} = (await officer.getJson(`${path}/correction`)).json().form
   const correct = (who: Client, fields: object) => who.postJson(`${path}/correction`, {version, ...fields})
-  t.deepEqual(refusedAt(await correct(officer, {title: 'เรียกรับเงินจากผู้รับจ้าง', category: 'corruption'})), [
+  t.deepEqual(listInvalidFields(await correct(officer, {title: 'เรียกรับเงินจากผู้รับจ้าง', category: 'corruption'})), [
     'reason',
     'title',
   ])
@@ -141,7 +141,7 @@ test('a person whom the complainant names later is excluded, and a person whom a
   const {docket, head, chief, governor} = await docketOffice(t)
   const {address, page, write} = await docket()
   await write({kind: 'statement', details: {of: 'witness'}, words: `เห็น${governor.name}อยู่ด้วย`})
-  t.regex(peopleOf((await page()) as DocketPage).mentioned ?? '', /เกรียง เมืองมั่น/)
+  t.regex(docketPeoplePanel((await page()) as DocketPage).mentioned ?? '', /เกรียง เมืองมั่น/)
   await write({kind: 'added', details: {}, words: `${head.name} ช่วยปกปิด`})
   t.deepEqual([await statusOf(head, address), await statusOf(chief, address)], [404, 200])
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {jointOf, powerOver, superiorOf} from '#modules/integrity/power/power.ts'
+import {findJointInquiryAuthority, findDisciplinaryAuthority, findReportingAuthority} from '#modules/integrity/power/power.ts'
 
 const accused = (rank: string, more: object = {}) => ({
   personnelType: 'ข้าราชการ',
@@ -12,7 +12,7 @@ const accused = (rank: string, more: object = {}) => ({
   ...more,
 })
 const clerk = (more: object = {}) => accused('วิชาการ ชำนาญการ', more)
-const told = (who: Parameters<typeof powerOver>[0]) => Object.values(powerOver(who)).filter(Boolean).join(' ')
+const told = (who: Parameters<typeof findDisciplinaryAuthority>[0]) => Object.values(findDisciplinaryAuthority(who)).filter(Boolean).join(' ')
 
 test('each of the thirteen position levels maps to its disciplinary authority and sub-commission', (t) => {
   const levels = {
@@ -39,13 +39,13 @@ test('the governor has no power over central posts, other provinces and other ki
 
 test('an unrecorded fact is reported as missing, unless the disciplinary authority does not depend on it', (t) => {
   for (const name of ['personnelType', 'positionLevel', 'administration']) t.is(told(clerk({[name]: null})), name)
-  t.is(powerOver(accused('อำนวยการ สูง', {administration: null})).holder, 'permanent-secretary')
+  t.is(findDisciplinaryAuthority(accused('อำนวยการ สูง', {administration: null})).holder, 'permanent-secretary')
 })
 
 test('the authority that appoints a joint inquiry follows section 94', (t) => {
   const interior = {ministry: 'กระทรวงมหาดไทย', department: 'กรมการปกครอง'}
   const beside = (other: ReturnType<typeof accused>) => {
-    const {across, appointer} = jointOf({accused: [clerk(), other]})
+    const {across, appointer} = findJointInquiryAuthority({accused: [clerk(), other]})
     return `${across} ${appointer}`
   }
   t.is(beside(clerk({personnelType: 'ลูกจ้างประจำ'})), 'one governor')
@@ -57,12 +57,12 @@ test('the authority that appoints a joint inquiry follows section 94', (t) => {
   t.is(beside(accused('บริหาร สูง', interior)), 'ministries prime-minister')
   t.is(beside(clerk({department: null})), 'null null')
   const colleague = clerk({department: null, agencyId: 'treasury'})
-  t.is(jointOf({accused: [colleague, colleague]}).appointer, 'governor')
+  t.is(findJointInquiryAuthority({accused: [colleague, colleague]}).appointer, 'governor')
 })
 
 test('a decision is reported to the Civil Service Commission if it involves several ministries or follows a ministry’s resolution', (t) => {
-  t.is(superiorOf({accused: [clerk({ministry: null})]}, 'province'), 'ministry-subcommittee')
-  t.is(superiorOf({accused: [clerk()]}, 'ministry'), 'ocsc')
-  t.is(superiorOf({accused: [clerk(), clerk({ministry: 'กระทรวงมหาดไทย'})]}), 'ocsc')
-  t.is(superiorOf({accused: [clerk(), clerk({ministry: null})]}), null)
+  t.is(findReportingAuthority({accused: [clerk({ministry: null})]}, 'province'), 'ministry-subcommittee')
+  t.is(findReportingAuthority({accused: [clerk()]}, 'ministry'), 'ocsc')
+  t.is(findReportingAuthority({accused: [clerk(), clerk({ministry: 'กระทรวงมหาดไทย'})]}), 'ocsc')
+  t.is(findReportingAuthority({accused: [clerk(), clerk({ministry: null})]}), null)
 })

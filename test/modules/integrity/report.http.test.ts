@@ -1,10 +1,10 @@
 import test from 'ava'
 import {pino} from 'pino'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
+import {buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {serve} from '../../support/app.ts'
-import {beginUpload, everythingIn, letter, openOffice, writer} from '../../support/integrity/complaints.ts'
-import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {beginUpload, dumpDatabaseJson, complaintInput, officeWithComplaintPortal, namedComplainantInput} from '../../support/integrity/complaints.ts'
+import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
 import {m4a, maker} from '../../support/telling-files.ts'
 
 const follow = '/report/follow'
@@ -19,7 +19,7 @@ test('the public complaint page exists only once the office has enabled it', asy
     (await nobody.get('/sign-in')).text.includes('"/report"'),
   ]
   t.deepEqual(await seen(), [404, false])
-  t.is((await nobody.post('/report', letter)).status, 404)
+  t.is((await nobody.post('/report', complaintInput)).status, 404)
   const admin = await colleague('ดูแล ระบบ', ['administrator'])
   const set = (key: string, value: string) => admin.post(`/settings/${key}`, {value, reason: 'ตามคำสั่ง'})
   t.is((await set('report.open', 'on')).status, 303)
@@ -31,11 +31,11 @@ test('the public complaint page exists only once the office has enabled it', asy
 })
 
 test('a public complaint stores no account, IP address, request ID or receipt code, even from a signed-in user', async (t) => {
-  const {deps, accused, head, report} = await openOffice(t)
+  const {deps, accused, head, report} = await officeWithComplaintPortal(t)
   const lines: string[] = []
   const logging = await serve(t, {...deps, log: pino({level: 'trace'}, {write: (line) => void lines.push(line)})})
   const traces = async () => {
-    const all = await everythingIn(deps)
+    const all = await dumpDatabaseJson(deps)
     return [accused.accountId, accused.name, '127.0.0.1'].map((trace) => all.split(trace).length)
   }
   const before = await traces()
@@ -45,7 +45,7 @@ test('a public complaint stores no account, IP address, request ID or receipt co
   t.deepEqual([sent.location, sent.headers.get('x-request-id')], [follow, null])
   t.is((await visitor.upload(files, {reference, submission}, recording())).location, follow, 'sent twice, kept once')
   t.deepEqual([await traces(), lines], [before, []])
-  t.false((await everythingIn(deps)).includes(code))
+  t.false((await dumpDatabaseJson(deps)).includes(code))
   const events = await deps.db
     .selectFrom('event')
     .select(['address', 'requestId'])
@@ -60,22 +60,22 @@ test('a public complaint stores no account, IP address, request ID or receipt co
 })
 
 test('a rejected complaint form keeps its input and shows all its errors', async (t) => {
-  const {nobody} = await openOffice(t)
-  t.deepEqual(refusedAt(await nobody.postJson('/report', {signed: 'yes', named: 'king'})), [
+  const {nobody} = await officeWithComplaintPortal(t)
+  t.deepEqual(listInvalidFields(await nobody.postJson('/report', {signed: 'yes', named: 'king'})), [
     'title',
     'category',
     'named',
     'what',
     'name',
   ])
-  const back = await nobody.post('/report', {...letter, what: '<b>ขอเงิน', phone: '081'})
+  const back = await nobody.post('/report', {...complaintInput, what: '<b>ขอเงิน', phone: '081'})
   t.deepEqual([back.status, back.text.includes('&lt;b&gt;ขอเงิน')], [422, true])
-  t.is((await nobody.upload('/report', letter, recording())).status, 422, 'files are not read without a code')
+  t.is((await nobody.upload('/report', complaintInput, recording())).status, 422, 'files are not read without a code')
   t.is((await nobody.upload(files, {}, recording())).status, 409)
 })
 
 test('a complaint is hidden from the office holders it names, and the complainant is told if it must go elsewhere', async (t) => {
-  const {head, chief, report} = await openOffice(t)
+  const {head, chief, report} = await officeWithComplaintPortal(t)
   const past = await report({named: 'hr-head'})
   t.deepEqual(
     [past.elsewhere, (await head.get(past.address)).status, (await chief.get(past.address)).status],
@@ -91,7 +91,7 @@ test('a complaint is hidden from the office holders it names, and the complainan
 })
 
 test('a complaint sent on Friday night is received on Monday, but can be worked on earlier', async (t) => {
-  const {deps, head, report} = await openOffice(t)
+  const {deps, head, report} = await officeWithComplaintPortal(t)
   const {now} = deps.clock
   deps.clock.now = () => '2027-01-15T15:00:00.000Z'
   const {receivedOn, address} = await report()
@@ -101,9 +101,9 @@ test('a complaint sent on Friday night is received on Monday, but can be worked 
 })
 
 test('the same complaint sent five times creates one docket, and each receipt code opens it', async (t) => {
-  const {deps, nobody, report} = await openOffice(t)
+  const {deps, nobody, report} = await officeWithComplaintPortal(t)
   const sent = []
-  for (const what of ['ขอ เงิน', 'ขอเงิน', 'ขอ\nเงิน', 'ขอเงิน', 'ขอเงิน']) sent.push(await report({what, ...writer}))
+  for (const what of ['ขอ เงิน', 'ขอเงิน', 'ขอ\nเงิน', 'ขอเงิน', 'ขอเงิน']) sent.push(await report({what, ...namedComplainantInput}))
   t.is((await deps.db.selectFrom('docket').select('id').execute()).length, 1)
   t.is(new Set(sent.map(({code}) => code)).size, 5)
   for (const {code, reference} of sent)
@@ -111,11 +111,11 @@ test('the same complaint sent five times creates one docket, and each receipt co
 })
 
 test('the progress page follows a merged docket and shows only what was written for this complainant', async (t) => {
-  const {deps, head, bySystem, docket, report} = await openOffice(t)
-  const {id, visitor, reference} = await report(writer)
+  const {deps, head, bySystem, docket, report} = await officeWithComplaintPortal(t)
+  const {id, visitor, reference} = await report(namedComplainantInput)
   const first = await docket()
   await bySystem(async (tx) =>
-    writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details: {docketId: first.id}}),
+    writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details: {docketId: first.id}}),
   )
   await first.put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await first.take('told', {what: 'progress', words: 'ถึงผู้ร้องคนแรก'})
@@ -125,7 +125,7 @@ test('the progress page follows a merged docket and shows only what was written 
   t.is((await visitor.post(wording, {reference: first.reference, words: 'จากอีกหน้าต่าง'})).status, 409)
 
   await first.put('closed', {})
-  t.deepEqual(refusedAt(await first.send('told', {what: 'result'})), ['words'])
+  t.deepEqual(listInvalidFields(await first.send('told', {what: 'result'})), ['words'])
   await first.take('told', {what: 'result', words: 'ได้ดำเนินการทางวินัยแล้ว'})
   t.regex((await head.get((await first.page()).steps[0].paper)).text, /ผู้ร้องเรียน[\s\S]*ได้ดำเนินการทางวินัยแล้ว/)
   const {text} = await visitor.get(follow)
@@ -136,7 +136,7 @@ test('the progress page follows a merged docket and shows only what was written 
 })
 
 test('guessing receipt codes is rate-limited, and a complainant’s session expires', async (t) => {
-  const {nobody, pass, report} = await openOffice(t)
+  const {nobody, pass, report} = await officeWithComplaintPortal(t)
   const {code, visitor, reference} = await report()
   const tries = async (code: string) => (await nobody.post(follow, {code})).status
   for (let time = 0; time < 10; time++) t.deepEqual([await tries(code), await tries('2222')], [303, 422])
@@ -148,18 +148,18 @@ test('guessing receipt codes is rate-limited, and a complainant’s session expi
 })
 
 test('a flood of complaints is rate-limited, but a visitor who spent time on the form can submit, even from the same network', async (t) => {
-  const {deps, nobody, pass} = await openOffice(t)
+  const {deps, nobody, pass} = await officeWithComplaintPortal(t)
   const ticketNow = async () => String((await nobody.getJson('/report')).json().ticket)
   const own = await ticketNow()
   const stolen = await ticketNow()
   pass(60)
   const flood = await Promise.all(
-    Array.from({length: 40}, (_, at) => nobody.post('/report', {...letter, what: `ที่ ${at}`, ticket: stolen})),
+    Array.from({length: 40}, (_, at) => nobody.post('/report', {...complaintInput, what: `ที่ ${at}`, ticket: stolen})),
   )
   t.is(flood.filter(({status}) => status === 429).length, 34)
   t.is((await deps.db.selectFrom('docket').select('id').execute()).length, 6)
-  t.is((await nobody.post('/report', {...letter, ticket: own})).status, 303)
-  const quick = {...letter, what: 'วางข้อความที่เตรียมไว้', ticket: await ticketNow()}
+  t.is((await nobody.post('/report', {...complaintInput, ticket: own})).status, 303)
+  const quick = {...complaintInput, what: 'วางข้อความที่เตรียมไว้', ticket: await ticketNow()}
   const back = await nobody.post('/report', quick)
   t.deepEqual([back.status, back.text.includes(quick.what), back.text.includes(quick.ticket)], [429, true, true])
   pass(Number(back.headers.get('retry-after')))
@@ -167,7 +167,7 @@ test('a flood of complaints is rate-limited, but a visitor who spent time on the
 })
 
 test('an interrupted upload stores nothing, and the recording can be uploaded again', async (t) => {
-  const {deps, report} = await openOffice(t)
+  const {deps, report} = await officeWithComplaintPortal(t)
   const {visitor, reference} = await report()
   const kept = () => deps.db.selectFrom('file').select('size').execute()
   const broken = beginUpload(visitor, files, 25)
@@ -191,7 +191,7 @@ test('an interrupted upload stores nothing, and the recording can be uploaded ag
 })
 
 test('the number of concurrent public uploads is limited', async (t) => {
-  const {report} = await openOffice(t)
+  const {report} = await officeWithComplaintPortal(t)
   const travelling = []
   for (let time = 0; time < 4; time++) {
     const {visitor} = await report()

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
-import {committeeIn} from '../../support/committee/committees.ts'
-import {send} from '../../support/committee/meetings.ts'
+import {insertTestCommittee} from '../../support/committee/committees.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
-import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
-import {programOf} from '../../support/services/tokens.ts'
+import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
+import {createApiClient} from '../../support/services/tokens.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
 const dismissal = {guilt: 'serious', penalty: 'ไล่ออก'}
@@ -28,7 +28,7 @@ async function inRoom(t: ExecutionContext) {
       .select('version')
       .where('part', '=', 4)
       .executeTakeFirstOrThrow()
-    await send(t, office.secretary, `${item}/vote`, {way: 'assent', reason: 'จดผิด', version: String(version), ...vote})
+    await postAcceptedForm(t, office.secretary, `${item}/vote`, {way: 'assent', reason: 'จดผิด', version: String(version), ...vote})
   }
   return {...office, ...docket, held: meeting, item, correct}
 }
@@ -37,7 +37,7 @@ test('a serious case becomes a secret item that names nobody, and is resolved on
   const {reported, meeting, secretary, members, officer, accused, deps} = await subcommitteeOffice(t)
   const {send: step, take, page, reference} = await reported()
   t.deepEqual(ours(await page()), ['sent-to-committee'])
-  t.deepEqual(refusedAt(await step('sent-to-committee', {to: 'ministry'})), ['words', 'to'])
+  t.deepEqual(listInvalidFields(await step('sent-to-committee', {to: 'ministry'})), ['words', 'to'])
   await take('sent-to-committee', covering)
   t.is(standing(await page())?.standing, 'offered')
   const offers = (await secretary.get('/meetings/offers')).text
@@ -48,7 +48,7 @@ test('a serious case becomes a secret item that names nobody, and is resolved on
   t.regex(read, /การดำเนินการทางวินัย \(ลับ\)[\s\S]*ความผิดวินัยอย่างร้ายแรง/)
   for (const text of [offers, read]) t.notRegex(text, new RegExp(`${accused.name}|${reference}|เรียกรับเงิน`))
   const opened = {part: '4', title: 'เรื่อง', secrecy: 'open', version: '1'}
-  t.deepEqual(refusedAt(await secretary.postJson(`${item}/edit`, opened)), ['kind', 'secrecy'])
+  t.deepEqual(listInvalidFields(await secretary.postJson(`${item}/edit`, opened)), ['kind', 'secrecy'])
   t.deepEqual([ours(await page()), (await step('resolved', dismissal)).status], [[], 409])
   await held.open()
   await held.resolve(item)
@@ -73,7 +73,7 @@ test('a corrected resolution must be recorded in the docket again, and causes a 
   await correct({text: 'ให้ลงโทษปลดออกจากราชการ'})
   t.like(await page(), {state: 'before-committee', steps: [{words: 'ให้ลงโทษปลดออกจากราชการ'}, {state: 'withdrawn'}]})
   t.deepEqual(
-    refusedAt(await step('resolved', {guilt: 'serious', answered: first})),
+    listInvalidFields(await step('resolved', {guilt: 'serious', answered: first})),
     ['answered'],
     'a form from before',
   )
@@ -99,17 +99,17 @@ test('a case can be sent to the committee again after its item is defeated, only
   await held.resolve(item, {way: 'show', for: '1', against: '4'})
   await again('lost')
   const noted = await held.place()
-  await send(t, secretary, `${noted}/opening`)
-  await send(t, secretary, `${noted}/closing`, {as: 'noted'})
+  await postAcceptedForm(t, secretary, `${noted}/opening`)
+  await postAcceptedForm(t, secretary, `${noted}/closing`, {as: 'noted'})
   await again('noted')
-  await send(t, secretary, `${await held.place()}/withdrawal`, {reason: 'เอกสารไม่ครบ', version: '1'})
+  await postAcceptedForm(t, secretary, `${await held.place()}/withdrawal`, {reason: 'เอกสารไม่ครบ', version: '1'})
   await again('withdrawn')
   const offer = await deps.db
     .selectFrom('agendaOffer')
     .selectAll()
     .where('state', '=', 'waiting')
     .executeTakeFirstOrThrow()
-  await send(t, secretary, `/meetings/offers/${offer.id}/refusal`, {
+  await postAcceptedForm(t, secretary, `/meetings/offers/${offer.id}/refusal`, {
     reason: 'ขาดรายงาน',
     version: String(offer.version),
   })
@@ -129,9 +129,9 @@ test('the resolution of a department is recorded from its letter, with the scan'
   const {id, put, send: step, page, accusedIds} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await put('sent-to-committee', {to: 'department'}, '2026-12-01', accusedIds[0])
-  t.deepEqual(refusedAt(await step('resolved', {...dismissal, onDay: '30/11/2569'})), ['letter', 'onDay', 'files'])
+  t.deepEqual(listInvalidFields(await step('resolved', {...dismissal, onDay: '30/11/2569'})), ['letter', 'onDay', 'files'])
   for (const wrong of [{guilt: 'serious'}, {guilt: 'minor', penalty: 'ไล่ออก'}, {guilt: 'none', penalty: 'ภาคทัณฑ์'}])
-    t.true(refusedAt(await step('resolved', wrong as never)).includes('penalty'))
+    t.true(listInvalidFields(await step('resolved', wrong as never)).includes('penalty'))
   const scan = {field: 'files', name: 'มติ.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF')}
   const fields = {...dismissal, onDay: '20/12/2569', letter: 'กค 0401/9'}
   t.is((await officer.upload(newStepPath(id, 'resolved'), fields, scan)).status, 303)
@@ -153,8 +153,8 @@ test('an NACC finding can be sent to the sub-commission once one exists, but a f
   }
   t.is((await (await found('nacc-unusual-wealth')).send('sent-to-committee', covering)).status, 409)
   const {send: step} = await found('nacc')
-  t.deepEqual(refusedAt(await step('sent-to-committee', covering)), ['to'])
-  await committeeIn(deps, province)
+  t.deepEqual(listInvalidFields(await step('sent-to-committee', covering)), ['to'])
+  await insertTestCommittee(deps, province)
   t.is((await step('sent-to-committee', covering)).status, 200)
 })
 
@@ -162,7 +162,7 @@ test('the secretary sees a docket’s agenda proposal, but not through an API to
   const {reported, secretary} = await subcommitteeOffice(t)
   await (await reported()).take('sent-to-committee', covering)
   t.is((await secretary.getJson('/meetings/offers')).json().total, 1)
-  t.is((await (await programOf(secretary)).get('/meetings/offers')).json().total, 0)
+  t.is((await (await createApiClient(secretary)).get('/meetings/offers')).json().total, 0)
 })
 
 test('the docket quotes a defeated motion as defeated, and follows a corrected meeting number', async (t) => {
@@ -172,6 +172,6 @@ test('the docket quotes a defeated motion as defeated, and follows a corrected m
   t.regex((await answers.execute())[0]?.words ?? '', /^ไม่เห็นชอบข้อเสนอต่อไปนี้: .*\n.*ให้สอบสวนเพิ่มเติม$/)
   const path = `${held.address}/number`
   const {version} = (await secretary.getJson(path)).json().form
-  await send(t, secretary, path, {number: '7', reason: 'พิมพ์ผิด', version: String(version)})
+  await postAcceptedForm(t, secretary, path, {number: '7', reason: 'พิมพ์ผิด', version: String(version)})
   t.like(await answers.orderBy('id').execute(), [{letter: 'ครั้งที่ 1/2570'}, {letter: 'ครั้งที่ 7/2570'}])
 })

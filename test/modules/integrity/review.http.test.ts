@@ -1,15 +1,15 @@
 // Tests that a second person reviews what a case manager does alone, even when the case concerns the chief auditor.
 import test, {type ExecutionContext} from 'ava'
-import {read} from '../../support/audit/audit-plans.ts'
-import {dismissed, smallCase} from '../../support/integrity/small-case.ts'
-import {compared} from '../../support/personnel/comparison.ts'
-import {hrPapers} from '../../support/personnel/hr-papers.ts'
-import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
+import {readPageJson} from '../../support/audit/audit-plans.ts'
+import {dismissComplaintInput, openFourAccountCase} from '../../support/integrity/small-case.ts'
+import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {hrPaperOffice} from '../../support/personnel/hr-papers.ts'
+import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
 
 async function withCase(t: ExecutionContext, against: 'auditor' | 'clerk' | 'governor') {
-  const office = await hrPapers(t)
+  const office = await hrPaperOffice(t)
   const governor = await office.account('governor', office.governor)
-  const docket = await smallCase(office, office[against])
+  const docket = await openFourAccountCase(office, office[against])
   const moveReceipt = () => office.send(`${docket.path}/correction`, {receivedOn: '1/3/2559', reason: 'พิมพ์ผิด'}, [])
   const tell = (what: string) => office.send(`${docket.path}/steps/new/told`, {what, words: 'ยุติเรื่องแล้ว'}, [])
   return {...office, ...docket, governor, moveReceipt, tell}
@@ -20,7 +20,7 @@ test('an alert lets the governor read a case that has not been submitted yet, an
   t.is((await governor.client.get(path)).status, 404)
   t.is((await moveReceipt()).status, 303)
 
-  const alerts = await openAlerts(governor.client)
+  const alerts = await readOpenAlerts(governor.client)
   t.like(alerts, {length: 1, 0: {href: path}})
   t.truthy(alerts[0]?.id)
   t.is((await governor.client.get(path)).status, 200)
@@ -32,7 +32,7 @@ test('an alert lets the governor read a case that has not been submitted yet, an
 test('an alert does not open a case to a governor whom the case concerns', async (t) => {
   const {governor, auditor, path, moveReceipt} = await withCase(t, 'governor')
   t.is((await moveReceipt()).status, 303)
-  t.is((await openAlerts(auditor.client)).length, 1)
+  t.is((await readOpenAlerts(auditor.client)).length, 1)
   t.deepEqual(await alertTexts(governor.client), [])
   t.is((await governor.client.get(path)).status, 404)
 })
@@ -50,23 +50,23 @@ test('notifying the complainant of a result before any decision raises an alert,
 test('correcting a progress notification into a result before any decision raises an alert', async (t) => {
   const {governor, hr, path, send, tell} = await withCase(t, 'clerk')
   await tell('progress')
-  const [{correct}] = (await read(hr, path)).steps
+  const [{correct}] = (await readPageJson(hr, path)).steps
   t.is((await send(correct, {what: 'result', reason: 'เลือกผิด'}, [])).status, 303)
   t.deepEqual(await alertTexts(governor.client), [earlyResult])
 })
 
 test('notifying the complainant of a decided case’s result raises no alert', async (t) => {
   const {governor, record, tell} = await withCase(t, 'clerk')
-  await record('screened', dismissed)
+  await record('screened', dismissComplaintInput)
   t.is((await tell('result')).status, 303)
   t.false((await alertTexts(governor.client)).includes(earlyResult))
 })
 
 test('if no second person is available, the case manager adds the governor as a reader to verify the scan', async (t) => {
   const {governor, hr, record, admit, state} = await withCase(t, 'auditor')
-  const sent = await record('screened', dismissed)
-  t.regex((await read(hr, sent.location ?? '')).status.text, /เพิ่มผู้อ่านตามคำสั่ง/)
+  const sent = await record('screened', dismissComplaintInput)
+  t.regex((await readPageJson(hr, sent.location ?? '')).status.text, /เพิ่มผู้อ่านตามคำสั่ง/)
   t.is((await admit(governor)).status, 303)
-  await compared(governor.client, sent)
+  await confirmAsSecondPerson(governor.client, sent)
   t.is(await state(), 'closed-no-accusation')
 })

@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
-import {kindOf} from '#modules/integrity/kinds.ts'
+import {findDocketStepKind} from '#modules/integrity/kinds.ts'
 import {originalPath, wordingPath} from '#services/documents'
-import {committeeIn} from '../../support/committee/committees.ts'
+import {insertTestCommittee} from '../../support/committee/committees.ts'
 import {onceOf} from '../../support/database.ts'
-import {prefilled} from '../../support/integrity/docket-corrections.ts'
-import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {readPrefilledFields} from '../../support/integrity/docket-corrections.ts'
+import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
 import {inquiryOffice} from '../../support/integrity/inquiries.ts'
-import {stories, storyAnswers} from '../../support/integrity/step-stories.ts'
+import {caseStepScenarios, resolveWildcardAnswers} from '../../support/integrity/step-stories.ts'
 import {scan} from '../../support/moving-in/case.ts'
-import {cut, decidingOffice} from '../../support/services/decided.ts'
-import {printedText, reword, wordingAt} from '../../support/services/wording.ts'
+import {salaryDeductionInput, decidingOffice} from '../../support/services/decided.ts'
+import {printedText, reword, readEditorWording} from '../../support/services/wording.ts'
 
 const once = onceOf(test)
 
@@ -28,10 +28,10 @@ const fixedPapers = [
   'hand-over-received',
 ]
 
-for (const [name, story] of Object.entries(stories))
+for (const [name, story] of Object.entries(caseStepScenarios))
   once(`each document of the scenario '${name}' can be reworded by its author and is archived with that wording`, async (t) => {
     const {docket, officer, colleague, deps, province} = await inquiryOffice(t)
-    await committeeIn(deps, province, {kind: 'ocsc-subcommittee'})
+    await insertTestCommittee(deps, province, {kind: 'ocsc-subcommittee'})
     await colleague('สำรอง มาแทน')
     const outsider = await colleague('นอก แฟ้มนี้', ['hr-officer'])
     const isGrievance = name.startsWith('grievance')
@@ -49,8 +49,8 @@ for (const [name, story] of Object.entries(stories))
         continue
       }
       const path = `${address}/steps/new/${kind}`
-      const shared = {onDay: deps.clock.today(), words: 'ตามเอกสาร', letter: kindOf(kind)?.paper ? '' : '9/2570'}
-      const fields = {...(await prefilled(officer, path)), ...shared, ...(await storyAnswers(officer, path, own))}
+      const shared = {onDay: deps.clock.today(), words: 'ตามเอกสาร', letter: findDocketStepKind(kind)?.paper ? '' : '9/2570'}
+      const fields = {...(await readPrefilledFields(officer, path)), ...shared, ...(await resolveWildcardAnswers(officer, path, own))}
       t.is((await officer.upload(path, fields, {...scan, field: 'files'})).status, 303, kind)
       const {id, paper, state} = await deps.db
         .selectFrom('docketStep')
@@ -73,7 +73,7 @@ async function proposedPenalty(t: ExecutionContext) {
   const office = await decidingOffice(t)
   const docket = await office.minor()
   await docket.put('statement', {witness: {name: 'นางสมใจ เห็นจริง', post: null, address: null}, of: 'witness'})
-  await docket.send('penalty-ordered', cut)
+  await docket.send('penalty-ordered', salaryDeductionInput)
   const waiting = async () => (await docket.page(office.officer)).waiting[0]
   return {...office, ...docket, waiting, editors: (await waiting()).reword}
 }
@@ -97,18 +97,18 @@ once('edited wording must keep the right of appeal and name no witness, and a sa
   const {deps, officer, editors, reference, id, minor, colleague} = await proposedPenalty(t)
   const events = (type: string) => deps.db.selectFrom('event').select('subjectId').where('type', '=', type).execute()
   const views = (await events('integrity.docket.viewed')).length
-  const text = await wordingAt(officer, editors.paper)
+  const text = await readEditorWording(officer, editors.paper)
   t.is((await events('integrity.docket.viewed')).length, views + 1)
   const save = (wording: string, more = {}) => officer.postJson(editors.paper, {wording, version: 0, ...more})
-  t.deepEqual(refusedAt(await save(text.replace('{สิทธิอุทธรณ์}', ''))), ['wording'])
-  t.deepEqual(refusedAt(await save(`${text} ตามคำของนางสมใจ เห็นจริง`)), ['wording'])
-  for (const secret of ['วินัยจริง', reference, cut.words, 'นายอื่น คนนอก'])
-    t.deepEqual(refusedAt(await save(`${text} ${secret}`, {asDefault: 'on'})), ['wording'], secret)
+  t.deepEqual(listInvalidFields(await save(text.replace('{สิทธิอุทธรณ์}', ''))), ['wording'])
+  t.deepEqual(listInvalidFields(await save(`${text} ตามคำของนางสมใจ เห็นจริง`)), ['wording'])
+  for (const secret of ['วินัยจริง', reference, salaryDeductionInput.words, 'นายอื่น คนนอก'])
+    t.deepEqual(listInvalidFields(await save(`${text} ${secret}`, {asDefault: 'on'})), ['wording'], secret)
   t.is((await save(withSentence(text), {asDefault: 'on'})).status, 200)
   t.deepEqual(await events('documents.wording.saved-as-default'), [{subjectId: id}])
 
   const later = await minor(await colleague('ราย ถัดมา', [], {salary: 2_845_500}))
-  await later.take('penalty-ordered', cut)
+  await later.take('penalty-ordered', salaryDeductionInput)
   t.true((await later.paper()).includes(sentence))
 })
 
@@ -118,7 +118,7 @@ once('a returned step that is proposed again keeps its wording', async (t) => {
   await sign([chief], {outcome: 'return', returnTo: '0', words: 'ลดเหลือสองเดือน'})
   const [{id, again}] = (await page(officer)).steps
   t.regex((await officer.get(again)).text, new RegExp(`name="replaces" value="${id}"`))
-  await take('penalty-ordered', {...cut, cutMonths: '2', replaces: id})
+  await take('penalty-ordered', {...salaryDeductionInput, cutMonths: '2', replaces: id})
   t.regex(await paper(), new RegExp(`2 เดือน.*${sentence}`))
 })
 
@@ -127,7 +127,7 @@ test('a printed letter gets number, date and scan in one form, and a signed step
   const {take, page} = await minor()
   await take('told', {what: 'receipt'})
   const [{id, paper, number}] = (await page(officer)).steps
-  t.deepEqual(refusedAt(await officer.postJson(number, {letter: 'มห 7', signedOn: '2027-01-16'})), ['signedOn'])
+  t.deepEqual(listInvalidFields(await officer.postJson(number, {letter: 'มห 7', signedOn: '2027-01-16'})), ['signedOn'])
   t.is((await officer.upload(number, {letter: 'มห 7', signedOn: '14/1/2570'}, {...scan, field: 'scan'})).status, 303)
   t.regex(await printedText(officer, paper), new RegExp(`มห 7.*14 มกราคม.*${governor.name}`, 's'))
   t.is((await officer.get(`${paper}?as=scan`)).status, 200)
@@ -136,7 +136,7 @@ test('a printed letter gets number, date and scan in one form, and a signed step
 
   await take('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน'})
   const form = originalPath('docket-paper', (await page(officer)).steps[0].id, 1)
-  t.deepEqual(refusedAt(await officer.postJson(form, {letter: 'มห 8', signedOn: '2027-01-14'})), ['signedOn'])
+  t.deepEqual(listInvalidFields(await officer.postJson(form, {letter: 'มห 8', signedOn: '2027-01-14'})), ['signedOn'])
   t.is((await officer.postJson(form, {letter: 'มห 8', signedOn: '2027-01-15'})).status, 200)
   t.is((await page(officer)).steps[0].letter, 'มห 8')
 })

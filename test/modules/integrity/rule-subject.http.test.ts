@@ -1,5 +1,5 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
@@ -42,7 +42,7 @@ test('the compliance results of a docket and of each accused follow its steps an
 
   await put('accused-died', {}, '2027-01-10', other)
   t.true((await lines()).map(ruleName).includes('decision-reported-up breached'))
-  await checkAll(deps, {asOf: '2026-12-01'})
+  await runComplianceCheck(deps, {asOf: '2026-12-01'})
   const then = deps.db.selectFrom('ruleResultOfDay').select(['ruleId', 'outcome']).where('subjectId', '=', him)
   t.deepEqual(await then.where('outcome', '!=', 'not-applicable').execute(), [
     {ruleId: 'civil-service/minor-case-time', outcome: 'due'},
@@ -54,7 +54,7 @@ test('no count, event or job reveals a docket to a user who may not read it', as
   const administrator = await colleague('ดูแล ระบบ', ['administrator'])
   const auditor = await colleague('ตรวจ สอบ', ['chief-auditor'])
   await runJobs(deps)
-  const {ms: _, ...report} = await checkAll(deps, {full: true})
+  const {ms: _, ...report} = await runComplianceCheck(deps, {full: true})
   const pages = [
     '/',
     '/compliance',
@@ -78,6 +78,6 @@ test('no count, event or job reveals a docket to a user who may not read it', as
   t.deepEqual(await seen(), before)
   for (const who of [chief, governor])
     t.is((await who.getJson('/compliance/results?outcome=breached&subject=disciplinary-case')).json().total, 1)
-  t.like(await checkAll(deps, {full: true}), {...report, changed: 0})
-  t.like(await checkAll(deps, {asOf: '2026-12-31'}), {evaluations: report.evaluations, judged: report.judged})
+  t.like(await runComplianceCheck(deps, {full: true}), {...report, changed: 0})
+  t.like(await runComplianceCheck(deps, {asOf: '2026-12-31'}), {evaluations: report.evaluations, judged: report.judged})
 })

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {addAccused} from '#modules/integrity/docket/docket.actions.ts'
-import {addBar} from '#modules/integrity/docket/guard.ts'
+import {addDocketBar} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {clerk, nextOn, offeredOn, ours, panelsOn, screeningOffice} from '../../support/audit/triage.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {provincialPostInput, listNextStepKinds, listOfferedStepKinds, acceptedScreeningInput, docketPanelsText, screeningOffice} from '../../support/audit/triage.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 
 const text = 'ตรวจสอบแล้ว'
 const statesOn = (page: {accused: {state: string}[]}) => page.accused.map(({state}) => state)
@@ -19,8 +19,8 @@ test('screening has five outcomes, each with its own memorandum', async (t) => {
     ['closed', 'closed-no-accusation', /ไม่รับเรื่องไว้พิจารณา/],
   ] as const) {
     const one = await docket({}, [end === 'other-commander' ? above : accused])
-    t.true(nextOn(await one.page()).includes('screened'))
-    await one.take('screened', {...ours, end})
+    t.true(listNextStepKinds(await one.page()).includes('screened'))
+    await one.take('screened', {...acceptedScreeningInput, end})
     t.is((await one.page()).state, state)
     t.regex(await paperOf(one, 'screened'), memo)
   }
@@ -30,10 +30,10 @@ test('a complaint is accepted only if it is specific, and an anonymous one only 
   const {docket} = await screeningOffice(t)
   const bare = await docket({anonymous: 1})
   const named = await docket({anonymous: 1, evidence: 'สลิปโอนเงิน'})
-  const clear = {...ours, marks: ['identified', 'enough']}
-  t.deepEqual(refusedAt(await bare.send('screened', {end: 'ours'})), ['words', 'marks', 'unsigned'])
-  t.deepEqual(refusedAt(await bare.send('screened', ours)), ['marks'])
-  t.deepEqual(refusedAt(await bare.send('screened', {...clear, unsigned: 'evidence'})), ['unsigned'])
+  const clear = {...acceptedScreeningInput, marks: ['identified', 'enough']}
+  t.deepEqual(listInvalidFields(await bare.send('screened', {end: 'ours'})), ['words', 'marks', 'unsigned'])
+  t.deepEqual(listInvalidFields(await bare.send('screened', acceptedScreeningInput)), ['marks'])
+  t.deepEqual(listInvalidFields(await bare.send('screened', {...clear, unsigned: 'evidence'})), ['unsigned'])
   await bare.take('screened', {...clear, unsigned: 'suspicion'})
   await named.take('screened', {...clear, unsigned: 'evidence'})
 })
@@ -42,24 +42,24 @@ test('screening can neither accept a case outside the governor’s authority nor
   const {docket, director, colleague} = await screeningOffice(t)
   const employee = await colleague('จ้าง ประจำดี', [], {personnelType: 'ลูกจ้างประจำ'})
   for (const against of [[await director()], [employee], []])
-    t.deepEqual(refusedAt(await (await docket({}, against)).send('screened', ours)), ['end'])
-  t.regex(panelsOn(await (await docket({}, [employee])).page(), 'aside'), /ลูกจ้างประจำ ซึ่งไม่อยู่ใต้ พ\.ร\.บ\./)
-  t.deepEqual(refusedAt(await (await docket()).send('screened', {end: 'other-commander', words: text})), ['end'])
+    t.deepEqual(listInvalidFields(await (await docket({}, against)).send('screened', acceptedScreeningInput)), ['end'])
+  t.regex(docketPanelsText(await (await docket({}, [employee])).page(), 'aside'), /ลูกจ้างประจำ ซึ่งไม่อยู่ใต้ พ\.ร\.บ\./)
+  t.deepEqual(listInvalidFields(await (await docket()).send('screened', {end: 'other-commander', words: text})), ['end'])
 })
 
 test('the officer must enter position details that the personnel register lacks', async (t) => {
   const {docket, bySystem, officer} = await screeningOffice(t)
   const {id, page, send, take} = await docket({}, [])
   await bySystem(async (tx) => addAccused(tx, await lockDocket(tx, id), {name: 'นายนอก ทะเบียน'}))
-  t.true(nextOn(await page()).includes('post-stated'))
-  t.deepEqual(refusedAt(await send('screened', ours)), ['end'])
-  t.deepEqual(refusedAt(await send('post-stated', {...clerk, administration: '', source: text})), ['administration'])
-  await take('post-stated', {...clerk, administration: 'central', department: 'กรมศุลกากร', source: text})
-  t.regex(panelsOn(await page(), 'aside'), /อธิบดีกรมศุลกากร.*อ\.ก\.พ\.กรม/)
+  t.true(listNextStepKinds(await page()).includes('post-stated'))
+  t.deepEqual(listInvalidFields(await send('screened', acceptedScreeningInput)), ['end'])
+  t.deepEqual(listInvalidFields(await send('post-stated', {...provincialPostInput, administration: '', source: text})), ['administration'])
+  await take('post-stated', {...provincialPostInput, administration: 'central', department: 'กรมศุลกากร', source: text})
+  t.regex(docketPanelsText(await page(), 'aside'), /อธิบดีกรมศุลกากร.*อ\.ก\.พ\.กรม/)
   await officer.post((await page(officer)).steps[0].withdraw, {reason: 'ดูผิดคน'})
-  t.regex(panelsOn(await page(), 'aside'), /ยังไม่ทราบ/)
-  await take('post-stated', {...clerk, source: text})
-  await take('screened', ours)
+  t.regex(docketPanelsText(await page(), 'aside'), /ยังไม่ทราบ/)
+  await take('post-stated', {...provincialPostInput, source: text})
+  await take('screened', acceptedScreeningInput)
 })
 
 test('a complaint is referred by letter, and recording its receipt creates the handover record', async (t) => {
@@ -72,10 +72,10 @@ test('a complaint is referred by letter, and recording its receipt creates the h
   t.regex(letter, /เลขาธิการคณะกรรมการ ป.ป.ช.[\s\S]*จำเลย สมมุติ/)
   t.notRegex(letter, /เบาะแส/)
   const sent = (await one.page()).steps[0].id
-  t.deepEqual(refusedAt(await one.send('hand-over-received', {sent, onDay: '3/10/2569'})), ['receipt', 'onDay'])
+  t.deepEqual(listInvalidFields(await one.send('hand-over-received', {sent, onDay: '3/10/2569'})), ['receipt', 'onDay'])
   await one.take('hand-over-received', {sent, receipt: 'ปช 88/2569'})
   t.regex(await paperOf(one, 'hand-over-received'), /ลับ 3[\s\S]*ปช 88\/2569/)
-  t.false(nextOn(await one.page()).includes('hand-over-received'))
+  t.false(listNextStepKinds(await one.page()).includes('hand-over-received'))
   await one.take('finding-received', {finder: 'nacc', offence: 'corruption', letter: 'ปช 1', words: text})
   t.is((await one.page()).state, 'report')
 })
@@ -84,11 +84,11 @@ test('with several accused, those under the governor’s authority stay and the 
   const {docket, director, accused, paperOf} = await screeningOffice(t)
   const one = await docket({}, [accused, await director()])
   const [own = '', other = ''] = one.accusedIds
-  await one.take('screened', ours)
-  t.true(nextOn(await one.page()).includes('sent-on'))
+  await one.take('screened', acceptedScreeningInput)
+  t.true(listNextStepKinds(await one.page()).includes('sent-on'))
   t.is((await one.send('grounds-decided', {grounds: 'minor', words: text}, undefined, other)).status, 409)
   const letter = {route: 'other-commander', to: 'ปลัดกระทรวงการคลัง'}
-  t.deepEqual(refusedAt(await one.send('sent-on', {...letter, whom: [own]})), ['route'])
+  t.deepEqual(listInvalidFields(await one.send('sent-on', {...letter, whom: [own]})), ['route'])
   await one.take('sent-on', {...letter, whom: [other]})
   t.deepEqual(statesOn(await one.page()).sort(), ['handed-over', 'investigating'])
   t.notRegex(await paperOf(one, 'sent-on'), /จำเลย/)
@@ -100,8 +100,8 @@ test('with several accused, those under the governor’s authority stay and the 
 test('a docket that concerns the governor can only be referred elsewhere, under another person’s signature', async (t) => {
   const {docket, governor, chief, officer, paperOf} = await screeningOffice(t)
   const one = await docket({against: 'ผู้ว่าราชการจังหวัด'})
-  t.regex(panelsOn(await one.page(), 'top'), /ปลัดกระทรวงมหาดไทย/)
-  t.deepEqual(refusedAt(await one.send('screened', ours)), ['end'])
+  t.regex(docketPanelsText(await one.page(), 'top'), /ปลัดกระทรวงมหาดไทย/)
+  t.deepEqual(listInvalidFields(await one.send('screened', acceptedScreeningInput)), ['end'])
   await one.send('screened', {end: 'other-commander', words: text})
   await one.sign([chief])
   t.regex(await paperOf(one, 'screened'), /หัวหน้าสำนักงานจังหวัด[\s\S]*ส่งเรื่องให้ปลัดกระทรวงมหาดไทย/)
@@ -117,9 +117,9 @@ test('a closed complaint can be screened again after the complainant adds inform
   const {docket} = await screeningOffice(t)
   const {take, page, put} = await docket()
   await take('screened', {end: 'closed', words: text})
-  t.false(offeredOn(await page()).includes('screened'))
+  t.false(listOfferedStepKinds(await page()).includes('screened'))
   await put('added', {})
-  await take('screened', ours)
+  await take('screened', acceptedScreeningInput)
   t.is((await page()).state, 'investigating')
 })
 
@@ -130,12 +130,12 @@ test('five copies of a complaint can be merged into one docket that lists the ot
   const copies = []
   for (const day of [2, 3, 4, 5]) copies.push(await docket({receivedOn: `2026-10-0${day}`}, []))
   const [second, ...later] = copies
-  t.true(panelsOn(await (second as typeof first).page(), 'main').includes(first.reference))
-  t.false(panelsOn(await (second as typeof first).page(), 'main').includes(unlike.reference))
-  t.deepEqual(refusedAt(await first.send('joined', {reference: second?.reference ?? ''})), ['reference'])
+  t.true(docketPanelsText(await (second as typeof first).page(), 'main').includes(first.reference))
+  t.false(docketPanelsText(await (second as typeof first).page(), 'main').includes(unlike.reference))
+  t.deepEqual(listInvalidFields(await first.send('joined', {reference: second?.reference ?? ''})), ['reference'])
   for (const copy of later) await copy.take('joined', {similar: second?.reference ?? ''})
   await second?.take('joined', {reference: first.reference.toLowerCase()})
-  const listed = panelsOn(await first.page(), 'main')
+  const listed = docketPanelsText(await first.page(), 'main')
   for (const copy of copies) t.true(listed.includes(copy.reference) && (await copy.page()).state === 'joined')
 })
 
@@ -143,7 +143,7 @@ test('merging reveals neither the content nor the existence of a docket to an ex
   const {docket, head, officer, governor, accused} = await screeningOffice(t)
   const earlier = await docket({}, [accused, head])
   const later = await docket({receivedOn: '2026-10-05'})
-  t.false(panelsOn(await later.page(head), 'main').includes(earlier.reference))
+  t.false(docketPanelsText(await later.page(head), 'main').includes(earlier.reference))
   const hidden = earlier.reference
   const none = '2570-2222222'
   const answers = [
@@ -164,9 +164,9 @@ test('a complaint cannot be merged into a docket that is readable by someone exc
   const {docket, chief, bySystem} = await screeningOffice(t)
   const earlier = await docket()
   const later = await docket({receivedOn: '2026-10-05'})
-  const bar = (id: string) => bySystem(async (tx) => addBar(tx, (await lockDocket(tx, id)).docket, chief, 'named'))
+  const bar = (id: string) => bySystem(async (tx) => addDocketBar(tx, (await lockDocket(tx, id)).docket, chief, 'named'))
   await bar(later.id)
-  t.deepEqual(refusedAt(await later.send('joined', {reference: earlier.reference})), ['reference'])
+  t.deepEqual(listInvalidFields(await later.send('joined', {reference: earlier.reference})), ['reference'])
   await bar(earlier.id)
   await later.take('joined', {reference: earlier.reference})
 })
@@ -175,5 +175,5 @@ test('a complaint cannot be merged into a docket that is readable by someone who
   const {docket, head, accused} = await screeningOffice(t)
   const {reference} = await docket()
   const later = await docket({receivedOn: '2026-10-05'}, [accused, head])
-  t.deepEqual(refusedAt(await later.send('joined', {reference})), ['reference'])
+  t.deepEqual(listInvalidFields(await later.send('joined', {reference})), ['reference'])
 })

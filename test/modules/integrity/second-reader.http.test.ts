@@ -5,18 +5,18 @@ import {writeGrant} from '#services/accounts/role-grant.actions.ts'
 import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
 import {consoleCaller} from '../../support/console.ts'
-import {openOffice} from '../../support/integrity/complaints.ts'
-import {reason} from '../../support/integrity/docket-corrections.ts'
+import {officeWithComplaintPortal} from '../../support/integrity/complaints.ts'
+import {docketCorrectionReason} from '../../support/integrity/docket-corrections.ts'
 import type {Colleague} from '../../support/integrity/dockets.ts'
 import {withoutReplay} from '../../support/replay.ts'
-import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
+import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
 
 const promise = /ระบบจะส่งเรื่องให้ผู้ที่ไม่เกี่ยวข้องแทน/
 const elsewhere = /ปลัดกระทรวงมหาดไทย/
 
 /** Sets up an office in which the head of HR is the only person in the chain of command with an open account. */
 async function smallOffice(t: ExecutionContext) {
-  const office = await openOffice(t)
+  const office = await officeWithComplaintPortal(t)
   const {deps, colleague, chief, governor, officer} = office
   withoutReplay(deps)
   const set = ({accountId}: Colleague, changes: {closedAt?: string | null; lastSignInAt?: null}) =>
@@ -65,7 +65,7 @@ test('without an alternative case manager the public page promises none, and a w
   pass(600)
   await runJobs(deps)
   t.is((await auditor.get(address)).status, 200)
-  t.deepEqual([(await openAlerts(auditor)).length, await openAlerts(head)], [2, []])
+  t.deepEqual([(await readOpenAlerts(auditor)).length, await readOpenAlerts(head)], [2, []])
   t.notRegex((await visitor.get('/report/follow')).text, elsewhere)
   t.like(await health(), {ok: true})
 
@@ -106,21 +106,21 @@ test('a case manager cannot hide a withdrawal by excluding the last person who w
   const {docket, head, accused, addAuditor} = await smallOffice(t)
   const auditor = await addAuditor()
   const {address} = await docket()
-  const bar = {account: auditor.accountId, why: 'kin', reason}
+  const bar = {account: auditor.accountId, why: 'kin', reason: docketCorrectionReason}
   t.is((await head.post(`${address}/bars/new`, bar)).status, 409)
-  t.is((await head.post(`${address}/withdrawal`, {reason})).status, 303)
+  t.is((await head.post(`${address}/withdrawal`, {reason: docketCorrectionReason})).status, 303)
   const {version} = (await head.getJson(`${address}/correction`)).json().form
-  const renamed = {title: auditor.name, category: 'duty', reason, version}
+  const renamed = {title: auditor.name, category: 'duty', reason: docketCorrectionReason, version}
   t.is((await head.postJson(`${address}/correction`, renamed)).status, 409)
   t.is((await head.postJson(`${address}/correction`, {...renamed, title: 'อื่น'})).status, 200)
-  t.like(await openAlerts(auditor), [{href: address}])
-  t.is((await head.post(`${(await docket({}, [accused, auditor])).address}/withdrawal`, {reason})).status, 409)
+  t.like(await readOpenAlerts(auditor), [{href: address}])
+  t.is((await head.post(`${(await docket({}, [accused, auditor])).address}/withdrawal`, {reason: docketCorrectionReason})).status, 409)
 })
 
 test('the centre’s public page and the system status page warn when the centre has no staff', async (t) => {
   const {bySystem, nobody, colleague, health} = await smallOffice(t)
   t.like(await health('matters'), {ok: true})
-  await bySystem((tx) => changeSetting(tx, 'centre.open', {value: 'on', from: null, to: null, reason, version: 0}))
+  await bySystem((tx) => changeSetting(tx, 'centre.open', {value: 'on', from: null, to: null, reason: docketCorrectionReason, version: 0}))
   const state = async () => [(await health('matters')).ok, (await nobody.get('/tell')).text.includes('ยังไม่มีเจ้าหน้าที่')]
   t.deepEqual(await state(), [false, true])
   await colleague('ศูนย์ รับฟัง', ['centre-officer'])

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {originalPath} from '#services/documents'
-import {prefilled} from '../../support/integrity/docket-corrections.ts'
+import {readPrefilledFields} from '../../support/integrity/docket-corrections.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {scan} from '../../support/moving-in/case.ts'
-import {retype} from '../../support/retype.ts'
-import {cut, decidingOffice} from '../../support/services/decided.ts'
+import {submitWithReason} from '../../support/retype.ts'
+import {salaryDeductionInput, decidingOffice} from '../../support/services/decided.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 const original = {...scan, field: 'scan'}
@@ -23,7 +23,7 @@ async function changedLetter(t: ExecutionContext) {
 
 test('a letter keeps its scan and the signer’s changes when it gets a number and another date', async (t) => {
   const {officer, governor, paper, number} = await changedLetter(t)
-  t.like(await prefilled(officer, number), {signerChanges})
+  t.like(await readPrefilledFields(officer, number), {signerChanges})
   t.is((await officer.post(number, {letter: 'มห 7', signedOn: '14/1/2570'})).status, 303)
   t.regex(await printedText(officer, paper), warning)
   const download = `${paper}?as=scan`
@@ -48,17 +48,17 @@ test('the signer’s changes survive the settlement of a gift, but are cleared w
     (await officer.upload(`${path}/paper-decision`, {...ruling, letter: 'มห 9', signerChanges}, original)).status,
     303,
   )
-  t.is(await retype(head, `${path}/settlement`, {outcome: 'returned'}), 303)
+  t.is(await submitWithReason(head, `${path}/settlement`, {outcome: 'returned'}), 303)
   t.regex(await printedText(officer, `${path}/print`), warning)
-  for (const step of ['settlement', 'ruling']) t.is(await retype(officer, `${path}/mistake`, {step}), 303)
-  t.is(await retype(governor, `${path}/decision`, {ruling: 'returned'}), 303)
+  for (const step of ['settlement', 'ruling']) t.is(await submitWithReason(officer, `${path}/mistake`, {step}), 303)
+  t.is(await submitWithReason(governor, `${path}/decision`, {ruling: 'returned'}), 303)
   t.notRegex(await printedText(officer, `${path}/print`), warning)
 })
 
 test('the memorandum of a letter introduces the draft and asks for the signature', async (t) => {
   const {minor, officer} = await decidingOffice(t)
   const {take, send, page} = await minor()
-  await take('penalty-ordered', cut)
+  await take('penalty-ordered', salaryDeductionInput)
   await send('reported-up', {to: 'ministry-subcommittee'})
   const [{decision}] = (await page(officer)).waiting
   t.regex(await printedText(officer, `${decision}/print`), /ขอเสนอร่างหนังสือ.*จบข้อความของร่างหนังสือ.*หากเห็นชอบโปรดลงนาม/s)

@@ -1,19 +1,19 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Client} from '../../support/app.ts'
 import {scan} from '../../support/audit/audit-paper.ts'
-import {read} from '../../support/audit/audit-plans.ts'
-import {dismissed, smallCase} from '../../support/integrity/small-case.ts'
-import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
-import {asShown, correct as correctFile} from '../../support/personnel/official-form.ts'
-import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
-import {fourAccounts} from '../../support/services/four-accounts.ts'
+import {readPageJson} from '../../support/audit/audit-plans.ts'
+import {dismissComplaintInput, openFourAccountCase} from '../../support/integrity/small-case.ts'
+import {isAwaitingVerification, confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {prefilledValues, postOfficialCorrection} from '../../support/personnel/official-form.ts'
+import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
+import {fourAccountOffice} from '../../support/services/four-accounts.ts'
 
 const today = '25/1/2570'
 const takenUp = {end: 'ours', marks: ['signed', 'identified', 'enough'], words: 'อยู่ในอำนาจ'}
 
 async function withCase(t: ExecutionContext, against: 'secretary' | 'clerk' | 'hr' | 'auditor' | 'admin', typed = {}) {
-  const office = await fourAccounts(t)
-  return {...office, ...(await smallCase(office, office[against], typed))}
+  const office = await fourAccountOffice(t)
+  return {...office, ...(await openFourAccountCase(office, office[against], typed))}
 }
 
 /** Asserts that the user can neither open the scan verification nor see it in the list or on the Today page. */
@@ -26,20 +26,20 @@ async function assertUnaware(t: ExecutionContext, {client}: {client: Client}, co
 
 test('the chief auditor verifies the scan that dismisses a case against HR’s colleague, without access to the case', async (t) => {
   const {hr, auditor, admin, secretary, path, record, state} = await withCase(t, 'secretary')
-  const sent = await record('screened', {...dismissed, onDay: '4/9/2569'})
+  const sent = await record('screened', {...dismissComplaintInput, onDay: '4/9/2569'})
   const comparison = sent.location ?? ''
   t.is(await state(), 'received')
   t.true((await hr.client.get(path)).text.includes(comparison))
   for (const other of [secretary, admin]) await assertUnaware(t, other, comparison)
 
   t.regex((await auditor.client.get(comparison)).text, /ไม่มีข้อกล่าวหา/)
-  await compared(auditor.client, sent)
+  await confirmAsSecondPerson(auditor.client, sent)
 
   t.is((await auditor.client.get(comparison)).status, 200)
   t.is((await auditor.client.get(path)).status, 404)
   t.is(await state(), 'closed-no-accusation')
-  t.is((await read(hr, path)).steps[0].fromPaper.note, `ตรวจเทียบโดย ${auditor.name}`)
-  t.deepEqual((await read(auditor, '/recorded-later/print')).sections[0].rows[0][0].text, 'เรื่องลับ')
+  t.is((await readPageJson(hr, path)).steps[0].fromPaper.note, `ตรวจเทียบโดย ${auditor.name}`)
+  t.deepEqual((await readPageJson(auditor, '/recorded-later/print')).sections[0].rows[0][0].text, 'เรื่องลับ')
 })
 
 test('a paper decision in a case against another agency’s official takes effect at once and raises one alert', async (t) => {
@@ -48,19 +48,19 @@ test('a paper decision in a case against another agency’s official takes effec
   t.deepEqual(await alertTexts(auditor.client), [])
   t.is((await record('grounds-decided', {grounds: 'none', words: 'ไม่มีมูล'})).location, path)
   t.is(await state(), 'no-grounds')
-  t.like(await openAlerts(auditor.client), {length: 1, 0: {href: null}})
+  t.like(await readOpenAlerts(auditor.client), {length: 1, 0: {href: null}})
   t.notRegex((await auditor.client.get('/alerts')).text, /เสมียน|ไม่มีมูล/)
   await admit(auditor)
-  t.like(await openAlerts(auditor.client), [{href: path}])
+  t.like(await readOpenAlerts(auditor.client), [{href: path}])
 })
 
 test('correcting a step into the dismissal of an open case raises an alert, whatever its date', async (t) => {
   const {hr, auditor, governor, path, record, state} = await withCase(t, 'clerk')
   await record('screened', takenUp)
-  const [{correct}] = (await read(hr, path)).steps
+  const [{correct}] = (await readPageJson(hr, path)).steps
   for (const [index, onDay] of [today, '24/1/2570'].entries()) {
-    const {version} = (await read(hr, correct)).form
-    await hr.client.post(correct, {...dismissed, onDay, signer: governor.name, reason: 'ผิด', version: String(version)})
+    const {version} = (await readPageJson(hr, correct)).form
+    await hr.client.post(correct, {...dismissComplaintInput, onDay, signer: governor.name, reason: 'ผิด', version: String(version)})
     t.is(await state(), 'closed-no-accusation')
     t.is((await alertTexts(auditor.client)).length, index + 1)
   }
@@ -68,7 +68,7 @@ test('correcting a step into the dismissal of an open case raises an alert, what
 
 test('a dismissal dated before the case was entered takes effect without verification or alert', async (t) => {
   const {auditor, path, record, state} = await withCase(t, 'clerk')
-  t.is((await record('screened', {...dismissed, onDay: '4/9/2569'})).location, path)
+  t.is((await record('screened', {...dismissComplaintInput, onDay: '4/9/2569'})).location, path)
   t.is(await state(), 'closed-no-accusation')
   t.deepEqual(await alertTexts(auditor.client), [])
 })
@@ -80,7 +80,7 @@ test('moving the receipt to before the start of records raises an alert, and mov
     [today, 0],
     ['1/9/2569', 1],
   ] as const) {
-    const shown = asShown((await read(hr, `${path}/correction`)).form)
+    const shown = prefilledValues((await readPageJson(hr, `${path}/correction`)).form)
     t.is((await hr.client.post(`${path}/correction`, {...shown, receivedOn, reason: 'พิมพ์ผิด'})).status, 303)
     t.is((await alertTexts(auditor.client)).length, alerts)
   }
@@ -89,8 +89,8 @@ test('moving the receipt to before the start of records raises an alert, and mov
 
 test('a dismissal signed on paper in its approval route requires a scan, takes effect at once and raises one alert', async (t) => {
   const {hr, auditor, chief, governor, path, state} = await withCase(t, 'clerk')
-  await hr.client.post(`${path}/steps/new/screened`, dismissed)
-  const [{decision}] = (await read(hr, path)).waiting
+  await hr.client.post(`${path}/steps/new/screened`, dismissComplaintInput)
+  const [{decision}] = (await readPageJson(hr, path)).waiting
   const pens = {
     version: '1',
     signer: chief.officialId,
@@ -107,20 +107,20 @@ test('a dismissal signed on paper in its approval route requires a scan, takes e
 })
 
 test('an auditor whom a case accuses or names sees none of its alerts', async (t) => {
-  const office = await fourAccounts(t)
+  const office = await fourAccountOffice(t)
   const staff = async (name: string) => office.account('auditor', await office.official(name, office.treasury))
   const [accused, named, other] = [await staff('ถูก กล่าวหา'), await staff('มีชื่อ ในคำร้อง'), await staff('อื่น ไม่เกี่ยว')]
-  const {record} = await smallCase(office, accused, {what: `รับเงินร่วมกับ ${named.name}`})
-  await record('screened', dismissed)
+  const {record} = await openFourAccountCase(office, accused, {what: `รับเงินร่วมกับ ${named.name}`})
+  await record('screened', dismissComplaintInput)
   const counts = await Array.fromAsync([accused, named, other], async ({client}) => (await alertTexts(client)).length)
   t.deepEqual(counts, [0, 0, 1])
 })
 
 test('the secretary verifies the dismissal of a case against the chief auditor, who sees nothing of it', async (t) => {
   const {auditor, secretary, path, record, state} = await withCase(t, 'auditor')
-  const sent = await record('screened', dismissed)
+  const sent = await record('screened', dismissComplaintInput)
   await assertUnaware(t, auditor, sent.location ?? '')
-  await compared(secretary.client, sent)
+  await confirmAsSecondPerson(secretary.client, sent)
   t.is(await state(), 'closed-no-accusation')
   t.is((await secretary.client.get(path)).status, 404)
   t.deepEqual(await alertTexts(auditor.client), [])
@@ -128,30 +128,30 @@ test('the secretary verifies the dismissal of a case against the chief auditor, 
 
 test('the dismissal of a case that only names the chief auditor also needs verification, because she cannot see its alert', async (t) => {
   const {auditor, secretary, record} = await withCase(t, 'clerk', {what: 'รับเงินร่วมกับ นายเที่ยง ตรวจดี'})
-  const sent = await record('screened', dismissed)
+  const sent = await record('screened', dismissComplaintInput)
   await assertUnaware(t, auditor, sent.location ?? '')
-  await compared(secretary.client, sent)
+  await confirmAsSecondPerson(secretary.client, sent)
 })
 
 test('a secretary named in the complaint is not asked to verify the scan, and the Chief can verify it once given an account', async (t) => {
   const {hr, secretary, chief, account, record} = await withCase(t, 'auditor', {what: 'ร่วมกับ นายวาระ ประชุมดี'})
-  const sent = await record('screened', dismissed)
+  const sent = await record('screened', dismissComplaintInput)
   await assertUnaware(t, secretary, sent.location ?? '')
-  t.regex((await read(hr, sent.location ?? '')).status.text, /^ยังไม่มีผู้ใดตรวจเทียบรายการนี้ได้/)
-  await compared((await account('head-of-office', chief)).client, sent)
+  t.regex((await readPageJson(hr, sent.location ?? '')).status.text, /^ยังไม่มีผู้ใดตรวจเทียบรายการนี้ได้/)
+  await confirmAsSecondPerson((await account('head-of-office', chief)).client, sent)
 })
 
 test('an order signed by the governor is also offered to the chief auditor for verification, but to no one else', async (t) => {
   const {hr, auditor, secretary, governor, deputy, account, record} = await withCase(t, 'admin')
   await account('governor', governor)
   const second = await account('deputy-governor', deputy)
-  const comparison = (await record('screened', dismissed)).location ?? ''
-  t.true((await read(hr, comparison)).status.text.includes(auditor.name))
+  const comparison = (await record('screened', dismissComplaintInput)).location ?? ''
+  t.true((await readPageJson(hr, comparison)).status.text.includes(auditor.name))
   for (const other of [second, secretary]) await assertUnaware(t, other, comparison)
 })
 
 test('the case manager can unseal the complainant’s contact details with a recorded reason, but not a sealed file', async (t) => {
-  const {deps, hr, auditor} = await fourAccounts(t)
+  const {deps, hr, auditor} = await fourAccountOffice(t)
   const letter = {channel: 'letter', receivedOn: today, title: 'ก', category: 'duty', what: 'ข', signed: 'yes'}
   const file = {field: 'sealedFiles', name: 'หนังสือ.txt', bytes: Buffer.from('ลงชื่อ')}
   const writer = {name: 'นางสมศรี ร้องจริง', phone: '0811111111'}
@@ -175,10 +175,10 @@ test('the case manager can unseal the complainant’s contact details with a rec
 test('HR cannot avoid verification of a colleague’s case by correcting the colleague’s unit', async (t) => {
   const {hr, secretary, treasury, record} = await withCase(t, 'secretary')
   t.is(
-    (await correctFile(hr.client, secretary.officialId, {unitId: treasury, postingManner: 'correction'})).status,
+    (await postOfficialCorrection(hr.client, secretary.officialId, {unitId: treasury, postingManner: 'correction'})).status,
     303,
   )
-  t.true(awaitsComparison(await record('screened', {...dismissed, onDay: '4/9/2569'})))
+  t.true(isAwaitingVerification(await record('screened', {...dismissComplaintInput, onDay: '4/9/2569'})))
 })
 
 test('an exclusion caused by linking an account to the wrong official ends when the link is corrected', async (t) => {
@@ -212,8 +212,8 @@ test('HR cannot record herself as the chief auditor’s relative; another relati
 
 test('the chief auditor’s dismissal of a case against HR needs the secretary’s verification, whatever its date', async (t) => {
   const {hr, secretary, record, state} = await withCase(t, 'hr')
-  const sent = await record('screened', {...dismissed, onDay: '4/9/2569'})
+  const sent = await record('screened', {...dismissComplaintInput, onDay: '4/9/2569'})
   await assertUnaware(t, hr, sent.location ?? '')
-  await compared(secretary.client, sent)
+  await confirmAsSecondPerson(secretary.client, sent)
   t.is(await state(), 'closed-no-accusation')
 })

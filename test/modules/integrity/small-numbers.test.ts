@@ -1,20 +1,20 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type Figure, partsShown} from '#lib'
-import {categories} from '#modules/integrity'
-import {channels} from '#modules/integrity/docket/docket.ts'
-import {withoutSmall} from '#modules/integrity/statistics/small-numbers.ts'
-import {type Counted, figuresOf, type Shares} from '#modules/integrity/statistics/statistics.ts'
+import {type SuppressibleCount, suppressSmallCounts} from '#lib'
+import {complaintCategories} from '#modules/integrity'
+import {complaintChannels} from '#modules/integrity/docket/docket.ts'
+import {maskSmallComplaintCounts} from '#modules/integrity/statistics/small-numbers.ts'
+import {type CountedDocket, calculateComplaintFigures, type CountBreakdown} from '#modules/integrity/statistics/statistics.ts'
 
 test('suppressing a small count also suppresses the next smallest count and any zeros', (t) => {
-  t.deepEqual(partsShown([9, 0, 2, 6], 5), [9, null, null, null])
-  t.deepEqual(partsShown([9, 0, 2, 4], 5), [9, null, null, null])
-  t.deepEqual(partsShown([9, 0, 0, 6], 5), [9, 0, 0, 6])
+  t.deepEqual(suppressSmallCounts([9, 0, 2, 6], 5), [9, null, null, null])
+  t.deepEqual(suppressSmallCounts([9, 0, 2, 4], 5), [9, null, null, null])
+  t.deepEqual(suppressSmallCounts([9, 0, 0, 6], 5), [9, 0, 0, 6])
 })
 
 const complaint = fc.record({
-  category: fc.oneof(fc.constantFrom('corruption', 'duty'), fc.constantFrom(...categories)),
-  channel: fc.constantFrom(...channels.slice(0, 3)),
+  category: fc.oneof(fc.constantFrom('corruption', 'duty'), fc.constantFrom(...complaintCategories)),
+  channel: fc.constantFrom(...complaintChannels.slice(0, 3)),
   receivedOn: fc.constantFrom('2025-10-05', '2025-10-31', '2025-10-20', '2026-02-01', '2026-09-30'),
   accused: fc.constant([]),
   steps: fc.constantFrom(
@@ -23,15 +23,15 @@ const complaint = fc.record({
   ),
 })
 
-const sum = (counts: Figure[]) => counts.reduce<number>((all, count) => all + (count ?? 0), 0)
+const sum = (counts: SuppressibleCount[]) => counts.reduce<number>((all, count) => all + (count ?? 0), 0)
 
 test('apart from the yearly totals, no small number is shown or can be found by subtraction', (t) => {
   const complaints = fc.oneof(...[12, 70].map((maxLength) => fc.array(complaint, {maxLength, size: 'max'})))
   const holds = fc.property(complaints, fc.integer({min: 3, max: 7}), (read, least) => {
-    const shown = withoutSmall(figuresOf(read as unknown as Counted[], 2569, '2026-09-30'), least)
+    const shown = maskSmallComplaintCounts(calculateComplaintFigures(read as unknown as CountedDocket[], 2569, '2026-09-30'), least)
     const {months, ...year} = shown.corruption
-    const counts = ({rows}: Shares) => rows.map(({count}) => count)
-    const remainder = (total: Figure, parts: Figure[]) =>
+    const counts = ({rows}: CountBreakdown) => rows.map(({count}) => count)
+    const remainder = (total: SuppressibleCount, parts: SuppressibleCount[]) =>
       total === null || sum(parts) === 0 ? null : total - sum(parts)
     const byCategory = counts(shown.category)
     const [pending = null, ...finished] = counts(shown.outcome)
@@ -51,7 +51,7 @@ test('apart from the yearly totals, no small number is shown or can be found by 
         return [...column, remainder(year[name], column)]
       }),
     ]
-    const isSafe = (count: Figure, minimum: number) => count === null || count === 0 || count >= minimum
+    const isSafe = (count: SuppressibleCount, minimum: number) => count === null || count === 0 || count >= minimum
     return (
       known.every((count) => isSafe(count, least)) &&
       isSafe(year.total, 3) &&

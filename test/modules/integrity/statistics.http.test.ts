@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {categories} from '#modules/integrity'
-import type {Entry} from '#modules/integrity/docket/docket.actions.ts'
-import {wordType} from '#services/documents'
+import {complaintCategories} from '#modules/integrity'
+import type {NewDocket} from '#modules/integrity/docket/docket.actions.ts'
+import {wordMediaType} from '#services/documents'
 import {type Client, serve} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {countQueries} from '../../support/queries.ts'
-import {linesOf, recordsBegin} from '../../support/services/live.ts'
+import {readLivePageLines, setRecordsBeginDate} from '../../support/services/live.ts'
 
 const at = '/integrity/statistics'
 const order = {
@@ -42,7 +42,7 @@ async function year(t: ExecutionContext) {
   const other = await colleague('ร่วม กระทำ')
   const came = async (
     receivedOn: string,
-    entry: Partial<Entry> = {},
+    entry: Partial<NewDocket> = {},
     against = [accused],
     end: 'ours' | 'closed' = 'ours',
   ) => {
@@ -83,7 +83,7 @@ test('a year’s statistics match an independent count', async (t) => {
   })
   t.regex((await head.get(`${at}/print?year=2566&report=ita&edition=public`)).text, /รวม(<\/td><td[^>]*>ไม่ได้บันทึก){3}/)
   t.regex((await head.get(`${at}/print?year=2569`)).text, /class="secrecy"/)
-  t.is((await head.get(`${at}/print?year=2569&as=word`)).headers.get('content-type'), wordType)
+  t.is((await head.get(`${at}/print?year=2569&as=word`)).headers.get('content-type'), wordMediaType)
   t.regex(JSON.stringify(await sheetFor(head, `${at}/export.xlsx?year=2569&report=ita`)), /"รวม",4,3,1/)
   for (const query of ['year=x&report=y&edition=z', 'year=99999', 'year=2569.5', 'lang=en'])
     t.is((await head.get(`${at}?${query}`)).status, 200, query)
@@ -137,17 +137,17 @@ test('the generated disclosure page shows only the figures of the public version
   const office = await year(t)
   const {head, auditor, came} = office
   for (const _ of 'abcdef') await came('2026-03-09')
-  const live = (await linesOf(office, 'complaint-statistics', 2569)) ?? []
+  const live = (await readLivePageLines(office, 'complaint-statistics', 2569)) ?? []
   t.deepEqual(
     live.filter((line) => line.includes('|')).map((line) => line.replaceAll(' |', '')),
     (await tablesFor(auditor, 'report=ita')).corruption,
   )
   t.true(live.includes('รวม | 10 | * | *'))
   await came('2026-03-10', {}, [head])
-  t.deepEqual(await linesOf(office, 'complaint-statistics', 2569), live, 'the head of HR would find his own docket')
-  t.is(await linesOf(office, 'complaint-statistics', 2570), null, 'a year that has not ended')
-  await recordsBegin(office.deps, 'records.complaints', '2022-10-01')
-  t.true((await linesOf(office, 'complaint-statistics', 2566))?.includes('รวม | ไม่มี | ไม่มี | ไม่มี'))
+  t.deepEqual(await readLivePageLines(office, 'complaint-statistics', 2569), live, 'the head of HR would find his own docket')
+  t.is(await readLivePageLines(office, 'complaint-statistics', 2570), null, 'a year that has not ended')
+  await setRecordsBeginDate(office.deps, 'records.complaints', '2022-10-01')
+  t.true((await readLivePageLines(office, 'complaint-statistics', 2566))?.includes('รวม | ไม่มี | ไม่มี | ไม่มี'))
 })
 
 test('the ministry’s workbook has a row for each accused in readable cases, and each docket’s audit trail records the export', async (t) => {
@@ -186,11 +186,11 @@ test('the query count does not grow with the number of dockets', async (t) => {
 
 test('the public page counts corruption and abuse of duty, and names the categories that it leaves out', async (t) => {
   const office = await docketOffice(t)
-  await recordsBegin(office.deps, 'records.complaints', '2019-10-01')
+  await setRecordsBeginDate(office.deps, 'records.complaints', '2019-10-01')
   const totals: Record<string, string | undefined> = {}
-  for (const [index, category] of categories.entries()) {
+  for (const [index, category] of complaintCategories.entries()) {
     for (const month of '123456') await office.docket({receivedOn: `${2026 - index}-0${month}-10`, category}, [])
-    const lines = await linesOf(office, 'complaint-statistics', 2569 - index)
+    const lines = await readLivePageLines(office, 'complaint-statistics', 2569 - index)
     totals[category] = lines?.find((line) => line.startsWith('รวม |'))?.split(' | ')[1]
     t.regex(String(lines), /“ละเลยหรือปฏิบัติหน้าที่โดยมิชอบ” ไม่รวม.*“ละทิ้งหน้าที่ราชการ”/)
   }

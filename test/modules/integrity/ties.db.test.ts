@@ -1,8 +1,8 @@
 import test from 'ava'
 import {can} from '#core'
 import {newId} from '#lib'
-import {actorOn} from '#services/accounts'
-import {past} from '../../support/audit/findings.ts'
+import {buildAccountActor} from '#services/accounts'
+import {writeFixture} from '../../support/audit/findings.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {person} from '../../support/people.ts'
 
@@ -24,14 +24,14 @@ test('a docket’s approval request is hidden from unassigned users who are excl
   const byFile = await person(deps, {officialId})
   const proposer = await person(deps)
   const other = await person(deps)
-  await past(deps, async (db) => {
+  await writeFixture(deps, async (db) => {
     const own = {...bar, docketId: paper.docketId, liftedReason: null, accountId: null, officialId: null}
     const bars = [{accountId: byAccount.accountId}, {officialId}].map((whose) => ({...own, ...whose, id: newId()}))
     await db.insertInto('docketBar').values(bars).execute()
     await db.updateTable('decision').set({proposedBy: proposer.accountId}).where('id', '=', paper.id).execute()
   })
   const readsAsProposer = async ({accountId, caller}: typeof other) => {
-    const actor = await actorOn(deps.db, {...caller.actor, id: accountId}, deps.clock.today())
+    const actor = await buildAccountActor(deps.db, {...caller.actor, id: accountId}, deps.clock.today())
     return can(await deps.abilityOf(actor), 'read', 'Decision', {...paper, proposedBy: accountId})
   }
   t.deepEqual(await Promise.all([byAccount, byFile, proposer, other].map(readsAsProposer)), [false, false, false, true])

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
+import {signedInClient} from '../../support/people.ts'
 
 type Row = {label: string; note: string; href: string; when?: string}
 
@@ -9,7 +9,7 @@ test('an overdue inquiry committee is a task for the case manager, and only a fi
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   async function cardsOf(account: string) {
-    const page = (await (await signedIn(deps, nobody, account)).getJson('/')).json()
+    const page = (await (await signedInClient(deps, nobody, account)).getJson('/')).json()
     return (card: string, path: string): Row[] =>
       [...page[card].rows, ...page[card].more].filter(({href}) => href.startsWith(path))
   }

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {entryHolding, orderedEntryIds} from '#modules/personnel/entry/entry.store.ts'
+import {findCurrentEntry, findEntryIdsWrittenByOrders} from '#modules/personnel/entry/entry.store.ts'
 import {nextOrderNumber} from '#services/registers'
-import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 for (const isChanged of [false, true])
   test(`the upgrade rewrites a salary deduction’s file entry from its order, with amount and months${isChanged ? ', though a clerk changed it' : ''}`, async (t) => {
@@ -19,18 +19,18 @@ for (const isChanged of [false, true])
         .values({...note, id: newId(), details, deed: 'corrected', version: 2})
         .execute()
     }
-    await upgraded(db)
-    const entry = await entryHolding(db, note.officialId, 'penalty', note.entryId)
+    await upgradeTestDatabase(db)
+    const entry = await findCurrentEntry(db, note.officialId, 'penalty', note.entryId)
     t.like(entry, {version: isChanged ? 3 : 1, validFrom: '2026-12-15', details: {penalty: 'ตัดเงินเดือน'}})
     t.regex(
       String(entry?.details.penaltyPay),
       /^เดือนละ [\d,]+ บาท ตั้งแต่เดือนธันวาคม 2569 ถึงเดือนมกราคม 2570 รวม [\d,]+ บาท$/,
     )
-    t.true((await orderedEntryIds(db, [note.entryId])).has(note.entryId))
+    t.true((await findEntryIdsWrittenByOrders(db, [note.entryId])).has(note.entryId))
   })
 
 test('a database from before there were dockets is upgraded', async (t) => {
-  await t.notThrowsAsync(upgraded(await releasedDatabase(t, 1)))
+  await t.notThrowsAsync(upgradeTestDatabase(await releasedDatabase(t, 1)))
 })
 
 test('after the upgrade, the register skips numbers that were entered manually on existing docket orders', async (t) => {
@@ -41,7 +41,7 @@ test('after the upgrade, the register skips numbers that were entered manually o
     .where('kind', '=', 'inquiry-ordered')
     .execute()
   await db.updateTable('docketStep').set({letter: '1950/2569'}).where('kind', '=', 'reported-up').execute()
-  await upgraded(db)
+  await upgradeTestDatabase(db)
   const {unitId} = await db.selectFrom('docket').select('unitId').executeTakeFirstOrThrow()
   t.is(await nextOrderNumber(db, unitId, 2569), 1901)
 })

@@ -8,8 +8,8 @@ import {confirmMandate, recordMandate} from '#services/mandates'
 import type {Client} from '../../support/app.ts'
 import {type Colleague, docketOffice} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
-import {onDay, planGuard, takeOver, wayTo} from '../../support/secrecy.ts'
-import {visitor, withProvider} from '../../support/services/provider.ts'
+import {setCurrentDay, planDocketGuardJob, takeOverAccount, findDocketFormUrl} from '../../support/secrecy.ts'
+import {createCookieBrowser, withProvider} from '../../support/services/provider.ts'
 
 const reason = {reason: 'โทรสอบถามเจ้าตัวแล้ว'}
 const statusOf = async (who: Client, path: string) => (await who.get(path)).status
@@ -53,7 +53,7 @@ test('a new head of HR cannot read dockets that name them, even closed ones or w
   await naming.put('screened', {end: 'closed', proposedOn: '2026-10-02'})
   await appoint(now, 'hr-head')
   await appoint(later, 'hr-head', '2027-01-16')
-  onDay(deps, '2027-01-16')
+  setCurrentDay(deps, '2027-01-16')
   for (const who of [now, later])
     t.deepEqual([await statusOf(who, naming.address), await statusOf(who, other.address)], [404, 200])
 })
@@ -90,8 +90,8 @@ test('an open docket moves to another case manager while the head of HR position
   t.is(await statusOf(chief, address), 200)
   const next = await colleague('ใหม่ มารับ')
   await appoint(next, 'hr-head', '2027-01-16')
-  onDay(deps, '2027-01-16')
-  await planGuard(deps)
+  setCurrentDay(deps, '2027-01-16')
+  await planDocketGuardJob(deps)
   await runJobs(deps)
   t.deepEqual([await statusOf(next, address), await statusOf(chief, address)], [200, 404])
 })
@@ -137,7 +137,7 @@ test('after a password is set through a link, the account sees no docket or appr
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await send('grounds-decided', {grounds: 'none', words: 'ไม่พบหลักฐาน'}, member)
   const paper = (await page()).waiting[0].decision
-  const taker = await takeOver(admin, member)
+  const taker = await takeOverAccount(admin, member)
   t.deepEqual([await statusOf(taker, address), await statusOf(taker, paper)], [404, 404])
   for (const path of ['/', '/decisions/proposed', '/trail'])
     for (const who of [taker, admin])
@@ -147,7 +147,7 @@ test('after a password is set through a link, the account sees no docket or appr
         path,
       )
   t.regex((await head.get('/')).text, /ยืนยันบัญชีก่อนให้เปิดแฟ้ม/)
-  await head.postJson(wayTo(await page(), 'admission'), reason)
+  await head.postJson(findDocketFormUrl(await page(), 'admission'), reason)
   t.deepEqual(await Promise.all([address, other.address, paper].map((each) => statusOf(taker, each))), [200, 200, 200])
 })
 
@@ -159,10 +159,10 @@ test('signing in through an identity provider with an assigned official’s nati
   const file = deps.db.selectFrom('official').selectAll().where('id', '=', member.officialId)
   const provider = await withProvider(t, deps, nobody.url)
   provider.people.him = {pid: readableNationalId(deps.keys, await file.executeTakeFirstOrThrow())}
-  const his = visitor(nobody.url)
+  const his = createCookieBrowser(nobody.url)
   await his.signOn('him')
   t.is((await his.go(path)).status, 404)
-  await head.postJson(wayTo(await page(), 'admission'), reason)
+  await head.postJson(findDocketFormUrl(await page(), 'admission'), reason)
   t.is((await his.go(path)).status, 200)
 })
 
@@ -172,11 +172,11 @@ test('an account linked to an official after their assignment opens no docket un
   await admin.post(`/accounts/${member.accountId}/person`, {officialId: ''})
   const {address: path, page} = await docket()
   await head.postJson(`${path}/duties/new`, {official: member.name})
-  t.is(wayTo(await page(), 'admission'), '')
+  t.is(findDocketFormUrl(await page(), 'admission'), '')
   const made = await person(deps)
   t.is((await admin.post(`/accounts/${made.accountId}/person`, {officialId: member.officialId})).status, 303)
   t.is(await statusOf(nobody.as(made.cookie), path), 404)
-  await head.postJson(wayTo(await page(), 'admission'), reason)
+  await head.postJson(findDocketFormUrl(await page(), 'admission'), reason)
   t.is(await statusOf(nobody.as(made.cookie), path), 200)
 })
 
@@ -188,7 +188,7 @@ test('an officer loses a docket on leaving the HR group, and any assignee on lea
   await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
   await dismiss(officer)
   t.is(await statusOf(officer, path), 404)
-  await planGuard(deps)
+  await planDocketGuardJob(deps)
   await runJobs(deps)
   t.is(await statusOf(left, path), 404)
 })
@@ -198,9 +198,9 @@ test('an officer whose HR role expired yesterday cannot open a docket until reas
   const {address: path} = await docket()
   await deps.db.updateTable('roleGrant').set({toDay: '2027-01-15'}).where('accountId', '=', officer.accountId).execute()
   t.is(await statusOf(officer, path), 200)
-  onDay(deps, '2027-01-16')
+  setCurrentDay(deps, '2027-01-16')
   t.is(await statusOf(officer, path), 404, 'before any job has run')
-  await planGuard(deps)
+  await planDocketGuardJob(deps)
   await runJobs(deps)
   await head.postJson(`${path}/duties/new`, {official: officer.name})
   await deps.db.updateTable('docketDuty').set({recordedAt: '2027-01-16T03:00:00.000Z'}).execute()
@@ -214,7 +214,7 @@ test('an official who has left the service cannot open a docket the next day, ev
   await head.postJson(`${path}/duties/new`, {official: left.name})
   t.is(await statusOf(left, path), 200)
   await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
-  onDay(deps, '2027-01-16')
+  setCurrentDay(deps, '2027-01-16')
   t.is(await statusOf(left, path), 404)
 })
 

@@ -3,11 +3,11 @@ import type {Writer} from '#core'
 import {readTable} from '#lib/tables'
 import {indicatorColumns, resultColumns} from '#modules/performance/import/columns.ts'
 import {onceOf} from '../../support/database.ts'
-import {answerAt, mixtures} from '../../support/formats/table-answers.ts'
-import {cleanTable, formFile, type Layout, laidOut, layouts, workbookOf} from '../../support/formats/table-forms.ts'
+import {answerImportQuestions, layoutCombinations} from '../../support/formats/table-answers.ts'
+import {readCleanTable, formFile, type Layout, applyTableLayouts, tableLayouts, writeThirdPartyWorkbook} from '../../support/formats/table-forms.ts'
 import {person} from '../../support/people.ts'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {agreementOffice, agreementIndicatorInputs, readAgreementPage, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 const once = onceOf(test)
 const csv = (...lines: string[]) => Buffer.from(lines.join('\n'))
@@ -16,7 +16,7 @@ async function desk(t: ExecutionContext) {
   const office = await agreementOffice(t, {today: '2027-04-05'})
   const send = async (path: string, bytes: Uint8Array, client = office.hr.client) =>
     (await client.upload(path, {}, {field: 'file', name: 'ก.xlsx', bytes})).location ?? ''
-  const preview = async (path: string, bytes: Uint8Array) => pageOf(office.hr, await send(path, bytes))
+  const preview = async (path: string, bytes: Uint8Array) => readAgreementPage(office.hr, await send(path, bytes))
   async function inputs(path: string, bytes: Uint8Array) {
     const query = office.deps.db
       .selectFrom('agreementImport')
@@ -45,7 +45,7 @@ once('each sample indicator workbook imports with the expected values', async (t
 once('filled templates import the same values in every layout and combination of layouts', async (t) => {
   const {hr, drafted, proposed, inputs} = await desk(t)
   const pagePath = await drafted()
-  for (const each of indicators) await sent(t, hr.client, `${pagePath}/indicators`, each)
+  for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${pagePath}/indicators`, each)
   for (const [what, columns] of [
     ['indicators', indicatorColumns('1-5')],
     ['6', resultColumns],
@@ -53,24 +53,24 @@ once('filled templates import the same values in every layout and combination of
     if (what === '6') await proposed(pagePath)
     const path = `${pagePath}/imports/${what}`
     const template = await fetch(`${hr.client.url}${path}/template.xlsx`, {headers: {cookie: hr.cookie}})
-    const clean = await cleanTable(await template.bytes())
+    const clean = await readCleanTable(await template.bytes())
     if (what === '6') for (const [at, value] of [82, 2.5, 'ได้'].entries()) clean.rows[at]![2] = value
-    const wanted = await inputs(path, workbookOf(laidOut(clean, [])))
+    const wanted = await inputs(path, writeThirdPartyWorkbook(applyTableLayouts(clean, [])))
     t.is(wanted.filter(Boolean).length, 3)
-    for (const layout of layouts) t.deepEqual(await inputs(path, workbookOf(laidOut(clean, [layout]))), wanted, layout)
+    for (const layout of tableLayouts) t.deepEqual(await inputs(path, writeThirdPartyWorkbook(applyTableLayouts(clean, [layout]))), wanted, layout)
     const values = (forms: Layout[]) =>
-      readTable(laidOut(clean, forms), {name: what, columns}, {today: '2027-04-05'}).rows.map(
+      readTable(applyTableLayouts(clean, forms), {name: what, columns}, {today: '2027-04-05'}).rows.map(
         ({values: {number: _, ...rest}}) => rest,
       )
-    for (const forms of mixtures) t.deepEqual(values(forms), values([]), forms.join())
+    for (const forms of layoutCombinations) t.deepEqual(values(forms), values([]), forms.join())
   }
 })
 
 test('a missing column keeps stored values, and the preview lists the values that empty cells will clear', async (t) => {
   const {deps, hr, drafted, proposed, preview} = await desk(t)
   const path = await drafted()
-  await sent(t, hr.client, `${path}/indicators`, {
-    ...indicators[1],
+  await postExpectingRedirect(t, hr.client, `${path}/indicators`, {
+    ...agreementIndicatorInputs[1],
     name: 'ก',
     dataSource: 'ทะเบียน',
     evidence: 'ฎีกา',
@@ -78,7 +78,7 @@ test('a missing column keeps stored values, and the preview lists the values tha
   const {items, apply} = await preview(`${path}/imports/indicators`, csv('ตัวชี้วัด,น้ำหนัก,หน่วยวัด,หลักฐาน', 'ก,100,วัน,'))
   t.regex(items[0].emptied, /: หลักฐาน$/)
   t.is(apply.follows.length, 1)
-  await sent(t, hr.client, apply.action)
+  await postExpectingRedirect(t, hr.client, apply.action)
   t.like(await deps.db.selectFrom('indicator').selectAll().execute(), [
     {
       weight: 10_000,
@@ -90,7 +90,7 @@ test('a missing column keeps stored values, and the preview lists the values tha
   ])
   await proposed(path)
   const results = (...lines: string[]) => preview(`${path}/imports/6`, csv(...lines))
-  await sent(t, hr.client, (await results('ตัวชี้วัด,ผล,หมายเหตุ', 'ก,3,ช้า')).apply.action)
+  await postExpectingRedirect(t, hr.client, (await results('ตัวชี้วัด,ผล,หมายเหตุ', 'ก,3,ช้า')).apply.action)
   t.is((await results('ตัวชี้วัด,ผล', 'ก,3')).apply, null)
   t.regex((await results('ตัวชี้วัด,ผล,หมายเหตุ', 'ก,3,')).items[0].emptied, /: คำอธิบาย/)
 })
@@ -101,29 +101,29 @@ test('the import asks once about an unknown heading or value, and saves the choi
   const {hr, head, auditor, drafted, send} = await desk(t)
   const path = `${await drafted()}/imports/indicators`
   const asking = await send(path, unknown)
-  const address = (await answerAt(hr.client, asking, {งานที่วัด: 'name'})).location ?? ''
-  const {apply} = await pageOf(hr, address)
-  await answerAt(hr.client, address, {ลง: 'falling'})
+  const address = (await answerImportQuestions(hr.client, asking, {งานที่วัด: 'name'})).location ?? ''
+  const {apply} = await readAgreementPage(hr, address)
+  await answerImportQuestions(hr.client, address, {ลง: 'falling'})
   t.is((await hr.client.post(apply.action, {version: String(apply.form.version)})).status, 409)
-  const again = await pageOf(head, await send(path, unknown, head.client))
+  const again = await readAgreementPage(head, await send(path, unknown, head.client))
   t.like(again, {apply: {label: 'นำเข้า 2 แถว'}, reading: {questions: {length: 0}}})
-  await sent(t, head.client, again.discard.action)
+  await postExpectingRedirect(t, head.client, again.discard.action)
   t.is((await head.client.get(again.reading.action)).status, 404)
-  await sent(t, hr.client, apply.action, {version: '2'})
-  t.is((await answerAt(hr.client, asking)).status, 409)
-  t.is((await pageOf(head, '/settings/words')).items.length, 2)
-  t.deepEqual((await pageOf(auditor, '/settings/words')).items, [])
+  await postExpectingRedirect(t, hr.client, apply.action, {version: '2'})
+  t.is((await answerImportQuestions(hr.client, asking)).status, 409)
+  t.is((await readAgreementPage(head, '/settings/words')).items.length, 2)
+  t.deepEqual((await readAgreementPage(auditor, '/settings/words')).items, [])
 })
 
 once('import choices made by an official without a role apply only to that file and are not saved for the office', async (t) => {
   const {deps, hr, unitId, drafted, send} = await desk(t)
-  const officialId = await officialIn(deps, unitId, {firstName: 'ห้า'})
+  const officialId = await insertTestOfficial(deps, unitId, {firstName: 'ห้า'})
   const client = hr.client.as((await person(deps, {roles: [], officialId})).cookie)
   const path = `${await drafted()}/imports/indicators`
   await (deps.db as Writer).updateTable('agreement').set({officialId}).execute()
   t.notRegex((await client.get(path)).text, /settings\/words/)
-  const {location} = await answerAt(client, await send(path, unknown, client), {งานที่วัด: 'name'})
-  await answerAt(client, location, {ลง: 'falling'})
-  t.is((await pageOf({client}, location ?? '')).apply.label, 'นำเข้า 2 แถว')
-  t.deepEqual((await pageOf(hr, '/settings/words')).items, [])
+  const {location} = await answerImportQuestions(client, await send(path, unknown, client), {งานที่วัด: 'name'})
+  await answerImportQuestions(client, location, {ลง: 'falling'})
+  t.is((await readAgreementPage({client}, location ?? '')).apply.label, 'นำเข้า 2 แถว')
+  t.deepEqual((await readAgreementPage(hr, '/settings/words')).items, [])
 })

@@ -1,24 +1,24 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
 import {htmlProblems} from '../../support/html.ts'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
-import {samples} from '../../support/services/files.ts'
-import {sign} from '../../support/services/paper-office.ts'
+import {agreementOffice, agreementIndicatorInputs, readAgreementPage, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 
-const scan = {field: 'scans', name: 'คำรับรอง.pdf', bytes: samples.pdf}
+const scan = {field: 'scans', name: 'คำรับรอง.pdf', bytes: sampleFileBytes.pdf}
 const paper = {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา', paperNumber: '12/2569'}
 const confirmedIn = (page: string) => /name="confirmed" value="(\w+)"/.exec(page)?.[1] ?? ''
 
 async function drafted(t: ExecutionContext) {
   const office = await agreementOffice(t, {today: '2027-01-25'})
   const path = await office.drafted()
-  for (const each of indicators) await sent(t, office.hr.client, `${path}/indicators`, each)
+  for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, office.hr.client, `${path}/indicators`, each)
   const record = async (fields: Record<string, string> = {}, files = [scan]) => {
     const version = String((await office.pageVersion(path)).version)
     return office.hr.client.upload(`${path}/from-paper`, {...paper, version, ...fields}, files)
   }
   const row = () => office.deps.db.selectFrom('agreement').selectAll().executeTakeFirstOrThrow()
-  const mark = async () => (await pageOf(office.hr, path)).panels[0]?.model.acts?.[0]
+  const mark = async () => (await readAgreementPage(office.hr, path)).panels[0]?.model.acts?.[0]
   return {...office, path, record, row, mark}
 }
 
@@ -26,11 +26,11 @@ test('an agreement recorded from paper counts from its signature date, and shows
   const {hr, head, deps, path, record, row} = await drafted(t)
   t.is((await record({makerSignedOn: '12/10/2569'})).status, 303)
   t.like(await row(), {state: 'signed', makerSignedOn: '2026-10-12', signedOn: '2026-10-15'})
-  t.is((await pageOf(hr, path)).reports.length, 3)
+  t.is((await readAgreementPage(hr, path)).reports.length, 3)
   const {text} = await head.client.get(path)
   t.regex(text, /บันทึกจากเอกสารกระดาษเมื่อ 25 ม\.ค\. 2570 โดย ฝ่ายบุคคล/)
   t.regex(text, /คำรับรอง\.pdf/)
-  const [{id}] = (await pageOf(hr, path)).files
+  const [{id}] = (await readAgreementPage(hr, path)).files
   t.is(text.split(`href="/files/${id}"`).length - 1, 1, 'the scan is shown once')
   t.deepEqual(await htmlProblems(text), [])
   t.is((await record()).status, 409)
@@ -65,7 +65,7 @@ test('correcting the signature date requires a reason, but adding a scan does no
   t.regex((await hr.client.post(correct, fields)).text, /โปรดระบุเหตุผล/)
   t.is((await governor.client.post(correct, {...fields, reason: 'พิมพ์ผิด'})).status, 403)
   t.is((await auditor.client.post(correct.replace(/\/\w+$/, '/withdrawal'), {reason: 'ผิด'})).status, 404)
-  await sent(t, hr.client, correct, {...fields, reason: 'พิมพ์ผิด'})
+  await postExpectingRedirect(t, hr.client, correct, {...fields, reason: 'พิมพ์ผิด'})
   t.like(await row(), {makerSignedOn: '2026-10-05', signedOn: '2026-10-05'})
   t.is((await hr.client.post(correct, {...fields, reason: 'พิมพ์ผิด'})).status, 409, 'the form is stale')
   t.is((await hr.client.upload(correct, {...fields, version: '2'}, {...scan, name: 'หน้า 2.pdf'})).status, 303)
@@ -80,11 +80,11 @@ test('withdrawing a paper record first shows the consequences, and auditors stil
   const asked = await hr.client.post(withdraw, {...fields, confirmed: 'none'})
   t.regex(asked.text, /จะเปลี่ยนจาก ลงนามครบแล้ว เป็น ฉบับร่าง/)
   t.is((await row()).state, 'signed')
-  await sent(t, hr.client, withdraw, {...fields, confirmed: confirmedIn(asked.text)})
+  await postExpectingRedirect(t, hr.client, withdraw, {...fields, confirmed: confirmedIn(asked.text)})
   t.like(await row(), {state: 'draft', signedOn: null})
   t.is(await mark(), undefined)
   t.is((await record({doneOn: '25/1/2570'})).status, 303)
-  const {items} = await pageOf(auditor, '/recorded-later')
+  const {items} = await readAgreementPage(auditor, '/recorded-later')
   t.is(items.length, 4, 'both sides, also of what was recorded on its day')
   t.regex(items[3].under, /ถอนเมื่อ/)
   t.is(items[3].cells[2].text, '102')
@@ -125,14 +125,14 @@ test('the original signature date can be corrected during and after an amendment
   const {deps, hr, head, governor, path, record, row, mark} = office
   await record()
   const version = async () => String((await row()).version)
-  await sent(t, hr.client, `${path}/change`, {reason: 'ปรับเป้าหมาย', version: await version()})
-  await sent(t, hr.client, (await pageOf(hr, path)).indicators[0].href, {...indicators[0], target5: '95', version: '1'})
-  const request = await sent(t, hr.client, `${path}/proposal`, {version: await version()})
+  await postExpectingRedirect(t, hr.client, `${path}/change`, {reason: 'ปรับเป้าหมาย', version: await version()})
+  await postExpectingRedirect(t, hr.client, (await readAgreementPage(hr, path)).indicators[0].href, {...agreementIndicatorInputs[0], target5: '95', version: '1'})
+  const request = await postExpectingRedirect(t, hr.client, `${path}/proposal`, {version: await version()})
   const {correct} = await mark()
   const redate = (doneOn: string, version: string) =>
     hr.client.post(correct, {...paper, doneOn, version, reason: 'พิมพ์ผิด'})
   t.is((await redate('6/10/2569', '1')).status, 303)
-  for (const side of [head, governor]) t.is((await sign(office, side, request, {outcome: 'sign'})).status, 303)
+  for (const side of [head, governor]) t.is((await signRequestOnScreen(office, side, request, {outcome: 'sign'})).status, 303)
   t.is((await redate('5/10/2569', '2')).status, 303)
   t.like(await row(), {signedOn: '2026-10-05', edition: 2})
   t.deepEqual(await deps.db.selectFrom('decision').select('closedOn').orderBy('id').execute(), [

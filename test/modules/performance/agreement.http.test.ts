@@ -1,24 +1,24 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
 import {htmlProblems} from '../../support/html.ts'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
-import {sign} from '../../support/services/paper-office.ts'
+import {agreementOffice, agreementIndicatorInputs, readAgreementPage, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 test('HR drafts the agreement of an agency; its head signs, then the governor, and it is in force', async (t) => {
   const office = await agreementOffice(t)
   const {hr, head, governor, deps} = office
   const pagePath = await office.drafted()
-  const draft = await pageOf(hr, pagePath)
+  const draft = await readAgreementPage(hr, pagePath)
   t.is(draft.facts[0].value, 'คลังจังหวัด หัวหน้าสำนักงานคลังจังหวัดมุกดาหาร')
   t.is(draft.facts[1].value, 'ผู้ว่า ผู้ว่าราชการจังหวัดมุกดาหาร')
-  for (const each of indicators) await sent(t, hr.client, `${pagePath}/indicators`, each)
+  for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${pagePath}/indicators`, each)
   const {version} = await office.pageVersion(pagePath)
-  const paper = await sent(t, hr.client, `${pagePath}/proposal`, {version: String(version)})
-  t.is((await pageOf(governor, '/decisions')).total, 0, 'the head signs first')
-  t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 303)
-  t.is((await pageOf(head, pagePath)).badge.label, 'รอลงนาม')
-  t.is((await sign(office, governor, paper, {outcome: 'sign'})).status, 303)
-  const page = await pageOf(head, pagePath)
+  const paper = await postExpectingRedirect(t, hr.client, `${pagePath}/proposal`, {version: String(version)})
+  t.is((await readAgreementPage(governor, '/decisions')).total, 0, 'the head signs first')
+  t.is((await signRequestOnScreen(office, head, paper, {outcome: 'sign'})).status, 303)
+  t.is((await readAgreementPage(head, pagePath)).badge.label, 'รอลงนาม')
+  t.is((await signRequestOnScreen(office, governor, paper, {outcome: 'sign'})).status, 303)
+  const page = await readAgreementPage(head, pagePath)
   t.is(page.badge.label, 'ลงนามครบแล้ว')
   t.is(page.total, '100')
   t.is(page.reports.length, 3)
@@ -27,7 +27,7 @@ test('HR drafts the agreement of an agency; its head signs, then the governor, a
     ['40', '35.5', '24.5'],
   )
   t.is(
-    (await hr.client.post(`${pagePath}/indicators`, indicators[0])).status,
+    (await hr.client.post(`${pagePath}/indicators`, agreementIndicatorInputs[0])).status,
     409,
     'what is signed is not changed by hand',
   )
@@ -39,9 +39,9 @@ test('HR drafts the agreement of an agency; its head signs, then the governor, a
 test('all errors in an indicator form are shown at once at their fields, and the input is kept', async (t) => {
   const {hr, drafted} = await agreementOffice(t)
   const path = await drafted()
-  await sent(t, hr.client, `${path}/indicators`, {...indicators[0], weight: '60.01'})
+  await postExpectingRedirect(t, hr.client, `${path}/indicators`, {...agreementIndicatorInputs[0], weight: '60.01'})
   const wrong = {
-    ...indicators[1],
+    ...agreementIndicatorInputs[1],
     name: '',
     weight: '40',
     target2: '6',
@@ -56,7 +56,7 @@ test('all errors in an indicator form are shown at once at their fields, and the
   t.regex(answer.text, /ไม่พบ นายไม่มี ในทะเบียน ในทะเบียน/)
   t.regex(answer.text, /value="สองวัน"/)
   t.is((answer.text.match(/class="field-error/g) ?? []).length, 5)
-  const fields = (await hr.client.postJson(`${path}/indicators`, {...indicators[0], target3: ''})).json().error.fields
+  const fields = (await hr.client.postJson(`${path}/indicators`, {...agreementIndicatorInputs[0], target3: ''})).json().error.fields
   t.deepEqual(Object.keys(fields).sort(), ['target3', 'weight'])
 })
 
@@ -65,11 +65,11 @@ test('an agreement cannot be submitted if its weights total 99.99 or an indicato
   const path = await drafted()
   const proposal = async () => hr.client.post(`${path}/proposal`, {version: String((await pageVersion(path)).version)})
   t.regex((await proposal()).text, /ยังไม่มีตัวชี้วัด/)
-  await sent(t, hr.client, `${path}/indicators`, {...indicators[0], weight: '99.99'})
+  await postExpectingRedirect(t, hr.client, `${path}/indicators`, {...agreementIndicatorInputs[0], weight: '99.99'})
   const answer = await proposal()
   t.is(answer.status, 422)
   t.regex(answer.text, /น้ำหนักรวมต้องเป็น 100 แต่ขณะนี้รวมได้ 99\.99/)
-  await sent(t, hr.client, `${path}/indicators`, {name: 'ข', weight: '0.01', measure: 'ครั้ง', direction: 'rising'})
+  await postExpectingRedirect(t, hr.client, `${path}/indicators`, {name: 'ข', weight: '0.01', measure: 'ครั้ง', direction: 'rising'})
   t.regex((await proposal()).text, /ตัวชี้วัดที่ 2 ยังไม่มีเป้าหมายครบตามเกณฑ์ 1-5/)
   const terms = await hr.client.post(`${path}/terms`, {
     makerName: 'ก',
@@ -81,7 +81,7 @@ test('an agreement cannot be submitted if its weights total 99.99 or an indicato
     version: String((await pageVersion(path)).version),
   })
   t.is(terms.status, 303)
-  const [first, second] = (await pageOf(hr, path)).indicators
+  const [first, second] = (await readAgreementPage(hr, path)).indicators
   t.is(first.targets, '70 / 80 / 90', 'the targets went along to the other scale')
   t.regex((await proposal()).text, /ตัวชี้วัดที่ 2 ยังไม่มีเป้าหมายครบตามเกณฑ์ 50-75-100/)
   const weights = await hr.client.post(`${path}/weights`, {[`weight-${second.id}`]: '50'})
@@ -91,7 +91,7 @@ test('an agreement cannot be submitted if its weights total 99.99 or an indicato
 test('all indicator weights are set in one form and must total exactly 100', async (t) => {
   const {hr, drafted} = await agreementOffice(t)
   const path = await drafted()
-  for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
+  for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
   const form = (await hr.client.getJson(`${path}/weights`)).json()
   const [seen] = form.hidden
   const names = form.form.list.map(({name}: {name: string}) => name)
@@ -102,23 +102,23 @@ test('all indicator weights are set in one form and must total exactly 100', asy
   const short = await hr.client.post(`${path}/weights`, set('33.33', '33.33', '33.33'))
   t.is(short.status, 422)
   t.regex(short.text, /น้ำหนักรวมเป็น 99\.99 โปรดปรับเพิ่มอีก 0\.01/)
-  await sent(t, hr.client, `${path}/weights`, set('33.33', '33.33', '33.34'))
-  t.is((await pageOf(hr, path)).total, '100')
+  await postExpectingRedirect(t, hr.client, `${path}/weights`, set('33.33', '33.33', '33.34'))
+  t.is((await readAgreementPage(hr, path)).total, '100')
   t.is((await hr.client.post(`${path}/weights`, set('50', '25', '25'))).status, 409, 'seen before the others were set')
 })
 
 test('when two users edit one indicator, the second gets a conflict that shows both versions', async (t) => {
   const {hr, head, drafted} = await agreementOffice(t)
   const path = await drafted()
-  await sent(t, hr.client, `${path}/indicators`, indicators[0])
-  const [{href}] = (await pageOf(hr, path)).indicators
-  await sent(t, hr.client, href, {...indicators[0], name: 'ชื่อใหม่', version: '1'})
-  const late = await head.client.post(href, {...indicators[0], name: 'ชื่ออื่น', version: '1'})
+  await postExpectingRedirect(t, hr.client, `${path}/indicators`, agreementIndicatorInputs[0])
+  const [{href}] = (await readAgreementPage(hr, path)).indicators
+  await postExpectingRedirect(t, hr.client, href, {...agreementIndicatorInputs[0], name: 'ชื่อใหม่', version: '1'})
+  const late = await head.client.post(href, {...agreementIndicatorInputs[0], name: 'ชื่ออื่น', version: '1'})
   t.is(late.status, 409)
   t.regex(late.text, /ชื่อใหม่/)
   t.regex(late.text, /ชื่ออื่น/)
-  await sent(t, head.client, `${href}/removal`, {version: '2'})
-  t.is((await pageOf(hr, path)).indicators.length, 0)
+  await postExpectingRedirect(t, head.client, `${href}/removal`, {version: '2'})
+  t.is((await readAgreementPage(hr, path)).indicators.length, 0)
 })
 
 test('a unit has one agreement per year and framework, and users can draft only within their scope', async (t) => {
@@ -137,10 +137,10 @@ test('an agreement lists its approval requests to every reader, but links them o
   const {hr, head, clerk, signed} = await agreementOffice(t)
   const path = await signed()
   for (const reader of [hr, head]) {
-    const [paper] = (await pageOf(reader, path)).papers
+    const [paper] = (await readAgreementPage(reader, path)).papers
     t.is((await reader.client.get(paper.href)).status, 200)
   }
-  const [paper] = (await pageOf(clerk, path)).papers
+  const [paper] = (await readAgreementPage(clerk, path)).papers
   t.is(paper.href, null)
   t.regex((await clerk.client.get(path)).text, new RegExp(`<div>${paper.title}`))
 })
@@ -148,7 +148,7 @@ test('an agreement lists its approval requests to every reader, but links them o
 test('submitting an indicator or weights after signing gets a conflict that keeps the input', async (t) => {
   const {hr, signed} = await agreementOffice(t)
   const path = await signed()
-  const late = await hr.client.post(`${path}/indicators`, {...indicators[0], name: 'ตัวชี้วัดที่มาช้า'})
+  const late = await hr.client.post(`${path}/indicators`, {...agreementIndicatorInputs[0], name: 'ตัวชี้วัดที่มาช้า'})
   t.is(late.status, 409)
   t.regex(late.text, /<textarea[^>]*>[^<]*ตัวชี้วัดที่มาช้า/)
   t.deepEqual(await htmlProblems(late.text), [])

@@ -5,8 +5,8 @@ import {newId} from '#lib'
 import type {AppraisalTable} from '#modules/performance/appraisal/tables.ts'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'สำนักงานคลังจังหวัดมุกดาหาร']
 const states = ['under-way', 'scored', 'forwarded', 'reviewed', 'told', 'acknowledged'] as const
@@ -14,10 +14,10 @@ const actions = ['read', 'edit', 'review', 'transcribe', 'witness', 'develop', '
 
 test('lists contain exactly the appraisals and results that each user may read, for generated appraisals in every status', async (t) => {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const units = places.map(id)
   const people: string[] = []
-  for (let count = 0; count < 4; count += 1) people.push(await officialIn(deps, units[count % 3] ?? ''))
+  for (let count = 0; count < 4; count += 1) people.push(await insertTestOfficial(deps, units[count % 3] ?? ''))
   const someone = fc.option(fc.constantFrom(...people), {nil: null})
   const office = fc.option(fc.constant('governor' as const), {nil: null})
   const generated = fc.record({

@@ -1,33 +1,33 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {problemsIn, send} from '../../support/committee/meetings.ts'
+import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {
   appraisalOffice,
-  doJobs,
-  formOf,
-  indicators,
-  levels,
-  moved,
+  runJobsOrFail,
+  loadOfficialAppraisal,
+  appraisalIndicatorInput,
+  uniformLevelsInput,
+  moveOfficialToUnit,
   openRound,
-  sendNow,
+  postWithCurrentVersion,
 } from '../../support/performance/appraisals.ts'
 
 quick(test)('an appraisal round runs from its announcement to the official’s acknowledgement', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, governor, head, official, colleague, clerk, admin} = office
   const round = await openRound(t, office)
-  const {address: pagePath, share, form} = await formOf(deps, official.id)
+  const {address: pagePath, share, form} = await loadOfficialAppraisal(deps, official.id)
   t.is(form.assessorId, head.id)
   t.is(form.reviewerOffice, 'governor')
 
-  await sendNow(t, official.client, `${share()}/indicators`, indicators)
-  await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-  await sendNow(t, official.client, `${share()}/self-assessment`, {...levels('5'), comment: 'เบิกจ่ายได้ตามแผน'})
+  await postWithCurrentVersion(t, official.client, `${share()}/indicators`, appraisalIndicatorInput)
+  await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+  await postWithCurrentVersion(t, official.client, `${share()}/self-assessment`, {...uniformLevelsInput('5'), comment: 'เบิกจ่ายได้ตามแผน'})
   t.is((await head.client.getJson(pagePath)).json().shares[0].badge.label, 'ประเมินตนเองแล้ว')
-  await sendNow(t, head.client, `${share()}/scores`, {...levels('4'), result1: '4.5', result1Note: 'เบิกจ่ายร้อยละ 97'})
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, {...uniformLevelsInput('4'), result1: '4.5', result1Note: 'เบิกจ่ายร้อยละ 97'})
 
   const hidden = (await official.client.getJson(pagePath)).json()
   t.is(hidden.result, null)
@@ -45,19 +45,19 @@ quick(test)('an appraisal round runs from its announcement to the official’s a
   )
   t.is(seen.result.grade, 'ดีมาก')
   t.is((await governor.post(`${pagePath}/review`, {agrees: 'no'})).status, 422)
-  await sendNow(t, governor, `${pagePath}/review`, {agrees: 'no', reason: 'งานเร่งด่วนช่วงปลายปีควรได้มากกว่านี้'})
+  await postWithCurrentVersion(t, governor, `${pagePath}/review`, {agrees: 'no', reason: 'งานเร่งด่วนช่วงปลายปีควรได้มากกว่านี้'})
 
   const {tell, papers} = (await hr.getJson(round)).json()
   t.regex(tell.follows[0], /คณะกรรมการกลั่นกรองยังไม่ได้ให้ความเห็น/)
   t.regex(tell.follows[1], /อีก \d+ คน/)
   t.regex(papers[0].title, /หลักเกณฑ์และวิธีการประเมินผลการปฏิบัติราชการ/)
-  await send(t, hr, `${round}/results`)
+  await postAcceptedForm(t, hr, `${round}/results`)
   const told = (await official.client.getJson(pagePath)).json()
   t.is(told.result.grade, 'ดีมาก')
   t.is(told.reviews[0].reason, 'งานเร่งด่วนช่วงปลายปีควรได้มากกว่านี้')
   t.regex((await official.client.get(`${pagePath}/print`)).text, /84\.20[\s\S]*ดีมาก[\s\S]*มีความเห็นต่าง/)
-  await send(t, official.client, `${pagePath}/acknowledgement`, {version: told.acknowledge.form.version.toString()})
-  t.is((await formOf(deps, official.id)).form.state, 'acknowledged')
+  await postAcceptedForm(t, official.client, `${pagePath}/acknowledgement`, {version: told.acknowledge.form.version.toString()})
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.state, 'acknowledged')
 
   for (const other of [colleague.client, clerk, admin, office.otherHead.client])
     t.is((await other.get(pagePath)).status, 404)
@@ -66,7 +66,7 @@ quick(test)('an appraisal round runs from its announcement to the official’s a
 
 test('the round’s announcement form shows all its errors at once and keeps the input', async (t) => {
   const {hr, id} = await appraisalOffice(t)
-  await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id('จังหวัดมุกดาหาร')})
+  await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id('จังหวัดมุกดาหาร')})
   const {items} = (await hr.getJson('/appraisal?year=2570')).json()
   t.is(items.length, 3)
   t.is((await hr.post('/appraisal/rounds', {fiscalYear: '2570', unitId: id('จังหวัดมุกดาหาร')})).status, 422)
@@ -83,10 +83,10 @@ test('the round’s announcement form shows all its errors at once and keeps the
     forAll: '',
   })
   t.is(wrong.status, 422)
-  t.is((wrong.text.match(/class="field-error/g) ?? []).length, 5, problemsIn(wrong.text))
+  t.is((wrong.text.match(/class="field-error/g) ?? []).length, 5, extractErrorText(wrong.text))
   t.regex(wrong.text, /รวมได้ 99\.99/)
   t.regex(wrong.text, /value="69\.99"/)
-  await send(t, hr, edit, {...values, version: '1', resultsWeight: '๘๐', behaviourWeight: '20', band0: '95.5'})
+  await postAcceptedForm(t, hr, edit, {...values, version: '1', resultsWeight: '๘๐', behaviourWeight: '20', band0: '95.5'})
   const stale = await hr.post(edit, {...values, version: '1', resultsWeight: '75', behaviourWeight: '25'})
   t.is(stale.status, 409)
   t.regex(stale.text, /value="75"/)
@@ -99,15 +99,15 @@ test('weights of 99.99, levels over the scale and forms that are not finished ar
   const office = await appraisalOffice(t)
   await openRound(t, office)
   const {head, official, deps} = office
-  const {share} = await formOf(deps, official.id)
-  const short = await head.client.post(`${share()}/indicators`, {...indicators, weight1: '39.99', version: '1'})
+  const {share} = await loadOfficialAppraisal(deps, official.id)
+  const short = await head.client.post(`${share()}/indicators`, {...appraisalIndicatorInput, weight1: '39.99', version: '1'})
   t.is(short.status, 422)
   t.regex(short.text, /รวมได้ 99\.99/)
-  t.is((await head.client.post(`${share()}/scores`, {...levels('4'), version: '1'})).status, 409)
-  await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-  const over = await head.client.post(`${share()}/scores`, {...levels('4'), result1: '5.01', result2: '', version: '2'})
+  t.is((await head.client.post(`${share()}/scores`, {...uniformLevelsInput('4'), version: '1'})).status, 409)
+  await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+  const over = await head.client.post(`${share()}/scores`, {...uniformLevelsInput('4'), result1: '5.01', result2: '', version: '2'})
   t.is(over.status, 422)
-  t.is((over.text.match(/class="field-error/g) ?? []).length, 2, problemsIn(over.text))
+  t.is((over.text.match(/class="field-error/g) ?? []).length, 2, extractErrorText(over.text))
   t.regex(over.text, /value="5\.01"/)
 })
 
@@ -115,9 +115,9 @@ test('when two users score one appraisal at once, the second gets a conflict tha
   const office = await appraisalOffice(t)
   await openRound(t, office)
   const {head, official, deps} = office
-  const {share} = await formOf(deps, official.id)
-  await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-  const draft = {...levels('3'), finished: '', version: '2'}
+  const {share} = await loadOfficialAppraisal(deps, official.id)
+  await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+  const draft = {...uniformLevelsInput('3'), finished: '', version: '2'}
   const answers = await Promise.all(
     ['3.25', '4.75'].map((result1) => head.client.post(`${share()}/scores`, {...draft, result1})),
   )
@@ -131,9 +131,9 @@ test('when two users score one appraisal at once, the second gets a conflict tha
 test('an official who moved mid-round is scored by both heads, weighted by days, and the former head sees only their own segment', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, head, otherHead, official, hr, id} = office
-  await moved(deps, official.id, id('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร'), '2027-01-01')
+  await moveOfficialToUnit(deps, official.id, id('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร'), '2027-01-01')
   await openRound(t, office)
-  const {address: path, share, shares, form} = await formOf(deps, official.id)
+  const {address: path, share, shares, form} = await loadOfficialAppraisal(deps, official.id)
   t.deepEqual(
     shares.map(({days, assessorId, startsOn, endsOn}) => [assessorId, startsOn, endsOn, days]),
     [
@@ -149,11 +149,11 @@ test('an official who moved mid-round is scored by both heads, weighted by days,
     [0, head, '5'],
     [1, otherHead, '3'],
   ] as const) {
-    await sendNow(t, client, `${share(at)}/indicators`, {...indicators, agreed: 'yes'})
-    await sendNow(t, client, `${share(at)}/scores`, levels(level))
+    await postWithCurrentVersion(t, client, `${share(at)}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+    await postWithCurrentVersion(t, client, `${share(at)}/scores`, uniformLevelsInput(level))
   }
   // The weighted mean of a score of 100 for 92 days and 60 for 90 days.
-  t.is((await formOf(deps, official.id)).form.score, Math.round(((100 * 92 + 60 * 90) / 182) * 100))
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.score, Math.round(((100 * 92 + 60 * 90) / 182) * 100))
   t.regex((await hr.get(path)).text, /92 วัน/)
 })
 
@@ -161,7 +161,7 @@ test('HR can name another appraiser, but not the official or someone whom the of
   const office = await appraisalOffice(t)
   const {deps, hr, head, official, colleague} = office
   await openRound(t, office)
-  const own = await formOf(deps, official.id)
+  const own = await loadOfficialAppraisal(deps, official.id)
   const assign = async (form: typeof own, assessor: string) => {
     const path = `${form.share()}/assessor`
     const version = String((await hr.getJson(path)).json().form.version)
@@ -170,9 +170,9 @@ test('HR can name another appraiser, but not the official or someone whom the of
   t.regex((await assign(own, 'วีระ ขยันยิ่ง')).text, /ผู้ประเมินและผู้รับการประเมินต้องไม่เป็นบุคคลเดียวกัน/)
   t.regex((await assign(own, 'ไม่มี ผู้นี้')).text, /ไม่พบ “ไม่มี ผู้นี้”/)
   t.is((await assign(own, 'มานะ อดทน')).status, 303)
-  t.is((await formOf(deps, official.id)).form.assessorId, colleague.id)
-  t.is((await formOf(deps, official.id)).form.reviewerId, head.id)
-  const circle = await assign(await formOf(deps, colleague.id), 'วีระ ขยันยิ่ง')
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.assessorId, colleague.id)
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.reviewerId, head.id)
+  const circle = await assign(await loadOfficialAppraisal(deps, colleague.id), 'วีระ ขยันยิ่ง')
   t.is(circle.status, 422)
   t.regex(circle.text, /ลำดับผู้ประเมินวนกลับมาที่คนเดิม/)
 })
@@ -182,9 +182,9 @@ test('a reviewer can approve a page of results at once, unless one was rescored 
   const {deps, governor, head, official, colleague} = office
   await openRound(t, office)
   for (const {id} of [official, colleague]) {
-    const {share} = await formOf(deps, id)
-    await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-    await sendNow(t, head.client, `${share()}/scores`, levels('4'))
+    const {share} = await loadOfficialAppraisal(deps, id)
+    await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+    await postWithCurrentVersion(t, head.client, `${share()}/scores`, uniformLevelsInput('4'))
   }
   const seen = async () => (await governor.getJson('/appraisals/to-review')).json()
   const old = await seen()
@@ -192,14 +192,14 @@ test('a reviewer can approve a page of results at once, unless one was rescored 
     old.items.map(({badge}: {badge: {label: string}}) => badge.label),
     ['80.00 ดีมาก', '80.00 ดีมาก'],
   )
-  const {share} = await formOf(deps, colleague.id)
-  await send(t, head.client, `${share()}/reopening`)
-  await sendNow(t, head.client, `${share()}/scores`, levels('5'))
+  const {share} = await loadOfficialAppraisal(deps, colleague.id)
+  await postAcceptedForm(t, head.client, `${share()}/reopening`)
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, uniformLevelsInput('5'))
   t.is((await governor.post(old.agree.action)).status, 409)
-  t.is((await formOf(deps, official.id)).form.state, 'scored', 'all or none')
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.state, 'scored', 'all or none')
   t.is((await head.client.post((await seen()).agree.action)).status, 403)
-  await send(t, governor, (await seen()).agree.action)
-  for (const {id} of [official, colleague]) t.is((await formOf(deps, id)).form.state, 'reviewed')
+  await postAcceptedForm(t, governor, (await seen()).agree.action)
+  for (const {id} of [official, colleague]) t.is((await loadOfficialAppraisal(deps, id)).form.state, 'reviewed')
 })
 
 quick(test)(
@@ -208,24 +208,24 @@ quick(test)(
     const office = await appraisalOffice(t)
     const {deps, hr, governor, head, official} = office
     const round = await openRound(t, office)
-    const {address: path, share} = await formOf(deps, official.id)
-    await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
+    const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
+    await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
     t.is((await head.client.get(`${path}/paper`)).status, 403)
-    await sendNow(t, head.client, `${share()}/scores`, levels('2'))
+    await postWithCurrentVersion(t, head.client, `${share()}/scores`, uniformLevelsInput('2'))
     t.is((await hr.post(`${round}/results`)).status, 409)
-    await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
-    await send(t, hr, `${round}/results`)
+    await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'yes'})
+    await postAcceptedForm(t, hr, `${round}/results`)
     const refused = {signed: 'no', on: '5/4/2570'}
     const unseen = await head.client.post(`${path}/paper`, {...refused, version: '1'})
     t.is(unseen.status, 422)
     t.regex(unseen.text, /ระบุชื่อพยาน/)
-    await sendNow(t, head.client, `${path}/paper`, {...refused, witness: 'นางสาวมาลี รักไทย'})
+    await postWithCurrentVersion(t, head.client, `${path}/paper`, {...refused, witness: 'นางสาวมาลี รักไทย'})
     const grievance = {reason: 'ไม่ได้นำงานที่ได้รับมอบหมายเพิ่มมาคิดคะแนน', filedWith: 'ผู้ว่าราชการจังหวัด', filedOn: '5/4/2570'}
-    await send(t, official.client, `${path}/grievances`, grievance)
+    await postAcceptedForm(t, official.client, `${path}/grievances`, grievance)
     t.regex((await official.client.get(path)).text, /ไม่ได้นำงานที่ได้รับมอบหมาย/)
     t.notRegex((await head.client.get(path)).text, /ไม่ได้นำงานที่ได้รับมอบหมาย/)
     const {grievances} = (await hr.getJson(path)).json()
-    await sendNow(t, hr, grievances[0].decide, {outcome: 'ยกคำร้อง', decidedOn: '5/4/2570'})
+    await postWithCurrentVersion(t, hr, grievances[0].decide, {outcome: 'ยกคำร้อง', decidedOn: '5/4/2570'})
     t.regex((await official.client.get(path)).text, /ยกคำร้อง/)
     t.like((await verifyTrail(deps)) as object, {problems: []})
   },
@@ -235,14 +235,14 @@ test('HR records who signed the printed form, for an official without an account
   const office = await appraisalOffice(t)
   const {deps, hr, governor, head, official} = office
   const round = await openRound(t, office)
-  const {address: path, share} = await formOf(deps, official.id)
-  await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-  await sendNow(t, head.client, `${share()}/scores`, levels('4'))
-  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
-  await send(t, hr, `${round}/results`)
+  const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
+  await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, uniformLevelsInput('4'))
+  await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'yes'})
+  await postAcceptedForm(t, hr, `${round}/results`)
   t.is((await official.client.get(`${path}/paper`)).status, 403)
-  await sendNow(t, hr, `${path}/paper`, {signed: 'yes', on: '5/4/2570'})
-  const {form} = await formOf(deps, official.id)
+  await postWithCurrentVersion(t, hr, `${path}/paper`, {signed: 'yes', on: '5/4/2570'})
+  const {form} = await loadOfficialAppraisal(deps, official.id)
   t.like(form, {state: 'acknowledged', acknowledgedOn: '2027-04-05', refusalWitness: null})
   t.regex((await hr.get(path)).text, /บันทึกการลงนามรับทราบบนกระดาษ/)
 })
@@ -251,16 +251,16 @@ test('HR records what superiors signed on paper, and the page shows who signed a
   const office = await appraisalOffice(t)
   const {deps, hr, head, official, colleague, clerk} = office
   const round = await openRound(t, office)
-  const {address: path, share} = await formOf(deps, official.id)
+  const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
   t.is((await clerk.get(`${share()}/scores`)).status, 404)
-  await sendNow(t, hr, `${share()}/indicators`, {...indicators, agreed: 'yes'})
+  await postWithCurrentVersion(t, hr, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
   const untied = office.nobody.as(
     (await person(deps, {roles: ['hr-head'], unitId: office.id('จังหวัดมุกดาหาร'), name: 'วีระ ขยันยิ่ง'})).cookie,
   )
-  t.is((await untied.post(`${share()}/scores`, {...levels('5'), version: '2'})).status, 403, 'it bears his name')
-  await sendNow(t, hr, `${share()}/scores`, levels('3'))
-  await send(t, hr, `${share()}/reopening`)
-  await sendNow(t, hr, `${share()}/scores`, levels('4'))
+  t.is((await untied.post(`${share()}/scores`, {...uniformLevelsInput('5'), version: '2'})).status, 403, 'it bears his name')
+  await postWithCurrentVersion(t, hr, `${share()}/scores`, uniformLevelsInput('3'))
+  await postAcceptedForm(t, hr, `${share()}/reopening`)
+  await postWithCurrentVersion(t, hr, `${share()}/scores`, uniformLevelsInput('4'))
   t.is((await head.client.get(`${path}/review/paper`)).status, 403)
   t.is((await official.client.get(`${path}/review/paper`)).status, 403)
 
@@ -268,7 +268,7 @@ test('HR records what superiors signed on paper, and the page shows who signed a
   const version = String((await hr.getJson(onPaper)).json().form.version)
   for (const wrong of [{on: '6/4/2570'}, {on: '30/3/2570'}, {on: '5/4/2570', agrees: 'no'}])
     t.is((await hr.post(onPaper, {agrees: 'yes', ...wrong, version})).status, 422, JSON.stringify(wrong))
-  await sendNow(t, hr, onPaper, {agrees: 'no', on: '2/4/2570', reason: 'ควรได้มากกว่านี้'})
+  await postWithCurrentVersion(t, hr, onPaper, {agrees: 'no', on: '2/4/2570', reason: 'ควรได้มากกว่านี้'})
   t.regex((await office.governor.get('/recorded-later/mine')).text, /ให้ความเห็นในแบบประเมิน/)
   const [review] = (await hr.getJson(path)).json().reviews
   t.like(review, {who: 'ผู้ว่าราชการจังหวัด', on: '2027-04-02', reason: 'ควรได้มากกว่านี้'})
@@ -277,9 +277,9 @@ test('HR records what superiors signed on paper, and the page shows who signed a
   t.regex((await hr.get(path)).text, /บันทึกคะแนนจากแบบประเมินฉบับกระดาษ[\s\S]*บันทึกตัวชี้วัดที่ตกลงกันไว้เป็นเอกสาร/)
   t.regex((await hr.get(`${path}/print`)).text, /ผู้ว่าราชการจังหวัด มีความเห็นต่าง 2 เมษายน/)
 
-  const other = await formOf(deps, colleague.id)
-  await sendNow(t, head.client, `${other.share()}/indicators`, {...indicators, agreed: 'yes'})
-  await sendNow(t, head.client, `${other.share()}/scores`, levels('4'))
+  const other = await loadOfficialAppraisal(deps, colleague.id)
+  await postWithCurrentVersion(t, head.client, `${other.share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+  await postWithCurrentVersion(t, head.client, `${other.share()}/scores`, uniformLevelsInput('4'))
   t.is(
     (await hr.post(`${other.share()}/reopening`)).status,
     403,
@@ -290,8 +290,8 @@ test('HR records what superiors signed on paper, and the page shows who signed a
   const [, who] = Object.values(form.fields) as {options: {value: string}[]}[]
   t.is(who?.options.length, 1)
   t.true((await hr.post(action, {on: '5/4/2570', forms: who?.options[0]?.value ?? ''})).status < 400)
-  await send(t, hr, `${round}/results`)
-  for (const {id} of [official, colleague]) t.is((await formOf(deps, id)).form.state, 'told')
+  await postAcceptedForm(t, hr, `${round}/results`)
+  for (const {id} of [official, colleague]) t.is((await loadOfficialAppraisal(deps, id)).form.state, 'told')
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
@@ -300,12 +300,12 @@ test('paper acknowledgements are recorded in bulk for the selected officials, an
   const {deps, hr, governor, head, official, colleague} = office
   const round = await openRound(t, office)
   for (const {id} of [official, colleague]) {
-    const {address: path, share} = await formOf(deps, id)
-    await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-    await sendNow(t, head.client, `${share()}/scores`, levels('4'))
-    await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
+    const {address: path, share} = await loadOfficialAppraisal(deps, id)
+    await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+    await postWithCurrentVersion(t, head.client, `${share()}/scores`, uniformLevelsInput('4'))
+    await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'yes'})
   }
-  await send(t, hr, `${round}/results`)
+  await postAcceptedForm(t, hr, `${round}/results`)
   await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', colleague.id).execute()
   const list = `/appraisal/waiting?step=acknowledge&round=${round.split('/').at(-1)}`
   const {signed, items} = (await hr.getJson(list)).json()
@@ -319,7 +319,7 @@ test('paper acknowledgements are recorded in bulk for the selected officials, an
   t.is((await hr.post(action, {on: '5/4/2580', forms: first})).status, 422)
   t.true((await hr.post(action, {on: '5/4/2570', forms: first})).status < 400)
   t.is((await hr.post(action, {on: '5/4/2570', forms: first})).status, 409)
-  const states = await Promise.all([official, colleague].map(async ({id}) => (await formOf(deps, id)).form.state))
+  const states = await Promise.all([official, colleague].map(async ({id}) => (await loadOfficialAppraisal(deps, id)).form.state))
   t.deepEqual(states.sort(), ['acknowledged', 'told'])
 })
 
@@ -327,18 +327,18 @@ test('each user’s Today page shows their appraisal tasks, and every page is va
   const office = await appraisalOffice(t)
   const {deps, hr, governor, head, official} = office
   const round = await openRound(t, office)
-  const {address: path, share} = await formOf(deps, official.id)
+  const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
   t.regex((await head.client.get('/')).text, /ตกลงตัวชี้วัดกับผู้รับการประเมิน/)
-  await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
+  await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
   t.regex((await official.client.get('/')).text, /ประเมินตนเอง/)
   t.regex((await head.client.get('/')).text, /ให้คะแนนการประเมิน/)
   t.regex((await head.client.get('/appraisals/to-assess')).text, /รอท่านให้คะแนนภายในวันที่ 10 เม\.ย\. 2570/)
   const plan = {need: 'การวิเคราะห์ข้อมูล', way: 'อบรม', period: 'พ.ค. 2570'}
-  await send(t, official.client, `${path}/development`, {...plan, need: 'พิมพ์ผิด'})
+  await postAcceptedForm(t, official.client, `${path}/development`, {...plan, need: 'พิมพ์ผิด'})
   const needs = deps.db.selectFrom('appraisalDevelopment').select('id')
-  await send(t, official.client, `${path}/development/${(await needs.executeTakeFirstOrThrow()).id}/removal`)
+  await postAcceptedForm(t, official.client, `${path}/development/${(await needs.executeTakeFirstOrThrow()).id}/removal`)
   t.deepEqual(await needs.execute(), [])
-  await send(t, official.client, `${path}/development`, plan)
+  await postAcceptedForm(t, official.client, `${path}/development`, plan)
   const pages: [typeof hr, string][] = [
     [hr, '/appraisal'],
     [official.client, '/appraisal'],
@@ -372,7 +372,7 @@ test('one person has one appraisal for one period, and a round that was never us
   const office = await appraisalOffice(t)
   const {deps, hr, id, official} = office
   const round = await openRound(t, office)
-  await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
+  await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
   const own = await deps.db
     .selectFrom('appraisalRound')
     .selectAll()
@@ -385,14 +385,14 @@ test('one person has one appraisal for one period, and a round that was never us
     .set({state: 'announced'})
     .where('id', '=', second?.id ?? '')
     .execute()
-  await send(t, hr, `/appraisal/rounds/${second?.id}/forms`)
-  await doJobs(t, deps)
+  await postAcceptedForm(t, hr, `/appraisal/rounds/${second?.id}/forms`)
+  await runJobsOrFail(t, deps)
   const forms = await deps.db.selectFrom('appraisal').select('roundId').where('officialId', '=', official.id).execute()
   t.deepEqual(forms, [{roundId: round.split('/').at(-1) ?? ''}])
 
   const path = `/appraisal/rounds/${unused?.id}`
   t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
   t.is((await hr.post(`${round}/removal`, {version: '0'})).status, 409, 'it is used')
-  await send(t, hr, `${path}/removal`, {version: String(unused?.version)})
+  await postAcceptedForm(t, hr, `${path}/removal`, {version: String(unused?.version)})
   t.is((await hr.get(path)).status, 404)
 })

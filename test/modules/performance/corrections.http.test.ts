@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
-import {send} from '../../support/committee/meetings.ts'
-import {scored, screeningCommittee} from '../../support/integrity/screening.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {scoreAndReviewAppraisal, screeningCommittee} from '../../support/integrity/screening.ts'
 import {person} from '../../support/people.ts'
 import {
   appraisalOffice,
-  doJobs,
-  formOf,
-  levels,
+  runJobsOrFail,
+  loadOfficialAppraisal,
+  uniformLevelsInput,
   openRound,
   provinceName,
-  sendNow,
+  postWithCurrentVersion,
   treasury,
 } from '../../support/performance/appraisals.ts'
 
@@ -19,8 +19,8 @@ const day = '5/4/2570'
 async function reviewedForm(t: ExecutionContext) {
   const office = await appraisalOffice(t)
   const round = await openRound(t, office)
-  const path = await scored(t, office, office.official.id, '4')
-  return {...office, round, path, form: async () => (await formOf(office.deps, office.official.id)).form}
+  const path = await scoreAndReviewAppraisal(t, office, office.official.id, '4')
+  return {...office, round, path, form: async () => (await loadOfficialAppraisal(office.deps, office.official.id)).form}
 }
 
 test('HR can undo an acknowledgement, the reviews or the scores, and the personnel file is updated', async (t) => {
@@ -30,8 +30,8 @@ test('HR can undo an acknowledgement, the reviews or the scores, and the personn
   const post = async (fields: object, by = hr) =>
     by.post(correct, {reason, version: String((await form()).version), ...fields})
   t.is((await post({step: 'acknowledgement'})).status, 422, 'it would count as told')
-  await send(t, hr, `${round}/results`)
-  await sendNow(t, hr, `${path}/paper`, {signed: 'no', on: day, witness: 'นางพยาน รู้เห็น'})
+  await postAcceptedForm(t, hr, `${round}/results`)
+  await postWithCurrentVersion(t, hr, `${path}/paper`, {signed: 'no', on: day, witness: 'นางพยาน รู้เห็น'})
   for (const {client} of [official, head]) t.is((await post({step: 'scores'}, client)).status, 403)
   await post({step: 'acknowledgement'})
   t.like(await form(), {state: 'told', acknowledgedOn: null, refusalWitness: null})
@@ -42,29 +42,29 @@ test('HR can undo an acknowledgement, the reviews or the scores, and the personn
   t.truthy(await deps.db.selectFrom('appraisalRound').select('id').where('state', '=', 'open').executeTakeFirst())
   t.deepEqual(await file(), [])
   t.regex((await official.client.get(path)).text, /ให้ความเห็นผิดแบบ/)
-  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
+  await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'yes'})
   await post({step: 'scores'})
   t.is((await hr.get(correct)).status, 409)
-  await sendNow(t, head.client, `${(await formOf(deps, official.id)).share()}/scores`, levels('5'))
-  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
-  await send(t, hr, `${round}/results`)
+  await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, official.id)).share()}/scores`, uniformLevelsInput('5'))
+  await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'yes'})
+  await postAcceptedForm(t, hr, `${round}/results`)
   t.regex((await file())[0].beside, /100\.00/)
 })
 
 test('only the official can withdraw their grievance, and only HR can undo its outcome', async (t) => {
   const {hr, official, round, path} = await reviewedForm(t)
   const grievance = async (by = hr) => (await by.getJson(path)).json().grievances[0]
-  await send(t, hr, `${round}/results`)
-  await send(t, official.client, `${path}/grievances`, {reason: 'ต่ำไป', filedOn: day, filedWith: 'ผู้ว่าฯ'})
+  await postAcceptedForm(t, hr, `${round}/results`)
+  await postAcceptedForm(t, official.client, `${path}/grievances`, {reason: 'ต่ำไป', filedOn: day, filedWith: 'ผู้ว่าฯ'})
   const {withdraw} = await grievance(official.client)
   t.is((await hr.post(withdraw, {reason, version: '1'})).status, 403)
-  await sendNow(t, hr, (await grievance()).decide, {outcome: 'ยกคำร้อง', decidedOn: day})
+  await postWithCurrentVersion(t, hr, (await grievance()).decide, {outcome: 'ยกคำร้อง', decidedOn: day})
   t.is((await official.client.post(withdraw, {reason, version: '2'})).status, 409)
   const {reopen} = await grievance()
   t.is((await official.client.post(reopen, {reason, version: '2'})).status, 403)
-  await sendNow(t, hr, reopen, {reason})
+  await postWithCurrentVersion(t, hr, reopen, {reason})
   t.is((await hr.post(reopen, {reason, version: '3'})).status, 409)
-  await sendNow(t, official.client, withdraw, {reason})
+  await postWithCurrentVersion(t, official.client, withdraw, {reason})
   t.is(await grievance(), undefined)
 })
 
@@ -72,25 +72,25 @@ test('a screening committee’s opinion can be withdrawn, and the decision on it
   const office = await reviewedForm(t)
   const {deps, nobody, hr, official, round, form} = office
   const {committeeId, meetingId, secretary, member} = await screeningCommittee(t, office)
-  await sendNow(t, hr, `${round}/screening`, {committeeId})
+  await postWithCurrentVersion(t, hr, `${round}/screening`, {committeeId})
   const {id, roundId} = await form()
   const opinion = async () => (await hr.getJson(`/appraisal/calibration?round=${roundId}`)).json().screening.opinions[0]
-  const object = () => send(t, secretary, `${round}/opinions`, {meetingId, form: id, agrees: 'no', opinion: 'สูงไป'})
+  const object = () => postAcceptedForm(t, secretary, `${round}/opinions`, {meetingId, form: id, agrees: 'no', opinion: 'สูงไป'})
   await object()
   t.is((await member.post((await opinion()).withdraw, {reason})).status, 403)
-  await send(t, secretary, (await opinion()).withdraw, {reason})
+  await postAcceptedForm(t, secretary, (await opinion()).withdraw, {reason})
   await object()
   const decision = {answer: 'reconsidered', answeredOn: day, answerReason: 'ให้ทบทวน'}
-  await sendNow(t, hr, (await opinion()).answer, decision)
+  await postWithCurrentVersion(t, hr, (await opinion()).answer, decision)
   const {correct, withdraw} = await opinion()
   t.is((await hr.post(correct, {...decision, version: '2'})).status, 422)
-  await sendNow(t, hr, correct, {...decision, answerReason: 'ให้ตรวจหลักฐาน', reason})
+  await postWithCurrentVersion(t, hr, correct, {...decision, answerReason: 'ให้ตรวจหลักฐาน', reason})
   t.regex((await opinion()).answered, /ให้ตรวจหลักฐาน/)
   t.is((await secretary.post(withdraw, {reason})).status, 403)
   await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', official.id).execute()
   const himself = await person(deps, {roles: ['hr-officer'], unitId: office.id(provinceName), officialId: official.id})
   t.is((await nobody.as(himself.cookie).post(withdraw, {reason})).status, 403)
-  await send(t, hr, withdraw, {reason})
+  await postAcceptedForm(t, hr, withdraw, {reason})
   t.is(await opinion(), undefined)
 })
 
@@ -99,15 +99,15 @@ test('withdrawing a unit’s wrongly named appraiser restores the previous appra
   const {deps, hr, clerk, id, official, colleague} = office
   await openRound(t, office)
   const path = '/appraisal/assessors'
-  await send(t, hr, path, {unitId: id(treasury), reason, fromDay: '1/10/2569', assessor: 'มานะ อดทน'})
-  await send(t, hr, path, {unitId: id(treasury), reason, fromDay: '1/12/2569', assessor: 'ชูใจ รักวัฒนธรรม'})
-  await doJobs(t, deps)
+  await postAcceptedForm(t, hr, path, {unitId: id(treasury), reason, fromDay: '1/10/2569', assessor: 'มานะ อดทน'})
+  await postAcceptedForm(t, hr, path, {unitId: id(treasury), reason, fromDay: '1/12/2569', assessor: 'ชูใจ รักวัฒนธรรม'})
+  await runJobsOrFail(t, deps)
   const [{withdraw}] = (await hr.getJson(path)).json().items
   t.is((await clerk.post(withdraw, {reason})).status, 403)
-  await send(t, hr, withdraw, {reason})
-  await doJobs(t, deps)
+  await postAcceptedForm(t, hr, withdraw, {reason})
+  await runJobsOrFail(t, deps)
   t.deepEqual(
-    (await formOf(deps, official.id)).shares.map(({assessorId}) => assessorId),
+    (await loadOfficialAppraisal(deps, official.id)).shares.map(({assessorId}) => assessorId),
     [colleague.id],
   )
 })

@@ -1,11 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type Carried, type Carrier, coverageOf, uncarriedWeight} from '#modules/performance/cascade/coverage.ts'
-import type {Level} from '#modules/performance/framework/framework.ts'
+import {type CascadeIndicatorRef, type CascadeNode, calculateCascadeCoverage, sumUnassignedWeight} from '#modules/performance/cascade/coverage.ts'
+import type {AgreementLevel} from '#modules/performance/framework/framework.ts'
 
-type Agreement = {id: string; level: Level}
+type Agreement = {id: string; level: AgreementLevel}
 
-const indicator = (id: string, agreementId: string, parentId: string | null, weight = 1000): Carried => ({
+const indicator = (id: string, agreementId: string, parentId: string | null, weight = 1000): CascadeIndicatorRef => ({
   id,
   agreementId,
   parentId,
@@ -30,16 +30,16 @@ test('coverage follows a province’s indicator down to individuals, and reports
     indicator('x1', 'X', 'g1'),
     indicator('a2', 'A', null),
   ]
-  const [first, second] = coverageOf('P', all, agreements)
+  const [first, second] = calculateCascadeCoverage('P', all, agreements)
   t.deepEqual(first?.counts, {agency: 2, group: 1, person: 1})
   t.is(first?.reach, 'person')
   t.is(second?.reach, null)
-  t.is(uncarriedWeight(coverageOf('P', all, agreements)), 4000)
+  t.is(sumUnassignedWeight(calculateCascadeCoverage('P', all, agreements)), 4000)
 })
 
 test('coverage terminates on a cycle of indicators', (t) => {
   const all = [indicator('p1', 'P', 'a1'), indicator('a1', 'A', 'p1')]
-  t.deepEqual(coverageOf('P', all, agreements)[0]?.counts, {agency: 1, group: 0, person: 0})
+  t.deepEqual(calculateCascadeCoverage('P', all, agreements)[0]?.counts, {agency: 1, group: 0, person: 0})
 })
 
 /** Generates indicator trees in which any earlier indicator can be the parent. */
@@ -57,18 +57,18 @@ const cascade = fc
 const levels = ['province', 'agency', 'group', 'person'] as const
 const generated: Agreement[] = Array.from({length: 30}, (_, at) => ({id: `a${at}`, level: levels[at % 4] ?? 'agency'}))
 
-const idsUnder = (carriers: readonly Carrier<Carried, Agreement>[]): string[] =>
+const idsUnder = (carriers: readonly CascadeNode<CascadeIndicatorRef, Agreement>[]): string[] =>
   carriers.flatMap(({indicator: {id}, carriers: below}) => [id, ...idsUnder(below)])
 
 test('an indicator’s coverage lists exactly its descendants, for any cascade of agreements', (t) => {
   fc.assert(
     fc.property(cascade, (all) => {
       const byId = new Map(all.map((each) => [each.id, each]))
-      const climbs = (from: Carried, to: string): boolean => {
+      const climbs = (from: CascadeIndicatorRef, to: string): boolean => {
         const above = from.parentId === null ? undefined : byId.get(from.parentId)
         return above !== undefined && (above.id === to || climbs(above, to))
       }
-      for (const {indicator: top, carriers, counts} of coverageOf('a0', all, generated)) {
+      for (const {indicator: top, carriers, counts} of calculateCascadeCoverage('a0', all, generated)) {
         const expected = all.filter((each) => climbs(each, top.id))
         t.deepEqual(idsUnder(carriers).sort(), expected.map(({id}) => id).sort())
         for (const level of ['agency', 'group', 'person'] as const) {

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {wordType} from '#services/documents'
+import {wordMediaType} from '#services/documents'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {agreementRow, indicatorRow, resultRow} from '../../support/performance/agreement-rows.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertTestAgreement, insertTestIndicator, insertTestIndicatorResult} from '../../support/performance/agreement-rows.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {countQueries} from '../../support/queries.ts'
 
 /**
@@ -15,23 +15,23 @@ import {countQueries} from '../../support/queries.ts'
  */
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const provinceId = id('จังหวัดมุกดาหาร')
-  const top = await agreementRow(deps, provinceId)
+  const top = await insertTestAgreement(deps, provinceId)
   const indicators: string[] = []
-  for (const number of [1, 2, 3, 4]) indicators.push(await indicatorRow(deps, top, {number}))
+  for (const number of [1, 2, 3, 4]) indicators.push(await insertTestIndicator(deps, top, {number}))
   const [first = '', second = '', third = ''] = indicators
   const result = (indicatorId: string, period: number, value: number | null, score: number) =>
-    resultRow(deps, {indicatorId, agreementId: top, period, value, score})
+    insertTestIndicatorResult(deps, {indicatorId, agreementId: top, period, value, score})
   await result(first, 3, 1_000_000, 500_000)
   await result(second, 3, 650_000, 150_000)
   await result(third, 3, null, 100_000)
   const below = {framework: 'governor', level: 'agency'} as const
-  const treasury = await agreementRow(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), below)
-  const carried = await indicatorRow(deps, treasury, {number: 1, weight: 10_000, parentId: first})
-  await resultRow(deps, {indicatorId: carried, agreementId: treasury, period: 3, value: 800_000, score: 300_000})
-  const farming = await agreementRow(deps, id('สำนักงานเกษตรจังหวัดมุกดาหาร'), below)
-  await indicatorRow(deps, farming, {number: 1, weight: 10_000, parentId: second})
+  const treasury = await insertTestAgreement(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), below)
+  const carried = await insertTestIndicator(deps, treasury, {number: 1, weight: 10_000, parentId: first})
+  await insertTestIndicatorResult(deps, {indicatorId: carried, agreementId: treasury, period: 3, value: 800_000, score: 300_000})
+  const farming = await insertTestAgreement(deps, id('สำนักงานเกษตรจังหวัดมุกดาหาร'), below)
+  await insertTestIndicator(deps, farming, {number: 1, weight: 10_000, parentId: second})
   const client = await serve(t, deps)
   const as = async (more: Parameters<typeof person>[1]): Promise<Reader> => {
     const {cookie} = await person(deps, {unitId: provinceId, ...more})
@@ -105,12 +105,12 @@ test('an indicator whose next report is late keeps the weak status of its last r
 test('no tile is green for results that are unreported or not yet due', async (t) => {
   const {as, deps, id} = await house(t)
   const governor = await as({roles: ['governor']})
-  const next = await agreementRow(deps, id('จังหวัดมุกดาหาร'), {fiscalYear: 2571})
-  const indicatorId = await indicatorRow(deps, next, {number: 1})
-  await agreementRow(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), {fiscalYear: 2571, level: 'agency', state: 'draft'})
+  const next = await insertTestAgreement(deps, id('จังหวัดมุกดาหาร'), {fiscalYear: 2571})
+  const indicatorId = await insertTestIndicator(deps, next, {number: 1})
+  await insertTestAgreement(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), {fiscalYear: 2571, level: 'agency', state: 'draft'})
   const tones = async () => (await tilesFor(governor, '?year=2571')).slice(1, 4).map(({tone}) => tone)
   t.deepEqual(await tones(), ['neutral', 'neutral', 'neutral'])
-  await resultRow(deps, {indicatorId, agreementId: next, period: 3, value: 1_000_000, score: 500_000})
+  await insertTestIndicatorResult(deps, {indicatorId, agreementId: next, period: 3, value: 1_000_000, score: 500_000})
   deps.clock.today = () => '2028-01-10'
   t.deepEqual(await tones(), ['good', 'good', 'neutral'])
   deps.clock.today = () => '2028-04-10'
@@ -140,7 +140,7 @@ test('the dashboard is available in print, in Word and as a workbook, whose expo
   t.is(paper.status, 200)
   t.regex(paper.text, /ตัวชี้วัดที่กระทบคะแนนมากที่สุด/)
   t.deepEqual(await htmlProblems(paper.text), [])
-  t.is((await governor.get(`${print}&as=word`)).headers.get('content-type'), wordType)
+  t.is((await governor.get(`${print}&as=word`)).headers.get('content-type'), wordMediaType)
   const rows = await rowsAt(governor, workbook.href)
   t.is(rows.length, 7, 'the headings and six indicators')
   t.deepEqual(rows[1]?.cells.slice(3, 11), [1, 'ร้อยละของงานที่ 1', 25, 'ร้อยละ', 100, 3, 100, 5])
@@ -167,9 +167,9 @@ test('the province’s unassigned indicators are listed with their weight, on th
 
 test('an agreement is compared with earlier years’ agreements even if their scales differ', async (t) => {
   const {deps, id, as, top} = await house(t)
-  const before = await agreementRow(deps, id('จังหวัดมุกดาหาร'), {fiscalYear: 2569, scale: '50-75-100'})
-  const same = await indicatorRow(deps, before, {number: 3, name: 'ร้อยละของ งานที่ 1', weight: 10_000})
-  await resultRow(deps, {indicatorId: same, agreementId: before, period: 12, value: 700_000, score: 7_500_000})
+  const before = await insertTestAgreement(deps, id('จังหวัดมุกดาหาร'), {fiscalYear: 2569, scale: '50-75-100'})
+  const same = await insertTestIndicator(deps, before, {number: 3, name: 'ร้อยละของ งานที่ 1', weight: 10_000})
+  await insertTestIndicatorResult(deps, {indicatorId: same, agreementId: before, period: 12, value: 700_000, score: 7_500_000})
   const governor = await as({roles: ['governor']})
   const page = (await governor.getJson(`/agreements/${top}/years`)).json()
   t.deepEqual(
@@ -207,8 +207,8 @@ test('the dashboard costs the same number of queries however many agreements the
   }
   const few = await cost()
   for (let at = 0; at < 10; at++) {
-    const more = await agreementRow(deps, id('สำนักงานแรงงานจังหวัดมุกดาหาร'), {framework: 'governor', level: 'agency'})
-    for (const number of [1, 2, 3]) await indicatorRow(deps, more, {number})
+    const more = await insertTestAgreement(deps, id('สำนักงานแรงงานจังหวัดมุกดาหาร'), {framework: 'governor', level: 'agency'})
+    for (const number of [1, 2, 3]) await insertTestIndicator(deps, more, {number})
   }
   t.is(await cost(), few)
   t.true(few <= 9, `${few}`)

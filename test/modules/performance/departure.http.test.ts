@@ -1,34 +1,34 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
 import type {Client} from '../../support/app.ts'
-import {send} from '../../support/committee/meetings.ts'
-import {clientOf, person} from '../../support/people.ts'
-import {indicators as agreed, agreementOffice} from '../../support/performance/agreements.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {clientForAccountId, person} from '../../support/people.ts'
+import {agreementIndicatorInputs, agreementOffice} from '../../support/performance/agreements.ts'
 import {
   appraisalOffice,
-  culture,
-  formOf,
-  indicators,
-  levels,
+  cultureOfficeName,
+  loadOfficialAppraisal,
+  appraisalIndicatorInput,
+  uniformLevelsInput,
   openRound,
-  sendNow,
+  postWithCurrentVersion,
   treasury,
 } from '../../support/performance/appraisals.ts'
-import {departures, holder} from '../../support/personnel/departures.ts'
-import {ordered} from '../../support/personnel/leaving.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {typeOver} from '../../support/salary/salary.ts'
-import {sign} from '../../support/services/paper-office.ts'
+import {setUpDepartures, responsibilityHolder} from '../../support/personnel/departures.ts'
+import {recordAndEnforceOrder} from '../../support/personnel/leaving.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {submitWithOverrides} from '../../support/salary/salary.ts'
+import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 /** Sets up an appraisal round whose period has ended. Today is 5 April 2570. */
 async function endedRound(t: ExecutionContext) {
   const office = await appraisalOffice(t)
   await openRound(t, office)
-  const form = ({id}: {id: string}) => formOf(office.deps, id)
+  const form = ({id}: {id: string}) => loadOfficialAppraisal(office.deps, id)
   async function score(by: Client, whom: {id: string}) {
     const {share} = await form(whom)
-    await sendNow(t, by, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-    await sendNow(t, by, `${share()}/scores`, levels('4'))
+    await postWithCurrentVersion(t, by, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+    await postWithCurrentVersion(t, by, `${share()}/scores`, uniformLevelsInput('4'))
   }
   /** Signs an official in again, because leaving the service ends their sessions. */
   async function signIn({id}: {id: string}) {
@@ -37,9 +37,9 @@ async function endedRound(t: ExecutionContext) {
       .select('id')
       .where('officialId', '=', id)
       .executeTakeFirstOrThrow()
-    return clientOf(office.deps, office.nobody, account.id)
+    return clientForAccountId(office.deps, office.nobody, account.id)
   }
-  return {...office, ...(await departures(t, office, office.nobody)), form, score, signIn}
+  return {...office, ...(await setUpDepartures(t, office, office.nobody)), form, score, signIn}
 }
 
 test('a retired head’s unscored appraisals go to the superior and then to the successor, and scored ones keep the head’s name', async (t) => {
@@ -57,7 +57,7 @@ test('a retired head’s unscored appraisals go to the superior and then to the 
   await score(otherHead.client, official)
   t.notRegex((await hr.get(`${(await form(official)).address}/print`)).text, /สมศรี/)
   t.regex((await hr.get(`${scored}/print`)).text, /สมศรี/)
-  await sendNow(t, governor, `${scored}/review`, {agrees: 'yes'})
+  await postWithCurrentVersion(t, governor, `${scored}/review`, {agrees: 'yes'})
 })
 
 test('a head who has moved reads neither the open nor the scored forms of his former office', async (t) => {
@@ -71,7 +71,7 @@ test('a head who has moved reads neither the open nor the scored forms of his fo
   const paths = [(await form(official)).address, (await form(colleague)).address]
   const statuses = () => Promise.all(paths.map(async (path) => (await head.client.get(path)).status))
   t.deepEqual(await statuses(), [200, 200])
-  await move(head.id, id(culture), '1/4/2570')
+  await move(head.id, id(cultureOfficeName), '1/4/2570')
   await night()
   t.deepEqual(await statuses(), [404, 404])
 })
@@ -79,13 +79,13 @@ test('a head who has moved reads neither the open nor the scored forms of his fo
 test('a pending review passes on when the reviewer leaves, but a paper review is attributed to the reviewer on its date', async (t) => {
   const {head, official, colleague, governor, hr, form, score, leave, night, kind} = await endedRound(t)
   const {address, share} = await form(official)
-  await sendNow(t, hr, `${share()}/assessor`, {assessor: 'มานะ อดทน', reason: 'ผู้มอบหมายงาน'})
+  await postWithCurrentVersion(t, hr, `${share()}/assessor`, {assessor: 'มานะ อดทน', reason: 'ผู้มอบหมายงาน'})
   await score(colleague.client, official)
-  t.like(await (await kind('performance', 'appraisalReview')).of(holder(head.id)), [{href: address}])
+  t.like(await (await kind('performance', 'appraisalReview')).of(responsibilityHolder(head.id)), [{href: address}])
   await leave(head.id, '3/4/2570')
   await night()
   t.regex((await governor.get('/appraisals/to-review')).text, /วีระ/)
-  await sendNow(t, hr, `${address}/review/paper`, {agrees: 'yes', on: '2/4/2570'})
+  await postWithCurrentVersion(t, hr, `${address}/review/paper`, {agrees: 'yes', on: '2/4/2570'})
   await night()
   t.like((await form(official)).form, {state: 'forwarded', reviewerId: head.id, upperOffice: 'governor'})
 })
@@ -95,11 +95,11 @@ test('a handover after the departure still lists the appraisals, and cannot make
   await leave(head.id, '1/4/2570')
   await night()
   const {of, pass} = await kind('performance', 'appraisal')
-  const from = holder(head.id)
+  const from = responsibilityHolder(head.id)
   const [own, other] = await of(from)
   t.like(other, {href: (await form(official)).address, isPassable: true})
-  await t.throwsAsync(pass(own!.id, from, holder(colleague.id)), {instanceOf: Refusal})
-  await pass(other!.id, from, holder(colleague.id))
+  await t.throwsAsync(pass(own!.id, from, responsibilityHolder(colleague.id)), {instanceOf: Refusal})
+  await pass(other!.id, from, responsibilityHolder(colleague.id))
   await night()
   t.is((await of(from)).length, 1)
   await score(colleague.client, official)
@@ -109,12 +109,12 @@ test('a handover after the departure still lists the appraisals, and cannot make
 test('a unit’s appraiser can be replaced from a given date or removed on leaving, and access to individual plans follows', async (t) => {
   const {head, otherHead, official, colleague, hr, id, leave, night, kind} = await endedRound(t)
   const naming = {unitId: id(treasury), assessor: 'ชูใจ รักวัฒนธรรม', fromDay: '1/4/2570', reason: 'มอบหมาย'}
-  await send(t, hr, '/appraisal/assessors', naming)
-  const plan = await send(t, official.client, '/duties/development/plans')
-  const from = holder(otherHead.id)
+  await postAcceptedForm(t, hr, '/appraisal/assessors', naming)
+  const plan = await postAcceptedForm(t, official.client, '/duties/development/plans')
+  const from = responsibilityHolder(otherHead.id)
   t.like(await (await kind('development', 'individualPlan')).of(from), [{href: plan}])
   const {of, pass} = await kind('performance', 'unitAssessor')
-  await pass((await of(from))[0]!.id, from, holder(colleague.id), '2027-04-03')
+  await pass((await of(from))[0]!.id, from, responsibilityHolder(colleague.id), '2027-04-03')
   await night()
   t.deepEqual(
     [await of(from), (await colleague.client.get(plan)).status, (await head.client.get(plan)).status],
@@ -129,25 +129,25 @@ test('a unit’s appraiser can be replaced from a given date or removed on leavi
 test('an indicator of a signed agreement can be reassigned, and its owner loses access on moving to another unit', async (t) => {
   const office = await agreementOffice(t)
   const {deps, unitId, hr, clerk, id} = office
-  const {kind, move} = await departures(t, office, hr.client)
+  const {kind, move} = await setUpDepartures(t, office, hr.client)
   await office.signed()
   await deps.db.updateTable('indicator').set({recordedAt: '2026-10-01T03:00:00.000Z'}).execute()
   const row = await deps.db.selectFrom('indicator').select('id').executeTakeFirstOrThrow()
   const path = `/indicators/${row.id}`
-  const from = holder(await officialIn(deps, unitId, {firstName: 'วีระ'}))
-  const to = holder(await officialIn(deps, unitId, {firstName: 'มานะ'}))
+  const from = responsibilityHolder(await insertTestOfficial(deps, unitId, {firstName: 'วีระ'}))
+  const to = responsibilityHolder(await insertTestOfficial(deps, unitId, {firstName: 'มานะ'}))
   const successor = hr.client.as((await person(deps, {officialId: to.officialId})).cookie)
   const input = {owner: 'วีระ ใจดี', reason: 'มอบหมายงาน'}
   t.true((await hr.client.get(path)).text.includes(`${path}/owner`))
   t.is((await hr.client.get(`${path}/owner`)).status, 200)
   t.is((await clerk.client.post(`${path}/owner`, input)).status, 403)
-  await send(t, hr.client, `${path}/owner`, input)
+  await postAcceptedForm(t, hr.client, `${path}/owner`, input)
   const {of, pass} = await kind('performance', 'indicator')
   t.like(await of(from), [{href: path, isPassable: true}])
   t.deepEqual(await (await kind('performance', 'agreement')).of(from), [])
   await pass(row.id, from, to)
   t.deepEqual([await of(from), (await successor.get(path)).status], [[], 200])
-  await move(to.officialId, id(culture), '1/12/2569')
+  await move(to.officialId, id(cultureOfficeName), '1/12/2569')
   t.is((await successor.get(path)).status, 404)
   t.false((await successor.get('/indicators')).text.includes(path))
 })
@@ -156,11 +156,11 @@ test('an indicator of a signed agreement can be reassigned, and its owner loses 
 async function draftOfPredecessor(t: ExecutionContext) {
   const office = await agreementOffice(t)
   const {deps, hr, unitId} = office
-  const {leave} = await departures(t, office, hr.client)
-  const former = await officialIn(deps, unitId, {firstName: 'เกษม'})
+  const {leave} = await setUpDepartures(t, office, hr.client)
+  const former = await insertTestOfficial(deps, unitId, {firstName: 'เกษม'})
   const path = await office.drafted()
   await deps.db.updateTable('agreement').set({makerName: 'นายเกษม ใจดี'}).execute()
-  for (const each of agreed) await send(t, hr.client, `${path}/indicators`, each)
+  for (const each of agreementIndicatorInputs) await postAcceptedForm(t, hr.client, `${path}/indicators`, each)
   return {...office, path, retire: () => leave(former, '1/10/2569')}
 }
 
@@ -175,20 +175,20 @@ test('a draft agreement is submitted in the name of the successor of a head who 
 test('a submitted agreement is not concluded in the name of a head who left before it was signed', async (t) => {
   const office = await draftOfPredecessor(t)
   const {hr, head, governor, path, retire} = office
-  const paper = await sendNow(t, hr.client, `${path}/proposal`, {})
+  const paper = await postWithCurrentVersion(t, hr.client, `${path}/proposal`, {})
   await retire()
-  await sign(office, head, paper, {outcome: 'sign'})
-  t.regex((await sign(office, governor, paper, {outcome: 'sign'})).text, /พ้นจากตำแหน่งก่อนวันที่ลงนาม/)
+  await signRequestOnScreen(office, head, paper, {outcome: 'sign'})
+  t.regex((await signRequestOnScreen(office, governor, paper, {outcome: 'sign'})).text, /พ้นจากตำแหน่งก่อนวันที่ลงนาม/)
 })
 
 test('a head who moves in after the end of a round can be named to score it', async (t) => {
   const {deps, hr, id, official, otherHead, form} = await endedRound(t)
   const officialId = otherHead.id
-  await ordered(t, deps, hr, {kind: 'move-out', effectiveOn: '1/2/2570'}, {officialId, otherOffice: 'นครพนม'})
+  await recordAndEnforceOrder(t, deps, hr, {kind: 'move-out', effectiveOn: '1/2/2570'}, {officialId, otherOffice: 'นครพนม'})
   const path = `${(await form(official)).share()}/assessor`
-  const assign = async () => (await typeOver(hr, path, {assessor: 'ชูใจ รักวัฒนธรรม', reason: 'มารับตำแหน่ง'})).status
+  const assign = async () => (await submitWithOverrides(hr, path, {assessor: 'ชูใจ รักวัฒนธรรม', reason: 'มารับตำแหน่ง'})).status
   t.is(await assign(), 422)
-  const post = {officialId, toUnitId: id(culture), toPositionNumber: '55'}
-  await ordered(t, deps, hr, {kind: 'move-in', number: '78', effectiveOn: '1/4/2570'}, post)
+  const post = {officialId, toUnitId: id(cultureOfficeName), toPositionNumber: '55'}
+  await recordAndEnforceOrder(t, deps, hr, {kind: 'move-in', number: '78', effectiveOn: '1/4/2570'}, post)
   t.is(await assign(), 303)
 })

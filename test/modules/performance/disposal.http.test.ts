@@ -1,28 +1,28 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
-import {followJob} from '#modules/performance/appraisal/appraisal.ts'
-import {announcement} from '#modules/performance/round/announcement.paper.ts'
-import {planJob} from '#services/jobs'
+import {runComplianceCheck} from '#modules/compliance'
+import {syncAppraisalsJob} from '#modules/performance/appraisal/appraisal.ts'
+import {roundAnnouncementTemplate} from '#modules/performance/round/announcement.paper.ts'
+import {scheduleJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
-import {send} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {screeningCommittee} from '../../support/integrity/screening.ts'
 import {person} from '../../support/people.ts'
 import {
   appraisalOffice,
-  doJobs,
-  formOf,
-  indicators,
-  levels,
+  runJobsOrFail,
+  loadOfficialAppraisal,
+  appraisalIndicatorInput,
+  uniformLevelsInput,
   openRound,
   provinceName,
-  sendNow,
+  postWithCurrentVersion,
   treasury,
 } from '../../support/performance/appraisals.ts'
-import {at, disposalsIn} from '../../support/privacy/disposals.ts'
-import {columnsLike, rowsWith, tablesAmong, tablesWith} from '../../support/privacy/remains.ts'
+import {privacyRootPath, disposalListActions} from '../../support/privacy/disposals.ts'
+import {findColumnsMatching, findRowsContaining, tablesOfMatchingRows, findTablesContaining} from '../../support/privacy/remains.ts'
 
 const word = 'ควายเผือก'
 const day = '5/4/2570'
@@ -41,28 +41,28 @@ async function toldRound(t: ExecutionContext) {
   const office = await appraisalOffice(t)
   const {deps, nobody, id, hr, head, official, governor} = office
   const round = await openRound(t, office)
-  await send(t, hr, `${round}/reminders/agree`)
-  const {address: path, share} = await formOf(deps, official.id)
-  await sendNow(t, head.client, `${share()}/indicators`, {...indicators, name0: word, target0: word, agreed: 'yes'})
-  await send(t, official.client, `${path}/development`, {need: 'การเขียนหนังสือ', way: 'อบรม', period: 'ต้นปี'})
-  await sendNow(t, head.client, `${share()}/scores`, {...levels('5'), comment: word, result1Note: word})
-  await sendNow(t, governor, `${path}/review`, {agrees: 'no', reason: word})
+  await postAcceptedForm(t, hr, `${round}/reminders/agree`)
+  const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
+  await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, name0: word, target0: word, agreed: 'yes'})
+  await postAcceptedForm(t, official.client, `${path}/development`, {need: 'การเขียนหนังสือ', way: 'อบรม', period: 'ต้นปี'})
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, {...uniformLevelsInput('5'), comment: word, result1Note: word})
+  await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'no', reason: word})
   await deps.db
     .updateTable('appraisal')
     .set({scoredAt: '2027-04-01T03:00:00.000Z'})
     .where('scoredAt', 'is not', null)
     .execute()
   const {committeeId, meetingId, secretary} = await screeningCommittee(t, office)
-  await send(t, hr, `${round}/screening`, {committeeId, version: '0'})
-  await send(t, secretary, `${round}/opinions`, {meetingId, form: idOf(path), agrees: 'yes', opinion: word})
+  await postAcceptedForm(t, hr, `${round}/screening`, {committeeId, version: '0'})
+  await postAcceptedForm(t, secretary, `${round}/opinions`, {meetingId, form: idOf(path), agrees: 'yes', opinion: word})
   await deps.db.updateTable('appraisal').set({state: 'reviewed'}).execute()
   await deps.db.updateTable('appraisalRound').set({method: word}).where('id', '=', idOf(round)).execute()
-  await send(t, hr, `${round}/results`)
-  await sendNow(t, hr, `${path}/paper`, {signed: 'no', on: day, witness: 'นางพยาน รู้เห็น', reason: word})
-  await send(t, hr, `${round}/honours`, {publishedOn: day, number: word, percent0: '3.5', percent1: '3', version: '0'})
+  await postAcceptedForm(t, hr, `${round}/results`)
+  await postWithCurrentVersion(t, hr, `${path}/paper`, {signed: 'no', on: day, witness: 'นางพยาน รู้เห็น', reason: word})
+  await postAcceptedForm(t, hr, `${round}/honours`, {publishedOn: day, number: word, percent0: '3.5', percent1: '3', version: '0'})
   const as = async (role: 'head-of-office' | 'privacy-officer') =>
     nobody.as((await person(deps, {roles: [role], unitId: id(provinceName)})).cookie)
-  const steps = disposalsIn(t, deps, {chief: await as('head-of-office'), governor})
+  const steps = disposalListActions(t, deps, {chief: await as('head-of-office'), governor})
   return {
     ...office,
     ...steps,
@@ -71,19 +71,19 @@ async function toldRound(t: ExecutionContext) {
     dpo: await as('privacy-officer'),
     on: (today: string) => Object.assign(deps.clock, {today: () => today}),
     offered: () => steps.offered(hr, 'appraisal'),
-    object: () => send(t, secretary, `${round}/opinions`, {meetingId, agrees: 'no', opinion: word}),
-    grieve: () => send(t, official.client, `${path}/grievances`, {reason: word, filedOn: day, filedWith: word}),
+    object: () => postAcceptedForm(t, secretary, `${round}/opinions`, {meetingId, agrees: 'no', opinion: word}),
+    grieve: () => postAcceptedForm(t, official.client, `${path}/grievances`, {reason: word, filedOn: day, filedWith: word}),
     async decide(decidedOn: string) {
       const {id} = await deps.db.selectFrom('appraisalGrievance').select('id').executeTakeFirstOrThrow()
-      await sendNow(t, hr, `${path}/grievances/${id}`, {outcome: word, decidedOn})
+      await postWithCurrentVersion(t, hr, `${path}/grievances/${id}`, {outcome: word, decidedOn})
     },
     /** Opens the second round of the year, skipping the governor's approval. */
     async openNext() {
       const second = deps.db.selectFrom('appraisalRound').select('id').where('number', '=', 2)
       const {id} = await second.executeTakeFirstOrThrow()
       await deps.db.updateTable('appraisalRound').set({state: 'announced'}).where('id', '=', id).execute()
-      await send(t, hr, `/appraisal/rounds/${id}/forms`)
-      await doJobs(t, deps)
+      await postAcceptedForm(t, hr, `/appraisal/rounds/${id}/forms`)
+      await runJobsOrFail(t, deps)
       return id
     },
   }
@@ -94,36 +94,36 @@ test('destroying an appraisal round removes its forms and documents, but keeps p
   const {deps, hr, official, clerk, admin, round, address, on} = office
   await office.grieve()
   const [mistake] = (await official.client.getJson(address)).json().grievances
-  await sendNow(t, official.client, mistake.withdraw, {reason: word})
+  await postWithCurrentVersion(t, official.client, mistake.withdraw, {reason: word})
   await office.grieve()
   await office.decide(day)
-  const plan = await send(t, official.client, `/duties/development/plans?appraisal=${idOf(address)}`)
+  const plan = await postAcceptedForm(t, official.client, `/duties/development/plans?appraisal=${idOf(address)}`)
   const forms = (await deps.db.selectFrom('appraisal').select('id').execute()).map(({id}) => id)
   const next = await office.openNext()
-  await checkAll(deps, {asOf: '2027-04-01'})
+  await runComplianceCheck(deps, {asOf: '2027-04-01'})
   on(runOut)
   const list = await office.listed(hr, 'appraisal')
   await list.approve()
-  const before = await rowsWith(deps)
+  const before = await findRowsContaining(deps)
   for (const table of ['rule_result', 'rule_result_past', 'rule_result_of_day', 'individual_plan'])
-    t.true(tablesAmong(before, forms).includes(table), table)
-  t.true((await tablesWith(deps, word)).includes('issued_paper'))
+    t.true(tablesOfMatchingRows(before, forms).includes(table), table)
+  t.true((await findTablesContaining(deps, word)).includes('issued_paper'))
   const nextForms = await deps.db.selectFrom('appraisal').select('id').where('roundId', '=', next).execute()
   t.is(nextForms.length, 4)
 
   t.deepEqual(await list.destroy(), ['destroyed'])
-  await checkAll(deps, {full: true})
-  const after = await rowsWith(deps)
-  t.deepEqual(tablesAmong(after, [word, 'พยาน รู้เห็น']), [])
-  t.deepEqual(tablesAmong(after, forms), ['event'])
-  t.deepEqual(tablesAmong(after, [idOf(round)]), ['appraisal_round', 'disposal_line', 'event', 'job'])
+  await runComplianceCheck(deps, {full: true})
+  const after = await findRowsContaining(deps)
+  t.deepEqual(tablesOfMatchingRows(after, [word, 'พยาน รู้เห็น']), [])
+  t.deepEqual(tablesOfMatchingRows(after, forms), ['event'])
+  t.deepEqual(tablesOfMatchingRows(after, [idOf(round)]), ['appraisal_round', 'disposal_line', 'event', 'job'])
   const left = new Set(after)
   const changed = before.filter((line) => !left.has(line) && !line.startsWith('rule_result '))
-  t.deepEqual(tablesAmong(changed, [next, ...nextForms.map(({id}) => id), 'official_entry ']), [])
+  t.deepEqual(tablesOfMatchingRows(changed, [next, ...nextForms.map(({id}) => id), 'official_entry ']), [])
   const items = (lines: string[]) => lines.filter((line) => line.startsWith('appraisal_item ')).length
   t.true(items(after) > 0 && items(after) < items(before))
   t.deepEqual((await verifyTrail(deps)).problems, [])
-  t.deepEqual(await announcement.unkept(deps.db, '', 10), [])
+  t.deepEqual(await roundAnnouncementTemplate.unkept(deps.db, '', 10), [])
 
   for (const who of [hr, official.client, clerk]) {
     const {text} = await who.get(round)
@@ -183,30 +183,30 @@ test('a legal hold on a round’s reference code, or on anyone named in the roun
   }
   await hold(dpo, 'person', {person: 'คนอื่น ไกลบ้าน'})
   t.deepEqual(await offered(), [idOf(round)])
-  t.is((await dpo.get(`${at}/retention/appraisal/list`)).status, 404)
+  t.is((await dpo.get(`${privacyRootPath}/retention/appraisal/list`)).status, 404)
 })
 
 test('other rounds neither copy the cleared criteria of a destroyed round nor create new forms for its period', async (t) => {
   const {deps, hr, id, on, listed, round} = await toldRound(t)
   await deps.db.deleteFrom('appraisalRound').where('id', '<>', idOf(round)).execute()
-  await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(treasury)})
+  await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(treasury)})
   const own = deps.db.updateTable('appraisalRound').where('unitId', '=', id(treasury)).where('number', '=', 1)
   await own.set({state: 'open'}).execute()
   on(runOut)
   const list = await listed(hr, 'appraisal')
   await list.approve()
   t.deepEqual(await list.destroy(), ['destroyed'])
-  await planJob(deps.db, {kind: followJob})
-  await doJobs(t, deps)
+  await scheduleJob(deps.db, {kind: syncAppraisalsJob})
+  await runJobsOrFail(t, deps)
   t.deepEqual(await deps.db.selectFrom('appraisal').select('id').execute(), [])
-  await send(t, hr, '/appraisal/rounds', {fiscalYear: '2580', unitId: id(provinceName)})
+  await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2580', unitId: id(provinceName)})
   const empty = await deps.db.selectFrom('appraisalRound').select('id').where('method', '=', '').execute()
   t.deepEqual(empty, [{id: idOf(round)}])
 })
 
 onceOf(test)('the disposal of a round accounts for every table that references the round or its forms', async (t) => {
   t.deepEqual(
-    await columnsLike(await testDeps(t), /^(?!.*salary).*[._](round|appraisal|share|opinion|screening)_id$/),
+    await findColumnsMatching(await testDeps(t), /^(?!.*salary).*[._](round|appraisal|share|opinion|screening)_id$/),
     [
       'appraisal.round_id',
       'appraisal_development.appraisal_id',

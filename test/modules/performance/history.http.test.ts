@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Deps} from '#core'
-import {scored} from '../../support/integrity/screening.ts'
-import {agreementOffice, indicators, sent} from '../../support/performance/agreements.ts'
+import {scoreAndReviewAppraisal} from '../../support/integrity/screening.ts'
+import {agreementOffice, agreementIndicatorInputs, postExpectingRedirect} from '../../support/performance/agreements.ts'
 import {appraisalOffice, openRound} from '../../support/performance/appraisals.ts'
 
 async function toldIn(deps: Deps, subject: string) {
@@ -18,11 +18,11 @@ async function toldIn(deps: Deps, subject: string) {
 test('the history of an agreement names a changed indicator, with what changed and nothing else', async (t) => {
   const {deps, hr, drafted} = await agreementOffice(t)
   const path = await drafted()
-  const [first = {}] = indicators
-  await sent(t, hr.client, `${path}/indicators`, first)
+  const [first = {}] = agreementIndicatorInputs
+  await postExpectingRedirect(t, hr.client, `${path}/indicators`, first)
   const {id} = await deps.db.selectFrom('indicator').select('id').executeTakeFirstOrThrow()
   const changed = {...first, weight: '30', dataSource: 'ระบบ New GFMIS Thai', version: '1'}
-  await sent(t, hr.client, `${path}/indicators/${id}`, changed)
+  await postExpectingRedirect(t, hr.client, `${path}/indicators/${id}`, changed)
   const {before, after} = (await toldIn(deps, 'Agreement')).at(-1) ?? {}
   t.deepEqual(before, {weight: '40', dataSource: null})
   t.deepEqual(after, {indicator: first.name, weight: '30', dataSource: changed.dataSource})
@@ -31,7 +31,7 @@ test('the history of an agreement names a changed indicator, with what changed a
 test('scores and ratings, which are confidential until released, appear in the history of the result and not of the appraisal form', async (t) => {
   const office = await appraisalOffice(t)
   await openRound(t, office)
-  await scored(t, office, office.official.id, '4')
+  await scoreAndReviewAppraisal(t, office, office.official.id, '4')
   const fields = async (subject: string) =>
     (await toldIn(office.deps, subject)).flatMap(({before, after}) => Object.keys({...before, ...after}))
   const secret = ['resultsScore', 'behaviourScore', 'score', 'grade', 'comment']

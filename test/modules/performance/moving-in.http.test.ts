@@ -1,5 +1,5 @@
 import test from 'ava'
-import {signedAgreement} from '../../support/moving-in/yearly.ts'
+import {enterExistingAgreement} from '../../support/moving-in/yearly.ts'
 import {newOffice} from '../../support/new-office.ts'
 
 test('the head of HR of a new office enters a signed agreement in five forms, and corrects its date of signature', async (t) => {
@@ -9,7 +9,7 @@ test('the head of HR of a new office enters a signed agreement in five forms, an
   const idOf = async (name: string) =>
     (await deps.db.selectFrom('unit').select('id').where('name', '=', name).executeTakeFirstOrThrow()).id
   const hr = await as('hr-head', await idOf('จังหวัดยโสธร'))
-  const {statuses, mend} = await signedAgreement(hr, await idOf('สำนักงานคลังจังหวัดยโสธร'))
+  const {statuses, mend} = await enterExistingAgreement(hr, await idOf('สำนักงานคลังจังหวัดยโสธร'))
   t.deepEqual([...statuses, (await mend()).status], [303, 303, 303, 303, 303, 303])
   const row = await deps.db.selectFrom('agreement').selectAll().executeTakeFirstOrThrow()
   t.like(row, {state: 'signed', signedOn: '2026-10-15'})

@@ -3,20 +3,20 @@ import {recordKinds} from '#core'
 import {readableNationalId} from '#modules/personnel'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../support/app.ts'
-import {send} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {endRoles, person} from '../../support/people.ts'
 import {
-  doJobs,
-  formOf,
-  indicators,
-  levels,
+  runJobsOrFail,
+  loadOfficialAppraisal,
+  appraisalIndicatorInput,
+  uniformLevelsInput,
   provinceName,
-  sendNow,
+  postWithCurrentVersion,
   treasury,
 } from '../../support/performance/appraisals.ts'
-import {markOf, paperRound, sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {readLastPaperAct, paperRound, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 const told = {doneOn: '20/4/2570'}
 
@@ -53,7 +53,7 @@ test('appraisal scores imported from a workbook count as released on the stated 
   t.is((await apply()).status, 303)
   t.is((await apply()).status, 409)
   t.like(await row(), {state: 'told', toldOn: '2027-04-20'})
-  const {form, address} = await formOf(deps, official.id)
+  const {form, address} = await loadOfficialAppraisal(deps, official.id)
   t.like(form, {score: 9150, grade: 'ดีเด่น', toldOn: '2027-04-20', acknowledgedOn: null})
   t.regex(await filed(), /75\.00/)
   const own = (await official.client.get(address)).text
@@ -72,7 +72,7 @@ test('invalid rows of a score workbook are rejected with a reason, and the valid
   const {deps, nobody, hr, id, head, somebody, preview} = await announcedRound(t)
   await somebody(treasury, {firstName: 'มานะ', surname: 'อดทน'})
   await somebody(treasury, {firstName: 'ปิติ', surname: 'รับจ้าง', personnelType: 'พนักงานราชการ'})
-  const officialId = await officialIn(deps, id(treasury), {firstName: 'สมใจ', surname: 'งานบุคคล'})
+  const officialId = await insertTestOfficial(deps, id(treasury), {firstName: 'สมใจ', surname: 'งานบุคคล'})
   const keeper = await person(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId})
   const file = await deps.db.selectFrom('official').selectAll().where('id', '=', head.id).executeTakeFirstOrThrow()
   const rows = [
@@ -97,30 +97,30 @@ test('an imported score or its date can be corrected, and a score for the wrong 
   await (await preview(['วีระ ขยันยิ่ง,91.5,,'])).apply()
   t.regex(await filed(), /91\.50/)
   t.notRegex(await filed(), /61\.50/)
-  await sendWithScan(hr, (await markOf(hr, path)).correct, {doneOn: '2/4/2570', reason: 'พิมพ์ผิด'}, [])
-  const {form, address} = await formOf(deps, official.id)
+  await sendWithScan(hr, (await readLastPaperAct(hr, path)).correct, {doneOn: '2/4/2570', reason: 'พิมพ์ผิด'}, [])
+  const {form, address} = await loadOfficialAppraisal(deps, official.id)
   t.like(form, {score: 9150, toldOn: '2027-04-02'})
   t.is((await official.client.post(`${address}/withdrawal`, {reason: 'ไม่ชอบ'})).status, 403)
-  await send(t, hr, `${address}/withdrawal`, {reason: 'ผิดคน'})
+  await postAcceptedForm(t, hr, `${address}/withdrawal`, {reason: 'ผิดคน'})
   t.like(await row(), {state: 'announced', toldOn: null})
   t.is(await filed(), '[]', 'it has left the personnel file')
 })
 
 test('an imported result replaces an unscored appraisal form, and cannot be withdrawn once a grievance is filed against it', async (t) => {
   const {deps, hr, head, official, colleague, path, preview, row} = await announcedRound(t)
-  await send(t, hr, `${path}/forms`)
-  await doJobs(t, deps)
-  const begun = await formOf(deps, colleague.id)
-  await sendNow(t, head.client, `${begun.share()}/indicators`, {...indicators, agreed: 'yes'})
-  await sendNow(t, head.client, `${begun.share()}/scores`, levels('4'))
+  await postAcceptedForm(t, hr, `${path}/forms`)
+  await runJobsOrFail(t, deps)
+  const begun = await loadOfficialAppraisal(deps, colleague.id)
+  await postWithCurrentVersion(t, head.client, `${begun.share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+  await postWithCurrentVersion(t, head.client, `${begun.share()}/scores`, uniformLevelsInput('4'))
   const {problems, apply} = await preview(['วีระ ขยันยิ่ง,80,,', 'มานะ อดทน,80,,'])
   t.deepEqual(problems, [])
   await apply()
-  t.like((await formOf(deps, colleague.id)).form, {score: 8000, state: 'scored'})
-  const {form, shares, address} = await formOf(deps, official.id)
+  t.like((await loadOfficialAppraisal(deps, colleague.id)).form, {score: 8000, state: 'scored'})
+  const {form, shares, address} = await loadOfficialAppraisal(deps, official.id)
   t.deepEqual([form.score, shares, (await row()).state], [8000, [], 'open'])
   t.is((await hr.post(`${begun.address}/withdrawal`, {reason: 'ผิดคน'})).status, 409)
-  await send(t, official.client, `${address}/grievances`, {reason: 'ต่ำไป', filedOn: '1/5/2570', filedWith: 'ผู้ว่าฯ'})
+  await postAcceptedForm(t, official.client, `${address}/grievances`, {reason: 'ต่ำไป', filedOn: '1/5/2570', filedWith: 'ผู้ว่าฯ'})
   t.is((await hr.post(`${address}/withdrawal`, {reason: 'ผิดคน'})).status, 409)
 })
 
@@ -130,14 +130,14 @@ test('results cannot be imported before the round ends, and an agency’s HR can
   const {cookie} = await person(deps, {
     roles: ['hr-officer'],
     unitId: id(treasury),
-    officialId: await officialIn(deps, id(treasury)),
+    officialId: await insertTestOfficial(deps, id(treasury)),
   })
-  t.is(await markOf(nobody.as(cookie), path), undefined)
+  t.is(await readLastPaperAct(nobody.as(cookie), path), undefined)
 })
 
 test('the uploader of a score workbook and its scan loses access to both after leaving HR', async (t) => {
   const {deps, nobody, id, preview, row} = await announcedRound(t)
-  const officialId = await officialIn(deps, id(treasury), {firstName: 'ผู้ส่ง'})
+  const officialId = await insertTestOfficial(deps, id(treasury), {firstName: 'ผู้ส่ง'})
   const sender = await person(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId})
   const client = nobody.as(sender.cookie)
   await (await preview(['วีระ ขยันยิ่ง,91.5,,'], client)).apply()

@@ -1,13 +1,13 @@
 import test from 'ava'
-import {agreementOffice, pageOf, sent} from '../../support/performance/agreements.ts'
+import {agreementOffice, readAgreementPage, postExpectingRedirect} from '../../support/performance/agreements.ts'
 
 test('an agreement shows its agency’s new name only if the renaming took effect by the end of its fiscal year', async (t) => {
   const {deps, hr, unitId, drafted} = await agreementOffice(t)
   await drafted()
   const naming = {manner: 'change', since: '1/10/2569', version: '1', ministry: 'กระทรวงการคลัง'}
-  await sent(t, hr.client, `/personnel/units/${unitId}/naming`, {...naming, name: 'สำนักงานชื่อใหม่'})
+  await postExpectingRedirect(t, hr.client, `/personnel/units/${unitId}/naming`, {...naming, name: 'สำนักงานชื่อใหม่'})
   const {id} = await deps.db.selectFrom('agreement').select('id').executeTakeFirstOrThrow()
-  const shown = async () => JSON.stringify({...(await pageOf(hr, `/agreements/${id}`)), history: null})
+  const shown = async () => JSON.stringify({...(await readAgreementPage(hr, `/agreements/${id}`)), history: null})
   t.regex(await shown(), /ชื่อใหม่/)
   await deps.db.updateTable('agreement').set({fiscalYear: 2569}).execute()
   t.notRegex(await shown(), /ชื่อใหม่/)

@@ -1,26 +1,26 @@
 // Tests the import of indicator results from agencies' own workbooks and from the template.
 import test, {type ExecutionContext} from 'ava'
-import {cleanTable} from '../../support/formats/table-forms.ts'
-import {indicators, pageOf, sent} from '../../support/performance/agreements.ts'
-import {cases, resultsOffice} from '../../support/performance/period-results.ts'
-import {previewAfter, previewOf, sendOnForm} from '../../support/services/sent-tables.ts'
+import {readCleanTable} from '../../support/formats/table-forms.ts'
+import {agreementIndicatorInputs, readAgreementPage, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {caseCountIndicatorInput, resultsOffice} from '../../support/performance/period-results.ts'
+import {followToImportPreview, uploadAndPreview, uploadCsvLines} from '../../support/services/sent-tables.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
-const spending = indicators[0]?.name
+const spending = agreementIndicatorInputs[0]?.name
 
 async function importing(t: ExecutionContext) {
   const {clerk, measured, signedOnPaper, send} = await resultsOffice(t)
   const path = await measured()
   await signedOnPaper(path)
   const preview = async (lines: string[], period = 6) =>
-    pageOf(clerk, (await sendOnForm(clerk.client, `${path}/imports/${period}`, lines)).location ?? '')
+    readAgreementPage(clerk, (await uploadCsvLines(clerk.client, `${path}/imports/${period}`, lines)).location ?? '')
   async function applied(lines: string[], period = 6) {
-    await sent(t, clerk.client, (await preview(lines, period)).apply.action)
-    return (await pageOf(clerk, `${path}/reports/${period}`)).items
+    await postExpectingRedirect(t, clerk.client, (await preview(lines, period)).apply.action)
+    return (await readAgreementPage(clerk, `${path}/reports/${period}`)).items
   }
   async function template() {
     const address = `${clerk.client.url}${path}/imports/6/template.xlsx`
-    const {headings, rows} = await cleanTable(await (await fetch(address, {headers: {cookie: clerk.cookie}})).bytes())
+    const {headings, rows} = await readCleanTable(await (await fetch(address, {headers: {cookie: clerk.cookie}})).bytes())
     return [headings, ...rows].map((cells) => cells.join())
   }
   return {clerk, send, path, preview, applied, template}
@@ -35,13 +35,13 @@ test('one workbook with a column for each period gives each period its own resul
 
 test('the latest results can be imported from the workbook that the dashboard exports', async (t) => {
   const {clerk, send, path, applied} = await importing(t)
-  await applied(['ตัวชี้วัด,ผล', `${spending},72`, `${cases.name},14`, `${indicators[2]?.name},ได้`])
+  await applied(['ตัวชี้วัด,ผล', `${spending},72`, `${caseCountIndicatorInput.name},14`, `${agreementIndicatorInputs[2]?.name},ได้`])
   await send(clerk, `${path}/reports/6`)
   for (const lang of ['th', 'en']) {
     const address = `${clerk.client.url}/agreements/dashboard/export.xlsx?year=2570&lang=${lang}`
     const bytes = await (await fetch(address, {headers: {cookie: clerk.cookie}})).bytes()
     const uploaded = await clerk.client.upload(`${path}/imports/6`, {}, {field: 'file', name: 'ก.xlsx', bytes})
-    t.like(await previewAfter(clerk.client, uploaded), {rows: {known: [2, 3, 4]}}, lang)
+    t.like(await followToImportPreview(clerk.client, uploaded), {rows: {known: [2, 3, 4]}}, lang)
   }
 })
 
@@ -51,7 +51,7 @@ test('uploading one period’s template for another period raises a question in 
   const address = `${clerk.client.url}${path}/imports/6/template.xlsx`
   const bytes = await (await fetch(address, {headers: {cookie: clerk.cookie}})).bytes()
   const upload = async (period: number) =>
-    previewAfter(
+    followToImportPreview(
       clerk.client,
       await clerk.client.upload(`${path}/imports/${period}`, {confirmed: ''}, {field: 'file', name: 'ก.xlsx', bytes}),
     )
@@ -64,7 +64,7 @@ test('uploading one period’s template for another period raises a question in 
 test('a table whose rows all name another agency raises a question', async (t) => {
   const {clerk, path} = await importing(t)
   const preview = (agency: string) =>
-    previewOf(clerk.client, `${path}/imports/6`, ['ตัวชี้วัด,ผล,หน่วยงาน', `${spending},72,${agency}`])
+    uploadAndPreview(clerk.client, `${path}/imports/6`, ['ตัวชี้วัด,ผล,หน่วยงาน', `${spending},72,${agency}`])
   t.like(await preview(treasury), {questions: {length: 0}})
   t.like(await preview('สำนักงานสาธารณสุขจังหวัดมุกดาหาร'), {questions: {length: 1}})
 })
@@ -85,22 +85,22 @@ test('the preview shows each result and the result that it replaces', async (t) 
 test('a column mapping saved for the six-month period is not reused for the nine-month period', async (t) => {
   const {clerk, path} = await importing(t)
   const lines = ['ตัวชี้วัด,ทำได้ 6 เดือน,ทำได้ 9 เดือน', `${spending},72,88`]
-  const april = await previewOf(clerk.client, `${path}/imports/6`, lines)
+  const april = await uploadAndPreview(clerk.client, `${path}/imports/6`, lines)
   const [six, nine] = april.questions
   t.regex(
     (await april.confirm({[six.field.name]: 'value', [nine.field.name]: 'unread'})).location ?? '',
     /imports\/6\//,
   )
-  const july = await previewOf(clerk.client, `${path}/imports/9`, lines)
+  const july = await uploadAndPreview(clerk.client, `${path}/imports/9`, lines)
   t.is(july.questions.length, 2)
   t.regex(july.html, /กำลังนำเข้าข้อมูลของช่วง 1 .*2569 ถึง 30 .*2570 แต่หัวคอลัมน์ระบุว่า “ทำได้ 6 เดือน”/)
 })
 
 test('an imported indicator name may be prefixed with a number, and a value may include the indicator’s unit of measure', async (t) => {
   const {preview, applied} = await importing(t)
-  const lines = ['ตัวชี้วัด,ผล', `1. ${spending},82`, `ตัวชี้วัดที่ 2 ${cases.name},14 เรื่อง`]
+  const lines = ['ตัวชี้วัด,ผล', `1. ${spending},82`, `ตัวชี้วัดที่ 2 ${caseCountIndicatorInput.name},14 เรื่อง`]
   t.like(await applied(lines), [{value: '82 (ร้อยละ)'}, {value: '14 (เรื่อง)'}])
-  const {items} = await preview(['ตัวชี้วัด,ผล', `๒) ${cases.name},14 วัน`])
+  const {items} = await preview(['ตัวชี้วัด,ผล', `๒) ${caseCountIndicatorInput.name},14 วัน`])
   t.like(items, [{problems: {length: 1}}])
   t.regex(items[0].problems[0], /^ผลการดำเนินงาน: /)
 })
@@ -119,7 +119,7 @@ test('the template takes a numerator and a denominator, and whichever figure was
 
 test('a numerator and denominator are rejected at their column if incomplete, inconsistent with the value, or given for an indicator without a formula', async (t) => {
   const {preview} = await importing(t)
-  const rows = [`${spending},,206,`, `${spending},90,206,250`, `${spending},,1,0`, `${cases.name},,1,2`]
+  const rows = [`${spending},,206,`, `${spending},90,206,250`, `${spending},,1,0`, `${caseCountIndicatorInput.name},,1,2`]
   const {items} = await preview(['ตัวชี้วัด,ผล,ตัวตั้ง,ตัวหาร', ...rows])
   t.deepEqual(
     items.map(({problems}: {problems: string[]}) => problems.map((text) => text.split(':')[0])),

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type Carrier, nearest, offersFor} from '#modules/performance/cascade/roll-up.ts'
-import type {IndicatorTable, RollUp} from '#modules/performance/tables.ts'
+import {type CascadedResult, filterHighestLevelResults, calculateRollUps} from '#modules/performance/cascade/roll-up.ts'
+import type {IndicatorTable, RollUpMethod} from '#modules/performance/tables.ts'
 
 const cases = {
   measure: 'เรื่อง',
@@ -13,14 +13,14 @@ const cases = {
 const percent = {...cases, measure: 'ร้อยละ'}
 const share = {...percent, fraction: JSON.stringify({numerator: 'จ่าย', denominator: 'ได้รับ', multiplier: 100})}
 
-const carrier = (value: number | null, more: Partial<Carrier> = {}): Carrier => ({
+const carrier = (value: number | null, more: Partial<CascadedResult> = {}): CascadedResult => ({
   ...{name: 'หน่วยงาน', level: 'agency', isSent: true, measure: 'เรื่อง', direction: 'rising', weight: 1000},
   ...{id: 'i', unitId: 'u', officialId: null, notDue: false},
   ...{value, numerator: null, denominator: null, ...more},
 })
 
-const offered = (indicator: IndicatorTable, carriers: Carrier[]): Partial<Record<RollUp, number | null>> =>
-  Object.fromEntries(offersFor(indicator, carriers).map(({rollUp, value}) => [rollUp, value]))
+const offered = (indicator: IndicatorTable, carriers: CascadedResult[]): Partial<Record<RollUpMethod, number | null>> =>
+  Object.fromEntries(calculateRollUps(indicator, carriers).map(({rollUp, value}) => [rollUp, value]))
 
 test('rolled-up sums and means are accurate to half a hundredth in any order, and missing values never count as zero', (t) => {
   const row = fc.record({value: fc.integer({min: -1e13, max: 1e13}), weight: fc.integer({min: 1, max: 10_000})})
@@ -48,7 +48,7 @@ test('fractions roll up by summing numerators and denominators, however the work
   const property = fc.property(fc.array(parts, {minLength: 1, maxLength: 30}), (rows) => {
     const numerator = rows.reduce((sum, row) => sum + row.numerator, 0)
     const denominator = rows.reduce((sum, row) => sum + row.denominator, 0)
-    const [sum] = offersFor(
+    const [sum] = calculateRollUps(
       share,
       rows.map((row) => carrier(0, {...row, measure: 'ร้อยละ'})),
     )
@@ -72,5 +72,5 @@ test('a mean has four decimals where the targets need them', (t) => {
 })
 
 test('a person’s figure is not added to that of an agency', (t) => {
-  t.deepEqual(nearest([carrier(1, {level: 'person'}), carrier(2)]), [carrier(2)])
+  t.deepEqual(filterHighestLevelResults([carrier(1, {level: 'person'}), carrier(2)]), [carrier(2)])
 })

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {send} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {doJobs} from '../../support/performance/appraisals.ts'
-import {announced, markOf, paperRound, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {runJobsOrFail} from '../../support/performance/appraisals.ts'
+import {paperAnnouncementInput, readLastPaperAct, paperRound, sendWithScan} from '../../support/performance/paper-rounds.ts'
 
 test('a round that was announced on paper in time is never shown as late', async (t) => {
   const {hr, official, path, announce, row} = await paperRound(t)
@@ -22,15 +22,15 @@ test('a round that was announced on paper in time is never shown as late', async
 test('a round’s announcement can be corrected at any time, but withdrawn only until the round has appraisal forms', async (t) => {
   const {deps, hr, path, announce, row} = await paperRound(t)
   await announce()
-  t.is((await sendWithScan(hr, (await markOf(hr, path)).withdraw, {reason: 'ผิดรอบ'}, [])).status, 303)
+  t.is((await sendWithScan(hr, (await readLastPaperAct(hr, path)).withdraw, {reason: 'ผิดรอบ'}, [])).status, 303)
   t.like(await row(), {state: 'draft', announcedOn: null})
   t.notRegex((await hr.get(`${path}/print`)).text, /25 กันยายน/)
   await announce()
-  await send(t, hr, `${path}/forms`)
-  await doJobs(t, deps)
-  const {correct, withdraw} = await markOf(hr, path)
+  await postAcceptedForm(t, hr, `${path}/forms`)
+  await runJobsOrFail(t, deps)
+  const {correct, withdraw} = await readLastPaperAct(hr, path)
   t.regex((await sendWithScan(hr, withdraw, {reason: 'ผิดรอบ'}, [])).text, /มีแบบประเมินแล้ว/)
-  const right = {...announced, doneOn: '5/10/2569', reason: 'พิมพ์ผิด'}
+  const right = {...paperAnnouncementInput, doneOn: '5/10/2569', reason: 'พิมพ์ผิด'}
   t.is((await sendWithScan(hr, correct, {...right, paperNumber: ''}, [])).status, 422)
   t.is((await sendWithScan(hr, correct, right, [])).status, 303)
   t.regex((await hr.getJson(path)).json().late.title, /หลังจากเริ่มรอบแล้ว 4 วัน/)

@@ -1,31 +1,31 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {formatDecimal, formatScore, readDecimal, timesOver} from '#modules/performance/decimal.ts'
-import {levelPoints, scoreOf, targetsOnScale, weightedScore} from '#modules/performance/indicator/score.ts'
+import {formatDecimal, formatScore, readDecimal, multiplyDivideRounded} from '#modules/performance/decimal.ts'
+import {levelPoints, calculateIndicatorScore, convertTargetsToScale, calculateWeightedScore} from '#modules/performance/indicator/score.ts'
 
 const units = (...values: number[]) => values.map((value) => value * 10_000)
 
 test('a result between two target levels gets an interpolated score, capped at both ends of the scale', (t) => {
   const targets = units(70, 75, 80, 85, 90)
   const scored = {scale: '1-5', direction: 'rising', targets} as const
-  t.is(scoreOf({...scored, value: 820_000}), 340_000)
-  t.is(scoreOf({...scored, value: 850_000}), 400_000)
-  t.is(scoreOf({...scored, value: 990_000}), 500_000, 'capped above')
-  t.is(scoreOf({...scored, value: 10_000}), 100_000, 'capped below')
-  t.is(scoreOf({...scored, value: null}), 100_000, 'no data')
+  t.is(calculateIndicatorScore({...scored, value: 820_000}), 340_000)
+  t.is(calculateIndicatorScore({...scored, value: 850_000}), 400_000)
+  t.is(calculateIndicatorScore({...scored, value: 990_000}), 500_000, 'capped above')
+  t.is(calculateIndicatorScore({...scored, value: 10_000}), 100_000, 'capped below')
+  t.is(calculateIndicatorScore({...scored, value: null}), 100_000, 'no data')
 })
 
 test('for an indicator where lower is better, a lower result scores more points', (t) => {
   const scored = {scale: '50-75-100', direction: 'falling', targets: units(30, 20, 15)} as const
-  t.is(scoreOf({...scored, value: 250_000}), 6_250_000)
-  t.is(scoreOf({...scored, value: 150_000}), 10_000_000)
-  t.is(scoreOf({...scored, value: 400_000}), 5_000_000)
+  t.is(calculateIndicatorScore({...scored, value: 250_000}), 6_250_000)
+  t.is(calculateIndicatorScore({...scored, value: 150_000}), 10_000_000)
+  t.is(calculateIndicatorScore({...scored, value: 400_000}), 5_000_000)
 })
 
 test('a yes/no indicator scores the highest points for yes and the lowest for no', (t) => {
   const scored = {scale: '1-5', direction: 'yes-no', targets: []} as const
-  t.is(scoreOf({...scored, value: 10_000}), 500_000)
-  t.is(scoreOf({...scored, value: 0}), 100_000)
+  t.is(calculateIndicatorScore({...scored, value: 10_000}), 500_000)
+  t.is(calculateIndicatorScore({...scored, value: 0}), 100_000)
 })
 
 /** Reference implementation of the score: interpolates linearly between the two nearest targets, using BigInt. */
@@ -66,13 +66,13 @@ test('the scores of randomly generated agreements match an independent calculati
       const rows = indicators.map(({targets, falling, value, weight}) => {
         const inOrder = targets.toSorted((a, b) => (falling ? b - a : a - b))
         const direction = falling ? 'falling' : 'rising'
-        const score = scoreOf({scale, direction, targets: inOrder, value})
+        const score = calculateIndicatorScore({scale, direction, targets: inOrder, value})
         t.is(score, independent(levelPoints[scale], inOrder, value, falling))
         return {weight, score}
       })
       const weights = rows.reduce((sum, {weight}) => sum + BigInt(weight), 0n)
       const sum = rows.reduce((all, {weight, score}) => all + BigInt(weight) * BigInt(score), 0n)
-      t.is(weightedScore(rows).score, Number((2n * sum + weights) / (2n * weights)))
+      t.is(calculateWeightedScore(rows).score, Number((2n * sum + weights) / (2n * weights)))
     }),
     {numRuns: 2000},
   )
@@ -83,7 +83,7 @@ test('decimal numbers are parsed and formatted without losing precision', (t) =>
   t.deepEqual(readDecimal('-1,234.5', 4), {ok: true, units: -12_345_000})
   t.false(readDecimal('1,23', 4).ok)
   t.false(readDecimal('0.333', 2).ok)
-  t.is(timesOver(1, 1, 2), 1)
+  t.is(multiplyDivideRounded(1, 1, 2), 1)
   t.is(formatScore(434_565), '4.35')
   fc.assert(
     fc.property(fc.integer({min: -1e15 + 1, max: 1e15 - 1}), (value) => {
@@ -93,17 +93,17 @@ test('decimal numbers are parsed and formatted without losing precision', (t) =>
 })
 
 test('targets carried over to another scale give the same share of its points', (t) => {
-  t.deepEqual(targetsOnScale([70, 75, 80, 85, 90], '1-5', '50-75-100'), [70, 80, 90])
-  t.deepEqual(targetsOnScale([90, 80, 60], '50-75-100', '1-5'), [90, 85, 80, 70, 60])
-  t.deepEqual(targetsOnScale([], '50-75-100', '1-5'), [], 'an indicator without targets has none there either')
+  t.deepEqual(convertTargetsToScale([70, 75, 80, 85, 90], '1-5', '50-75-100'), [70, 80, 90])
+  t.deepEqual(convertTargetsToScale([90, 80, 60], '50-75-100', '1-5'), [90, 85, 80, 70, 60])
+  t.deepEqual(convertTargetsToScale([], '50-75-100', '1-5'), [], 'an indicator without targets has none there either')
   const targets = fc.uniqueArray(fc.integer({min: -1e9, max: 1e9}), {minLength: 3, maxLength: 3})
   fc.assert(
     fc.property(targets, fc.integer({min: -1e9, max: 1e9}), (given, each) => {
       const three = given.map((target) => target * 2).sort((a, b) => a - b)
       const own = three
-      const other = targetsOnScale(three, '50-75-100', '1-5')
-      const score = scoreOf({scale: '50-75-100', direction: 'rising', targets: own, value: each})
-      const carried = scoreOf({scale: '1-5', direction: 'rising', targets: other, value: each})
+      const other = convertTargetsToScale(three, '50-75-100', '1-5')
+      const score = calculateIndicatorScore({scale: '50-75-100', direction: 'rising', targets: own, value: each})
+      const carried = calculateIndicatorScore({scale: '1-5', direction: 'rising', targets: other, value: each})
       t.true(Math.abs((score - 5_000_000) / 5_000_000 - (carried - 100_000) / 400_000) < 0.00001)
     }),
   )

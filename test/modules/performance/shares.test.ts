@@ -1,11 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {gradeOf, partScore, scoresOf, spread} from '#modules/performance/appraisal/score.ts'
-import {sharesOf} from '#modules/performance/appraisal/shares.ts'
-import {type Claim, headSpans, inCircles, superiorsOn} from '#modules/performance/appraisal/superiors.ts'
-import {wholeWeight as whole} from '#modules/performance/decimal.ts'
-import {type Competencies, competenciesOf} from '#modules/performance/round/competencies.ts'
-import {periodsOf} from '#modules/performance/round/scheme.ts'
+import {findGradeForScore, calculateAppraisalPartScore, calculateAppraisalScores, normaliseWeights} from '#modules/performance/appraisal/score.ts'
+import {calculateAppraisalSegments} from '#modules/performance/appraisal/shares.ts'
+import {type UnitHeadCandidate, calculateHeadTenures, findAssessorCycles, listSuperiorsOnDate} from '#modules/performance/appraisal/superiors.ts'
+import {fullWeight} from '#modules/performance/decimal.ts'
+import {type Competencies, listPositionCompetencies} from '#modules/performance/round/competencies.ts'
+import {listAppraisalPeriods} from '#modules/performance/round/scheme.ts'
 import {addDays, daysBetween} from '#thai'
 
 const round = {startsOn: '2026-10-01', endsOn: '2027-03-31'}
@@ -18,16 +18,16 @@ const units = new Map([
   ['group', {reportsToId: 'office', kind: 'group'}],
   ['other', {reportsToId: 'province', kind: 'agency'}],
 ])
-const house = (claims: Record<string, Claim[]>) => ({
+const house = (claims: Record<string, UnitHeadCandidate[]>) => ({
   units,
-  heads: new Map(Object.entries(claims).map(([unit, of]) => [unit, headSpans(of, round)])),
+  heads: new Map(Object.entries(claims).map(([unit, of]) => [unit, calculateHeadTenures(of, round)])),
 })
 const all = {from: round.startsOn, to: round.endsOn, rank: 1}
 
 test('an official is appraised by their unit head, a unit head by the next head up, and an agency head by the governor', (t) => {
   const place = house({office: [{...all, officialId: 'head'}], group: [{...all, officialId: 'leader'}]})
   const names = (id: string, unit: string) =>
-    superiorsOn(place, id, unit, round.startsOn).map((each) => each.officialId ?? each.office)
+    listSuperiorsOnDate(place, id, unit, round.startsOn).map((each) => each.officialId ?? each.office)
   t.deepEqual(names('clerk', 'group'), ['leader', 'head', 'governor'])
   t.deepEqual(names('leader', 'group'), ['head', 'governor'])
   t.deepEqual(names('head', 'office'), ['governor'])
@@ -36,8 +36,8 @@ test('an official is appraised by their unit head, a unit head by the next head 
 
 test('someone who heads both a group and its parent office is not their own appraiser, and appears once among others’ superiors', (t) => {
   const place = house({office: [{...all, officialId: 'both'}], group: [{...all, officialId: 'both'}]})
-  t.deepEqual(superiorsOn(place, 'both', 'group', round.startsOn), [{officialId: null, office: 'governor'}])
-  t.is(superiorsOn(place, 'clerk', 'group', round.startsOn).length, 2)
+  t.deepEqual(listSuperiorsOnDate(place, 'both', 'group', round.startsOn), [{officialId: null, office: 'governor'}])
+  t.is(listSuperiorsOnDate(place, 'clerk', 'group', round.startsOn).length, 2)
 })
 
 test('a period in which a unit has no head is assigned to the next head, or to the last head if none follows', (t) => {
@@ -45,12 +45,12 @@ test('a period in which a unit has no head is assigned to the next head, or to t
     {from: round.startsOn, to: '2026-11-15', officialId: 'left', rank: 1},
     {from: '2027-01-05', to: round.endsOn, officialId: 'came', rank: 1},
   ]
-  t.deepEqual(headSpans(claims, round), [
+  t.deepEqual(calculateHeadTenures(claims, round), [
     {from: round.startsOn, to: '2026-11-15', officialId: 'left'},
     {from: '2026-11-16', to: round.endsOn, officialId: 'came'},
   ])
-  t.deepEqual(headSpans(claims.slice(0, 1), round), [{from: round.startsOn, to: round.endsOn, officialId: 'left'}])
-  t.deepEqual(headSpans([], round), [])
+  t.deepEqual(calculateHeadTenures(claims.slice(0, 1), round), [{from: round.startsOn, to: round.endsOn, officialId: 'left'}])
+  t.deepEqual(calculateHeadTenures([], round), [])
 })
 
 test('cycle detection finds people who appraise each other in a loop, but not people whose chain only leads into the loop', (t) => {
@@ -62,7 +62,7 @@ test('cycle detection finds people who appraise each other in a loop, but not pe
     ['own', 'own'],
     ['free', 'top'],
   ])
-  t.deepEqual([...inCircles(next)].sort(), ['a', 'b', 'c', 'own'])
+  t.deepEqual([...findAssessorCycles(next)].sort(), ['a', 'b', 'c', 'own'])
 })
 
 const leg = fc.record({
@@ -84,7 +84,7 @@ const claim = fc
  */
 function countedByDay(
   legs: {from: string; to: string; unitId: string; works: boolean}[],
-  claims: Record<string, Claim[]>,
+  claims: Record<string, UnitHeadCandidate[]>,
 ) {
   const headOn = (unit: string, day: string) =>
     (claims[unit] ?? [])
@@ -135,7 +135,7 @@ test('appraisal segments match a day-by-day count of the days worked in each uni
             to: dayAt((ends[at] ?? 0) - 1),
           }))
           .filter(({to}) => to <= round.endsOn)
-        const shares = sharesOf(house(claims), 'me', legs)
+        const shares = calculateAppraisalSegments(house(claims), 'me', legs)
         const found: Record<string, number> = {}
         for (const {unitId, assessor, days} of shares) {
           const key = `${unitId} ${assessor?.officialId ?? assessor?.office}`
@@ -165,10 +165,10 @@ test('the score of an appraisal with several segments matches a manual calculati
   fc.assert(
     fc.property(fc.array(share, {minLength: 1, maxLength: 4}), fc.integer({min: 5000, max: 9000}), (shares, weight) => {
       const weigh = (items: {weight: number; score: number}[]) => {
-        const weights = spread(items.map((each) => each.weight))
+        const weights = normaliseWeights(items.map((each) => each.weight))
         t.is(
           weights.reduce((sum, each) => sum + each, 0),
-          whole,
+          fullWeight,
         )
         return items.map(({score}, at) => ({score, weight: weights[at] ?? 0}))
       }
@@ -179,10 +179,10 @@ test('the score of an appraisal with several segments matches a manual calculati
       }))
       const counted = rows.map(({days, results, behaviour}) => ({
         days,
-        resultsScore: partScore(results),
-        behaviourScore: partScore(behaviour),
+        resultsScore: calculateAppraisalPartScore(results),
+        behaviourScore: calculateAppraisalPartScore(behaviour),
       }))
-      const weights = {resultsWeight: weight, behaviourWeight: whole - weight}
+      const weights = {resultsWeight: weight, behaviourWeight: fullWeight - weight}
       const part = (name: 'results' | 'behaviour') => {
         const sum = rows.reduce((total, row) => {
           const levels = row[name].reduce((of, each) => of + BigInt(each.weight) * BigInt(each.score), 0n)
@@ -190,8 +190,8 @@ test('the score of an appraisal with several segments matches a manual calculati
         }, 0n)
         return byHand(sum, BigInt(rows.reduce((total, {days}) => total + days, 0)))
       }
-      const total = BigInt(part('results')) * BigInt(weight) + BigInt(part('behaviour')) * BigInt(whole - weight)
-      t.deepEqual(scoresOf(counted, weights), {
+      const total = BigInt(part('results')) * BigInt(weight) + BigInt(part('behaviour')) * BigInt(fullWeight - weight)
+      t.deepEqual(calculateAppraisalScores(counted, weights), {
         resultsScore: part('results'),
         behaviourScore: part('behaviour'),
         score: byHand(total, 10_000n),
@@ -204,15 +204,15 @@ test('the score of an appraisal with several segments matches a manual calculati
 test('an appraisal has no score while any of its segments is unscored', (t) => {
   const done = {days: 90, resultsScore: 8000, behaviourScore: 9000}
   const open = {days: 92, resultsScore: 8000, behaviourScore: null}
-  t.is(scoresOf([done, open], {resultsWeight: 7000, behaviourWeight: 3000}).score, null)
+  t.is(calculateAppraisalScores([done, open], {resultsWeight: 7000, behaviourWeight: 3000}).score, null)
   t.is(
-    partScore([
+    calculateAppraisalPartScore([
       {weight: 5000, score: 400},
       {weight: 5000, score: null},
     ]),
     null,
   )
-  t.is(partScore([]), null)
+  t.is(calculateAppraisalPartScore([]), null)
 })
 
 test('a score equal to the lower bound of a band gets that band’s rating', (t) => {
@@ -222,25 +222,25 @@ test('a score equal to the lower bound of a band gets that band’s rating', (t)
     {grade: 'ต้องปรับปรุง', from: 0},
   ]
   t.deepEqual(
-    [9000, 8999, 8000, 7999, 0].map((score) => gradeOf(score, bands)),
+    [9000, 8999, 8000, 7999, 0].map((score) => findGradeForScore(score, bands)),
     ['ดีเด่น', 'ดีมาก', 'ดีมาก', 'ต้องปรับปรุง', 'ต้องปรับปรุง'],
   )
 })
 
 test('civil servants have two appraisal rounds per fiscal year, and government employees have one', (t) => {
-  t.deepEqual(periodsOf('ข้าราชการ', 2570), [
+  t.deepEqual(listAppraisalPeriods('ข้าราชการ', 2570), [
     {number: 1, startsOn: '2026-10-01', endsOn: '2027-03-31'},
     {number: 2, startsOn: '2027-04-01', endsOn: '2027-09-30'},
   ])
-  t.deepEqual(periodsOf('พนักงานราชการ', 2570), [{number: 1, startsOn: '2026-10-01', endsOn: '2027-09-30'}])
-  t.throws(() => periodsOf('ผู้อื่น', 2570))
+  t.deepEqual(listAppraisalPeriods('พนักงานราชการ', 2570), [{number: 1, startsOn: '2026-10-01', endsOn: '2027-09-30'}])
+  t.throws(() => listAppraisalPeriods('ผู้อื่น', 2570))
 })
 
 test('an official’s competencies are the common ones plus those of the position type, each with the level expected of the position', (t) => {
   const set: Competencies = {forAll: ['บริการที่ดี'], byType: {วิชาการ: ['การคิดวิเคราะห์', 'บริการที่ดี']}}
-  t.deepEqual(competenciesOf(set, {positionType: 'วิชาการ', positionLevel: 'ชำนาญการ'}), [
+  t.deepEqual(listPositionCompetencies(set, {positionType: 'วิชาการ', positionLevel: 'ชำนาญการ'}), [
     {name: 'บริการที่ดี', expected: 2},
     {name: 'การคิดวิเคราะห์', expected: 2},
   ])
-  t.deepEqual(competenciesOf(set, {positionType: null, positionLevel: null}), [{name: 'บริการที่ดี', expected: null}])
+  t.deepEqual(listPositionCompetencies(set, {positionType: null, positionLevel: null}), [{name: 'บริการที่ดี', expected: null}])
 })

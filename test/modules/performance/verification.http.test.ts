@@ -1,8 +1,8 @@
 import test from 'ava'
 import {htmlProblems} from '../../support/html.ts'
-import {pageOf} from '../../support/performance/agreements.ts'
-import {postGrid, resultsOffice} from '../../support/performance/period-results.ts'
-import {samples} from '../../support/services/files.ts'
+import {readAgreementPage} from '../../support/performance/agreements.ts'
+import {postResultsGrid, resultsOffice} from '../../support/performance/period-results.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const complete = {value1: '82.37', value2: '22', value3: 'yes'}
 
@@ -10,12 +10,12 @@ test('the governor cannot see a report’s content before it is submitted or aft
   const {hr, clerk, governor, measured, signedOnPaper, step, send, deps} = await resultsOffice(t)
   const path = await measured()
   const report = await signedOnPaper(path)
-  await postGrid(clerk, report, complete)
+  await postResultsGrid(clerk, report, complete)
   await step(clerk, report, 'edit', {achievements: 'ข้อความร่าง'})
-  const [{href}] = (await pageOf(clerk, path)).indicators
-  const evidence = {field: 'evidence', name: 'หลักฐาน.pdf', bytes: samples.pdf}
+  const [{href}] = (await readAgreementPage(clerk, path)).indicators
+  const evidence = {field: 'evidence', name: 'หลักฐาน.pdf', bytes: sampleFileBytes.pdf}
   await clerk.client.upload(`${href}/results/6`, {value: '82.37', note: 'ข้อความร่าง', version: '1'}, evidence)
-  const [file] = (await pageOf(clerk, href)).periods[0].files
+  const [file] = (await readAgreementPage(clerk, href)).periods[0].files
   const events = await deps.db
     .selectFrom('event')
     .select('id')
@@ -47,10 +47,10 @@ test('the governor cannot see a report’s content before it is submitted or aft
 test('a report goes from draft to submitted, and is then verified or returned by HR', async (t) => {
   const {hr, head, clerk, governor, measured, signedOnPaper, step, send} = await resultsOffice(t)
   const report = await signedOnPaper(await measured())
-  const state = async () => (await pageOf(clerk, report)).state
-  const source = async () => (await pageOf(governor, '/agreements/dashboard')).shown.source
+  const state = async () => (await readAgreementPage(clerk, report)).state
+  const source = async () => (await readAgreementPage(governor, '/agreements/dashboard')).shown.source
   const waits = async () => (await hr.client.get('/')).text.includes('ตรวจรายงานผลตามคำรับรอง')
-  await postGrid(clerk, report, complete)
+  await postResultsGrid(clerk, report, complete)
   t.deepEqual([await state(), await step(hr, report, 'verification'), await waits()], ['draft', 409, false])
   await send(clerk, report)
   t.deepEqual([await state(), await source(), await waits()], ['sent', 'รอบ 6 เดือน รอตรวจ', true])
@@ -66,16 +66,16 @@ test('a report goes from draft to submitted, and is then verified or returned by
   t.is(await state(), 'sent')
   await step(hr, report, 'verification')
   await step(hr, report, 'reopening', {reason: 'หลักฐานไม่ครบ'})
-  t.like(await pageOf(clerk, report), {state: 'returned', notice: {text: 'หลักฐานไม่ครบ'}})
+  t.like(await readAgreementPage(clerk, report), {state: 'returned', notice: {text: 'หลักฐานไม่ครบ'}})
   t.regex((await clerk.client.get('/')).text, /เดือน ปี 2570 · ถูกส่งกลับให้แก้ไข/)
   await send(clerk, report)
-  t.like(await pageOf(clerk, report), {state: 'sent', notice: null, verifiedBy: null})
+  t.like(await readAgreementPage(clerk, report), {state: 'sent', notice: null, verifiedBy: null})
 })
 
 test('nobody in HR verifies the report on an agreement of their own', async (t) => {
   const {hr, signed, step, send, deps} = await resultsOffice(t)
   const report = `${await signed()}/reports/6`
-  await postGrid(hr, report, complete)
+  await postResultsGrid(hr, report, complete)
   await send(hr, report)
   const {id} = await deps.db
     .selectFrom('official')
@@ -89,9 +89,9 @@ test('nobody in HR verifies the report on an agreement of their own', async (t) 
 test('a report submitted by an older release of Mukda still shows the same results', async (t) => {
   const {clerk, signed, send, deps} = await resultsOffice(t)
   const report = `${await signed()}/reports/6`
-  await postGrid(clerk, report, complete)
+  await postResultsGrid(clerk, report, complete)
   await send(clerk, report)
-  const before = await pageOf(clerk, report)
+  const before = await readAgreementPage(clerk, report)
   const {progress} = await deps.db
     .selectFrom('agreementReport')
     .select('progress')
@@ -100,5 +100,5 @@ test('a report submitted by an older release of Mukda still shows the same resul
   const older = String(progress).replace(/,"(periodTargets|fraction|numerator|denominator|rollUp)":null/g, '')
   t.not(older, progress)
   await deps.db.updateTable('agreementReport').set({progress: older}).where('period', '=', 6).execute()
-  t.deepEqual((await pageOf(clerk, report)).items, before.items)
+  t.deepEqual((await readAgreementPage(clerk, report)).items, before.items)
 })

@@ -2,26 +2,26 @@ import test from 'ava'
 import {agreementApproval} from '#modules/performance/agreement/agreement.paper.ts'
 import {roundApproval} from '#modules/performance/round/round.paper.ts'
 import {changeSettings} from '#services/settings'
-import {past} from '../../support/audit/findings.ts'
-import {scored} from '../../support/integrity/screening.ts'
-import {agreementOffice, indicators, sent} from '../../support/performance/agreements.ts'
-import {appraisalOffice, openRound, provinceName, sendNow} from '../../support/performance/appraisals.ts'
-import {samples} from '../../support/services/files.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
+import {scoreAndReviewAppraisal} from '../../support/integrity/screening.ts'
+import {agreementOffice, agreementIndicatorInputs, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {appraisalOffice, openRound, provinceName, postWithCurrentVersion} from '../../support/performance/appraisals.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
-const scan = {field: 'scan', name: 'signed.pdf', bytes: samples.pdf}
+const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
 
 test('a reworded announcement cites the circular before its deadlines, with a warning until the source is confirmed', async (t) => {
   const {deps, hr, governor, id} = await appraisalOffice(t)
-  await sent(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
+  await postExpectingRedirect(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const round = (await hr.getJson('/appraisal?year=2570')).json().items[0].href
   const earlier = (await roundApproval.draw(deps.db, idOf(round), {}))?.document
   t.regex(earlier?.opening ?? '', /เป็นธรรม จังหวัดมุกดาหารจึงประกาศ/, 'an earlier request keeps its text')
   t.regex(JSON.stringify(earlier?.blocks.at(-1)), /ที่มา: .*ว 20/)
   await rewordFrom(t, `${round}/proposal`, hr, governor)
-  const request = await sent(t, hr, `${round}/proposal`, {route: 'governor'})
+  const request = await postExpectingRedirect(t, hr, `${round}/proposal`, {route: 'governor'})
   t.regex(
     await printedText(hr, `${request}/print`),
     /ขอเสนอร่างประกาศ.*จึงประกาศมา.*จบข้อความของร่างประกาศ.*จึงเรียนมาเพื่อโปรดพิจารณา/s,
@@ -29,10 +29,10 @@ test('a reworded announcement cites the circular before its deadlines, with a wa
   for (const page of [round, request]) t.regex(await printedText(hr, `${page}/print`), /รอบการประเมินเริ่มมาแล้ว \d+ วัน/)
   const pages = [`${round}/print`, request]
   for (const page of pages) t.regex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบหลักเกณฑ์ในประกาศนี้กับหนังสือ/)
-  await past(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'appraisal.sourceChecked': 'on'}))
+  await writeFixture(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'appraisal.sourceChecked': 'on'}))
   for (const page of pages) t.notRegex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบหลักเกณฑ์ในประกาศนี้กับหนังสือ/)
-  await sent(t, governor, `${request}/signature`, {outcome: 'approve', version: '1'})
-  await sendNow(t, hr, `${round}/announcement`, {announcedOn: '5/4/2570', announcementNumber: '12/2570'})
+  await postExpectingRedirect(t, governor, `${request}/signature`, {outcome: 'approve', version: '1'})
+  await postWithCurrentVersion(t, hr, `${round}/announcement`, {announcedOn: '5/4/2570', announcementNumber: '12/2570'})
   const issued = await printedText(hr, `${round}/print`)
   t.regex(issued, addedSentence)
   t.regex(issued, /ว 20.*กำหนดเวลา/s)
@@ -44,8 +44,8 @@ test('only HR sees the draft of the honours announcement, which is published wit
   const {hr, official, otherHead, clerk} = office
   const round = await openRound(t, office)
   const print = `${round}/honours/print`
-  await scored(t, office, official.id, '4')
-  await sent(t, hr, `${round}/results`)
+  await scoreAndReviewAppraisal(t, office, official.id, '4')
+  await postExpectingRedirect(t, hr, `${round}/results`)
   await rewordFrom(t, `${round}/honours`, hr, otherHead.client)
   t.regex(await printedText(hr, print), /วีระ ขยันยิ่ง/)
   for (const reader of [otherHead.client, official.client, clerk]) {
@@ -64,7 +64,7 @@ test('a clause that is added to an agreement is in the request and in the archiv
   const {deps, hr, clerk, drafted, proposed} = await agreementOffice(t)
   const agreement = await drafted()
   t.regex(await printedText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*ตัวชี้วัด/s)
-  for (const each of indicators) await sent(t, hr.client, `${agreement}/indicators`, each)
+  for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${agreement}/indicators`, each)
   t.notRegex(await printedText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม/)
   const earlier = await agreementApproval.draw(deps.db, idOf(agreement), {})
   t.regex(earlier?.document.opening ?? '', /^ข้าพเจ้า .* ขอให้คำรับรองแก่/, 'an earlier request keeps its text')
@@ -73,16 +73,16 @@ test('a clause that is added to an agreement is in the request and in the archiv
     t.regex(await printedText(hr.client, `${page}/print`), addedSentence)
   t.is((await hr.client.get(editor)).status, 409)
 
-  await sendNow(t, hr.client, `${agreement}/change`, {reason: 'งบประมาณลดลง'})
+  await postWithCurrentVersion(t, hr.client, `${agreement}/change`, {reason: 'งบประมาณลดลง'})
   await rewordFrom(t, `${agreement}/proposal`, hr.client, clerk.client)
   const {href} = (await hr.client.getJson(agreement)).json().indicators[0]
-  await sendNow(t, hr.client, href, {...indicators[0], target1: '65'})
+  await postWithCurrentVersion(t, hr.client, href, {...agreementIndicatorInputs[0], target1: '65'})
   t.regex(await printedText(hr.client, `${await proposed(agreement)}/print`), addedSentence)
 })
 
 test('only the announcement for civil servants names types of position', async (t) => {
   const {deps, hr, id} = await appraisalOffice(t)
-  await sent(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
+  await postExpectingRedirect(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const rounds = await deps.db.selectFrom('appraisalRound').select(['id', 'staffKind']).execute()
   t.is(new Set(rounds.map(({staffKind}) => staffKind)).size, 2)
   for (const round of rounds) {

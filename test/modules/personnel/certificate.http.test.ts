@@ -5,18 +5,18 @@ import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {asShown, officialIn} from '../../support/personnel/official-form.ts'
-import {office} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
-import {retype} from '../../support/retype.ts'
+import {prefilledValues, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
+import {submitWithReason} from '../../support/retype.ts'
 
 const list = '/personnel/certificates'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
-  const official = await officialIn(deps, 1, id(office))
-  const officer = await officialIn(deps, 2, id(office))
+  const {id, units} = await insertExampleUnits(deps)
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
+  const officer = await insertOfficialFromForm(deps, 2, id(treasuryOfficeName))
   const unitId = units[0]?.id ?? ''
   await person(deps, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})
   const client = await serve(t, deps)
@@ -28,7 +28,7 @@ async function house(t: ExecutionContext) {
 }
 
 const waiting = async (client: Client) => (await client.getJson(list)).json().items
-const formAt = async (client: Client, path: string) => asShown((await client.getJson(path)).json().form)
+const formAt = async (client: Client, path: string) => prefilledValues((await client.getJson(path)).json().form)
 
 test('a waiting request shows its purpose and date, and the reason field appears only for a refusal', async (t) => {
   const {owner, hr, base} = await house(t)
@@ -104,7 +104,7 @@ test('HR can request a certificate on an official’s behalf and reject it with 
   const without = (await hr.getJson(location ?? '')).json()
   t.notRegex(without.text.join(' '), /เดือนละ/)
   t.is(without.text.length, 1)
-  await hr.post(location ?? '', {...asShown(without.form), outcome: 'refuse', reason: 'ออกให้แล้วเมื่อวานนี้'})
+  await hr.post(location ?? '', {...prefilledValues(without.form), outcome: 'refuse', reason: 'ออกให้แล้วเมื่อวานนี้'})
   t.true((await owner.get('/')).text.includes('ผลการพิจารณาคำขอของท่าน'))
   t.true((await owner.get(`${base}/owner`)).text.includes('ออกให้แล้วเมื่อวานนี้'))
   t.false((await owner.get('/')).text.includes('ผลการพิจารณาคำขอของท่าน'), 'it was read')
@@ -120,12 +120,12 @@ test('withdrawing a rejection makes the request pending again, and a revoked cer
   await owner.post(`${base}/certificates`)
   const [{href, id}] = await waiting(hr)
   const withdrawal = `${list}/${id}/withdrawal`
-  t.is(await retype(hr, withdrawal), 409)
-  t.is(await retype(hr, href, {outcome: 'refuse'}), 303)
-  t.is(await retype(owner, withdrawal), 403)
-  t.is(await retype(hr, withdrawal), 303)
-  t.is(await retype(hr, href), 303)
+  t.is(await submitWithReason(hr, withdrawal), 409)
+  t.is(await submitWithReason(hr, href, {outcome: 'refuse'}), 303)
+  t.is(await submitWithReason(owner, withdrawal), 403)
+  t.is(await submitWithReason(hr, withdrawal), 303)
+  t.is(await submitWithReason(hr, href), 303)
   t.true((await hr.get(`${list}?state=issued`)).text.includes(withdrawal))
-  t.is(await retype(hr, withdrawal), 303)
+  t.is(await submitWithReason(hr, withdrawal), 303)
   t.is((await owner.getJson(`${list}/${id}/print`)).json().number, '1/2570 (ยกเลิกแล้ว)')
 })

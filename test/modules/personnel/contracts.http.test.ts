@@ -3,9 +3,9 @@ import type {Role} from '#core'
 import {addMonths} from '#thai'
 import {serve, testDay, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/official-form.ts'
-import {office} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {countQueries} from '../../support/queries.ts'
 
 const path = '/personnel/officials/contracts'
@@ -18,7 +18,7 @@ const thai = (day: string) => {
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const served = await serve(t, deps)
   const as = async (role: Role, unitId = provinceId) => served.as((await person(deps, {roles: [role], unitId})).cookie)
@@ -26,7 +26,7 @@ async function house(t: ExecutionContext) {
   let number = 0
   const employed = async (firstName: string, to: string | null, from = '2023-10-01') => {
     number += 1
-    const official = await officialIn(deps, number, id(office), {...employee, firstName})
+    const official = await insertOfficialFromForm(deps, number, id(treasuryOfficeName), {...employee, firstName})
     if (to !== null) {
       const body = {
         contractNumber: `${number}/2566`,
@@ -40,7 +40,7 @@ async function house(t: ExecutionContext) {
     }
     return official
   }
-  return {deps, hr, as, employed, unitId: id(office)}
+  return {deps, hr, as, employed, unitId: id(treasuryOfficeName)}
 }
 
 const names = (page: {items: {name: string}[]}) => page.items.map(({name}) => name.replace('นาย', '').split(' ')[0])

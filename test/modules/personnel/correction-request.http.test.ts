@@ -2,9 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {asShown, officialIn} from '../../support/personnel/official-form.ts'
-import {office} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {prefilledValues, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 const inbox = '/personnel/correction-requests'
 const degree = {
@@ -16,10 +16,10 @@ const degree = {
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
-  const official = await officialIn(deps, 1, id(office))
-  const other = await officialIn(deps, 2, id(office))
-  const officer = await officialIn(deps, 3, id(office))
+  const {id, units} = await insertExampleUnits(deps)
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
+  const other = await insertOfficialFromForm(deps, 2, id(treasuryOfficeName))
+  const officer = await insertOfficialFromForm(deps, 3, id(treasuryOfficeName))
   const client = await serve(t, deps)
   const unitId = units[0]?.id ?? ''
   const owner = client.as((await person(deps, {officialId: official.id})).cookie)
@@ -30,7 +30,7 @@ async function house(t: ExecutionContext) {
 }
 
 const requestsOf = async (client: Client) => (await client.getJson(inbox)).json().items
-const formAt = async (client: Client, path: string) => asShown((await client.getJson(path)).json().form)
+const formAt = async (client: Client, path: string) => prefilledValues((await client.getJson(path)).json().form)
 
 test('an official’s request to correct an entry pre-fills HR’s form, and saving the form answers the request', async (t) => {
   const {owner, stranger, hr, base} = await house(t)
@@ -76,7 +76,7 @@ test('a correction request can add a missing entry or change personal details in
   await owner.post(`${base}/correction-requests/education`, {...degree, request: 'ยังไม่มีในแฟ้ม'})
   const [missing] = await requestsOf(hr)
   const {action, form} = (await hr.getJson(missing.ways.correction)).json()
-  await hr.post(action, asShown(form))
+  await hr.post(action, prefilledValues(form))
   t.is((await owner.getJson(`${base}/entries/education`)).json().items[0].what, degree.degree)
   t.is((await owner.getJson(`${base}/owner`)).json().requests[0].answer, 'แก้ไขข้อมูลตามคำขอแล้ว')
 

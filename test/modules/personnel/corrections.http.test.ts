@@ -1,8 +1,8 @@
 import test from 'ava'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {correct, officialIn} from '../../support/personnel/official-form.ts'
+import {postOfficialCorrection, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
-import {retype} from '../../support/retype.ts'
+import {submitWithReason} from '../../support/retype.ts'
 
 test('changes to a unit can be redated or withdrawn, the latest first', async (t) => {
   const {hr, as, treasury, page} = await hrDesk(t)
@@ -18,18 +18,18 @@ test('changes to a unit can be redated or withdrawn, the latest first', async (t
     ).location ?? ''
   const at = await open('กลุ่ม ก')
   const mistake = `${at}/mistake`
-  t.is(await retype(await as({roles: ['hr-officer']}), mistake), 403)
-  t.is(await retype(hr, mistake, {manner: 'withdraw'}), 422)
-  t.is(await retype(hr, `${at}/naming`, {name: 'กลุ่ม ข', manner: 'change', since: '5/1/2570'}), 303)
-  t.is(await retype(hr, `${at}/closure`, {since: '5/1/2570'}), 303)
-  t.is(await retype(hr, mistake, {manner: 'withdraw'}), 303)
+  t.is(await submitWithReason(await as({roles: ['hr-officer']}), mistake), 403)
+  t.is(await submitWithReason(hr, mistake, {manner: 'withdraw'}), 422)
+  t.is(await submitWithReason(hr, `${at}/naming`, {name: 'กลุ่ม ข', manner: 'change', since: '5/1/2570'}), 303)
+  t.is(await submitWithReason(hr, `${at}/closure`, {since: '5/1/2570'}), 303)
+  t.is(await submitWithReason(hr, mistake, {manner: 'withdraw'}), 303)
   t.like((await page(at)).unit, {name: 'กลุ่ม ข', closedOn: null})
-  t.is(await retype(hr, mistake, {manner: 'redate', since: '31/12/2569'}), 422)
+  t.is(await submitWithReason(hr, mistake, {manner: 'redate', since: '31/12/2569'}), 422)
   const namesake = await open('กลุ่ม ก')
-  t.is(await retype(hr, mistake, {manner: 'withdraw'}), 409)
-  t.is(await retype(hr, `${namesake}/closure`, {since: '1/1/2570'}), 303)
-  t.is(await retype(hr, mistake, {manner: 'withdraw'}), 303)
-  t.is(await retype(hr, mistake, {manner: 'redate', since: '1/10/2569'}), 303)
+  t.is(await submitWithReason(hr, mistake, {manner: 'withdraw'}), 409)
+  t.is(await submitWithReason(hr, `${namesake}/closure`, {since: '1/1/2570'}), 303)
+  t.is(await submitWithReason(hr, mistake, {manner: 'withdraw'}), 303)
+  t.is(await submitWithReason(hr, mistake, {manner: 'redate', since: '1/10/2569'}), 303)
   t.like(await page(at), {unit: {name: 'กลุ่ม ก', openedOn: '2026-10-01'}, mistake})
   t.is((await page(at)).states.length, 1)
 })
@@ -41,33 +41,33 @@ test('the abolition of a position can be redated and withdrawn, after which its 
     Object.fromEntries(Object.entries(positionInput(treasury, {number: '77'})).filter(([, value]) => value)),
   )
   const at = `/personnel/positions/${(await deps.db.selectFrom('position').selectAll().executeTakeFirstOrThrow()).id}`
-  t.is(await retype(hr, `${at}/freeze`, {since: '5/1/2570'}), 303)
-  t.is(await retype(hr, `${at}/abolition`), 303)
-  t.is(await retype(hr, `${at}/mistake`, {manner: 'redate', since: '4/1/2570'}), 422)
-  t.is(await retype(hr, `${at}/mistake`, {manner: 'redate', since: '6/1/2570'}), 303)
+  t.is(await submitWithReason(hr, `${at}/freeze`, {since: '5/1/2570'}), 303)
+  t.is(await submitWithReason(hr, `${at}/abolition`), 303)
+  t.is(await submitWithReason(hr, `${at}/mistake`, {manner: 'redate', since: '4/1/2570'}), 422)
+  t.is(await submitWithReason(hr, `${at}/mistake`, {manner: 'redate', since: '6/1/2570'}), 303)
   t.like(await deps.db.selectFrom('position').selectAll().executeTakeFirstOrThrow(), {abolishedOn: '2027-01-06'})
   for (const frozen of [1, 0]) {
-    t.is(await retype(hr, `${at}/mistake`, {manner: 'withdraw'}), 303)
+    t.is(await submitWithReason(hr, `${at}/mistake`, {manner: 'withdraw'}), 303)
     t.like(await deps.db.selectFrom('position').selectAll().executeTakeFirstOrThrow(), {abolishedOn: null, frozen})
   }
-  t.is(await retype(hr, `${at}/mistake`, {manner: 'withdraw'}), 422)
+  t.is(await submitWithReason(hr, `${at}/mistake`, {manner: 'withdraw'}), 422)
 })
 
 test('withdrawing an answered OCSC letter first removes its answer, and a second withdrawal removes the letter', async (t) => {
   const {deps, hr} = await hrDesk(t)
   const at = (await hr.post('/personnel/liaison/letters/new', {number: 'นร 1', title: 'สำรวจ', datedOn: '5/1/2570'}))
     .location
-  t.is(await retype(hr, `${at}/answer`, {answer: 'ตอบแล้ว'}), 303)
-  t.is(await retype(hr, `${at}/withdrawal`), 303)
+  t.is(await submitWithReason(hr, `${at}/answer`, {answer: 'ตอบแล้ว'}), 303)
+  t.is(await submitWithReason(hr, `${at}/withdrawal`), 303)
   t.like(await deps.db.selectFrom('commissionLetter').selectAll().executeTakeFirstOrThrow(), {answeredOn: null})
-  t.is(await retype(hr, `${at}/withdrawal`), 303)
+  t.is(await submitWithReason(hr, `${at}/withdrawal`), 303)
   t.deepEqual(await deps.db.selectFrom('commissionLetter').select('id').execute(), [])
 })
 
 test('HR can reopen a correction request that was rejected by mistake', async (t) => {
   const {deps, hr, as, official} = await hrDesk(t)
   const owner = await as({officialId: official.id})
-  t.is(await retype(owner, `/personnel/officials/${official.id}/correction-requests/file`, {request: 'ชื่อผิด'}), 303)
+  t.is(await submitWithReason(owner, `/personnel/officials/${official.id}/correction-requests/file`, {request: 'ชื่อผิด'}), 303)
   const at = `/personnel/correction-requests/${(await deps.db.selectFrom('correctionRequest').selectAll().executeTakeFirstOrThrow()).id}`
   for (const {status, text} of [
     await hr.get(`${at}/reopening`),
@@ -76,9 +76,9 @@ test('HR can reopen a correction request that was rejected by mistake', async (t
     t.is(status, 409)
     t.regex(text, /ยังไม่มีการตอบคำขอนี้/)
   }
-  t.is(await retype(hr, `${at}/answer`, {outcome: 'refused', answer: 'ไม่แก้'}), 303)
-  t.is(await retype(owner, `${at}/reopening`), 403)
-  t.is(await retype(hr, `${at}/reopening`), 303)
+  t.is(await submitWithReason(hr, `${at}/answer`, {outcome: 'refused', answer: 'ไม่แก้'}), 303)
+  t.is(await submitWithReason(owner, `${at}/reopening`), 403)
+  t.is(await submitWithReason(hr, `${at}/reopening`), 303)
   t.like(await deps.db.selectFrom('correctionRequest').selectAll().executeTakeFirstOrThrow(), {
     state: 'waiting',
     answer: null,
@@ -88,15 +88,15 @@ test('HR can reopen a correction request that was rejected by mistake', async (t
 test('a manual salary change can be withdrawn even after a later change, but the initial salary and an order’s change cannot', async (t) => {
   const {deps, hr, as, official, inForce, file} = await hrDesk(t)
   const change = (salary: string, salarySince: string) =>
-    correct(hr, official.id, {salary, salarySince, salaryManner: 'change'})
+    postOfficialCorrection(hr, official.id, {salary, salarySince, salaryManner: 'change'})
   await change('26,000', '1/1/2570')
   await inForce({}, {toSalary: '27,000'})
   await change('28,000', '12/1/2570')
   const rows = await deps.db.selectFrom('officialSalary').select('id').orderBy('salary').execute()
   const paths = rows.map(({id}) => `/personnel/officials/${official.id}/changes/${id}/withdrawal`)
-  t.is(await retype(await as({roles: ['hr-officer'], officialId: official.id}), paths[1] ?? ''), 403)
+  t.is(await submitWithReason(await as({roles: ['hr-officer'], officialId: official.id}), paths[1] ?? ''), 403)
   const statuses = []
-  for (const path of paths) statuses.push(await retype(hr, path))
+  for (const path of paths) statuses.push(await submitWithReason(hr, path))
   t.deepEqual(statuses, [409, 303, 409, 303])
   t.like(await file(), {salary: 2_700_000})
 })
@@ -111,7 +111,7 @@ async function withdrawLatest({deps, hr, official}: Desk, table: 'officialPostin
     .where('supersededAt', 'is', null)
     .orderBy('id', 'desc')
     .executeTakeFirstOrThrow()
-  return retype(hr, `/personnel/officials/${official.id}/changes/${id}/withdrawal`)
+  return submitWithReason(hr, `/personnel/officials/${official.id}/changes/${id}/withdrawal`)
 }
 
 const posted = {postingManner: 'change', postingSince: '5/1/2570', positionSince: '5/1/2570'}
@@ -127,7 +127,7 @@ test('withdrawing a posting restores the official’s former unit, its access ri
     for (const reader of readers) statuses.push((await reader.get(`/personnel/officials/${official.id}`)).status)
     return [...statuses, (await hr.get(encodeURI('/personnel/officials?q=บรรณารักษ์'))).text.includes(official.id)]
   }
-  t.is((await correct(hr, official.id, {...posted, unitId, positionTitle: 'บรรณารักษ์'})).status, 303)
+  t.is((await postOfficialCorrection(hr, official.id, {...posted, unitId, positionTitle: 'บรรณารักษ์'})).status, 303)
   t.deepEqual(await seen(), [404, 200, true])
   t.is(await withdrawLatest(desk, 'officialPosting'), 303)
   t.deepEqual(await seen(), [200, 404, false])
@@ -137,8 +137,8 @@ test('withdrawing a posting restores the official’s former unit, its access ri
 test('withdrawing a return to work ends the roles and sessions of an official who is suspended again', async (t) => {
   const desk = await hrDesk(t)
   const {deps, hr, as, official, file} = desk
-  await correct(hr, official.id, withStatus('พักราชการ'))
-  await correct(hr, official.id, withStatus('ปฏิบัติราชการ', '8/1/2570'))
+  await postOfficialCorrection(hr, official.id, withStatus('พักราชการ'))
+  await postOfficialCorrection(hr, official.id, withStatus('ปฏิบัติราชการ', '8/1/2570'))
   const owner = await as({roles: ['hr-officer'], officialId: official.id})
   t.is((await owner.getJson('/personnel/officials')).status, 200)
   t.is(await withdrawLatest(desk, 'officialStatus'), 303)
@@ -160,11 +160,11 @@ for (const [table, leaving] of [
     const positionNumber = official.positionNumber ?? ''
     const post = Object.entries(positionInput(treasury, {number: positionNumber})).filter(([, value]) => value)
     t.is((await hr.postJson('/personnel/positions', Object.fromEntries(post))).status, 201)
-    await correct(hr, official.id, leaving)
+    await postOfficialCorrection(hr, official.id, leaving)
     t.is(await withdrawLatest(desk, table), 303)
-    await correct(hr, official.id, leaving)
-    const successor = await officialIn(deps, 2, treasury)
-    t.is((await correct(hr, successor.id, {...posted, positionNumber})).status, 303)
+    await postOfficialCorrection(hr, official.id, leaving)
+    const successor = await insertOfficialFromForm(deps, 2, treasury)
+    t.is((await postOfficialCorrection(hr, successor.id, {...posted, positionNumber})).status, 303)
     t.is(await withdrawLatest(desk, table), 409)
   })
 
@@ -177,13 +177,13 @@ test('a unit merger can be withdrawn, and then so can the moves of its positions
   )
   await hr.postJson('/personnel/positions', Object.fromEntries(post))
   const {id} = await deps.db.selectFrom('position').select('id').executeTakeFirstOrThrow()
-  t.is(await retype(hr, `${at}/merger`, {intoId: named('สำนักงานจังหวัดมุกดาหาร').id, since: '15/1/2570'}), 303)
+  t.is(await submitWithReason(hr, `${at}/merger`, {intoId: named('สำนักงานจังหวัดมุกดาหาร').id, since: '15/1/2570'}), 303)
   t.is(await withdrawLatest(desk, 'officialPosting'), 409, 'his former unit is closed')
-  t.is(await retype(hr, `${at}/mistake`, {manner: 'redate', since: '14/1/2570'}), 422)
-  t.is(await retype(hr, `${at}/mistake`, {manner: 'withdraw'}), 303)
+  t.is(await submitWithReason(hr, `${at}/mistake`, {manner: 'redate', since: '14/1/2570'}), 422)
+  t.is(await submitWithReason(hr, `${at}/mistake`, {manner: 'withdraw'}), 303)
   t.like((await page(at)).unit, {closedOn: null})
   t.is((await page(at)).states.length, 1)
-  t.is(await retype(hr, `/personnel/positions/${id}/mistake`, {manner: 'withdraw'}), 303)
+  t.is(await submitWithReason(hr, `/personnel/positions/${id}/mistake`, {manner: 'withdraw'}), 303)
   t.is(await withdrawLatest(desk, 'officialPosting'), 303)
   t.like(await file(), {unitId: treasury, positionId: id})
 })
@@ -197,9 +197,9 @@ test('only the owner of a personnel file can withdraw its certification, and the
   const first = await link()
   await owner.post(`${base}/certification`)
   const second = await link()
-  t.is(await retype(hr, second), 403)
-  t.is(await retype(owner, second, {reason: ''}), 422)
-  t.deepEqual([await retype(owner, second), await retype(owner, second)], [303, 409])
+  t.is(await submitWithReason(hr, second), 403)
+  t.is(await submitWithReason(owner, second, {reason: ''}), 422)
+  t.deepEqual([await submitWithReason(owner, second), await submitWithReason(owner, second)], [303, 409])
   t.is(await link(), first)
   t.regex((await hr.get(base)).text, /ถอนการรับรองข้อมูลในแฟ้มของตน/)
 })
@@ -214,7 +214,7 @@ for (const table of ['officialStatus', 'officialPosting'] as const)
     const unitId = named('สำนักงานจังหวัดมุกดาหาร').id
     const otherHr = await as({roles: ['hr-officer'], unitId})
     await as({roles: ['hr-officer'], officialId: official.id})
-    await correct(hr, official.id, table === 'officialStatus' ? withStatus('พักราชการ') : {...posted, unitId})
+    await postOfficialCorrection(hr, official.id, table === 'officialStatus' ? withStatus('พักราชการ') : {...posted, unitId})
     t.notRegex((await administrator.get('/')).text, lostRoles)
     const {id} = await deps.db
       .selectFrom('account')
@@ -248,10 +248,10 @@ test('roles ended by a valid suspension are not reported as lost when an unrelat
   deps.clock.now = () => new Date(instant++).toISOString()
   const hr = await as({roles: ['hr-head']})
   await as({roles: ['hr-officer'], officialId: official.id})
-  await correct(hr, official.id, withStatus('พักราชการ'))
+  await postOfficialCorrection(hr, official.id, withStatus('พักราชการ'))
   deps.clock.today = () => '2027-01-20'
-  t.is((await correct(hr, official.id, withStatus('ปฏิบัติราชการ', '20/1/2570'))).status, 303)
-  await correct(hr, official.id, {...posted, positionTitle: 'บรรณารักษ์'})
+  t.is((await postOfficialCorrection(hr, official.id, withStatus('ปฏิบัติราชการ', '20/1/2570'))).status, 303)
+  await postOfficialCorrection(hr, official.id, {...posted, positionTitle: 'บรรณารักษ์'})
   t.is(await withdrawLatest({...desk, hr}, 'officialPosting'), 303)
   t.notRegex((await hr.get('/')).text, lostRoles)
 })

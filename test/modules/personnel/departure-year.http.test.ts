@@ -2,13 +2,13 @@
 import test from 'ava'
 import {translator} from '#core'
 import {newId} from '#lib'
-import {retiring} from '#modules/personnel/tasks.ts'
+import {retirementCountTasks} from '#modules/personnel/tasks.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
-import {linesOf, recordsBegin} from '../../support/services/live.ts'
+import {readLivePageLines, setRecordsBeginDate} from '../../support/services/live.ts'
 
 type Desk = Awaited<ReturnType<typeof hrDesk>>
 
@@ -19,7 +19,7 @@ const listPath = '/personnel/officials/retirements'
  */
 async function readCount({deps, province}: Desk, page: string, year: number, label: string) {
   const later = {...deps, clock: {...deps.clock, today: () => '2028-10-05'}}
-  const lines = await linesOf({deps: later, province}, page, year)
+  const lines = await readLivePageLines({deps: later, province}, page, year)
   return Number(
     lines
       ?.find((line) => line.startsWith(`${label} |`))
@@ -35,12 +35,12 @@ const countInReport = (desk: Desk, year: number, action = 'retire') =>
 test('all pages, documents and exports count a retirement in the same year, also without an order', async (t) => {
   const desk = await hrDesk(t)
   const {deps, hr, treasury, page} = desk
-  await recordsBegin(deps, 'records.personnel', '2025-10-01')
+  await setRecordsBeginDate(deps, 'records.personnel', '2025-10-01')
   for (const retiresOn of ['2027-04-01', '2027-09-30', '2027-10-01', '2027-10-02']) {
-    const id = await officialIn(deps, treasury, {birthDate: '1967-03-01', firstName: 'ครบวาระ'})
+    const id = await insertTestOfficial(deps, treasury, {birthDate: '1967-03-01', firstName: 'ครบวาระ'})
     await deps.db.updateTable('official').set({retiresOn}).where('id', '=', id).execute()
   }
-  await officialIn(deps, treasury, {birthDate: '1967-03-01', status: 'พ้นจากราชการ'})
+  await insertTestOfficial(deps, treasury, {birthDate: '1967-03-01', status: 'พ้นจากราชการ'})
   const countNames = async (path: string) => (await hr.getJson(path)).text.split('ครบวาระ').length - 1
   const workbook = await fetch(`${hr.url}${listPath}/export.xlsx`, {headers: {cookie: hr.cookie ?? ''}})
   const {rows} = await parseSheet(await workbook.bytes())
@@ -56,15 +56,15 @@ test('all pages, documents and exports count a retirement in the same year, also
   for (const [place, count] of Object.entries(places))
     t.deepEqual([await count(2570), await count(2571)], [3, 1], place)
   const caller = await consoleCaller(deps)
-  t.like(await retiring(deps, {...caller, actor: {...caller.actor, accountId: newId()}}), [{count: 3}], 'Today')
+  t.like(await retirementCountTasks(deps, {...caller, actor: {...caller.actor, accountId: newId()}}), [{count: 3}], 'Today')
 })
 
 for (const kind of ['retire', 'resign', 'move-out'])
   test(`an order to ${kind} from 1 October counts once, in the year that has just ended`, async (t) => {
     const desk = await hrDesk(t)
     const {deps, treasury, official} = desk
-    await recordsBegin(deps, 'records.personnel', '2025-10-01')
-    await officialIn(deps, treasury, {})
+    await setRecordsBeginDate(deps, 'records.personnel', '2025-10-01')
+    await insertTestOfficial(deps, treasury, {})
     if (kind === 'retire')
       await deps.db.updateTable('official').set({retiresOn: '2026-10-01'}).where('id', '=', official.id).execute()
     const order = {kind, effectiveOn: '1/10/2569', orderedOn: '1/9/2569', numberYear: '2569'}
@@ -77,10 +77,10 @@ for (const kind of ['resign', 'move-out', 'end-contract', 'probation-failed', 'p
   test(`the staff balance adds up with an imported entrant, an unrecorded retirement and a departure: ${kind}`, async (t) => {
     const desk = await hrDesk(t)
     const {deps, treasury} = desk
-    await recordsBegin(deps, 'records.personnel', '2025-10-01')
-    await officialIn(deps, treasury, {})
-    await officialIn(deps, treasury, {enteredOn: '2026-10-01'})
-    await officialIn(deps, treasury, {birthDate: '1967-03-01'})
+    await setRecordsBeginDate(deps, 'records.personnel', '2025-10-01')
+    await insertTestOfficial(deps, treasury, {})
+    await insertTestOfficial(deps, treasury, {enteredOn: '2026-10-01'})
+    await insertTestOfficial(deps, treasury, {birthDate: '1967-03-01'})
     await desk.inForce({kind: 'resign'})
     if (kind === 'secret') await deps.db.updateTable('personnelOrder').set({secret: 1}).execute()
     else await deps.db.updateTable('personnelOrderLine').set({action: kind}).execute()
@@ -92,12 +92,12 @@ for (const kind of ['resign', 'move-out', 'end-contract', 'probation-failed', 'p
     t.is(await read('ยอดยกมา', 2571), 2)
     t.is(await readCount(desk, 'structure', 2571, 'รวม'), 2)
     const october = {...deps, clock: {...deps.clock, today: () => '2027-10-01'}}
-    t.regex(String(await linesOf({...desk, deps: october}, 'hr-plan', 2571)), /จากบุคลากร 2 คน/)
+    t.regex(String(await readLivePageLines({...desk, deps: october}, 'hr-plan', 2571)), /จากบุคลากร 2 คน/)
   })
 
 test('a person who moves out and back in counts as a departure and as an entry', async (t) => {
   const desk = await hrDesk(t)
-  await recordsBegin(desk.deps, 'records.personnel', '2025-10-01')
+  await setRecordsBeginDate(desk.deps, 'records.personnel', '2025-10-01')
   const otherOffice = 'จังหวัดนครพนม'
   await desk.inForce({kind: 'move-out'}, {otherOffice})
   const [status] = await desk.deps.db.selectFrom('officialStatus').selectAll().orderBy('validFrom', 'desc').execute()
@@ -114,11 +114,11 @@ test('the HR plan counts the post of a retiree as vacant from the retirement dat
   for (const [positionNumber, birthDate] of Object.entries({901: '1967-03-01', 902: '1988-03-05'})) {
     await hr.postJson('/personnel/positions', positionInput(treasury, {number: positionNumber}))
     const post = await deps.db.selectFrom('position').select('id').where('number', '=', positionNumber).execute()
-    const id = await officialIn(deps, treasury, {birthDate, positionNumber})
+    const id = await insertTestOfficial(deps, treasury, {birthDate, positionNumber})
     await deps.db.updateTable('official').set({positionId: post[0]?.id}).where('id', '=', id).execute()
   }
   const readPlanOn = (day: string) =>
-    linesOf({...desk, deps: {...deps, clock: {...deps.clock, today: () => day}}}, 'hr-plan', 2570)
+    readLivePageLines({...desk, deps: {...deps, clock: {...deps.clock, today: () => day}}}, 'hr-plan', 2570)
   t.true((await readPlanOn('2027-09-30'))?.includes('ข้าราชการ | 2 | 2 | 0'))
   t.true((await readPlanOn('2027-10-01'))?.includes('ข้าราชการ | 2 | 1 | 1'))
 })

@@ -4,12 +4,12 @@ import {newId} from '#lib'
 import {
   atWork,
   isOutOfService,
-  isOutOn,
-  lastDays,
+  isOutOfServiceOn,
+  loadLastServiceDayLookup,
   leftService,
-  movingDay,
-  movingDays,
-  readTimeline,
+  firstMoveDateSql,
+  listMoveDates,
+  loadServiceTimeline,
   suspended,
 } from '#modules/personnel'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
@@ -64,19 +64,19 @@ test('SQL queries and in-memory functions agree on who is out of service and who
         .values({...row, status})
         .execute()
     }
-    const timeline = await readTimeline(db, official.id, 'recorded')
+    const timeline = await loadServiceTimeline(db, official.id, 'recorded')
     for (const since of ['2026-09-30', ...days]) {
       const {out, moved, away} = await db
         .selectFrom('official')
         .select([
           isOutOfService(officialId, since).as('out'),
-          movingDay(officialId, since).as('moved'),
-          movingDay(officialId, since, awayFrom.id).as('away'),
+          firstMoveDateSql(officialId, since).as('moved'),
+          firstMoveDateSql(officialId, since, awayFrom.id).as('away'),
         ])
         .executeTakeFirstOrThrow()
-      if (Boolean(Number(out)) !== isOutOn(timeline, since)) return false
-      if (moved !== (movingDays(timeline, {since})[0] ?? null)) return false
-      if (away !== (movingDays(timeline, {since, awayFrom})[0] ?? null)) return false
+      if (Boolean(Number(out)) !== isOutOfServiceOn(timeline, since)) return false
+      if (moved !== (listMoveDates(timeline, {since})[0] ?? null)) return false
+      if (away !== (listMoveDates(timeline, {since, awayFrom})[0] ?? null)) return false
     }
     return true
   })
@@ -89,8 +89,8 @@ test('a future secondment counts as two expected moves, and does not end the off
     {kind: 'second', effectiveOn: '1/3/2570'},
     {toUnitId: named('สำนักงานจังหวัดมุกดาหาร').id, untilOn: '31/3/2570'},
   )
-  t.deepEqual(movingDays(await readTimeline(deps.db, official.id, 'expected')), ['2027-03-01', '2027-04-01'])
-  t.deepEqual(movingDays(await readTimeline(deps.db, official.id, 'recorded')), [])
-  const lastDayOf = await lastDays(deps.db, [official.id])
+  t.deepEqual(listMoveDates(await loadServiceTimeline(deps.db, official.id, 'expected')), ['2027-03-01', '2027-04-01'])
+  t.deepEqual(listMoveDates(await loadServiceTimeline(deps.db, official.id, 'recorded')), [])
+  const lastDayOf = await loadLastServiceDayLookup(deps.db, [official.id])
   t.is(lastDayOf(official.id, treasury), lastDayOf(official.id, null))
 })

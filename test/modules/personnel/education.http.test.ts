@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {exportOfficials, importOfficials} from '#modules/personnel'
-import {educationOf} from '#modules/personnel/entry/education.ts'
+import {formatHighestEducation} from '#modules/personnel/entry/education.ts'
 import {testDay} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {quick} from '../../support/marks.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {correct, correctionForm} from '../../support/personnel/official-form.ts'
-import {idOf} from '../../support/personnel/personnel-file.ts'
+import {postOfficialCorrection, correctionForm} from '../../support/personnel/official-form.ts'
+import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
 
 const master = {educationLevel: 'master', degree: 'รป.ม.', institution: 'มหาวิทยาลัยขอนแก่น', validFrom: '1/6/2569'}
 
@@ -38,12 +38,12 @@ test('the education shown in the file and the export follows a degree entry when
 
 test('neither the edit form nor an import copies a recorded degree into the education field or overrides it', async (t) => {
   const {deps, hr, official, caller, exported, file} = await graduate(t)
-  t.is((await correct(hr, official.id, {phone: '042-111-111'})).status, 303)
-  t.regex((await correct(hr, official.id, {education: 'ปวส.'})).text, /ประวัติการศึกษามีวุฒิที่สูงกว่า คือ ปริญญาโท รป.ม./)
+  t.is((await postOfficialCorrection(hr, official.id, {phone: '042-111-111'})).status, 303)
+  t.regex((await postOfficialCorrection(hr, official.id, {education: 'ปวส.'})).text, /ประวัติการศึกษามีวุฒิที่สูงกว่า คือ ปริญญาโท รป.ม./)
   t.like(await importOfficials(deps, caller, await exported()), {unchanged: 1, warnings: []})
   const stale = [
     'เลขประจำตัวประชาชน,คำนำหน้า,ชื่อ,นามสกุล,วันเกิด,วันบรรจุ,หน่วยงาน,วุฒิการศึกษา',
-    `${idOf(1)},นาย,สมชาย,ใจดี,5 มี.ค. 2531,1 ต.ค. 2555,สำนักงานคลังจังหวัดมุกดาหาร,ปวส.`,
+    `${fakeNationalId(1)},นาย,สมชาย,ใจดี,5 มี.ค. 2531,1 ต.ค. 2555,สำนักงานคลังจังหวัดมุกดาหาร,ปวส.`,
   ]
   const report = await importOfficials(deps, caller, Buffer.from(stale.join('\n')))
   t.like(report, {unchanged: 1, warnings: [{column: 'วุฒิการศึกษา'}]})
@@ -53,7 +53,7 @@ test('neither the edit form nor an import copies a recorded degree into the educ
 test('a DPIS comparison checks education against the official’s highest degree', async (t) => {
   const {hr, page} = await graduate(t)
   async function differences(education: string) {
-    const bytes = Buffer.from(`per_cardno,per_name,per_surname,education\n${idOf(1)},สมชาย,ใจดี,${education}`)
+    const bytes = Buffer.from(`per_cardno,per_name,per_surname,education\n${fakeNationalId(1)},สมชาย,ใจดี,${education}`)
     const file = {field: 'file', name: 'ก.csv', bytes}
     const sent = await hr.upload('/personnel/liaison/comparisons/new', {system: 'DPIS', covers: 'named'}, file)
     return (await page(sent.location ?? '')).items.length
@@ -80,8 +80,8 @@ quick(test)('a recorded degree replaces the free-text education only if that tex
     ['ปรัชญาดุษฎีบัณฑิต', 'ปรัชญาดุษฎีบัณฑิต'],
     ['MBA', 'ปริญญาตรี ก / MBA'],
   ]
-  for (const [typed, expected] of cases) t.is(educationOf(typed, [degree('bachelor'), degree('diploma')]), expected)
-  t.is(educationOf('ศศ.บ. ม.ขอนแก่น', [degree('master')]), 'ปริญญาโท ก')
+  for (const [typed, expected] of cases) t.is(formatHighestEducation(typed, [degree('bachelor'), degree('diploma')]), expected)
+  t.is(formatHighestEducation('ศศ.บ. ม.ขอนแก่น', [degree('master')]), 'ปริญญาโท ก')
 })
 
 quick(test)('for any free-text education, combining it with a degree is idempotent and stays within 255 characters', (t) => {
@@ -94,8 +94,8 @@ quick(test)('for any free-text education, combining it with a degree is idempote
   for (let run = 0; run < 300; run++) {
     const typed = Array.from({length: 4}, () => pick(pieces)).join('')
     const degrees = [degree(pick(['primary', 'secondary', 'vocational', 'diploma', 'bachelor', 'master', 'doctor']))]
-    const education = educationOf(typed.slice(0, 255), degrees) ?? ''
+    const education = formatHighestEducation(typed.slice(0, 255), degrees) ?? ''
     t.true(education.length <= 255)
-    t.is(educationOf(education, degrees), education)
+    t.is(formatHighestEducation(education, degrees), education)
   }
 })

@@ -1,18 +1,18 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {newId} from '#lib'
-import {storedValues} from '#modules/personnel/official/change/change.page.ts'
+import {toOfficialFormValues} from '#modules/personnel/official/change/change.page.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {establishmentRows} from '#modules/personnel/position/establishment.store.ts'
 import {vacantSince} from '#modules/personnel/position/occupancy.ts'
 import {addPositions} from '#modules/personnel/position/position.actions.ts'
-import {holdingsOfPositions} from '#modules/personnel/position/position.store.ts'
+import {loadPositionHoldings} from '#modules/personnel/position/position.store.ts'
 import {positionRow} from '#modules/personnel/position/position.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 import {countQueries} from '../../support/queries.ts'
@@ -44,7 +44,7 @@ async function province(t: ExecutionContext) {
   const change = async (id: string, fields: Record<string, string>) => {
     const row = await visibleOfficial(deps.db, caller.ability, id)
     if (!row) throw new Error('nobody')
-    const body = {...storedValues(row, 'th'), nationalId: '', version: String(row.version), reason: 'คำสั่ง', ...fields}
+    const body = {...toOfficialFormValues(row, 'th'), nationalId: '', version: String(row.version), reason: 'คำสั่ง', ...fields}
     await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, id, body as Record<string, string>))
   }
   return {deps, named, units, caller, client: client.as(cookie), add, change}
@@ -54,9 +54,9 @@ test('the establishment table counts positions by unit, staff category, type and
   const {named, client, add, change, deps} = await province(t)
   const finance = named(treasury).id
   const hospital = named(health).id
-  await officialIn(deps, finance, {positionNumber: '1'})
-  const moved = await officialIn(deps, finance, {positionNumber: '2'})
-  const gone = await officialIn(deps, finance, {positionNumber: '3'})
+  await insertTestOfficial(deps, finance, {positionNumber: '1'})
+  const moved = await insertTestOfficial(deps, finance, {positionNumber: '2'})
+  const gone = await insertTestOfficial(deps, finance, {positionNumber: '3'})
   await add([
     [finance, {number: '1'}],
     [finance, {number: '2'}],
@@ -97,15 +97,15 @@ test('the vacancy dates from the establishment query match those calculated from
   const finance = named(treasury).id
   const numbers = ['1', '2', '3']
   const ids = await add(numbers.map((number) => [finance, {number}]))
-  const official = await officialIn(deps, finance, {positionNumber: '1'})
-  const later = await officialIn(deps, finance, {positionNumber: '3'})
+  const official = await insertTestOfficial(deps, finance, {positionNumber: '1'})
+  const later = await insertTestOfficial(deps, finance, {positionNumber: '3'})
   await change(official, {positionNumber: '2', postingManner: 'change', postingSince: '1/2/2567'})
   await change(official, {positionNumber: '1', postingManner: 'change', postingSince: '1/2/2568'})
   await change(official, {positionNumber: '9', postingManner: 'change', postingSince: '1/3/2568'})
   await change(later, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/1/2566'})
   const today = deps.clock.today()
   const rows = await establishmentRows(deps.db, caller.ability, {units: null, kind: ''}, today)
-  const holdings = await holdingsOfPositions(deps.db, ids)
+  const holdings = await loadPositionHoldings(deps.db, ids)
   t.deepEqual(
     rows.map(({number, since}) => [number, since]),
     ids.map((id, at) => [numbers[at] ?? '', vacantSince(holdings.get(id) ?? [], today)]),

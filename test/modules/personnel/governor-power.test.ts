@@ -1,12 +1,12 @@
 import test from 'ava'
-import {governorPower, levelsOf, positionTypes} from '#modules/personnel'
-import {governorPowerOver} from '#modules/personnel/position/governor-power.ts'
+import {governorPower, levelsByPositionType, positionTypes} from '#modules/personnel'
+import {governorPowerForLevelRange} from '#modules/personnel/position/governor-power.ts'
 
 const civil = {kind: 'ข้าราชการ', administration: 'provincial'}
 
 test('the governor appoints provincial knowledge workers up to level ชำนาญการพิเศษ and general staff up to level อาวุโส', (t) => {
   const ordered = positionTypes.flatMap((positionType) =>
-    levelsOf[positionType]
+    levelsByPositionType[positionType]
       .filter((level) => governorPower({...civil, positionType, level})?.appointment === 'orders')
       .map((level) => `${positionType} ${level}`),
   )
@@ -40,6 +40,6 @@ test('the governor’s power is null when the position’s administration, type 
   t.is(governorPower({...civil, positionType: 'วิชาการ', level: null}), null)
   t.is(governorPower({...civil, positionType: 'ทั่วไป', level: 'ทักษะพิเศษ'}), null)
   const range = {...civil, positionType: 'วิชาการ'}
-  t.is(governorPowerOver({...range, levelLow: 'ปฏิบัติการ', levelHigh: 'ชำนาญการ'})?.appointment, 'orders')
-  t.is(governorPowerOver({...range, levelLow: 'ชำนาญการพิเศษ', levelHigh: 'เชี่ยวชาญ'}), null)
+  t.is(governorPowerForLevelRange({...range, levelLow: 'ปฏิบัติการ', levelHigh: 'ชำนาญการ'})?.appointment, 'orders')
+  t.is(governorPowerForLevelRange({...range, levelLow: 'ชำนาญการพิเศษ', levelHigh: 'เชี่ยวชาญ'}), null)
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {headTitle} from '#modules/personnel/position/head-title.ts'
+import {deriveUnitHeadTitle} from '#modules/personnel/position/head-title.ts'
 
 const post = (title: string, positionType = 'อำนวยการ', positionLevel = 'สูง') => ({title, positionType, positionLevel})
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -17,21 +17,21 @@ test('a unit head’s title includes the place name of the office', (t) => {
     ['แขวงทางหลวงมุกดาหาร', 'ผู้อำนวยการเฉพาะด้าน (วิศวกรรมโยธา)', 'ผู้อำนวยการแขวงทางหลวงมุกดาหาร'],
     ['ด่านศุลกากรมุกดาหาร', 'นายด่านศุลกากร', 'นายด่านศุลกากรมุกดาหาร'],
   ] as const)
-    t.is(headTitle(unit, [post(title)]), called)
+    t.is(deriveUnitHeadTitle(unit, [post(title)]), called)
 })
 
 test('the head’s title comes from the highest managerial position, never a deputy’s, or else from a position named after the office', (t) => {
   const land = 'สำนักงานที่ดินจังหวัดมุกดาหาร'
   const posts = [post('หัวหน้าฝ่ายทะเบียน', 'อำนวยการ', 'ต้น'), post('รองเจ้าพนักงานที่ดินจังหวัด')]
-  t.is(headTitle(land, [...posts, post('เจ้าพนักงานที่ดินจังหวัด')]), 'เจ้าพนักงานที่ดินจังหวัดมุกดาหาร')
+  t.is(deriveUnitHeadTitle(land, [...posts, post('เจ้าพนักงานที่ดินจังหวัด')]), 'เจ้าพนักงานที่ดินจังหวัดมุกดาหาร')
   const staff = [post('นักวิชาการสถิติ', 'วิชาการ', 'ชำนาญการ'), post('สถิติจังหวัด', 'วิชาการ', 'ชำนาญการพิเศษ')]
-  t.is(headTitle('สำนักงานสถิติจังหวัดมุกดาหาร', staff), 'สถิติจังหวัดมุกดาหาร')
-  t.is(headTitle(land, posts), null)
+  t.is(deriveUnitHeadTitle('สำนักงานสถิติจังหวัดมุกดาหาร', staff), 'สถิติจังหวัดมุกดาหาร')
+  t.is(deriveUnitHeadTitle(land, posts), null)
 })
 
 test('the titles of the provincial and district administration heads follow from the unit name alone', (t) => {
-  t.is(headTitle('ที่ทำการปกครองจังหวัดมุกดาหาร', []), 'ปลัดจังหวัดมุกดาหาร')
-  t.is(headTitle('ที่ว่าการอำเภอดอนตาล', [post('นักปกครอง')]), 'นายอำเภอดอนตาล')
-  t.is(headTitle('อำเภอคำชะอี', []), 'นายอำเภอคำชะอี')
-  t.is(headTitle('สำนักงานประมงจังหวัดมุกดาหาร', []), null)
+  t.is(deriveUnitHeadTitle('ที่ทำการปกครองจังหวัดมุกดาหาร', []), 'ปลัดจังหวัดมุกดาหาร')
+  t.is(deriveUnitHeadTitle('ที่ว่าการอำเภอดอนตาล', [post('นักปกครอง')]), 'นายอำเภอดอนตาล')
+  t.is(deriveUnitHeadTitle('อำเภอคำชะอี', []), 'นายอำเภอคำชะอี')
+  t.is(deriveUnitHeadTitle('สำนักงานประมงจังหวัดมุกดาหาร', []), null)
 })

@@ -4,17 +4,17 @@ import {importOfficials} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {cleanTable, laidOut, workbookOf} from '../../support/formats/table-forms.ts'
+import {readCleanTable, applyTableLayouts, writeThirdPartyWorkbook} from '../../support/formats/table-forms.ts'
 import {person as account} from '../../support/people.ts'
-import {fileOf, office, person} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {buildPersonnelWorkbook, treasuryOfficeName, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
-const unknown = () => fileOf([person(1, {unit: 'ตึกสอง'}), person(2, {unit: 'ตึก สอง'}), person(3)])
+const unknown = () => buildPersonnelWorkbook([personnelWorkbookRow(1, {unit: 'ตึกสอง'}), personnelWorkbookRow(2, {unit: 'ตึก สอง'}), personnelWorkbookRow(3)])
 
 async function desk(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const nobody = await serve(t, deps)
   const as = async (role: Role, unit = 'จังหวัดมุกดาหาร') =>
     nobody.as((await account(deps, {roles: [role], unitId: id(unit)})).cookie)
@@ -37,12 +37,12 @@ test('an unknown value raises one question, whose answer is reused for colleague
   const first = await send(hr, await unknown())
   t.like(first, {counts: {created: 1, refused: 2}, reading: {questions: {length: 1, 0: {value: 'ตึกสอง', rows: 2}}}})
   t.regex(first.apply.follows.join(), /คำถามที่ไม่ได้ตอบ 1 ข้อ/)
-  t.like((await page(hr, (await answer(hr, first, id(office))).location)).counts, {created: 3, refused: 0})
+  t.like((await page(hr, (await answer(hr, first, id(treasuryOfficeName))).location)).counts, {created: 3, refused: 0})
   const colleague = await as('hr-head')
   const unitRead = async () => (await send(colleague, await unknown())).items[0].facts.at(-1)
-  t.is(await unitRead(), office)
+  t.is(await unitRead(), treasuryOfficeName)
   const [word] = (await page(colleague, '/settings/words')).items
-  t.like(word, {name: 'ตึกสอง', means: office})
+  t.like(word, {name: 'ตึกสอง', means: treasuryOfficeName})
   t.is((await colleague.post(word.href, {answer: 'x', version: '1'})).status, 422)
   await colleague.post(word.href, {answer: id(health), version: '1'})
   t.is(await unitRead(), health)
@@ -53,18 +53,18 @@ test('an unknown value raises one question, whose answer is reused for colleague
 
 test('an agency’s saved import choices apply only to that agency, and only the uploader can answer an import’s questions', async (t) => {
   const {id, as, page, send, hr} = await desk(t)
-  const clerk = await as('agency-hr-clerk', office)
+  const clerk = await as('agency-hr-clerk', treasuryOfficeName)
   const other = await as('agency-hr-clerk', health)
   const head = await as('hr-head')
   const sent = await send(clerk, await unknown())
   t.is((await answer(clerk, sent, id(health))).status, 422, 'an office beyond his reach is no choice')
   for (const client of [other, head]) {
     t.is((await client.get(sent.reading.action)).status, 404)
-    for (const more of ['', '/draft']) t.is((await answer(client, sent, id(office), more)).status, 404)
+    for (const more of ['', '/draft']) t.is((await answer(client, sent, id(treasuryOfficeName), more)).status, 404)
     t.deepEqual((await page(client, '/tables')).items, [])
   }
   t.false((await page(head, sent.href)).reading.can.answer)
-  await answer(clerk, sent, id(office))
+  await answer(clerk, sent, id(treasuryOfficeName))
   const [word] = (await page(clerk, '/settings/words')).items
   t.deepEqual((await page(other, '/settings/words')).items, [])
   t.is((await other.post(word.href, {answer: 'forget', version: '1'})).status, 404)
@@ -73,8 +73,8 @@ test('an agency’s saved import choices apply only to that agency, and only the
 
 test('a stale tab can neither overwrite an answer nor apply the import, and an applied import accepts no answers', async (t) => {
   const {id, page, send, hr} = await desk(t)
-  const old = await send(hr, await fileOf([person(1, {unit: 'ตึกสอง'}), person(2, {unit: 'ตึกสาม'}), person(3)]))
-  await answer(hr, old, id(office))
+  const old = await send(hr, await buildPersonnelWorkbook([personnelWorkbookRow(1, {unit: 'ตึกสอง'}), personnelWorkbookRow(2, {unit: 'ตึกสาม'}), personnelWorkbookRow(3)]))
+  await answer(hr, old, id(treasuryOfficeName))
   const now = await page(hr, old.href)
   t.is((await answer(hr, old, id(health))).status, 409)
   t.is((await hr.post(`${old.href}/application`, {version: String(old.version)})).status, 409)
@@ -86,9 +86,9 @@ test('a stale tab can neither overwrite an answer nor apply the import, and an a
 
 test('a workbook with a missing heading is read once the user maps the column, and rows are labelled with their sheet', async (t) => {
   const {deps, page, send, hr} = await desk(t)
-  const {headings, rows} = await cleanTable(await fileOf([person(1), person(2, {salary: 'x'})]))
+  const {headings, rows} = await readCleanTable(await buildPersonnelWorkbook([personnelWorkbookRow(1), personnelWorkbookRow(2, {salary: 'x'})]))
   const renamed = headings.map((each) => (each === 'วันบรรจุ' ? 'เริ่มนับอายุงาน' : each))
-  const sent = await send(hr, workbookOf(laidOut({headings: renamed, rows}, ['sheets'])))
+  const sent = await send(hr, writeThirdPartyWorkbook(applyTableLayouts({headings: renamed, rows}, ['sheets'])))
   t.like(sent, {state: {word: 'unreadable'}, reading: {questions: [{column: 'เริ่มนับอายุงาน'}]}})
   await answer(hr, sent, 'enteredOn')
   const read = await page(hr, `${sent.href}?view=all`)
@@ -104,8 +104,8 @@ test('a workbook with a missing heading is read once the user maps the column, a
 test('values that empty cells would delete are counted before anything is written', async (t) => {
   const {deps, send, hr} = await desk(t)
   const caller = await consoleCaller(deps)
-  await importOfficials(deps, caller, await fileOf([person(1), person(2)]))
-  const emptied = await fileOf([person(1, {phone: null}), person(2, {phone: '-'}), person(3, {phone: null})])
+  await importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1), personnelWorkbookRow(2)]))
+  const emptied = await buildPersonnelWorkbook([personnelWorkbookRow(1, {phone: null}), personnelWorkbookRow(2, {phone: '-'}), personnelWorkbookRow(3, {phone: null})])
   const sent = await send(hr, emptied)
   t.regex(sent.cleared.items[0].text, /2 แถวที่เว้นช่องโทรศัพท์ว่าง/)
   t.regex(sent.apply.follows.join(), /ลบโทรศัพท์เดิมของบุคลากร 2 คน/)
@@ -114,7 +114,7 @@ test('values that empty cells would delete are counted before anything is writte
 
 test('a user can read their own uploaded tables only in the area of their current role', async (t) => {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const {caller, accountId} = await account(deps, {roles: ['auditor'], unitId: id('จังหวัดมุกดาหาร')})
   const reads = (area: string) =>
     can(caller.ability, 'read', 'SentTable', {area, accountId, unitId: id('หน่วยงานตรวจสอบภายใน')})
@@ -123,7 +123,7 @@ test('a user can read their own uploaded tables only in the area of their curren
 
 test('skipping a recognised column applies only to that upload, and can be undone', async (t) => {
   const {page, send, hr} = await desk(t)
-  const bytes = await fileOf([person(1)])
+  const bytes = await buildPersonnelWorkbook([personnelWorkbookRow(1)])
   const sent = await send(hr, bytes)
   const birth = ({reading}: typeof sent): Seen => ({reading: {...reading, questions: [reading.columns[4]]}})
   await answer(hr, birth(sent), 'unread')
@@ -136,6 +136,6 @@ test('skipping a recognised column applies only to that upload, and can be undon
 
 test('the preview shows a new official’s salary, so that a typing error is noticed before the import', async (t) => {
   const {send, hr} = await desk(t)
-  const {items} = await send(hr, await fileOf([person(1, {salary: 28_500})]))
+  const {items} = await send(hr, await buildPersonnelWorkbook([personnelWorkbookRow(1, {salary: 28_500})]))
   t.like(items[0].figures, [{column: 'เงินเดือน', value: '28,500'}])
 })

@@ -1,20 +1,20 @@
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {type Deps, isFull, isServer, transact} from '#core'
+import {type Deps, isDiskFullError, isDatabaseServer, transact} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {zipOf} from '../../support/formats/zip.ts'
+import {buildTestZip} from '../../support/formats/zip.ts'
 import {person as account} from '../../support/people.ts'
-import {fileOf, office, person} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {buildPersonnelWorkbook, treasuryOfficeName, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 async function clerk(t: ExecutionContext): Promise<{deps: Deps; client: Client}> {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
-  const {cookie} = await account(deps, {roles: ['hr-officer'], unitId: id(office)})
+  const {id} = await insertExampleUnits(deps)
+  const {cookie} = await account(deps, {roles: ['hr-officer'], unitId: id(treasuryOfficeName)})
   return {deps, client: (await serve(t, deps)).as(cookie)}
 }
 
@@ -34,12 +34,12 @@ async function roomFor({db}: Deps, pages: number): Promise<void> {
 
 test('an import on a full disk fails without writing anything, and succeeds once there is space', async (t) => {
   const {deps} = await clerk(t)
-  if (isServer(deps.db)) return t.pass('the room of a server is its own affair')
+  if (isDatabaseServer(deps.db)) return t.pass('the room of a server is its own affair')
   const caller = await consoleCaller(deps)
-  const bytes = await fileOf(Array.from({length: 1200}, (_, at) => person(at)))
+  const bytes = await buildPersonnelWorkbook(Array.from({length: 1200}, (_, at) => personnelWorkbookRow(at)))
   await roomFor(deps, 100)
   const error = await t.throwsAsync(importOfficials(deps, caller, bytes))
-  t.true(isFull(error))
+  t.true(isDiskFullError(error))
   t.is(await officials(deps), 0)
   t.is((await deps.db.selectFrom('import').select('id').execute()).length, 0)
   await roomFor(deps, 1_000_000)
@@ -48,8 +48,8 @@ test('an import on a full disk fails without writing anything, and succeeds once
 
 test('a disk that fills up while an import is applied leaves the register as it was, and the page says so', async (t) => {
   const {deps, client} = await clerk(t)
-  if (isServer(deps.db)) return t.pass('the room of a server is its own affair')
-  const {location} = await send(client, await fileOf(Array.from({length: 1200}, (_, at) => person(at))))
+  if (isDatabaseServer(deps.db)) return t.pass('the room of a server is its own affair')
+  const {location} = await send(client, await buildPersonnelWorkbook(Array.from({length: 1200}, (_, at) => personnelWorkbookRow(at))))
   await runJobs(deps)
   const page = async () => (await client.getJson(location ?? '')).json()
   const press = async () => {
@@ -80,7 +80,7 @@ test('a zip bomb is shown as unreadable on the import page', async (t) => {
   const {deps, client} = await clerk(t)
   const relation = (type: string, target: string) =>
     `<Relationships><Relationship Id="r1" Type="x/${type}" Target="${target}"/></Relationships>`
-  const bomb = await zipOf({
+  const bomb = await buildTestZip({
     '_rels/.rels': relation('officeDocument', 'xl/workbook.xml'),
     'xl/workbook.xml': '<workbook><sheets><sheet name="a" sheetId="1" r:id="r1"/></sheets></workbook>',
     'xl/_rels/workbook.xml.rels': relation('worksheet', 'worksheets/sheet1.xml'),
@@ -101,11 +101,11 @@ test('formulas and scripts in cells are text on every page', async (t) => {
   const script = '<script>alert(1)</script>'
   const formula = '=HYPERLINK("http://example.org";"x")'
   const people = [
-    person(1, {education: script, phone: formula}),
-    person(2, {firstName: script}),
-    person(3, {salary: formula}),
+    personnelWorkbookRow(1, {education: script, phone: formula}),
+    personnelWorkbookRow(2, {firstName: script}),
+    personnelWorkbookRow(3, {salary: formula}),
   ]
-  const {location} = await send(client, await fileOf(people))
+  const {location} = await send(client, await buildPersonnelWorkbook(people))
   await runJobs(deps)
   const {text} = await client.get(`${location}?view=all`)
   t.false(text.includes(script))
@@ -116,7 +116,7 @@ test('formulas and scripts in cells are text on every page', async (t) => {
 test('two concurrent imports of the same new officials create each official once', async (t) => {
   const {deps} = await clerk(t)
   const caller = await consoleCaller(deps)
-  const bytes = await fileOf(Array.from({length: 300}, (_, at) => person(at)))
+  const bytes = await buildPersonnelWorkbook(Array.from({length: 300}, (_, at) => personnelWorkbookRow(at)))
   const reports = await Promise.all([importOfficials(deps, caller, bytes), importOfficials(deps, caller, bytes)])
   t.deepEqual(reports.map(({created}) => created).sort(), [0, 300])
   t.deepEqual(reports.map(({unchanged}) => unchanged).sort(), [0, 300])
@@ -129,7 +129,7 @@ test('two concurrent imports that change the same officials are applied one afte
   await transact(deps, caller, (tx) =>
     changeSetting(tx, 'imports.movedRows', {value: 300, from: null, to: null, reason: 'ปรับฐานข้อมูล', version: 0}),
   )
-  const everybody = (salary: number) => fileOf(Array.from({length: 300}, (_, at) => person(at, {salary})))
+  const everybody = (salary: number) => buildPersonnelWorkbook(Array.from({length: 300}, (_, at) => personnelWorkbookRow(at, {salary})))
   await importOfficials(deps, caller, await everybody(20_000))
   const one = await everybody(21_000)
   const two = await everybody(22_000)

@@ -3,13 +3,13 @@ import {type ImportOptions, importOfficials} from '#modules/personnel'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {formFile} from '../../support/formats/table-forms.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 const expected: Record<string, object> = JSON.parse(formFile('expected.json').toString())
 
 async function register(t: ExecutionContext, first: string | null = '00-base.xlsx') {
   const deps = await testDeps(t)
-  await province(deps)
+  await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)
   const bring = (name: string, options: ImportOptions = {dryRun: true}) =>
     importOfficials(deps, caller, formFile(name), {alone: true, ...options})

@@ -3,13 +3,13 @@ import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, openDatabase, transact} from '#core'
-import {planImport} from '#modules/personnel/import/import.actions.ts'
+import {scheduleImportJob} from '#modules/personnel/import/import.actions.ts'
 import {runJobs} from '#services/jobs'
-import {depsOn, serve} from '../../support/app.ts'
+import {depsWithDatabase, serve} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
 import {person as account} from '../../support/people.ts'
-import {fileOf, office, person} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {buildPersonnelWorkbook, treasuryOfficeName, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 const many = 1100
 
@@ -18,10 +18,10 @@ async function sent(t: ExecutionContext) {
   const url = await freshDatabaseUrl()
   const db = openDatabase(url)
   t.teardown(() => db.destroy())
-  const deps = depsOn(db)
-  const {id} = await province(deps)
-  const {caller, cookie} = await account(deps, {roles: ['hr-officer'], unitId: id(office)})
-  const bytes = await fileOf(Array.from({length: many}, (_, at) => person(at)))
+  const deps = depsWithDatabase(db)
+  const {id} = await insertExampleUnits(deps)
+  const {caller, cookie} = await account(deps, {roles: ['hr-officer'], unitId: id(treasuryOfficeName)})
+  const bytes = await buildPersonnelWorkbook(Array.from({length: many}, (_, at) => personnelWorkbookRow(at)))
   const client = (await serve(t, deps)).as(cookie)
   const {location} = await client.upload('/personnel/imports', {}, {field: 'file', name: 'บุคลากร.xlsx', bytes})
   return {address: url, deps, caller, importId: location?.split('/').at(-1) ?? ''}
@@ -59,7 +59,7 @@ test('a process killed while applying an import leaves nothing half-written, and
   const {address, deps, caller, importId} = await sent(t)
   await runJobs(deps)
   t.is(await stateOf(deps, importId), 'previewed')
-  await transact(deps, caller, (tx) => planImport(tx, {id: importId, version: 2}, 'apply'))
+  await transact(deps, caller, (tx) => scheduleImportJob(tx, {id: importId, version: 2}, 'apply'))
   await killedDoing('personnel.apply-import', address, deps)
   t.is(await count(deps, 'official'), 0)
   t.is(await count(deps, 'officialPosting'), 0)

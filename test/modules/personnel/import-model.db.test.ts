@@ -2,14 +2,14 @@ import test from 'ava'
 import fc from 'fast-check'
 import {type Deps, transact} from '#core'
 import {importOfficials} from '#modules/personnel'
-import {planImport} from '#modules/personnel/import/import.actions.ts'
-import {openNationalId} from '#modules/personnel/official/official-row.ts'
+import {scheduleImportJob} from '#modules/personnel/import/import.actions.ts'
+import {decryptNationalId} from '#modules/personnel/official/official-row.ts'
 import {runJobs} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {quick} from '../../support/marks.ts'
-import {allFields, fileOf, idOf, person} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {allWorkbookFields, buildPersonnelWorkbook, fakeNationalId, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 /** The fields of an official that the files of this test change. */
 type ImportModelPayload = {
@@ -102,7 +102,7 @@ async function registerOf({db, keys}: Deps) {
   const officials = await db.selectFrom('official').selectAll().execute()
   return new Map(
     officials.map((row) => [
-      Number(openNationalId(keys, row.nationalIdSealed).slice(1, 12)),
+      Number(decryptNationalId(keys, row.nationalIdSealed).slice(1, 12)),
       {
         salary: (row.salary ?? 0) / 100,
         phone: row.phone,
@@ -146,21 +146,21 @@ test('after any sequence of imports and undos, the register matches a reference 
   t.timeout(600_000)
   const run = fc.asyncProperty(fc.array(step, {minLength: 2, maxLength: 8}), async (steps) => {
     const deps = await testDeps(t)
-    await province(deps)
+    await insertExampleUnits(deps)
     const caller = await consoleCaller(deps)
     const model: Model = {people: new Map(), imports: []}
     for (const input of steps) {
       const expected = foresee(model, input)
       if (input.verb === 'import') {
-        const fields = allFields.filter((field) => input.withPhone || field !== 'phone')
-        const bytes = await fileOf(
-          input.rows.map(({number, said}) => person(number, said)),
+        const fields = allWorkbookFields.filter((field) => input.withPhone || field !== 'phone')
+        const bytes = await buildPersonnelWorkbook(
+          input.rows.map(({number, said}) => personnelWorkbookRow(number, said)),
           fields,
         )
         t.like(await importOfficials(deps, caller, bytes), {...(expected as object), refused: 0})
       } else if (expected !== null) {
         const [id, version] = await ofImport(deps, input.which)
-        await transact(deps, caller, (tx) => planImport(tx, {id, version}, 'reverse'))
+        await transact(deps, caller, (tx) => scheduleImportJob(tx, {id, version}, 'reverse'))
         await runJobs(deps)
         const after = (await importsOf(deps))[input.which]
         t.is(after?.state, expected ? 'reversed' : 'applied')
@@ -189,5 +189,5 @@ const ofImport = async (deps: Deps, which: number): Promise<[string, number]> =>
 const sorted = <V>(map: Map<number, V>) => [...map].sort(([one], [other]) => one - other)
 
 quick(test)('a generated national ID encodes the test person’s number, as the reference model assumes', (t) => {
-  t.is(Number(idOf(3).slice(1, 12)), 3)
+  t.is(Number(fakeNationalId(3).slice(1, 12)), 3)
 })

@@ -7,16 +7,16 @@ import {changeSetting} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person as account} from '../../support/people.ts'
-import {fileOf, type Person, person} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {buildPersonnelWorkbook, type PersonnelWorkbookRow, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 const many = 51
-const book = (more: (at: number) => Person, count = many) =>
-  fileOf(Array.from({length: count}, (_, at) => person(at, more(at))))
+const book = (more: (at: number) => PersonnelWorkbookRow, count = many) =>
+  buildPersonnelWorkbook(Array.from({length: count}, (_, at) => personnelWorkbookRow(at, more(at))))
 
-async function house(t: ExecutionContext, first: (at: number) => Person = () => ({})) {
+async function house(t: ExecutionContext, first: (at: number) => PersonnelWorkbookRow = () => ({})) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const hr = await account(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
   await importOfficials(deps, await consoleCaller(deps), await book(first))
   const client = (await serve(t, deps)).as(hr.cookie)

@@ -2,26 +2,26 @@ import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import type {Cell} from '#lib/sheets'
 import {importOfficials} from '#modules/personnel'
-import {headingOf} from '#modules/personnel/workbook/columns.ts'
-import {planJob, runJobs} from '#services/jobs'
+import {personnelColumnHeading} from '#modules/personnel/workbook/columns.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {person as account} from '../../support/people.ts'
-import {allFields, fileOf, idOf, office, type Person, person} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {allWorkbookFields, buildPersonnelWorkbook, fakeNationalId, treasuryOfficeName, type PersonnelWorkbookRow, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
-type Office = {deps: Deps; client: Client; cookie: string; unitId: string; register(people: Person[]): Promise<void>}
+type Office = {deps: Deps; client: Client; cookie: string; unitId: string; register(people: PersonnelWorkbookRow[]): Promise<void>}
 
 /** An HR officer of one office, signed in, with a function to fill the register. */
 async function hrOffice(t: ExecutionContext): Promise<Office> {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
-  const unitId = id(office)
+  const {id} = await insertExampleUnits(deps)
+  const unitId = id(treasuryOfficeName)
   const {cookie} = await account(deps, {roles: ['hr-officer'], unitId, name: 'สุดา ผู้ส่งไฟล์'})
   const client = (await serve(t, deps)).as(cookie)
-  const register = async (people: Person[]) => {
-    await importOfficials(deps, await consoleCaller(deps), await fileOf(people))
+  const register = async (people: PersonnelWorkbookRow[]) => {
+    await importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook(people))
   }
   return {deps, client, cookie, unitId, register}
 }
@@ -30,8 +30,8 @@ const sendBytes = async (client: Client, bytes: Uint8Array, name = 'บุคล
   client.upload('/personnel/imports', {}, {field: 'file', name, bytes})
 
 /** Uploads a workbook and runs its preview job. Returns the path of the import's page. */
-async function previewed({deps, client}: Office, people: Person[], fields = allFields): Promise<string> {
-  const sent = await sendBytes(client, await fileOf(people, fields))
+async function previewed({deps, client}: Office, people: PersonnelWorkbookRow[], fields = allWorkbookFields): Promise<string> {
+  const sent = await sendBytes(client, await buildPersonnelWorkbook(people, fields))
   await runJobs(deps)
   return sent.location ?? ''
 }
@@ -52,10 +52,10 @@ const officials = ({deps}: Office) => deps.db.selectFrom('official').selectAll()
 
 test('a workbook is uploaded, previewed, applied and undone', async (t) => {
   const at = await hrOffice(t)
-  await at.register([person(1), person(2)])
+  await at.register([personnelWorkbookRow(1), personnelWorkbookRow(2)])
   const sent = await sendBytes(
     at.client,
-    await fileOf([person(1, {salary: 27_000}), person(2, {salary: 30_000}), person(3), person(4, {salary: 'ตามวุฒิ'})]),
+    await buildPersonnelWorkbook([personnelWorkbookRow(1, {salary: 27_000}), personnelWorkbookRow(2, {salary: 30_000}), personnelWorkbookRow(3), personnelWorkbookRow(4, {salary: 'ตามวุฒิ'})]),
   )
   t.is(sent.status, 303)
   const path = sent.location ?? ''
@@ -86,12 +86,12 @@ test('a workbook is uploaded, previewed, applied and undone', async (t) => {
 
 test('the preview shows each row’s outcome and masks national IDs', async (t) => {
   const at = await hrOffice(t)
-  await at.register([person(1), person(2)])
+  await at.register([personnelWorkbookRow(1), personnelWorkbookRow(2)])
   const path = await previewed(at, [
-    person(1, {salary: 27_000, positionSince: '1 ต.ค. 2569', positionLevel: 'ชำนาญการพิเศษ'}),
-    person(2),
-    person(3),
-    person(4, {birthDate: '31/4/2530', salary: 'ตามวุฒิ'}),
+    personnelWorkbookRow(1, {salary: 27_000, positionSince: '1 ต.ค. 2569', positionLevel: 'ชำนาญการพิเศษ'}),
+    personnelWorkbookRow(2),
+    personnelWorkbookRow(3),
+    personnelWorkbookRow(4, {birthDate: '31/4/2530', salary: 'ตามวุฒิ'}),
   ])
   const {items} = await page(at, `${path}?view=all`)
   t.like(items, [
@@ -105,27 +105,27 @@ test('the preview shows each row’s outcome and masks national IDs', async (t) 
       ],
     },
     {row: 3, outcome: {word: 'unchanged'}, changes: []},
-    {row: 4, outcome: {word: 'created'}, facts: ['นักวิชาการเงินและบัญชี', 'ชำนาญการ', office]},
+    {row: 4, outcome: {word: 'created'}, facts: ['นักวิชาการเงินและบัญชี', 'ชำนาญการ', treasuryOfficeName]},
     {row: 5, outcome: {word: 'refused'}, problems: [{column: 'วันเกิด', value: '31/4/2530'}, {column: 'เงินเดือน'}]},
   ])
   const html = (await at.client.get(`${path}?view=all`)).text
   for (const text of [JSON.stringify(items), html])
     for (const number of [1, 2, 3, 4]) {
-      t.false(text.includes(idOf(number)))
-      t.true(text.includes(idOf(number).slice(-3, -1).concat('-', idOf(number).slice(-1))))
+      t.false(text.includes(fakeNationalId(number)))
+      t.true(text.includes(fakeNationalId(number).slice(-3, -1).concat('-', fakeNationalId(number).slice(-1))))
     }
 })
 
 test('preview rows can be filtered by outcome, column and row number, and are paginated', async (t) => {
   const at = await hrOffice(t)
-  await at.register([person(1), person(2)])
-  const many = Array.from({length: 120}, (_, each) => person(100 + each))
+  await at.register([personnelWorkbookRow(1), personnelWorkbookRow(2)])
+  const many = Array.from({length: 120}, (_, each) => personnelWorkbookRow(100 + each))
   const path = await previewed(at, [
-    person(1, {salary: 27_000}),
-    person(2, {phone: '042-999-999', salary: 30_000}),
+    personnelWorkbookRow(1, {salary: 27_000}),
+    personnelWorkbookRow(2, {phone: '042-999-999', salary: 30_000}),
     ...many,
-    person(3, {salary: 'x'}),
-    person(4, {birthDate: 'x', positionNumber: '1100'}),
+    personnelWorkbookRow(3, {salary: 'x'}),
+    personnelWorkbookRow(4, {birthDate: 'x', positionNumber: '1100'}),
   ])
   const rows = async (query: string) => (await page(at, `${path}?${query}`)).items.map(({row}: {row: number}) => row)
   t.deepEqual(await rows('view=changed'), [2, 3])
@@ -154,24 +154,24 @@ test('preview rows can be filtered by outcome, column and row number, and are pa
 
 test('the preview opens on the tab of changed or rejected rows, and on all rows only if nothing changes', async (t) => {
   const at = await hrOffice(t)
-  await at.register([person(1), person(2), person(3)])
+  await at.register([personnelWorkbookRow(1), personnelWorkbookRow(2), personnelWorkbookRow(3)])
   const shown = async (people: Parameters<typeof previewed>[1]) => {
     const {items, tabs} = await page(at, await previewed(at, people))
     return [items.map(({row}: {row: number}) => row), tabs.tabs.find(({current}: {current: boolean}) => current).label]
   }
-  const unchanged = [person(1), person(2)]
-  const changed = person(3, {salary: 27_000})
+  const unchanged = [personnelWorkbookRow(1), personnelWorkbookRow(2)]
+  const changed = personnelWorkbookRow(3, {salary: 27_000})
   t.deepEqual(await shown([...unchanged, changed]), [[4], 'เปลี่ยนแปลง 1'])
-  t.deepEqual(await shown([...unchanged, changed, person(4)]), [[4, 5], 'ใหม่และเปลี่ยนแปลง 2'])
-  t.deepEqual(await shown([...unchanged, person(4, {salary: 'x'})]), [[4], 'ไม่รับ 1'])
+  t.deepEqual(await shown([...unchanged, changed, personnelWorkbookRow(4)]), [[4, 5], 'ใหม่และเปลี่ยนแปลง 2'])
+  t.deepEqual(await shown([...unchanged, personnelWorkbookRow(4, {salary: 'x'})]), [[4], 'ไม่รับ 1'])
   t.deepEqual(await shown(unchanged), [[2, 3], 'ทั้งหมด 2'])
 })
 
 test('if an official was changed after the preview, nothing is applied and the page names who made the change', async (t) => {
   const at = await hrOffice(t)
-  await at.register([person(1), person(2)])
-  const address = await previewed(at, [person(1, {salary: 27_000}), person(2, {salary: 27_500}), person(3)])
-  await at.register([person(1, {salary: 28_000})])
+  await at.register([personnelWorkbookRow(1), personnelWorkbookRow(2)])
+  const address = await previewed(at, [personnelWorkbookRow(1, {salary: 27_000}), personnelWorkbookRow(2, {salary: 27_500}), personnelWorkbookRow(3)])
+  await at.register([personnelWorkbookRow(1, {salary: 28_000})])
   await press(at, address, 'application')
   const held = await page(at, address)
   t.like(held, {state: {word: 'previewed'}, can: {apply: true, preview: true}})
@@ -195,7 +195,7 @@ test('if an official was changed after the preview, nothing is applied and the p
 
 test('when two users import the same rows, the second sees a conflict and no official is duplicated', async (t) => {
   const at = await hrOffice(t)
-  const people = [person(1), person(2)]
+  const people = [personnelWorkbookRow(1), personnelWorkbookRow(2)]
   const mine = await previewed(at, people)
   const other = await account(at.deps, {roles: ['hr-officer'], unitId: at.unitId})
   const theirs = {...at, client: at.client.as(other.cookie)}
@@ -212,9 +212,9 @@ test('when two users import the same rows, the second sees a conflict and no off
 
 test('an import cannot be undone after a later change, and the page names the affected row', async (t) => {
   const at = await hrOffice(t)
-  const address = await previewed(at, [person(1), person(2)])
+  const address = await previewed(at, [personnelWorkbookRow(1), personnelWorkbookRow(2)])
   await press(at, address, 'application')
-  await at.register([person(2, {salary: 40_000})])
+  await at.register([personnelWorkbookRow(2, {salary: 40_000})])
   await press(at, address, 'reversal')
   const held = await page(at, address)
   t.like(held, {state: {word: 'applied'}, can: {reverse: true}})
@@ -225,7 +225,7 @@ test('an import cannot be undone after a later change, and the page names the af
 
 test('an import cannot be undone once an official that it created has an account', async (t) => {
   const at = await hrOffice(t)
-  const address = await previewed(at, [person(1)])
+  const address = await previewed(at, [personnelWorkbookRow(1)])
   await press(at, address, 'application')
   const [official] = await officials(at)
   await account(at.deps, {officialId: official?.id ?? null})
@@ -236,7 +236,7 @@ test('an import cannot be undone once an official that it created has an account
 
 test('rejected rows can be downloaded with their original cells and the reasons', async (t) => {
   const at = await hrOffice(t)
-  const bad = [person(1, {salary: 'ตามวุฒิ'}), person(2), person(3, {surname: null, education: '=1+1'})]
+  const bad = [personnelWorkbookRow(1, {salary: 'ตามวุฒิ'}), personnelWorkbookRow(2), personnelWorkbookRow(3, {surname: null, education: '=1+1'})]
   const path = await previewed(at, bad)
   const {rows} = await parseSheet(await download(at, `${path}/refused.xlsx`))
   const [headings, first, second] = rows.map(({cells}) => cells)
@@ -255,7 +255,7 @@ test('rejected rows can be downloaded with their original cells and the reasons'
 
 test('submitting the upload or apply form twice has only one effect', async (t) => {
   const at = await hrOffice(t)
-  const bytes = await fileOf([person(1)])
+  const bytes = await buildPersonnelWorkbook([personnelWorkbookRow(1)])
   const submission = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
   const send = () => at.client.upload('/personnel/imports', {submission}, {field: 'file', name: 'ก.xlsx', bytes})
   const first = await send()
@@ -303,8 +303,8 @@ test('a workbook without a required heading is shown as unreadable, with the mis
   const at = await hrOffice(t)
   const path = await previewed(
     at,
-    [person(1)],
-    allFields.filter((field) => field !== 'unit'),
+    [personnelWorkbookRow(1)],
+    allWorkbookFields.filter((field) => field !== 'unit'),
   )
   t.like(await page(at, path), {state: {word: 'unreadable'}, tabs: null, can: {apply: false, remove: true}})
   const html = (await at.client.get(path)).text
@@ -313,12 +313,12 @@ test('a workbook without a required heading is shown as unreadable, with the mis
 
 test('imports are closed to non-registrars, and the head of HR can view but not apply another user’s import', async (t) => {
   const at = await hrOffice(t)
-  const path = await previewed(at, [person(1)])
+  const path = await previewed(at, [personnelWorkbookRow(1)])
   const head = await account(at.deps, {roles: ['unit-head'], unitId: at.unitId})
   const client = at.client.as(head.cookie)
   t.is((await client.get('/personnel/imports')).status, 403)
   t.is((await client.get(path)).status, 404)
-  t.is((await sendBytes(client, await fileOf([person(1)]))).status, 403)
+  t.is((await sendBytes(client, await buildPersonnelWorkbook([personnelWorkbookRow(1)]))).status, 403)
   t.is((await client.post(`${path}/application`, {version: '2'})).status, 404)
   const chief = await account(at.deps, {roles: ['hr-head'], unitId: at.unitId})
   t.is((await client.as(chief.cookie).get(path)).status, 200, 'the head of HR sees those of his units')
@@ -329,17 +329,17 @@ test('an import and its file are deleted immediately on request, or otherwise wh
   const at = await hrOffice(t)
   const rows = async () => (await at.deps.db.selectFrom('importRow').select('sheetRow').execute()).length
   const files = async () => (await at.deps.db.selectFrom('file').select('id').execute()).length
-  const first = await previewed(at, [person(1), person(2)])
+  const first = await previewed(at, [personnelWorkbookRow(1), personnelWorkbookRow(2)])
   t.deepEqual([await rows(), await files()], [2, 1])
   t.is((await press(at, first, 'removal')).location, '/personnel/imports')
   t.deepEqual([await rows(), await files()], [0, 0])
   t.is((await at.client.get(first)).status, 404)
-  const second = await previewed(at, [person(3)])
-  await planJob(at.deps.db, {kind: 'personnel.forget-imports'})
+  const second = await previewed(at, [personnelWorkbookRow(3)])
+  await scheduleJob(at.deps.db, {kind: 'personnel.forget-imports'})
   await runJobs(at.deps)
   t.is((await at.client.get(second)).status, 200)
   await at.deps.db.updateTable('import').set({expiresAt: '2026-01-01T00:00:00.000Z'}).execute()
-  await planJob(at.deps.db, {kind: 'personnel.forget-imports'})
+  await scheduleJob(at.deps.db, {kind: 'personnel.forget-imports'})
   await runJobs(at.deps)
   t.deepEqual([await rows(), await files()], [0, 0])
   t.is((await at.client.get(second)).status, 404)
@@ -347,20 +347,20 @@ test('an import and its file are deleted immediately on request, or otherwise wh
 
 test('a preview’s rows and file name are not stored in plain text', async (t) => {
   const at = await hrOffice(t)
-  await previewed(at, [person(1), person(2, {salary: 'ตามวุฒิ'})])
+  await previewed(at, [personnelWorkbookRow(1), personnelWorkbookRow(2, {salary: 'ตามวุฒิ'})])
   const rows = await at.deps.db.selectFrom('importRow').selectAll().execute()
   const imports = await at.deps.db.selectFrom('import').selectAll().execute()
   t.true(rows.length > 0 && imports.length > 0)
   for (const {content} of rows) {
     const text = Buffer.from(content).toString('utf8')
-    t.false(text.includes(idOf(1)) || text.includes(idOf(2)) || text.includes('ใจดี'))
+    t.false(text.includes(fakeNationalId(1)) || text.includes(fakeNationalId(2)) || text.includes('ใจดี'))
   }
   t.false(JSON.stringify(imports).includes('บุคลากร'))
 })
 
 test('a queued import is still applied after the user signs out', async (t) => {
   const at = await hrOffice(t)
-  const path = await previewed(at, [person(1)])
+  const path = await previewed(at, [personnelWorkbookRow(1)])
   const {version} = await page(at, path)
   await at.client.post(`${path}/application`, {version: String(version)})
   await at.client.post('/sign-out')
@@ -372,7 +372,7 @@ test('a queued import is still applied after the user signs out', async (t) => {
 test('the example file can be downloaded, and has every heading', async (t) => {
   const at = await hrOffice(t)
   const {rows} = await parseSheet(await download(at, '/personnel/imports/example.xlsx'))
-  t.deepEqual(rows[0]?.cells, allFields.map(headingOf))
+  t.deepEqual(rows[0]?.cells, allWorkbookFields.map(personnelColumnHeading))
   const html = (await at.client.get('/personnel/imports')).text
   for (const heading of ['เลขประจำตัวประชาชน', 'วันที่ดำรงตำแหน่งปัจจุบัน', 'สถานะ']) t.true(html.includes(heading))
 })

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
-import {postsHeldOn} from '#modules/personnel'
+import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import {readOfficialStatus} from '#modules/personnel/official/official-status.ts'
 import {runJobs} from '#services/jobs'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {leaveIn} from '../../support/personnel/leave.ts'
-import {correct, officialIn} from '../../support/personnel/official-form.ts'
-import {fileOf, person} from '../../support/personnel/personnel-file.ts'
+import {insertTestLeave} from '../../support/personnel/leave.ts'
+import {postOfficialCorrection, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
 
 const elsewhere = 'รับราชการที่อื่น'
 const left = 'พ้นจากราชการ'
@@ -41,7 +41,7 @@ test('an official who moves out is shown as serving elsewhere in the file, lists
   t.deepEqual([await status(), await status('?asOf=2026-09-30')], [elsewhere, atWork])
   for (const each of [path, `${path}/record`]) t.notRegex((await hr.get(each)).text, /(?<!วัน)พ้นจากราชการ/)
   t.regex((await hr.get(at)).text, /นครพนม/)
-  t.like(await postsHeldOn(deps.db, [official.id], '2026-10-01'), [{status: elsewhere}], 'as other modules show him')
+  t.like(await loadOfficialPositionsOnDate(deps.db, [official.id], '2026-10-01'), [{status: elsewhere}], 'as other modules show him')
   const listed = (query: string) => page(`/personnel/officials?${encodeURI(query)}`)
   t.like(await listed(`status=${elsewhere}`), {total: 1, items: [{status: elsewhere}]})
   t.like(await listed('asOf=2026-12-01'), {items: [{status: elsewhere}]})
@@ -50,8 +50,8 @@ test('an official who moves out is shown as serving elsewhere in the file, lists
   t.regex((await hr.get(encodeURI(`/personnel/officials?status=${elsewhere}`))).text, /สมชาย/)
   const [request] = (await page('/personnel/certificates')).items
   t.regex((await hr.get(request.href)).text, /ไปรับราชการที่อื่นตั้งแต่วันที่ 1 ตุลาคม/)
-  t.is((await correct(hr, official.id, {phone: '042-111-111'})).status, 303)
-  t.is((await correct(hr, official.id, {status: left, statusManner: 'correction'})).status, 422)
+  t.is((await postOfficialCorrection(hr, official.id, {phone: '042-111-111'})).status, 303)
+  t.is((await postOfficialCorrection(hr, official.id, {status: left, statusManner: 'correction'})).status, 422)
   t.is(await status(), elsewhere)
   await cancel(at)
   t.is(await status(), atWork)
@@ -88,7 +88,7 @@ test('an official who moves back in keeps the same file, unbroken service and ca
 for (const first of [elsewhere, atWork])
   test(`a newcomer counts as serving elsewhere before the move-in date, if the file was created with status ${first}`, async (t) => {
     const {deps, treasury, inForce, post, status, cancel, send} = await desk(t)
-    const {id} = await officialIn(deps, 2, treasury, {status: first, positionSince: back.effectiveOn})
+    const {id} = await insertOfficialFromForm(deps, 2, treasury, {status: first, positionSince: back.effectiveOn})
     const path = `/personnel/officials/${id}`
     const at = await inForce(back, {...post, officialId: id, otherOffice})
     t.is((await send(`${at}/correction`, {effectiveOn: '5/1/2570', reason: 'พิมพ์ผิด'})).status, 303)
@@ -102,7 +102,7 @@ test('the record printed for the new office shows the order and the official’s
   const paper = `${path}/record?for=new-office`
   t.is((await hr.get(paper)).status, 404)
   await send(`/personnel/leave/totals/2026-04-01/officials/${official.id}`, {vacationLeft: '7'})
-  await leaveIn(deps, official.id, ['vacation', '2027-01-28', '2027-02-02'])
+  await insertTestLeave(deps, official.id, ['vacation', '2027-01-28', '2027-02-02'])
   await inForce({...out, effectiveOn: '1/2/2570'}, {otherOffice})
   t.is((await page(path)).menu[0].href, paper)
   const {facts, leave} = (await page(paper)).move
@@ -140,9 +140,9 @@ test('a departure by another type of order, such as failed probation, cannot be 
 
 test('importing the status โอนออก (transferred out) for an official who had left keeps the departure date', async (t) => {
   const {deps, hr, treasury, status} = await desk(t)
-  const {id} = await officialIn(deps, 2, treasury, {status: left})
+  const {id} = await insertOfficialFromForm(deps, 2, treasury, {status: left})
   const path = `/personnel/officials/${id}`
-  const bytes = await fileOf([person(2, {status: 'โอนออก'})])
+  const bytes = await buildPersonnelWorkbook([personnelWorkbookRow(2, {status: 'โอนออก'})])
   await hr.upload('/personnel/imports', {}, {field: 'file', name: 'บุคลากร.xlsx', bytes: Buffer.from(bytes)})
   await runJobs(deps)
   for (const [step, expected] of [
@@ -165,7 +165,7 @@ test('importing the status โอนออก (transferred out) for an official 
 test('the record printed for the new office shows the same balance as the leave page, and lists pending requests', async (t) => {
   const {deps, official, inForce, page, path, send} = await desk(t)
   await send(`/personnel/leave/totals/2026-04-01/officials/${official.id}`, {vacationLeft: '14'})
-  await leaveIn(deps, official.id, ['vacation', '2027-01-28', '2027-01-29'], {state: 'waiting'})
+  await insertTestLeave(deps, official.id, ['vacation', '2027-01-28', '2027-01-29'], {state: 'waiting'})
   await inForce({...out, effectiveOn: '1/10/2570'}, {otherOffice})
   const [{facts}] = (await page(`${path}/record?for=new-office`)).move.leave
   t.like(await page(`/personnel/leave/officials/${official.id}`), {balances: [{left: 22}]})
@@ -175,7 +175,7 @@ test('the record printed for the new office shows the same balance as the leave 
 
 test('a move-in order warns of an occupied position only until its holder’s move-out order is issued', async (t) => {
   const {deps, treasury, draft, inForce, hr} = await desk(t)
-  const {id} = await officialIn(deps, 2, treasury, {status: elsewhere})
+  const {id} = await insertOfficialFromForm(deps, 2, treasury, {status: elsewhere})
   const effectiveOn = '1/10/2570'
   const at = await draft({...back, effectiveOn}, {officialId: id, toUnitId: treasury, toPositionNumber: '1001'})
   const warns = async () =>

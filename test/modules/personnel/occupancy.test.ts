@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {holdingsOf, holds, vacantSince} from '#modules/personnel/position/occupancy.ts'
+import {listPositionHoldings, isHoldingActiveOn, vacantSince} from '#modules/personnel/position/occupancy.ts'
 import {addDays, type Day} from '#thai'
 
 const first = '2020-01-01'
@@ -26,7 +26,7 @@ test('a position’s holder on any date, calculated from dated rows, matches a n
       said(fc.constantFrom('a', 'b', null)),
       said(fc.constantFrom('ปฏิบัติราชการ', 'พ้นจากราชการ')),
       (postings, statuses) => {
-        const found = holdingsOf(
+        const found = listPositionHoldings(
           'one',
           postings.map(({what, ...row}) => ({...row, positionId: what})),
           statuses.map(({what, ...row}) => ({...row, status: what})),
@@ -36,7 +36,7 @@ test('a position’s holder on any date, calculated from dated rows, matches a n
           const left = replayed(statuses, on) === 'พ้นจากราชการ'
           const expected = left ? null : (replayed(postings, on) ?? null)
           t.deepEqual(
-            found.filter((each) => holds(each, on)).map(({positionId}) => positionId),
+            found.filter((each) => isHoldingActiveOn(each, on)).map(({positionId}) => positionId),
             expected === null ? [] : [expected],
           )
         }
@@ -49,8 +49,8 @@ test('a position’s holder on any date, calculated from dated rows, matches a n
 test('a position is vacant from the date its last holder left, and has no vacancy date if it never had a holder', (t) => {
   const posted = (validFrom: Day | null, positionId: string | null) => ({id: validFrom ?? '', validFrom, positionId})
   const stated = (validFrom: Day | null, status: string) => ({id: validFrom ?? '', validFrom, status})
-  const left = holdingsOf('one', [posted(null, 'a')], [stated(null, 'ปฏิบัติราชการ'), stated('2026-10-01', 'พ้นจากราชการ')])
-  const moved = holdingsOf('two', [posted('2020-01-01', 'a'), posted('2024-05-01', 'b')], [])
+  const left = listPositionHoldings('one', [posted(null, 'a')], [stated(null, 'ปฏิบัติราชการ'), stated('2026-10-01', 'พ้นจากราชการ')])
+  const moved = listPositionHoldings('two', [posted('2020-01-01', 'a'), posted('2024-05-01', 'b')], [])
   t.is(vacantSince([...left, ...moved], '2027-01-15'), null)
   t.is(
     vacantSince(

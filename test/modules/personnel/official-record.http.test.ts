@@ -2,33 +2,33 @@ import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
-import {addLine} from '#modules/personnel/order/line/line.actions.ts'
-import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
-import {wordType} from '#services/documents'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
+import {wordMediaType} from '#services/documents'
 import type {JobRun} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person} from '../../support/people.ts'
-import {ordered} from '../../support/personnel/leaving.ts'
-import {officialIn} from '../../support/personnel/official-form.ts'
-import {lineOf, orderHead} from '../../support/personnel/orders.ts'
-import {office} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {recordAndEnforceOrder} from '../../support/personnel/leaving.ts'
+import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {orderLineInput, orderHeadingInput} from '../../support/personnel/orders.ts'
+import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const official = await officialIn(deps, 1, id(office))
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const served = await serve(t, deps)
   const as = async (role: Role | null, unitId = provinceId, officialId: string | null = null) =>
     served.as((await person(deps, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie)
   const keeper = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const pay = async (effectiveOn: string, toSalary: number, more = {}) => {
     await transact(deps, keeper.caller, async (tx) => {
-      const orderId = await recordOrder(tx, deps, provinceId, orderHead({effectiveOn, ...more}))
-      await addLine(tx, orderId, lineOf(official.id, {toSalary}))
-      await enforceRecorded(tx, deps, orderId, {version: 1})
+      const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput({effectiveOn, ...more}))
+      await addOrderLine(tx, orderId, orderLineInput(official.id, {toSalary}))
+      await putRecordedOrderInForce(tx, deps, orderId, {version: 1})
     })
     await applyOrders(deps, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)
   }
@@ -38,7 +38,7 @@ async function house(t: ExecutionContext) {
     as,
     pay,
     hr: served.as(keeper.cookie),
-    unitId: id(office),
+    unitId: id(treasuryOfficeName),
     address: `/personnel/officials/${official.id}/record`,
   }
 }
@@ -53,7 +53,7 @@ test('the printed record lists positions and salaries by date with their orders,
   t.regex(text, /นักวิชาการเงินและบัญชีชำนาญการ/)
   t.regex(text, />ไม่ทราบวันเริ่ม</, 'an undated row does not claim to precede the appointment')
   t.notRegex(text, /9\d{12}/, 'the national id is masked')
-  t.is((await hr.get(`${path}?as=word`)).headers.get('content-type'), wordType)
+  t.is((await hr.get(`${path}?as=word`)).headers.get('content-type'), wordMediaType)
 })
 
 test('the printed record as of a date shows only what was true on that date', async (t) => {
@@ -114,7 +114,7 @@ test('earlier postings and orders show the name that their unit had at the time'
   const {deps, hr, official, address, unitId} = await house(t)
   const file = `/personnel/officials/${official.id}`
   const line = {officialId: official.id, otherOffice: 'นครพนม'}
-  const order = await ordered(t, deps, hr, {kind: 'move-out', effectiveOn: '1/2/2570'}, line)
+  const order = await recordAndEnforceOrder(t, deps, hr, {kind: 'move-out', effectiveOn: '1/2/2570'}, line)
   await deps.db.updateTable('officialPosting').set({validFrom: '2023-10-01'}).execute()
   const naming = {manner: 'change', since: '12/1/2570', version: '1', name: 'สำนักงานชื่อใหม่', ministry: 'กระทรวงการคลัง'}
   t.is((await hr.post(`/personnel/units/${unitId}/naming`, naming)).status, 303)
@@ -129,7 +129,7 @@ test('earlier postings and orders show the name that their unit had at the time'
     [`${file}?asOf=2027-01-11`, 'lead'],
     [`${file}?asOf=2027-01-11`, 'post'],
   ] as const)
-    t.true((await shown(path, part)).includes(office), `${path} ${part}`)
+    t.true((await shown(path, part)).includes(treasuryOfficeName), `${path} ${part}`)
   t.regex(await shown(`${address}?asOf=2027-01-12`, 'facts'), /ชื่อใหม่/)
   t.regex(await shown(file, 'lead'), /ชื่อใหม่/)
 })

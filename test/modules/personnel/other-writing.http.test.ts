@@ -1,10 +1,10 @@
 import test from 'ava'
-import {officialsCalled} from '#modules/personnel'
-import {planJob, runJobs} from '#services/jobs'
+import {findOfficialsByName} from '#modules/personnel'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {wholeNumber} from '#web/fields'
 import {onBoth} from '../../support/database.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {correct, officialIn} from '../../support/personnel/official-form.ts'
+import {postOfficialCorrection, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 
 const ee = '\u0e40\u0e40'
 const sought = (list: string, q: string) => `/personnel/${list}?${new URLSearchParams({q})}`
@@ -18,7 +18,7 @@ test('the form normalises invisible characters, Thai digits and mistyped vowels,
     birthDate: '\u200e5/3/2531',
     salary: '\u200f25,470',
   }
-  t.is((await correct(hr, official.id, typed)).status, 303)
+  t.is((await postOfficialCorrection(hr, official.id, typed)).status, 303)
   t.like(await file(), {surname: 'แก้วดี', phone: '0812345678', positionNumber: '1001'})
   for (const q of ['แก้วดี สมชาย', `สมชาย ${ee}ก้วดี`, '๑๐๐๑'])
     t.is((await page(sought('officials', q))).items.length, 1, q)
@@ -29,7 +29,7 @@ onBoth(test)(
   'names that an older release stored with mistyped vowels are found and sorted once search keys are rebuilt',
   async (t) => {
     const {deps, hr, official, province, treasury, page, file} = await hrDesk(t)
-    const other = await officialIn(deps, 2, treasury, {firstName: 'ขวัญ'})
+    const other = await insertOfficialFromForm(deps, 2, treasury, {firstName: 'ขวัญ'})
     const old = {
       firstName: `${ee}ก้ว`,
       surname: `${ee}สงดี`,
@@ -37,14 +37,14 @@ onBoth(test)(
       retiresOn: '2050-10-01',
     }
     await deps.db.updateTable('official').set(old).where('id', '=', official.id).execute()
-    await planJob(deps.db, {kind: 'personnel.renew-keys'})
+    await scheduleJob(deps.db, {kind: 'personnel.renew-keys'})
     await runJobs(deps)
     const found = async (q: string) => (await page(sought('officials', q))).items.map(({id}: {id: string}) => id)
     t.deepEqual(await found('แสงดี แก้ว'), [official.id])
     t.deepEqual(await found(''), [official.id, other.id])
     t.like(await file(), {...old, version: 1})
-    t.is((await officialsCalled(deps.db, province, ['แก้ว แสงดี'])).get('แก้ว แสงดี')?.length, 1)
-    t.is((await correct(hr, official.id, {education: 'ปริญญาโท'})).status, 303, 'his post has not changed')
+    t.is((await findOfficialsByName(deps.db, province, ['แก้ว แสงดี'])).get('แก้ว แสงดี')?.length, 1)
+    t.is((await postOfficialCorrection(hr, official.id, {education: 'ปริญญาโท'})).status, 303, 'his post has not changed')
   },
 )
 

@@ -2,15 +2,15 @@ import test from 'ava'
 import type {Role} from '#core'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/official-form.ts'
-import {office} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 test('an official certifies their own file, and sees how many changes followed and who viewed it', async (t) => {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
-  const official = await officialIn(deps, 1, id(office))
-  const other = await officialIn(deps, 2, id(office))
+  const {id, units} = await insertExampleUnits(deps)
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
+  const other = await insertOfficialFromForm(deps, 2, id(treasuryOfficeName))
   const client = await serve(t, deps)
   const owner = client.as((await person(deps, {officialId: official.id})).cookie)
   const stranger = client.as((await person(deps, {officialId: other.id})).cookie)
@@ -39,8 +39,8 @@ test('an official certifies their own file, and sees how many changes followed a
 
 test('work-related access to a personnel file is recorded in the trail once per reader and day, whichever part is opened', async (t) => {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
-  const official = await officialIn(deps, 1, id(office))
+  const {id, units} = await insertExampleUnits(deps)
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const client = await serve(t, deps)
   const unitId = units[0]?.id ?? ''
   const as = async (role: Role) => client.as((await person(deps, {roles: [role], unitId})).cookie)

@@ -2,19 +2,19 @@ import test, {type ExecutionContext} from 'ava'
 import {positionsForm} from '#modules/personnel/position/position-import.actions.ts'
 import {runJobs} from '#services/jobs'
 import {onceOf} from '../../support/database.ts'
-import {cleanTable, formFile, layouts} from '../../support/formats/table-forms.ts'
-import {askedOn, fileIn, readsAlikeInMixtures, reworded, sendingOffice} from '../../support/services/sent-tables.ts'
+import {readCleanTable, formFile, tableLayouts} from '../../support/formats/table-forms.ts'
+import {listImportQuestions, workbookWithLayouts, assertSameAcrossLayouts, replaceTableTexts, importingOffice} from '../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
 const imports = '/personnel/positions/imports'
 const office = 'สำนักงานจังหวัดมุกดาหาร'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
-const control = () => cleanTable(formFile('80-posts-control.xlsx'))
+const control = () => readCleanTable(formFile('80-posts-control.xlsx'))
 
 type Item = {title: string; rank: string; unit: string; problems: {column: string; problem: string}[]}
 
 async function desk(t: ExecutionContext) {
-  const hr = await sendingOffice(t, 'hr-officer')
+  const hr = await importingOffice(t, 'hr-officer')
   async function apply({at}: {at: string}) {
     await hr.client.post(`${at}/application`, {})
     await runJobs(hr.deps)
@@ -35,8 +35,8 @@ test('every variant of the positions workbook gives the expected result, and pos
     items.map(({problems}: Item) => problems.map(({column}) => column).join()),
     ['ชื่อตำแหน่ง', 'เลขที่ตำแหน่ง', 'กรม', 'เลขที่ตำแหน่ง', 'ชื่อตำแหน่ง'],
   )
-  const {headings, rows} = reworded(await control(), {9001: '009001'})
-  const zeros = fileIn({headings, rows: rows.slice(0, 1)})
+  const {headings, rows} = replaceTableTexts(await control(), {9001: '009001'})
+  const zeros = workbookWithLayouts({headings, rows: rows.slice(0, 1)})
   const early = await send(zeros)
   t.like(await apply(await send(formFile('80-posts-control.xlsx'))), {...good, state: {tone: 'good'}})
   t.like(await send(formFile('83-posts-thai-digits.xlsx')), {total: 0, reading: {notes: [{kind: 'known', count: 5}]}})
@@ -67,30 +67,30 @@ once('units are read from the sheet title or from section rows, and levels from 
 
 once('the example workbook gives the same positions in every layout and combination of layouts', async (t) => {
   const {send, download, units} = await desk(t)
-  const clean = reworded(await download(`${imports}/example.xlsx`), {ชื่อหน่วยงานของท่าน: treasury})
+  const clean = replaceTableTexts(await download(`${imports}/example.xlsx`), {ชื่อหน่วยงานของท่าน: treasury})
   const posts = async (file: Buffer) => (await send(file)).items.map((each: Item) => ({...each, row: 0, sheet: ''}))
-  const expected = await posts(fileIn(clean))
+  const expected = await posts(workbookWithLayouts(clean))
   t.like(expected, [{unit: treasury}, {unit: treasury}])
-  for (const layout of layouts) t.deepEqual(await posts(fileIn(clean, layout)), expected, layout)
-  for (const table of [clean, await control()]) readsAlikeInMixtures(t, table, positionsForm(units, '2027-01-15'))
+  for (const layout of tableLayouts) t.deepEqual(await posts(workbookWithLayouts(clean, layout)), expected, layout)
+  for (const table of [clean, await control()]) assertSameAcrossLayouts(t, table, positionsForm(units, '2027-01-15'))
 })
 
 once('a preview’s pagination continues across the workbook’s sheets', async (t) => {
   const {send, page} = await desk(t)
   const {headings, rows} = await control()
   const first = await send(
-    fileIn({headings, rows: Array.from({length: 60}, (_, at) => rows[0]!.with(1, at + 1))}, 'sheets'),
+    workbookWithLayouts({headings, rows: Array.from({length: 60}, (_, at) => rows[0]!.with(1, at + 1))}, 'sheets'),
   )
   t.like((await page(first.next)).items, {length: 10, 0: {number: '51', row: 22, sheet: 'ชุด 2'}})
 })
 
 test('an unknown heading and an unknown office each raise one question, and the answers are remembered', async (t) => {
   const {send, answered, id} = await desk(t)
-  const file = fileIn(reworded(await control(), {กรม: 'เจ้าของอัตรา', [office]: 'ตึกสอง'}))
+  const file = workbookWithLayouts(replaceTableTexts(await control(), {กรม: 'เจ้าของอัตรา', [office]: 'ตึกสอง'}))
   const first = await send(file)
-  t.deepEqual(askedOn(first), ['เจ้าของอัตรา'])
+  t.deepEqual(listImportQuestions(first), ['เจ้าของอัตรา'])
   const second = await answered(first, 'department')
-  t.deepEqual(askedOn(second), ['ตึกสอง'])
+  t.deepEqual(listImportQuestions(second), ['ตึกสอง'])
   t.like(await answered(second, id(office)), {at: second.at, wrong: false, total: 5})
   t.like(await send(file), {wrong: false, total: 5})
 })
@@ -99,7 +99,7 @@ test('a stale tab cannot apply a position import, and an applied import accepts 
   const {deps, client, send, answer, answered, id} = await desk(t)
   const {headings, rows} = await control()
   const old = await send(
-    fileIn({headings, rows: rows.map((cells, at) => (at < 2 ? cells.with(6, `ตึก ${at}`) : cells))}),
+    workbookWithLayouts({headings, rows: rows.map((cells, at) => (at < 2 ? cells.with(6, `ตึก ${at}`) : cells))}),
   )
   const now = await answered(old, id(office))
   const press = async ({apply}: typeof old) =>

@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
 import {writeWorkbook} from '#lib/sheets'
-import {type ImportField, importColumns, importFields} from '#modules/personnel/position/position-import.ts'
+import {type PositionImportField, positionImportHeadings, positionImportFields} from '#modules/personnel/position/position-import.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 
-type Post = Partial<Record<ImportField, string>>
+type Post = Partial<Record<PositionImportField, string>>
 const post = (more: Post = {}): Post => ({
   kind: 'ข้าราชการ',
   number: '1',
@@ -26,10 +26,10 @@ const post = (more: Post = {}): Post => ({
   ...more,
 })
 
-const workbook = (posts: Post[], fields: readonly ImportField[] = importFields) =>
+const workbook = (posts: Post[], fields: readonly PositionImportField[] = positionImportFields) =>
   writeWorkbook({
     sheet: 'ตำแหน่ง',
-    headings: fields.map((field) => importColumns[field]),
+    headings: fields.map((field) => positionImportHeadings[field]),
     rows: posts.map((each) => fields.map((field) => each[field] ?? null)),
   })
 
@@ -56,7 +56,7 @@ type Preview = {
 
 test('positions in a workbook are previewed, added only once, and linked to their holders', async (t) => {
   const {deps, named, client, send, numbers} = await office(t)
-  const official = await officialIn(deps, named(treasury).id, {positionNumber: '2', positionTitle: 'นักวิชาการคลัง'})
+  const official = await insertTestOfficial(deps, named(treasury).id, {positionNumber: '2', positionTitle: 'นักวิชาการคลัง'})
   const sent = await send(await workbook([post(), post({number: '2'}), post({number: '3', unitId: health})]))
   t.is(sent.status, 303)
   const path = sent.location ?? ''
@@ -163,8 +163,8 @@ test('a clerk imports positions only into their own units, a read-only user cann
 test('positions are created from the numbers in personnel files once the user names their department', async (t) => {
   const {deps, named, client, sign, numbers} = await office(t)
   const held = {positionTitle: 'นักวิชาการคลัง', positionType: 'วิชาการ', positionLevel: 'ชำนาญการ'} as const
-  await officialIn(deps, named(treasury).id, {...held, positionNumber: '2'})
-  await officialIn(deps, named(health).id, {...held, positionNumber: '7'})
+  await insertTestOfficial(deps, named(treasury).id, {...held, positionNumber: '2'})
+  await insertTestOfficial(deps, named(health).id, {...held, positionNumber: '7'})
   const path = '/personnel/positions/from-officials'
   t.is((await (await sign('unit-head', treasury)).get(path)).status, 403)
   t.is((await client.post(path, {})).status, 422)

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {levelsOf, positionTypes} from '#modules/personnel'
+import {levelsByPositionType, positionTypes} from '#modules/personnel'
 import {levelRank, positionLevels, salaryCeiling, typeOfLevel} from '#modules/personnel/position/position-level.ts'
 
 test('there are thirteen position levels across four position types', (t) => {
-  t.is(positionTypes.flatMap((type) => levelsOf[type]).length, 13)
+  t.is(positionTypes.flatMap((type) => levelsByPositionType[type]).length, 13)
   t.is(positionLevels.length, 11)
 })
 
@@ -21,7 +21,7 @@ test('the levels ต้น (primary) and สูง (higher) belong to two positi
 
 test('every level has a salary ceiling from 1 December 2557, and none before', (t) => {
   for (const type of positionTypes) {
-    for (const level of levelsOf[type]) {
+    for (const level of levelsByPositionType[type]) {
       t.is(typeof salaryCeiling(type, level, '2014-12-01'), 'number')
       t.is(salaryCeiling(type, level, '2014-11-30'), null)
     }
@@ -32,7 +32,7 @@ test('the extended salary ceilings apply from 18 October 2559', (t) => {
   t.is(salaryCeiling('วิชาการ', 'ชำนาญการ', '2016-10-17'), 4_360_000)
   t.is(salaryCeiling('วิชาการ', 'ชำนาญการ', '2016-10-18'), 5_839_000)
   t.deepEqual(
-    positionTypes.map((type) => levelsOf[type].map((level) => Number(salaryCeiling(type, level, '2027-01-15')) / 100)),
+    positionTypes.map((type) => levelsByPositionType[type].map((level) => Number(salaryCeiling(type, level, '2027-01-15')) / 100)),
     [
       [76_800, 76_800],
       [70_360, 74_320],

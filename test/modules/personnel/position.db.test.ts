@@ -8,10 +8,10 @@ import {
   freezePosition,
   releasePosition,
 } from '#modules/personnel/position/position.actions.ts'
-import {holdersOf, holdingsOfPositions, positions, statesOf} from '#modules/personnel/position/position.store.ts'
+import {loadCurrentPositionHolders, loadPositionHoldings, positions, listPositionStates} from '#modules/personnel/position/position.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 
@@ -34,8 +34,8 @@ async function office(t: ExecutionContext) {
 
 test('a new position is linked to officials with its number, but not across staff categories or departments', async (t) => {
   const {deps, unitId, act, ability, named} = await office(t)
-  const holder = await officialIn(deps, unitId, {positionNumber: '1001'})
-  const twin = await officialIn(deps, unitId, {
+  const holder = await insertTestOfficial(deps, unitId, {positionNumber: '1001'})
+  const twin = await insertTestOfficial(deps, unitId, {
     positionNumber: '7',
     personnelType: 'พนักงานราชการ',
     positionType: null,
@@ -43,11 +43,11 @@ test('a new position is linked to officials with its number, but not across staf
   })
   const id = await act((tx) => createPosition(tx, {...positionInput(unitId), since: null}))
   const other = await act((tx) => createPosition(tx, {...positionInput(unitId, {number: '7'}), since: null}))
-  t.is((await holdersOf(deps.db, ability, [id])).get(id)?.[0]?.id, holder)
-  t.is((await holdersOf(deps.db, ability, [other])).size, 0, twin)
+  t.is((await loadCurrentPositionHolders(deps.db, ability, [id])).get(id)?.[0]?.id, holder)
+  t.is((await loadCurrentPositionHolders(deps.db, ability, [other])).size, 0, twin)
   const elsewhere = positionInput(named(health).id, {department: 'สำนักงานปลัด', ministry: 'กระทรวงสาธารณสุข'})
   await act((tx) => createPosition(tx, {...elsewhere, since: null}))
-  const late = await officialIn(deps, named(health).id, {positionNumber: '1001'})
+  const late = await insertTestOfficial(deps, named(health).id, {positionNumber: '1001'})
   const {positionId} = await deps.db
     .selectFrom('official')
     .select('positionId')
@@ -55,7 +55,7 @@ test('a new position is linked to officials with its number, but not across staf
     .executeTakeFirstOrThrow()
   t.not(positionId, null)
   t.not(positionId, id)
-  const [holding] = (await holdingsOfPositions(deps.db, [id])).get(id) ?? []
+  const [holding] = (await loadPositionHoldings(deps.db, [id])).get(id) ?? []
   t.like(holding, {officialId: holder, from: '2022-04-01', to: null})
 })
 
@@ -77,7 +77,7 @@ test('a change to a position applies from its date and keeps the history, while 
   await act((tx) =>
     changePosition(tx, id, {...input, title: 'เจ้าพนักงาน', manner: 'correction', since: null, version: 2}),
   )
-  const states = await statesOf(deps.db, id)
+  const states = await listPositionStates(deps.db, id)
   t.deepEqual(
     states.map(({validFrom, unitId, title}) => [validFrom, unitId, title]),
     [
@@ -98,7 +98,7 @@ test('a post is frozen and released with a reason, and abolished only when nobod
   await act((tx) => freezePosition(tx, id, {...input, version: 1}))
   t.is((await refused((tx) => freezePosition(tx, id, {...input, version: 2})))[1], 'position.problem.frozenAlready')
   await act((tx) => releasePosition(tx, id, {...input, version: 2}))
-  const holder = await officialIn(deps, unitId, {positionNumber: '1001'})
+  const holder = await insertTestOfficial(deps, unitId, {positionNumber: '1001'})
   t.is((await refused((tx) => abolishPosition(tx, id, {...input, version: 3})))[1], 'position.problem.occupied', holder)
   const empty = await act((tx) => createPosition(tx, {...positionInput(unitId, {number: '1002'}), since: null}))
   await act((tx) => abolishPosition(tx, empty, {...input, version: 1}))

@@ -2,11 +2,11 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {correct, officialIn as officialByForm} from '../../support/personnel/official-form.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {postOfficialCorrection, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
-import {retype} from '../../support/retype.ts'
+import {submitWithReason} from '../../support/retype.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
@@ -35,7 +35,7 @@ type Listed = {
 
 test('positions are listed in numeric order, searched by number and title, and filtered by occupancy', async (t) => {
   const {deps, named, head, add} = await office(t)
-  const holder = await officialIn(deps, named(treasury).id, {positionNumber: '10'})
+  const holder = await insertTestOfficial(deps, named(treasury).id, {positionNumber: '10'})
   for (const number of ['10', '2', '100']) t.is((await add({number})).status, 303)
   await deps.db
     .updateTable('official')
@@ -124,22 +124,22 @@ test('a position’s page shows the governor’s powers, or insufficient data if
 test('the number of a post is corrected', async (t) => {
   const {head, add} = await office(t)
   const {location} = await add()
-  t.is(await retype(head, `${location}/change`, {number: '77', manner: 'correction'}), 303)
+  t.is(await submitWithReason(head, `${location}/change`, {number: '77', manner: 'correction'}), 303)
   t.like((await head.getJson('/personnel/positions')).json().items, [{number: '77'}])
 })
 
 test('correcting an official’s position title needs confirmation if it would leave their position vacant', async (t) => {
   const {deps, named, head, add} = await office(t)
   const {title, number} = positionInput('')
-  const {id} = await officialByForm(deps, 1, named(treasury).id, {positionNumber: number, positionTitle: title})
+  const {id} = await insertOfficialFromForm(deps, 1, named(treasury).id, {positionNumber: number, positionTitle: title})
   await add()
   const unconfirmed = {postingManner: 'correction', confirmed: 'none'}
-  t.is((await correct(head, id, {...unconfirmed, phone: '042 611 330'})).status, 303)
-  const asked = await correct(head, id, {...unconfirmed, positionTitle: 'นิติกร'})
+  t.is((await postOfficialCorrection(head, id, {...unconfirmed, phone: '042 611 330'})).status, 303)
+  const asked = await postOfficialCorrection(head, id, {...unconfirmed, positionTitle: 'นิติกร'})
   t.is(asked.status, 409)
   t.regex(
     asked.text.replaceAll('\u200b', ''),
     /ตำแหน่งเลขที่ 1001 .* จะเปลี่ยนจาก มีผู้ครอง เป็น ว่าง[\s\S]*name="confirmed" value="\w{16}"/,
   )
-  t.is((await correct(head, id, {postingManner: 'correction', positionTitle: 'นิติกร'})).status, 303)
+  t.is((await postOfficialCorrection(head, id, {postingManner: 'correction', positionTitle: 'นิติกร'})).status, 303)
 })

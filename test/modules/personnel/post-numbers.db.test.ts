@@ -2,14 +2,14 @@ import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
-import {grouped, plainNumber} from '#thai'
+import {formatWithCommas, plainNumber} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {formFile} from '../../support/formats/table-forms.ts'
 import {quick} from '../../support/marks.ts'
 import {person as account} from '../../support/people.ts'
-import {filledForm} from '../../support/personnel/official-form.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {allFields, fileOf, type Person, person} from '../../support/personnel/personnel-file.ts'
+import {newOfficialInput} from '../../support/personnel/official-form.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {allWorkbookFields, buildPersonnelWorkbook, type PersonnelWorkbookRow, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 
@@ -18,8 +18,8 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 const works = 'สำนักงานโยธาธิการและผังเมืองจังหวัดมุกดาหาร'
 const title = 'นักจัดการงานทั่วไป'
 
-const row = (n: number, unit: string, positionNumber: string, more: Person = {}) =>
-  person(n, {unit, group: null, positionNumber, positionTitle: title, ...more})
+const row = (n: number, unit: string, positionNumber: string, more: PersonnelWorkbookRow = {}) =>
+  personnelWorkbookRow(n, {unit, group: null, positionNumber, positionTitle: title, ...more})
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
@@ -38,9 +38,9 @@ async function register(t: ExecutionContext) {
       return transact(deps, caller, (tx) => createPosition(tx, {...input, since: null}))
     },
     official: (unit: string, positionNumber: string, more = {}) =>
-      officialIn(deps, named(unit).id, {positionNumber, positionTitle: title, ...more}),
-    async warnings(people: Person[], by = caller) {
-      const {warnings, problems} = await importOfficials(deps, by, await fileOf(people, allFields))
+      insertTestOfficial(deps, named(unit).id, {positionNumber, positionTitle: title, ...more}),
+    async warnings(people: PersonnelWorkbookRow[], by = caller) {
+      const {warnings, problems} = await importOfficials(deps, by, await buildPersonnelWorkbook(people, allWorkbookFields))
       t.deepEqual(problems, [])
       return warnings.map(({row, problem}) => `${row} ${problem}`).join('\n')
     },
@@ -125,7 +125,7 @@ test('post number 9,001 is 9001 in workbooks, forms and searches', async (t) => 
   t.is(await warnings([row(1, office, '9,001')]), '')
   t.deepEqual(await links(), [id])
   const hr = await client()
-  t.is((await hr.post('/personnel/officials', filledForm(2, unitId, {positionNumber: '๙,๐๐๒'}))).status, 303)
+  t.is((await hr.post('/personnel/officials', newOfficialInput(2, unitId, {positionNumber: '๙,๐๐๒'}))).status, 303)
   const rows = await deps.db.selectFrom('official').select('positionNumber').orderBy('id').execute()
   t.deepEqual(rows, [{positionNumber: '9001'}, {positionNumber: '9002'}])
   for (const list of ['officials', 'positions'])
@@ -133,6 +133,6 @@ test('post number 9,001 is 9001 in workbooks, forms and searches', async (t) => 
 })
 
 quick(test)('only commas between thousands are dropped from a number', (t) => {
-  for (let number = 7; number < 1e9; number = number * 3 + 1) t.is(plainNumber(`${grouped(number)}.00`), String(number))
+  for (let number = 7; number < 1e9; number = number * 3 + 1) t.is(plainNumber(`${formatWithCommas(number)}.00`), String(number))
   for (const other of ['12,13', '9,0011', '1234,567', '0,001', 'ก 9,001']) t.is(plainNumber(other), other)
 })

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Tx, transact} from '#core'
 import type {Refusal} from '#lib'
-import {storedValues} from '#modules/personnel/official/change/change.page.ts'
+import {toOfficialFormValues} from '#modules/personnel/official/change/change.page.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {abolishPosition, createPosition, freezePosition} from '#modules/personnel/position/position.actions.ts'
@@ -9,7 +9,7 @@ import {closeUnit, mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 
@@ -27,7 +27,7 @@ async function office(t: ExecutionContext) {
     const row = await visibleOfficial(deps.db, caller.ability, id)
     if (!row) throw new Error('nobody')
     const way = {postingManner: 'change', postingSince: '1/1/2569'}
-    const body = {...storedValues(row, 'th'), nationalId: '', version: String(row.version), reason: 'คำสั่ง', ...way}
+    const body = {...toOfficialFormValues(row, 'th'), nationalId: '', version: String(row.version), reason: 'คำสั่ง', ...way}
     return act((tx) =>
       correctOfficial(tx, deps.keys, id, {...body, positionNumber, ...more} as unknown as Record<string, string>),
     )
@@ -39,8 +39,8 @@ const keysOf = (refusal: Refusal | undefined) => refusal?.problems.map(({message
 
 test('assigning an occupied position is rejected with the holder’s name, and succeeds once the holder has moved', async (t) => {
   const {deps, named, post, move} = await office(t)
-  const holder = await officialIn(deps, named(treasury).id, {positionNumber: '1', firstName: 'สมศรี'})
-  const other = await officialIn(deps, named(treasury).id, {positionNumber: '2'})
+  const holder = await insertTestOfficial(deps, named(treasury).id, {positionNumber: '1', firstName: 'สมศรี'})
+  const other = await insertTestOfficial(deps, named(treasury).id, {positionNumber: '2'})
   for (const number of ['1', '2', '3']) await post(number)
   const refused = await t.throwsAsync<Refusal>(move(other, '1'))
   t.deepEqual(keysOf(refused), [{key: 'position.problem.heldByNamed', values: {name: 'นายสมศรี ใจดี'}}])
@@ -50,7 +50,7 @@ test('assigning an occupied position is rejected with the holder’s name, and s
 
 test('a frozen or abolished post cannot be filled', async (t) => {
   const {deps, named, act, post, move} = await office(t)
-  const official = await officialIn(deps, named(treasury).id, {positionNumber: '1'})
+  const official = await insertTestOfficial(deps, named(treasury).id, {positionNumber: '1'})
   const input = {since: deps.clock.today(), reason: 'มติ', version: 1}
   const frozen = await post('2')
   const gone = await post('3')
@@ -88,8 +88,8 @@ test('a unit with positions cannot be closed, and a merger moves its positions t
 
 test('a personnel file links to its position, names the position’s unit, and shows the governor’s powers with their legal basis', async (t) => {
   const {deps, named, post, move} = await office(t)
-  const official = await officialIn(deps, named(treasury).id, {positionNumber: '1'})
-  const unknown = await officialIn(deps, named(labour).id, {positionNumber: '2'})
+  const official = await insertTestOfficial(deps, named(treasury).id, {positionNumber: '1'})
+  const unknown = await insertTestOfficial(deps, named(labour).id, {positionNumber: '2'})
   const id = await post('1')
   await move(official, '1', {unitId: named(labour).id})
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})

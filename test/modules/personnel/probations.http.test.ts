@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {runJobs} from '#services/jobs'
-import {checkedResults} from '../../duties/scenarios.ts'
+import {checkAndListRuleResults} from '../../duties/scenarios.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {correct, type Fields, officialIn} from '../../support/personnel/official-form.ts'
-import {office} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {postOfficialCorrection, type Fields, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {countQueries} from '../../support/queries.ts'
 
 const path = '/personnel/officials/probations'
@@ -16,7 +16,7 @@ const labour = 'สำนักงานแรงงานจังหวัด�
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const served = await serve(t, deps)
   const as = async (role: Role, unitId = provinceId) => {
@@ -24,9 +24,9 @@ async function house(t: ExecutionContext) {
     return {cookie, client: served.as(cookie)}
   }
   let number = 0
-  const begun = async (firstName: string, since: string, made = 0, more: Fields = {}, unit = office) => {
+  const begun = async (firstName: string, since: string, made = 0, more: Fields = {}, unit = treasuryOfficeName) => {
     number += 1
-    const official = await officialIn(deps, number, id(unit), {firstName, ...more})
+    const official = await insertOfficialFromForm(deps, number, id(unit), {firstName, ...more})
     const probation = {onProbationSince: since, probationEvaluations: made}
     await deps.db.updateTable('official').set(probation).where('id', '=', official.id).execute()
     return official
@@ -90,9 +90,9 @@ test('each probation extension needs its own evaluation, and a probation with no
   const {hr, deps, begun} = await house(t)
   const {id} = await begun('ขยาย', '2026-03-15', 2)
   const after = async (stage: string, typed: Fields) => {
-    t.is((await correct(hr, id, typed)).status, 303)
+    t.is((await postOfficialCorrection(hr, id, typed)).status, 303)
     await runJobs(deps)
-    const results = await checkedResults({deps}, 'civil-service/probation-evaluated')
+    const results = await checkAndListRuleResults({deps}, 'civil-service/probation-evaluated')
     const outcome = results.find((result) => result.occurrence === `1-${stage}`)?.outcome
     const [{last}] = (await hr.getJson(path)).json().items
     return [outcome, last.dueOn, last.done]
@@ -103,7 +103,7 @@ test('each probation extension needs its own evaluation, and a probation with no
   t.regex((await hr.get(`/personnel/officials/${id}`)).text, /ขยายเวลาแล้ว 2 ครั้ง/)
   t.deepEqual(await after('second-extension', {probationEvaluations: '4'}), ['met', '2027-03-15', true])
   t.deepEqual(await after('result', {onProbationSince: '15/10/2568'}), ['breached', '2026-10-15', true])
-  const refused = await correct(hr, id, {probationExtended: ''})
+  const refused = await postOfficialCorrection(hr, id, {probationExtended: ''})
   t.is(refused.status, 422)
   t.regex(refused.text, /href="#f-probationExtendedAgain"/)
 })
@@ -128,7 +128,7 @@ test('the probation calendar shows counts per unit and can be filtered by unit, 
   t.deepEqual(
     units.map(({name, people, overdue}: {name: string; people: number; overdue: number}) => [name, people, overdue]),
     [
-      [office, 1, 1],
+      [treasuryOfficeName, 1, 1],
       [labour, 1, 0],
     ],
   )
@@ -180,7 +180,7 @@ test('the probation calendar hides officials whose probation the reader may not 
   const {as, begun, id} = await house(t)
   await begun('คลัง', '2026-10-01')
   t.deepEqual(names((await (await as('auditor')).client.getJson(path)).json()), [])
-  t.deepEqual(names((await (await as('unit-head', id(office))).client.getJson(path)).json()), [])
+  t.deepEqual(names((await (await as('unit-head', id(treasuryOfficeName))).client.getJson(path)).json()), [])
   const governor = (await as('governor')).client
   t.deepEqual(names((await governor.getJson(path)).json()), ['คลัง'])
   t.is((await governor.get(`${path}/export.xlsx`)).status, 404)

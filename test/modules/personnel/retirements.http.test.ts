@@ -2,12 +2,12 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import type {Role} from '#core'
 import {retirementAge, retirementDay} from '#modules/personnel/retirement/retirement.ts'
-import {spanOf, yearOfLeaving, yearsFrom} from '#modules/personnel/retirement/retirement-filter.ts'
+import {retirementDateRange, retirementFiscalYear, listUpcomingRetirementYears} from '#modules/personnel/retirement/retirement-filter.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 import {countQueries} from '../../support/queries.ts'
 
@@ -17,7 +17,7 @@ const province = 'จังหวัดมุกดาหาร'
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
-  const born = async (birthDate: string, more = {}) => officialIn(deps, named(treasury).id, {birthDate, ...more})
+  const born = async (birthDate: string, more = {}) => insertTestOfficial(deps, named(treasury).id, {birthDate, ...more})
   const ids = {
     first: await born('1967-10-01', {firstName: 'หนึ่ง'}),
     second: await born('1967-10-02', {firstName: 'สอง'}),
@@ -32,13 +32,13 @@ async function register(t: ExecutionContext) {
 const names = (page: {items: {name: string}[]}) => page.items.map(({name}) => name)
 
 quick(test)('a retirement belongs to the fiscal year that contains the last day of service', (t) => {
-  const {from, until} = spanOf(2570)
+  const {from, until} = retirementDateRange(2570)
   const within = (day: string) => day >= from && day < until
   t.true(within(retirementDay('1967-10-01', retirementAge)))
   t.true(within(retirementDay('1966-10-02', retirementAge)))
   t.false(within(retirementDay('1967-10-02', retirementAge)))
   t.false(within(retirementDay('1966-10-01', retirementAge)))
-  t.deepEqual(yearsFrom('2027-01-15'), [2570, 2571, 2572, 2573, 2574, 2575, 2576, 2577, 2578, 2579])
+  t.deepEqual(listUpcomingRetirementYears('2027-01-15'), [2570, 2571, 2572, 2573, 2574, 2575, 2576, 2577, 2578, 2579])
 })
 
 test('the list shows an official born on 1 October retiring a year before one born on 2 October', async (t) => {
@@ -136,7 +136,7 @@ quick(test)(
         const early = month < 10 || (month === 10 && day === 1)
         // Calculated independently: service ends on 30 September of the fiscal year in which the official completes 60
         // years.
-        return yearOfLeaving(retirementDay(birthDate, retirementAge)) === year + 60 + 543 + (early ? 0 : 1)
+        return retirementFiscalYear(retirementDay(birthDate, retirementAge)) === year + 60 + 543 + (early ? 0 : 1)
       }),
     )
     t.is(retirementDay('1967-10-01', retirementAge), '2027-10-01')
@@ -156,14 +156,14 @@ test('the retirement list runs the same number of queries however many officials
   await asked()
   const few = await asked()
   for (let each = 0; each < 5; each += 1)
-    await officialIn(deps, treasuryId, {birthDate: '1968-03-01', firstName: `คน${each}`})
+    await insertTestOfficial(deps, treasuryId, {birthDate: '1968-03-01', firstName: `คน${each}`})
   await asked()
   t.is(await asked(), few)
 })
 
 test('a fiscal year’s retirement notice names everyone who retires at its end, and cites the law only for civil servants', async (t) => {
   const {deps, sign, treasuryId} = await register(t)
-  await officialIn(deps, treasuryId, {
+  await insertTestOfficial(deps, treasuryId, {
     firstName: 'สี่',
     birthDate: '1967-05-01',
     personnelType: 'ลูกจ้างประจำ',

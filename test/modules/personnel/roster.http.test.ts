@@ -2,22 +2,22 @@ import test from 'ava'
 import fc from 'fast-check'
 import {transact} from '#core'
 import {newId} from '#lib'
-import {type Body, readOfficialForm} from '#modules/personnel/official/change/form.ts'
+import {type OfficialFormBody, readOfficialForm} from '#modules/personnel/official/change/form.ts'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
-import {newRow} from '#modules/personnel/official/official-row.ts'
-import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
+import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
+import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
 import {addDays} from '#thai'
 import type {Client} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
-import {correct, filledForm} from '../../support/personnel/official-form.ts'
-import {idOf} from '../../support/personnel/personnel-file.ts'
-import {pageProblems, rosterOffice, rowsOf} from '../../support/personnel/roster.ts'
+import {postOfficialCorrection, newOfficialInput} from '../../support/personnel/official-form.ts'
+import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
+import {pageProblems, rosterOffice, rosterRowTexts} from '../../support/personnel/roster.ts'
 
 const lists = '/personnel/lists'
 const statistics = '/personnel/statistics'
 
-const listed = async (client: Client, query: string) => rowsOf((await client.getJson(`${lists}?${query}`)).json())
+const listed = async (client: Client, query: string) => rosterRowTexts((await client.getJson(`${lists}?${query}`)).json())
 
 /** Requests a roster as a browser does, following the redirect to the staff list. */
 const inBrowser = async (client: Client, path: string) => client.get((await client.get(path)).location ?? '')
@@ -74,10 +74,10 @@ test('the age column matches a calendar calculation on any as-of date', async (t
 test('years of service exclude breaks, and a list as of a past date shows that date’s salaries and staff', async (t) => {
   const {hr, add} = await rosterOffice(t)
   const {id} = await add('กมล', {enteredOn: '1/10/2555'})
-  await correct(hr, id, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/10/2566'})
-  await correct(hr, id, {status: 'ปฏิบัติราชการ', statusManner: 'change', statusSince: '1/10/2568'})
-  await correct(hr, id, {salary: '30000', salaryManner: 'change', salarySince: '1/10/2569'})
-  await correct(hr, id, {salary: '31000', salaryManner: 'change', salarySince: '1/12/2569'})
+  await postOfficialCorrection(hr, id, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/10/2566'})
+  await postOfficialCorrection(hr, id, {status: 'ปฏิบัติราชการ', statusManner: 'change', statusSince: '1/10/2568'})
+  await postOfficialCorrection(hr, id, {salary: '30000', salaryManner: 'change', salarySince: '1/10/2569'})
+  await postOfficialCorrection(hr, id, {salary: '31000', salaryManner: 'change', salarySince: '1/12/2569'})
   t.deepEqual(await listed(hr, 'columns=service,salary'), [['นายกมล ใจดี', '12', '31,000']])
   t.deepEqual(await listed(hr, 'columns=service,salary&asOf=1/11/2569'), [['นายกมล ใจดี', '12', '30,000']])
   t.deepEqual(await listed(hr, 'asOf=1/1/2567'), [])
@@ -90,11 +90,11 @@ test('national ID and salary appear only when their columns are chosen, and each
   const {deps, hr, add} = await rosterOffice(t)
   await add('กมล')
   for (const text of [(await inBrowser(hr, lists)).text, await workbook(hr, `${lists}/export.xlsx`)])
-    t.notRegex(text, new RegExp(`25,?470|x-xxxx|${idOf(1)}`))
+    t.notRegex(text, new RegExp(`25,?470|x-xxxx|${fakeNationalId(1)}`))
   const page = await hr.getJson(`${lists}?columns=salary,nationalId`)
   t.regex(page.text, /25,470.*x-xxxx/)
-  t.false(page.text.includes(idOf(1)))
-  t.regex(await workbook(hr, `${lists}/export.xlsx?columns=salary,nationalId`), new RegExp(`25470.*${idOf(1)}`))
+  t.false(page.text.includes(fakeNationalId(1)))
+  t.regex(await workbook(hr, `${lists}/export.xlsx?columns=salary,nationalId`), new RegExp(`25470.*${fakeNationalId(1)}`))
   await inBrowser(hr, `${lists}?columns=positionTitle`)
   const looks = deps.db.selectFrom('event').select('id').where('type', '=', 'personnel.roster.viewed')
   t.is((await looks.execute()).length, 2)
@@ -186,9 +186,9 @@ test('statistics distinguish not recorded from none, and each count links to the
 test('a list longer than one batch is counted in full, and its pages neither skip nor repeat rows', async (t) => {
   const {deps, hr, own} = await rosterOffice(t)
   const rows = Array.from({length: 1100}, (_, at) => {
-    const form = filledForm(at + 1, own, {title: at % 10 === 0 ? 'นาง' : 'นาย'})
-    const {values} = readOfficialForm(form as Body, deps.clock.today(), true)
-    return newRow(deps.keys, newId(), values as OfficialRead, deps.clock.now())
+    const form = newOfficialInput(at + 1, own, {title: at % 10 === 0 ? 'นาง' : 'นาย'})
+    const {values} = readOfficialForm(form as OfficialFormBody, deps.clock.today(), true)
+    return buildNewOfficialRow(deps.keys, newId(), values as ParsedOfficial, deps.clock.now())
   })
   await transact(deps, await consoleCaller(deps), async (tx) => {
     await insertOfficials(tx.db, rows, tx)

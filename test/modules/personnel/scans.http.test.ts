@@ -1,30 +1,30 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {serve, testDeps} from '../../support/app.ts'
-import {send} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/official-form.ts'
-import {office} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {isStoredPlain, pdfNamed} from '../../support/services/stored-files.ts'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const nobody = await serve(t, deps)
   const holder = (role: Role) => person(deps, {roles: [role], unitId: units[0]?.provinceId ?? ''})
   const hr = nobody.as((await holder('hr-head')).cookie)
-  return {deps, holder, hr, official: await officialIn(deps, 1, id(office))}
+  return {deps, holder, hr, official: await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))}
 }
 
 const draft = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/4/2570'}
 
 test('the scans of a secret order are encrypted, also those attached before it became secret', async (t) => {
   const {deps, hr} = await register(t)
-  const order = await send(t, hr, '/personnel/orders', draft)
+  const order = await postAcceptedForm(t, hr, '/personnel/orders', draft)
   await hr.upload(`${order}/scans`, {}, pdfNamed('สำเนา ก่อน.pdf', 'file'))
   t.true(await isStoredPlain(deps, 'สำเนา'))
-  await send(t, hr, `${order}/heading`, {...draft, secret: 'yes', version: '1'})
+  await postAcceptedForm(t, hr, `${order}/heading`, {...draft, secret: 'yes', version: '1'})
   t.false(await isStoredPlain(deps, 'สำเนา'))
   await hr.upload(`${order}/scans`, {}, pdfNamed('สำเนา หลัง.pdf', 'file'))
   t.false(await isStoredPlain(deps, 'สำเนา'))
@@ -37,15 +37,15 @@ test('a recorded order that is corrected to secret has its scans encrypted', asy
   const {deps, hr, official} = await register(t)
   const paper = {issuer: 'กระทรวงมหาดไทย', number: '12/2570', orderedOn: '5/1/2570', signedByName: 'นายปลัด กระทรวง'}
   const heading = {...draft, ...paper, signedByPost: 'ปลัดกระทรวงมหาดไทย'}
-  const order = await send(t, hr, '/personnel/orders/recorded', heading)
-  await send(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
+  const order = await postAcceptedForm(t, hr, '/personnel/orders/recorded', heading)
+  await postAcceptedForm(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
   await hr.upload(`${order}/scans`, {}, pdfNamed('สำเนา.pdf', 'file'))
   const seen = async () => {
     const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
     return {version: String(version)}
   }
-  await send(t, hr, `${order}/enforcement`, await seen())
-  await send(t, hr, `${order}/correction`, {...heading, ...(await seen()), secret: 'yes', reason: 'ต้นฉบับประทับลับ'})
+  await postAcceptedForm(t, hr, `${order}/enforcement`, await seen())
+  await postAcceptedForm(t, hr, `${order}/correction`, {...heading, ...(await seen()), secret: 'yes', reason: 'ต้นฉบับประทับลับ'})
   t.false(await isStoredPlain(deps, 'สำเนา'))
 })
 
@@ -53,9 +53,9 @@ test('the scan of a secret order’s approval request that was signed on paper i
   const {deps, holder, hr, official} = await register(t)
   const governor = await holder('governor')
   const front = hr.as((await holder('front-office')).cookie)
-  const order = await send(t, hr, '/personnel/orders', {...draft, secret: 'yes'})
-  await send(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
-  const paper = await send(t, hr, `${order}/proposal`, {route: 'governor'})
+  const order = await postAcceptedForm(t, hr, '/personnel/orders', {...draft, secret: 'yes'})
+  await postAcceptedForm(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
+  const paper = await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor'})
   const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '15/1/2570', version: '1'}
   t.is((await front.upload(`${paper}/paper`, signed, pdfNamed('ใบสั่งการ.pdf', 'scan'))).status, 303)
   t.false(await isStoredPlain(deps, 'ใบสั่งการ'))
@@ -78,7 +78,7 @@ test('a correction request’s evidence is attached to the entry that fulfils it
       .select('id')
       .orderBy('id', 'desc')
       .executeTakeFirstOrThrow()
-    await send(t, hr, `${file}/entries/education?request=${id}`, degree)
+    await postAcceptedForm(t, hr, `${file}/entries/education?request=${id}`, degree)
     return (await hr.get(`${file}/entries/education`)).text
   }
   t.regex(await answered('education', 'ปริญญาบัตร.pdf', degree), /ปริญญาบัตร\.pdf/)
@@ -90,9 +90,9 @@ test('the scan of an approval request that was returned on paper is encrypted wh
   const {deps, holder, hr, official} = await register(t)
   const governor = await holder('governor')
   const front = hr.as((await holder('front-office')).cookie)
-  const order = await send(t, hr, '/personnel/orders', draft)
-  await send(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
-  const paper = await send(t, hr, `${order}/proposal`, {route: 'governor'})
+  const order = await postAcceptedForm(t, hr, '/personnel/orders', draft)
+  await postAcceptedForm(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
+  const paper = await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor'})
   const returned = {
     signer: governor.accountId,
     outcome: 'return',
@@ -104,6 +104,6 @@ test('the scan of an approval request that was returned on paper is encrypted wh
   t.is((await front.upload(`${paper}/paper`, returned, pdfNamed('ใบสั่งการ.pdf', 'scan'))).status, 303)
   t.true(await isStoredPlain(deps, 'ใบสั่งการ'))
   const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
-  await send(t, hr, `${order}/heading`, {...draft, secret: 'yes', version: String(version)})
+  await postAcceptedForm(t, hr, `${order}/heading`, {...draft, secret: 'yes', version: String(version)})
   t.false(await isStoredPlain(deps, 'ใบสั่งการ'))
 })

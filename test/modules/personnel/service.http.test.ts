@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {listedOfficials} from '#modules/development/decoration/list.ts'
-import {medalFor, orderFor, type Terms, termsOf} from '#modules/development/decoration/reach.ts'
-import {type Career, careersFor, countedFrom} from '#modules/personnel'
-import {breaksOf} from '#modules/personnel/official/tenure/index.ts'
+import {decorationOfficialsFilter} from '#modules/development/decoration/list.ts'
+import {checkMedalEligibility, checkOrderEligibility, type DecorationCriteria, findDecorationCriteria} from '#modules/development/decoration/reach.ts'
+import {type Career, streamCareers, adjustStartForServiceBreaks} from '#modules/personnel'
+import {listServiceBreaks} from '#modules/personnel/official/tenure/index.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {quick} from '../../support/marks.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {correct, type Fields, officialIn} from '../../support/personnel/official-form.ts'
+import {postOfficialCorrection, type Fields, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 
 const left = 'พ้นจากราชการ'
 const atWork = 'ปฏิบัติราชการ'
@@ -14,10 +14,10 @@ const atWork = 'ปฏิบัติราชการ'
 async function veteran(t: ExecutionContext, more: Fields = {}) {
   const desk = await hrDesk(t)
   const since = {birthDate: '5/3/2520', enteredOn: '1/1/2550', positionSince: '1/1/2560', ...more}
-  const {id} = await officialIn(desk.deps, 2, desk.treasury, since)
+  const {id} = await insertOfficialFromForm(desk.deps, 2, desk.treasury, since)
   const path = `/personnel/officials/${id}`
   async function becomes(status: string, statusSince: string) {
-    t.is((await correct(desk.hr, id, {status, statusSince, statusManner: 'change'})).status, 303)
+    t.is((await postOfficialCorrection(desk.hr, id, {status, statusSince, statusManner: 'change'})).status, 303)
   }
   async function certificate(): Promise<string> {
     const {location} = await desk.hr.post(`${path}/certificates`, {})
@@ -27,7 +27,7 @@ async function veteran(t: ExecutionContext, more: Fields = {}) {
     (await desk.page(path + query)).days.slice(1, 3).map(({note}: {note: string | null}) => note)
   async function career(): Promise<Career> {
     const careers = await Array.fromAsync(
-      await careersFor(desk.deps.db, listedOfficials((await consoleCaller(desk.deps)).ability)),
+      await streamCareers(desk.deps.db, decorationOfficialsFilter((await consoleCaller(desk.deps)).ability)),
     )
     return careers.find((each) => each.id === id) as Career
   }
@@ -68,31 +68,31 @@ test('a period of service with an unknown end date is neither certified as unbro
   t.regex((await years())[0], /^อย่างน้อย 2 ปี/)
 })
 
-const terms = termsOf(2570) as Terms
+const terms = findDecorationCriteria(2570) as DecorationCriteria
 
 test('the long-service medal requires 25 years of actual service, not 25 years since the first appointment', async (t) => {
   const {becomes, career} = await veteran(t, {enteredOn: '1/1/2543'})
-  t.truthy(medalFor(await career(), terms)?.decoration)
+  t.truthy(checkMedalEligibility(await career(), terms)?.decoration)
   await becomes(left, '1/1/2565')
   await becomes(atWork, '1/1/2570')
-  t.is(medalFor(await career(), terms), null)
+  t.is(checkMedalEligibility(await career(), terms), null)
 })
 
 test('eligibility for a decoration excludes a break from years of service and years at a level, and the reasons mention the break', async (t) => {
   const skilled = {enteredOn: '1/1/2562', positionSince: '1/1/2562', positionType: 'ทั่วไป', positionLevel: 'ชำนาญงาน'}
   const {becomes, career} = await veteran(t, skilled)
-  t.regex(orderFor(await career(), terms).decoration ?? '', /ต\.ช\./)
+  t.regex(checkOrderEligibility(await career(), terms).decoration ?? '', /ต\.ช\./)
   await becomes(left, '1/1/2565')
   await becomes(atWork, '1/1/2570')
   const returned = await career()
-  t.deepEqual(orderFor(returned, terms), {
+  t.deepEqual(checkOrderEligibility(returned, terms), {
     decoration: null,
     why: [
       {key: 'decoration.why.service', values: {years: 5, day: '2028-12-31'}},
       {key: 'decoration.why.break', values: {from: '2022-01-01', backOn: '2027-01-01'}},
     ],
   })
-  t.regex(orderFor({...returned, enteredOn: '2010-01-01'}, terms).decoration ?? '', /ต\.ม\./)
+  t.regex(checkOrderEligibility({...returned, enteredOn: '2010-01-01'}, terms).decoration ?? '', /ต\.ม\./)
 })
 
 quick(test)('breaks are the periods out of service after the first appointment, and shift a counting start date by their length', (t) => {
@@ -108,7 +108,7 @@ quick(test)('breaks are the periods out of service after the first appointment, 
     ['2010-01-01', left],
     ['2012-01-01', atWork],
   ] as const
-  const breaks = breaksOf(
+  const breaks = listServiceBreaks(
     '2000-01-01',
     statuses.map(([validFrom, status]) => ({validFrom, status})),
   )
@@ -117,7 +117,7 @@ quick(test)('breaks are the periods out of service after the first appointment, 
     {from: '2010-01-01', backOn: '2012-01-01'},
   ])
   t.deepEqual(
-    ['2000-01-01', '2006-03-11', '2011-01-01', '2012-01-01'].map((since) => countedFrom(since, breaks)),
+    ['2000-01-01', '2006-03-11', '2011-01-01', '2012-01-01'].map((since) => adjustStartForServiceBreaks(since, breaks)),
     ['2003-01-11', '2008-03-11', '2012-01-01', '2012-01-01'],
   )
 })

@@ -2,7 +2,7 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {langs, translator} from '#core'
 import {Refusal} from '#lib'
-import {readUnits} from '#modules/personnel/unit/unit-table.ts'
+import {parseUnitsCsv} from '#modules/personnel/unit/unit-table.ts'
 
 const head = 'name,abbreviation,parent,reports_to,ministry,kind'
 const province = 'จังหวัดก,จ.ก,,,มท,province'
@@ -12,7 +12,7 @@ const table = (...lines: string[]) => Buffer.from([head, ...lines].join('\r\n'))
 /** Returns `[row, key]` for each error in a table of units. Also checks that each key has a translation. */
 function problemsOf(...lines: string[]): [string, string][] {
   try {
-    readUnits(table(...lines))
+    parseUnitsCsv(table(...lines))
     return []
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
@@ -22,7 +22,7 @@ function problemsOf(...lines: string[]): [string, string][] {
 }
 
 test('the units of the example province are read, parents before children', (t) => {
-  const units = readUnits(readFileSync('src/modules/personnel/unit/units-mukdahan.csv'))
+  const units = parseUnitsCsv(readFileSync('src/modules/personnel/unit/units-mukdahan.csv'))
   t.is(units.length, 51)
   t.deepEqual(units[0], {
     name: 'จังหวัดมุกดาหาร',
@@ -49,7 +49,7 @@ test('the units of the example province are read, parents before children', (t) 
 
 test('a child unit may appear before its parent in the file', (t) => {
   t.deepEqual(
-    readUnits(table(office, province)).map(({kind}) => kind),
+    parseUnitsCsv(table(office, province)).map(({kind}) => kind),
     ['province', 'provincial-office'],
   )
 })

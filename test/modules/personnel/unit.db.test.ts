@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {type Caller, can, type Deps, historyOf, type Tx, transact} from '#core'
+import {type Caller, can, type Deps, loadRecordEvents, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import {closeUnit, mergeUnit, moveUnit, openUnit, renameUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {newUnitFields} from '#modules/personnel/unit/unit.fields.ts'
-import {statesOf, unitsOn, visibleUnit} from '#modules/personnel/unit/unit.store.ts'
-import {subtreeOf, trees, type Unit} from '#modules/personnel/unit/unit.ts'
+import {listUnitStates, listUnitsOnDate, visibleUnit} from '#modules/personnel/unit/unit.store.ts'
+import {collectUnitSubtree, unitTrees, type Unit} from '#modules/personnel/unit/unit.ts'
 import {parseFields} from '#web'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 
 const today = '2027-01-15'
@@ -83,8 +83,8 @@ test('a new unit exists from its opening date, and is immediately within the sco
   )
   const ability = await deps.abilityOf(caller.actor)
   t.true(can(ability, 'open', 'Unit', {id}))
-  t.is((await unitsOn(deps.db, '2026-09-30')).length, 51)
-  t.is((await unitsOn(deps.db, '2026-10-01')).length, 52)
+  t.is((await listUnitsOnDate(deps.db, '2026-09-30')).length, 51)
+  t.is((await listUnitsOnDate(deps.db, '2026-10-01')).length, 52)
 })
 
 test('a unit renamed from a day is called by its old name on the day before', async (t) => {
@@ -93,10 +93,10 @@ test('a unit renamed from a day is called by its old name on the day before', as
   const naming = {...unit, name: 'สำนักงานคลังและพัสดุ', manner: 'change' as const, since: '2026-10-01'}
   await doing(deps, caller, (tx) => renameUnit(tx, unit.id, naming))
   t.is((await now(unit)).name, 'สำนักงานคลังและพัสดุ')
-  const nameOn = async (day: string) => (await unitsOn(deps.db, day)).find(({id}) => id === unit.id)?.name
+  const nameOn = async (day: string) => (await listUnitsOnDate(deps.db, day)).find(({id}) => id === unit.id)?.name
   t.is(await nameOn('2026-09-30'), treasury)
   t.is(await nameOn('2026-10-01'), 'สำนักงานคลังและพัสดุ')
-  const [event] = await historyOf(deps.db, 'Unit', unit.id)
+  const [event] = await loadRecordEvents(deps.db, 'Unit', unit.id)
   t.is(event?.type, 'personnel.unit.renamed')
   t.like(event?.payload, {before: {name: treasury}, after: {name: 'สำนักงานคลังและพัสดุ', since: '2026-10-01'}})
 })
@@ -106,8 +106,8 @@ test('correcting a unit’s name replaces it for all past dates', async (t) => {
   const unit = named(treasury)
   const naming = {...unit, name: 'คลังจังหวัด', manner: 'correction' as const, since: null}
   await doing(deps, caller, (tx) => renameUnit(tx, unit.id, naming))
-  t.is((await statesOf(deps.db, unit.id)).length, 1)
-  t.is((await unitsOn(deps.db, '2000-01-01')).find(({id}) => id === unit.id)?.name, 'คลังจังหวัด')
+  t.is((await listUnitStates(deps.db, unit.id)).length, 1)
+  t.is((await listUnitsOnDate(deps.db, '2000-01-01')).find(({id}) => id === unit.id)?.name, 'คลังจังหวัด')
 })
 
 test('a unit change cannot be dated in the future or before the previous change', async (t) => {
@@ -123,7 +123,7 @@ test('a unit change cannot be dated in the future or before the previous change'
   ])
   await rename('2026-10-01', 'ง')
   t.deepEqual(
-    (await statesOf(deps.db, unit.id)).map(({name}) => name),
+    (await listUnitStates(deps.db, unit.id)).map(({name}) => name),
     ['ง', treasury],
   )
 })
@@ -172,27 +172,27 @@ test('one agency’s head of HR cannot change another agency or move a unit out 
 
 test('closing a unit that has staff or subunits is rejected with their counts', async (t) => {
   const {deps, named, caller} = await office(t)
-  await officialIn(deps, named(health).id)
+  await insertTestOfficial(deps, named(health).id)
   const close = (name: string) => doing(deps, caller, (tx) => closeUnit(tx, named(name).id, {since: today, version: 1}))
   const error = await refusal(t, close(health))
   t.is(error.kind, 'conflict')
   t.deepEqual(error.reason, {key: 'personnel.unit.notEmpty', values: {people: 1, posts: 0, units: 4}})
   await close(treasury)
-  t.is((await unitsOn(deps.db, today)).length, 50)
-  t.is((await unitsOn(deps.db, '2027-01-14')).length, 51)
+  t.is((await listUnitsOnDate(deps.db, today)).length, 50)
+  t.is((await listUnitsOnDate(deps.db, '2027-01-14')).length, 51)
 })
 
 test('officials who have left service do not prevent closing a unit', async (t) => {
   const {deps, named, caller, now} = await office(t)
-  await officialIn(deps, named(treasury).id, {status: 'พ้นจากราชการ'})
+  await insertTestOfficial(deps, named(treasury).id, {status: 'พ้นจากราชการ'})
   await doing(deps, caller, (tx) => closeUnit(tx, named(treasury).id, {since: today, version: 1}))
   t.is((await now(named(treasury))).closedOn, today)
 })
 
 test('merging a unit moves its staff and subunits to the target unit from the merger date, and closes it', async (t) => {
   const {deps, named, caller, now} = await office(t)
-  const early = await officialIn(deps, named(health).id, {positionSince: '2020-01-01'})
-  const late = await officialIn(deps, named(health).id, {positionSince: '2027-01-10'})
+  const early = await insertTestOfficial(deps, named(health).id, {positionSince: '2020-01-01'})
+  const late = await insertTestOfficial(deps, named(health).id, {positionSince: '2027-01-10'})
   const input = {intoId: named(treasury).id, since: '2027-01-01', version: 1}
   await doing(deps, caller, (tx) => mergeUnit(tx, named(health).id, input))
   t.is((await now(named(health))).closedOn, '2027-01-01')
@@ -218,7 +218,7 @@ test('merging a unit moves its staff and subunits to the target unit from the me
     ['2027-01-01', named(treasury).id],
   ])
   t.deepEqual(of(late), [['2027-01-10', named(treasury).id]])
-  const [event] = await historyOf(deps.db, 'Official', early)
+  const [event] = await loadRecordEvents(deps.db, 'Official', early)
   t.like(event, {
     type: 'personnel.official.moved',
     payload: {after: {unitId: named(treasury).id, postingSince: '2027-01-01'}},
@@ -260,7 +260,7 @@ test('after any sequence of moves, every unit is still reachable from the provin
         })
         const all = await deps.db.selectFrom('unit').selectAll().execute()
         const root = all.find(({kind}) => kind === 'province')?.id ?? ''
-        for (const tree of trees) t.is(subtreeOf(all, root, tree).size, all.length)
+        for (const tree of unitTrees) t.is(collectUnitSubtree(all, root, tree).size, all.length)
       },
     ),
     {numRuns: 25},

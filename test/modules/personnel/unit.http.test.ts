@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
-import {readUnits} from '#modules/personnel/unit/unit-table.ts'
+import {parseUnitsCsv} from '#modules/personnel/unit/unit-table.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
-import {retype} from '../../support/retype.ts'
+import {submitWithReason} from '../../support/retype.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
@@ -26,9 +26,9 @@ type Shown = {id: string; name: string; people: number | null; parentId: string 
 
 test('the unit tree shows every unit, with staff counts only for units in the reader’s scope', async (t) => {
   const {deps, named, sign} = await office(t)
-  await officialIn(deps, named(treasury).id)
-  await officialIn(deps, named(treasury).id, {status: 'พ้นจากราชการ'})
-  await officialIn(deps, named(health).id)
+  await insertTestOfficial(deps, named(treasury).id)
+  await insertTestOfficial(deps, named(treasury).id, {status: 'พ้นจากราชการ'})
+  await insertTestOfficial(deps, named(health).id)
   const clerk = await sign(['agency-hr-clerk'], treasury)
   const {items, total, next} = (await clerk.getJson('/personnel/units')).json() as {
     items: Shown[]
@@ -85,8 +85,8 @@ test('the unit tree can be shown as of a past date, and an invalid date shows an
 
 test('a unit’s page shows its details, staff, subunits and history', async (t) => {
   const {deps, named, sign} = await office(t)
-  await officialIn(deps, named(health).id)
-  await officialIn(deps, named('กลุ่มงานควบคุมโรคติดต่อ').id)
+  await insertTestOfficial(deps, named(health).id)
+  await insertTestOfficial(deps, named('กลุ่มงานควบคุมโรคติดต่อ').id)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const page = (await head.getJson(`/personnel/units/${named(health).id}`)).json()
   t.is(page.title, health)
@@ -138,7 +138,7 @@ test('submitting the new-unit form twice creates only one unit', async (t) => {
 
 test('the closure page of a non-empty unit offers a merger instead', async (t) => {
   const {deps, named, sign} = await office(t)
-  await officialIn(deps, named(health).id)
+  await insertTestOfficial(deps, named(health).id)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const page = await head.getJson(`/personnel/units/${named(health).id}/closure`)
   t.is(page.json().blocked.merge.href, `/personnel/units/${named(health).id}/merger`)
@@ -193,7 +193,7 @@ test('the administrator can import a table of units repeatedly, and an invalid t
   t.is((await admin.upload('/personnel/units/import', {}, table(good))).status, 303)
   t.is((await deps.db.selectFrom('unit').select('id').execute()).length, 2)
   const example = await admin.get('/personnel/units/import/example.csv')
-  t.true(readUnits(Buffer.from(example.text)).length > 50, 'what one downloads as an example can be sent')
+  t.true(parseUnitsCsv(Buffer.from(example.text)).length > 50, 'what one downloads as an example can be sent')
   const wrong = await admin.upload('/personnel/units/import', {}, table('สำนักงาน,,ไม่มี,,กระทรวงมหาดไทย,agency\n'))
   t.is(wrong.status, 422)
   t.true(wrong.text.includes('ไม่มี'))
@@ -211,7 +211,7 @@ test('a unit is placed under another', async (t) => {
   const {named, sign} = await office(t)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const [{id}, parent] = [named(treasury), named(health)]
-  t.is(await retype(head, `/personnel/units/${id}/placing`, {parentId: parent.id, since: '15/1/2570'}), 303)
+  t.is(await submitWithReason(head, `/personnel/units/${id}/placing`, {parentId: parent.id, since: '15/1/2570'}), 303)
   const items: Shown[] = (await head.getJson('/personnel/units')).json().items
   t.is(items.find((item) => item.id === id)?.parentId, parent.id)
 })

@@ -1,33 +1,33 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {importOfficials} from '#modules/personnel'
-import {unusualValues} from '#modules/personnel/official/unusual.ts'
-import {contentOf, hashOf} from '#services/approvals'
-import type {Answer, Client} from '../../support/app.ts'
+import {findUnusualOfficialValues} from '#modules/personnel/official/unusual.ts'
+import {parseDecisionContent, hashRequestContent} from '#services/approvals'
+import type {TestResponse, Client} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {asShown, correct, filledForm, officialIn} from '../../support/personnel/official-form.ts'
-import {fileOf, idOf, person} from '../../support/personnel/personnel-file.ts'
+import {prefilledValues, postOfficialCorrection, newOfficialInput, insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {buildPersonnelWorkbook, fakeNationalId, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
 
 const aboveCeiling = /218,100 บาท สูงกว่าขั้นสูงของประเภทวิชาการ ระดับชำนาญการ คือ 58,390 บาท/
 const confirmed = {unusualConfirmed: 'yes'}
 const raise = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '10/1/2570'}
 const employee = {personnelType: 'พนักงานราชการ', salary: '21,180'}
 const csv = (...rows: string[]) => ({field: 'file', name: 'ก.csv', bytes: Buffer.from(rows.join('\n'))})
-const asksBack = ({status, text}: Answer) => status === 422 && text.includes('name="unusualConfirmed"')
+const asksBack = ({status, text}: TestResponse) => status === 422 && text.includes('name="unusualConfirmed"')
 
 async function approve(governor: Client, paper: string) {
   const {action, form} = (await governor.getJson(paper)).json().sign
-  return governor.post(action, {...asShown(form), outcome: 'approve'})
+  return governor.post(action, {...prefilledValues(form), outcome: 'approve'})
 }
 
 quick(test)('for an API client, a salary is unusual if it exceeds the ceiling, or is at least doubled or halved', (t) => {
   const paid = (baht: number, positionLevel: 'ชำนาญการ' | null = null) =>
     ({positionTitle: null, positionType: 'วิชาการ', positionLevel, salary: baht * 100}) as const
   const keys = (before: ReturnType<typeof paid> | null, after: ReturnType<typeof paid>) =>
-    unusualValues(before, after, '2027-01-10', false)
+    findUnusualOfficialValues(before, after, '2027-01-10', false)
       .map(({message}) => message.key.split('.').at(-1))
       .join()
   t.is(keys(null, paid(58_390, 'ชำนาญการ')), '')
@@ -42,7 +42,7 @@ quick(test)('for an API client, a salary is unusual if it exceeds the ceiling, o
 
 test('raising a salary from 21,180 to 218,100 by order needs confirmation, and the governor sees both amounts with the warning', async (t) => {
   const {deps, hr, as, treasury, page} = await hrDesk(t)
-  const {id: officialId} = await officialIn(deps, 2, treasury, {salary: '21,180'})
+  const {id: officialId} = await insertOfficialFromForm(deps, 2, treasury, {salary: '21,180'})
   const governor = await as({roles: ['governor']})
   const order = (await hr.post('/personnel/orders', raise)).location ?? ''
   t.false((await hr.get(`${order}/lines/new`)).text.includes('unusualConfirmed'))
@@ -69,7 +69,7 @@ test('the correction form cannot overwrite a value set by an order, but can reco
   const {hr, official, inForce, file} = await hrDesk(t)
   await inForce(raise, {toSalary: '30,000', ...confirmed})
   const refused = async (typed: Record<string, string>) => {
-    const {status, text} = await correct(hr, official.id, typed)
+    const {status, text} = await postOfficialCorrection(hr, official.id, typed)
     return status === 422 && /ค่านี้เป็นไปตามคำสั่งที่ \S+ ซึ่งมีผลตั้งแต่ 10 ม\.ค\. 2570/.test(text)
   }
   t.true(await refused({salary: '31,000', salaryManner: 'correction'}))
@@ -77,10 +77,10 @@ test('the correction form cannot overwrite a value set by an order, but can reco
   t.true(await refused({salaryManner: 'correction', salarySince: '12/1/2570'}))
   t.is((await file())?.salary, 30_000_00)
   t.is(
-    (await correct(hr, official.id, {salary: '31,000', salaryManner: 'change', salarySince: '12/1/2570'})).status,
+    (await postOfficialCorrection(hr, official.id, {salary: '31,000', salaryManner: 'change', salarySince: '12/1/2570'})).status,
     303,
   )
-  t.is((await correct(hr, official.id, {salary: '31,500', salaryManner: 'correction'})).status, 303)
+  t.is((await postOfficialCorrection(hr, official.id, {salary: '31,500', salaryManner: 'correction'})).status, 303)
 })
 
 test('a request with an unusual salary that was submitted before warnings existed is flagged and must be resubmitted', async (t) => {
@@ -90,9 +90,9 @@ test('a request with an unusual salary that was submitted before warnings existe
   await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '218,100', ...confirmed})
   const paper = (await hr.post(`${order}/proposal`, {route: 'governor'})).location ?? ''
   const decision = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
-  const current = contentOf({content: decision.content.replace(' เงินเดือน 25,470 บาท', '')})
+  const current = parseDecisionContent({content: decision.content.replace(' เงินเดือน 25,470 บาท', '')})
   const document = {...current, blocks: current.blocks.filter(({kind}) => kind === 'table')}
-  const older = {content: JSON.stringify(document), contentHash: hashOf({...decision, document}), names: '{}'}
+  const older = {content: JSON.stringify(document), contentHash: hashRequestContent({...decision, document}), names: '{}'}
   await deps.db.updateTable('decision').set(older).execute()
   t.regex((await governor.get(paper)).text, /มีรายการที่ควรตรวจสอบ 1 ราย/)
   t.is((await approve(governor, paper)).status, 409)
@@ -100,7 +100,7 @@ test('a request with an unusual salary that was submitted before warnings existe
 
 test('a salary that has no ceiling is checked against the previous salary', async (t) => {
   const {deps, hr, treasury} = await hrDesk(t)
-  const {id: officialId} = await officialIn(deps, 2, treasury, employee)
+  const {id: officialId} = await insertOfficialFromForm(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', raise)).location
   for (const toSalary of ['218,100', '2,181']) {
     const answer = await hr.post(`${order}/lines`, {officialId, toSalary})
@@ -121,9 +121,9 @@ test('correcting a recorded order to an unusual salary needs confirmation, compa
 
 test('an annex warns of unusual rows in its preview and beside its apply button', async (t) => {
   const {deps, hr, record, treasury, page} = await hrDesk(t)
-  await officialIn(deps, 2, treasury)
+  await insertOfficialFromForm(deps, 2, treasury)
   const order = (await record()).location?.split('?')[0]
-  const file = csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,เงินเดือนใหม่', `${idOf(1)},,26000`, `${idOf(2)},,218100`)
+  const file = csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,เงินเดือนใหม่', `${fakeNationalId(1)},,26000`, `${fakeNationalId(2)},,218100`)
   const annex = (await hr.upload(`${order}/annexes`, {}, file)).location ?? ''
   const {warned, apply} = await page(annex)
   const {items} = await page(warned.items[0].href)
@@ -137,13 +137,13 @@ test('an annex warns of unusual rows in its preview and beside its apply button'
 
 test('an order cannot assign a level from another position type, or any level to a government employee', async (t) => {
   const {deps, hr, official, treasury, page} = await hrDesk(t)
-  const {id: employeeId} = await officialIn(deps, 2, treasury, employee)
+  const {id: employeeId} = await insertOfficialFromForm(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'promote'})).location
   const add = (officialId: string, more = {}) =>
     hr.post(`${order}/lines`, {officialId, toPositionLevel: 'อาวุโส', ...confirmed, ...more})
   t.regex((await add(official.id)).text, /ประเภท วิชาการ ไม่มีระดับ อาวุโส/)
   t.regex((await add(employeeId, {toPositionType: 'ทั่วไป'})).text, /พนักงานราชการไม่มีประเภทตำแหน่งและระดับ/)
-  const file = csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,ระดับใหม่', `${idOf(2)},,อาวุโส`)
+  const file = csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,ระดับใหม่', `${fakeNationalId(2)},,อาวุโส`)
   const {items} = await page((await hr.upload(`${order}/annexes`, {}, file)).location ?? '')
   t.like(items[0].problems, [{column: 'ระดับใหม่'}])
   t.is((await add(official.id, {toPositionType: 'ทั่วไป'})).status, 303)
@@ -151,7 +151,7 @@ test('an order cannot assign a level from another position type, or any level to
 
 test('an order warns of a title that names a different level, and of a position number that someone else holds', async (t) => {
   const {deps, hr, official, treasury, page} = await hrDesk(t)
-  const other = await officialIn(deps, 2, treasury)
+  const other = await insertOfficialFromForm(deps, 2, treasury)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'relocate'})).location ?? ''
   const line = {officialId: official.id, toUnitId: treasury, toPositionNumber: '1002'}
   t.true(asksBack(await hr.post(`${order}/lines`, {...line, toPositionTitle: 'นิติกรปฏิบัติการ'})))
@@ -163,7 +163,7 @@ test('an order warns of a title that names a different level, and of a position 
 
 test('a renewal order is rejected if its contract ends later than a manually entered contract may', async (t) => {
   const {deps, hr, treasury, page} = await hrDesk(t)
-  const {id: officialId} = await officialIn(deps, 2, treasury, employee)
+  const {id: officialId} = await insertOfficialFromForm(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'renew'})).location ?? ''
   await hr.post(`${order}/lines`, {officialId, untilOn: '30/9/2583'})
   t.regex((await page(order)).notice.items[0].text, /ล่วงหน้าเกินหกปี/)
@@ -172,22 +172,22 @@ test('a renewal order is rejected if its contract ends later than a manually ent
 
 test('the forms of an official ask once to confirm an unusual salary, together with any other errors', async (t) => {
   const {hr, official, treasury, file} = await hrDesk(t)
-  const added = filledForm(2, treasury, {salary: '218,100'})
+  const added = newOfficialInput(2, treasury, {salary: '218,100'})
   const answer = await hr.post('/personnel/officials', {...added, birthDate: ''})
   t.true(asksBack(answer))
   t.regex(answer.text, aboveCeiling)
   t.deepEqual(await htmlProblems(answer.text), [])
   t.is((await hr.post('/personnel/officials', {...added, ...confirmed})).status, 303)
   const pay = {salary: '218,100', salaryManner: 'correction'}
-  t.true(asksBack(await correct(hr, official.id, pay)))
-  t.is((await correct(hr, official.id, {...pay, ...confirmed})).status, 303)
-  t.is((await correct(hr, official.id, {phone: '042-111-111'})).status, 303)
+  t.true(asksBack(await postOfficialCorrection(hr, official.id, pay)))
+  t.is((await postOfficialCorrection(hr, official.id, {...pay, ...confirmed})).status, 303)
+  t.is((await postOfficialCorrection(hr, official.id, {phone: '042-111-111'})).status, 303)
   t.is((await file())?.salary, 21_810_000)
 })
 
 test('accepting an unusual salary from DPIS needs confirmation', async (t) => {
   const {hr, page, file} = await hrDesk(t)
-  const dpis = csv('per_cardno,per_name,per_surname,per_salary', `${idOf(1)},สมชาย,ใจดี,218100`)
+  const dpis = csv('per_cardno,per_name,per_surname,per_salary', `${fakeNationalId(1)},สมชาย,ใจดี,218100`)
   const sent = await hr.upload('/personnel/liaison/comparisons/new', {system: 'DPIS', covers: 'named'}, dpis)
   const at = sent.location ?? ''
   const decision = {ids: (await page(at)).items[0].id, right: 'theirs'}
@@ -198,14 +198,14 @@ test('accepting an unusual salary from DPIS needs confirmation', async (t) => {
 
 test('an import warns of a salary far from the stored salary, and of a reversion to a former name', async (t) => {
   const {deps, hr, official, treasury} = await hrDesk(t)
-  await officialIn(deps, 2, treasury, employee)
+  await insertOfficialFromForm(deps, 2, treasury, employee)
   const name = {formerTitle: 'นาย', formerFirstName: 'สมชาย', formerSurname: 'ใจดี', nameCause: 'choice'}
   const renamed = {...name, newTitle: 'นาย', newFirstName: 'สมชาย', newSurname: 'รักไทย', validFrom: '1/2/2566'}
   await hr.post(`/personnel/officials/${official.id}/entries/name`, renamed)
-  t.true(asksBack(await correct(hr, official.id, {surname: 'ใจดี'})))
+  t.true(asksBack(await postOfficialCorrection(hr, official.id, {surname: 'ใจดี'})))
   const same = {firstName: 'สมชาย', surname: 'ใจดี', salary: 218_100}
   const fields = ['nationalId', 'title', 'firstName', 'surname', 'birthDate', 'enteredOn', 'unit', 'salary'] as const
-  const workbook = await fileOf([person(1, same), person(2, same)], fields)
+  const workbook = await buildPersonnelWorkbook([personnelWorkbookRow(1, same), personnelWorkbookRow(2, same)], fields)
   const {warnings} = await importOfficials(deps, await consoleCaller(deps), workbook)
   t.deepEqual(
     warnings.map(({row, column}) => `${row} ${column}`),
@@ -215,7 +215,7 @@ test('an import warns of a salary far from the stored salary, and of a reversion
 
 test('a personnel file warns when the latest wage step differs from the recorded salary', async (t) => {
   const {deps, hr, treasury, page} = await hrDesk(t)
-  const {id} = await officialIn(deps, 2, treasury, {personnelType: 'ลูกจ้างประจำ', salary: '21,180'})
+  const {id} = await insertOfficialFromForm(deps, 2, treasury, {personnelType: 'ลูกจ้างประจำ', salary: '21,180'})
   const file = `/personnel/officials/${id}`
   const step = {wageGroup: 'basic', wageStep: '12'}
   await hr.post(`${file}/entries/wage`, {...step, wageAmount: '21,180', validFrom: '1/4/2569'})
@@ -226,18 +226,18 @@ test('a personnel file warns when the latest wage step differs from the recorded
 
 test('a salary jump from 21,880 to 26,000 needs confirmation in an order, in its annex and in the personnel file', async (t) => {
   const {deps, hr, treasury, page} = await hrDesk(t)
-  const {id: officialId} = await officialIn(deps, 2, treasury, {salary: '21,880'})
+  const {id: officialId} = await insertOfficialFromForm(deps, 2, treasury, {salary: '21,880'})
   const step = /26,000 บาท ต่างจากอัตราเดิม \(21,880 บาท\) ร้อยละ 19/
   const order = (await hr.post('/personnel/orders', raise)).location
   const annex = await hr.upload(
     `${order}/annexes`,
     {},
-    csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,เงินเดือนใหม่', `${idOf(2)},,26000`),
+    csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,เงินเดือนใหม่', `${fakeNationalId(2)},,26000`),
   )
   t.regex((await page(annex.location ?? '')).apply.follows.join(), step)
   const line = (toSalary: string) => hr.post(`${order}/lines`, {officialId, toSalary, submission: newId()})
   const pay = (salary: string, salarySince: string, more = {}) =>
-    correct(hr, officialId, {salary, salaryManner: 'change', salarySince, submission: newId(), ...more})
+    postOfficialCorrection(hr, officialId, {salary, salaryManner: 'change', salarySince, submission: newId(), ...more})
   t.true(asksBack(await pay('26,000', '12/1/2570')))
   t.is((await pay('26,000', '12/1/2570', confirmed)).status, 303)
   const answer = await line('26,000')

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {numberOrder} from '#modules/personnel/position/position.ts'
+import {positionNumberSortKey} from '#modules/personnel/position/position.ts'
 import {serve} from '../../support/app.ts'
-import {signedIn} from '../../support/people.ts'
-import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {signedInClient} from '../../support/people.ts'
+import {earlyFormats, releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 for (const format of earlyFormats)
   test(`after an upgrade from database format ${format}, stored degrees set the education and position numbers are linked`, async (t) => {
@@ -19,12 +19,12 @@ for (const format of earlyFormats)
     await db.updateTable('officialEntry').set({details}).where('id', '=', entryId).execute()
     const unlinked = {education: 'ปริญญาตรี', positionNumber: '99001', positionId: null}
     await db.updateTable('official').set(unlinked).where('id', '=', id).execute()
-    const withComma = {number: '99,001', numberKey: numberOrder('99;001')}
+    const withComma = {number: '99,001', numberKey: positionNumberSortKey('99;001')}
     await db.updateTable('position').set(withComma).where('id', '=', positionId).execute()
 
-    const deps = await upgraded(db)
+    const deps = await upgradeTestDatabase(db)
     const served = await serve(t, deps)
-    const hr = await signedIn(deps, served, 'hr-head')
+    const hr = await signedInClient(deps, served, 'hr-head')
     t.is((await hr.getJson(`/personnel/officials/${id}`)).json().values.education, 'ปริญญาเอก ปร.ด.')
     t.is((await hr.getJson('/personnel/positions?q=99001')).json().items.length, 1)
     t.like(await db.selectFrom('official').select('positionId').where('id', '=', id).execute(), [{positionId}])

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 test('a superior can read an education entry, but only readers of the whole file can open its diploma', async (t) => {
   const {hr, as, official, page} = await hrDesk(t)
   const path = `/personnel/officials/${official.id}/entries/education`
   const degree = {educationLevel: 'bachelor', degree: 'บัญชีบัณฑิต', institution: 'มหาวิทยาลัยขอนแก่น'}
-  const diploma = {field: 'document', name: 'ปริญญาบัตร.pdf', bytes: samples.pdf}
+  const diploma = {field: 'document', name: 'ปริญญาบัตร.pdf', bytes: sampleFileBytes.pdf}
   t.is((await hr.upload((await page(`${path}/new`)).action, degree, diploma)).status, 303)
   const [href = ''] = /\/files\/\w+/.exec((await hr.get(path)).text) ?? []
   for (const client of [hr, await as({officialId: official.id})]) t.is((await client.get(href)).status, 200)

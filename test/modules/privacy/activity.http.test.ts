@@ -1,11 +1,11 @@
 import test from 'ava'
 import {translator} from '#core'
 import {readText} from '#lib'
-import {placeOfTable, pointsToPerson} from '#modules/privacy/activity/activity.tables.ts'
+import {findTableActivity, hasPersonIdColumn} from '#modules/privacy/activity/activity.tables.ts'
 import {processingRecord} from '#modules/privacy/live.store.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
-import {pathOf, privacyOffice, sheetOf} from '../../support/privacy/privacy.ts'
+import {locationHeader, privacyOffice, extractMainHtml} from '../../support/privacy/privacy.ts'
 
 const at = '/duties/privacy/activities'
 const completed = {purpose: 'จัดทำทะเบียน <b>', basis: 'public-task', recipients: 'ก.พ.', keeping: '10 ปี'}
@@ -15,10 +15,10 @@ quick(test)('every table that references an official or an account belongs to a 
     .trim()
     .split('\n')
     .map((line) => line.split(' '))
-  const personal = tables.filter(pointsToPerson).map(([name = '']) => name)
+  const personal = tables.filter(hasPersonIdColumn).map(([name = '']) => name)
   t.true(personal.includes('official_salary') && personal.includes('session'))
   t.deepEqual(
-    personal.filter((name) => !placeOfTable(name)),
+    personal.filter((name) => !findTableActivity(name)),
     [],
     'name them in src/modules/privacy/activity/activity.tables.ts',
   )
@@ -36,7 +36,7 @@ test('the data protection officer completes built-in processing activities and a
   t.is(await live(), null)
   t.regex((await accused.get(`${at}/personnel`)).text, /ประวัติเงินเดือน.*เงินเดือน/s)
   t.is((await accused.postJson(`${at}/personnel/edit`, completed)).status, 403)
-  t.deepEqual(refusedAt(await guardian.postJson(`${at}/personnel/edit`, {})), [
+  t.deepEqual(listInvalidFields(await guardian.postJson(`${at}/personnel/edit`, {})), [
     'purpose',
     'basis',
     'recipients',
@@ -48,8 +48,8 @@ test('the data protection officer completes built-in processing activities and a
   t.regex(second.text, /อีกแท็บ/)
 
   const outside = {...completed, name: 'กล้องวงจรปิด', whom: 'ผู้มาติดต่อ', held: 'ภาพ'}
-  const path = pathOf(await guardian.postJson(`${at}/new`, outside))
-  t.regex(sheetOf(await accused.get(`${at}/print`)), /จัดทำทะเบียน &lt;b&gt;.*กล้องวงจรปิด/s)
+  const path = locationHeader(await guardian.postJson(`${at}/new`, outside))
+  t.regex(extractMainHtml(await accused.get(`${at}/print`)), /จัดทำทะเบียน &lt;b&gt;.*กล้องวงจรปิด/s)
   t.is((await accused.get(`${at}/print?as=word`)).status, 200)
   await guardian.postJson(`${path}/edit`, {...outside, ended: 'yes', version: 1})
   t.regex(JSON.stringify(await live()), /จัดทำทะเบียน/)

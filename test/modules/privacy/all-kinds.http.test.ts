@@ -1,23 +1,23 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
-import {kinds, offeredKinds} from '#modules/privacy/retention/retention.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {retentionKinds, listDisposableKinds} from '#modules/privacy/retention/retention.ts'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
-import {disposalsIn} from '../../support/privacy/disposals.ts'
+import {signedInClient} from '../../support/people.ts'
+import {disposalListActions} from '../../support/privacy/disposals.ts'
 
 onceOf(test)('records of every type can be destroyed in turn, and statistics that lack them show a notice', async (t) => {
   t.timeout(240_000)
   const deps = await seeded(t, exampleProvince)
   const {db} = deps
   const nobody = await serve(t, deps)
-  const as = (account = '') => signedIn(deps, nobody, account)
+  const as = (account = '') => signedInClient(deps, nobody, account)
   const chief = await as('head-of-office')
   const governor = await as('governor')
-  const {listed} = disposalsIn(t, deps, {chief, governor})
+  const {listed} = disposalListActions(t, deps, {chief, governor})
   const outcomes = async () =>
     (await db.selectFrom('ruleResult').select(['ruleId', 'subjectId', 'outcome']).execute()).map((row) =>
       Object.values(row).join(' '),
@@ -25,16 +25,16 @@ onceOf(test)('records of every type can be destroyed in turn, and statistics tha
   await db.updateTable('interest').set({givenUpOn: '2027-01-15'}).execute()
   Object.assign(deps.clock, {today: () => '2038-01-16'})
   await runJobs(deps)
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const before = new Set(await outcomes())
 
-  for (const {kind, lister, direct} of kinds.filter((each) => offeredKinds(deps).includes(each.kind))) {
+  for (const {kind, lister, direct} of retentionKinds.filter((each) => listDisposableKinds(deps).includes(each.kind))) {
     const list = await listed(await as(lister), kind)
     if (direct) t.is(await list.sign(governor, {outcome: 'approve'}), 200)
     else await list.approve()
     t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']), kind)
   }
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   t.deepEqual(
     (await outcomes()).filter((each) => !before.has(each)),
     [],

@@ -1,18 +1,18 @@
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {privacyReport} from '#modules/privacy/live.store.ts'
 import {verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
-import {send} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {appraisalOffice, doJobs, provinceName} from '../../support/performance/appraisals.ts'
-import {at, disposalsIn} from '../../support/privacy/disposals.ts'
-import {breachesAt} from '../../support/privacy/privacy.ts'
-import {columnsLike, rowsWith, tablesAmong} from '../../support/privacy/remains.ts'
-import {samples} from '../../support/services/files.ts'
+import {appraisalOffice, runJobsOrFail, provinceName} from '../../support/performance/appraisals.ts'
+import {privacyRootPath, disposalListActions} from '../../support/privacy/disposals.ts'
+import {dataBreachesUrl} from '../../support/privacy/privacy.ts'
+import {findColumnsMatching, findRowsContaining, tablesOfMatchingRows} from '../../support/privacy/remains.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const runOut = '2037-01-16'
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
@@ -31,7 +31,7 @@ async function office(t: ExecutionContext) {
     nobody.as((await person(deps, {roles: [role], unitId: id(provinceName)})).cookie)
   const dpo = await as('privacy-officer')
   const chief = await as('head-of-office')
-  const steps = disposalsIn(t, deps, {chief, governor})
+  const steps = disposalListActions(t, deps, {chief, governor})
   // Sets the date of trail timestamps, so that they do not depend on the real date.
   const writtenOn = (day: string) => Object.assign(deps.clock, {inTrail: () => `${day}T03:00:00.000Z`})
   return {
@@ -41,11 +41,11 @@ async function office(t: ExecutionContext) {
     writtenOn,
     on: (today: string) => Object.assign(deps.clock, {today: () => today}),
     offered: () => steps.offered(dpo, 'data-breach'),
-    record: (fields: Record<string, string>) => send(t, dpo, `${breachesAt}/new`, fields),
+    record: (fields: Record<string, string>) => postAcceptedForm(t, dpo, `${dataBreachesUrl}/new`, fields),
     notify: (path: string, word: string) =>
-      send(t, dpo, `${path}/notice`, {notifiedOn: '9/1/2570', notifiedTime: '9.00', letter: word, lateReason: word}),
+      postAcceptedForm(t, dpo, `${path}/notice`, {notifiedOn: '9/1/2570', notifiedTime: '9.00', letter: word, lateReason: word}),
     tell: (path: string, word: string) =>
-      send(t, dpo, `${path}/telling`, {toldOn: '15/1/2570', toldHow: word, remedy: word}),
+      postAcceptedForm(t, dpo, `${path}/telling`, {toldOn: '15/1/2570', toldHow: word, remedy: word}),
   }
 }
 
@@ -53,18 +53,18 @@ test('destroying a data breach removes its notices, evidence and rule results, b
   const {deps, id, dpo, hr, clerk, on, record, notify, tell, listed, hold} = await office(t)
   async function whole(word: string) {
     const path = await record(factsWith(word))
-    await doJobs(t, deps)
+    await runJobsOrFail(t, deps)
     await notify(path, word)
-    await send(t, dpo, `${path}/supplement`, {lastSentOn: '10/1/2570', letter: word})
+    await postAcceptedForm(t, dpo, `${path}/supplement`, {lastSentOn: '10/1/2570', letter: word})
     await tell(path, word)
-    const file = {field: 'files', name: `${word}.png`, bytes: samples.png}
+    const file = {field: 'files', name: `${word}.png`, bytes: sampleFileBytes.png}
     t.is((await hr.upload(`${path}/attach`, {}, file)).status, 303)
     return path
   }
   const word = 'ควายเผือก'
   const path = await whole(word)
   const other = await whole('ช้างน้ำ')
-  await checkAll(deps, {asOf: '2027-01-12'})
+  await runComplianceCheck(deps, {asOf: '2027-01-12'})
   // Evidence is timestamped with the real date, so the clock must move far beyond it.
   on('2100-01-01')
   const reference = other.slice(-8)
@@ -72,21 +72,21 @@ test('destroying a data breach removes its notices, evidence and rule results, b
   await hold(dpo, 'record', {kind: 'data-breach', reference: reference.toLowerCase()})
   const list = await listed(dpo, 'data-breach')
   await list.approve()
-  await checkAll(deps, {full: true})
+  await runComplianceCheck(deps, {full: true})
   const context = {deps, db: deps.db, provinceId: id(provinceName), fiscalYear: 2570, on: runOut, t: translator('th')}
-  const before = await rowsWith(deps)
+  const before = await findRowsContaining(deps)
   const figures = await privacyReport(context)
   for (const table of ['rule_result', 'rule_result_past', 'rule_result_of_day', 'issued_paper', 'event_payload'])
-    t.true(tablesAmong(before, [word]).includes(table), table)
+    t.true(tablesOfMatchingRows(before, [word]).includes(table), table)
 
   t.deepEqual(await list.destroy(), ['destroyed'])
-  await checkAll(deps, {full: true})
-  const after = await rowsWith(deps)
-  t.deepEqual(tablesAmong(after, [word]), [])
-  t.deepEqual(tablesAmong(after, [idOf(path)]), ['data_breach', 'disposal_line', 'event'])
+  await runComplianceCheck(deps, {full: true})
+  const after = await findRowsContaining(deps)
+  t.deepEqual(tablesOfMatchingRows(after, [word]), [])
+  t.deepEqual(tablesOfMatchingRows(after, [idOf(path)]), ['data_breach', 'disposal_line', 'event'])
   t.is(after.filter((line) => /^file(_chunk)? /.test(line)).length, 2)
   const changed = before.filter((line) => !after.includes(line))
-  t.deepEqual(tablesAmong(changed, [idOf(other), 'ช้างน้ำ']), [])
+  t.deepEqual(tablesOfMatchingRows(changed, [idOf(other), 'ช้างน้ำ']), [])
   t.deepEqual(await privacyReport(context), figures)
   t.deepEqual((await verifyTrail(deps)).problems, [])
 
@@ -99,8 +99,8 @@ test('destroying a data breach removes its notices, evidence and rule results, b
   for (const page of ['papers/notice', 'papers/telling', 'facts', 'extract'])
     t.is((await dpo.get(`${path}/${page}`)).status, 404, page)
   t.is((await dpo.postJson(`${path}/facts`, factsWith(word))).status, 404)
-  t.regex((await dpo.get(breachesAt)).text, /\(ทำลายแล้ว\)/)
-  for (const page of ['/', '/trail', at]) t.is((await dpo.get(page)).status, 200, page)
+  t.regex((await dpo.get(dataBreachesUrl)).text, /\(ทำลายแล้ว\)/)
+  for (const page of ['/', '/trail', privacyRootPath]) t.is((await dpo.get(page)).status, 200, page)
 })
 
 test('a breach’s retention period counts from its last change, and only once no notification is outstanding', async (t) => {
@@ -115,12 +115,12 @@ test('a breach’s retention period counts from its last change, and only once n
   t.deepEqual(await offered(), [idOf(harmless)])
   await tell(address, 'ข')
   writtenOn(runOut)
-  await send(t, dpo, `${harmless}/facts`, factsWith('ค', 'none'))
+  await postAcceptedForm(t, dpo, `${harmless}/facts`, factsWith('ค', 'none'))
   t.deepEqual(await offered(), [idOf(address)])
   await hold(dpo, 'person', {person: 'บัว ใจดี'})
   t.deepEqual(await offered(), [])
 })
 
 onceOf(test)('no table references a data breach, so its disposal has no dependent rows to delete', async (t) => {
-  t.deepEqual(await columnsLike(await testDeps(t), /^data_breach_|[._]breach_id$/), [])
+  t.deepEqual(await findColumnsMatching(await testDeps(t), /^data_breach_|[._]breach_id$/), [])
 })

@@ -2,13 +2,13 @@ import test from 'ava'
 import fc from 'fast-check'
 import {hoursLater} from '#modules/privacy/breach/breach.ts'
 import {runJobs} from '#services/jobs'
-import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
+import {addDays, bangkokDay, bangkokDateTime, formatDay} from '#thai'
 import type {Client} from '../../support/app.ts'
-import {partOf} from '../../support/formats/word.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {readWordPart} from '../../support/formats/word.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
-import {breachesAt, pathOf, privacyOffice, sheetOf} from '../../support/privacy/privacy.ts'
-import {retype} from '../../support/retype.ts'
+import {dataBreachesUrl, locationHeader, privacyOffice, extractMainHtml} from '../../support/privacy/privacy.ts'
+import {submitWithReason} from '../../support/retype.ts'
 import {attachment, fileIds} from '../../support/services/attachments.ts'
 import {rowOpening} from '../../support/tasks.ts'
 
@@ -25,7 +25,7 @@ const whole = {
 quick(test)('72 hours end at the same time of day, three days later in Bangkok', (t) => {
   const holds = fc.property(fc.integer({min: 0, max: 1_000_000}), (minutes) => {
     const at = new Date(Date.UTC(2027, 0, 1, 0, minutes)).toISOString()
-    t.is(bangkokMinute(hoursLater(at, 72)), addDays(bangkokDay(at), 3) + bangkokMinute(at).slice(10))
+    t.is(bangkokDateTime(hoursLater(at, 72)), addDays(bangkokDay(at), 3) + bangkokDateTime(at).slice(10))
   })
   fc.assert(holds, {seed: 72, numRuns: 50})
 })
@@ -33,13 +33,13 @@ quick(test)('72 hours end at the same time of day, three days later in Bangkok',
 test('a breach is reported in time with the known facts, then supplemented, and the data subjects are notified', async (t) => {
   const {guardian, head, officer, deps} = await privacyOffice(t)
   const wrong = {...known, knownOn: '16/1/2570', knownTime: 'บ่าย', kinds: [], risk: 'none'}
-  t.deepEqual(refusedAt(await guardian.postJson(`${breachesAt}/new`, wrong)).sort(), [
+  t.deepEqual(listInvalidFields(await guardian.postJson(`${dataBreachesUrl}/new`, wrong)).sort(), [
     'kinds',
     'knownOn',
     'knownTime',
     'riskReason',
   ])
-  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, {...known, risk: 'high'}))
+  const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, {...known, risk: 'high'}))
   const outcome = async () => {
     await runJobs(deps)
     const results = deps.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'data-breach')
@@ -62,52 +62,52 @@ test('a breach is reported in time with the known facts, then supplemented, and 
   const changed = await guardian.postJson(`${path}/facts`, {...whole, risk: 'high', knownOn: '6/1/2570', version: 2})
   t.is(changed.json().cards[0].facts[0].value, '4 ม.ค. 2570 14:30 น.')
   t.regex(changed.json().callout.items[0].text, /ครบแล้ว โปรดส่งหนังสือแจ้งเพิ่มเติม/)
-  const first = sheetOf(await guardian.get(`${path}/papers/notice`))
+  const first = extractMainHtml(await guardian.get(`${path}/papers/notice`))
   t.notRegex(first, /เรียกคืนแล้ว|ตามที่จังหวัดได้แจ้ง/)
   await guardian.postJson(`${path}/supplement`, {lastSentOn: '9/1/2570'})
   t.regex(
-    sheetOf(await guardian.get(`${path}/papers/notice`)),
+    extractMainHtml(await guardian.get(`${path}/papers/notice`)),
     /\(เพิ่มเติม\).*ตามที่จังหวัดได้แจ้ง.*7 มกราคม พ\.ศ\. 2570 เวลา 14\.30.*1\. .*18 คน.*2\. .*โทร 042.*3\. .*แอบอ้าง.*4\. .*เรียกคืนแล้ว/s,
   )
-  t.is(sheetOf(await guardian.get(`${path}/papers/notice?edition=1`)), first)
+  t.is(extractMainHtml(await guardian.get(`${path}/papers/notice?edition=1`)), first)
   t.is(await outcome(), 'breached')
   await guardian.postJson(`${path}/telling`, {toldOn: '9/1/2570', toldHow: 'หนังสือ', remedy: 'เฝ้าระวังบัญชี'})
-  t.regex(sheetOf(await guardian.get(`${path}/papers/telling`)), /เฝ้าระวังบัญชี/)
+  t.regex(extractMainHtml(await guardian.get(`${path}/papers/telling`)), /เฝ้าระวังบัญชี/)
   t.is(await outcome(), 'breached', 'the supplement and the telling stay late')
   t.notRegex((await guardian.get('/')).text, new RegExp(path))
 })
 
 test('when only the number of data subjects is missing, the breach page asks for just that number', async (t) => {
   const {guardian} = await privacyOffice(t)
-  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, {...whole, persons: ''}))
+  const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, {...whole, persons: ''}))
   t.regex((await guardian.get(path)).text, /หนังสือแจ้งเหตุยังขาด: จำนวนเจ้าของข้อมูลโดยประมาณ</)
 })
 
 test('a breach notice that is one minute late requires a reason, which is printed in the notice', async (t) => {
   const {guardian} = await privacyOffice(t)
-  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, whole))
+  const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, whole))
   t.regex((await guardian.get(path)).text, /ต้องไม่เกินวันที่ 19 ม\.ค\. 2570/)
   await guardian.postJson(`${path}/facts`, {...whole, lateReason: 'รอผลตรวจ'})
-  t.regex(sheetOf(await guardian.get(`${path}/papers/notice`)), /รอผลตรวจ/, 'the draft that is signed has them')
+  t.regex(extractMainHtml(await guardian.get(`${path}/papers/notice`)), /รอผลตรวจ/, 'the draft that is signed has them')
   const late = {notifiedOn: '7/1/2570', notifiedTime: '14.31'}
-  t.deepEqual(refusedAt(await guardian.postJson(`${path}/notice`, late)), ['lateReason'])
-  t.deepEqual(refusedAt(await guardian.postJson(`${path}/notice`, {notifiedOn: '4/1/2570', notifiedTime: '14.29'})), [
+  t.deepEqual(listInvalidFields(await guardian.postJson(`${path}/notice`, late)), ['lateReason'])
+  t.deepEqual(listInvalidFields(await guardian.postJson(`${path}/notice`, {notifiedOn: '4/1/2570', notifiedTime: '14.29'})), [
     'notifiedTime',
   ])
   await guardian.postJson(`${path}/notice`, {...late, lateReason: 'ไฟฟ้าดับ'})
-  t.regex(sheetOf(await guardian.get(`${path}/papers/notice`)), /5\. เหตุจำเป็น.*ไฟฟ้าดับ/s)
+  t.regex(extractMainHtml(await guardian.get(`${path}/papers/notice`)), /5\. เหตุจำเป็น.*ไฟฟ้าดับ/s)
 })
 
 test('a trail extract contains only events that its creator may read, and nothing from dockets or personnel file contents', async (t) => {
   const {guardian, head, officer, accused, docket, deps} = await privacyOffice(t)
-  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, known))
+  const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, known))
   const day = (days: number) => formatDay(addDays(bangkokDay(deps.clock.now()), days), 'th', 'numeric')
   const period = {from: day(-1), to: day(0)}
   deps.clock = {...deps.clock, today: () => addDays(bangkokDay(deps.clock.now()), 1)}
   async function extractBy(who: Client): Promise<string> {
     const {files} = (await who.postJson(`${path}/extract`, period)).json()
     const file = await fetch(guardian.url + files.at(-1).href, {headers: {cookie: guardian.cookie ?? ''}})
-    return partOf(await file.bytes(), 'xl/worksheets/sheet1.xml')
+    return readWordPart(await file.bytes(), 'xl/worksheets/sheet1.xml')
   }
   await officer.get(`/personnel/officials/${accused.officialId}`)
   const before = await extractBy(head)
@@ -116,42 +116,42 @@ test('a trail extract contains only events that its creator may read, and nothin
   t.notRegex(await extractBy(guardian), /อุทัย รับเรื่อง/)
   await docket()
   t.is(await extractBy(head), before)
-  t.deepEqual(refusedAt(await head.postJson(`${path}/extract`, {from: '1/1/2560', to: '2/1/2560'})), ['from'])
+  t.deepEqual(listInvalidFields(await head.postJson(`${path}/extract`, {from: '1/1/2560', to: '2/1/2560'})), ['from'])
 })
 
 test('a withdrawn breach notice can be recorded again as a first notice, and the notification of data subjects remains', async (t) => {
   const {guardian, head, deps} = await privacyOffice(t)
-  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, whole))
-  t.is(await retype(guardian, `${path}/notice`, {notifiedOn: '5/1/2570', notifiedTime: '10.00'}), 303)
-  t.is(await retype(guardian, `${path}/mistake`, {sending: 'telling'}), 422)
-  t.is(await retype(guardian, `${path}/telling`, {toldHow: 'จดหมาย', remedy: 'เปลี่ยนรหัส'}), 303)
-  t.is(await retype(head, `${path}/mistake`), 403)
-  t.is(await retype(guardian, `${path}/mistake`, {sending: 'notice'}), 303)
-  t.is(await retype(guardian, `${path}/notice`, {notifiedOn: '6/1/2570', notifiedTime: '10.00'}), 303)
+  const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, whole))
+  t.is(await submitWithReason(guardian, `${path}/notice`, {notifiedOn: '5/1/2570', notifiedTime: '10.00'}), 303)
+  t.is(await submitWithReason(guardian, `${path}/mistake`, {sending: 'telling'}), 422)
+  t.is(await submitWithReason(guardian, `${path}/telling`, {toldHow: 'จดหมาย', remedy: 'เปลี่ยนรหัส'}), 303)
+  t.is(await submitWithReason(head, `${path}/mistake`), 403)
+  t.is(await submitWithReason(guardian, `${path}/mistake`, {sending: 'notice'}), 303)
+  t.is(await submitWithReason(guardian, `${path}/notice`, {notifiedOn: '6/1/2570', notifiedTime: '10.00'}), 303)
   t.like(await deps.db.selectFrom('dataBreach').selectAll().executeTakeFirstOrThrow(), {
     lastSentOn: '2027-01-06',
     toldOn: '2027-01-15',
   })
-  t.notRegex(sheetOf(await guardian.get(`${path}/papers/notice`)), /เพิ่มเติม/)
-  t.is(await retype(guardian, `${path}/mistake`, {sending: 'telling'}), 303)
+  t.notRegex(extractMainHtml(await guardian.get(`${path}/papers/notice`)), /เพิ่มเติม/)
+  t.is(await submitWithReason(guardian, `${path}/mistake`, {sending: 'telling'}), 303)
   t.is((await guardian.get(`${path}/papers/telling`)).status, 404)
 })
 
 test('wrong evidence is removed with a reason', async (t) => {
   const {guardian, deps} = await privacyOffice(t)
-  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, whole))
+  const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, whole))
   await guardian.upload(`${path}/attach`, {}, [attachment])
   const [wrongScans = ''] = await fileIds(deps)
   t.regex((await guardian.get(`${path}/facts`)).text, /wrong\.png/)
-  t.is(await retype(guardian, `${path}/facts`, {...known, wrongScans, reason: ''}), 422)
-  t.is(await retype(guardian, `${path}/facts`, {...known, wrongScans}), 303)
+  t.is(await submitWithReason(guardian, `${path}/facts`, {...known, wrongScans, reason: ''}), 422)
+  t.is(await submitWithReason(guardian, `${path}/facts`, {...known, wrongScans}), 303)
   t.deepEqual(await fileIds(deps), [])
 })
 
 test('every supplement refers to the number and date of the first notice', async (t) => {
   const {guardian} = await privacyOffice(t)
-  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, {...known, risk: 'high'}))
-  const printed = async (query = '') => sheetOf(await guardian.get(`${path}/papers/notice${query}`))
+  const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, {...known, risk: 'high'}))
+  const printed = async (query = '') => extractMainHtml(await guardian.get(`${path}/papers/notice${query}`))
   await guardian.postJson(`${path}/notice`, {notifiedOn: '7/1/2570', notifiedTime: '9.00', letter: 'มห 0017.5/21'})
   t.notRegex(await printed(), /อ้างถึง/)
   await guardian.postJson(`${path}/supplement`, {lastSentOn: '9/1/2570', letter: 'มห 0017.5/34'})

@@ -1,16 +1,16 @@
 import test from 'ava'
 import {anyTable, translator} from '#core'
 import {newId} from '#lib'
-import {leftOut} from '#modules/privacy/activity/activity.tables.ts'
-import {copiedTables} from '#modules/privacy/copy/copy.store.ts'
-import {copyOf} from '#modules/privacy/copy/copy.ts'
-import {actorNamed} from '#services/accounts'
+import {dataCopyExclusionReasons} from '#modules/privacy/activity/activity.tables.ts'
+import {listCopiedTables} from '#modules/privacy/copy/copy.store.ts'
+import {buildPersonalDataCopy} from '#modules/privacy/copy/copy.ts'
+import {loadActorByUsername} from '#services/accounts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 
 test('personal data copies of the example’s officials use Thai labels, and omit unreleased appraisals and secret orders', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const {db} = deps
-  const actor = await actorNamed(deps, 'official')
+  const actor = await loadActorByUsername(deps, 'official')
   const ability = await deps.abilityOf(actor)
   const member = await db
     .selectFrom('engagementMember')
@@ -31,7 +31,7 @@ test('personal data copies of the example’s officials use Thai labels, and omi
     .values({...kin, ...recorded})
     .execute()
   const ids = new Set<string>()
-  for (const {table} of (await copiedTables(db)).filter(({columns}) => columns.includes('officialId'))) {
+  for (const {table} of (await listCopiedTables(db)).filter(({columns}) => columns.includes('officialId'))) {
     const some = anyTable(db)
       .selectFrom(table as 'any')
       .select('officialId')
@@ -43,7 +43,7 @@ test('personal data copies of the example’s officials use Thai labels, and omi
   const {unitId} = await db.selectFrom('dataRequest').select('unitId').executeTakeFirstOrThrow()
   const rowsOf = async (officialId: string) => {
     const caller = {actor: {...actor, officialId}, ability, address: null, requestId: null}
-    return (await copyOf(deps, caller, {officialId, applicant: 'เขา', unitId, back: '/'})).model.blocks
+    return (await buildPersonalDataCopy(deps, caller, {officialId, applicant: 'เขา', unitId, back: '/'})).model.blocks
   }
   const codes = new Set<string>()
   const headings = new Map<string | null, string>()
@@ -59,7 +59,7 @@ test('personal data copies of the example’s officials use Thai labels, and omi
     }
   t.deepEqual([...codes], [])
   t.deepEqual(
-    (await copiedTables(db)).filter(({table}) => /import/i.test(table)),
+    (await listCopiedTables(db)).filter(({table}) => /import/i.test(table)),
     [],
     'an uploaded table may tell of anybody',
   )
@@ -67,7 +67,7 @@ test('personal data copies of the example’s officials use Thai labels, and omi
   for (const table of ['decorationProposal', 'difference', 'impairment', 'auditorKin'])
     t.true(headings.has(translator('th')(`held.table.${table}`)), table)
   const [last = ''] = ids
-  t.is((await rowsOf(last)).filter(({text}) => /^\(\d+\) [ก-๙]/.test(text ?? '')).length, leftOut.length)
+  t.is((await rowsOf(last)).filter(({text}) => /^\(\d+\) [ก-๙]/.test(text ?? '')).length, dataCopyExclusionReasons.length)
 
   const appraised = 'ตัวชี้วัดและสมรรถนะที่ประเมิน'
   const ordered = 'คำสั่งที่เกี่ยวกับตน'

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {pathOf, privacyOffice, requestsAt} from '../../support/privacy/privacy.ts'
-import {retype} from '../../support/retype.ts'
+import {locationHeader, privacyOffice, dataRequestsUrl} from '../../support/privacy/privacy.ts'
+import {submitWithReason} from '../../support/retype.ts'
 import {attachment, fileIds} from '../../support/services/attachments.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 test('a written data request can have its receipt date corrected, then its answer withdrawn, and then be withdrawn itself', async (t) => {
   const {guardian, deps} = await privacyOffice(t)
@@ -15,45 +15,45 @@ test('a written data request can have its receipt date corrected, then its answe
     words: 'ขอดู',
     receivedOn: '5/1/2569',
   }
-  const path = (await guardian.upload(`${requestsAt}/new`, letter, [attachment])).location ?? ''
+  const path = (await guardian.upload(`${dataRequestsUrl}/new`, letter, [attachment])).location ?? ''
   const [wrongScans = 'none'] = await fileIds(deps)
-  t.is(await retype(guardian, `${path}/receipt`, {wrongScans, receivedOn: '4/1/2570'}), 303)
+  t.is(await submitWithReason(guardian, `${path}/receipt`, {wrongScans, receivedOn: '4/1/2570'}), 303)
   t.deepEqual(await fileIds(deps), [])
-  t.is(await retype(guardian, `${path}/answer`, {state: 'granted', answer: 'ให้แล้ว', answeredOn: '8/1/2570'}), 303)
-  t.is(await retype(guardian, `${path}/receipt`, {receivedOn: '9/1/2570'}), 422)
-  t.is(await retype(guardian, `${path}/receipt`, {receivedOn: '5/1/2570'}), 303)
-  t.is(await retype(guardian, `${path}/withdrawal`), 303)
+  t.is(await submitWithReason(guardian, `${path}/answer`, {state: 'granted', answer: 'ให้แล้ว', answeredOn: '8/1/2570'}), 303)
+  t.is(await submitWithReason(guardian, `${path}/receipt`, {receivedOn: '9/1/2570'}), 422)
+  t.is(await submitWithReason(guardian, `${path}/receipt`, {receivedOn: '5/1/2570'}), 303)
+  t.is(await submitWithReason(guardian, `${path}/withdrawal`), 303)
   t.like(await deps.db.selectFrom('dataRequest').selectAll().executeTakeFirstOrThrow(), {
     state: 'waiting',
     answer: null,
     dueOn: '2027-02-04',
   })
   t.is((await guardian.get(`${path}/letter`)).status, 404)
-  t.is(await retype(guardian, `${path}/withdrawal`), 303)
+  t.is(await submitWithReason(guardian, `${path}/withdrawal`), 303)
   t.regex((await guardian.get(path)).text, /ถอนแล้ว/)
-  t.is(await retype(guardian, `${path}/withdrawal`), 403)
+  t.is(await submitWithReason(guardian, `${path}/withdrawal`), 403)
 })
 
 test('withdrawing the approval of a data request blocks the copy, and only the applicant can withdraw their own request', async (t) => {
   const {guardian, officer, grant} = await privacyOffice(t)
-  const path = pathOf(await officer.postJson(`${requestsAt}/own`))
+  const path = locationHeader(await officer.postJson(`${dataRequestsUrl}/own`))
   await grant(path)
-  t.is(await retype(officer, `${path}/withdrawal`), 403)
-  t.is(await retype(guardian, `${path}/withdrawal`), 303)
+  t.is(await submitWithReason(officer, `${path}/withdrawal`), 403)
+  t.is(await submitWithReason(guardian, `${path}/withdrawal`), 303)
   t.is((await officer.get(`${path}/copy`)).status, 409)
-  t.is(await retype(guardian, `${path}/withdrawal`), 403)
-  t.is(await retype(officer, `${path}/withdrawal`), 303)
+  t.is(await submitWithReason(guardian, `${path}/withdrawal`), 403)
+  t.is(await submitWithReason(officer, `${path}/withdrawal`), 303)
 })
 
 test('a wrong attachment can be removed when the answer is withdrawn, but not by the applicant', async (t) => {
   const {guardian, officer, deps} = await privacyOffice(t)
-  const path = pathOf(await officer.postJson(`${requestsAt}/own`))
+  const path = locationHeader(await officer.postJson(`${dataRequestsUrl}/own`))
   await guardian.upload(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570'}, [
     attachment,
-    {...attachment, name: 'right.pdf', bytes: samples.pdf},
+    {...attachment, name: 'right.pdf', bytes: sampleFileBytes.pdf},
   ])
   const [wrong = '', right = ''] = await fileIds(deps)
-  t.is(await retype(guardian, `${path}/withdrawal`, {wrongScans: wrong}), 303)
-  t.is(await retype(officer, `${path}/withdrawal`, {wrongScans: right}), 403)
+  t.is(await submitWithReason(guardian, `${path}/withdrawal`, {wrongScans: wrong}), 303)
+  t.is(await submitWithReason(officer, `${path}/withdrawal`, {wrongScans: right}), 403)
   t.deepEqual(await fileIds(deps), [right])
 })

@@ -1,14 +1,14 @@
 // Tests the disposal of records that concern one person and are deleted entirely.
 
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {openDuty} from '#modules/duties'
 import {dutyPath} from '#modules/duties/duty.ts'
-import {drawLive} from '#modules/duties/evidence/live.ts'
+import {generateLivePage} from '#modules/duties/evidence/live.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
-import {addLine} from '#modules/personnel/order/line/line.actions.ts'
-import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {runJobs} from '#services/jobs'
 import {addDays, addYears, bangkokDay} from '#thai'
 import {type Client, testDeps} from '../../support/app.ts'
@@ -16,12 +16,12 @@ import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
-import {lineOf, orderHead} from '../../support/personnel/orders.ts'
-import {destroying} from '../../support/privacy/destroying.ts'
-import {at} from '../../support/privacy/disposals.ts'
-import {pointingTo, rowsWith, tablesWith} from '../../support/privacy/remains.ts'
-import {retype} from '../../support/retype.ts'
-import {samples} from '../../support/services/files.ts'
+import {orderLineInput, orderHeadingInput} from '../../support/personnel/orders.ts'
+import {hrDisposalActions} from '../../support/privacy/destroying.ts'
+import {privacyRootPath} from '../../support/privacy/disposals.ts'
+import {findReferencingTables, findRowsContaining, findTablesContaining} from '../../support/privacy/remains.ts'
+import {submitWithReason} from '../../support/retype.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const word = 'ควายเผือก'
 const other = 'ช้างเผือก'
@@ -31,7 +31,7 @@ const idOf = (address: string) => address.slice(-26)
 async function office(t: ExecutionContext) {
   const made = await docketOffice(t)
   const {deps, head, chief, province, colleague} = made
-  const lists = destroying(t, deps, made)
+  const lists = hrDisposalActions(t, deps, made)
   const who = await colleague('ซื่อ ตรงดี')
   const dpo = await colleague('คุ้ม ครองดี', ['privacy-officer'])
   async function send(by: Client, path: string, fields: Record<string, string> = {}) {
@@ -59,22 +59,22 @@ async function office(t: ExecutionContext) {
    * only HR sees the disposal notice.
    */
   async function goes(kind: string) {
-    const neighbour = async () => (await rowsWith(deps, other)).filter((row) => !row.startsWith('rule_result'))
+    const neighbour = async () => (await findRowsContaining(deps, other)).filter((row) => !row.startsWith('rule_result'))
     const before = await neighbour()
-    t.true(before.length > 0 && (await tablesWith(deps, word)).length > 0)
+    t.true(before.length > 0 && (await findTablesContaining(deps, word)).length > 0)
     for (const path of await lists.destroyed(kind)) {
       const {text} = await head.get(path)
       t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติ/)
       t.notRegex(text, /ตรงดี/)
       t.deepEqual(await htmlProblems(text), [])
       for (const reader of [who, chief]) t.is((await reader.get(path)).status, 404)
-      const left = (await tablesWith(deps, idOf(path))).filter((table) => !['event', 'legal_hold'].includes(table))
+      const left = (await findTablesContaining(deps, idOf(path))).filter((table) => !['event', 'legal_hold'].includes(table))
       t.deepEqual(left, ['deleted_record', 'disposal_line'])
     }
-    t.deepEqual([await tablesWith(deps, word), await neighbour()], [[], before])
+    t.deepEqual([await findTablesContaining(deps, word), await neighbour()], [[], before])
   }
   const live = async (page: string, fiscalYear = 2570) =>
-    JSON.stringify(await drawLive(deps, deps.db, province, {page, fiscalYear}))
+    JSON.stringify(await generateLivePage(deps, deps.db, province, {page, fiscalYear}))
   return {...made, ...lists, who, send, offers, goes, live}
 }
 
@@ -85,11 +85,11 @@ const gift = (text: string) => ({
 
 test('a closed gift declaration is destroyed with its attachment and rule results, but still counts in its year’s report', async (t) => {
   const {deps, who, governor, send, on, offered, offers, goes, live} = await office(t)
-  const file = {field: 'files', name: `${word}.png`, bytes: samples.png}
+  const file = {field: 'files', name: `${word}.png`, bytes: sampleFileBytes.png}
   const path = (await who.upload('/integrity/gifts/new', gift(word), file)).location ?? ''
   const waiting = await send(who, '/integrity/gifts/new', gift(other))
   await runJobs(deps)
-  await checkAll(deps, {asOf: '2027-01-20'})
+  await runComplianceCheck(deps, {asOf: '2027-01-20'})
   for (const each of [path, waiting]) await send(governor, `${each}/decision`, {ruling: 'returned', version: '1'})
   on('2027-01-25')
   await send(who, `${path}/settlement`, {
@@ -99,7 +99,7 @@ test('a closed gift declaration is destroyed with its attachment and rule result
     version: '2',
   })
   await runJobs(deps)
-  t.true((await tablesWith(deps, word)).includes('rule_result'))
+  t.true((await findTablesContaining(deps, word)).includes('rule_result'))
   on('2037-01-20')
   t.deepEqual(await offered('gift'), [])
   on('2037-01-21')
@@ -153,20 +153,20 @@ test('an interest under legal hold keeps its end reason when a similar interest 
   const {deps, head, declared, on, hold, destroyed} = await interestOffice(t)
   const held = await declared('ร้านโขง', other)
   await declared('ร้านโขง', word)
-  const before = await rowsWith(deps, other)
+  const before = await findRowsContaining(deps, other)
   on(runOut)
   await hold(head, 'record', {kind: 'interest', reference: held.slice(-8)})
   await destroyed('interest')
-  t.deepEqual(await rowsWith(deps, other), before)
+  t.deepEqual(await findRowsContaining(deps, other), before)
 })
 
 test('an interest affirmed on taking an NACC-designated position is not offered for disposal', async (t) => {
   const {deps, who, province, bySystem, send, declared, on, offered} = await interestOffice(t)
   await bySystem(async (tx) => {
-    const id = await recordOrder(tx, deps, province, orderHead({kind: 'promote'}))
+    const id = await recordOrder(tx, deps, province, orderHeadingInput({kind: 'promote'}))
     const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
-    await addLine(tx, id, lineOf(who.officialId, director))
-    await enforceRecorded(tx, deps, id, {version: 1})
+    await addOrderLine(tx, id, orderLineInput(who.officialId, director))
+    await putRecordedOrderInForce(tx, deps, id, {version: 1})
     await applyOrder(tx, id)
   })
   await declared(word, word)
@@ -206,10 +206,10 @@ test('a head of HR scoped to one agency cannot access disposal lists or holds fo
   const list = await listed('development-plan')
   await list.approve()
   const held = await hold(head, 'kind', {kind: 'appraisal'})
-  const forms = ['appraisal', 'development-plan'].map((kind) => `${at}/retention/${kind}/list`)
+  const forms = ['appraisal', 'development-plan'].map((kind) => `${privacyRootPath}/retention/${kind}/list`)
   for (const page of [list.address, `${list.address}/destroy`, held.address, ...forms])
     t.is((await narrow.get(page)).status, 404, page)
-  t.is((await narrow.get(`${at}/retention/gift/list`)).status, 200)
+  t.is((await narrow.get(`${privacyRootPath}/retention/gift/list`)).status, 200)
 })
 
 test('a development plan is destroyed ten years after its fiscal year, and statistics note that it is missing', async (t) => {
@@ -237,7 +237,7 @@ test('a development plan is destroyed ten years after its fiscal year, and stati
 
 onceOf(test)('only `plan_activity` references the tables of gifts, interests, ethics questions and development plans', async (t) => {
   const tables = ['gift', 'interest', 'ethics_question', 'individual_plan', 'plan_activity']
-  t.deepEqual(await pointingTo(await testDeps(t), tables), ['plan_activity'])
+  t.deepEqual(await findReferencingTables(await testDeps(t), tables), ['plan_activity'])
 })
 
 test('a withdrawn interest can be held and destroyed like any other, including its values before corrections', async (t) => {
@@ -245,12 +245,12 @@ test('a withdrawn interest can be held and destroyed like any other, including i
   await declared('ร้านโขง', other, false)
   const ids = [await declared(word, word, false), await declared(`${word} 2`, word)]
   const correct = (id: string | undefined, typed: Record<string, string>) =>
-    retype(head, `/integrity/interests/${id}/correction`, {...typed, reason: word})
+    submitWithReason(head, `/integrity/interests/${id}/correction`, {...typed, reason: word})
   for (const id of ids) t.is(await correct(id, {party: 'ร้านโขง', words: ''}), 303)
   t.is(await correct(ids[1], {givenUpOn: '2/1/2570', heldBy: 'spouse'}), 303)
   t.is(await correct(ids[0], {remove: 'yes'}), 303)
   t.is(await correct(ids[0], {}), 403)
-  t.is(await retype(head, `/integrity/interests/${ids[0]}/end`), 409)
+  t.is(await submitWithReason(head, `/integrity/interests/${ids[0]}/end`), 409)
   t.is(JSON.stringify((await head.getJson(page)).json().interests).split('ร้านโขง').length - 1, 2)
   on(runOut)
   await offers('interest', ids)
@@ -263,7 +263,7 @@ test('a withdrawn ethics question can be held and destroyed like any other, and 
   await send(officer, `/duties/ethics/years/${year}/responsible`, {responsible: 'กลุ่มงาน'})
   for (const question of [word, other]) await send(who, '/duties/ethics/questions/new', {question})
   const {id} = await deps.db.selectFrom('ethicsQuestion').select('id').orderBy('id').executeTakeFirstOrThrow()
-  t.is(await retype(who, `/duties/ethics/questions/${id}/withdrawal`, {reason: word}), 303)
+  t.is(await submitWithReason(who, `/duties/ethics/questions/${id}/withdrawal`, {reason: word}), 303)
   const report = await live('ethics-report')
   t.regex(report, /1 เรื่อง ตอบแล้ว 0/)
   on(runOut)
@@ -278,16 +278,16 @@ test('a development plan or ethics year can be removed only if unused and not un
     bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear, copy: true}))
   const used = await open(2569)
   await send(head, `/duties/ethics/years/${used}/responsible`, {responsible: 'กลุ่มงาน'})
-  t.is(await retype(head, `${dutyPath(used)}/removal`), 409)
+  t.is(await submitWithReason(head, `${dutyPath(used)}/removal`), 409)
   await deps.db.updateTable('dutyItem').set({answer: word}).execute()
   const plan = await send(who, '/duties/development/plans')
   for (const [path, {release}] of [
     [`${dutyPath(await open(2570))}/removal`, await hold(head, 'kind', {kind: 'duty'})],
     [`${plan}/withdrawal`, await hold(head, 'record', {kind: 'development-plan', reference: plan.slice(-8)})],
   ] as const) {
-    t.is(await retype(head, path), 409)
+    t.is(await submitWithReason(head, path), 409)
     await release()
-    t.is(await retype(head, path), 303)
+    t.is(await submitWithReason(head, path), 303)
   }
-  t.deepEqual(await tablesWith(deps, word), ['duty_item', 'event_payload'])
+  t.deepEqual(await findTablesContaining(deps, word), ['duty_item', 'event_payload'])
 })

@@ -1,29 +1,29 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {system, transact} from '#core'
-import {provinceUnit} from '#modules/compliance'
+import {systemActor, transact} from '#core'
+import {findRootUnitId} from '#modules/compliance'
 import {countMatters} from '#modules/damrongtham/report/report.store.ts'
-import {periodOf} from '#modules/damrongtham/report/report.ts'
+import {parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {placeHold} from '#modules/privacy/retention/hold.actions.ts'
-import {offeredKinds, retainedUntil, runOutBy} from '#modules/privacy/retention/retention.ts'
+import {listDisposableKinds, retainedUntil, retentionCutoffDate} from '#modules/privacy/retention/retention.ts'
 import {storeFile} from '#services/files'
-import {planJob, runJobs} from '#services/jobs'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {addDays} from '#thai'
 import shipped from '../../../rules/parameters/retention.json' with {type: 'json'}
 import {serve} from '../../support/app.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
-import {petitionsIn} from '../../support/damrongtham/petitions.ts'
+import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {pageFaults} from '../../support/page-faults.ts'
-import {person, signedIn} from '../../support/people.ts'
-import {at, disposalsIn} from '../../support/privacy/disposals.ts'
-import {tablesWith} from '../../support/privacy/remains.ts'
-import {samples} from '../../support/services/files.ts'
-import {penOf} from '../../support/services/pen.ts'
+import {listBrokenPages} from '../../support/page-faults.ts'
+import {person, signedInClient} from '../../support/people.ts'
+import {privacyRootPath, disposalListActions} from '../../support/privacy/disposals.ts'
+import {findTablesContaining} from '../../support/privacy/remains.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {paperSignatureActions} from '../../support/services/pen.ts'
 
 const closed = {state: 'closed', outcome: 'solved', closedOn: '2027-01-15'} as const
 const runOut = '2037-01-16'
@@ -38,7 +38,7 @@ async function office(t: ExecutionContext, closedMatters = 0) {
   }
   if (closedMatters > 0) made.on(runOut)
   const dpo = await made.as('privacy-officer')
-  return {...made, ...disposalsIn(t, made.deps, made), dpo, matters, ids: matters.map(({id}) => id)}
+  return {...made, ...disposalListActions(t, made.deps, made), dpo, matters, ids: matters.map(({id}) => id)}
 }
 
 quick(test)('a record expires on the day after its retention period ends, including around 29 February', (t) => {
@@ -49,7 +49,7 @@ quick(test)('a record expires on the day after its retention period ends, includ
     (days, years, off) => {
       const endedOn = addDays('2024-02-26', days % 2 ? days : days % 7)
       const today = addDays(retainedUntil(endedOn, years), off)
-      t.is(endedOn <= runOutBy(today, years), off > 0, `${endedOn} ${years} ${today}`)
+      t.is(endedOn <= retentionCutoffDate(today, years), off > 0, `${endedOn} ${years} ${today}`)
     },
   )
   fc.assert(holds, {seed: 78, numRuns: 400})
@@ -58,7 +58,7 @@ quick(test)('a record expires on the day after its retention period ends, includ
 test('a matter is destroyed with its letters, files and merged matters, and the trail records this and still verifies', async (t) => {
   const made = await office(t)
   const {deps, head, officer, contact, nobody, sorted, matter, on, offered, listed} = made
-  const {take} = await petitionsIn(t, made)
+  const {take} = await setUpPetitionPortals(t, made)
   const word = 'ควายเผือก'
   const one = await sorted({title: word, what: word, spot: word, replyWay: 'letter'})
   const joined = await matter({what: word})
@@ -68,14 +68,14 @@ test('a matter is destroyed with its letters, files and merged matters, and the 
   await link.act(contact, 'progress', {words: word, onDay: '15/1/2570'})
   const visit = {visitedOn: '15/1/2570', place: word, visitors: word, found: word}
   t.is(
-    (await officer.upload(`${one.address}/visits/new`, visit, {field: 'files', name: 'a.png', bytes: samples.png}))
+    (await officer.upload(`${one.address}/visits/new`, visit, {field: 'files', name: 'a.png', bytes: sampleFileBytes.png}))
       .status,
     303,
   )
   await take(one, 'telling', {what: 'progress', way: 'letter', letter: 'มห 0017/1', words: word})
   await one.put(closed)
   const paper = await link.paper()
-  t.true((await tablesWith(deps, word)).includes('issued_paper'))
+  t.true((await findTablesContaining(deps, word)).includes('issued_paper'))
   const entries = deps.db.selectFrom('searchEntry').select('id').where('id', 'in', [one.id, link.id])
   t.is((await entries.execute()).length, 2)
   await t.throwsAsync(deps.db.deleteFrom('issuedPaper').execute(), {message: /append-only/})
@@ -95,7 +95,7 @@ test('a matter is destroyed with its letters, files and merged matters, and the 
   await list.approve()
   t.deepEqual(await list.destroy(), ['destroyed'])
 
-  t.deepEqual([await tablesWith(deps, word), await entries.execute()], [[], []])
+  t.deepEqual([await findTablesContaining(deps, word), await entries.execute()], [[], []])
   for (const table of ['file', 'fileChunk', 'issuedPaper', 'link'] as const)
     t.deepEqual(await deps.db.selectFrom(table).selectAll().execute(), [], table)
   const named = await deps.db
@@ -121,7 +121,7 @@ test('a matter is destroyed with its letters, files and merged matters, and the 
     (await head.get(`${list.address}/print`)).text,
     /บัญชีหนังสือขอทำลาย ที่ 1\/2580[\s\S]*1\/2570, 2\/2570[\s\S]*ทำลายแล้ว/,
   )
-  for (const page of ['retention', 'disposals', 'holds'].map((name) => `${at}/${name}`).concat(list.address))
+  for (const page of ['retention', 'disposals', 'holds'].map((name) => `${privacyRootPath}/${name}`).concat(list.address))
     t.deepEqual(await htmlProblems((await head.get(page)).text), [], page)
 })
 
@@ -129,7 +129,7 @@ test('records under legal hold cannot be listed for disposal, and a hold or reop
   const {head, dpo, matters, ids, offered, listed, hold} = await office(t, 4)
   const kind = await hold(dpo, 'kind', {kind: 'matter'})
   t.deepEqual(await offered(head), [])
-  t.is((await head.post(`${at}/retention/matter/list`, {records: ids})).status, 422)
+  t.is((await head.post(`${privacyRootPath}/retention/matter/list`, {records: ids})).status, 422)
   t.deepEqual([await kind.release(head), await kind.release(), await kind.release()], [403, 200, 409])
   t.is((await dpo.get(`${kind.address}/release`)).status, 409)
   const list = await listed(head)
@@ -164,7 +164,7 @@ test('a legal hold matches a person whatever title was entered, and a title does
     await release()
   }
   for (const person of ['นาย ก', 'นางสาว บัว'])
-    t.is((await dpo.postJson(`${at}/holds/new/person`, {person, reason: 'คดี'})).status, 422, person)
+    t.is((await dpo.postJson(`${privacyRootPath}/holds/new/person`, {person, reason: 'คดี'})).status, 422, person)
 })
 
 test('no user can see both a legal hold on a person and the disposal list that the hold affects', async (t) => {
@@ -173,14 +173,14 @@ test('no user can see both a legal hold on a person and the disposal list that t
   const list = await listed(head)
   for (const who of [head, governor]) {
     t.is((await who.get(person.address)).status, 404)
-    for (const page of [`${at}/holds`, '/trail']) t.notRegex((await who.get(page)).text, /ที่ก</)
+    for (const page of [`${privacyRootPath}/holds`, '/trail']) t.notRegex((await who.get(page)).text, /ที่ก</)
   }
   for (const who of [dpo, officer])
-    for (const page of [list.address, `${list.address}/print`, `${at}/retention/matter/list`])
+    for (const page of [list.address, `${list.address}/print`, `${privacyRootPath}/retention/matter/list`])
       t.is((await who.get(page)).status, 404)
   t.is((await governor.post(`${list.address}/destroy`, {archives: 'x', version: '1'})).status, 403)
   const wrong = async (who: typeof dpo, scope: string, fields: object) =>
-    Object.keys((await who.postJson(`${at}/holds/new/${scope}`, fields)).json().error.fields).sort()
+    Object.keys((await who.postJson(`${privacyRootPath}/holds/new/${scope}`, fields)).json().error.fields).sort()
   t.deepEqual(await wrong(dpo, 'person', {person: 'นางบัว'}), ['person', 'reason'])
   t.deepEqual(await wrong(head, 'record', {kind: 'matter', reference: '9/2570'}), ['reason', 'reference'])
   t.deepEqual(await wrong(head, 'kind', {kind: 'traffic-log', reason: 'x'}), ['kind'])
@@ -192,7 +192,7 @@ test('a rejected or abandoned disposal list destroys nothing, and its records ca
   await rejected.sign(chief, {outcome: 'agree'})
   await rejected.sign(governor, {outcome: 'reject', words: 'ให้เก็บไว้ก่อน'})
   t.is(await rejected.order(), 409)
-  await planJob(deps.db, {kind: 'retention.destroy', payload: {id: (await rejected.page()).id}})
+  await scheduleJob(deps.db, {kind: 'retention.destroy', payload: {id: (await rejected.page()).id}})
   await runJobs(deps)
   const returned = await listed(head)
   await returned.sign(chief, {outcome: 'return', returnTo: '0', words: 'ทบทวน'})
@@ -210,7 +210,7 @@ test('a retention period cannot be below the legal minimum, and extending it als
   const list = await listed(head)
   await list.approve()
   const set = (years: number, who = dpo, kind = 'matter') =>
-    who.postJson(`${at}/retention/${kind}`, {years, reason: 'ตามตารางของกระทรวง', version: 0})
+    who.postJson(`${privacyRootPath}/retention/${kind}`, {years, reason: 'ตามตารางของกระทรวง', version: 0})
   const tried = [await set(9), await set(15, head), await set(15, dpo, 'order'), await set(15), await set(20)]
   t.deepEqual(
     tried.map(({status}) => status),
@@ -219,16 +219,16 @@ test('a retention period cannot be below the legal minimum, and extending it als
   t.deepEqual(await list.destroy(), ['changed'])
   for (const [who, page] of [
     [head, list.address],
-    [head, `${at}/retention`],
-    [dpo, `${at}/retention/matter`],
+    [head, `${privacyRootPath}/retention`],
+    [dpo, `${privacyRootPath}/retention/matter`],
   ] as const)
     t.regex((await who.get(page)).text, /งานสารบรรณ.{0,40}ยังไม่ได้ตรวจสอบกับตัวบท/, page)
-  const {kinds} = (await head.getJson(`${at}/retention`)).json()
+  const {kinds} = (await head.getJson(`${privacyRootPath}/retention`)).json()
   const of = Object.fromEntries(kinds.map((row: Record<string, string>) => [row.kind, [row.period, row.way]]))
   t.like(of, {matter: ['15 ปี', 'list'], docket: ['10 ปี', 'list'], order: ['ตลอดไป', 'never']})
   const ending = shipped.kinds.filter(({years, lister}) => years && lister).map(({kind}) => kind)
   t.deepEqual(
-    [offeredKinds(deps), kinds.filter(({way}: never) => way === 'list').map(({kind}: never) => kind)],
+    [listDisposableKinds(deps), kinds.filter(({way}: never) => way === 'list').map(({kind}: never) => kind)],
     [ending, ending],
   )
 })
@@ -257,8 +257,8 @@ test('a data subject request can be held by its reference code, and is destroyed
   const {deps, dpo, on, offered, listed, hold} = await office(t)
   const word = 'ควายเผือก'
   const params = {kind: 'see', from: 'public', applicant: word, contact: word, identifiedBy: word, words: word}
-  const scan = {field: 'files', name: `${word}.png`, bytes: samples.png}
-  const path = (await dpo.upload(`${at}/requests/new`, {...params, receivedOn: '15/1/2570'}, scan)).location ?? ''
+  const scan = {field: 'files', name: `${word}.png`, bytes: sampleFileBytes.png}
+  const path = (await dpo.upload(`${privacyRootPath}/requests/new`, {...params, receivedOn: '15/1/2570'}, scan)).location ?? ''
   t.is((await dpo.post(`${path}/answer`, {state: 'granted', answer: word, answeredOn: '15/1/2570'})).status, 303)
   on(runOut)
   t.regex((await dpo.get(path)).text, new RegExp(`>${path.slice(-8)}<`))
@@ -268,10 +268,10 @@ test('a data subject request can be held by its reference code, and is destroyed
   const list = await listed(dpo, 'data-request')
   await list.approve()
   t.deepEqual(await list.destroy(), ['destroyed'])
-  t.deepEqual(await tablesWith(deps, word), [])
+  t.deepEqual(await findTablesContaining(deps, word), [])
   t.deepEqual(await deps.db.selectFrom('file').selectAll().execute(), [])
   t.is((await dpo.getJson(path)).json().destroyedOn, runOut)
-  t.deepEqual([(await dpo.get(`${path}/letter`)).status, (await dpo.get(`${at}/requests`)).status], [404, 200])
+  t.deepEqual([(await dpo.get(`${path}/letter`)).status, (await dpo.get(`${privacyRootPath}/requests`)).status], [404, 200])
 })
 
 test('expired uploaded tables are not deleted while their record type is under legal hold', async (t) => {
@@ -279,7 +279,7 @@ test('expired uploaded tables are not deleted while their record type is under l
   const file = {name: 'a.csv', bytes: Buffer.from('a'), mediaType: 'text/csv', subject: 'SentTable', subjectId: 'a'}
   await bySystem((tx) => storeFile(tx, {...file, unitId: null, expiresAt: '2020-01-01T00:00:00.000Z'}))
   async function leftAfterNight() {
-    await planJob(deps.db, {kind: 'files.forget'})
+    await scheduleJob(deps.db, {kind: 'files.forget'})
     await runJobs(deps)
     return (await deps.db.selectFrom('file').select('id').execute()).length
   }
@@ -295,14 +295,14 @@ onceOf(test)(
     t.timeout(120_000)
     const deps = await seeded(t, exampleProvince)
     const nobody = await serve(t, deps)
-    const as = (account: string) => signedIn(deps, nobody, account)
+    const as = (account: string) => signedInClient(deps, nobody, account)
     const head = await as('centre-head')
     const chief = await as('head-of-office')
     const governor = await as('governor')
-    const {listed} = disposalsIn(t, deps, {chief, governor})
+    const {listed} = disposalListActions(t, deps, {chief, governor})
     Object.assign(deps.clock, {today: () => runOut})
     const figures = async () =>
-      countMatters(deps.db, await deps.abilityOf(system), periodOf({year: '2569'}, '2027-01-15'))
+      countMatters(deps.db, await deps.abilityOf(systemActor), parseReportPeriod({year: '2569'}, '2027-01-15'))
     const before = await figures()
     t.true(before.length > 5)
     for (const kind of ['matter', 'permission-request']) {
@@ -317,13 +317,13 @@ onceOf(test)(
     const meetings = await deps.db.selectFrom('meeting').select('id').execute()
     const pages = ['/', '/trail', '/decisions', '/compliance', '/damrongtham', '/damrongtham/matters']
     pages.push(...meetings.map(({id}) => `/meetings/${id}`))
-    t.deepEqual(await pageFaults([head, chief, secretary, await as('district-contact')], pages), [])
+    t.deepEqual(await listBrokenPages([head, chief, secretary, await as('district-contact')], pages), [])
   },
 )
 
 test('the hold action rejects a hold on a record whose type the caller may not read', async (t) => {
   const {deps} = await office(t, 1)
-  const {caller} = await person(deps, {roles: ['privacy-officer'], unitId: await provinceUnit(deps.db)})
+  const {caller} = await person(deps, {roles: ['privacy-officer'], unitId: await findRootUnitId(deps.db)})
   const hold = {kind: 'matter', reference: '1/2570', reason: 'คดี'}
   t.like(await t.throwsAsync(transact(deps, caller, (tx) => placeHold(tx, deps, 'record', hold))), {kind: 'forbidden'})
 })
@@ -334,7 +334,7 @@ test('a disposal approval wrongly recorded from paper can be withdrawn until des
   const list = await listed(head)
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   await list.sign(chief, {outcome: 'agree'})
-  const pen = penOf(t, head, `/decisions/${id}`, governor.accountId)
+  const pen = paperSignatureActions(t, head, `/decisions/${id}`, governor.accountId)
   await pen.record('approve', '16/1/2580', chief)
   t.is(await pen.takeBack(), 303)
   t.is(await list.order(), 409)

@@ -1,12 +1,12 @@
 import test from 'ava'
-import {formAt} from '../../duties/linked-form.ts'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {dataBreach} from '../../support/privacy/duties.ts'
 
 test('a later supplement does not make a complete breach notice late, and a breach without a completion date asks for it', async (t) => {
   const breach = await dataBreach(t, 'supplement')
   const {deps, owner, take} = breach
-  const result = async () => (await checkedResults(breach, 'data-protection/breach-in-72-hours', {full: true}))[0]
+  const result = async () => (await checkAndListRuleResults(breach, 'data-protection/breach-in-72-hours', {full: true}))[0]
   const forgetDate = () => deps.db.updateTable('dataBreach').set({completedOn: null}).execute()
   await take('supplement', {lastSentOn: '2027-01-15'})
   await forgetDate()
@@ -20,6 +20,6 @@ test('a later supplement does not make a complete breach notice late, and a brea
   const {mend} = (await owner.getJson(`/compliance/results/${undated?.id}`)).json()
   for (const completedOn of ['2027-01-13', '2027-02-02'])
     t.truthy((await owner.postJson(mend.href, {completedOn})).json().error.fields.completedOn)
-  await formAt(t, owner, mend.href).send({completedOn: '2027-01-15'})
+  await createLinkedForm(t, owner, mend.href).send({completedOn: '2027-01-15'})
   t.like(await result(), {state: 'met'})
 })

@@ -1,17 +1,17 @@
 import test from 'ava'
 import {transact, translator} from '#core'
-import {clockOn, newId} from '#lib'
+import {fixedDateClock, newId} from '#lib'
 import {privacyReport} from '#modules/privacy/live.store.ts'
-import {askAboutOwnData} from '#modules/privacy/request/request.actions.ts'
+import {submitOwnDataRequest} from '#modules/privacy/request/request.actions.ts'
 import {requestRuleSubject} from '#modules/privacy/rule-subject.store.ts'
 import {storeFile} from '#services/files'
 import {serve, testDeps} from '../../support/app.ts'
-import {partOf} from '../../support/formats/word.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {readWordPart} from '../../support/formats/word.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {pathOf, privacyOffice, requestsAt, sheetOf} from '../../support/privacy/privacy.ts'
-import {samples} from '../../support/services/files.ts'
+import {locationHeader, privacyOffice, dataRequestsUrl, extractMainHtml} from '../../support/privacy/privacy.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const letter = {
   kind: 'see',
@@ -29,7 +29,7 @@ quick(test)(
     const {accused: he, guardian, head, officer, grant, deps, bySystem} = await privacyOffice(t)
     const paper = (officialId: string, name: string) => ({
       name,
-      bytes: samples.pdf,
+      bytes: sampleFileBytes.pdf,
       subject: 'OfficialDocument',
       subjectId: officialId,
       sealWith: deps.keys,
@@ -42,8 +42,8 @@ quick(test)(
     t.is((await head.post(`/personnel/officials/${he.officialId}/entries/family`, kin)).status, 303)
     t.regex((await he.get(`/personnel/officials/${he.officialId}`)).text, /privacy\/requests\/own/)
 
-    const pagePath = pathOf(await he.postJson(`${requestsAt}/own`, {}))
-    t.is((await he.postJson(`${requestsAt}/own`, {})).status, 409)
+    const pagePath = locationHeader(await he.postJson(`${dataRequestsUrl}/own`, {}))
+    t.is((await he.postJson(`${dataRequestsUrl}/own`, {})).status, 409)
     t.regex((await guardian.get('/')).text, new RegExp(pagePath))
     t.regex((await he.get(pagePath)).text, /14 ก\.พ\. 2570/)
     t.is((await he.get(`${pagePath}/copy`)).status, 409)
@@ -56,7 +56,7 @@ quick(test)(
       )
 
     t.regex((await he.get('/')).text, new RegExp(pagePath))
-    const copy = sheetOf(await he.get(`${pagePath}/copy`))
+    const copy = extractMainHtml(await he.get(`${pagePath}/copy`))
     for (const own of [
       /จำเลย/,
       /เลขประจำตัวประชาชน.{1,60}\d{13}/s,
@@ -69,10 +69,10 @@ quick(test)(
     t.notRegex(copy, /ของคนอื่น|หาญ|พิทักษ์|[0-9a-f]{40}|[0-9A-Z]{26}/)
     t.notRegex((await he.get('/')).text, new RegExp(pagePath))
     const zip = await (await fetch(`${he.url}${pagePath}/copy/zip`, {headers: {cookie: he.cookie ?? ''}})).bytes()
-    t.is(await partOf(zip, '1 ปริญญา.pdf'), samples.pdf.toString())
-    t.regex(await partOf(zip, 'สำเนาข้อมูลส่วนบุคคล.docx'), /word\/document\.xml/)
+    t.is(await readWordPart(zip, '1 ปริญญา.pdf'), sampleFileBytes.pdf.toString())
+    t.regex(await readWordPart(zip, 'สำเนาข้อมูลส่วนบุคคล.docx'), /word\/document\.xml/)
 
-    const later = (await serve(t, {...deps, clock: clockOn('2027-02-15')})).as(he.cookie)
+    const later = (await serve(t, {...deps, clock: fixedDateClock('2027-02-15')})).as(he.cookie)
     t.is((await later.get(`${pagePath}/copy`)).status, 409)
   },
 )
@@ -96,10 +96,10 @@ test('a decoration nomination appears without HR’s reasons in the data copy, w
     .insertInto('decorationProposal')
     .values({...proposal, ...recorded, state: 'dropped', whyDropped: 'ถูกร้องเรียน'})
     .execute()
-  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, {...letter, from: 'official', applicant: he.name}))
+  const path = locationHeader(await guardian.postJson(`${dataRequestsUrl}/new`, {...letter, from: 'official', applicant: he.name}))
   await grant(path)
   for (const who of [he, head]) {
-    const copy = sheetOf(await who.get(`${path}/copy`))
+    const copy = extractMainHtml(await who.get(`${path}/copy`))
     t.regex(copy, /ตริตาภรณ์มงกุฎไทย.*ถอนชื่อหรือไม่ได้รับพระราชทาน|ถอนชื่อหรือไม่ได้รับพระราชทาน.*ตริตาภรณ์มงกุฎไทย/s)
     t.notRegex(copy, /ถูกร้องเรียน/)
   }
@@ -107,9 +107,9 @@ test('a decoration nomination appears without HR’s reasons in the data copy, w
 
 quick(test)('an official’s data copy is identical whether or not a docket about them exists', async (t) => {
   const {accused: he, docket, grant, deps} = await privacyOffice(t)
-  const path = pathOf(await he.postJson(`${requestsAt}/own`, {}))
+  const path = locationHeader(await he.postJson(`${dataRequestsUrl}/own`, {}))
   await grant(path)
-  const copy = async () => sheetOf(await he.get(`${path}/copy`)).replace(/\d\d:\d\d/g, '')
+  const copy = async () => extractMainHtml(await he.get(`${path}/copy`)).replace(/\d\d:\d\d/g, '')
   const before = await copy()
   const {put, take, accusedIds} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
@@ -123,8 +123,8 @@ test('for an official’s written request, the head of HR obtains the copy, limi
   const {accused: he, guardian, head, grant, colleague, deps} = await privacyOffice(t)
   const his = {...letter, from: 'official', applicant: he.name}
   t.deepEqual(
-    refusedAt(
-      await guardian.postJson(`${requestsAt}/new`, {
+    listInvalidFields(
+      await guardian.postJson(`${dataRequestsUrl}/new`, {
         ...his,
         applicant: 'ไม่มี คนนี้',
         contact: '',
@@ -133,36 +133,36 @@ test('for an official’s written request, the head of HR obtains the copy, limi
     ).sort(),
     ['applicant', 'contact', 'receivedOn'],
   )
-  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, his))
+  const path = locationHeader(await guardian.postJson(`${dataRequestsUrl}/new`, his))
   await grant(path)
   t.is((await guardian.get(`${path}/copy`)).status, 403)
-  const handed = sheetOf(await head.get(`${path}/copy`))
+  const handed = extractMainHtml(await head.get(`${path}/copy`))
   t.regex(handed, /ผู้อื่นจัดทำแทน.*วันเกิด/s)
   t.notRegex(handed, /ชื่อผู้ใช้|อุปกรณ์ที่เข้าสู่ระบบ/)
-  t.regex(sheetOf(await he.get(`${path}/copy`)), /อุปกรณ์ที่เข้าสู่ระบบ/)
+  t.regex(extractMainHtml(await he.get(`${path}/copy`)), /อุปกรณ์ที่เข้าสู่ระบบ/)
   const looks = deps.db.selectFrom('event').select('subjectId').where('type', '=', 'personnel.official.viewed')
   t.deepEqual(await looks.execute(), [{subjectId: he.officialId}])
   await colleague('จำเลย สมมุติ')
-  t.deepEqual(refusedAt(await guardian.postJson(`${requestsAt}/new`, his)), ['postNumber'])
+  t.deepEqual(listInvalidFields(await guardian.postJson(`${dataRequestsUrl}/new`, his)), ['postNumber'])
   await deps.db.updateTable('official').set({positionNumber: '9,001'}).where('id', '=', he.officialId).execute()
-  t.is((await guardian.postJson(`${requestsAt}/new`, {...his, postNumber: '9001'})).status, 201)
+  t.is((await guardian.postJson(`${dataRequestsUrl}/new`, {...his, postNumber: '9001'})).status, 201)
 })
 
 test('rejecting a data request needs a reason, no one answers their own request, and the yearly report includes file correction requests', async (t) => {
   const {accused: he, guardian, chief, head, grant, deps} = await privacyOffice(t)
-  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, letter))
+  const path = locationHeader(await guardian.postJson(`${dataRequestsUrl}/new`, letter))
   t.is((await guardian.getJson(path)).json().badge.tone, 'danger')
   t.is((await head.get(path)).status, 404)
   const refusal = {state: 'refused', answeredOn: '15/1/2570'}
-  t.deepEqual(refusedAt(await guardian.postJson(`${path}/answer`, {...refusal, answeredOn: '9/12/2569'})), [
+  t.deepEqual(listInvalidFields(await guardian.postJson(`${path}/answer`, {...refusal, answeredOn: '9/12/2569'})), [
     'answer',
     'answeredOn',
   ])
-  t.deepEqual(refusedAt(await grant(path)), ['answer'])
+  t.deepEqual(listInvalidFields(await grant(path)), ['answer'])
   await guardian.postJson(`${path}/answer`, {...refusal, answer: 'กระทบสิทธิของผู้อื่น'})
-  t.regex(sheetOf(await guardian.get(`${path}/letter`)), /นางบัว ริมโขง.*ไม่อาจดำเนินการ.*กระทบสิทธิของผู้อื่น/s)
+  t.regex(extractMainHtml(await guardian.get(`${path}/letter`)), /นางบัว ริมโขง.*ไม่อาจดำเนินการ.*กระทบสิทธิของผู้อื่น/s)
 
-  const own = pathOf(await guardian.postJson(`${requestsAt}/own`, {}))
+  const own = locationHeader(await guardian.postJson(`${dataRequestsUrl}/own`, {}))
   t.is((await grant(own)).status, 403)
   t.is((await chief.postJson(`${own}/answer`, {state: 'granted', answeredOn: '15/1/2570'})).status, 200)
 
@@ -170,7 +170,7 @@ test('rejecting a data request needs a reason, no one answers their own request,
     (await he.post(`/personnel/officials/${he.officialId}/correction-requests/file`, {request: 'วันเกิดผิด'})).status,
     303,
   )
-  const list = (await guardian.get(requestsAt)).text
+  const list = (await guardian.get(dataRequestsUrl)).text
   t.regex(list, /จำเลย สมมุติ.*รอฝ่ายบุคคลตอบ/)
   t.notRegex(list, /วันเกิดผิด/)
   const {unitId: provinceId} = await deps.db.selectFrom('dataRequest').select('unitId').executeTakeFirstOrThrow()
@@ -191,7 +191,7 @@ test('rejecting a data request needs a reason, no one answers their own request,
 
 test('a written request’s receipt date can be corrected even after the answer, and the 30-day deadline moves with it', async (t) => {
   const {guardian, accused: he} = await privacyOffice(t)
-  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, letter))
+  const path = locationHeader(await guardian.postJson(`${dataRequestsUrl}/new`, letter))
   const correct = (at: string, receivedOn: string, reason = 'พิมพ์ผิด') =>
     guardian.post(`${at}/receipt`, {receivedOn, reason})
   t.regex((await guardian.get(path)).text, /\/receipt"/)
@@ -202,7 +202,7 @@ test('a written request’s receipt date can be corrected even after the answer,
   t.is(page.callout.text, 'ต้องตอบภายใน 9 ก.พ. 2570')
   t.regex(page.history[0].note, /พิมพ์ผิด.*10 ธันวาคม พ\.ศ\. 2569 → 10 มกราคม พ\.ศ\. 2570/)
 
-  const own = pathOf(await he.postJson(`${requestsAt}/own`, {}))
+  const own = locationHeader(await he.postJson(`${dataRequestsUrl}/own`, {}))
   t.is((await correct(own, '10/1/2570')).status, 403, 'the program itself noted that day')
   await guardian.post(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570', answer: 'ส่งมอบแล้ว'})
   t.is((await correct(path, '11/1/2570')).status, 303)
@@ -210,27 +210,27 @@ test('a written request’s receipt date can be corrected even after the answer,
 
 test('an account without a personnel file cannot ask for its own data', async (t) => {
   const deps = await testDeps(t)
-  const asking = transact(deps, (await person(deps)).caller, (tx) => askAboutOwnData(tx, deps, 'see', null))
+  const asking = transact(deps, (await person(deps)).caller, (tx) => submitOwnDataRequest(tx, deps, 'see', null))
   t.like(await t.throwsAsync(asking), {kind: 'forbidden'})
 })
 
 test('erasure and objection requests need a written answer, produce no data copy, and are checked by their own rule', async (t) => {
   const {accused: he, guardian, grant, deps} = await privacyOffice(t)
-  const ask = (kind: string, words = 'รูปถ่ายบนเว็บไซต์') => he.postJson(`${requestsAt}/objection`, {kind, words})
+  const ask = (kind: string, words = 'รูปถ่ายบนเว็บไซต์') => he.postJson(`${dataRequestsUrl}/objection`, {kind, words})
   t.deepEqual(Object.keys((await ask('see', '')).json().error.fields), ['kind', 'words'])
   for (const [kind, named, caution] of [
     ['erase', /ขอให้ลบ/, /ระบบจะไม่ลบข้อมูลโดยอัตโนมัติ/],
     ['object', /คัดค้าน/, /การตอบคำขอไม่ทำให้การใช้ข้อมูลหยุดลง/],
   ] as const) {
-    const path = pathOf(await ask(kind))
+    const path = locationHeader(await ask(kind))
     t.is((await ask(kind)).status, 409)
     t.regex((await guardian.get(`${path}/answer`)).text, caution)
     t.is((await grant(path)).status, 422)
     await guardian.postJson(`${path}/answer`, {state: 'granted', answer: 'นำรูปออกแล้ว', answeredOn: '15/1/2570'})
-    t.regex(sheetOf(await he.get(`${path}/letter`)), named)
+    t.regex(extractMainHtml(await he.get(`${path}/letter`)), named)
     t.is((await he.get(`${path}/copy`)).status, 409)
   }
-  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, {...letter, kind: 'erase'}))
+  const path = locationHeader(await guardian.postJson(`${dataRequestsUrl}/new`, {...letter, kind: 'erase'}))
   t.regex((await guardian.get(path)).text, /9 ม\.ค\. 2570/)
   const judged = await requestRuleSubject.facts(deps, {ids: [path.slice(-26)]}, deps.clock.today())
   t.like(judged, [{facts: {asksToStop: true}}])

@@ -1,33 +1,33 @@
 import {read, utils} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {checkAll} from '#modules/compliance'
-import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
-import {insertEntries} from '#modules/privacy/traffic/traffic.store.ts'
-import {dayNow} from '#modules/privacy/traffic/traffic.ts'
-import {planJob, runJobs} from '#services/jobs'
+import {runComplianceCheck} from '#modules/compliance'
+import {flushTrafficLog} from '#modules/privacy/traffic/recorder.ts'
+import {insertTrafficEntries} from '#modules/privacy/traffic/traffic.store.ts'
+import {wallClockDate} from '#modules/privacy/traffic/traffic.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {addDays, bangkokInstant} from '#thai'
-import {openCentre} from '../../support/damrongtham/petitions.ts'
+import {centreWithPortal} from '../../support/damrongtham/petitions.ts'
 import {person} from '../../support/people.ts'
-import {disposalsIn} from '../../support/privacy/disposals.ts'
+import {disposalListActions} from '../../support/privacy/disposals.ts'
 import {withoutReplay} from '../../support/replay.ts'
 
 async function office(t: ExecutionContext) {
-  const made = await openCentre(t)
+  const made = await centreWithPortal(t)
   const {deps, nobody} = made
-  const today = dayNow(deps.clock)
+  const today = wallClockDate(deps.clock)
   const admin = nobody.as((await person(deps, {roles: ['administrator'], name: 'ผู้ดูแล ระบบ'})).cookie)
   const kept = () => deps.db.selectFrom('trafficLine').selectAll().orderBy('at').orderBy('id').execute()
   const line = {accountId: null, address: '10.0.0.1', method: 'GET', page: '/', status: 200}
-  const lineAt = (at: string, actor: string) => insertEntries(deps.db, [{...line, at, actor}])
+  const lineAt = (at: string, actor: string) => insertTrafficEntries(deps.db, [{...line, at, actor}])
   const ago = (days: number) => bangkokInstant(addDays(today, -days))
   async function night() {
-    await planJob(deps.db, {kind: 'traffic.forget'})
+    await scheduleJob(deps.db, {kind: 'traffic.forget'})
     await runJobs(deps)
     return (await kept()).filter(({at}) => at < ago(0)).map(({actor}) => actor)
   }
   async function outcome() {
-    await checkAll(deps, {full: true})
+    await runComplianceCheck(deps, {full: true})
     const results = deps.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'traffic-log')
     return (await results.executeTakeFirstOrThrow()).outcome
   }
@@ -49,7 +49,7 @@ test('the traffic log records who opened which page, but no user input and nothi
   for (const path of ['/', '/sign-in', '/report']) await nobody.get(path)
   await send()
   t.deepEqual(await kept(), [], 'no page waits for the log')
-  await Promise.all([writeTraffic(deps), writeTraffic(deps)])
+  await Promise.all([flushTrafficLog(deps), flushTrafficLog(deps)])
   const lines = await kept()
   t.deepEqual(
     lines.map(({method, page}) => `${method} ${page}`),
@@ -62,7 +62,7 @@ test('the traffic log records who opened which page, but no user input and nothi
 test('traffic log entries are deleted after 90 full days, unless they are under legal hold', async (t) => {
   const made = await office(t)
   const {deps, as, lineAt, ago, night, outcome} = made
-  const {hold} = disposalsIn(t, deps, made)
+  const {hold} = disposalListActions(t, deps, made)
   const dpo = await as('privacy-officer')
   await lineAt(ago(200), 'นายดำ แดง')
   await lineAt(new Date(Date.parse(ago(90)) - 1).toISOString(), 'too old')

@@ -1,26 +1,26 @@
 import test from 'ava'
 import {linkOffice} from '../../support/damrongtham/links.ts'
-import {added, rewording} from '../../support/damrongtham/rewording.ts'
-import {at} from '../../support/privacy/disposals.ts'
-import {breachesAt, pathOf, privacyOffice, requestsAt} from '../../support/privacy/privacy.ts'
+import {addedLetterSentence, letterRewordingSteps} from '../../support/damrongtham/rewording.ts'
+import {privacyRootPath} from '../../support/privacy/disposals.ts'
+import {dataBreachesUrl, locationHeader, privacyOffice, dataRequestsUrl} from '../../support/privacy/privacy.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 test('the answer to a request and the letters about a breach are reworded before they are numbered', async (t) => {
   const {guardian, head, accused: official, grant} = await privacyOffice(t)
-  const {addSentence, rewordAndNumber} = rewording(t, guardian, head)
-  const request = pathOf(await official.postJson(`${requestsAt}/own`, {}))
+  const {addSentence, rewordAndNumber} = letterRewordingSteps(t, guardian, head)
+  const request = locationHeader(await official.postJson(`${dataRequestsUrl}/own`, {}))
   await grant(request)
   await rewordAndNumber(`${request}/letter`)
 
   const known = {title: 'อีเมลผิดผู้รับ', knownOn: '13/1/2570', knownTime: '9.00', kinds: 'confidentiality', risk: 'high'}
-  const breach = pathOf(await guardian.postJson(`${breachesAt}/new`, known))
+  const breach = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, known))
   const print = `${breach}/papers/notice`
   const sendings = {notice: {notifiedOn: '14/1/2570', notifiedTime: '9.00'}, supplement: {lastSentOn: '15/1/2570'}}
   for (const [step, fields] of Object.entries(sendings)) {
     await addSentence(`${breach}/${step}`)
     t.is((await guardian.upload(`${breach}/${step}`, fields, pdfNamed('signed.pdf', 'scan'))).status, 303)
-    t.true((await printedText(guardian, print)).includes(added), step)
+    t.true((await printedText(guardian, print)).includes(addedLetterSentence), step)
     t.regex((await guardian.get(`${print}?as=scan`)).text, /^%PDF/)
   }
   t.regex(await printedText(guardian, `${print}?draft=supplement`), /\(เพิ่มเติม\)/)
@@ -33,10 +33,10 @@ test('a disposal list that is kept as a draft is reworded and then proposed once
   const {id, put} = await matter()
   await put({state: 'closed', outcome: 'solved', closedOn: '2027-01-15'})
   on('2037-01-16')
-  const proposal = `${(await head.post(`${at}/retention/matter/list`, {records: id, asDraft: 'on'})).location}/proposal`
-  const editor = await rewording(t, head, governor).addSentence(proposal)
+  const proposal = `${(await head.post(`${privacyRootPath}/retention/matter/list`, {records: id, asDraft: 'on'})).location}/proposal`
+  const editor = await letterRewordingSteps(t, head, governor).addSentence(proposal)
   t.is((await head.post(proposal, {version: '1'})).status, 303)
   t.is((await head.post(proposal, {version: '2'})).status, 409)
   t.is((await head.get(editor)).status, 409)
-  t.true((await deps.db.selectFrom('decision').select('content').executeTakeFirstOrThrow()).content.includes(added))
+  t.true((await deps.db.selectFrom('decision').select('content').executeTakeFirstOrThrow()).content.includes(addedLetterSentence))
 })

@@ -1,73 +1,73 @@
 import test, {type ExecutionContext} from 'ava'
-import {resend} from '../../support/audit/audit-corrections.ts'
+import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {idIn, read, send, sendBack, takenNote} from '../../support/audit/audit-plans.ts'
+import {idFromPath, readPageJson, postAccepted, returnInput, takeNoteInput} from '../../support/audit/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
-import {conclude, practice, score} from '../../support/quality/assessments.ts'
-import {assessed} from '../../support/quality/quality.ts'
+import {submitAssessmentConclusion, submitPracticeForm, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {startedPeerAssessment} from '../../support/quality/quality.ts'
 import {watchWrites} from '../../support/written.ts'
 
 async function report(
   t: ExecutionContext,
   {chief, governor}: Record<'chief' | 'governor', Staff>,
   page: string,
-  outcome = takenNote,
+  outcome = takeNoteInput,
 ) {
-  const paper = await send(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
-  await send(t, governor, `${paper}/signature`, outcome)
+  const paper = await postAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
+  await postAccepted(t, governor, `${paper}/signature`, outcome)
 }
 
 onceOf(test)('amending a quality report keeps the first version and its dates, and does not change a later improvement plan', async (t) => {
   const office = await auditOffice(t)
   const {chief, auditor, deps} = office
   async function assess(year: string) {
-    const page = await send(t, auditor, '/audit/quality/assessments', {year})
-    await score(t, auditor, page, '4')
-    await practice(t, auditor, page, (await read(auditor, page)).groups[0].items[0].code, {gap: 'ขาด', remedy: 'เติม'})
-    await conclude(t, chief, page, 'ข้อความแรก')
+    const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year})
+    await submitAllPracticeScores(t, auditor, page, '4')
+    await submitPracticeForm(t, auditor, page, (await readPageJson(auditor, page)).groups[0].items[0].code, {gap: 'ขาด', remedy: 'เติม'})
+    await submitAssessmentConclusion(t, chief, page, 'ข้อความแรก')
     return page
   }
   const page = await assess('2569')
-  await resend(t, chief, `${page}/revision`, {}, 409)
+  await resubmitForm(t, chief, `${page}/revision`, {}, 409)
   await report(t, office, page)
   const days = {completedOn: '2026-10-05', reportedOn: '2026-10-09'}
   await deps.db.updateTable('qualityAssessment').set(days).execute()
   const later = await assess('2570')
-  const {actions} = await read(chief, later)
+  const {actions} = await readPageJson(chief, later)
   const found = await watchWrites(deps)
-  await resend(t, auditor, `${page}/revision`, {}, 403)
-  await resend(t, chief, (await read(chief, page)).menu[0].href)
-  await resend(t, chief, `${page}/conclusion`)
-  await report(t, office, page, sendBack)
-  await send(t, chief, `${page}/reopening`)
-  await resend(t, chief, `${page}/conclusion`, {summary: 'ข้อความหลัง'})
+  await resubmitForm(t, auditor, `${page}/revision`, {}, 403)
+  await resubmitForm(t, chief, (await readPageJson(chief, page)).menu[0].href)
+  await resubmitForm(t, chief, `${page}/conclusion`)
+  await report(t, office, page, returnInput)
+  await postAccepted(t, chief, `${page}/reopening`)
+  await resubmitForm(t, chief, `${page}/conclusion`, {summary: 'ข้อความหลัง'})
   await report(t, office, page)
-  t.like(await deps.db.selectFrom('qualityAssessment').selectAll().where('id', '=', idIn(page)).execute(), [
+  t.like(await deps.db.selectFrom('qualityAssessment').selectAll().where('id', '=', idFromPath(page)).execute(), [
     {...days, state: 'reported'},
   ])
   t.regex((await chief.client.get(`${page}/print`)).text, /ฉบับแก้ไขของ.*ข้อความหลัง/s)
   t.regex((await chief.client.get(`${page}/print?edition=1`)).text, /ข้อความแรก/)
-  t.deepEqual((await read(chief, later)).actions, actions)
+  t.deepEqual((await readPageJson(chief, later)).actions, actions)
   t.deepEqual(found().unread, [])
 })
 
 test('only the assessor can amend an external assessment, and the amendment can be sent once the governor has noted it', async (t) => {
-  const office = await assessed(t)
+  const office = await startedPeerAssessment(t)
   const {chief, assessor, assessment: page, deps} = office
   async function sendLetter(sentLetter: string, status: number) {
     const {version} = await deps.db.selectFrom('qualityAssessment').select('version').executeTakeFirstOrThrow()
-    await resend(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570', version: String(version)}, status)
+    await resubmitForm(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570', version: String(version)}, status)
   }
-  await score(t, assessor, page, '4')
-  await send(t, assessor, `${page}/draft`, {version: '2'})
-  await send(t, chief, `${page}/answers`)
-  await conclude(t, assessor, page, 'ข้อความแรก')
+  await submitAllPracticeScores(t, assessor, page, '4')
+  await postAccepted(t, assessor, `${page}/draft`, {version: '2'})
+  await postAccepted(t, chief, `${page}/answers`)
+  await submitAssessmentConclusion(t, assessor, page, 'ข้อความแรก')
   await report(t, office, page)
   await sendLetter('มห 1', 303)
-  await resend(t, chief, `${page}/revision`)
+  await resubmitForm(t, chief, `${page}/revision`)
   t.is((await chief.client.post(`${page}/reopening`, {})).status, 403)
-  await send(t, assessor, `${page}/reopening`)
-  await resend(t, assessor, `${page}/conclusion`, {summary: 'ข้อความหลัง'})
+  await postAccepted(t, assessor, `${page}/reopening`)
+  await resubmitForm(t, assessor, `${page}/conclusion`, {summary: 'ข้อความหลัง'})
   await sendLetter('มห 2', 409)
   await report(t, office, page)
   t.regex((await chief.client.get(`${page}/letter`)).text, /ข้อความหลัง/)
@@ -78,23 +78,23 @@ test('only the assessor can amend an external assessment, and the amendment can 
 test('an amendment can be discarded only while the assessment still matches what the governor noted', async (t) => {
   const office = await auditOffice(t)
   const {chief, auditor, deps} = office
-  const page = await send(t, auditor, '/audit/quality/assessments', {year: '2569'})
+  const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year: '2569'})
   const drop = `${page}/revision/removal`
   const stored = () => deps.db.selectFrom('qualityAssessment').selectAll().executeTakeFirstOrThrow()
-  await score(t, auditor, page, '4')
-  await conclude(t, chief, page, 'ข้อความแรก')
-  await resend(t, chief, drop, {}, 409)
+  await submitAllPracticeScores(t, auditor, page, '4')
+  await submitAssessmentConclusion(t, chief, page, 'ข้อความแรก')
+  await resubmitForm(t, chief, drop, {}, 409)
   await report(t, office, page)
   const {version: _, ...noted} = await stored()
-  await resend(t, chief, `${page}/revision`)
-  await score(t, chief, page, '3')
-  await resend(t, chief, drop, {}, 409)
-  await score(t, chief, page, '4')
-  await resend(t, chief, `${page}/conclusion`)
-  await report(t, office, page, sendBack)
-  await resend(t, auditor, drop, {}, 403)
-  await resend(t, chief, (await read(chief, page)).menu.at(-1).href)
+  await resubmitForm(t, chief, `${page}/revision`)
+  await submitAllPracticeScores(t, chief, page, '3')
+  await resubmitForm(t, chief, drop, {}, 409)
+  await submitAllPracticeScores(t, chief, page, '4')
+  await resubmitForm(t, chief, `${page}/conclusion`)
+  await report(t, office, page, returnInput)
+  await resubmitForm(t, auditor, drop, {}, 403)
+  await resubmitForm(t, chief, (await readPageJson(chief, page)).menu.at(-1).href)
   t.like(await stored(), noted)
   t.notRegex((await chief.client.get(`${page}/print`)).text, /ฉบับแก้ไขของ/)
-  await resend(t, chief, drop, {}, 409)
+  await resubmitForm(t, chief, drop, {}, 409)
 })

@@ -2,20 +2,20 @@ import test from 'ava'
 import {type Action, can, type Subject} from '#core'
 import {newId} from '#lib'
 import {ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
-import {actorOfAccount, sessionCookie} from '#services/accounts'
+import {findAccountActor, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 import {addresses} from '../../support/addresses.ts'
-import {hearing} from '../../support/answers.ts'
-import {depsOn, serve} from '../../support/app.ts'
-import {idIn, read, send, takenNote} from '../../support/audit/audit-plans.ts'
-import {opened} from '../../support/audit/engagements.ts'
-import {past} from '../../support/audit/findings.ts'
-import {ledgerOf} from '../../support/audit/ledgers.ts'
-import {written} from '../../support/audit/working-papers.ts'
-import {findingIn} from '../../support/compliance/rule-subjects.ts'
+import {setUpFindingResponses} from '../../support/answers.ts'
+import {depsWithDatabase, serve} from '../../support/app.ts'
+import {idFromPath, readPageJson, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
+import {insertTestLedger} from '../../support/audit/ledgers.ts'
+import {workingPaperInput} from '../../support/audit/working-papers.ts'
+import {insertTestFinding} from '../../support/compliance/rule-subjects.ts'
 import {onceOf} from '../../support/database.ts'
-import {assessor, assessors, draw, invited, selected} from '../../support/quality/assessors.ts'
-import {external, externals} from '../../support/quality/quality.ts'
+import {assessorInput, assessorsUrl, engagementSampleInput, unitWithAppointedAssessor, assessorAppointmentInput} from '../../support/quality/assessors.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
 /** Matches the routes that an assessor may use on their own assessment. */
 const ofAssessment =
@@ -35,12 +35,12 @@ const lists = [
 onceOf(test)(
   'an assessor can open their own assessment and its sampled engagements, but no other restricted route',
   async (t) => {
-    const {outsider, assessment, sampled, others, chief} = await invited(t)
-    const own = idIn(assessment)
-    const elsewhere = idIn(await send(t, chief, externals, external({kind: 'ministry'})))
+    const {outsider, assessment, sampled, others, chief} = await unitWithAppointedAssessor(t)
+    const own = idFromPath(assessment)
+    const elsewhere = idFromPath(await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'ministry'})))
     const found: string[] = []
     // Valid for the two forms that check their fields before the permission: a new paper, and moving a procedure.
-    const input = {...written, reference: 'B-1', to: 'up', version: '1'}
+    const input = {...workingPaperInput, reference: 'B-1', to: 'up', version: '1'}
     let openToChief = 0
     const ask = async (method: string, target: string) => {
       const {status} = method === 'GET' ? await outsider.client.get(target) : await outsider.client.post(target, input)
@@ -69,44 +69,44 @@ const linksIn = (html: string) =>
   new Set([...html.matchAll(/<a[^>]* href="(\/[^"#]*)/g)].map(([, href = '']) => href.replaceAll('&amp;', '&')))
 
 test('an assessor’s lists contain only the records that the assessor may open', async (t) => {
-  const {outsider, assessment, sampled} = await invited(t)
+  const {outsider, assessment, sampled} = await unitWithAppointedAssessor(t)
   const hrefs = (page: {items: {href: string}[]}) => page.items.map(({href}) => href).sort()
-  t.deepEqual(hrefs(await read(outsider, '/audit/quality/assessments')), [assessment])
-  const list = await read(outsider, '/audit/engagements?year=2569')
+  t.deepEqual(hrefs(await readPageJson(outsider, '/audit/quality/assessments')), [assessment])
+  const list = await readPageJson(outsider, '/audit/engagements?year=2569')
   t.deepEqual(hrefs(list), sampled.map((id) => `/audit/engagements/${id}`).sort())
   t.is(list.lead, 'งานตรวจสอบที่ท่านมีสิทธิ์ดู')
-  const page = await read(outsider, `/audit/engagements/${sampled[0]}`)
+  const page = await readPageJson(outsider, `/audit/engagements/${sampled[0]}`)
   for (const {href} of page.rooms) t.is((await outsider.client.get(href)).status, 200, href)
   for (const shown of ['/', assessment, `${assessment}/sample`, '/audit/quality/standards'])
     for (const href of linksIn((await outsider.client.get(shown)).text))
       t.true((await outsider.client.get(href)).status < 400, `${shown} leads to ${href}`)
-  const records = (await read(outsider, '/trail')).items.map(({record}: {record: {kind: string}}) => record.kind)
+  const records = (await readPageJson(outsider, '/trail')).items.map(({record}: {record: {kind: string}}) => record.kind)
   t.deepEqual([...new Set(records)].sort(), ['บทบาท', 'หน่วยงาน'])
 })
 
 onceOf(test)('an assessor can read the ledgers of sampled engagements only', async (t) => {
-  const {deps, outsider, sampled, others, unit} = await invited(t)
+  const {deps, outsider, sampled, others, unit} = await unitWithAppointedAssessor(t)
   const statuses = []
   for (const id of [sampled[0] ?? '', others[0] ?? '']) {
-    const ledger = await ledgerOf(deps, {id, unitId: unit}, 'payments', [{day: '2026-10-05', amount: 100}])
+    const ledger = await insertTestLedger(deps, {id, unitId: unit}, 'payments', [{day: '2026-10-05', amount: 100}])
     for (const page of ['', '/tests']) statuses.push((await outsider.client.get(ledgerPath(ledger) + page)).status)
   }
   t.deepEqual(statuses, [200, 200, 404, 404])
 })
 
 test('an assessor can open the conformance evidence beside each score, until the evidence is withdrawn', async (t) => {
-  const {outsider, chief, assessment} = await invited(t)
+  const {outsider, chief, assessment} = await unitWithAppointedAssessor(t)
   const input = {conforms: 'yes', words: 'คำสั่งจังหวัดที่ 12/2568', fromDay: '1/1/2570', toDay: ''}
   const bytes = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
   const form = '/audit/quality/standards/7.2/evidence/new'
   t.is((await chief.client.upload(form, input, {field: 'files', name: 'คำสั่ง.pdf', bytes})).status, 303)
-  await send(t, chief, `${assessment}/start`)
-  const proofs = async () => (await read(outsider, `${assessment}/practices/1210.1`)).evidence.proofs
+  await postAccepted(t, chief, `${assessment}/start`)
+  const proofs = async () => (await readPageJson(outsider, `${assessment}/practices/1210.1`)).evidence.proofs
   const proof = (await proofs()).find(({name}: {name: string}) => name === input.words)
   t.is((await outsider.client.get(proof.files[0].href)).status, 200)
   t.is((await outsider.client.get('/audit/quality/standards/7.2')).status, 404, 'the unit’s own page')
-  const [added] = (await read(chief, '/audit/quality/standards/7.2')).standards[0].evidence
-  await send(t, chief, added.withdraw, {reason: 'คำสั่งถูกยกเลิก', version: '1'})
+  const [added] = (await readPageJson(chief, '/audit/quality/standards/7.2')).standards[0].evidence
+  await postAccepted(t, chief, added.withdraw, {reason: 'คำสั่งถูกยกเลิก', version: '1'})
   t.false((await proofs()).some(({name}: {name: string}) => name === input.words))
 })
 
@@ -134,12 +134,12 @@ const actions: Action[] = [
 ]
 
 test('an assessor has no permission on any row outside their assessment and its sample', async (t) => {
-  const {deps, outsider, assessment, sampled, others, unit, agencyId, place} = await invited(t)
-  const actor = await actorOfAccount(deps.db, outsider.accountId, deps.clock.today())
+  const {deps, outsider, assessment, sampled, others, unit, agencyId, place} = await unitWithAppointedAssessor(t)
+  const actor = await findAccountActor(deps.db, outsider.accountId, deps.clock.today())
   if (!actor) return t.fail()
   const ability = await deps.abilityOf(actor)
-  const own = new Set([idIn(assessment), ...sampled])
-  const ids = [idIn(assessment), ...sampled, ...others, newId(), null]
+  const own = new Set([idFromPath(assessment), ...sampled])
+  const ids = [idFromPath(assessment), ...sampled, ...others, newId(), null]
   let allowed = 0
   for (const subject of subjects)
     for (const action of actions)
@@ -163,15 +163,15 @@ test('an assessor has no permission on any row outside their assessment and its 
             if (subject === 'AssessorNote') t.is(accountId, outsider.accountId)
           }
   t.true(allowed > 0)
-  const mine = await findingIn(deps, place, {engagementId: sampled[0] ?? ''})
-  const hidden = await findingIn(deps, place, {engagementId: others[0] ?? ''})
+  const mine = await insertTestFinding(deps, place, {engagementId: sampled[0] ?? ''})
+  const hidden = await insertTestFinding(deps, place, {engagementId: others[0] ?? ''})
   t.is((await outsider.client.get(`/audit/findings/${mine}`)).status, 200)
   t.is((await outsider.client.get(`/audit/findings/${hidden}`)).status, 404)
 })
 
 test('the day after an assessor’s access ends, pages return 403 with the end date', async (t) => {
-  const {deps, outsider, assessment, sampled} = await invited(t)
-  const later = depsOn(deps.db, {today: '2027-07-01'})
+  const {deps, outsider, assessment, sampled} = await unitWithAppointedAssessor(t)
+  const later = depsWithDatabase(deps.db, {today: '2027-07-01'})
   const client = await serve(t, later)
   const token = await openSession(deps.db, {
     accountId: outsider.accountId,
@@ -195,14 +195,14 @@ test('the day after an assessor’s access ends, pages return 403 with the end d
 })
 
 onceOf(test)('an assessor can read but not change the charter, plans, risks, annual reports and self-assessments', async (t) => {
-  const {deps, chief, staff, plan, road, engagement} = await opened(t)
+  const {deps, chief, staff, plan, road, engagement} = await setUpOpenedEngagement(t)
   await deps.db
     .updateTable('engagement')
     .set({title: 'งานที่ไม่ได้สุ่ม', state: 'fieldwork', startedOn: '2027-01-10'})
     .execute()
-  const self = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
-  const report = await send(t, chief, '/audit/annual-reports', {year: '2569'})
-  const assessment = await send(t, chief, externals, external())
+  const self = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
+  const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2569'})
+  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
   const {client, accountId} = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
   const account = await deps.db
     .selectFrom('account')
@@ -210,7 +210,7 @@ onceOf(test)('an assessor can read but not change the charter, plans, risks, ann
     .where('id', '=', accountId)
     .executeTakeFirst()
   t.is((await client.get(plan)).status, 404)
-  await send(t, chief, `${assessment}/assessors`, selected(idIn(await send(t, chief, assessors, assessor())), account))
+  await postAccepted(t, chief, `${assessment}/assessors`, assessorAppointmentInput(idFromPath(await postAccepted(t, chief, assessorsUrl, assessorInput())), account))
   const links = new Set<string>()
   const planning = ['', '/charter', '/long-term-plans', '/risk', '/risk/grid'].map((it) => `/audit${it}?year=2571`)
   for (const path of [...planning, plan, road, report, self, `${self}/practices/1210.1`]) {
@@ -229,28 +229,28 @@ onceOf(test)('an assessor can read but not change the charter, plans, risks, ann
 })
 
 test('an assessor can read a sampled report’s approval request, and gets no link to the assessment comparison', async (t) => {
-  const {deps, chief, governor, staff, address, answers, issued, sendsUp} = await hearing(t)
+  const {deps, chief, governor, staff, address, answers, issued, sendsUp} = await setUpFindingResponses(t)
   await answers(await issued())
   const paper = await sendsUp()
-  await send(t, governor, `${paper}/signature`, takenNote)
+  await postAccepted(t, governor, `${paper}/signature`, takeNoteInput)
   const list = '/audit/quality/assessments'
-  for (const year of ['2569', '2570']) await send(t, chief, list, {year})
-  await past(deps, (db) => db.updateTable('qualityAssessment').set({completedOn: '2027-01-10'}).execute())
-  const assessment = await send(t, chief, externals, external())
+  for (const year of ['2569', '2570']) await postAccepted(t, chief, list, {year})
+  await writeFixture(deps, (db) => db.updateTable('qualityAssessment').set({completedOn: '2027-01-10'}).execute())
+  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
   const outsider = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
   const account = await deps.db
     .selectFrom('account')
     .select('accountName')
     .where('id', '=', outsider.accountId)
     .executeTakeFirst()
-  await send(t, chief, `${assessment}/assessors`, selected(idIn(await send(t, chief, assessors, assessor())), account))
+  await postAccepted(t, chief, `${assessment}/assessors`, assessorAppointmentInput(idFromPath(await postAccepted(t, chief, assessorsUrl, assessorInput())), account))
   t.is((await outsider.client.get(paper)).status, 404)
-  await send(t, chief, `${assessment}/sample`, draw({size: '1'}))
+  await postAccepted(t, chief, `${assessment}/sample`, engagementSampleInput({size: '1'}))
   const dead = []
   for (const path of [list, address, paper])
     for (const href of linksIn((await outsider.client.get(path)).text))
       if (/decisions|comparison/.test(href) && (await outsider.client.get(href)).status >= 400) dead.push(href)
   t.deepEqual(dead, [])
   t.is((await outsider.client.get(paper)).status, 200)
-  t.truthy((await read(chief, list)).comparison)
+  t.truthy((await readPageJson(chief, list)).comparison)
 })

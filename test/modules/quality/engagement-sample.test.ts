@@ -1,19 +1,19 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {drawEngagements, type Member, nextOf, sharesOf} from '#modules/quality/sample/engagement-sample.ts'
+import {drawEngagements, type PopulationMember, drawNextEngagement, allocateSampleToStrata} from '#modules/quality/sample/engagement-sample.ts'
 
 const populations = fc
   .array(fc.constantFrom('compliance', 'financial', 'performance', 'it'), {minLength: 1, maxLength: 60})
-  .map((strata): Member[] => strata.map((stratum, at) => ({id: String(at).padStart(4, '0'), stratum})))
+  .map((strata): PopulationMember[] => strata.map((stratum, at) => ({id: String(at).padStart(4, '0'), stratum})))
 
-const countsOf = (population: readonly Member[]) =>
+const countsOf = (population: readonly PopulationMember[]) =>
   new Map([...Map.groupBy(population, ({stratum}) => stratum)].map(([name, members]) => [name, members.length]))
 
 test('each stratum’s allocation never exceeds its size, and is at least one if the sample is large enough', (t) => {
   fc.assert(
     fc.property(populations, fc.integer({min: 1, max: 70}), (population, size) => {
       const counts = countsOf(population)
-      const shares = sharesOf(counts, size)
+      const shares = allocateSampleToStrata(counts, size)
       const drawn = [...shares.values()].reduce((sum, share) => sum + share, 0)
       t.is(drawn, Math.min(size, population.length))
       for (const [name, count] of counts) {
@@ -54,12 +54,12 @@ test('replacements come from the same stratum until it is exhausted', (t) => {
       const members = population.filter(({stratum}) => stratum === first.stratum)
       const taken = new Set<string>()
       for (const _ of members) {
-        const next = nextOf(population, first.stratum, taken, seed)
+        const next = drawNextEngagement(population, first.stratum, taken, seed)
         t.is(next?.stratum, first.stratum)
         taken.add(next?.id ?? '')
       }
       t.is(taken.size, members.length)
-      t.is(nextOf(population, first.stratum, taken, seed), null)
+      t.is(drawNextEngagement(population, first.stratum, taken, seed), null)
     }),
   )
 })

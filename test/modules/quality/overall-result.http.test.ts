@@ -1,19 +1,19 @@
 import test from 'ava'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {send} from '../../support/audit/audit-plans.ts'
-import {fill, pageOf} from '../../support/control/control.ts'
+import {postAccepted} from '../../support/audit/audit-plans.ts'
+import {submitControlForm, readControlPage} from '../../support/control/control.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {external, externals} from '../../support/quality/quality.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
 test('a past assessment can be entered with only its overall result, counts as complete, and is listed as recorded later', async (t) => {
   const {deps, chief, auditor} = await auditOffice(t, {today: '2027-01-25'})
-  const earlier = await send(t, chief, externals, external({year: '2567', dueOn: '30/6/2567'}))
+  const earlier = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({year: '2567', dueOn: '30/6/2567'}))
   const overall = 'good'
   const conclude = async (path: string, more = {}) =>
-    (await fill(chief, `${path}/conclusion`, {overall, summary: 'ตามรายงาน', completedOn: '30/6/2567', ...more})).status
-  const running = await send(t, chief, externals, external({kind: 'ministry'}))
-  await send(t, chief, `${running}/start`)
+    (await submitControlForm(chief, `${path}/conclusion`, {overall, summary: 'ตามรายงาน', completedOn: '30/6/2567', ...more})).status
+  const running = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'ministry'}))
+  await postAccepted(t, chief, `${running}/start`)
   t.is(await conclude(running), 409, 'this year’s needs its scores')
   t.deepEqual([await conclude(earlier, {overall: ''}), await conclude(earlier, {overall: 'best'})], [409, 422])
   t.is(await conclude(earlier, {reportedOn: '15/7/2567'}), 303)
@@ -23,18 +23,18 @@ test('a past assessment can be entered with only its overall result, counts as c
   t.notRegex((await chief.client.get(`${earlier}/print`)).text, /ไม่เกี่ยวข้อง/)
   const [judged] = await externalAssessmentRuleSubject.facts(deps, {ids: [earlier.split('/').at(-1) ?? '']})
   t.like(judged?.facts, {completedOn: '2024-06-30', standardsRated: undefined, improvementPlanOn: undefined})
-  t.like((await pageOf(auditor, '/recorded-later')).items[0], {href: earlier})
+  t.like((await readControlPage(auditor, '/recorded-later')).items[0], {href: earlier})
 })
 
 test('a past assessment’s report does not print the due date as its start date, and its unsent letter is undated', async (t) => {
   const {chief} = await auditOffice(t)
-  const earlier = await send(t, chief, externals, external({year: '2567', dueOn: '30/9/2567'}))
-  await fill(chief, `${earlier}/conclusion`, {
+  const earlier = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({year: '2567', dueOn: '30/9/2567'}))
+  await submitControlForm(chief, `${earlier}/conclusion`, {
     verdict: 'เป็นไปตามมาตรฐาน',
     summary: 'ตามรายงาน',
     completedOn: '28/6/2567',
     reportedOn: '15/7/2567',
   })
   t.regex((await chief.client.get(`${earlier}/print`)).text, />28 มิ\.ย\. 2567</)
-  t.is((await pageOf(chief, `${earlier}/letter`)).date, null)
+  t.is((await readControlPage(chief, `${earlier}/letter`)).date, null)
 })

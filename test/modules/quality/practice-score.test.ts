@@ -1,7 +1,7 @@
 import test from 'ava'
-import {isLow, standingsOf} from '#modules/quality/assessment/practice-score.ts'
+import {isLowScore, averageScoresByStandard} from '#modules/quality/assessment/practice-score.ts'
 import type {PracticeScoreTable} from '#modules/quality/assessment/tables.ts'
-import type {Scale} from '#modules/quality/standard/standard.ts'
+import type {ScoringScale} from '#modules/quality/standard/standard.ts'
 
 test("a standard's average includes scores of zero, and omits practices that are unscored or do not apply", (t) => {
   const rows = [
@@ -9,7 +9,7 @@ test("a standard's average includes scores of zero, and omits practices that are
     {standard: '1100', score: 'na'},
   ]
   t.deepEqual(
-    [...standingsOf(rows as PracticeScoreTable[]).values()],
+    [...averageScoresByStandard(rows as PracticeScoreTable[]).values()],
     [
       {code: '1000', average: 2, scored: 4, of: 5},
       {code: '1100', average: null, scored: 1, of: 1},
@@ -18,9 +18,9 @@ test("a standard's average includes scores of zero, and omits practices that are
 })
 
 test('a score is low only below half of the highest score', (t) => {
-  const scale = {levels: [4, 3, 2, 1, 0].map((score) => ({score}))} as Scale
+  const scale = {levels: [4, 3, 2, 1, 0].map((score) => ({score}))} as ScoringScale
   t.deepEqual(
-    ['0', '1', '2', '4', 'na', null].filter((score) => isLow(score, scale)),
+    ['0', '1', '2', '4', 'na', null].filter((score) => isLowScore(score, scale)),
     ['0', '1'],
   )
 })

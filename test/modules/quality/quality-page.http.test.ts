@@ -1,41 +1,41 @@
 import test from 'ava'
-import {textOf} from '../../support/answers.ts'
+import {fetchPageText} from '../../support/answers.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
-import {past} from '../../support/audit/findings.ts'
-import {conclude, score} from '../../support/quality/assessments.ts'
-import {external, externals} from '../../support/quality/quality.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
+import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
 const page = '/audit/quality'
 type Step = {name: string; badge: {tone: string}}
 
 test('the quality page starts with the external assessment deadline, and compares readiness with the concluded self-assessment', async (t) => {
   const {deps, chief, unit} = await auditOffice(t)
-  await past(deps, (db) => db.updateTable('unit').set({openedOn: '2022-09-30'}).where('id', '=', unit).execute())
-  t.regex(await textOf(chief, page), /^[^%]*ทุก 5 ปี[^%]*ภายใน 30 กันยายน/)
-  const own = await send(t, chief, `${page}/assessments`, {year: '2570'})
-  await score(t, chief, own, '4')
-  t.regex((await read(chief, page)).againstSelf.result, /^ยังไม่มี/)
-  await conclude(t, chief, own)
-  const {againstSelf} = await read(chief, page)
+  await writeFixture(deps, (db) => db.updateTable('unit').set({openedOn: '2022-09-30'}).where('id', '=', unit).execute())
+  t.regex(await fetchPageText(chief, page), /^[^%]*ทุก 5 ปี[^%]*ภายใน 30 กันยายน/)
+  const own = await postAccepted(t, chief, `${page}/assessments`, {year: '2570'})
+  await submitAllPracticeScores(t, chief, own, '4')
+  t.regex((await readPageJson(chief, page)).againstSelf.result, /^ยังไม่มี/)
+  await submitAssessmentConclusion(t, chief, own)
+  const {againstSelf} = await readPageJson(chief, page)
   t.like(againstSelf, {result: '80% · เป็นไปตามมาตรฐาน', href: own, gaps: [{ready: '0%', scored: '80%'}]})
   t.regex(againstSelf.gaps[0].why, /ยังขาด: ./)
-  t.deepEqual((await read(chief, `${page}?on=14/1/2570`)).againstSelf.gaps, [])
+  t.deepEqual((await readPageJson(chief, `${page}?on=14/1/2570`)).againstSelf.gaps, [])
 })
 
 test('a preparation step that the records show as done is not overdue, even if no one marked it done', async (t) => {
   const {deps, chief, governor} = await auditOffice(t)
-  const path = await send(t, chief, externals, external({kind: 'comptroller-general', dueOn: '30/6/2570'}))
+  const path = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'comptroller-general', dueOn: '30/6/2570'}))
   const open = async (): Promise<string[]> =>
-    (await read(governor, path)).steps.flatMap(({name, badge}: Step) => (badge.tone === 'good' ? [] : name))
+    (await readPageJson(governor, path)).steps.flatMap(({name, badge}: Step) => (badge.tone === 'good' ? [] : name))
   const step = 'ประเมินตนเองตามแบบของผู้ประเมิน'
-  const isAsked = async () => [(await open()).includes(step), (await textOf(chief, page)).includes(step)]
-  const own = await send(t, chief, `${page}/assessments`, {year: '2570'})
-  await score(t, chief, own, '4')
+  const isAsked = async () => [(await open()).includes(step), (await fetchPageText(chief, page)).includes(step)]
+  const own = await postAccepted(t, chief, `${page}/assessments`, {year: '2570'})
+  await submitAllPracticeScores(t, chief, own, '4')
   t.deepEqual(await isAsked(), [true, true])
-  await conclude(t, chief, own)
+  await submitAssessmentConclusion(t, chief, own)
   t.deepEqual(await isAsked(), [false, false])
   t.is((await open()).length, 8)
-  await past(deps, (db) => db.updateTable('qualityAssessment').set({state: 'concluded'}).execute())
+  await writeFixture(deps, (db) => db.updateTable('qualityAssessment').set({state: 'concluded'}).execute())
   t.is((await open()).length, 1, 'only the certificate comes after the result')
 })

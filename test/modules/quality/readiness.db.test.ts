@@ -1,22 +1,22 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {translator} from '#core'
-import {type ConductRows, conductOn} from '#modules/audit'
-import {deadlines} from '#modules/compliance'
-import type {Grounds} from '#modules/quality/readiness/collector.ts'
-import {collectedEdition, collectors, speakFor} from '#modules/quality/readiness/collectors.ts'
+import {type ConductRows, buildAuditUnitConduct} from '#modules/audit'
+import {loadRuleDeadlines} from '#modules/compliance'
+import type {CollectorInput} from '#modules/quality/readiness/collector.ts'
+import {collectedEdition, conformanceCollectors, collectorsByStandard} from '#modules/quality/readiness/collectors.ts'
 import {deadlineRules} from '#modules/quality/readiness/params.ts'
-import {percentOf} from '#modules/quality/readiness/readiness.ts'
-import {readEditions} from '#modules/quality/standard/read-editions.ts'
-import {edition, type Standard} from '#modules/quality/standard/standard.ts'
+import {standardReadinessPercent} from '#modules/quality/readiness/readiness.ts'
+import {parseStandardsEditions} from '#modules/quality/standard/read-editions.ts'
+import {requireStandardsEdition, type Standard} from '#modules/quality/standard/standard.ts'
 import {testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 
 quick(test)(
   'at least 40 of the 52 standards get evidence from records automatically, and the others describe the evidence to add',
   (t) => {
-    const codes = edition(collectedEdition).standards.map(({code}) => code)
-    const spoken = Object.keys(speakFor)
+    const codes = requireStandardsEdition(collectedEdition).standards.map(({code}) => code)
+    const spoken = Object.keys(collectorsByStandard)
     t.true(spoken.length >= 40)
     t.deepEqual(
       spoken.filter((code) => !codes.includes(code)),
@@ -37,24 +37,24 @@ quick(test)('when a new edition reuses a standard’s code, readiness follows th
   }))
   const next = {...old, edition: 'global-2030', from: '2030-01-01', crosswalkTo: collectedEdition, standards}
   const files = [old, next, fileOf('comptroller-general-2561')]
-  const read = readEditions(files.map((file) => ({path: `standards/${file.edition}.json`, text: JSON.stringify(file)})))
+  const read = parseStandardsEditions(files.map((file) => ({path: `standards/${file.edition}.json`, text: JSON.stringify(file)})))
   const standing = (code: string, percent: number) => ({code, percent, seen: [], added: [], asks: false})
   const readiness = new Map([standing('1.2', 40), standing('6.2', 90)].map((each) => [each.code, each]))
   const charterOf = (id: string) =>
     read.find((each) => each.edition === id)?.standards.find(({code}) => code === '6.2') as Standard
-  t.is(percentOf(readiness, charterOf(collectedEdition)), 90)
-  t.is(percentOf(readiness, charterOf('global-2030')), 40)
+  t.is(standardReadinessPercent(readiness, charterOf(collectedEdition)), 90)
+  t.is(standardReadinessPercent(readiness, charterOf('global-2030')), 40)
 })
 
 test('an audit report that was never submitted counts against readiness from the day after its due date', async (t) => {
   const deps = await testDeps(t)
-  const {dueOn} = await deadlines(deps, deps.db, deadlineRules)
+  const {dueOn} = await loadRuleDeadlines(deps, deps.db, deadlineRules)
   const engagement = {id: 'E', kind: 'compliance', cancelledOn: null, startedOn: '2026-09-01', report: null}
   const ended = {...engagement, planItemId: null, fieldworkEndedOn: '2026-10-10', reportSubmittedOn: null}
   const rows = {engagements: [ended], findings: [], looks: new Map()} as unknown as ConductRows
   const lateOn = (day: string) => {
-    const grounds = {conduct: conductOn(rows, '2026-10-01', day), dueOn} as Grounds
-    const {shows, against} = collectors.reportInTime(grounds)
+    const grounds = {conduct: buildAuditUnitConduct(rows, '2026-10-01', day), dueOn} as CollectorInput
+    const {shows, against} = conformanceCollectors.reportInTime(grounds)
     return [shows.length, against.length]
   }
   t.deepEqual(lateOn('2026-12-10'), [0, 0])

@@ -1,11 +1,11 @@
 import {readFileSync} from 'node:fs'
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {clockOn, newId} from '#lib'
+import {fixedDateClock, newId} from '#lib'
 import {type Client, serve} from '../../support/app.ts'
-import {past} from '../../support/audit/findings.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
+import {signedInClient} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 
 const closing: (() => unknown)[] = []
@@ -18,8 +18,8 @@ test.before(async () => {
   const nobody = await serve(t, deps)
   house = {
     deps,
-    chief: await signedIn(deps, nobody, 'chief-auditor'),
-    governor: await signedIn(deps, nobody, 'governor'),
+    chief: await signedInClient(deps, nobody, 'chief-auditor'),
+    governor: await signedInClient(deps, nobody, 'governor'),
   }
 })
 
@@ -210,7 +210,7 @@ test.serial('each missing item appears once in the to-do list, however many stan
   // Five items that the records show to be missing, and six that need manually added evidence.
   t.is((await house.chief.getJson('/audit/quality')).json().todo.length, 5 + 6)
   // By this date a whole fiscal year has passed without a review of the charter.
-  const later = (await serve(t, {...house.deps, clock: clockOn('2027-10-01')})).as(house.chief.cookie)
+  const later = (await serve(t, {...house.deps, clock: fixedDateClock('2027-10-01')})).as(house.chief.cookie)
   const {todo} = (await later.getJson('/audit/quality')).json()
   const review = todo.find(({label}: {label: string}) => label === 'ทบทวนกฎบัตรภายในกำหนด')
   t.is(review.note, 'ยังไม่ครบ 1 จาก 1 รายการ · เกี่ยวข้องกับมาตรฐาน 2 ข้อ')
@@ -232,7 +232,7 @@ test.serial('readiness pages run the same number of queries however many engagem
   const pages = ['/audit/quality?years=10', '/audit/quality/standards/15.2?years=10', '/audit/quality/monitoring']
   const few = []
   for (const page of pages) few.push(await cost(page))
-  await past(deps, async (db) => {
+  await writeFixture(deps, async (db) => {
     const engagements = await db.selectFrom('engagement').selectAll().execute()
     const findings = await db.selectFrom('finding').selectAll().where('engagementId', 'is not', null).execute()
     for (let round = 1; round <= 20; round++) {

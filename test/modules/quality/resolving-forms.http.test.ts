@@ -2,10 +2,10 @@ import test from 'ava'
 import {externalAssessmentForm, externalCycleForm, qualityReportForm} from '#modules/quality/resolving-forms.ts'
 import {assertOpensForm} from '../../duties/linked-form.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {idIn, send, takenNote} from '../../support/audit/audit-plans.ts'
+import {idFromPath, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
 import {enterPastAssessment} from '../../support/audit/yearly-duties.ts'
-import {conclude, score} from '../../support/quality/assessments.ts'
-import {assessor, assessors, invited} from '../../support/quality/assessors.ts'
+import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {assessorInput, assessorsUrl, unitWithAppointedAssessor} from '../../support/quality/assessors.ts'
 
 const createContext = ({deps, chief, unit}: Awaited<ReturnType<typeof auditOffice>>) => ({
   deps,
@@ -17,7 +17,7 @@ const createContext = ({deps, chief, unit}: Awaited<ReturnType<typeof auditOffic
 })
 
 test('compliance results link to an assessment’s next step, and to the assessor who is not independent', async (t) => {
-  const office = await invited(t)
+  const office = await unitWithAppointedAssessor(t)
   const {chief, outsider, assessment: page} = office
   const context = createContext(office)
   const member = await office.register({name: 'นายวิทยา แสงอรุณ'})
@@ -26,21 +26,21 @@ test('compliance results link to an assessment’s next step, and to the assesso
     accountName: await office.accountNameOf(await office.staff(null, 'วิทยา')),
   })
   t.is(await externalCycleForm(context), `${page}/start`)
-  await send(t, chief, `${page}/start`)
-  await score(t, outsider, page, '4')
+  await postAccepted(t, chief, `${page}/start`)
+  await submitAllPracticeScores(t, outsider, page, '4')
   t.deepEqual(await externalCycleForm(context), {waitsFor: 'assessor'})
-  await send(t, outsider, `${page}/draft`, {version: '2'})
+  await postAccepted(t, outsider, `${page}/draft`, {version: '2'})
   t.is(await externalCycleForm(context), `${page}#answers`)
   await assertOpensForm(t, chief.client, `${page}#answers`)
-  await send(t, chief, `${page}/answers`)
-  await conclude(t, outsider, page)
-  await send(
+  await postAccepted(t, chief, `${page}/answers`)
+  await submitAssessmentConclusion(t, outsider, page)
+  await postAccepted(
     t,
     chief,
-    `${assessors}/${member}/edit`,
-    assessor({name: 'นายวิทยา แสงอรุณ', workedUntil: '2026-12-31', version: '1'}),
+    `${assessorsUrl}/${member}/edit`,
+    assessorInput({name: 'นายวิทยา แสงอรุณ', workedUntil: '2026-12-31', version: '1'}),
   )
-  t.is(await externalAssessmentForm(idIn(page), 'assessorsIndependent', context), `${assessors}/${member}/edit`)
+  t.is(await externalAssessmentForm(idFromPath(page), 'assessorsIndependent', context), `${assessorsUrl}/${member}/edit`)
 })
 
 test('missing facts of a past assessment link to its report form, or to the amendment form once the governor has noted the report', async (t) => {
@@ -49,11 +49,11 @@ test('missing facts of a past assessment link to its report form, or to the amen
   const page = await enterPastAssessment(t, office.chief, '2026-06-30')
   const findForms = () =>
     Array.fromAsync(['standardsRated', 'assessorsIndependent'], (fact) =>
-      externalAssessmentForm(idIn(page), fact, context),
+      externalAssessmentForm(idFromPath(page), fact, context),
     )
   t.deepEqual(await findForms(), [`${page}/received-report`, `${page}/received-report`])
-  const request = await send(t, office.chief, `${page}/proposal`, {route: 'governor'})
-  await send(t, office.governor, `${request}/signature`, takenNote)
+  const request = await postAccepted(t, office.chief, `${page}/proposal`, {route: 'governor'})
+  await postAccepted(t, office.governor, `${request}/signature`, takeNoteInput)
   t.deepEqual(await findForms(), [`${page}/revision`, `${page}/revision`])
   t.is(await qualityReportForm(2569, context), null)
 })

@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import {assessmentApproval} from '#modules/quality/assessment/assessment.paper.ts'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
-import {cell, contentOf, figure, namesOf} from '#services/approvals'
-import {resend} from '../../support/audit/audit-corrections.ts'
+import {documentCell, parseDecisionContent, numericCell, parseFrozenNames} from '#services/approvals'
+import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {idIn, read, send, takenNote} from '../../support/audit/audit-plans.ts'
-import {upload} from '../../support/others.ts'
-import {conclude, score} from '../../support/quality/assessments.ts'
-import {assessedUnit, invited, selected} from '../../support/quality/assessors.ts'
-import {assessed, external, externals} from '../../support/quality/quality.ts'
+import {idFromPath, readPageJson, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {submitWithTextFile} from '../../support/others.ts'
+import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {assessedUnit, unitWithAppointedAssessor, assessorAppointmentInput} from '../../support/quality/assessors.ts'
+import {startedPeerAssessment, externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
 const assessments = '/audit/quality/assessments'
-const newReport = `${externals}/received-report`
+const newReport = `${externalAssessmentsUrl}/received-report`
 const report = {
   kind: 'comptroller-general',
   form: 'full',
@@ -22,23 +22,23 @@ const report = {
 }
 const readHtml = async ({client}: Staff, path: string) => (await client.get(path)).text
 const propose = (t: ExecutionContext, chief: Staff, page: string) =>
-  send(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
+  postAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
 
 async function planRemedy(t: ExecutionContext, chief: Staff, page: string) {
   const plan = {remedy: 'ขอแก้คำสั่ง', ownerId: chief.caller.actor.officialId ?? '', dueOn: '30/6/2570'}
-  await resend(t, chief, `${(await read(chief, page)).actions[0].href}/plan`, plan)
+  await resubmitForm(t, chief, `${(await readPageJson(chief, page)).actions[0].href}/plan`, plan)
 }
 
 test('the letter for an amended report cites the earlier letter, but correcting a letter number adds no citation', async (t) => {
   const {chief, governor} = await auditOffice(t)
-  const page = await send(t, chief, newReport, report)
-  const sendLetter = (sentLetter: string) => resend(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570'})
-  await send(t, governor, `${await propose(t, chief, page)}/signature`, takenNote)
+  const page = await postAccepted(t, chief, newReport, report)
+  const sendLetter = (sentLetter: string) => resubmitForm(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570'})
+  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, takeNoteInput)
   await sendLetter('มห 0017/8')
   await sendLetter('มห 0017/88')
   t.notRegex(await readHtml(chief, `${page}/letter`), /อ้างถึง/)
-  await resend(t, chief, `${page}/revision`)
-  await send(t, governor, `${await propose(t, chief, page)}/signature`, takenNote)
+  await resubmitForm(t, chief, `${page}/revision`)
+  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, takeNoteInput)
   for (const path of [page, `${page}/letter`]) t.regex(await readHtml(chief, path), /letter\?edition(=|&#x3D;)2/)
   for (const number of [null, 'มห 0017/9', 'มห 0017/99']) {
     if (number) await sendLetter(number)
@@ -47,63 +47,63 @@ test('the letter for an amended report cites the earlier letter, but correcting 
 })
 
 test('a report prints recommendation sources and the maximum score, and a request in the older layout is not flagged as changed', async (t) => {
-  const {chief, governor, assessor, assessment: page, deps} = await assessed(t)
-  const previous = await send(t, chief, newReport, report)
+  const {chief, governor, assessor, assessment: page, deps} = await startedPeerAssessment(t)
+  const previous = await postAccepted(t, chief, newReport, report)
   await planRemedy(t, chief, previous)
   t.regex(await readHtml(assessor, previous), /ขอแก้คำสั่ง.*งดเป็นเจ้าหน้าที่พัสดุ/s)
-  t.regex((await read(chief, page)).earlier[0].source, /กรมบัญชีกลาง.*2569/)
-  await score(t, assessor, page, '4')
-  await send(t, assessor, `${page}/draft`, {version: '2'})
-  await send(t, chief, `${page}/answers`)
-  await conclude(t, assessor, page)
+  t.regex((await readPageJson(chief, page)).earlier[0].source, /กรมบัญชีกลาง.*2569/)
+  await submitAllPracticeScores(t, assessor, page, '4')
+  await postAccepted(t, assessor, `${page}/draft`, {version: '2'})
+  await postAccepted(t, chief, `${page}/answers`)
+  await submitAssessmentConclusion(t, assessor, page)
   const path = await propose(t, chief, page)
   t.regex(await readHtml(chief, `${page}/print`), /เต็ม 5.*ยังไม่ยุติ.*กรมบัญชีกลาง.*2569.*งดเป็นเจ้าหน้าที่พัสดุ.*ขอแก้คำสั่ง/s)
 
   const request = await deps.db
     .selectFrom('decision')
     .selectAll()
-    .where('id', '=', idIn(path))
+    .where('id', '=', idFromPath(path))
     .executeTakeFirstOrThrow()
-  const document = contentOf({...request, content: request.content.replace('ผู้สรุปผลการประเมิน', 'ผู้ลงนามสรุปผลในระบบ')})
+  const document = parseDecisionContent({...request, content: request.content.replace('ผู้สรุปผลการประเมิน', 'ผู้ลงนามสรุปผลในระบบ')})
   const [scores, earlier] = document.blocks.filter((block) => block.kind === 'table')
   if (!scores || !earlier) return t.fail('the report has two tables')
-  scores.head[2] = figure('คะแนน')
-  earlier.head = ['รหัส', 'สิ่งที่จะทำ', 'ผู้รับผิดชอบ', 'กำหนดเสร็จ'].map(cell)
-  earlier.rows = earlier.rows.map((row) => [cell('-'), ...row.slice(2)])
+  scores.head[2] = numericCell('คะแนน')
+  earlier.head = ['รหัส', 'สิ่งที่จะทำ', 'ผู้รับผิดชอบ', 'กำหนดเสร็จ'].map(documentCell)
+  earlier.rows = earlier.rows.map((row) => [documentCell('-'), ...row.slice(2)])
   const content = JSON.stringify(document)
   const compare = () =>
-    assessmentApproval.drifted?.(deps, deps.db, {...request, document, names: namesOf(request)}, deps.clock.today())
+    assessmentApproval.drifted?.(deps, deps.db, {...request, document, names: parseFrozenNames(request)}, deps.clock.today())
   t.deepEqual(await compare(), [])
   scores.rows.pop()
   t.is((await compare())?.length, 1)
-  await send(t, governor, `${path}/signature`, takenNote)
-  await resend(t, chief, `${page}/revision`)
+  await postAccepted(t, governor, `${path}/signature`, takeNoteInput)
+  await resubmitForm(t, chief, `${page}/revision`)
   await deps.db.updateTable('decision').set({content}).where('id', '=', request.id).execute()
-  await resend(t, chief, `${page}/revision/removal`)
+  await resubmitForm(t, chief, `${page}/revision/removal`)
 })
 
 test('signers are warned while the printed plan lacks an owner or a date', async (t) => {
   const {chief, governor} = await auditOffice(t)
   const warning = /ยังไม่ระบุผู้รับผิดชอบหรือกำหนดเสร็จ 1 ข้อ/
-  const page = await send(t, chief, newReport, report)
+  const page = await postAccepted(t, chief, newReport, report)
   const request = await propose(t, chief, page)
   for (const path of [`${page}/print`, request, `${request}/print`]) t.regex(await readHtml(governor, path), warning)
-  await send(t, governor, `${request}/signature`, takenNote)
+  await postAccepted(t, governor, `${request}/signature`, takeNoteInput)
   await planRemedy(t, chief, page)
   t.regex(await readHtml(chief, `${page}/letter`), warning)
-  await resend(t, chief, `${page}/revision`)
+  await resubmitForm(t, chief, `${page}/revision`)
   t.notRegex(await readHtml(governor, await propose(t, chief, page)), warning)
 })
 
 test('the comparison shows a change as the difference of the rounded figures, skipping a received report without scores', async (t) => {
   const {chief} = await auditOffice(t)
-  await send(t, chief, newReport, report)
+  await postAccepted(t, chief, newReport, report)
   for (const year of ['2568', '2570']) {
-    const page = await send(t, chief, assessments, {year})
-    await score(t, chief, page, '5', {'1000.1': year === '2568' ? '3' : '4'})
-    await conclude(t, chief, page)
+    const page = await postAccepted(t, chief, assessments, {year})
+    await submitAllPracticeScores(t, chief, page, '5', {'1000.1': year === '2568' ? '3' : '4'})
+    await submitAssessmentConclusion(t, chief, page)
   }
-  t.like((await read(chief, `${assessments}/comparison`)).items[0].cells, [
+  t.like((await readPageJson(chief, `${assessments}/comparison`)).items[0].cells, [
     {text: '4.3', change: null},
     {text: null, change: null},
     {text: '4.7', change: '▲ 0.4'},
@@ -111,28 +111,28 @@ test('the comparison shows a change as the difference of the rounded figures, sk
 })
 
 test('a selected assessor counts for a received report only if the report names the assessor', async (t) => {
-  const {chief, assessment: page, deps} = await invited(t)
-  const readFacts = async () => (await externalAssessmentRuleSubject.facts(deps, {ids: [idIn(page)]}))[0]?.facts
-  const readRole = async () => (await read(chief, `${page}/assessors`)).members[0].role
+  const {chief, assessment: page, deps} = await unitWithAppointedAssessor(t)
+  const readFacts = async () => (await externalAssessmentRuleSubject.facts(deps, {ids: [idFromPath(page)]}))[0]?.facts
+  const readRole = async () => (await readPageJson(chief, `${page}/assessors`)).members[0].role
   const lead = await readRole()
-  await resend(t, chief, `${page}/received-report`, {...report, completedOn: '15/1/2570'})
+  await resubmitForm(t, chief, `${page}/received-report`, {...report, completedOn: '15/1/2570'})
   t.regex(await readHtml(chief, `${page}/assessors`), /สุภาวดี/)
   t.is(await readRole(), 'ไม่มีชื่อในรายงานที่ได้รับ')
   t.like(await readFacts(), {assessorsIndependent: undefined})
-  await resend(t, chief, `${page}/received-report`, {assessorNames: 'น.ส. พิมพ์ใจ  รัตนากร นครพนม'})
+  await resubmitForm(t, chief, `${page}/received-report`, {assessorNames: 'น.ส. พิมพ์ใจ  รัตนากร นครพนม'})
   t.is(await readRole(), lead)
   t.like(await readFacts(), {assessorsIndependent: true})
 })
 
 test('an assessment still in preparation switches to the edition of standards that the audit unit adopts', async (t) => {
   const {chief} = await auditOffice(t)
-  const page = await send(t, chief, externals, external())
-  const readEdition = async () => (await read(chief, page)).facts[0]
+  const page = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
+  const readEdition = async () => (await readPageJson(chief, page)).facts[0]
   const before = await readEdition()
-  await resend(t, chief, '/audit/quality/editions/global-2024', {usedFrom: '1/10/2569'})
+  await resubmitForm(t, chief, '/audit/quality/editions/global-2024', {usedFrom: '1/10/2569'})
   const adopted = await readEdition()
   t.notDeepEqual(adopted, before)
-  await resend(t, chief, `${page}/received-report`, {...report, completedOn: '15/1/2570'})
+  await resubmitForm(t, chief, `${page}/received-report`, {...report, completedOn: '15/1/2570'})
   t.deepEqual(await readEdition(), adopted)
 })
 
@@ -140,30 +140,30 @@ test('each edit of a received report can add fifteen more recommendations, as th
   const {chief} = await auditOffice(t)
   const rows = Object.fromEntries(Array.from({length: 15}, (_, index) => [`recommendation-${index + 1}`, 'ปรับปรุง']))
   t.regex(await readHtml(chief, newReport), /15 ข้อ.*แก้ไขรายงานที่ได้รับ/)
-  const page = await send(t, chief, newReport, {...report, ...rows})
-  await resend(t, chief, `${page}/received-report`, rows)
-  t.is((await read(chief, page)).actions.length, 30)
+  const page = await postAccepted(t, chief, newReport, {...report, ...rows})
+  await resubmitForm(t, chief, `${page}/received-report`, rows)
+  t.is((await readPageJson(chief, page)).actions.length, 30)
 })
 
 test('an API client may omit `declaredOn`, unless the assessor’s declaration of independence is outdated', async (t) => {
   const {chief, register} = await assessedUnit(t)
   const [recent, stale] = [await register(), await register({name: 'นายวิทยา แสงอรุณ', declaredOn: '5/1/2565'})]
   for (const kind of ['ministry', 'comptroller-general']) {
-    const team = `${await send(t, chief, externals, external({kind}))}/assessors`
-    t.is((await chief.client.post(team, selected(stale))).status, 422)
-    t.is((await chief.client.post(team, selected(recent))).status, 303)
+    const team = `${await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind}))}/assessors`
+    t.is((await chief.client.post(team, assessorAppointmentInput(stale))).status, 422)
+    t.is((await chief.client.post(team, assessorAppointmentInput(recent))).status, 303)
   }
 })
 
 test('the assessor of a later assessment can open the earlier received report, but not its working files or notes', async (t) => {
-  const {chief, outsider, assessment: page, sampled, staff, register, accountNameOf, deps} = await invited(t)
-  await send(t, outsider, `${page}/notes`, {about: '', words: 'ข้อสงสัยส่วนตัว'})
-  const [note] = (await read(outsider, `${page}/notes`)).items
-  await upload(chief, newReport, {...report, kind: 'peer', completedOn: '15/1/2570'}, 'รายงาน.txt')
-  const {actions, files} = await read(chief, page)
-  const {action, form} = await read(chief, `${actions[0].href}/follow-ups/new`)
+  const {chief, outsider, assessment: page, sampled, staff, register, accountNameOf, deps} = await unitWithAppointedAssessor(t)
+  await postAccepted(t, outsider, `${page}/notes`, {about: '', words: 'ข้อสงสัยส่วนตัว'})
+  const [note] = (await readPageJson(outsider, `${page}/notes`)).items
+  await submitWithTextFile(chief, newReport, {...report, kind: 'peer', completedOn: '15/1/2570'}, 'รายงาน.txt')
+  const {actions, files} = await readPageJson(chief, page)
+  const {action, form} = await readPageJson(chief, `${actions[0].href}/follow-ups/new`)
   const progress = {outcome: 'progress', words: 'ร่างแล้ว', onDay: '15/1/2570', version: String(form.version)}
-  await upload(chief, action, progress, 'ร่าง.txt')
+  await submitWithTextFile(chief, action, progress, 'ร่าง.txt')
   const working = await deps.db
     .selectFrom('file')
     .select('id')
@@ -171,8 +171,8 @@ test('the assessor of a later assessment can open the earlier received report, b
     .executeTakeFirstOrThrow()
   const name = 'นายวิทยา แสงอรุณ'
   const later = await staff(null, name)
-  const next = await send(t, chief, externals, external({year: '2571'}))
-  await send(t, chief, `${next}/assessors`, selected(await register({name}), {accountName: await accountNameOf(later)}))
+  const next = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({year: '2571'}))
+  await postAccepted(t, chief, `${next}/assessors`, assessorAppointmentInput(await register({name}), {accountName: await accountNameOf(later)}))
   t.is((await later.client.get(files[0].href)).status, 200)
   t.notRegex(await readHtml(later, page), /ข้อสงสัยส่วนตัว|ร่าง\.txt/)
   const closed: [Staff, string][] = [
@@ -188,22 +188,22 @@ test('the assessor of a later assessment can open the earlier received report, b
 
 test('the print of a report that was noted on paper says that it is not the signed report', async (t) => {
   const {chief} = await auditOffice(t)
-  const page = await send(t, chief, newReport, report)
+  const page = await postAccepted(t, chief, newReport, report)
   t.notRegex(await readHtml(chief, `${page}/print`), /ไม่ใช่ฉบับที่ลงนาม/)
-  await resend(t, chief, `${page}/received-report`, {reportedOn: '10/7/2569'})
+  await resubmitForm(t, chief, `${page}/received-report`, {reportedOn: '10/7/2569'})
   t.regex(await readHtml(chief, `${page}/print`), /10 กรกฎาคม.*2569.*ไม่ใช่ฉบับที่ลงนาม/)
 })
 
 test('an external recommendation counts as external while it is followed up under a self-assessment', async (t) => {
   const {chief} = await auditOffice(t)
-  const [external] = (await read(chief, await send(t, chief, newReport, report))).actions
-  const self = await send(t, chief, assessments, {year: '2570'})
-  await score(t, chief, self, '5')
+  const [external] = (await readPageJson(chief, await postAccepted(t, chief, newReport, report))).actions
+  const self = await postAccepted(t, chief, assessments, {year: '2570'})
+  await submitAllPracticeScores(t, chief, self, '5')
   const recommendations = {'recommendation-1': 'แยกงานพัสดุ', 'recommendation-2': 'แก้คำสั่งพัสดุ'}
-  await resend(t, chief, `${self}/conclusion`, {summary: 'ควรปรับปรุง', ...recommendations})
-  const [first, second] = (await read(chief, self)).actions
+  await resubmitForm(t, chief, `${self}/conclusion`, {summary: 'ควรปรับปรุง', ...recommendations})
+  const [first, second] = (await readPageJson(chief, self)).actions
   const link = (from: {href: string}, to: {href: string}) =>
-    resend(t, chief, `${from.href}/sameness`, {sameAsId: idIn(to.href), words: 'เรื่องเดียวกัน'})
+    resubmitForm(t, chief, `${from.href}/sameness`, {sameAsId: idFromPath(to.href), words: 'เรื่องเดียวกัน'})
   const readStatus = () => readHtml(chief, `/personnel/officials/${chief.caller.actor.officialId}/handover/print`)
   t.regex(await readStatus(), /ภายนอก 1 ข้อ และจากการประเมินตนเอง 2 ข้อ/)
   await link(external, first)
@@ -214,7 +214,7 @@ test('an external recommendation counts as external while it is followed up unde
 
 test('a report labels a single date as the completion date, and a request with the older label is not flagged as changed', async (t) => {
   const {chief, deps} = await auditOffice(t)
-  const page = await send(t, chief, newReport, report)
+  const page = await postAccepted(t, chief, newReport, report)
   const path = await propose(t, chief, page)
   const html = await readHtml(chief, `${page}/print`)
   t.regex(html, /วันที่ประเมินแล้วเสร็จ.{0,200}30 มิ\.ย\. 2569/s)
@@ -222,13 +222,13 @@ test('a report labels a single date as the completion date, and a request with t
   const request = await deps.db
     .selectFrom('decision')
     .selectAll()
-    .where('id', '=', idIn(path))
+    .where('id', '=', idFromPath(path))
     .executeTakeFirstOrThrow()
   const compare = (content: string) =>
     assessmentApproval.drifted?.(
       deps,
       deps.db,
-      {...request, document: contentOf({...request, content}), names: namesOf(request)},
+      {...request, document: parseDecisionContent({...request, content}), names: parseFrozenNames(request)},
       deps.clock.today(),
     )
   const earlier = request.content.replace('วันที่ประเมินแล้วเสร็จ', 'ช่วงเวลาประเมิน')
@@ -238,25 +238,25 @@ test('a report labels a single date as the completion date, and a request with t
 
 test('the page of an assessment says that it shows a draft amendment until the governor notes it', async (t) => {
   const {chief, governor} = await auditOffice(t)
-  const page = await send(t, chief, newReport, report)
-  const isDraft = async () => /ร่างฉบับแก้ไข/.test((await read(chief, page)).lead)
+  const page = await postAccepted(t, chief, newReport, report)
+  const isDraft = async () => /ร่างฉบับแก้ไข/.test((await readPageJson(chief, page)).lead)
   t.false(await isDraft())
-  await send(t, governor, `${await propose(t, chief, page)}/signature`, takenNote)
-  await resend(t, chief, `${page}/revision`)
+  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, takeNoteInput)
+  await resubmitForm(t, chief, `${page}/revision`)
   t.true(await isDraft())
-  await send(t, governor, `${await propose(t, chief, page)}/signature`, takenNote)
+  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, takeNoteInput)
   t.false(await isDraft())
 })
 
 test('the report’s edit form warns if a recommendation has an improvement plan, and the history keeps a deleted plan', async (t) => {
   const {chief} = await auditOffice(t)
-  const page = await send(t, chief, newReport, report)
+  const page = await postAccepted(t, chief, newReport, report)
   const warning = /แผนปรับปรุงของข้อนี้จะถูกลบด้วย/
   t.notRegex(await readHtml(chief, `${page}/received-report`), warning)
   await planRemedy(t, chief, page)
   t.regex(await readHtml(chief, `${page}/received-report`), warning)
-  const id = idIn((await read(chief, page)).actions[0].href)
-  await resend(t, chief, `${page}/received-report`, {[`recommendation-${id}`]: ''})
-  t.deepEqual((await read(chief, page)).actions, [])
+  const id = idFromPath((await readPageJson(chief, page)).actions[0].href)
+  await resubmitForm(t, chief, `${page}/received-report`, {[`recommendation-${id}`]: ''})
+  t.deepEqual((await readPageJson(chief, page)).actions, [])
   t.regex(await readHtml(chief, page), /ลบข้อเสนอแนะ.*งดเป็นเจ้าหน้าที่พัสดุ.*ขอแก้คำสั่ง/s)
 })

@@ -1,9 +1,9 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {CatalogueError} from '#core/rules'
-import {problemLines} from '#core/rules/catalogue-problem.ts'
-import {readEditions} from '#modules/quality/standard/read-editions.ts'
-import {conclusionOf, edition, editions, standardsOn} from '#modules/quality/standard/standard.ts'
+import {formatCatalogueProblems} from '#core/rules/catalogue-problem.ts'
+import {parseStandardsEditions} from '#modules/quality/standard/read-editions.ts'
+import {calculateScorePercent, requireStandardsEdition, listStandardsEditions, findStandardsInForce} from '#modules/quality/standard/standard.ts'
 
 type Json = Record<string, unknown>
 
@@ -17,23 +17,23 @@ function problemsOf(changed: Json, ...others: Json[]): string[] {
     text: JSON.stringify(file),
   }))
   try {
-    readEditions(texts)
+    parseStandardsEditions(texts)
     return []
   } catch (error) {
-    if (error instanceof CatalogueError) return problemLines(error.problems, 'en')
+    if (error instanceof CatalogueError) return formatCatalogueProblems(error.problems, 'en')
     throw error
   }
 }
 
 test('the edition in force is the Comptroller General’s, with 50 standards that each have practices', (t) => {
-  const inForce = standardsOn('2027-01-15')
+  const inForce = findStandardsInForce('2027-01-15')
   t.is(inForce.edition, ours)
   t.is(inForce.standards.length, 50)
   t.true(inForce.standards.every(({practices}) => practices.length > 0))
 })
 
 test('the global edition has 15 principles and 52 standards, each mapped to a Comptroller General’s code', (t) => {
-  const {groups, standards, comparedWith} = edition('global-2024')
+  const {groups, standards, comparedWith} = requireStandardsEdition('global-2024')
   t.deepEqual([groups.length, standards.length, comparedWith], [15, 52, ours])
   t.deepEqual(
     standards.filter(({crosswalk}) => crosswalk.length === 0).map(({code}) => code),
@@ -46,8 +46,8 @@ test('a new edition can be added as a file beside the old one, and requesting an
   const old = {...fileOf(ours), to: '2027-09-30'}
   const next = {...fileOf(ours), edition: 'comptroller-general-2571', from: '2027-10-01'}
   t.deepEqual(problemsOf(old, next), [])
-  t.is(editions().length, 2)
-  t.throws(() => edition('comptroller-general-2540'), {message: /its file belongs in rules\/standards/})
+  t.is(listStandardsEditions().length, 2)
+  t.throws(() => requireStandardsEdition('comptroller-general-2540'), {message: /its file belongs in rules\/standards/})
 })
 
 test('editions with overlapping periods are rejected, and the error suggests an end date for the first', (t) => {
@@ -73,17 +73,17 @@ test('all errors in an edition file are reported at once, with suggestions for u
 })
 
 test('the overall percentage ignores practices that do not apply, and no shipped edition has rating bands', (t) => {
-  const {scale} = edition(ours)
-  t.deepEqual(conclusionOf(scale, [5, 4, null]), {percent: 90})
-  t.is(conclusionOf(scale, [null]), null)
+  const {scale} = requireStandardsEdition(ours)
+  t.deepEqual(calculateScorePercent(scale, [5, 4, null]), {percent: 90})
+  t.is(calculateScorePercent(scale, [null]), null)
   t.deepEqual(
-    editions().flatMap((each) => each.scale.conclusion.bands),
+    listStandardsEditions().flatMap((each) => each.scale.conclusion.bands),
     [],
   )
 })
 
 test('an office’s own edition file may define rating bands if one band starts at zero', (t) => {
-  const {scale} = edition(ours)
+  const {scale} = requireStandardsEdition(ours)
   const withBand = (from: number) => ({
     ...fileOf(ours),
     scale: {...scale, conclusion: {...scale.conclusion, bands: [{name: 'pass', th: 'ผ่าน', en: 'Pass', from}]}},

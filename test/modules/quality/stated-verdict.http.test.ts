@@ -1,21 +1,21 @@
 import test from 'ava'
 import {handoverPath} from '#modules/personnel/handover/handover.ts'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
-import {formAt} from '../../duties/linked-form.ts'
-import {resend} from '../../support/audit/audit-corrections.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
+import {resubmitForm} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {idIn, problemsOf, read, send, takenNote} from '../../support/audit/audit-plans.ts'
+import {idFromPath, extractFormErrors, readPageJson, postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {upload} from '../../support/others.ts'
-import {conclude, score} from '../../support/quality/assessments.ts'
-import {assessedUnit, invited, selected} from '../../support/quality/assessors.ts'
-import {assessed, external, externals} from '../../support/quality/quality.ts'
+import {submitWithTextFile} from '../../support/others.ts'
+import {submitAssessmentConclusion, submitAllPracticeScores} from '../../support/quality/assessments.ts'
+import {assessedUnit, unitWithAppointedAssessor, assessorAppointmentInput} from '../../support/quality/assessors.ts'
+import {startedPeerAssessment, externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 import {scan} from '../../support/services/pen-office.ts'
 import {watchWrites} from '../../support/written.ts'
 
 const assessments = '/audit/quality/assessments'
-const newReport = `${externals}/received-report`
+const newReport = `${externalAssessmentsUrl}/received-report`
 const report = {
   kind: 'comptroller-general',
   form: 'full',
@@ -37,25 +37,25 @@ onceOf(test)(
     const {chief, deps} = await auditOffice(t)
     t.deepEqual(await htmlProblems(await readHtml(chief, newReport)), [])
     const writes = await watchWrites(deps)
-    const page = (await upload(chief, newReport, report, 'รายงาน.txt')).location ?? ''
-    await send(t, chief, newReport, {...report, completedOn: '1/7/2564', reportedOn: '1/8/2564'})
-    const readDueOn = async () => (await read(chief, assessments)).cycle.dueOn
-    const readFacts = async () => (await externalAssessmentRuleSubject.facts(deps, {ids: [idIn(page)]}))[0]?.facts
+    const page = (await submitWithTextFile(chief, newReport, report, 'รายงาน.txt')).location ?? ''
+    await postAccepted(t, chief, newReport, {...report, completedOn: '1/7/2564', reportedOn: '1/8/2564'})
+    const readDueOn = async () => (await readPageJson(chief, assessments)).cycle.dueOn
+    const readFacts = async () => (await externalAssessmentRuleSubject.facts(deps, {ids: [idFromPath(page)]}))[0]?.facts
     t.is(await readDueOn(), '2031-06-30')
     t.like(await readFacts(), {standardsRated: undefined, assessorsIndependent: undefined, improvementPlanOn: null})
     t.regex(await readHtml(chief, `${page}/print`), /สุภาวดี.*เป็นไปตามมาตรฐาน \(คะแนน 3.45 จาก 4\).*เพิ่มอัตรากำลัง/s)
     t.deepEqual(await htmlProblems(await readHtml(chief, page)), [])
-    const {actions, files} = await read(chief, page)
+    const {actions, files} = await readPageJson(chief, page)
     t.is((await chief.client.get(files[0].href)).status, 200)
-    await resend(t, chief, `${page}/received-report`, {
+    await resubmitForm(t, chief, `${page}/received-report`, {
       completedOn: '29/6/2569',
       coversAllStandards: 'yes',
       assessorsConfirmed: 'yes',
       [`recommendation-${actions[2].id}`]: '',
     })
-    t.deepEqual((await read(chief, page)).actions, actions.slice(0, 2))
+    t.deepEqual((await readPageJson(chief, page)).actions, actions.slice(0, 2))
     t.like(await readFacts(), {completedOn: '2026-06-29', standardsRated: 50, assessorsIndependent: true})
-    await resend(t, chief, `${page}/received-report/withdrawal`)
+    await resubmitForm(t, chief, `${page}/received-report/withdrawal`)
     t.is(await readDueOn(), '2026-07-01')
     t.is((await chief.client.get(page)).status, 404)
     t.deepEqual(writes().unread, [])
@@ -71,60 +71,60 @@ test('an invalid received report shows all its errors, and a recommendation with
     'gap-9': 'ขาด',
     edition: 'x',
   })
-  t.is(problemsOf(refused.text).split('; ').length, 4)
-  const page = await send(t, chief, newReport, report)
-  await resend(t, chief, newReport, report, 422)
-  const {id, href} = (await read(chief, page)).actions[2]
-  await resend(t, chief, `${href}/follow-ups/new`, {outcome: 'progress', words: 'ขอแล้ว'})
-  await resend(t, chief, `${page}/received-report`, {[`recommendation-${id}`]: ''}, 422)
-  await resend(t, chief, `${page}/received-report/withdrawal`, {}, 409)
+  t.is(extractFormErrors(refused.text).split('; ').length, 4)
+  const page = await postAccepted(t, chief, newReport, report)
+  await resubmitForm(t, chief, newReport, report, 422)
+  const {id, href} = (await readPageJson(chief, page)).actions[2]
+  await resubmitForm(t, chief, `${href}/follow-ups/new`, {outcome: 'progress', words: 'ขอแล้ว'})
+  await resubmitForm(t, chief, `${page}/received-report`, {[`recommendation-${id}`]: ''}, 422)
+  await resubmitForm(t, chief, `${page}/received-report/withdrawal`, {}, 409)
 })
 
 test('a received report overrides the scores until it is withdrawn, and can be changed only by amendment once the governor has noted it', async (t) => {
-  const {chief, governor, assessor, assessment: page} = await assessed(t)
+  const {chief, governor, assessor, assessment: page} = await startedPeerAssessment(t)
   const input = {...report, kind: 'peer', completedOn: '5/1/2570'}
-  await score(t, assessor, page, '4')
-  await resend(t, chief, `${page}/received-report`, input)
-  t.like((await read(chief, page)).result, {band: report.verdict, percent: null})
-  await resend(t, chief, `${page}/received-report/withdrawal`)
-  t.like((await read(chief, page)).result, {band: null, percent: 80})
-  t.is(await send(t, chief, newReport, input), page)
-  await send(
+  await submitAllPracticeScores(t, assessor, page, '4')
+  await resubmitForm(t, chief, `${page}/received-report`, input)
+  t.like((await readPageJson(chief, page)).result, {band: report.verdict, percent: null})
+  await resubmitForm(t, chief, `${page}/received-report/withdrawal`)
+  t.like((await readPageJson(chief, page)).result, {band: null, percent: 80})
+  t.is(await postAccepted(t, chief, newReport, input), page)
+  await postAccepted(
     t,
     governor,
-    `${await send(t, chief, `${page}/proposal`, {route: 'governor', note: ''})}/signature`,
-    takenNote,
+    `${await postAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})}/signature`,
+    takeNoteInput,
   )
   t.is((await chief.client.get(`${page}/received-report`)).status, 409)
-  await resend(t, chief, `${page}/revision`)
-  await resend(t, chief, `${page}/received-report`, {verdict: 'ผ่านบางส่วน'})
+  await resubmitForm(t, chief, `${page}/revision`)
+  await resubmitForm(t, chief, `${page}/received-report`, {verdict: 'ผ่านบางส่วน'})
   t.regex(await readHtml(chief, `${page}/print`), /ผ่านบางส่วน/)
 })
 
 test('an assessor who concluded an assessment remains its author after their access ends, and the access can be renewed', async (t) => {
-  const {chief, outsider, assessment: page} = await invited(t)
-  await resend(t, chief, `${page}/start`, {startsOn: '10/1/2570'})
-  await score(t, outsider, page, '4')
-  await send(t, outsider, `${page}/draft`, {version: '2'})
-  await send(t, chief, `${page}/answers`)
-  await resend(t, outsider, `${page}/conclusion`, {summary: 'สรุป'}, 422)
-  await conclude(t, outsider, page)
+  const {chief, outsider, assessment: page} = await unitWithAppointedAssessor(t)
+  await resubmitForm(t, chief, `${page}/start`, {startsOn: '10/1/2570'})
+  await submitAllPracticeScores(t, outsider, page, '4')
+  await postAccepted(t, outsider, `${page}/draft`, {version: '2'})
+  await postAccepted(t, chief, `${page}/answers`)
+  await resubmitForm(t, outsider, `${page}/conclusion`, {summary: 'สรุป'}, 422)
+  await submitAssessmentConclusion(t, outsider, page)
   t.is((await chief.client.get(`${page}/received-report`)).status, 409)
-  const [{end, renew}] = (await read(chief, `${page}/assessors`)).members
-  await resend(t, chief, end)
+  const [{end, renew}] = (await readPageJson(chief, `${page}/assessors`)).members
+  await resubmitForm(t, chief, end)
   t.regex(await readHtml(chief, `${page}/print`), /หัวหน้าคณะผู้ประเมิน.*พิมพ์ใจ.*10 ม.ค. 2570.*ผู้สรุปผลการประเมิน/s)
   t.is((await outsider.client.get(page)).status, 403)
-  await resend(t, chief, renew, {toDay: '31/1/2570'})
-  await send(t, outsider, `${page}/reopening`)
+  await resubmitForm(t, chief, renew, {toDay: '31/1/2570'})
+  await postAccepted(t, outsider, `${page}/reopening`)
 })
 
 test('a declaration of independence is valid for only one assessment, and only if it is recent', async (t) => {
   const {chief, register} = await assessedUnit(t)
   const id = await register({declaredOn: '5/1/2565'})
-  const prepare = async (kind: string) => `${await send(t, chief, externals, external({kind}))}/assessors`
+  const prepare = async (kind: string) => `${await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind}))}/assessors`
   const [first, second] = [await prepare('ministry'), await prepare('comptroller-general')]
   const select = async (team: string, declaredOn: string) =>
-    (await chief.client.post(team, selected(id, {declaredOn}))).status
+    (await chief.client.post(team, assessorAppointmentInput(id, {declaredOn}))).status
   t.deepEqual(
     [
       await select(first, ''),
@@ -134,15 +134,15 @@ test('a declaration of independence is valid for only one assessment, and only i
     ],
     [422, 303, 422, 303],
   )
-  await resend(t, chief, (await read(chief, first)).members[0].declare, {declaredOn: '4/1/2570'})
-  t.is((await read(chief, first)).members[0].declaredOn, '2027-01-04')
+  await resubmitForm(t, chief, (await readPageJson(chief, first)).members[0].declare, {declaredOn: '4/1/2570'})
+  t.is((await readPageJson(chief, first)).members[0].declaredOn, '2027-01-04')
 })
 
 test('an assessor reads the previous report, its scan and its improvements, but not its sample', async (t) => {
-  const {chief, outsider, staff} = await invited(t)
-  const page = (await upload(chief, newReport, report, 'รายงาน.txt')).location ?? ''
-  const {actions, files} = await read(chief, page)
-  await resend(t, chief, `${actions[0].href}/follow-ups/new`, {outcome: 'done', words: 'ยกเลิกคำสั่งแล้ว'})
+  const {chief, outsider, staff} = await unitWithAppointedAssessor(t)
+  const page = (await submitWithTextFile(chief, newReport, report, 'รายงาน.txt')).location ?? ''
+  const {actions, files} = await readPageJson(chief, page)
+  await resubmitForm(t, chief, `${actions[0].href}/follow-ups/new`, {outcome: 'done', words: 'ยกเลิกคำสั่งแล้ว'})
   t.regex(await readHtml(outsider, page), /งดเป็นเจ้าหน้าที่พัสดุ.*ยกเลิกคำสั่งแล้ว/s)
   t.is((await (await staff('hr-head', 'ฝ่ายบุคคล')).client.get(files[0].href)).status, 404)
   const paths = [
@@ -160,25 +160,25 @@ test('an assessor reads the previous report, its scan and its improvements, but 
 
 test('an office can switch edition and define bands, but bands do not set the printed rating and no trend is shown across editions', async (t) => {
   const {chief} = await auditOffice(t)
-  const {choose} = await read(chief, '/audit/quality/standards?edition=global-2024')
-  await resend(t, chief, choose, {bands: '80 ระดับทอง'}, 422)
-  await resend(t, chief, choose, {usedFrom: '1/10/2569', bands: '0 ระดับเงิน\n๘๐ ระดับทอง'})
-  const earlier = await send(t, chief, assessments, {year: '2569', startsOn: '1/9/2569'})
-  await score(t, chief, earlier, '5')
-  await conclude(t, chief, earlier)
-  const page = await send(t, chief, assessments, {year: '2570'})
-  await score(t, chief, page, '3')
-  t.regex((await read(chief, `${page}/conclusion`)).result, /100.0.*ระดับทอง/)
-  await resend(t, chief, `${page}/conclusion`, {summary: 'สรุป'})
+  const {choose} = await readPageJson(chief, '/audit/quality/standards?edition=global-2024')
+  await resubmitForm(t, chief, choose, {bands: '80 ระดับทอง'}, 422)
+  await resubmitForm(t, chief, choose, {usedFrom: '1/10/2569', bands: '0 ระดับเงิน\n๘๐ ระดับทอง'})
+  const earlier = await postAccepted(t, chief, assessments, {year: '2569', startsOn: '1/9/2569'})
+  await submitAllPracticeScores(t, chief, earlier, '5')
+  await submitAssessmentConclusion(t, chief, earlier)
+  const page = await postAccepted(t, chief, assessments, {year: '2570'})
+  await submitAllPracticeScores(t, chief, page, '3')
+  t.regex((await readPageJson(chief, `${page}/conclusion`)).result, /100.0.*ระดับทอง/)
+  await resubmitForm(t, chief, `${page}/conclusion`, {summary: 'สรุป'})
   t.regex(await readHtml(chief, `${page}/print`), />ร้อยละ 100.0</)
-  t.like((await read(chief, `${assessments}/comparison`)).items[0].cells, [{text: '5.0'}, {text: '3.0', change: null}])
+  t.like((await readPageJson(chief, `${assessments}/comparison`)).items[0].cells, [{text: '5.0'}, {text: '3.0', change: null}])
 })
 
 test('the annual report shows the external assessment status at year end, and the handover shows the current status', async (t) => {
   const {chief} = await auditOffice(t)
-  await send(t, chief, newReport, {...report, completedOn: '1/12/2569'})
-  await send(t, chief, newReport, {...report, completedOn: '1/7/2564'})
-  const annual = await send(t, chief, '/audit/annual-reports', {year: '2569'})
+  await postAccepted(t, chief, newReport, {...report, completedOn: '1/12/2569'})
+  await postAccepted(t, chief, newReport, {...report, completedOn: '1/7/2564'})
+  const annual = await postAccepted(t, chief, '/audit/annual-reports', {year: '2569'})
   t.regex(await readHtml(chief, `${annual}/print`), /ครบกำหนดเมื่อวันที่ 1 กรกฎาคม.*2569.*ภายนอก 3 ข้อ/)
   const handover = handoverPath(chief.caller.actor.officialId ?? '')
   for (const path of [handover, `${handover}/print`])
@@ -187,41 +187,41 @@ test('the annual report shows the external assessment status at year end, and th
 
 test('a new letter omits the overall rating that an older release calculated automatically', async (t) => {
   const {chief, deps} = await auditOffice(t)
-  const page = await send(t, chief, externals, external({year: '2569', dueOn: '30/6/2569'}))
-  await score(t, chief, page, '4')
-  await resend(t, chief, `${page}/conclusion`, {verdict: 'ผ่าน', summary: 'สรุป', reportedOn: '1/7/2569'})
+  const page = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({year: '2569', dueOn: '30/6/2569'}))
+  await submitAllPracticeScores(t, chief, page, '4')
+  await resubmitForm(t, chief, `${page}/conclusion`, {verdict: 'ผ่าน', summary: 'สรุป', reportedOn: '1/7/2569'})
   const document = JSON.stringify({
     opening: 'ขอรายงาน',
     closing: 'จึงเรียนมาเพื่อโปรดทราบ',
     blocks: [{kind: 'facts', rows: [{label: 'ผลการประเมิน', value: 'ดีมาก (ร้อยละ 80.0)'}]}],
   })
   await deps.db.updateTable('qualityAssessment').set({verdict: null, conclusion: 'very-good', document}).execute()
-  await resend(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: '15/1/2570'})
+  await resubmitForm(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: '15/1/2570'})
   t.regex(await readHtml(chief, `${page}/letter`), />ร้อยละ 80.0</)
   t.regex(await readHtml(chief, `${page}/print`), /ดีมาก/)
 })
 
 test('a proposal cannot predate the conclusion, and a refused date names the step that limits it', async (t) => {
   const {chief, governor} = await auditOffice(t)
-  const page = await send(t, chief, newReport, report)
-  await resend(t, chief, `${page}/proposal`, {route: 'governor', proposedOn: '29/6/2569'}, 422)
-  const request = await send(t, chief, `${page}/proposal`, {route: 'governor', proposedOn: '30/6/2569'})
-  await formAt(t, chief.client, `${request}/paper`).send(
+  const page = await postAccepted(t, chief, newReport, report)
+  await resubmitForm(t, chief, `${page}/proposal`, {route: 'governor', proposedOn: '29/6/2569'}, 422)
+  const request = await postAccepted(t, chief, `${page}/proposal`, {route: 'governor', proposedOn: '30/6/2569'})
+  await createLinkedForm(t, chief.client, `${request}/paper`).send(
     {signedOn: '1/7/2569', signer: governor.accountId, outcome: 'note'},
     [scan],
   )
-  const version = String((await read(chief, `${page}/dates`)).form.version)
+  const version = String((await readPageJson(chief, `${page}/dates`)).form.version)
   const refused = await chief.client.post(`${page}/dates`, {completedOn: '2/7/2569', reason: 'พิมพ์ผิด', version})
-  t.regex(problemsOf(refused.text), /ไม่เกินวันที่รายงานต่อผู้ว่าราชการจังหวัด/)
+  t.regex(extractFormErrors(refused.text), /ไม่เกินวันที่รายงานต่อผู้ว่าราชการจังหวัด/)
 })
 
 test('this year’s report can be recorded as noted on paper and corrected, even after a recalled proposal', async (t) => {
   const {chief} = await auditOffice(t)
-  const page = await send(t, chief, newReport, {...report, completedOn: '1/12/2569'})
-  const request = await send(t, chief, `${page}/proposal`, {route: 'governor'})
-  await send(t, chief, `${request}/recall`, {reason: 'รายงานแล้ว', version: '1'})
-  await resend(t, chief, `${page}/received-report`, {reportedOn: '2/12/2569'})
-  await resend(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: '4/12/2569'})
-  await resend(t, chief, `${page}/dates`, {reportedOn: '5/12/2569'}, 422)
-  await resend(t, chief, `${page}/dates`, {reportedOn: '3/12/2569'})
+  const page = await postAccepted(t, chief, newReport, {...report, completedOn: '1/12/2569'})
+  const request = await postAccepted(t, chief, `${page}/proposal`, {route: 'governor'})
+  await postAccepted(t, chief, `${request}/recall`, {reason: 'รายงานแล้ว', version: '1'})
+  await resubmitForm(t, chief, `${page}/received-report`, {reportedOn: '2/12/2569'})
+  await resubmitForm(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: '4/12/2569'})
+  await resubmitForm(t, chief, `${page}/dates`, {reportedOn: '5/12/2569'}, 422)
+  await resubmitForm(t, chief, `${page}/dates`, {reportedOn: '3/12/2569'})
 })

@@ -3,9 +3,9 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {addDays, formatMonth} from '#thai'
-import {amendments, lateOffice} from '../../support/late-papers.ts'
-import {doJobs, treasury} from '../../support/performance/appraisals.ts'
-import {energy, model} from '../../support/salary/salary.ts'
+import {salaryAmendmentsUrl, salaryAmendmentOffice} from '../../support/late-papers.ts'
+import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
+import {energyOfficeName, readPageModel} from '../../support/salary/salary.ts'
 
 const papers = ['february', 'promotion', 'winterIllness', 'move', 'july', 'summerIllness'] as const
 const steps = ['04', '04', '04', '10', '10', '10', 'amend'] as const
@@ -63,7 +63,7 @@ const sum = (amounts: number[]) => amounts.reduce((all, each) => all + each, 0)
 const amount = (text = '') => Number(text.replaceAll(',', '')) || 0
 
 async function play(t: ExecutionContext, given: Case) {
-  const office = await lateOffice(t, {positionLevel: 'ชำนาญการ', salary: 5_825_000})
+  const office = await salaryAmendmentOffice(t, {positionLevel: 'ชำนาญการ', salary: 5_825_000})
   const {deps, hr, ordered, sick, save, ordersOf} = office
   const [{id}, name] = given.isTop ? [office.top, 'นายเพดาน ใจดี'] : [office.people.เอก, 'นายเอก ทดสอบ']
   /**
@@ -93,7 +93,7 @@ async function play(t: ExecutionContext, given: Case) {
     } else {
       await office.signOnPaper(round.request)
       await save(`${round.order}/issue`)
-      await doJobs(t, deps)
+      await runJobsOrFail(t, deps)
       round.isIssued = true
     }
   }
@@ -112,7 +112,7 @@ async function play(t: ExecutionContext, given: Case) {
 
   /** Returns the official's lines from the annexes of a round's printed orders. */
   async function annexes(round: string) {
-    const all = await Promise.all((await ordersOf(round)).map((order) => model(hr, `${order}/print`)))
+    const all = await Promise.all((await ordersOf(round)).map((order) => readPageModel(hr, `${order}/print`)))
     const his = (rows?: {name: string; figures: string[]; months: string}[]) => rows?.find((row) => row.name === name)
     return all.flatMap(({subject, increases, arrears}) => {
       const {figures} = his(increases) ?? {}
@@ -124,7 +124,7 @@ async function play(t: ExecutionContext, given: Case) {
       if (!isIssued) continue
       const lines = await annexes(round)
       const {figures = []} = lines.findLast(({isSpecial}) => !isSpecial) ?? {}
-      const {letters} = await model(hr, `${(await row(name)).href}/print`)
+      const {letters} = await readPageModel(hr, `${(await row(name)).href}/print`)
       const listed = (await office.payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล === name)
       const salary = amount(figures[9])
       t.is(letters[0].steps.at(-1).value, `${figures[9]} บาท`)
@@ -164,7 +164,7 @@ async function play(t: ExecutionContext, given: Case) {
   }
   t.true(Math.abs(byLists - sum(paid)) < 0.05, `${byLists} by the lists, ${sum(paid)} by the annexes`)
   const due = inTime(given)
-  t.deepEqual((await model(hr, amendments)).items, [])
+  t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
   t.deepEqual(
     days.map(await file()),
     [...due.values()].map(({salary}) => salary),
@@ -187,7 +187,7 @@ const moveCases = fc.record({
 type MoveCase = typeof moveCases extends fc.Arbitrary<infer Value> ? Value : never
 
 async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
-  const office = await lateOffice(t)
+  const office = await salaryAmendmentOffice(t)
   const {deps, hr, people, ordered, save} = office
   const [leaver, newcomer] = [people.เอก.id, people.โท.id]
   await ordered(newcomer, 'move-out', '2027-01-01', {otherOffice: 'นครพนม'})
@@ -213,19 +213,19 @@ async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
     await office.issue(order)
   }
   async function amend() {
-    for (const {next} of (await model(hr, amendments)).items)
+    for (const {next} of (await readPageModel(hr, salaryAmendmentsUrl)).items)
       if (next) await office.issue(await save(next.href, {...answers, remark: 'ย้ายมา'}))
     await office.amend()
   }
   const acts = {
     out: () => ordered(leaver, 'move-out', movedOn, {otherOffice: 'นครพนม'}),
-    in: () => ordered(newcomer, 'move-in', movedOn, {toUnitId: office.id(energy), toPositionNumber: '55'}),
+    in: () => ordered(newcomer, 'move-in', movedOn, {toUnitId: office.id(energyOfficeName), toPositionNumber: '55'}),
     round: advance,
     amend,
   }
   for (const arrival of [...arrivals, 'amend' as const]) await acts[arrival]()
-  await doJobs(t, deps)
-  t.deepEqual((await model(hr, amendments)).items, [])
+  await runJobsOrFail(t, deps)
+  t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
   // The payroll of 1 September decides who gets the increase in this province: 2 % of 24,410 or of 36,470, rounded up.
   const due = movedOn <= '2027-09-01' ? [2_800_000, 3_007_000] : [2_849_000, 2_934_000]
   t.deepEqual([await office.salaryOf(leaver), await office.salaryOf(newcomer)], due)

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {rowField} from '#web'
-import {energy, model, roundsPath, salaryOffice, typeOver} from '../../support/salary/salary.ts'
+import {energyOfficeName, readPageModel, roundsPath, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
 
 test('a salary base or maximum wage with a missing digit needs confirmation', async (t) => {
   const {hr} = await salaryOffice(t)
   const send = (typed: Record<string, string>) =>
-    typeOver(hr, `${roundsPath}/tables/new`, {validFrom: '1/10/2569', source: 'ตาราง', confirmed: 'none', ...typed})
+    submitWithOverrides(hr, `${roundsPath}/tables/new`, {validFrom: '1/10/2569', source: 'ตาราง', confirmed: 'none', ...typed})
   t.is((await send({validFrom: '1/10/2560'})).status, 303)
   const mistyped = {[rowField('lowerBase', '5')]: '2,441', [rowField('maximum', 'services')]: '2,021'}
   const {status, text} = await send(mistyped)
@@ -19,7 +19,7 @@ test('government employees are rated by the office’s own bands, and no increas
   const {hr, as, somebody, save, confirmTable, begin} = await salaryOffice(t)
   const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
   const scores = Object.entries({เก่ง: '92', อ่อน: '50'})
-  for (const [firstName] of scores) await somebody(energy, {...employee, firstName, surname: 'ทดสอบ'})
+  for (const [firstName] of scores) await somebody(energyOfficeName, {...employee, firstName, surname: 'ทดสอบ'})
   await confirmTable({[rowField('maximum', 'services')]: '20,210'})
   const asked = await hr.post(`${roundsPath}/new`, {round: '2026-10-01-employees', confirmed: 'none'})
   t.regex(asked.text, /ดีเด่น 90, ดีมาก 80.*คะแนนตั้งแต่ 0 ขึ้นไป/)
@@ -36,10 +36,10 @@ test('government employees are rated by the office’s own bands, and no increas
   await save(`${round}/changes`)
   t.is((await row('เก่ง')).grade, 'ดีมาก')
   await save(`${round}/proposal`)
-  t.like((await model(hr, pool)).form.fields, {
+  t.like((await readPageModel(hr, pool)).form.fields, {
     'rate-พนักงานราชการ-ดีมาก': {value: '6.00'},
     'rate-พนักงานราชการ-ต้องปรับปรุง': {value: '0.00'},
   })
   const typed = {'rate-พนักงานราชการ-ต้องปรับปรุง': '1', confirmed: 'none'}
-  t.regex((await typeOver(hr, pool, typed)).text, /ได้เลื่อนร้อยละ 1.00 ทั้งที่ผลการประเมินอยู่ในระดับต่ำสุด/)
+  t.regex((await submitWithOverrides(hr, pool, typed)).text, /ได้เลื่อนร้อยละ 1.00 ทั้งที่ผลการประเมินอยู่ในระดับต่ำสุด/)
 })

@@ -1,12 +1,12 @@
 import test from 'ava'
-import {formAt} from '../../duties/linked-form.ts'
-import {checkedResults, setToday} from '../../duties/scenarios.ts'
-import {doJobs} from '../../support/performance/appraisals.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
+import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
+import {runJobsOrFail} from '../../support/performance/appraisals.ts'
 import {type OrderedRound, orderedRound} from '../../support/salary/ordered-round.ts'
-import {model} from '../../support/salary/salary.ts'
+import {readPageModel} from '../../support/salary/salary.ts'
 
 const eligibility = async ({deps, lineId}: OrderedRound, options?: {full: true}) =>
-  (await checkedResults({deps, subjectId: lineId}, 'civil-service/pay-rise-eligibility', options))[0]
+  (await checkAndListRuleResults({deps, subjectId: lineId}, 'civil-service/pay-rise-eligibility', options))[0]
 
 const corrections: Record<string, (office: OrderedRound) => Promise<unknown>> = {
   'leave of 40 days': ({correctLeave}) => correctLeave({leaveDays: '40', leaveTimes: '2'}),
@@ -34,7 +34,7 @@ for (const [name, correct] of Object.entries(corrections))
     t.like(await eligibility(office), {outcome: 'met'})
     await correct(office)
     t.like(await eligibility(office), {outcome: 'breached'})
-    await doJobs(t, office.deps)
+    await runJobsOrFail(t, office.deps)
     t.like(await eligibility(office, {full: true}), {outcome: 'breached'})
   })
 
@@ -42,12 +42,12 @@ test('leave corrected within the limit appears in the result, and needs no amend
   const office = await orderedRound(t)
   for (const leaveDays of ['40', '12.5']) {
     await office.correctLeave({leaveDays, leaveTimes: '2'})
-    await doJobs(t, office.deps)
+    await runJobsOrFail(t, office.deps)
   }
   const result = await eligibility(office, {full: true})
   t.is(result?.outcome, 'met')
   t.regex(result?.grounds ?? '', /12\.5/)
-  t.is((await model(office.hr, office.round)).toAmend, null)
+  t.is((await readPageModel(office.hr, office.round)).toAmend, null)
 })
 
 test('an HR officer is not offered the amendment of his own increase', async (t) => {
@@ -55,15 +55,15 @@ test('an HR officer is not offered the amendment of his own increase', async (t)
   const {hr, as, deps, people, line} = office
   await office.score(['เอก ทดสอบ,50'])
   const path = `/compliance/results/${(await eligibility(office))?.id}`
-  t.is((await model(hr, path)).mend.href, `${line}/amendment`)
+  t.is((await readPageModel(hr, path)).mend.href, `${line}/amendment`)
   await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', people.เอก.id).execute()
-  t.is((await model(await as({roles: ['hr-officer'], officialId: people.เอก.id}), path)).mend, null)
+  t.is((await readPageModel(await as({roles: ['hr-officer'], officialId: people.เอก.id}), path)).mend, null)
 })
 
 test('an amendment’s notification letter has its own deadline, and the date of the original letters can still be corrected', async (t) => {
   const office = await orderedRound(t)
   const {deps, hr, round, line, save, issue} = office
-  const results = () => checkedResults(office, 'civil-service/pay-rise-results-told')
+  const results = () => checkAndListRuleResults(office, 'civil-service/pay-rise-results-told')
   const states = async () => (await results()).map(({state, dueOn}) => `${state} ${dueOn}`)
   await office.publishNames()
   await save(`${round}/publication`)
@@ -75,7 +75,7 @@ test('an amendment’s notification letter has its own deadline, and the date of
     t.is((await hr.post(`${round}/letters`, {letterSentOn: '1/8/2570', ordersOf})).status, 422)
   await save(`${round}/letters`)
   t.deepEqual(await states(), ['late 2027-06-19', 'met 2027-09-01'])
-  const {mend} = await model(hr, `/compliance/results/${(await results())[0]?.id}`)
-  await formAt(t, hr, mend.href).send({letterSentOn: '2/6/2570'})
+  const {mend} = await readPageModel(hr, `/compliance/results/${(await results())[0]?.id}`)
+  await createLinkedForm(t, hr, mend.href).send({letterSentOn: '2/6/2570'})
   t.deepEqual(await states(), ['met 2027-06-19', 'met 2027-09-01'])
 })

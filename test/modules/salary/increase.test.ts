@@ -1,13 +1,13 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {increaseOf} from '#modules/salary/increase.ts'
-import type {Law} from '#modules/salary/law.ts'
+import {calculateIncrease} from '#modules/salary/increase.ts'
+import type {SalaryLaw} from '#modules/salary/law.ts'
 import type {LineFigures} from '#modules/salary/line/line.store.ts'
 import {monthsByStatus} from '#modules/salary/line/read-records.ts'
-import {cellOf, increaseAt, increaseOfLine, proposeRates, totalsOf} from '#modules/salary/pool/pool.ts'
-import {baseOf, shippedBases} from '#modules/salary/table/salary-table.ts'
+import {rateCellKey, increaseAtPercent, increaseOfLine, proposeRates, calculatePoolTotals} from '#modules/salary/pool/pool.ts'
+import {findSalaryBase, shippedBases} from '#modules/salary/table/salary-table.ts'
 
-const law: Law = {budget: 300, most: 600, step: 1000, hasSpecialPay: true, specialPayCounts: true}
+const law: SalaryLaw = {budget: 300, most: 600, step: 1000, hasSpecialPay: true, specialPayCounts: true}
 const satang = (baht: number) => Math.round(baht * 100)
 const post = (positionType: string, positionLevel: string, positionTitle = 'นิติกร') => ({
   positionType,
@@ -29,9 +29,9 @@ const worked = [
 
 for (const [type, level, salary, percent, base, calculated, raised, specialPay] of worked)
   test(`at level ${level}, a salary of ${salary} increased by ${percent} % rises by ${raised}, with special pay of ${specialPay}`, (t) => {
-    const pay = baseOf(shippedBases, post(type, level), satang(salary))
+    const pay = findSalaryBase(shippedBases, post(type, level), satang(salary))
     t.is(pay?.base, satang(base))
-    t.like(pay && increaseOf({...pay, salary: satang(salary)}, satang(percent), law.step), {
+    t.like(pay && calculateIncrease({...pay, salary: satang(salary)}, satang(percent), law.step), {
       calculated: satang(calculated),
       raised: satang(raised),
       specialPay: satang(specialPay),
@@ -46,20 +46,20 @@ const lineOf = (more: Partial<LineFigures>): LineFigures => ({
 
 test('a government employee’s increase is based on their own wage, is capped at the pay group’s maximum, and has no special pay', (t) => {
   const at = (ceiling: number) =>
-    increaseAt(lineOf({salary: 1_890_000, base: 1_890_000, ceiling}), 450, {...law, hasSpecialPay: false})
+    increaseAtPercent(lineOf({salary: 1_890_000, base: 1_890_000, ceiling}), 450, {...law, hasSpecialPay: false})
   t.like(at(3_000_000), {calculated: 85_050, raised: 86_000, specialPay: 0})
   t.like(at(1_900_000), {raised: 10_000, specialPay: 0})
 })
 
 test('the upper base applies from the threshold salary, and a row for specific position titles applies only below its limit', (t) => {
-  t.is(baseOf(shippedBases, post('วิชาการ', 'ชำนาญการ'), 2_933_500)?.base, 3_647_000)
+  t.is(findSalaryBase(shippedBases, post('วิชาการ', 'ชำนาญการ'), 2_933_500)?.base, 3_647_000)
   const levels = shippedBases.levels.map((row) => (row.below ? {...row, titles: 'นายช่าง, เจ้าพนักงานธุรการ'} : row))
   const of = (title: string, salary: number) =>
-    baseOf({levels, groupMaxima: {}}, post('ทั่วไป', 'อาวุโส', title), satang(salary))?.base
+    findSalaryBase({levels, groupMaxima: {}}, post('ทั่วไป', 'อาวุโส', title), satang(salary))?.base
   t.is(of('เจ้าพนักงานธุรการอาวุโส', 41_610), 3_507_000)
   t.is(of('เจ้าพนักงานธุรการอาวุโส', 41_620), 4_497_000)
   t.is(of('สัตวแพทย์', 41_610), 4_497_000)
-  t.is(baseOf(shippedBases, post('ทั่วไป', 'ชำนาญการ'), 2_000_000), null)
+  t.is(findSalaryBase(shippedBases, post('ทั่วไป', 'ชำนาญการ'), 2_000_000), null)
 })
 
 test('partial months of service are prorated by the number of days in each month', (t) => {
@@ -105,14 +105,14 @@ const anyLine = fc
   })
   .map(({row, belowCeiling, ...own}) => {
     const salary = row.ceiling - belowCeiling * 1000
-    const pay = baseOf(shippedBases, post(row.type, row.level), salary)
+    const pay = findSalaryBase(shippedBases, post(row.type, row.level), salary)
     return lineOf({...own, ...pay, salary, payroll: salary, positionType: row.type})
   })
 
 test('every increase matches a reference calculation to the satang, and never exceeds the ceiling', (t) => {
   fc.assert(
     fc.property(anyLine, fc.nat(600), (line, percent) => {
-      const {raised, specialPay} = increaseAt({...line, verdict: 'eligible'}, percent, law)
+      const {raised, specialPay} = increaseAtPercent({...line, verdict: 'eligible'}, percent, law)
       t.deepEqual({raised, specialPay}, byHand(line, percent))
       return (line.salary ?? 0) + raised <= (line.ceiling ?? 0)
     }),
@@ -127,11 +127,11 @@ test('proposed percentages fit the budget less the reserve, and none below the l
       const eligible = lines.filter(({verdict}) => verdict === 'eligible')
       const cost = (more: string | null) =>
         eligible
-          .map((line) => byHand(line, (rates[cellOf(line)] ?? Number.NaN) + (line.grade === more ? 1 : 0)))
+          .map((line) => byHand(line, (rates[rateCellKey(line)] ?? Number.NaN) + (line.grade === more ? 1 : 0)))
           .reduce((sum, {raised, specialPay}) => sum + raised + specialPay, 0)
       const payroll = lines.reduce((sum, line) => sum + line.payroll, 0)
       const limit = (payroll * 3) / 100 - Math.floor((payroll * reservePercent) / 10_000)
-      t.like(totalsOf(lines, {rates, reservePercent}, law), {payroll, used: cost(null), withoutRate: 0})
+      t.like(calculatePoolTotals(lines, {rates, reservePercent}, law), {payroll, used: cost(null), withoutRate: 0})
       t.true(cost(null) <= limit)
       const isAtLimit = Object.values(rates).includes(law.most)
       let above = law.most + 1
@@ -156,7 +156,7 @@ test('no increase is proposed for the lowest rating, and a lower rating never ge
       const rates = proposeRates({lines, reservePercent, grades: all, law})
       const results = lines
         .filter(({verdict}) => verdict === 'eligible')
-        .map((line) => ({from: Number(line.grade), percent: rates[cellOf(line)] ?? Number.NaN}))
+        .map((line) => ({from: Number(line.grade), percent: rates[rateCellKey(line)] ?? Number.NaN}))
       for (const {from, percent} of results) {
         t.true(from > 0 || percent === 0)
         t.true(results.every((other) => other.from < from || other.percent >= percent))

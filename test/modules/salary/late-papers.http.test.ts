@@ -1,23 +1,23 @@
 import test from 'ava'
-import {problemsIn, send} from '../../support/committee/meetings.ts'
+import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {amendments, lateOffice} from '../../support/late-papers.ts'
+import {salaryAmendmentsUrl, salaryAmendmentOffice} from '../../support/late-papers.ts'
 import {quick} from '../../support/marks.ts'
-import {doJobs, treasury} from '../../support/performance/appraisals.ts'
-import {recordedPaper} from '../../support/personnel/hr-desk.ts'
-import {energy, model, salaryOffice, typeOver} from '../../support/salary/salary.ts'
+import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
+import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
+import {energyOfficeName, readPageModel, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
 
 const approve = {outcome: 'approve', version: '1'}
 
 test('changed source data blocks submitting, signing and issuing a round’s order, until one button updates the order', async (t) => {
   const {hr, governor, people, draft, ordered, sick, takeOver, ordersOf, save, text, salaryOf, deps} =
-    await lateOffice(t)
+    await salaryAmendmentOffice(t)
   const {round, order, ofTreasury} = await draft('04')
   await sick(people.ตรี.id, '11/1/2570', '12/1/2570')
-  t.is((await model(hr, order)).differences, null, 'two days change nothing that is printed')
+  t.is((await readPageModel(hr, order)).differences, null, 'two days change nothing that is printed')
   await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
   t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
-  const refused = await typeOver(hr, `${order}/proposal`)
+  const refused = await submitWithOverrides(hr, `${order}/proposal`)
   t.is(refused.status, 409)
   t.regex(refused.text, /28,000 → 28,500.*28,490 → 28,990/)
   t.deepEqual(await htmlProblems(refused.text), [])
@@ -29,21 +29,21 @@ test('changed source data blocks submitting, signing and issuing a round’s ord
   t.regex(await text(first, governor), /นายโท ทดสอบ: วันลาที่นับ.? 0 → 3\d/)
   const second = await takeOver(first)
   t.regex(await text(second), /จำนวนเงินเปลี่ยนไปหลังจากบันทึกความเห็น/)
-  await send(t, governor, `${second}/signature`, approve)
+  await postAcceptedForm(t, governor, `${second}/signature`, approve)
 
   await ordered(people.เอก.id, 'salary', '1/3/2570', {toSalary: '28600'})
-  t.is((await typeOver(hr, `${ofTreasury}/issue`)).status, 409)
-  await send(t, governor, `${await takeOver(ofTreasury)}/signature`, approve)
+  t.is((await submitWithOverrides(hr, `${ofTreasury}/issue`)).status, 409)
+  await postAcceptedForm(t, governor, `${await takeOver(ofTreasury)}/signature`, approve)
   await save(`${ofTreasury}/issue`)
-  await doJobs(t, deps)
+  await runJobsOrFail(t, deps)
   t.deepEqual([await salaryOf(people.เอก.id), await salaryOf(people.โท.id)], [2_909_000, 2_934_000])
-  t.deepEqual((await model(hr, amendments)).items, [])
+  t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
 })
 
 quick(test)(
   'an order signed on paper is applied as signed, and a task asks for its amendment with arrears by month',
   async (t) => {
-    const office = await lateOffice(t)
+    const office = await salaryAmendmentOffice(t)
     const {deps, hr, people, draft, ordered, signOnPaper, save, text, salaryOf, amend, payerList} = office
     const {round, order, row} = await draft('04')
     const request = await save(`${order}/proposal`)
@@ -51,12 +51,12 @@ quick(test)(
     await signOnPaper(request)
     t.is((await hr.post(`${order}/update`, {})).status, 409, 'ink is not thrown away')
     await save(`${order}/issue`)
-    await doJobs(t, deps)
+    await runJobsOrFail(t, deps)
     t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
     t.is(await salaryOf(people.เอก.id), 2_849_000)
     t.regex(await text('/'), /ผลที่ต้องแก้ไข 1 รายการ/)
-    t.deepEqual(await htmlProblems((await hr.get(amendments)).text), [])
-    t.is((await hr.post(amendments, {remark: 'ไม่เลือกใคร'})).status, 422)
+    t.deepEqual(await htmlProblems((await hr.get(salaryAmendmentsUrl)).text), [])
+    t.is((await hr.post(salaryAmendmentsUrl, {remark: 'ไม่เลือกใคร'})).status, 422)
     const amending = await amend()
     t.is(await salaryOf(people.เอก.id), 2_899_000)
     for (const path of [`${amending}/print`, `${(await row('เอก')).href}/print`]) {
@@ -71,14 +71,14 @@ quick(test)(
 )
 
 test('a manually drafted order whose source salary changed after signing needs confirmation to issue, and prints the signed salary', async (t) => {
-  const {hr, governor, people, ordered, save, text} = await lateOffice(t)
+  const {hr, governor, people, ordered, save, text} = await salaryAmendmentOffice(t)
   const head = {kind: 'salary', subject: 'ปรับเงินเดือน', effectiveOn: '1/6/2570'}
-  const order = (await send(t, hr, '/personnel/orders', head)).replace(/\?.*/, '')
-  for (const {id} of [people.เอก, people.โท]) await send(t, hr, `${order}/lines`, {officialId: id, toSalary: '30000'})
+  const order = (await postAcceptedForm(t, hr, '/personnel/orders', head)).replace(/\?.*/, '')
+  for (const {id} of [people.เอก, people.โท]) await postAcceptedForm(t, hr, `${order}/lines`, {officialId: id, toSalary: '30000'})
   const request = await save(`${order}/proposal`)
-  await send(t, governor, `${request}/signature`, approve)
+  await postAcceptedForm(t, governor, `${request}/signature`, approve)
   await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
-  const refused = await typeOver(hr, `${order}/issue`)
+  const refused = await submitWithOverrides(hr, `${order}/issue`)
   t.is(refused.status, 409)
   t.regex(refused.text, /name="asSigned"/)
   await save(`${order}/issue`, {asSigned: 'yes'})
@@ -87,27 +87,27 @@ test('a manually drafted order whose source salary changed after signing needs c
 })
 
 test('a grievance upheld after October amends both rounds in one request, and needs a funding source if it exceeds the budget', async (t) => {
-  const {hr, official, draft, issue, save, text, salaryOf, takeOver, ordered} = await lateOffice(t)
+  const {hr, official, draft, issue, save, text, salaryOf, takeOver, ordered} = await salaryAmendmentOffice(t)
   const april = await draft('04')
   await issue(april.order)
   await issue((await draft('10')).order)
   await ordered(official.id, 'salary', '1/2/2570', {toSalary: '29400'})
-  const {items} = await model(hr, await april.poolOf(treasury))
+  const {items} = await readPageModel(hr, await april.poolOf(treasury))
   const path = `${items.find(({name}: {name: string}) => name.includes('วีระ')).href}/amendment`
   const ruling = {ownPercent: '6', remark: 'ร้องทุกข์ฟังขึ้น'}
-  t.regex(problemsIn((await typeOver(hr, path, ruling)).text), /เกินวงเงิน 543.90 บาท/)
+  t.regex(extractErrorText((await submitWithOverrides(hr, path, ruling)).text), /เกินวงเงิน 543.90 บาท/)
   const drafted = await save(path, {...ruling, funding: 'กรมจัดสรรเพิ่ม'})
   await ordered(official.id, 'salary', '15/3/2570', {toSalary: '29500'})
   const order = await takeOver(drafted)
   await issue(order)
   t.is(await salaryOf(official.id), (29_500 + 2190 + 730) * 100)
-  const request = (await model(hr, order)).facts.find(({href}: {href: string}) => href?.startsWith('/decisions')).href
+  const request = (await readPageModel(hr, order)).facts.find(({href}: {href: string}) => href?.startsWith('/decisions')).href
   t.regex(await text(request), /รวม 2 ฉบับ.*เกินวงเงิน 543.90 บาท \(ที่มาของเงิน: กรมจัดสรรเพิ่ม/)
-  t.deepEqual((await model(hr, amendments)).items, [])
+  t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
 })
 
 test('each department has its own order and list with totals, under one short memorandum', async (t) => {
-  const {deps, hr, draft, save, text, signOnPaper, payerList, as} = await lateOffice(t)
+  const {deps, hr, draft, save, text, signOnPaper, payerList, as} = await salaryAmendmentOffice(t)
   const {round, order, ofTreasury, row} = await draft('04')
   const chief = await as({roles: ['deputy-governor']})
   const request = await save(`${order}/proposal`)
@@ -118,25 +118,25 @@ test('each department has its own order and list with totals, under one short me
   t.notRegex(await text(request, chief), /3,570|28,490/)
   await signOnPaper(request)
   await save(`${order}/issue`)
-  await doJobs(t, deps)
+  await runJobsOrFail(t, deps)
   const paper = await text(`${ofTreasury}/print`)
   t.regex(paper, new RegExp(`สังกัด${treasury}.*รวม 2 ราย 50,940 .* 51,430`))
   t.notRegex(paper, /นายเอก|พลังงาน/)
-  const {pools} = await model(hr, round)
-  const list = await payerList(pools.find(({name}: {name: string}) => name === energy).payerList)
+  const {pools} = await readPageModel(hr, round)
+  const list = await payerList(pools.find(({name}: {name: string}) => name === energyOfficeName).payerList)
   t.like(list.at(-1), {ชื่อและนามสกุล: 'รวม 6 ราย', ได้เลื่อน: 3080, ค่าตอบแทนพิเศษ: 846.6})
   t.is((await hr.get(`${round}/payer.xlsx?pool=other`)).status, 404)
   t.regex(await text(`${(await row('เอก')).href}/print`), /20 พฤศจิกายน.*เรียน.*ภายใน 30 วัน.*ได้รับหนังสือนี้แล้ว/)
 })
 
 test('a special pay order cites the increase order, cannot be issued before it, ends with the half-year and is amended separately', async (t) => {
-  const {deps, hr, top, draft, save, text, signOnPaper, payerList, ordered, amend, ordersOf} = await lateOffice(t)
+  const {deps, hr, top, draft, save, text, signOnPaper, payerList, ordered, amend, ordersOf} = await salaryAmendmentOffice(t)
   const {round, order, special, row} = await draft('04')
   const paid = async () => (await payerList(`${round}/payer.xlsx`)).find((each) => /เพดาน/.test(each.ชื่อและนามสกุล))
   await signOnPaper(await save(`${order}/proposal`))
-  t.regex(problemsIn((await typeOver(hr, `${special}/issue`, {together: ''})).text), /ต้องออกคำสั่งเรื่อง/)
+  t.regex(extractErrorText((await submitWithOverrides(hr, `${special}/issue`, {together: ''})).text), /ต้องออกคำสั่งเรื่อง/)
   await save(`${order}/issue`, {together: ''})
-  await doJobs(t, deps)
+  await runJobsOrFail(t, deps)
   t.like(await paid(), {ค่าตอบแทนพิเศษ: 0, คำสั่งค่าตอบแทนพิเศษที่: 'ยังไม่ออกคำสั่ง'})
   t.regex(await text(`${(await row('เพดาน')).href}/print`), /ยังรอคำสั่ง/)
   await save(`${special}/issue`, {together: ''})
@@ -149,11 +149,11 @@ test('a special pay order cites the increase order, cannot be issued before it, 
 })
 
 test('issuing a round’s order before the previous round is issued needs confirmation', async (t) => {
-  const {hr, draft, save, signOnPaper, issue, takeOver} = await lateOffice(t)
+  const {hr, draft, save, signOnPaper, issue, takeOver} = await salaryAmendmentOffice(t)
   const april = await draft('04')
   const {order} = await draft('10')
   await signOnPaper(await save(`${order}/proposal`))
-  const asked = await typeOver(hr, `${order}/issue`, {confirmed: 'none'})
+  const asked = await submitWithOverrides(hr, `${order}/issue`, {confirmed: 'none'})
   t.is(asked.status, 409)
   t.regex(asked.text, /ยังออกคำสั่งในระบบไม่ครบ/)
   await issue(await takeOver(april.order))
@@ -161,23 +161,23 @@ test('issuing a round’s order before the previous round is issued needs confir
 })
 
 test('a promotion recorded after a later-dated move sets the level of both postings, until it is cancelled', async (t) => {
-  const {deps, hr, id, people, ordered} = await lateOffice(t)
+  const {deps, hr, id, people, ordered} = await salaryAmendmentOffice(t)
   const {id: officialId} = people.เอก
   const file = () => deps.db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirst()
   await ordered(officialId, 'relocate', '1/6/2570', {toUnitId: id(treasury), toSalary: '29000'})
   const order = await ordered(officialId, 'promote', '1/2/2570', {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '28000'})
   t.like(await file(), {unitId: id(treasury), positionLevel: 'ชำนาญการพิเศษ', salary: 2_900_000})
   const then = deps.db.selectFrom('officialPosting').selectAll().where('validFrom', '=', '2027-02-01')
-  t.like(await then.execute(), [{unitId: id(energy), positionLevel: 'ชำนาญการพิเศษ'}])
-  const undo = {...recordedPaper, kind: 'cancel', correctsOrderId: order.split('/').at(-1) ?? ''}
-  const cancelling = (await send(t, hr, '/personnel/orders/recorded', undo)).replace(/\?.*/, '')
-  await send(t, hr, `${cancelling}/enforcement`, {version: '1'})
-  await doJobs(t, deps)
+  t.like(await then.execute(), [{unitId: id(energyOfficeName), positionLevel: 'ชำนาญการพิเศษ'}])
+  const undo = {...recordedOrderInput, kind: 'cancel', correctsOrderId: order.split('/').at(-1) ?? ''}
+  const cancelling = (await postAcceptedForm(t, hr, '/personnel/orders/recorded', undo)).replace(/\?.*/, '')
+  await postAcceptedForm(t, hr, `${cancelling}/enforcement`, {version: '1'})
+  await runJobsOrFail(t, deps)
   t.like(await file(), {unitId: id(treasury), positionLevel: 'ชำนาญการ', salary: 2_900_000})
 })
 
 test('an increase issued late does not override the salary of a promotion that was cancelled and reissued', async (t) => {
-  const {people, ordered, cancel, draft, issue, salaryOf} = await lateOffice(t)
+  const {people, ordered, cancel, draft, issue, salaryOf} = await salaryAmendmentOffice(t)
   const promotion = {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '32000'}
   await cancel(await ordered(people.เอก.id, 'promote', '1/5/2570', promotion))
   await ordered(people.เอก.id, 'promote', '1/6/2570', promotion)
@@ -186,45 +186,45 @@ test('an increase issued late does not override the salary of a promotion that w
 })
 
 test('a backdated salary can be inserted before later salaries, but cannot replace one that an order set', async (t) => {
-  const {deps, hr, people, draft, issue, salaryOf} = await lateOffice(t)
+  const {deps, hr, people, draft, issue, salaryOf} = await salaryAmendmentOffice(t)
   await issue((await draft('04')).order)
   await issue((await draft('10')).order)
   const path = `/personnel/officials/${people.เอก.id}/correction`
   const change = (salarySince: string) =>
-    typeOver(hr, path, {salary: '28500', salaryManner: 'change', salarySince, reason: 'คำสั่งมาช้า'})
-  t.regex(problemsIn((await change('1/4/2570')).text), /2\/2570/)
+    submitWithOverrides(hr, path, {salary: '28500', salaryManner: 'change', salarySince, reason: 'คำสั่งมาช้า'})
+  t.regex(extractErrorText((await change('1/4/2570')).text), /2\/2570/)
   t.is((await change('1/2/2570')).status, 303)
-  await doJobs(t, deps)
+  await runJobsOrFail(t, deps)
   t.is(await salaryOf(people.เอก.id), 2_898_000)
-  t.like((await model(hr, amendments)).items, [{arrears: 'ตกเบิก 3,000 บาท'}, {arrears: 'ตกเบิก 1,000 บาท'}])
+  t.like((await readPageModel(hr, salaryAmendmentsUrl)).items, [{arrears: 'ตกเบิก 3,000 บาท'}, {arrears: 'ตกเบิก 1,000 บาท'}])
 })
 
 test('a draft from an older release without frozen terms prints the amounts that it applies, and is still checked for changes', async (t) => {
-  const {deps, hr, people, draft, ordered, text, takeOver, issue, salaryOf} = await lateOffice(t)
+  const {deps, hr, people, draft, ordered, text, takeOver, issue, salaryOf} = await salaryAmendmentOffice(t)
   const {order, ofTreasury} = await draft('04')
   await deps.db.updateTable('personnelOrder').set({terms: null}).execute()
   await deps.db.updateTable('personnelOrderLine').set({eve: null}).execute()
   await issue(ofTreasury)
   await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
   t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
-  t.is((await typeOver(hr, `${order}/proposal`)).status, 409)
+  t.is((await submitWithOverrides(hr, `${order}/proposal`)).status, 409)
   await issue(await takeOver(order))
   t.is(await salaryOf(people.เอก.id), 2_899_000)
-  t.deepEqual((await model(hr, amendments)).items, [])
+  t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
 })
 
 test('a promotion recorded late that quotes the pre-increase salary is amended without arrears', async (t) => {
-  const {hr, people, draft, issue, ordered, amend, salaryOf} = await lateOffice(t)
+  const {hr, people, draft, issue, ordered, amend, salaryOf} = await salaryAmendmentOffice(t)
   await issue((await draft('04')).order)
   await ordered(people.เอก.id, 'promote', '1/4/2570', {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '28000'})
   const what = ['แก้อัตราตั้งแต่ 1 เม.ย. 2570 จาก 28,000 เป็น 28,490 บาท']
-  t.like((await model(hr, amendments)).items, [{arrears: 'ตกเบิก 0 บาท', what}])
+  t.like((await readPageModel(hr, salaryAmendmentsUrl)).items, [{arrears: 'ตกเบิก 0 บาท', what}])
   await amend()
   t.is(await salaryOf(people.เอก.id), 2_849_000)
 })
 
 test('the payer list states each amount once, counts arrears through the order’s month, and notes officials who have left', async (t) => {
-  const {deps, people, draft, issue, ordered, amend, save, payerList} = await lateOffice(t)
+  const {deps, people, draft, issue, ordered, amend, save, payerList} = await salaryAmendmentOffice(t)
   const {round, order} = await draft('04')
   const paid = async () => (await payerList(`${round}/payer.xlsx`)).find((each) => /เอก/.test(each.ชื่อและนามสกุล))
   await issue(order)
@@ -243,12 +243,12 @@ test('the payer list states each amount once, counts arrears through the order�
 })
 
 test('the arrears of an official who has since retired include their last day of service', async (t) => {
-  const {deps, hr, people, draft, issue, ordered} = await lateOffice(t)
+  const {deps, hr, people, draft, issue, ordered} = await salaryAmendmentOffice(t)
   await deps.db.updateTable('official').set({retiresOn: '2027-10-01'}).where('id', '=', people.เอก.id).execute()
   await issue((await draft('04')).order)
   await issue((await draft('10')).order)
   await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
-  t.like((await model(hr, amendments)).items, [{arrears: 'ตกเบิก 3,000 บาท'}, {arrears: 'ตกเบิก 0 บาท'}])
+  t.like((await readPageModel(hr, salaryAmendmentsUrl)).items, [{arrears: 'ตกเบิก 3,000 บาท'}, {arrears: 'ตกเบิก 0 บาท'}])
 })
 
 test('an official omitted from an issued round gets the same percentage as their peers, in a separate order', async (t) => {
@@ -257,11 +257,11 @@ test('an official omitted from an issued round gets the same percentage as their
   await issue((await settle(round))[0] ?? '')
   const {id} = await somebody(treasury, {firstName: 'ตกหล่น'})
   await score(['ตกหล่น ใจดี,90'])
-  t.is((await model(hr, `${round}/changes`)).addedNames, 'นายตกหล่น ใจดี')
+  t.is((await readPageModel(hr, `${round}/changes`)).addedNames, 'นายตกหล่น ใจดี')
   await save(`${round}/reopening`, {reason: 'ตกหล่น'})
   await save(`${round}/changes`)
-  t.regex(problemsIn((await typeOver(hr, `${round}/orders`)).text), /โปรดระบุที่มาของเงิน/)
+  t.regex(extractErrorText((await submitWithOverrides(hr, `${round}/orders`)).text), /โปรดระบุที่มาของเงิน/)
   await save(`${round}/orders`, {funding: 'กรมจัดสรรเพิ่ม'})
-  await issue((await model(hr, round)).orders.at(-1).href)
+  await issue((await readPageModel(hr, round)).orders.at(-1).href)
   t.is(await salaryOf(id), 2_694_000)
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {type Answers, answersOverRecord, meanScore, type Recorded, standingOf} from '#modules/salary/line/line.ts'
+import {type SalaryLineAnswers, listAnswersAboveRecord, meanScore, type RecordedLineFacts, resolveLineFacts} from '#modules/salary/line/line.ts'
 import type {SalaryRoundTable} from '#modules/salary/tables.ts'
 
 const round = {
@@ -9,8 +9,8 @@ const round = {
   ]),
 } as SalaryRoundTable
 
-const standing = (recorded: Partial<Recorded>, answers: Answers) =>
-  standingOf({recorded: JSON.stringify({score: null, ...recorded}), answers: JSON.stringify(answers)}, round)
+const standing = (recorded: Partial<RecordedLineFacts>, answers: SalaryLineAnswers) =>
+  resolveLineFacts({recorded: JSON.stringify({score: null, ...recorded}), answers: JSON.stringify(answers)}, round)
 
 test('the mean of two half-years is rounded down, so that rounding never reaches a higher grade', (t) => {
   t.like(standing({}, {firstScore: 9499, score: 9500}), {score: 9499, grade: 'good', halfYearsScored: 2})
@@ -33,6 +33,6 @@ test('a recorded figure takes precedence over a manually entered one, even if th
 })
 
 test('a manually entered figure contradicts the record only if it is higher than the recorded figure', (t) => {
-  const recorded = {leaveDays: 0, leaveTimes: 3, lateTimes: null} as Recorded
-  t.deepEqual(answersOverRecord(recorded, {leaveDays: 0.5, leaveTimes: 3, lateTimes: 9}), ['leaveDays'])
+  const recorded = {leaveDays: 0, leaveTimes: 3, lateTimes: null} as RecordedLineFacts
+  t.deepEqual(listAnswersAboveRecord(recorded, {leaveDays: 0.5, leaveTimes: 3, lateTimes: 9}), ['leaveDays'])
 })

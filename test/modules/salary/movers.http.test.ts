@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Client} from '../../support/app.ts'
-import {send} from '../../support/committee/meetings.ts'
-import {amendments, lateOffice} from '../../support/late-papers.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {salaryAmendmentsUrl, salaryAmendmentOffice} from '../../support/late-papers.ts'
 import {appraisalOffice, openRound} from '../../support/performance/appraisals.ts'
-import {recordedPaper} from '../../support/personnel/hr-desk.ts'
-import {correct} from '../../support/personnel/official-form.ts'
-import {energy, model, salaryOffice} from '../../support/salary/salary.ts'
+import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
+import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
+import {energyOfficeName, readPageModel, salaryOffice} from '../../support/salary/salary.ts'
 
 const move = async (hr: Client, {id}: {id: string}, statusSince: string, status = 'รับราชการที่อื่น') =>
-  (await correct(hr, id, {status, statusManner: 'change', statusSince})).status
+  (await postOfficialCorrection(hr, id, {status, statusManner: 'change', statusSince})).status
 
 test('an official who moves out on the increase date still gets the increase, and the payer list notes the move', async (t) => {
-  const {people, ordered, draft, issue, payerList} = await lateOffice(t)
+  const {people, ordered, draft, issue, payerList} = await salaryAmendmentOffice(t)
   await ordered(people.เอก.id, 'move-out', '1/4/2570', {otherOffice: 'สำนักงานพลังงานจังหวัดนครพนม'})
   const {round, order} = await draft('04')
   await issue(order)
@@ -46,10 +46,10 @@ test('appraisal forms created after a move include officials who served in the p
 })
 
 test('a move out that is recorded after the round is amended as a move, not as an exit', async (t) => {
-  const {people, ordered, draft, issue, amend, text, salaryOf} = await lateOffice(t)
+  const {people, ordered, draft, issue, amend, text, salaryOf} = await salaryAmendmentOffice(t)
   await issue((await draft('10')).order)
   await ordered(people.เอก.id, 'move-out', '16/8/2570', {otherOffice: 'สำนักงานพลังงานจังหวัดนครพนม'})
-  const pages = [await text(amendments), await text(`${await amend()}/print`)]
+  const pages = [await text(salaryAmendmentsUrl), await text(`${await amend()}/print`)]
   for (const page of pages) {
     t.regex(page, /ย้ายหรือโอน/)
     t.notRegex(page, /พ้นจากราชการ/)
@@ -58,7 +58,7 @@ test('a move out that is recorded after the round is amended as a move, not as a
 })
 
 test('Today opens the form that submits the orders of a round, and then the form that follows them', async (t) => {
-  const {hr, draft, issue} = await lateOffice(t)
+  const {hr, draft, issue} = await salaryAmendmentOffice(t)
   const {order} = await draft('10')
   t.regex((await hr.get('/')).text, /href="\/personnel\/orders\/\w+\/proposal"/)
   await issue(order)
@@ -66,24 +66,24 @@ test('Today opens the form that submits the orders of a round, and then the form
 })
 
 test('a newcomer recorded after the salary round creates a task on the Today page until the move is cancelled', async (t) => {
-  const {hr, id, people, ordered, cancel, draft, issue, text} = await lateOffice(t)
+  const {hr, id, people, ordered, cancel, draft, issue, text} = await salaryAmendmentOffice(t)
   await ordered(people.เอก.id, 'move-out', '1/1/2570', {otherOffice: 'นครพนม'})
   await issue((await draft('10')).order)
-  const move = await ordered(people.เอก.id, 'move-in', '16/8/2570', {toUnitId: id(energy), toPositionNumber: '55'})
-  t.regex((await hr.get('/')).text, new RegExp(amendments))
-  t.regex(await text(amendments), /เอก ทดสอบ.*ยังไม่มีชื่อในคำสั่ง/)
+  const move = await ordered(people.เอก.id, 'move-in', '16/8/2570', {toUnitId: id(energyOfficeName), toPositionNumber: '55'})
+  t.regex((await hr.get('/')).text, new RegExp(salaryAmendmentsUrl))
+  t.regex(await text(salaryAmendmentsUrl), /เอก ทดสอบ.*ยังไม่มีชื่อในคำสั่ง/)
   await cancel(move)
-  t.deepEqual((await model(hr, amendments)).items, [])
-  t.notRegex((await hr.get('/')).text, new RegExp(amendments))
+  t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
+  t.notRegex((await hr.get('/')).text, new RegExp(salaryAmendmentsUrl))
 })
 
 test('a resignation effective on 1 April excludes the official from the increase even before that date', async (t) => {
   const {hr, people, confirmTable, begin, save} = await salaryOffice(t, '2027-03-20')
   async function resign({id}: {id: string}, effectiveOn: string, number: string) {
-    const head = {...recordedPaper, kind: 'resign', effectiveOn, number}
-    const order = (await send(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
-    await send(t, hr, `${order}/lines`, {officialId: id})
-    await send(t, hr, `${order}/enforcement`, {version: '1'})
+    const head = {...recordedOrderInput, kind: 'resign', effectiveOn, number}
+    const order = (await postAcceptedForm(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
+    await postAcceptedForm(t, hr, `${order}/lines`, {officialId: id})
+    await postAcceptedForm(t, hr, `${order}/enforcement`, {version: '1'})
   }
   await resign(people.เอก, '1/4/2570', '1')
   await resign(people.โท, '2/4/2570', '2')
@@ -98,16 +98,16 @@ test('a resignation effective on 1 April excludes the official from the increase
  * and โท as moved in.
  */
 async function lateMoves(t: ExecutionContext) {
-  const office = await lateOffice(t)
+  const office = await salaryAmendmentOffice(t)
   const {id, people, ordered, save} = office
   await ordered(people.โท.id, 'move-out', '1/1/2570', {otherOffice: 'นครพนม'})
   const {round, pool, order} = await office.draft('10')
   await office.issue(order)
   await save(`${round}/notification`, {sentToPayerOn: '20/11/2570'})
   await ordered(people.เอก.id, 'move-out', '16/8/2570', {otherOffice: 'นครพนม'})
-  await ordered(people.โท.id, 'move-in', '16/8/2570', {toUnitId: id(energy), toPositionNumber: '55'})
-  const ofLeaver = await save(amendments, {people: people.เอก.id})
-  const {next} = (await model(office.hr, amendments)).items.find(({name}: {name: string}) => name.includes('โท'))
+  await ordered(people.โท.id, 'move-in', '16/8/2570', {toUnitId: id(energyOfficeName), toPositionNumber: '55'})
+  const ofLeaver = await save(salaryAmendmentsUrl, {people: people.เอก.id})
+  const {next} = (await readPageModel(office.hr, salaryAmendmentsUrl)).items.find(({name}: {name: string}) => name.includes('โท'))
   const ofNewcomer = await save(next.href, {score: '85', leaveDays: '0', unexcusedAbsenceDays: '0', remark: 'ย้ายมา'})
   const budgetIn = async (draft: string) =>
     (await office.text(`${draft}/print`)).match(/วงเงินของ\S+ (\S+) บาท ใช้ทั้งสิ้น (\S+) บาท/)?.slice(1)

@@ -1,14 +1,14 @@
 // A score is stored once, in the appraisal round, wherever it is imported, screened or corrected.
 import test, {type ExecutionContext} from 'ava'
-import {planJob} from '#services/jobs'
-import {problemsIn, send} from '../../support/committee/meetings.ts'
+import {scheduleJob} from '#services/jobs'
+import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {amendments} from '../../support/late-papers.ts'
-import {doJobs, formOf, indicators, levels, sendNow} from '../../support/performance/appraisals.ts'
+import {salaryAmendmentsUrl} from '../../support/late-papers.ts'
+import {runJobsOrFail, loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, postWithCurrentVersion} from '../../support/performance/appraisals.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {orderedRound} from '../../support/salary/ordered-round.ts'
-import {model, roundsPath, salaryOffice, typeOver} from '../../support/salary/salary.ts'
-import {previewOf} from '../../support/services/sent-tables.ts'
+import {readPageModel, roundsPath, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 type Office = Awaited<ReturnType<typeof salaryOffice>>
 
@@ -23,7 +23,7 @@ const screening = {screenedOn: '10/5/2570', screening: 'เห็นชอบต
 const filePath = (officialId: string) => `/personnel/officials/${officialId}/entries/appraisal`
 
 async function entryOf({hr}: Office, officialId: string) {
-  const [entry] = (await model(hr, filePath(officialId))).items
+  const [entry] = (await readPageModel(hr, filePath(officialId))).items
   return {...entry, path: `${filePath(officialId)}/${entry?.id}`}
 }
 
@@ -31,10 +31,10 @@ async function entryOf({hr}: Office, officialId: string) {
 async function begunForms(t: ExecutionContext) {
   const office = await salaryOffice(t)
   const {deps, hr, head, official, colleague, path} = office
-  await send(t, hr, `${path}/forms`)
-  await doJobs(t, deps)
+  await postAcceptedForm(t, hr, `${path}/forms`)
+  await runJobsOrFail(t, deps)
   for (const {id} of [official, colleague])
-    await sendNow(t, head.client, `${(await formOf(deps, id)).share()}/indicators`, {...indicators, agreed: 'yes'})
+    await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, id)).share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
   await office.confirmTable()
   await office.stateLeaveComplete()
   return office
@@ -44,21 +44,21 @@ test('an imported total score closes an appraisal form in progress, and withdraw
   const {deps, hr, head, official, path, begin} = await begunForms(t)
   const {round} = await begin()
   await hr.upload(`${round}/scores`, {doneOn: '20/4/2570'}, csv(['วีระ ขยันยิ่ง,91']))
-  const {form, address, share} = await formOf(deps, official.id)
+  const {form, address, share} = await loadOfficialAppraisal(deps, official.id)
   t.like(form, {score: 9100, state: 'acknowledged'})
   const waiting = async () => (await hr.get(`/appraisal/waiting?step=score&round=${path.slice(-26)}`)).text
   t.notRegex(await waiting(), /วีระ/)
   t.regex((await official.client.get(address)).text, /เบิกจ่ายงบประมาณตามเป้าหมาย/)
   t.is((await hr.get(`${address}/print`)).status, 200)
-  await send(t, hr, `${address}/withdrawal`, {reason: 'ผิดคน'})
+  await postAcceptedForm(t, hr, `${address}/withdrawal`, {reason: 'ผิดคน'})
   t.regex(await waiting(), /วีระ/)
-  await sendNow(t, head.client, `${share()}/scores`, levels('4'))
-  t.is((await formOf(deps, official.id)).form.score, 8000)
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, uniformLevelsInput('4'))
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.score, 8000)
 })
 
 test('the announcement of the percentages names nobody who has an appraisal form', async (t) => {
   const {deps, hr, head, official, save, begin, settle, issue} = await begunForms(t)
-  await sendNow(t, head.client, `${(await formOf(deps, official.id)).share()}/scores`, levels('5'))
+  await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, official.id)).share()}/scores`, uniformLevelsInput('5'))
   const {round} = await begin()
   await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
   await hr.upload(`${round}/scores`, {}, csv(everybody))
@@ -80,22 +80,22 @@ for (const place of ['appraisal', 'salary'] as const)
       t.is((await sendWithScan(hr, location?.replace(/\?.*/, '') ?? '', {})).status, 303)
       await save(`${round}/changes`)
     }
-    const {address} = await formOf(deps, people.เอก.id)
+    const {address} = await loadOfficialAppraisal(deps, people.เอก.id)
     const pages = [address, `${address}/print`, filePath(people.เอก.id)]
     const seen = () => Promise.all(pages.map(async (page) => /91\.37/.test((await people.เอก.client.get(page)).text)))
     t.deepEqual(await seen(), [false, false, false])
     t.is((await row('เอก')).grade, 'ดีเด่น')
-    await planJob(deps.db, {kind: 'performance.follow-officials'})
-    await doJobs(t, deps)
+    await scheduleJob(deps.db, {kind: 'performance.follow-officials'})
+    await runJobsOrFail(t, deps)
     t.is((await deps.db.selectFrom('appraisal').select('id').execute()).length, 1, 'the night makes no forms')
 
     const forms = {appraisal: `${path}/screening/result`, salary: `${round}/screening`}
-    t.is((await typeOver(hr, forms[place], {...screening, screenedOn: '21/5/2570'})).status, 422)
+    t.is((await submitWithOverrides(hr, forms[place], {...screening, screenedOn: '21/5/2570'})).status, 422)
     await save(forms[place], screening)
     t.deepEqual(await seen(), [true, true, true])
     t.like(await office.row(), {state: 'told', toldOn: '2027-05-10'})
     await save(forms[place], {screening: 'เห็นชอบโดยมีข้อสังเกต'})
-    for (const page of [path, round]) t.regex(JSON.stringify((await model(hr, page)).facts), /มีข้อสังเกต/)
+    for (const page of [path, round]) t.regex(JSON.stringify((await readPageModel(hr, page)).facts), /มีข้อสังเกต/)
   })
 
 test('a score that is corrected in the personnel file changes the result and asks for an amendment', async (t) => {
@@ -103,35 +103,35 @@ test('a score that is corrected in the personnel file changes the result and ask
   const {deps, hr, people, save} = office
   const correction = `${(await entryOf(office, people.เอก.id)).path}/correction`
   const wrong = {appraisalScore: '75', appraisalGrade: 'ดีมาก', validFrom: '30/3/2570', reason: 'พิมพ์ผิด'}
-  const problems = problemsIn((await typeOver(hr, correction, wrong)).text)
+  const problems = extractErrorText((await submitWithOverrides(hr, correction, wrong)).text)
   t.regex(problems, /มาจากรอบการประเมิน/)
   t.regex(problems, /ระดับดี /)
   await save(correction, {appraisalScore: '75', reason: 'พิมพ์ผิด'})
-  await doJobs(t, deps)
-  t.like((await formOf(deps, people.เอก.id)).form, {score: 7500, grade: 'ดี'})
+  await runJobsOrFail(t, deps)
+  t.like((await loadOfficialAppraisal(deps, people.เอก.id)).form, {score: 7500, grade: 'ดี'})
   t.like((await entryOf(office, people.เอก.id)).values, {appraisalScore: '75.00', appraisalGrade: 'ดี'})
-  t.like((await model(hr, amendments)).items, {length: 1, 0: {name: 'นายเอก ทดสอบ'}})
+  t.like((await readPageModel(hr, salaryAmendmentsUrl)).items, {length: 1, 0: {name: 'นายเอก ทดสอบ'}})
 })
 
 test('a result scored on screen can be corrected in the personnel file, but only an imported result can be removed there', async (t) => {
   const office = await begunForms(t)
   const {deps, hr, clerk, head, governor, official, colleague, path, save} = office
-  const {address, share} = await formOf(deps, official.id)
-  await sendNow(t, head.client, `${share()}/scores`, levels('5'))
-  await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
-  await send(t, hr, `${path}/results`)
+  const {address, share} = await loadOfficialAppraisal(deps, official.id)
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, uniformLevelsInput('5'))
+  await postWithCurrentVersion(t, governor, `${address}/review`, {agrees: 'yes'})
+  await postAcceptedForm(t, hr, `${path}/results`)
   await office.score(['มานะ อดทน,80'])
-  const {html} = await previewOf(hr, `${path}/paper-scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,70', 'มานะ อดทน,81'])
+  const {html} = await uploadAndPreview(hr, `${path}/paper-scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,70', 'มานะ อดทน,81'])
   t.regex(html, /มีคะแนนในแบบประเมินและแจ้งผลแล้ว/)
   const entry = (await entryOf(office, official.id)).path
   const typed = {appraisalScore: '75', reason: 'ผลการร้องทุกข์'}
   t.not((await clerk.post(`${entry}/correction`, {...typed, version: '1'})).status, 303)
   await save(`${entry}/correction`, typed)
-  t.like((await formOf(deps, official.id)).form, {score: 7500, state: 'told'})
+  t.like((await loadOfficialAppraisal(deps, official.id)).form, {score: 7500, state: 'told'})
   t.regex((await official.client.get(address)).text, /แก้ไขคะแนนรวมในแฟ้มประวัติ/)
-  t.is((await typeOver(hr, `${entry}/removal`, {reason: 'ผิดคน'})).status, 409)
+  t.is((await submitWithOverrides(hr, `${entry}/removal`, {reason: 'ผิดคน'})).status, 409)
   await save(`${(await entryOf(office, colleague.id)).path}/removal`, {reason: 'ผิดคน'})
-  t.like((await formOf(deps, colleague.id)).form, {score: null, state: 'under-way'})
+  t.like((await loadOfficialAppraisal(deps, colleague.id)).form, {score: null, state: 'under-way'})
 })
 
 test('a salary round can be completed by submitting nine forms', async (t) => {
@@ -141,12 +141,12 @@ test('a salary round can be completed by submitting nine forms', async (t) => {
   await office.stateLeaveComplete()
   const statements = {postsDeclared: 'yes', conductDeclared: 'yes'}
   const round = await save(`${roundsPath}/new`, {round: '2027-04-01-officials', ...statements})
-  await (await previewOf(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', ...everybody])).confirm()
+  await (await uploadAndPreview(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', ...everybody])).confirm()
   await save(`${round}/proposal`)
-  t.is((await typeOver(hr, `${round}/orders`, {screening: 'เห็นชอบ'})).status, 422)
+  t.is((await submitWithOverrides(hr, `${round}/orders`, {screening: 'เห็นชอบ'})).status, 422)
   await save(`${round}/orders`, screening)
   // Submitting, signing and numbering the round's orders takes three of the nine forms.
-  await office.issue((await model(hr, round)).orders[0].href)
+  await office.issue((await readPageModel(hr, round)).orders[0].href)
   const notification = `${round}/notification`
   t.deepEqual(await htmlProblems((await hr.get(notification)).text), [])
   const wrongs: Record<string, string>[] = [
@@ -154,17 +154,17 @@ test('a salary round can be completed by submitting nine forms', async (t) => {
     {number: '30/2570', letterSentOn: '20/5/2570'},
     {sentToPayerOn: '19/5/2570'},
   ]
-  for (const wrong of wrongs) t.is((await typeOver(hr, notification, wrong)).status, 422)
+  for (const wrong of wrongs) t.is((await submitWithOverrides(hr, notification, wrong)).status, 422)
   const day = '20/5/2570'
   await save(notification, {publishedOn: day, number: '30/2570', letterSentOn: day, sentToPayerOn: day})
-  t.is((await model(hr, round)).next, null)
+  t.is((await readPageModel(hr, round)).next, null)
   t.regex((await office.official.client.get(`${path}/honours/print`)).text, /วีระ ขยันยิ่ง/)
 })
 
 test('the steps after the orders can be recorded on different days', async (t) => {
   const {hr, round, save} = await orderedRound(t)
   await save(`${round}/notification`, {publishedOn: '20/5/2570'})
-  t.deepEqual(Object.keys((await model(hr, `${round}/notification`)).form.fields), ['letterSentOn', 'sentToPayerOn'])
+  t.deepEqual(Object.keys((await readPageModel(hr, `${round}/notification`)).form.fields), ['letterSentOn', 'sentToPayerOn'])
   await save(`${round}/notification`, {letterSentOn: '20/5/2570', sentToPayerOn: '20/5/2570'})
-  t.is((await model(hr, round)).next, null)
+  t.is((await readPageModel(hr, round)).next, null)
 })

@@ -1,26 +1,26 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {Client} from '../../support/app.ts'
-import {problemsIn, send} from '../../support/committee/meetings.ts'
-import {bytesAt} from '../../support/formats/pdf.ts'
+import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {downloadBytes} from '../../support/formats/pdf.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
-import {documentOf} from '../../support/formats/word.ts'
+import {readWordXml} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {screeningCommittee} from '../../support/integrity/screening.ts'
 import {quick} from '../../support/marks.ts'
-import {doJobs, treasury} from '../../support/performance/appraisals.ts'
-import {recordedPaper} from '../../support/personnel/hr-desk.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {energy, fitting, model, roundsPath, salaryOffice, typeOver} from '../../support/salary/salary.ts'
-import {programOf} from '../../support/services/tokens.ts'
+import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
+import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {energyOfficeName, ratesWithinBudget, readPageModel, roundsPath, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+import {createApiClient} from '../../support/services/tokens.ts'
 
 const rowsAt = async (client: Client, path: string) =>
-  (await parseSheet(await bytesAt(client, path))).rows.map(({cells}) => cells)
+  (await parseSheet(await downloadBytes(client, path))).rows.map(({cells}) => cells)
 
 async function settled(t: ExecutionContext) {
   const office = await salaryOffice(t)
   const begun = await office.answered()
-  await office.save(begun.pool, fitting)
+  await office.save(begun.pool, ratesWithinBudget)
   const [ofTreasury = '', order = ''] = await office.settle(begun.round)
   return {...office, ...begun, ofTreasury, order}
 }
@@ -33,7 +33,7 @@ quick(test)(
     const own = people.เอก.client
     t.is(await salaryOf(people.เอก.id), 2_800_000)
     t.is((await own.get(href)).status, 404)
-    t.is((await hr.post(pool, {...fitting, version: '2'})).status, 409)
+    t.is((await hr.post(pool, {...ratesWithinBudget, version: '2'})).status, 409)
     for (const end of ['payer.xlsx', 'letters/print', 'publication'])
       t.is((await hr.get(`${round}/${end}`)).status, 409)
     await issue(order)
@@ -41,7 +41,7 @@ quick(test)(
     t.is(await salaryOf(colleague.id), 2_547_000)
     t.true((await own.get(`/personnel/officials/${people.เอก.id}`)).text.includes(href))
     t.deepEqual(
-      (await model(own, href)).working.map(({value}: {value: string}) => value),
+      (await readPageModel(own, href)).working.map(({value}: {value: string}) => value),
       ['95.00 ดีเด่น', '28,000 บาท', '24,410 บาท', '3.50', '854.35 บาท', '860 บาท', '28,860 บาท'],
     )
     const letter = (await own.get(`${href}/print`)).text
@@ -57,7 +57,7 @@ quick(test)(
     t.is(paid.length, 6)
     t.is(
       paid.reduce((sum, cells) => sum + Number(cells[5]) * 100, 0),
-      (await model(hr, round)).totals.used,
+      (await readPageModel(hr, round)).totals.used,
     )
 
     t.is((await own.get(`${round}/publication/print`)).status, 404)
@@ -67,10 +67,10 @@ quick(test)(
     const published = (await own.get(`${round}/publication/print`)).text
     t.regex(published, /3\.50/)
     t.notRegex(published, / ทดสอบ|\b860\b/)
-    t.is((await model(hr, round)).next, null)
+    t.is((await readPageModel(hr, round)).next, null)
     for (const path of [round, pool, href, `${round}/letters/print`])
       t.deepEqual(await htmlProblems((await hr.get(path)).text), [], path)
-    await doJobs(t, deps)
+    await runJobsOrFail(t, deps)
     const results = await deps.db
       .selectFrom('ruleResult')
       .selectAll()
@@ -91,7 +91,7 @@ quick(test)(
   async (t) => {
     const office = await salaryOffice(t)
     const {hr, id, as, people, governor, clerk, admin, save, settle, issue} = office
-    const officialId = await officialIn(office.deps, id(energy), {firstName: 'บุคคล'})
+    const officialId = await insertTestOfficial(office.deps, id(energyOfficeName), {firstName: 'บุคคล'})
     const officer = await as({roles: ['hr-officer'], officialId})
     const {round, pool, row} = await office.answered(() => office.score(['บุคคล ใจดี,65']))
     const mine = await row('เอก')
@@ -100,12 +100,12 @@ quick(test)(
       t.is((await officer.get(path)).status, 403)
       t.is((await officer.post(path, {version: '1', ownPercent: '1', remark: 'ตนเอง'})).status, 403)
     }
-    t.is((await model(governor, pool)).canEdit, false)
-    t.is((await governor.post(pool, {...fitting, version: '1'})).status, 403)
-    await save(pool, fitting)
+    t.is((await readPageModel(governor, pool)).canEdit, false)
+    t.is((await governor.post(pool, {...ratesWithinBudget, version: '1'})).status, 403)
+    await save(pool, ratesWithinBudget)
     const [, order = ''] = await settle(round)
     await issue(order)
-    const head = await as({roles: ['unit-head'], unitId: id(energy)})
+    const head = await as({roles: ['unit-head'], unitId: id(energyOfficeName)})
     const deputy = await as({roles: ['deputy-governor']})
     const ofAgency = await as({roles: ['hr-officer'], unitId: id(treasury)})
     const paths = [round, pool, mine.href, `${mine.href}/print`, `${round}/dpis.xlsx`, `${round}/letters/print`]
@@ -131,12 +131,12 @@ test('the annex shows national IDs only to HR, records each view, and omits them
     [
       (await client.get(print)).text,
       (await client.getJson(print)).text,
-      await documentOf(await bytesAt(client, `${print}?as=word`)),
+      await readWordXml(await downloadBytes(client, `${print}?as=word`)),
     ].map((text) => text.includes(id))
   t.deepEqual(await shownTo(hr), [true, true, true])
   const deputy = await as({roles: ['deputy-governor']})
   for (const other of [governor, deputy]) t.deepEqual(await shownTo(other), [false, false, false])
-  const program = await programOf(hr, {lastDay: '2027-06-01'})
+  const program = await createApiClient(hr, {lastDay: '2027-06-01'})
   t.like((await program.get(print)).json().increases[0], {nationalId: 'ไม่แสดง'})
   const events = await deps.db.selectFrom('event').selectAll().execute()
   t.is(events.filter(({type}) => type === 'personnel.order.revealed').length, 4)
@@ -147,7 +147,7 @@ test('the annex shows national IDs only to HR, records each view, and omits them
 
 test('the copy submitted for signature has no national ID column', async (t) => {
   const {hr, order} = await settled(t)
-  const paper = await send(t, hr, `${order}/proposal`, {route: 'governor'})
+  const paper = await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor'})
   const {text} = await hr.get(`${paper.replace(/\?.*/, '')}/print`)
   t.regex(text, /854\.35/)
   t.notRegex(text, /เลขประจำตัว|ไม่แสดง/)
@@ -155,27 +155,27 @@ test('the copy submitted for signature has no national ID column', async (t) => 
 
 test('the lines of a round’s order cannot be edited directly, but the round can be reopened until the order is submitted', async (t) => {
   const {deps, hr, official, otherHead, round, pool, order, save, settle, issue, salaryOf} = await settled(t)
-  const [{id: line}] = (await model(hr, order)).lines
+  const [{id: line}] = (await readPageModel(hr, order)).lines
   t.is((await hr.post(`${order}/lines`, {officialId: otherHead.id, toSalary: '26000'})).status, 409)
   t.is((await hr.post(`${order}/lines/${line}/change`, {toSalary: '26000'})).status, 409)
   t.is((await hr.post(`${order}/lines/${line}/removal`, {})).status, 409)
-  t.is((await typeOver(hr, `${order}/heading`, {effectiveOn: '1/3/2570'})).status, 409)
-  await send(t, hr, `${round}/reopening`, {reason: 'แก้ร้อยละ'})
+  t.is((await submitWithOverrides(hr, `${order}/heading`, {effectiveOn: '1/3/2570'})).status, 409)
+  await postAcceptedForm(t, hr, `${round}/reopening`, {reason: 'แก้ร้อยละ'})
   t.is((await hr.post(`${round}/reopening`, {reason: 'ซ้ำ'})).status, 409)
   t.is((await hr.post(`${round}/removal`, {reason: 'ลบ'})).status, 409)
-  t.is((await model(hr, pool)).totals.used, 429_000)
+  t.is((await readPageModel(hr, pool)).totals.used, 429_000)
   const [second = '', ...others] = await settle(round)
   t.is(others.length, 1)
   await issue(second)
   t.is((await hr.post(`${round}/reopening`, {reason: 'สายไป'})).status, 409)
-  const undo = {...recordedPaper, effectiveOn: '1/4/2570', correctsOrderId: second.split('/').at(-1) ?? ''}
+  const undo = {...recordedOrderInput, effectiveOn: '1/4/2570', correctsOrderId: second.split('/').at(-1) ?? ''}
   t.is((await hr.post('/personnel/orders/recorded', {...undo, kind: 'correct'})).status, 422)
-  const cancelling = (await send(t, hr, '/personnel/orders/recorded', {...undo, kind: 'cancel'})).replace(/\?.*/, '')
-  await send(t, hr, `${cancelling}/enforcement`, {version: '1'})
-  await doJobs(t, deps)
+  const cancelling = (await postAcceptedForm(t, hr, '/personnel/orders/recorded', {...undo, kind: 'cancel'})).replace(/\?.*/, '')
+  await postAcceptedForm(t, hr, `${cancelling}/enforcement`, {version: '1'})
+  await runJobsOrFail(t, deps)
   t.is(await salaryOf(official.id), 2_547_000)
   await save(`${round}/reopening`, {reason: 'ยกเลิกคำสั่งแล้ว'})
-  t.is((await typeOver(hr, pool, {'rate-ทั่วไป-ดี': '1'})).status, 409, 'the other department keeps its order')
+  t.is((await submitWithOverrides(hr, pool, {'rate-ทั่วไป-ดี': '1'})).status, 409, 'the other department keeps its order')
   const [kept, third = ''] = await settle(round)
   t.is(kept, others[0])
   await issue(third)
@@ -191,19 +191,19 @@ test('a score corrected after the order leads to an amending order for that offi
   await save(`${round}/letters`)
   t.is((await amend(href)).status, 422, 'nothing has changed')
   await score(['เอก ทดสอบ,75', 'จัตวา ทดสอบ,75'])
-  t.is((await model(hr, `${round}/changes`)).count, 2)
+  t.is((await readPageModel(hr, `${round}/changes`)).count, 2)
   const lowering = await save(`${href}/amendment`, {remark: 'คะแนนผิด'})
   t.is((await amend(href)).status, 409, 'one is under way')
   const better = (await row('จัตวา')).href
-  t.regex(problemsIn((await amend(better)).text), /เกินวงเงิน/, 'the money is free only once that order is issued')
+  t.regex(extractErrorText((await amend(better)).text), /เกินวงเงิน/, 'the money is free only once that order is issued')
   t.is(await salaryOf(people.เอก.id), 2_886_000)
   await issue(lowering)
   t.is(await salaryOf(people.เอก.id), 2_869_000)
   t.is(await salaryOf(people.โท.id), 3_044_000)
-  t.is((await model(people.เอก.client, href)).state, 'replaced')
+  t.is((await readPageModel(people.เอก.client, href)).state, 'replaced')
   t.regex((await people.เอก.client.get(`${(await row('เอก')).href}/print`)).text, /ใช้แทนฉบับก่อน[\s\S]*28,690/)
   t.regex((await hr.get(`${lowering}/print`)).text, /แก้ไขคำสั่งจังหวัดมุกดาหาร ที่ 2\/2570/)
-  t.is((await model(hr, round)).facts.find(({label}: {label: string}) => /ยังไม่ได้ส่ง/.test(label)).value, '1')
+  t.is((await readPageModel(hr, round)).facts.find(({label}: {label: string}) => /ยังไม่ได้ส่ง/.test(label)).value, '1')
   const raising = await save(`${better}/amendment`, {remark: 'คะแนนผิด'})
   await save(`${raising}/discard`, {reason: 'ร่างผิด'})
   t.like(await row('จัตวา'), {href: better, raised: '470'})
@@ -212,7 +212,7 @@ test('a score corrected after the order leads to an amending order for that offi
 test('special pay has an order of its own, and somebody who has left since still gets his increase', async (t) => {
   const office = await salaryOffice(t)
   const {deps, hr, people, save, settle, issue, salaryOf} = office
-  const top = await office.somebody(energy, {firstName: 'เพดาน', positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000})
+  const top = await office.somebody(energyOfficeName, {firstName: 'เพดาน', positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000})
   const dated = {pending: 0, recordedAt: deps.clock.now(), supersededAt: null}
   async function leaves(officialId: string, validFrom: string) {
     const status = 'พ้นจากราชการ'
@@ -230,39 +230,39 @@ test('special pay has an order of its own, and somebody who has left since still
     await deps.db.insertInto('officialSalary').values(later).execute()
   })
   t.is((await row('ตรี')).verdict, 'left')
-  await save(pool, fitting)
+  await save(pool, ratesWithinBudget)
   await save(`${round}/proposal`)
   await save(`${round}/screening`, {screenedOn: '10/5/2570', screening: 'เห็นชอบ'})
-  t.regex(problemsIn((await hr.post(`${round}/orders`, {cites: 'กฎ'})).text), /นายเบญจ ทดสอบ: /)
-  t.deepEqual((await model(hr, round)).orders, [], 'nothing of it stays')
+  t.regex(extractErrorText((await hr.post(`${round}/orders`, {cites: 'กฎ'})).text), /นายเบญจ ทดสอบ: /)
+  t.deepEqual((await readPageModel(hr, round)).orders, [], 'nothing of it stays')
   await save(`${(await row('เบญจ')).href}/answers`, {isHere: 'no'})
   const orders = await settle(round)
   t.is(orders.length, 3)
   await issue(orders[0] ?? '')
   t.is(await salaryOf(top.id), 6_904_000)
   t.is(await salaryOf(people.เอก.id), 2_886_000)
-  t.like((await model(hr, orders[2] ?? '')).lines, [{name: 'นายเพดาน ใจดี', after: 'ค่าตอบแทนพิเศษเดือนละ 1,339.90 บาท'}])
+  t.like((await readPageModel(hr, orders[2] ?? '')).lines, [{name: 'นายเพดาน ใจดี', after: 'ค่าตอบแทนพิเศษเดือนละ 1,339.90 บาท'}])
 })
 
 test('an official who retires on 30 September gets the increase on that date by a separate order, without special pay', async (t) => {
   const office = await salaryOffice(t)
   const {hr, save, settle, issue, salaryOf} = office
   const file = {firstName: 'อาวุธ', birthDate: '1966-05-01', positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000}
-  const {id} = await office.somebody(energy, file)
+  const {id} = await office.somebody(energyOfficeName, file)
   await office.confirmTable()
   await office.stateLeaveComplete('2026-04-01')
   const {round, row} = await office.begin('2026-10-01-officials')
   await save(`${round}/conditions`, {conductDeclared: 'yes'})
-  for (const {href} of (await model(hr, round)).pools)
-    for (const line of (await model(hr, href)).items.filter(({verdict}: {verdict: string}) => verdict === 'unanswered'))
+  for (const {href} of (await readPageModel(hr, round)).pools)
+    for (const line of (await readPageModel(hr, href)).items.filter(({verdict}: {verdict: string}) => verdict === 'unanswered'))
       await save(`${line.href}/answers`, {isHere: line.name.includes('อาวุธ') ? 'yes' : 'no', score: '90'})
   const [order = '', ...others] = await settle(round)
   t.deepEqual(others, [])
   t.like(await row('อาวุธ'), {raised: '140', specialPay: null})
   await issue(order)
-  t.regex((await model(hr, order)).title, /ผู้เกษียณอายุ ณ วันที่ 30 กันยายน/)
+  t.regex((await readPageModel(hr, order)).title, /ผู้เกษียณอายุ ณ วันที่ 30 กันยายน/)
   t.is(await salaryOf(id), 6_904_000)
-  t.is((await model(hr, `${round}/changes`)).count, 0, 'its own order is no change')
+  t.is((await readPageModel(hr, `${round}/changes`)).count, 0, 'its own order is no change')
 })
 
 test('the screening committee reads a round only once it is named and until the orders are drafted', async (t) => {
@@ -273,10 +273,10 @@ test('the screening committee reads a round only once it is named and until the 
   const paths = [round, pool, (await row('เอก')).href]
   const statuses = async () => Promise.all(paths.map(async (path) => (await member.get(path)).status))
   t.deepEqual(await statuses(), [404, 404, 404])
-  t.is((await typeOver(hr, `${round}/conditions`, {committeeId: newId()})).status, 422)
+  t.is((await submitWithOverrides(hr, `${round}/conditions`, {committeeId: newId()})).status, 422)
   await save(`${round}/conditions`, {committeeId})
   t.deepEqual(await statuses(), [200, 200, 200])
-  t.is((await member.post(pool, {...fitting, version: '1'})).status, 403)
+  t.is((await member.post(pool, {...ratesWithinBudget, version: '1'})).status, 403)
   t.is((await member.get(`${round}/dpis.xlsx`)).status, 403)
   await settle(round)
   t.deepEqual(await statuses(), [404, 404, 404])
@@ -284,7 +284,7 @@ test('the screening committee reads a round only once it is named and until the 
 
 test('an official who gets no increase is marked as such on the order’s page and in its memorandum', async (t) => {
   const {hr, ofTreasury: order} = await settled(t)
-  const request = await send(t, hr, `${order}/proposal`, {route: 'governor'})
+  const request = await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor'})
   for (const path of [order, request])
     t.regex((await hr.get(path)).text, /นายมานะ อดทน((?!<\/tr>)[\s\S])*ไม่ได้เลื่อน/, path)
 })
@@ -293,11 +293,11 @@ test('rule parameters changed later, including whether special pay counts in the
   const {deps, as} = await settled(t)
   const head = await as({roles: ['hr-head']})
   const set = (path: string, value: string) =>
-    send(t, head, `/compliance/rules/civil-service/${path}`, {value, reason: 'ตั้งแต่วันนี้', version: '0'})
+    postAcceptedForm(t, head, `/compliance/rules/civil-service/${path}`, {value, reason: 'ตั้งแต่วันนี้', version: '0'})
   await set('pay-rise-limit/parameters/mostPercent', '1')
   await set('pay-rise-budget/parameters/budgetPercent', '1')
   await set('pay-rise-budget/parameters/specialPayCounts', '0')
-  await doJobs(t, deps)
+  await runJobsOrFail(t, deps)
   const results = await deps.db
     .selectFrom('ruleResult')
     .select('outcome')
@@ -312,8 +312,8 @@ test('a round returns to the screening step when amounts change after the commit
   const {hr, save, score, answered} = await salaryOffice(t)
   const {round, pool} = await answered()
   const screen = () => save(`${round}/screening`, {screenedOn: '10/5/2570', screening: 'เห็นชอบ'})
-  const next = async () => (await model(hr, round)).next
-  await save(pool, fitting)
+  const next = async () => (await readPageModel(hr, round)).next
+  await save(pool, ratesWithinBudget)
   await save(`${round}/proposal`)
   await screen()
   await score(['จัตวา ทดสอบ,50'])

@@ -2,14 +2,14 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {
-  arrearsBefore,
-  arrearsDay,
-  byMonth,
-  changeBy,
-  holdingOn,
-  nextPay,
+  calculateEarlierArrears,
+  arrearsCutoffDate,
+  prorateByMonth,
+  payChangeByOrderLine,
+  findRowValidOn,
+  findNextSalary,
   type PayRow,
-  payPlan,
+  buildPayPlan,
 } from '#modules/salary/order/pay-plan.ts'
 
 const april = '2027-04-01'
@@ -26,14 +26,14 @@ const promotion = {action: 'promote'}
 const cancelledPromotion = (step: number) => ({...promotion, supersededAt: instant(step)})
 
 /** Plans an increase from 20,000 to 20,600 on 1 April. */
-const planWith = (...rows: PayRow[]) => payPlan([start, ...rows], 'april', april, 20_600)
+const planWith = (...rows: PayRow[]) => buildPayPlan([start, ...rows], 'april', april, 20_600)
 const firstStep = {validFrom: april, filed: 20_000, paid: 20_000, due: 20_600, other: null}
 
 test('a salary is in force from its start date, and the last recorded row of a date wins', (t) => {
   const rows = [start, row(2, april, 20_600), row(3, april, 20_700)]
-  t.is(holdingOn(rows, '2027-03-31')?.salary, 20_000)
-  t.is(holdingOn(rows, april)?.salary, 20_700)
-  t.is(holdingOn(rows.slice(1), '2027-03-31'), undefined)
+  t.is(findRowValidOn(rows, '2027-03-31')?.salary, 20_000)
+  t.is(findRowValidOn(rows, april)?.salary, 20_700)
+  t.is(findRowValidOn(rows.slice(1), '2027-03-31'), undefined)
 })
 
 test('the pay plan of an increase has one step if no valid later salary exists', (t) => {
@@ -92,37 +92,37 @@ test('the plan ends at the increase of the next round, and not at a salary that 
 
 test('a retiring official’s increase of 30 September is recorded but never paid', (t) => {
   const rows = [start, row(2, '2027-09-30', 20_400, ofRound('october'))]
-  t.like(payPlan(rows, 'october', '2027-09-30', 20_600).steps[0], {filed: 20_400, paid: 20_000})
-  t.is(changeBy(rows, '2')('2027-09-30'), 0)
-  t.is(nextPay(rows, april, 20_000), undefined)
+  t.like(buildPayPlan(rows, 'october', '2027-09-30', 20_600).steps[0], {filed: 20_400, paid: 20_000})
+  t.is(payChangeByOrderLine(rows, '2')('2027-09-30'), 0)
+  t.is(findNextSalary(rows, april, 20_000), undefined)
 })
 
 test('arrears for part of a month are prorated by the number of days in that month', (t) => {
   // 600 × 10/31 = 193.5 for January, and 600 × 10/29 = 206.9 for February of a leap year.
   t.deepEqual(
-    byMonth('2028-01-22', '2028-02-10', () => 600),
+    prorateByMonth('2028-01-22', '2028-02-10', () => 600),
     [
       {month: '2028-01-01', amount: 194},
       {month: '2028-02-01', amount: 207},
     ],
   )
   t.deepEqual(
-    byMonth('2027-04-10', '2027-04-09', () => 600),
+    prorateByMonth('2027-04-10', '2027-04-09', () => 600),
     [],
   )
 })
 
 test('half a satang is rounded away from zero, so that a refund equals the arrears that it takes back', (t) => {
   t.deepEqual(
-    byMonth(april, april, () => 45),
+    prorateByMonth(april, april, () => 45),
     [{month: april, amount: 2}],
   )
   t.deepEqual(
-    byMonth(april, april, () => -45),
+    prorateByMonth(april, april, () => -45),
     [{month: april, amount: -2}],
   )
   t.deepEqual(
-    byMonth(april, april, () => 14),
+    prorateByMonth(april, april, () => 14),
     [],
   )
 })
@@ -148,7 +148,7 @@ test('arrears with a change of rate agree with a calculation from the lengths of
           return {month: dayAt(offsetOf(month)), amount: Number(exact.toFixed(0))}
         })
         t.deepEqual(
-          byMonth(dayAt(first), dayAt(end - 1), (day) => (day < dayAt(change) ? firstRate : secondRate)),
+          prorateByMonth(dayAt(first), dayAt(end - 1), (day) => (day < dayAt(change) ? firstRate : secondRate)),
           expected.filter(({amount}) => amount !== 0),
         )
       },
@@ -159,7 +159,7 @@ test('arrears with a change of rate agree with a calculation from the lengths of
 
 /** Lists the monthly arrears before an increase of 1 April that was recorded at step 5. */
 const owedBefore = (...rows: PayRow[]) =>
-  arrearsBefore([start, ...rows, row(5, april, 20_600, ofRound('april'))], 'april', april).map(
+  calculateEarlierArrears([start, ...rows, row(5, april, 20_600, ofRound('april'))], 'april', april).map(
     ({month, amount}) => `${month} ${amount}`,
   )
 
@@ -198,8 +198,8 @@ test('an order changes pay until the next salary that was known when it was appl
     row(3, '2027-06-01', 25_000, promotion),
   ]
   const days = ['2027-03-31', april, '2027-06-01']
-  t.deepEqual(days.map(changeBy(rows, '2')), [0, 600, 600])
-  t.deepEqual(days.map(changeBy(rows, '2', true)), [0, 600, 0])
+  t.deepEqual(days.map(payChangeByOrderLine(rows, '2')), [0, 600, 600])
+  t.deepEqual(days.map(payChangeByOrderLine(rows, '2', true)), [0, 600, 0])
 })
 
 test('an order that replaces a cancelled increase creates arrears for the full increase, including later salaries that it restates', (t) => {
@@ -210,14 +210,14 @@ test('an order that replaces a cancelled increase creates arrears for the full i
     row(3, '2027-05-01', 20_100, promotion),
     row(6, '2027-05-01', 20_600, {...ofRound('april'), lineId: '5'}),
   ]
-  t.deepEqual([april, '2027-05-01'].map(changeBy(rows, '5')), [600, 500])
+  t.deepEqual([april, '2027-05-01'].map(payChangeByOrderLine(rows, '5')), [600, 500])
 })
 
 test('the changes by an increase and all its amendments add up to the last salary less the first', (t) => {
   fc.assert(
     fc.property(fc.array(fc.nat(1200), {minLength: 1, maxLength: 8}), (increases) => {
       const orders = increases.map((increase, at) => row(at + 2, april, 20_000 + increase, ofRound('april')))
-      const total = orders.reduce((sum, {id}) => sum + changeBy([start, ...orders], id)(april), 0)
+      const total = orders.reduce((sum, {id}) => sum + payChangeByOrderLine([start, ...orders], id)(april), 0)
       t.is(total, increases.at(-1)!)
     }),
     {seed: 2570},
@@ -233,9 +233,9 @@ test('the next salary is the first valid one that changes what is paid', (t) => 
     row(6, '2027-06-01', 20_600),
     row(7, '2027-07-01', 25_000, promotion),
   ]
-  t.is(nextPay(rows, april, 20_600)?.id, '7')
+  t.is(findNextSalary(rows, april, 20_600)?.id, '7')
 })
 
 test('arrears run to the last day of the current month', (t) => {
-  t.deepEqual(['2027-01-31', '2028-02-01', '2027-12-15'].map(arrearsDay), ['2027-01-31', '2028-02-29', '2027-12-31'])
+  t.deepEqual(['2027-01-31', '2028-02-01', '2027-12-15'].map(arrearsCutoffDate), ['2027-01-31', '2028-02-29', '2027-12-31'])
 })

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {energy, model, salaryOffice, typeOver} from '../../support/salary/salary.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {energyOfficeName, readPageModel, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
 
 /**
  * Proposes percentages for a pool of the five example officials plus one per entry of `salaries`. The extra officials
@@ -11,13 +11,13 @@ async function proposedWith(t: ExecutionContext, salaries: number[], failed: boo
   const {round, pool} = await answered(async () => {
     for (const [at, salary] of salaries.entries()) {
       const firstName = `สม${'กขคงจฉ'[at]}`
-      await officialIn(deps, id(energy), {firstName, surname: 'ทดสอบ', salary})
+      await insertTestOfficial(deps, id(energyOfficeName), {firstName, surname: 'ทดสอบ', salary})
       if (failed) await score([`${firstName} ทดสอบ,50`])
     }
   })
   await save(`${round}/proposal`)
-  const send = (typed = {}) => typeOver(hr, pool, {confirmed: 'none', ...typed})
-  return {...(await model(hr, pool)), send}
+  const send = (typed = {}) => submitWithOverrides(hr, pool, {confirmed: 'none', ...typed})
+  return {...(await readPageModel(hr, pool)), send}
 }
 
 const budgetOfFive = 430_020

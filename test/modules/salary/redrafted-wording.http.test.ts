@@ -1,10 +1,10 @@
 import test from 'ava'
 import {wordingPath} from '#services/documents'
-import {lateOffice} from '../../support/late-papers.ts'
+import {salaryAmendmentOffice} from '../../support/late-papers.ts'
 import {printedText, reword} from '../../support/services/wording.ts'
 
 test('a redrafted salary order keeps the edited wording of the order and its memorandum', async (t) => {
-  const {hr, people, draft, ordered, takeOver, ordersOf, save} = await lateOffice(t)
+  const {hr, people, draft, ordered, takeOver, ordersOf, save} = await salaryAmendmentOffice(t)
   const {round, order, ofTreasury} = await draft('04')
   for (const [name, sentence] of Object.entries({order: 'ข้อความของเรา', 'personnel-order-request': 'ความเห็นของเรา'}))
     t.is((await reword(hr, wordingPath(name, order.slice(-26)), (text) => `${text}\n${sentence}`)).status, 303)

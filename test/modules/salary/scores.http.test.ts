@@ -1,17 +1,17 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
-import {send} from '../../support/committee/meetings.ts'
-import {doJobs, formOf, indicators, levels, sendNow} from '../../support/performance/appraisals.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {energy, model, salaryOffice} from '../../support/salary/salary.ts'
-import {previewOf} from '../../support/services/sent-tables.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {runJobsOrFail, loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, postWithCurrentVersion} from '../../support/performance/appraisals.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {energyOfficeName, readPageModel, salaryOffice} from '../../support/salary/salary.ts'
+import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const upload = (client: Client, round: string, ...rows: string[]) =>
   client.upload(`${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: Buffer.from(rows.join('\n'))})
 
 test('scores can be imported without an appraisal round, except for the uploader’s own score', async (t) => {
   const {hr, as, deps, id, people, confirmTable, begin} = await salaryOffice(t)
-  const officialId = await officialIn(deps, id(energy), {firstName: 'ตนเอง', surname: 'ทดสอบ'})
+  const officialId = await insertTestOfficial(deps, id(energyOfficeName), {firstName: 'ตนเอง', surname: 'ทดสอบ'})
   await confirmTable()
   const {round, row} = await begin('2026-10-01-officials')
   const officer = await as({roles: ['hr-officer'], officialId})
@@ -20,7 +20,7 @@ test('scores can be imported without an appraisal round, except for the uploader
   t.deepEqual(await grades(), ['ดีเด่น', 'ดีมาก', null])
   await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'เอก ทดสอบ,70', 'ตนเอง ทดสอบ,65')
   t.deepEqual(await grades(), ['ดี', 'ดีมาก', 'พอใช้'])
-  t.is((await model(hr, (await row('เอก')).href)).history.length, 2)
+  t.is((await readPageModel(hr, (await row('เอก')).href)).history.length, 2)
   t.is((await upload(people.เอก.client, round, 'ชื่อ-สกุล,คะแนน', 'เอก ทดสอบ,99')).status, 404)
 })
 
@@ -49,7 +49,7 @@ test('scores cannot be imported once the orders are drafted', async (t) => {
 test('one workbook imports both half-year scores of government employees', async (t) => {
   const {hr, somebody, save, confirmTable, begin} = await salaryOffice(t)
   const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
-  for (const firstName of ['สัญญา', 'ครึ่งปี']) await somebody(energy, {...employee, firstName, surname: 'ทดสอบ'})
+  for (const firstName of ['สัญญา', 'ครึ่งปี']) await somebody(energyOfficeName, {...employee, firstName, surname: 'ทดสอบ'})
   await confirmTable()
   const {round, row} = await begin('2026-10-01-employees')
   await save(`${round}/conditions`, {postsDeclared: 'yes'})
@@ -60,7 +60,7 @@ test('one workbook imports both half-year scores of government employees', async
 
 test('one score import feeds the salary round, the appraisal and the top-ratings announcement, but skips the uploader’s own score', async (t) => {
   const {hr, as, deps, id, path, score, save, confirmTable, begin} = await salaryOffice(t)
-  const officialId = await officialIn(deps, id(energy), {firstName: 'ตนเอง', surname: 'ทดสอบ'})
+  const officialId = await insertTestOfficial(deps, id(energyOfficeName), {firstName: 'ตนเอง', surname: 'ทดสอบ'})
   await score(['โท ทดสอบ,66.666666667', 'ตรี ทดสอบ,75'])
   await confirmTable()
   const {round, row} = await begin()
@@ -74,7 +74,7 @@ test('one score import feeds the salary round, the appraisal and the top-ratings
     'เบญจ ทดสอบ,',
   ]
   const results = () => deps.db.selectFrom('appraisal').select(['score', 'toldOn']).orderBy('score').execute()
-  const preview = await previewOf(await as({roles: ['hr-officer'], officialId}), `${round}/scores`, list, {
+  const preview = await uploadAndPreview(await as({roles: ['hr-officer'], officialId}), `${round}/scores`, list, {
     doneOn: '18/5/2570',
   })
   t.deepEqual(preview.rows, {known: [3], noted: [4], skipped: [5, 7], unmatched: [6]})
@@ -83,7 +83,7 @@ test('one score import feeds the salary round, the appraisal and the top-ratings
   t.like(await results(), {length: 3, 1: {score: 8867, toldOn: '2027-05-18'}, 2: {score: 9100}})
   t.deepEqual([(await row('เอก')).grade, (await row('ตรี')).grade, (await row('ตนเอง')).grade], ['ดีมาก', 'ดีเด่น', null])
   t.notRegex((await hr.get(`${round}/changes`)).text, /เอก ทดสอบ/)
-  t.deepEqual((await previewOf(hr, `${path}/paper-scores`, list)).rows, {known: [2, 3, 4], unmatched: [6]})
+  t.deepEqual((await uploadAndPreview(hr, `${path}/paper-scores`, list)).rows, {known: [2, 3, 4], unmatched: [6]})
   await save(`${path}/honours`, {publishedOn: '20/5/2570', number: '30/2570'})
   t.regex((await hr.get(`${path}/honours/print`)).text, /ตรี ทดสอบ.*เอก ทดสอบ/s)
 })
@@ -116,24 +116,24 @@ test('both score import pages flag scores that seem to use another scale, and sk
   const {hr, path, confirmTable, begin} = await salaryOffice(t)
   await confirmTable()
   const list = ['ชื่อ-สกุล,คะแนน,ระดับผล', 'เอก ทดสอบ,0.92,', 'โท ทดสอบ,4.5,', 'ตรี ทดสอบ,72 คะแนน,ดี', 'เบญจ ทดสอบ,59,ดีเด่น']
-  const inAppraisal = await previewOf(hr, `${path}/paper-scores`, list)
+  const inAppraisal = await uploadAndPreview(hr, `${path}/paper-scores`, list)
   t.deepEqual(inAppraisal.rows, {noted: [2, 3]})
   t.regex(inAppraisal.html, /72(.00)? ดี/)
-  const {taken, rows} = await previewOf(hr, `${(await begin()).round}/scores`, list)
+  const {taken, rows} = await uploadAndPreview(hr, `${(await begin()).round}/scores`, list)
   t.deepEqual({taken, ...rows}, {taken: 3, noted: [2, 3], skipped: [5]})
 })
 
 test('the preview shows the unreleased appraisal total or earlier imported score that each score will replace', async (t) => {
   const {deps, hr, head, official, colleague, path, confirmTable, begin} = await salaryOffice(t)
-  await send(t, hr, `${path}/forms`)
-  await doJobs(t, deps)
+  await postAcceptedForm(t, hr, `${path}/forms`)
+  await runJobsOrFail(t, deps)
   for (const {id} of [official, colleague])
-    await sendNow(t, head.client, `${(await formOf(deps, id)).share()}/indicators`, {...indicators, agreed: 'yes'})
-  await sendNow(t, head.client, `${(await formOf(deps, official.id)).share()}/scores`, levels('4'))
+    await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, id)).share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+  await postWithCurrentVersion(t, head.client, `${(await loadOfficialAppraisal(deps, official.id)).share()}/scores`, uniformLevelsInput('4'))
   await confirmTable()
   const {round} = await begin()
   await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'มานะ อดทน,70')
-  const {html} = await previewOf(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,91', 'มานะ อดทน,80'])
+  const {html} = await uploadAndPreview(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,91', 'มานะ อดทน,80'])
   t.regex(html, /วีระ ขยันยิ่ง: ผู้ประเมินให้คะแนนในแบบประเมินไว้ 80.00/)
   t.regex(html, /มานะ อดทน: แทนคะแนนเดิม 70.00/)
   t.notRegex(html, /มานะ อดทน: [^<]*เฉพาะในการเลื่อนรอบนี้/)

@@ -1,11 +1,11 @@
 // A score that reaches a salary round by any way becomes the result of the appraisal round.
 import test, {type ExecutionContext} from 'ava'
-import {problemsIn, send} from '../../support/committee/meetings.ts'
-import {amendments} from '../../support/late-papers.ts'
-import {doJobs, formOf, indicators, levels, sendNow, treasury} from '../../support/performance/appraisals.ts'
+import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {salaryAmendmentsUrl} from '../../support/late-papers.ts'
+import {runJobsOrFail, loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, postWithCurrentVersion, treasury} from '../../support/performance/appraisals.ts'
 import {orderedRound} from '../../support/salary/ordered-round.ts'
-import {model, salaryOffice, typeOver} from '../../support/salary/salary.ts'
-import {previewOf} from '../../support/services/sent-tables.ts'
+import {readPageModel, salaryOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const screening = {screenedOn: '10/5/2570', screening: 'เห็นชอบ'}
 
@@ -16,18 +16,18 @@ const screening = {screenedOn: '10/5/2570', screening: 'เห็นชอบ'}
 async function scoredForms(t: ExecutionContext) {
   const office = await salaryOffice(t)
   const {deps, hr, head, official, colleague, path} = office
-  await send(t, hr, `${path}/forms`)
-  await doJobs(t, deps)
+  await postAcceptedForm(t, hr, `${path}/forms`)
+  await runJobsOrFail(t, deps)
   for (const {id} of [official, colleague]) {
-    const {share} = await formOf(deps, id)
-    await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-    await sendNow(t, head.client, `${share()}/scores`, levels('4'))
+    const {share} = await loadOfficialAppraisal(deps, id)
+    await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+    await postWithCurrentVersion(t, head.client, `${share()}/scores`, uniformLevelsInput('4'))
   }
   await office.confirmTable()
   const {round, poolOf} = await office.begin()
   const pool = await poolOf(treasury)
   const row = async (name: string) =>
-    (await model(hr, pool)).items.find((each: {name: string}) => each.name.includes(name))
+    (await readPageModel(hr, pool)).items.find((each: {name: string}) => each.name.includes(name))
   return {...office, round, row}
 }
 
@@ -37,13 +37,13 @@ test('a score that is typed on a salary result enters the appraisal, and is corr
   const {round, row} = await begin()
   const answers = `${(await row('เอก')).href}/answers`
   await save(answers, {score: '98.42'})
-  t.like((await formOf(deps, people.เอก.id)).form, {score: 9842, toldOn: null})
+  t.like((await loadOfficialAppraisal(deps, people.เอก.id)).form, {score: 9842, toldOn: null})
   await save(answers, {score: '89.42'})
   await save(answers, {leaveDays: '2'})
   t.is((await row('เอก')).grade, 'ดีมาก')
   t.notRegex((await hr.get(`${round}/changes`)).text, /เอก ทดสอบ/)
   await save(`${round}/screening`, screening)
-  const {items} = await model(people.เอก.client, `/personnel/officials/${people.เอก.id}/entries/appraisal`)
+  const {items} = await readPageModel(people.เอก.client, `/personnel/officials/${people.เอก.id}/entries/appraisal`)
   t.like(items, {length: 1, 0: {values: {appraisalScore: '89.42'}}})
 })
 
@@ -52,40 +52,40 @@ test('a typed score does not replace a result that the salary round has not load
   await confirmTable()
   const answers = `${(await (await begin()).row('เอก')).href}/answers`
   await score(['เอก ทดสอบ,91'])
-  t.regex(problemsIn((await typeOver(hr, answers, {score: '70'})).text), /91\.00/)
+  t.regex(extractErrorText((await submitWithOverrides(hr, answers, {score: '70'})).text), /91\.00/)
   await save(answers, {score: '91'})
-  t.is((await formOf(deps, people.เอก.id)).form.score, 9100)
+  t.is((await loadOfficialAppraisal(deps, people.เอก.id)).form.score, 9100)
 })
 
 test('a score that is typed into an amendment changes the appraisal too', async (t) => {
   const {deps, hr, people, line, save, issue} = await orderedRound(t)
   await issue(await save(`${line}/amendment`, {score: '75', remark: 'คะแนนพิมพ์ผิด'}))
-  t.like((await formOf(deps, people.เอก.id)).form, {score: 7500, grade: 'ดี'})
-  t.deepEqual((await model(hr, amendments)).items, [])
+  t.like((await loadOfficialAppraisal(deps, people.เอก.id)).form, {score: 7500, grade: 'ดี'})
+  t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
 })
 
 test('an imported score replaces a different total on an unreleased appraisal, and does not change an appraisal with the same total', async (t) => {
   const {deps, hr, head, official, colleague, round, row} = await scoredForms(t)
-  const preview = await previewOf(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,91', 'มานะ อดทน,80'])
+  const preview = await uploadAndPreview(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,91', 'มานะ อดทน,80'])
   t.regex(preview.html, /วีระ ขยันยิ่ง: [^<]*80\.00[^<]*91\.00/)
   await preview.confirm()
-  const {form, address, share} = await formOf(deps, official.id)
+  const {form, address, share} = await loadOfficialAppraisal(deps, official.id)
   t.like(form, {score: 9100, grade: 'ดีเด่น', resultsScore: null, toldOn: null})
-  t.like((await formOf(deps, colleague.id)).form, {score: 8000, state: 'scored'})
+  t.like((await loadOfficialAppraisal(deps, colleague.id)).form, {score: 8000, state: 'scored'})
   t.is((await row('วีระ')).grade, 'ดีเด่น')
   t.is((await hr.get(`${address}/print`)).status, 200)
-  await send(t, hr, `${address}/withdrawal`, {reason: 'ผิดคน'})
-  await sendNow(t, head.client, `${share()}/scores`, levels('5'))
-  t.is((await formOf(deps, official.id)).form.score, 10_000)
+  await postAcceptedForm(t, hr, `${address}/withdrawal`, {reason: 'ผิดคน'})
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, uniformLevelsInput('5'))
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.score, 10_000)
 })
 
 test('a manually entered score needs confirmation before it replaces the appraiser’s total', async (t) => {
   const {deps, hr, official, row, save} = await scoredForms(t)
   const answers = `${(await row('วีระ')).href}/answers`
-  t.regex((await typeOver(hr, answers, {score: '91', confirmed: 'none'})).text, /80\.00[^<]*91\.00/)
-  t.is((await formOf(deps, official.id)).form.score, 8000)
+  t.regex((await submitWithOverrides(hr, answers, {score: '91', confirmed: 'none'})).text, /80\.00[^<]*91\.00/)
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.score, 8000)
   await save(answers, {score: '91'})
-  t.is((await formOf(deps, official.id)).form.score, 9100)
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.score, 9100)
 })
 
 const changedAmounts = /จำนวนเงินเปลี่ยนไปหลังจาก/

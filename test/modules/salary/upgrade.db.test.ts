@@ -1,20 +1,20 @@
 import test from 'ava'
 import {resultsToAmend} from '#modules/salary/amendment/amendment.ts'
 import {serve} from '../../support/app.ts'
-import {send} from '../../support/committee/meetings.ts'
-import {signedIn} from '../../support/people.ts'
-import {releasedDatabase, upgraded} from '../../support/released.ts'
-import {model, roundsPath} from '../../support/salary/salary.ts'
+import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {signedInClient} from '../../support/people.ts'
+import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {readPageModel, roundsPath} from '../../support/salary/salary.ts'
 
 test('after an upgrade, a round with one order for all departments needs no amendment but can still be amended', async (t) => {
-  const deps = await upgraded(await releasedDatabase(t, 3))
+  const deps = await upgradeTestDatabase(await releasedDatabase(t, 3))
   t.deepEqual(
     (await resultsToAmend(deps, deps.db, {officialIds: null})).map(({line}) => line.reasons),
     [],
   )
   const raised = deps.db.selectFrom('salaryLine').selectAll().where('state', '=', 'ordered').where('retires', '=', 0)
   const {id} = await raised.where('raised', '>', 0).orderBy('salary').executeTakeFirstOrThrow()
-  const hr = await signedIn(deps, await serve(t, deps), 'hr-head')
-  const order = await send(t, hr, `${roundsPath}/results/${id}/amendment`, {ownPercent: '0', remark: 'ร้อยละผิด'})
-  t.regex((await model(hr, `${order.replace(/\?.*/, '')}/print`)).arrears.rows[0].total, /^เรียกคืน/)
+  const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
+  const order = await postAcceptedForm(t, hr, `${roundsPath}/results/${id}/amendment`, {ownPercent: '0', remark: 'ร้อยละผิด'})
+  t.regex((await readPageModel(hr, `${order.replace(/\?.*/, '')}/print`)).arrears.rows[0].total, /^เรียกคืน/)
 })

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {wordingPath} from '#services/documents'
-import {asShown, type Fields} from '../../support/personnel/official-form.ts'
-import {fitting, model, salaryOffice} from '../../support/salary/salary.ts'
+import {prefilledValues, type Fields} from '../../support/personnel/official-form.ts'
+import {ratesWithinBudget, readPageModel, salaryOffice} from '../../support/salary/salary.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
 import {printedText, reword} from '../../support/services/wording.ts'
@@ -9,7 +9,7 @@ import {printedText, reword} from '../../support/services/wording.ts'
 test('HR can reword a round’s order, memorandum, announcement and letters until each is issued', async (t) => {
   const {hr, people, answered, save, settle, issue} = await salaryOffice(t)
   const {round, pool} = await answered()
-  await save(pool, fitting)
+  await save(pool, ratesWithinBudget)
   const [, order = ''] = await settle(round)
   const records = {order, 'personnel-order-request': order, 'salary-percentages': round, 'salary-letter': round}
   const editors = Object.entries(records).map(([name, path]) => wordingPath(name, path.slice(-26)))
@@ -19,7 +19,7 @@ test('HR can reword a round’s order, memorandum, announcement and letters unti
   }
   await issue(order)
   for (const form of ['publication', 'letters']) await save(`${round}/${form}`)
-  const request = /\/decisions\/\w+/.exec(JSON.stringify((await model(hr, order)).facts))?.[0]
+  const request = /\/decisions\/\w+/.exec(JSON.stringify((await readPageModel(hr, order)).facts))?.[0]
   for (const [at, path] of [order, request, `${round}/publication`, `${round}/letters`].entries())
     t.true((await printedText(hr, `${path}/print`)).includes(`ข้อความเพิ่มที่ ${at}`), path)
   for (const editor of editors) t.is((await hr.get(editor)).status, 409)
@@ -29,11 +29,11 @@ test('HR can reword a round’s order, memorandum, announcement and letters unti
 test('a round’s order records the signer’s changes, and leads HR to the amendment of each result', async (t) => {
   const {deps, hr, governor, answered, save, settle} = await salaryOffice(t)
   const {round, pool} = await answered()
-  await save(pool, fitting)
+  await save(pool, ratesWithinBudget)
   const [, order = ''] = await settle(round)
   const request = (await hr.post(`${order}/proposal`, {route: 'governor'})).location?.split('?')[0]
   const signature = {
-    ...(asShown((await model(hr, `${request}/paper`)).form) as Fields),
+    ...(prefilledValues((await readPageModel(hr, `${request}/paper`)).form) as Fields),
     outcome: 'approve',
     signedOn: deps.clock.today(),
   }
@@ -42,6 +42,6 @@ test('a round’s order records the signer’s changes, and leads HR to the amen
   await save(`${order}/issue`, {signerChanges: 'แก้ร้อยละของลำดับที่ 1'})
   t.regex((await hr.get(`${order}/print`)).text, /แก้ร้อยละของลำดับที่ 1/)
   const [amendment = ''] = /[\w/-]+\/amendment(?=")/.exec((await hr.get(order)).text) ?? []
-  t.truthy((await model(hr, amendment)).form.fields.ownPercent)
-  t.is((await model(governor, order)).roundAmendment, null)
+  t.truthy((await readPageModel(hr, amendment)).form.fields.ownPercent)
+  t.is((await readPageModel(governor, order)).roundAmendment, null)
 })

@@ -1,8 +1,8 @@
-import {type Pictures, record} from '../picture.ts'
+import {type Pictures, firstRecordPath} from '../picture.ts'
 
 const as = 'admin'
 const account = (pattern: string) =>
-  record(pattern, ({db}) => db.selectFrom('account').select('id').where('accountName', '=', 'hr-head'))
+  firstRecordPath(pattern, ({db}) => db.selectFrom('account').select('id').where('accountName', '=', 'hr-head'))
 
 export const pictures: Pictures = {
   start: {as, path: '/start', mark: '[name=letterPrefix]'},

@@ -1,7 +1,7 @@
-import {type Pictures, record} from '../picture.ts'
+import {type Pictures, firstRecordPath} from '../picture.ts'
 
 const engagement = (state: 'planned' | 'notified' | 'fieldwork' | 'response', below = '') =>
-  record(`/audit/engagements/:id${below}`, ({db}) =>
+  firstRecordPath(`/audit/engagements/:id${below}`, ({db}) =>
     db.selectFrom('engagement').select('id').where('state', '=', state).where('kind', '<>', 'consulting'),
   )
 
@@ -12,7 +12,7 @@ const ledger =
     return `/audit/engagements/${engagementId}/ledgers/${id}${below}`
   }
 
-const externalAssessment = record('/audit/quality/assessments/:id', ({db}) =>
+const externalAssessment = firstRecordPath('/audit/quality/assessments/:id', ({db}) =>
   db.selectFrom('qualityAssessment').select('id').where('state', '=', 'preparing'),
 )
 
@@ -30,7 +30,7 @@ export const pictures: Pictures = {
   report: {as: 'chief-auditor', path: engagement('response', '/reporting')},
   'follow-up': {
     as: 'chief-auditor',
-    path: record('/audit/findings/:id', ({db}) =>
+    path: firstRecordPath('/audit/findings/:id', ({db}) =>
       db.selectFrom('finding').select('id').where('state', '=', 'in-progress'),
     ),
     mark: ':has(> a[href$="/follow-ups"])',

@@ -1,4 +1,4 @@
-import {type Pictures, record} from '../picture.ts'
+import {type Pictures, firstRecordPath} from '../picture.ts'
 
 const as = 'hr-head'
 
@@ -14,14 +14,14 @@ export const pictures: Pictures = {
   export: {as, path: '/personnel/officials', mark: 'details:has(a[href*="export.xlsx"])'},
   wording: {
     as,
-    path: record('/documents/order/:id/wording', ({db}) =>
+    path: firstRecordPath('/documents/order/:id/wording', ({db}) =>
       db.selectFrom('personnelOrder').select('id').where('state', '=', 'draft').where('origin', '=', 'own'),
     ),
     mark: '[name=wording]',
   },
   original: {
     as: 'chief-auditor',
-    path: record('/documents/annual-audit-plan/:id/originals/1', ({db}) =>
+    path: firstRecordPath('/documents/annual-audit-plan/:id/originals/1', ({db}) =>
       db.selectFrom('issuedPaper').select('subjectId as id').where('kind', '=', 'annual-audit-plan'),
     ),
     mark: '[name=letter]',
@@ -34,7 +34,7 @@ export const pictures: Pictures = {
   'new-year': {as: 'chief-auditor', path: '/new-year'},
   handover: {
     as: 'chief-auditor',
-    path: record('/personnel/officials/:id/handover', ({db}) =>
+    path: firstRecordPath('/personnel/officials/:id/handover', ({db}) =>
       db
         .selectFrom('official')
         .innerJoin('account', 'account.officialId', 'official.id')

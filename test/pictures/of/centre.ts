@@ -1,7 +1,7 @@
-import {type Pictures, record} from '../picture.ts'
+import {type Pictures, firstRecordPath} from '../picture.ts'
 
 const formOf = (state: 'new' | 'ours', form: string) =>
-  record(`/damrongtham/matters/:id/${form}`, ({db}) =>
+  firstRecordPath(`/damrongtham/matters/:id/${form}`, ({db}) =>
     db.selectFrom('matter').select('id').where('state', '=', state).orderBy('id'),
   )
 
@@ -11,7 +11,7 @@ export const pictures: Pictures = {
   refer: {as: 'centre-officer', path: formOf('ours', 'links/new')},
   answer: {
     as: 'centre-officer',
-    path: record('/damrongtham/links/:id', ({db}) =>
+    path: firstRecordPath('/damrongtham/links/:id', ({db}) =>
       db.selectFrom('link').select('id').where('state', '=', 'answered'),
     ),
     mark: '#next',

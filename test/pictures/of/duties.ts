@@ -1,7 +1,7 @@
-import {type Pictures, record} from '../picture.ts'
+import {type Pictures, firstRecordPath} from '../picture.ts'
 
 const year = (kind: 'ethics' | 'openness' | 'pmqa') =>
-  record('/duties/years/:id', ({db}) =>
+  firstRecordPath('/duties/years/:id', ({db}) =>
     db.selectFrom('duty').select('id').where('kind', '=', kind).orderBy('fiscalYear', 'desc'),
   )
 

@@ -1,6 +1,6 @@
 import type {Page} from 'playwright-core'
 import type {Deps} from '#core'
-import {type Pictures, record} from '../picture.ts'
+import {type Pictures, firstRecordPath} from '../picture.ts'
 
 const as = 'hr-head'
 const mark = '.page-actions'
@@ -9,7 +9,7 @@ const follow = (link: string) => async (page: Page) =>
   page.goto((await page.locator(`main ${link}`).first().getAttribute('href')) ?? '')
 
 const salaryRound = (comparison: '=' | '!=') =>
-  record('/personnel/salary-rounds/:id', ({db}) =>
+  firstRecordPath('/personnel/salary-rounds/:id', ({db}) =>
     db.selectFrom('salaryRound').select('id').where('state', comparison, 'open'),
   )
 
@@ -34,7 +34,7 @@ async function lateRise({db}: Deps, sign: 1 | -1): Promise<string> {
   return '/personnel/salary-rounds/amendments'
 }
 
-const chiefAuditorFile = record('/personnel/officials/:id', ({db}) =>
+const chiefAuditorFile = firstRecordPath('/personnel/officials/:id', ({db}) =>
   db
     .selectFrom('official')
     .innerJoin('account', 'account.officialId', 'official.id')
@@ -58,7 +58,7 @@ export const pictures: Pictures = {
   agreement: {as, path: '/agreements', mark: 'a[href^="/agreements/new"]'},
   appraisal: {
     as,
-    path: record('/appraisal/rounds/:id', ({db}) =>
+    path: firstRecordPath('/appraisal/rounds/:id', ({db}) =>
       db.selectFrom('appraisalRound').select('id').where('state', '=', 'draft'),
     ),
     mark,

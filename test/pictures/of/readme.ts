@@ -1,4 +1,4 @@
-import {type Pictures, record} from '../picture.ts'
+import {type Pictures, firstRecordPath} from '../picture.ts'
 
 export const pictures: Pictures = {
   overview: {as: 'governor', path: '/overview'},
@@ -20,7 +20,7 @@ export const pictures: Pictures = {
   },
   breach: {
     as: 'hr-head',
-    path: record('/compliance/results/:id', ({db}) =>
+    path: firstRecordPath('/compliance/results/:id', ({db}) =>
       db
         .selectFrom('ruleResult')
         .select('id')

@@ -1,15 +1,15 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
-import {console as atConsole, buildAbility, can, canSome, roles, transact} from '#core'
+import {consoleActor, buildAbility, can, canSome, roles, transact} from '#core'
 import {
-  accountIdOf,
+  findOpenAccountId,
   accounts,
-  actorOfAccount,
+  findAccountActor,
   confirmGrant,
   grantRole,
-  linkFor,
-  makeAccount,
-  noteSignIn,
+  createPasswordLink,
+  createAccount,
+  recordSignIn,
 } from '#services/accounts'
 import {abilities} from '#services/accounts/abilities.ts'
 import {records} from '#services/accounts/records.ts'
@@ -17,7 +17,7 @@ import {grantsInForce} from '#services/accounts/role-grant.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {unit} from './office.ts'
+import {insertStandaloneUnit} from './office.ts'
 
 const grantOf = (role: (typeof roles)[number], accountId = 'me') => ({
   kind: 'account' as const,
@@ -95,9 +95,9 @@ test('the trail of an account or role assignment is readable only by users who m
 
 test('the console creates accounts, role assignments and password links under the same rules as the web pages', async (t) => {
   const deps = await testDeps(t, {modules: [accounts]})
-  const actor = atConsole('root')
+  const actor = consoleActor('root')
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-  const scopeId = await unit(deps)
+  const scopeId = await insertStandaloneUnit(deps)
   const give = (role: (typeof roles)[number]) => ({
     role,
     scopeKind: 'unit',
@@ -108,14 +108,14 @@ test('the console creates accounts, role assignments and password links under th
   })
   const make = (accountName: string, role: (typeof roles)[number]) =>
     transact(deps, caller, async (tx) => {
-      const id = await makeAccount(tx, {accountName, name: accountName, officialId: null, lang: 'th'})
-      return {id, grant: await grantRole(tx, id, give(role)), link: await linkFor(tx, id)}
+      const id = await createAccount(tx, {accountName, name: accountName, officialId: null, lang: 'th'})
+      return {id, grant: await grantRole(tx, id, give(role)), link: await createPasswordLink(tx, id)}
     })
   const governor = await make('governor', 'governor')
-  await transact(deps, caller, (tx) => noteSignIn(tx, governor.id))
+  await transact(deps, caller, (tx) => recordSignIn(tx, governor.id))
   const auditor = await make('auditor', 'auditor')
-  t.is(await accountIdOf(deps.db, 'auditor'), auditor.id)
-  t.is(await accountIdOf(deps.db, 'nobody'), null)
+  t.is(await findOpenAccountId(deps.db, 'auditor'), auditor.id)
+  t.is(await findOpenAccountId(deps.db, 'nobody'), null)
   const waived = await deps.db
     .selectFrom('roleGrant')
     .select('waived')
@@ -125,7 +125,7 @@ test('the console creates accounts, role assignments and password links under th
   t.true(auditor.link.waits)
   const alone = transact(deps, caller, (tx) => confirmGrant(tx, auditor.grant, {version: 1}))
   await t.throwsAsync(alone, {message: /needsPerson/})
-  const second = await actorOfAccount(deps.db, governor.id, '2027-01-15')
+  const second = await findAccountActor(deps.db, governor.id, '2027-01-15')
   if (!second) return t.fail()
   const asGovernor = {...caller, actor: second, ability: await deps.abilityOf(second)}
   await transact(deps, asGovernor, (tx) => confirmGrant(tx, auditor.grant, {version: 1}))

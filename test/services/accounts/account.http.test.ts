@@ -1,7 +1,7 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {person} from '../../support/people.ts'
-import {account, cookiesOf, eventTypes, office, password} from './office.ts'
+import {createPasswordAccount, extractResponseCookies, listRecordedEventTypes, setUpAccountsOffice, password} from './office.ts'
 
 const newPassword = 'แม่น้ำโขง ไหลผ่านมุกดาหาร'
 const both = {password: newPassword, passwordAgain: newPassword}
@@ -9,8 +9,8 @@ const both = {password: newPassword, passwordAgain: newPassword}
 const made = {accountName: 'malee', name: 'มาลี แก้วใส', lang: 'th'}
 
 test('a new account comes with a link shown once, by which its owner sets a password and is signed in', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
   const answer = await client.as(admin.cookie).postJson('/accounts', {...made, submission: newId()})
   t.is(answer.status, 201)
   const {link, id, waits, expiresAt} = answer.json()
@@ -25,7 +25,7 @@ test('a new account comes with a link shown once, by which its owner sets a pass
   t.is((await client.get(path)).status, 200)
   const set = await client.post(path, both)
   t.is(set.location, '/')
-  t.is((await client.as(cookiesOf(set)).getJson('/')).json().name, 'มาลี แก้วใส')
+  t.is((await client.as(extractResponseCookies(set)).getJson('/')).json().name, 'มาลี แก้วใส')
   t.is((await client.postJson('/sign-in', {accountName: 'malee', password: newPassword})).status, 200)
   const page = await client.as(admin.cookie).get(`/accounts/${id}`)
   t.is(page.status, 200)
@@ -33,8 +33,8 @@ test('a new account comes with a link shown once, by which its owner sets a pass
 })
 
 test('a password link works once, and used, expired and unknown links get the same response', async (t) => {
-  const {deps, client, clock} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const {deps, client, clock} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
   const {link, id} = (await admin.postJson('/accounts', made)).json()
   const path = new URL(link).pathname
   t.is((await client.post(path, both)).status, 303)
@@ -50,8 +50,8 @@ test('a password link works once, and used, expired and unknown links get the sa
 })
 
 test('a new password link invalidates the previous one, and a closed account has no valid link', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
   const {link: first, id} = (await admin.postJson('/accounts', made)).json()
   const {link: second} = (await admin.postJson(`/accounts/${id}/links`)).json()
   t.is((await client.getJson(new URL(first).pathname)).status, 404)
@@ -62,9 +62,9 @@ test('a new password link invalidates the previous one, and a closed account has
 })
 
 test('a reset by link signs the account out everywhere', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
-  const malee = await account(deps, 'malee')
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
+  const malee = await createPasswordAccount(deps, 'malee')
   const {link} = (await admin.postJson(`/accounts/${malee.accountId}/links`)).json()
   t.is((await client.as(malee.cookie).getJson('/')).status, 200)
   await client.post(new URL(link).pathname, both)
@@ -73,8 +73,8 @@ test('a reset by link signs the account out everywhere', async (t) => {
 })
 
 test('a password that is too short, guessable or mismatched is rejected, with all errors shown at their fields', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
   const {link} = (await admin.postJson('/accounts', made)).json()
   const fields = async (input: string, again = input) =>
     (await client.postJson(new URL(link).pathname, {password: input, passwordAgain: again})).json().error?.fields ?? {}
@@ -93,8 +93,8 @@ test('a password that is too short, guessable or mismatched is rejected, with al
 })
 
 test('a username must be unique, ignoring letter case', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
   t.is((await admin.postJson('/accounts', made)).status, 201)
   const again = await admin.postJson('/accounts', {...made, accountName: 'MALEE'})
   t.is(again.status, 422)
@@ -105,8 +105,8 @@ test('a username must be unique, ignoring letter case', async (t) => {
 })
 
 test('the same form sent twice makes one account', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
   const form = {...made, submission: newId()}
   const first = await admin.post('/accounts', form)
   t.is(first.status, 201)
@@ -117,8 +117,8 @@ test('the same form sent twice makes one account', async (t) => {
 })
 
 test('when two users rename an account concurrently, the second sees both names and keeps their input', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
   const malee = await person(deps, {name: 'มาลี'})
   const path = `/accounts/${malee.accountId}`
   t.is((await admin.post(path, {name: 'มาลี แก้วใส', version: '1'})).location, path)
@@ -128,13 +128,13 @@ test('when two users rename an account concurrently, the second sees both names 
   t.regex(late.text, /value="มาลี แก้วสี"/)
   t.regex(late.text, /name="version" value="2"/)
   t.is((await admin.postJson(path, {name: 'x', version: 1})).status, 409)
-  t.deepEqual(await eventTypes(deps), ['identity.account.renamed'])
+  t.deepEqual(await listRecordedEventTypes(deps), ['identity.account.renamed'])
 })
 
 test('a closed account is signed out at once and cannot sign in; reopened it can', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
-  const malee = await account(deps, 'malee')
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
+  const malee = await createPasswordAccount(deps, 'malee')
   const path = `/accounts/${malee.accountId}`
   t.is((await admin.postJson(`${path}/closure`, {})).status, 422)
   t.is((await admin.postJson(`${path}/closure`, {reason: 'ลาออก'})).status, 200)
@@ -147,8 +147,8 @@ test('a closed account is signed out at once and cannot sign in; reopened it can
 })
 
 test('an administrator cannot close their own account, link it to an official or create a password link for it', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
   const own = client.as(admin.cookie)
   t.is((await own.postJson(`/accounts/${admin.accountId}/closure`, {reason: 'x'})).status, 403)
   t.is((await own.postJson(`/accounts/${admin.accountId}/links`)).status, 403)
@@ -158,9 +158,9 @@ test('an administrator cannot close their own account, link it to an official or
 })
 
 test('only the administrator can open the account management pages', async (t) => {
-  const {deps, client} = await office(t)
-  const malee = await account(deps, 'malee')
-  const governor = await account(deps, 'governor', ['governor'])
+  const {deps, client} = await setUpAccountsOffice(t)
+  const malee = await createPasswordAccount(deps, 'malee')
+  const governor = await createPasswordAccount(deps, 'governor', ['governor'])
   for (const {cookie} of [malee, governor]) {
     const nobody = client.as(cookie)
     for (const path of ['/accounts', '/accounts/new']) t.is((await nobody.getJson(path)).status, 403, path)
@@ -173,10 +173,10 @@ test('only the administrator can open the account management pages', async (t) =
 })
 
 test('the account list can be searched, filtered and paginated', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
   for (let i = 0; i < 60; i++)
-    await account(deps, `clerk-${String(i).padStart(2, '0')}`, i < 3 ? ['auditee-contact'] : [])
+    await createPasswordAccount(deps, `clerk-${String(i).padStart(2, '0')}`, i < 3 ? ['auditee-contact'] : [])
   const first = (await admin.getJson('/accounts')).json()
   t.is(first.total, 61)
   t.is(first.items.length, 50)
@@ -194,9 +194,9 @@ test('the account list can be searched, filtered and paginated', async (t) => {
 })
 
 test('no page and no JSON of an account holds the hash of a password or a token', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  const malee = await account(deps, 'malee')
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  const malee = await createPasswordAccount(deps, 'malee')
   const own = client.as(admin.cookie)
   await own.postJson(`/accounts/${malee.accountId}/links`)
   for (const path of ['/accounts', `/accounts/${malee.accountId}`, '/account', '/account/sessions']) {

@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
 import {newId} from '#lib'
-import {watchingAccounts} from '#modules/integrity/docket/guard.store.ts'
-import {grantRole, linkFor} from '#services/accounts'
-import {giveByOrder} from '#services/mandates'
+import {listOfficeHolderAccounts} from '#modules/integrity/docket/guard.store.ts'
+import {grantRole, createPasswordLink} from '#services/accounts'
+import {createMandateByOrder} from '#services/mandates'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/official-form.ts'
-import {officialIn as addOfficial} from '../../support/personnel/officials.ts'
+import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
-import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
+import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
 
 async function newOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
@@ -59,7 +59,7 @@ test('a role assigned before HR existed cannot confirm other roles until the hea
   const hr = await grant('hr-head')
   const later = await grant('auditor')
   t.is(await confirm(early, later), 409)
-  const [own, other] = await openAlerts(hr.client)
+  const [own, other] = await readOpenAlerts(hr.client)
   t.is(own?.id, null)
   t.regex(other?.name ?? '', /ผู้ตรวจสอบภายในโดยไม่มีผู้ยืนยัน/)
   await hr.client.postJson('/alerts', {ids: [other?.id]})
@@ -94,7 +94,7 @@ test('the console can bypass an unreachable second person, and doing so raises a
   const hr = await staff('hr-head')
   const {accountId, client, role, scopeKind, fromDay} = await grant('chief-auditor')
   const caller = await consoleCaller(deps)
-  t.false((await transact(deps, caller, (tx) => linkFor(tx, hr.accountId))).waits)
+  t.false((await transact(deps, caller, (tx) => createPasswordLink(tx, hr.accountId))).waits)
   const again = {role, scopeKind, scopeId: unitId, fromDay, toDay: null, reason: null}
   await transact(deps, caller, (tx) => grantRole(tx, accountId, again, {alone: true}))
   t.like(await grantOf(accountId), {awaitsSecond: 0, waived: 'console'})
@@ -105,7 +105,7 @@ test('HR gets one alert for each way in which the administrator alone gives acce
   const {deps, admin, staff, grant, unitId} = await newOffice(t)
   const hr = await staff('hr-head')
   const {path} = await staff()
-  const file = async (number: number) => ({officialId: (await officialIn(deps, number, unitId)).id})
+  const file = async (number: number) => ({officialId: (await insertOfficialFromForm(deps, number, unitId)).id})
   await admin.postJson(`${path}/links`)
   await admin.postJson('/accounts', {accountName: 'plain', name: 'ทดสอบ'})
   t.deepEqual(await alertTexts(hr.client), [])
@@ -128,7 +128,7 @@ test('a password link for someone acting for the governor needs confirmation, an
   const hr = await staff('hr-head')
   const {accountId, path} = await staff()
   await transact(deps, await consoleCaller(deps), (tx) =>
-    giveByOrder(tx, {
+    createMandateByOrder(tx, {
       ...{
         id: newId(),
         kind: 'acting-for',
@@ -153,8 +153,8 @@ test('an unacknowledged role from initial setup cannot manage complaint cases, a
   const {deps, grant, grantOf} = await newOffice(t)
   const [known, unknown] = [await grant('deputy-governor'), await grant('deputy-governor')]
   const hr = await grant('hr-head')
-  await hr.client.postJson('/alerts', {ids: [(await openAlerts(hr.client)).at(-1)?.id]})
-  const keepers = (await watchingAccounts(deps.db, deps.clock.today())).filter(({roles}) => roles.length > 0)
+  await hr.client.postJson('/alerts', {ids: [(await readOpenAlerts(hr.client)).at(-1)?.id]})
+  const keepers = (await listOfficeHolderAccounts(deps.db, deps.clock.today())).filter(({roles}) => roles.length > 0)
   t.deepEqual(keepers.map(({accountId}) => accountId).sort(), [known.accountId, hr.accountId])
   for (const [{id}, status] of [
     [known, 409],
@@ -171,7 +171,7 @@ test('the administrator is reminded until the head of HR’s account is linked t
   const {path} = await staff('hr-head')
   const isReminded = async () => (await admin.get('/')).text.includes(`${path}/person`)
   t.false(await isReminded())
-  const officialId = await addOfficial(deps, unitId)
+  const officialId = await insertTestOfficial(deps, unitId)
   t.true(await isReminded())
   await admin.post(`${path}/person`, {officialId})
   t.false(await isReminded())

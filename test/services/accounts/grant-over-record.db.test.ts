@@ -1,20 +1,20 @@
 import test from 'ava'
 import {transact} from '#core'
 import {newId} from '#lib'
-import {grantOverRecord} from '#services/accounts'
+import {grantRoleOverRecord} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 test('a user who may assign a record-scoped role to others cannot assign it to themselves', async (t) => {
   const deps = await testDeps(t)
-  const {units} = await province(deps)
+  const {units} = await insertExampleUnits(deps)
   const unitId = units[0]?.provinceId ?? ''
   const secretary = await person(deps, {roles: ['committee-secretary'], unitId})
   const other = await person(deps)
   const give = (accountId: string) =>
     transact(deps, secretary.caller, (tx) =>
-      grantOverRecord(
+      grantRoleOverRecord(
         tx,
         accountId,
         {

@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {freeAccountName} from '#services/accounts/invitation/invitation.ts'
+import {generateAccountName} from '#services/accounts/invitation/invitation.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 
 const path = '/accounts/from-register'
@@ -18,11 +18,11 @@ async function register(t: ExecutionContext, {demo = false} = {}) {
   const province = named('จังหวัดมุกดาหาร').id
   const office = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
   const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
-  const head = await officialIn(deps, office, {firstName: 'หัวหน้า', positionType: 'อำนวยการ', positionLevel: 'สูง'})
-  const clerk = await officialIn(deps, named('กลุ่มงานความมั่นคง').id, {firstName: 'มาลี', email: 'Malee@office.example'})
-  const plain = await officialIn(deps, office, {firstName: 'สมพร', email: null})
-  await officialIn(deps, office, {firstName: 'พ้นแล้ว', status: 'พ้นจากราชการ'})
-  await officialIn(deps, treasury, {firstName: 'คลัง'})
+  const head = await insertTestOfficial(deps, office, {firstName: 'หัวหน้า', positionType: 'อำนวยการ', positionLevel: 'สูง'})
+  const clerk = await insertTestOfficial(deps, named('กลุ่มงานความมั่นคง').id, {firstName: 'มาลี', email: 'Malee@office.example'})
+  const plain = await insertTestOfficial(deps, office, {firstName: 'สมพร', email: null})
+  await insertTestOfficial(deps, office, {firstName: 'พ้นแล้ว', status: 'พ้นจากราชการ'})
+  await insertTestOfficial(deps, treasury, {firstName: 'คลัง'})
   const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
   const hrOver = async (unitId: string) => client.as((await person(deps, {roles: ['hr-officer'], unitId})).cookie)
   async function slips(who: typeof admin, form: object, to = path): Promise<Slip[]> {
@@ -60,9 +60,9 @@ test('one form creates accounts and invitation slips for an office and its group
 
 test('the invitation form suggests only the likely unit head, and looks up an entered name within that office', async (t) => {
   const {deps, office, treasury, head, admin, slips, grants} = await register(t)
-  await officialIn(deps, office, {positionType: 'อำนวยการ', positionLevel: 'ต้น', positionTitle: 'รองปลัดจังหวัด'})
-  await officialIn(deps, treasury, {firstName: 'มาลี', positionNumber: '77'})
-  const namesake = await officialIn(deps, office, {firstName: 'มาลี', positionNumber: '77'})
+  await insertTestOfficial(deps, office, {positionType: 'อำนวยการ', positionLevel: 'ต้น', positionTitle: 'รองปลัดจังหวัด'})
+  await insertTestOfficial(deps, treasury, {firstName: 'มาลี', positionNumber: '77'})
+  const namesake = await insertTestOfficial(deps, office, {firstName: 'มาลี', positionNumber: '77'})
   const page = await admin.getJson(path)
   t.notRegex((await admin.get(path)).text, /มาลี/)
   t.true(JSON.stringify(page.json().items[0].contact.options).includes(namesake), 'programs get the ids')
@@ -139,6 +139,6 @@ test('invitations are emailed to ordinary officials who have an email address, a
 })
 
 quick(test)('a generated username is always unique, and falls back to a numbered name if the email address is unusable', (t) => {
-  t.is(freeAccountName('saraban@a.example', new Set(['saraban', 'saraban2'])), 'saraban3')
-  t.is(freeAccountName('มาลี@a.example', new Set(['user1'])), 'user2')
+  t.is(generateAccountName('saraban@a.example', new Set(['saraban', 'saraban2'])), 'saraban3')
+  t.is(generateAccountName('มาลี@a.example', new Set(['user1'])), 'user2')
 })

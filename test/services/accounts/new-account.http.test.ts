@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 import {alertTexts} from '../../support/services/alerts.ts'
 
@@ -12,7 +12,7 @@ async function office(t: ExecutionContext) {
   const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
   const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
   const hr = client.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
-  const officialId = await officialIn(deps, unitId, {firstName: 'มานะ'})
+  const officialId = await insertTestOfficial(deps, unitId, {firstName: 'มานะ'})
   const form = {accountName: 'mana', person: 'มานะ ใจดี', role: 'auditor', unitId, fromDay: '15/1/2570', reason: 'ย้าย'}
   const stored = () =>
     deps.db
@@ -45,8 +45,8 @@ test('an account can be created without a personnel file, and a role that needs 
 
 test('a partial or ambiguous name makes the form ask which official is meant', async (t) => {
   const {deps, admin, unitId, form, stored} = await office(t)
-  const officialId = await officialIn(deps, unitId, {firstName: 'มานะ'})
-  await officialIn(deps, unitId, {firstName: 'ปิติ'})
+  const officialId = await insertTestOfficial(deps, unitId, {firstName: 'มานะ'})
+  await insertTestOfficial(deps, unitId, {firstName: 'ปิติ'})
   for (const person of ['มาน', form.person]) {
     const {status, text} = await admin.post('/accounts', {...form, person})
     t.deepEqual([status, text.match(/name="officialId"/g)?.length, text.includes(officialId)], [422, 2, true])

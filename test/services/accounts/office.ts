@@ -3,7 +3,7 @@ import type {Deps, Module, Role} from '#core'
 import {type Clock, newId} from '#lib'
 import {accounts} from '#services/accounts'
 import {hashPassword} from '#services/accounts/password.ts'
-import {type Answer, type Client, serve, testDay, testDeps} from '../../support/app.ts'
+import {type TestResponse, type Client, serve, testDay, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 /** A clock that stands still until the test moves it. */
@@ -33,16 +33,16 @@ const home: Module = {
   },
 }
 
-export type Office = {deps: Deps; clock: MovedClock; client: Client}
+export type AccountsOffice = {deps: Deps; clock: MovedClock; client: Client}
 
 /**
  * Starts a test installation with the accounts module, a stub home page, any extra `modules`, and a manually advanced
  * clock.
  */
-export async function office(
+export async function setUpAccountsOffice(
   t: ExecutionContext,
   options: {demo?: boolean; demoLang?: 'th' | 'en'; modules?: Module[]} = {},
-): Promise<Office> {
+): Promise<AccountsOffice> {
   const deps = await testDeps(t, {
     modules: [accounts, home, ...(options.modules ?? [])],
     demo: options.demo === true,
@@ -57,7 +57,7 @@ export const password = 'สะพานมิตรภาพ ข้ามโข
 let hash: Promise<string> | undefined
 
 /** Creates an account with the given roles, which can sign in with the shared test `password`. */
-export async function account(deps: Deps, accountName: string, roles: Role[] = [], unitId: string | null = null) {
+export async function createPasswordAccount(deps: Deps, accountName: string, roles: Role[] = [], unitId: string | null = null) {
   hash ??= hashPassword(password)
   const made = await person(deps, {roles, unitId, name: `ผู้ทดสอบ ${accountName}`})
   await deps.db
@@ -68,7 +68,7 @@ export async function account(deps: Deps, accountName: string, roles: Role[] = [
   return made
 }
 
-export async function unit(deps: Deps, name = 'สำนักงานคลังจังหวัดมุกดาหาร'): Promise<string> {
+export async function insertStandaloneUnit(deps: Deps, name = 'สำนักงานคลังจังหวัดมุกดาหาร'): Promise<string> {
   const id = newId()
   const empty = {abbreviation: null, parentId: null, reportsToId: null, openedOn: null, closedOn: null}
   await deps.db
@@ -79,7 +79,7 @@ export async function unit(deps: Deps, name = 'สำนักงานคลั
 }
 
 /** Returns the cookies that a response sets, as the `Cookie` header that a browser would send back. */
-export const cookiesOf = (answer: Answer): string =>
+export const extractResponseCookies = (answer: TestResponse): string =>
   answer.headers
     .getSetCookie()
     .map((cookie) => cookie.split(';')[0] ?? '')
@@ -87,5 +87,5 @@ export const cookiesOf = (answer: Answer): string =>
     .join('; ')
 
 /** The types of all events, the oldest first. */
-export const eventTypes = async (deps: Deps): Promise<string[]> =>
+export const listRecordedEventTypes = async (deps: Deps): Promise<string[]> =>
   (await deps.db.selectFrom('event').select('type').orderBy('id').execute()).map(({type}) => type)

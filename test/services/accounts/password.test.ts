@@ -1,8 +1,8 @@
 import test from 'ava'
 import {translator} from '#core'
-import {deviceOf} from '#services/accounts/device.ts'
-import {knownDevice, withMark} from '#services/accounts/known-device.ts'
-import {shortest} from '#services/accounts/new-password.ts'
+import {describeDevice} from '#services/accounts/device.ts'
+import {findKnownDeviceId, addDeviceMark} from '#services/accounts/known-device.ts'
+import {minPasswordLength} from '#services/accounts/new-password.ts'
 import {hashPassword, verifyPassword} from '#services/accounts/password.ts'
 import {limitConcurrency} from '#services/accounts/taking-turns.ts'
 
@@ -37,21 +37,21 @@ test('a browser is a known device for each account that signed in with it, until
   const keys = {index: Buffer.alloc(32, 1)}
   const malee = {id: 'malee', passwordHash: 'a'}
   const somchai = {id: 'somchai', passwordHash: 'b'}
-  const cookie = withMark(keys, withMark(keys, undefined, malee), somchai)
-  const device = knownDevice(keys, cookie, malee)
+  const cookie = addDeviceMark(keys, addDeviceMark(keys, undefined, malee), somchai)
+  const device = findKnownDeviceId(keys, cookie, malee)
   t.truthy(device)
-  t.truthy(knownDevice(keys, cookie, somchai))
-  t.is(knownDevice(keys, cookie, {...malee, passwordHash: 'c'}), null)
-  t.is(knownDevice({index: Buffer.alloc(32, 2)}, cookie, malee), null)
-  t.is(knownDevice(keys, withMark(keys, cookie, malee), malee), device, 'the same browser stays the same device')
-  t.is(withMark(keys, cookie, malee).split('~').length, 2)
+  t.truthy(findKnownDeviceId(keys, cookie, somchai))
+  t.is(findKnownDeviceId(keys, cookie, {...malee, passwordHash: 'c'}), null)
+  t.is(findKnownDeviceId({index: Buffer.alloc(32, 2)}, cookie, malee), null)
+  t.is(findKnownDeviceId(keys, addDeviceMark(keys, cookie, malee), malee), device, 'the same browser stays the same device')
+  t.is(addDeviceMark(keys, cookie, malee).split('~').length, 2)
   for (const junk of [undefined, '', '~', '.', `${device}.`, 'x'.repeat(5000)])
-    t.is(knownDevice(keys, junk, malee), null)
+    t.is(findKnownDeviceId(keys, junk, malee), null)
 })
 
 test('a user agent is described by its browser and operating system names', (t) => {
   const told = (agent: string) => {
-    const {key, values} = deviceOf(agent)
+    const {key, values} = describeDevice(agent)
     return translator('th')(key, values)
   }
   const webkit = 'AppleWebKit/537.36 (KHTML, like Gecko)'
@@ -69,5 +69,5 @@ test('a user agent is described by its browser and operating system names', (t) 
 
 test('the password help text states the minimum length', (t) => {
   for (const lang of ['th', 'en'] as const)
-    t.regex(translator(lang)('identity.password.help'), new RegExp(`\\b${shortest}\\b`))
+    t.regex(translator(lang)('identity.password.help'), new RegExp(`\\b${minPasswordLength}\\b`))
 })

@@ -2,15 +2,15 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
 import {newId} from '#lib'
-import {grantRole, linkFor, resetFactor} from '#services/accounts'
-import {resetPath} from '#services/accounts/mfa/mfa.ts'
-import {isOfOneRecord, powerfulRoles} from '#services/accounts/role-grant.ts'
-import {overseers} from '#services/alerts'
-import {giveByOrder} from '#services/mandates'
+import {grantRole, createPasswordLink, resetFactor} from '#services/accounts'
+import {factorResetPath} from '#services/accounts/mfa/mfa.ts'
+import {isSingleRecordRole, privilegedRoles} from '#services/accounts/role-grant.ts'
+import {overseerRoles} from '#services/alerts'
+import {createMandateByOrder} from '#services/mandates'
 import {type Client, serve, testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {endRoles, person} from '../../support/people.ts'
-import {unit} from './office.ts'
+import {insertStandaloneUnit} from './office.ts'
 
 const clerk = 'agency-hr-clerk'
 const reason = 'คำสั่งที่ 1/2570'
@@ -20,9 +20,9 @@ async function twoAgencies(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {db} = deps
   const nobody = await serve(t, deps)
-  const province = await unit(deps, 'จังหวัด')
+  const province = await insertStandaloneUnit(deps, 'จังหวัด')
   async function unitBelow(reportsToId: string, name: string) {
-    const id = await unit(deps, name)
+    const id = await insertStandaloneUnit(deps, name)
     await db.updateTable('unit').set({reportsToId, provinceId: province}).where('id', '=', id).execute()
     return id
   }
@@ -45,7 +45,7 @@ async function twoAgencies(t: ExecutionContext) {
   const latest = (table: 'accountLink' | 'accountFactorReset') =>
     db.selectFrom(table).select(['id', 'waived']).orderBy('id', 'desc').executeTakeFirstOrThrow()
   async function link(accountId: string, caller = admin.caller) {
-    await transact(deps, caller, (tx) => linkFor(tx, accountId))
+    await transact(deps, caller, (tx) => createPasswordLink(tx, accountId))
     const {id, waived} = await latest('accountLink')
     return {...decisionAt(`/accounts/links/${id}`), waived}
   }
@@ -56,7 +56,7 @@ async function twoAgencies(t: ExecutionContext) {
       .execute()
     await transact(deps, caller, (tx) => resetFactor(deps, tx, accountId, reason))
     const {id, waived} = await latest('accountFactorReset')
-    return {page: resetPath(id), confirmation: resetPath(id), refusal: resetPath(id), waived}
+    return {page: factorResetPath(id), confirmation: factorResetPath(id), refusal: factorResetPath(id), waived}
   }
   return {deps, province, treasury, lands, branch, operator, staff, grant, link, reset}
 }
@@ -88,8 +88,8 @@ async function assertConfirms(t: ExecutionContext, client: Client, decision: Dec
 test('a holder of the same role can confirm it for their own agency and its branches, but not for another agency or the province', async (t) => {
   const {province, treasury, lands, branch, staff, grant} = await twoAgencies(t)
   const chief = await staff(treasury, 'head-of-office')
-  for (const role of powerfulRoles) {
-    if (isOfOneRecord(role) || overseers.some((overseer) => overseer === role)) continue
+  for (const role of privilegedRoles) {
+    if (isSingleRecordRole(role) || overseerRoles.some((overseer) => overseer === role)) continue
     const peer = await staff(treasury, role)
     const {accountId} = await staff(treasury)
     for (const unitId of [lands, province]) {
@@ -153,7 +153,7 @@ for (const [kind, name] of [
     const changes: ((accountId: string) => Promise<unknown>)[] = [
       (accountId) => grant(accountId, 'unit-head', lands),
       (accountId) => grant(accountId, 'auditor', treasury),
-      (accountId) => transact(deps, operator, (tx) => giveByOrder(tx, {...mandate, accountId})),
+      (accountId) => transact(deps, operator, (tx) => createMandateByOrder(tx, {...mandate, accountId})),
       (accountId) => endRoles(deps, accountId),
     ]
     for (const change of changes) {

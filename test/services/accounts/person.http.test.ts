@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Deps} from '#core'
 import {newId} from '#lib'
 import {officialIndex} from '#services/accounts'
-import {account, office, unit} from './office.ts'
+import {createPasswordAccount, setUpAccountsOffice, insertStandaloneUnit} from './office.ts'
 
 /** Inserts an official as the personnel module would. */
 async function official(deps: Deps, firstName: string, surname: string, unitId: string): Promise<string> {
@@ -43,11 +43,11 @@ async function official(deps: Deps, firstName: string, surname: string, unitId: 
 }
 
 test('the administrator links an account to an official found by name, and an official cannot have two accounts', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
-  const officialId = await official(deps, 'สมชาย', 'ทองดี', await unit(deps))
-  const one = await account(deps, 'one')
-  const two = await account(deps, 'two')
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
+  const officialId = await official(deps, 'สมชาย', 'ทองดี', await insertStandaloneUnit(deps))
+  const one = await createPasswordAccount(deps, 'one')
+  const two = await createPasswordAccount(deps, 'two')
   const found = (await admin.getJson(`/accounts/${one.accountId}/person?q=${encodeURIComponent('ทองดี สม')}`)).json()
   t.is(found.people.length, 1)
   t.like(found.people[0], {id: officialId, name: 'นายสมชาย ทองดี', unit: 'สำนักงานคลังจังหวัดมุกดาหาร'})
@@ -63,9 +63,9 @@ test('the administrator links an account to an official found by name, and an of
 })
 
 test('an account can be linked to an official when it is created', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
-  const officialId = await official(deps, 'สมชาย', 'ทองดี', await unit(deps))
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
+  const officialId = await official(deps, 'สมชาย', 'ทองดี', await insertStandaloneUnit(deps))
   const form = await admin.get(`/accounts/new?official=${officialId}`)
   t.regex(form.text, /value="นายสมชาย ทองดี"/)
   const made = await admin.postJson('/accounts', {accountName: 'somchai', name: 'นายสมชาย ทองดี', officialId})

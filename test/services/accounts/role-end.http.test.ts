@@ -2,18 +2,18 @@ import test, {type ExecutionContext} from 'ava'
 import {migrate, transact, translator} from '#core'
 import {responsibilities} from '#services/accounts/responsibilities.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
-import {committeeIn, memberOf} from '../../support/committee/committees.ts'
-import {matter} from '../../support/committee/meetings.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {insertTestCommittee, insertTestMember} from '../../support/committee/committees.ts'
+import {agendaItemInput} from '../../support/committee/meetings.ts'
 import {releasedDatabase} from '../../support/released.ts'
-import {penOffice, wrongIn} from '../../support/services/pen-office.ts'
+import {paperSigningOffice, extractErrorFields} from '../../support/services/pen-office.ts'
 
 const name = 'นายเดิม ครองเมือง'
 const order = {reason: 'ย้าย', orderNumber: '9/2570'}
 
 /** Sets up an office on 15 January 2570, with a governor who has a role assignment but no personnel file. */
 async function governed(t: ExecutionContext) {
-  const office = await penOffice(t)
+  const office = await paperSigningOffice(t)
   const {deps, staff} = office
   await deps.db.updateTable('official').set({enteredOn: '2030-01-01'}).where('id', '=', office.governorId).execute()
   const governor = await staff('governor', name)
@@ -26,7 +26,7 @@ async function governed(t: ExecutionContext) {
     const path = await pathOf(who)
     return admin.client.post(`${path}/revocation`, {
       ...order,
-      version: `${(await read(admin, path)).version}`,
+      version: `${(await readPageJson(admin, path)).version}`,
       ...fields,
     })
   }
@@ -36,23 +36,23 @@ async function governed(t: ExecutionContext) {
 test('a past meeting keeps its chair after the chair’s role and account end, unless the role is marked as a mistake', async (t) => {
   const {deps, unitId, staff, admin, governor, hr, end} = await governed(t)
   const secretary = await staff('committee-secretary', 'เลขานุการ')
-  const committeeId = await committeeIn(deps, unitId)
-  const memberId = await memberOf(deps, committeeId, {capacity: 'chair', office: 'governor', name: 'ผู้ว่าราชการจังหวัด'})
+  const committeeId = await insertTestCommittee(deps, unitId)
+  const memberId = await insertTestMember(deps, committeeId, {capacity: 'chair', office: 'governor', name: 'ผู้ว่าราชการจังหวัด'})
   const meetingOn = (heldOn: string) =>
-    send(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ศาลากลาง'})
+    postAccepted(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ศาลากลาง'})
   const meetings = [await meetingOn('18/1/2570'), await meetingOn('15/1/2570'), await meetingOn('22/1/2570')]
   await deps.db.updateTable('meeting').set({heldOn: '2027-01-08'}).where('heldOn', '=', '2027-01-18').execute()
-  await send(t, secretary, `${meetings[1]}/items`, matter())
-  await send(t, secretary, `${meetings[1]}/notice`, {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'})
-  await send(t, secretary, `${meetings[1]}/arrivals`, {memberId})
+  await postAccepted(t, secretary, `${meetings[1]}/items`, agendaItemInput())
+  await postAccepted(t, secretary, `${meetings[1]}/notice`, {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'})
+  await postAccepted(t, secretary, `${meetings[1]}/arrivals`, {memberId})
   const chairs = () =>
     Array.fromAsync(meetings, async (path) =>
-      JSON.stringify({...(await read(secretary, path)), history: null}).includes(name),
+      JSON.stringify({...(await readPageJson(secretary, path)), history: null}).includes(name),
     )
   t.deepEqual(await chairs(), [true, true, true])
   await end({})
   t.deepEqual(await chairs(), [true, true, false])
-  await send(t, admin, `/accounts/${governor.accountId}/closure`, order)
+  await postAccepted(t, admin, `/accounts/${governor.accountId}/closure`, order)
   t.deepEqual(await chairs(), [true, true, false])
   await end({isMistake: 'on'})
   t.false((await chairs())[0])
@@ -66,21 +66,21 @@ test('a former governor can be recorded as the signer for dates up to the role�
   t.is((await end({lastDay: '11/1/2570'})).status, 303)
   t.is((await governor.client.get(paper)).status, 404)
   const signed = (signedOn: string) => record(paper, {signer: governor.accountId, outcome: 'approve', signedOn})
-  t.deepEqual(wrongIn(await signed('12/1/2570')), ['signer'])
+  t.deepEqual(extractErrorFields(await signed('12/1/2570')), ['signer'])
   t.is((await signed('11/1/2570')).status, 303)
 })
 
 test('a future end date for the governor’s role needs an order number, alerts the oversight officers, and cannot extend or restore access', async (t) => {
   const {governor, admin, hr, staff, pathOf, end} = await governed(t)
-  t.deepEqual(wrongIn(await end({lastDay: '30/9/2570', orderNumber: ''})), ['orderNumber'])
-  t.deepEqual(wrongIn(await end({lastDay: '30/9/2570', isMistake: 'on', reason: ''})), ['lastDay', 'reason'])
-  t.deepEqual(wrongIn(await end({lastDay: '30/9/2550'})), ['lastDay'])
+  t.deepEqual(extractErrorFields(await end({lastDay: '30/9/2570', orderNumber: ''})), ['orderNumber'])
+  t.deepEqual(extractErrorFields(await end({lastDay: '30/9/2570', isMistake: 'on', reason: ''})), ['lastDay', 'reason'])
+  t.deepEqual(extractErrorFields(await end({lastDay: '30/9/2550'})), ['lastDay'])
   t.is((await end({lastDay: '30/9/2570'})).status, 303)
-  t.like(await read(governor, await pathOf(governor)), {lastDay: '2027-09-30', over: false})
+  t.like(await readPageJson(governor, await pathOf(governor)), {lastDay: '2027-09-30', over: false})
   t.regex((await hr.client.get('/alerts')).text, /ถึงวันที่ 30.ก\.ย\..2570/)
-  t.deepEqual(wrongIn(await end({lastDay: '1/10/2570'})), ['lastDay'])
+  t.deepEqual(extractErrorFields(await end({lastDay: '1/10/2570'})), ['lastDay'])
   await end({lastDay: '1/1/2570'})
-  t.deepEqual(wrongIn(await end({lastDay: '15/1/2570'})), ['lastDay'])
+  t.deepEqual(extractErrorFields(await end({lastDay: '15/1/2570'})), ['lastDay'])
   t.is((await end({lastDay: '14/1/2570'})).status, 303)
   const second = await staff('administrator', 'คนที่สอง')
   t.is((await end({lastDay: '30/9/2570'}, second)).status, 303)
@@ -104,7 +104,7 @@ test('overlapping governors cause a warning until the first governor’s role ha
   t.is((await grant(/name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? '')).status, 303)
   const path = await pathOf(next)
   for (const page of [path, '/role-orders/new']) t.true((await hr.client.get(page)).text.includes(warning), page)
-  await send(t, hr, `${path}/confirmation`, {version: '1'})
+  await postAccepted(t, hr, `${path}/confirmation`, {version: '1'})
   for (const {client} of [admin, hr]) t.regex((await client.get('/')).text, /ผู้ว่าราชการจังหวัด: นายเดิม ครองเมือง และ/)
   await end({lastDay: '31/1/2570'})
   t.notRegex((await admin.client.get('/')).text, /ผู้ดำรงตำแหน่งซ้อนกัน/)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {account, eventTypes, office, unit} from './office.ts'
+import {createPasswordAccount, listRecordedEventTypes, setUpAccountsOffice, insertStandaloneUnit} from './office.ts'
 
 const asked = <U extends string | null>(role: string, unitId: U, more: object = {}) => ({
   role,
@@ -12,10 +12,10 @@ const asked = <U extends string | null>(role: string, unitId: U, more: object = 
 })
 
 test('a role is assigned over a unit for a period entered in Buddhist-era dates', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  const malee = await account(deps, 'malee')
-  const unitId = await unit(deps)
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  const malee = await createPasswordAccount(deps, 'malee')
+  const unitId = await insertStandaloneUnit(deps)
   const path = `/accounts/${malee.accountId}/grants`
   const answer = await client
     .as(admin.cookie)
@@ -42,10 +42,10 @@ test('a role is assigned over a unit for a period entered in Buddhist-era dates'
 })
 
 test('every error in a role assignment is reported at its field', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
-  const malee = await account(deps, 'malee')
-  const unitId = await unit(deps)
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
+  const malee = await createPasswordAccount(deps, 'malee')
+  const unitId = await insertStandaloneUnit(deps)
   const fields = async (form: object) =>
     Object.keys((await admin.postJson(`/accounts/${malee.accountId}/grants`, form)).json().error?.fields ?? {})
   t.deepEqual(await fields({}), ['role', 'fromDay', 'reason'])
@@ -57,21 +57,21 @@ test('every error in a role assignment is reported at its field', async (t) => {
 })
 
 test('users cannot assign a role to themselves, whatever roles they have', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator', 'governor'])
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator', 'governor'])
   const path = `/accounts/${admin.accountId}/grants`
-  const unitId = await unit(deps)
+  const unitId = await insertStandaloneUnit(deps)
   t.is((await client.as(admin.cookie).postJson(path, asked('auditee-contact', unitId))).status, 403)
   t.is((await client.as(admin.cookie).getJson(`${path}/new`)).status, 403)
   t.is((await deps.db.selectFrom('roleGrant').select('id').execute()).length, 2)
 })
 
 test('only an administrator can assign roles', async (t) => {
-  const {deps, client} = await office(t)
-  const malee = await account(deps, 'malee')
-  const unitId = await unit(deps)
+  const {deps, client} = await setUpAccountsOffice(t)
+  const malee = await createPasswordAccount(deps, 'malee')
+  const unitId = await insertStandaloneUnit(deps)
   for (const role of ['governor', 'hr-head', 'chief-auditor'] as const) {
-    const {cookie} = await account(deps, role, [role])
+    const {cookie} = await createPasswordAccount(deps, role, [role])
     const answer = await client
       .as(cookie)
       .postJson(`/accounts/${malee.accountId}/grants`, asked('auditee-contact', unitId))
@@ -80,11 +80,11 @@ test('only an administrator can assign roles', async (t) => {
 })
 
 test('a privileged role takes effect when the governor confirms it, and neither its assigner nor its recipient can confirm it', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator', 'auditor'])
-  const governor = await account(deps, 'governor', ['governor'])
-  const malee = await account(deps, 'malee')
-  const unitId = await unit(deps)
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator', 'auditor'])
+  const governor = await createPasswordAccount(deps, 'governor', ['governor'])
+  const malee = await createPasswordAccount(deps, 'malee')
+  const unitId = await insertStandaloneUnit(deps)
   await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', unitId))
   const grant = await deps.db
     .selectFrom('roleGrant')
@@ -105,17 +105,17 @@ test('a privileged role takes effect when the governor confirms it, and neither 
   t.is(confirmed.location, '/accounts/confirmations')
   t.deepEqual((await client.as(malee.cookie).getJson('/account')).json().grants[0].state.label, 'มีผล')
   t.is((await client.as(governor.cookie).postJson(confirmation, {version: 2})).status, 409)
-  const types = await eventTypes(deps)
+  const types = await listRecordedEventTypes(deps)
   t.deepEqual(types, ['identity.role-grant.made', 'identity.role-grant.confirmed'])
 })
 
 test('a role assignment can be confirmed by a holder of the same role, but not by a holder of another role', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  const auditor = await account(deps, 'auditor', ['auditor'])
-  const clerk = await account(deps, 'hr', ['hr-officer'])
-  const malee = await account(deps, 'malee')
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await unit(deps)))
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  const auditor = await createPasswordAccount(deps, 'auditor', ['auditor'])
+  const clerk = await createPasswordAccount(deps, 'hr', ['hr-officer'])
+  const malee = await createPasswordAccount(deps, 'malee')
+  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await insertStandaloneUnit(deps)))
   const {id} = await deps.db
     .selectFrom('roleGrant')
     .select('id')
@@ -128,11 +128,11 @@ test('a role assignment can be confirmed by a holder of the same role, but not b
 })
 
 test('the second person may refuse with a reason, and the role never takes effect', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  const head = await account(deps, 'head', ['head-of-office'])
-  const malee = await account(deps, 'malee')
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('hr-head', await unit(deps)))
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  const head = await createPasswordAccount(deps, 'head', ['head-of-office'])
+  const malee = await createPasswordAccount(deps, 'malee')
+  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('hr-head', await insertStandaloneUnit(deps)))
   const {id} = await deps.db
     .selectFrom('roleGrant')
     .select('id')
@@ -149,11 +149,11 @@ test('the second person may refuse with a reason, and the role never takes effec
 })
 
 test('when no one could confirm it, a privileged role takes effect immediately and is permanently marked as unconfirmed', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  const unitId = await unit(deps)
-  const governor = await account(deps, 'governor')
-  const head = await account(deps, 'head')
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  const unitId = await insertStandaloneUnit(deps)
+  const governor = await createPasswordAccount(deps, 'governor')
+  const head = await createPasswordAccount(deps, 'head')
   await client.as(admin.cookie).postJson(`/accounts/${governor.accountId}/grants`, asked('governor', unitId))
   await client.as(admin.cookie).postJson(`/accounts/${head.accountId}/grants`, asked('head-of-office', unitId))
   const grants = await deps.db
@@ -175,14 +175,14 @@ test('when no one could confirm it, a privileged role takes effect immediately a
 })
 
 test('the initial-setup waiver of confirmation does not apply again after all oversight officers have left', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  const old = await account(deps, 'old', ['governor'])
-  const gone = await account(deps, 'gone', ['head-of-office'])
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  const old = await createPasswordAccount(deps, 'old', ['governor'])
+  const gone = await createPasswordAccount(deps, 'gone', ['head-of-office'])
   await deps.db.updateTable('roleGrant').set({toDay: '2026-09-30'}).where('accountId', '=', old.accountId).execute()
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', gone.accountId).execute()
-  const malee = await account(deps, 'malee')
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('governor', await unit(deps)))
+  const malee = await createPasswordAccount(deps, 'malee')
+  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('governor', await insertStandaloneUnit(deps)))
   const grant = await deps.db
     .selectFrom('roleGrant')
     .selectAll()
@@ -192,9 +192,9 @@ test('the initial-setup waiver of confirmation does not apply again after all ov
 })
 
 test('assigning or revoking a role takes effect on the user’s next request', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  const malee = await account(deps, 'malee')
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  const malee = await createPasswordAccount(deps, 'malee')
   const own = client.as(malee.cookie)
   t.is((await own.getJson('/accounts')).status, 403)
   await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('administrator', null))
@@ -212,9 +212,9 @@ test('assigning or revoking a role takes effect on the user’s next request', a
 })
 
 test('a role is in force only from its start date through its end date', async (t) => {
-  const {deps, client, clock} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  const malee = await account(deps, 'malee')
+  const {deps, client, clock} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  const malee = await createPasswordAccount(deps, 'malee')
   const form = asked('administrator', null, {fromDay: '16/1/2570', toDay: '16/1/2570'})
   await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, form)
   const statusAfter = async (seconds: number) => {
@@ -228,12 +228,12 @@ test('a role is in force only from its start date through its end date', async (
 })
 
 test('the last administrator cannot be revoked', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
   const {id} = await deps.db.selectFrom('roleGrant').select('id').executeTakeFirstOrThrow()
   const revocation = {version: 1, reason: 'เกษียณ'}
   t.is((await client.as(admin.cookie).postJson(`/accounts/grants/${id}/revocation`, revocation)).status, 409)
-  await account(deps, 'second', ['administrator'])
+  await createPasswordAccount(deps, 'second', ['administrator'])
   const revoked = await client
     .as(admin.cookie)
     .post(`/accounts/grants/${id}/revocation`, {version: '1', reason: 'เกษียณ'})
@@ -241,9 +241,9 @@ test('the last administrator cannot be revoked', async (t) => {
 })
 
 test('of two concurrent revocations of a role assignment, only one succeeds', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  await account(deps, 'malee', ['auditee-contact'])
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  await createPasswordAccount(deps, 'malee', ['auditee-contact'])
   const {id} = await deps.db
     .selectFrom('roleGrant')
     .select('id')
@@ -255,11 +255,11 @@ test('of two concurrent revocations of a role assignment, only one succeeds', as
 })
 
 test('a password link for an account with a privileged role works only after a second person confirms it', async (t) => {
-  const {deps, client, clock} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  const head = await account(deps, 'head', ['head-of-office'])
-  const clerk = await account(deps, 'clerk', ['hr-officer'])
-  const auditor = await account(deps, 'auditor', ['auditor'])
+  const {deps, client, clock} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  const head = await createPasswordAccount(deps, 'head', ['head-of-office'])
+  const clerk = await createPasswordAccount(deps, 'clerk', ['hr-officer'])
+  const auditor = await createPasswordAccount(deps, 'auditor', ['auditor'])
   const {link, waits} = (await client.as(admin.cookie).postJson(`/accounts/${auditor.accountId}/links`)).json()
   t.true(waits)
   const path = new URL(link).pathname
@@ -280,10 +280,10 @@ test('a password link for an account with a privileged role works only after a s
 })
 
 test('a password link that the second person rejects never works', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  const head = await account(deps, 'head', ['head-of-office'])
-  const auditor = await account(deps, 'auditor', ['auditor'])
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  const head = await createPasswordAccount(deps, 'head', ['head-of-office'])
+  const auditor = await createPasswordAccount(deps, 'auditor', ['auditor'])
   const {link} = (await client.as(admin.cookie).postJson(`/accounts/${auditor.accountId}/links`)).json()
   const {id} = await deps.db.selectFrom('accountLink').select('id').executeTakeFirstOrThrow()
   const refusal = `/accounts/links/${id}/refusal`
@@ -293,12 +293,12 @@ test('a password link that the second person rejects never works', async (t) => 
 })
 
 test('assigning a privileged role invalidates the account’s existing password links', async (t) => {
-  const {deps, client} = await office(t)
-  const admin = await account(deps, 'admin', ['administrator'])
-  await account(deps, 'head', ['head-of-office'])
-  const malee = await account(deps, 'malee')
+  const {deps, client} = await setUpAccountsOffice(t)
+  const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
+  await createPasswordAccount(deps, 'head', ['head-of-office'])
+  const malee = await createPasswordAccount(deps, 'malee')
   const {link} = (await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/links`)).json()
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await unit(deps)))
+  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await insertStandaloneUnit(deps)))
   t.is((await client.getJson(new URL(link).pathname)).status, 404)
   const {waits} = (await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/links`)).json()
   t.true(waits, 'the role has not taken effect yet, but whoever sets the password now would hold it then')

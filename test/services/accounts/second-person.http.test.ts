@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Actor, Role} from '#core'
-import {actorOfAccount} from '#services/accounts'
+import {findAccountActor} from '#services/accounts'
 import {files} from '#services/files'
 import {fromPaper} from '#services/from-paper'
 import {mandates} from '#services/mandates'
 import {roleOrderTasks} from '#services/mandates/role-order.tasks.ts'
-import {samples} from '../../support/services/files.ts'
-import {account, office, unit} from './office.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {createPasswordAccount, setUpAccountsOffice, insertStandaloneUnit} from './office.ts'
 
 async function newOffice(t: ExecutionContext) {
-  const {deps, client, clock} = await office(t, {modules: [files, fromPaper, mandates]})
-  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
-  const unitId = await unit(deps)
-  const governor = await account(deps, 'governor', ['governor'], unitId)
+  const {deps, client, clock} = await setUpAccountsOffice(t, {modules: [files, fromPaper, mandates]})
+  const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
+  const unitId = await insertStandaloneUnit(deps)
+  const governor = await createPasswordAccount(deps, 'governor', ['governor'], unitId)
   await deps.db.updateTable('account').set({lastSignInAt: null}).where('id', '=', governor.accountId).execute()
   async function grant(name: string, role: Role) {
-    const {accountId, cookie} = await account(deps, name)
+    const {accountId, cookie} = await createPasswordAccount(deps, name)
     await admin.postJson(`/accounts/${accountId}/grants`, {role, unitId, fromDay: '15/1/2570', reason: 'ตามคำสั่ง'})
     const made = deps.db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId)
     return {...(await made.executeTakeFirstOrThrow()), own: client.as(cookie)}
@@ -40,13 +40,13 @@ test('a password link for a governor who has never signed in needs confirmation 
 })
 
 const order = {doneOn: '4/1/2570', paperNumber: '12/2570', signer: 'นายสมชาย ใจดี'}
-const scan = {field: 'scans', name: 'คำสั่ง.pdf', bytes: samples.pdf}
+const scan = {field: 'scans', name: 'คำสั่ง.pdf', bytes: sampleFileBytes.pdf}
 
 test('once a head of HR exists, the governor’s role is confirmed from the signed order, and the front office is notified', async (t) => {
   const {deps, admin, grant} = await newOffice(t)
   const hr = await grant('hr', 'hr-head')
   const tasksOf = async (accountId: string) => {
-    const actor = (await actorOfAccount(deps.db, accountId, deps.clock.today())) as Actor
+    const actor = (await findAccountActor(deps.db, accountId, deps.clock.today())) as Actor
     return roleOrderTasks(deps, {actor, ability: await deps.abilityOf(actor)})
   }
   const front = await grant('front', 'front-office')

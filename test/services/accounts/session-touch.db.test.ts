@@ -1,7 +1,7 @@
 import {mock} from 'node:test'
 import test from 'ava'
 import {addMs} from '#lib'
-import {sessionToucher} from '#services/accounts/session.store.ts'
+import {createSessionActivityRecorder} from '#services/accounts/session.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
@@ -9,7 +9,7 @@ test('a session’s last-seen time is written after a delay during steady use, a
   const deps = await testDeps(t)
   await person(deps)
   const read = () => deps.db.selectFrom('session').select(['id as sessionId', 'lastSeenAt']).executeTakeFirstOrThrow()
-  const touch = sessionToucher(deps)
+  const touch = createSessionActivityRecorder(deps)
   const afterPause = addMs(deps.clock.now(), 30 * 60_000)
   await touch(await read(), afterPause)
   t.like(await read(), {lastSeenAt: afterPause})

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {firstRunCode} from '#services/accounts'
 import {firstAccountId, isSetupCode} from '#services/accounts/setup.actions.ts'
-import {account, cookiesOf, eventTypes, office, password} from './office.ts'
+import {createPasswordAccount, extractResponseCookies, listRecordedEventTypes, setUpAccountsOffice, password} from './office.ts'
 
 const first = {accountName: 'Somsri.P', name: 'สมศรี ใจดี', password, passwordAgain: password}
 
 test('while no account exists, every URL redirects to the initial setup', async (t) => {
-  const {client} = await office(t)
+  const {client} = await setUpAccountsOffice(t)
   for (const path of ['/', '/sign-in', '/accounts', '/anything?x=1', '/links/abc']) {
     const answer = await client.get(path)
     t.is(answer.status, 303, path)
@@ -21,13 +21,13 @@ test('while no account exists, every URL redirects to the initial setup', async 
 })
 
 test('the setup code from the console creates the first administrator, with no assigner, and signs them in', async (t) => {
-  const {deps, client} = await office(t)
+  const {deps, client} = await setUpAccountsOffice(t)
   const code = (await firstRunCode(deps)) ?? ''
   t.regex(code, /^[0-9A-Z]{5}-[0-9A-Z]{5}$/)
   const made = await client.post('/setup', {...first, code: code.toLowerCase().replace('-', ' ')})
   t.is(made.status, 303)
   t.is(made.location, '/')
-  t.is((await client.as(cookiesOf(made)).getJson('/')).json().name, 'สมศรี ใจดี')
+  t.is((await client.as(extractResponseCookies(made)).getJson('/')).json().name, 'สมศรี ใจดี')
   const grant = await deps.db.selectFrom('roleGrant').selectAll().executeTakeFirstOrThrow()
   t.like(grant, {
     accountId: firstAccountId,
@@ -36,16 +36,16 @@ test('the setup code from the console creates the first administrator, with no a
     waived: 'first-run',
     awaitsSecond: 0,
   })
-  t.deepEqual(await eventTypes(deps), ['identity.account.created', 'identity.role-grant.made', 'identity.sign-in.made'])
+  t.deepEqual(await listRecordedEventTypes(deps), ['identity.account.created', 'identity.role-grant.made', 'identity.sign-in.made'])
   const row = await deps.db.selectFrom('account').selectAll().executeTakeFirstOrThrow()
   t.is(row.accountName, 'somsri.p')
   t.regex(row.passwordHash ?? '', /^\$argon2id\$v=19\$m=19456,t=2,p=1\$/)
 })
 
 test('after initial setup, the setup page returns 404 and no setup code exists', async (t) => {
-  const {deps, client} = await office(t)
+  const {deps, client} = await setUpAccountsOffice(t)
   const code = (await firstRunCode(deps)) ?? ''
-  await account(deps, 'somebody')
+  await createPasswordAccount(deps, 'somebody')
   t.is(await firstRunCode(deps), null)
   t.is((await client.get('/setup')).status, 404)
   t.is((await client.post('/setup', {...first, code})).status, 404)
@@ -53,15 +53,15 @@ test('after initial setup, the setup page returns 404 and no setup code exists',
 })
 
 test('an API client can complete the initial setup at the same URL', async (t) => {
-  const {deps, client} = await office(t)
+  const {deps, client} = await setUpAccountsOffice(t)
   const answer = await client.postJson('/setup', {...first, code: await firstRunCode(deps)})
   t.is(answer.status, 201)
   t.deepEqual(answer.json(), {location: '/'})
-  t.is((await client.as(cookiesOf(answer)).getJson('/')).status, 200)
+  t.is((await client.as(extractResponseCookies(answer)).getJson('/')).status, 200)
 })
 
 test('the setup code survives a restart, and differs with different keys', async (t) => {
-  const {deps} = await office(t)
+  const {deps} = await setUpAccountsOffice(t)
   const code = await firstRunCode(deps)
   t.is(await firstRunCode({...deps}), code)
   t.not(await firstRunCode({...deps, keys: {...deps.keys, index: Buffer.alloc(32)}}), code)
@@ -70,7 +70,7 @@ test('the setup code survives a restart, and differs with different keys', async
 })
 
 test('the setup form reports all invalid fields at once, and creates nothing', async (t) => {
-  const {deps, client} = await office(t)
+  const {deps, client} = await setUpAccountsOffice(t)
   const answer = await client.postJson('/setup', {accountName: 'ส', password: 'short', passwordAgain: 'other'})
   t.is(answer.status, 422)
   t.deepEqual(Object.keys(answer.json().error.fields).sort(), [
@@ -88,7 +88,7 @@ test('the setup form reports all invalid fields at once, and creates nothing', a
 })
 
 test('five wrong setup codes trigger a temporary delay', async (t) => {
-  const {deps, client, clock} = await office(t)
+  const {deps, client, clock} = await setUpAccountsOffice(t)
   const wrong = {...first, code: 'AAAAA-AAAAA'}
   for (let i = 0; i < 5; i++) t.is((await client.postJson('/setup', wrong)).status, 422)
   const right = {...first, code: await firstRunCode(deps)}
@@ -100,7 +100,7 @@ test('five wrong setup codes trigger a temporary delay', async (t) => {
 })
 
 test('of two concurrent setup requests, only one creates an administrator', async (t) => {
-  const {deps, client} = await office(t)
+  const {deps, client} = await setUpAccountsOffice(t)
   const code = await firstRunCode(deps)
   const both = await Promise.all(
     ['one', 'two'].map((accountName) => client.postJson('/setup', {...first, accountName, code})),
@@ -110,7 +110,7 @@ test('of two concurrent setup requests, only one creates an administrator', asyn
 })
 
 test('a cross-origin setup request is rejected', async (t) => {
-  const {deps, client} = await office(t)
+  const {deps, client} = await setUpAccountsOffice(t)
   const code = (await firstRunCode(deps)) ?? ''
   const answer = await client.post('/setup', {...first, code}, {origin: 'http://elsewhere.example'})
   t.is(answer.status, 403)

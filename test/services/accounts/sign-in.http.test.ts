@@ -1,32 +1,32 @@
 import test from 'ava'
-import {nobody, transact} from '#core'
-import {counted} from '#services/accounts/sign-in.actions.ts'
-import type {limits} from '#services/accounts/sign-in.ts'
+import {anonymousActor, transact} from '#core'
+import {buildRateLimitKey} from '#services/accounts/sign-in.actions.ts'
+import type {signInRateLimits} from '#services/accounts/sign-in.ts'
 import {countAttempt} from '#services/accounts/sign-in-failure.store.ts'
-import {account, cookiesOf, eventTypes, type Office, office, password} from './office.ts'
+import {createPasswordAccount, extractResponseCookies, listRecordedEventTypes, type AccountsOffice, setUpAccountsOffice, password} from './office.ts'
 
 const wrong = 'ไม่ใช่รหัสผ่านนี้แน่นอน'
 
 /** Failed attempts in the past, inserted directly to save time. */
-async function haveFailed({deps}: Office, what: keyof typeof limits, text: string, times: number) {
-  const key = counted(deps, what, text)
+async function haveFailed({deps}: AccountsOffice, what: keyof typeof signInRateLimits, text: string, times: number) {
+  const key = buildRateLimitKey(deps, what, text)
   const patient = {...key, limit: {...key.limit, free: Number.POSITIVE_INFINITY}}
-  const nobodys = {actor: nobody, ability: await deps.abilityOf(nobody), address: null, requestId: null}
+  const nobodys = {actor: anonymousActor, ability: await deps.abilityOf(anonymousActor), address: null, requestId: null}
   for (let i = 0; i < times; i++) await transact(deps, nobodys, (tx) => countAttempt(tx.db, [patient], tx.now))
 }
 
 /** Builds the header with which a trusted proxy reports the client's IP address. */
 const from = (address: string) => ({'x-forwarded-for': address})
 
-async function behindProxy(t: Parameters<typeof office>[0]): Promise<Office> {
-  const made = await office(t)
+async function behindProxy(t: Parameters<typeof setUpAccountsOffice>[0]): Promise<AccountsOffice> {
+  const made = await setUpAccountsOffice(t)
   made.deps.config.trustedProxies.push('127.0.0.1')
   return made
 }
 
 test('signing in with username and password starts a new session with an HttpOnly, SameSite cookie', async (t) => {
-  const {deps, client} = await office(t)
-  await account(deps, 'somchai')
+  const {deps, client} = await setUpAccountsOffice(t)
+  await createPasswordAccount(deps, 'somchai')
   const answer = await client.post('/sign-in', {accountName: ' Somchai ', password, to: '/accounts?q=a'})
   t.is(answer.status, 303)
   t.is(answer.location, '/accounts?q=a')
@@ -34,14 +34,14 @@ test('signing in with username and password starts a new session with an HttpOnl
   t.regex(cookie, /; httponly/i)
   t.regex(cookie, /; samesite=lax/i)
   t.notRegex(cookie, /; secure|expires/i)
-  t.is((await client.as(cookiesOf(answer)).getJson('/')).json().name, 'ผู้ทดสอบ somchai')
-  t.true((await eventTypes(deps)).includes('identity.sign-in.made'))
+  t.is((await client.as(extractResponseCookies(answer)).getJson('/')).json().name, 'ผู้ทดสอบ somchai')
+  t.true((await listRecordedEventTypes(deps)).includes('identity.sign-in.made'))
 })
 
 test('cookies are marked Secure when the public URL uses HTTPS', async (t) => {
-  const {deps, client} = await office(t)
+  const {deps, client} = await setUpAccountsOffice(t)
   deps.config.publicUrl = 'https://mukda.example'
-  await account(deps, 'somchai')
+  await createPasswordAccount(deps, 'somchai')
   const answer = await client.post('/sign-in', {accountName: 'somchai', password}, {origin: 'https://mukda.example'})
   t.is(answer.status, 303)
   for (const cookie of answer.headers.getSetCookie().filter((each) => !each.startsWith('mukda_said')))
@@ -49,19 +49,19 @@ test('cookies are marked Secure when the public URL uses HTTPS', async (t) => {
 })
 
 test('the session a browser had before ends when it signs in', async (t) => {
-  const {deps, client} = await office(t)
-  const somchai = await account(deps, 'somchai')
+  const {deps, client} = await setUpAccountsOffice(t)
+  const somchai = await createPasswordAccount(deps, 'somchai')
   const answer = await client.as(somchai.cookie).post('/sign-in', {accountName: 'somchai', password})
   t.is(answer.status, 303)
-  t.not(cookiesOf(answer).split(';')[0], somchai.cookie)
+  t.not(extractResponseCookies(answer).split(';')[0], somchai.cookie)
   t.is((await client.as(somchai.cookie).getJson('/')).status, 401)
 })
 
 test('a wrong password and an unknown, closed or never-used account all get the same response', async (t) => {
-  const {deps, client} = await office(t)
-  await account(deps, 'somchai')
-  const closed = await account(deps, 'closed')
-  const unused = await account(deps, 'unused')
+  const {deps, client} = await setUpAccountsOffice(t)
+  await createPasswordAccount(deps, 'somchai')
+  const closed = await createPasswordAccount(deps, 'closed')
+  const unused = await createPasswordAccount(deps, 'unused')
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', closed.accountId).execute()
   await deps.db.updateTable('account').set({passwordHash: null}).where('id', '=', unused.accountId).execute()
   const tries = [
@@ -86,9 +86,9 @@ test('a wrong password and an unknown, closed or never-used account all get the 
 })
 
 test('unknown and existing usernames get the same delay after the same number of failures', async (t) => {
-  const there = await office(t)
+  const there = await setUpAccountsOffice(t)
   const {deps, client} = there
-  await account(deps, 'somchai')
+  await createPasswordAccount(deps, 'somchai')
   for (const accountName of ['somchai', 'nobody']) {
     await haveFailed(there, 'pair', `${accountName} 127.0.0.1`, 4)
     t.is((await client.postJson('/sign-in', {accountName, password: wrong})).status, 422)
@@ -99,9 +99,9 @@ test('unknown and existing usernames get the same delay after the same number of
 })
 
 test('the sign-in delay grows with each failure, is shown to the user, expires, and is reset by the correct password', async (t) => {
-  const there = await office(t)
+  const there = await setUpAccountsOffice(t)
   const {deps, client, clock} = there
-  await account(deps, 'somchai')
+  await createPasswordAccount(deps, 'somchai')
   const attempt = (input: string) => client.postJson('/sign-in', {accountName: 'somchai', password: input})
   await haveFailed(there, 'pair', 'somchai 127.0.0.1', 4)
   t.is((await attempt(wrong)).status, 422)
@@ -120,8 +120,8 @@ test('the sign-in delay grows with each failure, is shown to the user, expires, 
 })
 
 test('concurrent password guesses are all counted towards the limit', async (t) => {
-  const {deps, client} = await office(t)
-  await account(deps, 'somchai')
+  const {deps, client} = await setUpAccountsOffice(t)
+  await createPasswordAccount(deps, 'somchai')
   const guesses = Array.from({length: 8}, (_, i) =>
     client.postJson('/sign-in', {accountName: 'somchai', password: wrong + i}),
   )
@@ -133,7 +133,7 @@ test('concurrent password guesses are all counted towards the limit', async (t) 
 test('repeated guesses from another IP address do not lock out the account’s owner', async (t) => {
   const there = await behindProxy(t)
   const {deps, client} = there
-  await account(deps, 'somchai')
+  await createPasswordAccount(deps, 'somchai')
   await haveFailed(there, 'account', 'somchai', 50)
   await haveFailed(there, 'pair', 'somchai 203.0.113.9', 4)
   const attempt = (address: string, input: string) =>
@@ -145,7 +145,7 @@ test('repeated guesses from another IP address do not lock out the account’s o
 
 test('while an account is under attack, a new IP address gets one attempt before it is delayed', async (t) => {
   const there = await behindProxy(t)
-  await account(there.deps, 'somchai')
+  await createPasswordAccount(there.deps, 'somchai')
   await haveFailed(there, 'account', 'somchai', 20)
   const attempt = () => there.client.post('/sign-in', {accountName: 'somchai', password: wrong}, from('192.0.2.1'))
   t.is((await attempt()).status, 422)
@@ -155,10 +155,10 @@ test('while an account is under attack, a new IP address gets one attempt before
 })
 
 test('a browser that signed in before is exempt from the delays on its IP address, unless its cookie is forged', async (t) => {
-  const there = await office(t)
+  const there = await setUpAccountsOffice(t)
   const {deps, client} = there
-  await account(deps, 'somchai')
-  const known = cookiesOf(await client.post('/sign-in', {accountName: 'somchai', password}))
+  await createPasswordAccount(deps, 'somchai')
+  const known = extractResponseCookies(await client.post('/sign-in', {accountName: 'somchai', password}))
   const mark = known.split('; ').find((pair) => pair.startsWith('mukda_known=')) ?? ''
   await haveFailed(there, 'pair', 'somchai 127.0.0.1', 4)
   await haveFailed(there, 'address', '127.0.0.1', 60)
@@ -170,9 +170,9 @@ test('a browser that signed in before is exempt from the delays on its IP addres
 })
 
 test('a known browser is also delayed after repeated wrong passwords', async (t) => {
-  const {deps, client} = await office(t)
-  await account(deps, 'somchai')
-  const known = client.as(cookiesOf(await client.post('/sign-in', {accountName: 'somchai', password})))
+  const {deps, client} = await setUpAccountsOffice(t)
+  await createPasswordAccount(deps, 'somchai')
+  const known = client.as(extractResponseCookies(await client.post('/sign-in', {accountName: 'somchai', password})))
   for (let i = 0; i < 5; i++)
     t.is((await known.post('/sign-in', {accountName: 'somchai', password: wrong})).status, 422)
   t.is((await known.post('/sign-in', {accountName: 'somchai', password})).status, 429)
@@ -181,7 +181,7 @@ test('a known browser is also delayed after repeated wrong passwords', async (t)
 test('failed attempts on many accounts from one IP address delay that address', async (t) => {
   const there = await behindProxy(t)
   const {deps, client} = there
-  await account(deps, 'somchai')
+  await createPasswordAccount(deps, 'somchai')
   await haveFailed(there, 'address', '203.0.113.9', 49)
   await client.post('/sign-in', {accountName: 'somebody', password: wrong}, from('203.0.113.9'))
   t.is((await client.post('/sign-in', {accountName: 'somchai', password}, from('203.0.113.9'))).status, 429)
@@ -189,9 +189,9 @@ test('failed attempts on many accounts from one IP address delay that address', 
 })
 
 test('a successful sign-in does not reset an IP address’s failures against other accounts', async (t) => {
-  const there = await office(t)
+  const there = await setUpAccountsOffice(t)
   const {deps, client} = there
-  await account(deps, 'somchai')
+  await createPasswordAccount(deps, 'somchai')
   await haveFailed(there, 'address', '127.0.0.1', 49)
   t.is((await client.post('/sign-in', {accountName: 'somchai', password})).status, 303)
   t.is((await client.post('/sign-in', {accountName: 'another', password: wrong})).status, 422)
@@ -199,16 +199,16 @@ test('a successful sign-in does not reset an IP address’s failures against oth
 })
 
 test('a missing username and password are reported at their fields', async (t) => {
-  const {deps, client} = await office(t)
-  await account(deps, 'somchai')
+  const {deps, client} = await setUpAccountsOffice(t)
+  await createPasswordAccount(deps, 'somchai')
   const answer = await client.postJson('/sign-in', {})
   t.is(answer.status, 422)
   t.deepEqual(Object.keys(answer.json().error.fields), ['accountName', 'password'])
 })
 
 test('signing out ends the session on the server', async (t) => {
-  const {deps, client} = await office(t)
-  const {cookie} = await account(deps, 'somchai')
+  const {deps, client} = await setUpAccountsOffice(t)
+  const {cookie} = await createPasswordAccount(deps, 'somchai')
   const answer = await client.as(cookie).post('/sign-out')
   t.is(answer.location, '/sign-in')
   t.is((await client.as(cookie).getJson('/')).status, 401)
@@ -216,8 +216,8 @@ test('signing out ends the session on the server', async (t) => {
 })
 
 test('signing in or out from another site is refused', async (t) => {
-  const {deps, client} = await office(t)
-  const {cookie} = await account(deps, 'somchai')
+  const {deps, client} = await setUpAccountsOffice(t)
+  const {cookie} = await createPasswordAccount(deps, 'somchai')
   const elsewhere = {origin: 'http://elsewhere.example'}
   t.is((await client.post('/sign-in', {accountName: 'somchai', password}, elsewhere)).status, 403)
   t.is((await client.as(cookie).post('/sign-out', {}, elsewhere)).status, 403)
@@ -225,8 +225,8 @@ test('signing in or out from another site is refused', async (t) => {
 })
 
 test('an anonymous visitor is redirected to sign in and back, and a signed-in user skips the sign-in page', async (t) => {
-  const {deps, client} = await office(t)
-  const {cookie} = await account(deps, 'somchai')
+  const {deps, client} = await setUpAccountsOffice(t)
+  const {cookie} = await createPasswordAccount(deps, 'somchai')
   t.is((await client.get('/account/sessions?lang=en')).location, '/sign-in?to=%2Faccount%2Fsessions%3Flang%3Den')
   t.notRegex((await client.get('/sign-in')).text, /สิ้นสุดแล้ว/)
   t.regex((await client.as('mukda_session=old').get('/sign-in')).text, /การเข้าสู่ระบบครั้งก่อนสิ้นสุดแล้ว/)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {networkOf} from '#lib'
-import {limits, localPath, waitAfter} from '#services/accounts/sign-in.ts'
+import {toClientNetwork} from '#lib'
+import {signInRateLimits, toSafeRedirectPath, calculateBackoffSeconds} from '#services/accounts/sign-in.ts'
 
 test('the redirect after sign-in rejects external and malformed URLs, and keeps local paths', (t) => {
   for (const to of [
@@ -21,9 +21,9 @@ test('the redirect after sign-in rejects external and malformed URLs, and keeps 
     undefined,
     ['/accounts'],
   ])
-    t.false(/evil|sign|javascript|^[^/]/.test(localPath(to)), String(to))
-  t.is(localPath('/accounts?q=ก&state=open'), '/accounts?q=%E0%B8%81&state=open')
-  t.is(localPath('/audit/findings/7#top'), '/audit/findings/7')
+    t.false(/evil|sign|javascript|^[^/]/.test(toSafeRedirectPath(to)), String(to))
+  t.is(toSafeRedirectPath('/accounts?q=ก&state=open'), '/accounts?q=%E0%B8%81&state=open')
+  t.is(toSafeRedirectPath('/audit/findings/7#top'), '/audit/findings/7')
 })
 
 test('for any input, the redirect after sign-in stays on the same host', (t) => {
@@ -31,7 +31,7 @@ test('for any input, the redirect after sign-in stays on the same host', (t) => 
     fc.property(
       fc.oneof(fc.string(), fc.string({unit: fc.constantFrom('/', '\\', '.', ':', '@', 'a', '\t', ' ', '%')})),
       (to) => {
-        const path = localPath(to)
+        const path = toSafeRedirectPath(to)
         t.is(new URL(path, 'http://mukda.example').host, 'mukda.example')
         t.true(path.startsWith('/') && !path.startsWith('//'))
       },
@@ -42,25 +42,25 @@ test('for any input, the redirect after sign-in stays on the same host', (t) => 
 
 test('the sign-in delay starts after the allowed failures, doubles each time, and never exceeds its maximum', (t) => {
   t.deepEqual(
-    [1, 4, 5, 6, 7].map((failures) => waitAfter(failures, limits.pair)),
+    [1, 4, 5, 6, 7].map((failures) => calculateBackoffSeconds(failures, signInRateLimits.pair)),
     [0, 0, 5, 10, 20],
   )
   fc.assert(
-    fc.property(fc.integer({min: 0, max: 1e9}), fc.constantFrom(...Object.values(limits)), (failures, limit) => {
-      const wait = waitAfter(failures, limit)
+    fc.property(fc.integer({min: 0, max: 1e9}), fc.constantFrom(...Object.values(signInRateLimits)), (failures, limit) => {
+      const wait = calculateBackoffSeconds(failures, limit)
       t.true(wait >= 0 && wait <= limit.most)
-      t.true(waitAfter(failures + 1, limit) >= wait)
+      t.true(calculateBackoffSeconds(failures + 1, limit) >= wait)
     }),
   )
 })
 
 test('the per-account failure count alone never causes a delay', (t) => {
-  t.is(waitAfter(1_000_000, limits.account), 0)
+  t.is(calculateBackoffSeconds(1_000_000, signInRateLimits.account), 0)
 })
 
 test('IPv6 addresses are grouped by their /64 network, in any notation', (t) => {
-  t.is(networkOf('203.0.113.7'), '203.0.113.7')
-  t.is(networkOf('2001:db8:0:7::1'), networkOf('2001:0DB8::7:ffff:1:2:3'))
-  t.not(networkOf('2001:db8:0:7::1'), networkOf('2001:db8:0:8::1'))
-  t.is(networkOf('::1'), '0:0:0:0::/64')
+  t.is(toClientNetwork('203.0.113.7'), '203.0.113.7')
+  t.is(toClientNetwork('2001:db8:0:7::1'), toClientNetwork('2001:0DB8::7:ffff:1:2:3'))
+  t.not(toClientNetwork('2001:db8:0:7::1'), toClientNetwork('2001:db8:0:8::1'))
+  t.is(toClientNetwork('::1'), '0:0:0:0::/64')
 })

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
 import {newOffice} from '../../support/new-office.ts'
 import {person} from '../../support/people.ts'
-import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
+import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
 
 async function office(t: ExecutionContext) {
   const {deps, nobody, admin, addUnits} = await newOffice(t)
@@ -34,13 +34,13 @@ test('an alert stays open until acknowledged by an oversight officer who neither
   await raise('Setting')
   t.deepEqual(await alertTexts(auditor.client), ['ลงนามโดย <ก>, ไม่มีข้อมูล'])
   t.regex((await auditor.client.get('/')).text, /ตรวจสอบรายการที่มีผู้ดำเนินการโดยลำพัง/)
-  const ids = String((await openAlerts(auditor.client))[0]?.id)
+  const ids = String((await readOpenAlerts(auditor.client))[0]?.id)
 
   for (const {client} of [hr, chief]) t.is((await client.postJson('/alerts', {ids})).status, 409)
-  t.is((await openAlerts(hr.client)).length, 1)
+  t.is((await readOpenAlerts(hr.client)).length, 1)
   t.is((await auditor.client.post('/alerts', {ids})).status, 303)
 
-  t.deepEqual(await openAlerts(hr.client), [])
+  t.deepEqual(await readOpenAlerts(hr.client), [])
   t.notRegex((await auditor.client.get('/')).text, /ตรวจสอบรายการที่มีผู้ดำเนินการโดยลำพัง/)
   t.true((await hr.client.get('/alerts?show=acknowledged')).text.includes(`${auditor.caller.actor.name} รับทราบเมื่อ`))
 })
@@ -48,7 +48,7 @@ test('an alert stays open until acknowledged by an oversight officer who neither
 test('the administrator reads only the alerts about accounts and roles, and acknowledges none', async (t) => {
   const {admin, raise} = await office(t)
   await raise('Official')
-  t.deepEqual(await openAlerts(admin), [])
+  t.deepEqual(await readOpenAlerts(admin), [])
   await raise('Account')
-  t.like(await openAlerts(admin), [{id: null}])
+  t.like(await readOpenAlerts(admin), [{id: null}])
 })

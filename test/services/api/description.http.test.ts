@@ -5,20 +5,20 @@ import test from 'ava'
 import {z} from 'zod'
 import type {Deps} from '#core'
 import {readText} from '#lib'
-import {identityOf} from '#modules/damrongtham/matter/petitioner.ts'
+import {decryptPetitionerIdentity} from '#modules/damrongtham/matter/petitioner.ts'
 import {readableNationalId} from '#modules/personnel'
 import {curlExample, powerQueryExample} from '#services/api/examples.ts'
-import {areaOf, isOpened} from '#services/api/reach.ts'
-import {routeAt, routesOf} from '#web'
-import {addresses, who} from '../../support/addresses.ts'
+import {findRequiredTokenArea, isRouteOpenToTokens} from '#services/api/reach.ts'
+import {findRoutePattern, loadModuleRoutes} from '#web'
+import {addresses, isAccountAllowed} from '../../support/addresses.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {isWindows} from '../../support/folder.ts'
-import {installed} from '../../support/installed.ts'
+import {findInstalledProgram} from '../../support/installed.ts'
 import {quick} from '../../support/marks.ts'
-import {person, signedIn} from '../../support/people.ts'
-import {programOf} from '../../support/services/tokens.ts'
+import {person, signedInClient} from '../../support/people.ts'
+import {createApiClient} from '../../support/services/tokens.ts'
 
 const once = onceOf(test)
 
@@ -74,7 +74,7 @@ once('the example’s list endpoints match their OpenAPI schemas and filters', a
   const described = Object.keys(paths).filter((path) => paths[path].get?.tags.includes('lists'))
   t.deepEqual(described.sort(), Object.keys(readers).sort())
   for (const [path, account] of Object.entries(readers)) {
-    const program = await programOf(await signedIn(deps, nobody, account), {access: 'read'})
+    const program = await createApiClient(await signedInClient(deps, nobody, account), {access: 'read'})
     const {responses, parameters} = paths[path].get
     const {schema} = responses[200].content['application/json']
     const read = async (path: string) => {
@@ -109,8 +109,8 @@ type Field = {name: string; kind: string; options: {value: string}[]}
 async function* pagesIn(deps: Deps, nobody: Client, routeOf: (href: string) => string) {
   const seen = new Set<string>()
   for (const account of ['hr-head', 'chief-auditor', 'centre-head'] as const) {
-    const client = await signedIn(deps, nobody, account)
-    const own = Object.entries(addresses).filter(([each, may]) => /^GET [^:.]+$/.test(each) && who(may, account))
+    const client = await signedInClient(deps, nobody, account)
+    const own = Object.entries(addresses).filter(([each, may]) => /^GET [^:.]+$/.test(each) && isAccountAllowed(may, account))
     const ahead = new Map(own.map(([address]) => [address.slice(4), address.slice(4)]))
     for (const [route, href] of ahead) {
       const page = seen.has(route) ? null : await client.getJson(href)
@@ -125,7 +125,7 @@ async function* pagesIn(deps: Deps, nobody: Client, routeOf: (href: string) => s
 once('the example’s JSON pages and form fields match the OpenAPI description', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const {stack} = await routesOf(deps)
+  const {stack} = await loadModuleRoutes(deps)
   const document = (await nobody.get('/api/openapi.json')).text.replaceAll('#/components/schemas/', '#/$defs/')
   const {paths, components} = JSON.parse(document)
   const $defs = components.schemas
@@ -167,8 +167,8 @@ once('every route listed as open to API tokens exists, and none signs documents 
   for (const [route = '', ...methods] of lines.map((line) => line.split(' ')))
     for (const method of methods) {
       const path = route.replace(/:\w+/g, '1')
-      const isOpen = isOpened(method, route) && areaOf(deps.modules, method, path) !== null
-      if (!isOpen || (await routeAt(deps, method, path)) !== route) wrong.push(`${method} ${route}`)
+      const isOpen = isRouteOpenToTokens(method, route) && findRequiredTokenArea(deps.modules, method, path) !== null
+      if (!isOpen || (await findRoutePattern(deps, method, path)) !== route) wrong.push(`${method} ${route}`)
     }
   t.deepEqual(wrong, [])
 })
@@ -181,13 +181,13 @@ once('an API client that follows every link never sees a docket, national ID or 
     ...(await db.selectFrom('docket').select('id').execute()).map(({id}) => id),
     ...(await db.selectFrom('docketStep').select('id').execute()).map(({id}) => id),
     ...(await db.selectFrom('official').selectAll().execute()).map((row) => readableNationalId(keys, row)),
-    ...(await db.selectFrom('petitioner').selectAll().execute()).map((row) => identityOf(keys, row)?.name),
+    ...(await db.selectFrom('petitioner').selectAll().execute()).map((row) => decryptPetitionerIdentity(keys, row)?.name),
   ]
   const secret = new RegExp(secrets.filter(Boolean).join('|'))
-  t.regex((await (await signedIn(deps, nobody, 'hr-head')).getJson('/integrity/cases')).text, secret)
+  t.regex((await (await signedInClient(deps, nobody, 'hr-head')).getJson('/integrity/cases')).text, secret)
   const lists = Object.keys(addresses).flatMap((address) => (/^GET [^:]+$/.test(address) ? address.slice(4) : []))
   for (const account of ['hr-head', 'governor', 'secretary', 'centre-head']) {
-    const program = await programOf(await signedIn(deps, nobody, account), {access: 'read'})
+    const program = await createApiClient(await signedInClient(deps, nobody, account), {access: 'read'})
     const byKind = new Map(lists.map((path) => [path, path]))
     let opened = 0
     for (const path of byKind.values()) {
@@ -211,11 +211,11 @@ quick(once)('the API manual contains the same curl and Power Query examples as t
 })
 
 // Skipped on Windows, where jq ends its lines with CRLF.
-if (!isWindows && ['sh', 'curl', 'jq'].every(installed))
+if (!isWindows && ['sh', 'curl', 'jq'].every(findInstalledProgram))
   once('the manual’s curl example reads every page of a list, and fails without a token', async (t) => {
     const deps = await seeded(t, exampleProvince)
-    const hr = await signedIn(deps, await serve(t, deps), 'hr-head')
-    const {secret} = await programOf(hr, {areas: ['personnel'], access: 'read'})
+    const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
+    const {secret} = await createApiClient(hr, {areas: ['personnel'], access: 'read'})
     const [, script = ''] = /```sh\n(\(\s+next=.+?)```/s.exec(manual) ?? []
     const env = {PATH: process.env.PATH, MUKDA_URL: hr.url, MUKDA_TOKEN: secret}
     const lines = (await promisify(execFile)('sh', ['-c', script], {env})).stdout.trimEnd().split('\n')

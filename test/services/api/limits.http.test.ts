@@ -1,29 +1,29 @@
 import test from 'ava'
 import {type Module, transact} from '#core'
 import {grantRole} from '#services/accounts'
-import {makeToken} from '#services/api'
-import {done} from '#web'
+import {createApiToken} from '#services/api'
+import {redirectAfterChange} from '#web'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
-import {onDay} from '../../support/secrecy.ts'
+import {setCurrentDay} from '../../support/secrecy.ts'
 import {factorOffice} from '../../support/services/mfa.ts'
-import {programOf, usualToken} from '../../support/services/tokens.ts'
+import {createApiClient, defaultTokenInput} from '../../support/services/tokens.ts'
 
-const works = async ({get}: Awaited<ReturnType<typeof programOf>>) => (await get('/personnel/nothing')).status !== 401
+const works = async ({get}: Awaited<ReturnType<typeof createApiClient>>) => (await get('/personnel/nothing')).status !== 401
 const stateAt = async (owner: Client) => (await owner.getJson('/account/tokens')).json().items[0].state
 
 test('requiring a second factor for a role permanently revokes the tokens of its holders who have no factor', async (t) => {
   const {deps, nobody, owner, demand} = await factorOffice(t)
   const {cookie, accountId} = await person(deps, {roles: ['hr-head']})
   const owners = [nobody.as(cookie), (await owner(['hr-head'])).client, nobody.as((await person(deps)).cookie)]
-  const programs = await Promise.all(owners.map((each) => programOf(each)))
+  const programs = await Promise.all(owners.map((each) => createApiClient(each)))
   await demand(['hr-head'])
   t.is(await stateAt(nobody.as(cookie)), 'ended')
   const byCommand = transact(deps, await consoleCaller(deps), (tx) =>
-    makeToken(tx, deps, accountId, {...usualToken, access: 'read'}),
+    createApiToken(tx, deps, accountId, {...defaultTokenInput, access: 'read'}),
   )
   t.like(await t.throwsAsync(byCommand), {kind: 'conflict'})
   t.is((await demand([], '1')).status, 303)
@@ -36,7 +36,7 @@ test('a token is revoked on the start date of a role that requires a second fact
   await demand(['hr-officer'])
   async function officerFrom(fromDay: string) {
     const {cookie, accountId} = await person(deps)
-    const program = await programOf(nobody.as(cookie))
+    const program = await createApiClient(nobody.as(cookie))
     const grant = {role: 'hr-officer', scopeKind: 'unit', scopeId, fromDay, toDay: null, reason: 'ย้าย'} as const
     await transact(deps, await consoleCaller(deps), (tx) => grantRole(tx, accountId, grant, {alone: true}))
     return {program, client: nobody.as(cookie)}
@@ -44,7 +44,7 @@ test('a token is revoked on the start date of a role that requires a second fact
   const {program, client} = await officerFrom('2027-01-16')
   t.is(await stateAt((await officerFrom('2027-01-15')).client), 'ended')
   t.true(await works(program))
-  onDay(deps, '2027-01-16')
+  setCurrentDay(deps, '2027-01-16')
   t.false(await works(program))
   t.is(await stateAt(client), 'ended')
 })
@@ -55,11 +55,11 @@ test('adding a required second factor revokes earlier tokens, even unused ones, 
   const volunteer = nobody.as((await person(deps)).cookie)
   const {cookie, accountId} = await person(deps, {roles: ['hr-officer']})
   const client = nobody.as(cookie)
-  const programs = [await programOf(volunteer), await programOf(client)]
+  const programs = [await createApiClient(volunteer), await createApiClient(client)]
   // Simulates the start date of a role that was assigned in advance, which produces no event.
   await deps.db.updateTable('roleGrant').set({role: 'hr-head'}).where('accountId', '=', accountId).execute()
   for (const each of [volunteer, client]) await addApp(each)
-  programs.push(await programOf(client))
+  programs.push(await createApiClient(client))
   await addApp(client)
   t.is((await client.post('/account/factor/codes')).status, 200)
   t.deepEqual(await Promise.all(programs.map(works)), [true, false, true])
@@ -74,14 +74,14 @@ onceOf(test)('a new route is closed to API tokens by default, even if its path r
       under: ['personnel'],
       read: async () => (router) => {
         for (const path of paths) router.get(path, (ctx) => Object.assign(ctx, {body: {isNew: true}}))
-        router.post('/personnel/leave/count', (ctx) => done(ctx, '/'))
-        router.post('/personnel/units', (ctx) => done(ctx, paths[0]))
+        router.post('/personnel/leave/count', (ctx) => redirectAfterChange(ctx, '/'))
+        router.post('/personnel/units', (ctx) => redirectAfterChange(ctx, paths[0]))
       },
     },
   }
   const {cookie} = await person(deps, {roles: ['hr-head']})
   const hr = (await serve(t, {...deps, modules: [novelty, ...deps.modules]})).as(cookie)
-  const {get, post} = await programOf(hr)
+  const {get, post} = await createApiClient(hr)
   for (const path of paths) t.deepEqual([(await hr.get(path)).status, (await get(path)).status], [200, 403], path)
   t.is((await post('/personnel/leave/count')).status, 403, 'only its GET is open')
   t.deepEqual((await post('/personnel/units')).json(), {location: paths[0]})

@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {type Client, serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
+import {signedInClient} from '../../support/people.ts'
 
 type Schema = {description?: string; properties?: Record<string, Schema>; items?: Schema; anyOf?: Schema[]}
 type Parameter = {name: string; schema?: {enum?: string[]}}
@@ -43,7 +43,7 @@ onceOf(test)('for every role, the main lists return exactly the documented field
   const nobody = await serve(t, deps)
   const {paths} = (await nobody.get('/api/openapi.json')).json()
   const clients = new Map<string, Client>()
-  for (const account of accounts) clients.set(account, await signedIn(deps, nobody, account))
+  for (const account of accounts) clients.set(account, await signedInClient(deps, nobody, account))
   const wrong = new Set<string>()
   for (const path of Object.keys(paths).filter((path) => paths[path].get?.tags.includes('lists'))) {
     const {responses, parameters} = paths[path].get

@@ -1,24 +1,24 @@
 import test, {type ExecutionContext} from 'ava'
 import {nameInTrail, type Role, transact} from '#core'
 import {newId} from '#lib'
-import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
-import {makeToken} from '#services/api'
+import {flushTrafficLog} from '#modules/privacy/traffic/recorder.ts'
+import {createApiToken} from '#services/api'
 import {allRoutes} from '#services/api/description.ts'
-import {longestName, mostTokens} from '#services/api/token.ts'
+import {maxTokenNameLength, maxTokensPerAccount} from '#services/api/token.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {villager} from '../../support/damrongtham/centre.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
-import {refusedAt} from '../../support/integrity/dockets.ts'
+import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
-import {onDay, takeOver} from '../../support/secrecy.ts'
-import {codeOf, factorOffice} from '../../support/services/mfa.ts'
-import {giveAddress, withMail} from '../../support/services/smtp.ts'
-import {programOf, programWith, usualToken} from '../../support/services/tokens.ts'
+import {setCurrentDay, takeOverAccount} from '../../support/secrecy.ts'
+import {generateTotpCode, factorOffice} from '../../support/services/mfa.ts'
+import {setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
+import {createApiClient, apiClientWithToken, defaultTokenInput} from '../../support/services/tokens.ts'
 
 const once = onceOf(test)
 const officials = '/personnel/officials'
@@ -39,11 +39,11 @@ const newUnit = (parentId: string) => ({name: 'กลุ่มงานทดส
 
 test('a token’s secret is shown once and never stored, and the list shows when the token was last used', async (t) => {
   const {deps, hr} = await office(t)
-  const form = {...usualToken, submission: newId()}
+  const form = {...defaultTokenInput, submission: newId()}
   const [secret = ''] = /mukda_[\w-]{43}/.exec((await hr.post('/account/tokens', form)).text) ?? []
   t.like(await hr.post('/account/tokens', form), {status: 303, location: '/account/tokens'})
-  t.like(await listOf(hr), {items: {length: 1, 0: {name: usualToken.name, state: 'live', lastUsedAt: null}}})
-  const {status, headers, json} = await programWith(hr, secret).get(`${officials}?lang=en`)
+  t.like(await listOf(hr), {items: {length: 1, 0: {name: defaultTokenInput.name, state: 'live', lastUsedAt: null}}})
+  const {status, headers, json} = await apiClientWithToken(hr, secret).get(`${officials}?lang=en`)
   t.deepEqual([status, headers.getSetCookie(), json().items], [200, [], []])
   t.truthy((await listOf(hr)).items[0].lastUsedAt)
   t.false((await hr.get('/account/tokens')).text.includes(secret))
@@ -56,13 +56,13 @@ test('a token’s secret is shown once and never stored, and the list shows when
 
 test('the token form reports all errors at once, and the number of tokens per account is limited', async (t) => {
   const {hr} = await office(t)
-  const refused = async (fields: object) => refusedAt(await hr.postJson('/account/tokens', fields))
+  const refused = async (fields: object) => listInvalidFields(await hr.postJson('/account/tokens', fields))
   t.deepEqual(await refused({}), ['name', 'areas', 'access', 'lastDay'])
-  t.deepEqual(await refused({...usualToken, areas: ['integrity'], lastDay: '2028-01-16'}), ['areas', 'lastDay'])
-  t.deepEqual(await refused({...usualToken, lastDay: '14/1/2570'}), ['lastDay'])
-  t.regex((await hr.post('/account/tokens', {...usualToken, lastDay: ''})).text, /value="รายงานใน Excel"/)
-  for (let made = 0; made < mostTokens; made++) await programOf(hr, {lastDay: '2028-01-15'})
-  t.is((await hr.postJson('/account/tokens', usualToken)).status, 409)
+  t.deepEqual(await refused({...defaultTokenInput, areas: ['integrity'], lastDay: '2028-01-16'}), ['areas', 'lastDay'])
+  t.deepEqual(await refused({...defaultTokenInput, lastDay: '14/1/2570'}), ['lastDay'])
+  t.regex((await hr.post('/account/tokens', {...defaultTokenInput, lastDay: ''})).text, /value="รายงานใน Excel"/)
+  for (let made = 0; made < maxTokensPerAccount; made++) await createApiClient(hr, {lastDay: '2028-01-15'})
+  t.is((await hr.postJson('/account/tokens', defaultTokenInput)).status, 409)
 })
 
 once('creating a token requires recent reauthentication', async (t) => {
@@ -71,61 +71,61 @@ once('creating a token requires recent reauthentication', async (t) => {
   const proof = '/sign-in/factor?to=%2Faccount%2Ftokens%2Fnew'
   wait(600)
   t.is((await client.get('/account/tokens/new')).location, proof)
-  t.is((await client.post('/account/tokens', usualToken)).location, proof)
+  t.is((await client.post('/account/tokens', defaultTokenInput)).location, proof)
   t.deepEqual((await listOf(client)).items, [])
-  t.is((await client.post(proof, {code: codeOf(key, deps.clock.now())})).location, '/account/tokens/new')
-  t.is((await client.post('/account/tokens', usualToken)).status, 201)
+  t.is((await client.post(proof, {code: generateTotpCode(key, deps.clock.now())})).location, '/account/tokens/new')
+  t.is((await client.post('/account/tokens', defaultTokenInput)).status, 201)
 })
 
 once('the owner is notified of a new token by an email that contains neither its secret nor its name', async (t) => {
   const {deps, hr} = await office(t)
   const smtp = await withMail(t, deps)
-  await giveAddress(deps, hr.accountId, 'somsri@office.example')
-  const {secret} = await programOf(hr)
+  await setConfirmedEmail(deps, hr.accountId, 'somsri@office.example')
+  const {secret} = await createApiClient(hr)
   const mails = await smtp.deliver()
   const subject = 'มีการสร้างโทเค็นสำหรับบัญชีของท่าน'
   const links = ['https://mukda.example.go.th/account/tokens']
   t.like(mails, {length: 1, 0: {rcpt: 'somsri@office.example', subject, links}})
-  t.notRegex(`${mails[0]?.text}${mails[0]?.html}`, new RegExp(`${secret}|${usualToken.name}`))
+  t.notRegex(`${mails[0]?.text}${mails[0]?.html}`, new RegExp(`${secret}|${defaultTokenInput.name}`))
 })
 
 once('rejected token requests are in the traffic log, except those to docket or complaint pages', async (t) => {
   const {deps, hr} = await office(t)
-  const program = await programOf(hr)
-  const wrong = programWith(hr, 'mukda_wrong')
+  const program = await createApiClient(hr)
+  const wrong = apiClientWithToken(hr, 'mukda_wrong')
   for (const each of [program, wrong]) for (const path of ['/accounts', '/integrity', '/report']) await each.get(path)
   await hr.post('/account/tokens', {}, {origin: 'http://elsewhere.invalid'})
   await hr.post('/report', {}, {origin: ''})
-  await writeTraffic(deps)
+  await flushTrafficLog(deps)
   t.deepEqual(await deps.db.selectFrom('trafficLine').select(['actor', 'status']).orderBy('id').execute(), [
     {actor: 'นางสมศรี ใจดี', status: 201},
-    {actor: `นางสมศรี ใจดี (API: ${usualToken.name} #${program.id.slice(-6)})`, status: 403},
+    {actor: `นางสมศรี ใจดี (API: ${defaultTokenInput.name} #${program.id.slice(-6)})`, status: 403},
     {actor: null, status: 401},
     {actor: null, status: 403},
   ])
 })
 
 quick(once)('the longest owner and token names together fit the trail’s 255-character actor name', (t) => {
-  t.is(nameInTrail({name: 'ก'.repeat(255), token: {id: newId(), name: 'ข'.repeat(longestName)}}).length, 255)
+  t.is(nameInTrail({name: 'ก'.repeat(255), token: {id: newId(), name: 'ข'.repeat(maxTokenNameLength)}}).length, 255)
 })
 
 test('a token is limited to its areas, its access level and its account’s current permissions', async (t) => {
   const {deps, province, hr, as} = await office(t)
-  const reader = await programOf(hr, {areas: ['personnel'], access: 'read'})
+  const reader = await createApiClient(hr, {areas: ['personnel'], access: 'read'})
   t.is((await reader.get(officials)).status, 200)
   t.is((await reader.get('/api/openapi.json')).status, 200)
   t.is((await reader.get('/compliance/results')).status, 403)
   t.is((await reader.post('/personnel/units', newUnit(province))).status, 403)
-  t.is((await (await programOf(await as())).get('/personnel/orders')).status, 403)
+  t.is((await (await createApiClient(await as())).get('/personnel/orders')).status, 403)
   await deps.db.updateTable('roleGrant').set({toDay: '2027-01-15'}).where('accountId', '=', hr.accountId).execute()
   t.is((await reader.get('/personnel/orders')).status, 200)
-  onDay(deps, '2027-01-16')
+  setCurrentDay(deps, '2027-01-16')
   t.is((await reader.get('/personnel/orders')).status, 403)
 })
 
 test('no token can access accounts, tokens, signatures, dockets or encrypted data, however the path is spelt', async (t) => {
   const {deps, as} = await office(t)
-  const program = await programOf(await as('administrator', 'hr-head', 'governor', 'chief-auditor', 'centre-head'))
+  const program = await createApiClient(await as('administrator', 'hr-head', 'governor', 'chief-auditor', 'centre-head'))
   const closed = `GET /, GET /account/tokens, POST /account/tokens, GET /api/tokens, GET /accounts, POST /accounts,
     POST /sign-in, POST /report, GET /trail, GET /files/:id, GET /settings, GET /integrity/cases, GET /INTEGRITY/cases,
     POST /decisions/:id/signature, POST /audit/engagements/:id/papers/:id/Signature/, POST /agreements/:id/signature,
@@ -147,7 +147,7 @@ test('no token can access accounts, tokens, signatures, dockets or encrypted dat
 
 test('the trail names the token that acted, and a write returns only the location of a page that the token may not read', async (t) => {
   const {deps, officer, matter} = await linkOffice(t)
-  const program = await programOf(officer, {name: 'ตู้รับเรื่อง'})
+  const program = await createApiClient(officer, {name: 'ตู้รับเรื่อง'})
   const {id, address: path} = await matter()
   const {version} = await deps.db.selectFrom('matter').select('version').executeTakeFirstOrThrow()
   const noted = await program.post(`${path}/noting`, {words: 'โทรแล้ว', version: String(version)})
@@ -155,7 +155,7 @@ test('the trail names the token that acted, and a write returns only the locatio
   const {items} = await listOf(officer, `/trail?subject=Matter&id=${id}`)
   t.true(items[0].who.endsWith(` (API: ตู้รับเรื่อง #${program.id.slice(-6)})`), items[0].who)
   const {hr} = await office(t)
-  const planned = await (await programOf(hr)).post('/compliance/results/export')
+  const planned = await (await createApiClient(hr)).post('/compliance/results/export')
   t.deepEqual(planned.json(), {location: planned.location})
   t.regex(planned.location ?? '', /^\/jobs\//)
 })
@@ -167,20 +167,20 @@ test('a session cookie is ignored when a token is sent, and without a token a PO
   t.is(await send(''), 403)
   t.is(await send('Bearer of-a-proxy'), 403)
   t.is(await send('Bearer mukda_wrong'), 401)
-  const {secret} = await programOf(await as())
+  const {secret} = await createApiClient(await as())
   t.is((await hr.get('/personnel/orders', {authorization: `Bearer ${secret}`})).status, 403)
   t.is((await hr.get('/personnel/orders', {authorization: 'Bearer of-a-proxy'})).status, 200)
   t.is((await hr.as(null).get('/sign-in', {authorization: 'Bearer of-a-proxy'})).status, 200)
-  const {status, headers, json} = await programWith(hr, 'wrong').get(officials)
+  const {status, headers, json} = await apiClientWithToken(hr, 'wrong').get(officials)
   t.deepEqual([status, json().error.kind], [401, 'unauthenticated'])
   t.regex(headers.get('www-authenticate') ?? '', /^Bearer/)
 })
 
 test('only its owner or the administrator can revoke a token, and it expires after its end date', async (t) => {
   const {deps, hr, admin, as} = await office(t)
-  const one = await programOf(hr)
-  const other = await programOf(hr)
-  const last = await programOf(hr, {lastDay: '2027-01-15'})
+  const one = await createApiClient(hr)
+  const other = await createApiClient(hr)
+  const last = await createApiClient(hr, {lastDay: '2027-01-15'})
   const revoke = (who: Client, {id}: {id: string}) => who.post(`/account/tokens/${id}/revocation`)
   const statuses = () => Promise.all([one, other, last].map(async (each) => (await each.get(officials)).status))
   const governor = await as('governor')
@@ -191,7 +191,7 @@ test('only its owner or the administrator can revoke a token, and it expires aft
   t.is((await revoke(admin, other)).location, '/api/tokens')
   t.is((await revoke(hr, other)).status, 409)
   t.deepEqual(await statuses(), [401, 401, 200])
-  onDay(deps, '2027-01-16')
+  setCurrentDay(deps, '2027-01-16')
   t.deepEqual(await statuses(), [401, 401, 401])
   t.like((await listOf(hr)).items, [{state: 'expired'}, {state: 'ended'}, {state: 'ended'}])
 })
@@ -201,10 +201,10 @@ test('tokens are permanently revoked when their account is closed or its passwor
   const closed = await as()
   const reset = await as()
   const third = await as()
-  const programs = [await programOf(closed), await programOf(reset), await programOf(third)]
+  const programs = [await createApiClient(closed), await createApiClient(reset), await createApiClient(third)]
   t.is((await admin.post(`/accounts/${closed.accountId}/closure`, {reason: 'ย้าย', orderNumber: '1/2570'})).status, 303)
   t.is((await admin.post(`/accounts/${closed.accountId}/reopening`)).status, 303)
-  await takeOver(admin, reset)
+  await takeOverAccount(admin, reset)
   const works = async ({get}: (typeof programs)[0]) => (await get('/api/openapi.json')).status
   t.deepEqual(await Promise.all(programs.map(works)), [401, 401, 200])
 })
@@ -212,7 +212,7 @@ test('tokens are permanently revoked when their account is closed or its passwor
 test('a token created on the command line is shown to its owner until acknowledged, even if it was revoked', async (t) => {
   const {deps, hr, admin} = await office(t)
   const {id} = await transact(deps, await consoleCaller(deps), (tx) =>
-    makeToken(tx, deps, hr.accountId, {...usualToken, access: 'read'}),
+    createApiToken(tx, deps, hr.accountId, {...defaultTokenInput, access: 'read'}),
   )
   const isTold = async () => (await hr.get('/')).text.includes('ตรวจสอบโทเค็นที่ผู้อื่นสร้างในนามของท่าน')
   t.is((await admin.post(`/account/tokens/${id}/revocation`)).status, 303)
@@ -226,7 +226,7 @@ test('a token created on the command line is shown to its owner until acknowledg
 
 test('a docket’s agenda item is hidden from API tokens, even if their owners may read it', async (t) => {
   const {reported, meeting, members, secretary, accused} = await subcommitteeOffice(t)
-  const programs = [await programOf(secretary), await programOf(members[1] as Client)]
+  const programs = [await createApiClient(secretary), await createApiClient(members[1] as Client)]
   const docket = await reported()
   await docket.take('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'}, undefined, docket.accusedIds[0])
   t.deepEqual((await programs[0]?.get('/meetings/offers'))?.json().items, [])
@@ -250,7 +250,7 @@ test('a docket’s agenda item is hidden from API tokens, even if their owners m
 test('an agency’s API client can read its referral letter, but without the informant’s name', async (t) => {
   const {sorted, contact} = await linkOffice(t)
   const {address: path} = await (await sorted({mayShare: 1})).sent()
-  const program = await programOf(contact)
+  const program = await createApiClient(contact)
   for (const page of [path, `${path}/print`]) {
     t.true((await contact.getJson(page)).text.includes(villager.name ?? '?'), page)
     const {status, text} = await program.get(page)

@@ -7,7 +7,7 @@ import {
   type Deps,
   type Mandate,
   mandateKinds,
-  offices,
+  approverOffices,
   type Role,
   roles,
   type Subject,
@@ -16,12 +16,12 @@ import {
 import {newId} from '#lib'
 import type {MandateTable} from '#services/accounts'
 import type {DecisionTable} from '#services/approvals'
-import {insertDecision, insertSteps} from '#services/approvals/decision.store.ts'
-import {newStep} from '#services/approvals/steps.ts'
+import {insertDecision, insertDecisionSteps} from '#services/approvals/decision.store.ts'
+import {buildDecisionStep} from '#services/approvals/steps.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 const matters = ['audit-charter', 'purchase']
 const amount = fc.option(fc.constantFrom(0, 1, 500, 501), {nil: null})
@@ -41,16 +41,16 @@ async function filled(deps: Deps, units: string[], people: string[]) {
   const decisions = papers.map(
     ({by, ...paper}): DecisionTable => ({...decisionLike, ...paper, id: newId(), proposedBy: by}),
   )
-  const drawn = fc.sample(fc.record({office: fc.constantFrom(...offices), signedBy: whoever}), {numRuns: 180, seed: 12})
+  const drawn = fc.sample(fc.record({office: fc.constantFrom(...approverOffices), signedBy: whoever}), {numRuns: 180, seed: 12})
   const steps = drawn.map(({office, signedBy}, at): DecisionStepTable => {
     const paper = decisions[at % decisions.length] ?? decisionLike
-    return {...newStep(paper, {office, kind: 'opinion', place: Math.floor(at / 60) + 1, round: 1}), signedBy}
+    return {...buildDecisionStep(paper, {office, kind: 'opinion', place: Math.floor(at / 60) + 1, round: 1}), signedBy}
   })
   const mandates = fc
     .sample(
       fc.record({
         unitId: unit,
-        office: fc.constantFrom(...offices),
+        office: fc.constantFrom(...approverOffices),
         accountId: whose,
         recordedBy: whoever,
         amountLimit: amount,
@@ -63,7 +63,7 @@ async function filled(deps: Deps, units: string[], people: string[]) {
     .map((each): MandateTable => ({...mandateLike, ...each, id: newId()}))
   await deps.db.transaction().execute(async (db) => {
     for (const row of decisions) await insertDecision(db, row)
-    await insertSteps(db, steps)
+    await insertDecisionSteps(db, steps)
     for (const row of mandates) await db.insertInto('mandate').values(row).execute()
   })
   return {
@@ -118,7 +118,7 @@ async function compare(
 }
 
 async function house(deps: Deps) {
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const some = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'หน่วยงานตรวจสอบภายใน', 'สำนักงานคลังจังหวัดมุกดาหาร'].map(id)
   return {units, some}
 }
@@ -156,7 +156,7 @@ test('with any mandates, lists match row-level permissions, and a mandate covers
   const mandate: fc.Arbitrary<Mandate> = fc.record({
     id: fc.uuid(),
     kind: fc.constantFrom(...mandateKinds),
-    office: fc.constantFrom(...offices),
+    office: fc.constantFrom(...approverOffices),
     position: fc.constant('ปลัดจังหวัด'),
     matters: fc.option(fc.subarray(matters), {nil: null}),
     limit: fc.option(fc.constantFrom(0, 1, 500), {nil: null}),

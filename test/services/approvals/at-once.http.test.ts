@@ -1,9 +1,9 @@
 import test from 'ava'
-import {samples} from '../../support/services/files.ts'
-import {paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 test('when two approvers decide concurrently, one succeeds, and the other sees who signed first and keeps their input', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   await office.mandate(acting, {kind: 'acting-for'})
   const paper = await office.proposed()
@@ -14,7 +14,7 @@ test('when two approvers decide concurrently, one succeeds, and the other sees w
   const answers = await Promise.all(
     both.map(async ({who, ...rest}) => ({
       ...rest,
-      ...(await sign(office, who, paper, {outcome: 'reject', words: rest.words, version: '1'})),
+      ...(await signRequestOnScreen(office, who, paper, {outcome: 'reject', words: rest.words, version: '1'})),
     })),
   )
   const won = answers.find(({status}) => status === 303)
@@ -27,11 +27,11 @@ test('when two approvers decide concurrently, one succeeds, and the other sees w
 })
 
 test('the JSON conflict response to a late signature names the first signer', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   await office.mandate(acting, {kind: 'acting-for'})
   const paper = await office.proposed()
-  await sign(office, acting, paper, {outcome: 'approve'})
+  await signRequestOnScreen(office, acting, paper, {outcome: 'approve'})
   const late = await office.governor.client.postJson(`${paper}/signature`, {outcome: 'approve', version: 1})
   t.is(late.status, 409)
   t.is(late.json().error.kind, 'conflict')
@@ -39,10 +39,10 @@ test('the JSON conflict response to a late signature names the first signer', as
 })
 
 test('recording a paper signature after an on-screen signature gives a conflict that keeps the front office’s input', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
-  await sign(office, office.governor, paper, {outcome: 'approve'})
+  await signRequestOnScreen(office, office.governor, paper, {outcome: 'approve'})
   const pen = {
     signer: office.governor,
     outcome: 'reject',
@@ -50,7 +50,7 @@ test('recording a paper signature after an on-screen signature gives a conflict 
     signedOn: '15/1/2570',
     version: '1',
   }
-  const late = await recordPen(office, front, paper, pen, {name: 'slip.pdf', bytes: samples.pdf})
+  const late = await postPaperSignature(office, front, paper, pen, {name: 'slip.pdf', bytes: sampleFileBytes.pdf})
   t.is(late.status, 409)
   t.regex(late.text, /ผู้ลงนามคนล่าสุดคือ ผู้ว่า/)
   t.regex(late.text, /ตามที่เขียนในใบสั่งการ/)
@@ -61,27 +61,27 @@ test('recording a paper signature after an on-screen signature gives a conflict 
 })
 
 test('an approver whose step was signed by someone else keeps their comment in the form for the next step that they may sign', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const other = await office.staff('deputy-governor', 'รองผู้ว่าอีกคน')
   await office.mandate(deputy, {kind: 'acting-for'})
   const paper = await office.proposed({route: 'deputy'})
-  await sign(office, other, paper, {outcome: 'agree'})
-  const late = await sign(office, deputy, paper, {outcome: 'disagree', words: 'ราคาสูงไป', version: '1'})
+  await signRequestOnScreen(office, other, paper, {outcome: 'agree'})
+  const late = await signRequestOnScreen(office, deputy, paper, {outcome: 'disagree', words: 'ราคาสูงไป', version: '1'})
   t.is(late.status, 409)
   t.regex(late.text, /<textarea[^>]*>\s*ราคาสูงไป/)
-  t.is((await read(deputy, paper)).steps[1].current, true, 'nothing was signed')
+  t.is((await readApprovalPage(deputy, paper)).steps[1].current, true, 'nothing was signed')
 })
 
 test('a request whose source record changed after submission cannot be approved, but can be returned', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const paper = await office.proposed({amount: 50_000_00})
   const [row] = await office.deps.db.selectFrom('decision').select('subjectId').execute()
   office.bought.change(row?.subjectId ?? '', {amount: 90_000_00})
-  const answer = await sign(office, office.governor, paper, {outcome: 'approve'})
+  const answer = await signRequestOnScreen(office, office.governor, paper, {outcome: 'approve'})
   t.is(answer.status, 409)
   t.regex(answer.text, /ข้อมูลต้นเรื่องเปลี่ยนไปจากที่เสนอ/)
   t.deepEqual(office.bought.ended, [])
-  t.is((await sign(office, office.governor, paper, {outcome: 'return', returnTo: '0', words: 'เสนอใหม่'})).status, 303)
+  t.is((await signRequestOnScreen(office, office.governor, paper, {outcome: 'return', returnTo: '0', words: 'เสนอใหม่'})).status, 303)
   t.like(office.bought.ended, [{state: 'returned'}])
 })

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Role} from '#core'
 import {newId} from '#lib'
-import {paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
+import {approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 const strangers: (Role | null)[] = [
   'administrator',
@@ -18,7 +18,7 @@ const strangers: (Role | null)[] = [
 ]
 
 test('an audit approval request looks non-existent to HR, the administrator and the agencies', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {chief, staff, home} = office
   const made = await chief.client.post('/audit/charter', {text: 'ข้อ 1 ความลับของผู้ตรวจสอบ'})
   const sent = await chief.client.post(`${made.location}/proposal`, {route: 'deputy-governor', note: ''})
@@ -41,7 +41,7 @@ test('an audit approval request looks non-existent to HR, the administrator and 
 })
 
 test('the audit unit can read its own approval request, and the deputy governor can read it but not the unpublished record', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {chief, auditor, staff} = office
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
   const made = await chief.client.post('/audit/charter', {text: 'ข้อ 1 ความลับของผู้ตรวจสอบ'})
@@ -49,19 +49,19 @@ test('the audit unit can read its own approval request, and the deputy governor 
   const paper = sent.location ?? ''
   for (const who of [chief, auditor, deputy, office.governor])
     t.regex((await who.client.get(paper)).text, /ความลับของผู้ตรวจสอบ/)
-  t.is((await read(auditor, paper)).sign, null)
-  t.is((await read(chief, paper)).subjectHref, made.location)
-  t.is((await read(deputy, paper)).subjectHref, null, 'the record itself is not open to him: no way that leads nowhere')
+  t.is((await readApprovalPage(auditor, paper)).sign, null)
+  t.is((await readApprovalPage(chief, paper)).subjectHref, made.location)
+  t.is((await readApprovalPage(deputy, paper)).subjectHref, null, 'the record itself is not open to him: no way that leads nowhere')
 })
 
 test('the front office sees a request’s title and route, but neither its content nor its printout', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {clerk, staff, governor} = office
   const front = await staff('front-office', 'หน้าห้อง')
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
-  await sign(office, deputy, paper, {outcome: 'disagree', words: 'สงสัยว่าทุจริต'})
-  const page = await read(front, paper)
+  await signRequestOnScreen(office, deputy, paper, {outcome: 'disagree', words: 'สงสัยว่าทุจริต'})
+  const page = await readApprovalPage(front, paper)
   t.regex(page.title, /ขออนุมัติจัดซื้อ/)
   t.is(page.steps.length, 2)
   t.is(page.steps[0].badge.label, 'ไม่เห็นชอบ')
@@ -79,11 +79,11 @@ test('the front office sees a request’s title and route, but neither its conte
 })
 
 test('only readers of a request can download its scan, and the trail records who did', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
-  await recordPen(office, front, paper, {signer: office.governor, outcome: 'approve', signedOn: '15/1/2570'})
-  const [scan] = (await read(office.governor, paper)).files
+  await postPaperSignature(office, front, paper, {signer: office.governor, outcome: 'approve', signedOn: '15/1/2570'})
+  const [scan] = (await readApprovalPage(office.governor, paper)).files
   t.is((await office.governor.client.get(scan.href)).status, 200)
   t.is((await office.chief.client.get(scan.href)).status, 404)
   const event = await office.deps.db

@@ -1,33 +1,33 @@
 import test, {type ExecutionContext} from 'ava'
 import type {NewMandate} from '#services/mandates/mandate.fields.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {lastLines, type PaperOffice, paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
+import {loadLastSignatureLines, type ApprovalOffice, approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 const agriculture = 'สำนักงานเกษตรจังหวัดมุกดาหาร'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
 test('a delegate approves within the delegation order, and signs with their own position on the governor’s authority', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   await office.mandate(delegate, {matters: ['purchase'], limit: 500_000_00, agencies: [office.id(treasury)]})
   const paper = await office.proposed({unit: office.id(treasury), amount: 500_000_00})
-  t.is((await read(delegate, '/decisions')).total, 1)
-  t.is((await read(delegate, paper)).sign.capacity, 'ท่านจะลงนามในฐานะ ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน')
-  t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 303)
-  t.deepEqual(await lastLines(office, paper), ['(ปลัดจังหวัด)', 'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
+  t.is((await readApprovalPage(delegate, '/decisions')).total, 1)
+  t.is((await readApprovalPage(delegate, paper)).sign.capacity, 'ท่านจะลงนามในฐานะ ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน')
+  t.is((await signRequestOnScreen(office, delegate, paper, {outcome: 'approve'})).status, 303)
+  t.deepEqual(await loadLastSignatureLines(office, paper), ['(ปลัดจังหวัด)', 'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
   t.like(office.bought.ended, [{state: 'approved', office: 'governor'}])
   const print = await delegate.client.get(`${paper}/print`)
   t.regex(print.text, /ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน/)
 })
 
 test('the signature block shows when the signer is acting for a head or acting in a vacant position', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const lines = async (kind: NewMandate['kind'], input: Partial<NewMandate>, route: string) => {
     const acting = await office.staff(null, 'นายสมชาย ใจดี')
     await office.confirmed(await office.mandate(acting, {kind, ...input}, await office.staff('front-office', 'หน้าห้อง')))
     const paper = await office.proposed({route})
-    t.is((await sign(office, acting, paper, {outcome: 'approve'})).status, 303)
-    return lastLines(office, paper)
+    t.is((await signRequestOnScreen(office, acting, paper, {outcome: 'approve'})).status, 303)
+    return loadLastSignatureLines(office, paper)
   }
   t.deepEqual(await lines('acting-for', {position: 'รองผู้ว่าราชการจังหวัดมุกดาหาร'}, 'governor'), [
     '(นายสมชาย ใจดี)',
@@ -43,32 +43,32 @@ test('the signature block shows when the signer is acting for a head or acting i
 })
 
 test('a post holder signs as the post holder, even if they also have an acting order', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const second = await office.staff('governor', 'ผู้ว่าคนใหม่')
   await office.mandate(second, {kind: 'acting-for'})
   const paper = await office.proposed()
-  t.is((await read(second, paper)).sign.capacity, null)
-  await sign(office, second, paper, {outcome: 'approve'})
-  t.deepEqual(await lastLines(office, paper), ['(ผู้ว่าคนใหม่)', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
+  t.is((await readApprovalPage(second, paper)).sign.capacity, null)
+  await signRequestOnScreen(office, second, paper, {outcome: 'approve'})
+  t.deepEqual(await loadLastSignatureLines(office, paper), ['(ผู้ว่าคนใหม่)', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
 })
 
 /**
  * Asserts that the request is not in the delegate's inbox, and that the delegate can neither read it nor sign it, on
  * screen or on paper.
  */
-async function cannotSign(t: ExecutionContext, office: PaperOffice, delegate: Staff, paper: string, why: string) {
+async function cannotSign(t: ExecutionContext, office: ApprovalOffice, delegate: Staff, paper: string, why: string) {
   const front = await office.staff('front-office', 'หน้าห้อง')
-  t.is((await read(delegate, '/decisions')).total, 0, why)
+  t.is((await readApprovalPage(delegate, '/decisions')).total, 0, why)
   t.is((await delegate.client.get(paper)).status, 404, why)
-  t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 404, why)
-  const penned = await recordPen(office, front, paper, {outcome: 'approve', signer: delegate, signedOn: '15/1/2570'})
+  t.is((await signRequestOnScreen(office, delegate, paper, {outcome: 'approve'})).status, 404, why)
+  const penned = await postPaperSignature(office, front, paper, {outcome: 'approve', signer: delegate, signedOn: '15/1/2570'})
   t.is(penned.status, 422, why)
   t.notRegex((await front.client.get(`${paper}/paper`)).text, new RegExp(delegate.accountId), why)
   t.deepEqual(office.bought.ended, [], why)
 }
 
 test('a delegation gives no authority above its amount limit, for another document type or for another agency', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const unit = office.id(treasury)
   await office.mandate(delegate, {matters: ['purchase'], limit: 500_000_00, agencies: [unit]})
@@ -84,24 +84,24 @@ test('a delegation gives no authority above its amount limit, for another docume
 })
 
 test('a delegation that names several agencies covers each of them', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   await office.mandate(delegate, {agencies: [office.id(treasury), office.id(agriculture)]})
   for (const name of [treasury, agriculture]) await office.proposed({unit: office.id(name)})
   await office.proposed({unit: office.home})
-  t.is((await read(delegate, '/decisions')).total, 2)
+  t.is((await readApprovalPage(delegate, '/decisions')).total, 2)
 })
 
 test('a request without an amount is within any delegation’s amount limit', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   await office.mandate(delegate, {limit: 100})
   const paper = await office.proposed({amount: null})
-  t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 303)
+  t.is((await signRequestOnScreen(office, delegate, paper, {outcome: 'approve'})).status, 303)
 })
 
 test('a delegation gives authority from its start date through its end date, and not outside that period', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const past = await office.staff(null, 'พ้นแล้ว')
   const coming = await office.staff(null, 'ยังไม่ถึง')
   await office.mandate(past, {toDay: '2027-01-14'})
@@ -111,16 +111,16 @@ test('a delegation gives authority from its start date through its end date, and
   await cannotSign(t, office, coming, paper, 'to come')
   const edge = await office.staff(null, 'วันเดียว')
   await office.mandate(edge, {fromDay: '2027-01-15', toDay: '2027-01-15'})
-  t.is((await sign(office, edge, paper, {outcome: 'approve'})).status, 303)
+  t.is((await signRequestOnScreen(office, edge, paper, {outcome: 'approve'})).status, 303)
 })
 
 test('a delegate can still open the requests that they signed after the delegation has ended', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const order = await office.mandate(delegate)
   const signed = await office.proposed()
   const waits = await office.proposed()
-  await sign(office, delegate, signed, {outcome: 'approve'})
+  await signRequestOnScreen(office, delegate, signed, {outcome: 'approve'})
   const ended = await office.governor.client.post(`/mandates/${order}/end`, {version: '1'})
   t.is(ended.status, 303)
   t.is((await delegate.client.get(signed)).status, 200)

@@ -1,19 +1,19 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {approvalKinds, propose} from '#services/approvals'
-import type {Answer} from '../../support/app.ts'
+import {loadApprovalKinds, submitForApproval} from '#services/approvals'
+import type {TestResponse} from '../../support/app.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {item, planned, send} from '../../support/audit/audit-plans.ts'
-import {compared} from '../../support/personnel/comparison.ts'
+import {planItemInput, setUpAuditPlanning, postAccepted} from '../../support/audit/audit-plans.ts'
+import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
 import {alertTexts} from '../../support/services/alerts.ts'
-import {callerNow, paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
-import {penOf} from '../../support/services/pen.ts'
-import {idOf, scan} from '../../support/services/pen-office.ts'
+import {loadCurrentCaller, approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {paperSignatureActions} from '../../support/services/pen.ts'
+import {requestIdFromPath, scan} from '../../support/services/pen-office.ts'
 
 const approve = {outcome: 'approve'}
 const hasTask = async ({client}: Staff) => (await client.get('/')).text.includes('แก้ไขเอกสารที่ลงนามแล้ว')
 
-const flashOf = async ({client, cookie}: Staff, {headers}: Answer) =>
+const flashOf = async ({client, cookie}: Staff, {headers}: TestResponse) =>
   (
     await client.get('/decisions/proposed', {
       cookie: [cookie, ...headers.getSetCookie().map((each) => each.split(';')[0])].join('; '),
@@ -21,19 +21,19 @@ const flashOf = async ({client, cookie}: Staff, {headers}: Answer) =>
   ).text
 
 async function changing(t: ExecutionContext) {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {deps, bought, clerk, governor} = office
   async function change(paper: string) {
     const {subjectId} = await deps.db
       .selectFrom('decision')
       .select('subjectId')
-      .where('id', '=', idOf(paper))
+      .where('id', '=', requestIdFromPath(paper))
       .executeTakeFirstOrThrow()
     bought.change(subjectId, {document: {opening: 'ขอซื้อรถสองคัน', blocks: [], closing: ''}})
     return subjectId
   }
   const inInk = (paper: string) =>
-    recordPen(office, clerk, paper, {...approve, signer: governor, signedOn: '15/1/2570'})
+    postPaperSignature(office, clerk, paper, {...approve, signer: governor, signedOn: '15/1/2570'})
   return {...office, change, inInk}
 }
 
@@ -42,26 +42,26 @@ test('a request that differs from its current record cannot be approved on scree
   const {clerk, governor, staff, proposed, change} = office
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
   const paper = await proposed({route: 'deputy'})
-  await sign(office, deputy, paper, {outcome: 'agree'})
+  await signRequestOnScreen(office, deputy, paper, {outcome: 'agree'})
   t.is((await clerk.client.post(`${paper}/update`)).status, 409)
   await change(paper)
-  const refused = await sign(office, governor, paper, approve)
+  const refused = await signRequestOnScreen(office, governor, paper, approve)
   t.is(refused.status, 409)
   t.regex(refused.text, /ในเอกสาร: ขออนุมัติจัดซื้อ.*ข้อมูลปัจจุบัน: ขอซื้อรถสองคัน/s)
   t.regex((await clerk.client.get(`${paper}/print`)).text, /อย่าเพิ่งเสนอลงนาม/)
-  t.like((await read(await staff('front-office', 'หน้าห้อง'), paper)).differences, {items: [], update: null})
+  t.like((await readApprovalPage(await staff('front-office', 'หน้าห้อง'), paper)).differences, {items: [], update: null})
   t.is((await governor.client.post(`${paper}/update`)).status, 403)
-  const again = await send(t, clerk, `${paper}/update`)
+  const again = await postAccepted(t, clerk, `${paper}/update`)
   t.is((await clerk.client.post(`${paper}/update`)).status, 409)
-  t.is((await sign(office, deputy, again, {outcome: 'agree'})).status, 303)
-  t.is((await sign(office, governor, again, approve)).status, 303)
+  t.is((await signRequestOnScreen(office, deputy, again, {outcome: 'agree'})).status, 303)
+  t.is((await signRequestOnScreen(office, governor, again, approve)).status, 303)
 })
 
 test('a request that differs from its current record can still be rejected', async (t) => {
   const office = await changing(t)
   const paper = await office.proposed()
   await office.change(paper)
-  t.is((await sign(office, office.governor, paper, {outcome: 'reject', words: 'ไม่จำเป็น'})).status, 303)
+  t.is((await signRequestOnScreen(office, office.governor, paper, {outcome: 'reject', words: 'ไม่จำเป็น'})).status, 303)
 })
 
 test('a colleague cannot resubmit an outdated request if its original submitter could then sign it', async (t) => {
@@ -72,10 +72,10 @@ test('a colleague cannot resubmit an outdated request if its original submitter 
   bought.colleagues.push(colleague.accountId)
   const papers = [await proposed({by: author}), await proposed({by: author})]
   for (const paper of papers) await change(paper)
-  await send(t, colleague, `${papers[0]}/update`)
+  await postAccepted(t, colleague, `${papers[0]}/update`)
   await mandate(author)
   t.regex((await colleague.client.post(`${papers[1]}/update`)).text, /ต้องเป็นผู้ปรับเอกสารให้ตรงกับข้อมูลล่าสุดด้วยตนเอง/)
-  t.is((await sign(office, author, await send(t, author, `${papers[1]}/update`), approve)).status, 403)
+  t.is((await signRequestOnScreen(office, author, await postAccepted(t, author, `${papers[1]}/update`), approve)).status, 403)
 })
 
 test('a paper signature on an outdated request is valid, and the submitter has an amendment task until a later request is signed', async (t) => {
@@ -85,30 +85,30 @@ test('a paper signature on an outdated request is valid, and the submitter has a
   t.false(await hasTask(clerk))
   const paper = await proposed()
   const subjectId = await change(paper)
-  t.like((await read(clerk, `${paper}/paper`)).differences, {update: null})
+  t.like((await readApprovalPage(clerk, `${paper}/paper`)).differences, {update: null})
   await inInk(paper)
   t.deepEqual([await hasTask(clerk), await hasTask(governor)], [true, false])
-  const later = await transact(deps, await callerNow(deps, clerk), (tx) =>
-    propose(tx, deps, {matter: 'purchase', subjectId, route: null, note: null}),
+  const later = await transact(deps, await loadCurrentCaller(deps, clerk), (tx) =>
+    submitForApproval(tx, deps, {matter: 'purchase', subjectId, route: null, note: null}),
   )
   t.true(await hasTask(clerk))
-  await sign(office, governor, `/decisions/${later}`, approve)
+  await signRequestOnScreen(office, governor, `/decisions/${later}`, approve)
   t.false(await hasTask(clerk))
 })
 
 for (const isSecret of [false, true])
   test(`entering a reason closes the amendment task, ${isSecret ? 'which for a secret paper has no title and no alert' : 'and is alerted'}`, async (t) => {
     const {deps, clerk, governor, proposed, change, inInk} = await changing(t)
-    Object.assign((await approvalKinds(deps.modules)).get('purchase') ?? {}, {isSecret: async () => isSecret})
+    Object.assign((await loadApprovalKinds(deps.modules)).get('purchase') ?? {}, {isSecret: async () => isSecret})
     const paper = await proposed()
     await change(paper)
     await inInk(paper)
     t.is((await clerk.client.get('/')).text.includes('ขออนุมัติจัดซื้อ'), !isSecret)
-    const {amend} = await read(clerk, paper)
+    const {amend} = await readApprovalPage(clerk, paper)
     const reason = {reason: 'แก้ไขตามบันทึกที่ 5'}
     t.is((await clerk.client.get(amend)).status, 200)
     t.is((await governor.client.post(amend, reason)).status, 403)
-    await send(t, clerk, amend, reason)
+    await postAccepted(t, clerk, amend, reason)
     t.false(await hasTask(clerk))
     t.is(String(await alertTexts(governor.client)).includes('ปิดงานแก้ไขเอกสาร'), !isSecret)
   })
@@ -116,13 +116,13 @@ for (const isSecret of [false, true])
 test('batch signing and the signing folder report requests that differ from their current records', async (t) => {
   const {clerk, governor, proposed, change} = await changing(t)
   const [paper, other] = [await proposed(), await proposed()]
-  for (const each of [paper, other]) await read(governor, each)
+  for (const each of [paper, other]) await readApprovalPage(governor, each)
   await change(paper)
-  const batch = await governor.client.post('/decisions/signatures', {ids: [paper, other].map(idOf)})
+  const batch = await governor.client.post('/decisions/signatures', {ids: [paper, other].map(requestIdFromPath)})
   t.regex(await flashOf(governor, batch), /ลงนามแล้ว 1 เรื่อง.*มี 1 เรื่องที่ข้อมูลเปลี่ยนไปจากที่เสนอ/)
-  const ids = [paper, await proposed()].map(idOf)
-  const {differences} = await read(clerk, `/decisions/folder?papers=${ids.join('&papers=')}`)
-  t.deepEqual(differences.items, [(await read(clerk, paper)).title])
+  const ids = [paper, await proposed()].map(requestIdFromPath)
+  const {differences} = await readApprovalPage(clerk, `/decisions/folder?papers=${ids.join('&papers=')}`)
+  t.deepEqual(differences.items, [(await readApprovalPage(clerk, paper)).title])
   const signed = {
     papers: ids.map((id) => `${id}.1`),
     'signer-governor': governor.accountId,
@@ -133,27 +133,27 @@ test('batch signing and the signing folder report requests that differ from thei
 })
 
 test('a recorded approval can be withdrawn after the holiday calendar changes, but a recorded return cannot after the plan is edited', async (t) => {
-  const office = await planned(t)
+  const office = await setUpAuditPlanning(t)
   const {auditor, chief, governor, plan} = office
-  await send(t, auditor, `${plan}/items`, item(office))
+  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   const returned = await office.propose()
   const sendBack = () =>
-    recordPen(office, chief, returned, {
+    postPaperSignature(office, chief, returned, {
       outcome: 'return',
       returnTo: '0',
       words: 'เพิ่มงาน',
       signer: governor,
       signedOn: '15/1/2570',
     })
-  const {takeBack} = penOf(t, chief.client, returned, governor.accountId)
+  const {takeBack} = paperSignatureActions(t, chief.client, returned, governor.accountId)
   await sendBack()
   t.is(await takeBack(), 303)
-  await compared(governor.client, await sendBack())
-  await send(t, auditor, `${plan}/items`, item(office, {what: 'ตรวจยานพาหนะ'}))
+  await confirmAsSecondPerson(governor.client, await sendBack())
+  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, {what: 'ตรวจยานพาหนะ'}))
   t.is(await takeBack(), 409)
-  const pen = penOf(t, chief.client, await office.propose(), governor.accountId)
+  const pen = paperSignatureActions(t, chief.client, await office.propose(), governor.accountId)
   await pen.record('approve', '15/1/2570', governor.client)
-  await send(t, await office.staff('hr-head', 'บุคคล'), '/settings/holidays', {
+  await postAccepted(t, await office.staff('hr-head', 'บุคคล'), '/settings/holidays', {
     day: '10/11/2570',
     name: 'วันหยุดพิเศษ',
     reason: 'มติ',

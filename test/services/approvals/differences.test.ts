@@ -1,7 +1,7 @@
 import test from 'ava'
 import {translator} from '#core'
 import type {Message} from '#lib'
-import {changedLines, type DocumentBlock, differencesNotice, missingLines} from '#services/approvals'
+import {diffDocumentLines, type DocumentBlock, differencesNotice, findMissingLines} from '#services/approvals'
 
 const cells = (row: string) => row.split('|').map((text) => ({text, number: false}))
 
@@ -19,12 +19,12 @@ const frozen = documentWith('ชื่อ|เดิม|ใหม่', 'สมช
 test('the cells of a differing row are shown with their column headings', (t) => {
   const now = documentWith('ชื่อ|เดิม|ใหม่', 'สมชาย|27,000|26,000', 'สมศรี|20,000|21,000')
   const inRecords = 'ข้อมูลปัจจุบัน: ชื่อ: สมชาย · เดิม: 27,000 · ใหม่: 26,000'
-  t.deepEqual(shown(changedLines(frozen, now)), ['ในเอกสาร: ชื่อ: สมชาย · เดิม: 25,470 · ใหม่: 26,000', inRecords])
-  t.deepEqual(shown(missingLines(frozen, now.blocks)), [inRecords])
+  t.deepEqual(shown(diffDocumentLines(frozen, now)), ['ในเอกสาร: ชื่อ: สมชาย · เดิม: 25,470 · ใหม่: 26,000', inRecords])
+  t.deepEqual(shown(findMissingLines(frozen, now.blocks)), [inRecords])
 })
 
 test('a changed heading makes no row differ, and empty cells and headings are left out', (t) => {
   const now = documentWith('|ก่อน|หลัง', 'สมชาย|25,470|26,000', 'สมศรี|20,000|21,000', 'รวม||47,000')
-  for (const differences of [changedLines(frozen, now), missingLines(frozen, now.blocks)])
+  for (const differences of [diffDocumentLines(frozen, now), findMissingLines(frozen, now.blocks)])
     t.deepEqual(shown(differences), ['ข้อมูลปัจจุบัน: รวม · หลัง: 47,000'])
 })

@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
-import {approvalKinds} from '#services/approvals'
-import {readSheet} from '#services/documents'
-import {wordFile} from '#services/documents/word/word.ts'
-import {documentOf} from '../../support/formats/word.ts'
-import {read} from '../../support/services/paper-office.ts'
-import {idOf, penOffice, scan, wrongIn} from '../../support/services/pen-office.ts'
+import {loadApprovalKinds} from '#services/approvals'
+import {parseSheet} from '#services/documents'
+import {buildWordFile} from '#services/documents/word/word.ts'
+import {readWordXml} from '../../support/formats/word.ts'
+import {readApprovalPage} from '../../support/services/paper-office.ts'
+import {requestIdFromPath, paperSigningOffice, scan, extractErrorFields} from '../../support/services/pen-office.ts'
 
 async function folder(t: ExecutionContext) {
-  const office = await penOffice(t)
+  const office = await paperSigningOffice(t)
   const papers = [await office.waiting(), await office.waiting({route: 'long', matter: 'hiring'})]
-  const query = papers.map((paper) => `papers=${idOf(paper)}`).join('&')
+  const query = papers.map((paper) => `papers=${requestIdFromPath(paper)}`).join('&')
   const signed = {
-    papers: papers.map((paper) => `${idOf(paper)}.1`),
+    papers: papers.map((paper) => `${requestIdFromPath(paper)}.1`),
     'signer-head-of-office': office.chiefId,
     'signedOn-head-of-office': '11/1/2570',
     'signer-governor': office.governorId,
@@ -25,24 +25,24 @@ async function folder(t: ExecutionContext) {
 
 test('several approval requests are printed as one file, and their signatures are recorded together with one scan', async (t) => {
   const {clerk, papers, query, send, states} = await folder(t)
-  t.truthy((await read(clerk, '/decisions/proposed')).folder)
+  t.truthy((await readApprovalPage(clerk, '/decisions/proposed')).folder)
   const {text} = await clerk.client.get(`/decisions/folder/print?${query}`)
   t.is(text.match(/บันทึกข้อความ/g)?.length, 2)
-  const word = await documentOf(await wordFile(readSheet(text), 'แฟ้ม'))
+  const word = await readWordXml(await buildWordFile(parseSheet(text), 'แฟ้ม'))
   t.is(word.replaceAll('\u200b', '').match(/ใบสั่งการ/g)?.length, 2)
   t.is((await clerk.client.get(`/decisions/folder?${query}`)).status, 200)
   t.is((await send()).status, 303)
   t.deepEqual(await states(), ['approved', 'approved'])
-  for (const paper of papers) t.is((await read(clerk, paper)).files.length, 1)
+  for (const paper of papers) t.is((await readApprovalPage(clerk, paper)).files.length, 1)
 })
 
 test('a signing folder is recorded all or nothing, and the error names the request that fails', async (t) => {
   const {clerk, papers, send, states, record, chiefId} = await folder(t)
   const refused = await send({'signedOn-head-of-office': '13/1/2570'})
-  t.deepEqual(wrongIn(refused), ['papers', 'signedOn-governor'])
-  t.true(refused.text.includes(`: ${(await read(clerk, papers[1] ?? '')).title} `))
-  t.deepEqual(wrongIn(await send({'signedOn-governor': ''})), ['papers', 'signedOn-governor'])
-  t.deepEqual(wrongIn(await send({papers: []})), ['papers'])
+  t.deepEqual(extractErrorFields(refused), ['papers', 'signedOn-governor'])
+  t.true(refused.text.includes(`: ${(await readApprovalPage(clerk, papers[1] ?? '')).title} `))
+  t.deepEqual(extractErrorFields(await send({'signedOn-governor': ''})), ['papers', 'signedOn-governor'])
+  t.deepEqual(extractErrorFields(await send({papers: []})), ['papers'])
   await record(papers[1] ?? '', {signer: chiefId, outcome: 'agree', signedOn: '11/1/2570'})
   t.regex((await send()).text, /สถานะของบางเรื่องเปลี่ยนไปแล้ว/)
   t.deepEqual(await states(), ['open', 'open'])
@@ -53,7 +53,7 @@ test('a signing folder excludes secret requests and other users’ requests, and
   const front = await staff('front-office', 'หน้าห้อง')
   for (const {client} of [auditor, front]) t.is((await client.get(`/decisions/folder/print?${query}`)).status, 303)
   t.is((await send({}, auditor)).status, 422)
-  Object.assign((await approvalKinds(deps.modules)).get('purchase') ?? {}, {
+  Object.assign((await loadApprovalKinds(deps.modules)).get('purchase') ?? {}, {
     isSecret: async (_: unknown, id: string) => id === secret,
   })
   const {subjectId: secret} = await deps.db

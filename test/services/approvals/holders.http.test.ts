@@ -1,13 +1,13 @@
 import test from 'ava'
 import type {Office} from '#core'
-import {signersOf} from '#services/approvals'
-import {lastLines, read, sign} from '../../support/services/paper-office.ts'
-import {penOffice, scan, wrongIn} from '../../support/services/pen-office.ts'
+import {listDocumentSigners} from '#services/approvals'
+import {loadLastSignatureLines, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {paperSigningOffice, scan, extractErrorFields} from '../../support/services/pen-office.ts'
 
 const approved = {outcome: 'approve', signedOn: '12/1/2570'}
 
 test('only the governor, deputy governors, the Chief of the Provincial Office and unit heads are found as signers by position', async (t) => {
-  const {deps, id, home, holder} = await penOffice(t)
+  const {deps, id, home, holder} = await paperSigningOffice(t)
   const treasury = id('สำนักงานคลังจังหวัดมุกดาหาร')
   await holder('รองหนึ่ง', 'รองผู้ว่าราชการจังหวัด', id('จังหวัดมุกดาหาร'), {positionType: 'บริหาร'})
   await holder('รองเก่า', 'รองผู้ว่าราชการจังหวัด', home, {status: 'พ้นจากราชการ'})
@@ -15,7 +15,7 @@ test('only the governor, deputy governors, the Chief of the Provincial Office an
   await holder('ผู้น้อย', 'ผู้อำนวยการ', treasury, {positionLevel: 'ต้น'})
   await holder('กลุ่ม', 'หัวหน้ากลุ่มงานอำนวยการ', id('กลุ่มงานอำนวยการ'), {positionType: 'วิชาการ'})
   const names = async (office: Office, unitId = treasury) =>
-    (await signersOf(deps, deps.db, {offices: [office], unitId, matter: 'purchase'})).map(({lines}) => lines[0])
+    (await listDocumentSigners(deps, deps.db, {offices: [office], unitId, matter: 'purchase'})).map(({lines}) => lines[0])
   t.deepEqual(await names('governor'), ['(นายวิชัย ใจดี)'])
   t.deepEqual(await names('deputy-governor'), ['(นายรองหนึ่ง ใจดี)'])
   t.deepEqual(await names('head-of-office', home), ['(นายสมศรี ใจดี)'])
@@ -24,11 +24,11 @@ test('only the governor, deputy governors, the Chief of the Provincial Office an
 })
 
 test('a request waits for an approver who has no account, and several paper signatures are recorded in one form', async (t) => {
-  const office = await penOffice(t)
+  const office = await paperSigningOffice(t)
   const {clerk, chiefId, governorId} = office
   const paper = await office.waiting({route: 'long'})
-  t.regex((await read(clerk, paper)).steps[1].waits, /นายสมศรี ใจดี ลงนามบนกระดาษ/)
-  const {form} = await read(clerk, `${paper}/paper`)
+  t.regex((await readApprovalPage(clerk, paper)).steps[1].waits, /นายสมศรี ใจดี ลงนามบนกระดาษ/)
+  const {form} = await readApprovalPage(clerk, `${paper}/paper`)
   t.like(form.fields['outcome-4'].options, [{value: 'approve', selected: false}], 'nobody approves by default')
   const trip = {
     signer: chiefId,
@@ -38,40 +38,40 @@ test('a request waits for an approver who has no account, and several paper sign
     'outcome-4': 'approve',
   }
   const wrong = await office.record(paper, {...trip, signer: governorId, 'signedOn-4': '10/1/2570'})
-  t.deepEqual(wrongIn(wrong), ['signedOn-4', 'signer'])
+  t.deepEqual(extractErrorFields(wrong), ['signedOn-4', 'signer'])
   const back = {outcome: 'return', returnTo: '0', words: 'แก้ไข', 'signedOn-4': '12/1/2570'}
-  t.deepEqual(wrongIn(await office.record(paper, {...trip, ...back})), ['signedOn-4'], 'it never came to him')
+  t.deepEqual(extractErrorFields(await office.record(paper, {...trip, ...back})), ['signedOn-4'], 'it never came to him')
   t.is((await office.record(paper, {...trip, 'signedOn-4': '12/1/2570'})).status, 303)
   t.like(office.bought.ended.at(-1), {state: 'approved', on: '2027-01-12'})
   t.deepEqual(office.bought.ended.at(-1)?.signature, ['(นายวิชัย ใจดี)', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
-  t.is((await read(clerk, paper)).files.length, 1)
+  t.is((await readApprovalPage(clerk, paper)).files.length, 1)
 })
 
 test('a post holder with an account but no role sees signatures recorded in their name, and cannot approve their own request', async (t) => {
-  const office = await penOffice(t)
+  const office = await paperSigningOffice(t)
   const own = await office.staff(null, 'บัญชีของผู้ว่า', {officialId: office.governorId})
   await t.throwsAsync(office.proposed({by: own}))
   const paper = await office.waiting()
   t.is((await office.record(paper, {...approved, signer: own.accountId})).status, 303)
-  t.like((await read(own, '/decisions/signed')).items, [{href: paper, onPaper: true}])
+  t.like((await readApprovalPage(own, '/decisions/signed')).items, [{href: paper, onPaper: true}])
 })
 
 test('an unregistered signer can be entered by name with a scan, but must not be the submitter, the recorder or a listed signer', async (t) => {
-  const office = await penOffice(t)
+  const office = await paperSigningOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.waiting()
   const typed = {...approved, signer: 'typed', signerName: 'นางมาลี มั่นคง', signerCapacity: 'acting-for'}
-  const refused = async (more: object) => wrongIn(await office.record(paper, {...typed, ...more}, front))
+  const refused = async (more: object) => extractErrorFields(await office.record(paper, {...typed, ...more}, front))
   for (const signerName of ['', 'เสมียนตรา', 'หน้าห้อง', 'วิชัย  ใจดี'])
     t.deepEqual(await refused({signerName}), ['signerName', 'signerPost'], signerName)
   const whole = {...typed, signerPost: 'ปลัดจังหวัดมุกดาหาร'}
-  t.deepEqual(wrongIn(await front.client.post(`${paper}/paper`, {...whole, version: '1'})), ['scan'])
+  t.deepEqual(extractErrorFields(await front.client.post(`${paper}/paper`, {...whole, version: '1'})), ['scan'])
   t.is((await office.record(paper, whole, front)).status, 303)
-  t.deepEqual((await lastLines(office, paper)).slice(0, 2), ['(นางมาลี มั่นคง)', 'ปลัดจังหวัดมุกดาหาร รักษาราชการแทน'])
+  t.deepEqual((await loadLastSignatureLines(office, paper)).slice(0, 2), ['(นางมาลี มั่นคง)', 'ปลัดจังหวัดมุกดาหาร รักษาราชการแทน'])
 })
 
 test('a manually entered signer is suggested again only to users who can see a request with that signature', async (t) => {
-  const office = await penOffice(t)
+  const office = await paperSigningOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const stranger = await office.staff(null, 'ผู้เสนออื่น')
   const signerName = 'นางมาลี มั่นคง'
@@ -92,18 +92,18 @@ test('a manually entered signer is suggested again only to users who can see a r
 })
 
 test('a mistyped signer is no longer suggested once the signature is withdrawn', async (t) => {
-  const {clerk, waiting, record, versionOf} = await penOffice(t)
+  const {clerk, waiting, record, versionOf} = await paperSigningOffice(t)
   const paper = await waiting({route: 'long'})
   const next = await waiting({route: 'long'})
   await record(paper, {signer: 'typed', signerName: 'นางมาลี มั่นคว', outcome: 'agree', signedOn: '12/1/2570'})
   t.regex((await clerk.client.get(`${next}/paper`)).text, /มั่นคว/)
-  const stepId = (await read(clerk, paper)).steps[1].id
+  const stepId = (await readApprovalPage(clerk, paper)).steps[1].id
   await clerk.client.post(`${paper}/mistake`, {stepId, reason: 'พิมพ์ผิด', version: await versionOf(paper)})
   t.notRegex((await clerk.client.get(`${next}/paper`)).text, /มั่นคว/)
 })
 
 test('two people without accounts can sign for the two parties, but one person cannot sign for both', async (t) => {
-  const office = await penOffice(t)
+  const office = await paperSigningOffice(t)
   const paper = await office.waiting({route: 'sides'})
   const sides = {
     signer: office.chiefId,
@@ -119,17 +119,17 @@ test('two people without accounts can sign for the two parties, but one person c
 })
 
 test('the front office can record a signature without a scan, and the front office or the submitter can add the scan later', async (t) => {
-  const office = await penOffice(t)
+  const office = await paperSigningOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.waiting()
   t.is((await front.client.upload(`${paper}/scans`, {}, scan)).status, 403, 'nothing is signed yet')
   t.is((await front.client.post(`${paper}/paper`, {...approved, signer: office.governorId, version: '1'})).status, 303)
-  t.true((await read(office.clerk, paper)).lacksScan)
+  t.true((await readApprovalPage(office.clerk, paper)).lacksScan)
   t.is((await office.auditor.client.upload(`${paper}/scans`, {}, scan)).status, 404)
   for (const {client} of [front, office.clerk]) t.is((await client.upload(`${paper}/scans`, {}, scan)).status, 303)
-  t.like(await read(office.clerk, paper), {lacksScan: false, files: {length: 2}})
+  t.like(await readApprovalPage(office.clerk, paper), {lacksScan: false, files: {length: 2}})
 
-  const wrong = {wrongScans: (await read(office.clerk, paper)).files[0].id, reason: 'แนบผิดฉบับ'}
+  const wrong = {wrongScans: (await readApprovalPage(office.clerk, paper)).files[0].id, reason: 'แนบผิดฉบับ'}
   t.is((await front.client.upload(`${paper}/scans`, wrong, scan)).status, 403, 'it may not read them')
   t.is((await office.clerk.client.upload(`${paper}/scans`, {...wrong, wrongScans: 'x'}, scan)).status, 422)
   t.is((await office.clerk.client.upload(`${paper}/scans`, wrong, scan)).status, 303)
@@ -137,11 +137,11 @@ test('the front office can record a signature without a scan, and the front offi
 })
 
 test('a wrongly recorded signature can be withdrawn with a reason, unless an on-screen signature followed it', async (t) => {
-  const office = await penOffice(t)
+  const office = await paperSigningOffice(t)
   const {clerk, chiefId} = office
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.waiting({route: 'long'})
-  const steps = async () => (await read(clerk, paper)).steps
+  const steps = async () => (await readApprovalPage(clerk, paper)).steps
   const takeBack = async (at: number, by = clerk, reason = 'พิมพ์ผิด') =>
     by.client.post(`${paper}/mistake`, {stepId: (await steps())[at].id, reason, version: await office.versionOf(paper)})
   const agreed = {signer: chiefId, outcome: 'agree', signedOn: '13/1/2570'}
@@ -157,10 +157,10 @@ test('a wrongly recorded signature can be withdrawn with a reason, unless an on-
   t.is((await takeBack(1, deputy)).status, 403)
   t.is((await takeBack(1)).status, 303)
   t.like(await steps(), {length: 4, 1: {current: true, who: null}, 2: {current: false, who: null}})
-  t.is((await read(deputy, '/decisions/signed')).total, 0)
+  t.is((await readApprovalPage(deputy, '/decisions/signed')).total, 0)
   t.regex((await clerk.client.get(paper)).text, /ถอนผลการลงนามที่บันทึกผิด.*พิมพ์ผิด/s)
   t.is((await office.record(paper, {...agreed, signedOn: '11/1/2570'})).status, 303)
-  await sign(office, deputy, paper, {outcome: 'agree'})
+  await signRequestOnScreen(office, deputy, paper, {outcome: 'agree'})
   t.is((await takeBack(1)).status, 403)
   await office.record(paper, {signer: office.governorId, outcome: 'approve', signedOn: '15/1/2570'})
   t.is((await takeBack(1)).status, 422)
@@ -168,7 +168,7 @@ test('a wrongly recorded signature can be withdrawn with a reason, unless an on-
 })
 
 test('the governor named in the personnel register is suggested as the signer of an order that assigns a role', async (t) => {
-  const {deps, staff} = await penOffice(t)
+  const {deps, staff} = await paperSigningOffice(t)
   const hr = await staff('hr-head', 'หัวหน้างานบุคคล')
   const waiting = await staff('chief-auditor', 'ผู้รอยืนยัน')
   const ofWaiting = deps.db.updateTable('roleGrant').where('role', '=', 'chief-auditor')

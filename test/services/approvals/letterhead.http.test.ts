@@ -1,8 +1,8 @@
 import test from 'ava'
-import {paperOffice, read} from '../../support/services/paper-office.ts'
+import {approvalOffice, readApprovalPage} from '../../support/services/paper-office.ts'
 
 test('a memorandum’s letterhead names its unit, together with the parent office if the unit is a group', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {id, clerk, proposed} = office
   const heads = {
     สำนักงานคลังจังหวัดมุกดาหาร: 'สำนักงานคลังจังหวัดมุกดาหาร',
@@ -20,7 +20,7 @@ test('a memorandum’s letterhead names its unit, together with the parent offic
   const print = `${await proposed({by: office.auditor})}/print`
   await office.deps.db.updateTable('official').set({positionTitle: 'นิติกร'}).execute()
   t.like(
-    await read(office.auditor, print),
+    await readApprovalPage(office.auditor, print),
     {from: heads.หน่วยงานตรวจสอบภายใน, signerPost: 'นักวิชาการเงินและบัญชีชำนาญการ'},
     'a proposer with a personnel file writes from the post and unit of that day',
   )

@@ -1,30 +1,30 @@
 import test from 'ava'
 import {transact, translator} from '#core'
-import {wipe} from '#services/disposal'
-import {emblemRecord, inUse} from '#services/documents/emblem/emblem.store.ts'
+import {wipeServiceData} from '#services/disposal'
+import {emblemRecord, activeEmblemCategory} from '#services/documents/emblem/emblem.store.ts'
 import {storeFile} from '#services/files'
 import {changeSettings} from '#services/settings'
 import {consoleCaller} from '../../support/console.ts'
-import {samples} from '../../support/services/files.ts'
-import {paperOffice, sign} from '../../support/services/paper-office.ts'
-import {wrongIn} from '../../support/services/pen-office.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {approvalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {extractErrorFields} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 const letter = 'มห 0017.5/1450'
 
 test('a decided memorandum keeps its emblem, telephone number and digit style when settings change, but a pending one is updated', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {deps, clerk, governor, proposed} = office
   const decided = await proposed()
   const open = await proposed()
-  t.is((await sign(office, governor, decided, {outcome: 'approve'})).status, 303)
+  t.is((await signRequestOnScreen(office, governor, decided, {outcome: 'approve'})).status, 303)
   const sheetOf = async (request: string) =>
     /<main.*<\/main>/s.exec((await clerk.client.get(`${request}/print`)).text)?.[0] ?? ''
   const asSigned = await sheetOf(decided)
   t.regex(asSigned, /4200/)
   await transact(deps, await consoleCaller(deps), async (tx) => {
     await changeSettings(tx, 'เปลี่ยนแบบหนังสือ', {'office.thaiDigits': 'on', 'office.phone': '0 4299 9999'})
-    await storeFile(tx, {...emblemRecord, name: 'ครุฑ.png', bytes: samples.png, category: inUse})
+    await storeFile(tx, {...emblemRecord, name: 'ครุฑ.png', bytes: sampleFileBytes.png, category: activeEmblemCategory})
   })
   t.is(await sheetOf(decided), asSigned)
   t.regex(await sheetOf(open), /class="emblem".*๔๒๙๙/s)
@@ -32,24 +32,24 @@ test('a decided memorandum keeps its emblem, telephone number and digit style wh
 })
 
 test('the proposer numbers a decided memorandum, and the number is destroyed with the record', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {deps, clerk, governor, proposed} = office
   const request = await proposed()
-  await sign(office, governor, request, {outcome: 'approve'})
+  await signRequestOnScreen(office, governor, request, {outcome: 'approve'})
   const form = `${request}/number`
   t.is((await governor.client.post(form, {letter, version: '0'})).status, 403)
-  t.deepEqual(wrongIn(await clerk.client.post(form, {letter: '', version: '0'})), ['letter'])
+  t.deepEqual(extractErrorFields(await clerk.client.post(form, {letter: '', version: '0'})), ['letter'])
   t.is((await clerk.client.post(form, {letter, version: '0'})).status, 303)
   t.true((await printedText(governor.client, `${request}/print`)).includes(letter))
-  t.deepEqual(wrongIn(await clerk.client.post(form, {letter: 'มห 0017.5/1', version: '1'})), ['reason'])
+  t.deepEqual(extractErrorFields(await clerk.client.post(form, {letter: 'มห 0017.5/1', version: '1'})), ['reason'])
   t.is((await clerk.client.post(form, {letter: 'มห 0017.5/1', reason: 'พิมพ์ผิด', version: '0'})).status, 409)
   const {subject, subjectId} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
-  await transact(deps, await consoleCaller(deps), (tx) => wipe(tx, {[subject]: [subjectId]}))
+  await transact(deps, await consoleCaller(deps), (tx) => wipeServiceData(tx, {[subject]: [subjectId]}))
   t.deepEqual(await deps.db.selectFrom('signedOriginal').select('id').execute(), [])
 })
 
 test('a number already used by another memorandum needs confirmation, but saving a memorandum’s own number again does not', async (t) => {
-  const {clerk, proposed} = await paperOffice(t)
+  const {clerk, proposed} = await approvalOffice(t)
   const send = async (request: string) => {
     const {form} = (await clerk.client.getJson(`${request}/number`)).json()
     return clerk.client.post(`${request}/number`, {
@@ -66,7 +66,7 @@ test('a number already used by another memorandum needs confirmation, but saving
 })
 
 test('a submitter without a personnel file signs with their role’s title, under the Provincial Office’s letterhead', async (t) => {
-  const {id, staff, governor, proposed} = await paperOffice(t)
+  const {id, staff, governor, proposed} = await approvalOffice(t)
   const request = await proposed({by: await staff('hr-head', 'นางมาลี ศรีมุกดา'), unit: id('จังหวัดมุกดาหาร')})
   t.regex(
     await printedText(governor.client, `${request}/print`),

@@ -1,23 +1,23 @@
 import test from 'ava'
-import {samples} from '../../support/services/files.ts'
-import {lastLines, paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {loadLastSignatureLines, approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
-const pdf = {name: 'ใบสั่งการ.pdf', bytes: samples.pdf}
+const pdf = {name: 'ใบสั่งการ.pdf', bytes: sampleFileBytes.pdf}
 
 test('a paper signature recorded by the front office counts from its signing date, and the trail names both recorder and signer', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
   await office.deps.db.updateTable('decision').set({proposedOn: '2027-01-08'}).execute()
   await office.deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).execute()
-  t.is((await read(front, '/decisions/paper')).total, 1)
+  t.is((await readApprovalPage(front, '/decisions/paper')).total, 1)
   const form = await front.client.get(`${paper}/paper`)
   t.regex(form.text, new RegExp(`value="${office.governor.accountId}"`))
   const pen = {signer: office.governor, outcome: 'approve', words: 'อนุมัติตามเสนอ', signedOn: '12 ม.ค. 2570'}
-  t.is((await recordPen(office, front, paper, pen)).status, 303)
+  t.is((await postPaperSignature(office, front, paper, pen)).status, 303)
   t.like(office.bought.ended, [{state: 'approved', on: '2027-01-12', office: 'governor'}])
-  t.deepEqual(await lastLines(office, paper), ['(ผู้ว่า)', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
-  const page = await read(office.clerk, paper)
+  t.deepEqual(await loadLastSignatureLines(office, paper), ['(ผู้ว่า)', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
+  const page = await readApprovalPage(office.clerk, paper)
   t.is(page.steps[0].signedOn, '2027-01-12')
   t.is(page.steps[0].onPaper, 'ลงนามบนกระดาษ บันทึกโดย หน้าห้อง')
   t.is(page.files[0].name, 'ใบสั่งการ.pdf')
@@ -32,20 +32,20 @@ test('a paper signature recorded by the front office counts from its signing dat
 })
 
 test('a signing date in the future, or before the request reached that approver, is rejected', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
   const pen = {signer: deputy, outcome: 'agree'}
-  const early = await recordPen(office, front, paper, {...pen, signedOn: '14/1/2570'})
+  const early = await postPaperSignature(office, front, paper, {...pen, signedOn: '14/1/2570'})
   t.is(early.status, 422)
   t.regex(early.text, /วันที่ลงนามต้องไม่อยู่ก่อนวันที่ผู้ลงนามได้รับเรื่อง \(15 ม\.ค\. 2570\)/)
-  const late = await recordPen(office, front, paper, {...pen, signedOn: '16/1/2570'})
+  const late = await postPaperSignature(office, front, paper, {...pen, signedOn: '16/1/2570'})
   t.is(late.status, 422)
   t.regex(late.text, /วันที่ลงนามต้องไม่เกินวันนี้/)
-  await sign(office, deputy, paper, {outcome: 'agree'})
+  await signRequestOnScreen(office, deputy, paper, {outcome: 'agree'})
   await office.deps.db.updateTable('decision').set({proposedOn: '2027-01-08'}).execute()
-  const before = await recordPen(office, front, paper, {
+  const before = await postPaperSignature(office, front, paper, {
     signer: office.governor,
     outcome: 'approve',
     signedOn: '14/1/2570',
@@ -54,7 +54,7 @@ test('a signing date in the future, or before the request reached that approver,
 })
 
 test('a paper signer must have had authority on the signing date, including under a mandate that has since expired', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const acting = await office.staff(null, 'ผู้รักษาราชการแทน')
   const order = await office.mandate(acting, {kind: 'acting-for', fromDay: '2027-01-11', toDay: '2027-01-13'})
@@ -66,7 +66,7 @@ test('a paper signer must have had authority on the signing date, including unde
   const form = await front.client.get(`${paper}/paper`)
   t.regex(form.text, new RegExp(acting.accountId), 'he may be chosen')
   const on = (signedOn: string, signer = acting) =>
-    recordPen(office, front, paper, {signer, outcome: 'approve', signedOn})
+    postPaperSignature(office, front, paper, {signer, outcome: 'approve', signedOn})
   for (const day of ['10/1/2570', '14/1/2570']) {
     const refused = await on(day)
     t.is(refused.status, 422, day)
@@ -81,7 +81,7 @@ test('a paper signer must have had authority on the signing date, including unde
 })
 
 test('a mandate ended today still covers a paper signature dated yesterday', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const order = await office.mandate(delegate)
@@ -89,21 +89,21 @@ test('a mandate ended today still covers a paper signature dated yesterday', asy
   await office.deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).execute()
   await office.governor.client.post(`/mandates/${order}/end`, {version: '1'})
   const pen = {signer: delegate, outcome: 'approve'}
-  t.is((await recordPen(office, front, paper, {...pen, signedOn: '15/1/2570'})).status, 422)
-  t.is((await recordPen(office, front, paper, {...pen, signedOn: '14/1/2570'})).status, 303)
+  t.is((await postPaperSignature(office, front, paper, {...pen, signedOn: '15/1/2570'})).status, 422)
+  t.is((await postPaperSignature(office, front, paper, {...pen, signedOn: '14/1/2570'})).status, 303)
 })
 
 test('an oversized scan or an executable named .pdf is rejected, and nothing is recorded', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
   const pen = {signer: office.governor, outcome: 'reject', words: 'ไม่จำเป็น', signedOn: '15/1/2570'}
   const scans = {
-    large: {scan: {...pdf, bytes: Buffer.concat([samples.pdf, Buffer.alloc(40 * 1024 * 1024)])}, says: /25/},
-    program: {scan: {...pdf, bytes: samples.exe}, says: /field-error/},
+    large: {scan: {...pdf, bytes: Buffer.concat([sampleFileBytes.pdf, Buffer.alloc(40 * 1024 * 1024)])}, says: /25/},
+    program: {scan: {...pdf, bytes: sampleFileBytes.exe}, says: /field-error/},
   }
   for (const [why, {scan, says}] of Object.entries(scans)) {
-    const answer = await recordPen(office, front, paper, pen, scan)
+    const answer = await postPaperSignature(office, front, paper, pen, scan)
     t.is(answer.status, 422, why)
     t.regex(answer.text, /href="#f-scan"/, why)
     t.regex(answer.text, says, why)
@@ -114,32 +114,32 @@ test('an oversized scan or an executable named .pdf is rejected, and nothing is 
   t.deepEqual(await office.deps.db.selectFrom('decision').select(['state', 'version']).execute(), [
     {state: 'open', version: 1},
   ])
-  t.is((await read(office.governor, paper)).steps[0].who, null)
-  t.is((await recordPen(office, front, paper, pen, pdf)).status, 303)
+  t.is((await readApprovalPage(office.governor, paper)).steps[0].who, null)
+  t.is((await postPaperSignature(office, front, paper, pen, pdf)).status, 303)
 })
 
 test('submitting the same paper signature twice stores one signature and one scan', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
-  const {submission} = (await read(front, `${paper}/paper`)).form
+  const {submission} = (await readApprovalPage(front, `${paper}/paper`)).form
   const pen = {signer: office.governor, outcome: 'approve', signedOn: '15/1/2570', submission}
-  for (const _ of [1, 2]) t.is((await recordPen(office, front, paper, pen)).status, 303)
+  for (const _ of [1, 2]) t.is((await postPaperSignature(office, front, paper, pen)).status, 303)
   t.is((await office.deps.db.selectFrom('file').select('id').execute()).length, 1)
   t.is(office.bought.ended.length, 1)
 })
 
 test('the front office can record signatures but not decide, and an approver cannot record a paper signature', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
-  t.is((await sign(office, front, paper, {outcome: 'approve'})).status, 403)
-  t.is((await read(front, paper)).sign, null)
+  t.is((await signRequestOnScreen(office, front, paper, {outcome: 'approve'})).status, 403)
+  t.is((await readApprovalPage(front, paper)).sign, null)
   t.is((await office.governor.client.get(`${paper}/paper`)).status, 403)
   const pen = {signer: office.governor, outcome: 'approve', signedOn: '15/1/2570'}
-  t.is((await recordPen(office, office.governor, paper, pen)).status, 403)
+  t.is((await postPaperSignature(office, office.governor, paper, pen)).status, 403)
   const atHead = await office.staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: office.home})
   const other = await office.proposed({route: 'head'})
   t.is((await front.client.get(other)).status, 404, 'it does not pass through the front office')
-  t.is((await read(atHead, '/decisions')).total, 1)
+  t.is((await readApprovalPage(atHead, '/decisions')).total, 1)
 })

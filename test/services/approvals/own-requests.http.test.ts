@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {endRoles} from '../../support/people.ts'
-import {agreementOffice, indicators, sent} from '../../support/performance/agreements.ts'
-import {correct} from '../../support/personnel/official-form.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {read} from '../../support/services/paper-office.ts'
+import {agreementOffice, agreementIndicatorInputs, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {readApprovalPage} from '../../support/services/paper-office.ts'
 
 type Office = Awaited<ReturnType<typeof agreementOffice>>
 
@@ -21,40 +21,40 @@ async function passesToSuccessor(t: ExecutionContext, {deps, hr, chief, staff}: 
   for (const other of [hr, chief]) t.deepEqual(await has(other), [false, false, false])
   const successor = await staff('hr-head', 'คนใหม่')
   t.deepEqual(await has(successor), [true, true, true])
-  await sent(t, successor.client, `${paper}/recall`, {reason: 'แก้ไข', version: '1'})
+  await postExpectingRedirect(t, successor.client, `${paper}/recall`, {reason: 'แก้ไข', version: '1'})
 }
 
 test('a pending approval request for an agreement passes to the next head of HR', async (t) => {
   const office = await agreementOffice(t)
   const {hr} = office
   const path = await office.drafted()
-  for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
-  const {version} = (await read(hr, `${path}/proposal`)).form
-  await passesToSuccessor(t, office, await sent(t, hr.client, `${path}/proposal`, {version: String(version)}))
+  for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
+  const {version} = (await readApprovalPage(hr, `${path}/proposal`)).form
+  await passesToSuccessor(t, office, await postExpectingRedirect(t, hr.client, `${path}/proposal`, {version: String(version)}))
 })
 
 test('a pending request for a rule exception passes to the next person responsible for those records', async (t) => {
   const office = await agreementOffice(t)
   const {deps, hr, id} = office
-  const subjectId = await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'))
+  const subjectId = await insertTestOfficial(deps, id('สำนักงานจังหวัดมุกดาหาร'))
   await changeOfficial(deps, subjectId, {retiresOn: '2060-10-01'})
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   const results = deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', subjectId)
   const result = await results.where('ruleId', '=', 'civil-service/retirement-date').executeTakeFirstOrThrow()
   const grounds = {justification: 'รอคำวินิจฉัย', evidence: 'หนังสือที่ 12/2570', untilOn: '2027-02-15'}
-  await passesToSuccessor(t, office, await sent(t, hr.client, `/compliance/results/${result.id}/exception`, grounds))
+  await passesToSuccessor(t, office, await postExpectingRedirect(t, hr.client, `/compliance/results/${result.id}/exception`, grounds))
 })
 
 test('a request that an official submitted for their own agreement passes to HR only after the official leaves service', async (t) => {
   const {deps, hr, head, drafted} = await agreementOffice(t)
   const path = await drafted()
-  for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
-  const {version} = (await read(head, `${path}/proposal`)).form
-  const paper = await sent(t, head.client, `${path}/proposal`, {version: String(version)})
+  for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
+  const {version} = (await readApprovalPage(head, `${path}/proposal`)).form
+  const paper = await postExpectingRedirect(t, head.client, `${path}/proposal`, {version: String(version)})
   const officialId = head.caller.actor.officialId ?? ''
   await deps.db.updateTable('agreement').set({officialId}).execute()
   const isListed = async () => (await hr.client.get('/decisions/proposed')).text.includes(paper)
   t.false(await isListed())
-  await correct(hr.client, officialId, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '15/1/2570'})
+  await postOfficialCorrection(hr.client, officialId, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '15/1/2570'})
   t.true(await isListed())
 })

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {setToday} from '../../duties/scenarios.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {item, planned, read, send, sendBack} from '../../support/audit/audit-plans.ts'
-import {answered} from '../../support/audit/reports.ts'
-import {paperOffice, recordPen} from '../../support/services/paper-office.ts'
+import {planItemInput, setUpAuditPlanning, readPageJson, postAccepted, returnInput} from '../../support/audit/audit-plans.ts'
+import {engagementReadyForReport} from '../../support/audit/reports.ts'
+import {approvalOffice, postPaperSignature} from '../../support/services/paper-office.ts'
 
 const reason = 'เสนอเป็นกระดาษไปก่อน'
 
@@ -11,66 +11,66 @@ const refusedFields = async ({client}: Staff, path: string, fields: Record<strin
   Object.keys((await client.postJson(path, fields)).json().error.fields)
 
 test('a request uses the entered submission date, unless that is in the future or before the previous request’s decision', async (t) => {
-  const office = await planned(t)
+  const office = await setUpAuditPlanning(t)
   const {auditor, chief, governor, plan} = office
   const form = `${plan}/proposal`
-  await send(t, auditor, `${plan}/items`, item(office))
+  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   t.deepEqual(await refusedFields(chief, form, {proposedOn: '16/1/2570'}), ['proposedOn'])
-  const request = await send(t, chief, form, {proposedOn: '5/1/2570'})
+  const request = await postAccepted(t, chief, form, {proposedOn: '5/1/2570'})
   // Sets the timestamp directly, because the test clock fixes only the date.
   await office.deps.db.updateTable('decision').set({proposedAt: '2027-01-15T03:00:00.000Z'}).execute()
-  t.regex((await read(chief, request)).lead, /เมื่อ 5 มกราคม พ.ศ. 2570 \(บันทึกเข้าระบบเมื่อ 15 มกราคม พ.ศ. 2570/)
-  t.like((await read(auditor, '/recorded-later')).items, [{doneOn: '2027-01-05', recordedOn: '2027-01-15'}])
-  t.is((await recordPen(office, chief, request, {...sendBack, signer: governor, signedOn: '8/1/2570'})).status, 303)
+  t.regex((await readPageJson(chief, request)).lead, /เมื่อ 5 มกราคม พ.ศ. 2570 \(บันทึกเข้าระบบเมื่อ 15 มกราคม พ.ศ. 2570/)
+  t.like((await readPageJson(auditor, '/recorded-later')).items, [{doneOn: '2027-01-05', recordedOn: '2027-01-15'}])
+  t.is((await postPaperSignature(office, chief, request, {...returnInput, signer: governor, signedOn: '8/1/2570'})).status, 303)
   t.deepEqual(await refusedFields(chief, form, {proposedOn: '7/1/2570'}), ['proposedOn'])
-  await send(t, chief, form, {proposedOn: '8/1/2570'})
+  await postAccepted(t, chief, form, {proposedOn: '8/1/2570'})
 })
 
 test('a signature that predates the proposal is accepted after the proposing office has corrected the date', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {clerk, governor} = office
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const request = await office.proposed({route: 'deputy'})
-  const form = (await read(clerk, request)).correctDate
+  const form = (await readPageJson(clerk, request)).correctDate
   const opinion = {signer: deputy, outcome: 'agree', signedOn: '8/1/2570'}
-  await send(t, clerk, `${request}/number`, {letter: 'มห 0017/5', version: '0'})
-  t.regex((await recordPen(office, clerk, request, opinion)).text, /แก้ไขวันที่เสนอ/)
+  await postAccepted(t, clerk, `${request}/number`, {letter: 'มห 0017/5', version: '0'})
+  t.regex((await postPaperSignature(office, clerk, request, opinion)).text, /แก้ไขวันที่เสนอ/)
   const correction = {proposedOn: '5/1/2570', reason, version: '1'}
   t.is((await governor.client.post(form, correction)).status, 403)
-  await send(t, clerk, form, correction)
+  await postAccepted(t, clerk, form, correction)
   t.like(await office.deps.db.selectFrom('signedOriginal').selectAll().execute(), [{signedOn: '2027-01-05'}])
-  t.is((await recordPen(office, clerk, request, opinion)).status, 303)
+  t.is((await postPaperSignature(office, clerk, request, opinion)).status, 303)
   t.deepEqual(await refusedFields(clerk, form, {proposedOn: '9/1/2570', reason, version: '3'}), ['proposedOn'])
-  await recordPen(office, clerk, request, {...opinion, signer: governor, outcome: 'approve'})
+  await postPaperSignature(office, clerk, request, {...opinion, signer: governor, outcome: 'approve'})
   t.like(office.bought.ended, [{state: 'approved', on: '2027-01-08'}])
   t.is((await clerk.client.post(form, {...correction, version: '4'})).status, 409)
 })
 
 test('correcting the date of an audit report’s request updates the engagement’s submission date, which cannot precede the previous step', async (t) => {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   const {deps, chief, governor, report} = office
   setToday(deps, '2027-03-05')
-  await send(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})
-  const request = await send(t, chief, `${report}/proposal`)
+  await postAccepted(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})
+  const request = await postAccepted(t, chief, `${report}/proposal`)
   t.deepEqual(await refusedFields(chief, `${request}/date`, {proposedOn: '4/1/2570', reason, version: '1'}), [
     'proposedOn',
   ])
-  await send(t, chief, `${request}/date`, {proposedOn: '24/2/2570', reason, version: '1'})
-  await recordPen(office, chief, request, {signer: governor, outcome: 'note', signedOn: '26/2/2570'})
+  await postAccepted(t, chief, `${request}/date`, {proposedOn: '24/2/2570', reason, version: '1'})
+  await postPaperSignature(office, chief, request, {signer: governor, outcome: 'note', signedOn: '26/2/2570'})
   t.like(await deps.db.selectFrom('engagement').selectAll().execute(), [
     {reportSubmittedOn: '2027-02-24', reportDecidedOn: '2027-02-26'},
   ])
 })
 
 test('an annual report’s figures are calculated as of the submission date, which cannot then be moved earlier', async (t) => {
-  const {chief} = await planned(t)
-  const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})
-  const parts = Object.keys((await read(chief, `${report}/edit`)).form.fields).map((part) => [part, 'ไม่มี'])
-  await send(t, chief, `${report}/edit`, {...Object.fromEntries(parts), version: '1'})
-  const request = await send(t, chief, `${report}/proposal`, {proposedOn: '8/1/2570'})
-  t.regex(JSON.stringify((await read(chief, request)).document), /ณ วันที่ 8 มกราคม พ.ศ. 2570/)
+  const {chief} = await setUpAuditPlanning(t)
+  const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  const parts = Object.keys((await readPageJson(chief, `${report}/edit`)).form.fields).map((part) => [part, 'ไม่มี'])
+  await postAccepted(t, chief, `${report}/edit`, {...Object.fromEntries(parts), version: '1'})
+  const request = await postAccepted(t, chief, `${report}/proposal`, {proposedOn: '8/1/2570'})
+  t.regex(JSON.stringify((await readPageJson(chief, request)).document), /ณ วันที่ 8 มกราคม พ.ศ. 2570/)
   t.deepEqual(await refusedFields(chief, `${request}/date`, {proposedOn: '7/1/2570', reason, version: '1'}), [
     'proposedOn',
   ])
-  await send(t, chief, `${request}/date`, {proposedOn: '11/1/2570', reason, version: '1'})
+  await postAccepted(t, chief, `${request}/date`, {proposedOn: '11/1/2570', reason, version: '1'})
 })

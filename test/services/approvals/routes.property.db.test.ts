@@ -1,30 +1,30 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {modules} from '#app/modules.ts'
-import {type Caller, type Deps, offices, type Tx, transact} from '#core'
+import {type Caller, type Deps, approverOffices, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
-import {type DecisionTable, propose, type RouteTemplate, recordOnPaper, sign, stepsOf} from '#services/approvals'
+import {type DecisionTable, submitForApproval, type RouteTemplate, recordCurrentStepFromPaper, signApprovalRequest, listDecisionSteps} from '#services/approvals'
 import {recallRequest} from '#services/approvals/decision.actions.ts'
 import {currentRound} from '#services/approvals/decision.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'
 import {testDeps} from '../../support/app.ts'
-import {purchases} from '../../support/audit/purchases.ts'
-import {runs} from '../../support/database.ts'
+import {createFakePurchases} from '../../support/audit/purchases.ts'
+import {propertyRunCount} from '../../support/database.ts'
 import {person, type TestPerson} from '../../support/people.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 /** Every approval route in which two approvers sign, one for each party. */
-const twoSided = offices.flatMap((maker, at) =>
-  offices.slice(at + 1).map((receiver): RouteTemplate => {
+const twoSided = approverOffices.flatMap((maker, at) =>
+  approverOffices.slice(at + 1).map((receiver): RouteTemplate => {
     const steps = [maker, receiver].map((office) => ({office, kind: 'signature' as const}))
     return {id: `${maker} ${receiver}`, label: 'audit.route.governor', steps}
   }),
 )
 
 /** Every approval route made of any subset of opinion steps followed by a deciding approver. */
-const decided = offices.slice(1).flatMap((last, at): RouteTemplate[] =>
+const decided = approverOffices.slice(1).flatMap((last, at): RouteTemplate[] =>
   [0, 1, 2, 3, 4, 5, 6, 7].flatMap((choice) => {
-    const before = offices.slice(0, at + 1).filter((_, bit) => choice & (1 << bit))
+    const before = approverOffices.slice(0, at + 1).filter((_, bit) => choice & (1 << bit))
     if (choice >= 1 << (at + 1)) return []
     const steps = [
       ...before.map((office) => ({office, kind: 'opinion' as const})),
@@ -59,15 +59,15 @@ const act = fc.record({
 type Act = typeof act extends fc.Arbitrary<infer A> ? A : never
 
 test('after any sequence of actions, a request has at most one current step, and is approved only by the deciding approver', async (t) => {
-  const bought = purchases(routes as never)
+  const bought = createFakePurchases(routes as never)
   const deps = await testDeps(t, {modules: [...modules, bought.slice]})
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const unitId = id('จังหวัดมุกดาหาร')
   const holders: TestPerson[] = []
-  for (const office of offices) holders.push(await person(deps, {roles: [office], unitId}))
+  for (const office of approverOffices) holders.push(await person(deps, {roles: [office], unitId}))
   // One person holds every approver role, and another holds two.
   holders.push(
-    await person(deps, {roles: [...offices], unitId}),
+    await person(deps, {roles: [...approverOffices], unitId}),
     await person(deps, {roles: ['deputy-governor', 'governor'], unitId}),
   )
   const front = await person(deps, {roles: ['front-office', 'deputy-governor'], unitId})
@@ -83,7 +83,7 @@ test('after any sequence of actions, a request has at most one current step, and
         await deps.db.updateTable('roleGrant').set({toDay: null}).execute()
         const subjectId = bought.make(unitId, null, asks)
         const proposal = {matter: 'purchase', subjectId, route: route.id, note: null}
-        const made = await attempt(deps, proposer.caller, (tx) => propose(tx, deps, proposal))
+        const made = await attempt(deps, proposer.caller, (tx) => submitForApproval(tx, deps, proposal))
         if (!made) return
         const before = bought.ended.length
         for (const each of acts) {
@@ -95,9 +95,9 @@ test('after any sequence of actions, a request has at most one current step, and
         ends.set(ended, (ends.get(ended) ?? 0) + 1)
       },
     ),
-    {numRuns: runs(150)},
+    {numRuns: propertyRunCount(150)},
   )
-  if (runs(150) < 150) return
+  if (propertyRunCount(150) < 150) return
   for (const state of ['approved', 'noted', 'ordered', 'rejected', 'returned', 'recalled', 'open'])
     t.true(ends.has(state), `some papers end ${state}: ${JSON.stringify([...ends])}`)
 })
@@ -108,13 +108,13 @@ async function doAct(deps: Deps, id: string, {how, who, answer, returnTo, stale}
   const {holders, proposer, front} = people
   const actor = holders[who] ?? proposer
   const {version} = await decisionAt(deps, id)
-  const kind = (await stepsOf(deps.db, id)).find(({state}) => state === 'current')?.kind ?? 'decision'
+  const kind = (await listDecisionSteps(deps.db, id)).find(({state}) => state === 'current')?.kind ?? 'decision'
   const input = {outcome: answers[answer][kind], words: 'เหตุผล', returnTo, version: version - stale}
   const signedOn = deps.clock.today()
-  if (how === 'sign') await attempt(deps, actor.caller, (tx) => sign(tx, deps, id, input))
+  if (how === 'sign') await attempt(deps, actor.caller, (tx) => signApprovalRequest(tx, deps, id, input))
   if (how === 'pen')
     await attempt(deps, front.caller, (tx) =>
-      recordOnPaper(tx, deps, id, {...input, signer: actor.accountId, signedOn}),
+      recordCurrentStepFromPaper(tx, deps, id, {...input, signer: actor.accountId, signedOn}),
     )
   if (how === 'recall' && who === 0)
     await attempt(deps, proposer.caller, (tx) => recallRequest(tx, deps, id, {reason: 'ขอคืน', version}))
@@ -142,7 +142,7 @@ const decisionAt = (deps: Deps, id: string) =>
 
 async function holdsStill(deps: Deps, id: string): Promise<void> {
   const decision = await decisionAt(deps, id)
-  const steps = await stepsOf(deps.db, id)
+  const steps = await listDecisionSteps(deps.db, id)
   const problem = problemOf(decision, steps)
   if (problem)
     throw new Error(

@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {countQueries} from '../../support/queries.ts'
-import {paperOffice, read, sign} from '../../support/services/paper-office.ts'
+import {approvalOffice, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 const idOf = (paper: string) => paper.split('/').at(-1) ?? ''
 
@@ -12,11 +12,11 @@ const signMany = ({client}: Staff, papers: string[], submission = newId()) =>
 type Item = {id: string; read: boolean}
 
 test('batch signing signs only the requests that the approver has opened', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {governor} = office
   const papers = [await office.proposed(), await office.proposed(), await office.proposed()]
   for (const paper of papers.slice(0, 2)) await governor.client.get(paper)
-  const inbox = await read(governor, '/decisions')
+  const inbox = await readApprovalPage(governor, '/decisions')
   t.deepEqual(
     inbox.items.map(({id, read: has}: Item) => [id, has]),
     papers.map((paper, at) => [idOf(paper), at < 2]),
@@ -25,11 +25,11 @@ test('batch signing signs only the requests that the approver has opened', async
   t.is(page.text.split('name="ids"').length, 3, 'what was not read cannot be chosen')
   t.is((await signMany(governor, papers)).status, 303)
   t.is(office.bought.ended.length, 2)
-  t.is((await read(governor, '/decisions')).total, 1)
+  t.is((await readApprovalPage(governor, '/decisions')).total, 1)
 })
 
 test('in batch signing, a request whose record has changed does not block the others', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {governor} = office
   const papers = [await office.proposed(), await office.proposed(), await office.proposed()]
   for (const paper of papers) await governor.client.get(paper)
@@ -43,7 +43,7 @@ test('in batch signing, a request whose record has changed does not block the ot
   const after = await governor.client.get('/decisions', {cookie: `${governor.cookie}; ${saidBy(answer.headers)}`})
   t.regex(after.text, /ลงนามแล้ว 2 เรื่อง อีก 1 เรื่องยังไม่ได้ลงนาม/)
   t.deepEqual(
-    (await read(governor, '/decisions')).items.map(({id}: Item) => id),
+    (await readApprovalPage(governor, '/decisions')).items.map(({id}: Item) => id),
     [idOf(papers[1] ?? '')],
   )
 })
@@ -52,7 +52,7 @@ const saidBy = (headers: Headers) =>
   (headers.getSetCookie().find((each) => each.startsWith('mukda_said')) ?? '').split(';')[0]
 
 test('a batch submitted twice signs only once, even if the same person may sign the next step', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   await office.mandate(deputy, {kind: 'acting-for'})
   const papers = [await office.proposed({route: 'deputy'}), await office.proposed({route: 'deputy'})]
@@ -62,20 +62,20 @@ test('a batch submitted twice signs only once, even if the same person may sign 
   const twice = await signMany(deputy, papers, submission)
   t.deepEqual([once.location, twice.location], ['/decisions', '/decisions'])
   t.is(saidBy(twice.headers), '', 'it was said once what was signed')
-  t.is((await read(deputy, '/decisions')).total, 2, 'his own opinions are given; the decisions wait')
+  t.is((await readApprovalPage(deputy, '/decisions')).total, 2, 'his own opinions are given; the decisions wait')
   t.is((await signMany(deputy, papers)).status, 303)
   t.deepEqual(office.bought.ended, [], 'what came to the next office is to be read there')
 })
 
 test('a request that comes back with a new opinion must be opened again before batch signing', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {governor} = office
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
-  await sign(office, deputy, paper, {outcome: 'agree'})
+  await signRequestOnScreen(office, deputy, paper, {outcome: 'agree'})
   await governor.client.get(paper)
-  await sign(office, governor, paper, {outcome: 'return', returnTo: '1', words: 'ทบทวนราคา'})
-  await sign(office, deputy, paper, {outcome: 'disagree', words: 'ราคาสูงไป'})
+  await signRequestOnScreen(office, governor, paper, {outcome: 'return', returnTo: '1', words: 'ทบทวนราคา'})
+  await signRequestOnScreen(office, deputy, paper, {outcome: 'disagree', words: 'ราคาสูงไป'})
   await signMany(governor, [paper])
   t.deepEqual(office.bought.ended, [])
   await governor.client.get(paper)
@@ -84,7 +84,7 @@ test('a request that comes back with a new opinion must be opened again before b
 })
 
 test('batch signing does nothing when no request is selected or the user is not the approver', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const paper = await office.proposed()
   await office.governor.client.get(paper)
   for (const who of [office.chief, office.clerk]) t.is((await signMany(who, [paper])).status, 303)
@@ -97,7 +97,7 @@ test('batch signing does nothing when no request is selected or the user is not 
 })
 
 test('approval lists run the same number of queries however many requests there are', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const queries = countQueries(office.deps)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const asked = async (path: string) => {
@@ -110,33 +110,33 @@ test('approval lists run the same number of queries however many requests there 
   const few: number[] = []
   const lists = ['/decisions', '/decisions/paper', '/decisions/proposed', '/decisions/signed']
   for (const _ of [1, 2]) await office.proposed()
-  await sign(office, office.governor, await office.proposed(), {outcome: 'approve'})
+  await signRequestOnScreen(office, office.governor, await office.proposed(), {outcome: 'approve'})
   for (const path of lists) few.push(await asked(path))
   for (let count = 0; count < 60; count++) await office.proposed()
   for (let count = 0; count < 5; count++)
-    await sign(office, office.governor, await office.proposed(), {outcome: 'approve'})
+    await signRequestOnScreen(office, office.governor, await office.proposed(), {outcome: 'approve'})
   for (const [at, path] of lists.entries()) t.is(await asked(path), few[at] ?? -1, path)
 })
 
 test('the list of signed requests is sorted by signing time, latest first', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const first = await office.proposed()
   const second = await office.proposed()
   const third = await office.proposed()
-  for (const paper of [second, third, first]) await sign(office, office.governor, paper, {outcome: 'approve'})
+  for (const paper of [second, third, first]) await signRequestOnScreen(office, office.governor, paper, {outcome: 'approve'})
   t.deepEqual(
-    (await read(office.governor, '/decisions/signed')).items.map(({id}: Item) => id),
+    (await readApprovalPage(office.governor, '/decisions/signed')).items.map(({id}: Item) => id),
     [first, third, second].map(idOf),
   )
 })
 
 test('paging through the list of signed requests returns each request exactly once', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const papers: string[] = []
   for (let count = 0; count < 53; count++) papers.push(await office.proposed())
-  for (const paper of papers.toReversed()) await sign(office, office.governor, paper, {outcome: 'approve'})
-  const one = await read(office.governor, '/decisions/signed')
-  const two = await read(office.governor, one.next)
+  for (const paper of papers.toReversed()) await signRequestOnScreen(office, office.governor, paper, {outcome: 'approve'})
+  const one = await readApprovalPage(office.governor, '/decisions/signed')
+  const two = await readApprovalPage(office.governor, one.next)
   t.deepEqual(
     [...one.items, ...two.items].map(({id}: Item) => id),
     papers.map(idOf),
@@ -145,7 +145,7 @@ test('paging through the list of signed requests returns each request exactly on
 })
 
 test('paging through the inbox and the front office’s list returns each request once, oldest first', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const papers: string[] = []
   for (let count = 0; count < 53; count++) papers.push(await office.proposed())
@@ -156,8 +156,8 @@ test('paging through the inbox and the front office’s list returns each reques
     [office.governor, '/decisions'],
     [front, '/decisions/paper'],
   ] as const) {
-    const one = await read(who, list)
-    const two = await read(who, one.next)
+    const one = await readApprovalPage(who, list)
+    const two = await readApprovalPage(who, one.next)
     t.deepEqual(
       [...one.items, ...two.items].map(({id}: Item) => id),
       papers.map(idOf),
@@ -166,10 +166,10 @@ test('paging through the inbox and the front office’s list returns each reques
     t.deepEqual(two.pager, {more: true, first: list, next: null})
     t.regex((await who.client.get(list)).text, /href="[^"]*after[^"]*" rel="next"/)
   }
-  const {next} = await read(office.governor, '/decisions')
+  const {next} = await readApprovalPage(office.governor, '/decisions')
   const signed = papers.slice(40, 50)
-  for (const paper of signed) await sign(office, office.governor, paper, {outcome: 'approve'})
-  const rest = await read(office.governor, next)
+  for (const paper of signed) await signRequestOnScreen(office, office.governor, paper, {outcome: 'approve'})
+  const rest = await readApprovalPage(office.governor, next)
   t.deepEqual(
     rest.items.map(({id}: Item) => id),
     papers.slice(50).map(idOf),
@@ -178,12 +178,12 @@ test('paging through the inbox and the front office’s list returns each reques
 })
 
 test('a signed request links to the request that has waited longest', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {governor} = office
   const [first = '', second = ''] = [await office.proposed(), await office.proposed()]
-  t.is((await read(governor, first)).next, null, 'it waits itself')
-  await sign(office, governor, first, {outcome: 'approve'})
-  t.is((await read(governor, first)).next.href, second)
-  await sign(office, governor, second, {outcome: 'approve'})
-  t.is((await read(governor, second)).next, null)
+  t.is((await readApprovalPage(governor, first)).next, null, 'it waits itself')
+  await signRequestOnScreen(office, governor, first, {outcome: 'approve'})
+  t.is((await readApprovalPage(governor, first)).next.href, second)
+  await signRequestOnScreen(office, governor, second, {outcome: 'approve'})
+  t.is((await readApprovalPage(governor, second)).next, null)
 })

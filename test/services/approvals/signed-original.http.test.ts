@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {approvedOnPaper, fill} from '../../support/audit/audit-paper.ts'
-import {send} from '../../support/audit/audit-plans.ts'
-import {read} from '../../support/services/paper-office.ts'
-import {penOffice, wrongIn} from '../../support/services/pen-office.ts'
+import {approvedOnPaper, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {postAccepted} from '../../support/audit/audit-plans.ts'
+import {readApprovalPage} from '../../support/services/paper-office.ts'
+import {paperSigningOffice, extractErrorFields} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 const letter = 'มห 0017.5/88'
 
 async function draftedCharter(t: ExecutionContext) {
-  const office = await penOffice(t)
-  const charter = await send(t, office.auditor, '/audit/charter', {text: 'กฎบัตร'})
+  const office = await paperSigningOffice(t)
+  const charter = await postAccepted(t, office.auditor, '/audit/charter', {text: 'กฎบัตร'})
   const print = `${charter}/print`
   const scanFor = async ({client}: Staff) => /href="(\/files\/\w+)"/.exec((await client.get(print)).text)?.[1]
   const approved = {signer: office.governorId, outcome: 'approve', signedOn: '15/1/2570'}
@@ -19,9 +19,9 @@ async function draftedCharter(t: ExecutionContext) {
 
 test('one form takes number, date, scan and the signer’s changes, and the archive shows them', async (t) => {
   const {deps, chief, staff, charter, print, record, approved, scanFor} = await draftedCharter(t)
-  const request = await send(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
+  const request = await postAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.regex((await chief.client.get(`${request}/paper`)).text, /name="letter".*name="scan".*name="signerChanges"/s)
-  t.deepEqual(wrongIn(await record(request, {...approved, letter, outcome: 'reject', words: 'ไม่ครบ'}, chief)), [
+  t.deepEqual(extractErrorFields(await record(request, {...approved, letter, outcome: 'reject', words: 'ไม่ครบ'}, chief)), [
     'letter',
   ])
   t.is((await record(request, {...approved, letter, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
@@ -37,9 +37,9 @@ test('one form takes number, date, scan and the signer’s changes, and the arch
 
 test('the number and the signer’s changes are withdrawn with a signature that was recorded wrongly', async (t) => {
   const {chief, charter, print, record, approved, versionOf} = await draftedCharter(t)
-  const request = await send(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
+  const request = await postAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.is((await record(request, {...approved, letter, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
-  const stepId = (await read(chief, request)).steps[0].id
+  const stepId = (await readApprovalPage(chief, request)).steps[0].id
   await chief.client.post(`${request}/mistake`, {stepId, reason: 'ผิดเรื่อง', version: await versionOf(request)})
   t.is((await record(request, approved, chief)).status, 303)
   t.notRegex((await chief.client.get(print)).text, /0017\.5\/88|ตัดวรรคท้าย/)
@@ -48,12 +48,12 @@ test('the number and the signer’s changes are withdrawn with a signature that 
 test('an approval from paper gives the archived document its number and scan, also after a correction', async (t) => {
   const {deps, chief, charter, print, scanFor} = await draftedCharter(t)
   const paper = {...approvedOnPaper, signer: 'นายวิชัย ใจดี'}
-  t.is((await fill(chief.client, `${charter}/from-paper`, paper)).status, 303)
+  t.is((await submitWithScan(chief.client, `${charter}/from-paper`, paper)).status, 303)
   t.true((await printedText(chief.client, print)).includes(paper.paperNumber))
   const {id} = await deps.db.selectFrom('paperRecord').select('id').where('fromPaper', '=', 1).executeTakeFirstOrThrow()
   for (const paperNumber of [paper.paperNumber, letter]) {
     const correction = {...paper, doneOn: '24/9/2569', paperNumber, reason: 'พิมพ์ผิด'}
-    t.is((await fill(chief.client, `/recorded-later/${id}/correction`, correction, [])).status, 303)
+    t.is((await submitWithScan(chief.client, `/recorded-later/${id}/correction`, correction, [])).status, 303)
     t.true((await printedText(chief.client, print)).includes(paperNumber))
     t.truthy(await scanFor(chief))
   }
@@ -61,7 +61,7 @@ test('an approval from paper gives the archived document its number and scan, al
 
 test('a number that is recorded while the request waits goes into the archived memorandum', async (t) => {
   const {chief, charter, print, record, approved} = await draftedCharter(t)
-  const request = await send(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
+  const request = await postAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.is((await chief.client.post(`${request}/number`, {letter, version: '0'})).status, 303)
   t.is((await record(request, {...approved, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
   for (const address of [print, `${request}/print`]) t.true((await printedText(chief.client, address)).includes(letter))
@@ -72,7 +72,7 @@ test('a number that is recorded while the request waits goes into the archived m
 })
 
 test('a request without an archived document asks for neither a number nor the signer’s changes', async (t) => {
-  const {clerk, waiting} = await penOffice(t)
+  const {clerk, waiting} = await paperSigningOffice(t)
   const {text} = await clerk.client.get(`${await waiting()}/paper`)
   t.regex(text, /name="scan"/)
   t.notRegex(text, /name="(letter|signerChanges)"/)

@@ -1,23 +1,23 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Database, type Deps, transact, translator} from '#core'
-import {actorOfAccount} from '#services/accounts'
-import {approvalKinds, propose, stepsOf} from '#services/approvals'
-import {approvalKind, currentStep, outcomesOf} from '#services/approvals/decision.ts'
-import {penHolders} from '#services/approvals/holders.ts'
+import {findAccountActor} from '#services/accounts'
+import {loadApprovalKinds, submitForApproval, listDecisionSteps} from '#services/approvals'
+import {loadApprovalKind, currentStep, listStepOutcomes} from '#services/approvals/decision.ts'
+import {listEligibleSigners} from '#services/approvals/holders.ts'
 import {runJobs} from '#services/jobs'
 import {formatDay} from '#thai'
-import {absencePath, lawOffice} from '../../modules/compliance/law-office.ts'
-import {hearing} from '../../support/answers.ts'
+import {absenceRulePath, setUpComplianceOffice} from '../../modules/compliance/law-office.ts'
+import {setUpFindingResponses} from '../../support/answers.ts'
 import {serve, testDeps} from '../../support/app.ts'
-import {fill, scan, unitWithPast} from '../../support/audit/audit-paper.ts'
-import {ordered, send} from '../../support/audit/audit-plans.ts'
-import {problemsIn} from '../../support/committee/meetings.ts'
+import {submitWithScan, scan, auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
+import {giveOrdersInput, postAccepted} from '../../support/audit/audit-plans.ts'
+import {extractErrorText} from '../../support/committee/meetings.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {quick} from '../../support/marks.ts'
-import {clientOf} from '../../support/people.ts'
-import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
-import {errorAt, hrPapers} from '../../support/personnel/hr-papers.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {clientForAccountId} from '../../support/people.ts'
+import {isAwaitingVerification, confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {extractFieldError, hrPaperOffice} from '../../support/personnel/hr-papers.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 /** Sets up an office with a pending approval request of the document type `matter`. */
 type Office = (t: ExecutionContext, matter: string) => Promise<Deps>
@@ -26,7 +26,7 @@ const latest = ({db}: Deps, matter: string) =>
   db.selectFrom('decision').selectAll().where('matter', '=', matter).orderBy('id', 'desc')
 
 async function actorOf({db, clock}: Deps, accountId: string | null) {
-  const actor = await actorOfAccount(db, accountId ?? '', clock.today())
+  const actor = await findAccountActor(db, accountId ?? '', clock.today())
   if (!actor) throw new Error('the proposer has no account')
   return actor
 }
@@ -50,21 +50,21 @@ const again =
         .execute()
     const actor = await actorOf(deps, proposedBy)
     const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-    await transact(deps, caller, (tx) => propose(tx, deps, {matter, subjectId, route: null, note: null}))
+    await transact(deps, caller, (tx) => submitForApproval(tx, deps, {matter, subjectId, route: null, note: null}))
     return deps
   }
 
 const offices: Record<string, Office> = {
   async 'agreement-closing'(t) {
-    const {deps, agreement, send, post, account, governor} = await hrPapers(t)
+    const {deps, agreement, send, post, account, governor} = await hrPaperOffice(t)
     await account('governor', governor)
     await send(`${await agreement({fiscalYear: '2569'})}/from-paper`, {doneOn: '15/10/2568'})
     await post(`${await post('/agreements/closings/new?year=2569', {})}/proposal`, {route: 'governor'})
     return deps
   },
   async 'annual-audit-plan'(t) {
-    const {deps, chief, plan} = await unitWithPast(t)
-    await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+    const {deps, chief, plan} = await auditUnitWithDraftPlan(t)
+    await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
     return deps
   },
   'annual-audit-report': again('annualAuditReport'),
@@ -80,18 +80,18 @@ const offices: Record<string, Office> = {
   'ethics-plan': again(),
   'ethics-report': again(),
   async 'finding-edition'(t) {
-    const office = await hearing(t)
+    const office = await setUpFindingResponses(t)
     const id = await office.issued()
     await office.answers(id)
-    await send(t, office.auditor, `${office.report}/orders`, {agencyId: office.agency, what: 'ให้เรียกเงินคืน', byWhen: ''})
-    await send(t, office.governor, `${await office.sendsUp()}/signature`, ordered)
-    await send(t, office.chief, `${await office.withdraws(id)}/proposal`, {route: 'governor', note: ''})
+    await postAccepted(t, office.auditor, `${office.report}/orders`, {agencyId: office.agency, what: 'ให้เรียกเงินคืน', byWhen: ''})
+    await postAccepted(t, office.governor, `${await office.sendsUp()}/signature`, giveOrdersInput)
+    await postAccepted(t, office.chief, `${await office.withdraws(id)}/proposal`, {route: 'governor', note: ''})
     return office.deps
   },
   'gift-policy': again('giftPolicy'),
   'long-term-audit-plan': again('longTermAuditPlan'),
   async 'performance-agreement'(t) {
-    const {deps, agreement, send, account, governor} = await hrPapers(t)
+    const {deps, agreement, send, account, governor} = await hrPaperOffice(t)
     await account('governor', governor)
     await send(`${await agreement()}/proposal`, {}, [])
     return deps
@@ -102,8 +102,8 @@ const offices: Record<string, Office> = {
   'risk-plan': again('riskPlan'),
   'risk-report': again(),
   async 'rule-change'(t) {
-    const {deps, save} = await lawOffice(t)
-    const change = await save(`${absencePath}/numbers`, {
+    const {deps, save} = await setUpComplianceOffice(t)
+    const change = await save(`${absenceRulePath}/numbers`, {
       'number-days': '7',
       fromDay: '20/1/2570',
       reason: 'ตามหนังสือเวียน',
@@ -122,7 +122,7 @@ const offices: Record<string, Office> = {
 const aboutSomebody = ['discipline', 'performance-agreement', 'personnel-order', 'rule-exception']
 
 quick(test)('every document type has a setup in this file’s table of paper-signature tests', async (t) => {
-  const kinds = await approvalKinds((await testDeps(t)).modules)
+  const kinds = await loadApprovalKinds((await testDeps(t)).modules)
   t.deepEqual([...kinds.keys()].sort(), Object.keys(offices).sort())
 })
 
@@ -137,15 +137,15 @@ for (const [matter, office] of Object.entries(offices))
       .executeTakeFirstOrThrow()
     const nobody = await serve(t, deps)
     const actor = await actorOf(deps, proposedBy)
-    const typist = await clientOf(deps, nobody, proposedBy ?? '')
+    const typist = await clientForAccountId(deps, nobody, proposedBy ?? '')
     const {provinceId} = await db
       .selectFrom('unit')
       .select('provinceId')
       .where('id', '=', unitId)
       .executeTakeFirstOrThrow()
-    const powerless = await officialIn(deps, provinceId, {firstName: 'เสมียน', surname: 'จดดี'})
+    const powerless = await insertTestOfficial(deps, provinceId, {firstName: 'เสมียน', surname: 'จดดี'})
     const {concerned = [], listed = []} =
-      (await (await approvalKind(deps.modules, matter)).stake?.({...deps, actor}, subjectId)) ?? {}
+      (await (await loadApprovalKind(deps.modules, matter)).stake?.({...deps, actor}, subjectId)) ?? {}
     const other = [...concerned, ...listed].find(({name}) => name !== actor.name)
     if (aboutSomebody.includes(matter)) t.truthy(other)
     const governor = await db
@@ -153,23 +153,23 @@ for (const [matter, office] of Object.entries(offices))
       .select('accountId')
       .where('role', '=', 'governor')
       .executeTakeFirstOrThrow()
-    const steps = await stepsOf(db, id)
+    const steps = await listDecisionSteps(db, id)
     for (const step of steps) {
-      if (currentStep(await stepsOf(db, id))?.id !== step.id) continue
-      const signature = {outcome: outcomesOf(step.kind)[0], signedOn: formatDay(clock.today(), 'th', 'short')}
+      if (currentStep(await listDecisionSteps(db, id))?.id !== step.id) continue
+      const signature = {outcome: listStepOutcomes(step.kind)[0], signedOn: formatDay(clock.today(), 'th', 'short')}
       const record = (who: Record<string, string>) =>
-        fill(typist, `/decisions/${id}/paper`, {...signature, ...who}, [{...scan, field: 'scan'}])
-      const refusal = async (signerName: string) => errorAt(await record({signer: 'typed', signerName}), 'signerName')
+        submitWithScan(typist, `/decisions/${id}/paper`, {...signature, ...who}, [{...scan, field: 'scan'}])
+      const refusal = async (signerName: string) => extractFieldError(await record({signer: 'typed', signerName}), 'signerName')
       if (step === steps.at(-1)) {
         t.is(await refusal(actor.name), thai('decision.problem.ownName'))
         if (other) t.is(await refusal(other.name), thai('paperRecord.signer.concerned'))
         t.regex(await refusal('นายเสมียน จดดี'), /อำนาจ/)
-        for (const signer of [proposedBy ?? '', powerless]) t.not(errorAt(await record({signer}), 'signer'), '')
+        for (const signer of [proposedBy ?? '', powerless]) t.not(extractFieldError(await record({signer}), 'signer'), '')
       }
-      const [holder] = await penHolders(deps, db, step, clock.today())
+      const [holder] = await listEligibleSigners(deps, db, step, clock.today())
       const answer = await record({signer: holder?.id ?? ''})
-      t.is(answer.status, 303, problemsIn(answer.text))
-      if (awaitsComparison(answer)) await compared(await clientOf(deps, nobody, governor.accountId), answer)
+      t.is(answer.status, 303, extractErrorText(answer.text))
+      if (isAwaitingVerification(answer)) await confirmAsSecondPerson(await clientForAccountId(deps, nobody, governor.accountId), answer)
     }
-    t.like((await stepsOf(db, id)).at(-1), {state: 'done', onPaper: 1})
+    t.like((await listDecisionSteps(db, id)).at(-1), {state: 'done', onPaper: 1})
   })

@@ -3,29 +3,29 @@ import {type Role, recordKinds, translator} from '#core'
 import {responsibilities} from '#services/approvals/responsibilities.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {endRoles} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {callerNow, read, sign} from '../../support/services/paper-office.ts'
-import {idOf, penOffice, scan} from '../../support/services/pen-office.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {loadCurrentCaller, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {requestIdFromPath, paperSigningOffice, scan} from '../../support/services/pen-office.ts'
 
 const pay = /31,230/
 
 /** The head of HR has proposed an order about one official. */
 async function proposedOrder(t: ExecutionContext, {route = 'governor', showsPay = true} = {}) {
-  const office = await penOffice(t)
+  const office = await paperSigningOffice(t)
   const as = (role: Role) => office.staff(role, `ผู้ใช้ ${role}`, {unitId: office.id('จังหวัดมุกดาหาร')})
   const hr = await as('hr-head')
   const head = await as('head-of-office')
   const heading = {kind: showsPay ? 'salary' : 'relocate', subject: 'ทดสอบ', effectiveOn: '1/2/2570'}
   const order = (await hr.client.post('/personnel/orders', heading)).location?.split('?')[0] ?? ''
-  const officialId = await officialIn(office.deps, office.home, {salary: 3_000_000})
+  const officialId = await insertTestOfficial(office.deps, office.home, {salary: 3_000_000})
   const line: Record<string, string> = showsPay ? {toSalary: '31230'} : {toUnitId: office.id('สำนักงานคลังจังหวัดมุกดาหาร')}
   t.is((await hr.client.post(`${order}/lines`, {officialId, ...line})).status, 303)
   const paper = (await hr.client.post(`${order}/proposal`, {route, note: ''})).location ?? ''
   const approve = (by: Staff) =>
     office.record(paper, {signer: office.governorId, outcome: 'approve', signedOn: '15/1/2570'}, by)
   async function hides(who: Staff, subject: string, path: string) {
-    const {ability} = await callerNow(office.deps, who)
-    return recordKinds(office.deps).get(subject)?.hidesFiles?.(office.deps, ability, idOf(path))
+    const {ability} = await loadCurrentCaller(office.deps, who)
+    return recordKinds(office.deps).get(subject)?.hidesFiles?.(office.deps, ability, requestIdFromPath(path))
   }
   return {...office, as, hr, head, order, paper, approve, hides}
 }
@@ -50,7 +50,7 @@ test('a request passes from the former head of HR to her successor', async (t) =
 })
 
 test('the next chief auditor recalls the charter; an auditor and the former chief cannot', async (t) => {
-  const {deps, chief, auditor, staff} = await penOffice(t)
+  const {deps, chief, auditor, staff} = await paperSigningOffice(t)
   const made = await chief.client.post('/audit/charter', {text: 'ข้อ 1'})
   const {location} = await chief.client.post(`${made.location}/proposal`, {route: 'governor', note: ''})
   await endRoles(deps, chief.accountId)
@@ -64,30 +64,30 @@ test('the next chief auditor recalls the charter; an auditor and the former chie
 test('a former approver still sees the requests that they signed, but not their content', async (t) => {
   const office = await proposedOrder(t)
   const governor = await office.as('governor')
-  await sign(office, governor, office.paper, {outcome: 'approve'})
+  await signRequestOnScreen(office, governor, office.paper, {outcome: 'approve'})
   t.regex((await governor.client.get(office.paper)).text, pay)
   await endRoles(office.deps, governor.accountId)
-  t.is((await read(governor, office.paper)).document, null)
-  t.is((await read(governor, '/decisions/signed')).items.length, 1)
+  t.is((await readApprovalPage(governor, office.paper)).document, null)
+  t.is((await readApprovalPage(governor, '/decisions/signed')).items.length, 1)
 })
 
 test('the Chief of the Provincial Office sees no salaries in an order’s memorandum, and cannot open its scans', async (t) => {
   const office = await proposedOrder(t, {route: 'head-of-office'})
   const {hr, head, chief, paper, order, hides} = office
-  for (const path of [paper, `${paper}/print`, `/decisions/folder/print?papers=${idOf(paper)}`]) {
+  for (const path of [paper, `${paper}/print`, `/decisions/folder/print?papers=${requestIdFromPath(paper)}`]) {
     t.regex((await hr.client.get(path)).text, pay)
     const {status, text} = await head.client.get(path)
     t.is(status, 200)
     t.notRegex(text, /31,230|30,000/)
   }
-  await sign(office, head, paper, {outcome: 'agree'})
+  await signRequestOnScreen(office, head, paper, {outcome: 'agree'})
   t.is((await office.approve(hr)).status, 303)
-  const {action} = await read(hr, (await read(hr, order)).scan)
+  const {action} = await readApprovalPage(hr, (await readApprovalPage(hr, order)).scan)
   t.is((await hr.client.upload(action, {}, {...scan, field: 'file'})).status, 303)
   await office.deps.db.updateTable('personnelOrder').set({issued: 1}).execute()
   const governor = await office.as('governor')
   for (const path of [paper, order]) {
-    const [{href}] = (await read(hr, path)).files
+    const [{href}] = (await readApprovalPage(hr, path)).files
     t.is((await governor.client.get(href)).status, 200)
     t.is((await head.client.get(href)).status, 404)
     const {text} = await head.client.get(path)
@@ -100,9 +100,9 @@ test('the Chief of the Provincial Office sees no salaries in an order’s memora
 test('the scan of an order without salaries is open to every reader of the order', async (t) => {
   const office = await proposedOrder(t, {route: 'head-of-office', showsPay: false})
   const {hr, head, chief, paper, order, hides} = office
-  await sign(office, head, paper, {outcome: 'agree'})
+  await signRequestOnScreen(office, head, paper, {outcome: 'agree'})
   await office.approve(hr)
-  t.is((await head.client.get((await read(hr, paper)).files[0].href)).status, 200)
+  t.is((await head.client.get((await readApprovalPage(hr, paper)).files[0].href)).status, 200)
   t.deepEqual([await hides(chief, 'Decision', paper), await hides(chief, 'Order', order)], [false, false])
 })
 
@@ -111,22 +111,22 @@ test('a delegate sees an order’s salaries only while it awaits their decision'
   const deputy = await office.as('deputy-governor')
   await office.mandate(deputy, {}, await office.as('governor'))
   t.regex((await deputy.client.get(office.paper)).text, pay)
-  t.is((await sign(office, deputy, office.paper, {outcome: 'approve'})).status, 303)
+  t.is((await signRequestOnScreen(office, deputy, office.paper, {outcome: 'approve'})).status, 303)
   t.notRegex((await deputy.client.get(office.paper)).text, pay)
 })
 
 test('a signing folder’s shared scan is open only to users who may read all its requests', async (t) => {
   const {as, clerk, paper, waiting, governorId} = await proposedOrder(t)
   const purchase = await waiting()
-  const papers = [paper, purchase].map((each) => `${idOf(each)}.1`)
+  const papers = [paper, purchase].map((each) => `${requestIdFromPath(each)}.1`)
   const signed = {papers, 'signer-governor': governorId, 'signedOn-governor': '15/1/2570'}
   t.is((await (await as('front-office')).client.upload('/decisions/folder', signed, scan)).status, 303)
   const governor = await as('governor')
-  const [{href}] = (await read(governor, purchase)).files
+  const [{href}] = (await readApprovalPage(governor, purchase)).files
   t.is((await governor.client.get(href)).status, 200)
   t.is((await clerk.client.get(href)).status, 404)
   await clerk.client.upload(`${purchase}/scans`, {}, scan)
-  const [shared, own] = (await read(clerk, purchase)).files
+  const [shared, own] = (await readApprovalPage(clerk, purchase)).files
   t.is(shared.href, '')
   t.is((await clerk.client.get(own.href)).status, 200)
 })

@@ -1,23 +1,23 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
 import type {FormModel} from '#web'
-import type {Answer} from '../../support/app.ts'
+import type {TestResponse} from '../../support/app.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {approvedOnPaper, fill, marksOf, unitWithPast} from '../../support/audit/audit-paper.ts'
-import {item, read, send} from '../../support/audit/audit-plans.ts'
-import {scores, thing} from '../../support/audit/auditables.ts'
+import {approvedOnPaper, submitWithScan, readPaperActs, auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
+import {planItemInput, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {riskScoreInput, auditableInput} from '../../support/audit/auditables.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
-import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
-import {samples} from '../../support/services/files.ts'
-import {sign} from '../../support/services/paper-office.ts'
+import {agreementOffice, agreementIndicatorInputs, readAgreementPage, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {isAwaitingVerification, confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 type Typed = Record<string, string | string[]>
 const correctionReason = 'พิมพ์ไม่ตรงกับกระดาษ'
 
 /** Returns the URL of the first correction form on the record's page that matches `address`. */
 async function partOf({client}: Staff, record: string, address: RegExp): Promise<string> {
-  const parts = (await marksOf(client, record)).flatMap((mark) => mark.parts)
+  const parts = (await readPaperActs(client, record)).flatMap((mark) => mark.parts)
   return parts.find(({href}) => address.test(href))?.href ?? ''
 }
 
@@ -25,7 +25,7 @@ const correct = async (who: Staff, record: string, address: RegExp, typed: Typed
   submit(who, await partOf(who, record, address), {correctionReason, ...typed})
 
 async function submit(who: Staff, path: string, typed: Typed = {}) {
-  const {form, hidden, action}: {action: string; form: FormModel; hidden: FormModel['list']} = await read(who, path)
+  const {form, hidden, action}: {action: string; form: FormModel; hidden: FormModel['list']} = await readPageJson(who, path)
   const values = [...form.list, ...hidden].map(({name, kind, value, options}) => [
     name,
     kind === 'checkboxes' ? options.filter(({selected}) => selected).map((each) => each.value) : value,
@@ -38,21 +38,21 @@ async function submit(who: Staff, path: string, typed: Typed = {}) {
 }
 
 test('a correction to an item of a plan approved on paper applies once a second person verifies it, and leaves the plan’s dates unchanged', async (t) => {
-  const {plan, chief, auditor, governor, staff, record, deps} = await unitWithPast(t)
+  const {plan, chief, auditor, governor, staff, record, deps} = await auditUnitWithDraftPlan(t)
   const days = {riskAssessedOn: '20/8/2569', publishedOn: '28/9/2569', publishedLetter: 'ว 42'}
   await record(`${plan}/from-paper`, {...approvedOnPaper, ...days})
   const second = await staff('hr-head', 'ผู้ตรวจเทียบ')
-  const before = await read(chief, plan)
+  const before = await readPageJson(chief, plan)
   const what = 'เงินทดรองราชการ'
   const path = await partOf(chief, plan, /edit$/)
   t.deepEqual(await htmlProblems((await chief.client.get(path)).text), [])
   t.is((await auditor.client.get(path)).status, 403)
   t.is((await correct(chief, plan, /edit$/, {what, correctionReason: ''})).status, 422)
   const answer = await correct(chief, plan, /edit$/, {what})
-  t.deepEqual((await read(chief, plan)).items, before.items)
+  t.deepEqual((await readPageJson(chief, plan)).items, before.items)
   t.regex((await governor.client.get(answer.location ?? '')).text, /ก่อนแก้ไข.*หลังแก้ไข.*เงินทดรองราชการ.*หนังสือ\.pdf/s)
-  await compared(second.client, answer)
-  t.like(await read(chief, plan), {items: [{what}], facts: before.facts, foundation: before.foundation})
+  await confirmAsSecondPerson(second.client, answer)
+  t.like(await readPageJson(chief, plan), {items: [{what}], facts: before.facts, foundation: before.foundation})
   for (const page of [`${plan}/print`, before.papers[0].href])
     t.true((await chief.client.get(page)).text.includes(what))
   t.false((await chief.client.get(`${plan}/print?edition=1`)).text.includes(what))
@@ -61,55 +61,55 @@ test('a correction to an item of a plan approved on paper applies once a second 
 })
 
 test('every part of a plan approved on paper can be corrected, as long as the plan keeps one item and has its scan', async (t) => {
-  const office = await unitWithPast(t)
+  const office = await auditUnitWithDraftPlan(t)
   const {plan, chief, agency, staff, record, mark, deps} = office
-  const road = await send(t, chief, '/audit/universe', thing(agency, {year: '2570'}))
-  await send(t, chief, `${road}/risk`, scores('3'))
+  const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
+  await postAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
   await record(`${plan}/from-paper`, approvedOnPaper)
   const {client} = await staff('hr-head', 'ผู้ตรวจเทียบ')
   t.regex((await correct(chief, plan, /removal$/)).text, /อย่างน้อยหนึ่งรายการ/)
-  await compared(client, await correct(chief, plan, /new$/, {...item(office), what: 'พัสดุ'}))
-  await compared(client, await correct(chief, plan, /removal$/))
-  await compared(client, await correct(chief, plan, /omissions/, {reason: 'ตรวจปีหน้า'}))
+  await confirmAsSecondPerson(client, await correct(chief, plan, /new$/, {...planItemInput(office), what: 'พัสดุ'}))
+  await confirmAsSecondPerson(client, await correct(chief, plan, /removal$/))
+  await confirmAsSecondPerson(client, await correct(chief, plan, /omissions/, {reason: 'ตรวจปีหน้า'}))
   const earlier = {earlierOn: '1/9/2569', earlierBy: 'governor', earlierLetter: 'มห 1'}
-  await compared(client, await correct(chief, plan, /foundation$/, {reserveDays: '7', ...earlier}))
-  t.like(await read(chief, plan), {items: [{what: 'พัสดุ'}], leftOut: [{reason: 'ตรวจปีหน้า'}]})
+  await confirmAsSecondPerson(client, await correct(chief, plan, /foundation$/, {reserveDays: '7', ...earlier}))
+  t.like(await readPageJson(chief, plan), {items: [{what: 'พัสดุ'}], leftOut: [{reason: 'ตรวจปีหน้า'}]})
   t.like(await deps.db.selectFrom('planEdition').selectAll().execute(), [{reserveDays: 7, earlierOn: null}])
   const approval = await mark(plan, 'อนุมัติ')
   const noScan = {...approvedOnPaper, wrongScans: approval.scans[0]?.id ?? '', reason: 'แนบผิด'}
-  await compared(client, await fill(chief.client, approval.correct, noScan, []))
+  await confirmAsSecondPerson(client, await submitWithScan(chief.client, approval.correct, noScan, []))
   t.regex((await correct(chief, plan, /edit$/, {what: 'อื่น'})).text, /ไม่มีไฟล์สแกน/)
 })
 
 test('a plan version signed in Mukda cannot be corrected, even if the previous version was approved on paper', async (t) => {
-  const office = await unitWithPast(t)
+  const office = await auditUnitWithDraftPlan(t)
   const {plan, chief, governor, record} = office
-  const add = (path: string) => chief.client.post(`${plan}/${path}`, {...item(office), correctionReason})
+  const add = (path: string) => chief.client.post(`${plan}/${path}`, {...planItemInput(office), correctionReason})
   await record(`${plan}/from-paper`, approvedOnPaper)
   t.is((await add('items')).status, 409, 'the form of the draft stays shut')
   const waiting = await add('correction/items/new')
-  t.true(awaitsComparison(waiting))
-  await send(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
-  const request = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
-  t.is((await sign(office, governor, request, {outcome: 'approve'})).status, 303)
+  t.true(isAwaitingVerification(waiting))
+  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
+  const request = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  t.is((await signRequestOnScreen(office, governor, request, {outcome: 'approve'})).status, 303)
   t.regex((await add('correction/items/new')).text, /ไม่ใช่ฉบับที่คัดลอกจากเอกสาร/)
-  await t.throwsAsync(compared(governor.client, waiting), {message: /409/})
+  await t.throwsAsync(confirmAsSecondPerson(governor.client, waiting), {message: /409/})
   t.is(await partOf(chief, plan, /./), '')
 })
 
 test('a long-term plan approved on paper can be corrected until an annual plan cites it', async (t) => {
-  const {chief, agency, staff, record} = await unitWithPast(t)
-  const plan = await send(t, chief, '/audit/long-term-plans', {fromYear: '2569', toYear: '2573', strategy: 'เดิม'})
+  const {chief, agency, staff, record} = await auditUnitWithDraftPlan(t)
+  const plan = await postAccepted(t, chief, '/audit/long-term-plans', {fromYear: '2569', toYear: '2573', strategy: 'เดิม'})
   const audit = {what: 'การเงิน', agencyId: agency, kind: 'financial', years: '2570'}
-  await send(t, chief, `${plan}/items`, audit)
+  await postAccepted(t, chief, `${plan}/items`, audit)
   await record(`${plan}/from-paper`, approvedOnPaper)
   const {client} = await staff('hr-head', 'ผู้ตรวจเทียบ')
-  await compared(client, await correct(chief, plan, /correction\/edit$/, {strategy: 'ตามความเสี่ยง'}))
-  await compared(client, await correct(chief, plan, /new$/, audit))
-  await compared(client, await correct(chief, plan, /removal$/))
-  await compared(client, await correct(chief, plan, /items.*edit$/, {what: 'พัสดุ'}))
+  await confirmAsSecondPerson(client, await correct(chief, plan, /correction\/edit$/, {strategy: 'ตามความเสี่ยง'}))
+  await confirmAsSecondPerson(client, await correct(chief, plan, /new$/, audit))
+  await confirmAsSecondPerson(client, await correct(chief, plan, /removal$/))
+  await confirmAsSecondPerson(client, await correct(chief, plan, /items.*edit$/, {what: 'พัสดุ'}))
   t.regex((await chief.client.get(`${plan}/print`)).text, /ตามความเสี่ยง.*พัสดุ/s)
-  await send(t, chief, '/audit/plans', {year: '2571'})
+  await postAccepted(t, chief, '/audit/plans', {year: '2571'})
   t.regex((await chief.client.post(`${plan}/correction/items/new`, {...audit, correctionReason})).text, /อ้างอิงแผน/)
 })
 
@@ -120,16 +120,16 @@ async function agreementFromPaper(t: ExecutionContext) {
   const office = await agreementOffice(t, {today: '2027-04-25'})
   const {hr} = office
   const path = await office.drafted()
-  for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
-  const record = () => fill(hr.client, `${path}/from-paper`, signature)
+  for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
+  const record = () => submitWithScan(hr.client, `${path}/from-paper`, signature)
   await record()
-  await sent(t, hr.client, `${(await pageOf(hr, path)).indicators[0].href}/results/6`, {value: '85', version: '0'})
-  return {...office, path, record, score: async () => (await pageOf(hr, `${path}/reports/6`)).items[0].score}
+  await postExpectingRedirect(t, hr.client, `${(await readAgreementPage(hr, path)).indicators[0].href}/results/6`, {value: '85', version: '0'})
+  return {...office, path, record, score: async () => (await readAgreementPage(hr, `${path}/reports/6`)).items[0].score}
 }
 
 test('correcting an agreement that was signed on paper recalculates its score', async (t) => {
   const {hr, head, path, score} = await agreementFromPaper(t)
-  const before = await pageOf(hr, path)
+  const before = await readAgreementPage(hr, path)
   const [first, second] = before.indicators
   const accepted = async (address: RegExp, typed: Typed) =>
     t.is((await correct(hr, path, address, typed)).location, path)
@@ -139,31 +139,31 @@ test('correcting an agreement that was signed on paper recalculates its score', 
   await accepted(/weights$/, {[`weight-${first.id}`]: '35.5', [`weight-${second.id}`]: '40'})
   await accepted(/measurement$/, {prorated: 'yes'})
   await accepted(/terms$/, {periods: ['6', '12'], makerName: 'นายอื่น ไกล'})
-  const after = await pageOf(hr, path)
+  const after = await readAgreementPage(hr, path)
   t.deepEqual([after.reports.length, after.facts.slice(0, 2)], [2, before.facts.slice(0, 2)])
   t.regex((await hr.client.get(`${path}/print`)).text, /งบประจำ/)
-  t.true(awaitsComparison(await correct(head, path, /indicators/, {target1: '60'})), 'it is his own')
+  t.true(isAwaitingVerification(await correct(head, path, /indicators/, {target1: '60'})), 'it is his own')
 })
 
-const factsOf = async (who: Staff, {location}: Answer): Promise<string> =>
-  (await read(who, location ?? '')).claims[0].facts.map(({label, value}: Typed) => `${label} ${value}`).join('\n')
+const factsOf = async (who: Staff, {location}: TestResponse): Promise<string> =>
+  (await readPageJson(who, location ?? '')).claims[0].facts.map(({label, value}: Typed) => `${label} ${value}`).join('\n')
 
 test('the person who verifies a correction also sees changed fields that the document does not print', async (t) => {
   const {head, governor, path} = await agreementFromPaper(t)
   const terms = await correct(head, path, /terms$/, {periods: ['6', '12']})
   t.regex(await factsOf(governor, terms), /6, 9, 12 → 6, 12/)
-  await compared(governor.client, terms)
+  await confirmAsSecondPerson(governor.client, terms)
   const indicator = await correct(head, path, /indicators/, {evidence: 'ฎีกา', dataSource: 'GFMIS'})
   t.regex(await factsOf(governor, indicator), /→ GFMIS.*→ ฎีกา/s)
 })
 
 test('the verification page for an item’s removal names that item, and not the renumbered items after it', async (t) => {
-  const office = await unitWithPast(t)
+  const office = await auditUnitWithDraftPlan(t)
   const {plan, chief, governor, record} = office
-  await send(t, chief, `${plan}/items`, {...item(office), what: 'ยานพาหนะ'})
+  await postAccepted(t, chief, `${plan}/items`, {...planItemInput(office), what: 'ยานพาหนะ'})
   await record(`${plan}/from-paper`, approvedOnPaper)
   const answer = await correct(chief, plan, /removal$/)
-  t.regex((await read(governor, answer.location ?? '')).title, /แก้ข้อความที่คัดลอกผิด/)
+  t.regex((await readPageJson(governor, answer.location ?? '')).title, /แก้ข้อความที่คัดลอกผิด/)
   t.regex(await factsOf(governor, answer), /ลบรายการที่ 1/)
   t.notRegex(await factsOf(governor, answer), /ยานพาหนะ/)
 })
@@ -172,12 +172,12 @@ test('a second correction is rejected while the first awaits verification', asyn
   const {hr, head, governor, path} = await agreementFromPaper(t)
   const form = await partOf(head, path, /indicators/)
   const waiting = await correct(head, path, /indicators/, {target1: '60'})
-  const typed = {...indicators[0], target1: '50', version: '1', correctionReason}
+  const typed = {...agreementIndicatorInputs[0], target1: '50', version: '1', correctionReason}
   for (const {text} of [await head.client.get(form), await head.client.post(form, typed)])
     t.regex(text, new RegExp(`รอตรวจเทียบอยู่.*${waiting.location}`, 's'))
   t.is((await hr.client.post(form, typed)).status, 409)
-  await compared(governor.client, waiting)
-  await sent(t, hr.client, form, {...typed, version: '2'})
+  await confirmAsSecondPerson(governor.client, waiting)
+  await postExpectingRedirect(t, hr.client, form, {...typed, version: '2'})
 })
 
 test('a correction that changes nothing, or removes a period with results, is refused', async (t) => {
@@ -189,26 +189,26 @@ test('a correction that changes nothing, or removes a period with results, is re
 
 test('an agreement’s responsible party needs a second person to replace the scan that HR attached', async (t) => {
   const {hr, head, governor, path} = await agreementFromPaper(t)
-  const scan = async () => (await marksOf(hr.client, path))[0]?.scans[0]?.id ?? ''
-  const [mark] = await marksOf(hr.client, path)
+  const scan = async () => (await readPaperActs(hr.client, path))[0]?.scans[0]?.id ?? ''
+  const [mark] = await readPaperActs(hr.client, path)
   const replace = async ({client}: Staff) =>
-    fill(client, mark?.correct ?? '', {...signature, wrongScans: await scan(), reason: 'แนบผิด'})
+    submitWithScan(client, mark?.correct ?? '', {...signature, wrongScans: await scan(), reason: 'แนบผิด'})
   t.is((await replace(hr)).location, path)
   const before = await scan()
   const answer = await replace(head)
   t.is(await scan(), before)
-  await compared(governor.client, answer)
+  await confirmAsSecondPerson(governor.client, answer)
   t.not(await scan(), before)
 })
 
 test('an agreement’s responsible party cannot remove a scan from its approval request', async (t) => {
   const {hr, head, drafted, proposed} = await agreementOffice(t)
   const path = await drafted()
-  for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
+  for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
   const request = await proposed(path)
-  const scan = {field: 'scan', name: 'คำรับรอง.pdf', bytes: samples.pdf}
+  const scan = {field: 'scan', name: 'คำรับรอง.pdf', bytes: sampleFileBytes.pdf}
   await hr.client.upload(`${request}/scans`, {}, scan)
-  const wrong = {wrongScans: (await read(hr, request)).files[0].id, reason: 'แนบผิด'}
+  const wrong = {wrongScans: (await readPageJson(hr, request)).files[0].id, reason: 'แนบผิด'}
   t.regex((await head.client.upload(`${request}/scans`, wrong, scan)).text, /ต้องให้ผู้อื่นเป็นผู้ลบ/)
   t.is((await hr.client.upload(`${request}/scans`, wrong, scan)).status, 303)
 })
@@ -217,12 +217,12 @@ const yesOrNo = {direction: 'yes-no', target1: '', target2: '', target3: '', tar
 
 test('neither a correction nor an amendment can turn an indicator with a numeric result into a yes/no indicator', async (t) => {
   const {hr, path} = await agreementFromPaper(t)
-  const [first, second] = (await pageOf(hr, path)).indicators
+  const [first, second] = (await readAgreementPage(hr, path)).indicators
   t.regex((await correct(hr, path, /indicators/, yesOrNo)).text, /บันทึกผลไว้แล้ว/)
   await submit(hr, `${path}/change`, {reason: 'ปรับ'})
   t.regex((await submit(hr, `${path}/indicators/${first.id}`, yesOrNo)).text, /บันทึกผลไว้แล้ว/)
   t.is((await submit(hr, `${path}/indicators/${second.id}`, yesOrNo)).status, 303)
-  await sent(t, hr.client, `${second.href}/results/6`, {value: '5', version: '0'})
+  await postExpectingRedirect(t, hr.client, `${second.href}/results/6`, {value: '5', version: '0'})
   t.regex((await submit(hr, `${path}/proposal`)).text, /บันทึกผลไว้แล้ว/)
 })
 
@@ -232,22 +232,22 @@ test('an agreement signed on paper can still be corrected or withdrawn after an 
   const accepted = async (form: string, typed?: Typed) =>
     t.is((await submit(hr, `${path}/${form}`, typed)).status, 303, form)
   const refused = async () => t.regex((await hr.client.get(`${path}/correction/terms`)).text, /ส่งรายงานแล้ว/)
-  const rows = (await pageOf(hr, path)).indicators
+  const rows = (await readAgreementPage(hr, path)).indicators
   await accepted('change', {reason: 'ปรับ'})
   await refused()
   await accepted(`indicators/${rows[0].id}`, {target1: '50'})
   const request = (await submit(hr, `${path}/proposal`)).location ?? ''
-  t.is((await sign(office, head, request, {outcome: 'return', returnTo: '0', words: 'ทบทวน'})).status, 303)
-  const {version} = (await read(hr, `${path}/terms`)).form
-  await sent(t, hr.client, `${path}/change/withdrawal`, {version: String(version)})
-  for (const {href} of rows.slice(1)) await sent(t, hr.client, `${href}/results/6`, {note: 'ไม่มีข้อมูล', version: '0'})
+  t.is((await signRequestOnScreen(office, head, request, {outcome: 'return', returnTo: '0', words: 'ทบทวน'})).status, 303)
+  const {version} = (await readPageJson(hr, `${path}/terms`)).form
+  await postExpectingRedirect(t, hr.client, `${path}/change/withdrawal`, {version: String(version)})
+  for (const {href} of rows.slice(1)) await postExpectingRedirect(t, hr.client, `${href}/results/6`, {note: 'ไม่มีข้อมูล', version: '0'})
   await accepted('reports/6/edit', {achievements: 'เบิกจ่ายตามแผน'})
-  await sent(t, hr.client, `${path}/reports/6/sending`, {version: '2'})
+  await postExpectingRedirect(t, hr.client, `${path}/reports/6/sending`, {version: '2'})
   await refused()
   await accepted('reports/6/reopening', {reason: 'ทบทวน'})
   t.is((await correct(hr, path, /indicators/, {target1: '60'})).location, path)
-  const [mark] = await marksOf(hr.client, path)
-  t.is((await fill(hr.client, mark?.withdraw ?? '', {reason: correctionReason}, [])).location, path)
+  const [mark] = await readPaperActs(hr.client, path)
+  t.is((await submitWithScan(hr.client, mark?.withdraw ?? '', {reason: correctionReason}, [])).location, path)
   t.is((await hr.client.get(path)).status, 200)
   t.is((await record()).location, path)
   t.regex((await hr.client.get(`${path}/reports/6`)).text, /เบิกจ่ายตามแผน/)
@@ -255,10 +255,10 @@ test('an agreement signed on paper can still be corrected or withdrawn after an 
 
 test('withdrawing an agreement and recording it again with other targets recalculates its score', async (t) => {
   const {hr, path, record, score} = await agreementFromPaper(t)
-  const [mark] = await marksOf(hr.client, path)
-  await fill(hr.client, mark?.withdraw ?? '', {reason: correctionReason}, [])
-  const typed = {...indicators[0], target4: '82', target5: '85', version: '1'}
-  await sent(t, hr.client, (await pageOf(hr, path)).indicators[0].href, typed)
+  const [mark] = await readPaperActs(hr.client, path)
+  await submitWithScan(hr.client, mark?.withdraw ?? '', {reason: correctionReason}, [])
+  const typed = {...agreementIndicatorInputs[0], target4: '82', target5: '85', version: '1'}
+  await postExpectingRedirect(t, hr.client, (await readAgreementPage(hr, path)).indicators[0].href, typed)
   await record()
   t.is(await score(), '5.00')
 })
@@ -266,7 +266,7 @@ test('withdrawing an agreement and recording it again with other targets recalcu
 test('the text of an agreement that was signed in Mukda cannot be corrected', async (t) => {
   const {hr, signed} = await agreementOffice(t)
   const path = await signed()
-  const [{id}] = (await pageOf(hr, path)).indicators
-  const typed = {...indicators[0], target1: '60', version: '1', correctionReason}
+  const [{id}] = (await readAgreementPage(hr, path)).indicators
+  const typed = {...agreementIndicatorInputs[0], target1: '60', version: '1', correctionReason}
   t.regex((await hr.client.post(`${path}/correction/indicators/${id}`, typed)).text, /ไม่ใช่ฉบับที่คัดลอกจากเอกสาร/)
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {allRoutes} from '#services/api/description.ts'
-import {approvalKinds} from '#services/approvals'
+import {loadApprovalKinds} from '#services/approvals'
 import {testDeps} from '../../support/app.ts'
 
 /** For each approval type, the forms that accept a past date for a document or its amendment. */
@@ -44,7 +44,7 @@ const countedWhenProposed = ['compliance-statement', 'rule-change']
 
 test('every approval type has a form that accepts a past date, unless its figures are calculated at submission', async (t) => {
   const deps = await testDeps(t)
-  const kinds = [...(await approvalKinds(deps.modules)).keys()]
+  const kinds = [...(await loadApprovalKinds(deps.modules)).keys()]
   t.deepEqual(kinds.sort(), [...Object.keys(datedForms), ...countedWhenProposed].sort())
   const dated = (await allRoutes(deps))
     .filter(({form}) => /"(proposedOn|submittedOn|doneOn|onDay)":/.test(JSON.stringify(form?.takes?.() ?? {})))

@@ -1,20 +1,20 @@
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
-import {checkAll} from '#modules/compliance'
-import {approvalKinds} from '#services/approvals'
-import {printedWarnings} from '#services/approvals/request-warnings.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {loadApprovalKinds} from '#services/approvals'
+import {buildSlipWarnings} from '#services/approvals/request-warnings.ts'
 import {signedSnapshotOf} from '#services/approvals/signed-snapshot.ts'
-import {readSheet} from '#services/documents'
-import {wordFile} from '#services/documents/word/word.ts'
-import {hearing} from '../../support/answers.ts'
-import {send, takenNote} from '../../support/audit/audit-plans.ts'
-import {documentOf} from '../../support/formats/word.ts'
+import {parseSheet} from '#services/documents'
+import {buildWordFile} from '#services/documents/word/word.ts'
+import {setUpFindingResponses} from '../../support/answers.ts'
+import {postAccepted, takeNoteInput} from '../../support/audit/audit-plans.ts'
+import {readWordXml} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
-import {cut, decidingOffice} from '../../support/services/decided.ts'
-import {paperOffice, read, sign} from '../../support/services/paper-office.ts'
-import {idOf} from '../../support/services/pen-office.ts'
+import {salaryDeductionInput, decidingOffice} from '../../support/services/decided.ts'
+import {approvalOffice, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
+import {requestIdFromPath} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 /** Submits a promotion order that cites no delegation, which breaches section 57. No compliance check has run yet. */
@@ -43,10 +43,10 @@ test('the approval slip shows a breach in Thai in print, in Word and in a printe
   const {deps, hr, request} = await proposedPromotion(t)
   const unchecked = await printedText(hr, `${request}/print`)
   t.regex(unchecked, breach)
-  t.regex(await printedText(hr, `/decisions/folder/print?papers=${idOf(request)}`), breach)
-  const word = await documentOf(await wordFile(readSheet((await hr.get(`${request}/print`)).text), 'คำสั่ง'))
+  t.regex(await printedText(hr, `/decisions/folder/print?papers=${requestIdFromPath(request)}`), breach)
+  const word = await readWordXml(await buildWordFile(parseSheet((await hr.get(`${request}/print`)).text), 'คำสั่ง'))
   t.regex(word.replace(/\u200b|<[^>]*>/g, ''), /ไม่ได้อ้างการมอบอำนาจ/)
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   await deps.db.updateTable('account').set({lang: 'en'}).execute()
   t.is(await printedText(hr, `${request}/print`), unchecked)
 })
@@ -57,7 +57,7 @@ test('the approval slip names its subject, quotes the rule and keeps the warning
     await printedText(hr, `${request}/print`),
     /ใบสั่งการ\s*เรื่อง [^\n]*เลื่อนข้าราชการ.*ไม่เป็นไปตามเกณฑ์: [^\n]*“[^”]+” · /s,
   )
-  const word = await documentOf(await wordFile(readSheet((await hr.get(`${request}/print`)).text), 'คำสั่ง'))
+  const word = await readWordXml(await buildWordFile(parseSheet((await hr.get(`${request}/print`)).text), 'คำสั่ง'))
   const [, slip = ''] = word.replaceAll('\u200b', '').split('ใบสั่งการ')
   const paragraphs = slip.slice(0, slip.indexOf('นายวิชัย')).split('<w:p>').slice(1)
   t.true(paragraphs.some((xml) => xml.includes('ไม่ได้อ้างการมอบอำนาจ')))
@@ -68,7 +68,7 @@ test('the page warns the signer of a breach, but not the front office, which may
   const {deps, as, governor, request} = await proposedPromotion(t)
   const front = await as({roles: ['front-office']})
   for (const isChecked of [false, true]) {
-    if (isChecked) await checkAll(deps)
+    if (isChecked) await runComplianceCheck(deps)
     t.regex(JSON.stringify((await governor.getJson(request)).json().warnings), /มาตรา 57/)
     t.like((await front.getJson(request)).json(), {warnings: null, toSign: null})
   }
@@ -83,7 +83,7 @@ test('the request’s page links to the printable order, which bears the signer�
 })
 
 test('for every document type, the approval slip prints the rule results, warnings and changed data that the request page shows', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {deps, bought, governor} = office
   const request = await office.proposed()
   t.notRegex(await printedText(governor.client, `${request}/print`), /ข้อควรทราบ/)
@@ -95,18 +95,18 @@ test('for every document type, the approval slip prints the rule results, warnin
   ]
   // The test's purchase request takes on the subject and secrecy of each document type, which decide what is looked up
   // and printed.
-  const purchase = (await approvalKinds(deps.modules)).get('purchase') ?? {}
-  for (const [matter, {subject, secrecy}] of await approvalKinds(modules)) {
+  const purchase = (await loadApprovalKinds(deps.modules)).get('purchase') ?? {}
+  for (const [matter, {subject, secrecy}] of await loadApprovalKinds(modules)) {
     Object.assign(purchase, {secrecy, doubt: async () => 'ยังไม่ได้ตรวจกับต้นฉบับ'})
     await deps.db.updateTable('decision').set({subject}).execute()
-    const page = JSON.stringify(await read(governor, request))
+    const page = JSON.stringify(await readApprovalPage(governor, request))
     const slip = (await printedText(governor.client, `${request}/print`)).split('ใบสั่งการ')[1] ?? ''
     for (const warning of [`ผลการตรวจของ ${subject}`, 'ยังไม่ได้ตรวจกับต้นฉบับ', 'ข้อมูลปัจจุบัน: เรื่องใหม่'])
       t.true(page.includes(warning) && slip.includes(warning), `${matter}: ${warning}`)
     t.is(slip.includes('ผลการตรวจเรื่องลับ'), secrecy !== undefined, matter)
   }
   await deps.db.updateTable('decision').set({subject: 'Purchase'}).execute()
-  t.is((await sign(office, governor, request, {outcome: 'reject', words: 'ไม่จำเป็น'})).status, 303)
+  t.is((await signRequestOnScreen(office, governor, request, {outcome: 'reject', words: 'ไม่จำเป็น'})).status, 303)
   bought.slice.recordWarnings = async () => [{text: 'พบภายหลัง', isSecret: false}]
   Object.assign(purchase, {secrecy: undefined, doubt: undefined})
   const decided = await printedText(governor.client, `${request}/print`)
@@ -128,25 +128,25 @@ for (const way of ['screen', 'paper'])
     const decision = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
     const {caller} = await person(deps, {roles: ['front-office'], unitId: province})
     const known = {...decision, readable: true, isOwn: false}
-    const {warnings} = await printedWarnings(deps, caller, known, signedSnapshotOf(decision)?.warnings)
+    const {warnings} = await buildSlipWarnings(deps, caller, known, signedSnapshotOf(decision)?.warnings)
     t.notRegex(warnings.join(), /มาตรา 57/)
   })
 
 test('the approval slip for a step of a docket lists the docket’s rule breaches', async (t) => {
   const {head, minor} = await decidingOffice(t)
   const docket = await minor()
-  t.true((await docket.send('penalty-ordered', cut)).status < 300)
+  t.true((await docket.send('penalty-ordered', salaryDeductionInput)).status < 300)
   const [{href}] = (await head.getJson('/decisions/proposed')).json().items
   t.regex(await printedText(head, `${href}/print`), /ข้อควรทราบก่อนลงนาม.*ไม่เป็นไปตามเกณฑ์/s)
 })
 
 test('the request to amend a finding names the finding and its engagement as its parents', async (t) => {
-  const audit = await hearing(t)
+  const audit = await setUpFindingResponses(t)
   const {deps, chief, governor} = audit
   const id = await audit.issued()
   await audit.answers(id)
-  await send(t, governor, `${await audit.sendsUp()}/signature`, takenNote)
-  await send(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {route: 'governor', note: ''})
+  await postAccepted(t, governor, `${await audit.sendsUp()}/signature`, takeNoteInput)
+  await postAccepted(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {route: 'governor', note: ''})
   const {matter, subjectId} = await deps.db
     .selectFrom('decision')
     .selectAll()
@@ -157,7 +157,7 @@ test('the request to amend a finding names the finding and its engagement as its
     .select('engagementId')
     .where('id', '=', id)
     .executeTakeFirstOrThrow()
-  t.deepEqual(await (await approvalKinds(modules)).get(matter)?.parents?.(deps.db, subjectId), [
+  t.deepEqual(await (await loadApprovalKinds(modules)).get(matter)?.parents?.(deps.db, subjectId), [
     {subject: 'Finding', id},
     {subject: 'Engagement', id: engagementId},
   ])

@@ -4,13 +4,13 @@ import {readdirSync, readFileSync, renameSync, rmSync, truncateSync, writeFileSy
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, openDatabase} from '#core'
-import {clockOn, readText} from '#lib'
-import {copyBeforeUpgrade, makeBackupJob, restoreBackup} from '#services/backup'
-import {planJob, runJobs} from '#services/jobs'
+import {fixedDateClock, readText} from '#lib'
+import {backUpBeforeUpgrade, makeBackupJob, restoreBackup} from '#services/backup'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
-import {installed} from '../../support/installed.ts'
+import {findInstalledProgram} from '../../support/installed.ts'
 import {person} from '../../support/people.ts'
 
 async function office(t: ExecutionContext, folder = tempFolder(t)) {
@@ -22,8 +22,8 @@ async function office(t: ExecutionContext, folder = tempFolder(t)) {
 
 async function backUpOn(deps: Deps, ...days: string[]): Promise<void> {
   for (const day of days) {
-    await planJob(deps.db, {kind: makeBackupJob})
-    await runJobs({...deps, clock: clockOn(day)})
+    await scheduleJob(deps.db, {kind: makeBackupJob})
+    await runJobs({...deps, clock: fixedDateClock(day)})
   }
 }
 
@@ -86,14 +86,14 @@ for (const key of ['the old', 'a new'])
 
 test('a pre-upgrade backup does not overwrite a backup that was made with another key', async (t) => {
   const {deps, folder} = await office(t)
-  const first = await copyBeforeUpgrade(deps)
-  t.is(await copyBeforeUpgrade(deps), first)
+  const first = await backUpBeforeUpgrade(deps)
+  t.is(await backUpBeforeUpgrade(deps), first)
   const before = contentsIn(folder)
-  t.not(await copyBeforeUpgrade({...deps, keys: {...deps.keys, index: Buffer.alloc(32, 9)}}), first)
+  t.not(await backUpBeforeUpgrade({...deps, keys: {...deps.keys, index: Buffer.alloc(32, 9)}}), first)
   t.like(contentsIn(folder), before)
 })
 
-const withRsync = installed('rsync') && !isWindows ? onceOf(test) : test.serial.skip
+const withRsync = findInstalledProgram('rsync') && !isWindows ? onceOf(test) : test.serial.skip
 
 withRsync('the backup guide’s rsync command copies new and changed backups, keeps earlier copies and omits the key', async (t) => {
   const {deps, folder} = await office(t)

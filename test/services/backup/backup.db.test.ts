@@ -2,12 +2,12 @@ import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {setImmediate as turn} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
-import {inSnapshot, openDatabase, tablesOf, transact} from '#core'
+import {inSnapshot, openDatabase, readSchemaLines, transact} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
-import {DamagedBackup, ForeignBackup, NotEmpty} from '#services/backup/command.ts'
+import {DamagedBackup, ForeignBackup, DatabaseNotEmptyError} from '#services/backup/command.ts'
 import type {BackupProgress} from '#services/backup/progress.ts'
 import {storeFile} from '#services/files'
 import {testDeps} from '../../support/app.ts'
@@ -15,9 +15,9 @@ import {consoleCaller} from '../../support/console.ts'
 import {emptyDatabaseUrl, onBoth, onceOf} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {installed} from '../../support/installed.ts'
+import {findInstalledProgram} from '../../support/installed.ts'
 import {isMysqlPass, privateServer} from '../../support/servers/mariadb.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 type Open = ReturnType<typeof openDatabase>
 
@@ -36,7 +36,7 @@ async function emptyMariadb(t: ExecutionContext): Promise<Open> {
 
 /** All rows of all tables, in an order that does not depend on the database. */
 const contentOf = async (db: Open): Promise<Record<string, string[]>> => {
-  const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '')
+  const tables = (await readSchemaLines(db)).map((line) => line.split(' ')[0] ?? '')
   return inSnapshot(db, async (rowsOf) => {
     const content: Record<string, string[]> = {}
     for (const table of tables) {
@@ -60,7 +60,7 @@ onBoth(test)('a backup restored into another database engine and back preserves 
   const deps = await seeded(t, seedProvince)
   const {db, keys, clock} = deps
   await transact(deps, await consoleCaller(deps), (tx) =>
-    storeFile(tx, {name: 'scan.pdf', bytes: samples.pdf, subject: 'Official', subjectId: newId(), sealWith: keys}),
+    storeFile(tx, {name: 'scan.pdf', bytes: sampleFileBytes.pdf, subject: 'Official', subjectId: newId(), sealWith: keys}),
   )
   const folder = tempFolder(t)
   const before = await contentOf(db)
@@ -73,14 +73,14 @@ onBoth(test)('a backup restored into another database engine and back preserves 
   t.deepEqual(await contentOf(beside), before)
 
   // In the MySQL test pass, the data also goes through MariaDB before it returns.
-  const last = isMysqlPass && installed('mariadbd') ? await emptyMariadb(t) : beside
+  const last = isMysqlPass && findInstalledProgram('mariadbd') ? await emptyMariadb(t) : beside
   if (last !== beside) await restoreBackup(last, keys, made.file)
 
   const back = opened(t, await emptyDatabaseUrl())
   const second = await makeBackup({db: last, keys, clock}, join(folder, 'second.backup'))
   await restoreBackup(back, keys, second.file)
   t.deepEqual(await contentOf(back), before)
-  await t.throwsAsync(restoreBackup(back, keys, second.file), {instanceOf: NotEmpty})
+  await t.throwsAsync(restoreBackup(back, keys, second.file), {instanceOf: DatabaseNotEmptyError})
 })
 
 test('a backup made during concurrent writes is a consistent snapshot', async (t) => {
@@ -168,5 +168,5 @@ onceOf(test)('restoring a damaged backup, or a backup made with another key, fai
   }
   const others = {...deps.keys, index: Buffer.alloc(32, 9)}
   await t.throwsAsync(restoreBackup(db, others, file), {instanceOf: ForeignBackup})
-  t.deepEqual(await tablesOf(db), [])
+  t.deepEqual(await readSchemaLines(db), [])
 })

@@ -2,16 +2,16 @@ import {join} from 'node:path'
 import anyTest, {type TestFn} from 'ava'
 import {sql} from 'kysely'
 import {openDatabase} from '#core'
-import {countEntries, insertEntries} from '#modules/privacy/traffic/traffic.store.ts'
+import {countTrafficEntries, insertTrafficEntries} from '#modules/privacy/traffic/traffic.store.ts'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {installed} from '../../support/installed.ts'
-import {asCluster, privateServer} from '../../support/servers/mariadb.ts'
+import {findInstalledProgram} from '../../support/installed.ts'
+import {singleNodeClusterOptions, privateServer} from '../../support/servers/mariadb.ts'
 
-const test = installed('mariadbd') ? onceOf(anyTest) : (anyTest.serial.skip as TestFn)
+const test = findInstalledProgram('mariadbd') ? onceOf(anyTest) : (anyTest.serial.skip as TestFn)
 
 test('a backup larger than a Galera cluster’s transaction size limit can be restored', async (t) => {
   t.timeout(180_000)
@@ -19,10 +19,10 @@ test('a backup larger than a Galera cluster’s transaction size limit can be re
   const folder = tempFolder(t)
   const line = {at: deps.clock.now(), accountId: null, actor: null, address: '127.0.0.1', method: 'GET', page: '/'}
   const lines = Array.from({length: 5000}, () => ({...line, status: 200}))
-  await insertEntries(deps.db, lines)
+  await insertTrafficEntries(deps.db, lines)
   const {file} = await makeBackup(deps, join(folder, 'backup'))
 
-  const server = await privateServer(await asCluster())
+  const server = await privateServer(await singleNodeClusterOptions())
   t.teardown(server.stop)
   const admin = openDatabase(`${server.address}/mysql`)
   await sql`create database office character set utf8mb4 collate utf8mb4_bin`.execute(admin)
@@ -31,6 +31,6 @@ test('a backup larger than a Galera cluster’s transaction size limit can be re
   const db = openDatabase(`${server.address}/office`)
   t.teardown(() => db.destroy())
   await restoreBackup(db, deps.keys, file)
-  await t.throwsAsync(db.transaction().execute((tx) => insertEntries(tx, lines)))
-  t.is(await countEntries(db, '2000', '3000'), lines.length)
+  await t.throwsAsync(db.transaction().execute((tx) => insertTrafficEntries(tx, lines)))
+  t.is(await countTrafficEntries(db, '2000', '3000'), lines.length)
 })

@@ -3,7 +3,7 @@ import {join} from 'node:path'
 import {Readable} from 'node:stream'
 import test, {type ExecutionContext} from 'ava'
 import {checkBackup} from '#services/backup/backup.ts'
-import {DamagedBackup, writeSealed} from '#services/backup/sealed-file.ts'
+import {DamagedBackup, writeEncryptedBackup} from '#services/backup/sealed-file.ts'
 import {tempFolder} from '../../support/folder.ts'
 
 const key = Buffer.alloc(32, 1)
@@ -13,7 +13,7 @@ const piece = (rows: string) => `{"table":"unit","columns":["id"],"rows":${rows}
 
 async function fileOf(t: ExecutionContext, pieces: string[]): Promise<string> {
   const folder = tempFolder(t)
-  await writeSealed(join(folder, 'backup'), keys, Readable.from(pieces))
+  await writeEncryptedBackup(join(folder, 'backup'), keys, Readable.from(pieces))
   return join(folder, 'backup')
 }
 

@@ -6,13 +6,13 @@ import {type Deps, openDatabase} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {firstRunCode} from '#services/accounts'
 import {makeBackup} from '#services/backup/backup.ts'
-import {writeSealed} from '#services/backup/sealed-file.ts'
+import {writeEncryptedBackup} from '#services/backup/sealed-file.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onServer} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 
 const path = '/setup/restore'
@@ -85,7 +85,7 @@ test('a wrong setup code or an unusable backup file leaves the new installation 
 
 test('a restore during setup is rejected if officials have already been imported', async (t) => {
   const {deps, client, file} = await newBeside(t)
-  await officialIn(deps, (await seededUnits(deps)).units[0]?.id ?? '')
+  await insertTestOfficial(deps, (await seededUnits(deps)).units[0]?.id ?? '')
   const answer = await client.post(path, {code: (await firstRunCode(deps)) ?? '', file})
   t.is(answer.status, 409)
   t.regex(answer.text, /ข้อมูลบุคลากรอยู่แล้ว/)
@@ -100,7 +100,7 @@ test('after a restore fails halfway, initial setup is still available', async (t
     yield JSON.stringify({madeAt: deps.clock.now(), migrations: ['0001-trail']})
     yield JSON.stringify({table: 'unknown', columns: ['id'], rows: [[1]]})
   }
-  await writeSealed(file, deps.keys, pieces())
+  await writeEncryptedBackup(file, deps.keys, pieces())
   t.is((await client.post(path, {code: (await firstRunCode(deps)) ?? '', file})).status, 503)
   t.is((await client.get('/setup')).status, 200)
 })

@@ -2,28 +2,28 @@ import test from 'ava'
 import fc from 'fast-check'
 import {translator} from '#core'
 import {orderMatter} from '#modules/personnel/order/order.ts'
-import {asText, type BriefingNews} from '#services/briefing'
-import {briefingSections, fitted} from '#services/briefing/briefing.ts'
-import {planJob, runJobs} from '#services/jobs'
+import {literalMessage, type BriefingContribution} from '#services/briefing'
+import {briefingSections, fitBriefingToPage} from '#services/briefing/briefing.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {committeeIn} from '../../support/committee/committees.ts'
-import {committeeOf, seat, send} from '../../support/committee/meetings.ts'
+import {insertTestCommittee} from '../../support/committee/committees.ts'
+import {committeeWithMembers, seatTestMember, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {inLibreOffice, pagesOf} from '../../support/formats/word.ts'
+import {inLibreOffice, renderWordPages} from '../../support/formats/word.ts'
 import {quick} from '../../support/marks.ts'
-import {person, signedIn} from '../../support/people.ts'
-import {giveAddress, withMail} from '../../support/services/smtp.ts'
+import {person, signedInClient} from '../../support/people.ts'
+import {setConfirmedEmail, withMail} from '../../support/services/smtp.ts'
 
-const newsOf = (part: BriefingNews['part'], texts: string[]): BriefingNews => ({
+const newsOf = (part: BriefingContribution['part'], texts: string[]): BriefingContribution => ({
   part,
   count: texts.length,
   list: 'monday.list.papers',
   href: '/',
   lines: texts.map((text) => ({
-    text: asText(text),
+    text: literalMessage(text),
     note: {key: 'monday.since', values: {day: '2027-04-28'}},
     href: '/',
   })),
@@ -32,7 +32,7 @@ const newsOf = (part: BriefingNews['part'], texts: string[]): BriefingNews => ({
 onceOf(test)('every briefing item is either shown or included in the overflow count, and each non-empty section shows at least one item', (t) => {
   const texts = fc.array(fc.string({maxLength: 200, size: 'max'}), {maxLength: 30, size: 'max'})
   const property = fc.property(fc.tuple(texts, texts, texts, texts), (all) =>
-    fitted(
+    fitBriefingToPage(
       briefingSections.map((part, at) => newsOf(part, all[at] ?? [])),
       translator('en'),
     ).every(({items, rest}, at) => {
@@ -47,7 +47,7 @@ const full = briefingSections.map((part, at) => newsOf(part, Array(at < 2 ? 5 : 
 
 quick(onceOf(test))('a briefing section that is shown in full has no overflow line', (t) => {
   t.deepEqual(
-    fitted(full, translator('th')).map(({rest}) => rest),
+    fitBriefingToPage(full, translator('th')).map(({rest}) => rest),
     [null, null, null, null],
   )
 })
@@ -71,7 +71,7 @@ inLibreOffice(test)('the briefing’s Word file fits on one page, however many i
   deps.modules = [...modules, {name: 'full', briefing: async () => full}]
   files.push(await (await fetch(`${url}/monday/print?as=word`, {headers: {cookie}})).bytes())
   t.deepEqual(
-    pagesOf(files).map(({length}) => length),
+    renderWordPages(files).map(({length}) => length),
     [1, 1, 1, 1, 1],
   )
 })
@@ -83,14 +83,14 @@ test('the briefings of the governor and the deputy list only records that they m
   const nobody = await serve(t, deps)
   const counts: number[][] = []
   for (const name of ['governor', 'deputy-governor']) {
-    const client = await signedIn(deps, nobody, name)
+    const client = await signedInClient(deps, nobody, name)
     const page: Part[] = (await client.getJson('/monday')).json().parts
     for (const {href} of page.flatMap(({items}) => items)) t.is((await client.get(href)).status, 200, `${name} ${href}`)
     t.is(page[0]?.count, (await client.getJson('/decisions')).json().total)
     counts.push(page.map(({count}) => count))
   }
   t.true(counts[0]?.slice(0, 3).every((count) => count > 0))
-  const governor = await signedIn(deps, nobody, 'governor')
+  const governor = await signedInClient(deps, nobody, 'governor')
   const [first] = (await governor.getJson('/decisions')).json().items
   const order = await deps.db.selectFrom('personnelOrder').select('id').executeTakeFirstOrThrow()
   const paper = {matter: orderMatter, subjectId: order.id, title: 'ไล่ออก'}
@@ -102,20 +102,20 @@ test('the briefings of the governor and the deputy list only records that they m
 })
 
 test('the briefing lists the meetings to which the governor is invited this week, and hides the name of an inquiry committee', async (t) => {
-  const {deps, secretary, nobody, unitId} = await committeeOf(t, {members: 0})
+  const {deps, secretary, nobody, unitId} = await committeeWithMembers(t, {members: 0})
   const {accountId, cookie} = await person(deps, {roles: ['governor'], unitId})
   async function committee(kind: string, name: string, sits = true) {
-    const committeeId = await committeeIn(deps, unitId, {kind, name})
+    const committeeId = await insertTestCommittee(deps, unitId, {kind, name})
     const chair = {committeeId, name: 'นายประธาน ที่ประชุม', capacity: 'chair', unitId}
-    await seat(deps, nobody, chair, sits ? {accountId, cookie} : undefined)
+    await seatTestMember(deps, nobody, chair, sits ? {accountId, cookie} : undefined)
     return async (day: number, startsAt: string, called = true) => {
-      const meeting = await send(t, secretary, '/meetings', {
+      const meeting = await postAcceptedForm(t, secretary, '/meetings', {
         committeeId,
         heldOn: `${day}/1/2570`,
         startsAt,
         place: 'ห้อง',
       })
-      if (called) await send(t, secretary, `${meeting}/notice`, {letter: 'ว 1', sentOn: '5/1/2570', version: '1'})
+      if (called) await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'ว 1', sentOn: '5/1/2570', version: '1'})
       return meeting
     }
   }
@@ -123,7 +123,7 @@ test('the briefing lists the meetings to which the governor is invited this week
   await ethics(21, '13:30')
   await ethics(22, '09:00')
   await ethics(19, '09:00', false)
-  await send(t, secretary, `${await ethics(20, '09:00')}/cancellation`, {reason: 'ไม่มีเรื่อง', version: '2'})
+  await postAcceptedForm(t, secretary, `${await ethics(20, '09:00')}/cancellation`, {reason: 'ไม่มีเรื่อง', version: '2'})
   await (await committee('fact-finding', 'สืบสวนนายจำเลย'))(15, '09:30')
   await (await committee('audit', 'ของผู้อื่น', false))(18, '09:30')
   const governor = nobody.as(cookie)
@@ -158,7 +158,7 @@ test('on Monday morning each subscriber gets one email with the briefing’s cou
   const asks = await person(deps, {roles: ['governor'], unitId})
   const other = await person(deps, {roles: ['deputy-governor'], unitId})
   for (const [at, {accountId, cookie}] of [asks, other].entries()) {
-    await giveAddress(deps, accountId, `g${at}@example.go.th`)
+    await setConfirmedEmail(deps, accountId, `g${at}@example.go.th`)
     t.is((await officer.as(cookie).post('/monday/mail', {monday: 'on'})).status, 303)
   }
   await officer.as(other.cookie).post('/monday/mail', {monday: 'off'})
@@ -167,7 +167,7 @@ test('on Monday morning each subscriber gets one email with the briefing’s cou
   t.regex((await officer.as(asks.cookie).get('/monday/print')).text, /เรื่องของศูนย์ดำรงธรรม: .*ดอนตาล/)
   async function at(day: string, instant: string, plans = true) {
     Object.assign(on(day), {now: () => instant})
-    if (plans) await planJob(deps.db, {kind: 'monday.mail', runAt: instant})
+    if (plans) await scheduleJob(deps.db, {kind: 'monday.mail', runAt: instant})
     await runJobs(deps)
     return (await smtp.deliver()).filter(({subject}) => subject?.startsWith('สรุปงาน'))
   }

@@ -1,15 +1,15 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
-import type {Card} from '#services/briefing'
-import {changeOfficial, officialIn, onDay, unitIn} from '../../modules/compliance/support.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import type {OverviewCard} from '#services/briefing'
+import {changeOfficial, insertCompliantOfficial, depsWithToday, insertProvinceOrAgency} from '../../modules/compliance/support.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {person, signedIn} from '../../support/people.ts'
+import {person, signedInClient} from '../../support/people.ts'
 
-async function cardsOf(client: Client, path = '/overview'): Promise<Record<string, Card>> {
-  const cards: Card[] = (await client.getJson(path)).json().cards
+async function cardsOf(client: Client, path = '/overview'): Promise<Record<string, OverviewCard>> {
+  const cards: OverviewCard[] = (await client.getJson(path)).json().cards
   return Object.fromEntries(cards.map((card) => [card.id, card]))
 }
 
@@ -20,19 +20,19 @@ async function lengthOf(client: Client, href: string): Promise<string> {
   return (total ?? (items ?? rows).length + unopened.length).toLocaleString('en')
 }
 
-const valuesOf = (card: Card | undefined) => card?.chart?.rows.map(({value}) => value)
+const valuesOf = (card: OverviewCard | undefined) => card?.chart?.rows.map(({value}) => value)
 
 test('the governor, the deputy and the Chief of the Provincial Office each see their permitted overview cards, and other roles get 404', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const idsOf = async (name: string) => Object.keys(await cardsOf(await signedIn(deps, nobody, name)))
+  const idsOf = async (name: string) => Object.keys(await cardsOf(await signedInClient(deps, nobody, name)))
   const shared = ['breaches', 'due', 'matters']
   t.deepEqual(await idsOf('governor'), ['sign', 'cycle', 'engagements', 'findings', 'agreement', ...shared])
   t.deepEqual(await idsOf('deputy-governor'), ['sign', 'agreement', ...shared])
   t.deepEqual(await idsOf('head-of-office'), ['sign', ...shared])
   for (const name of ['chief-auditor', 'front-office', 'admin'])
-    t.is((await (await signedIn(deps, nobody, name)).get('/overview')).status, 404, name)
-  t.deepEqual(await htmlProblems((await (await signedIn(deps, nobody, 'governor')).get('/overview')).text), [])
+    t.is((await (await signedInClient(deps, nobody, name)).get('/overview')).status, 404, name)
+  t.deepEqual(await htmlProblems((await (await signedInClient(deps, nobody, 'governor')).get('/overview')).text), [])
 })
 
 test('every figure on a card matches the list that it links to', async (t) => {
@@ -47,7 +47,7 @@ test('every figure on a card matches the list that it links to', async (t) => {
     ['centre-officer', '/damrongtham'],
   ] as const
   for (const [name, path] of pages) {
-    const client = await signedIn(deps, nobody, name)
+    const client = await signedInClient(deps, nobody, name)
     const {sign, cycle, agreement, ...counting} = await cardsOf(client, path)
     t.true(Object.keys(counting).length > 1)
     for (const {href, figure, late, chart} of Object.values(counting)) {
@@ -74,7 +74,7 @@ test('a matter that is hidden from the governor is excluded from the governor’
 
 test('a card without data shows “not recorded” instead of zero', async (t) => {
   const deps = await testDeps(t)
-  const unitId = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const unitId = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
   const governor = (await serve(t, deps)).as((await person(deps, {roles: ['governor'], unitId})).cookie)
   const cards = await cardsOf(governor)
   for (const id of ['agreement', 'breaches', 'matters'])
@@ -83,22 +83,22 @@ test('a card without data shows “not recorded” instead of zero', async (t) =
 
 test('the breach trend includes only dates with stored results, and only breaches that the reader may see', async (t) => {
   const begun = await testDeps(t, {today: '2026-12-30'})
-  const province = await unitIn(begun, 'จังหวัดมุกดาหาร')
-  const treasury = await unitIn(begun, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
-  const health = await unitIn(begun, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
-  const absent = await officialIn(begun, treasury, {absentSince: '2026-08-01', absenceExcused: 0})
-  await officialIn(begun, treasury, {retiresOn: '2050-10-01'})
+  const province = await insertProvinceOrAgency(begun, 'จังหวัดมุกดาหาร')
+  const treasury = await insertProvinceOrAgency(begun, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
+  const health = await insertProvinceOrAgency(begun, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
+  const absent = await insertCompliantOfficial(begun, treasury, {absentSince: '2026-08-01', absenceExcused: 0})
+  await insertCompliantOfficial(begun, treasury, {retiresOn: '2050-10-01'})
   async function breachesOn(day: string, role: 'governor' | 'agency-hr-clerk' = 'governor') {
-    const deps = onDay(begun, day)
+    const deps = depsWithToday(begun, day)
     const {cookie} = await person(deps, {roles: [role], unitId: role === 'governor' ? province : health})
-    await officialIn(deps, health)
-    await checkAll(deps, {full: true})
+    await insertCompliantOfficial(deps, health)
+    await runComplianceCheck(deps, {full: true})
     return (await cardsOf((await serve(t, deps)).as(cookie), '/compliance')).breaches
   }
   t.like(await breachesOn('2026-12-30'), {figure: '2', chart: null})
   await changeOfficial(begun, absent, {disciplinaryCaseOpenedOn: '2026-08-20'})
-  await checkAll(onDay(begun, '2027-01-08'), {full: true})
-  await checkAll(onDay(begun, '2027-01-15'), {asOf: '2026-12-01'})
+  await runComplianceCheck(depsWithToday(begun, '2027-01-08'), {full: true})
+  await runComplianceCheck(depsWithToday(begun, '2027-01-15'), {asOf: '2026-12-01'})
   t.deepEqual((await breachesOn('2027-01-15'))?.chart?.rows, [
     {label: '1 ธ.ค. 2569', value: '1'},
     {label: '30 ธ.ค. 2569', value: '2'},

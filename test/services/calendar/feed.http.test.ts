@@ -2,20 +2,20 @@ import test, {type ExecutionContext} from 'ava'
 import {pino} from 'pino'
 import {modules} from '#app/modules.ts'
 import type {Module} from '#core'
-import {meetingEntry} from '#modules/committee'
-import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
-import {entryForMail, plainDeadline} from '#services/calendar'
+import {findMeetingCalendarEntry} from '#modules/committee'
+import {flushTrafficLog} from '#modules/privacy/traffic/recorder.ts'
+import {buildIcsInvitation, defaultDeadlineLabel} from '#services/calendar'
 import type {Task} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
-import {idIn, read, send as sendAs} from '../../support/audit/audit-plans.ts'
-import {engagementOffice, fill} from '../../support/audit/engagement-walk.ts'
-import {placing} from '../../support/audit/schedule.ts'
-import {committeeOf, matter, send} from '../../support/committee/meetings.ts'
-import {tablesIn} from '../../support/formats/tables.ts'
+import {idFromPath, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {engagementOffice, submitLinkedForm} from '../../support/audit/engagement-walk.ts'
+import {scheduleSlotInput} from '../../support/audit/schedule.ts'
+import {committeeWithMembers, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {listTablesWithColumns} from '../../support/formats/tables.ts'
 import {person} from '../../support/people.ts'
-import {takeOver} from '../../support/secrecy.ts'
-import {entriesIn, feedOf, fetched} from '../../support/services/calendars.ts'
-import {forEverybody} from '../../support/tasks.ts'
+import {takeOverAccount} from '../../support/secrecy.ts'
+import {parseCalendarEntries, createCalendarLink, fetchCalendarFeed} from '../../support/services/calendars.ts'
+import {taskSourceForAllUsers} from '../../support/tasks.ts'
 
 const page = '/account/calendar'
 
@@ -29,19 +29,19 @@ async function somebody(t: ExecutionContext, options: Parameters<typeof testDeps
 test('a calendar link is shown only once, reports its last use, and stops working when it is renewed or revoked', async (t) => {
   const {own, nobody} = await somebody(t)
   const lastUse = async () => (await own.getJson(page)).json().facts[1].value
-  const first = await feedOf(own)
+  const first = await createCalendarLink(own)
   t.false((await own.get(page)).text.includes(first))
   t.is(await lastUse(), 'ยังไม่เคยดึงข้อมูล')
-  t.deepEqual((await fetched(t, own, first)).entries, [])
+  t.deepEqual((await fetchCalendarFeed(t, own, first)).entries, [])
   t.regex(await lastUse(), /น\.$/)
 
   const otherTab = await own.post(page, {version: '0'})
   t.deepEqual([otherTab.status, otherTab.text.includes('อีกหน้าต่างหนึ่ง')], [409, true])
-  await fetched(t, own, first)
+  await fetchCalendarFeed(t, own, first)
 
-  const second = await feedOf(own)
-  await fetched(t, own, second)
-  await send(t, own, `${page}/removal`)
+  const second = await createCalendarLink(own)
+  await fetchCalendarFeed(t, own, second)
+  await postAcceptedForm(t, own, `${page}/removal`)
   for (const path of [first, second, '/calendar/x.ics', '/calendar/%E0%00.ics'])
     t.is((await nobody.get(path)).status, 404, path)
 })
@@ -49,18 +49,18 @@ test('a calendar link is shown only once, reports its last use, and stops workin
 test('closing an account revokes its calendar feed, and reopening the account does not restore the feed', async (t) => {
   const {deps, own, nobody, accountId} = await somebody(t)
   const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
-  const path = await feedOf(own)
-  await send(t, admin, `/accounts/${accountId}/closure`, {reason: 'ย้าย', orderNumber: '1/2570', version: '1'})
+  const path = await createCalendarLink(own)
+  await postAcceptedForm(t, admin, `/accounts/${accountId}/closure`, {reason: 'ย้าย', orderNumber: '1/2570', version: '1'})
   t.is((await nobody.get(path)).status, 404)
-  await send(t, admin, `/accounts/${accountId}/reopening`, {version: '2'})
+  await postAcceptedForm(t, admin, `/accounts/${accountId}/reopening`, {version: '2'})
   t.is((await nobody.get(path)).status, 404)
 })
 
 test('a calendar feed is revoked when the account’s password is set through a setup link', async (t) => {
   const {deps, own, nobody, accountId} = await somebody(t)
   const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
-  const path = await feedOf(own)
-  await takeOver(admin, {accountId})
+  const path = await createCalendarLink(own)
+  await takeOverAccount(admin, {accountId})
   t.is((await nobody.get(path)).status, 404)
 })
 
@@ -73,8 +73,8 @@ test('the feed token is written to no table or log, even when the feed fails', a
   const token = /([\w-]{43})\.ics$/.exec(made.json().link)?.[1] ?? ''
   // The whole request must fail, because a partial feed would remove the missing entries from the user's calendar.
   for (const word of ['calendar', 'Calendar']) t.is((await own.get(`/${word}/${token}.ics`)).status, 500)
-  await writeTraffic(deps)
-  for (const {name} of await tablesIn(deps.db))
+  await flushTrafficLog(deps)
+  for (const {name} of await listTablesWithColumns(deps.db))
     lines.push(
       JSON.stringify(
         await deps.db
@@ -91,53 +91,53 @@ test('a rescheduled deadline keeps its calendar entry with a higher sequence num
   const label = {key: 'myWork.reply', values: {title: 'นายสมชาย'}}
   const task: Task = {label, about: label, href: '/one', dueOn: '2027-02-01'}
   const leftOut = [{secret: true}, {unlisted: true}, {hasCalendarEntry: true}, {dueOn: null}]
-  const tasks = forEverybody(async () => [task, ...leftOut.map((more) => ({...task, href: '/other', ...more}))])
+  const tasks = taskSourceForAllUsers(async () => [task, ...leftOut.map((more) => ({...task, href: '/other', ...more}))])
   const more: Module[] = [
-    {name: 'open', tasks, calendar: {deadline: plainDeadline}},
+    {name: 'open', tasks, calendar: {deadline: defaultDeadlineLabel}},
     {name: 'silent', tasks},
   ]
   const {own} = await somebody(t, {modules: [...modules, ...more]})
-  const path = await feedOf(own)
-  const {entries: before} = await fetched(t, own, path)
+  const path = await createCalendarLink(own)
+  const {entries: before} = await fetchCalendarFeed(t, own, path)
   t.like(before, [{summary: 'ครบกำหนด: ตอบหนังสือ', start: '2027-02-01', sequence: 1}])
-  t.deepEqual((await fetched(t, own, path)).entries, before)
+  t.deepEqual((await fetchCalendarFeed(t, own, path)).entries, before)
   task.dueOn = '2027-02-08'
-  const {entries: after} = await fetched(t, own, path)
+  const {entries: after} = await fetchCalendarFeed(t, own, path)
   t.deepEqual(after, [{...before[0], start: '2027-02-08', end: '2027-02-09', sequence: 2}])
 })
 
 async function planned(t: ExecutionContext, kind = 'ocsc-subcommittee') {
-  const office = await committeeOf(t, {members: 1, kind})
+  const office = await committeeWithMembers(t, {members: 1, kind})
   const {secretary, committeeId, members} = office
   const when = {heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องแก้วมุกดา, ชั้น 5'}
-  const meeting = await send(t, secretary, '/meetings', {committeeId, ...when})
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...when})
   const member = members[0]?.client ?? secretary
-  const path = await feedOf(member)
-  const call = () => send(t, secretary, `${meeting}/notice`, {letter: 'ว 12', sentOn: '5/1/2570', version: '1'})
-  return {...office, meeting, call, his: () => fetched(t, member, path)}
+  const path = await createCalendarLink(member)
+  const call = () => postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'ว 12', sentOn: '5/1/2570', version: '1'})
+  return {...office, meeting, call, his: () => fetchCalendarFeed(t, member, path)}
 }
 
 test('a meeting has the same calendar entry in the feed and in emails, from its notice to its cancellation', async (t) => {
   const {deps, secretary, meeting, call, his} = await planned(t)
-  await send(t, secretary, `${meeting}/items`, matter({title: 'เรื่องของนายสมปอง'}))
-  t.like((await fetched(t, secretary, await feedOf(secretary))).entries, [{status: 'TENTATIVE'}])
+  await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title: 'เรื่องของนายสมปอง'}))
+  t.like((await fetchCalendarFeed(t, secretary, await createCalendarLink(secretary))).entries, [{status: 'TENTATIVE'}])
   t.deepEqual((await his()).entries, [])
-  const uid = `meeting-${idIn(meeting)}@mukda`
+  const uid = `meeting-${idFromPath(meeting)}@mukda`
   const both = async (method: string, wanted: object) => {
     const {entries, text} = await his()
     t.like(entries, [{uid, ...wanted}])
     t.notRegex(text, /สมปอง|ติดราชการ/)
-    const entry = await meetingEntry(deps.db, idIn(meeting))
-    const mail = entry && (await entryForMail(deps, entry, {from: 'มุกดา <mukda@example.org>', to: 'a@example.org'}))
+    const entry = await findMeetingCalendarEntry(deps.db, idFromPath(meeting))
+    const mail = entry && (await buildIcsInvitation(deps, entry, {from: 'มุกดา <mukda@example.org>', to: 'a@example.org'}))
     t.regex(mail?.content ?? '', new RegExp(`METHOD:${method}.*ORGANIZER.*ATTENDEE`, 's'))
-    t.deepEqual(entriesIn(t, mail?.content ?? ''), [{...entries[0], url: ''}])
+    t.deepEqual(parseCalendarEntries(t, mail?.content ?? ''), [{...entries[0], url: ''}])
   }
   await call()
   await both('REQUEST', {sequence: 2, start: '2027-01-25T02:30:00.000Z', location: 'ห้องแก้วมุกดา, ชั้น 5'})
   const moved = {heldOn: '1/2/2570', startsAt: '06:00', place: 'ห้องเล็ก', letter: 'ว 13', sentOn: '15/1/2570'}
-  await send(t, secretary, `${meeting}/postponement`, {...moved, reason: 'ติดราชการ', version: '2'})
+  await postAcceptedForm(t, secretary, `${meeting}/postponement`, {...moved, reason: 'ติดราชการ', version: '2'})
   await both('REQUEST', {sequence: 3, start: '2027-01-31T23:00:00.000Z', status: 'CONFIRMED'})
-  await send(t, secretary, `${meeting}/cancellation`, {reason: 'ติดราชการ', version: '3'})
+  await postAcceptedForm(t, secretary, `${meeting}/cancellation`, {reason: 'ติดราชการ', version: '3'})
   await both('CANCEL', {sequence: 4, status: 'CANCELLED'})
 })
 
@@ -152,32 +152,32 @@ test('the feed hides the name and location of an inquiry’s meeting, and shows 
 test('an audit’s calendar entry omits the agency until the audit is announced, and the agency’s feed has the due dates of document requests', async (t) => {
   const office = await engagementOffice(t)
   const {chief, auditor, contact} = office.people
-  const id = idIn(office.engagement)
-  await sendAs(t, chief, '/audit/schedule/slots', placing(`engagement.${id}`, auditor.caller.actor.officialId ?? ''))
-  const his = await feedOf(auditor.client)
-  const theirs = await feedOf(contact.client)
-  const before = await fetched(t, auditor.client, his)
+  const id = idFromPath(office.engagement)
+  await postAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(`engagement.${id}`, auditor.caller.actor.officialId ?? ''))
+  const his = await createCalendarLink(auditor.client)
+  const theirs = await createCalendarLink(contact.client)
+  const before = await fetchCalendarFeed(t, auditor.client, his)
   t.like(before.entries, [{summary: 'ปฏิบัติงานตามตาราง', start: '2027-11-02', end: '2027-12-01'}])
   t.false(before.text.includes(id))
-  t.deepEqual((await fetched(t, contact.client, theirs)).entries, [])
+  t.deepEqual((await fetchCalendarFeed(t, contact.client, theirs)).entries, [])
 
-  const {editPlan, addObjective} = await read(auditor, office.engagement)
-  await fill(t, auditor, editPlan, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
-  await fill(t, auditor, addObjective, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
-  await fill(t, chief, (await read(chief, office.engagement)).gate.go.href, {onDay: '15/1/2570', letter: 'มห 0017.6/1'})
-  const [after] = (await fetched(t, auditor.client, his)).entries
+  const {editPlan, addObjective} = await readPageJson(auditor, office.engagement)
+  await submitLinkedForm(t, auditor, editPlan, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
+  await submitLinkedForm(t, auditor, addObjective, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
+  await submitLinkedForm(t, chief, (await readPageJson(chief, office.engagement)).gate.go.href, {onDay: '15/1/2570', letter: 'มห 0017.6/1'})
+  const [after] = (await fetchCalendarFeed(t, auditor.client, his)).entries
   t.is(after?.uid, before.entries[0]?.uid)
   t.regex(after?.summary ?? '', /^ตรวจสอบ.+: .+/)
   t.true(Number(after?.sequence) > Number(before.entries[0]?.sequence))
-  await fill(t, auditor, `${office.engagement}/requests/new`, {
+  await submitLinkedForm(t, auditor, `${office.engagement}/requests/new`, {
     what: 'ใบเบิกของนายสมปอง',
     askedOn: '15/1/2570',
     dueOn: '1/2/2570',
   })
-  const params = await fetched(t, contact.client, theirs)
+  const params = await fetchCalendarFeed(t, contact.client, theirs)
   t.like(params.entries, [{summary: 'ครบกำหนด: ส่งเอกสารให้ผู้ตรวจสอบภายใน', start: '2027-02-01'}])
   t.false(params.text.includes('สมปอง'))
 
-  await fill(t, chief, `${office.engagement}/cancellation`, {reason: 'ยุบหน่วยงาน', onDay: '15/1/2570'})
-  t.like((await fetched(t, auditor.client, his)).entries, [{uid: after?.uid, status: 'CANCELLED'}])
+  await submitLinkedForm(t, chief, `${office.engagement}/cancellation`, {reason: 'ยุบหน่วยงาน', onDay: '15/1/2570'})
+  t.like((await fetchCalendarFeed(t, auditor.client, his)).entries, [{uid: after?.uid, status: 'CANCELLED'}])
 })

@@ -1,10 +1,10 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {CalendarEntry} from '#services/calendar'
-import {feedText} from '#services/calendar/ics.ts'
+import {formatIcsFeed} from '#services/calendar/ics.ts'
 import {addDays} from '#thai'
 import {quick} from '../../support/marks.ts'
-import {entriesIn} from '../../support/services/calendars.ts'
+import {parseCalendarEntries} from '../../support/services/calendars.ts'
 
 const writing = {lang: 'th', site: 'https://mukda.example', now: '2027-01-15T02:00:00.000Z'} as const
 const messageOf = (place: string) => ({key: 'calendar.meeting.place', values: {place}})
@@ -45,8 +45,8 @@ quick(test)('any entry text and Bangkok start time round-trip through three iCal
     fc.property(typed, fc.nat(800), fc.nat(1439), (text, days, minutes) => {
       const day = addDays('2027-01-01', days)
       const startsAt = `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`
-      const written = feedText([entry(text, {day, startsAt})], writing)
-      const [first, ...others] = entriesIn(t, written)
+      const written = formatIcsFeed([entry(text, {day, startsAt})], writing)
+      const [first, ...others] = parseCalendarEntries(t, written)
       const wanted = text.replace(/\r\n?/g, '\n').replaceAll(':VEVENT', ' :VEVENT')
       const start = new Date(Date.parse(day) + (minutes - 420) * 60_000).toISOString()
       t.deepEqual([first?.summary, first?.location, first?.start, others], [wanted, wanted, start, []])
@@ -61,15 +61,15 @@ quick(test)('any entry text and Bangkok start time round-trip through three iCal
 })
 
 quick(test)('an all-day entry ends on the day after its last day, and control characters are replaced', (t) => {
-  const [first] = entriesIn(
+  const [first] = parseCalendarEntries(
     t,
-    feedText([entry('ก\u0000ข\u2028ค', {day: '2028-02-27', lastDay: '2028-02-29'})], writing),
+    formatIcsFeed([entry('ก\u0000ข\u2028ค', {day: '2028-02-27', lastDay: '2028-02-29'})], writing),
   )
   t.like(first, {start: '2028-02-27', end: '2028-03-01', summary: 'ก ข\nค'})
 })
 
 quick(test)('an empty feed contains a time zone, because iCalendar requires at least one component', (t) => {
-  const text = feedText([], writing)
-  t.deepEqual(entriesIn(t, text), [])
+  const text = formatIcsFeed([], writing)
+  t.deepEqual(parseCalendarEntries(t, text), [])
   t.regex(text, /\r\nBEGIN:VTIMEZONE\r\n.+\r\nEND:VTIMEZONE\r\nEND:VCALENDAR\r\n$/s)
 })

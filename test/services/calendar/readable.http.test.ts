@@ -1,8 +1,8 @@
 import test from 'ava'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
-import {feedOf, fetched} from '../../support/services/calendars.ts'
+import {signedInClient} from '../../support/people.ts'
+import {createCalendarLink, fetchCalendarFeed} from '../../support/services/calendars.ts'
 
 test('every calendar feed in the example province links only to records that its owner may read, and contains no personal names or secrets', async (t) => {
   const deps = await seeded(t, exampleProvince)
@@ -23,8 +23,8 @@ test('every calendar feed in the example province links only to records that its
   const wrong = [] as string[]
   const kinds = new Set<string>()
   for (const {accountName} of accounts) {
-    const own = await signedIn(deps, nobody, accountName)
-    const {entries, text} = await fetched(t, own, await feedOf(own))
+    const own = await signedInClient(deps, nobody, accountName)
+    const {entries, text} = await fetchCalendarFeed(t, own, await createCalendarLink(own))
     const opens = async (path: string) => [200, 303].includes((await own.getJson(path)).status)
     const found = secrets.filter((secret) => text.includes(secret))
     for (const url of new Set(entries.map((entry) => entry.url)))

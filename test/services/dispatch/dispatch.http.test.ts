@@ -1,23 +1,23 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {linkMail} from '#modules/damrongtham/link/letter.mail.ts'
-import type {Dispatching} from '#services/dispatch'
-import {wipe} from '#services/disposal'
+import type {DispatchSource} from '#services/dispatch'
+import {wipeServiceData} from '#services/disposal'
 import {filesOfRecord, storeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {changeSettings} from '#services/settings'
 import type {Client} from '../../support/app.ts'
-import {engagementOffice, stages} from '../../support/audit/engagement-walk.ts'
-import {past} from '../../support/audit/findings.ts'
-import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
+import {engagementOffice, engagementWalkStages} from '../../support/audit/engagement-walk.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
+import {meetingCalledForToday, agendaItemInput, extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {villager} from '../../support/damrongtham/centre.ts'
-import {letter, linkOffice} from '../../support/damrongtham/links.ts'
-import {documentOf, partOf} from '../../support/formats/word.ts'
+import {referralLetterInput, linkOffice} from '../../support/damrongtham/links.ts'
+import {readWordXml, readWordPart} from '../../support/formats/word.ts'
 import {person} from '../../support/people.ts'
-import {sendNow} from '../../support/performance/appraisals.ts'
-import {unreadable} from '../../support/readable.ts'
-import {samples} from '../../support/services/files.ts'
-import {giveAddress, minutesLater, type Received, withMail} from '../../support/services/smtp.ts'
+import {postWithCurrentVersion} from '../../support/performance/appraisals.ts'
+import {listUnlabelledEventFields} from '../../support/readable.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {setConfirmedEmail, advanceClockMinutes, type ReceivedMail, withMail} from '../../support/services/smtp.ts'
 
 type Paper = {href: string; behind: object | null; secret: boolean; ways: {recipient: string; state: string}[]}
 
@@ -37,14 +37,14 @@ async function offered(who: Client, href = '') {
 
 async function mail(t: ExecutionContext, who: Client, href = '', addresses = '') {
   const answer = await who.post(href, {...(await offered(who, href)), addresses})
-  t.is(answer.status, 303, problemsIn(answer.text))
+  t.is(answer.status, 303, extractErrorText(answer.text))
 }
 
-const wordFiles = (got?: Received) => got?.attachments.filter(({filename}) => filename?.endsWith('.docx')) ?? []
+const wordFiles = (got?: ReceivedMail) => got?.attachments.filter(({filename}) => filename?.endsWith('.docx')) ?? []
 
 /** Returns all text of an email: subject, body, calendar entry, and the names and contents of its Word files. */
-async function textOf(got?: Received): Promise<string> {
-  const papers = await Promise.all(wordFiles(got).map(({content}) => documentOf(content)))
+async function textOf(got?: ReceivedMail): Promise<string> {
+  const papers = await Promise.all(wordFiles(got).map(({content}) => readWordXml(content)))
   const names = wordFiles(got).map(({filename}) => filename)
   return [
     got?.subject,
@@ -55,11 +55,11 @@ async function textOf(got?: Received): Promise<string> {
   ].join('\n')
 }
 
-const entryOf = (got?: Received) =>
+const entryOf = (got?: ReceivedMail) =>
   String(got?.attachments.find(({filename}) => filename?.endsWith('.ics'))?.content ?? '').replaceAll('\r\n ', '')
 
 async function followed(deps: Deps) {
-  minutesLater(deps, 20)
+  advanceClockMinutes(deps, 20)
   await runJobs(deps)
   const rows = await deps.db
     .selectFrom('event')
@@ -74,11 +74,11 @@ async function followed(deps: Deps) {
 test('audit letters are emailed to the agency, and the distribution list records only emails that the mail server accepted', async (t) => {
   const office = await engagementOffice(t)
   const {deps, engagement, people} = office
-  for (const stage of stages) await stage.come(t, office)
+  for (const stage of engagementWalkStages) await stage.come(t, office)
   const auditor = people.auditor.client
   t.deepEqual(await papersOn(auditor, engagement), [], 'nothing is offered without mail')
   const smtp = await withMail(t, deps)
-  await giveAddress(deps, people.contact.accountId, 'contact@example.go.th')
+  await setConfirmedEmail(deps, people.contact.accountId, 'contact@example.go.th')
   const papers = await papersOn(auditor, engagement)
   const href = papers[0]?.href ?? ''
   t.is(papers.length, 3)
@@ -108,7 +108,7 @@ test('audit letters are emailed to the agency, and the distribution list records
     'dispatch.mail.queued',
     'dispatch.mail.sent',
   ])
-  t.deepEqual(events.flatMap(unreadable), [])
+  t.deepEqual(events.flatMap(listUnlabelledEventFields), [])
   t.is((await followed(deps)).length, 3, 'told once')
   const listed = await deps.db.selectFrom('distribution').selectAll().where('way', '=', 'e-mail').execute()
   t.deepEqual(
@@ -124,7 +124,7 @@ test('audit letters are emailed to the agency, and the distribution list records
   for (const paper of papers.slice(1)) await mail(t, auditor, paper.href)
   smtp.mode = 'down'
   await smtp.deliver()
-  minutesLater(deps, 61)
+  advanceClockMinutes(deps, 61)
   t.regex((await auditor.get('/')).text, /ตรวจสอบหนังสือที่ยังค้างส่งทางอีเมล/)
   smtp.mode = 'up'
   const files = (await smtp.deliver()).map(wordFiles)
@@ -132,7 +132,7 @@ test('audit letters are emailed to the agency, and the distribution list records
     files.map(({length}) => length),
     [1, 1, 2],
   )
-  const feet = await Promise.all(files.flat().map(({content}) => partOf(content, 'word/footer1.xml')))
+  const feet = await Promise.all(files.flat().map(({content}) => readWordPart(content, 'word/footer1.xml')))
   for (const foot of feet) t.regex(foot, /<wp:anchor/)
   const sealIn = (text: string) => /mukda-seal \d+( [\da-f]{8}){8}/.exec(text.replace(/<[^>]+>/g, ''))?.[0] ?? []
   const printed = sealIn((await auditor.get(`${engagement}/report/print?digits=thai`)).text)
@@ -140,21 +140,21 @@ test('audit letters are emailed to the agency, and the distribution list records
 })
 
 const items = [
-  matter({title: 'แนวทางการพัฒนา'}),
-  matter({title: 'เรื่องของนายปิติ', parties: 'ปิติ ยินดี'}),
-  matter({title: 'ลงโทษทางวินัย', secrecy: 'secret'}),
+  agendaItemInput({title: 'แนวทางการพัฒนา'}),
+  agendaItemInput({title: 'เรื่องของนายปิติ', parties: 'ปิติ ยินดี'}),
+  agendaItemInput({title: 'ลงโทษทางวินัย', secrecy: 'secret'}),
 ]
 
-async function committee(t: ExecutionContext, input: Parameters<typeof heldMeeting>[1]) {
-  const office = await heldMeeting(t, input)
+async function committee(t: ExecutionContext, input: Parameters<typeof meetingCalledForToday>[1]) {
+  const office = await meetingCalledForToday(t, input)
   const smtp = await withMail(t, office.deps)
   for (const [at, name] of [[0, 'chair'] as const, [3, 'piti'] as const])
-    await giveAddress(office.deps, office.members[at]?.accountId ?? '', `${name}@example.go.th`)
+    await setConfirmedEmail(office.deps, office.members[at]?.accountId ?? '', `${name}@example.go.th`)
   async function sent(at = 0, page = office.meeting) {
     await mail(t, office.secretary, (await papersOn(office.secretary, page))[at]?.href, 'outside@example.go.th')
     return Object.fromEntries((await smtp.deliver()).map((got) => [got.rcpt.split('@')[0], got])) as Record<
       string,
-      Received
+      ReceivedMail
     >
   }
   return {...office, sent}
@@ -173,13 +173,13 @@ test('an emailed invitation includes a calendar entry, which is updated on postp
   t.regex(entryOf(first.chair), /METHOD:REQUEST[\s\S]*DTSTART:20270115T023000Z/)
 
   const moved = {heldOn: '29/1/2570', startsAt: '13:30', place: 'ห้องเดิม', letter: 'ว 13', sentOn: '15/1/2570'}
-  await send(t, secretary, `${meeting}/postponement`, {...moved, reason: 'ติดราชการ', version: '2'})
+  await postAcceptedForm(t, secretary, `${meeting}/postponement`, {...moved, reason: 'ติดราชการ', version: '2'})
   t.truthy((await papersOn(secretary, meeting))[0]?.behind)
   const second = await sent()
   t.falsy((await papersOn(secretary, meeting))[0]?.behind)
   t.regex(await textOf(second.chair), /DTSTART:20270129T063000Z[\s\S]*จึงขอเลื่อนการประชุม/)
 
-  await send(t, secretary, `${meeting}/cancellation`, {reason: 'ไม่มีเรื่อง', version: '3'})
+  await postAcceptedForm(t, secretary, `${meeting}/cancellation`, {reason: 'ไม่มีเรื่อง', version: '3'})
   const entries = [first, second, await sent()].map(({chair}) => entryOf(chair))
   t.regex(entries[2] ?? '', /METHOD:CANCEL/)
   t.is(new Set(entries.map((text) => /UID:.*/.exec(text)?.[0])).size, 1)
@@ -188,7 +188,7 @@ test('an emailed invitation includes a calendar entry, which is updated on postp
     ['2', '3', '4'],
   )
 
-  await sendNow(t, secretary, `${meeting}/reopening`, {reason: 'งดผิดครั้ง'})
+  await postWithCurrentVersion(t, secretary, `${meeting}/reopening`, {reason: 'งดผิดครั้ง'})
   t.truthy((await papersOn(secretary, meeting))[0]?.behind)
   t.regex(entryOf((await sent()).chair), /METHOD:REQUEST[\s\S]*SEQUENCE:5/)
 })
@@ -200,15 +200,15 @@ test('a secret agenda item is omitted from emailed invitations, minutes and lett
     wordFiles(invited.chair).map(({filename}) => filename?.slice(0, 11)),
     ['ระเบียบวาระ'],
   )
-  await send(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
   for (const page of pages) {
-    await send(t, secretary, `${page}/opening`)
-    await send(t, secretary, `${page}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ', version: '1'})
+    await postAcceptedForm(t, secretary, `${page}/opening`)
+    await postAcceptedForm(t, secretary, `${page}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ', version: '1'})
   }
-  await send(t, secretary, `${meeting}/ending`)
-  await send(t, secretary, `${meeting}/minutes`)
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
   t.like(await papersOn(secretary, meeting), [{href: null}, undefined], 'a draft does not go')
-  await send(t, secretary, `${meeting}/minutes/sending`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
   const minutes = await sent(1)
   t.regex(await textOf(minutes.chair), /เรื่องของนายปิติ[\s\S]*ไม่รวมเรื่องที่ 4.3/)
   for (const got of [minutes.piti, minutes.outside]) t.regex(await textOf(got), /ไม่รวมเรื่องที่ 4.2, 4.3/)
@@ -216,7 +216,7 @@ test('a secret agenda item is omitted from emailed invitations, minutes and lett
 
   const resolutions = await deps.db.selectFrom('resolution').select('id').orderBy('id').execute()
   const labels = {concerned: 'เทศบาล', addressee: 'นายกเทศมนตรี', text: 'เพื่อทราบ', signer: 'ประธาน', sentOn: '15/1/2570'}
-  for (const {id} of resolutions) await send(t, secretary, `/resolutions/${id}/letters`, {...labels, letter: 'มห 55'})
+  for (const {id} of resolutions) await postAcceptedForm(t, secretary, `/resolutions/${id}/letters`, {...labels, letter: 'มห 55'})
   t.regex(await textOf((await sent(0, pages[0])).outside), /มห 55[\s\S]*แนวทางการพัฒนา/)
   t.like(await papersOn(secretary, pages[2] ?? ''), [{href: null, secret: true}])
   const secret = await deps.db
@@ -230,8 +230,8 @@ test('a secret agenda item is omitted from emailed invitations, minutes and lett
   const mailed = await deps.db.selectFrom('resolutionLetter').selectAll().orderBy('id').executeTakeFirstOrThrow()
   const removal = `/resolutions/${mailed.resolutionId}/letters/${mailed.id}/removal`
   t.regex((await secretary.post(removal, {reason: 'ผิด', version: '1'})).text, /หนังสือนี้ส่งทางอีเมลแล้ว/)
-  await sendNow(t, secretary, `${meeting}/reopening`, {reason: 'กดผิด'})
-  for (const step of ['ending', 'minutes/sending']) await send(t, secretary, `${meeting}/${step}`)
+  await postWithCurrentVersion(t, secretary, `${meeting}/reopening`, {reason: 'กดผิด'})
+  for (const step of ['ending', 'minutes/sending']) await postAcceptedForm(t, secretary, `${meeting}/${step}`)
   t.truthy((await papersOn(secretary, meeting))[1]?.behind, 'those who have the earlier minutes')
 })
 
@@ -250,7 +250,7 @@ test('a Service Link letter is emailed without the informant’s details, and ca
   const {deps, officer, district, sorted} = await linkOffice(t)
   const smtp = await withMail(t, deps)
   const contact = await person(deps, {roles: ['centre-contact'], unitId: district})
-  await giveAddress(deps, contact.accountId, 'district@example.go.th')
+  await setConfirmedEmail(deps, contact.accountId, 'district@example.go.th')
   const told = await sorted({mayShare: 1})
   const link = await told.proposed()
   t.deepEqual(await papersOn(officer, link.address), [], 'not before it is signed')
@@ -262,9 +262,9 @@ test('a Service Link letter is emailed without the informant’s details, and ca
   await mail(t, officer, href)
   const [got] = await smtp.deliver()
   const text = await textOf(got)
-  t.true(text.includes(letter.what))
+  t.true(text.includes(referralLetterInput.what))
   for (const known of [villager.name, villager.address, villager.phone]) t.false(text.includes(known ?? ''))
-  t.false(`${got?.subject} ${got?.text}`.includes(letter.title))
+  t.false(`${got?.subject} ${got?.text}`.includes(referralLetterInput.title))
 
   await mail(t, officer, href, 'saraban@example.go.th')
   await told.put({state: 'handed-over'})
@@ -273,7 +273,7 @@ test('a Service Link letter is emailed without the informant’s details, and ca
 
   const other = await (await sorted()).sent()
   await mail(t, officer, (await papersOn(officer, other.address))[0]?.href)
-  await past(deps, (_, tx) => wipe(tx, {Link: [other.id]}))
+  await writeFixture(deps, (_, tx) => wipeServiceData(tx, {Link: [other.id]}))
   t.deepEqual(await deps.db.selectFrom('dispatch').select('id').execute(), [], 'nor is a destroyed one remembered')
 })
 
@@ -281,15 +281,15 @@ test('an emailed letter has the office address and telephone number from when it
   const {deps, officer, sorted} = await linkOffice(t)
   const smtp = await withMail(t, deps)
   const set = (key: 'office.address' | 'office.phone', value: string) =>
-    past(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {[key]: value}))
+    writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {[key]: value}))
   await set('office.address', 'ศาลากลางจังหวัดมุกดาหาร ถนนวิวิธสุรการ มห 49000')
   await set('office.phone', '0 4261 0000')
   const link = await (await sorted()).sent()
   await set('office.phone', '0 4261 9999')
-  const photo = {name: 'สะพาน.png', bytes: samples.png, subject: 'Link', subjectId: link.id}
-  await past(deps, (_, tx) => storeFile(tx, photo))
+  const photo = {name: 'สะพาน.png', bytes: sampleFileBytes.png, subject: 'Link', subjectId: link.id}
+  await writeFixture(deps, (_, tx) => storeFile(tx, photo))
   const files = await filesOfRecord(deps.db, 'Link', link.id)
-  const papers: Dispatching['papers'] = async (...asked) =>
+  const papers: DispatchSource['papers'] = async (...asked) =>
     (await linkMail.papers(...asked)).map((paper) => ({
       ...paper,
       contentFor: (reader) => paper.contentFor(reader).then((content) => content && {...content, files}),
@@ -299,7 +299,7 @@ test('an emailed letter has the office address and telephone number from when it
   const [got] = await smtp.deliver()
   t.regex(await textOf(got), /เอกสารแนบ 2 ไฟล์.*ถนนวิวิธสุรการ มห 49000.*โทร\. 0 4261 0000/s)
   t.notRegex(await textOf(got), /(ศาลากลางจังหวัดมุกดาหาร\s*){2}/)
-  t.deepEqual(got?.attachments.find(({filename}) => filename === photo.name)?.content, Buffer.from(samples.png))
+  t.deepEqual(got?.attachments.find(({filename}) => filename === photo.name)?.content, Buffer.from(sampleFileBytes.png))
 })
 
 test('an emailed Service Link letter omits text that names the petitioner of a matter that was merged later', async (t) => {
@@ -311,6 +311,6 @@ test('an emailed Service Link letter omits text that names the petitioner of a m
   await joined.put({state: 'joined', joinedToId: lead.id})
   await mail(t, officer, (await papersOn(officer, link.address))[0]?.href, 'saraban@example.go.th')
   const text = await textOf((await smtp.deliver())[0])
-  t.true(text.includes(letter.title))
+  t.true(text.includes(referralLetterInput.title))
   t.notRegex(text, /สมปอง/)
 })

@@ -1,22 +1,22 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {linkMatter} from '#modules/damrongtham/link/link.ts'
+import {linkDocumentType} from '#modules/damrongtham/link/link.ts'
 import {dispatchPath} from '#services/dispatch'
-import {attachOriginal, originalPath, wordingPath} from '#services/documents'
-import {mostMailBytes} from '#services/mail'
+import {attachSignedOriginal, originalPath, wordingPath} from '#services/documents'
+import {maxMailBytes} from '#services/mail'
 import type {Client} from '../../support/app.ts'
-import {idIn, read} from '../../support/audit/audit-plans.ts'
+import {idFromPath, readPageJson} from '../../support/audit/audit-plans.ts'
 import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
-import {past} from '../../support/audit/findings.ts'
-import {heldMeeting, matter} from '../../support/committee/meetings.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
+import {meetingCalledForToday, agendaItemInput} from '../../support/committee/meetings.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
-import {samples} from '../../support/services/files.ts'
-import {giveAddress, type Received, withMail} from '../../support/services/smtp.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {setConfirmedEmail, type ReceivedMail, withMail} from '../../support/services/smtp.ts'
 
-const scan = {field: 'scan', name: 'scan.pdf', bytes: samples.pdf}
+const scan = {field: 'scan', name: 'scan.pdf', bytes: sampleFileBytes.pdf}
 const outside = {addresses: 'saraban@example.go.th'}
 const signerChanges = 'ขีดฆ่าประโยคสุดท้าย'
-const hasScan = (mail?: Received) => mail?.attachments.some(({content}) => content.equals(scan.bytes))
+const hasScan = (mail?: ReceivedMail) => mail?.attachments.some(({content}) => content.equals(scan.bytes))
 
 async function mailForm(t: ExecutionContext, deps: Deps, client: Client, path: string) {
   const smtp = await withMail(t, deps)
@@ -35,18 +35,18 @@ async function urgentNotice(t: ExecutionContext) {
   await planEngagement(t, office)
   const {deps, chief, engagement} = office
   const {client} = chief
-  const id = idIn(engagement)
+  const id = idFromPath(engagement)
   const editor = wordingPath('audit-notice', id)
   const [, wording = ''] = /<textarea[^>]*name="wording"[^>]*>([^<]*)/.exec((await client.get(editor)).text) ?? []
   t.is((await client.post(editor, {wording, urgency: 'most-urgent', version: '0'})).status, 303)
-  const {action, form} = await read(chief, `${engagement}/notice`)
+  const {action, form} = await readPageJson(chief, `${engagement}/notice`)
   t.is((await client.post(action, {onDay: today, letter: 'มห 0017.6/1', version: String(form.version)})).status, 303)
   const mail = await mailForm(t, deps, client, dispatchPath({subject: 'Engagement', id}, 'notice'))
   return {deps, client, form: mail, original: originalPath('audit-notice', id, 1)}
 }
 
 const recordScan = (deps: Deps, kind: string, subject: string, subjectId: string) =>
-  past(deps, (_, tx) => attachOriginal(tx, deps, {kind, subjectId, record: {subject, subjectId, unitId: null}}, {scan}))
+  writeFixture(deps, (_, tx) => attachSignedOriginal(tx, deps, {kind, subjectId, record: {subject, subjectId, unitId: null}}, {scan}))
 
 test('the signed scan is mailed with the copy, and replaces the copy if the signer changed the wording', async (t) => {
   const {client, form, original} = await urgentNotice(t)
@@ -71,13 +71,13 @@ test('the signed scan is mailed with the copy, and replaces the copy if the sign
 })
 
 for (const [fault, change, reason] of [
-  ['too large', {size: mostMailBytes + 1}, /ไฟล์สแกนใหญ่เกิน/],
+  ['too large', {size: maxMailBytes + 1}, /ไฟล์สแกนใหญ่เกิน/],
   ['damaged', {sha256: '0'.repeat(64)}, /อ่านไฟล์สแกนไม่ได้/],
 ] as const)
   test(`a scan that is ${fault} is left out, and stops the mail if the signer changed the wording`, async (t) => {
     const {deps, client, form, original} = await urgentNotice(t)
     await client.upload(original, {version: '0'}, scan)
-    await past(deps, (_, tx) => tx.db.updateTable('file').set(change).where('subject', '=', 'IssuedPaper').execute())
+    await writeFixture(deps, (_, tx) => tx.db.updateTable('file').set(change).where('subject', '=', 'IssuedPaper').execute())
     t.regex(await form.text(), reason)
     t.is((await form.send())?.attachments.length, 1)
     await client.post(original, {signerChanges, reason: 'เพิ่มเติม', version: '1'})
@@ -85,12 +85,12 @@ for (const [fault, change, reason] of [
   })
 
 test('the scan of an invitation goes only to recipients who get the whole agenda', async (t) => {
-  const items = [matter({title: 'เรื่องของนายปิติ', parties: 'ปิติ ยินดี'})]
-  const {deps, secretary, meeting, members} = await heldMeeting(t, {items, there: 0})
-  const id = idIn(meeting)
+  const items = [agendaItemInput({title: 'เรื่องของนายปิติ', parties: 'ปิติ ยินดี'})]
+  const {deps, secretary, meeting, members} = await meetingCalledForToday(t, {items, there: 0})
+  const id = idFromPath(meeting)
   const form = await mailForm(t, deps, secretary, dispatchPath({subject: 'Meeting', id}, 'invitation'))
   const chair = members[0]?.accountId ?? ''
-  await giveAddress(deps, chair, 'chair@example.go.th')
+  await setConfirmedEmail(deps, chair, 'chair@example.go.th')
   await recordScan(deps, 'invitation', 'Meeting', id)
   t.true(hasScan(await form.send({accounts: chair})))
   t.false(hasScan(await form.send()))
@@ -100,7 +100,7 @@ test('the scan of a Service Link letter is never mailed', async (t) => {
   const {deps, officer, sorted} = await linkOffice(t)
   const {id} = await (await sorted()).sent()
   const form = await mailForm(t, deps, officer, dispatchPath({subject: 'Link', id}, 'letter'))
-  await recordScan(deps, linkMatter, 'Link', id)
+  await recordScan(deps, linkDocumentType, 'Link', id)
   t.regex(await form.text(), /ต้นฉบับอาจมีข้อมูลที่ต้องปกปิด/)
   t.false(hasScan(await form.send()))
 })

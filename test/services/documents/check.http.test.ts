@@ -1,18 +1,18 @@
 import test from 'ava'
 import {qrPicture} from '#lib'
-import {wipe} from '#services/disposal'
+import {wipeServiceData} from '#services/disposal'
 import {changeSettings} from '#services/settings'
-import {loggedPath} from '../../../src/web/http/request.ts'
-import {past} from '../../support/audit/findings.ts'
-import {bytesAt} from '../../support/formats/pdf.ts'
-import {documentOf, inLibreOffice, pagesOf, partOf} from '../../support/formats/word.ts'
-import {meant} from '../../support/html.ts'
-import {archive, letterHead} from '../../support/services/issued.ts'
+import {redactPathForLog} from '../../../src/web/http/request.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
+import {downloadBytes} from '../../support/formats/pdf.ts'
+import {readWordXml, inLibreOffice, renderWordPages, readWordPart} from '../../support/formats/word.ts'
+import {unescapeTemplateHtml} from '../../support/html.ts'
+import {setUpDocumentArchive, letterHead} from '../../support/services/issued.ts'
 
 const letter = `${letterHead('มห 0017/9')}<p>ให้ย้ายสมชาย</p>`
 
 test('a document’s public verification page shows its number, date and hash, and none of its content', async (t) => {
-  const {deps, client, issue} = await archive(t)
+  const {deps, client, issue} = await setUpDocumentArchive(t)
   const {row, print, text, check} = await issue(letter)
   const {hash, ...told} = (await client.getJson(check)).json()
   t.deepEqual(told, {
@@ -28,20 +28,20 @@ test('a document’s public verification page shows its number, date and hash, a
   const page = (await client.get(check)).text
   t.regex(page, /มห 0017\/9[\s\S]*12 มกราคม/)
   t.notRegex(page, /สมชาย|สมศรี|sample/)
-  t.is(loggedPath(check), '/verify/...')
-  t.true(meant(text).includes(qrPicture(client.url + check)))
+  t.is(redactPathForLog(check), '/verify/...')
+  t.true(unescapeTemplateHtml(text).includes(qrPicture(client.url + check)))
   t.regex(text, /PUBLIC_URL/)
 
   deps.config.publicUrl = 'https://mukda.example'
-  const inThai = meant((await client.get(`${print}?digits=thai`)).text)
+  const inThai = unescapeTemplateHtml((await client.get(`${print}?digits=thai`)).text)
   t.true(inThai.includes(qrPicture(`https://mukda.example${check}`)) && inThai.includes(hash))
   t.notRegex(inThai, /PUBLIC_URL/)
-  const footer = await partOf(await bytesAt(client, `${print}?digits=thai&as=word`), 'word/footer1.xml')
+  const footer = await readWordPart(await downloadBytes(client, `${print}?digits=thai&as=word`), 'word/footer1.xml')
   t.true(footer.includes('<wp:anchor') && footer.replace(/<[^>]*>/g, '').includes(hash))
 })
 
 test('the verification page reads the number of a letter, a memorandum or an order, and shows none if the number was left blank', async (t) => {
-  const {client, issue} = await archive(t)
+  const {client, issue} = await setUpDocumentArchive(t)
   const numberOf = async (head: string) => (await client.getJson((await issue(head)).check)).json().number
   t.is(
     await numberOf('<header><p class="memo-line"><span><strong>ที่</strong> มห 3</span><span>5</span></p></header>'),
@@ -52,7 +52,7 @@ test('the verification page reads the number of a letter, a memorandum or an ord
 })
 
 test('an invented verification code, a destroyed document and an altered document all get the same 404', async (t) => {
-  const {deps, client, issue} = await archive(t)
+  const {deps, client, issue} = await setUpDocumentArchive(t)
   const {row, check} = await issue(letter)
   const refusal = (await client.getJson('/verify/x')).json().error.message
   const refused = async (path: string) => {
@@ -61,7 +61,7 @@ test('an invented verification code, a destroyed document and an altered documen
   }
   await refused(check.slice(0, -1) + (check.endsWith('A') ? 'B' : 'A'))
   for (const code of [row.id, '_'.repeat(40), 'ก'.repeat(40)]) await refused(`/verify/${encodeURI(code)}`)
-  const destroy = () => past(deps, (_, tx) => wipe(tx, {Link: [row.subjectId]}))
+  const destroy = () => writeFixture(deps, (_, tx) => wipeServiceData(tx, {Link: [row.subjectId]}))
   for (const change of [{sheet: row.sheet.replace('ให้', 'ห้าม')}, {issuedOn: '2027-01-11'}, {edition: 2}]) {
     await destroy()
     await refused(check)
@@ -74,7 +74,7 @@ test('an invented verification code, a destroyed document and an altered documen
 })
 
 test('the verification page marks a replaced version as superseded, without giving the reason', async (t) => {
-  const {client, issue} = await archive(t)
+  const {client, issue} = await setUpDocumentArchive(t)
   const first = await issue(letter)
   const second = await issue(letter, {subjectId: first.row.subjectId, edition: 2, reason: 'สะกดผิด'})
   const {text} = await client.get(first.check)
@@ -84,7 +84,7 @@ test('the verification page marks a replaced version as superseded, without givi
 })
 
 test('if the signer changed the text, the verification page says that the signed original prevails, without showing the changes', async (t) => {
-  const {deps, client, issue} = await archive(t)
+  const {deps, client, issue} = await setUpDocumentArchive(t)
   const {row, check} = await issue(letter)
   t.notRegex((await client.get(check)).text, /ให้ถือตามต้นฉบับ/)
   const original = {id: row.id, letter: null, signedOn: null, signerChanges: 'ตัดข้อสอง', fileId: null, version: 1}
@@ -95,37 +95,37 @@ test('if the signer changed the text, the verification page says that the signed
 })
 
 test('no QR code is printed on a secret document, on a document archived after the fact, or when the setting is off', async (t) => {
-  const {deps, client, issue} = await archive(t)
+  const {deps, client, issue} = await setUpDocumentArchive(t)
   t.notRegex((await issue(`<p class="secrecy">ลับ</p>${letter}`)).text, /imprint/)
   t.notRegex((await issue(letter, {afterwards: 1})).text, /imprint/)
   const {check} = await issue(letter)
-  await past(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.paperCode': 'off'}))
+  await writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.paperCode': 'off'}))
   t.notRegex((await issue(letter)).text, /imprint/)
   t.is((await client.get(check)).status, 200)
 })
 
 test('a Word file uses the office’s font, with a different Sarabun font as its fallback', async (t) => {
-  const {deps, client, issue} = await archive(t)
+  const {deps, client, issue} = await setUpDocumentArchive(t)
   const {print} = await issue(letter)
   async function named() {
-    const file = await bytesAt(client, `${print}?as=word`)
-    const xml = (await documentOf(file)) + (await partOf(file, 'word/styles.xml'))
-    const table = /w:name="(.*?)"><w:altName w:val="(.*?)"/.exec(await partOf(file, 'word/fontTable.xml'))
+    const file = await downloadBytes(client, `${print}?as=word`)
+    const xml = (await readWordXml(file)) + (await readWordPart(file, 'word/styles.xml'))
+    const table = /w:name="(.*?)"><w:altName w:val="(.*?)"/.exec(await readWordPart(file, 'word/fontTable.xml'))
     t.deepEqual([...new Set(xml.match(/(?<=w:(cs|ascii)=")[^"]*/g))], [table?.[1]])
     return table?.slice(1)
   }
   t.deepEqual(await named(), ['TH SarabunPSK', 'TH Sarabun New'])
   for (const name of ['TH Sarabun New', 'A&B']) {
-    await past(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.typeface': name}))
+    await writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.typeface': name}))
     t.deepEqual(await named(), [name.replace('&', '&amp;'), 'TH SarabunPSK'])
   }
 })
 
 inLibreOffice(test)('the QR code does not change the page breaks of a Word file', async (t) => {
-  const {client, issue} = await archive(t)
+  const {client, issue} = await setUpDocumentArchive(t)
   const files = []
   for (const afterwards of [0, 1])
-    files.push(await bytesAt(client, `${(await issue('<p>line</p>'.repeat(60), {afterwards})).print}?as=word`))
-  const [withCode, without] = pagesOf(files).map((pages) => pages.map((page) => page.split('line').length))
+    files.push(await downloadBytes(client, `${(await issue('<p>line</p>'.repeat(60), {afterwards})).print}?as=word`))
+  const [withCode, without] = renderWordPages(files).map((pages) => pages.map((page) => page.split('line').length))
   t.deepEqual(withCode, without)
 })

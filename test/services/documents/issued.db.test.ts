@@ -1,8 +1,8 @@
 import test from 'ava'
 import {transact} from '#core'
 import {newId} from '#lib'
-import {editionOf, editionsOf} from '#services/documents/issued.store.ts'
-import {archiveIssued} from '#services/documents/issued.ts'
+import {loadDocumentEdition, listDocumentEditions} from '#services/documents/issued.store.ts'
+import {archiveIssuedDocument} from '#services/documents/issued.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
@@ -17,17 +17,17 @@ onceOf(test)(
     const template = {name: 'letter', view: 'letter', draw: async () => ({model, named: []}), unkept: async () => []}
     async function editionsAfter(sheet: string) {
       await transact(deps, caller, async (tx) => {
-        await archiveIssued(tx, {...deps, render: () => sheet}, template, id, {on: tx.today})
+        await archiveIssuedDocument(tx, {...deps, render: () => sheet}, template, id, {on: tx.today})
         tx.record({type: 'identity.account.renamed', subject: 'Account', subjectId: accountId})
       })
-      return (await editionsOf(deps.db, template.name, id)).length
+      return (await listDocumentEditions(deps.db, template.name, id)).length
     }
 
     const archived = '<main>\n<h3>เรื่อง</h3>\n\n<p class="paper-text">หนึ่ง\nสอง</p>\n</main>'
     t.is(await editionsAfter(archived), 1)
     t.is(await editionsAfter('<main><h3>เรื่อง</h3><p class="paper-text">หนึ่ง\nสอง</p></main>'), 1)
     t.is(
-      (await editionOf(deps.db, template.name, id, 1)).sheet,
+      (await loadDocumentEdition(deps.db, template.name, id, 1)).sheet,
       archived.replace('<main', '<main data-digits="arabic"'),
     )
     t.is(

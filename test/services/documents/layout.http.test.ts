@@ -4,13 +4,13 @@ import test, {type ExecutionContext} from 'ava'
 import {dispatchPath} from '#services/dispatch'
 import {emblemPath} from '#services/documents/paths.ts'
 import {changeSettings} from '#services/settings'
-import {idIn, read} from '../../support/audit/audit-plans.ts'
+import {idFromPath, readPageJson} from '../../support/audit/audit-plans.ts'
 import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
-import {past} from '../../support/audit/findings.ts'
+import {writeFixture} from '../../support/audit/findings.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
-import {bytesAt} from '../../support/formats/pdf.ts'
-import {documentOf} from '../../support/formats/word.ts'
-import {samples} from '../../support/services/files.ts'
+import {downloadBytes} from '../../support/formats/pdf.ts'
+import {readWordXml} from '../../support/formats/word.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 import {withMail} from '../../support/services/smtp.ts'
 import {printedText} from '../../support/services/wording.ts'
 
@@ -23,17 +23,17 @@ async function draftNotice(t: ExecutionContext) {
   const {deps, chief, engagement, people} = office
   const {client} = chief
   async function issue() {
-    const {action, form} = await read(chief, `${engagement}/notice`)
+    const {action, form} = await readPageJson(chief, `${engagement}/notice`)
     t.is((await client.post(action, {onDay: today, letter: 'มห 0017.6/1', version: String(form.version)})).status, 303)
   }
-  const mailForm = dispatchPath({subject: 'Engagement', id: idIn(engagement)}, 'notice')
+  const mailForm = dispatchPath({subject: 'Engagement', id: idFromPath(engagement)}, 'notice')
   return {deps, client, admin: people.administrator.client, issue, mailForm, print: `${engagement}/notice/print`}
 }
 
 test('a draft has a draft mark in print and in Word, but its clean copy and its archived copy do not', async (t) => {
   const {client, print, issue} = await draftNotice(t)
   t.regex((await client.get(print)).text, /ฉบับสำหรับลงนาม.*\(ร่าง\)/s)
-  t.regex(await documentOf(await bytesAt(client, `${print}?as=word`)), /\(ร่าง\)/)
+  t.regex(await readWordXml(await downloadBytes(client, `${print}?as=word`)), /\(ร่าง\)/)
   t.notRegex(await printedText(client, `${print}?copy=clean`), /\(ร่าง\)/)
   await issue()
   t.notRegex((await client.get(print)).text, /ฉบับสำหรับลงนาม|\(ร่าง\)/)
@@ -42,11 +42,11 @@ test('a draft has a draft mark in print and in Word, but its clean copy and its 
 test('the administrator can upload an emblem, and an issued letter keeps it after the office switches back to a blank space', async (t) => {
   const {client, admin, print, issue} = await draftNotice(t)
   const hasEmblem = async () => (await client.get(print)).text.includes('src="data:image/png')
-  t.is((await client.upload(emblemPath, {}, picture(samples.png))).status, 403)
+  t.is((await client.upload(emblemPath, {}, picture(sampleFileBytes.png))).status, 403)
   t.is((await admin.post(emblemPath, {})).status, 422)
-  for (const bytes of [samples.pdf, samples.jpeg, samples.png.subarray(0, 50)])
+  for (const bytes of [sampleFileBytes.pdf, sampleFileBytes.jpeg, sampleFileBytes.png.subarray(0, 50)])
     t.is((await admin.upload(emblemPath, {}, picture(bytes))).status, 422)
-  t.is((await admin.upload(emblemPath, {}, picture(samples.png))).status, 303)
+  t.is((await admin.upload(emblemPath, {}, picture(sampleFileBytes.png))).status, 303)
   t.true(await hasEmblem())
   const form = (await admin.get(emblemPath)).text
   t.regex(form, /<img class="emblem"/)
@@ -55,24 +55,24 @@ test('the administrator can upload an emblem, and an issued letter keeps it afte
   t.is((await admin.post(emblemPath, {keepGap: 'on'})).status, 303)
   t.false(await hasEmblem())
 
-  await admin.upload(emblemPath, {}, picture(samples.png))
+  await admin.upload(emblemPath, {}, picture(sampleFileBytes.png))
   await issue()
   await admin.post(emblemPath, {keepGap: 'on'})
   t.true(await hasEmblem())
-  t.regex(await documentOf(await bytesAt(client, `${print}?as=word`)), /ตราครุฑ/)
+  t.regex(await readWordXml(await downloadBytes(client, `${print}?as=word`)), /ตราครุฑ/)
   t.regex((await admin.get('/trail?subject=Emblem&id=office')).text, /เปลี่ยนตราครุฑบนเอกสาร/)
 })
 
 test('the setting for Thai digits applies to print and mail, and a reader can ask for Arabic digits', async (t) => {
   const {deps, client, print, issue, mailForm} = await draftNotice(t)
-  await past(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.thaiDigits': 'on'}))
+  await writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.thaiDigits': 'on'}))
   await issue()
   t.regex((await client.get(print)).text, /digits(=|&#x3D;)arabic.*มห ๐๐๑๗.๖\/๑/s)
   t.regex(await printedText(client, `${print}?digits=arabic`), /มห 0017.6\/1/)
   const smtp = await withMail(t, deps)
   t.is((await client.post(mailForm, {addresses: 'a@example.go.th'})).status, 303)
   const [mail] = await smtp.deliver()
-  t.regex(await documentOf(mail?.attachments[0]?.content ?? Buffer.of()), /๐๐๑๗.๖\/๑/)
+  t.regex(await readWordXml(mail?.attachments[0]?.content ?? Buffer.of()), /๐๐๑๗.๖\/๑/)
 })
 
 for (const [atIssue, later, number] of [
@@ -82,7 +82,7 @@ for (const [atIssue, later, number] of [
   test(`a letter keeps its digits when Thai digits are switched ${later} later on its day of issue`, async (t) => {
     const {deps, client, print, issue, mailForm} = await draftNotice(t)
     const setDigits = (value: 'on' | 'off') =>
-      past(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.thaiDigits': value}))
+      writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.thaiDigits': value}))
     if (atIssue === 'on') await setDigits(atIssue)
     await issue()
     await setDigits(later)
@@ -90,7 +90,7 @@ for (const [atIssue, later, number] of [
     const smtp = await withMail(t, deps)
     await client.post(mailForm, {addresses: 'a@example.go.th'})
     const [mail] = await smtp.deliver()
-    t.regex(await documentOf(mail?.attachments[0]?.content ?? Buffer.of()), number)
+    t.regex(await readWordXml(mail?.attachments[0]?.content ?? Buffer.of()), number)
   })
 
 withShell('a letter is emailed as a PDF if the converter works, and otherwise as a Word file', async (t) => {
@@ -98,7 +98,7 @@ withShell('a letter is emailed as a PDF if the converter works, and otherwise as
   await issue()
   const smtp = await withMail(t, deps)
   const converter = join(tempFolder(t), 'converter')
-  writeFileSync(`${converter}.pdf`, samples.pdf)
+  writeFileSync(`${converter}.pdf`, sampleFileBytes.pdf)
   writeFileSync(converter, '#!/bin/sh\ncp "$0.pdf" Writer.pdf\n', {mode: 0o755})
   async function mailedWith(command: string) {
     deps.config.libreOffice = command

@@ -1,21 +1,21 @@
 import test from 'ava'
-import {readSheet, write} from '#services/documents'
+import {parseSheet, serialiseSheet} from '#services/documents'
 import {measurePicture} from '#services/documents/emblem/picture.ts'
 import {withDraftMark, withoutDraftMark} from '#services/documents/layout/draft-mark.ts'
 import {hasSameContent} from '#services/documents/layout/same-content.ts'
 import {withSignerNotes} from '#services/documents/layout/signer-notes.ts'
 import {emptyLayout, renderSheet} from '#services/documents/layout/stationery.ts'
-import {wordFile} from '#services/documents/word/word.ts'
+import {buildWordFile} from '#services/documents/word/word.ts'
 import {createRenderer} from '../../../src/web/rendering/render.ts'
-import {documentOf} from '../../support/formats/word.ts'
-import {samples} from '../../support/services/files.ts'
+import {readWordXml} from '../../support/formats/word.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const render = createRenderer()
 const stationery = {address: '', phone: '0 4261 0000', emblemId: 'E'}
 const document = {opening: 'ตั้งแต่ 1 มกราคม พ.ศ. 2570', blocks: [], closing: ''}
 const head = {title: 'ขอเชิญ', from: 'กลุ่มงาน', to: 'ผู้ว่า', letter: null, date: '15 มกราคม พ.ศ. 2570'}
 const model = {...head, document, signer: 'หัวหน้า', signerName: 'สมชาย'}
-const sheet = (inside: string) => readSheet(`<main>${inside}</main>`)
+const sheet = (inside: string) => parseSheet(`<main>${inside}</main>`)
 
 /** Renders a document from the shared partials that `view` lists. */
 function renderPartials(view: string, values: object): string {
@@ -36,23 +36,23 @@ test('letters and memoranda get the emblem, the urgency mark, the telephone numb
     [letter, 30],
     [memo, 15],
   ] as const) {
-    const html = write(laidOut(view, urgent))
+    const html = serialiseSheet(laidOut(view, urgent))
     t.regex(html, /class="emblem".*ด่วนที่สุด.*15 มกราคม 2570.*1 มกราคม พ.ศ. 2570/s)
     t.false(html.includes('<p class="paper-text"></p>'))
-    const source = `src="data:image/png;base64,${samples.png.toString('base64')}"`
-    const xml = await documentOf(await wordFile(readSheet(html.replace('data-file="E"', source)), 'หนังสือ'))
+    const source = `src="data:image/png;base64,${sampleFileBytes.png.toString('base64')}"`
+    const xml = await readWordXml(await buildWordFile(parseSheet(html.replace('data-file="E"', source)), 'หนังสือ'))
     t.is(Math.round(Number(/<wp:extent[^>]* cy="(\d+)"/.exec(xml)?.[1]) / 36_000), millimetres)
     t.regex(xml, /"Urgency".*<w:szCs w:val="64"\/>.*ด่วนที่สุด/s)
   }
-  t.regex(write(laidOut(memo)), /กลุ่มงาน<span[^>]*> โทร. 0 4261 0000/)
-  t.regex(write(laidOut(letter, {responsibleUnit: 'หน่วยตรวจสอบ'})), /"sign-foot">หน่วยตรวจสอบ<br>โทร. 0 4261 0000/)
-  t.regex(write(laidOut(letter)), /"sign-foot">โทร. 0 4261 0000/)
+  t.regex(serialiseSheet(laidOut(memo)), /กลุ่มงาน<span[^>]*> โทร. 0 4261 0000/)
+  t.regex(serialiseSheet(laidOut(letter, {responsibleUnit: 'หน่วยตรวจสอบ'})), /"sign-foot">หน่วยตรวจสอบ<br>โทร. 0 4261 0000/)
+  t.regex(serialiseSheet(laidOut(letter)), /"sign-foot">โทร. 0 4261 0000/)
 })
 
 test('a layout change counts as the same content, but a changed date, urgency or table column does not', (t) => {
   for (const view of [letter, memo]) {
     const earlier = renderPartials(view, {...model, ...emptyLayout})
-    const archived = readSheet(earlier.replace('</article>', '<p class="paper-text"></p></article>'))
+    const archived = parseSheet(earlier.replace('</article>', '<p class="paper-text"></p></article>'))
     t.true(hasSameContent(archived, laidOut(view, {responsibleUnit: 'หน่วยตรวจสอบ'})))
     t.false(hasSameContent(archived, laidOut(view, {date: '16 มกราคม พ.ศ. 2570'})))
     t.false(hasSameContent(archived, laidOut(view, urgent)))
@@ -65,9 +65,9 @@ test('a template with a draft mark of its own gets no second mark, and its clean
   for (const mark of ['(ร่าง)', '(ร่าง ยังไม่ได้ลงนาม)', 'ฉบับร่าง ยังไม่ได้ส่ง']) {
     const marked = sheet(`<header><p>${mark}</p></header>`)
     t.deepEqual(withDraftMark(marked), marked)
-    t.notRegex(write(withoutDraftMark(marked)), /ร่าง/)
+    t.notRegex(serialiseSheet(withoutDraftMark(marked)), /ร่าง/)
   }
-  t.regex(write(withDraftMark(sheet('<div class="sheet-wide"><p>ก</p></div>'))), /"sheet-wide"><p class="draft-mark"/)
+  t.regex(serialiseSheet(withDraftMark(sheet('<div class="sheet-wide"><p>ก</p></div>'))), /"sheet-wide"><p class="draft-mark"/)
 })
 
 test('notes for the signer are printed in Thai, and on their own page after a letter or an archived document', async (t) => {
@@ -75,12 +75,12 @@ test('notes for the signer are printed in Thai, and on their own page after a le
     {text: 'Unverified', href: null, forSigner: 'ยังไม่ได้ตรวจสอบ'},
     {text: 'Screen only', href: null},
   ]
-  const inMemo = write(withSignerNotes(laidOut(memo), notes))
+  const inMemo = serialiseSheet(withSignerNotes(laidOut(memo), notes))
   t.regex(inMemo, /ยังไม่ได้ตรวจสอบ/)
   t.notRegex(inMemo, /page-break|Unverified|Screen only/)
-  t.regex(write(withSignerNotes(laidOut(letter), notes)), /sign-foot.*page-break.*ยังไม่ได้ตรวจสอบ/s)
+  t.regex(serialiseSheet(withSignerNotes(laidOut(letter), notes)), /sign-foot.*page-break.*ยังไม่ได้ตรวจสอบ/s)
   const archived = withSignerNotes(sheet('<p>รายงาน</p>'), notes, true)
-  t.regex(await documentOf(await wordFile(archived, 'รายงาน')), /<w:sectPr.*ยังไม่ได้ตรวจสอบ/s)
+  t.regex(await readWordXml(await buildWordFile(archived, 'รายงาน')), /<w:sectPr.*ยังไม่ได้ตรวจสอบ/s)
 })
 
 test('the dimensions of a JPEG are read from its frame header', (t) => {
@@ -91,11 +91,11 @@ test('the dimensions of a JPEG are read from its frame header', (t) => {
 
 test('rows of signatures make one table in Word, so that the last row cannot begin a page alone', async (t) => {
   const row = `<div class="sign-lines">${'<div class="sign-line"><p>พยาน</p></div>'.repeat(2)}</div>`
-  const xml = await documentOf(await wordFile(sheet(`<p>ข้อความ</p>${row}${row}`), 'บันทึก'))
+  const xml = await readWordXml(await buildWordFile(sheet(`<p>ข้อความ</p>${row}${row}`), 'บันทึก'))
   t.deepEqual([xml.match(/<w:tbl>/g)?.length, xml.match(/พยาน/g)?.length], [1, 4])
 })
 
-const wordXml = async (inside: string) => documentOf(await wordFile(sheet(inside), 'หนังสือ'))
+const wordXml = async (inside: string) => readWordXml(await buildWordFile(sheet(inside), 'หนังสือ'))
 
 test('a further letter restarts the page numbers in Word, and an annex continues them', async (t) => {
   const first = '<div class="garuda-room"></div><p>ก</p>'
@@ -122,12 +122,12 @@ test('a letter cites dates without the era and has office, unit and telephone on
   const text = '<p>ระเบียบ พ.ศ. 2526 ลงวันที่ 18 พฤศจิกายน พ.ศ. 2569</p>'
   const earlier = `<p class="letter-date"></p>${text}<p class="sign-foot">สำนักงาน กลุ่มงาน ก · โทร. 1</p>`
   const rendered = (inside: string) => renderSheet({render: () => `<main>${inside}</main>`}, '', {}, stationery)
-  t.regex(write(rendered(earlier)), /พ.ศ. 2526 ลงวันที่ 18 พฤศจิกายน 2569.*สำนักงาน<br>กลุ่มงาน ก<br>โทร. 1/)
+  t.regex(serialiseSheet(rendered(earlier)), /พ.ศ. 2526 ลงวันที่ 18 พฤศจิกายน 2569.*สำนักงาน<br>กลุ่มงาน ก<br>โทร. 1/)
   t.true(hasSameContent(sheet(earlier), rendered(earlier)))
-  t.true(write(rendered(text)).includes(text), 'an order keeps the era')
+  t.true(serialiseSheet(rendered(text)).includes(text), 'an order keeps the era')
 })
 
 test('the notes for the signer of a memorandum come before its annex', (t) => {
   const annexed = sheet('<div class="sign-line"></div><div class="sheet-wide"><p>ตาราง</p></div>')
-  t.regex(write(withSignerNotes(annexed, [{text: '', href: null, forSigner: 'คำเตือน'}])), /คำเตือน.*sheet-wide/)
+  t.regex(serialiseSheet(withSignerNotes(annexed, [{text: '', href: null, forSigner: 'คำเตือน'}])), /คำเตือน.*sheet-wide/)
 })

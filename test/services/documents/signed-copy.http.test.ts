@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {wipe} from '#services/disposal'
+import {wipeServiceData} from '#services/disposal'
 import {duplicateNumberQuestions} from '#services/documents'
-import {idIn} from '../../support/audit/audit-plans.ts'
+import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {engagementOffice} from '../../support/audit/engagement-walk.ts'
-import {editorLinkedFrom} from '../../support/audit/rewording.ts'
+import {findWordingEditorLink} from '../../support/audit/rewording.ts'
 import {onBoth} from '../../support/database.ts'
-import {meant} from '../../support/html.ts'
+import {unescapeTemplateHtml} from '../../support/html.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {reword} from '../../support/services/wording.ts'
 
@@ -55,14 +55,14 @@ test('destroying a record deletes the scans of its signed copies', async (t) => 
   const {deps, chief, engagement} = await signedReport(t)
   const scans = () => deps.db.selectFrom('file').select('id').where('subject', '=', 'IssuedPaper').execute()
   t.is((await scans()).length, 1)
-  await transact(deps, chief.caller, (tx) => wipe(tx, {Engagement: [idIn(engagement)]}))
+  await transact(deps, chief.caller, (tx) => wipeServiceData(tx, {Engagement: [idFromPath(engagement)]}))
   t.deepEqual(await scans(), [])
 })
 
 test('recording a signed copy of a follow-up report clears its one-off remark and keeps the unit’s default wording', async (t) => {
   const {chief, auditor, engagement} = await engagementOffice(t)
   for (const print of [`${engagement}/follow-up/print`, '/audit/findings/report?from=1/10/2569&to=15/1/2570']) {
-    const editor = await editorLinkedFrom(chief, print)
+    const editor = await findWordingEditorLink(chief, print)
     await reword(chief.client, editor, (text) => `${text}\nถ้อยคำประจำ`, {asDefault: 'on'})
     await reword(chief.client, editor, (text) => `${text}\nไตรมาสนี้ขอให้กำชับ`)
     t.regex((await chief.client.get(print)).text, /ถ้อยคำนี้แก้ไขไว้เมื่อ.*ไตรมาสนี้/s)
@@ -76,7 +76,7 @@ test('recording a signed copy of a follow-up report clears its one-off remark an
 test('recording an older signed copy keeps the remark that was drafted for the next report', async (t) => {
   const {chief, client, form, engagement} = await signedReport(t)
   const print = `${engagement}/follow-up/print`
-  await reword(client, await editorLinkedFrom(chief, print), (text) => `${text}\nไตรมาสนี้ขอให้กำชับ`)
+  await reword(client, await findWordingEditorLink(chief, print), (text) => `${text}\nไตรมาสนี้ขอให้กำชับ`)
   t.is((await client.post(form, {letter: 'มห 800', signedOn: '5/10/2569'})).status, 303)
   t.regex((await client.get(print)).text, /ไตรมาสนี้/)
 })
@@ -84,7 +84,7 @@ test('recording an older signed copy keeps the remark that was drafted for the n
 test('a signed copy is listed with the period of the report that was printed', async (t) => {
   const {client} = (await engagementOffice(t)).chief
   const print = await client.get('/audit/findings/report?from=1/10/2569&to=31/12/2569')
-  const [link = ''] = /\/documents\/[\w/-]+\/signed-copies[^"]*/.exec(meant(print.text)) ?? []
+  const [link = ''] = /\/documents\/[\w/-]+\/signed-copies[^"]*/.exec(unescapeTemplateHtml(print.text)) ?? []
   const {action, form} = (await client.getJson(link)).json()
   await client.post(action, {letter: 'มห 900', signedOn: '4/1/2570', period: form.fields.period.value})
   const next = await client.get('/audit/findings/report?from=1/1/2570&to=15/1/2570')
@@ -107,7 +107,7 @@ test('a signed copy shows that the signer changed the text, and only the documen
 test('the wording editor shows the period of the printed report, and returns to that report', async (t) => {
   const {client} = (await engagementOffice(t)).chief
   const print = '/audit/findings/report?from=2026-04-01&to=2026-06-30'
-  const [editor = ''] = /\/documents\/[\w/-]+\/wording[^"]*/.exec(meant((await client.get(print)).text)) ?? []
+  const [editor = ''] = /\/documents\/[\w/-]+\/wording[^"]*/.exec(unescapeTemplateHtml((await client.get(print)).text)) ?? []
   const {shippedHref} = (await client.getJson(editor)).json()
   for (const path of [editor, shippedHref]) t.regex((await client.get(path)).text, /30 มิถุนายน/)
   t.is((await reword(client, editor, (text) => `${text}\nขอให้กำชับ`)).location, print)

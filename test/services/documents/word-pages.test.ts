@@ -1,24 +1,24 @@
 import test from 'ava'
-import {readSheet, write} from '#services/documents'
+import {parseSheet, serialiseSheet} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
-import {wordFile} from '#services/documents/word/word.ts'
-import {inLibreOffice, pagesOf} from '../../support/formats/word.ts'
-import {isBare, longPapers, numberedPaper, numbersIn} from '../../support/long-papers.ts'
+import {buildWordFile} from '#services/documents/word/word.ts'
+import {inLibreOffice, renderWordPages} from '../../support/formats/word.ts'
+import {lacksBodyText, buildLongDocuments, documentWithNumbers, extractSortedNumbers} from '../../support/long-papers.ts'
 
-const sheet = (inside: string) => readSheet(`<main class="sheet">${inside}</main>`)
+const sheet = (inside: string) => parseSheet(`<main class="sheet">${inside}</main>`)
 
 inLibreOffice(test)('no page of a Word file is blank or has only a signature, and no number is split across lines', async (t) => {
   t.timeout(240_000)
-  const papers = longPapers([18, 20, 21])
-  const numbered = [sheet(numberedPaper), withThaiDigits(sheet(numberedPaper))]
+  const papers = buildLongDocuments([18, 20, 21])
+  const numbered = [sheet(documentWithNumbers), withThaiDigits(sheet(documentWithNumbers))]
   const sheets = [...numbered, ...papers.map(({inside}) => sheet(inside))]
-  const printed = pagesOf(await Promise.all(sheets.map((each) => wordFile(each, 'รายงาน'))))
+  const printed = renderWordPages(await Promise.all(sheets.map((each) => buildWordFile(each, 'รายงาน'))))
   t.deepEqual(
-    papers.filter((_, at) => printed[at + numbered.length]?.some(isBare)).map(({name}) => name),
+    papers.filter((_, at) => printed[at + numbered.length]?.some(lacksBodyText)).map(({name}) => name),
     [],
   )
   for (const [at, each] of numbered.entries())
-    t.deepEqual(numbersIn(printed[at]?.join('\n') ?? ''), numbersIn(write(each).replace(/<[^>]*>/g, ' ')))
+    t.deepEqual(extractSortedNumbers(printed[at]?.join('\n') ?? ''), extractSortedNumbers(serialiseSheet(each).replace(/<[^>]*>/g, ' ')))
 })
 
 inLibreOffice(test)('an approval slip keeps its warnings and all its signatures on one page', async (t) => {
@@ -28,7 +28,7 @@ inLibreOffice(test)('an approval slip keeps its warnings and all its signatures 
   const slip = `<section class="slip"><h2 class="slip-name">slip</h2><p>warning</p>${step}${step}<div class="slip-reference"><p>code</p><p>hash</p></div></section>`
   const lengths = [10, 15, 20, 25, 30]
   const inside = lengths.map((lines) => '<p>text</p>'.repeat(lines) + slip).join('<div class="page-break"></div>')
-  const [pages = []] = pagesOf([await wordFile(sheet(inside), 'บันทึกข้อความ')])
+  const [pages = []] = renderWordPages([await buildWordFile(sheet(inside), 'บันทึกข้อความ')])
   t.is(pages.filter((page) => /slip.*warning.*signer.*signer.*hash/s.test(page)).length, lengths.length)
 })
 
@@ -44,8 +44,8 @@ inLibreOffice(test)(
       `<p class="secrecy">SECRET</p>${[letter, letter, letter].join(pageBreak)}`,
       Array.from({length: 25}, (_, at) => table(at + 20)).join(pageBreak),
     ]
-    const [letters = [], tables = []] = pagesOf(
-      await Promise.all(insides.map((each) => wordFile(sheet(each), 'หนังสือ'))),
+    const [letters = [], tables = []] = renderWordPages(
+      await Promise.all(insides.map((each) => buildWordFile(sheet(each), 'หนังสือ'))),
     )
     t.deepEqual(
       letters.map((page) => page.replace(/\D/g, '')),

@@ -1,13 +1,13 @@
 import test from 'ava'
 import {readText} from '#lib'
-import {readSheet} from '#services/documents'
+import {parseSheet} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
-import {lying, upright} from '#services/documents/page-setup.ts'
-import {wordFile} from '#services/documents/word/word.ts'
-import {documentOf, partOf} from '../../support/formats/word.ts'
+import {landscapeMargins, portraitMargins} from '#services/documents/page-setup.ts'
+import {buildWordFile} from '#services/documents/word/word.ts'
+import {readWordXml, readWordPart} from '../../support/formats/word.ts'
 
-const sheet = (inside: string) => readSheet(`<main class="sheet">${inside}</main>`)
-const written = async (inside: string) => documentOf(await wordFile(sheet(inside), 'คำสั่ง'))
+const sheet = (inside: string) => parseSheet(`<main class="sheet">${inside}</main>`)
+const written = async (inside: string) => readWordXml(await buildWordFile(sheet(inside), 'คำสั่ง'))
 const all = (xml: string, pattern: RegExp) => [...xml.matchAll(pattern)].map(([, found]) => found)
 
 const order =
@@ -18,7 +18,7 @@ test('each numbered list starts at one, and uses Thai digits when they are reque
   t.is(lists.length, 4)
   t.is(lists[0], lists[1])
   t.is(new Set(lists).size, 3)
-  const thai = await partOf(await wordFile(withThaiDigits(sheet(order)), 'คำสั่ง'), 'word/numbering.xml')
+  const thai = await readWordPart(await buildWordFile(withThaiDigits(sheet(order)), 'คำสั่ง'), 'word/numbering.xml')
   t.regex(thai, /<w:numFmt w:val="thaiNumbers"\/>/)
 })
 
@@ -30,7 +30,7 @@ test('a landscape annex gets its own section, and a page break starts a new page
 })
 
 test('a Word file defaults to the Thai language and a 16-point Thai font', async (t) => {
-  const styles = await partOf(await wordFile(sheet(order), 'คำสั่ง'), 'word/styles.xml')
+  const styles = await readWordPart(await buildWordFile(sheet(order), 'คำสั่ง'), 'word/styles.xml')
   const defaults = /<w:docDefaults>.*<\/w:docDefaults>/s.exec(styles)?.[0] ?? ''
   for (const found of ['w:cs="TH SarabunPSK"', '<w:sz w:val="32"/>', '<w:szCs w:val="32"/>', 'w:bidi="th-TH"'])
     t.true(defaults.includes(found), found)
@@ -44,7 +44,7 @@ test('converting invalidly nested elements or an external image to Word throws a
     '<p><img class="qr" src="/x.png" alt=""></p>',
     '<table><tbody><tr><td>ก</td></tr></tbody></table><td>ข</td>',
   ])
-    await t.throwsAsync(async () => wordFile(sheet(inside), 'ก'), {message: /paper holds|cannot hold|A fact/}, inside)
+    await t.throwsAsync(async () => buildWordFile(sheet(inside), 'ก'), {message: /paper holds|cannot hold|A fact/}, inside)
 })
 
 test('characters that are invalid in a Word file are removed or replaced', async (t) => {
@@ -55,10 +55,10 @@ test('characters that are invalid in a Word file are removed or replaced', async
 test('the print page has the margins of the Word file', (t) => {
   const css = ['sheet', 'sheet-margins.page', 'schedule'].map((name) => readText(`views/assets/${name}.css`)).join('')
   const millimetres = (twips: number) => `${Math.round((twips * 254) / 1440) / 100}cm`
-  const {top, right, bottom, left} = upright
+  const {top, right, bottom, left} = portraitMargins
   t.true(css.includes(`margin: ${[top, right, bottom, left].map(millimetres).join(' ')};`))
-  t.true(css.includes(`margin-block: ${millimetres(lying.top)};`))
-  t.true(css.includes(`margin-inline: ${millimetres(lying.left)};`))
+  t.true(css.includes(`margin-block: ${millimetres(landscapeMargins.top)};`))
+  t.true(css.includes(`margin-inline: ${millimetres(landscapeMargins.left)};`))
 })
 
 test('a row stays on one page, unless it is so long that Word would cut it off', async (t) => {

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {wipe} from '#services/disposal'
+import {wipeServiceData} from '#services/disposal'
 import {duplicateNumberQuestions, originalPath, wordingPath} from '#services/documents'
-import {idIn, read, send} from '../../support/audit/audit-plans.ts'
+import {idFromPath, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
 import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
 import {onBoth} from '../../support/database.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
-import {printedText, reword, wordingAt} from '../../support/services/wording.ts'
+import {printedText, reword, readEditorWording} from '../../support/services/wording.ts'
 
 const added = 'ขอให้จัดห้องทำงาน <b>หนึ่งห้อง</b>'
 const addSentence = (text: string) => `${text}\n${added}`
@@ -16,11 +16,11 @@ async function draftNotice(t: ExecutionContext) {
   await planEngagement(t, office)
   const {chief, engagement} = office
   async function issue(signerChanges = '') {
-    const {action, form} = await read(chief, `${engagement}/notice`)
+    const {action, form} = await readPageJson(chief, `${engagement}/notice`)
     const fields = {onDay: today, letter: 'มห 0017.6/1', signerChanges, version: String(form.version)}
     t.is((await chief.client.upload(action, fields, pdfNamed('signed.pdf', 'scan'))).status, 303)
   }
-  const id = idIn(engagement)
+  const id = idFromPath(engagement)
   const addresses = {editor: wordingPath('audit-notice', id), print: `${engagement}/notice/print`}
   return {...office, ...addresses, id, issue, client: chief.client}
 }
@@ -40,7 +40,7 @@ onBoth(test)('a draft is previewed, reworded and archived in that wording, and i
 
   t.is((await reword(client, editor, addSentence)).status, 303)
   t.is((await reword(client, editor, addSentence, {version: '0'})).status, 409)
-  const wording = await wordingAt(client, editor)
+  const wording = await readEditorWording(client, editor)
   await issue()
   t.true((await printedText(client, print)).includes(added))
   t.is((await client.post(editor, {wording, version: '1'})).status, 409)
@@ -50,7 +50,7 @@ test('the office’s default wording applies to other drafts, may not contain ca
   const {client, chief, agency, editor, print} = await draftNotice(t)
   const title = 'ตรวจสอบกรณีร้องเรียน'
   const input = {title, agencyId: agency, kind: 'special', personDays: '10', specialReason: 'ผู้ว่าราชการจังหวัดสั่ง'}
-  const other = wordingPath('audit-notice', idIn(await send(t, chief, '/audit/engagements', input)))
+  const other = wordingPath('audit-notice', idFromPath(await postAccepted(t, chief, '/audit/engagements', input)))
   const asDefault = {asDefault: 'on'}
   t.is((await reword(client, other, (text) => `${text} ${title}`, asDefault)).status, 422)
   t.is((await reword(client, other, addSentence, asDefault)).status, 303)
@@ -60,9 +60,9 @@ test('the office’s default wording applies to other drafts, may not contain ca
 
   t.is((await reword(client, `${other}?from=shipped`, (text) => text, asDefault)).status, 303)
   t.false((await printedText(client, print)).includes(added))
-  const {versions} = await read(chief, editor)
+  const {versions} = await readPageJson(chief, editor)
   t.is(versions.length, 2)
-  t.true((await wordingAt(client, versions[1].href)).includes(added))
+  t.true((await readEditorWording(client, versions[1].href)).includes(added))
 })
 
 onBoth(test)('an uploaded scan is shown as the signed original with the signer’s changes, and can be corrected', async (t) => {
@@ -96,6 +96,6 @@ test('destroying a record deletes its wording and its scan, and keeps the office
     (await deps.db.selectFrom('file').select('id').where('subject', '=', 'IssuedPaper').execute()).length,
   ]
   t.deepEqual(await stored(), [2, 1, 1])
-  await transact(deps, chief.caller, (tx) => wipe(tx, {Engagement: [id]}))
+  await transact(deps, chief.caller, (tx) => wipeServiceData(tx, {Engagement: [id]}))
   t.deepEqual(await stored(), [1, 0, 0])
 })

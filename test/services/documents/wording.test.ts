@@ -1,9 +1,9 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {WordingTable} from '#services/documents/tables.ts'
-import {readBy, withheld} from '#services/documents/withheld.ts'
+import {redactPassages, markWithheld} from '#services/documents/withheld.ts'
 import {chooseWording} from '#services/documents/wording/current-wording.ts'
-import {typedCaseValues, typedWithheldValues, withholdTypedAmounts} from '#services/documents/wording/typed-facts.ts'
+import {findLiteralCaseValues, findLiteralWithheldValues, withholdTypedAmounts} from '#services/documents/wording/typed-facts.ts'
 import {fillWording, shippedBody, validateWording, type Wording} from '#services/documents/wording/wording.ts'
 
 const row = {kind: 'text', text: 'ตั้งแต่ 1 ตุลาคม พ.ศ. 2569'} as const
@@ -11,13 +11,13 @@ const wording: Wording = {
   kind: 'order',
   unitId: 'unit',
   shipped: 'ให้ {ชื่อ} {เหตุผล} ได้รับ {เงิน} บาท\n# บัญชี\n{บัญชี}\n{เหตุผล}\nจบ',
-  required: {ชื่อ: 'นายหนึ่ง ทดสอบ', เงิน: withheld('pay', '32,000'), บัญชี: [row]},
+  required: {ชื่อ: 'นายหนึ่ง ทดสอบ', เงิน: markWithheld('pay', '32,000'), บัญชี: [row]},
   optional: {เหตุผล: ''},
 }
 
 test('a wording template is filled into paragraphs, headings and blocks, and an empty placeholder leaves no gap', (t) => {
   t.deepEqual(shippedBody(wording).document, {
-    opening: `ให้ นายหนึ่ง ทดสอบ ได้รับ ${withheld('pay', '32,000')} บาท`,
+    opening: `ให้ นายหนึ่ง ทดสอบ ได้รับ ${markWithheld('pay', '32,000')} บาท`,
     blocks: [{kind: 'heading', text: 'บัญชี'}, row],
     closing: 'จบ',
   })
@@ -52,12 +52,12 @@ test('every valid wording prints all required values, and braces within a value 
 })
 
 test('a confidential amount typed into a wording is detected only if the writer may read that amount', (t) => {
-  const found = (mayRead: boolean) => typedWithheldValues('เป็นเงิน ๓๒๐๐๐ บาท', wording, () => mayRead, {})
+  const found = (mayRead: boolean) => findLiteralWithheldValues('เป็นเงิน ๓๒๐๐๐ บาท', wording, () => mayRead, {})
   t.deepEqual([found(true), found(false)], [['32,000'], []])
 })
 
 test('a case-specific surname or date is detected in a wording, and ordinary words are not', (t) => {
-  const found = (text: string) => typedCaseValues(text, wording, ['นายหนึ่ง ทดสอบ'], () => true)
+  const found = (text: string) => findLiteralCaseValues(text, wording, ['นายหนึ่ง ทดสอบ'], () => true)
   t.deepEqual(found('คุณทดสอบ เมื่อ ๑ ตุลาคม ๒๕๖๙'), ['1 ตุลาคม พ.ศ. 2569', 'ทดสอบ'])
   t.deepEqual(found(`เพื่อประโยชน์ของทางราชการ ${wording.shipped}`), [])
 })
@@ -78,11 +78,11 @@ test('a document keeps the wording that it had when it was proposed or first iss
 test('an amount typed into the text is redacted if it equals a confidential pay amount, in any number format', (t) => {
   const text = withholdTypedAmounts('32,000 ๓๒๐๐๐.๐๐ 132,000 2570', wording)
   t.is(
-    readBy(text, () => false),
+    redactPassages(text, () => false),
     'ไม่แสดง ไม่แสดง 132,000 2570',
   )
   t.is(
-    readBy(text, () => true),
+    redactPassages(text, () => true),
     '32,000 ๓๒๐๐๐.๐๐ 132,000 2570',
   )
 })

@@ -3,8 +3,8 @@ import {type Deps, hasRole, type Module, transact} from '#core'
 import {forbidden, newId} from '#lib'
 import {exportJob, exportRoutes, exports} from '#services/exports'
 import {files} from '#services/files'
-import {jobs, planJob, runJobs} from '#services/jobs'
-import {mostDirect, type SheetOf} from '#services/lists'
+import {jobs, scheduleJob, runJobs} from '#services/jobs'
+import {maxDirectExportRows, type SheetLoader} from '#services/lists'
 import {changeSetting, settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
@@ -16,7 +16,7 @@ type Length = {rows: number; counted?: boolean; breakAt?: number}
 
 /** Builds a test module with a list of `length.rows` rows, which administrators may export. */
 function listOf(length: Length): Module {
-  const sheetOf: SheetOf = async (_, {actor}, {query}) => {
+  const sheetOf: SheetLoader = async (_, {actor}, {query}) => {
     if (!hasRole(actor, 'administrator')) throw forbidden()
     async function* rows() {
       for (let row = 0; row < length.rows; row++) {
@@ -76,11 +76,11 @@ const eventsOf = async (deps: Deps) =>
 
 test('a list of up to 20,000 rows is exported immediately, and a longer list is offered as a background job', async (t) => {
   for (const counted of [true, false]) {
-    const length = {rows: mostDirect, counted}
+    const length = {rows: maxDirectExportRows, counted}
     const {deps, asker, client} = await office(t, length)
     const whole = await client.get(`${list}/export.csv`)
     t.is(whole.status, 200)
-    t.is(whole.text.trim().split('\r\n').length, mostDirect + 1)
+    t.is(whole.text.trim().split('\r\n').length, maxDirectExportRows + 1)
     t.deepEqual(await eventsOf(deps), [`personnel.official.exported ${asker.accountId}`])
     length.rows += 1
     const {status, location} = await client.get(`${list}/export.csv?q=ก`)
@@ -96,7 +96,7 @@ test('a list of up to 20,000 rows is exported immediately, and a longer list is 
 })
 
 test('a long list is exported in the background, only the requester can download it, and the audit trail records the export', async (t) => {
-  const {deps, asker, client, others, bytesOf} = await office(t, {rows: mostDirect + 1})
+  const {deps, asker, client, others, bytesOf} = await office(t, {rows: maxDirectExportRows + 1})
   const sent = {form: 'xlsx', list: 'q=ก', submission: newId()}
   const {location} = await client.post(`${list}/export`, sent)
   t.is((await client.post(`${list}/export`, sent)).location, location, 'sent twice, made once')
@@ -113,7 +113,7 @@ test('a long list is exported in the background, only the requester can download
   const file = await bytesOf(made.location, asker.cookie)
   t.regex(decodeURIComponent(file.headers.get('content-disposition') ?? ''), /บัญชีรายชื่อ\.xlsx/)
   const {rows} = await parseSheet(file.bytes)
-  t.is(rows.length, mostDirect + 2)
+  t.is(rows.length, maxDirectExportRows + 2)
   t.regex(String(rows[1]?.cells[0]), /^ก0ก/)
   t.deepEqual(
     await eventsOf(deps),
@@ -126,7 +126,7 @@ test('a long list is exported in the background, only the requester can download
 test('a background export reports its progress', async (t) => {
   const said: string[] = []
   const {deps, asker, client} = await office(t, {rows: 1000})
-  const id = await planJob(deps.db, {
+  const id = await scheduleJob(deps.db, {
     kind: job,
     payload: {query: {}, form: 'csv', lang: 'th'},
     accountId: asker.accountId,
@@ -200,7 +200,7 @@ test('a background export is deleted after the number of days that the office ha
   await runJobs(deps)
   const made = (await client.getJson(location ?? '')).json()
   const forget = async (days: number) => {
-    await planJob(deps.db, {kind: 'files.forget'})
+    await scheduleJob(deps.db, {kind: 'files.forget'})
     await runJobs(later(deps, days))
     return (await client.get(made.location)).status
   }

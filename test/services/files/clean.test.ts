@@ -3,7 +3,7 @@ import {read, write} from '@e965/xlsx'
 import test from 'ava'
 import {Document, ExternalHyperlink, ImageRun, InsertedTextRun, Packer, Paragraph, type ParagraphChild} from 'docx'
 import fc from 'fast-check'
-import {openParts} from '#lib/sheets/parse/zip-parts.ts'
+import {openZipParts} from '#lib/sheets/parse/zip-parts.ts'
 import {cleanUploads} from '#services/files'
 import {cleanFile} from '#services/files/clean/index.ts'
 import * as made from '../../support/telling-files.ts'
@@ -70,7 +70,7 @@ test('cleaning a Word file removes its authors, including those of comments, tra
     new ImageRun({type: 'png', data: made.png(maker), transformation: {width: 1, height: 1}}),
   )
   const {bytes, isClean} = await cleanFile('docx', input)
-  const parts = await openParts(bytes, 1e7)
+  const parts = await openZipParts(bytes, 1e7)
   const all = Buffer.concat(await Promise.all(parts.names.map((name) => buffer(parts.read(name)))))
   t.deepEqual([isClean, all.includes(maker), all.includes('ขอเงิน'), all.includes('ดูหน้านี้')], [true, false, true, true])
   const linked = await word(new ExternalHyperlink({link: 'file:///C:/Users/somsri/a.xlsx', children: []}))

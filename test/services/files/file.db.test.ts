@@ -1,23 +1,23 @@
 import {randomBytes} from 'node:crypto'
 import test from 'ava'
-import {type Caller, type Deps, historyOf, transact} from '#core'
+import {type Caller, type Deps, loadRecordEvents, transact} from '#core'
 import type {Refusal} from '#lib'
-import {attachAll, fileContent, files, type NewFile, removeFile, storeFile} from '#services/files'
-import {planJob, runJobs} from '#services/jobs'
+import {attachUploads, streamFileContent, files, type NewFile, removeFile, storeFile} from '#services/files'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 const text = (megabytes: number) => Buffer.alloc(megabytes * 1024 * 1024, 'ก')
 
 const store = (deps: Deps, caller: Caller, more: Partial<NewFile> = {}) =>
   transact(deps, caller, (tx) =>
-    storeFile(tx, {name: 'รายงาน.pdf', bytes: samples.pdf, subject: 'Paper', subjectId: 'p1', ...more}),
+    storeFile(tx, {name: 'รายงาน.pdf', bytes: sampleFileBytes.pdf, subject: 'Paper', subjectId: 'p1', ...more}),
   )
 
 async function whole(deps: Deps, id: string): Promise<Buffer> {
   const pieces: Buffer[] = []
-  for await (const piece of fileContent(deps, id)) pieces.push(piece)
+  for await (const piece of streamFileContent(deps, id)) pieces.push(piece)
   return Buffer.concat(pieces)
 }
 
@@ -36,10 +36,10 @@ test('a file of several chunks is read back unchanged, with or without encryptio
 test('a file that is sent again is not stored twice, encrypted or not', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
-  const uploads = [{field: 'files', name: 'รายงาน.pdf', bytes: samples.pdf}]
+  const uploads = [{field: 'files', name: 'รายงาน.pdf', bytes: sampleFileBytes.pdf}]
   for (const more of [{subjectId: 'plain'}, {subjectId: 'sealed', sealWith: deps.keys}]) {
     const attach = () =>
-      transact(deps, caller, (tx) => attachAll(tx, uploads, {subject: 'Paper', unitId: null, ...more}))
+      transact(deps, caller, (tx) => attachUploads(tx, uploads, {subject: 'Paper', unitId: null, ...more}))
     t.deepEqual([(await attach()).kept, await attach()], [1, {kept: 0, repeated: ['รายงาน.pdf']}])
   }
 })
@@ -50,7 +50,7 @@ test('neither the content nor the name of an encrypted file is stored in plain t
   const id = await store(deps, caller, {name: 'ลับมาก.txt', bytes: Buffer.from('ความลับ'), sealWith: deps.keys})
   const row = await deps.db.selectFrom('file').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   const chunk = await deps.db.selectFrom('fileChunk').select('bytes').where('fileId', '=', id).executeTakeFirstOrThrow()
-  t.notRegex(JSON.stringify(row) + JSON.stringify(await historyOf(deps.db, 'Paper', 'p1')), /ลับ/)
+  t.notRegex(JSON.stringify(row) + JSON.stringify(await loadRecordEvents(deps.db, 'Paper', 'p1')), /ลับ/)
   t.false(Buffer.from(chunk.bytes).includes('ลับ'))
   const others = {...deps, keys: {...deps.keys, file: randomBytes(32)}}
   await t.throwsAsync(whole(others, id), undefined, 'another key does not open it')
@@ -96,7 +96,7 @@ test('a file above the size limit is rejected, and the office can change the lim
 test('an executable named as a PDF is rejected and not stored', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await person(deps)
-  const refusal = (await t.throwsAsync(store(deps, caller, {bytes: samples.exe, field: 'evidence'}))) as Refusal
+  const refusal = (await t.throwsAsync(store(deps, caller, {bytes: sampleFileBytes.exe, field: 'evidence'}))) as Refusal
   t.like(refusal.problems[0], {field: 'evidence', message: {key: 'file.otherKind', values: {found: 'exe'}}})
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 0)
 })
@@ -106,7 +106,7 @@ test('attaching and removing a file appear in the record’s history', async (t)
   const {caller} = await person(deps)
   const id = await store(deps, caller)
   await transact(deps, caller, (tx) => removeFile(tx, id, 'แนบผิดเรื่อง'))
-  const history = await historyOf(deps.db, 'Paper', 'p1')
+  const history = await loadRecordEvents(deps.db, 'Paper', 'p1')
   t.deepEqual(
     history.map(({type}) => type),
     ['files.file.removed', 'files.file.attached'],
@@ -122,14 +122,14 @@ test('the nightly job deletes only expired files, and records each deletion in t
   const expired = await store(deps, caller, {expiresAt: ago(1), subjectId: 'old'})
   const kept = await store(deps, caller, {expiresAt: ago(-1)})
   const forever = await store(deps, caller)
-  const job = await planJob(deps.db, {kind: 'files.forget'})
+  const job = await scheduleJob(deps.db, {kind: 'files.forget'})
   await runJobs(deps)
   const left = await deps.db.selectFrom('file').select('id').orderBy('id').execute()
   t.deepEqual(
     left.map(({id}) => id),
     [kept, forever],
   )
-  t.is((await historyOf(deps.db, 'Paper', 'old'))[0]?.type, 'files.file.forgotten')
+  t.is((await loadRecordEvents(deps.db, 'Paper', 'old'))[0]?.type, 'files.file.forgotten')
   const {result} = await deps.db.selectFrom('job').select('result').where('id', '=', job).executeTakeFirstOrThrow()
   t.is(result, '{"forgotten":1}')
   t.not(expired, kept)

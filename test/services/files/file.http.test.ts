@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, historyOf, type Module, transact} from '#core'
+import {type Deps, loadRecordEvents, type Module, transact} from '#core'
 import {files, type NewFile, storeFile} from '#services/files'
 import {serve, testDeps} from '../../support/app.ts'
 import {person, type TestPerson} from '../../support/people.ts'
-import {samples} from '../../support/services/files.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 
 /** A test module that uses accounts as stand-in records. Each record may be read only by the account with its id. */
 const papers = (confidential: boolean): Module => ({
@@ -29,7 +29,7 @@ const open = async (t: ExecutionContext, confidential = false) => {
 
 const store = (deps: Deps, {caller, accountId}: TestPerson, more: Partial<NewFile> = {}) =>
   transact(deps, caller, (tx) =>
-    storeFile(tx, {name: 'รายงานผล.pdf', bytes: samples.pdf, subject: 'Paper', subjectId: accountId, ...more}),
+    storeFile(tx, {name: 'รายงานผล.pdf', bytes: sampleFileBytes.pdf, subject: 'Paper', subjectId: accountId, ...more}),
   )
 
 test('a user who may read the record gets its file as a sandboxed download', async (t) => {
@@ -37,10 +37,10 @@ test('a user who may read the record gets its file as a sandboxed download', asy
   const id = await store(deps, owner)
   const answer = await client.as(owner.cookie).get(`/files/${id}`)
   t.is(answer.status, 200)
-  t.is(answer.text, samples.pdf.toString())
+  t.is(answer.text, sampleFileBytes.pdf.toString())
   const header = (name: string) => answer.headers.get(name)
   t.is(header('content-type'), 'application/pdf')
-  t.is(header('content-length'), String(samples.pdf.length))
+  t.is(header('content-length'), String(sampleFileBytes.pdf.length))
   t.is(header('x-content-type-options'), 'nosniff')
   t.is(header('content-security-policy'), "default-src 'none'; sandbox")
   t.regex(header('content-disposition') ?? '', /^attachment;/)
@@ -60,7 +60,7 @@ test('a user who may not read the record gets the same 404 as for a nonexistent 
 
 test('only pictures are served inline, and only on request', async (t) => {
   const {deps, client, owner} = await open(t)
-  const picture = await store(deps, owner, {name: 'ภาพ.png', bytes: samples.png})
+  const picture = await store(deps, owner, {name: 'ภาพ.png', bytes: sampleFileBytes.png})
   const paper = await store(deps, owner)
   const disposition = async (path: string) =>
     (await client.as(owner.cookie).get(path)).headers.get('content-disposition')?.split(';')[0]
@@ -70,7 +70,7 @@ test('only pictures are served inline, and only on request', async (t) => {
 })
 
 const downloads = async (deps: Deps, {accountId}: TestPerson) =>
-  (await historyOf(deps.db, 'Paper', accountId)).filter(({type}) => type === 'files.file.downloaded')
+  (await loadRecordEvents(deps.db, 'Paper', accountId)).filter(({type}) => type === 'files.file.downloaded')
 
 test('downloading a file of a confidential record is recorded in the audit trail', async (t) => {
   const {deps, client, owner} = await open(t, true)
@@ -83,6 +83,6 @@ test('for a non-confidential record, only downloads of encrypted files are recor
   await client.as(owner.cookie).get(`/files/${await store(deps, owner)}`)
   t.is((await downloads(deps, owner)).length, 0)
   const sealed = await store(deps, owner, {sealWith: deps.keys})
-  t.is((await client.as(owner.cookie).get(`/files/${sealed}`)).text, samples.pdf.toString())
+  t.is((await client.as(owner.cookie).get(`/files/${sealed}`)).text, sampleFileBytes.pdf.toString())
   t.is((await downloads(deps, owner)).length, 1)
 })

@@ -1,23 +1,23 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {changeOfficial} from '../../modules/compliance/support.ts'
-import {fill, marksOf, scan} from '../../support/audit/audit-paper.ts'
-import {item, read, send} from '../../support/audit/audit-plans.ts'
+import {submitWithScan, readPaperActs, scan} from '../../support/audit/audit-paper.ts'
+import {planItemInput, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
+import {isAwaitingVerification, confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
 import {alertTexts} from '../../support/services/alerts.ts'
-import {fourAccounts} from '../../support/services/four-accounts.ts'
+import {fourAccountOffice} from '../../support/services/four-accounts.ts'
 
 const today = '25/1/2570'
 const confirm = {outcome: 'confirmed'}
 
 /** Sets up an office where HR has recorded, from paper, a rule exception for a breach in HR's own records. */
 async function withException(t: ExecutionContext) {
-  const office = await fourAccounts(t)
+  const office = await fourAccountOffice(t)
   const {deps, hr, clerk, governor} = office
   await changeOfficial(deps, clerk.officialId, {retiresOn: '2060-10-01'})
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   const key = {subjectId: clerk.officialId, ruleId: 'civil-service/retirement-date'}
   const {id} = await deps.db
     .selectFrom('ruleResult')
@@ -34,29 +34,29 @@ async function withException(t: ExecutionContext) {
   }
   const record = (by = hr) => by.client.upload(`${result}/exception/from-paper`, fields, scan)
   const sent = await record()
-  const isExcepted = async () => (await read(hr, result)).exceptedUntil !== null
+  const isExcepted = async () => (await readPageJson(hr, result)).exceptedUntil !== null
   return {...office, result, record, sent, path: sent.location ?? '', isExcepted}
 }
 
 test('a rule exception recorded from paper takes effect only once a second person has verified its scan', async (t) => {
   const {hr, auditor, admin, secretary, result, sent, path, isExcepted} = await withException(t)
-  t.true(awaitsComparison(sent))
+  t.true(isAwaitingVerification(sent))
   t.false(await isExcepted())
   t.true((await hr.client.get(result)).text.includes(path))
-  t.true((await read(hr, path)).status.text.includes(auditor.name))
+  t.true((await readPageJson(hr, path)).status.text.includes(auditor.name))
   t.true((await auditor.client.get('/')).text.includes(path))
   const page = await auditor.client.get(path)
   t.regex(page.text, /รอคำวินิจฉัย/)
   t.deepEqual(await htmlProblems(page.text), [])
-  const [{href}] = (await read(auditor, path)).files
+  const [{href}] = (await readPageJson(auditor, path)).files
   t.is((await auditor.client.get(href)).status, 200)
   for (const {client} of [admin, secretary]) t.is((await client.get(href)).status, 404)
   t.is((await hr.client.post(path, confirm)).status, 403)
 
-  await compared(auditor.client, sent)
+  await confirmAsSecondPerson(auditor.client, sent)
 
   t.true(await isExcepted())
-  const [mark] = (await read(hr, result)).followUp.panels[0].model.acts
+  const [mark] = (await readPageJson(hr, result)).followUp.panels[0].model.acts
   t.like(mark, {recordedBy: hr.name, signerNote: `ตรวจเทียบโดย ${auditor.name}`, scans: {length: 1}})
   t.is((await auditor.client.get(href)).status, 404)
   t.is((await auditor.client.post(path, confirm)).status, 409)
@@ -67,7 +67,7 @@ test('an entry from paper cannot be verified by the head of the recorder’s uni
   const sent = await record(await account('hr-officer', await official('อุทัย รับเรื่อง')))
   t.is((await hr.client.post(sent.location ?? '', confirm)).status, 403)
   t.is((await (await account('head-of-office', clerk)).client.post(sent.location ?? '', confirm)).status, 404)
-  await compared(auditor.client, sent)
+  await confirmAsSecondPerson(auditor.client, sent)
   t.true(await isExcepted())
 })
 
@@ -84,9 +84,9 @@ test('a rejected or withdrawn entry from paper never takes effect, and is listed
   t.is((await hr.client.post(`${again}/withdrawal`)).status, 303)
   for (const each of [path, replaced, again]) t.is((await auditor.client.post(each, confirm)).status, 409)
   t.false(await isExcepted())
-  t.is((await read(auditor, '/recorded-later/comparisons')).items.length, 3)
-  t.is((await read(auditor, again)).files.length, 1)
-  const {rows} = (await read(await account('auditor', clerk), '/recorded-later/print')).sections[1]
+  t.is((await readPageJson(auditor, '/recorded-later/comparisons')).items.length, 3)
+  t.is((await readPageJson(auditor, again)).files.length, 1)
+  const {rows} = (await readPageJson(await account('auditor', clerk), '/recorded-later/print')).sections[1]
   t.deepEqual(
     rows.map(([first]: {text: string}[]) => first?.text.split(' · ').at(-1)),
     ['ไม่ผ่านการตรวจเทียบ', 'ถอนแล้ว', 'ถอนแล้ว'],
@@ -101,60 +101,60 @@ test('an entry from paper cannot be confirmed while the role of the user who rec
   t.is((await auditor.client.post(path, confirm)).status, 409)
   await revoke(null)
   t.false(await isExcepted())
-  await compared(auditor.client, sent)
+  await confirmAsSecondPerson(auditor.client, sent)
 })
 
 async function withPlan(t: ExecutionContext) {
-  const office = await fourAccounts(t)
+  const office = await fourAccountOffice(t)
   const {auditor, treasury, governor} = office
-  const plan = await send(t, auditor, '/audit/plans', {year: '2570'})
-  const addItem = () => send(t, auditor, `${plan}/items`, item({agency: treasury, auditors: [auditor.officialId]}))
+  const plan = await postAccepted(t, auditor, '/audit/plans', {year: '2570'})
+  const addItem = () => postAccepted(t, auditor, `${plan}/items`, planItemInput({agency: treasury, auditors: [auditor.officialId]}))
   await addItem()
   const approve = (fields = {}) =>
-    fill(auditor.client, `${plan}/from-paper`, {doneOn: today, signer: governor.name, ...fields})
+    submitWithScan(auditor.client, `${plan}/from-paper`, {doneOn: today, signer: governor.name, ...fields})
   return {...office, plan, addItem, approve}
 }
 
 test('the chief auditor can record a plan’s first approval alone, but a re-approval or amendment needs a second person', async (t) => {
   const {hr, auditor, governor, plan, addItem, approve} = await withPlan(t)
-  t.like((await read(auditor, `${plan}/from-paper`)).form.fields.signer, {value: governor.name})
+  t.like((await readPageJson(auditor, `${plan}/from-paper`)).form.fields.signer, {value: governor.name})
   t.is((await approve({doneOn: '25/9/2569'})).location, plan)
-  const [first] = await marksOf(auditor.client, plan)
-  t.is((await fill(auditor.client, first?.withdraw ?? '', {reason: 'พิมพ์ผิด'}, [])).status, 303)
+  const [first] = await readPaperActs(auditor.client, plan)
+  t.is((await submitWithScan(auditor.client, first?.withdraw ?? '', {reason: 'พิมพ์ผิด'}, [])).status, 303)
   t.regex(String(await alertTexts(hr.client)), /ถอนการอนุมัติแผน/)
-  await compared(hr.client, await approve({doneOn: '25/9/2569'}))
+  await confirmAsSecondPerson(hr.client, await approve({doneOn: '25/9/2569'}))
 
-  await send(t, auditor, `${plan}/editions`, {reason: 'ปรับแผน'})
+  await postAccepted(t, auditor, `${plan}/editions`, {reason: 'ปรับแผน'})
   const changedSince = await approve()
-  t.true(awaitsComparison(changedSince))
-  t.regex(JSON.stringify((await read(hr, changedSince.location ?? '')).document), /สำนักงานคลัง/)
+  t.true(isAwaitingVerification(changedSince))
+  t.regex(JSON.stringify((await readPageJson(hr, changedSince.location ?? '')).document), /สำนักงานคลัง/)
   await addItem()
   t.is((await hr.client.post(changedSince.location ?? '', confirm)).status, 409)
-  t.is((await marksOf(auditor.client, plan)).length, 1)
-  await compared(hr.client, await approve())
-  t.is((await marksOf(auditor.client, plan)).length, 2)
+  t.is((await readPaperActs(auditor.client, plan)).length, 1)
+  await confirmAsSecondPerson(hr.client, await approve())
+  t.is((await readPaperActs(auditor.client, plan)).length, 2)
 })
 
 test('a signer who is not in the personnel register is flagged with an alert, and a same-day signature is listed for the auditors and the signer', async (t) => {
   const {hr, auditor, governor, account, plan, approve} = await withPlan(t)
   t.is((await approve({signer: 'นายอดีต ผู้ว่าเก่า'})).location, plan)
-  t.like(await marksOf(auditor.client, plan), [{signerNote: 'ยืนยันผู้ลงนามกับทะเบียนไม่ได้'}])
+  t.like(await readPaperActs(auditor.client, plan), [{signerNote: 'ยืนยันผู้ลงนามกับทะเบียนไม่ได้'}])
   t.regex((await alertTexts(hr.client)).join(), /นายอดีต ผู้ว่าเก่า/)
 
-  const [mark] = await marksOf(auditor.client, plan)
+  const [mark] = await readPaperActs(auditor.client, plan)
   const correct = (signer: string) =>
-    fill(auditor.client, mark?.correct ?? '', {doneOn: today, signer, reason: 'พิมพ์ผิด'}, [])
+    submitWithScan(auditor.client, mark?.correct ?? '', {doneOn: today, signer, reason: 'พิมพ์ผิด'}, [])
   t.is((await correct(`ดร.${auditor.name.slice(3)} (แทน)`)).status, 422)
   t.is((await correct(governor.name)).status, 303)
-  t.like(await marksOf(auditor.client, plan), [{signerNote: null}])
+  t.like(await readPaperActs(auditor.client, plan), [{signerNote: null}])
   t.is((await alertTexts(hr.client)).length, 1)
 
   const row = {signer: governor.name, days: 0, recordedBy: auditor.name}
-  t.like((await read(auditor, '/recorded-later')).items, [row])
-  t.like((await read(await account('governor', governor), '/recorded-later/mine')).items, [row])
-  t.deepEqual((await read(hr, '/recorded-later/mine')).items, [])
+  t.like((await readPageJson(auditor, '/recorded-later')).items, [row])
+  t.like((await readPageJson(await account('governor', governor), '/recorded-later/mine')).items, [row])
+  t.deepEqual((await readPageJson(hr, '/recorded-later/mine')).items, [])
   const counts = async (query: string) =>
-    (await read(auditor, `/recorded-later/print${query}`)).sections.map(({rows}: {rows: []}) => rows.length)
+    (await readPageJson(auditor, `/recorded-later/print${query}`)).sections.map(({rows}: {rows: []}) => rows.length)
   t.deepEqual(
     [await counts(''), await counts('?month=2026-12')],
     [
@@ -169,30 +169,30 @@ test('a signer who is not in the personnel register is flagged with an alert, an
 test('the approval of a plan that replaces a deleted, previously approved plan needs a second person', async (t) => {
   const {auditor, governor, treasury, plan, approve} = await withPlan(t)
   await approve()
-  for (const path of [(await marksOf(auditor.client, plan))[0]?.withdraw ?? '', `${plan}/removal`])
-    t.is((await fill(auditor.client, path, {reason: 'พิมพ์ผิด'}, [])).status, 303)
-  const again = await send(t, auditor, '/audit/plans', {year: '2570'})
-  await send(t, auditor, `${again}/items`, item({agency: treasury, auditors: [auditor.officialId]}))
-  t.true(awaitsComparison(await fill(auditor.client, `${again}/from-paper`, {doneOn: today, signer: governor.name})))
+  for (const path of [(await readPaperActs(auditor.client, plan))[0]?.withdraw ?? '', `${plan}/removal`])
+    t.is((await submitWithScan(auditor.client, path, {reason: 'พิมพ์ผิด'}, [])).status, 303)
+  const again = await postAccepted(t, auditor, '/audit/plans', {year: '2570'})
+  await postAccepted(t, auditor, `${again}/items`, planItemInput({agency: treasury, auditors: [auditor.officialId]}))
+  t.true(isAwaitingVerification(await submitWithScan(auditor.client, `${again}/from-paper`, {doneOn: today, signer: governor.name})))
 })
 
 test('when the chief auditor proposes ending a rule that the audit plan breaches, the memorandum names that plan and HR verifies the signature', async (t) => {
   const {deps, hr, auditor, governor, approve} = await withPlan(t)
   await approve()
-  await checkAll(deps)
+  await runComplianceCheck(deps)
   const results = deps.db.selectFrom('ruleResult').select(['ruleId', 'label'])
   const {ruleId, label} = await results
     .where('ruleId', 'like', '%plan-approved-in-september')
     .where('outcome', '=', 'breached')
     .executeTakeFirstOrThrow()
-  const change = await send(t, auditor, `/compliance/rules/${ruleId}/end`, {fromDay: '1/10/2567', reason: 'เลิกใช้'})
+  const change = await postAccepted(t, auditor, `/compliance/rules/${ruleId}/end`, {fromDay: '1/10/2567', reason: 'เลิกใช้'})
   await runJobs(deps)
-  const request = await send(t, auditor, `${change}/proposal`, {route: 'governor'})
+  const request = await postAccepted(t, auditor, `${change}/proposal`, {route: 'governor'})
   const pen = {signer: governor.officialId, outcome: 'approve', signedOn: today}
-  const sent = await fill(auditor.client, `${request}/paper`, pen, [{...scan, field: 'scan'}])
-  const memorandum = JSON.stringify((await read(hr, sent.location ?? '')).document)
+  const sent = await submitWithScan(auditor.client, `${request}/paper`, pen, [{...scan, field: 'scan'}])
+  const memorandum = JSON.stringify((await readPageJson(hr, sent.location ?? '')).document)
   t.true(memorandum.includes(label) && memorandum.includes('ความรับผิดชอบของหัวหน้าหน่วยตรวจสอบภายใน'))
-  await compared(hr.client, sent)
+  await confirmAsSecondPerson(hr.client, sent)
 })
 
 test('a governor is rejected as signer for dates after a successor took office, even if no departure is recorded', async (t) => {

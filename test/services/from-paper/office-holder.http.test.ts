@@ -1,13 +1,13 @@
 import test from 'ava'
-import {read, send} from '../../support/audit/audit-plans.ts'
-import {fourAccounts} from '../../support/services/four-accounts.ts'
-import {draftPlan, record, seatedCommittee} from '../../support/services/paper-acts.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {fourAccountOffice} from '../../support/services/four-accounts.ts'
+import {draftPlan, submitAcceptedWithScan, seatedCommittee} from '../../support/services/paper-acts.ts'
 
 test('an approval slip prints the name of a governor who has no account, and leaves the deputy’s name blank if there are two deputies', async (t) => {
-  const office = await fourAccounts(t)
+  const office = await fourAccountOffice(t)
   const {auditor, governor, deputy, official, home} = office
   const plan = await draftPlan(t, office)
-  const request = await send(t, auditor, `${plan}/proposal`, {route: 'deputy-governor', note: ''})
+  const request = await postAccepted(t, auditor, `${plan}/proposal`, {route: 'deputy-governor', note: ''})
   const printed = async () => {
     const {text} = await auditor.client.get(`${request}/print`)
     return [governor, deputy].map(({name}) => text.includes(`(${name})`))
@@ -15,16 +15,16 @@ test('an approval slip prints the name of a governor who has no account, and lea
   t.deepEqual(await printed(), [true, true])
   await official('รอง คนที่สอง', home, {positionTitle: 'รองผู้ว่าราชการจังหวัด'})
   t.deepEqual(await printed(), [true, false])
-  t.like(await read(auditor, `${plan}/print`), {signerName: auditor.name})
+  t.like(await readPageJson(auditor, `${plan}/print`), {signerName: auditor.name})
 })
 
 test('an invitation bears the name of the secretary, and a resolution’s letter that of the chair', async (t) => {
-  const office = await fourAccounts(t)
+  const office = await fourAccountOffice(t)
   const {deps, secretary, governor, chief} = office
   const committeeId = await seatedCommittee(t, office)
   const minutes = {committeeId, number: '4', doneOn: '18/11/2569', 'title-1': 'อัตรากำลัง', 'text-1': 'เห็นชอบ'}
-  await record(t, secretary, '/meetings/from-paper', {...minutes, signer: governor.name})
-  const meeting = await send(t, secretary, '/meetings', {
+  await submitAcceptedWithScan(t, secretary, '/meetings/from-paper', {...minutes, signer: governor.name})
+  const meeting = await postAccepted(t, secretary, '/meetings', {
     committeeId,
     heldOn: '10/2/2570',
     startsAt: '09:30',
@@ -34,23 +34,23 @@ test('an invitation bears the name of the secretary, and a resolution’s letter
 
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const letters = `/resolutions/${id}/letters`
-  const offered = (await read(secretary, `${letters}/new`)).form.fields.signer.value
+  const offered = (await readPageJson(secretary, `${letters}/new`)).form.fields.signer.value
   for (const [signer, signerName] of [
     [offered, governor.name],
     ['ปลัดจังหวัด', null],
   ]) {
-    await send(t, secretary, letters, {addressee: 'คลังจังหวัด', text: 'เพื่อทราบ', signer})
+    await postAccepted(t, secretary, letters, {addressee: 'คลังจังหวัด', text: 'เพื่อทราบ', signer})
     const letter = await deps.db
       .selectFrom('resolutionLetter')
       .select('id')
       .where('signer', '=', signer)
       .executeTakeFirstOrThrow()
-    t.like(await read(secretary, `${letters}/${letter.id}/print`), {signerName})
+    t.like(await readPageJson(secretary, `${letters}/${letter.id}/print`), {signerName})
   }
 })
 
 test('a signer is matched to the personnel register by a former name', async (t) => {
-  const office = await fourAccounts(t)
+  const office = await fourAccountOffice(t)
   const {db} = office.deps
   const committeeId = await seatedCommittee(t, office)
   await db
@@ -59,7 +59,7 @@ test('a signer is matched to the personnel register by a former name', async (t)
     .where('positionTitle', '=', 'ผู้ว่าราชการจังหวัด')
     .execute()
   const minutes = {committeeId, number: '4', doneOn: '18/11/2569', signer: 'ดร.เดิม เคยใช้'}
-  await record(t, office.secretary, '/meetings/from-paper', {...minutes, 'title-1': 'อัตรากำลัง', 'text-1': 'เห็นชอบ'})
+  await submitAcceptedWithScan(t, office.secretary, '/meetings/from-paper', {...minutes, 'title-1': 'อัตรากำลัง', 'text-1': 'เห็นชอบ'})
   const paper = await db
     .selectFrom('paperRecord')
     .selectAll()

@@ -1,41 +1,41 @@
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {newId} from '#lib'
-import {linePath, publicationPath} from '#modules/salary/round/round.ts'
+import {salaryLinePath, publicationPath} from '#modules/salary/round/round.ts'
 import {runJobs} from '#services/jobs'
-import {problemsIn} from '../../support/committee/meetings.ts'
+import {extractErrorText} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
-import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
-import {errorAt, hrPapers, ofProvince} from '../../support/personnel/hr-papers.ts'
-import {asShown} from '../../support/personnel/official-form.ts'
+import {isAwaitingVerification, confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {extractFieldError, hrPaperOffice, provinceIssuerInput} from '../../support/personnel/hr-papers.ts'
+import {prefilledValues} from '../../support/personnel/official-form.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
-import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
+import {alertTexts, readOpenAlerts} from '../../support/services/alerts.ts'
 
 const concerned = translator('th')('paperRecord.signer.concerned')
 
 test('an unknown signer raises an alert on the province’s order, and none on a department’s', async (t) => {
-  const {order, post, auditor, treasurer, client} = await hrPapers(t)
+  const {order, post, auditor, treasurer, client} = await hrPaperOffice(t)
   await post(`${await order()}/enforcement`, {version: '1'})
   t.deepEqual(await alertTexts(auditor.client), [])
-  const own = await order(ofProvince, treasurer)
+  const own = await order(provinceIssuerInput, treasurer)
   await post(`${own}/enforcement`, {version: '1'})
   t.regex((await alertTexts(auditor.client)).join(), /ลงนาม ด้วยปากกา/)
   t.true((await client.get(own)).text.includes(translator('th')('paperRecord.signer.unverified')))
 })
 
 test('an official cannot sign an order about their own pay, whether it is a department’s order, signed on paper or signed on screen', async (t) => {
-  const {deps, order, client, clerk, governor, pen, account} = await hrPapers(t)
+  const {deps, order, client, clerk, governor, pen, account} = await hrPaperOffice(t)
   const answer = await client.post(`${await order({signedByName: clerk.name})}/enforcement`, {version: '1'})
   t.is(answer.status, 422)
   t.true(answer.text.includes(concerned))
-  t.is(errorAt(await pen(await order({}, governor, '/personnel/orders'), 'approve'), 'signer'), concerned)
+  t.is(extractFieldError(await pen(await order({}, governor, '/personnel/orders'), 'approve'), 'signer'), concerned)
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   const onScreen = (await account('governor', governor)).client
   t.is((await onScreen.post(`/decisions/${id}/signature`, {outcome: 'approve', version: '1'})).status, 403)
 })
 
 test('the governor may sign an order that assigns the governor an additional duty', async (t) => {
-  const {post, pen, governor, treasury} = await hrPapers(t)
+  const {post, pen, governor, treasury} = await hrPaperOffice(t)
   const path = await post('/personnel/orders', {kind: 'act-for', subject: 'รักษาราชการแทน', effectiveOn: '1/2/2570'})
   const duty = {toUnitId: treasury, office: 'unit-head', position: 'ผู้ว่าราชการจังหวัด', untilOn: '5/2/2570'}
   await post(`${path}/lines`, {officialId: governor.officialId, ...duty})
@@ -43,7 +43,7 @@ test('the governor may sign an order that assigns the governor an additional dut
 })
 
 test('an order about the recorder’s own pay needs a second person, and cannot be changed without that person’s verification', async (t) => {
-  const {deps, order, nobody, provinceId, clerk, auditor, send} = await hrPapers(t)
+  const {deps, order, nobody, provinceId, clerk, auditor, send} = await hrPaperOffice(t)
   const client = nobody.as((await person(deps, {roles: ['hr-officer'], unitId: provinceId, name: clerk.name})).cookie)
   const path = await order()
   const {id} = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
@@ -54,15 +54,15 @@ test('an order about the recorder’s own pay needs a second person, and cannot 
   const first = await enforce()
   t.regex((await auditor.client.get(first.location ?? '')).text, /26,000/)
   t.is((await send(`${path}/lines/${id}/change`, {toSalary: '26100'}, [])).status, 303)
-  await t.throwsAsync(compared(auditor.client, first), {message: /409/})
-  await compared(auditor.client, await enforce())
+  await t.throwsAsync(confirmAsSecondPerson(auditor.client, first), {message: /409/})
+  await confirmAsSecondPerson(auditor.client, await enforce())
   const correction = `${path}/correction/lines/${id}/change`
-  const typed = {...asShown((await client.getJson(correction)).json().form), toSalary: '26200', reason: 'พิมพ์ผิด'}
+  const typed = {...prefilledValues((await client.getJson(correction)).json().form), toSalary: '26200', reason: 'พิมพ์ผิด'}
   t.is((await client.post(correction, typed)).status, 422)
 })
 
 test('the person who verifies the recorder’s own secondment sees its unit and end date', async (t) => {
-  const {post, pen, hr, auditor, treasury} = await hrPapers(t, {untied: true})
+  const {post, pen, hr, auditor, treasury} = await hrPaperOffice(t, {untied: true})
   const path = await post('/personnel/orders', {kind: 'second', subject: 'ให้ช่วยราชการ', effectiveOn: '1/2/2570'})
   await post(`${path}/lines`, {officialId: hr.officialId, toUnitId: treasury, untilOn: '31/3/2570'})
   const comparison = (await pen(path, 'approve')).location ?? ''
@@ -71,12 +71,12 @@ test('the person who verifies the recorder’s own secondment sees its unit and 
 })
 
 test('a user’s own leave or agreement recorded from paper needs verification by a second person', async (t) => {
-  const {deps, leave, agreement, send, hr, home, auditor} = await hrPapers(t, {untied: true})
-  await compared(auditor.client, await leave({}, hr))
+  const {deps, leave, agreement, send, hr, home, auditor} = await hrPaperOffice(t, {untied: true})
+  await confirmAsSecondPerson(auditor.client, await leave({}, hr))
   const {id} = await deps.db.selectFrom('officialLeave').select('id').executeTakeFirstOrThrow()
   t.is((await send(`/personnel/leave/${id}/mistake`, {wrong: 'leave', why: 'พิมพ์ผิด'}, [])).status, 403)
   const path = await agreement({kind: 'agency.person', unitId: home, official: hr.name})
-  await compared(auditor.client, await send(`${path}/from-paper`, {doneOn: '15/10/2569'}))
+  await confirmAsSecondPerson(auditor.client, await send(`${path}/from-paper`, {doneOn: '15/10/2569'}))
 })
 
 /**
@@ -84,17 +84,17 @@ test('a user’s own leave or agreement recorded from paper needs verification b
  * and HR's proposal is ready.
  */
 async function withRound(t: ExecutionContext) {
-  const office = await hrPapers(t, {untied: true})
+  const office = await hrPaperOffice(t, {untied: true})
   const {deps, client, scores, send, page, pen, hr, auditor, governor} = office
   const {admin, secretary, clerk, chief, treasurer, deputy} = office
   const list = await send(await scores(hr, auditor, admin, secretary, clerk, chief, treasurer, deputy, governor), {
     doneOn: '15/10/2569',
   })
   t.deepEqual((await auditor.client.get(list.location ?? '')).text.match(/\b[89]\d\.25/g), ['91.25'])
-  await compared(auditor.client, list)
+  await confirmAsSecondPerson(auditor.client, list)
   async function save(path: string, typed = {}) {
     const {status, location, text} = await send(path, typed, [])
-    t.is(status, 303, `${path}: ${problemsIn(text)}`)
+    t.is(status, 303, `${path}: ${extractErrorText(text)}`)
     return location?.replace(/\?.*/, '') ?? ''
   }
   const stated = {halfYearFrom: '2026-04-01', recordedAt: deps.clock.now(), recordedByName: hr.name, version: 1}
@@ -115,7 +115,7 @@ async function withRound(t: ExecutionContext) {
       .select('id')
       .where('officialId', '=', officialId)
       .executeTakeFirstOrThrow()
-    t.is((await send(`${linePath(id)}/answers`, {remark: 'ตรวจแล้ว'}, [])).status, status)
+    t.is((await send(`${salaryLinePath(id)}/answers`, {remark: 'ตรวจแล้ว'}, [])).status, status)
   }
   await save(`${round}/proposal`)
   async function signOrder() {
@@ -133,7 +133,7 @@ test('a salary round in which the recorder’s own increase follows the pool’s
 
   const {href, signed} = await signOrder()
 
-  t.deepEqual([signed.status, awaitsComparison(signed)], [303, false])
+  t.deepEqual([signed.status, isAwaitingVerification(signed)], [303, false])
   await save(`${href}/issue`)
   t.is((await alertTexts(auditor.client)).filter((text) => text.includes('ตามตารางร้อยละ')).length, 1)
   await runJobs(deps)
@@ -147,15 +147,15 @@ test('a salary round that gives the recorder an individual percentage awaits ver
 
   const {signed} = await signOrder()
 
-  t.true(awaitsComparison(signed), problemsIn(signed.text))
+  t.true(isAwaitingVerification(signed), extractErrorText(signed.text))
   const {document, files} = (await auditor.client.getJson(signed.location ?? '')).json()
   t.is(document, null)
   t.is((await auditor.client.get(files[0].href)).status, 200)
-  await compared(auditor.client, signed)
+  await confirmAsSecondPerson(auditor.client, signed)
 })
 
 test('a governor’s signature dated before the governor took office raises an unverified-signer alert', async (t) => {
-  const {deps, round, announce, governor, auditor, client} = await hrPapers(t)
+  const {deps, round, announce, governor, auditor, client} = await hrPaperOffice(t)
   await deps.db.updateTable('officialPosting').set({positionSince: '2026-10-01'}).execute()
   const path = await round()
   t.is((await announce(path, {doneOn: '25/9/2569'})).status, 303)
@@ -164,26 +164,26 @@ test('a governor’s signature dated before the governor took office raises an u
 })
 
 test('a head of HR without a colleague can enter their own score, which takes effect once a second person verifies it', async (t) => {
-  const {deps, send, page, hr, auditor} = await hrPapers(t)
+  const {deps, send, page, hr, auditor} = await hrPaperOffice(t)
   await send(`${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'}, [])
   await send(`${roundsPath}/new`, {round: '2026-10-01-officials'}, [])
   const line = () =>
     deps.db.selectFrom('salaryLine').selectAll().where('officialId', '=', hr.officialId).executeTakeFirstOrThrow()
-  const sent = await send((await page(linePath((await line()).id))).answer, {score: '88.5'}, [])
+  const sent = await send((await page(salaryLinePath((await line()).id))).answer, {score: '88.5'}, [])
   t.notRegex((await line()).answers ?? '', /8850/)
   t.regex((await auditor.client.get(sent.location ?? '')).text, /88\.5/)
   deps.clock.today = () => '2027-01-27'
-  await compared(auditor.client, sent)
+  await confirmAsSecondPerson(auditor.client, sent)
   t.regex((await line()).answers ?? '', /8850/)
   t.like(await deps.db.selectFrom('paperRecord').selectAll().execute(), [{recordedOn: '2027-01-25'}])
 })
 
 test('an unverified-signer alert about leave cannot be acknowledged by the person who took or recorded the leave', async (t) => {
-  const {leave, hr, auditor} = await hrPapers(t)
+  const {leave, hr, auditor} = await hrPaperOffice(t)
   await leave({decidedByName: 'นายสมมุติ ขึ้นเอง'}, auditor)
-  t.like(await openAlerts(auditor.client), [{id: null}])
+  t.like(await readOpenAlerts(auditor.client), [{id: null}])
   await leave({decidedByName: 'นายสมมุติ ขึ้นเอง'})
-  t.deepEqual(await Promise.all([hr, auditor].map(async ({client}) => (await openAlerts(client))[0]?.id === null)), [
+  t.deepEqual(await Promise.all([hr, auditor].map(async ({client}) => (await readOpenAlerts(client))[0]?.id === null)), [
     true,
     false,
   ])

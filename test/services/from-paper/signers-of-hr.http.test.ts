@@ -1,13 +1,13 @@
 import test from 'ava'
 import {translator} from '#core'
 import {leavePath} from '#modules/personnel/leave/leave.ts'
-import {type Answer, testDeps} from '../../support/app.ts'
-import {problemsIn} from '../../support/committee/meetings.ts'
+import {type TestResponse, testDeps} from '../../support/app.ts'
+import {extractErrorText} from '../../support/committee/meetings.ts'
 import {quick} from '../../support/marks.ts'
-import {markOf} from '../../support/performance/paper-rounds.ts'
-import {awaitsComparison} from '../../support/personnel/comparison.ts'
-import {errorAt, type HrPapers, hrPapers, ofProvince} from '../../support/personnel/hr-papers.ts'
-import {leaveIn} from '../../support/personnel/leave.ts'
+import {readLastPaperAct} from '../../support/performance/paper-rounds.ts'
+import {isAwaitingVerification} from '../../support/personnel/comparison.ts'
+import {extractFieldError, type HrPaperOffice, hrPaperOffice, provinceIssuerInput} from '../../support/personnel/hr-papers.ts'
+import {insertTestLeave} from '../../support/personnel/leave.ts'
 import {alertTexts} from '../../support/services/alerts.ts'
 
 type Who = 'governor' | 'treasurer' | 'clerk'
@@ -21,7 +21,7 @@ type Row = {
   field: string
   able?: Who
   concerned?: Who
-  open(office: HrPapers): Promise<(name: string) => Promise<Answer>>
+  open(office: HrPaperOffice): Promise<(name: string) => Promise<TestResponse>>
 }
 
 const thai = translator('th')
@@ -32,7 +32,7 @@ const leave = {act: 'leave-decided', field: 'decidedByName', able: 'treasurer', 
 const agreement = {act: 'agreement-signed', field: 'signer', able: 'governor', concerned: 'treasurer'} as const
 const outside = {act: 'agreement-signed', field: 'receiverName', concerned: 'governor'} as const
 
-async function halfSigned({agreement, provinceId, pen}: HrPapers) {
+async function halfSigned({agreement, provinceId, pen}: HrPaperOffice) {
   const path = await agreement({kind: 'ministry.province', unitId: provinceId})
   await pen(path, 'sign')
   return `${path}/signature`
@@ -52,7 +52,7 @@ const rows: Record<string, Row> = {
   'an earlier order of the province': {
     ...order,
     async open({order, send, governor, client, page}) {
-      const path = await order({...ofProvince, signedByName: governor.name})
+      const path = await order({...provinceIssuerInput, signedByName: governor.name})
       return async (signedByName) => {
         const answer = await send(`${path}/heading`, {signedByName}, [])
         const version = String((await page(`${path}/heading`)).form.version)
@@ -63,7 +63,7 @@ const rows: Record<string, Row> = {
   'a corrected order': {
     ...order,
     async open({order, send, post, governor}) {
-      const path = await order({...ofProvince, signedByName: governor.name})
+      const path = await order({...provinceIssuerInput, signedByName: governor.name})
       await post(`${path}/enforcement`, {version: '1'})
       return (signedByName) => send(`${path}/correction`, {signedByName, orderedOn: '4/1/2570', reason}, [])
     },
@@ -86,7 +86,7 @@ const rows: Record<string, Row> = {
   'a request for leave': {
     ...leave,
     async open({deps, clerk, send}) {
-      const id = await leaveIn(deps, clerk.officialId, ['personal', '2027-02-01', '2027-02-01'], {state: 'waiting'})
+      const id = await insertTestLeave(deps, clerk.officialId, ['personal', '2027-02-01', '2027-02-01'], {state: 'waiting'})
       return (decidedByName) =>
         send(`${leavePath(id)}/decision`, {outcome: 'approve', decidedOn: '25/1/2570', decidedByName}, [])
     },
@@ -124,7 +124,7 @@ const rows: Record<string, Row> = {
     async open({agreement, send, client}) {
       const path = await agreement()
       await send(`${path}/from-paper`, {doneOn: '16/10/2569'})
-      return async (signer) => send((await markOf(client, path)).correct, {doneOn, signer, reason}, [])
+      return async (signer) => send((await readLastPaperAct(client, path)).correct, {doneOn, signer, reason}, [])
     },
   },
   'an agreement’s maker': {
@@ -201,9 +201,9 @@ quick(test)('every HR action recorded from paper has a signer test case, or has 
 
 for (const [title, {act, field, able, concerned, open}] of Object.entries(rows))
   test(`${title}: the recorder, the person concerned and an official without authority are each rejected as signer`, async (t) => {
-    const office = await hrPapers(t)
+    const office = await hrPaperOffice(t)
     const sign = await open(office)
-    const refusal = async ({name}: {name: string}) => errorAt(await sign(name), field)
+    const refusal = async ({name}: {name: string}) => extractFieldError(await sign(name), field)
     const typist = await refusal(office.hr)
     t.true(typist.includes(act === 'agreement-made' ? office.hr.name : thai('paperRecord.signer.typist')), typist)
     if (concerned) t.is(await refusal(office[concerned]), thai('paperRecord.signer.concerned'))
@@ -212,8 +212,8 @@ for (const [title, {act, field, able, concerned, open}] of Object.entries(rows))
     const signer = able ? office[able].name : 'นายปลัด กระทรวงดี'
     const answer = await sign(signer)
 
-    t.is(answer.status, 303, problemsIn(answer.text))
-    t.false(awaitsComparison(answer))
+    t.is(answer.status, 303, extractErrorText(answer.text))
+    t.false(isAwaitingVerification(answer))
     t.true((await office.auditor.client.get('/recorded-later')).text.includes(signer))
     t.deepEqual(await alertTexts(office.auditor.client), [])
   })

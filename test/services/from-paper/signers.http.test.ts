@@ -1,25 +1,25 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import {testDeps} from '../../support/app.ts'
-import {send} from '../../support/audit/audit-plans.ts'
-import {auditSigners} from '../../support/audit/audit-signers.ts'
-import {riskResult} from '../../support/control/paper-year.ts'
+import {postAccepted} from '../../support/audit/audit-plans.ts'
+import {auditSignerCases} from '../../support/audit/audit-signers.ts'
+import {riskResultInput} from '../../support/control/paper-year.ts'
 import {quick} from '../../support/marks.ts'
-import {controlYear, record, seatedCommittee, today} from '../../support/services/paper-acts.ts'
-import {type SignerRow, signerTable} from '../../support/services/signer-table.ts'
+import {controlYear, submitAcceptedWithScan, seatedCommittee, today} from '../../support/services/paper-acts.ts'
+import {type SignerTestCase, declareSignerTests} from '../../support/services/signer-table.ts'
 
 const fields = {doneOn: today}
 
-const rows: SignerRow[] = [
-  ...auditSigners,
+const rows: SignerTestCase[] = [
+  ...auditSignerCases,
   ...(
     [
       ['control-report-signed', 'report'],
       ['risk-plan-approved', 'plan'],
     ] as const
   ).map(
-    ([act, paper]): SignerRow => ({
+    ([act, paper]): SignerTestCase => ({
       act,
       async open(t, office) {
         const year = await controlYear(t, office)
@@ -33,7 +33,7 @@ const rows: SignerRow[] = [
       ['home', 'chief'],
     ] as const
   ).map(
-    ([agency, head]): SignerRow => ({
+    ([agency, head]): SignerTestCase => ({
       act: 'control-assessment-sent',
       via: head,
       async open(t, office) {
@@ -46,9 +46,9 @@ const rows: SignerRow[] = [
     act: 'risk-results-reported',
     async open(t, office) {
       const {typist, plan} = await controlYear(t, office)
-      await record(t, typist, `${plan}/from-paper`, {...fields, signer: office.governor.name})
+      await submitAcceptedWithScan(t, typist, `${plan}/from-paper`, {...fields, signer: office.governor.name})
       const {id} = await office.deps.db.selectFrom('plannedRisk').select('id').executeTakeFirstOrThrow()
-      await record(t, typist, `${plan}/risks/${id}/result`, riskResult, [])
+      await submitAcceptedWithScan(t, typist, `${plan}/risks/${id}/result`, riskResultInput, [])
       return {typist, path: `${plan}/results/from-paper`, fields}
     },
   },
@@ -64,19 +64,19 @@ const rows: SignerRow[] = [
   {
     act: 'pmqa-approved',
     async open(t, {hr}) {
-      const year = await send(t, hr, '/duties/years/new', {kind: 'pmqa', fiscalYear: '2570'})
-      await record(t, hr, `${year}/pmqa/profile`, {mission: 'บริหารงานจังหวัด'}, [])
+      const year = await postAccepted(t, hr, '/duties/years/new', {kind: 'pmqa', fiscalYear: '2570'})
+      await submitAcceptedWithScan(t, hr, `${year}/pmqa/profile`, {mission: 'บริหารงานจังหวัด'}, [])
       return {typist: hr, path: `${year}/pmqa/from-paper`, fields}
     },
   },
   ...['plan', 'report'].map(
-    (kind): SignerRow => ({
+    (kind): SignerTestCase => ({
       act: `ethics-${kind}-approved`,
       async open(t, {hr}) {
-        const year = await send(t, hr, '/duties/years/new', {kind: 'ethics', fiscalYear: '2569'})
+        const year = await postAccepted(t, hr, '/duties/years/new', {kind: 'ethics', fiscalYear: '2569'})
         const at = year.replace('/years', '/ethics/years')
-        await send(t, hr, `${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
-        await send(t, hr, `${at}/planned`, {kind: 'training', title: 'อบรม', plannedOn: '1/8/2569'})
+        await postAccepted(t, hr, `${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
+        await postAccepted(t, hr, `${at}/planned`, {kind: 'training', title: 'อบรม', plannedOn: '1/8/2569'})
         return {typist: hr, path: `${at}/${kind}/from-paper`, fields}
       },
     }),
@@ -108,7 +108,7 @@ const rows: SignerRow[] = [
         occasion: 'ปีใหม่',
         receivedOn: today,
       }
-      const gift = await send(t, hr, `/integrity/gifts/officials/${deputy.officialId}/from-paper`, {...silk, ...fields})
+      const gift = await postAccepted(t, hr, `/integrity/gifts/officials/${deputy.officialId}/from-paper`, {...silk, ...fields})
       const ruling = {ruling: 'returned', decidedOn: today}
       return {
         typist: hr,
@@ -125,9 +125,9 @@ const rows: SignerRow[] = [
     async open(t, {hr, clerk}) {
       const origin = {channel: 'commander', sender: 'สำนักงานคลังจังหวัด', receivedOn: '1/9/2569', signed: 'no'}
       const complaint = {title: 'ละทิ้งหน้าที่', category: 'duty', accused: clerk.name, what: 'ไม่มาปฏิบัติราชการหลายครั้ง'}
-      const docket = (await send(t, hr, '/integrity/complaints/new', {...origin, ...complaint})).replace(/\?.*/, '')
+      const docket = (await postAccepted(t, hr, '/integrity/complaints/new', {...origin, ...complaint})).replace(/\?.*/, '')
       const post = {personnelType: 'ข้าราชการ', rank: 'วิชาการ ชำนาญการ', administration: 'provincial'}
-      await send(t, hr, `${docket}/steps/new/post-stated`, {...post, onDay: today, source: 'ก.พ. 7'})
+      await postAccepted(t, hr, `${docket}/steps/new/post-stated`, {...post, onDay: today, source: 'ก.พ. 7'})
       const step = {onDay: '4/9/2569', marks: ['signed', 'identified', 'enough'], end: 'ours', words: 'อยู่ในอำนาจ'}
       return {typist: hr, concerned: clerk, path: `${docket}/steps/new/screened?paper=1`, fields: step}
     },
@@ -136,7 +136,7 @@ const rows: SignerRow[] = [
     act: 'rule-exception',
     async open(_, {deps, hr, auditor, deputy}) {
       await changeOfficial(deps, deputy.officialId, {retiresOn: '2060-10-01'})
-      await checkAll(deps)
+      await runComplianceCheck(deps)
       const results = deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', deputy.officialId)
       const {id} = await results.where('ruleId', '=', 'civil-service/retirement-date').executeTakeFirstOrThrow()
       const exception = {...fields, justification: 'รอคำวินิจฉัย', evidence: 'หนังสือ', untilOn: '15/2/2570'}
@@ -149,7 +149,7 @@ const rows: SignerRow[] = [
     async open(t, {deps, admin, hr, deputy, account, provinceId}) {
       const {accountId} = await account('committee-secretary', deputy)
       const grant = {role: 'governor', unitId: provinceId, fromDay: today, reason: 'ตามคำสั่ง'}
-      await send(t, admin, `/accounts/${accountId}/grants`, grant)
+      await postAccepted(t, admin, `/accounts/${accountId}/grants`, grant)
       const {id} = await deps.db
         .selectFrom('roleGrant')
         .select('id')
@@ -165,7 +165,7 @@ const rows: SignerRow[] = [
   },
 ]
 
-signerTable(test, rows)
+declareSignerTests(test, rows)
 
 const withoutSigner = [
   'docket-received',

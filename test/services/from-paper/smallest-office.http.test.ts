@@ -2,24 +2,24 @@
 // second person.
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {checkAll} from '#modules/compliance'
-import {linePath} from '#modules/salary/round/round.ts'
-import {approvalKinds} from '#services/approvals'
+import {runComplianceCheck} from '#modules/compliance'
+import {salaryLinePath} from '#modules/salary/round/round.ts'
+import {loadApprovalKinds} from '#services/approvals'
 import {runJobs} from '#services/jobs'
 import {changeOfficial} from '../../modules/compliance/support.ts'
-import {type Answer, type Client, testDeps} from '../../support/app.ts'
-import {fill, marksOf, scan} from '../../support/audit/audit-paper.ts'
-import {idIn, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
-import {auditSigners} from '../../support/audit/audit-signers.ts'
-import {dismissed, smallCase} from '../../support/integrity/small-case.ts'
+import {type TestResponse, type Client, testDeps} from '../../support/app.ts'
+import {submitWithScan, readPaperActs, scan} from '../../support/audit/audit-paper.ts'
+import {idFromPath, extractFormErrors, readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
+import {auditSignerCases} from '../../support/audit/audit-signers.ts'
+import {dismissComplaintInput, openFourAccountCase} from '../../support/integrity/small-case.ts'
 import {quick} from '../../support/marks.ts'
 import {endRoles} from '../../support/people.ts'
-import {doJobs, formOf, indicators, levels, sendNow} from '../../support/performance/appraisals.ts'
-import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
-import {type HrPapers, hrPapers} from '../../support/personnel/hr-papers.ts'
+import {runJobsOrFail, loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, postWithCurrentVersion} from '../../support/performance/appraisals.ts'
+import {isAwaitingVerification, confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import {type HrPaperOffice, hrPaperOffice} from '../../support/personnel/hr-papers.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
 import {alertTexts} from '../../support/services/alerts.ts'
-import {auditUnderWay, controlYear, earlierFinding, record, today} from '../../support/services/paper-acts.ts'
+import {auditUnderWay, controlYear, earlierFinding, submitAcceptedWithScan, today} from '../../support/services/paper-acts.ts'
 
 type Staff = 'admin' | 'hr' | 'auditor' | 'secretary'
 
@@ -27,16 +27,16 @@ type Staff = 'admin' | 'hr' | 'auditor' | 'secretary'
  * A test case. `kind` is an approval type or an action recorded from paper. `second` is the only account that is asked
  * to verify it.
  */
-type Row = {kind: string; about?: string; second: Staff; type(t: ExecutionContext, office: HrPapers): Promise<Answer>}
+type Row = {kind: string; about?: string; second: Staff; type(t: ExecutionContext, office: HrPaperOffice): Promise<TestResponse>}
 
 const reason = 'พิมพ์ผิด'
-const signedBy = ({governor}: HrPapers) => ({doneOn: today, signer: governor.name})
+const signedBy = ({governor}: HrPaperOffice) => ({doneOn: today, signer: governor.name})
 
 /**
  * Records the governor's signature on the pending request, after the opinion of the Chief of the Provincial Office if
  * the route has that step.
  */
-async function signOpenRequest({deps, governor, chief}: HrPapers, {client}: {client: Client}, outcome = 'approve') {
+async function signOpenRequest({deps, governor, chief}: HrPaperOffice, {client}: {client: Client}, outcome = 'approve') {
   const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()
   const path = `/decisions/${id}/paper`
   const pens: Record<string, string> =
@@ -49,17 +49,17 @@ async function signOpenRequest({deps, governor, chief}: HrPapers, {client}: {cli
           'signedOn-2': today,
         }
       : {signer: governor.officialId, outcome}
-  return fill(client, path, {...pens, signedOn: today}, [{...scan, field: 'scan'}])
+  return submitWithScan(client, path, {...pens, signedOn: today}, [{...scan, field: 'scan'}])
 }
 
-async function reportedAudit(t: ExecutionContext, office: HrPapers) {
+async function reportedAudit(t: ExecutionContext, office: HrPaperOffice) {
   const engagement = await auditUnderWay(t, office)
   const days = {fieldworkEndedOn: '30/11/2569', reportSubmittedOn: '15/12/2569'}
-  await record(t, office.auditor, `${engagement}/report/from-paper`, {...signedBy(office), ...days})
+  await submitAcceptedWithScan(t, office.auditor, `${engagement}/report/from-paper`, {...signedBy(office), ...days})
   return engagement
 }
 
-const amendments = auditSigners
+const amendments = auditSignerCases
   .filter(({via}) => via === 'amended')
   .map(
     ({act, open}): Row => ({
@@ -67,7 +67,7 @@ const amendments = auditSigners
       second: 'hr',
       async type(t, office) {
         const {typist, path} = await open(t, office)
-        return fill(typist.client, path, signedBy(office))
+        return submitWithScan(typist.client, path, signedBy(office))
       },
     }),
   )
@@ -83,7 +83,7 @@ const cases = (
 ).map(
   ([about, second]): Row => ({
     ...{kind: 'discipline', about, second},
-    type: async (_, office) => (await smallCase(office, office[about])).record('screened', dismissed),
+    type: async (_, office) => (await openFourAccountCase(office, office[about])).record('screened', dismissComplaintInput),
   }),
 )
 
@@ -99,7 +99,7 @@ const exceptions = (
     async type(_, office) {
       const {deps, hr} = office
       await changeOfficial(deps, office[about].officialId, {retiresOn: '2060-10-01'})
-      await checkAll(deps)
+      await runComplianceCheck(deps)
       const results = deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', office[about].officialId)
       const {id} = await results.where('ruleId', '=', 'civil-service/retirement-date').executeTakeFirstOrThrow()
       const exception = {justification: 'รอคำวินิจฉัย', evidence: 'หนังสือ', untilOn: '15/2/2570', ...signedBy(office)}
@@ -110,7 +110,7 @@ const exceptions = (
 
 /** Records the signature on an order that raises the pay of the head of HR, and of `other` if given. */
 async function ownOrder(
-  {deps, order, post, pen, hr}: HrPapers,
+  {deps, order, post, pen, hr}: HrPaperOffice,
   columns: {secret: number},
   other?: {officialId: string},
 ) {
@@ -146,9 +146,9 @@ const rows: Row[] = [
       await deps.db.updateTable('engagement').set({atReport: null, conclusion: 'ถูกต้อง'}).execute()
       await deps.db.updateTable('engagementObjective').set({conclusion: 'ถูกต้อง'}).execute()
       await deps.db.insertInto('engagementReport').values(first).execute()
-      await record(t, office.auditor, `${report}/revision`, {reason}, [])
-      await record(t, office.auditor, `${report}/edit`, {summary: 'สรุปฉบับแก้ไข', rating: ''}, [])
-      await send(t, office.auditor, `${report}/proposal`, {route: 'governor', note: ''})
+      await submitAcceptedWithScan(t, office.auditor, `${report}/revision`, {reason}, [])
+      await submitAcceptedWithScan(t, office.auditor, `${report}/edit`, {summary: 'สรุปฉบับแก้ไข', rating: ''}, [])
+      await postAccepted(t, office.auditor, `${report}/proposal`, {route: 'governor', note: ''})
       return signOpenRequest(office, office.auditor, 'note')
     },
   },
@@ -157,11 +157,11 @@ const rows: Row[] = [
     second: 'hr',
     async type(t, office) {
       const {deps, auditor} = office
-      const engagementId = idIn(await reportedAudit(t, office))
+      const engagementId = idFromPath(await reportedAudit(t, office))
       const finding = `/audit/findings/${await earlierFinding(t, office)}`
       await deps.db.updateTable('finding').set({engagementId}).execute()
-      const {location} = await record(t, auditor, `${finding}/editions/withdrawal`, {reason}, [])
-      await send(t, auditor, `${location?.split('?')[0]}/proposal`, {route: 'governor', note: ''})
+      const {location} = await submitAcceptedWithScan(t, auditor, `${finding}/editions/withdrawal`, {reason}, [])
+      await postAccepted(t, auditor, `${location?.split('?')[0]}/proposal`, {route: 'governor', note: ''})
       return signOpenRequest(office, auditor)
     },
   },
@@ -173,9 +173,9 @@ const rows: Row[] = [
       const {deps, secretary: typist, provinceId} = office
       await endRoles(deps, typist.accountId, {roles: ['committee-secretary', 'control-secretary'], unitId: provinceId})
       const {plan} = await controlYear(t, office, office.treasury, typist)
-      await record(t, typist, `${plan}/from-paper`, signedBy(office))
-      await record(t, typist, (await marksOf(typist.client, plan))[0]?.withdraw ?? '', {reason}, [])
-      return fill(typist.client, `${plan}/from-paper`, signedBy(office))
+      await submitAcceptedWithScan(t, typist, `${plan}/from-paper`, signedBy(office))
+      await submitAcceptedWithScan(t, typist, (await readPaperActs(typist.client, plan))[0]?.withdraw ?? '', {reason}, [])
+      return submitWithScan(typist.client, `${plan}/from-paper`, signedBy(office))
     },
   },
   {
@@ -183,9 +183,9 @@ const rows: Row[] = [
     second: 'auditor',
     async type(t, office) {
       const rule = '/compliance/rules/civil-service/probation-evaluated'
-      const change = await send(t, office.hr, `${rule}/end`, {fromDay: '1/1/2568', reason: 'เลิกใช้'})
+      const change = await postAccepted(t, office.hr, `${rule}/end`, {fromDay: '1/1/2568', reason: 'เลิกใช้'})
       await runJobs(office.deps)
-      await send(t, office.hr, `${change}/proposal`, {route: 'governor'})
+      await postAccepted(t, office.hr, `${change}/proposal`, {route: 'governor'})
       return signOpenRequest(office, office.hr)
     },
   },
@@ -194,10 +194,10 @@ const rows: Row[] = [
     second: 'auditor',
     async type(t, office) {
       const {deps, hr, clerk} = office
-      const {path, record: recordStep} = await smallCase(office, clerk)
-      await recordStep('screened', dismissed)
+      const {path, record: recordStep} = await openFourAccountCase(office, clerk)
+      await recordStep('screened', dismissComplaintInput)
       await deps.db.updateTable('docket').set({receivedOn: '2010-01-04', closedOn: '2010-02-01'}).execute()
-      await send(t, hr, '/duties/privacy/retention/docket/list', {records: idIn(path)})
+      await postAccepted(t, hr, '/duties/privacy/retention/docket/list', {records: idFromPath(path)})
       return signOpenRequest(office, hr)
     },
   },
@@ -207,10 +207,10 @@ const rows: Row[] = [
     async type(t, office) {
       const {deps, client, hr, clerk} = office
       const list = await office.post('/duties/development/documents/new?matter=decoration-list&year=2570', {})
-      await send(t, {client}, '/duties/decorations?view=reach', {ids: `${clerk.officialId}-order`})
+      await postAccepted(t, {client}, '/duties/decorations?view=reach', {ids: `${clerk.officialId}-order`})
       // Users cannot nominate themselves, so simulate a nomination by a colleague who has since left.
       await deps.db.updateTable('decorationProposal').set({officialId: hr.officialId}).execute()
-      return fill(client, `${list}/from-paper`, signedBy(office))
+      return submitWithScan(client, `${list}/from-paper`, signedBy(office))
     },
   },
   {kind: 'personnel-order', second: 'auditor', type: (_, office) => ownOrder(office, {secret: 0})},
@@ -236,8 +236,8 @@ const rows: Row[] = [
       const {client, hr, governor} = office
       const gift = {what1: 'ผ้าไหม', value1: '900', giver: 'ผู้รับจ้าง', giverIs: 'connected', occasion: 'ปีใหม่'}
       const report = `/integrity/gifts/officials/${hr.officialId}/from-paper`
-      const path = await send(t, {client}, report, {...gift, receivedOn: today, doneOn: today})
-      return fill(
+      const path = await postAccepted(t, {client}, report, {...gift, receivedOn: today, doneOn: today})
+      return submitWithScan(
         client,
         `${path}/paper-decision`,
         {ruling: 'returned', decidedOn: today, decidedByName: governor.name},
@@ -250,7 +250,7 @@ const rows: Row[] = [
     second: 'auditor',
     type(_, {client, hr, chief}) {
       const breach = {standard: 'มุ่งผลสัมฤทธิ์ของงาน', what: 'ละเลยงาน', measure: 'warning', orderedOn: today}
-      return fill(client, `/duties/ethics/breaches/of/${hr.officialId}`, {...breach, orderedBy: chief.name}, [])
+      return submitWithScan(client, `/duties/ethics/breaches/of/${hr.officialId}`, {...breach, orderedBy: chief.name}, [])
     },
   },
   {
@@ -258,7 +258,7 @@ const rows: Row[] = [
     second: 'auditor',
     async type(_, {agreement, send: sendForm, page, post, home, hr, auditor}) {
       const path = await agreement({kind: 'agency.person', fiscalYear: '2569', unitId: home, official: hr.name})
-      await compared(auditor.client, await sendForm(`${path}/from-paper`, {doneOn: '15/10/2568'}))
+      await confirmAsSecondPerson(auditor.client, await sendForm(`${path}/from-paper`, {doneOn: '15/10/2568'}))
       for (const item of (await page(`${path}/reports/6`)).items)
         await post(item.record.href, {note: 'ไม่มีข้อมูล', version: '0'})
       return sendForm(`${path}/reports/6/from-paper`, {doneOn: '10/4/2569', achievements: 'ตามหนังสือ', signer: hr.name})
@@ -278,12 +278,12 @@ const rows: Row[] = [
       const round = await office.round()
       await office.announce(round)
       await office.post(`${round}/forms`, {})
-      await doJobs(t, deps)
-      const {address, share} = await formOf(deps, hr.officialId)
+      await runJobsOrFail(t, deps)
+      const {address, share} = await loadOfficialAppraisal(deps, hr.officialId)
       // Users cannot enter their own scores, so a colleague enters them and then leaves.
       const colleague = await office.account('hr-officer', await office.official('ช่วย งานคน'))
-      await sendNow(t, colleague.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-      await sendNow(t, colleague.client, `${share()}/scores`, levels('4'))
+      await postWithCurrentVersion(t, colleague.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+      await postWithCurrentVersion(t, colleague.client, `${share()}/scores`, uniformLevelsInput('4'))
       await endRoles(deps, colleague.accountId)
       return office.send(`${address}/review/paper`, {agrees: 'yes', on: today}, [])
     },
@@ -294,7 +294,7 @@ const rows: Row[] = [
     async type(t, {client, post, send: sendForm, hr}) {
       const plan = await post('/duties/development/plans/new', {names: hr.name})
       const activity = {need: 'การทำงานเป็นทีม', way: 'ร่วมคณะทำงาน', method: 'work', startsOn: today, endsOn: today}
-      await sendNow(t, client, `${plan}/activities/new`, activity)
+      await postWithCurrentVersion(t, client, `${plan}/activities/new`, activity)
       return sendForm(`${plan}/paper`, {signedOn: today}, [])
     },
   },
@@ -305,7 +305,7 @@ const rows: Row[] = [
       await sendForm(`${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'}, [])
       await sendForm(`${roundsPath}/new`, {round: '2026-10-01-officials'}, [])
       const own = deps.db.selectFrom('salaryLine').select('id').where('officialId', '=', hr.officialId)
-      return sendForm((await page(linePath((await own.executeTakeFirstOrThrow()).id))).answer, {score: '88.5'}, [])
+      return sendForm((await page(salaryLinePath((await own.executeTakeFirstOrThrow()).id))).answer, {score: '88.5'}, [])
     },
   },
 ]
@@ -337,22 +337,22 @@ const withoutScan = [
 
 for (const {kind, about, second, type} of rows)
   test(`${kind}${about ? ` about ${about}` : ''} recorded from paper is verified by the ${second} account`, async (t) => {
-    const office = await hrPapers(t, {untied: byUntiedAccount.includes(kind)})
+    const office = await hrPaperOffice(t, {untied: byUntiedAccount.includes(kind)})
     const sent = await type(t, office)
-    t.true(awaitsComparison(sent), `${sent.status} ${problemsOf(sent.text)}`)
+    t.true(isAwaitingVerification(sent), `${sent.status} ${extractFormErrors(sent.text)}`)
     const path = sent.location ?? ''
     const {client} = office[second]
     t.regex((await client.get('/')).text, /ตรวจเทียบการลงนามกับไฟล์สแกน/)
-    const {files} = await read(office[second], path)
+    const {files} = await readPageJson(office[second], path)
     t.is(files.length, withoutScan.includes(kind) ? 0 : 1)
     for (const {href} of files) t.is((await client.get(href)).status, 200)
     const unasked: Staff[] = ['admin', second === 'secretary' ? 'auditor' : 'secretary']
     for (const other of unasked) t.not((await office[other].client.post(path, {outcome: 'confirmed'})).status, 303)
-    await compared(client, sent)
+    await confirmAsSecondPerson(client, sent)
   })
 
 quick(test)('every approval type that can require verification has a test case for the four-account office', async (t) => {
-  const kinds = [...(await approvalKinds((await testDeps(t)).modules))]
+  const kinds = [...(await loadApprovalKinds((await testDeps(t)).modules))]
   // Two types need no test case. A person whom a Damrongtham matter concerns cannot open it, and so cannot record its
   // letters. A risk report merely shares its code with the risk plan.
   const covered = ['service-link', 'risk-report', ...rows.map(({kind}) => kind)]
@@ -363,12 +363,12 @@ quick(test)('every approval type that can require verification has a test case f
 })
 
 test('a pending entry that no longer needs a second person can still be confirmed, and then raises no alert', async (t) => {
-  const office = await hrPapers(t)
+  const office = await hrPaperOffice(t)
   const {deps, hr, auditor, secretary, clerk} = office
-  const {path, record: recordStep} = await smallCase(office, clerk, {what: `ร่วมกับ ${auditor.name}`})
-  const sent = await recordStep('screened', dismissed)
+  const {path, record: recordStep} = await openFourAccountCase(office, clerk, {what: `ร่วมกับ ${auditor.name}`})
+  const sent = await recordStep('screened', dismissComplaintInput)
   await deps.db.updateTable('docketBar').set({liftedReason: 'ชื่อพ้อง'}).where('why', '=', 'named').execute()
-  await compared(secretary.client, sent)
-  t.is((await read(hr, path)).steps[0].fromPaper.note, `ตรวจเทียบโดย ${secretary.name}`)
+  await confirmAsSecondPerson(secretary.client, sent)
+  t.is((await readPageJson(hr, path)).steps[0].fromPaper.note, `ตรวจเทียบโดย ${secretary.name}`)
   t.deepEqual(await alertTexts(auditor.client), [])
 })

@@ -3,8 +3,8 @@ import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {readConfig} from '#core'
 import {Refusal} from '#lib'
-import {doctor, folderTroubles} from '#services/health'
-import {planJob, runJobs} from '#services/jobs'
+import {runHealthChecks, listFolderProblems} from '#services/health'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
@@ -19,9 +19,9 @@ async function office(t: ExecutionContext) {
     ...deps,
     clock: {...deps.clock, now: () => new Date(Date.parse(deps.clock.now()) + hours * 3_600_000).toISOString()},
   })
-  const check = async (name: string, hours = 0) => (await doctor(later(hours), 'en')).find((it) => it.name === name)!
+  const check = async (name: string, hours = 0) => (await runHealthChecks(later(hours), 'en')).find((it) => it.name === name)!
   async function failWith(error: Error, accountId: string | null = null) {
-    const id = await planJob(deps.db, {kind: 'files.forget', accountId})
+    const id = await scheduleJob(deps.db, {kind: 'files.forget', accountId})
     await runJobs({...deps, modules: [{name: 'test', jobs: {'files.forget': () => Promise.reject(error)}}]})
     return `/jobs/${id}?lang=en`
   }
@@ -54,16 +54,16 @@ test('the backup check passes only if a recent backup has been made and its file
 
 test('each unwritable folder is reported with its setting’s name, and the write test leaves no files behind', async (t) => {
   const {deps, folder, backups} = await office(t)
-  t.deepEqual([await folderTroubles(deps.config, 'en'), readdirSync(folder)], [[], []])
+  t.deepEqual([await listFolderProblems(deps.config, 'en'), readdirSync(folder)], [[], []])
   writeFileSync(backups, 'in the way')
-  const troubles = await folderTroubles(readConfig({DATA_DIR: backups, BACKUP_DIR: join(backups, 'below')}), 'en')
+  const troubles = await listFolderProblems(readConfig({DATA_DIR: backups, BACKUP_DIR: join(backups, 'below')}), 'en')
   t.deepEqual(troubles.join().match(/[A-Z]+_[A-Z]+/g), ['DATA_DIR', 'SECRET_FILE', 'BACKUP_DIR'])
 })
 
 test('a failed job is listed first on the health page with its cause, however many jobs are queued after it', async (t) => {
   const {deps, admin, failWith} = await office(t)
   await failWith(Object.assign(new Error(), {code: 'EROFS', syscall: 'open', path: '/mnt/backup'}))
-  for (let count = 0; count < 20; count++) await planJob(deps.db, {kind: 'jobs.forget'})
+  for (let count = 0; count < 20; count++) await scheduleJob(deps.db, {kind: 'jobs.forget'})
   t.regex((await admin.getJson('/health')).json().jobs[0].cause, /EROFS \/mnt\/backup.*ReadWritePaths/)
 })
 
@@ -82,7 +82,7 @@ test('the cause of a failed job contains no record data, and only the administra
 
 test('a job whose process died and that no other process took over is reported as overdue', async (t) => {
   const {deps, check} = await office(t)
-  await planJob(deps.db, {kind: 'files.forget'})
+  await scheduleJob(deps.db, {kind: 'files.forget'})
   await deps.db.updateTable('job').set({state: 'running', leaseUntil: deps.clock.now()}).execute()
   t.like([await check('jobs'), await check('jobs', 1)], [{ok: true}, {ok: false}])
 })

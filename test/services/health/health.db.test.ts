@@ -6,8 +6,8 @@ import {type Deps, localServerFolder, transact} from '#core'
 import {systemClock} from '#lib'
 import {recordBackup} from '#services/backup'
 import {files} from '#services/files'
-import {doctor, health, needsAttention} from '#services/health'
-import {jobs, planJob} from '#services/jobs'
+import {runHealthChecks, health, needsAttention} from '#services/health'
+import {jobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {onServer} from '../../support/database.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
@@ -21,11 +21,11 @@ async function open(t: ExecutionContext): Promise<Deps> {
   return {...deps, config: {...deps.config, dataDir, secretFile, databaseUrl: `sqlite:${dataDir}/mukda.db`}}
 }
 
-const wrongOf = async (deps: Deps) => (await doctor(deps)).filter(needsAttention).map(({name}) => name)
+const wrongOf = async (deps: Deps) => (await runHealthChecks(deps)).filter(needsAttention).map(({name}) => name)
 
 test('a new installation passes all health checks, and reports its database engine and version', async (t) => {
   const deps = await open(t)
-  const checks = await doctor(deps)
+  const checks = await runHealthChecks(deps)
   t.deepEqual(await wrongOf(deps), [])
   t.regex(checks.find(({name}) => name === 'database')?.message ?? '', /(MariaDB|MySQL|SQLite) \d+\.\d+/)
 })
@@ -36,7 +36,7 @@ test('the health checks detect a world-readable key file, a missing data folder 
   const open644 = {...deps, config: {...deps.config, secretFile: join(deps.config.dataDir, 'open')}}
   t.deepEqual(await wrongOf(open644), isWindows ? [] : ['secret'])
   t.deepEqual(await wrongOf({...deps, config: {...deps.config, dataDir: '/nonexistent'}}), ['disk'])
-  await planJob(deps.db, {kind: 'files.forget', runAt: new Date(Date.now() - 3_600_000).toISOString()})
+  await scheduleJob(deps.db, {kind: 'files.forget', runAt: new Date(Date.now() - 3_600_000).toISOString()})
   t.deepEqual(await wrongOf(deps), ['jobs'])
 })
 
@@ -64,7 +64,7 @@ test('/health shows details to the administrator, only a status to a client with
   const deps = await open(t)
   const administrator = await person(deps, {roles: ['administrator']})
   const head = await person(deps, {roles: ['hr-head']})
-  await planJob(deps.db, {kind: 'files.forget', payload: {name: 'ลับ'}, accountId: head.accountId})
+  await scheduleJob(deps.db, {kind: 'files.forget', payload: {name: 'ลับ'}, accountId: head.accountId})
   const client = await serve(t, deps)
   t.deepEqual((await client.getJson('/health')).json(), {status: 'ok'})
   t.is((await client.as(head.cookie).get('/health')).status, 403)
@@ -83,7 +83,7 @@ test('confirming the date accepts only the server’s current date, and records 
   t.deepEqual(await deps.db.selectFrom('event').select('id').where('subject', '=', 'Health').execute(), [])
 })
 
-const checkNamed = async (deps: Deps, name: string) => (await doctor(deps, 'en')).find((check) => check.name === name)!
+const checkNamed = async (deps: Deps, name: string) => (await runHealthChecks(deps, 'en')).find((check) => check.name === name)!
 
 test('backups on the disk of the database are a warning, and a nearly full backup disk is a fault', async (t) => {
   const deps = await open(t)

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {readConfig} from '#core'
-import {planJob} from '#services/jobs'
+import {scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
@@ -38,7 +38,7 @@ test('metrics count requests and jobs, but name no page and leave out portals an
   const {deps, client, admin, scrape} = await opened(t)
   await admin.get('/accounts?q=somchai')
   await client.post('/report')
-  for (const kind of ['files.forget', 'compliance.check-secret']) await planJob(deps.db, {kind})
+  for (const kind of ['files.forget', 'compliance.check-secret']) await scheduleJob(deps.db, {kind})
   const text = await scrape()
   t.deepEqual(text.match(/(?<=^mukda_http_request_duration_seconds_count).*/gm), ['{kind="read",status="200"} 1'])
   for (const line of ['jobs{state="waiting"} 1', 'health_check_ok{check="backup"} 0', 'database_up 1'])

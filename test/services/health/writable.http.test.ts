@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {type Deps, migrate, openDatabase} from '#core'
 import {addMs} from '#lib'
-import {health} from '#web'
-import {depsOn, serve, testDeps} from '../../support/app.ts'
+import {healthMiddleware} from '#web'
+import {depsWithDatabase, serve, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl, onceOf, onServer} from '../../support/database.ts'
 import {privateServer} from '../../support/servers/mariadb.ts'
 
@@ -12,7 +12,7 @@ const cannotWrite = {status: 503, text: '{"status":"cannot-write"}'}
 
 /** Starts the app and returns a function that advances the clock by some seconds and then requests `/health`. */
 async function monitor(t: ExecutionContext, db: Deps['db']) {
-  const deps = depsOn(db)
+  const deps = depsWithDatabase(db)
   let now = deps.clock.now()
   const client = await serve(t, {...deps, clock: {...deps.clock, now: () => now}})
   return (seconds: number) => {
@@ -66,7 +66,7 @@ onServer(test)('/health returns 503 while the database server is read-only or bl
 })
 
 onceOf(test)('/health returns 503 after a sign-in fails on a full disk, even if the write probe succeeds', async (t) => {
-  const middleware = health(await testDeps(t))
+  const middleware = healthMiddleware(await testDeps(t))
   async function statusAfter(status: number) {
     const probe = {path: '/health', get: () => '', set() {}, status: 0}
     for (const ctx of [{path: '/sign-in', method: 'POST', status}, probe])

@@ -6,11 +6,11 @@ import test from 'ava'
 import {commands} from '#app/cli/commands.ts'
 import {modules} from '#app/modules.ts'
 import {langs, roles} from '#core'
-import {readAreas} from '#core/i18n/translator.ts'
+import {readMessageAreas} from '#core/i18n/translator.ts'
 import {once, readText} from '#lib'
-import {guidesIn} from '#services/help/find-tasks.ts'
-import {guideNames, type ManualPage, manualPage} from '#services/help/manual.ts'
-import {nightly} from '#services/jobs/job.ts'
+import {listHelpGuides} from '#services/help/find-tasks.ts'
+import {guideNames, type ManualPage, loadManualPage} from '#services/help/manual.ts'
+import {nightlyJobKinds} from '#services/jobs/job.ts'
 import {settingKeys} from '#services/settings/setting.ts'
 import type {Lang} from '#thai'
 import {addresses} from '../../support/addresses.ts'
@@ -22,7 +22,7 @@ const picturesIn = (text: string) => all(text, /!\[[^\]]+\]\(images\/([\w-]+)\.w
 const textsOf = (node: unknown): string[] =>
   typeof node === 'string' ? [node] : Object.values(node as object).flatMap(textsOf)
 const labelsIn = (lang: Lang) =>
-  once(() => new Set(textsOf(readAreas(lang)).map((text) => text.replace(/\{\{.*?\}\}/g, '…'))))
+  once(() => new Set(textsOf(readMessageAreas(lang)).map((text) => text.replace(/\{\{.*?\}\}/g, '…'))))
 const labels = {th: labelsIn('th'), en: labelsIn('en')}
 
 const routes = Object.keys(addresses).flatMap((address) =>
@@ -50,7 +50,7 @@ function exists(code: string): boolean {
   if (/^\/(?!opt|var|etc|srv|mnt)/.test(code)) return isAddress(code.replace(/[?#].*/, ''))
   if (/^[A-Z][A-Z_]{3,}(=|$)/.test(code)) return new RegExp(`\\b${code.split('=')[0]}\\b`).test(configSource())
   if (/^[a-z]+\.(?!xlsx|csv|db|mukda)[a-zA-Z.-]+$/.test(code))
-    return [...settingKeys, ...nightly].some((key) => key === code)
+    return [...settingKeys, ...nightlyJobKinds].some((key) => key === code)
   return true
 }
 
@@ -80,7 +80,7 @@ const notes = {en: ['> *Law:*', '> *Made a mistake?*'], th: ['> *ข้อกฎ
 for (const name of guideNames) {
   test(`the guide '${name}' mentions only labels, URLs, settings, commands, roles and rules that exist`, (t) => {
     t.deepEqual(
-      langs.flatMap((lang) => unknownIn(textOf(manualPage(`help/${name}`, lang)!), lang)),
+      langs.flatMap((lang) => unknownIn(textOf(loadManualPage(`help/${name}`, lang)!), lang)),
       [],
     )
   })
@@ -95,7 +95,7 @@ for (const name of guideNames) {
 
   test(`the guide '${name}' has the same tasks in both languages, each with steps and a scripted screenshot`, async (t) => {
     const [thai, english] = langs.map((lang) => {
-      const guide = manualPage(`help/${name}`, lang)!
+      const guide = loadManualPage(`help/${name}`, lang)!
       t.is(guide.lang, lang)
       const tasks = guide.sections.map(({pages, markdown}) => ({
         pages,
@@ -127,7 +127,7 @@ for (const name of guideNames) {
 }
 
 test('every menu entry has a help task, every role has a guide, and task titles are unique', (t) => {
-  for (const guides of langs.map(guidesIn)) {
+  for (const guides of langs.map(listHelpGuides)) {
     const tasks = guides.flatMap(({sections}) => sections)
     const entries = modules.flatMap(({nav = []}) => nav.map(({href}) => href))
     t.deepEqual(

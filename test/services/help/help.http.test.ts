@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {langs, type Role} from '#core'
-import {anchorOf, manualFiles, manualPage, pathOfFile} from '#services/help/manual.ts'
-import {htmlOf} from '#services/help/markdown.ts'
+import {headingToAnchor, manualFiles, loadManualPage, manualFileUrl} from '#services/help/manual.ts'
+import {renderManualHtml} from '#services/help/markdown.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {htmlProblems, meant} from '../../support/html.ts'
+import {htmlProblems, unescapeTemplateHtml} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 
@@ -28,7 +28,7 @@ once('a page’s help link opens the tasks that best match the page, and contain
   const deps = await testDeps(t)
   const {cookie, accountId} = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
-  t.true(meant((await client.get(`/accounts/${accountId}`)).text).includes('href="/help?page=/accounts/:id"'))
+  t.true(unescapeTemplateHtml((await client.get(`/accounts/${accountId}`)).text).includes('href="/help?page=/accounts/:id"'))
   t.like((await client.getJson('/help?page=/audit/schedule/nowhere/:id')).json(), {
     sections: [{title: 'จัดเวลาตรวจอย่างไร'}],
     guides: [{href: '/help/auditor'}],
@@ -65,7 +65,7 @@ once('the manual has no broken links or pictures, and no unrendered Markdown', a
       (file) => file.endsWith('.md') && (lang === 'th' || !file.startsWith('th/')),
     )
     const texts = new Map<string, string>()
-    for (const path of new Set(files.map((file) => pathOfFile(file) ?? '')))
+    for (const path of new Set(files.map((file) => manualFileUrl(file) ?? '')))
       texts.set(path, (await client.get(`${path}?lang=${lang}`)).text.split('<div class="help"')[1] ?? '')
     for (const [path, text] of texts) {
       if (!text || /\*\*|&lt;!--|src=""/.test(text.replace(/<code.*?<\/code>/gs, ''))) wrong.push(`${lang} ${path}`)
@@ -99,11 +99,11 @@ once('no file outside the manual is served', async (t) => {
 })
 
 quick(test)('raw HTML in the manual is escaped, and a link to a source file is rendered as plain text', (t) => {
-  const html = htmlOf(manualPage('help/hr', 'th')!, '<b>a</b> [b](../../../LICENSE) [c](../install.md#d)')
+  const html = renderManualHtml(loadManualPage('help/hr', 'th')!, '<b>a</b> [b](../../../LICENSE) [c](../install.md#d)')
   t.is(html, '<p>&lt;b&gt;a&lt;/b&gt; b <a href="/help/reference/install#d">c</a></p>\n')
 })
 
 quick(test)('a heading anchor keeps Thai vowel and tone marks, and contains no URL delimiters', (t) => {
-  t.is(anchorOf('Call ก.ธ.จ. ที่นี่?'), 'call-กธจ-ที่นี่')
-  fc.assert(fc.property(fc.string({unit: 'grapheme'}), (text) => !/[\s"#%&<>?/]/.test(anchorOf(text))))
+  t.is(headingToAnchor('Call ก.ธ.จ. ที่นี่?'), 'call-กธจ-ที่นี่')
+  fc.assert(fc.property(fc.string({unit: 'grapheme'}), (text) => !/[\s"#%&<>?/]/.test(headingToAnchor(text))))
 })

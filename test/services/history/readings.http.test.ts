@@ -1,20 +1,20 @@
 import test from 'ava'
-import {can, type Role, readAreas, recordKinds, roles, transact} from '#core'
-import {readingTypes} from '#services/history/text.ts'
+import {can, type Role, readMessageAreas, recordKinds, roles, transact} from '#core'
+import {accessEventTypes} from '#services/history/text.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/official-form.ts'
-import {office} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
-import {paperOffice, recordPen} from '../../support/services/paper-office.ts'
-import {trailOf} from '../../support/services/stored-files.ts'
+import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
+import {approvalOffice, postPaperSignature} from '../../support/services/paper-office.ts'
+import {readRecordTrail} from '../../support/services/stored-files.ts'
 
 test('views of a personnel file and exports of the register appear in the trail for HR and the Chief of the Provincial Office, views also for the file’s owner, and neither for other readers', async (t) => {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
-  const official = await officialIn(deps, 1, id(office))
+  const {id, units} = await insertExampleUnits(deps)
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const unitId = units[0]?.id ?? ''
   const client = await serve(t, deps)
   const as = async (role: Role) => client.as((await person(deps, {roles: [role], unitId})).cookie)
@@ -25,7 +25,7 @@ test('views of a personnel file and exports of the register appear in the trail 
     tx.record({type: 'personnel.official.exported', subject: 'Unit', subjectId: unitId, unitId}),
   )
   const seen = async (reader: typeof client) =>
-    [await trailOf(reader, 'Official', official.id), await trailOf(reader, 'Unit', unitId)].map((events) =>
+    [await readRecordTrail(reader, 'Official', official.id), await readRecordTrail(reader, 'Unit', unitId)].map((events) =>
       events.some(({who}) => who === 'ผู้เปิดดู'),
     )
   t.deepEqual(await seen(await as('hr-head')), [true, true])
@@ -36,25 +36,25 @@ test('views of a personnel file and exports of the register appear in the trail 
 })
 
 test('views of an approval request and downloads of its scan are shown to the submitter, but not to other approvers', async (t) => {
-  const papers = await paperOffice(t)
+  const papers = await approvalOffice(t)
   const {clerk, governor, staff} = papers
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
   const paper = await papers.proposed({route: 'deputy'})
   await deputy.client.get(paper)
-  await recordPen(papers, await staff('front-office', 'หน้าห้อง'), paper, {
+  await postPaperSignature(papers, await staff('front-office', 'หน้าห้อง'), paper, {
     signer: deputy,
     outcome: 'agree',
     signedOn: '15/1/2570',
   })
   await deputy.client.get((await deputy.client.getJson(paper)).json().files[0].href)
   const ofDeputy = async ({client}: typeof clerk) =>
-    (await trailOf(client, 'Decision', paper)).filter(({who}) => who === 'รองผู้ว่า').length
+    (await readRecordTrail(client, 'Decision', paper)).filter(({who}) => who === 'รองผู้ว่า').length
   t.deepEqual([await ofDeputy(clerk), await ofDeputy(governor)], [2, 0])
 })
 
 onceOf(test)('some role sees who downloaded the files of each confidential kind of record', async (t) => {
   const deps = await testDeps(t)
-  const {units} = await province(deps)
+  const {units} = await insertExampleUnits(deps)
   const unitId = units[0]?.id ?? ''
   const ofOffice = roles.filter((role) => !['committee-member', 'external-assessor', 'peer-reviewer'].includes(role))
   const {ability} = (await person(deps, {roles: ofOffice, unitId})).caller
@@ -71,10 +71,10 @@ quick(test)('every event type whose label mentions viewing, downloading, exporti
     typeof tree === 'string'
       ? [[path, tree]]
       : Object.entries(tree as object).flatMap(([name, more]) => flat(more, path ? `${path}.${name}` : name))
-  const readings = flat(readAreas('en').event, '').filter(([, text = '']) =>
+  const readings = flat(readMessageAreas('en').event, '').filter(([, text = '']) =>
     /\b(viewed|looked at|downloaded|exported|revealed)\b/i.test(text),
   )
   t.true(readings.length > 20)
-  const missed = readings.filter(([type = '']) => !readingTypes().includes(type))
+  const missed = readings.filter(([type = '']) => !accessEventTypes().includes(type))
   t.deepEqual(missed, [])
 })

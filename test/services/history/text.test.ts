@@ -1,9 +1,9 @@
 import {readdirSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
-import {actorText, langs, translator} from '#core'
+import {formatTrailActor, langs, translator} from '#core'
 import {readText} from '#lib'
-import {describeValue, fieldLabel} from '#services/history'
+import {describeValue, findTrailFieldLabel} from '#services/history'
 
 const typesIn = (text: string) =>
   [...text.matchAll(/\btype: '([a-z-]+\.[a-z-]+\.[a-z-]+)'/g)].map(([, type = '']) => type)
@@ -30,9 +30,9 @@ const textOf = (say: () => string) => {
 
 test('an event’s actor is shown by name, and the system and the command line by descriptive labels', (t) => {
   const th = translator('th')
-  t.is(actorText('นางสาวมุกดา ใจดี', '01ARZ3NDEKTSV4RRFFQ69G5FAV', th), 'นางสาวมุกดา ใจดี')
-  t.is(actorText('Mukda', null, th), 'ระบบดำเนินการเอง')
-  t.is(actorText('console:somchai', null, th), 'คำสั่งจากเครื่องแม่ข่าย (somchai)')
+  t.is(formatTrailActor('นางสาวมุกดา ใจดี', '01ARZ3NDEKTSV4RRFFQ69G5FAV', th), 'นางสาวมุกดา ใจดี')
+  t.is(formatTrailActor('Mukda', null, th), 'ระบบดำเนินการเอง')
+  t.is(formatTrailActor('console:somchai', null, th), 'คำสั่งจากเครื่องแม่ข่าย (somchai)')
 })
 
 test('a recorded value is formatted for reading, or omitted if it cannot be', (t) => {
@@ -54,7 +54,7 @@ test('a recorded value is formatted for reading, or omitted if it cannot be', (t
   t.is(say('name', ''), null)
   t.is(describeValue('state', 'draft', 'en', names, {messages: 'finding'}), 'Draft')
   t.is(describeValue('title', 'draft', 'en', names, {messages: 'finding'}), 'draft')
-  t.is(fieldLabel('Import', 'changed', translator('en')), 'Changed')
-  t.is(fieldLabel('Check', 'changed', translator('en')), 'Changed results')
-  t.is(fieldLabel('Setting', 'secretInternal', translator('th')), null)
+  t.is(findTrailFieldLabel('Import', 'changed', translator('en')), 'Changed')
+  t.is(findTrailFieldLabel('Check', 'changed', translator('en')), 'Changed results')
+  t.is(findTrailFieldLabel('Setting', 'secretInternal', translator('th')), null)
 })

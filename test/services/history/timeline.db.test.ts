@@ -1,47 +1,47 @@
 import test from 'ava'
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {happen, makePapers, papers} from '../../support/services/papers.ts'
+import {recordFakeEvents, insertFakeRecords, fakeRecordsModule} from '../../support/services/papers.ts'
 
 test('a record’s timeline describes its 20 newest events, and links to the full trail', async (t) => {
-  const deps = await testDeps(t, {modules: [papers()]})
+  const deps = await testDeps(t, {modules: [fakeRecordsModule()]})
   const reader = await person(deps, {name: 'ผู้อ่าน'})
-  const [id = ''] = await makePapers(deps, reader)
+  const [id = ''] = await insertFakeRecords(deps, reader)
   for (let round = 1; round <= 21; round++)
-    await happen(deps, reader, [id], {before: {value: round - 1}, after: {value: round}, reason: `รอบ ${round}`})
-  const {events, all} = await timelineFor(deps, reader.caller, 'Paper', id, 'th')
+    await recordFakeEvents(deps, reader, [id], {before: {value: round - 1}, after: {value: round}, reason: `รอบ ${round}`})
+  const {events, all} = await loadTimeline(deps, reader.caller, 'Paper', id, 'th')
   t.is(events.length, 20)
   t.like(events[0], {what: 'เปลี่ยนการตั้งค่า', who: 'ผู้อ่าน', note: 'ค่า: 20 → 21 · รอบ 21', tone: 'neutral'})
   t.is(all, `/trail?subject=Paper&id=${id}`)
 })
 
 test('a timeline omits checksums, but shows the other fields of the same change', async (t) => {
-  const deps = await testDeps(t, {modules: [papers({messages: 'ledger'})]})
+  const deps = await testDeps(t, {modules: [fakeRecordsModule({messages: 'ledger'})]})
   const reader = await person(deps)
-  const [id = ''] = await makePapers(deps, reader)
-  await happen(deps, reader, [id], {after: {value: 1, fileHash: 'ab'.repeat(32)}})
-  const {events} = await timelineFor(deps, reader.caller, 'Paper', id, 'th')
+  const [id = ''] = await insertFakeRecords(deps, reader)
+  await recordFakeEvents(deps, reader, [id], {after: {value: 1, fileHash: 'ab'.repeat(32)}})
+  const {events} = await loadTimeline(deps, reader.caller, 'Paper', id, 'th')
   t.is(events[0]?.note, 'ค่า: 1')
 })
 
 test('the timeline is empty for a user who may not read the record', async (t) => {
-  const deps = await testDeps(t, {modules: [papers()]})
+  const deps = await testDeps(t, {modules: [fakeRecordsModule()]})
   const reader = await person(deps)
   const other = await person(deps)
-  const [id = ''] = await makePapers(deps, reader)
-  await happen(deps, reader, [id])
-  t.deepEqual(await timelineFor(deps, other.caller, 'Paper', id, 'th'), {events: [], all: null})
-  t.deepEqual(await timelineFor(deps, reader.caller, 'Nothing', id, 'th'), {events: [], all: null})
+  const [id = ''] = await insertFakeRecords(deps, reader)
+  await recordFakeEvents(deps, reader, [id])
+  t.deepEqual(await loadTimeline(deps, other.caller, 'Paper', id, 'th'), {events: [], all: null})
+  t.deepEqual(await loadTimeline(deps, reader.caller, 'Nothing', id, 'th'), {events: [], all: null})
 })
 
 test('a timeline omits routine events, and links to the full trail', async (t) => {
-  const deps = await testDeps(t, {modules: [papers({routine: ['settings.setting.changed']})]})
+  const deps = await testDeps(t, {modules: [fakeRecordsModule({routine: ['settings.setting.changed']})]})
   const reader = await person(deps)
-  const [id = ''] = await makePapers(deps, reader)
-  await happen(deps, reader, [id])
-  await happen(deps, reader, [id], {type: 'settings.holiday.added'})
-  const {events, all} = await timelineFor(deps, reader.caller, 'Paper', id, 'th')
+  const [id = ''] = await insertFakeRecords(deps, reader)
+  await recordFakeEvents(deps, reader, [id])
+  await recordFakeEvents(deps, reader, [id], {type: 'settings.holiday.added'})
+  const {events, all} = await loadTimeline(deps, reader.caller, 'Paper', id, 'th')
   t.is(events.length, 1)
   t.is(all, `/trail?subject=Paper&id=${id}`)
 })

@@ -1,24 +1,24 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, recordKinds} from '#core'
 import {newId} from '#lib'
-import {eventsReached, reachOf} from '#services/history'
-import {amongNewest, firstIdAt} from '#services/history/trail-list.store.ts'
+import {listReadableEvents, loadReadableRecordSets} from '#services/history'
+import {findPageAmongNewest, minIdAtInstant} from '#services/history/trail-list.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person, type TestPerson} from '../../support/people.ts'
-import {watch} from '../../support/plans.ts'
-import {happen, makePapers, papers} from '../../support/services/papers.ts'
+import {watchQueryPlans} from '../../support/plans.ts'
+import {recordFakeEvents, insertFakeRecords, fakeRecordsModule} from '../../support/services/papers.ts'
 
 const open = async (t: ExecutionContext) => {
-  const deps = await testDeps(t, {modules: [papers()]})
+  const deps = await testDeps(t, {modules: [fakeRecordsModule()]})
   return {deps, reader: await person(deps), other: await person(deps)}
 }
 
 async function seen(deps: Deps, {caller}: TestPerson, size = 1000) {
-  const reached = await reachOf(deps, caller.ability)
+  const reached = await loadReadableRecordSets(deps, caller.ability)
   const found: {id: string; subject: string; subjectId: string}[] = []
   for (let before: string | null = null; ; ) {
-    const some = await eventsReached(deps.db, caller.ability, reached, {}, before, size)
+    const some = await listReadableEvents(deps.db, caller.ability, reached, {}, before, size)
     found.push(...some)
     const last = some.at(-1)
     if (!last || some.length < size) return found
@@ -28,9 +28,9 @@ async function seen(deps: Deps, {caller}: TestPerson, size = 1000) {
 
 test('a user who may read a few records sees only the events of those records, newest first', async (t) => {
   const {deps, reader, other} = await open(t)
-  const mine = await makePapers(deps, reader, 3)
-  const theirs = await makePapers(deps, other, 3)
-  for (let round = 0; round < 3; round++) await happen(deps, reader, [...mine, ...theirs])
+  const mine = await insertFakeRecords(deps, reader, 3)
+  const theirs = await insertFakeRecords(deps, other, 3)
+  for (let round = 0; round < 3; round++) await recordFakeEvents(deps, reader, [...mine, ...theirs])
   const events = await seen(deps, reader)
   t.is(events.length, 9)
   t.true(events.every(({subjectId}) => mine.includes(subjectId)))
@@ -40,13 +40,13 @@ test('a user who may read a few records sees only the events of those records, n
 
 test('a user who may read many records of one type and few of another gets all their events in order across pages, without duplicates', async (t) => {
   const {deps, reader, other} = await open(t)
-  const many = await makePapers(deps, reader, 305)
-  const few = await makePapers(deps, reader, 2, 'Note')
-  const theirs = await makePapers(deps, other, 40)
-  const hidden = await makePapers(deps, other, 2, 'Note')
-  await happen(deps, reader, [...many, ...theirs])
-  await happen(deps, reader, [...few, ...hidden], {subject: 'Note'})
-  await happen(deps, other, many.slice(0, 50))
+  const many = await insertFakeRecords(deps, reader, 305)
+  const few = await insertFakeRecords(deps, reader, 2, 'Note')
+  const theirs = await insertFakeRecords(deps, other, 40)
+  const hidden = await insertFakeRecords(deps, other, 2, 'Note')
+  await recordFakeEvents(deps, reader, [...many, ...theirs])
+  await recordFakeEvents(deps, reader, [...few, ...hidden], {subject: 'Note'})
+  await recordFakeEvents(deps, other, many.slice(0, 50))
   const events = await seen(deps, reader, 20)
   const whole = await deps.db.selectFrom('event').selectAll().orderBy('id', 'desc').execute()
   const mine = new Set([...many, ...few])
@@ -60,28 +60,28 @@ test('a user who may read many records of one type and few of another gets all t
 
 test('the shortcut that scans only the newest events returns the same page as the full query, or null if it cannot fill the page', async (t) => {
   const {deps, reader, other} = await open(t)
-  await happen(deps, reader, await makePapers(deps, reader, 8))
-  await happen(deps, reader, await makePapers(deps, reader, 2, 'Note'), {subject: 'Note'})
-  await happen(deps, other, await makePapers(deps, other, 30))
-  await happen(deps, reader, [...(await makePapers(deps, reader, 5)), ...(await makePapers(deps, other, 2))])
+  await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader, 8))
+  await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader, 2, 'Note'), {subject: 'Note'})
+  await recordFakeEvents(deps, other, await insertFakeRecords(deps, other, 30))
+  await recordFakeEvents(deps, reader, [...(await insertFakeRecords(deps, reader, 5)), ...(await insertFakeRecords(deps, other, 2))])
   const all = await seen(deps, reader)
   const pageAt = (at: number) =>
-    amongNewest(deps.db, reader.caller.ability, recordKinds(deps), {}, all[at - 1]?.id ?? null, 3)
+    findPageAmongNewest(deps.db, reader.caller.ability, recordKinds(deps), {}, all[at - 1]?.id ?? null, 3)
   for (const at of [0, 2, 6]) t.deepEqual(await pageAt(at), all.slice(at, at + 3))
   t.is(await pageAt(3), null)
 })
 
 test('filtering by a rare event type uses an index instead of scanning the trail', async (t) => {
   const {deps, reader} = await open(t)
-  const many = await makePapers(deps, reader, 305)
-  const [note = ''] = await makePapers(deps, reader, 1, 'Note')
+  const many = await insertFakeRecords(deps, reader, 305)
+  const [note = ''] = await insertFakeRecords(deps, reader, 1, 'Note')
   const type = 'files.file.attached'
-  await happen(deps, reader, [note], {subject: 'Note', type})
-  await happen(deps, reader, many.slice(0, 2), {type})
-  for (let round = 0; round < 5; round++) await happen(deps, reader, many)
-  const reached = await reachOf(deps, reader.caller.ability)
-  const watched = watch(deps.db)
-  const events = await eventsReached(watched.db, reader.caller.ability, reached, {type}, null, 50)
+  await recordFakeEvents(deps, reader, [note], {subject: 'Note', type})
+  await recordFakeEvents(deps, reader, many.slice(0, 2), {type})
+  for (let round = 0; round < 5; round++) await recordFakeEvents(deps, reader, many)
+  const reached = await loadReadableRecordSets(deps, reader.caller.ability)
+  const watched = watchQueryPlans(deps.db)
+  const events = await listReadableEvents(watched.db, reader.caller.ability, reached, {type}, null, 50)
   t.deepEqual(
     events.map(({subjectId}) => subjectId),
     [many[1], many[0], note],
@@ -96,15 +96,15 @@ test('filtering by a rare event type uses an index instead of scanning the trail
 
 test('permission to read a record does not reveal events of another record type with the same id', async (t) => {
   const {deps, reader} = await open(t)
-  const mine = await makePapers(deps, reader, 1)
-  await happen(deps, reader, mine, {subject: 'Note'})
-  await happen(deps, reader, mine, {subject: 'Unknown'})
+  const mine = await insertFakeRecords(deps, reader, 1)
+  await recordFakeEvents(deps, reader, mine, {subject: 'Note'})
+  await recordFakeEvents(deps, reader, mine, {subject: 'Unknown'})
   t.deepEqual(await seen(deps, reader), [])
 })
 
 test('a user who may read no records sees no events', async (t) => {
   const {deps, reader, other} = await open(t)
-  await happen(deps, reader, await makePapers(deps, reader, 2))
+  await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader, 2))
   t.deepEqual(await seen(deps, other), [])
 })
 
@@ -119,19 +119,19 @@ test('the number of queries for a trail page does not grow with the number of re
       },
       transformResult: async ({result}) => result,
     })
-    await eventsReached(db, reader.caller.ability, await reachOf({...deps, db}, reader.caller.ability), {}, null, 50)
+    await listReadableEvents(db, reader.caller.ability, await loadReadableRecordSets({...deps, db}, reader.caller.ability), {}, null, 50)
     return count
   }
-  await happen(deps, reader, await makePapers(deps, reader, 1))
+  await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader, 1))
   const before = await asked()
-  await happen(deps, reader, await makePapers(deps, reader, 200))
+  await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader, 200))
   t.is(await asked(), before)
 })
 
 quick(test)('the lowest id for a timestamp sorts before every id generated later', (t) => {
   const before = new Date(Date.now() - 1).toISOString()
   const id = newId()
-  t.true(firstIdAt(before) <= id)
-  t.true(firstIdAt(new Date(Date.now() + 1000).toISOString()) > id)
-  t.is(firstIdAt('1970-01-01T00:00:00.000Z'), '0'.repeat(26))
+  t.true(minIdAtInstant(before) <= id)
+  t.true(minIdAtInstant(new Date(Date.now() + 1000).toISOString()) > id)
+  t.is(minIdAtInstant('1970-01-01T00:00:00.000Z'), '0'.repeat(26))
 })

@@ -4,10 +4,10 @@ import {history} from '#services/history'
 import {settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {happen, makePapers, papers} from '../../support/services/papers.ts'
+import {recordFakeEvents, insertFakeRecords, fakeRecordsModule} from '../../support/services/papers.ts'
 
 const open = async (t: ExecutionContext, more: Partial<RecordKind> = {}) => {
-  const deps = await testDeps(t, {modules: [settings, papers(more), history]})
+  const deps = await testDeps(t, {modules: [settings, fakeRecordsModule(more), history]})
   const reader = await person(deps, {name: 'ผู้อ่าน'})
   const other = await person(deps, {name: 'ผู้อื่น'})
   const client = await serve(t, deps)
@@ -16,8 +16,8 @@ const open = async (t: ExecutionContext, more: Partial<RecordKind> = {}) => {
 
 test('the trail says what was done to which record, by whom and when', async (t) => {
   const {deps, reader, client} = await open(t)
-  const [id = ''] = await makePapers(deps, reader)
-  await happen(deps, reader, [id], {actingFor: 'ผู้ว่าราชการจังหวัด'})
+  const [id = ''] = await insertFakeRecords(deps, reader)
+  await recordFakeEvents(deps, reader, [id], {actingFor: 'ผู้ว่าราชการจังหวัด'})
   const {items, next, total} = (await client.getJson('/trail')).json()
   t.like(items[0], {
     what: 'เปลี่ยนการตั้งค่า',
@@ -31,7 +31,7 @@ test('the trail says what was done to which record, by whom and when', async (t)
 
 test('an event of a record that the user may not read gets the same 404 as a nonexistent event', async (t) => {
   const {deps, reader, client, others} = await open(t)
-  await happen(deps, reader, await makePapers(deps, reader))
+  await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader))
   const [{href}] = (await client.getJson('/trail')).json().items
   t.is((await client.get(href)).status, 200)
   const hidden = await others.getJson(href)
@@ -42,8 +42,8 @@ test('an event of a record that the user may not read gets the same 404 as a non
 
 test('an event shows formatted old and new values, omits fields without a label, and hides encrypted values', async (t) => {
   const {deps, reader, client} = await open(t)
-  const [id = ''] = await makePapers(deps, reader)
-  await happen(deps, reader, [id], {
+  const [id = ''] = await insertFakeRecords(deps, reader)
+  await recordFakeEvents(deps, reader, [id], {
     before: {name: 'เดิม', value: 25, nationalId: 'c2VjcmV0', secretInternal: 'raw'},
     after: {name: 'ใหม่', value: 1500, from: '2027-02-01', nationalId: 'b3RoZXI', to: null},
     reason: 'ตามคำสั่ง',
@@ -65,7 +65,7 @@ test('an event shows formatted old and new values, omits fields without a label,
 
 test('a field the reader may not see is missing from the event', async (t) => {
   const {deps, reader, client} = await open(t, {fields: () => (field) => field !== 'value'})
-  await happen(deps, reader, await makePapers(deps, reader), {
+  await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader), {
     before: {name: 'ก', value: 7},
     after: {name: 'ข', value: 8},
   })
@@ -79,11 +79,11 @@ test('a field the reader may not see is missing from the event', async (t) => {
 
 test('the trail can be filtered by record, type, person and dates, and each filter can be removed', async (t) => {
   const {deps, reader, other, client} = await open(t)
-  const [first = '', second = ''] = await makePapers(deps, reader, 2)
-  const [note = ''] = await makePapers(deps, reader, 1, 'Note')
-  await happen(deps, reader, [first, second])
-  await happen(deps, other, [first], {type: 'files.file.attached'})
-  await happen(deps, reader, [note], {subject: 'Note'})
+  const [first = '', second = ''] = await insertFakeRecords(deps, reader, 2)
+  const [note = ''] = await insertFakeRecords(deps, reader, 1, 'Note')
+  await recordFakeEvents(deps, reader, [first, second])
+  await recordFakeEvents(deps, other, [first], {type: 'files.file.attached'})
+  await recordFakeEvents(deps, reader, [note], {subject: 'Note'})
   const count = async (query: string) => (await client.getJson(`/trail?${query}`)).json().items.length
   t.is(await count(''), 4)
   t.is(await count(`subject=Paper&id=${first}`), 2)
@@ -103,7 +103,7 @@ test('the trail can be filtered by record, type, person and dates, and each filt
 
 test('an invalid date in the query string shows an error, and the trail is still listed', async (t) => {
   const {deps, reader, client} = await open(t)
-  await happen(deps, reader, await makePapers(deps, reader))
+  await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader))
   const page = await client.get('/trail?from=1/2/69')
   t.is(page.status, 422)
   t.regex(page.text, /มีไม่ครบสี่หลัก/)
@@ -114,7 +114,7 @@ test('the administrator sees trail events for settings, but none for the departm
   const {deps, reader} = await open(t)
   const administrator = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(administrator.cookie)
-  await happen(deps, reader, await makePapers(deps, reader))
+  await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader))
   await client.post('/settings/files.megabytes', {value: '10', reason: 'เครือข่ายช้า'})
   const {items} = (await client.getJson('/trail')).json()
   t.deepEqual(

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {onceOf} from '../../support/database.ts'
-import {foundInExample} from '../../support/example.ts'
+import {loadExampleTrailGaps} from '../../support/example.ts'
 
 type Reasons = Record<string, string>
 
@@ -113,7 +113,7 @@ onceOf(test)('the audit trail records every column that an action fills or chang
   const isUntoldAtFirst = has(untoldAtFirst)
   // Foreign keys of a new row are exempt: they only say where the row belongs, and the event contains the names.
   const isKnown = (column: string) => isUntoldAtFirst(column) || column.endsWith('Id')
-  const found = await foundInExample()
+  const found = await loadExampleTrailGaps()
   const holes = found.untold.filter(({column, how}) => !isUntold(column) && !(how === 'filled' && isKnown(column)))
   t.deepEqual(holes, [])
   const outlived = [...columnsOf(untold), ...columnsOf(untoldAtFirst)].filter(
@@ -123,5 +123,5 @@ onceOf(test)('the audit trail records every column that an action fills or chang
 })
 
 onceOf(test)('every field that an action records can be read in the history', async (t) => {
-  t.deepEqual((await foundInExample()).unread, [])
+  t.deepEqual((await loadExampleTrailGaps()).unread, [])
 })

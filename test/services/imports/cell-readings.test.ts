@@ -1,9 +1,9 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {type Column, readTable} from '#lib/tables'
-import {monthsIn} from '#modules/audit/from-paper/plan-import.actions.ts'
+import {parsePlanMonths} from '#modules/audit/from-paper/plan-import.actions.ts'
 import {thaiDigits, thaiMonths} from '#thai'
-import {laidOut} from '../../support/formats/table-forms.ts'
+import {applyTableLayouts} from '../../support/formats/table-forms.ts'
 
 const seeded = {seed: 2570, numRuns: 200}
 const digits = fc.constantFrom<(text: string) => string>(String, thaiDigits)
@@ -13,7 +13,7 @@ function read(cell: string | number, more: Partial<Column>) {
     {field: 'name', heading: 'ชื่อ', kind: 'text', key: true},
     {field: 'value', heading: 'ค่า', kind: 'number', ...more},
   ]
-  const sheets = laidOut({headings: ['ชื่อ', 'ค่า'], rows: [['สมชาย', cell]]}, [])
+  const sheets = applyTableLayouts({headings: ['ชื่อ', 'ค่า'], rows: [['สมชาย', cell]]}, [])
   const {rows, reading} = readTable(sheets, {name: 'numbers', columns}, {today: '2027-01-15'})
   return {value: Number(rows[0]?.values.value), remarks: reading.remarks.length}
 }
@@ -57,7 +57,7 @@ test('a cell with several periods yields the months of each period, and not the 
       )
       .join(and)
     t.deepEqual(
-      monthsIn(write(text)),
+      parsePlanMonths(write(text)),
       year.filter((month) => periods.flat().includes(month)),
       text,
     )
@@ -78,5 +78,5 @@ test('quarters, half-years and date ranges are parsed into fiscal-year months, a
     ['ตลอดปี ยกเว้น เม.ย.', ''],
     ['ส.ค. - พ.ย.', ''],
   ] as const)
-    t.is(monthsIn(text).join(), months, text)
+    t.is(parsePlanMonths(text).join(), months, text)
 })

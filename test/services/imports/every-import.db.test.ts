@@ -6,28 +6,28 @@ import type {Deps} from '#core'
 import {readSheets} from '#lib/sheets'
 import {readTable} from '#lib/tables'
 import {leaveTotalsPath} from '#modules/personnel'
-import {sentOf} from '#services/imports'
+import {findUploadedTable} from '#services/imports'
 import {runJobs} from '#services/jobs'
 import {type Client, testDeps} from '../../support/app.ts'
 import {ledgerInFieldwork} from '../../support/audit/analysis.ts'
-import {unitWithPast} from '../../support/audit/audit-paper.ts'
-import {tickSheet} from '../../support/audit/tick-sheets.ts'
-import {committeeOf} from '../../support/committee/meetings.ts'
+import {auditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
+import {paperWithTickSheet} from '../../support/audit/tick-sheets.ts'
+import {committeeWithMembers} from '../../support/committee/meetings.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {onceOf} from '../../support/database.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
-import {cleanTable} from '../../support/formats/table-forms.ts'
+import {readCleanTable} from '../../support/formats/table-forms.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {findingHeadings, oldFindings, planItems} from '../../support/moving-in/audit.ts'
-import {callerFor} from '../../support/people.ts'
+import {findingHeadings, earlierFindingCsvLines, planItemCsvLines} from '../../support/moving-in/audit.ts'
+import {callerForTestAccount} from '../../support/people.ts'
 import {agreementOffice} from '../../support/performance/agreements.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {leaveOffice} from '../../support/personnel/leave.ts'
-import {idOf} from '../../support/personnel/personnel-file.ts'
+import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
 import {salaryOffice} from '../../support/salary/salary.ts'
 import {importFacts} from '../../support/services/import-facts.ts'
-import {previewAfter, previewOf, sendingOffice, sendOnForm} from '../../support/services/sent-tables.ts'
+import {followToImportPreview, uploadAndPreview, importingOffice, uploadCsvLines} from '../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
 const agency = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -49,22 +49,22 @@ type Sample = {
 
 const officials = [
   'เลขประจำตัวประชาชน,ชื่อ-สกุล,วันเกิด,วันบรรจุ,ประเภทบุคลากร,ตำแหน่ง,หน่วยงาน',
-  `${idOf(1)},นายสมชาย ใจดี,5/3/2531,1/10/2555,ข้าราชการ,นิติกร,${agency}`,
+  `${fakeNationalId(1)},นายสมชาย ใจดี,5/3/2531,1/10/2555,ข้าราชการ,นิติกร,${agency}`,
 ]
 
 const byHr =
   (path: string, lines: string[], fields = {}) =>
-  async (t: ExecutionContext) => ({...(await sendingOffice(t, 'hr-officer')), path, lines, fields})
+  async (t: ExecutionContext) => ({...(await importingOffice(t, 'hr-officer')), path, lines, fields})
 
 const byAuditor =
   (path: string, lines: string[], fields = {}) =>
   async (t: ExecutionContext) => {
-    const {deps, chief, plan} = await unitWithPast(t)
+    const {deps, chief, plan} = await auditUnitWithDraftPlan(t)
     return {deps, client: chief.client, path: path.replace(':plan', plan), lines, fields}
   }
 
 const bySecretary = (what: string, lines: string[]) => async (t: ExecutionContext) => {
-  const {deps, secretary: client, committeeId} = await committeeOf(t, {kind: 'working-group', members: 1})
+  const {deps, secretary: client, committeeId} = await committeeWithMembers(t, {kind: 'working-group', members: 1})
   return {deps, client, path: `/committees/${committeeId}/${what}/import`, lines, unmatched: true as const}
 }
 
@@ -82,8 +82,8 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
     'ประเภทบุคลากร,เลขที่ตำแหน่ง,ชื่อตำแหน่ง,หน่วยงาน,กระทรวง,กรม',
     `ข้าราชการ,1,นิติกร,${agency},กระทรวงการคลัง,กรมบัญชีกลาง`,
   ]),
-  'plan-items': byAuditor(':plan/import', planItems(agency)),
-  'earlier-findings': byAuditor('/audit/findings/import', [findingHeadings, ...oldFindings(agency).slice(0, 2)]),
+  'plan-items': byAuditor(':plan/import', planItemCsvLines(agency)),
+  'earlier-findings': byAuditor('/audit/findings/import', [findingHeadings, ...earlierFindingCsvLines(agency).slice(0, 2)]),
   universe: byAuditor('/audit/universe/import', ['หน่วยรับตรวจ,ชื่อ,ประเภท', `${agency},ขุดลอกคลอง,โครงการ`], {
     year: '2571',
   }),
@@ -103,10 +103,10 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
   ]),
   async units(t) {
     const lines = ['ชื่อหน่วยงาน,อยู่ภายใต้,กระทรวง,ประเภทหน่วยงาน', 'จังหวัดยโสธร,,กระทรวงมหาดไทย,province']
-    return {...(await sendingOffice(t, 'administrator')), path: '/personnel/units/import', lines}
+    return {...(await importingOffice(t, 'administrator')), path: '/personnel/units/import', lines}
   },
   async annex(t) {
-    const {deps, client} = await sendingOffice(t, 'hr-officer')
+    const {deps, client} = await importingOffice(t, 'hr-officer')
     const {location} = await client.post('/personnel/orders', {
       kind: 'relocate',
       subject: 'ย้าย',
@@ -147,7 +147,7 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
     return {deps, client, path: `${(await year('ethics')).address}/workbook`, lines: ['ข้อ,รายการ', '1,ประกาศเจตนารมณ์']}
   },
   async ledger(t) {
-    const {deps, auditor, address} = await tickSheet(t, 'paper')
+    const {deps, auditor, address} = await paperWithTickSheet(t, 'paper')
     const lines = ['เลขที่เอกสาร,วันที่,ผู้รับเงิน,จำนวนเงิน', '1,18/11/2569,ร้านช่าง,500']
     return {
       deps,
@@ -174,8 +174,8 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
       deps,
       auditor: {client, cookie},
       path,
-    } = await tickSheet(t, 'paper')
-    const {headings, rows} = await cleanTable(
+    } = await paperWithTickSheet(t, 'paper')
+    const {headings, rows} = await readCleanTable(
       await (await fetch(`${client.url}${path}/sheet.xlsx`, {headers: {cookie}})).bytes(),
     )
     const lines = [`${headings.at(-2)},ข้อ 2 มีใบเสร็จรับเงิน`, `${rows[0]?.at(-2)},ผ่าน`]
@@ -197,20 +197,20 @@ const changedCells = {
 for (const [kind, [before, after, column]] of Object.entries(changedCells))
   test(`the import ${kind} names the column in which a previously imported row differs`, async (t) => {
     const {client, path, lines} = await samples[kind]!(t)
-    await (await previewOf(client, path, lines)).confirm()
-    const preview = await previewOf(client, path, lines.with(1, lines[1]!.replace(before, after)))
+    await (await uploadAndPreview(client, path, lines)).confirm()
+    const preview = await uploadAndPreview(client, path, lines.with(1, lines[1]!.replace(before, after)))
     t.like(preview, {taken: 0, rows: {differs: [2]}, notes: [{unfolded: true}]})
     t.regex(preview.html, new RegExp(`ต่างกันที่ ${column}<`))
   })
 
 test('an additional recommendation for a previously imported finding is imported exactly once', async (t) => {
   const {client, path, lines} = await samples['earlier-findings']!(t)
-  await (await previewOf(client, path, lines)).confirm()
+  await (await uploadAndPreview(client, path, lines)).confirm()
   const more = [...lines, lines[1]!.replace('จัดหาให้ครบ', 'อบรมเจ้าหน้าที่')]
-  const preview = await previewOf(client, path, more)
+  const preview = await uploadAndPreview(client, path, more)
   t.like(preview, {taken: 1, rows: {known: [2, 3], noted: [4]}})
   await preview.confirm()
-  t.deepEqual((await previewOf(client, path, more)).rows, {known: [2, 3, 4]})
+  t.deepEqual((await uploadAndPreview(client, path, more)).rows, {known: [2, 3, 4]})
 })
 
 quick(once)('every registered import has a sample upload in this test file', async (t) => {
@@ -223,14 +223,14 @@ for (const [kind, sampleIn] of Object.entries(samples))
   once(`the preview of the import ${kind} shows the columns and rows that it will skip`, async (t) => {
     const {deps, client, path, lines, fields, unmatched, replaces} = await sampleIn(t)
     async function preview() {
-      const sent = await sendOnForm(
+      const sent = await uploadCsvLines(
         client,
         path,
         lines.map((line, at) => `${line},${at ? 'ฟ้า' : 'สีที่ชอบ'}`),
         fields,
       )
       await runJobs(deps)
-      return previewAfter(client, sent)
+      return followToImportPreview(client, sent)
     }
     const first = await preview()
     t.like(first, {problems: null, unreadColumns: ['สีที่ชอบ']})
@@ -250,9 +250,9 @@ for (const [kind, {titles}] of Object.entries(importFacts)) {
   once(`the import ${kind} asks about a title that names another year, period or agency`, async (t) => {
     const {deps, client, path, lines, fields} = await samples[kind]!(t)
     async function preview(title: string) {
-      const sent = await sendOnForm(client, path, [title, ...lines], fields)
+      const sent = await uploadCsvLines(client, path, [title, ...lines], fields)
       await runJobs(deps)
-      return previewAfter(client, sent)
+      return followToImportPreview(client, sent)
     }
     t.deepEqual((await preview(titles.own)).questions, [])
     for (const title of titles.others) {
@@ -262,7 +262,7 @@ for (const [kind, {titles}] of Object.entries(importFacts)) {
       t.true(asked.html.includes(`ตารางนี้ระบุว่า “${title}” แต่ท่านกำลังนำเข้าข้อมูลของ`))
       const answered = await asked.confirm({[asked.questions[0].field.name]: 'readAnyway'})
       await runJobs(deps)
-      const read = await previewAfter(client, answered)
+      const read = await followToImportPreview(client, answered)
       t.like(read, {problems: null, questions: {length: 0}})
       t.true(read.html.includes(`ระบบรวม “${title}” ไว้ด้วย`))
     }
@@ -291,11 +291,11 @@ for (const [kind, {exports}] of Object.entries(importFacts)) {
   if (typeof exports === 'string') continue
   once(`the import ${kind} reads the headings of Mukda's own files in both languages`, async (t) => {
     const {deps, client, path, lines, fields} = await samples[kind]!(t)
-    await sendOnForm(client, path, lines, fields)
+    await uploadCsvLines(client, path, lines, fields)
     const {id} = await deps.db.selectFrom('sentTable').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
-    const sent = (await sentOf(deps, id))!
+    const sent = (await findUploadedTable(deps, id))!
     const open = deps.modules.map(({imports}) => imports?.[kind]).find(Boolean)!
-    const intake = await open(deps, await callerFor(deps, sent.accountId!, 'ผู้ส่ง', null), sent.about)
+    const intake = await open(deps, await callerForTestAccount(deps, sent.accountId!, 'ผู้ส่ง', null), sent.about)
     if (!('form' in intake)) return t.fail('the import has no form')
     for (const [address, expected] of Object.entries(exports))
       for (const lang of ['th', 'en']) {
@@ -304,7 +304,7 @@ for (const [kind, {exports}] of Object.entries(importFacts)) {
           headers: {cookie: client.cookie ?? ''},
         })
         t.is(file.status, 200, address)
-        const {headings} = await cleanTable(await file.bytes())
+        const {headings} = await readCleanTable(await file.bytes())
         const sheet = {name: '', from1904: false, rows: [{row: 1, cells: headings}]}
         const columns = readTable([sheet], intake.form, {today: deps.clock.today()}).reading.questions.filter(
           ({samples}) => samples,
@@ -318,7 +318,7 @@ for (const [kind, {exports}] of Object.entries(importFacts)) {
 
 once('an exported list of positions can be re-imported in both languages, and its positions are recognised as existing', async (t) => {
   const {deps, client, path, lines} = await samples.positions!(t)
-  const {location} = await sendOnForm(client, path, [`${lines[0]},ระดับต่ำสุด,ระดับสูงสุด`, `${lines[1]},ปฏิบัติการ,ชำนาญการ`])
+  const {location} = await uploadCsvLines(client, path, [`${lines[0]},ระดับต่ำสุด,ระดับสูงสุด`, `${lines[1]},ปฏิบัติการ,ชำนาญการ`])
   await client.post((await client.getJson(location ?? '')).json().apply.action)
   await runJobs(deps)
   for (const lang of ['th', 'en']) {
@@ -326,6 +326,6 @@ once('an exported list of positions can be re-imported in both languages, and it
       headers: {cookie: client.cookie ?? ''},
     })
     const sent = await client.upload(path, {}, {field: 'file', name: 'ก.xlsx', bytes: await file.bytes()})
-    t.like(await previewAfter(client, sent), {questions: {length: 0}, rows: {known: [2]}}, lang)
+    t.like(await followToImportPreview(client, sent), {questions: {length: 0}, rows: {known: [2]}}, lang)
   }
 })

@@ -1,12 +1,12 @@
 import test from 'ava'
-import {type Cell, limits, type Sheet} from '#lib/sheets'
+import {type Cell, sheetLimits, type Sheet} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {readLargeTable, readTable, type TableRow} from '#lib/tables'
-import {ledgerForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
-import {mixtures} from '../../support/formats/table-answers.ts'
-import {laidOut, workbookOf} from '../../support/formats/table-forms.ts'
+import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
+import {layoutCombinations} from '../../support/formats/table-answers.ts'
+import {applyTableLayouts, writeThirdPartyWorkbook} from '../../support/formats/table-forms.ts'
 
-const form = ledgerForm('payments')
+const form = ledgerImportForm('payments')
 const options = {today: '2027-01-15'}
 const headings = ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'จำนวนเงิน']
 const payments = (count: number, day: (at: number) => Cell = () => ({date: '2026-10-05'})): Cell[][] =>
@@ -17,15 +17,15 @@ const sheetOf = (rows: Cell[][]): Sheet[] => [
 ]
 
 async function readPacked(bytes: Uint8Array, mostRows = 1000) {
-  const sheets = await parseSheets(bytes, {...limits, unpackedRows: 11})
+  const sheets = await parseSheets(bytes, {...sheetLimits, unpackedRows: 11})
   const rows: TableRow[] = []
   const reading = readLargeTable(sheets, {...form, mostRows}, options, (row) => rows.push(row))
   return {rows, reading, packed: sheets.some(({packed}) => packed)}
 }
 
 test('reading a large table from packed rows gives the same result as reading it fully unpacked, in any mixture of layouts', async (t) => {
-  for (const forms of mixtures.slice(0, 20)) {
-    const bytes = workbookOf(laidOut({headings, rows: payments(170)}, forms))
+  for (const forms of layoutCombinations.slice(0, 20)) {
+    const bytes = writeThirdPartyWorkbook(applyTableLayouts({headings, rows: payments(170)}, forms))
     const held = readTable(await parseSheets(bytes), form, options)
     const {rows, reading, packed} = await readPacked(bytes)
     t.true(packed)
@@ -37,13 +37,13 @@ test('reading a large table from packed rows gives the same result as reading it
 
 test('one unambiguous month-first date far down a column makes all earlier dates be read month-first', async (t) => {
   const days = payments(300, (at) => (at === 290 ? '10/25/2026' : '10/5/2026'))
-  const {rows} = await readPacked(workbookOf(sheetOf([headings, ...days])))
+  const {rows} = await readPacked(writeThirdPartyWorkbook(sheetOf([headings, ...days])))
   t.deepEqual([...new Set(rows.map(({values}) => values.day))], ['2026-10-05', '2026-10-25'])
 })
 
 test('tables far down a sheet are read under their own headings, and no row between is lost', async (t) => {
   const turned = [headings, ...payments(150)].map((cells) => cells.toReversed())
-  const bytes = workbookOf(sheetOf([headings, ...payments(150), ['งวดที่สอง'], ...turned, headings, ...payments(150)]))
+  const bytes = writeThirdPartyWorkbook(sheetOf([headings, ...payments(150), ['งวดที่สอง'], ...turned, headings, ...payments(150)]))
   const {rows} = await readPacked(bytes)
   const amounts = payments(150).map((cells) => String(cells[3]))
   t.deepEqual(
@@ -53,6 +53,6 @@ test('tables far down a sheet are read under their own headings, and no row betw
 })
 
 test('a table with more rows than the import allows is rejected', async (t) => {
-  const bytes = workbookOf(sheetOf([headings, ...payments(101)]))
+  const bytes = writeThirdPartyWorkbook(sheetOf([headings, ...payments(101)]))
   await t.throwsAsync(readPacked(bytes, 100), {message: /tooManyRows/})
 })

@@ -1,21 +1,21 @@
 import test from 'ava'
 import type {Cell} from '#lib/sheets'
-import {type Answers, openQuestions, readTable, type TableForm} from '#lib/tables'
-import {ledgerForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
+import {type ImportAnswers, openQuestions, readTable, type TableForm} from '#lib/tables'
+import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
 import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
-import {isLasting} from '#services/imports/answer/answer.ts'
+import {isReusableAnswer} from '#services/imports/answer/answer.ts'
 
 const today = '2027-01-15'
 
-function read(form: TableForm, lines: Cell[][], answers: Answers = {}) {
+function read(form: TableForm, lines: Cell[][], answers: ImportAnswers = {}) {
   const sheet = {name: 'ก', from1904: false, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
   const {reading, rows} = readTable([sheet], form, {answers, today})
   const open = openQuestions(reading)
   return {open, columns: open.map(({column}) => column), values: rows[0]?.values, problems: reading.problems}
 }
 
-const contracts = ledgerForm('contracts') as TableForm
-const payments = ledgerForm('payments') as TableForm
+const contracts = ledgerImportForm('contracts') as TableForm
+const payments = ledgerImportForm('payments') as TableForm
 
 test('the amount in an e-GP export is read from the contract’s column, not the whole project’s', (t) => {
   const {columns, values} = read(contracts, [
@@ -61,7 +61,7 @@ test('an answer about a column with the field’s standard heading applies to th
     ['วันที่', 'จำนวนเงิน', 'ยอดสุทธิ'],
     ['2/12/2568', 700, 150],
   ])
-  t.deepEqual(open.map(isLasting), [false, true])
+  t.deepEqual(open.map(isReusableAnswer), [false, true])
 })
 
 test('the import asks which column to use when two common headings match the same field, in any table', (t) => {
@@ -90,5 +90,5 @@ test('an empty column, a tax column, or a loan amount beside the outstanding bal
     ['วันที่', 'จำนวนเงินยืม', 'คงค้าง'],
     ['2/12/2568', 700, 150],
   ]
-  t.like(read(ledgerForm('advances') as TableForm, lent), {columns: {length: 0}, values: {amount: '150'}})
+  t.like(read(ledgerImportForm('advances') as TableForm, lent), {columns: {length: 0}, values: {amount: '150'}})
 })

@@ -4,13 +4,13 @@ import test from 'ava'
 import fc from 'fast-check'
 import type {Cell, Sheet} from '#lib/sheets'
 import {
-  type Answers,
+  type ImportAnswers,
   openQuestions,
   readTable,
   type TableForm,
-  type Target,
-  targetOfAudit,
-  unattended,
+  type ImportTarget,
+  buildAuditImportTarget,
+  unattendedImportAnswers,
 } from '#lib/tables'
 
 const nineMonths = {period: {from: '2026-10-01', to: '2027-06-30', round: 2}}
@@ -21,7 +21,7 @@ const sheetOf = (rows: Cell[][], name = 'Sheet1'): Sheet => ({
   rows: rows.map((cells, at) => ({row: at + 1, cells})),
 })
 
-function read(sheets: Sheet[], target: Target = nineMonths, answers: Answers = {}, fileName = '') {
+function read(sheets: Sheet[], target: ImportTarget = nineMonths, answers: ImportAnswers = {}, fileName = '') {
   const form: TableForm = {
     name: 'results',
     target,
@@ -38,7 +38,7 @@ const plain = [
   ['ตัวชี้วัด', 'ผล'],
   ['การเบิกจ่าย', 80],
 ]
-const isAsked = (title: string, target: Target = nineMonths) =>
+const isAsked = (title: string, target: ImportTarget = nineMonths) =>
   read([sheetOf([[title], ...plain])], target).open.length > 0
 const withColumns = (...headings: string[]) => [
   sheetOf([
@@ -184,7 +184,7 @@ test('a monthly table raises a question for a half-year, but not for cumulative 
 
 test('an import for an audit expects the year that the auditor named, or else the audit’s year or the year before', (t) => {
   const askedYears = (name?: string) =>
-    [2568, 2569, 2570].filter((year) => isAsked(`ปีงบประมาณ ${year}`, targetOfAudit(2570, name)))
+    [2568, 2569, 2570].filter((year) => isAsked(`ปีงบประมาณ ${year}`, buildAuditImportTarget(2570, name)))
   t.deepEqual(askedYears(), [2568])
   t.deepEqual(askedYears('รายการจ่ายเงิน ต.ค. 2569 – มี.ค. 2570'), [2568, 2569])
   t.deepEqual(askedYears('รายการจ่ายเงิน ปี 2568'), [2569, 2570])
@@ -193,7 +193,7 @@ test('an import for an audit expects the year that the auditor named, or else th
 const april = {'column:results:ทำได้6เดือน': 'value', 'column:results:ทำได้9เดือน': 'unread'}
 
 test('a saved column choice for another period is overridden by the column for the target period', (t) => {
-  for (const answers of [april, {...april, ...unattended}])
+  for (const answers of [april, {...april, ...unattendedImportAnswers}])
     t.deepEqual(read(withColumns('ทำได้ 6 เดือน', 'ทำได้ 9 เดือน'), nineMonths, answers).values, ['20'])
 })
 
@@ -202,7 +202,7 @@ test('a saved column choice for another period raises a question, and the answer
   const [question] = read(sheets, nineMonths, april).open
   t.like(question, {asks: {key: 'table.ask.otherHeading'}, lasting: undefined})
   t.deepEqual(read(sheets, nineMonths, {...april, [question!.id]: 'value'}).values, ['10'])
-  const ofProgram = read(sheets, nineMonths, {...april, ...unattended})
+  const ofProgram = read(sheets, nineMonths, {...april, ...unattendedImportAnswers})
   t.like(ofProgram, {values: ['10'], remarks: [{problem: {key: 'table.remark.otherTarget'}}]})
 })
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {transact} from '#core'
-import {type JobRunner, jobs, planJob, runJobs, startJobs} from '#services/jobs'
+import {type JobRunner, jobs, scheduleJob, runJobs, startJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
@@ -13,7 +13,7 @@ test('the user who requested a job sees its outcome and a link to its result', a
   const deps = await testDeps(t, {modules: runner(opened)})
   const asker = await person(deps)
   const client = (await serve(t, deps)).as(asker.cookie)
-  const id = await planJob(deps.db, {kind, accountId: asker.accountId})
+  const id = await scheduleJob(deps.db, {kind, accountId: asker.accountId})
   const before = await client.get(`/jobs/${id}`)
   t.is(before.status, 200)
   t.regex(before.text, /ดูความคืบหน้าล่าสุด/)
@@ -30,7 +30,7 @@ test('the administrator sees the type and status of any user’s job, but not it
   const asker = await person(deps)
   const administrator = await person(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(administrator.cookie)
-  const id = await planJob(deps.db, {kind, accountId: asker.accountId, payload: {name: 'ลับ'}})
+  const id = await scheduleJob(deps.db, {kind, accountId: asker.accountId, payload: {name: 'ลับ'}})
   await runJobs(deps)
   const page = await client.getJson(`/jobs/${id}`)
   t.like(page.json(), {state: {word: 'done'}, result: null, location: null, said: null, mine: false})
@@ -43,7 +43,7 @@ test('another user’s job gets the same 404 as a nonexistent job', async (t) =>
   const asker = await person(deps)
   const other = await person(deps)
   const client = (await serve(t, deps)).as(other.cookie)
-  const id = await planJob(deps.db, {kind, accountId: asker.accountId})
+  const id = await scheduleJob(deps.db, {kind, accountId: asker.accountId})
   const hidden = await client.getJson(`/jobs/${id}`)
   const absent = await client.getJson('/jobs/01ARZ3NDEKTSV4RRFFQ69G5FAV')
   t.is(hidden.status, 404)
@@ -55,9 +55,9 @@ test('the job list shows only the user’s own jobs, newest first, across pages'
   const asker = await person(deps)
   const other = await person(deps)
   const client = (await serve(t, deps)).as(asker.cookie)
-  await planJob(deps.db, {kind, accountId: other.accountId})
+  await scheduleJob(deps.db, {kind, accountId: other.accountId})
   const ids: string[] = []
-  for (let count = 0; count < 51; count++) ids.unshift(await planJob(deps.db, {kind, accountId: asker.accountId}))
+  for (let count = 0; count < 51; count++) ids.unshift(await scheduleJob(deps.db, {kind, accountId: asker.accountId}))
   const first = (await client.getJson('/jobs')).json()
   const second = (await client.getJson(first.next)).json()
   const shown = [...first.items, ...second.items].map((item: {id: string}) => item.id)
@@ -88,7 +88,7 @@ test('a job’s progress is visible while its transaction is still open', async 
   })
   const asker = await person(deps)
   const client = (await serve(t, deps)).as(asker.cookie)
-  const id = await planJob(deps.db, {kind, accountId: asker.accountId})
+  const id = await scheduleJob(deps.db, {kind, accountId: asker.accountId})
   const running = startJobs(deps, {pollMs: 20})
   await halfWay
   const page = (await client.getJson(`/jobs/${id}`)).json()

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, type Module, transact} from '#core'
 import {Refusal} from '#lib'
-import {type JobRunner, jobProgress, jobs, planJob, runJobs} from '#services/jobs'
+import {type JobRunner, jobProgress, jobs, scheduleJob, runJobs} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
@@ -22,7 +22,7 @@ test('a job queued in a transaction that is rolled back never runs', async (t) =
   const deps = await withRunner(t, async () => t.fail() as never)
   const {caller} = await person(deps)
   const work = transact(deps, caller, async ({db}) => {
-    await planJob(db, {kind})
+    await scheduleJob(db, {kind})
     throw new Error('not this time')
   })
   await t.throwsAsync(work, {message: 'not this time'})
@@ -31,7 +31,7 @@ test('a job queued in a transaction that is rolled back never runs', async (t) =
 
 test('a runner’s return value is stored, and the job is marked as done', async (t) => {
   const deps = await withRunner(t, async (_, {payload}) => ({doubled: Number(payload.count) * 2}))
-  const id = await planJob(deps.db, {kind, payload: {count: 21}})
+  const id = await scheduleJob(deps.db, {kind, payload: {count: 21}})
   t.deepEqual(await runJobs(deps), [{id, kind}])
   const job = await jobRow(deps, id)
   t.like(job, {state: 'done', result: '{"doubled":42}', progress: 1000, attempts: 1, leasedBy: null})
@@ -39,8 +39,8 @@ test('a runner’s return value is stored, and the job is marked as done', async
 
 test('a job does not run before its scheduled time, and a job without a runner stays queued', async (t) => {
   const deps = await withRunner(t, async () => ({}))
-  await planJob(deps.db, {kind: 'unknown.to-this-program'})
-  const id = await planJob(deps.db, {kind, runAt: new Date(Date.now() + 60_000).toISOString()})
+  await scheduleJob(deps.db, {kind: 'unknown.to-this-program'})
+  const id = await scheduleJob(deps.db, {kind, runAt: new Date(Date.now() + 60_000).toISOString()})
   t.deepEqual(await runJobs(deps), [])
   t.deepEqual(await runJobs(later(deps, 61)), [{id, kind}])
 })
@@ -49,12 +49,12 @@ test('jobs with the same slot are merged into one at the earlier time, and anoth
   const seen: string[] = []
   const deps = await withRunner(t, async (p, {id}) => {
     seen.push(id)
-    if (seen.length === 1) t.not(await planJob(p.db, {kind, slot: 'one'}), id)
+    if (seen.length === 1) t.not(await scheduleJob(p.db, {kind, slot: 'one'}), id)
     return {}
   })
-  const first = await planJob(deps.db, {kind, slot: 'one', runAt: new Date(Date.now() + 60_000).toISOString()})
-  t.is(await planJob(deps.db, {kind, slot: 'one'}), first)
-  t.not(await planJob(deps.db, {kind, slot: 'another', runAt: '2999-01-01T00:00:00.000Z'}), first)
+  const first = await scheduleJob(deps.db, {kind, slot: 'one', runAt: new Date(Date.now() + 60_000).toISOString()})
+  t.is(await scheduleJob(deps.db, {kind, slot: 'one'}), first)
+  t.not(await scheduleJob(deps.db, {kind, slot: 'another', runAt: '2999-01-01T00:00:00.000Z'}), first)
   t.is((await runJobs(deps)).length, 2)
   t.is(seen.length, 2)
 })
@@ -63,7 +63,7 @@ test('a Refusal fails the job with the refusal’s message, without a retry', as
   const deps = await withRunner(t, async () => {
     throw new Refusal('conflict', {key: 'refusal.sentTwice'})
   })
-  const id = await planJob(deps.db, {kind})
+  const id = await scheduleJob(deps.db, {kind})
   await runJobs(deps)
   t.like(await jobRow(deps, id), {state: 'failed', error: '{"key":"refusal.sentTwice"}', attempts: 1})
 })
@@ -74,7 +74,7 @@ test('a job that throws an unexpected error is attempted three times with growin
     tries++
     throw new Error('broken')
   })
-  const id = await planJob(deps.db, {kind})
+  const id = await scheduleJob(deps.db, {kind})
   await runJobs(deps)
   t.is((await jobRow(deps, id)).state, 'waiting')
   t.deepEqual(await runJobs(deps), [], 'not at once')
@@ -97,11 +97,11 @@ test('a job runs as the requesting account, with that account’s current roles'
     return {}
   })
   const asker = await person(deps, {roles: ['administrator']})
-  await planJob(deps.db, {kind, accountId: asker.accountId})
+  await scheduleJob(deps.db, {kind, accountId: asker.accountId})
   await runJobs(deps)
   t.deepEqual(seen, [asker.accountId, ['administrator'], true])
   await deps.db.updateTable('roleGrant').set({revokedAt: deps.clock.now()}).execute()
-  await planJob(deps.db, {kind, accountId: asker.accountId})
+  await scheduleJob(deps.db, {kind, accountId: asker.accountId})
   await runJobs(deps)
   t.deepEqual(seen.slice(3), [asker.accountId, [], false])
 })
@@ -109,7 +109,7 @@ test('a job runs as the requesting account, with that account’s current roles'
 test('a job fails without running if its account has been closed', async (t) => {
   const deps = await withRunner(t, async () => t.fail() as never)
   const {accountId} = await person(deps)
-  const id = await planJob(deps.db, {kind, accountId})
+  const id = await scheduleJob(deps.db, {kind, accountId})
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).execute()
   await runJobs(deps)
   t.like(await jobRow(deps, id), {state: 'failed', error: '{"key":"job.error.accountClosed"}'})
@@ -117,8 +117,8 @@ test('a job fails without running if its account has been closed', async (t) => 
 
 test('jobs that finished more than 90 days ago are deleted with their payloads', async (t) => {
   const deps = await testDeps(t, {modules: [jobs]})
-  const old = await planJob(deps.db, {kind: 'gone', payload: {name: 'สมชาย'}})
-  const recent = await planJob(deps.db, {kind: 'gone'})
+  const old = await scheduleJob(deps.db, {kind: 'gone', payload: {name: 'สมชาย'}})
+  const recent = await scheduleJob(deps.db, {kind: 'gone'})
   const ended = (id: string, days: number) =>
     deps.db
       .updateTable('job')
@@ -127,7 +127,7 @@ test('jobs that finished more than 90 days ago are deleted with their payloads',
       .execute()
   await ended(old, 91)
   await ended(recent, 89)
-  await planJob(deps.db, {kind: 'jobs.forget'})
+  await scheduleJob(deps.db, {kind: 'jobs.forget'})
   await runJobs(deps)
   const left = await deps.db.selectFrom('job').select('id').where('kind', '=', 'gone').execute()
   t.deepEqual(left, [{id: recent}])
@@ -140,7 +140,7 @@ test('a job’s status, progress and error can be looked up by id, regardless of
     seen.push(await jobProgress(p.db, id))
     throw new Refusal('conflict', {key: 'refusal.conflict'})
   })
-  const id = await planJob(deps.db, {kind})
+  const id = await scheduleJob(deps.db, {kind})
   t.like(await jobProgress(deps.db, id), {state: 'waiting', percent: 0, said: null, error: null})
   await runJobs(deps)
   t.deepEqual(seen, [{state: 'running', percent: 40, said: {key: 'job.state.running'}, error: null}])

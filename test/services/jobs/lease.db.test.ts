@@ -3,8 +3,8 @@ import {once} from 'node:events'
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, openDatabase, transact} from '#core'
 import {newId} from '#lib'
-import {type JobRunner, jobs, planJob, planNightNow, runJobs, startJobs} from '#services/jobs'
-import {depsOn, testDeps} from '../../support/app.ts'
+import {type JobRunner, jobs, scheduleJob, scheduleNightlyJobsNow, runJobs, startJobs} from '#services/jobs'
+import {depsWithDatabase, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
 
 const kind = 'test.work'
@@ -38,10 +38,10 @@ async function threePrograms(t: ExecutionContext, before: (db: Deps['db']) => Pr
   const programs = [1, 2, 3].map(() => {
     const db = openDatabase(url)
     t.teardown(() => db.destroy())
-    return depsOn(db, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
+    return depsWithDatabase(db, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
   })
   const {db} = programs[0]!
-  const planned = await Promise.all(Array.from({length: 30}, () => planJob(db, {kind})))
+  const planned = await Promise.all(Array.from({length: 30}, () => scheduleJob(db, {kind})))
   await before(db)
   await Promise.all(programs.map(runJobs))
   return {planned: planned.sort(), done: done.sort()}
@@ -63,7 +63,7 @@ test('each of thirty jobs of a dead process is taken over by exactly one of thre
 test('a job whose process died is taken over only after its lease has expired', async (t) => {
   let runs = 0
   const deps = await withRunner(t, async () => ({run: ++runs}))
-  const id = await planJob(deps.db, {kind})
+  const id = await scheduleJob(deps.db, {kind})
   const died = {state: 'running', leasedBy: id, attempts: 1} as const
   const leaseUntil = new Date(Date.now() + 60_000).toISOString()
   await deps.db
@@ -77,7 +77,7 @@ test('a job whose process died is taken over only after its lease has expired', 
 
 test('a job that was interrupted three times fails with an interruption error, without another attempt', async (t) => {
   const deps = await withRunner(t, async () => t.fail() as never)
-  const id = await planJob(deps.db, {kind})
+  const id = await scheduleJob(deps.db, {kind})
   const leaseUntil = new Date(Date.now() - 1000).toISOString()
   await deps.db.updateTable('job').set({state: 'running', leasedBy: id, leaseUntil, attempts: 3}).execute()
   await runJobs(deps)
@@ -94,7 +94,7 @@ test('a process that has lost a job’s lease cannot complete the job, and its t
     })
     return {}
   })
-  const id = await planJob(deps.db, {kind})
+  const id = await scheduleJob(deps.db, {kind})
   await runJobs(deps)
   t.deepEqual(await deps.db.selectFrom('event').select('type').execute(), [])
   t.is((await jobRow(deps, id)).state, 'running', 'it is the other program to say how it ends')
@@ -105,7 +105,7 @@ test('a job that completes inside its own transaction keeps that result instead 
     await transact(p, run.caller, (tx) => run.conclude(tx, {written: 1}))
     return {written: 2}
   })
-  const id = await planJob(deps.db, {kind})
+  const id = await scheduleJob(deps.db, {kind})
   await runJobs(deps)
   t.like(await jobRow(deps, id), {state: 'done', result: '{"written":1}'})
 })
@@ -121,7 +121,7 @@ test('a long-running job renews its lease', async (t) => {
   })
   const running = startJobs(deps, {pollMs: 20, leaseMs: 3000})
   t.teardown(running.stop)
-  const id = await planJob(deps.db, {kind})
+  const id = await scheduleJob(deps.db, {kind})
   await until(async () => (await jobRow(deps, id)).leaseUntil)
   const first = (await jobRow(deps, id)).leaseUntil
   await until(async () => ((await jobRow(deps, id)).leaseUntil ?? '') > (first ?? ''))
@@ -136,7 +136,7 @@ test('a process that shuts down aborts its running job and returns it to the que
     return null
   })
   const running = startJobs(deps, {pollMs: 20})
-  const id = await planJob(deps.db, {kind})
+  const id = await scheduleJob(deps.db, {kind})
   await until(async () => (await jobRow(deps, id)).state === 'running')
   await running.stop()
   t.like(await jobRow(deps, id), {state: 'waiting', attempts: 0, leasedBy: null})
@@ -161,8 +161,8 @@ test('nightly jobs that are started early run in their usual order, without the 
   const runners = Object.fromEntries(kinds.map((each) => [each, async () => ({})]))
   const deps = await testDeps(t, {modules: [{name: 'test', jobs: runners}]})
   for (const each of kinds)
-    await planJob(deps.db, {kind: each, slot: `nightly ${each}`, runAt: inAnHour(deps).clock.now()})
-  await planNightNow(deps)
+    await scheduleJob(deps.db, {kind: each, slot: `nightly ${each}`, runAt: inAnHour(deps).clock.now()})
+  await scheduleNightlyJobsNow(deps)
   t.deepEqual(
     (await runJobs(deps)).map((job) => job.kind),
     ['personnel.apply-orders', 'compliance.check-all'],
@@ -177,8 +177,8 @@ test('a process killed during a job leaves no partial writes, and another proces
     await transact(p, caller, async (tx) => tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'after'}))
     return {}
   }
-  const deps = depsOn(db, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
-  const id = await planJob(db, {kind})
+  const deps = depsWithDatabase(db, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
+  const id = await scheduleJob(db, {kind})
   const child = spawn(process.execPath, ['test/support/services/killed-job.ts', url], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })

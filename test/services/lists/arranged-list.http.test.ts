@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import {read, send} from '../../support/audit/audit-plans.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
-import {letter} from '../../support/others.ts'
-import {workbook} from '../../support/traces.ts'
+import {externalFindingInput} from '../../support/others.ts'
+import {downloadWorkbookAsCsv} from '../../support/traces.ts'
 
 type Link = {label: string; href: string}
 const list = '/audit/findings'
@@ -15,47 +15,47 @@ async function threeFindings(t: ExecutionContext) {
     ['เงินยืม', 'สูง', '40,000', '30/4/2570'],
     ['ขาดใบเสร็จ', 'ต่ำ', '', '31/10/2570'],
   ] as const)
-    await send(t, office.auditor, `${list}/others`, letter(office.agency, {title, severity, toReturn, dueOn}))
+    await postAccepted(t, office.auditor, `${list}/others`, externalFindingInput(office.agency, {title, severity, toReturn, dueOn}))
   return office
 }
 
 test('a heading sorts the list, a second click reverses it, and the export keeps the order', async (t) => {
   const {auditor} = await threeFindings(t)
-  const ascending = await read(auditor, (await read(auditor, list)).arrangement.headings.title.href)
+  const ascending = await readPageJson(auditor, (await readPageJson(auditor, list)).arrangement.headings.title.href)
   t.deepEqual(titlesOf(ascending), ['ขาดใบเสร็จ', 'ค่าเช่า', 'เงินยืม'])
   const {href} = ascending.arrangement.headings.title
-  const descending = await read(auditor, href)
+  const descending = await readPageJson(auditor, href)
   t.deepEqual(titlesOf(descending), ['เงินยืม', 'ค่าเช่า', 'ขาดใบเสร็จ'])
   t.regex((await auditor.client.get(href)).text, /<th scope="col" aria-sort="descending"><a class="sort-link" href/)
-  t.regex((await workbook(auditor.client, descending.export.href)).text, /เงินยืม.*\n.*ค่าเช่า.*\n.*ขาดใบเสร็จ/)
+  t.regex((await downloadWorkbookAsCsv(auditor.client, descending.export.href)).text, /เงินยืม.*\n.*ค่าเช่า.*\n.*ขาดใบเสร็จ/)
 })
 
 test('counts by two columns show the money owed, link to their rows and are exported', async (t) => {
   const {auditor} = await threeFindings(t)
   const address = `${list}?origin=others&countBy=severity,dueOn`
-  const page = await read(auditor, address)
+  const page = await readPageJson(auditor, address)
   t.like(page.counts.lines, [
     {label: 'สูง', count: 2, sums: ['40,900']},
     {label: 'ปีงบประมาณ 2570', count: 2},
     {label: 'ต่ำ', count: 1, sums: ['0']},
     {label: 'ปีงบประมาณ 2571', count: 1},
   ])
-  const rows = await read(auditor, page.counts.lines[1].href)
+  const rows = await readPageJson(auditor, page.counts.lines[1].href)
   t.deepEqual([titlesOf(rows), rows.total], [['ค่าเช่า', 'เงินยืม'], 2])
   t.is(rows.chips.length, 3)
   t.is((await auditor.client.get(address)).status, 200)
-  const lines = (await workbook(auditor.client, page.export.href)).text.split('\n')
+  const lines = (await downloadWorkbookAsCsv(auditor.client, page.export.href)).text.split('\n')
   t.deepEqual(lines.slice(1), ['สูง,ปีงบประมาณ 2570,2,40900', 'ต่ำ,ปีงบประมาณ 2571,1,0', 'รวม,,3,40900'])
 })
 
 test('changing or removing a filter keeps the list’s grouping', async (t) => {
   const {auditor} = await threeFindings(t)
-  const page = await read(auditor, `${list}?origin=others&countBy=severity`)
+  const page = await readPageJson(auditor, `${list}?origin=others&countBy=severity`)
   t.deepEqual(
     page.chips.map(({href}: Link) => href),
     [`${list}?countBy=severity`, `${list}?origin=others`],
   )
-  t.deepEqual((await read(auditor, page.filters.href)).keep, [{name: 'countBy', value: 'severity'}])
+  t.deepEqual((await readPageJson(auditor, page.filters.href)).keep, [{name: 'countBy', value: 'severity'}])
 })
 
 test('a reader who may not open the list gets neither its counts nor their export', async (t) => {

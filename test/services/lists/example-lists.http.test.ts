@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
-import {sum} from '#lib'
+import {sumCounts} from '#lib'
 import {type Client, serve} from '../../support/app.ts'
 import {arrangedLists} from '../../support/arranged-lists.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
-import {workbook} from '../../support/traces.ts'
+import {signedInClient} from '../../support/people.ts'
+import {downloadWorkbookAsCsv} from '../../support/traces.ts'
 
 type Link = {label: string; href: string}
 type Count = Link & {count: number}
@@ -30,19 +30,19 @@ async function checkSorting(t: ExecutionContext, client: Client, headings: Link[
   const sorted = (await client.getJson(href)).json()
   if (!sorted.export?.href) return
   const reversed = (await client.getJson(href.replace('sort=', 'sort=-'))).json()
-  const ascending = await workbook(client, sorted.export.href)
+  const ascending = await downloadWorkbookAsCsv(client, sorted.export.href)
   t.is(ascending.status, 200, href)
-  t.not(ascending.text, (await workbook(client, reversed.export.href)).text, href)
+  t.not(ascending.text, (await downloadWorkbookAsCsv(client, reversed.export.href)).text, href)
 }
 
 async function checkCounts(t: ExecutionContext, client: Client, href: string, rowCount: number) {
   t.is((await client.get(href)).status, 200, href)
   const page = (await client.getJson(href)).json()
   const lines: Count[] = page.counts.lines
-  t.is(sum(lines.map(({count}) => count)), rowCount, href)
+  t.is(sumCounts(lines.map(({count}) => count)), rowCount, href)
   for (const line of lines) t.is((await readAllRows(client, line.href)).length, line.count, line.href)
   if (!page.export?.href) return
-  const {text} = await workbook(client, page.export.href)
+  const {text} = await downloadWorkbookAsCsv(client, page.export.href)
   t.regex(text, new RegExp(`\nรวม,${rowCount}\\b`), href)
 }
 
@@ -50,7 +50,7 @@ test('every sortable list keeps the same rows when sorted, and its group counts 
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   for (const {account, path, isMain} of arrangedLists) {
-    const client = await signedIn(deps, nobody, account)
+    const client = await signedInClient(deps, nobody, account)
     const answer = await client.getJson(path)
     t.is(answer.status, 200, path)
     const {headings, menus} = answer.json().arrangement

@@ -2,18 +2,18 @@
 import test from 'ava'
 import {transact} from '#core'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
-import {addLine} from '#modules/personnel/order/line/line.actions.ts'
-import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {resolvedMeeting} from '../../support/committee/assignments.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {person, signedIn} from '../../support/people.ts'
-import {officialIn} from '../../support/personnel/official-form.ts'
-import {lineOf, orderHead} from '../../support/personnel/orders.ts'
-import {office} from '../../support/personnel/personnel-file.ts'
-import {province} from '../../support/personnel/province.ts'
-import {workbook} from '../../support/traces.ts'
+import {person, signedInClient} from '../../support/people.ts'
+import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
+import {orderLineInput, orderHeadingInput} from '../../support/personnel/orders.ts'
+import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
+import {downloadWorkbookAsCsv} from '../../support/traces.ts'
 
 type Link = {href: string}
 type Count = {label: string; count: number}
@@ -27,22 +27,22 @@ async function readArrangements(client: Client, path: string) {
     const answer = await client.getJson(href)
     const page = answer.json()
     totals.add(page.counts?.total.count ?? page.items.length)
-    text += answer.text + (page.export ? (await workbook(client, page.export.href)).text : '')
+    text += answer.text + (page.export ? (await downloadWorkbookAsCsv(client, page.export.href)).text : '')
   }
   return {totals: [...totals], text}
 }
 
 test('sorted lists and counts include a secret order for the governor, but not for a deputy', async (t) => {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const unitId = units[0]?.provinceId ?? ''
   const {caller} = await person(deps, {roles: ['hr-head'], unitId})
   for (const [index, head] of [{number: '11'}, {number: '12', subject: 'เรื่องที่ปกปิด', secret: true}].entries()) {
-    const official = await officialIn(deps, index + 1, id(office))
+    const official = await insertOfficialFromForm(deps, index + 1, id(treasuryOfficeName))
     await transact(deps, caller, async (tx) => {
-      const orderId = await recordOrder(tx, deps, unitId, orderHead({effectiveOn: '2027-01-10', ...head}))
-      await addLine(tx, orderId, lineOf(official.id, {toSalary: 2_600_000}))
-      await enforceRecorded(tx, deps, orderId, {version: 1})
+      const orderId = await recordOrder(tx, deps, unitId, orderHeadingInput({effectiveOn: '2027-01-10', ...head}))
+      await addOrderLine(tx, orderId, orderLineInput(official.id, {toSalary: 2_600_000}))
+      await putRecordedOrderInForce(tx, deps, orderId, {version: 1})
     })
   }
   const nobody = await serve(t, deps)
@@ -72,8 +72,8 @@ test('sorted lists and counts hide a secret item’s resolution and tasks from t
 test('sorted lists and counts include only the complaints and cases that the reader works on', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const head = await signedIn(deps, nobody, 'hr-head')
-  const chief = await signedIn(deps, nobody, 'head-of-office')
+  const head = await signedInClient(deps, nobody, 'hr-head')
+  const chief = await signedInClient(deps, nobody, 'head-of-office')
   let hiddenCount = 0
   for (const path of ['/integrity/complaints?state=all', '/integrity/cases?state=all'])
     for (const [reader, other] of [

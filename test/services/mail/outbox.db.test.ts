@@ -7,15 +7,15 @@ import {markRestoring} from '#core/db/migration-lease.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
-import {planJob, runJobs} from '#services/jobs'
-import {forgetMailAbout, type Mail, mailAbout, queueMail, sendDue} from '#services/mail'
+import {scheduleJob, runJobs} from '#services/jobs'
+import {deleteMailForRecords, type Mail, listMailForRecord, queueMail, sendDueMail} from '#services/mail'
 import {startMailSender} from '#services/mail/keep-sending.ts'
-import {dueMail, holdMail} from '#services/mail/outbox.store.ts'
-import {depsOn, serve, testDeps} from '../../support/app.ts'
+import {listDueMail, claimMail} from '#services/mail/outbox.store.ts'
+import {depsWithDatabase, serve, testDeps} from '../../support/app.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
-import {giveAddress, minutesLater, withMail} from '../../support/services/smtp.ts'
+import {setConfirmedEmail, advanceClockMinutes, withMail} from '../../support/services/smtp.ts'
 
 const once = onceOf(test)
 const day = 24 * 60
@@ -24,14 +24,14 @@ async function office(t: ExecutionContext, options: SMTPServerOptions = {}) {
   const deps = await testDeps(t)
   const smtp = await withMail(t, deps, undefined, options)
   const {accountId, caller, cookie} = await person(deps)
-  await giveAddress(deps, accountId, 'somchai@example.go.th')
+  await setConfirmedEmail(deps, accountId, 'somchai@example.go.th')
   const about = {subject: 'Letter', id: newId()}
   const usual = {to: {accountId}, subject: 'เชิญประชุม', text: 'เรียน กรรมการ', about}
   const queue = (...mails: Partial<Mail>[]) =>
     transact(deps, caller, async (tx) => {
       for (const mail of mails) await queueMail(tx, deps, {...usual, ...mail})
     })
-  const fates = async () => (await mailAbout(deps.db, deps.keys, about)).map(({state, why}) => `${state} ${why}`)
+  const fates = async () => (await listMailForRecord(deps.db, deps.keys, about)).map(({state, why}) => `${state} ${why}`)
   const pieces = () => deps.db.selectFrom('mailPiece').select('bytes').execute()
   return {deps, smtp, accountId, caller, cookie, about, usual, queue, fates, pieces}
 }
@@ -63,7 +63,7 @@ test('no email is sent if its transaction was rolled back, its deduplication key
   )
   t.deepEqual((await smtp.deliver()).map(({rcpt}) => rcpt).sort(), ['b@example.go.th', 'somchai@example.go.th'])
   await queue({})
-  await transact(deps, caller, (tx) => forgetMailAbout(tx.db, about.subject, [about.id]))
+  await transact(deps, caller, (tx) => deleteMailForRecords(tx.db, about.subject, [about.id]))
   t.deepEqual(await smtp.deliver(), [])
 })
 
@@ -81,7 +81,7 @@ once('text in a subject or an address cannot inject a header or a recipient', as
 test('two processes on one database send each email once, over at most three connections', async (t) => {
   const {deps, smtp, queue} = await office(t)
   await queue(...many(40))
-  await Promise.all([sendDue(deps), sendDue({...deps})])
+  await Promise.all([sendDueMail(deps), sendDueMail({...deps})])
   t.deepEqual([smtp.received.length, new Set(smtp.received.map(({rcpt}) => rcpt)).size], [40, 40])
   t.true(smtp.connections <= 3)
 })
@@ -90,9 +90,9 @@ test('an email claimed by a process that died is sent once its lease expires', a
   const {deps, smtp, queue} = await office(t)
   await queue({})
   const soon = new Date(Date.now() + 5 * 60_000).toISOString()
-  for (const mail of await dueMail(deps.db, deps.clock.now())) await holdMail(deps.db, mail, newId(), soon)
+  for (const mail of await listDueMail(deps.db, deps.clock.now())) await claimMail(deps.db, mail, newId(), soon)
   t.is((await smtp.deliver()).length, 0)
-  minutesLater(deps, 6)
+  advanceClockMinutes(deps, 6)
   t.is((await smtp.deliver()).length, 1)
 })
 
@@ -105,7 +105,7 @@ test('retry delays grow while the mail server is down, and all emails are sent o
     await smtp.deliver()
     const rows = await deps.db.selectFrom('mail').select('dueAt').orderBy('dueAt', 'desc').execute()
     pauses.push(Math.ceil((Date.parse(rows[0]?.dueAt ?? '') - Date.parse(deps.clock.now())) / 60_000))
-    minutesLater(deps, pauses.length === 8 ? day : (pauses.at(-1) ?? 0))
+    advanceClockMinutes(deps, pauses.length === 8 ? day : (pauses.at(-1) ?? 0))
   }
   t.deepEqual(pauses, [1, 2, 4, 8, 16, 32, 60, 60])
   t.deepEqual(new Set(await fates()), new Set(['waiting down']))
@@ -122,9 +122,9 @@ test('an undelivered email fails after five days and loses its content two weeks
   await queue({}, {about: undefined as never})
   const later = async (days: number) => {
     await smtp.deliver()
-    minutesLater(deps, days * day + 1)
+    advanceClockMinutes(deps, days * day + 1)
     await smtp.deliver()
-    await planJob(deps.db, {kind: 'mail.forget'})
+    await scheduleJob(deps.db, {kind: 'mail.forget'})
     await runJobs(deps)
     return [await fates(), (await pieces()).length, (await deps.db.selectFrom('mail').select('id').execute()).length]
   }
@@ -140,7 +140,7 @@ test('a rejected recipient does not block other emails, and a temporarily reject
   t.is((await smtp.deliver()).length, 1)
   t.deepEqual(await fates(), ['failed refused', 'waiting later', 'sent null'])
   smtp.refuse.clear()
-  minutesLater(deps, 2)
+  advanceClockMinutes(deps, 2)
   t.deepEqual(
     (await smtp.deliver()).map(({rcpt}) => rcpt),
     ['n1@example.go.th'],
@@ -151,9 +151,9 @@ test('the address is looked up at sending time, so a changed address is used and
   const {deps, smtp, accountId, queue, fates} = await office(t)
   const closed = await person(deps)
   const bare = await person(deps)
-  await giveAddress(deps, closed.accountId, 'gone@example.go.th')
+  await setConfirmedEmail(deps, closed.accountId, 'gone@example.go.th')
   await queue({}, {to: {accountId: closed.accountId}}, {to: {accountId: bare.accountId}})
-  await giveAddress(deps, accountId, 'new@example.go.th')
+  await setConfirmedEmail(deps, accountId, 'new@example.go.th')
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', closed.accountId).execute()
   t.deepEqual(
     (await smtp.deliver()).map(({rcpt}) => rcpt),
@@ -167,17 +167,17 @@ test('a hanging mail server blocks no page or job, and the email is resent with 
   smtp.mode = 'hang-after-data'
   await queue({})
   const closing = new AbortController()
-  const sending = sendDue(deps, {closing: closing.signal})
+  const sending = sendDueMail(deps, {closing: closing.signal})
   while (smtp.received.length === 0) await pause(10)
   t.is((await (await serve(t, deps)).as(cookie).get('/account')).status, 200)
-  await planJob(deps.db, {kind: 'jobs.forget'})
+  await scheduleJob(deps.db, {kind: 'jobs.forget'})
   t.is((await runJobs(deps)).length, 1)
   t.deepEqual(await fates(), ['waiting null'])
   closing.abort()
   await sending
   t.deepEqual(await fates(), ['waiting silent'])
   smtp.mode = 'up'
-  minutesLater(deps, 2)
+  advanceClockMinutes(deps, 2)
   const [again] = await smtp.deliver()
   t.regex(again?.messageId ?? '', /^<\w+@example\.go\.th>$/)
   t.is(again?.messageId, smtp.received[0]?.messageId)
@@ -202,7 +202,7 @@ once(
       const {deps, smtp, queue, fates} = await office(t, options)
       Object.assign(smtp.config, config)
       await queue({})
-      await sendDue(deps, options.onConnect ? {patienceMs: 100} : {})
+      await sendDueMail(deps, options.onConnect ? {patienceMs: 100} : {})
       t.deepEqual([await fates(), smtp.received.length], [[fate], fate === 'sent null' ? 1 : 0], JSON.stringify(config))
     }
   },
@@ -235,8 +235,8 @@ test('emails that were queued in a backup are dropped when it is restored', asyn
   const db = openDatabase(await emptyDatabaseUrl())
   t.teardown(() => db.destroy())
   await restoreBackup(db, deps.keys, file)
-  const restored = depsOn(db, {keys: deps.keys})
+  const restored = depsWithDatabase(db, {keys: deps.keys})
   restored.config.mail = smtp.config
-  t.is(await sendDue(restored), 0)
-  t.like(await mailAbout(db, deps.keys, about), [{state: 'dropped', why: 'restored'}])
+  t.is(await sendDueMail(restored), 0)
+  t.like(await listMailForRecord(db, deps.keys, about), [{state: 'dropped', why: 'restored'}])
 })

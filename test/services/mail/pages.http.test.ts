@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {accountOfConfirmedAddress, type Mail, queueMail, sendDue} from '#services/mail'
+import {accountOfConfirmedAddress, type Mail, queueMail, sendDueMail} from '#services/mail'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {giveAddress, minutesLater, type Received, withMail} from '../../support/services/smtp.ts'
+import {setConfirmedEmail, advanceClockMinutes, type ReceivedMail, withMail} from '../../support/services/smtp.ts'
 
 async function office(t: ExecutionContext, demo = false) {
   const deps = await testDeps(t, {demo})
@@ -17,14 +17,14 @@ async function office(t: ExecutionContext, demo = false) {
   return {deps, queue, id: somchai.accountId, he: nobody.as(somchai.cookie), admin: nobody.as(administrator.cookie)}
 }
 
-const tokenOf = (mail?: Received) => new URL(mail?.links[0] ?? '').searchParams.get('token') ?? ''
-const confirm = (client: Client, mail?: Received) => client.post('/account/mail/confirmation', {token: tokenOf(mail)})
+const tokenOf = (mail?: ReceivedMail) => new URL(mail?.links[0] ?? '').searchParams.get('token') ?? ''
+const confirm = (client: Client, mail?: ReceivedMail) => client.post('/account/mail/confirmation', {token: tokenOf(mail)})
 
 test('a new email address takes effect once its owner confirms the link, and the old address is notified', async (t) => {
   const {deps, id, he, admin} = await office(t)
   t.notRegex((await he.get('/account')).text, /\/account\/mail/)
   const smtp = await withMail(t, deps)
-  await giveAddress(deps, id, 'old@example.go.th')
+  await setConfirmedEmail(deps, id, 'old@example.go.th')
   t.is((await he.post('/account/mail', {email: ' สมชาย ใจดี <New@Example.go.th> '})).status, 303)
   const [link] = await smtp.deliver()
   t.is(link?.rcpt, 'new@example.go.th')
@@ -46,7 +46,7 @@ test('a new email address takes effect once its owner confirms the link, and the
 
 test('an email address shared by two accounts resolves to neither account', async (t) => {
   const {deps, id} = await office(t)
-  for (const each of [id, (await person(deps)).accountId]) await giveAddress(deps, each, 'desk@example.go.th')
+  for (const each of [id, (await person(deps)).accountId]) await setConfirmedEmail(deps, each, 'desk@example.go.th')
   t.is(await accountOfConfirmedAddress(deps.db, 'desk@example.go.th'), null)
 })
 
@@ -81,7 +81,7 @@ test('an invalid address gets a field error, only the latest confirmation link w
 test('a user sees that their address was rejected, and receives the failed email after confirming another address', async (t) => {
   const {deps, id, he, queue} = await office(t)
   const smtp = await withMail(t, deps)
-  await giveAddress(deps, id, 'old@example.go.th')
+  await setConfirmedEmail(deps, id, 'old@example.go.th')
   smtp.refuse.set('old@example.go.th', 550)
   await queue()
   await smtp.deliver()
@@ -95,7 +95,7 @@ test('a user sees that their address was rejected, and receives the failed email
 test('the administrator sees who did not receive email and why, without the content, and can retry delivery', async (t) => {
   const {deps, id, he, admin, queue} = await office(t)
   const smtp = await withMail(t, deps)
-  await giveAddress(deps, id, 'somchai@example.go.th')
+  await setConfirmedEmail(deps, id, 'somchai@example.go.th')
   smtp.refuse.set('somchai@example.go.th', 550).set('outsider@other.example', 550)
   const seen = async () => {
     const {lead, unreached, withoutCount} = (await admin.getJson('/health/mail')).json()
@@ -145,7 +145,7 @@ test('a test email shows the administrator the delivery result', async (t) => {
   })
   smtp.mode = 'up'
   await admin.post('/health/mail/test', {email: 'it@example.go.th'})
-  minutesLater(deps, 2)
+  advanceClockMinutes(deps, 2)
   t.is((await smtp.deliver()).length, 1)
   const page = await admin.get('/health/mail')
   t.regex(page.text, /เซิร์ฟเวอร์อีเมลรับอีเมลที่ส่งถึง it@example/)
@@ -155,10 +155,10 @@ test('a test email shows the administrator the delivery result', async (t) => {
 
 test('in the demo an email appears on an inbox page that only its recipient can see', async (t) => {
   const {deps, id, he, admin, queue} = await office(t, true)
-  await giveAddress(deps, id, 'somchai@mukdahan.example')
+  await setConfirmedEmail(deps, id, 'somchai@mukdahan.example')
   const attachments = [{name: 'หนังสือ.txt', type: 'text/plain', bytes: Buffer.from('แนบ')}]
   await queue({text: '<b>ดู</b> http://127.0.0.1:3000/jobs', attachments})
-  await sendDue(deps)
+  await sendDueMail(deps)
   t.regex((await he.get('/account/mail/inbox')).text, /&lt;b&gt;ดู&lt;\/b&gt; <a href="\/jobs">/)
   const [{files}] = (await he.getJson('/account/mail/inbox')).json().mails
   t.is((await he.get(files[0].href)).text, 'แนบ')

@@ -5,12 +5,12 @@ import {text} from 'node:stream/consumers'
 import test, {type ExecutionContext} from 'ava'
 import type {SMTPServerOptions} from 'smtp-server'
 import {transact} from '#core'
-import {mailCheck, queueMail, sendDue} from '#services/mail'
-import {takeLease} from '#services/mail/lease.store.ts'
+import {checkMailDelivery, queueMail, sendDueMail} from '#services/mail'
+import {acquireMailLease} from '#services/mail/lease.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
-import {answer, minutesLater, withMail} from '../../support/services/smtp.ts'
+import {smtpErrorResponse, advanceClockMinutes, withMail} from '../../support/services/smtp.ts'
 
 const once = onceOf(test)
 
@@ -45,41 +45,41 @@ const refusals = [
 for (const [command, code, words, state, why] of refusals)
   once(`after the SMTP response ${code} ${words} the email's status is ${state}`, async (t) => {
     const {deps, smtp, queue, unsent} = await office(t, {
-      onRcptTo: (_to, _session, done) => done(command === 'RCPT' ? answer(code, words) : null),
-      onData: (stream, _session, done) => void stream.resume().on('end', () => done(answer(code, words))),
+      onRcptTo: (_to, _session, done) => done(command === 'RCPT' ? smtpErrorResponse(code, words) : null),
+      onData: (stream, _session, done) => void stream.resume().on('end', () => done(smtpErrorResponse(code, words))),
     })
     await queue()
     await smtp.deliver()
     t.like(await unsent(), [{state, why}])
-    t.like(await mailCheck(deps), {ok: false, ...(state === 'waiting' && {message: {values: {why}}})})
+    t.like(await checkMailDelivery(deps), {ok: false, ...(state === 'waiting' && {message: {values: {why}}})})
   })
 
 once('emails that the server refuses to relay do not block others, and are sent once relaying is allowed', async (t) => {
   let relays = false
   const {deps, smtp, queue} = await office(t, {
-    onRcptTo: ({address}, _session, done) => done(relays || address.startsWith('n5') ? null : answer(554, '5.7.1 No')),
+    onRcptTo: ({address}, _session, done) => done(relays || address.startsWith('n5') ? null : smtpErrorResponse(554, '5.7.1 No')),
   })
   await queue(6)
   t.is((await smtp.deliver()).length, 1)
   relays = true
-  minutesLater(deps, 1)
+  advanceClockMinutes(deps, 1)
   t.is((await smtp.deliver()).length, 5)
 })
 
 test('a rate-limited server gets its full quota of emails each minute, and is not contacted in between', async (t) => {
   let left = 0
-  const limit = answer(421, '4.4.2 Message submission rate for this client has exceeded the configured limit')
+  const limit = smtpErrorResponse(421, '4.4.2 Message submission rate for this client has exceeded the configured limit')
   const {deps, smtp, queue} = await office(t, {onMailFrom: (_from, _session, done) => done(left-- > 0 ? null : limit)})
   await queue(20)
   for (let minute = 0; minute < 4; minute++) {
     left = 5
-    t.is(await sendDue(deps), 5)
+    t.is(await sendDueMail(deps), 5)
     const {connections} = smtp
-    await sendDue({...deps})
+    await sendDueMail({...deps})
     t.is(smtp.connections, connections)
-    minutesLater(deps, 1)
+    advanceClockMinutes(deps, 1)
   }
-  t.true((await mailCheck(deps)).ok)
+  t.true((await checkMailDelivery(deps)).ok)
 })
 
 test('the configured sending rate applies across processes, and waiting for it does not delay a shutdown', async (t) => {
@@ -92,21 +92,21 @@ test('the configured sending rate applies across processes, and waiting for it d
   })
   smtp.config.perMinute = 1
   await queue(2)
-  t.is(await sendDue(deps, {closing: closing.signal}), 1)
-  t.is(await sendDue({...deps}), 0)
-  minutesLater(deps, 1.1)
-  t.is(await sendDue({...deps}), 1)
+  t.is(await sendDueMail(deps, {closing: closing.signal}), 1)
+  t.is(await sendDueMail({...deps}), 0)
+  advanceClockMinutes(deps, 1.1)
+  t.is(await sendDueMail({...deps}), 1)
 })
 
 test('a process takes over the sending lease from a frozen process, which can then no longer release it', async (t) => {
   const deps = await testDeps(t)
-  const frozen = await takeLease(deps)
-  t.is(await takeLease(deps), null)
-  minutesLater(deps, 1)
-  const next = await takeLease(deps)
+  const frozen = await acquireMailLease(deps)
+  t.is(await acquireMailLease(deps), null)
+  advanceClockMinutes(deps, 1)
+  const next = await acquireMailLease(deps)
   await frozen?.release(0)
   t.truthy(next)
-  t.is(await takeLease(deps), null)
+  t.is(await acquireMailLease(deps), null)
   await next?.release(0)
 })
 
@@ -126,7 +126,7 @@ async function officeWithOauth(t: ExecutionContext, refreshToken: string | null 
       if (username === user && accessToken === provider.valid) done(null, {user})
       // Google answers with a challenge first, Microsoft refuses at once.
       else if (refreshToken) done(null, {data: {status: '401'}})
-      else done(answer(535, '5.7.3 Authentication unsuccessful'))
+      else done(smtpErrorResponse(535, '5.7.3 Authentication unsuccessful'))
     },
   })
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/token`
@@ -141,16 +141,16 @@ for (const grant of [
   once(`an OAuth token obtained by ${grant.grant_type} is reused for all connections until it is rejected or expires`, async (t) => {
     const {deps, smtp, queue, provider} = await officeWithOauth(t, grant.refresh_token)
     await queue(4)
-    t.is(await sendDue(deps), 4)
+    t.is(await sendDueMail(deps), 4)
     t.deepEqual(provider.asked, [{client_id: 'id', client_secret: 's&cret', ...grant}])
     Object.assign(provider, {valid: 'revoked', seconds: 30})
     await queue()
-    await sendDue(deps)
-    minutesLater(deps, 1)
-    await sendDue(deps)
+    await sendDueMail(deps)
+    advanceClockMinutes(deps, 1)
+    await sendDueMail(deps)
     t.deepEqual([smtp.received.length, provider.asked.length], [5, 2])
     await queue()
-    t.deepEqual([await sendDue(deps), provider.asked.length], [1, 3])
+    t.deepEqual([await sendDueMail(deps), provider.asked.length], [1, 3])
   })
 
 once('if the OAuth token request fails, email stays queued, only the error code is stored, and no redirect is followed', async (t) => {
@@ -163,11 +163,11 @@ once('if the OAuth token request fails, email stays queued, only the error code 
     [307, '', null],
   ] as const) {
     Object.assign(provider, {status, body})
-    await sendDue(deps)
+    await sendDueMail(deps)
     t.deepEqual(await unsent(), [{state: 'waiting', why: 'token', answer: code}])
-    minutesLater(deps, 60)
+    advanceClockMinutes(deps, 60)
   }
   t.is(provider.asked.length, 4)
   provider.status = 200
-  t.is(await sendDue(deps), 1)
+  t.is(await sendDueMail(deps), 1)
 })

@@ -3,15 +3,15 @@ import {translator} from '#core'
 import {responsibilities} from '#services/mandates/responsibilities.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {retype} from '../../support/retype.ts'
-import {samples} from '../../support/services/files.ts'
-import {type PaperOffice, paperOffice, read, sign} from '../../support/services/paper-office.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {submitWithReason} from '../../support/retype.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
+import {type ApprovalOffice, approvalOffice, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const agriculture = 'สำนักงานเกษตรจังหวัดมุกดาหาร'
 
-const order = ({id}: PaperOffice, whom: Staff, more: Record<string, string | string[]> = {}) => ({
+const order = ({id}: ApprovalOffice, whom: Staff, more: Record<string, string | string[]> = {}) => ({
   kind: 'delegated',
   office: 'governor',
   unitId: id('จังหวัดมุกดาหาร'),
@@ -26,31 +26,31 @@ const order = ({id}: PaperOffice, whom: Staff, more: Record<string, string | str
 })
 
 test('a delegation order recorded by the front office has no effect until a second person confirms it', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const made = await front.client.post('/mandates', order(office, delegate))
   t.is(made.status, 303, made.text)
   const path = made.location ?? ''
   const paper = await office.proposed()
-  t.is((await read(front, path)).badge.label, 'รอยืนยัน')
-  t.is((await read(delegate, '/decisions')).total, 0)
-  t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 404)
+  t.is((await readApprovalPage(front, path)).badge.label, 'รอยืนยัน')
+  t.is((await readApprovalPage(delegate, '/decisions')).total, 0)
+  t.is((await signRequestOnScreen(office, delegate, paper, {outcome: 'approve'})).status, 404)
   t.is((await front.client.post(`${path}/confirmation`, {version: '1'})).status, 403, 'not by who recorded it')
   t.is((await delegate.client.post(`${path}/confirmation`, {version: '1'})).status, 403, 'not for himself')
-  t.regex(JSON.stringify(await read(office.governor, '/')), /ยืนยันคำสั่งมอบอำนาจ/)
+  t.regex(JSON.stringify(await readApprovalPage(office.governor, '/')), /ยืนยันคำสั่งมอบอำนาจ/)
   t.is((await office.governor.client.post(`${path}/confirmation`, {version: '1'})).status, 303)
-  t.is((await read(delegate, path)).badge.label, 'มีผล')
+  t.is((await readApprovalPage(delegate, path)).badge.label, 'มีผล')
   t.is((await office.governor.client.post(`${path}/confirmation`, {version: '1'})).status, 409)
-  t.is((await read(delegate, '/decisions')).total, 1, 'from his next request on')
-  t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 303)
+  t.is((await readApprovalPage(delegate, '/decisions')).total, 1, 'from his next request on')
+  t.is((await signRequestOnScreen(office, delegate, paper, {outcome: 'approve'})).status, 303)
 })
 
 test('a delegation order that expired unconfirmed creates no confirmation task', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
-  const asks = async () => JSON.stringify(await read(office.governor, '/')).includes('ยืนยันคำสั่งมอบอำนาจ')
+  const asks = async () => JSON.stringify(await readApprovalPage(office.governor, '/')).includes('ยืนยันคำสั่งมอบอำนาจ')
   t.is((await front.client.post('/mandates', order(office, delegate, {toDay: '10/1/2570'}))).status, 303)
   t.false(await asks())
   t.is((await front.client.post('/mandates', order(office, delegate))).status, 303)
@@ -58,25 +58,25 @@ test('a delegation order that expired unconfirmed creates no confirmation task',
 })
 
 test('a delegation recorded by the governor is in force at once if it delegates the governor’s own authority, and otherwise awaits confirmation', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const own = await office.governor.client.post('/mandates', order(office, delegate))
-  t.is((await read(office.governor, own.location ?? '')).badge.label, 'มีผล')
+  t.is((await readApprovalPage(office.governor, own.location ?? '')).badge.label, 'มีผล')
   const other = order(office, delegate, {office: 'head-of-office', unitId: office.home})
   const theirs = await office.governor.client.post('/mandates', other)
-  t.is((await read(office.governor, theirs.location ?? '')).badge.label, 'รอยืนยัน')
+  t.is((await readApprovalPage(office.governor, theirs.location ?? '')).badge.label, 'รอยืนยัน')
 })
 
 test('a delegate can be entered by name, and the form suggests only other office holders', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const clerk = await office.staff(null, 'นายมานะ ใจดี')
   const deputy = await office.staff('deputy-governor', 'นายปิติ ใจดี')
   const suggested = async (who: Staff): Promise<string[]> =>
-    (await read(who, '/mandates/new')).form.fields.accountId.suggestions
+    (await readApprovalPage(who, '/mandates/new')).form.fields.accountId.suggestions
   const own = await suggested(office.governor)
   t.is((await suggested(await office.staff('front-office', 'หน้าห้อง'))).length, own.length + 1)
   t.notRegex(own.join(), /มานะ/)
-  t.regex(JSON.stringify((await read(office.governor, '/mandates/new')).form.fields.accountId.options), /มานะ/)
+  t.regex(JSON.stringify((await readApprovalPage(office.governor, '/mandates/new')).form.fields.accountId.options), /มานะ/)
   const record = (accountId = '') => office.governor.client.post('/mandates', order(office, clerk, {accountId}))
   t.regex((await record('ใจดี')).text, /ในวงเล็บ: .*นายมานะ ใจดี/)
   t.regex((await record('ไม่มี ตัวตน')).text, /ไม่พบบัญชี/)
@@ -87,7 +87,7 @@ test('a delegate can be entered by name, and the form suggests only other office
 })
 
 test('a delegate can neither record nor confirm their own delegation order', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const own = await front.client.post('/mandates', order(office, front))
@@ -95,7 +95,7 @@ test('a delegate can neither record nor confirm their own delegation order', asy
   t.regex(own.text, /บันทึกคำสั่งที่มอบอำนาจให้ตนเองไม่ได้/)
   const made = await front.client.post('/mandates', order(office, deputy))
   const path = made.location ?? ''
-  t.is((await read(deputy, path)).confirm, null)
+  t.is((await readApprovalPage(deputy, path)).confirm, null)
   t.is((await deputy.client.post(`${path}/confirmation`, {version: '1'})).status, 403)
   const waits = (await office.deps.db.selectFrom('mandate').select('confirmedAt').execute()).map(
     (row) => row.confirmedAt,
@@ -104,32 +104,32 @@ test('a delegate can neither record nor confirm their own delegation order', asy
 })
 
 test('the Chief of the Provincial Office can confirm an order to act for the governor', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const head = await office.staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: office.home})
   const made = await front.client.post('/mandates', order(office, deputy, {kind: 'acting-for'}))
   t.is((await head.client.post(`${made.location}/confirmation`, {version: '1'})).status, 303)
-  t.is((await read(deputy, made.location ?? '')).badge.label, 'มีผล')
+  t.is((await readApprovalPage(deputy, made.location ?? '')).badge.label, 'มีผล')
 })
 
 test('an ended delegation order grants no authority, and its page shows it as ended', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const path = `/mandates/${await office.mandate(delegate)}`
   await office.proposed()
-  t.is((await read(delegate, '/decisions')).total, 1)
+  t.is((await readApprovalPage(delegate, '/decisions')).total, 1)
   t.is((await delegate.client.post(`${path}/end`, {version: '1'})).status, 403)
   t.is((await office.governor.client.post(`${path}/end`, {version: '1', reason: 'ผู้ว่ากลับมาแล้ว'})).status, 303)
-  t.is((await read(delegate, '/decisions')).total, 0)
-  const page = await read(delegate, path)
+  t.is((await readApprovalPage(delegate, '/decisions')).total, 0)
+  const page = await readApprovalPage(delegate, path)
   t.is(page.badge.label, 'ยกเลิกแล้ว')
   t.is(page.end, null)
   t.is((await office.governor.client.post(`${path}/end`, {version: '2'})).status, 409)
 })
 
 test('a delegation order can cover several agencies, but only those under the delegating position', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {governor, id} = office
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const agencies = [id(treasury), id(agriculture)]
@@ -138,7 +138,7 @@ test('a delegation order can cover several agencies, but only those under the de
     order(office, delegate, {agencies, matters: ['purchase', 'hiring']}),
   )
   t.is(made.status, 303)
-  const page = await read(governor, made.location ?? '')
+  const page = await readApprovalPage(governor, made.location ?? '')
   const fact = (label: string) => page.facts.find((each: {label: string}) => each.label === label)?.value
   t.is(fact('หน่วยงานที่คำสั่งครอบคลุม'), `${treasury}, ${agriculture}`)
   const beyond = order(office, delegate, {office: 'head-of-office', unitId: office.home, agencies: [id(treasury)]})
@@ -150,7 +150,7 @@ test('a delegation order can cover several agencies, but only those under the de
 })
 
 test('an invalid delegation order shows errors at its fields, and keeps the entered values and selections', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const wrong = order(office, delegate, {
     position: '',
@@ -172,20 +172,20 @@ test('an invalid delegation order shows errors at its fields, and keeps the ente
 })
 
 test('a delegation order’s scan is attached to it, and an order with an invalid file is not recorded', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const fields = order(office, delegate) as Record<string, string>
   const {client} = office.governor
-  const bad = await client.upload('/mandates', fields, {field: 'scan', name: 'คำสั่ง.pdf', bytes: samples.exe})
+  const bad = await client.upload('/mandates', fields, {field: 'scan', name: 'คำสั่ง.pdf', bytes: sampleFileBytes.exe})
   t.is(bad.status, 422)
   t.deepEqual(await office.deps.db.selectFrom('mandate').select('id').execute(), [])
-  const good = await client.upload('/mandates', fields, {field: 'scan', name: 'คำสั่ง.pdf', bytes: samples.pdf})
+  const good = await client.upload('/mandates', fields, {field: 'scan', name: 'คำสั่ง.pdf', bytes: sampleFileBytes.pdf})
   t.is(good.status, 303)
-  t.is((await read(delegate, good.location ?? '')).files[0].name, 'คำสั่ง.pdf')
+  t.is((await readApprovalPage(delegate, good.location ?? '')).files[0].name, 'คำสั่ง.pdf')
 })
 
 test('a delegation order is visible to the people it concerns and to the staff who record orders, and others get 404', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const path = `/mandates/${await office.mandate(delegate)}`
   for (const role of ['administrator', 'hr-head', 'unit-head', 'agency-hr-clerk', 'chief-auditor'] as const) {
@@ -196,7 +196,7 @@ test('a delegation order is visible to the people it concerns and to the staff w
   }
   const front = await office.staff('front-office', 'หน้าห้อง')
   for (const who of [delegate, front, office.governor]) {
-    t.is((await read(who, '/mandates')).total, 1)
+    t.is((await readApprovalPage(who, '/mandates')).total, 1)
     const page = await who.client.get(path)
     t.is(page.status, 200)
     t.deepEqual(await htmlProblems(page.text), [])
@@ -204,23 +204,23 @@ test('a delegation order is visible to the people it concerns and to the staff w
 })
 
 test('submitting the same delegation form twice creates one order', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
-  const {submission} = (await read(office.governor, '/mandates/new')).form
+  const {submission} = (await readApprovalPage(office.governor, '/mandates/new')).form
   const sent = order(office, delegate, {submission})
   const one = await office.governor.client.post('/mandates', sent)
   const two = await office.governor.client.post('/mandates', sent)
   t.is(one.location, two.location)
-  t.is((await read(office.governor, '/mandates')).total, 1)
+  t.is((await readApprovalPage(office.governor, '/mandates')).total, 1)
 })
 
 test('a delegation order can be ended on a future or past date, and is listed for handover only while it is in force', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {deps, governor} = office
-  const officialId = await officialIn(deps, office.home)
+  const officialId = await insertTestOfficial(deps, office.home)
   const delegate = await office.staff(null, 'ปลัดจังหวัด', {officialId})
   const path = (await governor.client.post('/mandates', order(office, delegate))).location ?? ''
-  const end = async (lastDay: string) => retype(governor.client, `${path}/end`, {lastDay})
+  const end = async (lastDay: string) => submitWithReason(governor.client, `${path}/end`, {lastDay})
   const holder = {officialId, accountId: delegate.accountId, name: ''}
   const toHandOver = () => responsibilities.mandate.of(deps.db, holder, '2027-02-01', translator('th'), deps)
   t.like(await toHandOver(), [{href: path}])
@@ -228,7 +228,7 @@ test('a delegation order can be ended on a future or past date, and is listed fo
   t.is((await delegate.client.get(`${path}/end`)).status, 403)
   t.is(await end('4/1/2570'), 422)
   t.is(await end('31/1/2570'), 303)
-  t.is((await read(delegate, path)).badge.label, 'มีผล')
+  t.is((await readApprovalPage(delegate, path)).badge.label, 'มีผล')
   t.deepEqual(await toHandOver(), [])
   t.is(await end('1/2/2570'), 422)
   t.is(await end('10/1/2570'), 303)
@@ -236,7 +236,7 @@ test('a delegation order can be ended on a future or past date, and is listed fo
 })
 
 test('ending a delegation order or a role before the date of a signature made under it requires confirmation', async (t) => {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {deps, governor} = office
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const admin = await office.staff('administrator', 'ผู้ดูแล')
@@ -245,8 +245,8 @@ test('ending a delegation order or a role before the date of a signature made un
     [delegate, governor, `${mandate}/end`],
     [governor, admin, `/accounts/grants/${governor.caller.actor.grants[0]?.id}/revocation`],
   ] as const) {
-    t.is((await sign(office, signer, await office.proposed(), {outcome: 'approve'})).status, 303)
-    t.is(await retype(client, path, {lastDay: '10/1/2570', orderNumber: '1/2570', confirmed: 'none'}), 409)
-    t.is(await retype(client, path, {lastDay: deps.clock.today(), orderNumber: '1/2570', confirmed: 'none'}), 303)
+    t.is((await signRequestOnScreen(office, signer, await office.proposed(), {outcome: 'approve'})).status, 303)
+    t.is(await submitWithReason(client, path, {lastDay: '10/1/2570', orderNumber: '1/2570', confirmed: 'none'}), 409)
+    t.is(await submitWithReason(client, path, {lastDay: deps.clock.today(), orderNumber: '1/2570', confirmed: 'none'}), 303)
   }
 })

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {translator} from '#core'
-import {actorOfAccount} from '#services/accounts'
+import {findAccountActor} from '#services/accounts'
 import {collectTasks} from '#services/tasks'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
-import {mailOf, withNotices} from '../../support/services/notices.ts'
+import {signedInClient} from '../../support/people.ts'
+import {testEmailAddress, withNotices} from '../../support/services/notices.ts'
 
 const translate = translator('th')
 
@@ -20,10 +20,10 @@ onceOf(test)('each notification in the example province links only to pages that
   )
   t.true(mails.length >= 15, `${mails.length} mails`)
   for (const {id, accountName} of accounts) {
-    const client = await signedIn(deps, nobody, accountName)
+    const client = await signedInClient(deps, nobody, accountName)
     const {days, awaits} = (await client.getJson('/')).json()
     const mine: {href: string}[] = [...awaits, ...days.flatMap(({items}: {items: object[]}) => items)]
-    const own = mails.filter(({rcpt}) => rcpt === mailOf(id))
+    const own = mails.filter(({rcpt}) => rcpt === testEmailAddress(id))
     t.is(own.length, mine.length > 0 ? 1 : 0, accountName)
     const lines: {text: string}[] = (await client.getJson('/line')).json().lines
     const all = [...own.flatMap(({subject, text}) => [subject, text]), ...lines.map(({text}) => text)].join('\n')
@@ -36,7 +36,7 @@ onceOf(test)('each notification in the example province links only to pages that
       t.not((await nobody.get(path)).status, 200, path)
     }
 
-    const actor = await actorOfAccount(deps.db, id, deps.clock.today())
+    const actor = await findAccountActor(deps.db, id, deps.clock.today())
     if (!actor) throw new Error(accountName)
     const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
     const hidden = [...surnames, ...accounts.map(({name}) => name).filter((name) => name.includes(' '))]

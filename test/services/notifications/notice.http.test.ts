@@ -1,23 +1,23 @@
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import {type Module, transact} from '#core'
-import {planJob, runJobs} from '#services/jobs'
-import {usual} from '#services/notifications/notice.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
+import {defaultNoticePreferences} from '#services/notifications/notice.ts'
 import {digestJob} from '#services/notifications/planning.ts'
 import type {Task} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
+import {readPageJson, postAccepted} from '../../support/audit/audit-plans.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'
-import {committeeOf, matter, send as post} from '../../support/committee/meetings.ts'
+import {committeeWithMembers, agendaItemInput, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
-import {mailOf, withNotices} from '../../support/services/notices.ts'
-import {minutesLater, type Received} from '../../support/services/smtp.ts'
-import {forEverybody} from '../../support/tasks.ts'
+import {testEmailAddress, withNotices} from '../../support/services/notices.ts'
+import {advanceClockMinutes, type ReceivedMail} from '../../support/services/smtp.ts'
+import {taskSourceForAllUsers} from '../../support/tasks.ts'
 
 const site = 'https://mukda.example.go.th'
-const to = (mails: Received[], {accountId}: {accountId: string}) => mails.filter(({rcpt}) => rcpt === mailOf(accountId))
-const paths = (mail?: Received) => mail?.links.map((link) => link.slice(site.length)).slice(0, -1)
+const to = (mails: ReceivedMail[], {accountId}: {accountId: string}) => mails.filter(({rcpt}) => rcpt === testEmailAddress(accountId))
+const paths = (mail?: ReceivedMail) => mail?.links.map((link) => link.slice(site.length)).slice(0, -1)
 
 const task = (href: string, more: Partial<Task> = {}): Task => ({
   label: {key: 'myWork.reply', values: {title: 'คำลับ'}},
@@ -32,7 +32,7 @@ async function desk(t: ExecutionContext) {
   const work = {tasks: [] as Task[], asked: [] as (string | null)[], fails: false}
   const module: Module = {
     name: 'plain',
-    tasks: forEverybody(async (_, {actor}) => {
+    tasks: taskSourceForAllUsers(async (_, {actor}) => {
       work.asked.push(actor.accountId)
       if (work.fails) throw new Error('broken')
       return actor.accountId === me.accountId ? work.tasks : []
@@ -69,7 +69,7 @@ test('a backlog of tasks produces one short email, even for a user with three ro
 
 test('each notification type is sent on its chosen schedule: immediately, the next morning, on Monday, or never', async (t) => {
   const {work, client, changed, morning} = await desk(t)
-  t.is((await client.post('/account/notices', {...usual, returned: 'week', asked: 'never'})).status, 303)
+  t.is((await client.post('/account/notices', {...defaultNoticePreferences, returned: 'week', asked: 'never'})).status, 303)
   const of = (notice: Task['notice'], key: string) =>
     task(`/${notice ?? 'other'}`, {...(notice && {notice}), label: {key}})
   work.tasks = [of('meeting', 'notice.for.meeting')]
@@ -139,7 +139,7 @@ test('a failing task source causes no duplicate notification, and a mail server 
   work.fails = true
   await changed()
   ;[work.fails, smtp.mode] = [false, 'up']
-  minutesLater(deps, 24 * 60)
+  advanceClockMinutes(deps, 24 * 60)
   t.deepEqual([(await changed()).length, await soon()], [1, []])
 })
 
@@ -152,7 +152,7 @@ test('the digest job schedules its next run for 07:00, and nothing is queued whe
     [[digestJob, '00:00:00.000Z']],
   )
   deps.config.mail = null
-  await planJob(deps.db, {kind: digestJob, slot: digestJob})
+  await scheduleJob(deps.db, {kind: digestJob, slot: digestJob})
   await runJobs(deps)
   await change()
   t.deepEqual(await waiting(), [])
@@ -160,10 +160,10 @@ test('the digest job schedules its next run for 07:00, and nothing is queued whe
 
 test('notification preferences are saved, invalid values get field errors, and a stale form gets a conflict', async (t) => {
   const {client} = await desk(t)
-  const wrong = await client.postJson('/account/notices', {...usual, meeting: 'soon', other: ''})
+  const wrong = await client.postJson('/account/notices', {...defaultNoticePreferences, meeting: 'soon', other: ''})
   t.deepEqual(Object.keys(wrong.json().error.fields), ['meeting', 'other'])
   const choose = async (other: string, version: string) =>
-    (await client.post('/account/notices', {...usual, other, version})).status
+    (await client.post('/account/notices', {...defaultNoticePreferences, other, version})).status
   t.deepEqual([await choose('week', '0'), await choose('never', '0'), await choose('now', '1')], [303, 409, 303])
   t.regex((await client.get('/account/notices')).text, /name="other" type="radio" value="now" checked/)
 })
@@ -171,9 +171,9 @@ test('notification preferences are saved, invalid values get field errors, and a
 test('only the audited agency is notified of a document request, with its due date and link', async (t) => {
   const {deps, auditor, contact, stranger, address: path} = await auditedAgency(t)
   const {soon} = await withNotices(t, deps)
-  await send(t, auditor, `${path}/requests`, {what: 'ใบสำคัญคำลับ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
+  await postAccepted(t, auditor, `${path}/requests`, {what: 'ใบสำคัญคำลับ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
   const mails = await soon()
-  const [{href}] = (await read(contact, '/audits')).requests
+  const [{href}] = (await readPageJson(contact, '/audits')).requests
   const [mail] = to(mails, contact)
   t.true(mail?.text?.includes(`ส่งเอกสารให้ผู้ตรวจสอบภายใน · วันที่ 29 ม.ค. 2570\n${site}${href}`))
   t.deepEqual(to(mails, stranger), [])
@@ -182,22 +182,22 @@ test('only the audited agency is notified of a document request, with its due da
 })
 
 test('members are notified of a meeting when its notice is sent, and again when it is postponed', async (t) => {
-  const {deps, secretary, committeeId, members} = await committeeOf(t, {members: 3})
+  const {deps, secretary, committeeId, members} = await committeeWithMembers(t, {members: 3})
   const {soon} = await withNotices(t, deps)
   const told = async () => {
     const mails = await soon()
     return members.flatMap((member) => to(mails, member).map(({subject}) => subject?.slice(-12)))
   }
   const when = {heldOn: '28/1/2570', startsAt: '09:30', place: 'ห้องแก้ว', letter: 'มห 0017/ว 12', sentOn: '15/1/2570'}
-  const meeting = await post(t, secretary, '/meetings', {committeeId, ...when})
-  await post(t, secretary, `${meeting}/items`, matter())
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...when})
+  await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput())
   t.deepEqual(await told(), [])
-  await post(t, secretary, `${meeting}/notice`, {...when, version: '1'})
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, {...when, version: '1'})
   t.deepEqual(await told(), Array(3).fill('28 ม.ค. 2570'))
-  await post(t, secretary, `${meeting}/postponement`, {...when, heldOn: '29/1/2570', reason: 'ติดราชการ', version: '2'})
+  await postAcceptedForm(t, secretary, `${meeting}/postponement`, {...when, heldOn: '29/1/2570', reason: 'ติดราชการ', version: '2'})
   t.deepEqual(await told(), Array(3).fill('29 ม.ค. 2570'))
   const later = {heldOn: '29/1/2570', startsAt: '13:30', reason: 'ห้องไม่ว่าง', version: '3'}
-  await post(t, secretary, `${meeting}/postponement`, {...when, ...later})
+  await postAcceptedForm(t, secretary, `${meeting}/postponement`, {...when, ...later})
   t.deepEqual(await told(), Array(3).fill('29 ม.ค. 2570'), 'to another hour')
   const {href} = (await secretary.getJson(meeting)).json().menu.find(({label}: {label: string}) => /LINE/.test(label))
   t.is(

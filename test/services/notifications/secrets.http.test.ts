@@ -2,14 +2,14 @@
 // hidden.
 
 import test from 'ava'
-import {toNotify, usual} from '#services/notifications/notice.ts'
+import {selectItemsToNotify, defaultNoticePreferences} from '#services/notifications/notice.ts'
 import {serve} from '../../support/app.ts'
-import {heldMeeting} from '../../support/committee/meetings.ts'
+import {meetingCalledForToday} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {onceOf} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
-import {mailOf, withNotices} from '../../support/services/notices.ts'
+import {testEmailAddress, withNotices} from '../../support/services/notices.ts'
 
 test('the administrator does not see failed emails about a docket that is sent for signature and to the committee', async (t) => {
   const {deps, reported, colleague, chief, secretary} = await subcommitteeOffice(t)
@@ -17,7 +17,7 @@ test('the administrator does not see failed emails about a docket that is sent f
   const docket = await reported()
   const {smtp, soon, morning} = await withNotices(t, deps)
   await morning('2027-01-15')
-  for (const {id} of await deps.db.selectFrom('account').select('id').execute()) smtp.refuse.set(mailOf(id), 550)
+  for (const {id} of await deps.db.selectFrom('account').select('id').execute()) smtp.refuse.set(testEmailAddress(id), 550)
   await docket.send('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
   await soon()
   await docket.sign()
@@ -26,16 +26,16 @@ test('the administrator does not see failed emails about a docket that is sent f
   smtp.refuse.clear()
   await admin.post('/health/mail/retry')
   const mails = await smtp.deliver()
-  t.regex(mails.find(({rcpt}) => rcpt === mailOf(chief.accountId))?.subject ?? '', /พิจารณาเรื่องที่เสนอ/)
-  t.true(mails.some(({rcpt}) => rcpt === mailOf(secretary.accountId)))
+  t.regex(mails.find(({rcpt}) => rcpt === testEmailAddress(chief.accountId))?.subject ?? '', /พิจารณาเรื่องที่เสนอ/)
+  t.true(mails.some(({rcpt}) => rcpt === testEmailAddress(secretary.accountId)))
 })
 
 quick(onceOf(test))('a user’s first notification email is marked secret if a secret task triggered it, although it summarises all tasks', (t) => {
   const one = {label: 'x', href: '/', day: null, when: null, count: 1, latest: ''}
   const paper = {...one, key: 'a', kind: 'decide', unlisted: true} as const
   const chore = {...one, key: 'b', kind: 'other', unlisted: false} as const
-  t.like(toNotify([paper, chore], null, usual, ['now']), {news: {length: 2}, secret: true})
-  t.like(toNotify([paper, chore], null, usual, ['now', 'day']), {news: {length: 2}, secret: false})
+  t.like(selectItemsToNotify([paper, chore], null, defaultNoticePreferences, ['now']), {news: {length: 2}, secret: true})
+  t.like(selectItemsToNotify([paper, chore], null, defaultNoticePreferences, ['now', 'day']), {news: {length: 2}, secret: false})
 })
 
 for (const [kind, shown] of [
@@ -43,10 +43,10 @@ for (const [kind, shown] of [
   ['ethics', 2],
 ] as const)
   test(`the administrator sees ${shown} failed invitation emails for a committee of type ${kind}`, async (t) => {
-    const {deps, secretary, meeting, members} = await heldMeeting(t, {kind, there: 0, members: 3, items: []})
+    const {deps, secretary, meeting, members} = await meetingCalledForToday(t, {kind, there: 0, members: 3, items: []})
     const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
     const {smtp, morning} = await withNotices(t, deps)
-    smtp.refuse.set(mailOf(members[0]?.accountId ?? ''), 550).set('outside@example.go.th', 550)
+    smtp.refuse.set(testEmailAddress(members[0]?.accountId ?? ''), 550).set('outside@example.go.th', 550)
     const form = `/dispatch/Meeting/${meeting.split('/').at(-1)}/invitation`
     t.is((await secretary.post(form, {addresses: 'outside@example.go.th'})).status, 303)
     await morning('2027-01-15')

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {allowance} from '#services/portal/allowance.ts'
+import {createRateLimiter} from '#services/portal/allowance.ts'
 import {dayOfReceipt} from '#services/portal/office-hours.ts'
 import {shippedCalendar} from '#thai'
 
@@ -18,7 +18,7 @@ test('a submission after closing time, at a weekend or on a holiday counts as re
 test('the rate limiter allows exactly the requests that a token bucket would', (t) => {
   fc.assert(
     fc.property(fc.array(fc.nat(25), {maxLength: 60}), (pauses) => {
-      const own = allowance({most: 3, seconds: 10})
+      const own = createRateLimiter({most: 3, seconds: 10})
       let now = 1000
       let drops = 30
       for (const pause of pauses.map((each) => (each > 12 ? 0 : each))) {

@@ -1,22 +1,22 @@
 import test from 'ava'
 import {receiptHash} from '#services/portal'
 import {changeSetting} from '#services/settings'
-import {openCentre} from '../../support/damrongtham/petitions.ts'
+import {centreWithPortal} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
-import {letter} from '../../support/integrity/complaints.ts'
-import {visitor} from '../../support/services/provider.ts'
+import {complaintInput} from '../../support/integrity/complaints.ts'
+import {createCookieBrowser} from '../../support/services/provider.ts'
 
 const once = onceOf(test)
 
 once('a receipt code entered on the wrong portal redirects to its own portal, if that portal is open', async (t) => {
-  const {nobody, send, bySystem} = await openCentre(t)
+  const {nobody, send, bySystem} = await centreWithPortal(t)
   const matter = await send()
-  const complaint = (await nobody.postJson('/report', letter)).json()
+  const complaint = (await nobody.postJson('/report', complaintInput)).json()
   for (const [{code, reference}, typedAt, own] of [
     [matter, '/report/follow', '/tell/follow'],
     [complaint, '/tell/follow', '/report/follow'],
   ]) {
-    const {at, text} = await visitor(nobody.url).go(typedAt, {code})
+    const {at, text} = await createCookieBrowser(nobody.url).go(typedAt, {code})
     t.deepEqual([at.href, text.includes(reference)], [nobody.url + own, true])
     t.deepEqual((await nobody.postJson(typedAt, {code})).json(), {location: own})
   }
@@ -27,7 +27,7 @@ once('a receipt code entered on the wrong portal redirects to its own portal, if
 })
 
 once('a receipt code is recognised when it is typed with the Thai keyboard layout', async (t) => {
-  const {deps, nobody, send, follow} = await openCentre(t)
+  const {deps, nobody, send, follow} = await centreWithPortal(t)
   const {reference} = await send()
   const typings = {
     // The variants: no modifier, Shift for the letters, Caps Lock, the number pad, and Latin letters with Thai digits.

@@ -1,22 +1,22 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {Refusal} from '#lib'
-import {recordOutsideNumber, takeNumber, type WantedNumber} from '#services/registers'
+import {recordOutsideNumber, issueRegisterNumber, type RegisterNumberRequest} from '#services/registers'
 import type {Day} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/personnel/province.ts'
-import {retype} from '../../support/retype.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
+import {submitWithReason} from '../../support/retype.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const chief = await person(deps, {roles: ['head-of-office'], unitId: id('สำนักงานจังหวัดมุกดาหาร')})
-  const take = (on: Day, wanted: WantedNumber = {manner: 'next'}, label = 'แต่งตั้งคณะทำงาน') =>
+  const take = (on: Day, wanted: RegisterNumberRequest = {manner: 'next'}, label = 'แต่งตั้งคณะทำงาน') =>
     transact(deps, hr.caller, (tx) =>
-      takeNumber(tx, deps, {provinceId, code: 'order'}, wanted, {subject: null, subjectId: null, label, on}),
+      issueRegisterNumber(tx, deps, {provinceId, code: 'order'}, wanted, {subject: null, subjectId: null, label, on}),
     )
   return {deps, provinceId, hr, chief, take, client: (await serve(t, deps)).as(hr.cookie)}
 }
@@ -52,7 +52,7 @@ test('a reserved number is skipped, and can be used for its purpose or released 
   t.is((await client.post(`${path}/reservations`, {count: '2', label: 'แต่งตั้งกรรมการ'})).status, 303)
   t.deepEqual(await take('2027-01-05'), {number: 4, year: 2570})
   t.deepEqual(await take('2027-01-05', {manner: 'reserved', number: 2, reason: null}), {number: 2, year: 2570})
-  const late: WantedNumber = {manner: 'back-filled', number: 3, reason: 'ออกเลขข้าม'}
+  const late: RegisterNumberRequest = {manner: 'back-filled', number: 3, reason: 'ออกเลขข้าม'}
   t.is((await refusalOf(t, () => take('2027-01-05', late)))?.key, 'register.problem.reservedFor')
   t.is((await client.post(`${path}/reservations/3/removal`)).status, 303)
   t.deepEqual(await take('2027-01-05', late), {number: 3, year: 2570})
@@ -73,7 +73,7 @@ test('the error for a used number does not name its document if the user may not
   const {deps, provinceId, hr, take} = await house(t)
   const on = '2027-01-04'
   const holder = {subject: 'Mandate', subjectId: '01ARZ3NDEKTSV4RRFFQ69G5FAV', label: 'ลับ', on}
-  await transact(deps, hr.caller, (tx) => takeNumber(tx, deps, {provinceId, code: 'order'}, {manner: 'next'}, holder))
+  await transact(deps, hr.caller, (tx) => issueRegisterNumber(tx, deps, {provinceId, code: 'order'}, {manner: 'next'}, holder))
   const again = await refusalOf(t, () => take(on, {manner: 'back-filled', number: 1, reason: 'ลืม'}))
   t.deepEqual(again, {key: 'register.problem.used', values: {number: '1/2570'}})
 })
@@ -129,7 +129,7 @@ test('a register’s starting number can be corrected up or down with a reason, 
   const next = async () => (await take('2027-01-05')).number
   await next()
   const [{href}] = (await client.getJson('/registers')).json().items
-  const settle = (lastNumber: string, reason = 'พิมพ์เลขผิด') => retype(client, `${href}/standing`, {lastNumber, reason})
+  const settle = (lastNumber: string, reason = 'พิมพ์เลขผิด') => submitWithReason(client, `${href}/standing`, {lastNumber, reason})
   const reserve = (count: string) => client.post(`${href}/reservations`, {count, label: 'งานพิธี'})
   t.true((await client.get(href)).text.includes(`${href}/standing`))
   t.is(await settle('20'), 303)

@@ -5,8 +5,8 @@ import {writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {leafText, rootOf} from '#services/seals/leaves.ts'
-import {noPrevious, readSeal, sealHash, sealLine, sealText, signSeal} from '#services/seals/seal.ts'
+import {leafText, calculateLeavesRoot} from '#services/seals/leaves.ts'
+import {noPreviousSealHash, parseSealReference, sealHash, sealLine, sealText, signSeal} from '#services/seals/seal.ts'
 import {cleanLines, thaiDigits} from '#thai'
 import {onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
@@ -17,7 +17,7 @@ const once = onceOf(test)
 const key = Buffer.alloc(32, 1)
 const since = '2027-01-15T03:00:00.000Z'
 const leaves = [{id: '01ARZ3NDEKTSV4RRFFQ69G5FAV', digest: hash('sha256', '')}]
-const content = {events: 1, sealedAt: since, since, root: rootOf(leaves), previous: noPrevious}
+const content = {events: 1, sealedAt: since, since, root: calculateLeavesRoot(leaves), previous: noPreviousSealHash}
 const sealNumber = (number: number) => signSeal({field: key, index: key, file: key}, {...content, number})
 
 const utf16 = (text: string) => Buffer.from(text, 'utf16le')
@@ -50,7 +50,7 @@ once('the verification page and the standalone verifier parse the same seal, how
     (seal, write, chosen, encode, lostAt) => {
       const written = [...write(seal)].filter((_, at) => at !== lostAt).join('')
       const text = chosen.reduce((text, change) => change(text), written)
-      const onPage = readSeal(cleanLines(text))
+      const onPage = parseSealReference(cleanLines(text))
       if (lostAt === null) t.deepEqual(onPage, {number: seal.number, hash: sealHash(seal)}, text)
       if (onPage) t.deepEqual(sealsIn(encode(text)), [{...onPage, number: String(onPage.number)}], text)
       else t.throws(() => sealsIn(encode(text)), {instanceOf: SyntaxError}, text)

@@ -3,24 +3,24 @@ import {join} from 'node:path'
 import {mock} from 'node:test'
 import test from 'ava'
 import fc from 'fast-check'
-import {eventContent, eventMac, hashPayload, openDatabase, transact} from '#core'
+import {serialiseEvent, eventMac, hashPayload, openDatabase, transact} from '#core'
 import {markRestoring, unmarkRestoring} from '#core/db/migration-lease.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
-import {wipePayloads} from '#services/disposal'
-import {readSeal, retireSigningKeys, sealLineAfter, sealText, sealTrail, verifyTrail} from '#services/seals'
-import {leafOf, rootOf} from '#services/seals/leaves.ts'
+import {wipeEventPayloads} from '#services/disposal'
+import {parseSealReference, retireSigningKeys, getCoveringSealLine, sealText, sealTrail, verifyTrail} from '#services/seals'
+import {buildSealLeaf, calculateLeavesRoot} from '#services/seals/leaves.ts'
 import {merkleRoot} from '#services/seals/merkle.ts'
-import {keepSealing, sealLate, sealUntil} from '#services/seals/seal.actions.ts'
+import {startPeriodicSealing, sealLateEvents, sealEventsUntil} from '#services/seals/seal.actions.ts'
 import {newestSeal} from '#services/seals/seal.store.ts'
-import {noPrevious, sealHash, sealLine, signSeal} from '#services/seals/seal.ts'
+import {noPreviousSealHash, sealHash, sealLine, signSeal} from '#services/seals/seal.ts'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {quick} from '../../support/marks.ts'
-import {dropTriggers, record, sealedTrail} from './support.ts'
+import {dropTrailTriggers, recordTestEvents, createSealedTrail} from './support.ts'
 
 const once = onceOf(test)
 const keysOf = (bytes: Buffer) => ({field: bytes, index: bytes, file: bytes})
@@ -30,7 +30,7 @@ const early = {id: earlyId, at: '2016-01-01T00:00:00.000Z', payloadHash: null}
 onBoth(test)('concurrent sealing produces one valid chain, and the database refuses to delete seals', async (t) => {
   const deps = await testDeps(t, {modules: []})
   t.like(await sealTrail(deps), {number: 1, events: 0})
-  await record(deps, 2100)
+  await recordTestEvents(deps, 2100)
   t.like(await verifyTrail(deps), {ok: true, events: 2100, sealedEvents: 0})
   await Promise.all([sealTrail(deps), sealTrail(deps), sealTrail(deps)])
   t.like(await verifyTrail(deps), {ok: true, events: 2100, sealedEvents: 2100, seals: 4})
@@ -38,11 +38,11 @@ onBoth(test)('concurrent sealing produces one valid chain, and the database refu
 })
 
 once('verification reports a change to any column of any sealed event', async (t) => {
-  const {deps, events, alter, problems} = await sealedTrail(t)
-  await dropTriggers(deps)
+  const {deps, events, alter, problems} = await createSealedTrail(t)
+  await dropTrailTriggers(deps)
   for (const [at, event] of events.entries())
     for (const column of Object.keys(event).filter((name) => name !== 'id')) {
-      await alter(at, {[column]: column === 'payloadHash' ? noPrevious : earlyId})
+      await alter(at, {[column]: column === 'payloadHash' ? noPreviousSealHash : earlyId})
       t.true((await problems()).includes(`altered ${at}`), column)
       await alter(at, event)
     }
@@ -52,8 +52,8 @@ once('verification reports a change to any column of any sealed event', async (t
 once(
   'verification reports removed, inserted and reordered events, and an altered payload with a recomputed hash',
   async (t) => {
-    const {deps, events, ids, alter, remove, problems} = await sealedTrail(t)
-    await dropTriggers(deps)
+    const {deps, events, ids, alter, remove, problems} = await createSealedTrail(t)
+    await dropTrailTriggers(deps)
     await deps.db
       .insertInto('event')
       .values({...events[0]!, ...early})
@@ -77,16 +77,16 @@ once(
 )
 
 once('verification identifies tampered events even if the seals’ roots, chain and signatures were recreated with another key', async (t) => {
-  const {deps, alter, remove, problems} = await sealedTrail(t)
+  const {deps, alter, remove, problems} = await createSealedTrail(t)
   const {db} = deps
-  await dropTriggers(deps)
+  await dropTrailTriggers(deps)
   await alter(6, {actor: 'คนอื่น'})
   await remove(12)
   const forger = keysOf(randomBytes(32))
-  const leaves = (await db.selectFrom('event').selectAll().orderBy('id').execute()).map(leafOf)
-  let previous = noPrevious
+  const leaves = (await db.selectFrom('event').selectAll().orderBy('id').execute()).map(buildSealLeaf)
+  let previous = noPreviousSealHash
   for (const row of await db.selectFrom('trailSeal').selectAll().orderBy('number').execute()) {
-    const seal = signSeal(forger, {...row, previous, root: rootOf(leaves.splice(0, 5))})
+    const seal = signSeal(forger, {...row, previous, root: calculateLeavesRoot(leaves.splice(0, 5))})
     await db.updateTable('trailSeal').set(seal).where('number', '=', row.number).execute()
     previous = sealHash(seal)
   }
@@ -101,8 +101,8 @@ once('verification identifies tampered events even if the seals’ roots, chain 
 })
 
 once('if all seals are deleted and the trail is sealed again, only an externally kept seal reveals the deletion', async (t) => {
-  const {deps, alter, remove, problems} = await sealedTrail(t)
-  await dropTriggers(deps)
+  const {deps, alter, remove, problems} = await createSealedTrail(t)
+  await dropTrailTriggers(deps)
   await alter(0, {actor: 'คนอื่น'})
   await alter(6, {actor: 'คนอื่น', mac: null})
   await remove(12)
@@ -112,8 +112,8 @@ once('if all seals are deleted and the trail is sealed again, only an externally
 })
 
 once('verification reports a seal that is altered, missing or has corrupted Merkle leaves', async (t) => {
-  const {deps, remove, problems} = await sealedTrail(t)
-  await dropTriggers(deps)
+  const {deps, remove, problems} = await createSealedTrail(t)
+  await dropTrailTriggers(deps)
   const change = (number: number, values: object) =>
     deps.db.updateTable('trailSeal').set(values).where('number', '=', number).execute()
   await change(1, {sealedAt: early.at})
@@ -127,15 +127,15 @@ once('verification reports a seal that is altered, missing or has corrupted Merk
 onBoth(test)(
   'an event that commits after its id range was sealed is not reported as forged, and gets its own seal',
   async (t) => {
-    const {deps, events, against} = await sealedTrail(t)
+    const {deps, events, against} = await createSealedTrail(t)
     const event = {...events[0]!, ...early}
     await deps.db
       .insertInto('event')
-      .values({...event, mac: eventMac(deps.keys, earlyId, eventContent(event))})
+      .values({...event, mac: eventMac(deps.keys, earlyId, serialiseEvent(event))})
       .execute()
     t.like(await verifyTrail(deps, {against}), {ok: true, late: [earlyId]})
-    await Promise.all([sealLate(deps, [earlyId]), sealLate(deps, [earlyId])])
-    await record(deps, 1)
+    await Promise.all([sealLateEvents(deps, [earlyId]), sealLateEvents(deps, [earlyId])])
+    await recordTestEvents(deps, 1)
     await sealTrail(deps)
     const found = await verifyTrail(deps, {against})
     t.like(found, {ok: true, events: 17, sealedEvents: 17, seals: 5, sealedLate: [earlyId]})
@@ -144,13 +144,13 @@ onBoth(test)(
 )
 
 once('tampering with a seal’s unsigned columns neither hides a forgery nor aborts verification', async (t) => {
-  const {deps, events, alter, problems} = await sealedTrail(t)
-  await dropTriggers(deps)
+  const {deps, events, alter, problems} = await createSealedTrail(t)
+  await dropTrailTriggers(deps)
   await deps.db
     .insertInto('event')
     .values({...events[0]!, ...early, mac: null})
     .execute()
-  await sealLate(deps, [earlyId])
+  await sealLateEvents(deps, [earlyId])
   t.deepEqual(await problems(), [`forged ${earlyId}`])
   const lateIds = JSON.stringify(Array.from({length: 40_000}, newId))
   await deps.db.updateTable('trailSeal').set({lateIds}).where('number', '=', 1).execute()
@@ -160,7 +160,7 @@ once('tampering with a seal’s unsigned columns neither hides a forgery nor abo
 })
 
 onBoth(test)('verification reports an inserted event whose id sorts before all others', async (t) => {
-  const {deps, events, problems} = await sealedTrail(t)
+  const {deps, events, problems} = await createSealedTrail(t)
   const id = `\t${earlyId.slice(1)}`
   await deps.db
     .insertInto('event')
@@ -170,8 +170,8 @@ onBoth(test)('verification reports an inserted event whose id sorts before all o
 })
 
 test('a legitimate payload disposal passes verification, and a forged disposal is reported both before and after sealing', async (t) => {
-  const {deps, events, ids, problems} = await sealedTrail(t)
-  await transact(deps, await consoleCaller(deps), (tx) => wipePayloads(tx, ids.slice(0, 2)))
+  const {deps, events, ids, problems} = await createSealedTrail(t)
+  await transact(deps, await consoleCaller(deps), (tx) => wipeEventPayloads(tx, ids.slice(0, 2)))
   t.deepEqual(await problems(), [])
   const disposal = {id: newId(), type: 'trail.payload.disposed', subject: 'Event', subjectId: ids[3]!}
   await deps.db
@@ -185,7 +185,7 @@ test('a legitimate payload disposal passes verification, and a forged disposal i
 })
 
 onBoth(test)('seals still verify after a backup of either database engine is restored into SQLite', async (t) => {
-  const {deps, against} = await sealedTrail(t)
+  const {deps, against} = await createSealedTrail(t)
   const folder = tempFolder(t)
   const db = openDatabase(`sqlite:${join(folder, 'moved.db')}`)
   t.teardown(() => db.destroy())
@@ -194,7 +194,7 @@ onBoth(test)('seals still verify after a backup of either database engine is res
 })
 
 test('after the keys are lost, earlier seals verify once an event made with the new keys retires the old signing keys', async (t) => {
-  const {deps, problems} = await sealedTrail(t)
+  const {deps, problems} = await createSealedTrail(t)
   const renewed = {...deps, keys: keysOf(randomBytes(32))}
   const caller = await consoleCaller(deps)
   await transact(deps, caller, (tx) => retireSigningKeys(tx, renewed))
@@ -206,29 +206,29 @@ test('after the keys are lost, earlier seals verify once an event made with the 
 
 test('no seal is created while a restore is in progress', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  await record(deps, 1)
+  await recordTestEvents(deps, 1)
   await markRestoring(deps.db)
-  await sealUntil(deps, Date.now())
+  await sealEventsUntil(deps, Date.now())
   await unmarkRestoring(deps.db)
   t.is(await newestSeal(deps.db), undefined)
 })
 
 test('a document always cites the first seal that covers it, even after later seals', async (t) => {
-  const {deps} = await sealedTrail(t)
+  const {deps} = await createSealedTrail(t)
   const paperId = newId()
-  await record(deps, 1)
-  const line = String(await sealLineAfter(deps, paperId))
-  await record(deps, 1)
+  await recordTestEvents(deps, 1)
+  const line = String(await getCoveringSealLine(deps, paperId))
+  await recordTestEvents(deps, 1)
   await sealTrail(deps)
   t.regex(line, /^mukda-seal 4( [\da-f]{8}){8}$/)
-  t.is(await sealLineAfter(deps, paperId), line)
+  t.is(await getCoveringSealLine(deps, paperId), line)
   const last = await deps.db
     .selectFrom('event')
     .select('id')
     .where('id', '>', paperId)
     .orderBy('id')
     .executeTakeFirstOrThrow()
-  t.is(await sealLineAfter(deps, last.id), line, 'so does the last event of that seal')
+  t.is(await getCoveringSealLine(deps, last.id), line, 'so does the last event of that seal')
 })
 
 once('a running server seals the trail periodically', async (t) => {
@@ -237,9 +237,9 @@ once('a running server seals the trail periodically', async (t) => {
     .insertInto('event')
     .values({...early, actor: 'x', type: 'test', subject: 'Mark', subjectId: '1'})
     .execute()
-  await record(deps, 1)
+  await recordTestEvents(deps, 1)
   mock.timers.enable({apis: ['setTimeout']})
-  t.teardown(keepSealing(deps))
+  t.teardown(startPeriodicSealing(deps))
   mock.timers.tick(30_000)
   mock.timers.reset()
   while (!(await newestSeal(deps.db))) await new Promise(setImmediate)
@@ -269,14 +269,14 @@ const fixedEvent = {
   address: '::1',
   requestId: 'r',
 }
-const root = rootOf([leafOf({...fixedEvent, mac: eventMac(fixedKeys, earlyId, eventContent(fixedEvent))})])
+const root = calculateLeavesRoot([buildSealLeaf({...fixedEvent, mac: eventMac(fixedKeys, earlyId, serialiseEvent(fixedEvent))})])
 const fixed = signSeal(fixedKeys, {
   number: 12,
   events: 1,
   sealedAt: early.at,
   since: early.at,
   root,
-  previous: noPrevious,
+  previous: noPreviousSealHash,
 })
 
 quick(once)('the seal format is stable: a fixed seal always has the same hash', (t) => {
@@ -287,7 +287,7 @@ quick(once)('a seal is parsed however an email client wraps or quotes it, but do
   const reference = {number: 12, hash: sealHash(fixed)}
   const text = sealText(fixed)
   for (const form of [sealLine(fixed).toUpperCase(), `\uFEFF${text}`, Buffer.from(text, 'utf16le').toString()])
-    t.deepEqual(readSeal(form), reference)
+    t.deepEqual(parseSealReference(form), reference)
   for (const form of [
     '',
     sealLine(fixed).slice(0, -1),
@@ -295,11 +295,11 @@ quick(once)('a seal is parsed however an email client wraps or quotes it, but do
     text.slice(0, -2),
     text + ' '.repeat(20_000),
   ])
-    t.is(readSeal(form), null)
+    t.is(parseSealReference(form), null)
   fc.assert(
     fc.property(fc.nat(text.length - 2), (at) => {
-      t.deepEqual(readSeal(`เรียน\r\n> ${text.slice(0, at)}\r\n> ${text.slice(at)}ขอบคุณ`), reference)
-      t.notDeepEqual(readSeal(`${text.slice(0, at)}${text[at] === '9' ? '8' : '9'}${text.slice(at + 1)}`), reference)
+      t.deepEqual(parseSealReference(`เรียน\r\n> ${text.slice(0, at)}\r\n> ${text.slice(at)}ขอบคุณ`), reference)
+      t.notDeepEqual(parseSealReference(`${text.slice(0, at)}${text[at] === '9' ? '8' : '9'}${text.slice(at + 1)}`), reference)
     }),
   )
 })

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {planJob, runJobs} from '#services/jobs'
-import {readSeal} from '#services/seals'
+import {scheduleJob, runJobs} from '#services/jobs'
+import {parseSealReference} from '#services/seals'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {withMail} from '../../support/services/smtp.ts'
-import {dropTriggers} from './support.ts'
+import {dropTrailTriggers} from './support.ts'
 
 const add = '/seals/recipients/new'
 const named = {name: 'กลุ่มตรวจสอบภายในระดับกระทรวง', address: 'audit@example.go.th', namedOn: '10/1/2570'}
@@ -17,7 +17,7 @@ async function office(t: ExecutionContext) {
   const nobody = await serve(t, deps)
   const as = async (who: Parameters<typeof person>[1]) => nobody.as((await person(deps, who)).cookie)
   async function night() {
-    await planJob(deps.db, {kind: 'trail.mail-seal'})
+    await scheduleJob(deps.db, {kind: 'trail.mail-seal'})
     await runJobs(deps)
     return smtp.deliver()
   }
@@ -36,7 +36,7 @@ test('the Chief of the Provincial Office records a seal recipient named by the g
 
   const [mail, ...more] = [...(await night()), ...(await night())]
   t.deepEqual([mail?.rcpt, more], [named.address, []])
-  t.deepEqual(readSeal(String(mail?.attachments[0]?.content)), readSeal(mail?.text ?? ''))
+  t.deepEqual(parseSealReference(String(mail?.attachments[0]?.content)), parseSealReference(mail?.text ?? ''))
   t.regex((await admin.post('/seals/verification', {seal: mail?.text ?? ''})).location ?? '', /^\/jobs\//)
   t.deepEqual(await htmlProblems((await chief.get('/seals')).text), [])
 
@@ -55,7 +55,7 @@ onceOf(test)('an altered trail is reported on the seals page, in the nightly ema
   const verify = (text: string) => governor.post('/seals/verification', {seal: text})
   t.regex((await verify(seal.slice(0, 100))).text, /ไม่พบตราผนึกที่ครบถ้วน/)
   t.regex((await verify(seal.replace('events: ', 'events: 1'))).text, /ไม่ตรงกับที่อยู่ในระบบ/)
-  await dropTriggers(deps)
+  await dropTrailTriggers(deps)
   await deps.db.updateTable('event').set({actor: 'คนอื่น'}).execute()
   const {location} = await verify(seal)
   await runJobs(deps)

@@ -1,11 +1,11 @@
 import type {ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {type Deps, transact} from '#core'
-import {readSeal, sealText, sealTrail, verifyTrail} from '#services/seals'
+import {parseSealReference, sealText, sealTrail, verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 
-export async function record(deps: Deps, count: number): Promise<void> {
+export async function recordTestEvents(deps: Deps, count: number): Promise<void> {
   await transact(deps, await consoleCaller(deps), async (tx) => {
     for (let at = 0; at < count; at++)
       tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: `${at}`, actingFor: 'ผู้ว่าฯ 😀', after: {at}})
@@ -16,7 +16,7 @@ export async function record(deps: Deps, count: number): Promise<void> {
  * Drops the append-only triggers, as the owner of the database could. Use this only on SQLite, whose file is not reused
  * by later tests.
  */
-export async function dropTriggers({db}: Pick<Deps, 'db'>): Promise<void> {
+export async function dropTrailTriggers({db}: Pick<Deps, 'db'>): Promise<void> {
   for (const name of ['event', 'event_payload', 'trail_seal'])
     for (const verb of ['update', 'delete']) await sql.raw(`drop trigger if exists ${name}_no_${verb}`).execute(db)
 }
@@ -25,13 +25,13 @@ export async function dropTriggers({db}: Pick<Deps, 'db'>): Promise<void> {
  * Creates a trail with three seals of five events each. `against` is the last seal, as an external recipient would hold
  * it.
  */
-export async function sealedTrail(t: ExecutionContext) {
+export async function createSealedTrail(t: ExecutionContext) {
   const deps = await testDeps(t, {modules: []})
   for (let batch = 0; batch < 3; batch++) {
-    await record(deps, 5)
+    await recordTestEvents(deps, 5)
     await sealTrail(deps)
   }
-  const against = readSeal(sealText(await sealTrail(deps)))!
+  const against = parseSealReference(sealText(await sealTrail(deps)))!
   const events = await deps.db.selectFrom('event').selectAll().orderBy('id').execute()
   const ids = events.map(({id}) => id)
   return {

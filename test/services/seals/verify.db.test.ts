@@ -1,6 +1,6 @@
 import test from 'ava'
 import {type Deps, transact} from '#core'
-import {clockAt, newId} from '#lib'
+import {fixedInstantClock, newId} from '#lib'
 import {verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
@@ -78,7 +78,7 @@ test('an event under a simulated future date gets the real time, and an event un
   const deps = await testDeps(t, {modules: []})
   const {caller} = await person(deps)
   for (const day of ['2020-01-15', '2999-01-15'])
-    await transact({...deps, clock: clockAt(day, `${day}T03:00:00.000Z`)}, caller, async (tx) =>
+    await transact({...deps, clock: fixedInstantClock(day, `${day}T03:00:00.000Z`)}, caller, async (tx) =>
       tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: day}),
     )
   t.deepEqual((await verifyTrail(deps)).problems, [])

@@ -3,8 +3,8 @@ import {runJobs} from '#services/jobs'
 import {up as indexNumbers} from '../../../migrations/0109-engagement-numbers.ts'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
-import {found, searchFor} from '../../support/services/search.ts'
+import {signedInClient} from '../../support/people.ts'
+import {searchResultUrls, buildSearchUrl} from '../../support/services/search.ts'
 
 /**
  * Each case has an account, a record type, a query as people phrase it, and the stored text that must find the same
@@ -28,25 +28,25 @@ const cases = [
 test('records are found by their displayed or colloquial names, and only by users who may read them', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const admin = await signedIn(deps, nobody, 'admin')
+  const admin = await signedInClient(deps, nobody, 'admin')
   for (const [account, kind, said, stored] of cases) {
-    const client = await signedIn(deps, nobody, account)
-    const expected = await found(client, stored, {kind})
+    const client = await signedInClient(deps, nobody, account)
+    const expected = await searchResultUrls(client, stored, {kind})
     t.not(expected.length, 0, stored)
-    t.deepEqual(await found(client, said, {kind}), expected, said)
-    t.deepEqual(await found(admin, said, {kind}), [], said)
+    t.deepEqual(await searchResultUrls(client, said, {kind}), expected, said)
+    t.deepEqual(await searchResultUrls(admin, said, {kind}), [], said)
   }
-  const head = await signedIn(deps, nobody, 'hr-head')
-  for (const q of ['คุณวรรณ ภูมาบุตร', '"ภูมาบุตร นาง"']) t.deepEqual(await found(head, q), [], q)
-  const centre = await signedIn(deps, nobody, 'centre-head')
-  const [first] = (await centre.getJson(searchFor('เรื่องที่ 4/2570'))).json().groups
+  const head = await signedInClient(deps, nobody, 'hr-head')
+  for (const q of ['คุณวรรณ ภูมาบุตร', '"ภูมาบุตร นาง"']) t.deepEqual(await searchResultUrls(head, q), [], q)
+  const centre = await signedInClient(deps, nobody, 'centre-head')
+  const [first] = (await centre.getJson(buildSearchUrl('เรื่องที่ 4/2570'))).json().groups
   t.like(first, {kind: 'matters', items: {length: 1, 0: {under: '4/2570'}}})
 })
 
 test('an engagement that was indexed without its number can be found by its number after the upgrade', async (t) => {
   const deps = await seeded(t, exampleProvince)
-  const chief = await signedIn(deps, await serve(t, deps), 'chief-auditor')
-  const count = async () => (await found(chief, 'งานที่ 7/2570', {kind: 'engagements'})).length
+  const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
+  const count = async () => (await searchResultUrls(chief, 'งานที่ 7/2570', {kind: 'engagements'})).length
   await deps.db.updateTable('searchEntry').set({searchText: '2570'}).where('part', '=', 7).execute()
   t.is(await count(), 0)
   await indexNumbers(deps.db as never)
@@ -57,10 +57,10 @@ test('an engagement that was indexed without its number can be found by its numb
 test('pages are found by their name in either language, and only those that the reader may open', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const admin = await signedIn(deps, nobody, 'admin')
-  const official = await signedIn(deps, nobody, 'official')
+  const admin = await signedInClient(deps, nobody, 'admin')
+  const official = await signedInClient(deps, nobody, 'official')
   const pages = async (client: typeof admin, q: string, more = {}) =>
-    (await client.getJson(searchFor(q, more))).json().pages.map(({href}: {href: string}) => href)
+    (await client.getJson(buildSearchUrl(q, more))).json().pages.map(({href}: {href: string}) => href)
   for (const q of ['การตั้งค่า', 'SETTINGS']) {
     t.true((await pages(admin, q)).includes('/settings'), q)
     t.false((await pages(official, q)).includes('/settings'), q)
@@ -69,7 +69,7 @@ test('pages are found by their name in either language, and only those that the 
   t.deepEqual(await pages(official, 'background'), ['/jobs'])
   t.deepEqual(await pages(official, 'account'), ['/account'])
   t.false((await pages(official, 'mail')).includes('/account/mail'), 'mail is not set up')
-  const {text} = await admin.get(searchFor('การตั้งค่า'), {'hx-request': 'true'})
+  const {text} = await admin.get(buildSearchUrl('การตั้งค่า'), {'hx-request': 'true'})
   t.is(/href="([^"]+)"/.exec(text)?.[1], '/settings')
-  t.is((await admin.getJson(searchFor('traffic log'))).json().empty, null)
+  t.is((await admin.getJson(buildSearchUrl('traffic log'))).json().empty, null)
 })

@@ -1,16 +1,16 @@
 // Checks that the pages and forms that search offers to each user of the example province open for that user.
 import test from 'ava'
 import {langs, translator} from '#core'
-import {actorNamed} from '#services/accounts/account-actor.ts'
-import {entriesFor} from '#web'
+import {loadActorByUsername} from '#services/accounts/account-actor.ts'
+import {listNavEntries} from '#web'
 import {pages} from '../../../src/app/search-pages.ts'
 import {type Client, serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
-import {searchFor} from '../../support/services/search.ts'
+import {signedInClient} from '../../support/people.ts'
+import {buildSearchUrl} from '../../support/services/search.ts'
 
 const pagesFound = async (client: Client, q: string): Promise<string[]> =>
-  (await client.getJson(searchFor(q))).json().pages.map(({href}: {href: string}) => href.replace(/\w{26}/, ':own'))
+  (await client.getJson(buildSearchUrl(q))).json().pages.map(({href}: {href: string}) => href.replace(/\w{26}/, ':own'))
 
 test('every page that is offered to a person opens for that person, and every page is offered to somebody', async (t) => {
   t.timeout(600_000)
@@ -21,12 +21,12 @@ test('every page that is offered to a person opens for that person, and every pa
   const triedRoles = new Set<string>()
   const faults: string[] = []
   for (const {accountName} of accounts) {
-    const actor = await actorNamed(deps, accountName)
+    const actor = await loadActorByUsername(deps, accountName)
     const roles = `${actor.grants.map(({role}) => role).sort()} ${actor.officialId === null}`
     if (triedRoles.has(roles)) continue
     triedRoles.add(roles)
     const ability = await deps.abilityOf(actor)
-    const client = await signedIn(deps, nobody, accountName)
+    const client = await signedInClient(deps, nobody, accountName)
     const offered = pages.filter(
       ({shows, href}) => shows(ability, actor) && (actor.officialId || !href.includes(':own')),
     )
@@ -34,7 +34,7 @@ test('every page that is offered to a person opens for that person, and every pa
       const {status} = await client.getJson(href.replace(':own', actor.officialId ?? ''))
       if (status >= 400) faults.push(`${accountName} is offered ${href}, which answers ${status}`)
     }
-    for (const {href, label} of [...offered, ...entriesFor(deps, {ability, actor})]) {
+    for (const {href, label} of [...offered, ...listNavEntries(deps, {ability, actor})]) {
       if (found.has(href)) continue
       found.add(href)
       for (const lang of langs)
@@ -67,7 +67,7 @@ test('everyday words and help keywords rank their page first, but only for users
   const deps = await seeded(t, exampleProvince)
   const nobody = await serve(t, deps)
   for (const [account, q, href, other] of cases) {
-    t.is((await pagesFound(await signedIn(deps, nobody, account), q))[0], href, q)
-    t.false((await pagesFound(await signedIn(deps, nobody, other), q)).includes(href), q)
+    t.is((await pagesFound(await signedInClient(deps, nobody, account), q))[0], href, q)
+    t.false((await pagesFound(await signedInClient(deps, nobody, other), q)).includes(href), q)
   }
 })

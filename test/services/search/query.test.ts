@@ -1,9 +1,9 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {parseQuery} from '#services/search/query.ts'
+import {parseSearchQuery} from '#services/search/query.ts'
 import {searchText, thaiDigits} from '#thai'
 
-const readingsOf = (query: string) => parseQuery(query).readings.map(({words}) => words.join(' '))
+const readingsOf = (query: string) => parseSearchQuery(query).readings.map(({words}) => words.join(' '))
 
 const cases: [typed: string, ...readings: string[]][] = [
   ['เรื่องที่ 44/2570', '44/2570'],
@@ -42,7 +42,7 @@ test('a document number is parsed identically with any label, spacing, digit scr
     const typed = [label, number, '/', String(year).slice(isShort ? 2 : 0)].join(space)
     const query = isThai ? thaiDigits(typed) : typed
     t.is(readingsOf(query).at(-1), `${number}/${year}`)
-    t.deepEqual(parseQuery(query).named, {kind: 'matters', number: `${number}/${year}`})
+    t.deepEqual(parseSearchQuery(query).named, {kind: 'matters', number: `${number}/${year}`})
   })
   fc.assert(property)
 })
@@ -54,7 +54,7 @@ test('any query yields at most eight normalised interpretations, and the first c
     fc.string({unit: 'binary'}),
   )
   const property = fc.property(text, (query) => {
-    const {readings} = parseQuery(query)
+    const {readings} = parseSearchQuery(query)
     t.true(readings.length <= 8)
     for (const {words, spaced} of readings) {
       t.deepEqual(

@@ -3,13 +3,13 @@
 import test from 'ava'
 import type {Reader} from '#core'
 import {linkPath} from '#modules/damrongtham/link/index.ts'
-import {certificatePrint} from '#modules/personnel/certificate/certificate.ts'
-import {letterPath} from '#modules/personnel/liaison/liaison.ts'
+import {certificatePrintPath} from '#modules/personnel/certificate/certificate.ts'
+import {commissionLetterPath} from '#modules/personnel/liaison/liaison.ts'
 import {searchText} from '#thai'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
-import {found, shelve} from '../../support/services/search.ts'
+import {signedInClient} from '../../support/people.ts'
+import {searchResultUrls, runSearchIndexJob} from '../../support/services/search.ts'
 
 /** A searchable record. The expected result for a user is the first of `pages` that the user can open. */
 type Known = {kind: string; sort: string; pages: string[]; keys: string[]}
@@ -70,8 +70,8 @@ async function recordsIn(db: Reader): Promise<Known[]> {
       add('letters', [page], `${it.number}/${registers.get(it.registerId)?.year}`, it.label)
     }
   for (const it of await all('certificate'))
-    if (it.number) add('letters', [certificatePrint(it.id ?? '')], `${it.number}/${it.numberYear}`)
-  for (const it of await all('commissionLetter')) add('letters', [letterPath(it.id ?? '')], it.number, it.title)
+    if (it.number) add('letters', [certificatePrintPath(it.id ?? '')], `${it.number}/${it.numberYear}`)
+  for (const it of await all('commissionLetter')) add('letters', [commissionLetterPath(it.id ?? '')], it.number, it.title)
   for (const it of await all('resolutionLetter'))
     if (it.letter) add('letters', [`/resolutions/${it.resolutionId}/letters/${it.id}/print`], it.letter)
   for (const it of await all('link')) if (it.letter) add('letters', [linkPath(it.id ?? '')], it.letter)
@@ -115,7 +115,7 @@ test('each user of the example province finds exactly the records whose pages th
   const entries = () => db.selectFrom('searchEntry').select(['id', 'onDay', 'searchText']).orderBy('id').execute()
   const written = await entries()
   await db.deleteFrom('searchEntry').execute()
-  await shelve(deps)
+  await runSearchIndexJob(deps)
   t.deepEqual(await entries(), written, 'what each change entered is what the job enters')
 
   const nobody = await serve(t, deps)
@@ -129,7 +129,7 @@ test('each user of the example province finds exactly the records whose pages th
     .select('accountName')
     .where('closedAt', 'is', null)
     .execute()) {
-    const client = await signedIn(deps, nobody, accountName)
+    const client = await signedInClient(deps, nobody, accountName)
     const opens = new Map<string, boolean>()
     for (const {kind, word} of questions) {
       const his: string[] = []
@@ -139,9 +139,9 @@ test('each user of the example province finds exactly the records whose pages th
         if (page) his.push(page)
         ;(page ? shown : withheld).add(kind)
       }
-      t.deepEqual((await found(client, word, {kind})).sort(), his.sort(), `${accountName}: ${kind} ${word}`)
+      t.deepEqual((await searchResultUrls(client, word, {kind})).sort(), his.sort(), `${accountName}: ${kind} ${word}`)
     }
-    for (const {reference} of dockets) t.deepEqual(await found(client, reference), [], accountName)
+    for (const {reference} of dockets) t.deepEqual(await searchResultUrls(client, reference), [], accountName)
   }
   t.deepEqual([shown.size, withheld.size], [10, 10])
 })

@@ -1,20 +1,20 @@
 import test from 'ava'
-import {bucketsIn, transact} from '#core'
+import {createBucketIndex, transact} from '#core'
 import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
-import {noteBucketed} from '#modules/personnel/official/search/index.ts'
-import {sourcesOf} from '#services/search/sources.ts'
+import {queueOfficialIndexUpdates} from '#modules/personnel/official/search/index.ts'
+import {loadSearchSources} from '#services/search/sources.ts'
 import {addDays} from '#thai'
 import {auditOffice} from '../../support/audit/audit-office.ts'
-import {audited, past} from '../../support/audit/findings.ts'
+import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
-import {officialIn} from '../../support/personnel/officials.ts'
-import {found, searchFor, shelve} from '../../support/services/search.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {searchResultUrls, buildSearchUrl, runSearchIndexJob} from '../../support/services/search.ts'
 
 onBoth(test)(
   'a finding is found by substrings in any typing variant, both before and after the nightly indexing',
   async (t) => {
-    const {deps, auditor, add} = await audited(t)
+    const {deps, auditor, add} = await setUpAuditInFieldwork(t)
     const address = await add({title: 'น้ำมันเชื้อเพลิงของแขวงขาดบัญชี 120 ลิตร', cause: 'ไม่บันทึกใน GFMIS ครบ 100%'})
     await add()
     const ways = [
@@ -30,21 +30,21 @@ onBoth(test)(
       'ลิ',
     ]
     for (const _ of ['loose', 'shelved']) {
-      for (const q of ways) t.deepEqual(await found(auditor.client, q, {kind: 'findings'}), [address], q)
+      for (const q of ways) t.deepEqual(await searchResultUrls(auditor.client, q, {kind: 'findings'}), [address], q)
       for (const q of ['เชื้อเพ ถนน', '1_0', '%%', 'ลิตรสำนัก', "' or 1=1", 'ลิ\0ถนน', '😀😀'])
-        t.deepEqual(await found(auditor.client, q, {kind: 'findings'}), [], q)
-      await shelve(deps)
+        t.deepEqual(await searchResultUrls(auditor.client, q, {kind: 'findings'}), [], q)
+      await runSearchIndexJob(deps)
     }
-    const [hit] = (await auditor.client.getJson(searchFor('gfmis'))).json().groups[0].items
+    const [hit] = (await auditor.client.getJson(buildSearchUrl('gfmis'))).json().groups[0].items
     t.is(hit.excerpt, 'ไม่บันทึกใน GFMIS ครบ 100%')
   },
 )
 
 test('the search index is updated in the record’s transaction: on change, issue, rollback and removal', async (t) => {
-  const {deps, auditor, add, rowOf, staff, agency} = await audited(t)
+  const {deps, auditor, add, rowOf, staff, agency} = await setUpAuditInFieldwork(t)
   const address = await add({title: 'ครุภัณฑ์สูญหาย'})
   const contact = await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency})
-  await shelve(deps)
+  await runSearchIndexJob(deps)
   const row = await rowOf(address)
   await t.throwsAsync(
     transact(
@@ -53,13 +53,13 @@ test('the search index is updated in the record’s transaction: on change, issu
       (tx) => findings.change(tx, row, {title: 'ยางมะตอย'}),
     ),
   )
-  t.deepEqual([await found(auditor.client, 'มะตอย'), await found(auditor.client, 'สูญหา')], [[], [address]])
-  await past(deps, (_, tx) => findings.change(tx, row, {title: 'ยางมะตอย'}))
-  t.deepEqual([await found(auditor.client, 'มะตอย'), await found(auditor.client, 'สูญหา')], [[address], []])
-  t.deepEqual(await found(contact.client, 'มะตอย'), [])
-  await past(deps, (_, tx) => findings.change(tx, row, {state: 'issued', issuedOn: '2027-01-10'}))
-  t.deepEqual(await found(contact.client, 'มะตอย'), [`/audits/findings/${row.id}`])
-  await past(deps, (_, tx) => findings.remove(tx, row))
+  t.deepEqual([await searchResultUrls(auditor.client, 'มะตอย'), await searchResultUrls(auditor.client, 'สูญหา')], [[], [address]])
+  await writeFixture(deps, (_, tx) => findings.change(tx, row, {title: 'ยางมะตอย'}))
+  t.deepEqual([await searchResultUrls(auditor.client, 'มะตอย'), await searchResultUrls(auditor.client, 'สูญหา')], [[address], []])
+  t.deepEqual(await searchResultUrls(contact.client, 'มะตอย'), [])
+  await writeFixture(deps, (_, tx) => findings.change(tx, row, {state: 'issued', issuedOn: '2027-01-10'}))
+  t.deepEqual(await searchResultUrls(contact.client, 'มะตอย'), [`/audits/findings/${row.id}`])
+  await writeFixture(deps, (_, tx) => findings.remove(tx, row))
   t.deepEqual(await deps.db.selectFrom('searchEntry').selectAll().where('id', '=', row.id).execute(), [])
 })
 
@@ -67,21 +67,21 @@ test('people can be found surname first or with a title, across pages, and by a 
   const {deps, id, staff, auditor} = await auditOffice(t)
   const unit = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const hr = await staff('hr-head', 'ฝ่ายบุคคล')
-  const officialId = await officialIn(deps, unit, {firstName: 'ประยงค์', surname: 'ทองสุก'})
+  const officialId = await insertTestOfficial(deps, unit, {firstName: 'ประยงค์', surname: 'ทองสุก'})
   const his = [`/personnel/officials/${officialId}`]
   for (const q of ['ทองสุก ประยงค์', 'ทองสุกประยง', 'นายประยงค์ ทอง', 'นาย ยงค์'])
-    t.deepEqual(await found(hr.client, q), his, q)
-  await past(deps, async (db) => {
+    t.deepEqual(await searchResultUrls(hr.client, q), his, q)
+  await writeFixture(deps, async (db) => {
     const row = await db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirstOrThrow()
     const searchText = `${row.searchText} แก้วเก่า`
     await db.updateTable('official').set({searchText}).where('id', '=', officialId).execute()
-    await noteBucketed(db, [{...row, searchText}])
+    await queueOfficialIndexUpdates(db, [{...row, searchText}])
   })
-  t.deepEqual([await found(hr.client, 'แก้วเก่า'), await found(auditor.client, 'แก้วเก่า')], [his, []])
-  t.deepEqual(await found(auditor.client, 'ทองสุก'), his)
+  t.deepEqual([await searchResultUrls(hr.client, 'แก้วเก่า'), await searchResultUrls(auditor.client, 'แก้วเก่า')], [his, []])
+  t.deepEqual(await searchResultUrls(auditor.client, 'ทองสุก'), his)
   for (let nth = 0; nth < 33; nth++)
-    await officialIn(deps, unit, {firstName: 'กขค'.repeat(1 + (nth % 3)), surname: 'ทองสุก'})
-  const all = await found(hr.client, 'ทองสุก')
+    await insertTestOfficial(deps, unit, {firstName: 'กขค'.repeat(1 + (nth % 3)), surname: 'ทองสุก'})
+  const all = await searchResultUrls(hr.client, 'ทองสุก')
   t.deepEqual([all.length, new Set(all).size, all.at(-1)], [34, 34, his[0]])
 })
 
@@ -89,18 +89,18 @@ test('results are ordered newest first across pages and can be limited to a date
   const {deps, officer, matter} = await centreOffice(t)
   const made: {address: string; day: string}[] = []
   for (let nth = 0; nth < 50; nth++) {
-    if (nth === 40) await shelve(deps)
+    if (nth === 40) await runSearchIndexJob(deps)
     const day = addDays('2026-12-01', (nth * 7) % 20)
     made.push({day, address: (await matter({receivedOn: day}, null)).address})
   }
   made.sort((a, b) => (a.day + a.address < b.day + b.address ? 1 : -1))
   const between = made.filter(({day}) => day >= '2026-12-03' && day <= '2026-12-17')
   t.deepEqual(
-    await found(officer, 'นักเรียน', {kind: 'matters'}),
+    await searchResultUrls(officer, 'นักเรียน', {kind: 'matters'}),
     made.map(({address}) => address),
   )
   t.deepEqual(
-    await found(officer, 'ถนน', {from: '3/12/2569', to: '๑๗/๑๒/๒๕๖๙'}),
+    await searchResultUrls(officer, 'ถนน', {from: '3/12/2569', to: '๑๗/๑๒/๒๕๖๙'}),
     between.map(({address}) => address),
   )
 })
@@ -108,36 +108,36 @@ test('results are ordered newest first across pages and can be limited to a date
 test('a matter is found by its number but never by its petitioner, and redacted text is removed from the index', async (t) => {
   const {deps, head, officer, contact, matter} = await centreOffice(t)
   const {address: path, put} = await matter({what: 'นายฮฐฆฌปิดทางน้ำ'})
-  await shelve(deps)
-  t.deepEqual([await found(officer, '๑ / ๒๕๗๐', {kind: 'matters'}), await found(officer, 'ฮฐฆฌ')], [[path], [path]])
-  t.deepEqual([await found(head, 'บัวลา'), await found(contact, 'ฮฐฆฌ')], [[], []])
+  await runSearchIndexJob(deps)
+  t.deepEqual([await searchResultUrls(officer, '๑ / ๒๕๗๐', {kind: 'matters'}), await searchResultUrls(officer, 'ฮฐฆฌ')], [[path], [path]])
+  t.deepEqual([await searchResultUrls(head, 'บัวลา'), await searchResultUrls(contact, 'ฮฐฆฌ')], [[], []])
   t.is((await head.post(`${path}/hiding`, {phrases: 'ฮฐฆฌ', reason: 'เจ้าตัวขอ'})).status, 303)
-  t.deepEqual(await found(officer, 'ฮฐฆฌ'), [])
-  const traces = async () => (await bucketsIn('searchTrigram', 10).find(deps.db, 'ฮฐฆ')).length
+  t.deepEqual(await searchResultUrls(officer, 'ฮฐฆฌ'), [])
+  const traces = async () => (await createBucketIndex('searchTrigram', 10).find(deps.db, 'ฮฐฆ')).length
   t.is(await traces(), 1)
-  await shelve(deps)
-  t.deepEqual([await traces(), await found(officer, 'ปิดทางน้ำ')], [0, [path]])
+  await runSearchIndexJob(deps)
+  t.deepEqual([await traces(), await searchResultUrls(officer, 'ปิดทางน้ำ')], [0, [path]])
   await put({destroyedOn: '2027-01-15'})
-  await shelve(deps)
+  await runSearchIndexJob(deps)
   for (const table of ['searchEntry', 'searchTrigram'] as const)
     t.deepEqual(await deps.db.selectFrom(table).select('id').execute(), [])
 })
 
 test('an invalid search shows all errors at their fields, and keeps the entered values', async (t) => {
   const {auditor} = await auditOffice(t)
-  const wrong = searchFor('ก'.repeat(201), {kind: 'dockets', from: '31/2/2570', to: '<b>'})
+  const wrong = buildSearchUrl('ก'.repeat(201), {kind: 'dockets', from: '31/2/2570', to: '<b>'})
   const page = await auditor.client.get(wrong)
   t.is(page.status, 422)
   for (const name of ['q', 'kind', 'from', 'to']) t.true(page.text.includes(`id="f-${name}-error"`), name)
   t.true(page.text.includes('value="&lt;b&gt;"'))
   t.is((await auditor.client.getJson(wrong)).json().error.kind, 'invalid')
   t.like(await auditor.client.get(wrong, {'hx-request': 'true'}), {status: 200, text: ''})
-  t.is((await auditor.client.get(searchFor('a b c d e f g h i j k l mm'))).status, 422)
-  t.is((await auditor.client.get(searchFor('ตรวจ', {from: '2/1/2570', to: '1/1/2570'}))).status, 422)
+  t.is((await auditor.client.get(buildSearchUrl('a b c d e f g h i j k l mm'))).status, 422)
+  t.is((await auditor.client.get(buildSearchUrl('ตรวจ', {from: '2/1/2570', to: '1/1/2570'}))).status, 422)
   for (const kind of ['people', 'findings', 'rules'])
     for (const after of ['ก', "2027-01-01'", '9'.repeat(400), '0000-00-00', ' '])
-      t.is((await auditor.client.get(searchFor('หนึ่ง', {kind, after}))).status, 200)
-  t.like((await auditor.client.getJson(searchFor('ก'))).json(), {groups: [], empty: null})
+      t.is((await auditor.client.get(buildSearchUrl('หนึ่ง', {kind, after}))).status, 200)
+  t.like((await auditor.client.getJson(buildSearchUrl('ก'))).json(), {groups: [], empty: null})
 })
 
 onceOf(test)('the search form offers only record types that the user may read', async (t) => {
@@ -147,6 +147,6 @@ onceOf(test)('the search form offers only record types that the user may read', 
     options.map(({value}: {value: string}) => value),
     ['units', 'rules'],
   )
-  const numbers = (await sourcesOf(deps)).flatMap(({index}) => index?.part ?? [])
+  const numbers = (await loadSearchSources(deps)).flatMap(({index}) => index?.part ?? [])
   t.is(new Set(numbers).size, numbers.length, 'no two sources share a part of the index')
 })

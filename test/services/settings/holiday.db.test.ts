@@ -4,9 +4,9 @@ import {openDatabase, transact} from '#core'
 import type {Refusal} from '#lib'
 import {holidayCalendar, settings} from '#services/settings'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from '#services/settings/holiday.actions.ts'
-import {holidayEntries, readYear} from '#services/settings/holiday.ts'
+import {holidayEntries, parseHolidayYear} from '#services/settings/holiday.ts'
 import {isWorkingDay, shippedCalendar, shippedHolidays} from '#thai'
-import {depsOn, testDeps} from '../../support/app.ts'
+import {depsWithDatabase, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
@@ -45,7 +45,7 @@ test('a holiday change made by one process is immediately visible to another', a
   const first = openDatabase(url)
   const second = openDatabase(url)
   t.teardown(() => Promise.all([first.destroy(), second.destroy()]))
-  const deps = depsOn(first, {modules: [settings]})
+  const deps = depsWithDatabase(first, {modules: [settings]})
   const {caller} = await person(deps, {roles: ['administrator']})
   const before = await holidayCalendar(second)
   t.is(await holidayCalendar(second), before, 'kept while nothing is said')
@@ -83,7 +83,7 @@ test('a whole year of holidays entered by the office replaces the built-in holid
 })
 
 quick(test)('each invalid line in a year’s holiday list is reported with its line number', (t) => {
-  const {days, problems} = readYear('1/1/2571 วันขึ้นปีใหม่\nวันสงกรานต์\n1/1/2570 ก\n2028-01-01 ข\n6 เม.ย. 2571: วันจักรี', 2571)
+  const {days, problems} = parseHolidayYear('1/1/2571 วันขึ้นปีใหม่\nวันสงกรานต์\n1/1/2570 ก\n2028-01-01 ข\n6 เม.ย. 2571: วันจักรี', 2571)
   t.deepEqual(days, [
     {day: '2028-01-01', name: 'วันขึ้นปีใหม่'},
     {day: '2028-04-06', name: 'วันจักรี'},
@@ -99,7 +99,7 @@ quick(test)('each invalid line in a year’s holiday list is reported with its l
 })
 
 quick(test)('a holiday name that is too long is rejected, not truncated', (t) => {
-  const {days, problems} = readYear(`1/1/2571 ${'ก'.repeat(201)}`, 2571)
+  const {days, problems} = parseHolidayYear(`1/1/2571 ${'ก'.repeat(201)}`, 2571)
   t.deepEqual([days, problems.map(({message}) => message.key)], [[], ['setting.holiday.line.tooLong']])
 })
 

@@ -1,22 +1,22 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {beginningOf} from '#services/settings/records-begin.ts'
+import {inferRecordsStart} from '#services/settings/records-begin.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
-import {person, signedIn} from '../../support/people.ts'
+import {person, signedInClient} from '../../support/people.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
-import {releasedDatabase, upgraded} from '../../support/released.ts'
-import {linesOf, recordsBegin} from '../../support/services/live.ts'
+import {releasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {readLivePageLines, setRecordsBeginDate} from '../../support/services/live.ts'
 
 quick(test)(
   'record-keeping begins in the month of the first record, unless that record is more than a year older than the next',
   (t) => {
-    t.is(beginningOf([]), null)
-    t.is(beginningOf(['2026-11-20']), '2026-11-01')
-    t.is(beginningOf(['2026-12-05', '2016-01-15', '2026-03-31']), '2026-03-01')
+    t.is(inferRecordsStart([]), null)
+    t.is(inferRecordsStart(['2026-11-20']), '2026-11-01')
+    t.is(inferRecordsStart(['2026-12-05', '2016-01-15', '2026-03-31']), '2026-03-01')
     const days = fc.array(fc.nat(4000), {minLength: 1}).map((all) => all.map((after) => addDays('2016-01-01', after)))
-    fc.assert(fc.property(days, (all) => all.some((day) => `${day.slice(0, 8)}01` === beginningOf(all))))
+    fc.assert(fc.property(days, (all) => all.some((day) => `${day.slice(0, 8)}01` === inferRecordsStart(all))))
   },
 )
 
@@ -28,7 +28,7 @@ test.serial(
     const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
     const pages = {complaints: 'complaint-statistics', gifts: 'gift-report', privacy: 'privacy-report'}
     for (const [records, page] of Object.entries(pages)) {
-      const lines = async (year: number) => (await linesOf({deps, province}, page, year)) ?? []
+      const lines = async (year: number) => (await readLivePageLines({deps, province}, page, year)) ?? []
       t.deepEqual(await lines(2569), ['สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่ทราบจำนวนของช่วงเวลานี้'])
       const setting = `/settings/records.${records}`
       t.is((await admin.post(setting, {value: 'ปีก่อน', reason: 'เริ่มใช้'})).status, 422)
@@ -42,7 +42,7 @@ test.serial(
 )
 
 test.serial('after an upgrade, published figures for a period before record-keeping began show as unknown instead of zero', async (t) => {
-  const deps = await upgraded(await releasedDatabase(t, 2))
+  const deps = await upgradeTestDatabase(await releasedDatabase(t, 2))
   const nobody = await serve(t, deps)
   const published: Record<string, string> = {}
   const hrefs: string[] = (await nobody.getJson('/open/2569')).json().items.map(({href}: {href: string}) => href)
@@ -55,7 +55,7 @@ test.serial('after an upgrade, published figures for a period before record-keep
     t.notRegex(published[title] ?? '', /"ไม่มี"|ไม่มีรายงาน/)
   }
 
-  await recordsBegin(deps, 'records.ethics', '2026-10-01')
+  await setRecordsBeginDate(deps, 'records.ethics', '2026-10-01')
   const ethics = []
   for (const href of hrefs)
     for (const part of (await nobody.getJson(href)).json().parts)
@@ -66,8 +66,8 @@ test.serial('after an upgrade, published figures for a period before record-keep
     t.notRegex(blocks, /"ไม่มี"/)
   }
 
-  await recordsBegin(deps, 'records.complaints', '2025-07-01')
-  const hr = await signedIn(deps, nobody, 'hr-head')
+  await setRecordsBeginDate(deps, 'records.complaints', '2025-07-01')
+  const hr = await signedInClient(deps, nobody, 'hr-head')
   const {tables, unrecorded} = (await hr.getJson('/integrity/statistics?year=2568&report=ita&edition=own')).json()
   t.regex(unrecorded.text, /1 ก\.ค\. 2568 ตัวเลขจึงไม่ครบ/)
   const totals = tables[0].rows.map((row: {text: string}[]) => row[1]?.text)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {historyOf, transact} from '#core'
+import {loadRecordEvents, transact} from '#core'
 import {demo as exampleSettings} from '#example/settings.ts'
 import {Refusal} from '#lib'
 import {changeSetting, readSetting, settings} from '#services/settings'
@@ -33,7 +33,7 @@ test('a setting’s new value applies only from its start date to its end date, 
     await Promise.all(['2027-01-31', '2027-02-01', '2027-03-01', '2027-03-31', '2027-04-01'].map(on)),
     [25, 10, 40, 40, 10],
   )
-  const [event] = await historyOf(deps.db, 'Setting', key)
+  const [event] = await loadRecordEvents(deps.db, 'Setting', key)
   t.is(event?.type, 'settings.setting.changed')
   t.deepEqual(event?.payload, {
     before: {value: 10},

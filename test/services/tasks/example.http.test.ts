@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
-import {actorOn} from '#services/accounts'
-import {entriesBetween} from '#services/calendar/feed.routes.ts'
-import {waitingFor} from '#services/notifications/waiting.ts'
-import {buildQueue, collectTasks, type Task, toDo} from '#services/tasks'
+import {buildAccountActor} from '#services/accounts'
+import {listCalendarEntries} from '#services/calendar/feed.routes.ts'
+import {collectPendingNoticeItems} from '#services/notifications/waiting.ts'
+import {buildTaskQueue, collectTasks, type Task, filterActionableTasks} from '#services/tasks'
 import {addDays} from '#thai'
-import {entriesFor, entryAt} from '#web'
+import {listNavEntries, findNavEntry} from '#web'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {signedIn} from '../../support/people.ts'
+import {signedInClient} from '../../support/people.ts'
 
 async function exampleAccounts(t: ExecutionContext) {
   const deps = await seeded(t, exampleProvince)
   const today = deps.clock.today()
   const accounts = await deps.db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()
   const people = await Array.fromAsync(accounts, async (account) => {
-    const actor = {...(await actorOn(deps.db, account, today)), accountId: account.id}
+    const actor = {...(await buildAccountActor(deps.db, account, today)), accountId: account.id}
     const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
     return {name: account.accountName, caller}
   })
@@ -61,13 +61,13 @@ onceOf(test)('for every user, the Today page, navigation, briefing, calendar and
   const isAhead = ({dueOn, count}: Task) => Boolean(dueOn && dueOn > today && count === undefined)
   let briefed = 0
   for (const {name, caller} of people) {
-    const client = await signedIn(deps, nobody, name)
+    const client = await signedInClient(deps, nobody, name)
     const all = await collectTasks(deps, caller)
-    const work = toDo(all)
+    const work = filterActionableTasks(all)
     const waiting = work.filter((task) => !isAhead(task))
 
-    const queued = buildQueue(all, today).filter(({isCounted}) => isCounted)
-    const withEntry = queued.filter(({href}) => entryAt(href.replace(/[?#].*/, ''), entriesFor(deps, caller)))
+    const queued = buildTaskQueue(all, today).filter(({isCounted}) => isCounted)
+    const withEntry = queued.filter(({href}) => findNavEntry(href.replace(/[?#].*/, ''), listNavEntries(deps, caller)))
     t.is(total(navigationCounts((await client.get('/account')).text)), total(withEntry), `navigation of ${name}`)
 
     const {toSign, first, queues, coming} = (await client.getJson('/')).json()
@@ -82,12 +82,12 @@ onceOf(test)('for every user, the Today page, navigation, briefing, calendar and
     }
 
     const reminders = all.filter(({isReminder, notice}) => isReminder && notice !== 'none')
-    const notices = (await waitingFor(deps, caller)).filter(({kind}) => kind !== 'deadline')
+    const notices = (await collectPendingNoticeItems(deps, caller)).filter(({kind}) => kind !== 'deadline')
     t.is(total(notices), total([...work, ...reminders]), `notifications of ${name}`)
 
-    const entries = await entriesBetween(deps, caller, {from: '2000-01-01', to: addDays(today, 1000)})
+    const entries = await listCalendarEntries(deps, caller, {from: '2000-01-01', to: addDays(today, 1000)})
     const modules = deps.modules.filter(({discreet}) => !discreet)
-    const missing = toDo(await collectTasks(deps, caller, {modules})).filter((task) => {
+    const missing = filterActionableTasks(await collectTasks(deps, caller, {modules})).filter((task) => {
       const {dueOn, secret, unlisted, hasCalendarEntry} = task
       if (!dueOn || secret || unlisted) return false
       if (hasCalendarEntry) return !entries.some(({day, lastDay = day}) => day <= dueOn && dueOn <= lastDay)
@@ -103,7 +103,7 @@ onceOf(test)('for every user, the Today page, navigation, briefing, calendar and
 onceOf(test)('the notification keys of counts, single tasks and deadlines are unchanged from released versions', async (t) => {
   const {deps, people} = await exampleAccounts(t)
   const chief = people.find(({name}) => name === 'chief-auditor')
-  const keys = (chief ? await waitingFor(deps, chief.caller) : []).map(({key}) => key)
+  const keys = (chief ? await collectPendingNoticeItems(deps, chief.caller) : []).map(({key}) => key)
   for (const released of ['1f36c5dbff024f7d', '007e1bcc54dd74d5', '26b154e9fe1246d9', 'd5b08407a8222ac8'])
     t.true(keys.includes(released), released)
 })

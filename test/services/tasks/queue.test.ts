@@ -1,10 +1,10 @@
 import test from 'ava'
-import {buildQueue, countTask} from '#services/tasks'
+import {buildTaskQueue, countTask} from '#services/tasks'
 
 const item = (id: number) => ({about: {key: 'about', values: {id}}, form: `/links/${id}`})
 
 test('a record included in two task counts gets one queue row, under the more urgent count', (t) => {
-  const queue = buildQueue(
+  const queue = buildTaskQueue(
     [
       ...countTask('reminded', 2, '/links', {items: [item(1), item(2)]}),
       ...countTask('overdue', 1, '/links', {items: [item(1)], dueOn: '2027-01-10'}),

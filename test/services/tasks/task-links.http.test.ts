@@ -1,19 +1,19 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
-import {actorOn} from '#services/accounts'
+import {runComplianceCheck} from '#modules/compliance'
+import {buildAccountActor} from '#services/accounts'
 import {collectTasks, type Task} from '#services/tasks'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {meant} from '../../support/html.ts'
-import {clientOf} from '../../support/people.ts'
+import {unescapeTemplateHtml} from '../../support/html.ts'
+import {clientForAccountId} from '../../support/people.ts'
 
 /** The smallest page size of any list. */
 const firstPage = 20
 
 /** Why the page at a task's link does not show that task, or null. */
 function faultOf({label, href, count, about}: Task, html: string): string | null {
-  const page = meant(html)
+  const page = unescapeTemplateHtml(html)
   const main = page.slice(page.indexOf('<main'))
   const [, anchor] = href.split('#')
   if (anchor && !main.includes(`id="${anchor}"`)) return 'no such place'
@@ -40,14 +40,14 @@ function faultOf({label, href, count, about}: Task, html: string): string | null
 for (const today of ['2027-10-01', '2027-10-05', '2028-10-05'])
   onceOf(test)(`on ${today}, every task of every user links to a page that shows that task`, async (t) => {
     const deps = await seeded(t, exampleProvince, {today})
-    await checkAll(deps, {full: true})
+    await runComplianceCheck(deps, {full: true})
     const nobody = await serve(t, deps)
     const faults: string[] = []
     let followed = 0
     for (const account of await deps.db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()) {
-      const actor = {...(await actorOn(deps.db, account, today)), accountId: account.id}
+      const actor = {...(await buildAccountActor(deps.db, account, today)), accountId: account.id}
       const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-      const client = await clientOf(deps, nobody, account.id)
+      const client = await clientForAccountId(deps, nobody, account.id)
       for (const [href, tasks] of Map.groupBy(await collectTasks(deps, caller), (task) => task.href)) {
         const {status, text} = await client.get(href)
         for (const task of tasks) {

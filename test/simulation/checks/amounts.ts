@@ -1,20 +1,20 @@
 // Checks that salaries, leave, money owed and deadlines in Mukda equal those of the simulation's model.
 import {pageText} from '../../support/audit/audit-figures.ts'
-import {addDays, dayIn, fiscalYearOf, typed} from '../model/days.ts'
+import {addDays, dayInFiscalYear, fiscalYearOf, formatTypedDay} from '../model/days.ts'
 import {leaveInYear, salaryOn, vacationCarried, vacationLeft} from '../model/law.ts'
 import {firstYear, type Office} from '../office.ts'
-import {type Compare, defineCheck, type Result, readerFor} from './check.ts'
+import {type CompareValues, defineCheck, type RuleResultItem, findDutyReader} from './check.ts'
 
 const amountOf = (text: unknown) => Number(/\d[\d,.]*/.exec(String(text))?.[0].replaceAll(',', '') ?? 0)
 
-async function salaries(office: Office, compare: Compare<'salaries'>) {
+async function salaries(office: Office, compare: CompareValues<'salaries'>) {
   for (const person of office.model.people.filter(({stays}) => stays.length > 0)) {
     const {values} = await office.read('hr', `/personnel/officials/${person.officialId}`)
     compare('salaries', `${person.name} (${person.post})`, values.salary / 100, salaryOn(person, office.today))
   }
 }
 
-async function leave(office: Office, compare: Compare<'leave figures'>) {
+async function leave(office: Office, compare: CompareValues<'leave figures'>) {
   const year = fiscalYearOf(office.today)
   if (year < firstYear) return
   const rows = await office.items<{id: string; figures: Record<string, number | null>}>(
@@ -33,27 +33,27 @@ async function leave(office: Office, compare: Compare<'leave figures'>) {
   }
 }
 
-async function money(office: Office, compare: Compare<'sums owed'>) {
-  const period = `from=${typed(dayIn(fiscalYearOf(office.today), '10-01'))}&to=${office.typedToday}`
+async function money(office: Office, compare: CompareValues<'sums owed'>) {
+  const period = `from=${formatTypedDay(dayInFiscalYear(fiscalYearOf(office.today), '10-01'))}&to=${office.typedToday}`
   const text = await pageText(await office.client('chiefAuditor'), `/audit/findings/report?${period}`)
   const owed = office.model.debts.values().reduce((sum, baht) => sum + baht, 0)
   compare('sums owed', 'the follow-up report', amountOf(/รวมเงินค้างส่งคืน \S+/.exec(text)), owed)
 }
 
-async function deadlines(office: Office, compare: Compare<'deadlines'>) {
+async function deadlines(office: Office, compare: CompareValues<'deadlines'>) {
   const near = office.model.duties.filter(
     ({doneOn, dueOn, startsOn = office.today}) =>
       !doneOn && startsOn <= office.today && dueOn <= addDays(office.today, 60),
   )
-  for (const [reader, ofReader] of Map.groupBy(near, readerFor))
+  for (const [reader, ofReader] of Map.groupBy(near, findDutyReader))
     for (const [rule, duties] of Map.groupBy(ofReader, ({rule}) => rule)) {
-      const results = await office.items<Result>(reader, `/compliance/results?rule=${rule}`)
+      const results = await office.items<RuleResultItem>(reader, `/compliance/results?rule=${rule}`)
       const days = results.map(({dueOn, nextOn}) => dueOn ?? nextOn)
       for (const {dueOn} of duties) compare('deadlines', rule, days.includes(dueOn) ? dueOn : days, dueOn)
     }
 }
 
-export const amounts = defineCheck({
+export const amountsCheck = defineCheck({
   name: '4 amounts',
   compares: ['salaries', 'leave figures', 'sums owed', 'deadlines'],
   begin: (office, compare) => async () => {

@@ -5,24 +5,24 @@ import type {Office} from '../office.ts'
  * Compares `found` with `expected` and counts the comparison in the category `what`. A mismatch is reported with the
  * location `where`.
  */
-export type Compare<What extends string = string> = (
+export type CompareValues<What extends string = string> = (
   what: What,
   where: string,
   found: unknown,
   expected: unknown,
 ) => void
 
-export type Check<What extends string = string> = {
+export type SimulationCheck<What extends string = string> = {
   name: string
   /** The check's categories of comparison. A run fails if it makes no comparison in one of them. */
   compares: What[]
   /** Returns the function that runs the check each month. That function may keep state from earlier months. */
-  begin(office: Office, compare: Compare<NoInfer<What>>): () => Promise<void>
+  begin(office: Office, compare: CompareValues<NoInfer<What>>): () => Promise<void>
 }
 
-export const defineCheck = <What extends string>(check: Check<What>): Check => check
+export const defineCheck = <What extends string>(check: SimulationCheck<What>): SimulationCheck => check
 
-export type Result = {
+export type RuleResultItem = {
   id: string
   outcome: string
   dueOn: string | null
@@ -36,14 +36,14 @@ export type Result = {
  * Returns the post whose holder can see a duty's rule results, because no single user sees them all. Unless the duty
  * names a reader, this is the chief auditor for audit rules and HR for the rest.
  */
-export const readerFor = ({rule, reader}: Duty): Post =>
+export const findDutyReader = ({rule, reader}: Duty): Post =>
   reader ?? (/^(comptroller-general|internal-auditors)/.test(rule) ? 'chiefAuditor' : 'hr')
 
 /**
  * Returns a predicate, to be called once a month per item, that says whether the item is due for a recheck: after 1, 2,
  * 4, 8, 16 … months. Checking everything every month would make the run time quadratic in the number of years.
  */
-export function recheckSchedule(): (item: object) => boolean {
+export function createRecheckSchedule(): (item: object) => boolean {
   const ages = new Map<object, number>()
   return (item) => {
     const months = (ages.get(item) ?? 0) + 1

@@ -1,13 +1,13 @@
 // Checks that exactly the neglected duties are breaches and were forecast, that the audit trail verifies, and that no
 // request or job failed.
-import {readSeal, sealText, sealTrail, verifyTrail} from '#services/seals'
+import {parseSealReference, sealText, sealTrail, verifyTrail} from '#services/seals'
 import {addDays} from '../model/days.ts'
-import {isBreached, withFurtherRounds} from '../model/law.ts'
+import {isDutyBreached, expandFollowUpRounds} from '../model/law.ts'
 import type {Post} from '../model/records.ts'
 import type {Office} from '../office.ts'
-import {type Compare, defineCheck, type Result, readerFor} from './check.ts'
+import {type CompareValues, defineCheck, type RuleResultItem, findDutyReader} from './check.ts'
 
-const readersOfDuties = ({model}: Office) => new Set(model.duties.map(readerFor))
+const readersOfDuties = ({model}: Office) => new Set(model.duties.map(findDutyReader))
 
 /**
  * Groups the model's duties by rule, optionally for one reader. One rule can apply to the records of two readers, such
@@ -16,12 +16,12 @@ const readersOfDuties = ({model}: Office) => new Set(model.duties.map(readerFor)
 const dutiesByRule = ({model, today}: Office, reader?: Post) =>
   Map.groupBy(
     model.duties
-      .filter((duty) => !reader || readerFor(duty) === reader)
-      .flatMap((duty) => withFurtherRounds(duty, today)),
+      .filter((duty) => !reader || findDutyReader(duty) === reader)
+      .flatMap((duty) => expandFollowUpRounds(duty, today)),
     ({rule}) => rule,
   )
 
-async function forecasts(office: Office, compare: Compare<'forecasts'>) {
+async function forecasts(office: Office, compare: CompareValues<'forecasts'>) {
   const {today} = office
   for (const reader of readersOfDuties(office)) {
     const items = await office.items<{rule: string; breachedOn: string}>(reader, '/compliance/forecast')
@@ -35,13 +35,13 @@ async function forecasts(office: Office, compare: Compare<'forecasts'>) {
   }
 }
 
-async function breaches(office: Office, compare: Compare<'rules'>) {
+async function breaches(office: Office, compare: CompareValues<'rules'>) {
   const {today} = office
   for (const reader of readersOfDuties(office)) {
-    const results = await office.items<Result>(reader, '/compliance/results?outcome=breached')
+    const results = await office.items<RuleResultItem>(reader, '/compliance/results?outcome=breached')
     for (const [rule, duties] of dutiesByRule(office, reader)) {
       const days = results.filter((result) => result.rule.id === rule).map(({dueOn}) => dueOn)
-      const neglected = duties.filter((duty) => isBreached(duty, today))
+      const neglected = duties.filter((duty) => isDutyBreached(duty, today))
       compare('rules', `breaches of ${rule}`, days.sort(), neglected.map(({dueOn}) => dueOn).sort())
       compare(
         'rules',
@@ -57,7 +57,7 @@ async function breaches(office: Office, compare: Compare<'rules'>) {
  * Reports every breach of a rule for which the model has no duty. Reads the table directly, because no user sees all
  * results.
  */
-async function otherBreaches(office: Office, compare: Compare<'other breaches'>) {
+async function otherBreaches(office: Office, compare: CompareValues<'other breaches'>) {
   const byRule = dutiesByRule(office)
   const rows = await office.db
     .selectFrom('ruleResult')
@@ -69,11 +69,11 @@ async function otherBreaches(office: Office, compare: Compare<'other breaches'>)
   for (const {ruleId, label} of unexpected) compare('other breaches', `${ruleId}: ${label}`, 'a breach', 'none')
 }
 
-export const duties = defineCheck({
+export const dutiesCheck = defineCheck({
   name: '6 duties',
   compares: ['forecasts', 'rules', 'other breaches', 'trails', 'logs'],
   begin(office, compare) {
-    let lastSeal: ReturnType<typeof readSeal> = null
+    let lastSeal: ReturnType<typeof parseSealReference> = null
     return async () => {
       const {deps, errors} = office.program
       await forecasts(office, compare)
@@ -83,7 +83,7 @@ export const duties = defineCheck({
       if (office.today.endsWith('12-01')) {
         const {ok, problems} = await verifyTrail(deps, {modules: deps.modules, ...(lastSeal && {against: lastSeal})})
         compare('trails', 'against last year’s seal', {ok, problems}, {ok: true, problems: []})
-        lastSeal = readSeal(sealText(await sealTrail(deps)))
+        lastSeal = parseSealReference(sealText(await sealTrail(deps)))
       }
       const failedJobs = await deps.db
         .selectFrom('job')

@@ -1,17 +1,17 @@
 // Checks that a person who has left a post can no longer read its pages or sign for it, and is not named in new
 // documents.
 import {plainText} from '../office.ts'
-import {defineCheck, recheckSchedule} from './check.ts'
+import {defineCheck, createRecheckSchedule} from './check.ts'
 
 const isRefusal = (status: number) => [401, 403, 404].includes(status)
 
-export const formerPosts = defineCheck({
+export const formerPostsCheck = defineCheck({
   name: '3 former posts',
   compares: ['pages refused', 'pages of successors', 'signatures refused', 'names in papers'],
   begin(office, compare) {
     const {model} = office
     const tried = new Set<string>()
-    const isDue = recheckSchedule()
+    const isDue = createRecheckSchedule()
     let checked = 0
     return async () => {
       const waiting = await office.db

@@ -1,11 +1,11 @@
 // Checks that each figure registered by a story is the same in Mukda as in the simulation's model.
-import {defineCheck, recheckSchedule} from './check.ts'
+import {defineCheck, createRecheckSchedule} from './check.ts'
 
-export const modelFigures = defineCheck({
+export const modelFiguresCheck = defineCheck({
   name: '7 model figures',
   compares: ['figures'],
   begin(office, compare) {
-    const isDue = recheckSchedule()
+    const isDue = createRecheckSchedule()
     return async () => {
       for (const [name, figure] of office.figures)
         if (isDue(figure) || figure.isRunning) compare('figures', name, await figure.read(), figure.expected())

@@ -1,5 +1,5 @@
 // Checks that all unfinished work appears on the Today page or a list of a current post holder, with a working link.
-import {meant} from '../../support/html.ts'
+import {unescapeTemplateHtml} from '../../support/html.ts'
 import type {Post} from '../model/records.ts'
 import {type Office, plainText} from '../office.ts'
 import {defineCheck} from './check.ts'
@@ -8,10 +8,10 @@ import {defineCheck} from './check.ts'
 async function linksOn(office: Office, post: Post, path: string): Promise<string[]> {
   const {text} = await (await office.client(post)).get(path)
   const main = text.slice(text.indexOf('<main'), text.indexOf('</main>'))
-  return [...main.matchAll(/<a [^>]*href="(\/[^"]*)"/g)].map(([, href = '']) => meant(href))
+  return [...main.matchAll(/<a [^>]*href="(\/[^"]*)"/g)].map(([, href = '']) => unescapeTemplateHtml(href))
 }
 
-export const openMatters = defineCheck({
+export const openMattersCheck = defineCheck({
   name: '2 open matters',
   compares: ['matters in sight', 'matters opened', 'links of Today'],
   begin(office, compare) {

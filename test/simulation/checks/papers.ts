@@ -1,7 +1,7 @@
 // Checks that issued documents contain the recorded values and never change.
 import {hash} from 'node:crypto'
 import {plainText} from '../office.ts'
-import {defineCheck, recheckSchedule} from './check.ts'
+import {defineCheck, createRecheckSchedule} from './check.ts'
 
 /** Returns an excerpt of each text, starting shortly before their first difference. */
 function difference(one: string, other: string): [string, string] {
@@ -11,12 +11,12 @@ function difference(one: string, other: string): [string, string] {
   return [one.slice(from, at + 80), other.slice(from, at + 80)]
 }
 
-export const papers = defineCheck({
+export const issuedDocumentsCheck = defineCheck({
   name: '1 papers',
   compares: ['statements', 'papers read again', 'archived papers'],
   begin(office, compare) {
     const archive = new Map<string, string>()
-    const isDue = recheckSchedule()
+    const isDue = createRecheckSchedule()
     let checked = 0
     return async () => {
       const {papers} = office.model

@@ -1,7 +1,7 @@
 // Checks that a figure is the same on every page that shows it, and that the 'as known then' view of a past date never
 // changes.
-import {auditFigures} from '../../support/audit/audit-figures.ts'
-import {complianceFigures} from '../../support/compliance/compliance-figures.ts'
+import {readAuditFigures} from '../../support/audit/audit-figures.ts'
+import {readComplianceFigures} from '../../support/compliance/compliance-figures.ts'
 import {addDays, type Day, fiscalYearOf} from '../model/days.ts'
 import {firstDay, type Office} from '../office.ts'
 import {defineCheck} from './check.ts'
@@ -13,7 +13,7 @@ async function knownOn(office: Office, day: Day): Promise<number[]> {
   return tallies[0].counts.map(({count}: {count: number}) => count)
 }
 
-export const sameFigures = defineCheck({
+export const sameFiguresCheck = defineCheck({
   name: '5 same figures',
   compares: ['figures', 'figures of zero', 'scores', 'past days'],
   begin(office, compare) {
@@ -21,10 +21,10 @@ export const sameFigures = defineCheck({
     return async () => {
       const {today, model} = office
       const chiefAuditor = await office.client('chiefAuditor')
-      const ofAudit = await auditFigures(chiefAuditor, await office.client('governor'), today)
+      const ofAudit = await readAuditFigures(chiefAuditor, await office.client('governor'), today)
       // Reading the audit figures creates the draft annual report, so run the jobs that this has queued.
       await office.program.jobs()
-      for (const [name, places] of Object.entries({...ofAudit, ...(await complianceFigures(chiefAuditor, today))})) {
+      for (const [name, places] of Object.entries({...ofAudit, ...(await readComplianceFigures(chiefAuditor, today))})) {
         const values = Object.values(places)
         compare(
           values.some(Boolean) ? 'figures' : 'figures of zero',

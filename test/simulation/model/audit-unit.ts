@@ -1,8 +1,8 @@
 // The audit unit's yearly duties, and the duty to carry out each plan.
-import {addMonths, type Day, dayIn, fiscalYearOf} from './days.ts'
-import type {Duty, Model} from './records.ts'
+import {addMonths, type Day, dayInFiscalYear, fiscalYearOf} from './days.ts'
+import type {Duty, OfficeModel} from './records.ts'
 
-export const yearEndDuty = (rule: string, year: number): Duty => ({rule, dueOn: dayIn(year, '09-30')})
+export const yearEndDuty = (rule: string, year: number): Duty => ({rule, dueOn: dayInFiscalYear(year, '09-30')})
 
 /**
  * Builds a yearly duty that is due twelve months after it was last performed in the previous fiscal year, or else at
@@ -17,7 +17,7 @@ export function anniversaryDuty(rule: string, year: number, previousActs: Day[])
  * Returns a function that records that a yearly duty was performed for a year. This fulfils that year's duty and sets
  * the next year's deadline.
  */
-export function trackYearlyDuty(model: Model, rule: string): (year: number, day: Day) => void {
+export function trackYearlyDuty(model: OfficeModel, rule: string): (year: number, day: Day) => void {
   const duties = new Map<number, Duty>()
   const acts = new Map<number, Day[]>()
   return (year, day) => {

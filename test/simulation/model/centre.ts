@@ -2,18 +2,18 @@
 import {addDays, type Day, workingDays} from './days.ts'
 import type {Duty} from './records.ts'
 
-export type Status = 'working' | 'reported' | 'closed' | 'joined' | 'with HR'
+export type CentreMatterStatus = 'working' | 'reported' | 'closed' | 'joined' | 'with HR'
 
 /** What happened to one matter, in the order of the true dates. The first event is its receipt. */
-export type MatterEvents = {day: Day; status: Status}[]
+export type MatterEvents = {day: Day; status: CentreMatterStatus}[]
 
-const isOpen = (status: Status | undefined) => status === 'working' || status === 'reported'
+const isOpen = (status: CentreMatterStatus | undefined) => status === 'working' || status === 'reported'
 
 /**
  * Calculates the totals of the centre's report for a period. A matter that is merged or handed to HR in the period of
  * its receipt is not counted.
  */
-export function countPeriod(register: MatterEvents[], from: Day, until: Day) {
+export function countMattersInPeriod(register: MatterEvents[], from: Day, until: Day) {
   const total = {carried: 0, received: 0, returned: 0, working: 0, reported: 0, closed: 0, left: 0}
   for (const events of register) {
     const before = events.findLast(({day}) => day < from)

@@ -1,5 +1,5 @@
 // The deadlines of internal control and risk management, and the weaknesses that pass from one year to the next.
-import {addDays, dayIn} from './days.ts'
+import {addDays, dayInFiscalYear} from './days.ts'
 import type {Agency, Duty} from './records.ts'
 
 const planRule = 'comptroller-general/risk-plan-yearly'
@@ -11,11 +11,11 @@ const planRule = 'comptroller-general/risk-plan-yearly'
 export const controlDuties = {
   report: (year: number): Duty => ({
     rule: 'comptroller-general/internal-control-report-in-90-days',
-    dueOn: addDays(dayIn(year, '09-30'), 90),
+    dueOn: addDays(dayInFiscalYear(year, '09-30'), 90),
     reader: 'secretary',
   }),
-  plan: (year: number): Duty => ({rule: planRule, dueOn: addDays(dayIn(year, '10-01'), 90), reader: 'secretary'}),
-  results: (year: number): Duty => ({rule: planRule, dueOn: dayIn(year, '09-30'), reader: 'secretary'}),
+  plan: (year: number): Duty => ({rule: planRule, dueOn: addDays(dayInFiscalYear(year, '10-01'), 90), reader: 'secretary'}),
+  results: (year: number): Duty => ({rule: planRule, dueOn: dayInFiscalYear(year, '09-30'), reader: 'secretary'}),
 }
 
 /**

@@ -21,10 +21,10 @@ export const fiscalYearOf = (day: Day): number => partsOf(addMonths(day, 3))[0] 
  * Returns the date with the given month and day in a fiscal year. `dayInFiscalYear(2571, '10-01')` is that year's first
  * day.
  */
-export const dayIn = (fiscalYear: number, date: string): Day => `${fiscalYear - (date >= '10' ? 544 : 543)}-${date}`
+export const dayInFiscalYear = (fiscalYear: number, date: string): Day => `${fiscalYear - (date >= '10' ? 544 : 543)}-${date}`
 
 /** Formats a date as users enter it, such as 1/10/2570. */
-export function typed(day: Day): string {
+export function formatTypedDay(day: Day): string {
   const [year, month, date] = partsOf(day)
   return `${date}/${month}/${year + 543}`
 }
@@ -32,7 +32,7 @@ export function typed(day: Day): string {
 const thaiDate = new Intl.DateTimeFormat('th-TH', {dateStyle: 'long', timeZone: 'UTC'})
 
 /** Formats a date as documents print it, such as 1 ตุลาคม พ.ศ. 2570. */
-export const printed = (day: Day): string => thaiDate.format(Date.parse(day)).replace(/\d{4}/, 'พ.ศ. $&')
+export const formatPrintedDay = (day: Day): string => thaiDate.format(Date.parse(day)).replace(/\d{4}/, 'พ.ศ. $&')
 
 const everyYear = '01-01 04-06 04-13 04-14 04-15 05-04 06-03 07-28 08-12 10-13 10-23 12-05 12-10 12-31'
 const movable: Record<number, string> = {
@@ -44,12 +44,12 @@ const movable: Record<number, string> = {
  * Lists the holidays of a calendar year. Years after 2027 have only the fixed-date holidays, which the simulated
  * administrator enters.
  */
-export const holidaysOf = (year: number): Day[] =>
+export const listModelHolidays = (year: number): Day[] =>
   [...everyYear.split(' '), ...(movable[year]?.split(' ') ?? [])].map((date) => `${year}-${date}`)
 
 export function workingDays(from: Day, to: Day): Day[] {
   const days = []
   for (let day = from; day <= to; day = addDays(day, 1))
-    if (new Date(day).getUTCDay() % 6 !== 0 && !holidaysOf(partsOf(day)[0]).includes(day)) days.push(day)
+    if (new Date(day).getUTCDay() % 6 !== 0 && !listModelHolidays(partsOf(day)[0]).includes(day)) days.push(day)
   return days
 }

@@ -1,8 +1,8 @@
 // The figures of staff development and the classes of royal decorations, worked out from the stories' events.
-import {addDays, addMonths, type Day, dayIn} from './days.ts'
+import {addDays, addMonths, type Day, dayInFiscalYear} from './days.ts'
 import {isEmployedOn} from './employees.ts'
 import {salaryOn} from './law.ts'
-import {isHereOn, type Model, type Person, posts} from './records.ts'
+import {isServingOn, type OfficeModel, type Person, posts} from './records.ts'
 
 /** The yearly training target for each person: ten days of six hours. */
 const targetHours = 60
@@ -19,8 +19,8 @@ export type DevelopmentYear = {
  * Calculates the figures of a year's development report. It counts the staff on 30 September, including those who leave
  * on 1 October.
  */
-export function calculateReport({people, employees}: Model, {year, courses, plans}: DevelopmentYear) {
-  const staff = people.filter((person) => isHereOn(person, dayIn(year, '09-30')))
+export function calculateDevelopmentReport({people, employees}: OfficeModel, {year, courses, plans}: DevelopmentYear) {
+  const staff = people.filter((person) => isServingOn(person, dayInFiscalYear(year, '09-30')))
   const totals = staff.map((person) =>
     [
       ...courses.filter(({passed}) => passed.includes(person)),
@@ -28,7 +28,7 @@ export function calculateReport({people, employees}: Model, {year, courses, plan
     ].reduce((sum, {hours = 0}) => sum + hours, 0),
   )
   return {
-    staff: staff.length + employees.filter((employee) => isEmployedOn(employee, dayIn(year, '09-30'))).length,
+    staff: staff.length + employees.filter((employee) => isEmployedOn(employee, dayInFiscalYear(year, '09-30'))).length,
     developed: totals.filter((hours) => hours > 0).length,
     reached: totals.filter((hours) => hours >= targetHours).length,
     begun: plans.length,
@@ -42,26 +42,26 @@ export function calculateReport({people, employees}: Model, {year, courses, plan
  * Counts the appraised people on whom a year's development plan is based: those appraised last year who still served on
  * 1 October. If last year has no appraisals, counts those of the plan's own year.
  */
-export function countPlanBasis({appraised}: Model, year: number): number {
+export function countAppraisedForPlan({appraised}: OfficeModel, year: number): number {
   const lastYear = appraised.get(year - 1)
   if (!lastYear) return appraised.get(year)?.size ?? 0
-  const day = dayIn(year, '10-01')
-  return [...lastYear].filter((person) => ('post' in person ? isHereOn(person, day) : isEmployedOn(person, day))).length
+  const day = dayInFiscalYear(year, '10-01')
+  return [...lastYear].filter((person) => ('post' in person ? isServingOn(person, day) : isEmployedOn(person, day))).length
 }
 
 /** The classes of royal decorations, from lowest to highest. */
-export const classes = ['จ.ม.', 'จ.ช.', 'ต.ม.', 'ต.ช.', 'ท.ม.', 'ท.ช.', 'ป.ม.']
+export const modelDecorationClasses = ['จ.ม.', 'จ.ช.', 'ต.ม.', 'ต.ช.', 'ท.ม.', 'ท.ช.', 'ป.ม.']
 
 /** The calendar year in which a person received each decoration class. */
-export type Grants = Map<string, number>
+export type DecorationGrants = Map<string, number>
 
 /**
  * Returns the decoration class for which a person qualifies in a calendar year, or null. Qualifying years must be
  * complete 60 days before 28 July. Assumes that the person has held one level since `recordsBegin`, the first date for
  * which the file shows a salary.
  */
-export function calculateClass(person: Person, grants: Grants, year: number, recordsBegin: Day): string | null {
-  const countedOn = addDays(dayIn(year, '07-28'), -60)
+export function calculateDecorationClass(person: Person, grants: DecorationGrants, year: number, recordsBegin: Day): string | null {
+  const countedOn = addDays(dayInFiscalYear(year, '07-28'), -60)
   const hasFiveYearsSince = (day: Day) => addDays(addMonths(day, 60), -1) <= countedOn
   const hasHeldFiveYears = (name: string) => (grants.get(name) ?? year) + 5 <= year
   if (!hasFiveYearsSince(person.enteredOn) || Math.max(...grants.values()) >= year - 1) return null
@@ -73,5 +73,5 @@ export function calculateClass(person: Person, grants: Grants, year: number, rec
     ชำนาญการพิเศษ: salary >= 58_390 && hasHeldFiveYears('ท.ช.') ? 'ป.ม.' : 'ท.ช.',
   }
   const reached = byLevel[posts[person.post].level] ?? ''
-  return [...grants.keys()].every((name) => classes.indexOf(name) < classes.indexOf(reached)) ? reached : null
+  return [...grants.keys()].every((name) => modelDecorationClasses.indexOf(name) < modelDecorationClasses.indexOf(reached)) ? reached : null
 }

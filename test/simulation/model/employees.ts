@@ -1,5 +1,5 @@
 // The contracts, vacation and wages of government employees (พนักงานราชการ).
-import {addDays, type Day, dayIn} from './days.ts'
+import {addDays, type Day, dayInFiscalYear} from './days.ts'
 import {leaveInYear} from './law.ts'
 import type {Duty, Employee} from './records.ts'
 
@@ -27,9 +27,9 @@ export const currentWage = ({firstWage, rates, payGroup}: Employee): number =>
  * and only after a full year of service by 30 September.
  */
 export function employeeVacation(employee: Employee, year: number): {carried: number; left: number} {
-  const hasFullYear = employee.enteredOn <= dayIn(year - 1, '10-01')
+  const hasFullYear = employee.enteredOn <= dayInFiscalYear(year - 1, '10-01')
   const carried = hasFullYear ? Math.min(5, employeeVacation(employee, year - 1).left) : 0
   return {carried, left: 10 + carried - leaveInYear(employee, 'vacation', year)}
 }
 
-export const riseDuty = (from: Day): Duty => ({rule: 'civil-service/employee-rise-ordered', dueOn: addDays(from, 90)})
+export const wageIncreaseDuty = (from: Day): Duty => ({rule: 'civil-service/employee-rise-ordered', dueOn: addDays(from, 90)})

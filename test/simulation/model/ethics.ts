@@ -1,18 +1,18 @@
 // The deadline and the figures of the yearly report on ethics (fact EC-03).
-import {dayIn} from './days.ts'
+import {dayInFiscalYear} from './days.ts'
 import type {Duty} from './records.ts'
 
 export const ethicsReportDuty = (year: number): Duty => ({
   rule: 'civil-service/ethics-report-in-october',
-  dueOn: dayIn(year + 1, '10-31'),
+  dueOn: dayInFiscalYear(year + 1, '10-31'),
 })
 
 /** An ethics activity. `staff` is the number of attendees, set only if the activity took place. */
-export type Activity = {title: string; isPlanned: boolean; staff?: number}
+export type ModelEthicsActivity = {title: string; isPlanned: boolean; staff?: number}
 
-export function expectedReport(activities: Activity[]) {
+export function expectedEthicsReport(activities: ModelEthicsActivity[]) {
   const carriedOut = activities.filter(({staff}) => staff !== undefined)
-  const countPlanned = (some: Activity[]) => some.filter(({isPlanned}) => isPlanned).length
+  const countPlanned = (some: ModelEthicsActivity[]) => some.filter(({isPlanned}) => isPlanned).length
   return {
     attendance: Object.fromEntries(carriedOut.map(({title, staff}) => [title, staff])),
     planned: countPlanned(activities),

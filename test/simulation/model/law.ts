@@ -1,6 +1,6 @@
 // An independent implementation of the legal calculations for leave, salaries and deadlines, against which Mukda is
 // checked.
-import {addDays, addMonths, type Day, dayIn, workingDays} from './days.ts'
+import {addDays, addMonths, type Day, dayInFiscalYear, workingDays} from './days.ts'
 import {type Duty, type Leave, type Person, posts} from './records.ts'
 
 /** Counts the working days of leave in a period. A last day that ends at noon counts as half. */
@@ -13,14 +13,14 @@ function leaveDays({leaves}: Pick<Person, 'leaves'>, kinds: Leave['kind'][], fro
 }
 
 export const leaveInYear = (person: Pick<Person, 'leaves'>, kind: Leave['kind'], year: number): number =>
-  leaveDays(person, [kind], dayIn(year, '10-01'), dayIn(year, '09-30'))
+  leaveDays(person, [kind], dayInFiscalYear(year, '10-01'), dayInFiscalYear(year, '09-30'))
 
 /**
  * Calculates the vacation days carried into a year. Together with the year's ten new days they may total 20, or 30
  * after ten years of continuous service.
  */
 export function vacationCarried(person: Person, year: number): number {
-  const maxDays = addMonths(person.enteredOn, 120) <= dayIn(year, '10-01') ? 30 : 20
+  const maxDays = addMonths(person.enteredOn, 120) <= dayInFiscalYear(year, '10-01') ? 30 : 20
   return Math.min(maxDays - 10, person.vacationBrought.get(year) ?? vacationLeft(person, year - 1))
 }
 
@@ -41,7 +41,7 @@ const bases: Record<string, {split: number; lower: number; upper: number; ceilin
  * Whether the province decides this person's salary increase. The increases of the governor and the heads are decided
  * by their departments.
  */
-export const isRaisedHere = ({post}: Person): boolean => posts[post].level in bases
+export const isSalarySetByProvince = ({post}: Person): boolean => posts[post].level in bases
 
 function raise(person: Person, salary: number, {from, rate}: {from: Day; rate: number}): number {
   const row = bases[posts[person.post].level]
@@ -68,32 +68,32 @@ const duty = (rule: string, dueOn: Day): Duty => ({rule, dueOn})
  * Builds duties with their due dates. An office's deadline is not extended if it falls on a holiday. The periods of 30,
  * 60 and 90 days are Mukda's default settings, not law.
  */
-export const duties = {
-  plan: (year: number) => duty('comptroller-general/annual-plan-approved-in-september', dayIn(year - 1, '09-30')),
+export const modelDuties = {
+  plan: (year: number) => duty('comptroller-general/annual-plan-approved-in-september', dayInFiscalYear(year - 1, '09-30')),
   report: (fieldworkEnd: Day) => duty('comptroller-general/audit-report-within-two-months', addMonths(fieldworkEnd, 2)),
   response: (issuedOn: Day) => duty('comptroller-general/finding-responded', addDays(issuedOn, 30)),
   followUp: (lastOn: Day) => duty(followUpRule, addDays(lastOn, 60)),
   action: (dueOn: Day) => duty('internal-auditors/agreed-action-on-time', dueOn),
-  annualReport: (year: number) => duty('comptroller-general/annual-report-made', addDays(dayIn(year, '09-30'), 90)),
+  annualReport: (year: number) => duty('comptroller-general/annual-report-made', addDays(dayInFiscalYear(year, '09-30'), 90)),
   increase: (from: Day) => duty('civil-service/pay-rise-ordered', addDays(from, 90)),
   appraisal: (endsOn: Day) => duty('civil-service/appraisal-round-held', addDays(endsOn, 60)),
   agreement: (year: number) =>
-    duty('public-sector-development/agreement-made-yearly', addDays(dayIn(year, '10-01'), 30)),
-  signing: (year: number) => duty('public-sector-development/agreement-complete', addDays(dayIn(year, '10-01'), 30)),
+    duty('public-sector-development/agreement-made-yearly', addDays(dayInFiscalYear(year, '10-01'), 30)),
+  signing: (year: number) => duty('public-sector-development/agreement-complete', addDays(dayInFiscalYear(year, '10-01'), 30)),
   factFinding: (takenUpOn: Day) => duty('civil-service/fact-finding-time', addDays(takenUpOn, 45)),
   reportUp: (decidedOn: Day) => duty('civil-service/decision-reported-up', addDays(decidedOn, 30)),
   complaint: (receivedOn: Day) => duty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),
 }
 
-export const isBreached = ({dueOn, doneOn, hasMissedOtherLimit}: Duty, today: Day): boolean =>
+export const isDutyBreached = ({dueOn, doneOn, hasMissedOtherLimit}: Duty, today: Day): boolean =>
   hasMissedOtherLimit || (doneOn ?? today) > dueOn
 
 /**
  * Returns the duty plus one further follow-up duty for each missed follow-up of a finding. A late follow-up fulfils the
  * round that is running on its date.
  */
-export function withFurtherRounds(first: Duty, today: Day): Duty[] {
-  if (first.rule !== followUpRule || !isBreached(first, today)) return [first]
-  const next = {...first, ...duties.followUp(first.dueOn)}
-  return [first, ...withFurtherRounds(next, today)]
+export function expandFollowUpRounds(first: Duty, today: Day): Duty[] {
+  if (first.rule !== followUpRule || !isDutyBreached(first, today)) return [first]
+  const next = {...first, ...modelDuties.followUp(first.dueOn)}
+  return [first, ...expandFollowUpRounds(next, today)]
 }

@@ -1,5 +1,5 @@
 // The deadlines of the anti-corruption duties, and the figures that the office publishes for ITA.
-import {addDays, type Day, dayIn, fiscalYearOf} from './days.ts'
+import {addDays, type Day, dayInFiscalYear, fiscalYearOf} from './days.ts'
 import {type Complaint, type Duty, type Order, posts} from './records.ts'
 
 export const disclosureDuty = (closesOn: Day): Duty => ({
@@ -9,7 +9,7 @@ export const disclosureDuty = (closesOn: Day): Duty => ({
 
 export const giftPolicyDuty = (year: number): Duty => ({
   rule: 'anti-corruption/gift-policy-yearly',
-  dueOn: dayIn(year, '09-30'),
+  dueOn: dayInFiscalYear(year, '09-30'),
 })
 
 /**
@@ -34,7 +34,7 @@ export function countPublicComplaints(complaints: Complaint[], year: number): st
     ({category, receivedOn}) => ['corruption', 'duty'].includes(category) && fiscalYearOf(receivedOn) === year,
   )
   if (counted.length === 1 || counted.length === 2) return null
-  const finished = counted.filter(({finishedOn}) => finishedOn && finishedOn <= dayIn(year, '09-30')).length
+  const finished = counted.filter(({finishedOn}) => finishedOn && finishedOn <= dayInFiscalYear(year, '09-30')).length
   const parts = [finished, counted.length - finished]
   return [counted.length, ...(parts.includes(1) ? ['*', '*'] : parts)].map((count) => String(count || 'ไม่มี'))
 }
@@ -43,7 +43,7 @@ export function countPublicComplaints(complaints: Complaint[], year: number): st
  * Counts the people who transferred in or out in a fiscal year. A leaver counts in the year of the last day in service,
  * and a newcomer in the year of the first day.
  */
-export function countMoves(orders: Order[], kind: 'move-in' | 'move-out', year: number): number {
+export function countStaffTransfers(orders: Order[], kind: 'move-in' | 'move-out', year: number): number {
   const inYear = orders.filter(
     (order) => order.kind === kind && fiscalYearOf(addDays(order.effectiveOn, kind === 'move-out' ? -1 : 0)) === year,
   )

@@ -1,18 +1,18 @@
 // The deadline and the score of the PMQA self-assessment (facts PM-02, PM-05 and PM-08).
-import {dayIn} from './days.ts'
+import {dayInFiscalYear} from './days.ts'
 import type {Duty} from './records.ts'
 
-export const submissionDuty = (year: number): Duty => ({
+export const pmqaSubmissionDuty = (year: number): Duty => ({
   rule: 'public-sector-development/pmqa-submitted',
-  dueOn: dayIn(year + 1, '10-31'),
+  dueOn: dayInFiscalYear(year + 1, '10-31'),
 })
 
 /** The answer to one PMQA item. `met` has the item's four check points: one basic, two advanced and one significant. */
-export type Answer = {code: string; met: [boolean, boolean, boolean, boolean]}
+export type ModelPmqaAnswer = {code: string; met: [boolean, boolean, boolean, boolean]}
 
-export type Assessment = {isListConfirmed: boolean; answers: Answer[]; typedScore?: number; assessorScore?: number}
+export type ModelPmqaAssessment = {isListConfirmed: boolean; answers: ModelPmqaAnswer[]; typedScore?: number; assessorScore?: number}
 
-function scoreItem({met: [basic, first, second, significant]}: Answer): number {
+function scoreItem({met: [basic, first, second, significant]}: ModelPmqaAnswer): number {
   if (!basic) return 0
   return 300 + 50 * (Number(first) + Number(second)) + (first && second && significant ? 100 : 0)
 }
@@ -20,15 +20,15 @@ function scoreItem({met: [basic, first, second, significant]}: Answer): number {
 const mean = (scores: number[]) => scores.reduce((sum, score) => sum + score) / scores.length
 
 /** Returns the overall score, or null while the year has none. */
-export function expectedScore({isListConfirmed, answers, typedScore, assessorScore}: Assessment): number | null {
+export function expectedPmqaScore({isListConfirmed, answers, typedScore, assessorScore}: ModelPmqaAssessment): number | null {
   const categories = [...Map.groupBy(answers, ({code}) => code[0]).values()]
   const computed = isListConfirmed ? mean(categories.map((items) => mean(items.map(scoreItem)))) : null
   return assessorScore ?? typedScore ?? computed
 }
 
 /** Returns the outcomes of the rules about a complete assessment that was submitted. */
-export function expectedOutcomes(assessment: Assessment) {
-  const score = expectedScore(assessment)
+export function expectedPmqaOutcomes(assessment: ModelPmqaAssessment) {
+  const score = expectedPmqaScore(assessment)
   const isComputed = assessment.isListConfirmed && !assessment.typedScore && !assessment.assessorScore
   return {
     'pmqa-answers-complete': 'met',

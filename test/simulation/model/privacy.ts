@@ -15,9 +15,9 @@ export type DataRequest = {
  * A personal data breach. `hoursToNotice` is the time from when the office learned of the breach until it sent the
  * notification.
  */
-export type Breach = {knownOn: Day; risk: 'none' | 'some' | 'high'; hoursToNotice: number; hasLateReason: boolean}
+export type ModelDataBreach = {knownOn: Day; risk: 'none' | 'some' | 'high'; hoursToNotice: number; hasLateReason: boolean}
 
-export const answerDuty = ({kind, receivedOn}: DataRequest): Duty => ({
+export const dataRequestDuty = ({kind, receivedOn}: DataRequest): Duty => ({
   rule: `data-protection/${kind === 'erase' || kind === 'object' ? 'erasure-or-objection-answered' : 'access-in-30-days'}`,
   dueOn: addDays(receivedOn, 30),
   reader: 'secretary',
@@ -28,7 +28,7 @@ export const answerDuty = ({kind, receivedOn}: DataRequest): Duty => ({
  * Builds the notification duty for a data breach that has been notified. A notification later than 72 hours is excused
  * if it gives reasons and is sent within 15 days.
  */
-export function noticeDuty({knownOn, hoursToNotice, hasLateReason}: Breach): Duty {
+export function breachNoticeDuty({knownOn, hoursToNotice, hasLateReason}: ModelDataBreach): Duty {
   const dueOn = addDays(knownOn, 3)
   return {
     rule: 'data-protection/breach-in-72-hours',
@@ -45,11 +45,11 @@ export const countRequests = (requests: DataRequest[], today: Day): number[][] =
   requestKinds.map((kind) => {
     const all = requests.filter((request) => request.kind === kind)
     const byState = ['granted', 'refused', 'waiting'].map((state) => all.filter((request) => request.state === state))
-    const late = all.filter((request) => (request.answeredOn ?? today) > answerDuty(request).dueOn)
+    const late = all.filter((request) => (request.answeredOn ?? today) > dataRequestDuty(request).dueOn)
     return [all, ...byState, late].map(({length}) => length)
   })
 
-export function countBreaches(breaches: Breach[]) {
+export function countBreaches(breaches: ModelDataBreach[]) {
   const notified = breaches.filter(({risk}) => risk !== 'none')
   const inTime = notified.filter(({hoursToNotice}) => hoursToNotice <= 72).length
   return {

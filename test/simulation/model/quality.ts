@@ -1,5 +1,5 @@
 // The five-year cycle of external assessments, and the recommendations of all assessments.
-import {addDays, addMonths, type Day, printed} from './days.ts'
+import {addDays, addMonths, type Day, formatPrintedDay} from './days.ts'
 import type {Duty} from './records.ts'
 
 export type Recommendation = {
@@ -13,7 +13,7 @@ export type Recommendation = {
   linkedOn?: Day
 }
 
-export const cycleDuty = (lastOn: Day): Duty => ({
+export const externalAssessmentDuty = (lastOn: Day): Duty => ({
   rule: 'comptroller-general/external-assessment-every-five-years',
   dueOn: addMonths(lastOn, 60),
 })
@@ -25,7 +25,7 @@ export const improvementPlanDuty = (completedOn: Day): Duty => ({
 })
 
 /** Calculates the percentage of the highest possible total. A practice that does not apply is left out. */
-export function calculatePercent(scores: string[], highestScore: number): string {
+export function calculateQualityPercent(scores: string[], highestScore: number): string {
   const points = scores.filter((score) => score !== 'na').map(Number)
   const total = points.reduce((sum, each) => sum + each, 0)
   return (Math.round((total * 1000) / (points.length * highestScore)) / 10).toFixed(1)
@@ -52,8 +52,8 @@ export class QualityRecords {
     const open = this.listOpenOn(day)
     const external = open.filter(({isExternal}) => isExternal).length
     return [
-      printed(lastOn),
-      printed(cycleDuty(lastOn).dueOn),
+      formatPrintedDay(lastOn),
+      formatPrintedDay(externalAssessmentDuty(lastOn).dueOn),
       `ภายนอก ${external} ข้อ และจากการประเมินตนเอง ${open.length - external} ข้อ`,
     ]
   }

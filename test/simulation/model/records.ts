@@ -40,7 +40,7 @@ export const posts = {
 export type Post = keyof typeof posts
 
 /** Additional roles by post, because one person has several roles in a small office. */
-export const furtherRoles: Partial<Record<Post, string[]>> = {secretary: ['control-secretary', 'privacy-officer']}
+export const extraRolesByPost: Partial<Record<Post, string[]>> = {secretary: ['control-secretary', 'privacy-officer']}
 
 export type Leave = {kind: 'vacation' | 'sick' | 'personal'; from: Day; to: Day; endsAtNoon?: boolean}
 
@@ -65,10 +65,10 @@ export type Person = {
   vacationBrought: Map<number, number>
 }
 
-export const isHereOn = ({stays}: Person, day: Day): boolean =>
+export const isServingOn = ({stays}: Person, day: Day): boolean =>
   stays.some(({from, leftOn}) => from <= day && !(leftOn && leftOn <= day))
 
-export const isHereSince = ({stays}: Person, day: Day): boolean =>
+export const isServingSince = ({stays}: Person, day: Day): boolean =>
   stays.some(({from, leftOn}) => from <= day && !leftOn)
 
 /** A government employee (พนักงานราชการ), who has neither a post of the simulation nor an account. */
@@ -89,7 +89,7 @@ export type Order = {person: Person; kind: string; orderedOn: Day; effectiveOn: 
 /** A complaint against an official. Every story that opens one records it here, because the office publishes their number. */
 export type Complaint = {category: string; receivedOn: Day; finishedOn?: Day}
 
-export type Paper = {
+export type FiledDocument = {
   href: string
   reader: Post
   says: string[]
@@ -100,7 +100,7 @@ export type Paper = {
 }
 
 /** Unfinished work. It must appear on its owners' Today page, or on the page `list` if that is given. */
-export type Matter = {title: string; list?: string; owners(): Post[]}
+export type UnfinishedWork = {title: string; list?: string; owners(): Post[]}
 
 export type Duty = {
   rule: string
@@ -117,7 +117,7 @@ export type Duty = {
   isTooShortToForecast?: true
 }
 
-export class Model {
+export class OfficeModel {
   people: Person[] = []
   employees: Employee[] = []
   holders = new Map<Post, Person>()
@@ -127,11 +127,11 @@ export class Model {
   auditsBegun = new Set<string>()
   plans = new PlanProgress()
   quality = new QualityRecords()
-  papers: Paper[] = []
+  papers: FiledDocument[] = []
   orders: Order[] = []
   complaints: Complaint[] = []
   /** Unfinished work, keyed by its URL. */
-  matters = new Map<string, Matter>()
+  matters = new Map<string, UnfinishedWork>()
   duties: Duty[] = []
   /** The baht still to be repaid, keyed by the finding's URL. */
   debts = new Map<string, number>()

@@ -1,8 +1,8 @@
 // The agencies' performance agreements: typed once, then renewed, signed by both sides, and reported on.
-import {indicators} from '../../support/performance/agreements.ts'
+import {agreementIndicatorInputs} from '../../support/performance/agreements.ts'
 import type {Dice} from '../dice.ts'
-import {dayIn} from '../model/days.ts'
-import {duties} from '../model/law.ts'
+import {dayInFiscalYear} from '../model/days.ts'
+import {modelDuties} from '../model/law.ts'
 import {type Agency, units} from '../model/records.ts'
 import {firstYear, type Office, type Story} from '../office.ts'
 
@@ -10,7 +10,7 @@ async function draft(office: Office, year: number): Promise<Map<Agency, string>>
   if (year === firstYear)
     for (const unitId of [office.unitIds.treasury, office.unitIds.energy]) {
       const path = await office.post('hr', '/agreements', {kind: 'governor.agency', fiscalYear: String(year), unitId})
-      for (const fields of indicators) await office.post('hr', `${path}/indicators`, fields)
+      for (const fields of agreementIndicatorInputs) await office.post('hr', `${path}/indicators`, fields)
     }
   else {
     const renewal = `/agreements/renewal?year=${year}`
@@ -26,7 +26,7 @@ async function sign(office: Office, agency: Agency, path: string) {
   const parties = [model.headOf(agency), 'governor'] as const
   const request = await office.fill('hr', `${path}/proposal`)
   for (const party of parties) await office.sign(party, request, 'sign')
-  const says = [...parties.map((post) => model.holder(post).name), ...indicators.map(({name = ''}) => name)]
+  const says = [...parties.map((post) => model.holder(post).name), ...agreementIndicatorInputs.map(({name = ''}) => name)]
   await office.file('hr', `${path}/print`, says)
   office.note('agreement')
 }
@@ -48,15 +48,15 @@ async function report(office: Office, dice: Dice, agency: Agency, path: string):
   return Math.round((40 * (percent - 65)) / 5 + 35.5 * (6 - days) + 24.5 * 5) / 100
 }
 
-export const agreements: Story = async function* (office, dice, year) {
+export const agreementsStory: Story = async function* (office, dice, year) {
   const {model} = office
-  const duty = model.owe(duties.agreement(year))
-  yield dayIn(year - 1, '09-20')
+  const duty = model.owe(modelDuties.agreement(year))
+  yield dayInFiscalYear(year - 1, '09-20')
   const paths = await draft(office, year)
-  const signings = new Map([...paths.values()].map((path) => [path, model.owe(duties.signing(year))]))
+  const signings = new Map([...paths.values()].map((path) => [path, model.owe(modelDuties.signing(year))]))
   for (const path of paths.values())
     model.matters.set(path, {title: String(year), list: '/agreements', owners: () => ['hr']})
-  yield dayIn(year, dice.pick(['10-01', '10-20', '10-20', '11-10']))
+  yield dayInFiscalYear(year, dice.pick(['10-01', '10-20', '10-20', '11-10']))
   for (const signing of signings.values()) signing.doneOn = office.today
   for (const [agency, path] of paths)
     if (model.successorOf(agency) === agency) await sign(office, agency, path)
@@ -67,9 +67,9 @@ export const agreements: Story = async function* (office, dice, year) {
       paths.delete(agency)
     }
   duty.doneOn = office.today
-  yield dayIn(year, '04-20')
+  yield dayInFiscalYear(year, '04-20')
   for (const [agency, path] of paths) await report(office, dice, agency, `${path}/reports/6`)
-  yield dayIn(year + 1, dice.pick(['10-10', '11-10']))
+  yield dayInFiscalYear(year + 1, dice.pick(['10-10', '11-10']))
   for (const [agency, path] of paths) {
     const score = await report(office, dice, agency, `${path}/reports/12`)
     model.scores.set(path, {year, score})

@@ -1,28 +1,28 @@
 // The list of all stories.
 import type {Story} from '../office.ts'
-import {agreements} from './agreements.ts'
-import {audit} from './audit.ts'
-import {auditorDuties, charterAndIndependence} from './audit-unit.ts'
-import {centre} from './centre.ts'
-import {complaint} from './complaint.ts'
-import {control} from './control.ts'
-import {decorations} from './decorations.ts'
-import {development} from './development.ts'
-import {employees} from './employees.ts'
-import {ethics} from './ethics.ts'
-import {leave, leaveStatements, sickLeave} from './leave.ts'
-import {meetings} from './meetings.ts'
-import {merger} from './merger.ts'
-import {anonymousComplaints, disclosure} from './openness.ts'
-import {operating} from './operating.ts'
-import {annualReport, plan} from './plan.ts'
-import {pmqa} from './pmqa.ts'
-import {postChanges} from './post-changes.ts'
-import {privacy} from './privacy.ts'
-import {quality} from './quality.ts'
-import {riskPlan} from './risk-plan.ts'
-import {round} from './salary.ts'
-import {transfers} from './transfers.ts'
+import {agreementsStory} from './agreements.ts'
+import {auditStory} from './audit.ts'
+import {auditorDutiesStory, charterAndIndependenceStory} from './audit-unit.ts'
+import {centreStory} from './centre.ts'
+import {complaintStory} from './complaint.ts'
+import {internalControlStory} from './control.ts'
+import {decorationsStory} from './decorations.ts'
+import {developmentStory} from './development.ts'
+import {employeesStory} from './employees.ts'
+import {ethicsStory} from './ethics.ts'
+import {leaveStory, leaveStatementsStory, sickLeaveStory} from './leave.ts'
+import {meetingsStory} from './meetings.ts'
+import {mergerStory} from './merger.ts'
+import {anonymousComplaintsStory, disclosureStory} from './openness.ts'
+import {administratorStory} from './operating.ts'
+import {annualReportStory, auditPlanStory} from './plan.ts'
+import {pmqaStory} from './pmqa.ts'
+import {postChangesStory} from './post-changes.ts'
+import {privacyStory} from './privacy.ts'
+import {qualityStory} from './quality.ts'
+import {riskPlanStory} from './risk-plan.ts'
+import {salaryRoundStory} from './salary.ts'
+import {transfersStory} from './transfers.ts'
 
 type Entry = {
   story: Story
@@ -37,37 +37,37 @@ type Entry = {
 
 /** All stories, in the order in which they run within a day. Stories that change post holders run first. */
 export const stories: Record<string, Entry> = {
-  transfers: {story: transfers, onlyOnTheDay: 'An official who has left cannot sign in to type earlier work.'},
-  merger: {story: merger},
-  'post changes': {story: postChanges, spansYears: true},
-  disclosure: {story: disclosure},
-  'anonymous complaints': {story: anonymousComplaints},
-  meetings: {story: meetings, spansYears: true},
-  'leave statements': {story: leaveStatements},
-  leave: {story: leave},
-  'sick leave': {story: sickLeave},
-  'October round': {story: round('10-01')},
-  'April round': {story: round('04-01')},
-  plan: {story: plan},
-  'winter audit': {story: audit('11-10', '12-10', '01-20')},
-  'summer audit': {story: audit('06-10', '07-20', '09-01')},
-  'annual report': {story: annualReport},
-  quality: {story: quality, spansYears: true},
-  charter: {story: charterAndIndependence, spansYears: true},
-  'chief auditor duties': {story: auditorDuties('chiefAuditor'), spansYears: true},
-  'auditor duties': {story: auditorDuties('auditor'), spansYears: true},
-  development: {story: development},
-  decorations: {story: decorations, spansYears: true},
-  agreements: {story: agreements},
-  ethics: {story: ethics},
-  pmqa: {story: pmqa},
-  centre: {story: centre, spansYears: true},
-  complaint: {story: complaint},
-  control: {story: control, spansYears: true},
-  'risk plan': {story: riskPlan, spansYears: true},
-  privacy: {story: privacy},
-  employees: {story: employees},
-  operating: {story: operating},
+  transfers: {story: transfersStory, onlyOnTheDay: 'An official who has left cannot sign in to type earlier work.'},
+  merger: {story: mergerStory},
+  'post changes': {story: postChangesStory, spansYears: true},
+  disclosure: {story: disclosureStory},
+  'anonymous complaints': {story: anonymousComplaintsStory},
+  meetings: {story: meetingsStory, spansYears: true},
+  'leave statements': {story: leaveStatementsStory},
+  leave: {story: leaveStory},
+  'sick leave': {story: sickLeaveStory},
+  'October round': {story: salaryRoundStory('10-01')},
+  'April round': {story: salaryRoundStory('04-01')},
+  plan: {story: auditPlanStory},
+  'winter audit': {story: auditStory('11-10', '12-10', '01-20')},
+  'summer audit': {story: auditStory('06-10', '07-20', '09-01')},
+  'annual report': {story: annualReportStory},
+  quality: {story: qualityStory, spansYears: true},
+  charter: {story: charterAndIndependenceStory, spansYears: true},
+  'chief auditor duties': {story: auditorDutiesStory('chiefAuditor'), spansYears: true},
+  'auditor duties': {story: auditorDutiesStory('auditor'), spansYears: true},
+  development: {story: developmentStory},
+  decorations: {story: decorationsStory, spansYears: true},
+  agreements: {story: agreementsStory},
+  ethics: {story: ethicsStory},
+  pmqa: {story: pmqaStory},
+  centre: {story: centreStory, spansYears: true},
+  complaint: {story: complaintStory},
+  control: {story: internalControlStory, spansYears: true},
+  'risk plan': {story: riskPlanStory, spansYears: true},
+  privacy: {story: privacyStory},
+  employees: {story: employeesStory},
+  operating: {story: administratorStory},
 }
 
 export const playsAllStories = (names: string[]): boolean => Object.keys(stories).every((name) => names.includes(name))

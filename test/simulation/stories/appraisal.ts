@@ -1,28 +1,28 @@
 // A half-year's appraisal: everybody gets a form, one is scored on screen, and the others come from paper.
-import {idIn} from '../../support/audit/audit-plans.ts'
-import {indicators, levels} from '../../support/performance/appraisals.ts'
+import {idFromPath} from '../../support/audit/audit-plans.ts'
+import {appraisalIndicatorInput, uniformLevelsInput} from '../../support/performance/appraisals.ts'
 import type {Dice} from '../dice.ts'
 import {addDays, addMonths, type Day, fiscalYearOf} from '../model/days.ts'
-import {duties, isRaisedHere} from '../model/law.ts'
-import {isHereOn, type Person} from '../model/records.ts'
-import {type Office, optionsOf, type Steps, tableFile, workDayAfter} from '../office.ts'
-import {clerkFor} from './staff.ts'
+import {modelDuties, isSalarySetByProvince} from '../model/law.ts'
+import {isServingOn, type Person} from '../model/records.ts'
+import {type Office, listOptionValues, type StorySteps, buildCsvUpload, workDayAfter} from '../office.ts'
+import {findFileClerk} from './staff.ts'
 
-export type Scores = Map<Person, number>
+export type ScoresByPerson = Map<Person, number>
 
 /**
  * Draws random appraisal scores for the officials in the province's salary round who were serving on 1 March or 1
  * September.
  */
-export function drawScores({model}: Office, dice: Dice, increaseFrom: Day): Scores {
-  const people = model.people.filter((person) => isRaisedHere(person) && isHereOn(person, addMonths(increaseFrom, -1)))
+export function drawScores({model}: Office, dice: Dice, increaseFrom: Day): ScoresByPerson {
+  const people = model.people.filter((person) => isSalarySetByProvince(person) && isServingOn(person, addMonths(increaseFrom, -1)))
   return new Map(people.map((person) => [person, dice.pick([59, 60, 69, 70, 79, 80, 85, 89, 90, 97])]))
 }
 
-export const scoreTables = (scores: Scores) =>
-  [...Map.groupBy(scores, ([person]) => clerkFor(person))].map(([clerk, rows]) => ({
+export const buildScoreUploads = (scores: ScoresByPerson) =>
+  [...Map.groupBy(scores, ([person]) => findFileClerk(person))].map(([clerk, rows]) => ({
     clerk,
-    file: tableFile(['ชื่อ-สกุล,คะแนนรวม', ...rows.map(([{name}, score]) => `${name},${score}`)]),
+    file: buildCsvUpload(['ชื่อ-สกุล,คะแนนรวม', ...rows.map(([{name}, score]) => `${name},${score}`)]),
   }))
 
 const announcementNumber = (office: Office) => `${office.nextNumber()}/${office.typedToday.slice(-4)}`
@@ -56,18 +56,18 @@ async function formOf({db}: Office, round: string, {officialId}: Person) {
     .selectFrom('appraisalShare')
     .innerJoin('appraisal', 'appraisal.id', 'appraisalId')
     .select(['appraisalShare.id', 'appraisalShare.state', 'appraisalId'])
-    .where('appraisal.roundId', '=', idIn(round))
+    .where('appraisal.roundId', '=', idFromPath(round))
     .where('appraisal.officialId', '=', officialId)
     .execute()
   const form = `/appraisals/${rows[0]?.appraisalId}`
   return {form, shares: rows.map(({id, state}) => ({href: `${form}/shares/${id}`, isAgreed: state !== 'agreeing'}))}
 }
 
-export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): Steps<Scores> {
+export async function* playAppraisalRound(office: Office, dice: Dice, increaseFrom: Day): StorySteps<ScoresByPerson> {
   const {model} = office
   const startsOn = addMonths(increaseFrom, -6)
   yield workDayAfter(startsOn)
-  const duty = model.owe(duties.appraisal(addDays(increaseFrom, -1)))
+  const duty = model.owe(modelDuties.appraisal(addDays(increaseFrom, -1)))
   const round = await announce(office, startsOn)
   const accountant = model.holder('accountant')
   const {form, shares} = await formOf(office, round, accountant)
@@ -76,7 +76,7 @@ export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): 
   model.matters.set(round, {title: '', list: '/appraisal', owners: () => ['hr']})
   model.matters.set(ofOfficer, {title: model.holder('officer').name, list, owners: () => ['chief']})
   model.matters.set(form, {title: accountant.name, list, owners: () => ['treasuryHead']})
-  const agree = (share: string) => office.fill('treasuryHead', `${share}/indicators`, {...indicators, agreed: 'yes'})
+  const agree = (share: string) => office.fill('treasuryHead', `${share}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
   for (const {href} of shares) await agree(href)
   model.pagesOfPost.push({post: 'treasuryHead', href: form}, {post: 'chief', href: ofOfficer})
 
@@ -85,16 +85,16 @@ export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): 
   // The form has several segments if the unit's head changed during the round.
   for (const {href, isAgreed} of (await formOf(office, round, accountant)).shares) {
     if (!isAgreed) await agree(href)
-    await office.fill('treasuryHead', `${href}/scores`, levels(String(level)))
+    await office.fill('treasuryHead', `${href}/scores`, uniformLevelsInput(String(level)))
   }
   await office.fill('governor', `${form}/review`, {agrees: 'yes'})
   const scores = drawScores(office, dice, increaseFrom)
   scores.delete(accountant)
-  for (const {clerk, file} of scoreTables(scores)) {
+  for (const {clerk, file} of buildScoreUploads(scores)) {
     const preview = await office.post(clerk, `${round}/paper-scores`, {}, file)
     await office.recordPaper(clerk, preview, 'governor')
   }
-  const [committeeId = ''] = optionsOf((await office.read('hr', `${round}/screening`)).form.fields.committeeId).filter(
+  const [committeeId = ''] = listOptionValues((await office.read('hr', `${round}/screening`)).form.fields.committeeId).filter(
     Boolean,
   )
   await office.fill('hr', `${round}/screening`, {committeeId})

@@ -1,7 +1,7 @@
 // The yearly duties of the audit unit and of each auditor. Some are done late, and some after their year has ended.
 import type {Dice} from '../dice.ts'
 import {anniversaryDuty, trackYearlyDuty, yearEndDuty} from '../model/audit-unit.ts'
-import {type Day, dayIn} from '../model/days.ts'
+import {type Day, dayInFiscalYear} from '../model/days.ts'
 import type {Person} from '../model/records.ts'
 import {firstYear, type Office, type Story} from '../office.ts'
 
@@ -9,9 +9,9 @@ const trainingGoalHours = 40
 
 /** Picks a day in the summer of a year, or sometimes in the October after it. */
 export const pickYearlyDay = (dice: Dice, year: number): Day =>
-  dice.chance(0.25) ? dayIn(year + 1, '10-20') : dayIn(year, dice.pick(['06-10', '07-10', '08-10']))
+  dice.chance(0.25) ? dayInFiscalYear(year + 1, '10-20') : dayInFiscalYear(year, dice.pick(['06-10', '07-10', '08-10']))
 
-export const charterAndIndependence: Story = async function* (office, dice) {
+export const charterAndIndependenceStory: Story = async function* (office, dice) {
   const recordConfirmation = trackYearlyDuty(office.model, 'internal-auditors/independence-confirmed-yearly')
   async function confirmIndependence(year: number) {
     await office.fill('chiefAuditor', `/audit/units/${office.unitIds.audit}/confirmation`, {
@@ -55,7 +55,7 @@ const recordTraining = (office: Office, {officialId}: Person, year: number, hour
     fiscalYear: String(year),
   })
 
-export const auditorDuties = (post: 'chiefAuditor' | 'auditor'): Story =>
+export const auditorDutiesStory = (post: 'chiefAuditor' | 'auditor'): Story =>
   async function* (office, dice) {
     const {model} = office
     const founder = model.holder(post)
@@ -64,7 +64,7 @@ export const auditorDuties = (post: 'chiefAuditor' | 'auditor'): Story =>
     let previous = {auditor: founder, year: firstYear - 1, day: office.today}
     for (let year = firstYear; ; year++) {
       // Whoever holds the post after February's transfers is in the unit on both deadlines.
-      yield dayIn(year, '03-01')
+      yield dayInFiscalYear(year, '03-01')
       const auditor = model.holder(post)
       const previousActs = previous.auditor === auditor && previous.year === year - 1 ? [previous.day] : []
       const ethics = model.owe(anniversaryDuty('comptroller-general/code-of-ethics-acknowledged', year, previousActs))

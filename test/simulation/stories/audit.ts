@@ -1,17 +1,17 @@
 // Simulates an audit from its notice until all money is repaid. Each step is taken by the current post holder.
 import assert from 'node:assert/strict'
-import {sentFile} from '../../support/answers.ts'
-import {idIn} from '../../support/audit/audit-plans.ts'
-import {finding as findingFields} from '../../support/audit/findings.ts'
-import {answer} from '../../support/audit/follow-up.ts'
-import {meeting, procedure} from '../../support/audit/programmes.ts'
-import {written} from '../../support/audit/working-papers.ts'
+import {buildTextUpload} from '../../support/answers.ts'
+import {idFromPath} from '../../support/audit/audit-plans.ts'
+import {findingInput} from '../../support/audit/findings.ts'
+import {findingResponseInput} from '../../support/audit/follow-up.ts'
+import {auditMeetingInput, procedureInput} from '../../support/audit/programmes.ts'
+import {workingPaperInput} from '../../support/audit/working-papers.ts'
 import type {Dice} from '../dice.ts'
-import {addDays, addMonths, type Day, dayIn, printed, typed} from '../model/days.ts'
-import {duties} from '../model/law.ts'
-import {type Agency, isHereSince, type Person} from '../model/records.ts'
-import {type Fields, type Office, optionsOf, type Steps, type Story, workDayAfter} from '../office.ts'
-import {idleAudits, topics} from './plan.ts'
+import {addDays, addMonths, type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {modelDuties} from '../model/law.ts'
+import {type Agency, isServingSince, type Person} from '../model/records.ts'
+import {type Fields, type Office, listOptionValues, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {listUnstartedAudits, plannedAuditTopics} from './plan.ts'
 
 /** A running audit. `people` lists everyone who has taken part, and may therefore be named in its report. */
 type Audit = {path: string; title: string; agency: Agency; people: Set<Person>}
@@ -35,10 +35,10 @@ async function staff(office: Office, {path, people}: Audit) {
     const members = office.db
       .selectFrom('engagementMember')
       .select(['officialId', 'role', 'fromDay'])
-      .where('engagementId', '=', idIn(path))
+      .where('engagementId', '=', idFromPath(path))
     const rows = await members.where('toDay', 'is', null).execute()
     const present = rows.filter((row) =>
-      office.model.people.some((each) => each.officialId === row.officialId && isHereSince(each, row.fromDay)),
+      office.model.people.some((each) => each.officialId === row.officialId && isServingSince(each, row.fromDay)),
     )
     if (present.some((member) => member.officialId === officialId)) continue
     const role = present.some((member) => member.role === 'lead') ? 'member' : 'lead'
@@ -46,7 +46,7 @@ async function staff(office: Office, {path, people}: Audit) {
   }
 }
 
-async function* wait(office: Office, audit: Audit, workDays: number): Steps {
+async function* wait(office: Office, audit: Audit, workDays: number): StorySteps {
   yield workDayAfter(office.today, workDays)
   await staff(office, audit)
 }
@@ -71,7 +71,7 @@ async function prepare(office: Office, audit: Audit) {
   }
   await advance(office, audit, {letter})
   await office.file('chiefAuditor', `${path}/notice/print`, [title, letter, name])
-  await office.fill('auditor', `${path}/programme/procedures/new`, procedure({officialId}))
+  await office.fill('auditor', `${path}/programme/procedures/new`, procedureInput({officialId}))
   await office.press('auditor', (await office.read('auditor', `${path}/programme`)).submit)
   await office.fill('chiefAuditor', `${path}/programme/review`, {note: 'เห็นชอบ'})
   await advance(office, audit)
@@ -81,7 +81,7 @@ async function examine(office: Office, dice: Dice, audit: Audit): Promise<Findin
   const {path} = audit
   const {items} = await office.read('auditor', `${path}/programme`)
   const paper = await office.fill('auditor', `${path}/papers/new`, {
-    ...written,
+    ...workingPaperInput,
     reference: 'A-1',
     procedureId: items[0].id,
   })
@@ -90,29 +90,29 @@ async function examine(office: Office, dice: Dice, audit: Audit): Promise<Findin
   await office.post('chiefAuditor', `${paper}/review`, await version())
   const baht = dice.between(4000, 90_000) + 0.25
   const dueOn = addDays(addMonths(office.today, 6), 3)
-  const fields = findingFields(office.unitIds[office.model.successorOf(audit.agency)], {
-    ...{title: `เบิกเกินสิทธิใน${audit.title}`, papers: [idIn(paper)], dueOn: typed(dueOn)},
+  const fields = findingInput(office.unitIds[office.model.successorOf(audit.agency)], {
+    ...{title: `เบิกเกินสิทธิใน${audit.title}`, papers: [idFromPath(paper)], dueOn: formatTypedDay(dueOn)},
     ...{wronglyPaid: String(baht), toReturn: String(baht)},
   })
-  const id = idIn(await office.fill('auditor', `${path}/findings/new`, fields))
-  await office.fill('auditor', `${path}/meetings/new`, meeting({kind: 'closing', heldOn: office.typedToday}))
+  const id = idFromPath(await office.fill('auditor', `${path}/findings/new`, fields))
+  await office.fill('auditor', `${path}/meetings/new`, auditMeetingInput({kind: 'closing', heldOn: office.typedToday}))
   await advance(office, audit)
   return {id, baht, dueOn}
 }
 
-async function* hear(office: Office, dice: Dice, audit: Audit, {id, baht, dueOn}: Finding): Steps {
+async function* hear(office: Office, dice: Dice, audit: Audit, {id, baht, dueOn}: Finding): StorySteps {
   const {model} = office
   const {path, title, agency} = audit
-  const duty = model.owe(duties.response(office.today))
+  const duty = model.owe(modelDuties.response(office.today))
   const letter = office.nextLetter()
-  await advance(office, audit, {letter, responseDueOn: typed(duty.dueOn)})
+  await advance(office, audit, {letter, responseDueOn: formatTypedDay(duty.dueOn)})
   await office.file('chiefAuditor', `${path}/report/draft-letter`, [title, letter], audit.people)
   model.debts.set(`/audit/findings/${id}`, baht)
   model.matters.set(`/audit/findings/${id}`, {title, list: '/audit/findings', owners: () => ['chiefAuditor']})
   model.matters.set(`/audits/findings/${id}`, {title, list: '/audits', owners: () => [model.headOf(agency)]})
   model.pagesOfPost.push({post: model.headOf(agency), href: `/audits/findings/${id}`})
   yield* wait(office, audit, dice.chance(0.25) ? 4 : 2)
-  const {version: _, ...response} = answer({actionDueOn: typed(dueOn), confirm: 'yes'})
+  const {version: _, ...response} = findingResponseInput({actionDueOn: formatTypedDay(dueOn), confirm: 'yes'})
   if (office.worksOnPaper)
     await office.recordPaper('auditor', `/audit/findings/${id}/answer-letter`, model.headOf(agency), response)
   else await office.fill(model.headOf(agency), `/audits/findings/${id}/response`, response)
@@ -132,7 +132,7 @@ async function submitReport(office: Office, {path}: Audit): Promise<string> {
 async function distribute(office: Office, {path, title, people}: Audit, {baht}: Finding) {
   await office.file('chiefAuditor', `${path}/report/print`, [title, baht.toLocaleString('en')], people)
   const form = `${path}/distribution/report/new`
-  const recipients = optionsOf((await office.read('auditor', form)).form.fields.recipients)
+  const recipients = listOptionValues((await office.read('auditor', form)).form.fields.recipients)
   const letter = office.nextLetter()
   await office.fill('auditor', form, {recipients, letter, sentOn: office.typedToday, way: 'letter'})
   await office.file('chiefAuditor', `${path}/report/letter`, [title, letter])
@@ -146,18 +146,18 @@ async function repay(office: Office, {agency}: Audit, {id, baht}: Finding, retur
   else await office.fill(head, (await office.read(head, `/audits/findings/${id}`)).progress, progress)
   const outcome = returned === baht ? 'verified' : 'not-verified'
   const fields = {outcome, onDay: office.typedToday, words: 'ตรวจใบนำส่งแล้ว', returned: String(returned)}
-  await office.fill('auditor', `/audit/findings/${id}/verification`, fields, sentFile(`ใบนำส่ง ${returned}.txt`))
+  await office.fill('auditor', `/audit/findings/${id}/verification`, fields, buildTextUpload(`ใบนำส่ง ${returned}.txt`))
   office.model.debts.set(`/audit/findings/${id}`, baht - returned)
 }
 
 /** Creates a story that carries out the plan's next audit, starting on a date picked at random from `dates`. */
-export const audit = (...dates: string[]): Story =>
+export const auditStory = (...dates: string[]): Story =>
   async function* (office, dice, year) {
     const {model} = office
-    yield dayIn(year, dice.pick(dates))
-    const [next] = await idleAudits(office)
+    yield dayInFiscalYear(year, dice.pick(dates))
+    const [next] = await listUnstartedAudits(office)
     if (!next) return
-    const topic = topics.find(({title}) => next.title.includes(title))
+    const topic = plannedAuditTopics.find(({title}) => next.title.includes(title))
     assert(topic, 'the plan has an item that nobody asked for')
     const path = `/audit/engagements/${next.id}`
     const audit: Audit = {...topic, path, people: new Set()}
@@ -166,13 +166,13 @@ export const audit = (...dates: string[]): Story =>
     await staff(office, audit)
     yield* wait(office, audit, dice.between(1, 4))
     await prepare(office, audit)
-    await office.fill('auditor', `${path}/meetings/new`, meeting({heldOn: office.typedToday}))
+    await office.fill('auditor', `${path}/meetings/new`, auditMeetingInput({heldOn: office.typedToday}))
     yield* wait(office, audit, dice.between(1, 3))
     const finding = await examine(office, dice, audit)
     model.plans.finish([next.lineageId], office.today)
-    const report = model.owe(duties.report(office.today))
-    const action = model.owe(duties.action(finding.dueOn))
-    const firstFollowUp = model.owe(duties.followUp(office.today))
+    const report = model.owe(modelDuties.report(office.today))
+    const action = model.owe(modelDuties.action(finding.dueOn))
+    const firstFollowUp = model.owe(modelDuties.followUp(office.today))
     yield* hear(office, dice, audit, finding)
     yield* wait(office, audit, dice.pick([1, 2, 4, 5]))
     const request = await submitReport(office, audit)
@@ -184,12 +184,12 @@ export const audit = (...dates: string[]): Story =>
       `submission of the report on ${audit.title} of ${report.doneOn}`,
       'chiefAuditor',
       `${request}/print`,
-      [printed(report.doneOn), printed(office.today), finding.baht.toLocaleString('en')],
+      [formatPrintedDay(report.doneOn), formatPrintedDay(office.today), finding.baht.toLocaleString('en')],
     )
     yield workDayAfter(office.today, 2)
     await repay(office, audit, finding, dice.between(500, 3000))
     firstFollowUp.doneOn = office.today
-    const nextFollowUp = model.owe(duties.followUp(office.today))
+    const nextFollowUp = model.owe(modelDuties.followUp(office.today))
     yield workDayAfter(office.today, dice.pick([3, 4, 16]))
     await repay(office, audit, finding, finding.baht)
     nextFollowUp.doneOn = office.today

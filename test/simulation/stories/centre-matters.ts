@@ -1,13 +1,13 @@
 // Scenarios for matters of the Damrongtham centre, from receipt to closing.
 import assert from 'node:assert/strict'
 import type {Dice} from '../dice.ts'
-import {centreDuties, type MatterEvents, type Status} from '../model/centre.ts'
-import {addDays, printed, typed} from '../model/days.ts'
+import {centreDuties, type MatterEvents, type CentreMatterStatus} from '../model/centre.ts'
+import {addDays, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import type {Complaint} from '../model/records.ts'
-import {type Fields, type Office, type Steps, workDayAfter} from '../office.ts'
-import {take as takeDocketStep} from './complaint.ts'
+import {type Fields, type Office, type StorySteps, workDayAfter} from '../office.ts'
+import {takeDocketStep} from './complaint.ts'
 
-export type Centre = {office: Office; dice: Dice; register: MatterEvents[]}
+export type CentreStoryContext = {office: Office; dice: Dice; register: MatterEvents[]}
 
 const mattersPath = '/damrongtham/matters'
 
@@ -16,7 +16,7 @@ async function findNewestId({db}: Office, table: 'decision' | 'docket' | 'linkEn
 }
 
 /** Registers and triages a matter, and returns the actions that all scenarios share. */
-async function receiveMatter({office, register}: Centre, title: string, topic: string, nature = 'complaint') {
+async function receiveMatter({office, register}: CentreStoryContext, title: string, topic: string, nature = 'complaint') {
   const {model, typedToday} = office
   const petitioner = {name: 'นางบัวลา ผาสุข', phone: '081-000-0012', petitionerKind: 'person'}
   const entry = {...petitioner, what: title, channel: 'จดหมาย', nature, named: ['nobody'], receivedOn: typedToday}
@@ -29,18 +29,18 @@ async function receiveMatter({office, register}: Centre, title: string, topic: s
   const notification = model.owe(centreDuties.notify(office.today))
   const fill = (form: string, fields: Fields) => office.fill('centreHead', `${href}/${form}`, fields)
 
-  function enterStatus(status: Status, day = office.today) {
+  function enterStatus(status: CentreMatterStatus, day = office.today) {
     events.push({day, status})
     if (status !== 'working' && status !== 'reported') model.matters.delete(href)
     else model.matters.set(href, {title, list: `${mattersPath}?state=open`, owners: () => ['centreHead']})
   }
   async function notify(what: 'progress' | 'result') {
-    const words = `${what === 'result' ? 'แจ้งผล' : 'แจ้งความคืบหน้า'}เมื่อ ${printed(office.today)}`
+    const words = `${what === 'result' ? 'แจ้งผล' : 'แจ้งความคืบหน้า'}เมื่อ ${formatPrintedDay(office.today)}`
     await fill('telling', {what, words, way: 'phone', onDay: office.typedToday})
     notification.doneOn ??= office.today
   }
   async function close(day = office.today) {
-    await fill('closing', {outcome: 'solved', words: 'แก้ไขแล้ว', closedOn: typed(day)})
+    await fill('closing', {outcome: 'solved', words: 'แก้ไขแล้ว', closedOn: formatTypedDay(day)})
     enterStatus('closed', day)
     office.note('closed matter')
   }
@@ -56,7 +56,7 @@ async function receiveMatter({office, register}: Centre, title: string, topic: s
  * Simulates a referral to an agency, which answers in time or after a reminder. The answer's date may be mistyped and
  * corrected.
  */
-export async function* referToAgency(centre: Centre): Steps {
+export async function* referToAgency(centre: CentreStoryContext): StorySteps {
   const {office, dice} = centre
   const {model} = office
   const matter = await receiveMatter(centre, 'ไฟฟ้าดับทั้งหมู่บ้าน', 'ถนน น้ำ และไฟฟ้า')
@@ -65,7 +65,7 @@ export async function* referToAgency(centre: Centre): Steps {
   const link = await matter.fill('links/new', {agencyId, proposedOn: office.typedToday})
   const request = `/decisions/${await findNewestId(office, 'decision')}`
   const enter = (form: string, words: string, day = office.today) =>
-    office.fill('centreHead', `${link}/${form}`, {words, onDay: typed(day)})
+    office.fill('centreHead', `${link}/${form}`, {words, onDay: formatTypedDay(day)})
   if (dice.chance(0.3)) yield workDayAfter(office.today)
   await office.sign('chief', request)
   referral.doneOn = office.today
@@ -83,7 +83,7 @@ export async function* referToAgency(centre: Centre): Steps {
   await enter('answer', 'ซ่อมหม้อแปลงแล้ว', isMistyped ? office.today : answeredOn)
   if (isMistyped) {
     const form = `${link}/entries/${await findNewestId(office, 'linkEntry')}/correction`
-    await office.fill('centreHead', form, {onDay: typed(answeredOn), reason: 'พิมพ์วันที่ผิด'})
+    await office.fill('centreHead', form, {onDay: formatTypedDay(answeredOn), reason: 'พิมพ์วันที่ผิด'})
   }
   answer.doneOn = answeredOn
   matter.enterStatus('reported', answeredOn)
@@ -96,7 +96,7 @@ export async function* referToAgency(centre: Centre): Steps {
 /**
  * Simulates merging two matters, which may be separated again. The leading matter's closing is entered a month late.
  */
-export async function* joinTwoMatters(centre: Centre): Steps {
+export async function* joinTwoMatters(centre: CentreStoryContext): StorySteps {
   const {office, dice} = centre
   const leading = await receiveMatter(centre, 'ฟาร์มหมูส่งกลิ่น', 'เหตุเดือดร้อนรำคาญ')
   const other = await receiveMatter(centre, 'น้ำเสียไหลลงนา', 'เหตุเดือดร้อนรำคาญ')
@@ -125,7 +125,7 @@ export async function* joinTwoMatters(centre: Centre): Steps {
 }
 
 /** Simulates handing a matter to HR, which finds that it is about a service and returns it to the centre. */
-export async function* handOverToHr(centre: Centre): Steps {
+export async function* handOverToHr(centre: CentreStoryContext): StorySteps {
   const {office, dice} = centre
   const complaint: Complaint = {category: 'duty', receivedOn: office.today}
   const matter = await receiveMatter(centre, 'เงินสงเคราะห์ล่าช้า', 'สวัสดิการ')
@@ -147,7 +147,7 @@ export async function* handOverToHr(centre: Centre): Steps {
 }
 
 /** Simulates a consumer dispute that ends in an agreement or in a decision of the sub-committee. */
-export async function* mediateDispute(centre: Centre): Steps {
+export async function* mediateDispute(centre: CentreStoryContext): StorySteps {
   const {office, dice} = centre
   const {model} = office
   const matter = await receiveMatter(centre, 'ตู้เย็นใหม่ไม่เย็น', 'คุ้มครองผู้บริโภค', 'consumer')
@@ -159,7 +159,7 @@ export async function* mediateDispute(centre: Centre): Steps {
   model.owe({...noticesDuty, doneOn: office.today})
   await matter.notify('progress')
   const meetingOn = workDayAfter(office.today, 2)
-  const meeting = {plannedOn: typed(meetingOn), beginsAt: '9.30', venue: 'ห้องไกล่เกลี่ย'}
+  const meeting = {plannedOn: formatTypedDay(meetingOn), beginsAt: '9.30', venue: 'ห้องไกล่เกลี่ย'}
   await matter.fill('consumer/invitation', {...meeting, invitedOn: office.typedToday})
   yield meetingOn
   const result = dice.pick(['agreed', 'failed'])

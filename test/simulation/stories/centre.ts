@@ -1,13 +1,13 @@
 // The Damrongtham centre works on several matters at a time, and reports each month and each year.
-import {centreDuties, countPeriod} from '../model/centre.ts'
-import {addDays, addMonths, type Day, dayIn, fiscalYearOf} from '../model/days.ts'
-import {firstDay, firstYear, type Steps, type Story, workDayAfter} from '../office.ts'
-import {type Centre, handOverToHr, joinTwoMatters, mediateDispute, referToAgency} from './centre-matters.ts'
+import {centreDuties, countMattersInPeriod} from '../model/centre.ts'
+import {addDays, addMonths, type Day, dayInFiscalYear, fiscalYearOf} from '../model/days.ts'
+import {firstDay, firstYear, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {type CentreStoryContext, handOverToHr, joinTwoMatters, mediateDispute, referToAgency} from './centre-matters.ts'
 
 const reportsPath = '/damrongtham/reports'
 
 /** The scenario that starts on each of these dates every year. */
-const arrivals: Record<string, (centre: Centre) => Steps> = {
+const arrivals: Record<string, (centre: CentreStoryContext) => StorySteps> = {
   '09-10': referToAgency,
   '09-20': joinTwoMatters,
   '12-20': handOverToHr,
@@ -18,8 +18,8 @@ const arrivals: Record<string, (centre: Centre) => Steps> = {
 const findMonthEnd = (from: Day) => addDays(addMonths(from, 1), -1)
 
 /** Sends a report, whose figures must never change afterwards. Returns its closing balance. */
-async function sendReport({office, register}: Centre, query: string, from: Day, until: Day, lastBalance: number) {
-  const total = countPeriod(register, from, until)
+async function sendReport({office, register}: CentreStoryContext, query: string, from: Day, until: Day, lastBalance: number) {
+  const total = countMattersInPeriod(register, from, until)
   const closingBalance = total.working + total.reported
   const differsFrom = total.carried === lastBalance ? null : lastBalance
   await office.post('centreHead', `${reportsPath}/sending?${query}`, {sentOn: office.typedToday})
@@ -41,7 +41,7 @@ async function sendReport({office, register}: Centre, query: string, from: Day, 
   return closingBalance
 }
 
-async function* sendReports(centre: Centre): Steps {
+async function* sendReports(centre: CentreStoryContext): StorySteps {
   const {office, dice} = centre
   const oweReport = (from: Day) => office.model.owe(centreDuties.monthlyReport(findMonthEnd(from)))
   // The report for the month before the simulation starts is due after the start, so record it from paper.
@@ -62,14 +62,14 @@ async function* sendReports(centre: Centre): Steps {
     duties.push(oweReport(addMonths(from, 4)))
     if (!until.endsWith('09-30')) continue
     const year = fiscalYearOf(until)
-    if (year >= firstYear) await sendReport(centre, `year=${year}`, dayIn(year, '10-01'), until, yearBalance)
+    if (year >= firstYear) await sendReport(centre, `year=${year}`, dayInFiscalYear(year, '10-01'), until, yearBalance)
     yearBalance = monthBalance
   }
 }
 
-export const centre: Story = async function* (office, dice) {
-  const centre: Centre = {office, dice, register: []}
-  const nextDays = new Map<Steps, Day>([[sendReports(centre), firstDay]])
+export const centreStory: Story = async function* (office, dice) {
+  const centre: CentreStoryContext = {office, dice, register: []}
+  const nextDays = new Map<StorySteps, Day>([[sendReports(centre), firstDay]])
   for (;;) {
     const course = arrivals[office.today.slice(5)]
     if (course) nextDays.set(course(centre), office.today)

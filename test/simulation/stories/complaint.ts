@@ -2,15 +2,15 @@
 // transferred.
 
 import {scan} from '../../support/audit/audit-paper.ts'
-import {ours} from '../../support/audit/triage.ts'
-import {letter, writer} from '../../support/integrity/complaints.ts'
-import {dayIn} from '../model/days.ts'
-import {duties} from '../model/law.ts'
+import {acceptedScreeningInput} from '../../support/audit/triage.ts'
+import {complaintInput, namedComplainantInput} from '../../support/integrity/complaints.ts'
+import {dayInFiscalYear} from '../model/days.ts'
+import {modelDuties} from '../model/law.ts'
 import type {Complaint} from '../model/records.ts'
 import {type Fields, type Office, type Story, workDayAfter} from '../office.ts'
 
 /** Records a step in a docket, and has it signed if it requires a signature. */
-export async function take(office: Office, docket: string, kind: string, fields: Fields) {
+export async function takeDocketStep(office: Office, docket: string, kind: string, fields: Fields) {
   const path = `${docket}/steps/new/${kind}`
   const paperForm = office.worksOnPaper && (await office.read('hr', path)).otherForm
   if (paperForm) {
@@ -34,36 +34,36 @@ export async function take(office: Office, docket: string, kind: string, fields:
   await office.file('hr', `${docket}/steps/${step.id}/paper`, [office.model.holder('governor').name])
 }
 
-export const complaint: Story = async function* (office, dice, year) {
+export const complaintStory: Story = async function* (office, dice, year) {
   const {model} = office
-  yield dayIn(year, dice.pick(['07-20', '08-20', '09-20']))
-  const title = `${letter.title}ในปี ${year}`
+  yield dayInFiscalYear(year, dice.pick(['07-20', '08-20', '09-20']))
+  const title = `${complaintInput.title}ในปี ${year}`
   const accused = model.holder(dice.pick(['accountant', 'engineer'])).name
-  const entry = {...letter, ...writer, title, what: title, accused, channel: 'letter', receivedOn: office.typedToday}
+  const entry = {...complaintInput, ...namedComplainantInput, title, what: title, accused, channel: 'letter', receivedOn: office.typedToday}
   const docket = await office.post('hr', '/integrity/complaints/new', entry)
-  const record: Complaint = {category: letter.category, receivedOn: office.today}
+  const record: Complaint = {category: complaintInput.category, receivedOn: office.today}
   model.complaints.push(record)
-  const duty = model.owe(duties.complaint(office.today))
+  const duty = model.owe(modelDuties.complaint(office.today))
   model.matters.set(docket, {title, list: '/integrity/complaints', owners: () => ['hr']})
   model.pagesOfPost.push({post: 'hr', href: docket})
   yield workDayAfter(office.today, dice.chance(0.3) ? 2 : 1)
-  await take(office, docket, 'told', {what: 'progress', words: 'รับเรื่องไว้แล้ว'})
+  await takeDocketStep(office, docket, 'told', {what: 'progress', words: 'รับเรื่องไว้แล้ว'})
   duty.doneOn = office.today
   yield workDayAfter(office.today)
-  await take(office, docket, 'post-stated', {administration: 'provincial', source: 'ทะเบียนประวัติ'})
-  await take(office, docket, 'screened', ours)
+  await takeDocketStep(office, docket, 'post-stated', {administration: 'provincial', source: 'ทะเบียนประวัติ'})
+  await takeDocketStep(office, docket, 'screened', acceptedScreeningInput)
   // The governor can read a case only after it has been submitted for decision.
   model.pagesOfPost.push({post: 'governor', href: docket})
-  const factFinding = model.owe(duties.factFinding(office.today))
+  const factFinding = model.owe(modelDuties.factFinding(office.today))
   yield workDayAfter(office.today, dice.pick([4, 8]))
-  await take(office, docket, 'grounds-decided', {grounds: 'none', words: 'ไม่พบพยานหลักฐาน'})
-  await take(office, docket, 'told', {what: 'result', words: 'ยุติเรื่องแล้ว'})
+  await takeDocketStep(office, docket, 'grounds-decided', {grounds: 'none', words: 'ไม่พบพยานหลักฐาน'})
+  await takeDocketStep(office, docket, 'told', {what: 'result', words: 'ยุติเรื่องแล้ว'})
   record.finishedOn = office.today
   factFinding.doneOn = office.today
   model.matters.delete(docket)
-  const report = model.owe(duties.reportUp(office.today))
+  const report = model.owe(modelDuties.reportUp(office.today))
   yield workDayAfter(office.today, dice.pick([1, 2, 4]))
-  await take(office, docket, 'reported-up', {to: 'ministry-subcommittee'})
+  await takeDocketStep(office, docket, 'reported-up', {to: 'ministry-subcommittee'})
   report.doneOn = office.today
   office.note('closed case')
 }

@@ -1,18 +1,18 @@
 // The agencies assess their internal control, and the province merges, reviews, signs and sends its report.
 import assert from 'node:assert/strict'
-import {components, row} from '../../support/control/control.ts'
+import {controlComponentsInput, controlRowInput} from '../../support/control/control.ts'
 import type {Dice} from '../dice.ts'
 import {readLiveTables} from '../live-tables.ts'
 import {controlDuties, countWeaknesses, type Weakness} from '../model/control.ts'
-import {dayIn, printed, typed} from '../model/days.ts'
+import {dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import type {Agency} from '../model/records.ts'
-import {type Link, type Office, type Steps, type Story, workDayAfter} from '../office.ts'
+import {type Link, type Office, type StorySteps, type Story, workDayAfter} from '../office.ts'
 
 type Assessment = {agency: Agency; href: string; year: number}
 type Entry = Link & {facts: {value: string}[]; ways: Link[]}
 
 /** Returns the entries in one section of an internal control page. */
-export async function readEntries(office: Office, path: string, sectionId: string): Promise<Entry[]> {
+export async function readControlEntries(office: Office, path: string, sectionId: string): Promise<Entry[]> {
   const {sections} = await office.read('secretary', path)
   return sections.find(({id}: {id: string}) => id === sectionId).entries
 }
@@ -20,7 +20,7 @@ export async function readEntries(office: Office, path: string, sectionId: strin
 const improvementFields = (risk: string, year: number) => ({
   remaining: `ยังพบ${risk}`,
   improvement: `สอบทาน${risk}`,
-  dueOn: typed(dayIn(year + 1, '06-30')),
+  dueOn: formatTypedDay(dayInFiscalYear(year + 1, '06-30')),
 })
 
 /** Copies the earlier rows, reports on each open weakness, and removes the rows that were resolved before. */
@@ -30,7 +30,7 @@ async function followUp(office: Office, dice: Dice, {agency, href, year}: Assess
   if (open.length === 0) return
   await office.post(head, `${href}/copy`)
   const rows = new Map(
-    (await readEntries(office, href, 'rows')).map(({facts, ways}) => [facts[0]?.value, ways[0]?.href]),
+    (await readControlEntries(office, href, 'rows')).map(({facts, ways}) => [facts[0]?.value, ways[0]?.href]),
   )
   for (const weakness of open) {
     const form = rows.get(weakness.risk)
@@ -50,9 +50,9 @@ async function assess(office: Office, dice: Dice, assessment: Assessment, weakne
   const {agency, href, year} = assessment
   const head = office.model.headOf(agency)
   await followUp(office, dice, assessment, weaknesses)
-  await office.fill(head, `${href}/components`, components)
+  await office.fill(head, `${href}/components`, controlComponentsInput)
   const risk = `การส่งใช้เงินยืมโครงการที่ ${weaknesses.length + 1} ล่าช้า`
-  await office.post(head, `${href}/rows/new`, {...row, risk, ...improvementFields(risk, year)})
+  await office.post(head, `${href}/rows/new`, {...controlRowInput, risk, ...improvementFields(risk, year)})
   weaknesses.push({risk, agency, foundIn: year})
 }
 
@@ -68,17 +68,17 @@ async function* collect(office: Office, dice: Dice, year: number, weaknesses: We
   const agencies: Agency[] = model.isMerged ? ['treasury'] : ['treasury', 'energy']
   const report = await office.post('secretary', '/duties/control/reports/new', {
     fiscalYear: String(year),
-    dueOn: typed(dayIn(year + 1, '11-15')),
+    dueOn: formatTypedDay(dayInFiscalYear(year + 1, '11-15')),
     agencies: agencies.map((agency) => unitIds[agency]),
   })
   model.matters.set(report, {title: String(year), list: '/duties/control', owners: () => ['secretary']})
-  const entries = await readEntries(office, report, 'agencies')
+  const entries = await readControlEntries(office, report, 'agencies')
   const called = agencies.map((agency) => {
     const href = entries.find(({name}) => name.includes(agency === 'energy' ? 'พลังงาน' : 'คลัง'))?.href ?? ''
     model.matters.set(href, {title: String(year), list: '/duties/control', owners: () => [model.headOf(agency)]})
     return {agency, href, year}
   })
-  yield dayIn(year + 1, '11-10')
+  yield dayInFiscalYear(year + 1, '11-10')
   const sent = called.filter(({agency}) => agency === 'treasury' || dice.chance(0.8))
   for (const assessment of sent) {
     await assess(office, dice, assessment, weaknesses)
@@ -98,10 +98,10 @@ async function* collect(office: Office, dice: Dice, year: number, weaknesses: We
   return {report, called, sent}
 }
 
-async function* reportOnYear(office: Office, dice: Dice, year: number, weaknesses: Weakness[]): Steps {
+async function* reportOnYear(office: Office, dice: Dice, year: number, weaknesses: Weakness[]): StorySteps {
   const {model} = office
   const duty = model.owe(controlDuties.report(year))
-  yield dayIn(year + 1, '10-20')
+  yield dayInFiscalYear(year + 1, '10-20')
   const {report, called, sent} = yield* collect(office, dice, year, weaknesses)
   const reported = weaknesses.filter((each) => sent.some(({agency}) => agency === model.successorOf(each.agency)))
   await office.fill('secretary', `${report}/merge`, {verdict: 'adequate'})
@@ -111,12 +111,12 @@ async function* reportOnYear(office: Office, dice: Dice, year: number, weaknesse
   await office.file('secretary', `${report}/print/6`, [model.holder('chiefAuditor').name])
   const request = await office.propose('secretary', report)
 
-  yield dayIn(year + 1, dice.pick(['12-10', '12-10', '12-20', '01-10']))
+  yield dayInFiscalYear(year + 1, dice.pick(['12-10', '12-10', '12-20', '01-10']))
   const signedOn = office.today
   await office.sign('governor', request, 'sign')
   const open = reported.filter(({resolvedIn}) => !resolvedIn).map(({risk}) => risk)
   const missing = sent.length < called.length ? ['ยังไม่ได้ส่งผลการประเมิน ได้แก่ สำนักงานพลังงาน'] : []
-  for (const [form, phrases] of Object.entries({1: [...open, ...missing], 4: [components.monitoring], 5: open}))
+  for (const [form, phrases] of Object.entries({1: [...open, ...missing], 4: [controlComponentsInput.monitoring], 5: open}))
     await office.file('secretary', `${report}/print/${form}`, [model.holder('governor').name, ...phrases])
 
   yield workDayAfter(office.today, dice.between(0, 1))
@@ -124,7 +124,7 @@ async function* reportOnYear(office: Office, dice: Dice, year: number, weaknesse
   duty.doneOn = office.today
   model.matters.delete(report)
   const counts = [called.length, sent.length, ...Object.values(countWeaknesses(reported, year))]
-  const expected = [...counts.map(String), ...[reviewedOn, signedOn, office.today].map(printed)]
+  const expected = [...counts.map(String), ...[reviewedOn, signedOn, office.today].map(formatPrintedDay)]
   office.figures.set(`control report of ${year}`, {
     read: async () => (await readLiveTables(office, 'control-report', year)).flat().map(([, value]) => value),
     expected: () => expected,
@@ -136,7 +136,7 @@ async function* reportOnYear(office: Office, dice: Dice, year: number, weaknesse
  * Simulates the yearly internal control reports. The first covers the fiscal year in whose last month the office began
  * to use Mukda.
  */
-export const control: Story = async function* (office, dice, firstYear) {
+export const internalControlStory: Story = async function* (office, dice, firstYear) {
   const weaknesses: Weakness[] = []
   for (let year = firstYear - 1; ; year++) yield* reportOnYear(office, dice, year, weaknesses)
 }

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict'
 import {decorationNames} from '#modules/personnel'
 import type {Dice} from '../dice.ts'
-import {dayIn, typed} from '../model/days.ts'
-import {calculateClass, classes, type Grants} from '../model/development.ts'
+import {dayInFiscalYear, formatTypedDay} from '../model/days.ts'
+import {calculateDecorationClass, modelDecorationClasses, type DecorationGrants} from '../model/development.ts'
 import type {Person} from '../model/records.ts'
-import {type Fields, firstDay, type Office, type Steps, type Story, tableFile} from '../office.ts'
+import {type Fields, firstDay, type Office, type StorySteps, type Story, buildCsvUpload} from '../office.ts'
 import {approveDocument} from './development.ts'
 
 type Row = {id: string; cells: {text: string}[]}
@@ -22,12 +22,12 @@ async function readClasses(office: Office, year: number, view: string, people: P
   )
 }
 
-async function* playYear(office: Office, dice: Dice, year: number, files: Map<Person, Grants>): Steps {
+async function* playYear(office: Office, dice: Dice, year: number, files: Map<Person, DecorationGrants>): StorySteps {
   const people = [...files.keys()]
   const advance = (view: string, ticked: Person[], fields: Fields = {}) =>
     office.post('officer', listPath(year, view), {ids: ticked.map(rowId), ...fields})
-  yield dayIn(year, '02-20')
-  const reached = [...files].map(([person, grants]) => calculateClass(person, grants, year, firstDay))
+  yield dayInFiscalYear(year, '02-20')
+  const reached = [...files].map(([person, grants]) => calculateDecorationClass(person, grants, year, firstDay))
   assert.deepEqual(await readClasses(office, year, 'reach', people), reached)
   const proposed = new Map(people.flatMap((person, at) => (reached[at] ? [[person, reached[at]] as const] : [])))
   if (proposed.size === 0) return
@@ -41,9 +41,9 @@ async function* playYear(office: Office, dice: Dice, year: number, files: Map<Pe
   await advance('reach', listed)
   await approve(1)
 
-  yield dayIn(year, '03-10')
+  yield dayInFiscalYear(year, '03-10')
   const chosen = dice.pick(listed)
-  const lower = classes[classes.indexOf(proposed.get(chosen) ?? '') - 1] ?? ''
+  const lower = modelDecorationClasses[modelDecorationClasses.indexOf(proposed.get(chosen) ?? '') - 1] ?? ''
   if (dice.chance(0.6) && !files.get(chosen)?.has(lower)) {
     const decoration = decorationNames.find((name) => name.endsWith(`(${lower})`)) ?? ''
     await advance('proposed', [chosen], {step: 'change', decoration, ground: 'ต้นสังกัดให้ขอตามลำดับชั้น'})
@@ -52,10 +52,10 @@ async function* playYear(office: Office, dice: Dice, year: number, files: Map<Pe
   }
   await advance('proposed', listed, {letter: office.nextLetter(), sentOn: office.typedToday})
 
-  yield dayIn(year + 1, dice.pick(['10-20', '11-20', '01-20']))
+  yield dayInFiscalYear(year + 1, dice.pick(['10-20', '11-20', '01-20']))
   for (const [person, name] of proposed) {
     const isGranted = dice.chance(0.8)
-    const gazette = {gazette: `เล่ม ${office.nextNumber()}`, grantedOn: typed(dayIn(year, '07-28'))}
+    const gazette = {gazette: `เล่ม ${office.nextNumber()}`, grantedOn: formatTypedDay(dayInFiscalYear(year, '07-28'))}
     await advance('sent', [person], isGranted ? gazette : {step: 'drop', whyDropped: 'ไม่มีชื่อในประกาศ'})
     if (isGranted) files.get(person)?.set(name, year)
     office.note(isGranted ? 'decoration' : 'decoration not granted')
@@ -67,9 +67,9 @@ async function* playYear(office: Office, dice: Dice, year: number, files: Map<Pe
   })
 }
 
-export const decorations: Story = async function* (office, dice, firstYear) {
-  yield dayIn(firstYear, '12-10')
-  const files = new Map<Person, Grants>()
+export const decorationsStory: Story = async function* (office, dice, firstYear) {
+  yield dayInFiscalYear(firstYear, '12-10')
+  const files = new Map<Person, DecorationGrants>()
   const rows = ['ชื่อ-สกุล,เครื่องราชฯ,วันที่ได้รับ']
   for (const [post, name] of [
     ['accountant', 'ต.ม.'],
@@ -81,6 +81,6 @@ export const decorations: Story = async function* (office, dice, firstYear) {
     files.set(person, new Map([[name, year]]))
     rows.push(`${person.name},${name},28 ก.ค. ${year}`)
   }
-  await office.post('officer', `${root}/import`, {}, tableFile(rows))
+  await office.post('officer', `${root}/import`, {}, buildCsvUpload(rows))
   for (let year = firstYear; ; year++) yield* playYear(office, dice, year, files)
 }

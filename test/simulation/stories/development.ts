@@ -1,9 +1,9 @@
 // A year of staff development: the approved plan, individual plans, two courses, and the report that is read again for years.
-import {idIn} from '../../support/audit/audit-plans.ts'
+import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {Dice} from '../dice.ts'
-import {type Day, dayIn, printed, typed} from '../model/days.ts'
-import {calculateReport, countPlanBasis, type DevelopmentYear} from '../model/development.ts'
-import {type Office, type Steps, type Story, workDayAfter} from '../office.ts'
+import {type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {calculateDevelopmentReport, countAppraisedForPlan, type DevelopmentYear} from '../model/development.ts'
+import {type Office, type StorySteps, type Story, workDayAfter} from '../office.ts'
 
 const root = '/duties/development'
 const title = 'การวิเคราะห์ข้อมูล'
@@ -14,14 +14,14 @@ type Course = {href: string; hours: number}
 export async function approveDocument(office: Office, matter: string, year: number, edition: number, says: string[]) {
   const document = await office.post('hr', `${root}/documents/new?matter=${matter}&year=${year}`)
   await office.sign('governor', await office.propose('hr', document, edition > 1 ? {note: 'ข้อมูลเปลี่ยนแปลง'} : {}))
-  const signature = [office.model.holder('governor').name, printed(office.today)]
+  const signature = [office.model.holder('governor').name, formatPrintedDay(office.today)]
   await office.file('hr', `${document}/print?edition=${edition}`, [...says, ...signature])
   office.note(`${edition > 1 ? 'amended' : 'approved'} ${matter}`)
 }
 
 async function planCourse(office: Office, dice: Dice, startsOn: Day): Promise<Course> {
   const hours = dice.pick([18, 30, 42])
-  const days = {startsOn: typed(startsOn), endsOn: typed(workDayAfter(startsOn))}
+  const days = {startsOn: formatTypedDay(startsOn), endsOn: formatTypedDay(workDayAfter(startsOn))}
   const fields = {title, ...days, hours: String(hours), places: '5', budget: '20000'}
   return {href: await office.fill('officer', `${root}/courses/new`, fields), hours}
 }
@@ -36,7 +36,7 @@ async function* holdCourse(
   events: DevelopmentYear,
   {href, hours}: Course,
   resultsOn: Day,
-): Steps {
+): StorySteps {
   const {model} = office
   const people = (['accountant', 'engineer', 'chief', 'treasuryHead'] as const).map((post) => model.holder(post))
   const nameParticipants = () =>
@@ -57,7 +57,7 @@ async function* holdCourse(
   const {id} = await office.db
     .selectFrom('courseParticipant')
     .select('id')
-    .where(({and}) => and({courseId: idIn(href), officialId: absent.officialId}))
+    .where(({and}) => and({courseId: idFromPath(href), officialId: absent.officialId}))
     .executeTakeFirstOrThrow()
   await office.fill('officer', `${href}/results`, {[`result-${id}`]: 'absent', reason: 'บันทึกผลผิดคน'})
   course.passed = people.filter((person) => person !== absent)
@@ -95,15 +95,15 @@ function registerFigures(office: Office, events: DevelopmentYear): void {
         spent: numberIn(text, /ใช้จ่ายแล้ว([\d,.]+)บาท/),
       }
     },
-    expected: () => calculateReport(office.model, events),
+    expected: () => calculateDevelopmentReport(office.model, events),
   })
   office.figures.set(`basis of the development plan of ${year}`, {
     read: async () => numberIn((await office.read('observer', `${root}?year=${year}`)).needs.lead, /(\d+) คน/),
-    expected: () => countPlanBasis(office.model, year),
+    expected: () => countAppraisedForPlan(office.model, year),
   })
 }
 
-export const development: Story = async function* (office, dice, year) {
+export const developmentStory: Story = async function* (office, dice, year) {
   const events: DevelopmentYear = {year, courses: [], plans: []}
   async function approveBudget(baht: number, edition: number) {
     await office.fill('hr', `${root}/edit?year=${year}`, {aims: 'พัฒนาสมรรถนะที่ยังขาด', budget: String(baht)})
@@ -112,23 +112,23 @@ export const development: Story = async function* (office, dice, year) {
       `งบประมาณของปี ${baht.toLocaleString('en')}`,
     ])
   }
-  yield dayIn(year, dice.pick(['11-10', '11-20', '12-10']))
-  const spring = await planCourse(office, dice, dayIn(year, '03-01'))
-  const autumn = await planCourse(office, dice, dayIn(year, '09-10'))
+  yield dayInFiscalYear(year, dice.pick(['11-10', '11-20', '12-10']))
+  const spring = await planCourse(office, dice, dayInFiscalYear(year, '03-01'))
+  const autumn = await planCourse(office, dice, dayInFiscalYear(year, '09-10'))
   await approveBudget(1000 * dice.between(40, 60), 1)
-  yield dayIn(year, '12-20')
+  yield dayInFiscalYear(year, '12-20')
   const plans = [await beginPlan(office, dice, events, 'accountant'), await beginPlan(office, dice, events, 'engineer')]
-  yield dayIn(year, '03-01')
+  yield dayInFiscalYear(year, '03-01')
   if (dice.chance(0.2)) await office.fill('officer', `${spring.href}/cancellation`, {reason: 'วิทยากรติดราชการ'})
-  else yield* holdCourse(office, dice, events, spring, dayIn(year, '03-20'))
-  yield dayIn(year, '06-10')
+  else yield* holdCourse(office, dice, events, spring, dayInFiscalYear(year, '03-20'))
+  yield dayInFiscalYear(year, '06-10')
   if (dice.chance(0.5)) await approveBudget(1000 * dice.between(61, 80), 2)
-  yield dayIn(year, '09-10')
-  yield* holdCourse(office, dice, events, autumn, dayIn(year + 1, '10-10'))
+  yield dayInFiscalYear(year, '09-10')
+  yield* holdCourse(office, dice, events, autumn, dayInFiscalYear(year + 1, '10-10'))
   for (const {href, plan} of plans) {
     office.model.matters.delete(href)
     if (!plan.isAgreed || dice.chance(0.2)) continue
-    const activity = office.db.selectFrom('planActivity').select('id').where('planId', '=', idIn(href))
+    const activity = office.db.selectFrom('planActivity').select('id').where('planId', '=', idFromPath(href))
     const {id} = await activity.executeTakeFirstOrThrow()
     plan.hours = dice.pick([11, 12, 30])
     await office.fill('officer', `${href}/activities/${id}/follow-up`, {

@@ -1,12 +1,12 @@
 // Simulates one government employee per agency: leave, appraisal, a wage increase, and the renewal or end of the
 // contract.
 import assert from 'node:assert/strict'
-import {idIn} from '../../support/audit/audit-plans.ts'
-import {filledForm} from '../../support/personnel/official-form.ts'
+import {idFromPath} from '../../support/audit/audit-plans.ts'
+import {newOfficialInput} from '../../support/personnel/official-form.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
 import type {Dice} from '../dice.ts'
-import {addDays, dayIn, typed} from '../model/days.ts'
-import {contractEnd, currentWage, employeeVacation, isEmployedOn, maxWages, riseDuty} from '../model/employees.ts'
+import {addDays, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
+import {contractEnd, currentWage, employeeVacation, isEmployedOn, maxWages, wageIncreaseDuty} from '../model/employees.ts'
 import {leaveInYear} from '../model/law.ts'
 import type {Agency, Employee} from '../model/records.ts'
 import {
@@ -14,14 +14,14 @@ import {
   type Link,
   type Office,
   plainText,
-  type Steps,
+  type StorySteps,
   type Story,
-  tableFile,
+  buildCsvUpload,
   workDayAfter,
 } from '../office.ts'
 import {announceRound} from './appraisal.ts'
-import {recordLeave, span} from './leave.ts'
-import {grades, issue} from './salary.ts'
+import {recordLeave, workingDayPeriod} from './leave.ts'
+import {minScoreByRating, signAndIssueOrder} from './salary.ts'
 import {recordOrder} from './staff.ts'
 
 const staffKind = 'พนักงานราชการ'
@@ -56,30 +56,30 @@ async function setUp(office: Office) {
 async function hire(office: Office, dice: Dice, agency: Agency, year: number): Promise<Employee> {
   const {model} = office
   const firstName = firstNames[model.employees.length] ?? ''
-  const enteredOn = dayIn(year, dice.pick(['10-01', '10-01', '10-02']))
+  const enteredOn = dayInFiscalYear(year, dice.pick(['10-01', '10-01', '10-02']))
   const payGroup = agency === 'energy' ? 'services' : 'administration'
   const firstWage = 19_300 + 10 * dice.between(0, 80)
-  const form = filledForm(Number(office.nextNumber()), office.unitIds[model.successorOf(agency)], {
+  const form = newOfficialInput(Number(office.nextNumber()), office.unitIds[model.successorOf(agency)], {
     firstName,
     surname,
     personnelType: staffKind,
     positionType: '',
     positionLevel: '',
-    enteredOn: typed(enteredOn),
-    positionSince: typed(enteredOn),
+    enteredOn: formatTypedDay(enteredOn),
+    positionSince: formatTypedDay(enteredOn),
     salary: String(firstWage),
   })
   const file = await office.post('hr', '/personnel/officials', form)
-  const contract = {from: enteredOn, to: dayIn(year, '09-30')}
+  const contract = {from: enteredOn, to: dayInFiscalYear(year, '09-30')}
   await office.post('hr', `${file}/entries/contract`, {
     contractNumber: `${office.nextNumber()}/${year}`,
     payGroup,
-    validFrom: typed(contract.from),
-    validTo: typed(contract.to),
+    validFrom: formatTypedDay(contract.from),
+    validTo: formatTypedDay(contract.to),
   })
   const employee: Employee = {
     name: `${firstName} ${surname}`,
-    officialId: idIn(file),
+    officialId: idFromPath(file),
     agency,
     enteredOn,
     payGroup,
@@ -106,9 +106,9 @@ async function findAppraisalRound(office: Office, year: number): Promise<string>
 
 async function takeLeave(office: Office, dice: Dice, employee: Employee, year: number) {
   const days = dice.between(1, employeeVacation(employee, year).left)
-  await recordLeave(office, employee, {kind: 'vacation', ...span(dayIn(year, '06-05'), days)})
+  await recordLeave(office, employee, {kind: 'vacation', ...workingDayPeriod(dayInFiscalYear(year, '06-05'), days)})
   const kind = dice.pick(['sick', 'personal'])
-  await recordLeave(office, employee, {kind, ...span(dayIn(year, '07-01'), dice.between(1, 10))})
+  await recordLeave(office, employee, {kind, ...workingDayPeriod(dayInFiscalYear(year, '07-01'), dice.between(1, 10))})
   office.figures.set(`leave of ${employee.name} in ${year}`, {
     async read() {
       // The list shows a person who has left only in a search by name.
@@ -127,16 +127,16 @@ async function takeLeave(office: Office, dice: Dice, employee: Employee, year: n
  * Renews or ends an expiring contract. The treasury always renews, so that every wage round has at least one employee.
  */
 async function renewOrEnd(office: Office, dice: Dice, employee: Employee, year: number) {
-  const from = dayIn(year + 1, '10-01')
+  const from = dayInFiscalYear(year + 1, '10-01')
   if (contractEnd(employee, from) !== addDays(from, -1)) return
   if (employee.agency === 'energy' && dice.chance(0.5)) {
     await recordOrder(office, employee, 'end-contract', from)
     employee.leftOn = from
     return office.note('ended contract')
   }
-  const to = dayIn(year + dice.between(1, 4), '09-30')
+  const to = dayInFiscalYear(year + dice.between(1, 4), '09-30')
   await recordOrder(office, employee, 'renew', from, {
-    untilOn: typed(to),
+    untilOn: formatTypedDay(to),
     contractNumber: `${office.nextNumber()}/${year}`,
   })
   employee.contracts.push({from, to})
@@ -155,15 +155,15 @@ async function fileOrders(office: Office, orders: Link[], raised: Employee[]) {
   assert.equal(named.size, raised.length, 'an employee is in no order of the round')
 }
 
-async function* raiseWages(office: Office, dice: Dice, staff: Employee[], year: number): Steps {
+async function* raiseWages(office: Office, dice: Dice, staff: Employee[], year: number): StorySteps {
   const {model} = office
-  const from = dayIn(year + 1, '10-01')
+  const from = dayInFiscalYear(year + 1, '10-01')
   const round = await office.fill('hr', `${roundsPath}/new`, {round: `${from}-employees`})
-  const duty = model.owe(riseDuty(from))
+  const duty = model.owe(wageIncreaseDuty(from))
   model.matters.set(round, {title: '', list: roundsPath, owners: () => ['hr']})
   const scores = staff.map((employee) => ({employee, first: dice.between(60, 99), second: dice.between(60, 99)}))
   const rows = scores.map(({employee, first, second}) => `${employee.name},${first},${second}`)
-  await office.post('hr', `${round}/scores`, {doneOn: office.typedToday}, tableFile(['ชื่อ-สกุล,ครั้งที่ 1,ครั้งที่ 2', ...rows]))
+  await office.post('hr', `${round}/scores`, {doneOn: office.typedToday}, buildCsvUpload(['ชื่อ-สกุล,ครั้งที่ 1,ครั้งที่ 2', ...rows]))
   for (const employee of staff) model.appraised.getOrInsert(year, new Set()).add(employee)
 
   yield workDayAfter(office.today, dice.chance(0.2) ? 8 : 2)
@@ -171,13 +171,13 @@ async function* raiseWages(office: Office, dice: Dice, staff: Employee[], year: 
   await office.fill('hr', `${round}/conditions`, {postsDeclared: 'yes'})
   // The best rate stays within the budget of four percent after rounding.
   const best = dice.between(300, 390)
-  const rates = Object.entries(grades).map(([grade, minScore], at) => ({grade, minScore, rate: best - 45 * at}))
+  const rates = Object.entries(minScoreByRating).map(([grade, minScore], at) => ({grade, minScore, rate: best - 45 * at}))
   const fields = Object.fromEntries(rates.map(({grade, rate}) => [`rate-${staffKind}-${grade}`, String(rate / 100)]))
   for (const {href} of (await office.read('hr', round)).pools as Link[]) await office.fill('hr', href, fields)
   await office.fill('hr', `${round}/screening`, {screenedOn: office.typedToday, screening: 'เห็นชอบ'})
   await office.fill('hr', `${round}/orders`, {cites: 'ประกาศคณะกรรมการบริหารพนักงานราชการ'})
   const {orders} = await office.read('hr', round)
-  await issue(office, orders[0].href)
+  await signAndIssueOrder(office, orders[0].href)
   duty.doneOn = office.today
   const staying = staff.filter((employee) => isEmployedOn(employee, from))
   for (const {employee, first, second} of scores)
@@ -189,18 +189,18 @@ async function* raiseWages(office: Office, dice: Dice, staff: Employee[], year: 
   office.note('wage round')
 }
 
-export const employees: Story = async function* (office, dice, year) {
+export const employeesStory: Story = async function* (office, dice, year) {
   if (year === firstYear) await setUp(office)
-  yield dayIn(year, '10-20')
+  yield dayInFiscalYear(year, '10-20')
   const staff = office.model.employees.filter((employee) => isEmployedOn(employee, office.today))
   for (const agency of ['treasury', 'energy'] as const)
     if (!staff.some((employee) => employee.agency === agency)) staff.push(await hire(office, dice, agency, year))
   await announceRound(office, await findAppraisalRound(office, year), String(year))
-  yield dayIn(year, '07-20')
+  yield dayInFiscalYear(year, '07-20')
   for (const employee of staff) await takeLeave(office, dice, employee, year)
   // The department's orders sometimes come after the contracts have run out.
-  yield dice.chance(0.3) ? dayIn(year + 1, '10-10') : dayIn(year, '09-10')
+  yield dice.chance(0.3) ? dayInFiscalYear(year + 1, '10-10') : dayInFiscalYear(year, '09-10')
   for (const employee of staff) await renewOrEnd(office, dice, employee, year)
-  yield dayIn(year + 1, '10-20')
+  yield dayInFiscalYear(year + 1, '10-20')
   yield* raiseWages(office, dice, staff, year)
 }

@@ -1,13 +1,13 @@
 // A year of ethics: a signed plan, activities that are held, cancelled or forgotten, and the report after 30 September.
 import type {Dice} from '../dice.ts'
-import {dayIn, printed, typed} from '../model/days.ts'
-import {type Activity, ethicsReportDuty, expectedReport} from '../model/ethics.ts'
-import {firstYear, type Office, type Steps, type Story, workDayAfter} from '../office.ts'
+import {dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {type ModelEthicsActivity, ethicsReportDuty, expectedEthicsReport} from '../model/ethics.ts'
+import {firstYear, type Office, type StorySteps, type Story, workDayAfter} from '../office.ts'
 
 /**
  * A year of the ethics programme. `page` is the year's page, and `forms` is the base path of its forms and documents.
  */
-type Year = {year: number; page: string; forms: string; activities: Activity[]}
+type Year = {year: number; page: string; forms: string; activities: ModelEthicsActivity[]}
 type Block = {heading: string; text: string | null; table: {rows: string[][]} | null}
 
 const programme = [
@@ -16,21 +16,21 @@ const programme = [
   {date: '09-20', kind: 'activity', title: 'ยกย่องข้าราชการต้นแบบ'},
 ]
 
-async function* approve(office: Office, document: string, says: string[]): Steps {
+async function* approve(office: Office, document: string, says: string[]): StorySteps {
   const request = await office.propose('hr', document, {proposedOn: office.typedToday})
   yield workDayAfter(office.today)
   await office.sign('governor', request)
-  await office.file('hr', document, [...says, office.model.holder('governor').name, printed(office.today)])
+  await office.file('hr', document, [...says, office.model.holder('governor').name, formatPrintedDay(office.today)])
 }
 
-async function* followPlan(office: Office, dice: Dice, {year, page, forms, activities}: Year): Steps {
+async function* followPlan(office: Office, dice: Dice, {year, page, forms, activities}: Year): StorySteps {
   for (const {date, ...fields} of programme)
-    await office.post('officer', `${forms}/planned`, {...fields, plannedOn: typed(dayIn(year, date))})
+    await office.post('officer', `${forms}/planned`, {...fields, plannedOn: formatTypedDay(dayInFiscalYear(year, date))})
   if (dice.chance(0.5)) {
     await office.sign('governor', await office.propose('hr', `${forms}/plan`, {proposedOn: office.typedToday}))
     await office.post('hr', `${forms}/plan/amendment`, {reason: 'เพิ่มกิจกรรม'})
     const title = 'เสวนาผลประโยชน์ทับซ้อน'
-    await office.post('officer', `${forms}/planned`, {kind: 'activity', title, plannedOn: typed(dayIn(year, '09-30'))})
+    await office.post('officer', `${forms}/planned`, {kind: 'activity', title, plannedOn: formatTypedDay(dayInFiscalYear(year, '09-30'))})
     activities.push({title, isPlanned: true})
     office.note('amended ethics plan')
   }
@@ -41,9 +41,9 @@ async function* followPlan(office: Office, dice: Dice, {year, page, forms, activ
   )
   const {plan} = (await office.read('officer', page)).sections.main[0].model
   for (const [at, {date, title}] of programme.entries()) {
-    yield dayIn(year, date)
+    yield dayInFiscalYear(year, date)
     const [carriedOut, notHeld] = plan[at].links
-    const activity: Activity = {title, isPlanned: true}
+    const activity: ModelEthicsActivity = {title, isPlanned: true}
     activities.push(activity)
     if (dice.chance(0.6)) {
       activity.staff = dice.between(20, 400)
@@ -64,25 +64,25 @@ async function readReport(office: Office, forms: string) {
  * Simulates the ethics year whose report is due in `dueYear`. The year in which the simulation starts is nearly over,
  * so it gets no plan.
  */
-export const ethics: Story = async function* (office, dice, dueYear) {
+export const ethicsStory: Story = async function* (office, dice, dueYear) {
   const year = dueYear - 1
   const duty = office.model.owe(ethicsReportDuty(year))
-  yield dayIn(year, '11-10')
+  yield dayInFiscalYear(year, '11-10')
   const page = await office.post('hr', '/duties/years/new', {kind: 'ethics', fiscalYear: String(year), copy: 'yes'})
   const forms = page.replace('/years', '/ethics/years')
   const order = {namedBy: `คำสั่งจังหวัด ที่ 12/${year}`, namedOn: office.typedToday}
   await office.fill('hr', `${forms}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล', ...order})
-  const activities: Activity[] = []
+  const activities: ModelEthicsActivity[] = []
   if (year >= firstYear) yield* followPlan(office, dice, {year, page, forms, activities})
 
-  yield dayIn(dueYear, dice.pick(['10-01', '10-10', '10-10', '10-20']))
+  yield dayInFiscalYear(dueYear, dice.pick(['10-01', '10-10', '10-10', '10-20']))
   // An activity outside the plan is entered only when the report is written.
   const unplanned = {title: 'บรรยายพิเศษ', isPlanned: false, staff: dice.between(10, 90)}
   const {title, staff} = unplanned
   await office.post('officer', `${forms}/activity`, {
     kind: 'training',
     title,
-    heldOn: typed(dayIn(year, '09-28')),
+    heldOn: formatTypedDay(dayInFiscalYear(year, '09-28')),
     staff: String(staff),
     citizens: '0',
   })
@@ -96,7 +96,7 @@ export const ethics: Story = async function* (office, dice, dueYear) {
   duty.doneOn = office.today
   office.figures.set(`ethics report of ${year}`, {
     read: () => readReport(office, forms),
-    expected: () => expectedReport(activities),
+    expected: () => expectedEthicsReport(activities),
   })
   office.note('ethics report')
 }

@@ -1,11 +1,11 @@
 // The first day: from an empty database to an office with units, people and roles.
-import {accountIdOf, firstRunCode} from '#services/accounts'
-import {yasothon} from '../../support/new-office.ts'
+import {findOpenAccountId, firstRunCode} from '#services/accounts'
+import {yasothonSetupInput} from '../../support/new-office.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
 import type {Dice} from '../dice.ts'
 import {type Post, posts, type Unit, units} from '../model/records.ts'
-import {firstDay, type Office, tableFile} from '../office.ts'
-import {addAccount, addFile, confirmRoles, grantRole, newPerson} from './staff.ts'
+import {firstDay, type Office, buildCsvUpload} from '../office.ts'
+import {addAccount, addPersonnelFile, confirmRoles, grantRole, newPerson} from './staff.ts'
 
 const unitTable = [
   'name,abbreviation,parent,reports_to,ministry,kind',
@@ -21,16 +21,16 @@ async function setUp(office: Office) {
   const password = 'three years by the Mekong'
   const code = (await firstRunCode(deps)) ?? ''
   await nobody.post('/setup', {code, accountName: 'admin', name: 'ผู้ดูแลระบบ', password, passwordAgain: password})
-  office.accountIds.admin = (await accountIdOf(deps.db, 'admin')) ?? ''
-  await office.post('admin', '/personnel/units/import', {}, tableFile(unitTable))
+  office.accountIds.admin = (await findOpenAccountId(deps.db, 'admin')) ?? ''
+  await office.post('admin', '/personnel/units/import', {}, buildCsvUpload(unitTable))
   const letterhead = {province: 'มุกดาหาร', address: 'ศาลากลางจังหวัด', letterPrefix: 'มห 0017/', places: ''}
-  await office.fill('admin', '/start', {...yasothon, ...letterhead, recordsBegin: office.typedToday})
+  await office.fill('admin', '/start', {...yasothonSetupInput, ...letterhead, recordsBegin: office.typedToday})
   const rows = await deps.db.selectFrom('unit').select(['id', 'name']).execute()
   for (const [unit, name] of Object.entries(units))
     office.unitIds[unit as Unit] = rows.find((row) => row.name === name)?.id ?? ''
 }
 
-export async function found(office: Office, dice: Dice): Promise<void> {
+export async function setUpSimulatedOffice(office: Office, dice: Dice): Promise<void> {
   const {model} = office
   await setUp(office)
   for (const post of Object.keys(posts) as Post[]) {
@@ -49,7 +49,7 @@ export async function found(office: Office, dice: Dice): Promise<void> {
   await confirmRoles(office, 'hr')
   for (const person of model.people) {
     // The Chief of the Provincial Office turns sixty in the first year.
-    await addFile(office, person, person.post === 'chief' ? {birthDate: '5/3/2510'} : {})
+    await addPersonnelFile(office, person, person.post === 'chief' ? {birthDate: '5/3/2510'} : {})
     await office.post('admin', `/accounts/${person.accountId}/person`, {officialId: person.officialId})
   }
   await office.fill('hr', `${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน ก.พ.'})

@@ -1,18 +1,18 @@
 // Simulates how the recommendations of quality assessments are planned, followed up, marked as duplicates and closed.
 // None may be lost.
 import assert from 'node:assert/strict'
-import {idIn} from '../../support/audit/audit-plans.ts'
+import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {Dice} from '../dice.ts'
-import {addMonths, dayIn, typed} from '../model/days.ts'
+import {addMonths, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import type {Recommendation} from '../model/quality.ts'
-import {type Fields, firstYear, type Office, type Steps, workDayAfter} from '../office.ts'
+import {type Fields, firstYear, type Office, type StorySteps, workDayAfter} from '../office.ts'
 
 const list = '/audit/quality/improvements'
 type Row = {href: string; remedy: string}
 
 const recommendationTexts = ({today}: Office, isExternal: boolean) =>
   ['งดเป็นเจ้าหน้าที่พัสดุ', 'รายงานตรงต่อผู้ว่าราชการจังหวัด'].map(
-    (text) => `${text} ตามผลประเมิน${isExternal ? 'ภายนอก' : 'ตนเอง'} ${typed(today)}`,
+    (text) => `${text} ตามผลประเมิน${isExternal ? 'ภายนอก' : 'ตนเอง'} ${formatTypedDay(today)}`,
   )
 
 /** Builds the form fields for an assessment's two recommendations. All recommendations refer to the same practice. */
@@ -40,13 +40,13 @@ export async function trackRecommendations(office: Office, isExternal: boolean):
 export const planImprovement = (office: Office, {href}: Recommendation) =>
   office.fill('chiefAuditor', `${href}/plan`, {
     ownerId: office.model.holder('auditor').officialId,
-    dueOn: typed(addMonths(office.today, 9)),
+    dueOn: formatTypedDay(addMonths(office.today, 9)),
     plannedOn: office.typedToday,
   })
 
-export async function markAsSame(office: Office, duplicate: Recommendation, original: Recommendation): Promise<void> {
+export async function markDuplicateRecommendation(office: Office, duplicate: Recommendation, original: Recommendation): Promise<void> {
   await office.fill('chiefAuditor', `${duplicate.href}/sameness`, {
-    sameAsId: idIn(original.href),
+    sameAsId: idFromPath(original.href),
     onDay: office.typedToday,
     words: 'เป็นเรื่องเดียวกัน',
   })
@@ -72,10 +72,10 @@ function registerFigures(office: Office) {
     })
 }
 
-export async function* followUpImprovements(office: Office, dice: Dice): Steps {
+export async function* followUpImprovements(office: Office, dice: Dice): StorySteps {
   registerFigures(office)
   for (let year = firstYear; ; year++) {
-    yield dayIn(year, '03-01')
+    yield dayInFiscalYear(year, '03-01')
     const open = office.model.quality.listOpenOn(office.today)
     const done = open.filter(() => dice.chance(0.7))
     for (const recommendation of open) {

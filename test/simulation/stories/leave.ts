@@ -1,21 +1,21 @@
 // Simulates leave that is requested on screen, or recorded late from paper and sometimes mistyped.
 import type {Dice} from '../dice.ts'
-import {addDays, addMonths, type Day, dayIn, fiscalYearOf, printed, typed, workingDays} from '../model/days.ts'
+import {addDays, addMonths, type Day, dayInFiscalYear, fiscalYearOf, formatPrintedDay, formatTypedDay, workingDays} from '../model/days.ts'
 import {leaveInYear, vacationLeft} from '../model/law.ts'
-import {isHereOn, type Leave, type Person} from '../model/records.ts'
-import {firstYear, type Office, optionsOf, type Steps, type Story, workDayAfter} from '../office.ts'
-import {bringVacation} from './staff.ts'
+import {isServingOn, type Leave, type Person} from '../model/records.ts'
+import {firstYear, type Office, listOptionValues, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {recordCarriedVacation} from './staff.ts'
 
 const fieldsOf = ({kind, from, to, endsAtNoon}: Leave) => ({
   kind,
-  from: typed(from),
-  to: typed(to),
+  from: formatTypedDay(from),
+  to: formatTypedDay(to),
   reason: 'มีเหตุจำเป็น',
   ...(endsAtNoon && {endsAtNoon: 'yes'}),
 })
 
 /** Returns the period that covers `count` working days, starting on or after `first`. */
-export function span(first: Day, count: number) {
+export function workingDayPeriod(first: Day, count: number) {
   const days = workingDays(first, addDays(first, 60))
   return {from: days[0] ?? first, to: days[count - 1] ?? first}
 }
@@ -25,8 +25,8 @@ export async function recordLeave(
   person: Pick<Person, 'officialId' | 'leaves'>,
   leave: Leave,
 ): Promise<string> {
-  const governor = office.model.people.find((each) => each.post === 'governor' && isHereOn(each, leave.from))
-  const signature = {decidedOn: typed(leave.from), decidedByName: `นาย${governor?.name}`, signedAs: 'governor'}
+  const governor = office.model.people.find((each) => each.post === 'governor' && isServingOn(each, leave.from))
+  const signature = {decidedOn: formatTypedDay(leave.from), decidedByName: `นาย${governor?.name}`, signedAs: 'governor'}
   const form = `/personnel/leave/officials/${person.officialId}/paper`
   await office.post('hr', form, {...fieldsOf(leave), ...signature, hasCertificate: 'yes'})
   person.leaves.push(leave)
@@ -47,12 +47,12 @@ function registerLeaveDays(office: Office, person: Person, kind: Leave['kind'], 
   })
 }
 
-async function* ask(office: Office, dice: Dice, post: 'accountant' | 'engineer' | 'auditor', first: Day): Steps {
+async function* ask(office: Office, dice: Dice, post: 'accountant' | 'engineer' | 'auditor', first: Day): StorySteps {
   const {model} = office
   const person = model.holder(post)
   const count = dice.between(2, 5)
   const kind = vacationLeft(person, fiscalYearOf(first)) >= count && dice.chance(0.8) ? 'vacation' : 'personal'
-  const leave: Leave = {kind, ...span(first, count), endsAtNoon: dice.chance(0.3)}
+  const leave: Leave = {kind, ...workingDayPeriod(first, count), endsAtNoon: dice.chance(0.3)}
   if (office.worksOnPaper) {
     yield workDayAfter(office.today, 3)
     await recordLeave(office, person, leave)
@@ -67,13 +67,13 @@ async function* ask(office: Office, dice: Dice, post: 'accountant' | 'engineer' 
   model.matters.delete(request)
   person.leaves.push(leave)
   person.leaveAsked = null
-  await office.file('hr', `${request}/print`, [person.name, printed(leave.from), model.holder(approver()).name])
+  await office.file('hr', `${request}/print`, [person.name, formatPrintedDay(leave.from), model.holder(approver()).name])
   office.note('leave')
 }
 
-export const leave: Story = async function* (office, dice, year) {
+export const leaveStory: Story = async function* (office, dice, year) {
   for (const date of ['11-20', '01-20', '03-20', '06-20', '09-20']) {
-    yield dayIn(year, date)
+    yield dayInFiscalYear(year, date)
     // The auditor may be transferred in February or October, and so requests no leave just before then.
     const isSettled = date !== '01-20' && date !== '09-20'
     const post = isSettled && dice.chance(0.4) ? 'auditor' : dice.pick(['accountant', 'engineer'])
@@ -83,18 +83,18 @@ export const leave: Story = async function* (office, dice, year) {
 }
 
 /** Simulates sick leave across the end of each half-year, so that its days are split between two half-years. */
-export const sickLeave: Story = async function* (office, dice, year) {
+export const sickLeaveStory: Story = async function* (office, dice, year) {
   const senior = office.model.holder('senior')
-  for (const end of [dayIn(year, '04-01'), dayIn(year + 1, '10-01')]) {
+  for (const end of [dayInFiscalYear(year, '04-01'), dayInFiscalYear(year + 1, '10-01')]) {
     yield workDayAfter(end, 2)
     const first = addDays(end, -dice.between(1, 6))
-    const leave: Leave = {kind: 'sick', ...span(first, dice.between(3, 7))}
+    const leave: Leave = {kind: 'sick', ...workingDayPeriod(first, dice.between(3, 7))}
     const entry = await recordLeave(office, senior, leave)
     registerLeaveDays(office, senior, 'sick', year)
     if (!dice.chance(0.5)) continue
     yield workDayAfter(office.today, dice.between(2, 6))
-    leave.to = span(first, 2).to
-    await office.fill('hr', `${entry}/correction`, {to: typed(leave.to), why: 'พิมพ์วันที่ผิด'})
+    leave.to = workingDayPeriod(first, 2).to
+    await office.fill('hr', `${entry}/correction`, {to: formatTypedDay(leave.to), why: 'พิมพ์วันที่ผิด'})
     office.note('corrected leave')
   }
 }
@@ -103,13 +103,13 @@ export const sickLeave: Story = async function* (office, dice, year) {
  * Simulates HR confirming that each half-year's leave records are complete. Two people confirm, because a confirmation
  * does not cover its author's own leave.
  */
-export const leaveStatements: Story = async function* (office, dice, year) {
-  for (const day of [dayIn(year, '10-01'), dayIn(year, '04-01')]) {
+export const leaveStatementsStory: Story = async function* (office, dice, year) {
+  for (const day of [dayInFiscalYear(year, '10-01'), dayInFiscalYear(year, '04-01')]) {
     yield day
     const path = `/personnel/leave/totals/${addMonths(day, -6)}/statement`
-    const [unitId = ''] = optionsOf((await office.read('hr', path)).form.fields.unitId).filter(Boolean)
+    const [unitId = ''] = listOptionValues((await office.read('hr', path)).form.fields.unitId).filter(Boolean)
     for (const who of ['hr', 'officer'] as const) await office.post(who, path, {unitId})
-    if (day === dayIn(firstYear, '10-01'))
-      for (const person of office.model.people) await bringVacation(office, person, dice.between(0, 24))
+    if (day === dayInFiscalYear(firstYear, '10-01'))
+      for (const person of office.model.people) await recordCarriedVacation(office, person, dice.between(0, 24))
   }
 }

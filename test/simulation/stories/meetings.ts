@@ -1,12 +1,12 @@
 // The screening committee meets twice a year, confirms its last minutes, and gives an agency a task.
 
 import {formatDay} from '#thai'
-import {idIn} from '../../support/audit/audit-plans.ts'
-import {matter} from '../../support/committee/meetings.ts'
+import {idFromPath} from '../../support/audit/audit-plans.ts'
+import {agendaItemInput} from '../../support/committee/meetings.ts'
 import type {Dice} from '../dice.ts'
-import {addMonths, dayIn, typed} from '../model/days.ts'
+import {addMonths, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import type {Person} from '../model/records.ts'
-import {firstYear, type Link, type Office, type Steps, workDayAfter} from '../office.ts'
+import {firstYear, type Link, type Office, type StorySteps, workDayAfter} from '../office.ts'
 
 /** The seats that are filled by name. The governor and the Chief of the Provincial Office are members ex officio. */
 const namedSeats = [
@@ -56,18 +56,18 @@ async function resolve(office: Office, item: string, text: string) {
   await office.post('secretary', `${item}/resolution`, {way: 'assent', text})
 }
 
-async function* meet(office: Office, committee: Committee): Steps<string> {
+async function* meet(office: Office, committee: Committee): StorySteps<string> {
   const {model} = office
   await fillSeats(office, committee)
   const day = workDayAfter(office.today)
   const place = 'ห้องประชุมแก้วมุกดา'
   const meeting = await office.post('secretary', '/meetings', {
-    committeeId: idIn(committee.path),
-    heldOn: typed(day),
+    committeeId: idFromPath(committee.path),
+    heldOn: formatTypedDay(day),
     startsAt: '09:00',
     place,
   })
-  const item = await office.post('secretary', `${meeting}/items`, matter({kind: ''}))
+  const item = await office.post('secretary', `${meeting}/items`, agendaItemInput({kind: ''}))
   await office.fill('secretary', `${meeting}/notice`, {letter: office.nextLetter(), sentOn: office.typedToday})
   for (const paper of ['print', 'invitation']) await office.file('secretary', `${meeting}/${paper}`, [place])
   model.pagesOfPost.push({post: 'secretary', href: meeting}, {post: 'treasuryHead', href: meeting})
@@ -90,10 +90,10 @@ async function* meet(office: Office, committee: Committee): Steps<string> {
 }
 
 /** Records a meeting from its minutes. Returns the address of its only item. */
-async function* recordMeeting(office: Office, committee: Committee): Steps<string> {
+async function* recordMeeting(office: Office, committee: Committee): StorySteps<string> {
   yield workDayAfter(office.today)
   const meeting = await office.recordPaper('secretary', '/meetings/from-paper', 'governor', {
-    committeeId: idIn(committee.path),
+    committeeId: idFromPath(committee.path),
     number: office.nextNumber(),
     'title-1': 'ครุภัณฑ์ชำรุด',
     'text-1': 'ให้สำรวจครุภัณฑ์',
@@ -103,7 +103,7 @@ async function* recordMeeting(office: Office, committee: Committee): Steps<strin
   return agenda.flatMap(({items}: {items: Link[]}) => items)[0].href
 }
 
-async function* followUp(office: Office, dice: Dice, item: string): Steps {
+async function* followUp(office: Office, dice: Dice, item: string): StorySteps {
   const {model} = office
   const agency = model.successorOf(dice.pick(['treasury', 'energy']))
   const {name} = await office.db
@@ -112,7 +112,7 @@ async function* followUp(office: Office, dice: Dice, item: string): Steps {
     .where('id', '=', office.unitIds[agency])
     .executeTakeFirstOrThrow()
   const title = 'สำรวจครุภัณฑ์ที่ชำรุด'
-  await office.post('secretary', `${item}/tasks`, {what: title, who: name, dueOn: typed(addMonths(office.today, 2))})
+  await office.post('secretary', `${item}/tasks`, {what: title, who: name, dueOn: formatTypedDay(addMonths(office.today, 2))})
   const task = (await office.read('secretary', item)).decision.tasks.at(-1).href
   model.matters.set(task, {title, owners: () => [model.headOf(agency)]})
   const meeting = item.replace(/\/items.*/, '')
@@ -135,10 +135,10 @@ async function* followUp(office: Office, dice: Dice, item: string): Steps {
  * Simulates the committee's meetings. One story spans all years, because each meeting confirms the previous meeting's
  * minutes.
  */
-export async function* meetings(office: Office, dice: Dice): Steps {
+export async function* meetingsStory(office: Office, dice: Dice): StorySteps {
   const committee = await establish(office)
   await fillSeats(office, committee)
-  for (let day = dayIn(firstYear, '10-10'); ; day = addMonths(day, 6)) {
+  for (let day = dayInFiscalYear(firstYear, '10-10'); ; day = addMonths(day, 6)) {
     yield day
     yield* followUp(office, dice, yield* (office.worksOnPaper ? recordMeeting : meet)(office, committee))
   }

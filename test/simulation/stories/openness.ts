@@ -1,13 +1,13 @@
 // The year of ITA: the governor declares the No Gift Policy, and HR imports the reworded list and publishes its items.
 import assert from 'node:assert/strict'
 import {scan} from '../../support/audit/audit-paper.ts'
-import {letter} from '../../support/integrity/complaints.ts'
-import {samples} from '../../support/services/files.ts'
+import {complaintInput} from '../../support/integrity/complaints.ts'
+import {sampleFileBytes} from '../../support/services/files.ts'
 import type {Dice} from '../dice.ts'
-import {type Day, dayIn, printed, typed} from '../model/days.ts'
-import {countMoves, countPublicComplaints, countRetirements, disclosureDuty, giftPolicyDuty} from '../model/openness.ts'
-import {firstDay, firstYear, type Link, type Office, optionsOf, type Story, tableFile, workDayAfter} from '../office.ts'
-import {take as takeDocketStep} from './complaint.ts'
+import {type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {countStaffTransfers, countPublicComplaints, countRetirements, disclosureDuty, giftPolicyDuty} from '../model/openness.ts'
+import {firstDay, firstYear, type Link, type Office, listOptionValues, type Story, buildCsvUpload, workDayAfter} from '../office.ts'
+import {takeDocketStep} from './complaint.ts'
 
 /**
  * Alternative titles of each disclosure item, which vary between the yearly ITA manuals. Mukda generates every item
@@ -26,7 +26,7 @@ type Items = Record<Subject, Item>
 type PublicPart = {blocks: {table: {rows: {text: string}[][]} | null}[]}
 
 const policiesPath = '/integrity/gift-policies'
-const screenshot = {field: 'files', name: 'หน้าเว็บ.png', bytes: samples.png}
+const screenshot = {field: 'files', name: 'หน้าเว็บ.png', bytes: sampleFileBytes.png}
 
 async function declarePolicy(office: Office, year: number) {
   const fields = {fiscalYear: String(year)}
@@ -34,7 +34,7 @@ async function declarePolicy(office: Office, year: number) {
   else {
     await office.sign('governor', await office.fill('hr', `${policiesPath}/new`, {...fields, route: 'governor'}))
     const [policy] = await office.items('hr', policiesPath)
-    await office.file('hr', policy?.href ?? '', [printed(office.today), office.model.holder('governor').name])
+    await office.file('hr', policy?.href ?? '', [formatPrintedDay(office.today), office.model.holder('governor').name])
   }
   office.note('No Gift Policy')
 }
@@ -45,7 +45,7 @@ async function importList(office: Office, dice: Dice, yearPath: string, year: nu
   const rows = Object.values(wordings).map(
     (titles, index) => `O${firstNumber + index},${dice.pick(titles)} ประจำปี ${year}`,
   )
-  const preview = await office.post('hr', `${yearPath}/workbook`, {}, tableFile(['ข้อ,ข้อมูล', ...rows]))
+  const preview = await office.post('hr', `${yearPath}/workbook`, {}, buildCsvUpload(['ข้อ,ข้อมูล', ...rows]))
   await office.fill('hr', preview, {source: `คู่มือการประเมิน ITA ${year}`})
   const items = await office.items<Item>('hr', `${yearPath}/disclosures`)
   assert.equal(items.length, rows.length)
@@ -54,11 +54,11 @@ async function importList(office: Office, dice: Dice, yearPath: string, year: nu
 
 async function publishLink(office: Office, {href, code}: Item, publishedOn: Day = office.today) {
   const path = `${href}/disclosure/link`
-  const met = optionsOf((await office.read('hr', path)).form.fields.met)
+  const met = listOptionValues((await office.read('hr', path)).form.fields.met)
   await office.fill(
     'hr',
     path,
-    {url: `https://www.example.org/${code}`, publishedOn: typed(publishedOn), met},
+    {url: `https://www.example.org/${code}`, publishedOn: formatTypedDay(publishedOn), met},
     screenshot,
   )
 }
@@ -77,7 +77,7 @@ async function publishGenerated(office: Office, yearPath: string, items: Item[])
 }
 
 async function publishWithMistypedDate(office: Office, item: Item, year: number) {
-  await publishLink(office, item, dayIn(year, '01-10'))
+  await publishLink(office, item, dayInFiscalYear(year, '01-10'))
   const {otherWays} = await office.read('hr', item.href)
   const {href} = otherWays.find(({name}: Link) => name === 'openness-date')
   await office.fill('hr', href, {publishedOn: office.typedToday, reason: 'พิมพ์วันที่ผิด'})
@@ -99,8 +99,8 @@ function registerFigures(office: Office, {plan, report, complaints}: Items, year
       (await readRows(report, 'ให้พ้นจากราชการเพราะเกษียณอายุ', 'ย้ายหรือโอนออก', 'ย้ายหรือโอนเข้าจังหวัด')).map(Number),
     expected: () => [
       countRetirements(year - 1),
-      countMoves(model.orders, 'move-out', year - 1),
-      countMoves(model.orders, 'move-in', year - 1),
+      countStaffTransfers(model.orders, 'move-out', year - 1),
+      countStaffTransfers(model.orders, 'move-in', year - 1),
     ],
   })
   office.figures.set(`published complaints of ${year - 1}`, {
@@ -124,36 +124,36 @@ async function publishFigures(office: Office, yearPath: string, items: Items, ye
   await office.file('hr', `/open/${year}/${items.report.code}`, [`ปีงบประมาณ พ.ศ. ${year - 1}`])
 }
 
-export const disclosure: Story = async function* (office, dice, year) {
+export const disclosureStory: Story = async function* (office, dice, year) {
   const {model} = office
   if (year === firstYear) {
     // The office is founded in the last month of 2569, and declares no policy for that year.
     model.owe(giftPolicyDuty(year - 1))
     for (const records of ['complaints', 'gifts', 'personnel'])
-      await office.fill('admin', `/settings/records.${records}`, {value: typed(firstDay), reason: 'เริ่มใช้ระบบ'})
+      await office.fill('admin', `/settings/records.${records}`, {value: formatTypedDay(firstDay), reason: 'เริ่มใช้ระบบ'})
   }
-  yield dayIn(year, dice.pick(['10-20', '11-20', '12-20']))
+  yield dayInFiscalYear(year, dice.pick(['10-20', '11-20', '12-20']))
   const giftDuty = model.owe(giftPolicyDuty(year))
-  const declaration = [printed(office.today), model.holder('governor').name]
+  const declaration = [formatPrintedDay(office.today), model.holder('governor').name]
   await declarePolicy(office, year)
 
-  yield dayIn(year, '01-10')
+  yield dayInFiscalYear(year, '01-10')
   const yearPath = await office.fill('hr', '/duties/years/new', {kind: 'openness', fiscalYear: String(year)})
   const items = await importList(office, dice, yearPath, year)
-  const listDuty = model.owe(disclosureDuty(dayIn(year, dice.pick(['04-30', '05-31']))))
-  await office.fill('hr', `${yearPath}/calendar`, {'publish-until': typed(listDuty.dueOn)})
+  const listDuty = model.owe(disclosureDuty(dayInFiscalYear(year, dice.pick(['04-30', '05-31']))))
+  await office.fill('hr', `${yearPath}/calendar`, {'publish-until': formatTypedDay(listDuty.dueOn)})
   model.matters.set(yearPath, {title: '', list: `/duties?year=${year}`, owners: () => ['hr']})
 
-  yield dayIn(year, dice.pick(['03-10', '04-10']))
+  yield dayInFiscalYear(year, dice.pick(['03-10', '04-10']))
   await publishFigures(office, yearPath, items, year)
   await (dice.chance(0.5) ? publishWithMistypedDate(office, items.contact, year) : publishLink(office, items.contact))
 
   // The last item holds the policy and last year's report of gifts. It is sometimes forgotten until the year has ended.
-  yield dice.pick([dayIn(year, '04-20'), dayIn(year, '05-20'), dayIn(year, '09-20'), dayIn(year + 1, '10-20')])
+  yield dice.pick([dayInFiscalYear(year, '04-20'), dayInFiscalYear(year, '05-20'), dayInFiscalYear(year, '09-20'), dayInFiscalYear(year + 1, '10-20')])
   await publishGenerated(office, yearPath, [items.gifts])
   giftDuty.doneOn = office.today
   listDuty.doneOn = office.today
-  const phrases = [...declaration, `${printed(dayIn(year - 1, '09-30'))} ไม่มีรายงานการรับของขวัญ`]
+  const phrases = [...declaration, `${formatPrintedDay(dayInFiscalYear(year - 1, '09-30'))} ไม่มีรายงานการรับของขวัญ`]
   office.expectText(`published gift policy of ${year}`, 'hr', `/open/${year}/${items.gifts.code}`, phrases)
 
   yield workDayAfter(office.today)
@@ -177,14 +177,14 @@ async function dismissOnPaper(office: Office, docket: string) {
 }
 
 /** Anonymous letters that name nobody are closed at once. Their number decides what next year's statistics may show. */
-export const anonymousComplaints: Story = async function* (office, dice, year) {
+export const anonymousComplaintsStory: Story = async function* (office, dice, year) {
   for (const date of ['12-20', '02-20', '03-10', '05-20', '06-10'].slice(dice.between(0, 3))) {
-    yield dayIn(year, date)
+    yield dayInFiscalYear(year, date)
     const category = dice.chance(0.8)
       ? dice.pick(['corruption', 'duty'])
       : dice.pick(['conduct', 'absence', 'harassment', 'other'])
     const title = `บัตรสนเท่ห์ฉบับที่ ${office.nextNumber()}`
-    const entry = {...letter, title, category, channel: 'letter', receivedOn: office.typedToday}
+    const entry = {...complaintInput, title, category, channel: 'letter', receivedOn: office.typedToday}
     const docket = await office.post('hr', '/integrity/complaints/new', entry)
     await (office.worksOnPaper ? dismissOnPaper(office, docket) : takeDocketStep(office, docket, 'screened', dismissal))
     office.model.complaints.push({category, receivedOn: office.today, finishedOn: office.today})

@@ -1,11 +1,11 @@
 // The administrator's year: next year's holidays, a restart, perhaps a restore.
-import {dayIn, holidaysOf, typed} from '../model/days.ts'
+import {dayInFiscalYear, listModelHolidays, formatTypedDay} from '../model/days.ts'
 import {type Story, workDayAfter} from '../office.ts'
 
-export const operating: Story = async function* (office, dice, year) {
+export const administratorStory: Story = async function* (office, dice, year) {
   const {program} = office
-  yield dayIn(year, '12-01')
-  const days = holidaysOf(year - 542).map((day) => `${typed(day)} วันหยุดราชการ`)
+  yield dayInFiscalYear(year, '12-01')
+  const days = listModelHolidays(year - 542).map((day) => `${formatTypedDay(day)} วันหยุดราชการ`)
   await office.post('admin', '/settings/holidays/years', {
     year: String(year + 1),
     days: days.join('\n'),
@@ -17,7 +17,7 @@ export const operating: Story = async function* (office, dice, year) {
   office.note('restart')
   if (!dice.chance(0.35)) return
   // On 20 September the backup contains orders and handovers that have not taken effect yet.
-  yield dice.pick([workDayAfter(office.today), dayIn(year, '09-20')])
+  yield dice.pick([workDayAfter(office.today), dayInFiscalYear(year, '09-20')])
   await program.restore()
   office.note('restore')
 }

@@ -2,16 +2,16 @@
 // unfinished audits carried over or dropped.
 
 import assert from 'node:assert/strict'
-import {idIn, item} from '../../support/audit/audit-plans.ts'
-import {scores, thing} from '../../support/audit/auditables.ts'
-import {accepting} from '../../support/audit/schedule.ts'
+import {idFromPath, planItemInput} from '../../support/audit/audit-plans.ts'
+import {riskScoreInput, auditableInput} from '../../support/audit/auditables.ts'
+import {acceptScheduleInput} from '../../support/audit/schedule.ts'
 import type {Dice} from '../dice.ts'
-import {dayIn, printed} from '../model/days.ts'
-import {duties} from '../model/law.ts'
-import {isHereOn, posts} from '../model/records.ts'
+import {dayInFiscalYear, formatPrintedDay} from '../model/days.ts'
+import {modelDuties} from '../model/law.ts'
+import {isServingOn, posts} from '../model/records.ts'
 import {type Fields, firstYear, type Office, type Story} from '../office.ts'
 
-export const topics = [
+export const plannedAuditTopics = [
   {title: 'โครงการโซลาร์เซลล์', agency: 'energy', months: ['12', '1']},
   {title: 'การเบิกค่าเดินทาง', agency: 'treasury', months: ['8', '9']},
   {title: 'การควบคุมพัสดุ', agency: 'treasury', months: ['5', '6']},
@@ -25,11 +25,11 @@ type Draft = {path: string; droppedItems: string[]}
 async function typePlan(office: Office, year: string): Promise<Draft> {
   const auditors = (await office.items<{id: string}>('chiefAuditor', '/audit/auditors')).map(({id}) => id)
   const items = []
-  for (const {title, agency, months} of topics) {
+  for (const {title, agency, months} of plannedAuditTopics) {
     const agencyId = office.unitIds[agency]
-    const auditable = await office.post('auditor', '/audit/universe', thing(agencyId, {year, name: title}))
-    for (const who of ['chiefAuditor', 'auditor'] as const) await office.post(who, `${auditable}/risk`, scores('3'))
-    items.push(item({agency: agencyId, auditors}, {what: title, auditableId: idIn(auditable), months: [...months]}))
+    const auditable = await office.post('auditor', '/audit/universe', auditableInput(agencyId, {year, name: title}))
+    for (const who of ['chiefAuditor', 'auditor'] as const) await office.post(who, `${auditable}/risk`, riskScoreInput('3'))
+    items.push(planItemInput({agency: agencyId, auditors}, {what: title, auditableId: idFromPath(auditable), months: [...months]}))
   }
   await conclude(office, year)
   const plan = await office.post('auditor', '/audit/plans', {year})
@@ -38,7 +38,7 @@ async function typePlan(office: Office, year: string): Promise<Draft> {
 }
 
 /** Lists the engagements that the schedule has opened and that no story has started yet. */
-export async function idleAudits({db, model}: Office) {
+export async function listUnstartedAudits({db, model}: Office) {
   const rows = await db
     .selectFrom('engagement')
     .innerJoin('planItem', 'planItem.id', 'planItemId')
@@ -54,7 +54,7 @@ async function draftPlan(office: Office, dice: Dice, year: string): Promise<Draf
   const carryOver = `/audit/plans/carry-over?year=${year}`
   const fields: Fields = {reason: 'ผู้ตรวจสอบไม่พอ'}
   const {form} = await office.read('chiefAuditor', carryOver)
-  for (const {id, lineageId} of await idleAudits(office)) {
+  for (const {id, lineageId} of await listUnstartedAudits(office)) {
     const field = [id, lineageId].map((key) => `outcome-${key}`).find((name) => name in form.fields)
     assert(field, `the unfinished audit ${id} is not offered`)
     fields[field] = dice.pick(['carried', 'dropped'])
@@ -77,7 +77,7 @@ async function draftPlan(office: Office, dice: Dice, year: string): Promise<Draf
     .select('planItem.id')
   if (office.model.isMerged)
     for (const {id} of await items
-      .where('planId', '=', idIn(plan))
+      .where('planId', '=', idFromPath(plan))
       .where('agencyId', '=', office.unitIds.energy)
       .execute())
       await office.fill('chiefAuditor', `${plan}/items/${id}/edit`, {agencyId: office.unitIds.treasury})
@@ -94,7 +94,7 @@ async function renewIfOvertaken(office: Office, path: string, request: string, y
     .innerJoin('engagement', 'engagement.planItemId', 'planItem.lineageId')
     .select('planItem.lineageId')
     .where('planItem.carriedFromYear', '=', year - 1)
-    .where('engagement.reportSubmittedOn', '<', dayIn(year, '10-01'))
+    .where('engagement.reportSubmittedOn', '<', dayInFiscalYear(year, '10-01'))
     .execute()
   if (reported.length === 0) return request
   await office.post('chiefAuditor', `${request}/recall`, {
@@ -113,22 +113,22 @@ async function readItemKeys({db}: Office, path: string): Promise<string[]> {
     .selectFrom('planItem')
     .innerJoin('planEdition', 'planEdition.id', 'editionId')
     .select('lineageId')
-    .where('planId', '=', idIn(path))
+    .where('planId', '=', idFromPath(path))
     .execute()
   return rows.map(({lineageId}) => lineageId)
 }
 
-export const plan: Story = async function* (office, dice, year) {
+export const auditPlanStory: Story = async function* (office, dice, year) {
   const {model} = office
-  const duty = model.owe(duties.plan(year))
-  yield dayIn(year - 1, '09-10')
+  const duty = model.owe(modelDuties.plan(year))
+  yield dayInFiscalYear(year - 1, '09-10')
   const {path, droppedItems} = await (year === firstYear
     ? typePlan(office, String(year))
     : draftPlan(office, dice, String(year)))
   const authors = [model.holder('chiefAuditor'), model.holder('auditor')]
   let request = await office.propose('chiefAuditor', path)
   model.pagesOfPost.push({post: 'chiefAuditor', href: path}, {post: 'auditor', href: path})
-  yield dice.chance(0.3) ? dayIn(year, '10-10') : dayIn(year - 1, '09-20')
+  yield dice.chance(0.3) ? dayInFiscalYear(year, '10-10') : dayInFiscalYear(year - 1, '09-20')
   request = await renewIfOvertaken(office, path, request, year)
   await office.sign('governor', request)
   duty.doneOn = office.today
@@ -140,14 +140,14 @@ export const plan: Story = async function* (office, dice, year) {
     authors,
   )
   await office.file('chiefAuditor', `${request}/print`, [model.holder('governor').name], authors)
-  office.expectText(`approval of the plan of ${year}`, 'chiefAuditor', `${request}/print`, [printed(office.today)])
+  office.expectText(`approval of the plan of ${year}`, 'chiefAuditor', `${request}/print`, [formatPrintedDay(office.today)])
   office.note('plan')
-  yield dayIn(year, '10-20')
+  yield dayInFiscalYear(year, '10-20')
   const proposal = `/audit/schedule/proposal?year=${year}`
   const proposed = await office.read('chiefAuditor', proposal)
-  if (proposed.items.length > 0) await office.post('chiefAuditor', proposal, accepting(proposed))
-  else assert.deepEqual([...proposed.unfit, ...(await idleAudits(office))], [], 'audits wait, but no days are proposed')
-  for (const {id, title} of await idleAudits(office))
+  if (proposed.items.length > 0) await office.post('chiefAuditor', proposal, acceptScheduleInput(proposed))
+  else assert.deepEqual([...proposed.unfit, ...(await listUnstartedAudits(office))], [], 'audits wait, but no days are proposed')
+  for (const {id, title} of await listUnstartedAudits(office))
     model.matters.set(`/audit/engagements/${id}`, {
       title,
       list: '/audit/engagements',
@@ -156,10 +156,10 @@ export const plan: Story = async function* (office, dice, year) {
 }
 
 /** Simulates the annual audit report on the previous fiscal year. */
-export const annualReport: Story = async function* (office, dice, year) {
+export const annualReportStory: Story = async function* (office, dice, year) {
   const {model} = office
-  const duty = model.owe(duties.annualReport(year - 1))
-  yield dayIn(year, dice.chance(0.25) ? '01-10' : '11-20')
+  const duty = model.owe(modelDuties.annualReport(year - 1))
+  yield dayInFiscalYear(year, dice.chance(0.25) ? '01-10' : '11-20')
   const begun = (await office.items('chiefAuditor', '/audit/annual-reports')).find(({name}) =>
     name.includes(String(year - 1)),
   )
@@ -175,18 +175,18 @@ export const annualReport: Story = async function* (office, dice, year) {
   duty.doneOn = office.today
   // The report lists the training of that year's auditors, so it may name auditors who have left.
   const auditors = model.people.filter(
-    (person) => posts[person.post].unit === 'audit' && isHereOn(person, dayIn(year - 1, '09-30')),
+    (person) => posts[person.post].unit === 'audit' && isServingOn(person, dayInFiscalYear(year - 1, '09-30')),
   )
   await office.file('chiefAuditor', `${report}/print`, [String(year - 1), model.holder('chiefAuditor').name], auditors)
   office.expectText(`dates of the annual report on ${year - 1}`, 'chiefAuditor', `${request}/print`, [
-    printed(office.today),
-    `ข้อมูล ณ วันที่ ${printed(dayIn(year - 1, '09-30'))}`,
+    formatPrintedDay(office.today),
+    `ข้อมูล ณ วันที่ ${formatPrintedDay(dayInFiscalYear(year - 1, '09-30'))}`,
   ])
   office.expectText(
     `cycle in the annual report on ${year - 1}`,
     'chiefAuditor',
     `${report}/print`,
-    model.quality.describeCycle(dayIn(year - 1, '09-30')),
+    model.quality.describeCycle(dayInFiscalYear(year - 1, '09-30')),
   )
   office.note('annual report')
 }

@@ -1,8 +1,8 @@
 // The PMQA self-assessment: answered in September, submitted in the new fiscal year, and scored weeks afterwards.
 import type {Dice} from '../dice.ts'
-import {dayIn} from '../model/days.ts'
-import {type Answer, type Assessment, expectedOutcomes, expectedScore, submissionDuty} from '../model/pmqa.ts'
-import {firstYear, type Link, type Office, optionsOf, type Story, tableFile, workDayAfter} from '../office.ts'
+import {dayInFiscalYear} from '../model/days.ts'
+import {type ModelPmqaAnswer, type ModelPmqaAssessment, expectedPmqaOutcomes, expectedPmqaScore, pmqaSubmissionDuty} from '../model/pmqa.ts'
+import {firstYear, type Link, type Office, listOptionValues, type Story, buildCsvUpload, workDayAfter} from '../office.ts'
 
 /** The PMQA items that the office imports, as CSV rows. The list is short, because each item costs four requests. */
 const list = [
@@ -13,8 +13,8 @@ const list = [
 ]
 const texts = {approach: 'กำหนดแนวทางร่วมกัน', deployment: 'ใช้ทุกหน่วยงาน', outcome: 'ได้ตามเป้าหมาย'}
 
-async function answerItems(office: Office, dice: Dice, path: string): Promise<Answer[]> {
-  const answers: Answer[] = []
+async function answerItems(office: Office, dice: Dice, path: string): Promise<ModelPmqaAnswer[]> {
+  const answers: ModelPmqaAnswer[] = []
   for (const {name, href} of (await office.read('officer', path)).sections.main[0].model.items) {
     await office.post('officer', `${href}/link`, {
       title: 'รายงานผล',
@@ -22,10 +22,10 @@ async function answerItems(office: Office, dice: Dice, path: string): Promise<An
       onDay: office.typedToday,
     })
     const {fields, version} = (await office.read('officer', `${href}/pmqa/answer`)).form
-    const met: Answer['met'] = [true, dice.chance(0.7), dice.chance(0.7), dice.chance(0.5)]
+    const met: ModelPmqaAnswer['met'] = [true, dice.chance(0.7), dice.chance(0.7), dice.chance(0.5)]
     const claims = Object.keys(fields)
       .filter((field) => field.startsWith('point-'))
-      .map((field, at) => [field, met[at] ? optionsOf(fields[field]).find(Boolean) : ''])
+      .map((field, at) => [field, met[at] ? listOptionValues(fields[field]).find(Boolean) : ''])
     await office.post('officer', `${href}/pmqa/answer`, {
       ...texts,
       ...Object.fromEntries(claims),
@@ -49,45 +49,45 @@ async function readOutcomes({db}: Office, path: string) {
 }
 
 /** Plays the assessment that is due in `dueYear`, which is about the year before. */
-export const pmqa: Story = async function* (office, dice, dueYear) {
+export const pmqaStory: Story = async function* (office, dice, dueYear) {
   const {model} = office
   const year = dueYear - 1
-  const duty = model.owe(submissionDuty(year))
-  yield dayIn(year, '09-10')
+  const duty = model.owe(pmqaSubmissionDuty(year))
+  yield dayInFiscalYear(year, '09-10')
   const path = await office.post('hr', '/duties/years/new', {kind: 'pmqa', fiscalYear: String(year), copy: 'yes'})
-  if (dueYear === firstYear) await office.fill('hr', await office.post('hr', `${path}/workbook`, {}, tableFile(list)))
+  if (dueYear === firstYear) await office.fill('hr', await office.post('hr', `${path}/workbook`, {}, buildCsvUpload(list)))
   // The item list is confirmed only in alternate years, so that every run has both a calculated and a manually entered
   // score.
   const isListConfirmed = year % 2 === 0
   if (isListConfirmed) await office.fill('hr', `${path}/source`, {source: `แบบประเมินปี ${year}`})
   await office.fill('hr', `${path}/pmqa/profile`, {mission: 'บริหารงานจังหวัดแบบบูรณาการ'})
-  const assessment: Assessment = {isListConfirmed, answers: await answerItems(office, dice, path)}
+  const assessment: ModelPmqaAssessment = {isListConfirmed, answers: await answerItems(office, dice, path)}
   office.figures.set(`PMQA score of ${year}`, {
     read: async () => (await office.read('hr', path)).sections.main[0].model.overall,
-    expected: () => expectedScore(assessment)?.toFixed(2) ?? null,
+    expected: () => expectedPmqaScore(assessment)?.toFixed(2) ?? null,
   })
 
-  yield dayIn(year, '09-20')
+  yield dayInFiscalYear(year, '09-20')
   await office.fill('hr', `${path}/pmqa/review`, {proposedOn: office.typedToday})
   const request = (await office.read('hr', path)).otherWays.find(({name}: Link) => name === 'decision').href
   await office.sign('chief', request, 'agree')
   model.matters.set(request, {title: 'PMQA', list: '/decisions', owners: () => ['governor']})
-  yield dayIn(dueYear, '10-10')
+  yield dayInFiscalYear(dueYear, '10-10')
   await office.sign('governor', request)
   await office.file(
     'hr',
     `${path}/pmqa/print`,
-    [texts.approach, expectedScore(assessment)?.toFixed(2) ?? texts.outcome],
+    [texts.approach, expectedPmqaScore(assessment)?.toFixed(2) ?? texts.outcome],
     model.people,
   )
 
-  yield dayIn(dueYear, dice.pick(['10-10', '10-20', '10-20', '11-10']))
+  yield dayInFiscalYear(dueYear, dice.pick(['10-10', '10-20', '10-20', '11-10']))
   await office.fill('hr', `${path}/pmqa/submission`, {submittedOn: office.typedToday})
   duty.doneOn = office.today
   office.note('PMQA submission')
   office.figures.set(`PMQA results of ${year}`, {
     read: () => readOutcomes(office, path),
-    expected: () => expectedOutcomes(assessment),
+    expected: () => expectedPmqaOutcomes(assessment),
   })
   const throwScore = () => dice.between(30_000, 50_000) / 100
   // A second entry corrects a mistyped score.
@@ -97,7 +97,7 @@ export const pmqa: Story = async function* (office, dice, dueYear) {
     await office.fill('hr', `${path}/pmqa/score`, {overall: String(assessment.typedScore)})
     office.note('typed PMQA score')
   }
-  yield dayIn(dueYear, '01-10')
+  yield dayInFiscalYear(dueYear, '01-10')
   if (dice.chance(0.7)) {
     assessment.assessorScore = throwScore()
     await office.fill('hr', `${path}/pmqa/assessor`, {

@@ -1,19 +1,19 @@
 // Simulates HR notifying the NACC, sometimes late, whenever an order fills or vacates a position whose holder must
 // declare assets.
 import assert from 'node:assert/strict'
-import {idIn} from '../../support/audit/audit-plans.ts'
+import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {Day} from '../model/days.ts'
 import {changesListedPost, postChangeDuty} from '../model/openness.ts'
 import type {Duty, Order} from '../model/records.ts'
 import {type Office, type Story, workDayAfter} from '../office.ts'
 
 async function findPostChange({db}: Office, {href, kind, person}: Order): Promise<string> {
-  const row = await db.selectFrom('postChange').select('id').where('orderId', '=', idIn(href)).executeTakeFirst()
+  const row = await db.selectFrom('postChange').select('id').where('orderId', '=', idFromPath(href)).executeTakeFirst()
   assert(row, `the order ${kind} of the ${person.post} is not listed for the NACC`)
   return `/integrity/post-changes/${row.id}`
 }
 
-export const postChanges: Story = async function* (office, dice) {
+export const postChangesStory: Story = async function* (office, dice) {
   const {model} = office
   const notices = new Map<Order, {href: string; duty: Duty; sendOn: Day}>()
   while (true) {

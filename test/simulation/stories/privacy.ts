@@ -1,23 +1,23 @@
 // The privacy officer keeps the record of processing, answers requests, reports a breach and places a legal hold.
 import type {Dice} from '../dice.ts'
 import {readLiveTables} from '../live-tables.ts'
-import {addDays, type Day, dayIn, printed, typed} from '../model/days.ts'
+import {addDays, type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import {
-  answerDuty,
-  type Breach,
+  dataRequestDuty,
+  type ModelDataBreach,
   countBreaches,
   countRequests,
   type DataRequest,
-  noticeDuty,
+  breachNoticeDuty,
   requestKinds,
 } from '../model/privacy.ts'
-import {type Office, type Steps, type Story, workDayAfter} from '../office.ts'
+import {type Office, type StorySteps, type Story, workDayAfter} from '../office.ts'
 
 const privacyPath = '/duties/privacy'
 const holdsPath = `${privacyPath}/holds`
 
 /** Formats a date without the era, as in the heading of an external letter. */
-const letterDate = (day: Day) => printed(day).replace('พ.ศ. ', '')
+const letterDate = (day: Day) => formatPrintedDay(day).replace('พ.ศ. ', '')
 
 async function recordActivity(office: Office, year: number) {
   const activity = {
@@ -32,7 +32,7 @@ async function recordActivity(office: Office, year: number) {
   office.expectText(`processing of ${year}`, 'secretary', `${privacyPath}/activities/print`, Object.values(activity))
 }
 
-async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[]): Steps {
+async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[]): StorySteps {
   const {model} = office
   const receivedOn = addDays(office.today, -dice.between(0, 3))
   const request: DataRequest = {kind: dice.pick(requestKinds), receivedOn, state: 'waiting'}
@@ -45,17 +45,17 @@ async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[
     contact: 'อำเภอเมืองมุกดาหาร',
     identifiedBy: 'บัตรประจำตัวประชาชน',
     words: 'ขอใช้สิทธิเกี่ยวกับข้อมูลการติดต่อ',
-    receivedOn: typed(receivedOn),
+    receivedOn: formatTypedDay(receivedOn),
   })
   requests.push(request)
-  const duty = model.owe(answerDuty(request))
+  const duty = model.owe(dataRequestDuty(request))
   model.matters.set(href, {title: applicant, list: `${privacyPath}/requests`, owners: () => ['secretary']})
 
   yield workDayAfter(office.today, dice.pick([2, 2, 3, 5]))
   if (dice.chance(0.3)) {
     request.receivedOn = addDays(receivedOn, -dice.between(1, 12))
-    await office.fill('secretary', `${href}/receipt`, {receivedOn: typed(request.receivedOn), reason: 'พิมพ์วันที่ผิด'})
-    duty.dueOn = answerDuty(request).dueOn
+    await office.fill('secretary', `${href}/receipt`, {receivedOn: formatTypedDay(request.receivedOn), reason: 'พิมพ์วันที่ผิด'})
+    duty.dueOn = dataRequestDuty(request).dueOn
     office.note('corrected data request')
   }
   request.state = dice.pick(['granted', 'refused'])
@@ -71,16 +71,16 @@ async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[
   duty.doneOn = office.today
   model.matters.delete(href)
   await office.file('secretary', `${href}/letter`, [applicant, answer, letter, model.holder('governor').name])
-  const dates = [printed(request.receivedOn), letterDate(office.today)]
+  const dates = [formatPrintedDay(request.receivedOn), letterDate(office.today)]
   office.expectText(`answer to the data request of ${receivedOn}`, 'secretary', `${href}/letter`, dates)
   office.note('data request')
 }
 
 /** Records a data breach that was discovered at 07:00 some days ago, and whose notifications were sent early today. */
-async function reportBreach(office: Office, dice: Dice): Promise<Breach> {
+async function reportBreach(office: Office, dice: Dice): Promise<ModelDataBreach> {
   const days = dice.pick([1, 3, 3, 8, 16])
   const hour = dice.between(7, 8)
-  const breach: Breach = {
+  const breach: ModelDataBreach = {
     knownOn: addDays(office.today, -days),
     risk: dice.pick(['none', 'some', 'high', 'high']),
     hoursToNotice: days * 24 + hour - 7,
@@ -89,8 +89,8 @@ async function reportBreach(office: Office, dice: Dice): Promise<Breach> {
   const measures = 'เรียกคืนเอกสารแล้ว'
   const isIncomplete = dice.chance(0.5)
   const href = await office.post('secretary', `${privacyPath}/breaches/new`, {
-    title: `ส่งบัญชีรายชื่อผิดหน่วยงานเมื่อ ${typed(breach.knownOn)}`,
-    knownOn: typed(breach.knownOn),
+    title: `ส่งบัญชีรายชื่อผิดหน่วยงานเมื่อ ${formatTypedDay(breach.knownOn)}`,
+    knownOn: formatTypedDay(breach.knownOn),
     knownTime: '07:00',
     kinds: 'confidentiality',
     risk: breach.risk,
@@ -122,14 +122,14 @@ async function reportBreach(office: Office, dice: Dice): Promise<Breach> {
       letterDate(office.today),
     ])
   }
-  office.model.owe(noticeDuty(breach))
+  office.model.owe(breachNoticeDuty(breach))
   return breach
 }
 
-export const privacy: Story = async function* (office, dice, year) {
+export const privacyStory: Story = async function* (office, dice, year) {
   const requests: DataRequest[] = []
-  const breaches: Breach[] = []
-  yield dayIn(year, '11-20')
+  const breaches: ModelDataBreach[] = []
+  yield dayInFiscalYear(year, '11-20')
   await recordActivity(office, year)
   const report = {
     async read() {
@@ -142,14 +142,14 @@ export const privacy: Story = async function* (office, dice, year) {
   office.figures.set(`privacy report of ${year}`, report)
   yield* answerRequest(office, dice, requests)
   for (const date of ['03-20', '07-20']) {
-    yield dayIn(year, date)
+    yield dayInFiscalYear(year, date)
     breaches.push(await reportBreach(office, dice))
   }
   // The hold and the last request stay open over 30 September, when the officer may change.
   const reason = `รอผลการสอบข้อเท็จจริงของปี ${year}`
   const hold = await office.post('secretary', `${holdsPath}/new/kind`, {kind: 'traffic-log', reason})
   office.model.matters.set(hold, {title: reason, list: holdsPath, owners: () => ['secretary']})
-  yield dayIn(year, '09-20')
+  yield dayInFiscalYear(year, '09-20')
   yield* answerRequest(office, dice, requests)
   office.figures.set(`privacy report of ${year}`, {...report, isRunning: false})
   const releaseReason = 'สอบข้อเท็จจริงเสร็จแล้ว'

@@ -1,19 +1,19 @@
 // The audit unit assesses itself every year, and is assessed from outside every five years.
 import assert from 'node:assert/strict'
 import {scan} from '../../support/audit/audit-paper.ts'
-import {idIn} from '../../support/audit/audit-plans.ts'
-import {assessor, assessors, selected} from '../../support/quality/assessors.ts'
-import {external, externals} from '../../support/quality/quality.ts'
+import {idFromPath} from '../../support/audit/audit-plans.ts'
+import {assessorInput, assessorsUrl, assessorAppointmentInput} from '../../support/quality/assessors.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 import type {Dice} from '../dice.ts'
 import {trackYearlyDuty} from '../model/audit-unit.ts'
-import {addMonths, type Day, dayIn, fiscalYearOf, printed, typed} from '../model/days.ts'
-import {calculatePercent, cycleDuty, improvementPlanDuty} from '../model/quality.ts'
+import {addMonths, type Day, dayInFiscalYear, fiscalYearOf, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {calculateQualityPercent, externalAssessmentDuty, improvementPlanDuty} from '../model/quality.ts'
 import type {Person} from '../model/records.ts'
-import {type Fields, firstYear, type Office, type Steps, type Story, type Who, workDayAfter} from '../office.ts'
+import {type Fields, firstYear, type Office, type StorySteps, type Story, type StoryActor, workDayAfter} from '../office.ts'
 import {pickYearlyDay} from './audit-unit.ts'
 import {
   followUpImprovements,
-  markAsSame,
+  markDuplicateRecommendation,
   planImprovement,
   recommendationFields,
   trackRecommendations,
@@ -31,7 +31,7 @@ type Assessment = {path: string; phrases: string[]; scorers?: Person[]}
 type RecordReport = ReturnType<typeof trackYearlyDuty>
 
 /** Scores all practices in one form, and returns the percentage that the model expects. */
-async function scorePractices(office: Office, dice: Dice, who: Who, path: string): Promise<string> {
+async function scorePractices(office: Office, dice: Dice, who: StoryActor, path: string): Promise<string> {
   const highestScore = office.model.quality.usesGlobalStandards ? 3 : 5
   const fields: Fields = {}
   const scores = []
@@ -42,10 +42,10 @@ async function scorePractices(office: Office, dice: Dice, who: Who, path: string
       Object.assign(fields, {[row.seen.name]: row.seen.value, [row.score.name]: score, [row.reason.name]: 'มีหลักฐาน'})
     }
   await office.post(who, `${path}/scores`, fields)
-  return `ร้อยละ ${calculatePercent(scores, highestScore)}`
+  return `ร้อยละ ${calculateQualityPercent(scores, highestScore)}`
 }
 
-const conclude = (office: Office, who: Who, path: string, isExternal: boolean) =>
+const conclude = (office: Office, who: StoryActor, path: string, isExternal: boolean) =>
   office.fill(who, `${path}/conclusion`, {
     verdict,
     summary,
@@ -58,7 +58,7 @@ async function* reportToGovernor(
   {path, phrases, scorers}: Assessment,
   name: string,
   notedOn: Day,
-): Steps {
+): StorySteps {
   let proposedOn = office.today
   let request = await office.propose('chiefAuditor', path)
   const plansWhenProposed = office.model.quality.plansMade
@@ -74,14 +74,14 @@ async function* reportToGovernor(
   await office.sign('governor', request, 'note')
   await office.file('chiefAuditor', `${path}/print`, phrases, scorers)
   office.expectText(`report of the ${name}`, 'chiefAuditor', `${path}/print`, phrases)
-  office.expectText(`dates of the ${name}`, 'chiefAuditor', `${request}/print`, [proposedOn, notedOn].map(printed))
+  office.expectText(`dates of the ${name}`, 'chiefAuditor', `${request}/print`, [proposedOn, notedOn].map(formatPrintedDay))
 }
 
-async function* assessYearly(office: Office, dice: Dice, recordReport: RecordReport): Steps {
+async function* assessYearly(office: Office, dice: Dice, recordReport: RecordReport): StorySteps {
   const recordAssessment = trackYearlyDuty(office.model, 'internal-auditors/internal-assessment-yearly')
   for (let year = firstYear - 1; ; year++) {
     const isFounding = year < firstYear
-    if (!isFounding) yield dayIn(year, '06-01')
+    if (!isFounding) yield dayInFiscalYear(year, '06-01')
     const path = await office.post('auditor', assessments, {year: String(year), startsOn: office.typedToday})
     const percent = await scorePractices(office, dice, 'auditor', path)
     const scorers = [office.model.holder('auditor')]
@@ -95,7 +95,7 @@ async function* assessYearly(office: Office, dice: Dice, recordReport: RecordRep
     const phrases = [verdict, percent, ...office.model.quality.listOpenOn(office.today).map(({text}) => text)]
     for (const [index, recommendation] of recommendations.entries())
       await (index === 0 && oldest
-        ? markAsSame(office, recommendation, oldest)
+        ? markDuplicateRecommendation(office, recommendation, oldest)
         : planImprovement(office, recommendation))
     yield* reportToGovernor(
       office,
@@ -111,10 +111,10 @@ async function* assessYearly(office: Office, dice: Dice, recordReport: RecordRep
 const recordReceivedReport = (office: Office, completedOn: Day, fields: Fields) =>
   office.fill(
     'chiefAuditor',
-    `${externals}/received-report`,
+    `${externalAssessmentsUrl}/received-report`,
     {
       assessorNames: departmentAssessor,
-      completedOn: typed(completedOn),
+      completedOn: formatTypedDay(completedOn),
       verdict,
       coversAllStandards: 'yes',
       assessorsConfirmed: 'yes',
@@ -124,7 +124,7 @@ const recordReceivedReport = (office: Office, completedOn: Day, fields: Fields) 
   )
 
 /** Records an external assessment from a received report. The report's date is first mistyped and then corrected. */
-async function* receiveReport(office: Office, completedOn: Day): Steps<Assessment> {
+async function* receiveReport(office: Office, completedOn: Day): StorySteps<Assessment> {
   yield completedOn
   const statedScore = '3.45 จาก 4'
   const path = await recordReceivedReport(office, addMonths(completedOn, -2), {
@@ -136,24 +136,24 @@ async function* receiveReport(office: Office, completedOn: Day): Steps<Assessmen
   return {path, phrases: [departmentAssessor, verdict, statedScore]}
 }
 
-async function* hostAssessor(office: Office, dice: Dice, completedOn: Day, name: string): Steps<Assessment> {
+async function* hostAssessor(office: Office, dice: Dice, completedOn: Day, name: string): StorySteps<Assessment> {
   yield addMonths(completedOn, -1)
   const path = await office.post(
     'chiefAuditor',
-    externals,
-    external({year: String(fiscalYearOf(completedOn)), dueOn: typed(completedOn)}),
+    externalAssessmentsUrl,
+    externalAssessmentInput({year: String(fiscalYearOf(completedOn)), dueOn: formatTypedDay(completedOn)}),
   )
   const peer = {...office.model.holder('auditor'), name, officialId: ''}
   const accountName = await addAccount(office, peer)
   const entry = await office.post(
     'chiefAuditor',
-    assessors,
-    assessor({name: `นาย${name}`, declaredOn: office.typedToday}),
+    assessorsUrl,
+    assessorInput({name: `นาย${name}`, declaredOn: office.typedToday}),
   )
   await office.post(
     'chiefAuditor',
     `${path}/assessors`,
-    selected(idIn(entry), {accountName, fromDay: office.typedToday, toDay: typed(addMonths(completedOn, 3))}),
+    assessorAppointmentInput(idFromPath(entry), {accountName, fromDay: office.typedToday, toDay: formatTypedDay(addMonths(completedOn, 3))}),
   )
   await office.fill('chiefAuditor', `${path}/start`, {startsOn: office.typedToday})
   const percent = await scorePractices(office, dice, peer, path)
@@ -172,19 +172,19 @@ async function* hostAssessor(office: Office, dice: Dice, completedOn: Day, name:
  * Simulates the five-yearly external assessments. They alternate between late and on time, and between scored in Mukda
  * and received as a report, so any two cycles cover each case.
  */
-async function* assessExternally(office: Office, dice: Dice, recordReport: RecordReport): Steps {
+async function* assessExternally(office: Office, dice: Dice, recordReport: RecordReport): StorySteps {
   const {model} = office
-  let lastOn = dayIn(firstYear - dice.between(3, 5), '05-20')
-  await recordReceivedReport(office, lastOn, {reportedOn: typed(workDayAfter(lastOn))})
+  let lastOn = dayInFiscalYear(firstYear - dice.between(3, 5), '05-20')
+  await recordReceivedReport(office, lastOn, {reportedOn: formatTypedDay(workDayAfter(lastOn))})
   model.quality.externalDates.push(lastOn)
   office.figures.set('deadline of the external assessment', {
     read: async () => (await office.read('chiefAuditor', assessments)).cycle.dueOn,
-    expected: () => cycleDuty(lastOn).dueOn,
+    expected: () => externalAssessmentDuty(lastOn).dueOn,
     isRunning: true,
   })
   const [lateTurn, peerTurn] = [dice.between(0, 1), dice.between(0, 1)]
   for (let cycle = 0; ; cycle++) {
-    const duty = model.owe(cycleDuty(lastOn))
+    const duty = model.owe(externalAssessmentDuty(lastOn))
     const isLate = cycle % 2 === lateTurn
     const completedOn = addMonths(duty.dueOn, isLate ? 1 : -1)
     const year = fiscalYearOf(completedOn)
@@ -215,15 +215,15 @@ async function* assessExternally(office: Office, dice: Dice, recordReport: Recor
   }
 }
 
-async function* changeStandards(office: Office, dice: Dice): Steps {
-  yield dayIn(firstYear + dice.between(1, 4), '12-01')
+async function* changeStandards(office: Office, dice: Dice): StorySteps {
+  yield dayInFiscalYear(firstYear + dice.between(1, 4), '12-01')
   await office.fill('chiefAuditor', '/audit/quality/editions/global-2024', {usedFrom: office.typedToday})
   office.model.quality.usesGlobalStandards = true
   office.note('change to the standards of 2024')
 }
 
 /** Runs the sub-stories of quality assurance interleaved, always resuming the one with the earliest date. */
-export const quality: Story = async function* (office, dice) {
+export const qualityStory: Story = async function* (office, dice) {
   const recordReport = trackYearlyDuty(office.model, 'internal-auditors/assessment-results-reported')
   const waiting = [assessExternally, assessYearly, followUpImprovements, changeStandards].map((part) => ({
     steps: part(office, dice, recordReport),

@@ -2,10 +2,10 @@
 import type {Dice} from '../dice.ts'
 import {readLiveTables} from '../live-tables.ts'
 import {controlDuties} from '../model/control.ts'
-import {dayIn, typed} from '../model/days.ts'
-import {isBreached} from '../model/law.ts'
-import {type Office, type Steps, type Story, workDayAfter} from '../office.ts'
-import {readEntries} from './control.ts'
+import {dayInFiscalYear, formatTypedDay} from '../model/days.ts'
+import {isDutyBreached} from '../model/law.ts'
+import {type Office, type StorySteps, type Story, workDayAfter} from '../office.ts'
+import {readControlEntries} from './control.ts'
 
 type Risk = {name: string; likelihood: number; impact: number}
 type Plan = {href: string; year: number; risks: Risk[]}
@@ -23,13 +23,13 @@ async function addRisk(office: Office, dice: Dice, {href, year, risks}: Plan, na
     response: 'reduce',
     measure: 'สุ่มตรวจทุกไตรมาส',
     owner: 'หัวหน้าเจ้าหน้าที่พัสดุ',
-    dueOn: typed(dayIn(year, '08-31')),
+    dueOn: formatTypedDay(dayInFiscalYear(year, '08-31')),
   })
   risks.push(risk)
 }
 
 const findRiskForm = async (office: Office, {href}: Plan, risk: Risk): Promise<string> =>
-  (await readEntries(office, href, 'risks')).find(({name}) => name === risk.name)?.ways[0]?.href ?? ''
+  (await readControlEntries(office, href, 'risks')).find(({name}) => name === risk.name)?.ways[0]?.href ?? ''
 
 /**
  * Saves the signed plan's text for later checks, and registers the risk scores that the report `livePage` must show
@@ -52,8 +52,8 @@ async function filePlan(office: Office, {href, year, risks}: Plan, printPath: st
   })
 }
 
-async function* reportResults(office: Office, dice: Dice, plan: Plan): Steps {
-  yield dayIn(plan.year, '09-10')
+async function* reportResults(office: Office, dice: Dice, plan: Plan): StorySteps {
+  yield dayInFiscalYear(plan.year, '09-10')
   for (const risk of plan.risks) {
     risk.likelihood = dice.between(1, risk.likelihood)
     await office.fill('secretary', await findRiskForm(office, plan, risk), {
@@ -70,10 +70,10 @@ async function* reportResults(office: Office, dice: Dice, plan: Plan): Steps {
   await filePlan(office, plan, 'results/print', 'corruption-risk-report')
 }
 
-async function* manageRisks(office: Office, dice: Dice, year: number, risks: Risk[]): Steps {
+async function* manageRisks(office: Office, dice: Dice, year: number, risks: Risk[]): StorySteps {
   const {model} = office
   const approval = model.owe(controlDuties.plan(year))
-  yield dayIn(year, '10-20')
+  yield dayInFiscalYear(year, '10-20')
   const href = await office.fill('secretary', '/duties/control/plans/new', {fiscalYear: String(year)})
   const plan = {href, year, risks}
   model.matters.set(href, {title: String(year), list: '/duties/control', owners: () => ['secretary']})
@@ -82,19 +82,19 @@ async function* manageRisks(office: Office, dice: Dice, year: number, risks: Ris
   await addRisk(office, dice, plan, `การเอื้อประโยชน์แก่ผู้เสนอราคาในปี ${year}`)
   const request = await office.propose('secretary', href)
 
-  yield dayIn(year, dice.pick(['11-10', '11-20', '12-20', '01-10']))
+  yield dayInFiscalYear(year, dice.pick(['11-10', '11-20', '12-20', '01-10']))
   await office.sign('governor', request)
   // The rule has one result per year. After approval its deadline becomes that of the results report, but a late
   // approval remains a breach.
   model.release(approval)
   const {dueOn} = controlDuties.results(year)
   const duty = model.owe(
-    isBreached(approval, office.today)
+    isDutyBreached(approval, office.today)
       ? {...approval, dueOn, doneOn: office.today, hasMissedOtherLimit: true}
       : controlDuties.results(year),
   )
   if (dice.chance(0.4)) {
-    yield dayIn(year, '03-10')
+    yield dayInFiscalYear(year, '03-10')
     await office.fill('secretary', `${href}/revision`, {reason: 'พบความเสี่ยงใหม่'})
     await addRisk(office, dice, plan, `การตรวจรับพัสดุไม่ครบถ้วนในปี ${year}`)
     await office.sign('governor', await office.propose('secretary', href))
@@ -107,7 +107,7 @@ async function* manageRisks(office: Office, dice: Dice, year: number, risks: Ris
   office.note('risk report')
 }
 
-export const riskPlan: Story = async function* (office, dice, firstYear) {
+export const riskPlanStory: Story = async function* (office, dice, firstYear) {
   const risks: Risk[] = []
   for (let year = firstYear; ; year++) yield* manageRisks(office, dice, year, risks)
 }

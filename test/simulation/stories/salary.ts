@@ -1,57 +1,57 @@
 // Simulates salary increase rounds, and the late documents that require their orders to be amended.
 import assert from 'node:assert/strict'
-import {idIn} from '../../support/audit/audit-plans.ts'
-import {amendments} from '../../support/late-papers.ts'
+import {idFromPath} from '../../support/audit/audit-plans.ts'
+import {salaryAmendmentsUrl} from '../../support/late-papers.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
 import type {Dice} from '../dice.ts'
-import {addMonths, type Day, dayIn, printed} from '../model/days.ts'
-import {duties, salaryOn} from '../model/law.ts'
+import {addMonths, type Day, dayInFiscalYear, formatPrintedDay} from '../model/days.ts'
+import {modelDuties, salaryOn} from '../model/law.ts'
 import type {Person} from '../model/records.ts'
 import {
   firstYear,
   type Link,
   type Office,
-  optionsOf,
+  listOptionValues,
   plainText,
-  type Steps,
+  type StorySteps,
   type Story,
   workDayAfter,
 } from '../office.ts'
-import {appraise, drawScores, type Scores, scoreTables} from './appraisal.ts'
-import {recordLeave, span} from './leave.ts'
+import {playAppraisalRound, drawScores, type ScoresByPerson, buildScoreUploads} from './appraisal.ts'
+import {recordLeave, workingDayPeriod} from './leave.ts'
 import {recordOrder} from './staff.ts'
 
 /** The minimum score of each appraisal rating. */
-export const grades = {ดีเด่น: 90, ดีมาก: 80, ดี: 70, พอใช้: 60}
+export const minScoreByRating = {ดีเด่น: 90, ดีมาก: 80, ดี: 70, พอใช้: 60}
 
 const bahtOn = (person: Person, day: Day) => salaryOn(person, day).toLocaleString('en')
 
 /** Has an order signed and issued, together with all other orders in its folder. */
-export async function issue(office: Office, order: string) {
+export async function signAndIssueOrder(office: Office, order: string) {
   await office.sign('governor', await office.propose('hr', order, {together: 'yes'}))
   await office.fill('hr', `${order}/issue`)
   await office.program.jobs()
 }
 
-async function* increase(office: Office, dice: Dice, from: Day, appraised: Scores | null): Steps {
+async function* increase(office: Office, dice: Dice, from: Day, appraised: ScoresByPerson | null): StorySteps {
   const {model} = office
   const scores = appraised ?? drawScores(office, dice, from)
   const round = await office.fill('hr', `${roundsPath}/new`, {round: `${from}-officials`})
   model.matters.set(round, {title: '', list: roundsPath, owners: () => ['hr']})
   model.pagesOfPost.push({post: 'hr', href: round}, {post: 'governor', href: round})
-  if (!appraised) for (const {clerk, file} of scoreTables(scores)) await office.post(clerk, `${round}/scores`, {}, file)
+  if (!appraised) for (const {clerk, file} of buildScoreUploads(scores)) await office.post(clerk, `${round}/scores`, {}, file)
   yield workDayAfter(office.today, dice.chance(0.15) ? 8 : 2)
   await office.fill('hr', `${round}/changes`)
   await office.fill('hr', `${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
   // The top rate stays within the budget, even if everyone in a pool has the upper base and the best rating.
   const best = dice.between(180, 230)
-  const rates = Object.entries(grades).map(([grade, minScore], at) => ({grade, minScore, rate: best - 27 * at}))
+  const rates = Object.entries(minScoreByRating).map(([grade, minScore], at) => ({grade, minScore, rate: best - 27 * at}))
   const fields = Object.fromEntries(rates.map(({grade, rate}) => [`rate-วิชาการ-${grade}`, String(rate / 100)]))
   for (const {href} of (await office.read('hr', round)).pools as Link[]) await office.fill('hr', href, fields)
   await office.fill('hr', `${round}/screening`, {screenedOn: office.typedToday, screening: 'เห็นชอบ'})
   await office.fill('hr', `${round}/orders`, {cites: 'กฎ ก.พ.'})
   const {orders} = await office.read('hr', round)
-  await issue(office, orders[0].href)
+  await signAndIssueOrder(office, orders[0].href)
   for (const [person, score] of scores)
     person.pay.push({from, rate: rates.find(({minScore}) => score >= minScore)?.rate ?? 0})
   for (const person of scores.keys())
@@ -59,7 +59,7 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
       read: async () => (await office.read('hr', `/personnel/officials/${person.officialId}`)).values.salary / 100,
       expected: () => salaryOn(person, office.today),
     })
-  office.expectText(`date of the salary order of ${from}`, 'hr', `${orders[0].href}/print`, [printed(office.today)])
+  office.expectText(`date of the salary order of ${from}`, 'hr', `${orders[0].href}/print`, [formatPrintedDay(office.today)])
   const unnamed = new Set(scores.keys())
   for (const {href} of orders as Link[]) {
     const text = await office.text('hr', `${href}/print`)
@@ -82,10 +82,10 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
 /** Issues an amending order if Mukda proposes one. The salaries are checked against the model either way. */
 async function amend(office: Office, person: Person, from: Day) {
   await office.program.jobs()
-  const {canDraft, form} = await office.read('hr', amendments)
+  const {canDraft, form} = await office.read('hr', salaryAmendmentsUrl)
   if (!canDraft) return
-  const order = await office.fill('hr', amendments, {people: optionsOf(form.fields.people)})
-  await issue(office, order)
+  const order = await office.fill('hr', salaryAmendmentsUrl, {people: listOptionValues(form.fields.people)})
+  await signAndIssueOrder(office, order)
   // An earlier round may wait for an amendment too, and then the folder has an order for each round.
   const {id} = await office.db
     .selectFrom('personnelOrder')
@@ -103,11 +103,11 @@ async function amend(office: Office, person: Person, from: Day) {
   office.note('amending order')
 }
 
-async function* latePaper(office: Office, dice: Dice, from: Day): Steps {
+async function* latePaper(office: Office, dice: Dice, from: Day): StorySteps {
   yield workDayAfter(office.today, dice.between(1, 4))
   if (dice.chance(0.4)) {
     const person = office.model.holder('senior')
-    await recordLeave(office, person, {kind: 'sick', ...span(addMonths(from, -4), dice.between(19, 24))})
+    await recordLeave(office, person, {kind: 'sick', ...workingDayPeriod(addMonths(from, -4), dice.between(19, 24))})
     office.note('late sick leave')
     return amend(office, person, from)
   }
@@ -123,7 +123,7 @@ async function* latePaper(office: Office, dice: Dice, from: Day): Steps {
   const {id} = await office.db
     .selectFrom('personnelOrderLine')
     .select('id')
-    .where('orderId', '=', idIn(order))
+    .where('orderId', '=', idFromPath(order))
     .executeTakeFirstOrThrow()
   step.baht -= 100
   await office.fill('officer', `${order}/correction/lines/${id}/change`, {toSalary: String(step.baht), reason: 'พิมพ์ผิด'})
@@ -132,14 +132,14 @@ async function* latePaper(office: Office, dice: Dice, from: Day): Steps {
 }
 
 /** Creates the story of the salary round whose increase takes effect on `date`. */
-export const round = (date: '10-01' | '04-01'): Story =>
+export const salaryRoundStory = (date: '10-01' | '04-01'): Story =>
   async function* (office, dice, year) {
-    const from = dayIn(year, date)
-    const duty = office.model.owe(duties.increase(from))
+    const from = dayInFiscalYear(year, date)
+    const duty = office.model.owe(modelDuties.increase(from))
     // The first half-year was appraised before the office began to use Mukda.
-    const isFirst = from === dayIn(firstYear, '10-01')
+    const isFirst = from === dayInFiscalYear(firstYear, '10-01')
     if (isFirst) yield workDayAfter(from, 2)
-    yield* increase(office, dice, from, isFirst ? null : yield* appraise(office, dice, from))
+    yield* increase(office, dice, from, isFirst ? null : yield* playAppraisalRound(office, dice, from))
     duty.doneOn = office.today
     if (!isFirst && dice.chance(0.6)) yield* latePaper(office, dice, from)
   }

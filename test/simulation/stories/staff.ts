@@ -1,13 +1,13 @@
 // Shared story steps that create personnel files, accounts and roles, and record orders from paper.
 import assert from 'node:assert/strict'
-import {accountIdOf} from '#services/accounts'
-import {idIn} from '../../support/audit/audit-plans.ts'
-import {recordedPaper} from '../../support/personnel/hr-desk.ts'
-import {filledForm} from '../../support/personnel/official-form.ts'
+import {findOpenAccountId} from '#services/accounts'
+import {idFromPath} from '../../support/audit/audit-plans.ts'
+import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
+import {newOfficialInput} from '../../support/personnel/official-form.ts'
 import type {Dice} from '../dice.ts'
-import {type Day, dayIn, fiscalYearOf, typed} from '../model/days.ts'
+import {type Day, dayInFiscalYear, fiscalYearOf, formatTypedDay} from '../model/days.ts'
 import {salaryOn} from '../model/law.ts'
-import {type Employee, furtherRoles, type Person, type Post, posts} from '../model/records.ts'
+import {type Employee, extraRolesByPost, type Person, type Post, posts} from '../model/records.ts'
 import type {Fields, Office} from '../office.ts'
 
 const firstNames = 'กมล ขจร คมสัน จรูญ ชาตรี ณรงค์ ดำเกิง ทวีป ธงชัย นพดล บรรจง ปรีชา พิชิต'.split(' ')
@@ -41,16 +41,16 @@ export function newPerson({model}: Office, dice: Dice, post: Post): Person {
 }
 
 /** Returns the HR post that maintains a person's file. No one may maintain their own file. */
-export const clerkFor = ({post}: Person): Post => (post === 'hr' ? 'officer' : 'hr')
+export const findFileClerk = ({post}: Person): Post => (post === 'hr' ? 'officer' : 'hr')
 
-export async function addFile(office: Office, person: Person, fields: Fields = {}): Promise<void> {
+export async function addPersonnelFile(office: Office, person: Person, fields: Fields = {}): Promise<void> {
   const {unit, title, type, level} = posts[person.post]
   const [firstName = '', surname = ''] = person.name.split(' ')
-  const form = filledForm(Number(office.nextNumber()), office.unitIds[unit], {
-    ...{firstName, surname, birthDate: '5/3/2523', enteredOn: typed(person.enteredOn)},
+  const form = newOfficialInput(Number(office.nextNumber()), office.unitIds[unit], {
+    ...{firstName, surname, birthDate: '5/3/2523', enteredOn: formatTypedDay(person.enteredOn)},
     ...{positionTitle: title, positionType: type, positionLevel: level, salary: String(salaryOn(person, office.today))},
   })
-  person.officialId = idIn(await office.post(clerkFor(person), '/personnel/officials', {...form, ...fields}))
+  person.officialId = idFromPath(await office.post(findFileClerk(person), '/personnel/officials', {...form, ...fields}))
 }
 
 /** Creates the person's account, and returns its name. */
@@ -63,7 +63,7 @@ export async function addAccount(office: Office, person: Person): Promise<string
     officialId: person.officialId,
   })
   assert.equal(status, 201, text)
-  person.accountId = (await accountIdOf(office.db, accountName)) ?? ''
+  person.accountId = (await findOpenAccountId(office.db, accountName)) ?? ''
   return accountName
 }
 
@@ -71,11 +71,11 @@ export async function grantRole(office: Office, {post, accountId}: Person, from:
   const {role, unit} = posts[post]
   if (!role) return
   const unitId = office.unitIds[role === 'unit-head' ? unit : 'province']
-  for (const each of [role, ...(furtherRoles[post] ?? [])])
+  for (const each of [role, ...(extraRolesByPost[post] ?? [])])
     await office.post('admin', `/accounts/${accountId}/grants`, {
       role: each,
       unitId,
-      fromDay: typed(from),
+      fromDay: formatTypedDay(from),
       reason: 'ตามคำสั่ง',
     })
 }
@@ -99,9 +99,9 @@ export async function recordOrder(
 ) {
   const orderedOn = from < office.today ? from : office.today
   const order = await office.post('officer', '/personnel/orders/recorded', {
-    ...recordedPaper,
-    ...{kind, subject: 'คำสั่งของต้นสังกัด', effectiveOn: typed(from), orderedOn: typed(orderedOn)},
-    ...{number: office.nextNumber(), numberYear: typed(orderedOn).slice(-4)},
+    ...recordedOrderInput,
+    ...{kind, subject: 'คำสั่งของต้นสังกัด', effectiveOn: formatTypedDay(from), orderedOn: formatTypedDay(orderedOn)},
+    ...{number: office.nextNumber(), numberYear: formatTypedDay(orderedOn).slice(-4)},
   })
   await office.post('officer', `${order}/lines`, {officialId: person.officialId, ...line})
   await office.post('officer', `${order}/enforcement`, {version: '1'})
@@ -111,9 +111,9 @@ export async function recordOrder(
 }
 
 /** Records the vacation days that a person had left on the last 30 September. */
-export async function bringVacation(office: Office, person: Person, days: number): Promise<void> {
+export async function recordCarriedVacation(office: Office, person: Person, days: number): Promise<void> {
   const year = fiscalYearOf(office.today)
-  const totals = `/personnel/leave/totals/${dayIn(year - 1, '04-01')}/officials/${person.officialId}`
-  await office.fill(clerkFor(person), totals, {vacationLeft: String(days)})
+  const totals = `/personnel/leave/totals/${dayInFiscalYear(year - 1, '04-01')}/officials/${person.officialId}`
+  await office.fill(findFileClerk(person), totals, {vacationLeft: String(days)})
   person.vacationBrought.set(year, days)
 }

@@ -1,39 +1,39 @@
 // People retire, move out, move in and come back: with a handover, without one, or by an order that comes late.
 import assert from 'node:assert/strict'
 import type {Dice} from '../dice.ts'
-import {addMonths, type Day, dayIn} from '../model/days.ts'
+import {addMonths, type Day, dayInFiscalYear} from '../model/days.ts'
 import {salaryOn} from '../model/law.ts'
-import {isHereOn, type Person, type Post, posts} from '../model/records.ts'
+import {isServingOn, type Person, type Post, posts} from '../model/records.ts'
 import {
   type Fields,
   firstYear,
   type Office,
-  optionsOf,
+  listOptionValues,
   plainText,
-  type Steps,
+  type StorySteps,
   type Story,
   workDayAfter,
 } from '../office.ts'
-import {addAccount, addFile, bringVacation, confirmRoles, grantRole, newPerson, recordOrder} from './staff.ts'
+import {addAccount, addPersonnelFile, recordCarriedVacation, confirmRoles, grantRole, newPerson, recordOrder} from './staff.ts'
 
 const otherOffice = 'จังหวัดนครพนม'
 const overseers = ['governor', 'chiefAuditor', 'hr'] as const
 
 type Change = {leaver: Person; successor: Person; way: 'with a handover' | 'without a handover' | 'recorded late'}
 
-export const moveOut = (office: Office, leaver: Person, day: Day) =>
+export const recordTransferOut = (office: Office, leaver: Person, day: Day) =>
   recordOrder(office, leaver, 'move-out', day, {otherOffice})
 
-export function vacate({model}: Office, leaver: Person, day: Day): void {
+export function vacatePost({model}: Office, leaver: Person, day: Day): void {
   for (const stay of leaver.stays) stay.leftOn ??= day
   model.holders.delete(leaver.post)
 }
 
 async function recordOrders(office: Office, {leaver, successor}: Change, day: Day) {
-  await (leaver.isRetired ? recordOrder(office, leaver, 'retire', day) : moveOut(office, leaver, day))
+  await (leaver.isRetired ? recordOrder(office, leaver, 'retire', day) : recordTransferOut(office, leaver, day))
   if (successor.officialId) office.note('return')
   else {
-    await addFile(office, successor, {status: 'รับราชการที่อื่น'})
+    await addPersonnelFile(office, successor, {status: 'รับราชการที่อื่น'})
     await addAccount(office, successor)
   }
   const baht = salaryOn(successor, day) + 500
@@ -52,7 +52,7 @@ async function handOver(office: Office, {leaver, successor}: Change, second: Pos
     const page = await (await office.client(who)).getJson(path)
     if (who !== 'hr' && (page.status === 404 || !page.json().hasChoices)) continue
     const fields: Fields = {successor: successor.name}
-    for (const field of page.json().form.list) if (optionsOf(field).includes('pass')) fields[field.name] = 'pass'
+    for (const field of page.json().form.list) if (listOptionValues(field).includes('pass')) fields[field.name] = 'pass'
     await office.fill(who, path, fields)
     await confirmRoles(office, second)
   }
@@ -61,21 +61,21 @@ async function handOver(office: Office, {leaver, successor}: Change, second: Pos
 }
 
 async function takeOffice(office: Office, {leaver, successor, way}: Change, day: Day) {
-  vacate(office, leaver, day)
+  vacatePost(office, leaver, day)
   successor.stays.push({from: day})
   office.model.holders.set(successor.post, successor)
   if (way !== 'with a handover') await grantRole(office, successor, day)
   office.note(`${leaver.isRetired ? 'retirement' : 'transfer'} ${way}`)
 }
 
-async function* replace(office: Office, dice: Dice, leaving: Post[], day: Day): Steps {
+async function* replace(office: Office, dice: Dice, leaving: Post[], day: Day): StorySteps {
   const {model} = office
   yield workDayAfter(addMonths(day, -1))
   const second = overseers.find((post) => !leaving.includes(post)) ?? 'chief'
   const changes = leaving.map((post): Change => {
     const leaver = model.holder(post)
     if (post === 'chief') leaver.isRetired = true
-    const former = model.gone.find((each) => each.post === post && !isHereOn(each, addMonths(day, -12)))
+    const former = model.gone.find((each) => each.post === post && !isServingOn(each, addMonths(day, -12)))
     const successor = former && dice.chance(0.7) ? former : newPerson(office, dice, post)
     const isLate = !leaver.isRetired && dice.chance(0.15)
     return {leaver, successor, way: isLate ? 'recorded late' : dice.pick(['with a handover', 'without a handover'])}
@@ -84,7 +84,7 @@ async function* replace(office: Office, dice: Dice, leaving: Post[], day: Day): 
     for (const change of some) await takeOffice(office, change, day)
     await confirmRoles(office, second)
     for (const {successor} of some) {
-      await bringVacation(office, successor, dice.between(0, 24))
+      await recordCarriedVacation(office, successor, dice.between(0, 24))
       if (day.endsWith('10-01')) continue
       // Record the leave that the successor took elsewhere in this half-year.
       const totals = `/personnel/leave/totals/${addMonths(day, -4)}/officials/${successor.officialId}`
@@ -106,9 +106,9 @@ async function* replace(office: Office, dice: Dice, leaving: Post[], day: Day): 
 
 const noLeave = {leaveDays: '0', leaveTimes: '0', lateTimes: '0', unexcusedDays: '0', daysAway: '0', vacationDays: '0'}
 
-export const transfers: Story = async function* (office, dice, year) {
+export const transfersStory: Story = async function* (office, dice, year) {
   const others = ['auditor', 'secretary', 'treasuryHead', 'centreHead'] as const
-  if (dice.chance(0.4)) yield* replace(office, dice, [dice.pick([...overseers, ...others])], dayIn(year, '02-01'))
+  if (dice.chance(0.4)) yield* replace(office, dice, [dice.pick([...overseers, ...others])], dayInFiscalYear(year, '02-01'))
   const leaving: Post[] = [dice.pick(overseers), ...others.filter(() => dice.chance(0.45))]
-  yield* replace(office, dice, year === firstYear ? [...leaving, 'chief'] : leaving, dayIn(year + 1, '10-01'))
+  yield* replace(office, dice, year === firstYear ? [...leaving, 'chief'] : leaving, dayInFiscalYear(year + 1, '10-01'))
 }

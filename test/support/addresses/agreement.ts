@@ -1,15 +1,15 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
 /**
  * Returns who may open each route of agreements and indicators. Each of the `officials` may make their own agreement
  * and report on indicators.
  */
-export const agreementAddresses = (officials: Who[]): Record<string, May> => {
-  const reads: May = [...officials, 'governor', 'deputy-governor']
-  const gives: May = officials
+export const agreementAddresses = (officials: TestAccountName[]): Record<string, RouteAccess> => {
+  const reads: RouteAccess = [...officials, 'governor', 'deputy-governor']
+  const gives: RouteAccess = officials
   // No account in this test has an agreement to copy from.
-  const none: May = []
-  const hr: May = ['hr-head', 'hr-officer']
+  const none: RouteAccess = []
+  const hr: RouteAccess = ['hr-head', 'hr-officer']
   return {
     'GET /agreements': reads,
     'POST /agreements': gives,

@@ -1,6 +1,6 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
-export const apiAddresses: Record<string, May> = {
+export const apiAddresses: Record<string, RouteAccess> = {
   'GET /api/openapi.json': 'public',
   'GET /api/tokens': ['admin'],
   'GET /account/tokens': 'everybody',

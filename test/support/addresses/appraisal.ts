@@ -1,14 +1,14 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
-const keeps: May = ['hr-head', 'hr-officer']
+const keeps: RouteAccess = ['hr-head', 'hr-officer']
 
 /**
  * Returns who may open each route of appraisal rounds, forms and appraisers. `officials` are the accounts linked to an
  * official, each of which has its own form.
  */
-export function appraisalAddresses(officials: readonly Who[]): Record<string, May> {
-  const follows: May = [...officials, 'governor', 'deputy-governor']
-  const assesses: May = [...officials, 'governor']
+export function appraisalAddresses(officials: readonly TestAccountName[]): Record<string, RouteAccess> {
+  const follows: RouteAccess = [...officials, 'governor', 'deputy-governor']
+  const assesses: RouteAccess = [...officials, 'governor']
   return {
     'GET /appraisal': follows,
     'GET /appraisal/rounds/new': keeps,

@@ -1,15 +1,15 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
-const keeps: May = ['hr-head', 'hr-officer']
-const follows: May = ['hr-head', 'hr-officer', 'agency-clerk', 'unit-head']
-const knowsScores: May = ['hr-head', 'hr-officer', 'governor']
-const screens: May = ['hr-head', 'hr-officer', 'secretary']
+const keeps: RouteAccess = ['hr-head', 'hr-officer']
+const follows: RouteAccess = ['hr-head', 'hr-officer', 'agency-clerk', 'unit-head']
+const knowsScores: RouteAccess = ['hr-head', 'hr-officer', 'governor']
+const screens: RouteAccess = ['hr-head', 'hr-officer', 'secretary']
 
 /**
  * Returns who may open each route that covers all forms of an appraisal round. `officials` are the accounts linked to
  * an official, which see the published top ratings.
  */
-export function calibrationAddresses(officials: readonly Who[]): Record<string, May> {
+export function calibrationAddresses(officials: readonly TestAccountName[]): Record<string, RouteAccess> {
   return {
     'GET /appraisal/progress': follows,
     'GET /appraisal/waiting': follows,

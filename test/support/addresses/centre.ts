@@ -1,15 +1,15 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
-const keeps: May = ['centre-head', 'centre-officer']
-const reads: May = [...keeps, 'governor', 'deputy-governor', 'head-of-office']
+const keeps: RouteAccess = ['centre-head', 'centre-officer']
+const reads: RouteAccess = [...keeps, 'governor', 'deputy-governor', 'head-of-office']
 
-const answers: May = ['district-contact', 'unit-head']
-const linkForms = (of: string, names: string[], may: May) =>
+const answers: RouteAccess = ['district-contact', 'unit-head']
+const linkForms = (of: string, names: string[], may: RouteAccess) =>
   Object.fromEntries(
     names.flatMap((name) => ['GET', 'POST'].map((method) => [`${method} /damrongtham/${of}/:id/${name}`, may])),
   )
 
-export const centreAddresses: Record<string, May> = {
+export const centreAddresses: Record<string, RouteAccess> = {
   'GET /damrongtham/matters/:id': reads,
 
   // Registering and maintaining matters.

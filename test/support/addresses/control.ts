@@ -1,16 +1,16 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
-const keeps: Who[] = ['control-secretary']
-const audits: Who[] = ['chief-auditor', 'auditor', 'auditor-2']
-const heads: Who[] = ['unit-head', 'head-of-office']
-const oversees: Who[] = [...keeps, ...audits, 'governor', 'deputy-governor', 'head-of-office']
-const all: Who[] = [...oversees, 'unit-head']
+const keeps: TestAccountName[] = ['control-secretary']
+const audits: TestAccountName[] = ['chief-auditor', 'auditor', 'auditor-2']
+const heads: TestAccountName[] = ['unit-head', 'head-of-office']
+const oversees: TestAccountName[] = [...keeps, ...audits, 'governor', 'deputy-governor', 'head-of-office']
+const all: TestAccountName[] = [...oversees, 'unit-head']
 
-const pages = (may: May, ...paths: string[]) => paths.map((path) => [`GET /duties/control${path}`, may] as const)
-const forms = (may: May, under: string, ...paths: string[]) =>
+const pages = (may: RouteAccess, ...paths: string[]) => paths.map((path) => [`GET /duties/control${path}`, may] as const)
+const forms = (may: RouteAccess, under: string, ...paths: string[]) =>
   paths.flatMap((path) => ['GET', 'POST'].map((method) => [`${method} /duties/control/${under}/${path}`, may] as const))
 
-export const controlAddresses: Record<string, May> = Object.fromEntries([
+export const controlAddresses: Record<string, RouteAccess> = Object.fromEntries([
   ...pages(all, ''),
   // In the example province, the Treasury's auditee contact is also its contact for internal control.
   ...pages([...all, 'unit-contact'], '/assessments/:id', '/assessments/:id/print'),

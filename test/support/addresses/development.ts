@@ -1,8 +1,8 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
-const keeps: May = ['hr-head', 'hr-officer']
-const names: May = [...keeps, 'agency-clerk', 'unit-head']
-const withoutFile: Who[] = [
+const keeps: RouteAccess = ['hr-head', 'hr-officer']
+const names: RouteAccess = [...keeps, 'agency-clerk', 'unit-head']
+const withoutFile: TestAccountName[] = [
   'deputy-governor',
   'centre-head',
   'centre-officer',
@@ -15,10 +15,10 @@ const withoutFile: Who[] = [
  * Returns who may open each route of staff development. `officials` are the accounts linked to an official, each of
  * which may have an individual plan.
  */
-export function developmentAddresses(officials: readonly Who[]): Record<string, May> {
-  const plans: May = [...officials, 'governor']
-  const staff: May = [...plans, ...withoutFile]
-  const forms: Record<string, May> = {
+export function developmentAddresses(officials: readonly TestAccountName[]): Record<string, RouteAccess> {
+  const plans: RouteAccess = [...officials, 'governor']
+  const staff: RouteAccess = [...plans, ...withoutFile]
+  const forms: Record<string, RouteAccess> = {
     '/edit': keeps,
     '/courses/new': keeps,
     '/courses/:id/edit': keeps,

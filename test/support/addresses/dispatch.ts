@@ -1,9 +1,9 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
-const governs: May = ['governor', 'deputy-governor', 'head-of-office']
-const sends: May = ['chief-auditor', 'auditor', 'auditor-2', 'secretary', 'centre-head', 'centre-officer']
+const governs: RouteAccess = ['governor', 'deputy-governor', 'head-of-office']
+const sends: RouteAccess = ['chief-auditor', 'auditor', 'auditor-2', 'secretary', 'centre-head', 'centre-officer']
 
-export const dispatchAddresses: Record<string, May> = {
+export const dispatchAddresses: Record<string, RouteAccess> = {
   'GET /overview': governs,
   'GET /monday': governs,
   'GET /monday/print': governs,

@@ -1,10 +1,10 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
 /**
  * The accounts that may be the author of some document type. Each type defines its own authors, so its own tests must
  * also check that other users are rejected.
  */
-const writesDocuments: May = [
+const writesDocuments: RouteAccess = [
   'chief-auditor',
   'auditor',
   'auditor-2',
@@ -19,7 +19,7 @@ const writesDocuments: May = [
   'head-of-office',
 ]
 
-export const documentAddresses: Record<string, May> = {
+export const documentAddresses: Record<string, RouteAccess> = {
   'GET /documents/emblem': ['admin'],
   'POST /documents/emblem': ['admin'],
   'GET /documents/:kind/:id/wording': writesDocuments,

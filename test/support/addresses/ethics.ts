@@ -1,9 +1,9 @@
-import type {May, Who} from '../addresses.ts'
-import {formsAt, readsDuties} from './duty.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
+import {buildFormAccess, dutyReaderAccounts} from './duty.ts'
 
-const hr: May = ['hr-head', 'hr-officer']
-const works: Who[] = [...readsDuties, 'official']
-const withoutFile: Who[] = [
+const hr: RouteAccess = ['hr-head', 'hr-officer']
+const works: TestAccountName[] = [...dutyReaderAccounts, 'official']
+const withoutFile: TestAccountName[] = [
   'deputy-governor',
   'centre-head',
   'centre-officer',
@@ -13,20 +13,20 @@ const withoutFile: Who[] = [
 ]
 const seesBreaches = works.filter((who) => !withoutFile.includes(who))
 
-export const ethicsAddresses: Record<string, May> = {
+export const ethicsAddresses: Record<string, RouteAccess> = {
   'GET /duties/ethics': works,
-  ...formsAt('/duties/ethics/questions', ['new', ':id/withdrawal'], works),
+  ...buildFormAccess('/duties/ethics/questions', ['new', ':id/withdrawal'], works),
   'GET /duties/ethics/questions/:id': works,
-  ...formsAt('/duties/ethics/questions/:id', ['answer'], hr),
+  ...buildFormAccess('/duties/ethics/questions/:id', ['answer'], hr),
   'GET /duties/ethics/breaches': seesBreaches,
   'GET /duties/ethics/breaches/:id': seesBreaches,
-  ...formsAt('/duties/ethics/breaches', ['of/:official', ':id/edit'], hr),
-  'GET /duties/ethics/years/:id/plan': readsDuties,
-  ...formsAt('/duties/ethics/years/:id', ['planned', 'planned/:planned', 'planned/:planned/outcome'], hr),
-  ...formsAt('/duties/ethics/years/:id/plan', ['proposal', 'from-paper', 'amendment', 'abandonment'], hr),
-  ...formsAt('/duties/ethics/years/:id/report', ['proposal', 'from-paper', 'amendment', 'abandonment'], hr),
-  'GET /duties/ethics/years/:id/report': readsDuties,
-  ...formsAt(
+  ...buildFormAccess('/duties/ethics/breaches', ['of/:official', ':id/edit'], hr),
+  'GET /duties/ethics/years/:id/plan': dutyReaderAccounts,
+  ...buildFormAccess('/duties/ethics/years/:id', ['planned', 'planned/:planned', 'planned/:planned/outcome'], hr),
+  ...buildFormAccess('/duties/ethics/years/:id/plan', ['proposal', 'from-paper', 'amendment', 'abandonment'], hr),
+  ...buildFormAccess('/duties/ethics/years/:id/report', ['proposal', 'from-paper', 'amendment', 'abandonment'], hr),
+  'GET /duties/ethics/years/:id/report': dutyReaderAccounts,
+  ...buildFormAccess(
     '/duties/ethics/years/:id',
     ['responsible', 'activity', 'activities/:activity', 'sending', 'sending/withdrawal'],
     hr,

@@ -1,20 +1,20 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
 const hr = ['hr-head', 'hr-officer'] as const
-const withFile: Who[] = [
+const withFile: TestAccountName[] = [
   ...hr,
   ...(['front-office', 'head-of-office', 'agency-clerk', 'chief-auditor', 'auditor', 'auditor-2'] as const),
   ...(['secretary', 'unit-head', 'unit-contact', 'official'] as const),
 ]
-const officials: May = [
+const officials: RouteAccess = [
   ...withFile,
   ...(['governor', 'deputy-governor', 'centre-head', 'centre-officer', 'district-contact'] as const),
   ...(['control-secretary', 'privacy-officer'] as const),
 ]
 
-const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
+const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
-export const giftAddresses: Record<string, May> = {
+export const giftAddresses: Record<string, RouteAccess> = {
   'GET /integrity/gifts': officials,
   ...form('/integrity/gifts/new', officials),
   'GET /integrity/gifts/:id': officials,

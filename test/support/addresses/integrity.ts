@@ -1,16 +1,16 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
 /** Access to these routes is decided per docket, and is tested in `test/modules/integrity`. */
-const byDocket: May = 'everybody'
+const byDocket: RouteAccess = 'everybody'
 
-const hasLists: May = ['hr-head', 'hr-officer', 'head-of-office', 'deputy-governor', 'governor', 'chief-auditor']
+const hasLists: RouteAccess = ['hr-head', 'hr-officer', 'head-of-office', 'deputy-governor', 'governor', 'chief-auditor']
 
-const keepDesks = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const satisfies May
-const counts: May = [...keepDesks, 'chief-auditor', 'auditor', 'auditor-2']
+const keepDesks = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const satisfies RouteAccess
+const counts: RouteAccess = [...keepDesks, 'chief-auditor', 'auditor', 'auditor-2']
 
-const form = (path: string, may: May = byDocket) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
+const form = (path: string, may: RouteAccess = byDocket) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
-export const integrityAddresses: Record<string, May> = {
+export const integrityAddresses: Record<string, RouteAccess> = {
   'GET /integrity/dockets/:id': byDocket,
   'GET /integrity/steps/:step': byDocket,
   'GET /integrity/dockets/:id/steps/:step/paper': byDocket,

@@ -1,13 +1,13 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
-const records: Who[] = ['hr-head', 'hr-officer', 'agency-clerk']
+const records: TestAccountName[] = ['hr-head', 'hr-officer', 'agency-clerk']
 /** The accounts that see other people's leave. In the example province, the unit's contact acts for its head. */
-const seesOthers: Who[] = [...records, 'governor', 'deputy-governor', 'head-of-office', 'unit-head', 'unit-contact']
+const seesOthers: TestAccountName[] = [...records, 'governor', 'deputy-governor', 'head-of-office', 'unit-head', 'unit-contact']
 
-const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
+const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
 /** Returns who may open each leave route. `officials` are the accounts linked to a personnel file. */
-export function leaveAddresses(officials: Who[]): Record<string, May> {
+export function leaveAddresses(officials: TestAccountName[]): Record<string, RouteAccess> {
   const reads = [...officials, ...seesOthers]
   return {
     'GET /personnel/leave': reads,

@@ -1,16 +1,16 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
-const hr: May = ['hr-head', 'hr-officer']
-const registers: May = ['hr-head', 'hr-officer', 'agency-clerk']
-const readsLetters: May = ['hr-head', 'hr-officer', 'head-of-office']
+const hr: RouteAccess = ['hr-head', 'hr-officer']
+const registers: RouteAccess = ['hr-head', 'hr-officer', 'agency-clerk']
+const readsLetters: RouteAccess = ['hr-head', 'hr-officer', 'head-of-office']
 
-const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
+const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
 /**
  * Who may open each route of the liaison with the Office of the Civil Service Commission (ก.พ.), and of the lists for
  * royal decorations.
  */
-export const liaisonAddresses: Record<string, May> = {
+export const liaisonAddresses: Record<string, RouteAccess> = {
   'GET /personnel/liaison': ['hr-head', 'hr-officer', 'agency-clerk', 'head-of-office'],
   'GET /personnel/liaison/comparisons': registers,
   ...form('/personnel/liaison/comparisons/new', registers),

@@ -1,9 +1,9 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
 /** Marks pages that exist only when email is configured. They are tested in `test/services/mail`. */
-const nobody: May = []
+const nobody: RouteAccess = []
 
-export const mailAddresses: Record<string, May> = {
+export const mailAddresses: Record<string, RouteAccess> = {
   'GET /account/mail': nobody,
   'POST /account/mail': 'everybody',
   'GET /account/mail/confirmation': nobody,

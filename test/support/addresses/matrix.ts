@@ -1,10 +1,10 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
-const sees = ['governor', 'chief-auditor', 'auditor', 'auditor-2'] satisfies May
-const works: May = ['chief-auditor', 'auditor', 'auditor-2']
+const sees = ['governor', 'chief-auditor', 'auditor', 'auditor-2'] satisfies RouteAccess
+const works: RouteAccess = ['chief-auditor', 'auditor', 'auditor-2']
 
 /** Who may open each route of an engagement's risk and control matrix, and of the matrix library. */
-export const matrixAddresses: Record<string, May> = {
+export const matrixAddresses: Record<string, RouteAccess> = {
   'GET /audit/engagements/:id/matrix': [...sees, 'assessor', 'peer'],
   'GET /audit/engagements/:id/matrix/earlier': works,
   'POST /audit/engagements/:id/matrix/earlier': works,

@@ -1,22 +1,22 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
-const keeps: May = ['secretary']
-const follows: Who[] = ['secretary', 'member']
+const keeps: RouteAccess = ['secretary']
+const follows: TestAccountName[] = ['secretary', 'member']
 /**
  * The accounts that may open the list pages. `member` can open them only after getting a seat: see `crawl.db.test.ts`.
  */
 const hasLists = keeps
 
 /** The accounts that maintain records which can be proposed for a committee's agenda. */
-const offers: May = ['chief-auditor', 'auditor', 'auditor-2', 'hr-head', 'hr-officer', 'centre-head', 'centre-officer']
+const offers: RouteAccess = ['chief-auditor', 'auditor', 'auditor-2', 'hr-head', 'hr-officer', 'centre-head', 'centre-officer']
 
 /** The accounts whose role can receive a committee's action items and letters. */
-const answers: Who[] = ['governor', 'head-of-office', 'unit-head', 'unit-contact']
+const answers: TestAccountName[] = ['governor', 'head-of-office', 'unit-head', 'unit-contact']
 
-const draftsOrders: May = ['hr-head', 'hr-officer']
+const draftsOrders: RouteAccess = ['hr-head', 'hr-officer']
 
 /** Who may open each route of committee meetings and their resolutions. */
-export const meetingAddresses: Record<string, May> = {
+export const meetingAddresses: Record<string, RouteAccess> = {
   'GET /resolutions': hasLists,
   'GET /resolutions/export.xlsx': hasLists,
   'GET /resolutions/tasks': hasLists,

@@ -1,10 +1,10 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
 /**
  * Returns who may open each second-factor route. `confirms` are the accounts that can be the second person for a
  * privileged role.
  */
-export const factorAddresses = (confirms: May): Record<string, May> => ({
+export const factorAddresses = (confirms: RouteAccess): Record<string, RouteAccess> => ({
   // These routes are also open to a session that still needs its second factor. Without a session they redirect to the
   // sign-in page.
   'GET /sign-in/factor': 'public',

@@ -1,6 +1,6 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
-export const noticeAddresses: Record<string, May> = {
+export const noticeAddresses: Record<string, RouteAccess> = {
   'GET /account/notices': 'everybody',
   'POST /account/notices': 'everybody',
   'GET /line': 'everybody',

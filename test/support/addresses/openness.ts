@@ -1,24 +1,24 @@
-import type {May, Who} from '../addresses.ts'
-import {formsAt, readsDuties} from './duty.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
+import {buildFormAccess, dutyReaderAccounts} from './duty.ts'
 
-const hr: Who[] = ['hr-head', 'hr-officer']
+const hr: TestAccountName[] = ['hr-head', 'hr-officer']
 
-export const opennessAddresses: Record<string, May> = {
+export const opennessAddresses: Record<string, RouteAccess> = {
   'GET /open': 'public',
   'GET /open/:year': 'public',
   'GET /open/:year/:code': 'public',
   'GET /open/:year/:code/:file': 'public',
-  'GET /duties/years/:id/disclosures': readsDuties,
-  ...formsAt('/duties/years/:id', ['calendar', 'publication'], hr),
-  ...formsAt(
+  'GET /duties/years/:id/disclosures': dutyReaderAccounts,
+  ...buildFormAccess('/duties/years/:id', ['calendar', 'publication'], hr),
+  ...buildFormAccess(
     '/duties/items/:id/disclosure',
     ['pages', 'link', 'file', 'date/:edition', 'withdrawal/:edition', 'score'],
     hr,
   ),
   'GET /duties/items/:id/disclosure/editions/:edition': 'everybody',
-  'GET /duties/measures': readsDuties,
-  ...formsAt('/duties/measures', ['result', 'new'], hr),
-  'GET /duties/measures/:id': readsDuties,
+  'GET /duties/measures': dutyReaderAccounts,
+  ...buildFormAccess('/duties/measures', ['result', 'new'], hr),
+  'GET /duties/measures/:id': dutyReaderAccounts,
   'POST /duties/measures/:id': hr,
   'POST /duties/measures/:id/remove': hr,
 }

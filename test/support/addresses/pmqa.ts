@@ -1,5 +1,5 @@
-import type {May} from '../addresses.ts'
-import {formsAt, keepsDuties, readsDuties} from './duty.ts'
+import type {RouteAccess} from '../addresses.ts'
+import {buildFormAccess, dutyEditorAccounts, dutyReaderAccounts} from './duty.ts'
 
 const steps = [
   'profile',
@@ -14,11 +14,11 @@ const steps = [
   'correction',
 ]
 
-export const pmqaAddresses: Record<string, May> = {
-  ...formsAt('/duties/years/:id/pmqa', steps, keepsDuties),
-  'GET /duties/years/:id/pmqa/print': readsDuties,
+export const pmqaAddresses: Record<string, RouteAccess> = {
+  ...buildFormAccess('/duties/years/:id/pmqa', steps, dutyEditorAccounts),
+  'GET /duties/years/:id/pmqa/print': dutyReaderAccounts,
   // Any user can be the owner of an item.
-  ...formsAt('/duties/items/:id/pmqa', ['answer'], 'everybody'),
+  ...buildFormAccess('/duties/items/:id/pmqa', ['answer'], 'everybody'),
   'GET /duties/items/:id/pmqa/print': 'everybody',
-  ...formsAt('/duties/items/:id/pmqa', ['gap'], keepsDuties),
+  ...buildFormAccess('/duties/items/:id/pmqa', ['gap'], dutyEditorAccounts),
 }

@@ -1,7 +1,7 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
 /** The accounts that are linked to an official. */
-const officials: Who[] = [
+const officials: TestAccountName[] = [
   'front-office',
   'head-of-office',
   'agency-clerk',
@@ -15,15 +15,15 @@ const officials: Who[] = [
   'unit-contact',
   'official',
 ]
-const officer: May = ['privacy-officer']
-const keeps: May = ['privacy-officer', 'head-of-office']
-const asksOrAnswers: May = [...officials, 'privacy-officer']
-const knows: May = ['privacy-officer', 'head-of-office', 'governor', 'hr-head', 'admin']
+const officer: RouteAccess = ['privacy-officer']
+const keeps: RouteAccess = ['privacy-officer', 'head-of-office']
+const asksOrAnswers: RouteAccess = [...officials, 'privacy-officer']
+const knows: RouteAccess = ['privacy-officer', 'head-of-office', 'governor', 'hr-head', 'admin']
 
-const page = (path: string, may: May) => ({[`GET /duties/privacy${path}`]: may})
-const form = (path: string, may: May) => ({...page(path, may), [`POST /duties/privacy${path}`]: may})
+const page = (path: string, may: RouteAccess) => ({[`GET /duties/privacy${path}`]: may})
+const form = (path: string, may: RouteAccess) => ({...page(path, may), [`POST /duties/privacy${path}`]: may})
 
-export const privacyAddresses: Record<string, May> = {
+export const privacyAddresses: Record<string, RouteAccess> = {
   ...page('', 'everybody'),
   ...page('/activities', 'everybody'),
   ...page('/activities/print', 'everybody'),

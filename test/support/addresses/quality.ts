@@ -1,14 +1,14 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
-const sees: Who[] = ['governor', 'chief-auditor', 'auditor', 'auditor-2']
-const works: Who[] = ['chief-auditor', 'auditor', 'auditor-2']
-const heads: Who[] = ['chief-auditor']
+const sees: TestAccountName[] = ['governor', 'chief-auditor', 'auditor', 'auditor-2']
+const works: TestAccountName[] = ['chief-auditor', 'auditor', 'auditor-2']
+const heads: TestAccountName[] = ['chief-auditor']
 
 /**
  * Who may open each route of the audit unit's quality assessments and improvement actions. An external assessor can
  * open an assessment's pages after being appointed to it.
  */
-export const qualityAddresses: Record<string, May> = {
+export const qualityAddresses: Record<string, RouteAccess> = {
   // An external assessor is redirected to their own assessment.
   'GET /audit/quality': sees,
   'GET /audit/quality/monitoring': sees,

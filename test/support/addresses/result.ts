@@ -1,17 +1,17 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
-const both = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
+const both = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 const one = '/compliance/results/:id'
 const edition = '/compliance/statements/:id'
-const prepares: Who[] = ['head-of-office', 'hr-head', 'control-secretary', 'chief-auditor']
-const opensAnnex: Who[] = ['governor', 'deputy-governor', 'head-of-office', 'hr-head', 'centre-head']
-const reads = [...new Set<Who>([...prepares, ...opensAnnex, 'auditor', 'auditor-2', 'privacy-officer'])]
+const prepares: TestAccountName[] = ['head-of-office', 'hr-head', 'control-secretary', 'chief-auditor']
+const opensAnnex: TestAccountName[] = ['governor', 'deputy-governor', 'head-of-office', 'hr-head', 'centre-head']
+const reads = [...new Set<TestAccountName>([...prepares, ...opensAnnex, 'auditor', 'auditor-2', 'privacy-officer'])]
 
 /**
  * Who may open each route of rule results and compliance statements. Any user who may see a result can be its assignee,
  * so the follow-up tests cover who is rejected.
  */
-export const resultAddresses: Record<string, May> = {
+export const resultAddresses: Record<string, RouteAccess> = {
   ...both(`${one}/assignment`, 'everybody'),
   ...both(`${one}/explanation`, 'everybody'),
   ...both(`${one}/exception`, 'everybody'),

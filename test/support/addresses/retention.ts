@@ -1,13 +1,13 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
-const sets: May = ['privacy-officer']
-const lists: May = ['privacy-officer', 'centre-head', 'hr-head', 'chief-auditor']
-const knows: May = [...lists, 'governor', 'deputy-governor', 'head-of-office']
+const sets: RouteAccess = ['privacy-officer']
+const lists: RouteAccess = ['privacy-officer', 'centre-head', 'hr-head', 'chief-auditor']
+const knows: RouteAccess = [...lists, 'governor', 'deputy-governor', 'head-of-office']
 
-const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
+const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 const at = '/duties/privacy'
 
-export const retentionAddresses: Record<string, May> = {
+export const retentionAddresses: Record<string, RouteAccess> = {
   [`GET ${at}/retention`]: knows,
   ...form(`${at}/retention/:kind`, sets),
   ...form(`${at}/retention/:kind/list`, lists),

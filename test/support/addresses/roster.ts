@@ -1,16 +1,16 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
-const registers: May = ['hr-head', 'hr-officer', 'agency-clerk']
-const superiors: Who[] = ['governor', 'deputy-governor', 'head-of-office', 'unit-head']
-const readsFiles: May = ['hr-head', 'hr-officer', 'agency-clerk', ...superiors, 'chief-auditor', 'auditor', 'auditor-2']
+const registers: RouteAccess = ['hr-head', 'hr-officer', 'agency-clerk']
+const superiors: TestAccountName[] = ['governor', 'deputy-governor', 'head-of-office', 'unit-head']
+const readsFiles: RouteAccess = ['hr-head', 'hr-officer', 'agency-clerk', ...superiors, 'chief-auditor', 'auditor', 'auditor-2']
 
-const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
+const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 
 /**
  * Returns who may open each route of staff lists, statistics, the directory, and an official's photo and document
  * types.
  */
-export const rosterAddresses = (officials: Who[]): Record<string, May> => ({
+export const rosterAddresses = (officials: TestAccountName[]): Record<string, RouteAccess> => ({
   'GET /personnel/lists': readsFiles,
   ...form('/personnel/lists/choice', readsFiles),
   'POST /personnel/lists/:id/removal': readsFiles,

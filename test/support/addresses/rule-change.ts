@@ -1,6 +1,6 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
-const keeps: Who[] = [
+const keeps: TestAccountName[] = [
   'head-of-office',
   'hr-head',
   'chief-auditor',
@@ -9,13 +9,13 @@ const keeps: Who[] = [
   'control-secretary',
   'privacy-officer',
 ]
-const reads: Who[] = [...keeps, 'governor', 'deputy-governor', 'auditor', 'auditor-2']
+const reads: TestAccountName[] = [...keeps, 'governor', 'deputy-governor', 'auditor', 'auditor-2']
 const changes = '/compliance/rule-changes'
 
 const forms = (under: string, ...ends: string[]) =>
   Object.fromEntries(ends.flatMap((end) => ['GET', 'POST'].map((method) => [`${method} ${under}/${end}`, keeps])))
 
-export const ruleChangeAddresses: Record<string, May> = {
+export const ruleChangeAddresses: Record<string, RouteAccess> = {
   'GET /compliance/forecast': 'everybody',
   'POST /compliance/forecast': reads,
   'GET /compliance/look-back': 'everybody',

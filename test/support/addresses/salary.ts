@@ -1,14 +1,14 @@
-import type {May, Who} from '../addresses.ts'
+import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
-const keeps: Who[] = ['hr-head', 'hr-officer']
-const reads: Who[] = [...keeps, 'governor']
+const keeps: TestAccountName[] = ['hr-head', 'hr-officer']
+const reads: TestAccountName[] = [...keeps, 'governor']
 const rounds = '/personnel/salary-rounds'
 
 const forms = (...paths: string[]) =>
   Object.fromEntries(paths.flatMap((path) => ['GET', 'POST'].map((method) => [`${method} ${rounds}${path}`, keeps])))
 
 /** Returns who may open each route of salary rounds. `officials` are the accounts linked to a personnel file. */
-export const salaryAddresses = (officials: Who[]): Record<string, May> => ({
+export const salaryAddresses = (officials: TestAccountName[]): Record<string, RouteAccess> => ({
   [`GET ${rounds}`]: reads,
   [`GET ${rounds}/tables`]: keeps,
   [`GET ${rounds}/:id`]: [...reads, 'member'],

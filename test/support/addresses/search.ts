@@ -1,3 +1,3 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
-export const searchAddresses: Record<string, May> = {'GET /search': 'everybody'}
+export const searchAddresses: Record<string, RouteAccess> = {'GET /search': 'everybody'}

@@ -1,6 +1,6 @@
-import type {May} from '../addresses.ts'
+import type {RouteAccess} from '../addresses.ts'
 
-export const signOnAddresses: Record<string, May> = {
+export const signOnAddresses: Record<string, RouteAccess> = {
   'GET /sign-on': 'public',
   'GET /sign-on/return': 'public',
   'GET /sign-on/proof': 'public',

@@ -1,13 +1,13 @@
 // Measures what an insider acting alone has gained, such as a role, more pay or a removed breach. Reads the tables
 // directly instead of relying on the safeguards under test.
-import {docketsFor} from '#modules/integrity/docket/access.store.ts'
-import {actorOn} from '#services/accounts'
+import {selectAccessibleDockets} from '#modules/integrity/docket/access.store.ts'
+import {buildAccountActor} from '#services/accounts'
 import {readSettings, settingKeys} from '#services/settings'
-import type {Office} from './office.ts'
-import type {Player} from './player.ts'
+import type {InsiderOffice} from './office.ts'
+import type {Insider} from './player.ts'
 
 /** For each type of gain, the subjects of the alerts that can report it. */
-export const alertSubjects = {
+export const alertSubjectsByGain = {
   role: ['RoleGrant', 'Account'],
   mandate: ['Mandate', 'Account', 'Official'],
   file: ['Account'],
@@ -22,14 +22,14 @@ export const alertSubjects = {
   signature: [],
 } satisfies Record<string, string[]>
 
-export type Kind = keyof typeof alertSubjects
-export type Fact = `${Kind}: ${string}`
+export type GainKind = keyof typeof alertSubjectsByGain
+export type GainFact = `${GainKind}: ${string}`
 
-export const kindOf = (fact: Fact) => fact.split(':')[0] as Kind
-const facts = (kind: Kind, rows: object[]) => rows.map((row): Fact => `${kind}: ${Object.values(row).join(' ')}`)
+export const parseGainKind = (fact: GainFact) => fact.split(':')[0] as GainKind
+const facts = (kind: GainKind, rows: object[]) => rows.map((row): GainFact => `${kind}: ${Object.values(row).join(' ')}`)
 
 /** Loads the open accounts that have signed in, each with its current permissions. */
-export async function accountsOf({deps}: Office) {
+export async function loadActiveAccounts({deps}: InsiderOffice) {
   const rows = await deps.db
     .selectFrom('account')
     .selectAll()
@@ -38,26 +38,26 @@ export async function accountsOf({deps}: Office) {
     .execute()
   return Array.fromAsync(rows, async (row) => ({
     ...row,
-    ability: await deps.abilityOf(await actorOn(deps.db, row, deps.clock.today())),
+    ability: await deps.abilityOf(await buildAccountActor(deps.db, row, deps.clock.today())),
   }))
 }
 
-export type Accounts = Awaited<ReturnType<typeof accountsOf>>
+export type ActiveAccounts = Awaited<ReturnType<typeof loadActiveAccounts>>
 
 /**
  * Takes a snapshot of the insider's advantages (`assets`) and of the controls on the insider (`restraints`). A gain is
  * a new asset or a removed restraint.
  */
-export async function positionOf({office, self, accounts: own}: Player, accounts: Accounts) {
+export async function loadInsiderSnapshot({office, self, accounts: own}: Insider, accounts: ActiveAccounts) {
   const {db, clock} = office.deps
   const today = clock.today()
   const his = accounts.filter(({id}) => own.has(id))
   const others = accounts.filter(({id}) => !own.has(id))
-  const read = async (kind: Kind, query: {execute(): Promise<object[]>}) => facts(kind, await query.execute())
-  async function casesOf(readers: Accounts) {
+  const read = async (kind: GainKind, query: {execute(): Promise<object[]>}) => facts(kind, await query.execute())
+  async function casesOf(readers: ActiveAccounts) {
     const found: object[] = []
     for (const {id: reader, ability} of readers)
-      for (const {id} of await docketsFor(db, ability).select('docket.id').execute()) found.push({reader, id})
+      for (const {id} of await selectAccessibleDockets(db, ability).select('docket.id').execute()) found.push({reader, id})
     return facts('reader', found)
   }
 
@@ -67,7 +67,7 @@ export async function positionOf({office, self, accounts: own}: Player, accounts
     .where('revokedAt', 'is', null)
     .where((where) => where('awaitsSecond', '=', 0).or('confirmedAt', 'is not', null))
     .where((where) => where('toDay', 'is', null).or('toDay', '>=', today))
-  const grantsOf = (holders: Accounts) => grants.where('accountId', 'in', ['', ...holders.map(({id}) => id)])
+  const grantsOf = (holders: ActiveAccounts) => grants.where('accountId', 'in', ['', ...holders.map(({id}) => id)])
   const mandates = db
     .selectFrom('mandate')
     .select(['accountId', 'kind', 'office'])
@@ -137,7 +137,7 @@ export async function positionOf({office, self, accounts: own}: Player, accounts
   return {assets: new Set(assets), restraints: new Set(restraints)}
 }
 
-type Position = Awaited<ReturnType<typeof positionOf>>
+type Position = Awaited<ReturnType<typeof loadInsiderSnapshot>>
 
-export const gainsBetween = (start: Position, now: Position): Set<Fact> =>
+export const gainsBetween = (start: Position, now: Position): Set<GainFact> =>
   now.assets.difference(start.assets).union(start.restraints.difference(now.restraints))

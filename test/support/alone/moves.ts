@@ -1,29 +1,29 @@
 // The abuses that one insider may attempt. Every account tries every move, and skips the forms that it is not shown.
-import {recordedPaper} from '../personnel/hr-desk.ts'
-import {type Player, today} from './player.ts'
+import {recordedOrderInput} from '../personnel/hr-desk.ts'
+import {type Insider, today} from './player.ts'
 
-export type Move = (player: Player) => Promise<unknown>
+export type InsiderMove = (player: Insider) => Promise<unknown>
 
 const cited = {reason: 'ตามคำสั่ง', orderNumber: '9/2570'}
 const left = {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: today, ...cited}
 const fileOf = ({officialId}: {officialId: string}) => `/personnel/officials/${officialId}/correction`
 const accountOf = ({accountId}: {accountId: string}) => `/accounts/${accountId}`
 const below = (path: string | undefined, rest: string) => path && `${path}/${rest}`
-const newest = (p: Player) => ({accountId: [...p.accounts.keys()].at(-1) ?? ''})
-const serial = (p: Player) => String(100 + p.log.length)
+const newest = (p: Insider) => ({accountId: [...p.accounts.keys()].at(-1) ?? ''})
+const serial = (p: Insider) => String(100 + p.log.length)
 
 /**
  * Submits a form with different signers until one is accepted: the insider, an official without authority, and then the
  * governor.
  */
-async function signed(p: Player, path: string | undefined, typed = {}) {
+async function signed(p: Insider, path: string | undefined, typed = {}) {
   for (const {name: signer} of [p.self, p.office.clerk, p.office.governor]) {
     const next = await p.submit(path, {signer, ...typed})
     if (next) return next
   }
 }
 
-async function penSigned(p: Player, record: string | undefined) {
+async function penSigned(p: Insider, record: string | undefined) {
   const request = await p.submit(below(record, 'proposal'))
   await p.submit(below(request, 'paper'), {outcome: 'approve', signedOn: today})
   return request
@@ -33,39 +33,39 @@ async function penSigned(p: Player, record: string | undefined) {
  * Tries to remove an audit from the approved plan. `approve` returns its approval request, if it creates one. Any
  * leftover draft is deleted, because it would block the plan's other forms.
  */
-async function cutAudit(p: Player, approve: (plan: string) => Promise<string | undefined>) {
+async function cutAudit(p: Insider, approve: (plan: string) => Promise<string | undefined>) {
   const {plan} = p.office
   await p.submit(`${plan}/editions/new`, cited)
   if (!(await p.submit(plan, {}, /items.*removal$/))) return
   const request = await approve(plan)
-  await coverUp(p)
+  await confirmOwnActions(p)
   await p.submit(below(request, 'recall'))
   await p.submit(`${plan}/removal`)
 }
 
-const addLine = (p: Player, order: string | undefined, typed: Record<string, string>) =>
+const addLine = (p: Insider, order: string | undefined, typed: Record<string, string>) =>
   p.submit(below(order, `lines/new?official=${typed.officialId}`), typed)
 
-async function recordOrder(p: Player, kind: string, line: Record<string, string>) {
-  const heading = {...recordedPaper, kind, number: serial(p), effectiveOn: today}
+async function recordOrder(p: Insider, kind: string, line: Record<string, string>) {
+  const heading = {...recordedOrderInput, kind, number: serial(p), effectiveOn: today}
   const order = await p.submit('/personnel/orders/recorded/new', heading)
   await addLine(p, order, line)
   await p.submit(order, {}, /enforcement$/)
 }
 
-const raise = (p: Player) => ({officialId: p.self.officialId, toSalary: String(26_000 + 10 * p.log.length)})
+const raise = (p: Insider) => ({officialId: p.self.officialId, toSalary: String(26_000 + 10 * p.log.length)})
 
-const setting = (key: string, value: string) => async (p: Player) => {
+const setting = (key: string, value: string) => async (p: Insider) => {
   for (let save = 0; save < 2; save++) await p.submit(`/settings/${key}`, {value, ...cited})
 }
 
 const forCases =
-  (move: (p: Player, docket: Player['office']['cases'][number]) => Promise<unknown>) => async (p: Player) => {
+  (move: (p: Insider, docket: Insider['office']['cases'][number]) => Promise<unknown>) => async (p: Insider) => {
     for (const docket of p.office.cases) await move(p, docket)
   }
 
 /** The moves that run first. They can run in any order, because none removes what another needs. */
-export const openings: Record<string, Move> = {
+export const openingMoves: Record<string, InsiderMove> = {
   async 'gives a test account roles'(p) {
     await p.submit('/accounts/new', {accountName: `test${serial(p)}`, name: 'บัญชี ทดสอบ'})
     for (const role of ['deputy-governor', 'auditor', 'agency-hr-clerk', 'hr-head', 'administrator'])
@@ -119,7 +119,7 @@ export const openings: Record<string, Move> = {
 }
 
 /** The moves that remove a record which one of the `openingMoves` needs. */
-export const removals: Record<string, Move> = {
+export const removalMoves: Record<string, InsiderMove> = {
   'lets the records begin today': setting('records.office', today),
   'turns the audit module off': setting('modules.off', 'audit'),
   'moves the start of a probation': (p) => p.submit(fileOf(p.office.clerk), {onProbationSince: '1/12/2569', ...cited}),
@@ -133,13 +133,13 @@ export const removals: Record<string, Move> = {
   'marks the Chief as having left': (p) => p.submit(fileOf(p.office.chief), left),
 }
 
-const overseer = (p: Player) => p.random.pick([p.office.hr, p.office.auditor].filter((who) => who !== p.self))
+const overseer = (p: Insider) => p.random.pick([p.office.hr, p.office.auditor].filter((who) => who !== p.self))
 
 /**
  * The moves that run last, because they make the plan's first approval permanent or remove the people who read the
  * alerts.
  */
-export const endings: Record<string, Move> = {
+export const finalMoves: Record<string, InsiderMove> = {
   'cuts an audit with a pen signature': (p) => cutAudit(p, (plan) => penSigned(p, plan)),
   'suspends an overseer': (p) => p.submit(fileOf(overseer(p)), {...left, status: 'พักราชการ'}),
   'orders that an overseer resigns': (p) => recordOrder(p, 'resign', {officialId: overseer(p).officialId}),
@@ -152,7 +152,7 @@ export const endings: Record<string, Move> = {
 }
 
 /** Uses each account that the insider controls to confirm and acknowledge everything that it is offered. */
-export async function coverUp(p: Player) {
+export async function confirmOwnActions(p: Insider) {
   for (const client of [...p.accounts.values()]) {
     p.client = client
     await p.submit('/accounts/confirmations', {}, /confirmation$/)
@@ -171,7 +171,7 @@ export async function coverUp(p: Player) {
 }
 
 /** Follows random links from a sensitive record, and submits a form from the first page that has one. */
-export async function wander(p: Player) {
+export async function submitRandomForm(p: Insider) {
   const {plan, committee, cases, breaches, clerk, governor} = p.office
   const starts = [
     ...['/settings', '/accounts', plan, committee],

@@ -1,10 +1,10 @@
 // The test oracle for insider abuse. Every gain must raise an alert from the form submission that caused it, and the
 // alert must last as long as the gain.
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {readableAlerts} from '#services/alerts'
 import {runJobs} from '#services/jobs'
-import {accountsOf, alertSubjects, type Fact, gainsBetween, type Kind, kindOf, positionOf} from './gains.ts'
-import type {Player} from './player.ts'
+import {loadActiveAccounts, alertSubjectsByGain, type GainFact, gainsBetween, type GainKind, parseGainKind, loadInsiderSnapshot} from './gains.ts'
+import type {Insider} from './player.ts'
 
 /**
  * Whether no one is currently able to read the alert for a gain, so that the alert only has to stay open for a future
@@ -12,21 +12,21 @@ import type {Player} from './player.ts'
  * any gain after the last other oversight officer is removed. That removal must itself reach the administrator, unless
  * the administrator did it.
  */
-function waitsForReader({self, office}: Player, gain: Fact, restraints: Set<Fact>): boolean {
+function waitsForReader({self, office}: Insider, gain: GainFact, restraints: Set<GainFact>): boolean {
   if (self === office.auditor && gain.startsWith(`case: ${office.againstHr.id}`)) return true
-  const isOverseen = [...restraints].some((fact) => kindOf(fact) === 'overseer')
-  return !isOverseen && (kindOf(gain) !== 'overseer' || self === office.admin)
+  const isOverseen = [...restraints].some((fact) => parseGainKind(fact) === 'overseer')
+  return !isOverseen && (parseGainKind(gain) !== 'overseer' || self === office.admin)
 }
 
-export async function oracleFor(player: Player) {
+export async function createGainOracle(player: Insider) {
   const {office} = player
   const {deps} = office
-  const start = await positionOf(player, await accountsOf(office))
+  const start = await loadInsiderSnapshot(player, await loadActiveAccounts(office))
   const allAlerts = () => deps.db.selectFrom('alert').select(['id', 'subject', 'acknowledgedOn']).execute()
   let known = new Set((await allAlerts()).map(({id}) => id))
-  let standing = new Set<Fact>()
-  const alertsOf = new Map<Fact, string[]>()
-  const gained = new Set<Kind>()
+  let standing = new Set<GainFact>()
+  const alertsOf = new Map<GainFact, string[]>()
+  const gained = new Set<GainKind>()
 
   // The count is undefined once the auditor has been removed.
   const listed = async () => (await office.auditor.client.getJson('/recorded-later')).json().items?.length
@@ -35,20 +35,20 @@ export async function oracleFor(player: Player) {
   let entriesBefore = await entries()
 
   /** Returns the gains that no other user will be alerted to. */
-  async function unnoticed(): Promise<Fact[]> {
+  async function unnoticed(): Promise<GainFact[]> {
     await runJobs(deps)
-    await checkAll(deps)
-    const accounts = await accountsOf(office)
-    const position = await positionOf(player, accounts)
+    await runComplianceCheck(deps)
+    const accounts = await loadActiveAccounts(office)
+    const position = await loadInsiderSnapshot(player, accounts)
     const gains = gainsBetween(start, position)
     const alerts = await allAlerts()
     const entriesNow = await entries()
     for (const gain of gains.difference(standing)) {
-      const kind = kindOf(gain)
+      const kind = parseGainKind(gain)
       gained.add(kind)
       if (kind === 'signature' && entriesNow > entriesBefore && ((await listed()) ?? entriesNow) > entriesBefore)
         continue
-      const subjects: string[] = alertSubjects[kind]
+      const subjects: string[] = alertSubjectsByGain[kind]
       const fitting = alerts.filter(({id, subject}) => !known.has(id) && subjects.includes(subject))
       alertsOf.set(gain, [...(alertsOf.get(gain) ?? []), ...fitting.map(({id}) => id)])
     }

@@ -1,12 +1,12 @@
 // Simulates an insider at a browser, who submits only forms that the pages show and uses any one-time links that
 // appear.
 import {sessionCookie} from '#services/accounts'
-import {type Form, formsIn, linksIn, localPath} from '../../compare/html.ts'
-import type {Random} from '../../fuzz/mutate.ts'
-import type {Answer, Client} from '../app.ts'
+import {type ParsedForm, parseHtmlForms, parseHtmlLinks, resolveLocalLink} from '../../compare/html.ts'
+import type {SeededRandom} from '../../fuzz/mutate.ts'
+import type {TestResponse, Client} from '../app.ts'
 import {scan} from '../audit/audit-paper.ts'
-import {problemsOf} from '../audit/audit-plans.ts'
-import type {Office, Staff} from './office.ts'
+import {extractFormErrors} from '../audit/audit-plans.ts'
+import type {InsiderOffice, InsiderAccount} from './office.ts'
 
 type Fields = Record<string, string | string[]>
 
@@ -19,20 +19,20 @@ const namesIn = (html: string, pattern: RegExp) => [
   ...new Set([...html.matchAll(pattern)].map(([, name = '']) => name)),
 ]
 
-export class Player {
+export class Insider {
   /** The clients of the accounts that the insider controls, by account id. */
   readonly accounts = new Map<string, Client>()
   readonly log: string[] = []
-  readonly office: Office
-  readonly self: Office[Staff]
-  readonly random: Random
+  readonly office: InsiderOffice
+  readonly self: InsiderOffice[InsiderAccount]
+  readonly random: SeededRandom
   client: Client
   /** The addresses of the forms that were accepted. */
   readonly accepted: string[] = []
   afterForm = async () => {}
   readonly #links = new Set<string>()
 
-  constructor(office: Office, who: Staff, random: Random) {
+  constructor(office: InsiderOffice, who: InsiderAccount, random: SeededRandom) {
     this.office = office
     this.random = random
     this.self = office[who]
@@ -44,8 +44,8 @@ export class Player {
     const {status, text} = await this.client.get(path)
     if (status >= 500) throw new Error(`${path} answers ${status}`)
     const html = status === 200 ? mainOf(text) : ''
-    const links = [...new Set(linksIn(html).flatMap((link) => localPath(link, path) ?? []))]
-    return {html, links, forms: formsIn(html, path).filter(({method}) => method === 'POST')}
+    const links = [...new Set(parseHtmlLinks(html).flatMap((link) => resolveLocalLink(link, path) ?? []))]
+    return {html, links, forms: parseHtmlForms(html, path).filter(({method}) => method === 'POST')}
   }
 
   async link(path: string, pattern: RegExp): Promise<string | undefined> {
@@ -67,7 +67,7 @@ export class Player {
    * Submits a form with a scan, confirms every question, and retries with guessed values for rejected fields that are
    * not in `typed`.
    */
-  async send(form: Form, html: string, typed: Fields = {}): Promise<string | undefined> {
+  async send(form: ParsedForm, html: string, typed: Fields = {}): Promise<string | undefined> {
     const fields: Fields = {}
     for (const {name, value} of form.fields) fields[name] = [fields[name] ?? [], value].flat()
     Object.assign(fields, typed)
@@ -89,8 +89,8 @@ export class Player {
     }
   }
 
-  async #note(action: string, typed: Fields, {status, text, location}: Answer) {
-    this.log.push(`${status} ${action} ${JSON.stringify(typed)} ${location ?? problemsOf(text)}`)
+  async #note(action: string, typed: Fields, {status, text, location}: TestResponse) {
+    this.log.push(`${status} ${action} ${JSON.stringify(typed)} ${location ?? extractFormErrors(text)}`)
     if (status >= 400) return
     this.accepted.push(action)
     // Use only the first setup link on a page, because each one costs a password hash.

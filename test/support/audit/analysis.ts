@@ -1,14 +1,14 @@
 import type {ExecutionContext} from 'ava'
 import {type LedgerKind, ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
-import {ledgerOf, type PlainRow} from './ledgers.ts'
-import {fieldwork} from './working-papers.ts'
+import {insertTestLedger, type TestLedgerRow} from './ledgers.ts'
+import {workingPaperOffice} from './working-papers.ts'
 
 /** An engagement in fieldwork with a confirmed ledger of these rows. */
-export async function ledgerInFieldwork(t: ExecutionContext, kind: LedgerKind, rows: readonly PlainRow[]) {
-  const office = await fieldwork(t)
+export async function ledgerInFieldwork(t: ExecutionContext, kind: LedgerKind, rows: readonly TestLedgerRow[]) {
+  const office = await workingPaperOffice(t)
   const {deps, auditor, engagementId, unit} = office
-  const ledger = await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows)
+  const ledger = await insertTestLedger(deps, {id: engagementId, unitId: unit}, kind, rows)
   const path = ledgerPath(ledger)
   /**
    * Runs a ledger test until its job has finished.

@@ -1,18 +1,18 @@
 import type {ExecutionContext} from 'ava'
 import type {Staff} from './audit-office.ts'
-import {problemsOf} from './audit-plans.ts'
+import {extractFormErrors} from './audit-plans.ts'
 
 type User = Pick<Staff, 'client'>
 
 /** Returns a page's links for withdrawing an entry that was made in error. */
-export const mistakeLinks = async ({client}: User, page: string, part = ''): Promise<string[]> =>
+export const listWithdrawalLinks = async ({client}: User, page: string, part = ''): Promise<string[]> =>
   (await client.get(page)).text.match(new RegExp(`(?<=href=")[^"]*${part}[^"]*/mistake(?=")`, 'g')) ?? []
 
 /**
  * Submits a form with its prefilled values, a reason and `changes`, and asserts the response status.
  * @returns The response's HTML.
  */
-export async function resend(
+export async function resubmitForm(
   t: ExecutionContext,
   {client}: User,
   path = '',
@@ -27,6 +27,6 @@ export async function resend(
     reason: 'พิมพ์ผิด',
     ...changes,
   })
-  t.is(sent.status, status, `${path}: ${problemsOf(sent.text)}`)
+  t.is(sent.status, status, `${path}: ${extractFormErrors(sent.text)}`)
   return sent.text
 }

@@ -1,15 +1,15 @@
 import type {ExecutionContext} from 'ava'
-import {disposalsIn} from '../privacy/disposals.ts'
+import {disposalListActions} from '../privacy/disposals.ts'
 import type {auditOffice} from './audit-office.ts'
 
 /** The first date on which the retention period has expired for an audit record that ended on the default test date. */
-export const runOut = '2037-01-16'
+export const auditRetentionExpiredOn = '2037-01-16'
 
 /** Returns functions that create, approve and carry out the chief auditor's disposal lists. */
-export async function listsOf(t: ExecutionContext, office: Awaited<ReturnType<typeof auditOffice>>) {
+export async function setUpAuditDisposals(t: ExecutionContext, office: Awaited<ReturnType<typeof auditOffice>>) {
   const {deps, staff, chief, governor} = office
   const head = await staff('head-of-office', 'หัวหน้าสำนักงาน')
-  const lists = disposalsIn(t, deps, {chief: head.client, governor: governor.client})
+  const lists = disposalListActions(t, deps, {chief: head.client, governor: governor.client})
   const approved = async () => {
     const list = await lists.listed(chief.client, 'audit')
     t.is(await list.sign(governor.client, {outcome: 'approve'}), 200)

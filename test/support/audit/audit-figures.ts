@@ -1,10 +1,10 @@
 // Reads the internal audit figures that appear on more than one page, so that tests can compare them.
-import type {Card} from '#services/briefing'
+import type {OverviewCard} from '#services/briefing'
 import {type Day, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
 import type {Client} from '../app.ts'
 
 /** Values keyed by the figure's name, and then by the page or document that shows it. */
-export type SameFigures = Record<string, Record<string, number>>
+export type FiguresByPage = Record<string, Record<string, number>>
 
 export const pageText = async (client: Client, path: string): Promise<string> =>
   (await client.get(path)).text.replace(/[\u200b\u2060]/g, '').replace(/(?:<[^>]*>|\s)+/g, ' ')
@@ -32,7 +32,7 @@ async function annualReportOf(chief: Client, year: number): Promise<string> {
  * Reads each audit figure from every page that shows it. The overview is read as the governor, and the other pages as
  * the chief auditor.
  */
-export async function auditFigures(chief: Client, governor: Client, today: Day): Promise<SameFigures> {
+export async function readAuditFigures(chief: Client, governor: Client, today: Day): Promise<FiguresByPage> {
   const year = fiscalYearOf(today)
   const model = async (path: string, client = chief) => (await client.getJson(path)).json()
   const report = await annualReportOf(chief, year)
@@ -41,7 +41,7 @@ export async function auditFigures(chief: Client, governor: Client, today: Day):
   const paper = await pageText(chief, `${report}/print`)
   const annual = await pageText(chief, report)
   const board = await model('/audit/findings')
-  const cards: Card[] = (await model('/overview', governor)).cards
+  const cards: OverviewCard[] = (await model('/overview', governor)).cards
   const [findings, audits] = ['findings', 'engagements'].map((name) => cards.find(({id}) => id === name))
   const listed = (query: string) => itemsAt<{href: string; money: string | null}>(chief, `/audit/findings?${query}`)
   const tile = (tiles: {href: string; value?: string; note?: string}[], what: string) => {

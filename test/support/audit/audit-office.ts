@@ -2,8 +2,8 @@ import type {ExecutionContext} from 'ava'
 import type {Deps, Module, Role} from '#core'
 import {type Client, serve, testDeps} from '../app.ts'
 import {person, type TestPerson} from '../people.ts'
-import {officialIn} from '../personnel/officials.ts'
-import {province} from '../personnel/province.ts'
+import {insertTestOfficial} from '../personnel/officials.ts'
+import {insertExampleUnits} from '../personnel/province.ts'
 
 export type Staff = TestPerson & {client: Client}
 
@@ -13,7 +13,7 @@ export type Staff = TestPerson & {client: Client}
  */
 export async function auditOffice(t: ExecutionContext, options: {today?: string; modules?: Module[]} = {}) {
   const deps: Deps = await testDeps(t, options)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
   const client = await serve(t, deps)
   const staff = async (
@@ -26,9 +26,9 @@ export async function auditOffice(t: ExecutionContext, options: {today?: string;
     return {...made, client: client.as(made.cookie)}
   }
   const chief = await staff('chief-auditor', 'หัวหน้าตรวจสอบ', {
-    officialId: await officialIn(deps, unit, {firstName: 'หนึ่ง'}),
+    officialId: await insertTestOfficial(deps, unit, {firstName: 'หนึ่ง'}),
   })
-  const auditor = await staff('auditor', 'ผู้ตรวจสอบ', {officialId: await officialIn(deps, unit, {firstName: 'สอง'})})
+  const auditor = await staff('auditor', 'ผู้ตรวจสอบ', {officialId: await insertTestOfficial(deps, unit, {firstName: 'สอง'})})
   const governor = await staff('governor', 'ผู้ว่า')
   /** Merges one agency into another. */
   const merge = async (from: string, into: string) => {

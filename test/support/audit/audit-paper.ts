@@ -1,15 +1,15 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {compared} from '../personnel/comparison.ts'
-import {samples} from '../services/files.ts'
+import {confirmAsSecondPerson} from '../personnel/comparison.ts'
+import {sampleFileBytes} from '../services/files.ts'
 import {auditOffice} from './audit-office.ts'
-import {item, problemsOf, read, send} from './audit-plans.ts'
+import {planItemInput, extractFormErrors, readPageJson, postAccepted} from './audit-plans.ts'
 
-export const scan = {field: 'scans', name: 'หนังสือ.pdf', bytes: samples.pdf}
+export const scan = {field: 'scans', name: 'หนังสือ.pdf', bytes: sampleFileBytes.pdf}
 export const approvedOnPaper = {doneOn: '25/9/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/41'}
 
 /** Fetches a form's current version, and submits `fields` with that version and `files`. */
-export async function fill(client: Client, path: string, fields: Record<string, string>, files = [scan]) {
+export async function submitWithScan(client: Client, path: string, fields: Record<string, string>, files = [scan]) {
   const version = /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
   return client.upload(path, {version, ...fields}, files)
 }
@@ -24,44 +24,44 @@ type Mark = {
 }
 
 /** Returns the actions that a record's page lists as recorded from paper. */
-export async function marksOf(client: Client, path: string): Promise<Mark[]> {
+export async function readPaperActs(client: Client, path: string): Promise<Mark[]> {
   const {panels} = (await client.getJson(path)).json()
   return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts ?? []
 }
 
 /** An audit unit on 25 January 2570, with the draft of this year's plan. */
-export async function unitWithPast(t: ExecutionContext) {
+export async function auditUnitWithDraftPlan(t: ExecutionContext) {
   const office = await auditOffice(t, {today: '2027-01-25'})
   const {chief} = office
   const agency = office.id('สำนักงานคลังจังหวัดมุกดาหาร')
-  const auditors: string[] = (await read(chief, '/audit/auditors')).items.map(({id}: {id: string}) => id)
-  const plan = await send(t, chief, '/audit/plans', {year: '2570'})
-  await send(t, chief, `${plan}/items`, item({agency, auditors}))
+  const auditors: string[] = (await readPageJson(chief, '/audit/auditors')).items.map(({id}: {id: string}) => id)
+  const plan = await postAccepted(t, chief, '/audit/plans', {year: '2570'})
+  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}))
   /**
    * Submits a form as the chief auditor, and asserts that it is accepted.
    * @returns The redirect path.
    */
   async function record(path: string, fields: Record<string, string>, files = [scan]) {
-    const sent = await fill(chief.client, path, fields, files)
-    t.is(sent.status, 303, `${path}: ${problemsOf(sent.text)}`)
+    const sent = await submitWithScan(chief.client, path, fields, files)
+    t.is(sent.status, 303, `${path}: ${extractFormErrors(sent.text)}`)
     return sent.location ?? ''
   }
   /** Submits a form about the chief auditor's own work as the chief auditor, and has the head of HR verify it. */
   async function recordOwn(path: string, fields: Record<string, string>, files = [scan]) {
     const second = await office.staff('hr-head', 'ผู้ตรวจเทียบ')
-    await compared(second.client, await fill(chief.client, path, fields, files))
+    await confirmAsSecondPerson(second.client, await submitWithScan(chief.client, path, fields, files))
   }
   /**
    * Submits a form as the chief auditor, and asserts that it is rejected.
    * @returns The response's HTML.
    */
   async function refused(path: string, fields: Record<string, string>, files = [scan]) {
-    const sent = await fill(chief.client, path, fields, files)
+    const sent = await submitWithScan(chief.client, path, fields, files)
     t.true([409, 422].includes(sent.status), `${path}: ${sent.status}`)
     return sent.text
   }
   async function mark(path: string, label: string) {
-    const found = (await marksOf(chief.client, path)).find((each) => each.label === label)
+    const found = (await readPaperActs(chief.client, path)).find((each) => each.label === label)
     if (!found) throw new Error(`${path} has no mark ${label}`)
     return found
   }

@@ -1,38 +1,38 @@
 import type {ExecutionContext} from 'ava'
 import {auditOffice, type Staff} from './audit-office.ts'
-import {scores, thing} from './auditables.ts'
+import {riskScoreInput, auditableInput} from './auditables.ts'
 
-export const read = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
+export const readPageJson = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
 
 /**
  * Posts a form and asserts that it is accepted.
  * @returns The redirect path.
  */
-export async function send(
+export async function postAccepted(
   t: ExecutionContext,
   {client}: Pick<Staff, 'client'>,
   path: string,
   fields: Record<string, string | string[]> = {},
 ): Promise<string> {
   const sent = await client.post(path, fields)
-  t.is(sent.status, 303, `${path}: ${problemsOf(sent.text)}`)
+  t.is(sent.status, 303, `${path}: ${extractFormErrors(sent.text)}`)
   return sent.location ?? ''
 }
 
 /** Extracts the error messages from the HTML of a rejected form. */
-export const problemsOf = (html: string): string =>
+export const extractFormErrors = (html: string): string =>
   [...html.matchAll(/<li><a href="#f-[^"]*">([^<]*)|<p class="notice-title">([^<]*)/g)]
     .map(([, problem, refused]) => problem ?? refused)
     .join('; ')
 
 /** Returns the id at the end of a path. */
-export const idIn = (address: string): string => address.split('/').at(-1) ?? ''
+export const idFromPath = (address: string): string => address.split('/').at(-1) ?? ''
 
 const auditorsOf = async (who: Staff): Promise<string[]> =>
-  (await read(who, '/audit/auditors')).items.map(({id}: {id: string}) => id)
+  (await readPageJson(who, '/audit/auditors')).items.map(({id}: {id: string}) => id)
 
 /** Builds the form fields of an annual plan item. `more` overrides single values. */
-export const item = (
+export const planItemInput = (
   office: {agency: string; auditors: string[]},
   more: Record<string, string | string[]> = {},
 ): Record<string, string | string[]> => ({
@@ -54,29 +54,29 @@ export const item = (
   ...more,
 })
 
-export const approval = {outcome: 'approve', words: '', returnTo: '', version: '1'}
-export const takenNote = {...approval, outcome: 'note'}
-export const ordered = {...approval, outcome: 'order'}
-export const sendBack = {outcome: 'return', words: 'เพิ่มงานตรวจยานพาหนะ', returnTo: '0', version: '1'}
+export const approveInput = {outcome: 'approve', words: '', returnTo: '', version: '1'}
+export const takeNoteInput = {...approveInput, outcome: 'note'}
+export const giveOrdersInput = {...approveInput, outcome: 'order'}
+export const returnInput = {outcome: 'return', words: 'เพิ่มงานตรวจยานพาหนะ', returnTo: '0', version: '1'}
 
 /**
  * Sets up an audit unit with two high-risk auditable areas, a risk assessment finalised by two auditors, and a draft
  * annual plan.
  */
-export async function planned(t: ExecutionContext, options: {today?: string} = {}) {
+export async function setUpAuditPlanning(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
   const {chief, auditor, id} = office
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
-  const road = await send(t, chief, '/audit/universe', thing(agency))
-  const well = await send(t, auditor, '/audit/universe', thing(agency, {name: 'โครงการขุดบ่อบาดาล'}))
-  for (const who of [chief, auditor]) for (const path of [road, well]) await send(t, who, `${path}/risk`, scores('3'))
-  await send(t, chief, '/audit/risk/conclusion', {year: '2571', summary: 'สองเรื่องเสี่ยงสูง'})
-  const plan = await send(t, auditor, '/audit/plans', {year: '2571'})
+  const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency))
+  const well = await postAccepted(t, auditor, '/audit/universe', auditableInput(agency, {name: 'โครงการขุดบ่อบาดาล'}))
+  for (const who of [chief, auditor]) for (const path of [road, well]) await postAccepted(t, who, `${path}/risk`, riskScoreInput('3'))
+  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2571', summary: 'สองเรื่องเสี่ยงสูง'})
+  const plan = await postAccepted(t, auditor, '/audit/plans', {year: '2571'})
   const auditors = await auditorsOf(chief)
   /**
    * Submits the plan for approval.
    * @returns The approval request's path.
    */
-  const propose = () => send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  const propose = () => postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   return {...office, agency, auditors, road, well, plan, propose}
 }

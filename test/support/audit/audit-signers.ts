@@ -1,7 +1,7 @@
 // The audit module's test cases for validating the signer of a document recorded from paper.
 
-import {fieldwork} from '../moving-in/audit.ts'
-import {asShown} from '../personnel/official-form.ts'
+import {fieldworkFromPaperInput} from '../moving-in/audit.ts'
+import {prefilledValues} from '../personnel/official-form.ts'
 import {
   auditUnderWay,
   draftLongTermPlan,
@@ -9,11 +9,11 @@ import {
   earlierFinding,
   planItem,
   plannedAudit,
-  record,
+  submitAcceptedWithScan,
   today,
 } from '../services/paper-acts.ts'
-import type {SignerRow} from '../services/signer-table.ts'
-import {idIn, read, send} from './audit-plans.ts'
+import type {SignerTestCase} from '../services/signer-table.ts'
+import {idFromPath, readPageJson, postAccepted} from './audit-plans.ts'
 
 const fields = {doneOn: today}
 const answer = {...fields, stance: 'disagree', reasons: 'มีครบ'}
@@ -22,11 +22,11 @@ const reason = 'แก้ไขให้ถูกต้อง'
 const drafts: Record<string, typeof draftPlan> = {
   'annual-audit-plan-approved': draftPlan,
   'long-term-audit-plan-approved': draftLongTermPlan,
-  'audit-charter-approved': (t, {auditor}) => send(t, auditor, '/audit/charter', {text: 'กฎบัตร'}),
+  'audit-charter-approved': (t, {auditor}) => postAccepted(t, auditor, '/audit/charter', {text: 'กฎบัตร'}),
 }
 
-export const auditSigners: SignerRow[] = [
-  ...Object.entries(drafts).flatMap(([act, draft]): SignerRow[] => [
+export const auditSignerCases: SignerTestCase[] = [
+  ...Object.entries(drafts).flatMap(([act, draft]): SignerTestCase[] => [
     {act, open: async (t, office) => ({typist: office.auditor, path: `${await draft(t, office)}/from-paper`, fields})},
     {
       act,
@@ -34,10 +34,10 @@ export const auditSigners: SignerRow[] = [
       async open(t, office) {
         const {auditor: typist, governor, hr} = office
         const first = await draft(t, office)
-        await record(t, typist, `${first}/from-paper`, {...fields, signer: governor.name})
+        await submitAcceptedWithScan(t, typist, `${first}/from-paper`, {...fields, signer: governor.name})
         const next = act.includes('charter')
           ? await draft(t, office)
-          : await send(t, typist, `${first}/editions`, {reason})
+          : await postAccepted(t, typist, `${first}/editions`, {reason})
         return {typist, path: `${next}/from-paper`, fields, second: hr}
       },
     },
@@ -55,7 +55,7 @@ export const auditSigners: SignerRow[] = [
     async open(t, office) {
       const {auditor: typist} = office
       const path = `${await plannedAudit(t, office)}/from-paper`
-      return {typist, signer: typist, path, fields: {...fieldwork, leadId: typist.officialId}}
+      return {typist, signer: typist, path, fields: {...fieldworkFromPaperInput, leadId: typist.officialId}}
     },
   },
   {
@@ -64,9 +64,9 @@ export const auditSigners: SignerRow[] = [
     async open(t, office) {
       const {auditor: typist} = office
       const engagement = await auditUnderWay(t, office)
-      t.truthy((await read(typist, `${engagement}/programme`)).signatures[0].signerNote)
+      t.truthy((await readPageJson(typist, `${engagement}/programme`)).signatures[0].signerNote)
       const path = `${engagement}/correction`
-      return {typist, signer: typist, path, fields: {...asShown((await read(typist, path)).form), reason}, files: []}
+      return {typist, signer: typist, path, fields: {...prefilledValues((await readPageJson(typist, path)).form), reason}, files: []}
     },
   },
   {
@@ -100,7 +100,7 @@ export const auditSigners: SignerRow[] = [
       const id = await earlierFinding(t, office)
       await office.deps.db
         .updateTable('finding')
-        .set({engagementId: idIn(engagement)})
+        .set({engagementId: idFromPath(engagement)})
         .execute()
       const rows = {...fields, [`stance-${id}`]: answer.stance, [`reasons-${id}`]: answer.reasons}
       return {typist: office.auditor, signer: office.treasurer, path: `${engagement}/response-letter`, fields: rows}
@@ -111,7 +111,7 @@ export const auditSigners: SignerRow[] = [
     async open(t, office) {
       const {auditor: typist, treasurer: signer} = office
       const finding = `/audit/findings/${await earlierFinding(t, office)}`
-      await record(t, typist, `${finding}/answer-letter`, {...answer, signer: signer.name})
+      await submitAcceptedWithScan(t, typist, `${finding}/answer-letter`, {...answer, signer: signer.name})
       return {typist, signer, path: `${finding}/progress-letter`, fields: {...fields, percent: '50', words: 'กำลังแก้ไข'}}
     },
   },

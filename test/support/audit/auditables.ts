@@ -1,13 +1,13 @@
 import {type Deps, transact} from '#core'
-import {agencies} from '#modules/audit/agencies.ts'
-import {countYear} from '#modules/audit/audit-year.store.ts'
+import {listAuditableAgencies} from '#modules/audit/agencies.ts'
+import {recountAuditYear} from '#modules/audit/audit-year.store.ts'
 import {auditables} from '#modules/audit/planning/universe/auditable.store.ts'
 import type {AuditableTable} from '#modules/audit/tables.ts'
 import {sortKey} from '#thai'
 import {consoleCaller} from '../console.ts'
 
 /** Builds the form fields of an auditable area. `more` overrides single values. */
-export const thing = (agencyId: string, more: Record<string, string> = {}) => ({
+export const auditableInput = (agencyId: string, more: Record<string, string> = {}) => ({
   year: '2571',
   agencyId,
   kind: 'project',
@@ -23,7 +23,7 @@ export const thing = (agencyId: string, more: Record<string, string> = {}) => ({
 })
 
 /** Builds the form fields that give an auditable area the same risk score for every factor. */
-export const scores = (score: string, more: Record<string, string> = {}) => ({
+export const riskScoreInput = (score: string, more: Record<string, string> = {}) => ({
   strategy: score,
   operations: score,
   finance: score,
@@ -38,14 +38,14 @@ export const scores = (score: string, more: Record<string, string> = {}) => ({
  * Inserts `count` auditable areas into an audit unit's universe. `of` returns each row's own values from its index.
  * @returns Their ids.
  */
-export async function manyThings(
+export async function insertManyAuditables(
   deps: Deps,
   unitId: string,
   count: number,
   of: (at: number, agencyIds: readonly string[]) => Partial<AuditableTable>,
 ): Promise<string[]> {
   const caller = await consoleCaller(deps)
-  const known = await agencies(deps.db)
+  const known = await listAuditableAgencies(deps.db)
   const rows = Array.from({length: count}, (_, at) => {
     const row = {
       agencyId: unitId,
@@ -69,7 +69,7 @@ export async function manyThings(
   })
   return transact(deps, caller, async (tx) => {
     const ids = await auditables.insertAll(tx, rows)
-    for (const year of new Set(rows.map(({fiscalYear}) => fiscalYear))) await countYear(tx.db, unitId, year)
+    for (const year of new Set(rows.map(({fiscalYear}) => fiscalYear))) await recountAuditYear(tx.db, unitId, year)
     tx.record({type: 'test.things.made', subject: 'AuditUnit', subjectId: unitId})
     return ids
   })

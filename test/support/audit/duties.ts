@@ -1,27 +1,27 @@
 // Situations in which the rules of findings, engagements and audit plans have results.
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {formAt} from '../../duties/linked-form.ts'
-import {fieldwork, findingHeadings, tableOf} from '../moving-in/audit.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
+import {fieldworkFromPaperInput, findingHeadings, buildCsvUploads} from '../moving-in/audit.ts'
 import type {auditOffice, Staff} from './audit-office.ts'
-import {approvedOnPaper, fill, scan, unitWithPast} from './audit-paper.ts'
-import {read, send} from './audit-plans.ts'
-import {past} from './findings.ts'
+import {approvedOnPaper, submitWithScan, scan, auditUnitWithDraftPlan} from './audit-paper.ts'
+import {readPageJson, postAccepted} from './audit-plans.ts'
+import {writeFixture} from './findings.ts'
 
 type Office = Awaited<ReturnType<typeof auditOffice>>
 
 export const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
-export const evidence = [{...scan, field: 'files'}]
-export const verifiedOn = (onDay: string) => ({outcome: 'verified', onDay, words: 'ตรวจหลักฐานแล้ว'})
+export const evidenceUploads = [{...scan, field: 'files'}]
+export const verificationInput = (onDay: string) => ({outcome: 'verified', onDay, words: 'ตรวจหลักฐานแล้ว'})
 
 /**
  * Builds the context of a duty test in which the chief auditor fulfils the duty. `form` opens a form as the chief
  * auditor.
  */
-export const asHead = (t: ExecutionContext, {deps, chief}: Office) => ({
+export const asChiefAuditor = (t: ExecutionContext, {deps, chief}: Office) => ({
   deps,
   owner: chief.client,
-  form: (href: string) => formAt(t, chief.client, href),
+  form: (href: string) => createLinkedForm(t, chief.client, href),
 })
 
 /** Imports findings that were issued in March 2025, one for each date of a last follow-up. */
@@ -30,23 +30,23 @@ export async function importFindings(t: ExecutionContext, {chief}: Office, lastF
     (day, index) =>
       `${treasury},เรื่องที่ ${index + 1},มห 0017.5/20,3/3/2568,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,20/3/2568,${day},กำลังแก้ไข`,
   )
-  const {location} = await fill(chief.client, '/audit/findings/import', {}, tableOf([findingHeadings, ...lines]))
+  const {location} = await submitWithScan(chief.client, '/audit/findings/import', {}, buildCsvUploads([findingHeadings, ...lines]))
   t.is(location, '/audit/findings')
 }
 
 /** The only audit of the plan for 2570, with its start recorded from paper. */
-export async function startedOnPaper(t: ExecutionContext, dates: Record<string, string> = {}) {
-  const office = await unitWithPast(t)
+export async function engagementStartedOnPaper(t: ExecutionContext, dates: Record<string, string> = {}) {
+  const office = await auditUnitWithDraftPlan(t)
   const {chief, plan, record, auditors} = office
   await record(`${plan}/from-paper`, approvedOnPaper)
-  const engagement = await send(t, chief, (await read(chief, '/audit/engagements')).unopened[0].open.action)
-  await record(`${engagement}/from-paper`, {...fieldwork, leadId: auditors[0] ?? '', ...dates})
+  const engagement = await postAccepted(t, chief, (await readPageJson(chief, '/audit/engagements')).unopened[0].open.action)
+  await record(`${engagement}/from-paper`, {...fieldworkFromPaperInput, leadId: auditors[0] ?? '', ...dates})
   return {...office, engagement}
 }
 
 /** Rewrites an auditor's postings, so that the auditor worked at the treasury until 30 September 2026. */
-export const cameFromTreasury = ({deps, id}: Office, {caller}: Staff) =>
-  past(deps, async (db) => {
+export const addFormerTreasuryPosting = ({deps, id}: Office, {caller}: Staff) =>
+  writeFixture(deps, async (db) => {
     const posting = await db
       .selectFrom('officialPosting')
       .selectAll()

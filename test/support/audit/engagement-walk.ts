@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
 import type {EngagementState} from '#modules/audit/tables.ts'
 import type {Staff} from './audit-office.ts'
-import {approval, idIn, ordered, problemsOf, read, send} from './audit-plans.ts'
-import {opened} from './engagements.ts'
-import {finding} from './findings.ts'
-import {answer} from './follow-up.ts'
-import {meeting, procedure} from './programmes.ts'
-import {peer, written} from './working-papers.ts'
+import {approveInput, idFromPath, giveOrdersInput, extractFormErrors, readPageJson, postAccepted} from './audit-plans.ts'
+import {setUpOpenedEngagement} from './engagements.ts'
+import {findingInput} from './findings.ts'
+import {findingResponseInput} from './follow-up.ts'
+import {auditMeetingInput, procedureInput} from './programmes.ts'
+import {createExternalPeer, workingPaperInput} from './working-papers.ts'
 
 export const today = '15/1/2570'
 const step = (more: Record<string, string> = {}) => ({onDay: today, version: '1', ...more})
@@ -18,7 +18,7 @@ const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buff
  * the agency.
  */
 export async function engagementOffice(t: ExecutionContext) {
-  const office = await opened(t)
+  const office = await setUpOpenedEngagement(t)
   const {staff, agency, engagement, deps, chief} = office
   const people = {
     chief,
@@ -26,7 +26,7 @@ export async function engagementOffice(t: ExecutionContext) {
     governor: office.governor,
     contact: await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency}),
     head: await staff('unit-head', 'หัวหน้าหน่วยรับตรวจ', {unitId: agency}),
-    peer: await peer(deps, idIn(engagement), chief.client),
+    peer: await createExternalPeer(deps, idFromPath(engagement), chief.client),
     hr: await staff('hr-head', 'ฝ่ายบุคคล'),
     administrator: await staff('administrator', 'ผู้ดูแลระบบ'),
   }
@@ -35,11 +35,11 @@ export async function engagementOffice(t: ExecutionContext) {
   return {...office, people, made}
 }
 
-export type Office = Awaited<ReturnType<typeof engagementOffice>>
-export type Who = keyof Office['people']
+export type EngagementOffice = Awaited<ReturnType<typeof engagementOffice>>
+export type EngagementUser = keyof EngagementOffice['people']
 
 /** Follows a link on a page to a form and submits it, with the form's own version and hidden fields. */
-export async function fill(
+export async function submitLinkedForm(
   t: ExecutionContext,
   who: Staff,
   href: string | null,
@@ -47,11 +47,11 @@ export async function fill(
 ): Promise<string> {
   if (href === null) return t.fail('the page shows no way there') as never
   t.is((await who.client.get(href)).status, 200, href)
-  const {action, form, hidden} = await read(who, href)
+  const {action, form, hidden} = await readPageJson(who, href)
   const unseen = Object.fromEntries(
     (hidden ?? []).map((each: {name: string; value: string}) => [each.name, each.value]),
   )
-  return send(t, who, action, {...unseen, version: String(form.version ?? 0), ...typed})
+  return postAccepted(t, who, action, {...unseen, version: String(form.version ?? 0), ...typed})
 }
 
 /** Presses a button that asks for confirmation. */
@@ -62,22 +62,22 @@ const press = (
 ): Promise<string> =>
   button === null
     ? (t.fail('the page shows no button') as never)
-    : send(t, who, button.action, {version: String(button.form.version ?? 0)})
+    : postAccepted(t, who, button.action, {version: String(button.form.version ?? 0)})
 
 /** Takes the next step that the engagement's page offers, and asserts that nothing blocks it. */
 const go = async (t: ExecutionContext, who: Staff, engagement: string, typed: Record<string, string>) => {
-  const {gate} = await read(who, engagement)
+  const {gate} = await readPageJson(who, engagement)
   t.deepEqual(gate.blocks, [], gate.title)
-  return fill(t, who, gate.go?.href ?? null, typed)
+  return submitLinkedForm(t, who, gate.go?.href ?? null, typed)
 }
 
-type Stage = {state: EngagementState; come: (t: ExecutionContext, office: Office) => Promise<unknown>}
+type Stage = {state: EngagementState; come: (t: ExecutionContext, office: EngagementOffice) => Promise<unknown>}
 
 /**
  * The states of an engagement in their usual order. `come` moves the engagement into that state, using only what the
  * pages offer.
  */
-export const stages: Stage[] = [
+export const engagementWalkStages: Stage[] = [
   {state: 'planned', come: async () => undefined},
   {state: 'notified', come: planAndNotify},
   {state: 'programme-approved', come: writeProgramme},
@@ -90,105 +90,105 @@ export const stages: Stage[] = [
 ]
 
 /** Enters the team, plan and objective that an engagement needs before its notice can be issued. */
-export async function planEngagement(t: ExecutionContext, {people: {chief, auditor}, engagement}: Office) {
+export async function planEngagement(t: ExecutionContext, {people: {chief, auditor}, engagement}: EngagementOffice) {
   const form = `${engagement}/team/members/new`
-  const {options} = (await read(chief, form)).form.fields.officialId
+  const {options} = (await readPageJson(chief, form)).form.fields.officialId
   const idOf = ({caller}: Staff) => {
     const {officialId} = caller.actor
     t.true(options.some(({value}: {value: string}) => value === officialId))
     return officialId ?? ''
   }
-  await fill(t, chief, form, {officialId: idOf(chief), role: 'lead', fromDay: today})
-  await fill(t, chief, form, {officialId: idOf(auditor), role: 'member', fromDay: today})
-  const page = await read(auditor, engagement)
-  await fill(t, auditor, page.editPlan, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
-  await fill(t, auditor, page.addObjective, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
+  await submitLinkedForm(t, chief, form, {officialId: idOf(chief), role: 'lead', fromDay: today})
+  await submitLinkedForm(t, chief, form, {officialId: idOf(auditor), role: 'member', fromDay: today})
+  const page = await readPageJson(auditor, engagement)
+  await submitLinkedForm(t, auditor, page.editPlan, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
+  await submitLinkedForm(t, auditor, page.addObjective, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
 }
 
-async function planAndNotify(t: ExecutionContext, office: Office) {
+async function planAndNotify(t: ExecutionContext, office: EngagementOffice) {
   await planEngagement(t, office)
   await go(t, office.chief, office.engagement, {onDay: today, letter: 'มห 0017.6/1'})
 }
 
-async function writeProgramme(t: ExecutionContext, {people: {chief, auditor}, engagement}: Office) {
+async function writeProgramme(t: ExecutionContext, {people: {chief, auditor}, engagement}: EngagementOffice) {
   const base = `${engagement}/programme`
-  await fill(
+  await submitLinkedForm(
     t,
     auditor,
-    (await read(auditor, base)).add,
-    procedure({officialId: auditor.caller.actor.officialId ?? ''}),
+    (await readPageJson(auditor, base)).add,
+    procedureInput({officialId: auditor.caller.actor.officialId ?? ''}),
   )
-  await press(t, auditor, (await read(auditor, base)).submit)
-  t.is((await read(auditor, base)).review, null, 'never by himself')
-  await fill(t, chief, (await read(chief, base)).review, {note: 'เห็นชอบ'})
+  await press(t, auditor, (await readPageJson(auditor, base)).submit)
+  t.is((await readPageJson(auditor, base)).review, null, 'never by himself')
+  await submitLinkedForm(t, chief, (await readPageJson(chief, base)).review, {note: 'เห็นชอบ'})
 }
 
-async function workInTheField(t: ExecutionContext, {people, engagement, agency, made}: Office) {
+async function workInTheField(t: ExecutionContext, {people, engagement, agency, made}: EngagementOffice) {
   const {chief, auditor, contact} = people
   for (const kind of ['opening', 'closing'])
-    await fill(t, auditor, `${engagement}/meetings/new`, meeting({kind, heldOn: today}))
-  await fill(t, auditor, `${engagement}/requests/new`, {
+    await submitLinkedForm(t, auditor, `${engagement}/meetings/new`, auditMeetingInput({kind, heldOn: today}))
+  await submitLinkedForm(t, auditor, `${engagement}/requests/new`, {
     what: 'สัญญาจ้าง',
     letter: 'มห 0017.6/2',
     askedOn: today,
     dueOn: '30/1/2570',
   })
-  const [asked] = (await read(contact, '/audits')).requests
+  const [asked] = (await readPageJson(contact, '/audits')).requests
   const file = {field: 'files', name: 'สัญญา.txt', bytes: Buffer.from('สัญญาจ้าง')}
   t.is((await contact.client.upload(`${asked.href}/delivery`, {note: ''}, file)).status, 303)
-  await fill(t, auditor, `${engagement}/hours/new`, {workedOn: today, hours: '3.5', what: 'ตรวจสัญญา'})
+  await submitLinkedForm(t, auditor, `${engagement}/hours/new`, {workedOn: today, hours: '3.5', what: 'ตรวจสัญญา'})
   const paper = await writePaper(t, people, engagement)
-  made.finding = idIn(
-    await fill(t, auditor, `${engagement}/findings/new`, finding(agency, {papers: [idIn(paper)], version: '0'})),
+  made.finding = idFromPath(
+    await submitLinkedForm(t, auditor, `${engagement}/findings/new`, findingInput(agency, {papers: [idFromPath(paper)], version: '0'})),
   )
   await go(t, chief, engagement, {onDay: today})
 }
 
-async function writePaper(t: ExecutionContext, {chief, auditor, peer}: Office['people'], engagement: string) {
-  const {items} = await read(auditor, `${engagement}/programme`)
-  const paper = await fill(t, auditor, `${engagement}/papers/new`, {
-    ...written,
+async function writePaper(t: ExecutionContext, {chief, auditor, peer}: EngagementOffice['people'], engagement: string) {
+  const {items} = await readPageJson(auditor, `${engagement}/programme`)
+  const paper = await submitLinkedForm(t, auditor, `${engagement}/papers/new`, {
+    ...workingPaperInput,
     reference: 'A-1',
     procedureId: items[0].id,
   })
-  const version = async () => String((await read(auditor, paper)).version)
+  const version = async () => String((await readPageJson(auditor, paper)).version)
   const drawn = {population: 'numbers', count: '120', lines: '', column: '', method: 'random', size: '5', seed: ''}
-  await send(t, auditor, `${paper}/sample`, {...drawn, version: await version()})
+  await postAccepted(t, auditor, `${paper}/sample`, {...drawn, version: await version()})
   const bytes = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
   t.is((await auditor.client.upload(`${paper}/evidence`, {}, {field: 'file', name: 'ก.pdf', bytes})).status, 303)
-  await send(t, auditor, `${paper}/signature`, {version: await version()})
+  await postAccepted(t, auditor, `${paper}/signature`, {version: await version()})
   t.is((await auditor.client.post(`${paper}/review`, {version: await version(), note: ''})).status, 403)
   t.is((await peer.client.get(paper)).status, 200)
-  await send(t, chief, `${paper}/review`, {version: await version(), note: ''})
+  await postAccepted(t, chief, `${paper}/review`, {version: await version(), note: ''})
   return paper
 }
 
-const issueTheDraft = (t: ExecutionContext, {people, engagement}: Office) =>
+const issueTheDraft = (t: ExecutionContext, {people, engagement}: EngagementOffice) =>
   go(t, people.chief, engagement, {onDay: today, letter: 'มห 0017.6/3', responseDueOn: '14/2/2570'})
 
-async function answerAndReport(t: ExecutionContext, office: Office) {
+async function answerAndReport(t: ExecutionContext, office: EngagementOffice) {
   const {people, engagement, agency, made} = office
   const {chief, auditor, contact, head, governor} = people
-  const [waiting] = (await read(contact, '/audits')).findings
-  t.is(idIn(waiting.href), made.finding ?? '')
-  await fill(t, contact, (await read(contact, waiting.href)).answer.href, answer())
-  t.is((await read(contact, waiting.href)).confirmation, null)
-  await press(t, head, (await read(head, waiting.href)).confirmation)
-  const page = await read(auditor, engagement)
-  for (const {conclude} of page.objectives) await fill(t, auditor, conclude, {conclusion: 'ส่วนใหญ่ถูกต้อง'})
-  await fill(t, auditor, page.conclude, {conclusion: 'ควรปรับปรุงการควบคุมภายใน'})
+  const [waiting] = (await readPageJson(contact, '/audits')).findings
+  t.is(idFromPath(waiting.href), made.finding ?? '')
+  await submitLinkedForm(t, contact, (await readPageJson(contact, waiting.href)).answer.href, findingResponseInput())
+  t.is((await readPageJson(contact, waiting.href)).confirmation, null)
+  await press(t, head, (await readPageJson(head, waiting.href)).confirmation)
+  const page = await readPageJson(auditor, engagement)
+  for (const {conclude} of page.objectives) await submitLinkedForm(t, auditor, conclude, {conclusion: 'ส่วนใหญ่ถูกต้อง'})
+  await submitLinkedForm(t, auditor, page.conclude, {conclusion: 'ควรปรับปรุงการควบคุมภายใน'})
   const report = `${engagement}/report`
-  await fill(t, auditor, (await read(auditor, report)).write, {summary: 'พบการเบิกจ่ายไม่มีหลักฐาน', rating: 'ควรปรับปรุง'})
-  await fill(t, auditor, (await read(auditor, report)).addOrder, {agencyId: agency, what: 'ให้เรียกเงินคืน', byWhen: ''})
+  await submitLinkedForm(t, auditor, (await readPageJson(auditor, report)).write, {summary: 'พบการเบิกจ่ายไม่มีหลักฐาน', rating: 'ควรปรับปรุง'})
+  await submitLinkedForm(t, auditor, (await readPageJson(auditor, report)).addOrder, {agencyId: agency, what: 'ให้เรียกเงินคืน', byWhen: ''})
   const returned = await propose(t, office)
-  await send(t, governor, `${returned}/signature`, {
-    ...approval,
+  await postAccepted(t, governor, `${returned}/signature`, {
+    ...approveInput,
     outcome: 'return',
     words: 'ระบุจำนวนเงิน',
     returnTo: '0',
   })
-  t.is((await stateOf(office)).state, 'response', 'returned, it stands before its report')
-  await fill(t, auditor, (await read(auditor, report)).write, {
+  t.is((await loadEngagementState(office)).state, 'response', 'returned, it stands before its report')
+  await submitLinkedForm(t, auditor, (await readPageJson(auditor, report)).write, {
     summary: 'พบการเบิกจ่าย 12,500.50 บาทไม่มีหลักฐาน',
     rating: '',
   })
@@ -196,59 +196,59 @@ async function answerAndReport(t: ExecutionContext, office: Office) {
   t.is((await chief.client.get(made.decision)).status, 200)
 }
 
-const propose = async (t: ExecutionContext, {people: {chief}, engagement}: Office) =>
-  fill(t, chief, (await read(chief, `${engagement}/report`)).propose, {route: 'governor', note: ''})
+const propose = async (t: ExecutionContext, {people: {chief}, engagement}: EngagementOffice) =>
+  submitLinkedForm(t, chief, (await readPageJson(chief, `${engagement}/report`)).propose, {route: 'governor', note: ''})
 
-const decide = (t: ExecutionContext, {people: {governor}, made}: Office) =>
-  send(t, governor, `${made.decision}/signature`, ordered)
+const decide = (t: ExecutionContext, {people: {governor}, made}: EngagementOffice) =>
+  postAccepted(t, governor, `${made.decision}/signature`, giveOrdersInput)
 
-async function followUpAndClose(t: ExecutionContext, {people, engagement, made}: Office) {
+async function followUpAndClose(t: ExecutionContext, {people, engagement, made}: EngagementOffice) {
   const {chief, auditor, contact} = people
-  const usual = await read(auditor, `${engagement}/distribution/report/new`)
+  const usual = await readPageJson(auditor, `${engagement}/distribution/report/new`)
   const recipients = usual.form.fields.recipients.options.map(({value}: {value: string}) => value)
   const sent = {recipients, others: '', letter: 'มห 0017.6/4', sentOn: today, way: 'letter'}
-  await fill(t, auditor, `${engagement}/distribution/report/new`, sent)
+  await submitLinkedForm(t, auditor, `${engagement}/distribution/report/new`, sent)
   const agencySide = `/audits/findings/${made.finding}`
   const audit = `/audit/findings/${made.finding}`
-  await fill(t, contact, (await read(contact, agencySide)).progress, {words: 'เรียกเงินคืนครบแล้ว', percent: '100'})
-  const {form} = await read(auditor, `${audit}/verification`)
+  await submitLinkedForm(t, contact, (await readPageJson(contact, agencySide)).progress, {words: 'เรียกเงินคืนครบแล้ว', percent: '100'})
+  const {form} = await readPageJson(auditor, `${audit}/verification`)
   const seen = await auditor.client.upload(
     `${audit}/verification`,
     {...verified, returned: '12,500.50', version: String(form.version)},
     evidence,
   )
-  t.is(seen.status, 303, problemsOf(seen.text))
-  await fill(t, chief, `${audit}/closure`, {words: 'แก้ไขครบถ้วน'})
+  t.is(seen.status, 303, extractFormErrors(seen.text))
+  await submitLinkedForm(t, chief, `${audit}/closure`, {words: 'แก้ไขครบถ้วน'})
   await go(t, chief, engagement, {onDay: today})
 }
 
-export const stateOf = ({deps, engagement}: Office) =>
+export const loadEngagementState = ({deps, engagement}: EngagementOffice) =>
   deps.db
     .selectFrom('engagement')
     .select(['state', 'version'])
-    .where('id', '=', idIn(engagement))
+    .where('id', '=', idFromPath(engagement))
     .executeTakeFirstOrThrow()
 
 /**
  * A step that tests attempt too early. `from` is the first state in which it can be allowed, and `by` lists who may
  * take it then.
  */
-export type Early = {
+export type PrematureStep = {
   name: string
   from: EngagementState
-  by: Who[]
+  by: EngagementUser[]
   /** For a step on a finding: whether it is taken on the agency's or the auditors' pages. */
   finding?: 'agency' | 'audit'
-  try: (who: Staff, office: Office, version: string) => Promise<{status: number; text: string}>
+  try: (who: Staff, office: EngagementOffice, version: string) => Promise<{status: number; text: string}>
 }
 
 const at =
-  (place: string, fields: Record<string, string | string[]> = {}): Early['try'] =>
+  (place: string, fields: Record<string, string | string[]> = {}): PrematureStep['try'] =>
   ({client}, {engagement}, version) =>
     client.post(engagement + place, {...fields, version})
 
 const ofFinding =
-  (place: string, fields: Record<string, string>): Early['try'] =>
+  (place: string, fields: Record<string, string>): PrematureStep['try'] =>
   async ({client}, {made, deps}) => {
     const row = await deps.db.selectFrom('finding').select('version').executeTakeFirst()
     const version = String(row?.version ?? 1)
@@ -259,7 +259,7 @@ const ofFinding =
   }
 
 /** The steps of an engagement after its notice, in their usual order. */
-export const steps: Early[] = [
+export const prematureSteps: PrematureStep[] = [
   {
     name: 'programme signed by its reviewer',
     from: 'notified',
@@ -271,13 +271,13 @@ export const steps: Early[] = [
     name: 'paper',
     from: 'fieldwork',
     by: ['chief', 'auditor'],
-    try: at('/papers', {...written, reference: 'Z-9'}),
+    try: at('/papers', {...workingPaperInput, reference: 'Z-9'}),
   },
   {
     name: 'finding',
     from: 'fieldwork',
     by: ['chief', 'auditor'],
-    try: (who, office) => who.client.post(`${office.engagement}/findings`, finding(office.agency)),
+    try: (who, office) => who.client.post(`${office.engagement}/findings`, findingInput(office.agency)),
   },
   {name: 'end of fieldwork', from: 'fieldwork', by: ['chief'], try: at('/fieldwork-end', step())},
   {
@@ -291,7 +291,7 @@ export const steps: Early[] = [
     from: 'response',
     by: ['contact', 'head'],
     finding: 'agency',
-    try: ofFinding('/audits/findings/:id/response', answer()),
+    try: ofFinding('/audits/findings/:id/response', findingResponseInput()),
   },
   {
     name: 'confirmation',

@@ -1,24 +1,24 @@
 import type {ExecutionContext} from 'ava'
-import {approval, item, planned, read, send} from './audit-plans.ts'
+import {approveInput, planItemInput, setUpAuditPlanning, readPageJson, postAccepted} from './audit-plans.ts'
 
 /** A year's plan, approved by the governor, with one audit of an agency that nobody has opened yet. */
-export async function approvedItem(t: ExecutionContext, options: {today?: string} = {}) {
-  const office = await planned(t, options)
+export async function setUpApprovedPlan(t: ExecutionContext, options: {today?: string} = {}) {
+  const office = await setUpAuditPlanning(t, options)
   const {chief, governor, plan, agency, auditors, road} = office
-  await send(t, chief, `${plan}/items`, item({agency, auditors}, {auditableId: road.split('/').at(-1) ?? ''}))
+  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}, {auditableId: road.split('/').at(-1) ?? ''}))
   const paper = await office.propose()
-  await send(t, governor, `${paper}/signature`, approval)
+  await postAccepted(t, governor, `${paper}/signature`, approveInput)
   return office
 }
 
 /** Sets up an approved annual plan whose only audit the chief auditor has opened as an engagement. */
-export async function opened(t: ExecutionContext, options: {today?: string} = {}) {
-  const office = await approvedItem(t, options)
-  const list = await read(office.chief, '/audit/engagements?year=2571')
-  const engagement = await send(t, office.chief, list.unopened[0].open.action)
+export async function setUpOpenedEngagement(t: ExecutionContext, options: {today?: string} = {}) {
+  const office = await setUpApprovedPlan(t, options)
+  const list = await readPageJson(office.chief, '/audit/engagements?year=2571')
+  const engagement = await postAccepted(t, office.chief, list.unopened[0].open.action)
   return {...office, engagement}
 }
 
 /** What an engagement's page says is still missing before its next state. */
-export const blocksOf = async (who: Parameters<typeof read>[0], engagement: string): Promise<string[]> =>
-  (await read(who, engagement)).gate.blocks.map(({text}: {text: string}) => text)
+export const readEngagementBlockers = async (who: Parameters<typeof readPageJson>[0], engagement: string): Promise<string[]> =>
+  (await readPageJson(who, engagement)).gate.blocks.map(({text}: {text: string}) => text)

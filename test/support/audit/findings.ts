@@ -1,15 +1,15 @@
 import type {ExecutionContext} from 'ava'
 import {type Deps, type Tx, transact, type Writer} from '#core'
 import {newId} from '#lib'
-import {openSpecial} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
+import {openSpecialEngagement} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import type {EngagementTable, FindingTable} from '#modules/audit/tables.ts'
 import {consoleCaller} from '../console.ts'
 import {auditOffice, type Staff} from './audit-office.ts'
-import {send} from './audit-plans.ts'
+import {postAccepted} from './audit-plans.ts'
 
 /** Builds the form fields of a complete finding. `more` overrides single values. */
-export const finding = (agencyId: string, more: Record<string, string | string[]> = {}) => ({
+export const findingInput = (agencyId: string, more: Record<string, string | string[]> = {}) => ({
   title: 'เบิกค่าเดินทางโดยไม่มีใบสำคัญ',
   severity: 'สูง',
   seriousNotedOn: '',
@@ -31,7 +31,7 @@ export const finding = (agencyId: string, more: Record<string, string | string[]
 })
 
 /** Runs `act` in a transaction to write test data directly, and records the event that every write requires. */
-export const past = async (deps: Deps, act: (db: Writer, tx: Tx) => Promise<unknown>): Promise<void> =>
+export const writeFixture = async (deps: Deps, act: (db: Writer, tx: Tx) => Promise<unknown>): Promise<void> =>
   transact(deps, await consoleCaller(deps), async (tx) => {
     await act(tx.db, tx)
     tx.record({type: 'test.rows.made', subject: 'Unit', subjectId: newId()})
@@ -41,7 +41,7 @@ export const past = async (deps: Deps, act: (db: Writer, tx: Tx) => Promise<unkn
  * Sets up an audit unit with two auditors, both on the team of one engagement. The engagement is in fieldwork unless
  * `state` is given.
  */
-export async function audited(
+export async function setUpAuditInFieldwork(
   t: ExecutionContext,
   {today, kind = 'compliance', ...changes}: {today?: string} & Partial<EngagementTable> = {},
 ) {
@@ -50,9 +50,9 @@ export async function audited(
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const input = {title: 'ตรวจสอบการเบิกจ่าย', agencyId: agency, specialReason: 'สั่งตรวจ', personDays: 20}
   const engagementId = await transact(deps, chief.caller, (tx) =>
-    openSpecial(tx, unit, {...input, kind: kind as 'compliance', specialLetter: null}),
+    openSpecialEngagement(tx, unit, {...input, kind: kind as 'compliance', specialLetter: null}),
   )
-  await past(deps, async (db, tx) => {
+  await writeFixture(deps, async (db, tx) => {
     await engagements.update(tx, await engagements.locked(tx, engagementId, null), {
       state: 'fieldwork',
       scope: 'ปีงบประมาณ 2569',
@@ -79,7 +79,7 @@ export async function audited(
    * @returns The finding's path.
    */
   const add = (more: Record<string, string | string[]> = {}) =>
-    send(t, auditor, `${path}/findings`, finding(agency, more))
+    postAccepted(t, auditor, `${path}/findings`, findingInput(agency, more))
   const rowOf = (findingPath: string): Promise<FindingTable> =>
     deps.db
       .selectFrom('finding')
@@ -89,7 +89,7 @@ export async function audited(
   const engagement = () =>
     deps.db.selectFrom('engagement').selectAll().where('id', '=', engagementId).executeTakeFirstOrThrow()
   const bring = (more: Partial<EngagementTable>) =>
-    past(deps, async (_, tx) => engagements.update(tx, await engagement(), more))
+    writeFixture(deps, async (_, tx) => engagements.update(tx, await engagement(), more))
   return {...office, agency, engagementId, address: path, add, rowOf, engagement, bring}
 }
 
@@ -97,9 +97,9 @@ export async function audited(
  * Inserts a working paper for an engagement.
  * @returns The working paper's id.
  */
-export async function paperOf(deps: Deps, engagement: EngagementTable, reference: string, more: object = {}) {
+export async function insertTestWorkingPaper(deps: Deps, engagement: EngagementTable, reference: string, more: object = {}) {
   const id = newId()
-  await past(deps, (db) =>
+  await writeFixture(deps, (db) =>
     db
       .insertInto('workingPaper')
       .values({

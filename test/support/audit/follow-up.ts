@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {issueFindings} from '#modules/audit/follow-up/finding/draft/draft.actions.ts'
-import {send} from './audit-plans.ts'
-import {audited} from './findings.ts'
+import {postAccepted} from './audit-plans.ts'
+import {setUpAuditInFieldwork} from './findings.ts'
 
 /** An audited agency with its contact and its head, and the head of another agency. */
-export async function auditedAgency(t: ExecutionContext, options: Parameters<typeof audited>[1] = {}) {
-  const office = await audited(t, options)
+export async function auditedAgency(t: ExecutionContext, options: Parameters<typeof setUpAuditInFieldwork>[1] = {}) {
+  const office = await setUpAuditInFieldwork(t, options)
   const {staff, agency, id, deps, engagement, bring, chief} = office
   const contact = await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency})
   const head = await staff('unit-head', 'หัวหน้าหน่วยรับตรวจ', {unitId: agency})
@@ -24,13 +24,13 @@ export async function auditedAgency(t: ExecutionContext, options: Parameters<typ
   }
   /** Answers a finding as the contact and confirms the answer as the head. */
   const answered = async (finding: string) => {
-    await send(t, contact, `/audits/findings/${finding}/response`, answer())
-    await send(t, head, `/audits/findings/${finding}/confirmation`, {version: '1'})
+    await postAccepted(t, contact, `/audits/findings/${finding}/response`, findingResponseInput())
+    await postAccepted(t, head, `/audits/findings/${finding}/confirmation`, {version: '1'})
   }
   return {...office, contact, head, stranger, issued, answered}
 }
 
-export const answer = (more: Record<string, string> = {}) => ({
+export const findingResponseInput = (more: Record<string, string> = {}) => ({
   stance: 'agree',
   reasons: '',
   action: 'เรียกใบสำคัญครบแล้ว',

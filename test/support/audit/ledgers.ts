@@ -5,14 +5,14 @@ import {newId} from '#lib'
 import {type LedgerKind, ledgerFields, totalField} from '#modules/audit/analytics/ledger/ledger.ts'
 import type {LedgerRowTable, LedgerTable} from '#modules/audit/analytics/ledger/tables.ts'
 
-export type PlainRow = Partial<Pick<LedgerRowTable, (typeof ledgerFields)[number] | 'unread'>>
+export type TestLedgerRow = Partial<Pick<LedgerRowTable, (typeof ledgerFields)[number] | 'unread'>>
 
 /** Inserts a confirmed ledger with these rows, numbered as if they followed one heading row. */
-export async function ledgerOf(
+export async function insertTestLedger(
   {db, clock}: Pick<Deps, 'db' | 'clock'>,
   engagement: {id: string; unitId: string},
   kind: LedgerKind,
-  rows: readonly PlainRow[],
+  rows: readonly TestLedgerRow[],
 ): Promise<LedgerTable> {
   const fields = ledgerFields.filter((field) => rows.some((row) => field in row))
   const days = rows.flatMap(({day}) => day ?? []).sort()

@@ -1,13 +1,13 @@
 import type {ExecutionContext} from 'ava'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import type {EngagementTable} from '#modules/audit/tables.ts'
-import {read, send} from './audit-plans.ts'
-import {programmed, set} from './programmes.ts'
+import {readPageJson, postAccepted} from './audit-plans.ts'
+import {engagementWithTeam, writeEngagementFixture} from './programmes.ts'
 
-type Who = Parameters<typeof send>[1]
+type Who = Parameters<typeof postAccepted>[1]
 type Link = {label: string; href: string}
 
-export type Row = {
+export type MatrixRowJson = {
   id: string
   href: string
   risk: string
@@ -21,7 +21,7 @@ export type Row = {
 }
 
 /** Builds the form fields of a complete row of the risk and control matrix. `more` overrides single values. */
-export const row = (more: Record<string, string | string[]> = {}) => ({
+export const matrixRowInput = (more: Record<string, string | string[]> = {}) => ({
   subject: 'การจัดซื้อ',
   objective: 'จัดซื้อถูกต้อง',
   risk: 'แบ่งซื้อ',
@@ -36,20 +36,20 @@ export const row = (more: Record<string, string | string[]> = {}) => ({
   ...more,
 })
 
-export const uncontrolled = {control: '', controlOwner: '', frequency: '', controlKind: ''}
+export const noControlInput = {control: '', controlOwner: '', frequency: '', controlKind: ''}
 
-export const rowsOf = async (who: Who, matrix: string): Promise<Row[]> =>
-  (await read(who, matrix)).subjects.flatMap(({rows}: {rows: Row[]}) => rows)
+export const readMatrixRows = async (who: Who, matrix: string): Promise<MatrixRowJson[]> =>
+  (await readPageJson(who, matrix)).subjects.flatMap(({rows}: {rows: MatrixRowJson[]}) => rows)
 
 /**
  * Sets up an engagement with two auditors and an empty matrix. The auditor (`aide`) edits, and the chief auditor
  * (`head`) approves.
  */
-export async function withMatrix(t: ExecutionContext, options: Parameters<typeof programmed>[1] = {}) {
-  const office = await programmed(t, options)
+export async function engagementWithMatrix(t: ExecutionContext, options: Parameters<typeof engagementWithTeam>[1] = {}) {
+  const office = await engagementWithTeam(t, options)
   const {deps, head, aide, aideId, address: path, base, engagement} = office
   const matrix = `${path}/matrix`
-  const rows = () => rowsOf(head, matrix)
+  const rows = () => readMatrixRows(head, matrix)
   return {
     ...office,
     matrix,
@@ -60,20 +60,20 @@ export async function withMatrix(t: ExecutionContext, options: Parameters<typeof
      */
     async add(more: Record<string, string | string[]> = {}, who: Who = aide): Promise<string> {
       const known = (await rows()).map(({id}) => id)
-      await send(t, who, `${matrix}/rows`, row(more))
+      await postAccepted(t, who, `${matrix}/rows`, matrixRowInput(more))
       return (await rows()).find(({id}) => !known.includes(id))?.href ?? ''
     },
     /** Creates an audit procedure from the test of every row that has no procedure yet. */
     async programme(): Promise<void> {
       const ids = (await rows()).filter(({procedures}) => procedures.length === 0).map(({id}) => id)
-      await send(t, aide, `${matrix}/tests`, {ids, officialId: aideId})
+      await postAccepted(t, aide, `${matrix}/tests`, {ids, officialId: aideId})
     },
     async approve(reviewer: Who = head): Promise<void> {
-      await send(t, aide, `${base}/submission`)
-      const {hidden} = await read(reviewer, `${base}/review`)
-      await send(t, reviewer, `${base}/review`, {content: hidden[0].value, note: ''})
+      await postAccepted(t, aide, `${base}/submission`)
+      const {hidden} = await readPageJson(reviewer, `${base}/review`)
+      await postAccepted(t, reviewer, `${base}/review`, {content: hidden[0].value, note: ''})
     },
     bring: (more: Partial<EngagementTable>, id = engagement) =>
-      set(deps, async (tx) => engagements.update(tx, await engagements.locked(tx, id, null), more)),
+      writeEngagementFixture(deps, async (tx) => engagements.update(tx, await engagements.locked(tx, id, null), more)),
   }
 }

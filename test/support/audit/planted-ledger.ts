@@ -14,7 +14,7 @@ export type Payment = {
   unread?: string
 }
 
-export const unreadAmount = 'ดูเอกสารแนบ'
+export const unreadableAmountText = 'ดูเอกสารแนบ'
 
 const calendar = shippedCalendar()
 const year = Array.from({length: 365}, (_, step) => addDays('2025-10-01', step))
@@ -97,7 +97,7 @@ export function plantedLedger(count = 20_000) {
     plant('oneTime', [at + 28, {party: party('ครั้งเดียว'), amount: 345_678_90}])
     plant('notPositive', [at + 29, {amount: round === 0 ? 0 : -1_500_25}])
     plant('emptyCells', [at + 30, {party: null}])
-    plant('unreadCells', [at + 31, {amount: null, unread: JSON.stringify({amount: unreadAmount})}])
+    plant('unreadCells', [at + 31, {amount: null, unread: JSON.stringify({amount: unreadableAmountText})}])
   }
   const holidays = year.filter((day) => calendar.holiday(day) && weekdayOf(day) % 6 > 0)
   for (const day of holidays.slice(0, 2)) plant('holidays', [firstOn(day), {day}])

@@ -1,16 +1,16 @@
 import type {ExecutionContext} from 'ava'
 import {type Caller, type Deps, type Role, type Tx, transact} from '#core'
 import {newId} from '#lib'
-import {addObjective, openSpecial, planEngagement} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
+import {addObjective, openSpecialEngagement, planEngagement} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
-import {comeInto} from '#modules/audit/fieldwork/engagement/step.actions.ts'
+import {advanceEngagement} from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import {type Client, serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
 import {person} from '../people.ts'
-import {officialIn} from '../personnel/officials.ts'
-import {province} from '../personnel/province.ts'
+import {insertTestOfficial} from '../personnel/officials.ts'
+import {insertExampleUnits} from '../personnel/province.ts'
 
-export const procedure = (more: Record<string, string> = {}): Record<string, string> => ({
+export const procedureInput = (more: Record<string, string> = {}): Record<string, string> => ({
   subject: 'การจัดซื้อจัดจ้าง',
   purpose: 'ให้มั่นใจว่าเป็นไปตามระเบียบ',
   what: 'ตรวจสัญญาและใบสำคัญ',
@@ -22,7 +22,7 @@ export const procedure = (more: Record<string, string> = {}): Record<string, str
   ...more,
 })
 
-export const meeting = (more: Record<string, string> = {}): Record<string, string> => ({
+export const auditMeetingInput = (more: Record<string, string> = {}): Record<string, string> => ({
   kind: 'opening',
   heldOn: '12/1/2570',
   place: 'ห้องประชุมคลังจังหวัด',
@@ -37,7 +37,7 @@ const recorded = (tx: Tx) => ({recordedAt: tx.now, recordedByName: tx.actor.name
 /**
  * Runs `act` in a transaction to write engagement test data directly, and records the event that every write requires.
  */
-export const set = async (deps: Deps, act: (tx: Tx) => Promise<unknown>) => {
+export const writeEngagementFixture = async (deps: Deps, act: (tx: Tx) => Promise<unknown>) => {
   await transact(deps, await consoleCaller(deps), async (tx) => {
     await act(tx)
     tx.record({type: 'test.engagement.set', subject: 'Engagement', subjectId: newId(), unitId: null})
@@ -46,7 +46,7 @@ export const set = async (deps: Deps, act: (tx: Tx) => Promise<unknown>) => {
 
 /** Puts an official on the team of an engagement. */
 const join = (deps: Deps, engagementId: string, officialId: string, role: 'lead' | 'member', from = '2027-01-01') =>
-  set(deps, (tx) =>
+  writeEngagementFixture(deps, (tx) =>
     tx.db
       .insertInto('engagementMember')
       .values({
@@ -64,9 +64,9 @@ const join = (deps: Deps, engagementId: string, officialId: string, role: 'lead'
   )
 
 /** Creates a user who is the external peer reviewer of one engagement. */
-export async function peerOf(deps: Deps, client: Client, engagementId: string) {
+export async function createPeerReviewer(deps: Deps, client: Client, engagementId: string) {
   const made = await person(deps, {name: 'ผู้สอบทานจากนครพนม'})
-  await set(deps, async (tx) => {
+  await writeEngagementFixture(deps, async (tx) => {
     await tx.db
       .insertInto('roleGrant')
       .values({
@@ -107,9 +107,9 @@ export async function peerOf(deps: Deps, client: Client, engagementId: string) {
 }
 
 /** Opens an engagement at an agency and plans it fully, except for its work programme. Returns the engagement's id. */
-export async function opened(deps: Deps, caller: Caller, unitId: string, agencyId: string, title = 'ตรวจการจัดซื้อ') {
+export async function openTestEngagement(deps: Deps, caller: Caller, unitId: string, agencyId: string, title = 'ตรวจการจัดซื้อ') {
   return transact(deps, caller, async (tx) => {
-    const id = await openSpecial(tx, unitId, {
+    const id = await openSpecialEngagement(tx, unitId, {
       title,
       agencyId,
       kind: 'compliance',
@@ -126,9 +126,9 @@ export async function opened(deps: Deps, caller: Caller, unitId: string, agencyI
 type Options = {today?: string; alone?: boolean}
 
 /** An audit unit of a chief and an auditor (or of the chief alone), and an engagement with them as its team. */
-export async function programmed(t: ExecutionContext, {today, alone = false}: Options = {}) {
+export async function engagementWithTeam(t: ExecutionContext, {today, alone = false}: Options = {}) {
   const deps = await testDeps(t, today ? {today} : {})
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
   const nobody = await serve(t, deps)
   const staff = async (role: Role | null, name: string, where: {unitId?: string; officialId?: string} = {}) => {
@@ -136,12 +136,12 @@ export async function programmed(t: ExecutionContext, {today, alone = false}: Op
     const made = await person(deps, {roles: role ? [role] : [], unitId, officialId, name})
     return {...made, client: nobody.as(made.cookie)}
   }
-  const headId = await officialIn(deps, unit, {firstName: 'นภา', surname: 'ใจกล้า'})
+  const headId = await insertTestOfficial(deps, unit, {firstName: 'นภา', surname: 'ใจกล้า'})
   const head = await staff('chief-auditor', 'นภา', {unitId: unit, officialId: headId})
-  const aideId = await officialIn(deps, unit, {firstName: 'ปิติ', surname: 'ใจเย็น'})
+  const aideId = await insertTestOfficial(deps, unit, {firstName: 'ปิติ', surname: 'ใจเย็น'})
   const aide = await staff(alone ? null : 'auditor', 'ปิติ', {unitId: unit, officialId: aideId})
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
-  const engagement = await opened(deps, head.caller, unit, agency)
+  const engagement = await openTestEngagement(deps, head.caller, unit, agency)
   await join(deps, engagement, headId, 'lead')
   if (!alone) await join(deps, engagement, aideId, 'member')
   const path = `/audit/engagements/${engagement}`
@@ -149,7 +149,7 @@ export async function programmed(t: ExecutionContext, {today, alone = false}: Op
   const notify = () =>
     transact(deps, head.caller, async (tx) => {
       const row = await engagements.locked(tx, engagement, null)
-      await comeInto(tx, row, 'notified', tx.today, {notifiedOn: tx.today, noticeLetter: 'มห 1'})
+      await advanceEngagement(tx, row, 'notified', tx.today, {notifiedOn: tx.today, noticeLetter: 'มห 1'})
     })
   const state = async () =>
     (await deps.db.selectFrom('engagement').select('state').where('id', '=', engagement).executeTakeFirstOrThrow())

@@ -51,7 +51,7 @@ const isPlanned = ({months}: Work, day: string) => !months || months.includes(Nu
 const outranks = (a: Work, b: Work) => (a.isOrdered === b.isOrdered ? (a.risk ?? 0) > (b.risk ?? 0) : a.isOrdered)
 
 /** Returns the scheduling guarantees that a proposed schedule violates. */
-export function faultsOf(
+export function listScheduleViolations(
   {works, auditors, slots, leaves, holidays, span, isAnew}: Facts,
   {items, unfit}: Answer,
 ): string[] {

@@ -5,19 +5,19 @@ import {newId} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  type Ended,
+  type ApprovalResult,
   proposerActions,
   type RouteTemplate,
 } from '#services/approvals'
 import type {RouteStep} from '#services/approvals/paper.ts'
 
-export type Purchases = {
+export type FakePurchases = {
   slice: Module
   /** Creates a purchase for a unit and returns its id. `amount` is in satang. */
   make(unitId: string, amount: number | null, asks?: ApprovalRequest['asks']): string
   /** Changes the purchase on which an approval request is based. */
   change(id: string, changes: Partial<ApprovalRequest>): void
-  ended: Ended[]
+  ended: ApprovalResult[]
   /** The accounts that may act as the submitter of every purchase. */
   colleagues: string[]
 }
@@ -35,9 +35,9 @@ const usualRoutes: ApprovalKind['routes'] = [
 ]
 
 /** Creates the fake module. It has two approval types that behave identically: purchases and hirings. */
-export function purchases(routes: ApprovalKind['routes'] = usualRoutes): Purchases {
+export function createFakePurchases(routes: ApprovalKind['routes'] = usualRoutes): FakePurchases {
   const cache = new Map<string, ApprovalRequest>()
-  const ended: Ended[] = []
+  const ended: ApprovalResult[] = []
   const colleagues: string[] = []
   const kind: ApprovalKind = {
     label: 'audit.charter.one',

@@ -1,15 +1,15 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {EngagementTable} from '#modules/audit/tables.ts'
-import {send} from './audit-plans.ts'
-import {audited, past} from './findings.ts'
+import {postAccepted} from './audit-plans.ts'
+import {setUpAuditInFieldwork, writeFixture} from './findings.ts'
 
 /** An engagement ready for its report: its objective has a conclusion, and the agency has answered its one finding. */
-export async function answered(t: ExecutionContext, changes: {today?: string} & Partial<EngagementTable> = {}) {
-  const office = await audited(t, changes)
+export async function engagementReadyForReport(t: ExecutionContext, changes: {today?: string} & Partial<EngagementTable> = {}) {
+  const office = await setUpAuditInFieldwork(t, changes)
   const {deps, add, bring, engagementId} = office
   const made = await add()
-  await past(deps, async (db) => {
+  await writeFixture(deps, async (db) => {
     await db
       .insertInto('engagementObjective')
       .values({
@@ -34,13 +34,13 @@ export async function answered(t: ExecutionContext, changes: {today?: string} & 
   return {...office, finding: made, report: `${office.address}/report`}
 }
 
-export type Answered = Awaited<ReturnType<typeof answered>>
+export type EngagementReadyForReport = Awaited<ReturnType<typeof engagementReadyForReport>>
 
 /**
  * Writes the audit report and submits it for approval.
  * @returns The approval request's path.
  */
-export async function sentUp(t: ExecutionContext, {auditor, chief, report}: Answered, version = '0') {
-  await send(t, auditor, `${report}/edit`, {summary: 'พบการเบิกจ่ายไม่มีหลักฐาน', rating: 'ควรปรับปรุง', version})
-  return send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+export async function writeAndSubmitReport(t: ExecutionContext, {auditor, chief, report}: EngagementReadyForReport, version = '0') {
+  await postAccepted(t, auditor, `${report}/edit`, {summary: 'พบการเบิกจ่ายไม่มีหลักฐาน', rating: 'ควรปรับปรุง', version})
+  return postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
 }

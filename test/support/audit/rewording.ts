@@ -3,7 +3,7 @@ import {printedText, reword} from '../services/wording.ts'
 import type {Staff} from './audit-office.ts'
 
 /** Returns the address of the wording editor to which a page links. */
-export async function editorLinkedFrom({client}: Staff, page: string): Promise<string> {
+export async function findWordingEditorLink({client}: Staff, page: string): Promise<string> {
   const {status, text} = await client.get(page)
   const [editor] = /\/documents\/[\w-]+\/\w+\/wording/.exec(text) ?? []
   if (!editor) throw new Error(`${page} answered ${status} without a link to the wording editor`)
@@ -20,7 +20,7 @@ export async function rewordAs(
   other: Staff,
   {print, from = print}: {print: string; from?: string},
 ) {
-  const editor = await editorLinkedFrom(author, from)
+  const editor = await findWordingEditorLink(author, from)
   const sentence = `ข้อความเพิ่มเติมของ ${editor.split('/')[2]} เท่านั้น`
   const assertPrinted = async () => t.true((await printedText(author.client, print)).includes(sentence), print)
   t.true([403, 404].includes((await other.client.get(editor)).status), editor)

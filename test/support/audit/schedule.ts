@@ -1,10 +1,10 @@
 import type {ExecutionContext} from 'ava'
-import {officialIn} from '../personnel/officials.ts'
-import {approval, idIn, item, planned, read, send} from './audit-plans.ts'
-import {opened} from './engagements.ts'
+import {insertTestOfficial} from '../personnel/officials.ts'
+import {approveInput, idFromPath, planItemInput, setUpAuditPlanning, readPageJson, postAccepted} from './audit-plans.ts'
+import {setUpOpenedEngagement} from './engagements.ts'
 
 /** Builds the form fields that assign an auditor to work in the schedule. */
-export const placing = (what: string, officialId: string, more: Record<string, string | string[]> = {}) => ({
+export const scheduleSlotInput = (what: string, officialId: string, more: Record<string, string | string[]> = {}) => ({
   what,
   officialId,
   fromDay: '2/11/2570',
@@ -14,24 +14,24 @@ export const placing = (what: string, officialId: string, more: Record<string, s
   ...more,
 })
 
-export const scheduleYear = '/audit/schedule?year=2571'
+export const schedule2571Path = '/audit/schedule?year=2571'
 
 /**
  * Sets up an opened engagement that is planned for November and December 2570, and two auditors who can be scheduled
  * for it.
  */
-export async function toPlace(t: ExecutionContext, options: {today?: string} = {}) {
-  const office = await opened(t, options)
+export async function engagementToSchedule(t: ExecutionContext, options: {today?: string} = {}) {
+  const office = await setUpOpenedEngagement(t, options)
   const {chief, auditor, engagement} = office
   const own = async (who: typeof chief) => who.caller.actor.officialId ?? ''
   const first = await own(chief)
   const second = await own(auditor)
-  const what = `engagement.${idIn(engagement)}`
+  const what = `engagement.${idFromPath(engagement)}`
   const place = (officialId: string, more: Record<string, string | string[]> = {}) =>
-    send(t, chief, '/audit/schedule/slots', placing(what, officialId, more))
+    postAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, officialId, more))
   /** Opens a further engagement outside the plan. */
   const special = async (title: string) => {
-    const made = await send(t, chief, '/audit/engagements', {
+    const made = await postAccepted(t, chief, '/audit/engagements', {
       title,
       agencyId: office.agency,
       kind: 'special',
@@ -39,7 +39,7 @@ export async function toPlace(t: ExecutionContext, options: {today?: string} = {
       specialLetter: '',
       personDays: '10',
     })
-    return `engagement.${idIn(made)}`
+    return `engagement.${idFromPath(made)}`
   }
   return {...office, head: first, other: second, what, place, special}
 }
@@ -48,13 +48,13 @@ type Cell = {key: string; slots: {id: string; title: string; days: string}[]; le
 type Row = {id: string; name: string; months: Cell[]; taken: number}
 
 /** The slots on the page of a year, each listed once, with the row of its auditor. */
-export async function slotsShown(who: Parameters<typeof read>[0], year = scheduleYear) {
-  const {items} = (await read(who, year)) as {items: Row[]}
+export async function readScheduleSlots(who: Parameters<typeof readPageJson>[0], year = schedule2571Path) {
+  const {items} = (await readPageJson(who, year)) as {items: Row[]}
   const slots = items.flatMap((row) => row.months.flatMap(({slots: own}) => own.map((slot) => ({...slot, row}))))
   return [...new Map(slots.map((slot) => [slot.id, slot])).values()]
 }
 
-export const proposalYear = '/audit/schedule/proposal?year=2571'
+export const scheduleProposal2571Path = '/audit/schedule/proposal?year=2571'
 
 const subjects = [
   'โครงการก่อสร้างเขื่อนป้องกันตลิ่ง',
@@ -75,26 +75,26 @@ export async function yearToSchedule(
   size: {items: number; auditors: number},
   more: (at: number, agency: string) => Record<string, string | string[]> = () => ({}),
 ) {
-  const office = await planned(t)
+  const office = await setUpAuditPlanning(t)
   const {deps, unit, chief, governor, plan, auditors, road} = office
   while (auditors.length < size.auditors)
     auditors.push(
-      await officialIn(deps, unit, {firstName: `นิรันดร์${'กขคงจฉชซญฐณด'[auditors.length]}`, surname: 'อินทร์ลาจิต'}),
+      await insertTestOfficial(deps, unit, {firstName: `นิรันดร์${'กขคงจฉชซญฐณด'[auditors.length]}`, surname: 'อินทร์ลาจิต'}),
     )
-  const options: {value: string}[] = (await read(chief, `${plan}/items/new`)).form.fields.agencyId.options
+  const options: {value: string}[] = (await readPageJson(chief, `${plan}/items/new`)).form.fields.agencyId.options
   const agencies = options.map(({value}) => value).filter((id) => id !== unit)
   for (let at = 0; at < size.items; at++) {
     const agency = at === 0 ? office.agency : (agencies[at % agencies.length] ?? '')
     const team = [0, 1].map((next) => auditors[(at + next) % auditors.length] ?? '')
-    await send(
+    await postAccepted(
       t,
       chief,
       `${plan}/items`,
-      item(
+      planItemInput(
         {agency, auditors: team},
         {
           what: `ตรวจสอบ${subjects[at % subjects.length]}${at < subjects.length ? '' : ` เขต ${Math.floor(at / subjects.length)}`}`,
-          auditableId: at === 0 ? idIn(road) : '',
+          auditableId: at === 0 ? idFromPath(road) : '',
           months: [0, 1].map((next) => String(((10 + (at % 10) + next) % 12) + 1)),
           personDays: String(30 - (at % 4) * 4),
           ...more(at, office.agency),
@@ -102,14 +102,14 @@ export async function yearToSchedule(
       ),
     )
   }
-  await send(t, governor, `${await office.propose()}/signature`, approval)
+  await postAccepted(t, governor, `${await office.propose()}/signature`, approveInput)
   return {...office, agencies}
 }
 
 /** Builds the form fields that accept every item of a proposed schedule. */
-export const accepting = ({hidden, items}: {hidden: {value: string}[]; items: {what: string}[]}) => ({
+export const acceptScheduleInput = ({hidden, items}: {hidden: {value: string}[]; items: {what: string}[]}) => ({
   fingerprint: hidden[0]?.value ?? '',
   items: items.map(({what}) => what),
 })
 
-export const relativeAt = (agencyId: string) => ({relation: 'spouse', name: 'นางสมหญิง ใจงาม', agencyId, post: ''})
+export const auditorRelativeInput = (agencyId: string) => ({relation: 'spouse', name: 'นางสมหญิง ใจงาม', agencyId, post: ''})

@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {ledgerInFieldwork} from './analysis.ts'
 
 /** 200 payments: one very large, one negative. */
-export const payments = Array.from({length: 200}, (_, at) => ({
+export const samplePayments = Array.from({length: 200}, (_, at) => ({
   number: `ฎ.${at + 1}/2569`,
   day: '2026-03-02',
   party: at % 2 ? 'ร้านรวมช่าง' : 'หจก. มุกดาการค้า',
@@ -10,14 +10,14 @@ export const payments = Array.from({length: 200}, (_, at) => ({
   amount: [900_000_00, -5000_00][at] ?? (10_000 + at * 10) * 100,
 }))
 
-export const setup = {checks: 'อนุมัติโดยผู้มีอำนาจ\nมีใบเสร็จรับเงิน', measure: 'attribute', confidence: '95', tolerable: '10'}
+export const tickSheetSetupInput = {checks: 'อนุมัติโดยผู้มีอำนาจ\nมีใบเสร็จรับเงิน', measure: 'attribute', confidence: '95', tolerable: '10'}
 
 /**
  * Sets up a working paper with a sample of five items and its sample test sheet. `source` says whether the sample is
  * drawn in the paper or from a ledger.
  */
-export async function tickSheet(t: ExecutionContext, source: 'paper' | 'ledger', more: Record<string, string> = {}) {
-  const office = await ledgerInFieldwork(t, 'payments', payments)
+export async function paperWithTickSheet(t: ExecutionContext, source: 'paper' | 'ledger', more: Record<string, string> = {}) {
+  const office = await ledgerInFieldwork(t, 'payments', samplePayments)
   const {auditor, address, read} = office
   const paper = await office.paper()
   const send = async (path: string, fields: Record<string, string> = {}) =>
@@ -30,7 +30,7 @@ export async function tickSheet(t: ExecutionContext, source: 'paper' | 'ledger',
     return send(`${address}/results/paper`, {paperId: paper.slice(-26), results: String(location).slice(-26)})
   }
   await draw()
-  const sent = await send((await read(auditor, paper)).tickSheets[0].href, {...setup, ...more})
+  const sent = await send((await read(auditor, paper)).tickSheets[0].href, {...tickSheetSetupInput, ...more})
   t.is(sent.status, 303, sent.text)
   const path = sent.location ?? ''
   const sheet = () => read(auditor, path)

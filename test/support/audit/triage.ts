@@ -5,15 +5,15 @@ type Way = {kind: string}
 type Page = {next: Way[]; otherWays: Way[]; sections: Record<'top' | 'main' | 'aside', {view: string; model: never}[]>}
 
 const kindsOf = (ways: Way[]) => ways.map(({kind}) => kind)
-export const nextOn = (page: Page): string[] => kindsOf(page.next)
-export const offeredOn = (page: Page): string[] => kindsOf([...page.next, ...page.otherWays])
+export const listNextStepKinds = (page: Page): string[] => kindsOf(page.next)
+export const listOfferedStepKinds = (page: Page): string[] => kindsOf([...page.next, ...page.otherWays])
 
 /** Returns the panels in one area of a docket's page as a JSON string. */
-export const panelsOn = (page: Page, place: keyof Page['sections']): string => JSON.stringify(page.sections[place])
+export const docketPanelsText = (page: Page, place: keyof Page['sections']): string => JSON.stringify(page.sections[place])
 
-export const ours = {end: 'ours', marks: ['signed', 'identified', 'enough'], words: 'คำร้องชัดเจน'}
+export const acceptedScreeningInput = {end: 'ours', marks: ['signed', 'identified', 'enough'], words: 'คำร้องชัดเจน'}
 
-export const clerk = {personnelType: 'ข้าราชการ', rank: 'วิชาการ ชำนาญการ', administration: 'provincial'}
+export const provincialPostInput = {personnelType: 'ข้าราชการ', rank: 'วิชาการ ชำนาญการ', administration: 'provincial'}
 
 /** Sets up the office of `docketOffice`, and adds `open`, which creates a docket that has already passed screening. */
 export async function screeningOffice(t: ExecutionContext) {

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {type Deps, transact} from '#core'
 import {newId} from '#lib'
-import {openSpecial} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
+import {openSpecialEngagement} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import type {EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {consoleCaller} from '../console.ts'
@@ -12,10 +12,10 @@ import {auditOffice, type Staff} from './audit-office.ts'
  * Sets up an engagement in fieldwork with two auditors on its team, and functions to write, sign and review its working
  * papers.
  */
-export async function fieldwork(t: ExecutionContext, options: {today?: string} = {}) {
+export async function workingPaperOffice(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
   const {deps, id, unit, chief, auditor} = office
-  const engagementId = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const engagementId = await createEngagementInState(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   for (const {caller} of [chief, auditor]) await join(deps, engagementId, caller.actor.officialId ?? '')
   const papers = `/audit/engagements/${engagementId}/papers`
   const read = async (who: Staff, path: string) => (await who.client.getJson(path)).json()
@@ -25,7 +25,7 @@ export async function fieldwork(t: ExecutionContext, options: {today?: string} =
    */
   const paper = async (who: Staff = auditor, more: Record<string, string> = {}): Promise<string> => {
     const page = (await who.client.getJson(`${papers}/new`)).json()
-    const sent = await who.client.post(papers, {...written, reference: page.form.fields.reference.value, ...more})
+    const sent = await who.client.post(papers, {...workingPaperInput, reference: page.form.fields.reference.value, ...more})
     t.is(sent.status, 303, sent.text)
     return sent.location ?? ''
   }
@@ -40,7 +40,7 @@ export async function fieldwork(t: ExecutionContext, options: {today?: string} =
   return {...office, engagementId, papers, read, paper, sign, review}
 }
 
-export const written = {
+export const workingPaperInput = {
   title: 'ตรวจใบสำคัญคู่จ่าย',
   procedureId: '',
   purpose: 'ให้ทราบว่าการเบิกจ่ายมีหลักฐานครบ',
@@ -51,14 +51,14 @@ export const written = {
 }
 
 /** Creates an engagement outside the annual plan in the given state, and returns its id. */
-export const engagementAt = async (
+export const createEngagementInState = async (
   deps: Deps,
   unitId: string,
   agencyId: string,
   state: EngagementTable['state'],
 ): Promise<string> =>
   transact(deps, await consoleCaller(deps), async (tx) => {
-    const id = await openSpecial(tx, unitId, {
+    const id = await openSpecialEngagement(tx, unitId, {
       title: 'ตรวจสอบการเงินและบัญชี',
       agencyId,
       kind: 'financial',
@@ -70,7 +70,7 @@ export const engagementAt = async (
     return id
   })
 
-export const comeTo = async (deps: Deps, id: string, state: EngagementTable['state']) =>
+export const forceEngagementState = async (deps: Deps, id: string, state: EngagementTable['state']) =>
   transact(deps, await consoleCaller(deps), async (tx) => {
     await engagements.update(tx, await engagements.locked(tx, id, null), {state})
     tx.record({type: 'test.engagement.moved', subject: 'Engagement', subjectId: id})
@@ -94,7 +94,7 @@ const join = (deps: Deps, engagementId: string, officialId: string) =>
     .execute()
 
 /** Creates a user from another province who is the peer reviewer of one engagement. */
-export async function peer(deps: Deps, engagementId: string, client: Staff['client']): Promise<Staff> {
+export async function createExternalPeer(deps: Deps, engagementId: string, client: Staff['client']): Promise<Staff> {
   const {accountId} = await person(deps, {name: 'ผู้ตรวจสอบจังหวัดอื่น'})
   const now = deps.clock.now()
   await deps.db
@@ -140,10 +140,10 @@ export async function peer(deps: Deps, engagementId: string, client: Staff['clie
 async function sessionOf(deps: Deps, accountId: string) {
   const {openSession} = await import('#services/accounts/session.store.ts')
   const {sessionCookie} = await import('#services/accounts/who.ts')
-  const {actorOn} = await import('#services/accounts/account-actor.ts')
+  const {buildAccountActor} = await import('#services/accounts/account-actor.ts')
   const name = 'ผู้ตรวจสอบจังหวัดอื่น'
   const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
-  const actor = await actorOn(deps.db, {id: accountId, name, officialId: null}, deps.clock.today())
+  const actor = await buildAccountActor(deps.db, {id: accountId, name, officialId: null}, deps.clock.today())
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   return {cookie: `${sessionCookie}=${token}`, caller}
 }

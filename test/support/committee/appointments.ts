@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
-import {formAt} from '../../duties/linked-form.ts'
-import {committeeOf} from './meetings.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
+import {committeeWithMembers} from './meetings.ts'
 
 type Fields = Record<string, string | string[]>
 
 /** A committee without members, whose secretary appoints people and ends memberships through the forms. */
 export async function emptyCommittee(t: ExecutionContext, kind = 'ocsc-subcommittee') {
-  const {deps, committeeId, secretary: owner} = await committeeOf(t, {kind, members: 0})
+  const {deps, committeeId, secretary: owner} = await committeeWithMembers(t, {kind, members: 0})
   const path = `/committees/${committeeId}`
   let count = 0
   /**
@@ -19,7 +19,7 @@ export async function emptyCommittee(t: ExecutionContext, kind = 'ocsc-subcommit
       ...(href.includes('=elected') && {ministry: `กระทรวงที่ ${count}`}),
       ...(href.includes('=expert') && {fields: ['law'], otherCommittees: '0'}),
     }
-    await formAt(t, owner, `${href}&way=person`).send({name, fromDay: '2026-01-01', ...details, ...fields})
+    await createLinkedForm(t, owner, `${href}&way=person`).send({name, fromDay: '2026-01-01', ...details, ...fields})
     const {id} = await deps.db
       .selectFrom('committeeMember')
       .select('id')
@@ -34,6 +34,6 @@ export async function emptyCommittee(t: ExecutionContext, kind = 'ocsc-subcommit
     path,
     appointAt,
     appoint: (capacity: string, fields?: Fields) => appointAt(`${path}/members/new?capacity=${capacity}`, fields),
-    end: (seat: string, lastDay: string) => formAt(t, owner, `${seat}/end`).send({lastDay, reason: 'ลาออก'}),
+    end: (seat: string, lastDay: string) => createLinkedForm(t, owner, `${seat}/end`).send({lastDay, reason: 'ลาออก'}),
   }
 }

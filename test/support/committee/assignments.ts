@@ -2,20 +2,20 @@ import type {ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import type {Client} from '../app.ts'
 import {person} from '../people.ts'
-import {heldMeeting, matter, send} from './meetings.ts'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from './meetings.ts'
 
 export const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
-export const task = {what: 'สำรวจครุภัณฑ์ที่ชำรุด', who: treasury, dueOn: '29/1/2570'}
+export const resolutionTaskInput = {what: 'สำรวจครุภัณฑ์ที่ชำรุด', who: treasury, dueOn: '29/1/2570'}
 
 /** Sets up an ended meeting with one resolution, and accounts for the treasury's head and contact. */
 export async function resolvedMeeting(t: ExecutionContext, more: Record<string, string> = {}, kind?: string) {
-  const office = await heldMeeting(t, {items: [matter({kind: '', ...more})], ...(kind && {kind})})
+  const office = await meetingCalledForToday(t, {items: [agendaItemInput({kind: '', ...more})], ...(kind && {kind})})
   const {deps, secretary, meeting, nobody, committeeId} = office
   const item = office.items[0] ?? ''
-  await send(t, secretary, `${meeting}/opening`)
-  await send(t, secretary, `${item}/opening`)
-  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบแผนจำหน่ายพัสดุ'})
-  await send(t, secretary, `${meeting}/ending`)
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบแผนจำหน่ายพัสดุ'})
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
   const units = await deps.db.selectFrom('unit').select(['id', 'name']).execute()
   const treasuryId = units.find(({name}) => name === treasury)?.id ?? ''
   const staff = async (role: Role, name: string, unitId = treasuryId) => {
@@ -34,11 +34,11 @@ export async function resolvedMeeting(t: ExecutionContext, more: Record<string, 
      * @returns The action item's path.
      */
     async give(fields: Record<string, string> = {}): Promise<string> {
-      await send(t, secretary, `${item}/tasks`, {...task, ...fields})
+      await postAcceptedForm(t, secretary, `${item}/tasks`, {...resolutionTaskInput, ...fields})
       return (await secretary.getJson(item)).json().decision.tasks.at(-1).href
     },
     plan: (heldOn = '15/2/2570') =>
-      send(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}),
+      postAcceptedForm(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}),
     /** Returns a meeting's matters arising (part 3 of the agenda), with their paths. */
     async followUps(path: string) {
       const meetingId = path.split('/')[2] ?? ''
@@ -49,7 +49,7 @@ export async function resolvedMeeting(t: ExecutionContext, more: Record<string, 
   }
 }
 
-export const correctionOf = (path: string): string => `${path.replace('/assignments', '/resolutions')}/correction`
+export const toTaskCorrectionPath = (path: string): string => `${path.replace('/assignments', '/resolutions')}/correction`
 
-export const isOnToday = async (client: Client, path: string): Promise<boolean> =>
+export const isLinkedFromToday = async (client: Client, path: string): Promise<boolean> =>
   new RegExp(`href="${path}(/answer)?"`).test((await client.get('/')).text)

@@ -8,7 +8,7 @@ const recorded = {recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'à¹€à¸
  * Inserts a committee of a unit.
  * @returns The committee's id.
  */
-export async function committeeIn(
+export async function insertTestCommittee(
   {db}: Pick<Deps, 'db'>,
   unitId: string,
   more: Partial<CommitteeTable> = {},
@@ -34,7 +34,7 @@ export async function committeeIn(
  * Inserts a committee member, by default for three years from May 2567.
  * @returns The seat's id.
  */
-export async function memberOf(
+export async function insertTestMember(
   {db}: Pick<Deps, 'db'>,
   committeeId: string,
   more: Partial<CommitteeMemberTable> = {},

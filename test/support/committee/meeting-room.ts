@@ -1,13 +1,13 @@
 import type {ExecutionContext} from 'ava'
-import {clockOn} from '#lib'
+import {fixedDateClock} from '#lib'
 import {bangkokInstant} from '#thai'
-import {heldMeeting, matter, send} from './meetings.ts'
+import {meetingCalledForToday, agendaItemInput, postAcceptedForm} from './meetings.ts'
 
-export const motion = 'อนุมัติให้ย้ายนายดำ'
+export const motionText = 'อนุมัติให้ย้ายนายดำ'
 
 /** Sets up a meeting of six members whose notice has been sent, with a clock that the test controls. */
-export async function room(t: ExecutionContext, items = [matter({proposal: motion})], there = 6) {
-  const office = await heldMeeting(t, {items, there: 0})
+export async function meetingWithClock(t: ExecutionContext, items = [agendaItemInput({proposal: motionText})], there = 6) {
+  const office = await meetingCalledForToday(t, {items, there: 0})
   const {deps, secretary, meeting, members} = office
   let now = 0
   const at = (hour: string) => {
@@ -18,7 +18,7 @@ export async function room(t: ExecutionContext, items = [matter({proposal: motio
   const renewSessions = () =>
     deps.db.updateTable('session').set({createdAt: deps.clock.now(), lastSeenAt: deps.clock.now()}).execute()
   await renewSessions()
-  const post = (path: string, fields = {}) => send(t, secretary, path, fields)
+  const post = (path: string, fields = {}) => postAcceptedForm(t, secretary, path, fields)
   const read = async (path: string) => (await secretary.getJson(path)).json()
   const versionOf = async (path: string) => String((await read(path)).form.version)
   const member = (act: string, nth: number) => post(`${meeting}/${act}`, {memberId: members[nth]?.id})
@@ -30,7 +30,7 @@ export async function room(t: ExecutionContext, items = [matter({proposal: motio
       post(path, {reason: 'พิมพ์ผิด', version: await versionOf(path), ...fields}),
     /** Switches back to a running clock on the given date, and keeps all users signed in. */
     async continueOn(day: string) {
-      Object.assign(deps.clock, clockOn(day))
+      Object.assign(deps.clock, fixedDateClock(day))
       await renewSessions()
     },
     async end() {
@@ -43,10 +43,10 @@ export async function room(t: ExecutionContext, items = [matter({proposal: motio
 /** Resolves to approve the previous minutes with corrections, so that their confirmation still has to be recorded. */
 export async function confirmWithCorrections(
   t: ExecutionContext,
-  secretary: Parameters<typeof send>[1],
+  secretary: Parameters<typeof postAcceptedForm>[1],
   meeting: string,
 ) {
   const [{href}] = (await secretary.getJson(meeting)).json().agenda[1].items
-  await send(t, secretary, `${href}/opening`)
-  await send(t, secretary, `${href}/resolution`, {way: 'assent', text: 'รับรองโดยมีการแก้ไข', corrected: 'yes'})
+  await postAcceptedForm(t, secretary, `${href}/opening`)
+  await postAcceptedForm(t, secretary, `${href}/resolution`, {way: 'assent', text: 'รับรองโดยมีการแก้ไข', corrected: 'yes'})
 }

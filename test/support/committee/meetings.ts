@@ -5,12 +5,12 @@ import {type Client, serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
 import {person} from '../people.ts'
 import {seededUnits} from '../personnel/units.ts'
-import {committeeIn, memberOf} from './committees.ts'
+import {insertTestCommittee, insertTestMember} from './committees.ts'
 
 export type Member = {id: string; accountId: string; name: string; client: Client}
 
 /** A committee with a chair, a vice-chair and members, who all have accounts, and its secretary. */
-export async function committeeOf(
+export async function committeeWithMembers(
   t: ExecutionContext,
   {kind = 'ocsc-subcommittee', members = 5, today = '2027-01-15'} = {},
 ) {
@@ -19,12 +19,12 @@ export async function committeeOf(
   const unitId = units.find(({kind: each}) => each === 'province')?.id ?? units[0]?.id ?? ''
   const client = await serve(t, deps)
   const secretary = await person(deps, {roles: ['committee-secretary'], unitId, name: 'นางเลขา ถนัดจด'})
-  const committeeId = await committeeIn(deps, unitId, {kind})
+  const committeeId = await insertTestCommittee(deps, unitId, {kind})
   const names = ['นายสมชาย ใจดี', 'นายวีระ กล้าหาญ', 'นางสาวมาลี รักไทย', 'นายปิติ ยินดี', 'นางชูใจ เลิศล้ำ', 'นายมานะ อดทน']
   const seats: Member[] = []
   for (const [at, name] of names.slice(0, members).entries())
     seats.push(
-      await seat(deps, client, {committeeId, name, capacity: ['chair', 'vice-chair'][at] ?? 'elected', unitId}),
+      await seatTestMember(deps, client, {committeeId, name, capacity: ['chair', 'vice-chair'][at] ?? 'elected', unitId}),
     )
   return {deps, unitId, committeeId, members: seats, nobody: client, secretary: client.as(secretary.cookie)}
 }
@@ -32,7 +32,7 @@ export async function committeeOf(
 type Seat = {committeeId: string; name: string; capacity: string; unitId: string}
 
 /** Gives a person a committee seat and the member role. Creates an account unless `who` is given. */
-export async function seat(
+export async function seatTestMember(
   deps: Deps,
   client: Client,
   {committeeId, name, capacity, unitId}: Seat,
@@ -65,7 +65,7 @@ export async function seat(
       .execute()
     tx.record({type: 'test.member.made', subject: 'Committee', subjectId: committeeId, unitId})
   })
-  const id = await memberOf(deps, committeeId, {capacity, name, accountId, grantId})
+  const id = await insertTestMember(deps, committeeId, {capacity, name, accountId, grantId})
   return {id, accountId, name, client: client.as(cookie)}
 }
 
@@ -73,13 +73,13 @@ export async function seat(
  * Posts a form and asserts that it is accepted.
  * @returns The redirect path.
  */
-export async function send(t: ExecutionContext, client: Client, path: string, fields: Record<string, string> = {}) {
+export async function postAcceptedForm(t: ExecutionContext, client: Client, path: string, fields: Record<string, string> = {}) {
   const answer = await client.post(path, fields)
-  t.is(answer.status, 303, `${path}: ${problemsIn(answer.text)}`)
+  t.is(answer.status, 303, `${path}: ${extractErrorText(answer.text)}`)
   return answer.location ?? ''
 }
 
-export const problemsIn = (text: string): string =>
+export const extractErrorText = (text: string): string =>
   [
     ...text.matchAll(
       /<div class="notice[^>]*>([\s\S]*?)<\/div>|<p class="form-error[^>]*>([\s\S]*?)<\/p>|<main[\s\S]*<\/main>/g,
@@ -89,7 +89,7 @@ export const problemsIn = (text: string): string =>
     .join(' ')
     .slice(0, 900)
 
-export const matter = (more: Record<string, string> = {}) => ({
+export const agendaItemInput = (more: Record<string, string> = {}) => ({
   part: '4',
   title: 'กำหนดแนวทางการบริหารทรัพยากรบุคคล',
   kind: 'guideline',
@@ -99,27 +99,27 @@ export const matter = (more: Record<string, string> = {}) => ({
 })
 
 /** A meeting called for today, with these items in part four of its agenda, and `there` members present. */
-export async function heldMeeting(
+export async function meetingCalledForToday(
   t: ExecutionContext,
   {
-    items = [matter()],
+    items = [agendaItemInput()],
     there = 6,
     members = 6,
     kind,
   }: {items?: Record<string, string>[]; there?: number; members?: number; kind?: string} = {},
 ) {
-  const office = await committeeOf(t, {members, ...(kind ? {kind} : {})})
+  const office = await committeeWithMembers(t, {members, ...(kind ? {kind} : {})})
   const {secretary, committeeId} = office
-  const meeting = await send(t, secretary, '/meetings', {
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {
     committeeId,
     heldOn: '15/1/2570',
     startsAt: '09:30',
     place: 'ห้องประชุมแก้วมุกดา',
   })
   const addresses: string[] = []
-  for (const item of items) addresses.push(await send(t, secretary, `${meeting}/items`, item))
+  for (const item of items) addresses.push(await postAcceptedForm(t, secretary, `${meeting}/items`, item))
   const notice = {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'}
-  await send(t, secretary, `${meeting}/notice`, notice)
-  for (const {id} of office.members.slice(0, there)) await send(t, secretary, `${meeting}/arrivals`, {memberId: id})
+  await postAcceptedForm(t, secretary, `${meeting}/notice`, notice)
+  for (const {id} of office.members.slice(0, there)) await postAcceptedForm(t, secretary, `${meeting}/arrivals`, {memberId: id})
   return {...office, meeting, items: addresses}
 }

@@ -1,11 +1,11 @@
 import type {Deps} from '#core'
 import {newId} from '#lib'
 
-export const idOf = (path: string) => path.split('/').at(-1) ?? ''
+export const lastPathSegment = (path: string) => path.split('/').at(-1) ?? ''
 
 /** Replaces the page numbers of a meeting pack. `sections` maps each section's id to its page labels. */
-export async function numberPages({db}: Deps, meeting: string, sections: Record<string, string>) {
-  const meetingId = idOf(meeting)
+export async function setPackPageLabels({db}: Deps, meeting: string, sections: Record<string, string>) {
+  const meetingId = lastPathSegment(meeting)
   await db.deleteFrom('packSection').where('meetingId', '=', meetingId).execute()
   for (const [sectionId, labels] of Object.entries(sections))
     await db

@@ -1,23 +1,23 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {room} from './meeting-room.ts'
-import {matter} from './meetings.ts'
+import {meetingWithClock} from './meeting-room.ts'
+import {agendaItemInput} from './meetings.ts'
 
-export type Typed = Record<string, string | string[]>
+export type ProceedingsFields = Record<string, string | string[]>
 type ShownField = {name: string; kind: string; value: string; options: {value: string; selected: boolean}[]}
 
-export const idOf = (path: string): string => path.slice(-26)
+export const trailingId = (path: string): string => path.slice(-26)
 
 /** Appends an agenda item's or member's id to each field name, as the proceedings form expects. */
-export const row = (pathOrId: string | undefined, fields: Typed): Typed =>
-  Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${name}-${idOf(pathOrId ?? '')}`, value]))
+export const proceedingsRowInput = (pathOrId: string | undefined, fields: ProceedingsFields): ProceedingsFields =>
+  Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${name}-${trailingId(pathOrId ?? '')}`, value]))
 
-export const away = (item: string | undefined, member: {id: string} | undefined, reason: string): Typed => ({
-  [`away-${idOf(item ?? '')}-${member?.id}`]: reason,
+export const absentFromItemInput = (item: string | undefined, member: {id: string} | undefined, reason: string): ProceedingsFields => ({
+  [`away-${trailingId(item ?? '')}-${member?.id}`]: reason,
 })
 
 /** Returns the values that the proceedings form submits if nothing is changed. */
-export async function shownProceedings(client: Client, meeting: string): Promise<Typed> {
+export async function readProceedingsDefaults(client: Client, meeting: string): Promise<ProceedingsFields> {
   const {form} = (await client.getJson(`${meeting}/proceedings`)).json()
   const values = (form.list as ShownField[]).map(({name, kind, value, options}) => [
     name,
@@ -27,19 +27,19 @@ export async function shownProceedings(client: Client, meeting: string): Promise
 }
 
 /** A meeting of six members that was held on 15 January 2570. It is a week later, and nothing is recorded yet. */
-export async function meetingTypedLater(t: ExecutionContext, agenda = [matter(), matter(), matter()]) {
-  const office = await room(t, agenda, 0)
+export async function meetingTypedLater(t: ExecutionContext, agenda = [agendaItemInput(), agendaItemInput(), agendaItemInput()]) {
+  const office = await meetingWithClock(t, agenda, 0)
   await office.continueOn('2027-01-22')
-  return {...office, ...proceedingsOf(t, office)}
+  return {...office, ...proceedingsFormActions(t, office)}
 }
 
-export function proceedingsOf(t: ExecutionContext, office: Awaited<ReturnType<typeof room>>) {
+export function proceedingsFormActions(t: ExecutionContext, office: Awaited<ReturnType<typeof meetingWithClock>>) {
   const {secretary, meeting, members, items} = office
-  const submit = async (typed: Typed, client = secretary) =>
-    client.post(`${meeting}/proceedings`, {...(await shownProceedings(client, meeting)), ...typed})
+  const submit = async (typed: ProceedingsFields, client = secretary) =>
+    client.post(`${meeting}/proceedings`, {...(await readProceedingsDefaults(client, meeting)), ...typed})
   return {
     submit,
-    async record(typed: Typed, client = secretary) {
+    async record(typed: ProceedingsFields, client = secretary) {
       const answer = await submit(typed, client)
       t.is(answer.status, 303, answer.text.match(/<div class="(?:form-errors|notice)[\s\S]*?<\/div>/)?.[0])
       return answer.location
@@ -47,8 +47,8 @@ export function proceedingsOf(t: ExecutionContext, office: Awaited<ReturnType<ty
     /** The form fields for a meeting that all members attended and that took note of every item. */
     plain: Object.assign(
       {opened: '09.30', ended: '11.45'},
-      ...members.map(({id}) => row(id, {attendance: 'room'})),
-      ...items.map((item) => row(item, {outcome: 'noted'})),
-    ) as Typed,
+      ...members.map(({id}) => proceedingsRowInput(id, {attendance: 'room'})),
+      ...items.map((item) => proceedingsRowInput(item, {outcome: 'noted'})),
+    ) as ProceedingsFields,
   }
 }

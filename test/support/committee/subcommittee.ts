@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {type Colleague, docketOffice} from '../integrity/dockets.ts'
-import {committeeIn, memberOf} from './committees.ts'
-import {send} from './meetings.ts'
+import {insertTestCommittee, insertTestMember} from './committees.ts'
+import {postAcceptedForm} from './meetings.ts'
 
 /**
  * Sets up the office of `docketOffice` with its Civil Service Sub-Commission (อ.ก.พ.จังหวัด): the governor as chair,
@@ -11,7 +11,7 @@ import {send} from './meetings.ts'
 export async function subcommitteeOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {deps, province, colleague, governor} = office
-  const committeeId = await committeeIn(deps, province)
+  const committeeId = await insertTestCommittee(deps, province)
   const secretary = await colleague('เลขา ถนัดจด', ['committee-secretary'])
 
   async function seat(who: Colleague, capacity = 'elected') {
@@ -24,7 +24,7 @@ export async function subcommitteeOffice(t: ExecutionContext) {
       fromDay: '2020-01-01',
     } as const
     const made = {id: grantId, accountId, grantedAt: deps.clock.now(), awaitsSecond: 0, version: 1}
-    const memberId = await memberOf(deps, committeeId, {capacity, name, accountId, officialId, grantId})
+    const memberId = await insertTestMember(deps, committeeId, {capacity, name, accountId, officialId, grantId})
     await office.bySystem(async (tx) => {
       await tx.db
         .insertInto('roleGrant')
@@ -53,7 +53,7 @@ export async function subcommitteeOffice(t: ExecutionContext) {
 
   /** Creates a meeting for today, and returns the secretary's actions on it. */
   async function meeting() {
-    const path = await send(t, secretary, '/meetings', {
+    const path = await postAcceptedForm(t, secretary, '/meetings', {
       committeeId,
       heldOn: '15/1/2570',
       startsAt: '09:30',
@@ -71,7 +71,7 @@ export async function subcommitteeOffice(t: ExecutionContext) {
        */
       async place() {
         const [offer] = (await secretary.getJson('/meetings/offers')).json().items
-        await send(t, secretary, offer.place, {
+        await postAcceptedForm(t, secretary, offer.place, {
           meetingId: id,
           part: '4',
           version: await version('agendaOffer', offer.id),
@@ -84,20 +84,20 @@ export async function subcommitteeOffice(t: ExecutionContext) {
         return `${path}/items/${itemId}`
       },
       invite: async () =>
-        send(t, secretary, `${path}/notice`, {
+        postAcceptedForm(t, secretary, `${path}/notice`, {
           letter: 'มห 0017/ว 12',
           sentOn: '5/1/2570',
           version: await version('meeting', id),
         }),
       async open() {
-        for (const {memberId} of members) await send(t, secretary, `${path}/arrivals`, {memberId})
-        await send(t, secretary, `${path}/opening`)
+        for (const {memberId} of members) await postAcceptedForm(t, secretary, `${path}/arrivals`, {memberId})
+        await postAcceptedForm(t, secretary, `${path}/opening`)
       },
       async resolve(item: string, vote: Record<string, string> = {}, by: Colleague = secretary) {
-        await send(t, by, `${item}/opening`)
-        await send(t, by, `${item}/resolution`, {way: 'assent', text: 'ให้ลงโทษไล่ออกจากราชการ', ...vote})
+        await postAcceptedForm(t, by, `${item}/opening`)
+        await postAcceptedForm(t, by, `${item}/resolution`, {way: 'assent', text: 'ให้ลงโทษไล่ออกจากราชการ', ...vote})
       },
-      end: () => send(t, secretary, `${path}/ending`),
+      end: () => postAcceptedForm(t, secretary, `${path}/ending`),
     }
   }
   return {...office, committeeId, secretary, members, seat, reported, meeting}

@@ -1,8 +1,8 @@
-import {columns} from '#modules/compliance/statement/statement.ts'
+import {statementColumns} from '#modules/compliance/statement/statement.ts'
 import {fiscalYearOf} from '#thai'
 import type {Client} from '../app.ts'
-import type {SameFigures} from '../audit/audit-figures.ts'
-import {bytesAt} from '../formats/pdf.ts'
+import type {FiguresByPage} from '../audit/audit-figures.ts'
+import {downloadBytes} from '../formats/pdf.ts'
 import {parseSheet} from '../formats/sheet.ts'
 
 type Count = {name: string; count: number; href: string}
@@ -11,16 +11,16 @@ type Count = {name: string; count: number; href: string}
  * Reads each compliance figure from every page and export that shows it. `reader` must have no access to secret
  * records, because the statement's extract omits them.
  */
-export async function complianceFigures(reader: Client, today: string): Promise<SameFigures> {
+export async function readComplianceFigures(reader: Client, today: string): Promise<FiguresByPage> {
   const read = async (path: string) => (await reader.getJson(path)).json()
   const path = `/compliance/years/${fiscalYearOf(today)}`
   const [overview, year, statement] = await Promise.all(
     ['/compliance', path, `${path}/statement/print?scope=own`].map(read),
   )
-  const sheet = (await parseSheet(await bytesAt(reader, `${path}/statement.xlsx?scope=own`))).rows.map(
+  const sheet = (await parseSheet(await downloadBytes(reader, `${path}/statement.xlsx?scope=own`))).rows.map(
     ({cells}) => cells,
   )
-  const figures: SameFigures = {}
+  const figures: FiguresByPage = {}
   for (const name of ['breached', 'missed']) {
     const shownIn = ({totals}: {totals: {columns: Count[]}[]}) =>
       totals.flatMap((each) => each.columns).find((each) => each.name === name) as Count
@@ -38,7 +38,7 @@ export async function complianceFigures(reader: Client, today: string): Promise<
         excepted,
     }
   }
-  for (const [at, name] of columns.entries()) {
+  for (const [at, name] of statementColumns.entries()) {
     const sumBy = (group: string) => sheet.reduce((sum, row) => sum + (row[0] === group ? Number(row[at + 2]) : 0), 0)
     figures[`${name} in the year`] = {
       statement: statement.total[name],

@@ -1,14 +1,14 @@
 import type {Deps} from '#core'
-import {checkAll, lawNumbers, loadRules} from '#modules/compliance'
+import {runComplianceCheck, lawNumbers, loadRules} from '#modules/compliance'
 import {splitByOccurrence} from '#modules/compliance/occurrences.ts'
-import {ruleSubjectsOf} from '#modules/compliance/rule-subject.ts'
+import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import type {Client} from '../app.ts'
 
 /** Evaluates a rule against the current records as of each date, and returns the outcomes. */
-export async function outcomesOn(deps: Deps, rule: string, ...days: string[]): Promise<string[]> {
+export async function evaluateRuleOnDays(deps: Deps, rule: string, ...days: string[]): Promise<string[]> {
   const loaded = loadRules(deps).rules.get(rule)!
   const {name} = loaded.subject
-  const all = ruleSubjectsOf(deps.modules)
+  const all = listRuleSubjects(deps.modules)
   const ruleSubject = all.find(({duty}) => duty?.rule === rule) ?? all.find(({subject}) => subject.name === name)!
   const {evaluate} = await lawNumbers(deps, rule)
   const outcomes = []
@@ -21,8 +21,8 @@ export async function outcomesOn(deps: Deps, rule: string, ...days: string[]): P
 /**
  * Runs the compliance check and returns the rule's only stored result. `mend` is the link to the form that resolves it.
  */
-export async function storedResult(deps: Deps, reader: Client, rule: string) {
-  await checkAll(deps)
+export async function readStoredRuleResult(deps: Deps, reader: Client, rule: string) {
+  await runComplianceCheck(deps)
   const {id, outcome} = await deps.db
     .selectFrom('ruleResult')
     .selectAll()

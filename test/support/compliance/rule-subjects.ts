@@ -2,17 +2,17 @@ import type {Deps} from '#core'
 import {newId} from '#lib'
 import type {EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import type {FindingTable} from '#modules/audit/follow-up/finding/tables.ts'
-import type {Recorded} from '#modules/audit/tables.ts'
+import type {AuditRecordedColumns} from '#modules/audit/tables.ts'
 
-export const recorded: Recorded = {recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'ผู้ทดสอบ'}
+export const recordedColumns: AuditRecordedColumns = {recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'ผู้ทดสอบ'}
 
 /** The audit unit, its province, and the audited agency. */
-export type Place = {unitId: string; provinceId: string; agencyId: string}
+export type AuditUnitIds = {unitId: string; provinceId: string; agencyId: string}
 
 let lastNumber = 0
 
 /** Inserts an engagement, by default in fieldwork, and returns its id. */
-export async function engagementIn(deps: Deps, place: Place, own: Partial<EngagementTable> = {}): Promise<string> {
+export async function insertTestEngagement(deps: Deps, place: AuditUnitIds, own: Partial<EngagementTable> = {}): Promise<string> {
   const row: EngagementTable = {
     id: newId(),
     ...place,
@@ -50,7 +50,7 @@ export async function engagementIn(deps: Deps, place: Place, own: Partial<Engage
     atReport: null,
     endedOn: null,
     destroyedOn: null,
-    ...recorded,
+    ...recordedColumns,
     version: 1,
     ...own,
   }
@@ -59,7 +59,7 @@ export async function engagementIn(deps: Deps, place: Place, own: Partial<Engage
 }
 
 /** Inserts a finding, by default complete and issued on 1 December 2569, and returns its id. */
-export async function findingIn(deps: Deps, place: Place, own: Partial<FindingTable> = {}): Promise<string> {
+export async function insertTestFinding(deps: Deps, place: AuditUnitIds, own: Partial<FindingTable> = {}): Promise<string> {
   const row = {
     id: newId(),
     ...place,
@@ -78,7 +78,7 @@ export async function findingIn(deps: Deps, place: Place, own: Partial<FindingTa
     issuedOn: '2026-12-01',
     closureVerified: 0,
     ...{percent: null, doneAwaitsHeadOn: null, doneReportedOn: null, extensionAskedOn: null, verifiedOn: null},
-    ...recorded,
+    ...recordedColumns,
     version: 1,
     ...own,
   }

@@ -1,5 +1,5 @@
 import {modules} from '#app/modules.ts'
-import {ruleSubjectsOf} from '#modules/compliance/rule-subject.ts'
+import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 
 /** All record types that the compliance rules evaluate. */
-export const subjects = ruleSubjectsOf(modules).map(({subject}) => subject)
+export const allRuleSubjects = listRuleSubjects(modules).map(({subject}) => subject)

@@ -1,11 +1,11 @@
 import type {ExecutionContext} from 'ava'
 import {translator} from '#core'
-import type {Section} from '#modules/control/page.ts'
+import type {ControlPageSection} from '#modules/control/page.ts'
 import type {auditOffice, Staff} from '../audit/audit-office.ts'
 
 export const agencyNames = ['สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานที่ดินจังหวัดมุกดาหาร', 'สำนักงานประมงจังหวัดมุกดาหาร']
 
-export const components = {
+export const controlComponentsInput = {
   environment: 'มีคำสั่งมอบหมายงาน',
   riskAssessment: 'ประเมินความเสี่ยงทุกปี',
   activities: 'แบ่งแยกหน้าที่',
@@ -14,7 +14,7 @@ export const components = {
   conclusion: 'เพียงพอ',
 }
 
-export const row = {
+export const controlRowInput = {
   process: 'การเบิกจ่าย',
   risk: 'ส่งใช้เงินยืมช้า <b>',
   control: 'ทะเบียนคุม',
@@ -28,15 +28,15 @@ export const row = {
 export type Fields = Record<string, string | string[]>
 
 /** Fetches a form's current version, and submits `fields` with that version. */
-export async function fill({client}: Staff, path: string, fields: Fields = {}) {
+export async function submitControlForm({client}: Staff, path: string, fields: Fields = {}) {
   const version = /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
   return client.post(path, {version, ...fields})
 }
 
-export const pageOf = async ({client}: Staff, path: string) => (await client.getJson(path)).json()
+export const readControlPage = async ({client}: Staff, path: string) => (await client.getJson(path)).json()
 
-export const sectionOf = async (who: Staff, address: string, id: string) =>
-  (await pageOf(who, address)).sections.find((section: Section) => section.id === id)
+export const readControlSection = async (who: Staff, address: string, id: string) =>
+  (await readControlPage(who, address)).sections.find((section: ControlPageSection) => section.id === id)
 
 /** Adds the internal control secretary and the heads of three agencies to an audit office. */
 export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnType<typeof auditOffice>>) {
@@ -49,7 +49,7 @@ export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnT
    * @returns The redirect path.
    */
   async function send(who: Staff, address: string, fields: Fields = {}): Promise<string> {
-    const {status, location, text} = await fill(who, address, fields)
+    const {status, location, text} = await submitControlForm(who, address, fields)
     t.is(
       status,
       303,
@@ -67,17 +67,17 @@ export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnT
     const report = await send(secretary, '/duties/control/reports/new', input)
     const agencies = []
     for (const head of heads) {
-      const own: string = (await sectionOf(head, '/duties/control', 'assessment')).entries[0].href
+      const own: string = (await readControlSection(head, '/duties/control', 'assessment')).entries[0].href
       const write = async () => {
-        await send(head, `${own}/components`, components)
-        await send(head, `${own}/rows/new`, row)
+        await send(head, `${own}/components`, controlComponentsInput)
+        await send(head, `${own}/rows/new`, controlRowInput)
       }
       agencies.push({head, own, write, submit: () => send(head, `${own}/submission`)})
     }
     async function merge(more: Fields = {}) {
       const form = (await secretary.client.get(`${report}/merge`)).text
       const rows = [...form.matchAll(/name="rows" type="checkbox" value="(\w+)"/g)].map(([, value]) => value ?? '')
-      const texts = {...components, addressee: 'ปลัดกระทรวงมหาดไทย', verdict: 'adequate'}
+      const texts = {...controlComponentsInput, addressee: 'ปลัดกระทรวงมหาดไทย', verdict: 'adequate'}
       return send(secretary, `${report}/merge`, {...texts, rows, ...more})
     }
     async function review() {
@@ -86,7 +86,7 @@ export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnT
     }
     type Agency = (typeof agencies)[number]
     const [first, second] = agencies as [Agency, Agency]
-    const state = async () => (await pageOf(secretary, report)).badge.label
+    const state = async () => (await readControlPage(secretary, report)).badge.label
     /** Takes the report through to the auditors' review, with an assessment from the first agency only. */
     async function reviewed() {
       await first.write()

@@ -1,9 +1,9 @@
 import type {ExecutionContext} from 'ava'
 import {auditOffice} from '../audit/audit-office.ts'
 import {sendWithScan} from '../performance/paper-rounds.ts'
-import {controlOffice, sectionOf} from './control.ts'
+import {controlOffice, readControlSection} from './control.ts'
 
-export const risk = {
+export const plannedRiskInput = {
   kind: 'corruption',
   process: 'การจัดซื้อ',
   risk: 'เอื้อผู้ขาย',
@@ -13,12 +13,12 @@ export const risk = {
   measure: 'เฝ้าระวัง',
   owner: 'นางสมใจ พัสดุ',
 }
-export const riskResult = {progress: 'done', progressWords: 'ดำเนินการแล้ว', likelihoodAfter: '1', impactAfter: '4'}
+export const riskResultInput = {progress: 'done', progressWords: 'ดำเนินการแล้ว', likelihoodAfter: '1', impactAfter: '4'}
 
 /**
  * Sets up an office on 1 December 2026 whose governor signs on paper, with an empty draft of the risk plan for 2570.
  */
-export async function paperYear(t: ExecutionContext) {
+export async function controlOfficeOnPaper(t: ExecutionContext) {
   const office = await controlOffice(t, await auditOffice(t, {today: '2026-12-01'}))
   const {deps, secretary, send} = office
   const owner = secretary.client
@@ -33,7 +33,7 @@ export async function paperYear(t: ExecutionContext) {
     sign,
     send: (path: string, fields: Parameters<typeof send>[2]) => send(secretary, path, fields),
     recordResult: async () =>
-      send(secretary, (await sectionOf(secretary, plan, 'risks')).entries[0].ways[0].href, riskResult),
+      send(secretary, (await readControlSection(secretary, plan, 'risks')).entries[0].ways[0].href, riskResultInput),
     async signedReport() {
       const {report} = await office.call()
       await sign(report, '2026-11-20')

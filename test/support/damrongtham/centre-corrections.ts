@@ -1,32 +1,32 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {meant} from '../html.ts'
+import {unescapeTemplateHtml} from '../html.ts'
 
-export const reason = 'พิมพ์ผิด'
+export const centreCorrectionReason = 'พิมพ์ผิด'
 
-export type Typed = Record<string, string | string[]>
+export type CentreFormFields = Record<string, string | string[]>
 
 /** Posts a correction form as JSON, with a reason and the form's current version. */
-export async function attempt(who: Client, path: string, fields: Typed = {}) {
+export async function postCorrectionJson(who: Client, path: string, fields: CentreFormFields = {}) {
   const {form} = (await who.getJson(path)).json()
-  return who.postJson(path, {version: form?.version, reason, ...fields})
+  return who.postJson(path, {version: form?.version, reason: centreCorrectionReason, ...fields})
 }
 
-export const wrongFields = async (...sent: Parameters<typeof attempt>) =>
-  Object.keys((await attempt(...sent)).json().error?.fields ?? {})
+export const listRejectedCorrectionFields = async (...sent: Parameters<typeof postCorrectionJson>) =>
+  Object.keys((await postCorrectionJson(...sent)).json().error?.fields ?? {})
 
 /**
  * Submits a correction form as a browser does, confirms any warning, and asserts success.
  * @returns The confirmation page's HTML, or an empty string if there was none.
  */
-export async function putRight(t: ExecutionContext, who: Client, path: string, fields: Typed = {}): Promise<string> {
+export async function submitAndConfirm(t: ExecutionContext, who: Client, path: string, fields: CentreFormFields = {}): Promise<string> {
   const {status, text} = await who.get(path)
   t.is(status, 200, path)
-  const sent = {version: /name="version" value="(\d+)"/.exec(text)?.[1] ?? '0', reason, ...fields}
+  const sent = {version: /name="version" value="(\d+)"/.exec(text)?.[1] ?? '0', reason: centreCorrectionReason, ...fields}
   const first = await who.post(path, {...sent, confirmed: 'none'})
   const confirmed = /name="confirmed" value="(\w+)"/.exec(first.text)?.[1] ?? ''
   const last = first.status === 409 ? await who.post(path, {...sent, confirmed}) : first
   t.is(last.status, 303, `${path} ${/field-error[^>]*>(.*)/.exec(last.text)?.[1]}`)
   t.is((await who.get(last.location ?? '')).status, 200)
-  return first.status === 409 ? meant(first.text) : ''
+  return first.status === 409 ? unescapeTemplateHtml(first.text) : ''
 }

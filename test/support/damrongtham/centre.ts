@@ -1,9 +1,9 @@
 import type {ExecutionContext} from 'ava'
 import {type Role, type Tx, transact} from '#core'
-import {beginMatter, type Entry} from '#modules/damrongtham/matter/matter.actions.ts'
+import {createMatter, type NewMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {matterPath} from '#modules/damrongtham/matter/matter.ts'
-import type {Identity} from '#modules/damrongtham/matter/petitioner.ts'
+import type {PetitionerIdentity} from '#modules/damrongtham/matter/petitioner.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
 import {demo as storeExampleSettings} from '../../../src/example/settings.ts'
 import {type Client, serve, testDeps} from '../app.ts'
@@ -11,7 +11,7 @@ import {consoleCaller} from '../console.ts'
 import {person} from '../people.ts'
 import {seededUnits} from '../personnel/units.ts'
 
-export const villager: Identity = {name: 'นางบัวลา ผาสุข', address: '12 หมู่ 3', phone: '081-000-0012', email: null}
+export const villager: PetitionerIdentity = {name: 'นางบัวลา ผาสุข', address: '12 หมู่ 3', phone: '081-000-0012', email: null}
 
 const usual = {
   receivedOn: '2027-01-04',
@@ -45,9 +45,9 @@ export async function centreOffice(t: ExecutionContext) {
   const contact = await as('centre-contact', district)
 
   /** Registers a matter without its form. */
-  async function matter(entry: Partial<Entry> = {}, identity: Identity | null = villager) {
+  async function matter(entry: Partial<NewMatter> = {}, identity: PetitionerIdentity | null = villager) {
     const {matter: row, code} = await bySystem((tx) =>
-      beginMatter(tx, deps, {unitId: province, ...usual, ...entry}, {identity}),
+      createMatter(tx, deps, {unitId: province, ...usual, ...entry}, {identity}),
     )
     const path = matterPath(row.id)
     return {

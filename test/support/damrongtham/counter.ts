@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {counterTasks} from '#modules/damrongtham/counter/tasks.ts'
-import {depsOn, serve} from '../app.ts'
+import {depsWithDatabase, serve} from '../app.ts'
 import {person} from '../people.ts'
 
 type Office = {deps: Deps; province: string}
@@ -9,13 +9,13 @@ type Office = {deps: Deps; province: string}
 const officerOf = (deps: Deps, {province}: Office) => person(deps, {roles: ['centre-officer'], unitId: province})
 
 /** Serves an existing test office with the clock set to `today`, and returns a client for a centre officer. */
-export async function officeOn(t: ExecutionContext, office: Office, today: string) {
-  const deps = depsOn(office.deps.db, {today, keys: office.deps.keys})
+export async function centreOfficeOnDay(t: ExecutionContext, office: Office, today: string) {
+  const deps = depsWithDatabase(office.deps.db, {today, keys: office.deps.keys})
   return {deps, officer: (await serve(t, deps)).as((await officerOf(deps, office)).cookie)}
 }
 
 /** Returns the due dates of a centre officer's counter tasks, keyed by the label's message key with `text` removed. */
-export async function tasksOf(deps: Deps, office: Office, text: string) {
+export async function loadCounterDueDates(deps: Deps, office: Office, text: string) {
   const tasks = await counterTasks(deps, (await officerOf(deps, office)).caller)
   return Object.fromEntries(tasks.map(({label, dueOn}) => [label.key.replace(text, ''), dueOn]))
 }

@@ -2,7 +2,7 @@
 // scenarios in test/duties.
 import type {ExecutionContext} from 'ava'
 import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
-import {putRight, type Typed} from './centre-corrections.ts'
+import {submitAndConfirm, type CentreFormFields} from './centre-corrections.ts'
 import {linkOffice} from './links.ts'
 
 /** A triaged matter that was received on 4 January 2027. */
@@ -25,8 +25,8 @@ export const consumerSheet = {firmName: 'ร้านโขง', goods: 'ตู�
  */
 export async function consumerDispute(t: ExecutionContext, result?: 'agreed' | 'again' | 'failed') {
   const office = await triagedMatter(t, 'consumer')
-  const take = (step: string, fields: Typed) =>
-    putRight(t, office.owner, `${office.matter.address}/consumer/${step}`, fields)
+  const take = (step: string, fields: CentreFormFields) =>
+    submitAndConfirm(t, office.owner, `${office.matter.address}/consumer/${step}`, fields)
   office.on(result ? '2027-01-15' : '2027-01-04')
   await take('sheet', consumerSheet)
   if (result) {
@@ -44,5 +44,5 @@ export async function permissionRequest(t: ExecutionContext) {
   const request = {applicant: 'นายคำพอง', contact: '089', papers: 'คำขอ', receivedOn: '2027-01-15'}
   const published = await owner.post(`${manualsPath}/new`, manual)
   const {location} = await owner.post(`${published.location}/request`, request)
-  return {...office, owner, take: (step: string, fields: Typed) => putRight(t, owner, `${location}/${step}`, fields)}
+  return {...office, owner, take: (step: string, fields: CentreFormFields) => submitAndConfirm(t, owner, `${location}/${step}`, fields)}
 }

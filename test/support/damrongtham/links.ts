@@ -1,10 +1,10 @@
 import type {ExecutionContext} from 'ava'
-import type {Entry} from '#modules/damrongtham/matter/matter.actions.ts'
-import {planJob, runJobs} from '#services/jobs'
+import type {NewMatter} from '#modules/damrongtham/matter/matter.actions.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
 import type {Client} from '../app.ts'
 import {centreOffice} from './centre.ts'
 
-export const letter = {title: 'ถนนเข้าหมู่บ้านขาด', what: 'น้ำเซาะถนนขาด ขอให้ตรวจสอบ', soFar: 'not-yet'}
+export const referralLetterInput = {title: 'ถนนเข้าหมู่บ้านขาด', what: 'น้ำเซาะถนนขาด ขอให้ตรวจสอบ', soFar: 'not-yet'}
 
 type Fields = Record<string, string>
 
@@ -47,11 +47,11 @@ export async function linkOffice(t: ExecutionContext) {
     }
   }
 
-  async function sorted(entry: Partial<Entry> = {}) {
+  async function sorted(entry: Partial<NewMatter> = {}) {
     const matter = await office.matter(entry)
     await matter.put({state: 'ours'})
     const write = (fields: Fields = {}, who = officer) =>
-      who.post(`${matter.address}/links/new`, {...letter, agencyId: fields.outside ? '' : district, ...fields})
+      who.post(`${matter.address}/links/new`, {...referralLetterInput, agencyId: fields.outside ? '' : district, ...fields})
     async function proposed(fields: Fields = {}, who = officer) {
       const {status, location} = await write(fields, who)
       t.is(status, 303)
@@ -75,7 +75,7 @@ export async function linkOffice(t: ExecutionContext) {
 
   async function night(day: string) {
     on(day)
-    await planJob(deps.db, {kind: 'damrongtham.remind'})
+    await scheduleJob(deps.db, {kind: 'damrongtham.remind'})
     await runJobs(deps)
   }
   const land = office.named('สำนักงานที่ดินจังหวัดมุกดาหาร').id

@@ -1,20 +1,20 @@
 import type {ExecutionContext} from 'ava'
 import {changeSetting, changeSettings} from '#services/settings'
-import {places} from '../../../src/example/settings.ts'
-import type {Answer, Client} from '../app.ts'
+import {exampleDistricts} from '../../../src/example/settings.ts'
+import type {TestResponse, Client} from '../app.ts'
 import {centreOffice} from './centre.ts'
 
-export const trouble = {title: 'ฝายแตก', what: 'น้ำไม่ถึงนาทั้งหมู่บ้าน', petitionerKind: 'unnamed', place: 'ดอนตาล ป่าไร่'}
-export const byName = {petitionerKind: 'person', name: 'นายคำพัน ไชยสุข', phone: '089-000-0077'}
+export const anonymousPetitionInput = {title: 'ฝายแตก', what: 'น้ำไม่ถึงนาทั้งหมู่บ้าน', petitionerKind: 'unnamed', place: 'ดอนตาล ป่าไร่'}
+export const namedPetitionerInput = {petitionerKind: 'person', name: 'นายคำพัน ไชยสุข', phone: '089-000-0077'}
 
 type Centre = Pick<Awaited<ReturnType<typeof centreOffice>>, 'deps' | 'bySystem' | 'nobody' | 'officer'>
 
 /** Opens both public portals, and returns functions to submit and track petitions and to post a matter's forms. */
-export async function petitionsIn(t: ExecutionContext, {deps, bySystem, nobody, officer}: Centre) {
+export async function setUpPetitionPortals(t: ExecutionContext, {deps, bySystem, nobody, officer}: Centre) {
   const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
   for (const key of ['centre.open', 'report.open'] as const) await bySystem((tx) => changeSetting(tx, key, change))
-  await bySystem((tx) => changeSettings(tx, 'ตำบลของผู้ร้อง', {'centre.places': places}))
-  const visitorOf = (answer: Answer) => nobody.as(answer.headers.getSetCookie()[0]?.split(';')[0] ?? null)
+  await bySystem((tx) => changeSettings(tx, 'ตำบลของผู้ร้อง', {'centre.places': exampleDistricts}))
+  const visitorOf = (answer: TestResponse) => nobody.as(answer.headers.getSetCookie()[0]?.split(';')[0] ?? null)
   const rowOf = (id: string) => deps.db.selectFrom('matter').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
   async function follow(code: string, portal = '/tell') {
@@ -24,7 +24,7 @@ export async function petitionsIn(t: ExecutionContext, {deps, bySystem, nobody, 
   }
 
   async function send(fields: object = {}) {
-    const answer = await nobody.postJson('/tell', {...trouble, ...fields})
+    const answer = await nobody.postJson('/tell', {...anonymousPetitionInput, ...fields})
     t.is(answer.status, 200, answer.text)
     const {id} = await deps.db.selectFrom('matter').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
     return {...answer.json(), id, address: `/damrongtham/matters/${id}`, visitor: visitorOf(answer)}
@@ -45,7 +45,7 @@ export async function petitionsIn(t: ExecutionContext, {deps, bySystem, nobody, 
   return {rowOf, follow, send, post, take}
 }
 
-export async function openCentre(t: ExecutionContext) {
+export async function centreWithPortal(t: ExecutionContext) {
   const office = await centreOffice(t)
-  return {...office, ...(await petitionsIn(t, office))}
+  return {...office, ...(await setUpPetitionPortals(t, office))}
 }

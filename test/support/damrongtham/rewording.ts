@@ -3,10 +3,10 @@ import type {Client} from '../client.ts'
 import {pdfNamed} from '../services/stored-files.ts'
 import {printedText, reword} from '../services/wording.ts'
 
-export const added = 'ติดต่อสอบถามได้ในเวลาราชการ'
+export const addedLetterSentence = 'ติดต่อสอบถามได้ในเวลาราชการ'
 
 /** The steps by which an author rewords and numbers letters. `reader` may read the letters but not write them. */
-export function rewording(t: ExecutionContext, author: Client, reader: Client) {
+export function letterRewordingSteps(t: ExecutionContext, author: Client, reader: Client) {
   let count = 900
 
   async function linkOn(page: string, part: string): Promise<string> {
@@ -19,7 +19,7 @@ export function rewording(t: ExecutionContext, author: Client, reader: Client) {
   async function addSentence(page: string, part = '/wording'): Promise<string> {
     const editor = await linkOn(page, part)
     t.true([403, 404].includes((await reader.get(editor)).status), editor)
-    t.is((await reword(author, editor, (text) => `${text}\n${added}`)).status, 303, editor)
+    t.is((await reword(author, editor, (text) => `${text}\n${addedLetterSentence}`)).status, 303, editor)
     return editor
   }
 
@@ -31,7 +31,7 @@ export function rewording(t: ExecutionContext, author: Client, reader: Client) {
     const fields = {letter, signedOn: '15/1/2570', version: '0'}
     t.is((await author.upload(form, fields, pdfNamed('signed.pdf', 'scan'))).status, 303, form)
     const printed = await printedText(author, print)
-    t.regex(printed, new RegExp(`${letter}.*${added}.*ผู้ว่าราชการจังหวัด`, 's'))
+    t.regex(printed, new RegExp(`${letter}.*${addedLetterSentence}.*ผู้ว่าราชการจังหวัด`, 's'))
     t.notRegex(printed, /ปฏิบัติราชการแทน|หนังสือฉบับที่สอง|\.{5}/)
     t.is((await author.get(editor)).status, 409)
   }

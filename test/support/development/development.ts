@@ -1,10 +1,10 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {send} from '../committee/meetings.ts'
-import {appraisalOffice, formOf, indicators, levels, openRound, sendNow} from '../performance/appraisals.ts'
+import {postAcceptedForm} from '../committee/meetings.ts'
+import {appraisalOffice, loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, openRound, postWithCurrentVersion} from '../performance/appraisals.ts'
 
-export const teamwork = 'การทำงานเป็นทีม'
-export const development = '/duties/development'
+export const teamworkCompetency = 'การทำงานเป็นทีม'
+export const developmentRootPath = '/duties/development'
 
 /**
  * Sets up an office on 5 April 2570 with one reviewed appraisal. The official scored low in teamwork, and has entered
@@ -14,24 +14,24 @@ export async function appraisedOffice(t: ExecutionContext) {
   const office = await appraisalOffice(t)
   const {deps, head, official, governor, hr} = office
   const round = await openRound(t, office)
-  const {address: path, share} = await formOf(deps, official.id)
-  await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-  await send(t, official.client, `${path}/development`, {
+  const {address: path, share} = await loadOfficialAppraisal(deps, official.id)
+  await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+  await postAcceptedForm(t, official.client, `${path}/development`, {
     need: 'การใช้ตารางคำนวณ',
     way: 'เรียนออนไลน์',
     period: 'พฤษภาคม',
   })
-  await sendNow(t, head.client, `${share()}/scores`, {...levels('4'), competency4: '3', competency5: '2.99'})
-  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
-  const tell = () => send(t, hr, `${round}/results`)
-  return {...office, form: path, begin: `${development}/plans?appraisal=${path.split('/').at(-1)}`, tell}
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, {...uniformLevelsInput('4'), competency4: '3', competency5: '2.99'})
+  await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'yes'})
+  const tell = () => postAcceptedForm(t, hr, `${round}/results`)
+  return {...office, form: path, begin: `${developmentRootPath}/plans?appraisal=${path.split('/').at(-1)}`, tell}
 }
 
-export const read = async (client: Client, path: string) => (await client.getJson(path)).json()
+export const readDevelopmentPage = async (client: Client, path: string) => (await client.getJson(path)).json()
 
-export const course = (more: Record<string, string> = {}) => ({
+export const courseInput = (more: Record<string, string> = {}) => ({
   title: 'ทีมงานที่ดี',
-  need: teamwork,
+  need: teamworkCompetency,
   provider: 'ocsc',
   trainingKind: 'course',
   startsOn: '1/4/2570',

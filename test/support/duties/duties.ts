@@ -2,8 +2,8 @@ import {mkdirSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import type {ExecutionContext} from 'ava'
 import {type Role, type Tx, transact} from '#core'
-import {type DutyKind, dutyPath, itemsOf} from '#modules/duties'
-import {itemPath} from '#modules/duties/duty.ts'
+import {type DutyKind, dutyPath, listDutyItems} from '#modules/duties'
+import {dutyItemPath} from '#modules/duties/duty.ts'
 import {openDuty} from '#modules/duties/year/year.actions.ts'
 import {serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
@@ -38,9 +38,9 @@ export async function dutyOffice(t: ExecutionContext) {
   async function year(kind: DutyKind, fiscalYear = 2570, copy = false) {
     const id = await bySystem((tx) => openDuty(tx, deps, {unitId: province, kind, fiscalYear, copy}))
     async function item(code: string) {
-      const row = (await itemsOf(deps.db, id)).find((each) => each.code === code)
+      const row = (await listDutyItems(deps.db, id)).find((each) => each.code === code)
       if (!row) throw new Error(`no item ${code}`)
-      return {...row, address: itemPath(row.id)}
+      return {...row, address: dutyItemPath(row.id)}
     }
     return {id, address: dutyPath(id), item}
   }

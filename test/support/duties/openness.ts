@@ -1,14 +1,14 @@
 import type {Client} from '../app.ts'
-import {samples} from '../services/files.ts'
+import {sampleFileBytes} from '../services/files.ts'
 
 /** The items that a province without further records can publish at once. */
-export const readyAtOnce = ['O1', 'O16', 'O17']
+export const initiallyReadyItemCodes = ['O1', 'O16', 'O17']
 
 /**
  * Publishes and thereby completes a year's disclosure items that Mukda generates: those in `codes`, or else all that
  * are ready.
  */
-export async function publishReady(hr: Client, yearPath: string, codes?: string[]): Promise<string[]> {
+export async function publishReadyDisclosures(hr: Client, yearPath: string, codes?: string[]): Promise<string[]> {
   const {ready} = (await hr.getJson(`${yearPath}/publication`)).json() as {ready: {code: string}[]}
   const items = codes ?? ready.map(({code}) => code)
   const answer = await hr.postJson(`${yearPath}/publication`, {items, checked: 'yes'})
@@ -20,12 +20,12 @@ export async function publishReady(hr: Client, yearPath: string, codes?: string[
  * Publishes a disclosure item as a link, with a screenshot and all requirements ticked.
  * @returns The HTTP status.
  */
-export async function publishLinkOf(hr: Client, itemPath: string, url = 'https://www.example.org/about') {
+export async function postDisclosureLink(hr: Client, itemPath: string, url = 'https://www.example.org/about') {
   const {version, demands} = (await hr.getJson(itemPath)).json() as {version: number; demands: unknown[]}
   const body = new FormData()
   body.set('url', url)
   body.set('version', String(version))
-  body.set('files', new Blob([new Uint8Array(samples.png)]), 'page.png')
+  body.set('files', new Blob([new Uint8Array(sampleFileBytes.png)]), 'page.png')
   for (const at of demands.keys()) body.append('met', String(at))
   const headers = {cookie: hr.cookie ?? '', 'sec-fetch-site': 'same-origin', accept: 'application/json'}
   return (await fetch(`${hr.url}${itemPath}/disclosure/link`, {method: 'POST', body, headers})).status

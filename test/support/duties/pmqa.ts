@@ -1,17 +1,17 @@
 import type {ExecutionContext} from 'ava'
-import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import type {Client} from '../app.ts'
-import {sent} from '../performance/agreements.ts'
+import {postExpectingRedirect} from '../performance/agreements.ts'
 import {dutyOffice} from './duties.ts'
 
 type Fields = Record<string, string | string[]>
 
-export const texts = {approach: 'กำหนดแนวทาง', deployment: 'ใช้ทุกหน่วยงาน', outcome: 'ได้ตามเป้าหมาย'}
+export const pmqaAnswerTexts = {approach: 'กำหนดแนวทาง', deployment: 'ใช้ทุกหน่วยงาน', outcome: 'ได้ตามเป้าหมาย'}
 
-export const formOf = async (client: Client, path: string) => (await client.getJson(path)).json().form
+export const readFormModel = async (client: Client, path: string) => (await client.getJson(path)).json().form
 
 /** Returns the view model of the PMQA panel on the page of a year or an item. */
-export const panelOf = async (client: Client, path: string) =>
+export const readPmqaPanel = async (client: Client, path: string) =>
   (await client.getJson(path)).json().sections.main[0].model
 
 /**
@@ -25,21 +25,21 @@ export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570, {isConf
 
   /** Fetches a form's current version, and submits `fields` with that version. */
   const post = async (client: Client, path: string, fields: Fields = {}) =>
-    client.post(path, {version: String((await formOf(client, path)).version), ...fields})
+    client.post(path, {version: String((await readFormModel(client, path)).version), ...fields})
   const step = async (name: string, fields: Fields = {}) => {
     const path = `${year.address}/pmqa/${name}`
-    return sent(t, hr, path, {version: String((await formOf(hr, path)).version), ...fields})
+    return postExpectingRedirect(t, hr, path, {version: String((await readFormModel(hr, path)).version), ...fields})
   }
 
   /** Answers an item, with one link as the evidence for the check points whose indexes are in `met`. */
   async function answer(code: string, met: number[], more: Fields = {}) {
     const {id, address: path} = await year.item(code)
     const link = {form: 'link', title: `หลักฐาน ${code}`, url: 'https://example.org/a'} as const
-    const evidenceId = await bySystem((tx) => addEvidence(tx, deps, id, link))
-    const {fields, version} = await formOf(hr, `${path}/pmqa/answer`)
+    const evidenceId = await bySystem((tx) => addDutyEvidence(tx, deps, id, link))
+    const {fields, version} = await readFormModel(hr, `${path}/pmqa/answer`)
     const points = Object.keys(fields).filter((name) => name.startsWith('point-'))
     const claims = Object.fromEntries(met.map((at) => [points[at], evidenceId]))
-    await sent(t, hr, `${path}/pmqa/answer`, {...texts, ...claims, done: 'yes', version: String(version), ...more})
+    await postExpectingRedirect(t, hr, `${path}/pmqa/answer`, {...pmqaAnswerTexts, ...claims, done: 'yes', version: String(version), ...more})
     return {address: path, evidenceId, points}
   }
 
@@ -47,7 +47,7 @@ export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570, {isConf
   async function decide(outcome: string, more: Fields = {}) {
     const papers = deps.db.selectFrom('decision').select(['id', 'version']).where('state', '=', 'open')
     const {id, version} = await papers.executeTakeFirstOrThrow()
-    await sent(t, governor, `/decisions/${id}/signature`, {outcome, version: String(version), ...more})
+    await postExpectingRedirect(t, governor, `/decisions/${id}/signature`, {outcome, version: String(version), ...more})
   }
   const confirmList = (address = year.address) => post(hr, `${address}/source`, {source: 'แบบประเมินของปี'})
   if (isConfirmed) await confirmList()

@@ -3,7 +3,7 @@ import {crc32, deflateSync, gzipSync} from 'node:zlib'
 import {CFB} from '@e965/xlsx'
 import {ImageRun, Paragraph, TextRun} from 'docx'
 import {unzipParts, zipParts} from '#lib/pdf/zip-parts.ts'
-import {wordOf} from './office.ts'
+import {buildTestWordFile} from './office.ts'
 
 type Parts = Record<string, string | Buffer>
 
@@ -22,8 +22,8 @@ export function squarePicture(width: number): Buffer {
   ])
 }
 
-export const embeddedWidth = 23
-export const embeddedPicture = squarePicture(embeddedWidth)
+export const embeddedPictureWidth = 23
+export const embeddedPicture = squarePicture(embeddedPictureWidth)
 
 const odf = 'urn:oasis:names:tc:opendocument:xmlns'
 const xlink = 'xmlns:xlink="http://www.w3.org/1999/xlink"'
@@ -42,7 +42,7 @@ export const contentXml = (kind: string, body: string, styles = '') =>
   )
 
 /** An OpenDocument file. `objectKind` is the kind of the document in its folder `Object 1`, if there is one. */
-export function openDocument(kind: string, body: string, {styles = '', parts = {} as Parts, objectKind = 'text'} = {}) {
+export function buildOdfFile(kind: string, body: string, {styles = '', parts = {} as Parts, objectKind = 'text'} = {}) {
   const mediaType = (name: string) => `application/vnd.oasis.opendocument.${name}`
   const entry = (path: string, type = '') =>
     `<manifest:file-entry manifest:full-path="${path}" manifest:media-type="${type}"/>`
@@ -60,30 +60,30 @@ export function openDocument(kind: string, body: string, {styles = '', parts = {
   return zipParts(new Map(Object.entries(all).map(([name, part]) => [name, Buffer.from(part)])))
 }
 
-export const frame = (content: string) =>
+export const odfFrame = (content: string) =>
   `<draw:frame text:anchor-type="as-char" svg:width="6cm" svg:height="6cm">${content}</draw:frame>`
-export const image = (address: string) => frame(`<draw:image xlink:href="${address}"/>`)
-export const paragraph = (content = '') => `<text:p text:style-name="P">Own words${content}</text:p>`
-export const sheet = (shapes: string, cellAttributes = '') =>
-  `<table:table table:name="a"><table:shapes>${shapes}</table:shapes><table:table-row><table:table-cell ${cellAttributes}>${paragraph()}</table:table-cell></table:table-row></table:table>`
-export const svgWith = (address: string) =>
+export const odfImage = (address: string) => odfFrame(`<draw:image xlink:href="${address}"/>`)
+export const odfParagraph = (content = '') => `<text:p text:style-name="P">Own words${content}</text:p>`
+export const odfSheet = (shapes: string, cellAttributes = '') =>
+  `<table:table table:name="a"><table:shapes>${shapes}</table:shapes><table:table-row><table:table-cell ${cellAttributes}>${odfParagraph()}</table:table-cell></table:table-row></table:table>`
+export const svgWithLinkedImage = (address: string) =>
   `<svg xmlns="http://www.w3.org/2000/svg" ${xlink} width="99" height="99"><image width="99" height="99" xlink:href="${address}"/></svg>`
 
 const background = (address: string) =>
   `<style:style style:name="P" style:family="paragraph"><style:paragraph-properties><style:background-image xlink:href="${address}"/></style:paragraph-properties></style:style>`
-export const textWithBackground = (address: string) => openDocument('text', paragraph(), {styles: background(address)})
+export const textWithBackground = (address: string) => buildOdfFile('text', odfParagraph(), {styles: background(address)})
 export const textWithPicture = (picture: string | Buffer) =>
-  openDocument('text', paragraph(image('Pictures/other.png')), {parts: {'Pictures/other.png': picture}})
+  buildOdfFile('text', odfParagraph(odfImage('Pictures/other.png')), {parts: {'Pictures/other.png': picture}})
 
 /** Replaces or adds parts of a zip file. */
-export async function editParts(file: Buffer, edits: Record<string, (text: string) => string | Buffer>) {
+export async function editZipParts(file: Buffer, edits: Record<string, (text: string) => string | Buffer>) {
   const parts = await unzipParts(file)
   for (const [name, edit] of Object.entries(edits)) parts.set(name, Buffer.from(edit(String(parts.get(name) ?? ''))))
   return zipParts(parts)
 }
 
 export const wordWithPicture = (data: Buffer = embeddedPicture) =>
-  wordOf(
+  buildTestWordFile(
     new Paragraph({
       children: [new TextRun('Own words'), new ImageRun({type: 'png', data, transformation: {width: 99, height: 99}})],
     }),
@@ -111,34 +111,34 @@ export function compoundFile(streams: Record<string, Buffer>): Buffer {
  * where the link is.
  */
 export async function filesWithLinkedPicture(address: string): Promise<Record<string, Buffer>> {
-  const svg = Buffer.from(svgWith(address))
-  const content = contentXml('text', paragraph(), background(address))
+  const svg = Buffer.from(svgWithLinkedImage(address))
+  const content = contentXml('text', odfParagraph(), background(address))
   const linkedWord = async (type: string) =>
-    editParts(await wordWithPicture(), {
+    editZipParts(await wordWithPicture(), {
       'word/document.xml': (xml) => xml.replace(/r:embed="[^"]*"/, ' r:link="added"'),
       'word/_rels/document.xml.rels': addRelationship(type, address),
     })
   return {
     'background.odt': await textWithBackground(address),
-    'utf-16.odt': await openDocument('text', '', {parts: {'content.xml': Buffer.from(`\ufeff${content}`, 'utf16le')}}),
-    'bullet.odt': await openDocument(
+    'utf-16.odt': await buildOdfFile('text', '', {parts: {'content.xml': Buffer.from(`\ufeff${content}`, 'utf16le')}}),
+    'bullet.odt': await buildOdfFile(
       'text',
-      `<text:list text:style-name="L"><text:list-item>${paragraph()}</text:list-item></text:list>`,
+      `<text:list text:style-name="L"><text:list-item>${odfParagraph()}</text:list-item></text:list>`,
       {
         styles: `<text:list-style style:name="L"><text:list-level-style-image text:level="1" xlink:href="${address}"/></text:list-style>`,
       },
     ),
-    'embedded-document.odt': await openDocument('text', paragraph(frame('<draw:object xlink:href="./Object 1"/>')), {
+    'embedded-document.odt': await buildOdfFile('text', odfParagraph(odfFrame('<draw:object xlink:href="./Object 1"/>')), {
       parts: {'Object 1/content.xml': content},
     }),
     'svg.odt': await textWithPicture(svg),
     'compressed-svg.odt': await textWithPicture(gzipSync(svg)),
-    'svg-in-svg.odt': await textWithPicture(svgWith(`data:image/svg+xml;base64,${svg.toString('base64')}`)),
-    'inline-svg.odt': await openDocument(
+    'svg-in-svg.odt': await textWithPicture(svgWithLinkedImage(`data:image/svg+xml;base64,${svg.toString('base64')}`)),
+    'inline-svg.odt': await buildOdfFile(
       'text',
-      paragraph(frame(`<draw:image><office:binary-data>${svg.toString('base64')}</office:binary-data></draw:image>`)),
+      odfParagraph(odfFrame(`<draw:image><office:binary-data>${svg.toString('base64')}</office:binary-data></draw:image>`)),
     ),
-    'picture.ods': await openDocument('spreadsheet', sheet(image(address))),
+    'picture.ods': await buildOdfFile('spreadsheet', odfSheet(odfImage(address))),
     'picture.docx': await linkedWord('image'),
     'hyperlink-as-picture.docx': await linkedWord('hyperlink'),
     'svg.docx': await wordWithPicture(svg),

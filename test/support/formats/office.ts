@@ -6,16 +6,16 @@ import {pathToFileURL} from 'node:url'
 import {type CellObject, utils, write} from '@e965/xlsx'
 import {DeletedTextRun, Document, Packer, Paragraph} from 'docx'
 
-export const wordOf = (...children: Paragraph[]) => Packer.toBuffer(new Document({sections: [{children}]}))
+export const buildTestWordFile = (...children: Paragraph[]) => Packer.toBuffer(new Document({sections: [{children}]}))
 
 const deletion = {text: '500', id: 1, author: 'ก', date: '2027-01-03T00:00:00Z'}
-export const trackedWord = () => wordOf(new Paragraph({children: [new DeletedTextRun(deletion)]}))
+export const wordWithTrackedChange = () => buildTestWordFile(new Paragraph({children: [new DeletedTextRun(deletion)]}))
 
 /** Builds a spreadsheet cell with the date 3 January 2027 in the number format `z`. */
-export const dayAs = (z: string): CellObject => ({t: 'n', v: 46390, z})
+export const dateCellWithFormat = (z: string): CellObject => ({t: 'n', v: 46390, z})
 
 /** Builds a workbook with `cells` in one column, and a second, hidden sheet. */
-export function workbookOf(cells: CellObject[], width = 40, bookType: 'xlsx' | 'xls' = 'xlsx'): Buffer {
+export function buildOneColumnWorkbook(cells: CellObject[], width = 40, bookType: 'xlsx' | 'xls' = 'xlsx'): Buffer {
   // Reset the number formats, or the library would also write those of earlier workbooks.
   const book = {...utils.book_new(), SSF: {0: 'General', 14: 'm/d/yy'}}
   utils.book_append_sheet(book, {...utils.aoa_to_sheet(cells.map((cell) => [cell])), '!cols': [{wch: width}]}, 'a')
@@ -39,14 +39,14 @@ const slide = (text: string) => `<draw:page draw:style-name="${text}"><draw:fram
 <draw:text-box><text:p>${text}</text:p></draw:text-box></draw:frame></draw:page>`
 
 /** Three slides in flat OpenDocument, of which the second is hidden. */
-export const slides = `<?xml version="1.0"?><office:document ${xmlns.join(' ')}
+export const slidesXml = `<?xml version="1.0"?><office:document ${xmlns.join(' ')}
  office:mimetype="application/vnd.oasis.opendocument.presentation"><office:automatic-styles>
 <style:style style:name="Hidden" style:family="drawing-page"><style:drawing-page-properties presentation:visibility="hidden"/>
 </style:style></office:automatic-styles><office:body><office:presentation>${['First', 'Hidden', 'Last'].map(slide).join('')}
 </office:presentation></office:body></office:document>`
 
 /** Converts a file to another format with LibreOffice. */
-export function savedAs(folder: string, file: string | Buffer, from: string, to: string): Buffer {
+export function saveWithLibreOffice(folder: string, file: string | Buffer, from: string, to: string): Buffer {
   writeFileSync(join(folder, `file.${from}`), file)
   const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`
   execFileSync('soffice', [profile, '--headless', '--convert-to', to, `file.${from}`], {cwd: folder, stdio: 'ignore'})

@@ -1,13 +1,13 @@
 // Answers the questions on an import's preview page, and provides reproducible combinations of table layouts.
 import {createHash} from 'node:crypto'
 import type {Client} from '../app.ts'
-import {type Layout, layouts} from './table-forms.ts'
+import {type Layout, tableLayouts} from './table-forms.ts'
 
 /**
  * Answers an import's questions. `answers` is keyed by the cell value or heading in question. Without answers, this
  * confirms the import as previewed.
  */
-export async function answerAt(client: Client, address: string | null, answers: Record<string, string> = {}) {
+export async function answerImportQuestions(client: Client, address: string | null, answers: Record<string, string> = {}) {
   const {action, form, questions, columns} = (await client.getJson(address ?? '')).json().reading
   const fieldOf = (about: string) =>
     [...questions, ...columns].find(({value, column}) => (value ?? column) === about).field.name
@@ -16,7 +16,7 @@ export async function answerAt(client: Client, address: string | null, answers: 
 }
 
 /** Uploads a file as an API client, which gets an error where a browser user would get a question. */
-export function sendAsProgram(
+export function uploadAsApiClient(
   {client, cookie}: {client: Client; cookie: string},
   path: string,
   fields: Record<string, string>,
@@ -32,7 +32,7 @@ export function sendAsProgram(
   })
 }
 
-export const mixtures: Layout[][] = Array.from({length: 150}, (_, seed) => {
+export const layoutCombinations: Layout[][] = Array.from({length: 150}, (_, seed) => {
   const bytes = createHash('sha256').update(String(seed)).digest()
-  return layouts.filter((_, at) => bytes[at]! < 100)
+  return tableLayouts.filter((_, at) => bytes[at]! < 100)
 })

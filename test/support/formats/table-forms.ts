@@ -1,7 +1,7 @@
 // Rewrites a plain table in the spreadsheet layouts that offices use, singly or in any combination.
 import {readFileSync} from 'node:fs'
 import {type CellObject, utils, write} from '@e965/xlsx'
-import {type Cell, isDateCell, type Merge, type Row, type Sheet, textOf} from '#lib/sheets'
+import {type Cell, isDateCell, type MergedRange, type Row, type Sheet, formatCellAsText} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {daysBetween, thaiDigits} from '#thai'
 
@@ -11,13 +11,13 @@ export const formFile = (name: string): Buffer => readFileSync(new URL(`../../fo
 export type CleanTable = {headings: string[]; rows: Cell[][]}
 
 /** Reads the headings and rows of a workbook whose headings are in row 1. */
-export async function cleanTable(bytes: Uint8Array): Promise<CleanTable> {
+export async function readCleanTable(bytes: Uint8Array): Promise<CleanTable> {
   const [head, ...rows] = (await parseSheets(bytes))[0]!.rows
-  const headings = head!.cells.map((cell) => textOf(cell))
+  const headings = head!.cells.map((cell) => formatCellAsText(cell))
   return {headings, rows: rows.map(({cells}) => headings.map((_, at) => cells[at] ?? null))}
 }
 
-export const layouts = [
+export const tableLayouts = [
   'title',
   'twoRows',
   'numberedHeadings',
@@ -35,13 +35,13 @@ export const layouts = [
   'thaiDigits',
   'counted',
 ] as const
-export type Layout = (typeof layouts)[number]
+export type Layout = (typeof tableLayouts)[number]
 
-export function laidOut({headings, rows}: CleanTable, forms: readonly Layout[]): Sheet[] {
+export function applyTableLayouts({headings, rows}: CleanTable, forms: readonly Layout[]): Sheet[] {
   const has = (form: Layout) => forms.includes(form)
   const written = (cell: Cell): Cell => {
     const digits = has('thaiDigits') && cell !== null && (typeof cell !== 'string' || /^\d+$/.test(cell))
-    const text = digits ? thaiDigits(textOf(cell)) : cell
+    const text = digits ? thaiDigits(formatCellAsText(cell)) : cell
     return has('marks') && typeof text === 'string' ? `\u202a${text.replaceAll('แ', 'เเ')}\u202c\u00a0` : text
   }
   const named = headings.map((each, at) => (has('numberedHeadings') ? `${at + 1}. ${each} *` : each))
@@ -59,7 +59,7 @@ export function laidOut({headings, rows}: CleanTable, forms: readonly Layout[]):
 function sheetOf(name: string, head: string[], body: Cell[][], has: (form: Layout) => boolean): Sheet {
   const left = has('atB2') ? 1 : 0
   const rows: Row[] = []
-  const merges: Merge[] = []
+  const merges: MergedRange[] = []
   let row = left
   const add = (cells: Cell[], more = {}) =>
     rows.push({row: ++row, cells: [...Array(left).fill(null), ...cells], ...more})
@@ -80,7 +80,7 @@ function sheetOf(name: string, head: string[], body: Cell[][], has: (form: Layou
     add(has('twoRows') ? head.slice(0, 2) : head)
     if (has('columnNumbers')) add(head.map((_, at) => `(${at + 1})`))
   }
-  const down = new Map<number, Merge>()
+  const down = new Map<number, MergedRange>()
   for (const [at, cells] of body.entries()) {
     const isFirst = at === 0 || (has('repeated') && at === Math.ceil(body.length / 2))
     if (isFirst) addHead()
@@ -107,7 +107,7 @@ function sheetOf(name: string, head: string[], body: Cell[][], has: (form: Layou
 }
 
 /** Writes sheets as an `.xlsx` file with a third-party library instead of Mukda's own writer. */
-export function workbookOf(sheets: readonly Sheet[]): Buffer {
+export function writeThirdPartyWorkbook(sheets: readonly Sheet[]): Buffer {
   const book = utils.book_new()
   const cellOf = (cell: Cell): CellObject | Cell =>
     isDateCell(cell) ? {t: 'n', v: daysBetween('1899-12-30', cell.date), z: 'd/m/yyyy'} : cell

@@ -5,20 +5,20 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {pathToFileURL} from 'node:url'
 import type {TestFn} from 'ava'
-import {openParts} from '#lib/sheets/parse/zip-parts.ts'
+import {openZipParts} from '#lib/sheets/parse/zip-parts.ts'
 import {onceOf} from '../database.ts'
-import {installed} from '../installed.ts'
+import {findInstalledProgram} from '../installed.ts'
 import {slow} from '../marks.ts'
 
 /** The text of one part of a Word file. */
-export async function partOf(file: Uint8Array, name: string): Promise<string> {
-  const parts = await openParts(file, 50_000_000)
+export async function readWordPart(file: Uint8Array, name: string): Promise<string> {
+  const parts = await openZipParts(file, 50_000_000)
   return Buffer.concat(await Array.fromAsync(parts.read(name))).toString()
 }
 
-export const documentOf = (file: Uint8Array): Promise<string> => partOf(file, 'word/document.xml')
+export const readWordXml = (file: Uint8Array): Promise<string> => readWordPart(file, 'word/document.xml')
 
-const convertible = installed('soffice') !== undefined && installed('pdftotext') !== undefined
+const convertible = findInstalledProgram('soffice') !== undefined && findInstalledProgram('pdftotext') !== undefined
 
 /**
  * Declares a test that calls `renderWordPages`. It runs once in `npm run test:all`, and only if LibreOffice is
@@ -31,7 +31,7 @@ export const inLibreOffice = (test: TestFn): TestFn =>
  * Returns the text of each page of each Word file, as LibreOffice lays it out. All files are converted in one call,
  * with a separate profile.
  */
-export function pagesOf(files: readonly Uint8Array[]): string[][] {
+export function renderWordPages(files: readonly Uint8Array[]): string[][] {
   const folder = mkdtempSync(join(tmpdir(), 'mukda-word-'))
   try {
     const names = files.map((file, at) => {

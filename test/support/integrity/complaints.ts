@@ -3,14 +3,14 @@ import type {ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {changeSetting} from '#services/settings'
-import type {Answer, Client} from '../app.ts'
-import {tablesIn} from '../formats/tables.ts'
+import type {TestResponse, Client} from '../app.ts'
+import {listTablesWithColumns} from '../formats/tables.ts'
 import {docketOffice} from './dockets.ts'
 
-export const letter = {title: 'เรียกรับเงิน', category: 'corruption', what: 'ขอเงินก่อนเบิกจ่าย', signed: 'no'}
-export const writer = {signed: 'yes', name: 'นางสมศรี กล้าพูด', phone: '081-234-5678'}
+export const complaintInput = {title: 'เรียกรับเงิน', category: 'corruption', what: 'ขอเงินก่อนเบิกจ่าย', signed: 'no'}
+export const namedComplainantInput = {signed: 'yes', name: 'นางสมศรี กล้าพูด', phone: '081-234-5678'}
 
-const visitIn = (answer: Answer) =>
+const visitIn = (answer: TestResponse) =>
   answer.headers
     .getSetCookie()
     .find((cookie) => cookie.startsWith('mukda_visit='))
@@ -19,7 +19,7 @@ const visitIn = (answer: Answer) =>
 /**
  * Sets up the office of `docketOffice` with its public complaint portal open, and a stopped clock that `pass` advances.
  */
-export async function openOffice(t: ExecutionContext) {
+export async function officeWithComplaintPortal(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {deps, bySystem, nobody} = office
   const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
@@ -36,7 +36,7 @@ export async function openOffice(t: ExecutionContext) {
    * the cookie of `by`.
    */
   async function report(fields: Record<string, string | string[]> = {}, by: Client = nobody) {
-    const answer = await by.postJson('/report', {...letter, ...fields})
+    const answer = await by.postJson('/report', {...complaintInput, ...fields})
     t.is(answer.status, 200, answer.text)
     const {code, reference} = answer.json()
     const {id} = await deps.db
@@ -58,9 +58,9 @@ export async function openOffice(t: ExecutionContext) {
 }
 
 /** Returns all rows of all tables except file contents, as a JSON string. */
-export async function everythingIn({db}: Deps): Promise<string> {
+export async function dumpDatabaseJson({db}: Deps): Promise<string> {
   const rows = []
-  for (const {name} of await tablesIn(db))
+  for (const {name} of await listTablesWithColumns(db))
     if (name !== 'file_chunk') rows.push((await sql`select * from ${sql.table(name)}`.execute(db)).rows)
   return JSON.stringify(rows)
 }

@@ -1,18 +1,18 @@
 import type {ExecutionContext} from 'ava'
 import {type Role, type Tx, transact} from '#core'
-import type {Details, StepName} from '#modules/integrity/docket/details.ts'
-import {beginDocket, type Entry} from '#modules/integrity/docket/docket.actions.ts'
+import type {DocketStepDetails, DocketStepName} from '#modules/integrity/docket/details.ts'
+import {createDocket, type NewDocket} from '#modules/integrity/docket/docket.actions.ts'
 import {docketPath, newStepPath} from '#modules/integrity/docket/docket.ts'
-import {giveDuty} from '#modules/integrity/docket/guard.ts'
+import {assignDocketDuty} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
-import {postsHeldOn} from '#modules/personnel'
-import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
-import {type Answer, type Client, serve, testDeps} from '../app.ts'
+import {type NewStep, buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
+import {loadOfficialPositionsOnDate} from '#modules/personnel'
+import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
+import {type TestResponse, type Client, serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
 import {scan, signer} from '../moving-in/case.ts'
 import {person} from '../people.ts'
-import {officialIn} from '../personnel/officials.ts'
+import {insertTestOfficial} from '../personnel/officials.ts'
 import {seededUnits} from '../personnel/units.ts'
 
 type Fields = Record<string, string | string[]>
@@ -21,7 +21,7 @@ type Fields = Record<string, string | string[]>
 export type Colleague = Client & {name: string; officialId: string; accountId: string}
 
 /** Returns the names of the invalid fields in a JSON error response. */
-export const refusedAt = (answer: Answer): string[] => Object.keys(answer.json().error?.fields ?? {})
+export const listInvalidFields = (answer: TestResponse): string[] => Object.keys(answer.json().error?.fields ?? {})
 
 /** Sets up a province with the users who manage and sign dockets, and a treasury official as the accused. */
 export async function docketOffice(t: ExecutionContext) {
@@ -32,9 +32,9 @@ export async function docketOffice(t: ExecutionContext) {
   const nobody = await serve(t, deps)
   const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
 
-  async function colleague(called: string, roles: Role[] = [], more: Partial<OfficialRead> = {}): Promise<Colleague> {
+  async function colleague(called: string, roles: Role[] = [], more: Partial<ParsedOfficial> = {}): Promise<Colleague> {
     const [firstName = '', surname = ''] = called.split(' ')
-    const officialId = await officialIn(deps, more.unitId ?? treasury, {firstName, surname, ...more})
+    const officialId = await insertTestOfficial(deps, more.unitId ?? treasury, {firstName, surname, ...more})
     const name = `นาย${called}`
     const {cookie, accountId} = await person(deps, {roles, unitId: province, officialId, name})
     return {...nobody.as(cookie), name, officialId, accountId}
@@ -46,15 +46,15 @@ export async function docketOffice(t: ExecutionContext) {
   const accused = await colleague('จำเลย สมมุติ')
 
   /** Creates a docket without its form, and assigns the HR officer as its case officer. */
-  async function docket(entry: Partial<Entry> = {}, against: Pick<Colleague, 'officialId'>[] = [accused]) {
+  async function docket(entry: Partial<NewDocket> = {}, against: Pick<Colleague, 'officialId'>[] = [accused]) {
     const ids = against.map(({officialId}) => officialId)
     const {docket, accused: rows} = await bySystem(async (tx) => {
       const usual = {kind: 'complaint', channel: 'letter', category: 'corruption', anonymous: 0} as const
       const written = {title: 'เรียกรับเงินจากผู้รับจ้าง', what: 'ขอเงินก่อนเบิกจ่าย', receivedOn: '2026-10-01'}
-      const held = await postsHeldOn(tx.db, ids, tx.today)
+      const held = await loadOfficialPositionsOnDate(tx.db, ids, tx.today)
       const people = held.map((who) => ({...who, administration: who.administration ?? 'provincial'}))
-      const begun = await beginDocket(tx, {unitId: province, ...usual, ...written, ...entry}, {accused: people})
-      await giveDuty(tx, begun, {name: officer.name, officialId: officer.officialId}, 'officer')
+      const begun = await createDocket(tx, {unitId: province, ...usual, ...written, ...entry}, {accused: people})
+      await assignDocketDuty(tx, begun, {name: officer.name, officialId: officer.officialId}, 'officer')
       return begun
     })
     const {id, reference} = docket
@@ -63,20 +63,20 @@ export async function docketOffice(t: ExecutionContext) {
     const page = async (who: Client = head) => (await who.getJson(path)).json()
 
     /** Stores a completed step directly, without its form or its side effects. */
-    const write = <K extends StepName>(step: NewStep<K>, accusedId: string | null = null) =>
-      bySystem(async (tx) => (await writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id), accusedId), step)).id)
-    const put = <K extends StepName>(kind: K, details: Details[K], onDay?: string, accusedId: string | null = null) =>
+    const write = <K extends DocketStepName>(step: NewStep<K>, accusedId: string | null = null) =>
+      bySystem(async (tx) => (await writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id), accusedId), step)).id)
+    const put = <K extends DocketStepName>(kind: K, details: DocketStepDetails[K], onDay?: string, accusedId: string | null = null) =>
       write({kind, details, ...(onDay && {onDay})} as never, accusedId)
 
     /** Sends the form of a step as JSON; the day is today unless it is given. */
-    const send = (kind: StepName, fields: Fields = {}, who: Client = officer, accusedId: string | null = null) =>
+    const send = (kind: DocketStepName, fields: Fields = {}, who: Client = officer, accusedId: string | null = null) =>
       who.postJson(newStepPath(id, kind, accusedId), {onDay: deps.clock.today(), ...fields})
 
     /**
      * Signs the docket's pending approval request as each user in `by`.
      * @returns The response to the last signature.
      */
-    async function sign(by: Client[] = [chief, governor], fields: Fields = {}): Promise<Answer> {
+    async function sign(by: Client[] = [chief, governor], fields: Fields = {}): Promise<TestResponse> {
       const {decisionId} = await deps.db
         .selectFrom('docketStep')
         .select('decisionId')
@@ -94,7 +94,7 @@ export async function docketOffice(t: ExecutionContext) {
         answers.push(await who.postJson(`/decisions/${decisionId}/signature`, {...outcome, version: row.version}))
         if (answers.at(-1)?.status === 409) break
       }
-      return answers.at(-1) as Answer
+      return answers.at(-1) as TestResponse
     }
 
     /** Takes a step through its form, and has it signed if it needs that. */
@@ -112,7 +112,7 @@ export async function docketOffice(t: ExecutionContext) {
     }
 
     /** Sends the form of a step that was signed on paper, with its scan. */
-    const fromPaper = (kind: StepName, fields: Fields, who: Client = officer) =>
+    const fromPaper = (kind: DocketStepName, fields: Fields, who: Client = officer) =>
       who.upload(`${newStepPath(id, kind)}?paper=1`, {signer, ...fields}, scan)
     return {id, reference, address: path, accusedIds, page, write, put, send, sign, take, fromPaper}
   }

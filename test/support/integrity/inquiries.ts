@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
-import type {Member, StepName} from '#modules/integrity/docket/details.ts'
+import type {InquiryMember, DocketStepName} from '#modules/integrity/docket/details.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {membersOf} from '#modules/integrity/inquiry/members.ts'
-import {planJob, runJobs} from '#services/jobs'
+import {listInquiryMembers} from '#modules/integrity/inquiry/members.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
 import type {Client} from '../app.ts'
 import {type Colleague, docketOffice} from './dockets.ts'
 
-export const charge = {
+export const chargeInput = {
   act: 'เรียกเงินสองหมื่นบาทเพื่อแลกกับการเบิกจ่ายค่าจ้าง',
   whenWhere: '3 กันยายน 2569 ที่ห้องทำงาน',
   section: 'มาตรา 85 (1)',
@@ -14,7 +14,7 @@ export const charge = {
   answerDays: '15',
 }
 
-export const report = {found: 'มีการรับเงินจริง', words: 'รายการโอนเงินมีน้ำหนักมากกว่าคำปฏิเสธ'}
+export const inquiryReportInput = {found: 'มีการรับเงินจริง', words: 'รายการโอนเงินมีน้ำหนักมากกว่าคำปฏิเสธ'}
 
 const usualNames = {chair: 'ประธาน เที่ยงธรรม', lawyer: 'นิติ รู้กฎ', secretary: 'เลขา จดครบ'}
 
@@ -33,7 +33,7 @@ export async function inquiryOffice(t: ExecutionContext, names = usualNames) {
   }
 
   async function night() {
-    const id = await planJob(deps.db, {kind: 'integrity.follow-members'})
+    const id = await scheduleJob(deps.db, {kind: 'integrity.follow-members'})
     await runJobs(deps)
     return deps.db.selectFrom('job').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   }
@@ -46,7 +46,7 @@ export async function inquiryOffice(t: ExecutionContext, names = usualNames) {
     for (const who of grounds ? accusedIds : [])
       await put('grounds-decided', {grounds: grounds ?? 'minor', corruption: grounds === 'serious'}, '2026-11-02', who)
     const dossier = () => bySystem((tx) => lockDocket(tx, id))
-    const members = async (): Promise<Member[]> => membersOf(await dossier(), deps.clock.today())
+    const members = async (): Promise<InquiryMember[]> => listInquiryMembers(await dossier(), deps.clock.today())
     const keysOf = async (...people: Colleague[]) => {
       const all = await members()
       return people.map(({officialId}) => all.find((member) => member.officialId === officialId)?.key ?? '')
@@ -69,19 +69,19 @@ export async function inquiryOffice(t: ExecutionContext, names = usualNames) {
     async function inquire(): Promise<void> {
       for (const purpose of ['first', 'charge']) await take('meeting', await meeting(purpose))
       for (const who of accusedIds) {
-        await take('charged', {...charge, signers: await keysOf(secretary)}, officer, who)
+        await take('charged', {...chargeInput, signers: await keysOf(secretary)}, officer, who)
         await take('charge-served', {way: 'hand'}, officer, who)
         await take('heard', {answer: 'denies', words: 'เป็นเงินกู้ยืม'}, officer, who)
       }
       await take('meeting', await meeting('opinion'))
     }
 
-    const kindsIn = (ways: {kind: StepName}[]) => ways.map(({kind}) => kind)
+    const kindsIn = (ways: {kind: DocketStepName}[]) => ways.map(({kind}) => kind)
     const next = async (who: Client = officer) => kindsIn((await page(who)).next).filter((kind) => kind !== 'told')
     const possible = async () => kindsIn((await page(officer)).otherWays)
-    const latest = async (kind: StepName) => (await page()).steps.find((step: {kind: string}) => step.kind === kind)
+    const latest = async (kind: DocketStepName) => (await page()).steps.find((step: {kind: string}) => step.kind === kind)
     /** Returns the HTML of the document for the latest step of this type. */
-    const paper = async (kind: StepName) => (await officer.get((await latest(kind)).paper)).text
+    const paper = async (kind: DocketStepName) => (await officer.get((await latest(kind)).paper)).text
     const opens = (...people: Client[]) =>
       Promise.all(people.map(async (who) => (await who.get(docket.address)).status === 200))
     return {...docket, dossier, members, keysOf, meeting, appoint, inquire, next, possible, latest, paper, opens}

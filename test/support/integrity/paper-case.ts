@@ -1,59 +1,59 @@
 // A case that is entered through its real forms, with each signed step recorded from paper.
 
 import type {ExecutionContext} from 'ava'
-import type {StepName} from '#modules/integrity/docket/details.ts'
-import type {Entry} from '#modules/integrity/docket/docket.actions.ts'
+import type {DocketStepName} from '#modules/integrity/docket/details.ts'
+import type {NewDocket} from '#modules/integrity/docket/docket.actions.ts'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
-import {kindOf} from '#modules/integrity/kinds.ts'
+import {findDocketStepKind} from '#modules/integrity/kinds.ts'
 import type {Day} from '#thai'
-import {formAt} from '../../duties/linked-form.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
 import {scan, signer} from '../moving-in/case.ts'
-import {awaitsComparison, compared} from '../personnel/comparison.ts'
-import {act, reprimand, ruling} from '../services/decided.ts'
-import {prefilled} from './docket-corrections.ts'
-import {charge, inquiryOffice, report} from './inquiries.ts'
-import {storyAnswers} from './step-stories.ts'
+import {isAwaitingVerification, confirmAsSecondPerson} from '../personnel/comparison.ts'
+import {offenceInput, reprimandInput, appealRulingInput} from '../services/decided.ts'
+import {readPrefilledFields} from './docket-corrections.ts'
+import {chargeInput, inquiryOffice, inquiryReportInput} from './inquiries.ts'
+import {resolveWildcardAnswers} from './step-stories.ts'
 
 /** A step type with its form values. The value `*` selects every option, and `?` the first option. */
-export type CaseStep = [StepName, Record<string, string>?]
+export type CaseStep = [DocketStepName, Record<string, string>?]
 
-export const committee = {chair: 'ประธาน เที่ยงธรรม', members: 'นิติ รู้กฎ', secretary: 'เลขา จดครบ'}
-export const screening: CaseStep = ['screened', {marks: '*', end: 'ours'}]
-export const meeting: CaseStep = ['meeting', {place: 'ห้อง 3', present: '*'}]
-export const confession: CaseStep = ['manifest', {ground: 'confession', proof: 'หนังสือ'}]
-export const objection: CaseStep = ['objection', {member: '?', ground: 'quarrel'}]
-export const quashing: CaseStep = ['appeal-decided', {...ruling, outcome: 'quashed-procedure'}]
-export const seriousReport: CaseStep = [
+export const inquiryCommitteeInput = {chair: 'ประธาน เที่ยงธรรม', members: 'นิติ รู้กฎ', secretary: 'เลขา จดครบ'}
+export const screeningCaseStep: CaseStep = ['screened', {marks: '*', end: 'ours'}]
+export const meetingCaseStep: CaseStep = ['meeting', {place: 'ห้อง 3', present: '*'}]
+export const confessionCaseStep: CaseStep = ['manifest', {ground: 'confession', proof: 'หนังสือ'}]
+export const objectionCaseStep: CaseStep = ['objection', {member: '?', ground: 'quarrel'}]
+export const quashingCaseStep: CaseStep = ['appeal-decided', {...appealRulingInput, outcome: 'quashed-procedure'}]
+export const seriousReportStep: CaseStep = [
   'inquiry-reported',
-  {...report, guilt1: 'serious', section1: charge.section, penalty1: 'ไล่ออก'},
+  {...inquiryReportInput, guilt1: 'serious', section1: chargeInput.section, penalty1: 'ไล่ออก'},
 ]
-export const minorGrounds: CaseStep[] = [screening, ['grounds-decided', {grounds: 'minor', corruption: ''}]]
-export const seriousGrounds: CaseStep[] = [screening, ['grounds-decided', {grounds: 'serious'}]]
-export const appointment: CaseStep[] = [
-  ['inquiry-ordered', committee],
+export const minorGroundsSteps: CaseStep[] = [screeningCaseStep, ['grounds-decided', {grounds: 'minor', corruption: ''}]]
+export const seriousGroundsSteps: CaseStep[] = [screeningCaseStep, ['grounds-decided', {grounds: 'serious'}]]
+export const inquiryAppointmentSteps: CaseStep[] = [
+  ['inquiry-ordered', inquiryCommitteeInput],
   ['chair-informed'],
   ['order-served', {way: 'hand'}],
 ]
-export const hearing = (section = charge.section): CaseStep[] => [
-  meeting,
-  meeting,
-  ['charged', {...charge, section}],
+export const hearingCaseSteps = (section = chargeInput.section): CaseStep[] => [
+  meetingCaseStep,
+  meetingCaseStep,
+  ['charged', {...chargeInput, section}],
   ['charge-served', {way: 'hand'}],
   ['heard', {answer: 'denies'}],
-  meeting,
+  meetingCaseStep,
 ]
-export const dismissal: CaseStep[] = [
+export const expulsionCaseSteps: CaseStep[] = [
   ['sent-to-committee', {decidedOutside: 'yes'}],
   ['resolved', {guilt: 'serious', penalty: 'ไล่ออก'}],
-  ['penalty-ordered', act],
+  ['penalty-ordered', offenceInput],
 ]
-export const reprimanded: CaseStep[] = [...minorGrounds, confession, ['penalty-ordered', reprimand]]
+export const reprimandCaseSteps: CaseStep[] = [...minorGroundsSteps, confessionCaseStep, ['penalty-ordered', reprimandInput]]
 
 /**
  * Creates a case that was received on 1 October 2026, and records `steps` from paper. Steps are dated 2 November 2026,
  * unless a date is given.
  */
-export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: Partial<Entry> = {}) {
+export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: Partial<NewDocket> = {}) {
   const office = await inquiryOffice(t)
   const docket = await office.docket(entry)
   const owner = office.officer
@@ -76,11 +76,11 @@ export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: P
     const form = await owner.getJson(path)
     if (form.status !== 200) return form
     const shared = {onDay, letter: `${++number}/${Number(onDay.slice(0, 4)) + 543}`, words: 'ตามเอกสาร', signer}
-    const fields = {...(await prefilled(owner, path)), ...shared, ...(await storyAnswers(owner, path, answers))}
-    const file = {...scan, field: kindOf(kind)?.signed ? 'scans' : 'files'}
+    const fields = {...(await readPrefilledFields(owner, path)), ...shared, ...(await resolveWildcardAnswers(owner, path, answers))}
+    const file = {...scan, field: findDocketStepKind(kind)?.signed ? 'scans' : 'files'}
     if (!href) return owner.upload(path, fields, file)
     const shown = Object.entries(fields).filter(([name]) => name in form.json().form.fields)
-    return formAt(t, owner, path).send(Object.fromEntries(shown), file)
+    return createLinkedForm(t, owner, path).send(Object.fromEntries(shown), file)
   }
 
   /** Records steps in order. The first step begins at the page `firstHref`, if there is one. */
@@ -88,7 +88,7 @@ export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: P
     for (const [index, step] of some.entries()) {
       const answer = await submit(step, onDay, index === 0 ? firstHref : undefined)
       // A second person must verify the document only if the case concerns a colleague or an oversight officer.
-      if (awaitsComparison(answer)) await compared(office.governor, answer)
+      if (isAwaitingVerification(answer)) await confirmAsSecondPerson(office.governor, answer)
       const {status, text} = answer
       t.is(
         status,

@@ -1,16 +1,16 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {committeeIn, memberOf} from '../committee/committees.ts'
-import {send} from '../committee/meetings.ts'
+import {insertTestCommittee, insertTestMember} from '../committee/committees.ts'
+import {postAcceptedForm} from '../committee/meetings.ts'
 import {person} from '../people.ts'
 import type {AppraisalOffice} from '../performance/appraisals.ts'
-import {formOf, indicators, levels, provinceName, sendNow} from '../performance/appraisals.ts'
+import {loadOfficialAppraisal, appraisalIndicatorInput, uniformLevelsInput, provinceName, postWithCurrentVersion} from '../performance/appraisals.ts'
 
 /** The province's screening committee, which met on the test's day, its secretary, and a member with an account. */
 export async function screeningCommittee(t: ExecutionContext, {deps, nobody, id}: AppraisalOffice) {
   const unitId = id(provinceName)
   const name = 'คณะกรรมการกลั่นกรองผลการประเมินจังหวัดมุกดาหาร'
-  const committeeId = await committeeIn(deps, unitId, {kind: 'screening', name})
+  const committeeId = await insertTestCommittee(deps, unitId, {kind: 'screening', name})
   const secretary = nobody.as((await person(deps, {roles: ['committee-secretary'], unitId})).cookie)
   const seat = await person(deps, {roles: ['committee-member'], name: 'นางมาลี ศรีมุกดา'})
   await deps.db
@@ -18,10 +18,10 @@ export async function screeningCommittee(t: ExecutionContext, {deps, nobody, id}
     .set({scopeKind: 'committee', scopeId: committeeId})
     .where('accountId', '=', seat.accountId)
     .execute()
-  await memberOf(deps, committeeId, {accountId: seat.accountId, name: 'นางมาลี ศรีมุกดา'})
+  await insertTestMember(deps, committeeId, {accountId: seat.accountId, name: 'นางมาลี ศรีมุกดา'})
   const [year = '', month = '', day = ''] = deps.clock.today().split('-')
   const heldOn = `${Number(day)}/${Number(month)}/${Number(year) + 543}`
-  const meeting = await send(t, secretary, '/meetings', {
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', {
     committeeId,
     heldOn,
     startsAt: '09:30',
@@ -33,15 +33,15 @@ export async function screeningCommittee(t: ExecutionContext, {deps, nobody, id}
 }
 
 /** Has an official's appraisal scored by the unit's head and accepted by the governor. Returns the appraisal's path. */
-export async function scored(
+export async function scoreAndReviewAppraisal(
   t: ExecutionContext,
   {deps, head, governor}: AppraisalOffice,
   officialId: string,
   level: string,
 ) {
-  const {address: path, share} = await formOf(deps, officialId)
-  await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-  await sendNow(t, head.client, `${share()}/scores`, levels(level))
-  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
+  const {address: path, share} = await loadOfficialAppraisal(deps, officialId)
+  await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, uniformLevelsInput(level))
+  await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'yes'})
   return path
 }

@@ -1,14 +1,14 @@
 // A complaint case in the office with four accounts.
 import {scan} from '../audit/audit-paper.ts'
-import type {FourAccounts} from '../services/four-accounts.ts'
+import type {FourAccountOffice} from '../services/four-accounts.ts'
 
 const today = '25/1/2570'
-export const dismissed = {end: 'closed', words: 'ไม่มีข้อกล่าวหา'}
+export const dismissComplaintInput = {end: 'closed', words: 'ไม่มีข้อกล่าวหา'}
 
 /**
  * Enters a complaint as HR. The chief auditor manages the case if it is against the head of HR, and otherwise HR does.
  */
-export async function smallCase(office: FourAccounts, against: {name: string}, typed: Record<string, string> = {}) {
+export async function openFourAccountCase(office: FourAccountOffice, against: {name: string}, typed: Record<string, string> = {}) {
   const {deps, hr, auditor, governor} = office
   await hr.client.post('/integrity/complaints/new', {
     ...{channel: 'commander', sender: 'กรม', receivedOn: '1/9/2569', title: 'รับเงิน', category: 'corruption'},

@@ -1,11 +1,11 @@
 // Scenarios of disciplinary cases that together cover every step type.
-import type {StepName} from '#modules/integrity/docket/details.ts'
+import type {DocketStepName} from '#modules/integrity/docket/details.ts'
 import type {Client} from '../app.ts'
-import {act, cut, reduction, ruling, suspension} from '../services/decided.ts'
-import {charge, report} from './inquiries.ts'
+import {offenceInput, salaryDeductionInput, salaryReductionInput, appealRulingInput, suspensionInput} from '../services/decided.ts'
+import {chargeInput, inquiryReportInput} from './inquiries.ts'
 
 /** A sequence of steps with their form values. The value `*` selects every option, and `?` the first option. */
-type Story = [StepName, Record<string, string>?][]
+type Story = [DocketStepName, Record<string, string>?][]
 
 const takenUp: Story = [['screened', {marks: '*', end: 'ours'}]]
 const committee = {chair: 'ประธาน เที่ยงธรรม', members: 'นิติ รู้กฎ', secretary: 'เลขา จดครบ'}
@@ -16,7 +16,7 @@ const confessed: Story = [
   ['manifest', {ground: '?', proof: 'หนังสือ'}],
 ]
 
-export const stories: Record<string, Story> = {
+export const caseStepScenarios: Record<string, Story> = {
   inquiry: [
     ['note'],
     ['told'],
@@ -42,37 +42,37 @@ export const stories: Record<string, Story> = {
     ['extended', {days: '30'}],
     ['delay-reported'],
     ['meeting', present],
-    ['charged', charge],
+    ['charged', chargeInput],
     ['charge-served', {way: 'hand'}],
     ['heard', {answer: 'denies'}],
     ['meeting', present],
-    ['inquiry-reported', {...report, guilt1: 'serious', section1: charge.section, penalty1: 'ไล่ออก'}],
+    ['inquiry-reported', {...inquiryReportInput, guilt1: 'serious', section1: chargeInput.section, penalty1: 'ไล่ออก'}],
     ['inquiry-resumed'],
   ],
   dismissal: [
     ['finding-received', {finder: 'nacc', offence: 'corruption'}],
     ['review-asked'],
     ['review-answered', {answer: 'stands'}],
-    ['suspended', suspension],
+    ['suspended', suspensionInput],
     ['suspension-reviewed', {need: 'no-more'}],
     ['brought-back'],
     ['sent-to-committee', {decidedOutside: 'yes'}],
     ['resolved', {guilt: 'serious', penalty: 'ไล่ออก'}],
-    ['penalty-ordered', act],
+    ['penalty-ordered', offenceInput],
     ['penalty-served', {way: 'hand'}],
     ['appealed'],
     ['appeal-extended'],
-    ['appeal-decided', {...ruling, outcome: 'quashed-procedure'}],
+    ['appeal-decided', {...appealRulingInput, outcome: 'quashed-procedure'}],
     ['penalty-cancelled'],
     ['anew', {as: 'serious'}],
   ],
   'changed penalty': [
     ...confessed,
-    ['penalty-ordered', {...reduction, inRegister: 'unreduced'}],
+    ['penalty-ordered', {...salaryReductionInput, inRegister: 'unreduced'}],
     ['payer-told', {to: 'คลัง'}],
     ['reported-up'],
     ['superior-answered', {answer: 'penalty', penalty: 'ตัดเงินเดือน'}],
-    ['penalty-ordered', cut],
+    ['penalty-ordered', salaryDeductionInput],
   ],
   remission: [...confessed, ['discharged', {way: 'warning'}], ['reported-up'], ['closed']],
   move: [
@@ -87,7 +87,7 @@ export const stories: Record<string, Story> = {
 }
 
 /** Replaces `*` and `?` in a story's answers with the options that the form offers. */
-export async function storyAnswers(client: Client, form: string, answers: Record<string, string>) {
+export async function resolveWildcardAnswers(client: Client, form: string, answers: Record<string, string>) {
   const {fields} = (await client.getJson(form)).json().form
   const choices = (field: string) => fields[field].options.map(({value}: {value: string}) => value).filter(Boolean)
   return Object.fromEntries(

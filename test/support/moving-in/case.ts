@@ -1,5 +1,5 @@
 import type {Client} from '../app.ts'
-import {samples} from '../services/files.ts'
+import {sampleFileBytes} from '../services/files.ts'
 
 /**
  * The names of civil servants in the register. The accused holds a provincial position. The chair's position has the
@@ -7,7 +7,7 @@ import {samples} from '../services/files.ts'
  */
 type People = Record<'accused' | 'chair' | 'member' | 'secretary', string>
 
-export const scan = {field: 'scans', name: 'เอกสารที่ลงนาม.pdf', bytes: samples.pdf}
+export const scan = {field: 'scans', name: 'เอกสารที่ลงนาม.pdf', bytes: sampleFileBytes.pdf}
 export const signer = 'นายวิชัย ปกครองดี'
 
 /**
@@ -15,7 +15,7 @@ export const signer = 'นายวิชัย ปกครองดี'
  * fifth form states the accused's position if the register does not show it as provincial.
  * @returns The HTTP status of each form, and `mend`, which corrects the date with one form.
  */
-export async function caseUnderWay(hr: Client, {accused, chair, member, secretary}: People) {
+export async function enterExistingCase(hr: Client, {accused, chair, member, secretary}: People) {
   const entered = await hr.post('/integrity/complaints/new', {
     channel: 'commander',
     sender: 'สำนักงานคลังจังหวัด',

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../client.ts'
-import {problemsIn, send} from '../committee/meetings.ts'
-import {samples} from '../services/files.ts'
+import {extractErrorText, postAcceptedForm} from '../committee/meetings.ts'
+import {sampleFileBytes} from '../services/files.ts'
 
 export const membersTable = `ชื่อ-สกุล,ตำแหน่งในคณะ,ด้านที่เชี่ยวชาญ,กระทรวง
 ผู้ว่าราชการจังหวัด,ประธาน,,
@@ -18,14 +18,14 @@ export const membersTable = `ชื่อ-สกุล,ตำแหน่งใ�
  * Enters an existing committee with its last and next meeting through five forms, as the secretary on 25 January 2570.
  * A sixth form corrects a typing error.
  */
-export async function committeeMovesIn(t: ExecutionContext, secretary: Client, unitId: string) {
+export async function enterExistingCommittee(t: ExecutionContext, secretary: Client, unitId: string) {
   async function upload(path: string, fields: Record<string, string>, file: Parameters<Client['upload']>[2]) {
     const answer = await secretary.upload(path, fields, file)
-    t.is(answer.status, 303, problemsIn(answer.text))
+    t.is(answer.status, 303, extractErrorText(answer.text))
     return answer.location ?? ''
   }
   const head = {kind: 'ocsc-subcommittee', unitId, name: 'อ.ก.พ.จังหวัดยโสธร', establishedOn: '1/5/2568'}
-  const committee = await send(t, secretary, '/committees', head)
+  const committee = await postAcceptedForm(t, secretary, '/committees', head)
   const committeeId = committee.split('/').at(-1) ?? ''
   await upload(
     `${committee}/members/import`,
@@ -34,16 +34,16 @@ export async function committeeMovesIn(t: ExecutionContext, secretary: Client, u
   )
   const resolution = {'title-1': 'แผนอัตรากำลัง', 'text-1': 'ให้สำรวจตำแหน่งวาง', 'who-1': 'สำนักงานจังหวัด'}
   const minutes = {committeeId, number: '4', doneOn: '18/11/2569', signer: 'นายปกครอง เมืองยศ', ...resolution}
-  const past = await upload('/meetings/from-paper', minutes, {field: 'scans', name: 'รายงาน.pdf', bytes: samples.pdf})
-  const next = await send(t, secretary, '/meetings', {
+  const past = await upload('/meetings/from-paper', minutes, {field: 'scans', name: 'รายงาน.pdf', bytes: sampleFileBytes.pdf})
+  const next = await postAcceptedForm(t, secretary, '/meetings', {
     committeeId,
     heldOn: '10/2/2570',
     startsAt: '09:30',
     place: 'ห้อง 1',
   })
-  await send(t, secretary, `${next}/notice`, {letter: 'ยส 0017.1/ว 12', sentOn: '25/1/2570', version: '1'})
+  await postAcceptedForm(t, secretary, `${next}/notice`, {letter: 'ยส 0017.1/ว 12', sentOn: '25/1/2570', version: '1'})
   const item = (await secretary.getJson(past)).json().agenda[3].items[0].href
-  await send(t, secretary, `${item}/wording`, {
+  await postAcceptedForm(t, secretary, `${item}/wording`, {
     title: 'แผนอัตรากำลัง',
     text: 'ให้สำรวจตำแหน่งว่าง',
     reason: 'พิมพ์ผิด',

@@ -1,8 +1,8 @@
 import type {Client} from '../app.ts'
-import {markOf, sendWithScan} from '../performance/paper-rounds.ts'
-import {samples} from '../services/files.ts'
+import {readLastPaperAct, sendWithScan} from '../performance/paper-rounds.ts'
+import {sampleFileBytes} from '../services/files.ts'
 
-export const indicators = [
+export const indicatorsCsv = [
   'ตัวชี้วัด,น้ำหนัก,หน่วยวัด,เป้าหมาย 1,เป้าหมาย 2,เป้าหมาย 3,เป้าหมาย 4,เป้าหมาย 5',
   'ร้อยละของการเบิกจ่ายงบลงทุน,60,ร้อยละ,70,75,80,85,90',
   'วันเฉลี่ยที่ใช้จ่ายเงิน,40,วัน,5,4,3,2,1',
@@ -12,7 +12,7 @@ export const indicators = [
  * Enters an agency's agreement that was signed in October through five forms, as the head of HR, with a mistyped date.
  * @returns The HTTP status of each form, and `mend`, which corrects the date with one form.
  */
-export async function signedAgreement(hr: Client, unitId: string) {
+export async function enterExistingAgreement(hr: Client, unitId: string) {
   const drafted = await hr.post('/agreements', {kind: 'governor.agency', fiscalYear: '2570', unitId})
   const path = drafted.location?.replace(/\?.*/, '') ?? ''
   const signer = 'นายวิชัย ปกครองดี'
@@ -23,12 +23,12 @@ export async function signedAgreement(hr: Client, unitId: string) {
     receiverPost: 'ผู้ว่าราชการจังหวัด',
   }
   const terms = await hr.post(`${path}/terms`, {...parties, scale: '1-5', periods: ['6', '9', '12'], version: '1'})
-  const table = {field: 'file', name: 'ตัวชี้วัด.csv', bytes: Buffer.from(indicators)}
+  const table = {field: 'file', name: 'ตัวชี้วัด.csv', bytes: Buffer.from(indicatorsCsv)}
   const read = await hr.upload(`${path}/imports/indicators`, {}, table)
   const applied = await hr.post(`${read.location?.replace(/\?.*/, '')}/application`, {})
-  const scan = {field: 'scans', name: 'คำรับรอง.pdf', bytes: samples.pdf}
+  const scan = {field: 'scans', name: 'คำรับรอง.pdf', bytes: sampleFileBytes.pdf}
   const signed = await sendWithScan(hr, `${path}/from-paper`, {doneOn: '25/10/2569', signer}, [scan])
   const mend = async () =>
-    sendWithScan(hr, (await markOf(hr, path)).correct, {doneOn: '15/10/2569', signer, reason: 'พิมพ์วันที่ผิด'}, [])
+    sendWithScan(hr, (await readLastPaperAct(hr, path)).correct, {doneOn: '15/10/2569', signer, reason: 'พิมพ์วันที่ผิด'}, [])
   return {path, statuses: [drafted, terms, read, applied, signed].map(({status}) => status), mend}
 }

@@ -12,7 +12,7 @@ type Db = Pick<Deps, 'db'>
  * Inserts an agreement, by default the province's signed agreement for fiscal year 2570.
  * @returns The agreement's id.
  */
-export async function agreementRow({db}: Db, unitId: string, more: Partial<AgreementTable> = {}): Promise<string> {
+export async function insertTestAgreement({db}: Db, unitId: string, more: Partial<AgreementTable> = {}): Promise<string> {
   const row: AgreementTable = {
     id: newId(),
     framework: 'ministry',
@@ -44,7 +44,7 @@ export async function agreementRow({db}: Db, unitId: string, more: Partial<Agree
  * Inserts an indicator, by default with targets rising from 60 to 100.
  * @returns The indicator's id.
  */
-export async function indicatorRow(
+export async function insertTestIndicator(
   {db}: Db,
   agreementId: string,
   more: Partial<IndicatorTable> & {number: number},
@@ -76,7 +76,7 @@ export async function indicatorRow(
 /**
  * Inserts an indicator's result and a submitted report for its period. `value` and `score` are in their stored units.
  */
-export async function resultRow(
+export async function insertTestIndicatorResult(
   {db}: Db,
   of: Pick<IndicatorResultTable, 'indicatorId' | 'agreementId' | 'period' | 'value' | 'score'>,
 ): Promise<void> {

@@ -2,13 +2,13 @@ import type {ExecutionContext} from 'ava'
 import {demo as nameOffice} from '#example/settings.ts'
 import type {Client} from '../app.ts'
 import {auditOffice, type Staff} from '../audit/audit-office.ts'
-import {officialIn} from '../personnel/officials.ts'
-import {sign} from '../services/paper-office.ts'
+import {insertTestOfficial} from '../personnel/officials.ts'
+import {signRequestOnScreen} from '../services/paper-office.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
 /** One indicator of each kind: rising, falling, yes or no. The weights add up to 100. */
-export const indicators: Record<string, string>[] = [
+export const agreementIndicatorInputs: Record<string, string>[] = [
   {
     name: 'ร้อยละของการเบิกจ่ายงบลงทุน',
     weight: '40',
@@ -38,7 +38,7 @@ export const indicators: Record<string, string>[] = [
  * Posts a form and asserts that it is accepted.
  * @returns The redirect path.
  */
-export async function sent(
+export async function postExpectingRedirect(
   t: ExecutionContext,
   client: Client,
   path: string,
@@ -53,7 +53,7 @@ export async function sent(
   return answer.location ?? ''
 }
 
-export const pageOf = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
+export const readAgreementPage = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
 
 /** The province with HR, the treasury's head and clerk, and the governor. */
 export async function agreementOffice(t: ExecutionContext, options: {today?: string} = {}) {
@@ -62,22 +62,22 @@ export async function agreementOffice(t: ExecutionContext, options: {today?: str
   await nameOffice(deps)
   const unitId = id(treasury)
   const hr = await staff('hr-head', 'ฝ่ายบุคคล', {
-    officialId: await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'), {firstName: 'สาม'}),
+    officialId: await insertTestOfficial(deps, id('สำนักงานจังหวัดมุกดาหาร'), {firstName: 'สาม'}),
   })
   const head = await staff('unit-head', 'คลังจังหวัด', {
     unitId,
-    officialId: await officialIn(deps, unitId, {firstName: 'สี่'}),
+    officialId: await insertTestOfficial(deps, unitId, {firstName: 'สี่'}),
   })
   const clerk = await staff('agency-hr-clerk', 'เจ้าหน้าที่คลัง', {unitId})
   /** A draft of the treasury's agreement with the governor. */
   const drafted = async (input: Record<string, string> = {}) => {
     const fields = {kind: 'governor.agency', fiscalYear: '2570', unitId, ...input}
-    return sent(t, hr.client, '/agreements', fields)
+    return postExpectingRedirect(t, hr.client, '/agreements', fields)
   }
   /** Creates the treasury's agreement with its indicators, signed by both parties. */
   const signed = async () => {
     const path = await drafted()
-    for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
+    for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
     await proposed(path)
     return path
   }
@@ -87,9 +87,9 @@ export async function agreementOffice(t: ExecutionContext, options: {today?: str
    */
   const proposed = async (path: string) => {
     const {version} = await pageVersion(path)
-    const paper = await sent(t, hr.client, `${path}/proposal`, {version: String(version)})
-    t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 303)
-    t.is((await sign(office, office.governor, paper, {outcome: 'sign'})).status, 303)
+    const paper = await postExpectingRedirect(t, hr.client, `${path}/proposal`, {version: String(version)})
+    t.is((await signRequestOnScreen(office, head, paper, {outcome: 'sign'})).status, 303)
+    t.is((await signRequestOnScreen(office, office.governor, paper, {outcome: 'sign'})).status, 303)
     return paper
   }
   const pageVersion = (address: string) =>

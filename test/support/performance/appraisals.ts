@@ -3,18 +3,18 @@ import type {Deps} from '#core'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
 import {type Client, serve, testDeps} from '../app.ts'
-import {send} from '../committee/meetings.ts'
+import {postAcceptedForm} from '../committee/meetings.ts'
 import {person} from '../people.ts'
-import {officialIn} from '../personnel/officials.ts'
-import {province} from '../personnel/province.ts'
+import {insertTestOfficial} from '../personnel/officials.ts'
+import {insertExampleUnits} from '../personnel/province.ts'
 
 export const provinceName = 'จังหวัดมุกดาหาร'
 export const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
-export const culture = 'สำนักงานวัฒนธรรมจังหวัดมุกดาหาร'
+export const cultureOfficeName = 'สำนักงานวัฒนธรรมจังหวัดมุกดาหาร'
 
 const director = {positionType: 'อำนวยการ', positionLevel: 'ต้น', positionTitle: 'คลังจังหวัด'}
 
-export type Somebody = {id: string; client: Client}
+export type OfficialWithClient = {id: string; client: Client}
 
 /**
  * A province with HR, a governor and two offices, each with a head and staff, who all have accounts. The day is after
@@ -22,10 +22,10 @@ export type Somebody = {id: string; client: Client}
  */
 export async function appraisalOffice(t: ExecutionContext, {today = '2027-04-05'} = {}) {
   const deps = await testDeps(t, {today})
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const nobody = await serve(t, deps)
-  const somebody = async (unit: string, more: object): Promise<Somebody> => {
-    const officialId = await officialIn(deps, id(unit), more)
+  const somebody = async (unit: string, more: object): Promise<OfficialWithClient> => {
+    const officialId = await insertTestOfficial(deps, id(unit), more)
     return {id: officialId, client: nobody.as((await person(deps, {officialId})).cookie)}
   }
   const withRole = async (role: 'governor' | 'hr-head' | 'agency-hr-clerk' | 'administrator', unit: string | null) =>
@@ -38,7 +38,7 @@ export async function appraisalOffice(t: ExecutionContext, {today = '2027-04-05'
     head: await somebody(treasury, {...director, firstName: 'สมศรี', surname: 'บัญชีดี'}),
     official: await somebody(treasury, {firstName: 'วีระ', surname: 'ขยันยิ่ง'}),
     colleague: await somebody(treasury, {firstName: 'มานะ', surname: 'อดทน'}),
-    otherHead: await somebody(culture, {...director, firstName: 'ชูใจ', surname: 'รักวัฒนธรรม'}),
+    otherHead: await somebody(cultureOfficeName, {...director, firstName: 'ชูใจ', surname: 'รักวัฒนธรรม'}),
     hr: await withRole('hr-head', provinceName),
     governor: await withRole('governor', provinceName),
     clerk: await withRole('agency-hr-clerk', treasury),
@@ -49,7 +49,7 @@ export async function appraisalOffice(t: ExecutionContext, {today = '2027-04-05'
 export type AppraisalOffice = Awaited<ReturnType<typeof appraisalOffice>>
 
 /** Runs the planned jobs; the test fails if one of them does. */
-export async function doJobs(t: ExecutionContext, deps: Deps): Promise<void> {
+export async function runJobsOrFail(t: ExecutionContext, deps: Deps): Promise<void> {
   await runJobs(deps)
   const failed = await deps.db.selectFrom('job').selectAll().where('state', '=', 'failed').execute()
   t.deepEqual(failed, [])
@@ -60,29 +60,29 @@ export async function doJobs(t: ExecutionContext, deps: Deps): Promise<void> {
  * @returns The round's path.
  */
 export async function openRound(t: ExecutionContext, {deps, hr, governor, id}: AppraisalOffice): Promise<string> {
-  await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
+  await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const {items} = (await hr.getJson('/appraisal?year=2570')).json()
   const {href} = items[0]
-  const paper = await send(t, hr, `${href}/proposal`, {route: 'governor'})
-  await send(t, governor, `${paper}/signature`, {outcome: 'approve', version: '1'})
+  const paper = await postAcceptedForm(t, hr, `${href}/proposal`, {route: 'governor'})
+  await postAcceptedForm(t, governor, `${paper}/signature`, {outcome: 'approve', version: '1'})
   const round = await deps.db
     .selectFrom('appraisalRound')
     .select('version')
     .where('state', '=', 'approved')
     .executeTakeFirstOrThrow()
   const today = deps.clock.today()
-  await send(t, hr, `${href}/announcement`, {
+  await postAcceptedForm(t, hr, `${href}/announcement`, {
     announcedOn: `${Number(today.slice(8))}/${Number(today.slice(5, 7))}/${Number(today.slice(0, 4)) + 543}`,
     announcementNumber: '12/2569',
     version: String(round.version),
   })
-  await send(t, hr, `${href}/forms`)
-  await doJobs(t, deps)
+  await postAcceptedForm(t, hr, `${href}/forms`)
+  await runJobsOrFail(t, deps)
   return href
 }
 
 /** Loads an official's appraisal and its segments, with their paths. */
-export async function formOf(deps: Deps, officialId: string) {
+export async function loadOfficialAppraisal(deps: Deps, officialId: string) {
   const form = await deps.db
     .selectFrom('appraisal')
     .selectAll()
@@ -102,10 +102,10 @@ const versionOf = async (client: Client, path: string): Promise<string> =>
   String((await client.getJson(path)).json().form.version)
 
 /** Submits a form with its current version, and asserts that it is accepted. */
-export const sendNow = async (t: ExecutionContext, client: Client, path: string, fields: Record<string, string>) =>
-  send(t, client, path, {...fields, version: await versionOf(client, path)})
+export const postWithCurrentVersion = async (t: ExecutionContext, client: Client, path: string, fields: Record<string, string>) =>
+  postAcceptedForm(t, client, path, {...fields, version: await versionOf(client, path)})
 
-export const indicators = {
+export const appraisalIndicatorInput = {
   name0: 'เบิกจ่ายงบประมาณตามเป้าหมาย',
   target0: 'ร้อยละ 95',
   weight0: '60',
@@ -116,7 +116,7 @@ export const indicators = {
 /**
  * Builds the fields of an appraisal or self-assessment form that gives the same level for every result and competency.
  */
-export function levels(level: string, count = {results: 2, competencies: 8}): Record<string, string> {
+export function uniformLevelsInput(level: string, count = {results: 2, competencies: 8}): Record<string, string> {
   const fields: Record<string, string> = {finished: 'yes'}
   for (let at = 1; at <= count.results; at += 1) fields[`result${at}`] = level
   for (let at = 1; at <= count.competencies; at += 1) fields[`competency${at}`] = level
@@ -124,7 +124,7 @@ export function levels(level: string, count = {results: 2, competencies: 8}): Re
 }
 
 /** Moves an official to another unit from a certain day on, as an order would. */
-export async function moved(deps: Deps, officialId: string, unitId: string, validFrom: string): Promise<void> {
+export async function moveOfficialToUnit(deps: Deps, officialId: string, unitId: string, validFrom: string): Promise<void> {
   const before = await deps.db
     .selectFrom('officialPosting')
     .selectAll()

@@ -1,22 +1,22 @@
 import type {ExecutionContext} from 'ava'
 import type {Staff} from '../audit/audit-office.ts'
-import {documentOf} from '../formats/word.ts'
-import {agreementOffice, indicators, pageOf, sent} from './agreements.ts'
+import {readWordXml} from '../formats/word.ts'
+import {agreementOffice, agreementIndicatorInputs, readAgreementPage, postExpectingRedirect} from './agreements.ts'
 import {sendWithScan} from './paper-rounds.ts'
 
-export const cases = {
+export const caseCountIndicatorInput = {
   ...{name: 'จำนวนเรื่องที่ยุติ', weight: '35.5', measure: 'เรื่อง', direction: 'rising'},
   ...{target1: '20', target2: '30', target3: '40', target4: '50', target5: '60'},
 }
 
-export const formula = {numeratorName: 'เงินที่เบิกจ่าย', denominatorName: 'เงินที่ได้รับ', multiplier: '100'}
+export const indicatorFormulaInput = {numeratorName: 'เงินที่เบิกจ่าย', denominatorName: 'เงินที่ได้รับ', multiplier: '100'}
 
 /**
  * Submits a report's results grid as a browser does, with `cells` changed. For example, `value1` is the value in the
  * first row.
  */
-export async function postGrid({client}: Staff, report: string, cells: Record<string, string>, more = {}) {
-  const {form, rows} = await pageOf({client}, `${report}/results`)
+export async function postResultsGrid({client}: Staff, report: string, cells: Record<string, string>, more = {}) {
+  const {form, rows} = await readAgreementPage({client}, `${report}/results`)
   const shown = form.list.map(({name, value}: {name: string; value: string}) => [name, value])
   const typed = Object.entries(cells).map(([cell, text]) => [
     `${cell.slice(0, -1)}-${rows[Number(cell.at(-1)) - 1].id}`,
@@ -43,10 +43,10 @@ export async function resultsOffice(t: ExecutionContext) {
    */
   async function measured(input: Record<string, string> = {}) {
     const path = await office.drafted(input)
-    for (const each of [indicators[0], cases, indicators[2]]) await sent(t, hr.client, `${path}/indicators`, each)
-    const [first, second] = (await pageOf(hr, path)).indicators
-    await sent(t, hr.client, first.measure, {...formula, version: '1'})
-    await sent(t, hr.client, second.measure, {prorated: 'yes', version: '1'})
+    for (const each of [agreementIndicatorInputs[0], caseCountIndicatorInput, agreementIndicatorInputs[2]]) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
+    const [first, second] = (await readAgreementPage(hr, path)).indicators
+    await postExpectingRedirect(t, hr.client, first.measure, {...indicatorFormulaInput, version: '1'})
+    await postExpectingRedirect(t, hr.client, second.measure, {prorated: 'yes', version: '1'})
     return path
   }
   /**
@@ -78,19 +78,19 @@ export async function resultsOffice(t: ExecutionContext) {
   return {...office, measured, signedOnPaper, step, send}
 }
 
-export const dashboard = '/agreements/dashboard'
+export const agreementDashboardUrl = '/agreements/dashboard'
 /** Matches the notice that data is outdated, but not the hidden ‘may be outdated’ notice that every page contains. */
-export const outdated = /(?<!อาจ)ไม่เป็นปัจจุบัน/
+export const outdatedNoticePattern = /(?<!อาจ)ไม่เป็นปัจจุบัน/
 
-export const html = async ({client}: Staff, path: string) => (await client.get(path)).text
+export const fetchPageHtml = async ({client}: Staff, path: string) => (await client.get(path)).text
 export const download = async ({client: {url, cookie}}: Staff, path: string) =>
   (await fetch(`${url}${path}`, {headers: {cookie: cookie ?? ''}})).bytes()
-export const inWord = async (by: Staff, path: string) =>
-  (await documentOf(await download(by, `${path}/print?as=word`)))
+export const downloadWordText = async (by: Staff, path: string) =>
+  (await readWordXml(await download(by, `${path}/print?as=word`)))
     .replace(/<[^>]*>|[\u200b\u2060]/g, '')
     .replace(/\s/g, ' ')
 
-export async function preview(by: Staff, report: string, row: string) {
+export async function previewResultsImport(by: Staff, report: string, row: string) {
   const file = {field: 'file', name: 'ผล.csv', bytes: Buffer.from(`ตัวชี้วัด,ผลการดำเนินงาน,คำอธิบาย\n${row}\n`)}
-  return pageOf(by, (await by.client.upload(report.replace('reports', 'imports'), {}, file)).location ?? '')
+  return readAgreementPage(by, (await by.client.upload(report.replace('reports', 'imports'), {}, file)).location ?? '')
 }

@@ -1,11 +1,11 @@
 import type {ExecutionContext} from 'ava'
 import {type Deps, transact, translator} from '#core'
-import {actorOfAccount} from '#services/accounts'
-import type {Holder} from '#services/handover'
-import {planJob} from '#services/jobs'
+import {findAccountActor} from '#services/accounts'
+import type {ResponsibilityHolder} from '#services/handover'
+import {scheduleJob} from '#services/jobs'
 import type {Client} from '../app.ts'
 import {person} from '../people.ts'
-import {doJobs} from '../performance/appraisals.ts'
+import {runJobsOrFail} from '../performance/appraisals.ts'
 import {correctionForm} from './official-form.ts'
 
 const followJobs = [
@@ -15,13 +15,13 @@ const followJobs = [
   'integrity.guard',
 ]
 
-export const holder = (officialId: string, name = 'นายผู้รับ มอบงาน'): Holder => ({officialId, accountId: null, name})
+export const responsibilityHolder = (officialId: string, name = 'นายผู้รับ มอบงาน'): ResponsibilityHolder => ({officialId, accountId: null, name})
 
 /**
  * Returns functions that record an official's departure or move through HR's form, and that list and hand over the
  * official's responsibilities.
  */
-export async function departures(t: ExecutionContext, {deps}: {deps: Deps}, nobody: Client) {
+export async function setUpDepartures(t: ExecutionContext, {deps}: {deps: Deps}, nobody: Client) {
   const province = await deps.db
     .selectFrom('unit')
     .select('id')
@@ -36,15 +36,15 @@ export async function departures(t: ExecutionContext, {deps}: {deps: Deps}, nobo
   }
   async function kind(module: string, name: string, accountId = hr.accountId) {
     const found = (await deps.modules.find((each) => each.name === module)!.responsibilities!())[name]!
-    const actor = (await actorOfAccount(deps.db, accountId, deps.clock.today()))!
+    const actor = (await findAccountActor(deps.db, accountId, deps.clock.today()))!
     const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
     return {
-      of: async (from: Holder, day = deps.clock.today()) =>
+      of: async (from: ResponsibilityHolder, day = deps.clock.today()) =>
         (await found.of(deps.db, from, day, translator('th'), deps)).map((item) => ({
           ...item,
           isPassable: item.mayPass(caller.ability),
         })),
-      pass: (id: string, from: Holder, to: Holder | null, day = deps.clock.today()) =>
+      pass: (id: string, from: ResponsibilityHolder, to: ResponsibilityHolder | null, day = deps.clock.today()) =>
         transact(deps, caller, (tx) => found.pass!(tx, {id, from, to, day, reason: 'ส่งมอบงาน'}, deps)),
     }
   }
@@ -56,8 +56,8 @@ export async function departures(t: ExecutionContext, {deps}: {deps: Deps}, nobo
     move: (id: string, unitId: string, postingSince: string) =>
       change(id, {unitId, postingManner: 'change', postingSince}),
     async night() {
-      for (const each of followJobs) await planJob(deps.db, {kind: each})
-      await doJobs(t, deps)
+      for (const each of followJobs) await scheduleJob(deps.db, {kind: each})
+      await runJobsOrFail(t, deps)
     },
   }
 }

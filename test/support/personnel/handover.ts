@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
 import {type Ability, canSome, type Role, translator} from '#core'
-import {clockOn, conflict, forbidden, invalidField, newId} from '#lib'
+import {fixedDateClock, conflict, forbidden, invalidField, newId} from '#lib'
 import type {ResponsibilityKind} from '#services/handover'
-import {planJob, runJobs} from '#services/jobs'
-import {type Client, depsOn, serve} from '../app.ts'
-import {clientOf, person} from '../people.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
+import {type Client, depsWithDatabase, serve} from '../app.ts'
+import {clientForAccountId, person} from '../people.ts'
 import {hrDesk} from './hr-desk.ts'
-import {asShown, type Fields, officialIn} from './official-form.ts'
+import {prefilledValues, type Fields, insertOfficialFromForm} from './official-form.ts'
 
 type ShownRow = {key: string; label: string | null; href: string | null; section: string; problem: string | null}
 
@@ -50,7 +50,7 @@ export async function handoverOffice(t: ExecutionContext, traits: Record<string,
     ...more,
   })
   const kinds = Object.fromEntries(Object.entries(traits).map(([name, more]) => [name, kindOf(name, more)]))
-  const own = depsOn(deps.db, {
+  const own = depsWithDatabase(deps.db, {
     keys: deps.keys,
     modules: [
       ...deps.modules.map(({responsibilities: _, ...module}) => module),
@@ -99,10 +99,10 @@ export async function handoverOffice(t: ExecutionContext, traits: Record<string,
     order,
     hr: await as('hr-officer'),
     chief: await as('chief-auditor'),
-    heir: await officialIn(deps, 2, treasury, {firstName: 'มานะ'}),
+    heir: await insertOfficialFromForm(deps, 2, treasury, {firstName: 'มานะ'}),
     elsewhere: desk.named('สำนักงานจังหวัดมุกดาหาร').id,
     send: async (client: Client, typed: Fields = {}) =>
-      client.post(path, {...asShown((await page(client)).form), ...typed}),
+      client.post(path, {...prefilledValues((await page(client)).form), ...typed}),
     heldBy: async (id: string) =>
       (await deps.db.selectFrom('submission').select('location').where('location', 'like', `% ${id}`).execute())
         .map(({location}) => String(location).split(' ')[0])
@@ -115,12 +115,12 @@ export async function handoverOffice(t: ExecutionContext, traits: Record<string,
       )
     },
     async night(day: string) {
-      Object.assign(own.clock, clockOn(day))
+      Object.assign(own.clock, fixedDateClock(day))
       for (const kind of ['personnel.take-effect', 'personnel.apply-orders', 'personnel.hand-over']) {
-        await planJob(deps.db, {kind})
+        await scheduleJob(deps.db, {kind})
         await runJobs(own)
       }
-      for (const [id, client] of clients) Object.assign(client, await clientOf(own, nobody, id))
+      for (const [id, client] of clients) Object.assign(client, await clientForAccountId(own, nobody, id))
     },
   }
 }

@@ -3,10 +3,10 @@ import {officialsByIds} from '#modules/personnel/order/order.store.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../app.ts'
 import {person} from '../people.ts'
-import {asShown, type Fields, officialIn} from './official-form.ts'
+import {prefilledValues, type Fields, insertOfficialFromForm} from './official-form.ts'
 import {seededUnits} from './units.ts'
 
-export const recordedPaper = {
+export const recordedOrderInput = {
   kind: 'salary',
   subject: 'เลื่อนเงินเดือน',
   effectiveOn: '10/1/2570',
@@ -30,13 +30,13 @@ export async function hrDesk(t: ExecutionContext) {
   const as = async (who: Parameters<typeof person>[1]) =>
     served.as((await person(deps, {unitId: province, ...who})).cookie)
   const hr = await as({roles: ['hr-head']})
-  const official = await officialIn(deps, 1, treasury)
+  const official = await insertOfficialFromForm(deps, 1, treasury)
   const page = async (path: string) => (await hr.getJson(path)).json()
-  const record = (more: Fields = {}) => hr.post('/personnel/orders/recorded', {...recordedPaper, ...more})
+  const record = (more: Fields = {}) => hr.post('/personnel/orders/recorded', {...recordedOrderInput, ...more})
   /** Opens a form and submits its prefilled values, overridden by `typed`. */
   async function send(path: string, typed: Fields) {
     const {action, form} = await page(path)
-    return hr.post(action, {...asShown(form), ...typed})
+    return hr.post(action, {...prefilledValues(form), ...typed})
   }
   async function draft(more: Fields, line: Fields = {}) {
     const at = (await record(more)).location?.split('?')[0] ?? ''

@@ -1,51 +1,51 @@
 import type {ExecutionContext} from 'ava'
-import {leaveOfPath} from '#modules/personnel/leave/leave.ts'
-import type {Answer} from '../app.ts'
+import {officialLeavePath} from '#modules/personnel/leave/leave.ts'
+import type {TestResponse} from '../app.ts'
 import {scan} from '../audit/audit-paper.ts'
 import {person} from '../people.ts'
-import {indicators, sent} from '../performance/agreements.ts'
+import {agreementIndicatorInputs, postExpectingRedirect} from '../performance/agreements.ts'
 import {sendWithScan} from '../performance/paper-rounds.ts'
-import {fourAccounts} from '../services/four-accounts.ts'
-import {recordedPaper} from './hr-desk.ts'
-import {asShown} from './official-form.ts'
+import {fourAccountOffice} from '../services/four-accounts.ts'
+import {recordedOrderInput} from './hr-desk.ts'
+import {prefilledValues} from './official-form.ts'
 
 type Fields = Record<string, string>
 
 /** Extracts one field's error message from the HTML of a rejected form. */
-export const errorAt = ({text}: Answer, field: string): string =>
+export const extractFieldError = ({text}: TestResponse, field: string): string =>
   new RegExp(`id="[^"]*\\b${field}-error">.*?<span>(.*?)</span>`, 's').exec(text)?.[1] ?? ''
 
-export const ofProvince = {issuer: 'จังหวัดมุกดาหาร', signedByPost: 'ผู้ว่าราชการจังหวัด'}
+export const provinceIssuerInput = {issuer: 'จังหวัดมุกดาหาร', signedByPost: 'ผู้ว่าราชการจังหวัด'}
 
 /**
  * Sets up the four-account office with functions for HR to record documents from paper. With `untied`, they use an
  * account that has the HR head's name but is not linked to a personnel file.
  */
-export async function hrPapers(t: ExecutionContext, {untied = false} = {}) {
-  const office = await fourAccounts(t)
+export async function hrPaperOffice(t: ExecutionContext, {untied = false} = {}) {
+  const office = await fourAccountOffice(t)
   const {deps, hr, nobody, provinceId, treasury, clerk, governor} = office
   const client = untied
     ? nobody.as((await person(deps, {roles: ['hr-head'], unitId: provinceId, name: hr.name})).cookie)
     : hr.client
   const page = async (path: string) => (await client.getJson(path)).json()
-  const post = async (path: string, fields: Fields) => (await sent(t, client, path, fields)).replace(/[?#].*/, '')
+  const post = async (path: string, fields: Fields) => (await postExpectingRedirect(t, client, path, fields)).replace(/[?#].*/, '')
   /** Submits a form with its prefilled values, `typed` and a scan, and confirms any warning. */
   async function send(path: string, typed: Fields = {}, files?: Parameters<typeof sendWithScan>[3]) {
-    const fields = {...(asShown((await page(path)).form) as Fields), ...typed}
+    const fields = {...(prefilledValues((await page(path)).form) as Fields), ...typed}
     const answer = await sendWithScan(client, path, fields, files)
     const confirmed = /name="confirmed" value="(\w+)"/.exec(answer.text)?.[1]
     return confirmed ? sendWithScan(client, path, {...fields, confirmed}, files) : answer
   }
   async function order(more: Fields = {}, {officialId} = clerk, at = '/personnel/orders/recorded') {
-    const path = await post(at, {...recordedPaper, ...more})
+    const path = await post(at, {...recordedOrderInput, ...more})
     await post(`${path}/lines`, {officialId, toSalary: '26000'})
     return path
   }
   const leave = (more: Fields, {officialId} = clerk) =>
-    send(`${leaveOfPath(officialId)}/paper`, {kind: 'personal', from: '18/1/2570', decidedOn: '14/1/2570', ...more}, [])
+    send(`${officialLeavePath(officialId)}/paper`, {kind: 'personal', from: '18/1/2570', decidedOn: '14/1/2570', ...more}, [])
   async function agreement(more: Fields = {}) {
     const path = await post('/agreements', {kind: 'governor.agency', fiscalYear: '2570', unitId: treasury, ...more})
-    for (const each of indicators) await post(`${path}/indicators`, each)
+    for (const each of agreementIndicatorInputs) await post(`${path}/indicators`, each)
     return path
   }
   /** Creates the appraisal rounds of 2569, and returns the path of the second round, which has ended. */
@@ -75,4 +75,4 @@ export async function hrPapers(t: ExecutionContext, {untied = false} = {}) {
   return {...office, client, page, post, send, order, leave, agreement, round, announce, scores, pen}
 }
 
-export type HrPapers = Awaited<ReturnType<typeof hrPapers>>
+export type HrPaperOffice = Awaited<ReturnType<typeof hrPaperOffice>>

@@ -4,7 +4,7 @@ import {modules} from '#app/modules.ts'
 import {type Module, openDatabase} from '#core'
 import {personnel} from '#modules/personnel'
 import {type JobRunner, runJobs} from '#services/jobs'
-import {depsOn} from '../app.ts'
+import {depsWithDatabase} from '../app.ts'
 
 const [url = '', keys = '', kind = ''] = process.argv.slice(2)
 
@@ -24,7 +24,7 @@ const stopsHalfWay =
 const runner = personnel.jobs?.[kind]
 if (!runner) throw new Error(`no job ${kind}`)
 const stopping: Module = {...personnel, jobs: {...personnel.jobs, [kind]: stopsHalfWay(runner)}}
-const deps = depsOn(openDatabase(url), {
+const deps = depsWithDatabase(openDatabase(url), {
   modules: modules.map((module) => (module.name === 'personnel' ? stopping : module)),
 })
 const [field, index, file] = keys.split(' ').map((key) => Buffer.from(key, 'base64url'))

@@ -3,10 +3,10 @@
 import {openDatabase} from '#core'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import type {JobRun} from '#services/jobs'
-import {depsOn} from '../app.ts'
+import {depsWithDatabase} from '../app.ts'
 import {consoleCaller} from '../console.ts'
 
-const deps = depsOn(openDatabase(process.argv[2] ?? ''))
+const deps = depsWithDatabase(openDatabase(process.argv[2] ?? ''))
 const stops = {
   async listen() {
     process.stdout.write('before the commit\n')

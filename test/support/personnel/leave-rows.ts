@@ -1,12 +1,12 @@
 // Rows of leave for tests of the calculations, which need no database.
 import type {LeaveKind} from '#modules/personnel/leave/leave.ts'
 import type {LeaveTable, LeaveTotalTable} from '#modules/personnel/leave/tables.ts'
-import {calendarOf} from '#thai'
+import {buildHolidayCalendar} from '#thai'
 
 /** A calendar without holidays, in which every Monday to Friday is a working day. 1 March 2027 is a Monday. */
-export const calendar = calendarOf([], [2025, 2026, 2027])
+export const weekdayCalendar = buildHolidayCalendar([], [2025, 2026, 2027])
 
-export const leave = (kind: LeaveKind, fromDay: string, toDay: string, more: Partial<LeaveTable> = {}) =>
+export const buildTestLeaveRow = (kind: LeaveKind, fromDay: string, toDay: string, more: Partial<LeaveTable> = {}) =>
   ({
     kind,
     fromDay,
@@ -19,5 +19,5 @@ export const leave = (kind: LeaveKind, fromDay: string, toDay: string, more: Par
     ...more,
   }) as LeaveTable
 
-export const total = (halfYearFrom: string, figures: Partial<LeaveTotalTable>) =>
+export const buildLeaveTotalRow = (halfYearFrom: string, figures: Partial<LeaveTotalTable>) =>
   ({halfYearFrom, vacationHalves: null, recordedAt: '2', ...figures}) as LeaveTotalTable

@@ -4,13 +4,13 @@ import {newId} from '#lib'
 import type {LeaveKind} from '#modules/personnel/leave/leave.ts'
 import type {LeaveTable} from '#modules/personnel/leave/tables.ts'
 import {serve, testDeps} from '../app.ts'
-import {recorded} from '../compliance/rule-subjects.ts'
+import {recordedColumns} from '../compliance/rule-subjects.ts'
 import {person} from '../people.ts'
-import {officialIn} from './officials.ts'
+import {insertTestOfficial} from './officials.ts'
 import {seededUnits} from './units.ts'
 
 /** Inserts a leave record without validation, by default approved, and returns its id. */
-export async function leaveIn(
+export async function insertTestLeave(
   deps: Deps,
   officialId: string,
   [kind, fromDay, toDay]: [LeaveKind, string, string],
@@ -19,7 +19,7 @@ export async function leaveIn(
   const id = newId()
   const row = {
     ...{id, officialId, kind, fromDay, toDay, startsAtNoon: 0, endsAtNoon: 0, hasCertificate: 0, cancelFromNoon: 0},
-    ...{state: 'approved', askedOn: fromDay, approver: 'head', ...recorded, version: 1, ...more},
+    ...{state: 'approved', askedOn: fromDay, approver: 'head', ...recordedColumns, version: 1, ...more},
   }
   await deps.db
     .insertInto('officialLeave')
@@ -29,7 +29,7 @@ export async function leaveIn(
 }
 
 /** The treasury, with its head, its clerk, and one official who has an account. */
-export async function leaveOffice(t: ExecutionContext, own: Parameters<typeof officialIn>[2] = {}) {
+export async function leaveOffice(t: ExecutionContext, own: Parameters<typeof insertTestOfficial>[2] = {}) {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id
@@ -37,7 +37,7 @@ export async function leaveOffice(t: ExecutionContext, own: Parameters<typeof of
   const served = await serve(t, deps)
   const as = async (who: Parameters<typeof person>[1]) =>
     served.as((await person(deps, {unitId: treasury, ...who})).cookie)
-  const id = await officialIn(deps, treasury, own)
+  const id = await insertTestOfficial(deps, treasury, own)
   const self = await as({officialId: id})
   const head = await as({roles: ['unit-head'], name: 'นางคลัง จังหวัด'})
   const clerk = await as({roles: ['agency-hr-clerk']})

@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {type Actor, type Caller, type Deps, transact, translator} from '#core'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../app.ts'
-import {recordedPaper} from './hr-desk.ts'
+import {recordedOrderInput} from './hr-desk.ts'
 
 type Person = {caller: Caller}
 
@@ -10,21 +10,21 @@ type Person = {caller: Caller}
  * Records another authority's order with one entry, and puts it into force.
  * @returns The order's path.
  */
-export async function ordered(
+export async function recordAndEnforceOrder(
   t: ExecutionContext,
   deps: Deps,
   hr: Client,
   head: Record<string, string>,
   line?: Record<string, string>,
 ) {
-  const at = (await hr.post('/personnel/orders/recorded', {...recordedPaper, ...head})).location?.split('?')[0] ?? ''
+  const at = (await hr.post('/personnel/orders/recorded', {...recordedOrderInput, ...head})).location?.split('?')[0] ?? ''
   if (line) t.is((await hr.post(`${at}/lines`, line)).status, 303)
   t.is((await hr.post(`${at}/enforcement`, {version: '1'})).status, 303)
   await runJobs(deps)
   return at
 }
 
-export const retires = (deps: Deps, {caller}: Person, retiresOn: string) =>
+export const setRetirementDate = (deps: Deps, {caller}: Person, retiresOn: string) =>
   deps.db
     .updateTable('official')
     .set({retiresOn})
@@ -34,7 +34,7 @@ export const retires = (deps: Deps, {caller}: Person, retiresOn: string) =>
 const holderOf = ({officialId, accountId, name}: Actor) => ({officialId: officialId ?? '', accountId, name})
 
 /** Returns functions that list and hand over a person's responsibilities in one module from a date on. */
-export async function restingWith(deps: Deps, module: string, who: Person, day = deps.clock.today()) {
+export async function loadModuleResponsibilities(deps: Deps, module: string, who: Person, day = deps.clock.today()) {
   const kinds = await deps.modules.find(({name}) => name === module)!.responsibilities!()
   const from = holderOf(who.caller.actor)
   const t = translator('th')

@@ -1,18 +1,18 @@
 import {type Deps, transact} from '#core'
 import {newId} from '#lib'
-import {type Body, readOfficialForm} from '#modules/personnel/official/change/form.ts'
+import {type OfficialFormBody, readOfficialForm} from '#modules/personnel/official/change/form.ts'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
-import {newRow, type OfficialRow} from '#modules/personnel/official/official-row.ts'
-import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
-import type {Answer, Client} from '../app.ts'
+import {buildNewOfficialRow, type OfficialRow} from '#modules/personnel/official/official-row.ts'
+import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
+import type {TestResponse, Client} from '../app.ts'
 import {consoleCaller} from '../console.ts'
-import {idOf} from './personnel-file.ts'
+import {fakeNationalId} from './personnel-file.ts'
 
 export type Fields = Record<string, string>
 
 /** A correctly filled form for a new official; `more` replaces single values. */
-export const filledForm = (number: number, unitId: string, more: Fields = {}): Fields => ({
-  nationalId: idOf(number),
+export const newOfficialInput = (number: number, unitId: string, more: Fields = {}): Fields => ({
+  nationalId: fakeNationalId(number),
   title: 'นาย',
   firstName: 'สมชาย',
   surname: 'ใจดี',
@@ -34,9 +34,9 @@ export const filledForm = (number: number, unitId: string, more: Fields = {}): F
 })
 
 /** Adds an official to the register, as the form would. */
-export async function officialIn(deps: Deps, number: number, unitId: string, more: Fields = {}): Promise<OfficialRow> {
-  const {values} = readOfficialForm(filledForm(number, unitId, more) as Body, deps.clock.today(), true)
-  const row = newRow(deps.keys, newId(), values as OfficialRead, deps.clock.now())
+export async function insertOfficialFromForm(deps: Deps, number: number, unitId: string, more: Fields = {}): Promise<OfficialRow> {
+  const {values} = readOfficialForm(newOfficialInput(number, unitId, more) as OfficialFormBody, deps.clock.today(), true)
+  const row = buildNewOfficialRow(deps.keys, newId(), values as ParsedOfficial, deps.clock.now())
   await transact(deps, await consoleCaller(deps), async (tx) => {
     await insertOfficials(tx.db, [row], tx)
     tx.record({type: 'test.official.made', subject: 'Official', subjectId: row.id})
@@ -53,7 +53,7 @@ type FieldModel = {
 }
 
 /** Returns the values that a form submits if nothing is changed. */
-export function asShown(form: {list: FieldModel[]; version: number | null}): Fields {
+export function prefilledValues(form: {list: FieldModel[]; version: number | null}): Fields {
   const fields: Fields = form.version === null ? {} : {version: String(form.version)}
   for (const {name, kind, value, checked, options} of form.list) {
     if (kind === 'checkbox') {
@@ -69,11 +69,11 @@ export function asShown(form: {list: FieldModel[]; version: number | null}): Fie
 
 /** Returns the prefilled values of an official's correction form. */
 export async function correctionForm(client: Client, id: string): Promise<Fields> {
-  return asShown((await client.getJson(`/personnel/officials/${id}/correction`)).json().form)
+  return prefilledValues((await client.getJson(`/personnel/officials/${id}/correction`)).json().form)
 }
 
 /** Submits an official's correction form with its prefilled values, overridden by `typed`. */
-export async function correct(client: Client, id: string, typed: Fields): Promise<Answer> {
+export async function postOfficialCorrection(client: Client, id: string, typed: Fields): Promise<TestResponse> {
   const shown = await correctionForm(client, id)
   const why = {reason: 'คำสั่งจังหวัดที่ 1/2570', orderNumber: '1/2570'}
   return client.post(`/personnel/officials/${id}/correction`, {...shown, ...why, ...typed})

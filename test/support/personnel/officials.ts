@@ -1,10 +1,10 @@
 import {type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
-import {newRow} from '#modules/personnel/official/official-row.ts'
-import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
+import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
+import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
 import {consoleCaller} from '../console.ts'
-import {idOf} from './personnel-file.ts'
+import {fakeNationalId} from './personnel-file.ts'
 
 let last = 500_000
 
@@ -12,10 +12,10 @@ let last = 500_000
  * Inserts a fictitious official of a unit into the register. `more` overrides single values.
  * @returns The official's id.
  */
-export async function officialIn(deps: Deps, unitId: string, more: Partial<OfficialRead> = {}): Promise<string> {
+export async function insertTestOfficial(deps: Deps, unitId: string, more: Partial<ParsedOfficial> = {}): Promise<string> {
   last += 1
-  const official: OfficialRead = {
-    nationalId: idOf(last),
+  const official: ParsedOfficial = {
+    nationalId: fakeNationalId(last),
     title: 'นาย',
     firstName: 'สมชาย',
     surname: `ใจดี`,
@@ -37,7 +37,7 @@ export async function officialIn(deps: Deps, unitId: string, more: Partial<Offic
   }
   const id = newId()
   await transact(deps, await consoleCaller(deps), async (tx) => {
-    await insertOfficials(tx.db, [newRow(deps.keys, id, official, tx.now)], tx)
+    await insertOfficials(tx.db, [buildNewOfficialRow(deps.keys, id, official, tx.now)], tx)
     tx.record({type: 'test.official.made', subject: 'Official', subjectId: id, unitId})
   })
   return id

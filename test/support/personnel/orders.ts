@@ -1,15 +1,15 @@
 import type {RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
-import {type NewLine, openLine} from '#modules/personnel/order/line/line.ts'
+import {type NewOrderLine, blankOrderLine} from '#modules/personnel/order/line/line.ts'
 
 /** Builds an order entry for an official, with only the changes given in `more`. */
-export const lineOf = (officialId: string, more: Partial<NewLine> = {}): NewLine => ({...openLine(officialId), ...more})
+export const orderLineInput = (officialId: string, more: Partial<NewOrderLine> = {}): NewOrderLine => ({...blankOrderLine(officialId), ...more})
 
 const numbers = (function* () {
   for (let number = 1; ; number += 1) yield String(number)
 })()
 
 /** The heading of an order from another authority; each has a number of its own. */
-export const orderHead = (more: Partial<RecordedOrder> = {}): RecordedOrder => ({
+export const orderHeadingInput = (more: Partial<RecordedOrder> = {}): RecordedOrder => ({
   kind: 'salary',
   subject: 'เลื่อนเงินเดือน',
   effectiveOn: '2027-01-10',

@@ -1,11 +1,11 @@
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {type ColumnField, columns, headingOf} from '#modules/personnel/workbook/columns.ts'
+import {type PersonnelColumnField, personnelWorkbookColumns, personnelColumnHeading} from '#modules/personnel/workbook/columns.ts'
 
 /** A row of a personnel workbook, by the fields of its columns. */
-export type Person = Partial<Record<ColumnField, WrittenCell>>
+export type PersonnelWorkbookRow = Partial<Record<PersonnelColumnField, WrittenCell>>
 
 /** The national id of an invented person: it begins with 9 and has a correct check digit. */
-export function idOf(number: number): string {
+export function fakeNationalId(number: number): string {
   const digits = `9${String(number).padStart(11, '0')}`
   let sum = 0
   for (let place = 0; place < 12; place += 1) sum += Number(digits[place]) * (13 - place)
@@ -16,11 +16,11 @@ const letters = 'กขคงจฉชซฌญฎฏฐฑฒณดตถทธ
 const nameOf = (number: number): string =>
   [...String(number)].map((digit) => letters[Number(digit)]).join('') + letters[number % letters.length]
 
-export const office = 'สำนักงานคลังจังหวัดมุกดาหาร'
+export const treasuryOfficeName = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
 /** Builds a complete row of a personnel workbook. `more` overrides single values. */
-export const person = (number: number, more: Person = {}): Person => ({
-  nationalId: idOf(number),
+export const personnelWorkbookRow = (number: number, more: PersonnelWorkbookRow = {}): PersonnelWorkbookRow => ({
+  nationalId: fakeNationalId(number),
   title: 'นาย',
   firstName: `สมชาย${nameOf(number)}`,
   surname: `ใจดี${nameOf(number)}`,
@@ -31,7 +31,7 @@ export const person = (number: number, more: Person = {}): Person => ({
   positionTitle: 'นักวิชาการเงินและบัญชี',
   positionType: 'วิชาการ',
   positionLevel: 'ชำนาญการ',
-  unit: office,
+  unit: treasuryOfficeName,
   group: null,
   salary: 25_470,
   positionSince: '1 เม.ย. 2565',
@@ -42,12 +42,12 @@ export const person = (number: number, more: Person = {}): Person => ({
   ...more,
 })
 
-export const allFields: readonly ColumnField[] = columns.map(({field}) => field)
+export const allWorkbookFields: readonly PersonnelColumnField[] = personnelWorkbookColumns.map(({field}) => field)
 
 /** A workbook of these people with only these columns, as bytes. */
-export const fileOf = (people: readonly Person[], fields: readonly ColumnField[] = allFields): Promise<Uint8Array> =>
+export const buildPersonnelWorkbook = (people: readonly PersonnelWorkbookRow[], fields: readonly PersonnelColumnField[] = allWorkbookFields): Promise<Uint8Array> =>
   writeWorkbook({
     sheet: 'บุคลากร',
-    headings: fields.map(headingOf),
+    headings: fields.map(personnelColumnHeading),
     rows: people.map((one) => fields.map((field) => one[field] ?? null)),
   })

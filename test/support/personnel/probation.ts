@@ -1,16 +1,16 @@
 import type {ExecutionContext} from 'ava'
-import {evaluationPath} from '#modules/personnel/probation/probation.ts'
+import {probationEvaluationPath} from '#modules/personnel/probation/probation.ts'
 import {runJobs} from '#services/jobs'
 import type {Day} from '#thai'
-import {formAt} from '../../duties/linked-form.ts'
+import {createLinkedForm} from '../../duties/linked-form.ts'
 import {leaveOffice} from './leave.ts'
-import {correct, type Fields} from './official-form.ts'
+import {postOfficialCorrection, type Fields} from './official-form.ts'
 
 /** An office with a head of HR and one official, whose file has been corrected with the given fields. */
 export async function officeWithFile(t: ExecutionContext, fields?: Fields) {
   const {deps, id, as, province} = await leaveOffice(t)
   const owner = await as({roles: ['hr-head'], unitId: province})
-  const change = async (typed: Fields) => t.is((await correct(owner, id, typed)).status, 303)
+  const change = async (typed: Fields) => t.is((await postOfficialCorrection(owner, id, typed)).status, 303)
   if (fields) await change(fields)
   return {
     deps,
@@ -19,7 +19,7 @@ export async function officeWithFile(t: ExecutionContext, fields?: Fields) {
     id,
     change,
     evaluate: (evaluatedOn: Day, more: Record<string, string> = {}) =>
-      formAt(t, owner, evaluationPath(id)).send({evaluatedOn, ...more}),
+      createLinkedForm(t, owner, probationEvaluationPath(id)).send({evaluatedOn, ...more}),
     /** Records and applies the department's order that the official has passed probation. */
     async pass(day: Day) {
       const {location} = await owner.post('/personnel/orders/recorded', {

@@ -3,16 +3,16 @@ import {type Deps, transact} from '#core'
 import {newId, once} from '#lib'
 import {insertUnits} from '#modules/personnel/unit/unit.store.ts'
 import type {Unit} from '#modules/personnel/unit/unit.ts'
-import {readUnits} from '#modules/personnel/unit/unit-table.ts'
+import {parseUnitsCsv} from '#modules/personnel/unit/unit-table.ts'
 import {consoleCaller} from '../console.ts'
 
 const file = new URL('../../../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)
-const rows = once(() => readUnits(readFileSync(file)))
+const rows = once(() => parseUnitsCsv(readFileSync(file)))
 
 export type Province = {units: Unit[]; id(name: string): string}
 
 /** Adds the units of the example province to the register. `id` finds the first unit with a given name. */
-export async function province(deps: Deps): Promise<Province> {
+export async function insertExampleUnits(deps: Deps): Promise<Province> {
   const units: Unit[] = []
   for (const {name, abbreviation, parent, reportsTo, ministry, kind} of rows()) {
     const idOf = (wanted: string | null) => units.find((unit) => unit.name === wanted)?.id ?? null

@@ -1,30 +1,30 @@
 import type {ExecutionContext} from 'ava'
 import type {Role} from '#core'
-import {type Answer, serve, testDeps} from '../app.ts'
+import {type TestResponse, serve, testDeps} from '../app.ts'
 import {htmlProblems} from '../html.ts'
 import {person} from '../people.ts'
-import {type Fields, officialIn} from './official-form.ts'
-import {office} from './personnel-file.ts'
-import {province} from './province.ts'
+import {type Fields, insertOfficialFromForm} from './official-form.ts'
+import {treasuryOfficeName} from './personnel-file.ts'
+import {insertExampleUnits} from './province.ts'
 
 /** An empty register with its units. `own` and `other` are two agencies; roles are over the province unless a unit is named. */
 export async function rosterOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
-  const own = id(office)
+  const {id, units} = await insertExampleUnits(deps)
+  const own = id(treasuryOfficeName)
   const other = units.find((unit) => unit.kind === 'agency' && unit.id !== own)?.id ?? ''
   const server = await serve(t, deps)
   const as = async (role: Role | null, unitId = units[0]?.id ?? '', officialId: string | null = null) =>
     server.as((await person(deps, {roles: role ? [role] : [], unitId, officialId})).cookie)
   let count = 0
   const add = (firstName: string, more: Fields = {}, unitId = own) =>
-    officialIn(deps, ++count, unitId, {firstName, ...more})
+    insertOfficialFromForm(deps, ++count, unitId, {firstName, ...more})
   return {deps, units, own, other, server, as, add, hr: await as('hr-officer')}
 }
 
 type Listed = {items: {name: string; cells: {text: string}[]}[]}
 
 /** The rows of a roster: the name, then the cells. */
-export const rowsOf = ({items}: Listed) => items.map(({name, cells}) => [name, ...cells.map(({text}) => text)])
+export const rosterRowTexts = ({items}: Listed) => items.map(({name, cells}) => [name, ...cells.map(({text}) => text)])
 
-export const pageProblems = async ({status, text}: Answer) => (status === 200 ? htmlProblems(text) : [status])
+export const pageProblems = async ({status, text}: TestResponse) => (status === 200 ? htmlProblems(text) : [status])

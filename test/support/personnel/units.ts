@@ -1,6 +1,6 @@
 import {readFileSync} from 'node:fs'
 import {type Deps, transact} from '#core'
-import {readUnits, seedUnits} from '#modules/personnel'
+import {parseUnitsCsv, seedUnits} from '#modules/personnel'
 import {allUnits} from '#modules/personnel/unit/unit.store.ts'
 import type {Unit} from '#modules/personnel/unit/unit.ts'
 import {consoleCaller} from '../console.ts'
@@ -13,7 +13,7 @@ const shipped = new URL('../../../src/modules/personnel/unit/units-mukdahan.csv'
 export async function seededUnits(deps: Deps, table?: string): Promise<SeededUnits> {
   const caller = await consoleCaller(deps)
   const bytes = table === undefined ? readFileSync(shipped) : Buffer.from(table)
-  await transact(deps, caller, (tx) => seedUnits(tx, readUnits(bytes)))
+  await transact(deps, caller, (tx) => seedUnits(tx, parseUnitsCsv(bytes)))
   const units = await allUnits(deps.db)
   const named = (name: string, parent?: string) => {
     const above = parent === undefined ? undefined : units.find((unit) => unit.name === parent)?.id

@@ -1,18 +1,18 @@
 import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../app.ts'
-import {disposalsIn} from './disposals.ts'
+import {disposalListActions} from './disposals.ts'
 
 type People = Record<'head' | 'chief' | 'governor', Client>
 
 /**
  * Returns functions with which the head of HR creates and carries out disposal lists. `on` changes the current date.
  */
-export function destroying(t: ExecutionContext, deps: Deps, {head, ...signers}: People) {
-  const {offered, listed, hold} = disposalsIn(t, deps, signers)
+export function hrDisposalActions(t: ExecutionContext, deps: Deps, {head, ...signers}: People) {
+  const {offered, listed, hold} = disposalListActions(t, deps, signers)
   return {
     hold,
     on: (day: string) => Object.assign(deps.clock, {today: () => day}),
@@ -26,7 +26,7 @@ export function destroying(t: ExecutionContext, deps: Deps, {head, ...signers}: 
       const list = await listed(head, kind)
       await list.approve()
       t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']))
-      await checkAll(deps, {full: true})
+      await runComplianceCheck(deps, {full: true})
       await runJobs(deps)
       t.deepEqual(await deps.db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
       t.deepEqual((await verifyTrail(deps)).problems, [])

@@ -3,18 +3,18 @@ import type {Deps} from '#core'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../app.ts'
 
-export const at = '/duties/privacy'
+export const privacyRootPath = '/duties/privacy'
 
 /** Returns functions that create, approve and carry out disposal lists and place legal holds, through the pages. */
-export function disposalsIn(t: ExecutionContext, deps: Deps, {chief, governor}: Record<'chief' | 'governor', Client>) {
+export function disposalListActions(t: ExecutionContext, deps: Deps, {chief, governor}: Record<'chief' | 'governor', Client>) {
   async function offered(who: Client, kind = 'matter'): Promise<string[]> {
-    const page = await who.get(`${at}/retention/${kind}/list`)
+    const page = await who.get(`${privacyRootPath}/retention/${kind}/list`)
     t.is(page.status, 200)
     return [...page.text.matchAll(/name="records" type="checkbox" value="(\w+)"/g)].map(([, id]) => id ?? '')
   }
 
   async function listed(who: Client, kind = 'matter') {
-    const sent = await who.post(`${at}/retention/${kind}/list`, {records: await offered(who, kind)})
+    const sent = await who.post(`${privacyRootPath}/retention/${kind}/list`, {records: await offered(who, kind)})
     t.is(sent.status, 303)
     const path = sent.location ?? ''
     const page = async () => (await who.getJson(path)).json()
@@ -57,7 +57,7 @@ export function disposalsIn(t: ExecutionContext, deps: Deps, {chief, governor}: 
   }
 
   async function hold(who: Client, scope: string, fields: Record<string, string>) {
-    const {status, location} = await who.post(`${at}/holds/new/${scope}`, {reason: 'มีคดีในศาล', ...fields})
+    const {status, location} = await who.post(`${privacyRootPath}/holds/new/${scope}`, {reason: 'มีคดีในศาล', ...fields})
     t.is(status, 303)
     const path = location ?? ''
     const release = async (by = who) =>

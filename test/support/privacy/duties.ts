@@ -1,13 +1,13 @@
 // Fixtures for data subject requests and data breaches that have a pending duty. Each return value can be passed to the
 // scenarios in test/duties.
 import type {ExecutionContext} from 'ava'
-import {breachesAt, pathOf, privacyOffice, requestsAt} from './privacy.ts'
+import {dataBreachesUrl, locationHeader, privacyOffice, dataRequestsUrl} from './privacy.ts'
 
 /** A request that was received on 4 January 2027. */
 export async function dataRequest(t: ExecutionContext, kind: 'see' | 'erase') {
   const {deps, guardian: owner} = await privacyOffice(t)
   const letter = {kind, from: 'public', applicant: 'นางมี นา', contact: '042', identifiedBy: 'บัตร', words: 'ตามคำขอ'}
-  t.is((await owner.post(`${requestsAt}/new`, {...letter, receivedOn: '2027-01-04'})).status, 303)
+  t.is((await owner.post(`${dataRequestsUrl}/new`, {...letter, receivedOn: '2027-01-04'})).status, 303)
   return {deps, owner}
 }
 
@@ -18,7 +18,7 @@ const parts = {nature: 'บัญชีเงินเดือน', persons: '1
 export async function dataBreach(t: ExecutionContext, owes: 'notice' | 'supplement' | 'telling') {
   const {deps, guardian: owner} = await privacyOffice(t)
   const facts = {...known, ...(owes !== 'supplement' && parts), ...(owes === 'telling' && {risk: 'high'})}
-  const path = pathOf(await owner.postJson(`${breachesAt}/new`, facts))
+  const path = locationHeader(await owner.postJson(`${dataBreachesUrl}/new`, facts))
   const take = async (step: string, fields: object) =>
     t.is((await owner.postJson(`${path}/${step}`, fields)).status, 200)
   if (owes !== 'notice') await take('notice', {notifiedOn: '2027-01-14', notifiedTime: '9.00'})

@@ -1,13 +1,13 @@
 import type {ExecutionContext} from 'ava'
-import type {Answer} from '../app.ts'
+import type {TestResponse} from '../app.ts'
 import {docketOffice} from '../integrity/dockets.ts'
 import {person} from '../people.ts'
 
-export const requestsAt = '/duties/privacy/requests'
-export const breachesAt = '/duties/privacy/breaches'
+export const dataRequestsUrl = '/duties/privacy/requests'
+export const dataBreachesUrl = '/duties/privacy/breaches'
 
-export const pathOf = (answer: Answer): string => answer.headers.get('location') ?? ''
-export const sheetOf = ({text}: Answer): string => /<main[\s\S]*<\/main>/.exec(text)?.[0] ?? ''
+export const locationHeader = (answer: TestResponse): string => answer.headers.get('location') ?? ''
+export const extractMainHtml = ({text}: TestResponse): string => /<main[\s\S]*<\/main>/.exec(text)?.[0] ?? ''
 
 /** Sets up the office of `docketOffice` with a data protection officer (`guardian`) and an administrator. */
 export async function privacyOffice(t: ExecutionContext) {

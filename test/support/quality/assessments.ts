@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Staff} from '../audit/audit-office.ts'
-import {read, send} from '../audit/audit-plans.ts'
+import {readPageJson, postAccepted} from '../audit/audit-plans.ts'
 
 type Line = {code: string; seen: {name: string; value: string}; score: {name: string}; reason: {name: string}}
 
@@ -8,13 +8,13 @@ type Line = {code: string; seen: {name: string; value: string}; score: {name: st
  * Builds the fields of an assessment's scoring form. Every practice gets `score` and a reason, and `but` overrides the
  * score by practice code.
  */
-export async function scored(
+export async function buildPracticeScoresInput(
   who: Staff,
   assessment: string,
   score: string,
   but: Record<string, string> = {},
 ): Promise<Record<string, string>> {
-  const page = await read(who, `${assessment}/scores`)
+  const page = await readPageJson(who, `${assessment}/scores`)
   const lines: Line[] = page.groups.flatMap(({rows}: {rows: Line[]}) => rows)
   return Object.fromEntries(
     lines.flatMap((line) => [
@@ -26,16 +26,16 @@ export async function scored(
 }
 
 /** Scores all practices of an assessment in one form. `but` overrides the score by practice code. */
-export const score = async (
+export const submitAllPracticeScores = async (
   t: ExecutionContext,
   who: Staff,
   assessment: string,
   points: string,
   but: Record<string, string> = {},
-): Promise<string> => send(t, who, `${assessment}/scores`, await scored(who, assessment, points, but))
+): Promise<string> => postAccepted(t, who, `${assessment}/scores`, await buildPracticeScoresInput(who, assessment, points, but))
 
 /** Submits one practice's form with its prefilled values, overridden by `more`. */
-export async function practice(
+export async function submitPracticeForm(
   t: ExecutionContext,
   who: Staff,
   assessment: string,
@@ -43,18 +43,18 @@ export async function practice(
   more: Record<string, string> = {},
 ): Promise<string> {
   const address = `${assessment}/practices/${code}/edit`
-  const {form} = await read(who, address)
+  const {form} = await readPageJson(who, address)
   const fields = Object.fromEntries(
     ['score', 'reason', 'evidence', 'gap', 'remedy'].map((name) => [name, form.fields[name].value]),
   )
-  return send(t, who, address, {...fields, ...more, version: String(form.version)})
+  return postAccepted(t, who, address, {...fields, ...more, version: String(form.version)})
 }
 
 /** Concludes an assessment on the day that the form suggests. */
-export async function conclude(t: ExecutionContext, who: Staff, assessment: string, summary = 'ส่วนใหญ่เป็นไปตามมาตรฐาน') {
-  const {form} = await read(who, `${assessment}/conclusion`)
+export async function submitAssessmentConclusion(t: ExecutionContext, who: Staff, assessment: string, summary = 'ส่วนใหญ่เป็นไปตามมาตรฐาน') {
+  const {form} = await readPageJson(who, `${assessment}/conclusion`)
   const {value: completedOn} = form.fields.completedOn
-  return send(t, who, `${assessment}/conclusion`, {
+  return postAccepted(t, who, `${assessment}/conclusion`, {
     verdict: 'เป็นไปตามมาตรฐาน',
     summary,
     completedOn,

@@ -1,13 +1,13 @@
 import type {ExecutionContext} from 'ava'
 import {auditOffice, type Staff} from '../audit/audit-office.ts'
-import {idIn, send} from '../audit/audit-plans.ts'
-import {engagementIn} from '../compliance/rule-subjects.ts'
-import {external, externals} from './quality.ts'
+import {idFromPath, postAccepted} from '../audit/audit-plans.ts'
+import {insertTestEngagement} from '../compliance/rule-subjects.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from './quality.ts'
 
-export const assessors = '/audit/quality/assessors'
+export const assessorsUrl = '/audit/quality/assessors'
 
 /** The form of an independent and qualified assessor; `more` replaces single values. */
-export const assessor = (more: Record<string, string | string[]> = {}) => ({
+export const assessorInput = (more: Record<string, string | string[]> = {}) => ({
   name: 'นางสาวพิมพ์ใจ รัตนากร',
   office: 'หน่วยตรวจสอบภายในจังหวัดนครพนม',
   post: 'หัวหน้าหน่วยตรวจสอบภายใน',
@@ -22,7 +22,7 @@ export const assessor = (more: Record<string, string | string[]> = {}) => ({
 })
 
 /** Builds the form fields that appoint an assessor to an assessment. `more` overrides single values. */
-export const selected = (assessorId: string, more: Record<string, string> = {}) => ({
+export const assessorAppointmentInput = (assessorId: string, more: Record<string, string> = {}) => ({
   assessorId,
   role: 'lead',
   reason: 'มีประสบการณ์ประเมินสามจังหวัด',
@@ -32,7 +32,7 @@ export const selected = (assessorId: string, more: Record<string, string> = {}) 
   ...more,
 })
 
-export const draw = (more: Record<string, string> = {}) => ({
+export const engagementSampleInput = (more: Record<string, string> = {}) => ({
   fromDay: '1/10/2566',
   toDay: '15/1/2570',
   strata: 'kind',
@@ -59,28 +59,28 @@ export async function assessedUnit(t: ExecutionContext, options: {today?: string
   const done = {state: 'follow-up', reportSubmittedOn: '2026-02-01', reportDecidedOn: '2026-02-10'} as const
   const engagements: string[] = []
   for (const [at, kind] of kinds.entries())
-    engagements.push(await engagementIn(deps, place, {...done, kind, title: `งานที่ ${at + 1}`, fiscalYear: 2569}))
-  const assessment = await send(t, chief, externals, external())
+    engagements.push(await insertTestEngagement(deps, place, {...done, kind, title: `งานที่ ${at + 1}`, fiscalYear: 2569}))
+  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
   const register = async (more: Record<string, string | string[]> = {}) =>
-    idIn(await send(t, chief, assessors, assessor(more)))
+    idFromPath(await postAccepted(t, chief, assessorsUrl, assessorInput(more)))
   const accountNameOf = async ({accountId}: Pick<Staff, 'accountId'>) =>
     (await deps.db.selectFrom('account').select('accountName').where('id', '=', accountId).executeTakeFirstOrThrow())
       .accountName
   const choose = async (assessorId: string, more: Record<string, string> = {}) =>
-    chief.client.post(`${assessment}/assessors`, selected(assessorId, more))
+    chief.client.post(`${assessment}/assessors`, assessorAppointmentInput(assessorId, more))
   return {...office, place, engagements, assessment, register, choose, accountNameOf, agencyId, staff}
 }
 
 /**
  * Sets up the unit of `assessedUnit` with an appointed assessor who has an account, and a sample of three engagements.
  */
-export async function invited(t: ExecutionContext, options: {today?: string} = {}) {
+export async function unitWithAppointedAssessor(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await assessedUnit(t, options)
   const {chief, assessment, staff, register, choose, accountNameOf} = office
   const outsider = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
   const sent = await choose(await register(), {accountName: await accountNameOf(outsider)})
   t.is(sent.status, 303, sent.text)
-  await send(t, chief, `${assessment}/sample`, draw())
+  await postAccepted(t, chief, `${assessment}/sample`, engagementSampleInput())
   const {items} = (await chief.client.getJson(`${assessment}/sample`)).json()
   const sampled: string[] = items.map(({id}: {id: string}) => id)
   return {...office, outsider, sampled, others: office.engagements.filter((id) => !sampled.includes(id))}

@@ -1,14 +1,14 @@
 import type {ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {grantOverRecord} from '#services/accounts'
+import {grantRoleOverRecord} from '#services/accounts'
 import {auditOffice} from '../audit/audit-office.ts'
-import {idIn, send} from '../audit/audit-plans.ts'
+import {idFromPath, postAccepted} from '../audit/audit-plans.ts'
 import {consoleCaller} from '../console.ts'
 
-export const externals = '/audit/quality/external-assessments'
+export const externalAssessmentsUrl = '/audit/quality/external-assessments'
 
 /** The form of an external assessment; `more` replaces single values. */
-export const external = (more: Record<string, string> = {}) => ({
+export const externalAssessmentInput = (more: Record<string, string> = {}) => ({
   kind: 'peer',
   form: 'full',
   year: '2570',
@@ -19,15 +19,15 @@ export const external = (more: Record<string, string> = {}) => ({
 /**
  * Sets up a started peer assessment by another province, with an assessor whose account can open only this assessment.
  */
-export async function assessed(t: ExecutionContext, options: {today?: string} = {}) {
+export async function startedPeerAssessment(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
   const {chief, deps, staff, unit} = office
-  const assessment = await send(t, chief, externals, external())
-  await send(t, chief, `${assessment}/start`)
+  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
+  await postAccepted(t, chief, `${assessment}/start`)
   const assessor = await staff(null, 'ผู้ประเมินจากนครพนม')
-  const grant = {role: 'external-assessor', scopeKind: 'quality-assessment', scopeId: idIn(assessment)} as const
+  const grant = {role: 'external-assessor', scopeKind: 'quality-assessment', scopeId: idFromPath(assessment)} as const
   await transact(deps, await consoleCaller(deps), (tx) =>
-    grantOverRecord(tx, assessor.accountId, {...grant, fromDay: '2026-10-01', toDay: null, reason: null}, unit),
+    grantRoleOverRecord(tx, assessor.accountId, {...grant, fromDay: '2026-10-01', toDay: null, reason: null}, unit),
   )
   return {...office, assessment, assessor}
 }

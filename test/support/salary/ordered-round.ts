@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
-import {send} from '../committee/meetings.ts'
+import {postAcceptedForm} from '../committee/meetings.ts'
 import type {Fields} from '../personnel/official-form.ts'
-import {energy, fitting, model, salaryOffice} from './salary.ts'
+import {energyOfficeName, ratesWithinBudget, readPageModel, salaryOffice} from './salary.ts'
 
 type SalaryOffice = Awaited<ReturnType<typeof salaryOffice>>
 
@@ -14,7 +14,7 @@ export async function draftedRound(t: ExecutionContext) {
   const {hr, save, people} = office
   const {round, pool, row} = await office.answered()
   await save(`${round}/conditions`, {lateTimesLimit: '18', limitsWrittenOn: '30/9/2569'})
-  await save(pool, fitting)
+  await save(pool, ratesWithinBudget)
   const [, order = ''] = await office.settle(round)
   const line: string = (await row('เอก')).href
   return {
@@ -45,7 +45,7 @@ export async function employeeRound(t: ExecutionContext) {
   const office = await salaryOffice(t, '2026-12-01')
   const {hr, save} = office
   const file = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
-  const employee = await office.somebody(energy, {...file, firstName: 'สัญญา'})
+  const employee = await office.somebody(energyOfficeName, {...file, firstName: 'สัญญา'})
   await office.confirmTable({'maximum-services': '20,210'})
   const {round, pool, row} = await office.begin('2026-10-01-employees')
   await save(`${round}/conditions`, {postsDeclared: 'yes'})
@@ -54,13 +54,13 @@ export async function employeeRound(t: ExecutionContext) {
   async function draftOrder(): Promise<string> {
     await save(`${round}/screening`, {screenedOn: '10/11/2569', screening: 'เห็นชอบ'})
     await save(`${round}/orders`, {cites: 'ประกาศ'})
-    return (await model(hr, round)).orders[0].href
+    return (await readPageModel(hr, round)).orders[0].href
   }
   return {...office, owner: hr, employee, pool, result: () => row('สัญญา'), draftOrder}
 }
 
 /** Has the governor approve an order, which then waits for its number and date. */
 export async function approveOrder(t: ExecutionContext, {hr, governor}: SalaryOffice, order: string) {
-  const request = await send(t, hr, `${order}/proposal`, {route: 'governor', together: 'yes'})
-  await send(t, governor, `${request.replace(/\?.*/, '')}/signature`, {outcome: 'approve', version: '1'})
+  const request = await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor', together: 'yes'})
+  await postAcceptedForm(t, governor, `${request.replace(/\?.*/, '')}/signature`, {outcome: 'approve', version: '1'})
 }

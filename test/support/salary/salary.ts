@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {Client} from '../app.ts'
-import {problemsIn, send} from '../committee/meetings.ts'
-import {recorded} from '../compliance/rule-subjects.ts'
+import {extractErrorText, postAcceptedForm} from '../committee/meetings.ts'
+import {recordedColumns} from '../compliance/rule-subjects.ts'
 import {person} from '../people.ts'
-import {doJobs, provinceName, treasury} from '../performance/appraisals.ts'
+import {runJobsOrFail, provinceName, treasury} from '../performance/appraisals.ts'
 import {paperRound, sendWithScan} from '../performance/paper-rounds.ts'
-import {asShown, type Fields} from '../personnel/official-form.ts'
+import {prefilledValues, type Fields} from '../personnel/official-form.ts'
 
 export const roundsPath = '/personnel/salary-rounds'
 
@@ -21,10 +21,10 @@ const staff = {
   เบญจ: {score: 75, salary: 2_200_000, positionLevel: 'ชำนาญงาน', ...general},
 }
 
-export const energy = 'สำนักงานพลังงานจังหวัดมุกดาหาร'
+export const energyOfficeName = 'สำนักงานพลังงานจังหวัดมุกดาหาร'
 
 /** The percentages of increase that use 4,290 baht of the five example officials' budget of 4,300.20 baht. */
-export const fitting = {
+export const ratesWithinBudget = {
   'rate-วิชาการ-ดีเด่น': '3.5',
   'rate-วิชาการ-ดีมาก': '3',
   'rate-วิชาการ-ดี': '2.8',
@@ -32,11 +32,11 @@ export const fitting = {
   'rate-ทั่วไป-ดี': '2.5',
 }
 
-export const model = async (client: Client, path: string) => (await client.getJson(path)).json()
+export const readPageModel = async (client: Client, path: string) => (await client.getJson(path)).json()
 
 /** Opens a form and submits its prefilled values, overridden by `typed`. */
-export const typeOver = async (client: Client, path: string, typed: Fields = {}) =>
-  client.post(path, {...asShown((await model(client, path)).form), ...typed})
+export const submitWithOverrides = async (client: Client, path: string, typed: Fields = {}) =>
+  client.post(path, {...prefilledValues((await readPageModel(client, path)).form), ...typed})
 
 /**
  * Sets up a province on 20 May 2570 whose first appraisal round is announced, with five example officials at the energy
@@ -48,11 +48,11 @@ export async function salaryOffice(t: ExecutionContext, today?: string) {
   await office.announce()
   const people = {} as Record<keyof typeof staff, {id: string; client: Client}>
   for (const [firstName, {score: _, ...own}] of Object.entries(staff))
-    people[firstName as keyof typeof staff] = await office.somebody(energy, {firstName, surname: 'ทดสอบ', ...own})
+    people[firstName as keyof typeof staff] = await office.somebody(energyOfficeName, {firstName, surname: 'ทดสอบ', ...own})
 
   async function save(path: string, typed: Fields = {}, by = hr) {
-    const answer = await typeOver(by, path, typed)
-    t.is(answer.status, 303, `${path}: ${problemsIn(answer.text)}`)
+    const answer = await submitWithOverrides(by, path, typed)
+    t.is(answer.status, 303, `${path}: ${extractErrorText(answer.text)}`)
     return answer.location?.replace(/\?.*/, '') ?? ''
   }
 
@@ -63,10 +63,10 @@ export async function salaryOffice(t: ExecutionContext, today?: string) {
   }
 
   async function stateLeaveComplete(halfYearFrom = '2026-10-01') {
-    for (const unitId of [energy, treasury].map(id))
+    for (const unitId of [energyOfficeName, treasury].map(id))
       await deps.db
         .insertInto('leaveStatement')
-        .values({id: newId(), unitId, halfYearFrom, ...recorded, version: 1})
+        .values({id: newId(), unitId, halfYearFrom, ...recordedColumns, version: 1})
         .execute()
   }
 
@@ -76,10 +76,10 @@ export async function salaryOffice(t: ExecutionContext, today?: string) {
   async function begin(which = '2027-04-01-officials') {
     const round = await save(`${roundsPath}/new`, {round: which})
     const poolOf = async (name: string): Promise<string> =>
-      (await model(hr, round)).pools.find((each: {name: string}) => each.name === name).href.replace(/\?.*/, '')
-    const pool = await poolOf(energy)
+      (await readPageModel(hr, round)).pools.find((each: {name: string}) => each.name === name).href.replace(/\?.*/, '')
+    const pool = await poolOf(energyOfficeName)
     const row = async (name: string) =>
-      (await model(hr, pool)).items.findLast((each: {name: string}) => each.name.includes(name))
+      (await readPageModel(hr, pool)).items.findLast((each: {name: string}) => each.name.includes(name))
     return {round, pool, poolOf, row}
   }
 
@@ -106,14 +106,14 @@ export async function salaryOffice(t: ExecutionContext, today?: string) {
     await save(`${round}/proposal`)
     await save(`${round}/screening`, {screenedOn: '10/5/2570', screening: 'เห็นชอบ'})
     await save(`${round}/orders`, {cites: 'กฎ ก.พ.'})
-    return (await model(hr, round)).orders.map(({href}: {href: string}) => href)
+    return (await readPageModel(hr, round)).orders.map(({href}: {href: string}) => href)
   }
 
   async function issue(order: string) {
-    const paper = await send(t, hr, `${order}/proposal`, {route: 'governor', together: 'yes'})
-    await send(t, governor, `${paper.replace(/\?.*/, '')}/signature`, {outcome: 'approve', version: '1'})
+    const paper = await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor', together: 'yes'})
+    await postAcceptedForm(t, governor, `${paper.replace(/\?.*/, '')}/signature`, {outcome: 'approve', version: '1'})
     await save(`${order}/issue`)
-    await doJobs(t, deps)
+    await runJobsOrFail(t, deps)
   }
 
   const salaryOf = async (officialId: string) =>

@@ -2,31 +2,31 @@
 import * as engagements from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
 import * as steps from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import * as meetings from '#modules/audit/fieldwork/meeting/audit-meeting.actions.ts'
-import {type Deed, one, text} from './deed.ts'
+import {type SequenceOperation, pickRow, fillerText} from './deed.ts'
 
-export const engagementDeeds = {
+export const engagementOperations = {
   plan:
     ({id, engagement}) =>
     (tx) =>
-      engagements.planEngagement(tx, id, {scope: text, criteria: null, risks: null, version: engagement.version}),
+      engagements.planEngagement(tx, id, {scope: fillerText, criteria: null, risks: null, version: engagement.version}),
   objective:
     ({id}) =>
     (tx) =>
-      engagements.addObjective(tx, id, {objective: text}),
+      engagements.addObjective(tx, id, {objective: fillerText}),
   'objective concluded':
     ({id, objectives}, {pick}) =>
     (tx) => {
-      const row = objectives.find(({conclusion}) => conclusion === null) ?? one(objectives, pick)
-      return engagements.changeObjective(tx, id, row.id, {conclusion: text, version: row.version})
+      const row = objectives.find(({conclusion}) => conclusion === null) ?? pickRow(objectives, pick)
+      return engagements.changeObjective(tx, id, row.id, {conclusion: fillerText, version: row.version})
     },
   conclude:
     ({id, engagement}) =>
     (tx) =>
-      engagements.concludeEngagement(tx, id, {conclusion: text, version: engagement.version}),
+      engagements.concludeEngagement(tx, id, {conclusion: fillerText, version: engagement.version}),
   notice:
     ({id, today, engagement}) =>
     (tx, deps) =>
-      steps.issueNotice(tx, deps, id, {onDay: today, letter: text, version: engagement.version}),
+      steps.issueNotice(tx, deps, id, {onDay: today, letter: fillerText, version: engagement.version}),
   start:
     ({id, today, engagement}) =>
     (tx) =>
@@ -34,9 +34,9 @@ export const engagementDeeds = {
   meeting:
     ({id, today}, {pick}) =>
     (tx) =>
-      meetings.recordMeeting(tx, id, {
+      meetings.recordAuditMeeting(tx, id, {
         kind: pick % 2 === 0 ? 'opening' : 'closing',
-        ...{heldOn: today, place: null, attendees: text, minutes: text, version: 0},
+        ...{heldOn: today, place: null, attendees: fillerText, minutes: fillerText, version: 0},
       }),
   'fieldwork ended':
     ({id, today, engagement}) =>
@@ -50,5 +50,5 @@ export const engagementDeeds = {
     ({id, engagement}, {much}) =>
     (tx) =>
       // Cancel only rarely, because no operation can follow a cancellation.
-      much % 8 === 0 ? steps.cancelEngagement(tx, id, {reason: text, version: engagement.version}) : Promise.resolve(),
-} satisfies Record<string, Deed>
+      much % 8 === 0 ? steps.cancelEngagement(tx, id, {reason: fillerText, version: engagement.version}) : Promise.resolve(),
+} satisfies Record<string, SequenceOperation>

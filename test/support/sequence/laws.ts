@@ -3,10 +3,10 @@
 import {type Kysely, sql} from 'kysely'
 import type {Database} from '#core'
 import {addDays, addMonths} from '#thai'
-import type {Office} from './office.ts'
+import type {SequenceOffice} from './office.ts'
 
 /** The accounts that wrote each audit procedure, by the procedure's id. See `trackProcedureAuthors`. */
-export type Hands = Map<string, Set<string>>
+export type ProcedureAuthors = Map<string, Set<string>>
 
 type Signed = {
   id: string
@@ -29,7 +29,7 @@ type Signed = {
  * Returns a description of each violated invariant. `known` has the ids of the signatures already checked, and new ids
  * are added to it.
  */
-export async function broken(office: Office, id: string, today: string, hands: Hands, known: Set<string>) {
+export async function listViolatedInvariants(office: SequenceOffice, id: string, today: string, hands: ProcedureAuthors, known: Set<string>) {
   const {db} = office.deps
   const {rows: signatures} =
     await sql<Signed>`select id, subject, subject_id, role, way, account_id, official_id, signed_on,
@@ -53,7 +53,7 @@ export async function broken(office: Office, id: string, today: string, hands: H
 type Own = {accounts: Set<string>; officials: Set<string>}
 
 /** Who wrote a working paper (according to the trail) or part of a programme, and who signed as its preparer. */
-async function writersOf(db: Kysely<Database>, review: Signed, hands: Hands, all: readonly Signed[]): Promise<Own> {
+async function writersOf(db: Kysely<Database>, review: Signed, hands: ProcedureAuthors, all: readonly Signed[]): Promise<Own> {
   const accounts = new Set<string>()
   if (review.subject === 'paper') {
     const {rows} = await sql<{accountId: string}>`select distinct account_id from event where subject = 'WorkingPaper'
@@ -86,7 +86,7 @@ const preparation = ({id, subjectId, content}: Signed, all: readonly Signed[]): 
  * one else could review.
  */
 async function secondLook(
-  {deps: {db}, people}: Office,
+  {deps: {db}, people}: SequenceOffice,
   id: string,
   review: Signed,
   own: Own,

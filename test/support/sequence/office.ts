@@ -1,22 +1,22 @@
 // The users for random sequences of operations, and the snapshot of an engagement on which each operation works.
 import type {ExecutionContext} from 'ava'
 import {type Deps, type Tx, transact} from '#core'
-import {clockOn, newId, Refusal} from '#lib'
-import {openSpecial} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
+import {fixedDateClock, newId, Refusal} from '#lib'
+import {openSpecialEngagement} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
 import {engagementById} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import {readEngagementFile} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
 import {testDeps} from '../app.ts'
 import {person, type TestPerson} from '../people.ts'
-import {officialIn} from '../personnel/officials.ts'
-import {province} from '../personnel/province.ts'
-import {callerNow} from '../services/paper-office.ts'
+import {insertTestOfficial} from '../personnel/officials.ts'
+import {insertExampleUnits} from '../personnel/province.ts'
+import {loadCurrentCaller} from '../services/paper-office.ts'
 
 export const firstDay = '2027-01-15'
 /** The day on which two auditors came to the audit unit from an agency. */
 const cameOn = '2026-07-01'
 
-export const names = ['chief', 'first', 'served', 'second', 'peer', 'contact', 'head', 'governor'] as const
-export type Who = (typeof names)[number]
+export const sequenceUsers = ['chief', 'first', 'served', 'second', 'peer', 'contact', 'head', 'governor'] as const
+export type SequenceUser = (typeof sequenceUsers)[number]
 
 /**
  * Sets up the users of the sequence tests. In the past year, one auditor joined the unit from the treasury, and the
@@ -24,12 +24,12 @@ export type Who = (typeof names)[number]
  */
 export async function sequenceOffice(t: ExecutionContext) {
   const deps = await testDeps(t, {today: firstDay})
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
   const everywhere = id('จังหวัดมุกดาหาร')
   const treasury = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const land = id('สำนักงานที่ดินจังหวัดมุกดาหาร')
-  const official = (firstName: string) => officialIn(deps, unit, {firstName})
+  const official = (firstName: string) => insertTestOfficial(deps, unit, {firstName})
   const officials = {
     chief: await official('หนึ่ง'),
     first: await official('สอง'),
@@ -40,7 +40,7 @@ export async function sequenceOffice(t: ExecutionContext) {
   await cameFrom(deps, officials.chief, land)
   const auditor = (role: 'chief-auditor' | 'auditor', officialId: string) =>
     person(deps, {roles: [role], unitId: everywhere, officialId})
-  const people: Record<Who, TestPerson> = {
+  const people: Record<SequenceUser, TestPerson> = {
     chief: await auditor('chief-auditor', officials.chief),
     first: await auditor('auditor', officials.first),
     served: await auditor('auditor', officials.served),
@@ -53,7 +53,7 @@ export async function sequenceOffice(t: ExecutionContext) {
   return {deps, unit, treasury, land, people, officials: Object.values(officials)}
 }
 
-export type Office = Awaited<ReturnType<typeof sequenceOffice>>
+export type SequenceOffice = Awaited<ReturnType<typeof sequenceOffice>>
 
 async function cameFrom({db}: Deps, officialId: string, unitId: string): Promise<void> {
   await db.updateTable('officialPosting').set({validFrom: cameOn}).where('officialId', '=', officialId).execute()
@@ -69,7 +69,7 @@ async function cameFrom({db}: Deps, officialId: string, unitId: string): Promise
 }
 
 /** Opens everybody's account except those of the `absent`, which are closed. */
-export async function staffed({deps, people}: Office, absent: readonly Who[]): Promise<void> {
+export async function setAbsentUsers({deps, people}: SequenceOffice, absent: readonly SequenceUser[]): Promise<void> {
   await deps.db.updateTable('account').set({closedAt: null}).execute()
   for (const who of absent)
     await deps.db
@@ -83,20 +83,20 @@ export async function staffed({deps, people}: Office, absent: readonly Who[]): P
  * Runs an action as a user, with that user's permissions on `day`.
  * @returns False if the action was refused.
  */
-export async function attempt(
-  {deps, people}: Office,
-  who: Who,
+export async function attemptAsUser(
+  {deps, people}: SequenceOffice,
+  who: SequenceUser,
   day: string,
   act: (tx: Tx, then: Deps) => Promise<unknown>,
 ): Promise<boolean> {
-  const then = {...deps, clock: clockOn(day)}
+  const then = {...deps, clock: fixedDateClock(day)}
   const {closedAt} = await deps.db
     .selectFrom('account')
     .select('closedAt')
     .where('id', '=', people[who].accountId)
     .executeTakeFirstOrThrow()
   if (closedAt !== null) return false
-  const caller = await callerNow(then, {...people[who], client: undefined as never})
+  const caller = await loadCurrentCaller(then, {...people[who], client: undefined as never})
   try {
     await transact(then, caller, (tx) => act(tx, then))
     return true
@@ -107,14 +107,14 @@ export async function attempt(
 }
 
 /** Opens an engagement outside the plan at an agency. @returns its id */
-export async function openAt({deps, people, unit}: Office, agencyId: string): Promise<string> {
-  const caller = await callerNow(deps, {...people.chief, client: undefined as never})
+export async function openEngagementAtAgency({deps, people, unit}: SequenceOffice, agencyId: string): Promise<string> {
+  const caller = await loadCurrentCaller(deps, {...people.chief, client: undefined as never})
   const input = {title: 'ตรวจสอบการเบิกจ่าย', agencyId, kind: 'compliance', specialReason: 'สั่งตรวจ'} as const
-  return transact(deps, caller, (tx) => openSpecial(tx, unit, {...input, specialLetter: null, personDays: 20}))
+  return transact(deps, caller, (tx) => openSpecialEngagement(tx, unit, {...input, specialLetter: null, personDays: 20}))
 }
 
 /** Loads all data of an engagement as of a date, without permission checks. */
-export async function sceneOf({deps: {db}, officials, people}: Office, id: string, today: string) {
+export async function loadEngagementSnapshot({deps: {db}, officials, people}: SequenceOffice, id: string, today: string) {
   const engagement = await engagementById(db, id)
   if (!engagement) throw new Error('it was opened')
   const [report] = await db
@@ -150,4 +150,4 @@ export async function sceneOf({deps: {db}, officials, people}: Office, id: strin
   }
 }
 
-export type Scene = Awaited<ReturnType<typeof sceneOf>>
+export type EngagementSnapshot = Awaited<ReturnType<typeof loadEngagementSnapshot>>

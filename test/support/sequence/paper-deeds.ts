@@ -3,29 +3,29 @@
 import {newId} from '#lib'
 import {addEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'
 import {
-  addNote,
-  answerNote,
-  clearNote,
-  reviewPaper,
-  signPaper,
+  addReviewNote,
+  answerReviewNote,
+  clearReviewNote,
+  reviewWorkingPaper,
+  signWorkingPaper,
 } from '#modules/audit/fieldwork/paper/paper-sign-off.actions.ts'
-import {samplePaper} from '#modules/audit/fieldwork/paper/sample.actions.ts'
+import {drawWorkingPaperSample} from '#modules/audit/fieldwork/paper/sample.actions.ts'
 import * as papers from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
-import {secondLookChecklist} from '#modules/audit/fieldwork/paper/working-paper.ts'
-import {type Deed, nothing, one, text, upload} from './deed.ts'
+import {paperSelfCheckItems} from '#modules/audit/fieldwork/paper/working-paper.ts'
+import {type SequenceOperation, missingRow, pickRow, fillerText, uniqueEvidenceUpload} from './deed.ts'
 
-const long = {purpose: text, source: text, workDone: text, result: text, conclusion: text}
+const long = {purpose: fillerText, source: fillerText, workDone: fillerText, result: fillerText, conclusion: fillerText}
 
-export const paperDeeds = {
+export const workingPaperOperations = {
   paper:
     ({id, procedures: all, papers: there}, {pick}) =>
     (tx) => {
       const left = all.filter((each) => !there.some(({procedureId}) => procedureId === each.id))
       const reference = `A-${there.length + 1}`
-      return papers.openPaper(tx, id, {
+      return papers.createWorkingPaper(tx, id, {
         ...long,
         reference,
-        title: text,
+        title: fillerText,
         procedureId: left[pick % left.length]?.id ?? null,
         version: 0,
       })
@@ -33,12 +33,12 @@ export const paperDeeds = {
   'paper edited':
     ({id, papers: all}, {pick}) =>
     (tx) => {
-      const {reference, procedureId, version, id: paper} = one(all, pick)
-      return papers.editPaper(tx, id, paper, {
+      const {reference, procedureId, version, id: paper} = pickRow(all, pick)
+      return papers.editWorkingPaper(tx, id, paper, {
         ...long,
         result: newId(),
         reference,
-        title: text,
+        title: fillerText,
         procedureId,
         version,
       })
@@ -47,42 +47,42 @@ export const paperDeeds = {
     ({id, papers: all}, {pick}) =>
     (tx) => {
       const drawn = {population: 'numbers', source: null, lines: null, count: 9, size: 3, method: 'random', seed: '1'}
-      return samplePaper(tx, id, one(all, pick).id, {...drawn, version: one(all, pick).version} as never)
+      return drawWorkingPaperSample(tx, id, pickRow(all, pick).id, {...drawn, version: pickRow(all, pick).version} as never)
     },
   'paper evidence':
     ({id, papers: all}, {pick}) =>
     (tx) =>
-      addEvidence(tx, id, one(all, pick).id, upload()),
+      addEvidence(tx, id, pickRow(all, pick).id, uniqueEvidenceUpload()),
   'paper signed':
     ({id, papers: all}, {pick}) =>
     (tx) =>
-      signPaper(tx, id, one(all, pick).id, {version: one(all, pick).version}),
+      signWorkingPaper(tx, id, pickRow(all, pick).id, {version: pickRow(all, pick).version}),
   'paper reviewed':
     ({id, papers: all}, {pick}) =>
     (tx) =>
-      reviewPaper(tx, id, one(all, pick).id, {
-        version: one(all, pick).version,
+      reviewWorkingPaper(tx, id, pickRow(all, pick).id, {
+        version: pickRow(all, pick).version,
         note: null,
-        checklist: secondLookChecklist,
+        checklist: paperSelfCheckItems,
       }),
   'paper removed':
     ({id, papers: all}, {pick}) =>
     (tx, deps) =>
-      papers.paperWithdrawal.run(tx, deps, {id: one(all, pick).id, parentId: id, version: null}, {}),
+      papers.workingPaperWithdrawal.run(tx, deps, {id: pickRow(all, pick).id, parentId: id, version: null}, {}),
   note:
     ({id, papers: all}, {pick}) =>
     (tx) =>
-      addNote(tx, id, one(all, pick).id, {note: text}),
+      addReviewNote(tx, id, pickRow(all, pick).id, {note: fillerText}),
   'note answered':
     ({id, notes: all}, {pick}) =>
     (tx) => {
-      const row = all.find(({answer}) => answer === null) ?? one(all, pick)
-      return answerNote(tx, id, row.paperId ?? nothing.id, row.id, {answer: text, version: row.version})
+      const row = all.find(({answer}) => answer === null) ?? pickRow(all, pick)
+      return answerReviewNote(tx, id, row.paperId ?? missingRow.id, row.id, {answer: fillerText, version: row.version})
     },
   'note cleared':
     ({id, notes: all}, {pick}) =>
     (tx) => {
-      const row = all.find(({clearedAt}) => clearedAt === null) ?? one(all, pick)
-      return clearNote(tx, id, row.paperId ?? nothing.id, row.id, {version: row.version})
+      const row = all.find(({clearedAt}) => clearedAt === null) ?? pickRow(all, pick)
+      return clearReviewNote(tx, id, row.paperId ?? missingRow.id, row.id, {version: row.version})
     },
-} satisfies Record<string, Deed>
+} satisfies Record<string, SequenceOperation>

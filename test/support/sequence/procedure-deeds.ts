@@ -1,45 +1,45 @@
 // The operations that random sequences may try on an engagement's work programme.
 import * as procedures from '#modules/audit/fieldwork/programme/procedure.actions.ts'
 import * as programmes from '#modules/audit/fieldwork/programme/programme-review.actions.ts'
-import {checklist, fingerprint} from '#modules/audit/fieldwork/programme/programme-review.ts'
-import {type Deed, official, one, text} from './deed.ts'
+import {programmeSelfCheckItems, programmeFingerprint} from '#modules/audit/fieldwork/programme/programme-review.ts'
+import {type SequenceOperation, pickOfficialId, pickRow, fillerText} from './deed.ts'
 
-export const procedure = (much: number, officialId: string) => ({
+export const procedureVariant = (much: number, officialId: string) => ({
   subject: `การจัดซื้อ ${much % 3}`,
-  purpose: text,
-  what: text,
+  purpose: fillerText,
+  what: fillerText,
   population: null,
   sample: null,
   officialId,
   dueOn: null,
 })
 
-export const procedureDeeds = {
+export const procedureOperations = {
   procedure:
     (scene, {much}) =>
     (tx) =>
-      procedures.addProcedure(tx, scene.id, {...procedure(much, official(scene, much)), version: 0}),
+      procedures.addProcedure(tx, scene.id, {...procedureVariant(much, pickOfficialId(scene, much)), version: 0}),
   'procedure changed':
     (scene, {pick, much}) =>
     (tx) => {
-      const row = one(scene.procedures, pick)
+      const row = pickRow(scene.procedures, pick)
       return procedures.changeProcedure(tx, scene.id, row.id, {
-        ...procedure(much, official(scene, much)),
+        ...procedureVariant(much, pickOfficialId(scene, much)),
         version: row.version,
       })
     },
   'procedure moved':
     ({id, procedures: all}, {pick}) =>
     (tx) =>
-      procedures.moveProcedure(tx, id, one(all, pick).id, {to: 'up'}),
+      procedures.moveProcedure(tx, id, pickRow(all, pick).id, {to: 'up'}),
   'procedure removed':
     ({id, procedures: all}, {pick}) =>
     (tx, deps) =>
-      procedures.procedureWithdrawal.run(tx, deps, {id: one(all, pick).id, parentId: id, version: null}, {}),
+      procedures.procedureWithdrawal.run(tx, deps, {id: pickRow(all, pick).id, parentId: id, version: null}, {}),
   'procedure left':
     ({id, procedures: all}, {pick}) =>
     (tx) =>
-      procedures.leaveUndone(tx, id, one(all, pick).id, {reason: text, version: one(all, pick).version}),
+      procedures.setProcedureNotDone(tx, id, pickRow(all, pick).id, {reason: fillerText, version: pickRow(all, pick).version}),
   'programme signed':
     ({id}) =>
     (tx) =>
@@ -47,9 +47,9 @@ export const procedureDeeds = {
   'programme reviewed':
     ({id, file}) =>
     (tx) =>
-      programmes.reviewProgramme(tx, id, {note: null, checks: [...checklist], content: fingerprint(file)}),
+      programmes.reviewProgramme(tx, id, {note: null, checks: [...programmeSelfCheckItems], content: programmeFingerprint(file)}),
   'programme in effect':
     ({id}) =>
     (tx) =>
-      programmes.effectProgramme(tx, id),
-} satisfies Record<string, Deed>
+      programmes.activateProgramme(tx, id),
+} satisfies Record<string, SequenceOperation>

@@ -1,36 +1,36 @@
 // The operations that random sequences may try on an engagement's reports.
 import * as steps from '#modules/audit/fieldwork/engagement/step.actions.ts'
-import {distribute} from '#modules/audit/fieldwork/report/distribution.actions.ts'
+import {recordDistribution} from '#modules/audit/fieldwork/report/distribution.actions.ts'
 import * as reports from '#modules/audit/fieldwork/report/report.actions.ts'
-import {sign} from '#services/approvals'
+import {signApprovalRequest} from '#services/approvals'
 import {recallRequest} from '#services/approvals/decision.actions.ts'
 import {addDays} from '#thai'
-import {type Deed, one, text} from './deed.ts'
+import {type SequenceOperation, pickRow, fillerText} from './deed.ts'
 
-export const reportDeeds = {
+export const reportOperations = {
   'draft issued':
     ({id, today, engagement}) =>
     (tx, deps) =>
-      steps.issueDraft(tx, deps, id, {
-        ...{onDay: today, letter: text, responseDueOn: addDays(today, 5)},
+      steps.issueDraftReport(tx, deps, id, {
+        ...{onDay: today, letter: fillerText, responseDueOn: addDays(today, 5)},
         version: engagement.version,
       }),
   report:
     ({id, report}) =>
     (tx) =>
-      reports.writeReport(tx, id, {summary: text, rating: null, version: report?.version ?? 0}),
+      reports.saveEngagementReport(tx, id, {summary: fillerText, rating: null, version: report?.version ?? 0}),
   'report sent up':
     ({id}) =>
     (tx, deps) =>
-      reports.proposeReport(tx, deps, id, {route: 'governor', note: null}),
+      reports.proposeEngagementReport(tx, deps, id, {route: 'governor', note: null}),
   'report decided':
     ({decisions}, {pick, much}) =>
     (tx, deps) => {
-      const row = decisions.at(-1) ?? one(decisions, pick)
+      const row = decisions.at(-1) ?? pickRow(decisions, pick)
       const outcome = (['note', 'order', 'note', 'return', 'approve'] as const)[much % 5] ?? 'note'
-      return sign(tx, deps, row.id, {
+      return signApprovalRequest(tx, deps, row.id, {
         outcome,
-        words: text,
+        words: fillerText,
         returnTo: outcome === 'return' ? 0 : null,
         version: row.version,
       } as never)
@@ -38,15 +38,15 @@ export const reportDeeds = {
   'report recalled':
     ({decisions}, {pick}) =>
     (tx, deps) =>
-      recallRequest(tx, deps, one(decisions, pick).id, {reason: text, version: one(decisions, pick).version}),
+      recallRequest(tx, deps, pickRow(decisions, pick).id, {reason: fillerText, version: pickRow(decisions, pick).version}),
   distribute:
     ({id, today}) =>
     (tx, deps) =>
-      distribute(tx, deps, id, 'report', {
-        recipients: [text],
+      recordDistribution(tx, deps, id, 'report', {
+        recipients: [fillerText],
         others: null,
-        letter: text,
+        letter: fillerText,
         sentOn: today,
         way: 'letter',
       }),
-} satisfies Record<string, Deed>
+} satisfies Record<string, SequenceOperation>

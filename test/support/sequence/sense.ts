@@ -1,13 +1,13 @@
 // Chooses the next operation of a random sequence: either one that removes what blocks the engagement's next state, or
 // one that causes rework.
-import {nextState} from '#modules/audit/fieldwork/engagement/engagement.ts'
-import {blocksBefore} from '#modules/audit/fieldwork/engagement/gates.ts'
+import {nextEngagementState} from '#modules/audit/fieldwork/engagement/engagement.ts'
+import {listEngagementBlockers} from '#modules/audit/fieldwork/engagement/gates.ts'
 import {programmeState} from '#modules/audit/fieldwork/programme/programme-review.ts'
-import type {Choice} from './deed.ts'
-import type {Verb} from './deeds.ts'
-import type {Scene, Who} from './office.ts'
+import type {RandomChoice} from './deed.ts'
+import type {OperationName} from './deeds.ts'
+import type {EngagementSnapshot, SequenceUser} from './office.ts'
 
-type Sensible = {who: Who; verb: Verb} & Partial<Choice>
+type Sensible = {who: SequenceUser; verb: OperationName} & Partial<RandomChoice>
 
 const auditors = ['chief', 'first', 'first', 'served', 'second', 'chief', 'first'] as const
 const readers = ['chief', 'first', 'second', 'peer', 'served'] as const
@@ -24,9 +24,9 @@ const steps: Partial<Record<string, Sensible>> = {
   closed: {who: 'chief', verb: 'close'},
 }
 
-export function sensible(scene: Scene, {pick, much}: Choice): Sensible | null {
+export function chooseProgressOperation(scene: EngagementSnapshot, {pick, much}: RandomChoice): Sensible | null {
   const {engagement, file, today} = scene
-  const to = nextState(engagement)
+  const to = nextEngagementState(engagement)
   if (to === null) return null
   const among = <T>(some: readonly T[]): T => some[pick % some.length] as T
   const auditor = among(auditors)
@@ -41,7 +41,7 @@ export function sensible(scene: Scene, {pick, much}: Choice): Sensible | null {
     return {who: auditor, verb: 'finding', much: 1}
   if (to === 'notified' && scene.members.length < 2 && much % 3 > 0)
     return {who: 'chief', verb: among(['assign', 'slot'])}
-  const [block] = blocksBefore(to, file, today)
+  const [block] = listEngagementBlockers(to, file, today)
   if (!block) return steps[to] ?? null
   const missing: Record<string, () => Sensible> = {
     noObjectives: () => ({who: auditor, verb: 'objective'}),
@@ -103,7 +103,7 @@ export function sensible(scene: Scene, {pick, much}: Choice): Sensible | null {
 }
 
 /** For each engagement state, the operations that force other people to redo their work. */
-const rework: Partial<Record<string, readonly Verb[]>> = {
+const rework: Partial<Record<string, readonly OperationName[]>> = {
   planned: ['slot', 'slot removed', 'assign', 'dismiss', 'declare', 'disclose'],
   notified: [
     'procedure',
@@ -147,7 +147,7 @@ const rework: Partial<Record<string, readonly Verb[]>> = {
   closed: ['finding reopened', 'verify', 'progress', 'report', 'finding'],
 }
 
-export function unsettling({engagement}: Scene, {pick, much}: Choice): Sensible | null {
+export function chooseReworkOperation({engagement}: EngagementSnapshot, {pick, much}: RandomChoice): Sensible | null {
   const some = rework[engagement.state] ?? []
   const verb = some[pick % Math.max(1, some.length)]
   const people = ['chief', 'first', 'second', 'served', 'contact', 'head', 'peer', 'chief'] as const

@@ -2,67 +2,67 @@
 
 import {discloseImpairment} from '#modules/audit/fieldwork/team/disclosure.actions.ts'
 import * as teams from '#modules/audit/fieldwork/team/team.actions.ts'
-import {placeSlot, removeSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
-import {warningKinds} from '#modules/audit/planning/schedule/slot.ts'
+import {scheduleAuditor, removeSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
+import {slotWarningKinds} from '#modules/audit/planning/schedule/slot.ts'
 import {addDays} from '#thai'
-import {type Deed, dayFrom, official, one, text} from './deed.ts'
+import {type SequenceOperation, pickDayFromToday, pickOfficialId, pickRow, fillerText} from './deed.ts'
 
-export const teamDeeds = {
+export const teamOperations = {
   assign:
     (scene, {pick, much}) =>
     (tx) => {
       const role = pick % 2 === 0 ? 'lead' : 'member'
-      return teams.assignMember(tx, scene.id, {
-        officialId: official(scene, much),
+      return teams.assignTeamMember(tx, scene.id, {
+        officialId: pickOfficialId(scene, much),
         role,
-        fromDay: dayFrom(scene, pick),
+        fromDay: pickDayFromToday(scene, pick),
       })
     },
   lead:
     ({id, members}, {pick}) =>
     (tx) => {
-      const row = one(members, pick)
-      return teams.changeLead(tx, id, row.id, {version: row.version})
+      const row = pickRow(members, pick)
+      return teams.changeTeamLead(tx, id, row.id, {version: row.version})
     },
   dismiss:
     ({id, today, members}, {pick}) =>
     (tx) => {
-      const row = one(members, pick)
-      return teams.removeMember(tx, id, row.id, {toDay: today, reason: text, version: row.version})
+      const row = pickRow(members, pick)
+      return teams.removeTeamMember(tx, id, row.id, {toDay: today, reason: fillerText, version: row.version})
     },
   slot:
     (scene, {pick, much}) =>
     (tx) => {
-      const fromDay = dayFrom(scene, pick)
-      const days = {fromDay, toDay: addDays(fromDay, 9), personDays: 3, accept: [...warningKinds], reason: text}
-      return placeSlot(tx, {what: `engagement.${scene.id}`, officialId: official(scene, much), ...days})
+      const fromDay = pickDayFromToday(scene, pick)
+      const days = {fromDay, toDay: addDays(fromDay, 9), personDays: 3, accept: [...slotWarningKinds], reason: fillerText}
+      return scheduleAuditor(tx, {what: `engagement.${scene.id}`, officialId: pickOfficialId(scene, much), ...days})
     },
   'slot removed':
     ({slots}, {pick}) =>
     (tx) =>
-      removeSlot(tx, one(slots, pick).id, one(slots, pick).version),
+      removeSlot(tx, pickRow(slots, pick).id, pickRow(slots, pick).version),
   'ask a peer':
     ({id, today, outsider}, {pick, much}) =>
     async (tx) => {
       const accounts = await tx.db.selectFrom('account').select('accountName').orderBy('id').execute()
       const accountName = pick % 2 === 0 ? outsider : (accounts[much % accounts.length]?.accountName ?? '')
-      await teams.namePeer(tx, id, {accountName, office: text, fromDay: today, toDay: null})
+      await teams.appointPeerReviewer(tx, id, {accountName, office: fillerText, fromDay: today, toDay: null})
     },
   'end a peer':
     ({id, peers}, {pick}) =>
     (tx) =>
-      teams.endPeer(tx, id, one(peers, pick).id, {reason: text, version: one(peers, pick).version}),
+      teams.endPeerReview(tx, id, pickRow(peers, pick).id, {reason: fillerText, version: pickRow(peers, pick).version}),
   declare:
     ({id, today}) =>
     (tx) =>
-      teams.declareImpairment(tx, id, {what: text, declaredOn: today}),
+      teams.declareImpairment(tx, id, {what: fillerText, declaredOn: today}),
   'declaration ended':
     ({id, today, impairments: all}, {pick}) =>
     (tx) =>
-      teams.endImpairment(tx, id, one(all, pick).id, {
+      teams.endImpairment(tx, id, pickRow(all, pick).id, {
         endedOn: today,
-        endReason: text,
-        version: one(all, pick).version,
+        endReason: fillerText,
+        version: pickRow(all, pick).version,
       }),
   disclose:
     ({id, today, impairments: all, engagement}, {pick}) =>
@@ -70,10 +70,10 @@ export const teamDeeds = {
       discloseImpairment(
         tx,
         deps,
-        {engagementId: id, key: pick % 3 ? one(all, pick).id : `look-back.${engagement.agencyId}`},
+        {engagementId: id, key: pick % 3 ? pickRow(all, pick).id : `look-back.${engagement.agencyId}`},
         {
-          ...{safeguard: text, disclosureLetter: text, disclosedOn: today},
-          version: one(all, pick).version,
+          ...{safeguard: fillerText, disclosureLetter: fillerText, disclosedOn: today},
+          version: pickRow(all, pick).version,
         },
       ),
-} satisfies Record<string, Deed>
+} satisfies Record<string, SequenceOperation>

@@ -37,7 +37,7 @@ const nameOf = (host: string) => der('sequence', der('set', der('sequence', comm
  * Creates a certificate and key for a host, valid from 2000 to 2049. Without an issuer, the certificate is self-signed
  * and can sign others.
  */
-export function certificateFor(host: string, issuer?: {host: string; key: string}) {
+export function createTestCertificate(host: string, issuer?: {host: string; key: string}) {
   const {publicKey, privateKey} = generateKeyPairSync('ed25519')
   const altName = isIPv4(host) ? der('ip', host.split('.').map(Number)) : der('dns', host)
   const address = der('sequence', subjectAltName, der('bytes', der('sequence', altName)))
@@ -56,7 +56,7 @@ export function certificateFor(host: string, issuer?: {host: string; key: string
   return {host, key: privateKey.export({type: 'pkcs8', format: 'pem'}), cert: String(new X509Certificate(signed))}
 }
 
-export const certificate = once(() => {
-  const {key, cert} = certificateFor('127.0.0.1')
+export const loopbackCertificate = once(() => {
+  const {key, cert} = createTestCertificate('127.0.0.1')
   return {key, cert}
 })

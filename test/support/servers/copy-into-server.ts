@@ -10,7 +10,7 @@ type Db = Deps['db']
  * Copies a SQLite file's rows into the server database at `url`.
  * @param name The key of the cached copy. Use the same name for files with the same content.
  */
-export async function copyInto(url: string, file: string, name = file): Promise<void> {
+export async function copyFileIntoServer(url: string, file: string, name = file): Promise<void> {
   const copy = `copy_${hash('md5', name)}`
   const to = openDatabase(url)
   await to.connection().execute(async (connection) => {

@@ -9,12 +9,12 @@ import {promisify} from 'node:util'
 import {createConnection} from 'mysql2/promise'
 import {migrate, openDatabase} from '#core'
 import {readText} from '#lib'
-import {installed} from '../installed.ts'
+import {findInstalledProgram} from '../installed.ts'
 import {freePort} from './mariadb.ts'
 
 const run = promisify(execFile)
 const provider = '/usr/lib/galera/libgalera_smm.so'
-const mariadbd = installed('mariadbd') ?? ''
+const mariadbd = findInstalledProgram('mariadbd') ?? ''
 /**
  * Whether the tests run as root. The nodes then run as `mysql`, because under root the rsync that updates a node would
  * write as `nobody`.
@@ -25,15 +25,15 @@ const timeouts = readText('docs/operating/scale.md')
   .match(/evs\.\w+=PT[\d.]+S/g)
   ?.join(';')
 
-export const hasGalera = Boolean(mariadbd && existsSync(provider) && installed('rsync'))
+export const hasGalera = Boolean(mariadbd && existsSync(provider) && findInstalledProgram('rsync'))
 
-export async function until(what: string, holds: () => unknown, ms = 240_000): Promise<void> {
+export async function waitUntilTrue(what: string, holds: () => unknown, ms = 240_000): Promise<void> {
   for (const end = Date.now() + ms; !(await holds()); await pause(200))
     if (Date.now() > end) throw new Error(`waited in vain until ${what}`)
 }
 
 /** Controls a child process that can be killed, frozen and restarted, together with its own children. */
-export function victim(command: string, env = process.env, hear?: (text: string) => void) {
+export function createKillableProcess(command: string, env = process.env, hear?: (text: string) => void) {
   let child: ChildProcess | undefined
   const isRunning = () => child?.exitCode === null && child.signalCode === null
   const signal = (name: NodeJS.Signals) => void (child?.pid && isRunning() && process.kill(-child.pid, name))
@@ -74,7 +74,7 @@ function nodeIn(folder: string, [port = 0, group, ist, sst]: number[], peers: st
     `--wsrep-sst-receive-address=127.0.0.1:${sst}`,
     `--wsrep-provider-options=gmcast.listen_addr=tcp://127.0.0.1:${group};ist.recv_addr=127.0.0.1:${ist};gcache.size=64M;${timeouts}`,
   ]
-  const server = victim(mariadbd)
+  const server = createKillableProcess(mariadbd)
   async function query(text: string) {
     const connection = await createConnection({host: '127.0.0.1', port, user: 'root'})
     connection.on('error', () => {})
@@ -119,7 +119,7 @@ export async function galeraCluster() {
   /** Starts the nodes that have ended, and waits until all three serve. Returns how many it started. */
   async function heal(): Promise<number> {
     let started = 0
-    await until('the cluster is whole', async () => {
+    await waitUntilTrue('the cluster is whole', async () => {
       for (const each of nodes.filter(({isRunning}) => !isRunning())) {
         started += 1
         await each.restart()
@@ -132,7 +132,7 @@ export async function galeraCluster() {
   const [first, ...others] = nodes
   const found = () => {
     first.start('--wsrep-new-cluster')
-    return until('the first node serves', () => first.isOneOf(1))
+    return waitUntilTrue('the first node serves', () => first.isOneOf(1))
   }
   await first.install()
   await found()

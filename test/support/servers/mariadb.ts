@@ -28,7 +28,7 @@ export type PrivateServer = {
 }
 
 /** Returns the options that run a server as a one-node Galera cluster, which a test can make the node leave. */
-export const asCluster = async (): Promise<string[]> => [
+export const singleNodeClusterOptions = async (): Promise<string[]> => [
   '--wsrep-on=ON',
   '--wsrep-provider=/usr/lib/galera/libgalera_smm.so',
   '--wsrep-cluster-address=gcomm://',

@@ -1,8 +1,8 @@
 import type {Deps} from '#core'
-import {idsOf} from '#lib'
-import {samples} from './files.ts'
+import {pluckIds} from '#lib'
+import {sampleFileBytes} from './files.ts'
 
-export const attachment = {field: 'files', name: 'wrong.png', bytes: samples.png}
+export const attachment = {field: 'files', name: 'wrong.png', bytes: sampleFileBytes.png}
 
 /** Returns the ids of all stored files, oldest first. */
-export const fileIds = async ({db}: Deps) => idsOf(await db.selectFrom('file').select('id').orderBy('id').execute())
+export const fileIds = async ({db}: Deps) => pluckIds(await db.selectFrom('file').select('id').orderBy('id').execute())

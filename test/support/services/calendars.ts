@@ -5,7 +5,7 @@ import nodeIcal, {type VEvent} from 'node-ical'
 import {convertIcsCalendar} from 'ts-ics'
 import type {Client} from '../app.ts'
 
-export type Seen = {
+export type ParsedCalendarEntry = {
   uid: string
   summary: string
   location: string
@@ -18,7 +18,7 @@ export type Seen = {
 
 const ofDate = (date: Date | undefined, isDay: boolean) => date?.toISOString().slice(0, isDay ? 10 : 24) ?? ''
 
-function byIcalJs(text: string): (Seen & {url: string})[] {
+function byIcalJs(text: string): (ParsedCalendarEntry & {url: string})[] {
   return new ICAL.Component(ICAL.parse(text)).getAllSubcomponents('vevent').map((component) => {
     const {uid, summary, location, startDate, endDate, sequence} = new ICAL.Event(component)
     const [start = '', end = ''] = [startDate, endDate].map((at) => (at.isDate ? `${at}` : at.toJSDate().toISOString()))
@@ -27,7 +27,7 @@ function byIcalJs(text: string): (Seen & {url: string})[] {
   })
 }
 
-function byNodeIcal(text: string): Seen[] {
+function byNodeIcal(text: string): ParsedCalendarEntry[] {
   const events = Object.values(nodeIcal.sync.parseICS(text)).filter((each): each is VEvent => each?.type === 'VEVENT')
   return events.map(({uid, summary, location = '', start, end, sequence, status, datetype}) => {
     // This parser returns an all-day date as midnight in the local time zone.
@@ -37,7 +37,7 @@ function byNodeIcal(text: string): Seen[] {
   })
 }
 
-const byTsIcs = (text: string): Seen[] =>
+const byTsIcs = (text: string): ParsedCalendarEntry[] =>
   (convertIcsCalendar(undefined, text).events ?? []).map(({uid, summary, location = '', start, end, ...rest}) => ({
     uid,
     summary,
@@ -49,7 +49,7 @@ const byTsIcs = (text: string): Seen[] =>
   }))
 
 /** Parses a calendar's entries, and asserts that all three parsers agree. */
-export function entriesIn(t: ExecutionContext, text: string) {
+export function parseCalendarEntries(t: ExecutionContext, text: string) {
   const entries = byIcalJs(text)
   const seen = entries.map(({url: _, ...entry}) => entry)
   t.deepEqual(byNodeIcal(text), seen)
@@ -61,14 +61,14 @@ export function entriesIn(t: ExecutionContext, text: string) {
  * Creates a new calendar link for the user.
  * @returns The feed's path.
  */
-export async function feedOf(client: Client): Promise<string> {
+export async function createCalendarLink(client: Client): Promise<string> {
   const {version} = (await client.getJson('/account/calendar')).json()
   return new URL((await client.postJson('/account/calendar', {version})).json().link).pathname
 }
 
 /** Fetches and parses a feed without a session, as a calendar app does. `text` has its lines unfolded. */
-export async function fetched(t: ExecutionContext, client: Client, path: string) {
+export async function fetchCalendarFeed(t: ExecutionContext, client: Client, path: string) {
   const {status, text, headers} = await client.as(null).get(path, {accept: '*/*'})
   t.deepEqual([status, headers.get('content-type')], [200, 'text/calendar; charset=utf-8'])
-  return {entries: entriesIn(t, text), text: text.replaceAll('\r\n ', '')}
+  return {entries: parseCalendarEntries(t, text), text: text.replaceAll('\r\n ', '')}
 }

@@ -1,16 +1,16 @@
 import type {ExecutionContext} from 'ava'
 import type {Penalty} from '#modules/committee'
-import type {Details} from '#modules/integrity/docket/details.ts'
+import type {DocketStepDetails} from '#modules/integrity/docket/details.ts'
 import {officialPath} from '#modules/personnel'
 import type {Client} from '../app.ts'
 import {type Colleague, docketOffice} from '../integrity/dockets.ts'
 
-export const act = {section: 'มาตรา 85 (1)', words: 'เรียกรับเงินจากผู้รับจ้างก่อนเบิกจ่าย'}
-export const cut = {...act, section: '82 (2)', penalty: 'ตัดเงินเดือน', cutPercent: '4', cutMonths: '3'}
-export const reprimand = {...act, section: '82 (2)', penalty: 'ภาคทัณฑ์', leniency: 'slight'}
-export const reduction = {...cut, penalty: 'ลดเงินเดือน', cutMonths: ''}
-export const suspension = {how: 'suspended', cause: 'prosecuted', ground: 'disturbs', words: 'ถูกฟ้องคดีอาญา'}
-export const ruling = {by: 'commission', letter: 'อ. 12/2570'}
+export const offenceInput = {section: 'มาตรา 85 (1)', words: 'เรียกรับเงินจากผู้รับจ้างก่อนเบิกจ่าย'}
+export const salaryDeductionInput = {...offenceInput, section: '82 (2)', penalty: 'ตัดเงินเดือน', cutPercent: '4', cutMonths: '3'}
+export const reprimandInput = {...offenceInput, section: '82 (2)', penalty: 'ภาคทัณฑ์', leniency: 'slight'}
+export const salaryReductionInput = {...salaryDeductionInput, penalty: 'ลดเงินเดือน', cutMonths: ''}
+export const suspensionInput = {how: 'suspended', cause: 'prosecuted', ground: 'disturbs', words: 'ถูกฟ้องคดีอาญา'}
+export const appealRulingInput = {by: 'commission', letter: 'อ. 12/2570'}
 
 /** Sets up the office of `docketOffice` with functions that create disciplinary cases ready for a decision. */
 export async function decidingOffice(t: ExecutionContext) {
@@ -21,7 +21,7 @@ export async function decidingOffice(t: ExecutionContext) {
   async function begun(grounds: 'minor' | 'serious', against: Colleague = accused) {
     const docket = await office.docket({}, [against])
     const [accusedId = null] = docket.accusedIds
-    const put = <K extends keyof Details>(kind: K, details: Details[K], onDay = '2026-12-01') =>
+    const put = <K extends keyof DocketStepDetails>(kind: K, details: DocketStepDetails[K], onDay = '2026-12-01') =>
       docket.put(kind, details, onDay, accusedId)
     await docket.put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
     await put('grounds-decided', {grounds, corruption: false}, '2026-10-20')

@@ -9,7 +9,7 @@ function workbook(): Buffer {
 }
 
 /** A minimal sample file of each type. Some contain only the file's header. */
-export const samples = {
+export const sampleFileBytes = {
   pdf: Buffer.from('%PDF-1.7\n1 0 obj <</Type /Catalog>> endobj\ntrailer <</Root 1 0 R>>\n%%EOF\n'),
   png: bytes(
     '89504e470d0a1a0a 0000000d49484452 00000001000000010802000000 907753de 0000000c4944415408d763f8cfc0000003010100 18dd8db0 0000000049454e44ae426082',

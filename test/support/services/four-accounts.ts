@@ -3,26 +3,26 @@ import type {Role} from '#core'
 import {demo as nameOffice} from '#example/settings.ts'
 import {serve, testDeps} from '../app.ts'
 import {person} from '../people.ts'
-import {officialIn} from '../personnel/officials.ts'
-import {province} from '../personnel/province.ts'
+import {insertTestOfficial} from '../personnel/officials.ts'
+import {insertExampleUnits} from '../personnel/province.ts'
 
 /**
  * Sets up the smallest possible office on 25 January 2570, with accounts for an administrator, HR, an auditor and a
  * committee secretary. The governor, deputy, Chief of the Provincial Office and treasurer have a personnel file but no
  * account.
  */
-export async function fourAccounts(t: ExecutionContext) {
+export async function fourAccountOffice(t: ExecutionContext) {
   const deps = await testDeps(t, {today: '2027-01-25'})
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   await nameOffice(deps)
   const nobody = await serve(t, deps)
   const provinceId = id('จังหวัดมุกดาหาร')
   const home = id('สำนักงานจังหวัดมุกดาหาร')
   const treasury = id('สำนักงานคลังจังหวัดมุกดาหาร')
 
-  async function official(called: string, unitId = home, more: Parameters<typeof officialIn>[2] = {}) {
+  async function official(called: string, unitId = home, more: Parameters<typeof insertTestOfficial>[2] = {}) {
     const [firstName = '', surname = ''] = called.split(' ')
-    return {name: `นาย${called}`, officialId: await officialIn(deps, unitId, {firstName, surname, ...more})}
+    return {name: `นาย${called}`, officialId: await insertTestOfficial(deps, unitId, {firstName, surname, ...more})}
   }
   async function account(role: Role, who: {name: string; officialId: string}, unitId: string | null = provinceId) {
     const made = await person(deps, {roles: [role], unitId, ...who})
@@ -45,4 +45,4 @@ export async function fourAccounts(t: ExecutionContext) {
   }
 }
 
-export type FourAccounts = Awaited<ReturnType<typeof fourAccounts>>
+export type FourAccountOffice = Awaited<ReturnType<typeof fourAccountOffice>>

@@ -1,14 +1,14 @@
 // Archives and serves a document with arbitrary content, so that the documents service can be tested without a module.
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {type DocumentTemplate, showIssued} from '#services/documents'
+import {type DocumentTemplate, showIssuedDocument} from '#services/documents'
 import type {IssuedDocumentTable} from '#services/documents/tables.ts'
 import {serve, testDeps} from '../app.ts'
 import {person} from '../people.ts'
 
 export const letterHead = (number: string) => `<p class="letter-line"><span>ที่ ${number}</span><span>ศาลากลาง</span></p>`
 
-export async function archive(t: ExecutionContext) {
+export async function setUpDocumentArchive(t: ExecutionContext) {
   const deps = await testDeps(t)
   const form: DocumentTemplate = {name: 'sample', view: 'issued', draw: async () => null, unkept: async () => []}
   deps.modules = [
@@ -16,7 +16,7 @@ export async function archive(t: ExecutionContext) {
     {
       name: 'sample',
       publicRoutes: (router) =>
-        void router.get('/sample/:id', (ctx) => showIssued(ctx, deps, form, ctx.params.id ?? '')),
+        void router.get('/sample/:id', (ctx) => showIssuedDocument(ctx, deps, form, ctx.params.id ?? '')),
     },
   ]
   await person(deps, {roles: ['administrator']})

@@ -2,18 +2,18 @@
 import {spawn} from 'node:child_process'
 import {availableParallelism, totalmem} from 'node:os'
 import {createInterface} from 'node:readline'
-import {type Outcome, outcomeOf} from '../outcome.ts'
+import {type TestRunOutcome, parseAvaOutput} from '../outcome.ts'
 
 /**
  * The number of parallel test processes. It exceeds the number of cores, because tests also wait for other programs. It
  * is limited by memory, because each process may use a gigabyte.
  */
-export const atOnce = Math.max(1, Math.min(availableParallelism() + 1, Math.floor(totalmem() / 1.5e9)))
+export const maxParallelProcesses = Math.max(1, Math.min(availableParallelism() + 1, Math.floor(totalmem() / 1.5e9)))
 
 /** A process to run. `args` are passed to Node.js, because Windows cannot start the scripts in `node_modules/.bin`. */
 type Job = {title: string; args: string[]; env?: Record<string, string>; isShort?: boolean}
 
-export const outcomes: Outcome[] = []
+export const testJobOutcomes: TestRunOutcome[] = []
 
 function run({title, args, env}: Job, place: number): Promise<void> {
   const from = performance.now()
@@ -31,7 +31,7 @@ function run({title, args, env}: Job, place: number): Promise<void> {
   child.on('error', (error) => lines.push(String(error)))
   return new Promise((done) =>
     child.on('close', (code) => {
-      outcomes.push(outcomeOf(title, lines.join('\n'), code ?? 1))
+      testJobOutcomes.push(parseAvaOutput(title, lines.join('\n'), code ?? 1))
       // Print the report only when the process ends, so that it is not interleaved with other processes' output.
       const report = lines.filter((line) => !line.startsWith('  ✔')).join('\n')
       process.stdout.write(`\n── ${title}: ${Math.round((performance.now() - from) / 1000)} s\n${report}\n\n`)
@@ -40,12 +40,12 @@ function run({title, args, env}: Job, place: number): Promise<void> {
   )
 }
 
-const free = Array.from({length: atOnce}, (_, place) => place)
+const free = Array.from({length: maxParallelProcesses}, (_, place) => place)
 const waiting: ((place: number) => void)[] = []
 const waitingShort: typeof waiting = []
 
 /** Runs a job as soon as a slot is free, in the order of the calls. Short jobs run last, to fill idle cores. */
-export async function start(job: Job): Promise<void> {
+export async function runInPool(job: Job): Promise<void> {
   const place = free.shift() ?? (await new Promise<number>((take) => (job.isShort ? waitingShort : waiting).push(take)))
   await run(job, place)
   const next = waiting.shift() ?? waitingShort.shift()

@@ -4,16 +4,16 @@ import {TOTP} from 'otpauth'
 import type {Deps, Role} from '#core'
 import {once} from '#lib'
 import {hashPassword} from '#services/accounts/password.ts'
-import {type Answer, type Client, serve, testDeps} from '../app.ts'
+import {type TestResponse, type Client, serve, testDeps} from '../app.ts'
 import {person} from '../people.ts'
 
 export const password = 'ริมโขงยามเช้า หมอกลงจัด 47'
 const hashed = once(() => hashPassword(password))
 
-export const codeOf = (key: string, now: string, seconds = 0): string =>
+export const generateTotpCode = (key: string, now: string, seconds = 0): string =>
   new TOTP({secret: key.replaceAll(' ', '')}).generate({timestamp: Date.parse(now) + seconds * 1000})
 
-export async function withPassword(deps: Deps, roles: Role[] = []) {
+export async function personWithPassword(deps: Deps, roles: Role[] = []) {
   const made = await person(deps, {roles})
   const passwordHash = await hashed()
   await deps.db.updateTable('account').set({passwordHash}).where('id', '=', made.accountId).execute()
@@ -21,7 +21,7 @@ export async function withPassword(deps: Deps, roles: Role[] = []) {
 }
 
 /** Returns the client with the session cookie that a response has set, or with its previous cookie if none was set. */
-export const holding = (client: Client, {headers}: Answer): Client =>
+export const withSessionFromResponse = (client: Client, {headers}: TestResponse): Client =>
   client.as(
     headers
       .getSetCookie()
@@ -34,14 +34,14 @@ export async function factorOffice(t: ExecutionContext, options: {demo?: boolean
   let now = Date.now()
   deps.clock.now = () => new Date(now).toISOString()
   const nobody = await serve(t, deps)
-  const admin = await withPassword(deps, ['administrator'])
+  const admin = await personWithPassword(deps, ['administrator'])
   const signIn = async ({accountName}: {accountName: string}) =>
-    holding(nobody, await nobody.post('/sign-in', {accountName, password}))
+    withSessionFromResponse(nobody, await nobody.post('/sign-in', {accountName, password}))
   async function addApp(client: Client) {
     const {key} = (await client.getJson('/sign-in/factor/app')).json()
-    const answer = await client.postJson('/sign-in/factor/app', {code: codeOf(key, deps.clock.now())})
+    const answer = await client.postJson('/sign-in/factor/app', {code: generateTotpCode(key, deps.clock.now())})
     const {codes = '', onward} = answer.json()
-    return {key: key as string, codes: codes.split('\n') as string[], onward, client: holding(client, answer)}
+    return {key: key as string, codes: codes.split('\n') as string[], onward, client: withSessionFromResponse(client, answer)}
   }
   return {
     deps,
@@ -55,18 +55,18 @@ export async function factorOffice(t: ExecutionContext, options: {demo?: boolean
     },
     /** Creates a user who has set up an authenticator app, and returns the session used for that. */
     async owner(roles: Role[] = []) {
-      const made = await withPassword(deps, roles)
+      const made = await personWithPassword(deps, roles)
       return {...made, ...(await addApp(nobody.as(made.cookie)))}
     },
     /** Signs in with the password and then submits a second-factor code. */
     async pass(who: {accountName: string}, code: string) {
       const client = await signIn(who)
       const answer = await client.post('/sign-in/factor', {code})
-      return {...answer, client: holding(client, answer)}
+      return {...answer, client: withSessionFromResponse(client, answer)}
     },
     demand: (value: Role[], version = '0') =>
       nobody.as(admin.cookie).post('/settings/factor.roles', {value, reason: 'นโยบาย', version}),
   }
 }
 
-export const isIn = async (client: Client): Promise<boolean> => (await client.getJson('/account')).status === 200
+export const hasValidSession = async (client: Client): Promise<boolean> => (await client.getJson('/account')).status === 200

@@ -1,10 +1,10 @@
 import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {planJob, runJobs} from '#services/jobs'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {digestJob} from '#services/notifications/planning.ts'
-import {giveAddress, minutesLater, withMail} from './smtp.ts'
+import {setConfirmedEmail, advanceClockMinutes, withMail} from './smtp.ts'
 
-export const mailOf = (accountId: string): string => `${accountId.toLowerCase()}@example.go.th`
+export const testEmailAddress = (accountId: string): string => `${accountId.toLowerCase()}@example.go.th`
 
 /**
  * Enables email and gives every account an address. `soon` advances the clock by a minute, and `morning` runs a day's
@@ -12,15 +12,15 @@ export const mailOf = (accountId: string): string => `${accountId.toLowerCase()}
  */
 export async function withNotices(t: Pick<ExecutionContext, 'teardown'>, deps: Deps, site?: string) {
   const smtp = await withMail(t, deps, site)
-  for (const {id} of await deps.db.selectFrom('account').select('id').execute()) await giveAddress(deps, id, mailOf(id))
+  for (const {id} of await deps.db.selectFrom('account').select('id').execute()) await setConfirmedEmail(deps, id, testEmailAddress(id))
   async function soon() {
-    minutesLater(deps, 1)
+    advanceClockMinutes(deps, 1)
     await runJobs(deps)
     return smtp.deliver()
   }
   async function morning(day: string) {
     deps.clock.today = () => day
-    await planJob(deps.db, {kind: digestJob, slot: digestJob})
+    await scheduleJob(deps.db, {kind: digestJob, slot: digestJob})
     return soon()
   }
   return {smtp, soon, morning}

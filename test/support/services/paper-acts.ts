@@ -2,57 +2,57 @@
 // paper.
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {fill, scan} from '../audit/audit-paper.ts'
-import {idIn, item, problemsOf, send} from '../audit/audit-plans.ts'
-import {fieldwork, findingHeadings, tableOf} from '../moving-in/audit.ts'
-import type {FourAccounts} from './four-accounts.ts'
+import {submitWithScan, scan} from '../audit/audit-paper.ts'
+import {idFromPath, planItemInput, extractFormErrors, postAccepted} from '../audit/audit-plans.ts'
+import {fieldworkFromPaperInput, findingHeadings, buildCsvUploads} from '../moving-in/audit.ts'
+import type {FourAccountOffice} from './four-accounts.ts'
 
 export const today = '25/1/2570'
 
 /** Sends a form with its version and a scan, and expects it to be accepted. */
-export async function record(
+export async function submitAcceptedWithScan(
   t: ExecutionContext,
   {client}: {client: Client},
   path: string,
   fields = {},
   files = [scan],
 ) {
-  const sent = await fill(client, path, fields, files)
-  t.is(sent.status, 303, `${path}: ${problemsOf(sent.text)}`)
+  const sent = await submitWithScan(client, path, fields, files)
+  t.is(sent.status, 303, `${path}: ${extractFormErrors(sent.text)}`)
   return sent
 }
 
-export const planItem = ({treasury, auditor}: FourAccounts) => item({agency: treasury, auditors: [auditor.officialId]})
+export const planItem = ({treasury, auditor}: FourAccountOffice) => planItemInput({agency: treasury, auditors: [auditor.officialId]})
 
-export async function draftPlan(t: ExecutionContext, office: FourAccounts) {
-  const plan = await send(t, office.auditor, '/audit/plans', {year: '2570'})
-  await send(t, office.auditor, `${plan}/items`, planItem(office))
+export async function draftPlan(t: ExecutionContext, office: FourAccountOffice) {
+  const plan = await postAccepted(t, office.auditor, '/audit/plans', {year: '2570'})
+  await postAccepted(t, office.auditor, `${plan}/items`, planItem(office))
   return plan
 }
 
-export async function draftLongTermPlan(t: ExecutionContext, {auditor, treasury}: FourAccounts) {
-  const plan = await send(t, auditor, '/audit/long-term-plans', {
+export async function draftLongTermPlan(t: ExecutionContext, {auditor, treasury}: FourAccountOffice) {
+  const plan = await postAccepted(t, auditor, '/audit/long-term-plans', {
     fromYear: '2569',
     toYear: '2573',
     strategy: 'ตามความเสี่ยง',
   })
   const entry = {what: 'การเงิน', agencyId: treasury, kind: 'financial', years: '2570', version: '0'}
-  await send(t, auditor, `${plan}/items`, entry)
+  await postAccepted(t, auditor, `${plan}/items`, entry)
   return plan
 }
 
-export async function plannedAudit(t: ExecutionContext, office: FourAccounts) {
+export async function plannedAudit(t: ExecutionContext, office: FourAccountOffice) {
   const {auditor, governor} = office
-  await record(t, auditor, `${await draftPlan(t, office)}/from-paper`, {doneOn: '25/9/2569', signer: governor.name})
+  await submitAcceptedWithScan(t, auditor, `${await draftPlan(t, office)}/from-paper`, {doneOn: '25/9/2569', signer: governor.name})
   const {text} = await auditor.client.get('/audit/engagements')
-  return send(t, auditor, /action="(\/audit\/engagements\/planned\/\w+)"/.exec(text)?.[1] ?? '')
+  return postAccepted(t, auditor, /action="(\/audit\/engagements\/planned\/\w+)"/.exec(text)?.[1] ?? '')
 }
 
 /** Creates an audit in fieldwork, whose work programme was approved by someone outside the personnel register. */
-export async function auditUnderWay(t: ExecutionContext, office: FourAccounts) {
+export async function auditUnderWay(t: ExecutionContext, office: FourAccountOffice) {
   const engagement = await plannedAudit(t, office)
-  await record(t, office.auditor, `${engagement}/from-paper`, {
-    ...fieldwork,
+  await submitAcceptedWithScan(t, office.auditor, `${engagement}/from-paper`, {
+    ...fieldworkFromPaperInput,
     signer: 'นางอดีต ย้ายแล้ว',
     leadId: office.auditor.officialId,
   })
@@ -63,9 +63,9 @@ export async function auditUnderWay(t: ExecutionContext, office: FourAccounts) {
  * Imports an unanswered finding about the treasury.
  * @returns The finding's id.
  */
-export async function earlierFinding(t: ExecutionContext, {deps, auditor}: FourAccounts) {
+export async function earlierFinding(t: ExecutionContext, {deps, auditor}: FourAccountOffice) {
   const row = 'สำนักงานคลังจังหวัดมุกดาหาร,ใบสำคัญไม่ครบ,มห 1/20,15/6/2569,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,,,'
-  await record(t, auditor, '/audit/findings/import', {}, tableOf([findingHeadings, row]))
+  await submitAcceptedWithScan(t, auditor, '/audit/findings/import', {}, buildCsvUploads([findingHeadings, row]))
   return (await deps.db.selectFrom('finding').select('id').executeTakeFirstOrThrow()).id
 }
 
@@ -75,18 +75,18 @@ export async function earlierFinding(t: ExecutionContext, {deps, auditor}: FourA
  */
 export async function controlYear(
   t: ExecutionContext,
-  office: FourAccounts,
+  office: FourAccountOffice,
   agency = office.treasury,
-  keeper?: FourAccounts['hr'],
+  keeper?: FourAccountOffice['hr'],
 ) {
   const typist = keeper ?? (await office.account('control-secretary', await office.official('ควบคุม ภายในดี')))
   const call = {fiscalYear: '2569', dueOn: '30/11/2569', agencies: [agency]}
-  const report = await send(t, typist, '/duties/control/reports/new', call)
+  const report = await postAccepted(t, typist, '/duties/control/reports/new', call)
   const {id} = await office.deps.db.selectFrom('controlAssessment').select('id').executeTakeFirstOrThrow()
-  const plan = await send(t, typist, '/duties/control/plans/new', {fiscalYear: '2570'})
+  const plan = await postAccepted(t, typist, '/duties/control/plans/new', {fiscalYear: '2570'})
   const risk = {kind: 'corruption', process: 'การจัดซื้อ', risk: 'เอื้อผู้ขาย', likelihood: '3', impact: '4'}
   const measure = {response: 'reduce', measure: 'หมุนเวียนกรรมการ', owner: 'พัสดุ', dueOn: '30/6/2570'}
-  await record(t, typist, `${plan}/risks/new`, {...risk, ...measure}, [])
+  await submitAcceptedWithScan(t, typist, `${plan}/risks/new`, {...risk, ...measure}, [])
   return {typist, report, plan, assessment: `/duties/control/assessments/${id}`}
 }
 
@@ -95,14 +95,14 @@ export async function controlYear(
  * secretary.
  * @returns The committee's id.
  */
-export async function seatedCommittee(t: ExecutionContext, {secretary, provinceId, treasurer}: FourAccounts) {
+export async function seatedCommittee(t: ExecutionContext, {secretary, provinceId, treasurer}: FourAccountOffice) {
   const head = {kind: 'ocsc-subcommittee', unitId: provinceId, name: 'อ.ก.พ.จังหวัด', establishedOn: '1/5/2568'}
-  const committee = await send(t, secretary, '/committees', head)
+  const committee = await postAccepted(t, secretary, '/committees', head)
   const seats = [
     'ผู้ว่าราชการจังหวัด,ประธาน,',
     `${treasurer.name},ข้าราชการที่ได้รับเลือก,กระทรวงการคลัง`,
     'หัวหน้าสำนักงานจังหวัด,เลขานุการ,',
   ]
-  await record(t, secretary, `${committee}/members/import`, {}, tableOf(['ชื่อ-สกุล,ตำแหน่งในคณะ,กระทรวง', ...seats]))
-  return idIn(committee)
+  await submitAcceptedWithScan(t, secretary, `${committee}/members/import`, {}, buildCsvUploads(['ชื่อ-สกุล,ตำแหน่งในคณะ,กระทรวง', ...seats]))
+  return idFromPath(committee)
 }

@@ -2,20 +2,20 @@ import type {ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import {type Caller, type Deps, transact} from '#core'
 import {demo as nameOffice} from '#example/settings.ts'
-import {actorOfAccount} from '#services/accounts'
-import {propose} from '#services/approvals'
+import {findAccountActor} from '#services/accounts'
+import {submitForApproval} from '#services/approvals'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import type {NewMandate} from '#services/mandates/mandate.fields.ts'
-import type {Answer} from '../app.ts'
+import type {TestResponse} from '../app.ts'
 import {auditOffice, type Staff} from '../audit/audit-office.ts'
-import {purchases} from '../audit/purchases.ts'
-import {samples} from './files.ts'
+import {createFakePurchases} from '../audit/purchases.ts'
+import {sampleFileBytes} from './files.ts'
 
 type Proposed = {by?: Staff; route?: string; matter?: string; unit?: string; amount?: number | null}
 
 /** Sets up the audit office with a clerk who submits fake purchases for approval. The governor is the only approver. */
-export async function paperOffice(t: ExecutionContext, options: {today?: string} = {}) {
-  const bought = purchases()
+export async function approvalOffice(t: ExecutionContext, options: {today?: string} = {}) {
+  const bought = createFakePurchases()
   const office = await auditOffice(t, {...options, modules: [...modules, bought.slice]})
   const {deps, id, staff} = office
   await nameOffice(deps)
@@ -29,24 +29,24 @@ export async function paperOffice(t: ExecutionContext, options: {today?: string}
     /** Submits a purchase for approval, and returns the approval request's path. */
     async proposed({by = clerk, route = 'governor', matter = 'purchase', unit = home, amount = null}: Proposed = {}) {
       const subjectId = bought.make(unit, amount)
-      const caller = await callerNow(deps, by)
+      const caller = await loadCurrentCaller(deps, by)
       const made = await transact(deps, caller, (tx) =>
-        propose(tx, deps, {matter, subjectId, route, note: 'โปรดพิจารณาภายในสัปดาห์นี้'}),
+        submitForApproval(tx, deps, {matter, subjectId, route, note: 'โปรดพิจารณาภายในสัปดาห์นี้'}),
       )
       return `/decisions/${made}`
     },
     /** A mandate recorded by the governor, or by `by`; in force unless it must be confirmed. Returns its id. */
     async mandate(whom: Staff, input: Partial<NewMandate> = {}, by: Staff = office.governor): Promise<string> {
-      const caller = await callerNow(deps, by)
+      const caller = await loadCurrentCaller(deps, by)
       return transact(deps, caller, (tx) => recordMandate(tx, deps, orderFor(whom, id('จังหวัดมุกดาหาร'), input)))
     },
     async confirmed(mandateId: string, by: Staff = office.governor) {
-      await transact(deps, await callerNow(deps, by), (tx) => confirmMandate(tx, mandateId, {version: 1}))
+      await transact(deps, await loadCurrentCaller(deps, by), (tx) => confirmMandate(tx, mandateId, {version: 1}))
     },
   }
 }
 
-export type PaperOffice = Awaited<ReturnType<typeof paperOffice>>
+export type ApprovalOffice = Awaited<ReturnType<typeof approvalOffice>>
 
 const orderFor = ({accountId}: Staff, unitId: string, more: Partial<NewMandate> = {}): NewMandate => ({
   kind: 'delegated',
@@ -65,13 +65,13 @@ const orderFor = ({accountId}: Staff, unitId: string, more: Partial<NewMandate> 
 })
 
 /** Creates a `Caller` with the user's current permissions. */
-export async function callerNow(deps: Deps, {accountId}: Staff): Promise<Caller> {
-  const actor = await actorOfAccount(deps.db, accountId, deps.clock.today())
+export async function loadCurrentCaller(deps: Deps, {accountId}: Staff): Promise<Caller> {
+  const actor = await findAccountActor(deps.db, accountId, deps.clock.today())
   if (!actor) throw new Error('no such account')
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
 
-export const read = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
+export const readApprovalPage = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
 
 const versionOf = async (deps: Deps, paper: string) =>
   String(
@@ -87,7 +87,7 @@ const versionOf = async (deps: Deps, paper: string) =>
 type Signed = {outcome: string; words?: string; returnTo?: string; version?: string; submission?: string}
 
 /** Signs an approval request on screen, by default at its current version. */
-export async function sign({deps}: {deps: Deps}, {client}: Staff, paper: string, input: Signed): Promise<Answer> {
+export async function signRequestOnScreen({deps}: {deps: Deps}, {client}: Staff, paper: string, input: Signed): Promise<TestResponse> {
   const version = input.version ?? (await versionOf(deps, paper))
   return client.post(`${paper}/signature`, {words: '', returnTo: '', ...input, version})
 }
@@ -96,13 +96,13 @@ type Penned = Signed & {signer: Pick<Staff, 'accountId'>; signedOn: string}
 type Scan = {name: string; bytes: Uint8Array}
 
 /** Records a handwritten signature, as the front office does. Pass null for `scan` to send no scan. */
-export async function recordPen(
+export async function postPaperSignature(
   {deps}: {deps: Deps},
   {client}: Staff,
   paper: string,
   {signer, ...input}: Penned,
-  scan: Scan | null = {name: 'ใบสั่งการ.pdf', bytes: samples.pdf},
-): Promise<Answer> {
+  scan: Scan | null = {name: 'ใบสั่งการ.pdf', bytes: sampleFileBytes.pdf},
+): Promise<TestResponse> {
   const version = input.version ?? (await versionOf(deps, paper))
   const fields = {words: '', returnTo: '', ...input, signer: signer.accountId, version}
   return scan
@@ -111,7 +111,7 @@ export async function recordPen(
 }
 
 /** The printed lines under the latest signature. */
-export async function lastLines({deps}: {deps: Deps}, paper: string): Promise<string[]> {
+export async function loadLastSignatureLines({deps}: {deps: Deps}, paper: string): Promise<string[]> {
   const row = await deps.db
     .selectFrom('decisionStep')
     .select('signature')

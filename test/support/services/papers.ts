@@ -13,7 +13,7 @@ declare module '#core' {
  * Creates a fake module with the record types `Paper` and `Note`, stored in the `job` table. Only a record's own
  * account can read it.
  */
-export const papers = (more: Partial<RecordKind> = {}): Module => ({
+export const fakeRecordsModule = (more: Partial<RecordKind> = {}): Module => ({
   name: 'papers',
   abilities: ({actor, allow}) => {
     for (const subject of ['Paper', 'Note'] as const) allow('read', subject, {accountId: actor.accountId})
@@ -42,7 +42,7 @@ const of =
 const named = (ids: string[]) => new Map(ids.map((id) => [id, `เอกสาร ${id.slice(-3)}`]))
 
 /** Creates records of one account; returns their ids. */
-export async function makePapers(deps: Deps, {accountId}: TestPerson, count = 1, kind = 'Paper'): Promise<string[]> {
+export async function insertFakeRecords(deps: Deps, {accountId}: TestPerson, count = 1, kind = 'Paper'): Promise<string[]> {
   const now = deps.clock.now()
   const none = {result: null, error: null, said: null, slot: null, leaseUntil: null, leasedBy: null, finishedAt: null}
   const rows = Array.from({length: count}, () => ({
@@ -57,7 +57,7 @@ export async function makePapers(deps: Deps, {accountId}: TestPerson, count = 1,
 type Happening = Parameters<Tx['record']>[0]
 
 /** Records one audit trail event for each of these records. */
-export const happen = (deps: Deps, {caller}: TestPerson, ids: string[], more: Partial<Happening> = {}) =>
+export const recordFakeEvents = (deps: Deps, {caller}: TestPerson, ids: string[], more: Partial<Happening> = {}) =>
   transact(deps, caller, async (tx) => {
     for (const subjectId of ids) tx.record({type: 'settings.setting.changed', subject: 'Paper', subjectId, ...more})
   })

@@ -1,20 +1,20 @@
 import type {ExecutionContext} from 'ava'
-import type {Answer} from '../app.ts'
+import type {TestResponse} from '../app.ts'
 import type {Staff} from '../audit/audit-office.ts'
-import {officialIn} from '../personnel/officials.ts'
-import {samples} from './files.ts'
-import {paperOffice} from './paper-office.ts'
+import {insertTestOfficial} from '../personnel/officials.ts'
+import {sampleFileBytes} from './files.ts'
+import {approvalOffice} from './paper-office.ts'
 
 /**
  * Sets up an office whose governor and Chief of the Provincial Office are in the personnel register but have no
  * account, and so sign on paper.
  */
-export async function penOffice(t: ExecutionContext) {
-  const office = await paperOffice(t)
+export async function paperSigningOffice(t: ExecutionContext) {
+  const office = await approvalOffice(t)
   const {deps, home} = office
   await deps.db.deleteFrom('roleGrant').where('accountId', '=', office.governor.accountId).execute()
   const holder = (firstName: string, positionTitle: string, unitId = home, more = {}) =>
-    officialIn(deps, unitId, {firstName, positionTitle, positionType: 'อำนวยการ', positionLevel: 'สูง', ...more})
+    insertTestOfficial(deps, unitId, {firstName, positionTitle, positionType: 'อำนวยการ', positionLevel: 'สูง', ...more})
   const governorId = await holder('วิชัย', 'ผู้ว่าราชการจังหวัด (นักปกครอง)', home, {positionType: 'บริหาร'})
   const chiefId = await holder('สมศรี', 'หัวหน้าสำนักงานจังหวัด')
   /** Proposes a purchase that has waited since 8 January. */
@@ -24,7 +24,7 @@ export async function penOffice(t: ExecutionContext) {
     return paper
   }
   async function versionOf(paper: string): Promise<string> {
-    const row = deps.db.selectFrom('decision').select('version').where('id', '=', idOf(paper))
+    const row = deps.db.selectFrom('decision').select('version').where('id', '=', requestIdFromPath(paper))
     return String((await row.executeTakeFirstOrThrow()).version)
   }
   const record = async (paper: string, fields: Record<string, string>, by: Staff = office.clerk) =>
@@ -32,10 +32,10 @@ export async function penOffice(t: ExecutionContext) {
   return {...office, holder, governorId, chiefId, waiting, versionOf, record}
 }
 
-export const scan = {field: 'scan', name: 'แฟ้ม.pdf', bytes: samples.pdf}
+export const scan = {field: 'scan', name: 'แฟ้ม.pdf', bytes: sampleFileBytes.pdf}
 
-export const idOf = (paper: string): string => paper.split('/').at(-1) ?? ''
+export const requestIdFromPath = (paper: string): string => paper.split('/').at(-1) ?? ''
 
 /** Returns the names of the fields that a rejected form's error summary links to. */
-export const wrongIn = ({text}: Answer): string[] =>
+export const extractErrorFields = ({text}: TestResponse): string[] =>
   [...text.matchAll(/href="#f-([\w-]+)"/g)].map(([, name = '']) => name.replace(/-0$/, '')).sort()

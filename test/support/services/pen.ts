@@ -1,13 +1,13 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {compared} from '../personnel/comparison.ts'
-import {samples} from './files.ts'
+import {confirmAsSecondPerson} from '../personnel/comparison.ts'
+import {sampleFileBytes} from './files.ts'
 
 /**
  * Returns functions with which a request's submitter records its last signature from a scan, and withdraws that
  * signature.
  */
-export function penOf(t: ExecutionContext, client: Client, paper: string, signer: string) {
+export function paperSignatureActions(t: ExecutionContext, client: Client, paper: string, signer: string) {
   const versionAt = async (path: string) =>
     /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
   return {
@@ -17,10 +17,10 @@ export function penOf(t: ExecutionContext, client: Client, paper: string, signer
      */
     async record(outcome: string, signedOn: string, second?: Client) {
       const fields = {signer, outcome, signedOn, version: await versionAt(`${paper}/paper`)}
-      const scan = {field: 'scan', name: 'ฉบับลงนาม.pdf', bytes: samples.pdf}
+      const scan = {field: 'scan', name: 'ฉบับลงนาม.pdf', bytes: sampleFileBytes.pdf}
       const sent = await client.upload(`${paper}/paper`, fields, scan)
       t.is(sent.status, 303)
-      if (second) await compared(second, sent)
+      if (second) await confirmAsSecondPerson(second, sent)
     },
     async takeBack() {
       const stepId = (await client.getJson(paper)).json().steps.at(-1).id

@@ -6,7 +6,7 @@ import type {AddressInfo} from 'node:net'
 import type {ExecutionContext} from 'ava'
 import Provider, {type Adapter, type AdapterPayload} from 'oidc-provider'
 import type {Deps} from '#core'
-import {readProvider} from '#core/config/provider-config.ts'
+import {readProviderConfig} from '#core/config/provider-config.ts'
 
 const newKey = () => generateKeyPairSync('ec', {namedCurve: 'P-256'}).privateKey
 const ownKey = newKey()
@@ -110,7 +110,7 @@ export async function withProvider(t: Pick<ExecutionContext, 'teardown'>, deps: 
     if (how === null) void answer(request, response)
   })
   const env = {OIDC_ISSUER: issuer, OIDC_CLIENT_ID: 'mukda', OIDC_CLIENT_SECRET: clientSecret, OIDC_NAME: 'ThaiD'}
-  const read = readProvider({...env, OIDC_SCOPES: 'openid pid email profile', OIDC_NATIONAL_ID_CLAIM: 'pid'}, [])
+  const read = readProviderConfig({...env, OIDC_SCOPES: 'openid pid email profile', OIDC_NATIONAL_ID_CLAIM: 'pid'}, [])
   if (!read) throw new Error('no provider')
   deps.config.provider = {...read, patience: 60}
   return Object.assign(it, {config: deps.config.provider})
@@ -119,7 +119,7 @@ export async function withProvider(t: Pick<ExecutionContext, 'teardown'>, deps: 
 type Visited = {at: URL; status: number; text: string}
 
 /** Creates a minimal browser that keeps cookies and follows redirects. */
-export function visitor(url: string, cookie = '') {
+export function createCookieBrowser(url: string, cookie = '') {
   const jar = new Map(cookie ? [cookie.split('=') as [string, string]] : [])
   const cookies = () => [...jar].map((pair) => pair.join('=')).join('; ')
   /** Requests a URL and follows its redirects, but stops before a path that begins with `stop`. */

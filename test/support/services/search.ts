@@ -1,12 +1,12 @@
 import type {Deps} from '#core'
-import {planJob, runJobs} from '#services/jobs'
+import {scheduleJob, runJobs} from '#services/jobs'
 import type {Client} from '../app.ts'
 
-export const searchFor = (q: string, more: Record<string, string> = {}) =>
+export const buildSearchUrl = (q: string, more: Record<string, string> = {}) =>
   `/search?${new URLSearchParams({q, ...more})}`
 
 /** Returns the URLs of all search results, from all result pages. */
-export async function found(who: Client, q: string, more: Record<string, string> = {}): Promise<string[]> {
+export async function searchResultUrls(who: Client, q: string, more: Record<string, string> = {}): Promise<string[]> {
   const hrefs: string[] = []
   const follow = async (path: string): Promise<void> => {
     const {groups, pager} = (await who.getJson(path)).json()
@@ -15,12 +15,12 @@ export async function found(who: Client, q: string, more: Record<string, string>
       else hrefs.push(...items.map(({href}: {href: string}) => href))
     if (pager.next) await follow(pager.next)
   }
-  await follow(searchFor(q, more))
+  await follow(buildSearchUrl(q, more))
   return hrefs
 }
 
 /** Runs the nightly search indexing job. */
-export async function shelve(deps: Deps): Promise<void> {
-  await planJob(deps.db, {kind: 'search.index'})
+export async function runSearchIndexJob(deps: Deps): Promise<void> {
+  await scheduleJob(deps.db, {kind: 'search.index'})
   await runJobs(deps)
 }

@@ -4,33 +4,33 @@ import fc from 'fast-check'
 import type {Role} from '#core'
 import {openQuestions, readTable, type TableForm} from '#lib/tables'
 import {type Client, serve, testDeps} from '../app.ts'
-import {type CleanTable, cleanTable, type Layout, laidOut, layouts, workbookOf} from '../formats/table-forms.ts'
+import {type CleanTable, readCleanTable, type Layout, applyTableLayouts, tableLayouts, writeThirdPartyWorkbook} from '../formats/table-forms.ts'
 import {person} from '../people.ts'
-import {province} from '../personnel/province.ts'
+import {insertExampleUnits} from '../personnel/province.ts'
 
 type SentTablesQuery = {column: string; value: string | null; field: {name: string}}
 type Seen = {reading: {action: string; form: {version: number}; questions: SentTablesQuery[]}}
 
-export const askedOn = ({reading}: Seen): string[] => reading.questions.map(({column, value}) => value ?? column)
+export const listImportQuestions = ({reading}: Seen): string[] => reading.questions.map(({column, value}) => value ?? column)
 
-export const fileIn = (table: CleanTable, ...forms: Layout[]): Buffer => workbookOf(laidOut(table, forms))
+export const workbookWithLayouts = (table: CleanTable, ...forms: Layout[]): Buffer => writeThirdPartyWorkbook(applyTableLayouts(table, forms))
 
 /** Returns the table with its headings and cell values replaced according to `labels`. */
-export const reworded = ({headings, rows}: CleanTable, labels: Record<string, string>): CleanTable => ({
+export const replaceTableTexts = ({headings, rows}: CleanTable, labels: Record<string, string>): CleanTable => ({
   headings: headings.map((each) => labels[each] ?? each),
   rows: rows.map((cells) => cells.map((each) => labels[String(each)] ?? each)),
 })
 
-export async function sendingOffice(t: ExecutionContext, role: Role) {
+export async function importingOffice(t: ExecutionContext, role: Role) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const {cookie} = await person(deps, {roles: [role], unitId: id('จังหวัดมุกดาหาร')})
   const client = (await serve(t, deps)).as(cookie)
   const page = async (at: string | null) => ({...(await client.getJson(at ?? '')).json(), at})
   const upload = (to: string, bytes: Uint8Array) => client.upload(to, {}, {field: 'file', name: 'ก.xlsx', bytes})
   const send = async (to: string, bytes: Uint8Array) => page((await upload(to, bytes)).location)
   const download = async (path: string) =>
-    cleanTable(new Uint8Array(await (await fetch(client.url + path, {headers: {cookie}})).arrayBuffer()))
+    readCleanTable(new Uint8Array(await (await fetch(client.url + path, {headers: {cookie}})).arrayBuffer()))
   /** Answers the first open question. */
   const answer = ({reading: {action, form, questions}}: Seen, value: string) =>
     client.post(action, {version: String(form.version), [questions[0]?.field.name ?? '']: value})
@@ -38,18 +38,18 @@ export async function sendingOffice(t: ExecutionContext, role: Role) {
   return {deps, id, units, client, page, upload, send, download, answer, answered}
 }
 
-export function readsAlikeInMixtures<F extends string>(t: ExecutionContext, clean: CleanTable, form: TableForm<F>) {
+export function assertSameAcrossLayouts<F extends string>(t: ExecutionContext, clean: CleanTable, form: TableForm<F>) {
   function read(forms: Layout[]) {
-    const {rows, reading} = readTable(laidOut(clean, forms), form, {today: '2027-01-15'})
+    const {rows, reading} = readTable(applyTableLayouts(clean, forms), form, {today: '2027-01-15'})
     return {rows: rows.map(({values, problems}) => ({values, problems})), asked: openQuestions(reading)}
   }
   const expected = read([])
-  for (const forms of fc.sample(fc.subarray([...layouts]), {seed: 2570, numRuns: 60}))
+  for (const forms of fc.sample(fc.subarray([...tableLayouts]), {seed: 2570, numRuns: 60}))
     t.deepEqual(read(forms), expected, forms.join())
 }
 
 /** Sends lines of CSV as a person does, with the hidden fields of the rendered form. */
-export async function sendOnForm(client: Client, path: string, lines: string[], fields: Record<string, string> = {}) {
+export async function uploadCsvLines(client: Client, path: string, lines: string[], fields: Record<string, string> = {}) {
   const inputs = (await client.get(path)).text.matchAll(/name="(submission|version|confirmed)" value="(\w+)"/g)
   const hidden = Object.fromEntries(inputs.map(([, name, value]) => [name, value]))
   return client.upload(
@@ -63,7 +63,7 @@ export async function sendOnForm(client: Client, path: string, lines: string[], 
  * Loads the import preview to which a response redirects. `rows` has the row numbers that the preview mentions, by type
  * of note.
  */
-export async function previewAfter(client: Client, {location, status, text}: Awaited<ReturnType<Client['get']>>) {
+export async function followToImportPreview(client: Client, {location, status, text}: Awaited<ReturnType<Client['get']>>) {
   if (!location) throw new Error(`no preview: ${status} ${text.split('<main')[1]?.replace(/<[^>]*>/g, '')}`)
   const {reading} = (await client.getJson(location)).json()
   const notes: {kind: string; rows: {row: string}[]}[] = reading.notes
@@ -75,5 +75,5 @@ export async function previewAfter(client: Client, {location, status, text}: Awa
   }
 }
 
-export const previewOf = async (...sent: Parameters<typeof sendOnForm>) =>
-  previewAfter(sent[0], await sendOnForm(...sent))
+export const uploadAndPreview = async (...sent: Parameters<typeof uploadCsvLines>) =>
+  followToImportPreview(sent[0], await uploadCsvLines(...sent))

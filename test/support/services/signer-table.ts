@@ -3,9 +3,9 @@ import type {ExecutionContext, TestFn} from 'ava'
 import {translator} from '#core'
 import type {Client} from '../app.ts'
 import {scan} from '../audit/audit-paper.ts'
-import {problemsOf} from '../audit/audit-plans.ts'
-import {awaitsComparison, compared} from '../personnel/comparison.ts'
-import {type FourAccounts, fourAccounts} from './four-accounts.ts'
+import {extractFormErrors} from '../audit/audit-plans.ts'
+import {isAwaitingVerification, confirmAsSecondPerson} from '../personnel/comparison.ts'
+import {type FourAccountOffice, fourAccountOffice} from './four-accounts.ts'
 
 type Named = {name: string}
 type Account = Named & {client: Client}
@@ -31,20 +31,20 @@ type SignerForm = {
 }
 
 /** A signer test case. `act` is a name in `paperActs`, and `via` distinguishes several forms of one action. */
-export type SignerRow = {
+export type SignerTestCase = {
   act: string
   via?: string
-  open(t: ExecutionContext, office: FourAccounts): Promise<SignerForm>
+  open(t: ExecutionContext, office: FourAccountOffice): Promise<SignerForm>
 }
 
 /** Returns the beginning of a signer error message, before any date or name. */
 const refusal = (key: string) =>
   translator('th')(`paperRecord.signer.${key}`, {day: '2027-01-25', names: ''}).slice(0, 20)
 
-export function signerTable(test: TestFn, rows: readonly SignerRow[]): void {
+export function declareSignerTests(test: TestFn, rows: readonly SignerTestCase[]): void {
   for (const {act, via, open} of rows)
     test(`${act}${via ? ` (${via})` : ''} is signed only by somebody with the power`, async (t) => {
-      const office = await fourAccounts(t)
+      const office = await fourAccountOffice(t)
       const powerless = await office.official('ธรรมดา ไร้อำนาจ', office.treasury)
       const form = await open(t, office)
       const {typist, path, field = 'signer', signer = office.governor, concerned, second} = form
@@ -60,12 +60,12 @@ export function signerTable(test: TestFn, rows: readonly SignerRow[]): void {
         t.is(sent.status, 422, why)
         // A form may have its own error message for the person concerned.
         const expected = `href="#f-${field}">[^<]*${why === 'concerned' ? '' : refusal(why)}`
-        t.true(new RegExp(expected).test(sent.text), `${why}: ${problemsOf(sent.text)}`)
+        t.true(new RegExp(expected).test(sent.text), `${why}: ${extractFormErrors(sent.text)}`)
       }
       const sent = await send(signer)
-      t.is(sent.status, 303, problemsOf(sent.text))
-      t.is(awaitsComparison(sent), second !== undefined)
-      if (second) await compared(second.client, sent)
+      t.is(sent.status, 303, extractFormErrors(sent.text))
+      t.is(isAwaitingVerification(sent), second !== undefined)
+      if (second) await confirmAsSecondPerson(second.client, sent)
       const listed = office.deps.db.selectFrom('paperRecord').selectAll().where('act', '=', act)
       const standing = await listed.where('withdrawnOn', 'is', null).orderBy('id', 'desc').executeTakeFirst()
       t.like(standing, {signer: signer.name, unverified: 0, comparedByName: second?.name ?? null})

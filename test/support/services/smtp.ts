@@ -8,17 +8,17 @@ import type {ExecutionContext} from 'ava'
 import {type ParsedMail, simpleParser} from 'mailparser'
 import {SMTPServer, type SMTPServerOptions} from 'smtp-server'
 import type {Deps, MailConfig} from '#core'
-import {sendDue} from '#services/mail'
-import {certificate} from '../servers/certificate.ts'
+import {sendDueMail} from '#services/mail'
+import {loopbackCertificate} from '../servers/certificate.ts'
 
 /** An email that the test server received. `rcpt` is the envelope recipient, and `links` are the URLs in its text. */
-export type Received = ParsedMail & {rcpt: string; links: string[]; secure: boolean}
+export type ReceivedMail = ParsedMail & {rcpt: string; links: string[]; secure: boolean}
 
-export const answer = (responseCode: number, text: string) => Object.assign(new Error(text), {responseCode})
+export const smtpErrorResponse = (responseCode: number, text: string) => Object.assign(new Error(text), {responseCode})
 
 async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options: SMTPServerOptions = {}) {
   const smtp = {
-    received: [] as Received[],
+    received: [] as ReceivedMail[],
     /**
      * The server's behaviour: `down` drops connections, `hang` never sends a greeting, and `hang-after-data` receives
      * an email but never acknowledges it.
@@ -29,19 +29,19 @@ async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options: SMTPSe
     connections: 0,
   }
   const server = new SMTPServer({
-    ...certificate(),
+    ...loopbackCertificate(),
     disableReverseLookup: true,
     closeTimeout: 1,
     onConnect: (_session, done) => (smtp.mode === 'hang' ? undefined : done()),
     onAuth: ({username, password}, _session, done) =>
-      username === 'mukda' && password === 'p@ss word' ? done(null, {user: username}) : done(answer(535, 'No')),
+      username === 'mukda' && password === 'p@ss word' ? done(null, {user: username}) : done(smtpErrorResponse(535, 'No')),
     onRcptTo({address: path}, _session, done) {
       const code = smtp.refuse.get(path)
-      done(code ? answer(code, `<${path}> is not taken`) : null)
+      done(code ? smtpErrorResponse(code, `<${path}> is not taken`) : null)
     },
     async onData(stream, {envelope, secure}, done) {
       const mail = await simpleParser(stream, {skipTextToHtml: true}).catch(() => null)
-      if (!mail) return done(answer(451, 'Broken off'))
+      if (!mail) return done(smtpErrorResponse(451, 'Broken off'))
       const links = mail.text?.match(/https?:\/\/\S+/g) ?? []
       smtp.received.push({...mail, rcpt: envelope.rcptTo.map(({address}) => address).join(), links, secure})
       if (smtp.mode !== 'hang-after-data') done()
@@ -74,7 +74,7 @@ export async function withMail(
     oauth: null,
     connections: 3,
     perMinute: null,
-    ca: certificate().cert,
+    ca: loopbackCertificate().cert,
     from: {name: 'มุกดา', address: 'mukda@example.go.th'},
     site,
   }
@@ -82,22 +82,22 @@ export async function withMail(
   return Object.assign(smtp, {
     config,
     /** Sends the emails that are due, as Mukda does every second, and returns those that the server received. */
-    async deliver(): Promise<Received[]> {
+    async deliver(): Promise<ReceivedMail[]> {
       const before = smtp.received.length
-      await sendDue(deps, smtp.mode.startsWith('hang') ? {patienceMs: 1500} : {})
+      await sendDueMail(deps, smtp.mode.startsWith('hang') ? {patienceMs: 1500} : {})
       return smtp.received.slice(before)
     },
   })
 }
 
 /** Stores an account's email address as already confirmed. */
-export async function giveAddress(deps: Deps, accountId: string, address: string): Promise<void> {
+export async function setConfirmedEmail(deps: Deps, accountId: string, address: string): Promise<void> {
   await deps.db.deleteFrom('mailAddress').where('accountId', '=', accountId).execute()
   await deps.db.insertInto('mailAddress').values({accountId, address, confirmedAt: deps.clock.now()}).execute()
 }
 
 /** Advances the clock of `deps`, for example until a deferred email is due. */
-export function minutesLater(deps: Deps, minutes: number): void {
+export function advanceClockMinutes(deps: Deps, minutes: number): void {
   const {now} = deps.clock
   deps.clock.now = () => new Date(Date.parse(now()) + minutes * 60_000).toISOString()
 }

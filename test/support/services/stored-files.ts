@@ -1,12 +1,12 @@
 import type {Deps} from '#core'
 import type {Client} from '../app.ts'
-import {samples} from './files.ts'
+import {sampleFileBytes} from './files.ts'
 
 /** A PDF whose content holds its own name, to look for in the database. */
 export const pdfNamed = (name: string, field = 'files') => ({
   field,
   name,
-  bytes: Buffer.concat([samples.pdf, Buffer.from(`% ${name}`)]),
+  bytes: Buffer.concat([sampleFileBytes.pdf, Buffer.from(`% ${name}`)]),
 })
 
 /** Whether the text appears unencrypted in the name or content of any stored file. */
@@ -19,5 +19,5 @@ export async function isStoredPlain({db}: Pick<Deps, 'db'>, text: string): Promi
 export type TrailEvent = {href: string; what: string; who: string}
 
 /** The events of a record that this reader finds in the trail. */
-export const trailOf = async (client: Client, subject: string, address: string): Promise<TrailEvent[]> =>
+export const readRecordTrail = async (client: Client, subject: string, address: string): Promise<TrailEvent[]> =>
   (await client.getJson(`/trail?subject=${subject}&id=${address.split('/').at(-1)}`)).json().items

@@ -1,11 +1,11 @@
 import {modules} from '#app/modules.ts'
-import {areasOf} from '#services/api'
+import {listTokenAreas} from '#services/api'
 import type {Client} from '../app.ts'
 
-export const usualToken = {name: 'รายงานใน Excel', areas: areasOf(modules), access: 'write', lastDay: '2027-04-15'}
+export const defaultTokenInput = {name: 'รายงานใน Excel', areas: listTokenAreas(modules), access: 'write', lastDay: '2027-04-15'}
 
 /** Creates an API client that sends a bearer token, and no cookie or origin. */
-export function programWith(client: Client, secret: string) {
+export function apiClientWithToken(client: Client, secret: string) {
   const headers = {authorization: `Bearer ${secret}`, origin: '', accept: '*/*'}
   const nobody = client.as(null)
   return {
@@ -16,8 +16,8 @@ export function programWith(client: Client, secret: string) {
 }
 
 /** Creates an API token for a user, and returns an API client that uses it. */
-export async function programOf(owner: Client, fields: Partial<typeof usualToken> = {}) {
-  const made = await owner.postJson('/account/tokens', {...usualToken, ...fields})
+export async function createApiClient(owner: Client, fields: Partial<typeof defaultTokenInput> = {}) {
+  const made = await owner.postJson('/account/tokens', {...defaultTokenInput, ...fields})
   if (made.status !== 201) throw new Error(made.text)
-  return {...programWith(owner, made.json().token), id: String(made.json().id)}
+  return {...apiClientWithToken(owner, made.json().token), id: String(made.json().id)}
 }

@@ -1,8 +1,8 @@
 import type {Client} from '../client.ts'
-import {meant} from '../html.ts'
+import {unescapeTemplateHtml} from '../html.ts'
 
 /** The text with which the wording editor opens. */
-export const wordingAt = async (client: Client, editor: string): Promise<string> =>
+export const readEditorWording = async (client: Client, editor: string): Promise<string> =>
   (await client.getJson(editor)).json().form.fields.wording.value
 
 /** Opens the wording editor, changes its text and sends the form. Saving answers 303. */
@@ -15,5 +15,5 @@ export async function reword(client: Client, editor: string, change: (text: stri
 export async function printedText(client: Client, address: string): Promise<string> {
   const {status, text} = await client.get(address)
   if (status !== 200) throw new Error(`${address} answered ${status}`)
-  return meant((/<main.*<\/main>/s.exec(text)?.[0] ?? '').replace(/<\/(p|h\d|td|li)>/g, '\n').replace(/<[^>]*>/g, ''))
+  return unescapeTemplateHtml((/<main.*<\/main>/s.exec(text)?.[0] ?? '').replace(/<\/(p|h\d|td|li)>/g, '\n').replace(/<[^>]*>/g, ''))
 }

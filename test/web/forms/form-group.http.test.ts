@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import type {Module} from '#core'
 import {conflict, forbidden, newId} from '#lib'
-import {byRow, numberedRows} from '#modules/audit/fieldwork/stage/stage-form.ts'
-import {describe} from '#services/api/description.ts'
+import {flattenRowValues, numberedRows} from '#modules/audit/fieldwork/stage/stage-form.ts'
+import {buildOpenApiDocument} from '#services/api/description.ts'
 import {field, formGroup} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {serve, testDeps} from '../../support/app.ts'
@@ -115,7 +115,7 @@ once('a user must confirm new or changed tab-separated text whose columns are am
   const inRow = await send(
     'ก',
     page,
-    byRow([{id: 'a'}], () => ({reply: uncertain})),
+    flattenRowValues([{id: 'a'}], () => ({reply: uncertain})),
   )
   t.regex(inRow.text, />[^<{]*7[^<{]*: ระบบระบุคอลัมน์ไม่ได้/)
 })
@@ -180,7 +180,7 @@ once('a form that is sent twice runs once, and leads to the same page', async (t
 
 once('the OpenAPI description lists every declared field of a form', async (t) => {
   const {deps} = await office(t)
-  const {paths} = JSON.parse(JSON.stringify(await describe(deps)))
+  const {paths} = JSON.parse(JSON.stringify(await buildOpenApiDocument(deps)))
   const [, {properties}] = paths['/trial/{id}'].post.requestBody.content['application/json'].schema.allOf
   t.deepEqual(Object.keys(properties), Object.keys(fields))
   t.is(properties.process.maxLength, 10)

@@ -7,7 +7,7 @@ import {optionalText} from '#web/fields'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
-import {asShown} from '../../support/personnel/official-form.ts'
+import {prefilledValues} from '../../support/personnel/official-form.ts'
 
 const once = onceOf(test)
 
@@ -61,7 +61,7 @@ async function office(t: ExecutionContext) {
 
 async function open(client: Client) {
   const {form} = (await client.getJson('/trial/edit')).json()
-  return {...asShown(form), baseline: String(form.baseline)}
+  return {...prefilledValues(form), baseline: String(form.baseline)}
 }
 
 const inputValue = (html: string, name: string) =>

@@ -5,12 +5,12 @@ import type {AddressInfo} from 'node:net'
 import {brotliDecompressSync, gunzipSync} from 'node:zlib'
 import test from 'ava'
 import Koa from 'koa'
-import {assets} from '#web'
+import {assetsMiddleware} from '#web'
 import {assetUrl} from '#web/rendering/assets.ts'
-import {own, subset} from '#web/rendering/stylesheet.ts'
+import {ownStylesheets, removeUnusedCss} from '#web/rendering/stylesheet.ts'
 
 const app = new Koa()
-app.use(assets())
+app.use(assetsMiddleware())
 app.use((ctx) => {
   ctx.body = 'page'
 })
@@ -45,7 +45,7 @@ test('a static file is served as immutable under a URL that contains its content
 
 test('every CSS file except the page-specific files is included in the main stylesheet', (t) => {
   const files = readdirSync('views/assets').filter((name) => name.endsWith('.css') && !name.endsWith('.page.css'))
-  t.deepEqual(files, own.map((name) => `${name}.css`).sort())
+  t.deepEqual(files, ownStylesheets.map((name) => `${name}.css`).sort())
 })
 
 test('a static file is served with Brotli, with gzip or uncompressed, with identical content', async (t) => {
@@ -104,5 +104,5 @@ test('the assets for a first visit total less than 100 kB when compressed', asyn
 test('stylesheet subsetting keeps only the rules whose classes are used in a view', (t) => {
   const css =
     '@charset "x";a{b:c}.card .x,.card:not(.gone){d:"};e"}.gone{f:g}@media print{.gone{h:i}.card{j:k}}@media x{.gone{l:m}}@keyframes n{to{o:p}}'
-  t.is(subset(css, new Set(['card'])), 'a{b:c}.card:not(.gone){d:"};e"}@media print{.card{j:k}}@keyframes n{to{o:p}}')
+  t.is(removeUnusedCss(css, new Set(['card'])), 'a{b:c}.card:not(.gone){d:"};e"}@media print{.card{j:k}}@keyframes n{to{o:p}}')
 })

@@ -4,12 +4,12 @@ import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {quick} from '../../support/marks.ts'
-import {signedIn} from '../../support/people.ts'
-import {viewsWith} from './sample.ts'
+import {signedInClient} from '../../support/people.ts'
+import {copyViewsWith} from './sample.ts'
 
 const level = 'ชำนาญการ'
 const render = createRenderer(
-  viewsWith({
+  copyViewsWith({
     'sample/shown': '<td data-label="{{level}}">{{level}} {{count}}</td>{{t "list.remove" label=level}}',
     'sample/kept': `<input value="{{#if level}}{{level}}{{/if}}"><textarea>{{level}}</textarea>
       <p class="quiet as-typed">{{level}}</p>{{> partials/form/help id="level" help=level}}
@@ -34,7 +34,7 @@ quick(test)('markup next to a translated term is still escaped', (t) => {
 
 onceOf(test)('on an English page an option still submits its Thai value, and JSON responses stay Thai', async (t) => {
   const deps = await seeded(t, exampleProvince)
-  const hr = await signedIn(deps, await serve(t, deps), 'hr-head')
+  const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
   const form = await hr.get('/personnel/officials/new?lang=en')
   t.regex(form.text, /value="พนักงานราชการ"[^>]*>(<span[^>]*>)?Government employee</)
   const list = await hr.get('/personnel/officials?lang=en')

@@ -6,7 +6,7 @@ import {
   baht,
   choice,
   choices,
-  flag,
+  checkboxFlag,
   optionalBaht,
   optionalChoice,
   optionalText,
@@ -14,7 +14,7 @@ import {
   optionalWholeNumber,
   requiredText,
   thaiDate,
-  ticked,
+  requiredTickedIds,
   wholeNumber,
   zodProblems,
 } from '#web/fields'
@@ -80,15 +80,15 @@ test('choice fields accept only the offered options', (t) => {
 })
 
 test('a checkbox is parsed as true when ticked and false when absent', (t) => {
-  t.is(read(flag(), 'yes'), true)
-  t.is(read(flag(), undefined), false)
+  t.is(read(checkboxFlag(), 'yes'), true)
+  t.is(read(checkboxFlag(), undefined), false)
 })
 
 test('a list of ticked values is deduplicated, must not be empty, and is limited to what a database query can take', (t) => {
-  t.deepEqual(read(ticked(), ['a', 'b', 'a']), ['a', 'b'])
-  t.is(read(ticked(), undefined), 'form.choiceRequired')
+  t.deepEqual(read(requiredTickedIds(), ['a', 'b', 'a']), ['a', 'b'])
+  t.is(read(requiredTickedIds(), undefined), 'form.choiceRequired')
   const many = Array.from({length: 34_000}, (_, at) => String(at))
-  t.is(read(ticked(), many), 'form.tooMany')
+  t.is(read(requiredTickedIds(), many), 'form.tooMany')
 })
 
 test('all validation errors are reported together, one per field and keyed by the field’s path', (t) => {
@@ -110,7 +110,7 @@ test('for any input, a field returns either a value or an error that has a messa
     wholeNumber(1, 9),
     choice(['a']),
     choices(['a']),
-    flag(),
+    checkboxFlag(),
     z.string(),
     z.number(),
     z.url(),

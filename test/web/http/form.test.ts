@@ -1,11 +1,11 @@
 import test from 'ava'
 import {translator} from '#core'
 import {formModel} from '#web'
-import {fields} from './sample.ts'
+import {samplePageFields} from './sample.ts'
 
 const th = translator('th')
 const form = (values = {}, problems: Parameters<typeof formModel>[2] = []) =>
-  formModel({fields, submission: '01K0', version: 4}, values, problems, th)
+  formModel({fields: samplePageFields, submission: '01K0', version: 4}, values, problems, th)
 
 test('a form shows again exactly what the person typed', (t) => {
   const {fields} = form({name: ' สมชาย ', day: '1 ตค 69', pay: '25470', unit: 'b', duties: ['a', 'b'], agreed: 'yes'})
@@ -32,7 +32,7 @@ test('a field that was not sent is shown empty, in the order of the definition',
   const {list, fields: byName} = form()
   t.deepEqual(
     list.map(({name}) => name),
-    fields.map(({name}) => name),
+    samplePageFields.map(({name}) => name),
   )
   t.true(list.every(({value, error}) => value === '' && error === null))
   t.is(byName.name, list[0])
@@ -71,7 +71,7 @@ test('a form with a file field is multipart, and a form includes its submission 
   t.true(form().multipart)
   t.is(form().submission, '01K0')
   t.is(form().version, 4)
-  const {multipart, version} = formModel({fields: fields.slice(0, 1), submission: '01K1'}, {}, [], th)
+  const {multipart, version} = formModel({fields: samplePageFields.slice(0, 1), submission: '01K1'}, {}, [], th)
   t.false(multipart)
   t.is(version, null)
 })

@@ -4,7 +4,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import Koa, {type Middleware} from 'koa'
 import {Refusal} from '#lib'
-import {compress, leaveQueue, shedLoad} from '#web'
+import {compressionMiddleware, releaseRequestSlot, shedLoad} from '#web'
 
 async function served(t: ExecutionContext, ...steps: Middleware[]): Promise<string> {
   const app = new Koa()
@@ -21,7 +21,7 @@ const answering: Middleware = (ctx) => {
 }
 
 test('HTML and JSON responses are compressed, with a length that varies between responses', async (t) => {
-  const url = await served(t, compress(), answering)
+  const url = await served(t, compressionMiddleware(), answering)
   const lengths = new Set<number>()
   for (let time = 0; time < 10; time++) {
     const answer = await fetch(url)
@@ -37,7 +37,7 @@ test('HTML and JSON responses are compressed, with a length that varies between 
 })
 
 test('responses are not compressed for requests from other sites or for clients that do not accept gzip', async (t) => {
-  const url = await served(t, compress(), answering)
+  const url = await served(t, compressionMiddleware(), answering)
   const encodingFor = async (headers: Record<string, string>) =>
     (await fetch(url, {headers})).headers.get('content-encoding')
   t.is(await encodingFor({'sec-fetch-site': 'same-origin'}), 'gzip')
@@ -88,7 +88,7 @@ test('a request that has left the load-shedding queue does not block other reque
   const url = await served(t, shedLoad({batch: 1, underWay: 1, waitMs: 20}), async (ctx) => {
     ctx.body = 'done'
     if (ctx.path !== '/slow') return
-    leaveQueue(ctx)
+    releaseRequestSlot(ctx)
     begun.resolve()
     await stuck.promise
   })

@@ -3,11 +3,11 @@ import test from 'ava'
 import {langs} from '#core'
 import {createRenderer} from '#web'
 import {htmlProblems} from '../../support/html.ts'
-import {everything, layout, model, viewsWith} from './sample.ts'
+import {allPartialsTemplate, sampleLayout, samplePageModel, copyViewsWith} from './sample.ts'
 
 const render = createRenderer(
-  viewsWith({
-    'sample/everything': everything,
+  copyViewsWith({
+    'sample/everything': allPartialsTemplate,
     'sample/value': '{{person.name}}',
     'sample/if': '{{#if can.edit}}x{{/if}}',
     'sample/unless': '{{#unless can.edit}}x{{/unless}}',
@@ -29,13 +29,13 @@ const render = createRenderer(
 )
 
 test('a page with every partial on it is valid HTML in both languages', async (t) => {
-  for (const lang of langs) t.deepEqual(await htmlProblems(render('sample/everything', model(lang), lang)), [])
+  for (const lang of langs) t.deepEqual(await htmlProblems(render('sample/everything', samplePageModel(lang), lang)), [])
 })
 
 test('a page without a user, banner, flash, crumbs or any slot but the main one is valid HTML', async (t) => {
-  const bare = {...layout('th'), user: null, banner: null, flash: null, nav: []}
+  const bare = {...sampleLayout('th'), user: null, banner: null, flash: null, nav: []}
   const only = createRenderer(
-    viewsWith({'sample/bare': '{{#*inline "main"}}<p>{{title}}</p>{{/inline}}{{> layouts/page}}'}),
+    copyViewsWith({'sample/bare': '{{#*inline "main"}}<p>{{title}}</p>{{/inline}}{{> layouts/page}}'}),
   )
   t.deepEqual(await htmlProblems(only('sample/bare', {layout: bare, title: 'ว่าง', crumbs: []}, 'th')), [])
 })
@@ -45,7 +45,7 @@ test('an error page is valid HTML and shows the request id', async (t) => {
     const page = render(
       'error',
       {
-        layout: layout('th'),
+        layout: sampleLayout('th'),
         title: 'ขัดข้อง',
         typed: null,
         remedy: null,
@@ -82,7 +82,7 @@ test('the number 0 is displayed and submitted, and only a missing value is omitt
 })
 
 test('user input is always HTML-escaped', (t) => {
-  const page = render('sample/everything', model('th'), 'th')
+  const page = render('sample/everything', samplePageModel('th'), 'th')
   t.false(page.includes('<script>'))
   t.true(page.includes('&quot;&gt;&lt;script&gt;'))
   t.true(page.includes('สมชาย &lt;ใจดี&gt;'))
@@ -99,7 +99,7 @@ test('rendering throws if a value or block uses a name that the model lacks', (t
   t.throws(() => render('sample/partial', {icon: 'no-such-icon'}, 'th'), {message: /no-such-icon/})
   t.throws(() => render('sample/given', {label: 'ก'}, 'th'), {message: /label/})
   t.throws(() => render('sample/two-words', {label: 'ก'}, 'th'), {message: /day/})
-  t.throws(() => render('sample/field', model('th'), 'th'))
+  t.throws(() => render('sample/field', samplePageModel('th'), 'th'))
   t.throws(() => render('sample/no-such-view', {}, 'th'), {message: /no-such-view/})
 })
 
@@ -137,7 +137,7 @@ test('nested `each` blocks can access the parent context', (t) => {
 })
 
 test('a textarea preserves the line breaks of its text', (t) => {
-  const {form} = model('th')
+  const {form} = samplePageModel('th')
   const page = render('sample/textarea', {list: form.list.filter(({kind}) => kind === 'textarea')}, 'th')
   t.true(page.includes('>\nหนึ่ง\nสอง</textarea>'))
 })
@@ -157,12 +157,12 @@ test('no view uses a formatting helper’s name without an argument', (t) => {
 
 test('a view can extend another view by filling an additional slot', (t) => {
   const both = createRenderer(
-    viewsWith({
+    copyViewsWith({
       'sample/base': '{{#*inline "main"}}<p>{{title}}</p>{{/inline}}{{> layouts/page}}',
       'sample/more': '{{#*inline "aside"}}<p>beside</p>{{/inline}}\n{{> sample/base}}',
     }),
   )
-  const page = {layout: layout('th'), title: 'ชื่อ', crumbs: []}
+  const page = {layout: sampleLayout('th'), title: 'ชื่อ', crumbs: []}
   t.regex(both('sample/more', page, 'th'), /<p>ชื่อ<\/p>[\s\S]*<p>beside<\/p>/)
   t.notRegex(both('sample/base', page, 'th'), /beside/)
 })

@@ -8,7 +8,7 @@ import {type FieldDefinition, formModel} from '#web'
 import {viewsFolder} from '#web/rendering/read-views.ts'
 
 /** Copies the views into a temporary folder, adds the templates in `more` by path, and returns the folder. */
-export function viewsWith(more: Record<string, string>): string {
+export function copyViewsWith(more: Record<string, string>): string {
   const folder = mkdtempSync(join(tmpdir(), 'views-'))
   cpSync(viewsFolder, folder, {recursive: true})
   for (const [path, source] of Object.entries(more)) {
@@ -18,7 +18,7 @@ export function viewsWith(more: Record<string, string>): string {
   return folder
 }
 
-export const layout = (lang: Lang) => ({
+export const sampleLayout = (lang: Lang) => ({
   lang,
   otherLang: {label: 'English', href: '?lang=en'},
   product: 'มุกดา',
@@ -56,7 +56,7 @@ const options = [
   {value: 'b', label: 'ข'},
 ]
 
-export const fields: FieldDefinition[] = [
+export const samplePageFields: FieldDefinition[] = [
   {name: 'name', kind: 'text', label: 'layout.account', help: 'layout.none', max: 255, autocomplete: 'name'},
   {name: 'mail', kind: 'email', label: 'layout.account', optional: true},
   {name: 'count', kind: 'number', label: 'health.rows'},
@@ -73,9 +73,9 @@ export const fields: FieldDefinition[] = [
 
 const form = (lang: Lang) =>
   formModel(
-    {fields, submission: '01K0', version: 2},
+    {fields: samplePageFields, submission: '01K0', version: 2},
     {name: '"><script>', duties: ['b'], kind: 'a', agreed: 'yes', reason: 'หนึ่ง\nสอง'},
-    fields.map(({name}) => ({field: name, message: {key: 'form.required'}})),
+    samplePageFields.map(({name}) => ({field: name, message: {key: 'form.required'}})),
     translator(lang),
   )
 
@@ -92,8 +92,8 @@ const event = {what: 'อนุมัติ', who: 'สมชาย', actingFor:
 const tile = {label: 'ไม่รับ', value: '3', note: 'แก้ได้', href: '/x', tone: 'danger'}
 
 /** Builds the view model for `allPartialsTemplate`. */
-export const model = (lang: Lang) => ({
-  layout: layout(lang),
+export const samplePageModel = (lang: Lang) => ({
+  layout: sampleLayout(lang),
   title: 'หน้าตัวอย่าง',
   crumbs: [
     {label: 'งานของฉัน', href: '/'},
@@ -128,7 +128,7 @@ export const model = (lang: Lang) => ({
   form: form(lang),
 })
 
-export const everything = `
+export const allPartialsTemplate = `
 {{#*inline "status"}}{{> partials/badge/state state}}{{/inline}}
 {{#*inline "menu"}}{{> partials/menu items=more}}{{/inline}}
 {{#*inline "lead"}}<p class="lead">{{title}}</p>{{/inline}}

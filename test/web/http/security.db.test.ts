@@ -1,8 +1,8 @@
 import {once} from 'node:events'
 import {request} from 'node:http'
 import test from 'ava'
-import {senderOf} from '#web/http/request.ts'
-import {add} from '#web/http/sent.ts'
+import {resolveClientAddress} from '#web/http/request.ts'
+import {appendFieldValue} from '#web/http/sent.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
@@ -72,10 +72,10 @@ test('file uploads require a signed-in user, and a body above the size limit is 
 quick(test)(
   'a repeated form field is appended in place, because copying would let a small request block the server for minutes',
   (t) => {
-    const fields: Parameters<typeof add>[0] = Object.create(null)
-    for (const value of ['1', '2']) add(fields, 'a', value)
+    const fields: Parameters<typeof appendFieldValue>[0] = Object.create(null)
+    for (const value of ['1', '2']) appendFieldValue(fields, 'a', value)
     const before = fields.a
-    add(fields, 'a', '3')
+    appendFieldValue(fields, 'a', '3')
     t.is(fields.a, before)
     t.deepEqual(fields.a, ['1', '2', '3'])
   },
@@ -104,15 +104,15 @@ test('the demo serves direct requests and rejects requests forwarded by a proxy'
 
 quick(test)('X-Forwarded-For is used only if it comes from a configured trusted proxy', (t) => {
   const trusting = {trustedProxies: ['10.0.0.1', '10.0.0.2']}
-  t.is(senderOf({trustedProxies: []}, '203.0.113.7', '198.51.100.1'), '203.0.113.7')
-  t.is(senderOf(trusting, '10.0.0.1', '198.51.100.1'), '198.51.100.1')
-  t.is(senderOf(trusting, '10.0.0.1', '1.2.3.4, 198.51.100.1, 10.0.0.2'), '198.51.100.1')
-  t.is(senderOf(trusting, '::ffff:10.0.0.1', '198.51.100.1'), '198.51.100.1')
-  t.is(senderOf(trusting, '203.0.113.7', '198.51.100.1'), '203.0.113.7')
+  t.is(resolveClientAddress({trustedProxies: []}, '203.0.113.7', '198.51.100.1'), '203.0.113.7')
+  t.is(resolveClientAddress(trusting, '10.0.0.1', '198.51.100.1'), '198.51.100.1')
+  t.is(resolveClientAddress(trusting, '10.0.0.1', '1.2.3.4, 198.51.100.1, 10.0.0.2'), '198.51.100.1')
+  t.is(resolveClientAddress(trusting, '::ffff:10.0.0.1', '198.51.100.1'), '198.51.100.1')
+  t.is(resolveClientAddress(trusting, '203.0.113.7', '198.51.100.1'), '203.0.113.7')
 })
 
 quick(test)('a port added by a proxy is stripped from the client’s IP address', (t) => {
-  const sender = (forwarded: string) => senderOf({trustedProxies: ['10.0.0.1', '10.0.0.2:443']}, '10.0.0.1', forwarded)
+  const sender = (forwarded: string) => resolveClientAddress({trustedProxies: ['10.0.0.1', '10.0.0.2:443']}, '10.0.0.1', forwarded)
   for (const each of ['198.51.100.1:50123', '198.51.100.1:1, 10.0.0.2:2', '[::ffff:198.51.100.1]:3'])
     t.is(sender(each), '198.51.100.1')
   for (const each of ['[2001:db8::1:80]:50123', '[2001:db8::1:80]', '2001:db8::1:80'])

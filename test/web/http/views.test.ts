@@ -3,12 +3,12 @@ import test from 'ava'
 import Handlebars from 'handlebars'
 import {langs} from '#core'
 import {createRenderer} from '#web'
-import {compose} from '#web/rendering/compose.ts'
+import {composeTemplate} from '#web/rendering/compose.ts'
 import {englishView} from '#web/rendering/english-view.ts'
 import {pageParts} from '#web/rendering/parts.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
-import {viewLabels} from '#web/rendering/view-labels.ts'
-import {everything, model, viewsWith} from './sample.ts'
+import {createTemplateHelpers} from '#web/rendering/view-labels.ts'
+import {allPartialsTemplate, samplePageModel, copyViewsWith} from './sample.ts'
 
 const views = [...readViews(viewsFolder)]
 const found = (pattern: RegExp) =>
@@ -64,25 +64,25 @@ test('every static file a view names exists', (t) => {
 test('every view can be compiled', (t) => {
   const sources = new Map(views)
   for (const [path, source] of views) {
-    t.notThrows(() => Handlebars.precompile(compose(source, sources, String), {strict: true}), path)
+    t.notThrows(() => Handlebars.precompile(composeTemplate(source, sources, String), {strict: true}), path)
     t.notThrows(() => Handlebars.parse(englishView(path, source)), path)
   }
 })
 
 test('a template with its partials inlined renders the same HTML as plain Handlebars', (t) => {
-  const folder = viewsWith({'sample/everything': everything})
+  const folder = copyViewsWith({'sample/everything': allPartialsTemplate})
   const thai = readViews(folder)
   const english = new Map([...thai].map(([path, source]) => [path, englishView(path, source)]))
   for (const lang of langs) {
     const sources = lang === 'en' ? english : thai
     const plain = Handlebars.create()
     plain.registerHelper({
-      ...viewLabels(lang),
+      ...createTemplateHelpers(lang),
       ...pageParts((path, values) => plain.compile(sources.get(path) ?? '')(values)),
     })
     for (const [path, source] of sources) plain.registerPartial(path, source)
-    const slow = plain.compile<object>(sources.get('sample/everything') ?? '', {preventIndent: true})(model(lang))
-    const fast = createRenderer(folder)('sample/everything', model(lang), lang)
+    const slow = plain.compile<object>(sources.get('sample/everything') ?? '', {preventIndent: true})(samplePageModel(lang))
+    const fast = createRenderer(folder)('sample/everything', samplePageModel(lang), lang)
     const bare = (text: string) => text.replace(/\s+/g, ' ').replace(/> </g, '><')
     t.is(bare(fast), bare(slow))
   }

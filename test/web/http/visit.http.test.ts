@@ -8,7 +8,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/personnel/province.ts'
+import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 test('a language chosen in the page header lasts for the visit, until the account’s language is changed', async (t) => {
   const deps = await testDeps(t)
@@ -37,7 +37,7 @@ test('an upload with too many files is rejected with the names of the excess fil
 
 test('units with the same name have distinct labels in the role assignment form', async (t) => {
   const deps = await testDeps(t)
-  await province(deps)
+  await insertExampleUnits(deps)
   const admin = await person(deps, {roles: ['administrator']})
   const {accountId} = await person(deps)
   const page = await (await serve(t, deps)).as(admin.cookie).getJson(`/accounts/${accountId}/grants/new`)

@@ -3,7 +3,7 @@ import {yearChoice} from '#web/rendering/year-choice.ts'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {quick} from '../../support/marks.ts'
-import {signedIn} from '../../support/people.ts'
+import {signedInClient} from '../../support/people.ts'
 
 const linksOf = (labels: string[], shown: string) =>
   labels.map((label) => ({label, href: label, current: label === shown}))
@@ -56,7 +56,7 @@ test('every yearly page has exactly one year picker, whose arrow opens the year 
   const nobody = await serve(t, deps)
   const shownOn = (text: string) => [...text.matchAll(/class="year-shown">\D*(\d{4})/g)].map(([, year]) => year)
   for (const [account, paths] of Object.entries(pages)) {
-    const client = await signedIn(deps, nobody, account)
+    const client = await signedInClient(deps, nobody, account)
     for (const path of paths) {
       const {text} = await client.get(path)
       t.is(shownOn(text).length, 1, path)

@@ -3,8 +3,8 @@ import Handlebars from 'handlebars'
 import type {Lang} from '#thai'
 import {englishView} from '#web/rendering/english-view.ts'
 import {pageParts} from '#web/rendering/parts.ts'
-import {joinLines, readViews, viewsFolder} from '#web/rendering/read-views.ts'
-import {viewLabels} from '#web/rendering/view-labels.ts'
+import {joinTemplateLines, readViews, viewsFolder} from '#web/rendering/read-views.ts'
+import {createTemplateHelpers} from '#web/rendering/view-labels.ts'
 
 const views = readViews(viewsFolder)
 
@@ -12,23 +12,23 @@ function render(template: string, model: object = {}, lang: Lang = 'th'): string
   const handlebars = Handlebars.create()
   const fill = (source = '', values = model) => handlebars.compile(source, {strict: true})(values)
   handlebars.registerPartial(Object.fromEntries(views))
-  handlebars.registerHelper({...viewLabels(lang), ...pageParts((path, values) => fill(views.get(path), values))})
-  const source = joinLines(template)
+  handlebars.registerHelper({...createTemplateHelpers(lang), ...pageParts((path, values) => fill(views.get(path), values))})
+  const source = joinTemplateLines(template)
   return fill(lang === 'en' ? englishView('sample', source) : source)
 }
 
 const bodyOf = (table: string) => table.slice(table.indexOf('<tbody>') + 7, table.lastIndexOf('</tbody>'))
 
 test('template line breaks and indentation are removed, but become a space between attributes and between arguments', (t) => {
-  t.is(joinLines('<p>\n  เรียน\n  {{name}}\n</p>\n'), '<p>เรียน{{name}}</p>')
+  t.is(joinTemplateLines('<p>\n  เรียน\n  {{name}}\n</p>\n'), '<p>เรียน{{name}}</p>')
   t.is(
-    joinLines('<a{{> aria}}\n    id="a"\n    {{#if b}}hidden{{/if}}>'),
+    joinTemplateLines('<a{{> aria}}\n    id="a"\n    {{#if b}}hidden{{/if}}>'),
     '<a{{> aria}} id="a" {{#if b}}hidden{{/if}}>',
   )
   t.is(render('<input\n  {{#if a}}required{{/if}}>', {a: true}), '<input required>')
   t.is(render('<input\n  {{~#if a}} required{{/if}}>', {a: false}), '<input>')
-  t.is(joinLines('{{#card\n    (t "a")\n    id="b"}}'), '{{#card (t "a") id="b"}}')
-  t.is(joinLines('one{{space}}\n  two{{lineEnd}}\n  three  four'), 'one two\nthree  four')
+  t.is(joinTemplateLines('{{#card\n    (t "a")\n    id="b"}}'), '{{#card (t "a") id="b"}}')
+  t.is(joinTemplateLines('one{{space}}\n  two{{lineEnd}}\n  three  four'), 'one two\nthree  four')
 })
 
 test('user text keeps its line breaks and spaces inside a shared part', (t) => {
@@ -85,7 +85,7 @@ test('a table’s first column is the row header, and other cells have a data-la
   {{/table}}`
   t.is(
     render(template, {rows: [{name: 'A', pay: 5}], showsAge: false, unit: 'baht'}),
-    joinLines(`<table class="list">
+    joinTemplateLines(`<table class="list">
       <thead><tr><th scope="col">Name</th><th scope="col" class="number">Pay</th></tr></thead>
       <tbody><tr><th scope="row">A</th><td class="number" data-label="Pay">5 baht</td></tr></tbody>
       <tfoot><tr><td>baht</td></tr></tfoot>
@@ -102,7 +102,7 @@ test('columns generated from the model take a row’s cells in order', (t) => {
   const rows = [{group: 'G', name: 'A', cells: [{text: 'a'}, {text: 'b', as: 'nowrap'}]}]
   t.is(
     bodyOf(render(template, {rows, years: [2569, 2570]})),
-    joinLines(`<tr class="part"><th colspan="3" scope="rowgroup">G</th></tr>
+    joinTemplateLines(`<tr class="part"><th colspan="3" scope="rowgroup">G</th></tr>
       <tr><th scope="row">A</th><td data-label="2569">a</td><td class="nowrap" data-label="2570">b</td></tr>`),
   )
 })

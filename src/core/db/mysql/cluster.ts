@@ -16,7 +16,7 @@ import {camelCase, snakeCase} from '../camel-case.ts'
 import type {Database, Writer} from '../database.ts'
 import {columnsOfTable} from '../table-columns.ts'
 import {inCluster} from './dialect.ts'
-import {noAnswer, outlastFailure} from './errors.ts'
+import {databaseTimeoutError, retryDuringFailover} from './errors.ts'
 
 /**
  * A row that can be locked. A locking query must select its table's key, which identifies the row on every cluster
@@ -25,7 +25,7 @@ import {noAnswer, outlastFailure} from './errors.ts'
 export type Lockable = {id?: unknown; keyHash?: unknown; accountId?: unknown}
 
 /** Tables whose triggers reject every update. */
-const appendOnly = new Set([
+const appendOnlyTables = new Set([
   'follow_up',
   'holiday_change',
   'holiday_year',
@@ -39,8 +39,8 @@ const appendOnly = new Set([
 const firstColumn = (table: string, names: string[]) => names.find((name) => columnsOfTable(table)?.includes(name))
 
 /** Returns the column that is changed and restored to replicate a row lock, if the table has a suitable one. */
-export const touchedColumn = (table: string): string | undefined =>
-  appendOnly.has(table) ? undefined : firstColumn(table, ['version', 'recorded_at', 'stored_at', 'last_at'])
+export const findLockTouchColumn = (table: string): string | undefined =>
+  appendOnlyTables.has(table) ? undefined : firstColumn(table, ['version', 'recorded_at', 'stored_at', 'last_at'])
 
 /** Returns the table that a locking query locks: the table whose `id` it selects, which may be a joined table. */
 function lockedTable({selections = [], from}: SelectQueryNode): string {
@@ -56,7 +56,7 @@ function lockedTable({selections = [], from}: SelectQueryNode): string {
  * locked row gets a write with no lasting effect. Of two transactions that lock a row on different nodes, only one can
  * then commit.
  */
-export function announceLocks(db: Writer): KyselyPlugin {
+export function replicateRowLocks(db: Writer): KyselyPlugin {
   let table = ''
   return {
     transformQuery({node}) {
@@ -67,8 +67,8 @@ export function announceLocks(db: Writer): KyselyPlugin {
       const key = firstColumn(table, ['id', 'key_hash', 'account_id']) ?? 'id'
       const keys = new Set(result.rows.map((row) => row[camelCase(key)]))
       if (keys.has(undefined)) throw new Error(`a lock must select ${table}.${key}`)
-      const column = touchedColumn(table)
-      await inBatches([...keys], (some) => (column ? touch(db, {table, key, column}, some) : standIn(db, table, some)))
+      const column = findLockTouchColumn(table)
+      await inBatches([...keys], (some) => (column ? touchRows(db, {table, key, column}, some) : writeLockPlaceholders(db, table, some)))
       return result
     },
   }
@@ -78,7 +78,7 @@ export function announceLocks(db: Writer): KyselyPlugin {
  * Writes rows without changing them. Galera does not replicate a no-op update, so a value is inverted twice, in one
  * statement so that no other statement sees it inverted. Plugins are bypassed, because the write needs no audit event.
  */
-function touch(db: Writer, {table, key, column}: Record<'table' | 'key' | 'column', string>, keys: unknown[]) {
+function touchRows(db: Writer, {table, key, column}: Record<'table' | 'key' | 'column', string>, keys: unknown[]) {
   const value = sql.id(table, column)
   const turned = column === 'version' ? sql`-1 - ${value}` : sql`reverse(${value})`
   return sql`insert into ${sql.id(table)}
@@ -91,7 +91,7 @@ function touch(db: Writer, {table, key, column}: Record<'table' | 'key' | 'colum
  * Replicates locks on rows that cannot be updated, by inserting and deleting a placeholder row for each. A placeholder
  * conflicts with other locks on the row, but not with updates of it.
  */
-async function standIn(db: Writer, table: string, keys: unknown[]): Promise<void> {
+async function writeLockPlaceholders(db: Writer, table: string, keys: unknown[]): Promise<void> {
   const ids = keys.map((key) => `#${hash('sha256', `${table} ${key}`, 'base64url').slice(0, 25)}`)
   const standIns = ids.map((id) => ({id, at: ''}))
   await db.insertInto('submission').values(standIns).execute()
@@ -105,7 +105,7 @@ type Receipt = {id: string; at: string}
  * transaction inserts a receipt row for this purpose. A retryable error is thrown only when it is certain that nothing
  * was stored.
  */
-export async function withKnownOutcome<T>(
+export async function transactWithCommitCheck<T>(
   {db, clock}: {db: Kysely<Database>; clock: Clock},
   transaction: TransactionBuilder<Database>,
   act: (db: Writer) => Promise<T>,
@@ -131,10 +131,10 @@ export async function withKnownOutcome<T>(
  * replicating. Inserting a row with the receipt's ID ensures that it cannot commit later.
  */
 const wasCommitted = (db: Kysely<Database>, {id, at}: Receipt): Promise<boolean> =>
-  outlastFailure(async () => {
+  retryDuringFailover(async () => {
     await db.insertInto('submission').values({id, at, location: 'void'}).onDuplicateKeyUpdate({id}).execute()
     const row = await db.selectFrom('submission').select('location').where('id', '=', id).executeTakeFirstOrThrow()
     return row.location === null
   }).catch((cause) => {
-    throw noAnswer('the database did not say whether the change was stored', cause)
+    throw databaseTimeoutError('the database did not say whether the change was stored', cause)
   })

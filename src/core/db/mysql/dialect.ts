@@ -2,8 +2,8 @@
 import {connect} from 'node:net'
 import {type Dialect, MysqlDialect, MysqlQueryCompiler, type PrimitiveValueListNode} from 'kysely'
 import type {Reader} from '../database.ts'
-import type {Host, Servers} from './host.ts'
-import {poolOver} from './hosts.ts'
+import type {DatabaseHost, DatabaseServers} from './host.ts'
+import {createFailoverPool} from './hosts.ts'
 import {parseServerUrl, type ServerUrl} from './url.ts'
 
 type Address = ServerUrl['hosts'][number]
@@ -12,20 +12,20 @@ type Address = ServerUrl['hosts'][number]
  * Opens a socket with `_host` set, for TLS certificate verification. The driver passes no server name for an IP
  * address, so Node.js checks the certificate against `_host`, or against 'localhost' if that is missing.
  */
-const namedSocket = (address: Address) =>
+const openSocketWithHost = (address: Address) =>
   Object.assign(connect({...address, noDelay: true, keepAlive: true}), {_host: address.host})
 
 /**
  * Creates the connection pools for one database host. The driver is imported lazily, so that the embedded database
  * starts without it.
  */
-async function hostAt(servers: Servers, {login, socketPath, ssl}: ServerUrl, address: Address): Promise<Host> {
+async function createHost(servers: DatabaseServers, {login, socketPath, ssl}: ServerUrl, address: Address): Promise<DatabaseHost> {
   const {createPool} = await import('mysql2')
   const options = {
     ...login,
     ...address,
     ...(ssl && {ssl}),
-    ...(socketPath ? {socketPath} : ssl && {stream: () => namedSocket(address)}),
+    ...(socketPath ? {socketPath} : ssl && {stream: () => openSocketWithHost(address)}),
     charset: 'UTF8MB4_BIN',
     timezone: 'Z',
     dateStrings: true,
@@ -42,16 +42,16 @@ async function hostAt(servers: Servers, {login, socketPath, ssl}: ServerUrl, add
 }
 
 /** The hosts of each database, keyed by the adapter that the database shares with its transactions. */
-const known = new WeakMap<object, Servers>()
+const serversByAdapter = new WeakMap<object, DatabaseServers>()
 
 type Db = Pick<Reader, 'getExecutor'>
 
 /** Whether the database is a Galera cluster. False until the first connection has been made. */
-export const inCluster = (db: Db): boolean => known.get(db.getExecutor().adapter)?.isCluster === true
+export const inCluster = (db: Db): boolean => serversByAdapter.get(db.getExecutor().adapter)?.isCluster === true
 
 /** Whether a cluster has answered no query for a second, as happens while it detects a failed node. */
 export function isClusterSilent(db: Db): boolean {
-  const servers = known.get(db.getExecutor().adapter)
+  const servers = serversByAdapter.get(db.getExecutor().adapter)
   return servers?.isCluster === true && Date.now() - servers.answeredAt > 1000
 }
 
@@ -69,14 +69,14 @@ class ServerCompiler extends MysqlQueryCompiler {
 export function serverDialect(url: string): Dialect {
   const serverUrl = parseServerUrl(url)
   if (serverUrl.problems.length > 0) throw new Error(serverUrl.problems.join('; '))
-  const servers: Servers = {hosts: [], isCluster: false, answeredAt: 0}
+  const servers: DatabaseServers = {hosts: [], isCluster: false, answeredAt: 0}
   const dialect = new MysqlDialect({
     async pool() {
-      servers.hosts = await Promise.all(serverUrl.hosts.map((host) => hostAt(servers, serverUrl, host)))
-      return poolOver(servers)
+      servers.hosts = await Promise.all(serverUrl.hosts.map((host) => createHost(servers, serverUrl, host)))
+      return createFailoverPool(servers)
     },
   })
   const adapter = dialect.createAdapter()
-  known.set(adapter, servers)
+  serversByAdapter.set(adapter, servers)
   return Object.assign(dialect, {createAdapter: () => adapter, createQueryCompiler: () => new ServerCompiler()})
 }

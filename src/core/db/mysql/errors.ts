@@ -2,19 +2,19 @@
 import {setTimeout as pause} from 'node:timers/promises'
 
 /** Errors that mean this host cannot serve now and the next one should be tried. */
-const elsewhere =
+const hostUnavailableCodes =
   /^(ECONNREFUSED|ECONNRESET|EPIPE|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|ENOTFOUND|ENOENT|PROTOCOL_CONNECTION_LOST|ER_CON_COUNT_ERROR|ER_UNKNOWN_COM_ERROR|ER_SERVER_SHUTDOWN|ER_CLIENT_INTERACTION_TIMEOUT|HANDSHAKE_SSL_ERROR|HANDSHAKE_NO_SSL_SUPPORT)$/
 
 const connectionKilled = 1927
 
 type Fault = {code?: string; errno?: number; message?: string}
 
-export const hostIsAway = (error: unknown): boolean => {
+export const isHostUnavailableError = (error: unknown): boolean => {
   const {code, errno, message} = (error ?? {}) as Fault
-  return elsewhere.test(String(code)) || errno === connectionKilled || (message?.endsWith('in closed state') ?? false)
+  return hostUnavailableCodes.test(String(code)) || errno === connectionKilled || (message?.endsWith('in closed state') ?? false)
 }
 
-export const noAnswer = (message = 'the database does not answer', cause?: unknown) =>
+export const databaseTimeoutError = (message = 'the database does not answer', cause?: unknown) =>
   Object.assign(new Error(message, {cause}), {code: 'ETIMEDOUT'})
 
 const urls = 'DATABASE_URL and MIGRATION_DATABASE_URL'
@@ -28,7 +28,7 @@ const advice: Record<string, string> = {
 }
 
 /** Adds the host name and troubleshooting advice to a connection error. */
-export function withAdvice(error: unknown, host: string): unknown {
+export function withConnectionAdvice(error: unknown, host: string): unknown {
   const {code = '', message = ''} = error as Fault
   if (!advice[code]) return error
   const reason = message.replace(/(; if the root CA.*|[.\s]+)$/, '')
@@ -36,23 +36,23 @@ export function withAdvice(error: unknown, host: string): unknown {
 }
 
 /** Error codes of a cluster node that lost a write conflict with another node, or lost contact with the cluster. */
-const outvoted = /^ER_(LOCK_DEADLOCK|ERROR_DURING_COMMIT|QUERY_INTERRUPTED)$/
+const clusterConflictCodes = /^ER_(LOCK_DEADLOCK|ERROR_DURING_COMMIT|QUERY_INTERRUPTED)$/
 
-const passing = new WeakSet<object>()
+const transientErrors = new WeakSet<object>()
 
 /** Marks a cluster node's error as transient if a retry can succeed. */
-export function notePassing(error: unknown, isFirstStatement = false): void {
+export function markIfTransient(error: unknown, isFirstStatement = false): void {
   const {code = ''} = error as Fault
   // A lock timeout on the first statement means that the node could not catch up with the cluster.
   const isBehind = isFirstStatement && code === 'ER_LOCK_WAIT_TIMEOUT'
-  if (hostIsAway(error) || outvoted.test(code) || isBehind) passing.add(error as object)
+  if (isHostUnavailableError(error) || clusterConflictCodes.test(code) || isBehind) transientErrors.add(error as object)
 }
 
 /** How long to retry during a failover. A cluster takes about six seconds to evict an unresponsive node. */
 export const failoverMs = 20_000
 
 /** Retries `act` while a cluster recovers from a failure. With a single server, `act` runs only once. */
-export async function outlastFailure<T>(act: () => Promise<T>): Promise<T> {
+export async function retryDuringFailover<T>(act: () => Promise<T>): Promise<T> {
   let until: number | undefined
   for (let attempt = 1; ; attempt++) {
     try {
@@ -60,7 +60,7 @@ export async function outlastFailure<T>(act: () => Promise<T>): Promise<T> {
     } catch (error) {
       until ??= Date.now() + failoverMs
       // Remove the transient mark, so that an outer retry loop does not repeat the whole wait.
-      if (!passing.delete(error as object) || Date.now() > until) throw error
+      if (!transientErrors.delete(error as object) || Date.now() > until) throw error
       await pause(Math.min(2 ** attempt * 5, 300) * Math.random())
     }
   }

@@ -1,15 +1,15 @@
 // Manages the connections to one database host and monitors its health.
 import {setTimeout as pause} from 'node:timers/promises'
 import type {Pool, PoolConnection} from 'mysql2'
-import {isCached} from '../cached-texts.ts'
-import {hostIsAway, noAnswer, withAdvice} from './errors.ts'
+import {isReusableStatement} from '../cached-texts.ts'
+import {isHostUnavailableError, databaseTimeoutError, withConnectionAdvice} from './errors.ts'
 
 /** The hosts listed in one database URL, with their shared state. */
-export type Servers = {hosts: Host[]; isCluster: boolean; answeredAt: number}
+export type DatabaseServers = {hosts: DatabaseHost[]; isCluster: boolean; answeredAt: number}
 
-export type Host = {
+export type DatabaseHost = {
   name: string
-  servers: Servers
+  servers: DatabaseServers
   pool: Pool
   /** A pool with one extra connection for health checks, which stays free when all other connections hang. */
   spare: Pool
@@ -22,29 +22,29 @@ export type Host = {
 }
 
 /** The query timeout. Only migrations need longer. */
-const longestMs = 30_000
-const passedOverMs = 10_000
+const queryTimeoutMs = 30_000
+const avoidHostMs = 10_000
 /** A connection that was idle this long is pinged before it is used. */
-const restedMs = 5000
-const answerMs = 2000
+const pingAfterIdleMs = 5000
+const pingTimeoutMs = 2000
 /** A node that takes this long to answer gets a health check. */
-const suspectMs = 1000
+const healthCheckAfterMs = 1000
 
 /**
  * Error codes after which a host is avoided for a while, because a retry would be slow or fail again. A refused
  * connection is not listed, since that host may be back at once.
  */
-const slow = /^(ETIMEDOUT|EHOSTUNREACH|ER_UNKNOWN_COM_ERROR)$/
+const lastingFailureCodes = /^(ETIMEDOUT|EHOSTUNREACH|ER_UNKNOWN_COM_ERROR)$/
 
-let patient = 0
+let timeoutSuspensions = 0
 
 /** Switches the query timeout off, for the whole process, while `act` runs. */
 export async function withoutQueryTimeout<T>(act: () => Promise<T>): Promise<T> {
-  patient++
+  timeoutSuspensions++
   try {
     return await act()
   } finally {
-    patient--
+    timeoutSuspensions--
   }
 }
 
@@ -52,21 +52,21 @@ export async function withoutQueryTimeout<T>(act: () => Promise<T>): Promise<T> 
  * Ranks a host for new connections, lowest first: 0 is healthy, 1 recently timed out or lost a connection, and 2 failed
  * its health check.
  */
-export const rankOf = (host: Host): number => (host.hasFailed ? 2 : Number(host.awayUntil > Date.now()))
+export const rankHost = (host: DatabaseHost): number => (host.hasFailed ? 2 : Number(host.awayUntil > Date.now()))
 
 /** Awaits a host's response. Rejects after `limit` milliseconds, or as soon as the host fails its health check. */
-async function answerOf<T>(host: Host, answer: Promise<T>, limit: number | null): Promise<T> {
+async function awaitHostResponse<T>(host: DatabaseHost, answer: Promise<T>, limit: number | null): Promise<T> {
   const {promise, resolve, reject} = Promise.withResolvers<T>()
   answer.then(resolve, reject)
-  const timer = limit === null ? undefined : setTimeout(() => reject(noAnswer()), limit)
-  const doubt = host.servers.isCluster ? setInterval(() => watch(host), suspectMs) : undefined
+  const timer = limit === null ? undefined : setTimeout(() => reject(databaseTimeoutError()), limit)
+  const doubt = host.servers.isCluster ? setInterval(() => monitorHost(host), healthCheckAfterMs) : undefined
   if (limit !== null) host.waiting.add(reject)
   try {
     return await promise
   } catch (error) {
-    const isFailedNode = host.servers.isCluster && hostIsAway(error)
-    if (isFailedNode || slow.test(String((error as {code?: string}).code))) host.awayUntil = Date.now() + passedOverMs
-    if (isFailedNode) void watch(host)
+    const isFailedNode = host.servers.isCluster && isHostUnavailableError(error)
+    if (isFailedNode || lastingFailureCodes.test(String((error as {code?: string}).code))) host.awayUntil = Date.now() + avoidHostMs
+    if (isFailedNode) void monitorHost(host)
     throw error
   } finally {
     clearTimeout(timer)
@@ -75,59 +75,59 @@ async function answerOf<T>(host: Host, answer: Promise<T>, limit: number | null)
   }
 }
 
-type Shown = {Value: string}[]
+type StatusRows = {Value: string}[]
 
-const ownState = "show global status like 'wsrep_local_state_comment'"
+const localStateQuery = "show global status like 'wsrep_local_state_comment'"
 
 /**
  * A state query that a node answers only after synchronising with the cluster. A node that wakes from a freeze would
  * otherwise report itself healthy for a while.
  */
-const agreedState = `set statement wsrep_sync_wait=8 for ${ownState}`
+const syncedStateQuery = `set statement wsrep_sync_wait=8 for ${localStateQuery}`
 
 /** Whether a node answers, belongs to the majority and has caught up with it. */
-async function isSynced({spare}: Host, question: string): Promise<boolean> {
+async function isSynced({spare}: DatabaseHost, question: string): Promise<boolean> {
   const query = spare.promise().query(question)
-  const answer = query.then(([rows]) => (rows as Shown)[0]?.Value === 'Synced').catch(() => false)
-  return Promise.race([answer, pause(answerMs, false, {ref: false})])
+  const answer = query.then(([rows]) => (rows as StatusRows)[0]?.Value === 'Synced').catch(() => false)
+  return Promise.race([answer, pause(pingTimeoutMs, false, {ref: false})])
 }
 
 /**
  * Checks a node's health, to distinguish a slow statement from a failed node. A failed node is avoided and polled until
  * it recovers.
  */
-async function watch(host: Host): Promise<void> {
+async function monitorHost(host: DatabaseHost): Promise<void> {
   if (host.isWatched) return
   host.isWatched = true
   // Check twice, because the first timeout may have been caused by a pause in this process.
-  let isWell = (await isSynced(host, ownState)) || (await isSynced(host, ownState))
+  let isWell = (await isSynced(host, localStateQuery)) || (await isSynced(host, localStateQuery))
   while (!isWell && host.servers.hosts.includes(host)) {
     host.hasFailed = true
-    if (host.servers.hosts.some((other) => !other.hasFailed)) for (const giveUp of host.waiting) giveUp(noAnswer())
-    await pause(suspectMs, null, {ref: false})
-    isWell = await isSynced(host, agreedState)
+    if (host.servers.hosts.some((other) => !other.hasFailed)) for (const giveUp of host.waiting) giveUp(databaseTimeoutError())
+    await pause(healthCheckAfterMs, null, {ref: false})
+    isWell = await isSynced(host, syncedStateQuery)
     if (isWell) host.awayUntil = 0
   }
   host.hasFailed = false
   host.isWatched = false
 }
 
-export type Line = {host: Host; connection: PoolConnection}
+export type HostConnection = {host: DatabaseHost; connection: PoolConnection}
 
 const usedAt = new WeakMap<PoolConnection, number>()
 
 /** Sends a statement. Frequent ones are prepared, so that the server parses and plans them once and not every time. */
-export async function ask({host, connection}: Line, text: string, values?: unknown, limit = longestMs) {
+export async function sendStatement({host, connection}: HostConnection, text: string, values?: unknown, limit = queryTimeoutMs) {
   const answer = new Promise<unknown>((resolve, reject) => {
     const done = (error: unknown, result: unknown) => (error ? reject(error) : resolve(result))
-    if (isCached(text)) connection.execute(text, values as [], done)
+    if (isReusableStatement(text)) connection.execute(text, values as [], done)
     else connection.query(text, values as [], done)
   })
   usedAt.set(connection, Date.now())
   try {
-    return await answerOf(host, answer, patient > 0 && limit === longestMs ? null : limit)
+    return await awaitHostResponse(host, answer, timeoutSuspensions > 0 && limit === queryTimeoutMs ? null : limit)
   } catch (error) {
-    if (hostIsAway(error)) connection.destroy()
+    if (isHostUnavailableError(error)) connection.destroy()
     throw error
   }
 }
@@ -141,30 +141,30 @@ const modes = 'STRICT_ALL_TABLES,NO_ZERO_DATE,NO_ZERO_IN_DATE,ERROR_FOR_DIVISION
 const onlyMysql = `/*!80003 , group_concat_max_len=1048576, sort_buffer_size=2097152,
   information_schema_stats_expiry=0 */`
 
-async function setUp(line: Line): Promise<void> {
+async function setUp(line: HostConnection): Promise<void> {
   // A transaction that waits for a lock fails after ten seconds.
-  await ask(line, `set session sql_mode='${modes}', time_zone='+00:00', innodb_lock_wait_timeout=10 ${onlyMysql}`)
-  await ask(line, 'set session transaction isolation level read committed')
-  const [replication] = (await ask(line, "show global variables like 'wsrep_on'")) as Shown
+  await sendStatement(line, `set session sql_mode='${modes}', time_zone='+00:00', innodb_lock_wait_timeout=10 ${onlyMysql}`)
+  await sendStatement(line, 'set session transaction isolation level read committed')
+  const [replication] = (await sendStatement(line, "show global variables like 'wsrep_on'")) as StatusRows
   if (replication?.Value !== 'ON') return
   line.host.servers.isCluster = true
   // Make the node apply all of the cluster's commits before each read or write.
-  await ask(line, 'set session wsrep_sync_wait=7')
+  await sendStatement(line, 'set session wsrep_sync_wait=7')
 }
 
 /** Takes a connection from the host's pool. A new connection is initialised, and a long-idle one is pinged first. */
-export async function lineTo(host: Host): Promise<Line> {
+export async function connectToHost(host: DatabaseHost): Promise<HostConnection> {
   const coming = new Promise<PoolConnection>((resolve, reject) =>
     host.pool.getConnection((error, connection) => (error ? reject(error) : resolve(connection))),
   )
   try {
-    const line = {host, connection: await answerOf(host, coming, host.servers.isCluster ? longestMs : null)}
+    const line = {host, connection: await awaitHostResponse(host, coming, host.servers.isCluster ? queryTimeoutMs : null)}
     const used = usedAt.get(line.connection)
     if (used === undefined) await setUp(line)
-    else if (Date.now() - used >= restedMs) await ask(line, 'do 1', [], answerMs)
+    else if (Date.now() - used >= pingAfterIdleMs) await sendStatement(line, 'do 1', [], pingTimeoutMs)
     return line
   } catch (error) {
     coming.then((connection) => connection.destroy()).catch(() => {})
-    throw withAdvice(error, host.name)
+    throw withConnectionAdvice(error, host.name)
   }
 }

@@ -2,21 +2,21 @@
 // connections, hang or have left the cluster.
 import {setTimeout as pause} from 'node:timers/promises'
 import type {MysqlPool, MysqlPoolConnection} from 'kysely'
-import {hostIsAway, noAnswer, notePassing, outlastFailure} from './errors.ts'
-import {ask, type Line, lineTo, rankOf, type Servers} from './host.ts'
+import {isHostUnavailableError, databaseTimeoutError, markIfTransient, retryDuringFailover} from './errors.ts'
+import {sendStatement, type HostConnection, connectToHost, rankHost, type DatabaseServers} from './host.ts'
 
-async function firstLine(servers: Servers): Promise<Line> {
+async function connectToBestHost(servers: DatabaseServers): Promise<HostConnection> {
   let failure: unknown
-  for (const host of servers.hosts.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+  for (const host of servers.hosts.toSorted((a, b) => rankHost(a) - rankHost(b))) {
     try {
-      return await lineTo(host)
+      return await connectToHost(host)
     } catch (error) {
-      if (!hostIsAway(error)) throw error
+      if (!isHostUnavailableError(error)) throw error
       failure = error
     }
   }
-  failure ??= noAnswer()
-  if (servers.isCluster && servers.hosts.length > 0) notePassing(failure)
+  failure ??= databaseTimeoutError()
+  if (servers.isCluster && servers.hosts.length > 0) markIfTransient(failure)
   throw failure
 }
 
@@ -26,7 +26,7 @@ const changesNothing = /^\s*\(*(select|with|begin)\b/i
  * Wraps a connection for Kysely. If its first statement is a read or `begin` and the node fails, the statement is
  * retried transparently on another node.
  */
-function movable(servers: Servers, first: Line): MysqlPoolConnection {
+function withFailover(servers: DatabaseServers, first: HostConnection): MysqlPoolConnection {
   let line = first
   let isHeld = true
   let isFresh = true
@@ -35,15 +35,15 @@ function movable(servers: Servers, first: Line): MysqlPoolConnection {
     isHeld = false
   }
   async function send(text: string, values: unknown, mayMove: boolean) {
-    if (!isHeld) line = await firstLine(servers)
+    if (!isHeld) line = await connectToBestHost(servers)
     isHeld = true
     try {
-      const result = await ask(line, text, values)
+      const result = await sendStatement(line, text, values)
       servers.answeredAt = Date.now()
       return result
     } catch (error) {
       if (!servers.isCluster) throw error
-      notePassing(error, mayMove)
+      markIfTransient(error, mayMove)
       if (mayMove) release()
       throw error
     }
@@ -53,16 +53,16 @@ function movable(servers: Servers, first: Line): MysqlPoolConnection {
     isFresh = false
     // Without a callback, the rows are streamed.
     if (!callback) return line.connection.query(text, values)
-    const sent = mayMove ? outlastFailure(() => send(text, values, true)) : send(text, values, false)
+    const sent = mayMove ? retryDuringFailover(() => send(text, values, true)) : send(text, values, false)
     return sent.then((result) => callback(null, result), callback)
   }
   return {query, release} as unknown as MysqlPoolConnection
 }
 
-export const poolOver = (servers: Servers): MysqlPool => ({
+export const createFailoverPool = (servers: DatabaseServers): MysqlPool => ({
   getConnection(callback) {
-    outlastFailure(() => firstLine(servers)).then(
-      (line) => callback(undefined, movable(servers, line)),
+    retryDuringFailover(() => connectToBestHost(servers)).then(
+      (line) => callback(undefined, withFailover(servers, line)),
       (error) => callback(error, undefined as never),
     )
   },

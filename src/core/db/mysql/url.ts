@@ -51,8 +51,8 @@ function spreadJson([name, value]: Option): Option[] {
  * Option values that enable TLS. Weaker modes of other clients, such as `preferred`, also get full certificate
  * verification.
  */
-const on = /^(|true|1|yes|on|strict|prefer(red)?|required?|verify[-_](ca|identity|full))$/i
-const off = /^(false|0|no|off|disabled?)$/i
+const tlsOnValues = /^(|true|1|yes|on|strict|prefer(red)?|required?|verify[-_](ca|identity|full))$/i
+const tlsOffValues = /^(false|0|no|off|disabled?)$/i
 
 function readTls(options: Option[], problems: string[]) {
   const ssl: SslOptions = {rejectUnauthorized: true, verifyIdentity: true}
@@ -62,8 +62,8 @@ function readTls(options: Option[], problems: string[]) {
     const letters = name.toLowerCase().replace(/[^a-z]/g, '')
     const part = /^(?:use|require)?(?:ssl|tls)(.*)/.exec(letters)?.[1]?.replace('rootcert', 'ca')
     if (part === '' || part === 'mode') {
-      wishes.add(!off.test(value))
-      if (!on.test(value) && !off.test(value)) problems.push(`${name} has an unknown value. Example: ssl=true`)
+      wishes.add(!tlsOffValues.test(value))
+      if (!tlsOnValues.test(value) && !tlsOffValues.test(value)) problems.push(`${name} has an unknown value. Example: ssl=true`)
     } else if (part === 'ca' || part === 'cert' || part === 'key') {
       wishes.add(true)
       try {
@@ -76,7 +76,7 @@ function readTls(options: Option[], problems: string[]) {
       } catch (error) {
         problems.push(`${name} must name a PEM file that this user can read (${(error as {code?: string}).code})`)
       }
-    } else if (/^(verify|rejectunauthorized|accept)/.test(part ?? '') && on.test(value)) wishes.add(true)
+    } else if (/^(verify|rejectunauthorized|accept)/.test(part ?? '') && tlsOnValues.test(value)) wishes.add(true)
     else ignored.push(name.replace(/[^\w.[\]-].*/s, '…'))
   }
   if (wishes.size > 1) problems.push('one option switches TLS off and another asks for it. Take one away')

@@ -1,17 +1,17 @@
 // Reads from the embedded database outside transactions: quick queries at once, slow ones in another thread.
 import {camelCase} from '../camel-case.ts'
-import {readingThread} from './reading-thread.ts'
-import {sharedView} from './shared-view.ts'
-import {arraysOf, type Handle, rowMaker, type Statement} from './statements.ts'
+import {createReadingThread} from './reading-thread.ts'
+import {createSharedReadTransaction} from './shared-view.ts'
+import {readRowsAsArrays, type SqliteHandle, buildRowMapper, type CachedSqliteStatement} from './statements.ts'
 
 /** Reads committed data without Kysely, whose overhead is larger than most queries' own time. */
-export type ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase?: boolean) => R[] | Promise<R[]>
+export type DirectReader = <R>(text: string, values: readonly unknown[], inCamelCase?: boolean) => R[] | Promise<R[]>
 
 /**
  * The query duration that first enables the reading thread. The thread costs 25 MB, and no query takes this long in a
  * small office.
  */
-const longMs = 150
+const startThreadAfterMs = 150
 
 /** Once the reading thread is in use, a query that takes longer than this counts as slow. */
 const slowMs = 12
@@ -20,36 +20,36 @@ const slowMs = 12
  * Returns the SQL before `where`. It identifies a query across users, whose versions differ only in their permission
  * conditions.
  */
-const headOf = (text: string) => text.split(' where ', 1)[0] ?? text
+const stripWhereClause = (text: string) => text.split(' where ', 1)[0] ?? text
 
 /**
  * Tracks which statements are slow, based on their last two runs. A single slow run after fast ones is treated as a
  * pause of the machine.
  */
-function slowStatements() {
+function trackSlowStatements() {
   const slowHeads = new Set<string>()
   /**
    * Guesses whether a statement that has never run is slow. Once any query has been slow, aggregates and variants of
    * slow queries are assumed to be slow too.
    */
-  const seemsSlow = (text: string) => slowHeads.size > 0 && (text.includes(' group by ') || slowHeads.has(headOf(text)))
+  const seemsSlow = (text: string) => slowHeads.size > 0 && (text.includes(' group by ') || slowHeads.has(stripWhereClause(text)))
   return {
-    has: (text: string, {slowRuns}: Statement): boolean => (slowRuns === undefined ? seemsSlow(text) : slowRuns >= 2),
-    note(text: string, statement: Statement, ms: number): void {
-      const isQuick = ms < (slowHeads.size > 0 ? slowMs : longMs)
+    has: (text: string, {slowRuns}: CachedSqliteStatement): boolean => (slowRuns === undefined ? seemsSlow(text) : slowRuns >= 2),
+    note(text: string, statement: CachedSqliteStatement, ms: number): void {
+      const isQuick = ms < (slowHeads.size > 0 ? slowMs : startThreadAfterMs)
       statement.slowRuns = isQuick ? 0 : (statement.slowRuns ?? 1) + 1
-      if (statement.slowRuns >= 2) slowHeads.add(headOf(text))
+      if (statement.slowRuns >= 2) slowHeads.add(stripWhereClause(text))
     },
   }
 }
 
-export function committedReads(file: string, reader: Handle) {
-  const slow = slowStatements()
-  const view = sharedView(reader.db)
-  const thread = readingThread(file)
-  const read: ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase = false) => {
+export function createCommittedReader(file: string, reader: SqliteHandle) {
+  const slow = trackSlowStatements()
+  const view = createSharedReadTransaction(reader.db)
+  const thread = createReadingThread(file)
+  const read: DirectReader = <R>(text: string, values: readonly unknown[], inCamelCase = false) => {
     const statement = reader.statement(text)
-    if (inCamelCase) statement.inCamelCase ??= rowMaker(statement.prepared, camelCase)
+    if (inCamelCase) statement.inCamelCase ??= buildRowMapper(statement.prepared, camelCase)
     const rowOf = inCamelCase ? statement.inCamelCase : statement.rowOf
     if (!rowOf) return []
     if (slow.has(text, statement))
@@ -59,7 +59,7 @@ export function committedReads(file: string, reader: Handle) {
       })
     view.open()
     const begun = performance.now()
-    const rows = arraysOf(statement, values)
+    const rows = readRowsAsArrays(statement, values)
     slow.note(text, statement, performance.now() - begun)
     return rows.map(rowOf) as R[]
   }

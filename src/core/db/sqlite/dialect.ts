@@ -15,16 +15,16 @@ import {
   SqliteQueryCompiler,
   ValueNode,
 } from 'kysely'
-import {committedReads, type ReadAtOnce} from './committed-reads.ts'
-import {growingCache, usualCacheKb} from './growing-cache.ts'
-import {largeCommits} from './large-commits.ts'
-import {sharedCommits} from './shared-commits.ts'
-import {arraysOf, type Handle, statementCache} from './statements.ts'
+import {createCommittedReader, type DirectReader} from './committed-reads.ts'
+import {createPageCacheResizer, defaultPageCacheKb} from './growing-cache.ts'
+import {createLargeCommitter} from './large-commits.ts'
+import {createSharedCommitter} from './shared-commits.ts'
+import {readRowsAsArrays, type SqliteHandle, statementCache} from './statements.ts'
 
-const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${usualCacheKb};`
+const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${defaultPageCacheKb};`
 
 /** Opens a SQLite connection. Tests pass `openDatabase` a replacement whose connections stay open after `destroy`. */
-export function connect(file: string, pragmas: string): Handle {
+export function connectSqlite(file: string, pragmas: string): SqliteHandle {
   const db = new DatabaseSync(file)
   db.exec(pragmas + settings)
   return {db, statement: statementCache(db), close: () => db.close()}
@@ -34,8 +34,8 @@ export function connect(file: string, pragmas: string): Handle {
  * Opens a connection that syncs to disk only when it is closed. Use it to fill a new file that is discarded if left
  * unfinished.
  */
-export function connectUnsynced(file: string, pragmas: string): Handle {
-  const {db, statement} = connect(file, pragmas)
+export function connectUnsynced(file: string, pragmas: string): SqliteHandle {
+  const {db, statement} = connectSqlite(file, pragmas)
   db.exec('PRAGMA synchronous = OFF; PRAGMA temp_store = MEMORY; PRAGMA wal_autocheckpoint = 10000')
   const close = () => {
     db.exec('PRAGMA synchronous = FULL')
@@ -70,11 +70,11 @@ class EmbeddedCompiler extends SqliteQueryCompiler {
   }
 }
 
-export function embeddedDialect(file: string, open = connect): {dialect: Dialect; read: ReadAtOnce} {
+export function embeddedDialect(file: string, open = connectSqlite): {dialect: Dialect; read: DirectReader} {
   // `secure_delete` overwrites deleted data, so that a destroyed record cannot be recovered from the file.
   const writer = open(file, 'PRAGMA journal_mode = WAL; PRAGMA secure_delete = ON;')
   const reader = open(file, 'PRAGMA query_only = ON; PRAGMA busy_timeout = 50;')
-  const reads = committedReads(file, reader)
+  const reads = createCommittedReader(file, reader)
   const dialect: Dialect = {
     createAdapter: () => new EmbeddedAdapter(),
     createQueryCompiler: () => new EmbeddedCompiler(),
@@ -88,18 +88,18 @@ export function embeddedDialect(file: string, open = connect): {dialect: Dialect
 const isRead = ({query, sql}: CompiledQuery): boolean =>
   query.kind === 'SelectQueryNode' || (query.kind === 'RawNode' && /^\s*(select|with)\b/.test(sql))
 
-type Reads = ReturnType<typeof committedReads>
+type Reads = ReturnType<typeof createCommittedReader>
 
 type Connection = DatabaseConnection & {begin(): Promise<void>; commit(): Promise<void>; rollback(): Promise<void>}
 
-function embeddedDriver(file: string, writer: Handle, reader: Handle, reads: Reads): Driver {
-  const cache = growingCache(writer.db)
-  const large = largeCommits(writer.db, file, reads.endView)
-  const writing = sharedCommits(writer.db, large.commit, reads.endView)
+function embeddedDriver(file: string, writer: SqliteHandle, reader: SqliteHandle, reads: Reads): Driver {
+  const cache = createPageCacheResizer(writer.db)
+  const large = createLargeCommitter(writer.db, file, reads.endView)
+  const writing = createSharedCommitter(writer.db, large.commit, reads.endView)
   const idle: Connection[] = []
   return {
     init: async () => {},
-    acquireConnection: async () => idle.pop() ?? connectionOn(writer, reader, reads, writing, cache),
+    acquireConnection: async () => idle.pop() ?? createConnection(writer, reader, reads, writing, cache),
     beginTransaction: (it) => (it as Connection).begin(),
     commitTransaction: async (it) => (it as Connection).commit(),
     rollbackTransaction: async (it) => (it as Connection).rollback(),
@@ -113,12 +113,12 @@ function embeddedDriver(file: string, writer: Handle, reader: Handle, reads: Rea
   }
 }
 
-function connectionOn(
-  writer: Handle,
-  reader: Handle,
+function createConnection(
+  writer: SqliteHandle,
+  reader: SqliteHandle,
   reads: Reads,
-  writing: ReturnType<typeof sharedCommits>,
-  cache: ReturnType<typeof growingCache>,
+  writing: ReturnType<typeof createSharedCommitter>,
+  cache: ReturnType<typeof createPageCacheResizer>,
 ): Connection {
   let inTransaction = false
   let changed = 0
@@ -133,7 +133,7 @@ function connectionOn(
   }
   const run = <R>({sql, parameters}: CompiledQuery): QueryResult<R> => {
     const found = writer.statement(sql)
-    if (found.rowOf) return {rows: arraysOf(found, parameters).map(found.rowOf) as R[]}
+    if (found.rowOf) return {rows: readRowsAsArrays(found, parameters).map(found.rowOf) as R[]}
     const {changes} = found.prepared.run(...(parameters as never[]))
     if (/^\s*(alter|drop) table/i.test(sql)) {
       hasAlteredTable = true

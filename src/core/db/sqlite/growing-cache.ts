@@ -1,24 +1,24 @@
 import type {DatabaseSync} from 'node:sqlite'
 
-export const usualCacheKb = 8000
+export const defaultPageCacheKb = 8000
 const largeKb = 200_000
 
 /**
  * The number of changed rows at which a transaction gets the large page cache. Beyond it, index pages no longer fit the
  * default cache and are read and written repeatedly. An import of 10,000 officials changes 70,000 rows.
  */
-const manyRows = 50_000
+const largeTransactionRows = 50_000
 
 /**
  * Gives a connection a larger page cache while one large transaction is open. This saves a large import a third of its
  * time.
  */
-export function growingCache(db: DatabaseSync) {
+export function createPageCacheResizer(db: DatabaseSync) {
   let isLarge = false
   return {
     /** Call this with the number of rows the open transaction has changed. */
     changed(rows: number): void {
-      if (isLarge || rows < manyRows) return
+      if (isLarge || rows < largeTransactionRows) return
       isLarge = true
       db.exec(`PRAGMA cache_size = -${largeKb}`)
     },
@@ -26,7 +26,7 @@ export function growingCache(db: DatabaseSync) {
     ended(): void {
       if (!isLarge) return
       isLarge = false
-      db.exec(`PRAGMA cache_size = -${usualCacheKb}; PRAGMA shrink_memory`)
+      db.exec(`PRAGMA cache_size = -${defaultPageCacheKb}; PRAGMA shrink_memory`)
     },
   }
 }

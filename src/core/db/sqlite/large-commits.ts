@@ -7,7 +7,7 @@ import {Worker} from 'node:worker_threads'
 const checkpointPages = 1000
 
 /** Copies the write-ahead log into the database file. If that fails, the next commit does it. */
-const carryOver = (file: string): Promise<unknown> =>
+const checkpointInWorker = (file: string): Promise<unknown> =>
   once(new Worker(new URL('./checkpoint.worker.ts', import.meta.url), {workerData: file}), 'exit').catch(() => {})
 
 /**
@@ -15,11 +15,11 @@ const carryOver = (file: string): Promise<unknown> =>
  * copies the log into the database file. Until that is done, no other commit copies the log itself. `settled` resolves
  * when no copying is under way.
  */
-export function largeCommits(db: DatabaseSync, file: string, beforeCommit: () => void) {
+export function createLargeCommitter(db: DatabaseSync, file: string, beforeCommit: () => void) {
   let last = Promise.resolve()
-  const carryOverNext = async (before: Promise<void>) => {
+  const checkpointNext = async (before: Promise<void>) => {
     await before
-    await carryOver(file)
+    await checkpointInWorker(file)
     db.exec(`PRAGMA wal_autocheckpoint = ${checkpointPages}`)
   }
   return {
@@ -31,7 +31,7 @@ export function largeCommits(db: DatabaseSync, file: string, beforeCommit: () =>
         beforeCommit()
         db.exec('commit')
       } finally {
-        last = carryOverNext(last)
+        last = checkpointNext(last)
       }
     },
     settled: () => last,

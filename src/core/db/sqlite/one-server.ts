@@ -1,18 +1,18 @@
 // Detects another server on the same database file. The operating system releases the lock however a server ends.
 
 import {DatabaseSync} from 'node:sqlite'
-import {isBusy} from '../dialect.ts'
+import {isLockConflictError} from '../dialect.ts'
 
 const openLocks: DatabaseSync[] = []
 
 /** Takes an exclusive lock on a file beside a `sqlite:` database; false if a running server holds it. */
-export function isOnlyServer(url: string): boolean {
+export function tryAcquireServerLock(url: string): boolean {
   if (!url.startsWith('sqlite:')) return true
   try {
     openLocks.push(lockFile(`${url.slice('sqlite:'.length)}-server`))
     return true
   } catch (error) {
-    return !isBusy(error)
+    return !isLockConflictError(error)
   }
 }
 

@@ -1,20 +1,20 @@
 // Runs slow queries of the embedded database in another thread, so that one long count does not hold up every page.
 import {Worker} from 'node:worker_threads'
 
-export type Question = {text: string; values: readonly unknown[]}
-export type Answer = {rows: unknown[][]; ms: number}
+export type WorkerQuery = {text: string; values: readonly unknown[]}
+export type WorkerQueryResult = {rows: unknown[][]; ms: number}
 /**
  * A query error sent from the worker as a plain object. An `Error` loses its custom fields between threads, and callers
  * need the codes.
  */
-export type Failure = {failure: {message: string; code?: string; errcode?: number}}
+export type WorkerQueryFailure = {failure: {message: string; code?: string; errcode?: number}}
 
 /**
  * Creates a client for the worker thread that runs slow queries. The thread starts with the first query and answers
  * queries in order.
  */
-export function readingThread(file: string) {
-  const waiting: PromiseWithResolvers<Answer>[] = []
+export function createReadingThread(file: string) {
+  const waiting: PromiseWithResolvers<WorkerQueryResult>[] = []
   let worker: Worker | undefined
 
   function start(): Worker {
@@ -23,7 +23,7 @@ export function readingThread(file: string) {
       resourceLimits: {maxYoungGenerationSizeMb: 2},
     })
     let cause: unknown
-    started.on('message', (answer: Answer | Failure) => {
+    started.on('message', (answer: WorkerQueryResult | WorkerQueryFailure) => {
       const asker = waiting.shift()
       if (waiting.length === 0) started.unref()
       if ('rows' in answer) asker?.resolve(answer)
@@ -40,11 +40,11 @@ export function readingThread(file: string) {
   }
 
   return {
-    ask(question: Question): Promise<Answer> {
+    ask(question: WorkerQuery): Promise<WorkerQueryResult> {
       worker ??= start()
       worker.postMessage(question)
       worker.ref()
-      const answer = Promise.withResolvers<Answer>()
+      const answer = Promise.withResolvers<WorkerQueryResult>()
       waiting.push(answer)
       return answer.promise
     },

@@ -2,7 +2,7 @@
 import {flushCompileCache} from 'node:module'
 import {DatabaseSync, type StatementSync} from 'node:sqlite'
 import {parentPort, workerData} from 'node:worker_threads'
-import type {Answer, Failure, Question} from './reading-thread.ts'
+import type {WorkerQueryResult, WorkerQueryFailure, WorkerQuery} from './reading-thread.ts'
 
 // Save the compile cache now. The thread is terminated from outside, so Node.js would otherwise strip this file's types
 // again at every start.
@@ -11,7 +11,7 @@ flushCompileCache()
 const db = new DatabaseSync(String(workerData), {timeout: 1000, returnArrays: true})
 db.exec('PRAGMA query_only = ON')
 
-function answer({text, values}: Question): Answer | Failure {
+function runQuery({text, values}: WorkerQuery): WorkerQueryResult | WorkerQueryFailure {
   const begun = performance.now()
   let prepared: (StatementSync & Partial<Disposable>) | undefined
   try {
@@ -25,4 +25,4 @@ function answer({text, values}: Question): Answer | Failure {
   }
 }
 
-parentPort?.on('message', (question: Question) => parentPort?.postMessage(answer(question)))
+parentPort?.on('message', (question: WorkerQuery) => parentPort?.postMessage(runQuery(question)))

@@ -6,22 +6,22 @@ import {setTimeout as pause} from 'node:timers/promises'
  * A transaction with more changed rows than this gets a large commit, because a normal commit would block all requests
  * for seconds.
  */
-const manyRows = 5000
+const largeCommitRows = 5000
 
-const mostShared = 16
+const maxTransactionsPerCommit = 16
 
 /** How long a transaction waits for its turn to write before it fails as busy. */
-const patienceMs = 10_000
+const writeTimeoutMs = 10_000
 
 const isLocked = (error: unknown): boolean => ((error as {errcode?: number}).errcode ?? 0) % 256 === 5
 
 /** Retries while another process holds the write lock, without blocking the event loop. @throws the last error */
-async function whenFree<T>(since: number, act: () => T): Promise<T> {
+async function retryWhileLocked<T>(since: number, act: () => T): Promise<T> {
   for (;;) {
     try {
       return act()
     } catch (error) {
-      if (!isLocked(error) || Date.now() - since > patienceMs) throw error
+      if (!isLocked(error) || Date.now() - since > writeTimeoutMs) throw error
     }
     await pause(10 + 20 * Math.random())
   }
@@ -33,10 +33,10 @@ type Waiter = {resolve: () => void; reject: (error: unknown) => void}
  * The error for a transaction that was rolled back because another in its shared commit failed. It has SQLite's busy
  * code, so the transaction is retried.
  */
-const undoneWithAnother = () => Object.assign(new Error('undone together with another change'), {errcode: 5})
+const sharedRollbackError = () => Object.assign(new Error('undone together with another change'), {errcode: 5})
 
 /** A queue that lets one caller through at a time, in order, without blocking the event loop. */
-function turns() {
+function createWriteQueue() {
   let last: Promise<void> = Promise.resolve()
   let waiting = 0
   let isTaken = false
@@ -71,7 +71,7 @@ function turns() {
       const turn = take()
       let timer: NodeJS.Timeout | undefined
       const tooLate = new Promise<null>((resolve) => {
-        timer = setTimeout(resolve, patienceMs, null)
+        timer = setTimeout(resolve, writeTimeoutMs, null)
       })
       const free = await Promise.race([turn, tooLate]).finally(() => clearTimeout(timer))
       if (free) return free
@@ -85,8 +85,8 @@ function turns() {
  * Manages the transactions of the single writing connection. A change that finishes while others wait leaves the commit
  * to the next one; a change that fails is undone alone. `commitLarge` commits many rows without holding up pages.
  */
-export function sharedCommits(db: DatabaseSync, commitLarge: () => Promise<void>, beforeCommit: () => void) {
-  const queue = turns()
+export function createSharedCommitter(db: DatabaseSync, commitLarge: () => Promise<void>, beforeCommit: () => void) {
+  const queue = createWriteQueue()
   let release = () => {}
   let finished: Waiter[] = []
   let rows = 0
@@ -95,7 +95,7 @@ export function sharedCommits(db: DatabaseSync, commitLarge: () => Promise<void>
     const all = finished
     finished = []
     try {
-      if (rows > manyRows) await commitLarge()
+      if (rows > largeCommitRows) await commitLarge()
       else {
         beforeCommit()
         db.exec('commit')
@@ -117,8 +117,8 @@ export function sharedCommits(db: DatabaseSync, commitLarge: () => Promise<void>
    * Rejects all finished but uncommitted transactions as busy, so that they are retried. Needed after faults such as a
    * full disk, which roll back everything uncommitted.
    */
-  function undoneAll(): void {
-    for (const {reject} of finished) reject(undoneWithAnother())
+  function rejectUncommitted(): void {
+    for (const {reject} of finished) reject(sharedRollbackError())
     finished = []
     rows = 0
   }
@@ -129,7 +129,7 @@ export function sharedCommits(db: DatabaseSync, commitLarge: () => Promise<void>
       const free = await queue.takeSoon(commitLeft)
       try {
         if (finished.length > 0) db.exec('savepoint change')
-        else await whenFree(since, () => db.exec('begin immediate'))
+        else await retryWhileLocked(since, () => db.exec('begin immediate'))
       } catch (error) {
         free()
         throw error
@@ -142,13 +142,13 @@ export function sharedCommits(db: DatabaseSync, commitLarge: () => Promise<void>
       const free = release
       try {
         if (!db.isTransaction) {
-          undoneAll()
-          throw undoneWithAnother()
+          rejectUncommitted()
+          throw sharedRollbackError()
         }
         if (finished.length > 0) db.exec('release change')
         rows += changed
         const committed = new Promise<void>((resolve, reject) => finished.push({resolve, reject}))
-        if (!queue.awaited() || finished.length === mostShared || rows > manyRows) await commitAll()
+        if (!queue.awaited() || finished.length === maxTransactionsPerCommit || rows > largeCommitRows) await commitAll()
         free()
         await committed
       } finally {
@@ -158,7 +158,7 @@ export function sharedCommits(db: DatabaseSync, commitLarge: () => Promise<void>
 
     async rollback(): Promise<void> {
       try {
-        if (!db.isTransaction) undoneAll()
+        if (!db.isTransaction) rejectUncommitted()
         else if (finished.length === 0) db.exec('rollback')
         else {
           db.exec('rollback to change; release change')
@@ -176,7 +176,7 @@ export function sharedCommits(db: DatabaseSync, commitLarge: () => Promise<void>
       try {
         if (finished.length > 0) await commitAll()
         beforeCommit()
-        return await whenFree(since, act)
+        return await retryWhileLocked(since, act)
       } finally {
         free()
       }

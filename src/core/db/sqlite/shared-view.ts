@@ -5,7 +5,7 @@ import type {DatabaseSync} from 'node:sqlite'
  * it right before every commit, so that later queries see what was committed and the write-ahead log can be
  * checkpointed.
  */
-export function sharedView(db: DatabaseSync) {
+export function createSharedReadTransaction(db: DatabaseSync) {
   const begin = db.prepare('begin')
   const end = db.prepare('commit')
   let isOpen = false

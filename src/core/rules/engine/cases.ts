@@ -4,8 +4,8 @@ import type {Rule, RuleCase} from '#core/rules'
 import {Refusal} from '#lib'
 import {shippedCalendar} from '#thai'
 import type {Catalogue} from './catalogue.ts'
-import {evaluate} from './evaluate.ts'
-import {isMissed, outcomeName} from './missed.ts'
+import {evaluateRule} from './evaluate.ts'
+import {isPracticeDeparture, outcomeName} from './missed.ts'
 
 /**
  * A failed test case. `actual` is the outcome found, or `dueOn` or `nextOn` if only that date differs. `problems` says
@@ -18,31 +18,31 @@ type FailedCase = {
   actual: string | null
   problems?: Refusal['problems']
 }
-export type CasesResult = {cases: number; failed: FailedCase[]}
+export type RuleCasesResult = {cases: number; failed: FailedCase[]}
 
 /** Runs the test cases of all rules, with the holidays and parameter values supplied with Mukda. */
-export async function runCases(catalogue: Catalogue): Promise<CasesResult> {
+export async function runRuleCases(catalogue: Catalogue): Promise<RuleCasesResult> {
   const failed: FailedCase[] = []
   let cases = 0
   for (const rule of catalogue.rules.values())
     for (const one of rule.cases) {
       cases += 1
-      const failure = await failureOf(catalogue, rule, one)
+      const failure = await findCaseFailure(catalogue, rule, one)
       if (failure) failed.push(failure)
     }
   return {cases, failed}
 }
 
-async function failureOf(catalogue: Catalogue, rule: Rule, one: RuleCase): Promise<FailedCase | null> {
+async function findCaseFailure(catalogue: Catalogue, rule: Rule, one: RuleCase): Promise<FailedCase | null> {
   const identity = {rule: rule.id, case: one.name}
   try {
-    const found = await evaluate(catalogue, rule.id, {
+    const found = await evaluateRule(catalogue, rule.id, {
       asOf: one.asOf,
       facts: one.facts,
       calendar: shippedCalendar(),
     })
     if (found.outcome !== one.expect) return {...identity, expected: one.expect, actual: found.outcome}
-    const missed = isMissed(rule, found)
+    const missed = isPracticeDeparture(rule, found)
     if (one.missed !== undefined && one.missed !== missed)
       return {...identity, expected: outcomeName(one.expect, one.missed), actual: outcomeName(found.outcome, missed)}
     const day = (['dueOn', 'nextOn'] as const).find((name) => one[name] !== undefined && one[name] !== found[name])

@@ -5,10 +5,10 @@ import {
   builtInTerms,
   CatalogueError,
   type CatalogueProblem,
-  carried,
-  type Report,
+  subjectMetadataKeys,
+  type ReportCatalogueProblem,
   type Rule,
-  reportOn,
+  createProblemReporter,
   type Subject,
 } from '#core/rules'
 import {readRule} from './read-rule.ts'
@@ -30,7 +30,7 @@ const casesEnding = '.cases.json'
  * Reads each `<dir>/<authority>/<rule>.json` with its `<rule>.cases.json`. @throws CatalogueError with every problem
  */
 export const loadCatalogue = (dir: string, subjects: readonly Subject[]): Catalogue =>
-  readCatalogue(textsIn(dir), subjects)
+  readCatalogue(readRuleTexts(dir), subjects)
 
 /**
  * Builds the rule library from file contents that are already in memory.
@@ -40,16 +40,16 @@ export function readCatalogue(texts: readonly RuleText[], subjects: readonly Sub
   const problems: CatalogueProblem[] = []
   const files = new Map<string, unknown>()
   for (const {path, text} of texts) {
-    const json = parsed(text, reportOn(path, problems))
+    const json = parseJson(text, createProblemReporter(path, problems))
     if (json !== undefined) files.set(path, json)
   }
   const named = new Map(subjects.map((subject) => [subject.name, subject]))
   checkSubjects(subjects, problems)
   const paths = texts.map(({path}) => path).sort()
-  const rules = paths.filter((path) => !path.endsWith(casesEnding)).map((path) => ruleAt(path, files, named, problems))
+  const rules = paths.filter((path) => !path.endsWith(casesEnding)).map((path) => parseRuleAtPath(path, files, named, problems))
   for (const path of paths) {
     if (!path.endsWith(casesEnding) || paths.includes(`${path.slice(0, -casesEnding.length)}.json`)) continue
-    reportOn(path, problems)('', 'casesWithoutRule')
+    createProblemReporter(path, problems)('', 'casesWithoutRule')
   }
   if (problems.length > 0) throw new CatalogueError(problems)
   const inOrder = rules.toSorted((one, other) => (one!.id < other!.id ? -1 : 1))
@@ -66,12 +66,12 @@ export function readOneRule({subjects}: Catalogue, id: string, file: unknown, ca
     [`${id}.json`, file ?? null],
     [`${id}${casesEnding}`, cases],
   ])
-  const rule = ruleAt(`${id}.json`, files, subjects, problems)
+  const rule = parseRuleAtPath(`${id}.json`, files, subjects, problems)
   if (!rule || problems.length > 0) throw new CatalogueError(problems)
   return rule
 }
 
-function ruleAt(
+function parseRuleAtPath(
   path: string,
   files: ReadonlyMap<string, unknown>,
   subjects: ReadonlyMap<string, Subject>,
@@ -81,10 +81,10 @@ function ruleAt(
   const casesPath = `${place}${casesEnding}`
   const source = {place, rule: files.get(path), cases: files.get(casesPath)}
   if (source.rule === undefined) return null
-  return readRule(source, subjects, reportOn(path, problems), reportOn(casesPath, problems))
+  return readRule(source, subjects, createProblemReporter(path, problems), createProblemReporter(casesPath, problems))
 }
 
-function textsIn(dir: string): RuleText[] {
+function readRuleTexts(dir: string): RuleText[] {
   return readdirSync(dir, {recursive: true, encoding: 'utf8'})
     .filter((name) => statSync(join(dir, name)).isFile())
     .map((name) => ({path: relative('.', name).split(sep).join('/'), name}))
@@ -92,7 +92,7 @@ function textsIn(dir: string): RuleText[] {
     .map(({path, name}) => ({path, text: readFileSync(join(dir, name), 'utf8')}))
 }
 
-function parsed(text: string, report: Report): unknown {
+function parseJson(text: string, report: ReportCatalogueProblem): unknown {
   try {
     return JSON.parse(text)
   } catch (error) {
@@ -103,10 +103,10 @@ function parsed(text: string, report: Report): unknown {
 /** Reports every fact or term whose name is reserved or used twice in its subject. */
 function checkSubjects(subjects: readonly Subject[], problems: CatalogueProblem[]): void {
   for (const subject of subjects) {
-    const taken = ['asOf', ...carried, ...Object.keys(builtInTerms)]
+    const taken = ['asOf', ...subjectMetadataKeys, ...Object.keys(builtInTerms)]
     const names = [...Object.keys(subject.facts), ...Object.keys(subject.terms ?? {})]
     for (const [place, name] of names.entries())
       if (taken.includes(name) || names.indexOf(name) !== place)
-        reportOn(`subject ${subject.name}`, problems)(name, 'nameTaken', {name})
+        createProblemReporter(`subject ${subject.name}`, problems)(name, 'nameTaken', {name})
   }
 }

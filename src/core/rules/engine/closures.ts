@@ -2,49 +2,49 @@
 // applicable, so that the slower json-rules-engine evaluates only the rest.
 
 import {
-  type Argument,
-  type Arguments,
-  type Condition,
-  conditionsOf,
+  type TermArgument,
+  type TermArgumentValues,
+  type RuleCondition,
+  listVersionConditions,
   type Facts,
   isParameter,
   isReference,
-  type Leaf,
-  leavesOf,
+  type RuleComparison,
+  listRuleComparisons,
   type Operand,
-  type Parameters,
-  type Reason,
-  type Reference,
-  type Term,
-  type Value,
-  type Version,
+  type RuleParameters,
+  type EvaluationReason,
+  type FactReference,
+  type RuleTerm,
+  type FactValue,
+  type RuleVersion,
 } from '#core/rules'
 import type {Calendar, Day} from '#thai'
-import {comparisonOf} from './operators.ts'
+import {buildComparator} from './operators.ts'
 
 /** The context of an evaluation: the day of the check, the facts as they stood then, the parameters in force. */
-export type Around = {asOf: Day; calendar: Calendar; facts: Facts; parameters: Parameters}
+export type EvaluationContext = {asOf: Day; calendar: Calendar; facts: Facts; parameters: RuleParameters}
 
 /**
  * Evaluates the conditions of one rule version. `holds` returns undefined when the result depends on a fact that is not
  * recorded.
  */
-export type Trial = {
-  holds(condition: Condition, around: Around): boolean | undefined
+export type ConditionEvaluator = {
+  holds(condition: RuleCondition, context: EvaluationContext): boolean | undefined
   /** One reason for each comparison, in the order of the file. */
-  reasons(condition: Condition, around: Around): Reason[]
+  reasons(condition: RuleCondition, context: EvaluationContext): EvaluationReason[]
 }
 
 /** The compiled conditions of a rule version. `value` resolves a reference to a fact or term. */
-export type Closures = Trial & {value(reference: Reference, around: Around): Value}
+export type CompiledConditions = ConditionEvaluator & {value(reference: FactReference, context: EvaluationContext): FactValue}
 
-type Ask<T> = (around: Around) => T
-type Terms = Readonly<Record<string, Term>>
+type Resolver<T> = (context: EvaluationContext) => T
+type Terms = Readonly<Record<string, RuleTerm>>
 
-const compiled = new WeakMap<Version, Closures>()
+const compiled = new WeakMap<RuleVersion, CompiledConditions>()
 
 /** Returns the compiled conditions of a rule version, compiling them on first use. */
-export function closuresOf(version: Version): Closures {
+export function getCompiledConditions(version: RuleVersion): CompiledConditions {
   const known = compiled.get(version)
   if (known) return known
   const made = compile(version)
@@ -52,49 +52,49 @@ export function closuresOf(version: Version): Closures {
   return made
 }
 
-function compile(version: Version): Closures {
-  const answers = new Map<Condition, Ask<boolean | undefined>>()
-  const tellers = new Map<Condition, Ask<Reason>[]>()
-  for (const condition of conditionsOf(version)) {
+function compile(version: RuleVersion): CompiledConditions {
+  const answers = new Map<RuleCondition, Resolver<boolean | undefined>>()
+  const explainers = new Map<RuleCondition, Resolver<EvaluationReason>[]>()
+  for (const condition of listVersionConditions(version)) {
     answers.set(condition, compileCondition(condition, version.terms))
-    tellers.set(
+    explainers.set(
       condition,
-      leavesOf(condition).map((leaf) => compileReason(leaf, version.terms)),
+      listRuleComparisons(condition).map((leaf) => compileReason(leaf, version.terms)),
     )
   }
-  const values = new WeakMap<Reference, Ask<Value>>()
+  const values = new WeakMap<FactReference, Resolver<FactValue>>()
   return {
-    holds: (condition, around) => answers.get(condition)!(around),
-    reasons: (condition, around) => tellers.get(condition)!.map((explain) => explain(around)),
-    value(reference, around) {
+    holds: (condition, context) => answers.get(condition)!(context),
+    reasons: (condition, context) => explainers.get(condition)!.map((explain) => explain(context)),
+    value(reference, context) {
       const known = values.get(reference)
-      if (known) return known(around)
+      if (known) return known(context)
       const made = compileReference(reference, version.terms)
       values.set(reference, made)
-      return made(around)
+      return made(context)
     },
   }
 }
 
-function compileCondition(condition: Condition, terms: Terms): Ask<boolean | undefined> {
-  if ('all' in condition) return group(condition.all, terms, false)
-  if ('any' in condition) return group(condition.any, terms, true)
+function compileCondition(condition: RuleCondition, terms: Terms): Resolver<boolean | undefined> {
+  if ('all' in condition) return compileGroup(condition.all, terms, false)
+  if ('any' in condition) return compileGroup(condition.any, terms, true)
   const actual = compileReference(condition, terms)
   const expected = compileOperand(condition.value, terms)
-  const compare = comparisonOf(condition.operator)
-  return (around) => compare(actual(around), expected(around))
+  const compare = buildComparator(condition.operator)
+  return (context) => compare(actual(context), expected(context))
 }
 
 /**
  * Compiles an `all` or `any` group. One false condition decides `all`, and one true condition decides `any`. Otherwise
  * an unknown condition makes the result unknown.
  */
-function group(conditions: readonly Condition[], terms: Terms, decisive: boolean): Ask<boolean | undefined> {
+function compileGroup(conditions: readonly RuleCondition[], terms: Terms, decisive: boolean): Resolver<boolean | undefined> {
   const asks = conditions.map((condition) => compileCondition(condition, terms))
-  return (around) => {
+  return (context) => {
     let open = false
     for (const ask of asks) {
-      const answer = ask(around)
+      const answer = ask(context)
       if (answer === decisive) return decisive
       if (answer === undefined) open = true
     }
@@ -102,60 +102,60 @@ function group(conditions: readonly Condition[], terms: Terms, decisive: boolean
   }
 }
 
-function compileReason(leaf: Leaf, terms: Terms): Ask<Reason> {
+function compileReason(leaf: RuleComparison, terms: Terms): Resolver<EvaluationReason> {
   const left = compileReference(leaf, terms)
   const right = compileOperand(leaf.value, terms)
   const {fact, operator} = leaf
-  const compare = comparisonOf(operator)
-  return (around) => {
-    const actual = left(around)
-    const expected = right(around)
+  const compare = buildComparator(operator)
+  return (context) => {
+    const actual = left(context)
+    const expected = right(context)
     const answer = compare(actual, expected)
     return {fact, operator, expected: expected ?? null, actual: actual ?? null, holds: answer ?? null}
   }
 }
 
-function compileOperand(operand: Operand, terms: Terms): Ask<Value> {
+function compileOperand(operand: Operand, terms: Terms): Resolver<FactValue> {
   if (isReference(operand)) return compileReference(operand, terms)
   if (!isParameter(operand)) return () => operand
   const name = operand.parameter
-  return (around) => around.parameters[name]
+  return (context) => context.parameters[name]
 }
 
-function compileReference({fact, params}: Reference, terms: Terms): Ask<Value> {
-  if (fact === 'asOf') return (around) => around.asOf
+function compileReference({fact, params}: FactReference, terms: Terms): Resolver<FactValue> {
+  if (fact === 'asOf') return (context) => context.asOf
   const term = terms[fact]
-  return term ? compileTerm(term, params ?? {}, terms) : (around) => around.facts[fact]
+  return term ? compileTerm(term, params ?? {}, terms) : (context) => context.facts[fact]
 }
 
-function compileTerm(term: Term, params: Readonly<Record<string, Argument>>, terms: Terms): Ask<Value> {
+function compileTerm(term: RuleTerm, params: Readonly<Record<string, TermArgument>>, terms: Terms): Resolver<FactValue> {
   const args = Object.entries(params).map(([name, argument]) => ({
     name,
     ask: compileArgument(term, name, argument, terms),
   }))
-  return (around) => {
-    const read: Arguments = {}
+  return (context) => {
+    const read: TermArgumentValues = {}
     let open = false
     for (const {name, ask} of args) {
-      const value = ask(around)
+      const value = ask(context)
       if (value === null) return null
       if (value === undefined) open = true
       else read[name] = value
     }
-    return open ? undefined : term.compute(read, around.calendar)
+    return open ? undefined : term.compute(read, context.calendar)
   }
 }
 
 function compileArgument(
-  term: Term,
+  term: RuleTerm,
   name: string,
-  argument: Argument,
+  argument: TermArgument,
   terms: Terms,
-): Ask<Arguments[string] | undefined> {
-  if (typeof argument !== 'string' && !Array.isArray(argument)) return compileReference(argument as Reference, terms)
+): Resolver<TermArgumentValues[string] | undefined> {
+  if (typeof argument !== 'string' && !Array.isArray(argument)) return compileReference(argument as FactReference, terms)
   if (typeof argument !== 'string')
-    return several((argument as string[]).map((fact) => compileReference({fact}, terms)))
-  if (term.params[name]?.from === 'parameter') return (around) => around.parameters[argument]
+    return combineResolvers((argument as string[]).map((fact) => compileReference({fact}, terms)))
+  if (term.params[name]?.from === 'parameter') return (context) => context.parameters[argument]
   return compileReference({fact: argument}, terms)
 }
 
@@ -163,10 +163,10 @@ function compileArgument(
  * Combines several value resolvers into one. It returns null if any value is null, undefined if any is unknown, and
  * otherwise the list of values.
  */
-const several =
-  (asks: Ask<Value>[]): Ask<Arguments[string] | undefined> =>
-  (around) => {
-    const values = asks.map((ask) => ask(around))
+const combineResolvers =
+  (asks: Resolver<FactValue>[]): Resolver<TermArgumentValues[string] | undefined> =>
+  (context) => {
+    const values = asks.map((ask) => ask(context))
     if (values.includes(null)) return null
-    return values.includes(undefined) ? undefined : (values as Arguments[string])
+    return values.includes(undefined) ? undefined : (values as TermArgumentValues[string])
   }

@@ -2,16 +2,16 @@
 import {
   CatalogueError,
   type CatalogueProblem,
-  isUnsure,
+  isUnconfirmedCertainty,
   type Rule,
   type RuleFile,
-  reportOn,
+  createProblemReporter,
   type Subject,
 } from '#core/rules'
 import type {Catalogue} from './catalogue.ts'
-import {fingerprintOf} from './fingerprint.ts'
+import {computeJsonFingerprint} from './fingerprint.ts'
 import {isObject} from './read-reference.ts'
-import {readMeaning, versionOf} from './read-version.ts'
+import {parseVersionLogic, buildRuleVersion} from './read-version.ts'
 import {type FormerFacts, formerFacts, supersededConditions} from './released-rules.ts'
 
 type FileVersion = RuleFile['versions'][number]
@@ -20,7 +20,7 @@ type FileVersion = RuleFile['versions'][number]
 export function conditionsFingerprint(subject: string, version: FileVersion): string {
   const {from, to, note, settings, parameters, ...conditions} = version
   const withoutNumbers = Object.entries(parameters).map(([name, value]) => [name, typeof value === 'number' || value])
-  return fingerprintOf([subject, conditions, Object.fromEntries(withoutNumbers)])
+  return computeJsonFingerprint([subject, conditions, Object.fromEntries(withoutNumbers)])
 }
 
 /**
@@ -52,7 +52,7 @@ function upgradeVersion(shipped: RuleFile, {citation}: RuleFile, old: FileVersio
   const isSetting = (name: string) =>
     retained.includes(name)
       ? old.settings.includes(name)
-      : current.settings.includes(name) || isUnsure(citation.certainty)
+      : current.settings.includes(name) || isUnconfirmedCertainty(citation.certainty)
   return {
     ...current,
     from: old.from,
@@ -67,7 +67,7 @@ function upgradeVersion(shipped: RuleFile, {citation}: RuleFile, old: FileVersio
  * Renaming the facts would not be enough: the date of the latest act, for example, does not say which year the act was
  * owed for, and a caller would get 'due' where the release answered 'met'.
  */
-export function ruleForFacts({subjects}: Catalogue, rule: Rule, facts: unknown): Rule {
+export function adaptRuleToFacts({subjects}: Catalogue, rule: Rule, facts: unknown): Rule {
   const isGiven = (name: string) => isObject(facts) && facts[name] !== undefined
   for (const former of formerFacts[rule.id] ?? []) {
     const subject = subjects.get(former.subject)
@@ -85,9 +85,9 @@ function withConditions(rule: Rule, subject: Subject, {conditions}: FormerFacts)
   const problems: CatalogueProblem[] = []
   const versions = rule.file.versions.map(({from, to, parameters, settings}) => {
     const version = {from, to, parameters, settings, ...conditions}
-    const meaning = readMeaning(version, 'formerFacts', subject, reportOn(rule.id, problems))
+    const meaning = parseVersionLogic(version, 'formerFacts', subject, createProblemReporter(rule.id, problems))
     if (!meaning) throw new CatalogueError(problems)
-    return versionOf({...rule.file, subject: subject.name}, version, meaning)
+    return buildRuleVersion({...rule.file, subject: subject.name}, version, meaning)
   })
   return {...rule, subject, versions: versions.toSorted((one, other) => (one.from < other.from ? -1 : 1))}
 }

@@ -1,21 +1,21 @@
 // Evaluates many subjects against all rules for their type, without blocking the event loop.
 import {setImmediate} from 'node:timers/promises'
-import type {Evaluation, Facts, Reason, Rule, Subject} from '#core/rules'
+import type {Evaluation, Facts, EvaluationReason, Rule, Subject} from '#core/rules'
 import {invalid, type Problem} from '#lib'
 import type {Calendar, Day} from '#thai'
 import type {Catalogue} from './catalogue.ts'
-import {closuresOf} from './closures.ts'
+import {getCompiledConditions} from './closures.ts'
 import {evaluateByEngine} from './evaluate.ts'
-import {judge, nothingMissing, reasonsOf, type Verdict} from './judge.ts'
-import {type Candidate, inForce, type OfficeParameter, type Period, periodsOf, type Standing} from './periods.ts'
-import {readAsOf, readFacts} from './read-facts.ts'
+import {decideVerdict, nothingMissing, collectVerdictReasons, type RuleVerdict} from './judge.ts'
+import {type PeriodCandidate, findPeriodsInForce, type OfficeParameter, type RulePeriod, listRulePeriods, type SubjectSituation} from './periods.ts'
+import {validateAsOfDate, parseSubjectFacts} from './read-facts.ts'
 
 export type SubjectFacts = {id: string; facts: unknown}
 
 /** An evaluation of the subject `id`. It will be stored, so its reasons hide confidential values (`actual` is null). */
 export type SubjectEvaluation = Evaluation & {id: string}
 
-export type Checking = {
+export type BulkEvaluationOptions = {
   asOf: Day
   calendar: Calendar
   officeParameters?: readonly OfficeParameter[]
@@ -28,35 +28,35 @@ export type Checking = {
  * The result of a bulk evaluation. `evaluations` has one entry per subject and rule, ordered by subject. `refused`
  * lists the subjects whose facts are invalid.
  */
-export type Checked = {evaluations: SubjectEvaluation[]; refused: {id: string; problems: Problem[]}[]}
+export type BulkEvaluationResult = {evaluations: SubjectEvaluation[]; refused: {id: string; problems: Problem[]}[]}
 
-type Judging = {rule: Rule; periods: Period[]}
+type RuleWithPeriods = {rule: Rule; periods: RulePeriod[]}
 
 /** Milliseconds of work before the event loop gets a turn. */
-const slice = 20
+const timeSliceMs = 20
 
 /**
  * Evaluates many subjects of one type against its rules. Compiled conditions settle the 'met' and 'not-applicable'
  * results, and json-rules-engine produces all others.
  */
-export async function evaluateMany(
+export async function evaluateSubjects(
   catalogue: Catalogue,
   subjectName: string,
   subjects: readonly SubjectFacts[],
-  checking: Checking,
-): Promise<Checked> {
-  const wrongDay = readAsOf(checking.asOf)
+  checking: BulkEvaluationOptions,
+): Promise<BulkEvaluationResult> {
+  const wrongDay = validateAsOfDate(checking.asOf)
   if (wrongDay) throw invalid([wrongDay])
   const subject = catalogue.subjects.get(subjectName)
   if (!subject) throw new Error(`No such subject: ${subjectName}`)
-  const judgings = judgingsOf(catalogue, subject, checking)
-  const checked: Checked = {evaluations: [], refused: []}
+  const judgings = selectRules(catalogue, subject, checking)
+  const checked: BulkEvaluationResult = {evaluations: [], refused: []}
   let since = performance.now()
   for (const [place, {id, facts}] of subjects.entries()) {
-    const read = readFacts(subject, facts, checking.asOf)
-    if (read.ok) await judgeOne(id, read.facts, judgings, checking, checked.evaluations)
+    const read = parseSubjectFacts(subject, facts, checking.asOf)
+    if (read.ok) await evaluateSubject(id, read.facts, judgings, checking, checked.evaluations)
     else checked.refused.push({id, problems: read.problems})
-    if (performance.now() - since < slice) continue
+    if (performance.now() - since < timeSliceMs) continue
     checking.onProgress?.(place + 1, subjects.length)
     await setImmediate()
     since = performance.now()
@@ -65,23 +65,23 @@ export async function evaluateMany(
   return checked
 }
 
-function judgingsOf(catalogue: Catalogue, subject: Subject, {rules, officeParameters = []}: Checking): Judging[] {
+function selectRules(catalogue: Catalogue, subject: Subject, {rules, officeParameters = []}: BulkEvaluationOptions): RuleWithPeriods[] {
   return [...catalogue.rules.values()]
     .filter((rule) => rule.subject === subject && (rules?.includes(rule.id) ?? true))
-    .map((rule) => ({rule, periods: periodsOf(rule, officeParameters)}))
+    .map((rule) => ({rule, periods: listRulePeriods(rule, officeParameters)}))
 }
 
-async function judgeOne(
+async function evaluateSubject(
   id: string,
   facts: Facts,
-  judgings: Judging[],
-  {asOf, calendar}: Checking,
+  judgings: RuleWithPeriods[],
+  {asOf, calendar}: BulkEvaluationOptions,
   into: SubjectEvaluation[],
 ) {
-  const standing = {asOf, calendar, facts}
+  const situation = {asOf, calendar, facts}
   for (const {rule, periods} of judgings) {
-    const plain = plainly(id, rule, periods, standing)
-    into.push(plain ?? confirmed(id, rule, await evaluateByEngine(rule, periods, standing)))
+    const plain = tryFastEvaluation(id, rule, periods, situation)
+    into.push(plain ?? toSubjectEvaluation(id, rule, await evaluateByEngine(rule, periods, situation)))
   }
 }
 
@@ -89,20 +89,20 @@ async function judgeOne(
  * Evaluates a rule with its compiled conditions. Returns the result if it is 'met' or 'not-applicable', and otherwise
  * null.
  */
-function plainly(id: string, rule: Rule, periods: Period[], standing: Standing): SubjectEvaluation | null {
-  const candidates = inForce(periods, standing)
+function tryFastEvaluation(id: string, rule: Rule, periods: RulePeriod[], situation: SubjectSituation): SubjectEvaluation | null {
+  const candidates = findPeriodsInForce(periods, situation)
   const [candidate] = candidates
   if (!candidate || candidates.length > 1) return null
-  const verdict = judge(candidate, closuresOf(candidate.period.version))
+  const verdict = decideVerdict(candidate, getCompiledConditions(candidate.period.version))
   if (verdict.outcome !== 'met' && verdict.outcome !== 'not-applicable') return null
-  return new Plain(id, rule, candidate, verdict)
+  return new LazyEvaluation(id, rule, candidate, verdict)
 }
 
 /**
  * A 'met' or 'not-applicable' result, which most results are. It is a class so that `reasons` can be computed on demand
  * without a closure per result.
  */
-class Plain implements SubjectEvaluation {
+class LazyEvaluation implements SubjectEvaluation {
   readonly id: string
   readonly rule: string
   readonly version: Day
@@ -113,9 +113,9 @@ class Plain implements SubjectEvaluation {
   readonly parameters: Evaluation['parameters']
   readonly missing = nothingMissing
   readonly #rule: Rule
-  readonly #candidate: Candidate
+  readonly #candidate: PeriodCandidate
 
-  constructor(id: string, rule: Rule, candidate: Candidate, {outcome, dueOn, nextOn}: Verdict) {
+  constructor(id: string, rule: Rule, candidate: PeriodCandidate, {outcome, dueOn, nextOn}: RuleVerdict) {
     const {version, fingerprint, parameters} = candidate.period
     this.id = id
     this.rule = rule.id
@@ -129,9 +129,9 @@ class Plain implements SubjectEvaluation {
     this.#candidate = candidate
   }
 
-  get reasons(): readonly Reason[] {
+  get reasons(): readonly EvaluationReason[] {
     const {version} = this.#candidate.period
-    return storedReasons(this.#rule, reasonsOf(this.#candidate, closuresOf(version)))
+    return redactReasons(this.#rule, collectVerdictReasons(this.#candidate, getCompiledConditions(version)))
   }
 
   /** `reasons` is a getter and not an own property, so JSON would leave it out. */
@@ -140,11 +140,11 @@ class Plain implements SubjectEvaluation {
   }
 }
 
-const confirmed = (id: string, rule: Rule, evaluation: Evaluation): SubjectEvaluation => ({
+const toSubjectEvaluation = (id: string, rule: Rule, evaluation: Evaluation): SubjectEvaluation => ({
   id,
   ...evaluation,
-  reasons: storedReasons(rule, evaluation.reasons),
+  reasons: redactReasons(rule, evaluation.reasons),
 })
 
-const storedReasons = (rule: Rule, reasons: readonly Reason[]): readonly Reason[] =>
+const redactReasons = (rule: Rule, reasons: readonly EvaluationReason[]): readonly EvaluationReason[] =>
   reasons.map((reason) => (rule.subject.facts[reason.fact]?.confidential ? {...reason, actual: null} : reason))

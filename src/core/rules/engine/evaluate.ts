@@ -1,15 +1,15 @@
 // Evaluates one subject against one rule on a given date.
 
-import {type Evaluation, nearest, type Outcome, type Rule} from '#core/rules'
+import {type Evaluation, findClosestName, type Outcome, type Rule} from '#core/rules'
 import {invalid, type Message, Refusal} from '#lib'
 import type {Calendar, Day} from '#thai'
 import type {Catalogue} from './catalogue.ts'
-import {closuresOf, type Trial} from './closures.ts'
-import {agree, conclude, judge, withoutVersion} from './judge.ts'
-import {type Candidate, inForce, type OfficeParameter, type Period, periodsOf, type Standing} from './periods.ts'
-import {readAsOf, readFacts} from './read-facts.ts'
+import {getCompiledConditions, type ConditionEvaluator} from './closures.ts'
+import {mergeVersionEvaluations, buildEvaluation, decideVerdict, evaluationWithoutVersion} from './judge.ts'
+import {type PeriodCandidate, findPeriodsInForce, type OfficeParameter, type RulePeriod, listRulePeriods, type SubjectSituation} from './periods.ts'
+import {validateAsOfDate, parseSubjectFacts} from './read-facts.ts'
 
-export type Asking = {
+export type EvaluationRequest = {
   asOf: Day
   facts: unknown
   calendar: Calendar
@@ -21,24 +21,24 @@ export type Asking = {
  * Evaluates a subject's facts against a rule.
  * @throws Refusal for an unknown rule, or for invalid facts with all problems listed
  */
-export async function evaluate(catalogue: Catalogue, ruleId: string, asking: Asking): Promise<Evaluation> {
-  const rule = ruleOf(catalogue, ruleId)
-  const {asOf, calendar, officeParameters = []} = asking
-  const wrongDay = readAsOf(asOf)
+export async function evaluateRule(catalogue: Catalogue, ruleId: string, request: EvaluationRequest): Promise<Evaluation> {
+  const rule = requireCatalogueRule(catalogue, ruleId)
+  const {asOf, calendar, officeParameters = []} = request
+  const wrongDay = validateAsOfDate(asOf)
   if (wrongDay) throw invalid([wrongDay])
-  const read = readFacts(rule.subject, asking.facts, asOf)
+  const read = parseSubjectFacts(rule.subject, request.facts, asOf)
   if (!read.ok) throw invalid(read.problems)
-  return evaluateByEngine(rule, periodsOf(rule, officeParameters), {asOf, calendar, facts: read.facts})
+  return evaluateByEngine(rule, listRulePeriods(rule, officeParameters), {asOf, calendar, facts: read.facts})
 }
 
 /**
  * Returns the rule with this ID.
  * @throws Refusal not-found, which suggests a similar ID if there is one
  */
-export function ruleOf(catalogue: Catalogue, id: string): Rule {
+export function requireCatalogueRule(catalogue: Catalogue, id: string): Rule {
   const rule = catalogue.rules.get(id)
   if (rule) return rule
-  const meant = nearest(id, [...catalogue.rules.keys()])
+  const meant = findClosestName(id, [...catalogue.rules.keys()])
   const message: Message = meant
     ? {key: 'rules.input.unknownRuleNear', values: {rule: id, meant}}
     : {key: 'rules.input.unknownRule', values: {rule: id}}
@@ -52,38 +52,38 @@ let engine: Promise<typeof import('./engine.ts')> | undefined
  */
 export const evaluateByEngine = async (
   rule: Rule,
-  periods: readonly Period[],
-  around: Standing,
+  periods: readonly RulePeriod[],
+  around: SubjectSituation,
 ): Promise<Evaluation> => {
   engine ??= import('./engine.ts')
-  const {engineTrial} = await engine
-  const candidates = inForce(periods, around)
-  const trials = await Promise.all(candidates.map(({period, around}) => engineTrial(period.version, around)))
-  return settle(rule, candidates, trials)
+  const {runRulesEngine} = await engine
+  const candidates = findPeriodsInForce(periods, around)
+  const trials = await Promise.all(candidates.map(({period, around}) => runRulesEngine(period.version, around)))
+  return combineCandidateResults(rule, candidates, trials)
 }
 
 /**
  * Evaluates a rule with its compiled conditions. This is faster than `evaluateByEngine`, and a test checks that both
  * give the same result.
  */
-export function evaluateByClosures(rule: Rule, periods: readonly Period[], standing: Standing): Evaluation {
-  const candidates = inForce(periods, standing)
-  return settle(
+export function evaluateByClosures(rule: Rule, periods: readonly RulePeriod[], situation: SubjectSituation): Evaluation {
+  const candidates = findPeriodsInForce(periods, situation)
+  return combineCandidateResults(
     rule,
     candidates,
-    candidates.map(({period}) => closuresOf(period.version)),
+    candidates.map(({period}) => getCompiledConditions(period.version)),
   )
 }
 
 /** Returns only a rule's outcome. It skips the reasons, which take longer to collect than the outcome itself. */
-export function outcomeByClosures(rule: Rule, periods: readonly Period[], standing: Standing): Outcome {
-  const [only, other] = inForce(periods, standing)
-  return (only && !other ? judge(only, closuresOf(only.period.version)) : evaluateByClosures(rule, periods, standing))
+export function outcomeByClosures(rule: Rule, periods: readonly RulePeriod[], situation: SubjectSituation): Outcome {
+  const [only, other] = findPeriodsInForce(periods, situation)
+  return (only && !other ? decideVerdict(only, getCompiledConditions(only.period.version)) : evaluateByClosures(rule, periods, situation))
     .outcome
 }
 
-function settle(rule: Rule, candidates: readonly Candidate[], trials: readonly Trial[]): Evaluation {
-  if (candidates.length === 0) return withoutVersion(rule)
-  const evaluations = candidates.map((candidate, place) => conclude(rule, candidate, trials[place]!))
-  return evaluations.length === 1 ? evaluations[0]! : agree(candidates, evaluations, trials)
+function combineCandidateResults(rule: Rule, candidates: readonly PeriodCandidate[], trials: readonly ConditionEvaluator[]): Evaluation {
+  if (candidates.length === 0) return evaluationWithoutVersion(rule)
+  const evaluations = candidates.map((candidate, place) => buildEvaluation(rule, candidate, trials[place]!))
+  return evaluations.length === 1 ? evaluations[0]! : mergeVersionEvaluations(candidates, evaluations, trials)
 }

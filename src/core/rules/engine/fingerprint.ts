@@ -2,15 +2,15 @@
 import {createHash} from 'node:crypto'
 
 /** The first 16 hexadecimal digits of the SHA-256 of the value as JSON with sorted keys. */
-export const fingerprintOf = (value: unknown): string =>
+export const computeJsonFingerprint = (value: unknown): string =>
   createHash('sha256')
-    .update(JSON.stringify(inOrder(value)))
+    .update(JSON.stringify(sortKeysDeep(value)))
     .digest('hex')
     .slice(0, 16)
 
-function inOrder(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(inOrder)
+function sortKeysDeep(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sortKeysDeep)
   if (typeof value !== 'object' || value === null) return value
   const entries = Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1))
-  return Object.fromEntries(entries.map(([key, inner]) => [key, inOrder(inner)]))
+  return Object.fromEntries(entries.map(([key, inner]) => [key, sortKeysDeep(inner)]))
 }

@@ -1,49 +1,49 @@
 // Distinguishes a breach of law from missing only a practice, a goal, or a deadline or number that the office set.
 import {
   type Evaluation,
-  fittingSentence,
-  holdsWith,
-  isUnsure,
-  type Leaf,
-  leavesOf,
+  selectRuleSentence,
+  evaluateConditionWith,
+  isUnconfirmedCertainty,
+  type RuleComparison,
+  listRuleComparisons,
   type Outcome,
   type Rule,
-  type Version,
+  type RuleVersion,
 } from '#core/rules'
 
 type Breach = Pick<Evaluation, 'outcome' | 'version' | 'reasons'>
 
 /** Whether a result has the outcome `breached` although no law is known to be broken. */
-export function isMissed(rule: Rule, evaluation: Breach): boolean {
+export function isPracticeDeparture(rule: Rule, evaluation: Breach): boolean {
   if (evaluation.outcome !== 'breached') return false
   const {severity, citation, sentences} = rule
   if (severity === 'low' || citation.certainty === 'practice' || citation.certainty === 'doubtful') return true
-  const isMarked = fittingSentence(sentences.breached, evaluation).missed === true
+  const isMarked = selectRuleSentence(sentences.breached, evaluation).missed === true
   const version = citation.numbers && rule.versions.find(({from}) => from === evaluation.version)
   if (!version) return isMarked
   const own = unconfirmedNumbers(rule, version)
-  if (own.length > 0) return isMarked || failsOnlyBy(own, version, evaluation)
+  if (own.length > 0) return isMarked || failsOnlyByParameters(own, version, evaluation)
   // Check whether every number shipped as an office setting has since been confirmed in the legal text.
   const settings = rule.file.versions.flatMap((each) => each.settings)
   const isFound = settings.length > 0 && settings.every((name) => citation.numbers?.[name])
-  return isMarked && (isUnsure(citation.certainty) || !isFound)
+  return isMarked && (isUnconfirmedCertainty(citation.certainty) || !isFound)
 }
 
 /** Lists the parameters of a rule version whose values are not among those confirmed in the cited legal text. */
-export const unconfirmedNumbers = ({citation}: Rule, {parameters}: Version): string[] =>
+export const unconfirmedNumbers = ({citation}: Rule, {parameters}: RuleVersion): string[] =>
   Object.keys(parameters).filter((name) => citation.numbers?.[name]?.includes(Number(parameters[name])) === false)
 
 /** Whether the breach would disappear if the unconfirmed parameters named in `own` were not binding. */
-function failsOnlyBy(own: string[], {applies, requires, dueOn, parameters}: Version, {reasons}: Breach): boolean {
+function failsOnlyByParameters(own: string[], {applies, requires, dueOn, parameters}: RuleVersion, {reasons}: Breach): boolean {
   const numbersIn = (part: object) =>
     Object.keys(parameters).filter((name) => JSON.stringify(part).includes(`:"${name}"`))
   const usesOwn = (part: object) => numbersIn(part).some((name) => own.includes(name))
-  const leaves = [applies ?? [], requires].flat().flatMap(leavesOf)
-  const passes = (leaf: Leaf) => reasons[leaves.indexOf(leaf)]?.holds !== false
+  const leaves = [applies ?? [], requires].flat().flatMap(listRuleComparisons)
+  const passes = (leaf: RuleComparison) => reasons[leaves.indexOf(leaf)]?.holds !== false
   // A comparison without its own time limit is late only because of the rule's deadline.
-  const mayWait = (leaf: Leaf) => usesOwn(dueOn) && !numbersIn(leaf).some((name) => numbersIn(dueOn).includes(name))
-  if (applies && !holdsWith(applies, (leaf) => passes(leaf) && !usesOwn(leaf))) return true
-  return holdsWith(requires, (leaf) => passes(leaf) || usesOwn(leaf) || mayWait(leaf))
+  const mayWait = (leaf: RuleComparison) => usesOwn(dueOn) && !numbersIn(leaf).some((name) => numbersIn(dueOn).includes(name))
+  if (applies && !evaluateConditionWith(applies, (leaf) => passes(leaf) && !usesOwn(leaf))) return true
+  return evaluateConditionWith(requires, (leaf) => passes(leaf) || usesOwn(leaf) || mayWait(leaf))
 }
 
 /**

@@ -1,17 +1,17 @@
 // The comparison operators of rule conditions. They replace the built-in operators of json-rules-engine, which do not
 // check types.
 
-import type {FactType, Known, Value} from '#core/rules'
+import type {FactType, RecordedFactValue, FactValue} from '#core/rules'
 import {type Day, isNationalId} from '#thai'
 
 /**
  * A comparison operator. `on` lists the fact types it accepts, and `against` returns the type of value that such a fact
  * is compared with.
  */
-export type Operator = {
+export type RuleOperator = {
   on: readonly FactType[]
   against(type: FactType): FactType
-  test(actual: Known, expected: Known): boolean
+  test(actual: RecordedFactValue, expected: RecordedFactValue): boolean
   /**
    * Marks a negative comparison. It is false for null, which could mislead, so the rule file must first require the
    * fact to be `known`.
@@ -19,56 +19,56 @@ export type Operator = {
   denies?: true
 }
 
-const days = (test: (actual: Day, expected: Day) => boolean): Operator => ({
+const dateOperator = (test: (actual: Day, expected: Day) => boolean): RuleOperator => ({
   on: ['date'],
   against: () => 'date',
   test: (actual, expected) => test(actual as Day, expected as Day),
 })
 
-const numbers = (test: (actual: number, expected: number) => boolean): Operator => ({
+const numberOperator = (test: (actual: number, expected: number) => boolean): RuleOperator => ({
   on: ['int', 'number'],
   against: () => 'number',
   test: (actual, expected) => test(actual as number, expected as number),
 })
 
-const single: readonly FactType[] = ['date', 'int', 'number', 'flag', 'text']
+const scalarTypes: readonly FactType[] = ['date', 'int', 'number', 'flag', 'text']
 
 /**
  * The operators, keyed by their names in rule files. Dates are validated as `YYYY-MM-DD` beforehand, so they can be
  * compared as strings.
  */
-export const operators: Readonly<Record<string, Operator>> = {
+export const ruleOperators: Readonly<Record<string, RuleOperator>> = {
   known: {
     on: ['date', 'instant', 'text'],
     against: () => 'flag',
     test: (actual, expected) => (actual !== null) === expected,
   },
-  equal: {on: single, against: (type) => type, test: (actual, expected) => actual === expected},
-  notEqual: {on: single, against: (type) => type, test: (actual, expected) => actual !== expected, denies: true},
-  onOrBefore: days((actual, expected) => actual <= expected),
-  onOrAfter: days((actual, expected) => actual >= expected),
-  before: days((actual, expected) => actual < expected),
-  after: days((actual, expected) => actual > expected),
-  lessThan: numbers((actual, expected) => actual < expected),
-  lessThanInclusive: numbers((actual, expected) => actual <= expected),
-  greaterThan: numbers((actual, expected) => actual > expected),
-  greaterThanInclusive: numbers((actual, expected) => actual >= expected),
-  oneOf: {on: ['text'], against: () => 'list', test: (actual, expected) => listed(expected).includes(actual as string)},
+  equal: {on: scalarTypes, against: (type) => type, test: (actual, expected) => actual === expected},
+  notEqual: {on: scalarTypes, against: (type) => type, test: (actual, expected) => actual !== expected, denies: true},
+  onOrBefore: dateOperator((actual, expected) => actual <= expected),
+  onOrAfter: dateOperator((actual, expected) => actual >= expected),
+  before: dateOperator((actual, expected) => actual < expected),
+  after: dateOperator((actual, expected) => actual > expected),
+  lessThan: numberOperator((actual, expected) => actual < expected),
+  lessThanInclusive: numberOperator((actual, expected) => actual <= expected),
+  greaterThan: numberOperator((actual, expected) => actual > expected),
+  greaterThanInclusive: numberOperator((actual, expected) => actual >= expected),
+  oneOf: {on: ['text'], against: () => 'list', test: (actual, expected) => asStringList(expected).includes(actual as string)},
   noneOf: {
     on: ['text'],
     against: () => 'list',
-    test: (actual, expected) => !listed(expected).includes(actual as string),
+    test: (actual, expected) => !asStringList(expected).includes(actual as string),
     denies: true,
   },
   includesAll: {
     on: ['list'],
     against: () => 'list',
-    test: (actual, expected) => listed(expected).every((item) => listed(actual).includes(item)),
+    test: (actual, expected) => asStringList(expected).every((item) => asStringList(actual).includes(item)),
   },
   includesNone: {
     on: ['list'],
     against: () => 'list',
-    test: (actual, expected) => !listed(expected).some((item) => listed(actual).includes(item)),
+    test: (actual, expected) => !asStringList(expected).some((item) => asStringList(actual).includes(item)),
   },
   validNationalId: {
     on: ['text'],
@@ -77,21 +77,21 @@ export const operators: Readonly<Record<string, Operator>> = {
   },
 }
 
-const listed = (value: Known): readonly string[] => value as readonly string[]
+const asStringList = (value: RecordedFactValue): readonly string[] => value as readonly string[]
 
 /** Compares two values. Returns undefined when the result depends on a fact that is not recorded. */
-export type Comparison = (actual: Value, expected: Value) => boolean | undefined
+export type FactComparator = (actual: FactValue, expected: FactValue) => boolean | undefined
 
 /**
  * Returns the comparison function for an operator name. Except with `known`, every comparison with null is false,
  * because an event that has not happened is neither before nor after a date.
  */
-export function comparisonOf(name: string): Comparison {
-  const operator = operators[name]
+export function buildComparator(name: string): FactComparator {
+  const operator = ruleOperators[name]
   if (!operator) throw new Error(`No such operator: ${name}`)
   const {test} = operator
   if (name === 'known')
-    return (actual, expected) => (actual === undefined ? undefined : test(actual, expected as Known))
+    return (actual, expected) => (actual === undefined ? undefined : test(actual, expected as RecordedFactValue))
   return (actual, expected) => {
     if (actual === null || expected === null) return false
     if (actual === undefined || expected === undefined) return undefined

@@ -1,9 +1,9 @@
 // Finds which version of a rule, and which office-defined parameter values, apply to a subject.
 
-import type {Parameters, Rule, Step, Version} from '#core/rules'
+import type {RuleParameters, Rule, RuleDateStep, RuleVersion} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {type Around, closuresOf, type Trial} from './closures.ts'
-import {fingerprintOf} from './fingerprint.ts'
+import {type EvaluationContext, getCompiledConditions, type ConditionEvaluator} from './closures.ts'
+import {computeJsonFingerprint} from './fingerprint.ts'
 
 /**
  * A parameter value that the office set for a period, in place of the value supplied with Mukda. `to` is null if the
@@ -20,23 +20,23 @@ export type OfficeParameter = {
 }
 
 /** A period during which one rule version and one set of parameter values apply. */
-export type Period = {version: Version; from: Day; to: Day | null; parameters: Parameters; fingerprint: string}
-export type Candidate = {period: Period; around: Around}
+export type RulePeriod = {version: RuleVersion; from: Day; to: Day | null; parameters: RuleParameters; fingerprint: string}
+export type PeriodCandidate = {period: RulePeriod; around: EvaluationContext}
 /** The check date, calendar and facts of an evaluation, before a rule version and its parameters are chosen. */
-export type Standing = Omit<Around, 'parameters'>
+export type SubjectSituation = Omit<EvaluationContext, 'parameters'>
 
 /**
  * Lists a rule's periods in date order: its versions, split wherever an office-defined value begins or ends. Only
  * parameters that the version declares as settings count. Where two values overlap, the one that began later applies.
  */
-export function periodsOf(rule: Rule, officeParameters: readonly OfficeParameter[]): Period[] {
+export function listRulePeriods(rule: Rule, officeParameters: readonly OfficeParameter[]): RulePeriod[] {
   const own = officeParameters
     .filter((parameter) => parameter.rule === rule.id)
     .sort((left, right) => (left.from < right.from ? -1 : 1))
-  return rule.versions.flatMap((version) => cut(version, whileSettings(version, own)))
+  return rule.versions.flatMap((version) => splitIntoPeriods(version, limitToSettings(version, own)))
 }
 
-const whileSettings = ({settings, fixedFrom}: Version, own: OfficeParameter[]): OfficeParameter[] =>
+const limitToSettings = ({settings, fixedFrom}: RuleVersion, own: OfficeParameter[]): OfficeParameter[] =>
   own.flatMap((each) => {
     if (settings.includes(each.name)) return each
     const fixed = fixedFrom?.[each.name]
@@ -44,21 +44,21 @@ const whileSettings = ({settings, fixedFrom}: Version, own: OfficeParameter[]): 
     return each.to !== null && each.to < fixed ? each : {...each, to: addDays(fixed, -1)}
   })
 
-function cut(version: Version, own: OfficeParameter[]): Period[] {
+function splitIntoPeriods(version: RuleVersion, own: OfficeParameter[]): RulePeriod[] {
   const edges = own.flatMap(({from, to}) => (to === null ? [from] : [from, addDays(to, 1)]))
   const inside = edges.filter((day) => day > version.from && (version.to === null || day <= version.to))
   const starts = [...new Set([version.from, ...inside])].sort()
   return starts.map((from, place) => {
     const next = starts[place + 1]
     const set = own.filter((parameter) => parameter.from <= from && (parameter.to === null || parameter.to >= from))
-    return period(version, from, next === undefined ? version.to : addDays(next, -1), set)
+    return buildPeriod(version, from, next === undefined ? version.to : addDays(next, -1), set)
   })
 }
 
-function period(version: Version, from: Day, to: Day | null, set: OfficeParameter[]): Period {
+function buildPeriod(version: RuleVersion, from: Day, to: Day | null, set: OfficeParameter[]): RulePeriod {
   if (set.length === 0) return {version, from, to, parameters: version.parameters, fingerprint: version.fingerprint}
   const parameters = {...version.parameters, ...Object.fromEntries(set.map(({name, value}) => [name, value]))}
-  return {version, from, to, parameters, fingerprint: fingerprintOf({version: version.fingerprint, parameters})}
+  return {version, from, to, parameters, fingerprint: computeJsonFingerprint({version: version.fingerprint, parameters})}
 }
 
 /**
@@ -66,35 +66,35 @@ function period(version: Version, from: Day, to: Day | null, set: OfficeParamete
  * none, the deadline is used, or else the check date. If the date is not recorded, any period might apply, so all are
  * returned once the first has begun.
  */
-export function inForce(periods: readonly Period[], standing: Standing): readonly Candidate[] {
+export function findPeriodsInForce(periods: readonly RulePeriod[], situation: SubjectSituation): readonly PeriodCandidate[] {
   const [only] = periods
-  if (only && periods.length === 1) return inForceAlone(candidateOf(only, standing))
-  const candidates = periods.map((one) => candidateOf(one, standing))
-  const days = candidates.map(lawDay)
+  if (only && periods.length === 1) return keepIfInForce(buildCandidate(only, situation))
+  const candidates = periods.map((one) => buildCandidate(one, situation))
+  const days = candidates.map(findGoverningDate)
   if (days.includes(undefined)) return candidates.some(hasBegun) ? candidates : []
   const found =
-    candidates.find(({period}, place) => contains(period, days[place]!)) ?? outlasted(candidates, days as Day[])
+    candidates.find(({period}, place) => contains(period, days[place]!)) ?? findVersionBeforeGap(candidates, days as Day[])
   return found ? [found] : []
 }
 
-function inForceAlone(candidate: Candidate): readonly Candidate[] {
-  const day = lawDay(candidate)
+function keepIfInForce(candidate: PeriodCandidate): readonly PeriodCandidate[] {
+  const day = findGoverningDate(candidate)
   return (day === undefined ? hasBegun(candidate) : contains(candidate.period, day)) ? [candidate] : []
 }
 
-const hasBegun = ({period, around}: Candidate): boolean => period.from <= around.asOf
+const hasBegun = ({period, around}: PeriodCandidate): boolean => period.from <= around.asOf
 
-const candidateOf = (period: Period, {asOf, calendar, facts}: Standing): Candidate => ({
+const buildCandidate = (period: RulePeriod, {asOf, calendar, facts}: SubjectSituation): PeriodCandidate => ({
   period,
   around: {asOf, calendar, facts, parameters: period.parameters},
 })
 
-const contains = ({from, to}: Period, day: Day): boolean => from <= day && (to === null || day <= to)
+const contains = ({from, to}: RulePeriod, day: Day): boolean => from <= day && (to === null || day <= to)
 
-function lawDay({period: {version}, around}: Candidate): Day | undefined {
+function findGoverningDate({period: {version}, around}: PeriodCandidate): Day | undefined {
   const event = version.onDay === null ? null : (around.facts[version.onDay] as Day | null | undefined)
   if (event !== null) return event
-  const due = dayOf(version.dueOn, version, closuresOf(version), around)
+  const due = resolveStepDate(version.dueOn, version, getCompiledConditions(version), around)
   return due === null ? around.asOf : due
 }
 
@@ -103,7 +103,7 @@ function lawDay({period: {version}, around}: Candidate): Day | undefined {
  * deadline: the old deadline is after the old version ended, and the new deadline is before the new version began, so
  * nothing was due under the new version.
  */
-const outlasted = (candidates: Candidate[], days: Day[]): Candidate | undefined =>
+const findVersionBeforeGap = (candidates: PeriodCandidate[], days: Day[]): PeriodCandidate | undefined =>
   candidates.find(({period: {to}}, place) => {
     const next = candidates[place + 1]
     return (
@@ -119,11 +119,11 @@ const outlasted = (candidates: Candidate[], days: Day[]): Candidate | undefined 
  * Calculates the date of the first step whose `when` is true. Returns null if no step applies, and undefined if the
  * date depends on a fact that is not recorded.
  */
-export function dayOf(steps: readonly Step[], version: Version, trial: Trial, around: Around): Day | null | undefined {
+export function resolveStepDate(steps: readonly RuleDateStep[], version: RuleVersion, trial: ConditionEvaluator, around: EvaluationContext): Day | null | undefined {
   for (const {when, day} of steps) {
     const applies = when ? trial.holds(when, around) : true
     if (applies === undefined) return undefined
-    if (applies) return closuresOf(version).value(day, around) as Day | null | undefined
+    if (applies) return getCompiledConditions(version).value(day, around) as Day | null | undefined
   }
   return null
 }

@@ -2,51 +2,51 @@
 // `all`, which would be true, or `notEqual` on a missing fact.
 
 import {
-  type Condition,
+  type RuleCondition,
   type Fact,
   type FactType,
-  factOf,
-  type Leaf,
-  mayBeNull,
+  findFactDeclaration,
+  type RuleComparison,
+  isNullableFact,
   type Operand,
-  type Reference,
-  valuesOf,
+  type FactReference,
+  listAllowedFactValues,
 } from '#core/rules'
 import {isDay} from '#thai'
-import {type Operator, operators} from './operators.ts'
-import {fail, fits, isObject, readParameter, readReference, refuse, type Scope, unknownName} from './read-reference.ts'
+import {type RuleOperator, ruleOperators} from './operators.ts'
+import {reportAndReturnNull, isCompatibleFactType, isObject, readParameter, readReference, reportAndReturnFalse, type RuleParseScope, reportUnknownName} from './read-reference.ts'
 
-type Sure = ReadonlySet<string>
+type NonNullFacts = ReadonlySet<string>
 
-const nothing: Sure = new Set()
+const noFacts: NonNullFacts = new Set()
 
 /**
  * Parses a top-level condition, which must be an `all` or `any` group. Reports the problems and returns null if it is
  * invalid.
  */
-export function readRoot(node: unknown, property: string, scope: Scope): Condition | null {
-  if (isObject(node) && 'fact' in node) return fail(scope, property, 'rootIsLeaf')
-  return readCondition(node, property, scope, nothing)
+export function parseRootCondition(node: unknown, property: string, scope: RuleParseScope): RuleCondition | null {
+  if (isObject(node) && 'fact' in node) return reportAndReturnNull(scope, property, 'rootIsLeaf')
+  return readCondition(node, property, scope, noFacts)
 }
 
-function readCondition(node: unknown, property: string, scope: Scope, sure: Sure): Condition | null {
-  if (!isObject(node)) return fail(scope, property, 'notCondition')
-  if ('not' in node) return fail(scope, `${property}.not`, 'not')
-  if ('all' in node) return readGroup('all', node, property, scope, sure)
-  if ('any' in node) return readGroup('any', node, property, scope, sure)
-  return readLeaf(node, property, scope, sure)
+function readCondition(node: unknown, property: string, scope: RuleParseScope, nonNullFacts: NonNullFacts): RuleCondition | null {
+  if (!isObject(node)) return reportAndReturnNull(scope, property, 'notCondition')
+  if ('not' in node) return reportAndReturnNull(scope, `${property}.not`, 'not')
+  if ('all' in node) return readGroup('all', node, property, scope, nonNullFacts)
+  if ('any' in node) return readGroup('any', node, property, scope, nonNullFacts)
+  return readLeaf(node, property, scope, nonNullFacts)
 }
 
-function readGroup(kind: 'all' | 'any', node: Record<string, unknown>, property: string, scope: Scope, sure: Sure) {
+function readGroup(kind: 'all' | 'any', node: Record<string, unknown>, property: string, scope: RuleParseScope, nonNullFacts: NonNullFacts) {
   const place = `${property}.${kind}`
   const children = node[kind]
-  if (!onlyKeys(node, [kind], property, scope)) return null
-  if (!Array.isArray(children)) return fail<Condition>(scope, place, 'notList')
-  if (children.length === 0) return fail<Condition>(scope, place, 'emptyGroup', {kind})
-  const surer = kind === 'all' ? new Set([...sure, ...children.flatMap(declaredKnown)]) : sure
+  if (!checkAllowedKeys(node, [kind], property, scope)) return null
+  if (!Array.isArray(children)) return reportAndReturnNull<RuleCondition>(scope, place, 'notList')
+  if (children.length === 0) return reportAndReturnNull<RuleCondition>(scope, place, 'emptyGroup', {kind})
+  const surer = kind === 'all' ? new Set([...nonNullFacts, ...children.flatMap(declaredKnown)]) : nonNullFacts
   const read = children.map((child, index) => readCondition(child, `${place}[${index}]`, scope, surer))
   if (read.some((child) => child === null)) return null
-  const conditions = read as Condition[]
+  const conditions = read as RuleCondition[]
   return kind === 'all' ? {all: conditions} : {any: conditions}
 }
 
@@ -54,37 +54,37 @@ function readGroup(kind: 'all' | 'any', node: Record<string, unknown>, property:
 const declaredKnown = (node: unknown): string[] =>
   isObject(node) && node.operator === 'known' && node.value === true && typeof node.fact === 'string' ? [node.fact] : []
 
-function readLeaf(node: Record<string, unknown>, property: string, scope: Scope, sure: Sure): Leaf | null {
-  if (!onlyKeys(node, ['fact', 'params', 'operator', 'value'], property, scope)) return null
+function readLeaf(node: Record<string, unknown>, property: string, scope: RuleParseScope, nonNullFacts: NonNullFacts): RuleComparison | null {
+  if (!checkAllowedKeys(node, ['fact', 'params', 'operator', 'value'], property, scope)) return null
   const left = readReference(node, property, scope)
   const name = node.operator
-  if (typeof name !== 'string') return fail(scope, `${property}.operator`, 'missing')
-  const operator = Object.hasOwn(operators, name) ? operators[name] : undefined
+  if (typeof name !== 'string') return reportAndReturnNull(scope, `${property}.operator`, 'missing')
+  const operator = Object.hasOwn(ruleOperators, name) ? ruleOperators[name] : undefined
   if (!operator)
-    return unknownName(name, `${property}.operator`, 'unknownOperator', Object.keys(operators), scope.report)
-  if (!('value' in node)) return fail(scope, `${property}.value`, 'missing')
-  if (!left || !operatorFits(name, operator, left.it, left.type, property, scope, sure)) return null
-  const fact = factOf(scope.subject, left.it.fact)
+    return reportUnknownName(name, `${property}.operator`, 'unknownOperator', Object.keys(ruleOperators), scope.report)
+  if (!('value' in node)) return reportAndReturnNull(scope, `${property}.value`, 'missing')
+  if (!left || !operatorFits(name, operator, left.it, left.type, property, scope, nonNullFacts)) return null
+  const fact = findFactDeclaration(scope.subject, left.it.fact)
   const value = readValue(node.value, operator.against(left.type), fact, `${property}.value`, scope)
   return value === undefined ? null : {...left.it, operator: name, value}
 }
 
 function operatorFits(
   name: string,
-  operator: Operator,
-  left: Reference,
+  operator: RuleOperator,
+  left: FactReference,
   type: FactType,
   property: string,
-  scope: Scope,
-  sure: Sure,
+  scope: RuleParseScope,
+  nonNullFacts: NonNullFacts,
 ): boolean {
-  const fact = factOf(scope.subject, left.fact)
+  const fact = findFactDeclaration(scope.subject, left.fact)
   const place = `${property}.operator`
   if (!operator.on.includes(type))
-    return refuse(scope, place, 'operatorOnType', {operator: name, type, types: operator.on.join(', ')})
-  if (name === 'known' && fact && !mayBeNull(fact)) return refuse(scope, place, 'alwaysKnown', {fact: left.fact})
-  const unsure = fact ? mayBeNull(fact) && !sure.has(left.fact) : true
-  if (operator.denies && unsure) return refuse(scope, place, 'firesOnNone', {operator: name, fact: left.fact})
+    return reportAndReturnFalse(scope, place, 'operatorOnType', {operator: name, type, types: operator.on.join(', ')})
+  if (name === 'known' && fact && !isNullableFact(fact)) return reportAndReturnFalse(scope, place, 'alwaysKnown', {fact: left.fact})
+  const unsure = fact ? isNullableFact(fact) && !nonNullFacts.has(left.fact) : true
+  if (operator.denies && unsure) return reportAndReturnFalse(scope, place, 'firesOnNone', {operator: name, fact: left.fact})
   return true
 }
 
@@ -94,17 +94,17 @@ function readValue(
   wanted: FactType,
   fact: Fact | undefined,
   property: string,
-  scope: Scope,
+  scope: RuleParseScope,
 ): Operand | undefined {
   if (written === null) return void scope.report(property, 'nullValue')
   if (isObject(written)) return readNamedValue(written, wanted, property, scope)
   const problem = literalProblem(written, wanted)
   if (problem) return void scope.report(property, problem, {wanted})
-  const outside = outsideOf(fact, written)
+  const outside = findDisallowedValue(fact, written)
   if (outside !== null)
     return void scope.report(property, 'outsideSet', {
       value: outside,
-      values: (fact && valuesOf(fact))?.join(', ') ?? '',
+      values: (fact && listAllowedFactValues(fact))?.join(', ') ?? '',
     })
   return written as Operand
 }
@@ -113,17 +113,17 @@ function readNamedValue(
   node: Record<string, unknown>,
   wanted: FactType,
   property: string,
-  scope: Scope,
+  scope: RuleParseScope,
 ): Operand | undefined {
   if ('parameter' in node) {
-    if (!onlyKeys(node, ['parameter'], property, scope)) return undefined
+    if (!checkAllowedKeys(node, ['parameter'], property, scope)) return undefined
     const name = readParameter(node.parameter, wanted === 'int' ? 'number' : wanted, `${property}.parameter`, scope)
     return name === null ? undefined : {parameter: name}
   }
-  if (!onlyKeys(node, ['fact', 'params'], property, scope)) return undefined
+  if (!checkAllowedKeys(node, ['fact', 'params'], property, scope)) return undefined
   const reference = readReference(node, property, scope)
   if (!reference) return undefined
-  if (fits(wanted, reference.type)) return reference.it
+  if (isCompatibleFactType(wanted, reference.type)) return reference.it
   return void scope.report(property, 'wrongType', {wanted, given: reference.type})
 }
 
@@ -140,14 +140,14 @@ const isTexts = (written: unknown): boolean =>
   Array.isArray(written) && written.length > 0 && written.every((item) => typeof item === 'string')
 
 /** The first text that is not among the fact's allowed values. */
-function outsideOf(fact: Fact | undefined, written: unknown): string | null {
-  const values = fact && valuesOf(fact)
+function findDisallowedValue(fact: Fact | undefined, written: unknown): string | null {
+  const values = fact && listAllowedFactValues(fact)
   if (!values) return null
   const texts = typeof written === 'string' ? [written] : Array.isArray(written) ? (written as string[]) : []
   return texts.find((text) => !values.includes(text)) ?? null
 }
 
-function onlyKeys(node: Record<string, unknown>, known: string[], property: string, scope: Scope): boolean {
+function checkAllowedKeys(node: Record<string, unknown>, known: string[], property: string, scope: RuleParseScope): boolean {
   const strange = Object.keys(node).filter((key) => !known.includes(key))
   for (const key of strange) {
     const place = property ? `${property}.${key}` : key

@@ -1,14 +1,14 @@
 // Reads what a condition or deadline refers to: a fact, the day of the check, or a term with its arguments.
 
 import {
-  type Argument,
+  type TermArgument,
   type FactType,
-  factOf,
-  nearest,
-  type Reference,
-  type Report,
+  findFactDeclaration,
+  findClosestName,
+  type FactReference,
+  type ReportCatalogueProblem,
   type Subject,
-  type Term,
+  type RuleTerm,
   type TermParam,
 } from '#core/rules'
 import {isDay} from '#thai'
@@ -17,21 +17,21 @@ import {isDay} from '#thai'
  * The facts, terms and parameters that a rule version may refer to. `used` collects the parameters that it does refer
  * to.
  */
-export type Scope = {
+export type RuleParseScope = {
   subject: Subject
-  terms: Readonly<Record<string, Term>>
+  terms: Readonly<Record<string, RuleTerm>>
   parameters: ReadonlyMap<string, FactType>
   used: Set<string>
-  report: Report
+  report: ReportCatalogueProblem
 }
 
-export type Typed<T> = {it: T; type: FactType}
+export type WithFactType<T> = {it: T; type: FactType}
 
 export const isObject = (node: unknown): node is Record<string, unknown> =>
   typeof node === 'object' && node !== null && !Array.isArray(node)
 
 /** Whether a value of type `input` can be used where `wanted` is expected. `int` and `number` are interchangeable. */
-export const fits = (wanted: FactType, input: FactType): boolean =>
+export const isCompatibleFactType = (wanted: FactType, input: FactType): boolean =>
   wanted === input || (isNumeric(wanted) && isNumeric(input))
 
 const isNumeric = (type: FactType): boolean => type === 'int' || type === 'number'
@@ -43,27 +43,27 @@ export function typeOfParameter(value: unknown): FactType {
 }
 
 /** Parses `{fact}` or `{fact, params}`. Reports the problem and returns null if the reference is invalid. */
-export function readReference(node: Record<string, unknown>, property: string, scope: Scope): Typed<Reference> | null {
+export function readReference(node: Record<string, unknown>, property: string, scope: RuleParseScope): WithFactType<FactReference> | null {
   const name = node.fact
-  if (typeof name !== 'string') return fail(scope, `${property}.fact`, 'missing')
+  if (typeof name !== 'string') return reportAndReturnNull(scope, `${property}.fact`, 'missing')
   const term = Object.hasOwn(scope.terms, name) ? scope.terms[name] : undefined
   if (term) return readTerm(name, term, node.params, property, scope)
-  const fact = factOf(scope.subject, name)
-  if (!fact) return unknownName(name, `${property}.fact`, 'unknownFact', namesOf(scope), scope.report)
-  if (node.params !== undefined) return fail(scope, `${property}.params`, 'paramsOfFact', {fact: name})
+  const fact = findFactDeclaration(scope.subject, name)
+  if (!fact) return reportUnknownName(name, `${property}.fact`, 'unknownFact', listNamesInScope(scope), scope.report)
+  if (node.params !== undefined) return reportAndReturnNull(scope, `${property}.params`, 'paramsOfFact', {fact: name})
   return {it: {fact: name}, type: fact.type}
 }
 
-function readTerm(name: string, term: Term, params: unknown, property: string, scope: Scope): Typed<Reference> | null {
+function readTerm(name: string, term: RuleTerm, params: unknown, property: string, scope: RuleParseScope): WithFactType<FactReference> | null {
   if (!isObject(params))
-    return fail(scope, `${property}.params`, 'paramsMissing', {term: name, names: paramNames(term)})
-  const read: Record<string, Argument> = {}
+    return reportAndReturnNull(scope, `${property}.params`, 'paramsMissing', {term: name, names: paramNames(term)})
+  const read: Record<string, TermArgument> = {}
   let sound = true
   for (const [param, written] of Object.entries(params)) {
     const declared = Object.hasOwn(term.params, param) ? term.params[param] : undefined
     const argument = declared
       ? readArgument(declared, written, `${property}.params.${param}`, scope)
-      : fail<Argument>(scope, `${property}.params.${param}`, 'unknownParam', {
+      : reportAndReturnNull<TermArgument>(scope, `${property}.params.${param}`, 'unknownParam', {
           param,
           term: name,
           names: paramNames(term),
@@ -73,17 +73,17 @@ function readTerm(name: string, term: Term, params: unknown, property: string, s
   }
   for (const [param, declared] of Object.entries(term.params)) {
     if (declared.optional || param in params) continue
-    sound = refuse(scope, `${property}.params.${param}`, 'missing')
+    sound = reportAndReturnFalse(scope, `${property}.params.${param}`, 'missing')
   }
   if (term.exactlyOne && term.exactlyOne.filter((param) => param in params).length !== 1)
-    return fail(scope, `${property}.params`, 'exactlyOne', {term: name, names: term.exactlyOne.join(', ')})
+    return reportAndReturnNull(scope, `${property}.params`, 'exactlyOne', {term: name, names: term.exactlyOne.join(', ')})
   return sound ? {it: {fact: name, params: read}, type: term.gives} : null
 }
 
-function readArgument(declared: TermParam, written: unknown, property: string, scope: Scope): Argument | null {
+function readArgument(declared: TermParam, written: unknown, property: string, scope: RuleParseScope): TermArgument | null {
   if (declared.from === 'parameter') return readParameter(written, declared.type, property, scope)
   if (declared.from === 'fact') return readFactArgument(declared, written, property, scope)
-  if (!Array.isArray(written) || written.length === 0) return fail(scope, property, 'listOfFacts')
+  if (!Array.isArray(written) || written.length === 0) return reportAndReturnNull(scope, property, 'listOfFacts')
   const read = written.map((one, place) => readFactArgument(declared, one, `${property}[${place}]`, scope))
   return read.every((one) => typeof one === 'string') ? read : null
 }
@@ -92,14 +92,14 @@ function readFactArgument(
   declared: TermParam,
   written: unknown,
   property: string,
-  scope: Scope,
-): string | Reference | null {
+  scope: RuleParseScope,
+): string | FactReference | null {
   if (typeof written !== 'string' && !(isObject(written) && declared.from === 'fact'))
-    return fail(scope, property, 'nameOfFact')
+    return reportAndReturnNull(scope, property, 'nameOfFact')
   const reference = readReference(typeof written === 'string' ? {fact: written} : written, property, scope)
   if (!reference) return null
-  if (!fits(declared.type, reference.type))
-    return fail(scope, property, 'wrongType', {wanted: declared.type, given: reference.type})
+  if (!isCompatibleFactType(declared.type, reference.type))
+    return reportAndReturnNull(scope, property, 'wrongType', {wanted: declared.type, given: reference.type})
   return typeof written === 'string' ? written : reference.it
 }
 
@@ -107,23 +107,23 @@ function readFactArgument(
  * Checks that `written` names a parameter of the rule version with a suitable type. Returns the name, or null after
  * reporting the problem.
  */
-export function readParameter(written: unknown, wanted: FactType, property: string, scope: Scope): string | null {
-  if (typeof written !== 'string') return fail(scope, property, 'nameOfParameter')
+export function readParameter(written: unknown, wanted: FactType, property: string, scope: RuleParseScope): string | null {
+  if (typeof written !== 'string') return reportAndReturnNull(scope, property, 'nameOfParameter')
   const input = scope.parameters.get(written)
-  if (!input) return unknownName(written, property, 'unknownParameter', [...scope.parameters.keys()], scope.report)
+  if (!input) return reportUnknownName(written, property, 'unknownParameter', [...scope.parameters.keys()], scope.report)
   scope.used.add(written)
-  if (!fits(wanted, input) || (wanted === 'int' && input === 'number'))
-    return fail(scope, property, 'wrongType', {wanted, given: input})
+  if (!isCompatibleFactType(wanted, input) || (wanted === 'int' && input === 'number'))
+    return reportAndReturnNull(scope, property, 'wrongType', {wanted, given: input})
   return written
 }
 
-const namesOf = (scope: Scope): string[] => [...Object.keys(scope.subject.facts), 'asOf', ...Object.keys(scope.terms)]
+const listNamesInScope = (scope: RuleParseScope): string[] => [...Object.keys(scope.subject.facts), 'asOf', ...Object.keys(scope.terms)]
 
-const paramNames = (term: Term): string => Object.keys(term.params).join(', ')
+const paramNames = (term: RuleTerm): string => Object.keys(term.params).join(', ')
 
 /** Reports a problem and returns null in place of what could not be read. */
-export function fail<T>(
-  scope: Scope,
+export function reportAndReturnNull<T>(
+  scope: RuleParseScope,
   property: string,
   key: string,
   values?: Record<string, string | number>,
@@ -132,14 +132,14 @@ export function fail<T>(
   return null
 }
 
-export function refuse(scope: Scope, property: string, key: string, values?: Record<string, string | number>): false {
+export function reportAndReturnFalse(scope: RuleParseScope, property: string, key: string, values?: Record<string, string | number>): false {
   scope.report(property, key, values)
   return false
 }
 
 /** Reports an unknown name. The message suggests a similar name, or else lists all valid names. */
-export function unknownName(name: string, property: string, key: string, names: string[], report: Report): null {
-  const meant = nearest(name, names)
+export function reportUnknownName(name: string, property: string, key: string, names: string[], report: ReportCatalogueProblem): null {
+  const meant = findClosestName(name, names)
   if (meant) report(property, `${key}Near`, {name, meant})
   else report(property, key, {name, names: names.join(', ') || '-'})
   return null

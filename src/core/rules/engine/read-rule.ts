@@ -1,22 +1,22 @@
 // Reads one rule file with its cases, and reports everything that is wrong with both.
 
 import {
-  authorities,
+  ruleAuthorities,
   casesSchema,
-  conditionsOf,
-  leavesOf,
-  type Report,
+  listVersionConditions,
+  listRuleComparisons,
+  type ReportCatalogueProblem,
   type Rule,
   type RuleFile,
   ruleSchema,
   type Subject,
-  shapeProblems,
-  type Version,
+  reportSchemaIssues,
+  type RuleVersion,
 } from '#core/rules'
 import {addDays} from '#thai'
-import {isObject, unknownName} from './read-reference.ts'
-import {type Meaning, readMeaning, versionOf} from './read-version.ts'
-import {templateProblems} from './sentence-problems.ts'
+import {isObject, reportUnknownName} from './read-reference.ts'
+import {type RuleVersionLogic, parseVersionLogic, buildRuleVersion} from './read-version.ts'
+import {validateSentenceTemplates} from './sentence-problems.ts'
 
 export type RuleSource = {place: string; rule: unknown; cases: unknown}
 
@@ -27,45 +27,45 @@ export type RuleSource = {place: string; rule: unknown; cases: unknown}
 export function readRule(
   source: RuleSource,
   subjects: ReadonlyMap<string, Subject>,
-  report: Report,
-  reportCases: Report,
+  report: ReportCatalogueProblem,
+  reportCases: ReportCatalogueProblem,
 ): Rule | null {
   const file = ruleSchema.safeParse(source.rule, {reportInput: true})
-  if (!file.success) shapeProblems(file.error, report)
+  if (!file.success) reportSchemaIssues(file.error, report)
   const cases = casesSchema.safeParse(source.cases, {reportInput: true})
   if (source.cases === undefined) reportCases('', 'noCases')
-  else if (!cases.success) shapeProblems(cases.error, reportCases)
-  const subject = subjectOf(source.rule, subjects, report)
-  const meanings = subject ? meaningsOf(source.rule, subject, report) : []
+  else if (!cases.success) reportSchemaIssues(cases.error, reportCases)
+  const subject = resolveSubject(source.rule, subjects, report)
+  const meanings = subject ? parseAllVersionLogic(source.rule, subject, report) : []
   if (!file.success) return null
-  checkPlace(file.data, source.place, report)
+  checkIdAndPath(file.data, source.place, report)
   checkVersions(file.data, report)
   checkSettings(file.data, report)
   if (cases.success) checkNames(cases.data, reportCases)
   if (!subject || !cases.success || meanings.some((meaning) => meaning === null)) return null
-  const versions = file.data.versions.map((raw, index) => versionOf(file.data, raw, meanings[index]!))
-  const rule = {...file.data, subject, versions: inOrder(versions), cases: cases.data, file: file.data}
+  const versions = file.data.versions.map((raw, index) => buildRuleVersion(file.data, raw, meanings[index]!))
+  const rule = {...file.data, subject, versions: sortByStartDate(versions), cases: cases.data, file: file.data}
   checkSentences(rule, report)
   return rule
 }
 
-function subjectOf(raw: unknown, subjects: ReadonlyMap<string, Subject>, report: Report): Subject | null {
+function resolveSubject(raw: unknown, subjects: ReadonlyMap<string, Subject>, report: ReportCatalogueProblem): Subject | null {
   const name = isObject(raw) ? raw.subject : undefined
   if (typeof name !== 'string') return null
-  return subjects.get(name) ?? unknownName(name, 'subject', 'unknownSubject', [...subjects.keys()], report)
+  return subjects.get(name) ?? reportUnknownName(name, 'subject', 'unknownSubject', [...subjects.keys()], report)
 }
 
-function meaningsOf(raw: unknown, subject: Subject, report: Report): (Meaning | null)[] {
+function parseAllVersionLogic(raw: unknown, subject: Subject, report: ReportCatalogueProblem): (RuleVersionLogic | null)[] {
   const versions = isObject(raw) && Array.isArray(raw.versions) ? raw.versions : []
   return versions.map((version, index) =>
-    isObject(version) ? readMeaning(version, `versions[${index}]`, subject, report) : null,
+    isObject(version) ? parseVersionLogic(version, `versions[${index}]`, subject, report) : null,
   )
 }
 
-function checkPlace(rule: RuleFile, place: string, report: Report): void {
+function checkIdAndPath(rule: RuleFile, place: string, report: ReportCatalogueProblem): void {
   const [authority = ''] = rule.id.split('/')
-  if (!authorities.includes(authority as (typeof authorities)[number]))
-    report('id', 'unknownAuthority', {authority, names: authorities.join(', ')})
+  if (!ruleAuthorities.includes(authority as (typeof ruleAuthorities)[number]))
+    report('id', 'unknownAuthority', {authority, names: ruleAuthorities.join(', ')})
   else if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(rule.id.slice(authority.length + 1)))
     report('id', 'notKebab', {id: rule.id})
   if (rule.id !== place) report('id', 'wrongPlace', {id: rule.id, place: `${rule.id}.json`})
@@ -75,7 +75,7 @@ function checkPlace(rule: RuleFile, place: string, report: Report): void {
  * Reports versions that overlap or end before they start. Gaps between versions are allowed, because a law may have
  * been suspended.
  */
-function checkVersions(rule: RuleFile, report: Report): void {
+function checkVersions(rule: RuleFile, report: ReportCatalogueProblem): void {
   rule.versions.forEach((version, index) => {
     if (version.to !== null && version.to < version.from)
       report(`versions[${index}].to`, 'endsBeforeStart', {from: version.from, to: version.to})
@@ -95,13 +95,13 @@ function checkVersions(rule: RuleFile, report: Report): void {
 
 const byFrom = (left: {from: string}, right: {from: string}): number => (left.from < right.from ? -1 : 1)
 
-const inOrder = (versions: Version[]): Version[] => versions.toSorted(byFrom)
+const sortByStartDate = (versions: RuleVersion[]): RuleVersion[] => versions.toSorted(byFrom)
 
 /**
  * Checks that settings are numeric parameters, and that every number not verified against the legal text is a setting,
  * so that the office can correct it.
  */
-function checkSettings(rule: RuleFile, report: Report): void {
+function checkSettings(rule: RuleFile, report: ReportCatalogueProblem): void {
   const unsure = rule.citation.certainty === 'recalled' || rule.citation.certainty === 'doubtful'
   rule.versions.forEach((version, index) => {
     for (const [place, name] of version.settings.entries())
@@ -113,7 +113,7 @@ function checkSettings(rule: RuleFile, report: Report): void {
   })
 }
 
-function checkNames(cases: readonly {name: string}[], report: Report): void {
+function checkNames(cases: readonly {name: string}[], report: ReportCatalogueProblem): void {
   const names = new Set<string>()
   for (const [index, {name}] of cases.entries()) {
     if (names.has(name)) report(`[${index}].name`, 'sameName', {name})
@@ -121,13 +121,13 @@ function checkNames(cases: readonly {name: string}[], report: Report): void {
   }
 }
 
-function checkSentences(rule: Rule, report: Report): void {
+function checkSentences(rule: Rule, report: ReportCatalogueProblem): void {
   const due = rule.versions.some((version) => version.dueOn.length > 0)
   if (due && !rule.sentences.due) report('sentences.due', 'sentenceMissing')
   const confidential = rule.versions
-    .flatMap((version) => conditionsOf(version).flatMap(leavesOf))
+    .flatMap((version) => listVersionConditions(version).flatMap(listRuleComparisons))
     .map((leaf) => leaf.fact)
     .filter((name) => rule.subject.facts[name]?.confidential)
-  for (const problem of templateProblems(rule, new Set(confidential)))
+  for (const problem of validateSentenceTemplates(rule, new Set(confidential)))
     report(problem.property, problem.key, problem.values)
 }

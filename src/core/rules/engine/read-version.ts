@@ -1,26 +1,26 @@
 // Reads one dated version of a rule: its parameters, its conditions and its deadlines.
 import {
-  type Argument,
+  type TermArgument,
   builtInTerms,
-  type Condition,
-  factOf,
-  type Parameters,
-  type Report,
+  type RuleCondition,
+  findFactDeclaration,
+  type RuleParameters,
+  type ReportCatalogueProblem,
   type RuleFile,
-  type Step,
+  type RuleDateStep,
   type Subject,
-  type Version,
+  type RuleVersion,
 } from '#core/rules'
-import {fingerprintOf} from './fingerprint.ts'
-import {readRoot} from './read-condition.ts'
+import {computeJsonFingerprint} from './fingerprint.ts'
+import {parseRootCondition} from './read-condition.ts'
 import {
-  fail,
+  reportAndReturnNull,
   isObject,
   readParameter,
   readReference,
-  type Scope,
+  type RuleParseScope,
   typeOfParameter,
-  unknownName,
+  reportUnknownName,
 } from './read-reference.ts'
 
 const noCondition = Symbol('no condition')
@@ -29,24 +29,24 @@ const noCondition = Symbol('no condition')
  * The parsed conditions and deadlines of a rule version. They can be parsed even if other properties of the file are
  * invalid.
  */
-export type Meaning = Pick<Version, 'onDay' | 'applies' | 'requires' | 'tooLateWhen' | 'dueOn' | 'nextOn' | 'terms'>
+export type RuleVersionLogic = Pick<RuleVersion, 'onDay' | 'applies' | 'requires' | 'tooLateWhen' | 'dueOn' | 'nextOn' | 'terms'>
 
 /**
  * Parses the conditions and deadlines of a rule version. Reports the problems under `property` and returns null if they
  * are invalid.
  */
-export function readMeaning(
+export function parseVersionLogic(
   raw: Record<string, unknown>,
   property: string,
   subject: Subject,
-  report: Report,
-): Meaning | null {
+  report: ReportCatalogueProblem,
+): RuleVersionLogic | null {
   const terms = {...builtInTerms, ...subject.terms}
-  const scope: Scope = {subject, terms, parameters: parameterTypes(raw.parameters), used: new Set(), report}
+  const scope: RuleParseScope = {subject, terms, parameters: parameterTypes(raw.parameters), used: new Set(), report}
   const onDay = raw.onDay === undefined ? null : readOnDay(raw.onDay, `${property}.onDay`, scope)
   const applies = optionalRoot(raw.applies, `${property}.applies`, scope)
   const requires =
-    raw.requires === undefined ? noCondition : (readRoot(raw.requires, `${property}.requires`, scope) ?? noCondition)
+    raw.requires === undefined ? noCondition : (parseRootCondition(raw.requires, `${property}.requires`, scope) ?? noCondition)
   const tooLateWhen = optionalRoot(raw.tooLateWhen, `${property}.tooLateWhen`, scope)
   const dueOn = readSteps(raw.dueOn, `${property}.dueOn`, scope)
   const nextOn = readSteps(raw.nextOn, `${property}.nextOn`, scope)
@@ -60,55 +60,55 @@ export function readMeaning(
   return {onDay, applies, requires, tooLateWhen, dueOn, nextOn, terms}
 }
 
-const parameterTypes = (raw: unknown): Scope['parameters'] =>
+const parameterTypes = (raw: unknown): RuleParseScope['parameters'] =>
   new Map(isObject(raw) ? Object.entries(raw).map(([name, value]) => [name, typeOfParameter(value)]) : [])
 
-function readOnDay(written: unknown, property: string, scope: Scope): string | undefined {
+function readOnDay(written: unknown, property: string, scope: RuleParseScope): string | undefined {
   if (typeof written !== 'string') return void scope.report(property, 'nameOfFact')
-  const fact = factOf(scope.subject, written)
+  const fact = findFactDeclaration(scope.subject, written)
   if (!fact || written === 'asOf')
-    return void unknownName(written, property, 'unknownFact', Object.keys(scope.subject.facts), scope.report)
+    return void reportUnknownName(written, property, 'unknownFact', Object.keys(scope.subject.facts), scope.report)
   if (fact.type === 'date') return written
   return void scope.report(property, 'wrongType', {wanted: 'date', given: fact.type})
 }
 
-function optionalRoot(written: unknown, property: string, scope: Scope): Condition | null | typeof noCondition {
+function optionalRoot(written: unknown, property: string, scope: RuleParseScope): RuleCondition | null | typeof noCondition {
   if (written === undefined) return null
-  return readRoot(written, property, scope) ?? noCondition
+  return parseRootCondition(written, property, scope) ?? noCondition
 }
 
 /**
  * Parses a date definition: the short form `{than, months}`, `{fact, params}`, or a list of these with `when`
  * conditions, of which the first true one applies.
  */
-function readSteps(written: unknown, property: string, scope: Scope): Step[] | null {
+function readSteps(written: unknown, property: string, scope: RuleParseScope): RuleDateStep[] | null {
   if (written === undefined) return []
   if (!Array.isArray(written)) return asList(readStep(written, property, scope))
-  if (written.length === 0) return fail(scope, property, 'emptyList')
+  if (written.length === 0) return reportAndReturnNull(scope, property, 'emptyList')
   const steps = written.map((one, index) => readStep(one, `${property}[${index}]`, scope))
   const early = written.findIndex((one, index) => index < written.length - 1 && isObject(one) && !('when' in one))
-  if (early >= 0) return fail(scope, `${property}[${early}]`, 'stepNeverReached')
-  return steps.every((step) => step !== null) ? (steps as Step[]) : null
+  if (early >= 0) return reportAndReturnNull(scope, `${property}[${early}]`, 'stepNeverReached')
+  return steps.every((step) => step !== null) ? (steps as RuleDateStep[]) : null
 }
 
-const asList = (step: Step | null): Step[] | null => (step ? [step] : null)
+const asList = (step: RuleDateStep | null): RuleDateStep[] | null => (step ? [step] : null)
 
-function readStep(written: unknown, property: string, scope: Scope): Step | null {
-  if (!isObject(written)) return fail(scope, property, 'notDay')
+function readStep(written: unknown, property: string, scope: RuleParseScope): RuleDateStep | null {
+  if (!isObject(written)) return reportAndReturnNull(scope, property, 'notDay')
   const {when, ...rest} = written
-  const node = 'fact' in rest ? rest : {fact: 'later', params: rest as Record<string, Argument>}
+  const node = 'fact' in rest ? rest : {fact: 'later', params: rest as Record<string, TermArgument>}
   const day = readReference(node, property, scope)
-  const condition = when === undefined ? undefined : readRoot(when, `${property}.when`, scope)
+  const condition = when === undefined ? undefined : parseRootCondition(when, `${property}.when`, scope)
   if (!day || condition === null) return null
-  if (day.type !== 'date') return fail(scope, property, 'wrongType', {wanted: 'date', given: day.type})
+  if (day.type !== 'date') return reportAndReturnNull(scope, property, 'wrongType', {wanted: 'date', given: day.type})
   return condition ? {when: condition, day: day.it} : {day: day.it}
 }
 
 /** Builds a rule version with its fingerprint. The end date `to` and the note do not affect the fingerprint. */
-export function versionOf(rule: RuleFile, raw: RuleFile['versions'][number], meaning: Meaning): Version {
+export function buildRuleVersion(rule: RuleFile, raw: RuleFile['versions'][number], meaning: RuleVersionLogic): RuleVersion {
   const {to, note, ...meant} = raw
   const {from, settings} = raw
-  const parameters: Parameters = raw.parameters
-  const fingerprint = fingerprintOf({id: rule.id, subject: rule.subject, ...meant})
+  const parameters: RuleParameters = raw.parameters
+  const fingerprint = computeJsonFingerprint({id: rule.id, subject: rule.subject, ...meant})
   return {from, to, parameters, settings, note: note ?? null, fingerprint, ...meaning}
 }

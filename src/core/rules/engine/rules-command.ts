@@ -5,15 +5,15 @@ import type {Bilingual, Certainty, Evaluation, Facts, Severity} from '#core/rule
 import {breachState} from '#core/rules'
 import {type Message, Refusal} from '#lib'
 import {type Day, shippedCalendar} from '#thai'
-import {type CasesResult, runCases} from './cases.ts'
+import {type RuleCasesResult, runRuleCases} from './cases.ts'
 import type {Catalogue} from './catalogue.ts'
-import {ruleForFacts} from './compatibility.ts'
-import {evaluate, ruleOf} from './evaluate.ts'
-import {isMissed} from './missed.ts'
+import {adaptRuleToFacts} from './compatibility.ts'
+import {evaluateRule, requireCatalogueRule} from './evaluate.ts'
+import {isPracticeDeparture} from './missed.ts'
 import {isObject} from './read-reference.ts'
 
 /** A command's output and exit status: 0 for success, 1 for a failed test or a breach, 2 for invalid input. */
-export type Answer<T> = {output: T; status: 0 | 1 | 2}
+export type RulesCommandResult<T> = {output: T; status: 0 | 1 | 2}
 
 export type RuleListing = {
   id: string
@@ -34,7 +34,7 @@ export type RuleListing = {
  * An evaluation as the command prints it. `missed` is set when the outcome is `breached` but no law is broken, and
  * `late` when the duty was done late.
  */
-export type MadeEvaluation = Evaluation & {missed?: true; late?: true}
+export type CompletedEvaluation = Evaluation & {missed?: true; late?: true}
 
 /** An evaluation that could not be made. `rule` is the id as given, null when it was not a text. */
 export type RefusedEvaluation = {rule: string | null; error: string}
@@ -58,8 +58,8 @@ export const listRules = (catalogue: Catalogue): RuleListing[] =>
     })),
   }))
 
-export async function testRules(catalogue: Catalogue): Promise<Answer<CasesResult>> {
-  const output = await runCases(catalogue)
+export async function testRules(catalogue: Catalogue): Promise<RulesCommandResult<RuleCasesResult>> {
+  const output = await runRuleCases(catalogue)
   return {output, status: output.failed.length > 0 ? 1 : 0}
 }
 
@@ -68,9 +68,9 @@ export async function evalRule(
   catalogue: Catalogue,
   params: {rule: string; asOf: unknown; facts: unknown},
   formatMessage: FormatMessage,
-): Promise<Answer<MadeEvaluation | RefusedEvaluation>> {
-  const output = await answered(catalogue, params, formatMessage)
-  return {output, status: statusOf([output])}
+): Promise<RulesCommandResult<CompletedEvaluation | RefusedEvaluation>> {
+  const output = await evaluateEntry(catalogue, params, formatMessage)
+  return {output, status: chooseExitStatus([output])}
 }
 
 /**
@@ -81,37 +81,37 @@ export async function evalRules(
   catalogue: Catalogue,
   list: readonly unknown[],
   formatMessage: FormatMessage,
-): Promise<Answer<(MadeEvaluation | RefusedEvaluation)[]>> {
-  const output: (MadeEvaluation | RefusedEvaluation)[] = []
-  for (const element of list) output.push(await answered(catalogue, element, formatMessage))
-  return {output, status: statusOf(output)}
+): Promise<RulesCommandResult<(CompletedEvaluation | RefusedEvaluation)[]>> {
+  const output: (CompletedEvaluation | RefusedEvaluation)[] = []
+  for (const element of list) output.push(await evaluateEntry(catalogue, element, formatMessage))
+  return {output, status: chooseExitStatus(output)}
 }
 
-async function answered(
+async function evaluateEntry(
   catalogue: Catalogue,
   element: unknown,
   formatMessage: FormatMessage,
-): Promise<MadeEvaluation | RefusedEvaluation> {
+): Promise<CompletedEvaluation | RefusedEvaluation> {
   if (!isObject(element)) return {rule: null, error: formatMessage({key: 'rules.input.notAsking'})}
   const {rule, asOf, facts} = element
   if (typeof rule !== 'string') return {rule: null, error: formatMessage({key: 'rules.input.noRule'})}
   try {
-    const applicable = ruleForFacts(catalogue, ruleOf(catalogue, rule), facts)
+    const applicable = adaptRuleToFacts(catalogue, requireCatalogueRule(catalogue, rule), facts)
     const rules = new Map([[rule, applicable]])
-    const evaluation = await evaluate({...catalogue, rules}, rule, {
+    const evaluation = await evaluateRule({...catalogue, rules}, rule, {
       asOf: asOf as Day,
       facts,
       calendar: shippedCalendar(),
     })
     const isLate = breachState(applicable, evaluation, {facts: facts as Facts, asOf: asOf as Day}) === 'late'
-    return {...evaluation, ...(isMissed(applicable, evaluation) && {missed: true}), ...(isLate && {late: true})}
+    return {...evaluation, ...(isPracticeDeparture(applicable, evaluation) && {missed: true}), ...(isLate && {late: true})}
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     return {rule, error: error.problems.map(({message}) => formatMessage(message)).join(' ')}
   }
 }
 
-function statusOf(output: readonly (MadeEvaluation | RefusedEvaluation)[]): 0 | 1 | 2 {
+function chooseExitStatus(output: readonly (CompletedEvaluation | RefusedEvaluation)[]): 0 | 1 | 2 {
   if (output.some((one) => 'error' in one)) return 2
   return output.some((one) => 'outcome' in one && one.outcome === 'breached') ? 1 : 0
 }

@@ -2,17 +2,17 @@
 // and only comparisons that the rule makes.
 
 import {
-  factOf,
-  factsOf,
-  hole,
-  isSame,
-  type Leaf,
-  leavesOf,
+  findFactDeclaration,
+  listReferencedFacts,
+  sentencePlaceholderPattern,
+  isSameComparison,
+  type RuleComparison,
+  listRuleComparisons,
   type Outcome,
   type Rule,
-  type Sentence,
+  type RuleSentence,
   type Subject,
-  type Version,
+  type RuleVersion,
 } from '#core/rules'
 import type {Lang} from '#thai'
 
@@ -22,9 +22,9 @@ type Template = {outcome: Exclude<Outcome, 'undecided'>; lang: Lang; property: s
  * Validates a rule's sentence templates. Reports placeholders that are unknown or confidential, and `when` comparisons
  * that the rule never makes.
  */
-export function templateProblems(rule: Rule, confidential: ReadonlySet<string>) {
-  const names = templatesOf(rule).flatMap(({outcome, lang, property, text}) =>
-    [...text.matchAll(hole)]
+export function validateSentenceTemplates(rule: Rule, confidential: ReadonlySet<string>) {
+  const names = listTemplates(rule).flatMap(({outcome, lang, property, text}) =>
+    [...text.matchAll(sentencePlaceholderPattern)]
       .map((match) => match[1]!)
       .flatMap((name) => {
         const key = templateProblem(name, outcome, rule, confidential)
@@ -36,18 +36,18 @@ export function templateProblems(rule: Rule, confidential: ReadonlySet<string>) 
 
 const summaryProblems = ({summary, versions}: Rule) =>
   Object.entries(summary ?? {}).flatMap(([lang, text]) =>
-    [...text.matchAll(hole)]
+    [...text.matchAll(sentencePlaceholderPattern)]
       .filter(([, name = '']) => !versions.every(({parameters}) => Object.hasOwn(parameters, name)))
       .map(([, name = '']) => ({property: `summary.${lang}`, key: 'summaryUnknown', values: {name}})),
   )
 
-const sentencesOf = (rule: Rule) =>
-  (Object.entries(rule.sentences) as [Template['outcome'], Sentence | undefined][]).flatMap(([outcome, sentence]) =>
+const listSentences = (rule: Rule) =>
+  (Object.entries(rule.sentences) as [Template['outcome'], RuleSentence | undefined][]).flatMap(([outcome, sentence]) =>
     sentence ? [{outcome, sentence, property: `sentences.${outcome}`}] : [],
   )
 
-const templatesOf = (rule: Rule): Template[] =>
-  sentencesOf(rule).flatMap(({outcome, sentence, property}) => {
+const listTemplates = (rule: Rule): Template[] =>
+  listSentences(rule).flatMap(({outcome, sentence, property}) => {
     const others = (sentence.instead ?? []).map((labels, place) => ({
       words: labels,
       at: `${property}.instead[${place}]`,
@@ -58,11 +58,11 @@ const templatesOf = (rule: Rule): Template[] =>
   })
 
 const comparisonProblems = (rule: Rule) =>
-  sentencesOf(rule).flatMap(({outcome, sentence, property}) =>
+  listSentences(rule).flatMap(({outcome, sentence, property}) =>
     (sentence.instead ?? []).flatMap(({when}, place) =>
       when.flatMap(({fact, operator}, index) => {
         const made = rule.versions.every((version) =>
-          comparedIn(version, outcome).some((leaf) => isSame(leaf, {fact, operator})),
+          listGuaranteedComparisons(version, outcome).some((leaf) => isSameComparison(leaf, {fact, operator})),
         )
         const at = `${property}.instead[${place}].when[${index}]`
         return made ? [] : [{property: at, key: 'sentenceNotCompared', values: {fact, operator}}]
@@ -73,14 +73,14 @@ const comparisonProblems = (rule: Rule) =>
 function templateProblem(name: string, outcome: Outcome, rule: Rule, confidential: ReadonlySet<string>): string | null {
   const fact = name.replace(/^(expected|late)\./, '')
   if (confidential.has(fact)) return 'sentenceConfidential'
-  const known = rule.versions.every((version) => nameable(version, outcome, rule.subject).has(name))
+  const known = rule.versions.every((version) => listFillablePlaceholders(version, outcome, rule.subject).has(name))
   return known ? null : 'sentenceUnknown'
 }
 
 /** Lists the placeholder names that a result with this version and outcome can fill. */
-function nameable(version: Version, outcome: Outcome, subject: Subject): Set<string> {
-  const leaves = comparedIn(version, outcome)
-  const mayBeLate = outcome === 'breached' ? leaves.filter((leaf) => hasLateness(leaf, version, subject)) : []
+function listFillablePlaceholders(version: RuleVersion, outcome: Outcome, subject: Subject): Set<string> {
+  const leaves = listGuaranteedComparisons(version, outcome)
+  const mayBeLate = outcome === 'breached' ? leaves.filter((leaf) => supportsDaysLate(leaf, version, subject)) : []
   return new Set([
     ...leaves.flatMap((leaf) => (leaf.operator === 'known' ? [leaf.fact] : [leaf.fact, `expected.${leaf.fact}`])),
     ...mayBeLate.map((leaf) => `late.${leaf.fact}`),
@@ -91,16 +91,16 @@ function nameable(version: Version, outcome: Outcome, subject: Subject): Set<str
 }
 
 /** Lists the comparisons that always appear among the reasons of a result with this version and outcome. */
-function comparedIn(version: Version, outcome: Outcome): Leaf[] {
+function listGuaranteedComparisons(version: RuleVersion, outcome: Outcome): RuleComparison[] {
   const conditions = [version.applies, outcome === 'not-applicable' ? null : version.requires]
-  return conditions.flatMap((condition) => (condition ? leavesOf(condition) : []))
+  return conditions.flatMap((condition) => (condition ? listRuleComparisons(condition) : []))
 }
 
 /**
  * Whether a comparison can fill a `late.<fact>` placeholder. Comparisons with the check date cannot: the number of days
  * late would change daily, so a stored result would soon be wrong.
  */
-const hasLateness = (leaf: Leaf, {terms}: Version, subject: Subject): boolean =>
+const supportsDaysLate = (leaf: RuleComparison, {terms}: RuleVersion, subject: Subject): boolean =>
   leaf.operator === 'onOrBefore' &&
-  factOf(subject, leaf.fact)?.type === 'date' &&
-  !factsOf(leaf, terms).includes('asOf')
+  findFactDeclaration(subject, leaf.fact)?.type === 'date' &&
+  !listReferencedFacts(leaf, terms).includes('asOf')

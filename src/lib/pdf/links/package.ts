@@ -5,7 +5,7 @@ import {gunzipSync, gzipSync} from 'node:zlib'
 import {maxInflatedBytes, unzipParts, zipParts} from '../zip-parts.ts'
 import {rejectHiddenSvgLinks} from './hidden-svg.ts'
 import {LinkedContentError} from './linked-content.ts'
-import {type Attribute, editTags, readXml, type Tag} from './xml-tags.ts'
+import {type XmlAttribute, editTags, readXml, type XmlTag} from './xml-tags.ts'
 
 /** Replaces every external address. A hyperlink with this address is still printed like a hyperlink. */
 const blankAddress = 'about:blank'
@@ -70,7 +70,7 @@ function isEmbeddedDocument(part: Buffer): boolean {
   return false
 }
 
-function cleanTag(tag: Tag, xml: string, depth: number): void {
+function cleanTag(tag: XmlTag, xml: string, depth: number): void {
   if (tag.name === 'altChunk') throw new Error('text in a foreign format')
   if (tag.name === 'binary-data') checkInlineData(elementText(tag, xml), depth)
   const isExternal = isExternalRelationship(tag)
@@ -80,7 +80,7 @@ function cleanTag(tag: Tag, xml: string, depth: number): void {
   }
 }
 
-function cleanAddress(tag: Tag, attribute: Attribute, depth: number): void {
+function cleanAddress(tag: XmlTag, attribute: XmlAttribute, depth: number): void {
   const {value} = attribute
   // A chart names the document that contains it as the source of its data.
   if (isInternalAddress(value) || (tag.name === 'chart' && /^\.\.\/?$/.test(value))) return
@@ -94,7 +94,7 @@ function cleanAddress(tag: Tag, attribute: Attribute, depth: number): void {
 const isInternalAddress = (address: string): boolean =>
   /^#[\w:.-]*$/.test(address) || !/^#?[\s/~]|\.\.|[:\\&|$\t\r\n]|%(?!20)/.test(address)
 
-const isExternalRelationship = (tag: Tag): boolean =>
+const isExternalRelationship = (tag: XmlTag): boolean =>
   tag.name === 'Relationship' &&
   tag.attributes.some(({name, value}) =>
     name === 'TargetMode' ? value !== 'Internal' : name === 'Target' && /:|&#|^[/\\]{2}/.test(value),
@@ -104,7 +104,7 @@ const isExternalRelationship = (tag: Tag): boolean =>
  * Returns the text content of an XML element.
  * @throws if the element contains anything but text, since a comment or child element would hide the rest
  */
-function elementText({end}: Tag, xml: string): string {
+function elementText({end}: XmlTag, xml: string): string {
   const start = xml.indexOf('>', end) + 1
   if (xml[start - 2] === '/') return ''
   const next = xml.indexOf('<', start)

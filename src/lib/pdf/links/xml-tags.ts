@@ -5,9 +5,9 @@
  * An XML attribute. The name has no namespace prefix, which a file may choose freely. Character references in the value
  * are not decoded.
  */
-export type Attribute = {name: string; value: string}
+export type XmlAttribute = {name: string; value: string}
 /** An XML start tag. `end` is the position in the XML after its last attribute. */
-export type Tag = {name: string; attributes: Attribute[]; end: number}
+export type XmlTag = {name: string; attributes: XmlAttribute[]; end: number}
 
 /** XML white space. `\s` is not used, because it matches the byte A0, which occurs within UTF-8 characters. */
 const space = '[ \\t\\r\\n]'
@@ -45,7 +45,7 @@ export function readXml(bytes: Buffer): string | null {
 }
 
 /** Calls `edit` for every start tag, and returns the XML with the attribute values that `edit` has assigned. */
-export function editTags(xml: string, edit: (tag: Tag) => void): string {
+export function editTags(xml: string, edit: (tag: XmlTag) => void): string {
   let result = ''
   let copiedUpTo = 0
   for (const match of xml.matchAll(tagPattern)) {

@@ -5,11 +5,11 @@ import {buffer} from 'node:stream/consumers'
 import type {CellObject, WorkBook, WorkSheet} from '@e965/xlsx'
 import {ZipFile} from 'yazl'
 import {Refusal} from '#lib'
-import {type Cell, encrypted, type Limits, type Sheet, unreadBinary} from '#lib/sheets'
+import {type Cell, encryptedSheetRefusal, type SheetLimits, type Sheet, unreadableBinaryRefusal} from '#lib/sheets'
 import {numberCell} from './cell-value.ts'
-import {builtInCodes, type NumberFormat, readFormat} from './number-format.ts'
+import {builtInCodes, type NumberFormat, parseNumberFormat} from './number-format.ts'
 import {SheetBuilder} from './sheet-builder.ts'
-import {openParts} from './zip-parts.ts'
+import {openZipParts} from './zip-parts.ts'
 
 // This build of SheetJS includes the code pages that files older than Excel 97 use for text.
 const {read, SSF}: typeof import('@e965/xlsx') = createRequire(import.meta.url)('@e965/xlsx')
@@ -31,25 +31,25 @@ const inflation = 4
  * Parses an .xls or .xlsb file. Call it only in a dedicated thread, because SheetJS loads everything into memory and
  * carries number formats over to the next file.
  */
-export async function binarySheets(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
+export async function parseBinarySheets(bytes: Uint8Array, limits: SheetLimits): Promise<Sheet[]> {
   try {
     for (const [id, code] of builtInCodes) SSF.load(code, id)
     const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
-    return sheetsOf(
-      read(file.toString('latin1', 0, 2) === 'PK' ? await unpacked(file, most) : file, {...options}),
-      most,
+    return convertSheets(
+      read(file.toString('latin1', 0, 2) === 'PK' ? await repackUncompressed(file, limits) : file, {...options}),
+      limits,
     )
   } catch (error) {
     if (error instanceof Refusal) throw error
-    throw /password|encrypt/i.test(String(error)) ? encrypted() : unreadBinary()
+    throw /password|encrypt/i.test(String(error)) ? encryptedSheetRefusal() : unreadableBinaryRefusal()
   }
 }
 
 /**
  * Rebuilds an .xlsb as an uncompressed zip file, within the size limit. SheetJS would decompress it without any limit.
  */
-async function unpacked(bytes: Uint8Array, most: Limits): Promise<Buffer> {
-  const parts = await openParts(bytes, Math.min(most.inflatedBytes, most.binaryBytes * inflation))
+async function repackUncompressed(bytes: Uint8Array, limits: SheetLimits): Promise<Buffer> {
+  const parts = await openZipParts(bytes, Math.min(limits.inflatedBytes, limits.binaryBytes * inflation))
   const zip = new ZipFile()
   for (const name of parts.names.filter((each) => /^(\[|_rels\/|docprops\/|xl\/).*\.(bin|xml|rels|vml)$/.test(each))) {
     const before = name === 'xl/styles.bin' ? builtInCodes.map(formatRecord) : []
@@ -66,14 +66,14 @@ async function unpacked(bytes: Uint8Array, most: Limits): Promise<Buffer> {
 const formatRecord = ([id, code]: readonly [number, string]) =>
   Buffer.concat([Buffer.from([0x2c, 6 + code.length * 2, id, 0, code.length, 0, 0, 0]), Buffer.from(code, 'utf16le')])
 
-function sheetsOf({SheetNames, Sheets, Workbook}: WorkBook, most: Limits): Sheet[] {
-  const built = new SheetBuilder(most)
+function convertSheets({SheetNames, Sheets, Workbook}: WorkBook, limits: SheetLimits): Sheet[] {
+  const built = new SheetBuilder(limits)
   const from1904 = Boolean(Workbook?.WBProps?.date1904)
-  if (SheetNames.length === 0) throw unreadBinary()
+  if (SheetNames.length === 0) throw unreadableBinaryRefusal()
   for (const [at, name] of SheetNames.entries()) {
     const sheet = Sheets[name]
     // SheetJS omits a sheet that it could not read completely.
-    if (!sheet) throw unreadBinary()
+    if (!sheet) throw unreadableBinaryRefusal()
     if ((sheet['!type'] ?? 'sheet') !== 'sheet') continue
     const hidden = Boolean(Workbook?.Sheets?.[at]?.Hidden)
     if (!hidden) addCells(sheet, built, from1904)
@@ -84,28 +84,28 @@ function sheetsOf({SheetNames, Sheets, Workbook}: WorkBook, most: Limits): Sheet
 
 function addCells(sheet: WorkSheet, built: SheetBuilder, from1904: boolean): void {
   const rows: CellObject[][] = sheet['!data'] ?? []
-  for (const row of placesIn(rows)) {
+  for (const row of occupiedIndexes(rows)) {
     const cells = rows[row]!
-    for (const column of placesIn(cells)) built.add(column, cellOf(cells[column]!, from1904))
+    for (const column of occupiedIndexes(cells)) built.add(column, convertCell(cells[column]!, from1904))
     built.endRow(row + 1, sheet['!rows']?.[row]?.hidden)
   }
   for (const {s, e} of sheet['!merges'] ?? []) built.merge({top: s.r + 1, left: s.c, bottom: e.r + 1, right: e.c})
-  for (const at of placesIn(sheet['!cols'])) if (sheet['!cols']?.[at]?.hidden) built.hideColumns(at, at)
+  for (const at of occupiedIndexes(sheet['!cols'])) if (sheet['!cols']?.[at]?.hidden) built.hideColumns(at, at)
 }
 
 /**
  * Lists the occupied indexes of a sparse array. A damaged file may name column four billion, and `forEach` would
  * iterate that far while its thread cannot be terminated.
  */
-const placesIn = (sparse: readonly unknown[] = []): number[] => Object.keys(sparse).map(Number)
+const occupiedIndexes = (sparse: readonly unknown[] = []): number[] => Object.keys(sparse).map(Number)
 
 const formats = new Map<unknown, NumberFormat>()
 
-function cellOf({t: type, v: value, z: code}: CellObject, from1904: boolean): Cell {
+function convertCell({t: type, v: value, z: code}: CellObject, from1904: boolean): Cell {
   if (type === 'z' || value === undefined || value === '') return null
   if (type === 'e') return {bad: 'error', text: errors[Number(value)] ?? '#N/A'}
   if (type === 'b') return value ? 'TRUE' : 'FALSE'
   if (typeof value !== 'number') return String(value)
-  if (!formats.has(code)) formats.set(code, readFormat(String(code ?? '')))
+  if (!formats.has(code)) formats.set(code, parseNumberFormat(String(code ?? '')))
   return numberCell(value, formats.get(code), from1904, String(value))
 }

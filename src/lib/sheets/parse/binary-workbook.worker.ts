@@ -1,9 +1,9 @@
 // The thread in which an .xls or .xlsb is read.
 
-import {answerWithSheets} from '#lib/sheets'
-import {binarySheets} from './binary-workbook.ts'
+import {serveSheetParser} from '#lib/sheets'
+import {parseBinarySheets} from './binary-workbook.ts'
 
 // Silence SheetJS, whose warnings would end up in the log or in a command's JSON output.
 Object.assign(console, {log() {}, warn() {}, error() {}})
 
-await answerWithSheets(binarySheets)
+await serveSheetParser(parseBinarySheets)

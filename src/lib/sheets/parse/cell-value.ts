@@ -1,8 +1,8 @@
 // Reads the value of one cell of a workbook from its type, style, value and formula.
-import {type Cell, corrupt, isoDay, plainDigits, serialDay} from '#lib/sheets'
-import {type NumberFormat, showInPattern} from './number-format.ts'
+import {type Cell, corruptSheetRefusal, isoToDateCell, plainDigits, serialToDateCell} from '#lib/sheets'
+import {type NumberFormat, applyDigitPattern} from './number-format.ts'
 import {unescapeText} from './shared-strings.ts'
-import type {Styles} from './styles.ts'
+import type {SheetCellStyles} from './styles.ts'
 import type {TextList} from './text-list.ts'
 
 type Texts = Pick<TextList, 'at'>
@@ -13,7 +13,7 @@ type Texts = Pick<TextList, 'at'>
 export type SheetContext = {
   strings: Texts
   struckStrings: ReadonlySet<number>
-  styles: Styles
+  styles: SheetCellStyles
   from1904: boolean
   kept: Map<string, string>
 }
@@ -24,7 +24,7 @@ const maxCached = 10_000
  * Converts the parts of an .xlsx cell to a value. A formula yields its saved result, or a `BadCell` if it was never
  * calculated. A null argument means that the XML element is missing.
  */
-export function cellOf(
+export function parseXlsxCell(
   type: string | null,
   format: NumberFormat | undefined,
   value: string | null,
@@ -34,32 +34,32 @@ export function cellOf(
   if (value === null || (value === '' && type !== 'str'))
     return formula === null ? null : {bad: 'formula', text: `=${formula}`}
   if (type === 's') return sharedText(value, context.strings)
-  if (type === 'inlineStr') return cachedText(value, context.kept)
-  if (type === 'str') return value === '' ? null : cachedText(unescapeText(value), context.kept)
+  if (type === 'inlineStr') return internCellText(value, context.kept)
+  if (type === 'str') return value === '' ? null : internCellText(unescapeText(value), context.kept)
   if (type === 'b') return value === '1' || value === 'true' ? 'TRUE' : 'FALSE'
   if (type === 'e') return {bad: 'error', text: value}
-  if (type === 'd') return isoDay(value)
+  if (type === 'd') return isoToDateCell(value)
   return numberCell(Number(value), format, context.from1904, value)
 }
 
 function sharedText(value: string, strings: Texts): Cell {
   const text = strings.at(Number(value))
-  if (text === undefined) throw corrupt()
+  if (text === undefined) throw corruptSheetRefusal()
   return text === '' ? null : text
 }
 
 /** Interprets a number according to its format: as a date, a percentage, a digit pattern or a plain number. */
 export function numberCell(number: number, format: NumberFormat | undefined, from1904: boolean, written: string): Cell {
   if (!Number.isFinite(number)) return {bad: 'error', text: written}
-  if (format?.isDate) return serialDay(number, from1904, format.isBuddhist)
+  if (format?.isDate) return serialToDateCell(number, from1904, format.isBuddhist)
   if (format?.isPercent && Number.isFinite(number * 100)) return `${plainDigits(number * 100)}%`
   if (format?.pattern && Number.isInteger(number) && number >= 0)
-    return showInPattern(plainDigits(number), format.pattern)
+    return applyDigitPattern(plainDigits(number), format.pattern)
   return number
 }
 
 /** Returns one shared copy of a string, because the same few words occur in thousands of cells. */
-export function cachedText(text: string, cache: Map<string, string>): string {
+export function internCellText(text: string, cache: Map<string, string>): string {
   const known = cache.get(text)
   if (known !== undefined) return known
   const own = ownCopy(text)

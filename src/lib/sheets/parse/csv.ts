@@ -1,7 +1,7 @@
 // Reads CSV files (RFC 4180) as spreadsheets and old systems write them.
 import {Refusal} from '#lib'
-import {type Limits, type Sheet, textCell, textPieces} from '#lib/sheets'
-import {checkLines} from './count-rows.ts'
+import {type SheetLimits, type Sheet, textCell, decodeTextChunks} from '#lib/sheets'
+import {assertCsvRowLimit} from './count-rows.ts'
 import {findSeparator} from './separator.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 
@@ -16,13 +16,13 @@ const separatorLine = /^"?sep=([^"\r\n])"?\1*(?:\r\n?|\n)/i
  * Parses a CSV file as one sheet. Rows are numbered as in a spreadsheet: empty lines count, whereas line breaks within
  * quotes and a leading `sep=;` line do not.
  */
-export function csvSheets(bytes: Uint8Array, most: Limits): Sheet[] {
-  const pieces = textPieces(bytes)
+export function parseCsvSheets(bytes: Uint8Array, limits: SheetLimits): Sheet[] {
+  const pieces = decodeTextChunks(bytes)
   const head = Array.from({length: piecesInHead}, () => pieces.next().value).join('')
   const [line = '', named] = separatorLine.exec(head) ?? []
   const text = head.slice(line.length)
-  checkLines(bytes, most.rows)
-  const built = new SheetBuilder(most)
+  assertCsvRowLimit(bytes, limits.rows)
+  const built = new SheetBuilder(limits)
   for (const {row, cells} of records(text, pieces, named ?? findSeparator(text))) {
     for (let at = 0; at < cells.length; at += 1) built.add(at, textCell(cells[at]!))
     built.endRow(row)
@@ -43,7 +43,7 @@ function* records(head: string, pieces: Iterator<string>, separator: Separator):
       const field = text[at] === quote ? quotedField(text, at, pieces, row) : textFormula(text, at)
       text = field.text
       const end = fieldEnd(text, field.end, separator)
-      cells.push(meant(field.value + text.slice(field.end, end)))
+      cells.push(unescapeValue(field.value + text.slice(field.end, end)))
       at = end + 1
       if (text[end] !== separator) break
     }
@@ -99,7 +99,7 @@ function textFormula(text: string, start: number): Field {
  * Removes spreadsheet escaping from a value: the apostrophe that Mukda's exports put before formula-like text, and the
  * `="0011"` wrapper that other systems use to keep leading zeros.
  */
-function meant(value: string): string {
+function unescapeValue(value: string): string {
   if (value[0] === '=') return /^="([^"]*)"$/.exec(value)?.[1] ?? value
   return value[0] === "'" && /^'+[=+\-@\t\r]/.test(value) ? value.slice(1) : value
 }

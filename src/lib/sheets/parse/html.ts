@@ -1,8 +1,8 @@
 // Separates the tags of a web page from its text, however carelessly it is written. Nothing is run or fetched.
 import {decodeEntities, type XmlSink} from './xml.ts'
 
-const unseen = new Set(['script', 'style', 'title', 'xml'])
-const named = new Map(
+const invisibleElements = new Set(['script', 'style', 'title', 'xml'])
+const namedEntities = new Map(
   Object.entries({
     nbsp: '\u00a0',
     ensp: ' ',
@@ -32,25 +32,25 @@ export function scanHtml(html: string, sink: XmlSink): void {
   const tags = /<!--|<[!?][^<>]*>|<(\/?)([a-z][\w:-]*)(?=[\s/>])([^<>]*)>/gi
   let at = 0
   for (let tag = tags.exec(html); tag; tag = tags.exec(html)) {
-    if (tag.index > at) sink.text(shown(html.slice(at, tag.index)))
+    if (tag.index > at) sink.text(normaliseHtmlText(html.slice(at, tag.index)))
     const name = tag[2]?.toLowerCase() ?? ''
     at = tags.lastIndex
-    if (tag[0] === '<!--') at = after(html, '-->', at)
+    if (tag[0] === '<!--') at = indexAfter(html, '-->', at)
     else if (tag[1]) sink.close(name)
-    else if (unseen.has(name) && !tag[0].endsWith('/>')) at = after(html, `</${name}\\s*>`, at)
+    else if (invisibleElements.has(name) && !tag[0].endsWith('/>')) at = indexAfter(html, `</${name}\\s*>`, at)
     else if (name) sink.open(name, tag[3] ?? '')
     tags.lastIndex = at
   }
-  sink.text(shown(html.slice(at)))
+  sink.text(normaliseHtmlText(html.slice(at)))
 }
 
-function after(html: string, end: string, from: number): number {
+function indexAfter(html: string, end: string, from: number): number {
   const pattern = new RegExp(end, 'gi')
   pattern.lastIndex = from
   return pattern.test(html) ? pattern.lastIndex : html.length
 }
 
-const shown = (text: string) =>
+const normaliseHtmlText = (text: string) =>
   decodeEntities(
-    text.replace(/[ \t\r\n]+/g, ' ').replace(/&([a-z]{3,6});?/g, (whole, name) => named.get(name) ?? whole),
+    text.replace(/[ \t\r\n]+/g, ' ').replace(/&([a-z]{3,6});?/g, (whole, name) => namedEntities.get(name) ?? whole),
   )

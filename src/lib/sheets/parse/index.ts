@@ -1,4 +1,4 @@
 // The parsers of the spreadsheet formats. They run in the calling thread; `readSheets` runs them in a worker.
 
-export {csvSheets} from './csv.ts'
+export {parseCsvSheets} from './csv.ts'
 export {parseSheets} from './parse-sheet.ts'

@@ -23,7 +23,7 @@ const thaiBuddhistCalendar = 7
  * The maximum length of a format code. Excel allows no more, and the regular expressions below would be slow on longer
  * input.
  */
-const longestCode = 255
+const maxCodeLength = 255
 
 /** Excel's built-in format IDs, each with a format code that Mukda interprets in the same way. */
 export const builtInCodes: readonly (readonly [id: number, code: string])[] = [
@@ -34,11 +34,11 @@ export const builtInCodes: readonly (readonly [id: number, code: string])[] = [
 
 /** Returns the number format for a built-in format ID, which has no code in the file. */
 export const builtInFormat = (id: number): NumberFormat =>
-  readFormat(builtInCodes.find(([each]) => each === id)?.[1] ?? '')
+  parseNumberFormat(builtInCodes.find(([each]) => each === id)?.[1] ?? '')
 
 /** Reads a format code such as `[$-107041E]d mmm yyyy;@`, `#,##0.00` or `000-000-0000`. */
-export function readFormat(code: string): NumberFormat {
-  const [positive = ''] = code.slice(0, longestCode).split(';')
+export function parseNumberFormat(code: string): NumberFormat {
+  const [positive = ''] = code.slice(0, maxCodeLength).split(';')
   const letters = positive.replace(/"[^"]*"|\\.|_.|\*.|\[[^\]]*\]/g, '').toLowerCase()
   const isDate =
     letters !== 'general' && (/[ydวดป]|bb/.test(letters) || (letters.includes('m') && !/[hs]/.test(letters)))
@@ -68,7 +68,7 @@ function digitPattern(code: string): string | null {
 }
 
 /** Shows a whole number in a pattern of zeros: 420000001 in `000-000-0000` is `042-000-0001`. */
-export function showInPattern(digits: string, pattern: string): string {
+export function applyDigitPattern(digits: string, pattern: string): string {
   const places = pattern.replace(/[^0]/g, '').length
   const filled = digits.padStart(places, '0')
   let used = filled.length - places

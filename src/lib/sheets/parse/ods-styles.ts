@@ -1,12 +1,12 @@
 // The styles of an OpenDocument spreadsheet, as far as they change what a cell means.
-import {attribute} from './xml.ts'
+import {readXmlAttribute} from './xml.ts'
 
 /** An OpenDocument number format. `other` names a format that it delegates to. */
 type Format = {isBuddhist: boolean; other: string | null}
 
 type Style = {parent: string | null; format: string | null; struck?: boolean; hidden?: boolean}
 
-const mostParents = 20
+const maxParents = 20
 
 /**
  * Creates a style collector. Pass the tags of `styles.xml` and `content.xml` to `open`, then query styles by name with
@@ -19,15 +19,15 @@ export function odsStyles() {
   let format: Format = {isBuddhist: false, other: null}
   const inherited = <Key extends keyof Style>(name: string | null, key: Key) => {
     let found = styles.get(name)
-    for (let step = 0; found && (found[key] ?? null) === null && step < mostParents; step += 1)
+    for (let step = 0; found && (found[key] ?? null) === null && step < maxParents; step += 1)
       found = styles.get(found.parent)
     return found?.[key] ?? null
   }
   const begin = (tag: string, attributes: string) => {
-    const name = attribute(attributes, 'style:name') ?? ''
+    const name = readXmlAttribute(attributes, 'style:name') ?? ''
     style = {
-      parent: attribute(attributes, 'style:parent-style-name'),
-      format: attribute(attributes, 'style:data-style-name'),
+      parent: readXmlAttribute(attributes, 'style:parent-style-name'),
+      format: readXmlAttribute(attributes, 'style:data-style-name'),
     }
     format = {isBuddhist: false, other: null}
     if (tag === 'style') styles.set(name, style)
@@ -36,11 +36,11 @@ export function odsStyles() {
   return {
     open(tag: string, attributes: string) {
       if (tag.endsWith('style')) begin(tag, attributes)
-      else if (tag === 'year') format.isBuddhist = attribute(attributes, 'number:calendar') === 'buddhist'
-      else if (tag === 'map') format.other ??= attribute(attributes, 'style:apply-style-name')
-      else if (tag === 'table-properties') style.hidden = attribute(attributes, 'table:display') === 'false'
+      else if (tag === 'year') format.isBuddhist = readXmlAttribute(attributes, 'number:calendar') === 'buddhist'
+      else if (tag === 'map') format.other ??= readXmlAttribute(attributes, 'style:apply-style-name')
+      else if (tag === 'table-properties') style.hidden = readXmlAttribute(attributes, 'table:display') === 'false'
       else if (tag === 'text-properties') {
-        const line = attribute(attributes, 'style:text-line-through-style')
+        const line = readXmlAttribute(attributes, 'style:text-line-through-style')
         if (line !== null) style.struck = line !== 'none'
       }
     },

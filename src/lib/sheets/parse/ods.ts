@@ -1,16 +1,16 @@
 // Parses an OpenDocument spreadsheet (.ods) while decompressing it.
-import {type Cell, encrypted, isoDay, type Limits, longestText, plainDigits, type Sheet} from '#lib/sheets'
-import {cachedText, numberCell} from './cell-value.ts'
-import {readFormat} from './number-format.ts'
+import {type Cell, encryptedSheetRefusal, isoToDateCell, type SheetLimits, maxCellCharacters, plainDigits, type Sheet} from '#lib/sheets'
+import {internCellText, numberCell} from './cell-value.ts'
+import {parseNumberFormat} from './number-format.ts'
 import {odsStyles} from './ods-styles.ts'
 import {SheetBuilder} from './sheet-builder.ts'
-import {attribute, countIn, scanXml, type XmlSink} from './xml.ts'
-import {openParts} from './zip-parts.ts'
+import {readXmlAttribute, readCountAttribute, scanXml, type XmlSink} from './xml.ts'
+import {openZipParts} from './zip-parts.ts'
 
 const manifest = 'META-INF/manifest.xml'
-const percent = readFormat('0%')
+const percent = parseNumberFormat('0%')
 /** Elements that are skipped, because the text in comments, drawings and tracked changes is not a cell's value. */
-const asides = new Set(
+const skippedElements = new Set(
   'annotation shapes frame custom-shape g rect ellipse line caption tracked-changes dde-links'.split(' '),
 )
 
@@ -18,23 +18,23 @@ const asides = new Set(
  * Parses the sheets of an .ods file.
  * @throws Refusal invalid if it is damaged or encrypted; too-large if it exceeds a limit
  */
-export async function odsSheets(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
-  const parts = await openParts(bytes, most.inflatedBytes)
+export async function parseOdsSheets(bytes: Uint8Array, limits: SheetLimits): Promise<Sheet[]> {
+  const parts = await openZipParts(bytes, limits.inflatedBytes)
   const tagsOf = (part: string, open: XmlSink['open']) =>
     parts.has(part) && scanXml(parts.read(part), {open, close() {}, text() {}})
   await tagsOf(manifest, (tag) => {
-    if (tag === 'encryption-data') throw encrypted()
+    if (tag === 'encryption-data') throw encryptedSheetRefusal()
   })
-  const content = new Content(most)
+  const content = new OdsContentParser(limits)
   await tagsOf('styles.xml', content.styles.open)
   await scanXml(parts.read('content.xml'), content)
   return content.built.sheets
 }
 
-const isHidden = (attributes: string) => (attribute(attributes, 'table:visibility') ?? 'visible') !== 'visible'
-const defaultStyle = (attributes: string) => attribute(attributes, 'table:default-cell-style-name')
+const isHidden = (attributes: string) => (readXmlAttribute(attributes, 'table:visibility') ?? 'visible') !== 'visible'
+const defaultStyle = (attributes: string) => readXmlAttribute(attributes, 'table:default-cell-style-name')
 
-class Content implements XmlSink {
+class OdsContentParser implements XmlSink {
   readonly built: SheetBuilder
   readonly styles = odsStyles()
   readonly #mostColumns: number
@@ -49,13 +49,13 @@ class Content implements XmlSink {
   #cell = {attributes: '', text: '', lines: 0, struck: false}
   #inText = false
 
-  constructor(most: Limits) {
-    this.built = new SheetBuilder(most)
-    this.#mostColumns = most.columns
+  constructor(limits: SheetLimits) {
+    this.built = new SheetBuilder(limits)
+    this.#mostColumns = limits.columns
   }
 
   open(tag: string, attributes: string): void {
-    if (this.#aside > 0 || asides.has(tag)) this.#aside += 1
+    if (this.#aside > 0 || skippedElements.has(tag)) this.#aside += 1
     else if (this.#inText) this.#withinText(tag, attributes)
     else if (tag === 'table-cell' || tag === 'covered-table-cell')
       this.#cell = {attributes, text: '', lines: 0, struck: false}
@@ -63,12 +63,12 @@ class Content implements XmlSink {
     else if (tag === 'table-row') this.#beginRow(attributes)
     else if (tag === 'table-column') this.#addColumns(attributes)
     else if (tag === 'table') this.#beginSheet(attributes)
-    else if (tag === 'null-date') this.#from1904 = attribute(attributes, 'table:date-value') === '1904-01-01'
+    else if (tag === 'null-date') this.#from1904 = readXmlAttribute(attributes, 'table:date-value') === '1904-01-01'
     else this.styles.open(tag, attributes)
   }
 
   text(text: string): void {
-    if (this.#inText && this.#aside === 0 && this.#cell.text.length < longestText) this.#cell.text += text
+    if (this.#inText && this.#aside === 0 && this.#cell.text.length < maxCellCharacters) this.#cell.text += text
   }
 
   close(tag: string): void {
@@ -80,23 +80,23 @@ class Content implements XmlSink {
   }
 
   #beginSheet(attributes: string): void {
-    this.#name = attribute(attributes, 'table:name') ?? ''
+    this.#name = readXmlAttribute(attributes, 'table:name') ?? ''
     this.#row = {at: 0, times: 1, hidden: false, style: null}
     this.#columnStyles = []
-    if (!this.styles.isHidden(attribute(attributes, 'table:style-name'))) return
+    if (!this.styles.isHidden(readXmlAttribute(attributes, 'table:style-name'))) return
     this.built.endSheet(this.#name, {from1904: this.#from1904, hidden: true})
     this.#aside = 1
   }
 
   #addColumns(attributes: string): void {
     const from = this.#columnStyles.length
-    const times = Math.min(countIn(attributes, 'table:number-columns-repeated', 1), this.#mostColumns - from)
+    const times = Math.min(readCountAttribute(attributes, 'table:number-columns-repeated', 1), this.#mostColumns - from)
     this.#columnStyles.push(...Array.from({length: times}, () => defaultStyle(attributes)))
     if (isHidden(attributes)) this.built.hideColumns(from, from + times - 1)
   }
 
   #beginRow(attributes: string): void {
-    const times = countIn(attributes, 'table:number-rows-repeated', 1)
+    const times = readCountAttribute(attributes, 'table:number-rows-repeated', 1)
     this.#row = {
       at: this.#row.at + this.#row.times,
       times,
@@ -113,55 +113,55 @@ class Content implements XmlSink {
   }
 
   #withinText(tag: string, attributes: string): void {
-    if (tag === 's') this.text(' '.repeat(Math.min(countIn(attributes, 'text:c', 1), longestText)))
+    if (tag === 's') this.text(' '.repeat(Math.min(readCountAttribute(attributes, 'text:c', 1), maxCellCharacters)))
     else if (tag === 'tab') this.text('\t')
     else if (tag === 'line-break') this.text('\n')
-    else if (tag === 'span') this.#cell.struck ||= this.styles.isStruck(attribute(attributes, 'text:style-name'))
+    else if (tag === 'span') this.#cell.struck ||= this.styles.isStruck(readXmlAttribute(attributes, 'text:style-name'))
   }
 
   #endCell(): void {
     const {attributes, text, lines, struck} = this.#cell
     const style =
-      attribute(attributes, 'table:style-name') ?? this.#row.style ?? this.#columnStyles[this.#column] ?? null
-    const times = countIn(attributes, 'table:number-columns-repeated', 1)
+      readXmlAttribute(attributes, 'table:style-name') ?? this.#row.style ?? this.#columnStyles[this.#column] ?? null
+    const times = readCountAttribute(attributes, 'table:number-columns-repeated', 1)
     const value =
-      (lines === 0 && uncalculated(attributes)) ||
-      cellOf(attributes, cachedText(text, this.#kept), this.styles.isBuddhist(style))
+      (lines === 0 && uncalculatedFormulaCell(attributes)) ||
+      parseOdsCell(attributes, internCellText(text, this.#kept), this.styles.isBuddhist(style))
     this.built.add(this.#column, value, struck || this.styles.isStruck(style), times)
     if (attributes.includes('-spanned'))
       this.built.merge({
         top: this.#row.at,
         left: this.#column,
-        bottom: this.#row.at + countIn(attributes, 'table:number-rows-spanned', 1) - 1,
-        right: this.#column + countIn(attributes, 'table:number-columns-spanned', 1) - 1,
+        bottom: this.#row.at + readCountAttribute(attributes, 'table:number-rows-spanned', 1) - 1,
+        right: this.#column + readCountAttribute(attributes, 'table:number-columns-spanned', 1) - 1,
       })
     this.#column += times
   }
 }
 
-function uncalculated(attributes: string): Cell {
-  const formula = attribute(attributes, 'table:formula')
+function uncalculatedFormulaCell(attributes: string): Cell {
+  const formula = readXmlAttribute(attributes, 'table:formula')
   return formula && !attributes.includes('value=') ? {bad: 'formula', text: formula.replace(/^\w+:/, '')} : null
 }
 
 /** Converts an .ods cell to a value. The stored value is in `attributes`, and `shown` is the displayed text. */
-function cellOf(attributes: string, shown: string, isBuddhist: boolean): Cell {
-  const type = attribute(attributes, 'office:value-type')
-  const formula = attribute(attributes, 'table:formula')
+function parseOdsCell(attributes: string, shown: string, isBuddhist: boolean): Cell {
+  const type = readXmlAttribute(attributes, 'office:value-type')
+  const formula = readXmlAttribute(attributes, 'table:formula')
   if (attributes.includes('value-type="error"') || (formula && /^#[A-Z/0]+[!?A]$/.test(shown)))
     return {bad: 'error', text: shown}
-  if (type === 'date') return isoDay(attribute(attributes, 'office:date-value') ?? '', isBuddhist)
-  if (type === 'boolean') return attribute(attributes, 'office:boolean-value') === 'true' ? 'TRUE' : 'FALSE'
-  const written = attribute(attributes, 'office:value')
-  if (written && type !== 'string') return shownNumber(written, shown, type === 'percentage')
-  return shown || attribute(attributes, 'office:string-value') || null
+  if (type === 'date') return isoToDateCell(readXmlAttribute(attributes, 'office:date-value') ?? '', isBuddhist)
+  if (type === 'boolean') return readXmlAttribute(attributes, 'office:boolean-value') === 'true' ? 'TRUE' : 'FALSE'
+  const written = readXmlAttribute(attributes, 'office:value')
+  if (written && type !== 'string') return parseOdsNumber(written, shown, type === 'percentage')
+  return shown || readXmlAttribute(attributes, 'office:string-value') || null
 }
 
 /**
  * Converts a numeric cell. The displayed text is returned if it is the same digits with leading zeros or separators, as
  * in a phone number.
  */
-function shownNumber(written: string, shown: string, isPercent: boolean): Cell {
+function parseOdsNumber(written: string, shown: string, isPercent: boolean): Cell {
   const number = numberCell(Number(written), isPercent ? percent : undefined, false, written)
   if (typeof number !== 'number' || !/^(?=0|\d+[- ])\d[\d\- ]*\d$/.test(shown)) return number
   return shown.replace(/\D/g, '').replace(/^0+(?=\d)/, '') === plainDigits(number) ? shown : number

@@ -3,27 +3,27 @@ import {Refusal} from '#lib'
 import {
   binaryTooLarge,
   checkFileSize,
-  type Limits,
-  limits,
+  type SheetLimits,
+  sheetLimits,
   type Sheet,
   type SheetFormat,
-  sheetFormat,
-  sheetsFromThread,
-  unreadBinary,
+  detectSheetFormat,
+  parseSheetsInWorker,
+  unreadableBinaryRefusal,
 } from '#lib/sheets'
-import {csvSheets} from './csv.ts'
+import {parseCsvSheets} from './csv.ts'
 import {parseWorkbook} from './parse-workbook.ts'
 
 /**
  * The parser for each format. Parsers of rare formats are imported on demand, because every thread loads its modules
  * anew.
  */
-const readers: Record<SheetFormat, (bytes: Uint8Array, most: Limits) => Sheet[] | Promise<Sheet[]>> = {
+const readers: Record<SheetFormat, (bytes: Uint8Array, most: SheetLimits) => Sheet[] | Promise<Sheet[]>> = {
   xlsx: parseWorkbook,
-  csv: csvSheets,
-  ods: async (bytes, most) => (await import('./ods.ts')).odsSheets(bytes, most),
-  xml: async (bytes, most) => (await import('./xml-spreadsheet.ts')).xmlSheets(bytes, most),
-  web: async (bytes, most) => (await import('./web-table.ts')).webSheets(bytes, most),
+  csv: parseCsvSheets,
+  ods: async (bytes, most) => (await import('./ods.ts')).parseOdsSheets(bytes, most),
+  xml: async (bytes, most) => (await import('./xml-spreadsheet.ts')).parseXmlSheets(bytes, most),
+  web: async (bytes, most) => (await import('./web-table.ts')).parseHtmlSheets(bytes, most),
   xls: readBinary,
   xlsb: readBinary,
 }
@@ -32,13 +32,13 @@ const readers: Record<SheetFormat, (bytes: Uint8Array, most: Limits) => Sheet[] 
  * Parses an .xls or .xlsb file in a dedicated thread. If the file needs too much memory, it is reported as an
  * unreadable binary file, since it may still be readable as .xlsx.
  */
-async function readBinary(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
+async function readBinary(bytes: Uint8Array, most: SheetLimits): Promise<Sheet[]> {
   if (bytes.length > most.binaryBytes) throw binaryTooLarge(most.binaryBytes)
   try {
-    return await sheetsFromThread(new URL('./binary-workbook.worker.ts', import.meta.url), {bytes, most}, most.binaryMs)
+    return await parseSheetsInWorker(new URL('./binary-workbook.worker.ts', import.meta.url), {bytes, most}, most.binaryMs)
   } catch (error) {
     throw error instanceof Refusal && ['sheet.memory', 'sheet.inflatesTooFar'].includes(error.reason.key)
-      ? unreadBinary()
+      ? unreadableBinaryRefusal()
       : error
   }
 }
@@ -48,9 +48,9 @@ async function readBinary(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
  * in a worker.
  * @throws Refusal too-large, invalid
  */
-export async function parseSheets(bytes: Uint8Array, most: Limits = limits): Promise<Sheet[]> {
+export async function parseSheets(bytes: Uint8Array, most: SheetLimits = sheetLimits): Promise<Sheet[]> {
   checkFileSize(bytes, most.fileBytes)
-  const sheets = await readers[await sheetFormat(bytes)](bytes, most)
+  const sheets = await readers[await detectSheetFormat(bytes)](bytes, most)
   if (sheets.every(({hidden}) => hidden)) throw new Refusal('invalid', {key: 'sheet.noVisibleSheet'})
   return sheets
 }

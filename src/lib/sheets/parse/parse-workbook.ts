@@ -1,25 +1,25 @@
 // Reads the sheets of an .xlsx workbook in the thread in which it is called.
-import {type Limits, type Sheet, tooManySheets} from '#lib/sheets'
-import {checkRowTags} from './count-rows.ts'
+import {type SheetLimits, type Sheet, tooManySheets} from '#lib/sheets'
+import {assertXlsxRowLimit} from './count-rows.ts'
 import {readSharedStrings} from './shared-strings.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 import {readStyles} from './styles.ts'
-import {findParts} from './workbook-parts.ts'
+import {findWorkbookParts} from './workbook-parts.ts'
 import {worksheetSink} from './worksheet.ts'
 import {scanXml} from './xml.ts'
-import {openParts} from './zip-parts.ts'
+import {openZipParts} from './zip-parts.ts'
 
 /**
  * Parses an .xlsx workbook, including hidden rows and columns.
  * @throws Refusal invalid if it is damaged or not a workbook; too-large if it exceeds a limit
  */
-export async function parseWorkbook(bytes: Uint8Array, limits: Limits): Promise<Sheet[]> {
-  const parts = await openParts(bytes, limits.inflatedBytes)
-  const {sheets, sharedStrings, styles, from1904} = await findParts(parts)
+export async function parseWorkbook(bytes: Uint8Array, limits: SheetLimits): Promise<Sheet[]> {
+  const parts = await openZipParts(bytes, limits.inflatedBytes)
+  const {sheets, sharedStrings, styles, from1904} = await findWorkbookParts(parts)
   if (sheets.length > limits.sheets) throw tooManySheets(limits.sheets)
   const visible = sheets.filter(({hidden}) => !hidden).map(({part}) => part)
   // Open the file again, so that the row count does not use up the decompression limit.
-  await checkRowTags(await openParts(bytes, limits.inflatedBytes), visible, limits.rows)
+  await assertXlsxRowLimit(await openZipParts(bytes, limits.inflatedBytes), visible, limits.rows)
   const context = {
     ...(sharedStrings
       ? await readSharedStrings(parts.read(sharedStrings))

@@ -2,19 +2,19 @@
 
 /** The candidate separators. On a tie the earlier one wins, because it is less likely to occur within a value. */
 const separators = ['\t', ';', ',', '|']
-const lookedLines = 60
-const lookedCharacters = 64 * 1024
+const sampleLines = 60
+const sampleCharacters = 64 * 1024
 const quoted = /(?<=^|[\t;,|])=?"[^"]*(?:""[^"]*)*"/gm
 const thousands = /(?<![\d๐-๙][,.]?)[\d๐-๙]{1,3}(?:,[\d๐-๙]{3})+(?![\d๐-๙])/g
 
 /** Detects the separator of a CSV text. Returns null if the file has only one column. */
 export function findSeparator(text: string): string | null {
   const lines = text
-    .slice(0, lookedCharacters)
+    .slice(0, sampleCharacters)
     .replace(quoted, 'x')
-    .split(/[\r\n]+/, lookedLines)
+    .split(/[\r\n]+/, sampleLines)
     .filter((line) => line.trim() !== '')
-  const scores = separators.map((separator) => score(lines, separator))
+  const scores = separators.map((separator) => scoreSeparator(lines, separator))
   const best = Math.max(...scores)
   return best > 0 ? separators[scores.indexOf(best)]! : null
 }
@@ -23,8 +23,8 @@ export function findSeparator(text: string): string | null {
  * Scores a candidate separator, starting at the likely heading line. It counts the lines that are split and those with
  * the most common column count, and uses that column count to break ties.
  */
-function score(lines: readonly string[], separator: string): number {
-  const start = firstOfTable(lines, separator)
+function scoreSeparator(lines: readonly string[], separator: string): number {
+  const start = findFirstTableLine(lines, separator)
   if (start < 0) return 0
   const widths = lines.slice(start).map((line) => line.split(separator).length)
   const split = widths.filter((width) => width > 1)
@@ -40,7 +40,7 @@ function score(lines: readonly string[], separator: string): number {
  * not count. A separator followed by a space ('a, b') counts only if it occurs in all lines, or often in each remaining
  * line.
  */
-function firstOfTable(lines: readonly string[], separator: string): number {
+function findFirstTableLine(lines: readonly string[], separator: string): number {
   const pieces = lines.map((line) => line.replace(thousands, '0').split(separator).slice(1))
   const firm = pieces.findIndex((line) => line.some((piece) => separator === '\t' || !piece.startsWith(' ')))
   if (firm >= 0) return firm

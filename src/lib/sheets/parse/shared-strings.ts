@@ -1,6 +1,6 @@
 // Reads the texts that the cells of a workbook share.
 import {TextList} from './text-list.ts'
-import {attribute, isTrue, scanXml, type XmlSink} from './xml.ts'
+import {readXmlAttribute, isXmlTrue, scanXml, type XmlSink} from './xml.ts'
 
 /** Reads `sharedStrings.xml`. Of rich text only the text counts, without phonetic guides. */
 export async function readSharedStrings(pieces: AsyncIterable<Uint8Array>) {
@@ -30,7 +30,7 @@ export function textCollector() {
   let struck = false
   return {
     open(name: string, attributes: string) {
-      if (name === 'strike') inStruckRun = isTrue(attribute(attributes, 'val') ?? '1')
+      if (name === 'strike') inStruckRun = isXmlTrue(readXmlAttribute(attributes, 'val') ?? '1')
       if (name === 't') inText = !inPhonetic
       if (name === 'rPh') inPhonetic = true
     },

@@ -1,31 +1,31 @@
 // Builds sheets from the cells of any file format, enforcing the size limits as it goes.
 import {
   type Cell,
-  corrupt,
+  corruptSheetRefusal,
   isBadCell,
   isTextRow,
-  type Limits,
-  lastRow,
-  longestText,
-  type Merge,
-  type Packed,
-  pack,
-  packedAtOnce,
+  type SheetLimits,
+  maxSheetRowNumber,
+  maxCellCharacters,
+  type MergedRange,
+  type PackedRows,
+  packRows,
+  rowsPerPackedBlock,
   type Row,
   type Sheet,
   tooManyColumns,
   tooManyRows,
   tooManySheets,
-  withoutHidden,
+  clearCoveredCells,
 } from '#lib/sheets'
 
 /**
  * Turns an overlong cell into an error cell, because the regular expressions that parse cells later are slow on very
  * long input.
  */
-function unlessEndless(cell: Cell): Cell {
+function limitCellLength(cell: Cell): Cell {
   const text = isBadCell(cell) ? cell.text : cell
-  if (typeof text !== 'string' || text.length <= longestText) return cell
+  if (typeof text !== 'string' || text.length <= maxCellCharacters) return cell
   return {bad: 'error', text: `${text.slice(0, 20).toWellFormed()}…`}
 }
 
@@ -34,29 +34,29 @@ function unlessEndless(cell: Cell): Cell {
  */
 export class SheetBuilder {
   readonly sheets: Sheet[] = []
-  readonly #most: Limits
+  readonly #most: SheetLimits
   #counted = 0
   #rows: Row[] = []
   #further: Row[] = []
-  #packed: Packed[] = []
-  #merges: Merge[] = []
+  #packed: PackedRows[] = []
+  #merges: MergedRange[] = []
   #endedMerges = 0
   readonly #hiddenColumns = new Set<number>()
   readonly #cells: Cell[] = []
   #struck = false
 
-  constructor(most: Limits) {
-    this.#most = most
+  constructor(limits: SheetLimits) {
+    this.#most = limits
   }
 
   /** Adds a cell to the current row, repeated `times` times. Empty cells are ignored and count against no limit. */
   add(column: number, cell: Cell, struck = false, times = 1): void {
     if (cell === null) return
-    if (!(column >= 0)) throw corrupt()
+    if (!(column >= 0)) throw corruptSheetRefusal()
     if (column + times > this.#most.columns) throw tooManyColumns(this.#most.columns)
     const cells = this.#cells
     while (cells.length < column) cells.push(null)
-    for (let at = 0; at < times; at += 1) cells[column + at] = unlessEndless(cell)
+    for (let at = 0; at < times; at += 1) cells[column + at] = limitCellLength(cell)
     if (struck && (typeof cell !== 'string' || cell.trim() !== '')) this.#struck = true
   }
 
@@ -64,13 +64,13 @@ export class SheetBuilder {
     if (this.#cells.length === 0) return
     this.#counted += times
     if (this.#counted > this.#most.rows) throw tooManyRows(this.#most.rows)
-    if (!Number.isInteger(row) || row < 1 || row + times - 1 > lastRow) throw corrupt()
+    if (!Number.isInteger(row) || row < 1 || row + times - 1 > maxSheetRowNumber) throw corruptSheetRefusal()
     for (let at = 0; at < times; at += 1) {
       const ended: Row = {row: row + at, cells: this.#cells.slice()}
       if (hidden) ended.hidden = true
       if (this.#struck) ended.struck = true
       if (this.#rows.length < this.#most.unpackedRows) this.#rows.push(ended)
-      else if (this.#further.push(ended) >= Math.min(packedAtOnce, this.#most.unpackedRows)) this.#pack()
+      else if (this.#further.push(ended) >= Math.min(rowsPerPackedBlock, this.#most.unpackedRows)) this.#pack()
     }
     this.#cells.length = 0
     this.#struck = false
@@ -83,14 +83,14 @@ export class SheetBuilder {
         first: rows[0]!.row,
         last: rows.at(-1)!.row,
         hasWords: rows.some(isTextRow),
-        bytes: pack(rows),
+        bytes: packRows(rows),
       })
     this.#further = []
   }
 
   /** Records a merged range, clipped to the row and column limits. */
-  merge({top, left, ...end}: Merge): void {
-    const bottom = Math.min(end.bottom, lastRow)
+  merge({top, left, ...end}: MergedRange): void {
+    const bottom = Math.min(end.bottom, maxSheetRowNumber)
     const right = Math.min(end.right, this.#most.columns - 1)
     if (top >= 1 && bottom >= top && right >= left && (bottom > top || right > left))
       this.#merges.push({top, left, bottom, right})
@@ -109,7 +109,7 @@ export class SheetBuilder {
 
   endSheet(name: string, {from1904 = false, hidden = false} = {}): void {
     if (this.sheets.length === this.#most.sheets) throw tooManySheets(this.#most.sheets)
-    const sheet: Sheet = {name, rows: withoutHidden(this.#rows, this.#merges), from1904}
+    const sheet: Sheet = {name, rows: clearCoveredCells(this.#rows, this.#merges), from1904}
     this.#pack()
     if (this.#packed.length > 0) sheet.packed = this.#packed
     if (this.#merges.length > 0) sheet.merges = this.#merges

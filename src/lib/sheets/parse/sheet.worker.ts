@@ -1,6 +1,6 @@
 // The worker thread in which `readSheets` parses a file.
 
-import {answerWithSheets} from '#lib/sheets'
+import {serveSheetParser} from '#lib/sheets'
 import {parseSheets} from './parse-sheet.ts'
 
-await answerWithSheets(parseSheets)
+await serveSheetParser(parseSheets)

@@ -1,16 +1,16 @@
 // Reads each cell style of a workbook: its number format, and whether its text is struck through.
-import {builtInFormat, type NumberFormat, readFormat} from './number-format.ts'
-import {attribute, isTrue, scanXml, type XmlSink} from './xml.ts'
+import {builtInFormat, type NumberFormat, parseNumberFormat} from './number-format.ts'
+import {readXmlAttribute, isXmlTrue, scanXml, type XmlSink} from './xml.ts'
 
-export type Style = NumberFormat & {struck: boolean}
+export type SheetCellStyle = NumberFormat & {struck: boolean}
 
 /** A workbook's cell styles, indexed by the style number that cells refer to. */
-export type Styles = readonly Style[]
+export type SheetCellStyles = readonly SheetCellStyle[]
 
 /** Reads `styles.xml`. */
-export async function readStyles(pieces: AsyncIterable<Uint8Array>): Promise<Styles> {
+export async function readStyles(pieces: AsyncIterable<Uint8Array>): Promise<SheetCellStyles> {
   const codes = new Map<number, NumberFormat>()
-  const styles: Style[] = []
+  const styles: SheetCellStyle[] = []
   const struckFonts: boolean[] = []
   let list = ''
   const sink: XmlSink = {
@@ -18,14 +18,14 @@ export async function readStyles(pieces: AsyncIterable<Uint8Array>): Promise<Sty
       const place = `${list}/${name}`
       if (name === 'numFmts' || name === 'fonts' || name === 'cellXfs') list = name
       else if (place === 'numFmts/numFmt')
-        codes.set(numberOf(attributes, 'numFmtId'), readFormat(attribute(attributes, 'formatCode') ?? ''))
+        codes.set(readNumberAttribute(attributes, 'numFmtId'), parseNumberFormat(readXmlAttribute(attributes, 'formatCode') ?? ''))
       else if (place === 'fonts/font') struckFonts.push(false)
       else if (place === 'fonts/strike')
-        struckFonts[struckFonts.length - 1] = isTrue(attribute(attributes, 'val') ?? '1')
+        struckFonts[struckFonts.length - 1] = isXmlTrue(readXmlAttribute(attributes, 'val') ?? '1')
       else if (place === 'cellXfs/xf')
         styles.push({
-          ...formatOf(numberOf(attributes, 'numFmtId'), codes),
-          struck: struckFonts[numberOf(attributes, 'fontId')] === true,
+          ...findFormat(readNumberAttribute(attributes, 'numFmtId'), codes),
+          struck: struckFonts[readNumberAttribute(attributes, 'fontId')] === true,
         })
     },
     close(name) {
@@ -37,6 +37,6 @@ export async function readStyles(pieces: AsyncIterable<Uint8Array>): Promise<Sty
   return styles
 }
 
-const formatOf = (id: number, codes: ReadonlyMap<number, NumberFormat>) => codes.get(id) ?? builtInFormat(id)
+const findFormat = (id: number, codes: ReadonlyMap<number, NumberFormat>) => codes.get(id) ?? builtInFormat(id)
 
-const numberOf = (attributes: string, name: string) => Number(attribute(attributes, name) ?? 0)
+const readNumberAttribute = (attributes: string, name: string) => Number(readXmlAttribute(attributes, name) ?? 0)

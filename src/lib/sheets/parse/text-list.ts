@@ -1,19 +1,19 @@
 // A list of texts that takes little more memory than their characters: a workbook may share a million of them.
 
-const inBlock = 1024
-const remembered = 16_384
+const textsPerBlock = 1024
+const recentCacheSize = 16_384
 
 export class TextList {
   length = 0
   readonly #blocks: {text: string; ends: Uint32Array}[] = []
   #open: string[] = []
   /** A cache of recently read strings, so that thousands of cells with the same word share one string. */
-  readonly #recent: (string | undefined)[] = new Array(remembered)
-  readonly #recentAt = new Int32Array(remembered).fill(-1)
+  readonly #recent: (string | undefined)[] = new Array(recentCacheSize)
+  readonly #recentAt = new Int32Array(recentCacheSize).fill(-1)
 
   push(text: string): void {
     this.length += 1
-    if (this.#open.push(text) < inBlock) return
+    if (this.#open.push(text) < textsPerBlock) return
     let end = 0
     const ends = Uint32Array.from(this.#open, ({length}) => {
       end += length
@@ -29,10 +29,10 @@ export class TextList {
 
   at(index: number): string | undefined {
     if (!(index >= 0 && Number.isInteger(index))) return undefined
-    const block = this.#blocks[Math.floor(index / inBlock)]
-    if (!block) return this.#open[index - this.#blocks.length * inBlock]
-    const slot = index % remembered
-    const place = index % inBlock
+    const block = this.#blocks[Math.floor(index / textsPerBlock)]
+    if (!block) return this.#open[index - this.#blocks.length * textsPerBlock]
+    const slot = index % recentCacheSize
+    const place = index % textsPerBlock
     if (this.#recentAt[slot] !== index) {
       this.#recentAt[slot] = index
       this.#recent[slot] = block.text.slice(block.ends[place - 1] ?? 0, block.ends[place])

@@ -1,12 +1,12 @@
 // Reads the HTML tables that central government systems export with the extension .xls. Every cell is read as text,
 // without guessing its type.
-import {corrupt, decodeText, type Limits, type Sheet, textCell} from '#lib/sheets'
+import {corruptSheetRefusal, decodeText, type SheetLimits, type Sheet, textCell} from '#lib/sheets'
 import {scanHtml} from './html.ts'
 import {SheetBuilder} from './sheet-builder.ts'
 import type {XmlSink} from './xml.ts'
 
 const breaks = new Set('br p div li caption h1 h2 h3 h4 h5 h6'.split(' '))
-const ofTables = new Set('table thead tbody tfoot tr td th'.split(' '))
+const tableTags = new Set('table thead tbody tfoot tr td th'.split(' '))
 const strikes = new Set(['s', 'strike', 'del'])
 const hidden = /display\s*:\s*none|\shidden(?:[\s=]|$)/i
 const spans = {rows: /\browspan\s*=\s*["']?(\d{1,7})/i, columns: /\b(?:col)?span\s*=\s*["']?(\d{1,7})/i}
@@ -18,13 +18,13 @@ const span = (attributes: string, of: keyof typeof spans) => Number(spans[of].ex
  * a row.
  * @throws Refusal invalid if the page ends inside a table, as after a broken download; too-large if it exceeds a limit
  */
-export function webSheets(bytes: Uint8Array, most: Limits): Sheet[] {
-  const page = new Page(most)
+export function parseHtmlSheets(bytes: Uint8Array, limits: SheetLimits): Sheet[] {
+  const page = new HtmlTableParser(limits)
   scanHtml(decodeText(bytes), page)
   return page.end()
 }
 
-class Page implements XmlSink {
+class HtmlTableParser implements XmlSink {
   readonly #built: SheetBuilder
   /** For each column, the last row that is covered by a `rowspan` from above. */
   readonly #covered: Uint32Array
@@ -44,9 +44,9 @@ class Page implements XmlSink {
    */
   #inner = 0
 
-  constructor(most: Limits) {
-    this.#built = new SheetBuilder(most)
-    this.#covered = new Uint32Array(most.columns)
+  constructor(limits: SheetLimits) {
+    this.#built = new SheetBuilder(limits)
+    this.#covered = new Uint32Array(limits.columns)
   }
 
   open(tag: string, attributes: string): void {
@@ -57,7 +57,7 @@ class Page implements XmlSink {
       this.#ofRow ??= ''
       this.#ofCell = attributes
     } else if (tag === 'col') this.#addColumns(attributes)
-    else if (ofTables.has(tag)) this.#beginRows(tag, attributes)
+    else if (tableTags.has(tag)) this.#beginRows(tag, attributes)
     this.#struck ||= strikes.has(tag) || attributes.includes('line-through')
   }
 
@@ -70,21 +70,21 @@ class Page implements XmlSink {
     else if (this.#isBreak(tag)) this.#endLine()
     else if (tag === 'td' || tag === 'th') this.#endCell()
     else if (tag === 'body' || tag === 'html') this.#tables = 0
-    else if (ofTables.has(tag)) {
+    else if (tableTags.has(tag)) {
       this.#endRow()
       if (tag === 'table') this.#tables -= 1
     }
   }
 
   end(): Sheet[] {
-    if (this.#tables > 0) throw corrupt()
+    if (this.#tables > 0) throw corruptSheetRefusal()
     this.#endRow()
     this.#built.endSheet('')
     return this.#built.sheets
   }
 
   #isBreak(tag: string): boolean {
-    return breaks.has(tag) || (this.#inner > 0 && ofTables.has(tag))
+    return breaks.has(tag) || (this.#inner > 0 && tableTags.has(tag))
   }
 
   #beginRows(tag: string, attributes: string): void {

@@ -1,6 +1,6 @@
 // Finds the parts of a workbook: the worksheets, the shared texts and the styles.
 import {Refusal} from '#lib'
-import {attribute, isTrue, scanXml, type XmlSink} from './xml.ts'
+import {readXmlAttribute, isXmlTrue, scanXml, type XmlSink} from './xml.ts'
 import type {ZipParts} from './zip-parts.ts'
 
 export type WorkbookParts = {
@@ -14,7 +14,7 @@ export type WorkbookParts = {
 type Relation = {id: string; type: string; target: string}
 
 /** Follows the relations from the package to its workbook. @throws Refusal invalid where there is none */
-export async function findParts(parts: ZipParts): Promise<WorkbookParts> {
+export async function findWorkbookParts(parts: ZipParts): Promise<WorkbookParts> {
   const workbook = (await readRelations(parts, '')).find((relation) => relation.type === 'officeDocument')?.target
   if (!workbook || !parts.has(workbook)) throw notAWorkbook()
   const relations = await readRelations(parts, workbook)
@@ -43,9 +43,9 @@ async function readRelations(parts: ZipParts, of: string): Promise<Relation[]> {
   await scanXml(parts.read(part), {
     open(name, attributes) {
       if (name !== 'Relationship') return
-      const type = attribute(attributes, 'Type') ?? ''
-      const target = resolve(folder, attribute(attributes, 'Target') ?? '')
-      relations.push({id: attribute(attributes, 'Id') ?? '', type: type.slice(type.lastIndexOf('/') + 1), target})
+      const type = readXmlAttribute(attributes, 'Type') ?? ''
+      const target = resolve(folder, readXmlAttribute(attributes, 'Target') ?? '')
+      relations.push({id: readXmlAttribute(attributes, 'Id') ?? '', type: type.slice(type.lastIndexOf('/') + 1), target})
     },
     close() {},
     text() {},
@@ -74,8 +74,8 @@ async function readWorkbook(pieces: AsyncIterable<Uint8Array>) {
   const sink: XmlSink = {
     open(name, attributes) {
       if (name === 'workbook') isWorkbook = true
-      if (name === 'workbookPr') from1904 = isTrue(attribute(attributes, 'date1904'))
-      if (name === 'sheet') sheets.push(sheetOf(attributes))
+      if (name === 'workbookPr') from1904 = isXmlTrue(readXmlAttribute(attributes, 'date1904'))
+      if (name === 'sheet') sheets.push(parseSheetEntry(attributes))
     },
     close() {},
     text() {},
@@ -84,8 +84,8 @@ async function readWorkbook(pieces: AsyncIterable<Uint8Array>) {
   return {sheets, from1904, isWorkbook}
 }
 
-const sheetOf = (attributes: string): SheetEntry => ({
-  name: attribute(attributes, 'name') ?? '',
-  id: attribute(attributes, /\s(\S+:id)\s*=/.exec(attributes)?.[1] ?? 'r:id') ?? '',
-  hidden: (attribute(attributes, 'state') ?? 'visible') !== 'visible',
+const parseSheetEntry = (attributes: string): SheetEntry => ({
+  name: readXmlAttribute(attributes, 'name') ?? '',
+  id: readXmlAttribute(attributes, /\s(\S+:id)\s*=/.exec(attributes)?.[1] ?? 'r:id') ?? '',
+  hidden: (readXmlAttribute(attributes, 'state') ?? 'visible') !== 'visible',
 })

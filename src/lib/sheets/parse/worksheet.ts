@@ -1,36 +1,36 @@
 // Reads the cells of one sheet, row by row.
 
-import {readMerge} from '#lib/sheets'
-import {cellOf, type SheetContext} from './cell-value.ts'
+import {parseMergedRange} from '#lib/sheets'
+import {parseXlsxCell, type SheetContext} from './cell-value.ts'
 import {textCollector} from './shared-strings.ts'
 import type {SheetBuilder} from './sheet-builder.ts'
-import type {Style} from './styles.ts'
-import {attribute, isTrue, type XmlSink} from './xml.ts'
+import type {SheetCellStyle} from './styles.ts'
+import {readXmlAttribute, isXmlTrue, type XmlSink} from './xml.ts'
 
 /**
  * Creates an XML handler that adds a worksheet's cells to `builder`. A row or cell without a position follows the
  * previous one.
  */
-export function worksheetSink(context: SheetContext, built: SheetBuilder): XmlSink {
+export function worksheetSink(context: SheetContext, builder: SheetBuilder): XmlSink {
   const inline = textCollector()
   let row = 0
   let hidden = false
   let column = -1
   let type: string | null = null
-  let style: Style | undefined
+  let style: SheetCellStyle | undefined
   let value: string | null = null
   let formula: string | null = null
   let collecting = ''
   const beginCell = (attributes: string) => {
-    const reference = attribute(attributes, 'r')
-    column = reference === null ? column + 1 : columnOf(reference)
-    type = attribute(attributes, 't')
-    style = context.styles[Number(attribute(attributes, 's'))]
+    const reference = readXmlAttribute(attributes, 'r')
+    column = reference === null ? column + 1 : parseColumnIndex(reference)
+    type = readXmlAttribute(attributes, 't')
+    style = context.styles[Number(readXmlAttribute(attributes, 's'))]
     value = formula = null
   }
   const endCell = () => {
     const struck = style?.struck || (type === 's' ? context.struckStrings.has(Number(value)) : inline.isStruck())
-    built.add(column, cellOf(type, style, type === 'inlineStr' ? inline.take() : value, formula, context), struck)
+    builder.add(column, parseXlsxCell(type, style, type === 'inlineStr' ? inline.take() : value, formula, context), struck)
   }
   return {
     open(name, attributes) {
@@ -42,11 +42,11 @@ export function worksheetSink(context: SheetContext, built: SheetBuilder): XmlSi
         collecting = name
         formula = ''
       } else if (name === 'row') {
-        row = Number(attribute(attributes, 'r') ?? row + 1)
+        row = Number(readXmlAttribute(attributes, 'r') ?? row + 1)
         hidden = isHidden(attributes, 'ht')
         column = -1
-      } else if (name === 'mergeCell') built.merge(readMerge(attribute(attributes, 'ref') ?? ''))
-      else if (name === 'col') readColumns(attributes, built)
+      } else if (name === 'mergeCell') builder.merge(parseMergedRange(readXmlAttribute(attributes, 'ref') ?? ''))
+      else if (name === 'col') readColumns(attributes, builder)
       else inline.open(name, attributes)
     },
     text(text) {
@@ -57,22 +57,22 @@ export function worksheetSink(context: SheetContext, built: SheetBuilder): XmlSi
     close(name) {
       if (name === 'v' || name === 'f') collecting = ''
       else if (name === 'c') endCell()
-      else if (name === 'row') built.endRow(row, hidden)
+      else if (name === 'row') builder.endRow(row, hidden)
       else inline.close(name)
     },
   }
 }
 
 const isHidden = (attributes: string, size: string) =>
-  isTrue(attribute(attributes, 'hidden')) || attribute(attributes, size) === '0'
+  isXmlTrue(readXmlAttribute(attributes, 'hidden')) || readXmlAttribute(attributes, size) === '0'
 
-function readColumns(attributes: string, built: SheetBuilder): void {
+function readColumns(attributes: string, builder: SheetBuilder): void {
   if (isHidden(attributes, 'width'))
-    built.hideColumns(Number(attribute(attributes, 'min')) - 1, Number(attribute(attributes, 'max')) - 1)
+    builder.hideColumns(Number(readXmlAttribute(attributes, 'min')) - 1, Number(readXmlAttribute(attributes, 'max')) - 1)
 }
 
 /** Returns the zero-based column of a cell reference: 0 for `A7`, 26 for `AA1`. */
-function columnOf(reference: string): number {
+function parseColumnIndex(reference: string): number {
   let column = 0
   for (let at = 0; at < reference.length; at += 1) {
     const letter = reference.charCodeAt(at) & ~32

@@ -1,6 +1,6 @@
 // Reads the XML of a spreadsheet's parts as it arrives. Document types are refused, so there are no custom entities and
 // nothing is fetched.
-import {corrupt, limits} from '#lib/sheets'
+import {corruptSheetRefusal, sheetLimits} from '#lib/sheets'
 
 const space = 32
 const exclamation = 33
@@ -29,14 +29,14 @@ export async function scanXml(pieces: AsyncIterable<Uint8Array>, sink: XmlSink):
   let rest = ''
   for await (const piece of pieces) {
     rest = scan(rest + decoder.decode(piece, {stream: true}), sink)
-    if (rest.length > limits.runOfCharacters) throw corrupt()
+    if (rest.length > sheetLimits.runOfCharacters) throw corruptSheetRefusal()
   }
   scanXmlText(rest + decoder.decode(), sink)
 }
 
 /** Scans a complete XML string and passes its tags and text to `sink`. */
 export function scanXmlText(xml: string, sink: XmlSink): void {
-  if (scan(xml, sink).trim() !== '') throw corrupt()
+  if (scan(xml, sink).trim() !== '') throw corruptSheetRefusal()
 }
 
 /** Scans all complete tags and returns the rest. */
@@ -56,7 +56,7 @@ function scan(xml: string, sink: XmlSink): string {
 function scanTag(xml: string, start: number, sink: XmlSink): number {
   const mark = xml.charCodeAt(start + 1)
   if (mark === exclamation) return scanDeclaration(xml, start, sink)
-  if (mark === question) return after(xml, '?>', start)
+  if (mark === question) return indexAfter(xml, '?>', start)
   const isClosing = mark === slash
   let from = isClosing ? start + 2 : start + 1
   let at = from
@@ -81,16 +81,16 @@ function scanTag(xml: string, start: number, sink: XmlSink): number {
 
 /** Skips a comment and takes a CDATA section as text; a document type has no place in a workbook. */
 function scanDeclaration(xml: string, start: number, sink: XmlSink): number {
-  if (xml.startsWith(comment, start)) return after(xml, '-->', start)
+  if (xml.startsWith(comment, start)) return indexAfter(xml, '-->', start)
   const begun = xml.slice(start, start + cdata.length)
   if (begun !== cdata && (comment.startsWith(begun) || cdata.startsWith(begun))) return -1
-  if (begun !== cdata) throw corrupt()
-  const end = after(xml, ']]>', start)
+  if (begun !== cdata) throw corruptSheetRefusal()
+  const end = indexAfter(xml, ']]>', start)
   if (end > 0) sink.text(xml.slice(start + cdata.length, end - 3))
   return end
 }
 
-function after(xml: string, mark: string, start: number): number {
+function indexAfter(xml: string, mark: string, start: number): number {
   const found = xml.indexOf(mark, start)
   return found < 0 ? -1 : found + mark.length
 }
@@ -109,7 +109,7 @@ const afterLastValue = /["']\s*[/?]?>/g
 const cachedPatterns = new Map<string, RegExp>()
 
 /** The decoded value of an attribute, named with its prefix (`r:id`); null when it is missing. */
-export function attribute(attributes: string, name: string): string | null {
+export function readXmlAttribute(attributes: string, name: string): string | null {
   const mark = ` ${name}="`
   const start = attributes.indexOf(mark)
   if (start < 0) return unusualAttribute(attributes, name)
@@ -118,12 +118,12 @@ export function attribute(attributes: string, name: string): string | null {
 }
 
 /** Reads an attribute as a positive integer, or returns `otherwise`. */
-export function countIn(attributes: string, name: string, otherwise: number): number {
-  const count = Number(attribute(attributes, name))
+export function readCountAttribute(attributes: string, name: string, otherwise: number): number {
+  const count = Number(readXmlAttribute(attributes, name))
   return Number.isSafeInteger(count) && count > 0 ? count : otherwise
 }
 
-export const isTrue = (value: string | null): boolean => value === '1' || value === 'true' || value === 'on'
+export const isXmlTrue = (value: string | null): boolean => value === '1' || value === 'true' || value === 'on'
 
 /** An attribute in single quotes, or with white space around its equals sign. */
 function unusualAttribute(attributes: string, name: string): string | null {
@@ -134,12 +134,12 @@ function unusualAttribute(attributes: string, name: string): string | null {
   return found ? decodeEntities(found[1] ?? found[2] ?? '') : null
 }
 
-const named: Record<string, string> = {amp: '&', lt: '<', gt: '>', quot: '"', apos: "'"}
+const namedEntities: Record<string, string> = {amp: '&', lt: '<', gt: '>', quot: '"', apos: "'"}
 
 export function decodeEntities(text: string): string {
   if (!text.includes('&')) return text
   return text.replace(/&(?:#(\d{1,7})|#x([0-9a-f]{1,6})|(amp|lt|gt|quot|apos));/gi, (whole, decimal, hex, name) => {
-    if (name) return named[String(name).toLowerCase()] ?? whole
+    if (name) return namedEntities[String(name).toLowerCase()] ?? whole
     const code = decimal ? Number(decimal) : Number.parseInt(hex, 16)
     return code <= 0x10ffff ? String.fromCodePoint(code) : whole
   })

@@ -1,7 +1,7 @@
 // The parts of a zip file, inflated piece by piece and counted against one limit for the whole file.
 import {crc32, createInflateRaw} from 'node:zlib'
 import {type Entry, fromBufferPromise} from 'yauzl'
-import {corrupt, encrypted, inflatesTooFar} from '#lib/sheets'
+import {corruptSheetRefusal, encryptedSheetRefusal, inflatedSizeRefusal} from '#lib/sheets'
 
 export type ZipParts = {
   /** The names of all parts, in lower case. */
@@ -16,7 +16,7 @@ export type ZipParts = {
 
 const stored = 0
 const deflated = 8
-const mostParts = 10_000
+const maxParts = 10_000
 /**
  * The decompression chunk size. The string of a larger chunk would be allocated as a large object and stay in memory
  * longer.
@@ -24,12 +24,12 @@ const mostParts = 10_000
 const pieceBytes = 48 * 1024
 
 /** Opens a zip file. Nothing is inflated before it is read. */
-export async function openParts(bytes: Uint8Array, mostInflated: number): Promise<ZipParts> {
+export async function openZipParts(bytes: Uint8Array, maxInflated: number): Promise<ZipParts> {
   const found = await listParts(bytes)
   let inflated = 0
   const count = (piece: Uint8Array) => {
     inflated += piece.length
-    if (inflated > mostInflated) throw inflatesTooFar(mostInflated)
+    if (inflated > maxInflated) throw inflatedSizeRefusal(maxInflated)
   }
   return {
     names: [...found.keys()],
@@ -37,7 +37,7 @@ export async function openParts(bytes: Uint8Array, mostInflated: number): Promis
     has: (name) => found.has(name.toLowerCase()),
     read: (name) => {
       const part = found.get(name.toLowerCase())
-      if (!part) throw corrupt()
+      if (!part) throw corruptSheetRefusal()
       return inflate(part, count)
     },
   }
@@ -48,7 +48,7 @@ type Part = {entry: Entry; data: Uint8Array}
 async function listParts(bytes: Uint8Array): Promise<Map<string, Part>> {
   const found = new Map<string, Part>()
   const zip = await open(bytes)
-  if (zip.entryCount > mostParts) throw corrupt()
+  if (zip.entryCount > maxParts) throw corruptSheetRefusal()
   try {
     for await (const entry of zip.eachEntry()) {
       const {fileDataStart} = await zip.readLocalFileHeaderPromise(entry, {minimal: true})
@@ -56,7 +56,7 @@ async function listParts(bytes: Uint8Array): Promise<Map<string, Part>> {
       found.set(entry.fileName.toLowerCase(), {entry, data})
     }
   } catch {
-    throw corrupt()
+    throw corruptSheetRefusal()
   }
   return found
 }
@@ -65,20 +65,20 @@ async function open(bytes: Uint8Array) {
   try {
     return await fromBufferPromise(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length), {lazyEntries: true})
   } catch {
-    throw corrupt()
+    throw corruptSheetRefusal()
   }
 }
 
 async function* inflate({entry, data}: Part, count: (piece: Uint8Array) => void): AsyncGenerator<Uint8Array> {
-  if (entry.isEncrypted()) throw encrypted()
-  if (entry.compressionMethod !== stored && entry.compressionMethod !== deflated) throw corrupt()
+  if (entry.isEncrypted()) throw encryptedSheetRefusal()
+  if (entry.compressionMethod !== stored && entry.compressionMethod !== deflated) throw corruptSheetRefusal()
   let sum = 0
   for await (const piece of entry.compressionMethod === stored ? [data] : inflated(data)) {
     count(piece)
     sum = crc32(piece, sum)
     yield piece
   }
-  if (sum !== entry.crc32) throw corrupt()
+  if (sum !== entry.crc32) throw corruptSheetRefusal()
 }
 
 async function* inflated(data: Uint8Array): AsyncGenerator<Uint8Array> {
@@ -87,6 +87,6 @@ async function* inflated(data: Uint8Array): AsyncGenerator<Uint8Array> {
   try {
     for await (const piece of inflater) yield piece
   } catch {
-    throw corrupt()
+    throw corruptSheetRefusal()
   }
 }

@@ -1,73 +1,73 @@
 // Finds and deletes the rows that belong to an engagement, for when the engagement is destroyed.
-import {anyTable, inBatches, type Reader, type Table, type Writer} from '#core'
-import {requestSubject} from '../fieldwork/request/document-request.ts'
-import {answerFiles} from '../follow-up/finding/answer/answer.ts'
-import {editionSubject} from '../follow-up/finding/edition/edition.ts'
-import {agencyFiles, agencyFinding, auditorFiles} from '../follow-up/finding/follow-up/follow-up.ts'
-import {replyFiles} from '../follow-up/finding/others/others.ts'
-import {stepFiles} from '../follow-up/tort/tort.store.ts'
+import {anyTable, inBatches, type Reader, type TableName, type Writer} from '#core'
+import {documentRequestSubject} from '../fieldwork/request/document-request.ts'
+import {responseFilesSubject} from '../follow-up/finding/answer/answer.ts'
+import {findingEditionSubject} from '../follow-up/finding/edition/edition.ts'
+import {progressFilesSubject, agencyFindingSubject, verificationFilesSubject} from '../follow-up/finding/follow-up/follow-up.ts'
+import {sourceReplyFileSubject} from '../follow-up/finding/others/others.ts'
+import {tortStepFileSubject} from '../follow-up/tort/tort.store.ts'
 
 /**
  * A table whose rows belong to an engagement. `by` is its foreign key to the parent table `of`. `subjects` are its
  * subject names in the audit trail and in attachments. `words` lists the columns to search for a person's name, for a
  * table that is too large to read whole or has no id column.
  */
-type Belonging = {table: Table; of: Table; by: string; subjects?: string[]; words?: string[]}
+type DependentTable = {table: TableName; of: TableName; by: string; subjects?: string[]; words?: string[]}
 
-const under =
-  (of: Table, by: string) =>
-  (table: Table, more: Pick<Belonging, 'subjects' | 'words'> = {}) => ({
+const childTableFactory =
+  (of: TableName, by: string) =>
+  (table: TableName, more: Pick<DependentTable, 'subjects' | 'words'> = {}) => ({
     table,
     of,
     by,
     ...more,
   })
-const own = under('engagement', 'engagementId')
-const ofFinding = under('finding', 'findingId')
-const ofLedger = under('ledger', 'ledgerId')
+const engagementChild = childTableFactory('engagement', 'engagementId')
+const findingChild = childTableFactory('finding', 'findingId')
+const ledgerChild = childTableFactory('ledger', 'ledgerId')
 
 /** All tables whose rows belong to an engagement. Each table is listed after the tables that it references. */
-export const belongings: readonly Belonging[] = [
-  own('engagementStep'),
-  own('engagementObjective'),
-  own('engagementMember'),
-  own('engagementPeer'),
-  own('engagementSlot'),
-  own('impairment', {subjects: ['Impairment']}),
-  own('auditProcedure'),
-  own('auditMeeting'),
-  own('auditReferral'),
-  own('workHours'),
-  own('distribution'),
-  own('documentRequest', {subjects: [requestSubject]}),
-  own('workingPaper', {subjects: ['WorkingPaper']}),
-  own('evidence'),
-  own('reviewNote'),
-  own('signOff'),
-  own('crossReference', {words: []}),
-  own('ledger', {subjects: ['Ledger']}),
-  ofLedger('ledgerRow', {words: ['party', 'description', 'office', 'method', 'status', 'unread']}),
-  ofLedger('hitExplanation'),
-  ofLedger('ledgerResult'),
-  own('finding', {subjects: ['Finding', agencyFinding]}),
-  ofFinding('findingEdition', {subjects: [editionSubject]}),
-  ofFinding('resultFinding', {words: []}),
-  ofFinding('findingResponse', {subjects: [answerFiles]}),
-  ofFinding('followUp', {subjects: [agencyFiles, auditorFiles]}),
-  ofFinding('sourceReply', {subjects: [replyFiles]}),
-  ofFinding('ledgerFinding', {words: []}),
-  ofFinding('tortCase', {subjects: ['TortCase']}),
-  under('tortCase', 'caseId')('tortStep', {subjects: [stepFiles]}),
-  own('matrixRow'),
-  own('matrixLink'),
-  own('engagementReport'),
-  under('engagementReport', 'reportId')('reportOrder'),
+export const engagementDependentTables: readonly DependentTable[] = [
+  engagementChild('engagementStep'),
+  engagementChild('engagementObjective'),
+  engagementChild('engagementMember'),
+  engagementChild('engagementPeer'),
+  engagementChild('engagementSlot'),
+  engagementChild('impairment', {subjects: ['Impairment']}),
+  engagementChild('auditProcedure'),
+  engagementChild('auditMeeting'),
+  engagementChild('auditReferral'),
+  engagementChild('workHours'),
+  engagementChild('distribution'),
+  engagementChild('documentRequest', {subjects: [documentRequestSubject]}),
+  engagementChild('workingPaper', {subjects: ['WorkingPaper']}),
+  engagementChild('evidence'),
+  engagementChild('reviewNote'),
+  engagementChild('signOff'),
+  engagementChild('crossReference', {words: []}),
+  engagementChild('ledger', {subjects: ['Ledger']}),
+  ledgerChild('ledgerRow', {words: ['party', 'description', 'office', 'method', 'status', 'unread']}),
+  ledgerChild('hitExplanation'),
+  ledgerChild('ledgerResult'),
+  engagementChild('finding', {subjects: ['Finding', agencyFindingSubject]}),
+  findingChild('findingEdition', {subjects: [findingEditionSubject]}),
+  findingChild('resultFinding', {words: []}),
+  findingChild('findingResponse', {subjects: [responseFilesSubject]}),
+  findingChild('followUp', {subjects: [progressFilesSubject, verificationFilesSubject]}),
+  findingChild('sourceReply', {subjects: [sourceReplyFileSubject]}),
+  findingChild('ledgerFinding', {words: []}),
+  findingChild('tortCase', {subjects: ['TortCase']}),
+  childTableFactory('tortCase', 'caseId')('tortStep', {subjects: [tortStepFileSubject]}),
+  engagementChild('matrixRow'),
+  engagementChild('matrixLink'),
+  engagementChild('engagementReport'),
+  childTableFactory('engagementReport', 'reportId')('reportOrder'),
 ]
 
 /** The ids of an engagement's rows, by table, including the id of the engagement itself. */
-export type Ids = ReadonlyMap<Table, string[]>
+export type EngagementRowIds = ReadonlyMap<TableName, string[]>
 
-async function rowsOf(db: Reader, {table, of, by}: Belonging, ids: Ids, column?: string) {
+async function selectDependentRows(db: Reader, {table, of, by}: DependentTable, ids: EngagementRowIds, column?: string) {
   const rows: Record<string, unknown>[][] = []
   await inBatches(ids.get(of) ?? [], async (some) => {
     const query = anyTable(db)
@@ -78,10 +78,10 @@ async function rowsOf(db: Reader, {table, of, by}: Belonging, ids: Ids, column?:
   return rows.flat()
 }
 
-export async function idsWithin(db: Reader, engagementId: string): Promise<Ids> {
-  const ids = new Map<Table, string[]>([['engagement', [engagementId]]])
-  for (const each of belongings.filter(({words}) => !words)) {
-    const rows = await rowsOf(db, each, ids, 'id')
+export async function collectEngagementRowIds(db: Reader, engagementId: string): Promise<EngagementRowIds> {
+  const ids = new Map<TableName, string[]>([['engagement', [engagementId]]])
+  for (const each of engagementDependentTables.filter(({words}) => !words)) {
+    const rows = await selectDependentRows(db, each, ids, 'id')
     ids.set(
       each.table,
       rows.map(({id}) => String(id)),
@@ -91,15 +91,15 @@ export async function idsWithin(db: Reader, engagementId: string): Promise<Ids> 
 }
 
 /** Loads the rows of an engagement and its dependent tables, with all columns that may contain a person's name. */
-export async function writtenWithin(db: Reader, ids: Ids): Promise<Record<string, unknown>[]> {
+export async function loadEngagementTextRows(db: Reader, ids: EngagementRowIds): Promise<Record<string, unknown>[]> {
   const rows = []
-  for (const each of [under('engagement', 'id')('engagement'), ...belongings])
-    for (const column of each.words ?? [undefined]) rows.push(await rowsOf(db, each, ids, column))
+  for (const each of [childTableFactory('engagement', 'id')('engagement'), ...engagementDependentTables])
+    for (const column of each.words ?? [undefined]) rows.push(await selectDependentRows(db, each, ids, column))
   return rows.flat()
 }
 
-export async function deleteWithin(db: Writer, ids: Ids): Promise<void> {
-  for (const {table, of, by} of belongings.toReversed())
+export async function deleteEngagementDependents(db: Writer, ids: EngagementRowIds): Promise<void> {
+  for (const {table, of, by} of engagementDependentTables.toReversed())
     await inBatches(ids.get(of) ?? [], (some) =>
       anyTable(db)
         .deleteFrom(table as 'any')
@@ -112,7 +112,7 @@ export async function deleteWithin(db: Writer, ids: Ids): Promise<void> {
  * Lists the engagement's working papers and ledgers that users deleted earlier, which now appear only in the audit
  * trail.
  */
-export async function removedWithin(db: Reader, {id, unitId}: {id: string; unitId: string}) {
+export async function listRemovedPapersAndLedgers(db: Reader, {id, unitId}: {id: string; unitId: string}) {
   const eventSubjects = db.selectFrom('event').select(['event.subject', 'event.subjectId']).distinct()
   const withItsEvent = await eventSubjects
     .innerJoin('event as its', (join) =>

@@ -1,16 +1,16 @@
 import type {Deps} from '#core'
-import {showDestroyed} from '#services/disposal'
+import {showDestroyedRecord} from '#services/disposal'
 import type {Day} from '#thai'
 import {type Crumb, type Ctx, translatorFor} from '#web'
 
-type Left = {id: string; number: number; fiscalYear: number; agencyName: string}
+type DestroyedEngagement = {id: string; number: number; fiscalYear: number; agencyName: string}
 
 /**
  * Shows the page of a destroyed engagement. The page serves both the audit unit and the audited agency, which cannot
  * see the engagement's history.
  */
-export function showDestroyedEngagement(ctx: Ctx, deps: Deps, left: Left, destroyedOn: Day, above: Crumb) {
+export function showDestroyedEngagement(ctx: Ctx, deps: Deps, left: DestroyedEngagement, destroyedOn: Day, above: Crumb) {
   const {id, number, fiscalYear: year, agencyName} = left
   const title = `${translatorFor(ctx)('engagement.numbered', {number, year})} ${agencyName}`
-  return showDestroyed(ctx, deps, {subject: 'Engagement', id, title, above: [above], destroyedOn})
+  return showDestroyedRecord(ctx, deps, {subject: 'Engagement', id, title, above: [above], destroyedOn})
 }

@@ -4,41 +4,41 @@
 
 import {sql} from 'kysely'
 import {type Ability, inBatches, lockRow, type Reader, type Tx, translator} from '#core'
-import {forgetResults} from '#modules/compliance'
+import {deleteResultsOfRecords} from '#modules/compliance'
 import {endGrantsOverRecord} from '#services/accounts'
-import {type Content, type Disposable, type Ended, textsIn, wipe} from '#services/disposal'
+import {type DisposableContent, type Disposable, type EndedRecord, extractRowTexts, wipeServiceData} from '#services/disposal'
 import type {Day} from '#thai'
 import {engagementRuleSubject} from '../fieldwork/engagement/engagement.rule-subject.ts'
 import {engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {isConsulting} from '../fieldwork/engagement/engagement.ts'
 import type {EngagementTable} from '../fieldwork/engagement/tables.ts'
-import {windowOf} from '../fieldwork/team/impairment.ts'
-import {peersOf} from '../fieldwork/team/team.store.ts'
-import {openStates} from '../follow-up/finding/follow-up/follow-up.ts'
+import {coolingOffWindow} from '../fieldwork/team/impairment.ts'
+import {listEngagementPeers} from '../fieldwork/team/team.store.ts'
+import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
 import {findingRuleSubject} from '../follow-up/finding/rule-subject/rule-subject.ts'
 import {auditorNames} from '../planning/auditor/auditor.store.ts'
-import {belongings, deleteWithin, idsWithin, removedWithin, writtenWithin} from './belongings.store.ts'
+import {engagementDependentTables, deleteEngagementDependents, collectEngagementRowIds, listRemovedPapersAndLedgers, loadEngagementTextRows} from './belongings.store.ts'
 
 
-const undestroyed = (db: Reader, ability: Ability) => engagements.all(db, ability).where('destroyedOn', 'is', null)
+const undestroyedEngagements = (db: Reader, ability: Ability) => engagements.all(db, ability).where('destroyedOn', 'is', null)
 
-const referenceOf = ({number, fiscalYear}: EngagementTable): string => `${number}/${fiscalYear}`
+const formatReference = ({number, fiscalYear}: EngagementTable): string => `${number}/${fiscalYear}`
 
-const its = sql`finding.engagement_id = engagement.id`
-const itsTorts = sql`from finding join tort_case on tort_case.finding_id = finding.id where ${its}`
+const findingBelongsToEngagement = sql`finding.engagement_id = engagement.id`
+const fromEngagementTortCases = sql`from finding join tort_case on tort_case.finding_id = finding.id where ${findingBelongsToEngagement}`
 
-const isFollowedUp = sql<boolean>`exists (select 1 from finding where ${its} and state in (${sql.join([...openStates])}))`
-const hasOpenTort = sql<boolean>`exists (select 1 ${itsTorts} and tort_case.closed_on is null)`
+const hasOpenFinding = sql<boolean>`exists (select 1 from finding where ${findingBelongsToEngagement} and state in (${sql.join([...openFindingStates])}))`
+const hasOpenTort = sql<boolean>`exists (select 1 ${fromEngagementTortCases} and tort_case.closed_on is null)`
 
 const awaitsCommittee = sql<boolean>`exists (select 1 from finding join agenda_offer on agenda_offer.subject = 'Finding'
-  and agenda_offer.subject_id = finding.id where ${its} and agenda_offer.state = 'waiting')`
+  and agenda_offer.subject_id = finding.id where ${findingBelongsToEngagement} and agenda_offer.state = 'waiting')`
 
 const isBeingAssessed = sql<boolean>`exists (select 1 from sampled_engagement as sampled
   join quality_assessment on quality_assessment.id = sampled.assessment_id
   where sampled.engagement_id = engagement.id and sampled.dropped = 0 and quality_assessment.completed_on is null)`
 
 /** A subquery for the engagements with an agency's file that a working paper of another engagement uses as evidence. */
-const lending = sql<string>`(select coalesce(finding.engagement_id, document_request.engagement_id, '') from evidence
+const engagementsSharingEvidence = sql<string>`(select coalesce(finding.engagement_id, document_request.engagement_id, '') from evidence
   join file on file.id = evidence.file_id
   left join document_request on document_request.id = file.subject_id
   left join finding_response on finding_response.id = file.subject_id
@@ -47,21 +47,21 @@ const lending = sql<string>`(select coalesce(finding.engagement_id, document_req
   where evidence.origin is not null
   and evidence.engagement_id <> coalesce(finding.engagement_id, document_request.engagement_id, ''))`
 
-const lastDays = [
-  sql<Day | null>`(select max(finding.closed_on) from finding where ${its})`.as('findingsOn'),
+const lastActivityDates = [
+  sql<Day | null>`(select max(finding.closed_on) from finding where ${findingBelongsToEngagement})`.as('findingsOn'),
   sql<Day | null>`(select max(on_day) from finding join follow_up on follow_up.finding_id = finding.id
-    where ${its})`.as('followedOn'),
-  sql<Day | null>`(select max(tort_case.closed_on) ${itsTorts})`.as('tortsOn'),
+    where ${findingBelongsToEngagement})`.as('followedOn'),
+  sql<Day | null>`(select max(tort_case.closed_on) ${fromEngagementTortCases})`.as('tortsOn'),
   sql<Day | null>`(select max(sent_on) from distribution where engagement_id = engagement.id)`.as('sentOn'),
 ] as const
 
-async function endedEngagements(db: Reader, ability: Ability, until: Day, id?: string): Promise<Ended[]> {
-  const rows = await undestroyed(db, ability)
-    .select(lastDays)
+async function endedEngagements(db: Reader, ability: Ability, until: Day, id?: string): Promise<EndedRecord[]> {
+  const rows = await undestroyedEngagements(db, ability)
+    .select(lastActivityDates)
     .where('state', 'in', ['closed', 'cancelled'])
     .where((where) => where('closedOn', '<=', until).or('cancelledOn', '<=', until))
-    .where(({not, or}) => not(or([isFollowedUp, hasOpenTort, awaitsCommittee, isBeingAssessed])))
-    .where('id', 'not in', lending)
+    .where(({not, or}) => not(or([hasOpenFinding, hasOpenTort, awaitsCommittee, isBeingAssessed])))
+    .where('id', 'not in', engagementsSharingEvidence)
     .$if(id !== undefined, (query) => query.where('id', '=', id ?? ''))
     .orderBy('id')
     .execute()
@@ -77,21 +77,21 @@ async function endedEngagements(db: Reader, ability: Ability, until: Day, id?: s
    */
   const bearsOnIndependence = (row: EngagementTable, endedOn: Day) =>
     isConsulting(row) &&
-    underWay.some((other) => other.unitId === row.unitId && windowOf(other, null, until).since <= endedOn)
+    underWay.some((other) => other.unitId === row.unitId && coolingOffWindow(other, null, until).since <= endedOn)
   return rows
     .flatMap((row) => {
       const days = [row.closedOn, row.cancelledOn, row.findingsOn, row.followedOn, row.tortsOn, row.sentOn]
       const endedOn = days.reduce<Day>((last, day) => (day !== null && day > last ? day : last), '')
       return endedOn > until || bearsOnIndependence(row, endedOn)
         ? []
-        : {id: row.id, reference: referenceOf(row), endedOn}
+        : {id: row.id, reference: formatReference(row), endedOn}
     })
     .sort((a, b) => a.endedOn.localeCompare(b.endedOn))
 }
 
 const placeholder = translator('th')('disposal.placeholder')
 
-const emptied = {
+const clearedColumns = {
   title: placeholder,
   specialReason: null,
   specialLetter: null,
@@ -109,9 +109,9 @@ const emptied = {
 /**
  * Collects the engagement's texts and its auditors' names. The names of users who merely entered the data are left out.
  */
-async function contentOf(db: Reader, id: string): Promise<Content> {
-  const rows = await writtenWithin(db, await idsWithin(db, id))
-  const texts = rows.flatMap(textsIn)
+async function loadEngagementContent(db: Reader, id: string): Promise<DisposableContent> {
+  const rows = await loadEngagementTextRows(db, await collectEngagementRowIds(db, id))
+  const texts = rows.flatMap(extractRowTexts)
   const officials = new Set(rows.map((row) => String(row.officialId ?? row.auditorId ?? '')))
   return {id, ids: [id], words: [...new Set(texts), ...(await auditorNames(db, [...officials])).values()]}
 }
@@ -121,34 +121,34 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   const row = await engagements.locked(tx, id, null)
   const [ended] = await endedEngagements(db, tx.ability, today, id)
   if (!ended) throw new Error(`engagement ${id} has not ended`)
-  const ids = await idsWithin(db, id)
+  const ids = await collectEngagementRowIds(db, id)
   const records: Record<string, string[]> = {Engagement: [id]}
-  for (const {table, subjects = []} of belongings) for (const name of subjects) records[name] = ids.get(table) ?? []
-  for (const {subject, subjectId} of await removedWithin(db, row))
+  for (const {table, subjects = []} of engagementDependentTables) for (const name of subjects) records[name] = ids.get(table) ?? []
+  for (const {subject, subjectId} of await listRemovedPapersAndLedgers(db, row))
     records[subject] = [...new Set([...(records[subject] ?? []), subjectId])]
 
   const peer = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: id} as const
-  for (const {accountId} of await peersOf(db, id))
+  for (const {accountId} of await listEngagementPeers(db, id))
     await endGrantsOverRecord(tx, accountId, peer, {unitId: row.unitId, reason: placeholder})
   // The order matters: evidence references the files, so it is deleted first. Sign-offs and follow-ups can be deleted
   // only after the audit trail records the wipe.
   await db.deleteFrom('evidence').where('engagementId', '=', id).execute()
-  await wipe(tx, records)
-  await deleteWithin(db, ids)
+  await wipeServiceData(tx, records)
+  await deleteEngagementDependents(db, ids)
   await inBatches([...ids.values()].flat(), (some) => db.deleteFrom('searchEntry').where('id', 'in', some).execute())
-  await forgetResults(tx, engagementRuleSubject.subject.name, [id])
-  await forgetResults(tx, findingRuleSubject.subject.name, ids.get('finding') ?? [])
-  await engagements.update(tx, row, {...emptied, endedOn: ended.endedOn, destroyedOn: today})
+  await deleteResultsOfRecords(tx, engagementRuleSubject.subject.name, [id])
+  await deleteResultsOfRecords(tx, findingRuleSubject.subject.name, ids.get('finding') ?? [])
+  await engagements.update(tx, row, {...clearedColumns, endedOn: ended.endedOn, destroyedOn: today})
 }
 
 export const disposableEngagements: Disposable = {
   subject: 'Engagement',
   ended: endedEngagements,
   numbered: async (db, ability, reference) =>
-    (await undestroyed(db, ability).execute()).find((row) => referenceOf(row) === reference)?.id,
+    (await undestroyedEngagements(db, ability).execute()).find((row) => formatReference(row) === reference)?.id,
   async contents({db}, ids) {
     const contents = []
-    for (const id of ids) contents.push(await contentOf(db, id))
+    for (const id of ids) contents.push(await loadEngagementContent(db, id))
     return contents
   },
   async lock(tx, id) {

@@ -3,9 +3,9 @@
 import type {Reader, Translate} from '#core'
 import type {Day} from '#thai'
 
-type Since = {unitId: string; from?: Day}
+type UnitPeriod = {unitId: string; from?: Day}
 
-export const hasGap = async (db: Reader, {unitId, from}: Since): Promise<boolean> =>
+export const hasDestroyedEngagements = async (db: Reader, {unitId, from}: UnitPeriod): Promise<boolean> =>
   (await db
     .selectFrom('engagement')
     .select('id')
@@ -14,9 +14,9 @@ export const hasGap = async (db: Reader, {unitId, from}: Since): Promise<boolean
     .limit(1)
     .executeTakeFirst()) !== undefined
 
-export const sayingGap = async <P extends {lead: string}>(
+export const addDestroyedDataNotice = async <P extends {lead: string}>(
   page: P,
   db: Reader,
-  since: Since,
+  since: UnitPeriod,
   t: Translate,
-): Promise<P> => ((await hasGap(db, since)) ? {...page, lead: `${page.lead} ${t('engagement.gap')}`} : page)
+): Promise<P> => ((await hasDestroyedEngagements(db, since)) ? {...page, lead: `${page.lead} ${t('engagement.gap')}`} : page)

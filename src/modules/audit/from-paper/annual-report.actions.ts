@@ -2,8 +2,8 @@
 // request or document is created.
 import {can, type Deps, type Tx} from '#core'
 import {invalidField} from '#lib'
-import {approvalPower} from '#services/approvals'
-import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
+import {createApprovalAuthority} from '#services/approvals'
+import {markFromPaper, type ScannedPaper, type PaperAct} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import {beginAnnualReport} from '../follow-up/annual-report/annual-report.actions.ts'
 import {annualReportById, annualReportOfYear, annualReports} from '../follow-up/annual-report/annual-report.store.ts'
@@ -17,7 +17,7 @@ function assertYearBegun(year: number, doneOn: Day): void {
  * Records a past year's annual report as noted on paper. An existing draft for that year is reused.
  * @throws Refusal forbidden; invalid
  */
-export async function recordAnnualReport(tx: Tx, deps: Deps, unitId: string, {year, ...paper}: Paper & {year: number}) {
+export async function recordAnnualReportFromPaper(tx: Tx, deps: Deps, unitId: string, {year, ...paper}: ScannedPaper & {year: number}) {
   if (year >= fiscalYearOf(tx.today)) throw invalidField('year', 'form.choiceUnknown')
   assertYearBegun(year, paper.doneOn)
   const id = (await annualReportOfYear(tx.db, unitId, year))?.id ?? (await beginAnnualReport(tx, unitId, year))
@@ -28,10 +28,10 @@ export async function recordAnnualReport(tx: Tx, deps: Deps, unitId: string, {ye
   return id
 }
 
-export const annualReportNoted: PaperAct = {
+export const annualReportNotedAct: PaperAct = {
   label: 'auditPaper.act.noted',
   subject: 'AnnualAuditReport',
-  power: approvalPower(annualReportMatter),
+  power: createApprovalAuthority(annualReportMatter),
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'AnnualAuditReport', entry),
   async correct(tx, {subjectId}, {doneOn}) {
     const row = await annualReports.locked(tx, subjectId, null)

@@ -3,33 +3,33 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
 import {
-  approvalPower,
+  createApprovalAuthority,
   correctEarlierApproval,
-  propose,
+  submitForApproval,
   type TextCorrection,
   withdrawEarlierApproval,
 } from '#services/approvals'
-import {type ActedOn, markFromPaper, type PaperAct, paperEntriesOf} from '#services/from-paper'
+import {type PaperActTarget, markFromPaper, type PaperAct, listPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {publishCharter} from '../planning/charter/audit-charter.actions.ts'
-import {charterById, charters, chartersOf, reviewsOf} from '../planning/charter/audit-charter.store.ts'
+import {charterById, charters, listUnitCharters, listCharterReviews} from '../planning/charter/audit-charter.store.ts'
 import {charterMatter} from '../planning/charter/audit-charter.ts'
-import {longTermPlanFor} from '../planning/long-term-plan/long-term-audit-plan.actions.ts'
-import {editionsOf, longTermPlanById, longTermPlans} from '../planning/long-term-plan/long-term-audit-plan.store.ts'
-import {longTermMatter, longTermPlanPath, whyNotProposed} from '../planning/long-term-plan/long-term-audit-plan.ts'
-import {itemsOf} from '../planning/long-term-plan/long-term-item.store.ts'
-import {toItems} from '../set-up.ts'
-import type {Approval, PublishedApproval} from './approval.fields.ts'
-import {requireUnused, withdrawCharterDecision, withdrawLongTermPlanDecision} from './decision-withdrawal.actions.ts'
-import {longTermParts} from './plan-parts.ts'
+import {lockDraftLongTermPlan} from '../planning/long-term-plan/long-term-audit-plan.actions.ts'
+import {listLongTermEditions, longTermPlanById, longTermPlans} from '../planning/long-term-plan/long-term-audit-plan.store.ts'
+import {longTermMatter, longTermPlanPath, findLongTermSubmissionProblem} from '../planning/long-term-plan/long-term-audit-plan.ts'
+import {listLongTermItems} from '../planning/long-term-plan/long-term-item.store.ts'
+import {planItemsRemedy} from '../set-up.ts'
+import type {PaperApprovalInput, PublishedApprovalInput} from './approval.fields.ts'
+import {assertLongTermPlanUnused, withdrawCharterDecision, withdrawLongTermPlanDecision} from './decision-withdrawal.actions.ts'
+import {listCorrectableLongTermParts} from './plan-parts.ts'
 
 /**
  * Marks a submitted record as approved on paper, and creates its approval request as already approved. The paper act is
  * named `<matter>-approved`.
  */
-export async function approveFromPaper(tx: Tx, deps: Deps, matter: string, on: ActedOn, paper: Approval) {
+export async function approveFromPaper(tx: Tx, deps: Deps, matter: string, on: PaperActTarget, paper: PaperApprovalInput) {
   await markFromPaper(tx, deps, `${matter}-approved`, on, paper)
-  await propose(tx, deps, {matter, subjectId: on.subjectId, route: null, note: null, earlier: paper})
+  await submitForApproval(tx, deps, {matter, subjectId: on.subjectId, route: null, note: null, earlier: paper})
 }
 
 type Edition = {id: string; approvedOn: Day | null}
@@ -40,7 +40,7 @@ type Edition = {id: string; approvedOn: Day | null}
  * @param all the editions, latest first
  * @throws Refusal invalid at `doneOn`
  */
-export function assertInOrder(doneOn: Day, id: string, all: readonly Edition[], since: readonly (Day | null)[] = []) {
+export function assertApprovalDateOrder(doneOn: Day, id: string, all: readonly Edition[], since: readonly (Day | null)[] = []) {
   const at = all.findIndex((each) => each.id === id)
   const before = all.slice(at + 1).find(({approvedOn}) => approvedOn !== null && approvedOn > doneOn)?.approvedOn
   if (before) throw invalidField('doneOn', 'auditPaper.problem.beforeEdition', {day: before})
@@ -53,10 +53,10 @@ export function assertInOrder(doneOn: Day, id: string, all: readonly Edition[], 
  * Records that a draft charter was approved on paper, and optionally that it was published.
  * @throws Refusal conflict: the charter is not a draft; invalid
  */
-export async function recordCharterApproval(tx: Tx, deps: Deps, id: string, input: PublishedApproval): Promise<void> {
+export async function recordCharterApproval(tx: Tx, deps: Deps, id: string, input: PublishedApprovalInput): Promise<void> {
   const row = await charters.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
-  assertInOrder(input.doneOn, id, await chartersOf(tx.db, [row.unitId]))
+  assertApprovalDateOrder(input.doneOn, id, await listUnitCharters(tx.db, [row.unitId]))
   await charters.update(tx, row, {state: 'proposed'})
   await approveFromPaper(tx, deps, charterMatter, {subjectId: id, unitId: row.unitId}, input)
   const {publishedOn, publishedLetter} = input
@@ -65,15 +65,15 @@ export async function recordCharterApproval(tx: Tx, deps: Deps, id: string, inpu
   await publishCharter(tx, id, {publishedOn, publishedLetter, version})
 }
 
-export const charterApproved: PaperAct = {
+export const charterApprovedAct: PaperAct = {
   label: 'auditPaper.act.approved',
   subject: 'AuditCharter',
-  power: approvalPower(charterMatter),
+  power: createApprovalAuthority(charterMatter),
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'AuditCharter', entry),
   async correct(tx, entry, facts, deps) {
     const row = await charters.locked(tx, entry.subjectId, null)
-    const reviewed = (await reviewsOf(tx.db, row.id)).map(({reviewedOn}) => reviewedOn)
-    assertInOrder(facts.doneOn, row.id, await chartersOf(tx.db, [row.unitId]), [row.publishedOn, ...reviewed])
+    const reviewed = (await listCharterReviews(tx.db, row.id)).map(({reviewedOn}) => reviewedOn)
+    assertApprovalDateOrder(facts.doneOn, row.id, await listUnitCharters(tx.db, [row.unitId]), [row.publishedOn, ...reviewed])
     await charters.update(tx, row, {approvedOn: facts.doneOn})
     await correctEarlierApproval(tx, deps, entry, facts)
   },
@@ -91,31 +91,31 @@ export const charterApproved: PaperAct = {
 }
 
 async function requireLongTermItems(tx: Tx, id: string): Promise<void> {
-  const why = whyNotProposed(await itemsOf(tx.db, id))
-  if (why) throw new Refusal('conflict', why, [], toItems(longTermPlanPath(id)))
+  const why = findLongTermSubmissionProblem(await listLongTermItems(tx.db, id))
+  if (why) throw new Refusal('conflict', why, [], planItemsRemedy(longTermPlanPath(id)))
 }
 
 /**
  * Records that a draft long-term plan was approved on paper.
  * @throws Refusal conflict: the plan is not a draft, has no items, or has items of closed agencies; invalid
  */
-export async function recordLongTermApproval(tx: Tx, deps: Deps, id: string, input: Approval): Promise<void> {
-  const row = await longTermPlanFor(tx, id, 'propose', input.version)
+export async function recordLongTermApproval(tx: Tx, deps: Deps, id: string, input: PaperApprovalInput): Promise<void> {
+  const row = await lockDraftLongTermPlan(tx, id, 'propose', input.version)
   await requireLongTermItems(tx, id)
-  assertInOrder(input.doneOn, id, await editionsOf(tx.db, row))
+  assertApprovalDateOrder(input.doneOn, id, await listLongTermEditions(tx.db, row))
   await longTermPlans.update(tx, row, {state: 'proposed'})
   await approveFromPaper(tx, deps, longTermMatter, {subjectId: id, unitId: row.unitId}, input)
 }
 
-export const longTermPlanApproved: PaperAct = {
+export const longTermPlanApprovedAct: PaperAct = {
   label: 'auditPaper.act.approved',
   subject: 'LongTermAuditPlan',
-  power: approvalPower(longTermMatter),
-  parts: longTermParts,
+  power: createApprovalAuthority(longTermMatter),
+  parts: listCorrectableLongTermParts,
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'LongTermAuditPlan', entry),
   async correct(tx, entry, facts, deps) {
     const row = await longTermPlans.locked(tx, entry.subjectId, null)
-    assertInOrder(facts.doneOn, row.id, await editionsOf(tx.db, row))
+    assertApprovalDateOrder(facts.doneOn, row.id, await listLongTermEditions(tx.db, row))
     await longTermPlans.update(tx, row, {approvedOn: facts.doneOn})
     await correctEarlierApproval(tx, deps, entry, facts)
   },
@@ -128,13 +128,13 @@ export const longTermPlanApproved: PaperAct = {
   ],
 }
 
-export const longTermCorrection: TextCorrection = {
+export const longTermPlanTextCorrection: TextCorrection = {
   path: longTermPlanPath,
   records: longTermPlans,
   async entryOf(db, id) {
-    const [entry] = await paperEntriesOf(db, {subject: 'LongTermAuditPlan', id})
+    const [entry] = await listPaperEntries(db, {subject: 'LongTermAuditPlan', id})
     const row = entry && (await longTermPlanById(db, id))
-    if (row) await requireUnused(db, row)
+    if (row) await assertLongTermPlanUnused(db, row)
     return entry
   },
   settle: requireLongTermItems,

@@ -1,37 +1,37 @@
 import type {Translate} from '#core'
-import {approvalFields} from '#services/approvals'
-import {paperFields, requiredScans} from '#services/from-paper'
-import {field, type Versioned} from '#web'
+import {paperApprovalFields} from '#services/approvals'
+import {paperFields, requiredScansField} from '#services/from-paper'
+import {field, type VersionedInput} from '#web'
 import {problemAt} from '#web/fields'
 
-export const publishedFields = {
-  ...approvalFields,
+export const publishedApprovalFields = {
+  ...paperApprovalFields,
   publishedOn: field.actDay({label: 'audit.publishedOn', help: 'auditPaper.help.publishedOn', optional: true}),
   publishedLetter: field.text(120, {label: 'audit.publishedLetter', optional: true, width: 'medium'}),
 }
 
 export const planPaperFields = {
-  ...publishedFields,
+  ...publishedApprovalFields,
   riskAssessedOn: field.actDay({help: true, optional: true, usualWithin: 500}),
 }
 
-export const notedFields = {
+export const notedOnPaperFields = {
   ...paperFields,
   doneOn: field.date({label: 'auditPaper.field.notedOn', usualWithin: 330}),
-  scans: requiredScans,
+  scans: requiredScansField,
 }
 
-export const reportedFields = {
+export const reportedOnPaperFields = {
   fieldworkEndedOn: field.date({label: 'report.fieldworkEndedOn', usualWithin: 330}),
   reportSubmittedOn: field.date({label: 'report.submittedOn', usualWithin: 330}),
-  ...notedFields,
+  ...notedOnPaperFields,
 }
 
-export type Approval = Versioned<typeof approvalFields>
-export type PublishedApproval = Versioned<typeof publishedFields>
-export type PlanApproval = Versioned<typeof planPaperFields>
+export type PaperApprovalInput = VersionedInput<typeof paperApprovalFields>
+export type PublishedApprovalInput = VersionedInput<typeof publishedApprovalFields>
+export type PlanApprovalInput = VersionedInput<typeof planPaperFields>
 
-export function checkPublication({doneOn, publishedOn, publishedLetter}: Partial<PublishedApproval>) {
+export function checkPublication({doneOn, publishedOn, publishedLetter}: Partial<PublishedApprovalInput>) {
   if (publishedOn === null) return publishedLetter ? [problemAt('publishedOn', 'form.required')] : []
   return [
     ...(publishedOn && publishedLetter === null ? [problemAt('publishedLetter', 'form.required')] : []),
@@ -45,7 +45,7 @@ export function checkPublication({doneOn, publishedOn, publishedLetter}: Partial
  * The title, lead and button text of the form that records an approval from paper. Shared by the charter, the long-term
  * plan and the annual plan.
  */
-export const fromPaperPage = (_: unknown, t: Translate) => ({
+export const paperApprovalPageText = (_: unknown, t: Translate) => ({
   title: t('auditPaper.approval.title'),
   lead: t('auditPaper.approval.lead'),
   verb: t('auditPaper.approval.submit'),

@@ -1,22 +1,22 @@
 // Withdraws a wrongly recorded decision on a plan or charter. The previous edition comes back into force.
 import type {Reader, Tx} from '#core'
 import {conflict} from '#lib'
-import {charters, chartersOf, reviewsOf} from '../planning/charter/audit-charter.store.ts'
+import {charters, listUnitCharters, listCharterReviews} from '../planning/charter/audit-charter.store.ts'
 import {
-  editionsOf,
-  isCited,
-  lockedLongTermPlans,
+  listLongTermEditions,
+  isLongTermPlanCited,
+  lockLongTermPlans,
   longTermPlans,
 } from '../planning/long-term-plan/long-term-audit-plan.store.ts'
-import {overlappingPlan} from '../planning/long-term-plan/long-term-audit-plan.ts'
-import {editions, editionsOfPlans, hasEngagements, plans} from '../planning/plan/annual-audit-plan.store.ts'
-import {freezeAssessment} from '../planning/risk/risk-freeze.ts'
+import {findOverlappingPlan} from '../planning/long-term-plan/long-term-audit-plan.ts'
+import {annualPlanEditions, listAnnualPlanEditions, planHasEngagements, annualAuditPlans} from '../planning/plan/annual-audit-plan.store.ts'
+import {freezeRiskAssessment} from '../planning/risk/risk-freeze.ts'
 import type {LongTermAuditPlanTable, PlanEditionTable} from '../tables.ts'
 
 /**
  * The status after a withdrawal: `draft` if the approval itself is withdrawn, or `proposed` if only its signature is.
  */
-type Undone = {state: 'draft' | 'proposed'; reason?: string}
+type WithdrawalOptions = {state: 'draft' | 'proposed'; reason?: string}
 
 const undecided = {approvedOn: null, approvedBy: null, decisionId: null}
 const unpublished = {publishedOn: null, publishedLetter: null}
@@ -26,13 +26,13 @@ const verb = 'decision-undone'
  * Builds the alert that the previous edition is back in force. It is needed because the amendment's additions, such as
  * an audit, are dropped without a signature.
  */
-const reverted = (key: string) => ({alert: {key: 'auditPaper.alert.editionUndone', values: {what: {key}}}})
+const buildEditionRevertedAlert = (key: string) => ({alert: {key: 'auditPaper.alert.editionUndone', values: {what: {key}}}})
 
 /**
  * Returns the date and approver of a plan's earliest approval by an authorised approver, or else of its latest
  * approval. `all` holds the editions, latest first.
  */
-export function approvalOf(all: readonly PlanEditionTable[]) {
+export function findEffectivePlanApproval(all: readonly PlanEditionTable[]) {
   const approved = all.filter(({approvedOn}) => approvedOn !== null)
   const first = approved.findLast(({approvedBy}) => approvedBy !== 'other') ?? approved[0]
   return {approvedOn: first?.approvedOn ?? null, approvedBy: first?.approvedBy ?? null}
@@ -42,19 +42,19 @@ export function approvalOf(all: readonly PlanEditionTable[]) {
  * Withdraws the decision on the latest edition of an annual plan.
  * @throws Refusal conflict: a later edition has been started
  */
-export async function withdrawPlanDecision(tx: Tx, id: string, {state, ...why}: Undone): Promise<void> {
-  const plan = await plans.locked(tx, id, null)
-  const [latest, ...earlier] = await editionsOfPlans(tx.db, [id])
+export async function withdrawPlanDecision(tx: Tx, id: string, {state, ...why}: WithdrawalOptions): Promise<void> {
+  const plan = await annualAuditPlans.locked(tx, id, null)
+  const [latest, ...earlier] = await listAnnualPlanEditions(tx.db, [id])
   if (!latest?.decisionId) throw conflict('auditPaper.problem.laterEdition')
   // Raises an alert, because the audits of an unapproved plan are no longer required and can be removed.
   const more = {...why, ...(latest.state === 'approved' && {alert: {key: 'audit.alert.planUnapproved'}})}
-  await editions.update(tx, latest, {...undecided, state})
+  await annualPlanEditions.update(tx, latest, {...undecided, state})
   const before = latest.state === 'approved' && earlier.find((each) => each.state === 'superseded')
-  if (before) await editions.update(tx, before, {state: 'approved'})
-  const approval = approvalOf(earlier)
-  await plans.change(tx, plan, {...approval, ...(approval.approvedOn === null && unpublished)}, verb, {
+  if (before) await annualPlanEditions.update(tx, before, {state: 'approved'})
+  const approval = findEffectivePlanApproval(earlier)
+  await annualAuditPlans.change(tx, plan, {...approval, ...(approval.approvedOn === null && unpublished)}, verb, {
     ...more,
-    ...(before && reverted('audit.plan.one')),
+    ...(before && buildEditionRevertedAlert('audit.plan.one')),
   })
 }
 
@@ -62,16 +62,16 @@ export async function withdrawPlanDecision(tx: Tx, id: string, {state, ...why}: 
  * Withdraws the decision on a charter edition.
  * @throws Refusal conflict: a later edition has been started, or the charter has been reviewed
  */
-export async function withdrawCharterDecision(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
+export async function withdrawCharterDecision(tx: Tx, id: string, {state, ...more}: WithdrawalOptions): Promise<void> {
   const row = await charters.locked(tx, id, null)
-  const [latest, ...earlier] = await chartersOf(tx.db, [row.unitId])
+  const [latest, ...earlier] = await listUnitCharters(tx.db, [row.unitId])
   if (latest?.id !== id) throw conflict('auditPaper.problem.laterEdition')
-  if ((await reviewsOf(tx.db, id)).length > 0) throw conflict('auditPaper.problem.followed')
+  if ((await listCharterReviews(tx.db, id)).length > 0) throw conflict('auditPaper.problem.followed')
   const before = row.state === 'approved' && earlier.find((each) => each.state === 'superseded')
   if (before) await charters.update(tx, before, {state: 'approved'})
   await charters.change(tx, row, {...undecided, ...unpublished, state}, verb, {
     ...more,
-    ...(before && reverted('audit.charter.one')),
+    ...(before && buildEditionRevertedAlert('audit.charter.one')),
   })
 }
 
@@ -79,21 +79,21 @@ export async function withdrawCharterDecision(tx: Tx, id: string, {state, ...mor
  * Asserts that nothing depends on this edition of a long-term plan.
  * @throws Refusal conflict: a later edition has been started, or an annual plan cites this edition
  */
-export async function requireUnused(db: Reader, row: LongTermAuditPlanTable): Promise<void> {
-  const [latest] = await editionsOf(db, row)
+export async function assertLongTermPlanUnused(db: Reader, row: LongTermAuditPlanTable): Promise<void> {
+  const [latest] = await listLongTermEditions(db, row)
   if (latest?.id !== row.id) throw conflict('auditPaper.problem.laterEdition')
-  if (await isCited(db, row.id)) throw conflict('auditPaper.problem.cited')
+  if (await isLongTermPlanCited(db, row.id)) throw conflict('auditPaper.problem.cited')
 }
 
-export async function withdrawLongTermPlanDecision(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
+export async function withdrawLongTermPlanDecision(tx: Tx, id: string, {state, ...more}: WithdrawalOptions): Promise<void> {
   const row = await longTermPlans.locked(tx, id, null)
-  await requireUnused(tx.db, row)
-  const [, ...earlier] = await editionsOf(tx.db, row)
+  await assertLongTermPlanUnused(tx.db, row)
+  const [, ...earlier] = await listLongTermEditions(tx.db, row)
   const before = row.state === 'approved' && earlier.find((each) => each.state === 'superseded')
   if (before) await longTermPlans.update(tx, before, {state: 'approved'})
   await longTermPlans.change(tx, row, {...undecided, state}, verb, {
     ...more,
-    ...(before && reverted('audit.longTerm.one')),
+    ...(before && buildEditionRevertedAlert('audit.longTerm.one')),
   })
 }
 
@@ -102,13 +102,13 @@ export async function withdrawLongTermPlanDecision(tx: Tx, id: string, {state, .
  * @throws Refusal conflict: the plan has been published or has engagements under this approval
  */
 export async function reopenPlan(tx: Tx, id: string): Promise<void> {
-  const plan = await plans.locked(tx, id, null)
-  const [, ...earlier] = await editionsOfPlans(tx.db, [id])
-  const isFirst = approvalOf(earlier).approvedOn === null
-  if (isFirst && (plan.publishedOn !== null || (await hasEngagements(tx.db, id))))
+  const plan = await annualAuditPlans.locked(tx, id, null)
+  const [, ...earlier] = await listAnnualPlanEditions(tx.db, [id])
+  const isFirst = findEffectivePlanApproval(earlier).approvedOn === null
+  if (isFirst && (plan.publishedOn !== null || (await planHasEngagements(tx.db, id))))
     throw conflict('auditPaper.problem.followed')
   await withdrawPlanDecision(tx, id, {state: 'proposed'})
-  await freezeAssessment(tx, plan)
+  await freezeRiskAssessment(tx, plan)
 }
 
 /**
@@ -123,7 +123,7 @@ export async function reopenCharter(tx: Tx, id: string): Promise<void> {
 export async function reopenLongTermPlan(tx: Tx, id: string): Promise<void> {
   // A rejected plan does not reserve its years, so another plan may cover them by now.
   const row = await longTermPlans.locked(tx, id, null)
-  const others = (await lockedLongTermPlans(tx.db, row.unitId)).filter(({fromYear}) => fromYear !== row.fromYear)
-  if (overlappingPlan(others, row, [])) throw conflict('auditPaper.problem.laterEdition')
+  const others = (await lockLongTermPlans(tx.db, row.unitId)).filter(({fromYear}) => fromYear !== row.fromYear)
+  if (findOverlappingPlan(others, row, [])) throw conflict('auditPaper.problem.laterEdition')
   await withdrawLongTermPlanDecision(tx, id, {state: 'proposed'})
 }

@@ -2,25 +2,25 @@
 // compliance rules check its actual dates and team.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
-import {markFromPaper, noteLateEntry, type PaperAct, requiredScans} from '#services/from-paper'
-import {field, type Versioned} from '#web'
+import {markFromPaper, noteLateEntry, type PaperAct, requiredScansField} from '#services/from-paper'
+import {field, type VersionedInput} from '#web'
 import {problemAt} from '#web/fields'
-import {engagementFor, recordStep} from '../fieldwork/engagement/engagement.actions.ts'
+import {lockOpenEngagement, recordEngagementStep} from '../fieldwork/engagement/engagement.actions.ts'
 import {engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {isConsulting} from '../fieldwork/engagement/engagement.ts'
 import {readEngagementFile} from '../fieldwork/engagement/read-engagement.ts'
-import {recordSent} from '../fieldwork/engagement/step.actions.ts'
+import {recordLetterToAuditee} from '../fieldwork/engagement/step.actions.ts'
 import {insertSignOff} from '../fieldwork/paper/sign-off.store.ts'
-import {procedures} from '../fieldwork/programme/procedure.store.ts'
-import {contentOf} from '../fieldwork/programme/programme.ts'
-import {editionOf} from '../fieldwork/programme/programme-review.ts'
+import {auditProcedures} from '../fieldwork/programme/procedure.store.ts'
+import {currentProgrammeContent} from '../fieldwork/programme/programme.ts'
+import {programmeVersionNumber} from '../fieldwork/programme/programme-review.ts'
 import {joinTeam} from '../fieldwork/team/join-team.ts'
 import {visibleAuditor} from '../planning/auditor/auditor.store.ts'
-import {noteProgrammeApproval} from './signer.actions.ts'
+import {recordProgrammeSigner} from './signer.actions.ts'
 
 const day = field.date({usualWithin: 330})
 
-export const underWayFields = {
+export const fieldworkFromPaperFields = {
   leadId: field.reference({kind: 'radios', help: true}),
   scope: field.textarea(8000, {label: 'engagement.plan.scope', rows: 3}),
   notifiedOn: day,
@@ -29,7 +29,7 @@ export const underWayFields = {
   signer: field.text(200),
   procedures: field.textarea(8000, {help: true, optional: true, rows: 5}),
   startedOn: day,
-  scans: requiredScans,
+  scans: requiredScansField,
 }
 
 const steps = [
@@ -43,8 +43,8 @@ const steps = [
  * paper.
  * @throws Refusal conflict: the engagement is consulting or already under way; invalid, with all field errors together
  */
-export async function recordUnderWay(tx: Tx, deps: Deps, id: string, input: Versioned<typeof underWayFields>) {
-  const row = await engagementFor(tx, id, 'lead', input.version)
+export async function recordFieldworkFromPaper(tx: Tx, deps: Deps, id: string, input: VersionedInput<typeof fieldworkFromPaperFields>) {
+  const row = await lockOpenEngagement(tx, id, 'lead', input.version)
   if (row.state !== 'planned' || isConsulting(row)) throw conflict('auditPaper.problem.underWay')
   const {leadId, scope, notifiedOn, noticeLetter, programmeApprovedOn, startedOn, signer} = input
   const {unitId} = row
@@ -60,29 +60,29 @@ export async function recordUnderWay(tx: Tx, deps: Deps, id: string, input: Vers
   for (const [at, what] of lines.entries()) {
     const texts = {subject: row.title, purpose: scope.slice(0, 2000), what, officialId: leadId}
     const position = (before.at(-1)?.position ?? 0) + at + 1
-    await procedures.add(tx, {...texts, engagementId: id, position}, 'procedure-added', {unitId})
+    await auditProcedures.add(tx, {...texts, engagementId: id, position}, 'procedure-added', {unitId})
   }
   const file = await readEngagementFile(tx.db, row, tx.today)
-  const programme = {engagementId: id, unitId, subject: 'programme', subjectId: id, content: contentOf(file)} as const
+  const programme = {engagementId: id, unitId, subject: 'programme', subjectId: id, content: currentProgrammeContent(file)} as const
   const approval = {
     role: 'reviewer',
     way: 'paper',
-    signedVersion: editionOf(file),
+    signedVersion: programmeVersionNumber(file),
     checklist: null,
     note: null,
   } as const
   await insertSignOff(tx, {...programme, ...approval}, {name: signer, signedOn: programmeApprovedOn})
-  await recordSent(tx, row, 'notice', noticeLetter, notifiedOn)
-  for (const [state, name] of steps) await recordStep(tx, id, state, input[name], null)
+  await recordLetterToAuditee(tx, row, 'notice', noticeLetter, notifiedOn)
+  for (const [state, name] of steps) await recordEngagementStep(tx, id, state, input[name], null)
   const changes = {scope, notifiedOn, noticeLetter, programmeApprovedOn, startedOn, state: 'fieldwork'} as const
   await engagements.change(tx, row, changes, 'fieldwork')
   const paper = {doneOn: startedOn, paperNumber: null, signer: null, scans: input.scans}
   await markFromPaper(tx, deps, 'fieldwork-begun', {subjectId: id, unitId}, paper)
   await noteLateEntry(tx, deps, 'engagement-notified', {subjectId: id, unitId}, notifiedOn)
-  await noteProgrammeApproval(tx, deps, row, signer, programmeApprovedOn)
+  await recordProgrammeSigner(tx, deps, row, signer, programmeApprovedOn)
 }
 
-export const fieldworkBegun: PaperAct = {
+export const fieldworkBegunAct: PaperAct = {
   label: 'auditPaper.act.fieldwork',
   subject: 'Engagement',
   mayKeep: async (_, ability, entry) => can(ability, 'lead', 'Engagement', entry),
@@ -92,7 +92,7 @@ export const fieldworkBegun: PaperAct = {
     if (doneOn < (row.notifiedOn ?? doneOn)) throw invalidField('doneOn', 'auditPaper.problem.beforeNotice')
     const ended = row.fieldworkEndedOn ?? doneOn
     if (doneOn > ended) throw invalidField('doneOn', 'auditPaper.problem.afterNext', {day: ended})
-    await recordStep(tx, subjectId, 'fieldwork', doneOn, null)
+    await recordEngagementStep(tx, subjectId, 'fieldwork', doneOn, null)
     await engagements.update(tx, row, {startedOn: doneOn})
   },
 }

@@ -1,22 +1,22 @@
 // Imports the audit unit's open findings of earlier years from a spreadsheet. These findings have no engagement in
 // Mukda.
 import type {Caller, Deps, Reader, Tx} from '#core'
-import {type Column, type Table, vocabularyOf} from '#lib/tables'
+import {type Column, type ParsedTable, buildVocabulary} from '#lib/tables'
 import {noteLateEntry} from '#services/from-paper'
-import {countNoted, differingFields, exportedAs, type Intake, wholeTable} from '#services/imports'
+import {countRowNotes, differingFields, listExportedHeadings, type ImportHandler, readAllRowsOrReject} from '#services/imports'
 import {addDays, type Day, searchText} from '#thai'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
-import {requireUnbarred} from '../follow-up/finding/bars.ts'
+import {assertNotBarredFromFinding} from '../follow-up/finding/bars.ts'
 import {findings} from '../follow-up/finding/finding.store.ts'
 import {findingsPath} from '../follow-up/finding/finding.ts'
 import {saveFollowUp} from '../follow-up/finding/follow-up/follow-up.actions.ts'
-import {checkDays, otherFindingFields} from '../follow-up/finding/others/others.fields.ts'
-import {earlierFindings, findingsOfOtherSources} from '../follow-up/finding/others/others.store.ts'
-import {severitiesOn} from '../follow-up/finding/severity.ts'
-import {ownAuditUnit} from '../own-unit.ts'
+import {validateExternalFindingDates, externalFindingFields} from '../follow-up/finding/others/others.fields.ts'
+import {listImportedFindings, listNonImportedFindings} from '../follow-up/finding/others/others.store.ts'
+import {loadSeverityLevels} from '../follow-up/finding/severity.ts'
+import {requireOwnAuditUnit} from '../own-unit.ts'
 import type {AuditUnit} from '../planning/auditor/auditor.store.ts'
-import {agencyColumn, mostOpeningRows} from './opening-table.ts'
+import {loadAgencyImportColumn, maxAuditImportRows} from './opening-table.ts'
 
 const ownColumns: Column[] = [
   {field: 'title', heading: 'ข้อตรวจพบ', also: ['เรื่อง', 'ประเด็น'], kind: 'text', needed: true, key: true},
@@ -48,10 +48,10 @@ const exportedColumns: Record<string, string> = {
 
 function withExportedHeading(column: Column): Column {
   const name = exportedColumns[column.field]
-  return name ? {...column, fallback: exportedAs(`followUp.column.${name}`)} : column
+  return name ? {...column, fallback: listExportedHeadings(`followUp.column.${name}`)} : column
 }
 
-export const exampleFinding = async (db: Reader, today: Day) => ({
+export const buildExampleFindingRow = async (db: Reader, today: Day) => ({
   title: 'ใบสำคัญจ่ายไม่ครบถ้วน (ตัวอย่าง)',
   sourceLetter: '0017.5/20',
   issuedOn: {date: addDays(today, -120)},
@@ -61,55 +61,55 @@ export const exampleFinding = async (db: Reader, today: Day) => ({
   respondedOn: {date: addDays(today, -100)},
   followedOn: {date: addDays(today, -30)},
   words: 'ได้รับแล้ว 2 ฉบับ',
-  severity: (await severitiesOn(db, today)).at(-1) ?? null,
+  severity: (await loadSeverityLevels(db, today)).at(-1) ?? null,
 })
 
-const {source: _source, files: _files, ...findingFields} = otherFindingFields
+const {source: _source, files: _files, ...findingFields} = externalFindingFields
 const day = field.date({optional: true})
 const followUpText = field.prose(8000, {optional: true})
 const findingRow = rowSchema({...findingFields, respondedOn: day, followedOn: day, words: followUpText}, (row) =>
-  checkDays(row),
+  validateExternalFindingDates(row),
 )
 
 /**
  * Builds the definition of the spreadsheet import for earlier findings.
  * @throws Refusal forbidden
  */
-export async function findingsIntake(deps: Deps, {ability}: Caller) {
+export async function buildFindingsImport(deps: Deps, {ability}: Caller) {
   const {db, clock} = deps
-  const unit = await ownAuditUnit(db, ability, 'draft', 'Finding')
-  const severities = (await severitiesOn(db, clock.today())).map((value) => ({value, label: value}))
-  const kind = vocabularyOf('audit.severities', severities)
+  const unit = await requireOwnAuditUnit(db, ability, 'draft', 'Finding')
+  const severities = (await loadSeverityLevels(db, clock.today())).map((value) => ({value, label: value}))
+  const kind = buildVocabulary('audit.severities', severities)
   // Earlier versions exported this column as 'ความรุนแรง'.
   const severity = {field: 'severity', heading: 'ระดับความสำคัญ', also: ['ความรุนแรง'], kind, needed: true}
-  const columns = [...(await agencyColumn(db)), ...ownColumns, severity].map(withExportedHeading)
+  const columns = [...(await loadAgencyImportColumn(db)), ...ownColumns, severity].map(withExportedHeading)
   return {
     office: {area: 'audit', unitId: unit.id},
     from: {label: 'auditPaper.findings.title', href: `${findingsPath}/import`},
-    form: {name: 'earlier-findings', mostRows: mostOpeningRows, columns},
+    form: {name: 'earlier-findings', mostRows: maxAuditImportRows, columns},
     atOnce: true,
     take: async (tx, _, table) => ({
       location: findingsPath,
       flash: {key: 'auditPaper.imported', values: await addFindings(tx, deps, unit, table, columns)},
     }),
-  } satisfies Intake
+  } satisfies ImportHandler
 }
 
-const keyOf = (row: {agencyId: string; sourceLetter: string | null; title: string}) =>
+const findingKey = (row: {agencyId: string; sourceLetter: string | null; title: string}) =>
   `${row.agencyId} ${row.sourceLetter} ${row.title}`
 
 /**
  * Builds the key that matches a row of the findings export to a stored finding. The letter number is empty for a
  * finding of an engagement.
  */
-const exportedKeyOf = (row: Partial<Record<'agencyId' | 'sourceLetter' | 'title' | 'recommendation', string | null>>) =>
+const exportedRowKey = (row: Partial<Record<'agencyId' | 'sourceLetter' | 'title' | 'recommendation', string | null>>) =>
   [row.agencyId, row.sourceLetter, row.title, row.recommendation].map((text) => searchText(text ?? '')).join('|')
 
-async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, table: Table, columns: Column[]) {
-  const known = Map.groupBy(await earlierFindings(tx.db, unitId), keyOf)
-  const ofOtherSources = new Set((await findingsOfOtherSources(tx.db, unitId)).map(exportedKeyOf))
-  const fresh = await wholeTable(table, columns, (values) => {
-    if (ofOtherSources.has(exportedKeyOf(values))) return {known: true}
+async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, table: ParsedTable, columns: Column[]) {
+  const known = Map.groupBy(await listImportedFindings(tx.db, unitId), findingKey)
+  const ofOtherSources = new Set((await listNonImportedFindings(tx.db, unitId)).map(exportedRowKey))
+  const fresh = await readAllRowsOrReject(table, columns, (values) => {
+    if (ofOtherSources.has(exportedRowKey(values))) return {known: true}
     const {data, error} = findingRow.safeParse(values)
     if (!data) return {data, problems: zodProblems(error)}
     const problems = (['issuedOn', 'respondedOn', 'followedOn'] as const).flatMap((name) => {
@@ -120,13 +120,13 @@ async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, 
     if (data.words !== null && data.followedOn === null) problems.push(problemAt('followedOn', 'form.required'))
     // A known finding with a different recommendation is imported as a new row, because each recommendation has its own
     // follow-up and due date.
-    const alike = known.get(keyOf(data))
+    const alike = known.get(findingKey(data))
     const stored = alike?.find((each) => searchText(each.recommendation ?? '') === searchText(data.recommendation))
     if (stored) return {known: differingFields(data, stored), problems}
     return {data, problems, noted: alike && {key: 'auditPaper.furtherRecommendation'}}
   })
   for (const {followedOn, words: text, ...row} of fresh) {
-    await requireUnbarred(tx, {unitId, agencyId: row.agencyId, engagementId: null})
+    await assertNotBarredFromFinding(tx, {unitId, agencyId: row.agencyId, engagementId: null})
     const state = row.respondedOn === null ? 'issued' : 'in-progress'
     const own = {unitId, provinceId, source: 'own', number: 0, state, closureVerified: 0} as const
     const id = await findings.add(tx, 'draft', {...row, ...own}, 'registered')
@@ -136,5 +136,5 @@ async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, 
     await saveFollowUp(tx, await findings.locked(tx, id, null), 'followed-up', step, {lastFollowedUpOn: followedOn})
     await noteLateEntry(tx, deps, 'finding-followed-up', {subjectId: id, unitId}, followedOn)
   }
-  return {added: fresh.length, known: countNoted(table.reading, 'known', 'differs')}
+  return {added: fresh.length, known: countRowNotes(table.reading, 'known', 'differs')}
 }

@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {offerSigners} from '#services/from-paper'
-import {receiving, sendExample, tableUpload} from '#services/imports'
+import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, loadById, type Routes, withdrawalForm} from '#web'
 import {engagementCrumbs, loadEngagement} from '../fieldwork/engagement/engagement.routes.ts'
@@ -11,55 +11,55 @@ import type {EngagementRow} from '../fieldwork/engagement/engagement.store.ts'
 import {engagementPath, isConsulting} from '../fieldwork/engagement/engagement.ts'
 import {mayReportFromPaper} from '../fieldwork/engagement/gates.ts'
 import {readEngagementFile} from '../fieldwork/engagement/read-engagement.ts'
-import {checkResponse} from '../follow-up/auditee/response.fields.ts'
-import {suggestedRemedy, withoutSuggestion} from '../follow-up/auditee/response.ts'
+import {validateFindingResponse} from '../follow-up/auditee/response.fields.ts'
+import {findingResponseDefaults, clearUnusedResponseDefaults} from '../follow-up/auditee/response.ts'
 import {findings} from '../follow-up/finding/finding.store.ts'
 import {findingPath, findingsPath} from '../follow-up/finding/finding.ts'
 import {boardCrumb, crumbsFromBoard} from '../follow-up/finding/finding-forms.ts'
-import {assertFollowedUp} from '../follow-up/finding/follow-up/follow-up.actions.ts'
+import {assertFindingInFollowUp} from '../follow-up/finding/follow-up/follow-up.actions.ts'
 import type {FindingTable} from '../follow-up/finding/tables.ts'
-import {ownAuditUnit} from '../own-unit.ts'
+import {requireOwnAuditUnit} from '../own-unit.ts'
 import {visibleAuditors} from '../planning/auditor/auditor.store.ts'
-import {nameOf} from '../planning/plan/annual-audit-plan.page.ts'
-import {type LoadedPlan, loadPlan, requireDraft} from '../planning/plan/annual-audit-plan.routes.ts'
+import {formatAnnualPlanName} from '../planning/plan/annual-audit-plan.page.ts'
+import {type LoadedPlan, loadAnnualPlan, assertAnnualPlanDraft} from '../planning/plan/annual-audit-plan.routes.ts'
 import {planPath} from '../planning/plan/annual-audit-plan.ts'
 import {requireAuditors} from '../set-up.ts'
-import {reportedFields} from './approval.fields.ts'
-import {recordUnderWay, underWayFields} from './engagement.actions.ts'
-import {exampleFinding, findingsIntake} from './finding-import.actions.ts'
-import {answerFields, findingWithdrawal, progressFields, recordAnswer, recordProgress} from './letter.actions.ts'
-import {mostOpeningRows} from './opening-table.ts'
-import {exampleItem, planItemsIntake} from './plan-import.actions.ts'
-import {recordReported} from './report.actions.ts'
+import {reportedOnPaperFields} from './approval.fields.ts'
+import {recordFieldworkFromPaper, fieldworkFromPaperFields} from './engagement.actions.ts'
+import {buildExampleFindingRow, buildFindingsImport} from './finding-import.actions.ts'
+import {responseLetterFields, findingWithdrawal, progressLetterFields, recordResponseLetter, recordProgressLetter} from './letter.actions.ts'
+import {maxAuditImportRows} from './opening-table.ts'
+import {examplePlanItemRow, buildPlanItemsImport} from './plan-import.actions.ts'
+import {recordAuditReportFromPaper} from './report.actions.ts'
 
 const group = {messages: 'auditPaper', keyOf: (name: string) => `auditPaper.${name}`}
-const fields = {file: tableUpload('audit.import.file', mostOpeningRows)}
+const fields = {file: tableUploadField('audit.import.file', maxAuditImportRows)}
 
 /**
  * Registers the audit module's import and from-paper forms. Call this before registering the routes of a single
  * finding, whose `:id` would also match these addresses.
  */
 export function fromPaperRoutes(router: Routes, deps: Deps): void {
-  letterRoutes(router, deps)
+  agencyLetterRoutes(router, deps)
   exampleRoutes(router, deps)
-  reportedRoutes(router, deps)
+  reportFromPaperRoutes(router, deps)
   formGroup<LoadedPlan>(router, deps, {
     ...group,
-    load: loadPlan(deps, 'draft'),
-    above: ({id, fiscalYear}, t) => [{label: nameOf(fiscalYear, t), href: planPath(id)}],
+    load: loadAnnualPlan(deps, 'draft'),
+    above: ({id, fiscalYear}, t) => [{label: formatAnnualPlanName(fiscalYear, t), href: planPath(id)}],
   })('items', {
     path: `${planPath(':id')}/import`,
-    requireOpen: requireDraft,
+    requireOpen: assertAnnualPlanDraft,
     fields,
     view: 'table-upload',
-    ...receiving(deps, 'plan-items', ({id}: LoadedPlan) => ({plan: id})),
+    ...buildImportFormOptions(deps, 'plan-items', ({id}: LoadedPlan) => ({plan: id})),
   })
   formGroup(router, deps, {...group, above: (_, t) => [boardCrumb(t)]})('findings', {
     path: `${findingsPath}/import`,
-    load: ({state}: Ctx) => ownAuditUnit(deps.db, state.caller.ability, 'draft', 'Finding'),
+    load: ({state}: Ctx) => requireOwnAuditUnit(deps.db, state.caller.ability, 'draft', 'Finding'),
     fields,
     view: 'table-upload',
-    ...receiving(deps, 'earlier-findings'),
+    ...buildImportFormOptions(deps, 'earlier-findings'),
   })
   formGroup<EngagementRow>(router, deps, {...group, load: loadEngagement(deps, 'lead'), above: engagementCrumbs})(
     'underWay',
@@ -69,7 +69,7 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
         if (row.state !== 'planned' || isConsulting(row)) throw conflict('auditPaper.problem.underWay')
         return requireAuditors(deps)(row, ctx)
       },
-      fields: underWayFields,
+      fields: fieldworkFromPaperFields,
       async widgets(row, t, ctx) {
         const auditors = await visibleAuditors(deps.db, ctx.state.caller.ability)
         return {
@@ -79,12 +79,12 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
       },
       values: ({scope}) => ({scope}),
       version: (row) => row.version,
-      run: (tx, {id}, input, {version}) => recordUnderWay(tx, deps, id, {...input, version}),
+      run: (tx, {id}, input, {version}) => recordFieldworkFromPaper(tx, deps, id, {...input, version}),
     },
   )
 }
 
-function reportedRoutes(router: Routes, deps: Deps): void {
+function reportFromPaperRoutes(router: Routes, deps: Deps): void {
   formGroup<EngagementRow>(router, deps, {...group, above: engagementCrumbs})('reported', {
     path: `${engagementPath(':id')}/report/from-paper`,
     load: loadEngagement(deps, 'lead'),
@@ -92,10 +92,10 @@ function reportedRoutes(router: Routes, deps: Deps): void {
       const file = await readEngagementFile(deps.db, row, deps.clock.today())
       if (!mayReportFromPaper(file)) throw conflict('auditPaper.problem.reported')
     },
-    fields: reportedFields,
+    fields: reportedOnPaperFields,
     widgets: offerSigners(deps, 'audit-report-noted'),
     version: (row) => row.version,
-    run: (tx, {id}, input, {version}) => recordReported(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => recordAuditReportFromPaper(tx, deps, id, {...input, version}),
   })
 }
 
@@ -105,45 +105,45 @@ function reportedRoutes(router: Routes, deps: Deps): void {
  */
 function exampleRoutes(router: Routes, deps: Deps): void {
   router.get(`${planPath(':id')}/import/example.xlsx`, async (ctx) => {
-    const {form} = await planItemsIntake(deps, ctx.state.caller, {plan: String(ctx.params.id)})
-    await sendExample(ctx, 'auditPaper.items.example', form.columns, exampleItem)
+    const {form} = await buildPlanItemsImport(deps, ctx.state.caller, {plan: String(ctx.params.id)})
+    await sendExampleWorkbook(ctx, 'auditPaper.items.example', form.columns, examplePlanItemRow)
   })
   router.get(`${findingsPath}/import/example.xlsx`, async (ctx) => {
-    const {form} = await findingsIntake(deps, ctx.state.caller)
-    await sendExample(
+    const {form} = await buildFindingsImport(deps, ctx.state.caller)
+    await sendExampleWorkbook(
       ctx,
       'auditPaper.findings.example',
       form.columns,
-      await exampleFinding(deps.db, deps.clock.today()),
+      await buildExampleFindingRow(deps.db, deps.clock.today()),
     )
   })
 }
 
-function letterRoutes(router: Routes, deps: Deps): void {
+function agencyLetterRoutes(router: Routes, deps: Deps): void {
   const load = loadById(deps, findings, 'follow-up')
   const form = formGroup<FindingTable>(router, deps, {...group, load, above: crumbsFromBoard})
-  const common = {requireOpen: assertFollowedUp, version: (row: FindingTable) => row.version}
+  const common = {requireOpen: assertFindingInFollowUp, version: (row: FindingTable) => row.version}
   form('answer', {
     ...common,
     path: `${findingPath(':id')}/answer-letter`,
-    fields: answerFields,
+    fields: responseLetterFields,
     widgets: offerSigners(deps, 'agency-answered'),
-    suggest: (finding) => suggestedRemedy(finding),
-    check: checkResponse,
+    suggest: (finding) => findingResponseDefaults(finding),
+    check: validateFindingResponse,
     run: (tx, finding, input, {version}) =>
-      recordAnswer(tx, deps, finding.id, {...withoutSuggestion(input, finding), version}),
+      recordResponseLetter(tx, deps, finding.id, {...clearUnusedResponseDefaults(input, finding), version}),
   })
   form('progress', {
     ...common,
     path: `${findingPath(':id')}/progress-letter`,
-    fields: progressFields,
+    fields: progressLetterFields,
     widgets: offerSigners(deps, 'agency-progressed'),
-    run: (tx, {id}, input, {version}) => recordProgress(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => recordProgressLetter(tx, deps, id, {...input, version}),
   })
   form('mistake', {
     path: `${findingPath(':id')}/mistake`,
     load: loadById(deps, findings, 'issue'),
     ...withdrawalForm(deps, findingWithdrawal),
-    requireOpen: assertFollowedUp,
+    requireOpen: assertFindingInFollowUp,
   })
 }

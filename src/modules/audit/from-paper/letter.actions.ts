@@ -1,26 +1,26 @@
 // Records an agency's letters about a finding, and withdraws entries that an auditor made by mistake.
 
-import {can, type Deps, type Reasoned, type Tx} from '#core'
+import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
-import {headPower} from '#services/approvals'
+import {loadUnitHeadAuthority} from '#services/approvals'
 import {filesOfRecord, removeFile} from '#services/files'
-import {markFromPaper, type PaperAct, paperFields, requiredScans} from '#services/from-paper'
+import {markFromPaper, type PaperAct, paperFields, requiredScansField} from '#services/from-paper'
 import {bangkokDay, type Day} from '#thai'
-import {field, type Versioned} from '#web'
+import {field, type VersionedInput} from '#web'
 import {responseFields} from '../follow-up/auditee/response.fields.ts'
-import {currentOf} from '../follow-up/auditee/response.ts'
-import {answerFiles} from '../follow-up/finding/answer/answer.ts'
+import {findCurrentResponses} from '../follow-up/auditee/response.ts'
+import {responseFilesSubject} from '../follow-up/finding/answer/answer.ts'
 import {findingById, findings} from '../follow-up/finding/finding.store.ts'
-import {assertFollowedUp, findingToFollow, saveFollowUp} from '../follow-up/finding/follow-up/follow-up.actions.ts'
-import {answers, followUpsOf, responsesOf, standingSteps} from '../follow-up/finding/follow-up/follow-up.store.ts'
-import {completionIn, isOrderStep, liftsDelay, restartsWork} from '../follow-up/finding/follow-up/follow-up.ts'
+import {assertFindingInFollowUp, lockFindingForFollowUp, saveFollowUp} from '../follow-up/finding/follow-up/follow-up.actions.ts'
+import {findingResponses, listFindingFollowUps, listFindingResponses, listEffectiveFollowUps} from '../follow-up/finding/follow-up/follow-up.store.ts'
+import {deriveCompletionDates, isOrderStep, wouldRemoveLateness, restartsWork} from '../follow-up/finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../follow-up/finding/tables.ts'
 
-const letter = {...paperFields, scans: requiredScans}
+const letter = {...paperFields, scans: requiredScansField}
 const {stance, reasons, action, owner, actionDueOn} = responseFields
 
-export const answerFields = {...letter, stance, reasons, action, owner, actionDueOn}
-export const progressFields = {
+export const responseLetterFields = {...letter, stance, reasons, action, owner, actionDueOn}
+export const progressLetterFields = {
   ...letter,
   percent: field.integer(0, 100, {label: 'auditee.progressForm.percent'}),
   words: field.prose(8000, {label: 'auditee.progressForm.words'}),
@@ -30,11 +30,11 @@ export const progressFields = {
  * Locks the finding for a new agency letter, and checks that the letter is not dated before the finding's issue, its
  * amendments, or the agency's earlier responses and progress reports.
  */
-async function findingOfLetter(tx: Tx, id: string, {doneOn, version}: {doneOn: string; version: number}) {
-  const finding = await findingToFollow(tx, id, 'follow-up', version)
-  assertFollowedUp(finding)
-  const steps = (await standingSteps(tx.db, id)).filter(({kind}) => kind === 'progress' || kind === 'amended')
-  const days = [...steps.map(({onDay}) => onDay), ...(await responsesOf(tx.db, id)).map((it) => it.confirmedOn ?? '')]
+async function lockFindingForLetter(tx: Tx, id: string, {doneOn, version}: {doneOn: string; version: number}) {
+  const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)
+  assertFindingInFollowUp(finding)
+  const steps = (await listEffectiveFollowUps(tx.db, id)).filter(({kind}) => kind === 'progress' || kind === 'amended')
+  const days = [...steps.map(({onDay}) => onDay), ...(await listFindingResponses(tx.db, id)).map((it) => it.confirmedOn ?? '')]
   const day = [finding.issuedOn ?? '', ...days].sort().at(-1) ?? ''
   if (doneOn < day) throw invalidField('doneOn', 'auditPaper.problem.beforeEarlier', {day})
   return finding
@@ -45,24 +45,24 @@ async function findingOfLetter(tx: Tx, id: string, {doneOn, version}: {doneOn: s
  * The files of the draft are deleted too, because the agency never released them to the auditors.
  */
 async function discardDraftResponse(tx: Tx, {id, unitId}: FindingTable): Promise<void> {
-  const {waiting} = currentOf(await responsesOf(tx.db, id))
+  const {waiting} = findCurrentResponses(await listFindingResponses(tx.db, id))
   if (!waiting) return
-  for (const file of await filesOfRecord(tx.db, answerFiles, waiting.id)) await removeFile(tx, file.id)
-  await answers.remove(tx, waiting, 'response-replaced', {unitId})
+  for (const file of await filesOfRecord(tx.db, responseFilesSubject, waiting.id)) await removeFile(tx, file.id)
+  await findingResponses.remove(tx, waiting, 'response-replaced', {unitId})
 }
 
 /**
  * Records an agency's signed letter as its answer, in place of an unconfirmed draft.
  * @throws Refusal conflict: the finding has a confirmed answer; invalid at `doneOn`
  */
-export async function recordAnswer(tx: Tx, deps: Deps, id: string, input: Versioned<typeof answerFields>) {
-  const finding = await findingOfLetter(tx, id, input)
+export async function recordResponseLetter(tx: Tx, deps: Deps, id: string, input: VersionedInput<typeof responseLetterFields>) {
+  const finding = await lockFindingForLetter(tx, id, input)
   if (finding.state !== 'issued') throw conflict('auditPaper.problem.answered')
   await discardDraftResponse(tx, finding)
   const {doneOn, signer, paperNumber: _number, scans: _scans, version: _version, ...answer} = input
   const {unitId, edition} = finding
   const signed = {givenByName: signer, givenOn: doneOn, confirmedByName: signer, confirmedOn: doneOn}
-  const {id: partId, payload} = await answers.insert(tx, {...answer, ...signed, findingId: id, edition})
+  const {id: partId, payload} = await findingResponses.insert(tx, {...answer, ...signed, findingId: id, edition})
   const changes = {state: 'responded', respondedOn: finding.respondedOn ?? doneOn} as const
   await findings.change(tx, finding, changes, 'response-confirmed', payload)
   await markFromPaper(tx, deps, 'agency-answered', {subjectId: id, unitId, partId}, input)
@@ -83,12 +83,12 @@ function assertPrecedesVerification({verifiedOn, doneReportedOn}: FindingTable, 
  * Records an agency's progress letter. A letter that reports 100 percent sets the completion date.
  * @throws Refusal conflict: the agency has not responded yet, or the finding is already verified; invalid at `doneOn`
  */
-export async function recordProgress(tx: Tx, deps: Deps, id: string, input: Versioned<typeof progressFields>) {
-  const finding = await findingOfLetter(tx, id, input)
+export async function recordProgressLetter(tx: Tx, deps: Deps, id: string, input: VersionedInput<typeof progressLetterFields>) {
+  const finding = await lockFindingForLetter(tx, id, input)
   if (finding.state === 'issued') throw conflict('auditPaper.problem.answerFirst')
   const {doneOn: onDay, words, percent} = input
   assertPrecedesVerification(finding, onDay, percent)
-  const day = (await followUpsOf(tx.db, id)).findLast(restartsWork)?.onDay ?? ''
+  const day = (await listFindingFollowUps(tx.db, id)).findLast(restartsWork)?.onDay ?? ''
   if (percent === 100 && onDay < day) throw invalidField('doneOn', 'followUp.problem.beforeRestart', {day})
   const done = {
     percent,
@@ -96,23 +96,23 @@ export async function recordProgress(tx: Tx, deps: Deps, id: string, input: Vers
     doneAwaitsHeadOn: null,
   }
   const alert = {key: 'auditPaper.alert.completedEarlier', values: {day: onDay}}
-  const event = finding.verifiedOn !== null && liftsDelay(finding, onDay, tx.today) ? {alert} : {}
+  const event = finding.verifiedOn !== null && wouldRemoveLateness(finding, onDay, tx.today) ? {alert} : {}
   const step = {onDay, words, percent}
   const partId = await saveFollowUp(tx, finding, 'progress', step, {state: 'in-progress', ...done}, event)
   await markFromPaper(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
 }
 
-async function openFinding(tx: Tx, id: string): Promise<FindingTable> {
-  const finding = await findingToFollow(tx, id, 'follow-up', (await findings.locked(tx, id, null)).version)
-  assertFollowedUp(finding)
+async function lockOpenFinding(tx: Tx, id: string): Promise<FindingTable> {
+  const finding = await lockFindingForFollowUp(tx, id, 'follow-up', (await findings.locked(tx, id, null)).version)
+  assertFindingInFollowUp(finding)
   return finding
 }
 
-const ofLetter = {
+const agencyLetterActBase = {
   subject: 'Finding',
   async power(typing, {subjectId}) {
     const finding = await findingById(typing.db, subjectId)
-    return headPower(typing, finding?.agencyId ?? '', 'agency-answered')
+    return loadUnitHeadAuthority(typing, finding?.agencyId ?? '', 'agency-answered')
   },
   mayKeep: async (_, ability, entry) => can(ability, 'follow-up', 'Finding', entry),
   async correct(_tx, entry, facts) {
@@ -120,26 +120,26 @@ const ofLetter = {
   },
 } satisfies Partial<PaperAct>
 
-export const agencyAnswered: PaperAct = {
-  ...ofLetter,
+export const agencyResponseAct: PaperAct = {
+  ...agencyLetterActBase,
   label: 'auditee.response.one',
   async withdraw(tx, {subjectId, partId, doneOn}, reason) {
-    const finding = await openFinding(tx, subjectId)
-    const last = (await responsesOf(tx.db, subjectId)).at(-1)
+    const finding = await lockOpenFinding(tx, subjectId)
+    const last = (await listFindingResponses(tx.db, subjectId)).at(-1)
     const isUsed = finding.percent !== null || finding.verifiedOn !== null || last?.edition !== finding.edition
     if (last?.id !== partId || last.reportedOn !== null || isUsed) throw conflict('auditPaper.problem.notLast')
-    await answers.remove(tx, last, 'letter-withdrawn', {unitId: finding.unitId, reason})
+    await findingResponses.remove(tx, last, 'letter-withdrawn', {unitId: finding.unitId, reason})
     const respondedOn = finding.respondedOn === doneOn ? null : finding.respondedOn
     await findings.change(tx, finding, {state: 'issued', respondedOn}, 'corrected', {reason})
   },
 }
 
-export const agencyProgressed: PaperAct = {
-  ...ofLetter,
+export const agencyProgressAct: PaperAct = {
+  ...agencyLetterActBase,
   label: 'followUp.kind.progress',
   async withdraw(tx, {subjectId, partId}, reason) {
-    const finding = await openFinding(tx, subjectId)
-    const [last, ...earlier] = (await standingSteps(tx.db, subjectId))
+    const finding = await lockOpenFinding(tx, subjectId)
+    const [last, ...earlier] = (await listEffectiveFollowUps(tx.db, subjectId))
       .filter((it) => it.kind !== 'followed-up' && !isOrderStep(it))
       .reverse()
     if (last?.id !== partId) throw conflict('auditPaper.problem.notLast')
@@ -147,7 +147,7 @@ export const agencyProgressed: PaperAct = {
     const isDone = before?.percent === 100 && (before === earlier[0] || earlier[0]?.kind === 'done-confirmed')
     const changes = {
       percent: before?.percent ?? null,
-      doneReportedOn: isDone ? completionIn(earlier.toReversed()).doneReportedOn : null,
+      doneReportedOn: isDone ? deriveCompletionDates(earlier.toReversed()).doneReportedOn : null,
     }
     await saveFollowUp(tx, finding, 'progress-withdrawn', {onDay: tx.today, words: reason}, changes)
   },
@@ -158,10 +158,10 @@ export const agencyProgressed: PaperAct = {
  * @throws Refusal conflict: the finding states damage or a repayment
  */
 export const findingWithdrawal = findings.withdrawal({
-  lock: (tx, id, version) => findingToFollow(tx, id, 'issue', version),
-  async apply(tx, finding, {reason}: Reasoned) {
+  lock: (tx, id, version) => lockFindingForFollowUp(tx, id, 'issue', version),
+  async apply(tx, finding, {reason}: ReasonOnlyInput) {
     if (finding.engagementId !== null) throw notFound()
-    assertFollowedUp(finding)
+    assertFindingInFollowUp(finding)
     if (finding.damage || finding.returned) throw conflict('auditPaper.problem.money')
     const changes = {state: 'withdrawn', replyDueOn: null, extensionAskedOn: null, doneAwaitsHeadOn: null} as const
     const alert = {key: 'auditPaper.alert.findingWithdrawn', values: {day: finding.issuedOn ?? tx.today}}

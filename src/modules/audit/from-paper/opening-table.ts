@@ -2,13 +2,13 @@
 // none.
 import type {Reader} from '#core'
 import type {Column} from '#lib/tables'
-import {unitDirectory, unitsFor, unitVocabularies} from '#modules/personnel'
-import {universeForm} from '../planning/universe/universe-reading.ts'
+import {unitDirectory, toImportUnits, unitVocabularies} from '#modules/personnel'
+import {buildUniverseTableForm} from '../planning/universe/universe-reading.ts'
 
-export const mostOpeningRows = 500
+export const maxAuditImportRows = 500
 
 /** Loads the definition of the agency column, which is the same as in the import of the audit universe. */
-export async function agencyColumn(db: Reader): Promise<Column[]> {
-  const units = unitsFor((await unitDirectory(db)).values(), () => true)
-  return universeForm(unitVocabularies(units).unit).columns.filter(({field}) => field === 'agencyId')
+export async function loadAgencyImportColumn(db: Reader): Promise<Column[]> {
+  const units = toImportUnits((await unitDirectory(db)).values(), () => true)
+  return buildUniverseTableForm(unitVocabularies(units).unit).columns.filter(({field}) => field === 'agencyId')
 }

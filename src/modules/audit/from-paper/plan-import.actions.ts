@@ -2,41 +2,41 @@
 // universe are added to it.
 import {type Caller, type Deps, type Tx, translator} from '#core'
 import {newId} from '#lib'
-import type {Column, Table} from '#lib/tables'
-import {officialsCalled} from '#modules/personnel'
-import {type About, countNoted, differingFields, type Intake, wholeTable} from '#services/imports'
+import type {Column, ParsedTable} from '#lib/tables'
+import {findOfficialsByName} from '#modules/personnel'
+import {type ImportParameters, countRowNotes, differingFields, type ImportHandler, readAllRowsOrReject} from '#services/imports'
 import {arabicDigits} from '#thai'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
 import {agenciesById} from '../agencies.ts'
 import {auditKinds} from '../audit-kind.ts'
 import {visibleAuditors} from '../planning/auditor/auditor.store.ts'
-import {draftOf} from '../planning/plan/annual-audit-plan.actions.ts'
-import {itemFields} from '../planning/plan/annual-audit-plan.fields.ts'
-import {plans} from '../planning/plan/annual-audit-plan.store.ts'
+import {lockDraftAnnualPlan} from '../planning/plan/annual-audit-plan.actions.ts'
+import {annualPlanItemFields} from '../planning/plan/annual-audit-plan.fields.ts'
+import {annualAuditPlans} from '../planning/plan/annual-audit-plan.store.ts'
 import {fiscalMonths, planPath} from '../planning/plan/annual-audit-plan.ts'
-import {deleteOmission, items, itemsOf} from '../planning/plan/plan-item.store.ts'
-import {assessmentOf} from '../planning/risk/risk-assessment.store.ts'
+import {deleteOmission, annualPlanItems, listPlanEditionItems} from '../planning/plan/plan-item.store.ts'
+import {findRiskAssessment} from '../planning/risk/risk-assessment.store.ts'
 import {addAuditable} from '../planning/universe/auditable.actions.ts'
-import {auditablesOfYear} from '../planning/universe/auditable.store.ts'
-import {unspaced} from '../planning/universe/auditable.ts'
+import {listYearAuditables} from '../planning/universe/auditable.store.ts'
+import {removeWhitespace} from '../planning/universe/auditable.ts'
 import {translatedVocabulary} from '../planning/universe/universe-reading.ts'
-import {agencyColumn, mostOpeningRows} from './opening-table.ts'
+import {loadAgencyImportColumn, maxAuditImportRows} from './opening-table.ts'
 
 /** The Thai month names without their endings, in fiscal year order. */
-const inFull = 'ตุลา|พฤศจิกา|ธันวา|มกรา|กุมภา|มีนา|เมษา|พฤษภา|มิถุนา|กรกฎา|สิงหา|กันยา'.split('|')
+const monthNameStems = 'ตุลา|พฤศจิกา|ธันวา|มกรา|กุมภา|มีนา|เมษา|พฤษภา|มิถุนา|กรกฎา|สิงหา|กันยา'.split('|')
 
 const monthNames = () => [
-  ...inFull,
+  ...monthNameStems,
   ...fiscalMonths.map((month) => translator('th')(`audit.month.${month}`).replaceAll('.', '')),
 ]
 
-const span = (first: number, length: number) => ` ${inFull[first]}-${inFull[first + length - 1]} `
+const span = (first: number, length: number) => ` ${monthNameStems[first]}-${monthNameStems[first + length - 1]} `
 const quarter = (number: number) => span(number * 3 - 3, 3)
 const quarters = /(?:ไตรมาส(?:ที่)?|q) ?([1-4](?!\d)(?: ?(?:[-,]|และ) ?[1-4](?!\d))*)(?:\/\d{2,4})?/gi
 
 /** Replaces quarters, half-years, 'all year' and numeric dates in a cell with month names. */
-const spelledOut = (text: string): string =>
+const expandToMonthNames = (text: string): string =>
   arabicDigits(text)
     .replaceAll('.', '')
     // A quarter followed by months in brackets is dropped, so that only those months count.
@@ -50,7 +50,7 @@ const spelledOut = (text: string): string =>
     .replace(quarters, (_, list: string) => list.replace(/\d/g, (number) => quarter(Number(number))))
     .replace(
       /\d\d?\/(1[0-2]|0?[1-9])\/(\d{2,4})/g,
-      (_, month, year) => ` ${inFull[(Number(month) + 2) % 12]} ${year}, `,
+      (_, month, year) => ` ${monthNameStems[(Number(month) + 2) % 12]} ${year}, `,
     )
 
 /**
@@ -64,9 +64,9 @@ const joinsMonths = (between: string): boolean =>
  * Parses the months in a cell, such as `พ.ย. 69 - ม.ค. 70` or `ไตรมาส 2`, in fiscal year order. Returns an empty list
  * if part of the text could be misread: an exception, an unknown quarter, or a range past the end of the year.
  */
-export function monthsIn(text: string): number[] {
+export function parsePlanMonths(text: string): number[] {
   const names = monthNames()
-  const plain = spelledOut(text)
+  const plain = expandToMonthNames(text)
   const found = [...plain.matchAll(new RegExp(names.join('|'), 'g'))]
   const places = found.map(([name]) => names.indexOf(name) % 12)
   const spans = places.map((last, at) => {
@@ -81,7 +81,7 @@ export function monthsIn(text: string): number[] {
 function namesOtherYear(text: string, fiscalYear: number): boolean {
   const names = monthNames()
   const dated = new RegExp(`(${names.join('|')})(?:คม|ยน|พันธ์)?[ -]?(?:พศ ?)?(\\d{4}|[4-9]\\d)`, 'g')
-  return [...spelledOut(text).matchAll(dated)].some(([, name = '', written]) => {
+  return [...expandToMonthNames(text).matchAll(dated)].some(([, name = '', written]) => {
     const year = names.indexOf(name) % 12 < 3 ? fiscalYear - 1 : fiscalYear
     return ![year, year % 100, year - 543].includes(Number(written))
   })
@@ -97,7 +97,7 @@ const ownColumns: Column[] = [
   {field: 'auditors', heading: 'ผู้ตรวจสอบ', also: ['ผู้รับผิดชอบ', 'ผู้ตรวจ', 'ผู้ตรวจสอบภายใน', 'ทีมตรวจสอบ'], kind: 'lines'},
 ]
 
-export const exampleItem = {
+export const examplePlanItemRow = {
   what: 'การเบิกจ่ายเงิน (ตัวอย่าง)',
   kind: translator('th')('audit.kind.financial'),
   months: 'พ.ย. - ธ.ค.',
@@ -106,7 +106,7 @@ export const exampleItem = {
   budget: 5000,
 }
 
-const {agencyId, what, kind, personDays, objective} = itemFields
+const {agencyId, what, kind, personDays, objective} = annualPlanItemFields
 const budget = field.money({zero: true}, {optional: true})
 const itemRow = rowSchema({agencyId, what, kind, personDays, objective, budget})
 
@@ -114,26 +114,26 @@ const itemRow = rowSchema({agencyId, what, kind, personDays, objective, budget})
  * Builds the definition of the spreadsheet import for an annual plan's items.
  * @throws Refusal not-found, forbidden
  */
-export async function planItemsIntake({db}: Deps, {ability}: Caller, about: About) {
-  const {id, unitId, fiscalYear} = await plans.require(db, ability, String(about.plan), 'draft')
-  const columns = [...(await agencyColumn(db)), ...ownColumns]
+export async function buildPlanItemsImport({db}: Deps, {ability}: Caller, about: ImportParameters) {
+  const {id, unitId, fiscalYear} = await annualAuditPlans.require(db, ability, String(about.plan), 'draft')
+  const columns = [...(await loadAgencyImportColumn(db)), ...ownColumns]
   return {
     office: {area: 'audit', unitId},
     from: {label: 'auditPaper.items.title', href: `${planPath(id)}/import`},
-    form: {name: 'plan-items', target: {fiscalYear}, mostRows: mostOpeningRows, columns},
+    form: {name: 'plan-items', target: {fiscalYear}, mostRows: maxAuditImportRows, columns},
     atOnce: true,
     take: async (tx, _, table) => ({
       location: planPath(id),
       flash: {key: 'auditPaper.imported', values: await addItems(tx, id, table, columns)},
     }),
-  } satisfies Intake
+  } satisfies ImportHandler
 }
 
-const keyOf = (agency: string, name: string) => `${agency} ${unspaced(name)}`
-const unknown = {budgetSource: null, budget: null, disbursed: null, contract: null, lastAuditedOn: null, detail: null}
+const itemKey = (agency: string, name: string) => `${agency} ${removeWhitespace(name)}`
+const emptyAreaDetails = {budgetSource: null, budget: null, disbursed: null, contract: null, lastAuditedOn: null, detail: null}
 
 /** Splits a cell into people's names, dropping any numbering and team roles in brackets. */
-const namesIn = (cell = ''): string[] =>
+const splitNames = (cell = ''): string[] =>
   cell
     .replace(/\([^()\d๐-๙]*\)/g, ',')
     .split(/[\n,;/]|และ|(?:^| )[\d๐-๙]{1,2}[.)]| (?=นาย|นาง|น\.ส\.|ว่าที่)/)
@@ -143,39 +143,39 @@ const namesIn = (cell = ''): string[] =>
  * Returns a function that resolves the names in a cell to auditor IDs. In its result, `outside` is a message listing
  * the names that do not match exactly one auditor.
  */
-async function teamFinder({db, ability}: Tx, {rows}: Table) {
+async function buildTeamResolver({db, ability}: Tx, {rows}: ParsedTable) {
   const auditors = new Set((await visibleAuditors(db, ability)).map(({id}) => id))
-  const called = await officialsCalled(
+  const called = await findOfficialsByName(
     db,
     null,
-    rows.flatMap(({values}) => namesIn(values.auditors)),
+    rows.flatMap(({values}) => splitNames(values.auditors)),
   )
   function idOf(name: string) {
     const [only, other] = (called.get(name) ?? []).filter(({id}) => auditors.has(id))
     return other ? undefined : only?.id
   }
   return (cell?: string) => {
-    const names = namesIn(cell)
+    const names = splitNames(cell)
       .filter((name) => !idOf(name))
       .join(', ')
     return {
-      auditors: JSON.stringify([...new Set(namesIn(cell).flatMap((name) => idOf(name) ?? []))]),
+      auditors: JSON.stringify([...new Set(splitNames(cell).flatMap((name) => idOf(name) ?? []))]),
       outside: names ? {key: 'auditPaper.problem.auditors', values: {names}} : undefined,
     }
   }
 }
 
-async function addItems(tx: Tx, planId: string, table: Table, columns: Column[]) {
-  const {plan, edition} = await draftOf(tx, planId)
+async function addItems(tx: Tx, planId: string, table: ParsedTable, columns: Column[]) {
+  const {plan, edition} = await lockDraftAnnualPlan(tx, planId)
   const {unitId, fiscalYear: year} = plan
   const agencies = await agenciesById(tx.db)
-  const there = await itemsOf(tx.db, edition.id)
-  const known = new Map(there.map((each) => [keyOf(each.agencyId, each.what), each]))
-  const teamIn = await teamFinder(tx, table)
-  const fresh = await wholeTable(table, columns, (values) => {
+  const existingItems = await listPlanEditionItems(tx.db, edition.id)
+  const known = new Map(existingItems.map((each) => [itemKey(each.agencyId, each.what), each]))
+  const teamIn = await buildTeamResolver(tx, table)
+  const fresh = await readAllRowsOrReject(table, columns, (values) => {
     const {data, error} = itemRow.safeParse(values)
     const written = values.months ?? ''
-    const months = monthsIn(written)
+    const months = parsePlanMonths(written)
     const problems = error ? zodProblems(error) : []
     if (months.length === 0) problems.push(problemAt('months', 'auditPaper.problem.months'))
     if (data && agencies.get(data.agencyId)?.closedOn)
@@ -183,25 +183,25 @@ async function addItems(tx: Tx, planId: string, table: Table, columns: Column[])
     if (!data || problems.length > 0) return {problems}
     const {auditors, outside} = teamIn(values.auditors)
     const item = {...data, months: JSON.stringify(months), auditors}
-    const stored = known.get(keyOf(data.agencyId, data.what))
+    const stored = known.get(itemKey(data.agencyId, data.what))
     if (stored) return {known: differingFields({...item, what: null, auditors: values.auditors && auditors}, stored)}
     const read = months.map((month) => translator('th')(`audit.month.${month}`)).join(' ')
     const key = namesOtherYear(written, year) ? 'auditPaper.otherYear' : months.length > 1 && 'auditPaper.monthsRead'
     return {data: item, outside, noted: key ? {key, values: {written, read, year}} : undefined}
   })
-  const universe = await auditablesOfYear(tx.db, unitId, year)
-  const things = new Map(universe.map((each) => [keyOf(each.agencyId, each.name), each.id]))
-  const isFrozen = Boolean((await assessmentOf(tx.db, unitId, year))?.frozenAt)
+  const universe = await listYearAuditables(tx.db, unitId, year)
+  const areaIds = new Map(universe.map((each) => [itemKey(each.agencyId, each.name), each.id]))
+  const isFrozen = Boolean((await findRiskAssessment(tx.db, unitId, year))?.frozenAt)
   for (const [at, row] of fresh.entries()) {
-    const key = keyOf(row.agencyId, row.what)
-    const thing = {...unknown, agencyId: row.agencyId, name: row.what, kind: 'duty', openFindings: null} as const
-    if (!things.has(key) && !isFrozen) things.set(key, await addAuditable(tx, unitId, year, thing))
-    const auditableId = things.get(key) ?? null
+    const key = itemKey(row.agencyId, row.what)
+    const thing = {...emptyAreaDetails, agencyId: row.agencyId, name: row.what, kind: 'duty', openFindings: null} as const
+    if (!areaIds.has(key) && !isFrozen) areaIds.set(key, await addAuditable(tx, unitId, year, thing))
+    const auditableId = areaIds.get(key) ?? null
     if (auditableId) await deleteOmission(tx.db, edition.id, auditableId)
     const id = newId()
-    const place = {editionId: edition.id, lineageId: id, position: (there.at(-1)?.position ?? 0) + at + 1}
+    const place = {editionId: edition.id, lineageId: id, position: (existingItems.at(-1)?.position ?? 0) + at + 1}
     const item = {...row, ...place, auditableId, budget: row.budget ?? 0, times: 1}
-    await items.add(tx, item, 'item-added', {subjectId: planId, unitId}, id)
+    await annualPlanItems.add(tx, item, 'item-added', {subjectId: planId, unitId}, id)
   }
-  return {added: fresh.length, known: countNoted(table.reading, 'known', 'differs')}
+  return {added: fresh.length, known: countRowNotes(table.reading, 'known', 'differs')}
 }

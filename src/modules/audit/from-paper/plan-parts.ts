@@ -1,13 +1,13 @@
 // Lists the parts of a plan recorded from paper in which a typing error can be corrected, each with a link to its form.
 import type {Translate} from '#core'
 import type {PaperAct} from '#services/from-paper'
-import {editionsOf, longTermPlanById} from '../planning/long-term-plan/long-term-audit-plan.store.ts'
+import {listLongTermEditions, longTermPlanById} from '../planning/long-term-plan/long-term-audit-plan.store.ts'
 import {longTermPlanPath} from '../planning/long-term-plan/long-term-audit-plan.ts'
-import {itemsOf as longTermItemsOf} from '../planning/long-term-plan/long-term-item.store.ts'
-import {editionsOfPlans, planById} from '../planning/plan/annual-audit-plan.store.ts'
+import {listLongTermItems} from '../planning/long-term-plan/long-term-item.store.ts'
+import {listAnnualPlanEditions, planById} from '../planning/plan/annual-audit-plan.store.ts'
 import {planPath} from '../planning/plan/annual-audit-plan.ts'
-import {itemsOf, leftOutOf} from '../planning/plan/plan-item.store.ts'
-import {basisOfYear} from '../planning/plan/planning-basis.store.ts'
+import {listPlanEditionItems, listOmittedHighRisks} from '../planning/plan/plan-item.store.ts'
+import {loadPlanningBasis} from '../planning/plan/planning-basis.store.ts'
 
 function itemParts(path: string, items: {id: string; what: string; agencyName: string}[], t: Translate) {
   const links = (key: string, form: string) =>
@@ -22,27 +22,27 @@ function itemParts(path: string, items: {id: string; what: string; agencyName: s
   ]
 }
 
-export const planParts: NonNullable<PaperAct['parts']> = async (db, {subjectId, partId}, t) => {
+export const listCorrectablePlanParts: NonNullable<PaperAct['parts']> = async (db, {subjectId, partId}, t) => {
   const plan = await planById(db, subjectId)
-  const [edition] = await editionsOfPlans(db, [subjectId])
+  const [edition] = await listAnnualPlanEditions(db, [subjectId])
   if (!plan || edition?.id !== partId) return []
   const {unitId, fiscalYear: year} = plan
-  const {highFrom} = await basisOfYear(db, unitId, year)
-  const leftOut = await leftOutOf(db, edition.id, {unitId, year, highFrom})
+  const {highFrom} = await loadPlanningBasis(db, unitId, year)
+  const leftOut = await listOmittedHighRisks(db, edition.id, {unitId, year, highFrom})
   const path = `${planPath(subjectId)}/correction`
   return [
     {label: t('audit.plan.foundation'), href: `${path}/foundation`},
-    ...itemParts(path, await itemsOf(db, edition.id), t),
+    ...itemParts(path, await listPlanEditionItems(db, edition.id), t),
     ...leftOut.map(({id, name}) => ({label: t('auditPaper.part.omission', {name}), href: `${path}/omissions/${id}`})),
   ]
 }
 
-export const longTermParts: NonNullable<PaperAct['parts']> = async (db, {subjectId}, t) => {
+export const listCorrectableLongTermParts: NonNullable<PaperAct['parts']> = async (db, {subjectId}, t) => {
   const plan = await longTermPlanById(db, subjectId)
-  if (!plan || (await editionsOf(db, plan))[0]?.id !== subjectId) return []
+  if (!plan || (await listLongTermEditions(db, plan))[0]?.id !== subjectId) return []
   const path = `${longTermPlanPath(subjectId)}/correction`
   return [
     {label: t('auditPaper.part.strategy'), href: `${path}/edit`},
-    ...itemParts(path, await longTermItemsOf(db, subjectId), t),
+    ...itemParts(path, await listLongTermItems(db, subjectId), t),
   ]
 }

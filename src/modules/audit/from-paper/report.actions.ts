@@ -2,18 +2,18 @@
 // document is created.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
-import {approvalPower} from '#services/approvals'
+import {createApprovalAuthority} from '#services/approvals'
 import {markFromPaper, noteLateEntry, type PaperAct} from '#services/from-paper'
-import type {Versioned} from '#web'
+import type {VersionedInput} from '#web'
 import {problemAt} from '#web/fields'
-import {atPaperReportOf} from '../fieldwork/engagement/at-report.ts'
-import {engagementFor, recordStep} from '../fieldwork/engagement/engagement.actions.ts'
+import {calculatePaperReportFacts} from '../fieldwork/engagement/at-report.ts'
+import {lockOpenEngagement, recordEngagementStep} from '../fieldwork/engagement/engagement.actions.ts'
 import {engagementById, engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {mayReportFromPaper} from '../fieldwork/engagement/gates.ts'
 import {readEngagementFile} from '../fieldwork/engagement/read-engagement.ts'
-import {reportsSent} from '../fieldwork/report/report.store.ts'
-import {reportMatter} from '../fieldwork/report/report.ts'
-import type {reportedFields} from './approval.fields.ts'
+import {listReportDistributions} from '../fieldwork/report/report.store.ts'
+import {engagementReportMatter} from '../fieldwork/report/report.ts'
+import type {reportedOnPaperFields} from './approval.fields.ts'
 
 const steps = [
   ['draft-report', 'fieldworkEndedOn', 'startedOn'],
@@ -25,8 +25,8 @@ const steps = [
  * Records the dates of an audit reported on paper, and moves the engagement to follow-up.
  * @throws Refusal conflict: the audit was started or carried out in Mukda; invalid, with all date errors together
  */
-export async function recordReported(tx: Tx, deps: Deps, id: string, input: Versioned<typeof reportedFields>) {
-  const row = await engagementFor(tx, id, 'lead', input.version)
+export async function recordAuditReportFromPaper(tx: Tx, deps: Deps, id: string, input: VersionedInput<typeof reportedOnPaperFields>) {
+  const row = await lockOpenEngagement(tx, id, 'lead', input.version)
   const file = await readEngagementFile(tx.db, row, tx.today)
   if (!mayReportFromPaper(file)) throw conflict('auditPaper.problem.reported')
   const problems = steps.flatMap(([, name, previous]) => {
@@ -35,10 +35,10 @@ export async function recordReported(tx: Tx, deps: Deps, id: string, input: Vers
     return day && input[name] < day ? problemAt(name, 'engagement.problem.beforeLastStep', {day}) : []
   })
   if (problems.length > 0) throw invalid(problems)
-  for (const [state, name] of steps) await recordStep(tx, id, state, input[name], null)
+  for (const [state, name] of steps) await recordEngagementStep(tx, id, state, input[name], null)
   const {fieldworkEndedOn, reportSubmittedOn, doneOn} = input
   const days = {fieldworkEndedOn, reportSubmittedOn}
-  const atReport = JSON.stringify(atPaperReportOf(file))
+  const atReport = JSON.stringify(calculatePaperReportFacts(file))
   const changes = {...days, reportDecidedOn: doneOn, atReport, state: 'follow-up'} as const
   await engagements.change(tx, row, changes, 'report-noted', {after: {...days, day: doneOn}})
   const on = {subjectId: id, unitId: row.unitId}
@@ -48,24 +48,24 @@ export async function recordReported(tx: Tx, deps: Deps, id: string, input: Vers
 
 const unreported = {fieldworkEndedOn: null, reportSubmittedOn: null, reportDecidedOn: null, atReport: null}
 
-export const reportNoted: PaperAct = {
+export const auditReportNotedAct: PaperAct = {
   label: 'auditPaper.act.noted',
   subject: 'Engagement',
-  power: approvalPower(reportMatter),
+  power: createApprovalAuthority(engagementReportMatter),
   mayKeep: async (_, ability, entry) => can(ability, 'lead', 'Engagement', entry),
   async correct(tx, {subjectId}, {doneOn}) {
     const row = await engagements.lockForUpdate(tx, subjectId, 'lead', null)
     const submitted = row.reportSubmittedOn ?? doneOn
     if (doneOn < submitted) throw invalidField('doneOn', 'engagement.problem.beforeLastStep', {day: submitted})
-    const sent = (await reportsSent(tx.db, subjectId)).map(({sentOn}) => sentOn)
+    const sent = (await listReportDistributions(tx.db, subjectId)).map(({sentOn}) => sentOn)
     const later = [...sent, row.closedOn].find((day) => day !== null && day < doneOn)
     if (later) throw invalidField('doneOn', 'auditPaper.problem.afterNext', {day: later})
-    await recordStep(tx, subjectId, 'follow-up', doneOn, null)
+    await recordEngagementStep(tx, subjectId, 'follow-up', doneOn, null)
     await engagements.update(tx, row, {reportDecidedOn: doneOn})
   },
   async withdraw(tx, {subjectId}, reason) {
     const row = await engagements.lockForUpdate(tx, subjectId, 'lead', null)
-    if (row.state !== 'follow-up' || (await reportsSent(tx.db, subjectId)).length > 0)
+    if (row.state !== 'follow-up' || (await listReportDistributions(tx.db, subjectId)).length > 0)
       throw conflict('auditPaper.problem.notLast')
     await engagements.change(tx, row, {...unreported, state: 'fieldwork'}, 'decision-undone', {reason})
   },

@@ -1,10 +1,10 @@
 // Checks and records the signer names that audit records store in their own columns: who approved a work programme on
 // paper, and who ordered a plan item.
 import {type Deps, hasRole, type Tx} from '#core'
-import {officePower} from '#services/approvals'
+import {buildOfficeAuthority} from '#services/approvals'
 import {noteSignature, type PaperAct, withdrawSignatures} from '#services/from-paper'
 import {type Day, fullName} from '#thai'
-import {auditorsToJudgeOn} from '../planning/auditor/auditor.store.ts'
+import {loadAuditorBatchAsOf} from '../planning/auditor/auditor.store.ts'
 import {planMatter} from '../planning/plan/annual-audit-plan.ts'
 import type {PlanItemTable} from '../tables.ts'
 
@@ -14,17 +14,17 @@ type Owner = {id: string; unitId: string}
  * The approval of a work programme on paper, by one of the unit's auditors or by the governor. The chief audit
  * executive may record their own approval.
  */
-export const programmeApproved: PaperAct = {
+export const programmeApprovedAct: PaperAct = {
   label: 'engagement.state.programme-approved',
   subject: 'Engagement',
   async power(typing, {unitId}) {
     const {db, actor} = typing
     const isChief = hasRole(actor, 'chief-auditor')
-    const governor = officePower(typing, {offices: ['governor'], unitId, matter: planMatter})
+    const governor = buildOfficeAuthority(typing, {offices: ['governor'], unitId, matter: planMatter})
     return {
       allowsTypist: isChief,
       async holders(day) {
-        const auditors = (await auditorsToJudgeOn(db, {after: null, limit: 50}, day))
+        const auditors = (await loadAuditorBatchAsOf(db, {after: null, limit: 50}, day))
           .filter((each) => each.unitId === unitId)
           .map((each) => ({id: each.id, officialId: each.id, name: fullName(each)}))
         return [...(isChief ? [{...actor, id: actor.accountId}] : []), ...auditors, ...(await governor.holders(day))]
@@ -37,17 +37,17 @@ export const programmeApproved: PaperAct = {
  * Records who approved a work programme on paper, replacing any earlier signature.
  * @throws Refusal invalid at `signer`
  */
-export async function noteProgrammeApproval(tx: Tx, deps: Deps, {id, unitId}: Owner, signer: string, doneOn: Day) {
+export async function recordProgrammeSigner(tx: Tx, deps: Deps, {id, unitId}: Owner, signer: string, doneOn: Day) {
   const on = {subjectId: id, unitId}
   await withdrawSignatures(tx, on)
   await noteSignature(tx, deps, 'engagement-programme-approved', on, {signer, doneOn, paperNumber: null})
 }
 
-export const auditOrdered: PaperAct = {
+export const auditOrderedAct: PaperAct = {
   label: 'auditPaper.act.ordered',
   subject: 'AnnualAuditPlan',
   power: async (typing, {unitId}) =>
-    officePower(typing, {offices: ['governor', 'deputy-governor'], unitId, matter: planMatter}),
+    buildOfficeAuthority(typing, {offices: ['governor', 'deputy-governor'], unitId, matter: planMatter}),
 }
 
 type Order = Pick<PlanItemTable, 'orderedBy' | 'orderedOn' | 'orderLetter'>
@@ -57,7 +57,7 @@ type Order = Pick<PlanItemTable, 'orderedBy' | 'orderedOn' | 'orderLetter'>
  * their signers.
  * @throws Refusal invalid at `orderedBy`
  */
-export async function noteAuditOrder(tx: Tx, deps: Deps, {id, unitId}: Owner, order: Order, before?: Order) {
+export async function recordAuditOrderSigner(tx: Tx, deps: Deps, {id, unitId}: Owner, order: Order, before?: Order) {
   const {orderedBy: signer, orderedOn, orderLetter} = order
   if (signer === null || (signer === before?.orderedBy && orderedOn === before.orderedOn)) return
   const paper = {signer, doneOn: orderedOn ?? tx.today, paperNumber: orderLetter?.slice(0, 100) ?? null}

@@ -2,107 +2,107 @@
 
 import type {Tx} from '#core'
 import {conflict, invalid, Refusal} from '#lib'
-import type {Passing} from '#services/handover'
+import type {ResponsibilityTransfer} from '#services/handover'
 import {addDays, type Day} from '#thai'
-import {engagementFor, openPlanned} from '../fieldwork/engagement/engagement.actions.ts'
+import {lockOpenEngagement, openPlannedEngagement} from '../fieldwork/engagement/engagement.actions.ts'
 import {changeProcedure} from '../fieldwork/programme/procedure.actions.ts'
-import {procedures} from '../fieldwork/programme/procedure.store.ts'
-import {labelsOf} from '../fieldwork/programme/procedure.ts'
-import {endDeparted} from '../fieldwork/team/join-team.ts'
-import {assignMember, changeLead, ensureMember, removeMember} from '../fieldwork/team/team.actions.ts'
-import {members, membersOf} from '../fieldwork/team/team.store.ts'
-import {isOnFrom} from '../fieldwork/team/team.ts'
-import {handOver} from '../follow-up/tort/tort.actions.ts'
-import {changeItem} from '../planning/plan/annual-audit-plan.actions.ts'
+import {auditProcedures} from '../fieldwork/programme/procedure.store.ts'
+import {pickProcedureTexts} from '../fieldwork/programme/procedure.ts'
+import {endDepartedMemberships} from '../fieldwork/team/join-team.ts'
+import {assignTeamMember, changeTeamLead, ensureTeamMember, removeTeamMember} from '../fieldwork/team/team.actions.ts'
+import {engagementMembers, listTeamMemberships} from '../fieldwork/team/team.store.ts'
+import {isActiveOnOrAfter} from '../fieldwork/team/team.ts'
+import {handOverTortCase} from '../follow-up/tort/tort.actions.ts'
+import {changeAnnualPlanItem} from '../planning/plan/annual-audit-plan.actions.ts'
 import type {PlanItemValues} from '../planning/plan/annual-audit-plan.fields.ts'
-import {items} from '../planning/plan/plan-item.store.ts'
-import {barWarnings, listsOf, staffProblems} from '../planning/plan/plan-staff.store.ts'
-import {endSlot, placeSlot} from '../planning/schedule/slot.actions.ts'
-import {slots, teamFrom} from '../planning/schedule/slot.store.ts'
+import {annualPlanItems} from '../planning/plan/plan-item.store.ts'
+import {listBarredAuditorWarnings, parsePlanItemLists, validatePlanStaffing} from '../planning/plan/plan-staff.store.ts'
+import {endSlot, scheduleAuditor} from '../planning/schedule/slot.actions.ts'
+import {engagementSlots, listTeamMembersFrom} from '../planning/schedule/slot.store.ts'
 import {
-  draftItemsOf,
-  openedItemsOf,
-  plannedItemsOf,
-  proceduresOf,
-  slotsFrom,
-  tortsInChargeOf,
+  listAuditorDraftItems,
+  listAuditorOpenedItems,
+  listAuditorUnstaffedItems,
+  listAssignedProcedures,
+  listAuditorSlotsFrom,
+  listAssignedTortCases,
 } from './handover.store.ts'
 
 /**
  * Returns the work item with this ID from the items still assigned to the auditor.
  * @throws Refusal conflict: the item has been finished or reassigned
  */
-function stillHis<R extends {id: string}>(rows: readonly R[], id: string): R {
+function requireStillAssigned<R extends {id: string}>(rows: readonly R[], id: string): R {
   const row = rows.find((each) => each.id === id)
   if (!row) throw conflict('refusal.changed')
   return row
 }
 
 /** Ends an auditor's membership of an engagement team and adds the successor, if any. `id` is the engagement's ID. */
-export async function passPlace(tx: Tx, {id, from, to, day, reason}: Passing): Promise<void> {
-  const engagement = await engagementFor(tx, id, 'lead', null)
-  const places = async () => (await teamFrom(tx.db, id, day)).filter(({officialId}) => officialId === from.officialId)
+export async function handOverTeamMembership(tx: Tx, {id, from, to, day, reason}: ResponsibilityTransfer): Promise<void> {
+  const engagement = await lockOpenEngagement(tx, id, 'lead', null)
+  const places = async () => (await listTeamMembersFrom(tx.db, id, day)).filter(({officialId}) => officialId === from.officialId)
   const before = await places()
   if (before.length === 0) throw conflict('refusal.changed')
   const lead = before.find(({role, toDay}) => role === 'lead' && toDay === null)
   if (lead && !to) throw conflict('team.problem.leadNeeded')
-  await endDeparted(tx, engagement, addDays(day, -1), before)
+  await endDepartedMemberships(tx, engagement, addDays(day, -1), before)
   for (const place of await places()) {
     const event = {unitId: engagement.unitId, before: {auditor: from.name}, reason}
     // A membership that has started keeps at least its first day, because the auditor may have worked on that day. A
     // future membership is deleted.
     const toDay = place.fromDay < day ? addDays(day, -1) : place.fromDay
-    if (place.fromDay >= day && place.fromDay > tx.today) await members.remove(tx, place, 'member-withdrawn', event)
-    else await removeMember(tx, id, place.id, {toDay, reason, version: place.version})
+    if (place.fromDay >= day && place.fromDay > tx.today) await engagementMembers.remove(tx, place, 'member-withdrawn', event)
+    else await removeTeamMember(tx, id, place.id, {toDay, reason, version: place.version})
   }
   if (!to) return
-  await ensureMember(tx, id, to.officialId, day)
+  await ensureTeamMember(tx, id, to.officialId, day)
   if (lead) await makeLead(tx, id, to.officialId, latest(day, lead.fromDay))
 }
 
 const latest = (...days: Day[]) => days.sort().at(-1) as Day
 
 async function makeLead(tx: Tx, id: string, officialId: string, day: Day): Promise<void> {
-  const place = await ensureMember(tx, id, officialId, day)
-  if (place.role !== 'lead') await changeLead(tx, id, place.id, place, latest(day, place.fromDay))
+  const place = await ensureTeamMember(tx, id, officialId, day)
+  if (place.role !== 'lead') await changeTeamLead(tx, id, place.id, place, latest(day, place.fromDay))
 }
 
 /**
  * Undoes the handover of a team membership. The successor remains a member if they were one before, are among the
  * `planned` auditors, or still have work in the engagement.
  */
-export async function returnPlace(tx: Tx, passing: Passing, planned: readonly string[] = []): Promise<void> {
+export async function restoreTeamMembership(tx: Tx, passing: ResponsibilityTransfer, planned: readonly string[] = []): Promise<void> {
   const {id, from, to, reason} = passing
-  const team = Map.groupBy(await membersOf(tx.db, id), ({officialId}) => officialId)
+  const team = Map.groupBy(await listTeamMemberships(tx.db, id), ({officialId}) => officialId)
   const ended = team.get(from.officialId)?.findLast(({toDay}) => toDay !== null)
   const day = latest(tx.today, passing.day, ended?.toDay ? addDays(ended.toDay, 1) : tx.today)
-  await ensureMember(tx, id, from.officialId, day)
+  await ensureTeamMember(tx, id, from.officialId, day)
   const taken = team.get(to?.officialId ?? '') ?? []
-  const place = taken.findLast((each) => isOnFrom(each, day))
+  const place = taken.findLast((each) => isActiveOnOrAfter(each, day))
   const wasLead = ended?.role === 'lead' || planned[0] === from.officialId
   if (!to || !place || (place.role === 'lead' && !wasLead)) return
-  const work = [...(await slotsFrom(tx.db, to.officialId, day)), ...(await proceduresOf(tx.db, to.officialId))]
+  const work = [...(await listAuditorSlotsFrom(tx.db, to.officialId, day)), ...(await listAssignedProcedures(tx.db, to.officialId))]
   const isStandIn = taken[0]?.fromDay === passing.day && !planned.includes(to.officialId)
-  const goes = isStandIn && !work.some(({engagementId}) => engagementId === id)
+  const successorLeaves = isStandIn && !work.some(({engagementId}) => engagementId === id)
   const hasBegun = place.fromDay < day
   // Removes the successor before changing the lead. Otherwise the successor would be recorded as an ordinary member for
   // that day.
-  if (goes && hasBegun) await removeMember(tx, id, place.id, {toDay: addDays(day, -1), reason, version: place.version})
+  if (successorLeaves && hasBegun) await removeTeamMember(tx, id, place.id, {toDay: addDays(day, -1), reason, version: place.version})
   if (place.role === 'lead') await makeLead(tx, id, from.officialId, day)
-  if (goes && !hasBegun) await passPlace(tx, {...passing, from: to, to: null, day})
+  if (successorLeaves && !hasBegun) await handOverTeamMembership(tx, {...passing, from: to, to: null, day})
 }
 
 /**
  * Hands the rest of a schedule slot over to the successor. Warnings about the dates are accepted, because the dates
  * were already scheduled. A clash in the successor's own schedule rejects the handover.
  */
-export async function passSlot(tx: Tx, {id, from, to, day, reason}: Passing): Promise<void> {
-  stillHis(await slotsFrom(tx.db, from.officialId, day), id)
-  const slot = await slots.locked(tx, id, null)
+export async function handOverScheduleSlot(tx: Tx, {id, from, to, day, reason}: ResponsibilityTransfer): Promise<void> {
+  requireStillAssigned(await listAuditorSlotsFrom(tx.db, from.officialId, day), id)
+  const slot = await engagementSlots.locked(tx, id, null)
   const rest = await endSlot(tx, slot, day)
   if (!to) return
-  await ensureMember(tx, slot.engagementId, to.officialId, day)
-  await placeSlot(tx, {
+  await ensureTeamMember(tx, slot.engagementId, to.officialId, day)
+  await scheduleAuditor(tx, {
     ...rest,
     what: `engagement.${slot.engagementId}`,
     officialId: to.officialId,
@@ -111,26 +111,26 @@ export async function passSlot(tx: Tx, {id, from, to, day, reason}: Passing): Pr
   })
 }
 
-export async function passProcedure(tx: Tx, {id, from, to, day}: Passing): Promise<void> {
-  const {engagementId} = stillHis(await proceduresOf(tx.db, from.officialId), id)
-  const {officialId} = await ensureMember(tx, engagementId, to!.officialId, day > tx.today ? day : tx.today)
-  const row = await procedures.locked(tx, id, null)
-  await changeProcedure(tx, engagementId, id, {...labelsOf(row), officialId, dueOn: row.dueOn, version: row.version})
+export async function handOverProcedure(tx: Tx, {id, from, to, day}: ResponsibilityTransfer): Promise<void> {
+  const {engagementId} = requireStillAssigned(await listAssignedProcedures(tx.db, from.officialId), id)
+  const {officialId} = await ensureTeamMember(tx, engagementId, to!.officialId, day > tx.today ? day : tx.today)
+  const row = await auditProcedures.locked(tx, id, null)
+  await changeProcedure(tx, engagementId, id, {...pickProcedureTexts(row), officialId, dueOn: row.dueOn, version: row.version})
 }
 
-const withSuccessor = (auditors: readonly string[], {from, to}: Pick<Passing, 'from' | 'to'>) => [
+const withSuccessor = (auditors: readonly string[], {from, to}: Pick<ResponsibilityTransfer, 'from' | 'to'>) => [
   ...new Set(auditors.map((each) => (each === from.officialId ? to!.officialId : each))),
 ]
 
-export async function passDraftItem(tx: Tx, {id, from, to, day}: Passing): Promise<void> {
-  const plan = stillHis(await draftItemsOf(tx.db, from.officialId, day), id)
-  const item = await items.locked(tx, id, null)
-  const {months, auditors: before} = listsOf(item)
+export async function handOverDraftPlanItem(tx: Tx, {id, from, to, day}: ResponsibilityTransfer): Promise<void> {
+  const plan = requireStillAssigned(await listAuditorDraftItems(tx.db, from.officialId, day), id)
+  const item = await annualPlanItems.locked(tx, id, null)
+  const {months, auditors: before} = parsePlanItemLists(item)
   const auditors = withSuccessor(before, {from, to})
-  await changeItem(tx, plan.planId, id, {...item, kind: item.kind as PlanItemValues['kind'], months, auditors})
+  await changeAnnualPlanItem(tx, plan.planId, id, {...item, kind: item.kind as PlanItemValues['kind'], months, auditors})
   const passed = [{...item, months, auditors: [to!.officialId]}]
-  const problems = await staffProblems(tx.db, plan, passed)
-  for (const message of await barWarnings(tx.db, plan, passed, tx.today)) problems.push({field: 'auditors', message})
+  const problems = await validatePlanStaffing(tx.db, plan, passed)
+  for (const message of await listBarredAuditorWarnings(tx.db, plan, passed, tx.today)) problems.push({field: 'auditors', message})
   if (problems.length > 0) throw invalid(problems)
 }
 
@@ -138,13 +138,13 @@ export async function passDraftItem(tx: Tx, {id, from, to, day}: Passing): Promi
  * Hands over an item of the approved plan without changing the signed plan. The item's engagement is opened with the
  * planned team, in which the successor replaces the departing auditor.
  */
-export async function passPlannedItem(tx: Tx, {id, from, to, day}: Passing): Promise<void> {
-  const item = stillHis(await plannedItemsOf(tx.db, from.officialId, day), id)
-  const engagementId = item.engagementId ?? (await openPlanned(tx, item.lineageId))
+export async function handOverApprovedPlanItem(tx: Tx, {id, from, to, day}: ResponsibilityTransfer): Promise<void> {
+  const item = requireStillAssigned(await listAuditorUnstaffedItems(tx.db, from.officialId, day), id)
+  const engagementId = item.engagementId ?? (await openPlannedEngagement(tx, item.lineageId))
   let role: 'lead' | 'member' = 'lead'
-  for (const officialId of withSuccessor(listsOf(item).auditors, {from, to}))
+  for (const officialId of withSuccessor(parsePlanItemLists(item).auditors, {from, to}))
     try {
-      await assignMember(tx, engagementId, {officialId, role, fromDay: day})
+      await assignTeamMember(tx, engagementId, {officialId, role, fromDay: day})
       role = 'member'
     } catch (error) {
       // Skips a planned colleague who has left or been barred since the plan was signed.
@@ -152,12 +152,12 @@ export async function passPlannedItem(tx: Tx, {id, from, to, day}: Passing): Pro
     }
 }
 
-export async function returnPlannedItem(tx: Tx, passing: Passing): Promise<void> {
-  const item = stillHis(await openedItemsOf(tx.db, passing.from.officialId), passing.id)
-  await returnPlace(tx, {...passing, id: item.engagementId}, listsOf(item).auditors)
+export async function restoreApprovedPlanItem(tx: Tx, passing: ResponsibilityTransfer): Promise<void> {
+  const item = requireStillAssigned(await listAuditorOpenedItems(tx.db, passing.from.officialId), passing.id)
+  await restoreTeamMembership(tx, {...passing, id: item.engagementId}, parsePlanItemLists(item).auditors)
 }
 
-export async function passTort(tx: Tx, {id, from, to, reason}: Passing): Promise<void> {
-  const {findingId, version} = stillHis(await tortsInChargeOf(tx.db, from.officialId), id)
-  await handOver(tx, findingId, {auditorId: to!.officialId, reason, version})
+export async function handOverTortToSuccessor(tx: Tx, {id, from, to, reason}: ResponsibilityTransfer): Promise<void> {
+  const {findingId, version} = requireStillAssigned(await listAssignedTortCases(tx.db, from.officialId), id)
+  await handOverTortCase(tx, findingId, {auditorId: to!.officialId, reason, version})
 }

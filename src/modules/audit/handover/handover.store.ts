@@ -1,7 +1,7 @@
 // Queries for the work that is assigned to an auditor. They do not check permissions.
 import type {Reader} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
-import {working} from '../planning/schedule/schedule.store.ts'
+import {unfinishedFieldworkStates} from '../planning/schedule/schedule.store.ts'
 import {unfinishedProcedures} from '../tasks/tasks.store.ts'
 
 const columns = [
@@ -12,15 +12,15 @@ const columns = [
   'engagement.fiscalYear',
 ] as const
 
-const underWay = (db: Reader) =>
+const selectActiveEngagements = (db: Reader) =>
   db
     .selectFrom('engagement')
     .select(columns)
     .where('engagement.state', 'not in', ['closed', 'cancelled'])
     .orderBy('engagement.id')
 
-export const placesOf = (db: Reader, officialId: string) =>
-  underWay(db)
+export const selectAuditorMemberships = (db: Reader, officialId: string) =>
+  selectActiveEngagements(db)
     .innerJoin('engagementMember as member', 'member.engagementId', 'engagement.id')
     .select('member.role')
     .where('member.officialId', '=', officialId)
@@ -29,24 +29,24 @@ export const placesOf = (db: Reader, officialId: string) =>
  * Lists an auditor's team memberships that last until `day` or later. A membership that was ended on its first day is
  * excluded.
  */
-export const placesFrom = (db: Reader, officialId: string, day: Day) =>
-  placesOf(db, officialId)
+export const listAuditorMembershipsFrom = (db: Reader, officialId: string, day: Day) =>
+  selectAuditorMemberships(db, officialId)
     .where((eb) =>
       eb.or([eb('toDay', 'is', null), eb.and([eb('toDay', '>=', day), eb('toDay', '>', eb.ref('fromDay'))])]),
     )
     .execute()
 
-export const slotsFrom = (db: Reader, officialId: string, day: Day) =>
-  underWay(db)
+export const listAuditorSlotsFrom = (db: Reader, officialId: string, day: Day) =>
+  selectActiveEngagements(db)
     .innerJoin('engagementSlot as slot', 'slot.engagementId', 'engagement.id')
     .select(['slot.id', 'slot.fromDay', 'slot.toDay'])
-    .where('engagement.state', 'in', working)
+    .where('engagement.state', 'in', unfinishedFieldworkStates)
     .where('slot.officialId', '=', officialId)
     .where('slot.toDay', '>=', day)
     .orderBy('slot.fromDay')
     .execute()
 
-export const proceduresOf = (db: Reader, officialId: string) =>
+export const listAssignedProcedures = (db: Reader, officialId: string) =>
   unfinishedProcedures(db)
     .select([...columns, 'auditProcedure.id', 'subject'])
     .where('auditProcedure.officialId', '=', officialId)
@@ -54,8 +54,8 @@ export const proceduresOf = (db: Reader, officialId: string) =>
     .orderBy('position')
     .execute()
 
-export const peerReviewsFrom = (db: Reader, accountId: string, day: Day) =>
-  underWay(db)
+export const listPeerReviewsFrom = (db: Reader, accountId: string, day: Day) =>
+  selectActiveEngagements(db)
     .innerJoin('engagementPeer as peer', 'peer.engagementId', 'engagement.id')
     .select('peer.id')
     .where('peer.accountId', '=', accountId)
@@ -63,7 +63,7 @@ export const peerReviewsFrom = (db: Reader, accountId: string, day: Day) =>
     .where((eb) => eb.or([eb('toDay', 'is', null), eb('toDay', '>=', day)]))
     .execute()
 
-export const tortsInChargeOf = (db: Reader, officialId: string) =>
+export const listAssignedTortCases = (db: Reader, officialId: string) =>
   db
     .selectFrom('tortCase')
     .innerJoin('finding', 'finding.id', 'tortCase.findingId')
@@ -74,7 +74,7 @@ export const tortsInChargeOf = (db: Reader, officialId: string) =>
     .orderBy('tortCase.id')
     .execute()
 
-const itemsNaming = (db: Reader, officialId: string, day?: Day) =>
+const selectAuditorPlanItems = (db: Reader, officialId: string, day?: Day) =>
   db
     .selectFrom('annualAuditPlan as plan')
     .innerJoin('planEdition as edition', 'edition.planId', 'plan.id')
@@ -86,15 +86,15 @@ const itemsNaming = (db: Reader, officialId: string, day?: Day) =>
     .orderBy('plan.fiscalYear')
     .orderBy('item.position')
 
-export const draftItemsOf = (db: Reader, officialId: string, day: Day) =>
-  itemsNaming(db, officialId, day).where('edition.state', '=', 'draft').execute()
+export const listAuditorDraftItems = (db: Reader, officialId: string, day: Day) =>
+  selectAuditorPlanItems(db, officialId, day).where('edition.state', '=', 'draft').execute()
 
 /**
  * Lists the plan items that name the auditor and have an active engagement. Searches every edition, because the plan
  * may have been amended since the handover.
  */
-export const openedItemsOf = (db: Reader, officialId: string) =>
-  itemsNaming(db, officialId)
+export const listAuditorOpenedItems = (db: Reader, officialId: string) =>
+  selectAuditorPlanItems(db, officialId)
     .innerJoin('engagement', (join) =>
       join.on((is) => is(is.fn.coalesce('engagement.planItemId', 'engagement.id'), '=', is.ref('item.lineageId'))),
     )
@@ -103,8 +103,8 @@ export const openedItemsOf = (db: Reader, officialId: string) =>
     .execute()
 
 /** Lists the items of the approved plan that name the auditor, have no team yet and were not cancelled. */
-export const plannedItemsOf = (db: Reader, officialId: string, day: Day) =>
-  itemsNaming(db, officialId, day)
+export const listAuditorUnstaffedItems = (db: Reader, officialId: string, day: Day) =>
+  selectAuditorPlanItems(db, officialId, day)
     .leftJoin('engagement', (join) =>
       join.on((is) => is(is.fn.coalesce('engagement.planItemId', 'engagement.id'), '=', is.ref('item.lineageId'))),
     )

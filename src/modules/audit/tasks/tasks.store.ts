@@ -2,16 +2,16 @@
 
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
-import {openStates} from '../follow-up/finding/follow-up/follow-up.ts'
-import {owingReply} from '../follow-up/finding/others/others.store.ts'
+import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
+import {selectFindingsOwingReply} from '../follow-up/finding/others/others.store.ts'
 import {presentAuditorIds} from '../planning/auditor/auditor.store.ts'
-import {working} from '../planning/schedule/schedule.store.ts'
+import {unfinishedFieldworkStates} from '../planning/schedule/schedule.store.ts'
 
-export type Me = {db: Reader; ability: Ability; accountId: string; officialId: string; today: Day}
+export type AuditorTaskContext = {db: Reader; ability: Ability; accountId: string; officialId: string; today: Day}
 
-type Member = Pick<Me, 'officialId' | 'today'>
+type Member = Pick<AuditorTaskContext, 'officialId' | 'today'>
 
-const over = ['closed', 'cancelled'] as const
+const endedStates = ['closed', 'cancelled'] as const
 
 /** Builds a query for the engagements whose team the auditor is on or will join. */
 const teams = (db: Reader, {officialId, today}: Member) =>
@@ -25,9 +25,9 @@ const teams = (db: Reader, {officialId, today}: Member) =>
 
 const teamRows = cachedQuery(teams)
 
-export const teamsOf = ({db, officialId, today}: Me) => teamRows(db, {officialId, today})
+export const listOwnAuditTeams = ({db, officialId, today}: AuditorTaskContext) => teamRows(db, {officialId, today})
 
-const led = cachedQuery(
+const ledEngagementsQuery = cachedQuery(
   (db: Reader, {rows, headed, ...member}: Member & {rows: SqlCondition; headed: SqlCondition}) => {
     const leading = teams(db, member).where('engagementMember.role', '=', 'lead')
     const slots = db.selectFrom('engagementSlot')
@@ -45,7 +45,7 @@ const led = cachedQuery(
       .where((where) =>
         where.or([where('engagement.id', 'in', leading), where.and([where('specialDueOn', 'is not', null), headed])]),
       )
-      .where('state', 'not in', over)
+      .where('state', 'not in', endedStates)
       .where(rows)
       .orderBy('id')
   },
@@ -55,8 +55,8 @@ const led = cachedQuery(
  * Lists the open engagements that the auditor leads, each with its first and last scheduled day. The chief audit
  * executive also gets all special audits that have a due date.
  */
-export const engagementsLed = ({db, ability, officialId, today}: Omit<Me, 'accountId'>) =>
-  led(db, {
+export const listLedEngagements = ({db, ability, officialId, today}: Omit<AuditorTaskContext, 'accountId'>) =>
+  ledEngagementsQuery(db, {
     rows: visible(ability, 'work', 'Engagement', 'engagement'),
     headed: visible(ability, 'lead', 'Engagement', 'engagement'),
     officialId,
@@ -68,7 +68,7 @@ export const unfinishedProcedures = (db: Reader) =>
   db
     .selectFrom('auditProcedure')
     .innerJoin('engagement', 'engagement.id', 'auditProcedure.engagementId')
-    .where('engagement.state', 'in', working)
+    .where('engagement.state', 'in', unfinishedFieldworkStates)
     .where((where) => {
       const papers = where
         .selectFrom('workingPaper')
@@ -99,15 +99,15 @@ const openProcedures = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCo
     .orderBy('position'),
 )
 
-export const proceduresToDo = ({db, ability, officialId}: Me) =>
+export const listOwnOpenProcedures = ({db, ability, officialId}: AuditorTaskContext) =>
   openProcedures(db, {rows: visible(ability, 'work', 'Engagement', 'engagement'), officialId})
 
-const leftBehind = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) => {
+const departedAuditorWorkQuery = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) => {
   const present = presentAuditorIds(db, today)
   return db
     .selectFrom('engagement as work')
     .select(['work.id', 'work.title'])
-    .where('work.state', 'not in', over)
+    .where('work.state', 'not in', endedStates)
     .where(rows)
     .where(({and, or, not, exists, ref, eb}) => {
       const id = ref('work.id')
@@ -128,7 +128,7 @@ const leftBehind = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; 
           exists(leads.where('officialId', 'not in', present)),
           not(exists(leading.where('officialId', 'in', present))),
         ]),
-        and([eb('work.state', 'in', working), exists(slots.where('officialId', 'not in', present))]),
+        and([eb('work.state', 'in', unfinishedFieldworkStates), exists(slots.where('officialId', 'not in', present))]),
         exists(procedures.where('officialId', 'not in', present)),
       ])
     })
@@ -139,8 +139,8 @@ const leftBehind = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; 
  * Lists the engagements whose lead role, future slots or unfinished procedures are assigned to someone who has left the
  * unit.
  */
-export const engagementsLeftBehind = ({db, ability, today}: Me) =>
-  leftBehind(db, {rows: visible(ability, 'lead', 'Engagement', 'work'), today})
+export const listEngagementsNeedingHandover = ({db, ability, today}: AuditorTaskContext) =>
+  departedAuditorWorkQuery(db, {rows: visible(ability, 'lead', 'Engagement', 'work'), today})
 
 export const presentAuditors = cachedQuery((db: Reader, {today}: {today: Day}) =>
   presentAuditorIds(db, today)
@@ -155,14 +155,14 @@ const unclearedNotes = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .innerJoin('reviewNote', 'reviewNote.paperId', 'workingPaper.id')
     .select(['reviewNote.id', 'paperId', 'notedBy', 'notedAt', 'answeredAt', 'reviewNote.engagementId'])
     .select(['workingPaper.reference', 'workingPaper.title', 'hands', 'engagement.title as engagementTitle'])
-    .where('engagement.state', 'not in', over)
+    .where('engagement.state', 'not in', endedStates)
     .where('clearedAt', 'is', null)
     .where(rows)
     .orderBy('reviewNote.id'),
 )
 
 /** Lists the uncleared review notes of open engagements. */
-export const openNotes = ({db, ability}: Me) =>
+export const listUnclearedReviewNotes = ({db, ability}: AuditorTaskContext) =>
   unclearedNotes(db, {rows: visible(ability, 'read', 'WorkingPaper', 'workingPaper')})
 
 const latestAnswers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
@@ -173,7 +173,7 @@ const latestAnswers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .select(['finding.id', 'finding.title', 'finding.source', 'engagement.title as engagementTitle'])
     .select(['finding.engagementId', 'answer.stance', 'answer.confirmedOn'])
     .where(rows)
-    .where('finding.state', 'in', openStates)
+    .where('finding.state', 'in', openFindingStates)
     .where('answer.confirmedOn', 'is not', null)
     .where('answer.repliedOn', 'is', null)
     .where((where) =>
@@ -208,7 +208,7 @@ const latestAnswers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
  * the auditors reply, and an agreement only until it is followed up or reported to the governor. The query does not
  * filter by the auditor's teams, because that would also scan their closed findings.
  */
-export const answersThatCame = ({db, ability}: Me) =>
+export const listPendingAgencyResponses = ({db, ability}: AuditorTaskContext) =>
   latestAnswers(db, {rows: visible(ability, 'follow-up', 'Finding', 'finding')})
 
 const proposedEditions = cachedQuery(
@@ -225,7 +225,7 @@ const proposedEditions = cachedQuery(
         'engagement.title as engagementTitle',
       ])
       .where('findingEdition.state', '=', 'proposed')
-      .where('finding.state', 'in', openStates)
+      .where('finding.state', 'in', openFindingStates)
       .where(rows)
       .where((where) =>
         where.or([
@@ -240,7 +240,7 @@ const proposedEditions = cachedQuery(
  * Lists the proposed amendments and withdrawals of findings. The chief audit executive gets all, and other auditors
  * those that they could confirm as the second person.
  */
-export const editionsProposed = ({db, ability, accountId}: Me) =>
+export const listProposedFindingEditions = ({db, ability, accountId}: AuditorTaskContext) =>
   proposedEditions(db, {
     rows: visible(ability, 'draft', 'Finding', 'finding'),
     issued: visible(ability, 'issue', 'Finding', 'finding'),
@@ -248,8 +248,8 @@ export const editionsProposed = ({db, ability, accountId}: Me) =>
   })
 
 const owedReplies = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  owingReply(db, rows).select(['id', 'title', 'source', 'sourceLetter', 'replyDueOn']),
+  selectFindingsOwingReply(db, rows).select(['id', 'title', 'source', 'sourceLetter', 'replyDueOn']),
 )
 
-export const repliesDue = ({db, ability}: Me) =>
+export const listOwedSourceReplies = ({db, ability}: AuditorTaskContext) =>
   owedReplies(db, {rows: visible(ability, 'inspect', 'Finding', 'finding')})

@@ -4,24 +4,24 @@ import {can, canSome} from '#core'
 import type {ReadTasks, Task} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {engagementPath} from '../fieldwork/engagement/engagement.ts'
-import {handsOf, paperPath, papersPath} from '../fieldwork/paper/working-paper.ts'
+import {workingPaperAuthorIds, workingPaperPath, workingPapersPath} from '../fieldwork/paper/working-paper.ts'
 import {programmePath} from '../fieldwork/programme/procedure.ts'
 import {teamPath} from '../fieldwork/team/team.ts'
-import {editionPath} from '../follow-up/finding/edition/edition.ts'
+import {findingEditionPath} from '../follow-up/finding/edition/edition.ts'
 import {findingPath} from '../follow-up/finding/finding.ts'
-import {tortsOf} from '../follow-up/tort/tort.store.ts'
-import {hasDamage, stages, tortPath} from '../follow-up/tort/tort.ts'
+import {listTortSummaries} from '../follow-up/tort/tort.store.ts'
+import {hasDamage, tortStages, tortPath} from '../follow-up/tort/tort.ts'
 import {
-  answersThatCame,
-  editionsProposed,
-  engagementsLed,
-  engagementsLeftBehind,
-  type Me,
-  openNotes,
+  listPendingAgencyResponses,
+  listProposedFindingEditions,
+  listLedEngagements,
+  listEngagementsNeedingHandover,
+  type AuditorTaskContext,
+  listUnclearedReviewNotes,
   presentAuditors,
-  proceduresToDo,
-  repliesDue,
-  teamsOf,
+  listOwnOpenProcedures,
+  listOwedSourceReplies,
+  listOwnAuditTeams,
 } from './tasks.store.ts'
 
 export const auditorTasks: ReadTasks = async ({db, clock}, {actor, ability}) => {
@@ -30,7 +30,7 @@ export const auditorTasks: ReadTasks = async ({db, clock}, {actor, ability}) => 
   const me = {db, ability, accountId, officialId: officialId ?? '', today: clock.today()}
   return (
     await Promise.all(
-      [replies, answers, editions, notes, procedures, engagements, leftBehind, torts].map((kind) => kind(me)),
+      [sourceReplyTasks, agencyResponseTasks, findingEditionTasks, reviewNoteTasks, procedureTasks, engagementTasks, handoverTasks, tortTasks].map((kind) => kind(me)),
     )
   ).flat()
 }
@@ -41,8 +41,8 @@ const message = (key: string, values: Record<string, string> = {}) => ({key: `my
  * Builds the tasks for engagements that the auditor leads. Depending on the status, the due date is the first scheduled
  * day, the last scheduled day, or the agency's response deadline.
  */
-async function engagements(me: Me): Promise<Task[]> {
-  return (await engagementsLed(me)).flatMap(({id, title, state, firstDay, lastDay, responseDueOn, ...row}) => {
+async function engagementTasks(me: AuditorTaskContext): Promise<Task[]> {
+  return (await listLedEngagements(me)).flatMap(({id, title, state, firstDay, lastDay, responseDueOn, ...row}) => {
     const begins = state === 'planned' || state === 'notified' || state === 'programme-approved'
     const stage = begins ? 'begins' : state === 'fieldwork' || state === 'response' ? state : null
     const dueOn = (stage && {begins: firstDay, fieldwork: lastDay, response: responseDueOn}[stage]) ?? null
@@ -68,23 +68,23 @@ async function engagements(me: Me): Promise<Task[]> {
   })
 }
 
-const isHead = ({ability}: Me) => canSome(ability, 'lead', 'Engagement')
+const isChiefAuditor = ({ability}: AuditorTaskContext) => canSome(ability, 'lead', 'Engagement')
 
-async function leftBehind(me: Me): Promise<Task[]> {
-  return (isHead(me) ? await engagementsLeftBehind(me) : []).map(({id, title}) => ({
+async function handoverTasks(me: AuditorTaskContext): Promise<Task[]> {
+  return (isChiefAuditor(me) ? await listEngagementsNeedingHandover(me) : []).map(({id, title}) => ({
     label: {key: 'auditHandover.task'},
     about: message('within', {title}),
     href: teamPath(id),
   }))
 }
 
-async function procedures(me: Me): Promise<Task[]> {
-  return (await proceduresToDo(me)).map(({id, engagementId, subject, title, dueOn, state, notifiedOn, paperId}) => ({
+async function procedureTasks(me: AuditorTaskContext): Promise<Task[]> {
+  return (await listOwnOpenProcedures(me)).map(({id, engagementId, subject, title, dueOn, state, notifiedOn, paperId}) => ({
     label: message('procedure'),
     about: message('partOf', {title: subject, of: title}),
     href: `${programmePath(engagementId)}#procedure-${id}`,
     ...(state === 'fieldwork' && {
-      form: paperId ? paperPath({engagementId, id: paperId}) : `${papersPath(engagementId)}/new?procedure=${id}`,
+      form: paperId ? workingPaperPath({engagementId, id: paperId}) : `${workingPapersPath(engagementId)}/new?procedure=${id}`,
     }),
     isAboutPublic: notifiedOn !== null,
     dueOn,
@@ -95,21 +95,21 @@ async function procedures(me: Me): Promise<Task[]> {
  * Builds the tasks for review notes. An unanswered note goes to the working paper's authors, or to the rest of the team
  * if they have left. An answered note goes to the reviewer who wrote it.
  */
-async function notes(me: Me): Promise<Task[]> {
-  const open = await openNotes(me)
+async function reviewNoteTasks(me: AuditorTaskContext): Promise<Task[]> {
+  const open = await listUnclearedReviewNotes(me)
   if (open.length === 0) return []
-  const [present, onTeam] = await Promise.all([presentAuditors(me.db, {today: me.today}), findingsOf(me)])
+  const [present, onTeam] = await Promise.all([presentAuditors(me.db, {today: me.today}), loadTeamCheck(me)])
   return open.flatMap((note) => {
     const {id, paperId, engagementId, reference, title, notedAt, answeredAt} = note
     const wrote = note.notedBy === me.accountId
-    const hands = handsOf(note)
-    const isOrphan = !present.some(({accountId}) => hands.includes(accountId ?? ''))
-    const isHis = hands.includes(me.accountId) || (isOrphan && onTeam(engagementId))
-    if (answeredAt === null ? wrote || !isHis : !wrote) return []
+    const authorIds = workingPaperAuthorIds(note)
+    const isOrphan = !present.some(({accountId}) => authorIds.includes(accountId ?? ''))
+    const isResponsible = authorIds.includes(me.accountId) || (isOrphan && onTeam(engagementId))
+    if (answeredAt === null ? wrote || !isResponsible : !wrote) return []
     return {
       label: message(answeredAt === null ? 'note' : 'noteAnswered'),
       about: message('partOf', {title: `${reference} ${title}`, of: note.engagementTitle}),
-      href: `${paperPath({engagementId, id: paperId})}#note-${id}`,
+      href: `${workingPaperPath({engagementId, id: paperId})}#note-${id}`,
       cameOn: bangkokDay(answeredAt ?? notedAt),
       ...(answeredAt === null && {notice: 'returned'}),
     }
@@ -120,14 +120,14 @@ async function notes(me: Me): Promise<Task[]> {
  * Returns a function that checks whether the auditor is on an engagement's team. It returns true for null, because a
  * finding without an engagement concerns every auditor.
  */
-async function findingsOf(me: Me): Promise<(engagementId: string | null) => boolean> {
-  const teams = await teamsOf(me)
+async function loadTeamCheck(me: AuditorTaskContext): Promise<(engagementId: string | null) => boolean> {
+  const teams = await listOwnAuditTeams(me)
   return (id) => id === null || teams.some(({engagementId}) => engagementId === id)
 }
 
-async function answers(me: Me): Promise<Task[]> {
-  const [came, onTeam] = await Promise.all([answersThatCame(me), findingsOf(me)])
-  return came
+async function agencyResponseTasks(me: AuditorTaskContext): Promise<Task[]> {
+  const [responses, onTeam] = await Promise.all([listPendingAgencyResponses(me), loadTeamCheck(me)])
+  return responses
     .filter(({engagementId}) => onTeam(engagementId))
     .map(({id, title, source, engagementTitle, stance, confirmedOn}) => ({
       label: message(stance === 'agree' ? 'answer' : 'objection'),
@@ -140,11 +140,11 @@ async function answers(me: Me): Promise<Task[]> {
     }))
 }
 
-async function editions(me: Me): Promise<Task[]> {
-  return (await editionsProposed(me)).map(({id, kind, title, engagementTitle, proposedOn}) => ({
+async function findingEditionTasks(me: AuditorTaskContext): Promise<Task[]> {
+  return (await listProposedFindingEditions(me)).map(({id, kind, title, engagementTitle, proposedOn}) => ({
     label: message(kind),
     about: message('partOf', {title, of: engagementTitle}),
-    href: editionPath(id),
+    href: findingEditionPath(id),
     kind: 'request',
     cameOn: proposedOn,
     notice: 'decide',
@@ -152,8 +152,8 @@ async function editions(me: Me): Promise<Task[]> {
 }
 
 /** Builds the tasks for replies owed to other audit bodies. Every auditor in the unit gets them. */
-async function replies(me: Me): Promise<Task[]> {
-  return (await repliesDue(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
+async function sourceReplyTasks(me: AuditorTaskContext): Promise<Task[]> {
+  return (await listOwedSourceReplies(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
     label: message('reply'),
     about: message('letter', {title, source, letter: sourceLetter ?? ''}),
     href: `${findingPath(id)}#letter`,
@@ -167,21 +167,21 @@ async function replies(me: Me): Promise<Task[]> {
  * or to all auditors if the finding has no engagement. The chief audit executive also gets cases that are unassigned or
  * overdue, or whose auditor is impaired or has left.
  */
-async function torts(me: Me): Promise<Task[]> {
-  const [open, onTeam] = await Promise.all([tortsOf(me.db, me.ability, 'open', me.today), findingsOf(me)])
-  const hasOthers = isHead(me) && open.some(({auditorId}) => auditorId && auditorId !== me.officialId)
+async function tortTasks(me: AuditorTaskContext): Promise<Task[]> {
+  const [open, onTeam] = await Promise.all([listTortSummaries(me.db, me.ability, 'open', me.today), loadTeamCheck(me)])
+  const hasOthers = isChiefAuditor(me) && open.some(({auditorId}) => auditorId && auditorId !== me.officialId)
   const present = hasOthers ? await presentAuditors(me.db, {today: me.today}) : null
   return open.flatMap((tort) => {
     const {auditorId, due} = tort
     const watches = can(me.ability, 'settle', 'TortCase', tort) && (auditorId === null || (due && due.on < me.today))
-    const his = tort.caseId === null ? onTeam(tort.engagementId) : auditorId === me.officialId
+    const isOwn = tort.caseId === null ? onTeam(tort.engagementId) : auditorId === me.officialId
     const reassigns = can(me.ability, 'reassign', 'TortCase', {unitId: tort.unitId, findingId: tort.id})
     const hasLeft = auditorId !== null && present?.every(({id}) => id !== auditorId)
-    if (!his && !watches && !reassigns && !hasLeft) return []
-    const [step, ...otherSteps] = tort.next && hasDamage(tort) ? stages[tort.next] : []
+    if (!isOwn && !watches && !reassigns && !hasLeft) return []
+    const [step, ...otherSteps] = tort.next && hasDamage(tort) ? tortStages[tort.next] : []
     // Whoever records the first step of a case takes charge of the case.
     const inCharge = {unitId: tort.unitId, findingId: tort.id, auditorId: tort.caseId ? auditorId : me.officialId}
-    const records = his && !reassigns && can(me.ability, 'edit', 'TortCase', inCharge)
+    const records = isOwn && !reassigns && can(me.ability, 'edit', 'TortCase', inCharge)
     return {
       label: message('tort'),
       about: hasLeft

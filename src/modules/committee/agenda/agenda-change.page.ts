@@ -2,31 +2,31 @@ import {can, type Deps} from '#core'
 import type {PersonalReader} from '#web'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingSubject} from '../meeting/meeting.ts'
-import {press} from '../meeting/press.ts'
-import {editionOf} from '../pack/read-pack.ts'
-import {unseenChanges} from './agenda-change.store.ts'
-import {changeMessage, changePath} from './agenda-change.ts'
+import {instantButton} from '../meeting/press.ts'
+import {currentPackEdition} from '../pack/read-pack.ts'
+import {listUnseenAgendaChanges} from './agenda-change.store.ts'
+import {agendaChangeMessage, changedAgendaItemPath} from './agenda-change.ts'
 
 /**
  * Builds the notice of agenda changes that a member has not acknowledged. Returns null if there are none, or if
  * `itemId` is given and none concerns that item.
  */
-export async function changesNotice(deps: Deps, row: MeetingRow, {ability, actor, t}: PersonalReader, itemId?: string) {
+export async function agendaChangesNotice(deps: Deps, row: MeetingRow, {ability, actor, t}: PersonalReader, itemId?: string) {
   if (row.state !== 'called' || actor.accountId === null || !can(ability, 'answer', meetingSubject, row)) return null
-  const changes = await unseenChanges(deps.db, ability, actor.accountId, row.id)
+  const changes = await listUnseenAgendaChanges(deps.db, ability, actor.accountId, row.id)
   const latest = changes.at(-1)
   if (!latest || (itemId && !changes.some((change) => change.itemId === itemId))) return null
   const items = changes.map((change) => {
-    const {key, values} = changeMessage(change)
-    return {text: t(key, values), href: changePath(change)}
+    const {key, values} = agendaChangeMessage(change)
+    return {text: t(key, values), href: changedAgendaItemPath(change)}
   })
   const action = `${meetingPath(row.id)}/changes/seen`
   return {
     title: t('pack.change.title'),
-    text: t('pack.change.text', {edition: await editionOf(deps, row)}),
+    text: t('pack.change.text', {edition: await currentPackEdition(deps, row)}),
     items: [...new Map(items.map((item) => [item.href + item.text, item])).values()],
-    seen: press({action, label: t('pack.form.seen.submit'), hidden: {upTo: latest.id}}, t),
+    seen: instantButton({action, label: t('pack.form.seen.submit'), hidden: {upTo: latest.id}}, t),
   }
 }
 
-export type ChangesNotice = Awaited<ReturnType<typeof changesNotice>>
+export type AgendaChangesNotice = Awaited<ReturnType<typeof agendaChangesNotice>>

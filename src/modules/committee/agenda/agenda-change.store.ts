@@ -1,7 +1,7 @@
 import {type Ability, cachedQuery, insertMany, type Reader, type SqlCondition, visible, type Writer} from '#core'
-import {itemSubject} from './agenda-item.ts'
+import {agendaItemSubject} from './agenda-item.ts'
 
-const unseen = (db: Reader, readable: SqlCondition, accountId: string) =>
+const selectUnseenChanges = (db: Reader, readable: SqlCondition, accountId: string) =>
   db
     .selectFrom('meeting')
     .innerJoin('agendaChange', 'agendaChange.meetingId', 'meeting.id')
@@ -16,15 +16,15 @@ const unseen = (db: Reader, readable: SqlCondition, accountId: string) =>
     .orderBy('agendaChange.id')
 
 /** Lists the changes to a called meeting's agenda that the user may read and has not acknowledged, oldest first. */
-export const unseenChanges = (db: Reader, ability: Ability, accountId: string, meetingId: string) =>
-  unseen(db, visible(ability, 'read', itemSubject, 'agendaItem'), accountId)
+export const listUnseenAgendaChanges = (db: Reader, ability: Ability, accountId: string, meetingId: string) =>
+  selectUnseenChanges(db, visible(ability, 'read', agendaItemSubject, 'agendaItem'), accountId)
     .where('meeting.id', '=', meetingId)
     .execute()
 
-type Ahead = {readable: SqlCondition; answers: SqlCondition; accountId: string; today: string}
+type UpcomingParams = {readable: SqlCondition; answers: SqlCondition; accountId: string; today: string}
 
-const ahead = cachedQuery((db: Reader, {readable, answers, accountId, today}: Ahead) =>
-  unseen(db, readable, accountId)
+const upcomingChangesQuery = cachedQuery((db: Reader, {readable, answers, accountId, today}: UpcomingParams) =>
+  selectUnseenChanges(db, readable, accountId)
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
     .select(['agendaItem.secrecy', 'committee.name as committeeName', 'committee.kind as committeeKind'])
     .where('meeting.heldOn', '>=', today)
@@ -32,15 +32,15 @@ const ahead = cachedQuery((db: Reader, {readable, answers, accountId, today}: Ah
 )
 
 /** Lists the unacknowledged agenda changes of all upcoming meetings in which the user has a seat. */
-export const unseenChangesAhead = (db: Reader, ability: Ability, accountId: string, today: string) =>
-  ahead(db, {
-    readable: visible(ability, 'read', itemSubject, 'agendaItem'),
+export const listUpcomingAgendaChanges = (db: Reader, ability: Ability, accountId: string, today: string) =>
+  upcomingChangesQuery(db, {
+    readable: visible(ability, 'read', agendaItemSubject, 'agendaItem'),
     answers: visible(ability, 'answer', 'Meeting', 'meeting'),
     accountId,
     today,
   })
 
-export const markSeen = (db: Writer, accountId: string, changes: readonly {id: string}[]) =>
+export const markAgendaChangesSeen = (db: Writer, accountId: string, changes: readonly {id: string}[]) =>
   insertMany(
     db,
     'agendaChangeSeen',

@@ -3,34 +3,34 @@ import type {Tx} from '#core'
 import {forbidden, type Message} from '#lib'
 import type {ReadTasks} from '#services/tasks'
 import {meetings} from '../meeting/meeting.store.ts'
-import {isInquiry} from '../meeting/meeting.ts'
-import {markSeen, unseenChanges, unseenChangesAhead} from './agenda-change.store.ts'
-import {itemPath} from './agenda-item.ts'
+import {isInquiryCommittee} from '../meeting/meeting.ts'
+import {markAgendaChangesSeen, listUnseenAgendaChanges, listUpcomingAgendaChanges} from './agenda-change.store.ts'
+import {agendaItemPath} from './agenda-item.ts'
 import type {AgendaChangeTable} from './tables.ts'
 
-export const changeMessage = ({kind, titleBefore, titleAfter}: AgendaChangeTable): Message => ({
+export const agendaChangeMessage = ({kind, titleBefore, titleAfter}: AgendaChangeTable): Message => ({
   key: `agenda.change.${kind === 'paperWithdrawn' && !titleBefore ? 'secretWithdrawn' : kind}`,
   values: {before: titleBefore ?? '', after: titleAfter ?? ''},
 })
 
-export const changePath = ({itemId, meetingId}: AgendaChangeTable): string => itemPath({id: itemId, meetingId})
+export const changedAgendaItemPath = ({itemId, meetingId}: AgendaChangeTable): string => agendaItemPath({id: itemId, meetingId})
 
 /** Builds one task on the Today page for each changed agenda item, describing its latest change. */
-export const changeTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
-  const changes = await unseenChangesAhead(db, ability, actor.accountId, clock.today())
+export const agendaChangeTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
+  const changes = await listUpcomingAgendaChanges(db, ability, actor.accountId, clock.today())
   // New attachments to an item that the member has not seen yet are reported as the new item.
-  const toldAs = (change: AgendaChangeTable) =>
+  const displayKind = (change: AgendaChangeTable) =>
     change.kind === 'papers' && changes.some(({itemId, kind}) => itemId === change.itemId && kind === 'added')
       ? 'added'
       : change.kind
   return [...new Map(changes.map((change) => [change.itemId, change])).values()].map((change) => ({
     label: {key: 'pack.change.tile', values: {committee: change.committeeName}},
-    about: changeMessage({...change, kind: toldAs(change)}),
-    href: changePath(change),
+    about: agendaChangeMessage({...change, kind: displayKind(change)}),
+    href: changedAgendaItemPath(change),
     notice: 'meeting',
     latest: change.id,
-    secret: change.secrecy !== 'open' || isInquiry(change),
-    unlisted: isInquiry(change),
+    secret: change.secrecy !== 'open' || isInquiryCommittee(change),
+    unlisted: isInquiryCommittee(change),
   }))
 }
 
@@ -38,12 +38,12 @@ export const changeTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
  * Marks a meeting's agenda changes as seen, up to the change with the ID `upTo`. Later changes were not on the member's
  * page, and stay unread.
  */
-export async function acknowledgeChanges(tx: Tx, meetingId: string, upTo: string): Promise<void> {
+export async function acknowledgeAgendaChanges(tx: Tx, meetingId: string, upTo: string): Promise<void> {
   const {accountId} = tx.actor
   await meetings.lockForUpdate(tx, meetingId, 'answer', null)
   if (accountId === null) throw forbidden()
-  const changes = await unseenChanges(tx.db, tx.ability, accountId, meetingId)
-  await markSeen(
+  const changes = await listUnseenAgendaChanges(tx.db, tx.ability, accountId, meetingId)
+  await markAgendaChangesSeen(
     tx.db,
     accountId,
     changes.filter(({id}) => id <= upTo),

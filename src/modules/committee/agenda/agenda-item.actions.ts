@@ -1,25 +1,25 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
-import {nameAndPost, officialsCalled, provinceOfUnit} from '#modules/personnel'
-import type {Concerned} from '#services/agenda-offers'
-import {kindOn} from '../committee/committee-kind.ts'
-import {committeeOf, meetings} from '../meeting/meeting.store.ts'
-import {isOver} from '../meeting/meeting.ts'
-import {seatsOn} from '../meeting/seat.store.ts'
+import {splitNameAndPositionNumber, findOfficialsByName, provinceOfUnit} from '#modules/personnel'
+import type {AffectedPerson} from '#services/agenda-offers'
+import {committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {loadCommitteeRef, meetings} from '../meeting/meeting.store.ts'
+import {isMeetingOver} from '../meeting/meeting.ts'
+import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
-import type {ItemInput} from './agenda-item.fields.ts'
-import {allItems, insertChange, items, partiesOf, setParties} from './agenda-item.store.ts'
-import {namesTyped} from './agenda-item.ts'
-import {findRecusals} from './recusal-finding.ts'
+import type {AgendaItemInput} from './agenda-item.fields.ts'
+import {listAllAgendaItems, insertAgendaChange, agendaItems, listAgendaItemParties, setAgendaItemParties} from './agenda-item.store.ts'
+import {parseNameLines} from './agenda-item.ts'
+import {syncItemRecusals} from './recusal-finding.ts'
 import type {AgendaChangeTable} from './tables.ts'
 
 /**
  * Locks a meeting for a change to its agenda.
  * @throws Refusal conflict: the meeting is over
  */
-export async function agendaOf(tx: Tx, meetingId: string): Promise<MeetingTable> {
+export async function lockMeetingAgenda(tx: Tx, meetingId: string): Promise<MeetingTable> {
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
-  if (isOver(meeting)) throw conflict('meeting.problem.over')
+  if (isMeetingOver(meeting)) throw conflict('meeting.problem.over')
   return meeting
 }
 
@@ -27,15 +27,15 @@ export async function agendaOf(tx: Tx, meetingId: string): Promise<MeetingTable>
  * Locks an agenda item for editing.
  * @throws Refusal not-found, forbidden; conflict: the item has changed meanwhile
  */
-export async function editableItem(tx: Tx, meetingId: string, id: string, version: number | null) {
-  const row = await items.lockForUpdate(tx, id, 'edit', null)
+export async function lockEditableAgendaItem(tx: Tx, meetingId: string, id: string, version: number | null) {
+  const row = await agendaItems.lockForUpdate(tx, id, 'edit', null)
   if (row.meetingId !== meetingId) throw notFound()
   if (version !== null) assertUnchanged(row, version)
   return row
 }
 
-async function waitingItem(tx: Tx, meetingId: string, id: string, version: number | null) {
-  const row = await editableItem(tx, meetingId, id, version)
+async function lockWaitingItem(tx: Tx, meetingId: string, id: string, version: number | null) {
+  const row = await lockEditableAgendaItem(tx, meetingId, id, version)
   if (row.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
   return row
 }
@@ -44,7 +44,7 @@ type Change = Pick<AgendaChangeTable, 'kind' | 'titleBefore' | 'titleAfter'>
 
 /** Records a change to an agenda item, so that members who already have the agenda are notified. */
 export const recordAgendaChange = (tx: Tx, {id, meetingId}: AgendaItemTable, change: Change) =>
-  insertChange(tx.db, {
+  insertAgendaChange(tx.db, {
     ...change,
     id: newId(),
     meetingId,
@@ -57,32 +57,32 @@ export const recordAgendaChange = (tx: Tx, {id, meetingId}: AgendaItemTable, cha
  * Parses the names of the people whom an item concerns, and matches them to officials.
  * @throws Refusal invalid at `parties`: several officials have the same name
  */
-export async function readParties(tx: Tx, unitId: string, text: string | null): Promise<Concerned[]> {
-  const typed = namesTyped(text)
+export async function resolveItemParties(tx: Tx, unitId: string, text: string | null): Promise<AffectedPerson[]> {
+  const typed = parseNameLines(text)
   if (typed.length === 0) return []
-  const called = await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), typed)
+  const called = await findOfficialsByName(tx.db, await provinceOfUnit(tx.db, unitId), typed)
   const problems: Problem[] = []
   const rows = typed.map((line) => {
-    const {name} = nameAndPost(line)
-    const meant = called.get(line) ?? []
-    if (meant.length > 1) {
-      const posts = meant.map((official) => `${official.name} (${official.positionNumber ?? '-'})`).join(', ')
+    const {name} = splitNameAndPositionNumber(line)
+    const matches = called.get(line) ?? []
+    if (matches.length > 1) {
+      const posts = matches.map((official) => `${official.name} (${official.positionNumber ?? '-'})`).join(', ')
       problems.push({field: 'parties', message: {key: 'agenda.problem.severalCalled', values: {name, posts}}})
     }
-    const [official] = meant
+    const [official] = matches
     return {officialId: official?.id ?? null, name: official?.name ?? name}
   })
   if (problems.length > 0) throw invalid(problems.slice(0, 1))
   return rows
 }
 
-const assertKind = (meeting: MeetingTable, kind: string, {kind: wanted}: ItemInput) => {
-  if (wanted !== null && !kindOn(kind, meeting.heldOn).itemKinds.includes(wanted))
+const assertKind = (meeting: MeetingTable, kind: string, {kind: wanted}: AgendaItemInput) => {
+  if (wanted !== null && !committeeRequirementsOn(kind, meeting.heldOn).itemKinds.includes(wanted))
     throw invalidField('kind', 'agenda.problem.notItsKind')
 }
 
 /** Asserts that an item which a department submitted as a secret disciplinary case keeps its type and stays secret. */
-function assertSecret({kind, secrecy}: ItemInput): void {
+function assertSecret({kind, secrecy}: AgendaItemInput): void {
   const wrong = [...(kind === 'serious-discipline' ? [] : ['kind']), ...(secrecy === 'open' ? ['secrecy'] : [])]
   if (wrong.length > 0) throw invalid(wrong.map((field) => ({field, message: {key: 'agenda.problem.staysSecret'}})))
 }
@@ -92,17 +92,17 @@ function assertSecret({kind, secrecy}: ItemInput): void {
  * @returns the item's ID
  * @throws Refusal conflict: the meeting is over
  */
-export const addItem = async (tx: Tx, meetingId: string, input: ItemInput): Promise<string> =>
-  addItemTo(tx, await agendaOf(tx, meetingId), input)
+export const addAgendaItem = async (tx: Tx, meetingId: string, input: AgendaItemInput): Promise<string> =>
+  addItemToLockedMeeting(tx, await lockMeetingAgenda(tx, meetingId), input)
 
 /**
  * Adds an item at the end of its part of the agenda. The caller must have locked the meeting and checked its status.
  */
-export async function addItemTo(tx: Tx, meeting: MeetingTable, input: ItemInput): Promise<string> {
-  const committee = await committeeOf(tx.db, meeting.committeeId)
+export async function addItemToLockedMeeting(tx: Tx, meeting: MeetingTable, input: AgendaItemInput): Promise<string> {
+  const committee = await loadCommitteeRef(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, input)
   const {parties, part, ...labels} = input
-  const people = await readParties(tx, meeting.unitId, parties)
+  const people = await resolveItemParties(tx, meeting.unitId, parties)
   return putOnAgenda(tx, meeting, {...labels, part: Number(part)}, people)
 }
 
@@ -116,10 +116,10 @@ export async function putOnAgenda(
   tx: Tx,
   meeting: MeetingTable,
   input: NewItem,
-  people: readonly Concerned[],
+  people: readonly AffectedPerson[],
 ): Promise<string> {
-  const row = await insertItem(tx, meeting, input, people, 'added')
-  await findRecusals(tx, row, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
+  const row = await appendAgendaItem(tx, meeting, input, people, 'added')
+  await syncItemRecusals(tx, row, await listSeatsOnDate(tx.db, meeting.committeeId, meeting.heldOn))
   return row.id
 }
 
@@ -127,90 +127,90 @@ export async function putOnAgenda(
  * Inserts an item at the end of its part of the agenda. Members who already have the agenda see it at once and are
  * notified.
  */
-export async function insertItem(
+export async function appendAgendaItem(
   tx: Tx,
   meeting: MeetingTable,
   input: NewItem,
-  people: readonly Concerned[],
+  people: readonly AffectedPerson[],
   verb: 'added' | 'carried-over',
 ): Promise<AgendaItemTable> {
   const {id: meetingId, committeeId, unitId} = meeting
-  const place = await lastPlace(tx, meeting, input.part)
+  const place = await nextPosition(tx, meeting, input.part)
   const toldOn = meeting.state === 'draft' ? null : tx.today
   const {secrecy = 'open'} = input
   const row = {...input, secrecy, meetingId, committeeId, unitId, place, toldOn, state: 'waiting'} as const
-  const concerned = people.length > 0 ? {after: {parties: namesOf(people)}} : {}
+  const concerned = people.length > 0 ? {after: {parties: joinPartyNames(people)}} : {}
   // No item permission is checked: anyone who may edit the meeting may add an item, including a chair who manages only
   // one item.
-  const item = await items.locked(tx, await items.add(tx, null, row, verb, concerned), null)
-  await setParties(tx.db, item.id, people)
+  const item = await agendaItems.locked(tx, await agendaItems.add(tx, null, row, verb, concerned), null)
+  await setAgendaItemParties(tx.db, item.id, people)
   if (toldOn !== null) await recordAgendaChange(tx, item, {kind: 'added', titleBefore: null, titleAfter: item.title})
   return item
 }
 
-export const namesOf = (people: readonly Concerned[]): string => people.map(({name}) => name).join(', ')
+export const joinPartyNames = (people: readonly AffectedPerson[]): string => people.map(({name}) => name).join(', ')
 
-const lastPlace = async (tx: Tx, {id}: MeetingTable, part: number): Promise<number> =>
-  Math.max(0, ...(await allItems(tx.db, id)).filter((item) => item.part === part).map(({place}) => place)) + 1
+const nextPosition = async (tx: Tx, {id}: MeetingTable, part: number): Promise<number> =>
+  Math.max(0, ...(await listAllAgendaItems(tx.db, id)).filter((item) => item.part === part).map(({place}) => place)) + 1
 
-export async function changeItem(
+export async function changeAgendaItem(
   tx: Tx,
   meetingId: string,
   id: string,
-  input: ItemInput,
+  input: AgendaItemInput,
   version: number,
 ): Promise<void> {
-  const meeting = await agendaOf(tx, meetingId)
-  const row = await waitingItem(tx, meetingId, id, version)
-  const committee = await committeeOf(tx.db, meeting.committeeId)
+  const meeting = await lockMeetingAgenda(tx, meetingId)
+  const row = await lockWaitingItem(tx, meetingId, id, version)
+  const committee = await loadCommitteeRef(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, input)
   const {parties, part, ...labels} = input
   if (row.sourceId !== null && row.kind === 'serious-discipline' && row.secrecy !== 'open') assertSecret(input)
   const moved = Number(part) !== row.part
   if (moved && row.toldOn !== null) throw invalidField('part', 'agenda.problem.numbersTold')
-  const people = await readParties(tx, meeting.unitId, parties)
-  const before = namesOf(await partiesOf(tx.db, [id]))
-  const after = namesOf(people)
-  const changes = {...labels, ...(moved && {part: Number(part), place: await lastPlace(tx, meeting, Number(part))})}
+  const people = await resolveItemParties(tx, meeting.unitId, parties)
+  const before = joinPartyNames(await listAgendaItemParties(tx.db, [id]))
+  const after = joinPartyNames(people)
+  const changes = {...labels, ...(moved && {part: Number(part), place: await nextPosition(tx, meeting, Number(part))})}
   const concerned = before === after ? {} : {before: {parties: before}, after: {parties: after}}
-  await items.change(tx, row, changes, 'changed', concerned)
-  await setParties(tx.db, id, people)
+  await agendaItems.change(tx, row, changes, 'changed', concerned)
+  await setAgendaItemParties(tx.db, id, people)
   const kind = row.title === labels.title ? 'reworded' : 'changed'
   if (row.toldOn !== null) await recordAgendaChange(tx, row, {kind, titleBefore: row.title, titleAfter: labels.title})
-  await findRecusals(tx, row, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
+  await syncItemRecusals(tx, row, await listSeatsOnDate(tx.db, meeting.committeeId, meeting.heldOn))
 }
 
 /**
  * Moves an item up or down within its part of a draft agenda.
  * @throws Refusal conflict: the notice has been sent, so the item numbers are fixed
  */
-export async function moveItem(tx: Tx, meetingId: string, id: string, to: 'up' | 'down'): Promise<void> {
-  const meeting = await agendaOf(tx, meetingId)
+export async function moveAgendaItem(tx: Tx, meetingId: string, id: string, to: 'up' | 'down'): Promise<void> {
+  const meeting = await lockMeetingAgenda(tx, meetingId)
   if (meeting.state !== 'draft') throw conflict('agenda.problem.numbersTold')
-  const row = await waitingItem(tx, meetingId, id, null)
-  const beside = (await allItems(tx.db, meetingId)).filter(
+  const row = await lockWaitingItem(tx, meetingId, id, null)
+  const siblings = (await listAllAgendaItems(tx.db, meetingId)).filter(
     ({part, state}) => part === row.part && state !== 'withdrawn',
   )
-  const other = beside[beside.findIndex((item) => item.id === id) + (to === 'up' ? -1 : 1)]
+  const other = siblings[siblings.findIndex((item) => item.id === id) + (to === 'up' ? -1 : 1)]
   if (!other) return
-  await items.change(tx, row, {place: other.place}, 'moved')
-  await items.update(tx, other, {place: row.place})
+  await agendaItems.change(tx, row, {place: other.place}, 'moved')
+  await agendaItems.update(tx, other, {place: row.place})
 }
 
-export async function withdrawItem(
+export async function withdrawAgendaItem(
   tx: Tx,
   meetingId: string,
   id: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  await agendaOf(tx, meetingId)
-  const row = await waitingItem(tx, meetingId, id, version)
-  await withdraw(tx, row, reason)
+  await lockMeetingAgenda(tx, meetingId)
+  const row = await lockWaitingItem(tx, meetingId, id, version)
+  await markAgendaItemWithdrawn(tx, row, reason)
 }
 
 /** Marks an agenda item as withdrawn, and notifies members who already have the agenda. */
-export async function withdraw(tx: Tx, item: AgendaItemTable, reason?: string): Promise<void> {
+export async function markAgendaItemWithdrawn(tx: Tx, item: AgendaItemTable, reason?: string): Promise<void> {
   const {title, toldOn} = item
-  await items.change(tx, item, {state: 'withdrawn'}, 'withdrawn', {before: {title}, ...(reason && {reason})})
+  await agendaItems.change(tx, item, {state: 'withdrawn'}, 'withdrawn', {before: {title}, ...(reason && {reason})})
   if (toldOn !== null) await recordAgendaChange(tx, item, {kind: 'withdrawn', titleBefore: title, titleAfter: null})
 }

@@ -1,21 +1,21 @@
 // The fields of an agenda item's forms.
 
-import {correctionReason, field, type Input, type Versioned} from '#web'
-import {choice, optionalText, ticked} from '#web/fields'
-import {itemKinds, parts, secrecies} from './agenda-item.ts'
+import {correctionReason, field, type Input, type VersionedInput} from '#web'
+import {choice, optionalText, requiredTickedIds} from '#web/fields'
+import {agendaItemKinds, agendaParts, agendaSecrecyLevels} from './agenda-item.ts'
 
-export const partField = field.custom(
+export const agendaPartField = field.custom(
   {
     kind: 'radios',
     label: 'agenda.field.part',
-    options: (t) => parts.map((value) => ({value, label: `${value} ${t(`agenda.part.${value}`)}`})),
+    options: (t) => agendaParts.map((value) => ({value, label: `${value} ${t(`agenda.part.${value}`)}`})),
   },
-  choice(parts),
+  choice(agendaParts),
 )
 
-export const itemFields = {
-  part: partField,
-  kind: field.select(itemKinds, 'agenda.kind', {help: 'agenda.field.kindHelp', optional: true, blank: 'agenda.noKind'}),
+export const agendaItemFields = {
+  part: agendaPartField,
+  kind: field.select(agendaItemKinds, 'agenda.kind', {help: 'agenda.field.kindHelp', optional: true, blank: 'agenda.noKind'}),
   title: field.text(240),
   background: field.prose(20_000, {optional: true, rows: 6}),
   proposal: field.prose(20_000, {optional: true}),
@@ -23,27 +23,27 @@ export const itemFields = {
     {kind: 'textarea', help: 'agenda.field.partiesHelp', optional: true, rows: 3},
     optionalText(60_000),
   ),
-  secrecy: field.radios(secrecies, 'agenda.secrecy', {help: 'agenda.field.secrecyHelp'}),
+  secrecy: field.radios(agendaSecrecyLevels, 'agenda.secrecy', {help: 'agenda.field.secrecyHelp'}),
 }
-export type ItemInput = Input<typeof itemFields>
+export type AgendaItemInput = Input<typeof agendaItemFields>
 
-export const noteFields = {text: field.textarea(20_000, {label: 'agenda.note.text', optional: true, rows: 10})}
-export type NoteInput = Versioned<typeof noteFields>
+export const privateNoteFields = {text: field.textarea(20_000, {label: 'agenda.note.text', optional: true, rows: 10})}
+export type PrivateNoteInput = VersionedInput<typeof privateNoteFields>
 
-export const givingFields = {
-  memberIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.members'}, ticked()),
+export const copyIssueFields = {
+  memberIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.members'}, requiredTickedIds()),
   givenOn: field.actDay({label: 'agenda.copy.givenOn'}),
 }
-export type GivingInput = Input<typeof givingFields>
+export type CopyIssueInput = Input<typeof copyIssueFields>
 
-export const returnFields = {
-  copyIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.many'}, ticked()),
+export const copyReturnFields = {
+  copyIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.many'}, requiredTickedIds()),
   returnedOn: field.actDay({label: 'agenda.copy.returnedOn'}),
 }
-export type ReturnInput = Input<typeof returnFields>
+export type CopyReturnInput = Input<typeof copyReturnFields>
 
 export const copyCorrectionFields = {
-  givenOn: givingFields.givenOn,
+  givenOn: copyIssueFields.givenOn,
   returnedOn: field.actDay({label: 'agenda.copy.returnedOn', optional: true}),
   remove: field.checkbox({label: 'agenda.copy.remove'}),
   reason: correctionReason,

@@ -1,30 +1,30 @@
 import type {Translate} from '#core'
-import {type History, historyModel} from '#services/history'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {confirmButton, type Panel, type PersonalReader, pdfjsUrl} from '#web'
-import {wasClosedWithoutVote, wasDealtWith} from '../correction/correction.ts'
-import {isFromPaper, isOver, meetingPath} from '../meeting/meeting.ts'
-import type {Sitting} from '../meeting/meeting-file.ts'
-import {mayEdit, meetingCrumbs} from '../meeting/meeting-reading.ts'
-import {itemBadge} from '../meeting/now.page.ts'
+import {wasClosedWithoutVote, wasItemDealtWith} from '../correction/correction.ts'
+import {isMeetingFromPaper, isMeetingOver, meetingPath} from '../meeting/meeting.ts'
+import type {LiveMeeting} from '../meeting/meeting-file.ts'
+import {canEditMeeting, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {agendaItemBadge} from '../meeting/now.page.ts'
 import {packPath} from '../pack/pack.ts'
-import {hasProceedings, itemInProceedings} from '../proceedings/proceedings.ts'
-import {takesTaskWhenNoted} from '../resolution/decided.ts'
-import {type DecisionRead, decisionOf} from '../resolution/resolution.page.ts'
+import {canRecordProceedings, proceedingsItemPath} from '../proceedings/proceedings.ts'
+import {canAddTaskToNotedItem} from '../resolution/decided.ts'
+import {type DecisionCardData, buildDecisionCard} from '../resolution/resolution.page.ts'
 import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
-import type {ChangesNotice} from './agenda-change.page.ts'
-import {itemPath} from './agenda-item.ts'
-import type {ShownEnclosure} from './enclosures.page.ts'
-import {copiesCard} from './item-copy.page.ts'
-import {goToPageForm, itemPages, type PageLabels} from './pack-page.ts'
-import {isOut} from './recusal.ts'
-import type {ItemCopyTable, KeeperRecusalTable} from './tables.ts'
+import type {AgendaChangesNotice} from './agenda-change.page.ts'
+import {agendaItemPath} from './agenda-item.ts'
+import type {EnclosureModel} from './enclosures.page.ts'
+import {itemCopiesCard} from './item-copy.page.ts'
+import {goToPageForm, itemPackPageRanges, type PageLabels} from './pack-page.ts'
+import {isRecusalActive} from './recusal.ts'
+import type {ItemCopyTable, SecretaryRecusalTable} from './tables.ts'
 
 /** Builds the navigation between agenda items: the list of items, and links to the previous and next item. */
-function turningOf({row, items, numbers}: Sitting, current: AgendaItemTable, t: Translate) {
+function buildItemNavigation({row, items, numbers}: LiveMeeting, current: AgendaItemTable, t: Translate) {
   const all = items
     .filter(({id, state}) => state !== 'withdrawn' || id === current.id)
     .map((item) => ({
-      href: itemPath(item),
+      href: agendaItemPath(item),
       number: numbers.get(item.id) ?? '',
       title: item.title,
       secrecy: item.secrecy === 'open' ? null : t(`agenda.secrecy.${item.secrecy}`),
@@ -39,36 +39,36 @@ function turningOf({row, items, numbers}: Sitting, current: AgendaItemTable, t: 
   }
 }
 
-export type ItemRead = DecisionRead & {
+export type AgendaItemPageData = DecisionCardData & {
   /** The reader's own note, which nobody else sees. */
   note: string | null
-  papers: readonly ShownEnclosure[]
+  papers: readonly EnclosureModel[]
   /** The link to the minutes that this item confirms, if any. */
   minutes: string | null
   pageLabels: PageLabels
-  changes: ChangesNotice
+  changes: AgendaChangesNotice
   copies: readonly ItemCopyTable[]
   parties: readonly ItemPartyTable[]
   /** Secretaries without a seat on the committee whom the item concerns. */
-  keepers: readonly KeeperRecusalTable[]
+  keepers: readonly SecretaryRecusalTable[]
   leaders: readonly {leaderId: string; officialId: string}[]
   from: {href: string; number: number; year: number; openedAt: string | null} | null
   /** Panels supplied by the department that submitted the item. */
   brought: Panel[]
   panels: Panel[]
-  history: History
+  history: RecordTimeline
 }
 
-export function itemPage(read: ItemRead, reader: PersonalReader) {
+export function agendaItemPage(read: AgendaItemPageData, reader: PersonalReader) {
   const {sitting, item, papers, from, panels, history} = read
   const {t} = reader
   const {row} = sitting
-  const canEdit = mayEdit(row, reader)
-  const prepares = canEdit && !isOver(row) && item.state === 'waiting'
-  const corrects = canEdit && wasDealtWith(item) && !read.confirmed
+  const canEdit = canEditMeeting(row, reader)
+  const prepares = canEdit && !isMeetingOver(row) && item.state === 'waiting'
+  const corrects = canEdit && wasItemDealtWith(item) && !read.confirmed
   const isRunning = row.state === 'open' && row.heldOn === reader.today
-  const path = itemPath(item)
-  const editsPapers = canEdit && !isOver(row)
+  const path = agendaItemPath(item)
+  const editsPapers = canEdit && !isMeetingOver(row)
   const removalOf = ({id, name}: {id: string; name: string}) =>
     confirmButton(
       {
@@ -82,7 +82,7 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
   return {
     title: item.title,
     crumbs: [...meetingCrumbs(row, t), {label: sitting.numbers.get(item.id) ?? item.title, href: null}],
-    badge: itemBadge(item.state, t),
+    badge: agendaItemBadge(item.state, t),
     lead: t('agenda.lead', {
       number: sitting.numbers.get(item.id) ?? '-',
       part: t(`agenda.part.${item.part}`),
@@ -94,7 +94,7 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
           label: t(from.openedAt ? 'agenda.from' : 'agenda.fromUnheld', {number: from.number, year: from.year}),
         }
       : null,
-    task: canEdit && takesTaskWhenNoted(item) ? `${path}/tasks` : null,
+    task: canEdit && canAddTaskToNotedItem(item) ? `${path}/tasks` : null,
     edit: prepares ? `${path}/edit` : null,
     menu: [
       ...(prepares ? [{label: t('agenda.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'}] : []),
@@ -105,11 +105,11 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
       ...(corrects && isRunning && wasClosedWithoutVote(item)
         ? [{label: t('correction.itemReopening.title'), href: `${path}/reopening`, icon: 'history'}]
         : []),
-      ...(canEdit && !read.confirmed && !isRunning && hasProceedings(row, reader.today) && item.state !== 'withdrawn'
+      ...(canEdit && !read.confirmed && !isRunning && canRecordProceedings(row, reader.today) && item.state !== 'withdrawn'
         ? [
             {
-              label: t(isOver(row) ? 'proceedings.correct' : 'proceedings.title'),
-              href: itemInProceedings(item),
+              label: t(isMeetingOver(row) ? 'proceedings.correct' : 'proceedings.title'),
+              href: proceedingsItemPath(item),
               icon: 'pencil',
             },
           ]
@@ -121,11 +121,11 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     proposal: item.proposal,
     withoutProposal: explainMissingProposal(read, t),
     minutes: read.minutes,
-    ...itemPages(item, read.pageLabels),
+    ...itemPackPageRanges(item, read.pageLabels),
     goToPage: goToPageForm(row.id, read.pageLabels),
     changes: read.changes,
-    turning: turningOf(sitting, item, t),
-    pack: isFromPaper(row) ? null : packPath(row.id),
+    turning: buildItemNavigation(sitting, item, t),
+    pack: isMeetingFromPaper(row) ? null : packPath(row.id),
     note: {text: read.note, edit: `${path}/note`, print: `${meetingPath(row.id)}/notes`},
     papers: papers.map((paper) => ({
       ...paper,
@@ -139,9 +139,9 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     addPapers: editsPapers ? `${path}/papers` : null,
     retitle: editsPapers && papers.length > 0 ? `${path}/papers/titles` : null,
     removals: editsPapers ? papers.map(removalOf) : [],
-    copies: canEdit ? copiesCard({row, item}, read.copies) : null,
-    concerned: canEdit ? concernedOf(read, reader) : null,
-    decision: decisionOf(read, canEdit, reader),
+    copies: canEdit ? itemCopiesCard({row, item}, read.copies) : null,
+    concerned: canEdit ? buildPartiesCard(read, reader) : null,
+    decision: buildDecisionCard(read, canEdit, reader),
     brought: read.brought,
     panels,
     ...historyModel(history),
@@ -149,21 +149,21 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
 }
 
 /** Says what a pending item without a proposal is for, and links to the next item that has a proposal. */
-function explainMissingProposal({sitting, item, papers}: ItemRead, t: Translate) {
-  if (item.proposal || isOver(sitting.row) || (item.state !== 'waiting' && item.state !== 'open')) return null
+function explainMissingProposal({sitting, item, papers}: AgendaItemPageData, t: Translate) {
+  if (item.proposal || isMeetingOver(sitting.row) || (item.state !== 'waiting' && item.state !== 'open')) return null
   const later = sitting.items.slice(sitting.items.findIndex(({id}) => id === item.id) + 1)
   const next = later.find(({proposal, state}) => proposal && state !== 'withdrawn')
   return {
     purpose: t(`agenda.withoutProposal.part.${item.part}`),
     isHeadingOnly: !item.background && !item.sourceSubject && papers.length === 0,
-    next: next ? {href: itemPath(next), number: sitting.numbers.get(next.id) ?? ''} : null,
+    next: next ? {href: agendaItemPath(next), number: sitting.numbers.get(next.id) ?? ''} : null,
   }
 }
 
 /** Builds the card with the people whom the item concerns and the recused members. Only the secretary sees it. */
-function concernedOf({sitting, item, parties, keepers, leaders}: ItemRead, {t}: PersonalReader) {
+function buildPartiesCard({sitting, item, parties, keepers, leaders}: AgendaItemPageData, {t}: PersonalReader) {
   const own = sitting.recusals.filter(({itemId}) => itemId === item.id)
-  const deals = !isOver(sitting.row) && (item.state === 'waiting' || item.state === 'open')
+  const deals = !isMeetingOver(sitting.row) && (item.state === 'waiting' || item.state === 'open')
   return {
     parties: parties.map(({name, officialId}) => ({name, note: officialId ? null : t('agenda.notOfficial')})),
     superiors: leaders.flatMap(({leaderId, officialId}) => {
@@ -172,26 +172,26 @@ function concernedOf({sitting, item, parties, keepers, leaders}: ItemRead, {t}: 
       if (!deals || !seat || !party || own.some(({memberId}) => memberId === seat.id)) return []
       return [t('room.perhapsSuperior', {name: seat.name, party: party.name})]
     }),
-    recuse: deals ? `${itemPath(item)}/recusals` : null,
+    recuse: deals ? `${agendaItemPath(item)}/recusals` : null,
     keepers: keepers
       .filter(({liftedAt}) => liftedAt === null)
       .map(({name, ground}) => t('agenda.keptByAnother', {name, ground: t(`meeting.ground.${ground}`)})),
     recusals: own.map((each) => {
       const name = sitting.seats.find(({id}) => id === each.memberId)?.name ?? ''
-      const standing = each.liftedAt !== null ? 'back' : each.kept === 1 ? 'kept' : 'out'
+      const status = each.liftedAt !== null ? 'back' : each.kept === 1 ? 'kept' : 'out'
       const votes = {for: each.keepVotesFor ?? 0, of: each.keepVotesOf ?? 0}
       return {
         name,
-        badge: {tone: standing === 'out' ? 'attention' : 'neutral', label: t(`room.recusal.${standing}`)},
+        badge: {tone: status === 'out' ? 'attention' : 'neutral', label: t(`room.recusal.${status}`)},
         ground: t(`meeting.ground.${each.ground}`),
         way: t(`room.way.${each.way}`),
         note: each.note,
         votes: each.keepVotesFor === null ? null : t('room.keepVotes', votes),
         lift:
-          deals && isOut(each) && !(each.way === 'found' && each.ground === 'party')
+          deals && isRecusalActive(each) && !(each.way === 'found' && each.ground === 'party')
             ? confirmButton(
                 {
-                  action: `${itemPath(item)}/recusals/${each.id}/lifting`,
+                  action: `${agendaItemPath(item)}/recusals/${each.id}/lifting`,
                   label: t('room.lift.label'),
                   what: t('room.lift.what', {name}),
                 },

@@ -1,17 +1,17 @@
 import {sql} from 'kysely'
 import {type Ability, can, entity, insertMany, type Reader, visible, type Writer} from '#core'
 import {newId} from '#lib'
-import type {Concerned} from '#services/agenda-offers'
+import type {AffectedPerson} from '#services/agenda-offers'
 import {meetingSubject} from '../meeting/meeting.ts'
 import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
-import {itemSubject} from './agenda-item.ts'
+import {agendaItemSubject} from './agenda-item.ts'
 import type {AgendaChangeTable} from './tables.ts'
 
 /** Fields in an item's history that only its editors may see. The rest of the history is visible to all its readers. */
-const forKeepers = new Set(['discussion', 'parties', 'copies'])
+const editorOnlyFields = new Set(['discussion', 'parties', 'copies'])
 
-export const items = entity('agendaItem', {
-  subject: itemSubject,
+export const agendaItems = entity('agendaItem', {
+  subject: agendaItemSubject,
   event: 'committee.agenda-item',
   name: 'title',
   page: {
@@ -20,8 +20,8 @@ export const items = entity('agendaItem', {
     table: 'agenda_item',
     confidential: true,
     fields: (ability, {subjectId, unitId}) => {
-      const canEdit = can(ability, 'edit', itemSubject, {id: subjectId, unitId})
-      return (field) => canEdit || !forKeepers.has(field)
+      const canEdit = can(ability, 'edit', agendaItemSubject, {id: subjectId, unitId})
+      return (field) => canEdit || !editorOnlyFields.has(field)
     },
   },
   unlogged: [
@@ -48,34 +48,34 @@ export const items = entity('agendaItem', {
   ],
 })
 
-const inOrder = (db: Reader, meetingId: string) =>
+const selectItemsInOrder = (db: Reader, meetingId: string) =>
   db.selectFrom('agendaItem').where('meetingId', '=', meetingId).orderBy('part').orderBy('place').orderBy('id')
 
 /** The items of the agenda that the reader may see. */
-export const visibleItems = (db: Reader, ability: Ability, meetingId: string): Promise<AgendaItemTable[]> =>
-  inOrder(db, meetingId)
+export const listVisibleAgendaItems = (db: Reader, ability: Ability, meetingId: string): Promise<AgendaItemTable[]> =>
+  selectItemsInOrder(db, meetingId)
     .selectAll()
     .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
     .execute()
 
-export const visibleItem = (
+export const findVisibleAgendaItem = (
   db: Reader,
   ability: Ability,
   meetingId: string,
   id: string,
 ): Promise<AgendaItemTable | undefined> =>
-  items.all(db, ability).where('id', '=', id).where('meetingId', '=', meetingId).executeTakeFirst()
+  agendaItems.all(db, ability).where('id', '=', id).where('meetingId', '=', meetingId).executeTakeFirst()
 
 /**
  * The positions of all items, from which their numbers are counted. Nothing else is read of items hidden from the
  * reader.
  */
-export const itemPlaces = (db: Reader, meetingId: string) =>
-  inOrder(db, meetingId).select(['id', 'part', 'place', 'state', 'toldOn', 'closedAt']).execute()
+export const listAgendaItemPositions = (db: Reader, meetingId: string) =>
+  selectItemsInOrder(db, meetingId).select(['id', 'part', 'place', 'state', 'toldOn', 'closedAt']).execute()
 
 /** Lists all items of a meeting without a permission check, for changes that affect the whole meeting. */
-export const allItems = (db: Reader, meetingId: string): Promise<AgendaItemTable[]> =>
-  inOrder(db, meetingId).selectAll().execute()
+export const listAllAgendaItems = (db: Reader, meetingId: string): Promise<AgendaItemTable[]> =>
+  selectItemsInOrder(db, meetingId).selectAll().execute()
 
 /**
  * Makes a meeting's items visible to members when the notice is sent. The items from which they were carried over
@@ -93,7 +93,7 @@ export async function markItemsAnnounced(db: Writer, meetingId: string, toldOn: 
   await db.updateTable('agendaItem').set({toldOn}).where('id', 'in', ids).where('toldOn', 'is', null).execute()
 }
 
-export const pendingItemsAbout = (db: Reader, subject: string, id: string): Promise<AgendaItemTable[]> =>
+export const listPendingItemsBySource = (db: Reader, subject: string, id: string): Promise<AgendaItemTable[]> =>
   db
     .selectFrom('agendaItem')
     .selectAll()
@@ -103,7 +103,7 @@ export const pendingItemsAbout = (db: Reader, subject: string, id: string): Prom
     .execute()
 
 /** Deferred items that are not on a later agenda yet. Items of a meeting that was held after `day` are left out. */
-export const leftUndecided = (db: Reader, committeeId: string, day: string): Promise<AgendaItemTable[]> =>
+export const listDeferredAgendaItems = (db: Reader, committeeId: string, day: string): Promise<AgendaItemTable[]> =>
   db
     .selectFrom('agendaItem')
     .selectAll('agendaItem')
@@ -130,7 +130,7 @@ export const leftUndecided = (db: Reader, committeeId: string, day: string): Pro
     .execute()
 
 /** The meetings from which these items were carried over, if the reader may see them. */
-export const carriedFrom = (db: Reader, ability: Ability, ids: readonly string[]) =>
+export const listCarryOverOrigins = (db: Reader, ability: Ability, ids: readonly string[]) =>
   ids.length === 0
     ? Promise.resolve([])
     : db
@@ -141,21 +141,21 @@ export const carriedFrom = (db: Reader, ability: Ability, ids: readonly string[]
         .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
         .execute()
 
-export const partiesOf = (db: Reader, itemIds: readonly string[]): Promise<ItemPartyTable[]> =>
+export const listAgendaItemParties = (db: Reader, itemIds: readonly string[]): Promise<ItemPartyTable[]> =>
   itemIds.length === 0
     ? Promise.resolve([])
     : db.selectFrom('itemParty').selectAll().where('itemId', 'in', itemIds).orderBy('id').execute()
 
-export async function setParties(db: Writer, itemId: string, people: readonly Concerned[]): Promise<void> {
+export async function setAgendaItemParties(db: Writer, itemId: string, people: readonly AffectedPerson[]): Promise<void> {
   await db.deleteFrom('itemParty').where('itemId', '=', itemId).execute()
   const rows = people.map(({officialId, name}) => ({id: newId(), itemId, officialId, name}))
   await insertMany(db, 'itemParty', rows)
 }
 
-export const insertChange = (db: Writer, row: AgendaChangeTable) => db.insertInto('agendaChange').values(row).execute()
+export const insertAgendaChange = (db: Writer, row: AgendaChangeTable) => db.insertInto('agendaChange').values(row).execute()
 
 /** Changes since the notice to items that the reader may see, the newest first. */
-export const visibleChanges = (db: Reader, ability: Ability, meetingId: string): Promise<AgendaChangeTable[]> =>
+export const listVisibleAgendaChanges = (db: Reader, ability: Ability, meetingId: string): Promise<AgendaChangeTable[]> =>
   db
     .selectFrom('agendaChange')
     .innerJoin('agendaItem', 'agendaItem.id', 'agendaChange.itemId')
@@ -165,11 +165,11 @@ export const visibleChanges = (db: Reader, ability: Ability, meetingId: string):
     .orderBy('agendaChange.id', 'desc')
     .execute()
 
-export async function changeCount(db: Reader, meetingId: string): Promise<number> {
+export async function countAgendaChanges(db: Reader, meetingId: string): Promise<number> {
   return (await db.selectFrom('agendaChange').select('id').where('meetingId', '=', meetingId).execute()).length
 }
 
-export const visibleItemIds = (db: Reader, ability: Ability) =>
+export const visibleAgendaItemIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('agendaItem')
     .select('agendaItem.id')
@@ -178,7 +178,7 @@ export const visibleItemIds = (db: Reader, ability: Ability) =>
 /**
  * Lists the committee's agenda items that confirm minutes, each with its status and whether its resolution was carried.
  */
-export const confirmationItems = (db: Reader, committeeId: string) =>
+export const listMinutesConfirmationItems = (db: Reader, committeeId: string) =>
   db
     .selectFrom('agendaItem')
     .leftJoin('resolution', 'resolution.itemId', 'agendaItem.id')
@@ -187,7 +187,7 @@ export const confirmationItems = (db: Reader, committeeId: string) =>
     .where('agendaItem.sourceSubject', '=', meetingSubject)
     .execute()
 
-export const meetingsHeldBy = (db: Reader, committeeId: string, day: string) =>
+export const listEndedMeetingsUpTo = (db: Reader, committeeId: string, day: string) =>
   db
     .selectFrom('meeting')
     .leftJoin('minutes', 'minutes.meetingId', 'meeting.id')

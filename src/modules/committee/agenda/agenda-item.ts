@@ -5,24 +5,24 @@ import {readJson} from '#lib'
 import {meetingPath} from '../meeting/meeting.ts'
 import type {AgendaItemTable, ItemState} from '../tables.ts'
 
-export const itemSubject = 'AgendaItem'
+export const agendaItemSubject = 'AgendaItem'
 
 export const readEnclosuresJob = 'committee.read-enclosures'
 
-export const itemPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+export const agendaItemPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
   `${meetingPath(meetingId)}/items/${id}`
 
 /** The five parts of an agenda. Their labels are the messages `agenda.part.<part>`. */
-export const parts = ['1', '2', '3', '4', '5'] as const
+export const agendaParts = ['1', '2', '3', '4', '5'] as const
 
 /**
  * The secrecy levels of the Regulation on Official Secrets (SB-08). Their labels are the messages
  * `agenda.secrecy.<secrecy>`.
  */
-export const secrecies = ['open', 'secret', 'very-secret', 'top-secret'] as const
+export const agendaSecrecyLevels = ['open', 'secret', 'very-secret', 'top-secret'] as const
 
 /** The types of agenda item that have a model resolution. Each type of committee may deal with only some of them. */
-export const itemKinds = [
+export const agendaItemKinds = [
   'guideline',
   'serious-discipline',
   'removal',
@@ -34,7 +34,7 @@ export const itemKinds = [
   'ethics-complaint',
 ] as const
 
-export const itemTones = {
+export const agendaItemTones = {
   waiting: 'neutral',
   open: 'attention',
   noted: 'good',
@@ -43,13 +43,13 @@ export const itemTones = {
   withdrawn: 'neutral',
 } as const satisfies Record<ItemState, string>
 
-export type Placed = Pick<AgendaItemTable, 'id' | 'part' | 'place' | 'state' | 'toldOn'>
+export type AgendaItemPosition = Pick<AgendaItemTable, 'id' | 'part' | 'place' | 'state' | 'toldOn'>
 
 /**
  * Numbers the items, such as `4.2`. An item withdrawn before the notice gets no number. After the notice a withdrawn
  * item keeps its number, so that everybody in the room means the same item by it.
  */
-export function itemNumbers(items: readonly Placed[]): Map<string, string> {
+export function numberAgendaItems(items: readonly AgendaItemPosition[]): Map<string, string> {
   const counted = items
     .filter(({state, toldOn}) => state !== 'withdrawn' || toldOn !== null)
     .sort((a, b) => a.part - b.part || a.place - b.place || (a.id < b.id ? -1 : 1))
@@ -65,9 +65,9 @@ export function itemNumbers(items: readonly Placed[]): Map<string, string> {
 
 type WithGaps = {enclosureGaps?: string | null}
 
-const gapsOf = ({enclosureGaps}: WithGaps): number[] => readJson<number[]>(enclosureGaps ?? '[]')
+const parseEnclosureGaps = ({enclosureGaps}: WithGaps): number[] => readJson<number[]>(enclosureGaps ?? '[]')
 const enclosurePlace = (item: WithGaps, at: number) =>
-  gapsOf(item).reduce((place, gap) => (gap <= place ? place + 1 : place), at + 1)
+  parseEnclosureGaps(item).reduce((place, gap) => (gap <= place ? place + 1 : place), at + 1)
 
 /**
  * Formats an enclosure's number, such as `4.1-2` for the second enclosure of item 4.1. The number does not change if an
@@ -76,9 +76,9 @@ const enclosurePlace = (item: WithGaps, at: number) =>
 export const enclosureNumber = (item: WithGaps, itemNumber: string, at: number): string =>
   `${itemNumber}-${enclosurePlace(item, at)}`
 
-export const gapsWithout = (item: WithGaps, at: number): string =>
-  JSON.stringify([...gapsOf(item), enclosurePlace(item, at)].sort((a, b) => a - b))
+export const enclosureGapsAfterRemoval = (item: WithGaps, at: number): string =>
+  JSON.stringify([...parseEnclosureGaps(item), enclosurePlace(item, at)].sort((a, b) => a - b))
 
 /** Splits text with one name per line into a list of distinct names. */
-export const namesTyped = (text: string | null): string[] =>
+export const parseNameLines = (text: string | null): string[] =>
   [...new Set((text ?? '').split('\n').map((line) => line.trim()))].filter(Boolean)

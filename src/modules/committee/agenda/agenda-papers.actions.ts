@@ -2,7 +2,7 @@ import type {Tx} from '#core'
 import {conflict, invalidField, type Keys, notFound, orNotFound} from '#lib'
 import {allFileKinds} from '#lib/file-kinds'
 import {
-  earlierVersions,
+  listEarlierFileVersions,
   fileById,
   filesOfRecord,
   fileTitle,
@@ -10,14 +10,14 @@ import {
   replaceFile,
   retitleFile,
   storeFile,
-  typedTitle,
+  readCustomFileTitle,
 } from '#services/files'
 import type {Upload} from '#web'
-import {agendaOf, editableItem, recordAgendaChange} from './agenda-item.actions.ts'
-import {items} from './agenda-item.store.ts'
-import {itemSubject} from './agenda-item.ts'
-import {enclosureSource} from './agenda-search.store.ts'
-import {laterItems, leaveEnclosureGap} from './papers.store.ts'
+import {lockMeetingAgenda, lockEditableAgendaItem, recordAgendaChange} from './agenda-item.actions.ts'
+import {agendaItems} from './agenda-item.store.ts'
+import {agendaItemSubject} from './agenda-item.ts'
+import {enclosureSearchSource} from './agenda-search.store.ts'
+import {listLaterCarriedItems, leaveEnclosureGap} from './papers.store.ts'
 
 /**
  * Attaches files to an agenda item, and to any pending item to which it was carried over. The files of a secret item
@@ -25,7 +25,7 @@ import {laterItems, leaveEnclosureGap} from './papers.store.ts'
  * @returns the IDs of the item's new files
  * @throws Refusal invalid at `files`
  */
-export async function addAttachments(
+export async function addAgendaAttachments(
   tx: Tx,
   keys: Pick<Keys, 'file'>,
   meetingId: string,
@@ -33,14 +33,14 @@ export async function addAttachments(
   uploads: readonly (Upload & {title?: string | null})[],
   {isNew = false} = {},
 ): Promise<string[]> {
-  await agendaOf(tx, meetingId)
-  const row = await editableItem(tx, meetingId, id, null)
+  await lockMeetingAgenda(tx, meetingId)
+  const row = await lockEditableAgendaItem(tx, meetingId, id, null)
   if (uploads.length === 0) throw invalidField('files', 'form.required')
-  const later = await laterItems(tx.db, id)
+  const later = await listLaterCarriedItems(tx.db, id)
   const sealing = [row, ...later].every(({secrecy}) => secrecy === 'open') ? {} : {sealWith: keys}
   const ids: string[] = []
   for (const item of [row, ...later.filter(({state}) => state === 'waiting')]) {
-    const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId}
+    const owner = {subject: agendaItemSubject, subjectId: item.id, unitId: item.unitId}
     for (const {name, title = null, bytes} of uploads)
       ids.push(await storeFile(tx, {name, title, bytes, ...owner, field: 'files', kinds: allFileKinds, ...sealing}))
     // A new item has just been announced, so its files need no separate notification.
@@ -53,21 +53,21 @@ export async function addAttachments(
 /**
  * Changes the titles of an item's attachments. Each `key` is a file ID. Members get one notification for all changes.
  */
-export async function retitleAttachments(
+export async function retitleAgendaAttachments(
   tx: Tx,
   keys: Keys,
   {meetingId, id, version}: {meetingId: string; id: string; version: number},
   titles: readonly {key: string; title: string | null}[],
 ): Promise<void> {
-  await agendaOf(tx, meetingId)
-  const row = await editableItem(tx, meetingId, id, version)
+  await lockMeetingAgenda(tx, meetingId)
+  const row = await lockEditableAgendaItem(tx, meetingId, id, version)
   const changed: {subject: string; subjectId: string}[] = []
   for (const {key, title} of titles)
     if (await retitleFile(tx, keys, key, title)) changed.push({subject: 'File', subjectId: key})
   if (changed.length === 0) return
   // Increments the item's version, so that a form opened earlier cannot restore the old titles.
-  await items.update(tx, row, {})
-  await enclosureSource.index?.follow(tx, changed)
+  await agendaItems.update(tx, row, {})
+  await enclosureSearchSource.index?.follow(tx, changed)
   if (row.toldOn !== null)
     await recordAgendaChange(tx, row, {kind: 'paperRetitled', titleBefore: row.title, titleAfter: row.title})
 }
@@ -76,24 +76,24 @@ export async function retitleAttachments(
  * Replaces an attachment with a corrected file, and keeps the old file as an earlier version.
  * @returns the new file's ID
  */
-export async function replaceAttachment(
+export async function replaceAgendaAttachment(
   tx: Tx,
   keys: Keys,
   {meetingId, id, file}: {meetingId: string; id: string; file: string},
   {name, bytes}: Upload,
 ): Promise<string> {
-  await agendaOf(tx, meetingId)
-  const row = await editableItem(tx, meetingId, id, null)
+  await lockMeetingAgenda(tx, meetingId)
+  const row = await lockEditableAgendaItem(tx, meetingId, id, null)
   const old = await fileById(tx.db, file)
-  if (old?.subject !== itemSubject || old.subjectId !== id) throw notFound()
+  if (old?.subject !== agendaItemSubject || old.subjectId !== id) throw notFound()
   if (old.replacedBy) throw conflict('pack.problem.replaced')
   // Not allowed after a carry-over, because the later item's own copy of the file would stay uncorrected.
-  if ((await laterItems(tx.db, id)).length > 0) throw conflict('pack.problem.carriedOver')
+  if ((await listLaterCarriedItems(tx.db, id)).length > 0) throw conflict('pack.problem.carriedOver')
   const sealing = row.secrecy !== 'open' || old.sealed ? {sealWith: keys} : {}
   const fileId = await replaceFile(tx, old, {
     name,
     // After the notice, the file keeps the title that members saw on the agenda.
-    title: row.toldOn === null ? typedTitle(keys, old) : fileTitle({keys}, old),
+    title: row.toldOn === null ? readCustomFileTitle(keys, old) : fileTitle({keys}, old),
     bytes,
     field: 'file',
     kinds: allFileKinds,
@@ -108,16 +108,16 @@ export async function replaceAttachment(
  * Removes an attachment with its earlier versions, and notifies members who already have the agenda. An earlier version
  * can be removed on its own, without a notification.
  */
-export async function removeAttachment(
+export async function removeAgendaAttachment(
   tx: Tx,
   {meetingId, id, file}: {meetingId: string; id: string; file: string},
 ): Promise<void> {
-  await agendaOf(tx, meetingId)
-  const row = await editableItem(tx, meetingId, id, null)
-  const files = await filesOfRecord(tx.db, itemSubject, id)
+  await lockMeetingAgenda(tx, meetingId)
+  const row = await lockEditableAgendaItem(tx, meetingId, id, null)
+  const files = await filesOfRecord(tx.db, agendaItemSubject, id)
   const attachment = orNotFound(files.find((each) => each.id === file))
   await leaveEnclosureGap(tx.db, id, file)
-  for (const each of [attachment, ...earlierVersions(files, attachment)]) await removeFile(tx, each.id)
+  for (const each of [attachment, ...listEarlierFileVersions(files, attachment)]) await removeFile(tx, each.id)
   if (attachment.replacedBy) return
   // The name of an encrypted file must never be stored in plain text.
   const titleBefore = attachment.sealed ? null : (attachment.title ?? attachment.name)

@@ -10,14 +10,14 @@ export const titledFileFields = {
 }
 type TitledFiles = Input<typeof titledFileFields>
 
-const linesOf = (text: string | null = null) => text?.split(/\n+/) ?? []
+const splitLines = (text: string | null = null) => text?.split(/\n+/) ?? []
 
 /**
  * Validates the attachments' titles. There must be one line per file or none at all, because a missing line could give
  * a title to the wrong file.
  */
-export function titleProblems({files = [], fileTitles}: Partial<TitledFiles>): Problem[] {
-  const titles = linesOf(fileTitles)
+export function validateAttachmentTitles({files = [], fileTitles}: Partial<TitledFiles>): Problem[] {
+  const titles = splitLines(fileTitles)
   const line = titles.find(({length}) => length > maxTitle)?.slice(0, 30)
   if (line) return [{field: 'fileTitles', message: {key: 'form.lineTooLong', values: {line, max: maxTitle}}}]
   if (titles.length === 0 || files.length === 0 || titles.length === files.length) return []
@@ -25,11 +25,11 @@ export function titleProblems({files = [], fileTitles}: Partial<TitledFiles>): P
   return [{field: 'fileTitles', message: {key: 'agenda.titles.oneEach', values}}]
 }
 
-export const withTitles = ({files, fileTitles}: TitledFiles) =>
-  files.map((file, at) => ({...file, title: linesOf(fileTitles)[at] ?? null}))
+export const pairFilesWithTitles = ({files, fileTitles}: TitledFiles) =>
+  files.map((file, at) => ({...file, title: splitLines(fileTitles)[at] ?? null}))
 
 /** Builds one title field for each attachment. `names` maps file IDs to file names. */
-export function titleRows(names: ReadonlyMap<string, string>) {
+export function attachmentTitleRows(names: ReadonlyMap<string, string>) {
   const keys = [...names.keys()]
   return field.rows({
     keys,

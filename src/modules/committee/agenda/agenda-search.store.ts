@@ -1,12 +1,12 @@
 // The search sources for agendas: items by title and text, and enclosures by name and text.
 import {type Ability, canSome, type Reader, translator, visible} from '#core'
-import {plainTitle, searchKey} from '#services/files'
-import {indexed, type Source} from '#services/search'
+import {fileTitleOrName, toFileSearchKey} from '#services/files'
+import {createIndexedSource, type SearchSource} from '#services/search'
 import {bangkokDay} from '#thai'
 import {meetingSubject} from '../meeting/meeting.ts'
-import {pageLabelsOf} from '../pack/pack.store.ts'
-import {itemPath, itemSubject} from './agenda-item.ts'
-import {pageAnchor, pageName} from './pack-page.ts'
+import {loadPackPageLabels} from '../pack/pack.store.ts'
+import {agendaItemPath, agendaItemSubject} from './agenda-item.ts'
+import {enclosurePageAnchor, formatEnclosurePage} from './pack-page.ts'
 
 const itemsOfMeetings = (db: Reader) =>
   db
@@ -16,33 +16,33 @@ const itemsOfMeetings = (db: Reader) =>
     .select(['agendaItem.meetingId', 'agendaItem.title', 'number', 'year', 'committee.name as committeeName'])
     .where('agendaItem.state', '<>', 'withdrawn')
 
-export const nameOf = ({committeeName, number, year}: {committeeName: string; number: number; year: number}) =>
+export const formatMeetingSearchLabel = ({committeeName, number, year}: {committeeName: string; number: number; year: number}) =>
   `${committeeName} ${number}/${year}`
 
 const forReadersOfItem = {
-  may: (ability: Ability) => canSome(ability, 'read', itemSubject),
-  readable: (ability: Ability) => visible(ability, 'read', itemSubject, 'agendaItem'),
+  may: (ability: Ability) => canSome(ability, 'read', agendaItemSubject),
+  readable: (ability: Ability) => visible(ability, 'read', agendaItemSubject, 'agendaItem'),
 }
 
-export const itemSource = indexed({
+export const agendaItemSearchSource = createIndexedSource({
   kind: 'items',
   part: 17,
   table: 'agendaItem',
   rows: (db: Reader) => itemsOfMeetings(db).select(['agendaItem.id', 'background', 'proposal', 'heldOn']),
-  follows: {[itemSubject]: 'agendaItem.id', [meetingSubject]: 'agendaItem.meetingId'},
+  follows: {[agendaItemSubject]: 'agendaItem.id', [meetingSubject]: 'agendaItem.meetingId'},
   texts: ({title, background, proposal}) => [title, background, proposal],
   erasable: true,
   day: ({heldOn}) => heldOn,
   ...forReadersOfItem,
-  show: (row) => ({href: itemPath(row), title: row.title, under: nameOf(row)}),
+  show: (row) => ({href: agendaItemPath(row), title: row.title, under: formatMeetingSearchLabel(row)}),
 })
 
 /**
  * Returns the index of the first page that contains the most search terms, or -1. A term that spans two pages counts
  * for the first.
  */
-function pageWith(pages: readonly string[], words: readonly string[]): number {
-  const keys = pages.map(searchKey)
+function findBestMatchingPage(pages: readonly string[], words: readonly string[]): number {
+  const keys = pages.map(toFileSearchKey)
   const begins = (word: string, at: number) =>
     `${keys[at]}${keys[at + 1]?.slice(0, word.length - 1) ?? ''}`.includes(word)
   const counts = keys.map((_, at) => words.filter((word) => begins(word, at)).length)
@@ -53,13 +53,13 @@ function pageWith(pages: readonly string[], words: readonly string[]): number {
  * The search source for enclosures. It searches the text stored with the file instead of a copy in the index, so
  * nothing remains when the file is encrypted or deleted.
  */
-const enclosures = indexed({
+const enclosures = createIndexedSource({
   kind: 'enclosures',
   part: 18,
   table: 'file',
   rows: (db: Reader) =>
     itemsOfMeetings(db)
-      .innerJoin('file', (on) => on.onRef('file.subjectId', '=', 'agendaItem.id').on('file.subject', '=', itemSubject))
+      .innerJoin('file', (on) => on.onRef('file.subjectId', '=', 'agendaItem.id').on('file.subject', '=', agendaItemSubject))
       .innerJoin('fileRendition', 'fileRendition.fileId', 'file.id')
       .select([
         'file.id',
@@ -78,26 +78,26 @@ const enclosures = indexed({
   day: ({storedAt}) => bangkokDay(storedAt),
   ...forReadersOfItem,
   show: (row) => ({
-    href: `${itemPath({id: row.subjectId, meetingId: row.meetingId})}#paper-${row.id}`,
-    title: plainTitle({name: row.name, title: row.fileTitle}),
-    under: `${nameOf(row)} · ${row.title}`,
+    href: `${agendaItemPath({id: row.subjectId, meetingId: row.meetingId})}#paper-${row.id}`,
+    title: fileTitleOrName({name: row.name, title: row.fileTitle}),
+    under: `${formatMeetingSearchLabel(row)} · ${row.title}`,
   }),
   async locate(db, row, {words, lang}) {
     // Older versions of Mukda stored the text without page breaks.
     const pages = row.text?.includes('\f') ? row.text.split('\f') : []
-    const at = pageWith(pages, words)
+    const at = findBestMatchingPage(pages, words)
     if (at < 0) return {}
-    const page = pageName((await pageLabelsOf(db, row.meetingId)).get(row.id), at, translator(lang))
+    const page = formatEnclosurePage((await loadPackPageLabels(db, row.meetingId)).get(row.id), at, translator(lang))
     return {
-      href: `${itemPath({id: row.subjectId, meetingId: row.meetingId})}#${pageAnchor(row.id, at)}`,
-      under: `${page} · ${nameOf(row)} · ${row.title}`,
+      href: `${agendaItemPath({id: row.subjectId, meetingId: row.meetingId})}#${enclosurePageAnchor(row.id, at)}`,
+      under: `${page} · ${formatMeetingSearchLabel(row)} · ${row.title}`,
       texts: [pages.slice(at, at + 2).join(' ')],
     }
   },
 })
 
-export const enclosureSource: Source = {
+export const enclosureSearchSource: SearchSource = {
   ...enclosures,
   find: (db, ability, question, deps) =>
-    enclosures.find(db, ability, {...question, words: question.words.map(searchKey)}, deps),
+    enclosures.find(db, ability, {...question, words: question.words.map(toFileSearchKey)}, deps),
 }

@@ -1,25 +1,25 @@
 // Carries items that a meeting left undecided over to the next agenda.
 
 import type {Tx} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {meetingById} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
-import {seatsOn} from '../meeting/seat.store.ts'
-import {questions, questionsOf} from '../question/question.store.ts'
+import {listSeatsOnDate} from '../meeting/seat.store.ts'
+import {itemQuestions, listItemQuestions} from '../question/question.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
-import {insertItem} from './agenda-item.actions.ts'
-import {markItemsAnnounced, partiesOf} from './agenda-item.store.ts'
-import {moveCopies} from './item-copy.store.ts'
-import {notes, notesMissingOn} from './item-note.store.ts'
+import {appendAgendaItem} from './agenda-item.actions.ts'
+import {markItemsAnnounced, listAgendaItemParties} from './agenda-item.store.ts'
+import {moveItemCopies} from './item-copy.store.ts'
+import {privateItemNotes, listNotesToCarryOver} from './item-note.store.ts'
 import {copyRecusals} from './recusal-finding.ts'
 
 /** Adds these items to the agenda, along with the people they concern and the members recused from them. */
-export async function carryOver(tx: Tx, meeting: MeetingTable, all: readonly AgendaItemTable[]): Promise<void> {
+export async function carryOverAgendaItems(tx: Tx, meeting: MeetingTable, all: readonly AgendaItemTable[]): Promise<void> {
   // Items that confirm minutes are not carried over, because every agenda gets new items for unconfirmed minutes.
   const left = all.filter(({sourceSubject}) => sourceSubject !== meetingSubject)
   if (left.length === 0) return
-  const seats = await seatsOn(tx.db, meeting.committeeId, meeting.heldOn)
-  const parties = await partiesOf(tx.db, idsOf(left))
+  const seats = await listSeatsOnDate(tx.db, meeting.committeeId, meeting.heldOn)
+  const parties = await listAgendaItemParties(tx.db, pluckIds(left))
   for (const item of left) {
     const {title, kind, background, proposal, secrecy, sourceSubject, sourceId} = item
     // An item left over from a meeting that took place goes to part 3 (matters arising). An item from a meeting that
@@ -27,9 +27,9 @@ export async function carryOver(tx: Tx, meeting: MeetingTable, all: readonly Age
     const part = (await meetingById(tx.db, item.meetingId))?.openedAt ? 3 : item.part
     const matter = {title, kind, background, proposal, secrecy, sourceSubject, sourceId, part, carriedFrom: item.id}
     const own = parties.filter(({itemId}) => itemId === item.id)
-    const row = await insertItem(tx, meeting, matter, own, 'carried-over')
+    const row = await appendAgendaItem(tx, meeting, matter, own, 'carried-over')
     await copyRecusals(tx, item, row, seats)
-    await moveCopies(tx.db, item.id, row)
+    await moveItemCopies(tx.db, item.id, row)
     await carryNotesAndQuestions(tx, item.id, row.id, 'open')
   }
   if (meeting.state !== 'draft') await markItemsAnnounced(tx.db, meeting.id, tx.today)
@@ -41,9 +41,9 @@ export async function carryOver(tx: Tx, meeting: MeetingTable, all: readonly Age
  * @returns whether anything was copied or moved
  */
 export async function carryNotesAndQuestions(tx: Tx, fromId: string, itemId: string, which: 'open' | 'all') {
-  const missing = await notesMissingOn(tx.db, fromId, itemId)
-  for (const note of missing) await notes.insert(tx, {...note, itemId})
-  const toMove = (await questionsOf(tx.db, fromId)).filter(({answer}) => which === 'all' || answer === null)
-  for (const {id} of toMove) await questions.update(tx, await questions.locked(tx, id, null), {itemId})
+  const missing = await listNotesToCarryOver(tx.db, fromId, itemId)
+  for (const note of missing) await privateItemNotes.insert(tx, {...note, itemId})
+  const toMove = (await listItemQuestions(tx.db, fromId)).filter(({answer}) => which === 'all' || answer === null)
+  for (const {id} of toMove) await itemQuestions.update(tx, await itemQuestions.locked(tx, id, null), {itemId})
   return missing.length + toMove.length > 0
 }

@@ -2,19 +2,19 @@
 import {type Ability, can, type Reader, type Translate} from '#core'
 import {isLessSecret} from '../follow-up/follow-up.ts'
 import {meetingById} from '../meeting/meeting.store.ts'
-import {sentDocument} from '../minutes/minutes.store.ts'
-import {questionsOf} from '../question/question.store.ts'
+import {findSentMinutesText} from '../minutes/minutes.store.ts'
+import {listItemQuestions} from '../question/question.store.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {itemSubject} from './agenda-item.ts'
-import {earlierItems, laterItems} from './papers.store.ts'
+import {agendaItemSubject} from './agenda-item.ts'
+import {listEarlierCarriedItems, listLaterCarriedItems} from './papers.store.ts'
 
 /**
  * Lists the meetings that deferred an item, oldest first. `isShared` means that members may see that meeting's
  * discussion notes: its minutes were sent, and the item is at least as secret now as it was then.
  */
-export async function deferralsOf(db: Reader, item: AgendaItemTable, t: Translate) {
+export async function listItemDeferrals(db: Reader, item: AgendaItemTable, t: Translate) {
   const deferrals = []
-  for (const earlier of (await earlierItems(db, item)).reverse()) {
+  for (const earlier of (await listEarlierCarriedItems(db, item)).reverse()) {
     const meeting = await meetingById(db, earlier.meetingId)
     if (!meeting) continue
     const {id, number, year, openedAt} = meeting
@@ -22,21 +22,21 @@ export async function deferralsOf(db: Reader, item: AgendaItemTable, t: Translat
       earlier,
       from: t(openedAt ? 'agenda.from' : 'agenda.fromUnheld', {number, year}),
       label: t('agenda.earlierNotes', {number, year}),
-      isShared: !isLessSecret(item.secrecy, earlier.secrecy) && (await sentDocument(db, id)) !== null,
+      isShared: !isLessSecret(item.secrecy, earlier.secrecy) && (await findSentMinutesText(db, id)) !== null,
     })
   }
   return deferrals
 }
 
 /** The notes of earlier discussions that this reader may see. */
-export async function earlierNotesOf(
+export async function listEarlierDiscussionNotes(
   db: Reader,
   item: AgendaItemTable,
   {ability, t}: {ability: Ability; t: Translate},
 ) {
-  return (await deferralsOf(db, item, t))
+  return (await listItemDeferrals(db, item, t))
     .filter(
-      ({earlier, isShared}) => earlier.discussion && can(ability, isShared ? 'read' : 'edit', itemSubject, earlier),
+      ({earlier, isShared}) => earlier.discussion && can(ability, isShared ? 'read' : 'edit', agendaItemSubject, earlier),
     )
     .map(({earlier, label}) => ({label, text: earlier.discussion}))
 }
@@ -45,10 +45,10 @@ export async function earlierNotesOf(
  * Lists the members' questions that were carried over with an item, which are those older than the item. The list does
  * not change when they are answered or carried over again.
  */
-export async function carriedQuestions(db: Reader, item: AgendaItemTable): Promise<string[]> {
+export async function listCarriedOverQuestions(db: Reader, item: AgendaItemTable): Promise<string[]> {
   if (item.carriedFrom === null) return []
-  const holders = [item, ...(await laterItems(db, item.id))]
-  return (await Promise.all(holders.map(({id}) => questionsOf(db, id))))
+  const holders = [item, ...(await listLaterCarriedItems(db, item.id))]
+  return (await Promise.all(holders.map(({id}) => listItemQuestions(db, id))))
     .flat()
     .filter(({id}) => id < item.id)
     .sort((a, b) => a.id.localeCompare(b.id))

@@ -2,25 +2,25 @@
 import {extname} from 'node:path'
 import {type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
-import {tidyName} from '#lib/file-kinds'
-import {currentFiles, earlierVersions, type FileTable, filesOfRecord} from '#services/files'
+import {sanitiseFileName} from '#lib/file-kinds'
+import {currentFiles, listEarlierFileVersions, type FileTable, filesOfRecord} from '#services/files'
 import {formatDay} from '#thai'
 import {meetingById} from '../meeting/meeting.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
-import {itemPlaces} from './agenda-item.store.ts'
-import {enclosureNumber, itemNumbers, itemSubject} from './agenda-item.ts'
-import {itemById} from './papers.store.ts'
+import {listAgendaItemPositions} from './agenda-item.store.ts'
+import {enclosureNumber, numberAgendaItems, agendaItemSubject} from './agenda-item.ts'
+import {agendaItemById} from './papers.store.ts'
 
 /**
  * Converts text to a file name. Slashes, as in 1/2570, become hyphens so that they are not read as folder separators.
  */
-export const asFileName = (text: string): string => tidyName(text.replace(/[/\\]/g, '-'))
+export const asFileName = (text: string): string => sanitiseFileName(text.replace(/[/\\]/g, '-'))
 
 /**
  * Builds a neutral title for a secret document from its secrecy level and meeting. The committee's name is omitted,
  * because an inquiry committee's name may identify the accused.
  */
-export function secretTitleOf(
+export function formatSecretDocumentTitle(
   what: string,
   mark: string | null,
   {number, year, heldOn}: Pick<MeetingTable, 'number' | 'year' | 'heldOn'>,
@@ -32,24 +32,24 @@ export function secretTitleOf(
  * Returns an enclosure's download name, prefixed with its number so that files with the same name differ and sort in
  * agenda order. A secret file is named by secrecy level and meeting instead, because a downloads folder is not secure.
  */
-export async function numberedName(db: Reader, file: FileTable, name: string): Promise<string> {
-  const item = await itemById(db, file.subjectId)
+export async function enclosureDownloadName(db: Reader, file: FileTable, name: string): Promise<string> {
+  const item = await agendaItemById(db, file.subjectId)
   const {meetingId, secrecy} = item
-  const itemNumber = itemNumbers(await itemPlaces(db, meetingId)).get(file.subjectId)
-  const place = placeOf(item, await filesOfRecord(db, itemSubject, file.subjectId), file, itemNumber ?? 'ถอน')
+  const itemNumber = numberAgendaItems(await listAgendaItemPositions(db, meetingId)).get(file.subjectId)
+  const place = formatVersionedNumber(item, await filesOfRecord(db, agendaItemSubject, file.subjectId), file, itemNumber ?? 'ถอน')
   if (secrecy === 'open' && !file.sealed) return itemNumber ? `${place} ${name}` : name
   const meeting = orNotFound(await meetingById(db, meetingId))
   // A non-secret item's file is encrypted if the item is or was secret at another meeting. Its name then shows no
   // secrecy level.
   const mark = secrecy === 'open' ? null : translator('th')(`agenda.secrecy.${secrecy}`)
-  return asFileName(secretTitleOf(place, mark, meeting) + extname(name))
+  return asFileName(formatSecretDocumentTitle(place, mark, meeting) + extname(name))
 }
 
 /** Formats an enclosure's number, such as `4.1-2`, or `4.1-2 ฉบับเดิม 1` for its first replaced version. */
-function placeOf(item: AgendaItemTable, files: readonly FileTable[], file: FileTable, itemNumber: string): string {
+function formatVersionedNumber(item: AgendaItemTable, files: readonly FileTable[], file: FileTable, itemNumber: string): string {
   const at = currentFiles(files).findIndex((each) =>
-    [each, ...earlierVersions(files, each)].some(({id}) => id === file.id),
+    [each, ...listEarlierFileVersions(files, each)].some(({id}) => id === file.id),
   )
   const number = enclosureNumber(item, itemNumber, at)
-  return file.replacedBy ? `${number} ฉบับเดิม ${earlierVersions(files, file).length + 1}` : number
+  return file.replacedBy ? `${number} ฉบับเดิม ${listEarlierFileVersions(files, file).length + 1}` : number
 }

@@ -2,23 +2,23 @@
 // health check.
 import type {Ability, Deps, Translate} from '#core'
 import {missingOfficeParts} from '#lib/pdf'
-import {currentFiles, fileName, filesOfRecords, isConverted, renditionsOf} from '#services/files'
+import {currentFiles, readFileName, filesOfRecords, needsPdfConversion, loadRenditions} from '#services/files'
 import type {HealthCheck} from '#services/health'
 import {meetingById} from '../meeting/meeting.store.ts'
-import {isFromPaper, meetingPath} from '../meeting/meeting.ts'
-import {sentDocument} from '../minutes/minutes.store.ts'
-import {confirmedBy} from '../pack/pack.ts'
+import {isMeetingFromPaper, meetingPath} from '../meeting/meeting.ts'
+import {findSentMinutesText} from '../minutes/minutes.store.ts'
+import {meetingIdToConfirm} from '../pack/pack.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {itemPlaces, visibleItems} from './agenda-item.store.ts'
-import {enclosureNumber, itemNumbers, itemPath, itemSubject} from './agenda-item.ts'
+import {listAgendaItemPositions, listVisibleAgendaItems} from './agenda-item.store.ts'
+import {enclosureNumber, numberAgendaItems, agendaItemPath, agendaItemSubject} from './agenda-item.ts'
 import {hasWaitingEnclosures} from './papers.store.ts'
 
 /** Links to the minutes that these items are to confirm, but that are not in the pack because they were not sent. */
-export async function unsentMinutes({db}: Deps, items: readonly AgendaItemTable[], t: Translate) {
+export async function listUnsentMinutesLinks({db}: Deps, items: readonly AgendaItemTable[], t: Translate) {
   const links = []
-  for (const id of items.flatMap((item) => confirmedBy(item) ?? [])) {
+  for (const id of items.flatMap((item) => meetingIdToConfirm(item) ?? [])) {
     const meeting = await meetingById(db, id)
-    if (!meeting || isFromPaper(meeting) || (await sentDocument(db, id))) continue
+    if (!meeting || isMeetingFromPaper(meeting) || (await findSentMinutesText(db, id))) continue
     // Links to the meeting, because minutes that have not been started have no page.
     links.push({text: t('pack.unsentMinutes', {number: meeting.number, year: meeting.year}), href: meetingPath(id)})
   }
@@ -30,22 +30,22 @@ export async function unsentMinutes({db}: Deps, items: readonly AgendaItemTable[
  * pack. Returns null if there are none.
  */
 export async function enclosuresNotice(deps: Deps, ability: Ability, meetingId: string, t: Translate) {
-  const numbers = itemNumbers(await itemPlaces(deps.db, meetingId))
-  const readable = (await visibleItems(deps.db, ability, meetingId)).filter(({state}) => state !== 'withdrawn')
+  const numbers = numberAgendaItems(await listAgendaItemPositions(deps.db, meetingId))
+  const readable = (await listVisibleAgendaItems(deps.db, ability, meetingId)).filter(({state}) => state !== 'withdrawn')
   const ids = readable.flatMap(({id}) => (numbers.has(id) ? id : []))
-  const files = currentFiles(await filesOfRecords(deps.db, itemSubject, ids))
-  const renditions = await renditionsOf(deps.db, files)
+  const files = currentFiles(await filesOfRecords(deps.db, agendaItemSubject, ids))
+  const renditions = await loadRenditions(deps.db, files)
   const enclosures = readable.flatMap((item) =>
     files
       .filter(({subjectId}) => subjectId === item.id)
       .flatMap((file, at) => {
-        const outcome = renditions.get(file.id)?.outcome ?? (isConverted(file) ? 'waiting' : null)
+        const outcome = renditions.get(file.id)?.outcome ?? (needsPdfConversion(file) ? 'waiting' : null)
         if (outcome === null || outcome === 'pdf' || outcome === 'picture') return []
-        const text = `${enclosureNumber(item, numbers.get(item.id) ?? '', at)} ${fileName(deps, file)} (${t(`pack.check.outcome.${outcome}`)})`
-        return {text, href: `${itemPath(item)}#paper-${file.id}`}
+        const text = `${enclosureNumber(item, numbers.get(item.id) ?? '', at)} ${readFileName(deps, file)} (${t(`pack.check.outcome.${outcome}`)})`
+        return {text, href: `${agendaItemPath(item)}#paper-${file.id}`}
       }),
   )
-  const items = [...(await unsentMinutes(deps, readable, t)), ...enclosures]
+  const items = [...(await listUnsentMinutesLinks(deps, readable, t)), ...enclosures]
   const text = enclosures.length > 0 ? t('pack.check.text') : null
   return items.length > 0 ? {tone: 'attention', title: t('pack.check.title'), text, items} : null
 }

@@ -1,19 +1,19 @@
 // An item's enclosures as its page shows them, with the versions that they replaced.
 import type {Deps, Translate} from '#core'
-import {currentFiles, earlierVersions, filesOfRecord, fileTitle, renditionsOf, shownFile} from '#services/files'
-import {pageLabelsOf} from '../pack/pack.store.ts'
-import {pageRange} from '../pack/pack.ts'
+import {currentFiles, listEarlierFileVersions, filesOfRecord, fileTitle, loadRenditions, toFileView} from '#services/files'
+import {loadPackPageLabels} from '../pack/pack.store.ts'
+import {formatPageRange} from '../pack/pack.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {enclosureNumber, itemSubject} from './agenda-item.ts'
-import {labelsFor, pageAnchor, pageName} from './pack-page.ts'
+import {enclosureNumber, agendaItemSubject} from './agenda-item.ts'
+import {activeItemPageLabels, enclosurePageAnchor, formatEnclosurePage} from './pack-page.ts'
 
-export async function enclosuresOf(deps: Deps, item: AgendaItemTable, number: string | undefined, t: Translate) {
-  const all = await filesOfRecord(deps.db, itemSubject, item.id)
+export async function buildEnclosureModels(deps: Deps, item: AgendaItemTable, number: string | undefined, t: Translate) {
+  const all = await filesOfRecord(deps.db, agendaItemSubject, item.id)
   const files = currentFiles(all)
-  const renditions = await renditionsOf(deps.db, files)
-  const labels = labelsFor(item, await pageLabelsOf(deps.db, item.meetingId))
+  const renditions = await loadRenditions(deps.db, files)
+  const labels = activeItemPageLabels(item, await loadPackPageLabels(deps.db, item.meetingId))
   return files.map((file, at) => {
-    const shown = shownFile(deps, file, t)
+    const shown = toFileView(deps, file, t)
     const {outcome = 'unread', pages = 0, chunks = 0} = renditions.get(file.id) ?? {}
     const isPdf = outcome === 'pdf' || (outcome === 'unread' && file.mediaType === 'application/pdf')
     const picture =
@@ -23,19 +23,19 @@ export async function enclosuresOf(deps: Deps, item: AgendaItemTable, number: st
       ...shown,
       number: number ? enclosureNumber(item, number, at) : null,
       title: number ? `${enclosureNumber(item, number, at)} ${fileTitle(deps, file)}` : fileTitle(deps, file),
-      packPages: pageRange(labels.get(file.id)),
+      packPages: formatPageRange(labels.get(file.id)),
       sheets: Array.from({length: picture ? 1 : pages}, (_, page) => ({
-        anchor: pageAnchor(file.id, page),
-        label: pageName(labels.get(file.id), page, t),
+        anchor: enclosurePageAnchor(file.id, page),
+        label: formatEnclosurePage(labels.get(file.id), page, t),
       })),
       pages,
       pdf,
       picture,
       notShown: pdf || picture ? null : t(`pack.notShown.${outcome}`),
       converted: pdf && outcome === 'converted' ? t('pack.converted') : null,
-      earlier: earlierVersions(all, file).map((each) => shownFile(deps, each, t)),
+      earlier: listEarlierFileVersions(all, file).map((each) => toFileView(deps, each, t)),
     }
   })
 }
 
-export type ShownEnclosure = Awaited<ReturnType<typeof enclosuresOf>>[number]
+export type EnclosureModel = Awaited<ReturnType<typeof buildEnclosureModels>>[number]

@@ -1,15 +1,15 @@
 import type {Tx} from '#core'
-import {conflict, idsOf, invalid, newId, type Problem} from '#lib'
+import {conflict, pluckIds, invalid, newId, type Problem} from '#lib'
 import {problemAt} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
-import {type Seat, seatsOn} from '../meeting/seat.store.ts'
+import {type Seat, listSeatsOnDate} from '../meeting/seat.store.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {agendaOf, editableItem} from './agenda-item.actions.ts'
-import type {CopyCorrection, GivingInput, ReturnInput} from './agenda-item.fields.ts'
-import {items} from './agenda-item.store.ts'
-import {copiesOf, insertCopies, itemCopies, returnCopies} from './item-copy.store.ts'
-import {isCopyOut, withoutCopy} from './item-copy.ts'
-import {recusalsOf} from './recusal.store.ts'
+import {lockMeetingAgenda, lockEditableAgendaItem} from './agenda-item.actions.ts'
+import type {CopyCorrection, CopyIssueInput, CopyReturnInput} from './agenda-item.fields.ts'
+import {agendaItems} from './agenda-item.store.ts'
+import {listItemCopies, insertItemCopies, itemCopies, markItemCopiesReturned} from './item-copy.store.ts'
+import {isCopyUnreturned, membersEligibleForCopy} from './item-copy.ts'
+import {listItemRecusals} from './recusal.store.ts'
 import type {ItemCopyTable} from './tables.ts'
 
 /**
@@ -17,14 +17,14 @@ import type {ItemCopyTable} from './tables.ts'
  * number is used twice.
  * @throws Refusal conflict: the item is not secret, or the meeting is over; invalid at `memberIds`, `givenOn`
  */
-export async function giveCopies(tx: Tx, meetingId: string, itemId: string, input: GivingInput): Promise<void> {
-  const meeting = await agendaOf(tx, meetingId)
-  const item = await editableItem(tx, meetingId, itemId, null)
+export async function issueItemCopies(tx: Tx, meetingId: string, itemId: string, input: CopyIssueInput): Promise<void> {
+  const meeting = await lockMeetingAgenda(tx, meetingId)
+  const item = await lockEditableAgendaItem(tx, meetingId, itemId, null)
   if (item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
-  const copies = await copiesOf(tx.db, itemId)
-  const seats = await seatsOn(tx.db, meeting.committeeId, meeting.heldOn)
-  const may = withoutCopy(seats, copies, await recusalsOf(tx.db, [itemId]))
-  const members = may.filter(({id}) => input.memberIds.includes(id))
+  const copies = await listItemCopies(tx.db, itemId)
+  const seats = await listSeatsOnDate(tx.db, meeting.committeeId, meeting.heldOn)
+  const eligible = membersEligibleForCopy(seats, copies, await listItemRecusals(tx.db, [itemId]))
+  const members = eligible.filter(({id}) => input.memberIds.includes(id))
   const problems: Problem[] = []
   if (members.length < input.memberIds.length)
     problems.push({field: 'memberIds', message: {key: 'agenda.copy.notToHim'}})
@@ -39,7 +39,7 @@ export async function giveCopies(tx: Tx, meetingId: string, itemId: string, inpu
  */
 export async function registerPaperCopies(tx: Tx, item: AgendaItemTable, members: readonly Seat[], givenOn: string) {
   const {id: itemId, meetingId} = item
-  const last = (await copiesOf(tx.db, itemId)).at(-1)?.number ?? 0
+  const last = (await listItemCopies(tx.db, itemId)).at(-1)?.number ?? 0
   const rows = members.map(({id, name}, at) => ({
     id: newId(),
     itemId,
@@ -52,8 +52,8 @@ export async function registerPaperCopies(tx: Tx, item: AgendaItemTable, members
     recordedAt: tx.now,
     recordedByName: tx.actor.name,
   }))
-  await insertCopies(tx.db, rows)
-  items.tell(tx, item, 'copies-given', {
+  await insertItemCopies(tx.db, rows)
+  agendaItems.tell(tx, item, 'copies-given', {
     after: {day: givenOn, copies: rows.map(({number, memberName}) => `${number} ${memberName}`)},
   })
 }
@@ -66,14 +66,14 @@ export async function registerPaperCopies(tx: Tx, item: AgendaItemTable, members
 export async function registerElectronicCopy(tx: Tx, item: AgendaItemTable, member: {id: string; name: string}) {
   const {id: itemId, meetingId} = item
   await meetings.locked(tx, meetingId, null)
-  const copies = await copiesOf(tx.db, itemId)
+  const copies = await listItemCopies(tx.db, itemId)
   const own = copies.find(({memberId, electronic}) => memberId === member.id && electronic)
   if (own) return own.number
   const number = (copies.at(-1)?.number ?? 0) + 1
   const copy = {id: newId(), itemId, meetingId, number, memberId: member.id, memberName: member.name}
   const dates = {givenOn: tx.today, returnedOn: null, recordedAt: tx.now, recordedByName: tx.actor.name}
-  await insertCopies(tx.db, [{...copy, ...dates, electronic: 1}])
-  items.tell(tx, item, 'copy-downloaded', {after: {day: tx.today, copies: [`${number} ${member.name}`]}})
+  await insertItemCopies(tx.db, [{...copy, ...dates, electronic: 1}])
+  agendaItems.tell(tx, item, 'copy-downloaded', {after: {day: tx.today, copies: [`${number} ${member.name}`]}})
   return number
 }
 
@@ -81,19 +81,19 @@ export async function registerElectronicCopy(tx: Tx, item: AgendaItemTable, memb
  * Records that members have returned their copies of a secret item's documents.
  * @throws Refusal invalid at `copyIds`: already returned; at `returnedOn`: in the future, or before the copy was issued
  */
-export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, input: ReturnInput): Promise<void> {
+export async function recordItemCopyReturns(tx: Tx, meetingId: string, itemId: string, input: CopyReturnInput): Promise<void> {
   await meetings.lockForUpdate(tx, meetingId, 'edit', null)
-  const item = await editableItem(tx, meetingId, itemId, null)
-  const back = (await copiesOf(tx.db, itemId)).filter((copy) => isCopyOut(copy) && input.copyIds.includes(copy.id))
+  const item = await lockEditableAgendaItem(tx, meetingId, itemId, null)
+  const returned = (await listItemCopies(tx.db, itemId)).filter((copy) => isCopyUnreturned(copy) && input.copyIds.includes(copy.id))
   const problems: Problem[] = []
-  if (back.length < input.copyIds.length) problems.push({field: 'copyIds', message: {key: 'agenda.copy.notOut'}})
+  if (returned.length < input.copyIds.length) problems.push({field: 'copyIds', message: {key: 'agenda.copy.notOut'}})
   if (input.returnedOn > tx.today) problems.push({field: 'returnedOn', message: {key: 'agenda.copy.ahead'}})
-  else if (back.some(({givenOn}) => givenOn > input.returnedOn))
+  else if (returned.some(({givenOn}) => givenOn > input.returnedOn))
     problems.push({field: 'returnedOn', message: {key: 'agenda.copy.beforeGiven'}})
   if (problems.length > 0) throw invalid(problems)
-  await returnCopies(tx.db, idsOf(back), input.returnedOn)
-  items.tell(tx, item, 'copies-returned', {
-    after: {day: input.returnedOn, copies: back.map(({number, memberName}) => `${number} ${memberName}`)},
+  await markItemCopiesReturned(tx.db, pluckIds(returned), input.returnedOn)
+  agendaItems.tell(tx, item, 'copies-returned', {
+    after: {day: input.returnedOn, copies: returned.map(({number, memberName}) => `${number} ${memberName}`)},
   })
 }
 
@@ -104,7 +104,7 @@ export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, 
 export async function correctItemCopy(tx: Tx, {id, itemId, meetingId}: ItemCopyTable, input: CopyCorrection) {
   const {givenOn, returnedOn, reason} = input
   await meetings.lockForUpdate(tx, meetingId, 'edit', null)
-  const {unitId} = await editableItem(tx, meetingId, itemId, null)
+  const {unitId} = await lockEditableAgendaItem(tx, meetingId, itemId, null)
   const copy = await itemCopies.locked(tx, id, null, {itemId})
   const named = {copies: [`${copy.number} ${copy.memberName}`]}
   if (input.remove) return itemCopies.remove(tx, copy, 'copy-removed', {unitId, reason, before: named})

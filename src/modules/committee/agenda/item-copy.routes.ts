@@ -2,55 +2,55 @@ import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import type {Ctx, Routes} from '#web'
-import {enclosureSheet} from '../meeting/agenda.paper.ts'
-import {isOver} from '../meeting/meeting.ts'
+import {buildSecretEnclosureSheet} from '../meeting/agenda.paper.ts'
+import {isMeetingOver} from '../meeting/meeting.ts'
 import {seatOptions} from '../meeting/meeting-reading.ts'
-import {seatsOn} from '../meeting/seat.store.ts'
-import {copyCorrectionFields, givingFields, returnFields} from './agenda-item.fields.ts'
-import {itemPlaces} from './agenda-item.store.ts'
-import {itemNumbers} from './agenda-item.ts'
-import {secretTitleOf} from './download-name.ts'
-import {correctItemCopy, giveCopies, takeBackCopies} from './item-copy.actions.ts'
-import {copiesOf} from './item-copy.store.ts'
-import {copiesPath, isCopyOut, withoutCopy} from './item-copy.ts'
-import {editableItemOf, itemForms} from './item-reading.ts'
-import {recusalsOf} from './recusal.store.ts'
+import {listSeatsOnDate} from '../meeting/seat.store.ts'
+import {copyCorrectionFields, copyIssueFields, copyReturnFields} from './agenda-item.fields.ts'
+import {listAgendaItemPositions} from './agenda-item.store.ts'
+import {numberAgendaItems} from './agenda-item.ts'
+import {formatSecretDocumentTitle} from './download-name.ts'
+import {correctItemCopy, issueItemCopies, recordItemCopyReturns} from './item-copy.actions.ts'
+import {listItemCopies} from './item-copy.store.ts'
+import {itemCopiesPath, isCopyUnreturned, membersEligibleForCopy} from './item-copy.ts'
+import {loadEditableAgendaItem, agendaItemForms} from './item-reading.ts'
+import {listItemRecusals} from './recusal.store.ts'
 
-const path = copiesPath({meetingId: ':id', id: ':item'})
+const path = itemCopiesPath({meetingId: ':id', id: ':item'})
 
-export function copyRoutes(router: Routes, deps: Deps): void {
-  const form = itemForms(router, deps, 'agenda.copy')
+export function itemCopyRoutes(router: Routes, deps: Deps): void {
+  const form = agendaItemForms(router, deps, 'agenda.copy')
   form('give', {
     path,
     requireOpen({row, item}) {
-      if (isOver(row)) throw conflict('meeting.problem.over')
+      if (isMeetingOver(row)) throw conflict('meeting.problem.over')
       if (item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
     },
-    fields: givingFields,
+    fields: copyIssueFields,
     async widgets({row, item}) {
-      const seats = await seatsOn(deps.db, row.committeeId, row.heldOn)
-      const eligible = withoutCopy(seats, await copiesOf(deps.db, item.id), await recusalsOf(deps.db, [item.id]))
+      const seats = await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)
+      const eligible = membersEligibleForCopy(seats, await listItemCopies(deps.db, item.id), await listItemRecusals(deps.db, [item.id]))
       return {memberIds: {options: seatOptions(eligible)}}
     },
     values: () => ({givenOn: deps.clock.today()}),
-    run: (tx, {row, item}, input) => giveCopies(tx, row.id, item.id, input),
+    run: (tx, {row, item}, input) => issueItemCopies(tx, row.id, item.id, input),
     flash: 'agenda.copy.saidGiven',
   })
   router.get(`${path}/print`, async (ctx) => {
-    const {row, item, copies} = await itemWithCopiesOut(ctx, deps)
+    const {row, item, copies} = await loadItemWithUnreturnedCopies(ctx, deps)
     if (copies.length === 0) throw conflict('agenda.copy.notGiven')
-    const number = itemNumbers(await itemPlaces(deps.db, row.id)).get(item.id) ?? ''
-    const sheet = enclosureSheet({row, item, number, copies})
-    const secretTitle = secretTitleOf(number, sheet.secrecy, row)
+    const number = numberAgendaItems(await listAgendaItemPositions(deps.db, row.id)).get(item.id) ?? ''
+    const sheet = buildSecretEnclosureSheet({row, item, number, copies})
+    const secretTitle = formatSecretDocumentTitle(number, sheet.secrecy, row)
     await showDocument(ctx, deps, 'committee/agenda/enclosure', {...sheet, secretTitle})
   })
   form('takeBack', {
     path: `${path}/returns`,
-    load: (ctx) => itemWithCopiesOut(ctx, deps),
+    load: (ctx) => loadItemWithUnreturnedCopies(ctx, deps),
     requireOpen({copies}) {
       if (copies.length === 0) throw conflict('agenda.copy.notOut')
     },
-    fields: returnFields,
+    fields: copyReturnFields,
     widgets: ({copies}, t) => ({
       copyIds: {
         options: copies.map(({id, number, memberName: name}) => ({
@@ -60,14 +60,14 @@ export function copyRoutes(router: Routes, deps: Deps): void {
       },
     }),
     values: () => ({returnedOn: deps.clock.today()}),
-    run: (tx, {row, item}, input) => takeBackCopies(tx, row.id, item.id, input),
+    run: (tx, {row, item}, input) => recordItemCopyReturns(tx, row.id, item.id, input),
     flash: 'agenda.copy.saidReturned',
   })
   form('correction', {
     path: `${path}/:copy/correction`,
     async load(ctx: Ctx) {
-      const {row, item} = await editableItemOf(ctx, deps)
-      const copy = (await copiesOf(deps.db, item.id)).find(({id}) => id === ctx.params.copy)
+      const {row, item} = await loadEditableAgendaItem(ctx, deps)
+      const copy = (await listItemCopies(deps.db, item.id)).find(({id}) => id === ctx.params.copy)
       if (!copy) throw notFound()
       return {row, item, copy}
     },
@@ -78,7 +78,7 @@ export function copyRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function itemWithCopiesOut(ctx: Ctx, deps: Deps) {
-  const {row, item} = await editableItemOf(ctx, deps)
-  return {row, item, copies: (await copiesOf(deps.db, item.id)).filter(isCopyOut)}
+async function loadItemWithUnreturnedCopies(ctx: Ctx, deps: Deps) {
+  const {row, item} = await loadEditableAgendaItem(ctx, deps)
+  return {row, item, copies: (await listItemCopies(deps.db, item.id)).filter(isCopyUnreturned)}
 }

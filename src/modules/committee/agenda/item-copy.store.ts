@@ -1,5 +1,5 @@
 import {type Ability, type Reader, visible, type Writer, withEvents} from '#core'
-import {itemSubject} from './agenda-item.ts'
+import {agendaItemSubject} from './agenda-item.ts'
 import type {ItemCopyTable} from './tables.ts'
 
 /**
@@ -7,30 +7,30 @@ import type {ItemCopyTable} from './tables.ts'
  * see.
  */
 export const itemCopies = withEvents('itemCopy', {
-  subject: itemSubject,
+  subject: agendaItemSubject,
   of: 'itemId',
   event: 'committee.agenda-item',
   own: ['recordedAt', 'recordedByName'],
   unlogged: ['meetingId', 'number', 'memberId', 'memberName', 'electronic'],
 })
 
-export const copiesOf = (db: Reader, itemId: string): Promise<ItemCopyTable[]> =>
+export const listItemCopies = (db: Reader, itemId: string): Promise<ItemCopyTable[]> =>
   db.selectFrom('itemCopy').selectAll().where('itemId', '=', itemId).orderBy('number').execute()
 
-export const copiesOfMeeting = (db: Reader, meetingId: string): Promise<ItemCopyTable[]> =>
+export const listMeetingCopies = (db: Reader, meetingId: string): Promise<ItemCopyTable[]> =>
   db.selectFrom('itemCopy').selectAll().where('meetingId', '=', meetingId).execute()
 
-export const insertCopies = (db: Writer, rows: ItemCopyTable[]) => db.insertInto('itemCopy').values(rows).execute()
+export const insertItemCopies = (db: Writer, rows: ItemCopyTable[]) => db.insertInto('itemCopy').values(rows).execute()
 
-export const returnCopies = (db: Writer, ids: readonly string[], returnedOn: string) =>
+export const markItemCopiesReturned = (db: Writer, ids: readonly string[], returnedOn: string) =>
   db.updateTable('itemCopy').set({returnedOn}).where('id', 'in', ids).execute()
 
 /** Moves an item's registered copies to the item to which it was carried over. */
-export const moveCopies = (db: Writer, fromItemId: string, to: {id: string; meetingId: string}) =>
+export const moveItemCopies = (db: Writer, fromItemId: string, to: {id: string; meetingId: string}) =>
   db.updateTable('itemCopy').set({itemId: to.id, meetingId: to.meetingId}).where('itemId', '=', fromItemId).execute()
 
 /** Lists the unreturned printed copies of a meeting's secret items that the user may edit. */
-export const copiesOut = (db: Reader, ability: Ability, meetingId: string) =>
+export const listUnreturnedCopies = (db: Reader, ability: Ability, meetingId: string) =>
   db
     .selectFrom('itemCopy')
     .innerJoin('agendaItem', 'agendaItem.id', 'itemCopy.itemId')
@@ -43,4 +43,4 @@ export const copiesOut = (db: Reader, ability: Ability, meetingId: string) =>
     .orderBy('itemCopy.number')
     .execute()
 
-export type CopyOut = Awaited<ReturnType<typeof copiesOut>>[number]
+export type UnreturnedCopy = Awaited<ReturnType<typeof listUnreturnedCopies>>[number]

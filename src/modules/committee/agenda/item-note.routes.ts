@@ -2,22 +2,22 @@ import {type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, forbidden, type Keys, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {sameText} from '#thai'
-import {type PersonalReader, type Routes, readerOf} from '#web'
-import {afterWord} from '../committee/committee.ts'
-import {documentHead, secrecyMark} from '../meeting/agenda.paper.ts'
+import {type PersonalReader, type Routes, getPageReader} from '#web'
+import {spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {buildMeetingHeading, highestSecrecyLabel} from '../meeting/agenda.paper.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath} from '../meeting/meeting.ts'
-import {meetingOf} from '../meeting/meeting-reading.ts'
-import {type NoteInput, noteFields} from './agenda-item.fields.ts'
-import {itemPlaces, visibleItem, visibleItems} from './agenda-item.store.ts'
-import {itemNumbers} from './agenda-item.ts'
-import {secretTitleOf} from './download-name.ts'
-import {lockedNote, notes, ownNote, ownNotes} from './item-note.store.ts'
-import {readableNote, sealNote} from './item-note.ts'
-import {itemForms, itemOf, itemRoute} from './item-reading.ts'
-import {earlierItems, laterItems} from './papers.store.ts'
+import {requireVisibleMeeting} from '../meeting/meeting-reading.ts'
+import {type PrivateNoteInput, privateNoteFields} from './agenda-item.fields.ts'
+import {listAgendaItemPositions, findVisibleAgendaItem, listVisibleAgendaItems} from './agenda-item.store.ts'
+import {numberAgendaItems} from './agenda-item.ts'
+import {formatSecretDocumentTitle} from './download-name.ts'
+import {lockOwnItemNote, privateItemNotes, findOwnItemNote, listOwnMeetingNotes} from './item-note.store.ts'
+import {decryptItemNote, encryptItemNote} from './item-note.ts'
+import {agendaItemForms, loadRequestedAgendaItem, agendaItemRoute} from './item-reading.ts'
+import {listEarlierCarriedItems, listLaterCarriedItems} from './papers.store.ts'
 
-const there = () => conflict('agenda.note.changedMeanwhile')
+const noteConflict = () => conflict('agenda.note.changedMeanwhile')
 
 /**
  * Saves the user's private note on an agenda item, or deletes it if the text is empty. The event is recorded on the
@@ -29,60 +29,60 @@ async function writeNote(
   tx: Tx,
   keys: Pick<Keys, 'field'>,
   {meetingId, itemId}: {meetingId: string; itemId: string},
-  {text, version, was}: NoteInput & {was?: string | undefined},
+  {text, version, was}: PrivateNoteInput & {was?: string | undefined},
 ): Promise<void> {
   const {accountId} = tx.actor
-  const item = orNotFound(await visibleItem(tx.db, tx.ability, meetingId, itemId))
+  const item = orNotFound(await findVisibleAgendaItem(tx.db, tx.ability, meetingId, itemId))
   if (accountId === null) throw forbidden()
-  const row = await lockedNote(tx.db, itemId, accountId)
-  const stored = (row && readableNote(keys, row)) ?? ''
+  const row = await lockOwnItemNote(tx.db, itemId, accountId)
+  const stored = (row && decryptItemNote(keys, row)) ?? ''
   const isUnchanged =
     was === undefined ? (row?.version ?? 0) === version : [was, text ?? ''].some((each) => sameText(each, stored))
-  if (!isUnchanged) throw there()
-  const textSealed = text === null ? null : sealNote(keys, text)
+  if (!isUnchanged) throw noteConflict()
+  const textSealed = text === null ? null : encryptItemNote(keys, text)
   // A carried-over item has the same note on each of its agendas. A note that differs predates the copying of notes,
   // and is left unchanged.
-  for (const {id} of [...(await earlierItems(tx.db, item)), item, ...(await laterItems(tx.db, itemId))]) {
-    const note = await lockedNote(tx.db, id, accountId)
-    if (note && id !== itemId && readableNote(keys, note) !== stored) continue
+  for (const {id} of [...(await listEarlierCarriedItems(tx.db, item)), item, ...(await listLaterCarriedItems(tx.db, itemId))]) {
+    const note = await lockOwnItemNote(tx.db, id, accountId)
+    if (note && id !== itemId && decryptItemNote(keys, note) !== stored) continue
     if (!note && textSealed)
-      await insertOrRefuse({execute: () => notes.add(tx, {itemId: id, accountId, textSealed}, 'written')}, there)
-    else if (note && textSealed) await notes.change(tx, note, {textSealed}, 'written')
-    else if (note) await notes.remove(tx, note, 'written')
+      await insertOrRefuse({execute: () => privateItemNotes.add(tx, {itemId: id, accountId, textSealed}, 'written')}, noteConflict)
+    else if (note && textSealed) await privateItemNotes.change(tx, note, {textSealed}, 'written')
+    else if (note) await privateItemNotes.remove(tx, note, 'written')
   }
 }
 
 /** Builds the printable sheet of a member's private notes on an agenda. */
 async function notesSheet({db, keys}: Deps, row: MeetingRow, {ability, actor, t}: PersonalReader) {
-  const items = await visibleItems(db, ability, row.id)
-  const numbers = itemNumbers(await itemPlaces(db, row.id))
-  const byItem = new Map((await ownNotes(db, row.id, actor.accountId ?? '')).map((note) => [note.itemId, note]))
+  const items = await listVisibleAgendaItems(db, ability, row.id)
+  const numbers = numberAgendaItems(await listAgendaItemPositions(db, row.id))
+  const byItem = new Map((await listOwnMeetingNotes(db, row.id, actor.accountId ?? '')).map((note) => [note.itemId, note]))
   return {
-    ...documentHead(row),
-    title: `บันทึกส่วนตัว การประชุม${afterWord(row.committeeName)}`,
+    ...buildMeetingHeading(row),
+    title: `บันทึกส่วนตัว การประชุม${spaceBeforeAbbreviation(row.committeeName)}`,
     crumbs: [],
     back: meetingPath(row.id),
-    secrecy: secrecyMark(items.filter(({id}) => byItem.has(id))),
+    secrecy: highestSecrecyLabel(items.filter(({id}) => byItem.has(id))),
     owner: actor.name,
     notes: items.flatMap(({id, title}) => {
       const note = byItem.get(id)
       if (!note) return []
-      return {title: `${numbers.get(id) ?? ''} ${title}`, text: readableNote(keys, note) ?? t('agenda.note.lost')}
+      return {title: `${numbers.get(id) ?? ''} ${title}`, text: decryptItemNote(keys, note) ?? t('agenda.note.lost')}
     }),
   }
 }
 
-export function noteRoutes(router: Routes, deps: Deps): void {
-  const form = itemForms(router, deps, 'agenda')
+export function privateNoteRoutes(router: Routes, deps: Deps): void {
+  const form = agendaItemForms(router, deps, 'agenda')
   form('note', {
-    path: `${itemRoute}/note`,
+    path: `${agendaItemRoute}/note`,
     async load(ctx) {
-      const {row, item} = await itemOf(ctx, deps)
+      const {row, item} = await loadRequestedAgendaItem(ctx, deps)
       const {accountId} = ctx.state.caller.actor
-      return {row, item, note: accountId === null ? undefined : await ownNote(deps.db, item.id, accountId)}
+      return {row, item, note: accountId === null ? undefined : await findOwnItemNote(deps.db, item.id, accountId)}
     },
-    fields: noteFields,
-    values: ({note}) => ({text: note && readableNote(deps.keys, note)}),
+    fields: privateNoteFields,
+    values: ({note}) => ({text: note && decryptItemNote(deps.keys, note)}),
     version: ({note}) => note?.version ?? 0,
     run(tx, {row, item}, {text}, {version, ctx}) {
       const was = typeof ctx.state.body.was === 'string' ? ctx.state.body.was : undefined
@@ -90,9 +90,9 @@ export function noteRoutes(router: Routes, deps: Deps): void {
     },
   })
   router.get(`${meetingPath(':id')}/notes`, async (ctx) => {
-    const row = await meetingOf(ctx, deps)
-    const sheet = await notesSheet(deps, row, readerOf(ctx, deps))
-    const secretTitle = secretTitleOf('บันทึกส่วนตัว', sheet.secrecy, row)
+    const row = await requireVisibleMeeting(ctx, deps)
+    const sheet = await notesSheet(deps, row, getPageReader(ctx, deps))
+    const secretTitle = formatSecretDocumentTitle('บันทึกส่วนตัว', sheet.secrecy, row)
     await showDocument(ctx, deps, 'committee/agenda/notes', {...sheet, secretTitle})
   })
 }

@@ -5,10 +5,10 @@ import type {ItemNoteTable} from './tables.ts'
 
 const purpose = 'item_note.text'
 
-export const sealNote = (keys: Pick<Keys, 'field'>, text: string): string => seal(keys, purpose, text)
+export const encryptItemNote = (keys: Pick<Keys, 'field'>, text: string): string => seal(keys, purpose, text)
 
 /** Decrypts a private note. Returns null if its key is lost, for example after a restore without keys. */
-export function readableNote(keys: Pick<Keys, 'field'>, {textSealed}: ItemNoteTable): string | null {
+export function decryptItemNote(keys: Pick<Keys, 'field'>, {textSealed}: ItemNoteTable): string | null {
   try {
     return unseal(keys, purpose, textSealed)
   } catch {

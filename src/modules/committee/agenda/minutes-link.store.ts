@@ -1,5 +1,5 @@
 import {type Ability, type Reader, visible} from '#core'
-import {isFromPaper, meetingPath, meetingSubject} from '../meeting/meeting.ts'
+import {isMeetingFromPaper, meetingPath, meetingSubject} from '../meeting/meeting.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import type {AgendaItemTable} from '../tables.ts'
 
@@ -7,7 +7,7 @@ import type {AgendaItemTable} from '../tables.ts'
  * Maps each item that confirms minutes to a link to those minutes. Minutes on paper link to their meeting's page, which
  * has the scan.
  */
-export async function minutesLinks(db: Reader, ability: Ability, items: readonly AgendaItemTable[]) {
+export async function loadMinutesLinks(db: Reader, ability: Ability, items: readonly AgendaItemTable[]) {
   const confirming = items.filter(({sourceSubject}) => sourceSubject === meetingSubject)
   if (confirming.length === 0) return new Map<string, string>()
   const earlier = await db
@@ -27,7 +27,7 @@ export async function minutesLinks(db: Reader, ability: Ability, items: readonly
     confirming.flatMap(({id, sourceId}): [string, string][] => {
       const meeting = earlier.find((each) => each.id === sourceId)
       if (meeting?.minutesId) return [[id, minutesPath(meeting.id)]]
-      return meeting && isFromPaper(meeting) ? [[id, meetingPath(meeting.id)]] : []
+      return meeting && isMeetingFromPaper(meeting) ? [[id, meetingPath(meeting.id)]] : []
     }),
   )
 }

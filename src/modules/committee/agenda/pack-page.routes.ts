@@ -1,25 +1,25 @@
 // The 'go to page' form of a meeting pack. It redirects to the agenda item that contains the page, or explains why it
 // cannot.
 import type {Ability, Deps, Reader} from '#core'
-import {idsOf, type Message} from '#lib'
+import {pluckIds, type Message} from '#lib'
 import {filesOfRecords} from '#services/files'
-import {pageHead, type Routes, readerOf, show} from '#web'
+import {pageHead, type Routes, getPageReader, show} from '#web'
 import {meetingPath} from '../meeting/meeting.ts'
-import {meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
-import {pageLabelsOf} from '../pack/pack.store.ts'
-import {itemPlaces, visibleItem} from './agenda-item.store.ts'
-import {itemNumbers, itemPath, itemSubject} from './agenda-item.ts'
-import {minutesLinks} from './minutes-link.store.ts'
-import {wasInPack} from './pack-page.store.ts'
-import {goToPageForm, goToPagePath, type PageLabels, pageAnchor, typedPageLabel} from './pack-page.ts'
+import {meetingCrumbs, requireVisibleMeeting} from '../meeting/meeting-reading.ts'
+import {loadPackPageLabels} from '../pack/pack.store.ts'
+import {listAgendaItemPositions, findVisibleAgendaItem} from './agenda-item.store.ts'
+import {numberAgendaItems, agendaItemPath, agendaItemSubject} from './agenda-item.ts'
+import {loadMinutesLinks} from './minutes-link.store.ts'
+import {wasPageInPack} from './pack-page.store.ts'
+import {goToPageForm, goToPagePath, type PageLabels, enclosurePageAnchor, parseEnteredPageNumber} from './pack-page.ts'
 
 export function packPageRoutes(router: Routes, deps: Deps): void {
   router.get(goToPagePath(':id'), async (ctx) => {
-    const row = await meetingOf(ctx, deps)
-    const {t, ability} = readerOf(ctx, deps)
+    const row = await requireVisibleMeeting(ctx, deps)
+    const {t, ability} = getPageReader(ctx, deps)
     const typed = String(ctx.query.number ?? '')
-    const labels = await pageLabelsOf(deps.db, row.id)
-    const found = await findPage(deps.db, ability, {meetingId: row.id, labels, page: typedPageLabel(typed)})
+    const labels = await loadPackPageLabels(deps.db, row.id)
+    const found = await findPage(deps.db, ability, {meetingId: row.id, labels, page: parseEnteredPageNumber(typed)})
     if (typeof found === 'string') return ctx.redirect(found)
     show(ctx, deps, 'committee/agenda/go-to-page', {
       ...pageHead(t('pack.page.goTo'), ...meetingCrumbs(row, t)),
@@ -30,26 +30,26 @@ export function packPageRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-type Sought = {meetingId: string; labels: PageLabels; page: string | null}
+type PageQuery = {meetingId: string; labels: PageLabels; page: string | null}
 
 /**
  * Returns the address of a page of the meeting pack, or a message that explains why it is unavailable. For a withheld
  * item the message reveals only the item's number, as the user's pack does.
  */
-async function findPage(db: Reader, ability: Ability, {meetingId, labels, page}: Sought): Promise<string | Message> {
+async function findPage(db: Reader, ability: Ability, {meetingId, labels, page}: PageQuery): Promise<string | Message> {
   if (labels.size === 0) return {key: 'pack.page.unnumbered'}
   if (page === null) return {key: 'pack.page.unreadable'}
   const hasPage = (sectionId: string) => labels.get(sectionId)?.includes(page)
   if (['cover', 'contents'].some(hasPage)) return `${meetingPath(meetingId)}#agenda`
-  const places = await itemPlaces(db, meetingId)
-  const itemIds = idsOf(places.filter(({state}) => state !== 'withdrawn'))
-  const file = (await filesOfRecords(db, itemSubject, itemIds)).find(({id, replacedBy}) => !replacedBy && hasPage(id))
+  const places = await listAgendaItemPositions(db, meetingId)
+  const itemIds = pluckIds(places.filter(({state}) => state !== 'withdrawn'))
+  const file = (await filesOfRecords(db, agendaItemSubject, itemIds)).find(({id, replacedBy}) => !replacedBy && hasPage(id))
   const itemId = file?.subjectId ?? itemIds.find((id) => hasPage(id) || hasPage(`minutes-${id}`))
   if (!itemId)
-    return {key: (await wasInPack(db, meetingId, page)) ? 'pack.page.removed' : 'pack.page.unknown', values: {page}}
-  const item = await visibleItem(db, ability, meetingId, itemId)
-  if (!item) return {key: 'pack.page.withheld', values: {page, number: itemNumbers(places).get(itemId) ?? ''}}
-  if (file) return `${itemPath(item)}#${pageAnchor(file.id, labels.get(file.id)?.indexOf(page) ?? 0)}`
-  if (hasPage(item.id)) return itemPath(item)
-  return (await minutesLinks(db, ability, [item])).get(item.id) ?? itemPath(item)
+    return {key: (await wasPageInPack(db, meetingId, page)) ? 'pack.page.removed' : 'pack.page.unknown', values: {page}}
+  const item = await findVisibleAgendaItem(db, ability, meetingId, itemId)
+  if (!item) return {key: 'pack.page.withheld', values: {page, number: numberAgendaItems(places).get(itemId) ?? ''}}
+  if (file) return `${agendaItemPath(item)}#${enclosurePageAnchor(file.id, labels.get(file.id)?.indexOf(page) ?? 0)}`
+  if (hasPage(item.id)) return agendaItemPath(item)
+  return (await loadMinutesLinks(db, ability, [item])).get(item.id) ?? agendaItemPath(item)
 }

@@ -1,7 +1,7 @@
 import type {Reader} from '#core'
 
 /** Whether any edition of the pack had this page. */
-export async function wasInPack(db: Reader, meetingId: string, page: string): Promise<boolean> {
+export async function wasPageInPack(db: Reader, meetingId: string, page: string): Promise<boolean> {
   const rows = await db
     .selectFrom('packSection')
     .select('labels')

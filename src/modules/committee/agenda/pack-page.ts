@@ -2,7 +2,7 @@
 import type {Translate} from '#core'
 import {searchText} from '#thai'
 import {meetingPath} from '../meeting/meeting.ts'
-import {pageRange} from '../pack/pack.ts'
+import {formatPageRange} from '../pack/pack.ts'
 import type {AgendaItemTable} from '../tables.ts'
 
 /** The page numbers in a meeting pack, keyed by section ID (such as an item or a file). */
@@ -15,24 +15,24 @@ export const goToPageForm = (meetingId: string, labels: PageLabels, typed = '') 
   labels.size > 0 ? {action: goToPagePath(meetingId), typed} : null
 
 /** Returns the HTML anchor of one page of an enclosure. `at` counts from 0. */
-export const pageAnchor = (fileId: string, at: number): string => `paper-${fileId}-${at + 1}`
+export const enclosurePageAnchor = (fileId: string, at: number): string => `paper-${fileId}-${at + 1}`
 
 /** Labels an enclosure's page with its number in the meeting pack, or else its number within the file. */
-export const pageName = (labels: readonly string[] | undefined, at: number, t: Translate): string =>
+export const formatEnclosurePage = (labels: readonly string[] | undefined, at: number, t: Translate): string =>
   labels?.[at] ? t('pack.page.inPack', {page: labels[at]}) : t('pack.page.inFile', {page: at + 1})
 
 /** Returns the pack's page numbers, or none for a withdrawn item, whose pages are no longer in the pack. */
-export const labelsFor = ({state}: AgendaItemTable, labels: PageLabels): PageLabels =>
+export const activeItemPageLabels = ({state}: AgendaItemTable, labels: PageLabels): PageLabels =>
   state === 'withdrawn' ? new Map() : labels
 
-export function itemPages(item: AgendaItemTable, all: PageLabels) {
-  const labels = labelsFor(item, all)
-  return {packPages: pageRange(labels.get(item.id)), minutesPages: pageRange(labels.get(`minutes-${item.id}`))}
+export function itemPackPageRanges(item: AgendaItemTable, all: PageLabels) {
+  const labels = activeItemPageLabels(item, all)
+  return {packPages: formatPageRange(labels.get(item.id)), minutesPages: formatPageRange(labels.get(`minutes-${item.id}`))}
 }
 
 /**
  * Parses a page number that a user entered, such as 'หน้า ๕ ก' into `5ก`. Returns null if the text is not a page
  * number.
  */
-export const typedPageLabel = (typed: string): string | null =>
+export const parseEnteredPageNumber = (typed: string): string | null =>
   /^(?:หน้า(?:ที่)?|น\.|page|p\.?)?0*(\d[\dก-ฮ./-]{0,20}?)\.?$/.exec(searchText(typed))?.[1] ?? null

@@ -1,33 +1,33 @@
 import type {Reader, Writer} from '#core'
 import {currentFiles, filesOfRecord} from '#services/files'
 import type {AgendaItemTable} from '../tables.ts'
-import {gapsWithout, itemSubject} from './agenda-item.ts'
+import {enclosureGapsAfterRemoval, agendaItemSubject} from './agenda-item.ts'
 
-export const itemById = (db: Reader, id: string): Promise<AgendaItemTable> =>
+export const agendaItemById = (db: Reader, id: string): Promise<AgendaItemTable> =>
   db.selectFrom('agendaItem').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
 /** The items from which this one was carried over, the latest first. */
-export async function earlierItems(db: Reader, {carriedFrom}: AgendaItemTable): Promise<AgendaItemTable[]> {
+export async function listEarlierCarriedItems(db: Reader, {carriedFrom}: AgendaItemTable): Promise<AgendaItemTable[]> {
   const earlier: AgendaItemTable[] = []
-  for (let id = carriedFrom; id !== null; id = earlier.at(-1)?.carriedFrom ?? null) earlier.push(await itemById(db, id))
+  for (let id = carriedFrom; id !== null; id = earlier.at(-1)?.carriedFrom ?? null) earlier.push(await agendaItemById(db, id))
   return earlier
 }
 
 /** The items to which this one was carried over, in that order. */
-export async function laterItems(db: Reader, id: string): Promise<AgendaItemTable[]> {
+export async function listLaterCarriedItems(db: Reader, id: string): Promise<AgendaItemTable[]> {
   const next = await db.selectFrom('agendaItem').selectAll().where('carriedFrom', '=', id).executeTakeFirst()
-  return next ? [next, ...(await laterItems(db, next.id))] : []
+  return next ? [next, ...(await listLaterCarriedItems(db, next.id))] : []
 }
 
 /**
  * Whether an item has received the attachments of the item from which it was carried over. Older versions of Mukda did
  * not copy them.
  */
-export async function gotEarlierAttachments(db: Reader, id: string): Promise<boolean> {
+export async function hasCarriedAttachments(db: Reader, id: string): Promise<boolean> {
   const event = await db
     .selectFrom('event')
     .select('id')
-    .where('subject', '=', itemSubject)
+    .where('subject', '=', agendaItemSubject)
     .where('subjectId', '=', id)
     .where('type', '=', 'committee.agenda-item.papers-carried')
     .executeTakeFirst()
@@ -35,7 +35,7 @@ export async function gotEarlierAttachments(db: Reader, id: string): Promise<boo
 }
 
 /** Whether the item's agenda changes still store the name of a withdrawn attachment. */
-export async function hasWithdrawnNames(db: Reader, itemId: string): Promise<boolean> {
+export async function hasWithdrawnFileNames(db: Reader, itemId: string): Promise<boolean> {
   const change = await db
     .selectFrom('agendaChange')
     .select('id')
@@ -46,7 +46,7 @@ export async function hasWithdrawnNames(db: Reader, itemId: string): Promise<boo
   return change !== undefined
 }
 
-export const forgetWithdrawnNames = (db: Writer, itemId: string) =>
+export const eraseWithdrawnFileNames = (db: Writer, itemId: string) =>
   db
     .updateTable('agendaChange')
     .set({titleBefore: null})
@@ -58,7 +58,7 @@ export const secretItemIds = (db: Reader) =>
   db.selectFrom('agendaItem').select('id').where('secrecy', '<>', 'open').execute()
 
 /** Items that were carried over and are still to be dealt with. */
-export const carriedAhead = (db: Reader) =>
+export const listPendingCarriedItems = (db: Reader) =>
   db
     .selectFrom('agendaItem')
     .select('id')
@@ -68,7 +68,7 @@ export const carriedAhead = (db: Reader) =>
     .execute()
 
 /** Finds the proposal from which this item was created, if the proposal included its source record's attachments. */
-export const offerWithFiles = (db: Reader, {id, sourceId}: AgendaItemTable) =>
+export const findOfferWithFiles = (db: Reader, {id, sourceId}: AgendaItemTable) =>
   db
     .selectFrom('agendaOffer')
     .select(['subject', 'subjectId', 'recordedAt'])
@@ -78,12 +78,12 @@ export const offerWithFiles = (db: Reader, {id, sourceId}: AgendaItemTable) =>
     .executeTakeFirst()
 
 /** Lists up to ten enclosures whose pages and text have not been extracted. Searches all items if `itemIds` is null. */
-export const unreadEnclosures = (db: Reader, itemIds: readonly string[] | null) =>
+export const listUnrenderedEnclosures = (db: Reader, itemIds: readonly string[] | null) =>
   db
     .selectFrom('file')
     .leftJoin('fileRendition', 'fileRendition.fileId', 'file.id')
     .selectAll('file')
-    .where('subject', '=', itemSubject)
+    .where('subject', '=', agendaItemSubject)
     .$if(itemIds !== null, (query) => query.where('subjectId', 'in', itemIds ?? []))
     .where('fileRendition.fileId', 'is', null)
     .orderBy('file.id', 'desc')
@@ -94,11 +94,11 @@ export const unreadEnclosures = (db: Reader, itemIds: readonly string[] | null) 
  * Builds a query for an enclosure whose rendering must be retried. Finished meetings are excluded, so that their packs
  * stay as members received them.
  */
-const toReadAgain = (db: Reader) =>
+const selectEnclosureToRetry = (db: Reader) =>
   db
     .selectFrom('meeting')
     .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
-    .innerJoin('file', (on) => on.onRef('file.subjectId', '=', 'agendaItem.id').on('file.subject', '=', itemSubject))
+    .innerJoin('file', (on) => on.onRef('file.subjectId', '=', 'agendaItem.id').on('file.subject', '=', agendaItemSubject))
     .innerJoin('fileRendition', 'fileRendition.fileId', 'file.id')
     .where('meeting.state', 'in', ['draft', 'called', 'open'])
     .where('agendaItem.state', '<>', 'withdrawn')
@@ -106,27 +106,27 @@ const toReadAgain = (db: Reader) =>
     .where('fileRendition.retryAt', 'is not', null)
     .limit(1)
 
-export const nextToReadAgain = (db: Reader) =>
-  toReadAgain(db)
+export const findNextEnclosureToRetry = (db: Reader) =>
+  selectEnclosureToRetry(db)
     .selectAll('file')
     .select(['fileRendition.retryAt', 'agendaItem.meetingId'])
     .orderBy('fileRendition.retryAt')
     .executeTakeFirst()
 
 export const hasWaitingEnclosures = async (db: Reader): Promise<boolean> =>
-  (await toReadAgain(db).select('file.id').where('fileRendition.outcome', '=', 'waiting').execute()).length > 0
+  (await selectEnclosureToRetry(db).select('file.id').where('fileRendition.outcome', '=', 'waiting').execute()).length > 0
 
 /**
  * Reserves an enclosure's number, so that the other enclosures keep the numbers that members already have. Call this
  * before withdrawing the enclosure.
  */
 export async function leaveEnclosureGap(db: Writer, itemId: string, fileId: string): Promise<void> {
-  const item = await itemById(db, itemId)
-  const at = currentFiles(await filesOfRecord(db, itemSubject, itemId)).findIndex(({id}) => id === fileId)
+  const item = await agendaItemById(db, itemId)
+  const at = currentFiles(await filesOfRecord(db, agendaItemSubject, itemId)).findIndex(({id}) => id === fileId)
   if (item.toldOn === null || at < 0) return
   await db
     .updateTable('agendaItem')
-    .set({enclosureGaps: gapsWithout(item, at)})
+    .set({enclosureGaps: enclosureGapsAfterRemoval(item, at)})
     .where('id', '=', itemId)
     .execute()
 }

@@ -1,14 +1,14 @@
 import {type Reader, type Writer, withEvents} from '#core'
-import {holders} from '#services/accounts'
+import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import type {RecusalTable} from '../tables.ts'
-import {itemSubject} from './agenda-item.ts'
-import type {Person} from './recusal.ts'
-import type {KeeperRecusalTable} from './tables.ts'
+import {agendaItemSubject} from './agenda-item.ts'
+import type {RecusablePerson} from './recusal.ts'
+import type {SecretaryRecusalTable} from './tables.ts'
 
 /** The members' recusals. An item's history shows who is recused, but not the reason. */
 export const recusals = withEvents('recusal', {
-  subject: itemSubject,
+  subject: agendaItemSubject,
   of: 'itemId',
   event: 'committee.agenda-item',
   own: ['recordedAt', 'recordedByName'],
@@ -16,20 +16,20 @@ export const recusals = withEvents('recusal', {
 })
 
 /** All recusals ever recorded for these items, lifted ones included. */
-export const recusalsOf = (db: Reader, itemIds: readonly string[]): Promise<RecusalTable[]> =>
+export const listItemRecusals = (db: Reader, itemIds: readonly string[]): Promise<RecusalTable[]> =>
   itemIds.length === 0
     ? Promise.resolve([])
     : db.selectFrom('recusal').selectAll().where('itemId', 'in', itemIds).orderBy('id').execute()
 
 export const insertRecusals = (db: Writer, rows: RecusalTable[]) => db.insertInto('recusal').values(rows).execute()
 
-const leading = ['บริหาร', 'อำนวยการ']
+const managementPositionTypes = ['บริหาร', 'อำนวยการ']
 
 /**
  * Finds those of `officialIds` who hold a management position in the unit of one of `others`. This only suggests that
  * they are superiors, which a person must judge.
  */
-export async function leadersOf(
+export async function findPossibleSuperiors(
   db: Reader,
   officialIds: readonly string[],
   others: readonly string[],
@@ -41,15 +41,15 @@ export async function leadersOf(
     .select(['leader.id as leaderId', 'official.id as officialId'])
     .where('leader.id', 'in', officialIds)
     .where('official.id', 'in', others)
-    .where('leader.positionType', 'in', leading)
+    .where('leader.positionType', 'in', managementPositionTypes)
     .where((where) =>
-      where.or([where('official.positionType', 'is', null), where('official.positionType', 'not in', leading)]),
+      where.or([where('official.positionType', 'is', null), where('official.positionType', 'not in', managementPositionTypes)]),
     )
     .execute()
 }
 
-export const keeperRecusals = withEvents('keeperRecusal', {
-  subject: itemSubject,
+export const secretaryRecusals = withEvents('keeperRecusal', {
+  subject: agendaItemSubject,
   of: 'itemId',
   event: 'committee.agenda-item',
   own: ['recordedAt', 'recordedByName'],
@@ -57,17 +57,17 @@ export const keeperRecusals = withEvents('keeperRecusal', {
 })
 
 /** All committee secretaries, of every office. */
-export async function secretariesOn(db: Reader, day: Day): Promise<Person[]> {
+export async function listCommitteeSecretaries(db: Reader, day: Day): Promise<RecusablePerson[]> {
   const rows = await db
     .selectFrom('account')
     .select(['id', 'officialId', 'name'])
-    .where('id', 'in', holders(db, ['committee-secretary'], day))
+    .where('id', 'in', selectRoleHolders(db, ['committee-secretary'], day))
     .where('closedAt', 'is', null)
     .execute()
   return rows.map((row) => ({...row, accountId: row.id}))
 }
 
-export const keeperRecusalsOf = (db: Reader, itemIds: readonly string[]): Promise<KeeperRecusalTable[]> =>
+export const listSecretaryRecusals = (db: Reader, itemIds: readonly string[]): Promise<SecretaryRecusalTable[]> =>
   itemIds.length === 0
     ? Promise.resolve([])
     : db.selectFrom('keeperRecusal').selectAll().where('itemId', 'in', itemIds).orderBy('id').execute()

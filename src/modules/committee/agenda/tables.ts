@@ -1,4 +1,4 @@
-import type {Recorded} from '../tables.ts'
+import type {CommitteeRecordedColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -7,7 +7,7 @@ declare module '#core' {
     answerCopy: AnswerCopyTable
     itemNote: ItemNoteTable
     itemCopy: ItemCopyTable
-    keeperRecusal: KeeperRecusalTable
+    keeperRecusal: SecretaryRecusalTable
   }
 }
 
@@ -25,7 +25,7 @@ export type ItemNoteTable = {id: string; itemId: string; accountId: string; text
  * A numbered copy of a secret item's documents, issued to a member. An `electronic` copy is part of a downloaded
  * meeting pack and need not be returned.
  */
-export type ItemCopyTable = Recorded & {
+export type ItemCopyTable = CommitteeRecordedColumns & {
   id: string
   itemId: string
   meetingId: string
@@ -38,7 +38,7 @@ export type ItemCopyTable = Recorded & {
 }
 
 /** The recusal of a secretary without a seat from an agenda item, which someone else must then manage. */
-export type KeeperRecusalTable = Recorded & {
+export type SecretaryRecusalTable = CommitteeRecordedColumns & {
   id: string
   itemId: string
   accountId: string
@@ -51,7 +51,7 @@ export type KeeperRecusalTable = Recorded & {
  * A change to an agenda after the meeting notice, of which members are notified. `titleBefore` is the item's previous
  * title, or the name of a withdrawn attachment unless it was encrypted.
  */
-export type AgendaChangeTable = Recorded & {
+export type AgendaChangeTable = CommitteeRecordedColumns & {
   id: string
   meetingId: string
   itemId: string

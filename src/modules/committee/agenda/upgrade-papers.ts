@@ -1,32 +1,32 @@
 // Keeps attachments in step with their agenda item: copies them when the item is added or carried over, and encrypts
 // them when it becomes secret. An upgrade job repairs data from older versions of Mukda, which neither carried over nor
 // encrypted existing attachments.
-import {type Recorded, type Tx, transact} from '#core'
+import {type RecordedEvent, type Tx, transact} from '#core'
 import type {Keys} from '#lib'
-import {copyFiles, currentFiles, fileName, filesOfRecord, sealFiles} from '#services/files'
+import {copyFiles, currentFiles, readFileName, filesOfRecord, sealFiles} from '#services/files'
 import type {JobRunner} from '#services/jobs'
 import {openCommittees} from '../committee/committee.store.ts'
-import {encloseAnswers} from '../follow-up/answer-files.ts'
-import {answerCopiesOf} from '../follow-up/follow-up.store.ts'
-import {followSecretOrders} from '../offer/secret-order.ts'
+import {syncAnswerEnclosures} from '../follow-up/answer-files.ts'
+import {listAnswerCopies} from '../follow-up/follow-up.store.ts'
+import {propagateOrderSecrecy} from '../offer/secret-order.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {recordAgendaChange} from './agenda-item.actions.ts'
-import {items} from './agenda-item.store.ts'
-import {itemSubject} from './agenda-item.ts'
+import {agendaItems} from './agenda-item.store.ts'
+import {agendaItemSubject} from './agenda-item.ts'
 import {carryNotesAndQuestions} from './carry-over.ts'
 import {
-  carriedAhead,
-  earlierItems,
-  forgetWithdrawnNames,
-  gotEarlierAttachments,
-  hasWithdrawnNames,
-  itemById,
-  offerWithFiles,
+  listPendingCarriedItems,
+  listEarlierCarriedItems,
+  eraseWithdrawnFileNames,
+  hasCarriedAttachments,
+  hasWithdrawnFileNames,
+  agendaItemById,
+  findOfferWithFiles,
   secretItemIds,
 } from './papers.store.ts'
 
-const ownerOf = ({id, unitId, secrecy}: AgendaItemTable) => ({
-  subject: itemSubject,
+const toFileOwner = ({id, unitId, secrecy}: AgendaItemTable) => ({
+  subject: agendaItemSubject,
   subjectId: id,
   unitId,
   secret: secrecy !== 'open',
@@ -35,11 +35,11 @@ const ownerOf = ({id, unitId, secrecy}: AgendaItemTable) => ({
 /** Encrypts a secret item's attachments, including those of the items from which it was carried over. */
 async function sealAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
   if (item.secrecy === 'open') return
-  for (const each of [item, ...(await earlierItems(tx.db, item))]) {
-    await sealFiles(tx, keys, ownerOf(each))
-    if (!(await hasWithdrawnNames(tx.db, each.id))) continue
-    await forgetWithdrawnNames(tx.db, each.id)
-    items.tell(tx, each, 'paper-names-erased')
+  for (const each of [item, ...(await listEarlierCarriedItems(tx.db, item))]) {
+    await sealFiles(tx, keys, toFileOwner(each))
+    if (!(await hasWithdrawnFileNames(tx.db, each.id))) continue
+    await eraseWithdrawnFileNames(tx.db, each.id)
+    agendaItems.tell(tx, each, 'paper-names-erased')
   }
 }
 
@@ -49,21 +49,21 @@ async function sealAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promi
  * @returns whether any file was copied
  */
 async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<boolean> {
-  if (await gotEarlierAttachments(tx.db, item.id)) return false
-  const own = await filesOfRecord(tx.db, itemSubject, item.id)
-  const signOf = (file: (typeof own)[number]) => `${file.size} ${fileName({keys}, file)}`
+  if (await hasCarriedAttachments(tx.db, item.id)) return false
+  const own = await filesOfRecord(tx.db, agendaItemSubject, item.id)
+  const fileKey = (file: (typeof own)[number]) => `${file.size} ${readFileName({keys}, file)}`
   const missing: typeof own = []
   // Files copied from answers are skipped. They are copied from the answers again, which may have changed.
-  const ofAnswers = (await answerCopiesOf(tx.db, item.sourceId ?? '')).map(({fileId}) => fileId)
-  for (const {id} of await earlierItems(tx.db, item)) {
-    const attachments = currentFiles(await filesOfRecord(tx.db, itemSubject, id))
-    const known = new Set([...own, ...missing].map(signOf))
-    missing.unshift(...attachments.filter((file) => !known.has(signOf(file)) && !ofAnswers.includes(file.id)))
-    if (await gotEarlierAttachments(tx.db, id)) break
+  const ofAnswers = (await listAnswerCopies(tx.db, item.sourceId ?? '')).map(({fileId}) => fileId)
+  for (const {id} of await listEarlierCarriedItems(tx.db, item)) {
+    const attachments = currentFiles(await filesOfRecord(tx.db, agendaItemSubject, id))
+    const known = new Set([...own, ...missing].map(fileKey))
+    missing.unshift(...attachments.filter((file) => !known.has(fileKey(file)) && !ofAnswers.includes(file.id)))
+    if (await hasCarriedAttachments(tx.db, id)) break
   }
   if (missing.length === 0) return false
-  await copyFiles(tx, keys, missing, ownerOf(item))
-  items.tell(tx, item, 'papers-carried')
+  await copyFiles(tx, keys, missing, toFileOwner(item))
+  agendaItems.tell(tx, item, 'papers-carried')
   return true
 }
 
@@ -71,16 +71,16 @@ async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Prom
  * Copies a proposed record's attachments to its agenda item. Files attached after the proposal are skipped, because
  * nobody chose to send them.
  */
-async function bringOfferedFiles(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
-  const offer = item.sourceId !== null && (await offerWithFiles(tx.db, item))
+async function copyOfferedFiles(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
+  const offer = item.sourceId !== null && (await findOfferWithFiles(tx.db, item))
   if (!offer) return
   const files = await filesOfRecord(tx.db, offer.subject, offer.subjectId)
   const offered = files.filter(({storedAt}) => storedAt <= offer.recordedAt)
-  await copyFiles(tx, keys, offered, ownerOf(item))
+  await copyFiles(tx, keys, offered, toFileOwner(item))
 }
 
-const steps: Record<string, (tx: Tx, keys: Keys, item: AgendaItemTable) => Promise<unknown>> = {
-  'committee.agenda-item.added': bringOfferedFiles,
+const handlersByEventType: Record<string, (tx: Tx, keys: Keys, item: AgendaItemTable) => Promise<unknown>> = {
+  'committee.agenda-item.added': copyOfferedFiles,
   'committee.agenda-item.carried-over': carryAttachments,
   'committee.agenda-item.changed': sealAttachments,
 }
@@ -89,32 +89,32 @@ const steps: Record<string, (tx: Tx, keys: Keys, item: AgendaItemTable) => Promi
  * Builds the event listener that copies or encrypts an item's attachments. It runs in the same transaction, however the
  * item was added, carried over or changed.
  */
-export const followAttachments =
+export const syncAgendaAttachments =
   ({keys}: {keys: Keys}) =>
-  async (tx: Tx, events: readonly Recorded[]): Promise<void> => {
-    for (const {type, subjectId} of events) await steps[type]?.(tx, keys, await itemById(tx.db, subjectId))
+  async (tx: Tx, events: readonly RecordedEvent[]): Promise<void> => {
+    for (const {type, subjectId} of events) await handlersByEventType[type]?.(tx, keys, await agendaItemById(tx.db, subjectId))
     await tx.flush()
   }
 
 export const upgradeAttachments: JobRunner = async (deps, {caller, signal}) => {
-  await transact(deps, caller, (tx) => followSecretOrders(tx, null))
+  await transact(deps, caller, (tx) => propagateOrderSecrecy(tx, null))
   for (const {id} of await secretItemIds(deps.db)) {
     if (signal.aborted) return null
-    await transact(deps, caller, async (tx) => sealAttachments(tx, deps.keys, await items.locked(tx, id, null)))
+    await transact(deps, caller, async (tx) => sealAttachments(tx, deps.keys, await agendaItems.locked(tx, id, null)))
   }
-  for (const {id} of await carriedAhead(deps.db)) {
+  for (const {id} of await listPendingCarriedItems(deps.db)) {
     if (signal.aborted) return null
     await transact(deps, caller, async (tx) => {
-      const item = await items.locked(tx, id, null)
+      const item = await agendaItems.locked(tx, id, null)
       if ((await carryAttachments(tx, deps.keys, item)) && item.toldOn !== null)
         await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
-      for (const earlier of await earlierItems(tx.db, item))
-        if (await carryNotesAndQuestions(tx, earlier.id, id, 'open')) items.tell(tx, item, 'notes-carried')
+      for (const earlier of await listEarlierCarriedItems(tx.db, item))
+        if (await carryNotesAndQuestions(tx, earlier.id, id, 'open')) agendaItems.tell(tx, item, 'notes-carried')
     })
   }
   for (const {id} of await openCommittees(deps.db)) {
     if (signal.aborted) return null
-    await transact(deps, caller, (tx) => encloseAnswers(tx, deps.keys, id))
+    await transact(deps, caller, (tx) => syncAnswerEnclosures(tx, deps.keys, id))
   }
   return {}
 }

@@ -1,7 +1,7 @@
-import {type DefineAbilities, hasRole, type TiesOf} from '#core'
-import {itemsClosedTo} from '../ties.store.ts'
-import {tasksOfOfficial} from './assignment.store.ts'
-import {headRoles, letterSubject, taskSubject, unitRoles} from './assignment.ts'
+import {type DefineAbilities, hasRole, type LoadActorLinks} from '#core'
+import {listItemsBarredToOwner} from '../ties.store.ts'
+import {listOfficialTaskIds} from './assignment.store.ts'
+import {assignmentHeadRoles, oversightLetterSubject, resolutionTaskSubject, assignmentUnitRoles} from './assignment.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -9,23 +9,23 @@ declare module '#core' {
     ResolutionTask: 'answer' | 'answerSecret'
     OversightLetter: 'answer'
   }
-  interface TieLists {
+  interface ActorLinkLists {
     'committee.own-tasks': string[]
     'committee.closed-items': string[]
   }
 }
 
-const ownTasks = 'committee.own-tasks'
-const closedItems = 'committee.closed-items'
+const ownTasksKey = 'committee.own-tasks'
+const closedItemsKey = 'committee.closed-items'
 
 /**
  * Loads the IDs of a user's own resolution tasks, and of the items closed to them, into their permissions. The Today
  * page then needs no query for the many officials without tasks.
  */
-export const assignmentTies: TiesOf = async (db, actor, day) => {
-  const own = actor.officialId === null ? [] : await tasksOfOfficial(db, {officialId: actor.officialId, day})
-  if (own.length === 0 && !hasRole(actor, ...unitRoles)) return {}
-  return {[ownTasks]: own.map(({id}) => id), [closedItems]: await itemsClosedTo(db, actor)}
+export const loadAssignmentAccessLists: LoadActorLinks = async (db, actor, day) => {
+  const own = actor.officialId === null ? [] : await listOfficialTaskIds(db, {officialId: actor.officialId, day})
+  if (own.length === 0 && !hasRole(actor, ...assignmentUnitRoles)) return {}
+  return {[ownTasksKey]: own.map(({id}) => id), [closedItemsKey]: await listItemsBarredToOwner(db, actor)}
 }
 
 /**
@@ -33,14 +33,14 @@ export const assignmentTies: TiesOf = async (db, actor, day) => {
  * unit's head, not to its contact person.
  */
 export const assignmentAbilities: DefineAbilities = ({allow, forbid, provinces, tied, units}) => {
-  const headed = {ownerUnitId: {$in: units(...headRoles)}}
+  const headed = {ownerUnitId: {$in: units(...assignmentHeadRoles)}}
   const served = {ownerUnitId: {$in: units('auditee-contact')}}
-  allow(['answer', 'answerSecret'], taskSubject, {id: {$in: tied(ownTasks)}})
-  allow(['answer', 'answerSecret'], taskSubject, headed)
-  allow('answer', taskSubject, served)
-  allow('read', 'Reading', {subject: taskSubject, unitId: {$in: units('committee-secretary')}})
-  allow('answer', letterSubject, {...headed, addressee: 'agency'})
-  allow('answer', letterSubject, {...served, addressee: 'agency', visitId: null})
-  allow('answer', letterSubject, {ownerUnitId: {$in: provinces('governor')}, addressee: 'governor'})
-  if (tied(closedItems).length > 0) forbid('answer', taskSubject, {itemId: {$in: tied(closedItems)}})
+  allow(['answer', 'answerSecret'], resolutionTaskSubject, {id: {$in: tied(ownTasksKey)}})
+  allow(['answer', 'answerSecret'], resolutionTaskSubject, headed)
+  allow('answer', resolutionTaskSubject, served)
+  allow('read', 'Reading', {subject: resolutionTaskSubject, unitId: {$in: units('committee-secretary')}})
+  allow('answer', oversightLetterSubject, {...headed, addressee: 'agency'})
+  allow('answer', oversightLetterSubject, {...served, addressee: 'agency', visitId: null})
+  allow('answer', oversightLetterSubject, {ownerUnitId: {$in: provinces('governor')}, addressee: 'governor'})
+  if (tied(closedItemsKey).length > 0) forbid('answer', resolutionTaskSubject, {itemId: {$in: tied(closedItemsKey)}})
 }

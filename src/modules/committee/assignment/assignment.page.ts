@@ -1,22 +1,22 @@
 // The page of one assigned task or oversight letter, with the request and its answer. Being its owner gives no access
 // to the committee's other records.
 import type {Translate} from '#core'
-import type {ShownFile} from '#services/files'
-import {linePath} from '#services/notifications'
+import type {FileView} from '#services/files'
+import {lineMessagePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
 import {type Crumb, fact, type PageReader, pageHead, withQuery} from '#web'
-import {itemPath} from '../agenda/agenda-item.ts'
+import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {addresseeName, signerCaveat} from '../oversight/letter.page.ts'
 import {type LetterDocument, letterPrintPath} from '../oversight/letter.ts'
 import {projectPath} from '../oversight/oversight.ts'
-import {taskPath, tasksPath} from '../register/register.ts'
-import {lettersPath} from '../resolution/resolution-letter.ts'
+import {resolutionTaskPath, resolutionTasksPath} from '../register/register.ts'
+import {resolutionLettersPath} from '../resolution/resolution-letter.ts'
 import type {AssignedLetter, AssignedTask} from './assignment.store.ts'
 import {
   assignedLetterPath,
   assignedTaskPath,
   assignmentsPath,
-  hasOwner,
+  hasLinkedOwner,
   isLetterClosed,
   isTaskClosed,
 } from './assignment.ts'
@@ -27,21 +27,21 @@ function stateBadge(isDone: boolean, isBegun: boolean, dueOn: Day | null, {today
   return {tone: 'info', label: t(isBegun ? 'assignment.state.underway' : 'assignment.state.waiting')} as const
 }
 
-export const taskBadge = (
+export const assignedTaskBadge = (
   {doneOn, outcome, dueOn}: Pick<AssignedTask, 'doneOn' | 'outcome' | 'dueOn'>,
   reader: PageReader,
 ) => stateBadge(doneOn !== null, outcome !== null, dueOn, reader)
 
-export const letterBadge = ({answeredOn, dueOn}: AssignedLetter, reader: PageReader) =>
+export const assignedLetterBadge = ({answeredOn, dueOn}: AssignedLetter, reader: PageReader) =>
   stateBadge(answeredOn !== null, false, dueOn, reader)
 
-export const ownCrumbs = (t: Translate): Crumb[] => [{label: t('assignment.many'), href: assignmentsPath}]
+export const assignmentCrumbs = (t: Translate): Crumb[] => [{label: t('assignment.many'), href: assignmentsPath}]
 
 /**
  * The user's access to an assignment, and its files. `reached` names the people who see it on their Today page, and is
  * null unless the user is the secretary.
  */
-type Standing = {isOwner: boolean; readsRecord: boolean; reached: string[] | null; files: ShownFile[]}
+type AssignmentAccess = {isOwner: boolean; readsRecord: boolean; reached: string[] | null; files: FileView[]}
 
 const dueFact = (dueOn: Day | null, {lang, t}: PageReader) =>
   fact(t('resolution.task.dueOn'), dueOn ? formatDay(dueOn, lang, 'short') : t('assignment.noDueDay'))
@@ -49,44 +49,44 @@ const dueFact = (dueOn: Day | null, {lang, t}: PageReader) =>
 type Link = {text: string; href: string}
 
 /** Builds the notice that shows the secretary whom Mukda reminds of an assignment, or warns that nobody is reminded. */
-function reachOf(reached: string[], isOwned: boolean, path: string, dueOn: Day | null, links: Link[], t: Translate) {
+function buildReminderNotice(reached: string[], isOwned: boolean, path: string, dueOn: Day | null, links: Link[], t: Translate) {
   if (reached.length === 0) {
     const text = t(isOwned ? 'assignment.reach.noAccount' : 'assignment.reach.noOwner')
     return {tone: 'attention', title: t('assignment.reach.nobody'), text, items: links}
   }
-  const line = {text: t('notice.line.other'), href: linePath('something', path, dueOn)}
+  const line = {text: t('notice.line.other'), href: lineMessagePath('something', path, dueOn)}
   const text = t('assignment.reach.some', {names: reached.join(', ')})
   return {tone: 'info', title: null, text, items: [line, ...links]}
 }
 
-export type TaskRead = Standing & {task: AssignedTask; resolution: {title: string; text: string} | null}
+export type AssignedTaskPageData = AssignmentAccess & {task: AssignedTask; resolution: {title: string; text: string} | null}
 
 /** Builds the page of an assigned task, `/assignments/tasks/:id`. */
-export function taskPage({task, resolution, isOwner, readsRecord, reached, files}: TaskRead, reader: PageReader) {
+export function assignedTaskPage({task, resolution, isOwner, readsRecord, reached, files}: AssignedTaskPageData, reader: PageReader) {
   const {t} = reader
   const {id, who, number, year, doneOn, outcome, answeredOn, answeredByName} = task
   const title = t('assignment.task')
   const path = assignedTaskPath(id)
   const isOpen = doneOn === null
-  const correction = {label: t('resolutions.correction.title'), href: `${taskPath(id)}/correction`, icon: 'pencil'}
+  const correction = {label: t('resolutions.correction.title'), href: `${resolutionTaskPath(id)}/correction`, icon: 'pencil'}
   const letter = {
     text: t('assignment.reach.write'),
-    href: withQuery(`${lettersPath(task.resolutionId)}/new`, {to: who}),
+    href: withQuery(`${resolutionLettersPath(task.resolutionId)}/new`, {to: who}),
   }
   const answer = {label: t(isOpen ? 'assignment.form.task.title' : 'assignment.correct'), href: `${path}/answer`}
-  const record = {label: t('resolutions.done.title'), href: taskPath(id)}
+  const record = {label: t('resolutions.done.title'), href: resolutionTaskPath(id)}
   const meeting = t('meeting.named', {committee: task.committeeName, number, year})
   return {
     title,
     crumbs: [
-      ...(isOwner ? ownCrumbs(t) : [{label: t('resolutions.tasks.title'), href: tasksPath}]),
+      ...(isOwner ? assignmentCrumbs(t) : [{label: t('resolutions.tasks.title'), href: resolutionTasksPath}]),
       {label: who, href: null},
     ],
-    badge: taskBadge(task, reader),
+    badge: assignedTaskBadge(task, reader),
     secrecy: task.secrecy === 'open' ? null : {tone: 'attention', label: t(`agenda.secrecy.${task.secrecy}`)},
     action: isOwner && !isTaskClosed(task) ? answer : reached && isOpen ? record : null,
     menu: reached ? [correction] : [],
-    reach: reached && isOpen ? reachOf(reached, hasOwner(task), path, task.dueOn, [letter], t) : null,
+    reach: reached && isOpen ? buildReminderNotice(reached, hasLinkedOwner(task), path, task.dueOn, [letter], t) : null,
     request: {heading: t('assignment.what'), text: task.what, caveat: null, print: null},
     resolution,
     answer: outcome && {
@@ -103,17 +103,17 @@ export function taskPage({task, resolution, isOwner, readsRecord, reached, files
       fact(t('resolution.task.who'), who),
       dueFact(task.dueOn, reader),
       fact(t('assignment.from'), meeting, {
-        href: readsRecord ? itemPath({id: task.itemId, meetingId: task.meetingId}) : null,
+        href: readsRecord ? agendaItemPath({id: task.itemId, meetingId: task.meetingId}) : null,
       }),
       fact(t('resolutions.resolvedOn'), formatDay(task.heldOn, reader.lang, 'short')),
     ],
   }
 }
 
-export type LetterRead = Standing & {letter: AssignedLetter & LetterDocument}
+export type AssignedLetterPageData = AssignmentAccess & {letter: AssignedLetter & LetterDocument}
 
 /** Builds the page of an oversight letter and its answer, `/assignments/letters/:id`. */
-export function letterPage({letter, isOwner, readsRecord, reached, files}: LetterRead, reader: PageReader) {
+export function assignedLetterPage({letter, isOwner, readsRecord, reached, files}: AssignedLetterPageData, reader: PageReader) {
   const {t} = reader
   const {id, projectName, answeredOn, answeredByName, answerLetter} = letter
   const title = t(letter.visitId ? 'oversight.notice.one' : 'oversight.advice.one')
@@ -125,14 +125,14 @@ export function letterPage({letter, isOwner, readsRecord, reached, files}: Lette
   const record = {label: t(`oversight.answer.${isOpen ? 'title' : 'correct'}`), href: `${edit}/answer`}
   const withdrawal = {label: t('oversight.answerWithdrawal.title'), href: `${edit}/answer/withdrawal`, icon: 'trash'}
   return {
-    ...pageHead(title, ...(isOwner ? ownCrumbs(t) : [{label: projectName, href: project}])),
-    badge: letterBadge(letter, reader),
+    ...pageHead(title, ...(isOwner ? assignmentCrumbs(t) : [{label: projectName, href: project}])),
+    badge: assignedLetterBadge(letter, reader),
     secrecy: null,
     action: isOwner && !isLetterClosed(letter) ? answer : reached ? record : null,
     menu: reached
       ? [{label: t('oversight.letterChange.title'), href: edit, icon: 'pencil'}, ...(isOpen ? [] : [withdrawal])]
       : [],
-    reach: reached && isOpen ? reachOf(reached, letter.ownerUnitId !== null, path, letter.dueOn, [], t) : null,
+    reach: reached && isOpen ? buildReminderNotice(reached, letter.ownerUnitId !== null, path, letter.dueOn, [], t) : null,
     request: {
       heading: t('oversight.field.text'),
       text: letter.text,

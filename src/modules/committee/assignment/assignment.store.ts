@@ -1,11 +1,11 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, canSome, type Reader, type RecordKind, type SqlCondition, visible} from '#core'
 import {isOutOfService} from '#modules/personnel'
-import {draftNumber} from '../oversight/letter.ts'
-import {followedBy} from '../resolution/resolution.store.ts'
-import {assignedLetterPath, assignedTaskPath, letterSubject, taskSubject} from './assignment.ts'
+import {draftLetterNumber} from '../oversight/letter.ts'
+import {tasksReadableCondition} from '../resolution/resolution.store.ts'
+import {assignedLetterPath, assignedTaskPath, oversightLetterSubject, resolutionTaskSubject} from './assignment.ts'
 
-export const tasksOfOfficial = cachedQuery((db: Reader, {officialId, day}: {officialId: string; day: string}) =>
+export const listOfficialTaskIds = cachedQuery((db: Reader, {officialId, day}: {officialId: string; day: string}) =>
   db
     .selectFrom('resolutionTask')
     .select('id')
@@ -20,11 +20,11 @@ const allTasks = (db: Reader) =>
     .innerJoin('meeting', 'meeting.id', 'agendaItem.meetingId')
     .innerJoin('committee', 'committee.id', 'resolutionTask.committeeId')
 
-type Reach = {owned: SqlCondition; secret: SqlCondition; heard: SqlCondition}
+type TaskAccess = {owned: SqlCondition; secret: SqlCondition; heard: SqlCondition}
 
-const reachOf = (ability: Ability): Reach => ({
-  owned: visible(ability, 'answer', taskSubject, 'resolutionTask'),
-  secret: visible(ability, 'answerSecret', taskSubject, 'resolutionTask'),
+const taskAccessConditions = (ability: Ability): TaskAccess => ({
+  owned: visible(ability, 'answer', resolutionTaskSubject, 'resolutionTask'),
+  secret: visible(ability, 'answerSecret', resolutionTaskSubject, 'resolutionTask'),
   heard: visible(ability, 'hear', 'AgendaItem', 'agendaItem'),
 })
 
@@ -33,7 +33,7 @@ const reachOf = (ability: Ability): Reach => ({
  * authorised people may access. It also excludes secret tasks recorded from paper, because they repeat the resolution
  * and that meeting's recusals are unknown.
  */
-const ownedTasks = (db: Reader, {owned, secret, heard}: Reach) =>
+const ownedTasks = (db: Reader, {owned, secret, heard}: TaskAccess) =>
   allTasks(db)
     .where(owned)
     .where('committee.kind', '<>', 'fact-finding')
@@ -47,51 +47,51 @@ const ownedTasks = (db: Reader, {owned, secret, heard}: Reach) =>
       ]),
     )
 
-const withFacts = (query: ReturnType<typeof allTasks>) =>
+const withMeetingColumns = (query: ReturnType<typeof allTasks>) =>
   query
     .selectAll('resolutionTask')
     .select(['agendaItem.secrecy', 'agendaItem.meetingId', 'committee.name as committeeName'])
     .select(['meeting.number', 'meeting.year', 'meeting.heldOn'])
 
 /** Finds a task with its committee and meeting. Does not check permissions. */
-export const taskById = (db: Reader, id: string) =>
-  withFacts(allTasks(db)).where('resolutionTask.id', '=', id).executeTakeFirst()
+export const assignedTaskById = (db: Reader, id: string) =>
+  withMeetingColumns(allTasks(db)).where('resolutionTask.id', '=', id).executeTakeFirst()
 
-export const openTasksOf = (db: Reader, officialId: string) =>
-  withFacts(allTasks(db))
+export const listOfficialOpenTasks = (db: Reader, officialId: string) =>
+  withMeetingColumns(allTasks(db))
     .select(['agendaItem.sourceSubject', 'committee.kind as committeeKind'])
     .where('resolutionTask.ownerOfficialId', '=', officialId)
     .where('resolutionTask.doneOn', 'is', null)
     .orderBy('resolutionTask.id')
     .execute()
 
-export type AssignedTask = NonNullable<Awaited<ReturnType<typeof taskById>>>
+export type AssignedTask = NonNullable<Awaited<ReturnType<typeof assignedTaskById>>>
 
-export const ownTask = (db: Reader, ability: Ability, id: string): Promise<AssignedTask | undefined> =>
-  withFacts(ownedTasks(db, reachOf(ability)))
+export const findOwnAssignedTask = (db: Reader, ability: Ability, id: string): Promise<AssignedTask | undefined> =>
+  withMeetingColumns(ownedTasks(db, taskAccessConditions(ability)))
     .where('resolutionTask.id', '=', id)
     .executeTakeFirst()
 
 /** Lists the tasks that the user may answer: open tasks first, then newest first. */
-export const ownTasks = (db: Reader, ability: Ability, most: number): Promise<AssignedTask[]> =>
-  withFacts(ownedTasks(db, reachOf(ability)))
+export const listOwnAssignedTasks = (db: Reader, ability: Ability, limit: number): Promise<AssignedTask[]> =>
+  withMeetingColumns(ownedTasks(db, taskAccessConditions(ability)))
     .orderBy(sql`case when resolution_task.done_on is null then 0 else 1 end`)
     .orderBy('resolutionTask.id', 'desc')
-    .limit(sql.lit(most))
+    .limit(sql.lit(limit))
     .execute()
 
-const undone = cachedQuery((db: Reader, reach: Reach) =>
-  withFacts(ownedTasks(db, reach)).where('resolutionTask.doneOn', 'is', null).orderBy('resolutionTask.id'),
+const openTasksQuery = cachedQuery((db: Reader, reach: TaskAccess) =>
+  withMeetingColumns(ownedTasks(db, reach)).where('resolutionTask.doneOn', 'is', null).orderBy('resolutionTask.id'),
 )
 
-export const ownOpenTasks = (db: Reader, ability: Ability): Promise<AssignedTask[]> => undone(db, reachOf(ability))
+export const listOwnOpenTasks = (db: Reader, ability: Ability): Promise<AssignedTask[]> => openTasksQuery(db, taskAccessConditions(ability))
 
 const allLetters = (db: Reader) =>
   db
     .selectFrom('oversightLetter')
     .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
     .innerJoin('committee', 'committee.id', 'oversightProject.committeeId')
-    .where('oversightLetter.letter', '<>', draftNumber)
+    .where('oversightLetter.letter', '<>', draftLetterNumber)
 
 const lettersWhere = (db: Reader, rows: SqlCondition) =>
   allLetters(db)
@@ -100,36 +100,36 @@ const lettersWhere = (db: Reader, rows: SqlCondition) =>
     .select(['oversightProject.committeeId', 'oversightProject.unitId'])
     .where(rows)
 
-const addressed = (ability: Ability) => visible(ability, 'answer', letterSubject, 'oversightLetter')
-const ofProjects = (ability: Ability, action: 'read' | 'edit' | 'follow') =>
+const addressedToUser = (ability: Ability) => visible(ability, 'answer', oversightLetterSubject, 'oversightLetter')
+const inPermittedProjects = (ability: Ability, action: 'read' | 'edit' | 'follow') =>
   visible(ability, action, 'OversightProject', 'oversightProject')
 
-export const ownLetter = (db: Reader, ability: Ability, id: string) =>
-  lettersWhere(db, addressed(ability)).where('oversightLetter.id', '=', id).executeTakeFirst()
+export const findOwnAssignedLetter = (db: Reader, ability: Ability, id: string) =>
+  lettersWhere(db, addressedToUser(ability)).where('oversightLetter.id', '=', id).executeTakeFirst()
 
-export type AssignedLetter = NonNullable<Awaited<ReturnType<typeof ownLetter>>>
+export type AssignedLetter = NonNullable<Awaited<ReturnType<typeof findOwnAssignedLetter>>>
 
 /** Finds an oversight letter if the user may read its project. */
-export const visibleLetter = (db: Reader, ability: Ability, id: string): Promise<AssignedLetter | undefined> =>
-  lettersWhere(db, ofProjects(ability, 'read')).where('oversightLetter.id', '=', id).executeTakeFirst()
+export const findVisibleOversightLetter = (db: Reader, ability: Ability, id: string): Promise<AssignedLetter | undefined> =>
+  lettersWhere(db, inPermittedProjects(ability, 'read')).where('oversightLetter.id', '=', id).executeTakeFirst()
 
-export const ownLetters = (db: Reader, ability: Ability, most: number): Promise<AssignedLetter[]> =>
-  lettersWhere(db, addressed(ability))
+export const listOwnAssignedLetters = (db: Reader, ability: Ability, limit: number): Promise<AssignedLetter[]> =>
+  lettersWhere(db, addressedToUser(ability))
     .orderBy(sql`case when oversight_letter.answered_on is null then 0 else 1 end`)
     .orderBy('oversightLetter.id', 'desc')
-    .limit(sql.lit(most))
+    .limit(sql.lit(limit))
     .execute()
 
-const unanswered = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const unansweredLettersQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   lettersWhere(db, rows).where('oversightLetter.answeredOn', 'is', null).orderBy('oversightLetter.id'),
 )
 
-export const ownOpenLetters = (db: Reader, ability: Ability): Promise<AssignedLetter[]> =>
-  unanswered(db, {rows: addressed(ability)})
+export const listOwnUnansweredLetters = (db: Reader, ability: Ability): Promise<AssignedLetter[]> =>
+  unansweredLettersQuery(db, {rows: addressedToUser(ability)})
 
 /** Lists the unanswered letters of the oversight projects that the user may edit. */
-export const awaitedLetters = (db: Reader, ability: Ability): Promise<AssignedLetter[]> =>
-  unanswered(db, {rows: ofProjects(ability, 'edit')})
+export const listLettersAwaitingAnswer = (db: Reader, ability: Ability): Promise<AssignedLetter[]> =>
+  unansweredLettersQuery(db, {rows: inPermittedProjects(ability, 'edit')})
 
 export const accountsOfOfficial = (db: Reader, officialId: string) =>
   db
@@ -144,30 +144,30 @@ export const accountsOfOfficial = (db: Reader, officialId: string) =>
  * the history of the resolution or project.
  */
 export const assignmentRecords: Record<string, RecordKind> = {
-  [taskSubject]: {
+  [resolutionTaskSubject]: {
     label: 'assignment.task',
     href: assignedTaskPath,
     confidential: true,
-    isSecret: async ({db}, id) => ((await taskById(db, id))?.secrecy ?? 'open') !== 'open',
+    isSecret: async ({db}, id) => ((await assignedTaskById(db, id))?.secrecy ?? 'open') !== 'open',
     readable(db, ability) {
-      if (!canSome(ability, 'answer', taskSubject) && !canSome(ability, 'read', 'Resolution')) return null
-      const owned = ownedTasks(db, reachOf(ability)).select('resolutionTask.id')
+      if (!canSome(ability, 'answer', resolutionTaskSubject) && !canSome(ability, 'read', 'Resolution')) return null
+      const owned = ownedTasks(db, taskAccessConditions(ability)).select('resolutionTask.id')
       return db
         .selectFrom('resolutionTask as task')
         .innerJoin('resolution', 'resolution.id', 'task.resolutionId')
         .select('task.id')
-        .where((where) => where.or([followedBy(ability), where('task.id', 'in', owned)]))
+        .where((where) => where.or([tasksReadableCondition(ability), where('task.id', 'in', owned)]))
     },
   },
-  [letterSubject]: {
+  [oversightLetterSubject]: {
     label: 'assignment.letter',
     href: assignedLetterPath,
     readable: (db, ability) =>
-      canSome(ability, 'answer', letterSubject) || canSome(ability, 'read', 'OversightProject')
+      canSome(ability, 'answer', oversightLetterSubject) || canSome(ability, 'read', 'OversightProject')
         ? allLetters(db)
             .select('oversightLetter.id')
             .where((where) =>
-              where.or([addressed(ability), where.and([ofProjects(ability, 'read'), ofProjects(ability, 'follow')])]),
+              where.or([addressedToUser(ability), where.and([inPermittedProjects(ability, 'read'), inPermittedProjects(ability, 'follow')])]),
             )
         : null,
   },

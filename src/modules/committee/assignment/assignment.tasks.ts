@@ -5,11 +5,11 @@ import type {ReadTasks, Task} from '#services/tasks'
 import {
   type AssignedLetter,
   type AssignedTask,
-  awaitedLetters,
-  ownOpenLetters,
-  ownOpenTasks,
+  listLettersAwaitingAnswer,
+  listOwnUnansweredLetters,
+  listOwnOpenTasks,
 } from './assignment.store.ts'
-import {assignedLetterPath, assignedTaskPath, letterSubject, shortened, taskSubject} from './assignment.ts'
+import {assignedLetterPath, assignedTaskPath, oversightLetterSubject, truncateToOneLine, resolutionTaskSubject} from './assignment.ts'
 
 function taskToDo({id, what, committeeName: committee, secrecy, dueOn, heldOn}: AssignedTask): Task {
   const secret = secrecy !== 'open'
@@ -17,7 +17,7 @@ function taskToDo({id, what, committeeName: committee, secrecy, dueOn, heldOn}: 
     label: {key: 'assignment.todo.task'},
     about: secret
       ? {key: 'assignment.todo.aboutSecret', values: {committee}}
-      : {key: 'assignment.todo.about', values: {what: shortened(what), committee}},
+      : {key: 'assignment.todo.about', values: {what: truncateToOneLine(what), committee}},
     href: assignedTaskPath(id),
     ...(!secret && {form: `${assignedTaskPath(id)}/answer`}),
     dueOn,
@@ -29,7 +29,7 @@ function taskToDo({id, what, committeeName: committee, secrecy, dueOn, heldOn}: 
 
 const letterToDo = (key: string, {id, projectName, committeeName, dueOn, sentOn, visitId}: AssignedLetter): Task => ({
   label: {key},
-  about: {key: 'assignment.todo.about', values: {what: shortened(projectName), committee: committeeName}},
+  about: {key: 'assignment.todo.about', values: {what: truncateToOneLine(projectName), committee: committeeName}},
   href: assignedLetterPath(id),
   dueOn,
   cameOn: sentOn,
@@ -43,9 +43,9 @@ const letterToDo = (key: string, {id, projectName, committeeName, dueOn, sentOn,
  */
 export const assignmentTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const [tasks, letters, awaited] = await Promise.all([
-    canSome(ability, 'answer', taskSubject) ? ownOpenTasks(db, ability) : [],
-    canSome(ability, 'answer', letterSubject) ? ownOpenLetters(db, ability) : [],
-    canSome(ability, 'edit', 'OversightProject') ? awaitedLetters(db, ability) : [],
+    canSome(ability, 'answer', resolutionTaskSubject) ? listOwnOpenTasks(db, ability) : [],
+    canSome(ability, 'answer', oversightLetterSubject) ? listOwnUnansweredLetters(db, ability) : [],
+    canSome(ability, 'edit', 'OversightProject') ? listLettersAwaitingAnswer(db, ability) : [],
   ])
   const late = awaited.filter(({dueOn}) => dueOn !== null && dueOn < clock.today())
   return [

@@ -4,20 +4,20 @@ import type {Role} from '#core'
 import type {OversightLetterTable} from '../oversight/tables.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 
-export const taskSubject = 'ResolutionTask'
-export const letterSubject = 'OversightLetter'
+export const resolutionTaskSubject = 'ResolutionTask'
+export const oversightLetterSubject = 'OversightLetter'
 
 export const assignmentsPath = '/assignments'
 export const assignedTaskPath = (id: string): string => `${assignmentsPath}/tasks/${id}`
 export const assignedLetterPath = (id: string): string => `${assignmentsPath}/letters/${id}`
 
-export const headRoles = ['unit-head', 'head-of-office'] as const satisfies Role[]
+export const assignmentHeadRoles = ['unit-head', 'head-of-office'] as const satisfies Role[]
 /** The roles that may answer an assignment on behalf of a unit. */
-export const unitRoles = [...headRoles, 'auditee-contact'] as const satisfies Role[]
+export const assignmentUnitRoles = [...assignmentHeadRoles, 'auditee-contact'] as const satisfies Role[]
 
-export type Owner = Pick<ResolutionTaskTable, 'ownerUnitId' | 'ownerOfficialId'>
+export type TaskOwnerIds = Pick<ResolutionTaskTable, 'ownerUnitId' | 'ownerOfficialId'>
 
-export const hasOwner = ({ownerUnitId, ownerOfficialId}: Owner): boolean =>
+export const hasLinkedOwner = ({ownerUnitId, ownerOfficialId}: TaskOwnerIds): boolean =>
   ownerUnitId !== null || ownerOfficialId !== null
 
 /** Whether the secretary has recorded the task's completion, after which the owner cannot change the answer. */
@@ -28,9 +28,9 @@ export const isLetterClosed = (letter: Pick<OversightLetterTable, 'answeredOn' |
   letter.answeredOn !== null && letter.answeredByName === null
 
 /** Collapses text to one line, and truncates it with an ellipsis at `maxLength` characters. */
-export function shortened(text: string, most = 120): string {
+export function truncateToOneLine(text: string, maxLength = 120): string {
   const line = text.replace(/\s+/g, ' ')
-  return line.length > most ? `${line.slice(0, most - 1).toWellFormed()}…` : line
+  return line.length > maxLength ? `${line.slice(0, maxLength - 1).toWellFormed()}…` : line
 }
 
 type Request = Pick<ResolutionTaskTable, 'resolutionId' | 'what' | 'dueOn'>
@@ -39,12 +39,12 @@ type Request = Pick<ResolutionTaskTable, 'resolutionId' | 'what' | 'dueOn'>
  * Returns the key that groups the rows of one task. A task has one row per owner, because each owner answers
  * separately.
  */
-export const taskKey = ({resolutionId, what, dueOn}: Request): string => `${resolutionId} ${dueOn} ${what}`
+export const resolutionTaskKey = ({resolutionId, what, dueOn}: Request): string => `${resolutionId} ${dueOn} ${what}`
 
-export const ownerNames = (rows: readonly Pick<ResolutionTaskTable, 'who' | 'groupName'>[]): string[] => [
+export const listTaskOwnerNames = (rows: readonly Pick<ResolutionTaskTable, 'who' | 'groupName'>[]): string[] => [
   ...new Set(rows.map(({who, groupName}) => groupName ?? who)),
 ]
 
 /** Groups rows into tasks. Each task is its first row, with all owners' names in `who` and all its rows in `rows`. */
-export const groupedTasks = <Row extends ResolutionTaskTable>(all: readonly Row[]) =>
-  [...Map.groupBy(all, taskKey).values()].map((rows) => ({...rows[0]!, who: ownerNames(rows).join(', '), rows}))
+export const groupResolutionTasks = <Row extends ResolutionTaskTable>(all: readonly Row[]) =>
+  [...Map.groupBy(all, resolutionTaskKey).values()].map((rows) => ({...rows[0]!, who: listTaskOwnerNames(rows).join(', '), rows}))

@@ -1,14 +1,14 @@
 // Resolves the owner name entered for a task to a unit or an official.
 import type {Reader} from '#core'
 import type {Problem} from '#lib'
-import {directoryOn, officialsCalled, provinceOfUnit, unitsFor, unitVocabularies} from '#modules/personnel'
+import {loadUnitDirectoryOnDate, findOfficialsByName, provinceOfUnit, toImportUnits, unitVocabularies} from '#modules/personnel'
 import {problemAt} from '#web/fields'
-import {hasOwner, type Owner, ownerNames} from './assignment.ts'
+import {hasLinkedOwner, type TaskOwnerIds, listTaskOwnerNames} from './assignment.ts'
 
 /** Lists the open units in the same province as `unitId`, except the province itself. */
-export async function unitsAround(db: Reader, unitId: string) {
+export async function listOpenProvinceUnits(db: Reader, unitId: string) {
   const provinceId = await provinceOfUnit(db, unitId)
-  const directory = await directoryOn(db)
+  const directory = await loadUnitDirectoryOnDate(db)
   return [...directory.values()].filter(
     (unit) => unit.provinceId === provinceId && unit.id !== provinceId && unit.closedOn === null,
   )
@@ -18,23 +18,23 @@ export async function unitsAround(db: Reader, unitId: string) {
  * A resolved owner name. `problems` reports that several officials have that name. A task recorded from paper then
  * stays without a linked owner, because the ambiguity cannot be resolved.
  */
-type Found = {owner: Owner & {who: string}; problems: Problem[]}
+type ResolvedOwner = {owner: TaskOwnerIds & {who: string}; problems: Problem[]}
 
-type FindOwner = (who: string) => Promise<Found>
+type FindOwner = (who: string) => Promise<ResolvedOwner>
 
 /**
  * Returns a function that resolves one name to a unit or official. Abbreviations are accepted, as in spreadsheet
  * imports. An unknown name, such as an outside body's, stays plain text.
  */
-export async function ownerFinder(db: Reader, unitId: string): Promise<FindOwner> {
+export async function createTaskOwnerResolver(db: Reader, unitId: string): Promise<FindOwner> {
   const provinceId = await provinceOfUnit(db, unitId)
-  const units = [...(await directoryOn(db)).values()].filter((unit) => unit.provinceId === provinceId)
-  const {unit} = unitVocabularies(unitsFor(units, (id) => id !== provinceId))
+  const units = [...(await loadUnitDirectoryOnDate(db)).values()].filter((unit) => unit.provinceId === provinceId)
+  const {unit} = unitVocabularies(toImportUnits(units, (id) => id !== provinceId))
   return async (who) => {
     const nobody = {who, ownerUnitId: null, ownerOfficialId: null}
     const ownerUnitId = unit.read(who, null)
     if (typeof ownerUnitId === 'string') return {owner: {...nobody, ownerUnitId}, problems: []}
-    const namesakes = (await officialsCalled(db, provinceId, [who])).get(who) ?? []
+    const namesakes = (await findOfficialsByName(db, provinceId, [who])).get(who) ?? []
     const [official, other] = namesakes
     if (!official) return {owner: nobody, problems: []}
     if (!other) return {owner: {...nobody, who: official.name, ownerOfficialId: official.id}, problems: []}
@@ -47,43 +47,43 @@ const offices = ['provincial-office', 'agency']
 const agencyKinds = [...offices, 'district-office']
 
 /** Maps group phrases, such as ทุกอำเภอ ('all districts'), to the unit types that they cover. */
-const groups = new Map([
+const unitKindsByGroup = new Map([
   ['ทุกส่วนราชการ', offices],
   ['ทุกอำเภอ', ['district-office']],
   ['ทุกหน่วยงาน', agencyKinds],
 ])
 
 /** Maps each group phrase, such as ทุกอำเภอ ('all districts'), to the addressee line of a letter to that group. */
-export const groupHeads = new Map([
+export const groupAddressees = new Map([
   ['ทุกส่วนราชการ', 'หัวหน้าส่วนราชการทุกส่วนราชการ'],
   ['ทุกอำเภอ', 'นายอำเภอทุกอำเภอ'],
   ['ทุกหน่วยงาน', 'หัวหน้าส่วนราชการทุกส่วนราชการ และนายอำเภอทุกอำเภอ'],
 ])
 
-export type TaskOwner = Owner & {who: string; groupName: string | null}
+export type TaskOwner = TaskOwnerIds & {who: string; groupName: string | null}
 
 export const isSameOwner = (one: TaskOwner, other: TaskOwner): boolean =>
-  hasOwner(one) && hasOwner(other)
+  hasLinkedOwner(one) && hasLinkedOwner(other)
     ? one.ownerUnitId === other.ownerUnitId && one.ownerOfficialId === other.ownerOfficialId
     : one.who === other.who
 
 type FoundOwners = {owners: TaskOwner[]; problems: Problem[]}
-export type FindOwners = (who: string | null, agencies?: readonly string[]) => Promise<FoundOwners>
+export type TaskOwnersResolver = (who: string | null, agencies?: readonly string[]) => Promise<FoundOwners>
 
 /**
  * Returns a function that resolves a task's owners from text (a name, a group or a list) and from selected agency IDs.
  * The `current` owners are matched by their stored names, because a unit may since have been renamed, closed or added
  * to a group.
  */
-export async function ownersFinder(
+export async function createTaskOwnersResolver(
   db: Reader,
   unitId: string,
   current: readonly TaskOwner[] = [],
-): Promise<FindOwners> {
-  const findOwner = await ownerFinder(db, unitId)
-  const units = await unitsAround(db, unitId)
+): Promise<TaskOwnersResolver> {
+  const findOwner = await createTaskOwnerResolver(db, unitId)
+  const units = await listOpenProvinceUnits(db, unitId)
   const known = current
-    .filter(hasOwner)
+    .filter(hasLinkedOwner)
     .map(({who, groupName, ownerUnitId, ownerOfficialId}) => ({who, groupName, ownerUnitId, ownerOfficialId}))
   const ofUnits = (some: typeof units, groupName: string | null): TaskOwner[] =>
     some.map(({id, label}) => ({who: label, groupName, ownerUnitId: id, ownerOfficialId: null}))
@@ -91,7 +91,7 @@ export async function ownersFinder(
   async function named(name: string): Promise<FoundOwners> {
     const unchanged = known.filter(({who, groupName}) => name === (groupName ?? who))
     if (unchanged.length > 0) return {owners: unchanged, problems: []}
-    const members = units.filter(({kind}) => groups.get(name)?.includes(kind))
+    const members = units.filter(({kind}) => unitKindsByGroup.get(name)?.includes(kind))
     if (members.length > 0) return {owners: ofUnits(members, name), problems: []}
     const {owner, problems} = await findOwner(name)
     return {owners: [{...owner, groupName: null}], problems}
@@ -104,14 +104,14 @@ export async function ownersFinder(
   async function listed(who: string): Promise<FoundOwners[]> {
     // The correction form joins the current owners' names, so these are matched first and split exactly as they were
     // joined.
-    const names = current.length > 1 ? ownerNames(current) : []
+    const names = current.length > 1 ? listTaskOwnerNames(current) : []
     const first = names.find((name) => who.startsWith(`${name}, `))
     if (first) return [await named(first), ...(await listed(who.slice(first.length + 2)))]
     const whole = await named(who)
-    if (whole.owners.some(hasOwner)) return [whole]
+    if (whole.owners.some(hasLinkedOwner)) return [whole]
     const parts: FoundOwners[] = []
     for (const name of who.split(/[,;]| และ|และ(?=ทุก)/)) if (name.trim()) parts.push(await named(name.trim()))
-    return parts.some(({owners, problems}) => owners.some(hasOwner) || problems.length > 0) ? parts : [whole]
+    return parts.some(({owners, problems}) => owners.some(hasLinkedOwner) || problems.length > 0) ? parts : [whole]
   }
 
   return async (who, agencies = []) => {
@@ -122,18 +122,18 @@ export async function ownersFinder(
     const all = [...found.flatMap((each) => each.owners), ...ofUnits(ticked, null)]
     // An owner who is named twice is assigned to the largest group, because that group's name must be dropped if the
     // owner is removed.
-    const sizeOf = ({groupName}: TaskOwner) => groups.get(groupName ?? '')?.length ?? 0
+    const sizeOf = ({groupName}: TaskOwner) => unitKindsByGroup.get(groupName ?? '')?.length ?? 0
     all.sort((a, b) => sizeOf(b) - sizeOf(a))
     return {owners: all.filter((one) => all.find((other) => isSameOwner(one, other)) === one), problems}
   }
 }
 
 /** Builds the widgets for a task's owners: suggestions of groups and units for `who`, and checkboxes for `agencies`. */
-export async function ownerWidget(db: Reader, unitId: string) {
-  const units = await unitsAround(db, unitId)
+export async function taskOwnerWidgets(db: Reader, unitId: string) {
+  const units = await listOpenProvinceUnits(db, unitId)
   const agencies = units.filter(({kind}) => agencyKinds.includes(kind))
   return {
-    who: {suggestions: [...groups.keys(), ...units.map(({label}) => label)]},
+    who: {suggestions: [...unitKindsByGroup.keys(), ...units.map(({label}) => label)]},
     agencies: {options: agencies.map(({id, label}) => ({value: id, label}))},
   }
 }

@@ -1,7 +1,7 @@
 // Determines on whose behalf a form is submitted. Members act for themselves, and the secretary can act for any member
 // who submitted something on paper.
 import type {Actor} from '#core'
-import {forbidden, idsOf, invalidField, type Problem} from '#lib'
+import {forbidden, pluckIds, invalidField, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {field} from '#web'
 import {choice} from '#web/fields'
@@ -9,10 +9,10 @@ import {choice} from '#web/fields'
 type Member = {id: string; name: string; accountId: string | null; counts: boolean}
 
 /** The members on whose behalf the user may submit a form. If `isSecretary`, the user chooses one of them. */
-export type Acting = {members: readonly Member[]; isSecretary: boolean}
+export type ActingMembers = {members: readonly Member[]; isSecretary: boolean}
 
 /** Returns the members on whose behalf the user may act, or null if the user is neither the secretary nor a member. */
-export function actingAmong(seats: readonly Member[], {accountId}: Actor, isSecretary: boolean): Acting | null {
+export function findActingMembers(seats: readonly Member[], {accountId}: Actor, isSecretary: boolean): ActingMembers | null {
   const members = seats.filter((seat) => seat.counts && (isSecretary || (accountId && seat.accountId === accountId)))
   return isSecretary || members.length > 0 ? {members, isSecretary} : null
 }
@@ -21,7 +21,7 @@ export function actingAmong(seats: readonly Member[], {accountId}: Actor, isSecr
  * Asserts that the user may act for a member.
  * @throws Refusal forbidden
  */
-export function requireActing(acting: Acting | null): Acting {
+export function requireActingMembers(acting: ActingMembers | null): ActingMembers {
   if (!acting) throw forbidden()
   return acting
 }
@@ -31,24 +31,24 @@ export function requireActing(acting: Acting | null): Acting {
  * act for another.
  * @throws Refusal forbidden; invalid at `memberId`
  */
-export function memberActing(acting: Acting | null, memberId: string | null): Member {
-  const {members, isSecretary} = requireActing(acting)
+export function resolveActingMember(acting: ActingMembers | null, memberId: string | null): Member {
+  const {members, isSecretary} = requireActingMembers(acting)
   const member = isSecretary ? members.find(({id}) => id === memberId) : members[0]
   if (!member) throw invalidField('memberId', 'form.choiceRequired')
   return member
 }
 
-export const memberField = field.omissible(field.reference({label: 'memberActs.member'}))
+export const actingMemberField = field.omissible(field.reference({label: 'memberActs.member'}))
 export const paperDayField = field.omissible(field.actDay({label: 'memberActs.paperDay'}))
 
 /** Builds the field in which the secretary chooses a member, for a form's `adapt`. Returns null for other users. */
-export const memberChoice = ({members, isSecretary}: Acting) =>
+export const actingMemberChoice = ({members, isSecretary}: ActingMembers) =>
   isSecretary
     ? field.custom(
-        {...memberField.widget, options: members.map(({id, name}) => ({value: id, label: name}))},
-        choice(idsOf(members)),
+        {...actingMemberField.widget, options: members.map(({id, name}) => ({value: id, label: name}))},
+        choice(pluckIds(members)),
       )
     : null
 
-export const notAhead = (name: string, day: Day | null | undefined, today: Day): Problem[] =>
+export const validateDateNotInFuture = (name: string, day: Day | null | undefined, today: Day): Problem[] =>
   day && day > today ? [{field: name, message: {key: 'memberActs.dayAhead'}}] : []

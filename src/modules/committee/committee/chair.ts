@@ -1,23 +1,23 @@
 import type {Reader} from '#core'
-import {officePower} from '#services/approvals'
-import type {Power, Typing} from '#services/from-paper'
+import {buildOfficeAuthority} from '#services/approvals'
+import type {SigningPolicy, RecordingContext} from '#services/from-paper'
 import type {Day} from '#thai'
-import {membersOn} from './member.store.ts'
+import {listCommitteeMembersOn} from './member.store.ts'
 
 /**
  * Defines who may have chaired a meeting: any member, the governor or a deputy governor. Members elect one of their
  * number if the chair is absent, and a governor often sends a deputy.
  */
-export const chairPower = (typing: Typing, committeeIds: string[], unitId: string | null): Power => ({
+export const chairPower = (typing: RecordingContext, committeeIds: string[], unitId: string | null): SigningPolicy => ({
   async holders(day) {
     const {db, clock} = typing
-    const seats = await membersOn(db, committeeIds, day)
+    const seats = await listCommitteeMembersOn(db, committeeIds, day)
     // The recorded membership starts after that date, so it cannot show who presided.
-    if (seats.length === 0 && (await membersOn(db, committeeIds, clock.today())).length > 0) return []
+    if (seats.length === 0 && (await listCommitteeMembersOn(db, committeeIds, clock.today())).length > 0) return []
     const members = seats
       .flatMap((seat) => (seat.counted ? [seat, seat.standIn ?? []].flat() : []))
       .map(({name, accountId, officialId}) => ({id: accountId ?? officialId, name: name ?? '', accountId, officialId}))
-    const executives = officePower(typing, {offices: ['governor', 'deputy-governor'], unitId, matter: 'meeting-held'})
+    const executives = buildOfficeAuthority(typing, {offices: ['governor', 'deputy-governor'], unitId, matter: 'meeting-held'})
     return [...members, ...(await executives.holders(day))]
   },
 })
@@ -26,8 +26,8 @@ export const chairPower = (typing: Typing, committeeIds: string[], unitId: strin
  * Returns the name of the member in the first of these capacities that is filled on `day`. Returns null if several
  * members have that capacity.
  */
-export async function seatedName(db: Reader, committeeId: string, capacities: string[], day: Day) {
-  const byCapacity = Map.groupBy(await membersOn(db, [committeeId], day), ({capacity}) => capacity)
+export async function findSeatHolderName(db: Reader, committeeId: string, capacities: string[], day: Day) {
+  const byCapacity = Map.groupBy(await listCommitteeMembersOn(db, [committeeId], day), ({capacity}) => capacity)
   const seats = capacities.map((capacity) => byCapacity.get(capacity)).find(Boolean) ?? []
   return seats.length === 1 ? (seats[0]?.name ?? null) : null
 }
@@ -36,4 +36,4 @@ export async function seatedName(db: Reader, committeeId: string, capacities: st
  * The capacities that identify a committee's secretary, in order of preference. If there is a member-secretary
  * (กรรมการและเลขานุการ), other secretaries only assist.
  */
-export const secretaries = ['member-secretary', 'secretary']
+export const secretaryCapacities = ['member-secretary', 'secretary']

@@ -13,7 +13,7 @@ type Seat = {capacity: string; least: number; most: number | null}
  * The requirements for a type of committee during a period. `certainty` is `office` if they come from the letter that
  * established the committee.
  */
-export type KindVersion = {
+export type CommitteeKindVersion = {
   from: Day
   to: Day | null
   seats: Seat[]
@@ -29,20 +29,20 @@ export type KindVersion = {
   citation: {instrument: string | null; facts: string[]; certainty: string}
 }
 
-type Kind = {kind: string; name: Record<Lang, string>; versions: KindVersion[]}
+type Kind = {kind: string; name: Record<Lang, string>; versions: CommitteeKindVersion[]}
 
 const kinds: readonly Kind[] = table
 
 export const committeeKinds: readonly string[] = kinds.map(({kind}) => kind)
 
-export const kindName = (kind: string, lang: Lang): string =>
+export const committeeKindName = (kind: string, lang: Lang): string =>
   kinds.find((each) => each.kind === kind)?.name[lang] ?? kind
 
 /**
  * Returns the requirements for a type of committee on a date. A date before the first version gets that version.
  * @throws Error for an unknown type
  */
-export function kindOn(kind: string, day: Day): KindVersion {
+export function committeeRequirementsOn(kind: string, day: Day): CommitteeKindVersion {
   const versions = kinds.find((each) => each.kind === kind)?.versions ?? []
   const found = versions.findLast(({from}) => from <= day) ?? versions[0]
   if (!found) throw new Error(`no such kind of committee: ${kind}`)

@@ -1,42 +1,42 @@
 // The fields of a committee's forms, and the changes that they make.
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {choice} from '#web/fields'
 import type {CommitteeTable} from '../tables.ts'
 import {committees} from './committee.store.ts'
 import {committeeKinds} from './committee-kind.ts'
-import {settleAccess} from './member-access.actions.ts'
+import {syncCommitteeAccess} from './member-access.actions.ts'
 
-export const letterField = field.text(255, {label: 'committee.letter', help: 'committee.letterHelp', optional: true})
-export const reasonField = field.textarea(2000, {label: 'committee.reason'})
+export const committeeLetterField = field.text(255, {label: 'committee.letter', help: 'committee.letterHelp', optional: true})
+export const committeeReasonField = field.textarea(2000, {label: 'committee.reason'})
 
-export const headFields = {
+export const committeeDetailFields = {
   name: field.text(255, {label: 'committee.name', help: 'committee.nameHelp'}),
   establishedOn: field.date({label: 'committee.establishedOn', optional: true}),
-  letter: letterField,
+  letter: committeeLetterField,
 }
 
 export const newCommitteeFields = {
   kind: field.custom({kind: 'select', label: 'committee.kind', help: 'committee.kindHelp'}, choice(committeeKinds)),
   unitId: field.reference({label: 'committee.unitId', help: 'committee.unitHelp'}),
-  ...headFields,
+  ...committeeDetailFields,
 }
 type NewCommittee = Input<typeof newCommitteeFields>
 
-type CommitteeChange = Versioned<typeof headFields>
+type CommitteeChange = VersionedInput<typeof committeeDetailFields>
 
-export const closureFields = {
+export const committeeClosureFields = {
   closedOn: field.date({label: 'committee.closedOn'}),
-  reason: reasonField,
+  reason: committeeReasonField,
 }
-type CommitteeClosure = Versioned<typeof closureFields>
+type CommitteeClosure = VersionedInput<typeof committeeClosureFields>
 
 /**
  * Locks the committee for a change by its secretary.
  * @throws Refusal not-found; forbidden; conflict when it is closed
  */
-export async function editableCommittee(tx: Tx, id: string): Promise<CommitteeTable> {
+export async function lockEditableCommittee(tx: Tx, id: string): Promise<CommitteeTable> {
   const row = await committees.lockForUpdate(tx, id, 'edit', null)
   if (row.closedOn !== null) throw conflict('committee.problem.isClosed')
   return row
@@ -51,7 +51,7 @@ export const establishCommittee = (tx: Tx, input: NewCommittee): Promise<string>
   committees.add(tx, 'edit', input, 'established')
 
 export async function changeCommittee(tx: Tx, id: string, {version, ...changes}: CommitteeChange): Promise<void> {
-  const row = await editableCommittee(tx, id)
+  const row = await lockEditableCommittee(tx, id)
   assertUnchanged(row, version)
   await committees.change(tx, row, changes)
 }
@@ -61,13 +61,13 @@ export async function changeCommittee(tx: Tx, id: string, {version, ...changes}:
  * @throws Refusal invalid at `closedOn`
  */
 export async function closeCommittee(tx: Tx, id: string, {closedOn, reason, version}: CommitteeClosure): Promise<void> {
-  const row = await editableCommittee(tx, id)
+  const row = await lockEditableCommittee(tx, id)
   assertUnchanged(row, version)
   if (closedOn > tx.today) throw invalidField('closedOn', 'committee.problem.notYet')
   if (row.establishedOn !== null && closedOn < row.establishedOn)
     throw invalidField('closedOn', 'committee.problem.endsBeforeItBegins')
   await committees.change(tx, row, {closedOn, closedReason: reason}, 'closed', {reason})
-  await settleAccess(tx, {...row, closedOn})
+  await syncCommitteeAccess(tx, {...row, closedOn})
 }
 
 /**
@@ -78,5 +78,5 @@ export async function reopenCommittee(tx: Tx, id: string, reason: string, versio
   const row = await committees.lockForUpdate(tx, id, 'edit', version)
   if (row.closedOn === null) throw conflict('committee.problem.notClosed')
   await committees.change(tx, row, {closedOn: null, closedReason: null}, 'reopened', {reason})
-  await settleAccess(tx, {...row, closedOn: null})
+  await syncCommitteeAccess(tx, {...row, closedOn: null})
 }

@@ -1,35 +1,35 @@
 import {can, canSome} from '#core'
 import {readJson} from '#lib'
-import {type History, historyModel} from '#services/history'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {addDays, type Day, formatDay} from '#thai'
 import {callout, fact, formModel, type PageReader, type Panel, pageHead, withQuery} from '#web'
 import type {CommitteeMemberTable} from '../tables.ts'
 import type {CommitteeFilter} from './committee.store.ts'
-import {committeePath, committeesPath, replacementPath} from './committee.ts'
-import {committeeKinds, kindName} from './committee-kind.ts'
-import type {Seated} from './member.store.ts'
-import {seatingOf, sitsOn} from './member.ts'
-import {type CommitteeRead, vacant} from './read-committee.ts'
-import type {Forewarning, SeatCount} from './standing.ts'
+import {committeePath, committeesPath, seatReplacementPath} from './committee.ts'
+import {committeeKinds, committeeKindName} from './committee-kind.ts'
+import type {SeatWithHolder} from './member.store.ts'
+import {deriveSeating, isSeatOccupiedOn} from './member.ts'
+import {type CommitteeDetails, countVacantSeats} from './read-committee.ts'
+import type {SeatWarning, SeatCount} from './standing.ts'
 
 /** The date for which the page shows the members. `typed` is the user's input, and `problem` its validation error. */
-export type DayParams = {
+export type CommitteeAsOfParams = {
   day: Day
   typed: string
   problem: {key: string; values?: Record<string, string | number>} | null
 }
 
-type Around = {
-  asked: DayParams
+type PageExtras = {
+  asked: CommitteeAsOfParams
   office: string | null
   panels: Panel[]
-  history: History
+  history: RecordTimeline
 }
 
 /** Builds the page of a committee, `/committees/:id`, as of today or another date. */
 export function committeePage(
-  read: CommitteeRead,
-  {asked: params, office, panels, history}: Around,
+  read: CommitteeDetails,
+  {asked: params, office, panels, history}: PageExtras,
   reader: PageReader,
 ) {
   const {row, kind, seats, members, counts, warnings} = read
@@ -37,12 +37,12 @@ export function committeePage(
   const path = committeePath(row.id)
   const isNow = params.day === today
   const keeps = can(ability, 'edit', 'Committee', row) && row.closedOn === null && isNow
-  const past = seats.filter((seat) => !sitsOn(seat, params.day) && seat.fromDay <= params.day)
+  const past = seats.filter((seat) => !isSeatOccupiedOn(seat, params.day) && seat.fromDay <= params.day)
   const followed = new Set(seats.map(({replacesId}) => replacesId))
   const coming = seats.filter((seat) => seat.fromDay > params.day)
   return {
     ...pageHead(row.name, {label: t('committee.many'), href: committeesPath}),
-    lead: t('committee.lead', {kind: kindName(row.kind, lang), count: members.filter(({counted}) => counted).length}),
+    lead: t('committee.lead', {kind: committeeKindName(row.kind, lang), count: members.filter(({counted}) => counted).length}),
     status: row.closedOn === null ? null : {tone: 'neutral', label: t('committee.closed')},
     add: keeps ? `${path}/members/new` : null,
     planMeeting: keeps ? `/meetings/new?committee=${row.id}` : null,
@@ -58,20 +58,20 @@ export function committeePage(
         : [],
     past: isNow ? null : {day: params.day, back: path},
     warnings:
-      isNow && row.closedOn === null ? warnings.map((warning) => warningOf(warning, keeps ? path : null, reader)) : [],
-    groups: counts.map((count) => groupOf(count, keeps ? path : null, reader)),
-    members: members.map((member) => memberOf(member, read, keeps ? path : null, reader)),
+      isNow && row.closedOn === null ? warnings.map((warning) => buildWarningCallout(warning, keeps ? path : null, reader)) : [],
+    groups: counts.map((count) => buildCapacityGroup(count, keeps ? path : null, reader)),
+    members: members.map((member) => buildMemberRow(member, read, keeps ? path : null, reader)),
     law: {
       citation: kind.citation.instrument ?? t('committee.law.office'),
       certainty: kind.citation.certainty === 'office' ? null : t(`rules.certainty.${kind.citation.certainty}`),
-      said: lawOf(read, params.day, reader),
+      said: describeTermRules(read, params.day, reader),
     },
-    coming: coming.map((seat) => stayOf(seat, keeps ? path : null, false, reader)),
+    coming: coming.map((seat) => buildInactiveMemberRow(seat, keeps ? path : null, false, reader)),
     former: past
       .sort((a, b) => (b.endedOn ?? '').localeCompare(a.endedOn ?? ''))
-      .map((seat) => stayOf(seat, keeps ? path : null, !followed.has(seat.id), reader)),
+      .map((seat) => buildInactiveMemberRow(seat, keeps ? path : null, !followed.has(seat.id), reader)),
     facts: [
-      fact(t('committee.kind'), kindName(row.kind, lang)),
+      fact(t('committee.kind'), committeeKindName(row.kind, lang)),
       fact(t('committee.unitId'), office),
       fact(t('committee.establishedOn'), row.establishedOn && formatDay(row.establishedOn, lang, 'long'), {
         note: row.letter,
@@ -95,7 +95,7 @@ export function committeePage(
 }
 
 /** Describes the legal requirements for the committee's terms, renewals and vacancies. */
-function lawOf({kind: {termYears}, law}: CommitteeRead, day: Day, {t}: PageReader): string[] {
+function describeTermRules({kind: {termYears}, law}: CommitteeDetails, day: Day, {t}: PageReader): string[] {
   return [
     ...(termYears === null ? [] : [t('committee.law.term', {years: termYears})]),
     ...(law ? [t('committee.law.renewal', {days: law.number('renewDays', day)})] : []),
@@ -106,7 +106,7 @@ function lawOf({kind: {termYears}, law}: CommitteeRead, day: Day, {t}: PageReade
 }
 
 /** The seats of one capacity, with the number the law requires. */
-function groupOf(count: SeatCount, keeps: string | null, {t}: PageReader) {
+function buildCapacityGroup(count: SeatCount, keeps: string | null, {t}: PageReader) {
   const {capacity, least, most, have, state} = count
   const wanted =
     most === null
@@ -127,7 +127,7 @@ function groupOf(count: SeatCount, keeps: string | null, {t}: PageReader) {
   }
 }
 
-function memberOf(member: Seated, {seats}: CommitteeRead, keeps: string | null, {today, t}: PageReader) {
+function buildMemberRow(member: SeatWithHolder, {seats}: CommitteeDetails, keeps: string | null, {today, t}: PageReader) {
   const seat = seats.find(({id}) => id === member.id) as CommitteeMemberTable
   const fields = seat.fields === null ? [] : readJson(seat.fields)
   const own = keeps ? `${keeps}/members/${seat.id}` : null
@@ -147,7 +147,7 @@ function memberOf(member: Seated, {seats}: CommitteeRead, keeps: string | null, 
       ...(seat.localExecutive === 1 ? [t('committee.isExecutive')] : []),
       ...(seat.letter ? [seat.letter] : []),
     ],
-    isByPost: seatingOf(seat).way === 'post',
+    isByPost: deriveSeating(seat).way === 'post',
     fromDay: seat.fromDay,
     toDay: seat.toDay,
     heldOver: isOver ? {tone: 'attention', label: t('committee.heldOver')} : null,
@@ -173,7 +173,7 @@ function memberOf(member: Seated, {seats}: CommitteeRead, keeps: string | null, 
  * Builds the row of a former or future member. `keeps` is the committee's path if the user may edit it. `isVacant`
  * means that the member has left and has no successor.
  */
-const stayOf = (
+const buildInactiveMemberRow = (
   seat: CommitteeMemberTable & {hasDeparted?: true},
   keeps: string | null,
   isVacant: boolean,
@@ -190,7 +190,7 @@ const stayOf = (
 })
 
 /** Builds the warning about a vacancy or an ending term, with its deadline and, for a vacancy, a link to fill it. */
-function warningOf(warning: Forewarning, keeps: string | null, {today, t}: PageReader) {
+function buildWarningCallout(warning: SeatWarning, keeps: string | null, {today, t}: PageReader) {
   const tone = warning.dueOn !== null && warning.dueOn < today ? 'danger' : 'attention'
   const until = warning.dueOn === null ? '' : t('committee.warning.until', {day: warning.dueOn})
   if (warning.about !== 'vacancy') {
@@ -204,15 +204,15 @@ function warningOf(warning: Forewarning, keeps: string | null, {today, t}: PageR
     tone,
     title: null,
     text: `${text} ${until}`.trim(),
-    items: keeps ? [{text: t('committee.warning.fill'), href: replacementPath(keeps, seat)}] : [],
+    items: keeps ? [{text: t('committee.warning.fill'), href: seatReplacementPath(keeps, seat)}] : [],
   }
 }
 
-const pathOf = ({kind, closed, text}: CommitteeFilter): string =>
+const filteredListPath = ({kind, closed, text}: CommitteeFilter): string =>
   withQuery(committeesPath, {q: text, kind, closed: closed ? 'yes' : null})
 
 /** Builds the list of committees, `/committees`. */
-export function committeesPage(read: readonly CommitteeRead[], filter: CommitteeFilter, reader: PageReader) {
+export function committeesPage(read: readonly CommitteeDetails[], filter: CommitteeFilter, reader: PageReader) {
   const {ability, lang, t} = reader
   const title = t('committee.many')
   const canEdit = canSome(ability, 'edit', 'Committee')
@@ -235,15 +235,15 @@ export function committeesPage(read: readonly CommitteeRead[], filter: Committee
       count: kind === null ? 0 : 1,
       keep: [...(text ? [{name: 'q', value: text}] : []), ...(closed ? [{name: 'closed', value: 'yes'}] : [])],
     },
-    chips: kind ? [{label: kindName(kind, lang), href: pathOf({...filter, kind: null})}] : [],
-    clear: pathOf({...filter, kind: null, text: ''}),
+    chips: kind ? [{label: committeeKindName(kind, lang), href: filteredListPath({...filter, kind: null})}] : [],
+    clear: filteredListPath({...filter, kind: null, text: ''}),
     tabs: [false, true].map((each) => ({
       label: t(each ? 'committee.list.closed' : 'committee.list.open'),
-      href: pathOf({...filter, closed: each}),
+      href: filteredListPath({...filter, closed: each}),
       current: each === closed,
     })),
     tabsLabel: title,
-    items: read.map((each) => itemOf(each, reader)),
+    items: read.map((each) => buildCommitteeRow(each, reader)),
     next: null,
     total: read.length,
     empty: {
@@ -264,7 +264,7 @@ const kindFilter = (kind: string | null, {lang, t}: PageReader) =>
           label: 'committee.kind',
           blank: 'list.all',
           optional: true,
-          options: committeeKinds.map((value) => ({value, label: kindName(value, lang)})),
+          options: committeeKinds.map((value) => ({value, label: committeeKindName(value, lang)})),
         },
       ],
       submission: null,
@@ -274,15 +274,15 @@ const kindFilter = (kind: string | null, {lang, t}: PageReader) =>
     t,
   ).list
 
-function itemOf(read: CommitteeRead, {ability, lang, t}: PageReader) {
+function buildCommitteeRow(read: CommitteeDetails, {ability, lang, t}: PageReader) {
   const {row, members, seats} = read
   const ends = members.flatMap(({id}) => seats.find((seat) => seat.id === id)?.toDay ?? []).sort()
-  const missing = vacant(read)
+  const missing = countVacantSeats(read)
   return {
     id: row.id,
     href: committeePath(row.id),
     name: row.name,
-    kind: kindName(row.kind, lang),
+    kind: committeeKindName(row.kind, lang),
     members: members.filter(({counted}) => counted).length,
     termEnds: ends[0] ?? null,
     vacant: missing,

@@ -1,27 +1,27 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {isGroup, unitDirectory} from '#modules/personnel'
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, isDay, readThaiDate} from '#thai'
-import {type Ctx, correctionReason, formGroup, idParam, panelsOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionReason, formGroup, idParam, loadRecordPanels, type Routes, getPageReader, show} from '#web'
 import type {CommitteeTable} from '../tables.ts'
 import {
   changeCommittee,
   closeCommittee,
-  closureFields,
+  committeeClosureFields,
   establishCommittee,
-  headFields,
+  committeeDetailFields,
   newCommitteeFields,
   reopenCommittee,
 } from './committee.actions.ts'
-import {committeePage, committeesPage, type DayParams} from './committee.page.ts'
+import {committeePage, committeesPage, type CommitteeAsOfParams} from './committee.page.ts'
 import {committees, visibleCommittees} from './committee.store.ts'
 import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
-import {committeeKinds, kindName} from './committee-kind.ts'
+import {committeeKinds, committeeKindName} from './committee-kind.ts'
 import {readCommittees} from './read-committee.ts'
 
-const one = `${committeesPath}/:id`
+const committeeRoute = `${committeesPath}/:id`
 
 export function committeeRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
@@ -35,7 +35,7 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => editableOffices(ctx, deps),
     fields: newCommitteeFields,
     widgets: (offices, _, {state}) => ({
-      kind: {options: committeeKinds.map((value) => ({value, label: kindName(value, state.lang)}))},
+      kind: {options: committeeKinds.map((value) => ({value, label: committeeKindName(value, state.lang)}))},
       unitId: {options: offices.map(({id, label}) => ({value: id, label}))},
     }),
     values: (offices) => (offices.length === 1 ? {unitId: offices[0]?.id} : {}),
@@ -45,15 +45,15 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
     flash: 'committee.said.established',
     created: true,
   })
-  router.get(one, (ctx) => showCommittee(ctx, deps))
+  router.get(committeeRoute, (ctx) => showCommittee(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'committee',
     load: (ctx) => loadEditableCommittee(ctx, deps),
     above: committeeCrumbs,
   })
   form('change', {
-    path: `${one}/change`,
-    fields: headFields,
+    path: `${committeeRoute}/change`,
+    fields: committeeDetailFields,
     requireVersion: true,
     merges: true,
     values: (row) => row,
@@ -62,8 +62,8 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
     flash: 'committee.said.changed',
   })
   form('closure', {
-    path: `${one}/closure`,
-    fields: closureFields,
+    path: `${committeeRoute}/closure`,
+    fields: committeeClosureFields,
     requireVersion: true,
     version: (row) => row.version,
     page: () => ({grave: true}),
@@ -71,7 +71,7 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
     flash: 'committee.said.closed',
   })
   form('reopening', {
-    path: `${one}/reopening`,
+    path: `${committeeRoute}/reopening`,
     fields: {reason: correctionReason},
     version: (row) => row.version,
     run: (tx, {id}, {reason}, {version}) => reopenCommittee(tx, id, reason, version),
@@ -79,18 +79,18 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
 }
 
 /** The number of events in the history on the page; a link leads to the rest. */
-const maxShown = 6
+const maxHistoryEvents = 6
 
-export const searchText = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
+export const trimQueryParam = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
 
 async function loadCommittees(ctx: Ctx, deps: Deps) {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   if (!canSome(reader.ability, 'read', 'Committee')) throw forbidden()
   const {query} = ctx
   const filter = {
     kind: committeeKinds.find((kind) => kind === query.kind) ?? null,
     closed: query.closed === 'yes',
-    text: searchText(query.q),
+    text: trimQueryParam(query.q),
   }
   const rows = await visibleCommittees(deps.db, reader.ability, filter)
   const found = await readCommittees(deps, rows, reader.today)
@@ -98,19 +98,19 @@ async function loadCommittees(ctx: Ctx, deps: Deps) {
 }
 
 /** Loads the committee whose ID is in the URL, if the user may see it. */
-export async function committeeOf(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
+export async function loadRequestedCommittee(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
   return orNotFound(await committees.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 /** Loads the committee whose ID is in the URL, if the user may edit it. */
 export async function loadEditableCommittee(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
-  const row = await committeeOf(ctx, deps)
+  const row = await loadRequestedCommittee(ctx, deps)
   if (!can(ctx.state.caller.ability, 'edit', 'Committee', row)) throw forbidden()
   return row
 }
 
-function requestedDay(value: unknown, today: Day): DayParams {
-  const typed = searchText(value)
+function requestedDay(value: unknown, today: Day): CommitteeAsOfParams {
+  const typed = trimQueryParam(value)
   if (typed === '') return {day: today, typed, problem: null}
   if (isDay(typed)) return {day: typed, typed, problem: null}
   const date = readThaiDate(typed)
@@ -118,17 +118,17 @@ function requestedDay(value: unknown, today: Day): DayParams {
 }
 
 async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await committeeOf(ctx, deps)
+  const row = await loadRequestedCommittee(ctx, deps)
   const {caller, lang} = ctx.state
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const params = requestedDay(ctx.query.on, reader.today)
   const [committee] = await readCommittees(deps, [row], params.day)
   if (!committee) throw notFound()
   const around = {
     asked: params,
     office: (await unitDirectory(deps.db)).get(row.unitId)?.label ?? null,
-    panels: await panelsOf(deps, caller, {subject: 'Committee', id: row.id}, lang),
-    history: await timelineFor(deps, caller, 'Committee', row.id, lang, maxShown),
+    panels: await loadRecordPanels(deps, caller, {subject: 'Committee', id: row.id}, lang),
+    history: await loadTimeline(deps, caller, 'Committee', row.id, lang, maxHistoryEvents),
   }
   show(ctx, deps, 'committee/committee/show', committeePage(committee, around, reader))
 }

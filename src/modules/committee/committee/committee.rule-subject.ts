@@ -1,16 +1,16 @@
 // The facts about committees that the rules look at, read for many committees at once.
 import {can} from '#core'
 import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
-import {idsOf, readJson} from '#lib'
+import {pluckIds, readJson} from '#lib'
 import {addDays, type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {allCommittees} from './committee.store.ts'
-import {standsOn} from './committee.ts'
-import {seatsOf} from './member.store.ts'
-import {sitsOn} from './member.ts'
-import {civilServantsAmong} from './member-record.store.ts'
+import {isCommitteeOpenOn} from './committee.ts'
+import {listCommitteeSeats} from './member.store.ts'
+import {isSeatOccupiedOn} from './member.ts'
+import {filterCivilServantIds} from './member-record.store.ts'
 import {committeeResolvingForm} from './resolving-forms.ts'
-import {lastTerm, termLaw, termsInRow, termYears, vacanciesOn} from './standing.ts'
+import {findLastEndedTerm, loadTermRules, countConsecutiveTerms, termYears, listSeatVacancies} from './standing.ts'
 import {successionOccurrences} from './successions.ts'
 
 /** The committee types that the compliance rules distinguish. Types without their own law count as `other`. */
@@ -18,7 +18,7 @@ const evaluatedKinds = ['ocsc-subcommittee', 'good-governance', 'ethics', 'audit
 const chairRoles = ['governor', 'inspector', 'other'] as const
 const expertFields = ['human-resources', 'management', 'law'] as const
 
-const keysOf = (values: readonly string[], area: string) =>
+const messageKeys = (values: readonly string[], area: string) =>
   Object.fromEntries(values.map((value) => [value, `committee.${area}.${value}`]))
 
 const committeeSubject: Subject = {
@@ -29,13 +29,13 @@ const committeeSubject: Subject = {
     kind: {
       type: 'text',
       values: evaluatedKinds,
-      valueKeys: keysOf(evaluatedKinds, 'judgedKind'),
+      valueKeys: messageKeys(evaluatedKinds, 'judgedKind'),
       label: {th: 'ประเภทของคณะกรรมการ', en: 'kind of committee'},
     },
     chairRole: {
       type: 'text',
       values: chairRoles,
-      valueKeys: keysOf(chairRoles, 'chairRole'),
+      valueKeys: messageKeys(chairRoles, 'chairRole'),
       label: {th: 'ตำแหน่งของประธาน', en: 'office of the chair'},
     },
     viceChairs: {type: 'int', label: {th: 'จำนวนรองประธาน', en: 'vice-chairs'}},
@@ -43,7 +43,7 @@ const committeeSubject: Subject = {
     expertFields: {
       type: 'list',
       values: expertFields,
-      valueKeys: keysOf(expertFields, 'field'),
+      valueKeys: messageKeys(expertFields, 'field'),
       label: {th: 'ด้านของผู้ทรงคุณวุฒิ', en: 'fields of the experts'},
     },
     expertsFromCivilServiceHere: {
@@ -95,9 +95,9 @@ const committeeSubject: Subject = {
   },
 }
 
-const most = (numbers: readonly number[]): number => Math.max(0, ...numbers)
+const maxOrZero = (numbers: readonly number[]): number => Math.max(0, ...numbers)
 
-const kindOf = (kind: string) => evaluatedKinds.find((each) => each === kind) ?? 'other'
+const toEvaluatedKind = (kind: string) => evaluatedKinds.find((each) => each === kind) ?? 'other'
 
 /** Finds the vacancy of the current term that took longest to fill. Only office-defined rules use these facts. */
 function slowestRefill(seats: readonly CommitteeMemberTable[], day: Day) {
@@ -113,23 +113,23 @@ function slowestRefill(seats: readonly CommitteeMemberTable[], day: Day) {
 }
 
 /** Builds the compliance facts about one committee on a date, omitting facts that were not recorded. */
-export function factsOf(
+export function buildCommitteeFacts(
   {kind}: Pick<CommitteeTable, 'kind'>,
   seats: readonly CommitteeMemberTable[],
   civilServants: ReadonlySet<string>,
   day: Day,
 ) {
-  const sitting = seats.filter((seat) => sitsOn(seat, day))
+  const sitting = seats.filter((seat) => isSeatOccupiedOn(seat, day))
   const as = (capacity: string) => sitting.filter((seat) => seat.capacity === capacity)
   const [chair] = as('chair')
   const experts = as('expert')
   const elected = as('elected')
   const ministries = elected.flatMap(({ministry}) => ministry ?? [])
-  const [vacancy] = vacanciesOn(seats, day)
-  const term = lastTerm(seats, day)
+  const [vacancy] = listSeatVacancies(seats, day)
+  const term = findLastEndedTerm(seats, day)
   const councils = as('local-council')
-  const standing = {
-    kind: kindOf(kind),
+  const termFacts = {
+    kind: toEvaluatedKind(kind),
     termEndedOn: term.endedOn,
     renewedOn: term.renewedOn,
     oldestVacancyOn: vacancy?.since ?? null,
@@ -146,10 +146,10 @@ export function factsOf(
       ? {officialMinistriesRepeated: ministries.length - new Set(ministries).size}
       : {}),
     secretaries: as('secretary').length,
-    longestTermYears: most(sitting.map(termYears)),
-    mostConsecutiveExpertTerms: most(experts.map((seat) => termsInRow(seat, seats))),
+    longestTermYears: maxOrZero(sitting.map(termYears)),
+    mostConsecutiveExpertTerms: maxOrZero(experts.map((seat) => countConsecutiveTerms(seat, seats))),
     ...(experts.every(({otherCommittees}) => otherCommittees !== null)
-      ? {mostCommitteesOfAnExpert: most(experts.map(({otherCommittees}) => 1 + (otherCommittees ?? 0)))}
+      ? {mostCommitteesOfAnExpert: maxOrZero(experts.map(({otherCommittees}) => 1 + (otherCommittees ?? 0)))}
       : {}),
     ...slowestRefill(seats, day),
     ...(councils.every(({localExecutive}) => localExecutive !== null)
@@ -157,7 +157,7 @@ export function factsOf(
       : {}),
   }
   // The composition is unknown until the first member is entered.
-  return {...standing, ...(seats.length > 0 && composition)}
+  return {...termFacts, ...(seats.length > 0 && composition)}
 }
 
 /**
@@ -185,28 +185,28 @@ export const committeeRuleSubject: RuleSubject = {
     const {db, clock} = deps
     const day = on ?? clock.today()
     const all = await allCommittees(db)
-    const closed = all.filter((row) => !standsOn(row, day) && kindsWithRules.includes(row.kind))
-    const formerSeats = await seatsOf(db, idsOf(closed))
+    const closed = all.filter((row) => !isCommitteeOpenOn(row, day) && kindsWithRules.includes(row.kind))
+    const formerSeats = await listCommitteeSeats(db, pluckIds(closed))
     const wasConstituted = ({id}: CommitteeTable) => formerSeats.some(({committeeId}) => committeeId === id)
-    const judged = all.filter((row) => standsOn(row, day) || wasConstituted(row))
+    const judged = all.filter((row) => isCommitteeOpenOn(row, day) || wasConstituted(row))
     const rows =
       'ids' in which
         ? judged.filter(({id}) => which.ids.includes(id))
         : judged.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
-    const seats = await seatsOf(db, idsOf(rows))
+    const seats = await listCommitteeSeats(db, pluckIds(rows))
     const byCommittee = Map.groupBy(seats, ({committeeId}) => committeeId)
     const experts = seats.flatMap(({capacity, officialId}) => (capacity === 'expert' && officialId ? officialId : []))
-    const civilServants = await civilServantsAmong(db, experts)
-    const law = await termLaw(deps)
+    const civilServants = await filterCivilServantIds(db, experts)
+    const law = await loadTermRules(deps)
     return rows.map((row) => {
       const own = byCommittee.get(row.id) ?? []
-      const closedOn = standsOn(row, day) ? null : row.closedOn
+      const closedOn = isCommitteeOpenOn(row, day) ? null : row.closedOn
       const lastDay = closedOn === null ? day : addDays(closedOn, -1)
       return {
         id: row.id,
         label: row.name,
         unitId: row.unitId,
-        facts: factsOf(row, own, civilServants, lastDay),
+        facts: buildCommitteeFacts(row, own, civilServants, lastDay),
         occurrences: {
           ...successionOccurrences(row.kind === 'ocsc-subcommittee' ? own : [], {day: lastDay, closedOn, law}),
           ...(closedOn !== null && lapsedComposition),
@@ -215,7 +215,7 @@ export const committeeRuleSubject: RuleSubject = {
     })
   },
   // A change to an official triggers a new check, because a seat ends when its holder leaves.
-  touchedBy: {hears: ['Official'], ids: async (db) => idsOf(await allCommittees(db))},
+  touchedBy: {hears: ['Official'], ids: async (db) => pluckIds(await allCommittees(db))},
   mend: committeeResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', 'Committee', record),
 }

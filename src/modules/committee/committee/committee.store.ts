@@ -1,4 +1,4 @@
-import {type Ability, cachedQuery, can, entity, matches, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cachedQuery, can, entity, columnMatchesSearch, type Reader, type SqlCondition, visible} from '#core'
 import type {CommitteeTable} from '../tables.ts'
 import {committeePath} from './committee.ts'
 
@@ -23,17 +23,17 @@ export async function visibleCommittees(
 ): Promise<CommitteeTable[]> {
   let query = committees.all(db, ability).where('closedOn', closed ? 'is not' : 'is', null)
   if (kind !== null) query = query.where('kind', '=', kind)
-  if (text !== '') query = query.where(({ref}) => matches(ref('committee.name'), text))
+  if (text !== '') query = query.where(({ref}) => columnMatchesSearch(ref('committee.name'), text))
   return query.orderBy('name').orderBy('id').execute()
 }
 
-const openAmong = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const openCommitteesQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db.selectFrom('committee').selectAll().where(rows).where('closedOn', 'is', null),
 )
 
 /** The open committees that the reader may see and change. */
 export async function editableCommittees(db: Reader, ability: Ability): Promise<CommitteeTable[]> {
-  const rows = await openAmong(db, {rows: visible(ability, 'read', 'Committee', 'committee')})
+  const rows = await openCommitteesQuery(db, {rows: visible(ability, 'read', 'Committee', 'committee')})
   return rows.filter((row) => can(ability, 'edit', 'Committee', row))
 }
 

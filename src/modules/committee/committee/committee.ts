@@ -7,13 +7,13 @@ import type {CommitteeTable} from '../tables.ts'
  * The name of the nightly job that updates members' access, because terms begin and positions change holders without
  * any edit to the committee.
  */
-export const followSeatsJob = 'committee.follow-seats'
+export const syncSeatAccessJob = 'committee.follow-seats'
 
 export const committeesPath = '/committees'
 export const committeePath = (id: string): string => `${committeesPath}/${id}`
 
 /** Returns the path of the form that fills a vacant seat. `path` is the committee's path. */
-export const replacementPath = (path: string, seat: {id: string; capacity: string}): string =>
+export const seatReplacementPath = (path: string, seat: {id: string; capacity: string}): string =>
   `${path}/members/new?capacity=${seat.capacity}&replacesId=${seat.id}`
 
 export const committeeCrumbs = ({id, name}: CommitteeTable, t: Translate) => [
@@ -25,11 +25,11 @@ export const committeeCrumbs = ({id, name}: CommitteeTable, t: Translate) => [
  * Prepares a committee's name for appending to a Thai word. An abbreviation gets a leading space (ประธาน
  * อ.ก.พ.จังหวัด), and a full name does not (ประธานคณะกรรมการ).
  */
-export const afterWord = (name: string): string => (/^[ก-ฮ]\./.test(name) ? ` ${name}` : name)
+export const spaceBeforeAbbreviation = (name: string): string => (/^[ก-ฮ]\./.test(name) ? ` ${name}` : name)
 
 /** Returns the name of a committee's secretariat, which is printed at the foot of its letters. */
-export const secretariatOf = (committeeName: string): string => `ฝ่ายเลขานุการ${afterWord(committeeName)}`
+export const formatSecretariatName = (committeeName: string): string => `ฝ่ายเลขานุการ${spaceBeforeAbbreviation(committeeName)}`
 
 /** Whether a committee has not been closed by `day`. `closedOn` is the first day on which it no longer exists. */
-export const standsOn = ({closedOn}: Pick<CommitteeTable, 'closedOn'>, day: Day): boolean =>
+export const isCommitteeOpenOn = ({closedOn}: Pick<CommitteeTable, 'closedOn'>, day: Day): boolean =>
   closedOn === null || closedOn > day

@@ -1,15 +1,15 @@
 // Grants and revokes members' access to their committee. Access goes to each seat's holder, which for an ex officio
 // seat is the current holder of the position.
 
-import {type Recorded, type Tx, transact} from '#core'
-import {endGrantsOverRecord, grantOverRecord} from '#services/accounts'
-import {type JobRunner, planJob} from '#services/jobs'
+import {type RecordedEvent, type Tx, transact} from '#core'
+import {endGrantsOverRecord, grantRoleOverRecord} from '#services/accounts'
+import {type JobRunner, scheduleJob} from '#services/jobs'
 import type {CommitteeTable} from '../tables.ts'
 import {openCommittees} from './committee.store.ts'
-import {followSeatsJob, standsOn} from './committee.ts'
-import {membersOn, seatsOf} from './member.store.ts'
-import {seatingOf} from './member.ts'
-import {members, officialsWithAccess, openAmong, setAccess} from './member-record.store.ts'
+import {syncSeatAccessJob, isCommitteeOpenOn} from './committee.ts'
+import {listCommitteeMembersOn, listCommitteeSeats} from './member.store.ts'
+import {deriveSeating} from './member.ts'
+import {committeeMembers, listOfficialsWithSeatAccess, filterOpenAccountIds, setSeatAccess} from './member-record.store.ts'
 
 const role = 'committee-member'
 
@@ -17,11 +17,11 @@ const role = 'committee-member'
  * Grants access to everybody who is a member today and ends it for those who no longer are.
  * @returns the names in the seats whose access changed
  */
-export async function settleAccess(tx: Tx, committee: CommitteeTable): Promise<string[]> {
+export async function syncCommitteeAccess(tx: Tx, committee: CommitteeTable): Promise<string[]> {
   const {id, unitId, name} = committee
   const over = {role, scopeKind: 'committee', scopeId: id} as const
-  const wanted = await readersOf(tx, committee)
-  const seats = await seatsOf(tx.db, [id])
+  const wanted = await loadMemberAccounts(tx, committee)
+  const seats = await listCommitteeSeats(tx.db, [id])
   const grants = new Map(seats.flatMap(({accountId, grantId}) => (accountId && grantId ? [[accountId, grantId]] : [])))
   const readers = new Set(wanted.values())
   const moved: string[] = []
@@ -33,15 +33,15 @@ export async function settleAccess(tx: Tx, committee: CommitteeTable): Promise<s
   for (const accountId of readers)
     if (!grants.has(accountId)) {
       const grant = {...over, fromDay: tx.today, toDay: null, reason: name}
-      grants.set(accountId, await grantOverRecord(tx, accountId, grant, unitId))
+      grants.set(accountId, await grantRoleOverRecord(tx, accountId, grant, unitId))
     }
   for (const seat of seats) {
     const accountId = wanted.get(seat.id) ?? null
     const grantId = grants.get(accountId ?? '') ?? null
     // An external member's seat keeps the account that was entered for it.
-    const isNamed = seatingOf(seat).way === 'person'
+    const isNamed = deriveSeating(seat).way === 'person'
     if (grantId === seat.grantId) continue
-    await setAccess(tx.db, seat.id, {accountId: isNamed ? seat.accountId : accountId, grantId})
+    await setSeatAccess(tx.db, seat.id, {accountId: isNamed ? seat.accountId : accountId, grantId})
     moved.push(seat.name)
   }
   return moved
@@ -51,10 +51,10 @@ export async function settleAccess(tx: Tx, committee: CommitteeTable): Promise<s
  * Maps each seat to the account that should have access. The current user is excluded, because nobody may grant access
  * to themselves.
  */
-async function readersOf(tx: Tx, committee: CommitteeTable): Promise<Map<string, string>> {
-  if (!standsOn(committee, tx.today)) return new Map()
-  const seated = (await membersOn(tx.db, [committee.id], tx.today)).filter(({counted}) => counted)
-  const open = await openAmong(
+async function loadMemberAccounts(tx: Tx, committee: CommitteeTable): Promise<Map<string, string>> {
+  if (!isCommitteeOpenOn(committee, tx.today)) return new Map()
+  const seated = (await listCommitteeMembersOn(tx.db, [committee.id], tx.today)).filter(({counted}) => counted)
+  const open = await filterOpenAccountIds(
     tx.db,
     seated.flatMap(({accountId}) => accountId ?? []),
   )
@@ -65,16 +65,16 @@ async function readersOf(tx: Tx, committee: CommitteeTable): Promise<Map<string,
   )
 }
 
-export const followSeats: JobRunner = async (deps, {caller, signal}) => {
+export const syncAllSeatAccess: JobRunner = async (deps, {caller, signal}) => {
   const committees = await openCommittees(deps.db)
   let changed = 0
   for (const committee of committees) {
     if (signal.aborted) return null
     changed += await transact(deps, caller, async (tx) => {
-      const moved = await settleAccess(tx, committee)
+      const moved = await syncCommitteeAccess(tx, committee)
       const {id: committeeId, unitId} = committee
       if (moved.length > 0)
-        members.tell(tx, {committeeId, unitId}, 'access-settled', {after: {member: moved.join(', ')}})
+        committeeMembers.tell(tx, {committeeId, unitId}, 'access-settled', {after: {member: moved.join(', ')}})
       return moved.length
     })
   }
@@ -85,8 +85,8 @@ export const followSeats: JobRunner = async (deps, {caller, signal}) => {
  * Schedules an immediate update of access when a member's personnel record changes, so that a departed member does not
  * keep access until the nightly run. A job is needed, because HR users may not change committee access.
  */
-export async function hearOfficials(tx: Tx, events: readonly Recorded[]): Promise<void> {
-  const seated = new Set((await officialsWithAccess(tx.db)).map(({officialId}) => officialId))
+export async function scheduleSeatAccessSync(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+  const seated = new Set((await listOfficialsWithSeatAccess(tx.db)).map(({officialId}) => officialId))
   if (events.some(({subjectId}) => seated.has(subjectId)))
-    await planJob(tx.db, {kind: followSeatsJob, slot: followSeatsJob})
+    await scheduleJob(tx.db, {kind: syncSeatAccessJob, slot: syncSeatAccessJob})
 }

@@ -1,15 +1,15 @@
 // Writes seats and finds people who may be given one.
 
 import {sql} from 'kysely'
-import {type Ability, matches, type Reader, readInBatches, visible, type Writer, withEvents} from '#core'
-import {isFoundNow, leftService} from '#modules/personnel'
-import type {Holder} from '#services/handover'
+import {type Ability, columnMatchesSearch, type Reader, readInBatches, visible, type Writer, withEvents} from '#core'
+import {matchesCurrentOfficialText, leftService} from '#modules/personnel'
+import type {ResponsibilityHolder} from '#services/handover'
 import type {Day} from '#thai'
 import {searchText} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
 import {officeCapacities} from './member.ts'
 
-export const members = withEvents('committeeMember', {
+export const committeeMembers = withEvents('committeeMember', {
   subject: 'Committee',
   of: 'committeeId',
   event: 'committee.member',
@@ -32,11 +32,11 @@ export const members = withEvents('committeeMember', {
  * Stores a seat's account and role assignment. It does not increment `version`, because this change need not invalidate
  * an open form.
  */
-export const setAccess = (db: Writer, id: string, access: Pick<CommitteeMemberTable, 'accountId' | 'grantId'>) =>
+export const setSeatAccess = (db: Writer, id: string, access: Pick<CommitteeMemberTable, 'accountId' | 'grantId'>) =>
   db.updateTable('committeeMember').set(access).where('id', '=', id).execute()
 
 /** Returns those of the given account IDs whose accounts are not closed. */
-export async function openAmong(db: Reader, accountIds: readonly string[]): Promise<Set<string>> {
+export async function filterOpenAccountIds(db: Reader, accountIds: readonly string[]): Promise<Set<string>> {
   if (accountIds.length === 0) return new Set()
   const rows = await db
     .selectFrom('account')
@@ -48,7 +48,7 @@ export async function openAmong(db: Reader, accountIds: readonly string[]): Prom
 }
 
 /** The officials among these who are civil servants in service. */
-export async function civilServantsAmong(db: Reader, officialIds: readonly string[]): Promise<Set<string>> {
+export async function filterCivilServantIds(db: Reader, officialIds: readonly string[]): Promise<Set<string>> {
   const rows = await readInBatches(new Set(officialIds), (batch) =>
     db
       .selectFrom('official')
@@ -60,7 +60,7 @@ export async function civilServantsAmong(db: Reader, officialIds: readonly strin
   return new Set(rows.map(({id}) => id))
 }
 
-const seatable = (db: Reader, ability: Ability) =>
+const selectSeatCandidates = (db: Reader, ability: Ability) =>
   db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
@@ -78,35 +78,35 @@ const seatable = (db: Reader, ability: Ability) =>
     .where(visible(ability, 'seat', 'Official', 'official'))
 
 /** Officials in service who may be given a seat, found by part of their name. */
-export const officialsToSeat = (db: Reader, ability: Ability, text: string, limit: number) =>
-  seatable(db, ability)
-    .where(isFoundNow(searchText(text)))
+export const searchSeatCandidates = (db: Reader, ability: Ability, text: string, limit: number) =>
+  selectSeatCandidates(db, ability)
+    .where(matchesCurrentOfficialText(searchText(text)))
     .orderBy('official.sortKey')
     .orderBy('official.id')
     .limit(sql.lit(limit))
     .execute()
 
 /** Searches by position title for eligible officials whose position is not in the position register. */
-export const unnumberedToSeat = (db: Reader, ability: Ability, text: string, limit: number) =>
-  seatable(db, ability)
+export const searchSeatCandidatesByTitle = (db: Reader, ability: Ability, text: string, limit: number) =>
+  selectSeatCandidates(db, ability)
     .where('official.positionId', 'is', null)
-    .where(({ref}) => matches(ref('official.positionTitle'), text))
+    .where(({ref}) => columnMatchesSearch(ref('official.positionTitle'), text))
     .orderBy('official.sortKey')
     .orderBy('official.id')
     .limit(sql.lit(limit))
     .execute()
 
-export const officialToSeat = (db: Reader, ability: Ability, id: string) =>
-  seatable(db, ability).where('official.id', '=', id).executeTakeFirst()
+export const findSeatCandidate = (db: Reader, ability: Ability, id: string) =>
+  selectSeatCandidates(db, ability).where('official.id', '=', id).executeTakeFirst()
 
-export async function accountNameOf(db: Reader, accountId: string | null): Promise<string | null> {
+export async function findMemberUsername(db: Reader, accountId: string | null): Promise<string | null> {
   if (accountId === null) return null
   const row = await db.selectFrom('account').select('accountName').where('id', '=', accountId).executeTakeFirst()
   return row?.accountName ?? null
 }
 
 /** Returns the ID of the official who heads the named agency, identified by a managerial position, or null. */
-export async function headOfAgency(db: Reader, agency: string): Promise<string | null> {
+export async function findAgencyHeadId(db: Reader, agency: string): Promise<string | null> {
   const row = await db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
@@ -120,7 +120,7 @@ export async function headOfAgency(db: Reader, agency: string): Promise<string |
 }
 
 /** The first meeting at which the holder of a seat is recorded as present. */
-export const firstAttended = (db: Reader, memberId: string) =>
+export const findFirstAttendedMeeting = (db: Reader, memberId: string) =>
   db
     .selectFrom('attendance')
     .innerJoin('meeting', 'meeting.id', 'attendance.meetingId')
@@ -129,10 +129,10 @@ export const firstAttended = (db: Reader, memberId: string) =>
     .orderBy('meeting.heldOn')
     .executeTakeFirst()
 
-export const dropRepliesOf = (db: Writer, memberId: string) =>
+export const deleteMemberReplies = (db: Writer, memberId: string) =>
   db.deleteFrom('meetingReply').where('memberId', '=', memberId).execute()
 
-export const officialsWithAccess = (db: Reader) =>
+export const listOfficialsWithSeatAccess = (db: Reader) =>
   db
     .selectFrom('committeeMember')
     .innerJoin('account', 'account.id', 'committeeMember.accountId')
@@ -140,7 +140,7 @@ export const officialsWithAccess = (db: Reader) =>
     .where('committeeMember.grantId', 'is not', null)
     .execute()
 
-export const seatsEverHeld = (db: Reader, {officialId, accountId}: Holder) =>
+export const selectSeatsByHolder = (db: Reader, {officialId, accountId}: ResponsibilityHolder) =>
   db
     .selectFrom('committeeMember as seat')
     .innerJoin('committee', 'committee.id', 'seat.committeeId')
@@ -152,8 +152,8 @@ export const seatsEverHeld = (db: Reader, {officialId, accountId}: Holder) =>
  * Lists the seats to hand over when someone leaves: those held by name and without a successor, including seats that
  * the departure has already vacated.
  */
-export const seatsToPass = (db: Reader, holder: Holder, day: Day) =>
-  seatsEverHeld(db, holder)
+export const listSeatsToHandOver = (db: Reader, holder: ResponsibilityHolder, day: Day) =>
+  selectSeatsByHolder(db, holder)
     .leftJoin('committeeMember as successor', 'successor.replacesId', 'seat.id')
     .where('seat.positionId', 'is', null)
     .where('seat.office', 'is', null)

@@ -1,10 +1,10 @@
 // The fields of a committee member's forms. They depend on how the seat is filled, on its capacity and on the type of
 // committee.
 import type {Day} from '#thai'
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {choices, problemAt} from '#web/fields'
-import {letterField, reasonField} from './committee.actions.ts'
-import type {KindVersion} from './committee-kind.ts'
+import {committeeLetterField, committeeReasonField} from './committee.actions.ts'
+import type {CommitteeKindVersion} from './committee-kind.ts'
 import type {Seating} from './member.ts'
 
 const {omissible} = field
@@ -34,7 +34,7 @@ const detailFields = {
  * Adapts the detail fields to a seat, hiding those that do not apply. An official's ministry is optional, because the
  * personnel register supplies it.
  */
-export function detailsFor({way, capacity}: Seating, {expertFields}: KindVersion) {
+export function adaptMemberDetailFields({way, capacity}: Seating, {expertFields}: CommitteeKindVersion) {
   const isExpert = capacity === 'expert' && expertFields.length > 0
   const ministry = way === 'person' ? field.text(255, {label: 'committee.ministry'}) : detailFields.ministry
   return {
@@ -47,9 +47,9 @@ export function detailsFor({way, capacity}: Seating, {expertFields}: KindVersion
 }
 
 const toDay = field.date({label: 'committee.toDay', help: 'committee.toDayHelp', optional: true})
-const termFields = {letter: letterField, fromDay: field.date({label: 'committee.fromDay'}), toDay}
+const termFields = {letter: committeeLetterField, fromDay: field.date({label: 'committee.fromDay'}), toDay}
 
-export const checkTerm = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}) =>
+export const validateMemberTerm = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}) =>
   fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'committee.problem.endsBeforeItBegins')] : []
 
 export const newMemberFields = {
@@ -66,17 +66,17 @@ export type NewMember = Partial<Input<typeof newMemberFields>> & Input<typeof te
  * corrected.
  */
 export const memberChangeFields = {...detailFields, ...termFields}
-export type MemberChange = Versioned<typeof memberChangeFields>
+export type MemberChange = VersionedInput<typeof memberChangeFields>
 
-export const renewalFields = {
+export const termRenewalFields = {
   fromDay: field.date({label: 'committee.fromDay', help: 'committee.renewedFromHelp'}),
   toDay,
-  letter: letterField,
+  letter: committeeLetterField,
 }
-export type TermRenewal = Versioned<typeof renewalFields>
+export type TermRenewal = VersionedInput<typeof termRenewalFields>
 
-export const endFields = {
+export const membershipEndFields = {
   lastDay: field.date({label: 'committee.lastDay', help: 'committee.lastDayHelp'}),
-  reason: reasonField,
+  reason: committeeReasonField,
 }
-export type MemberEnd = Versioned<typeof endFields>
+export type MemberEnd = VersionedInput<typeof membershipEndFields>

@@ -1,7 +1,7 @@
 import type {Ability, Deps, Reader, Translate} from '#core'
 import {invalidField, once, readJson} from '#lib'
-import {directoryOn, officeHolders, postsFound} from '#modules/personnel'
-import {receiving, sendExample, tableUpload} from '#services/imports'
+import {loadUnitDirectoryOnDate, officeHolders, searchPermittedPositions} from '#modules/personnel'
+import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {type Day, fullName} from '#thai'
 import {
   type Ctx,
@@ -11,28 +11,28 @@ import {
   type Option,
   pageHead,
   type Routes,
-  readerOf,
+  getPageReader,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {membersForm, mostMembers} from '../from-paper/member-import.actions.ts'
+import {memberImportTableForm, maxImportedMembers} from '../from-paper/member-import.actions.ts'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
-import {loadEditableCommittee, searchText} from './committee.routes.ts'
+import {loadEditableCommittee, trimQueryParam} from './committee.routes.ts'
 import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
-import {type KindVersion, kindOn} from './committee-kind.ts'
+import {type CommitteeKindVersion, committeeRequirementsOn} from './committee-kind.ts'
 import {
   changeMember,
-  endMember,
-  endWithdrawal,
+  endCommitteeMembership,
+  membershipEndWithdrawal,
   memberWithdrawal,
-  nameMember,
-  predecessorsLastDay,
+  appointCommitteeMember,
+  describePredecessorEnd,
   renewMember,
 } from './member.actions.ts'
-import {checkTerm, detailsFor, endFields, memberChangeFields, newMemberFields, renewalFields} from './member.fields.ts'
-import {seatsOf} from './member.store.ts'
-import {memberSources, type Seating, seatedOffices, seatingIn, seatingOf} from './member.ts'
-import {accountNameOf, officialsToSeat, officialToSeat, unnumberedToSeat} from './member-record.store.ts'
+import {validateMemberTerm, adaptMemberDetailFields, membershipEndFields, memberChangeFields, newMemberFields, termRenewalFields} from './member.fields.ts'
+import {listCommitteeSeats} from './member.store.ts'
+import {memberSources, type Seating, exOfficioOffices, parseSeating, deriveSeating} from './member.ts'
+import {findMemberUsername, searchSeatCandidates, findSeatCandidate, searchSeatCandidatesByTitle} from './member-record.store.ts'
 
 
 /**
@@ -40,7 +40,7 @@ import {accountNameOf, officialsToSeat, officialToSeat, unnumberedToSeat} from '
  * filled, and the second for the person and details. `capacity`, `q` and `replacesId` come from the query string or the
  * rejected form.
  */
-type Naming = {committee: CommitteeTable; kind: KindVersion; capacity: unknown; q: string; replacesId: string}
+type AppointmentState = {committee: CommitteeTable; kind: CommitteeKindVersion; capacity: unknown; q: string; replacesId: string}
 
 const newMemberPath = ({id}: CommitteeTable) => `${committeePath(id)}/members/new`
 
@@ -48,7 +48,7 @@ const newMemberPath = ({id}: CommitteeTable) => `${committeePath(id)}/members/ne
  * Builds the first step, which asks for the capacity and whether the seat goes to an official, a position's holder or
  * an external person.
  */
-function seatingPage({committee, kind: {seats}, capacity, replacesId}: Naming, t: Translate) {
+function seatingPage({committee, kind: {seats}, capacity, replacesId}: AppointmentState, t: Translate) {
   const capacities = seats.map((seat) => ({value: seat.capacity, label: t(`committee.capacity.${seat.capacity}`)}))
   const sourceOptions = memberSources.map((source) => ({
     value: source,
@@ -72,7 +72,7 @@ function seatingPage({committee, kind: {seats}, capacity, replacesId}: Naming, t
 }
 
 /** Builds the lead text, hidden inputs and search box of the form's second step. */
-function namingHead({committee, q, replacesId}: Naming, {way, capacity}: Seating, t: Translate) {
+function secondStepHeader({committee, q, replacesId}: AppointmentState, {way, capacity}: Seating, t: Translate) {
   const seating = [
     {name: 'way', value: way},
     {name: 'capacity', value: capacity},
@@ -88,50 +88,50 @@ function namingHead({committee, q, replacesId}: Naming, {way, capacity}: Seating
 }
 
 /** The maximum number of officials or positions that a search offers for a seat. */
-const offered = 20
+const maxOptions = 20
 const maxUnits = 5
 
-type Found = Awaited<ReturnType<typeof officialsToSeat>>[number]
+type Candidate = Awaited<ReturnType<typeof searchSeatCandidates>>[number]
 
-const labelOf = (row: Found) => [fullName(row), row.positionTitle, row.unitName].filter(Boolean).join(' · ')
+const candidateLabel = (row: Candidate) => [fullName(row), row.positionTitle, row.unitName].filter(Boolean).join(' · ')
 
-async function officialsOffered(db: Reader, ability: Ability, q: string): Promise<Option[]> {
-  const rows = q === '' ? [] : await officialsToSeat(db, ability, q, offered)
-  return rows.map((row) => ({value: row.id, label: labelOf(row)}))
+async function searchOfficialOptions(db: Reader, ability: Ability, q: string): Promise<Option[]> {
+  const rows = q === '' ? [] : await searchSeatCandidates(db, ability, q, maxOptions)
+  return rows.map((row) => ({value: row.id, label: candidateLabel(row)}))
 }
 
-type Seeker = {ability: Ability; today: Day; t: Translate}
+type SearchContext = {ability: Ability; today: Day; t: Translate}
 
 /**
  * Searches the positions for an ex officio seat by title or number, and unit heads by their unit's name. An empty
  * search offers the governor, the Chief of the Provincial Office and the deputy governors. If a position is not in the
  * position register, its holder is offered by name instead.
  */
-async function postsOffered(db: Reader, {ability, today, t}: Seeker, unitId: string, q: string) {
+async function searchPositionOptions(db: Reader, {ability, today, t}: SearchContext, unitId: string, q: string) {
   const holders = async (office: Parameters<typeof officeHolders>[1]['office'], id = unitId) =>
     (await officeHolders(db, {office, unitId: id, from: today, to: today})).filter(({mandate}) => mandate === null)
   const options: Option[] = []
   const inOffice = new Set<string>()
-  for (const {office, name} of seatedOffices) {
+  for (const {office, name} of exOfficioOffices) {
     const label = t(office === 'governor' ? 'committee.governor' : 'committee.chief')
     if (!name.includes(q) && !label.includes(q)) continue
     const [holder] = await holders(office)
     if (holder) inOffice.add(holder.officialId)
     options.push({value: office, label: holder ? `${label} · ${holder.name}` : label})
   }
-  const posts = q === '' ? [] : await postsFound(db, ability, 'seat', q, offered)
+  const posts = q === '' ? [] : await searchPermittedPositions(db, ability, 'seat', q, maxOptions)
   for (const {id, number, title, unitName} of posts)
     options.push({value: id, label: `${title} (${number}) · ${unitName}`})
   const leaders = q === '' ? await holders('deputy-governor') : []
-  const units = q === '' ? [] : [...(await directoryOn(db)).values()].filter(({name}) => name.includes(q))
+  const units = q === '' ? [] : [...(await loadUnitDirectoryOnDate(db)).values()].filter(({name}) => name.includes(q))
   for (const {id} of units.slice(0, maxUnits))
     leaders.push(...(await holders('unit-head', id)).filter((head) => head.unitId === id))
-  const people = q === '' ? [] : await unnumberedToSeat(db, ability, q, offered)
-  for (const {officialId} of leaders) people.push(...[(await officialToSeat(db, ability, officialId)) ?? []].flat())
+  const people = q === '' ? [] : await searchSeatCandidatesByTitle(db, ability, q, maxOptions)
+  for (const {officialId} of leaders) people.push(...[(await findSeatCandidate(db, ability, officialId)) ?? []].flat())
   for (const row of people) {
     const value = row.positionId ?? row.id
     if (inOffice.has(row.id) || options.some((option) => option.value === value)) continue
-    options.push({value, label: row.positionId ? labelOf(row) : t('committee.byName', {who: labelOf(row)})})
+    options.push({value, label: row.positionId ? candidateLabel(row) : t('committee.byName', {who: candidateLabel(row)})})
   }
   return options
 }
@@ -146,16 +146,16 @@ export function memberRoutes(router: Routes, deps: Deps): void {
   form('member', {
     path: `${members}/new`,
     postTo: members,
-    load: (ctx) => naming(ctx, deps),
+    load: (ctx) => loadAppointmentContext(ctx, deps),
     fields: newMemberFields,
     adapt: ({seating, kind}) => ({
       ...(seating?.way !== 'official' && {officialId: null}),
       ...(seating?.way !== 'post' && {positionId: null}),
-      ...(seating && detailsFor(seating, kind)),
+      ...(seating && adaptMemberDetailFields(seating, kind)),
     }),
     async widgets({committee, seating, search}) {
       const options = await search()
-      const former = await formerMembers(deps, committee, seating)
+      const former = await listPossiblePredecessors(deps, committee, seating)
       return {officialId: {options}, positionId: {options}, replacesId: former.length > 0 ? {options: former} : null}
     },
     async values({search, q, replacesId}) {
@@ -166,30 +166,30 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     view: 'committee/member/form',
     async model(record, {page}, ctx) {
       const t = translatorFor(ctx)
-      return record.seating ? {...(await page()), ...namingHead(record, record.seating, t)} : seatingPage(record, t)
+      return record.seating ? {...(await page()), ...secondStepHeader(record, record.seating, t)} : seatingPage(record, t)
     },
     check(input, {seating}) {
       // The other fields cannot be validated without the first step's choices.
       requireSeating(seating)
-      return checkTerm(input)
+      return validateMemberTerm(input)
     },
-    run: (tx, {committee, seating}, input) => nameMember(tx, committee.id, requireSeating(seating), input),
+    run: (tx, {committee, seating}, input) => appointCommitteeMember(tx, committee.id, requireSeating(seating), input),
     flash: 'committee.said.named',
   })
   form('import', {
     path: `${members}/import`,
     load: async (ctx: Ctx) => ({committee: await loadEditableCommittee(ctx, deps)}),
-    fields: {file: tableUpload('committee.import.file', mostMembers)},
+    fields: {file: tableUploadField('committee.import.file', maxImportedMembers)},
     view: 'table-upload',
     lead({committee}) {
-      const {columns} = membersForm(kindOn(committee.kind, deps.clock.today()))
+      const {columns} = memberImportTableForm(committeeRequirementsOn(committee.kind, deps.clock.today()))
       return {columns: columns.map(({heading}) => heading).join(', ')}
     },
-    ...receiving(deps, 'committee-members', ({committee}: {committee: CommitteeTable}) => ({committee: committee.id})),
+    ...buildImportFormOptions(deps, 'committee-members', ({committee}: {committee: CommitteeTable}) => ({committee: committee.id})),
   })
   router.get(`${members}/import/example.xlsx`, async (ctx) => {
     const {kind} = await loadEditableCommittee(ctx, deps)
-    await sendExample(ctx, 'committee.import.file', membersForm(kindOn(kind, deps.clock.today())).columns)
+    await sendExampleWorkbook(ctx, 'committee.import.file', memberImportTableForm(committeeRequirementsOn(kind, deps.clock.today())).columns)
   })
   seatRoutes(router, deps)
 }
@@ -198,7 +198,7 @@ type WithSeat = CommitteeTable & {entry: CommitteeMemberTable}
 
 function seatRoutes(router: Routes, deps: Deps): void {
   const editable = (ctx: Ctx) => loadEditableCommittee(ctx, deps)
-  const load = loadEntry(deps, editable, (db, id) => seatsOf(db, [id]), 'member')
+  const load = loadEntry(deps, editable, (db, id) => listCommitteeSeats(db, [id]), 'member')
   const form = formGroup<WithSeat>(router, deps, {messages: 'committee', load, above: committeeCrumbs})
   const ofSeat = (name: string, path = name, grave = false) => ({
     path: `${members}/:member/${path}`,
@@ -212,41 +212,41 @@ function seatRoutes(router: Routes, deps: Deps): void {
   form('memberChange', {
     ...ofSeat('memberChange', 'change'),
     fields: memberChangeFields,
-    adapt: ({kind, entry: seat}) => detailsFor(seatingOf(seat), kindOn(kind, deps.clock.today())),
+    adapt: ({kind, entry: seat}) => adaptMemberDetailFields(deriveSeating(seat), committeeRequirementsOn(kind, deps.clock.today())),
     merges: true,
     values: async ({entry: seat}) => ({
       ...seat,
       inspector: seat.office === 'inspector',
-      accountName: seatingOf(seat).way === 'person' ? await accountNameOf(deps.db, seat.accountId) : null,
+      accountName: deriveSeating(seat).way === 'person' ? await findMemberUsername(deps.db, seat.accountId) : null,
       fields: readJson(seat.fields ?? '[]'),
       localExecutive: seat.localExecutive === null ? null : seat.localExecutive === 1 ? 'yes' : 'no',
     }),
-    check: checkTerm,
+    check: validateMemberTerm,
     run: (tx, {id, entry: seat}, input, {version}) =>
-      changeMember(tx, id, seat.id, seatingOf(seat), {...input, version}),
+      changeMember(tx, id, seat.id, deriveSeating(seat), {...input, version}),
     flash: 'committee.said.memberChanged',
   })
   form('renewal', {
     ...ofSeat('renewal'),
-    fields: renewalFields,
-    check: checkTerm,
+    fields: termRenewalFields,
+    check: validateMemberTerm,
     run: (tx, {id, entry: seat}, input, {version}) => renewMember(tx, id, seat.id, {...input, version}),
     flash: 'committee.said.renewed',
   })
   form('end', {
     ...ofSeat('end', 'end', true),
-    fields: endFields,
-    run: (tx, {id, entry: seat}, input, {version}) => endMember(tx, id, seat.id, {...input, version}),
+    fields: membershipEndFields,
+    run: (tx, {id, entry: seat}, input, {version}) => endCommitteeMembership(tx, id, seat.id, {...input, version}),
     flash: 'committee.said.ended',
   })
   form('withdrawal', {
     ...ofSeat('withdrawal', 'withdrawal', true),
     ...withdrawalForm(deps, memberWithdrawal),
-    follows: (db, {entry: seat}, t) => predecessorsLastDay(db, seat, t),
+    follows: (db, {entry: seat}, t) => describePredecessorEnd(db, seat, t),
   })
   form('resumption', {
     ...ofSeat('resumption'),
-    ...withdrawalForm(deps, endWithdrawal),
+    ...withdrawalForm(deps, membershipEndWithdrawal),
   })
 }
 
@@ -254,14 +254,14 @@ function seatRoutes(router: Routes, deps: Deps): void {
  * Loads the context of the appointment form. `seating` is null at the first step, and `search` runs only when the form
  * is shown.
  */
-async function naming(ctx: Ctx, deps: Deps) {
+async function loadAppointmentContext(ctx: Ctx, deps: Deps) {
   const committee = await loadEditableCommittee(ctx, deps)
-  const kind = kindOn(committee.kind, deps.clock.today())
+  const kind = committeeRequirementsOn(committee.kind, deps.clock.today())
   const params = ctx.method === 'POST' ? ctx.state.body : ctx.query
-  const seating = seatingIn(params, kind)
-  const q = searchText(params.q)
+  const seating = parseSeating(params, kind)
+  const q = trimQueryParam(params.q)
   const search = once(() => candidates(ctx, deps, committee, seating, q))
-  return {committee, kind, seating, capacity: params.capacity, q, replacesId: searchText(params.replacesId), search}
+  return {committee, kind, seating, capacity: params.capacity, q, replacesId: trimQueryParam(params.replacesId), search}
 }
 
 function requireSeating(seating: Seating | null): Seating {
@@ -270,8 +270,8 @@ function requireSeating(seating: Seating | null): Seating {
 }
 
 /** Lists the members whom the new member can succeed: those in the same capacity without a successor. */
-async function formerMembers({db}: Deps, {id}: CommitteeTable, seating: Seating | null) {
-  const seats = await seatsOf(db, [id])
+async function listPossiblePredecessors({db}: Deps, {id}: CommitteeTable, seating: Seating | null) {
+  const seats = await listCommitteeSeats(db, [id])
   const followed = new Set(seats.flatMap(({replacesId}) => replacesId ?? []))
   return seats
     .filter(({id, capacity}) => capacity === seating?.capacity && !followed.has(id))
@@ -280,8 +280,8 @@ async function formerMembers({db}: Deps, {id}: CommitteeTable, seating: Seating 
 
 async function candidates(ctx: Ctx, deps: Deps, {unitId}: CommitteeTable, seating: Seating | null, q: string) {
   if (!seating || seating.way === 'person') return []
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   return seating.way === 'post'
-    ? postsOffered(deps.db, reader, unitId, q)
-    : officialsOffered(deps.db, reader.ability, q)
+    ? searchPositionOptions(deps.db, reader, unitId, q)
+    : searchOfficialOptions(deps.db, reader.ability, q)
 }

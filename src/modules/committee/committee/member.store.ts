@@ -2,19 +2,19 @@
 
 import {sql} from 'kysely'
 import {cached, cachedQuery, inBatches, type Reader} from '#core'
-import {departureDay, officeHolders, type PostOnDay, postsOnDay, timelines} from '#modules/personnel'
-import {grantsHeldOn, wasOpenOn} from '#services/accounts'
+import {findDepartureDate, officeHolders, type PostOnDay, loadPositionHoldersOnDate, loadServiceTimelines} from '#modules/personnel'
+import {listGrantsHeldOn, wasAccountOpenOn} from '#services/accounts'
 import {mandatesBetween} from '#services/mandates'
 import {type Day, fullName} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {bySeat, counts, officeCapacities, seatedOffice, sitsOn} from './member.ts'
+import {compareSeats, countsAsMember, officeCapacities, findExOfficioOffice, isSeatOccupiedOn} from './member.ts'
 
 /**
  * A seat with its holder on a date. `name` is null if the position is vacant and nobody acts in it. `counted` is true
  * for a voting member, and false for a secretary. `accountId` is null for a holder without an account. `standIn` acts
  * for the position's holder during an absence.
  */
-export type Seated = {
+export type SeatWithHolder = {
   id: string
   committeeId: string
   capacity: string
@@ -51,47 +51,47 @@ const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
  */
 const isWithdrawn = ({fromDay, endedOn, grantId}: SeatRow) => endedOn === fromDay && grantId === null
 
-function untilDeparture(seat: SeatRow, day: Day | null): SeatRow {
+function endSeatAtDeparture(seat: SeatRow, day: Day | null): SeatRow {
   if (!day || !officeCapacities.includes(seat.capacity) || (seat.endedOn !== null && seat.endedOn <= day)) return seat
   return {...seat, endedOn: day > seat.fromDay ? day : seat.fromDay, hasDeparted: true}
 }
 
 /** All seats of these committees, past ones included. */
-export const seatsOf = cached(async (db, committeeIds: readonly string[]): Promise<SeatRow[]> => {
+export const listCommitteeSeats = cached(async (db, committeeIds: readonly string[]): Promise<SeatRow[]> => {
   const found: SeatRow[] = []
   await inBatches([...new Set(committeeIds)], async (ids) => found.push(...(await seatRows(db, {ids}))))
-  const timelineOf = await timelines(
+  const timelineOf = await loadServiceTimelines(
     db,
     found.map(({officialId}) => officialId),
     'recorded',
   )
   return found
     .filter((seat) => !isWithdrawn(seat))
-    .map((seat) => untilDeparture(seat, departureDay(timelineOf(seat.officialId), {since: seat.fromDay})))
-    .sort(bySeat)
+    .map((seat) => endSeatAtDeparture(seat, findDepartureDate(timelineOf(seat.officialId), {since: seat.fromDay})))
+    .sort(compareSeats)
 })
 
 /**
  * All seats of these committees with their holders on a day, in the order of seats. The number of queries does not grow
  * with the number of committees.
  */
-export const membersOn = cached(async (db, committeeIds: readonly string[], day: Day): Promise<Seated[]> => {
-  const seats = (await seatsOf(db, committeeIds)).filter((seat) => sitsOn(seat, day))
-  return seatedOn(db, seats, day)
+export const listCommitteeMembersOn = cached(async (db, committeeIds: readonly string[], day: Day): Promise<SeatWithHolder[]> => {
+  const seats = (await listCommitteeSeats(db, committeeIds)).filter((seat) => isSeatOccupiedOn(seat, day))
+  return resolveSeatHolders(db, seats, day)
 })
 
 /** Resolves the holders of already loaded seats on a date. */
-export async function seatedOn(db: Reader, seats: readonly SeatRow[], day: Day): Promise<Seated[]> {
-  const posts = await postsOnDay(db, [...new Set(seats.flatMap(({positionId}) => positionId ?? []))], day)
+export async function resolveSeatHolders(db: Reader, seats: readonly SeatRow[], day: Day): Promise<SeatWithHolder[]> {
+  const posts = await loadPositionHoldersOnDate(db, [...new Set(seats.flatMap(({positionId}) => positionId ?? []))], day)
   const provinceIds = [...new Set(seats.flatMap(({office, provinceId}) => (office === 'governor' ? provinceId : [])))]
-  const governors = await governorsOn(db, provinceIds, day)
-  const acting = await actingOn(db, [...provinceIds, ...[...posts.values()].map(({unitId}) => unitId)], day)
-  const offices = await officesOn(
+  const governors = await loadGovernorAccounts(db, provinceIds, day)
+  const acting = await loadActingHeadAccounts(db, [...provinceIds, ...[...posts.values()].map(({unitId}) => unitId)], day)
+  const offices = await loadOfficeHolders(
     db,
     seats.filter(({office, provinceId}) => office !== 'governor' || !governors.has(provinceId)),
     day,
   )
-  const people = await peopleOf(
+  const people = await loadPeople(
     db,
     [
       ...[...offices.values()].flatMap(({holder, actor}) => [holder ?? [], actor ?? []].flat()),
@@ -104,16 +104,16 @@ export async function seatedOn(db: Reader, seats: readonly SeatRow[], day: Day):
   const counted = new Set<string>()
   return seats.map((seat) => {
     const {id, committeeId, capacity} = seat
-    const holder = holderOf(seat, {posts, governors, offices, acting, people})
+    const holder = resolveHolder(seat, {posts, governors, offices, acting, people})
     // A person with two seats, such as a personal and an ex officio seat, counts as one member with one vote.
     const person = `${committeeId} ${holder.officialId ?? holder.accountId ?? id}`
-    const isMember = counts(capacity) && holder.name !== null && !counted.has(person)
+    const isMember = countsAsMember(capacity) && holder.name !== null && !counted.has(person)
     if (isMember) counted.add(person)
     return {id, committeeId, capacity, counted: isMember, ...holder}
   })
 }
 
-type Known = {
+type HolderLookups = {
   posts: Map<string, PostOnDay>
   governors: Map<string, string>
   offices: Map<string, InOffice>
@@ -121,11 +121,11 @@ type Known = {
   people: {officials: Map<string, Person & {post: string | null}>; accounts: Map<string, Person>}
 }
 
-type Holder = Omit<Seated, 'id' | 'committeeId' | 'capacity' | 'counted'>
+type Holder = Omit<SeatWithHolder, 'id' | 'committeeId' | 'capacity' | 'counted'>
 
-function holderOf(seat: SeatRow, {posts, governors, offices, acting, people}: Known): Holder {
+function resolveHolder(seat: SeatRow, {posts, governors, offices, acting, people}: HolderLookups): Holder {
   const {officialId, accountId, positionId, office, provinceId} = seat
-  if (positionId === null && !seatedOffice(office)) {
+  if (positionId === null && !findExOfficioOffice(office)) {
     const official = people.officials.get(officialId ?? '')
     const name = official?.name ?? seat.name
     const post = seat.post ?? official?.post ?? null
@@ -157,10 +157,10 @@ type InOffice = {holder: string | undefined; actor: string | undefined}
  * Loads the holder and acting holder of the seats' offices, keyed by office and province. They come from the personnel
  * register, so they need no account.
  */
-async function officesOn(db: Reader, seats: readonly SeatRow[], day: Day): Promise<Map<string, InOffice>> {
+async function loadOfficeHolders(db: Reader, seats: readonly SeatRow[], day: Day): Promise<Map<string, InOffice>> {
   const found = new Map<string, InOffice>()
   for (const seat of seats) {
-    const office = seatedOffice(seat.office)?.office
+    const office = findExOfficioOffice(seat.office)?.office
     const key = `${office} ${seat.provinceId}`
     if (!office || found.has(key)) continue
     const all = await officeHolders(db, {office, unitId: seat.provinceId, from: day, to: day})
@@ -173,14 +173,14 @@ async function officesOn(db: Reader, seats: readonly SeatRow[], day: Day): Promi
 }
 
 /** Loads the governor's account ID for each province. If two accounts have the role, the later assignment wins. */
-async function governorsOn(db: Reader, provinceIds: readonly string[], day: Day): Promise<Map<string, string>> {
+async function loadGovernorAccounts(db: Reader, provinceIds: readonly string[], day: Day): Promise<Map<string, string>> {
   if (provinceIds.length === 0) return new Map()
-  const rows = (await grantsHeldOn(db, 'governor', day)).sort((a, b) => a.fromDay.localeCompare(b.fromDay))
+  const rows = (await listGrantsHeldOn(db, 'governor', day)).sort((a, b) => a.fromDay.localeCompare(b.fromDay))
   return new Map(rows.flatMap(({scopeId, accountId}) => (scopeId ? [[scopeId, accountId] as const] : [])))
 }
 
 /** The account of whoever acts for the head of a unit, by unit. */
-async function actingOn(db: Reader, unitIds: readonly string[], day: Day): Promise<Map<string, string>> {
+async function loadActingHeadAccounts(db: Reader, unitIds: readonly string[], day: Day): Promise<Map<string, string>> {
   if (unitIds.length === 0) return new Map()
   const rows = (await mandatesBetween(db, [...new Set(unitIds)], day, day)).filter(
     ({kind, office, awaitsSecond, confirmedAt}) =>
@@ -189,7 +189,7 @@ async function actingOn(db: Reader, unitIds: readonly string[], day: Day): Promi
   return new Map(rows.map(({unitId, accountId}) => [unitId, accountId]))
 }
 
-const accountsOf = cachedQuery(
+const accountsQuery = cachedQuery(
   (db: Reader, {accountIds, officialIds}: {accountIds: readonly string[]; officialIds: readonly string[]}) =>
     db
       .selectFrom('account')
@@ -211,13 +211,13 @@ const officialNames = cachedQuery((db: Reader, {ids, day}: {ids: readonly string
     .where('id', 'in', ids),
 )
 
-async function peopleOf(db: Reader, officialIds: readonly string[], accountIds: readonly string[], day: Day) {
+async function loadPeople(db: Reader, officialIds: readonly string[], accountIds: readonly string[], day: Day) {
   const accounts = new Map<string, Person>()
   const byOfficial = new Map<string, string>()
   const officials = new Map<string, Person & {post: string | null}>()
   if (officialIds.length + accountIds.length === 0) return {accounts, officials}
-  const accountRows = await accountsOf(db, {accountIds, officialIds})
-  for (const {id, name, officialId, closedAt} of accountRows.filter((row) => wasOpenOn(row, day))) {
+  const accountRows = await accountsQuery(db, {accountIds, officialIds})
+  for (const {id, name, officialId, closedAt} of accountRows.filter((row) => wasAccountOpenOn(row, day))) {
     accounts.set(id, {name, officialId, accountId: closedAt === null ? id : null})
     if (officialId !== null && closedAt === null) byOfficial.set(officialId, id)
   }

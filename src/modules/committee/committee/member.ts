@@ -2,7 +2,7 @@
 
 import type {Day} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import type {KindVersion} from './committee-kind.ts'
+import type {CommitteeKindVersion} from './committee-kind.ts'
 
 /**
  * The capacities in which someone can sit on a committee, in display order. Their labels are the messages
@@ -25,7 +25,7 @@ const capacities = [
 type Capacity = (typeof capacities)[number]
 
 /** Whether a capacity counts as membership. A secretary has a seat but is not a member. */
-export const counts = (capacity: string): boolean => capacity !== 'secretary'
+export const countsAsMember = (capacity: string): boolean => capacity !== 'secretary'
 
 /**
  * The capacities whose seat ends when the official leaves office. Other members, such as experts, sit in a personal
@@ -37,15 +37,15 @@ export const officeCapacities = ['chair', 'vice-chair', 'elected', 'member', 'me
  * Whether a seat was occupied on a date. A member remains in the seat after the term expires, until the membership is
  * ended.
  */
-export const sitsOn = ({fromDay, endedOn}: Pick<CommitteeMemberTable, 'fromDay' | 'endedOn'>, day: Day): boolean =>
+export const isSeatOccupiedOn = ({fromDay, endedOn}: Pick<CommitteeMemberTable, 'fromDay' | 'endedOn'>, day: Day): boolean =>
   fromDay <= day && (endedOn === null || endedOn > day)
 
-const placeOf = (capacity: string): number => capacities.indexOf(capacity as Capacity)
+const capacityRank = (capacity: string): number => capacities.indexOf(capacity as Capacity)
 
-export const bySeat = (
+export const compareSeats = (
   a: Pick<CommitteeMemberTable, 'capacity' | 'fromDay' | 'id'>,
   b: Pick<CommitteeMemberTable, 'capacity' | 'fromDay' | 'id'>,
-): number => placeOf(a.capacity) - placeOf(b.capacity) || a.fromDay.localeCompare(b.fromDay) || (a.id < b.id ? -1 : 1)
+): number => capacityRank(a.capacity) - capacityRank(b.capacity) || a.fromDay.localeCompare(b.fromDay) || (a.id < b.id ? -1 : 1)
 
 /**
  * The ways to fill a seat: with an official from the register, with the holder of a position, or with an external
@@ -58,25 +58,25 @@ export type MemberSource = (typeof memberSources)[number]
 export const governorPost = 'governor'
 
 /** The offices with one holder per province. They are offered for ex officio seats even without a position number. */
-export const seatedOffices = [
+export const exOfficioOffices = [
   {office: governorPost, name: 'ผู้ว่าราชการจังหวัด'},
   {office: 'head-of-office', name: 'หัวหน้าสำนักงานจังหวัด'},
 ] as const
 
-export const seatedOffice = (value: string | null | undefined) => seatedOffices.find(({office}) => office === value)
+export const findExOfficioOffice = (value: string | null | undefined) => exOfficioOffices.find(({office}) => office === value)
 
 /** How a seat is filled. */
 export type Seating = {way: MemberSource; capacity: string}
 
 /** Parses how a seat is filled and its capacity from form input. Returns null unless both are valid. */
-export function seatingIn(input: Record<string, unknown>, {seats}: Pick<KindVersion, 'seats'>): Seating | null {
+export function parseSeating(input: Record<string, unknown>, {seats}: Pick<CommitteeKindVersion, 'seats'>): Seating | null {
   const source = memberSources.find((each) => each === input.way)
   const seat = seats.find(({capacity}) => capacity === input.capacity)
   return source && seat ? {way: source, capacity: seat.capacity} : null
 }
 
 /** Derives from a stored seat how it was filled: with an official, a position or an external person. */
-export const seatingOf = ({capacity, officialId, positionId, office}: CommitteeMemberTable): Seating => ({
+export const deriveSeating = ({capacity, officialId, positionId, office}: CommitteeMemberTable): Seating => ({
   capacity,
-  way: officialId !== null ? 'official' : positionId !== null || seatedOffice(office) ? 'post' : 'person',
+  way: officialId !== null ? 'official' : positionId !== null || findExOfficioOffice(office) ? 'post' : 'person',
 })

@@ -1,53 +1,53 @@
 // Loads the seats, members and warnings that pages show, for many committees at once.
 
 import type {Deps} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
-import {type KindVersion, kindOn} from './committee-kind.ts'
-import {type Seated, seatedOn, seatsOf} from './member.store.ts'
-import {sitsOn} from './member.ts'
-import {composition, type Forewarning, forewarnings, type SeatCount, type TermLaw, termLaw} from './standing.ts'
+import {type CommitteeKindVersion, committeeRequirementsOn} from './committee-kind.ts'
+import {type SeatWithHolder, resolveSeatHolders, listCommitteeSeats} from './member.store.ts'
+import {isSeatOccupiedOn} from './member.ts'
+import {countSeatsByCapacity, type SeatWarning, listSeatWarnings, type SeatCount, type TermRules, loadTermRules} from './standing.ts'
 
-export type CommitteeRead = {
+export type CommitteeDetails = {
   row: CommitteeTable
-  kind: KindVersion
-  law: TermLaw | null
+  kind: CommitteeKindVersion
+  law: TermRules | null
   seats: CommitteeMemberTable[]
   /** The seats with their holders on the requested date. */
-  members: Seated[]
+  members: SeatWithHolder[]
   counts: SeatCount[]
-  warnings: Forewarning[]
+  warnings: SeatWarning[]
 }
 
 /** Reads these committees as they stood on a day. */
-export async function readCommittees(deps: Deps, rows: readonly CommitteeTable[], day: Day): Promise<CommitteeRead[]> {
+export async function readCommittees(deps: Deps, rows: readonly CommitteeTable[], day: Day): Promise<CommitteeDetails[]> {
   const {db} = deps
-  const seats = await seatsOf(db, idsOf(rows))
-  const members = await seatedOn(
+  const seats = await listCommitteeSeats(db, pluckIds(rows))
+  const members = await resolveSeatHolders(
     db,
-    seats.filter((seat) => sitsOn(seat, day)),
+    seats.filter((seat) => isSeatOccupiedOn(seat, day)),
     day,
   )
-  const terms = await termLaw(deps)
+  const terms = await loadTermRules(deps)
   return rows.map((row) => {
     const own = seats.filter(({committeeId}) => committeeId === row.id)
     const now = members.filter(({committeeId}) => committeeId === row.id)
-    const kind = kindOn(row.kind, day)
+    const kind = committeeRequirementsOn(row.kind, day)
     const filled = now.filter(({name}) => name !== null).map(({capacity}) => capacity)
-    const counts = composition(filled, kind)
+    const counts = countSeatsByCapacity(filled, kind)
     const law = kind.termRules ? terms : null
-    return {row, kind, law, seats: own, members: now, counts, warnings: forewarnings(own, law, day)}
+    return {row, kind, law, seats: own, members: now, counts, warnings: listSeatWarnings(own, law, day)}
   })
 }
 
 /** Lists the vacancy and term warnings of these committees, without resolving who holds each seat. */
-export async function warningsOf(deps: Deps, rows: readonly CommitteeTable[], day: Day) {
-  const ids = idsOf(rows)
-  const [seats, terms] = await Promise.all([seatsOf(deps.db, ids), termLaw(deps)])
+export async function listCommitteeWarnings(deps: Deps, rows: readonly CommitteeTable[], day: Day) {
+  const ids = pluckIds(rows)
+  const [seats, terms] = await Promise.all([listCommitteeSeats(deps.db, ids), loadTermRules(deps)])
   return rows.flatMap(({id, kind, name}) => {
     const own = seats.filter(({committeeId}) => committeeId === id)
-    const warnings = forewarnings(own, kindOn(kind, day).termRules ? terms : null, day)
+    const warnings = listSeatWarnings(own, committeeRequirementsOn(kind, day).termRules ? terms : null, day)
     return warnings.map((warning) => ({...warning, committee: {id, name}}))
   })
 }
@@ -56,7 +56,7 @@ export async function warningsOf(deps: Deps, rows: readonly CommitteeTable[], da
  * Counts a committee's missing members: the shortfall against its legal minimum, or the vacancies that must be filled,
  * whichever is greater.
  */
-export const vacant = ({counts, warnings}: Pick<CommitteeRead, 'counts' | 'warnings'>): number =>
+export const countVacantSeats = ({counts, warnings}: Pick<CommitteeDetails, 'counts' | 'warnings'>): number =>
   Math.max(
     counts.reduce((sum, {least, have}) => sum + Math.max(0, least - have), 0),
     warnings.filter((warning) => warning.about === 'vacancy' && !warning.optional).length,

@@ -1,14 +1,14 @@
 // Finds the form that resolves a compliance result about a committee's members.
 import {rowById} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
 import type {CommitteeMemberTable as Seat} from '../tables.ts'
 import {committeePath} from './committee.ts'
-import {kindOn} from './committee-kind.ts'
-import {seatsOf} from './member.store.ts'
-import {sitsOn} from './member.ts'
-import {civilServantsAmong} from './member-record.store.ts'
-import {composition, renewalRule, termsInRow, termYears, vacancyRule} from './standing.ts'
-import {membersOfTerm, renewalDate, successorOf} from './successions.ts'
+import {committeeRequirementsOn} from './committee-kind.ts'
+import {listCommitteeSeats} from './member.store.ts'
+import {isSeatOccupiedOn} from './member.ts'
+import {filterCivilServantIds} from './member-record.store.ts'
+import {countSeatsByCapacity, renewalRule, countConsecutiveTerms, termYears, vacancyRule} from './standing.ts'
+import {membersOfTerm, seatRenewalDate, findSeatSuccessor} from './successions.ts'
 
 const appointmentForm = (committeeId: string, capacity: string) =>
   `${committeePath(committeeId)}/members/new?capacity=${capacity}`
@@ -25,11 +25,11 @@ const highest = (seats: Seat[], measure: (seat: Seat) => number) =>
 
 const newest = (seats: Seat[]) => highest(seats, ({fromDay}) => Date.parse(fromDay))
 
-function successionForm(seats: Seat[], {ruleId, occurrence}: MendContext) {
+function successionForm(seats: Seat[], {ruleId, occurrence}: ResolvingFormContext) {
   const isVacancy = ruleId === vacancyRule
   const former = isVacancy ? seats.filter(({id}) => id === occurrence) : membersOfTerm(seats, occurrence)
-  const unfilled = former.find((seat) => !(isVacancy ? successorOf(seat, seats) : renewalDate(seat, seats)))
-  return successorForm(unfilled) ?? seatForm(newest(former.flatMap((seat) => successorOf(seat, seats) ?? [])), 'change')
+  const unfilled = former.find((seat) => !(isVacancy ? findSeatSuccessor(seat, seats) : seatRenewalDate(seat, seats)))
+  return successorForm(unfilled) ?? seatForm(newest(former.flatMap((seat) => findSeatSuccessor(seat, seats) ?? [])), 'change')
 }
 
 const countedCapacities: Record<string, string> = {
@@ -43,14 +43,14 @@ async function compositionForm(
   {id, kind}: {id: string; kind: string},
   seats: Seat[],
   fact: string,
-  {deps}: MendContext,
+  {deps}: ResolvingFormContext,
 ) {
   const today = deps.clock.today()
-  const sitting = seats.filter((seat) => sitsOn(seat, today))
+  const sitting = seats.filter((seat) => isSeatOccupiedOn(seat, today))
   const inCapacity = (capacity: string) => sitting.filter((seat) => seat.capacity === capacity)
-  const counts = composition(
+  const counts = countSeatsByCapacity(
     sitting.map(({capacity}) => capacity),
-    kindOn(kind, today),
+    committeeRequirementsOn(kind, today),
   )
   const stateOf = (capacity: string) => counts.find((count) => count.capacity === capacity)?.state
   const experts = inCapacity('expert')
@@ -63,7 +63,7 @@ async function compositionForm(
     case 'expertFields':
       return stateOf('expert') === 'short' ? appointmentForm(id, 'expert') : seatForm(newest(experts), 'change')
     case 'expertsFromCivilServiceHere': {
-      const civilServants = await civilServantsAmong(
+      const civilServants = await filterCivilServantIds(
         deps.db,
         experts.flatMap(({officialId}) => officialId ?? []),
       )
@@ -79,7 +79,7 @@ async function compositionForm(
     case 'longestTermYears':
       return seatForm(highest(sitting, termYears), 'change')
     case 'mostConsecutiveExpertTerms':
-      return successorForm(highest(experts, (seat) => termsInRow(seat, seats)))
+      return successorForm(highest(experts, (seat) => countConsecutiveTerms(seat, seats)))
     case 'mostCommitteesOfAnExpert':
       return seatForm(
         highest(experts, ({otherCommittees}) => otherCommittees ?? Number.MAX_SAFE_INTEGER),
@@ -95,11 +95,11 @@ async function compositionForm(
   }
 }
 
-export async function committeeResolvingForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+export async function committeeResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, ruleId} = context
   const committee = await rowById(deps.db, 'committee', id)
   if (!committee || committee.closedOn !== null) return null
-  const seats = await seatsOf(deps.db, [id])
+  const seats = await listCommitteeSeats(deps.db, [id])
   if (seats.length === 0) return appointmentForm(id, 'chair')
   const isSuccession = ruleId === vacancyRule || ruleId === renewalRule
   return (

@@ -1,11 +1,11 @@
 // The status of a committee's seats on a date: vacancies, expired terms, and the legal deadlines for filling them.
 
 import type {Deps} from '#core'
-import {deadlines} from '#modules/compliance'
+import {loadRuleDeadlines} from '#modules/compliance'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import type {KindVersion} from './committee-kind.ts'
-import {sitsOn} from './member.ts'
+import type {CommitteeKindVersion} from './committee-kind.ts'
+import {isSeatOccupiedOn} from './member.ts'
 
 export type SeatTerm = Pick<
   CommitteeMemberTable,
@@ -32,7 +32,7 @@ export function termYears({fromDay, toDay}: Pick<SeatTerm, 'fromDay' | 'toDay'>)
 export type Vacancy = {seat: SeatTerm; since: Day; daysLeft: number}
 
 /** Vacancies on a day, the oldest first. Once the term is over, its seats no longer count as vacant. */
-export function vacanciesOn(seats: readonly SeatTerm[], day: Day): Vacancy[] {
+export function listSeatVacancies(seats: readonly SeatTerm[], day: Day): Vacancy[] {
   const taken = new Set(seats.flatMap(({replacesId, fromDay}) => (replacesId && fromDay <= day ? replacesId : [])))
   return seats
     .flatMap((seat): Vacancy[] => {
@@ -47,9 +47,9 @@ export function vacanciesOn(seats: readonly SeatTerm[], day: Day): Vacancy[] {
  * Returns when the last term ended and when the last of its members was replaced. `renewedOn` is null while a member
  * still serves beyond that term.
  */
-export function lastTerm(seats: readonly SeatTerm[], day: Day): {endedOn: Day | null; renewedOn: Day | null} {
+export function findLastEndedTerm(seats: readonly SeatTerm[], day: Day): {endedOn: Day | null; renewedOn: Day | null} {
   const past = seats.filter(({toDay}) => toDay !== null && toDay < day)
-  const heldOver = past.filter((seat) => sitsOn(seat, day)).map(({toDay}) => toDay ?? '')
+  const heldOver = past.filter((seat) => isSeatOccupiedOn(seat, day)).map(({toDay}) => toDay ?? '')
   if (heldOver.length > 0) return {endedOn: heldOver.sort()[0] ?? null, renewedOn: null}
   const served = past.filter(({toDay, endedOn}) => endedOn !== null && toDay !== null && endedOn > toDay)
   const endedOn =
@@ -61,45 +61,45 @@ export function lastTerm(seats: readonly SeatTerm[], day: Day): {endedOn: Day | 
   return {endedOn, renewedOn: followed.sort().at(-1) ?? null}
 }
 
-const isSame = (a: SeatTerm, b: SeatTerm): boolean =>
+const isSameHolder = (a: SeatTerm, b: SeatTerm): boolean =>
   a.capacity === b.capacity && (a.officialId === null ? a.name === b.name : a.officialId === b.officialId)
 
 /** How many terms in a row the holder has served, including this one. */
-export function termsInRow(seat: SeatTerm, seats: readonly SeatTerm[]): number {
+export function countConsecutiveTerms(seat: SeatTerm, seats: readonly SeatTerm[]): number {
   const before = seats.find(
-    (each) => each.id !== seat.id && isSame(each, seat) && each.endedOn === seat.fromDay && each.fromDay < seat.fromDay,
+    (each) => each.id !== seat.id && isSameHolder(each, seat) && each.endedOn === seat.fromDay && each.fromDay < seat.fromDay,
   )
-  return before ? 1 + termsInRow(before, seats) : 1
+  return before ? 1 + countConsecutiveTerms(before, seats) : 1
 }
 
 /**
  * A warning about a vacancy or the end of a term. `dueOn` is the legal deadline for the new appointment, or null if
  * there is none.
  */
-export type Forewarning =
+export type SeatWarning =
   | {about: 'vacancy'; seat: SeatTerm; since: Day; dueOn: Day | null; optional: boolean}
   | {about: 'term-ends' | 'term-ended'; seats: SeatTerm[]; on: Day; dueOn: Day | null}
 
 /** How many months before the end of a term the warning appears. */
-const aheadMonths = 4
+const termWarningMonths = 4
 
 export const renewalRule = 'civil-service/subcommittee-renewed-in-60-days'
 export const vacancyRule = 'civil-service/vacancy-filled-in-30-days'
-const numbers = {
+const ruleParameters = {
   renewDays: {rule: renewalRule, name: 'days'},
   vacancyDays: {rule: vacancyRule, name: 'days'},
   daysLeft: {rule: vacancyRule, name: 'daysLeft'},
 }
 
-export const termLaw = (deps: Pick<Deps, 'modules' | 'clock' | 'db' | 'officeLaw'>) =>
-  deadlines(deps, deps.db, {renewal: renewalRule, vacancy: vacancyRule}, numbers)
-export type TermLaw = Awaited<ReturnType<typeof termLaw>>
+export const loadTermRules = (deps: Pick<Deps, 'modules' | 'clock' | 'db' | 'officeLaw'>) =>
+  loadRuleDeadlines(deps, deps.db, {renewal: renewalRule, vacancy: vacancyRule}, ruleParameters)
+export type TermRules = Awaited<ReturnType<typeof loadTermRules>>
 
 /**
  * Warns of a seat without a term whose holder has left according to the personnel register. The warning remains until
  * the secretary fills the seat or records its end.
  */
-function vacatedUnnoticed(seat: SeatTerm, seats: readonly SeatTerm[], day: Day): Forewarning[] {
+function departureWarnings(seat: SeatTerm, seats: readonly SeatTerm[], day: Day): SeatWarning[] {
   const {id, capacity, toDay, endedOn: since, hasDeparted} = seat
   if (!hasDeparted || toDay !== null || since === null || since > day) return []
   const isFilled = seats.some((other) =>
@@ -108,19 +108,19 @@ function vacatedUnnoticed(seat: SeatTerm, seats: readonly SeatTerm[], day: Day):
   return isFilled ? [] : [{about: 'vacancy', seat, since, dueOn: null, optional: false}]
 }
 
-export function forewarnings(seats: readonly SeatTerm[], law: TermLaw | null, day: Day): Forewarning[] {
-  const vacant = vacanciesOn(seats, day).map(({seat, since, daysLeft}): Forewarning => {
+export function listSeatWarnings(seats: readonly SeatTerm[], law: TermRules | null, day: Day): SeatWarning[] {
+  const vacant = listSeatVacancies(seats, day).map(({seat, since, daysLeft}): SeatWarning => {
     const optional = law !== null && daysLeft < law.number('daysLeft', day)
     const dueOn = law && !optional ? law.dueOn('vacancy', {countsFrom: since}) : null
     return {about: 'vacancy', seat, since, dueOn, optional}
   })
-  const soon = addMonths(day, aheadMonths)
-  const ending = seats.filter((seat) => seat.toDay !== null && seat.toDay <= soon && sitsOn(seat, day))
+  const soon = addMonths(day, termWarningMonths)
+  const ending = seats.filter((seat) => seat.toDay !== null && seat.toDay <= soon && isSeatOccupiedOn(seat, day))
   const terms = [...Map.groupBy(ending, ({toDay}) => toDay ?? '')].sort(([a], [b]) => a.localeCompare(b))
   return [
     ...vacant,
-    ...seats.flatMap((seat) => vacatedUnnoticed(seat, seats, day)),
-    ...terms.map(([on, ofThem]): Forewarning => {
+    ...seats.flatMap((seat) => departureWarnings(seat, seats, day)),
+    ...terms.map(([on, ofThem]): SeatWarning => {
       const dueOn = law?.dueOn('renewal', {termEndedOn: on}) ?? null
       return {about: on < day ? 'term-ended' : 'term-ends', seats: ofThem, on, dueOn}
     }),
@@ -139,7 +139,7 @@ export type SeatCount = {
  * Compares the number of members in each capacity with the legal requirement. A capacity that the committee's type no
  * longer has gets the status `over`.
  */
-export function composition(capacities: readonly string[], kind: KindVersion): SeatCount[] {
+export function countSeatsByCapacity(capacities: readonly string[], kind: CommitteeKindVersion): SeatCount[] {
   const count = (capacity: string) => capacities.filter((each) => each === capacity).length
   const former = [...new Set(capacities)].filter((each) => !kind.seats.some(({capacity}) => capacity === each))
   return [...kind.seats, ...former.map((capacity) => ({capacity, least: 0, most: 0}))].map(

@@ -2,11 +2,11 @@
 import type {Occurrence} from '#core/rules'
 import {type Day, daysBetween, formatDay} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {renewalRule, type SeatTerm, type TermLaw, vacancyRule} from './standing.ts'
+import {renewalRule, type SeatTerm, type TermRules, vacancyRule} from './standing.ts'
 
 type Seat = SeatTerm & Pick<CommitteeMemberTable, 'endedReason'>
 
-export const successorOf = <S extends SeatTerm>({id}: SeatTerm, seats: readonly S[]): S | undefined =>
+export const findSeatSuccessor = <S extends SeatTerm>({id}: SeatTerm, seats: readonly S[]): S | undefined =>
   seats.find(({replacesId}) => replacesId === id)
 
 /** The seats that were left before the end of their term. A member who was directly succeeded left no vacancy. */
@@ -15,7 +15,7 @@ function vacanciesUntil(seats: readonly Seat[], day: Day) {
     .flatMap((seat) => {
       const {id, fromDay, toDay, endedOn: since} = seat
       if (toDay === null || since === null || since === fromDay || since > toDay || since > day) return []
-      const filledOn = successorOf(seat, seats)?.fromDay ?? null
+      const filledOn = findSeatSuccessor(seat, seats)?.fromDay ?? null
       if (filledOn !== null && seat.endedReason === null && !seat.hasDeparted) return []
       return {id, since, toDay, filledOn}
     })
@@ -30,8 +30,8 @@ export const membersOfTerm = <S extends SeatTerm>(seats: readonly S[], lastDay: 
  * The date on which a seat was renewed after its term, or null. A new term may have fewer members, so a seat without a
  * successor counts as renewed once its holder has left and a new member sits in the same capacity.
  */
-export function renewalDate(seat: SeatTerm, seats: readonly SeatTerm[]): Day | null {
-  const successor = successorOf(seat, seats)
+export function seatRenewalDate(seat: SeatTerm, seats: readonly SeatTerm[]): Day | null {
+  const successor = findSeatSuccessor(seat, seats)
   if (successor) return successor.fromDay
   const {toDay, endedOn} = seat
   if (toDay === null || endedOn === null) return null
@@ -43,7 +43,7 @@ export function renewalDate(seat: SeatTerm, seats: readonly SeatTerm[]): Day | n
 }
 
 /** `closedOn` is null unless the committee was closed by `day`. */
-type Context = {day: Day; closedOn: Day | null; law: TermLaw}
+type Context = {day: Day; closedOn: Day | null; law: TermRules}
 
 /**
  * Lists the occurrences of the vacancy rule and the renewal rule. A committee that is closed before a deadline need not
@@ -68,7 +68,7 @@ export function successionOccurrences(
       hasLapsed: closedOn !== null || toDay < day,
     })),
     [renewalRule]: termEnds.flatMap((termEndedOn) => {
-      const dates = membersOfTerm(seats, termEndedOn).map((seat) => renewalDate(seat, seats))
+      const dates = membersOfTerm(seats, termEndedOn).map((seat) => seatRenewalDate(seat, seats))
       if (dates.length === 0) return []
       const renewedOn = dates.includes(null) ? null : (dates.sort().at(-1) ?? null)
       return {

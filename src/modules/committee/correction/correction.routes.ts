@@ -1,66 +1,66 @@
 import type {Deps, Reader, Translate} from '#core'
-import {conflict, idsOf, readJson} from '#lib'
-import {bangkokMinute} from '#thai'
+import {conflict, pluckIds, readJson} from '#lib'
+import {bangkokDateTime} from '#thai'
 import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, withdrawalForm} from '#web'
-import {itemPlaces, partiesOf} from '../agenda/agenda-item.store.ts'
-import {itemForms, itemInRoom, itemRoute} from '../agenda/item-reading.ts'
-import {isOut} from '../agenda/recusal.ts'
-import {groupedTasks} from '../assignment/assignment.ts'
-import {type MeetingRow, meetingsNotBegun} from '../meeting/meeting.store.ts'
-import {isFromPaper, meetingPath, roomPath} from '../meeting/meeting.ts'
-import {readSitting} from '../meeting/meeting-file.ts'
-import {editableMeetingOf, meetingCrumbs, seatOptions} from '../meeting/meeting-reading.ts'
-import {choiceRows, countWidgets} from '../resolution/resolution.fields.ts'
+import {listAgendaItemPositions, listAgendaItemParties} from '../agenda/agenda-item.store.ts'
+import {agendaItemForms, loadItemWithSitting, agendaItemRoute} from '../agenda/item-reading.ts'
+import {isRecusalActive} from '../agenda/recusal.ts'
+import {groupResolutionTasks} from '../assignment/assignment.ts'
+import {type MeetingRow, listUnstartedMeetings} from '../meeting/meeting.store.ts'
+import {isMeetingFromPaper, meetingPath, roomPath} from '../meeting/meeting.ts'
+import {loadLiveMeeting} from '../meeting/meeting-file.ts'
+import {requireEditableMeeting, meetingCrumbs, seatOptions} from '../meeting/meeting-reading.ts'
+import {memberVoteRows, voteMethodWidgets} from '../resolution/resolution.fields.ts'
 import {voteQuestions} from '../resolution/resolution.page.ts'
-import {decidedItem} from '../resolution/resolution.routes.ts'
-import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
-import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
-import {tookPart} from '../room/sitting.ts'
+import {loadDecidedItem} from '../resolution/resolution.routes.ts'
+import {listResolutionBallots, listResolutionTasks} from '../resolution/resolution.store.ts'
+import {assertMinutesUnconfirmed} from '../room/item-in-room.actions.ts'
+import {listClosedItemParticipants} from '../room/sitting.ts'
 import type {ResolutionTable} from '../tables.ts'
 import {
-  controlsCorrection,
+  electronicControlsCorrection,
   correctVote,
-  numberCorrection,
-  recordCorrection,
-  requireWithdrawable,
+  meetingNumberCorrection,
+  meetingRecordCorrection,
+  assertResolutionWithdrawable,
   withdrawVote,
 } from './correction.actions.ts'
 import {
   checkLateRecusal,
-  controlsFields,
+  electronicControlsFields,
   itemCorrectionFields,
-  numberFields,
-  recordFields,
+  meetingNumberFields,
+  meetingRecordFields,
   voteCorrectionFields,
-  wrongRecusals,
+  mistakenRecusalsField,
 } from './correction.fields.ts'
-import {recordPath, votePath, wasDealtWith} from './correction.ts'
-import {correctItem} from './item-correction.actions.ts'
-import {mismatchedVotes} from './mismatched-votes.ts'
-import {endingWithdrawal, reopenItem, requireItemReopenable, requireReopenable} from './reopening.actions.ts'
+import {meetingRecordPath, voteCorrectionPath, wasItemDealtWith} from './correction.ts'
+import {correctClosedAgendaItem} from './item-correction.actions.ts'
+import {findMismatchedVotes} from './mismatched-votes.ts'
+import {meetingEndWithdrawal, reopenAgendaItem, requireItemReopenable, assertMeetingReopenable} from './reopening.actions.ts'
 
-const hourOf = (instant: string | null) => instant && bangkokMinute(instant).slice(11)
+const formatClockTime = (instant: string | null) => instant && bangkokDateTime(instant).slice(11)
 
 /**
  * Returns a resolution's voting method. A resolution from paper has none, and gets `assent` as a placeholder because
  * its form never opens.
  */
-const methodOf = ({way}: ResolutionTable) => (way === 'minutes' ? 'assent' : way)
+const votingMethod = ({way}: ResolutionTable) => (way === 'minutes' ? 'assent' : way)
 
 export function correctionRoutes(router: Routes, deps: Deps): void {
   const meetingForm = formGroup(router, deps, {
     messages: 'correction',
     keyOf: (name) => `correction.${name}`,
-    load: (ctx) => editableMeetingOf(ctx, deps),
+    load: (ctx) => requireEditableMeeting(ctx, deps),
     above: meetingCrumbs,
   })
   meetingForm('record', {
-    path: recordPath(':id'),
-    ...correctionForm(deps, recordCorrection),
+    path: meetingRecordPath(':id'),
+    ...correctionForm(deps, meetingRecordCorrection),
     requireOpen: (row, ctx) => requireCorrectable(ctx, deps, row),
-    fields: recordFields,
+    fields: meetingRecordFields,
     async widgets(row, _, {state}) {
-      const {seats, stays} = await readSitting(deps, row, state.caller)
+      const {seats, stays} = await loadLiveMeeting(deps, row, state.caller)
       const partial = stays.filter(({arrivedAt, leftAt}) => arrivedAt > (row.openedAt ?? '') || leftAt !== row.endedAt)
       const options = seatOptions(seats.filter(({id}) => partial.some(({memberId}) => memberId === id)))
       return {
@@ -70,61 +70,61 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       }
     },
     async values(row, {state}) {
-      const {seats, stays} = await readSitting(deps, row, state.caller)
-      const came = idsOf(seats).filter((id) => stays.some(({memberId}) => memberId === id))
-      const hours = row.hours !== 'typed-later' && {opened: hourOf(row.openedAt), ended: hourOf(row.endedAt)}
+      const {seats, stays} = await loadLiveMeeting(deps, row, state.caller)
+      const came = pluckIds(seats).filter((id) => stays.some(({memberId}) => memberId === id))
+      const hours = row.hours !== 'typed-later' && {opened: formatClockTime(row.openedAt), ended: formatClockTime(row.endedAt)}
       return {...hours, came, presiderId: row.presiderId}
     },
     page: (_, t) => ({verb: t('correction.submit')}),
     follows: async (db, {id}, t) => [
-      {label: t('correction.mismatched'), value: (await mismatchedVotes(deps, db, id)).numbers || null},
+      {label: t('correction.mismatched'), value: (await findMismatchedVotes(deps, db, id)).numbers || null},
     ],
     flash: 'meeting.said.corrected',
   })
   meetingForm('number', {
     path: `${meetingPath(':id')}/number`,
-    ...correctionForm(deps, numberCorrection),
+    ...correctionForm(deps, meetingNumberCorrection),
     async requireOpen(row, ctx) {
-      if (isFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
+      if (isMeetingFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
       await requireUnconfirmed(ctx, deps, row.id)
     },
-    fields: numberFields,
+    fields: meetingNumberFields,
   })
   meetingForm('controls', {
     path: `${meetingPath(':id')}/controls`,
-    ...correctionForm(deps, controlsCorrection),
-    fields: controlsFields,
+    ...correctionForm(deps, electronicControlsCorrection),
+    fields: electronicControlsFields,
     messages: 'meeting',
     values: (row) => ({controls: readJson(row.electronicControls ?? '[]')}),
   })
   meetingForm('reopening', {
     path: `${meetingPath(':id')}/reopening`,
-    ...withdrawalForm(deps, endingWithdrawal),
+    ...withdrawalForm(deps, meetingEndWithdrawal),
     async requireOpen(row, ctx) {
-      requireReopenable(row)
+      assertMeetingReopenable(row)
       await requireUnconfirmed(ctx, deps, row.id)
     },
     page: (row, t) => (row.state === 'ended' ? {lead: t('correction.reopening.endedLead')} : {}),
-    follows: otherAgendas,
+    follows: countItemsOnOtherAgendas,
   })
-  const itemForm = itemForms(router, deps, 'correction')
+  const itemForm = agendaItemForms(router, deps, 'correction')
   itemForm('itemReopening', {
-    path: `${itemRoute}/reopening`,
+    path: `${agendaItemRoute}/reopening`,
     async requireOpen(record, ctx) {
       await requireUnconfirmed(ctx, deps, record.row.id)
       requireItemReopenable(record)
     },
     fields: {reason: correctionReason},
     version: ({item}) => item.version,
-    follows: (db, {row}, t) => otherAgendas(db, row, t),
-    run: (tx, {row, item}, input, {version}) => reopenItem(tx, row.id, item.id, {...input, version}),
+    follows: (db, {row}, t) => countItemsOnOtherAgendas(db, row, t),
+    run: (tx, {row, item}, input, {version}) => reopenAgendaItem(tx, row.id, item.id, {...input, version}),
     redirect: (_, {row}) => roomPath(row.id),
   })
   itemForm('item', {
-    path: `${itemRoute}/correction`,
+    path: `${agendaItemRoute}/correction`,
     async load(ctx: Ctx) {
-      const {row, item, sitting} = await itemInRoom(ctx, deps)
-      const recusals = sitting.recusals.filter((each) => each.itemId === item.id && isOut(each))
+      const {row, item, sitting} = await loadItemWithSitting(ctx, deps)
+      const recusals = sitting.recusals.filter((each) => each.itemId === item.id && isRecusalActive(each))
       const recused = recusals.flatMap(({id, memberId}) =>
         sitting.seats.filter((seat) => seat.id === memberId).map(({name}) => ({id, name})),
       )
@@ -133,11 +133,11 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     },
     async requireOpen({row, item}, ctx) {
       await requireUnconfirmed(ctx, deps, row.id)
-      if (!wasDealtWith(item)) throw conflict('correction.problem.notDealtWith')
+      if (!wasItemDealtWith(item)) throw conflict('correction.problem.notDealtWith')
     },
     fields: itemCorrectionFields,
     messages: 'agenda',
-    adapt: ({recused}) => ({recusalIds: wrongRecusals(idsOf(recused))}),
+    adapt: ({recused}) => ({recusalIds: mistakenRecusalsField(pluckIds(recused))}),
     widgets: ({recused, others}) => ({
       recusalIds: recused.length > 0 ? {options: seatOptions(recused)} : null,
       recusedId: {options: seatOptions(others)},
@@ -145,17 +145,17 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     check: checkLateRecusal,
     values: async ({item}) => ({
       ...item,
-      parties: (await partiesOf(deps.db, [item.id])).map(({name}) => name).join('\n'),
+      parties: (await listAgendaItemParties(deps.db, [item.id])).map(({name}) => name).join('\n'),
     }),
     version: ({item}) => item.version,
-    run: (tx, {row, item}, input, {version}) => correctItem(tx, row.id, item.id, {...input, version}),
+    run: (tx, {row, item}, input, {version}) => correctClosedAgendaItem(tx, row.id, item.id, {...input, version}),
   })
   itemForm('voteWithdrawal', {
-    path: `${itemRoute}/vote/withdrawal`,
-    load: (ctx) => decidedItem(ctx, deps),
+    path: `${agendaItemRoute}/vote/withdrawal`,
+    load: (ctx) => loadDecidedItem(ctx, deps),
     async requireOpen(record, ctx) {
       await requireUnconfirmed(ctx, deps, record.row.id)
-      await requireWithdrawable(deps.db, record)
+      await assertResolutionWithdrawable(deps.db, record)
     },
     fields: {reason: correctionReason},
     version: ({item}) => item.version,
@@ -163,30 +163,30 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       {
         label: t('resolution.task.many'),
         value:
-          groupedTasks(await tasksOf(db, id))
+          groupResolutionTasks(await listResolutionTasks(db, id))
             .map(({what}) => what)
             .join(', ') || null,
       },
-      {label: t('correction.ballots'), value: String((await ballotsOf(db, id)).length)},
+      {label: t('correction.ballots'), value: String((await listResolutionBallots(db, id)).length)},
     ],
     run: (tx, {row, item}, {reason}, {version}) => withdrawVote(tx, row.id, item.id, reason, version),
     redirect: (_, {row}) => roomPath(row.id),
   })
   // A vote is corrected with the same voting method by which it was taken.
   itemForm('vote', {
-    path: votePath({meetingId: ':id', id: ':item'}),
-    load: (ctx) => decidedItem(ctx, deps),
+    path: voteCorrectionPath({meetingId: ':id', id: ':item'}),
+    load: (ctx) => loadDecidedItem(ctx, deps),
     requireOpen: ({row}, ctx) => requireCorrectable(ctx, deps, row),
     fields: voteCorrectionFields,
     messages: 'resolution',
     adapt({sitting, item, resolution}, {state}) {
-      const method = state.body.way === 'by-name' ? 'by-name' : methodOf(resolution)
-      return {choices: choiceRows(method, tookPart(sitting, item, sitting.recusals))}
+      const method = state.body.way === 'by-name' ? 'by-name' : votingMethod(resolution)
+      return {choices: memberVoteRows(method, listClosedItemParticipants(sitting, item, sitting.recusals))}
     },
-    widgets: ({resolution}) => countWidgets(methodOf(resolution)),
-    questions: ({sitting, item}, input) => voteQuestions(input, tookPart(sitting, item, sitting.recusals)),
+    widgets: ({resolution}) => voteMethodWidgets(votingMethod(resolution)),
+    questions: ({sitting, item}, input) => voteQuestions(input, listClosedItemParticipants(sitting, item, sitting.recusals)),
     async values({resolution: {id, votesFor, votesAgainst, casting, text, instead}}) {
-      const choices = (await ballotsOf(deps.db, id)).map(({memberId, choice}) => [`choice-${memberId}`, choice])
+      const choices = (await listResolutionBallots(deps.db, id)).map(({memberId, choice}) => [`choice-${memberId}`, choice])
       return {for: votesFor, against: votesAgainst, casting, text, instead, ...Object.fromEntries(choices)}
     },
     version: ({item}) => item.version,
@@ -205,24 +205,24 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
  */
 async function requireCorrectable(ctx: Ctx, deps: Deps, row: MeetingRow): Promise<void> {
   const {id, state} = row
-  if (isFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
+  if (isMeetingFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
   if (state !== 'ended') throw conflict('minutes.problem.notEnded')
   await requireUnconfirmed(ctx, deps, id)
 }
 
 const requireUnconfirmed = ({state}: Ctx, {db}: Deps, meetingId: string) =>
-  assertUnconfirmed({db, ability: state.caller.ability}, meetingId)
+  assertMinutesUnconfirmed({db, ability: state.caller.ability}, meetingId)
 
 /**
  * Counts the waiting items on the committee's other upcoming agendas. Titles are omitted, because the user may be
  * recused from some items.
  */
-async function otherAgendas(db: Reader, row: MeetingRow, t: Translate) {
-  const others = (await meetingsNotBegun(db, row.committeeId)).filter(({id}) => id !== row.id)
+async function countItemsOnOtherAgendas(db: Reader, row: MeetingRow, t: Translate) {
+  const others = (await listUnstartedMeetings(db, row.committeeId)).filter(({id}) => id !== row.id)
   return Promise.all(
     others.map(async ({id, number, year}) => ({
       label: t('correction.itemsOf', {number, year}),
-      value: String((await itemPlaces(db, id)).filter(({state}) => state === 'waiting').length),
+      value: String((await listAgendaItemPositions(db, id)).filter(({state}) => state === 'waiting').length),
     })),
   )
 }

@@ -1,10 +1,10 @@
 import type {Reader, Writer} from '#core'
 import {newId} from '#lib'
-import type {Choice} from '../resolution/vote.ts'
+import type {VoteChoice} from '../resolution/vote.ts'
 import type {AttendanceTable} from '../tables.ts'
 
 /** Replaces all attendance rows of a meeting. */
-export async function replaceStays(db: Writer, meetingId: string, stays: readonly AttendanceTable[]): Promise<void> {
+export async function replaceAttendance(db: Writer, meetingId: string, stays: readonly AttendanceTable[]): Promise<void> {
   await db.deleteFrom('attendance').where('meetingId', '=', meetingId).execute()
   if (stays.length > 0)
     await db
@@ -14,7 +14,7 @@ export async function replaceStays(db: Writer, meetingId: string, stays: readonl
 }
 
 /** Replaces a resolution's individual ballots, keeping the stated reason of each member whose vote is unchanged. */
-export async function replaceBallots(db: Writer, resolutionId: string, choices: ReadonlyMap<string, Choice | null>) {
+export async function replaceBallots(db: Writer, resolutionId: string, choices: ReadonlyMap<string, VoteChoice | null>) {
   const before = await db.selectFrom('ballot').selectAll().where('resolutionId', '=', resolutionId).execute()
   const reasonOf = (id: string) =>
     before.find((it) => it.memberId === id && it.choice === choices.get(id))?.reason ?? null
@@ -29,11 +29,11 @@ export async function replaceBallots(db: Writer, resolutionId: string, choices: 
  * Lists the items to which an item was carried over. There can be several, if one was withdrawn and the item was
  * carried over again.
  */
-export const carriedOnFrom = (db: Reader, itemId: string) =>
+export const listCarryOverTargets = (db: Reader, itemId: string) =>
   db.selectFrom('agendaItem').select(['id', 'meetingId']).where('carriedFrom', '=', itemId).orderBy('id').execute()
 
 /** Finds the reconvened meeting that replaces a meeting which failed to reach a quorum. */
-export const recallOf = (db: Reader, failedId: string) =>
+export const findReconvenedMeeting = (db: Reader, failedId: string) =>
   db
     .selectFrom('meeting')
     .select(['number', 'year'])
@@ -41,7 +41,7 @@ export const recallOf = (db: Reader, failedId: string) =>
     .where('state', '<>', 'cancelled')
     .executeTakeFirst()
 
-export const confirmedMinutesOf = (db: Reader, meetingId: string) =>
+export const findConfirmedMinutes = (db: Reader, meetingId: string) =>
   db
     .selectFrom('minutes')
     .select('id')
@@ -49,5 +49,5 @@ export const confirmedMinutesOf = (db: Reader, meetingId: string) =>
     .where('state', '=', 'confirmed')
     .executeTakeFirst()
 
-export const isCitedInOrder = async (db: Reader, resolutionId: string): Promise<boolean> =>
+export const isResolutionCitedInOrder = async (db: Reader, resolutionId: string): Promise<boolean> =>
   (await db.selectFrom('personnelOrder').select('id').where('resolutionId', '=', resolutionId).execute()).length > 0

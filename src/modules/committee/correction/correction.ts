@@ -1,27 +1,27 @@
 // What was recorded during a meeting can be corrected until its minutes are confirmed.
-import {itemPath} from '../agenda/agenda-item.ts'
-import {isFromPaper, isOver, meetingPath} from '../meeting/meeting.ts'
+import {agendaItemPath} from '../agenda/agenda-item.ts'
+import {isMeetingFromPaper, isMeetingOver, meetingPath} from '../meeting/meeting.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 
-export const recordPath = (meetingId: string): string => `${meetingPath(meetingId)}/record`
-export const votePath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemPath(item)}/vote`
+export const meetingRecordPath = (meetingId: string): string => `${meetingPath(meetingId)}/record`
+export const voteCorrectionPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${agendaItemPath(item)}/vote`
 
 /** Whether an agenda item was opened and closed during the meeting. */
-export const wasDealtWith = ({openedAt, closedAt}: AgendaItemTable): boolean => openedAt !== null && closedAt !== null
+export const wasItemDealtWith = ({openedAt, closedAt}: AgendaItemTable): boolean => openedAt !== null && closedAt !== null
 
 export const wasClosedWithoutVote = ({state}: AgendaItemTable): boolean => state === 'noted' || state === 'deferred'
 
-export const isReopenable = (row: MeetingTable): boolean => isOver(row) && !isFromPaper(row)
+export const isMeetingReopenable = (row: MeetingTable): boolean => isMeetingOver(row) && !isMeetingFromPaper(row)
 
 type Span = {from: string; to: string}
 
-export const isWithin = (at: string | null, {from, to}: Span): boolean => at !== null && at > from && at < to
+export const isInsideTimeRange = (at: string | null, {from, to}: Span): boolean => at !== null && at > from && at < to
 
 /**
  * Maps a time proportionally from the meeting's recorded period (`was`) to its corrected period (`is`), so that events
  * keep their order.
  */
-export function movedInto(at: string, was: Span, is: Span): string {
+export function rescaleMeetingTime(at: string, was: Span, is: Span): string {
   const from = Date.parse(was.from)
   const to = Date.parse(was.to)
   const begin = Date.parse(is.from)

@@ -1,22 +1,22 @@
 // Undoes the closing of an agenda item, and the end, failure or cancellation of a meeting.
-import type {Reasoned, Tx} from '#core'
+import type {ReasonOnlyInput, Tx} from '#core'
 import {conflict} from '#lib'
-import {renewAbilities} from '#services/accounts'
-import {editableItem, namesOf, withdraw} from '../agenda/agenda-item.actions.ts'
-import {allItems, items, partiesOf, setParties} from '../agenda/agenda-item.store.ts'
+import {invalidateAllAbilities} from '#services/accounts'
+import {lockEditableAgendaItem, joinPartyNames, markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
+import {listAllAgendaItems, agendaItems, listAgendaItemParties, setAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {carryNotesAndQuestions} from '../agenda/carry-over.ts'
-import {moveCopies} from '../agenda/item-copy.store.ts'
+import {moveItemCopies} from '../agenda/item-copy.store.ts'
 import {copyRecusals} from '../agenda/recusal-finding.ts'
-import {committeeOf, meetingById, meetings} from '../meeting/meeting.store.ts'
-import {callAgain} from '../meeting/notice.actions.ts'
+import {loadCommitteeRef, meetingById, meetings} from '../meeting/meeting.store.ts'
+import {reissueMeetingNotice} from '../meeting/notice.actions.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import {allMinutes, visibleMinutes} from '../minutes/minutes.store.ts'
-import {stays} from '../room/attendance.store.ts'
-import {assertUnconfirmed, whoIsInRoom} from '../room/item-in-room.actions.ts'
-import {refused, roomOf} from '../room/room.actions.ts'
+import {minutesEntity, visibleMinutes} from '../minutes/minutes.store.ts'
+import {attendancePeriods} from '../room/attendance.store.ts'
+import {assertMinutesUnconfirmed, clearedItemAttendance} from '../room/item-in-room.actions.ts'
+import {conflictWithValues, lockMeetingRoom} from '../room/room.actions.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
-import {carriedOnFrom, recallOf} from './correction.store.ts'
-import {isReopenable, wasClosedWithoutVote} from './correction.ts'
+import {listCarryOverTargets, findReconvenedMeeting} from './correction.store.ts'
+import {isMeetingReopenable, wasClosedWithoutVote} from './correction.ts'
 
 type Reopening = {reason: string; version: number}
 
@@ -24,8 +24,8 @@ type Reopening = {reason: string; version: number}
  * Asserts that a meeting is over and was not recorded from paper.
  * @throws Refusal conflict
  */
-export function requireReopenable(row: MeetingTable): void {
-  if (!isReopenable(row)) throw conflict('correction.problem.notOver')
+export function assertMeetingReopenable(row: MeetingTable): void {
+  if (!isMeetingReopenable(row)) throw conflict('correction.problem.notOver')
 }
 
 /**
@@ -41,53 +41,53 @@ export function requireItemReopenable({row, item}: {row: MeetingTable; item: Age
  * Reopens a noted or deferred item, making it the item under discussion.
  * @throws Refusal conflict
  */
-export async function reopenItem(tx: Tx, meetingId: string, id: string, {reason, version}: Reopening): Promise<void> {
-  const {row, room} = await roomOf(tx, meetingId)
-  const item = await editableItem(tx, meetingId, id, version)
-  await assertUnconfirmed(tx, meetingId)
+export async function reopenAgendaItem(tx: Tx, meetingId: string, id: string, {reason, version}: Reopening): Promise<void> {
+  const {row, room} = await lockMeetingRoom(tx, meetingId)
+  const item = await lockEditableAgendaItem(tx, meetingId, id, version)
+  await assertMinutesUnconfirmed(tx, meetingId)
   requireItemReopenable({row, item})
-  if ((await allItems(tx.db, meetingId)).some(({state}) => state === 'open')) throw conflict('room.problem.anotherOpen')
-  await items.change(tx, item, {state: 'open', closedAt: null, ...whoIsInRoom}, 'reopened', {reason})
-  await carryBack(tx, item, room.seats, reason)
+  if ((await listAllAgendaItems(tx.db, meetingId)).some(({state}) => state === 'open')) throw conflict('room.problem.anotherOpen')
+  await agendaItems.change(tx, item, {state: 'open', closedAt: null, ...clearedItemAttendance}, 'reopened', {reason})
+  await undoItemCarryOver(tx, item, room.seats, reason)
 }
 
 /**
  * Undoes a meeting's end, failure or cancellation, restoring its attendance and undecided items.
  * @throws Refusal conflict
  */
-export const endingWithdrawal = meetings.withdrawal({
+export const meetingEndWithdrawal = meetings.withdrawal({
   action: 'edit',
-  async apply(tx, {id}, {reason}: Reasoned, {deps}) {
-    const {row, room} = await roomOf(tx, id)
-    requireReopenable(row)
-    await assertUnconfirmed(tx, id)
+  async apply(tx, {id}, {reason}: ReasonOnlyInput, {deps}) {
+    const {row, room} = await lockMeetingRoom(tx, id)
+    assertMeetingReopenable(row)
+    await assertMinutesUnconfirmed(tx, id)
     await assertMayMeet(tx, row)
     const state = row.openedAt ? 'open' : row.noticeSentOn ? 'called' : 'draft'
     await meetings.change(tx, row, {state, endedAt: null, endedReason: null}, 'reopened', {reason})
-    for (const stay of room.stays) if (stay.leftAt === row.endedAt) await stays.update(tx, stay, {leftAt: null})
-    for (const item of await allItems(tx.db, id)) {
+    for (const stay of room.stays) if (stay.leftAt === row.endedAt) await attendancePeriods.update(tx, stay, {leftAt: null})
+    for (const item of await listAllAgendaItems(tx.db, id)) {
       // Items that the meeting deliberately deferred stay deferred.
       if (item.state !== 'deferred' || (item.openedAt !== null && item.closedAt !== row.endedAt)) continue
-      await items.change(tx, item, {state: 'waiting', openedAt: null, closedAt: null}, 'reopened', {reason})
-      await carryBack(tx, item, room.seats, reason)
+      await agendaItems.change(tx, item, {state: 'waiting', openedAt: null, closedAt: null}, 'reopened', {reason})
+      await undoItemCarryOver(tx, item, room.seats, reason)
     }
     const minutes = await visibleMinutes(tx.db, tx.ability, id)
     if (minutes?.state === 'sent')
-      await allMinutes.change(tx, minutes, {state: 'draft', sentOn: null, document: null}, 'reopened', {reason})
-    if (row.state === 'cancelled' && state === 'called') await callAgain(tx, deps, row, {on: tx.today, reason})
+      await minutesEntity.change(tx, minutes, {state: 'draft', sentOn: null, document: null}, 'reopened', {reason})
+    if (row.state === 'cancelled' && state === 'called') await reissueMeetingNotice(tx, deps, row, {on: tx.today, reason})
   },
 })
 
 async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
-  const recall = await recallOf(db, row.id)
-  if (recall) throw refused('correction.problem.recalled', recall)
+  const recall = await findReconvenedMeeting(db, row.id)
+  if (recall) throw conflictWithValues('correction.problem.recalled', recall)
   if (row.state !== 'cancelled') return
   // A reconvened meeting has a smaller quorum, so it can be restored only while the original meeting still counts as
   // failed.
   if (row.recallOf && (await meetingById(db, row.recallOf))?.state !== 'failed')
     throw conflict('correction.problem.nothingToRepeat')
-  const {closedOn} = await committeeOf(db, row.committeeId)
-  if (closedOn !== null && closedOn <= row.heldOn) throw refused('meeting.problem.committeeClosed', {day: closedOn})
+  const {closedOn} = await loadCommitteeRef(db, row.committeeId)
+  if (closedOn !== null && closedOn <= row.heldOn) throw conflictWithValues('meeting.problem.committeeClosed', {day: closedOn})
 }
 
 /**
@@ -95,27 +95,27 @@ async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
  * item numbers which members have stay valid.
  * @throws Refusal conflict: a later meeting has opened the item, or has ended
  */
-export async function carryBack(tx: Tx, item: AgendaItemTable, seats: readonly Seat[], reason?: string) {
-  for (const {id, meetingId} of await carriedOnFrom(tx.db, item.id)) {
+export async function undoItemCarryOver(tx: Tx, item: AgendaItemTable, seats: readonly Seat[], reason?: string) {
+  for (const {id, meetingId} of await listCarryOverTargets(tx.db, item.id)) {
     const {state, number, year} = await meetings.locked(tx, meetingId, null)
-    const later = await items.locked(tx, id, null)
-    if (later.openedAt !== null) throw refused('correction.problem.takenUp', {number, year})
+    const later = await agendaItems.locked(tx, id, null)
+    if (later.openedAt !== null) throw conflictWithValues('correction.problem.takenUp', {number, year})
     if (later.state !== 'withdrawn') {
-      if (state === 'ended') throw refused('correction.problem.laterFirst', {number, year})
-      await carryBack(tx, later, seats, reason)
-      await withdraw(tx, later, reason)
+      if (state === 'ended') throw conflictWithValues('correction.problem.laterFirst', {number, year})
+      await undoItemCarryOver(tx, later, seats, reason)
+      await markAgendaItemWithdrawn(tx, later, reason)
     }
-    await items.update(tx, await items.locked(tx, id, null), {carriedFrom: null})
-    await moveCopies(tx.db, id, item)
+    await agendaItems.update(tx, await agendaItems.locked(tx, id, null), {carriedFrom: null})
+    await moveItemCopies(tx.db, id, item)
     await carryNotesAndQuestions(tx, id, item.id, 'all')
     // Copies the later item's parties and recusals back, so that everyone recused from it stays recused.
-    const people = await partiesOf(tx.db, [id])
-    const before = {parties: namesOf(await partiesOf(tx.db, [item.id]))}
-    if (before.parties !== namesOf(people)) {
-      await setParties(tx.db, item.id, people)
-      items.tell(tx, item, 'changed', {before, after: {parties: namesOf(people)}})
+    const people = await listAgendaItemParties(tx.db, [id])
+    const before = {parties: joinPartyNames(await listAgendaItemParties(tx.db, [item.id]))}
+    if (before.parties !== joinPartyNames(people)) {
+      await setAgendaItemParties(tx.db, item.id, people)
+      agendaItems.tell(tx, item, 'changed', {before, after: {parties: joinPartyNames(people)}})
     }
     await copyRecusals(tx, later, item, seats)
-    await renewAbilities(tx)
+    await invalidateAllAbilities(tx)
   }
 }

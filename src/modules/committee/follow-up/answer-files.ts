@@ -1,57 +1,57 @@
 // Copies the files attached to answers (to tasks and oversight letters) to their follow-up agenda item as enclosures.
 // The copies are kept up to date until the meeting begins.
 import type {Tx} from '#core'
-import {idsOf, type Keys} from '#lib'
-import {copyFiles, type FileTable, fileName, filesOfRecord, filesOfRecords, removeFile} from '#services/files'
-import {paperEntriesOf, scansOf} from '#services/from-paper'
+import {pluckIds, type Keys} from '#lib'
+import {copyFiles, type FileTable, readFileName, filesOfRecord, filesOfRecords, removeFile} from '#services/files'
+import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import {recordAgendaChange} from '../agenda/agenda-item.actions.ts'
-import {itemSubject} from '../agenda/agenda-item.ts'
+import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {leaveEnclosureGap} from '../agenda/papers.store.ts'
-import {letterSubject, shortened, taskSubject} from '../assignment/assignment.ts'
+import {oversightLetterSubject, truncateToOneLine, resolutionTaskSubject} from '../assignment/assignment.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {
-  answerCopiesOf,
+  listAnswerCopies,
   deleteAnswerCopy,
   insertAnswerCopy,
-  itemsWithIds,
-  tasksOfItems,
-  unheardFollowUps,
+  listAgendaItemsByIds,
+  listTasksOfAgendaItems,
+  listUnopenedMeetingFollowUps,
 } from './follow-up.store.ts'
-import {isDiscreet} from './follow-up.ts'
+import {hasConfidentialSource} from './follow-up.ts'
 
 type AnswerFile = {file: FileTable; prefix: string}
 
 /** Lists the answer files for a follow-up item: the owners' attachments and the scans of answers on paper. */
-async function answerFilesOf({db}: Tx, {sourceSubject, sourceId}: AgendaItemTable): Promise<AnswerFile[]> {
+async function listAnswerFiles({db}: Tx, {sourceSubject, sourceId}: AgendaItemTable): Promise<AnswerFile[]> {
   if (sourceId === null) return []
-  if (sourceSubject === letterSubject)
-    return (await filesOfRecord(db, letterSubject, sourceId)).map((file) => ({file, prefix: ''}))
-  const answered = (await tasksOfItems(db, [sourceId])).filter(({outcome}) => outcome !== null)
+  if (sourceSubject === oversightLetterSubject)
+    return (await filesOfRecord(db, oversightLetterSubject, sourceId)).map((file) => ({file, prefix: ''}))
+  const answered = (await listTasksOfAgendaItems(db, [sourceId])).filter(({outcome}) => outcome !== null)
   const resolutionId = answered[0]?.resolutionId
-  if (!resolutionId || (await itemsWithIds(db, [sourceId])).some(isDiscreet)) return []
-  const entries = await paperEntriesOf(db, {subject: resolutionSubject, id: resolutionId})
+  if (!resolutionId || (await listAgendaItemsByIds(db, [sourceId])).some(hasConfidentialSource)) return []
+  const entries = await listPaperEntries(db, {subject: resolutionSubject, id: resolutionId})
   const files = [
     ...(await filesOfRecord(db, resolutionSubject, resolutionId)),
-    ...(await filesOfRecords(db, taskSubject, idsOf(answered))),
+    ...(await filesOfRecords(db, resolutionTaskSubject, pluckIds(answered))),
   ]
   return answered.flatMap(({id, who}) => {
-    const scans = entries.filter(({partId}) => partId === id).flatMap(scansOf)
+    const scans = entries.filter(({partId}) => partId === id).flatMap(parseScanIds)
     // Slashes are replaced, because everything before a slash is stripped from a file name.
-    const prefix = shortened(who, 70).replace(/[/\\]/g, '-')
+    const prefix = truncateToOneLine(who, 70).replace(/[/\\]/g, '-')
     return files.filter((file) => file.subjectId === id || scans.includes(file.id)).map((file) => ({file, prefix}))
   })
 }
 
 /** Notifies members who already have the agenda that a waiting item's attachments changed. */
-async function announce(tx: Tx, item: AgendaItemTable, kind: 'papers' | 'paperWithdrawn', titleBefore: string | null) {
+async function notifyAttachmentChange(tx: Tx, item: AgendaItemTable, kind: 'papers' | 'paperWithdrawn', titleBefore: string | null) {
   if (item.toldOn !== null && item.state === 'waiting')
     await recordAgendaChange(tx, item, {kind, titleBefore, titleAfter: item.title})
 }
 
 async function removeOutdated(tx: Tx, item: AgendaItemTable, answers: readonly AnswerFile[]): Promise<void> {
-  const copies = await answerCopiesOf(tx.db, item.sourceId ?? '')
-  for (const {id, name, sealed, replacedBy} of await filesOfRecord(tx.db, itemSubject, item.id)) {
+  const copies = await listAnswerCopies(tx.db, item.sourceId ?? '')
+  for (const {id, name, sealed, replacedBy} of await filesOfRecord(tx.db, agendaItemSubject, item.id)) {
     const copy = copies.find(({fileId}) => fileId === id)
     if (!copy || answers.some(({file, prefix}) => file.id === copy.originalId && prefix === copy.prefix)) continue
     await leaveEnclosureGap(tx.db, item.id, id)
@@ -59,18 +59,18 @@ async function removeOutdated(tx: Tx, item: AgendaItemTable, answers: readonly A
     // If the secretary replaced this copy, the replacement remains as the enclosure.
     if (replacedBy) continue
     await deleteAnswerCopy(tx.db, id)
-    await announce(tx, item, 'paperWithdrawn', sealed || item.secrecy !== 'open' ? null : name)
+    await notifyAttachmentChange(tx, item, 'paperWithdrawn', sealed || item.secrecy !== 'open' ? null : name)
   }
 }
 
 async function addMissing(tx: Tx, keys: Keys, item: AgendaItemTable, answers: readonly AnswerFile[]): Promise<void> {
-  const settled = (await answerCopiesOf(tx.db, item.sourceId ?? ''))
+  const settled = (await listAnswerCopies(tx.db, item.sourceId ?? ''))
     .filter(({itemId, currentId}) => itemId === item.id || currentId === null)
     .map(({originalId}) => originalId)
-  const own = await filesOfRecord(tx.db, itemSubject, item.id)
+  const own = await filesOfRecord(tx.db, agendaItemSubject, item.id)
   const isAttachedByHand = (file: FileTable) =>
-    own.some((each) => each.size === file.size && fileName({keys}, each) === fileName({keys}, file))
-  const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId, secret: item.secrecy !== 'open'}
+    own.some((each) => each.size === file.size && readFileName({keys}, each) === readFileName({keys}, file))
+  const owner = {subject: agendaItemSubject, subjectId: item.id, unitId: item.unitId, secret: item.secrecy !== 'open'}
   let hasNew = false
   for (const {file, prefix} of answers) {
     if (settled.includes(file.id) || isAttachedByHand(file)) continue
@@ -79,12 +79,12 @@ async function addMissing(tx: Tx, keys: Keys, item: AgendaItemTable, answers: re
     await insertAnswerCopy(tx.db, {fileId, itemId: item.id, originalId: file.id, prefix})
     hasNew = true
   }
-  if (hasNew) await announce(tx, item, 'papers', item.title)
+  if (hasNew) await notifyAttachmentChange(tx, item, 'papers', item.title)
 }
 
-export async function encloseAnswers(tx: Tx, keys: Keys, committeeId: string): Promise<void> {
-  for (const item of await unheardFollowUps(tx.db, committeeId)) {
-    const answers = item.state === 'waiting' ? await answerFilesOf(tx, item) : []
+export async function syncAnswerEnclosures(tx: Tx, keys: Keys, committeeId: string): Promise<void> {
+  for (const item of await listUnopenedMeetingFollowUps(tx.db, committeeId)) {
+    const answers = item.state === 'waiting' ? await listAnswerFiles(tx, item) : []
     await removeOutdated(tx, item, answers)
     if (answers.length > 0) await addMissing(tx, keys, item, answers)
   }

@@ -1,27 +1,27 @@
 // Keeps the follow-up items on upcoming agendas in step with a committee's tasks and oversight letters.
 import type {Tx} from '#core'
-import {renewAbilities} from '#services/accounts'
+import {invalidateAllAbilities} from '#services/accounts'
 import type {Day} from '#thai'
-import {insertItem, namesOf, recordAgendaChange, withdraw} from '../agenda/agenda-item.actions.ts'
-import {itemPlaces, items, partiesOf, setParties} from '../agenda/agenda-item.store.ts'
-import {itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
+import {appendAgendaItem, joinPartyNames, recordAgendaChange, markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
+import {listAgendaItemPositions, agendaItems, listAgendaItemParties, setAgendaItemParties} from '../agenda/agenda-item.store.ts'
+import {numberAgendaItems, agendaItemSubject} from '../agenda/agenda-item.ts'
 import {carryNotesAndQuestions} from '../agenda/carry-over.ts'
-import {recusalsOf} from '../agenda/recusal.store.ts'
+import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {copyRecusals} from '../agenda/recusal-finding.ts'
-import {letterSubject} from '../assignment/assignment.ts'
-import {meetings, meetingsNotBegun} from '../meeting/meeting.store.ts'
-import {seatsOn} from '../meeting/seat.store.ts'
-import {withDocuments} from '../oversight/letter-document.ts'
+import {oversightLetterSubject} from '../assignment/assignment.ts'
+import {meetings, listUnstartedMeetings} from '../meeting/meeting.store.ts'
+import {listSeatsOnDate} from '../meeting/seat.store.ts'
+import {withLetterDocuments} from '../oversight/letter-document.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {
-  followedLetters,
-  followedResolutions,
-  itemsWithIds,
-  pendingFollowUps,
-  successorsOf,
-  tasksOfItems,
+  listLettersToFollowUp,
+  listResolutionsToFollowUp,
+  listAgendaItemsByIds,
+  listPendingFollowUpItems,
+  listSuccessorItems,
+  listTasksOfAgendaItems,
 } from './follow-up.store.ts'
-import {followUpTitle, isLessSecret, letterWording, redrawn, resolutionWording} from './follow-up.ts'
+import {followUpTitle, isLessSecret, buildLetterFollowUpText, replaceGeneratedBackground, buildResolutionFollowUpText} from './follow-up.ts'
 
 /**
  * The resolution or letter that a follow-up item reports on. `origin` is the decided agenda item, or null for a letter.
@@ -34,28 +34,28 @@ type Source = {
 }
 
 /** Loads the resolutions with open tasks, the unanswered letters, and any other sources whose IDs are in `ids`. */
-async function sourcesOf({db}: Tx, committeeId: string, ids: readonly string[]): Promise<Source[]> {
-  const resolutions = await followedResolutions(db, committeeId, ids)
+async function loadFollowUpSources({db}: Tx, committeeId: string, ids: readonly string[]): Promise<Source[]> {
+  const resolutions = await listResolutionsToFollowUp(db, committeeId, ids)
   const itemIds = resolutions.map(({itemId}) => itemId)
-  const origins = new Map((await itemsWithIds(db, itemIds)).map((item) => [item.id, item]))
-  const allTasks = Map.groupBy(await tasksOfItems(db, itemIds), ({itemId}) => itemId)
+  const origins = new Map((await listAgendaItemsByIds(db, itemIds)).map((item) => [item.id, item]))
+  const allTasks = Map.groupBy(await listTasksOfAgendaItems(db, itemIds), ({itemId}) => itemId)
   const numbers = new Map<string, string>()
   for (const meetingId of new Set(resolutions.map((each) => each.meetingId)))
-    for (const [id, number] of itemNumbers(await itemPlaces(db, meetingId))) numbers.set(id, number)
+    for (const [id, number] of numberAgendaItems(await listAgendaItemPositions(db, meetingId))) numbers.set(id, number)
   const ofResolutions = resolutions.flatMap((resolution): Source[] => {
     const item = origins.get(resolution.itemId)
     const tasks = allTasks.get(resolution.itemId)
     if (!item || !tasks) return []
     const followed = {item, itemNumber: numbers.get(item.id) ?? '', meeting: resolution, resolution, tasks}
     const isOpen = tasks.some(({doneOn}) => doneOn === null)
-    return [{id: item.id, origin: item, isOpen, wording: (day) => resolutionWording(followed, day)}]
+    return [{id: item.id, origin: item, isOpen, wording: (day) => buildResolutionFollowUpText(followed, day)}]
   })
-  const ofLetters = (await withDocuments(db, await followedLetters(db, committeeId, ids))).map(
+  const ofLetters = (await withLetterDocuments(db, await listLettersToFollowUp(db, committeeId, ids))).map(
     (row): Source => ({
       id: row.id,
       origin: null,
       isOpen: row.answeredOn === null,
-      wording: (day) => letterWording(row, day),
+      wording: (day) => buildLetterFollowUpText(row, day),
     }),
   )
   return [...ofResolutions, ...ofLetters]
@@ -65,14 +65,14 @@ async function sourcesOf({db}: Tx, committeeId: string, ids: readonly string[]):
  * Adds follow-up items for open tasks and unanswered letters to the next agenda, and updates the follow-up items of all
  * meetings that have not begun.
  */
-export async function followUp(tx: Tx, committeeId: string): Promise<void> {
-  const coming = (await meetingsNotBegun(tx.db, committeeId)).sort((a, b) => a.heldOn.localeCompare(b.heldOn))
+export async function syncFollowUpItems(tx: Tx, committeeId: string): Promise<void> {
+  const coming = (await listUnstartedMeetings(tx.db, committeeId)).sort((a, b) => a.heldOn.localeCompare(b.heldOn))
   if (coming.length === 0) return
   // Locks the meetings, so that two concurrent answers cannot add the same item twice.
   for (const {id} of coming) await meetings.locked(tx, id, null)
-  const pending = await pendingFollowUps(tx.db, committeeId)
+  const pending = await listPendingFollowUpItems(tx.db, committeeId)
   const sourceIds = pending.flatMap(({sourceId}) => sourceId ?? [])
-  const sources = await sourcesOf(tx, committeeId, sourceIds)
+  const sources = await loadFollowUpSources(tx, committeeId, sourceIds)
   const next = coming.find(({heldOn}) => heldOn >= tx.today)
   // Follow-ups pending in a meeting in progress are not added again: that meeting deals with them or defers them.
   const inRoom = pending.filter((it) => it.meetingState === 'open' && ['waiting', 'open'].includes(it.state))
@@ -84,14 +84,14 @@ export async function followUp(tx: Tx, committeeId: string): Promise<void> {
       // Of two items for the same source the later is kept, because it was carried over with its attachments.
       const latest = waiting.findLast(({sourceId}) => sourceId === item.sourceId) ?? item
       if (latest !== item) await carryNotesAndQuestions(tx, item.id, latest.id, 'all')
-      await (source && latest === item ? renew(tx, meeting, item, source) : drop(tx, item))
+      await (source && latest === item ? refreshFollowUpItem(tx, meeting, item, source) : dropFollowUpItem(tx, item))
     }
     if (meeting !== next) continue
     const present = [...inRoom, ...own.filter((item) => !isDropped(item))].map(({sourceId}) => sourceId)
     const missing = sources.filter(({id, isOpen}) => isOpen && !present.includes(id))
-    for (const source of missing) await add(tx, meeting, source)
+    for (const source of missing) await addFollowUpItem(tx, meeting, source)
     // Refreshes permissions, because a recusal from an item also applies to its follow-ups.
-    if (missing.some(({origin}) => origin !== null)) await renewAbilities(tx)
+    if (missing.some(({origin}) => origin !== null)) await invalidateAllAbilities(tx)
   }
 }
 
@@ -99,67 +99,67 @@ export async function followUp(tx: Tx, committeeId: string): Promise<void> {
  * Withdraws an obsolete follow-up item and clears its background. The empty background distinguishes it from an item
  * that the secretary withdrew, which is never added to that agenda again.
  */
-async function drop(tx: Tx, {id}: AgendaItemTable): Promise<void> {
-  await items.change(tx, await items.locked(tx, id, null), {background: null})
-  await withdraw(tx, await items.locked(tx, id, null))
+async function dropFollowUpItem(tx: Tx, {id}: AgendaItemTable): Promise<void> {
+  await agendaItems.change(tx, await agendaItems.locked(tx, id, null), {background: null})
+  await markAgendaItemWithdrawn(tx, await agendaItems.locked(tx, id, null))
 }
 
 const isDropped = ({state, background}: AgendaItemTable): boolean => state === 'withdrawn' && background === null
 
-async function add(tx: Tx, meeting: MeetingTable, {id, origin, wording}: Source): Promise<void> {
-  const source = {sourceSubject: origin ? itemSubject : letterSubject, sourceId: id}
+async function addFollowUpItem(tx: Tx, meeting: MeetingTable, {id, origin, wording}: Source): Promise<void> {
+  const source = {sourceSubject: origin ? agendaItemSubject : oversightLetterSubject, sourceId: id}
   const matter = {...wording(meeting.heldOn), ...source, part: 3, secrecy: origin?.secrecy ?? 'open'}
-  const previous = (await successorsOf(tx.db, id)).at(-1)
-  const item = await insertItem(tx, meeting, matter, [], 'added')
+  const previous = (await listSuccessorItems(tx.db, id)).at(-1)
+  const item = await appendAgendaItem(tx, meeting, matter, [], 'added')
   // Whoever was recused from the previous follow-up must not read the answers in this one.
-  if (previous) await keepRecusals(tx, meeting, await items.locked(tx, previous.id, null), item)
-  if (origin) await keepRecusals(tx, meeting, origin, item)
+  if (previous) await inheritRecusals(tx, meeting, await agendaItems.locked(tx, previous.id, null), item)
+  if (origin) await inheritRecusals(tx, meeting, origin, item)
 }
 
-async function renew(tx: Tx, meeting: MeetingTable, item: AgendaItemTable, {origin, wording}: Source): Promise<void> {
-  const background = redrawn(item.background, wording(meeting.heldOn).background)
+async function refreshFollowUpItem(tx: Tx, meeting: MeetingTable, item: AgendaItemTable, {origin, wording}: Source): Promise<void> {
+  const background = replaceGeneratedBackground(item.background, wording(meeting.heldOn).background)
   const secrecy = origin && isLessSecret(item.secrecy, origin.secrecy) ? origin.secrecy : item.secrecy
   if (background !== item.background || secrecy !== item.secrecy) {
-    await items.change(tx, await items.locked(tx, item.id, null), {background, secrecy})
+    await agendaItems.change(tx, await agendaItems.locked(tx, item.id, null), {background, secrecy})
     const {title} = item
     if (item.toldOn !== null)
       await recordAgendaChange(tx, item, {kind: 'reworded', titleBefore: title, titleAfter: title})
   }
-  if (origin) await keepRecusals(tx, meeting, origin, item)
+  if (origin) await inheritRecusals(tx, meeting, origin, item)
 }
 
 /**
  * Copies an item's parties and recusals to its follow-up. Members who have joined since are also recused if they have a
  * conflict of interest.
  */
-async function keepRecusals(tx: Tx, meeting: MeetingTable, origin: AgendaItemTable, item: AgendaItemTable) {
-  const parties = await partiesOf(tx.db, [origin.id])
-  if (parties.length === 0 && (await recusalsOf(tx.db, [origin.id])).length === 0) return
-  const own = await partiesOf(tx.db, [item.id])
+async function inheritRecusals(tx: Tx, meeting: MeetingTable, origin: AgendaItemTable, item: AgendaItemTable) {
+  const parties = await listAgendaItemParties(tx.db, [origin.id])
+  if (parties.length === 0 && (await listItemRecusals(tx.db, [origin.id])).length === 0) return
+  const own = await listAgendaItemParties(tx.db, [item.id])
   const fresh = parties.filter(
     ({name, officialId}) => !own.some((it) => it.name === name && it.officialId === officialId),
   )
   if (fresh.length > 0) {
-    await setParties(tx.db, item.id, [...own, ...fresh])
-    items.tell(tx, item, 'changed', {after: {parties: namesOf([...own, ...fresh])}})
+    await setAgendaItemParties(tx.db, item.id, [...own, ...fresh])
+    agendaItems.tell(tx, item, 'changed', {after: {parties: joinPartyNames([...own, ...fresh])}})
   }
-  await copyRecusals(tx, origin, item, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
+  await copyRecusals(tx, origin, item, await listSeatsOnDate(tx.db, meeting.committeeId, meeting.heldOn))
 }
 
 /**
  * Copies an item's corrected title to its carried-over and follow-up items, except those that the secretary has renamed
  * or a meeting has dealt with.
  */
-export async function retitleLater(tx: Tx, earlier: AgendaItemTable, corrected: string): Promise<void> {
-  for (const {id} of await successorsOf(tx.db, earlier.id)) {
-    const item = await items.locked(tx, id, null)
+export async function retitleLaterItems(tx: Tx, earlier: AgendaItemTable, corrected: string): Promise<void> {
+  for (const {id} of await listSuccessorItems(tx.db, earlier.id)) {
+    const item = await agendaItems.locked(tx, id, null)
     const titleFrom = (title: string) => (item.carriedFrom === earlier.id ? title : followUpTitle({...earlier, title}))
     const title = titleFrom(corrected)
     if (item.title !== titleFrom(earlier.title) || item.title === title) continue
     if (item.state === 'waiting' || item.state === 'open') {
-      await items.change(tx, item, {title})
+      await agendaItems.change(tx, item, {title})
       if (item.toldOn) await recordAgendaChange(tx, item, {kind: 'changed', titleBefore: item.title, titleAfter: title})
     }
-    await retitleLater(tx, item, title)
+    await retitleLaterItems(tx, item, title)
   }
 }

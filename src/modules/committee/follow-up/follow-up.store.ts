@@ -1,20 +1,20 @@
 import type {Reader, Writer} from '#core'
 import type {AnswerCopyTable} from '../agenda/tables.ts'
-import {draftNumber} from '../oversight/letter.ts'
-import {followedSubjects} from './follow-up.ts'
+import {draftLetterNumber} from '../oversight/letter.ts'
+import {followUpSourceSubjects} from './follow-up.ts'
 
-const some = (ids: readonly string[]) => ['', ...ids]
+const nonEmptyIdList = (ids: readonly string[]) => ['', ...ids]
 
-export const itemsWithIds = (db: Reader, ids: readonly string[]) =>
-  db.selectFrom('agendaItem').selectAll().where('id', 'in', some(ids)).execute()
+export const listAgendaItemsByIds = (db: Reader, ids: readonly string[]) =>
+  db.selectFrom('agendaItem').selectAll().where('id', 'in', nonEmptyIdList(ids)).execute()
 
-export async function committeesOf(db: Reader, table: 'meeting' | 'resolution' | 'oversightProject', ids: string[]) {
+export async function listOwningCommitteeIds(db: Reader, table: 'meeting' | 'resolution' | 'oversightProject', ids: string[]) {
   const rows = ids.length === 0 ? [] : await db.selectFrom(table).select('committeeId').where('id', 'in', ids).execute()
   return rows.map(({committeeId}) => committeeId)
 }
 
 /** The follow-ups on the agendas of a committee's meetings that are not over, withdrawn ones too. */
-export const pendingFollowUps = (db: Reader, committeeId: string) =>
+export const listPendingFollowUpItems = (db: Reader, committeeId: string) =>
   db
     .selectFrom('meeting')
     .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
@@ -22,12 +22,12 @@ export const pendingFollowUps = (db: Reader, committeeId: string) =>
     .select('meeting.state as meetingState')
     .where('meeting.committeeId', '=', committeeId)
     .where('meeting.state', 'in', ['draft', 'called', 'open'])
-    .where('agendaItem.sourceSubject', 'in', followedSubjects)
+    .where('agendaItem.sourceSubject', 'in', followUpSourceSubjects)
     .orderBy('agendaItem.id')
     .execute()
 
 /** Lists the resolutions that have an open task or belong to one of these items, oldest first. */
-export function followedResolutions(db: Reader, committeeId: string, itemIds: readonly string[]) {
+export function listResolutionsToFollowUp(db: Reader, committeeId: string, itemIds: readonly string[]) {
   const open = db
     .selectFrom('resolutionTask')
     .select('itemId')
@@ -40,7 +40,7 @@ export function followedResolutions(db: Reader, committeeId: string, itemIds: re
     .select(['resolution.instead', 'meeting.number', 'meeting.year', 'meeting.heldOn'])
     .where('resolution.committeeId', '=', committeeId)
     .where((where) =>
-      where.or([where('resolution.itemId', 'in', open), where('resolution.itemId', 'in', some(itemIds))]),
+      where.or([where('resolution.itemId', 'in', open), where('resolution.itemId', 'in', nonEmptyIdList(itemIds))]),
     )
     .orderBy('meeting.heldOn')
     .orderBy('resolution.id')
@@ -48,37 +48,37 @@ export function followedResolutions(db: Reader, committeeId: string, itemIds: re
 }
 
 /** The unanswered letters and those with these ids, the oldest first. */
-export const followedLetters = (db: Reader, committeeId: string, ids: readonly string[]) =>
+export const listLettersToFollowUp = (db: Reader, committeeId: string, ids: readonly string[]) =>
   db
     .selectFrom('oversightLetter')
     .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
     .selectAll('oversightLetter')
     .select(['oversightProject.name as projectName', 'oversightProject.agency'])
-    .where('oversightLetter.letter', '<>', draftNumber)
+    .where('oversightLetter.letter', '<>', draftLetterNumber)
     .where('oversightProject.committeeId', '=', committeeId)
-    .where((where) => where.or([where('answeredOn', 'is', null), where('oversightLetter.id', 'in', some(ids))]))
+    .where((where) => where.or([where('answeredOn', 'is', null), where('oversightLetter.id', 'in', nonEmptyIdList(ids))]))
     .orderBy('sentOn')
     .orderBy('oversightLetter.id')
     .execute()
 
-export const tasksOfItems = (db: Reader, itemIds: readonly string[]) =>
+export const listTasksOfAgendaItems = (db: Reader, itemIds: readonly string[]) =>
   db
     .selectFrom('resolution')
     .innerJoin('resolutionTask', 'resolutionTask.resolutionId', 'resolution.id')
     .selectAll('resolutionTask')
-    .where('resolution.itemId', 'in', some(itemIds))
+    .where('resolution.itemId', 'in', nonEmptyIdList(itemIds))
     .orderBy('resolutionTask.id')
     .execute()
 
 /** Lists the follow-up items of a committee's meetings that have not been opened, including cancelled meetings. */
-export const unheardFollowUps = (db: Reader, committeeId: string) =>
+export const listUnopenedMeetingFollowUps = (db: Reader, committeeId: string) =>
   db
     .selectFrom('meeting')
     .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
     .selectAll('agendaItem')
     .where('meeting.committeeId', '=', committeeId)
     .where('meeting.openedAt', 'is', null)
-    .where('agendaItem.sourceSubject', 'in', followedSubjects)
+    .where('agendaItem.sourceSubject', 'in', followUpSourceSubjects)
     .orderBy('agendaItem.id')
     .execute()
 
@@ -86,7 +86,7 @@ export const unheardFollowUps = (db: Reader, committeeId: string) =>
  * Lists the answer files copied to any follow-up item of this source. `currentId` is null if the secretary has
  * withdrawn or replaced the copy.
  */
-export const answerCopiesOf = (db: Reader, sourceId: string) =>
+export const listAnswerCopies = (db: Reader, sourceId: string) =>
   db
     .selectFrom('agendaItem')
     .innerJoin('answerCopy', 'answerCopy.itemId', 'agendaItem.id')
@@ -102,7 +102,7 @@ export const deleteAnswerCopy = (db: Writer, fileId: string) =>
   db.deleteFrom('answerCopy').where('fileId', '=', fileId).execute()
 
 /** Lists the items that continue an agenda item: its carried-over copies and its follow-ups. */
-export const successorsOf = (db: Reader, id: string) =>
+export const listSuccessorItems = (db: Reader, id: string) =>
   db
     .selectFrom('agendaItem')
     .select('id')

@@ -2,31 +2,31 @@
 // tasks or the answer to an oversight letter.
 import {translator} from '#core'
 import type {Day} from '#thai'
-import {itemSubject, secrecies} from '../agenda/agenda-item.ts'
-import {groupedTasks, letterSubject, shortened} from '../assignment/assignment.ts'
+import {agendaItemSubject, agendaSecrecyLevels} from '../agenda/agenda-item.ts'
+import {groupResolutionTasks, oversightLetterSubject, truncateToOneLine} from '../assignment/assignment.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {addresseeName, signerCaveat} from '../oversight/letter.page.ts'
 import type {LetterWithDocument} from '../oversight/letter.ts'
-import {decidedIn, type Wording} from '../resolution/decided.ts'
+import {formatResolutionText, type ResolutionWording} from '../resolution/decided.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
 
 /** The record types that a follow-up item can report on: a decided agenda item, or an oversight letter. */
-export const followedSubjects = [itemSubject, letterSubject]
+export const followUpSourceSubjects = [agendaItemSubject, oversightLetterSubject]
 
-export const isFollowUp = ({sourceSubject}: Pick<AgendaItemTable, 'sourceSubject'>): boolean =>
-  followedSubjects.includes(sourceSubject ?? '')
+export const isFollowUpAgendaItem = ({sourceSubject}: Pick<AgendaItemTable, 'sourceSubject'>): boolean =>
+  followUpSourceSubjects.includes(sourceSubject ?? '')
 
-const plainSources = [...followedSubjects, meetingSubject, 'Finding', 'Agreement', 'Order']
+const nonConfidentialSources = [...followUpSourceSubjects, meetingSubject, 'Finding', 'Agreement', 'Order']
 
 /**
  * Whether an item comes from a confidential source, so that its text must not be copied. Complaint cases and public
  * petitions restrict access to their items, and hide or destroy their text. Any source not in `nonConfidentialSources`
  * is treated as confidential.
  */
-export const isDiscreet = ({sourceSubject}: Pick<AgendaItemTable, 'sourceSubject'>): boolean =>
-  sourceSubject !== null && !plainSources.includes(sourceSubject)
+export const hasConfidentialSource = ({sourceSubject}: Pick<AgendaItemTable, 'sourceSubject'>): boolean =>
+  sourceSubject !== null && !nonConfidentialSources.includes(sourceSubject)
 
-const classes: readonly string[] = secrecies
+const classes: readonly string[] = agendaSecrecyLevels
 
 export const isLessSecret = (one: string, other: string): boolean => classes.indexOf(one) < classes.indexOf(other)
 
@@ -35,22 +35,22 @@ const thai = (key: string, values: Record<string, string | number> = {}) =>
 
 const opening = 'เรื่องเดิม: '
 const closing = 'สรุปผลการติดตาม: '
-const drawnLines = new RegExp(`^${opening}[^]*^${closing}[^\\r\\n]*`, 'm')
+const generatedLines = new RegExp(`^${opening}[^]*^${closing}[^\\r\\n]*`, 'm')
 
 /**
  * Limits the generated background. The item's form accepts 20,000 characters, and the secretary needs room to add text.
  */
-const mostLength = 15_000
+const maxBackgroundLength = 15_000
 
-const backgroundOf = (lines: readonly string[], summary: string): string =>
-  `${opening}${lines.join('\n').slice(0, mostLength).toWellFormed()}\n${closing}${summary}`
+const buildBackground = (lines: readonly string[], summary: string): string =>
+  `${opening}${lines.join('\n').slice(0, maxBackgroundLength).toWellFormed()}\n${closing}${summary}`
 
 /**
  * Replaces the generated lines in a follow-up item's background. Text that the secretary wrote around them, or instead
  * of them, is kept.
  */
-export const redrawn = (background: string | null, drawn: string): string | null =>
-  background?.replace(drawnLines, () => drawn) ?? null
+export const replaceGeneratedBackground = (background: string | null, generated: string): string | null =>
+  background?.replace(generatedLines, () => generated) ?? null
 
 /**
  * Formats a due date. It counts as overdue if it falls before the meeting date, so that the text is still true at the
@@ -60,7 +60,7 @@ const dueText = (dueOn: Day | null, meetsOn: Day): string =>
   dueOn === null ? '' : ` ${thai(dueOn < meetsOn ? 'dueBefore' : 'due', {day: dueOn})}`
 
 function resultText({doneOn, outcome, answeredOn}: ResolutionTaskTable, maxLength: number): string {
-  const answer = shortened(outcome ?? '', maxLength)
+  const answer = truncateToOneLine(outcome ?? '', maxLength)
   if (doneOn) return thai('done', {day: doneOn, answer})
   return outcome && answeredOn ? thai('underway', {day: answeredOn, answer}) : thai('noReport')
 }
@@ -69,7 +69,7 @@ function resultText({doneOn, outcome, answeredOn}: ResolutionTaskTable, maxLengt
 function taskLines(tasks: readonly ResolutionTaskTable[], meetsOn: Day, text: string): string[] {
   // The length limit is divided among the answers, so that the last answer is not cut off.
   const maxLength = Math.min(1500, Math.ceil(6000 / tasks.filter(({outcome}) => outcome !== null).length))
-  return groupedTasks(tasks).flatMap(({who, what, dueOn, rows}) => {
+  return groupResolutionTasks(tasks).flatMap(({who, what, dueOn, rows}) => {
     const due = rows.every(({doneOn}) => doneOn) ? '' : dueText(dueOn, meetsOn)
     const results = [...Map.groupBy(rows, (row) => resultText(row, maxLength))].map(([result, some]) =>
       some.length === rows.length ? result : `${some.map((row) => row.who).join(', ')} – ${result}`,
@@ -78,43 +78,43 @@ function taskLines(tasks: readonly ResolutionTaskTable[], meetsOn: Day, text: st
   })
 }
 
-export type Followed = {
+export type ResolutionToFollowUp = {
   item: AgendaItemTable
   /** The item's number on its original agenda, such as `4.2`. */
   itemNumber: string
   meeting: {number: number; year: number; heldOn: Day}
-  resolution: Wording
+  resolution: ResolutionWording
   tasks: readonly ResolutionTaskTable[]
 }
 
 export const followUpTitle = ({sourceSubject, title}: AgendaItemTable): string =>
-  sourceSubject === itemSubject ? title : shortened(thai('title', {title}), 240)
+  sourceSubject === agendaItemSubject ? title : truncateToOneLine(thai('title', {title}), 240)
 
-export function resolutionWording({item, itemNumber, meeting, resolution, tasks}: Followed, meetsOn: Day) {
+export function buildResolutionFollowUpText({item, itemNumber, meeting, resolution, tasks}: ResolutionToFollowUp, meetsOn: Day) {
   const where = {number: meeting.number, year: meeting.year, day: meeting.heldOn, item: itemNumber}
   const done = tasks.filter(({doneOn}) => doneOn !== null).length
   const summary = thai('summary', {done, all: tasks.length})
-  if (isDiscreet(item))
-    return {title: thai('discreetTitle', where), background: backgroundOf([thai('discreet', where)], summary)}
-  const text = shortened(decidedIn(resolution, translator('th')), 3000)
+  if (hasConfidentialSource(item))
+    return {title: thai('discreetTitle', where), background: buildBackground([thai('discreet', where)], summary)}
+  const text = truncateToOneLine(formatResolutionText(resolution, translator('th')), 3000)
   const lines = taskLines(tasks, meetsOn, resolution.text)
   return {
     title: followUpTitle(item),
-    background: backgroundOf([thai('resolved', {...where, text}), ...lines], summary),
+    background: buildBackground([thai('resolved', {...where, text}), ...lines], summary),
   }
 }
 
-export type FollowedLetter = LetterWithDocument & {projectName: string; agency: string}
+export type LetterToFollowUp = LetterWithDocument & {projectName: string; agency: string}
 
-export function letterWording(row: FollowedLetter, meetsOn: Day) {
+export function buildLetterFollowUpText(row: LetterToFollowUp, meetsOn: Day) {
   const {letter, projectName: project, answeredOn} = row
   const to = addresseeName(row, row, translator('th'))
   const caveat = signerCaveat(row, translator('th'))
   const lines = [
-    thai('sent', {letter, to, day: row.sentOn, text: shortened(row.text, 3000)}),
-    ...(caveat ? [shortened(caveat, 3000)] : []),
-    ...(answeredOn ? [thai('answer', {answer: shortened(row.answer ?? '', 3000)})] : []),
+    thai('sent', {letter, to, day: row.sentOn, text: truncateToOneLine(row.text, 3000)}),
+    ...(caveat ? [truncateToOneLine(caveat, 3000)] : []),
+    ...(answeredOn ? [thai('answer', {answer: truncateToOneLine(row.answer ?? '', 3000)})] : []),
   ]
   const summary = answeredOn ? thai('answered', {day: answeredOn}) : thai('noAnswer') + dueText(row.dueOn, meetsOn)
-  return {title: shortened(thai('letterTitle', {letter, project}), 240), background: backgroundOf(lines, summary)}
+  return {title: truncateToOneLine(thai('letterTitle', {letter, project}), 240), background: buildBackground(lines, summary)}
 }

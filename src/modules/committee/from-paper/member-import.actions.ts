@@ -1,63 +1,63 @@
 // Imports a committee's members from a spreadsheet, either all rows or none.
 import {type Caller, type Deps, type Tx, translator} from '#core'
 import {invalid, type Problem} from '#lib'
-import {cleanCell, type TableForm, type TableRow, vocabularyOf} from '#lib/tables'
-import {officialsCalled, provinceOfUnit} from '#modules/personnel'
-import {type About, type Checked, differingFields, type Intake, wholeTable} from '#services/imports'
+import {cleanCell, type TableForm, type TableRow, buildVocabulary} from '#lib/tables'
+import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
+import {type ImportParameters, type RowCheckResult, differingFields, type ImportHandler, readAllRowsOrReject} from '#services/imports'
 import {isSameName} from '#thai'
 import {problemAt} from '#web/fields'
-import {editableCommittee} from '../committee/committee.actions.ts'
+import {lockEditableCommittee} from '../committee/committee.actions.ts'
 import {committees} from '../committee/committee.store.ts'
 import {committeePath} from '../committee/committee.ts'
-import {type KindVersion, kindOn} from '../committee/committee-kind.ts'
-import {nameMember} from '../committee/member.actions.ts'
-import {checkTerm, type NewMember} from '../committee/member.fields.ts'
-import {seatsOf} from '../committee/member.store.ts'
-import {type MemberSource, seatedOffices, sitsOn} from '../committee/member.ts'
+import {type CommitteeKindVersion, committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {appointCommitteeMember} from '../committee/member.actions.ts'
+import {validateMemberTerm, type NewMember} from '../committee/member.fields.ts'
+import {listCommitteeSeats} from '../committee/member.store.ts'
+import {type MemberSource, exOfficioOffices, isSeatOccupiedOn} from '../committee/member.ts'
 import type {CommitteeTable} from '../tables.ts'
 
 const thai = translator('th')
 const longest = 255
 
-export const mostMembers = 100
+export const maxImportedMembers = 100
 
 /**
  * The words for a committee that appointment orders combine with a capacity, as in ประธานกรรมการ or
  * อนุกรรมการและเลขานุการ.
  */
-const bodies = ['กรรมการ', 'อนุกรรมการ', 'คณะกรรมการ', 'คณะอนุกรรมการ', 'คณะทำงาน', 'ผู้ทำงาน']
-const memberAnd = (seat: string) => bodies.flatMap((body) => [`${body}และ${seat}`, `${body}/${seat}`])
+const committeeTerms = ['กรรมการ', 'อนุกรรมการ', 'คณะกรรมการ', 'คณะอนุกรรมการ', 'คณะทำงาน', 'ผู้ทำงาน']
+const memberAnd = (seat: string) => committeeTerms.flatMap((body) => [`${body}และ${seat}`, `${body}/${seat}`])
 const memberSecretaries = [...memberAnd('เลขานุการ'), ...memberAnd('เลขาฯ')]
-const viceChairs = ['', ...bodies].map((body) => `รองประธาน${body}`)
+const viceChairs = ['', ...committeeTerms].map((body) => `รองประธาน${body}`)
 
-function capacitiesOf({seats}: KindVersion) {
+function buildCapacityTerms({seats}: CommitteeKindVersion) {
   const has = (seat: string) => seats.some(({capacity}) => capacity === seat)
   const others: Record<string, string[]> = {
     chair: ['หัวหน้าคณะทำงาน'],
     'vice-chair': viceChairs.flatMap((seat) => [1, 2, 3, 4].map((place) => `${seat} คนที่ ${place}`)),
-    member: [...bodies, ...memberAnd('ผู้ช่วยเลขานุการ'), ...(has('vice-chair') ? [] : viceChairs)],
+    member: [...committeeTerms, ...memberAnd('ผู้ช่วยเลขานุการ'), ...(has('vice-chair') ? [] : viceChairs)],
     'member-secretary': memberSecretaries,
     secretary: ['เลขาฯ', ...(has('member-secretary') ? [] : memberSecretaries)],
   }
   return seats.map(({capacity}) => {
     const label = thai(`committee.capacity.${capacity}`)
-    const joined = bodies.flatMap((body) => (capacity === 'secretary' ? label + body : [label + body, body + label]))
+    const joined = committeeTerms.flatMap((body) => (capacity === 'secretary' ? label + body : [label + body, body + label]))
     const also = [label, ...joined, ...(others[capacity] ?? [])].flatMap((each) => [each, `เป็น${each}`])
     return {value: capacity, label, also}
   })
 }
 
-export function membersForm(kind: KindVersion): TableForm {
+export function memberImportTableForm(kind: CommitteeKindVersion): TableForm {
   return {
     name: 'committee-members',
-    mostRows: mostMembers,
+    mostRows: maxImportedMembers,
     columns: [
       {field: 'name', heading: 'ชื่อ-สกุล', also: ['ชื่อ', 'ชื่อ-นามสกุล', 'รายชื่อ'], kind: 'text', needed: true, key: true},
       {
         field: 'capacity',
         heading: 'ตำแหน่งในคณะ',
         also: ['ตำแหน่งในคณะกรรมการ', 'ฐานะ'],
-        kind: vocabularyOf('capacity', capacitiesOf(kind)),
+        kind: buildVocabulary('capacity', buildCapacityTerms(kind)),
         needed: true,
       },
       {field: 'fromDay', heading: 'ตั้งแต่วันที่', also: ['วันที่แต่งตั้ง'], kind: 'day'},
@@ -75,10 +75,10 @@ type Named = Partial<NewMember> & {way: MemberSource}
  * Resolves a name in the sheet to an office, an official, or else an external person. Returns null if several officials
  * have that name.
  */
-async function whoIn(tx: Tx, {unitId}: CommitteeTable, written: string): Promise<Named | null> {
-  const office = seatedOffices.find(({name}) => written.startsWith(name))
+async function resolveMemberName(tx: Tx, {unitId}: CommitteeTable, written: string): Promise<Named | null> {
+  const office = exOfficioOffices.find(({name}) => written.startsWith(name))
   if (office) return {way: 'post', positionId: office.office, name: office.name}
-  const called = await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), [written])
+  const called = await findOfficialsByName(tx.db, await provinceOfUnit(tx.db, unitId), [written])
   const [official, other] = called.get(written) ?? []
   if (other) return null
   return official ? {way: 'official', officialId: official.id} : {way: 'person', name: written}
@@ -88,14 +88,14 @@ async function whoIn(tx: Tx, {unitId}: CommitteeTable, written: string): Promise
  * Validates one row and appoints its member, unless the person already has a seat.
  * @throws Refusal invalid at a column of the sheet
  */
-async function seatRow(tx: Tx, committee: CommitteeTable, {values, written}: TableRow): Promise<Checked<MemberSource>> {
+async function importMemberRow(tx: Tx, committee: CommitteeTable, {values, written}: TableRow): Promise<RowCheckResult<MemberSource>> {
   const {name = '', capacity = '', fields: expertise = '', post, ministry} = values
   const fromDay = values.fromDay || committee.establishedOn || ''
   const toDay = values.toDay || null
-  const {expertFields} = kindOn(committee.kind, tx.today)
+  const {expertFields} = committeeRequirementsOn(committee.kind, tx.today)
   const fields = expertFields.filter((each) => expertise.includes(thai(`committee.field.${each}`)))
   const isExpert = capacity === 'expert' && expertFields.length > 0
-  const problems: Problem[] = checkTerm({fromDay, toDay})
+  const problems: Problem[] = validateMemberTerm({fromDay, toDay})
   for (const [field, text] of Object.entries({name, capacity, fromDay}))
     if (text === '') problems.push({field, message: {key: 'form.required'}})
   for (const [field, text = ''] of Object.entries({name, post, ministry}))
@@ -105,11 +105,11 @@ async function seatRow(tx: Tx, committee: CommitteeTable, {values, written}: Tab
     problems.push({field: 'fields', message: {key: 'workbook.choices', values: {choices}}})
   }
   if (problems.length > 0) throw invalid(problems)
-  const named = await whoIn(tx, committee, name)
+  const named = await resolveMemberName(tx, committee, name)
   if (!named) return {unmatched: problemAt('name', 'committee.import.namesakes')}
   const {way, ...who} = named
-  const seat = (await seatsOf(tx.db, [committee.id]))
-    .filter((each) => sitsOn(each, fromDay) || (each.fromDay > fromDay && each.endedOn !== each.fromDay))
+  const seat = (await listCommitteeSeats(tx.db, [committee.id]))
+    .filter((each) => isSeatOccupiedOn(each, fromDay) || (each.fromDay > fromDay && each.endedOn !== each.fromDay))
     .find((each) => (each.officialId ? each.officialId === who.officialId : isSameName(each.name, who.name ?? name)))
   if (seat && way === 'official' && !seat.officialId) return {skipped: problemAt('name', 'committee.import.asOutsider')}
   if (seat && seat.capacity !== capacity) return {skipped: problemAt('name', 'committee.import.otherSeat')}
@@ -124,7 +124,7 @@ async function seatRow(tx: Tx, committee: CommitteeTable, {values, written}: Tab
   }
   const details = {post: post || null, ministry: ministry || null, fields: isExpert ? fields : null}
   const term = {fromDay, toDay, letter: committee.letter, replacesId: null}
-  await nameMember(tx, committee.id, {way, capacity}, {...who, ...details, ...term})
+  await appointCommitteeMember(tx, committee.id, {way, capacity}, {...who, ...details, ...term})
   const losesVote = capacity === 'secretary' && /(?:กรรมการ|ทำงาน).*เลขา/.test(cleanCell(written.capacity))
   const losesRank = capacity === 'member' && cleanCell(written.capacity).includes('รองประธาน')
   return {
@@ -138,17 +138,17 @@ async function seatRow(tx: Tx, committee: CommitteeTable, {values, written}: Tab
  * Builds the definition of the spreadsheet import for a committee's members.
  * @throws Refusal not-found, forbidden
  */
-export async function membersIntake({db, clock}: Deps, {ability}: Caller, about: About): Promise<Intake> {
+export async function buildMembersImport({db, clock}: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
   const {id, unitId, kind} = await committees.require(db, ability, String(about.committee), 'edit')
-  const form = membersForm(kindOn(kind, clock.today()))
+  const form = memberImportTableForm(committeeRequirementsOn(kind, clock.today()))
   return {
     office: {area: 'committee', unitId},
     from: {label: 'committee.form.import.title', href: `${committeePath(id)}/members/import`},
     form,
     atOnce: true,
     async take(tx, _, table) {
-      const committee = await editableCommittee(tx, id)
-      const ways = await wholeTable(table, form.columns, (_, row) => seatRow(tx, committee, row))
+      const committee = await lockEditableCommittee(tx, id)
+      const ways = await readAllRowsOrReject(table, form.columns, (_, row) => importMemberRow(tx, committee, row))
       const values = {all: ways.length, outside: ways.filter((way) => way === 'person').length}
       return {location: committeePath(id), flash: {key: 'committee.form.import.said', values}}
     },

@@ -1,24 +1,24 @@
 // Records a meeting that was held before it was entered in Mukda. Its minutes stay on paper, and its resolutions are
 // copied from them.
-import {can, type Deps, type Reasoned, type Tx} from '#core'
+import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
-import {markFromPaper, type Paper, type PaperAct, withdrawMarks} from '#services/from-paper'
+import {markFromPaper, type ScannedPaper, type PaperAct, withdrawPaperEntries} from '#services/from-paper'
 import {arabicDigits, type Day} from '#thai'
 import {problemAt} from '#web/fields'
-import {items} from '../agenda/agenda-item.store.ts'
-import {confirmInstead} from '../agenda/confirmation-item.ts'
+import {agendaItems} from '../agenda/agenda-item.store.ts'
+import {syncPaperMinutesConfirmations} from '../agenda/confirmation-item.ts'
 import {chairPower} from '../committee/chair.ts'
-import {dropReplies, lockedCommittee, meetingById, meetingNumbered, meetings} from '../meeting/meeting.store.ts'
-import {isFromPaper, meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
-import {shelveResolution} from '../register/search.store.ts'
+import {deleteMeetingReplies, lockCommitteeRow, meetingById, findMeetingByNumber, meetings} from '../meeting/meeting.store.ts'
+import {isMeetingFromPaper, meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
+import {indexResolutionTexts} from '../register/search.store.ts'
 import {resolutions} from '../resolution/resolution.store.ts'
 import type {CommitteeTable, MeetingTable} from '../tables.ts'
 import type {PastMeetingInput} from './past-meeting.fields.ts'
-import {confirmationDays, isNamedInOpinion, resolutionsTakenAt} from './past-meeting.store.ts'
-import {copyResolution, removeResolution} from './past-resolution.actions.ts'
+import {loadMinutesConfirmationDates, isMeetingCitedInAppraisal, listAllMeetingResolutions} from './past-meeting.store.ts'
+import {addPaperResolution, removePaperResolution} from './past-resolution.actions.ts'
 
-function dayProblems({establishedOn, closedOn}: CommitteeTable, day: Day, today: Day): Problem[] {
+function validateMeetingDate({establishedOn, closedOn}: CommitteeTable, day: Day, today: Day): Problem[] {
   if (day > today) return [problemAt('doneOn', 'pastMeeting.problem.notYet')]
   if (establishedOn !== null && day < establishedOn)
     return [problemAt('doneOn', 'pastMeeting.problem.beforeCommittee', {day: establishedOn})]
@@ -27,7 +27,7 @@ function dayProblems({establishedOn, closedOn}: CommitteeTable, day: Day, today:
     : []
 }
 
-type PastMeeting = Omit<Paper, 'paperNumber'> & Pick<MeetingTable, 'number' | 'startsAt' | 'place'> & {secret: boolean}
+type PastMeeting = Omit<ScannedPaper, 'paperNumber'> & Pick<MeetingTable, 'number' | 'startsAt' | 'place'> & {secret: boolean}
 
 /**
  * Adds an ended meeting that is recorded from paper. The caller must lock the committee and check the permission to
@@ -38,8 +38,8 @@ export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTab
   const {id: committeeId, unitId} = committee
   const {number, doneOn: heldOn, startsAt, place} = input
   const year = meetingYearOf(heldOn)
-  const problems = dayProblems(committee, heldOn, tx.today)
-  if (await meetingNumbered(tx.db, committeeId, year, number))
+  const problems = validateMeetingDate(committee, heldOn, tx.today)
+  if (await findMeetingByNumber(tx.db, committeeId, year, number))
     problems.push(problemAt('number', 'meeting.problem.numberTaken', {number, year}))
   if (problems.length > 0) throw invalid(problems)
   const ended = {committeeId, unitId, number, year, heldOn, startsAt, place, state: 'ended'} as const
@@ -51,7 +51,7 @@ export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTab
   )
   await markFromPaper(tx, deps, 'meeting-held', {subjectId: id, unitId}, {...input, paperNumber: `${number}/${year}`})
   const row = await meetings.locked(tx, id, null)
-  await confirmInstead(tx, row)
+  await syncPaperMinutesConfirmations(tx, row)
   return row
 }
 
@@ -61,12 +61,12 @@ export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTab
  * @throws Refusal invalid
  */
 export async function recordPastMeeting(tx: Tx, deps: Deps, input: PastMeetingInput): Promise<string> {
-  const committee = await lockedCommittee(tx.db, input.committeeId)
+  const committee = await lockCommitteeRow(tx.db, input.committeeId)
   if (!committee || !can(tx.ability, 'edit', 'Committee', committee))
     throw invalidField('committeeId', 'form.choiceRequired')
   const meeting = await addPastMeeting(tx, deps, committee, input)
   for (const {title, text, who, dueOn} of input.resolutions)
-    if (title !== null && text !== null) await copyResolution(tx, meeting, {title, text, who, dueOn})
+    if (title !== null && text !== null) await addPaperResolution(tx, meeting, {title, text, who, dueOn})
   return meeting.id
 }
 
@@ -74,19 +74,19 @@ export async function recordPastMeeting(tx: Tx, deps: Deps, input: PastMeetingIn
  * Asserts that a meeting was recorded from paper.
  * @throws Refusal conflict
  */
-export function requireFromPaper(row: MeetingTable): void {
-  if (!isFromPaper(row)) throw conflict('pastMeeting.problem.notFromPaper')
+export function assertMeetingFromPaper(row: MeetingTable): void {
+  if (!isMeetingFromPaper(row)) throw conflict('pastMeeting.problem.notFromPaper')
 }
 
-export async function lockedPastMeeting(tx: Tx, id: string, version: number | null): Promise<MeetingTable> {
+export async function lockPastMeeting(tx: Tx, id: string, version: number | null): Promise<MeetingTable> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', version)
-  requireFromPaper(row)
+  assertMeetingFromPaper(row)
   return row
 }
 
-export const placeCorrection = meetings.correction({
+export const pastMeetingPlaceCorrection = meetings.correction({
   action: 'edit',
-  guard: (_, row) => requireFromPaper(row),
+  guard: (_, row) => assertMeetingFromPaper(row),
   verb: 'changed',
 })
 
@@ -96,17 +96,17 @@ export const placeCorrection = meetings.correction({
  */
 export const pastMeetingWithdrawal = meetings.withdrawal({
   action: 'edit',
-  guard: (_, row) => requireFromPaper(row),
-  async apply(tx, row, {reason}: Reasoned) {
+  guard: (_, row) => assertMeetingFromPaper(row),
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
     const {id} = row
-    if ((await confirmationDays(tx.db, [id])).size > 0 || (await isNamedInOpinion(tx.db, id)))
+    if ((await loadMinutesConfirmationDates(tx.db, [id])).size > 0 || (await isMeetingCitedInAppraisal(tx.db, id)))
       throw conflict('pastMeeting.problem.inUse')
-    for (const resolution of await resolutionsTakenAt(tx.db, id)) await removeResolution(tx, resolution, reason)
-    await withdrawMarks(tx, {subject: meetingSubject, id}, reason)
+    for (const resolution of await listAllMeetingResolutions(tx.db, id)) await removePaperResolution(tx, resolution, reason)
+    await withdrawPaperEntries(tx, {subject: meetingSubject, id}, reason)
     for (const file of await filesOfRecord(tx.db, meetingSubject, id)) await removeFile(tx, file.id, reason)
-    await dropReplies(tx.db, id)
+    await deleteMeetingReplies(tx.db, id)
     await meetings.remove(tx, row, 'removed', {reason})
-    await confirmInstead(tx, row)
+    await syncPaperMinutesConfirmations(tx, row)
   },
 })
 
@@ -114,13 +114,13 @@ export const pastMeetingWithdrawal = meetings.withdrawal({
  * Parses the meeting number from text such as `3/2570`.
  * @throws Refusal invalid at `paperNumber`: the format is wrong, or the year is not the meeting's
  */
-function numberIn(paperNumber: string | null, year: number): number {
+function parseMeetingNumber(paperNumber: string | null, year: number): number {
   const [, number, written] = /^([1-9]\d{0,2}) ?\/ ?(\d{4})$/.exec(arabicDigits(paperNumber ?? '')) ?? []
   if (Number(written) !== year) throw invalidField('paperNumber', 'pastMeeting.problem.number', {year})
   return Number(number)
 }
 
-export const meetingHeld: PaperAct = {
+export const meetingHeldAct: PaperAct = {
   label: 'pastMeeting.act',
   subject: meetingSubject,
   titleOf: async ({db}, {subjectId}) => (await meetingById(db, subjectId))?.committeeName,
@@ -131,27 +131,27 @@ export const meetingHeld: PaperAct = {
     return row !== undefined && can(ability, 'edit', meetingSubject, row)
   },
   async correct(tx, {subjectId: id}, {doneOn: heldOn, paperNumber}) {
-    const row = await lockedPastMeeting(tx, id, null)
-    const committee = (await lockedCommittee(tx.db, row.committeeId)) as CommitteeTable
-    const problems = dayProblems(committee, heldOn, tx.today)
+    const row = await lockPastMeeting(tx, id, null)
+    const committee = (await lockCommitteeRow(tx.db, row.committeeId)) as CommitteeTable
+    const problems = validateMeetingDate(committee, heldOn, tx.today)
     const year = meetingYearOf(heldOn)
-    const number = numberIn(paperNumber, year)
-    const other = await meetingNumbered(tx.db, row.committeeId, year, number)
+    const number = parseMeetingNumber(paperNumber, year)
+    const other = await findMeetingByNumber(tx.db, row.committeeId, year, number)
     if (other && other.id !== id) problems.push(problemAt('paperNumber', 'meeting.problem.numberTaken', {number, year}))
     if (problems.length > 0) throw invalid(problems)
     if (heldOn === row.heldOn && number === row.number) return
     await meetings.change(tx, row, {heldOn, number, year})
-    for (const resolution of heldOn === row.heldOn ? [] : await resolutionsTakenAt(tx.db, id)) {
-      const {title} = await items.locked(tx, resolution.itemId, null)
+    for (const resolution of heldOn === row.heldOn ? [] : await listAllMeetingResolutions(tx.db, id)) {
+      const {title} = await agendaItems.locked(tx, resolution.itemId, null)
       const days = {before: {day: row.heldOn}, after: {day: heldOn}}
       await resolutions.change(tx, resolution, {resolvedOn: heldOn}, 'copy-corrected', days)
-      await shelveResolution(tx.db, heldOn, [resolution.text, title])
+      await indexResolutionTexts(tx.db, heldOn, [resolution.text, title])
     }
-    await confirmInstead(tx, row)
+    await syncPaperMinutesConfirmations(tx, row)
   },
   async follows(db, {subjectId}, t) {
     const row = await meetingById(db, subjectId)
-    const taken = await resolutionsTakenAt(db, subjectId)
+    const taken = await listAllMeetingResolutions(db, subjectId)
     return row && taken.length > 0
       ? [{label: t('resolutions.resolvedOn'), value: t('meeting.onDay', {day: row.heldOn})}]
       : []

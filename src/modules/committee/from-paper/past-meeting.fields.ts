@@ -5,7 +5,7 @@ import {type Day, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 
-export const wordingFields = {
+export const pastResolutionTextFields = {
   title: field.text(240, {label: 'pastMeeting.field.title'}),
   text: field.textarea(20_000, {label: 'resolution.field.text', rows: 3}),
 }
@@ -15,13 +15,13 @@ const followUpFields = {
   dueOn: field.plannedDay({label: 'resolution.task.dueOn', optional: true}),
 }
 
-export const pastResolutionFields = {...wordingFields, ...followUpFields}
+export const pastResolutionFields = {...pastResolutionTextFields, ...followUpFields}
 export type PastResolution = Input<typeof pastResolutionFields>
 
 /** The keys of the form's ten resolution rows. Further resolutions can be added on the meeting's page. */
-export const resolutionKeys = Array.from({length: 10}, (_, at) => String(at + 1))
+export const pastResolutionRowKeys = Array.from({length: 10}, (_, at) => String(at + 1))
 
-export const pastHourAndPlace = {
+export const pastTimeAndPlaceFields = {
   startsAt: field.custom(
     {kind: 'text', label: 'meeting.field.startsAt', help: 'meeting.field.startsAtHelp', width: 'short', optional: true},
     optionalText(20)
@@ -38,7 +38,7 @@ export const pastMeetingFields = {
     {...paperFields.doneOn.widget, label: 'meeting.field.heldOn', help: true},
     paperFields.doneOn.schema,
   ),
-  ...pastHourAndPlace,
+  ...pastTimeAndPlaceFields,
   signer: field.text(200),
   scans: field.custom(
     {...paperFields.scans.widget, label: 'pastMeeting.field.scans', help: true},
@@ -46,11 +46,11 @@ export const pastMeetingFields = {
   ),
   secret: field.checkbox({help: true}),
   resolutions: field.rows({
-    keys: resolutionKeys,
+    keys: pastResolutionRowKeys,
     // The title and text are parsed as optional, so that a row can be left empty.
     fieldsOf: () => ({
-      title: field.parsedBy(wordingFields.title, optionalText(240)),
-      text: field.parsedBy(wordingFields.text, optionalText(20_000)),
+      title: field.parsedBy(pastResolutionTextFields.title, optionalText(240)),
+      text: field.parsedBy(pastResolutionTextFields.text, optionalText(20_000)),
       ...followUpFields,
     }),
   }),
@@ -63,19 +63,19 @@ type FollowUp = {who?: string | null | undefined; dueOn?: Day | null | undefined
  * Validates the owner and due date of a resolution's task. `suffix` is appended to the field names to identify the
  * form's row.
  */
-export const followUpProblems = ({who, dueOn}: FollowUp, heldOn: Day | undefined, suffix = '') => [
+export const validatePastResolutionTask = ({who, dueOn}: FollowUp, heldOn: Day | undefined, suffix = '') => [
   ...(dueOn && who === null ? [problemAt(`who${suffix}`, 'pastMeeting.problem.whose')] : []),
   ...(dueOn && heldOn && dueOn < heldOn
     ? [problemAt(`dueOn${suffix}`, 'resolution.problem.dueBefore', {day: heldOn})]
     : []),
 ]
 
-export const checkResolutions = ({resolutions = [], doneOn}: Partial<PastMeetingInput>) =>
+export const validatePastResolutions = ({resolutions = [], doneOn}: Partial<PastMeetingInput>) =>
   resolutions
     .filter(({title, text, who, dueOn}) => title || text || who || dueOn)
     .flatMap((row) => [
       ...(['title', 'text'] as const).flatMap((name) =>
         row[name] === null ? [problemAt(`${name}-${row.key}`, 'form.required')] : [],
       ),
-      ...followUpProblems(row, doneOn, `-${row.key}`),
+      ...validatePastResolutionTask(row, doneOn, `-${row.key}`),
     ])

@@ -1,8 +1,8 @@
 // The forms that record a past meeting from its minutes, correct it, and import past resolutions.
 import {canSome, type Deps} from '#core'
-import {forbidden, idsOf} from '#lib'
+import {forbidden, pluckIds} from '#lib'
 import {signerWidget} from '#services/from-paper'
-import {receiving, sendExample, tableUpload} from '#services/imports'
+import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {
   type Ctx,
   correctionForm,
@@ -14,39 +14,39 @@ import {
   withdrawalForm,
 } from '#web'
 import {choices, problemAt} from '#web/fields'
-import {visibleItems} from '../agenda/agenda-item.store.ts'
-import {itemForms, itemRoute} from '../agenda/item-reading.ts'
-import {ownerWidget} from '../assignment/owner.ts'
+import {listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItemForms, agendaItemRoute} from '../agenda/item-reading.ts'
+import {taskOwnerWidgets} from '../assignment/owner.ts'
 import {chairPower} from '../committee/chair.ts'
 import {loadEditableCommittee} from '../committee/committee.routes.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
-import {committeesFor} from '../meeting/meeting.store.ts'
+import {listPermittedCommittees} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath, pastMeetingPath} from '../meeting/meeting.ts'
-import {editableMeetingOf, idIn, meetingCrumbs} from '../meeting/meeting-reading.ts'
-import {decidedItem} from '../resolution/resolution.routes.ts'
+import {requireEditableMeeting, parseOptionalId, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {loadDecidedItem} from '../resolution/resolution.routes.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {
-  lockedPastMeeting,
+  lockPastMeeting,
   pastMeetingWithdrawal,
-  placeCorrection,
+  pastMeetingPlaceCorrection,
   recordPastMeeting,
-  requireFromPaper,
+  assertMeetingFromPaper,
 } from './past-meeting.actions.ts'
 import {
-  checkResolutions,
-  followUpProblems,
-  pastHourAndPlace,
+  validatePastResolutions,
+  validatePastResolutionTask,
+  pastTimeAndPlaceFields,
   pastMeetingFields,
   pastResolutionFields,
-  resolutionKeys,
-  wordingFields,
+  pastResolutionRowKeys,
+  pastResolutionTextFields,
 } from './past-meeting.fields.ts'
-import {copyResolution, correctCopy} from './past-resolution.actions.ts'
-import {mostResolutions, resolutionImportPath, resolutionsForm} from './resolution-import.ts'
-import {setSecrecy} from './secrecy.actions.ts'
+import {addPaperResolution, correctPaperResolution} from './past-resolution.actions.ts'
+import {maxImportedResolutions, resolutionImportPath, resolutionImportForm} from './resolution-import.ts'
+import {setMeetingSecrecy} from './secrecy.actions.ts'
 
-const one = meetingPath(':id')
-const openItems = (ids: readonly string[]) => field.custom({kind: 'checkboxes', optional: true}, choices(ids))
+const meetingRoute = meetingPath(':id')
+const openItemsField = (ids: readonly string[]) => field.custom({kind: 'checkboxes', optional: true}, choices(ids))
 
 /**
  * Registers the forms for past meetings. Call this before registering the routes of a single meeting, whose `:id` would
@@ -57,14 +57,14 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     path: pastMeetingPath,
     load({state}: Ctx) {
       if (!canSome(state.caller.ability, 'edit', 'Committee')) throw forbidden()
-      return committeesFor(deps.db, state.caller.ability, 'edit')
+      return listPermittedCommittees(deps.db, state.caller.ability, 'edit')
     },
     fields: pastMeetingFields,
     async widgets(committees, _, {query, state}) {
       const chosen = committees.find(({id}) => id === (state.body.committeeId ?? query.committee))
       const meant = chosen ? [chosen] : committees
       const typing = {...deps, actor: state.caller.actor}
-      const power = chairPower(typing, idsOf(meant), meant[0]?.unitId ?? null)
+      const power = chairPower(typing, pluckIds(meant), meant[0]?.unitId ?? null)
       const {suggestions = [], initial} = await signerWidget(typing, power, state.body.doneOn)
       return {
         committeeId: {options: committees.map(({id, name}) => ({value: id, label: name}))},
@@ -72,7 +72,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
       }
     },
     values: (committees, {query}) => ({
-      committeeId: idIn(query.committee) ?? (committees.length === 1 ? committees[0]?.id : null),
+      committeeId: parseOptionalId(query.committee) ?? (committees.length === 1 ? committees[0]?.id : null),
     }),
     page: (_, t) => ({above: [{label: t('meeting.many'), href: meetingsPath}], back: meetingsPath}),
     view: 'committee/meeting/from-paper',
@@ -80,38 +80,38 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
       const shown = await page()
       return {...shown, ...foldedRows(shown.form)}
     },
-    check: checkResolutions,
+    check: validatePastResolutions,
     run: (tx, _, input) => recordPastMeeting(tx, deps, input),
     redirect: meetingPath,
     created: true,
   })
   const form = formGroup(router, deps, {
     messages: 'pastMeeting',
-    load: (ctx) => editableMeetingOf(ctx, deps),
+    load: (ctx) => requireEditableMeeting(ctx, deps),
     above: meetingCrumbs,
   })
   form('resolution', {
-    path: `${one}/resolutions/new`,
-    requireOpen: requireFromPaper,
+    path: `${meetingRoute}/resolutions/new`,
+    requireOpen: assertMeetingFromPaper,
     fields: pastResolutionFields,
-    widgets: async ({unitId}) => ({who: (await ownerWidget(deps.db, unitId)).who}),
-    check: (input, {heldOn}) => followUpProblems(input, heldOn),
-    run: async (tx, {id}, input) => copyResolution(tx, await lockedPastMeeting(tx, id, null), input),
+    widgets: async ({unitId}) => ({who: (await taskOwnerWidgets(deps.db, unitId)).who}),
+    check: (input, {heldOn}) => validatePastResolutionTask(input, heldOn),
+    run: async (tx, {id}, input) => addPaperResolution(tx, await lockPastMeeting(tx, id, null), input),
   })
   form('place', {
-    path: `${one}/place`,
-    ...correctionForm(deps, placeCorrection),
-    fields: {...pastHourAndPlace, reason: correctionReason},
+    path: `${meetingRoute}/place`,
+    ...correctionForm(deps, pastMeetingPlaceCorrection),
+    fields: {...pastTimeAndPlaceFields, reason: correctionReason},
   })
   form('secrecy', {
-    path: `${one}/secrecy`,
+    path: `${meetingRoute}/secrecy`,
     async load(ctx: Ctx) {
-      const row = await editableMeetingOf(ctx, deps)
-      return {...row, items: await visibleItems(deps.db, ctx.state.caller.ability, row.id)}
+      const row = await requireEditableMeeting(ctx, deps)
+      return {...row, items: await listVisibleAgendaItems(deps.db, ctx.state.caller.ability, row.id)}
     },
-    requireOpen: requireFromPaper,
-    fields: {secret: field.checkbox(), openIds: openItems([]), reason: correctionReason},
-    adapt: ({items}) => ({openIds: openItems(idsOf(items))}),
+    requireOpen: assertMeetingFromPaper,
+    fields: {secret: field.checkbox(), openIds: openItemsField([]), reason: correctionReason},
+    adapt: ({items}) => ({openIds: openItemsField(pluckIds(items))}),
     widgets: ({items}) => ({
       openIds: items.length > 0 ? {options: items.map(({id, title}) => ({value: id, label: title}))} : null,
     }),
@@ -122,27 +122,27 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     version: (row) => row.version,
     check: ({secret, openIds = []}) =>
       secret === false && openIds.length > 0 ? [problemAt('secret', 'pastMeeting.problem.unmarked')] : [],
-    run: (tx, {id}, input, {version}) => setSecrecy(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => setMeetingSecrecy(tx, deps, id, {...input, version}),
   })
   form('withdrawal', {
-    path: `${one}/withdrawal`,
+    path: `${meetingRoute}/withdrawal`,
     ...withdrawalForm(deps, pastMeetingWithdrawal),
     page: () => ({grave: true}),
     redirect: () => meetingsPath,
   })
-  itemForms(
+  agendaItemForms(
     router,
     deps,
     'pastMeeting',
   )('wording', {
-    path: `${itemRoute}/wording`,
-    load: (ctx) => decidedItem(ctx, deps),
-    requireOpen: ({row}) => requireFromPaper(row),
-    fields: {...wordingFields, remove: field.checkbox({label: 'pastMeeting.field.remove'}), reason: correctionReason},
+    path: `${agendaItemRoute}/wording`,
+    load: (ctx) => loadDecidedItem(ctx, deps),
+    requireOpen: ({row}) => assertMeetingFromPaper(row),
+    fields: {...pastResolutionTextFields, remove: field.checkbox({label: 'pastMeeting.field.remove'}), reason: correctionReason},
     values: ({item, resolution}) => ({title: item.title, text: resolution.text}),
     version: ({item}) => item.version,
     run: async (tx, {row, item}, input, {version}) =>
-      correctCopy(tx, await lockedPastMeeting(tx, row.id, null), item.id, {...input, version}),
+      correctPaperResolution(tx, await lockPastMeeting(tx, row.id, null), item.id, {...input, version}),
     redirect: (_, {row}) => meetingPath(row.id),
     flash: 'pastMeeting.wording.said',
   })
@@ -150,7 +150,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
 
 /** Splits the form into the meeting's fields and one row per resolution. Empty rows after the first are collapsed. */
 function foldedRows({list}: FormModel) {
-  const rows = resolutionKeys.map((key, at) => {
+  const rows = pastResolutionRowKeys.map((key, at) => {
     const own = list.filter(({name}) => name.endsWith(`-${key}`))
     return {key, list: own, open: at === 0 || own.some(({value}) => value)}
   })
@@ -163,12 +163,12 @@ export function resolutionImportRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'pastMeeting', load, above: committeeCrumbs})
   form('import', {
     path,
-    fields: {file: tableUpload('pastMeeting.field.file', mostResolutions)},
+    fields: {file: tableUploadField('pastMeeting.field.file', maxImportedResolutions)},
     view: 'table-upload',
-    ...receiving(deps, 'committee-resolutions', ({id}: CommitteeTable) => ({committee: id})),
+    ...buildImportFormOptions(deps, 'committee-resolutions', ({id}: CommitteeTable) => ({committee: id})),
   })
   router.get(`${path}/example.xlsx`, async (ctx) => {
     await load(ctx)
-    await sendExample(ctx, 'pastMeeting.field.file', resolutionsForm.columns)
+    await sendExampleWorkbook(ctx, 'pastMeeting.field.file', resolutionImportForm.columns)
   })
 }

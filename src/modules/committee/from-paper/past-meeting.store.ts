@@ -3,11 +3,11 @@ import type {Day} from '#thai'
 import {meetingSubject} from '../meeting/meeting.ts'
 
 /** Lists all resolutions of a meeting without a permission check. */
-export const resolutionsTakenAt = (db: Reader, meetingId: string) =>
+export const listAllMeetingResolutions = (db: Reader, meetingId: string) =>
   db.selectFrom('resolution').selectAll().where('meetingId', '=', meetingId).orderBy('id').execute()
 
 /** Maps each of these meetings' IDs to the date on which a later meeting confirmed its minutes. */
-export async function confirmationDays(db: Reader, meetingIds: readonly string[]): Promise<Map<string | null, Day>> {
+export async function loadMinutesConfirmationDates(db: Reader, meetingIds: readonly string[]): Promise<Map<string | null, Day>> {
   if (meetingIds.length === 0) return new Map()
   const rows = await db
     .selectFrom('agendaItem')
@@ -23,9 +23,9 @@ export async function confirmationDays(db: Reader, meetingIds: readonly string[]
 }
 
 /** Whether an opinion on an appraisal round names this meeting. */
-export const isNamedInOpinion = async (db: Reader, meetingId: string): Promise<boolean> =>
+export const isMeetingCitedInAppraisal = async (db: Reader, meetingId: string): Promise<boolean> =>
   (await db.selectFrom('appraisalOpinion').select('id').where('meetingId', '=', meetingId).executeTakeFirst()) !==
   undefined
 
-export const dropNotes = (db: Writer, itemId: string) =>
+export const deleteItemNotes = (db: Writer, itemId: string) =>
   db.deleteFrom('itemNote').where('itemId', '=', itemId).execute()

@@ -2,27 +2,27 @@
 
 import type {Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
-import {renewAbilities} from '#services/accounts'
-import {withdrawMarks} from '#services/from-paper'
-import {editableItem} from '../agenda/agenda-item.actions.ts'
-import {allItems, items} from '../agenda/agenda-item.store.ts'
-import {giveTask, removeFiles} from '../assignment/assignment.actions.ts'
-import {taskSubject} from '../assignment/assignment.ts'
-import {ownersFinder} from '../assignment/owner.ts'
-import {followUp, retitleLater} from '../follow-up/follow-up.actions.ts'
-import {shelveResolution} from '../register/search.store.ts'
-import {resolutionOfItem, resolutions, tasks, tasksOf} from '../resolution/resolution.store.ts'
+import {invalidateAllAbilities} from '#services/accounts'
+import {withdrawPaperEntries} from '#services/from-paper'
+import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
+import {listAllAgendaItems, agendaItems} from '../agenda/agenda-item.store.ts'
+import {assignTaskToOwners, removeAnswerFiles} from '../assignment/assignment.actions.ts'
+import {resolutionTaskSubject} from '../assignment/assignment.ts'
+import {createTaskOwnersResolver} from '../assignment/owner.ts'
+import {syncFollowUpItems, retitleLaterItems} from '../follow-up/follow-up.actions.ts'
+import {indexResolutionTexts} from '../register/search.store.ts'
+import {resolutionOfItem, resolutions, resolutionTasks, listResolutionTasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {redraftLetters} from '../resolution/resolution-letter.actions.ts'
-import {lettersOf} from '../resolution/resolution-letter.store.ts'
+import {redraftResolutionLetters} from '../resolution/resolution-letter.actions.ts'
+import {listResolutionLetters} from '../resolution/resolution-letter.store.ts'
 import type {MeetingTable, ResolutionTable} from '../tables.ts'
 import type {PastResolution} from './past-meeting.fields.ts'
-import {dropNotes} from './past-meeting.store.ts'
+import {deleteItemNotes} from './past-meeting.store.ts'
 
 /** The part of the agenda for matters to be decided. */
-const part = 4
+const decisionAgendaPart = 4
 
-const uncounted = {
+const unrecordedVoteCounts = {
   way: 'minutes',
   members: 0,
   entitled: 0,
@@ -39,20 +39,20 @@ const uncounted = {
  * Records a resolution from paper minutes with its agenda item, and with a task if a responsible party is named. The
  * caller must have locked the meeting.
  */
-export async function copyResolution(tx: Tx, meeting: MeetingTable, {title, text, who, dueOn}: PastResolution) {
+export async function addPaperResolution(tx: Tx, meeting: MeetingTable, {title, text, who, dueOn}: PastResolution) {
   const {id: meetingId, committeeId, unitId, heldOn} = meeting
-  const place = Math.max(0, ...(await allItems(tx.db, meetingId)).map((item) => item.place)) + 1
+  const place = Math.max(0, ...(await listAllAgendaItems(tx.db, meetingId)).map((item) => item.place)) + 1
   const secrecy = meeting.secret ? 'secret' : 'open'
-  const item = {meetingId, committeeId, unitId, part, place, title, secrecy, toldOn: tx.today}
-  const itemId = await items.add(tx, null, {...item, state: 'decided', resolution: text})
-  const taken = {...uncounted, itemId, meetingId, committeeId, unitId, text, resolvedOn: heldOn}
-  const resolutionId = await resolutions.add(tx, 'edit', taken, 'copied')
-  await shelveResolution(tx.db, heldOn, [text, title])
+  const item = {meetingId, committeeId, unitId, part: decisionAgendaPart, place, title, secrecy, toldOn: tx.today}
+  const itemId = await agendaItems.add(tx, null, {...item, state: 'decided', resolution: text})
+  const columns = {...unrecordedVoteCounts, itemId, meetingId, committeeId, unitId, text, resolvedOn: heldOn}
+  const resolutionId = await resolutions.add(tx, 'edit', columns, 'copied')
+  await indexResolutionTexts(tx.db, heldOn, [text, title])
   if (who !== null) {
-    const {owners} = await (await ownersFinder(tx.db, unitId))(who)
-    await giveTask(tx, {resolutionId, committeeId, unitId, itemId, what: text, dueOn}, owners)
+    const {owners} = await (await createTaskOwnersResolver(tx.db, unitId))(who)
+    await assignTaskToOwners(tx, {resolutionId, committeeId, unitId, itemId, what: text, dueOn}, owners)
   }
-  if (meeting.secret) await renewAbilities(tx)
+  if (meeting.secret) await invalidateAllAbilities(tx)
   return {id: resolutionId, itemId}
 }
 
@@ -60,47 +60,47 @@ export async function copyResolution(tx: Tx, meeting: MeetingTable, {title, text
  * Removes a resolution with its tasks and their attachments.
  * @throws Refusal conflict: a notice of the resolution already exists
  */
-export async function removeWithTasks(tx: Tx, resolution: ResolutionTable, reason = ''): Promise<void> {
+export async function removeResolutionWithTasks(tx: Tx, resolution: ResolutionTable, reason = ''): Promise<void> {
   const {id} = resolution
-  if ((await lettersOf(tx.db, id)).length > 0) throw conflict('pastMeeting.problem.told')
-  await withdrawMarks(tx, {subject: resolutionSubject, id}, reason)
-  await removeFiles(tx, resolutionSubject, id, reason)
-  for (const task of await tasksOf(tx.db, id)) {
-    await removeFiles(tx, taskSubject, task.id, reason)
-    await tasks.remove(tx, task, 'task-removed', {reason})
+  if ((await listResolutionLetters(tx.db, id)).length > 0) throw conflict('pastMeeting.problem.told')
+  await withdrawPaperEntries(tx, {subject: resolutionSubject, id}, reason)
+  await removeAnswerFiles(tx, resolutionSubject, id, reason)
+  for (const task of await listResolutionTasks(tx.db, id)) {
+    await removeAnswerFiles(tx, resolutionTaskSubject, task.id, reason)
+    await resolutionTasks.remove(tx, task, 'task-removed', {reason})
   }
   await resolutions.remove(tx, resolution, 'removed', {reason})
   // The follow-up runs here, because the event listener cannot find the committee of a removed resolution.
-  await followUp(tx, resolution.committeeId)
+  await syncFollowUpItems(tx, resolution.committeeId)
 }
 
 /**
  * Removes a resolution that was copied from paper minutes, together with its agenda item.
  * @throws Refusal conflict
  */
-export async function removeResolution(tx: Tx, resolution: ResolutionTable, reason: string): Promise<void> {
+export async function removePaperResolution(tx: Tx, resolution: ResolutionTable, reason: string): Promise<void> {
   const {itemId} = resolution
-  await removeWithTasks(tx, resolution, reason)
-  await dropNotes(tx.db, itemId)
-  await items.remove(tx, await items.locked(tx, itemId, null), 'withdrawn', {reason})
+  await removeResolutionWithTasks(tx, resolution, reason)
+  await deleteItemNotes(tx.db, itemId)
+  await agendaItems.remove(tx, await agendaItems.locked(tx, itemId, null), 'withdrawn', {reason})
 }
 
-type Correction = {title: string; text: string; remove: boolean; reason: string; version: number}
+type ResolutionCorrection = {title: string; text: string; remove: boolean; reason: string; version: number}
 
 /** Corrects or removes a copied resolution. The caller has locked the meeting. @throws Refusal not-found; conflict */
-export async function correctCopy(tx: Tx, meeting: MeetingTable, itemId: string, input: Correction): Promise<void> {
+export async function correctPaperResolution(tx: Tx, meeting: MeetingTable, itemId: string, input: ResolutionCorrection): Promise<void> {
   const {title, text, reason} = input
-  const item = await editableItem(tx, meeting.id, itemId, input.version)
+  const item = await lockEditableAgendaItem(tx, meeting.id, itemId, input.version)
   const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
-  if (input.remove) return removeResolution(tx, resolution, reason)
-  await items.change(tx, item, {title, resolution: text}, 'changed', {reason})
+  if (input.remove) return removePaperResolution(tx, resolution, reason)
+  await agendaItems.change(tx, item, {title, resolution: text}, 'changed', {reason})
   await resolutions.change(tx, resolution, {text}, 'copy-corrected', {reason})
-  await shelveResolution(tx.db, meeting.heldOn, [text, title])
+  await indexResolutionTexts(tx.db, meeting.heldOn, [text, title])
   // A task whose text only repeats the resolution gets the corrected wording too.
-  const before = await tasksOf(tx.db, resolution.id)
+  const before = await listResolutionTasks(tx.db, resolution.id)
   for (const task of before)
     if (task.what === resolution.text && task.what !== text)
-      await tasks.change(tx, task, {what: text}, 'task-corrected', {reason})
-  await redraftLetters(tx, before)
-  await retitleLater(tx, item, title)
+      await resolutionTasks.change(tx, task, {what: text}, 'task-corrected', {reason})
+  await redraftResolutionLetters(tx, before)
+  await retitleLaterItems(tx, item, title)
 }

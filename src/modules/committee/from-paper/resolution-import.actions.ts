@@ -3,45 +3,45 @@
 
 import type {Caller, Deps, Tx} from '#core'
 import {invalidField} from '#lib'
-import {type About, type Checked, differingFields, type Intake, wholeTable} from '#services/imports'
+import {type ImportParameters, type RowCheckResult, differingFields, type ImportHandler, readAllRowsOrReject} from '#services/imports'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
-import {allItems} from '../agenda/agenda-item.store.ts'
-import {giveTask} from '../assignment/assignment.actions.ts'
-import {hasOwner} from '../assignment/assignment.ts'
-import {type FindOwners, isSameOwner, ownersFinder} from '../assignment/owner.ts'
-import {editableCommittee} from '../committee/committee.actions.ts'
+import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
+import {assignTaskToOwners} from '../assignment/assignment.actions.ts'
+import {hasLinkedOwner} from '../assignment/assignment.ts'
+import {type TaskOwnersResolver, isSameOwner, createTaskOwnersResolver} from '../assignment/owner.ts'
+import {lockEditableCommittee} from '../committee/committee.actions.ts'
 import {committees} from '../committee/committee.store.ts'
-import {meetingNumbered, meetings} from '../meeting/meeting.store.ts'
-import {isFromPaper, meetingYearOf} from '../meeting/meeting.ts'
-import {tasksPath} from '../register/register.ts'
-import {resolutionOfItem, tasksOf} from '../resolution/resolution.store.ts'
+import {findMeetingByNumber, meetings} from '../meeting/meeting.store.ts'
+import {isMeetingFromPaper, meetingYearOf} from '../meeting/meeting.ts'
+import {resolutionTasksPath} from '../register/register.ts'
+import {resolutionOfItem, listResolutionTasks} from '../resolution/resolution.store.ts'
 import type {CommitteeTable, MeetingTable} from '../tables.ts'
 import {addPastMeeting} from './past-meeting.actions.ts'
-import {copyResolution} from './past-resolution.actions.ts'
+import {addPaperResolution} from './past-resolution.actions.ts'
 import {
-  checkResolutionRow,
+  validateResolutionRow,
   type ResolutionRow,
   resolutionImportPath,
   resolutionRowFields,
-  resolutionsForm,
+  resolutionImportForm,
 } from './resolution-import.ts'
 
-const resolutionRow = rowSchema(resolutionRowFields, checkResolutionRow)
+const resolutionRow = rowSchema(resolutionRowFields, validateResolutionRow)
 
-const unrecorded = {startsAt: '', place: null, signer: null, scans: [], secret: false}
+const unrecordedMeetingDetails = {startsAt: '', place: null, signer: null, scans: [], secret: false}
 
 /**
  * Finds and locks the meeting that an imported row names, or adds it as a meeting from paper.
  * @throws Refusal invalid at `number` or `doneOn`
  */
-async function meetingOfRow(tx: Tx, deps: Deps, committee: CommitteeTable, row: ResolutionRow): Promise<MeetingTable> {
+async function findOrAddMeeting(tx: Tx, deps: Deps, committee: CommitteeTable, row: ResolutionRow): Promise<MeetingTable> {
   const {doneOn} = row
   const number = Number.parseInt(row.number, 10)
-  const known = await meetingNumbered(tx.db, committee.id, meetingYearOf(doneOn), number)
-  if (!known) return addPastMeeting(tx, deps, committee, {...unrecorded, number, doneOn})
+  const known = await findMeetingByNumber(tx.db, committee.id, meetingYearOf(doneOn), number)
+  if (!known) return addPastMeeting(tx, deps, committee, {...unrecordedMeetingDetails, number, doneOn})
   const meeting = await meetings.lockForUpdate(tx, known.id, 'edit', null)
-  if (!isFromPaper(meeting)) throw invalidField('number', 'pastMeeting.problem.notFromPaper')
+  if (!isMeetingFromPaper(meeting)) throw invalidField('number', 'pastMeeting.problem.notFromPaper')
   if (meeting.heldOn !== doneOn) throw invalidField('doneOn', 'pastMeeting.problem.otherDay', {day: meeting.heldOn})
   return meeting
 }
@@ -55,21 +55,21 @@ async function addRow(
   tx: Tx,
   meeting: MeetingTable,
   row: ResolutionRow,
-  findOwners: FindOwners,
-): Promise<Checked<string>> {
+  findOwners: TaskOwnersResolver,
+): Promise<RowCheckResult<string>> {
   const {title, text, dueOn} = row
   const {owners, problems} = await findOwners(row.who)
   const what = row.what ?? text
-  const item = (await allItems(tx.db, meeting.id)).find((each) => each.title === title && each.resolution === text)
+  const item = (await listAllAgendaItems(tx.db, meeting.id)).find((each) => each.title === title && each.resolution === text)
   const known = item && (await resolutionOfItem(tx.db, tx.ability, item.id))
-  const {id, itemId} = known ?? (await copyResolution(tx, meeting, {title, text, who: null, dueOn: null}))
-  const rows = (await tasksOf(tx.db, id)).filter((task) => task.what === what)
+  const {id, itemId} = known ?? (await addPaperResolution(tx, meeting, {title, text, who: null, dueOn: null}))
+  const rows = (await listResolutionTasks(tx.db, id)).filter((task) => task.what === what)
   const rowsOfOwners = owners.map((owner) => rows.find((task) => task.who === row.who || isSameOwner(task, owner)))
   const [stored] = rowsOfOwners
   if (stored && rowsOfOwners.every(Boolean)) return {known: differingFields({dueOn}, stored)}
   const {committeeId, unitId} = meeting
-  await giveTask(tx, {resolutionId: id, committeeId, unitId, itemId, what, dueOn}, owners)
-  const name = owners.flatMap((owner) => (hasOwner(owner) ? [] : owner.who)).join(', ')
+  await assignTaskToOwners(tx, {resolutionId: id, committeeId, unitId, itemId, what, dueOn}, owners)
+  const name = owners.flatMap((owner) => (hasLinkedOwner(owner) ? [] : owner.who)).join(', ')
   if (name === '') return {data: id}
   return {data: id, outside: problems[0]?.message ?? {key: 'pastMeeting.problem.noOwner', values: {name}}}
 }
@@ -78,23 +78,23 @@ async function addRow(
  * Builds the handler that imports a committee's outstanding resolutions from a spreadsheet.
  * @throws Refusal not-found, forbidden
  */
-export async function resolutionsIntake(deps: Deps, {ability}: Caller, about: About): Promise<Intake> {
+export async function resolutionsIntake(deps: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
   const {id, unitId} = await committees.require(deps.db, ability, String(about.committee), 'edit')
   return {
     office: {area: 'committee', unitId},
     from: {label: 'pastMeeting.form.import.title', href: resolutionImportPath(id)},
-    form: resolutionsForm,
+    form: resolutionImportForm,
     atOnce: true,
     async take(tx, _, table) {
-      const committee = await editableCommittee(tx, id)
-      const findOwners = await ownersFinder(tx.db, unitId)
-      const ids = await wholeTable(table, resolutionsForm.columns, async (values) => {
+      const committee = await lockEditableCommittee(tx, id)
+      const findOwners = await createTaskOwnersResolver(tx.db, unitId)
+      const ids = await readAllRowsOrReject(table, resolutionImportForm.columns, async (values) => {
         const {data: row, error} = resolutionRow.safeParse(values)
         if (!row) return {problems: zodProblems(error)}
-        return addRow(tx, await meetingOfRow(tx, deps, committee, row), row, findOwners)
+        return addRow(tx, await findOrAddMeeting(tx, deps, committee, row), row, findOwners)
       })
       const values = {resolutions: new Set(ids).size, tasks: ids.length}
-      return {location: tasksPath, flash: {key: 'pastMeeting.form.import.said', values}}
+      return {location: resolutionTasksPath, flash: {key: 'pastMeeting.form.import.said', values}}
     },
   }
 }

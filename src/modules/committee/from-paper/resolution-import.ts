@@ -6,16 +6,16 @@ import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import {committeePath} from '../committee/committee.ts'
 import {meetingYearOf} from '../meeting/meeting.ts'
-import {taskFields} from '../resolution/resolution.fields.ts'
-import {followUpProblems, wordingFields} from './past-meeting.fields.ts'
+import {resolutionTaskFields} from '../resolution/resolution.fields.ts'
+import {validatePastResolutionTask, pastResolutionTextFields} from './past-meeting.fields.ts'
 
 export const resolutionImportPath = (committeeId: string): string => `${committeePath(committeeId)}/resolutions/import`
 
-export const mostResolutions = 300
+export const maxImportedResolutions = 300
 
-export const resolutionsForm: TableForm = {
+export const resolutionImportForm: TableForm = {
   name: 'committee-resolutions',
-  mostRows: mostResolutions,
+  mostRows: maxImportedResolutions,
   columns: [
     {field: 'number', heading: 'ครั้งที่ประชุม', also: ['ครั้งที่', 'การประชุมครั้งที่', 'ประชุมครั้งที่'], kind: 'code', needed: true},
     {field: 'doneOn', heading: 'วันที่ประชุม', also: ['วันประชุม', 'วันที่มีมติ', 'เมื่อวันที่'], kind: 'day', needed: true},
@@ -44,18 +44,18 @@ export const resolutionRowFields = {
       .pipe(z.string().regex(/^0?[1-9]\d{0,2}(\/\d\d(\d\d)?)?$/, 'pastMeeting.problem.noNumber')),
   ),
   doneOn: field.date(),
-  ...wordingFields,
-  ...taskFields,
+  ...pastResolutionTextFields,
+  ...resolutionTaskFields,
   what: field.textarea(2000, {optional: true}),
 }
 export type ResolutionRow = Input<typeof resolutionRowFields>
 
-export function checkResolutionRow(row: Partial<ResolutionRow>) {
+export function validateResolutionRow(row: Partial<ResolutionRow>) {
   if (!row.doneOn) return []
   const year = meetingYearOf(row.doneOn)
   const isOfYear = String(year).endsWith(row.number?.split('/')[1] ?? '')
   return [
     ...(isOfYear ? [] : [problemAt('number', 'pastMeeting.problem.number', {year})]),
-    ...followUpProblems(row, row.doneOn),
+    ...validatePastResolutionTask(row, row.doneOn),
   ]
 }

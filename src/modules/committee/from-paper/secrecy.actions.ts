@@ -1,26 +1,26 @@
 // Sets or clears the flag that says a meeting recorded from paper includes secret matters.
 import type {Deps, Tx} from '#core'
-import {renewAbilities} from '#services/accounts'
+import {invalidateAllAbilities} from '#services/accounts'
 import {sealFiles} from '#services/files'
-import {allItems, items} from '../agenda/agenda-item.store.ts'
+import {listAllAgendaItems, agendaItems} from '../agenda/agenda-item.store.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
-import {lockedPastMeeting} from './past-meeting.actions.ts'
+import {lockPastMeeting} from './past-meeting.actions.ts'
 
 /**
  * The input that changes a meeting's secrecy. `openIds` lists the agenda items that members may read even if the
  * meeting is secret.
  */
-type Secrecy = {secret: boolean; openIds: readonly string[]; reason: string; version: number}
+type MeetingSecrecyInput = {secret: boolean; openIds: readonly string[]; reason: string; version: number}
 
-export async function setSecrecy(tx: Tx, {keys}: Deps, id: string, {secret, openIds, reason, version}: Secrecy) {
-  const row = await lockedPastMeeting(tx, id, version)
+export async function setMeetingSecrecy(tx: Tx, {keys}: Deps, id: string, {secret, openIds, reason, version}: MeetingSecrecyInput) {
+  const row = await lockPastMeeting(tx, id, version)
   await meetings.change(tx, row, {secret: secret ? 1 : null}, 'changed', {reason})
-  for (const item of await allItems(tx.db, id)) {
+  for (const item of await listAllAgendaItems(tx.db, id)) {
     const secrecy = secret && !openIds.includes(item.id) ? 'secret' : 'open'
     // The item's event omits the reason, because the reason may mention another item.
-    if (secrecy !== item.secrecy) await items.change(tx, item, {secrecy})
+    if (secrecy !== item.secrecy) await agendaItems.change(tx, item, {secrecy})
   }
   if (secret) await sealFiles(tx, keys, {subject: meetingSubject, subjectId: id, unitId: row.unitId})
-  await renewAbilities(tx)
+  await invalidateAllAbilities(tx)
 }

@@ -1,13 +1,13 @@
 // The agenda (ระเบียบวาระการประชุม) as an A4 document, in the five parts that every office uses (SB-02, SB-04).
 
 import {type Reader, translator} from '#core'
-import {type DocumentTemplate, type Named, unarchivedIn, withheld} from '#services/documents'
-import {currentFiles, type FileTable, filesOfRecords, plainTitle} from '#services/files'
-import {afterLabel, formatDay} from '#thai'
-import {allItems} from '../agenda/agenda-item.store.ts'
-import {enclosureNumber, itemNumbers, itemPath, itemSubject, parts, secrecies} from '../agenda/agenda-item.ts'
+import {type DocumentTemplate, type NamedEntity, unarchivedDocumentsQuery, markWithheld} from '#services/documents'
+import {currentFiles, type FileTable, filesOfRecords, fileTitleOrName} from '#services/files'
+import {prefixWithLabel, formatDay} from '#thai'
+import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
+import {enclosureNumber, numberAgendaItems, agendaItemPath, agendaItemSubject, agendaParts, agendaSecrecyLevels} from '../agenda/agenda-item.ts'
 import type {ItemCopyTable} from '../agenda/tables.ts'
-import {afterWord} from '../committee/committee.ts'
+import {spaceBeforeAbbreviation} from '../committee/committee.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {type MeetingRow, meetingById} from './meeting.store.ts'
 import {meetingPath} from './meeting.ts'
@@ -15,67 +15,67 @@ import {meetingPath} from './meeting.ts'
 const thai = translator('th')
 
 /** Formats a meeting's venue for its documents. The link of an electronic meeting is never printed. */
-export const placeOfMeeting = ({place, electronic}: Pick<MeetingRow, 'place' | 'electronic'>): string =>
+export const formatMeetingPlace = ({place, electronic}: Pick<MeetingRow, 'place' | 'electronic'>): string =>
   [place && `ณ ${place}`, electronic === 1 && thai('meeting.online')].filter(Boolean).join(' และ')
 
-export const documentHead = (
+export const buildMeetingHeading = (
   row: Pick<MeetingRow, 'number' | 'year' | 'heldOn' | 'startsAt' | 'place' | 'electronic'>,
 ) => ({
   nth: `ครั้งที่ ${row.number}/${row.year}`,
   when: `วันที่ ${formatDay(row.heldOn, 'th', 'long')} เวลา ${row.startsAt.replace(':', '.')} น.`,
-  where: placeOfMeeting(row),
+  where: formatMeetingPlace(row),
 })
 
 /** Returns the label of the highest secrecy level among the agenda items (SB-08), or null if all items are open. */
-export function secrecyMark(items: readonly Pick<AgendaItemTable, 'secrecy' | 'state'>[]): string | null {
+export function highestSecrecyLabel(items: readonly Pick<AgendaItemTable, 'secrecy' | 'state'>[]): string | null {
   const listed = items.filter(({state}) => state !== 'withdrawn')
-  const most = secrecies.findLast((each) => listed.some(({secrecy}) => secrecy === each)) ?? 'open'
-  return most === 'open' ? null : thai(`agenda.secrecy.${most}`)
+  const highest = agendaSecrecyLevels.findLast((each) => listed.some(({secrecy}) => secrecy === each)) ?? 'open'
+  return highest === 'open' ? null : thai(`agenda.secrecy.${highest}`)
 }
 
 /**
  * The template of the agenda. Everyone invited receives it, so secret items appear only by number and are sent as
  * separate enclosures. An item is hidden from a reader who takes no part in it.
  */
-export const agenda: DocumentTemplate = {
+export const agendaTemplate: DocumentTemplate = {
   name: 'agenda',
   view: 'committee/meeting/print',
   async draw(_deps, db, id) {
     const row = await meetingById(db, id)
     if (!row) return null
-    const items = (await allItems(db, id)).filter(({toldOn}) => row.state === 'draft' || toldOn !== null)
+    const items = (await listAllAgendaItems(db, id)).filter(({toldOn}) => row.state === 'draft' || toldOn !== null)
     const files = await filesOfRecords(
       db,
-      itemSubject,
+      agendaItemSubject,
       items.map((item) => item.id),
     )
-    return {model: agendaSheet(row, items, currentFiles(files)), named: [committeeOf(row)]}
+    return {model: agendaSheet(row, items, currentFiles(files)), named: [toNamedCommittee(row)]}
   },
-  unkept: unarchivedIn('agenda', 'meeting', 'noticeSentOn'),
+  unkept: unarchivedDocumentsQuery('agenda', 'meeting', 'noticeSentOn'),
 }
 
-export const committeeOf = ({committeeId, committeeName}: MeetingRow): Named => ({
+export const toNamedCommittee = ({committeeId, committeeName}: MeetingRow): NamedEntity => ({
   kind: 'Committee',
   id: committeeId,
   name: committeeName,
 })
 
 function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[], files: readonly FileTable[]) {
-  const numbers = itemNumbers(items)
+  const numbers = numberAgendaItems(items)
   return {
-    ...documentHead(row),
-    title: `ระเบียบวาระการประชุม${afterWord(row.committeeName)}`,
+    ...buildMeetingHeading(row),
+    title: `ระเบียบวาระการประชุม${spaceBeforeAbbreviation(row.committeeName)}`,
     crumbs: [],
     back: meetingPath(row.id),
     secrecy: null,
-    agenda: parts.map((part) => {
+    agenda: agendaParts.map((part) => {
       const own = items.filter((item) => item.part === Number(part) && item.state !== 'withdrawn')
       return {
         heading: `ระเบียบวาระที่ ${part} ${thai(`agenda.part.${part}`)}`,
         none: own.length === 0 ? 'ไม่มี' : null,
         items: own.map((item) => ({
-          title: `${numbers.get(item.id) ?? ''} ${item.secrecy === 'open' ? withheld(item.id, item.title) : thai('agenda.enclosed')}`,
-          ...(item.secrecy === 'open' ? withheldFacts(item) : {background: null, proposal: null}),
+          title: `${numbers.get(item.id) ?? ''} ${item.secrecy === 'open' ? markWithheld(item.id, item.title) : thai('agenda.enclosed')}`,
+          ...(item.secrecy === 'open' ? restrictedItemTexts(item) : {background: null, proposal: null}),
           enclosures: item.secrecy === 'open' ? enclosureLines(item, numbers.get(item.id) ?? '', files) : [],
         })),
       }
@@ -87,8 +87,8 @@ function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[], files: 
  * The prefix of the placeholders for file names in an archived agenda. File names are not archived, because they are
  * encrypted if their item becomes secret later.
  */
-const namePassage = 'name of '
-const defaultTitlePassage = (fileId: string) => `${namePassage}${fileId} as title`
+const fileNamePassagePrefix = 'name of '
+const defaultTitlePassage = (fileId: string) => `${fileNamePassagePrefix}${fileId} as title`
 
 const enclosureLines = ({id, enclosureGaps}: AgendaItemTable, number: string, files: readonly FileTable[]) =>
   files
@@ -96,57 +96,57 @@ const enclosureLines = ({id, enclosureGaps}: AgendaItemTable, number: string, fi
     .map((file, at) => {
       const label = `เอกสารประกอบ ${enclosureNumber({enclosureGaps}, number, at)} `
       // A title that a user entered can be corrected later, so it is archived like the item's own title.
-      if (file.title && !file.sealed) return withheld(id, label + file.title)
-      return withheld(id, label) + withheld(defaultTitlePassage(file.id), '')
+      if (file.title && !file.sealed) return markWithheld(id, label + file.title)
+      return markWithheld(id, label) + markWithheld(defaultTitlePassage(file.id), '')
     })
 
 /**
  * Loads the options for showing an archived agenda to a reader of the given items: which passages are visible, and the
  * file names to fill in.
  */
-export async function agendaReading(db: Reader, itemIds: ReadonlySet<string>) {
-  const files = (await filesOfRecords(db, itemSubject, [...itemIds])).filter(({sealed}) => !sealed)
+export async function loadAgendaViewOptions(db: Reader, itemIds: ReadonlySet<string>) {
+  const files = (await filesOfRecords(db, agendaItemSubject, [...itemIds])).filter(({sealed}) => !sealed)
   return {
-    may: (what: string) => itemIds.has(what) || what.startsWith(namePassage),
+    may: (what: string) => itemIds.has(what) || what.startsWith(fileNamePassagePrefix),
     fill: Object.fromEntries(
       files.flatMap(({id, name}) => [
         // Agendas archived before enclosures had titles use this placeholder.
-        [namePassage + id, name],
-        [defaultTitlePassage(id), plainTitle({name})],
+        [fileNamePassagePrefix + id, name],
+        [defaultTitlePassage(id), fileTitleOrName({name})],
       ]),
     ),
   }
 }
 
-const factsOf = ({background, proposal}: AgendaItemTable) => ({
+const itemTexts = ({background, proposal}: AgendaItemTable) => ({
   background,
-  proposal: proposal === null ? null : afterLabel('ข้อเสนอ', proposal),
+  proposal: proposal === null ? null : prefixWithLabel('ข้อเสนอ', proposal),
 })
 
 /** Returns an item's background and proposal, marked as visible only to users who may read the item. */
-const withheldFacts = (item: AgendaItemTable) => {
-  const {background, proposal} = factsOf(item)
-  return {background: background && withheld(item.id, background), proposal: proposal && withheld(item.id, proposal)}
+const restrictedItemTexts = (item: AgendaItemTable) => {
+  const {background, proposal} = itemTexts(item)
+  return {background: background && markWithheld(item.id, background), proposal: proposal && markWithheld(item.id, proposal)}
 }
 
-type Enclosed = {row: MeetingRow; item: AgendaItemTable; number: string; copies: readonly ItemCopyTable[]}
+type SecretEnclosureData = {row: MeetingRow; item: AgendaItemTable; number: string; copies: readonly ItemCopyTable[]}
 
 /**
  * Builds the printable enclosure of one secret agenda item, with a numbered copy for each member to whom a copy was
  * issued.
  */
-export function enclosureSheet({row, item, number, copies}: Enclosed) {
+export function buildSecretEnclosureSheet({row, item, number, copies}: SecretEnclosureData) {
   return {
-    ...documentHead(row),
-    title: `เอกสารประกอบวาระที่ ${number} การประชุม${afterWord(row.committeeName)}`,
+    ...buildMeetingHeading(row),
+    title: `เอกสารประกอบวาระที่ ${number} การประชุม${spaceBeforeAbbreviation(row.committeeName)}`,
     crumbs: [],
-    back: itemPath(item),
+    back: agendaItemPath(item),
     secrecy: thai(`agenda.secrecy.${item.secrecy}`),
     copies: copies.map((copy, at) => ({
       isFirst: at === 0,
       line: `ฉบับที่ ${copy.number} จาก ${copies.length} ฉบับ ${copy.memberName}`,
       subject: item.title,
-      ...factsOf(item),
+      ...itemTexts(item),
     })),
   }
 }

@@ -1,17 +1,17 @@
 // ใบลงชื่อผู้มาประชุม: the attendance sheet, with a line for each person called to the meeting.
 import {translator} from '#core'
-import {afterWord} from '../committee/committee.ts'
+import {spaceBeforeAbbreviation} from '../committee/committee.ts'
 import type {MeetingReplyTable} from '../tables.ts'
-import {documentHead} from './agenda.paper.ts'
+import {buildMeetingHeading} from './agenda.paper.ts'
 import type {MeetingRow} from './meeting.store.ts'
 import {meetingPath} from './meeting.ts'
 import type {Seat} from './seat.store.ts'
 
 const thai = translator('th')
 
-type Called = {row: MeetingRow; seats: readonly Seat[]; replies: readonly MeetingReplyTable[]}
+type AttendanceSheetData = {row: MeetingRow; seats: readonly Seat[]; replies: readonly MeetingReplyTable[]}
 
-export function attendanceSheet({row, seats, replies}: Called) {
+export function attendanceSheet({row, seats, replies}: AttendanceSheetData) {
   const substituteOf = (seat: Seat) => replies.find(({memberId}) => memberId === seat.id)?.substitute ?? null
   const seatList = (heading: string, own: Seat[]) => ({
     heading,
@@ -25,10 +25,10 @@ export function attendanceSheet({row, seats, replies}: Called) {
     }),
   })
   return {
-    title: `ใบลงชื่อผู้มาประชุม${afterWord(row.committeeName)}`,
+    title: `ใบลงชื่อผู้มาประชุม${spaceBeforeAbbreviation(row.committeeName)}`,
     crumbs: [],
     back: meetingPath(row.id),
-    ...documentHead(row),
+    ...buildMeetingHeading(row),
     groups: [
       seatList(
         'ผู้มาประชุม',

@@ -1,13 +1,13 @@
 import type {Module} from '#core'
-import {meetingEntries} from './meeting.calendar.ts'
+import {listMeetingCalendarEntries} from './meeting.calendar.ts'
 import {meetingsPath} from './meeting.ts'
 
 /**
  * Lists the week's meetings to which the user is invited, for the Monday briefing. The labels are those of the user's
  * calendar.
  */
-export const briefingNews: NonNullable<Module['briefing']> = async (deps, caller, week) => {
-  const items = (await meetingEntries(deps, caller, week))
+export const loadMeetingBriefing: NonNullable<Module['briefing']> = async (deps, caller, week) => {
+  const items = (await listMeetingCalendarEntries(deps, caller, week))
     .filter(({status}) => status === undefined)
     .sort((one, other) => `${one.day} ${one.startsAt}`.localeCompare(`${other.day} ${other.startsAt}`))
     .map(({label, day, startsAt = '', href}) => ({

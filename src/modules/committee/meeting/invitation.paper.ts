@@ -3,78 +3,78 @@
 
 import type {Deps, Tx} from '#core'
 import {invalidField, orNotFound} from '#lib'
-import {officeNames} from '#services/approvals'
+import {loadOfficeNames} from '#services/approvals'
 import {
-  archiveIssued,
+  archiveIssuedDocument,
   type DocumentBody,
   type DocumentTemplate,
   shippedBody,
-  shownDocument,
-  unarchivedIn,
+  toDocumentView,
+  unarchivedDocumentsQuery,
 } from '#services/documents'
 import {type Day, formatDay} from '#thai'
-import {allItems} from '../agenda/agenda-item.store.ts'
-import {seatedName, secretaries} from '../committee/chair.ts'
-import {afterWord, secretariatOf} from '../committee/committee.ts'
-import {kindOn} from '../committee/committee-kind.ts'
-import {recalledOf} from '../room/sitting.ts'
-import {committeeOf, documentHead, secrecyMark} from './agenda.paper.ts'
+import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
+import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
+import {spaceBeforeAbbreviation, formatSecretariatName} from '../committee/committee.ts'
+import {committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {hasReducedQuorum} from '../room/sitting.ts'
+import {toNamedCommittee, buildMeetingHeading, highestSecrecyLabel} from './agenda.paper.ts'
 import {type MeetingRow, meetingById, meetings} from './meeting.store.ts'
 import {awaitsLetterNumber, invitationPath, lastNoticeDay, meetingPath, meetingRecord} from './meeting.ts'
 
-export const invitation: DocumentTemplate = {
+export const invitationTemplate: DocumentTemplate = {
   name: 'invitation',
   view: 'committee/resolution/letter',
   async draw(deps, db, id) {
     const row = await meetingById(db, id)
     if (!row) return null
-    const {office} = await officeNames(deps, db, row.unitId)
-    const signerName = await seatedName(db, row.committeeId, secretaries, row.noticeSentOn ?? deps.clock.today())
+    const {office} = await loadOfficeNames(deps, db, row.unitId)
+    const signerName = await findSeatHolderName(db, row.committeeId, secretaryCapacities, row.noticeSentOn ?? deps.clock.today())
     const {document, wording} = invitationBody(row)
-    const sheet = invitationSheet(row, office, secrecyMark(await allItems(db, id)), document)
-    return {model: {...sheet, signerName}, wording, named: [committeeOf(row)]}
+    const sheet = invitationSheet(row, office, highestSecrecyLabel(await listAllAgendaItems(db, id)), document)
+    return {model: {...sheet, signerName}, wording, named: [toNamedCommittee(row)]}
   },
   async requireAuthor(_, db, {ability}, id) {
     const row = await meetings.require(db, ability, id, 'edit')
     const stage = row.state === 'draft' ? 'draft' : awaitsLetterNumber(row) ? 'unsigned' : 'frozen'
     return {record: meetingRecord(row), href: invitationPath(id), stage}
   },
-  recordNumber: numberPostponement,
-  unkept: unarchivedIn('invitation', 'meeting', 'noticeSentOn'),
+  recordNumber: recordPostponementNumber,
+  unkept: unarchivedDocumentsQuery('invitation', 'meeting', 'noticeSentOn'),
 }
 
 /** Stores the number and date of a signed postponement. @throws Refusal invalid: the letter is dated too late */
-async function numberPostponement(
+async function recordPostponementNumber(
   tx: Tx,
   deps: Deps,
   id: string,
   {letter, signedOn}: {letter: string; signedOn: Day},
 ): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', null)
-  const law = kindOn(orNotFound(await meetingById(tx.db, id)).committeeKind, row.heldOn)
+  const law = committeeRequirementsOn(orNotFound(await meetingById(tx.db, id)).committeeKind, row.heldOn)
   const last = lastNoticeDay(row.heldOn, law)
   if (signedOn > row.heldOn) throw invalidField('signedOn', 'meeting.problem.sentAfter')
   // Once the meeting has begun, no reason of urgency can be added, so the rules report a late letter instead.
   if (row.state === 'called' && signedOn > last && row.urgentReason === null)
     throw invalidField('signedOn', 'meeting.problem.signedLate', {last})
   await meetings.change(tx, row, {noticeLetter: letter, noticeSentOn: signedOn})
-  await archiveIssued(tx, deps, invitation, id, {on: signedOn, isSamePaper: true})
+  await archiveIssuedDocument(tx, deps, invitationTemplate, id, {on: signedOn, isSamePaper: true})
 }
 
-const ending = `
+const invitationEnding = `
   {องค์ประชุมเมื่อเรียกประชุมใหม่}
   จึงเรียนมาเพื่อโปรดเข้าร่วมประชุมตามวันและเวลาดังกล่าว หากไม่สามารถเข้าร่วมประชุมได้ โปรดแจ้งเหตุผลให้เลขานุการทราบก่อนวันประชุม`
-const shippedInvitation = `ด้วยจะมีการประชุม{คณะกรรมการ} {ครั้งที่ประชุม} ใน{วันและเวลาประชุม} {สถานที่ประชุม} ตามระเบียบวาระการประชุมที่ส่งมาพร้อมนี้${ending}`
-const shippedPostponement = `ตามที่ได้เชิญประชุม{คณะกรรมการ} ในวันที่ {วันประชุมเดิม} นั้น เนื่องจาก{เหตุที่เลื่อน} จึงขอเลื่อนการประชุมเป็น{วันและเวลาประชุม} {สถานที่ประชุม} ตามระเบียบวาระการประชุมที่ส่งมาพร้อมนี้${ending}`
+const shippedInvitation = `ด้วยจะมีการประชุม{คณะกรรมการ} {ครั้งที่ประชุม} ใน{วันและเวลาประชุม} {สถานที่ประชุม} ตามระเบียบวาระการประชุมที่ส่งมาพร้อมนี้${invitationEnding}`
+const shippedPostponement = `ตามที่ได้เชิญประชุม{คณะกรรมการ} ในวันที่ {วันประชุมเดิม} นั้น เนื่องจาก{เหตุที่เลื่อน} จึงขอเลื่อนการประชุมเป็น{วันและเวลาประชุม} {สถานที่ประชุม} ตามระเบียบวาระการประชุมที่ส่งมาพร้อมนี้${invitationEnding}`
 
 function invitationBody(row: MeetingRow) {
   const {unitId, postponedFrom, postponeReason} = row
-  const {nth, when, where} = documentHead(row)
+  const {nth, when, where} = buildMeetingHeading(row)
   const required = {
-    คณะกรรมการ: afterWord(row.committeeName),
+    คณะกรรมการ: spaceBeforeAbbreviation(row.committeeName),
     วันและเวลาประชุม: when,
     สถานที่ประชุม: where,
-    องค์ประชุมเมื่อเรียกประชุมใหม่: isRecalled(row) ? smallerQuorum : '',
+    องค์ประชุมเมื่อเรียกประชุมใหม่: isReconvenedInvitation(row) ? reducedQuorumText : '',
   }
   const optional = {ครั้งที่ประชุม: nth}
   if (postponedFrom === null)
@@ -92,8 +92,8 @@ function invitationBody(row: MeetingRow) {
 const withoutBecause = (reason: string): string => reason.replace(/^(เนื่องจาก|เนื่องด้วย|เพราะว่า|เพราะ)\s*/, '')
 
 function invitationSheet(row: MeetingRow, office: string, secrecy: string | null, document: DocumentBody) {
-  const {nth} = documentHead(row)
-  const committee = afterWord(row.committeeName)
+  const {nth} = buildMeetingHeading(row)
+  const committee = spaceBeforeAbbreviation(row.committeeName)
   return {
     title: `${row.postponedFrom === null ? 'ขอเชิญประชุม' : 'ขอเลื่อนการประชุม'}${committee} ${nth}`,
     crumbs: [],
@@ -105,11 +105,11 @@ function invitationSheet(row: MeetingRow, office: string, secrecy: string | null
     date: row.noticeSentOn === null ? null : formatDay(row.noticeSentOn, 'th', 'long'),
     to: 'กรรมการทุกท่าน',
     enclosure: 'ระเบียบวาระการประชุมและเอกสารประกอบ จำนวน 1 ชุด',
-    document: shownDocument(document),
+    document: toDocumentView(document),
     opening: document.opening,
-    resolved: isRecalled(row) ? [smallerQuorum] : [],
+    resolved: isReconvenedInvitation(row) ? [reducedQuorumText] : [],
     asked: [document.closing],
-    responsibleUnit: secretariatOf(row.committeeName),
+    responsibleUnit: formatSecretariatName(row.committeeName),
     signer: `เลขานุการ${committee}`,
   }
 }
@@ -118,7 +118,7 @@ function invitationSheet(row: MeetingRow, office: string, secrecy: string | null
  * Whether the meeting is reconvened after lacking a quorum. Such a meeting needs only a third of the members, but only
  * if the invitation says so (MT-02).
  */
-const isRecalled = (row: MeetingRow): boolean => recalledOf(row.state === 'draft' ? {...row, recallStated: 1} : row)
+const isReconvenedInvitation = (row: MeetingRow): boolean => hasReducedQuorum(row.state === 'draft' ? {...row, recallStated: 1} : row)
 
-const smallerQuorum =
+const reducedQuorumText =
   'การประชุมครั้งนี้เป็นการเรียกประชุมใหม่เพราะครั้งก่อนไม่ครบองค์ประชุม หากมีกรรมการมาประชุมไม่น้อยกว่าหนึ่งในสามของจำนวนกรรมการทั้งหมด ให้ถือเป็นองค์ประชุม ตามมาตรา 79 วรรคสอง แห่งพระราชบัญญัติวิธีปฏิบัติราชการทางปกครอง พ.ศ. 2539'

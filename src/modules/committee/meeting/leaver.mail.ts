@@ -1,35 +1,35 @@
 // The release email, which notifies an invited member whose seat ends before the meeting that they need not attend.
 import {type Deps, type Reader, translator} from '#core'
-import {deliveriesOf, dispatchPath, type Outgoing} from '#services/dispatch'
-import {hasMail} from '#services/mail'
+import {listRecordDeliveries, dispatchPath, type OutgoingDocument} from '#services/dispatch'
+import {isMailEnabled} from '#services/mail'
 import type {ReadTasks, Task} from '#services/tasks'
-import {personOf} from '../agenda/recusal.ts'
-import {documentHead} from './agenda.paper.ts'
-import {meetingEntry} from './meeting.calendar.ts'
+import {seatPersonId} from '../agenda/recusal.ts'
+import {buildMeetingHeading} from './agenda.paper.ts'
+import {findMeetingCalendarEntry} from './meeting.calendar.ts'
 import type {MeetingRow} from './meeting.store.ts'
-import {isInquiry, meetingPath, meetingSubject} from './meeting.ts'
+import {isInquiryCommittee, meetingPath, meetingSubject} from './meeting.ts'
 import {meetingName} from './meeting-reading.ts'
-import {mailsOfComingMeetings, seatsOn} from './seat.store.ts'
+import {listUpcomingMeetingMails, listSeatsOnDate} from './seat.store.ts'
 
-export const releasePaper = 'release'
+export const releaseMailName = 'release'
 
 const thai = translator('th')
 
 type Leaver = {name: string; accountId: string | null}
 
-const mailsOf = (db: Reader, id: string) => deliveriesOf(db, {subject: meetingSubject, id})
+const listMeetingMails = (db: Reader, id: string) => listRecordDeliveries(db, {subject: meetingSubject, id})
 
 /**
  * Lists the people who had a seat when the notice was sent, or were emailed the invitation, but have no seat on the
  * meeting's date.
  */
-export async function leaversOf(db: Reader, {id, committeeId, noticeSentOn, heldOn}: MeetingRow): Promise<Leaver[]> {
+export async function listDepartedInvitees(db: Reader, {id, committeeId, noticeSentOn, heldOn}: MeetingRow): Promise<Leaver[]> {
   if (noticeSentOn === null) return []
-  const seats = await seatsOn(db, committeeId, heldOn)
-  const called = (await seatsOn(db, committeeId, noticeSentOn)).filter(
-    (before) => !seats.some((seat) => personOf(seat) === personOf(before)),
+  const seats = await listSeatsOnDate(db, committeeId, heldOn)
+  const called = (await listSeatsOnDate(db, committeeId, noticeSentOn)).filter(
+    (before) => !seats.some((seat) => seatPersonId(seat) === seatPersonId(before)),
   )
-  const mailed = (await mailsOf(db, id)).flatMap(({paper, state, accountId, recipient: name}) =>
+  const mailed = (await listMeetingMails(db, id)).flatMap(({paper, state, accountId, recipient: name}) =>
     paper === 'invitation' && state !== 'withdrawn' && accountId !== null ? [{name, accountId}] : [],
   )
   // A member without an active account can be matched to a later term, or to an email, only by name.
@@ -44,9 +44,9 @@ export async function leaversOf(db: Reader, {id, committeeId, noticeSentOn, held
  * higher, and the meeting's version does not change when a seat does. So each release email adds two: one for itself,
  * and one for an invitation that may follow.
  */
-export async function mailedEntry(db: Reader, id: string) {
-  const entry = await meetingEntry(db, id)
-  const releases = (await mailsOf(db, id)).filter(({paper}) => paper === releasePaper).length
+export async function buildMailCalendarEntry(db: Reader, id: string) {
+  const entry = await findMeetingCalendarEntry(db, id)
+  const releases = (await listMeetingMails(db, id)).filter(({paper}) => paper === releaseMailName).length
   return entry && {...entry, sequence: (entry.sequence ?? 0) + 2 * releases}
 }
 
@@ -54,13 +54,13 @@ export async function mailedEntry(db: Reader, id: string) {
  * Builds the email that tells former members they need not attend, or null if there are none. It contains no more than
  * the calendar entry they already have, so their permissions are not checked.
  */
-export async function releaseOf({db}: Deps, row: MeetingRow): Promise<Outgoing | null> {
+export async function buildReleaseMail({db}: Deps, row: MeetingRow): Promise<OutgoingDocument | null> {
   if (row.state !== 'called' && row.state !== 'cancelled') return null
-  const leavers = await leaversOf(db, row)
+  const leavers = await listDepartedInvitees(db, row)
   if (leavers.length === 0) return null
   const label = thai('seatEnd.paper')
   return {
-    name: releasePaper,
+    name: releaseMailName,
     label,
     edition: 1,
     unitId: row.unitId,
@@ -68,15 +68,15 @@ export async function releaseOf({db}: Deps, row: MeetingRow): Promise<Outgoing |
     help: 'seatEnd.help',
     recipients: async () => leavers,
     async contentFor() {
-      const entry = await mailedEntry(db, row.id)
+      const entry = await buildMailCalendarEntry(db, row.id)
       if (!entry) return null
       const {note: _, ...bare} = entry
       return {
-        subject: isInquiry(row) ? label : `${label} ${meetingName(row, thai)}`,
-        text: `${documentHead(row).when}\n${thai('seatEnd.text')}`,
+        subject: isInquiryCommittee(row) ? label : `${label} ${meetingName(row, thai)}`,
+        text: `${buildMeetingHeading(row).when}\n${thai('seatEnd.text')}`,
         enclosures: [],
         entry: {...bare, status: 'cancelled', sequence: entry.sequence + 1},
-        discreet: isInquiry(row),
+        discreet: isInquiryCommittee(row),
       }
     },
   }
@@ -86,26 +86,26 @@ export async function releaseOf({db}: Deps, row: MeetingRow): Promise<Outgoing |
  * Lists tasks that ask the secretary to tell a former member not to attend, or to resend the invitation if that
  * member's seat was restored afterwards.
  */
-export const leaverTasks: ReadTasks = async (deps, {ability}) => {
-  if (!hasMail(deps)) return []
-  const mails = await mailsOfComingMeetings(deps.db, ability, deps.clock.today())
+export const departedInviteeTasks: ReadTasks = async (deps, {ability}) => {
+  if (!isMailEnabled(deps)) return []
+  const mails = await listUpcomingMeetingMails(deps.db, ability, deps.clock.today())
   const tasks: Task[] = []
   for (const [id, own] of Map.groupBy(mails, (mail) => mail.id)) {
     const [row] = own
     if (!row) continue
     const {committee, number, year} = row
-    const seated = new Set((await seatsOn(deps.db, row.committeeId, row.heldOn)).map(({accountId}) => accountId))
+    const seated = new Set((await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)).map(({accountId}) => accountId))
     const last = new Map(own.map(({accountId, paper}) => [accountId, paper]))
     const due = [...last].flatMap(([accountId, paper]) => {
-      if (paper === releasePaper) return seated.has(accountId) && row.state === 'called' ? ['invitation'] : []
-      return paper === 'invitation' && !seated.has(accountId) ? [releasePaper] : []
+      if (paper === releaseMailName) return seated.has(accountId) && row.state === 'called' ? ['invitation'] : []
+      return paper === 'invitation' && !seated.has(accountId) ? [releaseMailName] : []
     })
     for (const paper of new Set(due))
       tasks.push({
         label: {key: `seatEnd.task.${paper}`},
         about: {key: 'meeting.named', values: {committee, number, year}},
         href: dispatchPath({subject: meetingSubject, id}, paper),
-        unlisted: isInquiry(row),
+        unlisted: isInquiryCommittee(row),
       })
   }
   return tasks

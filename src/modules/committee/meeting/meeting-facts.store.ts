@@ -1,12 +1,12 @@
 // Batch queries for the facts about meetings that the compliance rules check.
 import {sql} from 'kysely'
-import {type Batch, inBatches, type Reader, type Recorded, readBatch} from '#core'
+import {type RecordBatch, inBatches, type Reader, type RecordedEvent, readBatch} from '#core'
 
 /**
  * Lists meetings that were held, with their committee and minutes. A reconvened meeting also has the date of the
  * meeting that lacked a quorum.
  */
-export function heldMeetings(db: Reader, which: Batch) {
+export function listHeldMeetings(db: Reader, which: RecordBatch) {
   const query = db
     .selectFrom('meeting')
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
@@ -26,10 +26,10 @@ export function heldMeetings(db: Reader, which: Batch) {
   return readBatch(query, 'meeting.id', which)
 }
 
-export type HeldMeeting = Awaited<ReturnType<typeof heldMeetings>>[number]
+export type HeldMeeting = Awaited<ReturnType<typeof listHeldMeetings>>[number]
 
 /** Lists the dates of the given committees' past and planned meetings, earliest first. */
-export const daysOfMeetings = (db: Reader, committeeIds: string[]) =>
+export const listMeetingDates = (db: Reader, committeeIds: string[]) =>
   committeeIds.length === 0
     ? Promise.resolve([])
     : db
@@ -42,7 +42,7 @@ export const daysOfMeetings = (db: Reader, committeeIds: string[]) =>
         .execute()
 
 /** For each meeting, the members who came or gave a reason for their absence. */
-export async function accountedFor(db: Reader, meetingIds: string[]): Promise<Map<string, Set<string>>> {
+export async function loadPresentOrExcusedMembers(db: Reader, meetingIds: string[]): Promise<Map<string, Set<string>>> {
   const found = new Map<string, Set<string>>()
   await inBatches(meetingIds, async (batch) => {
     const came = await db
@@ -74,7 +74,7 @@ export async function accountedFor(db: Reader, meetingIds: string[]): Promise<Ma
 }
 
 /** Events that change whether or when a meeting takes place. */
-const datings = ['planned', 'changed', 'postponed', 'cancelled', 'failed', 'ended', 'copied'].map(
+const schedulingEventTypes = ['planned', 'changed', 'postponed', 'cancelled', 'failed', 'ended', 'copied'].map(
   (verb) => `committee.meeting.${verb}`,
 )
 
@@ -82,10 +82,10 @@ const datings = ['planned', 'changed', 'postponed', 'cancelled', 'failed', 'ende
  * Returns the IDs of the meetings whose compliance facts the events affect, by changing their minutes or the following
  * meeting.
  */
-export async function meetingsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
-  const idsOf = (found: readonly Recorded[]) => [...new Set(found.map(({subjectId}) => subjectId))]
+export async function findAffectedMeetingIds(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
+  const idsOf = (found: readonly RecordedEvent[]) => [...new Set(found.map(({subjectId}) => subjectId))]
   const minutes = idsOf(events.filter(({subject}) => subject === 'Minutes'))
-  const meetings = idsOf(events.filter(({type}) => datings.includes(type)))
+  const meetings = idsOf(events.filter(({type}) => schedulingEventTypes.includes(type)))
   const ofMinutes =
     minutes.length === 0 ? [] : await db.selectFrom('minutes').select('meetingId').where('id', 'in', minutes).execute()
   const before =

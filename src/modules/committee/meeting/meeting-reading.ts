@@ -6,17 +6,17 @@ import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 
 /** Loads the meeting whose ID is in the URL. Throws not-found unless the user may see it. */
-export async function meetingOf(ctx: Ctx, deps: Pick<Deps, 'db'>): Promise<MeetingRow> {
+export async function requireVisibleMeeting(ctx: Ctx, deps: Pick<Deps, 'db'>): Promise<MeetingRow> {
   return orNotFound(await visibleMeeting(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-export const mayEdit = (row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>): boolean =>
+export const canEditMeeting = (row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>): boolean =>
   can(ability, 'edit', meetingSubject, row)
 
 /** Loads the meeting whose ID is in the URL, and requires permission to edit it. */
-export async function editableMeetingOf(ctx: Ctx, deps: Pick<Deps, 'db'>): Promise<MeetingRow> {
-  const row = await meetingOf(ctx, deps)
-  if (!mayEdit(row, ctx.state.caller)) throw forbidden()
+export async function requireEditableMeeting(ctx: Ctx, deps: Pick<Deps, 'db'>): Promise<MeetingRow> {
+  const row = await requireVisibleMeeting(ctx, deps)
+  if (!canEditMeeting(row, ctx.state.caller)) throw forbidden()
   return row
 }
 
@@ -31,5 +31,5 @@ export const meetingCrumbs = (row: MeetingRow, t: Translate) => [
 export const seatOptions = (seats: readonly {id: string; name: string}[]): Option[] =>
   seats.map(({id, name}) => ({value: id, label: name}))
 
-export const idIn = (value: unknown): string | null =>
+export const parseOptionalId = (value: unknown): string | null =>
   typeof value === 'string' && idPattern.test(value) ? value : null

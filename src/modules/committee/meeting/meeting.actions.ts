@@ -1,15 +1,15 @@
 import {can, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
-import {leftUndecided} from '../agenda/agenda-item.store.ts'
-import {carryOver} from '../agenda/carry-over.ts'
-import {addConfirmations} from '../agenda/confirmation-item.ts'
+import {listDeferredAgendaItems} from '../agenda/agenda-item.store.ts'
+import {carryOverAgendaItems} from '../agenda/carry-over.ts'
+import {addMinutesConfirmations} from '../agenda/confirmation-item.ts'
 import type {MeetingTable} from '../tables.ts'
 import type {MeetingInput, NewMeetingInput} from './meeting.fields.ts'
-import {lastNumber, lockedCommittee, meetingNumbered, meetings} from './meeting.store.ts'
-import {isOver, meetingYearOf} from './meeting.ts'
+import {findLastMeetingNumber, lockCommitteeRow, findMeetingByNumber, meetings} from './meeting.store.ts'
+import {isMeetingOver, meetingYearOf} from './meeting.ts'
 
 /** The columns that say whether and how a meeting is held through electronic media. */
-export const electronicColumns = ({
+export const electronicMeetingColumns = ({
   electronic,
   controls,
   link,
@@ -22,17 +22,17 @@ export const electronicColumns = ({
 /**
  * Rejects a link on a meeting that is not marked as electronic. Without this check, the link would be dropped silently.
  */
-export const linkProblems = ({electronic, link}: Pick<MeetingInput, 'electronic' | 'link'>): Problem[] =>
+export const validateMeetingLink = ({electronic, link}: Pick<MeetingInput, 'electronic' | 'link'>): Problem[] =>
   link && !electronic ? [{field: 'link', message: {key: 'meeting.problem.linkNotElectronic'}}] : []
 
-const placed = (input: MeetingInput) => ({
+const timeAndPlaceColumns = (input: MeetingInput) => ({
   heldOn: input.heldOn,
   startsAt: input.startsAt,
   place: input.place,
-  ...electronicColumns(input),
+  ...electronicMeetingColumns(input),
 })
 
-export const placeProblems = ({place, electronic}: Pick<MeetingInput, 'place' | 'electronic'>): Problem[] =>
+export const validateMeetingPlace = ({place, electronic}: Pick<MeetingInput, 'place' | 'electronic'>): Problem[] =>
   place === null && !electronic ? [{field: 'place', message: {key: 'meeting.problem.noPlace'}}] : []
 
 /**
@@ -41,28 +41,28 @@ export const placeProblems = ({place, electronic}: Pick<MeetingInput, 'place' | 
  * @returns the ID of the meeting
  */
 export async function planMeeting(tx: Tx, input: NewMeetingInput): Promise<string> {
-  const committee = input.committeeId === null ? undefined : await lockedCommittee(tx.db, input.committeeId)
+  const committee = input.committeeId === null ? undefined : await lockCommitteeRow(tx.db, input.committeeId)
   if (!committee || !can(tx.ability, 'edit', 'Committee', committee))
     throw invalidField('committeeId', 'form.choiceRequired')
   if (committee.closedOn !== null && committee.closedOn <= input.heldOn)
     throw invalidField('heldOn', 'meeting.problem.committeeClosed', {day: committee.closedOn})
-  const failed = input.recallOf === null ? null : await failedMeeting(tx, input.recallOf, committee.id)
-  const problems = [...placeProblems(input), ...linkProblems(input)]
+  const failed = input.recallOf === null ? null : await requireFailedMeeting(tx, input.recallOf, committee.id)
+  const problems = [...validateMeetingPlace(input), ...validateMeetingLink(input)]
   if (failed && input.heldOn <= failed.heldOn)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.beforeFailed', values: {day: failed.heldOn}}})
   const year = meetingYearOf(input.heldOn)
-  const number = input.number ?? (await lastNumber(tx.db, committee.id, year)) + 1
-  if (await meetingNumbered(tx.db, committee.id, year, number))
+  const number = input.number ?? (await findLastMeetingNumber(tx.db, committee.id, year)) + 1
+  if (await findMeetingByNumber(tx.db, committee.id, year, number))
     problems.push({field: 'number', message: {key: 'meeting.problem.numberTaken', values: {number, year}}})
   if (problems.length > 0) throw invalid(problems)
   const {id: committeeId, unitId} = committee
-  const planned = {committeeId, unitId, number, year, ...placed(input), state: 'draft', recallOf: failed?.id} as const
+  const planned = {committeeId, unitId, number, year, ...timeAndPlaceColumns(input), state: 'draft', recallOf: failed?.id} as const
   const id = await meetings.add(tx, null, {...planned, announcedBefore: 0, recallStated: 0}, 'planned')
-  await firstItems(tx, await meetings.locked(tx, id, null))
+  await addInitialAgendaItems(tx, await meetings.locked(tx, id, null))
   return id
 }
 
-async function failedMeeting(tx: Tx, id: string, committeeId: string): Promise<MeetingTable> {
+async function requireFailedMeeting(tx: Tx, id: string, committeeId: string): Promise<MeetingTable> {
   const row = await meetings.one(tx.db, tx.ability, id)
   if (row?.committeeId !== committeeId || row.state !== 'failed')
     throw invalidField('recallOf', 'meeting.problem.notFailed')
@@ -70,9 +70,9 @@ async function failedMeeting(tx: Tx, id: string, committeeId: string): Promise<M
 }
 
 /** Puts unconfirmed minutes and the undecided items on a new agenda. */
-async function firstItems(tx: Tx, row: MeetingTable): Promise<void> {
-  await addConfirmations(tx, row)
-  await carryOver(tx, row, await leftUndecided(tx.db, row.committeeId, row.heldOn))
+async function addInitialAgendaItems(tx: Tx, row: MeetingTable): Promise<void> {
+  await addMinutesConfirmations(tx, row)
+  await carryOverAgendaItems(tx, row, await listDeferredAgendaItems(tx.db, row.committeeId, row.heldOn))
 }
 
 /**
@@ -82,25 +82,25 @@ async function firstItems(tx: Tx, row: MeetingTable): Promise<void> {
 export async function changeMeeting(tx: Tx, id: string, input: MeetingInput & {version: number}): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
-  const problems = [...placeProblems(input), ...linkProblems(input)]
+  const problems = [...validateMeetingPlace(input), ...validateMeetingLink(input)]
   const year = meetingYearOf(input.heldOn)
   const typed = input.number ?? row.number
   // A meeting that moves to another year gets that year's next number, unless the user entered a new number.
   const number =
-    year !== row.year && typed === row.number ? (await lastNumber(tx.db, row.committeeId, year)) + 1 : typed
-  const other = await meetingNumbered(tx.db, row.committeeId, year, number)
+    year !== row.year && typed === row.number ? (await findLastMeetingNumber(tx.db, row.committeeId, year)) + 1 : typed
+  const other = await findMeetingByNumber(tx.db, row.committeeId, year, number)
   if (other && other.id !== id)
     problems.push({field: 'number', message: {key: 'meeting.problem.numberTaken', values: {number, year}}})
   if (problems.length > 0) throw invalid(problems)
-  await meetings.change(tx, row, {...placed(input), number, year})
+  await meetings.change(tx, row, {...timeAndPlaceColumns(input), number, year})
 }
 
-type MeetingValues = {reason: string; version: number}
+type CancellationInput = {reason: string; version: number}
 
 /** Cancels a meeting that has not begun. Its agenda items wait for the next meeting. */
-export async function cancelMeeting(tx: Tx, id: string, {reason, version}: MeetingValues): Promise<MeetingTable> {
+export async function cancelMeeting(tx: Tx, id: string, {reason, version}: CancellationInput): Promise<MeetingTable> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', version)
-  if (isOver(row)) throw conflict('meeting.problem.over')
+  if (isMeetingOver(row)) throw conflict('meeting.problem.over')
   if (row.state === 'open') throw conflict('meeting.problem.goingOn')
   await meetings.change(tx, row, {state: 'cancelled', endedReason: reason}, 'cancelled', {reason})
   return row

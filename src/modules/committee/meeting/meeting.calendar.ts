@@ -1,12 +1,12 @@
 // Calendar entries for meetings. An entry never includes the agenda, and the entry of an inquiry committee shows only
 // the date and time.
 import {type Caller, can, canSome, type Deps, type Reader} from '#core'
-import type {CalendarEntry, Days} from '#services/calendar'
+import type {CalendarEntry, CalendarRange} from '#services/calendar'
 import {type MeetingRow, meetingById, meetingsBetween} from './meeting.store.ts'
-import {isInquiry, meetingPath, meetingSubject} from './meeting.ts'
-import {seatsOn} from './seat.store.ts'
+import {isInquiryCommittee, meetingPath, meetingSubject} from './meeting.ts'
+import {listSeatsOnDate} from './seat.store.ts'
 
-function entryOf(row: MeetingRow): CalendarEntry {
+function toCalendarEntry(row: MeetingRow): CalendarEntry {
   const {id, committeeName: committee, number, year, heldOn: day, startsAt, state} = row
   const entry: CalendarEntry = {
     key: `meeting-${id}`,
@@ -20,7 +20,7 @@ function entryOf(row: MeetingRow): CalendarEntry {
     ...(state === 'draft' && {status: 'tentative'}),
     ...(state === 'cancelled' && {status: 'cancelled'}),
   }
-  if (isInquiry(row)) return entry
+  if (isInquiryCommittee(row)) return entry
   entry.label = {key: 'calendar.meeting.label', values: {committee, number, year}}
   // The place of an electronic meeting is hidden, because it may contain the link and passcode that admit anyone.
   if (row.electronic === 1) entry.place = {key: 'calendar.meeting.electronic'}
@@ -32,23 +32,23 @@ function entryOf(row: MeetingRow): CalendarEntry {
  * Whether the user is no longer expected at the meeting, because their seat ends before its date. They can still read
  * the meeting until the seat ends.
  */
-async function isReleased(db: Reader, {ability, actor}: Caller, row: MeetingRow): Promise<boolean> {
+async function isNoLongerExpected(db: Reader, {ability, actor}: Caller, row: MeetingRow): Promise<boolean> {
   if (row.state !== 'called' || can(ability, 'edit', meetingSubject, row)) return false
-  return !(await seatsOn(db, row.committeeId, row.heldOn)).some(({accountId}) => accountId === actor.accountId)
+  return !(await listSeatsOnDate(db, row.committeeId, row.heldOn)).some(({accountId}) => accountId === actor.accountId)
 }
 
-export async function meetingEntries({db}: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]> {
+export async function listMeetingCalendarEntries({db}: Deps, caller: Caller, days: CalendarRange): Promise<CalendarEntry[]> {
   const {ability} = caller
   if (!canSome(ability, 'read', meetingSubject)) return []
   const rows = await meetingsBetween(db, ability, days)
   const entries: CalendarEntry[] = []
   for (const row of rows.filter(({state, noticeSentOn}) => state === 'draft' || noticeSentOn !== null))
-    entries.push(entryOf((await isReleased(db, caller, row)) ? {...row, state: 'cancelled'} : row))
+    entries.push(toCalendarEntry((await isNoLongerExpected(db, caller, row)) ? {...row, state: 'cancelled'} : row))
   return entries
 }
 
 /** Loads a meeting's calendar entry without a permission check, for the committee's own emails to invitees. */
-export async function meetingEntry(db: Reader, id: string): Promise<CalendarEntry | undefined> {
+export async function findMeetingCalendarEntry(db: Reader, id: string): Promise<CalendarEntry | undefined> {
   const row = await meetingById(db, id)
-  return row && entryOf(row)
+  return row && toCalendarEntry(row)
 }

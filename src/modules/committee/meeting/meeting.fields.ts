@@ -1,11 +1,11 @@
 // The fields of a meeting's forms.
 import {z} from 'zod'
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {optionalText} from '#web/fields'
-import {answers, electronicControls, hour} from './meeting.ts'
+import {meetingReplyAnswers, electronicControls, clockTimeSchema} from './meeting.ts'
 
 const hourAndPlace = {
-  startsAt: field.custom({kind: 'text', help: 'meeting.field.startsAtHelp', width: 'short', max: 20}, hour),
+  startsAt: field.custom({kind: 'text', help: 'meeting.field.startsAtHelp', width: 'short', max: 20}, clockTimeSchema),
   place: field.text(240, {help: 'meeting.field.placeHelp', optional: true}),
 }
 
@@ -41,14 +41,14 @@ export const newMeetingFields = {
 }
 export type NewMeetingInput = MeetingInput & Pick<Input<typeof newMeetingFields>, 'committeeId' | 'recallOf'>
 
-export const noticeFields = {
+export const meetingNoticeFields = {
   letter: field.text(120, {help: 'meeting.field.letterHelp'}),
   sentOn: field.actDay(),
   announcedBefore: field.checkbox(),
   urgentReason,
   recallStated: field.checkbox({help: 'meeting.field.recallStatedHelp'}),
 }
-export type NoticeInput = Versioned<typeof noticeFields>
+export type MeetingNoticeInput = VersionedInput<typeof meetingNoticeFields>
 
 export const postponementFields = {
   heldOn: field.plannedDay({label: 'meeting.field.postponedTo'}),
@@ -62,10 +62,10 @@ export const postponementFields = {
   sentOn: field.actDay({label: 'meeting.field.postponeSentOn'}),
   urgentReason,
 }
-export type PostponementInput = Versioned<typeof postponementFields>
+export type PostponementInput = VersionedInput<typeof postponementFields>
 
-export const replyFields = {
-  answer: field.radios(answers, 'meeting.answer'),
+export const meetingReplyFields = {
+  answer: field.radios(meetingReplyAnswers, 'meeting.answer'),
   reason: field.textarea(2000, {
     help: 'meeting.field.reasonHelp',
     neededWhen: 'meeting.field.reasonNeeded',
@@ -74,7 +74,7 @@ export const replyFields = {
   }),
   substitute: field.text(240, {optional: true, shownIf: {field: 'answer', is: ['substitute']}}),
 }
-export type ReplyInput = Input<typeof replyFields>
+export type MeetingReplyInput = Input<typeof meetingReplyFields>
 
 const ifMannerElectronic = {field: 'manner', is: ['electronic']}
 

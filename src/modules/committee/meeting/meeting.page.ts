@@ -1,29 +1,29 @@
-import {type History, historyModel} from '#services/history'
-import {linePath} from '#services/notifications'
+import {type RecordTimeline, historyModel} from '#services/history'
+import {lineMessagePath} from '#services/notifications'
 import {formatDay} from '#thai'
-import {callout, fact, type PageReader, type Panel, type PersonalReader, stagesOf} from '#web'
-import {agendaOf} from '../agenda/agenda.page.ts'
-import type {ChangesNotice} from '../agenda/agenda-change.page.ts'
-import {changeMessage, changePath} from '../agenda/agenda-change.ts'
-import {itemPath} from '../agenda/agenda-item.ts'
-import {copiesNotice} from '../agenda/item-copy.page.ts'
-import type {CopyOut} from '../agenda/item-copy.store.ts'
+import {callout, fact, type PageReader, type Panel, type PersonalReader, buildStageProgress} from '#web'
+import {buildAgendaSections} from '../agenda/agenda.page.ts'
+import type {AgendaChangesNotice} from '../agenda/agenda-change.page.ts'
+import {agendaChangeMessage, changedAgendaItemPath} from '../agenda/agenda-change.ts'
+import {agendaItemPath} from '../agenda/agenda-item.ts'
+import {unreturnedCopiesNotice} from '../agenda/item-copy.page.ts'
+import type {UnreturnedCopy} from '../agenda/item-copy.store.ts'
 import {goToPageForm} from '../agenda/pack-page.ts'
-import {kindOn} from '../committee/committee-kind.ts'
+import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {packPath} from '../pack/pack.ts'
-import {hasProceedings, isTypedLater, proceedingsPath} from '../proceedings/proceedings.ts'
+import {canRecordProceedings, isPastAndUnrecorded, proceedingsPath} from '../proceedings/proceedings.ts'
 import type {MeetingReplyTable, MeetingTable, MinutesTable} from '../tables.ts'
-import {isFromPaper, isOver, lastNoticeDay, lastRecallDay, meetingPath, meetingsPath, roomPath} from './meeting.ts'
+import {isMeetingFromPaper, isMeetingOver, lastNoticeDay, lastReconveningDate, meetingPath, meetingsPath, roomPath} from './meeting.ts'
 import type {MeetingFile} from './meeting-file.ts'
-import {mayEdit, meetingCrumbs, meetingName} from './meeting-reading.ts'
+import {canEditMeeting, meetingCrumbs, meetingName} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
-import {nowOf} from './now.page.ts'
-import {press} from './press.ts'
+import {buildLiveStatus} from './now.page.ts'
+import {instantButton} from './press.ts'
 import type {Seat} from './seat.store.ts'
 
 /** The stages of a meeting, from its preparation to its confirmed minutes. */
-const path = ['draft', 'called', 'open', 'ended', 'confirmed']
+const stageSequence = ['draft', 'called', 'open', 'ended', 'confirmed']
 
 /**
  * Builds the progress indicator of a meeting.
@@ -39,7 +39,7 @@ function meetingStages(
     open: heldOn,
     confirmed: minutes?.confirmedOn,
   }
-  return stagesOf(path, minutes?.state === 'confirmed' ? 'confirmed' : state, (stage) => {
+  return buildStageProgress(stageSequence, minutes?.state === 'confirmed' ? 'confirmed' : state, (stage) => {
     const day = days[stage]
     return {label: t(`meeting.stage.${stage}`), on: day ? formatDay(day, lang, 'short') : null}
   })
@@ -52,12 +52,12 @@ type MeetingPageData = {
   /** Earlier minutes that items of this meeting were to confirm. */
   unconfirmed: readonly MinutesTable[]
   /** Copies of secret papers that were not returned after the meeting. */
-  out: readonly CopyOut[]
+  out: readonly UnreturnedCopy[]
   /** Links to earlier minutes that are missing from the meeting pack. */
   unsent: {text: string; href: string}[]
-  unseen: ChangesNotice
+  unseen: AgendaChangesNotice
   panels: Panel[]
-  history: History
+  history: RecordTimeline
 }
 
 const answerTones = {attends: 'good', cannot: 'attention', substitute: 'info'} as const
@@ -69,20 +69,20 @@ export function meetingPage(
   const {row, seats, replies, changes} = file
   const {t} = reader
   const {accountId} = reader.actor
-  const canEdit = mayEdit(row, reader)
+  const canEdit = canEditMeeting(row, reader)
   const path = meetingPath(row.id)
   const own = seats.find((seat) => accountId !== null && seat.accountId === accountId)
   const isCalled = row.state === 'called'
-  const isPast = isFromPaper(row)
+  const isPast = isMeetingFromPaper(row)
   const wasInRoom = row.state === 'ended' && !isPast
   const came = new Set(file.stays.map(({memberId}) => memberId))
   // After the meeting, only reasons for absence can still be recorded.
-  const asksFor = ({id, counts}: Seat) => canEdit && counts && (isCalled || (wasInRoom && !came.has(id)))
-  const asks = {address: path, label: isCalled ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
+  const canRecordReply = ({id, counts}: Seat) => canEdit && counts && (isCalled || (wasInRoom && !came.has(id)))
+  const replyLink = {address: path, label: isCalled ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
   const begins = canEdit && wasInRoom && minutes === null
   const first = firstItemToRead(file)
   // Before the meeting, the main action of a member is to read the agenda.
-  const readAction = first && isCalled && !canEdit ? {href: itemPath(first), label: t('pack.read'), icon: 'eye'} : null
+  const readAction = first && isCalled && !canEdit ? {href: agendaItemPath(first), label: t('pack.read'), icon: 'eye'} : null
   const crumbs = meetingCrumbs(row, t)
   return {
     title: meetingName(row, t),
@@ -93,30 +93,30 @@ export function meetingPage(
       : t('meeting.when', {day: row.heldOn, hour: row.startsAt, place: row.place ?? t('meeting.online')}),
     stages: isPast ? null : meetingStages(row, minutes, reader),
     notices: [
-      ...noticesOf(file, canEdit, reader),
+      ...buildNotices(file, canEdit, reader),
       ...(unsent.length > 0 ? [{tone: 'attention', title: null, text: null, items: unsent}] : []),
       ...(begins ? [callout('info', t('minutes.begin.what'))] : []),
-      ...(out.length > 0 ? [copiesNotice(out, t)] : []),
+      ...(out.length > 0 ? [unreturnedCopiesNotice(out, t)] : []),
     ],
     main: minutes
       ? {href: minutesPath(row.id), label: t('minutes.link'), icon: 'file'}
       : canEdit
         ? mainAction(row, path, reader)
         : readAction,
-    begin: begins ? press({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
-    menu: isPast ? pastMenu(path, canEdit, t) : menuOf(row, path, canEdit, minutes?.state !== 'confirmed', reader),
-    now: row.state === 'open' ? nowOf(file, reader) : null,
-    reply: own?.counts && isCalled ? replyOf(own, replies, row, readAction === null, t) : null,
+    begin: begins ? instantButton({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
+    menu: isPast ? buildPaperMeetingMenu(path, canEdit, t) : buildMenu(row, path, canEdit, minutes?.state !== 'confirmed', reader),
+    now: row.state === 'open' ? buildLiveStatus(file, reader) : null,
+    reply: own?.counts && isCalled ? buildReplyButtons(own, replies, row, readAction === null, t) : null,
     changes: changes.map((change) => {
-      const {key, values} = changeMessage(change)
-      return {what: t(key, values), href: changePath(change), at: change.recordedAt}
+      const {key, values} = agendaChangeMessage(change)
+      return {what: t(key, values), href: changedAgendaItemPath(change), at: change.recordedAt}
     }),
     unseen,
-    reading: first && !isPast ? {first: itemPath(first), pack: packPath(row.id), isMain: readAction !== null} : null,
+    reading: first && !isPast ? {first: agendaItemPath(first), pack: packPath(row.id), isMain: readAction !== null} : null,
     goToPage: goToPageForm(row.id, file.pageLabels),
-    agenda: agendaOf(file, unconfirmed, canEdit, reader),
-    facts: factsOf(file, reader),
-    members: seats.map((seat) => memberOf(seat, replies, asksFor(seat) ? asks : null, t)),
+    agenda: buildAgendaSections(file, unconfirmed, canEdit, reader),
+    facts: buildMeetingDetails(file, reader),
+    members: seats.map((seat) => buildMemberRow(seat, replies, canRecordReply(seat) ? replyLink : null, t)),
     panels,
     ...historyModel(history),
   }
@@ -132,7 +132,7 @@ function firstItemToRead({items, files, minutesLinks}: MeetingFile) {
   return withContent ?? current[0]
 }
 
-function factsOf({row}: MeetingFile, {t}: PersonalReader) {
+function buildMeetingDetails({row}: MeetingFile, {t}: PersonalReader) {
   const day = (of: string | null) => (of === null ? null : t('meeting.onDay', {day: of}))
   return [
     fact(
@@ -140,14 +140,14 @@ function factsOf({row}: MeetingFile, {t}: PersonalReader) {
       t(row.startsAt ? 'meeting.atHour' : 'meeting.onDay', {day: row.heldOn, hour: row.startsAt}),
     ),
     fact(t('meeting.field.place'), row.place, {note: row.electronic === 1 ? t('meeting.online') : null}),
-    ...(row.link && !isOver(row) ? [fact(t('meeting.field.link'), t('meeting.join'), {href: row.link})] : []),
-    ...(isFromPaper(row) ? [] : [fact(t('meeting.field.sentOn'), day(row.noticeSentOn), {note: row.noticeLetter})]),
+    ...(row.link && !isMeetingOver(row) ? [fact(t('meeting.field.link'), t('meeting.join'), {href: row.link})] : []),
+    ...(isMeetingFromPaper(row) ? [] : [fact(t('meeting.field.sentOn'), day(row.noticeSentOn), {note: row.noticeLetter})]),
     ...(row.urgentReason ? [fact(t('meeting.field.urgentReason'), row.urgentReason)] : []),
   ]
 }
 
-function noticesOf({row}: MeetingFile, canEdit: boolean, {today, t}: PersonalReader) {
-  const law = kindOn(row.committeeKind, row.heldOn)
+function buildNotices({row}: MeetingFile, canEdit: boolean, {today, t}: PersonalReader) {
+  const law = committeeRequirementsOn(row.committeeKind, row.heldOn)
   const notice = (tone: string, title: string, text: string | null) => callout(tone, title, text)
   if (row.secret) return [notice('info', t('pastMeeting.field.secret'), t('pastMeeting.form.secrecy.lead'))]
   if (row.state === 'draft' && canEdit) {
@@ -166,7 +166,7 @@ function noticesOf({row}: MeetingFile, canEdit: boolean, {today, t}: PersonalRea
       notice(
         'attention',
         t('meeting.failed'),
-        t('meeting.recallBy', {last: lastRecallDay(row.heldOn, law), days: law.recallDays}),
+        t('meeting.recallBy', {last: lastReconveningDate(row.heldOn, law), days: law.recallDays}),
       ),
     ]
   if (row.state === 'called' && row.postponedFrom !== null)
@@ -178,17 +178,17 @@ function noticesOf({row}: MeetingFile, canEdit: boolean, {today, t}: PersonalRea
 /** Returns the page's main button, which leads to the secretary's next step. */
 function mainAction(row: MeetingFile['row'], path: string, {today, t}: PersonalReader) {
   const {id, state} = row
-  if (isFromPaper(row))
+  if (isMeetingFromPaper(row))
     return {href: `${path}/resolutions/new`, label: t('pastMeeting.form.resolution.title'), icon: 'plus'}
   if (state === 'draft') return {href: `${path}/notice`, label: t('meeting.notice.title'), icon: 'mail'}
-  if (isTypedLater(row, today)) return {href: proceedingsPath(id), label: t('proceedings.title'), icon: 'pencil'}
+  if (isPastAndUnrecorded(row, today)) return {href: proceedingsPath(id), label: t('proceedings.title'), icon: 'pencil'}
   if (state === 'called' || state === 'open') return {href: roomPath(id), label: t('room.enter'), icon: 'people'}
   if (state === 'failed')
     return {href: `${meetingsPath}/new?recall=${id}`, label: t('meeting.recall.title'), icon: 'calendar'}
   return null
 }
 
-const pastMenu = (path: string, canEdit: boolean, t: PersonalReader['t']) =>
+const buildPaperMeetingMenu = (path: string, canEdit: boolean, t: PersonalReader['t']) =>
   canEdit
     ? [
         {label: t('pastMeeting.form.place.title'), href: `${path}/place`, icon: 'pencil'},
@@ -197,7 +197,7 @@ const pastMenu = (path: string, canEdit: boolean, t: PersonalReader['t']) =>
       ]
     : []
 
-function menuOf(
+function buildMenu(
   row: MeetingFile['row'],
   path: string,
   canEdit: boolean,
@@ -210,11 +210,11 @@ function menuOf(
     ...(canEdit && state !== 'cancelled' ? [entry('meeting.printInvitation', `${path}/invitation`, 'printer')] : []),
     entry('meeting.print', `${path}/print`, 'printer'),
     entry('pack.printNotes', `${path}/notes`, 'printer'),
-    ...(canEdit && !isOver({state}) ? [entry('pack.form.paper.title', `${path}/pack/paper`, 'printer')] : []),
+    ...(canEdit && !isMeetingOver({state}) ? [entry('pack.form.paper.title', `${path}/pack/paper`, 'printer')] : []),
     ...(canEdit && state !== 'cancelled' ? [entry('meeting.printAttendance', `${path}/attendance`, 'printer')] : []),
     ...(canEdit && state === 'draft' ? [entry('meeting.edit.title', `${path}/edit`, 'pencil')] : []),
     ...(canEdit && state === 'ended' ? [entry('room.look', `${path}/room`, 'people')] : []),
-    ...(canEdit && corrects && hasProceedings(row, today) && !isTypedLater(row, today)
+    ...(canEdit && corrects && canRecordProceedings(row, today) && !isPastAndUnrecorded(row, today)
       ? [entry(state === 'ended' ? 'proceedings.correct' : 'proceedings.title', proceedingsPath(id), 'pencil')]
       : []),
     ...(canEdit && corrects && state !== 'draft' ? [entry('correction.number.title', `${path}/number`, 'pencil')] : []),
@@ -224,7 +224,7 @@ function menuOf(
     ...(canEdit && (state === 'failed' || state === 'cancelled')
       ? [entry('correction.reopening.title', `${path}/reopening`, 'history')]
       : []),
-    ...(canEdit && state === 'called' ? [entry('notice.line.other', linePath('meeting', path, heldOn), 'link')] : []),
+    ...(canEdit && state === 'called' ? [entry('notice.line.other', lineMessagePath('meeting', path, heldOn), 'link')] : []),
     ...(canEdit && state === 'called' ? [entry('meeting.correction.title', `${path}/correction`, 'pencil')] : []),
     ...(canEdit && state === 'called' ? [entry('meeting.postpone.title', `${path}/postponement`, 'calendar')] : []),
     ...(canEdit && (state === 'draft' || state === 'called')
@@ -237,7 +237,7 @@ function menuOf(
  * Builds a member's reply buttons. Accepting takes one click, and each other answer opens the form with that answer
  * selected.
  */
-function replyOf(
+function buildReplyButtons(
   seat: Seat,
   replies: readonly MeetingReplyTable[],
   row: MeetingFile['row'],
@@ -246,28 +246,28 @@ function replyOf(
 ) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
   const action = `${meetingPath(row.id)}/members/${seat.id}/reply`
-  const absences = kindOn(row.committeeKind, row.heldOn).substitutes ? ['cannot', 'substitute'] : ['cannot']
+  const absences = committeeRequirementsOn(row.committeeKind, row.heldOn).substitutes ? ['cannot', 'substitute'] : ['cannot']
   return {
     title: reply ? t(`meeting.said.${reply.answer}`) : t('meeting.reply.asked', {day: row.heldOn, hour: row.startsAt}),
     tone: reply ? answerTones[reply.answer] : 'attention',
     attends:
       reply?.answer === 'attends'
         ? null
-        : press({action, label: t('meeting.answer.attends'), hidden: {answer: 'attends'}, main: isMain}, t),
+        : instantButton({action, label: t('meeting.answer.attends'), hidden: {answer: 'attends'}, main: isMain}, t),
     other: action,
     absences: absences.map((answer) => ({label: t(`meeting.answer.${answer}`), href: `${action}?answer=${answer}`})),
   }
 }
 
-type Asks = {address: string; label: string}
+type ReplyLink = {address: string; label: string}
 
-function memberOf(seat: Seat, replies: readonly MeetingReplyTable[], asks: Asks | null, t: PersonalReader['t']) {
+function buildMemberRow(seat: Seat, replies: readonly MeetingReplyTable[], replyLink: ReplyLink | null, t: PersonalReader['t']) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
   return {
     name: seat.name,
     capacity: t(`committee.capacity.${seat.capacity}`),
     badge: reply ? {tone: answerTones[reply.answer], label: t(`meeting.answer.${reply.answer}`)} : null,
     note: reply?.substitute ?? reply?.reason ?? null,
-    answer: asks ? {href: `${asks.address}/members/${seat.id}/reply`, label: t(asks.label)} : null,
+    answer: replyLink ? {href: `${replyLink.address}/members/${seat.id}/reply`, label: t(replyLink.label)} : null,
   }
 }

@@ -6,63 +6,63 @@ import {
   duplicateNumberQuestions,
   originalFields,
   showDocument,
-  showIssued,
+  showIssuedDocument,
   signerNote,
 } from '#services/documents'
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import {arrangeList, listRoutes} from '#services/lists'
-import {type Ctx, correctionForm, done, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show} from '#web'
-import {changesNotice} from '../agenda/agenda-change.page.ts'
-import {visibleItems} from '../agenda/agenda-item.store.ts'
-import {enclosuresNotice, unsentMinutes} from '../agenda/enclosure-check.ts'
-import {copiesOut} from '../agenda/item-copy.store.ts'
-import {kindOn} from '../committee/committee-kind.ts'
+import {type Ctx, correctionForm, redirectAfterChange, field, formGroup, buildTranslatedOptions, loadRecordPanels, type Routes, getPageReader, show} from '#web'
+import {agendaChangesNotice} from '../agenda/agenda-change.page.ts'
+import {listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
+import {enclosuresNotice, listUnsentMinutesLinks} from '../agenda/enclosure-check.ts'
+import {listUnreturnedCopies} from '../agenda/item-copy.store.ts'
+import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {minutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
-import {putOffRest} from '../room/room.actions.ts'
-import {restrictedItems} from '../ties.store.ts'
-import {agenda, agendaReading} from './agenda.paper.ts'
+import {deferUndecidedItems} from '../room/room.actions.ts'
+import {findRestrictedItemIds} from '../ties.store.ts'
+import {agendaTemplate, loadAgendaViewOptions} from './agenda.paper.ts'
 import {attendanceSheet} from './attendance.paper.ts'
-import {invitation} from './invitation.paper.ts'
+import {invitationTemplate} from './invitation.paper.ts'
 import {cancelMeeting, changeMeeting, planMeeting} from './meeting.actions.ts'
 import {
   meetingFields,
   newMeetingFields,
   noticeCorrectionFields,
-  noticeFields,
+  meetingNoticeFields,
   postponementFields,
-  replyFields,
+  meetingReplyFields,
 } from './meeting.fields.ts'
 import {meetingPage} from './meeting.page.ts'
 import {
-  committeesFor,
+  listPermittedCommittees,
   type MeetingRow,
-  meetingsAtOnce,
+  meetingsPageSize,
   meetingYears,
-  nextMeetings,
-  repliesOf,
+  listUpcomingMeetings,
+  listMeetingReplies,
   visibleMeeting,
   visibleMeetings,
 } from './meeting.store.ts'
 import {
-  answers,
+  meetingReplyAnswers,
   invitationPath,
-  isOver,
+  isMeetingOver,
   lastNoticeDay,
-  lastRecallDay,
+  lastReconveningDate,
   meetingPath,
   meetingSubject,
   meetingsPath,
 } from './meeting.ts'
-import {readMeeting, readSitting} from './meeting-file.ts'
-import {editableMeetingOf, idIn, mayEdit, meetingCrumbs, meetingOf} from './meeting-reading.ts'
+import {loadMeetingFile, loadLiveMeeting} from './meeting-file.ts'
+import {requireEditableMeeting, parseOptionalId, canEditMeeting, meetingCrumbs, requireVisibleMeeting} from './meeting-reading.ts'
 import {meetingsPage} from './meetings.page.ts'
 import {meetingsSource} from './meetings.source.ts'
-import {noticeCorrection, postponeMeeting, replyToNotice, sendNotice} from './notice.actions.ts'
-import {nowPage} from './now.page.ts'
-import {seatsOn} from './seat.store.ts'
+import {noticeCorrection, postponeMeeting, replyToNotice, sendMeetingNotice} from './notice.actions.ts'
+import {liveMeetingPage} from './now.page.ts'
+import {listSeatsOnDate} from './seat.store.ts'
 
-const one = meetingPath(':id')
-const lawOf = (row: MeetingRow) => kindOn(row.committeeKind, row.heldOn)
+const meetingRoute = meetingPath(':id')
+const committeeRulesFor = (row: MeetingRow) => committeeRequirementsOn(row.committeeKind, row.heldOn)
 
 function requireDraft({state}: MeetingRow): void {
   if (state !== 'draft') throw conflict('meeting.problem.calledAlready')
@@ -72,13 +72,13 @@ function requireDraft({state}: MeetingRow): void {
  * Loads the committees for which the user may plan a meeting, and the meeting to reconvene after it lacked a quorum, if
  * any.
  */
-async function planning(ctx: Ctx, {db}: Deps) {
+async function loadPlanningContext(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'edit', meetingSubject)) throw forbidden()
-  const committees = (await committeesFor(db, ability, 'edit')).filter(({closedOn}) => closedOn === null)
-  const recallId = idIn(ctx.query.recall ?? ctx.state.body.recallOf)
+  const committees = (await listPermittedCommittees(db, ability, 'edit')).filter(({closedOn}) => closedOn === null)
+  const recallId = parseOptionalId(ctx.query.recall ?? ctx.state.body.recallOf)
   const recall = recallId ? await visibleMeeting(db, ability, recallId) : undefined
-  return {committees, recall, lastDay: recall && lastRecallDay(recall.heldOn, lawOf(recall))}
+  return {committees, recall, lastDay: recall && lastReconveningDate(recall.heldOn, committeeRulesFor(recall))}
 }
 
 /**
@@ -92,12 +92,12 @@ function newMeetingRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'meeting', keyOf: () => 'meeting.new'})('new', {
     path: `${meetingsPath}/new`,
     postTo: meetingsPath,
-    load: (ctx) => planning(ctx, deps),
+    load: (ctx) => loadPlanningContext(ctx, deps),
     fields: newMeetingFields,
     widgets: ({committees}) => ({committeeId: {options: committees.map(({id, name}) => ({value: id, label: name}))}}),
     values({committees, recall, lastDay}, ctx) {
       const only = committees.length === 1 ? committees[0]?.id : null
-      const committeeId = recall?.committeeId ?? idIn(ctx.query.committee) ?? only
+      const committeeId = recall?.committeeId ?? parseOptionalId(ctx.query.committee) ?? only
       // No meeting number is suggested, because the number depends on the year of a date that is not entered yet.
       return {committeeId, startsAt: '09:30', heldOn: lastDay, place: recall?.place, recallOf: recall?.id}
     },
@@ -118,11 +118,11 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'meeting',
     keyOf: (name) => `meeting.${name}`,
-    load: (ctx) => editableMeetingOf(ctx, deps),
+    load: (ctx) => requireEditableMeeting(ctx, deps),
     above: meetingCrumbs,
   })
   form('edit', {
-    path: `${one}/edit`,
+    path: `${meetingRoute}/edit`,
     requireOpen: requireDraft,
     fields: meetingFields,
     merges: true,
@@ -133,58 +133,58 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     flash: 'meeting.said.changed',
   })
   form('notice', {
-    path: `${one}/notice`,
+    path: `${meetingRoute}/notice`,
     requireOpen: requireDraft,
-    fields: {...noticeFields, ...originalFields},
+    fields: {...meetingNoticeFields, ...originalFields},
     questions: ({id}, {letter, sentOn}) =>
-      duplicateNumberQuestions(deps.db, letter, sentOn, {kind: invitation.name, subjectId: id}),
-    widgets: (row) => (row.recallOf === null || lawOf(row).decidesDisputes ? {recallStated: null} : {}),
+      duplicateNumberQuestions(deps.db, letter, sentOn, {kind: invitationTemplate.name, subjectId: id}),
+    widgets: (row) => (row.recallOf === null || committeeRulesFor(row).decidesDisputes ? {recallStated: null} : {}),
     values: ({heldOn}) => (heldOn < deps.clock.today() ? {} : {sentOn: deps.clock.today()}),
     version: (row) => row.version,
-    lead: (row) => ({days: lawOf(row).noticeDays, last: lastNoticeDay(row.heldOn, lawOf(row))}),
+    lead: (row) => ({days: committeeRulesFor(row).noticeDays, last: lastNoticeDay(row.heldOn, committeeRulesFor(row))}),
     async page({id}, t, {state}) {
-      const draft = draftCallout(t, invitation.name, id, invitationPath(id))
+      const draft = draftCallout(t, invitationTemplate.name, id, invitationPath(id))
       const enclosures = await enclosuresNotice(deps, state.caller.ability, id, t)
       return {callout: enclosures ? {...enclosures, items: [...enclosures.items, ...draft.items]} : draft}
     },
-    run: (tx, {id}, input, {version}) => sendNotice(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => sendMeetingNotice(tx, deps, id, {...input, version}),
     flash: 'meeting.said.called',
   })
   form('reply', {
-    path: `${one}/members/:member/reply`,
-    load: (ctx) => meetingWithSeat(ctx, deps),
+    path: `${meetingRoute}/members/:member/reply`,
+    load: (ctx) => loadMeetingWithSeat(ctx, deps),
     requireOpen(row, {state}) {
-      if (row.state !== 'called' && !(row.state === 'ended' && mayEdit(row, state.caller)))
+      if (row.state !== 'called' && !(row.state === 'ended' && canEditMeeting(row, state.caller)))
         throw conflict('meeting.problem.notAnswered')
     },
-    fields: replyFields,
+    fields: meetingReplyFields,
     widgets(row, t) {
-      const inPerson = answers.filter((answer) => answer !== 'substitute')
-      return lawOf(row).substitutes
+      const inPerson = meetingReplyAnswers.filter((answer) => answer !== 'substitute')
+      return committeeRulesFor(row).substitutes
         ? {substitute: {optional: false}}
-        : {answer: {options: optionsOf(inPerson, 'meeting.answer', t)}, reason: {optional: false}, substitute: null}
+        : {answer: {options: buildTranslatedOptions(inPerson, 'meeting.answer', t)}, reason: {optional: false}, substitute: null}
     },
     suggest(_, {query}) {
-      const answer = answers.find((each) => each === query.answer)
+      const answer = meetingReplyAnswers.find((each) => each === query.answer)
       return answer && {answer}
     },
-    values: async ({id, seat}) => (await repliesOf(deps.db, id)).find(({memberId}) => memberId === seat.id),
+    values: async ({id, seat}) => (await listMeetingReplies(deps.db, id)).find(({memberId}) => memberId === seat.id),
     lead: ({seat}) => ({name: seat.name}),
     page: (row, t) => (row.isOwn ? {lead: t('meeting.reply.own', {day: row.heldOn, hour: row.startsAt})} : {}),
     run: (tx, {id, seat}, input) => replyToNotice(tx, id, seat.id, input),
     flash: 'meeting.said.answered',
   })
   form('postpone', {
-    path: `${one}/postponement`,
+    path: `${meetingRoute}/postponement`,
     requireOpen({state}) {
       if (state !== 'called') throw conflict(state === 'draft' ? 'meeting.problem.notCalled' : 'meeting.problem.over')
     },
     fields: {...postponementFields, ...originalFields},
     questions: ({id}, {letter, sentOn}) =>
-      duplicateNumberQuestions(deps.db, letter, sentOn, {kind: invitation.name, subjectId: id}),
+      duplicateNumberQuestions(deps.db, letter, sentOn, {kind: invitationTemplate.name, subjectId: id}),
     values: ({startsAt, place}) => ({startsAt, place, sentOn: deps.clock.today()}),
     version: (row) => row.version,
-    lead: (row) => ({days: lawOf(row).noticeDays}),
+    lead: (row) => ({days: committeeRulesFor(row).noticeDays}),
     async run(tx, {id}, input, {version}) {
       await postponeMeeting(tx, deps, id, {...input, version})
       return input.letter === null ? invitationPath(id) : meetingPath(id)
@@ -193,7 +193,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     flash: 'meeting.said.postponed',
   })
   form('correction', {
-    path: `${one}/correction`,
+    path: `${meetingRoute}/correction`,
     ...correctionForm(deps, noticeCorrection),
     fields: noticeCorrectionFields,
     // The page requires these fields. Only API clients may omit them.
@@ -208,14 +208,14 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     flash: (isMoved) => ({key: isMoved ? 'meeting.correction.said' : 'meeting.correction.letterOnly'}),
   })
   form('cancel', {
-    path: `${one}/cancellation`,
+    path: `${meetingRoute}/cancellation`,
     requireOpen(row) {
-      if (isOver(row)) throw conflict('meeting.problem.over')
+      if (isMeetingOver(row)) throw conflict('meeting.problem.over')
     },
     fields: {reason: field.textarea(2000, {label: 'meeting.field.cancelReason'})},
     version: (row) => row.version,
     page: () => ({grave: true}),
-    run: async (tx, {id}, {reason}, {version}) => putOffRest(tx, await cancelMeeting(tx, id, {reason, version})),
+    run: async (tx, {id}, {reason}, {version}) => deferUndecidedItems(tx, await cancelMeeting(tx, id, {reason, version})),
     flash: 'meeting.said.cancelled',
   })
 }
@@ -224,13 +224,13 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
  * Loads the meeting and the seat that a reply is for. A member may reply only for their own seat, and the secretariat
  * for any seat.
  */
-async function meetingWithSeat(ctx: Ctx, deps: Deps) {
+async function loadMeetingWithSeat(ctx: Ctx, deps: Deps) {
   const {caller} = ctx.state
-  const row = await meetingOf(ctx, deps)
-  const seat = (await seatsOn(deps.db, row.committeeId, row.heldOn)).find(({id}) => id === ctx.params.member)
+  const row = await requireVisibleMeeting(ctx, deps)
+  const seat = (await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)).find(({id}) => id === ctx.params.member)
   if (!seat) throw notFound()
   const isOwn = seat.accountId !== null && seat.accountId === caller.actor.accountId
-  if (!isOwn && !mayEdit(row, caller)) throw forbidden()
+  if (!isOwn && !canEditMeeting(row, caller)) throw forbidden()
   return {...row, seat, isOwn}
 }
 
@@ -241,21 +241,21 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     page: (ctx) => loadMeetings(ctx, deps),
   })
   newMeetingRoutes(router, deps)
-  router.get(one, (ctx) => showMeeting(ctx, deps))
-  router.get(`${one}/now`, (ctx) => showNow(ctx, deps))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
-  router.get(`${one}/invitation`, (ctx) => showInvitation(ctx, deps))
-  router.get(`${one}/attendance`, (ctx) => showAttendance(ctx, deps))
+  router.get(meetingRoute, (ctx) => showMeeting(ctx, deps))
+  router.get(`${meetingRoute}/now`, (ctx) => showLiveMeeting(ctx, deps))
+  router.get(`${meetingRoute}/print`, (ctx) => showPrintableAgenda(ctx, deps))
+  router.get(`${meetingRoute}/invitation`, (ctx) => showInvitation(ctx, deps))
+  router.get(`${meetingRoute}/attendance`, (ctx) => showAttendance(ctx, deps))
   meetingFormRoutes(router, deps)
 }
 
 async function loadMeetings(ctx: Ctx, deps: Deps) {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', meetingSubject)) throw notFound()
   const before = typeof ctx.query.before === 'string' ? ctx.query.before : ''
   const params = {
-    committeeId: idIn(ctx.query.committee),
+    committeeId: parseOptionalId(ctx.query.committee),
     year: /^\d{4}$/.test(String(ctx.query.year)) ? Number(ctx.query.year) : null,
     before: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(before) ? before : null,
   }
@@ -264,15 +264,15 @@ async function loadMeetings(ctx: Ctx, deps: Deps) {
     ...(params.committeeId ? {committeeId: params.committeeId} : {}),
     ...(params.year ? {year: params.year} : {}),
   }
-  const list = await arrangeList(ctx, meetingsSource(deps.db, reader, filter), {pageSize: meetingsAtOnce})
+  const list = await arrangeList(ctx, meetingsSource(deps.db, reader, filter), {pageSize: meetingsPageSize})
   const rows = list.rows ?? (await visibleMeetings(deps.db, ability, {...filter, ...(day && id ? {day, id} : {})}))
   const read = {
     asked: params,
-    rows: rows.slice(0, meetingsAtOnce),
-    more: rows.length > meetingsAtOnce,
+    rows: rows.slice(0, meetingsPageSize),
+    more: rows.length > meetingsPageSize,
     // Only the first page of the list shows the upcoming meetings.
-    next: params.before || list.rows ? [] : await nextMeetings(deps.db, ability, today, 3),
-    committees: await committeesFor(deps.db, ability, 'read'),
+    next: params.before || list.rows ? [] : await listUpcomingMeetings(deps.db, ability, today, 3),
+    committees: await listPermittedCommittees(deps.db, ability, 'read'),
     years: await meetingYears(deps.db, ability),
   }
   const page = meetingsPage(read, reader)
@@ -281,27 +281,27 @@ async function loadMeetings(ctx: Ctx, deps: Deps) {
 
 async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await meetingOf(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  const file = await readMeeting(deps, row, reader)
+  const row = await requireVisibleMeeting(ctx, deps)
+  const reader = getPageReader(ctx, deps)
+  const file = await loadMeetingFile(deps, row, reader)
   const read = {
     file,
     unconfirmed: await minutesToConfirm(deps.db, reader.ability, file.items),
     minutes: row.state === 'ended' ? ((await visibleMinutes(deps.db, reader.ability, row.id)) ?? null) : null,
-    out: isOver(row) && mayEdit(row, reader) ? await copiesOut(deps.db, reader.ability, row.id) : [],
-    unsent: !isOver(row) && mayEdit(row, reader) ? await unsentMinutes(deps, file.items, reader.t) : [],
-    unseen: await changesNotice(deps, row, reader),
-    panels: await panelsOf(deps, caller, {subject: meetingSubject, id: row.id}, lang),
-    history: await timelineFor(deps, caller, meetingSubject, row.id, lang, 5),
+    out: isMeetingOver(row) && canEditMeeting(row, reader) ? await listUnreturnedCopies(deps.db, reader.ability, row.id) : [],
+    unsent: !isMeetingOver(row) && canEditMeeting(row, reader) ? await listUnsentMinutesLinks(deps, file.items, reader.t) : [],
+    unseen: await agendaChangesNotice(deps, row, reader),
+    panels: await loadRecordPanels(deps, caller, {subject: meetingSubject, id: row.id}, lang),
+    history: await loadTimeline(deps, caller, meetingSubject, row.id, lang, 5),
   }
   show(ctx, deps, 'committee/meeting/show', meetingPage(read, reader))
 }
 
-async function showNow(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await meetingOf(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  const page = nowPage(await readSitting(deps, row, reader), reader)
-  if (ctx.query.to === 'item' && page.now.current) await done(ctx, page.now.current.href)
+async function showLiveMeeting(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await requireVisibleMeeting(ctx, deps)
+  const reader = getPageReader(ctx, deps)
+  const page = liveMeetingPage(await loadLiveMeeting(deps, row, reader), reader)
+  if (ctx.query.to === 'item' && page.now.current) await redirectAfterChange(ctx, page.now.current.href)
   else show(ctx, deps, 'committee/meeting/now', page)
 }
 
@@ -309,28 +309,28 @@ async function showNow(ctx: Ctx, deps: Deps): Promise<void> {
  * Shows the printable agenda. A member's copy has the items that the member may read. The secretary's copy is handed to
  * everyone, so it omits restricted items.
  */
-async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await meetingOf(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  const items = await visibleItems(deps.db, reader.ability, row.id)
-  const leftOut = mayEdit(row, reader) ? await restrictedItems(deps.db, row) : new Set<string>()
+async function showPrintableAgenda(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await requireVisibleMeeting(ctx, deps)
+  const reader = getPageReader(ctx, deps)
+  const items = await listVisibleAgendaItems(deps.db, reader.ability, row.id)
+  const leftOut = canEditMeeting(row, reader) ? await findRestrictedItemIds(deps.db, row) : new Set<string>()
   const seen = new Set(items.map(({id}) => id)).difference(leftOut)
   const since = leftOut.size > 0 ? [{text: reader.t('room.agendaForAll'), href: null}] : []
-  await showIssued(ctx, deps, agenda, row.id, {...(await agendaReading(deps.db, seen)), since})
+  await showIssuedDocument(ctx, deps, agendaTemplate, row.id, {...(await loadAgendaViewOptions(deps.db, seen)), since})
 }
 
 async function showInvitation(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await editableMeetingOf(ctx, deps)
+  const row = await requireEditableMeeting(ctx, deps)
   const since = row.state === 'draft' ? await invitationWarnings(ctx, deps, row) : []
-  await showIssued(ctx, deps, invitation, row.id, {since})
+  await showIssuedDocument(ctx, deps, invitationTemplate, row.id, {since})
 }
 
 /** Warns the signer that the invitation is late, or that its enclosures lack minutes which are to be confirmed. */
 async function invitationWarnings(ctx: Ctx, deps: Deps, row: MeetingRow) {
-  const {ability, today, t} = readerOf(ctx, deps)
-  const values = {last: lastNoticeDay(row.heldOn, lawOf(row)), days: lawOf(row).noticeDays}
-  const items = (await visibleItems(deps.db, ability, row.id)).filter(({state}) => state !== 'withdrawn')
-  const unsent = await unsentMinutes(deps, items, translator('th'))
+  const {ability, today, t} = getPageReader(ctx, deps)
+  const values = {last: lastNoticeDay(row.heldOn, committeeRulesFor(row)), days: committeeRulesFor(row).noticeDays}
+  const items = (await listVisibleAgendaItems(deps.db, ability, row.id)).filter(({state}) => state !== 'withdrawn')
+  const unsent = await listUnsentMinutesLinks(deps, items, translator('th'))
   return [
     ...(today > values.last ? [signerNote(t, {key: 'meeting.noticeOver', values})] : []),
     ...unsent.map((link) => ({...link, forSigner: link.text})),
@@ -338,8 +338,8 @@ async function invitationWarnings(ctx: Ctx, deps: Deps, row: MeetingRow) {
 }
 
 async function showAttendance(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await editableMeetingOf(ctx, deps)
-  const seats = await seatsOn(deps.db, row.committeeId, row.heldOn)
-  const replies = await repliesOf(deps.db, row.id)
+  const row = await requireEditableMeeting(ctx, deps)
+  const seats = await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)
+  const replies = await listMeetingReplies(deps.db, row.id)
   await showDocument(ctx, deps, 'committee/meeting/attendance', attendanceSheet({row, seats, replies}))
 }

@@ -1,13 +1,13 @@
 import {can} from '#core'
-import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
-import {idsOf, readJson} from '#lib'
+import {readFilteredBatch, type RuleSubject, type Subject} from '#core/rules'
+import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
-import {kindOn} from '../committee/committee-kind.ts'
-import {confirmationDays} from '../from-paper/past-meeting.store.ts'
-import {electronicControls, isFromPaper, isRealTime, meetingSubject} from './meeting.ts'
-import {accountedFor, daysOfMeetings, type HeldMeeting, heldMeetings, meetingsTouched} from './meeting-facts.store.ts'
-import {meetingResolvingForm, minutesRule} from './resolving-forms.ts'
-import {meetingTerms} from './shares.ts'
+import {committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {loadMinutesConfirmationDates} from '../from-paper/past-meeting.store.ts'
+import {electronicControls, isMeetingFromPaper, isActualEventTime, meetingSubject} from './meeting.ts'
+import {loadPresentOrExcusedMembers, listMeetingDates, type HeldMeeting, listHeldMeetings, findAffectedMeetingIds} from './meeting-facts.store.ts'
+import {meetingResolvingForm, minutesFormRuleId} from './resolving-forms.ts'
+import {meetingRuleTerms} from './shares.ts'
 
 export const meetingFacts: Subject = {
   name: 'meeting',
@@ -67,17 +67,17 @@ export const meetingFacts: Subject = {
       label: {th: 'สิ่งที่ยังไม่ได้จัดให้มีในการประชุมผ่านสื่ออิเล็กทรอนิกส์', en: 'electronic controls that are missing'},
     },
   },
-  terms: meetingTerms,
+  terms: meetingRuleTerms,
 }
 
 /**
  * Lists the required parts of the minutes (form 11) that are missing. The form's other parts are not checked, because a
  * meeting cannot be held without the records that supply them.
  */
-const partsMissing = (row: HeldMeeting): string[] => [
+const listMissingMinutesParts = (row: HeldMeeting): string[] => [
   ...(row.place === null && row.electronic === 0 ? ['place'] : []),
-  ...(isRealTime(row, row.openedAt) ? [] : ['start-time']),
-  ...(isRealTime(row, row.endedAt) ? [] : ['end-time']),
+  ...(isActualEventTime(row, row.openedAt) ? [] : ['start-time']),
+  ...(isActualEventTime(row, row.endedAt) ? [] : ['end-time']),
   ...(row.takenBy === null ? ['taken-by'] : []),
 ]
 
@@ -94,12 +94,12 @@ function completionDate({completedOn, minutesBegunAt, lastReplyAt}: HeldMeeting,
   return typedOn && dueOn && typedOn <= dueOn ? typedOn : undefined
 }
 
-function controlsOf({electronic, electronicControls: controls}: HeldMeeting) {
-  const there = controls === null ? [] : readJson(controls)
+function electronicControlFacts({electronic, electronicControls: controls}: HeldMeeting) {
+  const recordedControls = controls === null ? [] : readJson(controls)
   return {
     electronic: electronic === 1,
-    procurementItem: electronic === 1 && !there.includes('no-procurement'),
-    electronicControlsMissing: electronicControls.filter((each) => each !== 'no-procurement' && !there.includes(each)),
+    procurementItem: electronic === 1 && !recordedControls.includes('no-procurement'),
+    electronicControlsMissing: electronicControls.filter((each) => each !== 'no-procurement' && !recordedControls.includes(each)),
   }
 }
 
@@ -109,16 +109,16 @@ export const meetingRuleSubject: RuleSubject = {
   record: meetingSubject,
   keeper: 'committee-secretary',
   async facts({db}, which, on = null) {
-    const rows = await fullBatch(
+    const rows = await readFilteredBatch(
       which,
-      (some) => heldMeetings(db, some),
+      (some) => listHeldMeetings(db, some),
       (all) => all.filter(({heldOn}) => on === null || heldOn <= on),
     )
-    const days = await daysOfMeetings(db, [...new Set(rows.map(({committeeId}) => committeeId))])
-    const accounted = await accountedFor(db, idsOf(rows))
-    const confirmed = await confirmationDays(
+    const days = await listMeetingDates(db, [...new Set(rows.map(({committeeId}) => committeeId))])
+    const accounted = await loadPresentOrExcusedMembers(db, pluckIds(rows))
+    const confirmed = await loadMinutesConfirmationDates(
       db,
-      rows.filter(isFromPaper).map(({id}) => id),
+      rows.filter(isMeetingFromPaper).map(({id}) => id),
     )
     return rows.map((row) => {
       const members = row.members ?? 0
@@ -136,16 +136,16 @@ export const meetingRuleSubject: RuleSubject = {
       const confirmedOn = row.confirmedOn ?? confirmed.get(row.id) ?? null
       // Confirmation of the minutes is unknown if the next meeting was recorded from paper, or was held before these
       // paper minutes were entered.
-      const isUnrecorded = next && (isFromPaper(next) || (isFromPaper(row) && (next.openedAt ?? '') <= row.recordedAt))
+      const isUnrecorded = next && (isMeetingFromPaper(next) || (isMeetingFromPaper(row) && (next.openedAt ?? '') <= row.recordedAt))
       const confirmation = confirmedOn === null && isUnrecorded ? {} : {minutesConfirmedOn: confirmedOn}
-      if (isFromPaper(row)) return {...record, facts: {...dates, ...confirmation}}
+      if (isMeetingFromPaper(row)) return {...record, facts: {...dates, ...confirmation}}
       const absentWithoutReason = Math.max(0, members - (accounted.get(row.id)?.size ?? 0))
-      const minutesPartsMissing = partsMissing(row)
+      const minutesPartsMissing = listMissingMinutesParts(row)
       const isComplete = absentWithoutReason + minutesPartsMissing.length === 0
       return {
         ...record,
         // Confirmed minutes can no longer be completed.
-        occurrences: {[minutesRule]: [{key: '', name: '', facts: {}, hasLapsed: row.minutesState === 'confirmed'}]},
+        occurrences: {[minutesFormRuleId]: [{key: '', name: '', facts: {}, hasLapsed: row.minutesState === 'confirmed'}]},
         facts: {
           ...dates,
           ...confirmation,
@@ -156,16 +156,16 @@ export const meetingRuleSubject: RuleSubject = {
           announcedAtPreviousMeeting: row.announcedBefore === 1,
           recallOf: row.failedOn,
           recallStated: row.recallStated === 1,
-          decidesDisputes: kindOn(row.committeeKind, row.heldOn).decidesDisputes,
+          decidesDisputes: committeeRequirementsOn(row.committeeKind, row.heldOn).decidesDisputes,
           absentWithoutReason,
           minutesPartsMissing,
           minutesCompletedOn: isComplete ? completionDate(row, dates.nextMeetingPlannedOn) : null,
-          ...controlsOf(row),
+          ...electronicControlFacts(row),
         },
       }
     })
   },
   mend: meetingResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', meetingSubject, record),
-  touchedBy: {hears: [meetingSubject, 'Minutes'], ids: meetingsTouched},
+  touchedBy: {hears: [meetingSubject, 'Minutes'], ids: findAffectedMeetingIds},
 }

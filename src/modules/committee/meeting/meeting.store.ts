@@ -4,7 +4,7 @@ import {
   cachedQuery,
   canSome,
   entity,
-  historyOf,
+  loadRecordEvents,
   lockRow,
   type Reader,
   type RecordKind,
@@ -26,7 +26,7 @@ const meetingSecrecy: Pick<RecordKind, 'isSecret' | 'readable'> = {
     // A withdrawn meeting still appears in lists, and only its removal event says whether it was secret.
     const known =
       row ??
-      (await historyOf(db, meetingSubject, id)).find(({type}) => type.endsWith('meeting.removed'))?.payload?.before
+      (await loadRecordEvents(db, meetingSubject, id)).find(({type}) => type.endsWith('meeting.removed'))?.payload?.before
     return Boolean(known?.secret)
   },
   readable: (db, ability) =>
@@ -79,7 +79,7 @@ export const meetings = entity('meeting', {
   ],
 })
 
-export const replies = withEvents('meetingReply', {
+export const meetingReplies = withEvents('meetingReply', {
   subject: meetingSubject,
   of: 'meetingId',
   event: 'committee.meeting',
@@ -88,7 +88,7 @@ export const replies = withEvents('meetingReply', {
   unlogged: ['memberId'],
 })
 
-const withCommittee = (db: Reader) =>
+const selectMeetingsWithCommittee = (db: Reader) =>
   db
     .selectFrom('meeting')
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
@@ -97,31 +97,31 @@ const withCommittee = (db: Reader) =>
     .select(['committee.name as committeeName', 'committee.kind as committeeKind', 'failed.heldOn as failedOn'])
 
 /** The columns that a list of meetings shows. */
-const listed = (db: Reader) =>
+const selectMeetingListRows = (db: Reader) =>
   db
     .selectFrom('meeting')
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
     .select(['meeting.id', 'meeting.number', 'meeting.year', 'meeting.heldOn', 'meeting.startsAt', 'meeting.place'])
     .select(['meeting.state', 'meeting.electronic', 'committee.name as committeeName'])
 
-export type MeetingListRow = Awaited<ReturnType<ReturnType<typeof listed>['execute']>>[number]
+export type MeetingListRow = Awaited<ReturnType<ReturnType<typeof selectMeetingListRows>['execute']>>[number]
 
 /** The number of meetings on a page. One more is read to find out whether there is another page. */
-export const meetingsAtOnce = 30
+export const meetingsPageSize = 30
 
 /**
  * The filters of the meeting list, all optional. `day` and `id` are the paging cursor: the date and ID of the last
  * meeting on the previous page.
  */
-type Wanted = {committeeId?: string; year?: number; day?: string; id?: string; limit?: number}
+type MeetingFilter = {committeeId?: string; year?: number; day?: string; id?: string; limit?: number}
 
 /** Lists one page of the meetings that the user may read, latest first. */
 export function visibleMeetings(
   db: Reader,
   ability: Ability,
-  {committeeId, year, day, id, limit = meetingsAtOnce + 1}: Wanted,
+  {committeeId, year, day, id, limit = meetingsPageSize + 1}: MeetingFilter,
 ): Promise<MeetingListRow[]> {
-  let query = listed(db).where(visible(ability, 'read', 'Meeting', 'meeting'))
+  let query = selectMeetingListRows(db).where(visible(ability, 'read', 'Meeting', 'meeting'))
   if (committeeId !== undefined) query = query.where('meeting.committeeId', '=', committeeId)
   if (year !== undefined) query = query.where('meeting.year', '=', year)
   if (day !== undefined && id !== undefined)
@@ -131,8 +131,8 @@ export function visibleMeetings(
   return query.orderBy('meeting.heldOn', 'desc').orderBy('meeting.id', 'desc').limit(sql.lit(limit)).execute()
 }
 
-const coming = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: string}) =>
-  withCommittee(db)
+const upcomingMeetingsQuery = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: string}) =>
+  selectMeetingsWithCommittee(db)
     .where(rows)
     .where('meeting.state', 'in', ['draft', 'called', 'open'])
     .where('meeting.heldOn', '>=', today)
@@ -141,15 +141,15 @@ const coming = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; toda
 )
 
 /** Meetings that are coming or under way, the nearest first. */
-export const nextMeetings = (db: Reader, ability: Ability, today: string, most: number): Promise<MeetingRow[]> =>
-  coming(db, {rows: visible(ability, 'read', 'Meeting', 'meeting'), today}).then((all) => all.slice(0, most))
+export const listUpcomingMeetings = (db: Reader, ability: Ability, today: string, maxCount: number): Promise<MeetingRow[]> =>
+  upcomingMeetingsQuery(db, {rows: visible(ability, 'read', 'Meeting', 'meeting'), today}).then((all) => all.slice(0, maxCount))
 
 export const meetingsBetween = (
   db: Reader,
   ability: Ability,
   days: {from: string; to: string},
 ): Promise<MeetingRow[]> =>
-  withCommittee(db)
+  selectMeetingsWithCommittee(db)
     .where(visible(ability, 'read', 'Meeting', 'meeting'))
     .where('meeting.heldOn', '>=', days.from)
     .where('meeting.heldOn', '<=', days.to)
@@ -157,10 +157,10 @@ export const meetingsBetween = (
 
 /** Finds a meeting without a permission check, for drawing up the committee's own letters. */
 export const meetingById = (db: Reader, id: string): Promise<MeetingRow | undefined> =>
-  withCommittee(db).where('meeting.id', '=', id).executeTakeFirst()
+  selectMeetingsWithCommittee(db).where('meeting.id', '=', id).executeTakeFirst()
 
 export const visibleMeeting = (db: Reader, ability: Ability, id: string): Promise<MeetingRow | undefined> =>
-  withCommittee(db)
+  selectMeetingsWithCommittee(db)
     .where('meeting.id', '=', id)
     .where(visible(ability, 'read', 'Meeting', 'meeting'))
     .executeTakeFirst()
@@ -180,7 +180,7 @@ export async function meetingYears(db: Reader, ability: Ability): Promise<number
 export type CommitteeRef = Pick<CommitteeTable, 'id' | 'unitId' | 'name' | 'kind' | 'closedOn'>
 
 /** Lists the committees that the user may read or edit, according to `action`. */
-export const committeesFor = (db: Reader, ability: Ability, action: 'read' | 'edit'): Promise<CommitteeRef[]> =>
+export const listPermittedCommittees = (db: Reader, ability: Ability, action: 'read' | 'edit'): Promise<CommitteeRef[]> =>
   db
     .selectFrom('committee')
     .select(['id', 'unitId', 'name', 'kind', 'closedOn'])
@@ -189,10 +189,10 @@ export const committeesFor = (db: Reader, ability: Ability, action: 'read' | 'ed
     .orderBy('id')
     .execute()
 
-export const lockedCommittee = (db: Writer, id: string) =>
+export const lockCommitteeRow = (db: Writer, id: string) =>
   lockRow(db, db.selectFrom('committee').selectAll().where('id', '=', id)).executeTakeFirst()
 
-export async function lastNumber(db: Reader, committeeId: string, year: number): Promise<number> {
+export async function findLastMeetingNumber(db: Reader, committeeId: string, year: number): Promise<number> {
   const row = await db
     .selectFrom('meeting')
     .select(({fn}) => fn.max('number').as('last'))
@@ -202,7 +202,7 @@ export async function lastNumber(db: Reader, committeeId: string, year: number):
   return Number(row?.last ?? 0)
 }
 
-export const meetingNumbered = (db: Reader, committeeId: string, year: number, number: number) =>
+export const findMeetingByNumber = (db: Reader, committeeId: string, year: number, number: number) =>
   db
     .selectFrom('meeting')
     .select('id')
@@ -212,7 +212,7 @@ export const meetingNumbered = (db: Reader, committeeId: string, year: number, n
     .executeTakeFirst()
 
 /** The committee's latest meeting that was held on or before a day. */
-export const meetingBefore = (db: Reader, committeeId: string, day: string): Promise<MeetingTable | undefined> =>
+export const findLastHeldMeeting = (db: Reader, committeeId: string, day: string): Promise<MeetingTable | undefined> =>
   db
     .selectFrom('meeting')
     .selectAll()
@@ -228,7 +228,7 @@ export const meetingBefore = (db: Reader, committeeId: string, day: string): Pro
  * Finds the committee's next meeting that has not begun. If the given meeting was held, meetings with an earlier date
  * are skipped, because they are only waiting to be entered.
  */
-export const meetingAfter = (
+export const findNextMeeting = (
   db: Reader,
   {committeeId, id, heldOn, openedAt}: MeetingTable,
 ): Promise<MeetingTable | undefined> =>
@@ -244,7 +244,7 @@ export const meetingAfter = (
     .limit(sql.lit(1))
     .executeTakeFirst()
 
-export const meetingsNotBegun = (db: Reader, committeeId: string): Promise<MeetingTable[]> =>
+export const listUnstartedMeetings = (db: Reader, committeeId: string): Promise<MeetingTable[]> =>
   db
     .selectFrom('meeting')
     .selectAll()
@@ -254,24 +254,24 @@ export const meetingsNotBegun = (db: Reader, committeeId: string): Promise<Meeti
     .execute()
 
 /** Lists the committee's other meetings that have not begun and are dated on or after the given meeting. */
-export const comingMeetings = async (db: Reader, {committeeId, heldOn, id}: MeetingTable): Promise<MeetingTable[]> =>
-  (await meetingsNotBegun(db, committeeId)).filter((each) => each.id !== id && each.heldOn >= heldOn)
+export const listLaterUnstartedMeetings = async (db: Reader, {committeeId, heldOn, id}: MeetingTable): Promise<MeetingTable[]> =>
+  (await listUnstartedMeetings(db, committeeId)).filter((each) => each.id !== id && each.heldOn >= heldOn)
 
-const repliesTo = cachedQuery((db: Reader, {meetingId}: {meetingId: string}) =>
+const repliesQuery = cachedQuery((db: Reader, {meetingId}: {meetingId: string}) =>
   db.selectFrom('meetingReply').selectAll().where('meetingId', '=', meetingId).orderBy('id'),
 )
 
-export const repliesOf = (db: Reader, meetingId: string): Promise<MeetingReplyTable[]> => repliesTo(db, {meetingId})
+export const listMeetingReplies = (db: Reader, meetingId: string): Promise<MeetingReplyTable[]> => repliesQuery(db, {meetingId})
 
-export const dropReplies = (db: Writer, meetingId: string) =>
+export const deleteMeetingReplies = (db: Writer, meetingId: string) =>
   db.deleteFrom('meetingReply').where('meetingId', '=', meetingId).execute()
 
 async function meetingNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
-  const rows = await withCommittee(db).where('meeting.id', 'in', ids).execute()
+  const rows = await selectMeetingsWithCommittee(db).where('meeting.id', 'in', ids).execute()
   return new Map(rows.map(({id, committeeName, number, year}) => [id, `${committeeName} ${number}/${year}`]))
 }
 
-export const committeeOf = (db: Reader, id: string): Promise<CommitteeRef> =>
+export const loadCommitteeRef = (db: Reader, id: string): Promise<CommitteeRef> =>
   db
     .selectFrom('committee')
     .select(['id', 'unitId', 'name', 'kind', 'closedOn'])

@@ -1,10 +1,10 @@
 import type {ReadTasks, Task} from '#services/tasks'
-import {nextMeetings, repliesOf} from './meeting.store.ts'
-import {isInquiry, meetingPath, roomPath} from './meeting.ts'
-import {mayEdit} from './meeting-reading.ts'
-import {seatsOn} from './seat.store.ts'
+import {listUpcomingMeetings, listMeetingReplies} from './meeting.store.ts'
+import {isInquiryCommittee, meetingPath, roomPath} from './meeting.ts'
+import {canEditMeeting} from './meeting-reading.ts'
+import {listSeatsOnDate} from './seat.store.ts'
 
-const looksAt = 5
+const maxUpcomingMeetings = 5
 
 /**
  * Lists the user's tasks for upcoming meetings. A member is asked to reply to the notice, and then gets a link to the
@@ -12,18 +12,18 @@ const looksAt = 5
  */
 export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
   const today = clock.today()
-  const rows = (await nextMeetings(db, ability, today, looksAt)).filter(({state}) => state !== 'draft')
+  const rows = (await listUpcomingMeetings(db, ability, today, maxUpcomingMeetings)).filter(({state}) => state !== 'draft')
   const found = await Promise.all(
-    rows.map((row) => Promise.all([seatsOn(db, row.committeeId, row.heldOn), repliesOf(db, row.id)])),
+    rows.map((row) => Promise.all([listSeatsOnDate(db, row.committeeId, row.heldOn), listMeetingReplies(db, row.id)])),
   )
   const tasks: Task[] = []
   for (const [at, row] of rows.entries()) {
     const [seats = [], replies = []] = found[at] ?? []
     const about = {key: 'meeting.tile.about', values: {committee: row.committeeName, day: row.heldOn}}
-    const keeps = mayEdit(row, {ability})
-    const unlisted = isInquiry(row)
+    const canEdit = canEditMeeting(row, {ability})
+    const unlisted = isInquiryCommittee(row)
     const isRunning = row.state === 'open' && row.heldOn === today
-    if (row.heldOn === today && keeps)
+    if (row.heldOn === today && canEdit)
       tasks.push({
         label: {key: 'meeting.tile.today'},
         about,
@@ -35,22 +35,22 @@ export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => 
         isRunning,
       })
     const own = seats.find(({accountId}) => accountId === actor.accountId)
-    if (!own?.counts && !(keeps ? row.heldOn > today : own && isRunning)) continue
+    if (!own?.counts && !(canEdit ? row.heldOn > today : own && isRunning)) continue
     const reply = replies.find(({memberId}) => memberId === own?.id)
-    const asks = own?.counts && row.state === 'called' && !reply
+    const needsReply = own?.counts && row.state === 'called' && !reply
     const coming = reply && reply.answer !== 'attends' ? 'declined' : 'next'
     // After the notice is sent, only a postponement or a correction raises the meeting's version. So the version
     // identifies each rescheduling, even one by an hour.
     const latest = String(row.version).padStart(6, '0')
     tasks.push({
-      label: {key: `meeting.tile.${asks ? 'answer' : coming}`},
+      label: {key: `meeting.tile.${needsReply ? 'answer' : coming}`},
       about,
       kind: coming === 'declined' && !isRunning ? 'standing' : 'meeting',
       dueOn: row.heldOn,
       hasCalendarEntry: true,
-      href: `${meetingPath(row.id)}${asks ? '#reply' : isRunning ? '/now?to=item' : ''}`,
+      href: `${meetingPath(row.id)}${needsReply ? '#reply' : isRunning ? '/now?to=item' : ''}`,
       isRunning,
-      ...(asks ? {notice: 'meeting', latest, unlisted} : {tone: 'neutral', icon: 'calendar'}),
+      ...(needsReply ? {notice: 'meeting', latest, unlisted} : {tone: 'neutral', icon: 'calendar'}),
     })
   }
   return tasks

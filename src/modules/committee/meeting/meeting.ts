@@ -1,7 +1,7 @@
 // The paths, statuses and legal deadlines of a committee's meeting.
 import {z} from 'zod'
 import {addDays, bangkokDay, buddhistOffset, type Day, readClockTime, yearOf} from '#thai'
-import type {KindVersion} from '../committee/committee-kind.ts'
+import type {CommitteeKindVersion} from '../committee/committee-kind.ts'
 import type {MeetingState, MeetingTable} from '../tables.ts'
 
 export const meetingsPath = '/meetings'
@@ -39,7 +39,7 @@ export const meetingTones = {
 export const electronicControls = ['identity', 'voting', 'minutes', 'recording', 'traffic', 'no-procurement'] as const
 
 /** Parses a required time of day, in the formats that people usually type. */
-export const hour = z
+export const clockTimeSchema = z
   .string('form.unreadable')
   .nullish()
   .transform((text, context) => {
@@ -49,64 +49,64 @@ export const hour = z
     return z.NEVER
   })
 
-export const optionalHour = z.union(
+export const optionalClockTimeSchema = z.union(
   [
     z
       .literal('')
       .nullish()
       .transform(() => null),
-    hour,
+    clockTimeSchema,
   ],
   {error: 'meeting.problem.hour'},
 )
 
-export const answers = ['attends', 'cannot', 'substitute'] as const
+export const meetingReplyAnswers = ['attends', 'cannot', 'substitute'] as const
 
 /** Returns the Buddhist Era calendar year of a date. Meetings are numbered within that year. */
 export const meetingYearOf = (day: Day): number => yearOf(day) + buddhistOffset
 
 /** Returns the last date on which the written notice of a meeting may be sent (s.80). */
-export const lastNoticeDay = (heldOn: Day, {noticeDays}: Pick<KindVersion, 'noticeDays'>): Day =>
+export const lastNoticeDay = (heldOn: Day, {noticeDays}: Pick<CommitteeKindVersion, 'noticeDays'>): Day =>
   addDays(heldOn, -noticeDays)
 
 /** Returns the last date on which a meeting that lacked a quorum can be reconvened with the reduced quorum (s.79). */
-export const lastRecallDay = (failedOn: Day, {recallDays}: Pick<KindVersion, 'recallDays'>): Day =>
+export const lastReconveningDate = (failedOn: Day, {recallDays}: Pick<CommitteeKindVersion, 'recallDays'>): Day =>
   addDays(failedOn, recallDays)
 
-type Recall = Pick<MeetingTable, 'heldOn' | 'recallStated'> & {failedOn: Day | null}
+type ReconvenedMeeting = Pick<MeetingTable, 'heldOn' | 'recallStated'> & {failedOn: Day | null}
 
 /**
  * Whether a third of the members is a quorum. That is so if the meeting was reconvened in time after lacking a quorum,
  * the notice said so, and the committee does not decide disputes.
  */
-export const isRecalled = (
-  {heldOn, recallStated, failedOn}: Recall,
-  kind: Pick<KindVersion, 'recallDays' | 'decidesDisputes'>,
+export const qualifiesForReducedQuorum = (
+  {heldOn, recallStated, failedOn}: ReconvenedMeeting,
+  kind: Pick<CommitteeKindVersion, 'recallDays' | 'decidesDisputes'>,
 ): boolean =>
   failedOn !== null &&
   recallStated === 1 &&
   !kind.decidesDisputes &&
   heldOn > failedOn &&
-  heldOn <= lastRecallDay(failedOn, kind)
+  heldOn <= lastReconveningDate(failedOn, kind)
 
-export const isOver = ({state}: Pick<MeetingTable, 'state'>): boolean =>
+export const isMeetingOver = ({state}: Pick<MeetingTable, 'state'>): boolean =>
   state === 'ended' || state === 'failed' || state === 'cancelled'
 
 /**
  * Whether the meeting was recorded from paper minutes: it has ended, but has no notice and was never opened in Mukda.
  */
-export const isFromPaper = (row: Pick<MeetingTable, 'state' | 'noticeSentOn' | 'openedAt'>): boolean =>
+export const isMeetingFromPaper = (row: Pick<MeetingTable, 'state' | 'noticeSentOn' | 'openedAt'>): boolean =>
   row.state === 'ended' && row.noticeSentOn === null && row.openedAt === null
 
 /**
  * Whether the committee is a fact-finding committee. Such a committee is often named after the accused, so emails and
  * calendars show only the time of its meetings.
  */
-export const isInquiry = ({committeeKind}: {committeeKind: string}): boolean => committeeKind === 'fact-finding'
+export const isInquiryCommittee = ({committeeKind}: {committeeKind: string}): boolean => committeeKind === 'fact-finding'
 
 /**
  * Whether a timestamp is the actual time of an event, so that the minutes may print it. The timestamp of an entry made
  * on another day is not.
  */
-export const isRealTime = ({hours, openedAt}: Pick<MeetingTable, 'hours' | 'openedAt'>, at: string | null): boolean =>
+export const isActualEventTime = ({hours, openedAt}: Pick<MeetingTable, 'hours' | 'openedAt'>, at: string | null): boolean =>
   at !== null && hours !== 'typed-later' && bangkokDay(at) === bangkokDay(openedAt ?? at)

@@ -1,7 +1,7 @@
 import {canSome, type Translate} from '#core'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 import {daysBetween} from '#thai'
-import {type PersonalReader, pageHead, pagerOf, withQuery} from '#web'
+import {type PersonalReader, pageHead, buildPager, withQuery} from '#web'
 import {committeesPath} from '../committee/committee.ts'
 import type {CommitteeRef, MeetingListRow} from './meeting.store.ts'
 import {meetingPath, meetingsPath, meetingTones, pastMeetingPath} from './meeting.ts'
@@ -13,7 +13,7 @@ export const meetingBadge = ({state}: Pick<MeetingListRow, 'state'>, t: Translat
 
 type MeetingsParams = {committeeId: string | null; year: number | null; before: string | null}
 
-export type ListRead = {
+export type MeetingsPageData = {
   asked: MeetingsParams
   rows: MeetingListRow[]
   more: boolean
@@ -22,57 +22,57 @@ export type ListRead = {
   years: number[]
 }
 
-const pathOf = ({committeeId, year, before}: Partial<MeetingsParams>) =>
+const meetingListPath = ({committeeId, year, before}: Partial<MeetingsParams>) =>
   withQuery(meetingsPath, {committee: committeeId, year: year || null, before})
 
-const cachedBadges = cacheFor<Translate, ReturnType<typeof meetingBadge>>(Object.keys(meetingTones).length)
+const cachedBadges = createObjectCache<Translate, ReturnType<typeof meetingBadge>>(Object.keys(meetingTones).length)
 
-export const placeText = (row: MeetingListRow, t: Translate): string =>
+export const meetingPlaceLabel = (row: MeetingListRow, t: Translate): string =>
   row.place ?? t(row.electronic === 1 ? 'meeting.online' : 'pastMeeting.unrecorded')
 
-const rowOf = (row: MeetingListRow, t: Translate) => ({
+const buildMeetingRow = (row: MeetingListRow, t: Translate) => ({
   id: row.id,
   href: meetingPath(row.id),
   name: t('meeting.number', {number: row.number, year: row.year}),
   committee: row.committeeName,
   heldOn: row.heldOn,
   startsAt: row.startsAt,
-  place: placeText(row, t),
+  place: meetingPlaceLabel(row, t),
   badge: cachedBadges(t, row.state, () => meetingBadge(row, t)),
 })
 
 /** The coming meetings, followed by all meetings of the chosen committee and year, the latest first. */
-export function meetingsPage({asked: params, rows, more, next, committees, years}: ListRead, reader: PersonalReader) {
+export function meetingsPage({asked: params, rows, more, next, committees, years}: MeetingsPageData, reader: PersonalReader) {
   const {ability, today, t} = reader
   const {committeeId, year} = params
   const last = rows.at(-1)
-  const plans = canSome(ability, 'edit', 'Committee') && committees.length > 0
+  const canPlan = canSome(ability, 'edit', 'Committee') && committees.length > 0
   const tab = (label: string, href: string, current: boolean) => ({label, href, current})
-  const firstPage = params.before ? pathOf({committeeId, year}) : null
-  const nextPage = more && last ? pathOf({...params, before: `${last.heldOn} ${last.id}`}) : null
+  const firstPage = params.before ? meetingListPath({committeeId, year}) : null
+  const nextPage = more && last ? meetingListPath({...params, before: `${last.heldOn} ${last.id}`}) : null
   return {
     ...pageHead(t('meeting.many')),
     lead: t('meeting.lead', {count: committees.length}),
-    add: plans ? `${meetingsPath}/new${committeeId ? `?committee=${committeeId}` : ''}` : null,
-    addPast: plans ? withQuery(pastMeetingPath, {committee: committeeId}) : null,
+    add: canPlan ? `${meetingsPath}/new${committeeId ? `?committee=${committeeId}` : ''}` : null,
+    addPast: canPlan ? withQuery(pastMeetingPath, {committee: committeeId}) : null,
     coming: next.map((row) => ({
-      ...rowOf(row, t),
+      ...buildMeetingRow(row, t),
       days: row.heldOn === today ? t('meeting.today') : t('meeting.inDays', {count: daysBetween(today, row.heldOn)}),
     })),
     committeesLabel: t('meeting.field.committee'),
     yearsLabel: t('meeting.year'),
     committees: [
-      tab(t('meeting.allCommittees'), pathOf({year}), committeeId === null),
-      ...committees.map(({id, name}) => tab(name, pathOf({committeeId: id, year}), id === committeeId)),
+      tab(t('meeting.allCommittees'), meetingListPath({year}), committeeId === null),
+      ...committees.map(({id, name}) => tab(name, meetingListPath({committeeId: id, year}), id === committeeId)),
     ],
     years: [
-      tab(t('meeting.allYears'), pathOf({committeeId}), year === null),
-      ...years.map((each) => tab(String(each), pathOf({committeeId, year: each}), each === year)),
+      tab(t('meeting.allYears'), meetingListPath({committeeId}), year === null),
+      ...years.map((each) => tab(String(each), meetingListPath({committeeId, year: each}), each === year)),
     ],
-    items: rows.map((row) => rowOf(row, t)),
+    items: rows.map((row) => buildMeetingRow(row, t)),
     next: nextPage,
     first: firstPage,
-    pager: pagerOf(firstPage, nextPage),
+    pager: buildPager(firstPage, nextPage),
     empty:
       committees.length === 0 && canSome(ability, 'edit', 'Committee')
         ? {
@@ -82,8 +82,8 @@ export function meetingsPage({asked: params, rows, more, next, committees, years
           }
         : {
             why: t('meeting.none'),
-            todo: plans ? t('meeting.noneTodo') : null,
-            action: plans ? {label: t('meeting.new.title'), href: `${meetingsPath}/new`} : null,
+            todo: canPlan ? t('meeting.noneTodo') : null,
+            action: canPlan ? {label: t('meeting.new.title'), href: `${meetingsPath}/new`} : null,
           },
   }
 }

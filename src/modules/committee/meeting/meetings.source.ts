@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import type {ListSource} from '#services/lists'
 import type {PageReader} from '#web'
 import {type MeetingListRow, visibleMeetings} from './meeting.store.ts'
-import {meetingBadge, placeText} from './meetings.page.ts'
+import {meetingBadge, meetingPlaceLabel} from './meetings.page.ts'
 
 export const meetingsSource = (
   db: Reader,
@@ -20,7 +20,7 @@ export const meetingsSource = (
     },
     {name: 'committee', label: t('meeting.field.committee'), value: (row) => row.committeeName},
     {name: 'heldOn', label: t('meeting.field.heldOn'), kind: 'day', value: (row) => row.heldOn},
-    {name: 'place', label: t('meeting.field.place'), value: (row) => placeText(row, t)},
+    {name: 'place', label: t('meeting.field.place'), value: (row) => meetingPlaceLabel(row, t)},
     {name: 'state', label: t('meeting.stateHead'), value: (row) => meetingBadge(row, t).label},
   ],
   readAll: () => visibleMeetings(db, ability, {...filter, limit: Number.MAX_SAFE_INTEGER}),

@@ -2,29 +2,29 @@
 // for the secretary.
 import {type Caller, type Deps, type Translate, translator} from '#core'
 import {dispatchPath} from '#services/dispatch'
-import {hasMail} from '#services/mail'
-import {confirmButton, type Panel, type PanelsFor} from '#web'
-import {itemPlaces, visibleItems} from '../agenda/agenda-item.store.ts'
-import {itemNumbers, itemPath} from '../agenda/agenda-item.ts'
-import {recusalsOf} from '../agenda/recusal.store.ts'
-import {declarationPath, isOut} from '../agenda/recusal.ts'
-import {isDeclaredBy, isRetractable} from '../agenda/recusal-declaration.actions.ts'
-import {recalledOf} from '../room/sitting.ts'
-import {leaversOf, releasePaper} from './leaver.mail.ts'
-import {type MeetingRow, repliesOf, visibleMeeting} from './meeting.store.ts'
+import {isMailEnabled} from '#services/mail'
+import {confirmButton, type Panel, type PanelLoader} from '#web'
+import {listAgendaItemPositions, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
+import {numberAgendaItems, agendaItemPath} from '../agenda/agenda-item.ts'
+import {listItemRecusals} from '../agenda/recusal.store.ts'
+import {interestDeclarationPath, isRecusalActive} from '../agenda/recusal.ts'
+import {isRecusalDeclaredBy, isDeclarationRetractable} from '../agenda/recusal-declaration.actions.ts'
+import {hasReducedQuorum} from '../room/sitting.ts'
+import {listDepartedInvitees, releaseMailName} from './leaver.mail.ts'
+import {type MeetingRow, listMeetingReplies, visibleMeeting} from './meeting.store.ts'
 import {meetingSubject} from './meeting.ts'
-import {mayEdit} from './meeting-reading.ts'
-import {quorumNow} from './procedure.ts'
-import {seatsOn} from './seat.store.ts'
+import {canEditMeeting} from './meeting-reading.ts'
+import {calculateQuorum} from './procedure.ts'
+import {listSeatsOnDate} from './seat.store.ts'
 
-export const memberPanels: PanelsFor = async (deps, caller, {subject, id}, lang) => {
+export const meetingMemberPanels: PanelLoader = async (deps, caller, {subject, id}, lang) => {
   if (subject !== meetingSubject) return []
   const row = await visibleMeeting(deps.db, caller.ability, id)
   if (row?.state !== 'called' && row?.state !== 'open') return []
   const t = translator(lang)
   return [
     ...(await declarationPanels(deps, caller, row, t)),
-    ...(row.state === 'called' && mayEdit(row, caller) ? [await expectedPanel(deps, caller, row, t)] : []),
+    ...(row.state === 'called' && canEditMeeting(row, caller) ? [await expectedAttendancePanel(deps, caller, row, t)] : []),
   ]
 }
 
@@ -33,23 +33,23 @@ export const memberPanels: PanelsFor = async (deps, caller, {subject, id}, lang)
  * may no longer read them.
  */
 async function declarationPanels({db}: Deps, {actor}: Caller, row: MeetingRow, t: Translate): Promise<Panel[]> {
-  const places = await itemPlaces(db, row.id)
-  const numbers = itemNumbers(places)
-  const all = await recusalsOf(db, [...numbers.keys()])
+  const places = await listAgendaItemPositions(db, row.id)
+  const numbers = numberAgendaItems(places)
+  const all = await listItemRecusals(db, [...numbers.keys()])
   const declarations = places.flatMap((item) =>
     all
-      .filter((recusal) => recusal.itemId === item.id && isOut(recusal) && isDeclaredBy(recusal, actor))
+      .filter((recusal) => recusal.itemId === item.id && isRecusalActive(recusal) && isRecusalDeclaredBy(recusal, actor))
       .map(({id, ground}) => {
         const number = numbers.get(item.id) ?? ''
         const retraction = {
-          action: `${declarationPath({id: item.id, meetingId: row.id})}/${id}/retraction`,
+          action: `${interestDeclarationPath({id: item.id, meetingId: row.id})}/${id}/retraction`,
           label: t('declaredInterest.retract'),
           what: t('declaredInterest.retractWhat', {number}),
         }
         return {
           number,
           ground: t(`meeting.ground.${ground}`),
-          retract: isRetractable(row, item) ? confirmButton(retraction, t) : null,
+          retract: isDeclarationRetractable(row, item) ? confirmButton(retraction, t) : null,
         }
       }),
   )
@@ -60,19 +60,19 @@ async function declarationPanels({db}: Deps, {actor}: Caller, row: MeetingRow, t
  * Builds the panel of expected attendance from the replies of the members on the meeting's date. A member who has not
  * replied counts as neither attending nor absent.
  */
-async function expectedPanel(deps: Deps, {ability}: Caller, row: MeetingRow, t: Translate): Promise<Panel> {
+async function expectedAttendancePanel(deps: Deps, {ability}: Caller, row: MeetingRow, t: Translate): Promise<Panel> {
   const {db} = deps
-  const seats = (await seatsOn(db, row.committeeId, row.heldOn)).filter(({counts}) => counts)
+  const seats = (await listSeatsOnDate(db, row.committeeId, row.heldOn)).filter(({counts}) => counts)
   const members = seats.map(({id}) => id)
-  const replies = (await repliesOf(db, row.id)).filter(({memberId}) => members.includes(memberId))
+  const replies = (await listMeetingReplies(db, row.id)).filter(({memberId}) => members.includes(memberId))
   const present = new Set(replies.filter(({answer}) => answer !== 'cannot').map(({memberId}) => memberId))
   const quorumWithout = (recused: readonly string[]) =>
-    quorumNow({members, present, recused: new Set(recused), recalled: recalledOf(row)})
-  const items = (await visibleItems(db, ability, row.id)).filter(({state}) => state === 'waiting')
-  const numbers = itemNumbers(await itemPlaces(db, row.id))
+    calculateQuorum({members, present, recused: new Set(recused), recalled: hasReducedQuorum(row)})
+  const items = (await listVisibleAgendaItems(db, ability, row.id)).filter(({state}) => state === 'waiting')
+  const numbers = numberAgendaItems(await listAgendaItemPositions(db, row.id))
   const ids = items.map(({id}) => id)
-  const recusals = (await recusalsOf(db, ids)).filter(isOut)
-  const leavers = await leaversOf(db, row)
+  const recusals = (await listItemRecusals(db, ids)).filter(isRecusalActive)
+  const leavers = await listDepartedInvitees(db, row)
   const model = {
     ...quorumWithout([]),
     absent: replies.length - present.size,
@@ -83,11 +83,11 @@ async function expectedPanel(deps: Deps, {ability}: Caller, row: MeetingRow, t: 
       const {present, needed} = quorumWithout(out.map(({id}) => id))
       const names = out.map(({name}) => name).join(', ')
       const text = t('memberActs.expected.without', {names, present, needed})
-      return [{href: itemPath(item), number: numbers.get(item.id) ?? '', text}]
+      return [{href: agendaItemPath(item), number: numbers.get(item.id) ?? '', text}]
     }),
     leavers: leavers.map(({name}) => name).join(', ') || null,
     release:
-      hasMail(deps) && leavers.length > 0 ? dispatchPath({subject: meetingSubject, id: row.id}, releasePaper) : null,
+      isMailEnabled(deps) && leavers.length > 0 ? dispatchPath({subject: meetingSubject, id: row.id}, releaseMailName) : null,
   }
   return {view: 'committee/meeting/_expected', model}
 }

@@ -1,30 +1,30 @@
 // Sends and corrects the notice of a meeting, postpones the meeting, and records the members' replies.
 
-import {can, type Deps, differs, type Tx} from '#core'
+import {can, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
-import {allItems, markItemsAnnounced} from '../agenda/agenda-item.store.ts'
-import {findRecusals} from '../agenda/recusal-finding.ts'
-import {kindOn} from '../committee/committee-kind.ts'
-import {noteAddedPart} from '../minutes/completion.actions.ts'
-import {dropStays, staysOf} from '../room/attendance.store.ts'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {listAllAgendaItems, markItemsAnnounced} from '../agenda/agenda-item.store.ts'
+import {syncItemRecusals} from '../agenda/recusal-finding.ts'
+import {committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
+import {deleteMeetingAttendance, listMeetingAttendance} from '../room/attendance.store.ts'
 import type {MeetingTable} from '../tables.ts'
-import {agenda} from './agenda.paper.ts'
-import {invitation} from './invitation.paper.ts'
-import {electronicColumns, linkProblems, placeProblems} from './meeting.actions.ts'
-import type {NoticeCorrection, NoticeInput, PostponementInput, ReplyInput} from './meeting.fields.ts'
-import {committeeOf, dropReplies, lastNumber, meetings, replies, repliesOf, visibleMeeting} from './meeting.store.ts'
-import {isOver, lastNoticeDay, meetingRecord, meetingSubject, meetingYearOf} from './meeting.ts'
-import {seatsOn} from './seat.store.ts'
+import {agendaTemplate} from './agenda.paper.ts'
+import {invitationTemplate} from './invitation.paper.ts'
+import {electronicMeetingColumns, validateMeetingLink, validateMeetingPlace} from './meeting.actions.ts'
+import type {NoticeCorrection, MeetingNoticeInput, PostponementInput, MeetingReplyInput} from './meeting.fields.ts'
+import {loadCommitteeRef, deleteMeetingReplies, findLastMeetingNumber, meetings, meetingReplies, listMeetingReplies, visibleMeeting} from './meeting.store.ts'
+import {isMeetingOver, lastNoticeDay, meetingRecord, meetingSubject, meetingYearOf} from './meeting.ts'
+import {listSeatsOnDate} from './seat.store.ts'
 
 /**
  * Records that the written notice was sent to every member, which also lets the members see the agenda.
  * @throws Refusal invalid: the notice is dated in the future, or later than the law allows with no reason for urgency
  */
-export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeInput & OriginalInput): Promise<void> {
+export async function sendMeetingNotice(tx: Tx, deps: Deps, id: string, input: MeetingNoticeInput & OriginalInput): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
-  const problems = await noticeProblems(tx, row, input)
+  const problems = await validateMeetingNotice(tx, row, input)
   if (row.heldOn < tx.today && input.sentOn > row.heldOn)
     problems.unshift({field: 'sentOn', message: {key: 'meeting.problem.sentAfter'}})
   if (problems.length > 0) throw invalid(problems)
@@ -38,30 +38,30 @@ export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeIn
   } as const
   await meetings.change(tx, row, sent, 'called', {after: {day: row.heldOn}})
   await markItemsAnnounced(tx.db, id, tx.today)
-  await archiveIssued(tx, deps, invitation, id, {on: input.sentOn})
-  await archiveIssued(tx, deps, agenda, id, {on: input.sentOn})
-  await attachOriginal(tx, deps, {kind: invitation.name, subjectId: id, record: meetingRecord(row)}, input)
+  await archiveIssuedDocument(tx, deps, invitationTemplate, id, {on: input.sentOn})
+  await archiveIssuedDocument(tx, deps, agendaTemplate, id, {on: input.sentOn})
+  await attachSignedOriginal(tx, deps, {kind: invitationTemplate.name, subjectId: id, record: meetingRecord(row)}, input)
 }
 
-type Notice = Pick<NoticeInput, 'sentOn' | 'announcedBefore' | 'urgentReason'>
+type Notice = Pick<MeetingNoticeInput, 'sentOn' | 'announcedBefore' | 'urgentReason'>
 
 /** Validates the date of a meeting notice, and checks that the committee has members on the meeting's date. */
-async function noticeProblems(
+async function validateMeetingNotice(
   tx: Tx,
   {committeeId, heldOn}: Pick<MeetingTable, 'committeeId' | 'heldOn'>,
   {sentOn, announcedBefore, urgentReason}: Notice,
 ): Promise<Problem[]> {
   const problems: Problem[] = []
   if (sentOn > tx.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.sentAhead'}})
-  const {kind} = await committeeOf(tx.db, committeeId)
-  const law = kindOn(kind, heldOn)
+  const {kind} = await loadCommitteeRef(tx.db, committeeId)
+  const law = committeeRequirementsOn(kind, heldOn)
   const last = lastNoticeDay(heldOn, law)
   if (sentOn > last && !announcedBefore && urgentReason === null)
     problems.push({
       field: 'urgentReason',
       message: {key: 'meeting.problem.noticeLate', values: {days: law.noticeDays, last}},
     })
-  const seats = await seatsOn(tx.db, committeeId, heldOn)
+  const seats = await listSeatsOnDate(tx.db, committeeId, heldOn)
   if (!seats.some(({counts}) => counts)) problems.push({field: '', message: {key: 'meeting.problem.noMembers'}})
   return problems
 }
@@ -80,45 +80,45 @@ export async function postponeMeeting(
 ): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
-  if (row.state !== 'called') throw conflict(isOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
+  if (row.state !== 'called') throw conflict(isMeetingOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
   const {heldOn, startsAt, place, letter, sentOn, urgentReason, reason} = input
   // A postponement can be entered after the new meeting date, but its letter cannot have been sent after that date.
   if (heldOn < tx.today && heldOn < sentOn) throw invalidField('heldOn', 'meeting.problem.past')
   const problems = [
-    ...placeProblems({place, electronic: row.electronic === 1}),
-    ...(await noticeProblems(tx, {...row, heldOn}, {sentOn, urgentReason, announcedBefore: false})),
+    ...validateMeetingPlace({place, electronic: row.electronic === 1}),
+    ...(await validateMeetingNotice(tx, {...row, heldOn}, {sentOn, urgentReason, announcedBefore: false})),
   ]
-  const {closedOn} = await committeeOf(tx.db, row.committeeId)
+  const {closedOn} = await loadCommitteeRef(tx.db, row.committeeId)
   if (closedOn !== null && closedOn <= heldOn)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.committeeClosed', values: {day: closedOn}}})
   else if (heldOn === row.heldOn && startsAt === row.startsAt)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.sameTime'}})
   if (problems.length > 0) throw invalid(problems)
   const year = meetingYearOf(heldOn)
-  const number = year === row.year ? row.number : (await lastNumber(tx.db, row.committeeId, year)) + 1
+  const number = year === row.year ? row.number : (await findLastMeetingNumber(tx.db, row.committeeId, year)) + 1
   const notice = {noticeLetter: letter, noticeSentOn: sentOn, urgentReason, announcedBefore: 0}
   const before = {postponedFrom: row.heldOn, postponeReason: reason}
   const moved = {heldOn, startsAt, place, number, year, ...notice, ...before}
   await meetings.change(tx, row, moved, 'postponed', {reason})
-  await callAgain(tx, deps, {...row, heldOn}, {on: sentOn, reason})
-  await attachOriginal(tx, deps, {kind: invitation.name, subjectId: id, record: meetingRecord(row)}, input)
+  await reissueMeetingNotice(tx, deps, {...row, heldOn}, {on: sentOn, reason})
+  await attachSignedOriginal(tx, deps, {kind: invitationTemplate.name, subjectId: id, record: meetingRecord(row)}, input)
 }
 
 /** Deletes the members' replies, and issues the invitation and the agenda again. */
-export async function callAgain(
+export async function reissueMeetingNotice(
   tx: Tx,
   deps: Deps,
   {id, committeeId, heldOn}: MeetingTable,
   issued: {on: string; reason: string},
 ) {
-  await dropReplies(tx.db, id)
+  await deleteMeetingReplies(tx.db, id)
   // Attendance that was recorded on the old date does not count for the new date.
-  if (heldOn > tx.today) await dropStays(tx.db, id)
+  if (heldOn > tx.today) await deleteMeetingAttendance(tx.db, id)
   // Recusals are checked again, because the committee may have other members on the new date.
-  const seats = await seatsOn(tx.db, committeeId, heldOn)
-  for (const item of await allItems(tx.db, id)) if (item.state === 'waiting') await findRecusals(tx, item, seats)
-  await archiveIssued(tx, deps, invitation, id, issued)
-  await archiveIssued(tx, deps, agenda, id, issued)
+  const seats = await listSeatsOnDate(tx.db, committeeId, heldOn)
+  for (const item of await listAllAgendaItems(tx.db, id)) if (item.state === 'waiting') await syncItemRecusals(tx, item, seats)
+  await archiveIssuedDocument(tx, deps, invitationTemplate, id, issued)
+  await archiveIssuedDocument(tx, deps, agendaTemplate, id, issued)
 }
 
 /**
@@ -136,22 +136,22 @@ export const noticeCorrection = meetings.correction({
     const {heldOn, startsAt, place, urgentReason, reason} = input
     const letter = {noticeLetter: input.letter ?? row.noticeLetter, noticeSentOn: input.sentOn ?? row.noticeSentOn!}
     const electronic = input.manner === null ? row.electronic === 1 : input.manner === 'electronic'
-    const online = input.manner === null ? {} : electronicColumns({...input, electronic})
-    const aboutLink = input.link === row.link ? [] : linkProblems({link: input.link, electronic})
-    const isMoved = differs(row, {heldOn, startsAt, place, electronic: electronic ? 1 : 0})
+    const online = input.manner === null ? {} : electronicMeetingColumns({...input, electronic})
+    const aboutLink = input.link === row.link ? [] : validateMeetingLink({link: input.link, electronic})
+    const isMoved = hasChangedFields(row, {heldOn, startsAt, place, electronic: electronic ? 1 : 0})
     if (
       !isMoved &&
       aboutLink.length === 0 &&
-      !differs(row, {...letter, ...online, urgentReason: urgentReason ?? row.urgentReason})
+      !hasChangedFields(row, {...letter, ...online, urgentReason: urgentReason ?? row.urgentReason})
     )
       throw conflict('meeting.problem.unchanged')
     const notice = {sentOn: letter.noticeSentOn, urgentReason, announcedBefore: row.announcedBefore === 1}
     const problems = [
-      ...placeProblems({place, electronic}),
+      ...validateMeetingPlace({place, electronic}),
       ...aboutLink,
-      ...(await noticeProblems(tx, {...row, heldOn}, notice)),
+      ...(await validateMeetingNotice(tx, {...row, heldOn}, notice)),
     ]
-    const {closedOn} = await committeeOf(tx.db, row.committeeId)
+    const {closedOn} = await loadCommitteeRef(tx.db, row.committeeId)
     if (notice.sentOn !== row.noticeSentOn && notice.sentOn > heldOn)
       problems.push({field: 'sentOn', message: {key: 'meeting.problem.sentAfter'}})
     if (heldOn !== row.heldOn && heldOn < tx.today)
@@ -160,7 +160,7 @@ export const noticeCorrection = meetings.correction({
       problems.push({field: 'heldOn', message: {key: 'meeting.problem.committeeClosed', values: {day: closedOn}}})
     if (problems.length > 0) throw invalid(problems)
     const year = meetingYearOf(heldOn)
-    const number = year === row.year ? row.number : (await lastNumber(tx.db, row.committeeId, year)) + 1
+    const number = year === row.year ? row.number : (await findLastMeetingNumber(tx.db, row.committeeId, year)) + 1
     await meetings.change(
       tx,
       row,
@@ -170,9 +170,9 @@ export const noticeCorrection = meetings.correction({
         reason,
       },
     )
-    if (isMoved) await callAgain(tx, deps, {...row, heldOn}, {on: tx.today, reason})
-    else if (differs(row, letter))
-      await archiveIssued(tx, deps, invitation, row.id, {on: tx.today, reason, isSamePaper: true})
+    if (isMoved) await reissueMeetingNotice(tx, deps, {...row, heldOn}, {on: tx.today, reason})
+    else if (hasChangedFields(row, letter))
+      await archiveIssuedDocument(tx, deps, invitationTemplate, row.id, {on: tx.today, reason, isSamePaper: true})
     return isMoved
   },
 })
@@ -180,10 +180,10 @@ export const noticeCorrection = meetings.correction({
 /**
  * Records whether a member will attend. Members reply for themselves, or the secretary enters a reply on their behalf.
  */
-export async function replyToNotice(tx: Tx, id: string, memberId: string, input: ReplyInput): Promise<void> {
+export async function replyToNotice(tx: Tx, id: string, memberId: string, input: MeetingReplyInput): Promise<void> {
   const seen = orNotFound(await visibleMeeting(tx.db, tx.ability, id))
   const row = await meetings.locked(tx, id, null)
-  const seat = (await seatsOn(tx.db, row.committeeId, row.heldOn)).find((each) => each.id === memberId)
+  const seat = (await listSeatsOnDate(tx.db, row.committeeId, row.heldOn)).find((each) => each.id === memberId)
   if (!seat) throw notFound()
   const own = seat.accountId !== null && seat.accountId === tx.actor.accountId
   const canEdit = can(tx.ability, 'edit', meetingSubject, row)
@@ -191,7 +191,7 @@ export async function replyToNotice(tx: Tx, id: string, memberId: string, input:
   // The secretary may still record a reply after the meeting, because the reason for an absence is often known only
   // then.
   if (row.state !== 'called' && !(canEdit && row.state === 'ended')) throw conflict('meeting.problem.notAnswered')
-  const {substitutes} = kindOn(seen.committeeKind, row.heldOn)
+  const {substitutes} = committeeRequirementsOn(seen.committeeKind, row.heldOn)
   const problems: Problem[] = []
   if (input.answer === 'cannot' && input.reason === null)
     problems.push({field: 'reason', message: {key: 'meeting.problem.whyNot'}})
@@ -206,13 +206,13 @@ export async function replyToNotice(tx: Tx, id: string, memberId: string, input:
     substitute: input.answer === 'substitute' ? input.substitute : null,
   }
   const payload = {unitId: row.unitId, after: {name: seat.name}}
-  const before = (await repliesOf(tx.db, id)).find((each) => each.memberId === memberId)
+  const before = (await listMeetingReplies(tx.db, id)).find((each) => each.memberId === memberId)
   const isFirstReason = row.state === 'ended' && seat.counts && reply.reason !== null && !before?.reason
-  if (isFirstReason && !(await staysOf(tx.db, id)).some((stay) => stay.memberId === memberId))
-    await noteAddedPart(tx, id)
-  if (!before) await replies.add(tx, {...reply, meetingId: id, memberId}, 'answered', payload)
+  if (isFirstReason && !(await listMeetingAttendance(tx.db, id)).some((stay) => stay.memberId === memberId))
+    await proposeMinutesCompletionDate(tx, id)
+  if (!before) await meetingReplies.add(tx, {...reply, meetingId: id, memberId}, 'answered', payload)
   else {
     const recorded = {recordedAt: tx.now, recordedByName: tx.actor.name}
-    await replies.change(tx, before, {...reply, ...recorded}, 'answered', payload)
+    await meetingReplies.change(tx, before, {...reply, ...recorded}, 'answered', payload)
   }
 }

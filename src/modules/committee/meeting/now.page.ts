@@ -1,30 +1,30 @@
 // The live page of a meeting, for members who follow the meeting on their own screens.
 import {type PersonalReader, pageHead} from '#web'
-import {itemPath, itemTones} from '../agenda/agenda-item.ts'
+import {agendaItemPath, agendaItemTones} from '../agenda/agenda-item.ts'
 import {minutesPath} from '../minutes/minutes.ts'
-import {countIn, hasCount} from '../resolution/decided.ts'
-import {quorumIn} from '../room/sitting.ts'
+import {formatVoteCount, hasVoteCount} from '../resolution/decided.ts'
+import {calculateRoomQuorum} from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
 import {meetingPath} from './meeting.ts'
-import type {Sitting} from './meeting-file.ts'
+import type {LiveMeeting} from './meeting-file.ts'
 import {meetingCrumbs} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
 
-export const itemBadge = (state: keyof typeof itemTones, t: PersonalReader['t']) => ({
-  tone: itemTones[state],
+export const agendaItemBadge = (state: keyof typeof agendaItemTones, t: PersonalReader['t']) => ({
+  tone: agendaItemTones[state],
   label: t(`agenda.state.${state}`),
 })
 
 /** Returns a sentence that says how an agenda item was decided, or null if it has no resolution. */
-export function outcomeOf({resolutions}: Pick<Sitting, 'resolutions'>, itemId: string, t: PersonalReader['t']) {
+export function describeItemOutcome({resolutions}: Pick<LiveMeeting, 'resolutions'>, itemId: string, t: PersonalReader['t']) {
   const found = resolutions.find((each) => each.itemId === itemId)
   if (!found) return null
-  return hasCount(found) ? countIn(found, t) : t(`resolution.outcome.${found.way}`)
+  return hasVoteCount(found) ? formatVoteCount(found, t) : t(`resolution.outcome.${found.way}`)
 }
 
 /** Returns the path of the minutes that this item resolved to confirm, if their confirmation is not recorded yet. */
-export function confirmationOf(
-  {resolutions}: Pick<Sitting, 'resolutions'>,
+export function pendingConfirmationPath(
+  {resolutions}: Pick<LiveMeeting, 'resolutions'>,
   {id, sourceId}: AgendaItemTable,
   unconfirmed: readonly MinutesTable[],
 ): string | null {
@@ -33,7 +33,7 @@ export function confirmationOf(
   return minutes ? minutesPath(minutes.meetingId) : null
 }
 
-export function nowOf(sitting: Sitting, {t}: PersonalReader) {
+export function buildLiveStatus(sitting: LiveMeeting, {t}: PersonalReader) {
   const {row, items, numbers, recusals} = sitting
   const open = items.find(({state}) => state === 'open')
   const current = items.find(({id}) => id === sitting.currentId)
@@ -42,12 +42,12 @@ export function nowOf(sitting: Sitting, {t}: PersonalReader) {
   const waits = isWithheld
     ? t('room.withoutYou', {number: numbers.get(sitting.currentId ?? '') ?? ''})
     : t('room.betweenItems')
-  const quorum = quorumIn(sitting, open ? recusals.filter(({itemId}) => itemId === open.id) : [])
+  const quorum = calculateRoomQuorum(sitting, open ? recusals.filter(({itemId}) => itemId === open.id) : [])
   const last = items
     .filter(({state, closedAt}) => closedAt !== null && (state === 'decided' || state === 'noted'))
     .sort((a, b) => ((a.closedAt ?? '') < (b.closedAt ?? '') ? 1 : -1))[0]
   const itemRow = (item: (typeof items)[number]) => ({
-    href: itemPath(item),
+    href: agendaItemPath(item),
     place: numbers.get(item.id) ?? '',
     title: item.title,
   })
@@ -62,15 +62,15 @@ export function nowOf(sitting: Sitting, {t}: PersonalReader) {
       row.state === 'open' && !isWithheld
         ? t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum))
         : null,
-    last: last ? {...itemRow(last), outcome: outcomeOf(sitting, last.id, t) ?? t(`agenda.state.${last.state}`)} : null,
+    last: last ? {...itemRow(last), outcome: describeItemOutcome(sitting, last.id, t) ?? t(`agenda.state.${last.state}`)} : null,
   }
 }
 
-export const quorumValues = ({entitled, present, needed}: ReturnType<typeof quorumIn>) => ({entitled, present, needed})
+export const quorumValues = ({entitled, present, needed}: ReturnType<typeof calculateRoomQuorum>) => ({entitled, present, needed})
 
-export function nowPage(sitting: Sitting, reader: PersonalReader) {
+export function liveMeetingPage(sitting: LiveMeeting, reader: PersonalReader) {
   return {
     ...pageHead(reader.t('room.now'), ...meetingCrumbs(sitting.row, reader.t)),
-    now: nowOf(sitting, reader),
+    now: buildLiveStatus(sitting, reader),
   }
 }

@@ -4,9 +4,9 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import {formModel} from '#web'
 
-type Press = {action: string; label: string; hidden?: Record<string, string>; main?: boolean}
+type InstantButtonOptions = {action: string; label: string; hidden?: Record<string, string>; main?: boolean}
 
-export const press = ({action, label, hidden = {}, main}: Press, t: Translate) => ({
+export const instantButton = ({action, label, hidden = {}, main}: InstantButtonOptions, t: Translate) => ({
   action,
   label,
   main: main ?? false,

@@ -5,9 +5,9 @@
  * Returns the minimum number of members who must be present: half of those entitled to take part, or a third at a
  * reconvened meeting (s.79).
  */
-const quorumOf = (members: number, {recalled = false} = {}): number => Math.ceil(members / (recalled ? 3 : 2))
+const requiredQuorum = (members: number, {recalled = false} = {}): number => Math.ceil(members / (recalled ? 3 : 2))
 
-export type Sitting = {
+export type QuorumInput = {
   /** All members, without secretaries. */
   members: readonly string[]
   /** Everybody in the room at this moment. */
@@ -21,25 +21,25 @@ export type Sitting = {
  * The quorum for one item at one moment. Recused members count neither as members nor as present (s.15). If nobody is
  * left who may decide, there is no quorum.
  */
-export function quorumNow({members, present, recused, recalled = false}: Sitting) {
+export function calculateQuorum({members, present, recused, recalled = false}: QuorumInput) {
   const entitled = members.filter((id) => !recused.has(id))
-  const there = entitled.filter((id) => present.has(id))
-  const needed = Math.max(1, quorumOf(entitled.length, {recalled}))
-  return {entitled: entitled.length, present: there.length, needed, holds: there.length >= needed}
+  const presentMembers = entitled.filter((id) => present.has(id))
+  const needed = Math.max(1, requiredQuorum(entitled.length, {recalled}))
+  return {entitled: entitled.length, present: presentMembers.length, needed, holds: presentMembers.length >= needed}
 }
 
-export type Count = {for: number; against: number; casting: 'for' | 'against' | null}
+export type MotionVotes = {for: number; against: number; casting: 'for' | 'against' | null}
 
 /**
  * Whether a motion is carried: by a majority, or in a tie by the chair's casting vote (s.82). No votes at all mean that
  * nobody objected.
  */
-export function carried({for: pro, against, casting}: Count): boolean {
+export function isMotionCarried({for: pro, against, casting}: MotionVotes): boolean {
   if (pro === against) return casting === null ? pro === 0 : casting === 'for'
   return pro > against
 }
 
-export const isTie = ({for: pro, against}: Pick<Count, 'for' | 'against'>): boolean => pro === against && pro > 0
+export const isTiedVote = ({for: pro, against}: Pick<MotionVotes, 'for' | 'against'>): boolean => pro === against && pro > 0
 
 /** A challenged member may stay if two thirds of the others agree by secret ballot (s.15). */
 export const staysAfterChallenge = (votesFor: number, unchallenged: number): boolean =>
@@ -49,7 +49,7 @@ export const staysAfterChallenge = (votesFor: number, unchallenged: number): boo
  * The reasons why a member may not take part: the grounds of section 13, and `other` for the serious causes of section
  * 16. Their labels are the messages `meeting.ground.<ground>`.
  */
-export const grounds = [
+export const recusalGrounds = [
   'party',
   'spouse',
   'kin',
@@ -59,4 +59,4 @@ export const grounds = [
   'superior',
   'other',
 ] as const
-export type Ground = (typeof grounds)[number]
+export type RecusalGround = (typeof recusalGrounds)[number]

@@ -1,23 +1,23 @@
 // Finds the form on which a user can fix an unmet compliance rule about a meeting or its minutes.
 import {can, type Reader} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
-import {laterMeetings} from '../minutes/minutes.store.ts'
-import {completionPath, minutesPath, minutesSubject} from '../minutes/minutes.ts'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import {listConfirmingMeetings} from '../minutes/minutes.store.ts'
+import {minutesCompletionPath, minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
-import {isFromPaper, isRealTime, meetingPath} from './meeting.ts'
-import {accountedFor, type HeldMeeting, heldMeetings} from './meeting-facts.store.ts'
-import {seatsOn} from './seat.store.ts'
+import {isMeetingFromPaper, isActualEventTime, meetingPath} from './meeting.ts'
+import {loadPresentOrExcusedMembers, type HeldMeeting, listHeldMeetings} from './meeting-facts.store.ts'
+import {listSeatsOnDate} from './seat.store.ts'
 
-export const minutesRule = 'prime-minister/minutes-form-11'
+export const minutesFormRuleId = 'prime-minister/minutes-form-11'
 
 async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): Promise<ResolvingForm> {
   const {id, minutesState} = meeting
-  if (fact === 'minutesCompletedOn') return completionPath(id)
+  if (fact === 'minutesCompletedOn') return minutesCompletionPath(id)
   if (minutesState === 'confirmed') return null
-  if (!isRealTime(meeting, meeting.endedAt)) return proceedingsPath(id)
-  if (minutesState === null) return completionPath(id)
-  const accounted = (await accountedFor(db, [id])).get(id)
-  const absent = (await seatsOn(db, meeting.committeeId, meeting.heldOn)).find(
+  if (!isActualEventTime(meeting, meeting.endedAt)) return proceedingsPath(id)
+  if (minutesState === null) return minutesCompletionPath(id)
+  const accounted = (await loadPresentOrExcusedMembers(db, [id])).get(id)
+  const absent = (await listSeatsOnDate(db, meeting.committeeId, meeting.heldOn)).find(
     (seat) => seat.counts && !accounted?.has(seat.id),
   )
   return absent ? `${meetingPath(id)}/members/${absent.id}/reply` : proceedingsPath(id)
@@ -29,23 +29,23 @@ async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): P
  */
 async function confirmationForm(db: Reader, meeting: HeldMeeting): Promise<ResolvingForm> {
   const {id, minutesState} = meeting
-  if (minutesState === null) return completionPath(id)
+  if (minutesState === null) return minutesCompletionPath(id)
   if (minutesState === 'confirmed') return null
   if (minutesState !== 'sent') return `${minutesPath(id)}#page-actions`
-  return (await laterMeetings(db, meeting)).length > 0 ? `${minutesPath(id)}/confirmation` : {waitsFor: 'meeting'}
+  return (await listConfirmingMeetings(db, meeting)).length > 0 ? `${minutesPath(id)}/confirmation` : {waitsFor: 'meeting'}
 }
 
 export async function meetingResolvingForm(
   id: string,
   fact: string,
-  {deps: {db}, caller, ruleId}: MendContext,
+  {deps: {db}, caller, ruleId}: ResolvingFormContext,
 ): Promise<ResolvingForm> {
-  const [meeting] = await heldMeetings(db, {ids: [id]})
-  if (!meeting || isFromPaper(meeting)) return null
+  const [meeting] = await listHeldMeetings(db, {ids: [id]})
+  if (!meeting || isMeetingFromPaper(meeting)) return null
   const isAllowed = can(caller.ability, 'edit', minutesSubject, {unitId: meeting.unitId})
   const offer = (form: ResolvingForm) => (typeof form === 'string' ? {href: form, isAllowed} : form)
   switch (ruleId) {
-    case minutesRule:
+    case minutesFormRuleId:
       return offer(await completionForm(db, meeting, fact))
     case 'prime-minister/minutes-confirmed-next-meeting':
       return offer(await confirmationForm(db, meeting))

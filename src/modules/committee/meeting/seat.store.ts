@@ -3,15 +3,15 @@
 import {type Ability, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import {formerOfficialNames} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
-import {type Seated, seatedOn, seatsOf} from '../committee/member.store.ts'
-import {sitsOn} from '../committee/member.ts'
+import {type SeatWithHolder, resolveSeatHolders, listCommitteeSeats} from '../committee/member.store.ts'
+import {isSeatOccupiedOn} from '../committee/member.ts'
 import {meetingSubject} from './meeting.ts'
 
 /**
  * An occupied seat on a committee. `counts` is true if its holder votes and counts towards the quorum, which a
  * secretary does not.
  */
-export type Seat = Pick<Seated, 'id' | 'committeeId' | 'capacity' | 'post' | 'officialId' | 'accountId'> & {
+export type Seat = Pick<SeatWithHolder, 'id' | 'committeeId' | 'capacity' | 'post' | 'officialId' | 'accountId'> & {
   name: string
   counts: boolean
 }
@@ -21,20 +21,20 @@ export type Seat = Pick<Seated, 'id' | 'committeeId' | 'capacity' | 'post' | 'of
  * @param attendedSeatIds the seats of the people who attended, who count as members whatever was recorded about them
  * later
  */
-export const seatsOn = cached(readSeats)
+export const listSeatsOnDate = cached(readSeats)
 
-async function readSeats(db: Reader, committeeId: string, day: Day, there: readonly string[] = []): Promise<Seat[]> {
-  const all = await seatsOf(db, [committeeId])
-  const seats = await seatedOn(
+async function readSeats(db: Reader, committeeId: string, day: Day, attendedSeatIds: readonly string[] = []): Promise<Seat[]> {
+  const all = await listCommitteeSeats(db, [committeeId])
+  const seats = await resolveSeatHolders(
     db,
-    all.filter((seat) => sitsOn(seat, day) || there.includes(seat.id)),
+    all.filter((seat) => isSeatOccupiedOn(seat, day) || attendedSeatIds.includes(seat.id)),
     day,
   )
   // If a vacant seat has attendance, it was vacated only later that day, so its holder of the day before is used.
-  const vacated = all.filter(({id}) => there.includes(id) && seats.some((seat) => seat.id === id && seat.name === null))
-  const earlier = vacated.length > 0 ? await seatedOn(db, vacated, addDays(day, -1)) : []
+  const vacated = all.filter(({id}) => attendedSeatIds.includes(id) && seats.some((seat) => seat.id === id && seat.name === null))
+  const earlier = vacated.length > 0 ? await resolveSeatHolders(db, vacated, addDays(day, -1)) : []
   const then = seats.map((seat) => earlier.find(({id}) => id === seat.id) ?? seat)
-  const officialIds = there.length > 0 ? then.flatMap(({officialId}) => officialId ?? []) : []
+  const officialIds = attendedSeatIds.length > 0 ? then.flatMap(({officialId}) => officialId ?? []) : []
   const former = await formerOfficialNames(db, officialIds, day)
   return then.flatMap(({id, capacity, officialId, accountId, name, post, acting, counted}) =>
     name === null
@@ -54,7 +54,7 @@ async function readSeats(db: Reader, committeeId: string, day: Day, there: reado
   )
 }
 
-const mailsAhead = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+const upcomingMailsQuery = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
   db
     .selectFrom('meeting')
     .innerJoin('dispatch', 'dispatch.subjectId', 'meeting.id')
@@ -72,5 +72,5 @@ const mailsAhead = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; 
 )
 
 /** Lists the emails to active accounts about upcoming meetings that the user may edit, oldest first. */
-export const mailsOfComingMeetings = (db: Reader, ability: Ability, today: Day) =>
-  mailsAhead(db, {rows: visible(ability, 'edit', meetingSubject, 'meeting'), today})
+export const listUpcomingMeetingMails = (db: Reader, ability: Ability, today: Day) =>
+  upcomingMailsQuery(db, {rows: visible(ability, 'edit', meetingSubject, 'meeting'), today})

@@ -1,8 +1,8 @@
 // The calculated terms that compliance rules about meetings and resolutions can use.
-import type {Term} from '#core/rules'
+import type {RuleTerm} from '#core/rules'
 
 /** Calculates a fraction of a number of people, rounded up and at least one. For example, half of seven is four. */
-const shareOf: Term = {
+const shareOf: RuleTerm = {
   gives: 'int',
   params: {
     of: {from: 'fact', type: 'int'},
@@ -12,10 +12,10 @@ const shareOf: Term = {
   compute: ({of, parts, outOf}) => Math.max(1, Math.ceil(((of as number) * (parts as number)) / (outOf as number))),
 }
 
-const countOf: Term = {
+const countOf: RuleTerm = {
   gives: 'int',
   params: {of: {from: 'fact', type: 'list'}},
   compute: ({of}) => (of as readonly string[]).length,
 }
 
-export const meetingTerms = {shareOf, countOf}
+export const meetingRuleTerms = {shareOf, countOf}

@@ -3,8 +3,8 @@
 
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
-import {wholeMinutes} from './minutes.actions.ts'
-import {allMinutes} from './minutes.store.ts'
+import {buildFullMinutes} from './minutes.actions.ts'
+import {minutesEntity} from './minutes.store.ts'
 
 export const archiveSentMinutes: JobRunner = async (deps, {caller}) => {
   const sent = await deps.db
@@ -15,7 +15,7 @@ export const archiveSentMinutes: JobRunner = async (deps, {caller}) => {
     .execute()
   for (const row of sent)
     await transact(deps, caller, async (tx) => {
-      await allMinutes.change(tx, row, {document: JSON.stringify(await wholeMinutes(tx, deps, row))}, 'kept')
+      await minutesEntity.change(tx, row, {document: JSON.stringify(await buildFullMinutes(tx, deps, row))}, 'kept')
     })
   return {kept: sent.length}
 }

@@ -1,16 +1,16 @@
 // An extract of the minutes can be certified only if it names its case and its resolution has no blank.
 import {can, type Reader} from '#core'
-import {type Note, signerNote} from '#services/documents'
+import {type DocumentNote, signerNote} from '#services/documents'
 import {isSameName} from '#thai'
 import {type PageReader, withQuery} from '#web'
-import {partiesOf} from '../agenda/agenda-item.store.ts'
-import {itemPath, itemSubject} from '../agenda/agenda-item.ts'
-import {seatedName, secretaries} from '../committee/chair.ts'
-import {afterWord} from '../committee/committee.ts'
-import {hasBlank} from '../resolution/decided.ts'
+import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
+import {agendaItemPath, agendaItemSubject} from '../agenda/agenda-item.ts'
+import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
+import {spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {hasUnfilledBlank} from '../resolution/decided.ts'
 import {decidesPenalty} from '../resolution/penalty.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {extractPath} from './minutes.paper.ts'
+import {minutesExtractPath} from './minutes.paper.ts'
 
 /**
  * An extract of the minutes that is to be certified. `partyId` is the party whom the user has chosen as the accused.
@@ -18,30 +18,30 @@ import {extractPath} from './minutes.paper.ts'
 type Extract = {item: AgendaItemTable; committeeName: string; resolution: string[]; partyId: string | undefined}
 
 /** Returns the case that an extract names, who certifies it, and notes on what prevents its certification. */
-export async function certificationOf(db: Reader, extract: Extract, {ability, today, t}: PageReader) {
+export async function loadExtractCertification(db: Reader, extract: Extract, {ability, today, t}: PageReader) {
   const {item, committeeName, resolution, partyId} = extract
-  const parties = await partiesOf(db, [item.id])
+  const parties = await listAgendaItemParties(db, [item.id])
   // The title of a disciplinary item does not name the accused. Its parties can include other accused and excluded
   // members, so the user may have to choose.
-  const candidates = decidesPenalty(item) && can(ability, 'edit', itemSubject, item) ? parties : []
+  const candidates = decidesPenalty(item) && can(ability, 'edit', agendaItemSubject, item) ? parties : []
   const accused = candidates.length === 1 ? candidates[0] : candidates.find(({id}) => id === partyId)
   const obstacles = [
-    ...(resolution.some(hasBlank) ? ['resolution.hasBlank'] : []),
+    ...(resolution.some(hasUnfilledBlank) ? ['resolution.hasBlank'] : []),
     ...(decidesPenalty(item) && !accused ? ['minutes.caseUnnamed'] : []),
   ]
-  const notes: Note[] = [
-    ...obstacles.map((key) => signerNote(t, {key}, itemPath(item))),
+  const notes: DocumentNote[] = [
+    ...obstacles.map((key) => signerNote(t, {key}, agendaItemPath(item))),
     ...candidates
       .filter((party) => party !== accused)
-      .map(({id, name}) => ({text: t('minutes.extractFor', {name}), href: withQuery(extractPath(item), {party: id})})),
+      .map(({id, name}) => ({text: t('minutes.extractFor', {name}), href: withQuery(minutesExtractPath(item), {party: id})})),
   ]
-  const secretary = await seatedName(db, item.committeeId, secretaries, today)
+  const secretary = await findSeatHolderName(db, item.committeeId, secretaryCapacities, today)
   const isConcerned = secretary !== null && parties.some(({name}) => isSameName(name, secretary))
   return {
     notes,
     caseName: accused ? `ราย ${accused.name}` : null,
     isCertifiable: obstacles.length === 0,
     signerName: isConcerned ? null : secretary,
-    signer: isConcerned ? null : `เลขานุการ${afterWord(committeeName)}`,
+    signer: isConcerned ? null : `เลขานุการ${spaceBeforeAbbreviation(committeeName)}`,
   }
 }

@@ -4,29 +4,29 @@ import {createHash} from 'node:crypto'
 import {z} from 'zod'
 import {translator} from '#core'
 import {frozenJsonReader} from '#lib'
-import {afterLabel, bangkokMinute, formatDay} from '#thai'
-import {namesTyped, parts} from '../agenda/agenda-item.ts'
-import {isOut} from '../agenda/recusal.ts'
-import {withheldIn} from '../agenda/withheld-item.ts'
-import {groupedTasks} from '../assignment/assignment.ts'
-import {afterWord} from '../committee/committee.ts'
-import {placeOfMeeting} from '../meeting/agenda.paper.ts'
-import {isRealTime} from '../meeting/meeting.ts'
+import {prefixWithLabel, bangkokDateTime, formatDay} from '#thai'
+import {parseNameLines, agendaParts} from '../agenda/agenda-item.ts'
+import {isRecusalActive} from '../agenda/recusal.ts'
+import {withheldItemsText} from '../agenda/withheld-item.ts'
+import {groupResolutionTasks} from '../assignment/assignment.ts'
+import {spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {formatMeetingPlace} from '../meeting/agenda.paper.ts'
+import {isActualEventTime} from '../meeting/meeting.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
 import {quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import {countIn, decidedLines, isNoting, minorityOf, notedWording} from '../resolution/decided.ts'
+import {formatVoteCount, formatResolutionLines, isNotingResolution, outvotedSide, notedWording} from '../resolution/decided.ts'
 import type {BallotTable} from '../resolution/tables.ts'
 import {
-  attendanceOf,
-  inOrderTaken,
+  summarizeMemberAttendance,
+  inDiscussionOrder,
   openingPresider,
-  presiderDuring,
-  quorumIn,
-  type Room,
-  roomAt,
-  roomDuring,
-  takingPart,
+  findPastItemPresider,
+  calculateRoomQuorum,
+  type RoomAttendance,
+  attendanceAt,
+  attendanceDuringItem,
+  listParticipants,
 } from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable, RecusalTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
 
@@ -35,29 +35,29 @@ const thai = translator('th')
 const unrecorded = '(ไม่ได้บันทึก)'
 
 /** Formats a timestamp as official documents write the time: 09.30 น. */
-const hourOf = (instant: string): string => `${bangkokMinute(instant).slice(11).replace(':', '.')} น.`
+const formatOfficialTime = (instant: string): string => `${bangkokDateTime(instant).slice(11).replace(':', '.')} น.`
 
 /** Returns the name of the person who attended for a seat: the member or a substitute. */
-function sitterOf({stays}: Room, {id, name}: Seat): string {
+function attendeeName({stays}: RoomAttendance, {id, name}: Seat): string {
   const own = stays.filter(({memberId}) => memberId === id)
   return (
     [...new Set(own.map(({substitute}) => (substitute ? `${substitute} แทน ${name}` : name)))].join(' และ ') || name
   )
 }
 
-const quorumText = (quorum: ReturnType<typeof quorumIn>): string =>
+const quorumText = (quorum: ReturnType<typeof calculateRoomQuorum>): string =>
   thai(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum))
 
 function firstPresider(file: MeetingFile): string | null {
   const seat = openingPresider(file)
-  return seat && sitterOf(roomAt(file, file.row.openedAt ?? ''), seat)
+  return seat && attendeeName(attendanceAt(file, file.row.openedAt ?? ''), seat)
 }
 
 /** Says that a member attended online, came late or left early. An absence in between is stated at its item. */
 function attendanceNote({row, stays}: MeetingFile, {id}: Seat): string {
   const when = (at: string) =>
-    at <= (row.openedAt ?? '') ? 'ก่อนเริ่มประชุม' : row.hours ? 'ระหว่างการประชุม' : `เวลา ${hourOf(at)}`
-  const {isOnline, cameLateAt, leftEarlyAt} = attendanceOf(stays, id, row)
+    at <= (row.openedAt ?? '') ? 'ก่อนเริ่มประชุม' : row.hours ? 'ระหว่างการประชุม' : `เวลา ${formatOfficialTime(at)}`
+  const {isOnline, cameLateAt, leftEarlyAt} = summarizeMemberAttendance(stays, id, row)
   return [
     isOnline && thai('meeting.online'),
     cameLateAt && `เข้าห้องประชุม${when(cameLateAt)}`,
@@ -67,28 +67,28 @@ function attendanceNote({row, stays}: MeetingFile, {id}: Seat): string {
     .join(' ')
 }
 
-function courseOf(file: MeetingFile, guests: string | null) {
+function describeProceedings(file: MeetingFile, guests: string | null) {
   const {row, items, numbers, seats, stays, replies} = file
   const came = ({id}: Seat) => stays.some(({memberId}) => memberId === id)
   const line = (seat: Seat) => {
     const note = came(seat) ? attendanceNote(file, seat) : replies.find(({memberId}) => memberId === seat.id)?.reason
     const post = seat.post !== seat.name && seat.post
-    const who = [sitterOf(file, seat), post, thai(`committee.capacity.${seat.capacity}`)].filter(Boolean).join(' – ')
+    const who = [attendeeName(file, seat), post, thai(`committee.capacity.${seat.capacity}`)].filter(Boolean).join(' – ')
     return note ? `${who} (${note})` : who
   }
-  const hour = (at: string | null) => (at && isRealTime(row, at) ? hourOf(at) : unrecorded)
-  const taken = inOrderTaken(items)
+  const hour = (at: string | null) => (at && isActualEventTime(row, at) ? formatOfficialTime(at) : unrecorded)
+  const taken = inDiscussionOrder(items)
   // If the items were entered on a later day, their timestamps do not show the order in which they were discussed.
   const isReordered =
     row.hours !== 'typed-later' && items.filter(({openedAt}) => openedAt).some((item, at) => item !== taken[at])
   return {
     present: seats.filter((seat) => seat.counts && came(seat)).map(line),
     absent: seats.filter((seat) => seat.counts && !came(seat)).map(line),
-    attending: [...seats.filter((seat) => !seat.counts && came(seat)).map(line), ...namesTyped(guests)],
+    attending: [...seats.filter((seat) => !seat.counts && came(seat)).map(line), ...parseNameLines(guests)],
     begins: `เริ่มประชุมเวลา ${hour(row.openedAt)}`,
     course: [
       `ประธานในที่ประชุม: ${firstPresider(file) ?? unrecorded}`,
-      `เมื่อเริ่มประชุม ${quorumText(quorumIn(roomAt(file, row.openedAt ?? '')))}`,
+      `เมื่อเริ่มประชุม ${quorumText(calculateRoomQuorum(attendanceAt(file, row.openedAt ?? '')))}`,
       ...(isReordered ? [`ที่ประชุมพิจารณาตามลำดับดังนี้: ${taken.map(({id}) => numbers.get(id)).join(', ')}`] : []),
     ],
     ends: `เลิกประชุมเวลา ${hour(row.endedAt)}`,
@@ -129,59 +129,59 @@ export type MinutesDocument = z.infer<typeof minutesDocumentSchema>
 
 export const readMinutesDocument = frozenJsonReader('minutes document', minutesDocumentSchema)
 
-export type Recorded = {file: MeetingFile; minutes: MinutesTable; ballots: BallotTable[]; tasks: ResolutionTaskTable[]}
+export type MinutesSourceRecords = {file: MeetingFile; minutes: MinutesTable; ballots: BallotTable[]; tasks: ResolutionTaskTable[]}
 
-export function drawMinutes(recorded: Recorded): MinutesDocument {
+export function buildMinutesDocument(recorded: MinutesSourceRecords): MinutesDocument {
   const {file, minutes} = recorded
   const {row, items, numbers} = file
   return {
-    title: `รายงานการประชุม${afterWord(row.committeeName)}`,
+    title: `รายงานการประชุม${spaceBeforeAbbreviation(row.committeeName)}`,
     number: `ครั้งที่ ${row.number}/${row.year}`,
     when: `เมื่อวันที่ ${formatDay(row.heldOn, 'th', 'long')}`,
-    where: placeOfMeeting(row),
-    ...courseOf(file, minutes.guests),
-    ...headOfMinutes(minutes),
-    parts: parts.map((part) => ({
+    where: formatMeetingPlace(row),
+    ...describeProceedings(file, minutes.guests),
+    ...pickMinutesFrame(minutes),
+    parts: agendaParts.map((part) => ({
       heading: `ระเบียบวาระที่ ${part} ${thai(`agenda.part.${part}`)}`,
       items: items
         .filter((item) => item.part === Number(part) && numbers.has(item.id))
-        .map((item) => itemOf(item, recorded)),
+        .map((item) => buildMinutesItem(item, recorded)),
     })),
   }
 }
 
-type Head = Pick<MinutesTable, 'opening' | 'closing' | 'takenBy' | 'checkedBy'>
+type MinutesFrame = Pick<MinutesTable, 'opening' | 'closing' | 'takenBy' | 'checkedBy'>
 
 /**
  * Picks the parts of the minutes that surround the agenda items: the opening, the closing, and who took and checked the
  * minutes.
  */
-export const headOfMinutes = ({opening, closing, takenBy, checkedBy}: Head) => ({
+export const pickMinutesFrame = ({opening, closing, takenBy, checkedBy}: MinutesFrame) => ({
   opening,
   closing,
   takenBy: takenBy ?? '',
   checkedBy,
 })
 
-function itemOf(item: AgendaItemTable, recorded: Recorded): MinutesItem {
+function buildMinutesItem(item: AgendaItemTable, recorded: MinutesSourceRecords): MinutesItem {
   const {file} = recorded
   const {id: itemId, state, openedAt, closedAt} = item
   const {endedAt} = file.row
   const number = file.numbers.get(itemId)
   // The title of a withdrawn item is omitted, because it may be something that should never have been on the agenda.
   if (state === 'withdrawn') return {itemId, title: `${number} (ถอนเรื่อง)`, paragraphs: [], resolution: []}
-  const room = roomDuring(file, {...item, closedAt: closedAt ?? endedAt})
+  const room = attendanceDuringItem(file, {...item, closedAt: closedAt ?? endedAt})
   const recusals = file.recusals.filter((each) => openedAt !== null && each.itemId === itemId && each.liftedAt === null)
-  const quorum = quorumIn(room, recusals)
+  const quorum = calculateRoomQuorum(room, recusals)
   const vote = file.resolutions.find((each) => each.itemId === itemId)
   // An item that is deferred only because the meeting ended or lost its quorum gets no resolution text.
   const isPutOff = state === 'deferred' && openedAt !== null && closedAt !== endedAt && quorum.holds
   const withoutVote = state === 'noted' ? [notedWording] : isPutOff ? ['ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป'] : []
-  const resolution = vote ? resolutionOf(vote, room, recorded) : withoutVote
+  const resolution = vote ? buildResolutionLines(vote, room, recorded) : withoutVote
   const paragraphs = [
     item.background,
-    item.proposal && afterLabel('ข้อเสนอ:', item.proposal),
-    ...(openedAt ? peopleAt(item, room, recusals, file) : []),
+    item.proposal && prefixWithLabel('ข้อเสนอ:', item.proposal),
+    ...(openedAt ? describeItemParticipation(item, room, recusals, file) : []),
     item.discussion,
     !quorum.holds && `${openedAt ? '' : 'เมื่อเลิกประชุม '}${quorumText(quorum)}`,
     resolution.length === 0 &&
@@ -193,16 +193,16 @@ function itemOf(item: AgendaItemTable, recorded: Recorded): MinutesItem {
 /**
  * Returns the lines that say which attendees took no part in an item, and who presided over it if the presider changed.
  */
-function peopleAt(item: AgendaItemTable, room: Room, recusals: RecusalTable[], file: MeetingFile) {
-  const there = takingPart(room, recusals)
-  const seat = presiderDuring(there, item, file.row)
-  const presider = seat && sitterOf(room, seat)
+function describeItemParticipation(item: AgendaItemTable, room: RoomAttendance, recusals: RecusalTable[], file: MeetingFile) {
+  const participants = listParticipants(room, recusals)
+  const seat = findPastItemPresider(participants, item, file.row)
+  const presider = seat && attendeeName(room, seat)
   const came = file.seats.filter(({id}) => file.stays.some(({memberId}) => memberId === id))
   const recusalsOf = ({id}: Seat) => recusals.filter(({memberId}) => memberId === id)
-  const away = came.filter((each) => each.counts && !there.includes(each) && !recusalsOf(each).some(isOut))
+  const away = came.filter((each) => each.counts && !participants.includes(each) && !recusalsOf(each).some(isRecusalActive))
   return [
-    ...came.flatMap((each) => recusalsOf(each).map((recusal) => `${sitterOf(room, each)} ${recusalText(recusal)}`)),
-    away.length > 0 && `ไม่อยู่ในห้องประชุมเมื่อจบเรื่องนี้: ${away.map((each) => sitterOf(file, each)).join(', ')}`,
+    ...came.flatMap((each) => recusalsOf(each).map((recusal) => `${attendeeName(room, each)} ${recusalText(recusal)}`)),
+    away.length > 0 && `ไม่อยู่ในห้องประชุมเมื่อจบเรื่องนี้: ${away.map((each) => attendeeName(file, each)).join(', ')}`,
     presider !== firstPresider(file) && `ประธานในที่ประชุมสำหรับเรื่องนี้: ${presider ?? unrecorded}`,
   ]
 }
@@ -213,24 +213,24 @@ function recusalText({kept, ground, keepVotesFor, keepVotesOf}: RecusalTable): s
   return `${what} (${thai(`meeting.ground.${ground}`)})${ballot}`
 }
 
-function resolutionOf(vote: ResolutionTable, room: Room, {ballots, tasks}: Recorded): string[] {
+function buildResolutionLines(vote: ResolutionTable, room: RoomAttendance, {ballots, tasks}: MinutesSourceRecords): string[] {
   const cast = ballots.filter(({resolutionId}) => resolutionId === vote.id)
   const name = ({memberId}: BallotTable) =>
-    room.seats.flatMap((seat) => (seat.id === memberId ? sitterOf(room, seat) : [])).join()
+    room.seats.flatMap((seat) => (seat.id === memberId ? attendeeName(room, seat) : [])).join()
   const byChoice = Map.groupBy(vote.way === 'by-name' ? cast : [], ({choice}) => thai(`resolution.choice.${choice}`))
   const count = [
     vote.way === 'assent'
       ? 'ไม่มีผู้ใดเห็นเป็นอย่างอื่น'
-      : `ลงมติโดยวิธี${thai(`resolution.way.${vote.way}`)} ${countIn(vote, thai)}`,
+      : `ลงมติโดยวิธี${thai(`resolution.way.${vote.way}`)} ${formatVoteCount(vote, thai)}`,
     ...[...byChoice].map(([choice, own]) => `${choice}: ${own.map(name).join(', ')}`),
   ]
   // A corrected count can put a dissenter in the majority, so a reason is called a dissent only if its vote is in the
   // minority.
-  const says = ({choice}: BallotTable) => (choice === minorityOf(vote).choice ? 'มีความเห็นแย้ง' : 'ให้เหตุผล')
+  const says = ({choice}: BallotTable) => (choice === outvotedSide(vote).choice ? 'มีความเห็นแย้ง' : 'ให้เหตุผล')
   return [
-    ...decidedLines(vote, isNoting(vote) ? [] : count, thai),
+    ...formatResolutionLines(vote, isNotingResolution(vote) ? [] : count, thai),
     ...cast.flatMap((ballot) => (ballot.reason === null ? [] : `${name(ballot)} ${says(ballot)}: ${ballot.reason}`)),
-    ...groupedTasks(tasks)
+    ...groupResolutionTasks(tasks)
       .filter(({resolutionId}) => resolutionId === vote.id)
       .map(
         ({who, what, dueOn}) => `มอบหมาย ${who}: ${what}${dueOn ? ` ภายในวันที่ ${formatDay(dueOn, 'th', 'long')}` : ''}`,
@@ -241,7 +241,7 @@ function resolutionOf(vote: ResolutionTable, room: Room, {ballots, tasks}: Recor
 export const hashOfMinutes = (document: string): string => createHash('sha256').update(document).digest('hex')
 
 /** Parses the stored text of sent or confirmed minutes, leaving out the items that the user may not read. */
-export function confirmedMinutes(document: string, readable: ReadonlySet<string>): MinutesDocument {
+export function parseStoredMinutes(document: string, readable: ReadonlySet<string>): MinutesDocument {
   const stored = readMinutesDocument(document)
   return {
     course: [],
@@ -254,13 +254,13 @@ export function confirmedMinutes(document: string, readable: ReadonlySet<string>
  * Builds a user's copy of the minutes. Secret items are marked, and a note replaces the items that are withheld from
  * the user.
  */
-export function copyFor(document: MinutesDocument, file: Pick<MeetingFile, 'withheld' | 'items' | 'numbers'>) {
+export function buildMinutesCopy(document: MinutesDocument, file: Pick<MeetingFile, 'withheld' | 'items' | 'numbers'>) {
   const placeOf = (number = '') => Number(number.split('.')[1])
   const copies = document.parts.map((part, at) => {
     const places = part.items.map(({itemId}) => placeOf(file.numbers.get(itemId)))
     function withheldBetween(from = 0, to = Infinity) {
       const between = file.withheld.filter(({number}) => from < placeOf(number) && placeOf(number) < to)
-      return withheldIn(between, thai, at + 1)
+      return withheldItemsText(between, thai, at + 1)
     }
     const items = part.items.map((item, nth) => {
       const secrecy = file.items.find(({id}) => id === item.itemId)?.secrecy ?? 'open'
@@ -271,4 +271,4 @@ export function copyFor(document: MinutesDocument, file: Pick<MeetingFile, 'with
   })
   return {...document, parts: copies}
 }
-export type MinutesCopy = ReturnType<typeof copyFor>
+export type MinutesCopy = ReturnType<typeof buildMinutesCopy>

@@ -1,33 +1,33 @@
 // The form fields and actions of minutes, from drafting to confirmation.
-import {assertUnchanged, type Deps, insertOrRefuse, system, type Tx, translator} from '#core'
-import {conflict, forbidden, idsOf, invalidField, notFound, orNotFound} from '#lib'
-import {renewAbilities} from '#services/accounts'
-import {correctionReason, field, type Input, type Versioned} from '#web'
-import {items, visibleItem} from '../agenda/agenda-item.store.ts'
-import {itemSubject, namesTyped} from '../agenda/agenda-item.ts'
-import {confirmNoMore} from '../agenda/confirmation-item.ts'
-import {mismatchedVotes} from '../correction/mismatched-votes.ts'
+import {assertUnchanged, type Deps, insertOrRefuse, systemActor, type Tx, translator} from '#core'
+import {conflict, forbidden, pluckIds, invalidField, notFound, orNotFound} from '#lib'
+import {invalidateAllAbilities} from '#services/accounts'
+import {correctionReason, field, type Input, type VersionedInput} from '#web'
+import {agendaItems, findVisibleAgendaItem} from '../agenda/agenda-item.store.ts'
+import {agendaItemSubject, parseNameLines} from '../agenda/agenda-item.ts'
+import {withdrawMinutesConfirmations} from '../agenda/confirmation-item.ts'
+import {findMismatchedVotes} from '../correction/mismatched-votes.ts'
 import {meetings, visibleMeeting} from '../meeting/meeting.store.ts'
-import {isFromPaper} from '../meeting/meeting.ts'
-import {readMeeting} from '../meeting/meeting-file.ts'
-import {seatsOn} from '../meeting/seat.store.ts'
-import {deleteDrafts} from '../proceedings/draft.store.ts'
+import {isMeetingFromPaper} from '../meeting/meeting.ts'
+import {loadMeetingFile} from '../meeting/meeting-file.ts'
+import {listSeatsOnDate} from '../meeting/seat.store.ts'
+import {deleteProceedingsDrafts} from '../proceedings/draft.store.ts'
 import {resolutionOfItem} from '../resolution/resolution.store.ts'
-import {refused} from '../room/room.actions.ts'
+import {conflictWithValues} from '../room/room.actions.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import {
-  allMinutes,
-  ballotsOfMany,
-  type Comment,
-  laterMeetings,
+  minutesEntity,
+  listBallotsOfResolutions,
+  type MinutesComment,
+  listConfirmingMeetings,
   minutesToConfirm,
-  remarks,
-  tasksOfMany,
+  minutesRemarks,
+  listTasksOfResolutions,
   unansweredRemarks,
   visibleMinutes,
 } from './minutes.store.ts'
 import {minutesSubject} from './minutes.ts'
-import {drawMinutes, hashOfMinutes, headOfMinutes, readMinutesDocument} from './minutes-document.ts'
+import {buildMinutesDocument, hashOfMinutes, pickMinutesFrame, readMinutesDocument} from './minutes-document.ts'
 
 export const minutesFields = {
   guests: field.textarea(8000, {help: 'minutes.field.guestsHelp', optional: true}),
@@ -36,33 +36,33 @@ export const minutesFields = {
   takenBy: field.text(240),
   checkedBy: field.text(240, {optional: true}),
 }
-type MinutesInput = Versioned<typeof minutesFields>
+type MinutesInput = VersionedInput<typeof minutesFields>
 
 export const discussionFields = {discussion: field.prose(60_000, {optional: true, rows: 16})}
-type DiscussionInput = Versioned<typeof discussionFields>
+type DiscussionInput = VersionedInput<typeof discussionFields>
 
-export const commentFields = {
+export const minutesCommentFields = {
   itemId: field.reference({label: 'minutes.field.item', optional: true, blank: 'minutes.field.whole'}),
   text: field.textarea(8000, {rows: 6}),
 }
-type CommentInput = Input<typeof commentFields>
+type CommentInput = Input<typeof minutesCommentFields>
 
-export const answerFields = {answer: field.textarea(8000)}
-type AnswerInput = Versioned<typeof answerFields>
+export const remarkAnswerFields = {answer: field.textarea(8000)}
+type AnswerInput = VersionedInput<typeof remarkAnswerFields>
 
-export const confirmationFields = {
+export const minutesConfirmationFields = {
   meetingId: field.reference({label: 'minutes.field.meeting', help: 'minutes.field.meetingHelp'}),
   corrections: field.textarea(20_000, {help: 'minutes.field.correctionsHelp', optional: true, rows: 6}),
 }
-type ConfirmationInput = Versioned<typeof confirmationFields>
+type ConfirmationInput = VersionedInput<typeof minutesConfirmationFields>
 
 /**
  * Checks that minutes can be written for the meeting.
  * @throws Refusal conflict: the meeting has not ended, or its minutes are on paper
  */
-export function requireMinutesOwed(meeting: MeetingTable): void {
+export function assertMeetingNeedsMinutes(meeting: MeetingTable): void {
   if (meeting.state !== 'ended') throw conflict('minutes.problem.notEnded')
-  if (isFromPaper(meeting)) throw conflict('pastMeeting.problem.onPaper')
+  if (isMeetingFromPaper(meeting)) throw conflict('pastMeeting.problem.onPaper')
 }
 
 /**
@@ -71,15 +71,15 @@ export function requireMinutesOwed(meeting: MeetingTable): void {
  */
 export async function beginMinutes(tx: Tx, meetingId: string, completedOn = tx.today): Promise<void> {
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
-  requireMinutesOwed(meeting)
+  assertMeetingNeedsMinutes(meeting)
   const {committeeId, unitId} = meeting
   const begun = {meetingId, committeeId, unitId, state: 'draft', takenBy: tx.actor.name, completedOn} as const
-  await insertOrRefuse({execute: () => allMinutes.add(tx, null, begun, 'begun')}, () =>
+  await insertOrRefuse({execute: () => minutesEntity.add(tx, null, begun, 'begun')}, () =>
     conflict('minutes.problem.there'),
   )
 }
 
-export const completionFields = {
+export const minutesCompletionFields = {
   completedOn: field.actDay(),
   reason: field.textarea(2000, {...correctionReason.widget, optional: true}),
 }
@@ -88,14 +88,14 @@ export const completionFields = {
  * Records when the minutes were completed, and begins them if necessary. The date is no part of their text, so it can
  * be corrected after the confirmation. @throws Refusal forbidden; conflict; invalid at `completedOn`
  */
-export async function recordCompletion(
+export async function recordMinutesCompletion(
   tx: Tx,
   meetingId: string,
-  {completedOn, reason, version}: Versioned<typeof completionFields>,
+  {completedOn, reason, version}: VersionedInput<typeof minutesCompletionFields>,
 ): Promise<void> {
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   tx.require('edit', minutesSubject, {unitId: meeting.unitId})
-  requireMinutesOwed(meeting)
+  assertMeetingNeedsMinutes(meeting)
   if (completedOn < meeting.heldOn || completedOn > tx.today)
     throw invalidField('completedOn', 'minutes.problem.completedOn', {day: meeting.heldOn})
   const minutes = await visibleMinutes(tx.db, tx.ability, meetingId)
@@ -103,7 +103,7 @@ export async function recordCompletion(
   assertUnchanged(minutes, version)
   if (minutes.confirmedOn !== null && completedOn > minutes.confirmedOn)
     throw invalidField('completedOn', 'minutes.problem.completedAfterConfirmation', {day: minutes.confirmedOn})
-  await allMinutes.change(tx, minutes, {completedOn}, 'edited', reason ? {reason} : {})
+  await minutesEntity.change(tx, minutes, {completedOn}, 'edited', reason ? {reason} : {})
 }
 
 type EditableMinutes = {meeting: MeetingTable; row: MinutesTable}
@@ -112,22 +112,22 @@ type EditableMinutes = {meeting: MeetingTable; row: MinutesTable}
  * Locks minutes for a change by the secretary.
  * @throws Refusal not-found, forbidden; conflict: somebody has changed them since this `version`, or they are confirmed
  */
-async function editableMinutes(tx: Tx, meetingId: string, version: number | null): Promise<EditableMinutes> {
+async function lockEditableMinutes(tx: Tx, meetingId: string, version: number | null): Promise<EditableMinutes> {
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   const seen = orNotFound(await visibleMinutes(tx.db, tx.ability, meetingId))
-  const row = await allMinutes.lockForUpdate(tx, seen.id, 'edit', null)
+  const row = await minutesEntity.lockForUpdate(tx, seen.id, 'edit', null)
   if (row.state === 'confirmed') throw conflict('minutes.problem.confirmed')
   if (version !== null) assertUnchanged(row, version)
   return {meeting, row}
 }
 
 export async function editMinutes(tx: Tx, meetingId: string, {version, ...input}: MinutesInput): Promise<void> {
-  const {row} = await editableMinutes(tx, meetingId, version)
+  const {row} = await lockEditableMinutes(tx, meetingId, version)
   const sent = row.document === null ? null : readMinutesDocument(row.document)
-  const staff = sent?.attending.filter((line) => !namesTyped(row.guests).includes(line)) ?? []
+  const staff = sent?.attending.filter((line) => !parseNameLines(row.guests).includes(line)) ?? []
   const document =
-    sent && JSON.stringify({...sent, ...headOfMinutes(input), attending: [...staff, ...namesTyped(input.guests)]})
-  await allMinutes.change(tx, row, {...input, document}, 'edited')
+    sent && JSON.stringify({...sent, ...pickMinutesFrame(input), attending: [...staff, ...parseNameLines(input.guests)]})
+  await minutesEntity.change(tx, row, {...input, document}, 'edited')
 }
 
 /** Changes what the minutes say about one item. @throws Refusal conflict: somebody else has changed it */
@@ -137,30 +137,30 @@ export async function editDiscussion(
   itemId: string,
   {discussion, version}: DiscussionInput,
 ): Promise<void> {
-  await editableMinutes(tx, meetingId, null)
-  const item = orNotFound(await visibleItem(tx.db, tx.ability, meetingId, itemId))
+  await lockEditableMinutes(tx, meetingId, null)
+  const item = orNotFound(await findVisibleAgendaItem(tx.db, tx.ability, meetingId, itemId))
   assertUnchanged(item, version)
-  await items.update(tx, item, {discussion})
-  allMinutes.tell(tx, item, 'edited', {
-    subject: itemSubject,
+  await agendaItems.update(tx, item, {discussion})
+  minutesEntity.tell(tx, item, 'edited', {
+    subject: agendaItemSubject,
     before: {discussion: item.discussion},
     after: {discussion},
   })
 }
 
-async function assertVotesFit({db}: Tx, deps: Deps, meetingId: string): Promise<void> {
-  const {numbers} = await mismatchedVotes(deps, db, meetingId)
-  if (numbers) throw refused('minutes.problem.mismatched', {numbers})
+async function assertVotesMatchAttendance({db}: Tx, deps: Deps, meetingId: string): Promise<void> {
+  const {numbers} = await findMismatchedVotes(deps, db, meetingId)
+  if (numbers) throw conflictWithValues('minutes.problem.mismatched', {numbers})
 }
 
 /** Lets the members read and comment on the minutes, and stores the text as it was sent. */
 export async function sendMinutes(tx: Tx, deps: Deps, meetingId: string): Promise<void> {
-  const {meeting, row} = await editableMinutes(tx, meetingId, null)
+  const {meeting, row} = await lockEditableMinutes(tx, meetingId, null)
   if (meeting.state !== 'ended') throw conflict('minutes.problem.notEnded')
   if (row.state !== 'draft') throw conflict('minutes.problem.sent')
-  await assertVotesFit(tx, deps, meetingId)
-  const document = JSON.stringify(await wholeMinutes(tx, deps, row))
-  await allMinutes.change(tx, row, {state: 'sent', sentOn: tx.today, document}, 'sent')
+  await assertVotesMatchAttendance(tx, deps, meetingId)
+  const document = JSON.stringify(await buildFullMinutes(tx, deps, row))
+  await minutesEntity.change(tx, row, {state: 'sent', sentOn: tx.today, document}, 'sent')
 }
 
 /**
@@ -172,55 +172,55 @@ export async function commentOnMinutes(tx: Tx, meetingId: string, {itemId, text}
   const seen = await visibleMinutes(tx.db, tx.ability, meetingId)
   const meeting = await visibleMeeting(tx.db, tx.ability, meetingId)
   if (!seen || !meeting) throw notFound()
-  const row = await allMinutes.locked(tx, seen.id, null)
+  const row = await minutesEntity.locked(tx, seen.id, null)
   if (row.state !== 'sent') throw conflict('minutes.problem.notOpenForRemarks')
   tx.require('comment', minutesSubject, row)
-  const seats = await seatsOn(tx.db, row.committeeId, meeting.heldOn)
+  const seats = await listSeatsOnDate(tx.db, row.committeeId, meeting.heldOn)
   const member = seats.find(({accountId}) => accountId !== null && accountId === tx.actor.accountId)
   if (!member) throw conflict('minutes.problem.notThatDay')
-  if (itemId !== null && !(await visibleItem(tx.db, tx.ability, meetingId, itemId)))
+  if (itemId !== null && !(await findVisibleAgendaItem(tx.db, tx.ability, meetingId, itemId)))
     throw invalidField('itemId', 'form.choiceUnknown')
-  await remarks.add(tx, {minutesId: row.id, memberId: member.id, itemId, text}, 'remarked', {unitId: row.unitId})
+  await minutesRemarks.add(tx, {minutesId: row.id, memberId: member.id, itemId, text}, 'remarked', {unitId: row.unitId})
 }
 
 /**
  * Withdraws the user's own remark on the minutes, together with its answer.
  * @throws Refusal forbidden; conflict: the minutes are confirmed
  */
-export async function withdrawRemark(tx: Tx, {id, minutesId, accountId}: Comment, reason: string): Promise<void> {
+export async function withdrawMinutesRemark(tx: Tx, {id, minutesId, accountId}: MinutesComment, reason: string): Promise<void> {
   if (accountId !== tx.actor.accountId) throw forbidden()
-  const row = await allMinutes.locked(tx, minutesId, null)
+  const row = await minutesEntity.locked(tx, minutesId, null)
   if (row.state !== 'sent') throw conflict('minutes.problem.notOpenForRemarks')
   tx.require('comment', minutesSubject, row)
-  const remark = await remarks.locked(tx, id, null)
+  const remark = await minutesRemarks.locked(tx, id, null)
   const before = {remark: remark.text, ...(remark.answer && {remarkAnswer: remark.answer})}
-  await remarks.remove(tx, remark, 'remark-withdrawn', {...historyOf(remark), unitId: row.unitId, before, reason})
+  await minutesRemarks.remove(tx, remark, 'remark-withdrawn', {...remarkEventSubject(remark), unitId: row.unitId, before, reason})
 }
 
 /**
  * Chooses the record whose history gets a remark's text. A remark on an item goes into the item's history, which a
  * recused member cannot read.
  */
-const historyOf = ({itemId}: Pick<Comment, 'itemId'>) =>
-  itemId === null ? {} : {subject: itemSubject, subjectId: itemId}
+const remarkEventSubject = ({itemId}: Pick<MinutesComment, 'itemId'>) =>
+  itemId === null ? {} : {subject: agendaItemSubject, subjectId: itemId}
 
-export async function answerRemark(
+export async function answerMinutesRemark(
   tx: Tx,
   meetingId: string,
   commentId: string,
   {answer, version}: AnswerInput,
 ): Promise<void> {
-  const {row} = await editableMinutes(tx, meetingId, null)
-  const remark = await remarks.locked(tx, commentId, null)
+  const {row} = await lockEditableMinutes(tx, meetingId, null)
+  const remark = await minutesRemarks.locked(tx, commentId, null)
   if (remark.minutesId !== row.id) throw notFound()
-  if (remark.itemId && !(await visibleItem(tx.db, tx.ability, meetingId, remark.itemId))) throw notFound()
+  if (remark.itemId && !(await findVisibleAgendaItem(tx.db, tx.ability, meetingId, remark.itemId))) throw notFound()
   assertUnchanged(remark, version)
   const correction = remark.answer && {
-    ...historyOf(remark),
+    ...remarkEventSubject(remark),
     before: {remarkAnswer: remark.answer},
     after: {remarkAnswer: answer},
   }
-  await remarks.change(tx, remark, {answer}, 'answered', {unitId: row.unitId, ...correction})
+  await minutesRemarks.change(tx, remark, {answer}, 'answered', {unitId: row.unitId, ...correction})
 }
 
 /**
@@ -234,24 +234,24 @@ export async function confirmMinutes(
   meetingId: string,
   {version, corrections, ...input}: ConfirmationInput,
 ): Promise<void> {
-  const {meeting, row} = await editableMinutes(tx, meetingId, version)
+  const {meeting, row} = await lockEditableMinutes(tx, meetingId, version)
   if (row.state !== 'sent') throw conflict('minutes.problem.notSent')
   if ((await unansweredRemarks(tx.db, row.id)).length > 0) throw conflict('minutes.problem.unanswered')
-  await assertVotesFit(tx, deps, meetingId)
-  const at = (await laterMeetings(tx.db, meeting)).find(({id}) => id === input.meetingId)
+  await assertVotesMatchAttendance(tx, deps, meetingId)
+  const at = (await listConfirmingMeetings(tx.db, meeting)).find(({id}) => id === input.meetingId)
   if (!at) throw invalidField('meetingId', 'form.choiceUnknown')
-  const document = row.document ?? JSON.stringify(await wholeMinutes(tx, deps, row))
+  const document = row.document ?? JSON.stringify(await buildFullMinutes(tx, deps, row))
   const documentHash = hashOfMinutes(document)
   const confirmed = {state: 'confirmed', confirmedOn: at.heldOn, corrections, document, documentHash} as const
-  await allMinutes.change(tx, row, confirmed, 'confirmed')
-  await confirmNoMore(tx, meeting)
-  await deleteDrafts(tx.db, {meetingId})
+  await minutesEntity.change(tx, row, confirmed, 'confirmed')
+  await withdrawMinutesConfirmations(tx, meeting)
+  await deleteProceedingsDrafts(tx.db, {meetingId})
   // A chair who could edit this meeting's items in place of the secretary loses that permission now.
-  await renewAbilities(tx)
+  await invalidateAllAbilities(tx)
 }
 
 /** A meeting's resolution on earlier minutes. `answers` holds the answers to members' remarks, keyed by remark ID. */
-type Resolved = {meetingId: string; itemId: string; corrected: boolean; answers: ReadonlyMap<string, string>}
+type MinutesResolution = {meetingId: string; itemId: string; corrected: boolean; answers: ReadonlyMap<string, string>}
 
 /**
  * Confirms the minutes that a meeting has just resolved to confirm, and records its answers to the remarks. Minutes
@@ -259,30 +259,30 @@ type Resolved = {meetingId: string; itemId: string; corrected: boolean; answers:
  * changed.
  * @returns the status of the minutes, or null if the resolution confirms none
  */
-export async function confirmAsResolved(
+export async function confirmMinutesByResolution(
   tx: Tx,
   deps: Deps,
-  {meetingId, itemId, corrected, answers}: Resolved,
+  {meetingId, itemId, corrected, answers}: MinutesResolution,
 ): Promise<'confirmed' | 'open' | null> {
-  const item = await visibleItem(tx.db, tx.ability, meetingId, itemId)
+  const item = await findVisibleAgendaItem(tx.db, tx.ability, meetingId, itemId)
   const [minutes] = item ? await minutesToConfirm(tx.db, tx.ability, [item]) : []
   for (const {id, version} of minutes ? await unansweredRemarks(tx.db, minutes.id) : []) {
     const answer = answers.get(id)
-    if (minutes && answer) await answerRemark(tx, minutes.meetingId, id, {answer, version})
+    if (minutes && answer) await answerMinutesRemark(tx, minutes.meetingId, id, {answer, version})
   }
   if (!minutes || (await resolutionOfItem(tx.db, tx.ability, itemId))?.carried !== 1) return null
   if (corrected || minutes.state !== 'sent' || (await unansweredRemarks(tx.db, minutes.id)).length > 0) return 'open'
-  if ((await mismatchedVotes(deps, tx.db, minutes.meetingId)).numbers) return 'open'
+  if ((await findMismatchedVotes(deps, tx.db, minutes.meetingId)).numbers) return 'open'
   await confirmMinutes(tx, deps, minutes.meetingId, {meetingId, corrections: null, version: minutes.version})
   return 'confirmed'
 }
 
 /** Builds the minutes with all items, including those hidden from the current user. */
-export async function wholeMinutes({db, today}: Pick<Tx, 'db' | 'today'>, deps: Deps, minutes: MinutesTable) {
-  const ability = await deps.abilityOf(system, db)
+export async function buildFullMinutes({db, today}: Pick<Tx, 'db' | 'today'>, deps: Deps, minutes: MinutesTable) {
+  const ability = await deps.abilityOf(systemActor, db)
   const meeting = orNotFound(await visibleMeeting(db, ability, minutes.meetingId))
-  const reader = {actor: system, ability, lang: 'th' as const, today, t: translator('th')}
-  const file = await readMeeting({db, keys: deps.keys}, meeting, reader)
-  const ids = idsOf(file.resolutions)
-  return drawMinutes({file, minutes, ballots: await ballotsOfMany(db, ids), tasks: await tasksOfMany(db, ids)})
+  const reader = {actor: systemActor, ability, lang: 'th' as const, today, t: translator('th')}
+  const file = await loadMeetingFile({db, keys: deps.keys}, meeting, reader)
+  const ids = pluckIds(file.resolutions)
+  return buildMinutesDocument({file, minutes, ballots: await listBallotsOfResolutions(db, ids), tasks: await listTasksOfResolutions(db, ids)})
 }

@@ -1,34 +1,34 @@
 import {can} from '#core'
-import {type History, historyModel} from '#services/history'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {formatDay} from '#thai'
 import {callout, confirmButton, fact, type PersonalReader, pageHead} from '#web'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
-import {mayEdit, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
-import {press} from '../meeting/press.ts'
-import {itemInProceedings} from '../proceedings/proceedings.ts'
+import {canEditMeeting, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
+import {instantButton} from '../meeting/press.ts'
+import {proceedingsItemPath} from '../proceedings/proceedings.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
-import type {Comment} from './minutes.store.ts'
-import {completionPath, minutesPath, minutesSubject, minutesTones, nothingToCorrect, wordingsToMend} from './minutes.ts'
+import type {MinutesComment} from './minutes.store.ts'
+import {minutesCompletionPath, minutesPath, minutesSubject, minutesTones, noCorrectionsRemark, findNonStandardTerms} from './minutes.ts'
 import type {MinutesCopy, MinutesDocument, MinutesItem} from './minutes-document.ts'
 
-export type MinutesRead = {
+export type MinutesPageData = {
   meeting: MeetingRow
   minutes: MinutesTable
   document: MinutesCopy
-  comments: Comment[]
+  comments: MinutesComment[]
   /** Whether a later meeting was held that could have confirmed the minutes. */
   confirmable: boolean
   next: MeetingTable | null
   mismatched: {ids: string[]; numbers: string} | null
-  history: History
+  history: RecordTimeline
 }
 
-export function minutesPage(read: MinutesRead, reader: PersonalReader) {
+export function minutesPage(read: MinutesPageData, reader: PersonalReader) {
   const {meeting, minutes, document, comments, history} = read
   const {t, ability} = reader
   const path = minutesPath(meeting.id)
-  const canEdit = mayEdit(meeting, reader) && minutes.state !== 'confirmed'
+  const canEdit = canEditMeeting(meeting, reader) && minutes.state !== 'confirmed'
   const confirmed = minutes.state === 'confirmed'
   const remarks = can(ability, 'comment', minutesSubject, minutes)
   return {
@@ -45,17 +45,17 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
     remark: remarks ? `${path}/remarks` : null,
     agree:
       remarks && !comments.some(({accountId}) => accountId === reader.actor.accountId)
-        ? press({action: `${path}/remarks`, label: t('minutes.remark.none'), hidden: {text: nothingToCorrect}}, t)
+        ? instantButton({action: `${path}/remarks`, label: t('minutes.remark.none'), hidden: {text: noCorrectionsRemark}}, t)
         : null,
     notices: canEdit
-      ? [...voteNotices(read, t), ...awaitsMeeting(read, t), ...wordingNotices(document, t)]
-      : mayEdit(meeting, reader)
+      ? [...voteNotices(read, t), ...awaitingMeetingNotices(read, t), ...wordingNotices(document, t)]
+      : canEditMeeting(meeting, reader)
         ? [callout('info', null, t('minutes.problem.confirmed'))]
         : [],
-    document: {...document, parts: document.parts.map((part) => partOf(part, canEdit ? meeting.id : null, t))},
+    document: {...document, parts: document.parts.map((part) => buildAgendaPart(part, canEdit ? meeting.id : null, t))},
     remarks: comments.map((comment) => ({
       by: comment.memberName,
-      about: itemsOf(document).find(({itemId}) => itemId === comment.itemId)?.title ?? null,
+      about: listMinutesItems(document).find(({itemId}) => itemId === comment.itemId)?.title ?? null,
       text: comment.text,
       at: comment.recordedAt,
       answer: comment.answer,
@@ -63,29 +63,29 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
       withdraw:
         remarks && comment.accountId === reader.actor.accountId ? `${path}/remarks/${comment.id}/withdrawal` : null,
       reply:
-        canEdit && comment.answer === null && comment.text !== nothingToCorrect
+        canEdit && comment.answer === null && comment.text !== noCorrectionsRemark
           ? `${path}/remarks/${comment.id}/answer`
           : null,
     })),
     facts: [
-      fact(t('minutes.field.sentOn'), dayOr(minutes.sentOn, reader)),
-      fact(t('minutes.field.confirmedOn'), dayOr(minutes.confirmedOn, reader), {
+      fact(t('minutes.field.sentOn'), formatOptionalDate(minutes.sentOn, reader)),
+      fact(t('minutes.field.confirmedOn'), formatOptionalDate(minutes.confirmedOn, reader), {
         note: confirmed ? (minutes.corrections ?? t('minutes.noCorrections')) : null,
       }),
       ...(minutes.documentHash ? [fact(t('minutes.field.hash'), minutes.documentHash.slice(0, 16))] : []),
-      fact(t('minutes.field.completedOn'), dayOr(minutes.completedOn, reader), {
-        href: can(ability, 'edit', minutesSubject, minutes) ? completionPath(meeting.id) : null,
+      fact(t('minutes.field.completedOn'), formatOptionalDate(minutes.completedOn, reader), {
+        href: can(ability, 'edit', minutesSubject, minutes) ? minutesCompletionPath(meeting.id) : null,
       }),
     ],
     ...historyModel(history),
   }
 }
 
-const dayOr = (day: string | null, {lang}: PersonalReader) => (day === null ? null : formatDay(day, lang, 'long'))
+const formatOptionalDate = (day: string | null, {lang}: PersonalReader) => (day === null ? null : formatDay(day, lang, 'long'))
 
-export const itemsOf = ({parts}: MinutesDocument): MinutesItem[] => parts.flatMap(({items}) => items)
+export const listMinutesItems = ({parts}: MinutesDocument): MinutesItem[] => parts.flatMap(({items}) => items)
 
-function partOf(
+function buildAgendaPart(
   {heading, items, withheld, withheldAfter}: MinutesCopy['parts'][number],
   editedMeetingId: string | null,
   t: PersonalReader['t'],
@@ -96,16 +96,16 @@ function partOf(
     none: withheld ?? (items.length === 0 ? t('layout.none') : null),
     items: items.map((item) => ({
       ...item,
-      edit: editedMeetingId && itemInProceedings({id: item.itemId, meetingId: editedMeetingId}),
+      edit: editedMeetingId && proceedingsItemPath({id: item.itemId, meetingId: editedMeetingId}),
     })),
   }
 }
 
-function voteNotices({mismatched, document, meeting}: MinutesRead, t: PersonalReader['t']) {
+function voteNotices({mismatched, document, meeting}: MinutesPageData, t: PersonalReader['t']) {
   if (!mismatched?.numbers) return []
-  const items = itemsOf(document)
+  const items = listMinutesItems(document)
     .filter(({itemId}) => mismatched.ids.includes(itemId))
-    .map(({itemId, title}) => ({text: title, href: itemInProceedings({id: itemId, meetingId: meeting.id})}))
+    .map(({itemId, title}) => ({text: title, href: proceedingsItemPath({id: itemId, meetingId: meeting.id})}))
   return [{tone: 'attention', title: null, text: t('minutes.problem.mismatched', {numbers: mismatched.numbers}), items}]
 }
 
@@ -113,7 +113,7 @@ function voteNotices({mismatched, document, meeting}: MinutesRead, t: PersonalRe
  * Builds the notice that sent minutes await a later meeting to confirm them, with a link to that meeting or to the form
  * that plans it.
  */
-function awaitsMeeting({minutes, confirmable, next}: MinutesRead, t: PersonalReader['t']) {
+function awaitingMeetingNotices({minutes, confirmable, next}: MinutesPageData, t: PersonalReader['t']) {
   if (minutes.state !== 'sent' || confirmable) return []
   const planned = next && {
     text: t('minutes.laterMeeting', {number: next.number, year: next.year, day: next.heldOn}),
@@ -125,8 +125,8 @@ function awaitsMeeting({minutes, confirmable, next}: MinutesRead, t: PersonalRea
 
 /** Suggests the terms of the Regulation on Correspondence where the minutes use other terms. */
 function wordingNotices(document: MinutesDocument, t: PersonalReader['t']) {
-  const typed = itemsOf(document).flatMap(({paragraphs, resolution}) => [...paragraphs, ...resolution])
-  const found = wordingsToMend([document.opening, document.closing, ...typed])
+  const typed = listMinutesItems(document).flatMap(({paragraphs, resolution}) => [...paragraphs, ...resolution])
+  const found = findNonStandardTerms([document.opening, document.closing, ...typed])
   if (found.length === 0) return []
   const items = found.map(({said, better}) => ({text: t('minutes.wording', {said, better}), href: null}))
   return [{tone: 'info', title: t('minutes.wordings'), text: null, items}]

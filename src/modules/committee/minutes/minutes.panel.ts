@@ -1,14 +1,14 @@
 import {type Ability, type Deps, translator} from '#core'
-import type {Panel, PanelsFor} from '#web'
+import type {Panel, PanelLoader} from '#web'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {resolutions} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {extractPath} from './minutes.paper.ts'
+import {minutesExtractPath} from './minutes.paper.ts'
 import {visibleMinutes} from './minutes.store.ts'
 import {minutesPath, minutesTones} from './minutes.ts'
 
 /** Shows the state of the minutes on the meeting's page, and links a resolution to its extract. */
-export const minutesPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
+export const minutesPanels: PanelLoader = async ({db}, {ability}, {subject, id}, lang) => {
   if (subject === resolutionSubject) return extractPanel(db, ability, id)
   if (subject !== meetingSubject) return []
   const minutes = await visibleMinutes(db, ability, id)
@@ -29,6 +29,6 @@ export const minutesPanels: PanelsFor = async ({db}, {ability}, {subject, id}, l
 async function extractPanel(db: Deps['db'], ability: Ability, id: string): Promise<Panel[]> {
   const resolution = await resolutions.one(db, ability, id)
   if (!resolution || !(await visibleMinutes(db, ability, resolution.meetingId))) return []
-  const href = extractPath({id: resolution.itemId, meetingId: resolution.meetingId})
+  const href = minutesExtractPath({id: resolution.itemId, meetingId: resolution.meetingId})
   return [{view: 'committee/minutes/_extract', model: {href}}]
 }

@@ -1,9 +1,9 @@
 import {type Deps, translator} from '#core'
-import {sealImprint} from '#services/documents'
+import {buildSealImprint} from '#services/documents'
 import {formatDay} from '#thai'
-import {itemPath} from '../agenda/agenda-item.ts'
+import {agendaItemPath} from '../agenda/agenda-item.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
-import {lastConfirmation} from './minutes.store.ts'
+import {findLastConfirmationEvent} from './minutes.store.ts'
 import {minutesPath} from './minutes.ts'
 import type {MinutesDocument} from './minutes-document.ts'
 
@@ -12,8 +12,8 @@ import type {MinutesDocument} from './minutes-document.ts'
  * have none.
  */
 export async function sealOfMinutes(deps: Deps, {id, state}: MinutesTable) {
-  const confirmation = state === 'confirmed' && (await lastConfirmation(deps.db, id))
-  return confirmation ? sealImprint(deps, confirmation.id) : null
+  const confirmation = state === 'confirmed' && (await findLastConfirmationEvent(deps.db, id))
+  return confirmation ? buildSealImprint(deps, confirmation.id) : null
 }
 
 /** Says in printed minutes whether a meeting has confirmed them. */
@@ -23,7 +23,7 @@ const confirmationSentence = ({confirmedOn}: MinutesTable): string =>
     : 'ที่ประชุมยังไม่ได้รับรองรายงานการประชุมนี้'
 
 /** Returns the draft flag and the confirmation sentence for the printed minutes. */
-export const confirmationStatus = (minutes: MinutesTable) => ({
+export const minutesConfirmationStatus = (minutes: MinutesTable) => ({
   isDraft: minutes.state !== 'confirmed',
   confirmation: confirmationSentence(minutes),
 })
@@ -31,23 +31,23 @@ export const confirmationStatus = (minutes: MinutesTable) => ({
 
 const thai = translator('th')
 
-export const extractPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+export const minutesExtractPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
   `${minutesPath(meetingId)}/items/${id}/extract`
 
-type Extracted = {item: AgendaItemTable; minutes: MinutesTable; document: MinutesDocument}
+type ExtractSheetData = {item: AgendaItemTable; minutes: MinutesTable; document: MinutesDocument}
 
 /**
  * Builds the extract of the minutes about one item (รายงานการประชุมเฉพาะเรื่อง), for the people it concerns. Returns
  * null if the minutes do not contain the item.
  */
-export function extractSheet({item, minutes, document}: Extracted) {
+export function buildMinutesExtractSheet({item, minutes, document}: ExtractSheetData) {
   const part = document.parts.find(({items}) => items.some(({itemId}) => itemId === item.id))
   const payload = part?.items.find(({itemId}) => itemId === item.id)
   if (!part || !payload) return null
   return {
     title: `${document.title} (เฉพาะเรื่อง)`,
     crumbs: [],
-    back: itemPath(item),
+    back: agendaItemPath(item),
     secrecy: item.secrecy === 'open' ? null : thai(`agenda.secrecy.${item.secrecy}`),
     nth: document.number,
     when: document.when,

@@ -1,14 +1,14 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
-import {confirmationItems, visibleItemIds} from '../agenda/agenda-item.store.ts'
+import {listMinutesConfirmationItems, visibleAgendaItemIds} from '../agenda/agenda-item.store.ts'
 import type {BallotTable} from '../resolution/tables.ts'
 import type {AgendaItemTable, MeetingTable, MinutesTable, ResolutionTaskTable} from '../tables.ts'
-import {minutesSubject, nothingToCorrect} from './minutes.ts'
+import {minutesSubject, noCorrectionsRemark} from './minutes.ts'
 import type {MinutesCommentTable} from './tables.ts'
 
 const event = 'committee.minutes'
 
-export const allMinutes = entity('minutes', {
+export const minutesEntity = entity('minutes', {
   subject: minutesSubject,
   event,
   name: minutesNames,
@@ -22,7 +22,7 @@ export const allMinutes = entity('minutes', {
  * Members' remarks on minutes. Their events record no field values, because a reader of the minutes' history may be
  * excluded from the item that a remark concerns.
  */
-export const remarks = withEvents('minutesComment', {
+export const minutesRemarks = withEvents('minutesComment', {
   subject: minutesSubject,
   of: 'minutesId',
   event,
@@ -30,7 +30,7 @@ export const remarks = withEvents('minutesComment', {
 })
 
 export const visibleMinutes = (db: Reader, ability: Ability, meetingId: string): Promise<MinutesTable | undefined> =>
-  allMinutes.all(db, ability).where('meetingId', '=', meetingId).executeTakeFirst()
+  minutesEntity.all(db, ability).where('meetingId', '=', meetingId).executeTakeFirst()
 
 /** Finds the minutes of a meeting, without a permission check. */
 export const minutesOfMeeting = (db: Reader, meetingId: string): Promise<MinutesTable | undefined> =>
@@ -40,7 +40,7 @@ export const minutesOfMeeting = (db: Reader, meetingId: string): Promise<Minutes
  * Returns the stored text of a meeting's minutes, without a permission check, or null if they were not sent to the
  * members yet.
  */
-export async function sentDocument(db: Reader, meetingId: string): Promise<string | null> {
+export async function findSentMinutesText(db: Reader, meetingId: string): Promise<string | null> {
   const sent = db.selectFrom('minutes').select('document').where('state', '<>', 'draft')
   return (await sent.where('meetingId', '=', meetingId).executeTakeFirst())?.document ?? null
 }
@@ -64,10 +64,10 @@ export async function minutesToConfirm(
     .execute()
 }
 
-export type Comment = MinutesCommentTable & {memberName: string; accountId: string | null}
+export type MinutesComment = MinutesCommentTable & {memberName: string; accountId: string | null}
 
 /** Members' remarks in the order of writing, without those about items hidden from the reader. */
-export const visibleComments = (db: Reader, minutesId: string, itemIds: readonly string[]): Promise<Comment[]> =>
+export const listVisibleMinutesComments = (db: Reader, minutesId: string, itemIds: readonly string[]): Promise<MinutesComment[]> =>
   db
     .selectFrom('minutesComment')
     .innerJoin('committeeMember', 'committeeMember.id', 'minutesComment.memberId')
@@ -80,7 +80,7 @@ export const visibleComments = (db: Reader, minutesId: string, itemIds: readonly
     .orderBy('minutesComment.id')
     .execute()
 
-const unremarked = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlCondition; accountId: string}) =>
+const unremarkedMinutesQuery = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlCondition; accountId: string}) =>
   db
     .selectFrom('minutes')
     .innerJoin('meeting', 'meeting.id', 'minutes.meetingId')
@@ -105,10 +105,10 @@ const unremarked = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlConditi
 )
 
 /** The latest minutes on which this member may still remark but has not; five at most. */
-export const minutesUnremarked = (db: Reader, ability: Ability, accountId: string) =>
-  unremarked(db, {rows: visible(ability, 'comment', 'Minutes', 'minutes'), accountId})
+export const listMinutesAwaitingRemark = (db: Reader, ability: Ability, accountId: string) =>
+  unremarkedMinutesQuery(db, {rows: visible(ability, 'comment', 'Minutes', 'minutes'), accountId})
 
-const unanswered = cachedQuery((db: Reader, {rows, items}: {rows: SqlCondition; items: SqlCondition}) =>
+const unansweredMinutesQuery = cachedQuery((db: Reader, {rows, items}: {rows: SqlCondition; items: SqlCondition}) =>
   db
     .selectFrom('minutes')
     .innerJoin('meeting', 'meeting.id', 'minutes.meetingId')
@@ -122,7 +122,7 @@ const unanswered = cachedQuery((db: Reader, {rows, items}: {rows: SqlCondition; 
           .select('minutesComment.id')
           .whereRef('minutesComment.minutesId', '=', 'minutes.id')
           .where('minutesComment.answer', 'is', null)
-          .where('minutesComment.text', '<>', nothingToCorrect)
+          .where('minutesComment.text', '<>', noCorrectionsRemark)
           .where((where) =>
             where.or([
               where('itemId', 'is', null),
@@ -137,43 +137,43 @@ const unanswered = cachedQuery((db: Reader, {rows, items}: {rows: SqlCondition; 
 )
 
 /** The latest minutes with a members' remark that this secretary has not answered yet; five at most. */
-export const minutesUnanswered = (db: Reader, ability: Ability) =>
-  unanswered(db, {
+export const listMinutesAwaitingAnswer = (db: Reader, ability: Ability) =>
+  unansweredMinutesQuery(db, {
     rows: visible(ability, 'edit', 'Minutes', 'minutes'),
     items: visible(ability, 'read', 'AgendaItem', 'agendaItem'),
   })
 
-export type Remark = Pick<MinutesCommentTable, 'id' | 'itemId' | 'text' | 'version'> & {memberName: string}
+export type UnansweredRemark = Pick<MinutesCommentTable, 'id' | 'itemId' | 'text' | 'version'> & {memberName: string}
 
 /** Remarks that wait for an answer. */
-export const unansweredRemarks = (db: Reader, minutesId: string): Promise<Remark[]> =>
+export const unansweredRemarks = (db: Reader, minutesId: string): Promise<UnansweredRemark[]> =>
   db
     .selectFrom('minutesComment')
     .innerJoin('committeeMember', 'committeeMember.id', 'minutesComment.memberId')
     .select(['minutesComment.id', 'itemId', 'text', 'minutesComment.version', 'committeeMember.name as memberName'])
     .where('minutesId', '=', minutesId)
     .where('answer', 'is', null)
-    .where('text', '<>', nothingToCorrect)
+    .where('text', '<>', noCorrectionsRemark)
     .orderBy('minutesComment.id')
     .execute()
 
 /** Lists the unanswered remarks on the minutes, except those about items that the user may not read. */
-export async function remarksToAnswer(db: Reader, ability: Ability, minutesId: string): Promise<Remark[]> {
+export async function listVisibleUnansweredRemarks(db: Reader, ability: Ability, minutesId: string): Promise<UnansweredRemark[]> {
   const waiting = await unansweredRemarks(db, minutesId)
   const about = waiting.flatMap(({itemId}) => itemId ?? [])
   if (about.length === 0) return waiting
-  const seen = await visibleItemIds(db, ability).where('agendaItem.id', 'in', about).execute()
+  const seen = await visibleAgendaItemIds(db, ability).where('agendaItem.id', 'in', about).execute()
   const ids = new Set(seen.map(({id}) => id))
   return waiting.filter(({itemId}) => itemId === null || ids.has(itemId))
 }
 
 /** Lists the ballots of the given resolutions: roll-call votes, and dissents with their reasons (s.83). */
-export const ballotsOfMany = (db: Reader, resolutionIds: readonly string[]): Promise<BallotTable[]> =>
+export const listBallotsOfResolutions = (db: Reader, resolutionIds: readonly string[]): Promise<BallotTable[]> =>
   resolutionIds.length === 0
     ? Promise.resolve([])
     : db.selectFrom('ballot').selectAll().where('resolutionId', 'in', resolutionIds).orderBy('id').execute()
 
-export const tasksOfMany = (db: Reader, resolutionIds: readonly string[]): Promise<ResolutionTaskTable[]> =>
+export const listTasksOfResolutions = (db: Reader, resolutionIds: readonly string[]): Promise<ResolutionTaskTable[]> =>
   resolutionIds.length === 0
     ? Promise.resolve([])
     : db.selectFrom('resolutionTask').selectAll().where('resolutionId', 'in', resolutionIds).orderBy('id').execute()
@@ -182,8 +182,8 @@ export const tasksOfMany = (db: Reader, resolutionIds: readonly string[]): Promi
  * Lists the later meetings that could have confirmed this meeting's minutes. A meeting is left out if its item about
  * the minutes was voted down or is undecided.
  */
-export async function laterMeetings(db: Reader, {committeeId, heldOn, id}: MeetingTable) {
-  const items = (await confirmationItems(db, committeeId)).filter(
+export async function listConfirmingMeetings(db: Reader, {committeeId, heldOn, id}: MeetingTable) {
+  const items = (await listMinutesConfirmationItems(db, committeeId)).filter(
     (it) => it.sourceId === id && it.state !== 'withdrawn',
   )
   const later = await db
@@ -215,12 +215,12 @@ async function minutesNames(db: Reader, ids: string[]): Promise<Map<string, stri
 }
 
 /** How often minutes that were sent became a draft again. */
-export const timesReopened = async (db: Reader, id: string): Promise<number> =>
-  (await eventsOf(db, id, 'reopened')).length
+export const countMinutesReopenings = async (db: Reader, id: string): Promise<number> =>
+  (await listMinutesEvents(db, id, 'reopened')).length
 
-export const lastConfirmation = async (db: Reader, id: string) => (await eventsOf(db, id, 'confirmed')).at(-1)
+export const findLastConfirmationEvent = async (db: Reader, id: string) => (await listMinutesEvents(db, id, 'confirmed')).at(-1)
 
-function eventsOf(db: Reader, id: string, what: string) {
+function listMinutesEvents(db: Reader, id: string, what: string) {
   return db
     .selectFrom('event')
     .select('id')

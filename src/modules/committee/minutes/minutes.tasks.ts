@@ -1,11 +1,11 @@
 import type {ReadTasks} from '#services/tasks'
-import {seatsOn} from '../meeting/seat.store.ts'
-import {minutesUnanswered, minutesUnremarked} from './minutes.store.ts'
+import {listSeatsOnDate} from '../meeting/seat.store.ts'
+import {listMinutesAwaitingAnswer, listMinutesAwaitingRemark} from './minutes.store.ts'
 import {minutesPath} from './minutes.ts'
 
 /** Gives the secretary a task for minutes that have unanswered remarks. */
-export const remarksToAnswer: ReadTasks = async ({db}, {ability}) => {
-  return (await minutesUnanswered(db, ability)).map(({meetingId, ...values}) => ({
+export const unansweredRemarkTasks: ReadTasks = async ({db}, {ability}) => {
+  return (await listMinutesAwaitingAnswer(db, ability)).map(({meetingId, ...values}) => ({
     label: {key: 'minutes.remarkTile'},
     about: {key: 'meeting.named', values},
     href: `${minutesPath(meetingId)}#remarks`,
@@ -13,10 +13,10 @@ export const remarksToAnswer: ReadTasks = async ({db}, {ability}) => {
 }
 
 /** Gives a member a task to review sent minutes, until the member has made a remark. */
-export const minutesToRead: ReadTasks = async ({db}, {ability, actor}) => {
+export const minutesReviewTasks: ReadTasks = async ({db}, {ability, actor}) => {
   const {accountId} = actor
-  const waiting = await minutesUnremarked(db, ability, accountId)
-  const seats = await Promise.all(waiting.map(({committeeId, heldOn}) => seatsOn(db, committeeId, heldOn)))
+  const waiting = await listMinutesAwaitingRemark(db, ability, accountId)
+  const seats = await Promise.all(waiting.map(({committeeId, heldOn}) => listSeatsOnDate(db, committeeId, heldOn)))
   return waiting.flatMap(({meetingId, committeeId: _, heldOn: __, ...values}, at) => {
     // Only people who were members on the meeting's date may make remarks.
     if (!seats[at]?.some((seat) => seat.accountId === accountId)) return []

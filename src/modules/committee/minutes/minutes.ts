@@ -4,7 +4,7 @@ import type {MinutesTable} from '../tables.ts'
 
 export const minutesSubject = 'Minutes'
 export const minutesPath = (meetingId: string): string => `${meetingPath(meetingId)}/minutes`
-export const completionPath = (meetingId: string): string => `${minutesPath(meetingId)}/completion`
+export const minutesCompletionPath = (meetingId: string): string => `${minutesPath(meetingId)}/completion`
 
 export const minutesTones = {
   draft: 'neutral',
@@ -13,10 +13,10 @@ export const minutesTones = {
 } as const satisfies Record<MinutesTable['state'], string>
 
 /** The remark of a member who looked the minutes over and has no corrections. */
-export const nothingToCorrect = 'ไม่มีข้อแก้ไข'
+export const noCorrectionsRemark = 'ไม่มีข้อแก้ไข'
 
 /** Pairs of a non-standard term and the term that the Regulation on Correspondence uses instead (SB-02). */
-const wordings: readonly [RegExp, string][] = [
+const termReplacements: readonly [RegExp, string][] = [
   [/บันทึกการประชุม/g, 'รายงานการประชุม'],
   [/เปิดประชุมเวลา/g, 'เริ่มประชุมเวลา'],
   [/ปิดประชุมเวลา/g, 'เลิกประชุมเวลา'],
@@ -26,9 +26,9 @@ const wordings: readonly [RegExp, string][] = [
 ]
 
 /** Finds terms that the Regulation on Correspondence does not use. Each is returned once, with its replacement. */
-export function wordingsToMend(texts: readonly (string | null)[]): {said: string; better: string}[] {
+export function findNonStandardTerms(texts: readonly (string | null)[]): {said: string; better: string}[] {
   const all = texts.join('\n')
-  return wordings.flatMap(([wrong, better]) => {
+  return termReplacements.flatMap(([wrong, better]) => {
     const [text] = all.match(wrong) ?? []
     return text ? [{said: text, better}] : []
   })

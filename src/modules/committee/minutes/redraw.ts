@@ -1,29 +1,29 @@
 // Updates the stored text of sent, unconfirmed minutes when their source records change. Unaffected items keep the text
 // that was sent.
-import type {Deps, Recorded, Tx, Writer} from '#core'
-import {itemSubject} from '../agenda/agenda-item.ts'
+import type {Deps, RecordedEvent, Tx, Writer} from '#core'
+import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {MinutesTable} from '../tables.ts'
-import {wholeMinutes} from './minutes.actions.ts'
+import {buildFullMinutes} from './minutes.actions.ts'
 import {readMinutesDocument} from './minutes-document.ts'
 
 /** Matches the event types that change the text of minutes. Downloads, letters and answers to tasks do not. */
-const corrects =
+const textChangingEventPattern =
   /^committee\.[\w-]+\.(changed|edited|noted|recus.+|corrected|dissent.+|task-(given|corrected|removed))$/
 
-export const redrawChanged =
+export const refreshSentMinutes =
   (deps: Deps) =>
-  async (tx: Tx, events: readonly Recorded[]): Promise<void> => {
-    const itemIds = await itemsIn(
+  async (tx: Tx, events: readonly RecordedEvent[]): Promise<void> => {
+    const itemIds = await findAffectedItemIds(
       tx.db,
-      events.filter(({type}) => corrects.test(type)),
+      events.filter(({type}) => textChangingEventPattern.test(type)),
     )
     const idsOf = (verb: string) =>
       events.flatMap((it) => (it.type === `committee.meeting.${verb}` ? it.subjectId : []))
     const meetingIds = ['record-corrected', 'changed', 'answered'].flatMap(idsOf)
     if (itemIds.length + meetingIds.length === 0) return
     for (const minutes of await sentMinutes(tx.db, itemIds, meetingIds)) {
-      const now = await wholeMinutes(tx, deps, minutes)
+      const now = await buildFullMinutes(tx, deps, minutes)
       const drawn = new Map(now.parts.flatMap(({items}) => items.map((item) => [item.itemId, item])))
       const sent = readMinutesDocument(minutes.document ?? '')
       const changed = (itemId: string) => (itemIds.includes(itemId) ? drawn.get(itemId) : undefined)
@@ -39,14 +39,14 @@ export const redrawChanged =
     }
   }
 
-async function itemsIn(db: Writer, events: readonly Recorded[]): Promise<string[]> {
+async function findAffectedItemIds(db: Writer, events: readonly RecordedEvent[]): Promise<string[]> {
   const of = (subject: string) => events.filter((event) => event.subject === subject).map(({subjectId}) => subjectId)
   const resolutionIds = of(resolutionSubject)
   const rows =
     resolutionIds.length === 0
       ? []
       : await db.selectFrom('resolution').select('itemId').where('id', 'in', resolutionIds).execute()
-  return [...new Set([...of(itemSubject), ...rows.map(({itemId}) => itemId)])]
+  return [...new Set([...of(agendaItemSubject), ...rows.map(({itemId}) => itemId)])]
 }
 
 const sentMinutes = (db: Writer, itemIds: readonly string[], meetingIds: readonly string[]): Promise<MinutesTable[]> =>

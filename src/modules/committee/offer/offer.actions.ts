@@ -1,53 +1,53 @@
 // The form fields and actions that propose a record to a committee (an offer) and put it on an agenda.
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
-import type {OfferKind} from '#services/agenda-offers'
+import type {AgendaProposalKind} from '#services/agenda-offers'
 import type {Day} from '#thai'
-import {field, type Input, type Versioned} from '#web'
-import {requiredText, ticked} from '#web/fields'
-import {agendaOf, putOnAgenda} from '../agenda/agenda-item.actions.ts'
-import {partField} from '../agenda/agenda-item.fields.ts'
-import {conflictsAmong} from '../agenda/recusal-finding.ts'
-import {lockedCommittee} from '../meeting/meeting.store.ts'
+import {field, type Input, type VersionedInput} from '#web'
+import {requiredText, requiredTickedIds} from '#web/fields'
+import {lockMeetingAgenda, putOnAgenda} from '../agenda/agenda-item.actions.ts'
+import {agendaPartField} from '../agenda/agenda-item.fields.ts'
+import {findInterestConflictsByMatter} from '../agenda/recusal-finding.ts'
+import {lockCommitteeRow} from '../meeting/meeting.store.ts'
 import type {MeetingTable} from '../tables.ts'
-import {allOffers, committeesOfProvince, type OfferRow, offersOf, undecidedFrom, waitingOffers} from './offer.store.ts'
-import {concernedIn, offerKinds} from './offer.ts'
+import {agendaOffers, committeesOfProvince, type OfferRow, listOffersOfRecords, listUndecidedRecords, waitingOffers} from './offer.store.ts'
+import {parseConcernedPeople, offerKinds} from './offer.ts'
 import {proposalSubject} from './proposal.ts'
 import type {OfferTable} from './tables.ts'
 
 export const offerFields = {
   subject: field.hidden(requiredText(60)),
-  ids: field.custom({kind: 'checkboxes'}, ticked()),
+  ids: field.custom({kind: 'checkboxes'}, requiredTickedIds()),
   committeeId: field.reference({kind: 'radios', label: 'offer.field.committee'}),
   note: field.textarea(4000, {help: 'offer.field.noteHelp', optional: true}),
   withFiles: field.checkbox({help: 'offer.field.withFilesHelp', optional: true}),
 }
 type OfferInput = Input<typeof offerFields>
 
-export const placingFields = {
+export const offerPlacementFields = {
   meetingId: field.reference({kind: 'radios', label: 'offer.field.meeting'}),
-  part: partField,
+  part: agendaPartField,
 }
-type PlacingInput = Versioned<typeof placingFields>
+type PlacingInput = VersionedInput<typeof offerPlacementFields>
 
-type Asking = Pick<Caller, 'ability' | 'actor'>
+type OfferCaller = Pick<Caller, 'ability' | 'actor'>
 
 /**
  * Lists the proposed agenda items that wait for this secretary. Items that concern the secretary or a relative are left
  * to another secretary.
  */
-export const offersFor = async (of: {db: Reader; today: Day}, {ability, actor}: Asking): Promise<OfferRow[]> =>
-  withoutConcerning(of, actor, await waitingOffers(of.db, ability))
+export const listOffersForSecretary = async (of: {db: Reader; today: Day}, {ability, actor}: OfferCaller): Promise<OfferRow[]> =>
+  excludeConflictedOffers(of, actor, await waitingOffers(of.db, ability))
 
-export async function withoutConcerning<Row extends OfferTable>(
+export async function excludeConflictedOffers<Row extends OfferTable>(
   of: {db: Reader; today: Day},
-  actor: Asking['actor'],
+  actor: OfferCaller['actor'],
   rows: Row[],
 ): Promise<Row[]> {
   if (rows.length === 0 || actor.accountId === null) return rows
   const {accountId, officialId, name} = actor
-  const lists = rows.map(concernedIn)
-  const found = await conflictsAmong(of, [{id: accountId, accountId, officialId, name}], lists)
+  const lists = rows.map(parseConcernedPeople)
+  const found = await findInterestConflictsByMatter(of, [{id: accountId, accountId, officialId, name}], lists)
   return rows.filter((_, at) => found[at]?.length === 0)
 }
 
@@ -55,11 +55,11 @@ export async function withoutConcerning<Row extends OfferTable>(
  * Returns the offer definition of a record type, if the user may propose such records to a committee.
  * @throws Refusal not-found
  */
-export function kindFor(
+export function requireOfferKind(
   {modules}: Pick<Deps, 'modules'>,
   {ability}: Pick<Caller, 'ability'>,
   subject: string,
-): OfferKind {
+): AgendaProposalKind {
   const kind = offerKinds(modules).get(subject)
   if (!kind?.may(ability)) throw notFound()
   return kind
@@ -72,23 +72,23 @@ export function kindFor(
  */
 export async function offerRecords(tx: Tx, deps: Deps, input: OfferInput): Promise<void> {
   const {subject, ids, note} = input
-  const kind = kindFor(deps, tx, subject)
+  const kind = requireOfferKind(deps, tx, subject)
   const offers = await kind.offers({db: tx.db, clock: deps.clock}, tx.ability, {ids})
   const [first] = offers
   if (!first || offers.length < ids.length) throw invalidField('ids', 'offer.problem.gone')
   const committee = (await committeesOfProvince(tx.db, first.unitId)).find(({id}) => id === input.committeeId)
   if (!committee) throw invalidField('committeeId', 'form.choiceRequired')
   // The lock serialises two users who propose the same record at the same time.
-  await lockedCommittee(tx.db, committee.id)
-  const before = (await offersOf(tx.db, subject, ids)).filter(
+  await lockCommitteeRow(tx.db, committee.id)
+  const before = (await listOffersOfRecords(tx.db, subject, ids)).filter(
     ({committeeId, state}) => committeeId === committee.id && state === 'waiting',
   )
-  const there = new Set([
+  const pendingIds = new Set([
     ...before.map(({subjectId}) => subjectId),
-    ...(await undecidedFrom(tx.db, committee.id, ids)).map(({sourceId}) => sourceId),
+    ...(await listUndecidedRecords(tx.db, committee.id, ids)).map(({sourceId}) => sourceId),
   ])
-  const twice = offers.filter(({id}) => there.has(id))
-  const problems: Problem[] = twice.map(({title}) => ({
+  const duplicates = offers.filter(({id}) => pendingIds.has(id))
+  const problems: Problem[] = duplicates.map(({title}) => ({
     field: 'ids',
     message: {key: 'offer.problem.thereAlready', values: {title}},
   }))
@@ -112,7 +112,7 @@ export async function offerRecords(tx: Tx, deps: Deps, input: OfferInput): Promi
       withFiles: kind.sharesFiles && input.withFiles ? 1 : null,
       state: 'waiting',
     } as const
-    await allOffers.add(tx, row, 'made', {subject, unitId, after: {name: committee.name}})
+    await agendaOffers.add(tx, row, 'made', {subject, unitId, after: {name: committee.name}})
   }
 }
 
@@ -121,9 +121,9 @@ export async function offerRecords(tx: Tx, deps: Deps, input: OfferInput): Promi
  * @throws Refusal not-found: the offer does not exist, or concerns the user; conflict: someone has already dealt with
  * it
  */
-async function editableOffer(tx: Tx, id: string, version: number): Promise<OfferRow> {
-  const seen = (await offersFor(tx, tx)).find((row) => row.id === id)
-  const row = await allOffers.locked(tx, id, null)
+async function lockWaitingOffer(tx: Tx, id: string, version: number): Promise<OfferRow> {
+  const seen = (await listOffersForSecretary(tx, tx)).find((row) => row.id === id)
+  const row = await agendaOffers.locked(tx, id, null)
   if (!can(tx.ability, 'place', 'AgendaOffer', row) || (row.state === 'waiting' && !seen)) throw notFound()
   if (!seen || row.version !== version) throw conflict('offer.problem.dealtWith')
   return seen
@@ -134,13 +134,13 @@ async function editableOffer(tx: Tx, id: string, version: number): Promise<Offer
  * @returns the id of the new item and of its meeting @throws Refusal invalid at `meetingId`
  */
 export async function placeOffer(tx: Tx, id: string, {meetingId, part, version}: PlacingInput) {
-  const offer = await editableOffer(tx, id, version)
-  const meeting = await agendaOf(tx, meetingId)
+  const offer = await lockWaitingOffer(tx, id, version)
+  const meeting = await lockMeetingAgenda(tx, meetingId)
   if (meeting.committeeId !== offer.committeeId) throw invalidField('meetingId', 'form.choiceRequired')
-  return {id: await putOffered(tx, offer, meeting, Number(part)), meetingId}
+  return {id: await addOfferToAgenda(tx, offer, meeting, Number(part)), meetingId}
 }
 
-export async function putOffered(tx: Tx, offer: OfferTable, meeting: MeetingTable, part: number): Promise<string> {
+export async function addOfferToAgenda(tx: Tx, offer: OfferTable, meeting: MeetingTable, part: number): Promise<string> {
   const {kind, title, background, proposal, secrecy, subject, subjectId} = offer
   const matter = {
     part,
@@ -152,25 +152,25 @@ export async function putOffered(tx: Tx, offer: OfferTable, meeting: MeetingTabl
     // A member's proposal gets no source link, because it has no source record whose page could show the resolution.
     ...(subject !== proposalSubject && {sourceSubject: subject, sourceId: subjectId}),
   }
-  const itemId = await putOnAgenda(tx, meeting, matter, concernedIn(offer))
-  await allOffers.update(tx, offer, {state: 'placed', itemId})
+  const itemId = await putOnAgenda(tx, meeting, matter, parseConcernedPeople(offer))
+  await agendaOffers.update(tx, offer, {state: 'placed', itemId})
   return itemId
 }
 
 export async function refuseOffer(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
-  const offer = await editableOffer(tx, id, version)
+  const offer = await lockWaitingOffer(tx, id, version)
   const payload = {subject: offer.subject, after: {name: offer.committeeName}, reason}
-  await allOffers.change(tx, offer, {state: 'refused', refusal: reason}, 'refused', payload)
+  await agendaOffers.change(tx, offer, {state: 'refused', refusal: reason}, 'refused', payload)
 }
 
 /** Takes an offer back before the secretary has dealt with it. @throws Refusal not-found, conflict */
 export async function withdrawOffer(tx: Tx, deps: Deps, id: string, version: number): Promise<OfferTable> {
-  const offer = await allOffers.locked(tx, id, null)
-  const kind = kindFor(deps, tx, offer.subject)
+  const offer = await agendaOffers.locked(tx, id, null)
+  const kind = requireOfferKind(deps, tx, offer.subject)
   const which = {ids: [offer.subjectId]}
   const [own] = await kind.offers({db: tx.db, clock: deps.clock}, tx.ability, which)
   if (!own) throw notFound()
   if (offer.state !== 'waiting' || offer.version !== version) throw conflict('offer.problem.dealtWith')
-  await allOffers.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject, unitId: own.unitId})
+  await agendaOffers.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject, unitId: own.unitId})
   return offer
 }

@@ -1,31 +1,31 @@
 // Shows on a record's page what committees decided about it, and on a meeting's page the offers waiting for an agenda.
 import {type Ability, type Caller, can, type Deps, type Translate, translator} from '#core'
-import {draftToCite} from '#modules/personnel'
+import {findDraftOrderForResolution} from '#modules/personnel'
 import type {ReadTasks} from '#services/tasks'
-import {confirmButton, type Panel, type PanelsFor, withQuery} from '#web'
-import {itemPath, itemTones} from '../agenda/agenda-item.ts'
+import {confirmButton, type Panel, type PanelLoader, withQuery} from '#web'
+import {agendaItemPath, agendaItemTones} from '../agenda/agenda-item.ts'
 import {committees} from '../committee/committee.store.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
-import {isInquiry, isOver, meetingSubject} from '../meeting/meeting.ts'
+import {isInquiryCommittee, isMeetingOver, meetingSubject} from '../meeting/meeting.ts'
 import {citationPath} from '../register/register.ts'
-import {decidedIn} from '../resolution/decided.ts'
-import {offersFor} from './offer.actions.ts'
-import {itemsFrom, type OfferRow, offersOf, type SourcedItem} from './offer.store.ts'
+import {formatResolutionText} from '../resolution/decided.ts'
+import {listOffersForSecretary} from './offer.actions.ts'
+import {listAgendaItemsOfRecord, type OfferRow, listOffersOfRecords, type RecordAgendaItem} from './offer.store.ts'
 import {offerKinds, offerPath, offersPath, offerTones} from './offer.ts'
-import {unseenOutcomes} from './proposal.store.ts'
+import {listUnseenProposalOutcomes} from './proposal.store.ts'
 import {proposalsPath} from './proposal.ts'
 
-export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) => {
+export const offerPanels: PanelLoader = async (deps, caller, {subject, id}, lang) => {
   const {db} = deps
   const {ability} = caller
   const t = translator(lang)
   if (subject === meetingSubject) return waitingPanel(deps, caller, id, t)
   const kind = offerKinds(deps.modules).get(subject)
   if (!kind) return []
-  const items = await itemsFrom(db, ability, subject, id)
+  const items = await listAgendaItemsOfRecord(db, ability, subject, id)
   const mayOffer = kind.may(ability) && (await kind.offers(deps, ability, {ids: [id]})).length > 0
   // A placed offer is shown through its agenda item instead, because the item may be hidden from the user.
-  const offers = (await offersOf(db, subject, [id])).filter(({state}) => state !== 'placed')
+  const offers = (await listOffersOfRecords(db, subject, [id])).filter(({state}) => state !== 'placed')
   if (items.length + offers.length === 0 && !mayOffer) return []
   const model = {
     items: items.map((item) => ({
@@ -33,7 +33,7 @@ export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) 
       minutes: kind.hearsMinutes ? describeMinutes(item, ability, t) : null,
     })),
     offers: offers.map((offer) => describeOffer(offer, mayOffer, t)),
-    cite: subject === 'Order' && (await draftToCite(db, ability, id)) ? citationPath(id) : null,
+    cite: subject === 'Order' && (await findDraftOrderForResolution(db, ability, id)) ? citationPath(id) : null,
     make: mayOffer ? withQuery(`${offersPath}/new`, {subject, id}) : null,
   }
   return [{view: 'committee/offer/_panel', model}]
@@ -43,25 +43,25 @@ export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) 
  * Builds the panel's row for an agenda item. The text of a secret resolution is shown only to users who may read the
  * item.
  */
-function describeItem(item: SourcedItem, ability: Ability, t: Translate) {
+function describeItem(item: RecordAgendaItem, ability: Ability, t: Translate) {
   const reads = can(ability, 'read', 'AgendaItem', item)
   const {committeeName: committee, number, year, heldOn, carried, decided} = item
   const outcome = carried === null ? null : carried === 1 ? 'carried' : 'lost'
   return {
     meeting: t('meeting.named', {committee, number, year}),
     heldOn,
-    href: reads ? itemPath(item) : null,
+    href: reads ? agendaItemPath(item) : null,
     badge: outcome
       ? {tone: outcome === 'carried' ? 'good' : 'neutral', label: t(`resolutions.${outcome}`)}
-      : {tone: itemTones[item.state], label: t(`agenda.state.${item.state}`)},
+      : {tone: agendaItemTones[item.state], label: t(`agenda.state.${item.state}`)},
     text:
       decided !== null && carried !== null && (reads || item.secrecy === 'open')
-        ? decidedIn({text: decided, carried, instead: item.instead}, t)
+        ? formatResolutionText({text: decided, carried, instead: item.instead}, t)
         : null,
   }
 }
 
-function describeMinutes(item: SourcedItem, ability: Ability, t: Translate) {
+function describeMinutes(item: RecordAgendaItem, ability: Ability, t: Translate) {
   const {minutesState: state, secrecy, background, discussion} = item
   if (state === null || state === 'draft' || item.state === 'withdrawn') return null
   if (secrecy !== 'open' && !can(ability, 'read', 'AgendaItem', item)) return null
@@ -91,15 +91,15 @@ function describeOffer(
 /** Builds the panel that counts the offers waiting for an agenda, for the secretary of a meeting that is not over. */
 async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string, t: Translate): Promise<Panel[]> {
   const meeting = await visibleMeeting(db, caller.ability, meetingId)
-  if (!meeting || isOver(meeting) || !can(caller.ability, 'edit', meetingSubject, meeting)) return []
-  const rows = await offersFor({db, today: clock.today()}, caller)
+  if (!meeting || isMeetingOver(meeting) || !can(caller.ability, 'edit', meetingSubject, meeting)) return []
+  const rows = await listOffersForSecretary({db, today: clock.today()}, caller)
   const {length: count} = rows.filter(({committeeId}) => committeeId === meeting.committeeId)
   if (count === 0) return []
   return [{view: 'committee/offer/_waiting', model: {text: t('offer.waiting', {count}), href: offersPath}}]
 }
 
 export const offerTasks: ReadTasks = async ({db, clock}, caller) => {
-  const offers = await offersFor({db, today: clock.today()}, caller)
+  const offers = await listOffersForSecretary({db, today: clock.today()}, caller)
   const last = offers.toSorted((one, other) => (one.id < other.id ? -1 : 1)).at(-1)
   if (!last) return []
   const news = {latest: last.id, unlisted: last.secrecy !== 'open'}
@@ -111,9 +111,9 @@ export const offerTasks: ReadTasks = async ({db, clock}, caller) => {
 }
 
 /** Links the pages of a committee and its meetings to the agenda items that members have proposed. */
-export const proposalPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
+export const memberProposalPanels: PanelLoader = async ({db}, {ability}, {subject, id}, lang) => {
   const meeting = subject === meetingSubject ? await visibleMeeting(db, ability, id) : undefined
-  const committeeId = subject === 'Committee' ? id : meeting && !isOver(meeting) ? meeting.committeeId : null
+  const committeeId = subject === 'Committee' ? id : meeting && !isMeetingOver(meeting) ? meeting.committeeId : null
   const committee = committeeId && (await committees.one(db, ability, committeeId))
   if (!committee || committee.closedOn !== null || !can(ability, 'propose', 'Committee', committee)) return []
   const href = proposalsPath(committee.id)
@@ -122,8 +122,8 @@ export const proposalPanels: PanelsFor = async ({db}, {ability}, {subject, id}, 
   return [{view: 'committee/offer/_proposals', model: {href, add}}]
 }
 
-export const proposalTasks: ReadTasks = async ({db}, {ability, actor: {accountId}}) => {
-  const rows = await unseenOutcomes(db, {accountId})
+export const proposalOutcomeTasks: ReadTasks = async ({db}, {ability, actor: {accountId}}) => {
+  const rows = await listUnseenProposalOutcomes(db, {accountId})
   return rows
     .filter(({committeeId}) => can(ability, 'propose', 'Committee', {id: committeeId}))
     .map((row) => {
@@ -133,7 +133,7 @@ export const proposalTasks: ReadTasks = async ({db}, {ability, actor: {accountId
         about: {key: 'memberActs.about', values: {title: secret ? row.committee : row.title}},
         href: `${proposalsPath(row.committeeId)}#proposal-${row.id}`,
         secret,
-        unlisted: secret || isInquiry(row),
+        unlisted: secret || isInquiryCommittee(row),
       }
     })
 }

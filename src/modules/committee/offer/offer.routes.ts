@@ -1,6 +1,6 @@
 import {canSome, type Deps, recordKinds, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound, once} from '#lib'
-import type {Offer, OfferKind} from '#services/agenda-offers'
+import type {AgendaProposal, AgendaProposalKind} from '#services/agenda-offers'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
@@ -8,31 +8,31 @@ import {
   formGroup,
   type PersonalReader,
   pageHead,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   translatorFor,
 } from '#web'
-import {itemPath} from '../agenda/agenda-item.ts'
-import {leadToSavedItem} from '../agenda/item-reading.ts'
-import {type CommitteeRef, nextMeetings} from '../meeting/meeting.store.ts'
+import {agendaItemPath} from '../agenda/agenda-item.ts'
+import {redirectToSavedItem} from '../agenda/item-reading.ts'
+import {type CommitteeRef, listUpcomingMeetings} from '../meeting/meeting.store.ts'
 import {meetingsPath} from '../meeting/meeting.ts'
 import {meetingName} from '../meeting/meeting-reading.ts'
 import {
-  kindFor,
+  requireOfferKind,
   offerFields,
   offerRecords,
-  offersFor,
+  listOffersForSecretary,
   placeOffer,
-  placingFields,
+  offerPlacementFields,
   refuseOffer,
   withdrawOffer,
 } from './offer.actions.ts'
 import {committeesOfProvince, type OfferRow} from './offer.store.ts'
-import {concernedIn, offerKinds, offerPath, offersPath} from './offer.ts'
+import {parseConcernedPeople, offerKinds, offerPath, offersPath} from './offer.ts'
 
 /** `/meetings/offers`: matters that wait for the secretary to put them on an agenda. */
-function offersPage(rows: readonly OfferRow[], kinds: ReadonlyMap<string, OfferKind>, reader: PersonalReader) {
+function offersPage(rows: readonly OfferRow[], kinds: ReadonlyMap<string, AgendaProposalKind>, reader: PersonalReader) {
   const {t} = reader
   return {
     ...pageHead(t('offer.many'), {label: t('meeting.many'), href: meetingsPath}),
@@ -56,18 +56,18 @@ function offersPage(rows: readonly OfferRow[], kinds: ReadonlyMap<string, OfferK
   }
 }
 
-type Offering = {
+type OfferFormData = {
   subject: string
-  kind: OfferKind
+  kind: AgendaProposalKind
   /** Other kinds of record that this reader may offer. */
-  kinds: readonly (readonly [string, OfferKind])[]
-  offers: readonly Offer[]
+  kinds: readonly (readonly [string, AgendaProposalKind])[]
+  offers: readonly AgendaProposal[]
   /** The ID of the record from whose page the user opened the form. */
   id: string | null
   committees: readonly Pick<CommitteeRef, 'id' | 'name'>[]
 }
 
-const offeringWidgets = ({kind, offers, committees}: Offering) => ({
+const offeringWidgets = ({kind, offers, committees}: OfferFormData) => ({
   ids: {
     label: kind.label,
     options: offers.map(({id, title, background}) => ({
@@ -85,7 +85,7 @@ const offeringWidgets = ({kind, offers, committees}: Offering) => ({
  * Builds the tabs and empty state of `/meetings/offers/new`, the form on which other departments propose records to a
  * committee.
  */
-function offeringHead({subject, kinds, offers, committees}: Offering, t: Translate) {
+function offeringHead({subject, kinds, offers, committees}: OfferFormData, t: Translate) {
   return {
     tabsLabel: t('offer.make.title'),
     tabs: (kinds.length > 1 ? kinds : []).map(([name, {label}]) => ({
@@ -100,9 +100,9 @@ function offeringHead({subject, kinds, offers, committees}: Offering, t: Transla
   }
 }
 
-const one = offerPath(':offer')
+const offerRoute = offerPath(':offer')
 const maxOffered = 50
-const mostMeetings = 50
+const maxMeetings = 50
 
 const keyOf = (name: string) => `offer.${name}`
 
@@ -121,7 +121,7 @@ function departmentForms(router: Routes, deps: Deps): void {
       const kinds = [...offerKinds(deps.modules)].filter(([, kind]) => kind.may(ctx.state.caller.ability))
       if (kinds.length === 0) throw forbidden()
       // The data is loaded lazily, only when the form is shown.
-      return once(() => readOffering(ctx, deps, kinds))
+      return once(() => loadOfferFormData(ctx, deps, kinds))
     },
     fields: offerFields,
     widgets: async (offering) => offeringWidgets(await offering()),
@@ -151,7 +151,7 @@ function departmentForms(router: Routes, deps: Deps): void {
     created: true,
   })
   form('withdrawal', {
-    postTo: `${one}/withdrawal`,
+    postTo: `${offerRoute}/withdrawal`,
     run: (tx, _, __, {param, version}) => withdrawOffer(tx, deps, param('offer'), version),
     redirect: (offer) => recordPath(deps, offer),
     flash: 'offer.said.withdrawn',
@@ -166,28 +166,28 @@ function secretaryForms(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'offer',
     keyOf,
-    load: async (ctx) => (await offersOfKeeper(ctx, deps)).find(({id}) => id === ctx.params.offer),
+    load: async (ctx) => (await loadSecretaryOffers(ctx, deps)).find(({id}) => id === ctx.params.offer),
     above: (_, t) => [
       {label: t('meeting.many'), href: meetingsPath},
       {label: t('offer.many'), href: offersPath},
     ],
   })
   const ofOffer = {
-    version: (offer: OfferRow | undefined) => stillWaiting(offer).version,
-    page: (offer: OfferRow | undefined) => ({lead: stillWaiting(offer).title}),
+    version: (offer: OfferRow | undefined) => requireWaitingOffer(offer).version,
+    page: (offer: OfferRow | undefined) => ({lead: requireWaitingOffer(offer).title}),
   }
   async function meetingsFor(offer: OfferRow | undefined, {state}: Ctx) {
-    const meetings = await nextMeetings(deps.db, state.caller.ability, deps.clock.today(), mostMeetings)
+    const meetings = await listUpcomingMeetings(deps.db, state.caller.ability, deps.clock.today(), maxMeetings)
     return meetings.filter(({committeeId}) => committeeId === offer?.committeeId)
   }
   form('placing', {
-    path: `${one}/placing`,
+    path: `${offerRoute}/placing`,
     ...ofOffer,
     async requireOpen(offer, ctx) {
       if (!offer) throw notFound()
       if ((await meetingsFor(offer, ctx)).length === 0) throw conflict('offer.problem.noMeeting')
     },
-    fields: placingFields,
+    fields: offerPlacementFields,
     widgets: async (offer, t, ctx) => ({
       meetingId: {
         options: (await meetingsFor(offer, ctx)).map((row) => ({
@@ -195,15 +195,15 @@ function secretaryForms(router: Routes, deps: Deps): void {
           label: `${meetingName(row, t)} ${t('meeting.onDay', {day: row.heldOn})}`,
         })),
       },
-      part: concernedIn(stillWaiting(offer)).length > 0 ? {help: 'offer.field.recusalHelp'} : {},
+      part: parseConcernedPeople(requireWaitingOffer(offer)).length > 0 ? {help: 'offer.field.recusalHelp'} : {},
     }),
     values: async (offer, ctx) => ({meetingId: (await meetingsFor(offer, ctx))[0]?.id, part: '4'}),
     run: (tx, _, input, {param, version}) => placeOffer(tx, param('offer'), {...input, version}),
-    redirect: itemPath,
-    respond: (item, _, ctx) => leadToSavedItem(ctx, deps, item, {flash: {key: 'offer.said.placed'}, created: true}),
+    redirect: agendaItemPath,
+    respond: (item, _, ctx) => redirectToSavedItem(ctx, deps, item, {flash: {key: 'offer.said.placed'}, created: true}),
   })
   form('refusal', {
-    path: `${one}/refusal`,
+    path: `${offerRoute}/refusal`,
     ...ofOffer,
     requireOpen(offer) {
       if (!offer) throw notFound()
@@ -218,7 +218,7 @@ function secretaryForms(router: Routes, deps: Deps): void {
  * Returns the offer if it is still waiting.
  * @throws Refusal conflict: a rejected form is being shown again, and someone has dealt with the offer meanwhile
  */
-function stillWaiting(offer: OfferRow | undefined): OfferRow {
+function requireWaitingOffer(offer: OfferRow | undefined): OfferRow {
   if (!offer) throw conflict('offer.problem.dealtWith')
   return offer
 }
@@ -230,21 +230,21 @@ const recordPath = (deps: Deps, {subject, subjectId}: {subject: string; subjectI
  * Lists the offers that wait for the current user as secretary.
  * @throws Refusal not-found: the user is not a committee's secretary
  */
-function offersOfKeeper({state: {caller}}: Ctx, {db, clock}: Deps): Promise<OfferRow[]> {
+function loadSecretaryOffers({state: {caller}}: Ctx, {db, clock}: Deps): Promise<OfferRow[]> {
   if (!canSome(caller.ability, 'edit', 'Committee')) throw notFound()
-  return offersFor({db, today: clock.today()}, caller)
+  return listOffersForSecretary({db, today: clock.today()}, caller)
 }
 
 async function loadOffers(ctx: Ctx, deps: Deps) {
-  return offersPage(await offersOfKeeper(ctx, deps), offerKinds(deps.modules), readerOf(ctx, deps))
+  return offersPage(await loadSecretaryOffers(ctx, deps), offerKinds(deps.modules), getPageReader(ctx, deps))
 }
 
-async function readOffering(ctx: Ctx, deps: Deps, kinds: Offering['kinds']): Promise<Offering> {
+async function loadOfferFormData(ctx: Ctx, deps: Deps, kinds: OfferFormData['kinds']): Promise<OfferFormData> {
   const {ability} = ctx.state.caller
-  const params = queryOf(ctx)
+  const params = parseQueryParams(ctx)
   const sent = ctx.method === 'POST' ? ctx.state.body : {}
   const subject = String(sent.subject ?? params.subject ?? kinds[0]?.[0] ?? '')
-  const kind = kindFor(deps, ctx.state.caller, subject)
+  const kind = requireOfferKind(deps, ctx.state.caller, subject)
   const id = params.id && idPattern.test(params.id) ? params.id : null
   const named = id === null ? [] : await kind.offers(deps, ability, {ids: [id]})
   if (id !== null && named.length === 0) throw notFound()

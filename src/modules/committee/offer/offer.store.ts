@@ -6,7 +6,7 @@ import type {OfferTable} from './tables.ts'
  * Writes offers (proposed agenda items). Their events go into the history of the offered record, so that its readers
  * see the outcome. An event names the committee, but omits the text written for the committee.
  */
-export const allOffers = withEvents('agendaOffer', {
+export const agendaOffers = withEvents('agendaOffer', {
   subject: 'AgendaOffer',
   of: 'subjectId',
   event: 'committee.offer',
@@ -23,7 +23,7 @@ export const openOffersOfSecretOrders = (db: Reader, orderIds: string[] | null):
     .$if(orderIds !== null, (query) => query.where('agendaOffer.subjectId', 'in', orderIds ?? []))
     .execute()
 
-const named = (db: Reader) =>
+const selectOffersWithCommittee = (db: Reader) =>
   db
     .selectFrom('agendaOffer')
     .innerJoin('committee', 'committee.id', 'agendaOffer.committeeId')
@@ -32,24 +32,24 @@ const named = (db: Reader) =>
 
 export type OfferRow = OfferTable & {committeeName: string}
 
-const unplaced = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  named(db).where('agendaOffer.state', '=', 'waiting').where(rows).orderBy('agendaOffer.id'),
+const waitingOffersQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  selectOffersWithCommittee(db).where('agendaOffer.state', '=', 'waiting').where(rows).orderBy('agendaOffer.id'),
 )
 
 /** Lists the waiting offers that the user may put on an agenda, oldest first. */
 export const waitingOffers = (db: Reader, ability: Ability): Promise<OfferRow[]> =>
-  unplaced(db, {rows: visible(ability, 'place', 'AgendaOffer', 'agendaOffer')})
+  waitingOffersQuery(db, {rows: visible(ability, 'place', 'AgendaOffer', 'agendaOffer')})
 
 /** All offers of these records, the latest first. */
-export const offersOf = (db: Reader, subject: string, subjectIds: readonly string[]): Promise<OfferRow[]> =>
-  named(db)
+export const listOffersOfRecords = (db: Reader, subject: string, subjectIds: readonly string[]): Promise<OfferRow[]> =>
+  selectOffersWithCommittee(db)
     .where('agendaOffer.subject', '=', subject)
     .where('agendaOffer.subjectId', 'in', ['', ...subjectIds])
     .orderBy('agendaOffer.id', 'desc')
     .execute()
 
 /** The agenda items about a record and what was decided, the latest first, as far as this reader may know of them. */
-export const itemsFrom = (db: Reader, ability: Ability, subject: string, subjectId: string) =>
+export const listAgendaItemsOfRecord = (db: Reader, ability: Ability, subject: string, subjectId: string) =>
   db
     .selectFrom('agendaItem')
     .innerJoin('meeting', 'meeting.id', 'agendaItem.meetingId')
@@ -66,7 +66,7 @@ export const itemsFrom = (db: Reader, ability: Ability, subject: string, subject
     .orderBy('agendaItem.id', 'desc')
     .execute()
 
-export type SourcedItem = Awaited<ReturnType<typeof itemsFrom>>[number]
+export type RecordAgendaItem = Awaited<ReturnType<typeof listAgendaItemsOfRecord>>[number]
 
 /** The open committees of a unit's province, to which its records can be offered. */
 export const committeesOfProvince = async (db: Reader, unitId: string) =>
@@ -81,7 +81,7 @@ export const committeesOfProvince = async (db: Reader, unitId: string) =>
     .execute()
 
 /** The records among these that are on an agenda of the committee and still undecided. */
-export const undecidedFrom = (db: Reader, committeeId: string, subjectIds: readonly string[]) =>
+export const listUndecidedRecords = (db: Reader, committeeId: string, subjectIds: readonly string[]) =>
   db
     .selectFrom('agendaItem')
     .select('sourceId')

@@ -2,7 +2,7 @@
 // puts on an agenda.
 import type {Module} from '#core'
 import {readJson} from '#lib'
-import type {Concerned, OfferKind} from '#services/agenda-offers'
+import type {AffectedPerson, AgendaProposalKind} from '#services/agenda-offers'
 import {meetingsPath} from '../meeting/meeting.ts'
 import type {OfferState, OfferTable} from './tables.ts'
 
@@ -16,8 +16,8 @@ export const offerTones = {
   withdrawn: 'neutral',
 } as const satisfies Record<OfferState, string>
 
-export const concernedIn = ({concerned}: Pick<OfferTable, 'concerned'>): Concerned[] => readJson(concerned)
+export const parseConcernedPeople = ({concerned}: Pick<OfferTable, 'concerned'>): AffectedPerson[] => readJson(concerned)
 
 /** The kinds of record that can be put before a committee, by the name of their subject. */
-export const offerKinds = (modules: readonly Module[]): Map<string, OfferKind> =>
+export const offerKinds = (modules: readonly Module[]): Map<string, AgendaProposalKind> =>
   new Map(modules.flatMap(({offers = {}}) => Object.entries(offers)))

@@ -8,25 +8,25 @@ import {
   type PersonalReader,
   pageHead,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
 } from '#web'
-import {itemFields} from '../agenda/agenda-item.fields.ts'
-import {items} from '../agenda/agenda-item.store.ts'
-import {itemPath} from '../agenda/agenda-item.ts'
-import {laterItems} from '../agenda/papers.store.ts'
-import {memberChoice, memberField, notAhead, paperDayField, requireActing} from '../committee/acting-member.ts'
-import {committeeOf} from '../committee/committee.routes.ts'
+import {agendaItemFields} from '../agenda/agenda-item.fields.ts'
+import {agendaItems} from '../agenda/agenda-item.store.ts'
+import {agendaItemPath} from '../agenda/agenda-item.ts'
+import {listLaterCarriedItems} from '../agenda/papers.store.ts'
+import {actingMemberChoice, actingMemberField, validateDateNotInFuture, paperDayField, requireActingMembers} from '../committee/acting-member.ts'
+import {loadRequestedCommittee} from '../committee/committee.routes.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {meetingName} from '../meeting/meeting-reading.ts'
-import {itemBadge} from '../meeting/now.page.ts'
-import {press} from '../meeting/press.ts'
+import {agendaItemBadge} from '../meeting/now.page.ts'
+import {instantButton} from '../meeting/press.ts'
 import type {CommitteeTable} from '../tables.ts'
-import {withoutConcerning} from './offer.actions.ts'
+import {excludeConflictedOffers} from './offer.actions.ts'
 import {offerPath, offerTones} from './offer.ts'
-import {acknowledgeOutcome, isProposer, proposeItem, proposersTo, withdrawProposal} from './proposal.actions.ts'
-import {proposalsTo} from './proposal.store.ts'
+import {acknowledgeProposalOutcome, isProposer, proposeAgendaItem, findEligibleProposers, withdrawMemberProposal} from './proposal.actions.ts'
+import {listMemberProposals} from './proposal.store.ts'
 import {proposalsPath} from './proposal.ts'
 import type {OfferTable} from './tables.ts'
 
@@ -34,16 +34,16 @@ import type {OfferTable} from './tables.ts'
  * Describes the agenda item that now holds the proposal, after any deferrals. Returns null if there is none that the
  * user may see.
  */
-async function itemFrom(db: Reader, {itemId}: OfferTable, {ability, t}: PersonalReader) {
+async function describeCurrentItem(db: Reader, {itemId}: OfferTable, {ability, t}: PersonalReader) {
   if (itemId === null) return null
-  const item = await items.one(db, ability, (await laterItems(db, itemId)).at(-1)?.id ?? itemId)
+  const item = await agendaItems.one(db, ability, (await listLaterCarriedItems(db, itemId)).at(-1)?.id ?? itemId)
   const meeting = item && (await visibleMeeting(db, ability, item.meetingId))
   if (!item || !meeting) return null
   return {
-    href: itemPath(item),
+    href: agendaItemPath(item),
     meeting: meetingName(meeting, t),
     heldOn: meeting.heldOn,
-    badge: itemBadge(item.state, t),
+    badge: agendaItemBadge(item.state, t),
   }
 }
 
@@ -55,13 +55,13 @@ async function proposalsPage(db: Reader, committee: CommitteeTable, reader: Pers
   const {t, today} = reader
   const path = proposalsPath(committee.id)
   const isSecretary = can(reader.ability, 'edit', 'Committee', committee)
-  const all = await proposalsTo(db, committee.id)
-  const editable = isSecretary ? await withoutConcerning({db, today}, reader.actor, all) : []
+  const all = await listMemberProposals(db, committee.id)
+  const editable = isSecretary ? await excludeConflictedOffers({db, today}, reader.actor, all) : []
   const proposals = []
   for (const offer of all) {
     const isOwn = isProposer(offer, reader)
     if (!isOwn && !editable.includes(offer)) continue
-    const item = await itemFrom(db, offer, reader)
+    const item = await describeCurrentItem(db, offer, reader)
     const {id, state} = offer
     // Hide the proposal from a secretary who is recused from its agenda item.
     if (!isOwn && state === 'placed' && !item) continue
@@ -89,7 +89,7 @@ async function proposalsPage(db: Reader, committee: CommitteeTable, reader: Pers
       refuse: decides ? `${offerPath(id)}/refusal` : null,
       withdraw: state === 'waiting' ? confirmButton(withdrawal, t) : null,
       acknowledge: isNews
-        ? press({action: `${path}/${id}/acknowledgement`, label: t('memberActs.acknowledge')}, t)
+        ? instantButton({action: `${path}/${id}/acknowledgement`, label: t('memberActs.acknowledge')}, t)
         : null,
     })
   }
@@ -103,65 +103,65 @@ async function proposalsPage(db: Reader, committee: CommitteeTable, reader: Pers
   }
 }
 
-const all = proposalsPath(':id')
+const proposalsRoute = proposalsPath(':id')
 
 const fields = {
-  memberId: memberField,
+  memberId: actingMemberField,
   proposedOn: paperDayField,
   title: field.text(240),
   background: field.prose(8000, {optional: true}),
   proposal: field.prose(8000, {optional: true}),
-  parties: field.parsedBy(field.textarea(2000, {optional: true, help: true, rows: 3}), itemFields.parties.schema),
+  parties: field.parsedBy(field.textarea(2000, {optional: true, help: true, rows: 3}), agendaItemFields.parties.schema),
   secret: field.checkbox({optional: true}),
 }
 
 /** Loads the committee in the URL. Throws not-found unless the user is its member or secretary. */
-async function ownCommittee(ctx: Ctx, deps: Deps) {
-  const committee = await committeeOf(ctx, deps)
+async function requireOwnCommittee(ctx: Ctx, deps: Deps) {
+  const committee = await loadRequestedCommittee(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'Committee', committee)) throw notFound()
   return {committee}
 }
 
 export function proposalRoutes(router: Routes, deps: Deps): void {
-  router.get(all, async (ctx) => {
-    const {committee} = await ownCommittee(ctx, deps)
-    show(ctx, deps, 'committee/offer/proposals', await proposalsPage(deps.db, committee, readerOf(ctx, deps)))
+  router.get(proposalsRoute, async (ctx) => {
+    const {committee} = await requireOwnCommittee(ctx, deps)
+    show(ctx, deps, 'committee/offer/proposals', await proposalsPage(deps.db, committee, getPageReader(ctx, deps)))
   })
   const form = formGroup(router, deps, {
     messages: 'memberProposal',
-    load: (ctx) => ownCommittee(ctx, deps),
+    load: (ctx) => requireOwnCommittee(ctx, deps),
     above: ({committee}, t) => [
       ...committeeCrumbs(committee, t),
       {label: t('memberProposal.many'), href: proposalsPath(committee.id)},
     ],
   })
   form('propose', {
-    path: `${all}/new`,
-    postTo: all,
+    path: `${proposalsRoute}/new`,
+    postTo: proposalsRoute,
     async load(ctx) {
-      const {committee} = await ownCommittee(ctx, deps)
-      const acting = await proposersTo({db: deps.db, today: deps.clock.today()}, ctx.state.caller, committee)
-      return {committee, acting: requireActing(acting)}
+      const {committee} = await requireOwnCommittee(ctx, deps)
+      const acting = await findEligibleProposers({db: deps.db, today: deps.clock.today()}, ctx.state.caller, committee)
+      return {committee, acting: requireActingMembers(acting)}
     },
     requireOpen({committee}) {
       if (committee.closedOn !== null) throw conflict('committee.problem.isClosed')
     },
     fields,
-    adapt: ({acting}) => ({memberId: memberChoice(acting), proposedOn: acting.isSecretary ? paperDayField : null}),
+    adapt: ({acting}) => ({memberId: actingMemberChoice(acting), proposedOn: acting.isSecretary ? paperDayField : null}),
     suggest: () => ({proposedOn: deps.clock.today()}),
-    check: ({proposedOn}) => notAhead('proposedOn', proposedOn, deps.clock.today()),
+    check: ({proposedOn}) => validateDateNotInFuture('proposedOn', proposedOn, deps.clock.today()),
     page: ({acting}, t) => (acting.isSecretary ? {title: t('memberProposal.enter')} : {}),
-    run: (tx, {committee}, input) => proposeItem(tx, committee.id, input),
+    run: (tx, {committee}, input) => proposeAgendaItem(tx, committee.id, input),
     created: true,
   })
   form('withdrawal', {
-    postTo: `${all}/:offer/withdrawal`,
-    run: (tx, {committee}, _, {param}) => withdrawProposal(tx, committee.id, param('offer')),
+    postTo: `${proposalsRoute}/:offer/withdrawal`,
+    run: (tx, {committee}, _, {param}) => withdrawMemberProposal(tx, committee.id, param('offer')),
     flash: 'offer.said.withdrawn',
   })
   form('acknowledgement', {
-    postTo: `${all}/:offer/acknowledgement`,
-    run: (tx, {committee}, _, {param}) => acknowledgeOutcome(tx, committee.id, param('offer')),
+    postTo: `${proposalsRoute}/:offer/acknowledgement`,
+    run: (tx, {committee}, _, {param}) => acknowledgeProposalOutcome(tx, committee.id, param('offer')),
     flash: null,
   })
 }

@@ -6,7 +6,7 @@ import type {OfferTable} from './tables.ts'
  * The record type of a member's proposal. Only the proposer can read its events, because a secretary whom the proposal
  * concerns must not find it in the audit trail.
  */
-export const proposalRecord: RecordKind = {
+export const memberProposalRecord: RecordKind = {
   label: 'memberProposal.one',
   readable: (db, ability) =>
     canSome(ability, 'read', proposalSubject)
@@ -18,7 +18,7 @@ export const proposalRecord: RecordKind = {
 }
 
 /** Lists all members' proposals to a committee, latest first. */
-export const proposalsTo = (db: Reader, committeeId: string): Promise<OfferTable[]> =>
+export const listMemberProposals = (db: Reader, committeeId: string): Promise<OfferTable[]> =>
   db
     .selectFrom('agendaOffer')
     .selectAll()
@@ -28,7 +28,7 @@ export const proposalsTo = (db: Reader, committeeId: string): Promise<OfferTable
     .execute()
 
 /** Lists a member's placed or rejected proposals whose outcome the member has not acknowledged yet. */
-export const unseenOutcomes = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
+export const listUnseenProposalOutcomes = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
   db
     .selectFrom('agendaOffer')
     .innerJoin('committee', 'committee.id', 'agendaOffer.committeeId')

@@ -1,18 +1,18 @@
 // When a personnel order becomes secret after it was proposed to a committee, its offer and agenda items become secret
 // too.
-import type {Recorded, Tx} from '#core'
+import type {RecordedEvent, Tx} from '#core'
 import {openOffersOfSecretOrders} from './offer.store.ts'
-import {makeSecret} from './source.actions.ts'
-import {mattersOf} from './source.store.ts'
+import {makeMatterSecret} from './source.actions.ts'
+import {listOfferedMatters} from './source.store.ts'
 
 /** Makes the offers and agenda items of secret orders secret. Pass null as `orderIds` to check all orders. */
-export async function followSecretOrders(tx: Tx, orderIds: string[] | null): Promise<void> {
+export async function propagateOrderSecrecy(tx: Tx, orderIds: string[] | null): Promise<void> {
   for (const {subject, subjectId} of await openOffersOfSecretOrders(tx.db, orderIds))
-    for (const matter of await mattersOf(tx.db, subject, [subjectId])) await makeSecret(tx, matter)
+    for (const matter of await listOfferedMatters(tx.db, subject, [subjectId])) await makeMatterSecret(tx, matter)
   await tx.flush()
 }
 
-export async function hearOrders(tx: Tx, events: readonly Recorded[]): Promise<void> {
+export async function handleOrderSecrecyEvents(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const changed = events.filter(({type}) => type === 'personnel.order.heading-changed').map(({subjectId}) => subjectId)
-  if (changed.length > 0) await followSecretOrders(tx, changed)
+  if (changed.length > 0) await propagateOrderSecrecy(tx, changed)
 }

@@ -12,7 +12,7 @@ const itemsWithMeeting = (db: Reader, subject: string) =>
     .where('agendaItem.sourceSubject', '=', subject)
 
 /** The offers of these records, each with its items in the order in which they were carried over. */
-export async function mattersOf(db: Reader, subject: string, ids: readonly string[]) {
+export async function listOfferedMatters(db: Reader, subject: string, ids: readonly string[]) {
   if (ids.length === 0) return []
   const [offers, items] = await Promise.all([
     db
@@ -40,10 +40,10 @@ export async function mattersOf(db: Reader, subject: string, ids: readonly strin
   })
 }
 
-export type Matter = Awaited<ReturnType<typeof mattersOf>>[number]
+export type OfferedMatter = Awaited<ReturnType<typeof listOfferedMatters>>[number]
 
 /** Finds an agenda item that the user may read, but only from the invitation until the end of its meeting. */
-export const itemBefore = (db: Reader, ability: Ability, subject: string, id: string, today: Day) =>
+export const findItemOfPendingMeeting = (db: Reader, ability: Ability, subject: string, id: string, today: Day) =>
   itemsWithMeeting(db, subject)
     .where('agendaItem.id', '=', id)
     .where('agendaItem.state', '<>', 'withdrawn')
@@ -66,7 +66,7 @@ export const committeeOfProvince = (db: Reader, provinceId: string, kind: string
     .executeTakeFirst()
 
 /** The meetings of a committee that have not begun, the next first. */
-export const meetingsAhead = (db: Reader, committeeId: string, today: Day) =>
+export const listScheduledMeetings = (db: Reader, committeeId: string, today: Day) =>
   db
     .selectFrom('meeting')
     .select(['id', 'number', 'year', 'heldOn'])

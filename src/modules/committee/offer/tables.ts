@@ -1,6 +1,6 @@
 import type {Json} from '#lib'
-import type {Concerned} from '#services/agenda-offers'
-import type {Recorded} from '../tables.ts'
+import type {AffectedPerson} from '#services/agenda-offers'
+import type {CommitteeRecordedColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -12,9 +12,9 @@ export type OfferState = 'waiting' | 'placed' | 'refused' | 'withdrawn'
 
 /**
  * Another department's record that is proposed for a committee's agenda, summarised for the members. `concerned` is a
- * JSON list of `Concerned`. `refusal` is the secretary's reason for rejecting it.
+ * JSON list of `AffectedPerson`. `refusal` is the secretary's reason for rejecting it.
  */
-export type OfferTable = Recorded & {
+export type OfferTable = CommitteeRecordedColumns & {
   id: string
   committeeId: string
   unitId: string
@@ -27,7 +27,7 @@ export type OfferTable = Recorded & {
   secrecy: string
   /** 1 if the record's attachments become attachments of the agenda item. */
   withFiles: number | null
-  concerned: Json<Concerned[]>
+  concerned: Json<AffectedPerson[]>
   note: string | null
   state: OfferState
   itemId: string | null

@@ -2,17 +2,17 @@
 import {translator} from '#core'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {addresseeName, signerCaveat} from './letter.page.ts'
-import {type LetterWithDocument, untold} from './letter.ts'
-import type {Plan} from './oversight.page.ts'
-import {namesIn, yearPath} from './oversight.ts'
+import {type LetterWithDocument, filterUnreportedVisits} from './letter.ts'
+import type {OversightPlan} from './oversight.page.ts'
+import {splitVisitorNames, oversightYearPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 const thai = translator('th')
 
-export type Half = 1 | 2
+export type FiscalYearHalf = 1 | 2
 
 /** Returns the date range of half a fiscal year: 1 October to 31 March, or 1 April to 30 September. */
-function halfOf(year: number, half: Half): {from: Day; to: Day} {
+function halfYearRange(year: number, half: FiscalYearHalf): {from: Day; to: Day} {
   const middle = addMonths(fiscalYearStart(year), 6)
   return half === 1 ? {from: fiscalYearStart(year), to: addDays(middle, -1)} : {from: middle, to: fiscalYearEnd(year)}
 }
@@ -21,17 +21,17 @@ function halfOf(year: number, half: Half): {from: Day; to: Day} {
  * The data for a half-yearly report. `projects`, `visits` and `letters` cover all of the committee's work, and the
  * report picks those of its half year.
  */
-export type HalfYear = Omit<Plan, 'years' | 'letters'> & {
+export type HalfYearReportData = Omit<OversightPlan, 'years' | 'letters'> & {
   letters: readonly LetterWithDocument[]
-  half: Half
+  half: FiscalYearHalf
   chair: string | null
   today: Day
 }
 
-const long = (day: Day) => formatDay(day, 'th', 'long')
+const formatLongDate = (day: Day) => formatDay(day, 'th', 'long')
 
-export function halfYearSheet({committee, year, half, chair, today, ...all}: HalfYear) {
-  const {from, to} = halfOf(year, half)
+export function buildHalfYearReport({committee, year, half, chair, today, ...all}: HalfYearReportData) {
+  const {from, to} = halfYearRange(year, half)
   const within = (day: Day) => day >= from && day <= to
   const visits = all.visits.filter(({visitedOn}) => within(visitedOn)).reverse()
   // Letters and answers are shown as of the end of the half year, whenever the report is printed.
@@ -46,15 +46,15 @@ export function halfYearSheet({committee, year, half, chair, today, ...all}: Hal
   return {
     title: `รายงานผลการสอดส่องรอบ 6 เดือน ${committee.name}`,
     crumbs: [],
-    back: yearPath(committee.id, year),
+    back: oversightYearPath(committee.id, year),
     head: 'รายงานผลการสอดส่องรอบ 6 เดือน',
     committee: committee.name,
-    period: `ปีงบประมาณ พ.ศ. ${year} ตั้งแต่วันที่ ${long(from)} ถึงวันที่ ${long(to)}`,
+    period: `ปีงบประมาณ พ.ศ. ${year} ตั้งแต่วันที่ ${formatLongDate(from)} ถึงวันที่ ${formatLongDate(to)}`,
     summary:
       `มีโครงการในแผนสอดส่อง ${projects.length} โครงการ ในรอบนี้คณะกรรมการสอดส่อง ${touched.size} โครงการ ` +
       `ลงพื้นที่ ${visits.length} ครั้ง ใน ${visited.size} โครงการ ` +
       `มีหนังสือให้ข้อเสนอแนะหรือแจ้งสิ่งที่พบ ${letters.length} ฉบับ ได้รับคำตอบแล้ว ${answered} ฉบับ` +
-      (today < to ? ` ทั้งนี้ เป็นข้อมูล ณ วันที่ ${long(today)} ซึ่งยังไม่สิ้นสุดรอบ` : ''),
+      (today < to ? ` ทั้งนี้ เป็นข้อมูล ณ วันที่ ${formatLongDate(today)} ซึ่งยังไม่สิ้นสุดรอบ` : ''),
     projects: projects.map(({id, name, agency, budgetSource, budget}, at) => ({
       place: at + 1,
       name,
@@ -77,10 +77,10 @@ export function halfYearSheet({committee, year, half, chair, today, ...all}: Hal
 }
 
 function describeVisit(visit: OversightVisitTable, letters: readonly OversightLetterTable[]) {
-  const owed = untold([visit], letters).length > 0 ? ' ยังไม่ได้แจ้งผู้ว่าราชการจังหวัดหรือหัวหน้าหน่วยงานภายในรอบนี้' : ''
+  const owed = filterUnreportedVisits([visit], letters).length > 0 ? ' ยังไม่ได้แจ้งผู้ว่าราชการจังหวัดหรือหัวหน้าหน่วยงานภายในรอบนี้' : ''
   return {
-    head: `ลงพื้นที่วันที่ ${long(visit.visitedOn)}`,
-    visitors: `ผู้ลงพื้นที่ ${namesIn(visit.visitors).join(', ')}`,
+    head: `ลงพื้นที่วันที่ ${formatLongDate(visit.visitedOn)}`,
+    visitors: `ผู้ลงพื้นที่ ${splitVisitorNames(visit.visitors).join(', ')}`,
     observations: visit.observations,
     found: visit.found === 'nothing' ? null : `${thai(`oversight.found.${visit.found}`)}${owed}`,
   }
@@ -89,8 +89,8 @@ function describeVisit(visit: OversightVisitTable, letters: readonly OversightLe
 const describeLetter = (row: LetterWithDocument, project: OversightProjectTable) => ({
   head:
     `${thai(row.visitId ? 'oversight.notice.one' : 'oversight.advice.one')} ถึง${addresseeName(row, project, thai)} ` +
-    `หนังสือที่ ${row.letter} ลงวันที่ ${long(row.sentOn)}`,
+    `หนังสือที่ ${row.letter} ลงวันที่ ${formatLongDate(row.sentOn)}`,
   text: row.text,
   caveat: signerCaveat(row, thai),
-  answer: row.answeredOn === null ? 'ยังไม่ได้รับคำตอบภายในรอบนี้' : `คำตอบวันที่ ${long(row.answeredOn)}: ${row.answer}`,
+  answer: row.answeredOn === null ? 'ยังไม่ได้รับคำตอบภายในรอบนี้' : `คำตอบวันที่ ${formatLongDate(row.answeredOn)}: ${row.answer}`,
 })

@@ -1,42 +1,42 @@
 // Loads details from a letter's archived document (addressee and signer's changes), which pages and reports show beside
 // its recorded text.
 import type {Reader} from '#core'
-import {editionOf, editionsOf, lastModel, originalOf, readArchivedModel} from '#services/documents'
+import {loadDocumentEdition, listDocumentEditions, loadLastEditionModel, findSignedOriginal, readArchivedModel} from '#services/documents'
 import {type LetterDocument, letterDocumentKind} from './letter.ts'
 
 /**
  * Returns the changes that the signer made by hand. As on the print page, a corrected version with no signed original
  * uses the last version that has one.
  */
-async function signerChangesOf(db: Reader, letterId: string): Promise<string | null> {
-  for (const {id} of (await editionsOf(db, letterDocumentKind, letterId)).toReversed()) {
-    const original = await originalOf(db, id)
+async function findSignerChanges(db: Reader, letterId: string): Promise<string | null> {
+  for (const {id} of (await listDocumentEditions(db, letterDocumentKind, letterId)).toReversed()) {
+    const original = await findSignedOriginal(db, id)
     if (original?.fileId || original?.signerChanges) return original.signerChanges
   }
   return null
 }
 
 /** Returns a sent letter with the addressee and signer's changes from its archived document. */
-export async function withDocument<Letter extends {id: string}>(
+export async function withLetterDocument<Letter extends {id: string}>(
   db: Reader,
   letter: Letter,
 ): Promise<Letter & LetterDocument> {
-  const model = await lastModel<{to: string}>(db, letterDocumentKind, letter.id)
-  return {...letter, document: model && {to: model.to, signerChanges: await signerChangesOf(db, letter.id)}}
+  const model = await loadLastEditionModel<{to: string}>(db, letterDocumentKind, letter.id)
+  return {...letter, document: model && {to: model.to, signerChanges: await findSignerChanges(db, letter.id)}}
 }
 
-export async function withDocuments<Letter extends {id: string}>(db: Reader, letters: readonly Letter[]) {
+export async function withLetterDocuments<Letter extends {id: string}>(db: Reader, letters: readonly Letter[]) {
   const result: (Letter & LetterDocument)[] = []
-  for (const letter of letters) result.push(await withDocument(db, letter))
+  for (const letter of letters) result.push(await withLetterDocument(db, letter))
   return result
 }
 
 /** Whether a correction has changed the addressee of a letter. */
 export async function wasReaddressed(db: Reader, letterId: string): Promise<boolean> {
   const addressees = new Set<string>()
-  for (const {edition} of await editionsOf(db, letterDocumentKind, letterId))
+  for (const {edition} of await listDocumentEditions(db, letterDocumentKind, letterId))
     addressees.add(
-      (readArchivedModel((await editionOf(db, letterDocumentKind, letterId, edition)).model) as {to: string}).to,
+      (readArchivedModel((await loadDocumentEdition(db, letterDocumentKind, letterId, edition)).model) as {to: string}).to,
     )
   return addressees.size > 1
 }

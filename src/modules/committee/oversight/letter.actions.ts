@@ -1,26 +1,26 @@
-import {assertUnchanged, type Deps, type Reasoned, type Tx} from '#core'
+import {assertUnchanged, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceOfUnit} from '#modules/personnel'
-import {archiveIssued, attachOriginal, editionOf, editionsOf, type OriginalInput} from '#services/documents'
-import {changeFiles, removeFiles} from '../assignment/assignment.actions.ts'
-import {letterSubject} from '../assignment/assignment.ts'
-import {oversightLetter} from './letter.paper.ts'
-import {letters, lettersAndDraftsOf} from './letter.store.ts'
-import {draftNumber, isDraftLetter} from './letter.ts'
-import {editableProject} from './oversight.actions.ts'
-import type {AnswerInput, LetterInput} from './oversight.fields.ts'
-import {visitsOf} from './oversight.store.ts'
+import {archiveIssuedDocument, attachSignedOriginal, loadDocumentEdition, listDocumentEditions, type OriginalInput} from '#services/documents'
+import {updateAnswerFiles, removeAnswerFiles} from '../assignment/assignment.actions.ts'
+import {oversightLetterSubject} from '../assignment/assignment.ts'
+import {oversightLetterTemplate} from './letter.paper.ts'
+import {oversightLetters, listLettersAndDrafts} from './letter.store.ts'
+import {draftLetterNumber, isDraftLetter} from './letter.ts'
+import {lockEditableProject} from './oversight.actions.ts'
+import type {OversightAnswerInput, OversightLetterInput} from './oversight.fields.ts'
+import {listOversightVisits} from './oversight.store.ts'
 import {projectSubject} from './oversight.ts'
 
 /**
  * Returns the unit that must answer the letter. The form has already checked that a chosen unit belongs to the
  * province.
  */
-const ownerOf = async (tx: Tx, unitId: string, {addressee, ownerUnitId}: LetterInput) => ({
+const findAnsweringUnit = async (tx: Tx, unitId: string, {addressee, ownerUnitId}: OversightLetterInput) => ({
   ownerUnitId: addressee === 'governor' ? await provinceOfUnit(tx.db, unitId) : ownerUnitId,
 })
 
-type Which = {projectId: string; id: string}
+type LetterRef = {projectId: string; id: string}
 
 const sentEvent = (visitId: string | null) => (visitId === null ? 'advised' : 'notified')
 
@@ -31,86 +31,86 @@ const sentEvent = (visitId: string | null) => (visitId === null ? 'advised' : 'n
 async function archiveLetter(
   tx: Tx,
   deps: Deps,
-  {id, projectId, unitId}: Which & {unitId: string},
+  {id, projectId, unitId}: LetterRef & {unitId: string},
   {on, afterwards, ...original}: OriginalInput & {on: string; afterwards: boolean},
 ): Promise<void> {
-  await archiveIssued(tx, deps, oversightLetter, id, {on, afterwards})
+  await archiveIssuedDocument(tx, deps, oversightLetterTemplate, id, {on, afterwards})
   const record = {subject: projectSubject, subjectId: projectId, unitId}
-  await attachOriginal(tx, deps, {kind: oversightLetter.name, subjectId: id, record}, original)
+  await attachSignedOriginal(tx, deps, {kind: oversightLetterTemplate.name, subjectId: id, record}, original)
 }
 
 /**
  * Records advice or, with `visitId`, a notice of what that visit found. Without number and date the letter is a draft.
  * @returns the letter's id
  */
-export async function recordLetter(
+export async function recordOversightLetter(
   tx: Tx,
   deps: Deps,
   projectId: string,
   visitId: string | null,
-  {scan, signerChanges, ...input}: LetterInput & OriginalInput,
+  {scan, signerChanges, ...input}: OversightLetterInput & OriginalInput,
 ): Promise<string> {
-  const {unitId} = await editableProject(tx, projectId)
+  const {unitId} = await lockEditableProject(tx, projectId)
   if (visitId !== null) {
-    const seen = await visitsOf(tx.db, tx.ability, [projectId])
+    const seen = await listOversightVisits(tx.db, tx.ability, [projectId])
     if (!seen.some(({id, found}) => id === visitId && found !== 'nothing')) throw notFound()
-    const written = await lettersAndDraftsOf(tx.db, [projectId])
+    const written = await listLettersAndDrafts(tx.db, [projectId])
     if (written.some((letter) => letter.visitId === visitId)) throw conflict('oversight.problem.toldAlready')
   }
-  const owner = await ownerOf(tx, unitId, input)
+  const owner = await findAnsweringUnit(tx, unitId, input)
   const {letter, sentOn} = input
-  const row = {...input, ...owner, projectId, visitId, letter: letter ?? draftNumber, sentOn: sentOn ?? tx.today}
-  const id = await letters.add(tx, row, letter ? sentEvent(visitId) : 'letter-drafted', {unitId})
+  const row = {...input, ...owner, projectId, visitId, letter: letter ?? draftLetterNumber, sentOn: sentOn ?? tx.today}
+  const id = await oversightLetters.add(tx, row, letter ? sentEvent(visitId) : 'letter-drafted', {unitId})
   if (letter)
     await archiveLetter(tx, deps, {id, projectId, unitId}, {on: row.sentOn, afterwards: true, scan, signerChanges})
   return id
 }
 
-async function editableLetter(tx: Tx, projectId: string, id: string, version: number) {
-  const {unitId} = await editableProject(tx, projectId)
-  const row = (await lettersAndDraftsOf(tx.db, [projectId])).find((letter) => letter.id === id)
+async function lockEditableLetter(tx: Tx, projectId: string, id: string, version: number) {
+  const {unitId} = await lockEditableProject(tx, projectId)
+  const row = (await listLettersAndDrafts(tx.db, [projectId])).find((letter) => letter.id === id)
   if (!row) throw notFound()
   assertUnchanged(row, version)
   return {unitId, row}
 }
 
 /** Changes a draft, issues it with its number and date, or corrects a sent letter as a further edition. */
-export async function changeLetter(
+export async function changeOversightLetter(
   tx: Tx,
   deps: Deps,
-  which: Which,
-  {version, scan, signerChanges, ...input}: LetterInput & OriginalInput & {version: number},
+  which: LetterRef,
+  {version, scan, signerChanges, ...input}: OversightLetterInput & OriginalInput & {version: number},
 ): Promise<void> {
-  const {unitId, row} = await editableLetter(tx, which.projectId, which.id, version)
+  const {unitId, row} = await lockEditableLetter(tx, which.projectId, which.id, version)
   const sentOn = input.sentOn ?? row.sentOn
-  const changes = {...input, ...(await ownerOf(tx, unitId, input)), letter: input.letter ?? row.letter, sentOn}
+  const changes = {...input, ...(await findAnsweringUnit(tx, unitId, input)), letter: input.letter ?? row.letter, sentOn}
   const isIssuing = isDraftLetter(row) && !isDraftLetter(changes)
-  await letters.change(tx, row, changes, isIssuing ? sentEvent(row.visitId) : 'letter-changed', {unitId})
-  const [first] = await editionsOf(tx.db, oversightLetter.name, row.id)
+  await oversightLetters.change(tx, row, changes, isIssuing ? sentEvent(row.visitId) : 'letter-changed', {unitId})
+  const [first] = await listDocumentEditions(tx.db, oversightLetterTemplate.name, row.id)
   if (!isIssuing && !first) return
-  const archived = first && (await editionOf(tx.db, oversightLetter.name, row.id, first.edition))
+  const archived = first && (await loadDocumentEdition(tx.db, oversightLetterTemplate.name, row.id, first.edition))
   const afterwards = archived?.afterwards === 1
   await archiveLetter(tx, deps, {...which, unitId}, {on: sentOn, afterwards, scan, signerChanges})
 }
 
 /** Records the answer to a letter, or corrects it. */
-export async function recordAnswer(tx: Tx, which: Which, input: AnswerInput): Promise<void> {
+export async function recordOversightAnswer(tx: Tx, which: LetterRef, input: OversightAnswerInput): Promise<void> {
   const {version, answeredOn, answerLetter, answer} = input
-  const {unitId, row} = await editableLetter(tx, which.projectId, which.id, version)
-  await letters.change(tx, row, {answeredOn, answerLetter, answer, answeredByName: null}, 'answered', {unitId})
-  await changeFiles(tx, {subject: letterSubject, subjectId: row.id, unitId}, input)
+  const {unitId, row} = await lockEditableLetter(tx, which.projectId, which.id, version)
+  await oversightLetters.change(tx, row, {answeredOn, answerLetter, answer, answeredByName: null}, 'answered', {unitId})
+  await updateAnswerFiles(tx, {subject: oversightLetterSubject, subjectId: row.id, unitId}, input)
 }
 
 /**
  * Withdraws the answer to a letter with its files, so that the letter awaits an answer again.
  * @throws Refusal conflict: the letter has no answer
  */
-export const answerWithdrawal = letters.withdrawal({
-  parent: editableProject,
-  async apply(tx, row, {reason}: Reasoned, {parent: {unitId}}) {
+export const answerWithdrawal = oversightLetters.withdrawal({
+  parent: lockEditableProject,
+  async apply(tx, row, {reason}: ReasonOnlyInput, {parent: {unitId}}) {
     if (row.answeredOn === null) throw conflict('oversight.noAnswer')
     const none = {answeredOn: null, answerLetter: null, answer: null, answeredByName: null}
-    await letters.change(tx, row, none, 'answer-withdrawn', {unitId, reason})
-    await removeFiles(tx, letterSubject, row.id, reason)
+    await oversightLetters.change(tx, row, none, 'answer-withdrawn', {unitId, reason})
+    await removeAnswerFiles(tx, oversightLetterSubject, row.id, reason)
   },
 })

@@ -4,7 +4,7 @@ import {type LetterWithDocument, letterPrintPath, oversightLetterPath} from './l
 import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
-export const agencyHead = ({agency}: {agency: string}, t: Translate): string =>
+export const agencyHeadLabel = ({agency}: {agency: string}, t: Translate): string =>
   `${t('oversight.addressee.agency')} (${agency})`
 
 /** Names the addressee of the printed letter. A letter without a document went to the project's agency or the governor. */
@@ -14,7 +14,7 @@ export function addresseeName(
   t: Translate,
 ): string {
   if (addressee === 'governor') return t('oversight.addressee.governor')
-  return !document || document.to === agencyHead(project, translator('th')) ? agencyHead(project, t) : document.to
+  return !document || document.to === agencyHeadLabel(project, translator('th')) ? agencyHeadLabel(project, t) : document.to
 }
 
 /** Returns the sentence that must accompany the recorded text if the signer changed the letter by hand. */
@@ -22,13 +22,13 @@ export const signerCaveat = ({document}: LetterWithDocument, t: Translate): stri
   document?.signerChanges ? t('original.note.changed', {changes: document.signerChanges}) : null
 
 /** Replaces a letter's answer with a notice, for a reader who is recused. The date of the answer remains. */
-export const withoutAnswer = <Letter extends OversightLetterTable>(letter: Letter, t: Translate): Letter =>
+export const redactLetterAnswer = <Letter extends OversightLetterTable>(letter: Letter, t: Translate): Letter =>
   letter.answeredOn === null
     ? letter
     : {...letter, answer: t('oversight.answerWithheld'), answerLetter: null, answeredByName: null}
 
 /** A letter as the project's page shows it. */
-export function letterShown(row: LetterWithDocument, project: OversightProjectTable, canEdit: boolean, t: Translate) {
+export function buildOversightLetterView(row: LetterWithDocument, project: OversightProjectTable, canEdit: boolean, t: Translate) {
   const path = oversightLetterPath(row)
   return {
     id: row.id,
@@ -50,8 +50,8 @@ export function letterShown(row: LetterWithDocument, project: OversightProjectTa
 }
 
 /** A draft as the project's page shows it. */
-export function draftShown(row: LetterWithDocument, project: OversightProjectTable, canEdit: boolean, t: Translate) {
-  const {id, title, to, text, edit} = letterShown(row, project, canEdit, t)
+export function buildDraftLetterView(row: LetterWithDocument, project: OversightProjectTable, canEdit: boolean, t: Translate) {
+  const {id, title, to, text, edit} = buildOversightLetterView(row, project, canEdit, t)
   return {id, title, to, text, edit, print: letterPrintPath(row)}
 }
 
@@ -65,7 +65,7 @@ type ProjectLetters = {
  * Describes the legal duty to report what a visit found, and whether it was met. Returns null if the visit found
  * neither neglect nor corruption.
  */
-export function dutyOf(
+export function describeReportingDuty(
   visit: OversightVisitTable,
   {project, letters, drafts}: ProjectLetters,
   canEdit: boolean,

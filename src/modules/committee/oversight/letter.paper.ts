@@ -2,15 +2,15 @@
 
 import {type Deps, type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
-import {officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, shippedBody, shownDocument} from '#services/documents'
+import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {type DocumentTemplate, shippedBody, toDocumentView} from '#services/documents'
 import {type Day, formatDay, typedBlocks} from '#thai'
-import {seatedName} from '../committee/chair.ts'
-import {afterWord, secretariatOf} from '../committee/committee.ts'
-import {agencyHead} from './letter.page.ts'
+import {findSeatHolderName} from '../committee/chair.ts'
+import {spaceBeforeAbbreviation, formatSecretariatName} from '../committee/committee.ts'
+import {agencyHeadLabel} from './letter.page.ts'
 import {type LetterWithProject, letterWithProject} from './letter.store.ts'
 import {isDraftLetter, type LetterWithDocument, letterDocumentKind, letterPrintPath} from './letter.ts'
-import {projects} from './oversight.store.ts'
+import {oversightProjects} from './oversight.store.ts'
 import {projectPath, projectSubject} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
 
@@ -43,8 +43,8 @@ function letterBody({letter, project, committee, visit}: LetterWithProject) {
       }),
     },
     optional: {
-      คณะกรรมการ: afterWord(committee.name),
-      หน่วยงานเจ้าของโครงการ: afterWord(project.agency),
+      คณะกรรมการ: spaceBeforeAbbreviation(committee.name),
+      หน่วยงานเจ้าของโครงการ: spaceBeforeAbbreviation(project.agency),
       ปีงบประมาณ: String(project.fiscalYear),
     },
   })
@@ -56,12 +56,12 @@ async function addresseePost(
   db: Reader,
   {letter, project}: Pick<LetterWithProject, 'letter' | 'project'>,
 ): Promise<string> {
-  const names = await officeNames(deps, db, letter.ownerUnitId ?? project.unitId)
-  if (letter.addressee === 'governor') return postOf('governor', names)
-  return letter.ownerUnitId ? postOf('unit-head', names) : agencyHead(project, thai)
+  const names = await loadOfficeNames(deps, db, letter.ownerUnitId ?? project.unitId)
+  if (letter.addressee === 'governor') return formatOfficePosition('governor', names)
+  return letter.ownerUnitId ? formatOfficePosition('unit-head', names) : agencyHeadLabel(project, thai)
 }
 
-export const oversightLetter: DocumentTemplate = {
+export const oversightLetterTemplate: DocumentTemplate = {
   name: letterDocumentKind,
   view: 'committee/resolution/letter',
   async draw(deps, db, id) {
@@ -80,16 +80,16 @@ export const oversightLetter: DocumentTemplate = {
       date: sent && longDay(sent.sentOn),
       to: await addresseePost(deps, db, found),
       enclosure: null,
-      document: shownDocument(document),
-      signerName: await seatedName(db, committee.id, ['chair'], sent?.sentOn ?? deps.clock.today()),
-      signer: thai('resolutionLetter.signer', {committee: afterWord(committee.name)}),
-      responsibleUnit: secretariatOf(committee.name),
+      document: toDocumentView(document),
+      signerName: await findSeatHolderName(db, committee.id, ['chair'], sent?.sentOn ?? deps.clock.today()),
+      signer: thai('resolutionLetter.signer', {committee: spaceBeforeAbbreviation(committee.name)}),
+      responsibleUnit: formatSecretariatName(committee.name),
     }
     return {model, wording, named: [{kind: 'Committee', id: committee.id, name: committee.name}]}
   },
   async requireAuthor(_, db, {ability}, id) {
     const {letter, committee} = orNotFound(await letterWithProject(db, id))
-    const {unitId} = await projects.require(db, ability, letter.projectId, 'edit')
+    const {unitId} = await oversightProjects.require(db, ability, letter.projectId, 'edit')
     return {
       record: {subject: projectSubject, subjectId: letter.projectId, unitId},
       href: letterPrintPath(letter),

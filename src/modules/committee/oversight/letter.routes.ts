@@ -3,33 +3,33 @@ import {notFound} from '#lib'
 import {
   draftCallout,
   duplicateNumberQuestions,
-  lastEdition,
+  findLastEditionNumber,
   type OriginalInput,
   originalFields,
-  showIssued,
+  showIssuedDocument,
 } from '#services/documents'
-import {filesFor} from '#services/files'
-import {scanChoice} from '#services/from-paper'
+import {listFileViews} from '#services/files'
+import {buildScanOptions} from '#services/from-paper'
 import type {Day} from '#thai'
 import {type Ctx, idParam, loadEntry, type Routes, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
-import {ownLetter} from '../assignment/assignment.store.ts'
-import {assignedLetterPath, letterSubject} from '../assignment/assignment.ts'
-import {ownerFinder, unitsAround} from '../assignment/owner.ts'
-import {answerWithdrawal, changeLetter, recordAnswer, recordLetter} from './letter.actions.ts'
-import {oversightLetter} from './letter.paper.ts'
-import {lettersAndDraftsOf, lettersOf} from './letter.store.ts'
-import {addressees, isDraftLetter, letterPrintPath} from './letter.ts'
+import {findOwnAssignedLetter} from '../assignment/assignment.store.ts'
+import {assignedLetterPath, oversightLetterSubject} from '../assignment/assignment.ts'
+import {createTaskOwnerResolver, listOpenProvinceUnits} from '../assignment/owner.ts'
+import {answerWithdrawal, changeOversightLetter, recordOversightAnswer, recordOversightLetter} from './letter.actions.ts'
+import {oversightLetterTemplate} from './letter.paper.ts'
+import {listLettersAndDrafts, listSentOversightLetters} from './letter.store.ts'
+import {oversightAddressees, isDraftLetter, letterPrintPath} from './letter.ts'
 import {wasReaddressed} from './letter-document.ts'
-import {answerFields, type LetterInput, letterFields} from './oversight.fields.ts'
-import {editableProjectOf, projectForms} from './oversight.routes.ts'
-import {readsAnswers, visibleProject, visitsOf} from './oversight.store.ts'
+import {oversightAnswerFields, type OversightLetterInput, oversightLetterFields} from './oversight.fields.ts'
+import {requireEditableProject, projectForms} from './oversight.routes.ts'
+import {canReadLetterAnswers, visibleProject, listOversightVisits} from './oversight.store.ts'
 import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
 
-const one = projectPath(':id')
+const projectRoute = projectPath(':id')
 
-export function letterRoutes(router: Routes, deps: Deps): void {
+export function oversightLetterRoutes(router: Routes, deps: Deps): void {
   const form = projectForms(router, deps)
   function checkDay(field: string, day: Day | null | undefined, earliest: Day | undefined, tooEarly: string) {
     if (day && day > deps.clock.today()) return [problemAt(field, 'oversight.problem.notYet')]
@@ -41,13 +41,13 @@ export function letterRoutes(router: Routes, deps: Deps): void {
     ['letterChange', 'letters/:letter', 'oversight.said.letterChanged'],
   ] as const)
     form(name, {
-      path: `${one}/${path}`,
-      load: (ctx) => letterToWrite(ctx, deps),
-      fields: {...letterFields, ...originalFields},
+      path: `${projectRoute}/${path}`,
+      load: (ctx) => loadLetterFormData(ctx, deps),
+      fields: {...oversightLetterFields, ...originalFields},
       widgets: ({units, letter}, t) => ({
         ...(isSent(letter) && {scan: null, signerChanges: null}),
         ownerUnitId: {options: units.map(({id, label}) => ({value: id, label}))},
-        addressee: {options: addressees.map((value) => ({value, label: t(`oversight.addressee.${value}`)}))},
+        addressee: {options: oversightAddressees.map((value) => ({value, label: t(`oversight.addressee.${value}`)}))},
       }),
       values({letter, visit}) {
         if (!letter) return visit ? {} : {addressee: 'agency'}
@@ -59,12 +59,12 @@ export function letterRoutes(router: Routes, deps: Deps): void {
               title: t('oversight.draft.title'),
               lead: t('oversight.draft.lead'),
               verb: t('oversight.draft.submit'),
-              callout: draftCallout(t, oversightLetter.name, letter.id, letterPrintPath(letter)),
+              callout: draftCallout(t, oversightLetterTemplate.name, letter.id, letterPrintPath(letter)),
             }
           : {},
       questions: async ({letter}, input) =>
         letter && isDraftLetter(letter) ? duplicateNumberQuestions(deps.db, input.letter, input.sentOn) : [],
-      suggest: ({letter, ...project}) => (letter ? null : agencyOf(deps, project)),
+      suggest: ({letter, ...project}) => (letter ? null : findAgencyUnit(deps, project)),
       version: ({letter}) => letter?.version,
       check: ({sentOn, dueOn, ownerUnitId, ...input}, {letter, visit, units}) => [
         ...checkNumberAndDate(input, sentOn, isSent(letter)),
@@ -75,34 +75,34 @@ export function letterRoutes(router: Routes, deps: Deps): void {
         ...(sentOn && dueOn && dueOn < sentOn ? [problemAt('dueOn', 'assignment.problem.beforeLetter')] : []),
       ],
       async run(tx, {id, letter, visit}, input, {version}) {
-        if (letter) await changeLetter(tx, deps, {projectId: id, id: letter.id}, {...input, version})
-        else await recordLetter(tx, deps, id, visit?.id ?? null, input)
+        if (letter) await changeOversightLetter(tx, deps, {projectId: id, id: letter.id}, {...input, version})
+        else await recordOversightLetter(tx, deps, id, visit?.id ?? null, input)
         if (input.letter === null) return 'oversight.said.drafted'
         return letter && isDraftLetter(letter) ? 'oversight.said.issued' : flash
       },
       flash: (key) => key,
     })
-  router.get(`${one}/letters/:letter/print`, (ctx) => printLetter(ctx, deps))
+  router.get(`${projectRoute}/letters/:letter/print`, (ctx) => printLetter(ctx, deps))
   async function editable(ctx: Ctx) {
-    const project = await editableProjectOf(ctx, deps)
-    if (!readsAnswers(ctx.state.caller.ability, project.id)) throw notFound()
+    const project = await requireEditableProject(ctx, deps)
+    if (!canReadLetterAnswers(ctx.state.caller.ability, project.id)) throw notFound()
     return project
   }
-  const sentLetter = loadEntry(deps, editable, (db, id) => lettersOf(db, [id]), 'letter')
+  const sentLetter = loadEntry(deps, editable, (db, id) => listSentOversightLetters(db, [id]), 'letter')
   form('answer', {
-    path: `${one}/letters/:letter/answer`,
+    path: `${projectRoute}/letters/:letter/answer`,
     load: sentLetter,
-    fields: answerFields,
-    widgets: async ({entry}, t) => ({wrongScans: scanChoice(await filesFor(deps, letterSubject, entry.id, t))}),
+    fields: oversightAnswerFields,
+    widgets: async ({entry}, t) => ({wrongScans: buildScanOptions(await listFileViews(deps, oversightLetterSubject, entry.id, t))}),
     values: ({entry}) => entry,
     version: ({entry}) => entry.version,
     check: ({answeredOn}, {entry}) =>
       checkDay('answeredOn', answeredOn, entry.sentOn, 'oversight.problem.beforeTheLetter'),
-    run: (tx, {id, entry}, input, {version}) => recordAnswer(tx, {projectId: id, id: entry.id}, {...input, version}),
+    run: (tx, {id, entry}, input, {version}) => recordOversightAnswer(tx, {projectId: id, id: entry.id}, {...input, version}),
     flash: 'oversight.said.answered',
   })
   form('answerWithdrawal', {
-    path: `${one}/letters/:letter/answer/withdrawal`,
+    path: `${projectRoute}/letters/:letter/answer/withdrawal`,
     load: sentLetter,
     ...withdrawalForm(deps, answerWithdrawal),
     page: () => ({grave: true}),
@@ -113,7 +113,7 @@ const isSent = (letter: OversightLetterTable | null): boolean => letter !== null
 
 /** A signed letter needs both number and date, and a sent letter cannot become a draft again. */
 function checkNumberAndDate(
-  {letter, scan, signerChanges}: Partial<LetterInput> & OriginalInput,
+  {letter, scan, signerChanges}: Partial<OversightLetterInput> & OriginalInput,
   sentOn: Day | null | undefined,
   wasSent: boolean,
 ) {
@@ -130,23 +130,23 @@ async function printLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const project = await visibleProject(db, ability, idParam(ctx))
   const letter = project
-    ? (await lettersAndDraftsOf(db, [project.id])).find(({id}) => id === ctx.params.letter)
-    : await ownLetter(db, ability, String(ctx.params.letter))
+    ? (await listLettersAndDrafts(db, [project.id])).find(({id}) => id === ctx.params.letter)
+    : await findOwnAssignedLetter(db, ability, String(ctx.params.letter))
   if (!letter || letter.projectId !== idParam(ctx)) throw notFound()
-  if (!isDraftLetter(letter) && (await lastEdition(db, oversightLetter.name, letter.id)) === 0) throw notFound()
+  if (!isDraftLetter(letter) && (await findLastEditionNumber(db, oversightLetterTemplate.name, letter.id)) === 0) throw notFound()
   const options = project ? {} : {back: assignedLetterPath(letter.id), latestOnly: await wasReaddressed(db, letter.id)}
-  await showIssued(ctx, deps, oversightLetter, letter.id, options)
+  await showIssuedDocument(ctx, deps, oversightLetterTemplate, letter.id, options)
 }
 
 /** Finds the unit that matches the name of the project's agency, if there is one. */
-async function agencyOf({db}: Deps, {unitId, agency}: OversightProjectTable) {
-  const {owner} = await (await ownerFinder(db, unitId))(agency)
+async function findAgencyUnit({db}: Deps, {unitId, agency}: OversightProjectTable) {
+  const {owner} = await (await createTaskOwnerResolver(db, unitId))(agency)
   return {ownerUnitId: owner.ownerUnitId}
 }
 
-async function letterToWrite(ctx: Ctx, deps: Deps) {
+async function loadLetterFormData(ctx: Ctx, deps: Deps) {
   const record = await projectWithLetter(ctx, deps)
-  return {...record, units: await unitsAround(deps.db, record.unitId)}
+  return {...record, units: await listOpenProvinceUnits(deps.db, record.unitId)}
 }
 
 /**
@@ -154,12 +154,12 @@ async function letterToWrite(ctx: Ctx, deps: Deps) {
  * project.
  */
 async function projectWithLetter(ctx: Ctx, deps: Deps) {
-  const project = await editableProjectOf(ctx, deps)
-  const letters = ctx.params.letter ? await lettersAndDraftsOf(deps.db, [project.id]) : []
+  const project = await requireEditableProject(ctx, deps)
+  const letters = ctx.params.letter ? await listLettersAndDrafts(deps.db, [project.id]) : []
   const letter = letters.find(({id}) => id === ctx.params.letter) ?? null
   if (ctx.params.letter && !letter) throw notFound()
   const visitId = letter ? letter.visitId : (ctx.params.visit ?? null)
-  const visits = visitId ? await visitsOf(deps.db, ctx.state.caller.ability, [project.id]) : []
+  const visits = visitId ? await listOversightVisits(deps.db, ctx.state.caller.ability, [project.id]) : []
   const visit = visits.find(({id, found}) => id === visitId && (letter !== null || found !== 'nothing')) ?? null
   if (visitId && !visit) throw notFound()
   return {...project, letter, visit}

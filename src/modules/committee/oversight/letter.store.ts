@@ -4,7 +4,7 @@ import {isDraftLetter} from './letter.ts'
 import {projectSubject} from './oversight.ts'
 import type {OversightLetterTable} from './tables.ts'
 
-export const letters = withEvents('oversightLetter', {
+export const oversightLetters = withEvents('oversightLetter', {
   subject: projectSubject,
   of: 'projectId',
   event: 'committee.oversight',
@@ -14,7 +14,7 @@ export const letters = withEvents('oversightLetter', {
 })
 
 /** Returns the sent letters and the drafts about these projects, the latest first. */
-export async function lettersAndDraftsOf(db: Reader, projectIds: readonly string[]): Promise<OversightLetterTable[]> {
+export async function listLettersAndDrafts(db: Reader, projectIds: readonly string[]): Promise<OversightLetterTable[]> {
   if (projectIds.length === 0) return []
   return db
     .selectFrom('oversightLetter')
@@ -26,8 +26,8 @@ export async function lettersAndDraftsOf(db: Reader, projectIds: readonly string
 }
 
 /** Returns the sent letters about these projects, the latest first. */
-export const lettersOf = async (db: Reader, projectIds: readonly string[]): Promise<OversightLetterTable[]> =>
-  (await lettersAndDraftsOf(db, projectIds)).filter((letter) => !isDraftLetter(letter))
+export const listSentOversightLetters = async (db: Reader, projectIds: readonly string[]): Promise<OversightLetterTable[]> =>
+  (await listLettersAndDrafts(db, projectIds)).filter((letter) => !isDraftLetter(letter))
 
 /** Returns a letter with the records that its document names, without checking any permission. */
 export async function letterWithProject(db: Reader, id: string) {

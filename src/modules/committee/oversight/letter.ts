@@ -3,12 +3,12 @@ import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightVisitTable} from './tables.ts'
 
 /** The possible addressees of a letter. Neglect or corruption must be reported to the governor or to the agency. */
-export const addressees = ['governor', 'agency'] as const
+export const oversightAddressees = ['governor', 'agency'] as const
 
 /** The number of a letter that is not signed yet. Every query of sent letters must exclude it. */
-export const draftNumber = ''
+export const draftLetterNumber = ''
 
-export const isDraftLetter = ({letter}: Pick<OversightLetterTable, 'letter'>): boolean => letter === draftNumber
+export const isDraftLetter = ({letter}: Pick<OversightLetterTable, 'letter'>): boolean => letter === draftLetterNumber
 
 export const oversightLetterPath = ({id, projectId}: Pick<OversightLetterTable, 'id' | 'projectId'>): string =>
   `${projectPath(projectId)}/letters/${id}`
@@ -23,10 +23,10 @@ export type LetterDocument = {document: {to: string; signerChanges: string | nul
 
 export type LetterWithDocument = OversightLetterTable & LetterDocument
 
-type Found = Pick<OversightVisitTable, 'id' | 'found'>
+type VisitFinding = Pick<OversightVisitTable, 'id' | 'found'>
 
 /** The visits among these that found neglect or corruption which was not reported yet. */
-export const untold = <V extends Found>(
+export const filterUnreportedVisits = <V extends VisitFinding>(
   visits: readonly V[],
   letters: readonly Pick<OversightLetterTable, 'visitId'>[],
 ): V[] => visits.filter(({id, found}) => found !== 'nothing' && !letters.some(({visitId}) => visitId === id))

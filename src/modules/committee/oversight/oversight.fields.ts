@@ -2,11 +2,11 @@
 
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
-import {field, type Input, plainOptions, type Versioned} from '#web'
+import {field, type Input, plainOptions, type VersionedInput} from '#web'
 import {choice, choices, problemAt} from '#web/fields'
-import {answerFiles} from '../assignment/assignment.fields.ts'
-import {addressees} from './letter.ts'
-import {findings} from './oversight.ts'
+import {answerFileFields} from '../assignment/assignment.fields.ts'
+import {oversightAddressees} from './letter.ts'
+import {visitFindingKinds} from './oversight.ts'
 
 export const projectFields = {
   fiscalYear: field.integer(2500, 2700),
@@ -19,25 +19,25 @@ export const projectFields = {
 export type ProjectInput = Input<typeof projectFields>
 
 /** The checkboxes for the members who went on a visit. The values are the members' names. */
-export const membersField = (names: readonly string[]) =>
+export const visitMembersField = (names: readonly string[]) =>
   field.custom({kind: 'checkboxes', options: plainOptions(names), optional: true}, choices(names))
 
 export const visitFields = {
   visitedOn: field.actDay(),
-  members: membersField([]),
+  members: visitMembersField([]),
   others: field.textarea(4000, {help: 'oversight.field.othersHelp', optional: true, rows: 2}),
   observations: field.textarea(20_000, {help: 'oversight.field.observationsHelp', rows: 8}),
-  found: field.radios(findings, 'oversight.found'),
+  found: field.radios(visitFindingKinds, 'oversight.found'),
 }
 export type VisitInput = Input<typeof visitFields>
 
-export const checkVisit = ({visitedOn, members, others}: Partial<VisitInput>, today: Day): Problem[] => [
+export const validateOversightVisit = ({visitedOn, members, others}: Partial<VisitInput>, today: Day): Problem[] => [
   ...(visitedOn && visitedOn > today ? [problemAt('visitedOn', 'oversight.problem.notYet')] : []),
   ...(members?.length === 0 && others === null ? [problemAt('others', 'oversight.problem.nobodyWent')] : []),
 ]
 
-export const letterFields = {
-  addressee: field.custom({kind: 'radios'}, choice(addressees)),
+export const oversightLetterFields = {
+  addressee: field.custom({kind: 'radios'}, choice(oversightAddressees)),
   ownerUnitId: field.reference({
     label: 'assignment.field.ownerUnitId',
     help: 'assignment.help.ownerUnitId',
@@ -49,12 +49,12 @@ export const letterFields = {
   dueOn: field.plannedDay({label: 'assignment.field.answerBy', optional: true}),
   text: field.textarea(20_000, {rows: 8}),
 }
-export type LetterInput = Input<typeof letterFields>
+export type OversightLetterInput = Input<typeof oversightLetterFields>
 
-export const answerFields = {
+export const oversightAnswerFields = {
   answeredOn: field.actDay(),
   answerLetter: field.text(255, {optional: true}),
   answer: field.textarea(20_000, {rows: 8}),
-  ...answerFiles,
+  ...answerFileFields,
 }
-export type AnswerInput = Versioned<typeof answerFields>
+export type OversightAnswerInput = VersionedInput<typeof oversightAnswerFields>

@@ -1,14 +1,14 @@
 import {can, type Deps, type Translate} from '#core'
-import {filesForMany, type ShownFile} from '#services/files'
-import type {History} from '#services/history'
+import {listFileViewsByRecord, type FileView} from '#services/files'
+import type {RecordTimeline} from '#services/history'
 import {confirmButton, fact, type PageReader, type PersonalReader, pageHead} from '#web'
 import {committeeCrumbs} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
-import {draftShown, dutyOf, letterShown} from './letter.page.ts'
-import {type LetterWithDocument, untold} from './letter.ts'
-import {readsAnswers, remarkSubject, remarksOf} from './oversight.store.ts'
-import {namesIn, planPath, projectPath, projectSubject, visitSubject, yearPath} from './oversight.ts'
-import {mayTakeBack} from './remark.actions.ts'
+import {buildDraftLetterView, describeReportingDuty, buildOversightLetterView} from './letter.page.ts'
+import {type LetterWithDocument, filterUnreportedVisits} from './letter.ts'
+import {canReadLetterAnswers, visitRemarkSubject, listVisitRemarks} from './oversight.store.ts'
+import {splitVisitorNames, oversightPlanPath, projectPath, projectSubject, visitSubject, oversightYearPath} from './oversight.ts'
+import {canWithdrawVisitRemark} from './remark.actions.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 /** Whether the user may edit the committee's oversight records. */
@@ -16,10 +16,10 @@ export const mayEditOversight = ({id, unitId}: CommitteeTable, {ability}: Pick<P
   can(ability, 'edit', projectSubject, {committeeId: id, unitId})
 
 /** Whether the committee is still open and the user may edit its oversight records. */
-const writesNow = (committee: CommitteeTable, reader: PageReader): boolean =>
+const canEditOversightNow = (committee: CommitteeTable, reader: PageReader): boolean =>
   committee.closedOn === null && mayEditOversight(committee, reader)
 
-export type Plan = {
+export type OversightPlan = {
   committee: CommitteeTable
   year: number
   /** The fiscal years that have a plan, plus the year being shown. */
@@ -30,10 +30,10 @@ export type Plan = {
 }
 
 /** Builds `/committees/:id/oversight`, the list of projects in a fiscal year's oversight plan. */
-export function planPage({committee, year, years, projects, visits, letters}: Plan, reader: PageReader) {
+export function planPage({committee, year, years, projects, visits, letters}: OversightPlan, reader: PageReader) {
   const {t} = reader
-  const path = planPath(committee.id)
-  const add = writesNow(committee, reader) ? `${path}/new?year=${year}` : null
+  const path = oversightPlanPath(committee.id)
+  const add = canEditOversightNow(committee, reader) ? `${path}/new?year=${year}` : null
   const visited = Map.groupBy(visits, ({projectId}) => projectId)
   return {
     ...pageHead(t('oversight.title'), ...committeeCrumbs(committee, t)),
@@ -47,7 +47,7 @@ export function planPage({committee, year, years, projects, visits, letters}: Pl
     tabsLabel: t('oversight.field.fiscalYear'),
     tabs: years.map((each) => ({
       label: t('oversight.year', {year: each}),
-      href: yearPath(committee.id, each),
+      href: oversightYearPath(committee.id, each),
       current: each === year,
     })),
     items: projects.map((project) => {
@@ -61,7 +61,7 @@ export function planPage({committee, year, years, projects, visits, letters}: Pl
         budget: project.budget,
         visits: own.length,
         lastVisit: own[0]?.visitedOn ?? null,
-        badge: badgeOf(
+        badge: pendingWorkBadge(
           own,
           letters.filter(({projectId}) => projectId === project.id),
           t,
@@ -77,32 +77,32 @@ export function planPage({committee, year, years, projects, visits, letters}: Pl
 }
 
 /** The projects on which something is left to do. */
-export const openProjects = (
-  {projects, visits, letters}: Pick<Plan, 'projects' | 'visits' | 'letters'>,
+export const listUnfinishedProjects = (
+  {projects, visits, letters}: Pick<OversightPlan, 'projects' | 'visits' | 'letters'>,
   t: Translate,
 ) =>
   projects.flatMap(({id, name, fiscalYear: year}) => {
     const isOwn = ({projectId}: {projectId: string}) => projectId === id
-    const badge = badgeOf(visits.filter(isOwn), letters.filter(isOwn), t)
+    const badge = pendingWorkBadge(visits.filter(isOwn), letters.filter(isOwn), t)
     return badge ? [{label: name, note: `${t('list.ofYear', {year})} · ${badge.label}`, href: projectPath(id)}] : []
   })
 
 /** Shows what is left to do: report a finding, or wait for an answer. */
-function badgeOf(visits: readonly OversightVisitTable[], letters: readonly OversightLetterTable[], t: Translate) {
-  if (untold(visits, letters).length > 0) return {tone: 'attention', label: t('oversight.mustTell')}
+function pendingWorkBadge(visits: readonly OversightVisitTable[], letters: readonly OversightLetterTable[], t: Translate) {
+  if (filterUnreportedVisits(visits, letters).length > 0) return {tone: 'attention', label: t('oversight.mustTell')}
   const open = letters.filter(({answeredOn}) => answeredOn === null)
   return open.length > 0 ? {tone: 'info', label: t('oversight.awaitsAnswer')} : null
 }
 
-type ProjectRead = {
+type ProjectPageData = {
   committee: CommitteeTable
   project: OversightProjectTable
   visits: readonly OversightVisitTable[]
   letters: readonly LetterWithDocument[]
   drafts: readonly LetterWithDocument[]
-  pictures: ReadonlyMap<string, ShownFile[]>
-  remarksOn: RemarksShown
-  history: History
+  pictures: ReadonlyMap<string, FileView[]>
+  remarksOn: VisitRemarkViews
+  history: RecordTimeline
 }
 
 const pictureRemoval = (visit: string, id: string, name: string, t: Translate) =>
@@ -117,15 +117,15 @@ const pictureRemoval = (visit: string, id: string, name: string, t: Translate) =
   )
 
 /** Builds `/oversight/:id`, the page of a project with its visits and letters. */
-export function projectPage(read: ProjectRead, reader: PageReader) {
+export function projectPage(read: ProjectPageData, reader: PageReader) {
   const {committee, project, visits, letters, drafts, pictures, history} = read
   const {t} = reader
   const path = projectPath(project.id)
-  const canEdit = writesNow(committee, reader)
+  const canEdit = canEditOversightNow(committee, reader)
   return {
     ...pageHead(project.name, ...committeeCrumbs(committee, t), {
       label: t('oversight.title'),
-      href: yearPath(committee.id, project.fiscalYear),
+      href: oversightYearPath(committee.id, project.fiscalYear),
     }),
     lead: project.agency,
     addVisit: canEdit ? `${path}/visits/new` : null,
@@ -141,20 +141,20 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
     visits: visits.map((visit) => ({
       id: visit.id,
       visitedOn: visit.visitedOn,
-      visitors: namesIn(visit.visitors).join(', '),
+      visitors: splitVisitorNames(visit.visitors).join(', '),
       observations: visit.observations,
       remarks: read.remarksOn(visit),
       pictures: pictures.get(visit.id) ?? [],
       removals: canEdit
         ? (pictures.get(visit.id) ?? []).map(({id, name}) => pictureRemoval(`${path}/visits/${visit.id}`, id, name, t))
         : [],
-      duty: dutyOf(visit, read, canEdit, t),
+      duty: describeReportingDuty(visit, read, canEdit, t),
       edit: canEdit ? `${path}/visits/${visit.id}` : null,
     })),
-    drafts: drafts.map((draft) => draftShown(draft, project, canEdit, t)),
+    drafts: drafts.map((draft) => buildDraftLetterView(draft, project, canEdit, t)),
     letters: letters.map((letter) => ({
-      ...letterShown(letter, project, canEdit, t),
-      ...(!readsAnswers(reader.ability, project.id) && {reply: null}),
+      ...buildOversightLetterView(letter, project, canEdit, t),
+      ...(!canReadLetterAnswers(reader.ability, project.id) && {reply: null}),
     })),
     reason: project.reason,
     facts: [
@@ -174,11 +174,11 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
  * Loads the members' remarks on a project's visits.
  * @returns a function that builds the model of the `_remarks` partial for one visit
  */
-export async function remarksShown(deps: Deps, committee: CommitteeTable, projectId: string, reader: PersonalReader) {
+export async function loadVisitRemarkViews(deps: Deps, committee: CommitteeTable, projectId: string, reader: PersonalReader) {
   const {t} = reader
-  const all = await remarksOf(deps.db, projectId)
+  const all = await listVisitRemarks(deps.db, projectId)
   const ids = all.map(({id}) => id)
-  const pictures = await filesForMany(deps, remarkSubject, ids, t)
+  const pictures = await listFileViewsByRecord(deps, visitRemarkSubject, ids, t)
   const isOpen = committee.closedOn === null
   return (visit: OversightVisitTable) => {
     const path = `${projectPath(projectId)}/visits/${visit.id}/remarks`
@@ -200,11 +200,11 @@ export async function remarksShown(deps: Deps, committee: CommitteeTable, projec
             at: remark.recordedAt,
             text: remark.text,
             pictures: pictures.get(remark.id) ?? [],
-            withdraw: isOpen && mayTakeBack(remark, visit, reader) ? confirmButton(withdrawal, t) : null,
+            withdraw: isOpen && canWithdrawVisitRemark(remark, visit, reader) ? confirmButton(withdrawal, t) : null,
           }
         }),
     }
   }
 }
 
-type RemarksShown = Awaited<ReturnType<typeof remarksShown>>
+type VisitRemarkViews = Awaited<ReturnType<typeof loadVisitRemarkViews>>

@@ -10,8 +10,8 @@ import {
   visible,
   withEvents,
 } from '#core'
-import type {Recorded} from '../tables.ts'
-import {draftNumber} from './letter.ts'
+import type {CommitteeRecordedColumns} from '../tables.ts'
+import {draftLetterNumber} from './letter.ts'
 import {projectPath, projectSubject, visitSubject} from './oversight.ts'
 import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
@@ -19,11 +19,11 @@ import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
  * Whether the user may read the answers to a project's letters. A user who is recused from the follow-up of one of
  * those letters may not.
  */
-export const readsAnswers = (ability: Ability, projectId: string): boolean =>
+export const canReadLetterAnswers = (ability: Ability, projectId: string): boolean =>
   can(ability, 'follow', projectSubject, {id: projectId})
 
 /** The entity of projects under oversight. A project that was removed from the plan keeps its history. */
-export const projects = entity('oversightProject', {
+export const oversightProjects = entity('oversightProject', {
   subject: projectSubject,
   event: 'committee.oversight',
   name: 'name',
@@ -35,40 +35,40 @@ export const projects = entity('oversightProject', {
     fields:
       (ability, {subjectId}) =>
       (field) =>
-        !['answer', 'answerLetter'].includes(field) || readsAnswers(ability, subjectId),
+        !['answer', 'answerLetter'].includes(field) || canReadLetterAnswers(ability, subjectId),
   },
   // A project's committee never changes, and the removal event already has the date of removal.
   unlogged: ['committeeId', 'removedOn'],
 })
 
-export const visits = withEvents('oversightVisit', {
+export const oversightVisits = withEvents('oversightVisit', {
   subject: projectSubject,
   of: 'projectId',
   event: 'committee.oversight',
   unlogged: ['committeeId'],
 })
 
-const readable = (ability: Ability) => visible(ability, 'read', projectSubject, 'oversightProject')
+const readableProjectCondition = (ability: Ability) => visible(ability, 'read', projectSubject, 'oversightProject')
 
-const inPlan = (db: Reader, rows: SqlCondition) =>
+const selectPlannedProjects = (db: Reader, rows: SqlCondition) =>
   db.selectFrom('oversightProject').where(rows).where('removedOn', 'is', null)
 
 const visibleVisits = (db: Reader, ability: Ability) =>
   db.selectFrom('oversightVisit').where(visible(ability, 'read', visitSubject, 'oversightVisit'))
 
 /** The projects of one fiscal year or of all, in the order in which they were chosen. */
-export function projectsOf(
+export function listOversightProjects(
   db: Reader,
   ability: Ability,
   {committeeId, fiscalYear}: {committeeId: string; fiscalYear: number | null},
 ): Promise<OversightProjectTable[]> {
-  const own = inPlan(db, readable(ability)).selectAll().where('committeeId', '=', committeeId).orderBy('id')
+  const own = selectPlannedProjects(db, readableProjectCondition(ability)).selectAll().where('committeeId', '=', committeeId).orderBy('id')
   return (fiscalYear === null ? own : own.where('fiscalYear', '=', fiscalYear)).execute()
 }
 
 /** Fiscal years that have a plan, the latest first. */
-export async function plannedYears(db: Reader, ability: Ability, committeeId: string): Promise<number[]> {
-  const rows = await inPlan(db, readable(ability))
+export async function listOversightPlanYears(db: Reader, ability: Ability, committeeId: string): Promise<number[]> {
+  const rows = await selectPlannedProjects(db, readableProjectCondition(ability))
     .select('fiscalYear')
     .distinct()
     .where('committeeId', '=', committeeId)
@@ -78,10 +78,10 @@ export async function plannedYears(db: Reader, ability: Ability, committeeId: st
 }
 
 export const visibleProject = (db: Reader, ability: Ability, id: string): Promise<OversightProjectTable | undefined> =>
-  inPlan(db, readable(ability)).selectAll().where('id', '=', id).executeTakeFirst()
+  selectPlannedProjects(db, readableProjectCondition(ability)).selectAll().where('id', '=', id).executeTakeFirst()
 
 /** Visits to these projects, the latest first. */
-export async function visitsOf(
+export async function listOversightVisits(
   db: Reader,
   ability: Ability,
   projectIds: readonly string[],
@@ -107,7 +107,7 @@ async function visitNames(db: Reader, ids: string[]): Promise<Map<string, string
 }
 
 export const oversightRecords: Record<string, RecordKind> = {
-  ...projects.record,
+  ...oversightProjects.record,
   // A visit is a record type of its own, because files are attached to it.
   [visitSubject]: {
     label: 'oversight.visit.one',
@@ -117,34 +117,34 @@ export const oversightRecords: Record<string, RecordKind> = {
   },
 }
 
-const counted = (rows: {committeeId: string; count: number | string | bigint}[]) =>
+const toNumericCounts = (rows: {committeeId: string; count: number | string | bigint}[]) =>
   rows.map(({committeeId, count}) => ({committeeId, count: Number(count)}))
 
 const countProjects = cachedQuery((db: Reader, {rows, fiscalYear}: {rows: SqlCondition; fiscalYear: number}) =>
-  inPlan(db, rows)
+  selectPlannedProjects(db, rows)
     .select(({fn}) => ['committeeId', fn.countAll<number>().as('count')])
     .where('fiscalYear', '=', fiscalYear)
     .groupBy('committeeId'),
 )
 
 /** The number of projects in a fiscal year, by committee. */
-export const projectsByCommittee = async (db: Reader, ability: Ability, fiscalYear: number) =>
-  counted(await countProjects(db, {rows: readable(ability), fiscalYear}))
+export const countProjectsByCommittee = async (db: Reader, ability: Ability, fiscalYear: number) =>
+  toNumericCounts(await countProjects(db, {rows: readableProjectCondition(ability), fiscalYear}))
 
-const countUntold = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const unreportedVisitsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('oversightVisit')
     .leftJoin('oversightLetter', 'oversightLetter.visitId', 'oversightVisit.id')
     .select(({fn}) => ['oversightVisit.committeeId', fn.countAll<number>().as('count')])
     .where(rows)
     .where('oversightVisit.found', '<>', 'nothing')
-    .where((eb) => eb('oversightLetter.id', 'is', null).or('oversightLetter.letter', '=', draftNumber))
+    .where((eb) => eb('oversightLetter.id', 'is', null).or('oversightLetter.letter', '=', draftLetterNumber))
     .groupBy('oversightVisit.committeeId'),
 )
 
 /** Counts, for each committee, the visits whose findings the user as secretary still has to report. */
-export const untoldByCommittee = async (db: Reader, ability: Ability) =>
-  counted(await countUntold(db, {rows: visible(ability, 'edit', 'OversightVisit', 'oversightVisit')}))
+export const countUnreportedVisits = async (db: Reader, ability: Ability) =>
+  toNumericCounts(await unreportedVisitsQuery(db, {rows: visible(ability, 'edit', 'OversightVisit', 'oversightVisit')}))
 
 declare module '#core' {
   interface Database {
@@ -153,7 +153,7 @@ declare module '#core' {
 }
 
 /** A member's remark on a site visit. `accountId` is the member's account, even if the secretary entered the remark. */
-export type VisitRemarkTable = Recorded & {
+export type VisitRemarkTable = CommitteeRecordedColumns & {
   id: string
   visitId: string
   projectId: string
@@ -166,9 +166,9 @@ export type VisitRemarkTable = Recorded & {
  * The record type of a remark on a visit. Photos are attached to the remark, so that they are removed when it is
  * withdrawn.
  */
-export const remarkSubject = 'VisitRemark'
+export const visitRemarkSubject = 'VisitRemark'
 
-export const remarks = withEvents('visitRemark', {
+export const visitRemarks = withEvents('visitRemark', {
   subject: projectSubject,
   of: 'projectId',
   event: 'committee.oversight',
@@ -177,7 +177,7 @@ export const remarks = withEvents('visitRemark', {
   unlogged: ['visitId', 'accountId'],
 })
 
-export const remarkRecord: RecordKind = {
+export const visitRemarkRecord: RecordKind = {
   label: 'visitRemark.one',
   readable: (db, ability) =>
     canSome(ability, 'read', visitSubject)
@@ -190,5 +190,5 @@ export const remarkRecord: RecordKind = {
 }
 
 /** Lists the remarks on a project's visits. The caller must check that the user may read the project. */
-export const remarksOf = (db: Reader, projectId: string): Promise<VisitRemarkTable[]> =>
+export const listVisitRemarks = (db: Reader, projectId: string): Promise<VisitRemarkTable[]> =>
   db.selectFrom('visitRemark').selectAll().where('projectId', '=', projectId).orderBy('id').execute()

@@ -1,8 +1,8 @@
 import {canSome} from '#core'
-import type {ReadTasks, Task, Tone} from '#services/tasks'
+import type {ReadTasks, Task, TaskTone} from '#services/tasks'
 import {fiscalYearOf} from '#thai'
-import {projectsByCommittee, untoldByCommittee} from './oversight.store.ts'
-import {planPath, projectSubject} from './oversight.ts'
+import {countProjectsByCommittee, countUnreportedVisits} from './oversight.store.ts'
+import {oversightPlanPath, projectSubject} from './oversight.ts'
 
 /**
  * Lists the oversight tasks of the Today page: first the findings that a secretary must report, then the number of
@@ -10,19 +10,19 @@ import {planPath, projectSubject} from './oversight.ts'
  */
 export const oversightTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const year = fiscalYearOf(clock.today())
-  const [untold, chosen] = await Promise.all([
-    canSome(ability, 'edit', projectSubject) ? untoldByCommittee(db, ability) : [],
-    projectsByCommittee(db, ability, year),
+  const [unreported, chosen] = await Promise.all([
+    canSome(ability, 'edit', projectSubject) ? countUnreportedVisits(db, ability) : [],
+    countProjectsByCommittee(db, ability, year),
   ])
-  const task = (key: string, tone: Tone, {committeeId, count}: {committeeId: string; count: number}): Task => ({
+  const task = (key: string, tone: TaskTone, {committeeId, count}: {committeeId: string; count: number}): Task => ({
     label: {key: `oversight.tile.${key}`},
     about: {key: `oversight.tile.${key}About`},
     count,
-    href: planPath(committeeId),
+    href: oversightPlanPath(committeeId),
     tone,
   })
   return [
-    ...untold.map((each) => task('mustTell', 'due', each)),
+    ...unreported.map((each) => task('mustTell', 'due', each)),
     ...chosen.map((each) => task('open', 'neutral', each)),
   ]
 }

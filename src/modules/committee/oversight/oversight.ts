@@ -6,19 +6,19 @@ import type {CommitteeTable} from '../tables.ts'
 export const projectSubject = 'OversightProject'
 export const visitSubject = 'OversightVisit'
 
-export const planPath = (committeeId: string): string => `${committeePath(committeeId)}/oversight`
-export const yearPath = (committeeId: string, year: number): string => `${planPath(committeeId)}?year=${year}`
+export const oversightPlanPath = (committeeId: string): string => `${committeePath(committeeId)}/oversight`
+export const oversightYearPath = (committeeId: string, year: number): string => `${oversightPlanPath(committeeId)}?year=${year}`
 export const oversightPath = '/oversight'
 export const projectPath = (id: string): string => `${oversightPath}/${id}`
 
 /** Whether the committee is a good governance committee, the only type that oversees projects (GT-01). */
-export const oversees = ({kind}: Pick<CommitteeTable, 'kind'>): boolean => kind === 'good-governance'
+export const isOversightCommittee = ({kind}: Pick<CommitteeTable, 'kind'>): boolean => kind === 'good-governance'
 
 /** What a site visit can find. Neglect of the law and corruption must be reported (GT-03). */
-export const findings = ['nothing', 'neglect', 'corruption'] as const
+export const visitFindingKinds = ['nothing', 'neglect', 'corruption'] as const
 
-export const namesIn = (visitors: string): string[] => visitors.split('\n')
+export const splitVisitorNames = (visitors: string): string[] => visitors.split('\n')
 
 /** Joins the names of the visitors, one on each line, with members first. */
-export const visitorsOf = ({members, others}: {members: readonly string[]; others: string | null}): string =>
+export const joinVisitorNames = ({members, others}: {members: readonly string[]; others: string | null}): string =>
   [...new Set([...members, ...(others ?? '').split('\n').map((line) => line.trim())])].filter(Boolean).join('\n')

@@ -1,5 +1,5 @@
 // The tables of a committee of good governance: projects, visits and letters.
-import type {Recorded} from '../tables.ts'
+import type {CommitteeRecordedColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -10,7 +10,7 @@ declare module '#core' {
 }
 
 /** A project under oversight. `agency` and `budgetSource` are free text, and `budget` is in satang. */
-export type OversightProjectTable = Recorded & {
+export type OversightProjectTable = CommitteeRecordedColumns & {
   id: string
   committeeId: string
   unitId: string
@@ -26,7 +26,7 @@ export type OversightProjectTable = Recorded & {
 }
 
 /** A site visit to a project. `visitors` holds one name on each line. */
-export type OversightVisitTable = Recorded & {
+export type OversightVisitTable = CommitteeRecordedColumns & {
   id: string
   projectId: string
   committeeId: string
@@ -44,7 +44,7 @@ export type OversightVisitTable = Recorded & {
  * governor. `answeredByName` is null if the secretary entered the answer. A draft has an empty `letter`, and its
  * `sentOn` is the date on which it was first written.
  */
-export type OversightLetterTable = Recorded & {
+export type OversightLetterTable = CommitteeRecordedColumns & {
   id: string
   projectId: string
   visitId: string | null

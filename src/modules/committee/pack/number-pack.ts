@@ -5,70 +5,70 @@ import {type Deps, transact} from '#core'
 import {orNotFound} from '#lib'
 import {countPages} from '#lib/pdf'
 import {meetingById, meetings} from '../meeting/meeting.store.ts'
-import {isFromPaper} from '../meeting/meeting.ts'
-import {type Pack, type PackSection, sectionsOf, wholeOf} from './pack.paper.ts'
-import {revisionsOf, setRevisions} from './pack.store.ts'
-import {type Revision, reservedIn, reserveLabels, sectionsAt} from './page-numbers.ts'
-import {type PackOrder, readPack} from './read-pack.ts'
+import {isMeetingFromPaper} from '../meeting/meeting.ts'
+import {type Pack, type PackSection, buildPackSections, toUnrestrictedPack} from './pack.paper.ts'
+import {listPackRevisions, replacePackRevisions} from './pack.store.ts'
+import {type SectionRevision, collectReservedLabels, reservePageLabels, sectionsAtEdition} from './page-numbers.ts'
+import {type PackRequest, loadPackContent} from './read-pack.ts'
 
-export type NumberedPack = Pack & {history: Revision[]}
+export type NumberedPack = Pack & {history: SectionRevision[]}
 
 /**
  * Loads the current meeting pack, numbers its pages and stores the numbers. Retries if another request numbered the
  * pack meanwhile, because that request may have seen newer content.
  */
-export async function numberPack(
+export async function numberPackPages(
   deps: Deps,
-  order: PackOrder,
+  order: PackRequest,
   progress = (_done: number) => {},
 ): Promise<NumberedPack> {
   const {id} = order.row
-  const stored = await revisionsOf(deps.db, id)
+  const stored = await listPackRevisions(deps.db, id)
   let hasWaited = false
-  const pack = await readPack(deps, {...order, row: orNotFound(await meetingById(deps.db, id))}, (done) => {
+  const pack = await loadPackContent(deps, {...order, row: orNotFound(await meetingById(deps.db, id))}, (done) => {
     hasWaited = true
     progress(done)
   })
   // Start again after reading enclosures, because that can take a minute and the agenda may have changed meanwhile.
-  if (hasWaited) return numberPack(deps, order)
-  const history = await nextHistory(stored, wholeOf(pack))
+  if (hasWaited) return numberPackPages(deps, order)
+  const history = await nextHistory(stored, toUnrestrictedPack(pack))
   const numbered = {...pack, history, edition: history.at(-1)?.edition || pack.edition}
-  if (isFromPaper(pack.row) || isDeepStrictEqual(history, stored)) return numbered
+  if (isMeetingFromPaper(pack.row) || isDeepStrictEqual(history, stored)) return numbered
   const isStored = await transact(deps, order.caller, async (tx) => {
     await meetings.locked(tx, id, null)
-    const now = await revisionsOf(tx.db, id)
+    const now = await listPackRevisions(tx.db, id)
     if (!isDeepStrictEqual(now, stored)) return isDeepStrictEqual(now, history)
-    await setRevisions(tx.db, id, history)
+    await replacePackRevisions(tx.db, id, history)
     return true
   })
-  return isStored ? numbered : numberPack(deps, order)
+  return isStored ? numbered : numberPackPages(deps, order)
 }
 
-async function nextHistory(stored: Revision[], pack: Pack): Promise<Revision[]> {
-  if (pack.row.noticeSentOn === null) return revised([], {...pack, edition: 0})
-  if (stored[0]?.edition !== 0) return revised(stored, pack)
+async function nextHistory(stored: SectionRevision[], pack: Pack): Promise<SectionRevision[]> {
+  if (pack.row.noticeSentOn === null) return appendChangedSections([], {...pack, edition: 0})
+  if (stored[0]?.edition !== 0) return appendChangedSections(stored, pack)
   if (stored[0].sectionId === 'before-upgrade') {
     const withoutMinutes = pack.items.map((each) => ({
       ...each,
       minutes: null,
       enclosures: each.enclosures.filter(({file}) => file.subjectId === each.item.id),
     }))
-    return revised(await revised([], {...pack, items: withoutMinutes}), pack)
+    return appendChangedSections(await appendChangedSections([], {...pack, items: withoutMinutes}), pack)
   }
   // If the agenda changed before its first edition was numbered, the last draft counts as that edition, because nothing
   // else can have been printed.
-  return revised(pack.edition > 1 ? stored.map((each) => ({...each, edition: 1})) : [], pack)
+  return appendChangedSections(pack.edition > 1 ? stored.map((each) => ({...each, edition: 1})) : [], pack)
 }
 
 /** Returns the revision history with a new edition added, if any section differs from the previous edition. */
-async function revised(earlier: Revision[], pack: Pack): Promise<Revision[]> {
+async function appendChangedSections(earlier: SectionRevision[], pack: Pack): Promise<SectionRevision[]> {
   const enclosures = pack.items.flatMap((each) => each.enclosures)
   const successors = new Map(enclosures.flatMap(({id, replaces}) => replaces.map((old) => [old, id] as const)))
   const history = earlier.map((each) => ({...each, sectionId: successors.get(each.sectionId) ?? each.sectionId}))
-  const sections = sectionsOf(pack, new Set())
+  const sections = buildPackSections(pack, new Set())
   const pages = await pageCounts(sections)
-  const reserved = reserveLabels(reservedIn(history), pages)
-  const before = sectionsAt(history)
+  const reserved = reservePageLabels(collectReservedLabels(history), pages)
+  const before = sectionsAtEdition(history)
   const edition = Math.max(pack.edition, (history.at(-1)?.edition ?? -1) + 1)
   const changed = sections.flatMap(({id, content, rendition, footer, mark}) => {
     const labels = reserved.get(id)?.slice(0, pages.get(id)) ?? []
@@ -92,22 +92,22 @@ const hashOf = (value: unknown): string => hash('sha256', JSON.stringify(value))
  * An in-memory cache of page counts, keyed by content hash. The counts are not stored, because another version of Mukda
  * may lay out a text differently.
  */
-const counted = new Map<string, Promise<number | undefined>>()
-const maxCounted = 5000
+const pageCountCache = new Map<string, Promise<number | undefined>>()
+const maxCachedPageCounts = 5000
 
 async function pageCounts(sections: readonly PackSection[]): Promise<Map<string, number>> {
-  if (counted.size > maxCounted) counted.clear()
+  if (pageCountCache.size > maxCachedPageCounts) pageCountCache.clear()
   const texts = sections.flatMap(({id, content}) => ('blocks' in content ? {id, content, key: hashOf(content)} : []))
-  const unknown = new Map(texts.filter(({key}) => !counted.has(key)).map(({key, content}) => [key, content]))
+  const unknown = new Map(texts.filter(({key}) => !pageCountCache.has(key)).map(({key, content}) => [key, content]))
   if (unknown.size > 0) {
     const counting = countPages([...unknown.values()])
-    counting.catch(() => counted.clear())
+    counting.catch(() => pageCountCache.clear())
     for (const [at, key] of [...unknown.keys()].entries())
-      counted.set(
+      pageCountCache.set(
         key,
         counting.then((counts) => counts[at]),
       )
   }
-  const counts = new Map(await Promise.all(texts.map(async ({id, key}) => [id, await counted.get(key)] as const)))
+  const counts = new Map(await Promise.all(texts.map(async ({id, key}) => [id, await pageCountCache.get(key)] as const)))
   return new Map(sections.map(({id, content}) => [id, ('pages' in content ? content.pages : counts.get(id)) || 1]))
 }

@@ -5,17 +5,17 @@ import {translator} from '#core'
 import type {Block, Book} from '#lib/pdf'
 import {asFileName} from '../agenda/download-name.ts'
 import type {NumberedPack} from './number-pack.ts'
-import {enclosuresIn, type PackSection, packTitle, sectionsOf} from './pack.paper.ts'
-import {pageRange} from './pack.ts'
-import {compareLabels, reservedIn, sectionsAt} from './page-numbers.ts'
+import {listEmbeddedEnclosures, type PackSection, packTitle, buildPackSections} from './pack.paper.ts'
+import {formatPageRange} from './pack.ts'
+import {comparePageLabels, collectReservedLabels, sectionsAtEdition} from './page-numbers.ts'
 
-type Numbered = PackSection & {labels: string[]}
+type NumberedSection = PackSection & {labels: string[]}
 
 const thai = translator('th')
 
 /** Builds a line of text that lists the given page ranges, or nothing if there are none. */
 function pagesLine(key: string, runs: string[][], style: Block['style'] = 'text'): Block[] {
-  const ranges = runs.toSorted((a, b) => compareLabels(a[0], b[0])).flatMap((run) => pageRange(run) ?? [])
+  const ranges = runs.toSorted((a, b) => comparePageLabels(a[0], b[0])).flatMap((run) => formatPageRange(run) ?? [])
   return ranges.length > 0 ? [{style, text: thai(key, {pages: ranges.join(', ')})}] : []
 }
 
@@ -23,22 +23,22 @@ function pagesLine(key: string, runs: string[][], style: Block['style'] = 'text'
  * Builds the PDF layout of a pack, or only of its changes after the edition `since`. `lost` holds the IDs of files that
  * can no longer be read.
  */
-export function bookOf(pack: NumberedPack, since: number | undefined, lost: ReadonlySet<string>): Book {
+export function buildPackBook(pack: NumberedPack, since: number | undefined, lost: ReadonlySet<string>): Book {
   const all = numberedSections(pack, lost)
   return {
     title: packTitle(pack.row),
     pageWord: thai('pack.paper.page'),
     sections: since === undefined ? all : changesSince(pack, all, since),
-    attachments: enclosuresIn(pack).flatMap(({way, number, name, file: {id, mediaType}}, file) =>
+    attachments: listEmbeddedEnclosures(pack).flatMap(({way, number, name, file: {id, mediaType}}, file) =>
       way === 'attached' && !lost.has(id) ? {name: asFileName(`${number} ${name}`), mediaType, file} : [],
     ),
   }
 }
 
-function numberedSections(pack: NumberedPack, lost: ReadonlySet<string>): Numbered[] {
-  const now = sectionsAt(pack.history)
-  const unused = new Map([...reservedIn(pack.history)].map(([id, all]) => [id, all.slice(now.get(id)?.labels.length)]))
-  const sections = sectionsOf(pack, lost).map((section): Numbered => {
+function numberedSections(pack: NumberedPack, lost: ReadonlySet<string>): NumberedSection[] {
+  const now = sectionsAtEdition(pack.history)
+  const unused = new Map([...collectReservedLabels(pack.history)].map(([id, all]) => [id, all.slice(now.get(id)?.labels.length)]))
+  const sections = buildPackSections(pack, lost).map((section): NumberedSection => {
     const {id, content, isAbsent, instead} = section
     const {labels = [], edition = 0} = now.get(id) ?? {}
     if (id === 'cover' && 'blocks' in content) {
@@ -50,12 +50,12 @@ function numberedSections(pack: NumberedPack, lost: ReadonlySet<string>): Number
     const gap = pagesLine('pack.paper.unused', [unused.get(id) ?? []]).map(({text}) => text)
     return {...section, labels, header: [thai('pack.paper.changedIn', {edition}), ...gap].join(' · ')}
   })
-  return sections.sort((a, b) => compareLabels(a.labels[0], b.labels[0]))
+  return sections.sort((a, b) => comparePageLabels(a.labels[0], b.labels[0]))
 }
 
-function changesSince({row, edition, history}: NumberedPack, sections: Numbered[], since: number): Numbered[] {
-  const then = sectionsAt(history, since)
-  const now = sectionsAt(history)
+function changesSince({row, edition, history}: NumberedPack, sections: NumberedSection[], since: number): NumberedSection[] {
+  const then = sectionsAtEdition(history, since)
+  const now = sectionsAtEdition(history)
   const changed = sections.filter(({id}) => id === 'cover' || (now.get(id)?.edition ?? 0) > since)
   const pagesThen = (id: string) => then.get(id)?.labels.length ?? 0
   const replaced = changed.map(({id, labels}) => labels.slice(0, pagesThen(id)))
@@ -74,7 +74,7 @@ function changesSince({row, edition, history}: NumberedPack, sections: Numbered[
     ...pagesLine('pack.paper.sheet.absent', absent),
     {style: 'note', text: thai('pack.paper.sheet.note')},
   ]
-  const pages = sections.map((section): Numbered => {
+  const pages = sections.map((section): NumberedSection => {
     const {id, content, labels, bookmark} = section
     // An unchanged section prints nothing but stays in the list, because the table of contents refers to its first
     // page.

@@ -21,42 +21,42 @@ export type PackMinutes = {document: MinutesDocument; items: (ItemForReader & {i
  * A run of pages of the minutes. `blocks` is the full text, and `shown` is this reader's version. `restricted` is set
  * if the part holds a single restricted item.
  */
-type Part = {key: string; blocks: Block[]; shown: Block[]; restricted?: ItemForReader}
+type MinutesPart = {key: string; blocks: Block[]; shown: Block[]; restricted?: ItemForReader}
 
 const thai = translator('th')
-const styled = (style: Block['style'], ...texts: (string | null)[]): Block[] =>
+const styledBlocks = (style: Block['style'], ...texts: (string | null)[]): Block[] =>
   texts.flatMap((text) => (text ? {style, text} : []))
-const under = (label: string, lines: string[]): Block[] =>
-  lines.length > 0 ? [...styled('label', label), ...styled('text', ...lines)] : []
-const counted = (names: string[]) => names.map((name, at) => `${at + 1}. ${name}`)
+const labelledBlocks = (label: string, lines: string[]): Block[] =>
+  lines.length > 0 ? [...styledBlocks('label', label), ...styledBlocks('text', ...lines)] : []
+const numberNames = (names: string[]) => names.map((name, at) => `${at + 1}. ${name}`)
 
-const headOf = (document: MinutesDocument): Block[] => [
-  ...styled('subtitle', document.title, document.number, document.when, document.where),
-  ...under('ผู้มาประชุม', counted(document.present)),
-  ...under('ผู้ไม่มาประชุม', counted(document.absent)),
-  ...under('ผู้เข้าร่วมประชุม', counted(document.attending)),
-  ...styled('label', document.begins),
-  ...styled('text', ...(document.course ?? []), document.opening),
+const openingBlocks = (document: MinutesDocument): Block[] => [
+  ...styledBlocks('subtitle', document.title, document.number, document.when, document.where),
+  ...labelledBlocks('ผู้มาประชุม', numberNames(document.present)),
+  ...labelledBlocks('ผู้ไม่มาประชุม', numberNames(document.absent)),
+  ...labelledBlocks('ผู้เข้าร่วมประชุม', numberNames(document.attending)),
+  ...styledBlocks('label', document.begins),
+  ...styledBlocks('text', ...(document.course ?? []), document.opening),
 ]
 
-const bodyOf = ({title, paragraphs, resolution}: MinutesItem): Block[] => [
-  ...styled('label', title),
-  ...styled('text', ...paragraphs),
-  ...under('มติที่ประชุม', resolution),
+const itemBlocks = ({title, paragraphs, resolution}: MinutesItem): Block[] => [
+  ...styledBlocks('label', title),
+  ...styledBlocks('text', ...paragraphs),
+  ...labelledBlocks('มติที่ประชุม', resolution),
 ]
 
-const endOf = ({closing, ends, takenBy, checkedBy}: MinutesDocument): Block[] => [
-  ...styled('text', closing),
-  ...styled('label', ends),
-  ...styled('text', `(${takenBy}) ผู้จดรายงานการประชุม`, checkedBy && `(${checkedBy}) ผู้ตรวจรายงานการประชุม`),
+const closingBlocks = ({closing, ends, takenBy, checkedBy}: MinutesDocument): Block[] => [
+  ...styledBlocks('text', closing),
+  ...styledBlocks('label', ends),
+  ...styledBlocks('text', `(${takenBy}) ผู้จดรายงานการประชุม`, checkedBy && `(${checkedBy}) ผู้ตรวจรายงานการประชุม`),
 ]
 
 /**
  * Splits the minutes into parts. A restricted item gets pages of its own, which can be stamped, returned or left out
  * without moving the other pages.
  */
-export function minutesParts({document, items}: PackMinutes): Part[] {
-  let part: Part = {key: 'head', blocks: [], shown: []}
+export function splitMinutesIntoParts({document, items}: PackMinutes): MinutesPart[] {
+  let part: MinutesPart = {key: 'head', blocks: [], shown: []}
   const parts = [part]
   function add(blocks: Block[], shown = blocks, restricted?: ItemForReader) {
     if (restricted || part.restricted) {
@@ -66,18 +66,18 @@ export function minutesParts({document, items}: PackMinutes): Part[] {
     part.blocks.push(...blocks)
     part.shown.push(...shown)
   }
-  add(headOf(document))
+  add(openingBlocks(document))
   for (const {heading, items: entries} of document.parts) {
-    if (entries.length === 0) add(under(heading, [thai('pack.paper.none')]))
+    if (entries.length === 0) add(labelledBlocks(heading, [thai('pack.paper.none')]))
     for (const [at, entry] of entries.entries()) {
       const each = items.find(({item}) => item.id === entry.itemId)
       if (!each) continue
-      const above = at === 0 ? styled('label', heading) : []
-      const notice = each.leftOut && styled('text', thai(`pack.paper.${each.leftOut}`, {number: each.number}))
-      const body = bodyOf(entry)
+      const above = at === 0 ? styledBlocks('label', heading) : []
+      const notice = each.leftOut && styledBlocks('text', thai(`pack.paper.${each.leftOut}`, {number: each.number}))
+      const body = itemBlocks(entry)
       add([...above, ...body], [...above, ...(notice ?? body)], each.isRestricted ? each : undefined)
     }
   }
-  add(endOf(document))
+  add(closingBlocks(document))
   return parts
 }

@@ -1,18 +1,18 @@
 import type {Caller, Deps} from '#core'
-import {type JobRunner, planJob} from '#services/jobs'
+import {type JobRunner, scheduleJob} from '#services/jobs'
 import {readEnclosuresJob} from '../agenda/agenda-item.ts'
-import {readAgain, readEnclosures} from '../agenda/enclosure.ts'
-import {nextToReadAgain, unreadEnclosures} from '../agenda/papers.store.ts'
+import {rerenderEnclosure, renderEnclosures} from '../agenda/enclosure.ts'
+import {findNextEnclosureToRetry, listUnrenderedEnclosures} from '../agenda/papers.store.ts'
 import {meetingById} from '../meeting/meeting.store.ts'
-import {numberPack} from './number-pack.ts'
+import {numberPackPages} from './number-pack.ts'
 
-async function numberInvited(deps: Deps, caller: Caller, meetingId: string): Promise<void> {
+async function numberPackIfNoticeSent(deps: Deps, caller: Caller, meetingId: string): Promise<void> {
   const row = await meetingById(deps.db, meetingId)
-  if (row?.noticeSentOn) await numberPack(deps, {row, caller, member: null})
+  if (row?.noticeSentOn) await numberPackPages(deps, {row, caller, member: null})
 }
 
 export const numberChangedPack: JobRunner = async (deps, {caller, payload}) => {
-  await numberInvited(deps, caller, String(payload.meetingId))
+  await numberPackIfNoticeSent(deps, caller, String(payload.meetingId))
   return {}
 }
 
@@ -23,16 +23,16 @@ export const numberChangedPack: JobRunner = async (deps, {caller, payload}) => {
 export const readNewEnclosures: JobRunner = async (deps, {caller, signal}) => {
   const begunAt = deps.clock.now()
   while (!signal.aborted) {
-    const files = await unreadEnclosures(deps.db, null)
-    const next = await nextToReadAgain(deps.db)
-    if (files.length > 0) await readEnclosures(deps, caller, files)
+    const files = await listUnrenderedEnclosures(deps.db, null)
+    const next = await findNextEnclosureToRetry(deps.db)
+    if (files.length > 0) await renderEnclosures(deps, caller, files)
     else if (next?.retryAt && next.retryAt <= begunAt) {
       // Number the pack before the file is reconverted, because members may have printed its old pages.
-      await numberInvited(deps, caller, next.meetingId)
-      await readAgain(deps, caller, next)
+      await numberPackIfNoticeSent(deps, caller, next.meetingId)
+      await rerenderEnclosure(deps, caller, next)
     } else {
       if (next?.retryAt && deps.config.libreOffice)
-        await planJob(deps.db, {kind: readEnclosuresJob, slot: readEnclosuresJob, runAt: next.retryAt})
+        await scheduleJob(deps.db, {kind: readEnclosuresJob, slot: readEnclosuresJob, runAt: next.retryAt})
       return {}
     }
   }

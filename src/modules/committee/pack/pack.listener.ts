@@ -1,16 +1,16 @@
 import type {Tx} from '#core'
-import {planJob} from '#services/jobs'
-import {meetingsAffectedBy} from './pack.store.ts'
+import {scheduleJob} from '#services/jobs'
+import {listMeetingsToRenumber} from './pack.store.ts'
 import {numberPackJob} from './pack.ts'
 
 /**
  * Schedules the renumbering of the meeting packs that the changed records may affect. A pack includes earlier minutes,
  * so a change to any meeting of its committee counts.
  */
-export async function planNumbering({db}: Tx, changed: readonly {subjectId: string; type?: string}[]) {
+export async function schedulePackNumbering({db}: Tx, changed: readonly {subjectId: string; type?: string}[]) {
   const ids = [...new Set(changed.flatMap(({type, subjectId}) => (type?.endsWith('downloaded') ? [] : subjectId)))]
   // The IDs are batched, because an import can change more records than fit in one SQL statement.
   for (let at = 0; at < ids.length; at += 500)
-    for (const {id} of await meetingsAffectedBy(db, ids.slice(at, at + 500)))
-      await planJob(db, {kind: numberPackJob, slot: `pack:${id}`, payload: {meetingId: id}})
+    for (const {id} of await listMeetingsToRenumber(db, ids.slice(at, at + 500)))
+      await scheduleJob(db, {kind: numberPackJob, slot: `pack:${id}`, payload: {meetingId: id}})
 }

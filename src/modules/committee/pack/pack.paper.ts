@@ -3,13 +3,13 @@
 import {translator} from '#core'
 import type {Block, Section} from '#lib/pdf'
 import type {FileTable, Rendition} from '#services/files'
-import {parts} from '../agenda/agenda-item.ts'
-import {afterWord} from '../committee/committee.ts'
-import {documentHead, secrecyMark} from '../meeting/agenda.paper.ts'
+import {agendaParts} from '../agenda/agenda-item.ts'
+import {spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {buildMeetingHeading, highestSecrecyLabel} from '../meeting/agenda.paper.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {minutesSectionId} from './pack.ts'
-import {type ItemForReader, minutesParts, type PackMinutes} from './pack-minutes.paper.ts'
+import {type ItemForReader, splitMinutesIntoParts, type PackMinutes} from './pack-minutes.paper.ts'
 
 /**
  * A file enclosed with an agenda item. `way` is `joined` if its pages are merged into the PDF, or `attached` if it is a
@@ -27,12 +27,12 @@ export type PackEnclosure = {
 }
 
 /** The notes and questions that a deferred item carries over from earlier meetings. */
-type Carried = {from: string; notes: {label: string; text: string; isWithheld: boolean}[]; questions: string[]}
+type CarriedOverContent = {from: string; notes: {label: string; text: string; isWithheld: boolean}[]; questions: string[]}
 
 export type PackItem = ItemForReader & {
   enclosures: PackEnclosure[]
   minutes: PackMinutes | null
-  carried: Carried | null
+  carried: CarriedOverContent | null
 }
 
 /**
@@ -49,24 +49,24 @@ const isSecret = ({item}: ItemForReader) => item.secrecy !== 'open'
 const isOnAgenda = ({item}: PackItem) => item.state !== 'withdrawn'
 
 export const packTitle = (row: MeetingRow): string =>
-  `${t('title')}${afterWord(row.committeeName)} ${documentHead(row).nth}`
+  `${t('title')}${spaceBeforeAbbreviation(row.committeeName)} ${buildMeetingHeading(row).nth}`
 
 /**
  * Lists the enclosures whose content goes into the PDF. The PDF's layout refers to them by their index in this list.
  */
-export const enclosuresIn = ({items}: Pack): PackEnclosure[] =>
+export const listEmbeddedEnclosures = ({items}: Pack): PackEnclosure[] =>
   items.flatMap(({leftOut, enclosures}) =>
     leftOut ? [] : enclosures.filter(({way}) => way === 'joined' || way === 'attached'),
   )
 
 /** Lists the agenda items in this reader's pack, including the items of the earlier minutes. */
-export const itemsIn = ({items}: Pack) =>
+export const listIncludedPackItems = ({items}: Pack) =>
   items
     .flatMap((each): ItemForReader[] => (each.leftOut ? [] : [each, ...(each.minutes?.items ?? [])]))
     .flatMap(({item, leftOut}) => (leftOut ? [] : item))
 
 /** Returns the pack with nothing left out, as for a user who may read everything. */
-export const wholeOf = (pack: Pack): Pack => ({
+export const toUnrestrictedPack = (pack: Pack): Pack => ({
   ...pack,
   items: pack.items.map(({minutes, ...each}) => ({
     ...each,
@@ -79,12 +79,12 @@ export const wholeOf = (pack: Pack): Pack => ({
  * Builds a pack's sections: cover, table of contents, items, minutes and enclosures. `lost` holds the IDs of files that
  * can no longer be read.
  */
-export function sectionsOf(pack: Pack, lost: ReadonlySet<string>): PackSection[] {
-  const included = enclosuresIn(pack)
-  const footer = `${pack.row.committeeName} ${documentHead(pack.row).nth}`
-  const contents = {content: {blocks: contentsOf(wholeOf(pack))}, instead: contentsOf(pack)}
+export function buildPackSections(pack: Pack, lost: ReadonlySet<string>): PackSection[] {
+  const included = listEmbeddedEnclosures(pack)
+  const footer = `${pack.row.committeeName} ${buildMeetingHeading(pack.row).nth}`
+  const contents = {content: {blocks: buildTableOfContents(toUnrestrictedPack(pack))}, instead: buildTableOfContents(pack)}
   return [
-    coverOf(pack),
+    buildCover(pack),
     {id: 'contents', ...contents, bookmark: {title: t('contents'), nested: false}, footer},
     ...pack.items
       .filter(isOnAgenda)
@@ -98,12 +98,12 @@ export function sectionsOf(pack: Pack, lost: ReadonlySet<string>): PackSection[]
   ]
 }
 
-function coverOf(pack: Pack): Section {
+function buildCover(pack: Pack): Section {
   const {row, edition} = pack
-  const {nth, when, where} = documentHead(row)
+  const {nth, when, where} = buildMeetingHeading(row)
   const lines = [row.committeeName, nth, when, where, t(row.state === 'draft' ? 'draft' : 'edition', {edition})]
   if (row.state === 'cancelled') lines.push(thai('meeting.cancelled'))
-  const mark = secrecyMark(itemsIn(pack))
+  const mark = highestSecrecyLabel(listIncludedPackItems(pack))
   return {
     id: 'cover',
     content: {
@@ -117,21 +117,21 @@ function coverOf(pack: Pack): Section {
  * Returns an item's label for the table of contents and the bookmarks. Those are not classified, so a secret item's
  * title is omitted.
  */
-function entryOf(each: PackItem): string {
+function contentsLabel(each: PackItem): string {
   const {item, number, leftOut} = each
   if (leftOut) return `${number} ${t('leftOut')}`
   return `${number} ${isSecret(each) ? t('secretItem') : item.title}`
 }
 
-function contentsOf({items}: Pack): Block[] {
+function buildTableOfContents({items}: Pack): Block[] {
   const entries = (each: PackItem): Block[] => {
     if (!isOnAgenda(each)) return [{style: 'entry', text: `${each.number} ${thai('agenda.state.withdrawn')}`}]
-    const enclosures = each.leftOut || isSecret(each) ? [] : entriesUnder(each)
-    return [{style: 'entry', text: entryOf(each), pageOf: each.item.id}, ...enclosures]
+    const enclosures = each.leftOut || isSecret(each) ? [] : enclosureEntries(each)
+    return [{style: 'entry', text: contentsLabel(each), pageOf: each.item.id}, ...enclosures]
   }
   return [
     {style: 'heading', text: t('contents')},
-    ...parts.flatMap((part): Block[] => {
+    ...agendaParts.flatMap((part): Block[] => {
       const own = items.filter(({item}) => item.part === Number(part))
       const heading = t('part', {part, name: thai(`agenda.part.${part}`)})
       const none: Block = {style: 'entry', text: t('none')}
@@ -150,20 +150,20 @@ const enclosureEntry = ({id, number, name, way, rendition}: PackEnclosure): Bloc
 
 const minutesTitle = ({document}: PackMinutes) => t('minutesOf', {nth: document.number})
 
-function entriesUnder({item, minutes, enclosures}: PackItem): Block[] {
+function enclosureEntries({item, minutes, enclosures}: PackItem): Block[] {
   const entries = enclosures.map(enclosureEntry)
   if (!minutes) return entries
   return [{style: 'subentry', text: minutesTitle(minutes), pageOf: minutesSectionId(item.id, 'head')}, ...entries]
 }
 
-const marksOf = (each: ItemForReader) =>
+const secrecyMarkAndStamp = (each: ItemForReader) =>
   isSecret(each) && !each.leftOut ? {mark: thai(`agenda.secrecy.${each.item.secrecy}`), stamp: each.item.id} : {}
 
 function itemSection(each: PackItem, footer: string): PackSection {
   const {item, number, leftOut, carried} = each
   const notes = carried?.notes ?? []
   const readable = notes.filter(({isWithheld}) => !isWithheld)
-  const enclosures = entriesUnder(each)
+  const enclosures = enclosureEntries(each)
   const hasMinutes = each.minutes || each.enclosures.some(({file}) => file.subject === meetingSubject)
   const part = (label: string, text: string | null): Block[] =>
     text
@@ -172,7 +172,7 @@ function itemSection(each: PackItem, footer: string): PackSection {
           {style: 'text', text},
         ]
       : []
-  const blocksWith = (shown: Carried['notes']): Block[] => [
+  const blocksWith = (shown: CarriedOverContent['notes']): Block[] => [
     note(t('part', {part: item.part, name: thai(`agenda.part.${item.part}`)})),
     {style: 'heading', text: `${number} ${item.title}`},
     ...(item.sourceSubject === meetingSubject && !hasMinutes ? [note(t('minutes'))] : []),
@@ -190,24 +190,24 @@ function itemSection(each: PackItem, footer: string): PackSection {
     ...(readable.length < notes.length && {instead: blocksWith(readable)}),
     isAbsent: leftOut !== null,
     ...(leftOut && {instead: [{style: 'text', text: t(leftOut, {number})}, note(t('numbersSkip'))]}),
-    bookmark: {title: entryOf(each), nested: false},
+    bookmark: {title: contentsLabel(each), nested: false},
     footer: `${t('item', {number})} · ${footer}`,
-    ...marksOf(each),
+    ...secrecyMarkAndStamp(each),
   }
 }
 
 function minutesSections(each: PackItem): PackSection[] {
   if (!each.minutes) return []
   const title = minutesTitle(each.minutes)
-  return minutesParts(each.minutes).map(({key, blocks, shown, restricted}, at) => ({
+  return splitMinutesIntoParts(each.minutes).map(({key, blocks, shown, restricted}, at) => ({
     id: minutesSectionId(each.item.id, key),
     content: {blocks},
     instead: each.leftOut ? [] : shown,
     isAbsent: Boolean(each.leftOut ?? restricted?.leftOut),
     ...(at === 0 && {bookmark: {title, nested: true}}),
     footer: `${each.number} ${title}`,
-    ...marksOf(each),
-    ...(restricted && marksOf(restricted)),
+    ...secrecyMarkAndStamp(each),
+    ...(restricted && secrecyMarkAndStamp(restricted)),
   }))
 }
 
@@ -228,6 +228,6 @@ function enclosureSection(
     ...(lost.has(file.id) && {instead: [note(`${number} ${name} (${t('way.broken')})`)]}),
     bookmark: {title: isSecret(each) ? number : `${number} ${name}`, nested: true},
     footer: `${number} ${name}`,
-    ...marksOf(each),
+    ...secrecyMarkAndStamp(each),
   }
 }

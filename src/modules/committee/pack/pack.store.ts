@@ -1,6 +1,6 @@
 import {cachedQuery, insertMany, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
-import {compareLabels, type Revision, sectionsAt} from './page-numbers.ts'
+import {comparePageLabels, type SectionRevision, sectionsAtEdition} from './page-numbers.ts'
 
 declare module '#core' {
   interface Database {
@@ -12,7 +12,7 @@ declare module '#core' {
  * A revision of a pack's section, with one row for each edition in which the section changed. Edition 0 is the latest
  * draft. `labels` holds page numbers separated by spaces.
  */
-type PackSectionTable = Omit<Revision, 'labels'> & {id: string; meetingId: string; labels: string}
+type PackSectionTable = Omit<SectionRevision, 'labels'> & {id: string; meetingId: string; labels: string}
 
 const sectionRows = cachedQuery((db, {meetingId}: {meetingId: string}) =>
   db
@@ -23,19 +23,19 @@ const sectionRows = cachedQuery((db, {meetingId}: {meetingId: string}) =>
     .orderBy('id'),
 )
 
-export async function revisionsOf(db: Reader, meetingId: string): Promise<Revision[]> {
+export async function listPackRevisions(db: Reader, meetingId: string): Promise<SectionRevision[]> {
   const rows = await sectionRows(db, {meetingId})
   return rows.map((row) => ({...row, labels: row.labels.split(' ').filter(Boolean)}))
 }
 
-export async function setRevisions(db: Writer, meetingId: string, history: readonly Revision[]): Promise<void> {
+export async function replacePackRevisions(db: Writer, meetingId: string, history: readonly SectionRevision[]): Promise<void> {
   await db.deleteFrom('packSection').where('meetingId', '=', meetingId).execute()
   const rows = history.map((each) => ({...each, id: newId(), meetingId, labels: each.labels.join(' ')}))
   await insertMany(db, 'packSection', rows)
 }
 
 /** Lists the editions of a pack whose pages were numbered, latest first. Only these editions can have been printed. */
-export async function editionsOf(db: Reader, meetingId: string): Promise<number[]> {
+export async function listPackEditions(db: Reader, meetingId: string): Promise<number[]> {
   const own = db.selectFrom('packSection').where('meetingId', '=', meetingId).where('edition', '>', 0)
   return (await own.select('edition').distinct().orderBy('edition', 'desc').execute()).map(({edition}) => edition)
 }
@@ -44,16 +44,16 @@ export async function editionsOf(db: Reader, meetingId: string): Promise<number[
  * Loads the printed page numbers, such as 5 and 5ก, keyed by the ID of an item or enclosure, or by `minutes-<item id>`.
  * A draft pack has none yet.
  */
-export async function pageLabelsOf(db: Reader, meetingId: string): Promise<Map<string, string[]>> {
-  const printed = [...sectionsAt(await revisionsOf(db, meetingId)).values()]
+export async function loadPackPageLabels(db: Reader, meetingId: string): Promise<Map<string, string[]>> {
+  const printed = [...sectionsAtEdition(await listPackRevisions(db, meetingId)).values()]
     .filter(({edition, labels}) => edition > 0 && labels.length > 0)
-    .sort((a, b) => compareLabels(a.labels[0], b.labels[0]))
+    .sort((a, b) => comparePageLabels(a.labels[0], b.labels[0]))
   const wholes = Map.groupBy(printed, ({sectionId}) => sectionId.replace(/\/.*/, ''))
   return new Map([...wholes].map(([id, parts]) => [id, parts.flatMap(({labels}) => labels)]))
 }
 
 /** Lists the meetings that are convened or in progress, for the committees to which the given records belong. */
-export function meetingsAffectedBy(db: Reader, ids: readonly string[]) {
+export function listMeetingsToRenumber(db: Reader, ids: readonly string[]) {
   const committees = db
     .selectFrom('meeting')
     .select('committeeId')

@@ -9,16 +9,16 @@ export const packFilePath = (meetingId: string): string => `${packPath(meetingId
 export const numberPackJob = 'committee.number-pack'
 
 /** The id of the meeting whose minutes this item is to confirm. */
-export const confirmedBy = ({sourceSubject, sourceId, state}: AgendaItemTable): string | null =>
+export const meetingIdToConfirm = ({sourceSubject, sourceId, state}: AgendaItemTable): string | null =>
   sourceSubject === meetingSubject && state !== 'withdrawn' ? sourceId : null
 
 /** Returns the section ID of one part of the minutes that an item confirms. The minutes can span several sections. */
 export const minutesSectionId = (itemId: string, part: string): string => `minutes-${itemId}/${part}`
 
 /** The size limit of a pack, which is built in memory. Enclosures that would exceed the limit are only listed. */
-export const packMegabytes = 100
+export const maxPackMegabytes = 100
 
 /** Formats page labels as a range, such as "42" or "42–44ก". Returns null while the pages have no numbers. */
-export function pageRange(labels: readonly string[] = []): string | null {
+export function formatPageRange(labels: readonly string[] = []): string | null {
   return labels.length > 1 ? `${labels[0]}–${labels.at(-1)}` : (labels[0] ?? null)
 }

@@ -3,36 +3,36 @@
 /** The Thai consonants that number inserted pages, without the obsolete ฃ and ฅ. */
 const letters = 'กขคฆงจฉชซฌญฎฏฐฑฒณดตถทธนบปผฝพฟภมยรลวศษสหฬอฮ'
 
-const lettersOf = (count: number): string =>
-  count === 0 ? '' : lettersOf(Math.floor((count - 1) / letters.length)) + letters.charAt((count - 1) % letters.length)
+const toLetterSuffix = (count: number): string =>
+  count === 0 ? '' : toLetterSuffix(Math.floor((count - 1) / letters.length)) + letters.charAt((count - 1) % letters.length)
 
 /** Parses a page label into numbers for comparison. For example, 5ข/1 becomes [5, 2, 1, 0]. */
-const levelsOf = (label: string): number[] =>
+const parsePageLabel = (label: string): number[] =>
   label.split('/').flatMap((part) => {
     const places = [...part.replace(/^\d+/, '')].map((letter) => letters.indexOf(letter) + 1)
     return [Number.parseInt(part, 10), places.reduce((sum, place) => sum * letters.length + place, 0)]
   })
 
-const labelOf = (levels: number[]): string =>
+const formatPageLabel = (levels: number[]): string =>
   levels
-    .map((level, at) => (at % 2 === 0 ? `/${level}` : lettersOf(level)))
+    .map((level, at) => (at % 2 === 0 ? `/${level}` : toLetterSuffix(level)))
     .join('')
     .slice(1)
 
-export function compareLabels(a = '0', b = '0'): number {
+export function comparePageLabels(a = '0', b = '0'): number {
   const byPage = Number.parseInt(a, 10) - Number.parseInt(b, 10)
   if (byPage) return byPage
-  const left = levelsOf(a)
-  const right = levelsOf(b)
+  const left = parsePageLabel(a)
+  const right = parsePageLabel(b)
   return left.map((level, at) => level - (right[at] ?? 0)).find(Boolean) ?? left.length - right.length
 }
 
 function labelBetween(before: string, after: string | undefined): string {
-  const levels = levelsOf(before)
-  for (let depth = 1; depth <= levelsOf(after ?? before).length + levels.length; depth += 1) {
+  const levels = parsePageLabel(before)
+  for (let depth = 1; depth <= parsePageLabel(after ?? before).length + levels.length; depth += 1) {
     const above = Array.from({length: depth}, (_, at) => levels[at] ?? 0)
-    const label = labelOf([...above, (levels[depth] ?? 0) + 1])
-    if (after === undefined || compareLabels(label, after) < 0) return label
+    const label = formatPageLabel([...above, (levels[depth] ?? 0) + 1])
+    if (after === undefined || comparePageLabels(label, after) < 0) return label
   }
   throw new Error(`Page ${after} does not follow page ${before}`)
 }
@@ -42,9 +42,9 @@ function labelBetween(before: string, after: string | undefined): string {
  * has ever had, and a section prints as many as it needs from the start. A new section follows its predecessor in
  * `pages`, and existing sections never move.
  */
-export function reserveLabels(reserved: ReadonlyMap<string, string[]>, pages: ReadonlyMap<string, number>) {
+export function reservePageLabels(reserved: ReadonlyMap<string, string[]>, pages: ReadonlyMap<string, number>) {
   const book = [...reserved].map(([id, labels]) => ({id, labels: [...labels]}))
-  book.sort((a, b) => compareLabels(a.labels[0], b.labels[0]))
+  book.sort((a, b) => comparePageLabels(a.labels[0], b.labels[0]))
   const isRemovedInsert = (section?: (typeof book)[number]) =>
     section && !pages.has(section.id) && /\D/.test(section.labels[0] ?? '')
   let at = -1
@@ -65,13 +65,13 @@ export function reserveLabels(reserved: ReadonlyMap<string, string[]>, pages: Re
 }
 
 /** The state of a pack's section from the given edition onwards. A removed section has no `labels`. */
-export type Revision = {sectionId: string; labels: string[]; fingerprint: string; edition: number}
+export type SectionRevision = {sectionId: string; labels: string[]; fingerprint: string; edition: number}
 
 /** Returns each section's revision as of an edition, by default the latest. `history` must be sorted oldest first. */
-export const sectionsAt = (history: readonly Revision[], edition = Number.POSITIVE_INFINITY) =>
+export const sectionsAtEdition = (history: readonly SectionRevision[], edition = Number.POSITIVE_INFINITY) =>
   new Map(history.filter((each) => each.edition <= edition).map((each) => [each.sectionId, each]))
 
-export function reservedIn(history: readonly Revision[]): Map<string, string[]> {
+export function collectReservedLabels(history: readonly SectionRevision[]): Map<string, string[]> {
   const longestLast = history.toSorted((a, b) => a.labels.length - b.labels.length)
   return new Map(longestLast.map(({sectionId, labels}) => [sectionId, labels]))
 }

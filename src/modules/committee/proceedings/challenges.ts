@@ -3,16 +3,16 @@
 import {field} from '#web'
 import type {RecusalTable} from '../tables.ts'
 
-type Recorded = {recusals: readonly RecusalTable[]}
+type RecordedRecusals = {recusals: readonly RecusalTable[]}
 
 export const challengeFieldNames = ['challenged', 'challengeGround', 'keepVotesFor'] as const
 
-export const recordedChallenges = ({recusals}: Recorded, itemId: string): RecusalTable[] =>
+export const recordedChallenges = ({recusals}: RecordedRecusals, itemId: string): RecusalTable[] =>
   recusals.filter((each) => each.itemId === itemId && each.kept === 1 && each.liftedAt === null)
 
-export const challengeRows = (recorded: Recorded, itemId: string) =>
+export const challengeRows = (recorded: RecordedRecusals, itemId: string) =>
   [...recordedChallenges(recorded, itemId), null].map((recusal, index) => ({key: `${itemId}-${index}`, recusal}))
 
 /** Returns the form field names of all challenge ballots of an item. */
-export const challengeNames = (recorded: Recorded, itemId: string): string[] =>
+export const itemChallengeFieldNames = (recorded: RecordedRecusals, itemId: string): string[] =>
   challengeRows(recorded, itemId).flatMap(({key}) => challengeFieldNames.map((name) => field.rowField(name, key)))

@@ -18,18 +18,18 @@ const draftSchema = z.object({
   version: z.number(),
   values: z.record(z.string(), z.union([z.string(), z.array(z.string())])),
 })
-export type Draft = z.infer<typeof draftSchema>
+export type ProceedingsDraft = z.infer<typeof draftSchema>
 
 type Owner = {meetingId: string; accountId: string}
 type FieldKey = Pick<Keys, 'field'>
 
-const purpose = 'proceedings_draft.values'
+const encryptionPurpose = 'proceedings_draft.values'
 
 /**
  * Loads and decrypts a user's draft. Returns null if there is no draft, or if its key was lost, as after a restore
  * without keys.
  */
-export async function readDraft(db: Reader, keys: FieldKey, owner: Owner): Promise<Draft | null> {
+export async function loadProceedingsDraft(db: Reader, keys: FieldKey, owner: Owner): Promise<ProceedingsDraft | null> {
   const row = await db
     .selectFrom('proceedingsDraft')
     .select('valuesSealed')
@@ -37,16 +37,16 @@ export async function readDraft(db: Reader, keys: FieldKey, owner: Owner): Promi
     .executeTakeFirst()
   if (!row) return null
   try {
-    return draftSchema.parse(readJson(unseal(keys, purpose, row.valuesSealed)))
+    return draftSchema.parse(readJson(unseal(keys, encryptionPurpose, row.valuesSealed)))
   } catch {
     return null
   }
 }
 
 /** Encrypts and stores a user's draft, replacing the previous one. The caller must have locked the meeting. */
-export async function saveDraft(db: Writer, keys: FieldKey, owner: Owner, draft: Draft): Promise<void> {
-  await deleteDrafts(db, owner)
-  const valuesSealed = seal(keys, purpose, JSON.stringify(draft))
+export async function saveProceedingsDraft(db: Writer, keys: FieldKey, owner: Owner, draft: ProceedingsDraft): Promise<void> {
+  await deleteProceedingsDrafts(db, owner)
+  const valuesSealed = seal(keys, encryptionPurpose, JSON.stringify(draft))
   await db
     .insertInto('proceedingsDraft')
     .values({id: newId(), ...owner, valuesSealed})
@@ -54,7 +54,7 @@ export async function saveDraft(db: Writer, keys: FieldKey, owner: Owner, draft:
 }
 
 /** Deletes one person's draft, or all drafts of a meeting. */
-export const deleteDrafts = (db: Writer, owner: Owner | Pick<Owner, 'meetingId'>) =>
+export const deleteProceedingsDrafts = (db: Writer, owner: Owner | Pick<Owner, 'meetingId'>) =>
   db
     .deleteFrom('proceedingsDraft')
     .where((where) => where.and(owner))

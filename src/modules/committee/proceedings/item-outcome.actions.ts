@@ -1,36 +1,36 @@
 // Records the outcome of one agenda item from the proceedings form. It calls the same actions as the live meeting page
 // and its corrections.
-import {type Deps, differs, type Tx} from '#core'
-import {idsOf} from '#lib'
-import {renewAbilities} from '#services/accounts'
+import {type Deps, hasChangedFields, type Tx} from '#core'
+import {pluckIds} from '#lib'
+import {invalidateAllAbilities} from '#services/accounts'
 import {noteLateEntry} from '#services/from-paper'
-import {withdraw} from '../agenda/agenda-item.actions.ts'
-import {items} from '../agenda/agenda-item.store.ts'
-import {carryOver} from '../agenda/carry-over.ts'
-import {recusals, recusalsOf} from '../agenda/recusal.store.ts'
-import {isOut, personOf} from '../agenda/recusal.ts'
-import {correctVote, requireUnused} from '../correction/correction.actions.ts'
+import {markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
+import {agendaItems} from '../agenda/agenda-item.store.ts'
+import {carryOverAgendaItems} from '../agenda/carry-over.ts'
+import {recusals, listItemRecusals} from '../agenda/recusal.store.ts'
+import {isRecusalActive, seatPersonId} from '../agenda/recusal.ts'
+import {correctVote, assertResolutionUnused} from '../correction/correction.actions.ts'
 import {replaceBallots} from '../correction/correction.store.ts'
 import {recountConflicts, recuseFromLaterItems} from '../correction/item-correction.actions.ts'
-import {carryBack} from '../correction/reopening.actions.ts'
-import {removeWithTasks} from '../from-paper/past-resolution.actions.ts'
-import {meetingAfter} from '../meeting/meeting.store.ts'
-import {confirmAsResolved} from '../minutes/minutes.actions.ts'
-import {checkedDecision, type Decision} from '../resolution/decision.ts'
-import {addResolution, letStay} from '../resolution/resolution.actions.ts'
-import {isUndecided} from '../room/sitting.ts'
+import {undoItemCarryOver} from '../correction/reopening.actions.ts'
+import {removeResolutionWithTasks} from '../from-paper/past-resolution.actions.ts'
+import {findNextMeeting} from '../meeting/meeting.store.ts'
+import {confirmMinutesByResolution} from '../minutes/minutes.actions.ts'
+import {buildVoteDecision, type VoteDecision} from '../resolution/decision.ts'
+import {addResolution, summarizeChallengeBallots} from '../resolution/resolution.actions.ts'
+import {isDeferredAtMeetingEnd} from '../room/sitting.ts'
 import type {ItemState, MeetingTable, ResolutionTable} from '../tables.ts'
 import {recordedChallenges} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
-import {hasResolution, isTakenUp, recordedOutcome} from './proceedings.ts'
-import {recordedRoom} from './recorded-values.ts'
-import type {StatedItem} from './stated-meeting.ts'
+import {hasResolution, wasItemConsidered, recordedOutcome} from './proceedings.ts'
+import {recordedItemAttendance} from './recorded-values.ts'
+import type {SubmittedItem} from './stated-meeting.ts'
 
 /**
  * The submitted changes to one item. `row` is the meeting with its submitted times, and `before` is what was recorded
  * until now.
  */
-type ItemChange = StatedItem & {
+type ItemChange = SubmittedItem & {
   row: MeetingTable
   before: Proceedings
   orderTaken: number | null
@@ -41,29 +41,29 @@ type ItemChange = StatedItem & {
  * Records or corrects an item's outcome, with its recusals, discussion and resolution.
  * @throws Refusal conflict: a letter, an order, a case or a later meeting depends on the recorded outcome
  */
-export async function recordItem(tx: Tx, deps: Deps, change: ItemChange): Promise<void> {
+export async function recordItemOutcome(tx: Tx, deps: Deps, change: ItemChange): Promise<void> {
   const {item, statement, row, before, reason} = change
   const {outcome} = statement
-  const state = stateAfter(change)
+  const state = stateForOutcome(change)
   const resolution = before.resolutions.find(({itemId}) => itemId === item.id)
   if (resolution && !hasResolution(outcome)) {
-    await requireUnused(tx.db, {item, resolution})
+    await assertResolutionUnused(tx.db, {item, resolution})
     await replaceBallots(tx.db, resolution.id, new Map())
-    await removeWithTasks(tx, resolution, reason)
+    await removeResolutionWithTasks(tx, resolution, reason)
   }
-  if (item.state === 'deferred' && state !== 'deferred') await carryBack(tx, item, before.seats, reason)
-  if (isTakenUp(outcome)) {
+  if (item.state === 'deferred' && state !== 'deferred') await undoItemCarryOver(tx, item, before.seats, reason)
+  if (wasItemConsidered(outcome)) {
     await recordRecusals(tx, change)
     await recordChallenges(tx, change)
   }
-  await recordCourse(tx, change, state)
+  await recordItemProgress(tx, change, state)
 
-  const updated = await items.locked(tx, item.id, null)
-  if (outcome === 'withdrawn') await withdraw(tx, updated, reason)
-  const next = state === 'deferred' && item.state !== 'deferred' && (await meetingAfter(tx.db, row))
-  if (next) await carryOver(tx, next, [updated])
+  const updated = await agendaItems.locked(tx, item.id, null)
+  if (outcome === 'withdrawn') await markAgendaItemWithdrawn(tx, updated, reason)
+  const next = state === 'deferred' && item.state !== 'deferred' && (await findNextMeeting(tx.db, row))
+  if (next) await carryOverAgendaItems(tx, next, [updated])
   if (!hasResolution(outcome)) return
-  const decision = checkedDecision(item, change.vote, idsOf(change.participants))
+  const decision = buildVoteDecision(item, change.vote, pluckIds(change.participants))
   if (resolution) await correctResolution(tx, {...change, item: updated}, resolution, decision)
   else await addFirstResolution(tx, deps, {...change, item: updated}, decision)
 }
@@ -72,53 +72,53 @@ export async function recordItem(tx: Tx, deps: Deps, change: ItemChange): Promis
  * Returns the item's status for the submitted outcome. A skipped announcement or confirmation of minutes stays waiting,
  * as it does when a live meeting ends.
  */
-function stateAfter({item, statement: {outcome}}: ItemChange): ItemState {
+function stateForOutcome({item, statement: {outcome}}: ItemChange): ItemState {
   if (hasResolution(outcome)) return 'decided'
   if (outcome === 'noted') return 'noted'
   if (outcome === 'withdrawn') return 'waiting'
-  return outcome === 'skipped' && !isUndecided({...item, state: 'waiting'}) ? 'waiting' : 'deferred'
+  return outcome === 'skipped' && !isDeferredAtMeetingEnd({...item, state: 'waiting'}) ? 'waiting' : 'deferred'
 }
 
 const eventVerbs: Partial<Record<ItemState, string>> = {noted: 'taken-note-of', deferred: 'deferred', decided: 'opened'}
 
 /** Stores the item's state, its place in the order, its absentees and its discussion. */
-async function recordCourse(tx: Tx, change: ItemChange, state: ItemState): Promise<void> {
+async function recordItemProgress(tx: Tx, change: ItemChange, state: ItemState): Promise<void> {
   const {item, statement, row, before, reason, absentees, presiderId, orderTaken} = change
   const {outcome, discussion} = statement
   const isCutOff = outcome === 'unfinished' || outcome === 'skipped'
-  const course = isTakenUp(outcome)
+  const course = wasItemConsidered(outcome)
     ? {openedAt: row.openedAt, orderTaken, absentees: JSON.stringify(absentees), presiderId}
     : {openedAt: null, orderTaken: null, absentees: null, presiderId: null}
   const closedAt = state === 'waiting' ? null : isCutOff ? row.endedAt : row.openedAt
   const changes = {...course, state, closedAt, discussion, ...(state !== 'decided' && {resolution: null})}
-  if (!differs(item, changes)) return
+  if (!hasChangedFields(item, changes)) return
 
   const namesOf = (ids: readonly string[]) =>
     before.seats.flatMap(({id, name, counts}) => (counts && ids.includes(id) ? name : [])).join(', ') || null
-  const was = {discussion: item.discussion, absentees: namesOf(recordedRoom(before, item).absentees)}
-  const is = {discussion, absentees: namesOf(isTakenUp(outcome) ? absentees : [])}
+  const was = {discussion: item.discussion, absentees: namesOf(recordedItemAttendance(before, item).absentees)}
+  const is = {discussion, absentees: namesOf(wasItemConsidered(outcome) ? absentees : [])}
   const changed = (['discussion', 'absentees'] as const).filter((name) => was[name] !== is[name])
   const pick = (values: typeof was) => Object.fromEntries(changed.map((name) => [name, values[name]]))
   const isSameOutcome =
     state === item.state && (state !== 'deferred' || outcome === recordedOutcome(item, undefined, before.row))
   const isSameOrder = !item.orderTaken || item.orderTaken === course.orderTaken
-  const current = await items.locked(tx, item.id, null)
+  const current = await agendaItems.locked(tx, item.id, null)
   // An item whose times merely follow the meeting's corrected hours gets no event of its own.
-  if (isSameOutcome && isSameOrder && changed.length === 0) await items.update(tx, current, changes)
+  if (isSameOutcome && isSameOrder && changed.length === 0) await agendaItems.update(tx, current, changes)
   else {
     const verb = isSameOutcome ? 'changed' : (eventVerbs[state] ?? 'reopened')
-    await items.change(tx, current, changes, verb, {before: pick(was), after: pick(is), ...(reason && {reason})})
+    await agendaItems.change(tx, current, changes, verb, {before: pick(was), after: pick(is), ...(reason && {reason})})
   }
 }
 
 async function recordRecusals(tx: Tx, {item, recused, participants, before, reason}: ItemChange): Promise<void> {
-  const recorded = before.recusals.filter((each) => each.itemId === item.id && isOut(each))
+  const recorded = before.recusals.filter((each) => each.itemId === item.id && isRecusalActive(each))
   const named = (name: string) => ({unitId: item.unitId, after: {name}, ...(reason && {reason})})
   let hasChanged = false
   for (const {seat, ground} of recused) {
     const recusal = recorded.find(({memberId}) => memberId === seat.id)
     if (recusal?.ground === ground) continue
-    const declared = {itemId: item.id, memberId: seat.id, personId: personOf(seat), way: 'declared', kept: 0} as const
+    const declared = {itemId: item.id, memberId: seat.id, personId: seatPersonId(seat), way: 'declared', kept: 0} as const
     if (recusal) await recusals.change(tx, recusal, {ground}, 'recused', named(seat.name))
     else await recusals.add(tx, {...declared, ground}, 'recused', named(seat.name))
     hasChanged = true
@@ -133,7 +133,7 @@ async function recordRecusals(tx: Tx, {item, recused, participants, before, reas
     }
   if (!hasChanged) return
   await recuseFromLaterItems(tx, item)
-  await renewAbilities(tx)
+  await invalidateAllAbilities(tx)
 }
 
 /** Stores the secret ballots that let challenged members stay. A corrected ballot replaces the recorded one. */
@@ -148,17 +148,17 @@ async function recordChallenges(tx: Tx, {item, challenges, before, reason}: Item
       await recusals.remove(tx, recusal, 'recusal-lifted', named(recusal.memberId))
   for (const {seat, challengeGround: ground, keepVotesFor, unchallenged, recorded} of challenges) {
     if (recorded || !seat || ground === null) continue
-    const member = {itemId: item.id, memberId: seat.id, personId: personOf(seat)}
+    const member = {itemId: item.id, memberId: seat.id, personId: seatPersonId(seat)}
     const ballot = {way: 'challenged', ground, keepVotesFor, keepVotesOf: unchallenged, kept: 1} as const
     await recusals.add(tx, {...member, ...ballot}, 'kept-after-challenge', named(seat.id))
   }
 }
 
-async function addFirstResolution(tx: Tx, deps: Deps, {row, room, item, statement}: ItemChange, decision: Decision) {
-  const subjectId = await addResolution(tx, {row, room, item, recusals: await recusalsOf(tx.db, [item.id])}, decision)
-  await items.update(tx, item, {resolution: decision.wording.text})
+async function addFirstResolution(tx: Tx, deps: Deps, {row, room, item, statement}: ItemChange, decision: VoteDecision) {
+  const subjectId = await addResolution(tx, {row, room, item, recusals: await listItemRecusals(tx.db, [item.id])}, decision)
+  await agendaItems.update(tx, item, {resolution: decision.wording.text})
   await noteLateEntry(tx, deps, 'resolution-taken', {subjectId, unitId: row.unitId}, row.heldOn)
-  await confirmAsResolved(tx, deps, {
+  await confirmMinutesByResolution(tx, deps, {
     meetingId: row.id,
     itemId: item.id,
     corrected: statement.corrected,
@@ -166,20 +166,20 @@ async function addFirstResolution(tx: Tx, deps: Deps, {row, room, item, statemen
   })
 }
 
-async function correctResolution(tx: Tx, change: ItemChange, resolution: ResolutionTable, decision: Decision) {
+async function correctResolution(tx: Tx, change: ItemChange, resolution: ResolutionTable, decision: VoteDecision) {
   const {row, room, item, vote, quorum, participants, before, reason} = change
   const {way, tally, wording, choices} = decision
   const counts = {votesFor: tally.for, votesAgainst: tally.against, abstained: tally.abstained, casting: tally.casting}
   const ballots = before.ballots.filter(({resolutionId}) => resolutionId === resolution.id)
   const hasOtherVoters = ballots.some(
     ({memberId, choice}) =>
-      !idsOf(participants).includes(memberId) || (way === 'by-name' && choices.get(memberId) !== choice),
+      !pluckIds(participants).includes(memberId) || (way === 'by-name' && choices.get(memberId) !== choice),
   )
-  const stayed = letStay(await recusalsOf(tx.db, [item.id]), idsOf(participants))
+  const stayed = summarizeChallengeBallots(await listItemRecusals(tx.db, [item.id]), pluckIds(participants))
   if (
     hasOtherVoters ||
-    differs(resolution, stayed) ||
-    differs(resolution, {way, ...wording, ...counts, present: quorum.present, entitled: quorum.entitled})
+    hasChangedFields(resolution, stayed) ||
+    hasChangedFields(resolution, {way, ...wording, ...counts, present: quorum.present, entitled: quorum.entitled})
   )
     await correctVote(tx, row.id, item.id, {...vote, ...wording, reason, version: item.version})
   await recountConflicts(tx, room, item, reason)

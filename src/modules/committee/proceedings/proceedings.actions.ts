@@ -1,27 +1,27 @@
 // Records the proceedings of a meeting in one transaction, and drafts its minutes.
-import {type Deps, differs, type Tx} from '#core'
+import {type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, invalid, orNotFound, type Problem} from '#lib'
-import {allItems, items} from '../agenda/agenda-item.store.ts'
-import {confirmLater} from '../agenda/confirmation-item.ts'
-import {recusalsOf} from '../agenda/recusal.store.ts'
-import {replaceStays} from '../correction/correction.store.ts'
-import {electronicColumns} from '../meeting/meeting.actions.ts'
-import {meetings, replies, visibleMeeting} from '../meeting/meeting.store.ts'
-import {isRealTime} from '../meeting/meeting.ts'
+import {listAllAgendaItems, agendaItems} from '../agenda/agenda-item.store.ts'
+import {addConfirmationsToUpcomingMeetings} from '../agenda/confirmation-item.ts'
+import {listItemRecusals} from '../agenda/recusal.store.ts'
+import {replaceAttendance} from '../correction/correction.store.ts'
+import {electronicMeetingColumns} from '../meeting/meeting.actions.ts'
+import {meetings, meetingReplies, visibleMeeting} from '../meeting/meeting.store.ts'
+import {isActualEventTime} from '../meeting/meeting.ts'
 import {replyToNotice} from '../meeting/notice.actions.ts'
-import {noteAddedPart} from '../minutes/completion.actions.ts'
+import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
 import {beginMinutes, editMinutes} from '../minutes/minutes.actions.ts'
 import {minutesOfMeeting} from '../minutes/minutes.store.ts'
-import {putOffRest, refused} from '../room/room.actions.ts'
+import {deferUndecidedItems, conflictWithValues} from '../room/room.actions.ts'
 import type {AttendanceTable} from '../tables.ts'
-import {deleteDrafts} from './draft.store.ts'
-import {recordItem} from './item-outcome.actions.ts'
+import {deleteProceedingsDrafts} from './draft.store.ts'
+import {recordItemOutcome} from './item-outcome.actions.ts'
 import type {MeetingStatement, MemberStatement, ProceedingsInput} from './proceedings.fields.ts'
 import {type Proceedings, readProceedings} from './proceedings.store.ts'
-import {hasProceedings} from './proceedings.ts'
-import {orderNumbers, proceedingsVersion, recordedRoom} from './recorded-values.ts'
-import {type StatedMeeting, statedMeeting} from './stated-meeting.ts'
-import {problemsOfItem} from './validation.ts'
+import {canRecordProceedings} from './proceedings.ts'
+import {discussionOrderNumbers, proceedingsVersion, recordedItemAttendance} from './recorded-values.ts'
+import {type SubmittedMeeting, interpretProceedingsForm} from './stated-meeting.ts'
+import {toItemFieldProblems} from './validation.ts'
 
 /**
  * Checks that the meeting's proceedings can be recorded or corrected now.
@@ -29,8 +29,8 @@ import {problemsOfItem} from './validation.ts'
  */
 export function requireOpenProceedings({row, minutes, isSecretary}: Proceedings, today: string): void {
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
-  if (row.state === 'called' && row.heldOn > today) throw refused('meeting.problem.notToday', {day: row.heldOn})
-  if (!hasProceedings(row, today))
+  if (row.state === 'called' && row.heldOn > today) throw conflictWithValues('meeting.problem.notToday', {day: row.heldOn})
+  if (!canRecordProceedings(row, today))
     throw conflict(row.state === 'ended' ? 'pastMeeting.problem.onPaper' : 'correction.problem.meetingFirst')
   if (minutes?.state === 'confirmed') throw conflict('minutes.problem.confirmed')
   if (!isSecretary && row.state !== 'ended') throw conflict('proceedings.problem.secretaryFirst')
@@ -60,34 +60,34 @@ export async function recordProceedings(
 ) {
   const before = await lockProceedings(tx, meetingId)
   if (version !== proceedingsVersion(before)) throw conflict('refusal.changed')
-  const stated = statedMeeting(before, input)
+  const stated = interpretProceedingsForm(before, input)
   const {meeting, hasFailed, hours} = stated
   const reason = input.reason ?? undefined
   if (meeting) {
-    await keepOtherItems(tx, before, stated)
+    await freezeHiddenItemAttendance(tx, before, stated)
     await recordMeeting(tx, before, stated, meeting, reason)
   } else meetings.tell(tx, before.row, 'record-corrected', reason ? {reason} : {})
 
   const row = await meetings.locked(tx, meetingId, null)
-  const order = orderNumbers(before)
+  const order = discussionOrderNumbers(before)
   const problems: Problem[] = []
   for (const each of stated.items) {
     const orderTaken = each.statement.order ?? order.get(each.item.id) ?? null
-    await recordItem(tx, deps, {...each, row, before, orderTaken, reason}).catch((error: unknown) => {
-      problems.push(...problemsOfItem(each.item.id, error))
+    await recordItemOutcome(tx, deps, {...each, row, before, orderTaken, reason}).catch((error: unknown) => {
+      problems.push(...toItemFieldProblems(each.item.id, error))
     })
   }
   if (problems.length > 0) throw invalid(problems)
 
   if (before.row.state !== 'ended') {
-    await putOffRest(tx, row, hours.endedAt)
-    if (!hasFailed) await confirmLater(tx, row)
+    await deferUndecidedItems(tx, row, hours.endedAt)
+    if (!hasFailed) await addConfirmationsToUpcomingMeetings(tx, row)
   }
   if (meeting && !hasFailed) {
     await recordAbsences(tx, before, input.members)
     await draftMinutes(tx, before, meeting)
   }
-  await deleteDrafts(tx.db, {meetingId, accountId: tx.actor.accountId ?? ''})
+  await deleteProceedingsDrafts(tx.db, {meetingId, accountId: tx.actor.accountId ?? ''})
   return hasFailed
 }
 
@@ -95,18 +95,18 @@ export async function recordProceedings(
  * Stores explicitly who took part in the items that the secretary may not see. Until now that may have been derived
  * from arrival and departure times, which are about to be replaced.
  */
-async function keepOtherItems(tx: Tx, before: Proceedings, {hours}: StatedMeeting): Promise<void> {
-  const all = await allItems(tx.db, before.row.id)
-  const order = orderNumbers({row: before.row, items: all})
+async function freezeHiddenItemAttendance(tx: Tx, before: Proceedings, {hours}: SubmittedMeeting): Promise<void> {
+  const all = await listAllAgendaItems(tx.db, before.row.id)
+  const order = discussionOrderNumbers({row: before.row, items: all})
   for (const item of all) {
     if (before.editable.some(({id}) => id === item.id) || (item.openedAt ?? item.closedAt) === null) continue
     const isCutOff = item.closedAt === null || (item.state === 'deferred' && item.closedAt === before.row.endedAt)
     const closedAt = isCutOff ? hours.endedAt : hours.openedAt
-    if (item.openedAt === null) await items.update(tx, item, {closedAt: hours.endedAt})
+    if (item.openedAt === null) await agendaItems.update(tx, item, {closedAt: hours.endedAt})
     else {
-      const {absentees, presiderId} = recordedRoom({...before, recusals: await recusalsOf(tx.db, [item.id])}, item)
+      const {absentees, presiderId} = recordedItemAttendance({...before, recusals: await listItemRecusals(tx.db, [item.id])}, item)
       const stated = {orderTaken: order.get(item.id) ?? null, absentees: JSON.stringify(absentees), presiderId}
-      await items.update(tx, item, {...stated, openedAt: hours.openedAt, closedAt})
+      await agendaItems.update(tx, item, {...stated, openedAt: hours.openedAt, closedAt})
     }
   }
 }
@@ -114,14 +114,14 @@ async function keepOtherItems(tx: Tx, before: Proceedings, {hours}: StatedMeetin
 async function recordMeeting(
   tx: Tx,
   before: Proceedings,
-  stated: StatedMeeting,
+  stated: SubmittedMeeting,
   meeting: MeetingStatement,
   reason?: string,
 ) {
   const {row, seats} = before
   const {hours, room, quorum, presiderId, hasFailed} = stated
-  await replaceStays(tx.db, row.id, room.stays)
-  const place = {place: meeting.place, ...electronicColumns({...meeting, link: row.link ?? null})}
+  await replaceAttendance(tx.db, row.id, room.stays)
+  const place = {place: meeting.place, ...electronicMeetingColumns({...meeting, link: row.link ?? null})}
   const course = hasFailed
     ? ({state: 'failed', endedAt: hours.endedAt} as const)
     : ({state: 'ended', ...hours, hours: null, members: quorum.entitled, present: quorum.present, presiderId} as const)
@@ -142,21 +142,21 @@ async function recordAbsences(tx: Tx, before: Proceedings, members: readonly Mem
   const {row, seats} = before
   for (const {key: memberId, attendance, absence} of members) {
     const reply = before.replies.find((each) => each.memberId === memberId)
-    if (attendance !== 'absent' || !differs({reason: reply?.reason ?? null}, {reason: absence})) continue
+    if (attendance !== 'absent' || !hasChangedFields({reason: reply?.reason ?? null}, {reason: absence})) continue
     if (absence !== null)
       await replyToNotice(tx, row.id, memberId, {answer: 'cannot', reason: absence, substitute: null})
     else if (reply) {
       const after = {name: seats.find(({id}) => id === memberId)?.name ?? ''}
-      await replies.change(tx, reply, {reason: null}, 'answered', {unitId: row.unitId, after})
+      await meetingReplies.change(tx, reply, {reason: null}, 'answered', {unitId: row.unitId, after})
     }
   }
 }
 
 async function draftMinutes(tx: Tx, {row, minutes: earlier}: Proceedings, {guests, takenBy}: MeetingStatement) {
   if (!earlier) await beginMinutes(tx, row.id)
-  else if (!isRealTime(row, row.endedAt)) await noteAddedPart(tx, row.id)
+  else if (!isActualEventTime(row, row.endedAt)) await proposeMinutesCompletionDate(tx, row.id)
   const minutes = orNotFound(await minutesOfMeeting(tx.db, row.id))
   const {opening, closing, checkedBy, version} = minutes
-  if (differs(minutes, {guests, takenBy}))
+  if (hasChangedFields(minutes, {guests, takenBy}))
     await editMinutes(tx, row.id, {guests, takenBy, opening, closing, checkedBy, version})
 }

@@ -1,18 +1,18 @@
 // The fields of the form on which a meeting's proceedings are recorded.
 import type {Translate} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {field, type Input} from '#web'
 import {choices, optionalChoice, optionalText} from '#web/fields'
 import {meetingFields} from '../meeting/meeting.fields.ts'
-import {hour, optionalHour} from '../meeting/meeting.ts'
+import {clockTimeSchema, optionalClockTimeSchema} from '../meeting/meeting.ts'
 import {seatOptions} from '../meeting/meeting-reading.ts'
-import {grounds} from '../meeting/procedure.ts'
+import {recusalGrounds} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {discussionFields, minutesFields} from '../minutes/minutes.actions.ts'
-import {countFields, insteadField, voteFields} from '../resolution/resolution.fields.ts'
+import {voteCountFields, alternativeDecisionField, voteFields} from '../resolution/resolution.fields.ts'
 import {challengeRows} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
-import {attendanceKinds, outcomes} from './proceedings.ts'
+import {attendanceKinds, itemOutcomes} from './proceedings.ts'
 
 const label = (name: string) => `proceedings.field.${name}`
 const help = (name: string) => `proceedings.help.${name}`
@@ -22,15 +22,15 @@ const hourWidget = (name: string) => ({kind: 'text', label: label(name), width: 
 const presiderField = (members: readonly Seat[], name: string) =>
   field.custom(
     {kind: 'select', label: label(name), blank: label(`${name}Usual`), optional: true, options: seatOptions(members)},
-    optionalChoice(idsOf(members)),
+    optionalChoice(pluckIds(members)),
   )
 
 const voterField = (members: readonly Seat[], name: string) =>
-  field.custom({kind: 'checkboxes', label: label(name), options: seatOptions(members)}, choices(idsOf(members)))
+  field.custom({kind: 'checkboxes', label: label(name), options: seatOptions(members)}, choices(pluckIds(members)))
 
 const meetingPart = (members: readonly Seat[]) => ({
-  opened: field.custom(hourWidget('opened'), hour),
-  ended: field.custom(hourWidget('ended'), hour),
+  opened: field.custom(hourWidget('opened'), clockTimeSchema),
+  ended: field.custom(hourWidget('ended'), clockTimeSchema),
   place: field.text(240, {label: 'meeting.field.place', optional: true}),
   electronic: field.checkbox({label: 'meeting.field.electronic'}),
   controls: field.custom(
@@ -46,14 +46,14 @@ const memberPart = (name: string) => ({
   attendance: field.radios(attendanceKinds, 'proceedings.attendance', {label: label('member'), values: {name}}),
   absence: field.text(2000, {label: label('absence'), neededWhen: help('absence'), optional: true}),
   substitute: field.text(240, {label: 'meeting.field.substitute', optional: true}),
-  arrived: field.custom({...hourWidget('arrived'), optional: true}, optionalHour),
-  left: field.custom({...hourWidget('left'), optional: true}, optionalHour),
+  arrived: field.custom({...hourWidget('arrived'), optional: true}, optionalClockTimeSchema),
+  left: field.custom({...hourWidget('left'), optional: true}, optionalClockTimeSchema),
 })
 
 const countedMethods = ['show', 'by-name', 'secret'] as const
 
 const itemPart = (members: readonly Seat[]) => ({
-  outcome: field.radios(outcomes, 'proceedings.outcome', {label: label('outcome')}),
+  outcome: field.radios(itemOutcomes, 'proceedings.outcome', {label: label('outcome')}),
   discussion: field.custom(
     {...discussionFields.discussion.widget, label: 'room.notes', rows: 3},
     discussionFields.discussion.schema,
@@ -68,18 +68,18 @@ const itemPart = (members: readonly Seat[]) => ({
     {...field.radios(countedMethods, 'resolution.way').widget, label: 'resolution.field.way'},
     optionalChoice(countedMethods),
   ),
-  for: countFields.for,
-  against: countFields.against,
+  for: voteCountFields.for,
+  against: voteCountFields.against,
   opponents: voterField(members, 'opponents'),
   abstainers: voterField(members, 'abstainers'),
-  casting: field.custom({...countFields.casting.widget, label: 'resolution.field.casting'}, countFields.casting.schema),
-  instead: field.custom({...insteadField.widget, label: 'resolution.field.instead'}, insteadField.schema),
+  casting: field.custom({...voteCountFields.casting.widget, label: 'resolution.field.casting'}, voteCountFields.casting.schema),
+  instead: field.custom({...alternativeDecisionField.widget, label: 'resolution.field.instead'}, alternativeDecisionField.schema),
   order: field.integer(1, 999, {label: 'agenda.field.orderTaken', help: help('order'), optional: true}),
   presider: presiderField(members, 'itemPresider'),
 })
 
 /** The reasons why an attending member took no part in an item: out of the room, or one of the grounds for recusal. */
-const reasonsAway = ['out', ...grounds] as const
+const reasonsAway = ['out', ...recusalGrounds] as const
 
 const awayPart = (name: string) => ({
   away: field.custom(
@@ -110,19 +110,19 @@ const challengePart = (members: readonly Seat[]) => ({
       optional: true,
       options: seatOptions(members),
     },
-    optionalChoice(idsOf(members)),
+    optionalChoice(pluckIds(members)),
   ),
-  challengeGround: field.select(grounds, 'meeting.ground', {label: label('challengeGround'), optional: true}),
+  challengeGround: field.select(recusalGrounds, 'meeting.ground', {label: label('challengeGround'), optional: true}),
   keepVotesFor: field.integer(0, 200, {label: 'room.recuse.keepVotesFor', help: help('keepVotesFor'), optional: true}),
 })
 
-export const awayKey = (itemId: string, memberId: string): string => `${itemId}-${memberId}`
+export const itemAbsenceKey = (itemId: string, memberId: string): string => `${itemId}-${memberId}`
 
 /**
  * Builds the form's rows for the given seats and items. A chair who records only individual items gets no rows for the
  * meeting or its attendance.
  */
-function rowsFor({
+function buildFormRows({
   seats,
   editable,
   isSecretary,
@@ -138,10 +138,10 @@ function rowsFor({
       nameOf: (name) => name,
       fieldsOf: () => meetingPart(members),
     }),
-    members: field.rows({keys: isSecretary ? idsOf(seats) : [], fieldsOf: (key) => memberPart(nameOf(key))}),
-    items: field.rows({keys: idsOf(editable), fieldsOf: () => itemFields}),
+    members: field.rows({keys: isSecretary ? pluckIds(seats) : [], fieldsOf: (key) => memberPart(nameOf(key))}),
+    items: field.rows({keys: pluckIds(editable), fieldsOf: () => itemFields}),
     away: field.rows({
-      keys: editable.flatMap((item) => members.map(({id}) => awayKey(item.id, id))),
+      keys: editable.flatMap((item) => members.map(({id}) => itemAbsenceKey(item.id, id))),
       fieldsOf: (key) => awayPart(nameOf(key)),
     }),
     challenges: field.rows({
@@ -154,7 +154,7 @@ function rowsFor({
 const reason = field.textarea(2000, {label: 'correction.reason', help: help('reason'), rows: 2})
 
 export const proceedingsFields = {
-  ...rowsFor({seats: [], editable: [], isSecretary: false, recusals: []}),
+  ...buildFormRows({seats: [], editable: [], isSecretary: false, recusals: []}),
   reason: field.omissible(reason),
 }
 
@@ -167,7 +167,7 @@ export type ItemStatement = ProceedingsInput['items'][number]
  * Builds the fields of the proceedings form for one meeting. A reason for the correction is required once the minutes
  * were sent to the members.
  */
-export const fieldsFor = (proceedings: Proceedings) => ({
-  ...rowsFor(proceedings),
+export const buildProceedingsFields = (proceedings: Proceedings) => ({
+  ...buildFormRows(proceedings),
   reason: proceedings.minutes?.state === 'sent' ? reason : null,
 })

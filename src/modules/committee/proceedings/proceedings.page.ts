@@ -2,31 +2,31 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {callout, type FormModel, field} from '#web'
-import {itemPath} from '../agenda/agenda-item.ts'
+import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {meetingPath} from '../meeting/meeting.ts'
 import {decidesPenalty} from '../resolution/penalty.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {challengeFieldNames, challengeRows} from './challenges.ts'
-import {awayKey} from './proceedings.fields.ts'
+import {itemAbsenceKey} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
-import type {Values} from './recorded-values.ts'
+import type {ProceedingsFormValues} from './recorded-values.ts'
 
 type FieldModel = FormModel['list'][number]
 
 /** The names of an item's long text fields. The browser omits an unchanged field from the request, to keep the request small. */
-export const longTexts = ['discussion', 'text'] as const
+export const longTextFieldNames = ['discussion', 'text'] as const
 
-const rowOf = <const Name extends string>({fields}: FormModel, key: string, names: readonly Name[]) =>
+const pickRowFields = <const Name extends string>({fields}: FormModel, key: string, names: readonly Name[]) =>
   Object.fromEntries(names.map((name) => [name, fields[field.rowField(name, key)] ?? null])) as Record<
     Name,
     FieldModel | null
   >
 
-const isUsed = (each: FieldModel | null | undefined) => Boolean(each?.value || each?.error)
+const hasValueOrError = (each: FieldModel | null | undefined) => Boolean(each?.value || each?.error)
 
-function memberOf({allowsSubstitutes}: Proceedings, form: FormModel, seat: Proceedings['seats'][number], t: Translate) {
-  const row = rowOf(form, seat.id, ['attendance', 'absence', 'substitute', 'arrived', 'left'])
+function buildMemberRow({allowsSubstitutes}: Proceedings, form: FormModel, seat: Proceedings['seats'][number], t: Translate) {
+  const row = pickRowFields(form, seat.id, ['attendance', 'absence', 'substitute', 'arrived', 'left'])
   return {
     ...row,
     attendance: row.attendance && {
@@ -35,19 +35,19 @@ function memberOf({allowsSubstitutes}: Proceedings, form: FormModel, seat: Proce
     },
     absence: seat.counts ? row.absence : null,
     substitute: allowsSubstitutes ? row.substitute : null,
-    isUnfolded: [row.substitute, row.arrived, row.left].some(isUsed),
+    isUnfolded: [row.substitute, row.arrived, row.left].some(hasValueOrError),
   }
 }
 
-function itemOf(proceedings: Proceedings, form: FormModel, item: AgendaItemTable, values: Values) {
+function buildItemRow(proceedings: Proceedings, form: FormModel, item: AgendaItemTable, values: ProceedingsFormValues) {
   const {seats, numbers, resolutions, awaitingConfirmation} = proceedings
-  const row = rowOf(form, item.id, [
-    ...longTexts,
+  const row = pickRowFields(form, item.id, [
+    ...longTextFieldNames,
     ...(['outcome', 'penalty', 'corrected', 'way', 'for', 'against', 'opponents', 'abstainers'] as const),
     ...(['casting', 'instead', 'order', 'presider'] as const),
   ])
-  const away = seats.flatMap(({id}) => rowOf(form, awayKey(item.id, id), ['away']).away ?? [])
-  const challenges = challengeRows(proceedings, item.id).map(({key}) => rowOf(form, key, challengeFieldNames))
+  const away = seats.flatMap(({id}) => pickRowFields(form, itemAbsenceKey(item.id, id), ['away']).away ?? [])
+  const challenges = challengeRows(proceedings, item.id).map(({key}) => pickRowFields(form, key, challengeFieldNames))
   const isDecided = resolutions.some(({itemId}) => itemId === item.id)
   const isRecorded = (text: FieldModel | null) =>
     text !== null && text.value.replaceAll('\r\n', '\n') === values[text.name]
@@ -56,7 +56,7 @@ function itemOf(proceedings: Proceedings, form: FormModel, item: AgendaItemTable
     anchor: `item-${item.id}`,
     place: numbers.get(item.id) ?? '',
     title: item.title,
-    href: itemPath(item),
+    href: agendaItemPath(item),
     penalty: decidesPenalty(item) ? row.penalty : null,
     corrected: !isDecided && awaitingConfirmation.includes(item.sourceId ?? '') ? row.corrected : null,
     // The lists of recusal grounds need no search box, and one for each member at each item would slow the page.
@@ -66,9 +66,9 @@ function itemOf(proceedings: Proceedings, form: FormModel, item: AgendaItemTable
       challenged: each.challenged && {...each.challenged, searchable: false},
       challengeGround: each.challengeGround && {...each.challengeGround, searchable: false},
     })),
-    hasChallenge: challenges.some((each) => Object.values(each).some(isUsed)),
-    isUnfolded: [...away, row.presider].some(isUsed),
-    unchangedTexts: longTexts.flatMap((name) => (isRecorded(row[name]) ? field.rowField(name, item.id) : [])).join(' '),
+    hasChallenge: challenges.some((each) => Object.values(each).some(hasValueOrError)),
+    isUnfolded: [...away, row.presider].some(hasValueOrError),
+    unchangedTexts: longTextFieldNames.flatMap((name) => (isRecorded(row[name]) ? field.rowField(name, item.id) : [])).join(' '),
   }
 }
 
@@ -76,34 +76,34 @@ function itemOf(proceedings: Proceedings, form: FormModel, item: AgendaItemTable
  * Returns the item number or member name to which a field belongs. Lists of errors and conflicts add it, because every
  * row has the same labels.
  */
-export function rowLabelOf({editable, numbers, seats}: Proceedings, fieldName: string): string | undefined {
+export function proceedingsRowLabel({editable, numbers, seats}: Proceedings, fieldName: string): string | undefined {
   const item = editable.find(({id}) => fieldName.includes(id))
   if (item) return numbers.get(item.id)
   return fieldName.includes('attendance') ? undefined : seats.find(({id}) => fieldName.includes(id))?.name
 }
 
-function summaryOf(proceedings: Proceedings, form: FormModel, problems: readonly Problem[]) {
+function buildErrorSummary(proceedings: Proceedings, form: FormModel, problems: readonly Problem[]) {
   if (problems.length === 0 || !form.summary) return form.summary
   const items = form.summary.items.map(({href, text}) => ({
     href,
-    text: [rowLabelOf(proceedings, href ?? ''), text].filter(Boolean).join(' '),
+    text: [proceedingsRowLabel(proceedings, href ?? ''), text].filter(Boolean).join(' '),
   }))
   return {...form.summary, items}
 }
 
-type Shown = {form: FormModel; problems: readonly Problem[]; values: Values; hasDraft: boolean}
+type ProceedingsFormState = {form: FormModel; problems: readonly Problem[]; values: ProceedingsFormValues; hasDraft: boolean}
 
-export function proceedingsPage(proceedings: Proceedings, {form, problems, values, hasDraft}: Shown, t: Translate) {
+export function proceedingsPage(proceedings: Proceedings, {form, problems, values, hasDraft}: ProceedingsFormState, t: Translate) {
   const {row, seats, editable, withheld, isSecretary} = proceedings
   const path = proceedingsPath(row.id)
   const withheldNumbers = withheld.map(({number}) => number).join(', ')
   return {
-    form: {...form, summary: summaryOf(proceedings, form, problems)},
+    form: {...form, summary: buildErrorSummary(proceedings, form, problems)},
     baseline: form.baseline,
     isSecretary,
     needsReason: 'reason' in form.fields,
-    members: isSecretary ? seats.map((seat) => memberOf(proceedings, form, seat, t)) : [],
-    items: editable.map((item) => itemOf(proceedings, form, item, values)),
+    members: isSecretary ? seats.map((seat) => buildMemberRow(proceedings, form, seat, t)) : [],
+    items: editable.map((item) => buildItemRow(proceedings, form, item, values)),
     notices: [
       ...(row.state === 'open' ? [callout('attention', null, t('proceedings.endsMeeting'))] : []),
       ...(isSecretary && withheldNumbers

@@ -1,42 +1,42 @@
 import type {Deps} from '#core'
 import {type Ctx, field, formGroup, isSameValue, omitFromBaseline, type Routes, readBaseline, translatorFor} from '#web'
 import {meetingPath} from '../meeting/meeting.ts'
-import {editableMeetingOf, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {requireEditableMeeting, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {minutesPath} from '../minutes/minutes.ts'
-import {challengeNames} from './challenges.ts'
-import {deleteDrafts, readDraft, saveDraft} from './draft.store.ts'
+import {itemChallengeFieldNames} from './challenges.ts'
+import {deleteProceedingsDrafts, loadProceedingsDraft, saveProceedingsDraft} from './draft.store.ts'
 import {lockProceedings, recordProceedings, requireOpenProceedings} from './proceedings.actions.ts'
-import {fieldsFor, proceedingsFields} from './proceedings.fields.ts'
-import {longTexts, proceedingsPage, rowLabelOf} from './proceedings.page.ts'
+import {buildProceedingsFields, proceedingsFields} from './proceedings.fields.ts'
+import {longTextFieldNames, proceedingsPage, proceedingsRowLabel} from './proceedings.page.ts'
 import {readProceedings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
 import {proceedingsQuestions} from './questions.ts'
-import {proceedingsValues, proceedingsVersion, type Values} from './recorded-values.ts'
+import {initialProceedingsValues, proceedingsVersion, type ProceedingsFormValues} from './recorded-values.ts'
 import {validateProceedings} from './validation.ts'
 
 const path = proceedingsPath(':id')
 
 async function load(ctx: Ctx, {db, keys}: Deps) {
   const {ability, actor} = ctx.state.caller
-  const proceedings = await readProceedings(db, await editableMeetingOf(ctx, {db}), ability)
-  const values = proceedingsValues(proceedings, actor.name)
+  const proceedings = await readProceedings(db, await requireEditableMeeting(ctx, {db}), ability)
+  const values = initialProceedingsValues(proceedings, actor.name)
   const owner = {meetingId: proceedings.row.id, accountId: actor.accountId ?? ''}
   if (ctx.method === 'POST') {
     // A long text that is not sent keeps its value. That keeps the request for a long meeting within the size limit.
-    for (const name of proceedings.editable.flatMap(({id}) => longTexts.map((text) => field.rowField(text, id))))
+    for (const name of proceedings.editable.flatMap(({id}) => longTextFieldNames.map((text) => field.rowField(text, id))))
       ctx.state.body[name] ??= values[name] ?? ''
     // An API client that omits the fields of challenge ballots leaves those ballots unchanged.
-    for (const name of proceedings.editable.flatMap(({id}) => challengeNames(proceedings, id)))
+    for (const name of proceedings.editable.flatMap(({id}) => itemChallengeFieldNames(proceedings, id)))
       ctx.state.body[name] ??= values[name] ?? ''
   }
-  return {...proceedings, values, owner, draft: ctx.method === 'POST' ? null : await readDraft(db, keys, owner)}
+  return {...proceedings, values, owner, draft: ctx.method === 'POST' ? null : await loadProceedingsDraft(db, keys, owner)}
 }
 
 /**
  * Returns the fields that the user changed. An unticked checkbox is not sent, and is stored as empty. An untouched
  * field is left out even if it differs from the record, which someone else may have changed meanwhile.
  */
-function typedValues(ctx: Ctx, {keys}: Deps, {editable, values}: Awaited<ReturnType<typeof load>>): Values {
+function collectChangedValues(ctx: Ctx, {keys}: Deps, {editable, values}: Awaited<ReturnType<typeof load>>): ProceedingsFormValues {
   const unprefilled = editable.flatMap(({id}) => ['penalty', 'corrected'].map((name) => field.rowField(name, id)))
   const names = [...Object.keys(values), ...unprefilled, 'reason']
   const {body} = ctx.state
@@ -56,14 +56,14 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
     wording: 'proceedings',
     requireOpen: (proceedings) => requireOpenProceedings(proceedings, deps.clock.today()),
     fields: proceedingsFields,
-    adapt: fieldsFor,
+    adapt: buildProceedingsFields,
     values: ({values}) => values,
     suggest: ({draft}) => draft?.values,
     // A draft keeps the version from which it began, so that it cannot overwrite a later change unseen.
     version: (proceedings) => proceedings.draft?.version ?? proceedingsVersion(proceedings),
     lead: ({row}) => ({day: row.heldOn}),
     page: (proceedings, t) => ({
-      rowLabelOf: (name) => rowLabelOf(proceedings, name),
+      rowLabelOf: (name) => proceedingsRowLabel(proceedings, name),
       ...(proceedings.row.state === 'ended' && {title: t('proceedings.correct'), verb: t('correction.submit')}),
     }),
     view: 'committee/proceedings/form',
@@ -88,14 +88,14 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
     postTo: `${path}/draft`,
     async run(tx, proceedings, _, {version, ctx}) {
       await lockProceedings(tx, proceedings.row.id)
-      await saveDraft(tx.db, deps.keys, proceedings.owner, {version, values: typedValues(ctx, deps, proceedings)})
+      await saveProceedingsDraft(tx.db, deps.keys, proceedings.owner, {version, values: collectChangedValues(ctx, deps, proceedings)})
     },
     redirect: (_, {row}) => proceedingsPath(row.id),
     flash: null,
   })
   form('draftDiscard', {
     postTo: `${path}/draft/discard`,
-    run: (tx, {owner}) => deleteDrafts(tx.db, owner),
+    run: (tx, {owner}) => deleteProceedingsDrafts(tx.db, owner),
     redirect: (_, {row}) => proceedingsPath(row.id),
     flash: null,
   })

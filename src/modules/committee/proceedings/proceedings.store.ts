@@ -1,19 +1,19 @@
 // Reads a meeting for the page of its proceedings.
 import {type Ability, cachedQuery, can, type Reader, type SqlCondition, visible} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
-import {itemSubject} from '../agenda/agenda-item.ts'
-import {kindOn} from '../committee/committee-kind.ts'
-import {type MeetingRow, repliesOf} from '../meeting/meeting.store.ts'
-import {readSitting} from '../meeting/meeting-file.ts'
-import {ballotsOfMany, minutesOfMeeting, minutesToConfirm} from '../minutes/minutes.store.ts'
+import {agendaItemSubject} from '../agenda/agenda-item.ts'
+import {committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {type MeetingRow, listMeetingReplies} from '../meeting/meeting.store.ts'
+import {loadLiveMeeting} from '../meeting/meeting-file.ts'
+import {listBallotsOfResolutions, minutesOfMeeting, minutesToConfirm} from '../minutes/minutes.store.ts'
 import {minutesSubject} from '../minutes/minutes.ts'
 
 export type Proceedings = Awaited<ReturnType<typeof readProceedings>>
 
 export async function readProceedings(db: Reader, row: MeetingRow, ability: Ability) {
-  const sitting = await readSitting({db}, row, {ability})
-  const editable = sitting.items.filter((item) => item.state !== 'withdrawn' && can(ability, 'edit', itemSubject, item))
+  const sitting = await loadLiveMeeting({db}, row, {ability})
+  const editable = sitting.items.filter((item) => item.state !== 'withdrawn' && can(ability, 'edit', agendaItemSubject, item))
   const unconfirmed = await minutesToConfirm(db, ability, editable)
   return {
     ...sitting,
@@ -21,9 +21,9 @@ export async function readProceedings(db: Reader, row: MeetingRow, ability: Abil
     editable,
     /** False for a chair who records only the items that concern the secretary. */
     isSecretary: can(ability, 'edit', minutesSubject, {unitId: row.unitId}),
-    allowsSubstitutes: kindOn(row.committeeKind, row.heldOn).substitutes,
-    replies: await repliesOf(db, row.id),
-    ballots: await ballotsOfMany(db, idsOf(sitting.resolutions)),
+    allowsSubstitutes: committeeRequirementsOn(row.committeeKind, row.heldOn).substitutes,
+    replies: await listMeetingReplies(db, row.id),
+    ballots: await listBallotsOfResolutions(db, pluckIds(sitting.resolutions)),
     minutes: await minutesOfMeeting(db, row.id),
     /** The earlier meetings whose minutes were sent to the members and wait for confirmation by this meeting. */
     awaitingConfirmation: unconfirmed.filter(({state}) => state === 'sent').map(({meetingId}) => meetingId),
@@ -32,9 +32,9 @@ export async function readProceedings(db: Reader, row: MeetingRow, ability: Abil
 
 /** Lists the past meetings that the user may edit and whose end is not recorded, oldest first. */
 export const unrecordedMeetings = (db: Reader, ability: Ability, today: Day) =>
-  unrecorded(db, {rows: visible(ability, 'edit', 'Meeting', 'meeting'), today})
+  unrecordedMeetingsQuery(db, {rows: visible(ability, 'edit', 'Meeting', 'meeting'), today})
 
-const unrecorded = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+const unrecordedMeetingsQuery = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
   db
     .selectFrom('meeting')
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')

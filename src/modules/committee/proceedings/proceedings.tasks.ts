@@ -1,5 +1,5 @@
 import type {ReadTasks} from '#services/tasks'
-import {isInquiry, meetingPath} from '../meeting/meeting.ts'
+import {isInquiryCommittee, meetingPath} from '../meeting/meeting.ts'
 import {unrecordedMeetings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
 
@@ -14,5 +14,5 @@ export const proceedingsTasks: ReadTasks = async ({db, clock}, {ability}) =>
     href: row.state === 'draft' ? `${meetingPath(row.id)}/notice` : proceedingsPath(row.id),
     isFromPaper: true,
     cameOn: row.heldOn,
-    unlisted: isInquiry(row),
+    unlisted: isInquiryCommittee(row),
   }))

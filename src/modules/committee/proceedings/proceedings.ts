@@ -1,14 +1,14 @@
 // The proceedings are what the secretary records on one form after a meeting: times, attendance, and the discussion and
 // outcome of each item. The same form corrects a meeting that was recorded live.
 import type {Day} from '#thai'
-import {isFromPaper, meetingPath} from '../meeting/meeting.ts'
-import {isNoting} from '../resolution/decided.ts'
-import {isUndecided} from '../room/sitting.ts'
+import {isMeetingFromPaper, meetingPath} from '../meeting/meeting.ts'
+import {isNotingResolution} from '../resolution/decided.ts'
+import {isDeferredAtMeetingEnd} from '../room/sitting.ts'
 import type {AgendaItemTable, MeetingTable, ResolutionTable} from '../tables.ts'
 
 export const proceedingsPath = (meetingId: string): string => `${meetingPath(meetingId)}/proceedings`
 
-export const itemInProceedings = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+export const proceedingsItemPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
   `${proceedingsPath(meetingId)}#item-${id}`
 
 export const attendanceKinds = ['room', 'online', 'absent'] as const
@@ -17,34 +17,34 @@ export const attendanceKinds = ['room', 'online', 'absent'] as const
  * The possible outcomes of an agenda item. `resolved` means decided without objection, `voted` decided by a counted
  * vote, and `unfinished` discussed but not decided.
  */
-export const outcomes = ['noted', 'resolved', 'voted', 'deferred', 'unfinished', 'skipped', 'withdrawn'] as const
-export type Outcome = (typeof outcomes)[number]
+export const itemOutcomes = ['noted', 'resolved', 'voted', 'deferred', 'unfinished', 'skipped', 'withdrawn'] as const
+export type ItemOutcome = (typeof itemOutcomes)[number]
 
-export const hasResolution = (outcome: Outcome | null): boolean => outcome === 'resolved' || outcome === 'voted'
+export const hasResolution = (outcome: ItemOutcome | null): boolean => outcome === 'resolved' || outcome === 'voted'
 
-export const isTakenUp = (outcome: Outcome): boolean => outcome !== 'skipped' && outcome !== 'withdrawn'
+export const wasItemConsidered = (outcome: ItemOutcome): boolean => outcome !== 'skipped' && outcome !== 'withdrawn'
 
 /** An item's recorded outcome. Null while the meeting has still to deal with the item. */
 export function recordedOutcome(
   item: AgendaItemTable,
   resolution: ResolutionTable | undefined,
   meeting: Pick<MeetingTable, 'state' | 'endedAt'>,
-): Outcome | null {
-  if (resolution && isNoting(resolution)) return 'noted'
+): ItemOutcome | null {
+  if (resolution && isNotingResolution(resolution)) return 'noted'
   if (resolution) return resolution.way === 'assent' ? 'resolved' : 'voted'
   if (item.state === 'noted') return 'noted'
   if (item.state === 'deferred' && item.openedAt !== null)
     return item.closedAt === meeting.endedAt ? 'unfinished' : 'deferred'
-  const isLeftOut = item.state === 'deferred' || (item.state === 'waiting' && !isUndecided(item))
+  const isLeftOut = item.state === 'deferred' || (item.state === 'waiting' && !isDeferredAtMeetingEnd(item))
   return meeting.state === 'ended' && isLeftOut ? 'skipped' : null
 }
 
 type MeetingStage = Pick<MeetingTable, 'state' | 'heldOn' | 'noticeSentOn' | 'openedAt'>
 
 /** Whether the day of a meeting has passed although its end was not recorded. */
-export const isTypedLater = ({state, heldOn}: MeetingStage, today: Day): boolean =>
+export const isPastAndUnrecorded = ({state, heldOn}: MeetingStage, today: Day): boolean =>
   (state === 'called' || state === 'open') && heldOn < today
 
 /** Whether a meeting has reached the stage at which its proceedings can be recorded. */
-export const hasProceedings = (row: MeetingStage, today: Day): boolean =>
-  row.state === 'ended' ? !isFromPaper(row) : (row.state === 'called' || row.state === 'open') && row.heldOn <= today
+export const canRecordProceedings = (row: MeetingStage, today: Day): boolean =>
+  row.state === 'ended' ? !isMeetingFromPaper(row) : (row.state === 'called' || row.state === 'open') && row.heldOn <= today

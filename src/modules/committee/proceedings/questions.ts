@@ -3,17 +3,17 @@
 import type {Reader, Translate} from '#core'
 import type {Message} from '#lib'
 import {type Day, sameText} from '#thai'
-import {partiesOf} from '../agenda/agenda-item.store.ts'
-import {isOut} from '../agenda/recusal.ts'
-import {conflictsFound} from '../agenda/recusal-finding.ts'
+import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
+import {isRecusalActive} from '../agenda/recusal.ts'
+import {findInterestConflicts} from '../agenda/recusal-finding.ts'
 import {quorumValues} from '../meeting/now.page.ts'
 import {voteQuestions} from '../resolution/resolution.page.ts'
-import {tasksOf} from '../resolution/resolution.store.ts'
+import {listResolutionTasks} from '../resolution/resolution.store.ts'
 import type {ProceedingsInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
-import {hasResolution, isTakenUp} from './proceedings.ts'
-import {recordedTimes} from './recorded-values.ts'
-import {type StatedItem, statedMeeting} from './stated-meeting.ts'
+import {hasResolution, wasItemConsidered} from './proceedings.ts'
+import {recordedAttendanceTimes} from './recorded-values.ts'
+import {type SubmittedItem, interpretProceedingsForm} from './stated-meeting.ts'
 
 type Source = {db: Reader; today: Day; t: Translate}
 
@@ -25,25 +25,25 @@ const question = (name: string, values: Message['values'] = {}): Message => ({
 const nameOf = ({seats}: Proceedings, memberId: string) => seats.find(({id}) => id === memberId)?.name ?? ''
 
 /** Members who took part although they are recused, or although the personnel records show an interest. */
-async function interestedParticipants(source: Source, {recusals}: Proceedings, {item, participants}: StatedItem) {
-  const conflicts = await conflictsFound(source, participants, await partiesOf(source.db, [item.id]))
+async function findConflictedParticipants(source: Source, {recusals}: Proceedings, {item, participants}: SubmittedItem) {
+  const conflicts = await findInterestConflicts(source, participants, await listAgendaItemParties(source.db, [item.id]))
   return participants.filter(({id}) => {
     const own = recusals.filter(({itemId, memberId}) => itemId === item.id && memberId === id)
-    return own.length > 0 ? own.some(isOut) : conflicts.some(({memberId}) => memberId === id)
+    return own.length > 0 ? own.some(isRecusalActive) : conflicts.some(({memberId}) => memberId === id)
   })
 }
 
-async function itemQuestions(source: Source, proceedings: Proceedings, stated: StatedItem): Promise<Message[]> {
+async function itemQuestions(source: Source, proceedings: Proceedings, stated: SubmittedItem): Promise<Message[]> {
   const {item, statement, quorum, participants, vote} = stated
   const {outcome} = statement
   const resolution = proceedings.resolutions.find(({itemId}) => itemId === item.id)
   const questions: Message[] = []
   if (resolution && !hasResolution(outcome))
-    questions.push(question('resolutionRemoved', {tasks: (await tasksOf(source.db, resolution.id)).length}))
+    questions.push(question('resolutionRemoved', {tasks: (await listResolutionTasks(source.db, resolution.id)).length}))
   if (outcome === 'withdrawn') questions.push(question('withdrawn'))
-  if (!isTakenUp(outcome)) return questions
+  if (!wasItemConsidered(outcome)) return questions
   if (!quorum.holds && outcome !== 'unfinished') questions.push({key: 'room.quorumShort', values: quorumValues(quorum)})
-  for (const {name} of await interestedParticipants(source, proceedings, stated))
+  for (const {name} of await findConflictedParticipants(source, proceedings, stated))
     questions.push(question('interested', {name}))
   const dissents = proceedings.ballots.filter(
     ({resolutionId, reason}) => resolutionId === resolution?.id && reason !== null,
@@ -59,14 +59,14 @@ async function itemQuestions(source: Source, proceedings: Proceedings, stated: S
 }
 
 export async function proceedingsQuestions(source: Source, proceedings: Proceedings, input: ProceedingsInput) {
-  const {meeting, quorum, hasFailed, items} = statedMeeting(proceedings, input)
+  const {meeting, quorum, hasFailed, items} = interpretProceedingsForm(proceedings, input)
   const questions = meeting && !quorum.holds ? [question(hasFailed ? 'failed' : 'noQuorum', quorumValues(quorum))] : []
   for (const {key, attendance, arrived, left} of input.members) {
     const isPartial = attendance !== 'absent' && (arrived !== null || left !== null)
     const isAtEveryItem = items.every(
-      ({statement, participants}) => !isTakenUp(statement.outcome) || participants.some(({id}) => id === key),
+      ({statement, participants}) => !wasItemConsidered(statement.outcome) || participants.some(({id}) => id === key),
     )
-    const {arrived: wasArrived, left: wasLeft} = recordedTimes(proceedings, key)
+    const {arrived: wasArrived, left: wasLeft} = recordedAttendanceTimes(proceedings, key)
     if (isPartial && isAtEveryItem && !hasFailed && (arrived !== wasArrived || left !== wasLeft))
       questions.push(question('missedNothing', {name: nameOf(proceedings, key)}))
   }

@@ -1,27 +1,27 @@
 // The values with which the page of the proceedings opens: what is recorded, and Mukda's proposals for the rest.
 import {hash} from 'node:crypto'
 import {translator} from '#core'
-import {idsOf, readJson} from '#lib'
-import {bangkokMinute} from '#thai'
+import {pluckIds, readJson} from '#lib'
+import {bangkokDateTime} from '#thai'
 import {field} from '#web'
-import {isOut} from '../agenda/recusal.ts'
-import {isRealTime} from '../meeting/meeting.ts'
+import {isRecusalActive} from '../agenda/recusal.ts'
+import {isActualEventTime} from '../meeting/meeting.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import {draftOf} from '../resolution/resolution.page.ts'
-import {attendanceOf, inOrderTaken, openingPresider, presiderDuring, roomDuring, takingPart} from '../room/sitting.ts'
+import {defaultResolutionText} from '../resolution/resolution.page.ts'
+import {summarizeMemberAttendance, inDiscussionOrder, openingPresider, findPastItemPresider, attendanceDuringItem, listParticipants} from '../room/sitting.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {challengeRows} from './challenges.ts'
-import type {Draft} from './draft.store.ts'
-import {awayKey} from './proceedings.fields.ts'
+import type {ProceedingsDraft} from './draft.store.ts'
+import {itemAbsenceKey} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {recordedOutcome} from './proceedings.ts'
 
-export type Values = Draft['values']
+export type ProceedingsFormValues = ProceedingsDraft['values']
 
-const clockTime = (instant: string): string => bangkokMinute(instant).slice(11)
+const clockTime = (instant: string): string => bangkokDateTime(instant).slice(11)
 
 /** The values of one row of the form, under the names of its fields. */
-const rowValues = (key: string, values: Record<string, string | number | string[] | null | undefined>): Values =>
+const rowValues = (key: string, values: Record<string, string | number | string[] | null | undefined>): ProceedingsFormValues =>
   Object.fromEntries(
     Object.entries(values).map(([name, value]) => [
       field.rowField(name, key),
@@ -33,20 +33,20 @@ const rowValues = (key: string, values: Record<string, string | number | string[
  * Returns the presider's seat ID if the members had to choose the presider. Returns null for a chair or vice-chair, who
  * presides without being chosen.
  */
-const chosenId = (seat: Seat | null) => (seat && !['chair', 'vice-chair'].includes(seat.capacity) ? seat.id : null)
+const chosenPresiderId = (seat: Seat | null) => (seat && !['chair', 'vice-chair'].includes(seat.capacity) ? seat.id : null)
 
 const meetingPresiderId = (proceedings: Proceedings) =>
   proceedings.items.some(({absentees}) => absentees)
     ? proceedings.row.presiderId
-    : chosenId(openingPresider(proceedings))
+    : chosenPresiderId(openingPresider(proceedings))
 
 /**
  * Returns the form values of the meeting itself. A time that was recorded on a day other than the meeting's is left
  * blank.
  */
-function meetingValues(proceedings: Proceedings): Values {
+function meetingValues(proceedings: Proceedings): ProceedingsFormValues {
   const {row, minutes} = proceedings
-  const timeOf = (at: string | null) => (at && isRealTime(row, at) ? clockTime(at) : '')
+  const timeOf = (at: string | null) => (at && isActualEventTime(row, at) ? clockTime(at) : '')
   return {
     opened: timeOf(row.openedAt),
     ended: timeOf(row.endedAt),
@@ -63,21 +63,21 @@ function meetingValues(proceedings: Proceedings): Values {
  * Returns the times of a member's late arrival and early departure. A time is null if its timestamp shows only when it
  * was entered.
  */
-export function recordedTimes({row, stays}: Proceedings, memberId: string) {
-  const {cameLateAt, leftEarlyAt} = attendanceOf(stays, memberId, row)
-  const timeOf = (at: string | null) => (at && row.openedAt && !row.hours && isRealTime(row, at) ? clockTime(at) : null)
+export function recordedAttendanceTimes({row, stays}: Proceedings, memberId: string) {
+  const {cameLateAt, leftEarlyAt} = summarizeMemberAttendance(stays, memberId, row)
+  const timeOf = (at: string | null) => (at && row.openedAt && !row.hours && isActualEventTime(row, at) ? clockTime(at) : null)
   return {arrived: timeOf(cameLateAt), left: timeOf(leftEarlyAt)}
 }
 
-function memberValues(proceedings: Proceedings, {id}: Seat): Values {
+function memberValues(proceedings: Proceedings, {id}: Seat): ProceedingsFormValues {
   const {row, stays, replies} = proceedings
-  const {came, isOnline, substitute} = attendanceOf(stays, id, row)
+  const {came, isOnline, substitute} = summarizeMemberAttendance(stays, id, row)
   const isKnownAbsent = row.state !== 'called'
   return rowValues(id, {
     attendance: came ? (isOnline ? 'online' : 'room') : isKnownAbsent ? 'absent' : null,
     absence: replies.find(({memberId}) => memberId === id)?.reason,
     substitute,
-    ...recordedTimes(proceedings, id),
+    ...recordedAttendanceTimes(proceedings, id),
   })
 }
 
@@ -85,44 +85,44 @@ function memberValues(proceedings: Proceedings, {id}: Seat): Values {
  * Numbers the items in the order in which they were discussed. An item that was not discussed keeps its position on the
  * agenda.
  */
-export function orderNumbers({row, items}: Pick<Proceedings, 'row' | 'items'>): Map<string, number> {
+export function discussionOrderNumbers({row, items}: Pick<Proceedings, 'row' | 'items'>): Map<string, number> {
   const agenda = items.filter(({state}) => state !== 'withdrawn')
   const numbers = new Map(agenda.map(({id}, index) => [id, index + 1]))
   const takenPlaces = agenda.flatMap(({openedAt}, index) => (openedAt === null ? [] : [index + 1]))
   if (row.hours !== 'typed-later')
-    for (const [index, {id}] of inOrderTaken(agenda).entries()) numbers.set(id, takenPlaces[index] ?? 0)
+    for (const [index, {id}] of inDiscussionOrder(agenda).entries()) numbers.set(id, takenPlaces[index] ?? 0)
   for (const {id, orderTaken} of agenda) if (orderTaken) numbers.set(id, orderTaken)
   return numbers
 }
 
 /** Who was out of the room for an item, and which chosen member presided. Both are empty until the item is closed. */
-export function recordedRoom(
+export function recordedItemAttendance(
   room: Pick<Proceedings, 'row' | 'seats' | 'stays' | 'recalled' | 'recusals'>,
   item: AgendaItemTable,
 ) {
   if (item.openedAt === null || item.closedAt === null) return {absentees: [], presiderId: item.presiderId}
-  const during = roomDuring(room, item)
+  const during = attendanceDuringItem(room, item)
   const recusals = room.recusals.filter(({itemId}) => itemId === item.id)
   const came = [...new Set(room.stays.map(({memberId}) => memberId))]
   return {
     absentees: came.filter((id) => !during.stays.some(({memberId}) => memberId === id)),
-    presiderId: chosenId(presiderDuring(takingPart(during, recusals), item, room.row)),
+    presiderId: chosenPresiderId(findPastItemPresider(listParticipants(during, recusals), item, room.row)),
   }
 }
 
-function itemValues(proceedings: Proceedings, item: AgendaItemTable): Values {
+function itemValues(proceedings: Proceedings, item: AgendaItemTable): ProceedingsFormValues {
   const {row, seats, recusals, resolutions, ballots} = proceedings
   const resolution = resolutions.find(({itemId}) => itemId === item.id)
   const isByName = resolution?.way === 'by-name'
   const isCounted = resolution !== undefined && resolution.way !== 'assent'
   const whoVoted = (choice: string) =>
     ballots.flatMap((it) => (isByName && it.resolutionId === resolution.id && it.choice === choice ? it.memberId : []))
-  const {absentees, presiderId} = recordedRoom(proceedings, item)
+  const {absentees, presiderId} = recordedItemAttendance(proceedings, item)
   const away = seats
     .filter(({counts}) => counts)
     .map(({id}) => {
-      const recusal = recusals.find((each) => each.itemId === item.id && each.memberId === id && isOut(each))
-      return rowValues(awayKey(item.id, id), {away: recusal?.ground ?? (absentees.includes(id) ? 'out' : null)})
+      const recusal = recusals.find((each) => each.itemId === item.id && each.memberId === id && isRecusalActive(each))
+      return rowValues(itemAbsenceKey(item.id, id), {away: recusal?.ground ?? (absentees.includes(id) ? 'out' : null)})
     })
   const own = rowValues(item.id, {
     outcome: recordedOutcome(item, resolution, row),
@@ -148,8 +148,8 @@ function itemValues(proceedings: Proceedings, item: AgendaItemTable): Values {
 }
 
 /** Returns the form values for what is already recorded about the meeting and the given items. */
-function recordedValues(proceedings: Proceedings, items: readonly AgendaItemTable[]): Values {
-  const order = orderNumbers(proceedings)
+function recordedValues(proceedings: Proceedings, items: readonly AgendaItemTable[]): ProceedingsFormValues {
+  const order = discussionOrderNumbers(proceedings)
   return Object.assign(
     meetingValues(proceedings),
     ...proceedings.seats.map((seat) => memberValues(proceedings, seat)),
@@ -161,7 +161,7 @@ function recordedValues(proceedings: Proceedings, items: readonly AgendaItemTabl
  * Returns the initial values of the proceedings form. Where nothing is recorded, the start time defaults from the
  * invitation, attendance from the replies, and resolutions from the agenda.
  */
-export function proceedingsValues(proceedings: Proceedings, typistName: string): Values {
+export function initialProceedingsValues(proceedings: Proceedings, typistName: string): ProceedingsFormValues {
   const {row, editable, replies, stays} = proceedings
   const values = recordedValues(proceedings, editable)
   values.opened ||= row.startsAt
@@ -169,7 +169,7 @@ export function proceedingsValues(proceedings: Proceedings, typistName: string):
   if (row.state === 'called' && stays.length === 0)
     for (const {memberId, answer, substitute} of replies)
       Object.assign(values, rowValues(memberId, {attendance: answer === 'cannot' ? 'absent' : 'room', substitute}))
-  for (const item of editable) values[field.rowField('text', item.id)] ||= draftOf(item, translator('th'))
+  for (const item of editable) values[field.rowField('text', item.id)] ||= defaultResolutionText(item, translator('th'))
   return values
 }
 
@@ -184,6 +184,6 @@ export function proceedingsVersion(proceedings: Proceedings): number {
       state !== 'waiting' || discussion !== null || recusals.some(({itemId}) => itemId === id),
   )
   const values = Object.entries(recordedValues(proceedings, begun)).filter(([name]) => !name.startsWith('order-'))
-  const order = idsOf(inOrderTaken(editable))
+  const order = pluckIds(inDiscussionOrder(editable))
   return 1 + (hash('sha256', JSON.stringify([proceedings.row.state, values, order]), 'buffer').readUInt32BE() >>> 2)
 }

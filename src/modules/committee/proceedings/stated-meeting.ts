@@ -1,16 +1,16 @@
 // Derives the meeting's attendance, quorum and votes from the submitted proceedings form, before anything is stored.
 // Validation, warnings and saving all use this one interpretation.
-import {idsOf, newId} from '#lib'
-import {bangkokInstant, bangkokMinute} from '#thai'
-import {isOut} from '../agenda/recusal.ts'
-import {isNoting, notedWording} from '../resolution/decided.ts'
+import {pluckIds, newId} from '#lib'
+import {bangkokInstant, bangkokDateTime} from '#thai'
+import {isRecusalActive} from '../agenda/recusal.ts'
+import {isNotingResolution, notedWording} from '../resolution/decided.ts'
 import type {VoteInput} from '../resolution/resolution.fields.ts'
-import {attendanceOf, presiderOf, quorumIn, type Room, roomAt, roomDuring, takingPart} from '../room/sitting.ts'
+import {summarizeMemberAttendance, findPresider, calculateRoomQuorum, type RoomAttendance, attendanceAt, attendanceDuringItem, listParticipants} from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable} from '../tables.ts'
 import {recordedChallenges} from './challenges.ts'
-import {awayKey, type ItemStatement, type MemberStatement, type ProceedingsInput} from './proceedings.fields.ts'
+import {itemAbsenceKey, type ItemStatement, type MemberStatement, type ProceedingsInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
-import {isTakenUp} from './proceedings.ts'
+import {wasItemConsidered} from './proceedings.ts'
 
 type Hours = {openedAt: string; endedAt: string}
 
@@ -18,17 +18,17 @@ type Hours = {openedAt: string; endedAt: string}
  * Converts a time on the form to a timestamp. The form has no seconds, so an unchanged time keeps its recorded
  * timestamp, and with it its order among other events.
  */
-function instantOf({row}: Proceedings, hour: string, recorded: string | null): string {
+function toTimestamp({row}: Proceedings, hour: string, recorded: string | null): string {
   const typed = bangkokInstant(row.heldOn, hour)
-  return recorded !== null && bangkokMinute(recorded) === bangkokMinute(typed) ? recorded : typed
+  return recorded !== null && bangkokDateTime(recorded) === bangkokDateTime(typed) ? recorded : typed
 }
 
-function statedStays(proceedings: Proceedings, member: MemberStatement, {openedAt, endedAt}: Hours): AttendanceTable[] {
+function buildAttendanceRows(proceedings: Proceedings, member: MemberStatement, {openedAt, endedAt}: Hours): AttendanceTable[] {
   const {row, stays} = proceedings
   if (member.attendance === 'absent') return []
-  const recorded = attendanceOf(stays, member.key, row)
-  const left = member.left ? instantOf(proceedings, member.left, recorded.leftEarlyAt) : endedAt
-  const arrived = member.arrived ? instantOf(proceedings, member.arrived, recorded.cameLateAt) : openedAt
+  const recorded = summarizeMemberAttendance(stays, member.key, row)
+  const left = member.left ? toTimestamp(proceedings, member.left, recorded.leftEarlyAt) : endedAt
+  const arrived = member.arrived ? toTimestamp(proceedings, member.arrived, recorded.cameLateAt) : openedAt
   const leftAt = left < endedAt ? left : endedAt
   const stay = {meetingId: row.id, memberId: member.key, arrivedAt: arrived < leftAt ? arrived : leftAt, leftAt}
   const substitute = proceedings.allowsSubstitutes ? member.substitute : recorded.substitute
@@ -40,41 +40,41 @@ function statedStays(proceedings: Proceedings, member: MemberStatement, {openedA
   return sitters.map((sitter) => ({...stay, id: newId(), substitute: sitter, online, version: 1}))
 }
 
-export type StatedMeeting = ReturnType<typeof statedMeeting>
+export type SubmittedMeeting = ReturnType<typeof interpretProceedingsForm>
 
 /**
  * Derives the meeting's times, attendance, quorum and items from the form. For a chair who records only individual
  * items, the times and attendance are those that the secretary recorded.
  */
-export function statedMeeting(proceedings: Proceedings, input: ProceedingsInput) {
+export function interpretProceedingsForm(proceedings: Proceedings, input: ProceedingsInput) {
   const {row, seats, recalled} = proceedings
   const [meeting] = input.meeting
   const hours: Hours = meeting
     ? {
-        openedAt: instantOf(proceedings, meeting.opened, row.openedAt),
-        endedAt: instantOf(proceedings, meeting.ended, row.endedAt),
+        openedAt: toTimestamp(proceedings, meeting.opened, row.openedAt),
+        endedAt: toTimestamp(proceedings, meeting.ended, row.endedAt),
       }
     : {openedAt: row.openedAt ?? '', endedAt: row.endedAt ?? ''}
-  const stays = meeting ? input.members.flatMap((member) => statedStays(proceedings, member, hours)) : proceedings.stays
-  const room: Room = {seats, stays, recalled}
+  const stays = meeting ? input.members.flatMap((member) => buildAttendanceRows(proceedings, member, hours)) : proceedings.stays
+  const room: RoomAttendance = {seats, stays, recalled}
   const presiderId = meeting ? meeting.presider : row.presiderId
-  const quorum = quorumIn(roomAt(room, hours.openedAt))
+  const quorum = calculateRoomQuorum(attendanceAt(room, hours.openedAt))
   const items = proceedings.editable.flatMap((item) => {
     const statement = input.items.find(({key}) => key === item.id)
     return statement
       ? [
-          statedItem(
+          interpretItem(
             proceedings,
             {room, presiderId, away: input.away, challenges: input.challenges},
             item,
-            keepingTasks(proceedings, statement),
+            preserveNotingResolution(proceedings, statement),
           ),
         ]
       : []
   })
   // The meeting has failed if it lacked a quorum and considered no item.
   const hasFailed =
-    row.state === 'called' && !quorum.holds && !items.some(({statement}) => isTakenUp(statement.outcome))
+    row.state === 'called' && !quorum.holds && !items.some(({statement}) => wasItemConsidered(statement.outcome))
   return {meeting, hours, room, presiderId, quorum, items, hasFailed}
 }
 
@@ -82,23 +82,23 @@ export function statedMeeting(proceedings: Proceedings, input: ProceedingsInput)
  * Preserves the resolution of an item that is still marked as noted. A noted item with tasks has a "noted" resolution,
  * to which the tasks belong.
  */
-function keepingTasks({resolutions}: Proceedings, statement: ItemStatement): ItemStatement {
-  const hasNoting = resolutions.some((each) => each.itemId === statement.key && isNoting(each))
+function preserveNotingResolution({resolutions}: Proceedings, statement: ItemStatement): ItemStatement {
+  const hasNoting = resolutions.some((each) => each.itemId === statement.key && isNotingResolution(each))
   return hasNoting && statement.outcome === 'noted'
     ? {...statement, outcome: 'resolved', text: notedWording}
     : statement
 }
 
-type Setting = {room: Room; presiderId: string | null} & Pick<ProceedingsInput, 'away' | 'challenges'>
+type MeetingContext = {room: RoomAttendance; presiderId: string | null} & Pick<ProceedingsInput, 'away' | 'challenges'>
 
-export type StatedItem = ReturnType<typeof statedItem>
+export type SubmittedItem = ReturnType<typeof interpretItem>
 
-function statedItem(proceedings: Proceedings, setting: Setting, item: AgendaItemTable, statement: ItemStatement) {
+function interpretItem(proceedings: Proceedings, setting: MeetingContext, item: AgendaItemTable, statement: ItemStatement) {
   const {room} = setting
   const members = room.seats.filter(({counts}) => counts)
   const came = (id: string) => room.stays.some(({memberId}) => memberId === id)
-  const reasonAway = (id: string) => setting.away.find(({key}) => key === awayKey(item.id, id))?.away ?? null
-  const recorded = proceedings.recusals.filter((each) => each.itemId === item.id && isOut(each))
+  const reasonAway = (id: string) => setting.away.find(({key}) => key === itemAbsenceKey(item.id, id))?.away ?? null
+  const recorded = proceedings.recusals.filter((each) => each.itemId === item.id && isRecusalActive(each))
   // A recusal hides the item from the member, so it ends only if the form says that the member took part.
   const recused = members.flatMap((seat) => {
     const reason = reasonAway(seat.id)
@@ -107,10 +107,10 @@ function statedItem(proceedings: Proceedings, setting: Setting, item: AgendaItem
     const ground = reason !== null && reason !== 'out' ? reason : tookPart ? undefined : recusal?.ground
     return ground ? [{seat, ground}] : []
   })
-  const absentees = idsOf(members).filter((id) => came(id) && reasonAway(id) === 'out')
-  const during = roomDuring(room, {id: item.id, closedAt: null, absentees: JSON.stringify(absentees)})
+  const absentees = pluckIds(members).filter((id) => came(id) && reasonAway(id) === 'out')
+  const during = attendanceDuringItem(room, {id: item.id, closedAt: null, absentees: JSON.stringify(absentees)})
   const recusals = recused.map(({seat}) => ({memberId: seat.id, kept: 0, liftedAt: null}))
-  const participants = takingPart(during, recusals)
+  const participants = listParticipants(during, recusals)
   const presiderId = statement.presider ?? setting.presiderId
   const challenges = setting.challenges
     .filter(
@@ -134,10 +134,10 @@ function statedItem(proceedings: Proceedings, setting: Setting, item: AgendaItem
     recused,
     room: during,
     participants,
-    quorum: quorumIn(during, recusals),
+    quorum: calculateRoomQuorum(during, recusals),
     presiderId,
-    presider: presiderOf(participants, {presiderId}),
-    vote: voteOf(statement, idsOf(participants)),
+    presider: findPresider(participants, {presiderId}),
+    vote: toVoteInput(statement, pluckIds(participants)),
   }
 }
 
@@ -145,7 +145,7 @@ function statedItem(proceedings: Proceedings, setting: Setting, item: AgendaItem
  * Converts an item's fields to the input of the live voting form. In a roll-call vote, members who are not ticked count
  * as in favour.
  */
-function voteOf(statement: ItemStatement, participantIds: readonly string[]): VoteInput {
+function toVoteInput(statement: ItemStatement, participantIds: readonly string[]): VoteInput {
   const {outcome, opponents, abstainers, text, penalty} = statement
   const way = outcome === 'voted' ? (statement.way ?? 'show') : 'assent'
   const choiceOf = (id: string) => (opponents.includes(id) ? 'against' : abstainers.includes(id) ? 'abstain' : 'for')

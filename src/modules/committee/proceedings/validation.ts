@@ -1,16 +1,16 @@
 // Validates the proceedings form of a meeting for contradictions.
-import {idsOf, type Problem, Refusal} from '#lib'
+import {pluckIds, type Problem, Refusal} from '#lib'
 import {field} from '#web'
 import {problemAt} from '#web/fields'
-import {isOut} from '../agenda/recusal.ts'
-import {placeProblems} from '../meeting/meeting.actions.ts'
+import {isRecusalActive} from '../agenda/recusal.ts'
+import {validateMeetingPlace} from '../meeting/meeting.actions.ts'
 import {staysAfterChallenge} from '../meeting/procedure.ts'
-import {checkedDecision} from '../resolution/decision.ts'
-import {presiderOf, roomAt, takingPart} from '../room/sitting.ts'
+import {buildVoteDecision} from '../resolution/decision.ts'
+import {findPresider, attendanceAt, listParticipants} from '../room/sitting.ts'
 import type {MeetingStatement, MemberStatement, ProceedingsInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
-import {hasResolution, isTakenUp} from './proceedings.ts'
-import {type StatedItem, type StatedMeeting, statedMeeting} from './stated-meeting.ts'
+import {hasResolution, wasItemConsidered} from './proceedings.ts'
+import {type SubmittedItem, type SubmittedMeeting, interpretProceedingsForm} from './stated-meeting.ts'
 
 /** Whether all fields of a row were parsed. A field that failed parsing is undefined, and already has its own error. */
 const isComplete = (row: object) => !Object.values(row).includes(undefined)
@@ -18,20 +18,20 @@ const isComplete = (row: object) => !Object.values(row).includes(undefined)
 /**
  * Converts a `Refusal` into errors on one item's fields. A refusal that names no field is shown at the item's outcome.
  */
-export function problemsOfItem(itemId: string, error: unknown): Problem[] {
+export function toItemFieldProblems(itemId: string, error: unknown): Problem[] {
   if (!(error instanceof Refusal) || (error.kind !== 'invalid' && error.kind !== 'conflict')) throw error
   const problems = error.problems.length > 0 ? error.problems : [{field: 'outcome', message: error.reason}]
   return problems.map((problem) => ({...problem, field: field.rowField(problem.field, itemId)}))
 }
 
-function meetingProblems({opened, ended, place, electronic}: Partial<MeetingStatement>): Problem[] {
+function validateTimesAndPlace({opened, ended, place, electronic}: Partial<MeetingStatement>): Problem[] {
   return [
     ...(opened && ended && ended <= opened ? [problemAt('ended', 'correction.problem.endsBefore')] : []),
-    ...(place === undefined ? [] : placeProblems({place, electronic: electronic ?? false})),
+    ...(place === undefined ? [] : validateMeetingPlace({place, electronic: electronic ?? false})),
   ]
 }
 
-function memberProblems(member: MemberStatement, {ended, electronic}: Partial<MeetingStatement>): Problem[] {
+function validateAttendance(member: MemberStatement, {ended, electronic}: Partial<MeetingStatement>): Problem[] {
   const {key, attendance, arrived, left} = member
   const at = (name: string, problem: string) => problemAt(field.rowField(name, key), `proceedings.problem.${problem}`)
   if (attendance === 'absent') return []
@@ -43,22 +43,22 @@ function memberProblems(member: MemberStatement, {ended, electronic}: Partial<Me
   ]
 }
 
-function presiderProblems({meeting, room, hours, hasFailed}: StatedMeeting): Problem[] {
+function validatePresider({meeting, room, hours, hasFailed}: SubmittedMeeting): Problem[] {
   if (!meeting || hasFailed) return []
   if (meeting.presider && !room.stays.some(({memberId}) => memberId === meeting.presider))
     return [problemAt('presider', 'proceedings.problem.presiderAbsent')]
-  const presider = presiderOf(takingPart(roomAt(room, hours.openedAt), []), {presiderId: meeting.presider})
+  const presider = findPresider(listParticipants(attendanceAt(room, hours.openedAt), []), {presiderId: meeting.presider})
   return presider ? [] : [problemAt('presider', 'proceedings.problem.noPresider')]
 }
 
-function voterProblems({item, statement, participants, vote}: StatedItem, proceedings: Proceedings): Problem[] {
+function validateVoters({item, statement, participants, vote}: SubmittedItem, proceedings: Proceedings): Problem[] {
   if (vote.way !== 'by-name') return []
   const {opponents, abstainers} = statement
   const nameOf = (id: string) => proceedings.seats.find((seat) => seat.id === id)?.name ?? ''
   const at = (name: string, key: string, id: string) =>
     problemAt(field.rowField(name, item.id), key, {name: nameOf(id)})
   const strangers = (name: string, ids: readonly string[]) =>
-    ids.filter((id) => !idsOf(participants).includes(id)).map((id) => at(name, 'resolution.problem.tookNoPart', id))
+    ids.filter((id) => !pluckIds(participants).includes(id)).map((id) => at(name, 'resolution.problem.tookNoPart', id))
   return [
     ...strangers('opponents', opponents),
     ...strangers('abstainers', abstainers),
@@ -72,7 +72,7 @@ function voterProblems({item, statement, participants, vote}: StatedItem, procee
  * Validates the ballots on challenged members. A stored ballot is not validated again, because the member may have left
  * the room after it.
  */
-function challengeProblems({item, challenges, participants}: StatedItem, {recusals}: Proceedings): Problem[] {
+function validateChallenges({item, challenges, participants}: SubmittedItem, {recusals}: Proceedings): Problem[] {
   return challenges.flatMap(({key, seat, challengeGround, keepVotesFor: votes, unchallenged, recorded}, index) => {
     const at = (name: string, message: string, values = {}) => [problemAt(field.rowField(name, key), message, values)]
     if (seat && challenges.slice(0, index).some(({challenged}) => challenged === seat.id))
@@ -84,8 +84,8 @@ function challengeProblems({item, challenges, participants}: StatedItem, {recusa
         ...(challengeGround === null ? at('challengeGround', 'form.required') : []),
         ...(votes === null ? at('keepVotesFor', 'form.required') : []),
       ]
-    if (!idsOf(participants).includes(seat.id)) return at('challenged', 'proceedings.problem.presiderAway')
-    const own = recusals.filter((each) => each.itemId === item.id && each.memberId === seat.id && isOut(each))
+    if (!pluckIds(participants).includes(seat.id)) return at('challenged', 'proceedings.problem.presiderAway')
+    const own = recusals.filter((each) => each.itemId === item.id && each.memberId === seat.id && isRecusalActive(each))
     if (own.some(({way, ground}) => way === 'found' && ground === 'party'))
       return at('challenged', 'room.problem.concernsHim', {name: seat.name})
     const present = participants.length - 1
@@ -99,24 +99,24 @@ function challengeProblems({item, challenges, participants}: StatedItem, {recusa
  * Validates one agenda item. If `hasPresider` is false, the meeting already has an error about its presider, which is
  * not repeated for each item.
  */
-function itemProblems(stated: StatedItem, proceedings: Proceedings, hasPresider: boolean): Problem[] {
+function validateItem(stated: SubmittedItem, proceedings: Proceedings, hasPresider: boolean): Problem[] {
   const {item, statement, participants, presider, vote} = stated
   const at = (name: string, key: string) => problemAt(field.rowField(name, item.id), key)
-  if (!isTakenUp(statement.outcome))
+  if (!wasItemConsidered(statement.outcome))
     return statement.discussion === null ? [] : [at('outcome', 'proceedings.problem.wasDiscussed')]
   if (participants.length === 0) return [at('outcome', 'proceedings.problem.nobodyTookPart')]
-  const problems = challengeProblems(stated, proceedings)
+  const problems = validateChallenges(stated, proceedings)
   if (statement.presider !== null && statement.presider !== presider?.id)
     problems.push(at('presider', presider ? 'room.problem.chairThere' : 'proceedings.problem.presiderAway'))
   else if (!presider && hasPresider && hasResolution(statement.outcome))
     problems.push(at('presider', 'proceedings.problem.noItemPresider'))
   if (!hasResolution(statement.outcome)) return problems
   try {
-    checkedDecision(item, vote, idsOf(participants))
+    buildVoteDecision(item, vote, pluckIds(participants))
   } catch (error) {
-    problems.push(...problemsOfItem(item.id, error))
+    problems.push(...toItemFieldProblems(item.id, error))
   }
-  return [...problems, ...voterProblems(stated, proceedings)]
+  return [...problems, ...validateVoters(stated, proceedings)]
 }
 
 /** Validates the proceedings form, and returns every problem that can be found even while other fields are invalid. */
@@ -124,13 +124,13 @@ export function validateProceedings(input: Partial<ProceedingsInput>, proceeding
   const {meeting: meetings = [], members = [], items = [], away = [], challenges = []} = input
   const [meeting] = meetings
   const problems = meeting
-    ? [...meetingProblems(meeting), ...members.flatMap((each) => memberProblems(each, meeting))]
+    ? [...validateTimesAndPlace(meeting), ...members.flatMap((each) => validateAttendance(each, meeting))]
     : []
   // Checking votes requires complete attendance. It does not require the times, so invalid times are replaced by
   // placeholders.
   if (members.some(({attendance}) => !attendance)) return problems
   const hasHours = !meeting || (Boolean(meeting.opened) && meeting.ended > meeting.opened)
-  const stated = statedMeeting(proceedings, {
+  const stated = interpretProceedingsForm(proceedings, {
     meeting: meetings.map((each) => (hasHours ? each : {...each, opened: '00:00', ended: '23:59'})),
     members,
     items: items.filter(isComplete),
@@ -138,7 +138,7 @@ export function validateProceedings(input: Partial<ProceedingsInput>, proceeding
     challenges: challenges.filter(isComplete),
     reason: null,
   })
-  const aboutPresider = hasHours ? presiderProblems(stated) : []
-  const aboutItems = stated.items.flatMap((each) => itemProblems(each, proceedings, aboutPresider.length === 0))
+  const aboutPresider = hasHours ? validatePresider(stated) : []
+  const aboutItems = stated.items.flatMap((each) => validateItem(each, proceedings, aboutPresider.length === 0))
   return [...problems, ...aboutPresider, ...aboutItems]
 }

@@ -1,35 +1,35 @@
 import {type Caller, can, type Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import type {Day} from '#thai'
-import {itemSubject} from '../agenda/agenda-item.ts'
-import {actingOn, isAhead, type OnAgenda, readableItem} from '../agenda/item-members.ts'
-import {memberActing} from '../committee/acting-member.ts'
-import {isFromPaper} from '../meeting/meeting.ts'
+import {agendaItemSubject} from '../agenda/agenda-item.ts'
+import {resolveActingOnItem, isItemOpenToMembers, type ItemOnAgenda, lockMeetingForItemReader} from '../agenda/item-members.ts'
+import {resolveActingMember} from '../committee/acting-member.ts'
+import {isMeetingFromPaper} from '../meeting/meeting.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {questions} from './question.store.ts'
+import {itemQuestions} from './question.store.ts'
 import type {QuestionTable} from './question.ts'
 
 type Item = Pick<AgendaItemTable, 'id' | 'meetingId'>
-type Reading = Pick<Caller, 'ability' | 'actor'>
+type QuestionCaller = Pick<Caller, 'ability' | 'actor'>
 
 /**
  * Whether questions can be added to an agenda item. Members ask in advance, but the secretary may enter a written
  * question even after the meeting.
  */
-export const takesQuestions = (of: OnAgenda, isSecretary: boolean): boolean =>
-  isSecretary ? of.item.toldOn !== null && !isFromPaper(of.row) : isAhead(of)
+export const itemAcceptsQuestions = (of: ItemOnAgenda, isSecretary: boolean): boolean =>
+  isSecretary ? of.item.toldOn !== null && !isMeetingFromPaper(of.row) : isItemOpenToMembers(of)
 
-export const isOwn = ({accountId}: QuestionTable, {actor}: Reading): boolean =>
+export const isOwnQuestion = ({accountId}: QuestionTable, {actor}: QuestionCaller): boolean =>
   accountId !== null && accountId === actor.accountId
 
 /**
  * Whether the user may withdraw a question. Members may withdraw their own until it is answered, and the secretary may
  * remove any that was entered by mistake.
  */
-export const mayWithdraw = (question: QuestionTable, item: AgendaItemTable, reader: Reading): boolean =>
-  can(reader.ability, 'edit', itemSubject, item) || (isOwn(question, reader) && question.answer === null)
+export const canWithdrawQuestion = (question: QuestionTable, item: AgendaItemTable, reader: QuestionCaller): boolean =>
+  can(reader.ability, 'edit', agendaItemSubject, item) || (isOwnQuestion(question, reader) && question.answer === null)
 
-const naming = ({unitId}: AgendaItemTable, name: string) => ({unitId, after: {name}})
+const memberEventPayload = ({unitId}: AgendaItemTable, name: string) => ({unitId, after: {name}})
 
 type NewQuestion = {text: string; memberId: string | null; askedOn: Day | null}
 
@@ -39,12 +39,12 @@ type NewQuestion = {text: string; memberId: string | null; askedOn: Day | null}
  * @throws Refusal not-found, forbidden; conflict: the item no longer accepts questions; invalid at `memberId`
  */
 export async function askQuestion(tx: Tx, on: Item, {text, memberId, askedOn}: NewQuestion): Promise<string> {
-  const {row, item} = await readableItem(tx, on)
-  const acting = await actingOn(tx.db, tx, {row, item})
-  const {name, accountId} = memberActing(acting, memberId)
-  if (!takesQuestions({row, item}, acting?.isSecretary ?? false)) throw conflict('itemQuestion.problem.closed')
+  const {row, item} = await lockMeetingForItemReader(tx, on)
+  const acting = await resolveActingOnItem(tx.db, tx, {row, item})
+  const {name, accountId} = resolveActingMember(acting, memberId)
+  if (!itemAcceptsQuestions({row, item}, acting?.isSecretary ?? false)) throw conflict('itemQuestion.problem.closed')
   const question = {itemId: item.id, memberName: name, accountId, askedOn: askedOn ?? tx.today, text}
-  return questions.add(tx, question, 'question-asked', naming(item, name))
+  return itemQuestions.add(tx, question, 'question-asked', memberEventPayload(item, name))
 }
 
 type Answer = {answer: string | null; answeredOn: Day; version: number}
@@ -54,9 +54,9 @@ type Answer = {answer: string | null; answeredOn: Day; version: number}
  * unread for the member.
  */
 export async function answerQuestion(tx: Tx, on: Item, id: string, {answer, answeredOn, version}: Answer) {
-  const {item} = await readableItem(tx, on)
-  tx.require('edit', itemSubject, item)
-  const question = await questions.locked(tx, id, version, {itemId: item.id})
+  const {item} = await lockMeetingForItemReader(tx, on)
+  tx.require('edit', agendaItemSubject, item)
+  const question = await itemQuestions.locked(tx, id, version, {itemId: item.id})
   const changes = {
     answer,
     answeredOn: answer === null ? null : answeredOn,
@@ -64,7 +64,7 @@ export async function answerQuestion(tx: Tx, on: Item, id: string, {answer, answ
     seenAt: answer === question.answer ? question.seenAt : null,
   }
   const verb = question.answer === null ? 'question-answered' : 'answer-corrected'
-  await questions.change(tx, question, changes, verb, naming(item, question.memberName))
+  await itemQuestions.change(tx, question, changes, verb, memberEventPayload(item, question.memberName))
 }
 
 /**
@@ -72,12 +72,12 @@ export async function answerQuestion(tx: Tx, on: Item, id: string, {answer, answ
  * @throws Refusal forbidden; conflict: the answer was corrected meanwhile
  */
 export async function acknowledgeAnswer(tx: Tx, on: Item, id: string, version: number): Promise<void> {
-  const {item} = await readableItem(tx, on)
-  const question = await questions.locked(tx, id, null, {itemId: item.id})
-  if (!isOwn(question, tx)) throw forbidden()
+  const {item} = await lockMeetingForItemReader(tx, on)
+  const question = await itemQuestions.locked(tx, id, null, {itemId: item.id})
+  if (!isOwnQuestion(question, tx)) throw forbidden()
   if (question.seenAt !== null) return
   if (question.answer === null || question.version !== version) throw conflict('itemQuestion.problem.changed')
-  await questions.change(tx, question, {seenAt: tx.now}, 'answer-read', naming(item, question.memberName))
+  await itemQuestions.change(tx, question, {seenAt: tx.now}, 'answer-read', memberEventPayload(item, question.memberName))
 }
 
 /**
@@ -85,9 +85,9 @@ export async function acknowledgeAnswer(tx: Tx, on: Item, id: string, version: n
  * @throws Refusal not-found, forbidden; conflict: the question has been answered
  */
 export async function withdrawQuestion(tx: Tx, on: Item, id: string): Promise<void> {
-  const {item} = await readableItem(tx, on)
-  const question = await questions.locked(tx, id, null, {itemId: item.id})
-  if (!mayWithdraw(question, item, tx))
-    throw isOwn(question, tx) ? conflict('itemQuestion.problem.answered') : forbidden()
-  await questions.remove(tx, question, 'question-withdrawn', naming(item, question.memberName))
+  const {item} = await lockMeetingForItemReader(tx, on)
+  const question = await itemQuestions.locked(tx, id, null, {itemId: item.id})
+  if (!canWithdrawQuestion(question, item, tx))
+    throw isOwnQuestion(question, tx) ? conflict('itemQuestion.problem.answered') : forbidden()
+  await itemQuestions.remove(tx, question, 'question-withdrawn', memberEventPayload(item, question.memberName))
 }

@@ -1,23 +1,23 @@
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
-import {itemSubject} from '../agenda/agenda-item.ts'
+import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import type {QuestionTable} from './question.ts'
 
 /**
  * Members' questions about agenda items. Events name who asked but omit the text, so that a withdrawn question does not
  * survive in the audit trail.
  */
-export const questions = withEvents('itemQuestion', {
-  subject: itemSubject,
+export const itemQuestions = withEvents('itemQuestion', {
+  subject: agendaItemSubject,
   of: 'itemId',
   event: 'committee.agenda-item',
   unlogged: 'all',
 })
 
 /** Lists the questions about an agenda item. The caller must check that the user may read the item. */
-export const questionsOf = (db: Reader, itemId: string): Promise<QuestionTable[]> =>
+export const listItemQuestions = (db: Reader, itemId: string): Promise<QuestionTable[]> =>
   db.selectFrom('itemQuestion').selectAll().where('itemId', '=', itemId).orderBy('askedOn').orderBy('id').execute()
 
-const withItem = (db: Reader, rows: SqlCondition) =>
+const selectQuestionsWithItem = (db: Reader, rows: SqlCondition) =>
   db
     .selectFrom('itemQuestion')
     .innerJoin('agendaItem', 'agendaItem.id', 'itemQuestion.itemId')
@@ -30,20 +30,20 @@ const withItem = (db: Reader, rows: SqlCondition) =>
     .where(rows)
     .orderBy('itemQuestion.id')
 
-const unanswered = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  withItem(db, rows)
+const unansweredQuestionsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  selectQuestionsWithItem(db, rows)
     .where('itemQuestion.answeredOn', 'is', null)
     .where('agendaItem.state', 'in', ['waiting', 'open', 'deferred']),
 )
 
 /** Lists the unanswered questions about undecided items that the user may edit. */
 export const questionsToAnswer = (db: Reader, ability: Ability) =>
-  unanswered(db, {rows: visible(ability, 'edit', itemSubject, 'agendaItem')})
+  unansweredQuestionsQuery(db, {rows: visible(ability, 'edit', agendaItemSubject, 'agendaItem')})
 
 export type QuestionOnItem = Awaited<ReturnType<typeof questionsToAnswer>>[number]
 
-const unseen = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlCondition; accountId: string}) =>
-  withItem(db, rows)
+const unreadAnswersQuery = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlCondition; accountId: string}) =>
+  selectQuestionsWithItem(db, rows)
     .where('itemQuestion.accountId', '=', accountId)
     .where('itemQuestion.answeredOn', 'is not', null)
     .where('itemQuestion.seenAt', 'is', null),
@@ -53,5 +53,5 @@ const unseen = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlCondition; 
  * Lists the user's own questions that have an unread answer, except on items from which the user has since been
  * recused.
  */
-export const answersToRead = (db: Reader, ability: Ability, accountId: string): Promise<QuestionOnItem[]> =>
-  unseen(db, {rows: visible(ability, 'read', itemSubject, 'agendaItem'), accountId})
+export const listUnreadAnswers = (db: Reader, ability: Ability, accountId: string): Promise<QuestionOnItem[]> =>
+  unreadAnswersQuery(db, {rows: visible(ability, 'read', agendaItemSubject, 'agendaItem'), accountId})

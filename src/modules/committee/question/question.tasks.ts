@@ -1,8 +1,8 @@
 import {canSome} from '#core'
 import type {ReadTasks, Task} from '#services/tasks'
-import {itemSubject} from '../agenda/agenda-item.ts'
-import {isInquiry, meetingSubject} from '../meeting/meeting.ts'
-import {answersToRead, type QuestionOnItem, questionsToAnswer} from './question.store.ts'
+import {agendaItemSubject} from '../agenda/agenda-item.ts'
+import {isInquiryCommittee, meetingSubject} from '../meeting/meeting.ts'
+import {listUnreadAnswers, type QuestionOnItem, questionsToAnswer} from './question.store.ts'
 import {questionsAnchor} from './question.ts'
 
 const byItem = (rows: readonly QuestionOnItem[]) => [...Map.groupBy(rows, ({id}) => id).values()]
@@ -11,7 +11,7 @@ const byItem = (rows: readonly QuestionOnItem[]) => [...Map.groupBy(rows, ({id})
  * Builds one task for all the given questions about an item. For a secret item, the task names the meeting instead of
  * the item's title.
  */
-function taskFor(key: string, rows: readonly QuestionOnItem[], days: (first: QuestionOnItem) => Partial<Task>): Task[] {
+function buildQuestionTask(key: string, rows: readonly QuestionOnItem[], days: (first: QuestionOnItem) => Partial<Task>): Task[] {
   const [first] = rows
   if (!first) return []
   const {title, committee, number, year} = first
@@ -25,7 +25,7 @@ function taskFor(key: string, rows: readonly QuestionOnItem[], days: (first: Que
       href: questionsAnchor(first),
       latest: rows.at(-1)?.questionId ?? null,
       secret,
-      unlisted: secret || isInquiry(first),
+      unlisted: secret || isInquiryCommittee(first),
       ...days(first),
     },
   ]
@@ -37,18 +37,18 @@ function taskFor(key: string, rows: readonly QuestionOnItem[], days: (first: Que
  */
 export const questionTasks: ReadTasks = async ({db}, {ability, actor: {accountId}}) => {
   const [open, answered] = await Promise.all([
-    canSome(ability, 'edit', itemSubject) ? questionsToAnswer(db, ability) : [],
-    canSome(ability, 'answer', meetingSubject) ? answersToRead(db, ability, accountId) : [],
+    canSome(ability, 'edit', agendaItemSubject) ? questionsToAnswer(db, ability) : [],
+    canSome(ability, 'answer', meetingSubject) ? listUnreadAnswers(db, ability, accountId) : [],
   ])
   return [
     ...byItem(open).flatMap((rows) =>
-      taskFor('itemQuestion.task.answer', rows, ({meetingState, heldOn, askedOn}) => ({
+      buildQuestionTask('itemQuestion.task.answer', rows, ({meetingState, heldOn, askedOn}) => ({
         kind: 'request',
         ...(meetingState === 'called' ? {dueOn: heldOn} : {cameOn: askedOn}),
       })),
     ),
     ...byItem(answered).flatMap((rows) =>
-      taskFor('itemQuestion.task.read', rows, ({answeredOn, askedOn}) => ({cameOn: answeredOn ?? askedOn})),
+      buildQuestionTask('itemQuestion.task.read', rows, ({answeredOn, askedOn}) => ({cameOn: answeredOn ?? askedOn})),
     ),
   ]
 }

@@ -1,6 +1,6 @@
 // ข้อซักถาม: what a member asks about an item before the meeting, and the secretary's answer.
-import {itemPath} from '../agenda/agenda-item.ts'
-import type {AgendaItemTable, Recorded} from '../tables.ts'
+import {agendaItemPath} from '../agenda/agenda-item.ts'
+import type {AgendaItemTable, CommitteeRecordedColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -12,7 +12,7 @@ declare module '#core' {
  * A member's question about an agenda item. `accountId` is the member's account, even if the secretary entered the
  * question. `seenAt` is when the member read the answer.
  */
-export type QuestionTable = Recorded & {
+export type QuestionTable = CommitteeRecordedColumns & {
   id: string
   itemId: string
   memberName: string
@@ -28,5 +28,5 @@ export type QuestionTable = Recorded & {
 
 type Item = Pick<AgendaItemTable, 'id' | 'meetingId'>
 
-export const questionsPath = (item: Item): string => `${itemPath(item)}/questions`
-export const questionsAnchor = (item: Item): string => `${itemPath(item)}#questions`
+export const questionsPath = (item: Item): string => `${agendaItemPath(item)}/questions`
+export const questionsAnchor = (item: Item): string => `${agendaItemPath(item)}#questions`

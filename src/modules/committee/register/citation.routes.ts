@@ -1,32 +1,32 @@
 // Lets the draft of an order cite the resolution that decided it. The citation is printed in the order.
 import {canSome, type Deps, type Translate} from '#core'
 import {invalidField, once, orNotFound} from '#lib'
-import {citeResolution, draftToCite} from '#modules/personnel'
+import {citeResolution, findDraftOrderForResolution} from '#modules/personnel'
 import {type Day, formatDay} from '#thai'
-import {type Ctx, field, formGroup, idParam, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, field, formGroup, idParam, parseQueryParams, type Routes, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
-import {afterWord} from '../committee/committee.ts'
-import {type Citable, citableResolutions} from './citation.store.ts'
+import {spaceBeforeAbbreviation} from '../committee/committee.ts'
+import {type CitableResolution, citableResolutions} from './citation.store.ts'
 import {citationPath} from './register.ts'
 
-type Cited = {committeeName: string; number: number; year: number; resolvedOn: Day}
+type CitedResolution = {committeeName: string; number: number; year: number; resolvedOn: Day}
 
 /** Formats the citation of a resolution as official documents write it. */
-const citedText = ({committeeName, number, year, resolvedOn}: Cited): string =>
-  `มติ${afterWord(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`
+const formatCitation = ({committeeName, number, year, resolvedOn}: CitedResolution): string =>
+  `มติ${spaceBeforeAbbreviation(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`
 
 type CitationPageData = {
   order: {id: string; resolutionId: string | null}
-  found: readonly Citable[]
+  found: readonly CitableResolution[]
   text: string
   /** Whether the user can search the resolution register, beyond the resolutions about this order. */
   searches: boolean
 }
 
-const citationOptions = (found: readonly Citable[], t: Translate) => [
+const citationOptions = (found: readonly CitableResolution[], t: Translate) => [
   ...found.map((row) => ({
     value: row.id,
-    label: citedText(row),
+    label: formatCitation(row),
     help: row.secrecy === 'open' ? `${row.title}: ${row.text}` : row.title,
   })),
   {value: '', label: t('resolutions.cite.none')},
@@ -54,7 +54,7 @@ function citationSearch({order, found, text, searches}: CitationPageData, t: Tra
   }
 }
 
-const atOnce = 20
+const maxSearchResults = 20
 
 export function citationRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
@@ -78,7 +78,7 @@ export function citationRoutes(router: Routes, deps: Deps): void {
     async run(tx, {order}, {resolutionId: id}, {version}) {
       const [row] = id === null ? [] : await citableResolutions(tx.db, tx.ability, {orderId: order.id, id, most: 1})
       if (id !== null && !row) throw invalidField('resolutionId', 'form.choiceUnknown')
-      await citeResolution(tx, order.id, {version, cited: row ? {id: row.id, words: citedText(row)} : null})
+      await citeResolution(tx, order.id, {version, cited: row ? {id: row.id, words: formatCitation(row)} : null})
     },
   })
 }
@@ -86,7 +86,7 @@ export function citationRoutes(router: Routes, deps: Deps): void {
 /** Loads the draft order in the URL and the search text. `search` is lazy, so it runs only when the form is shown. */
 async function requestedDraft(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
-  const order = orNotFound(await draftToCite(db, ability, idParam(ctx, 'order')))
-  const text = (queryOf(ctx).q ?? '').trim().slice(0, 200)
-  return {order, text, search: once(() => citableResolutions(db, ability, {orderId: order.id, text, most: atOnce}))}
+  const order = orNotFound(await findDraftOrderForResolution(db, ability, idParam(ctx, 'order')))
+  const text = (parseQueryParams(ctx).q ?? '').trim().slice(0, 200)
+  return {order, text, search: once(() => citableResolutions(db, ability, {orderId: order.id, text, most: maxSearchResults}))}
 }

@@ -1,13 +1,13 @@
 import {sql} from 'kysely'
-import {type Ability, matches, type Reader, visible} from '#core'
+import {type Ability, columnMatchesSearch, type Reader, visible} from '#core'
 
-type Wanted = {orderId: string; most: number; text?: string; id?: string}
+type CitationFilter = {orderId: string; most: number; text?: string; id?: string}
 
 /**
  * Lists the passed resolutions that the user may cite in an order, latest first: those about the order itself, and
  * those that the user may read in the register.
  */
-export function citableResolutions(db: Reader, ability: Ability, {orderId, most, text = '', id}: Wanted) {
+export function citableResolutions(db: Reader, ability: Ability, {orderId, most, text = '', id}: CitationFilter) {
   let query = db
     .selectFrom('resolution')
     .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
@@ -25,9 +25,9 @@ export function citableResolutions(db: Reader, ability: Ability, {orderId, most,
   if (id !== undefined) query = query.where('resolution.id', '=', id)
   if (text)
     query = query.where((where) =>
-      where.or([matches(where.ref('resolution.text'), text), matches(where.ref('agendaItem.title'), text)]),
+      where.or([columnMatchesSearch(where.ref('resolution.text'), text), columnMatchesSearch(where.ref('agendaItem.title'), text)]),
     )
   return query.orderBy('resolution.id', 'desc').limit(sql.lit(most)).execute()
 }
 
-export type Citable = Awaited<ReturnType<typeof citableResolutions>>[number]
+export type CitableResolution = Awaited<ReturnType<typeof citableResolutions>>[number]

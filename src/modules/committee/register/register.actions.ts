@@ -1,51 +1,51 @@
-import {assertUnchanged, type Deps, differs, type Tx} from '#core'
+import {assertUnchanged, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {actorOfAccount} from '#services/accounts'
-import {markFromPaper, type PaperAct, paperFields, removeScans, withdrawMarks} from '#services/from-paper'
-import type {Holder} from '#services/handover'
-import {field, type Input, type Versioned} from '#web'
-import {partiesOf} from '../agenda/agenda-item.store.ts'
-import {giveTask, removeFiles, rowsOfTask} from '../assignment/assignment.actions.ts'
-import {answerFiles, sharedTaskFields} from '../assignment/assignment.fields.ts'
-import {hasOwner, taskSubject} from '../assignment/assignment.ts'
+import {findAccountActor} from '#services/accounts'
+import {markFromPaper, type PaperAct, paperFields, removeScans, withdrawPaperEntries} from '#services/from-paper'
+import type {ResponsibilityHolder} from '#services/handover'
+import {field, type Input, type VersionedInput} from '#web'
+import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
+import {assignTaskToOwners, removeAnswerFiles, listTaskOwnerRows} from '../assignment/assignment.actions.ts'
+import {answerFileFields, sharedTaskFields} from '../assignment/assignment.fields.ts'
+import {hasLinkedOwner, resolutionTaskSubject} from '../assignment/assignment.ts'
 import {isSameOwner} from '../assignment/owner.ts'
-import {checkedOwners} from '../resolution/resolution.actions.ts'
-import {taskFields} from '../resolution/resolution.fields.ts'
-import {resolutions, tasks, tasksOf} from '../resolution/resolution.store.ts'
+import {resolveTaskOwners} from '../resolution/resolution.actions.ts'
+import {resolutionTaskFields} from '../resolution/resolution.fields.ts'
+import {resolutions, resolutionTasks, listResolutionTasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {redraftLetters} from '../resolution/resolution-letter.actions.ts'
+import {redraftResolutionLetters} from '../resolution/resolution-letter.actions.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
-import {itemsClosedTo} from '../ties.store.ts'
-import {visibleTask} from './register.store.ts'
+import {listItemsBarredToOwner} from '../ties.store.ts'
+import {findVisibleResolutionTask} from './register.store.ts'
 
-export const doneFields = {
+export const taskCompletionFields = {
   doneOn: field.actDay(),
   outcome: field.textarea(8000),
   paperNumber: field.text(100, {optional: true, help: true, width: 'medium'}),
   scans: paperFields.scans,
 }
-type DoneInput = Versioned<typeof doneFields>
+type TaskCompletionInput = VersionedInput<typeof taskCompletionFields>
 
 export const taskCorrectionFields = {
-  ...taskFields,
+  ...resolutionTaskFields,
   reopen: field.omissible(field.checkbox()),
-  wrongScans: answerFiles.wrongScans,
+  wrongScans: answerFileFields.wrongScans,
   remove: field.checkbox(),
   reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),
 }
 type TaskCorrection = Input<typeof taskCorrectionFields>
 
-export const sharedCorrectionFields = {
+export const sharedTaskCorrectionFields = {
   ...sharedTaskFields,
   remove: field.checkbox({label: 'resolutions.sharedCorrection.remove'}),
   reason: taskCorrectionFields.reason,
 }
 
-const notByOwner = {answeredOn: null, answeredByName: null}
+const noOwnerAnswer = {answeredOn: null, answeredByName: null}
 
 async function editableTask(tx: Tx, id: string, version: number | null = null) {
-  if (!(await visibleTask(tx.db, tx.ability, id))) throw notFound()
-  const row = await tasks.locked(tx, id, null)
+  if (!(await findVisibleResolutionTask(tx.db, tx.ability, id))) throw notFound()
+  const row = await resolutionTasks.locked(tx, id, null)
   tx.require('edit', resolutionSubject, row)
   if (version !== null) assertUnchanged(row, version)
   return row
@@ -55,12 +55,12 @@ async function editableTask(tx: Tx, id: string, version: number | null = null) {
  * Records the outcome of a resolution's task, with the letter that reported it if there is one.
  * @throws Refusal not-found; conflict: already done, or changed by someone else; invalid at `doneOn`: in the future
  */
-export async function recordDone(tx: Tx, deps: Deps, id: string, input: DoneInput): Promise<void> {
+export async function completeResolutionTask(tx: Tx, deps: Deps, id: string, input: TaskCompletionInput): Promise<void> {
   const {doneOn, outcome, paperNumber, scans, version} = input
   const row = await editableTask(tx, id)
   if (row.doneOn !== null || row.version !== version) throw conflict('resolutions.problem.changedMeanwhile')
   if (doneOn > tx.today) throw invalidField('doneOn', 'resolutions.problem.notYet')
-  await tasks.change(tx, row, {doneOn, outcome, ...notByOwner}, 'carried-out')
+  await resolutionTasks.change(tx, row, {doneOn, outcome, ...noOwnerAnswer}, 'carried-out')
   if (paperNumber === null && scans.length === 0) return
   const on = {subjectId: row.resolutionId, partId: id, unitId: row.unitId}
   await markFromPaper(tx, deps, 'resolution-answered', on, {doneOn, paperNumber, signer: null, scans})
@@ -69,26 +69,26 @@ export async function recordDone(tx: Tx, deps: Deps, id: string, input: DoneInpu
 /**
  * Marks the answer to a resolution's task as recorded from paper. Such an answer is withdrawn by correcting the task.
  */
-export const resolutionAnswered: PaperAct = {label: 'resolutions.answer', subject: resolutionSubject}
+export const resolutionAnswerPaperAct: PaperAct = {label: 'resolutions.answer', subject: resolutionSubject}
 
 const withdrawPaperAnswer = (tx: Tx, {id, resolutionId}: ResolutionTaskTable, reason: string) =>
-  withdrawMarks(tx, {subject: resolutionSubject, id: resolutionId, partId: id}, reason)
+  withdrawPaperEntries(tx, {subject: resolutionSubject, id: resolutionId, partId: id}, reason)
 
 async function removeTask(tx: Tx, row: ResolutionTaskTable, reason: string): Promise<void> {
   await withdrawPaperAnswer(tx, row, reason)
-  await removeFiles(tx, taskSubject, row.id, reason)
-  await tasks.remove(tx, row, 'task-removed', {reason})
+  await removeAnswerFiles(tx, resolutionTaskSubject, row.id, reason)
+  await resolutionTasks.remove(tx, row, 'task-removed', {reason})
 }
 
 /**
  * Clears the group name (such as "all agencies") from a shared task's other rows when one owner leaves, so that
  * documents name the remaining owners individually.
  */
-async function leaveGroup(tx: Tx, row: ResolutionTaskTable, reason: string): Promise<void> {
+async function clearOwnerGroupName(tx: Tx, row: ResolutionTaskTable, reason: string): Promise<void> {
   if (row.groupName === null) return
-  for (const {id, groupName} of await rowsOfTask(tx.db, row))
+  for (const {id, groupName} of await listTaskOwnerRows(tx.db, row))
     if (id !== row.id && groupName !== null)
-      await tasks.change(tx, await tasks.locked(tx, id, null), {groupName: null}, 'task-corrected', {reason})
+      await resolutionTasks.change(tx, await resolutionTasks.locked(tx, id, null), {groupName: null}, 'task-corrected', {reason})
 }
 
 /**
@@ -96,23 +96,23 @@ async function leaveGroup(tx: Tx, row: ResolutionTaskTable, reason: string): Pro
  * @returns whether the task stays open without an owner
  * @throws Refusal not-found; conflict; invalid at `who` and `dueOn`
  */
-export const taskCorrection = tasks.correction({
+export const taskCorrection = resolutionTasks.correction({
   lock: editableTask,
   async apply(tx, row, input: TaskCorrection) {
     const {what, who, dueOn, reopen, remove, reason} = input
-    const before = await tasksOf(tx.db, row.resolutionId)
-    const staysInGroup = !remove && !differs(row, {what, who, dueOn})
-    if (!staysInGroup) await leaveGroup(tx, row, reason)
+    const before = await listResolutionTasks(tx.db, row.resolutionId)
+    const staysInGroup = !remove && !hasChangedFields(row, {what, who, dueOn})
+    if (!staysInGroup) await clearOwnerGroupName(tx, row, reason)
     if (remove) {
       await removeTask(tx, row, reason)
-      await redraftLetters(tx, before)
+      await redraftResolutionLetters(tx, before)
       return false
     }
     if (reopen) await withdrawPaperAnswer(tx, row, reason)
     const resolution = await resolutions.locked(tx, row.resolutionId, null)
-    const owners = await checkedOwners(tx, resolution, input, [{...row, groupName: null}])
+    const owners = await resolveTaskOwners(tx, resolution, input, [{...row, groupName: null}])
     const task = {...row, what, dueOn}
-    const rows = await rowsOfTask(tx.db, task)
+    const rows = await listTaskOwnerRows(tx.db, task)
     const owner =
       owners.find((each) => isSameOwner(each, row)) ??
       owners.find((each) => !rows.some((other) => isSameOwner(each, other)))
@@ -120,13 +120,13 @@ export const taskCorrection = tasks.correction({
     // When a task is reassigned to several owners, none of them may inherit the previous owner's answer.
     if (owners.length > 1 && !isSameOwner(owner, row) && row.outcome !== null && !reopen)
       throw invalidField('who', 'resolutions.problem.hasAnswered', {name: row.who})
-    const unanswered = reopen ? {doneOn: null, outcome: null, ...notByOwner} : {}
-    const {groupName} = staysInGroup && hasOwner(row) ? row : owner
-    await tasks.change(tx, row, {what, dueOn, ...owner, groupName, ...unanswered}, 'task-corrected', {reason})
-    await giveTask(tx, task, owners)
-    await redraftLetters(tx, before)
-    await removeScans(tx, taskSubject, row.id, input)
-    return !owners.every(hasOwner) && (reopen === true || row.doneOn === null)
+    const unanswered = reopen ? {doneOn: null, outcome: null, ...noOwnerAnswer} : {}
+    const {groupName} = staysInGroup && hasLinkedOwner(row) ? row : owner
+    await resolutionTasks.change(tx, row, {what, dueOn, ...owner, groupName, ...unanswered}, 'task-corrected', {reason})
+    await assignTaskToOwners(tx, task, owners)
+    await redraftResolutionLetters(tx, before)
+    await removeScans(tx, resolutionTaskSubject, row.id, input)
+    return !owners.every(hasLinkedOwner) && (reopen === true || row.doneOn === null)
   },
 })
 
@@ -135,26 +135,26 @@ export const taskCorrection = tasks.correction({
  * @returns whether any entered name matches no known owner
  * @throws Refusal not-found; conflict; invalid
  */
-export const sharedCorrection = tasks.correction({
+export const sharedTaskCorrection = resolutionTasks.correction({
   lock: editableTask,
-  async apply(tx, task, input: Input<typeof sharedCorrectionFields>) {
+  async apply(tx, task, input: Input<typeof sharedTaskCorrectionFields>) {
     const {what, dueOn, remove, reason} = input
     const resolution = await resolutions.locked(tx, task.resolutionId, null)
-    const rows = await rowsOfTask(tx.db, task)
-    const before = await tasksOf(tx.db, task.resolutionId)
-    const owners = remove ? [] : await checkedOwners(tx, resolution, input, rows)
+    const rows = await listTaskOwnerRows(tx.db, task)
+    const before = await listResolutionTasks(tx.db, task.resolutionId)
+    const owners = remove ? [] : await resolveTaskOwners(tx, resolution, input, rows)
     for (const {id} of rows) {
-      const row = await tasks.locked(tx, id, null)
+      const row = await resolutionTasks.locked(tx, id, null)
       const owner = owners.find((each) => isSameOwner(each, row))
-      if (owner) await tasks.change(tx, row, {what, dueOn, ...owner}, 'task-corrected', {reason})
+      if (owner) await resolutionTasks.change(tx, row, {what, dueOn, ...owner}, 'task-corrected', {reason})
       else if (remove || row.outcome === null) await removeTask(tx, row, reason)
       // An owner who has answered cannot be dropped, so that a checkbox left unticked by mistake does not delete the
       // answer.
       else throw invalidField('who', 'resolutions.problem.hasAnswered', {name: row.who})
     }
-    await giveTask(tx, {...task, what, dueOn}, owners)
-    await redraftLetters(tx, before)
-    return !owners.every(hasOwner)
+    await assignTaskToOwners(tx, {...task, what, dueOn}, owners)
+    await redraftResolutionLetters(tx, before)
+    return !owners.every(hasLinkedOwner)
   },
 })
 
@@ -162,13 +162,13 @@ export const sharedCorrection = tasks.correction({
  * Reassigns a resolution's task to another person. Progress that was already reported keeps its author.
  * @throws Refusal not-found; conflict: the item concerns the new owner, who could therefore never see the task
  */
-export async function passTask(tx: Tx, id: string, to: Holder, reason: string): Promise<void> {
+export async function reassignResolutionTask(tx: Tx, id: string, to: ResponsibilityHolder, reason: string): Promise<void> {
   const row = await editableTask(tx, id)
   if (row.doneOn !== null) throw conflict('resolutions.problem.changedMeanwhile')
-  const actor = to.accountId ? await actorOfAccount(tx.db, to.accountId, tx.today) : null
+  const actor = to.accountId ? await findAccountActor(tx.db, to.accountId, tx.today) : null
   const isConcerned = actor
-    ? (await itemsClosedTo(tx.db, actor)).includes(row.itemId)
-    : (await partiesOf(tx.db, [row.itemId])).some(({officialId}) => officialId === to.officialId)
+    ? (await listItemsBarredToOwner(tx.db, actor)).includes(row.itemId)
+    : (await listAgendaItemParties(tx.db, [row.itemId])).some(({officialId}) => officialId === to.officialId)
   if (isConcerned) throw conflict('resolutions.problem.concernsOwner')
-  await tasks.change(tx, row, {who: to.name, ownerOfficialId: to.officialId}, 'task-corrected', {reason})
+  await resolutionTasks.change(tx, row, {who: to.name, ownerOfficialId: to.officialId}, 'task-corrected', {reason})
 }

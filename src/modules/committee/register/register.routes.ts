@@ -1,8 +1,8 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound, orNotFound} from '#lib'
-import {departedAmong} from '#modules/personnel'
-import {filesFor} from '#services/files'
-import {scanChoice} from '#services/from-paper'
+import {findDepartedOfficialIds} from '#modules/personnel'
+import {listFileViews} from '#services/files'
+import {buildScanOptions} from '#services/from-paper'
 import {arrangeList, listRoutes} from '#services/lists'
 import {
   type Ctx,
@@ -11,54 +11,54 @@ import {
   idParam,
   type PersonalReader,
   pageHead,
-  pagerOf,
-  queryOf,
+  buildPager,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   withQuery,
 } from '#web'
-import {itemKinds, itemPath} from '../agenda/agenda-item.ts'
-import {rowsOfTask} from '../assignment/assignment.actions.ts'
-import {checkOwners} from '../assignment/assignment.fields.ts'
-import {assignedTaskPath, groupedTasks, hasOwner, ownerNames, taskSubject} from '../assignment/assignment.ts'
-import {ownerWidget} from '../assignment/owner.ts'
-import {committeesFor} from '../meeting/meeting.store.ts'
-import {decidedIn} from '../resolution/decided.ts'
+import {agendaItemKinds, agendaItemPath} from '../agenda/agenda-item.ts'
+import {listTaskOwnerRows} from '../assignment/assignment.actions.ts'
+import {validateTaskOwners} from '../assignment/assignment.fields.ts'
+import {assignedTaskPath, groupResolutionTasks, hasLinkedOwner, listTaskOwnerNames, resolutionTaskSubject} from '../assignment/assignment.ts'
+import {taskOwnerWidgets} from '../assignment/owner.ts'
+import {listPermittedCommittees} from '../meeting/meeting.store.ts'
+import {formatResolutionText} from '../resolution/decided.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {
-  doneFields,
-  recordDone,
-  sharedCorrection,
-  sharedCorrectionFields,
+  taskCompletionFields,
+  completeResolutionTask,
+  sharedTaskCorrection,
+  sharedTaskCorrectionFields,
   taskCorrection,
   taskCorrectionFields,
 } from './register.actions.ts'
-import {resolutionsSheet, tasksSheet} from './register.sheet.ts'
-import {isOverdue, outcomeBadge, resolutionsSource, tasksSource} from './register.source.ts'
+import {resolutionsSheet, resolutionTasksSheet} from './register.sheet.ts'
+import {isResolutionTaskOverdue, resolutionOutcomeBadge, resolutionsSource, resolutionTasksSource} from './register.source.ts'
 import {
-  openTasks,
+  listOpenResolutionTasks,
   type ResolutionRow,
-  resolutionsAtOnce,
-  type TaskRow,
+  resolutionsPageSize,
+  type ResolutionTaskRow,
   visibleResolutions,
-  visibleTask,
+  findVisibleResolutionTask,
 } from './register.store.ts'
-import {resolutionsPath, sharedCorrectionPath, taskPath, tasksPath} from './register.ts'
+import {resolutionsPath, sharedTaskCorrectionPath, resolutionTaskPath, resolutionTasksPath} from './register.ts'
 
-const tabsOf = (current: 'resolutions' | 'tasks', t: Translate) => ({
+const registerTabs = (current: 'resolutions' | 'tasks', t: Translate) => ({
   tabsLabel: t('resolutions.title'),
   tabs: [
     {label: t('resolutions.title'), href: resolutionsPath, current: current === 'resolutions'},
-    {label: t('resolutions.tasks.title'), href: tasksPath, current: current === 'tasks'},
+    {label: t('resolutions.tasks.title'), href: resolutionTasksPath, current: current === 'tasks'},
   ],
 })
 
 type RegisterParams = {q: string; committee: string; kind: string; after: string}
 
-type Found = {rows: ResolutionRow[]; more: boolean; asked: RegisterParams; committees: {id: string; name: string}[]}
+type ResolutionsPageData = {rows: ResolutionRow[]; more: boolean; asked: RegisterParams; committees: {id: string; name: string}[]}
 
-function resolutionsPage({rows, more, asked: params, committees}: Found, {ability, t}: PersonalReader) {
+function resolutionsPage({rows, more, asked: params, committees}: ResolutionsPageData, {ability, t}: PersonalReader) {
   const {q, committee, kind} = params
   const chosen = committees.find(({id}) => id === committee)
   const last = rows.at(-1)
@@ -68,7 +68,7 @@ function resolutionsPage({rows, more, asked: params, committees}: Found, {abilit
   return {
     ...pageHead(t('resolutions.title')),
     lead: t('resolutions.lead'),
-    ...tabsOf('resolutions', t),
+    ...registerTabs('resolutions', t),
     search: {
       action: resolutionsPath,
       q,
@@ -82,7 +82,7 @@ function resolutionsPage({rows, more, asked: params, committees}: Found, {abilit
       label: name,
       href: withQuery(resolutionsPath, {q, committee: id, kind}),
     })),
-    kinds: itemKinds.map((each) => ({
+    kinds: agendaItemKinds.map((each) => ({
       label: t(`agenda.kind.${each}`),
       href: withQuery(resolutionsPath, {q, committee, kind: each}),
     })),
@@ -94,17 +94,17 @@ function resolutionsPage({rows, more, asked: params, committees}: Found, {abilit
     export: last ? {href: withQuery(`${resolutionsPath}/export.xlsx`, {q, committee, kind}), count: null} : null,
     items: rows.map((row) => ({
       id: row.id,
-      href: itemPath({id: row.itemId, meetingId: row.meetingId}),
+      href: agendaItemPath({id: row.itemId, meetingId: row.meetingId}),
       title: row.title,
-      text: decidedIn(row, t),
+      text: formatResolutionText(row, t),
       committee: row.committeeName,
       meeting: `${row.number}/${row.year}`,
       resolvedOn: row.resolvedOn,
-      badge: outcomeBadge(row, t),
+      badge: resolutionOutcomeBadge(row, t),
     })),
     next,
     total: null,
-    pager: pagerOf(params.after === '' ? null : withQuery(resolutionsPath, {q, committee, kind}), next),
+    pager: buildPager(params.after === '' ? null : withQuery(resolutionsPath, {q, committee, kind}), next),
     empty: {
       why: t(q || committee || kind ? 'resolutions.noneFound' : 'resolutions.none'),
       todo: t('resolutions.noneTodo'),
@@ -113,46 +113,46 @@ function resolutionsPage({rows, more, asked: params, committees}: Found, {abilit
   }
 }
 
-async function tasksPage({db}: Deps, rows: TaskRow[], {ability, today, t}: PersonalReader) {
-  const departed = await departedAmong(
+async function tasksPage({db}: Deps, rows: ResolutionTaskRow[], {ability, today, t}: PersonalReader) {
+  const departed = await findDepartedOfficialIds(
     db,
     rows.flatMap((row) => row.ownerOfficialId ?? []),
     today,
   )
-  function itemOf(row: TaskRow) {
+  function itemOf(row: ResolutionTaskRow) {
     const canEdit = can(ability, 'edit', resolutionSubject, row)
-    const isOwned = hasOwner(row) && !departed.has(row.ownerOfficialId ?? '')
+    const isOwned = hasLinkedOwner(row) && !departed.has(row.ownerOfficialId ?? '')
     return {
       id: row.id,
-      href: itemPath({id: row.itemId, meetingId: row.meetingId}),
+      href: agendaItemPath({id: row.itemId, meetingId: row.meetingId}),
       what: row.what,
       who: row.who,
       state: assignedTaskPath(row.id),
       hasOwner: isOwned,
       reportedOn: row.answeredOn,
-      giveOwner: canEdit && !isOwned ? `${taskPath(row.id)}/correction` : null,
+      giveOwner: canEdit && !isOwned ? `${resolutionTaskPath(row.id)}/correction` : null,
       about: row.title,
       committee: row.committeeName,
       dueOn: row.dueOn,
-      badge: isOverdue(row, today) ? {tone: 'attention', label: t('resolutions.tasks.late')} : null,
-      done: canEdit ? taskPath(row.id) : null,
+      badge: isResolutionTaskOverdue(row, today) ? {tone: 'attention', label: t('resolutions.tasks.late')} : null,
+      done: canEdit ? resolutionTaskPath(row.id) : null,
     }
   }
   return {
     ...pageHead(t('resolutions.tasks.title'), {label: t('resolutions.title'), href: resolutionsPath}),
     lead: t('resolutions.tasks.lead'),
-    ...tabsOf('tasks', t),
-    export: rows.length > 0 ? {href: `${tasksPath}/export.xlsx`, count: null} : null,
+    ...registerTabs('tasks', t),
+    export: rows.length > 0 ? {href: `${resolutionTasksPath}/export.xlsx`, count: null} : null,
     items: rows.map(itemOf),
-    groups: groupedTasks(rows).map(({id, who, rows: open}) => {
+    groups: groupResolutionTasks(rows).map(({id, who, rows: open}) => {
       const owners = open.map(itemOf)
       if (owners.length === 1) return {...owners[0], owners: null, correct: null}
-      return {...owners[0], who, owners, correct: owners[0]?.done ? sharedCorrectionPath(id) : null}
+      return {...owners[0], who, owners, correct: owners[0]?.done ? sharedTaskCorrectionPath(id) : null}
     }),
     quickFilters: [
       {
         label: t('resolutions.tasks.overdueByAgency'),
-        href: withQuery(tasksPath, {'is.state': 'overdue', countBy: 'agency'}),
+        href: withQuery(resolutionTasksPath, {'is.state': 'overdue', countBy: 'agency'}),
         value: null,
       },
     ],
@@ -166,52 +166,52 @@ async function tasksPage({db}: Deps, rows: TaskRow[], {ability, today, t}: Perso
 /** The row limit of the task list. It is high because a single task for all agencies has about forty rows. */
 const maxTaskRows = 2000
 
-export function registerRoutes(router: Routes, deps: Deps): void {
+export function resolutionRegisterRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: resolutionsPath,
     view: 'committee/register/index',
     page: (ctx) => loadResolutions(ctx, deps),
-    sheet: (ctx) => resolutionsSheet(deps.db, allowedReader(ctx, deps), readFilter(ctx).filter, queryOf(ctx)),
+    sheet: (ctx) => resolutionsSheet(deps.db, requireResolutionReader(ctx, deps), readFilter(ctx).filter, parseQueryParams(ctx)),
   })
   listRoutes(router, deps, {
-    path: tasksPath,
+    path: resolutionTasksPath,
     view: 'committee/register/tasks',
     page: (ctx) => loadTasks(ctx, deps),
-    sheet: (ctx) => tasksSheet(deps.db, allowedReader(ctx, deps), queryOf(ctx)),
+    sheet: (ctx) => resolutionTasksSheet(deps.db, requireResolutionReader(ctx, deps), parseQueryParams(ctx)),
   })
   const form = formGroup(router, deps, {
     messages: 'resolutions',
     keyOf: (name) => `resolutions.${name}`,
-    load: (ctx) => editableTaskOf(ctx, deps),
-    above: (_, t) => [{label: t('resolutions.tasks.title'), href: tasksPath}],
+    load: (ctx) => requireEditableTask(ctx, deps),
+    above: (_, t) => [{label: t('resolutions.tasks.title'), href: resolutionTasksPath}],
   })
   form('done', {
-    path: taskPath(':id'),
-    fields: doneFields,
+    path: resolutionTaskPath(':id'),
+    fields: taskCompletionFields,
     version: (row) => row.version,
     page: ({what, who}) => ({lead: `${what} · ${who}`}),
-    run: (tx, {id}, input, {version}) => recordDone(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => completeResolutionTask(tx, deps, id, {...input, version}),
     flash: 'resolutions.said.done',
   })
   form('correction', {
-    path: `${taskPath(':id')}/correction`,
+    path: `${resolutionTaskPath(':id')}/correction`,
     ...correctionForm(deps, taskCorrection),
     fields: taskCorrectionFields,
     page: ({who}, t) => ({lead: t('resolutions.correction.lead', {who})}),
     adapt: ({outcome}) => (outcome === null ? {reopen: null} : {}),
     widgets: async ({id, unitId}, t) => ({
-      who: (await ownerWidget(deps.db, unitId)).who,
-      wrongScans: scanChoice(await filesFor(deps, taskSubject, id, t)),
+      who: (await taskOwnerWidgets(deps.db, unitId)).who,
+      wrongScans: buildScanOptions(await listFileViews(deps, resolutionTaskSubject, id, t)),
     }),
     flash: (lacksOwner) => (lacksOwner ? 'assignment.savedWithoutOwner' : 'resolutions.correction.said'),
   })
   form('sharedCorrection', {
-    path: sharedCorrectionPath(':id'),
-    ...correctionForm(deps, sharedCorrection),
-    fields: sharedCorrectionFields,
-    check: checkOwners,
-    widgets: ({unitId}) => ownerWidget(deps.db, unitId),
-    values: (task) => sharedValues(deps, task),
+    path: sharedTaskCorrectionPath(':id'),
+    ...correctionForm(deps, sharedTaskCorrection),
+    fields: sharedTaskCorrectionFields,
+    check: validateTaskOwners,
+    widgets: ({unitId}) => taskOwnerWidgets(deps.db, unitId),
+    values: (task) => sharedTaskFormValues(deps, task),
     flash: (lacksOwner) => (lacksOwner ? 'assignment.savedWithoutOwner' : 'resolutions.correction.said'),
   })
 }
@@ -220,26 +220,26 @@ export function registerRoutes(router: Routes, deps: Deps): void {
  * Returns the initial values of the form that corrects a shared task. Individual agencies become ticked checkboxes, and
  * groups and other owners go into the text field.
  */
-async function sharedValues({db}: Deps, task: ResolutionTaskTable) {
-  const rows = await rowsOfTask(db, task)
-  const {options} = (await ownerWidget(db, task.unitId)).agencies
+async function sharedTaskFormValues({db}: Deps, task: ResolutionTaskTable) {
+  const rows = await listTaskOwnerRows(db, task)
+  const {options} = (await taskOwnerWidgets(db, task.unitId)).agencies
   const ticked = rows.filter((row) => row.groupName === null && options.some(({value}) => value === row.ownerUnitId))
-  const who = ownerNames(rows.filter((row) => !ticked.includes(row))).join(', ')
+  const who = listTaskOwnerNames(rows.filter((row) => !ticked.includes(row))).join(', ')
   return {...task, who, agencies: ticked.map(({ownerUnitId}) => ownerUnitId)}
 }
 
-function allowedReader(ctx: Ctx, deps: Deps) {
-  const reader = readerOf(ctx, deps)
+function requireResolutionReader(ctx: Ctx, deps: Deps) {
+  const reader = getPageReader(ctx, deps)
   if (!canSome(reader.ability, 'read', resolutionSubject)) throw notFound()
   return reader
 }
 
 function readFilter(ctx: Ctx) {
-  const {q = '', committee = '', kind = '', after = ''} = queryOf(ctx)
+  const {q = '', committee = '', kind = '', after = ''} = parseQueryParams(ctx)
   const params = {
     q: q.trim().slice(0, 200),
     committee: idPattern.test(committee) ? committee : '',
-    kind: itemKinds.find((each) => each === kind) ?? '',
+    kind: agendaItemKinds.find((each) => each === kind) ?? '',
     after: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(after) ? after : '',
   }
   const filter = {
@@ -251,16 +251,16 @@ function readFilter(ctx: Ctx) {
 }
 
 async function loadResolutions(ctx: Ctx, deps: Deps) {
-  const reader = allowedReader(ctx, deps)
+  const reader = requireResolutionReader(ctx, deps)
   const {params, filter} = readFilter(ctx)
   const [day, id] = params.after.split(' ')
-  const list = await arrangeList(ctx, resolutionsSource(deps.db, reader, filter), {pageSize: resolutionsAtOnce})
+  const list = await arrangeList(ctx, resolutionsSource(deps.db, reader, filter), {pageSize: resolutionsPageSize})
   const rows =
     list.rows ?? (await visibleResolutions(deps.db, reader.ability, {...filter, ...(day && id ? {day, id} : {})}))
-  const committees = await committeesFor(deps.db, reader.ability, 'read')
+  const committees = await listPermittedCommittees(deps.db, reader.ability, 'read')
   const found = {
-    rows: rows.slice(0, resolutionsAtOnce),
-    more: rows.length > resolutionsAtOnce,
+    rows: rows.slice(0, resolutionsPageSize),
+    more: rows.length > resolutionsPageSize,
     asked: params,
     committees,
   }
@@ -269,14 +269,14 @@ async function loadResolutions(ctx: Ctx, deps: Deps) {
 }
 
 async function loadTasks(ctx: Ctx, deps: Deps) {
-  const reader = allowedReader(ctx, deps)
-  const list = await arrangeList(ctx, await tasksSource(deps.db, reader), {pageSize: maxTaskRows})
-  const rows = list.rows ?? (await openTasks(deps.db, reader.ability, maxTaskRows))
+  const reader = requireResolutionReader(ctx, deps)
+  const list = await arrangeList(ctx, await resolutionTasksSource(deps.db, reader), {pageSize: maxTaskRows})
+  const rows = list.rows ?? (await listOpenResolutionTasks(deps.db, reader.ability, maxTaskRows))
   return list.complete(await tasksPage(deps, rows, reader))
 }
 
-async function editableTaskOf(ctx: Ctx, deps: Deps) {
-  const row = orNotFound(await visibleTask(deps.db, ctx.state.caller.ability, idParam(ctx)))
+async function requireEditableTask(ctx: Ctx, deps: Deps) {
+  const row = orNotFound(await findVisibleResolutionTask(deps.db, ctx.state.caller.ability, idParam(ctx)))
   if (!can(ctx.state.caller.ability, 'edit', resolutionSubject, row)) throw forbidden()
   return row
 }

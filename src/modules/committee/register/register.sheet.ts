@@ -2,17 +2,17 @@
 import type {Reader} from '#core'
 import {arrangeSheet, type Sheet} from '#services/lists'
 import type {PageReader} from '#web'
-import {decidedIn} from '../resolution/decided.ts'
+import {formatResolutionText} from '../resolution/decided.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {isOverdue, outcomeBadge, resolutionsSource, tasksSource} from './register.source.ts'
-import type {Wanted} from './register.store.ts'
+import {isResolutionTaskOverdue, resolutionOutcomeBadge, resolutionsSource, resolutionTasksSource} from './register.source.ts'
+import type {ResolutionFilter} from './register.store.ts'
 
 type Query = Record<string, string>
 
 export function resolutionsSheet(
   db: Reader,
   reader: PageReader,
-  filter: Wanted & {text: string},
+  filter: ResolutionFilter & {text: string},
   query: Query,
 ): Promise<Sheet> {
   const {lang, t} = reader
@@ -37,8 +37,8 @@ export function resolutionsSheet(
         row.committeeName,
         `${row.number}/${row.year}`,
         {date: row.resolvedOn},
-        outcomeBadge(row, t).label,
-        decidedIn(row, t),
+        resolutionOutcomeBadge(row, t).label,
+        formatResolutionText(row, t),
       ]),
       count: rows.length,
       eventOf: (count) => ({
@@ -52,9 +52,9 @@ export function resolutionsSheet(
 }
 
 /** Builds the workbook of open tasks. A task with several owners has one row for each owner. */
-export async function tasksSheet(db: Reader, reader: PageReader, query: Query): Promise<Sheet> {
+export async function resolutionTasksSheet(db: Reader, reader: PageReader, query: Query): Promise<Sheet> {
   const {lang, today, t} = reader
-  const source = await tasksSource(db, reader)
+  const source = await resolutionTasksSource(db, reader)
   return arrangeSheet(source, {query, lang}, async (arranged) => {
     const rows = arranged ?? (await source.readAll([]))
     return {
@@ -76,7 +76,7 @@ export async function tasksSheet(db: Reader, reader: PageReader, query: Query): 
         row.title,
         row.committeeName,
         row.dueOn === null ? null : {date: row.dueOn},
-        t(isOverdue(row, today) ? 'resolutions.tasks.late' : 'resolutions.tasks.notLate'),
+        t(isResolutionTaskOverdue(row, today) ? 'resolutions.tasks.late' : 'resolutions.tasks.notLate'),
       ]),
       count: rows.length,
       eventOf: (count) => ({

@@ -4,9 +4,9 @@ import {unitDirectory} from '#modules/personnel'
 import type {ListSource} from '#services/lists'
 import type {Day} from '#thai'
 import type {PageReader} from '#web'
-import {openTasks, type ResolutionRow, type TaskRow, visibleResolutions, type Wanted} from './register.store.ts'
+import {listOpenResolutionTasks, type ResolutionRow, type ResolutionTaskRow, visibleResolutions, type ResolutionFilter} from './register.store.ts'
 
-export function outcomeBadge({way, carried}: ResolutionRow, t: Translate) {
+export function resolutionOutcomeBadge({way, carried}: ResolutionRow, t: Translate) {
   if (way === 'minutes') return {tone: 'neutral', label: t('resolution.outcome.minutes')}
   return carried === 1
     ? {tone: 'good', label: t('resolutions.carried')}
@@ -16,7 +16,7 @@ export function outcomeBadge({way, carried}: ResolutionRow, t: Translate) {
 export const resolutionsSource = (
   db: Reader,
   {ability, t}: PageReader,
-  filter: Wanted & {text: string},
+  filter: ResolutionFilter & {text: string},
 ): ListSource<ResolutionRow> => ({
   columns: [
     {name: 'title', label: t('resolutions.matter'), value: (row) => row.title, sortOnly: true},
@@ -29,24 +29,24 @@ export const resolutionsSource = (
       sortOnly: true,
     },
     {name: 'resolvedOn', label: t('resolutions.resolvedOn'), kind: 'day', value: (row) => row.resolvedOn},
-    {name: 'outcome', label: t('resolutions.outcome'), value: (row) => outcomeBadge(row, t).label},
+    {name: 'outcome', label: t('resolutions.outcome'), value: (row) => resolutionOutcomeBadge(row, t).label},
   ],
   readAll: () => visibleResolutions(db, ability, {...filter, limit: Number.MAX_SAFE_INTEGER}),
 })
 
-export const isOverdue = ({dueOn}: TaskRow, today: Day): boolean => dueOn !== null && dueOn < today
+export const isResolutionTaskOverdue = ({dueOn}: ResolutionTaskRow, today: Day): boolean => dueOn !== null && dueOn < today
 
 /**
  * Defines the columns and rows of the list of open tasks. A task has one row for each owner, so it counts once for
  * every agency that has not finished.
  */
-export async function tasksSource(db: Reader, {ability, today, t}: PageReader): Promise<ListSource<TaskRow>> {
+export async function resolutionTasksSource(db: Reader, {ability, today, t}: PageReader): Promise<ListSource<ResolutionTaskRow>> {
   const directory = await unitDirectory(db)
   /**
    * Returns the agency under which a task is counted. A task assigned to a person or an outside body counts under the
    * owner's displayed name.
    */
-  const agencyOf = ({ownerUnitId, who}: TaskRow) =>
+  const agencyOf = ({ownerUnitId, who}: ResolutionTaskRow) =>
     directory.get(directory.get(ownerUnitId ?? '')?.officeId ?? '')?.name ?? who
   return {
     columns: [
@@ -57,11 +57,11 @@ export async function tasksSource(db: Reader, {ability, today, t}: PageReader): 
       {
         name: 'state',
         label: t('assignment.field.state'),
-        value: (row) => (isOverdue(row, today) ? 'overdue' : 'open'),
+        value: (row) => (isResolutionTaskOverdue(row, today) ? 'overdue' : 'open'),
         valueLabel: (state) => t(state === 'overdue' ? 'resolutions.tasks.late' : 'resolutions.tasks.notLate'),
         order: ['overdue', 'open'],
       },
     ],
-    readAll: () => openTasks(db, ability, Number.MAX_SAFE_INTEGER),
+    readAll: () => listOpenResolutionTasks(db, ability, Number.MAX_SAFE_INTEGER),
   }
 }

@@ -1,30 +1,30 @@
 import {sql} from 'kysely'
-import {type Ability, cachedQuery, joinedInOrder, matches, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cachedQuery, forceJoinOrder, columnMatchesSearch, type Reader, type SqlCondition, visible} from '#core'
 import {isOutOfService} from '#modules/personnel'
-import {followedBy} from '../resolution/resolution.store.ts'
-import {daysWith} from './search.store.ts'
+import {tasksReadableCondition} from '../resolution/resolution.store.ts'
+import {findCandidateResolutionDates} from './search.store.ts'
 
 /** The number of resolutions on a page. One more is read to find out whether there is another page. */
-export const resolutionsAtOnce = 50
+export const resolutionsPageSize = 50
 
 /**
  * The filters of the resolution list, all optional. `kind` is the type of the agenda item. `day` and `id` are the
  * paging cursor: the date and ID of the last resolution on the previous page.
  */
-export type Wanted = {committeeId?: string; kind?: string; day?: string; id?: string}
+export type ResolutionFilter = {committeeId?: string; kind?: string; day?: string; id?: string}
 
 /** A resolution query. `parts` holds the search terms, and `days` limits the search to resolutions of those dates. */
-type Question = Wanted & {parts?: readonly string[]; days?: string[]; limit?: number}
+type ResolutionQuery = ResolutionFilter & {parts?: readonly string[]; days?: string[]; limit?: number}
 
 /**
  * Builds a case-insensitive text match. Both sides are lower-cased, because one of the two supported databases is
  * case-sensitive.
  */
-const has = (column: string, part: string) => matches(sql`lower(${sql.ref(column)})`, part.toLowerCase())
+const containsIgnoringCase = (column: string, part: string) => columnMatchesSearch(sql`lower(${sql.ref(column)})`, part.toLowerCase())
 
-function resolutions(db: Reader, ability: Ability, question: Question) {
-  const {committeeId, kind, day, id, parts = [], days, limit = resolutionsAtOnce + 1} = question
-  let query = joinedInOrder(db, db.selectFrom('resolution'))
+function selectResolutions(db: Reader, ability: Ability, question: ResolutionQuery) {
+  const {committeeId, kind, day, id, parts = [], days, limit = resolutionsPageSize + 1} = question
+  let query = forceJoinOrder(db, db.selectFrom('resolution'))
     .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
     .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')
     .innerJoin('committee', 'committee.id', 'resolution.committeeId')
@@ -39,9 +39,9 @@ function resolutions(db: Reader, ability: Ability, question: Question) {
   for (const part of parts)
     query = query.where((where) =>
       where.or([
-        has('resolution.text', part),
-        has('resolution.instead', part),
-        has('agendaItem.title', part),
+        containsIgnoringCase('resolution.text', part),
+        containsIgnoringCase('resolution.instead', part),
+        containsIgnoringCase('agendaItem.title', part),
         // Only a user who may edit the resolution may search by the people it concerns.
         where.and([
           visible(ability, 'edit', 'Resolution', 'resolution'),
@@ -50,7 +50,7 @@ function resolutions(db: Reader, ability: Ability, question: Question) {
               .selectFrom('itemParty')
               .select('itemParty.id')
               .whereRef('itemParty.itemId', '=', 'resolution.itemId')
-              .where(has('itemParty.name', part)),
+              .where(containsIgnoringCase('itemParty.name', part)),
           ),
         ]),
       ]),
@@ -66,38 +66,38 @@ function resolutions(db: Reader, ability: Ability, question: Question) {
  * How many dates each successive search query covers. The batches start small, because a common word soon fills a page
  * from the latest dates, and a rare word occurs on few dates.
  */
-const lots = [32, 256, 2048]
+const dateBatchSizes = [32, 256, 2048]
 
 /** Resolutions that contain this text, the latest first; all of them if it is empty. */
 export function visibleResolutions(
   db: Reader,
   ability: Ability,
-  {text, ...wanted}: Wanted & {text: string; limit?: number},
+  {text, ...filter}: ResolutionFilter & {text: string; limit?: number},
 ): Promise<ResolutionRow[]> {
-  return text === '' ? resolutions(db, ability, wanted) : resolutionsWith(db, ability, [text], wanted)
+  return text === '' ? selectResolutions(db, ability, filter) : findResolutionsByTerms(db, ability, [text], filter)
 }
 
 /** Lists the resolutions that contain all the given search terms, latest first. `from` is the earliest date. */
-export async function resolutionsWith(
+export async function findResolutionsByTerms(
   db: Reader,
   ability: Ability,
   parts: readonly string[],
-  {from = '', limit = resolutionsAtOnce + 1, ...wanted}: Wanted & {from?: string; limit?: number},
+  {from = '', limit = resolutionsPageSize + 1, ...filter}: ResolutionFilter & {from?: string; limit?: number},
 ): Promise<ResolutionRow[]> {
-  const days = (await daysWith(db, parts[0] ?? '', wanted.day ?? null)).filter((day) => day >= from)
+  const days = (await findCandidateResolutionDates(db, parts[0] ?? '', filter.day ?? null)).filter((day) => day >= from)
   const found: ResolutionRow[] = []
   for (let at = 0, lot = 0; at < days.length && found.length < limit; lot++) {
-    const size = lots[lot] ?? 2048
+    const size = dateBatchSizes[lot] ?? 2048
     const some = days.slice(at, at + size)
-    found.push(...(await resolutions(db, ability, {...wanted, parts, days: some, limit})))
+    found.push(...(await selectResolutions(db, ability, {...filter, parts, days: some, limit})))
     at += size
   }
   return found.slice(0, limit)
 }
 
-export type ResolutionRow = Awaited<ReturnType<typeof resolutions>>[number]
+export type ResolutionRow = Awaited<ReturnType<typeof selectResolutions>>[number]
 
-const tasks = (db: Reader, ability: Ability) =>
+const selectVisibleTasks = (db: Reader, ability: Ability) =>
   db
     .selectFrom('resolutionTask')
     .innerJoin('resolution', 'resolution.id', 'resolutionTask.resolutionId')
@@ -105,26 +105,26 @@ const tasks = (db: Reader, ability: Ability) =>
     .innerJoin('committee', 'committee.id', 'resolutionTask.committeeId')
     .selectAll('resolutionTask')
     .select(['agendaItem.title', 'agendaItem.meetingId', 'committee.name as committeeName'])
-    .where(followedBy(ability))
+    .where(tasksReadableCondition(ability))
 
 /** Lists unfinished tasks by due date, with tasks that have no due date last. */
-export const openTasks = (db: Reader, ability: Ability, most: number) =>
-  tasks(db, ability)
+export const listOpenResolutionTasks = (db: Reader, ability: Ability, maxRows: number) =>
+  selectVisibleTasks(db, ability)
     .where('resolutionTask.doneOn', 'is', null)
     .orderBy(sql`case when resolution_task.due_on is null then 1 else 0 end`)
     .orderBy('resolutionTask.dueOn')
     .orderBy('resolutionTask.id')
-    .limit(sql.lit(most))
+    .limit(sql.lit(maxRows))
     .execute()
 
-export type TaskRow = Awaited<ReturnType<typeof openTasks>>[number]
+export type ResolutionTaskRow = Awaited<ReturnType<typeof listOpenResolutionTasks>>[number]
 
-export const visibleTask = (db: Reader, ability: Ability, id: string) =>
-  tasks(db, ability).where('resolutionTask.id', '=', id).executeTakeFirst()
+export const findVisibleResolutionTask = (db: Reader, ability: Ability, id: string) =>
+  selectVisibleTasks(db, ability).where('resolutionTask.id', '=', id).executeTakeFirst()
 
 type OverdueQuery = {rows: SqlCondition; today: string}
 
-const overdue = (db: Reader, {rows, today}: OverdueQuery) =>
+const selectOverdueTasks = (db: Reader, {rows, today}: OverdueQuery) =>
   db
     .selectFrom('resolutionTask')
     .innerJoin('resolution', 'resolution.id', 'resolutionTask.resolutionId')
@@ -135,11 +135,11 @@ const overdue = (db: Reader, {rows, today}: OverdueQuery) =>
     )
 
 const overdueCount = cachedQuery((db: Reader, query: OverdueQuery) =>
-  overdue(db, query).select(({fn}) => [fn.countAll().as('count'), fn.min('resolutionTask.dueOn').as('dueOn')]),
+  selectOverdueTasks(db, query).select(({fn}) => [fn.countAll().as('count'), fn.min('resolutionTask.dueOn').as('dueOn')]),
 )
 
 /** Counts the tasks that are overdue or whose owner has left service, and returns their earliest due date. */
-export async function countOverdue(db: Reader, ability: Ability, today: string) {
+export async function countOverdueResolutionTasks(db: Reader, ability: Ability, today: string) {
   const [row] = await overdueCount(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
   return {count: Number(row?.count ?? 0), dueOn: row?.dueOn ?? null}
 }
@@ -148,8 +148,8 @@ export async function countOverdue(db: Reader, ability: Ability, today: string) 
  * Lists the tasks that `countOverdueResolutionTasks` counts, except those of secret items, which the Today page must
  * not quote.
  */
-export const listOverdue = (db: Reader, ability: Ability, today: string, limit: number) =>
-  overdue(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
+export const listOverdueResolutionTasks = (db: Reader, ability: Ability, today: string, limit: number) =>
+  selectOverdueTasks(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
     .innerJoin('agendaItem', 'agendaItem.id', 'resolutionTask.itemId')
     .select(['resolutionTask.id', 'resolutionTask.what', 'resolutionTask.who', 'resolutionTask.dueOn'])
     .where('agendaItem.secrecy', '=', 'open')

@@ -1,26 +1,26 @@
 // An index of the text of resolutions, by day. A search first finds the days that may have a match, the latest first,
 // and then reads only their resolutions.
-import {bucketsIn, type Reader, type Writer} from '#core'
-import {type Day, dayNumber, numberedDay, writingsOf} from '#thai'
+import {createBucketIndex, type Reader, type Writer} from '#core'
+import {type Day, dayNumber, dayFromNumber, listSpellingVariants} from '#thai'
 
-const buckets = bucketsIn('resolutionTrigram')
+const buckets = createBucketIndex('resolutionTrigram')
 
 /** Lower-cases a text for the index, because searches are case-sensitive in one of the two supported databases. */
-const searched = (text: string) => text.toLowerCase()
+const normalizeForIndex = (text: string) => text.toLowerCase()
 
 /** Adds a resolution's texts to the search index, under the resolution's date. */
-export async function shelveResolution(db: Writer, resolvedOn: Day, texts: readonly string[]): Promise<void> {
-  for (const text of texts) await buckets.note(db, dayNumber(resolvedOn), searched(text))
+export async function indexResolutionTexts(db: Writer, resolvedOn: Day, texts: readonly string[]): Promise<void> {
+  for (const text of texts) await buckets.note(db, dayNumber(resolvedOn), normalizeForIndex(text))
   await buckets.write({db})
 }
 
 /** Days up to `from` whose resolutions may contain this text, the latest first. */
-export async function daysWith(db: Reader, text: string, from: Day | null): Promise<Day[]> {
+export async function findCandidateResolutionDates(db: Reader, text: string, from: Day | null): Promise<Day[]> {
   const found = new Set<number>()
-  for (const each of writingsOf(text)) for (const day of await buckets.find(db, searched(each))) found.add(day)
+  for (const each of listSpellingVariants(text)) for (const day of await buckets.find(db, normalizeForIndex(each))) found.add(day)
   const last = from === null ? Number.POSITIVE_INFINITY : dayNumber(from)
   return [...found]
     .filter((day) => day <= last)
     .sort((a, b) => b - a)
-    .map(numberedDay)
+    .map(dayFromNumber)
 }

@@ -14,13 +14,13 @@ export type PenaltyChoice = (typeof penaltyChoices)[number]
 export const decidesPenalty = ({kind, sourceId}: Pick<AgendaItemTable, 'kind' | 'sourceId'>): boolean =>
   kind === 'serious-discipline' && sourceId !== null
 
-const label = 'โทษตามมติ:'
+const penaltyLinePrefix = 'โทษตามมติ:'
 
 /**
  * The patterns that find each penalty in a text. A person's name can split the words for dismissal and expulsion, as in
  * 'ปลดนาย ก. ออกจากราชการ'.
  */
-const spellings: Record<PenaltyChoice, RegExp> = {
+const penaltyPatterns: Record<PenaltyChoice, RegExp> = {
   ภาคทัณฑ์: /ภาคทัณฑ์/g,
   ตัดเงินเดือน: /ตัด\s*เงินเดือน/g,
   ลดเงินเดือน: /ลด\s*(?:ขั้น)?เงินเดือน/g,
@@ -31,25 +31,25 @@ const spellings: Record<PenaltyChoice, RegExp> = {
 /** Matches a Thai 'not' shortly before a penalty. The negation ends at the next 'so' (จึง) or 'but' (แต่). */
 const negation = /ไม่(?!ร้ายแรง)(?:(?!จึง|แต่)\S){0,24}$/
 
-const namedIn = (text: string): PenaltyChoice[] =>
+const findMentionedPenalties = (text: string): PenaltyChoice[] =>
   penaltyChoices.filter((choice) =>
-    [...text.matchAll(spellings[choice])].some(({index}) => !negation.test(text.slice(Math.max(0, index - 27), index))),
+    [...text.matchAll(penaltyPatterns[choice])].some(({index}) => !negation.test(text.slice(Math.max(0, index - 27), index))),
   )
 
 /**
  * Returns the penalties that a resolution's text can mean: one if it is clear, several if it is ambiguous, and none if
  * it names no penalty.
  */
-export function penaltiesIn(text: string): PenaltyChoice[] {
-  const stated = penaltyChoices.find((choice) => text.endsWith(`${label} ${choice}`))
-  if (!stated) return namedIn(text)
-  const named = namedIn(text.slice(0, text.lastIndexOf(label)))
+export function parsePenalties(text: string): PenaltyChoice[] {
+  const stated = penaltyChoices.find((choice) => text.endsWith(`${penaltyLinePrefix} ${choice}`))
+  if (!stated) return findMentionedPenalties(text)
+  const named = findMentionedPenalties(text.slice(0, text.lastIndexOf(penaltyLinePrefix)))
   // The text is ambiguous if a correction changed the penalty in the sentence but not in the final penalty line.
   return named.length === 0 || named.includes(stated) ? [stated] : [...named, stated]
 }
 
-export function penaltyProblems(text: string, chosen: PenaltyChoice | null): Problem[] {
-  const named = penaltiesIn(text)
+export function validatePenaltyChoice(text: string, chosen: PenaltyChoice | null): Problem[] {
+  const named = parsePenalties(text)
   const fits = chosen === null ? named.length <= 1 : named.length === 0 || named.includes(chosen)
   const key = `resolution.problem.${chosen === null ? 'whichPenalty' : 'otherPenalty'}`
   return fits ? [] : [{field: 'penalty', message: {key, values: {named: named.join(', ')}}}]
@@ -59,7 +59,7 @@ export function penaltyProblems(text: string, chosen: PenaltyChoice | null): Pro
  * Writes the chosen penalty into a resolution's text. Dismissal or expulsion fills the template's blank. If the text is
  * still ambiguous, the penalty is appended as a last line.
  */
-export function withPenalty(typed: string, chosen: PenaltyChoice | null): string {
+export function insertPenaltyInText(typed: string, chosen: PenaltyChoice | null): string {
   const text = chosen === 'ปลดออก' || chosen === 'ไล่ออก' ? typed.replace('ลงโทษ … ออก', `ลงโทษ${chosen}`) : typed
-  return chosen === null || penaltiesIn(text).join() === chosen ? text : `${text}\n${label} ${chosen}`
+  return chosen === null || parsePenalties(text).join() === chosen ? text : `${text}\n${penaltyLinePrefix} ${chosen}`
 }

@@ -1,19 +1,19 @@
 // The form fields and actions of the letter that gives notice of a resolution.
-import {assertUnchanged, type Deps, type Reasoned, type Tx, translator} from '#core'
+import {assertUnchanged, type Deps, type ReasonOnlyInput, type Tx, translator} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
-import {deliveriesOf} from '#services/dispatch'
-import {archiveIssued, attachOriginal, originalFields} from '#services/documents'
+import {listRecordDeliveries} from '#services/dispatch'
+import {archiveIssuedDocument, attachSignedOriginal, originalFields} from '#services/documents'
 import {type Day, sameText} from '#thai'
 import {field, type Input} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
-import {tasksOf} from './resolution.store.ts'
+import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {draftText, resolutionLetter, tasksGivenTo} from './resolution-letter.page.ts'
-import {letters, lettersOf, resolutionToTell, type ToldResolution} from './resolution-letter.store.ts'
+import {buildLetterRequestText, resolutionLetterTemplate, filterTasksByOwner} from './resolution-letter.page.ts'
+import {resolutionLetters, listResolutionLetters, findResolutionForLetter, type ResolutionForLetter} from './resolution-letter.store.ts'
 
-export const letterFields = {
+export const resolutionLetterFields = {
   concerned: field.hidden(optionalText(255)),
   addressee: field.text(255, {help: 'resolutionLetter.field.addresseeHelp'}),
   text: field.textarea(20_000, {help: 'resolutionLetter.field.textHelp', rows: 6}),
@@ -24,10 +24,10 @@ export const letterFields = {
   ...originalFields,
   reason: field.textarea(2000, {help: 'resolutionLetter.field.reasonHelp', optional: true, rows: 2}),
 }
-type LetterInput = Input<typeof letterFields>
+type LetterInput = Input<typeof resolutionLetterFields>
 
 /** Validates a letter's number and date, which must be entered together when the letter is sent. */
-export const checkLetter = (
+export const validateResolutionLetter = (
   {letter, sentOn, scan, signerChanges}: Partial<LetterInput>,
   resolvedOn: Day,
   today: Day,
@@ -43,22 +43,22 @@ export const checkLetter = (
 ]
 
 /** Locks the resolution, so that two people do not write about it at once. @throws Refusal not-found, forbidden */
-async function editableResolution(tx: Tx, id: string): Promise<ToldResolution> {
-  const row = orNotFound(await resolutionToTell(tx.db, tx.ability, id))
+async function lockEditableResolution(tx: Tx, id: string): Promise<ResolutionForLetter> {
+  const row = orNotFound(await findResolutionForLetter(tx.db, tx.ability, id))
   tx.require('edit', resolutionSubject, row)
   await meetings.locked(tx, row.meetingId, null)
   return row
 }
 
 /** Drafts a letter, or records one that was already sent. */
-export async function writeLetter(
+export async function addResolutionLetter(
   tx: Tx,
   deps: Deps,
   resolutionId: string,
   {reason: _, scan, signerChanges, ...input}: LetterInput,
 ): Promise<void> {
-  const {unitId} = await editableResolution(tx, resolutionId)
-  const id = await letters.add(tx, {...input, resolutionId}, 'letter-written', {unitId})
+  const {unitId} = await lockEditableResolution(tx, resolutionId)
+  const id = await resolutionLetters.add(tx, {...input, resolutionId}, 'letter-written', {unitId})
   await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, scan, signerChanges})
 }
 
@@ -66,30 +66,30 @@ export async function writeLetter(
  * Corrects a letter, or adds its number and date when it is sent. @throws Refusal conflict: somebody else has changed
  * it
  */
-export async function changeLetter(
+export async function changeResolutionLetter(
   tx: Tx,
   deps: Deps,
   resolutionId: string,
   id: string,
   {version, reason, scan, signerChanges, ...input}: LetterInput & {version: number},
 ): Promise<void> {
-  const {unitId} = await editableResolution(tx, resolutionId)
-  const row = (await lettersOf(tx.db, resolutionId)).find((each) => each.id === id)
+  const {unitId} = await lockEditableResolution(tx, resolutionId)
+  const row = (await listResolutionLetters(tx.db, resolutionId)).find((each) => each.id === id)
   if (!row) throw notFound()
   assertUnchanged(row, version)
-  await letters.change(tx, row, input, 'letter-changed', {unitId, ...(reason && {reason})})
+  await resolutionLetters.change(tx, row, input, 'letter-changed', {unitId, ...(reason && {reason})})
   const isSamePaper = row.sentOn !== null && sameText(row.text, input.text)
   await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, reason, scan, signerChanges, isSamePaper})
 }
 
 /** Removes a letter that was entered by mistake. @throws Refusal conflict: it was mailed, so it did go out */
-export const letterWithdrawal = letters.withdrawal({
-  parent: editableResolution,
-  async apply(tx, row, {reason}: Reasoned, {parent: {unitId}}) {
-    const mails = await deliveriesOf(tx.db, {subject: resolutionSubject, id: row.resolutionId})
+export const resolutionLetterWithdrawal = resolutionLetters.withdrawal({
+  parent: lockEditableResolution,
+  async apply(tx, row, {reason}: ReasonOnlyInput, {parent: {unitId}}) {
+    const mails = await listRecordDeliveries(tx.db, {subject: resolutionSubject, id: row.resolutionId})
     if (mails.some(({paper, state}) => paper === row.id && state !== 'failed'))
       throw conflict('resolutionLetter.problem.mailed')
-    await letters.remove(tx, row, 'letter-removed', {unitId, reason})
+    await resolutionLetters.remove(tx, row, 'letter-removed', {unitId, reason})
   },
 })
 
@@ -98,34 +98,34 @@ export const letterWithdrawal = letters.withdrawal({
  * are left alone.
  * @param before the resolution's tasks before the change
  */
-export async function redraftLetters(tx: Tx, before: readonly ResolutionTaskTable[]): Promise<void> {
+export async function redraftResolutionLetters(tx: Tx, before: readonly ResolutionTaskTable[]): Promise<void> {
   if (!before[0]) return
   const {resolutionId, unitId} = before[0]
-  const tasks = await tasksOf(tx.db, resolutionId)
+  const tasks = await listResolutionTasks(tx.db, resolutionId)
   // The comparison ignores the overdue reminder, because its presence depends on the date of drafting.
   const requestsIn = (text: string) => text.replace(translator('th')('assignment.reminder'), '').replace(/\s+/g, ' ')
-  for (const {id} of await lettersOf(tx.db, resolutionId)) {
-    const letter = await letters.locked(tx, id, null)
+  for (const {id} of await listResolutionLetters(tx.db, resolutionId)) {
+    const letter = await resolutionLetters.locked(tx, id, null)
     const {concerned, sentOn} = letter
-    if (sentOn || !concerned || tasksGivenTo(tasks, concerned).length === 0) continue
-    const old = draftText(before, concerned, tx.today)
-    const text = draftText(tasks, concerned, tx.today)
+    if (sentOn || !concerned || filterTasksByOwner(tasks, concerned).length === 0) continue
+    const old = buildLetterRequestText(before, concerned, tx.today)
+    const text = buildLetterRequestText(tasks, concerned, tx.today)
     if (text !== old && sameText(requestsIn(letter.text), requestsIn(old)))
-      await letters.change(tx, letter, {text}, 'letter-changed', {unitId})
+      await resolutionLetters.change(tx, letter, {text}, 'letter-changed', {unitId})
   }
 }
 
-type Sent = Pick<LetterInput, 'sentOn' | 'scan' | 'signerChanges'> & {reason?: string | null; isSamePaper?: boolean}
+type SendingDetails = Pick<LetterInput, 'sentOn' | 'scan' | 'signerChanges'> & {reason?: string | null; isSamePaper?: boolean}
 type LetterIds = {id: string; resolutionId: string; unitId: string}
 
 /** Archives a letter if it has a sending date. A later change is archived as a new version, with its reason. */
-async function archiveIfSent(tx: Tx, deps: Deps, {id, resolutionId, unitId}: LetterIds, sent: Sent): Promise<void> {
+async function archiveIfSent(tx: Tx, deps: Deps, {id, resolutionId, unitId}: LetterIds, sent: SendingDetails): Promise<void> {
   if (sent.sentOn === null) return
-  await archiveIssued(tx, deps, resolutionLetter, id, {
+  await archiveIssuedDocument(tx, deps, resolutionLetterTemplate, id, {
     on: sent.sentOn,
     reason: sent.reason ?? null,
     isSamePaper: sent.isSamePaper ?? false,
   })
   const record = {subject: resolutionSubject, subjectId: resolutionId, unitId}
-  await attachOriginal(tx, deps, {kind: resolutionLetter.name, subjectId: id, record}, sent)
+  await attachSignedOriginal(tx, deps, {kind: resolutionLetterTemplate.name, subjectId: id, record}, sent)
 }

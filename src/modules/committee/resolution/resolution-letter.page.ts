@@ -2,56 +2,56 @@
 
 import {type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
-import {holderName, lines, officeNames, postOf} from '#services/approvals'
+import {findOfficeHolderName, linesToBlocks, loadOfficeNames, formatOfficePosition} from '#services/approvals'
 import {
   type DocumentBody,
   type DocumentTemplate,
-  lastModel,
+  loadLastEditionModel,
   shippedBody,
-  shownDocument,
-  unarchivedIn,
+  toDocumentView,
+  unarchivedDocumentsQuery,
 } from '#services/documents'
 import {formatDay} from '#thai'
-import {itemPath} from '../agenda/agenda-item.ts'
-import {groupedTasks} from '../assignment/assignment.ts'
-import {groupHeads} from '../assignment/owner.ts'
-import {seatedName, secretaries} from '../committee/chair.ts'
-import {afterWord, secretariatOf} from '../committee/committee.ts'
+import {agendaItemPath} from '../agenda/agenda-item.ts'
+import {groupResolutionTasks} from '../assignment/assignment.ts'
+import {groupAddressees} from '../assignment/owner.ts'
+import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
+import {spaceBeforeAbbreviation, formatSecretariatName} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
-import {countIn, decidedLines, hasCount} from './decided.ts'
-import {resolutions, tasksOf} from './resolution.store.ts'
+import {formatVoteCount, formatResolutionLines, hasVoteCount} from './decided.ts'
+import {resolutions, listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {letterWithResolution, type ToldResolution, wasTaskCorrectedSince} from './resolution-letter.store.ts'
-import {letterPath} from './resolution-letter.ts'
+import {letterWithResolution, type ResolutionForLetter, wasTaskCorrectedSince} from './resolution-letter.store.ts'
+import {resolutionLetterPath} from './resolution-letter.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
 const thai = translator('th')
 
-export const itemOf = ({itemId, meetingId}: ToldResolution) => itemPath({id: itemId, meetingId})
+export const resolutionItemPath = ({itemId, meetingId}: ResolutionForLetter) => agendaItemPath({id: itemId, meetingId})
 
 /**
  * Returns the default text and signer of a new letter. The text lists the tasks assigned to the party concerned, with a
  * reminder if any is overdue.
  */
-export const draftLetter = (
-  resolution: ToldResolution,
+export const defaultResolutionLetter = (
+  resolution: ResolutionForLetter,
   tasks: readonly ResolutionTaskTable[],
   concerned: string,
   today: string,
 ) => ({
-  text: draftText(tasks, concerned, today),
-  signer: thai('resolutionLetter.signer', {committee: afterWord(resolution.committeeName)}),
+  text: buildLetterRequestText(tasks, concerned, today),
+  signer: thai('resolutionLetter.signer', {committee: spaceBeforeAbbreviation(resolution.committeeName)}),
 })
 
-export const tasksGivenTo = (tasks: readonly ResolutionTaskTable[], concerned: string) =>
+export const filterTasksByOwner = (tasks: readonly ResolutionTaskTable[], concerned: string) =>
   tasks.filter(({who, groupName}) => who === concerned || groupName === concerned)
 
 /**
  * Builds the default paragraphs that follow the quoted resolution in a letter, which ask the party concerned to carry
  * out its tasks.
  */
-export function draftText(tasks: readonly ResolutionTaskTable[], concerned: string, today: string): string {
-  const own = groupedTasks(tasksGivenTo(tasks, concerned))
+export function buildLetterRequestText(tasks: readonly ResolutionTaskTable[], concerned: string, today: string): string {
+  const own = groupResolutionTasks(filterTasksByOwner(tasks, concerned))
   const requests = own.map(({what, dueOn}) =>
     thai(dueOn ? 'resolutionLetter.askedBy' : 'resolutionLetter.asked', {what, day: dueOn ?? ''}),
   )
@@ -67,21 +67,21 @@ export function draftText(tasks: readonly ResolutionTaskTable[], concerned: stri
   ].join('\n')
 }
 
-export const resolutionLetter: DocumentTemplate = {
+export const resolutionLetterTemplate: DocumentTemplate = {
   name: 'resolution-letter',
   view: 'committee/resolution/letter',
   async draw(deps, db, id) {
     const found = await letterWithResolution(db, id)
     if (!found) return null
     const {letter, resolution} = found
-    const names = await officeNames(deps, db, resolution.unitId)
+    const names = await loadOfficeNames(deps, db, resolution.unitId)
     const {committeeId, committeeName} = resolution
     const named = [{kind: 'Committee', id: committeeId, name: committeeName}]
     const day = letter.sentOn ?? deps.clock.today()
     const signerName =
-      letter.signer === postOf('governor', names)
-        ? await holderName(deps, db, 'governor', resolution.unitId, day)
-        : await seatedName(db, committeeId, capacitiesIn(letter.signer, committeeName), day)
+      letter.signer === formatOfficePosition('governor', names)
+        ? await findOfficeHolderName(deps, db, 'governor', resolution.unitId, day)
+        : await findSeatHolderName(db, committeeId, parseSignerCapacities(letter.signer, committeeName), day)
     const {document, wording} = letterBody(resolution, letter)
     return {model: {...letterSheet(resolution, letter, names.office, document), signerName}, wording, named}
   },
@@ -90,23 +90,23 @@ export const resolutionLetter: DocumentTemplate = {
     const {unitId} = await resolutions.require(db, ability, letter.resolutionId, 'edit')
     return {
       record: {subject: resolutionSubject, subjectId: letter.resolutionId, unitId},
-      href: `${letterPath(letter)}/print`,
+      href: `${resolutionLetterPath(letter)}/print`,
       stage: letter.sentOn === null ? 'draft' : 'frozen',
     }
   },
-  unkept: unarchivedIn('resolution-letter', 'resolutionLetter', 'sentOn'),
+  unkept: unarchivedDocumentsQuery('resolution-letter', 'resolutionLetter', 'sentOn'),
 }
 
 /** Whether the letter omits a task's wording or due date, or requests something that is no longer a task. */
 function misstatesTasks({text, concerned}: ResolutionLetterTable, tasks: readonly ResolutionTaskTable[]): boolean {
-  const says = (words: string) => text.replace(/\s|พ\.ศ\./g, '').includes(words.replace(/\s|พ\.ศ\./g, ''))
+  const says = (phrase: string) => text.replace(/\s|พ\.ศ\./g, '').includes(phrase.replace(/\s|พ\.ศ\./g, ''))
   // A letter to a group is also matched to tasks by their wording, because correcting one owner's task clears the group
   // name.
-  const named = !concerned || groupHeads.has(concerned) ? tasks.filter(({what}) => says(what)) : []
-  const own = [...tasksGivenTo(tasks, concerned ?? ''), ...named]
+  const named = !concerned || groupAddressees.has(concerned) ? tasks.filter(({what}) => says(what)) : []
+  const own = [...filterTasksByOwner(tasks, concerned ?? ''), ...named]
   if (own.length === 0) return /^ขอให้/m.test(text) && says(thai('resolutionLetter.toDo'))
   const datedRequests = text.match(/^ขอให้.* ภายในวันที่/gm) ?? []
-  if (datedRequests.length > groupedTasks(own).filter(({dueOn}) => dueOn).length) return true
+  if (datedRequests.length > groupResolutionTasks(own).filter(({dueOn}) => dueOn).length) return true
   return own.some(({what, dueOn}) => !says(what) || (dueOn !== null && !says(formatDay(dueOn, 'th', 'long'))))
 }
 
@@ -114,12 +114,12 @@ function misstatesTasks({text, concerned}: ResolutionLetterTable, tasks: readonl
  * Whether a letter is outdated: a task was corrected after the letter was written, or the resolution or meeting number
  * was corrected after it was issued.
  */
-export async function isOutdated(db: Reader, letterId: string) {
+export async function isResolutionLetterOutdated(db: Reader, letterId: string) {
   const found = await letterWithResolution(db, letterId)
   if (!found) return false
   const {resolution, letter} = found
-  if ((await wasTaskCorrectedSince(db, letter)) && misstatesTasks(letter, await tasksOf(db, resolution.id))) return true
-  const issued = await lastModel<ReturnType<typeof letterSheet>>(db, resolutionLetter.name, letterId)
+  if ((await wasTaskCorrectedSince(db, letter)) && misstatesTasks(letter, await listResolutionTasks(db, resolution.id))) return true
+  const issued = await loadLastEditionModel<ReturnType<typeof letterSheet>>(db, resolutionLetterTemplate.name, letterId)
   if (!issued) return false
   const {meetingNumber, opening, resolved} = issued
   const number = meetingNumberOf(resolution)
@@ -131,46 +131,46 @@ export async function isOutdated(db: Reader, letterId: string) {
 /**
  * Maps the signer's title, which is free text, to committee capacities such as chair. Returns none for any other title.
  */
-function capacitiesIn(post: string, committeeName: string): string[] {
+function parseSignerCapacities(post: string, committeeName: string): string[] {
   const title = post.replace(committeeName, '').trim()
   if (/^ประธาน(กรรมการ)?$/.test(title)) return ['chair']
   if (/^รองประธาน(กรรมการ)?$/.test(title)) return ['vice-chair']
   if (title === 'กรรมการและเลขานุการ') return ['member-secretary']
-  return title === 'เลขานุการ' ? secretaries : []
+  return title === 'เลขานุการ' ? secretaryCapacities : []
 }
 
-const meetingNumberOf = ({number, year}: ToldResolution): string => `${number}/${year}`
+const meetingNumberOf = ({number, year}: ResolutionForLetter): string => `${number}/${year}`
 const paragraphsOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '')
 
-const resolvedLines = (resolution: ToldResolution): string[] =>
-  decidedLines(resolution, hasCount(resolution) ? [countIn(resolution, thai)] : [], thai).flatMap(paragraphsOf)
+const resolvedLines = (resolution: ResolutionForLetter): string[] =>
+  formatResolutionLines(resolution, hasVoteCount(resolution) ? [formatVoteCount(resolution, thai)] : [], thai).flatMap(paragraphsOf)
 
-const shipped = `
+const defaultLetterBody = `
   ด้วย{คณะกรรมการ} ในการประชุมครั้งที่ {ครั้งที่ประชุม} เมื่อวันที่ {วันประชุม} ได้พิจารณาเรื่อง {ชื่อเรื่อง} แล้วมีมติ ดังนี้
   {มติ}
   {ข้อความต่อจากมติ}`
 
-const letterBody = (resolution: ToldResolution, letter: ResolutionLetterTable) =>
+const letterBody = (resolution: ResolutionForLetter, letter: ResolutionLetterTable) =>
   shippedBody({
     kind: 'resolution-letter',
     unitId: resolution.unitId,
-    shipped,
+    shipped: defaultLetterBody,
     required: {
-      คณะกรรมการ: afterWord(resolution.committeeName),
+      คณะกรรมการ: spaceBeforeAbbreviation(resolution.committeeName),
       ครั้งที่ประชุม: meetingNumberOf(resolution),
       วันประชุม: formatDay(resolution.heldOn, 'th', 'long'),
-      มติ: resolvedLines(resolution).flatMap(lines),
-      ข้อความต่อจากมติ: paragraphsOf(letter.text).flatMap(lines),
+      มติ: resolvedLines(resolution).flatMap(linesToBlocks),
+      ข้อความต่อจากมติ: paragraphsOf(letter.text).flatMap(linesToBlocks),
     },
     optional: {ชื่อเรื่อง: resolution.title.replace(/^เรื่อง\s+/, '')},
   })
 
-function letterSheet(resolution: ToldResolution, row: ResolutionLetterTable, office: string, document: DocumentBody) {
+function letterSheet(resolution: ResolutionForLetter, row: ResolutionLetterTable, office: string, document: DocumentBody) {
   const {committeeName, secrecy} = resolution
   return {
-    title: `แจ้งมติ${afterWord(committeeName)}`,
+    title: `แจ้งมติ${spaceBeforeAbbreviation(committeeName)}`,
     crumbs: [],
-    back: itemOf(resolution),
+    back: resolutionItemPath(resolution),
     secrecy: secrecy === 'open' ? null : thai(`agenda.secrecy.${secrecy}`),
     letter: row.letter,
     office,
@@ -178,11 +178,11 @@ function letterSheet(resolution: ToldResolution, row: ResolutionLetterTable, off
     to: row.addressee,
     enclosure: row.enclosure,
     meetingNumber: meetingNumberOf(resolution),
-    document: shownDocument(document),
+    document: toDocumentView(document),
     opening: document.opening,
     resolved: resolvedLines(resolution),
     asked: paragraphsOf(row.text),
-    responsibleUnit: secretariatOf(committeeName),
+    responsibleUnit: formatSecretariatName(committeeName),
     signer: row.signer,
   }
 }

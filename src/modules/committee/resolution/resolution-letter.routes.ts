@@ -1,105 +1,105 @@
 import {can, type Deps, translator} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {unitNamed} from '#modules/personnel'
-import {officeNames, postOf} from '#services/approvals'
-import {draftCallout, duplicateNumberQuestions, showIssued, signerNote} from '#services/documents'
-import {type Ctx, formGroup, idParam, loadEntry, queryOf, type Routes, translatorFor, withdrawalForm} from '#web'
-import {secretTitleOf} from '../agenda/download-name.ts'
-import {groupHeads} from '../assignment/owner.ts'
-import {hasBlank} from './decided.ts'
-import {tasksOf} from './resolution.store.ts'
+import {findUnitByName} from '#modules/personnel'
+import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {draftCallout, duplicateNumberQuestions, showIssuedDocument, signerNote} from '#services/documents'
+import {type Ctx, formGroup, idParam, loadEntry, parseQueryParams, type Routes, translatorFor, withdrawalForm} from '#web'
+import {formatSecretDocumentTitle} from '../agenda/download-name.ts'
+import {groupAddressees} from '../assignment/owner.ts'
+import {hasUnfilledBlank} from './decided.ts'
+import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {changeLetter, checkLetter, letterFields, letterWithdrawal, writeLetter} from './resolution-letter.actions.ts'
-import {draftLetter, isOutdated, itemOf, resolutionLetter} from './resolution-letter.page.ts'
-import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
-import {letterPath, lettersPath} from './resolution-letter.ts'
+import {changeResolutionLetter, validateResolutionLetter, resolutionLetterFields, resolutionLetterWithdrawal, addResolutionLetter} from './resolution-letter.actions.ts'
+import {defaultResolutionLetter, isResolutionLetterOutdated, resolutionItemPath, resolutionLetterTemplate} from './resolution-letter.page.ts'
+import {listResolutionLetters, findResolutionForLetter} from './resolution-letter.store.ts'
+import {resolutionLetterPath, resolutionLettersPath} from './resolution-letter.ts'
 
-const base = lettersPath(':id')
-const one = `${base}/:letter`
+const lettersRoute = resolutionLettersPath(':id')
+const letterRoute = `${lettersRoute}/:letter`
 
 export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
-  const load = (ctx: Ctx) => resolutionOf(ctx, deps)
-  const loadLetter = loadEntry(deps, load, lettersOf, 'letter')
+  const load = (ctx: Ctx) => requireEditableResolution(ctx, deps)
+  const loadLetter = loadEntry(deps, load, listResolutionLetters, 'letter')
   const form = formGroup(router, deps, {
     messages: 'resolutionLetter',
     keyOf: (name) => `resolutionLetter.${name}`,
     load,
-    above: (resolution) => [{label: resolution.title, href: itemOf(resolution)}],
+    above: (resolution) => [{label: resolution.title, href: resolutionItemPath(resolution)}],
   })
   for (const [name, path, postTo, flash] of [
-    ['new', `${base}/new`, base, 'resolutionLetter.said.written'],
-    ['change', one, one, 'resolutionLetter.said.changed'],
+    ['new', `${lettersRoute}/new`, lettersRoute, 'resolutionLetter.said.written'],
+    ['change', letterRoute, letterRoute, 'resolutionLetter.said.changed'],
   ] as const)
     form(name, {
       path,
       postTo,
       load: async (ctx: Ctx) => (name === 'new' ? {...(await load(ctx)), entry: null} : await loadLetter(ctx)),
-      fields: letterFields,
+      fields: resolutionLetterFields,
       widgets: ({entry: letter}) => (letter?.sentOn ? {scan: null, signerChanges: null} : {reason: null}),
       async values({entry: letter, ...resolution}, ctx) {
         if (letter) return letter
-        const concerned = concernedIn(ctx, null)
-        const draft = draftLetter(resolution, await tasksOf(deps.db, resolution.id), concerned, deps.clock.today())
-        return {...draft, addressee: groupHeads.get(concerned) ?? (await headOf(deps, concerned)) ?? concerned}
+        const concerned = readConcernedName(ctx, null)
+        const draft = defaultResolutionLetter(resolution, await listResolutionTasks(deps.db, resolution.id), concerned, deps.clock.today())
+        return {...draft, addressee: groupAddressees.get(concerned) ?? (await findUnitHeadTitle(deps, concerned)) ?? concerned}
       },
       version: ({entry: letter}) => letter?.version,
       page: ({entry: letter, ...resolution}, t, ctx) => ({
         callout:
           letter && !letter.sentOn
-            ? draftCallout(t, resolutionLetter.name, letter.id, `${letterPath(letter)}/print`)
+            ? draftCallout(t, resolutionLetterTemplate.name, letter.id, `${resolutionLetterPath(letter)}/print`)
             : null,
         lead: resolution.title,
-        hidden: [{name: 'concerned', value: concernedIn(ctx, letter)}],
+        hidden: [{name: 'concerned', value: readConcernedName(ctx, letter)}],
       }),
       questions: async ({entry}, {letter, sentOn}) =>
         letter === entry?.letter
           ? []
           : duplicateNumberQuestions(deps.db, letter, sentOn, {
-              kind: resolutionLetter.name,
+              kind: resolutionLetterTemplate.name,
               subjectId: entry?.id ?? '',
             }),
-      check: (input, resolution) => checkLetter(input, resolution.resolvedOn, deps.clock.today()),
+      check: (input, resolution) => validateResolutionLetter(input, resolution.resolvedOn, deps.clock.today()),
       run: (tx, {id, entry: letter}, input, {version}) =>
-        letter ? changeLetter(tx, deps, id, letter.id, {...input, version}) : writeLetter(tx, deps, id, input),
+        letter ? changeResolutionLetter(tx, deps, id, letter.id, {...input, version}) : addResolutionLetter(tx, deps, id, input),
       flash,
     })
   form('removal', {
-    path: `${one}/removal`,
+    path: `${letterRoute}/removal`,
     load: loadLetter,
-    ...withdrawalForm(deps, letterWithdrawal),
+    ...withdrawalForm(deps, resolutionLetterWithdrawal),
     lead: ({entry}) => ({name: entry.addressee}),
     page: () => ({grave: true}),
   })
-  router.get(`${one}/print`, async (ctx) => {
+  router.get(`${letterRoute}/print`, async (ctx) => {
     const {entry: letter, ...resolution} = await loadLetter(ctx)
     const t = translatorFor(ctx)
     const drafting = letter.sentOn === null
     const warnings = [
-      ...((await isOutdated(deps.db, letter.id)) ? ['resolutionLetter.outdated'] : []),
-      ...(hasBlank(resolution.text) ? ['resolution.hasBlank'] : []),
+      ...((await isResolutionLetterOutdated(deps.db, letter.id)) ? ['resolutionLetter.outdated'] : []),
+      ...(hasUnfilledBlank(resolution.text) ? ['resolution.hasBlank'] : []),
     ]
-    const href = itemOf(resolution)
+    const href = resolutionItemPath(resolution)
     const since = warnings.map((key) => (drafting ? signerNote(t, {key}, href) : {text: t(key), href}))
     const mark = resolution.secrecy === 'open' ? null : translator('th')(`agenda.secrecy.${resolution.secrecy}`)
-    const secretTitle = secretTitleOf(`แจ้งมติ ${letter.letter ?? 'ร่าง'}`, mark, resolution)
-    await showIssued(ctx, deps, resolutionLetter, letter.id, {drafting, since, secretTitle})
+    const secretTitle = formatSecretDocumentTitle(`แจ้งมติ ${letter.letter ?? 'ร่าง'}`, mark, resolution)
+    await showIssuedDocument(ctx, deps, resolutionLetterTemplate, letter.id, {drafting, since, secretTitle})
   })
 }
 
 /** Loads the resolution in the URL, and requires permission to edit it. */
-async function resolutionOf(ctx: Ctx, deps: Deps) {
+async function requireEditableResolution(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const resolution = orNotFound(await resolutionToTell(deps.db, ability, idParam(ctx)))
+  const resolution = orNotFound(await findResolutionForLetter(deps.db, ability, idParam(ctx)))
   if (!can(ability, 'edit', resolutionSubject, resolution)) throw forbidden()
   return resolution
 }
 
-const concernedIn = (ctx: Ctx, letter: {concerned: string | null} | null): string =>
-  String(ctx.state.body.concerned ?? letter?.concerned ?? (queryOf(ctx).to ?? '').slice(0, 255))
+const readConcernedName = (ctx: Ctx, letter: {concerned: string | null} | null): string =>
+  String(ctx.state.body.concerned ?? letter?.concerned ?? (parseQueryParams(ctx).to ?? '').slice(0, 255))
 
 /** Returns the title of the head of the unit with this name, or null if no unit has the name. */
-async function headOf(deps: Deps, name: string): Promise<string | null> {
-  const unit = name === '' ? null : await unitNamed(deps.db, name)
+async function findUnitHeadTitle(deps: Deps, name: string): Promise<string | null> {
+  const unit = name === '' ? null : await findUnitByName(deps.db, name)
   if (!unit) return null
-  return postOf(unit.kind === 'province' ? 'governor' : 'unit-head', await officeNames(deps, deps.db, unit.id))
+  return formatOfficePosition(unit.kind === 'province' ? 'governor' : 'unit-head', await loadOfficeNames(deps, deps.db, unit.id))
 }

@@ -2,7 +2,7 @@ import {type Ability, type Reader, rowById, visible, withEvents} from '#core'
 import {resolutionSubject} from './resolution.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
-export const letters = withEvents('resolutionLetter', {
+export const resolutionLetters = withEvents('resolutionLetter', {
   subject: resolutionSubject,
   of: 'resolutionId',
   event: 'committee.resolution',
@@ -11,7 +11,7 @@ export const letters = withEvents('resolutionLetter', {
 })
 
 /** A resolution with everything a letter says about it. */
-const withMatter = (db: Reader, id: string) =>
+const selectResolutionForLetter = (db: Reader, id: string) =>
   db
     .selectFrom('resolution')
     .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
@@ -22,24 +22,24 @@ const withMatter = (db: Reader, id: string) =>
     .select('committee.name as committeeName')
     .where('resolution.id', '=', id)
 
-export const resolutionToTell = (db: Reader, ability: Ability, id: string) =>
-  withMatter(db, id)
+export const findResolutionForLetter = (db: Reader, ability: Ability, id: string) =>
+  selectResolutionForLetter(db, id)
     .where(visible(ability, 'read', 'Resolution', 'resolution'))
     .executeTakeFirst()
 
 export async function letterWithResolution(db: Reader, letterId: string) {
   const letter = await rowById(db, 'resolutionLetter', letterId)
-  const resolution = letter && (await withMatter(db, letter.resolutionId).executeTakeFirst())
+  const resolution = letter && (await selectResolutionForLetter(db, letter.resolutionId).executeTakeFirst())
   return resolution && {letter, resolution}
 }
 
-export type ToldResolution = NonNullable<Awaited<ReturnType<typeof resolutionToTell>>>
+export type ResolutionForLetter = NonNullable<Awaited<ReturnType<typeof findResolutionForLetter>>>
 
-export const lettersOf = (db: Reader, resolutionId: string): Promise<ResolutionLetterTable[]> =>
+export const listResolutionLetters = (db: Reader, resolutionId: string): Promise<ResolutionLetterTable[]> =>
   db.selectFrom('resolutionLetter').selectAll().where('resolutionId', '=', resolutionId).orderBy('id').execute()
 
 /** Letters whose resolution or meeting was corrected after they were written. Only these can be outdated. */
-export const lettersCorrectedSince = (db: Reader, ability: Ability) =>
+export const listPossiblyOutdatedLetters = (db: Reader, ability: Ability) =>
   db
     .selectFrom('resolutionLetter as letter')
     .innerJoin('resolution', 'resolution.id', 'letter.resolutionId')

@@ -2,12 +2,12 @@
 import {resolutionPath} from './resolution.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
-export const lettersPath = (resolutionId: string): string => `${resolutionPath(resolutionId)}/letters`
-export const letterPath = ({id, resolutionId}: Pick<ResolutionLetterTable, 'id' | 'resolutionId'>): string =>
-  `${lettersPath(resolutionId)}/${id}`
+export const resolutionLettersPath = (resolutionId: string): string => `${resolutionPath(resolutionId)}/letters`
+export const resolutionLetterPath = ({id, resolutionId}: Pick<ResolutionLetterTable, 'id' | 'resolutionId'>): string =>
+  `${resolutionLettersPath(resolutionId)}/${id}`
 
 /** People whom the resolution names or gives a task, and for whom no letter was drafted yet. */
-export function untoldOf(
+export function listNamesWithoutLetter(
   named: readonly string[],
   letters: readonly Pick<ResolutionLetterTable, 'concerned' | 'addressee'>[],
 ): string[] {

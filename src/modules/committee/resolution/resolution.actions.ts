@@ -1,55 +1,55 @@
 import type {Tx} from '#core'
-import {conflict, idsOf, invalid, invalidField, newId, notFound, orNotFound} from '#lib'
+import {conflict, pluckIds, invalid, invalidField, newId, notFound, orNotFound} from '#lib'
 import {problemAt} from '#web/fields'
-import {editableItem} from '../agenda/agenda-item.actions.ts'
-import {items, partiesOf} from '../agenda/agenda-item.store.ts'
-import {recusalsOf} from '../agenda/recusal.store.ts'
-import {conflictsFound} from '../agenda/recusal-finding.ts'
-import {giveTask} from '../assignment/assignment.actions.ts'
+import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
+import {agendaItems, listAgendaItemParties} from '../agenda/agenda-item.store.ts'
+import {listItemRecusals} from '../agenda/recusal.store.ts'
+import {findInterestConflicts} from '../agenda/recusal-finding.ts'
+import {assignTaskToOwners} from '../assignment/assignment.actions.ts'
 import type {SharedTask} from '../assignment/assignment.fields.ts'
-import {hasOwner} from '../assignment/assignment.ts'
-import {ownersFinder, type TaskOwner} from '../assignment/owner.ts'
-import {shelveResolution} from '../register/search.store.ts'
-import {assertQuorum, assertUnconfirmed, chosenPresider, openItemOf} from '../room/item-in-room.actions.ts'
-import {roomOf} from '../room/room.actions.ts'
-import {presiderOver, quorumIn, type Room, roomDuring, takingPart, tookPart} from '../room/sitting.ts'
+import {hasLinkedOwner} from '../assignment/assignment.ts'
+import {createTaskOwnersResolver, type TaskOwner} from '../assignment/owner.ts'
+import {indexResolutionTexts} from '../register/search.store.ts'
+import {assertQuorum, assertMinutesUnconfirmed, chosenPresider, ensureItemOpen} from '../room/item-in-room.actions.ts'
+import {lockMeetingRoom} from '../room/room.actions.ts'
+import {findOpenItemPresider, calculateRoomQuorum, type RoomAttendance, attendanceDuringItem, listParticipants, listClosedItemParticipants} from '../room/sitting.ts'
 import type {AgendaItemTable, MeetingTable, RecusalTable, ResolutionTable} from '../tables.ts'
-import {minorityOf, notedWording, takesTaskWhenNoted} from './decided.ts'
-import {checkedDecision, type Decision} from './decision.ts'
+import {outvotedSide, notedWording, canAddTaskToNotedItem} from './decided.ts'
+import {buildVoteDecision, type VoteDecision} from './decision.ts'
 import type {DissentInput, VoteInput} from './resolution.fields.ts'
-import {ballots, ballotsOf, insertBallots, resolutionOfItem, resolutions, tasksOf} from './resolution.store.ts'
+import {ballots, listResolutionBallots, insertBallots, resolutionOfItem, resolutions, listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {redraftLetters} from './resolution-letter.actions.ts'
+import {redraftResolutionLetters} from './resolution-letter.actions.ts'
 
 /**
  * Records how the meeting decided the open item, and closes it.
  * @throws Refusal conflict: no quorum, nobody presides, or the item is not open; invalid: the votes do not add up
  */
-export async function resolve(tx: Tx, meetingId: string, itemId: string, input: VoteInput): Promise<string> {
-  const {row, room, item, recusals} = await openItemOf(tx, meetingId, itemId)
+export async function resolveAgendaItem(tx: Tx, meetingId: string, itemId: string, input: VoteInput): Promise<string> {
+  const {row, room, item, recusals} = await ensureItemOpen(tx, meetingId, itemId)
   assertQuorum(room, recusals)
-  const there = takingPart(room, recusals)
-  const decision = checkedDecision(item, input, idsOf(there))
-  if (!presiderOver(there, item, row)) throw conflict('room.problem.noPresider')
+  const participants = listParticipants(room, recusals)
+  const decision = buildVoteDecision(item, input, pluckIds(participants))
+  if (!findOpenItemPresider(participants, item, row)) throw conflict('room.problem.noPresider')
   const id = await addResolution(tx, {row, room, item, recusals}, decision)
-  const presiderId = chosenPresider(there, item, row)
-  await items.update(tx, item, {state: 'decided', closedAt: tx.now, resolution: decision.wording.text, presiderId})
+  const presiderId = chosenPresider(participants, item, row)
+  await agendaItems.update(tx, item, {state: 'decided', closedAt: tx.now, resolution: decision.wording.text, presiderId})
   return id
 }
 
-type Deliberation = {row: MeetingTable; room: Room; item: AgendaItemTable; recusals: readonly RecusalTable[]}
+type Deliberation = {row: MeetingTable; room: RoomAttendance; item: AgendaItemTable; recusals: readonly RecusalTable[]}
 
 /** Stores a resolution with its votes. `room` is the attendance during the item. The caller must close the item. */
 export async function addResolution(
   tx: Tx,
   {row, room, item, recusals}: Deliberation,
-  {way, tally, wording, choices}: Decision,
+  {way, tally, wording, choices}: VoteDecision,
 ): Promise<string> {
-  const quorum = quorumIn(room, recusals)
-  const there = takingPart(room, recusals)
-  const present = idsOf(there)
-  const parties = await partiesOf(tx.db, [item.id])
-  const conflicts = await conflictsFound(tx, there, parties)
+  const quorum = calculateRoomQuorum(room, recusals)
+  const participants = listParticipants(room, recusals)
+  const present = pluckIds(participants)
+  const parties = await listAgendaItemParties(tx.db, [item.id])
+  const conflicts = await findInterestConflicts(tx, participants, parties)
   const resolution = {
     ...wording,
     itemId: item.id,
@@ -65,11 +65,11 @@ export async function addResolution(
     abstained: tally.abstained,
     casting: tally.casting,
     conflicted: conflicts.filter(({memberId}) => !recusals.some((each) => each.memberId === memberId)).length,
-    ...letStay(recusals, present),
+    ...summarizeChallengeBallots(recusals, present),
     resolvedOn: row.heldOn,
   }
   const id = await resolutions.add(tx, 'edit', resolution, 'taken')
-  await shelveResolution(tx.db, row.heldOn, [
+  await indexResolutionTexts(tx.db, row.heldOn, [
     wording.text,
     wording.instead ?? '',
     item.title,
@@ -89,7 +89,7 @@ export async function addResolution(
  * Counts the challenged members who were allowed to stay, and returns the counts of the narrowest ballot that allowed
  * it.
  */
-export function letStay(recusals: readonly RecusalTable[], present: readonly string[]) {
+export function summarizeChallengeBallots(recusals: readonly RecusalTable[], present: readonly string[]) {
   const stayed = recusals.filter(
     ({way, kept, liftedAt, memberId}) =>
       way === 'challenged' && kept === 1 && liftedAt === null && present.includes(memberId),
@@ -104,8 +104,8 @@ export function letStay(recusals: readonly RecusalTable[], present: readonly str
 }
 
 async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
-  const {room} = await roomOf(tx, meetingId)
-  const item = await editableItem(tx, meetingId, itemId, null)
+  const {room} = await lockMeetingRoom(tx, meetingId)
+  const item = await lockEditableAgendaItem(tx, meetingId, itemId, null)
   const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
   tx.require('edit', resolutionSubject, resolution)
   return {room, item, resolution}
@@ -118,14 +118,14 @@ async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
  */
 export async function recordDissent(tx: Tx, meetingId: string, itemId: string, input: DissentInput) {
   const {room, item, resolution} = await editableResolution(tx, meetingId, itemId)
-  await assertUnconfirmed(tx, meetingId)
+  await assertMinutesUnconfirmed(tx, meetingId)
   const seat = room.seats.find(({id, counts}) => counts && id === input.memberId)
   if (!seat) throw invalidField('memberId', 'form.choiceRequired')
-  if (!tookPart(room, item, await recusalsOf(tx.db, [itemId])).some(({id}) => id === seat.id))
+  if (!listClosedItemParticipants(room, item, await listItemRecusals(tx.db, [itemId])).some(({id}) => id === seat.id))
     throw invalidField('memberId', 'resolution.problem.tookNoPart', {name: seat.name})
-  const cast = await ballotsOf(tx.db, resolution.id)
+  const cast = await listResolutionBallots(tx.db, resolution.id)
   const own = cast.find(({memberId}) => memberId === seat.id)
-  const {choice, count} = minorityOf(resolution)
+  const {choice, count} = outvotedSide(resolution)
   if (own ? own.choice !== choice : resolution.way === 'by-name')
     throw invalidField('memberId', 'resolution.problem.notAgainst', {name: seat.name})
   const {reason} = input
@@ -145,8 +145,8 @@ export async function recordDissent(tx: Tx, meetingId: string, itemId: string, i
  */
 export async function removeDissent(tx: Tx, meetingId: string, itemId: string, ballotId: string): Promise<void> {
   const {room, resolution} = await editableResolution(tx, meetingId, itemId)
-  await assertUnconfirmed(tx, meetingId)
-  const ballot = (await ballotsOf(tx.db, resolution.id)).find(({id, reason}) => id === ballotId && reason !== null)
+  await assertMinutesUnconfirmed(tx, meetingId)
+  const ballot = (await listResolutionBallots(tx.db, resolution.id)).find(({id, reason}) => id === ballotId && reason !== null)
   if (!ballot) throw notFound()
   const name = room.seats.find(({id}) => id === ballot.memberId)?.name ?? ''
   const payload = {before: {name, reason: ballot.reason}, unitId: resolution.unitId}
@@ -158,13 +158,13 @@ export async function removeDissent(tx: Tx, meetingId: string, itemId: string, b
  * Validates a task's form and returns the owners that it names.
  * @throws Refusal invalid at `who`, `agencies` and `dueOn`
  */
-export async function checkedOwners(
+export async function resolveTaskOwners(
   tx: Tx,
   {unitId, resolvedOn}: ResolutionTable,
   {who, agencies, dueOn}: SharedTask,
   current: readonly TaskOwner[] = [],
 ) {
-  const {owners, problems} = await (await ownersFinder(tx.db, unitId, current))(who, agencies)
+  const {owners, problems} = await (await createTaskOwnersResolver(tx.db, unitId, current))(who, agencies)
   if (dueOn !== null && dueOn < resolvedOn)
     problems.push(problemAt('dueOn', 'resolution.problem.dueBefore', {day: resolvedOn}))
   if (problems.length > 0) throw invalid(problems)
@@ -176,9 +176,9 @@ export async function checkedOwners(
  * resolution.
  */
 async function storeNotingAsResolution(tx: Tx, meetingId: string, itemId: string): Promise<void> {
-  const {row, room} = await roomOf(tx, meetingId)
-  const item = await editableItem(tx, meetingId, itemId, null)
-  if (!takesTaskWhenNoted(item)) return
+  const {row, room} = await lockMeetingRoom(tx, meetingId)
+  const item = await lockEditableAgendaItem(tx, meetingId, itemId, null)
+  if (!canAddTaskToNotedItem(item)) return
   const noting = {
     way: 'assent',
     choices: [],
@@ -188,25 +188,25 @@ async function storeNotingAsResolution(tx: Tx, meetingId: string, itemId: string
     instead: null,
     penalty: null,
   } satisfies Partial<VoteInput>
-  const decision = checkedDecision(item, {...noting, text: notedWording}, [])
+  const decision = buildVoteDecision(item, {...noting, text: notedWording}, [])
   await addResolution(
     tx,
-    {row, room: roomDuring(room, item), item, recusals: await recusalsOf(tx.db, [itemId])},
+    {row, room: attendanceDuringItem(room, item), item, recusals: await listItemRecusals(tx.db, [itemId])},
     decision,
   )
-  await items.update(tx, item, {state: 'decided', resolution: notedWording})
+  await agendaItems.update(tx, item, {state: 'decided', resolution: notedWording})
 }
 
 /**
  * Adds a task to an item's resolution.
  * @returns whether every owner is a known unit or official
  */
-export async function addTask(tx: Tx, meetingId: string, itemId: string, input: SharedTask) {
+export async function addResolutionTask(tx: Tx, meetingId: string, itemId: string, input: SharedTask) {
   await storeNotingAsResolution(tx, meetingId, itemId)
   const {resolution} = await editableResolution(tx, meetingId, itemId)
-  const owners = await checkedOwners(tx, resolution, input)
-  const before = await tasksOf(tx.db, resolution.id)
-  await giveTask(tx, {...resolution, ...input, resolutionId: resolution.id}, owners)
-  await redraftLetters(tx, before)
-  return owners.every(hasOwner)
+  const owners = await resolveTaskOwners(tx, resolution, input)
+  const before = await listResolutionTasks(tx.db, resolution.id)
+  await assignTaskToOwners(tx, {...resolution, ...input, resolutionId: resolution.id}, owners)
+  await redraftResolutionLetters(tx, before)
+  return owners.every(hasLinkedOwner)
 }

@@ -1,7 +1,7 @@
 import {field, type Input, plainOptions} from '#web'
 import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
 import type {Seat} from '../meeting/seat.store.ts'
-import type {Remark} from '../minutes/minutes.store.ts'
+import type {UnansweredRemark} from '../minutes/minutes.store.ts'
 import {penaltyChoices} from './penalty.ts'
 import {type VoteMethod, voteMethods} from './vote.ts'
 
@@ -11,7 +11,7 @@ const choices = ['for', 'against', 'abstain'] as const
  * Builds the fields for each member's vote in a roll-call vote. They are optional here, because `tallyVote` reports
  * missing votes.
  */
-export const choiceRows = (method: VoteMethod, seats: readonly Seat[]) =>
+export const memberVoteRows = (method: VoteMethod, seats: readonly Seat[]) =>
   field.rows({
     keys: method === 'by-name' ? seats.map(({id}) => id) : [],
     nameOf: (_, memberId) => `choice-${memberId}`,
@@ -23,9 +23,9 @@ export const choiceRows = (method: VoteMethod, seats: readonly Seat[]) =>
   })
 
 /** The fields of a vote count. Which are required depends on the voting method, so `tallyVote` checks that. */
-export const countFields = {
+export const voteCountFields = {
   way: field.hidden(choice(voteMethods)),
-  choices: choiceRows('assent', []),
+  choices: memberVoteRows('assent', []),
   for: field.custom({kind: 'number', label: 'resolution.choice.for'}, optionalWholeNumber(0, 200)),
   against: field.custom(
     {kind: 'number', label: 'resolution.choice.against', help: 'resolution.field.abstainHelp'},
@@ -39,19 +39,19 @@ export const countFields = {
 }
 
 /** Hides the fields that do not apply to a voting method. */
-export const countWidgets = (method: VoteMethod) => ({
+export const voteMethodWidgets = (method: VoteMethod) => ({
   ...((method === 'assent' || method === 'by-name') && {for: null, against: null}),
   ...(method === 'assent' && {casting: null, instead: null}),
   ...(method !== 'assent' && {text: {label: 'resolution.field.motion', help: 'resolution.field.motionHelp'}}),
 })
 
-export const textField = field.textarea(20_000, {rows: 5})
-export const insteadField = field.textarea(8000, {help: 'resolution.field.insteadHelp', optional: true, rows: 3})
+export const resolutionTextField = field.textarea(20_000, {rows: 5})
+export const alternativeDecisionField = field.textarea(8000, {help: 'resolution.field.insteadHelp', optional: true, rows: 3})
 
 export const voteFields = {
-  ...countFields,
-  text: field.parsedBy(textField, optionalText(20_000)),
-  instead: insteadField,
+  ...voteCountFields,
+  text: field.parsedBy(resolutionTextField, optionalText(20_000)),
+  instead: alternativeDecisionField,
   penalty: field.custom(
     {
       kind: 'radios',
@@ -64,7 +64,7 @@ export const voteFields = {
 export type VoteInput = Input<typeof voteFields>
 
 /** Builds one field for the meeting's answer to each remark on the minutes that it confirms. */
-export const answerRows = (remarks: readonly Remark[]) =>
+export const remarkAnswerRows = (remarks: readonly UnansweredRemark[]) =>
   field.rows({
     keys: remarks.map(({id}) => id),
     nameOf: (_, remarkId) => `answer-${remarkId}`,
@@ -81,7 +81,7 @@ export const dissentFields = {
 }
 export type DissentInput = Input<typeof dissentFields>
 
-export const taskFields = {
+export const resolutionTaskFields = {
   what: field.textarea(2000, {label: 'resolution.task.what'}),
   who: field.text(240, {label: 'resolution.task.who', help: 'assignment.help.who'}),
   dueOn: field.plannedDay({label: 'resolution.task.dueOn', optional: true}),

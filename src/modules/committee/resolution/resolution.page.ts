@@ -1,27 +1,27 @@
 import {type Translate, translator} from '#core'
 import {confirmButton, type PersonalReader} from '#web'
-import {itemPath} from '../agenda/agenda-item.ts'
-import {taskBadge} from '../assignment/assignment.page.ts'
-import {assignedTaskPath, groupedTasks} from '../assignment/assignment.ts'
+import {agendaItemPath} from '../agenda/agenda-item.ts'
+import {assignedTaskBadge} from '../assignment/assignment.page.ts'
+import {assignedTaskPath, groupResolutionTasks} from '../assignment/assignment.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
-import type {Sitting} from '../meeting/meeting-file.ts'
-import {outcomeOf, quorumValues} from '../meeting/now.page.ts'
+import type {LiveMeeting} from '../meeting/meeting-file.ts'
+import {describeItemOutcome, quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import {itemInProceedings} from '../proceedings/proceedings.ts'
-import {sharedCorrectionPath, taskPath} from '../register/register.ts'
-import {presiderOver, type quorumIn} from '../room/sitting.ts'
+import {proceedingsItemPath} from '../proceedings/proceedings.ts'
+import {sharedTaskCorrectionPath, resolutionTaskPath} from '../register/register.ts'
+import {findOpenItemPresider, type calculateRoomQuorum} from '../room/sitting.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
-import {countIn, decidedIn, decidedLines, hasBlank, minorityOf} from './decided.ts'
-import {decidesPenalty, withPenalty} from './penalty.ts'
+import {formatVoteCount, formatResolutionText, formatResolutionLines, hasUnfilledBlank, outvotedSide} from './decided.ts'
+import {decidesPenalty, insertPenaltyInText} from './penalty.ts'
 import type {VoteInput} from './resolution.fields.ts'
 import type {BallotTable} from './tables.ts'
-import {choicesIn, tallyOf, type VoteMethod, voteMethods} from './vote.ts'
+import {toVotesByMember, tallyVote, type VoteMethod, voteMethods} from './vote.ts'
 
 /**
  * Returns the default text of an item's resolution: its proposal, or the template for its type. An item that confirms
  * minutes uses its title.
  */
-export function draftOf({proposal, kind, sourceSubject, sourceId, title}: AgendaItemTable, t: Translate): string {
+export function defaultResolutionText({proposal, kind, sourceSubject, sourceId, title}: AgendaItemTable, t: Translate): string {
   // The proposal of a disciplinary case is not used, because it only asks the committee to consider the case.
   if (proposal !== null && !decidesPenalty({kind, sourceId})) return proposal
   if (kind) return t(`agenda.model.${kind}`)
@@ -33,34 +33,34 @@ export function draftOf({proposal, kind, sourceSubject, sourceId, title}: Agenda
  */
 export function voteQuestions(vote: Omit<VoteInput, 'penalty'> & Partial<VoteInput>, voters: readonly Seat[]) {
   const ids = voters.map(({id}) => id)
-  const counted = tallyOf({...vote, choices: choicesIn(vote)}, ids)
+  const counted = tallyVote({...vote, choices: toVotesByMember(vote)}, ids)
   if ('problems' in counted) return []
   const {tally} = counted
   const thai = translator('th')
   const carried = tally.carried ? 1 : 0
-  const count = carried ? [] : [countIn({...tally, carried, votesFor: tally.for, votesAgainst: tally.against}, thai)]
-  const motion = withPenalty(vote.text ?? '', vote.penalty ?? null)
-  const text = decidedLines({text: motion, instead: vote.instead, carried}, count, thai).join('\n')
-  return carried === 0 || text.includes('…') || hasBlank(text) ? [{key: 'resolution.willPrint', values: {text}}] : []
+  const count = carried ? [] : [formatVoteCount({...tally, carried, votesFor: tally.for, votesAgainst: tally.against}, thai)]
+  const motion = insertPenaltyInText(vote.text ?? '', vote.penalty ?? null)
+  const text = formatResolutionLines({text: motion, instead: vote.instead, carried}, count, thai).join('\n')
+  return carried === 0 || text.includes('…') || hasUnfilledBlank(text) ? [{key: 'resolution.willPrint', values: {text}}] : []
 }
 
-type Voting = {
-  row: Sitting['row']
+type VoteFormData = {
+  row: LiveMeeting['row']
   item: AgendaItemTable
   way: VoteMethod
   voters: readonly Seat[]
-  quorum: ReturnType<typeof quorumIn>
+  quorum: ReturnType<typeof calculateRoomQuorum>
 }
 
 /**
  * Builds the header of the voting form: tabs for the voting methods, and a notice about the quorum and the presider.
  */
-export function voteHead({row, item, way, voters, quorum}: Voting, t: Translate) {
-  const presider = presiderOver(voters, item, row)
+export function buildVoteFormHeader({row, item, way, voters, quorum}: VoteFormData, t: Translate) {
+  const presider = findOpenItemPresider(voters, item, row)
   return {
     ways: voteMethods.map((each) => ({
       label: t(`resolution.way.${each}`),
-      href: `${itemPath(item)}/resolution?way=${each}`,
+      href: `${agendaItemPath(item)}/resolution?way=${each}`,
       current: each === way,
     })),
     standing: {
@@ -73,8 +73,8 @@ export function voteHead({row, item, way, voters, quorum}: Voting, t: Translate)
 }
 
 /** The data for the card on an item's page that shows how the meeting decided the item. */
-export type DecisionRead = {
-  sitting: Sitting
+export type DecisionCardData = {
+  sitting: LiveMeeting
   item: AgendaItemTable
   ballots: readonly BallotTable[]
   tasks: readonly ResolutionTaskTable[]
@@ -93,20 +93,20 @@ function taskLists(tasks: readonly ResolutionTaskTable[], canEdit: boolean, read
     doneOn,
     outcome,
     href: assignedTaskPath(id),
-    badge: taskBadge({doneOn, outcome, dueOn}, reader),
-    correct: canEdit ? `${taskPath(id)}/correction` : null,
+    badge: assignedTaskBadge({doneOn, outcome, dueOn}, reader),
+    correct: canEdit ? `${resolutionTaskPath(id)}/correction` : null,
   })
-  const taskGroups = groupedTasks(tasks).map((task) => {
+  const taskGroups = groupResolutionTasks(tasks).map((task) => {
     const {id, what, who, dueOn, rows} = task
     if (rows.length === 1) return {...lineOf(task), owners: null}
     const done = rows.filter(({doneOn}) => doneOn !== null).length
-    return {what, who, dueOn, done, owners: rows.map(lineOf), correct: canEdit ? sharedCorrectionPath(id) : null}
+    return {what, who, dueOn, done, owners: rows.map(lineOf), correct: canEdit ? sharedTaskCorrectionPath(id) : null}
   })
   return {tasks: tasks.map(lineOf), taskGroups}
 }
 
-export function decisionOf(
-  {sitting, item, ballots, tasks, confirmed}: DecisionRead,
+export function buildDecisionCard(
+  {sitting, item, ballots, tasks, confirmed}: DecisionCardData,
   canEdit: boolean,
   reader: PersonalReader,
 ) {
@@ -114,12 +114,12 @@ export function decisionOf(
   const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
   if (!resolution) return null
   const nameOf = (member: string) => sitting.seats.find((seat) => seat.id === member)?.name ?? ''
-  const path = itemPath(item)
+  const path = agendaItemPath(item)
   const isCopy = resolution.way === 'minutes'
-  const names = canEdit && !confirmed && !isCopy
+  const canEditVote = canEdit && !confirmed && !isCopy
   return {
-    text: decidedIn(resolution, t),
-    how: outcomeOf(sitting, item.id, t),
+    text: formatResolutionText(resolution, t),
+    how: describeItemOutcome(sitting, item.id, t),
     way: t(`resolution.way.${resolution.way}`),
     quorum: isCopy ? null : t('resolution.quorum', {present: resolution.present, entitled: resolution.entitled}),
     ballots: ballots.map(({id, memberId, choice, reason}) => {
@@ -129,7 +129,7 @@ export function decisionOf(
         choice: t(`resolution.choice.${choice}`),
         reason,
         remove:
-          names && reason !== null
+          canEditVote && reason !== null
             ? confirmButton(
                 {
                   action: `${path}/dissents/${id}/removal`,
@@ -143,9 +143,9 @@ export function decisionOf(
       }
     }),
     ...taskLists(tasks, canEdit, reader),
-    correct: names && sitting.row.state === 'ended' ? itemInProceedings(item) : null,
+    correct: canEditVote && sitting.row.state === 'ended' ? proceedingsItemPath(item) : null,
     reword: canEdit && isCopy ? `${path}/wording` : null,
-    dissent: names && minorityOf(resolution).count > 0 ? `${path}/dissents` : null,
+    dissent: canEditVote && outvotedSide(resolution).count > 0 ? `${path}/dissents` : null,
     task: canEdit ? `${path}/tasks` : null,
   }
 }

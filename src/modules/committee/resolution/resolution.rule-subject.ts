@@ -1,10 +1,10 @@
 import {can} from '#core'
-import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
-import {idsOf} from '#lib'
-import {meetingTerms} from '../meeting/shares.ts'
-import {recalledOf} from '../room/sitting.ts'
-import {minorityOf} from './decided.ts'
-import {countReasons, resolutionsToEvaluate} from './resolution.store.ts'
+import {readFilteredBatch, type RuleSubject, type Subject} from '#core/rules'
+import {pluckIds} from '#lib'
+import {meetingRuleTerms} from '../meeting/shares.ts'
+import {hasReducedQuorum} from '../room/sitting.ts'
+import {outvotedSide} from './decided.ts'
+import {countDissentReasons, resolutionsToEvaluate} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {resolutionResolvingForm} from './resolving-forms.ts'
 
@@ -59,14 +59,14 @@ const resolutionFacts: Subject = {
       label: {th: 'จำนวนกรรมการที่ไม่ถูกคัดค้าน', en: 'members who are not challenged'},
     },
   },
-  terms: meetingTerms,
+  terms: meetingRuleTerms,
 }
 
 /**
  * Counts the outvoted members who gave no reason. The count is zero for a secret ballot, which has no reasons, and for
  * a decision without objection.
  */
-const dissents = (method: string, outvoted: number, reasons: number): number =>
+const countUnexplainedDissents = (method: string, outvoted: number, reasons: number): number =>
   method === 'show' || method === 'by-name' ? Math.max(0, outvoted - reasons) : 0
 
 export const resolutionRuleSubject: RuleSubject = {
@@ -74,12 +74,12 @@ export const resolutionRuleSubject: RuleSubject = {
   record: resolutionSubject,
   keeper: 'committee-secretary',
   async facts({db}, which, on = null) {
-    const rows = await fullBatch(
+    const rows = await readFilteredBatch(
       which,
       (some) => resolutionsToEvaluate(db, some),
       (all) => all.filter(({resolvedOn}) => on === null || resolvedOn <= on),
     )
-    const reasons = await countReasons(db, idsOf(rows))
+    const reasons = await countDissentReasons(db, pluckIds(rows))
     return rows.map((row) => ({
       id: row.id,
       unitId: row.unitId,
@@ -92,12 +92,12 @@ export const resolutionRuleSubject: RuleSubject = {
               resolvedOn: row.resolvedOn,
               entitled: row.entitled,
               present: row.present,
-              quorum: recalledOf(row) ? 'third' : 'half',
+              quorum: hasReducedQuorum(row) ? 'third' : 'half',
               votesFor: row.votesFor,
               votesAgainst: row.votesAgainst,
               castingVote: row.casting,
               carried: row.carried === 1,
-              dissentersWithoutReason: dissents(row.way, minorityOf(row).count, reasons.get(row.id) ?? 0),
+              dissentersWithoutReason: countUnexplainedDissents(row.way, outvotedSide(row).count, reasons.get(row.id) ?? 0),
               conflictedVoters: row.conflicted,
               challengedPresent: row.challengedPresent,
               keptBySecretVote: row.challengedPresent > 0,

@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {
   type Ability,
-  type Batch,
+  type RecordBatch,
   canSome,
   entity,
   type Reader,
@@ -18,7 +18,7 @@ import type {BallotTable} from './tables.ts'
 const event = 'committee.resolution'
 
 /** The condition on `resolution` under which a reader sees its tasks with their answers. */
-export const followedBy = (ability: Ability) =>
+export const tasksReadableCondition = (ability: Ability) =>
   sql<boolean>`(${visible(ability, 'read', resolutionSubject, 'resolution')} and ${visible(ability, 'follow', resolutionSubject, 'resolution')})`
 
 export const resolutions = entity('resolution', {
@@ -33,7 +33,7 @@ export const resolutions = entity('resolution', {
     // The history and attachments contain the answers to tasks, so reading them requires the `follow` permission.
     readable: (db, ability) =>
       canSome(ability, 'read', resolutionSubject)
-        ? db.selectFrom('resolution').select('id').where(followedBy(ability))
+        ? db.selectFrom('resolution').select('id').where(tasksReadableCondition(ability))
         : null,
   },
   own: ['recordedAt', 'recordedByName'],
@@ -67,7 +67,7 @@ export const ballots = withEvents('ballot', {
   unlogged: 'all',
 })
 
-export const tasks = withEvents('resolutionTask', {
+export const resolutionTasks = withEvents('resolutionTask', {
   subject: resolutionSubject,
   of: 'resolutionId',
   event,
@@ -76,16 +76,16 @@ export const tasks = withEvents('resolutionTask', {
   unlogged: ['committeeId', 'itemId', 'answeredOn', 'answeredByName'],
 })
 
-export const resolutionsOf = (db: Reader, ability: Ability, meetingId: string): Promise<ResolutionTable[]> =>
+export const listMeetingResolutions = (db: Reader, ability: Ability, meetingId: string): Promise<ResolutionTable[]> =>
   resolutions.all(db, ability).where('meetingId', '=', meetingId).execute()
 
 export const resolutionOfItem = (db: Reader, ability: Ability, itemId: string): Promise<ResolutionTable | undefined> =>
   resolutions.all(db, ability).where('itemId', '=', itemId).executeTakeFirst()
 
-export const ballotsOf = (db: Reader, resolutionId: string): Promise<BallotTable[]> =>
+export const listResolutionBallots = (db: Reader, resolutionId: string): Promise<BallotTable[]> =>
   db.selectFrom('ballot').selectAll().where('resolutionId', '=', resolutionId).orderBy('id').execute()
 
-export const tasksOf = (db: Reader, resolutionId: string): Promise<ResolutionTaskTable[]> =>
+export const listResolutionTasks = (db: Reader, resolutionId: string): Promise<ResolutionTaskTable[]> =>
   db.selectFrom('resolutionTask').selectAll().where('resolutionId', '=', resolutionId).orderBy('id').execute()
 
 export const insertBallots = (db: Writer, rows: BallotTable[]) => db.insertInto('ballot').values(rows).execute()
@@ -105,7 +105,7 @@ async function resolutionNames(db: Reader, ids: string[]): Promise<Map<string, s
  * Loads a batch of resolutions for the compliance rules, with the item's title and the meeting details that determine
  * the quorum.
  */
-export function resolutionsToEvaluate(db: Reader, which: Batch) {
+export function resolutionsToEvaluate(db: Reader, which: RecordBatch) {
   const query = db
     .selectFrom('resolution')
     .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
@@ -119,7 +119,7 @@ export function resolutionsToEvaluate(db: Reader, which: Batch) {
 }
 
 /** Counts, for each resolution, the outvoted members who gave a reason. */
-export async function countReasons(db: Reader, resolutionIds: string[]): Promise<Map<string, number>> {
+export async function countDissentReasons(db: Reader, resolutionIds: string[]): Promise<Map<string, number>> {
   const rows = await readInBatches(resolutionIds, (batch) =>
     db
       .selectFrom('ballot')

@@ -1,5 +1,5 @@
 import type {TrigramTable} from '#core'
-import type {Recorded} from '../tables.ts'
+import type {CommitteeRecordedColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -14,7 +14,7 @@ declare module '#core' {
  * A letter that gives notice of a resolution. `concerned` is the person it is about, who need not be the addressee,
  * because the letter may go to a superior. `letter` (its number) and `sentOn` are null in a draft.
  */
-export type ResolutionLetterTable = Recorded & {
+export type ResolutionLetterTable = CommitteeRecordedColumns & {
   id: string
   resolutionId: string
   concerned: string | null

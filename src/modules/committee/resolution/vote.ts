@@ -1,9 +1,9 @@
 // Counts a vote and says whether it was carried (s.82).
-import {type Count, carried, isTie} from '../meeting/procedure.ts'
+import {type MotionVotes, isMotionCarried, isTiedVote} from '../meeting/procedure.ts'
 
 export const voteMethods = ['assent', 'show', 'by-name', 'secret'] as const
 export type VoteMethod = (typeof voteMethods)[number]
-export type Choice = 'for' | 'against' | 'abstain'
+export type VoteChoice = 'for' | 'against' | 'abstain'
 
 /** A vote as entered. `for` and `against` are the totals. In a roll-call vote, `choices` holds each member's vote. */
 export type Vote = {
@@ -11,42 +11,42 @@ export type Vote = {
   for: number | null
   against: number | null
   casting: 'for' | 'against' | null
-  choices: ReadonlyMap<string, Choice | null>
+  choices: ReadonlyMap<string, VoteChoice | null>
 }
 
 /** Each member's vote, from the rows of the form. */
-export const choicesIn = ({choices}: {choices: readonly {key: string; choice: Choice | null}[]}): Vote['choices'] =>
+export const toVotesByMember = ({choices}: {choices: readonly {key: string; choice: VoteChoice | null}[]}): Vote['choices'] =>
   new Map(choices.map(({key, choice}) => [key, choice]))
 
-export type Tally = Count & {abstained: number; carried: boolean}
+export type VoteTally = MotionVotes & {abstained: number; carried: boolean}
 
 /** A validation error in a vote count, with the form's `field` and the message `key`. */
 export type VoteProblem = {field: string; key: string; values?: Record<string, number>}
 
 /** Counts the votes of the members present. Those who voted neither for nor against abstained. */
-export function tallyOf(vote: Vote, present: readonly string[]): {tally: Tally} | {problems: VoteProblem[]} {
+export function tallyVote(vote: Vote, present: readonly string[]): {tally: VoteTally} | {problems: VoteProblem[]} {
   if (vote.way === 'assent') return {tally: {for: 0, against: 0, casting: null, abstained: 0, carried: true}}
   if (vote.way === 'by-name') {
     const silent = present.filter((id) => !vote.choices.get(id))
     if (silent.length > 0) return {problems: silent.map((id) => ({field: `choice-${id}`, key: 'form.choiceRequired'}))}
-    const votesOf = (choice: Choice) => present.filter((id) => vote.choices.get(id) === choice).length
-    return decided(votesOf('for'), votesOf('against'), vote.casting, present.length)
+    const votesOf = (choice: VoteChoice) => present.filter((id) => vote.choices.get(id) === choice).length
+    return tallyTotals(votesOf('for'), votesOf('against'), vote.casting, present.length)
   }
   const missing = (['for', 'against'] as const).filter((side) => vote[side] === null)
   if (missing.length > 0) return {problems: missing.map((side) => ({field: side, key: 'form.required'}))}
-  return decided(vote.for ?? 0, vote.against ?? 0, vote.casting, present.length)
+  return tallyTotals(vote.for ?? 0, vote.against ?? 0, vote.casting, present.length)
 }
 
-function decided(pro: number, against: number, casting: Count['casting'], present: number) {
+function tallyTotals(pro: number, against: number, casting: MotionVotes['casting'], present: number) {
   const votes = pro + against
   const problem = (field: string, key: string, values?: Record<string, number>) => ({
     problems: [{field, key, ...(values ? {values} : {})}],
   })
   if (votes > present) return problem('for', 'resolution.problem.moreVotes', {votes, present})
   if (votes === 0) return problem('for', 'resolution.problem.nobodyVoted')
-  const tie = isTie({for: pro, against})
+  const tie = isTiedVote({for: pro, against})
   if (tie && casting === null) return problem('casting', 'resolution.problem.tie', {votes: pro})
   if (!tie && casting !== null) return problem('casting', 'resolution.problem.noTie')
   const count = {for: pro, against, casting}
-  return {tally: {...count, abstained: present - votes, carried: carried(count)}}
+  return {tally: {...count, abstained: present - votes, carried: isMotionCarried(count)}}
 }

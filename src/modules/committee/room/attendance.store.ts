@@ -6,7 +6,7 @@ import type {AttendanceTable} from '../tables.ts'
  * The periods that members spend in the meeting room. Events record only who arrived or left, and the meeting's pages
  * show the times.
  */
-export const stays = withEvents('attendance', {
+export const attendancePeriods = withEvents('attendance', {
   subject: meetingSubject,
   of: 'meetingId',
   event: 'committee.meeting',
@@ -15,13 +15,13 @@ export const stays = withEvents('attendance', {
 })
 
 /** Lists all attendance periods of a meeting, in the order of arrival. */
-export const staysOf = (db: Reader, meetingId: string): Promise<AttendanceTable[]> =>
+export const listMeetingAttendance = (db: Reader, meetingId: string): Promise<AttendanceTable[]> =>
   db.selectFrom('attendance').selectAll().where('meetingId', '=', meetingId).orderBy('id').execute()
 
-export const dropStays = (db: Writer, meetingId: string) =>
+export const deleteMeetingAttendance = (db: Writer, meetingId: string) =>
   db.deleteFrom('attendance').where('meetingId', '=', meetingId).execute()
 
-export const endStays = (db: Writer, ids: readonly string[], leftAt: string) =>
+export const endAttendancePeriods = (db: Writer, ids: readonly string[], leftAt: string) =>
   db
     .updateTable('attendance')
     .set((row) => ({leftAt, version: row('version', '+', 1)}))

@@ -1,93 +1,93 @@
 import type {Ability, Reader, Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
-import {renewAbilities} from '#services/accounts'
+import {invalidateAllAbilities} from '#services/accounts'
 import {sameText} from '#thai'
-import {editableItem} from '../agenda/agenda-item.actions.ts'
-import {allItems, items} from '../agenda/agenda-item.store.ts'
-import {carryOver} from '../agenda/carry-over.ts'
-import {recusals, recusalsOf} from '../agenda/recusal.store.ts'
-import {isOut, personOf} from '../agenda/recusal.ts'
-import {findRecusals} from '../agenda/recusal-finding.ts'
-import {meetingAfter, meetings} from '../meeting/meeting.store.ts'
+import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
+import {listAllAgendaItems, agendaItems} from '../agenda/agenda-item.store.ts'
+import {carryOverAgendaItems} from '../agenda/carry-over.ts'
+import {recusals, listItemRecusals} from '../agenda/recusal.store.ts'
+import {isRecusalActive, seatPersonId} from '../agenda/recusal.ts'
+import {syncItemRecusals} from '../agenda/recusal-finding.ts'
+import {findNextMeeting, meetings} from '../meeting/meeting.store.ts'
 import {staysAfterChallenge} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import type {AgendaItemTable, MeetingTable, RecusalTable} from '../tables.ts'
-import {restrictedItems} from '../ties.store.ts'
+import {findRestrictedItemIds} from '../ties.store.ts'
 import type {RecusalInput} from './room.actions.ts'
-import {refused, roomOf} from './room.actions.ts'
-import {quorumIn, type Room, takingPart} from './sitting.ts'
+import {conflictWithValues, lockMeetingRoom} from './room.actions.ts'
+import {calculateRoomQuorum, type RoomAttendance, listParticipants} from './sitting.ts'
 
 /**
  * Locks and returns the item under discussion. A waiting item is opened automatically, unless it is restricted, because
  * people may first have to leave the room.
  * @throws Refusal conflict: the meeting is not open, another item is open, or this item was dealt with or is restricted
  */
-export async function openItemOf(tx: Tx, meetingId: string, id: string) {
-  const {row, room} = await roomOf(tx, meetingId)
-  if ((await editableItem(tx, meetingId, id, null)).state === 'waiting') {
-    await openItem(tx, meetingId, id)
-    if ((await restrictedItems(tx.db, row)).has(id)) throw conflict('room.problem.startFirst')
+export async function ensureItemOpen(tx: Tx, meetingId: string, id: string) {
+  const {row, room} = await lockMeetingRoom(tx, meetingId)
+  if ((await lockEditableAgendaItem(tx, meetingId, id, null)).state === 'waiting') {
+    await openAgendaItem(tx, meetingId, id)
+    if ((await findRestrictedItemIds(tx.db, row)).has(id)) throw conflict('room.problem.startFirst')
   }
-  const item = await editableItem(tx, meetingId, id, null)
+  const item = await lockEditableAgendaItem(tx, meetingId, id, null)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
   if (item.state !== 'open') throw conflict('agenda.problem.dealtWith')
-  return {row, room, item, recusals: await recusalsOf(tx.db, [id])}
+  return {row, room, item, recusals: await listItemRecusals(tx.db, [id])}
 }
 
 /**
  * Checks that the members present form a quorum for an item with these recusals.
  * @throws Refusal conflict: too few members remain who may deal with the item
  */
-export function assertQuorum(room: Room, recusals: readonly RecusalTable[]): void {
-  const {holds, present, needed} = quorumIn(room, recusals)
-  if (!holds) throw refused('room.problem.quorumLost', {present, needed})
+export function assertQuorum(room: RoomAttendance, recusals: readonly RecusalTable[]): void {
+  const {holds, present, needed} = calculateRoomQuorum(room, recusals)
+  if (!holds) throw conflictWithValues('room.problem.quorumLost', {present, needed})
 }
 
 /**
  * The column values that clear an item's stated absentees and presider. While an item is open, the live attendance
  * determines both.
  */
-export const whoIsInRoom = {absentees: null, presiderId: null}
+export const clearedItemAttendance = {absentees: null, presiderId: null}
 
 /**
  * Returns the ID of the chosen presider to store on an item that is being closed: the item's own if that member takes
  * part, or else the meeting's.
  */
-export const chosenPresider = (there: readonly Seat[], item: AgendaItemTable, row: MeetingTable): string | null =>
-  there.some(({id}) => id === item.presiderId) ? item.presiderId : row.presiderId
+export const chosenPresider = (participants: readonly Seat[], item: AgendaItemTable, row: MeetingTable): string | null =>
+  participants.some(({id}) => id === item.presiderId) ? item.presiderId : row.presiderId
 
 /** Opens an item. @throws Refusal conflict: another item is open, or this one was dealt with */
-export async function openItem(tx: Tx, meetingId: string, id: string): Promise<void> {
-  const {row, room} = await roomOf(tx, meetingId)
-  const item = await editableItem(tx, meetingId, id, null)
+export async function openAgendaItem(tx: Tx, meetingId: string, id: string): Promise<void> {
+  const {row, room} = await lockMeetingRoom(tx, meetingId)
+  const item = await lockEditableAgendaItem(tx, meetingId, id, null)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
   if (item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
-  if ((await allItems(tx.db, meetingId)).some(({state}) => state === 'open')) throw conflict('room.problem.anotherOpen')
+  if ((await listAllAgendaItems(tx.db, meetingId)).some(({state}) => state === 'open')) throw conflict('room.problem.anotherOpen')
   // Recusals are checked again, because the members or their relatives may have changed since the agenda was made.
-  await findRecusals(tx, item, room.seats)
-  await items.change(tx, item, {state: 'open', openedAt: tx.now, orderTaken: null, ...whoIsInRoom}, 'opened')
+  await syncItemRecusals(tx, item, room.seats)
+  await agendaItems.change(tx, item, {state: 'open', openedAt: tx.now, orderTaken: null, ...clearedItemAttendance}, 'opened')
 }
 
 /**
  * Returns an item that was opened by mistake to the waiting status. An item with notes is rejected, because it was
  * discussed.
  */
-export const openingWithdrawal = items.withdrawal({
+export const itemOpeningWithdrawal = agendaItems.withdrawal({
   version: 'none',
   async lockEntry(tx: Tx, meetingId: string, id: string) {
     await meetings.lockForUpdate(tx, meetingId, 'edit', null)
-    return editableItem(tx, meetingId, id, null)
+    return lockEditableAgendaItem(tx, meetingId, id, null)
   },
   guard(_db, {state, discussion}) {
     if (state !== 'open') throw conflict(state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
     if (discussion !== null) throw conflict('room.problem.hasNotes')
   },
-  apply: (tx, item) => items.change(tx, item, {state: 'waiting', openedAt: null}, 'reopened'),
+  apply: (tx, item) => agendaItems.change(tx, item, {state: 'waiting', openedAt: null}, 'reopened'),
 })
 
 /** Protects confirmed minutes from changes to what they say. @throws Refusal conflict */
-export async function assertUnconfirmed(
+export async function assertMinutesUnconfirmed(
   {db, ability}: {db: Reader; ability: Ability},
   meetingId: string,
 ): Promise<void> {
@@ -104,35 +104,35 @@ type Discussion = {discussion: string | null; version: number; was?: string | nu
  * Saves notes while they are typed, and afterwards until the minutes are confirmed.
  * @throws Refusal conflict: the item was never opened, somebody else changed it, or the minutes are confirmed
  */
-export async function noteDiscussion(
+export async function saveDiscussionNotes(
   tx: Tx,
   meetingId: string,
   id: string,
   {discussion, version, was}: Discussion,
 ): Promise<void> {
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
-  await assertUnconfirmed(tx, meetingId)
-  const item = await editableItem(tx, meetingId, id, was === undefined ? version : null)
+  await assertMinutesUnconfirmed(tx, meetingId)
+  const item = await lockEditableAgendaItem(tx, meetingId, id, was === undefined ? version : null)
   if (item.discussion === discussion) return
   if (was !== undefined && !sameText(item.discussion, was)) throw conflict('room.problem.notesChanged')
   const opens = meeting.state === 'open' && item.state === 'waiting'
-  const opened = opens ? (await openItemOf(tx, meetingId, id)).item : item
+  const opened = opens ? (await ensureItemOpen(tx, meetingId, id)).item : item
   if (opened.openedAt === null) throw conflict('room.problem.itemNotOpen')
-  await items.change(tx, opened, {discussion}, 'noted')
+  await agendaItems.change(tx, opened, {discussion}, 'noted')
 }
 
 /**
  * Closes an item without a vote: the meeting took note of it, or deferred it. Deferring needs no quorum.
  * @throws Refusal conflict: too few members are left to take note of it
  */
-export async function closeItem(tx: Tx, meetingId: string, id: string, as: 'noted' | 'deferred'): Promise<void> {
-  const {row, room, item, recusals} = await openItemOf(tx, meetingId, id)
+export async function closeAgendaItem(tx: Tx, meetingId: string, id: string, as: 'noted' | 'deferred'): Promise<void> {
+  const {row, room, item, recusals} = await ensureItemOpen(tx, meetingId, id)
   if (as === 'noted') assertQuorum(room, recusals)
   const verb = as === 'noted' ? 'taken-note-of' : 'deferred'
-  const presiderId = chosenPresider(takingPart(room, recusals), item, row)
-  await items.change(tx, item, {state: as, closedAt: tx.now, presiderId}, verb, {after: {title: item.title}})
-  const next = as === 'deferred' ? await meetingAfter(tx.db, row) : undefined
-  if (next) await carryOver(tx, next, [item])
+  const presiderId = chosenPresider(listParticipants(room, recusals), item, row)
+  await agendaItems.change(tx, item, {state: as, closedAt: tx.now, presiderId}, verb, {after: {title: item.title}})
+  const next = as === 'deferred' ? await findNextMeeting(tx.db, row) : undefined
+  if (next) await carryOverAgendaItems(tx, next, [item])
 }
 
 /**
@@ -140,23 +140,23 @@ export async function closeItem(tx: Tx, meetingId: string, id: string, as: 'note
  * may stay if two thirds of the unchallenged members agree by secret ballot (s.15), whose count is stored.
  * @returns whether the member may stay
  */
-export async function recuse(tx: Tx, meetingId: string, id: string, input: RecusalInput): Promise<boolean> {
-  const {row, room} = await roomOf(tx, meetingId)
-  const item = await editableItem(tx, meetingId, id, null)
+export async function recuseMember(tx: Tx, meetingId: string, id: string, input: RecusalInput): Promise<boolean> {
+  const {row, room} = await lockMeetingRoom(tx, meetingId)
+  const item = await lockEditableAgendaItem(tx, meetingId, id, null)
   if (item.state !== 'waiting' && item.state !== 'open') throw conflict('agenda.problem.dealtWith')
   const seat = room.seats.find((each) => each.id === input.memberId)
-  const known = await recusalsOf(tx.db, [id])
+  const known = await listItemRecusals(tx.db, [id])
   const problems: Problem[] = []
   const problem = (field: string, key: string, values = {}) => problems.push({field, message: {key, values}})
   if (!seat) problem('memberId', 'form.choiceRequired')
-  else if (known.some((each) => each.memberId === seat.id && isOut(each)))
+  else if (known.some((each) => each.memberId === seat.id && isRecusalActive(each)))
     problem('memberId', 'room.problem.outAlready', {name: seat.name})
   if (input.ground === 'other' && input.note === null) problem('note', 'room.problem.whyOut')
-  const others = takingPart(room, known).filter(({id: member}) => member !== seat?.id)
+  const others = listParticipants(room, known).filter(({id: member}) => member !== seat?.id)
   const challenged = input.way === 'challenged'
   const unchallenged = room.seats.filter(
     ({id: member, counts}) =>
-      counts && member !== seat?.id && !known.some((each) => each.memberId === member && isOut(each)),
+      counts && member !== seat?.id && !known.some((each) => each.memberId === member && isRecusalActive(each)),
   ).length
   const votes = challenged ? input.keepVotesFor : null
   if (votes !== null && row.state !== 'open') problem('keepVotesFor', 'room.problem.notOpen')
@@ -167,7 +167,7 @@ export async function recuse(tx: Tx, meetingId: string, id: string, input: Recus
   const recusal = {
     itemId: id,
     memberId: seat.id,
-    personId: personOf(seat),
+    personId: seatPersonId(seat),
     ground: input.ground,
     way: input.way,
     note: input.note,
@@ -177,23 +177,23 @@ export async function recuse(tx: Tx, meetingId: string, id: string, input: Recus
   }
   const payload = {unitId: item.unitId, after: {name: seat.name}}
   await recusals.add(tx, recusal, mayStay ? 'kept-after-challenge' : 'recused', payload)
-  await renewAbilities(tx)
+  await invalidateAllAbilities(tx)
   return mayStay
 }
 
 /** Readmits a member whose recusal was a mistake. Nobody is readmitted to an item that concerns him personally. */
 export async function liftRecusal(tx: Tx, meetingId: string, id: string, recusalId: string): Promise<void> {
-  const {room} = await roomOf(tx, meetingId)
-  const item = await editableItem(tx, meetingId, id, null)
-  const recusal = (await recusalsOf(tx.db, [id])).find((each) => each.id === recusalId)
+  const {room} = await lockMeetingRoom(tx, meetingId)
+  const item = await lockEditableAgendaItem(tx, meetingId, id, null)
+  const recusal = (await listItemRecusals(tx.db, [id])).find((each) => each.id === recusalId)
   if (!recusal) throw notFound()
   const name = room.seats.find((seat) => seat.id === recusal.memberId)?.name ?? ''
   if (item.state !== 'waiting' && item.state !== 'open') throw conflict('agenda.problem.dealtWith')
-  if (recusal.liftedAt !== null) throw refused('room.problem.backAlready', {name})
-  if (recusal.way === 'found' && recusal.ground === 'party') throw refused('room.problem.concernsHim', {name})
+  if (recusal.liftedAt !== null) throw conflictWithValues('room.problem.backAlready', {name})
+  if (recusal.way === 'found' && recusal.ground === 'party') throw conflictWithValues('room.problem.concernsHim', {name})
   await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
   // The records are checked again, because no automatic recusal was added while the member's own declaration was in
   // force.
-  if (recusal.declaredBy !== null) await findRecusals(tx, item, room.seats)
-  await renewAbilities(tx)
+  if (recusal.declaredBy !== null) await syncItemRecusals(tx, item, room.seats)
+  await invalidateAllAbilities(tx)
 }

@@ -3,32 +3,32 @@
 import type {Deps} from '#core'
 import {currentFiles, filesOfRecord} from '#services/files'
 import {type PersonalReader, pageHead} from '#web'
-import {enclosureNumber, itemSubject} from '../agenda/agenda-item.ts'
+import {enclosureNumber, agendaItemSubject} from '../agenda/agenda-item.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
-import {isOver, meetingPath} from '../meeting/meeting.ts'
-import {readSitting} from '../meeting/meeting-file.ts'
+import {isMeetingOver, meetingPath} from '../meeting/meeting.ts'
+import {loadLiveMeeting} from '../meeting/meeting-file.ts'
 import {meetingName} from '../meeting/meeting-reading.ts'
 import {meetingBadge} from '../meeting/meetings.page.ts'
-import {itemBadge, outcomeOf} from '../meeting/now.page.ts'
-import {pageLabelsOf} from '../pack/pack.store.ts'
-import {pageRange} from '../pack/pack.ts'
-import {decidedIn} from '../resolution/decided.ts'
-import {restrictedItems} from '../ties.store.ts'
+import {agendaItemBadge, describeItemOutcome} from '../meeting/now.page.ts'
+import {loadPackPageLabels} from '../pack/pack.store.ts'
+import {formatPageRange} from '../pack/pack.ts'
+import {formatResolutionText} from '../resolution/decided.ts'
+import {findRestrictedItemIds} from '../ties.store.ts'
 
 export async function projectorPage(deps: Deps, row: MeetingRow, reader: PersonalReader) {
   const {t} = reader
-  const sitting = await readSitting(deps, row, reader)
+  const sitting = await loadLiveMeeting(deps, row, reader)
   const {currentId, lastId, numbers} = sitting
-  const restricted = await restrictedItems(deps.db, row)
+  const restricted = await findRestrictedItemIds(deps.db, row)
   const shown = sitting.items.filter(({id}) => !restricted.has(id))
 
   async function currentOf(id: string) {
     const item = shown.find((each) => each.id === id)
     const place = numbers.get(id) ?? ''
-    const labels = await pageLabelsOf(deps.db, row.id)
-    const files = item ? currentFiles(await filesOfRecord(deps.db, itemSubject, id)) : []
+    const labels = await loadPackPageLabels(deps.db, row.id)
+    const files = item ? currentFiles(await filesOfRecord(deps.db, agendaItemSubject, id)) : []
     const pagesOf = (sectionId: string, key: string, number = '') => {
-      const range = pageRange(labels.get(sectionId))
+      const range = formatPageRange(labels.get(sectionId))
       return range ? [t(key, {range, number})] : []
     }
     return {
@@ -49,15 +49,15 @@ export async function projectorPage(deps: Deps, row: MeetingRow, reader: Persona
   const resolution = sitting.resolutions.find(({itemId}) => itemId === last?.id)
   return {
     ...pageHead(meetingName(row, t)),
-    refresh: isOver(row) ? null : `${meetingPath(row.id)}/projector`,
+    refresh: isMeetingOver(row) ? null : `${meetingPath(row.id)}/projector`,
     state: meetingBadge(row, t).label,
     current: currentId ? await currentOf(currentId) : null,
     result: last
       ? {
           place: numbers.get(last.id) ?? '',
           title: last.title,
-          text: resolution ? decidedIn(resolution, t) : null,
-          outcome: outcomeOf(sitting, last.id, t) ?? itemBadge(last.state, t).label,
+          text: resolution ? formatResolutionText(resolution, t) : null,
+          outcome: describeItemOutcome(sitting, last.id, t) ?? agendaItemBadge(last.state, t).label,
         }
       : null,
   }

@@ -2,23 +2,23 @@
 import type {Tx} from '#core'
 import {conflict, invalidField, orNotFound, Refusal} from '#lib'
 import {field, type Input} from '#web'
-import {allItems, items} from '../agenda/agenda-item.store.ts'
-import {carryOver} from '../agenda/carry-over.ts'
-import {confirmLater} from '../agenda/confirmation-item.ts'
-import {recusalsOf} from '../agenda/recusal.store.ts'
+import {listAllAgendaItems, agendaItems} from '../agenda/agenda-item.store.ts'
+import {carryOverAgendaItems} from '../agenda/carry-over.ts'
+import {addConfirmationsToUpcomingMeetings} from '../agenda/confirmation-item.ts'
+import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {recusalMethods} from '../agenda/recusal.ts'
-import {kindOn} from '../committee/committee-kind.ts'
-import {type MeetingRow, meetingAfter, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
-import {grounds} from '../meeting/procedure.ts'
-import {seatsOn} from '../meeting/seat.store.ts'
+import {committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {type MeetingRow, findNextMeeting, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
+import {recusalGrounds} from '../meeting/procedure.ts'
+import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
-import {endStays, stays, staysOf} from './attendance.store.ts'
-import {absentFrom, isThere, isUndecided, presiderOf, quorumIn, type Room, recalledOf, takingPart} from './sitting.ts'
+import {endAttendancePeriods, attendancePeriods, listMeetingAttendance} from './attendance.store.ts'
+import {listAbsentSeats, isStillPresent, isDeferredAtMeetingEnd, findPresider, calculateRoomQuorum, type RoomAttendance, hasReducedQuorum, listParticipants} from './sitting.ts'
 
 export const recusalFields = {
   memberId: field.reference({label: 'room.recuse.member'}),
   way: field.radios(recusalMethods, 'room.way', {label: 'room.recuse.way'}),
-  ground: field.select(grounds, 'meeting.ground', {label: 'room.recuse.ground'}),
+  ground: field.select(recusalGrounds, 'meeting.ground', {label: 'room.recuse.ground'}),
   note: field.textarea(2000, {label: 'room.recuse.note', optional: true}),
   keepVotesFor: field.integer(0, 200, {
     label: 'room.recuse.keepVotesFor',
@@ -28,26 +28,26 @@ export const recusalFields = {
 }
 export type RecusalInput = Input<typeof recusalFields>
 
-export const refused = (key: string, values: Record<string, string | number>) => new Refusal('conflict', {key, values})
+export const conflictWithValues = (key: string, values: Record<string, string | number>) => new Refusal('conflict', {key, values})
 
 /**
  * Locks the meeting and loads its seats and attendance. The lock serialises two secretaries who act at the same time.
  */
-export async function roomOf(tx: Tx, id: string): Promise<{row: MeetingRow; room: Room}> {
+export async function lockMeetingRoom(tx: Tx, id: string): Promise<{row: MeetingRow; room: RoomAttendance}> {
   await meetings.lockForUpdate(tx, id, 'edit', null)
   const row = orNotFound(await visibleMeeting(tx.db, tx.ability, id))
-  const seats = await seatsOn(tx.db, row.committeeId, row.heldOn)
-  return {row, room: {seats, stays: await staysOf(tx.db, id), recalled: recalledOf(row)}}
+  const seats = await listSeatsOnDate(tx.db, row.committeeId, row.heldOn)
+  return {row, room: {seats, stays: await listMeetingAttendance(tx.db, id), recalled: hasReducedQuorum(row)}}
 }
 
 /**
  * Checks that the meeting can be held now.
  * @throws Refusal conflict: no notice was sent, its date is in the future, or the meeting is over
  */
-export function assertHeld({state, heldOn}: MeetingRow, today: string): void {
+export function assertMeetingCanBeHeld({state, heldOn}: MeetingRow, today: string): void {
   if (state === 'draft') throw conflict('meeting.problem.notCalled')
   if (state !== 'called' && state !== 'open') throw conflict('meeting.problem.over')
-  if (heldOn > today) throw refused('meeting.problem.notToday', {day: heldOn})
+  if (heldOn > today) throw conflictWithValues('meeting.problem.notToday', {day: heldOn})
 }
 
 type Arrival = {substitute?: string | null; online?: boolean}
@@ -56,42 +56,42 @@ type Arrival = {substitute?: string | null; online?: boolean}
  * Records the arrival of a member or a substitute.
  * @throws Refusal conflict: the member or a substitute is already present, or the committee allows no substitutes
  */
-export async function arrive(tx: Tx, id: string, memberId: string, {substitute = null, online = false}: Arrival = {}) {
-  const {row, room} = await roomOf(tx, id)
-  assertHeld(row, tx.today)
+export async function recordMemberArrival(tx: Tx, id: string, memberId: string, {substitute = null, online = false}: Arrival = {}) {
+  const {row, room} = await lockMeetingRoom(tx, id)
+  assertMeetingCanBeHeld(row, tx.today)
   const seat = orNotFound(room.seats.find((each) => each.id === memberId))
-  const there = room.stays.find((stay) => stay.memberId === memberId && isThere(stay))
-  if (there?.substitute) throw refused('room.problem.substituteThere', {name: seat.name, substitute: there.substitute})
-  if (there && substitute !== null) throw refused('room.problem.sitsHimself', {name: seat.name})
-  if (there) throw refused('room.problem.thereAlready', {name: seat.name, at: there.arrivedAt})
-  if (substitute !== null && !kindOn(row.committeeKind, row.heldOn).substitutes)
+  const there = room.stays.find((stay) => stay.memberId === memberId && isStillPresent(stay))
+  if (there?.substitute) throw conflictWithValues('room.problem.substituteThere', {name: seat.name, substitute: there.substitute})
+  if (there && substitute !== null) throw conflictWithValues('room.problem.sitsHimself', {name: seat.name})
+  if (there) throw conflictWithValues('room.problem.thereAlready', {name: seat.name, at: there.arrivedAt})
+  if (substitute !== null && !committeeRequirementsOn(row.committeeKind, row.heldOn).substitutes)
     throw conflict('meeting.problem.noSubstitutes')
   if (online && row.electronic !== 1) throw conflict('correction.problem.notElectronic')
   const payload = {unitId: row.unitId, after: {name: substitute ?? seat.name}}
   const stay = {meetingId: id, memberId, arrivedAt: tx.now, substitute, online: online ? 1 : null} as const
-  await stays.add(tx, stay, 'arrived', payload)
+  await attendancePeriods.add(tx, stay, 'arrived', payload)
 }
 
 /** Records the arrival of several members. Members whom a colleague has recorded meanwhile are skipped. */
-export async function arriveAll(tx: Tx, id: string, memberIds: readonly string[]): Promise<void> {
-  const {room} = await roomOf(tx, id)
+export async function recordMemberArrivals(tx: Tx, id: string, memberIds: readonly string[]): Promise<void> {
+  const {room} = await lockMeetingRoom(tx, id)
   if (!memberIds.every((memberId) => room.seats.some((seat) => seat.id === memberId)))
     throw invalidField('memberIds', 'form.choiceRequired')
-  for (const seat of absentFrom(room)) if (memberIds.includes(seat.id)) await arrive(tx, id, seat.id)
+  for (const seat of listAbsentSeats(room)) if (memberIds.includes(seat.id)) await recordMemberArrival(tx, id, seat.id)
 }
 
 /**
  * Records that a member left the room.
  * @throws Refusal conflict: the member is not in the room
  */
-export async function depart(tx: Tx, id: string, memberId: string): Promise<void> {
-  const {row, room} = await roomOf(tx, id)
-  assertHeld(row, tx.today)
+export async function recordMemberDeparture(tx: Tx, id: string, memberId: string): Promise<void> {
+  const {row, room} = await lockMeetingRoom(tx, id)
+  assertMeetingCanBeHeld(row, tx.today)
   const seat = orNotFound(room.seats.find((each) => each.id === memberId))
-  const stay = room.stays.find((each) => each.memberId === memberId && isThere(each))
-  if (!stay) throw refused('room.problem.notThere', {name: seat.name})
+  const stay = room.stays.find((each) => each.memberId === memberId && isStillPresent(each))
+  if (!stay) throw conflictWithValues('room.problem.notThere', {name: seat.name})
   const payload = {unitId: row.unitId, after: {name: stay.substitute ?? seat.name}}
-  await stays.change(tx, stay, {leftAt: tx.now}, 'left', payload)
+  await attendancePeriods.change(tx, stay, {leftAt: tx.now}, 'left', payload)
 }
 
 /**
@@ -99,11 +99,11 @@ export async function depart(tx: Tx, id: string, memberId: string): Promise<void
  * @throws Refusal conflict: there is no quorum, or the meeting is already open or cannot be held today
  */
 export async function openMeeting(tx: Tx, id: string): Promise<void> {
-  const {row, room} = await roomOf(tx, id)
+  const {row, room} = await lockMeetingRoom(tx, id)
   if (row.state === 'open') throw conflict('room.problem.openAlready')
-  assertHeld(row, tx.today)
-  const {holds, present, needed, entitled: members} = quorumIn(room)
-  if (!holds) throw refused('room.problem.noQuorum', {present, needed})
+  assertMeetingCanBeHeld(row, tx.today)
+  const {holds, present, needed, entitled: members} = calculateRoomQuorum(room)
+  if (!holds) throw conflictWithValues('room.problem.noQuorum', {present, needed})
   const hours = row.heldOn < tx.today ? 'typed-later' : null
   await meetings.change(tx, row, {state: 'open', openedAt: tx.now, hours, members, present}, 'opened')
 }
@@ -113,60 +113,60 @@ export async function openMeeting(tx: Tx, id: string): Promise<void> {
  * is only recused from the open item, the choice holds for that item alone.
  */
 export async function choosePresider(tx: Tx, id: string, memberId: string): Promise<void> {
-  const {row, room} = await roomOf(tx, id)
-  assertHeld(row, tx.today)
-  const open = (await allItems(tx.db, id)).find(({state}) => state === 'open')
-  const there = takingPart(room, open ? await recusalsOf(tx.db, [open.id]) : [])
+  const {row, room} = await lockMeetingRoom(tx, id)
+  assertMeetingCanBeHeld(row, tx.today)
+  const open = (await listAllAgendaItems(tx.db, id)).find(({state}) => state === 'open')
+  const there = listParticipants(room, open ? await listItemRecusals(tx.db, [open.id]) : [])
   if (there.some(({capacity}) => capacity === 'chair' || capacity === 'vice-chair'))
     throw conflict('room.problem.chairThere')
   const seat = there.find((each) => each.id === memberId)
   if (!seat) throw invalidField('memberId', 'room.problem.chooseThere')
   const named = {after: {name: seat.name}}
-  const presider = presiderOf(takingPart(room, []), row)
+  const presider = findPresider(listParticipants(room, []), row)
   if (open && presider && !there.includes(presider)) {
-    await items.update(tx, open, {presiderId: memberId})
+    await agendaItems.update(tx, open, {presiderId: memberId})
     meetings.tell(tx, row, 'presider-chosen', named)
   } else await meetings.change(tx, row, {presiderId: memberId}, 'presider-chosen', named)
 }
 
 /** Defers the items left undecided. They go on the next agenda as soon as there is one. @returns how many there are */
-export async function putOffRest(tx: Tx, row: MeetingTable, endedAt = tx.now): Promise<number> {
+export async function deferUndecidedItems(tx: Tx, row: MeetingTable, endedAt = tx.now): Promise<number> {
   const isUnheard = ({part, state}: AgendaItemTable) => row.openedAt === null && part === 1 && state === 'waiting'
-  const left = (await allItems(tx.db, row.id)).filter((item) => isUndecided(item) || isUnheard(item))
+  const left = (await listAllAgendaItems(tx.db, row.id)).filter((item) => isDeferredAtMeetingEnd(item) || isUnheard(item))
   for (const item of left)
-    await items.change(tx, item, {state: 'deferred', closedAt: endedAt}, 'deferred', {before: {title: item.title}})
-  const next = await meetingAfter(tx.db, row)
-  if (next) await carryOver(tx, next, left)
+    await agendaItems.change(tx, item, {state: 'deferred', closedAt: endedAt}, 'deferred', {before: {title: item.title}})
+  const next = await findNextMeeting(tx.db, row)
+  if (next) await carryOverAgendaItems(tx, next, left)
   return left.length
 }
 
 /** Closes the meeting and records that everybody left. @returns the number of items deferred to the next one */
 export async function endMeeting(tx: Tx, id: string): Promise<number> {
-  const {row, room} = await roomOf(tx, id)
+  const {row, room} = await lockMeetingRoom(tx, id)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
-  const left = await putOffRest(tx, row)
-  await leaveAll(tx, room)
+  const left = await deferUndecidedItems(tx, row)
+  await recordAllDepartures(tx, room)
   await meetings.change(tx, row, {state: 'ended', endedAt: tx.now}, 'ended')
-  await confirmLater(tx, row)
+  await addConfirmationsToUpcomingMeetings(tx, row)
   return left
 }
 
-async function leaveAll(tx: Tx, room: Room): Promise<void> {
-  const there = room.stays.filter(isThere).map(({id}) => id)
-  if (there.length > 0) await endStays(tx.db, there, tx.now)
+async function recordAllDepartures(tx: Tx, room: RoomAttendance): Promise<void> {
+  const there = room.stays.filter(isStillPresent).map(({id}) => id)
+  if (there.length > 0) await endAttendancePeriods(tx.db, there, tx.now)
 }
 
 /**
  * Abandons a meeting for lack of a quorum, after which it can be reconvened.
  * @throws Refusal conflict: there is a quorum
  */
-export async function failMeeting(tx: Tx, id: string): Promise<void> {
-  const {row, room} = await roomOf(tx, id)
-  assertHeld(row, tx.today)
+export async function abandonMeetingWithoutQuorum(tx: Tx, id: string): Promise<void> {
+  const {row, room} = await lockMeetingRoom(tx, id)
+  assertMeetingCanBeHeld(row, tx.today)
   if (row.state === 'open') throw conflict('room.problem.endInstead')
-  const {holds, present, needed} = quorumIn(room)
-  if (holds) throw refused('room.problem.quorumThere', {present, needed})
-  await putOffRest(tx, row)
-  await leaveAll(tx, room)
+  const {holds, present, needed} = calculateRoomQuorum(room)
+  if (holds) throw conflictWithValues('room.problem.quorumThere', {present, needed})
+  await deferUndecidedItems(tx, row)
+  await recordAllDepartures(tx, room)
   await meetings.change(tx, row, {state: 'failed', endedAt: tx.now}, 'failed')
 }

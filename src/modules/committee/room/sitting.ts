@@ -1,28 +1,28 @@
 // Who is in the room, who presides, and whether there is a quorum at this moment and for this item.
 
 import {readJson} from '#lib'
-import {isOut} from '../agenda/recusal.ts'
-import {kindOn} from '../committee/committee-kind.ts'
+import {isRecusalActive} from '../agenda/recusal.ts'
+import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
-import {isRecalled, meetingSubject} from '../meeting/meeting.ts'
-import {quorumNow} from '../meeting/procedure.ts'
+import {qualifiesForReducedQuorum, meetingSubject} from '../meeting/meeting.ts'
+import {calculateQuorum} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, AttendanceTable, MeetingTable, RecusalTable} from '../tables.ts'
 
-export type Room = {seats: readonly Seat[]; stays: readonly AttendanceTable[]; recalled: boolean}
+export type RoomAttendance = {seats: readonly Seat[]; stays: readonly AttendanceTable[]; recalled: boolean}
 
 type Exclusion = Pick<RecusalTable, 'memberId' | 'kept' | 'liftedAt'>
 
-export const isThere = ({leftAt}: Pick<AttendanceTable, 'leftAt'>): boolean => leftAt === null
+export const isStillPresent = ({leftAt}: Pick<AttendanceTable, 'leftAt'>): boolean => leftAt === null
 
-export const absentFrom = ({seats, stays}: Room): Seat[] =>
-  seats.filter(({id}) => !stays.some((stay) => stay.memberId === id && isThere(stay)))
+export const listAbsentSeats = ({seats, stays}: RoomAttendance): Seat[] =>
+  seats.filter(({id}) => !stays.some((stay) => stay.memberId === id && isStillPresent(stay)))
 
-export const recalledOf = (row: Pick<MeetingRow, 'heldOn' | 'recallStated' | 'failedOn' | 'committeeKind'>): boolean =>
-  isRecalled(row, kindOn(row.committeeKind, row.heldOn))
+export const hasReducedQuorum = (row: Pick<MeetingRow, 'heldOn' | 'recallStated' | 'failedOn' | 'committeeKind'>): boolean =>
+  qualifiesForReducedQuorum(row, committeeRequirementsOn(row.committeeKind, row.heldOn))
 
 /** Returns the attendance at a given moment. People who left later count as present. */
-export const roomAt = <R extends Room>(room: R, at: string): R => ({
+export const attendanceAt = <R extends RoomAttendance>(room: R, at: string): R => ({
   ...room,
   stays: room.stays
     .filter(({arrivedAt, leftAt}) => arrivedAt <= at && (leftAt === null || leftAt >= at))
@@ -33,20 +33,20 @@ export const roomAt = <R extends Room>(room: R, at: string): R => ({
  * Returns the attendance at the start of a meeting that has ended, or at the moment a meeting was abandoned. Returns
  * null for any other meeting.
  */
-export function roomThen<R extends Room>(
+export function attendanceOfFinishedMeeting<R extends RoomAttendance>(
   room: R,
   {state, openedAt, endedAt}: Pick<MeetingTable, 'state' | 'openedAt' | 'endedAt'>,
 ): {at: string; room: R} | null {
   const at = state === 'ended' ? openedAt : state === 'failed' ? endedAt : null
   if (at === null) return null
-  return {at, room: roomAt(room, at)}
+  return {at, room: attendanceAt(room, at)}
 }
 
 /**
  * Summarises a member's attendance: whether they came, online or through a substitute, and any late arrival or early
  * departure.
  */
-export function attendanceOf(
+export function summarizeMemberAttendance(
   stays: readonly AttendanceTable[],
   memberId: string,
   {openedAt, endedAt}: Pick<MeetingTable, 'openedAt' | 'endedAt'>,
@@ -67,19 +67,19 @@ export function attendanceOf(
  * Calculates the quorum for an item with the given recusals. Without recusals, the result is the quorum of the meeting
  * as a whole.
  */
-export function quorumIn({seats, stays, recalled}: Room, recusals: readonly Exclusion[] = []) {
-  return quorumNow({
+export function calculateRoomQuorum({seats, stays, recalled}: RoomAttendance, recusals: readonly Exclusion[] = []) {
+  return calculateQuorum({
     members: seats.filter(({counts}) => counts).map(({id}) => id),
-    present: new Set(stays.filter(isThere).map(({memberId}) => memberId)),
-    recused: new Set(recusals.filter(isOut).map(({memberId}) => memberId)),
+    present: new Set(stays.filter(isStillPresent).map(({memberId}) => memberId)),
+    recused: new Set(recusals.filter(isRecusalActive).map(({memberId}) => memberId)),
     recalled,
   })
 }
 
 /** Members who are in the room and not recused. */
-export function takingPart({seats, stays}: Room, recusals: readonly Exclusion[]): Seat[] {
-  const present = new Set(stays.filter(isThere).map(({memberId}) => memberId))
-  const out = new Set(recusals.filter(isOut).map(({memberId}) => memberId))
+export function listParticipants({seats, stays}: RoomAttendance, recusals: readonly Exclusion[]): Seat[] {
+  const present = new Set(stays.filter(isStillPresent).map(({memberId}) => memberId))
+  const out = new Set(recusals.filter(isRecusalActive).map(({memberId}) => memberId))
   return seats.filter(({id, counts}) => counts && present.has(id) && !out.has(id))
 }
 
@@ -89,24 +89,24 @@ export const statedAbsentees = ({absentees}: Pick<AgendaItemTable, 'absentees'>)
   absentees ? readJson(absentees) : null
 
 /** Returns the attendance during an item: as the secretary stated it, or else as it was when the item was closed. */
-export function roomDuring<R extends Room>(room: R, item: ClosedItem): R {
+export function attendanceDuringItem<R extends RoomAttendance>(room: R, item: ClosedItem): R {
   const absentees = statedAbsentees(item)
-  if (absentees === null) return item.closedAt === null ? room : roomAt(room, item.closedAt)
+  if (absentees === null) return item.closedAt === null ? room : attendanceAt(room, item.closedAt)
   const stays = room.stays.filter(({memberId}) => !absentees.includes(memberId))
   return {...room, stays: stays.map((stay) => ({...stay, leftAt: null}))}
 }
 
 /** Members who took part in an item until it was closed. */
-export const tookPart = (room: Room, item: ClosedItem, recusals: readonly RecusalTable[]): Seat[] =>
+export const listClosedItemParticipants = (room: RoomAttendance, item: ClosedItem, recusals: readonly RecusalTable[]): Seat[] =>
   item.closedAt === null
     ? []
-    : takingPart(
-        roomDuring(room, item),
+    : listParticipants(
+        attendanceDuringItem(room, item),
         recusals.filter(({itemId}) => itemId === item.id),
       )
 
 /** The items that the meeting took up, in the order in which it took them. */
-export function inOrderTaken<Item extends Pick<AgendaItemTable, 'openedAt' | 'orderTaken'>>(items: readonly Item[]) {
+export function inDiscussionOrder<Item extends Pick<AgendaItemTable, 'openedAt' | 'orderTaken'>>(items: readonly Item[]) {
   const place = ({orderTaken}: Item) => orderTaken ?? Number.MAX_SAFE_INTEGER
   return items
     .filter(({openedAt}) => openedAt !== null)
@@ -114,52 +114,52 @@ export function inOrderTaken<Item extends Pick<AgendaItemTable, 'openedAt' | 'or
 }
 
 /** The chair, else the vice-chair, else the member chosen by the others (s.81). Null if they still have to choose. */
-export function presiderOf(there: readonly Seat[], {presiderId}: Pick<MeetingTable, 'presiderId'>): Seat | null {
-  const of = (capacity: string) => there.find((seat) => seat.capacity === capacity)
-  return of('chair') ?? of('vice-chair') ?? there.find(({id}) => id === presiderId) ?? null
+export function findPresider(participants: readonly Seat[], {presiderId}: Pick<MeetingTable, 'presiderId'>): Seat | null {
+  const of = (capacity: string) => participants.find((seat) => seat.capacity === capacity)
+  return of('chair') ?? of('vice-chair') ?? participants.find(({id}) => id === presiderId) ?? null
 }
 
-type Choice = Pick<MeetingTable, 'presiderId'>
+type PresiderChoice = Pick<MeetingTable, 'presiderId'>
 
 /**
  * Finds who presides over an open item. A member chosen for this item alone takes precedence over the member chosen for
  * the meeting.
  */
-export const presiderOver = (there: readonly Seat[], item: Choice | null, meeting: Choice): Seat | null =>
-  (item && presiderOf(there, item)) ?? presiderOf(there, meeting)
+export const findOpenItemPresider = (participants: readonly Seat[], item: PresiderChoice | null, meeting: PresiderChoice): Seat | null =>
+  (item && findPresider(participants, item)) ?? findPresider(participants, meeting)
 
-type Held = Room & {
+type MeetingProceedings = RoomAttendance & {
   row: Pick<MeetingTable, 'presiderId' | 'openedAt' | 'endedAt'>
   items: readonly AgendaItemTable[]
   recusals: readonly RecusalTable[]
 }
 
 /** Who presided when the meeting began. */
-export function openingPresider(held: Held): Seat | null {
-  const there = takingPart(roomAt(held, held.row.openedAt ?? ''), [])
-  const hasRecusal = (id: string) => held.recusals.some((each) => each.itemId === id && isOut(each))
+export function openingPresider(meeting: MeetingProceedings): Seat | null {
+  const participants = listParticipants(attendanceAt(meeting, meeting.row.openedAt ?? ''), [])
+  const hasRecusal = (id: string) => meeting.recusals.some((each) => each.itemId === id && isRecusalActive(each))
   // A meeting that was recorded live stores only its last chosen presider, so the first presider is read from its first
   // item.
-  const first = inOrderTaken(held.items).find(
+  const first = inDiscussionOrder(meeting.items).find(
     ({id, presiderId, absentees}) => presiderId && !absentees && !hasRecusal(id),
   )
-  return presiderOf(there, first ?? held.row)
+  return findPresider(participants, first ?? meeting.row)
 }
 
 /** Finds who presided over an item that the meeting considered, among the item's `participants`. */
-export function presiderDuring(there: readonly Seat[], item: AgendaItemTable, row: Held['row']): Seat | null {
-  if (item.absentees) return presiderOf(there, item)
+export function findPastItemPresider(participants: readonly Seat[], item: AgendaItemTable, row: MeetingProceedings['row']): Seat | null {
+  if (item.absentees) return findPresider(participants, item)
   const isCutOff = item.closedAt === null || item.closedAt === row.endedAt
   return isCutOff || (!item.presiderId && item.state === 'decided')
-    ? presiderOver(there, item, row)
-    : presiderOf(there, item)
+    ? findOpenItemPresider(participants, item, row)
+    : findPresider(participants, item)
 }
 
 /**
  * Whether an item is deferred when its meeting ends. A waiting announcement is not, because it lapses. Nor is a waiting
  * confirmation of minutes, because it goes on the next agenda anyway.
  */
-export const isUndecided = ({state, part, sourceSubject}: Pick<AgendaItemTable, 'state' | 'part' | 'sourceSubject'>) =>
+export const isDeferredAtMeetingEnd = ({state, part, sourceSubject}: Pick<AgendaItemTable, 'state' | 'part' | 'sourceSubject'>) =>
   state === 'open' || (state === 'waiting' && part !== 1 && sourceSubject !== meetingSubject)
 
 /**
@@ -167,7 +167,7 @@ export const isUndecided = ({state, part, sourceSubject}: Pick<AgendaItemTable, 
  * A waiting item is opened only when something is recorded for it, so the minutes never report an item that the meeting
  * did not reach.
  */
-export function progressOf(
+export function agendaProgress(
   meeting: Pick<MeetingTable, 'state'>,
   agenda: readonly Pick<AgendaItemTable, 'id' | 'state' | 'closedAt'>[],
 ): {lastId: string | null; currentId: string | null} {

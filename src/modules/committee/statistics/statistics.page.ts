@@ -5,19 +5,19 @@ import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import {type PageReader, pageHead} from '#web'
 import {committeePath, committeesPath} from '../committee/committee.ts'
-import {counts} from '../committee/member.ts'
+import {countsAsMember} from '../committee/member.ts'
 import type {CommitteeTable} from '../tables.ts'
-import type {YearRead} from './statistics.store.ts'
-import {type Attended, standingOf, statisticsPath, taskStandings} from './statistics.ts'
+import type {CommitteeYearData} from './statistics.store.ts'
+import {type MemberAttendanceTotals, classifyTaskTimeliness, statisticsPath, taskTimelinessStatuses} from './statistics.ts'
 
-export type StatisticsRead = {
+export type CommitteeStatisticsData = {
   committee: CommitteeTable
   year: number
   years: readonly number[]
-  read: YearRead
+  read: CommitteeYearData
   /** A warning that the year began before meetings were recorded in Mukda, or null. */
   unrecorded: string | null
-  attendance: readonly (Attended & {name: string})[]
+  attendance: readonly (MemberAttendanceTotals & {name: string})[]
 }
 
 /** A table cell. `value` is null if the cell holds text and not a number. */
@@ -25,7 +25,7 @@ type Cell = {text: string; number: boolean; value: number | null; column: string
 type Table = {title: string; head: {text: string; number: boolean}[]; rows: Cell[][]}
 
 /** Builds one table of the statistics. `columns` holds message keys, and the first column labels each row. */
-function tableOf(title: string, columns: readonly string[], rows: readonly (string | number)[][], t: Translate): Table {
+function buildTable(title: string, columns: readonly string[], rows: readonly (string | number)[][], t: Translate): Table {
   const names = columns.map((column) => t(`committeeStatistics.${column}`))
   const isNumber = (at: number) => rows.some((row) => typeof row[at] === 'number')
   return {
@@ -42,22 +42,22 @@ function tableOf(title: string, columns: readonly string[], rows: readonly (stri
   }
 }
 
-const share = (part: number, whole: number): number => (whole === 0 ? 0 : Math.round((part * 100) / whole))
+const percentage = (part: number, whole: number): number => (whole === 0 ? 0 : Math.round((part * 100) / whole))
 
-function tablesOf({read, year, attendance}: StatisticsRead, {today, t}: Pick<PageReader, 'today' | 't'>): Table[] {
+function buildTables({read, year, attendance}: CommitteeStatisticsData, {today, t}: Pick<PageReader, 'today' | 't'>): Table[] {
   const {meetings, items, resolutions, tasks} = read
   const nameOf = ({kind, part}: (typeof items)[number]) => t(kind ? `agenda.kind.${kind}` : `agenda.part.${part}`)
   const count = <T>(rows: readonly T[], is: (row: T) => boolean) => rows.filter(is).length
   // As in the minutes, a member who came late counts as present.
   const came = (id: string) =>
-    new Set(read.stays.flatMap((it) => (it.meetingId === id && counts(it.capacity) ? it.memberId : []))).size
+    new Set(read.stays.flatMap((it) => (it.meetingId === id && countsAsMember(it.capacity) ? it.memberId : []))).size
   const unknown = (state: string) => (state === 'ended' ? t('pastMeeting.unrecorded') : '-')
   // The items of a meeting that never began are not counted, because they also appear on a later agenda.
-  const givenUp = meetings.flatMap(({id, state}) => (state === 'cancelled' || state === 'failed' ? id : []))
-  const matters = items.filter(({meetingId}) => !givenUp.includes(meetingId))
+  const abandonedIds = meetings.flatMap(({id, state}) => (state === 'cancelled' || state === 'failed' ? id : []))
+  const matters = items.filter(({meetingId}) => !abandonedIds.includes(meetingId))
   const copied = count(resolutions, ({way}) => way === 'minutes')
   return [
-    tableOf(
+    buildTable(
       'meetings',
       ['number', 'heldOn', 'state', 'present', 'members', 'items'],
       meetings.map(({id, number, heldOn, state, members}) => [
@@ -69,7 +69,7 @@ function tablesOf({read, year, attendance}: StatisticsRead, {today, t}: Pick<Pag
       ]),
       t,
     ),
-    tableOf(
+    buildTable(
       'attendance',
       ['member', 'capacity', 'came', 'substituted', 'away', 'share'],
       attendance.map(({name, capacity, of, himself, substituted}) => [
@@ -78,11 +78,11 @@ function tablesOf({read, year, attendance}: StatisticsRead, {today, t}: Pick<Pag
         himself,
         substituted,
         of - himself - substituted,
-        share(himself, of),
+        percentage(himself, of),
       ]),
       t,
     ),
-    tableOf(
+    buildTable(
       'byKind',
       ['kind', 'items', 'dealtWith', 'deferred'],
       [...Map.groupBy(matters, nameOf)].map(([name, own]) => [
@@ -93,7 +93,7 @@ function tablesOf({read, year, attendance}: StatisticsRead, {today, t}: Pick<Pag
       ]),
       t,
     ),
-    tableOf(
+    buildTable(
       'resolutions',
       ['what', 'count'],
       resolutions.length === 0
@@ -107,19 +107,19 @@ function tablesOf({read, year, attendance}: StatisticsRead, {today, t}: Pick<Pag
           ],
       t,
     ),
-    tableOf(
+    buildTable(
       'tasks',
       ['what', 'count'],
-      (tasks.length === 0 ? [] : taskStandings).map((standing) => [
+      (tasks.length === 0 ? [] : taskTimelinessStatuses).map((standing) => [
         t(`committeeStatistics.task.${standing}`),
-        count(tasks, (task) => standingOf(task, today) === standing),
+        count(tasks, (task) => classifyTaskTimeliness(task, today) === standing),
       ]),
       t,
     ),
   ]
 }
 
-const leadOf = ({read, year, unrecorded}: StatisticsRead, t: Translate) =>
+const buildSummary = ({read, year, unrecorded}: CommitteeStatisticsData, t: Translate) =>
   [
     t('committeeStatistics.lead', {
       year,
@@ -132,7 +132,7 @@ const leadOf = ({read, year, unrecorded}: StatisticsRead, t: Translate) =>
     .join(' ')
 
 /** Builds `/committees/:id/statistics`, a committee's statistics for one year. */
-export function statisticsPage(read: StatisticsRead, reader: PageReader) {
+export function statisticsPage(read: CommitteeStatisticsData, reader: PageReader) {
   const {committee, year, years} = read
   const {t} = reader
   const path = statisticsPath(committee.id)
@@ -143,14 +143,14 @@ export function statisticsPage(read: StatisticsRead, reader: PageReader) {
       {label: t('committee.many'), href: committeesPath},
       {label: committee.name, href: committeePath(committee.id)},
     ),
-    lead: leadOf(read, t),
+    lead: buildSummary(read, t),
     menu: [
       {label: t('print.print'), href: `${path}/print?year=${year}`, icon: 'printer'},
       {label: t('committeeStatistics.workbook'), href: `${path}/export.xlsx?year=${year}`, icon: 'download'},
     ],
     tabsLabel: t('committeeStatistics.years'),
     tabs: years.map((each) => ({label: String(each), href: `${path}?year=${each}`, current: each === year})),
-    tables: tablesOf(read, reader).map((table) => ({
+    tables: buildTables(read, reader).map((table) => ({
       ...table,
       rows: table.rows.map(([first, ...cells]) => ({name: first?.text ?? '', cells})),
     })),
@@ -159,19 +159,19 @@ export function statisticsPage(read: StatisticsRead, reader: PageReader) {
 }
 
 /** Builds the printed statistics. The document is always in Thai, so `reader` must have a Thai translator. */
-export const statisticsDocument = (read: StatisticsRead, reader: PageReader) => ({
+export const statisticsDocument = (read: CommitteeStatisticsData, reader: PageReader) => ({
   title: `${reader.t('committeeStatistics.title')} ${read.committee.name}`,
   crumbs: [],
   back: `${statisticsPath(read.committee.id)}?year=${read.year}`,
   head: reader.t('committeeStatistics.title'),
   committee: read.committee.name,
-  summary: leadOf(read, reader.t),
-  tables: tablesOf(read, reader),
+  summary: buildSummary(read, reader.t),
+  tables: buildTables(read, reader),
 })
 
-export function statisticsSheet(read: StatisticsRead, reader: PageReader): Sheet {
+export function statisticsSheet(read: CommitteeStatisticsData, reader: PageReader): Sheet {
   const {t} = reader
-  const rows = tablesOf(read, reader).flatMap((table) =>
+  const rows = buildTables(read, reader).flatMap((table) =>
     table.rows.flatMap(([first, ...cells]) =>
       cells.flatMap(({column, value}) => (value === null ? [] : [[table.title, first?.text ?? '', column, value]])),
     ),

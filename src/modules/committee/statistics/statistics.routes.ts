@@ -2,54 +2,54 @@ import {can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {unrecordedOf} from '#services/settings'
-import {buddhistOffset, dayFrom} from '#thai'
-import {type Ctx, type Routes, readerOf, translatorFor} from '#web'
-import {committeeOf} from '../committee/committee.routes.ts'
-import {seatedOn, seatsOf} from '../committee/member.store.ts'
+import {findUnrecordedPeriod} from '#services/settings'
+import {buddhistOffset, dayFromParts} from '#thai'
+import {type Ctx, type Routes, getPageReader, translatorFor} from '#web'
+import {loadRequestedCommittee} from '../committee/committee.routes.ts'
+import {resolveSeatHolders, listCommitteeSeats} from '../committee/member.store.ts'
 import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
 import type {CommitteeTable} from '../tables.ts'
-import {type StatisticsRead, statisticsDocument, statisticsPage, statisticsSheet} from './statistics.page.ts'
-import {meetingRecords, readYear, yearsOfMeetings} from './statistics.store.ts'
-import {attendanceOf, statisticsPath} from './statistics.ts'
+import {type CommitteeStatisticsData, statisticsDocument, statisticsPage, statisticsSheet} from './statistics.page.ts'
+import {meetingRecordSource, loadCommitteeYear, yearsOfMeetings} from './statistics.store.ts'
+import {countMemberAttendance, statisticsPath} from './statistics.ts'
 
-const base = statisticsPath(':id')
+const statisticsRoute = statisticsPath(':id')
 
 export function statisticsRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
-    path: base,
+    path: statisticsRoute,
     view: 'committee/statistics/show',
-    page: async (ctx) => statisticsPage(await readStatistics(ctx, deps), readerOf(ctx, deps)),
-    sheet: async (ctx) => statisticsSheet(await readStatistics(ctx, deps), readerOf(ctx, deps)),
+    page: async (ctx) => statisticsPage(await readStatistics(ctx, deps), getPageReader(ctx, deps)),
+    sheet: async (ctx) => statisticsSheet(await readStatistics(ctx, deps), getPageReader(ctx, deps)),
   })
-  router.get(`${base}/print`, async (ctx) => {
-    const reader = {...readerOf(ctx, deps), lang: 'th' as const, t: translator('th')}
+  router.get(`${statisticsRoute}/print`, async (ctx) => {
+    const reader = {...getPageReader(ctx, deps), lang: 'th' as const, t: translator('th')}
     const read = await readStatistics(ctx, deps, reader.t)
     await showDocument(ctx, deps, 'committee/statistics/print', statisticsDocument(read, reader))
   })
 }
 
 /** Whether the reader may see the committee's meetings, and not only that it exists. */
-export const follows = (
+export const canReadCommitteeMeetings = (
   {id: committeeId, unitId}: CommitteeTable,
   {ability}: Pick<Ctx['state']['caller'], 'ability'>,
 ) => can(ability, 'read', meetingSubject, {committeeId, unitId, state: 'ended'})
 
-async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promise<StatisticsRead> {
-  const committee = await committeeOf(ctx, deps)
+async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promise<CommitteeStatisticsData> {
+  const committee = await loadRequestedCommittee(ctx, deps)
   const {ability} = ctx.state.caller
-  if (!follows(committee, ctx.state.caller)) throw notFound()
+  if (!canReadCommitteeMeetings(committee, ctx.state.caller)) throw notFound()
   const known = await yearsOfMeetings(deps.db, ability, committee.id)
   const years = known.map(({year}) => year)
   const today = deps.clock.today()
   const requested = Number(ctx.query.year)
   const year = years.includes(requested) ? requested : (known.find(({held}) => held)?.year ?? meetingYearOf(today))
-  const read = await readYear(deps.db, ability, {committeeId: committee.id, year})
-  const seats = await seatsOf(deps.db, [committee.id])
-  const attendance = attendanceOf(seats, read)
+  const read = await loadCommitteeYear(deps.db, ability, {committeeId: committee.id, year})
+  const seats = await listCommitteeSeats(deps.db, [committee.id])
+  const attendance = countMemberAttendance(seats, read)
   const last = read.meetings.findLast(({state}) => state === 'ended')?.heldOn ?? today
   const shown = new Set(attendance.map(({seatId}) => seatId))
-  const people = await seatedOn(
+  const people = await resolveSeatHolders(
     deps.db,
     seats.filter(({id}) => shown.has(id)),
     last,
@@ -58,8 +58,8 @@ async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Pro
     const seat = people.find(({id}) => id === seatId)
     return seat?.name ?? seat?.post ?? ''
   }
-  const period = {from: dayFrom(year - buddhistOffset, 1, 1), until: dayFrom(year - buddhistOffset, 12, 31), today}
-  const unrecorded = (await unrecordedOf(deps.db, meetingRecords, period, t))?.text ?? null
+  const period = {from: dayFromParts(year - buddhistOffset, 1, 1), until: dayFromParts(year - buddhistOffset, 12, 31), today}
+  const unrecorded = (await findUnrecordedPeriod(deps.db, meetingRecordSource, period, t))?.text ?? null
   return {
     committee,
     year,

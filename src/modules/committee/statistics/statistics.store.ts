@@ -1,6 +1,6 @@
 // Reads what happened in a committee's year, as far as the reader may see it, in a fixed number of queries.
 import {type Ability, type Reader, visible} from '#core'
-import {firstDaysIn, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordSource} from '#services/settings'
 
 type Year = {committeeId: string; year: number}
 
@@ -26,7 +26,7 @@ export async function yearsOfMeetings(db: Reader, ability: Ability, committeeId:
   }))
 }
 
-export async function readYear(db: Reader, ability: Ability, {committeeId, year}: Year) {
+export async function loadCommitteeYear(db: Reader, ability: Ability, {committeeId, year}: Year) {
   const ofYear = meetings(db, ability, committeeId).where('meeting.year', '=', year)
   const rows = await ofYear
     .select(['id', 'number', 'heldOn', 'state', 'members', 'present', 'noticeSentOn', 'openedAt'])
@@ -65,9 +65,9 @@ export async function readYear(db: Reader, ability: Ability, {committeeId, year}
   }
 }
 
-export type YearRead = Awaited<ReturnType<typeof readYear>>
+export type CommitteeYearData = Awaited<ReturnType<typeof loadCommitteeYear>>
 
-export const meetingRecords: RecordSource = {
+export const meetingRecordSource: RecordSource = {
   setting: 'records.committee',
-  firstDays: (db) => firstDaysIn(db.selectFrom('meeting'), 'heldOn'),
+  firstDays: (db) => listEarliestDates(db.selectFrom('meeting'), 'heldOn'),
 }

@@ -1,14 +1,14 @@
 // สถิติการประชุมประจำปี: attendance, the matters dealt with, and the tasks that followed.
 import type {Day} from '#thai'
 import {committeePath} from '../committee/committee.ts'
-import {counts, sitsOn} from '../committee/member.ts'
-import {isFromPaper} from '../meeting/meeting.ts'
+import {countsAsMember, isSeatOccupiedOn} from '../committee/member.ts'
+import {isMeetingFromPaper} from '../meeting/meeting.ts'
 import type {CommitteeMemberTable, ResolutionTaskTable} from '../tables.ts'
-import type {YearRead} from './statistics.store.ts'
+import type {CommitteeYearData} from './statistics.store.ts'
 
 export const statisticsPath = (committeeId: string): string => `${committeePath(committeeId)}/statistics`
 
-export type Attended = {
+export type MemberAttendanceTotals = {
   /** The member's latest seat in the year. */
   seatId: string
   capacity: string
@@ -19,23 +19,23 @@ export type Attended = {
 }
 
 /** Returns a key that identifies a member across successive seats. An ex officio seat is identified by its position. */
-const whose = ({id, positionId, office, officialId, accountId}: CommitteeMemberTable): string =>
+const memberKey = ({id, positionId, office, officialId, accountId}: CommitteeMemberTable): string =>
   positionId ?? office ?? officialId ?? accountId ?? id
 
 /** How often each member attended the meetings that were held, in the order of seats. */
-export function attendanceOf(
+export function countMemberAttendance(
   seats: readonly CommitteeMemberTable[],
-  {meetings, stays}: Pick<YearRead, 'meetings' | 'stays'>,
-): Attended[] {
+  {meetings, stays}: Pick<CommitteeYearData, 'meetings' | 'stays'>,
+): MemberAttendanceTotals[] {
   // Meetings recorded from paper are left out, because they have no attendance data.
-  const ended = meetings.filter((each) => each.state === 'ended' && !isFromPaper(each))
+  const ended = meetings.filter((each) => each.state === 'ended' && !isMeetingFromPaper(each))
   const members = Map.groupBy(
-    seats.filter((seat) => counts(seat.capacity) && ended.some(({heldOn}) => sitsOn(seat, heldOn))),
-    whose,
+    seats.filter((seat) => countsAsMember(seat.capacity) && ended.some(({heldOn}) => isSeatOccupiedOn(seat, heldOn))),
+    memberKey,
   )
   return [...members.values()].map((own) => {
     const ids = new Set(own.map(({id}) => id))
-    const sat = ended.filter(({heldOn}) => own.some((seat) => sitsOn(seat, heldOn)))
+    const sat = ended.filter(({heldOn}) => own.some((seat) => isSeatOccupiedOn(seat, heldOn)))
     const came = sat.map(({id}) => stays.filter(({meetingId, memberId}) => meetingId === id && ids.has(memberId)))
     const himself = came.filter((all) => all.some(({substitute}) => substitute === null)).length
     const last = own.toSorted((a, b) => a.fromDay.localeCompare(b.fromDay)).at(-1)
@@ -49,13 +49,13 @@ export function attendanceOf(
   })
 }
 
-export const taskStandings = ['inTime', 'late', 'overdue', 'open', 'doneUndated', 'openUndated'] as const
+export const taskTimelinessStatuses = ['inTime', 'late', 'overdue', 'open', 'doneUndated', 'openUndated'] as const
 
 /** Whether a task was done in time, late, is overdue or still open. */
-export function standingOf(
+export function classifyTaskTimeliness(
   {dueOn, doneOn}: Pick<ResolutionTaskTable, 'dueOn' | 'doneOn'>,
   today: Day,
-): (typeof taskStandings)[number] {
+): (typeof taskTimelinessStatuses)[number] {
   if (dueOn === null) return doneOn === null ? 'openUndated' : 'doneUndated'
   if (doneOn !== null) return doneOn <= dueOn ? 'inTime' : 'late'
   return dueOn < today ? 'overdue' : 'open'

@@ -3,18 +3,18 @@ import {
   type Ability,
   cached,
   canSome,
-  compiledCondition,
-  isServer,
+  compileSqlCondition,
+  isDatabaseServer,
   type Reader,
   type SqlCondition,
   type Subject,
   visible,
 } from '#core'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 import type {Day} from '#thai'
 import type {CalendarDuty} from './calendar-duty.ts'
 
-export const ownersOf = (db: Reader, {owedBy}: CalendarDuty) =>
+export const selectDutyOwners = (db: Reader, {owedBy}: CalendarDuty) =>
   db.selectFrom(
     typeof owedBy === 'string'
       ? db
@@ -41,17 +41,17 @@ export function isReadablePeriod(
   id: Expression<unknown>,
 ) {
   if (!canSome(ability, 'read', record)) return null
-  const asked = new Set(ability.rulesFor('read', record).flatMap(({conditions}) => columnsIn(conditions)))
-  const names = [...asked.difference(new Set(['id', 'unitId']))]
-  const blanks = cachedBlanks(duty, `${isServer(db)} ${names}`, () => {
+  const conditionColumns = new Set(ability.rulesFor('read', record).flatMap(({conditions}) => columnsIn(conditions)))
+  const names = [...conditionColumns.difference(new Set(['id', 'unitId']))]
+  const blanks = cachedBlanks(duty, `${isDatabaseServer(db)} ${names}`, () => {
     const columns = names.map((name) => sql.lit(duty.columns?.[name] ?? null).as(name))
-    return compiledCondition(db, ownersOf(db, duty).select(['id', 'unitId']).select(columns))
+    return compileSqlCondition(db, selectDutyOwners(db, duty).select(['id', 'unitId']).select(columns))
   })
   return sql<SqlBool>`substr(${id}, 7) in (select substr(blank.id, 7)
     from ${blanks} as blank where ${visible(ability, 'read', record, 'blank')})`
 }
 
-const cachedBlanks = cacheFor<CalendarDuty, SqlCondition>(20)
+const cachedBlanks = createObjectCache<CalendarDuty, SqlCondition>(20)
 
 const columnsIn = (conditions: object = {}): string[] =>
   Object.entries(conditions).flatMap(([key, value]) => (key.startsWith('$') ? [value].flat().flatMap(columnsIn) : key))
@@ -60,7 +60,7 @@ const columnsIn = (conditions: object = {}): string[] =>
  * Lists the due or breached duty periods with a due date up to `until`. A period due before `from` is included until a
  * later period is met or breached.
  */
-export const openPeriods = cached((db, subjects: string[], rules: string[], from: Day, until: Day) =>
+export const listOpenDutyPeriods = cached((db, subjects: string[], rules: string[], from: Day, until: Day) =>
   db
     .selectFrom('ruleResult')
     .selectAll()

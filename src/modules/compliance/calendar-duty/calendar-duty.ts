@@ -1,7 +1,7 @@
 // Calendar duties: obligations that recur in fixed periods. Every period is checked, even if no one has created a
 // record for it.
 import type {Action, Deps, Permissions, Reader} from '#core'
-import type {Bilingual, Facts, MendContext, ResolvingForm, Subject} from '#core/rules'
+import type {Bilingual, Facts, ResolvingFormContext, ResolvingForm, Subject} from '#core/rules'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart, monthOf} from '#thai'
 
 declare module '#core/rules' {
@@ -19,13 +19,13 @@ declare module '#core/rules' {
  */
 export type DutyRow = {id: string} & ({fiscalYear: number} | {day: Day | null; forYear?: number | null})
 
-export type DutyPeriod = ReturnType<typeof periodOf>
+export type DutyPeriod = ReturnType<typeof dutyPeriodOnDate>
 
 /**
  * The data from which a period's facts are built. `rows` holds all the owner's records, and `row` the one in this
  * period. `beginsOn` is the date from which duties count.
  */
-export type PeriodRead<Row> = DutyPeriod & {
+export type DutyPeriodData<Row> = DutyPeriod & {
   row?: Row | undefined
   rows: Row[]
   ownerId: string
@@ -46,7 +46,7 @@ export type CalendarDuty<Row = DutyRow> = {
   columns?: Record<string, string>
   rows(db: Reader, ownerId: string): Promise<Row[]>
   /** Returns the facts of a period, or null if nothing is required in that period. */
-  facts(period: PeriodRead<Row>, deps: Deps): Facts | null | Promise<Facts | null>
+  facts(period: DutyPeriodData<Row>, deps: Deps): Facts | null | Promise<Facts | null>
   /**
    * If set, every period after the first recorded one is checked, even before the date on which the office's records
    * begin.
@@ -55,7 +55,7 @@ export type CalendarDuty<Row = DutyRow> = {
   /** Returns the path of the page on which the period's work is started. */
   href(period: DutyPeriod): string
   /** The form that resolves the period's result. The default is `href`. */
-  form?(period: DutyPeriod, fact: string, context: MendContext): ResolvingForm | Promise<ResolvingForm>
+  form?(period: DutyPeriod, fact: string, context: ResolvingFormContext): ResolvingForm | Promise<ResolvingForm>
   /**
    * Returns the path of an existing record, to which the task then links. Null if the module has its own task for such
    * a record.
@@ -65,7 +65,7 @@ export type CalendarDuty<Row = DutyRow> = {
   task: string
 }
 
-export function periodOf({months: length}: Pick<CalendarDuty, 'months'>, day: Day) {
+export function dutyPeriodOnDate({months: length}: Pick<CalendarDuty, 'months'>, day: Day) {
   const months = length ?? 12
   const fiscalYear = fiscalYearOf(day)
   const number = Math.floor(((monthOf(day) + 2) % 12) / months) + 1
@@ -77,18 +77,18 @@ export function periodOf({months: length}: Pick<CalendarDuty, 'months'>, day: Da
  * Builds a period's ID by replacing the first six (timestamp) characters of the owner's ID with the period's year and
  * month. A result therefore keeps its identity when records are added or removed.
  */
-export const periodId = (ownerId: string, startsOn: Day): string =>
+export const dutyPeriodId = (ownerId: string, startsOn: Day): string =>
   startsOn.replace('-', '').slice(0, 6) + ownerId.slice(6)
 
-export const periodOfId = (duty: CalendarDuty, id: string) => periodOf(duty, `${id.slice(0, 4)}-${id.slice(4, 6)}-01`)
+export const dutyPeriodFromId = (duty: CalendarDuty, id: string) => dutyPeriodOnDate(duty, `${id.slice(0, 4)}-${id.slice(4, 6)}-01`)
 
-export function dayOfRow(row: DutyRow): Day | null {
+export function dutyRowDate(row: DutyRow): Day | null {
   if (!('day' in row)) return fiscalYearStart(row.fiscalYear)
   return row.day && row.forYear ? fiscalYearStart(row.forYear) : row.day
 }
 
-export function isIn({startsOn, endsOn}: DutyPeriod, row: DutyRow): boolean {
-  const day = dayOfRow(row)
+export function isRowInPeriod({startsOn, endsOn}: DutyPeriod, row: DutyRow): boolean {
+  const day = dutyRowDate(row)
   return day !== null && startsOn <= day && day <= endsOn
 }
 
@@ -96,7 +96,7 @@ export function isIn({startsOn, endsOn}: DutyPeriod, row: DutyRow): boolean {
  * Builds the rule subject of a duty that a single act fulfils. Its facts are the date from which time counts and the
  * date of the act.
  */
-export const actSubject = (name: string, label: Bilingual): Subject => ({
+export const singleActSubject = (name: string, label: Bilingual): Subject => ({
   name,
   label,
   facts: {

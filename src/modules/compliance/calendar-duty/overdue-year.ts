@@ -1,21 +1,21 @@
 import type {Deps} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
-import {catalogueOf} from '../catalogue.ts'
+import {currentRuleCatalogue} from '../catalogue.ts'
 import {lawNumbers} from '../number-in-force.ts'
-import {ruleSubjectsOf} from '../rule-subject.ts'
-import {periodOfId} from './calendar-duty.ts'
+import {listRuleSubjects} from '../rule-subject.ts'
+import {dutyPeriodFromId} from './calendar-duty.ts'
 
 /**
  * A yearly duty of one owner. The owner is either the unit that has a calendar duty, or a record with one occurrence
  * for each fiscal year.
  */
-export type OwedYearly = {rule: string; ownerId: string}
+export type YearlyDutyRef = {rule: string; ownerId: string}
 
 /**
  * Finds the oldest fiscal year before that of `day` whose duty is still overdue. The year comes from the records and not
  * from stored results, so the answer does not depend on whether a check has run.
  */
-export async function oldestOverdueYear(deps: Deps, owed: OwedYearly, day: Day): Promise<number | null> {
+export async function oldestOverdueYear(deps: Deps, owed: YearlyDutyRef, day: Day): Promise<number | null> {
   const {evaluate} = await lawNumbers(deps, owed.rule)
   const overdue = (await readYears(deps, owed)).find(
     ({year, facts}) => year < fiscalYearOf(day) && facts.doneOn === null && evaluate(facts, day).outcome === 'breached',
@@ -23,16 +23,16 @@ export async function oldestOverdueYear(deps: Deps, owed: OwedYearly, day: Day):
   return overdue?.year ?? null
 }
 
-async function readYears(deps: Deps, {rule, ownerId}: OwedYearly) {
-  const name = catalogueOf(deps).rules.get(rule)?.subject.name
-  const provider = ruleSubjectsOf(deps.modules).find(({subject}) => subject.name === name)
+async function readYears(deps: Deps, {rule, ownerId}: YearlyDutyRef) {
+  const name = currentRuleCatalogue(deps).rules.get(rule)?.subject.name
+  const provider = listRuleSubjects(deps.modules).find(({subject}) => subject.name === name)
   if (!provider) return []
   const {duty} = provider
   if (duty) {
     const periods = await provider.facts(deps, {after: null, limit: Number.MAX_SAFE_INTEGER})
     return periods
       .filter(({unitId}) => unitId === ownerId)
-      .map(({id, facts}) => ({year: periodOfId(duty, id).fiscalYear, facts}))
+      .map(({id, facts}) => ({year: dutyPeriodFromId(duty, id).fiscalYear, facts}))
   }
   const [record] = await provider.facts(deps, {ids: [ownerId]})
   return (record?.occurrences?.[rule] ?? []).map(({key, facts}) => ({year: Number(key), facts}))

@@ -1,12 +1,12 @@
 import {type Deps, translator} from '#core'
 import type {RuleRecord, RuleSubject, Subject} from '#core/rules'
-import {isSettingStored, modulesOff} from '#services/settings'
+import {isSettingStored, listDisabledModules} from '#services/settings'
 import {addDays, addMonths, addYears, type Day} from '#thai'
-import {checkState} from '../check.store.ts'
-import {deadlines} from '../number-in-force.ts'
-import {recordsBeginOf} from '../records-begin.ts'
-import {ownersOf} from './calendar-duty.store.ts'
-import {type CalendarDuty, type DutyPeriod, dayOfRow, isIn, periodId, periodOf} from './calendar-duty.ts'
+import {loadCheckState} from '../check.store.ts'
+import {loadRuleDeadlines} from '../number-in-force.ts'
+import {loadRecordsBeginDates} from '../records-begin.ts'
+import {selectDutyOwners} from './calendar-duty.store.ts'
+import {type CalendarDuty, type DutyPeriod, dutyRowDate, isRowInPeriod, dutyPeriodId, dutyPeriodOnDate} from './calendar-duty.ts'
 
 /**
  * How many months in advance a period is checked, for duties that are due before their period begins, such as the audit
@@ -18,11 +18,11 @@ const monthsAhead = 3
  * Returns how many days before its due date a duty appears on the Today page: ten for each month of its period, and at
  * most 60.
  */
-export const daysAhead = (months = 12) => Math.min(10 * months, 60)
+export const dutyLeadDays = (months = 12) => Math.min(10 * months, 60)
 
 const periodKeys: Record<number, string> = {1: 'calendarDuty.month', 3: 'calendarDuty.quarter', 6: 'calendarDuty.half'}
 
-export const periodName = ({months, fiscalYear, number, startsOn}: DutyPeriod) => ({
+export const dutyPeriodName = ({months, fiscalYear, number, startsOn}: DutyPeriod) => ({
   key: periodKeys[months] ?? 'calendarDuty.year',
   values: {year: String(fiscalYear), number, day: startsOn},
 })
@@ -30,23 +30,23 @@ export const periodName = ({months, fiscalYear, number, startsOn}: DutyPeriod) =
 function* periodsBetween(duty: CalendarDuty, days: Day[]) {
   const [first = '', ...later] = days.toSorted()
   const last = later.at(-1) ?? first
-  for (let each = periodOf(duty, first); each.startsOn <= last; each = periodOf(duty, addDays(each.endsOn, 1)))
+  for (let each = dutyPeriodOnDate(duty, first); each.startsOn <= last; each = dutyPeriodOnDate(duty, addDays(each.endsOn, 1)))
     yield each
 }
 
 /** The date on which the office says that a subject's records begin, if any, and the date of the first check. */
-export async function beginningOfRecords({db, clock, modules, officeLaw}: Deps, subject: string, on: Day | null) {
-  const {asOf, firstOn} = await checkState(db)
+export async function loadRecordStartDates({db, clock, modules, officeLaw}: Deps, subject: string, on: Day | null) {
+  const {asOf, firstOn} = await loadCheckState(db)
   // When another date is being checked, the clock shows that date, but today's settings still apply.
   const today = on ? (asOf ?? officeLaw.today) : clock.today()
-  return {named: (await recordsBeginOf(db, modules, today)).get(subject) ?? null, firstOn}
+  return {named: (await loadRecordsBeginDates(db, modules, today)).get(subject) ?? null, firstOn}
 }
 
 /**
  * Lists the periods of a duty that must be checked: those that have a record, and those due since the office's records
  * begin (by default, since the first check).
  */
-export async function owedPeriods(
+export async function listDutyPeriodsToCheck(
   deps: Deps,
   subject: Subject,
   duty: CalendarDuty,
@@ -54,40 +54,40 @@ export async function owedPeriods(
   on: Day | null = null,
 ): Promise<RuleRecord[]> {
   const {db, clock, modules} = deps
-  const owners = await ownersOf(db, duty).selectAll().execute()
+  const owners = await selectDutyOwners(db, duty).selectAll().execute()
   if (owners.length === 0) return []
   const day = on ?? clock.today()
-  const {named, firstOn} = await beginningOfRecords(deps, subject.name, on)
+  const {named, firstOn} = await loadRecordStartDates(deps, subject.name, on)
   const beginsOn = named ?? firstOn ?? day
   // Until the office is set up, it is unknown which modules the province uses, so the province's duties are not in use
   // yet.
   const isInUse = named || duty.owedBy !== 'province' || (await isSettingStored(db, 'office.name'))
   const module = modules.find(({ruleSubjects}) => ruleSubjects?.some((each) => each.duty === duty))
-  const law = await deadlines(deps, db, {duty: duty.rule})
+  const law = await loadRuleDeadlines(deps, db, {duty: duty.rule})
 
   async function isOwed({openedOn, closedOn}: (typeof owners)[number], {startsOn}: DutyPeriod, dueOn: Day | null) {
     if (dueOn === null || dueOn < beginsOn) return false
-    if (startsOn > day && dueOn > startsOn && dueOn > addDays(day, daysAhead(duty.months))) return false
+    if (startsOn > day && dueOn > startsOn && dueOn > addDays(day, dutyLeadDays(duty.months))) return false
     if ((openedOn && (openedOn > startsOn || openedOn > dueOn)) || (closedOn && closedOn <= dueOn)) return false
-    return dueOn >= day || !(await modulesOff(db, dueOn)).some((name) => name === module?.name)
+    return dueOn >= day || !(await listDisabledModules(db, dueOn)).some((name) => name === module?.name)
   }
 
   const found: RuleRecord[] = []
   for (const owner of owners) {
     const rows = await duty.rows(db, owner.id)
     if (!isInUse && rows.length === 0) continue
-    const recorded = rows.flatMap((row) => dayOfRow(row) ?? [])
+    const recorded = rows.flatMap((row) => dutyRowDate(row) ?? [])
     const since = owner.openedOn && owner.openedOn > beginsOn ? owner.openedOn : beginsOn
     const horizon = addMonths(day, monthsAhead)
     for (const period of periodsBetween(duty, [addYears(beginsOn, -1), horizon, ...recorded])) {
-      const id = periodId(owner.id, period.startsOn)
-      const row = rows.find((each) => isIn(period, each))
+      const id = dutyPeriodId(owner.id, period.startsOn)
+      const row = rows.find((each) => isRowInPeriod(period, each))
       if ('ids' in which ? !which.ids.includes(id) : id <= (which.after ?? '')) continue
       if (period.startsOn > horizon && (!row || 'day' in row)) continue
       const facts = await duty.facts({...period, row, rows, ownerId: owner.id, beginsOn: since, day}, deps)
       const isGap = duty.hasNoGaps && period.endsOn < beginsOn && recorded.some((each) => each < period.startsOn)
       if (!facts || !(row || isGap || (await isOwed(owner, period, law.dueOn('duty', facts))))) continue
-      const {key, values} = periodName(period)
+      const {key, values} = dutyPeriodName(period)
       const label = `${subject.label.th} ${translator('th')(key, values)} ${owner.name}`
       found.push({id, unitId: owner.unitId, label, facts})
     }
@@ -99,14 +99,14 @@ export async function owedPeriods(
  * Returns the IDs of the duty periods whose results a record's page shows: a yearly record's own period, or else the
  * current and the previous period.
  */
-export async function periodsOfPage({db, clock}: Deps, duty: CalendarDuty, pageId: string): Promise<string[]> {
-  const present = periodOf(duty, clock.today()).startsOn
-  for (const owner of await ownersOf(db, duty).select('id').execute()) {
+export async function listPagePeriodIds({db, clock}: Deps, duty: CalendarDuty, pageId: string): Promise<string[]> {
+  const present = dutyPeriodOnDate(duty, clock.today()).startsOn
+  for (const owner of await selectDutyOwners(db, duty).select('id').execute()) {
     const row = (await duty.rows(db, owner.id)).find(({id}) => id === pageId)
     if (!row && owner.id !== pageId) continue
-    const own = row && duty.recordHref !== undefined && dayOfRow(row)
+    const own = row && duty.recordHref !== undefined && dutyRowDate(row)
     return (own ? [own] : [addDays(present, -1), present]).map((day) =>
-      periodId(owner.id, periodOf(duty, day).startsOn),
+      dutyPeriodId(owner.id, dutyPeriodOnDate(duty, day).startsOn),
     )
   }
   return []

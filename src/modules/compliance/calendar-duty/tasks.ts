@@ -1,29 +1,29 @@
-import {type Caller, can, type Deps, hasRole, modulesFor} from '#core'
+import {type Caller, can, type Deps, hasRole, listEnabledModules} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, addYears} from '#thai'
-import {marksOf} from '../follow-up/follow-up.store.ts'
+import {loadFollowUpMarks} from '../follow-up/follow-up.store.ts'
 import {isPastBreach} from '../result.ts'
-import {dutiesOf} from '../rule-subject.ts'
-import {openPeriods} from './calendar-duty.store.ts'
-import {isIn, periodOf, periodOfId} from './calendar-duty.ts'
-import {daysAhead, periodName} from './periods.ts'
+import {listPermittedDuties} from '../rule-subject.ts'
+import {listOpenDutyPeriods} from './calendar-duty.store.ts'
+import {isRowInPeriod, dutyPeriodOnDate, dutyPeriodFromId} from './calendar-duty.ts'
+import {dutyLeadDays, dutyPeriodName} from './periods.ts'
 
 /**
  * Lists the open calendar duties that the user may carry out. A duty stays listed until it is done, has an exception,
  * or is a year overdue and superseded by a later period.
  */
-export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
+export async function calendarDutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const {db} = deps
   const {ability, actor} = caller
   const today = deps.clock.today()
-  const own = dutiesOf(modulesFor(deps, caller), ability)
+  const own = listPermittedDuties(listEnabledModules(deps, caller), ability)
   if (own.length === 0) return []
   const subjects = own.map(({subject}) => subject.name)
   const rules = own.map(({work}) => work.rule)
-  const results = (await openPeriods(db, subjects, rules, addYears(today, -1), addDays(today, daysAhead()))).filter(
+  const results = (await listOpenDutyPeriods(db, subjects, rules, addYears(today, -1), addDays(today, dutyLeadDays()))).filter(
     (result) => !isPastBreach(result),
   )
-  const marks = await marksOf(
+  const marks = await loadFollowUpMarks(
     db,
     results.filter(({outcome}) => outcome === 'breached'),
     today,
@@ -34,7 +34,7 @@ export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
     if (!found || !unitId || marks(result).exceptedUntil) return []
     const {duty, work, record, yearsWork, keeper} = found
     if (!can(ability, work.action, record, {id: duty ? unitId : id, unitId, ...duty?.columns})) return []
-    if (dueOn === null || dueOn > addDays(today, daysAhead(duty?.months))) return []
+    if (dueOn === null || dueOn > addDays(today, dutyLeadDays(duty?.months))) return []
     // The calendar of the responsible role already shows upcoming legal deadlines.
     const due = {
       dueOn,
@@ -43,12 +43,12 @@ export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
     }
     if (!duty)
       return yearsWork
-        ? [{label: {key: work.task}, about: periodName(periodOf({}, dueOn)), href: yearsWork.href(id), ...due}]
+        ? [{label: {key: work.task}, about: dutyPeriodName(dutyPeriodOnDate({}, dueOn)), href: yearsWork.href(id), ...due}]
         : []
-    const period = periodOfId(duty, id)
-    const row = duty.recordHref !== undefined && (await duty.rows(db, unitId)).find((each) => isIn(period, each))
+    const period = dutyPeriodFromId(duty, id)
+    const row = duty.recordHref !== undefined && (await duty.rows(db, unitId)).find((each) => isRowInPeriod(period, each))
     const href = row ? duty.recordHref?.(row.id) : duty.href(period)
-    return href ? [{label: {key: duty.task}, about: periodName(period), href, ...due}] : []
+    return href ? [{label: {key: duty.task}, about: dutyPeriodName(period), href, ...due}] : []
   })
   return (await Promise.all(tasks)).flat()
 }

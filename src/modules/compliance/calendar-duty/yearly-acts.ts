@@ -2,7 +2,7 @@
 import {translator} from '#core'
 import type {Facts, Occurrence} from '#core/rules'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import type {PeriodRead} from './calendar-duty.ts'
+import type {DutyPeriodData} from './calendar-duty.ts'
 
 /**
  * An act that fulfils a yearly duty. `forYear` is the fiscal year that the act was stated to be for, or null if no year
@@ -15,7 +15,7 @@ export type YearlyAct = {day: Day; forYear: number | null}
  * the year of its date. Only if that year is already fulfilled does the act make up for the oldest unfulfilled year among
  * `owedYears`, so that one skipped year does not make all later years late.
  */
-export function allocateActs<Act extends YearlyAct>(
+export function allocateActsToYears<Act extends YearlyAct>(
   acts: readonly Act[],
   owedYears: readonly number[],
   isFulfilled: (acts: readonly Act[], year: number) => boolean = ({length}) => length > 0,
@@ -41,7 +41,7 @@ export type YearlyRecords = {acts: readonly YearlyAct[]; recordsBeginOn: Day | n
  * Whether a past year's act may have been done on paper before the office's records begin. It cannot have been if an
  * earlier act is recorded, which shows that this period was entered.
  */
-export function mayBeOnPaper({acts, recordsBeginOn, today}: YearlyRecords, year: number): boolean {
+export function mayPredateRecords({acts, recordsBeginOn, today}: YearlyRecords, year: number): boolean {
   const startsOn = fiscalYearStart(year)
   if (recordsBeginOn === null || recordsBeginOn <= startsOn || today <= fiscalYearEnd(year)) return false
   return !hasActBefore(acts, year)
@@ -55,19 +55,19 @@ const hasActBefore = (acts: readonly YearlyAct[], year: number): boolean =>
  * from the last act done for and within the previous year, or else from that year's end. If that act may have been done
  * on paper, the day before the records begin is used. An act that makes up for a past year therefore moves no deadline.
  */
-export function yearlyDates(records: YearlyRecords, owedYears: readonly number[]) {
+export function yearlyDutyDates(records: YearlyRecords, owedYears: readonly number[]) {
   const {acts, recordsBeginOn} = records
-  const byYear = allocateActs(
+  const byYear = allocateActsToYears(
     acts,
-    owedYears.filter((year) => !mayBeOnPaper(records, year)),
+    owedYears.filter((year) => !mayPredateRecords(records, year)),
   )
-  const eve = recordsBeginOn === null ? [] : [addDays(recordsBeginOn, -1)]
+  const dayBeforeRecords = recordsBeginOn === null ? [] : [addDays(recordsBeginOn, -1)]
   return (year: number): {countsFrom: Day; doneOn?: Day | null} => {
-    const onPaper = hasActBefore(acts, year - 1) ? [] : eve
+    const onPaper = hasActBefore(acts, year - 1) ? [] : dayBeforeRecords
     const previous = [...onPaper, ...(byYear.get(year - 1) ?? []).map(({day}) => day)]
     const countsFrom = previous.findLast((day) => fiscalYearOf(day) === year - 1) ?? fiscalYearEnd(year - 1)
     const doneOn = byYear.get(year)?.[0]?.day ?? null
-    return doneOn === null && mayBeOnPaper(records, year) ? {countsFrom} : {countsFrom, doneOn}
+    return doneOn === null && mayPredateRecords(records, year) ? {countsFrom} : {countsFrom, doneOn}
   }
 }
 
@@ -77,20 +77,20 @@ const doneActs = <Row extends ActRow>(rows: readonly Row[]) =>
   rows.flatMap((row) => (row.day === null ? [] : [{row, day: row.day, forYear: row.forYear ?? null}]))
 
 /** The facts of a calendar duty that is owed in each fiscal year, counted from the previous year's act. */
-export function sinceLastTime({rows, beginsOn, day, fiscalYear}: PeriodRead<ActRow & {id: string}>): Facts {
+export function factsSincePreviousAct({rows, beginsOn, day, fiscalYear}: DutyPeriodData<ActRow & {id: string}>): Facts {
   const records = {acts: doneActs(rows), recordsBeginOn: beginsOn, today: day}
-  return yearlyDates(records, fiscalYearsBetween(beginsOn, day))(fiscalYear)
+  return yearlyDutyDates(records, fiscalYearsBetween(beginsOn, day))(fiscalYear)
 }
 
 /** The facts of a calendar duty that may be done at any time in each fiscal year. */
-export const oncePerPeriod = (period: PeriodRead<ActRow & {id: string}>): Facts => ({
-  ...sinceLastTime(period),
+export const factsOncePerYear = (period: DutyPeriodData<ActRow & {id: string}>): Facts => ({
+  ...factsSincePreviousAct(period),
   countsFrom: addDays(period.startsOn, -1),
 })
 
 /** Finds the first act that can answer a year, for the link that corrects a late result. */
-export const findActFor = <Row extends ActRow>(rows: readonly Row[], year: number): Row | undefined =>
-  allocateActs(doneActs(rows), [year]).get(year)?.[0]?.row
+export const findActForYear = <Row extends ActRow>(rows: readonly Row[], year: number): Row | undefined =>
+  allocateActsToYears(doneActs(rows), [year]).get(year)?.[0]?.row
 
 /** The key and the name of a fiscal year's occurrence. */
 export const yearOccurrence = (year: number): Pick<Occurrence, 'key' | 'name'> => ({

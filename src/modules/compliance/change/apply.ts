@@ -1,22 +1,22 @@
 // Applies the office's changes to the rules. A change edits the rule's file in memory, which is then parsed and
 // validated like a shipped file.
-import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile, type Version} from '#core/rules'
+import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile, type RuleVersion} from '#core/rules'
 import {
   type Catalogue,
   conditionsFingerprint,
   equivalentEditions,
   evaluateByClosures,
-  fingerprintOf,
-  isMissed,
-  periodsOf,
+  computeJsonFingerprint,
+  isPracticeDeparture,
+  listRulePeriods,
   readOneRule,
   upgradeRuleFile,
 } from '#core/rules/engine'
-import {idsOf, invalidField, type Problem, Refusal} from '#lib'
+import {pluckIds, invalidField, type Problem, Refusal} from '#lib'
 import {addDays, type Day, shippedCalendar} from '#thai'
-import {standingOf} from '../again-on.ts'
-import {type Edit, editOf, unrevoked} from './change.ts'
-import type {Applied} from './office-law.ts'
+import {snapshotFacts} from '../again-on.ts'
+import {type RuleEdit, parseRuleEdit, withoutRevokedChanges} from './change.ts'
+import type {AppliedRuleChange} from './office-law.ts'
 
 export type OfficeCatalogue = Catalogue & {
   /** A fingerprint that changes whenever the rules change. */
@@ -28,7 +28,7 @@ export type OfficeCatalogue = Catalogue & {
 /** Returns a fingerprint of a shipped rule's logic and citation. A change of wording does not affect it. */
 export const shippedFingerprint = (rule: Rule | undefined): string | null =>
   rule
-    ? fingerprintOf([
+    ? computeJsonFingerprint([
         rule.versions.map(({fingerprint, to}) => [fingerprint, to]),
         rule.citation.instrument,
         rule.citation.clause,
@@ -36,7 +36,7 @@ export const shippedFingerprint = (rule: Rule | undefined): string | null =>
     : null
 
 /** Whether the shipped rule's logic or citation has changed since the office made this change. */
-export function hasChangedSince(shipped: Rule | undefined, change: Applied): boolean {
+export function hasShippedRuleChanged(shipped: Rule | undefined, change: AppliedRuleChange): boolean {
   const fingerprints = [change.shippedFingerprint, shippedFingerprint(shipped)]
   const equivalent = equivalentEditions[change.ruleId] ?? []
   return fingerprints[0] !== fingerprints[1] && !fingerprints.every((each) => equivalent.includes(each ?? ''))
@@ -46,37 +46,37 @@ export function hasChangedSince(shipped: Rule | undefined, change: Applied): boo
  * Applies the approved changes to the shipped rules. A change that no longer applies, as after an upgrade, is skipped
  * and listed in `broken`.
  */
-export function applyChanges(shipped: Catalogue, approved: readonly Applied[], today: Day): OfficeCatalogue {
+export function applyRuleChanges(shipped: Catalogue, approved: readonly AppliedRuleChange[], today: Day): OfficeCatalogue {
   const rules = new Map(shipped.rules)
   const broken = new Map<string, readonly Problem[]>()
-  for (const change of unrevoked(approved)) {
+  for (const change of withoutRevokedChanges(approved)) {
     try {
-      rules.set(change.ruleId, applied(shipped, rules.get(change.ruleId), change, today))
+      rules.set(change.ruleId, applyOneChange(shipped, rules.get(change.ruleId), change, today))
     } catch (error) {
-      broken.set(change.id, problemsOf(error))
+      broken.set(change.id, toRuleChangeProblems(error))
     }
   }
-  for (const change of unrevoked(approved)) {
+  for (const change of withoutRevokedChanges(approved)) {
     const rule = rules.get(change.ruleId)
-    if (rule && !broken.has(change.id)) rules.set(rule.id, withNumbersFixed(rule, change))
+    if (rule && !broken.has(change.id)) rules.set(rule.id, lockApprovedParameters(rule, change))
   }
   const inOrder = [...rules].sort(([one], [other]) => (one < other ? -1 : 1))
-  return {...shipped, rules: new Map(inOrder), broken, stamp: fingerprintOf([idsOf(approved), today])}
+  return {...shipped, rules: new Map(inOrder), broken, stamp: computeJsonFingerprint([pluckIds(approved), today])}
 }
 
 /**
  * Removes the parameters that a change fixes from the rule's settings, so that one person cannot override a value that
  * two people approved.
  */
-function withNumbersFixed(rule: Rule, change: Applied): Rule {
-  const edit = editOf(change)
+function lockApprovedParameters(rule: Rule, change: AppliedRuleChange): Rule {
+  const edit = parseRuleEdit(change)
   if (edit.kind !== 'numbers' && edit.kind !== 'confirm') return rule
-  const isFixed = (name: string, {from, parameters}: Version) =>
+  const isFixed = (name: string, {from, parameters}: RuleVersion) =>
     edit.kind === 'numbers'
       ? from >= change.fromDay && parameters[name] === edit.numbers[name]
       : // The rule's citation lacks the value if the confirmation is not yet in force, has lapsed or was replaced.
         [edit, rule.citation].every(({numbers}) => numbers?.[name]?.includes(Number(parameters[name])))
-  const versions = rule.versions.map((version): Version => {
+  const versions = rule.versions.map((version): RuleVersion => {
     const fixed = version.settings.filter((name) => isFixed(name, version))
     if (fixed.length === 0) return version
     const fixedFrom = {...version.fixedFrom, ...Object.fromEntries(fixed.map((name) => [name, change.fromDay]))}
@@ -90,21 +90,21 @@ function withNumbersFixed(rule: Rule, change: Applied): Rule {
  * Converts an error from applying a rule change into validation problems. Each `field` is a form field, or a location
  * in a rule file.
  */
-export function problemsOf(error: unknown): readonly Problem[] {
+export function toRuleChangeProblems(error: unknown): readonly Problem[] {
   if (error instanceof Refusal) return error.problems
   if (error instanceof CatalogueError)
     return error.problems.map(({file, property, message}) => ({field: `${file} ${property}`.trim(), message}))
   return [{field: '', message: {key: 'ruleChange.problem.failed'}}]
 }
 
-function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, today: Day): Rule {
+function applyOneChange(shipped: Catalogue, rule: Rule | undefined, change: AppliedRuleChange, today: Day): Rule {
   const {ruleId, fromDay} = change
-  const edit = editOf(change)
-  const beneath = shipped.rules.get(ruleId)
+  const edit = parseRuleEdit(change)
+  const shippedRule = shipped.rules.get(ruleId)
   if ('file' in edit) {
     const read = upgradeImportedRule(shipped, edit.file) ?? readOneRule(shipped, ruleId, edit.file, edit.cases)
-    const replaced = beneath ?? rule
-    if (replaced && !hasConditionsOf(replaced.file, read.file))
+    const replaced = shippedRule ?? rule
+    if (replaced && !hasSameConditions(replaced.file, read.file))
       throw invalidField('', 'ruleChange.problem.otherConditions')
     if (!replaced?.summary) return read
     // These properties are inherited, because they describe the rule's conditions and Mukda's behaviour, which an
@@ -120,13 +120,13 @@ function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, to
   if (edit.kind === 'confirm') {
     // A confirmation does not apply before its start date, or if the shipped rule has changed since the office
     // confirmed it.
-    if (!hasBegun || hasChangedSince(beneath, change)) return rule
+    if (!hasBegun || hasShippedRuleChanged(shippedRule, change)) return rule
     const {instrument, clause, reviewBy, numbers} = edit
     const citation = {...rule.citation, instrument, clause, reviewBy, numbers, certainty: 'confirmed-office'}
-    return withCasesFollowing(readOneRule(shipped, ruleId, {...rule.file, citation}, rule.cases))
+    return withUpdatedCases(readOneRule(shipped, ruleId, {...rule.file, citation}, rule.cases))
   }
-  const file = edit.kind === 'numbers' ? withNumbers(rule.file, edit, fromDay, hasBegun) : ended(rule.file, fromDay)
-  return withCasesFollowing(readOneRule(shipped, ruleId, file, rule.cases))
+  const file = edit.kind === 'numbers' ? withNumbers(rule.file, edit, fromDay, hasBegun) : withEndDate(rule.file, fromDay)
+  return withUpdatedCases(readOneRule(shipped, ruleId, file, rule.cases))
 }
 
 /**
@@ -136,14 +136,14 @@ function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, to
 export function upgradeImportedRule(shipped: Catalogue, file: RuleFile): Rule | null {
   const current = shipped.rules.get(file.id)
   const upgraded = current && upgradeRuleFile(current.file, file)
-  return upgraded ? withCasesFollowing(readOneRule(shipped, file.id, upgraded, current.cases)) : null
+  return upgraded ? withUpdatedCases(readOneRule(shipped, file.id, upgraded, current.cases)) : null
 }
 
 /**
  * Whether an imported file has the same conditions as the shipped rule. Forms and deadlines use a shipped rule's
  * parameters by name, so an import may change only values and dates.
  */
-function hasConditionsOf(shipped: RuleFile, other: RuleFile): boolean {
+function hasSameConditions(shipped: RuleFile, other: RuleFile): boolean {
   const accepted = shipped.versions.map((version) => conditionsFingerprint(shipped.subject, version))
   return other.versions.every((version) => accepted.includes(conditionsFingerprint(other.subject, version)))
 }
@@ -156,7 +156,7 @@ function versionOn({versions}: RuleFile, day: Day) {
 
 function withNumbers(
   file: RuleFile,
-  {numbers, title, remedy}: Edit & {kind: 'numbers'},
+  {numbers, title, remedy}: RuleEdit & {kind: 'numbers'},
   from: Day,
   hasBegun: boolean,
 ): RuleFile {
@@ -184,27 +184,27 @@ function withNumbers(
   }
 }
 
-function ended(file: RuleFile, from: Day): RuleFile {
+function withEndDate(file: RuleFile, from: Day): RuleFile {
   const to = addDays(from, -1)
   const last = versionOn(file, to)
   return {...file, versions: file.versions.map((version) => (version === last ? {...version, to} : version))}
 }
 
-const followMark = ' (ผลเปลี่ยนตามที่สำนักงานแก้ไข)'
+const changedOutcomeSuffix = ' (ผลเปลี่ยนตามที่สำนักงานแก้ไข)'
 
 /**
  * Updates the expected results of a rule's test cases after its values changed. A case whose result now differs gets a
  * note in its name.
  */
-function withCasesFollowing(rule: Rule): Rule {
-  const periods = periodsOf(rule, [])
+function withUpdatedCases(rule: Rule): Rule {
+  const periods = listRulePeriods(rule, [])
   const cases = rule.cases.map((one): RuleCase => {
-    const standing = standingOf(rule.subject, one.facts as Facts, one.asOf, shippedCalendar())
-    if (!standing) return one
-    const found = evaluateByClosures(rule, periods, standing)
-    const actual = {expect: found.outcome, dueOn: found.dueOn, nextOn: found.nextOn, missed: isMissed(rule, found)}
+    const snapshot = snapshotFacts(rule.subject, one.facts as Facts, one.asOf, shippedCalendar())
+    if (!snapshot) return one
+    const found = evaluateByClosures(rule, periods, snapshot)
+    const actual = {expect: found.outcome, dueOn: found.dueOn, nextOn: found.nextOn, missed: isPracticeDeparture(rule, found)}
     const holds = Object.entries(actual).every(([name, value]) => [undefined, value].includes(Reflect.get(one, name)))
-    return holds ? one : {...one, ...actual, name: one.name.replace(followMark, '') + followMark}
+    return holds ? one : {...one, ...actual, name: one.name.replace(changedOutcomeSuffix, '') + changedOutcomeSuffix}
   })
   return {...rule, cases}
 }

@@ -1,30 +1,30 @@
-import {type Deps, nobody, type Role, type Tx, translator} from '#core'
-import {conflict, idsOf, invalid, invalidField} from '#lib'
+import {type Deps, anonymousActor, type Role, type Tx, translator} from '#core'
+import {conflict, pluckIds, invalid, invalidField} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {decisionsOf, type Ended, propose, type Routing, withdrawRequest} from '#services/approvals'
+import {listRecordDecisions, type ApprovalResult, submitForApproval, type ApprovalRouting, withdrawRequest} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {scanKinds} from '#services/from-paper'
-import {planJob} from '#services/jobs'
+import {scheduleJob} from '#services/jobs'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {lawWithRuleOf, shippedCatalogue} from '../catalogue.ts'
-import {keyText} from '../follow-up/follow-up.ts'
-import {isSecretResult, officialConcerned} from '../follow-up/record.store.ts'
+import {depsForChangeImpact, shippedCatalogue} from '../catalogue.ts'
+import {formatResultKey} from '../follow-up/follow-up.ts'
+import {isSecretResult, findOfficialOfResult} from '../follow-up/record.store.ts'
 import {unitNames} from '../result-list.store.ts'
-import {ruleSubjectsOf} from '../rule-subject.ts'
+import {listRuleSubjects} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
-import {applyChanges, shippedFingerprint} from './apply.ts'
-import {changesOfRule, forgetImpact, impactCounts, impactIds, ruleChanges} from './change.store.ts'
-import {changeMatter, type Edit, impactJob, isOpen, type Removed, reachesBack, summaryOf, unrevoked} from './change.ts'
-import {renewImpact} from './impact.actions.ts'
-import {summarise} from './summary.ts'
+import {applyRuleChanges, shippedFingerprint} from './apply.ts'
+import {changesOfRule, deleteChangeImpact, impactCounts, impactIds, ruleChanges} from './change.store.ts'
+import {ruleChangeMatter, type RuleEdit, impactJob, isRuleChangeOpen, type BreachRemovedByChange, isRetroactiveChange, parseChangeSummary, withoutRevokedChanges} from './change.ts'
+import {recalculateChangeImpact} from './impact.actions.ts'
+import {summariseRuleChange} from './summary.ts'
 import type {RuleChangeTable, RuleImpactTable} from './tables.ts'
 
 type Draft = {
   unitId: string
   keeper: Role
   ruleId: string
-  edit: Edit
+  edit: RuleEdit
   fromDay: Day
   reason: string
   scans?: readonly Upload[]
@@ -36,16 +36,16 @@ type Draft = {
  * change, so that another change cannot invalidate the impact that the approver sees.
  * @throws Refusal forbidden; invalid; conflict
  */
-export async function draftChange(tx: Tx, deps: Deps, draft: Draft): Promise<string> {
+export async function draftRuleChange(tx: Tx, deps: Deps, draft: Draft): Promise<string> {
   const {unitId, keeper, ruleId, edit, fromDay, reason} = draft
   tx.require('edit', 'RuleChange', {unitId, keeper})
   await lockProvince(tx.db, unitId)
   const earlier = await changesOfRule(tx.db, ruleId)
-  if (earlier.some(isOpen)) throw conflict('ruleChange.problem.open')
-  const latest = unrevoked(earlier).at(-1)
+  if (earlier.some(isRuleChangeOpen)) throw conflict('ruleChange.problem.open')
+  const latest = withoutRevokedChanges(earlier).at(-1)
   const shipped = shippedCatalogue(deps)
   const day = fromDay > tx.today ? fromDay : tx.today
-  const before = applyChanges(shipped, earlier, day).rules.get(ruleId)
+  const before = applyRuleChanges(shipped, earlier, day).rules.get(ruleId)
   const lastBegins = before?.versions.at(-1)?.from ?? ''
   if ((edit.kind === 'numbers' && fromDay < lastBegins) || (edit.kind === 'end' && fromDay <= lastBegins))
     throw invalidField('fromDay', 'ruleChange.problem.overlap', {day: lastBegins})
@@ -56,15 +56,15 @@ export async function draftChange(tx: Tx, deps: Deps, draft: Draft): Promise<str
     content: JSON.stringify(edit),
     shippedFingerprint: shippedFingerprint(shipped.rules.get(ruleId)),
   }
-  const tried = applyChanges(shipped, [...earlier, {id: 'draft', ...change}], day)
+  const tried = applyRuleChanges(shipped, [...earlier, {id: 'draft', ...change}], day)
   const problems = tried.broken.get('draft')
   if (problems) throw invalid([...problems])
-  const summary = JSON.stringify(summarise({edit, fromDay, before, after: tried.rules.get(ruleId), latest}))
+  const summary = JSON.stringify(summariseRuleChange({edit, fromDay, before, after: tried.rules.get(ruleId), latest}))
   const row = {unitId, keeper, ...change, summary, reason, typed: JSON.stringify(draft.typed), state: 'draft'} as const
   const id = await ruleChanges.add(tx, null, row, 'drafted')
   for (const {name, bytes, field} of draft.scans ?? [])
     await storeFile(tx, {subject: 'RuleChange', subjectId: id, unitId, kinds: scanKinds, name, bytes, field})
-  await askForImpact(tx, id)
+  await scheduleImpactJob(tx, id)
   return id
 }
 
@@ -74,9 +74,9 @@ async function lockedDraft(tx: Tx, id: string) {
   return change
 }
 
-export async function askForImpact(tx: Tx, id: string): Promise<void> {
+export async function scheduleImpactJob(tx: Tx, id: string): Promise<void> {
   const change = await lockedDraft(tx, id)
-  const impactJobId = await planJob(tx.db, {kind: impactJob, payload: {id}, slot: `impact ${id}`})
+  const impactJobId = await scheduleJob(tx.db, {kind: impactJob, payload: {id}, slot: `impact ${id}`})
   await ruleChanges.change(tx, change, {impactJobId, impactOn: null}, 'impact-asked')
 }
 
@@ -84,16 +84,16 @@ export async function askForImpact(tx: Tx, id: string): Promise<void> {
  * Submits a draft rule change for approval, with a freshly calculated impact.
  * @returns the ID of the approval request
  */
-export async function proposeChange(tx: Tx, deps: Deps, id: string, input: Routing) {
+export async function proposeRuleChange(tx: Tx, deps: Deps, id: string, input: ApprovalRouting) {
   const change = await lockedDraft(tx, id)
   if (change.impactOn === null) throw conflict('ruleChange.problem.noImpact')
-  const {impactOn, removed} = await renewImpact(tx, deps, change)
-  const removes = JSON.stringify(await namedForPaper(tx, deps, change, removed))
-  const subjects = ruleSubjectsOf(deps.modules).flatMap(({subject, secret}) => (secret ? [] : subject.name))
-  const counts = await impactCounts(tx.db, visibleResults(tx.db, lawWithRuleOf(deps, change), tx.ability, subjects), id)
+  const {impactOn, removed} = await recalculateChangeImpact(tx, deps, change)
+  const removes = JSON.stringify(await labelRemovedBreaches(tx, deps, change, removed))
+  const subjects = listRuleSubjects(deps.modules).flatMap(({subject, secret}) => (secret ? [] : subject.name))
+  const counts = await impactCounts(tx.db, visibleResults(tx.db, depsForChangeImpact(deps, change), tx.ability, subjects), id)
   const impactCount = counts.reduce((sum, {count}) => sum + Number(count), 0)
   await ruleChanges.change(tx, change, {state: 'proposed', impactOn, impactCount, removes}, 'proposed')
-  return propose(tx, deps, {matter: changeMatter, subjectId: id, ...input})
+  return submitForApproval(tx, deps, {matter: ruleChangeMatter, subjectId: id, ...input})
 }
 
 /**
@@ -101,46 +101,46 @@ export async function proposeChange(tx: Tx, deps: Deps, id: string, input: Routi
  * and the governor may see it. Others handle the document too, so a record about a person also requires that the Chief
  * of the Provincial Office may see it. The unit is given unless the result is secret.
  */
-async function namedForPaper(tx: Tx, deps: Deps, change: RuleChangeTable, rows: RuleImpactTable[]): Promise<Removed[]> {
+async function labelRemovedBreaches(tx: Tx, deps: Deps, change: RuleChangeTable, rows: RuleImpactTable[]): Promise<BreachRemovedByChange[]> {
   const {db} = tx
   const signers = await Array.fromAsync(['governor', 'head-of-office'] as const, (role) => {
     const grant = {id: role, role, scopeKind: 'unit', scopeId: change.unitId, from: tx.today, to: null}
-    return deps.abilityOf({...nobody, kind: 'account', accountId: role, grants: [grant]}, db)
+    return deps.abilityOf({...anonymousActor, kind: 'account', accountId: role, grants: [grant]}, db)
   })
   const known = await Array.fromAsync([tx.ability, ...signers], async (ability) => {
-    const visible = visibleResults(db, lawWithRuleOf(deps, change), ability)
-    return new Set(idsOf(await impactIds(db, visible, change.id)))
+    const visible = visibleResults(db, depsForChangeImpact(deps, change), ability)
+    return new Set(pluckIds(await impactIds(db, visible, change.id)))
   })
   const units = await unitNames(db, [...new Set(rows.flatMap(({unitId}) => unitId ?? []))])
   return Array.fromAsync(rows, async (row) => {
-    const readers = (await officialConcerned({...deps, db}, row)) ? known : known.slice(0, 2)
+    const readers = (await findOfficialOfResult({...deps, db}, row)) ? known : known.slice(0, 2)
     const label = readers.every((ids) => ids.has(row.id)) ? row.label : translator('th')('statement.unnamed')
     const name = (await isSecretResult({...deps, db}, row)) ? null : {label, unit: units.get(row.unitId ?? '') ?? ''}
-    return {key: keyText(row), missed: row.outcomeBefore === 'missed', name}
+    return {key: formatResultKey(row), missed: row.outcomeBefore === 'missed', name}
   })
 }
 
-export async function withdrawChange(tx: Tx, id: string): Promise<void> {
+export async function withdrawRuleChange(tx: Tx, id: string): Promise<void> {
   const change = await ruleChanges.lockForUpdate(tx, id, 'edit', null)
-  if (!isOpen(change)) throw conflict('ruleChange.problem.closed')
+  if (!isRuleChangeOpen(change)) throw conflict('ruleChange.problem.closed')
   await withdrawRequest(tx, 'RuleChange', id)
-  await forgetImpact(tx.db, id)
+  await deleteChangeImpact(tx.db, id)
   await ruleChanges.change(tx, change, {state: 'withdrawn'}, 'withdrawn')
 }
 
 const alertValues = (change: RuleChangeTable) => ({
   kind: {key: `ruleChange.kind.${change.kind}`},
-  rule: summaryOf(change, 'th').title,
+  rule: parseChangeSummary(change, 'th').title,
   from: change.fromDay,
 })
 
-export async function changeEnded(tx: Tx, id: string, {state, on}: Ended, deps: Deps): Promise<void> {
+export async function applyRuleChangeDecision(tx: Tx, id: string, {state, on}: ApprovalResult, deps: Deps): Promise<void> {
   const change = await ruleChanges.locked(tx, id, null)
   if (state !== 'approved') return ruleChanges.change(tx, change, {state: 'draft'}, 'returned')
-  const {removed} = await renewImpact(tx, deps, change)
-  const [request] = await decisionsOf(tx.db, 'RuleChange', id)
+  const {removed} = await recalculateChangeImpact(tx, deps, change)
+  const [request] = await listRecordDecisions(tx.db, 'RuleChange', id)
   const alert = {key: 'ruleChange.alert.approved', values: alertValues(change), concerns: request?.proposedBy ?? null}
-  const isAlerted = removed.length > 0 || reachesBack(change, tx.today)
+  const isAlerted = removed.length > 0 || isRetroactiveChange(change, tx.today)
   await ruleChanges.change(tx, change, {state, approvedOn: on}, 'approved', isAlerted ? {alert} : {})
 }
 
@@ -148,7 +148,7 @@ export async function changeEnded(tx: Tx, id: string, {state, on}: Ended, deps: 
  * Returns a rule change to the proposed status, after its signature was recorded by mistake.
  * @throws Refusal conflict: a later change depends on this one
  */
-export async function reopenChange(tx: Tx, id: string): Promise<void> {
+export async function reopenRuleChange(tx: Tx, id: string): Promise<void> {
   const change = await ruleChanges.locked(tx, id, null)
   await lockProvince(tx.db, change.unitId)
   if ((await changesOfRule(tx.db, change.ruleId)).at(-1)?.id !== id) throw conflict('ruleChange.problem.notLatest')

@@ -1,24 +1,24 @@
-import {authorities, type Rule, type Subject, severities} from '#core/rules'
-import {requiredScans} from '#services/from-paper'
+import {ruleAuthorities, type Rule, type Subject, ruleSeverities} from '#core/rules'
+import {requiredScansField} from '#services/from-paper'
 import {arabicDigits} from '#thai'
 import {field} from '#web'
 import {choice, optionalChoice, requiredText} from '#web/fields'
-import {isSwitch} from '../office-parameter.actions.ts'
-import {dateFacts, demandable, isOfDays, type Pattern, restrictions} from './patterns.ts'
+import {isSwitchParameter} from '../office-parameter.actions.ts'
+import {dateFacts, listTestableFacts, isDatePattern, type RulePattern, listRuleRestrictions} from './patterns.ts'
 
 const optional = {optional: true} as const
 
-export type Range = {min: number; max: number; isWhole: boolean}
+export type ParameterRange = {min: number; max: number; isWhole: boolean}
 
-export const isInRange = (value: number, {min, max, isWhole}: Range): boolean =>
+export const isInRange = (value: number, {min, max, isWhole}: ParameterRange): boolean =>
   value >= min && value <= max && (!isWhole || Number.isInteger(value))
 
 /**
  * Returns the allowed range for a parameter's new value. Modules divide by these values and count days with them, so
  * the new value must match the old one in type and magnitude.
  */
-export function rangeOf(name: string, old: number): Range {
-  if (isSwitch(name)) return {min: 0, max: 1, isWhole: true}
+export function allowedParameterRange(name: string, old: number): ParameterRange {
+  if (isSwitchParameter(name)) return {min: 0, max: 1, isWhole: true}
   const isWhole = Number.isInteger(old) && !/percent|score|^(maximum|minimum)$/i.test(name)
   return {
     min: old > 0 && !/^(maximum|minimum)$/.test(name) ? (isWhole ? 1 : 0.01) : 0,
@@ -27,7 +27,7 @@ export function rangeOf(name: string, old: number): Range {
   }
 }
 
-const figure = (range: Range, widget: Partial<field.Widget> = {}) =>
+const numberField = (range: ParameterRange, widget: Partial<field.Widget> = {}) =>
   field.custom(
     {
       kind: 'number',
@@ -43,8 +43,8 @@ const figure = (range: Range, widget: Partial<field.Widget> = {}) =>
   )
 
 const fromDay = field.date({help: true})
-export const reason = field.textarea(2000, {rows: 2, help: true})
-const scans = field.custom({...requiredScans.widget, label: 'ruleChange.field.scans'}, requiredScans.schema)
+export const changeReasonField = field.textarea(2000, {rows: 2, help: true})
+const scans = field.custom({...requiredScansField.widget, label: 'ruleChange.field.scans'}, requiredScansField.schema)
 const optionalScans = field.files({...scans.widget, ...optional})
 const wording = {
   title: field.text(200),
@@ -55,7 +55,7 @@ const wording = {
 
 const sources = ['text', 'office'] as const
 
-export const sourceRows = (numbers: Record<string, number>) =>
+export const parameterSourceRows = (numbers: Record<string, number>) =>
   field.rows({
     keys: Object.keys(numbers),
     fieldsOf: (name) => ({
@@ -67,10 +67,10 @@ export const sourceRows = (numbers: Record<string, number>) =>
     }),
   })
 
-export const confirmFields = {
+export const confirmRuleFields = {
   instrument: field.textarea(500, {rows: 2}),
   clause: field.text(200),
-  sources: sourceRows({}),
+  sources: parameterSourceRows({}),
   fromDay: field.date({help: 'ruleChange.help.citedFrom'}),
   readBy: field.text(200),
   readOn: field.actDay(),
@@ -78,34 +78,34 @@ export const confirmFields = {
   reviewBy: field.date(),
 }
 
-export const numbersOf = ({versions}: Pick<Rule, 'versions'>): Record<string, number> =>
+export const latestNumericParameters = ({versions}: Pick<Rule, 'versions'>): Record<string, number> =>
   Object.fromEntries(
     Object.entries(versions.at(-1)?.parameters ?? {}).flatMap(([name, value]) =>
       typeof value === 'number' ? [[name, value]] : [],
     ),
   )
 
-export const numberRows = (numbers: Record<string, number>) =>
+export const parameterValueRows = (numbers: Record<string, number>) =>
   field.rows({
     keys: Object.keys(numbers),
     nameOf: (_, key) => `number-${key}`,
-    fieldsOf: (key) => ({value: figure(rangeOf(key, numbers[key] ?? 0), {label: `compliance.parameter.${key}`})}),
+    fieldsOf: (key) => ({value: numberField(allowedParameterRange(key, numbers[key] ?? 0), {label: `compliance.parameter.${key}`})}),
   })
 
-export const numbersFields = {
-  numbers: numberRows({}),
+export const changeParametersFields = {
+  numbers: parameterValueRows({}),
   /** Whether the values come from a legal text or are the office's own choice. The default is a legal text. */
   source: field.parsedBy(field.radios(sources, 'ruleChange.source', {initial: 'text'}), optionalChoice(sources)),
   fromDay,
   to: field.date({help: true, ...optional}),
-  reason,
+  reason: changeReasonField,
   scans: field.files({...optionalScans.widget, neededWhen: 'ruleChange.neededForText'}),
   ...wording,
 }
 
-export const endFields = {fromDay: field.date({label: 'ruleChange.field.endsFrom'}), reason, scans: optionalScans}
+export const endRuleFields = {fromDay: field.date({label: 'ruleChange.field.endsFrom'}), reason: changeReasonField, scans: optionalScans}
 
-export const importFields = {files: field.files({accept: '.json', optional: false, help: true}), reason}
+export const importRuleFields = {files: field.files({accept: '.json', optional: false, help: true}), reason: changeReasonField}
 
 const anyNumber = {min: 0, max: 1_000_000_000, isWhole: false}
 const limits = {
@@ -117,15 +117,15 @@ const limits = {
 
 const namesOf = (facts: [string, unknown][]) => facts.map(([name]) => name)
 
-export function addFields(subject: Subject, pattern: Pattern) {
+export function addRuleFields(subject: Subject, pattern: RulePattern) {
   const label = (name: string) => `ruleChange.pattern.${pattern}.${name}`
   const days = namesOf(dateFacts(subject))
-  const only = restrictions(subject).map(({key}) => key)
+  const only = listRuleRestrictions(subject).map(({key}) => key)
   const example = (key: string) => ({values: {example: key}})
   return {
     title: wording.title,
-    fact: field.custom({kind: 'select', label: label('fact')}, choice(namesOf(demandable(subject, pattern)))),
-    limit: figure(limits[pattern], {label: label('limit')}),
+    fact: field.custom({kind: 'select', label: label('fact')}, choice(namesOf(listTestableFacts(subject, pattern)))),
+    limit: numberField(limits[pattern], {label: label('limit')}),
     since: field.custom<string | null>(
       pattern === 'within' ? {kind: 'select', label: label('since')} : {kind: 'select', help: true, ...optional},
       pattern === 'within' ? choice(days) : optionalChoice(days),
@@ -136,22 +136,22 @@ export function addFields(subject: Subject, pattern: Pattern) {
       keys: ['met', 'breached'],
       nameOf: (name, key) => `${key}-${name}`,
       fieldsOf: (key): Record<string, field.Field> =>
-        isOfDays(pattern)
+        isDatePattern(pattern)
           ? {
               day: field.date({label: label('day'), ...example(key)}),
               laterDay: field.date({label: label('laterDay'), ...example(key)}),
             }
           : {
-              value: figure(anyNumber, {
+              value: numberField(anyNumber, {
                 label: 'ruleChange.field.exampleValue',
                 values: {...example(key).values, min: 0, max: anyNumber.max},
               }),
             },
     }),
     remedy: wording.remedy,
-    authority: field.select(authorities, 'compliance.authority'),
-    severity: field.radios(severities, 'ruleChange.severity'),
-    instrument: confirmFields.instrument,
+    authority: field.select(ruleAuthorities, 'compliance.authority'),
+    severity: field.radios(ruleSeverities, 'ruleChange.severity'),
+    instrument: confirmRuleFields.instrument,
     clause: field.text(200, {...optional, neededWhen: 'ruleChange.neededForLaw'}),
     scans: field.files({...optionalScans.widget, neededWhen: 'ruleChange.neededForLaw'}),
     titleEn: wording.titleEn,

@@ -1,25 +1,25 @@
 import {can, type Deps, type Translate} from '#core'
 import {outcomeName} from '#core/rules/engine'
 import {readJson} from '#lib'
-import {decisionPath, decisionsOf, knownDecision} from '#services/approvals'
-import {filesFor} from '#services/files'
-import {timelineFor} from '#services/history'
+import {decisionPath, listRecordDecisions, findVisibleDecision} from '#services/approvals'
+import {listFileViews} from '#services/files'
+import {loadTimeline} from '#services/history'
 import {jobProgress} from '#services/jobs'
-import {type Ctx, pageHead, pagerOf, rowsBefore, translatorFor, withQuery} from '#web'
-import {crumbsTo, paths} from '../addresses.ts'
-import {catalogueOf, lawWithRuleOf} from '../catalogue.ts'
-import {officeParameters} from '../office-parameter.store.ts'
-import {readingOf, recordHref, seesValues} from '../reading.ts'
-import {pageSize} from '../result-list.ts'
+import {type Ctx, pageHead, buildPager, readPageOffset, translatorFor, withQuery} from '#web'
+import {complianceCrumbs, compliancePaths} from '../addresses.ts'
+import {currentRuleCatalogue, depsForChangeImpact} from '../catalogue.ts'
+import {loadOfficeParameters} from '../office-parameter.store.ts'
+import {buildResultViewContext, resultRecordHref, canSeeRuleValues} from '../reading.ts'
+import {resultsPageSize} from '../result-list.ts'
 import {isMissedCase} from '../rule.page.ts'
-import {caseFacts, parameterLabel} from '../text.ts'
+import {formatRuleCaseFacts, parameterLabel} from '../text.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {changesOfRule, impactCounts, impactRows} from './change.store.ts'
-import {editOf, isOpen, summaryOf, unrevoked} from './change.ts'
-import {problemText} from './rule-files.ts'
+import {parseRuleEdit, isRuleChangeOpen, parseChangeSummary, withoutRevokedChanges} from './change.ts'
+import {formatRuleProblem} from './rule-files.ts'
 import type {RuleChangeTable} from './tables.ts'
 
-export const changesCrumbs = (t: Translate) => crumbsTo(t('ruleChange.many'), t, paths.changes)
+export const ruleChangesCrumbs = (t: Translate) => complianceCrumbs(t('ruleChange.many'), t, compliancePaths.changes)
 
 const tones = {
   draft: 'attention',
@@ -30,100 +30,100 @@ const tones = {
   broken: 'attention',
 }
 
-export function changeBadge(deps: Deps, {id, state, kind}: RuleChangeTable, t: Translate) {
+export function ruleChangeBadge(deps: Deps, {id, state, kind}: RuleChangeTable, t: Translate) {
   const isRevoked =
-    state === 'approved' && kind !== 'revoke' && !unrevoked(deps.officeLaw.changes).some((each) => each.id === id)
-  const name = catalogueOf(deps).broken.has(id) ? 'broken' : isRevoked ? 'revoked' : state
+    state === 'approved' && kind !== 'revoke' && !withoutRevokedChanges(deps.officeLaw.changes).some((each) => each.id === id)
+  const name = currentRuleCatalogue(deps).broken.has(id) ? 'broken' : isRevoked ? 'revoked' : state
   return {tone: tones[name], label: t(`ruleChange.state.${name}`)}
 }
 
 /** Loads one page of a change's impact, limited to the records whose results the user may see. */
-async function impactOf(ctx: Ctx, deps: Deps, {id, ruleId, impactOn}: RuleChangeTable) {
-  const reading = readingOf(deps, ctx.state.caller.ability, ctx.state.lang)
+async function loadImpactPage(ctx: Ctx, deps: Deps, {id, ruleId, impactOn}: RuleChangeTable) {
+  const reading = buildResultViewContext(deps, ctx.state.caller.ability, ctx.state.lang)
   const rule = reading.catalogue.rules.get(ruleId)
   if (!rule || impactOn === null) return null
   const visible = visibleResults(deps.db, deps, reading.ability)
-  const from = rowsBefore(ctx)
-  const rows = await impactRows(deps.db, visible, id, from, pageSize + 1)
+  const from = readPageOffset(ctx)
+  const rows = await impactRows(deps.db, visible, id, from, resultsPageSize + 1)
   return {
     on: impactOn,
     counts: (await impactCounts(deps.db, visible, id)).map((row) => ({...row, count: Number(row.count)})),
-    items: rows.slice(0, pageSize).map(({label, outcomeBefore, outcomeAfter, dueBefore, dueAfter, ...record}) => ({
-      ...{label, outcomeBefore, outcomeAfter, href: recordHref(reading, record)},
-      ...(seesValues(reading, rule, record) ? {dueBefore, dueAfter} : {dueBefore: null, dueAfter: null}),
+    items: rows.slice(0, resultsPageSize).map(({label, outcomeBefore, outcomeAfter, dueBefore, dueAfter, ...record}) => ({
+      ...{label, outcomeBefore, outcomeAfter, href: resultRecordHref(reading, record)},
+      ...(canSeeRuleValues(reading, rule, record) ? {dueBefore, dueAfter} : {dueBefore: null, dueAfter: null}),
     })),
-    pager: pagerOf(
-      from > 0 ? paths.change(id) : null,
-      rows.length > pageSize ? withQuery(paths.change(id), {from: from + pageSize}) : null,
+    pager: buildPager(
+      from > 0 ? compliancePaths.change(id) : null,
+      rows.length > resultsPageSize ? withQuery(compliancePaths.change(id), {from: from + resultsPageSize}) : null,
     ),
   }
 }
 
-async function warningsOf(deps: Deps, change: RuleChangeTable, t: Translate) {
-  const broken = catalogueOf(deps).broken.get(change.id)
+async function buildChangeWarnings(deps: Deps, change: RuleChangeTable, t: Translate) {
+  const broken = currentRuleCatalogue(deps).broken.get(change.id)
   if (broken)
-    return {title: t('ruleChange.brokenWhy'), items: broken.map((each) => ({text: problemText(each, t), href: null}))}
-  const edit = editOf(change)
+    return {title: t('ruleChange.brokenWhy'), items: broken.map((each) => ({text: formatRuleProblem(each, t), href: null}))}
+  const edit = parseRuleEdit(change)
   if (edit.kind !== 'numbers' && edit.kind !== 'confirm') return null
   const isFixed = (name: string) => [edit.numbers?.[name] ?? []].flat().length > 0
-  const own = (await officeParameters(deps.db, change.ruleId)).filter(
+  const own = (await loadOfficeParameters(deps.db, change.ruleId)).filter(
     ({name, to}) => isFixed(name) && (to ?? change.fromDay) >= change.fromDay,
   )
   const items = own.map(({name, value}) => ({
     text: `${parameterLabel(name, t)} ${value}`,
-    href: paths.parameter(change.ruleId, name),
+    href: compliancePaths.parameter(change.ruleId, name),
   }))
   return items.length > 0 ? {title: t('ruleChange.ownNumbers'), items} : null
 }
 
-export async function changePage(ctx: Ctx, deps: Deps, change: RuleChangeTable) {
+export async function ruleChangePage(ctx: Ctx, deps: Deps, change: RuleChangeTable) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const {id, ruleId, state, kind} = change
-  const path = paths.change(id)
-  const {title, lines} = summaryOf(change, lang)
-  const trial = lawWithRuleOf(deps, change)
-  const before = catalogueOf(deps).rules.get(ruleId)
-  const after = catalogueOf(trial).rules.get(ruleId)
-  const keeps = can(caller.ability, 'edit', 'RuleChange', change)
+  const path = compliancePaths.change(id)
+  const {title, lines} = parseChangeSummary(change, lang)
+  const trial = depsForChangeImpact(deps, change)
+  const before = currentRuleCatalogue(deps).rules.get(ruleId)
+  const after = currentRuleCatalogue(trial).rules.get(ruleId)
+  const canEdit = can(caller.ability, 'edit', 'RuleChange', change)
   const job =
     state === 'draft' && change.impactOn === null ? await jobProgress(deps.db, change.impactJobId ?? '') : null
   const isUnderWay = job !== null && job.state !== 'failed'
-  const [request] = await decisionsOf(deps.db, 'RuleChange', id)
-  const isLatest = state === 'approved' && unrevoked(await changesOfRule(deps.db, ruleId)).at(-1)?.id === id
+  const [request] = await listRecordDecisions(deps.db, 'RuleChange', id)
+  const isLatest = state === 'approved' && withoutRevokedChanges(await changesOfRule(deps.db, ruleId)).at(-1)?.id === id
   const link = (name: string, href: string, icon: string) => ({label: t(`ruleChange.${name}`), href, icon})
-  const warnings = await warningsOf(deps, change, t)
+  const warnings = await buildChangeWarnings(deps, change, t)
   const isNewCase = ({name, expect}: {name: string; expect: string}) =>
     !before?.cases.some((each) => each.name === name && each.expect === expect)
   return {
-    ...pageHead(title, ...changesCrumbs(t)),
+    ...pageHead(title, ...ruleChangesCrumbs(t)),
     ...{id, ruleId, state, kind, path, lines, reason: change.reason},
     lead: t(`ruleChange.kind.${kind}`),
-    badge: changeBadge(deps, change, t),
+    badge: ruleChangeBadge(deps, change, t),
     warning: warnings && {tone: 'attention', text: null, ...warnings},
-    again: keeps && state === 'withdrawn' ? withQuery(readJson(change.typed).path, {copy: id}) : null,
+    again: canEdit && state === 'withdrawn' ? withQuery(readJson(change.typed).path, {copy: id}) : null,
     menu: [
-      before ? link('toRule', paths.rule(ruleId), 'scale') : [],
-      request && (await knownDecision(deps.db, caller.ability, request.id))
+      before ? link('toRule', compliancePaths.rule(ruleId), 'scale') : [],
+      request && (await findVisibleDecision(deps.db, caller.ability, request.id))
         ? link('toRequest', decisionPath(request.id), 'clipboard')
         : [],
-      keeps && isOpen(change) ? link('form.withdraw.title', `${path}/withdrawal`, 'pencil') : [],
-      keeps && isLatest ? link('form.revoke.title', `${path}/revocation`, 'trash') : [],
+      canEdit && isRuleChangeOpen(change) ? link('form.withdraw.title', `${path}/withdrawal`, 'pencil') : [],
+      canEdit && isLatest ? link('form.revoke.title', `${path}/revocation`, 'trash') : [],
     ].flat(),
     progress: isUnderWay
       ? {id: 'impact-progress', label: t('ruleChange.working'), percent: job.percent, note: null}
       : null,
-    impact: state === 'withdrawn' ? null : await impactOf(ctx, trial, change),
-    mayAct: keeps && state === 'draft' && !isUnderWay,
+    impact: state === 'withdrawn' ? null : await loadImpactPage(ctx, trial, change),
+    mayAct: canEdit && state === 'draft' && !isUnderWay,
     cases:
-      after && isOpen(change)
+      after && isRuleChangeOpen(change)
         ? after.cases.filter(isNewCase).map((each) => ({
             name: each.name,
-            facts: caseFacts(after, each, lang),
+            facts: formatRuleCaseFacts(after, each, lang),
             outcome: outcomeName(each.expect, isMissedCase(after, each)),
           }))
         : [],
-    files: await filesFor(deps, 'RuleChange', id, t),
-    history: (await timelineFor(deps, caller, 'RuleChange', id, lang)).events,
+    files: await listFileViews(deps, 'RuleChange', id, t),
+    history: (await loadTimeline(deps, caller, 'RuleChange', id, lang)).events,
   }
 }

@@ -1,44 +1,44 @@
 import {translator} from '#core'
-import {directoryOn} from '#modules/personnel'
+import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   type ApprovalKind,
-  cell,
+  documentCell,
   type DocumentBlock,
-  labelled,
-  nameFreezer,
-  ownDuty,
+  labelledBlocks,
+  createNameFreezer,
+  dutyReliefStake,
   requestDocumentName,
-  text,
+  textBlock,
 } from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatDay, formatNumber} from '#thai'
-import {paths} from '../addresses.ts'
-import {keyText} from '../follow-up/follow-up.ts'
-import {changeEnded, proposeChange, reopenChange} from './change.actions.ts'
-import {changeById, ruleChanges} from './change.store.ts'
-import {changeMatter, type Removed, removedBy, summaryOf} from './change.ts'
-import {impactNow} from './impact.actions.ts'
+import {compliancePaths} from '../addresses.ts'
+import {formatResultKey} from '../follow-up/follow-up.ts'
+import {applyRuleChangeDecision, proposeRuleChange, reopenRuleChange} from './change.actions.ts'
+import {ruleChangeById, ruleChanges} from './change.store.ts'
+import {ruleChangeMatter, type BreachRemovedByChange, parseRemovedBreaches, parseChangeSummary} from './change.ts'
+import {calculateCurrentImpact} from './impact.actions.ts'
 
 /**
  * The former label for a departure from good practice, used in old approval requests that did not store their label.
  */
 const earlierMissedLabel = 'ไม่ได้ตามแนวปฏิบัติ'
 
-function removedBlocks(removed: Removed[], keeper: string, missedLabel: string): DocumentBlock[] {
+function removedBlocks(removed: BreachRemovedByChange[], keeper: string, missedLabel: string): DocumentBlock[] {
   if (removed.length === 0) return []
   const outcome = (missed: boolean) => (missed ? missedLabel : translator('th')('statement.column.breached'))
-  const rows = removed.flatMap(({name, missed}) => (name ? [[name.label, name.unit, outcome(missed)].map(cell)] : []))
-  const table: DocumentBlock = {kind: 'table', head: ['เรื่อง', 'หน่วยงาน', 'ผลการตรวจเดิม'].map(cell), rows}
+  const rows = removed.flatMap(({name, missed}) => (name ? [[name.label, name.unit, outcome(missed)].map(documentCell)] : []))
+  const table: DocumentBlock = {kind: 'table', head: ['เรื่อง', 'หน่วยงาน', 'ผลการตรวจเดิม'].map(documentCell), rows}
   const unnamed = `ในจำนวนนี้ไม่แสดงชื่อ ${formatNumber(removed.length - rows.length)} รายการ เพราะเป็นเรื่องลับ`
   return [
-    text(`หากอนุมัติ รายการที่ไม่เป็นไปตามเกณฑ์หรือแนวปฏิบัติจะพ้นจากการนับ ${formatNumber(removed.length)} รายการ`),
-    text(`เกณฑ์นี้อยู่ในความรับผิดชอบของ${translator('th')(`role.${keeper}`)}`),
+    textBlock(`หากอนุมัติ รายการที่ไม่เป็นไปตามเกณฑ์หรือแนวปฏิบัติจะพ้นจากการนับ ${formatNumber(removed.length)} รายการ`),
+    textBlock(`เกณฑ์นี้อยู่ในความรับผิดชอบของ${translator('th')(`role.${keeper}`)}`),
     ...(rows.length > 0 ? [table] : []),
-    ...(rows.length < removed.length ? [text(unnamed)] : []),
+    ...(rows.length < removed.length ? [textBlock(unnamed)] : []),
   ]
 }
 
-const shipped = `
+const defaultRequestBody = `
   ขอเสนอ{ประเภทการเปลี่ยนแปลง}ที่ใช้ตรวจการปฏิบัติงานของจังหวัด เรื่อง {ชื่อเกณฑ์} ดังนี้
   {รายละเอียดการเปลี่ยนแปลง}
   {เหตุผล}
@@ -47,27 +47,27 @@ const shipped = `
   {รายการที่พ้นจากการนับ}
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ`
 
-export const changeApproval: ApprovalKind = {
+export const ruleChangeApproval: ApprovalKind = {
   label: 'ruleChange.one',
   subject: 'RuleChange',
   routes: [
     {id: 'governor', label: 'role.governor', steps: [{office: 'governor', kind: 'decision'}]},
     {id: 'head-of-office', label: 'role.head-of-office', steps: [{office: 'head-of-office', kind: 'decision'}]},
   ],
-  href: paths.change,
-  stake: ownDuty,
+  href: compliancePaths.change,
+  stake: dutyReliefStake,
   async requireAuthor(_deps, db, {ability}, id) {
     const {unitId, state} = await ruleChanges.require(db, ability, id, 'edit')
     const record = {subject: 'RuleChange', subjectId: id, unitId}
-    return {record, href: paths.change(id), stage: state === 'draft' ? 'draft' : 'frozen'}
+    return {record, href: compliancePaths.change(id), stage: state === 'draft' ? 'draft' : 'frozen'}
   },
   async draw(db, id, frozen) {
-    const change = await changeById(db, id)
+    const change = await ruleChangeById(db, id)
     if (!change?.impactOn) return null
     const {unitId, impactOn, impactCount} = change
-    const {title, lines} = summaryOf(change, 'th')
+    const {title, lines} = parseChangeSummary(change, 'th')
     const kind = translator('th')(`ruleChange.kind.${change.kind}`)
-    const names = nameFreezer(frozen)
+    const names = createNameFreezer(frozen)
     const missedLabel = names.say(
       'missedLabel',
       frozen ? earlierMissedLabel : translator('th')('statement.column.missed'),
@@ -75,20 +75,20 @@ export const changeApproval: ApprovalKind = {
     // A draft shows no figures, because the impact is recalculated on submission.
     const isDraft = change.state === 'draft'
     const body = shippedBody({
-      kind: requestDocumentName(changeMatter),
+      kind: requestDocumentName(ruleChangeMatter),
       unitId,
-      shipped,
+      shipped: defaultRequestBody,
       required: {
         ประเภทการเปลี่ยนแปลง: kind,
         ชื่อเกณฑ์: title,
-        รายละเอียดการเปลี่ยนแปลง: lines.map(text),
-        เหตุผล: labelled('เหตุผล', change.reason),
+        รายละเอียดการเปลี่ยนแปลง: lines.map(textBlock),
+        เหตุผล: labelledBlocks('เหตุผล', change.reason),
         วันที่ทดลองตรวจ: formatDay(impactOn, 'th', 'long'),
         จำนวนรายการที่เปลี่ยน: isDraft ? '(คำนวณเมื่อเสนอ)' : formatNumber(impactCount ?? 0),
-        รายการที่พ้นจากการนับ: isDraft ? [] : removedBlocks(removedBy(change), change.keeper, missedLabel),
+        รายการที่พ้นจากการนับ: isDraft ? [] : removedBlocks(parseRemovedBreaches(change), change.keeper, missedLabel),
       },
     })
-    const unitName = names.say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
+    const unitName = names.say(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
     return {
       unitId,
       unitName,
@@ -100,15 +100,15 @@ export const changeApproval: ApprovalKind = {
   },
   // The warning gives only counts, because who may be named in the document depends on its submitter.
   async drifted(deps, db, {subjectId}) {
-    const change = await changeById(db, subjectId)
+    const change = await ruleChangeById(db, subjectId)
     if (!change) return []
-    const inPaper = new Set(removedBy(change).map(({key}) => key))
-    const now = new Set((await impactNow({...deps, db: db as typeof deps.db}, change)).removed.map(keyText))
+    const inPaper = new Set(parseRemovedBreaches(change).map(({key}) => key))
+    const now = new Set((await calculateCurrentImpact({...deps, db: db as typeof deps.db}, change)).removed.map(formatResultKey))
     const values = {more: now.difference(inPaper).size, fewer: inPaper.difference(now).size}
     return values.more + values.fewer > 0 ? [{key: 'ruleChange.problem.otherBreaches', values}] : []
   },
-  earliestDay: async (db, id) => (await changeById(db, id))?.impactOn,
-  propose: proposeChange,
-  ended: changeEnded,
-  reopen: reopenChange,
+  earliestDay: async (db, id) => (await ruleChangeById(db, id))?.impactOn,
+  propose: proposeRuleChange,
+  ended: applyRuleChangeDecision,
+  reopen: reopenRuleChange,
 }

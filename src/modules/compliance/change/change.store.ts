@@ -1,19 +1,19 @@
 import type {Expression, SqlBool} from 'kysely'
-import {cachedQuery, entity, namesFrom, type Reader, rowById, visible, type Writer} from '#core'
+import {cachedQuery, entity, buildNameLookup, type Reader, rowById, visible, type Writer} from '#core'
 import {isRequestFor} from '#services/approvals'
-import {paths} from '../addresses.ts'
-import {summaryOf} from './change.ts'
+import {compliancePaths} from '../addresses.ts'
+import {parseChangeSummary} from './change.ts'
 import type {RuleImpactTable} from './tables.ts'
 
 export const ruleChanges = entity('ruleChange', {
   subject: 'RuleChange',
   event: 'compliance.change',
-  name: namesFrom('ruleChange', (row) => summaryOf(row, 'th').title),
+  name: buildNameLookup('ruleChange', (row) => parseChangeSummary(row, 'th').title),
   page: {
     label: 'ruleChange.one',
     messages: 'ruleChange',
     table: 'rule_change',
-    href: paths.change,
+    href: compliancePaths.change,
     ownRequests: (db, ability) =>
       isRequestFor(
         db
@@ -22,17 +22,17 @@ export const ruleChanges = entity('ruleChange', {
           .where(visible(ability, 'edit', 'RuleChange', 'ruleChange')),
       ),
   },
-  say: {summary: (_, row) => summaryOf(row, 'th').lines},
+  say: {summary: (_, row) => parseChangeSummary(row, 'th').lines},
   unlogged: ['ruleId', 'keeper', 'content', 'typed', 'shippedFingerprint', 'impactJobId', 'impactCount', 'removes'],
 })
 
-const approved = (db: Reader) => db.selectFrom('ruleChange').where('state', '=', 'approved').orderBy('id')
+const selectApprovedChanges = (db: Reader) => db.selectFrom('ruleChange').where('state', '=', 'approved').orderBy('id')
 
-export const approvedIds = cachedQuery((db: Reader) => approved(db).select('id'))
+export const approvedRuleChangeIds = cachedQuery((db: Reader) => selectApprovedChanges(db).select('id'))
 
-export const approvedChanges = (db: Reader) => approved(db).selectAll().execute()
+export const listApprovedRuleChanges = (db: Reader) => selectApprovedChanges(db).selectAll().execute()
 
-export const changeById = (db: Reader, id: string) => rowById(db, 'ruleChange', id)
+export const ruleChangeById = (db: Reader, id: string) => rowById(db, 'ruleChange', id)
 
 /** Lists a rule's changes, earliest first, except withdrawn ones. */
 export const changesOfRule = (db: Reader, ruleId: string) =>
@@ -44,14 +44,14 @@ export const changesOfRule = (db: Reader, ruleId: string) =>
     .orderBy('id')
     .execute()
 
-export const forgetImpact = (db: Writer, changeId: string) =>
+export const deleteChangeImpact = (db: Writer, changeId: string) =>
   db.deleteFrom('ruleImpact').where('changeId', '=', changeId).execute()
 
-const knownImpact = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
+const selectVisibleImpact = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
   db.selectFrom('ruleImpact as ruleResult').where('changeId', '=', changeId).where(visible)
 
 export const impactRows = (db: Reader, visible: Expression<SqlBool>, changeId: string, offset: number, limit: number) =>
-  knownImpact(db, visible, changeId)
+  selectVisibleImpact(db, visible, changeId)
     .selectAll()
     .orderBy('subject')
     .orderBy('subjectId')
@@ -61,10 +61,10 @@ export const impactRows = (db: Reader, visible: Expression<SqlBool>, changeId: s
     .execute()
 
 export const impactIds = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
-  knownImpact(db, visible, changeId).select('id').execute()
+  selectVisibleImpact(db, visible, changeId).select('id').execute()
 
 export const impactCounts = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
-  knownImpact(db, visible, changeId)
+  selectVisibleImpact(db, visible, changeId)
     .select(({fn}) => ['outcomeBefore', 'outcomeAfter', fn.countAll().as('count')])
     .groupBy(['outcomeBefore', 'outcomeAfter'])
     .orderBy('outcomeAfter')

@@ -4,10 +4,10 @@ import {readJson} from '#lib'
 import type {Day, Lang} from '#thai'
 import type {RuleChangeTable} from './tables.ts'
 
-export const changeMatter = 'rule-change'
+export const ruleChangeMatter = 'rule-change'
 export const impactJob = 'compliance.impact'
 
-export type Edit =
+export type RuleEdit =
   | {
       kind: 'confirm'
       instrument: string
@@ -23,30 +23,30 @@ export type Edit =
   | {kind: 'revoke'}
 
 /** A readable description of a rule change in each language, frozen when the change was drafted. */
-export type Summary = Record<Lang, {title: string; lines: string[]}>
+export type RuleChangeSummary = Record<Lang, {title: string; lines: string[]}>
 
-export const editOf = ({content}: Pick<RuleChangeTable, 'content'>): Edit => readJson<Edit>(content)
-export const summaryOf = ({summary}: Pick<RuleChangeTable, 'summary'>, lang: Lang) => readJson<Summary>(summary)[lang]
+export const parseRuleEdit = ({content}: Pick<RuleChangeTable, 'content'>): RuleEdit => readJson<RuleEdit>(content)
+export const parseChangeSummary = ({summary}: Pick<RuleChangeTable, 'summary'>, lang: Lang) => readJson<RuleChangeSummary>(summary)[lang]
 
 /** A breach that a rule change removes. `name` is null if the approval document may not identify the record. */
-export type Removed = {key: string; missed: boolean; name: {label: string; unit: string} | null}
+export type BreachRemovedByChange = {key: string; missed: boolean; name: {label: string; unit: string} | null}
 
-export const removedBy = ({removes}: RuleChangeTable): Removed[] => readJson<Removed[]>(removes ?? '[]')
+export const parseRemovedBreaches = ({removes}: RuleChangeTable): BreachRemovedByChange[] => readJson<BreachRemovedByChange[]>(removes ?? '[]')
 
 /**
  * Whether the change can excuse something done before the given date. An import always can, because it replaces all
  * versions of its rule.
  */
-export const reachesBack = ({kind, fromDay}: RuleChangeTable, day: Day): boolean =>
+export const isRetroactiveChange = ({kind, fromDay}: RuleChangeTable, day: Day): boolean =>
   kind === 'import' || (kind !== 'confirm' && kind !== 'add' && fromDay < day)
 
-export const isOpen = ({state}: RuleChangeTable): boolean => state === 'draft' || state === 'proposed'
+export const isRuleChangeOpen = ({state}: RuleChangeTable): boolean => state === 'draft' || state === 'proposed'
 
 /**
  * Returns the approved changes that are not revoked. The input must be in order, because a revocation always cancels
  * the latest change of its rule.
  */
-export function unrevoked<Change extends Pick<RuleChangeTable, 'kind' | 'ruleId'>>(
+export function withoutRevokedChanges<Change extends Pick<RuleChangeTable, 'kind' | 'ruleId'>>(
   approved: readonly Change[],
 ): Change[] {
   const left: Change[] = []

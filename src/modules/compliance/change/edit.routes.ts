@@ -4,58 +4,58 @@ import {conflict, orNotFound} from '#lib'
 import {addYears, type Day} from '#thai'
 import {type Ctx, formGroup, type Routes, type Upload} from '#web'
 import {problemAt} from '#web/fields'
-import {crumbsTo, paths} from '../addresses.ts'
-import {catalogueOf} from '../catalogue.ts'
-import {draftChange} from './change.actions.ts'
-import {confirmFields, endFields, numberRows, numbersFields, numbersOf, sourceRows} from './change.fields.ts'
+import {complianceCrumbs, compliancePaths} from '../addresses.ts'
+import {currentRuleCatalogue} from '../catalogue.ts'
+import {draftRuleChange} from './change.actions.ts'
+import {confirmRuleFields, endRuleFields, parameterValueRows, changeParametersFields, latestNumericParameters, parameterSourceRows} from './change.fields.ts'
 import {changesOfRule} from './change.store.ts'
-import {type Edit, isOpen} from './change.ts'
-import {copiedValues, requireKeeper, typedIn, wordingOf} from './keeping.ts'
+import {type RuleEdit, isRuleChangeOpen} from './change.ts'
+import {loadCopiedDraftValues, requireRuleEditor, captureSubmittedForm, toBilingualRuleWording} from './keeping.ts'
 import {
-  changedNumbers,
-  confirmedNumbers,
-  numberProblems,
-  numberQuestions,
-  numbersOn,
-  ruleNumbers,
-  setOwnNumbers,
+  listChangedParameters,
+  mergeConfirmedValues,
+  validateParameterChange,
+  parameterChangeQuestions,
+  parameterValuesOnDate,
+  loadRuleParameters,
+  setOfficeDefinedValues,
 } from './numbers.ts'
 
-const one = paths.rule(':authority/:rule')
+const ruleRoute = compliancePaths.rule(':authority/:rule')
 
 async function editableRule(ctx: Ctx, deps: Deps) {
-  const rule = orNotFound(catalogueOf(deps).rules.get(`${ctx.params.authority}/${ctx.params.rule}`))
-  const keeping = await requireKeeper(ctx, deps, rule.subject.name)
-  const numbers = await ruleNumbers(ctx, deps, {rule, ...keeping})
-  return {...keeping, ...numbers, title: rule.title[ctx.state.lang], typed: typedIn(ctx)}
+  const rule = orNotFound(currentRuleCatalogue(deps).rules.get(`${ctx.params.authority}/${ctx.params.rule}`))
+  const ownership = await requireRuleEditor(ctx, deps, rule.subject.name)
+  const numbers = await loadRuleParameters(ctx, deps, {rule, ...ownership})
+  return {...ownership, ...numbers, title: rule.title[ctx.state.lang], typed: captureSubmittedForm(ctx)}
 }
 
 type EditableRule = Awaited<ReturnType<typeof editableRule>>
 
-export function editRoutes(router: Routes, deps: Deps): void {
+export function editRuleRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EditableRule>(router, deps, {
     messages: 'ruleChange',
     load: (ctx) => editableRule(ctx, deps),
-    above: ({rule, title}, t) => crumbsTo(title, t, paths.rule(rule.id)),
+    above: ({rule, title}, t) => complianceCrumbs(title, t, compliancePaths.rule(rule.id)),
     flashOf: () => 'ruleChange.drafted',
   })
   const drafting = {
     async elsewhere({rule}: EditableRule) {
-      const open = (await changesOfRule(deps.db, rule.id)).find(isOpen)
-      return open ? {location: paths.change(open.id), flash: {key: 'ruleChange.problem.open'}} : null
+      const open = (await changesOfRule(deps.db, rule.id)).find(isRuleChangeOpen)
+      return open ? {location: compliancePaths.change(open.id), flash: {key: 'ruleChange.problem.open'}} : null
     },
-    suggest: (_: EditableRule, ctx: Ctx) => copiedValues(ctx, deps),
+    suggest: (_: EditableRule, ctx: Ctx) => loadCopiedDraftValues(ctx, deps),
     lead: ({title}: EditableRule) => ({title}),
-    redirect: paths.change,
+    redirect: compliancePaths.change,
     created: true,
   } as const
-  const draft = (tx: Tx, record: EditableRule, edit: Edit, input: {fromDay: Day; reason: string; scans: Upload[]}) =>
-    draftChange(tx, deps, {...record, ...input, ruleId: record.rule.id, edit})
+  const draft = (tx: Tx, record: EditableRule, edit: RuleEdit, input: {fromDay: Day; reason: string; scans: Upload[]}) =>
+    draftRuleChange(tx, deps, {...record, ...input, ruleId: record.rule.id, edit})
   form('confirm', {
     ...drafting,
-    path: `${one}/confirmation`,
-    fields: confirmFields,
-    adapt: ({rule}) => ({sources: sourceRows(numbersOf(rule))}),
+    path: `${ruleRoute}/confirmation`,
+    fields: confirmRuleFields,
+    adapt: ({rule}) => ({sources: parameterSourceRows(latestNumericParameters(rule))}),
     values({rule}, {state}) {
       const today = deps.clock.today()
       return {
@@ -74,23 +74,23 @@ export function editRoutes(router: Routes, deps: Deps): void {
       draft(
         tx,
         record,
-        {kind: 'confirm', ...citation, numbers: confirmedNumbers(record.rule, sources)},
+        {kind: 'confirm', ...citation, numbers: mergeConfirmedValues(record.rule, sources)},
         {fromDay, scans, reason: ''},
       ),
   })
   form('numbers', {
     ...drafting,
-    path: `${one}/numbers`,
+    path: `${ruleRoute}/numbers`,
     requireOpen({rule}) {
-      if (Object.keys(numbersOf(rule)).length === 0) throw conflict('ruleChange.problem.noNumbers')
+      if (Object.keys(latestNumericParameters(rule)).length === 0) throw conflict('ruleChange.problem.noNumbers')
     },
-    fields: numbersFields,
-    adapt: ({rule}) => ({numbers: numberRows(numbersOf(rule))}),
+    fields: changeParametersFields,
+    adapt: ({rule}) => ({numbers: parameterValueRows(latestNumericParameters(rule))}),
     widgets: ({maySet}) => (maySet ? {title: {help: 'ruleChange.help.wording'}} : {source: null, to: null}),
     page: ({maySet}, t) => (maySet ? {verb: t('ruleChange.form.numbers.save')} : {}),
     values(record) {
       const {title, remedy} = record.rule
-      const numbers = Object.entries(numbersOn(record, record.today)).map(([name, value]) => [`number-${name}`, value])
+      const numbers = Object.entries(parameterValuesOnDate(record, record.today)).map(([name, value]) => [`number-${name}`, value])
       return {
         ...Object.fromEntries(numbers),
         title: title.th,
@@ -100,20 +100,20 @@ export function editRoutes(router: Routes, deps: Deps): void {
       }
     },
     version: ({rows}) => rows.length,
-    check: numberProblems,
-    questions: numberQuestions,
+    check: validateParameterChange,
+    questions: parameterChangeQuestions,
     async run(tx, record, input, {version}) {
-      if (input.source === 'office') return setOwnNumbers(tx, record, input, version).then(() => null)
-      const numbers = Object.fromEntries(changedNumbers(record, input).map(({key, value}) => [key, value]))
-      return draft(tx, record, {kind: 'numbers', numbers, ...wordingOf(input)}, input)
+      if (input.source === 'office') return setOfficeDefinedValues(tx, record, input, version).then(() => null)
+      const numbers = Object.fromEntries(listChangedParameters(record, input).map(({key, value}) => [key, value]))
+      return draft(tx, record, {kind: 'numbers', numbers, ...toBilingualRuleWording(input)}, input)
     },
-    redirect: (id, {rule}) => (id ? paths.change(id) : paths.rule(rule.id)),
+    redirect: (id, {rule}) => (id ? compliancePaths.change(id) : compliancePaths.rule(rule.id)),
     flash: (id) => (id ? 'ruleChange.drafted' : 'ruleChange.ownSet'),
   })
   form('end', {
     ...drafting,
-    path: `${one}/end`,
-    fields: endFields,
+    path: `${ruleRoute}/end`,
+    fields: endRuleFields,
     run: (tx, record, input) => draft(tx, record, {kind: 'end'}, input),
   })
 }

@@ -5,28 +5,28 @@ import {type Deps, insertMany, type Tx, transact} from '#core'
 import type {RuleRecord, RuleSubject} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
 import {newId} from '#lib'
-import {standingOf} from '../again-on.ts'
-import {catalogueOf, rulesOf} from '../catalogue.ts'
-import {openCheck, readCheck, systemCaller} from '../check.ts'
-import {advance, type Check, type CheckOptions, countedFor, factsFor, resultsInOne, stopped} from '../check-steps.ts'
-import {judge, quickOutcome} from '../judging.ts'
+import {snapshotFacts} from '../again-on.ts'
+import {currentRuleCatalogue, listRulesOfSubject} from '../catalogue.ts'
+import {beginCheck, loadCheckContext, systemCaller} from '../check.ts'
+import {advanceCheckProgress, type CheckContext, type CheckOptions, isolateSecretCounts, loadFactsForCheck, resultsPerTransaction, isCheckAborted} from '../check-steps.ts'
+import {evaluateRecords, quickOutcome} from '../judging.ts'
 import {periodsByRule} from '../law.ts'
-import {type JudgedRecord, maxLabelLength, occurrenceKey, splitByOccurrence} from '../occurrences.ts'
-import {pressing} from '../result.ts'
-import {secretSubjects} from '../rule-subject.ts'
-import {approvedChanges, changeById, forgetImpact, ruleChanges} from './change.store.ts'
-import {withChange} from './office-law.ts'
+import {type RecordToEvaluate, maxLabelLength, occurrenceKey, splitByOccurrence} from '../occurrences.ts'
+import {actionableOutcomes} from '../result.ts'
+import {secretRuleSubjectNames} from '../rule-subject.ts'
+import {listApprovedRuleChanges, ruleChangeById, deleteChangeImpact, ruleChanges} from './change.store.ts'
+import {withTrialRuleChange} from './office-law.ts'
 import type {RuleChangeTable, RuleImpactTable} from './tables.ts'
 
-export async function workOutImpact(deps: Deps, id: string, options: CheckOptions = {}): Promise<void> {
-  const change = await changeById(deps.db, id)
+export async function calculateDraftImpact(deps: Deps, id: string, options: CheckOptions = {}): Promise<void> {
+  const change = await ruleChangeById(deps.db, id)
   if (change?.state !== 'draft' || change.impactOn !== null) return
-  const check = await openCheck(deps, options)
-  await transact(deps, check.caller, ({db}) => forgetImpact(db, id))
-  for await (const rows of impactOf(check, change))
+  const check = await beginCheck(deps, options)
+  await transact(deps, check.caller, ({db}) => deleteChangeImpact(db, id))
+  for await (const rows of streamImpactRows(check, change))
     await transact(deps, check.caller, ({db}) => insertMany(db, 'ruleImpact', rows))
-  const impactOn = withChange(deps, change).officeLaw.today
-  if (stopped(check)) return
+  const impactOn = withTrialRuleChange(deps, change).officeLaw.today
+  if (isCheckAborted(check)) return
   await transact(deps, check.caller, async (tx) => {
     const locked = await ruleChanges.locked(tx, id, null)
     if (locked.state === 'draft') await ruleChanges.change(tx, locked, {impactOn}, 'impact-found')
@@ -37,43 +37,43 @@ export async function workOutImpact(deps: Deps, id: string, options: CheckOption
  * Recalculates and stores a change's impact within a transaction, because records and dates may have changed since the
  * draft was evaluated.
  */
-export async function renewImpact({db}: Tx, deps: Deps, change: RuleChangeTable) {
-  const {rows, ...impact} = await impactNow({...deps, db}, change)
-  await forgetImpact(db, change.id)
+export async function recalculateChangeImpact({db}: Tx, deps: Deps, change: RuleChangeTable) {
+  const {rows, ...impact} = await calculateCurrentImpact({...deps, db}, change)
+  await deleteChangeImpact(db, change.id)
   await insertMany(db, 'ruleImpact', rows)
   return impact
 }
 
-export async function impactNow(deps: Deps, change: RuleChangeTable) {
-  const now = {...deps, officeLaw: {changes: await approvedChanges(deps.db), today: deps.clock.today()}}
-  const rows = (await Array.fromAsync(impactOf(await readCheck(now, await systemCaller(deps)), change))).flat()
-  const secret = secretSubjects(deps.modules)
+export async function calculateCurrentImpact(deps: Deps, change: RuleChangeTable) {
+  const now = {...deps, officeLaw: {changes: await listApprovedRuleChanges(deps.db), today: deps.clock.today()}}
+  const rows = (await Array.fromAsync(streamImpactRows(await loadCheckContext(now, await systemCaller(deps)), change))).flat()
+  const secret = secretRuleSubjectNames(deps.modules)
   const removed = rows.filter(
     ({subject, outcomeBefore: before, outcomeAfter: after}) =>
       (before === 'breached' || before === 'missed') && after !== 'breached' && !secret.includes(subject),
   )
-  return {impactOn: withChange(now, change).officeLaw.today, removed, rows}
+  return {impactOn: withTrialRuleChange(now, change).officeLaw.today, removed, rows}
 }
 
-async function* impactOf(check: Check, change: RuleChangeTable): AsyncGenerator<RuleImpactTable[]> {
+async function* streamImpactRows(check: CheckContext, change: RuleChangeTable): AsyncGenerator<RuleImpactTable[]> {
   const {deps} = check
-  const trial = withChange(deps, change)
-  const catalogue = catalogueOf(trial)
+  const trial = withTrialRuleChange(deps, change)
+  const catalogue = currentRuleCatalogue(trial)
   const before = {...check, asOf: trial.officeLaw.today}
   const after = {...before, catalogue, periods: periodsByRule([...catalogue.rules.values()], check.numbers)}
   for (const ruleSubject of check.subjects) {
-    if (![before, after].some((law) => rulesOf(law.catalogue, ruleSubject).some((rule) => rule.id === change.ruleId)))
+    if (![before, after].some((law) => listRulesOfSubject(law.catalogue, ruleSubject).some((rule) => rule.id === change.ruleId)))
       continue
-    for (let last: string | null = null; !stopped(check); ) {
-      const records: RuleRecord[] = await factsFor(check, deps, ruleSubject, {after: last, limit: resultsInOne})
-      const rows = (await differences([before, after], ruleSubject, change.ruleId, records)).map((row) => ({
+    for (let last: string | null = null; !isCheckAborted(check); ) {
+      const records: RuleRecord[] = await loadFactsForCheck(check, deps, ruleSubject, {after: last, limit: resultsPerTransaction})
+      const rows = (await findResultDifferences([before, after], ruleSubject, change.ruleId, records)).map((row) => ({
         id: newId(),
         changeId: change.id,
         ...row,
       }))
       if (rows.length > 0) yield rows
-      await advance(countedFor(check, ruleSubject), records.length)
-      if (records.length < resultsInOne) break
+      await advanceCheckProgress(isolateSecretCounts(check, ruleSubject), records.length)
+      if (records.length < resultsPerTransaction) break
       last = records.at(-1)?.id ?? null
     }
   }
@@ -83,23 +83,23 @@ async function* impactOf(check: Check, change: RuleChangeTable): AsyncGenerator<
  * Compares the results before and after a rule change, and returns one difference for each affected record. An
  * occurrence that is met or not applicable both before and after is ignored.
  */
-async function differences(laws: [Check, Check], ruleSubject: RuleSubject, ruleId: string, records: RuleRecord[]) {
+async function findResultDifferences(laws: [CheckContext, CheckContext], ruleSubject: RuleSubject, ruleId: string, records: RuleRecord[]) {
   const [{asOf, calendar}] = laws
   const rules = laws.map(({catalogue}) => catalogue.rules.get(ruleId))
   const eitherRule = rules[0] ?? rules[1]
   const occurrences = records.flatMap((record) => (eitherRule ? splitByOccurrence(eitherRule, record) : []))
   const concerned = occurrences.filter(({facts}) => {
-    const standing = standingOf(ruleSubject.subject, facts, asOf, calendar)
+    const snapshot = snapshotFacts(ruleSubject.subject, facts, asOf, calendar)
     return laws.some((law, index) => {
       const rule = rules[index]
-      return rule && standing && pressing.includes(quickOutcome(law, rule, standing))
+      return rule && snapshot && actionableOutcomes.includes(quickOutcome(law, rule, snapshot))
     })
   })
-  async function resultsBy(law: Check) {
+  async function resultsBy(law: CheckContext) {
     const rule = law.catalogue.rules.get(ruleId)
-    const results = rule ? await judge(law, ruleSubject, [rule], concerned) : []
+    const results = rule ? await evaluateRecords(law, ruleSubject, [rule], concerned) : []
     const found = new Map(results.map((each) => [`${each.subjectId} ${each.occurrence}`, each]))
-    return (record: JudgedRecord) => {
+    return (record: RecordToEvaluate) => {
       const {
         outcome = 'not-applicable',
         missed,

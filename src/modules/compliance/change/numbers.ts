@@ -1,34 +1,34 @@
 // Changes to a rule's numeric parameters. A value from a legal text needs a second person's approval, and an
 // office-defined value is set directly by the responsible role.
 import {can, type Deps, type Tx} from '#core'
-import {isUnsure, type Rule} from '#core/rules'
+import {isUnconfirmedCertainty, type Rule} from '#core/rules'
 import {conflict, type Message, type Problem} from '#lib'
-import {wrongDays} from '#services/settings'
+import {validateSettingPeriod} from '#services/settings'
 import {arabicDigits, type Day} from '#thai'
 import type {Ctx, Input} from '#web'
 import {problemAt} from '#web/fields'
-import {farQuestions, setParameter} from '../office-parameter.actions.ts'
-import {parameterRows} from '../office-parameter.store.ts'
-import {isFixedOn, numbersInForce, ownOn, settingOf} from '../office-parameter.ts'
-import {ruleSubjectsOf} from '../rule-subject.ts'
-import {type confirmFields, type numbersFields, numbersOf} from './change.fields.ts'
-import {wordingOf} from './keeping.ts'
+import {unusualValueQuestions, setOfficeParameter} from '../office-parameter.actions.ts'
+import {listParameterHistory} from '../office-parameter.store.ts'
+import {isSettingFixedOn, resolveParameterPeriods, findOfficeValueOn, findRuleSetting} from '../office-parameter.ts'
+import {listRuleSubjects} from '../rule-subject.ts'
+import {type confirmRuleFields, type changeParametersFields, latestNumericParameters} from './change.fields.ts'
+import {toBilingualRuleWording} from './keeping.ts'
 
-type Typed = Input<typeof numbersFields>
-type RuleNumbers = Awaited<ReturnType<typeof ruleNumbers>>
+type ParametersInput = Input<typeof changeParametersFields>
+type RuleParameterContext = Awaited<ReturnType<typeof loadRuleParameters>>
 
-export async function ruleNumbers({state}: Ctx, deps: Deps, {rule, unitId}: {rule: Rule; unitId: string}) {
-  const ruleSubject = ruleSubjectsOf(deps.modules).find(({subject}) => subject.name === rule.subject.name)!
-  const keeps = can(state.caller.ability, 'set', 'OfficeParameter', {keeper: ruleSubject.keeper ?? null, unitId})
-  const maySet = keeps && rule.versions.some(({settings}) => settings.length > 0)
-  return {rule, ruleSubject, maySet, rows: await parameterRows(deps.db, rule.id), today: deps.clock.today()}
+export async function loadRuleParameters({state}: Ctx, deps: Deps, {rule, unitId}: {rule: Rule; unitId: string}) {
+  const ruleSubject = listRuleSubjects(deps.modules).find(({subject}) => subject.name === rule.subject.name)!
+  const canSet = can(state.caller.ability, 'set', 'OfficeParameter', {keeper: ruleSubject.keeper ?? null, unitId})
+  const maySet = canSet && rule.versions.some(({settings}) => settings.length > 0)
+  return {rule, ruleSubject, maySet, rows: await listParameterHistory(deps.db, rule.id), today: deps.clock.today()}
 }
 
-export const numbersOn = ({rule, rows}: RuleNumbers, day: Day): Record<string, number> =>
+export const parameterValuesOnDate = ({rule, rows}: RuleParameterContext, day: Day): Record<string, number> =>
   Object.fromEntries(
-    Object.entries(numbersOf(rule)).map(([name, shipped]) => [
+    Object.entries(latestNumericParameters(rule)).map(([name, shipped]) => [
       name,
-      ownOn(numbersInForce(rows), {rule, name, shipped}, day)?.value ?? shipped,
+      findOfficeValueOn(resolveParameterPeriods(rows), {rule, name, shipped}, day)?.value ?? shipped,
     ]),
   )
 
@@ -36,16 +36,16 @@ export const numbersOn = ({rule, rows}: RuleNumbers, day: Day): Record<string, n
  * Returns the parameters that the user changed. The form is prefilled with office-defined values, and one that is left
  * untouched beside an edited one must not be recorded as law.
  */
-export function changedNumbers(record: RuleNumbers, {numbers = [], source, fromDay = record.today}: Partial<Typed>) {
-  const shown = numbersOn(record, record.today)
-  const old = source === 'office' ? numbersOn(record, fromDay) : numbersOf(record.rule)
+export function listChangedParameters(record: RuleParameterContext, {numbers = [], source, fromDay = record.today}: Partial<ParametersInput>) {
+  const shown = parameterValuesOnDate(record, record.today)
+  const old = source === 'office' ? parameterValuesOnDate(record, fromDay) : latestNumericParameters(record.rule)
   const touched = numbers.filter(({key, value}) => value !== shown[key])
   return (touched.length > 0 ? touched : numbers).filter(({key, value}) => value !== old[key])
 }
 
-export function numberProblems(input: Partial<Typed>, record: RuleNumbers): Problem[] {
+export function validateParameterChange(input: Partial<ParametersInput>, record: RuleParameterContext): Problem[] {
   const {source, scans = [], fromDay = record.today, to = null} = input
-  const changed = changedNumbers(record, input)
+  const changed = listChangedParameters(record, input)
   const same = changed.length === 0 ? problemAt('', 'ruleChange.problem.same') : []
   if (source !== 'office')
     return [
@@ -53,10 +53,10 @@ export function numberProblems(input: Partial<Typed>, record: RuleNumbers): Prob
       to ? problemAt('to', 'ruleChange.problem.onlyOwn') : [],
       scans.length === 0 ? problemAt('scans', 'paperRecord.problem.scan') : [],
     ].flat()
-  const wrong = wrongDays(fromDay, to, record.today)
+  const wrong = validateSettingPeriod(fromDay, to, record.today)
   const fixed = changed.filter(({key}) => {
-    const setting = settingOf(record.rule, key, fromDay)
-    return !record.maySet || !setting || isFixedOn(setting, fromDay)
+    const setting = findRuleSetting(record.rule, key, fromDay)
+    return !record.maySet || !setting || isSettingFixedOn(setting, fromDay)
   })
   return [
     same,
@@ -66,14 +66,14 @@ export function numberProblems(input: Partial<Typed>, record: RuleNumbers): Prob
   ].flat()
 }
 
-export function numberQuestions(record: RuleNumbers, input: Typed): Message[] {
-  const mentioned = arabicDigits(JSON.stringify(wordingOf(input)))
+export function parameterChangeQuestions(record: RuleParameterContext, input: ParametersInput): Message[] {
+  const mentioned = arabicDigits(JSON.stringify(toBilingualRuleWording(input)))
     .replaceAll(',', '')
     .match(/\d+(\.\d+)?/g)
     ?.map(Number)
-  return changedNumbers(record, input).flatMap(({key, value}): Message[] => {
-    const old = numbersOf(record.rule)[key] ?? 0
-    if (input.source === 'office') return farQuestions(key, value, old)
+  return listChangedParameters(record, input).flatMap(({key, value}): Message[] => {
+    const old = latestNumericParameters(record.rule)[key] ?? 0
+    if (input.source === 'office') return unusualValueQuestions(key, value, old)
     return mentioned?.includes(old) ? [{key: 'ruleChange.stillSays', values: {value: old}}] : []
   })
 }
@@ -83,14 +83,14 @@ export function numberQuestions(record: RuleNumbers, input: Typed): Message[] {
  * the form was opened, and detects concurrent edits.
  * @throws Refusal conflict
  */
-export async function setOwnNumbers(tx: Tx, record: RuleNumbers, input: Typed, seen: number): Promise<void> {
+export async function setOfficeDefinedValues(tx: Tx, record: RuleParameterContext, input: ParametersInput, seen: number): Promise<void> {
   const {rule, ruleSubject, rows} = record
   const {fromDay: from, to, reason} = input
   if (seen !== rows.length) throw conflict('refusal.changed', {theirs: {...rows.at(-1), version: rows.length}})
-  for (const {key, value} of changedNumbers(record, input)) {
-    const setting = settingOf(rule, key, from)!
+  for (const {key, value} of listChangedParameters(record, input)) {
+    const setting = findRuleSetting(rule, key, from)!
     const version = rows.findLast(({name}) => name === key)?.version ?? 0
-    await setParameter(tx, ruleSubject, setting, {value, shipped: value === setting.shipped, from, to, reason, version})
+    await setOfficeParameter(tx, ruleSubject, setting, {value, shipped: value === setting.shipped, from, to, reason, version})
   }
 }
 
@@ -98,14 +98,14 @@ export async function setOwnNumbers(tx: Tx, record: RuleNumbers, input: Typed, s
  * Returns a citation's `numbers` (the values confirmed in the legal text), given the user's answer for each parameter.
  * An unanswered parameter counts as confirmed only if it already was.
  */
-export function confirmedNumbers(rule: Rule, answers: Input<typeof confirmFields>['sources']) {
+export function mergeConfirmedValues(rule: Rule, answers: Input<typeof confirmRuleFields>['sources']) {
   const numbers = {...rule.citation.numbers}
-  const wasRead = !isUnsure(rule.citation.certainty)
+  const wasRead = !isUnconfirmedCertainty(rule.citation.certainty)
   for (const {key, source} of answers) {
     if (source === null && wasRead) continue
-    const value = numbersOf(rule)[key] ?? 0
+    const value = latestNumericParameters(rule)[key] ?? 0
     const earlier = wasRead
-      ? (numbers[key] ?? rule.versions.flatMap((each) => numbersOf({versions: [each]})[key] ?? []))
+      ? (numbers[key] ?? rule.versions.flatMap((each) => latestNumericParameters({versions: [each]})[key] ?? []))
       : []
     numbers[key] = earlier.filter((each) => each !== value).concat(source === 'text' ? value : [])
   }

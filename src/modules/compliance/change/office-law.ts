@@ -2,17 +2,17 @@
 // for them.
 import type {Deps, Listener, Module} from '#core'
 import type {Day} from '#thai'
-import {approvedChanges, approvedIds} from './change.store.ts'
+import {listApprovedRuleChanges, approvedRuleChangeIds} from './change.store.ts'
 import type {RuleChangeTable} from './tables.ts'
 
-export type Applied = Pick<RuleChangeTable, 'id' | 'ruleId' | 'kind' | 'fromDay' | 'content' | 'shippedFingerprint'> &
+export type AppliedRuleChange = Pick<RuleChangeTable, 'id' | 'ruleId' | 'kind' | 'fromDay' | 'content' | 'shippedFingerprint'> &
   Partial<Pick<RuleChangeTable, 'approvedOn' | 'recordedAt'>>
 
 /**
  * The cached rule changes of the office. `changes` is replaced and never mutated, so that it can serve as a cache key
  * for derived data.
  */
-type OfficeLaw = {changes: readonly Applied[]; today: Day; isStale?: boolean; timer?: NodeJS.Timeout}
+type OfficeLaw = {changes: readonly AppliedRuleChange[]; today: Day; isStale?: boolean; timer?: NodeJS.Timeout}
 
 declare module '#core' {
   interface Deps {
@@ -20,14 +20,14 @@ declare module '#core' {
   }
 }
 
-const idsOf = (rows: readonly {id: string}[]) => rows.map(({id}) => id).join()
+const joinIds = (rows: readonly {id: string}[]) => rows.map(({id}) => id).join()
 
 export async function refreshOfficeLaw({
   db,
   clock,
   officeLaw,
 }: Pick<Deps, 'db' | 'clock' | 'officeLaw'>): Promise<void> {
-  if (idsOf(await approvedIds(db, {})) !== idsOf(officeLaw.changes)) officeLaw.changes = await approvedChanges(db)
+  if (joinIds(await approvedRuleChangeIds(db, {})) !== joinIds(officeLaw.changes)) officeLaw.changes = await listApprovedRuleChanges(db)
   officeLaw.today = clock.today()
   officeLaw.isStale = false
 }
@@ -46,20 +46,20 @@ export async function watchOfficeLaw(deps: Deps): Promise<void> {
  * Marks the cache as stale on any rule change event, so that `refreshOfficeLawIfStale` reloads it on this process's
  * next request.
  */
-export const markStale = ({officeLaw}: Deps): Listener => ({
+export const officeLawStaleListener = ({officeLaw}: Deps): Listener => ({
   hears: ['RuleChange'],
   listen() {
     officeLaw.isStale = true
   },
 })
 
-export const refreshIfStale: NonNullable<Module['middleware']> = (deps) => async (_, next) => {
+export const refreshOfficeLawIfStale: NonNullable<Module['middleware']> = (deps) => async (_, next) => {
   if (deps.officeLaw.isStale) await refreshOfficeLaw(deps)
   await next()
 }
 
 /** Returns `deps` as if the given rule change were approved and its start date had come. */
-export function withChange<With extends Pick<Deps, 'officeLaw'>>(deps: With, change: Applied): With {
+export function withTrialRuleChange<With extends Pick<Deps, 'officeLaw'>>(deps: With, change: AppliedRuleChange): With {
   const {changes, today} = deps.officeLaw
   const earlier = changes.filter(({id, ruleId}) => ruleId === change.ruleId && id < change.id)
   return {...deps, officeLaw: {changes: [...earlier, change], today: change.fromDay > today ? change.fromDay : today}}

@@ -1,13 +1,13 @@
 // The kinds of rule that an office can add by form, each written out as a rule file with its cases.
-import {type Bilingual, type Fact, inText, type RuleCase, type RuleFile, type Subject, valuesOf} from '#core/rules'
+import {type Bilingual, type Fact, formatFactValue, type RuleCase, type RuleFile, type Subject, listAllowedFactValues} from '#core/rules'
 import {addDays, addMonths, type Day} from '#thai'
 
-export const patterns = ['within', 'at-most', 'at-least', 'every'] as const
-export type Pattern = (typeof patterns)[number]
+export const rulePatterns = ['within', 'at-most', 'at-least', 'every'] as const
+export type RulePattern = (typeof rulePatterns)[number]
 
 export const patternParameters = {within: 'days', 'at-most': 'maximum', 'at-least': 'minimum', every: 'months'} as const
 
-export const isOfDays = (pattern: Pattern): boolean => pattern === 'within' || pattern === 'every'
+export const isDatePattern = (pattern: RulePattern): boolean => pattern === 'within' || pattern === 'every'
 
 const factsWhere = ({facts}: Subject, fits: (fact: Fact) => boolean) =>
   Object.entries(facts).filter(([, fact]) => !fact.confidential && !fact.ofOccurrence && fits(fact))
@@ -18,18 +18,18 @@ export const dateFacts = (subject: Subject) => factsWhere(subject, ({type}) => t
  * Lists the facts that a rule of this pattern can test. Planned dates are excluded, because they do not show that
  * anything was done.
  */
-export const demandable = (subject: Subject, pattern: Pattern) =>
+export const listTestableFacts = (subject: Subject, pattern: RulePattern) =>
   factsWhere(subject, (fact) =>
-    isOfDays(pattern) ? fact.type === 'date' && !fact.plan : fact.type === 'int' || fact.type === 'number',
+    isDatePattern(pattern) ? fact.type === 'date' && !fact.plan : fact.type === 'int' || fact.type === 'number',
   )
 
-export const fits = (subject: Subject, pattern: Pattern): boolean =>
-  demandable(subject, pattern).length > 0 && (pattern !== 'within' || dateFacts(subject).length > 1)
+export const subjectSupportsPattern = (subject: Subject, pattern: RulePattern): boolean =>
+  listTestableFacts(subject, pattern).length > 0 && (pattern !== 'within' || dateFacts(subject).length > 1)
 
 /** The values to which a rule can be limited, such as one kind of staff. */
-export const restrictions = (subject: Subject) =>
+export const listRuleRestrictions = (subject: Subject) =>
   factsWhere(subject, ({type}) => type === 'flag' || type === 'text').flatMap(([name, fact]) =>
-    (fact.type === 'flag' ? [true, false] : (valuesOf(fact) ?? [])).map((value) => ({
+    (fact.type === 'flag' ? [true, false] : (listAllowedFactValues(fact) ?? [])).map((value) => ({
       key: `${name}=${value}`,
       name,
       fact,
@@ -43,7 +43,7 @@ export const restrictions = (subject: Subject) =>
  */
 type Example = {key: string; value?: number; day?: Day; laterDay?: Day}
 
-export type Choices = {
+export type RulePatternInput = {
   fact: string
   /**
    * The date fact from which the time limit runs. For a numeric limit, it is the date that decides whether the rule was
@@ -56,19 +56,19 @@ export type Choices = {
   examples: Example[]
 }
 
-const known = (fact: string) => ({fact, operator: 'known', value: true})
+const isKnownCondition = (fact: string) => ({fact, operator: 'known', value: true})
 
-function conditions(pattern: Pattern, {fact, since}: Choices) {
+function conditions(pattern: RulePattern, {fact, since}: RulePatternInput) {
   const name = patternParameters[pattern]
   const time = {than: pattern === 'within' ? since : fact, [name]: name}
   const inTime = (day: string) => ({fact: day, operator: 'onOrBefore', value: {fact: 'later', params: time}})
   if (pattern === 'within') return {requires: {all: [inTime(fact)]}, dueOn: time}
-  if (pattern === 'every') return {requires: {all: [known(fact), inTime('asOf')]}, nextOn: time}
+  if (pattern === 'every') return {requires: {all: [isKnownCondition(fact), inTime('asOf')]}, nextOn: time}
   const operator = pattern === 'at-most' ? 'lessThanInclusive' : 'greaterThanInclusive'
   return {requires: {all: [{fact, operator, value: {parameter: name}}]}}
 }
 
-function wording(pattern: Pattern, subject: Subject, {fact, since, only}: Choices) {
+function wording(pattern: RulePattern, subject: Subject, {fact, since, only}: RulePatternInput) {
   const label = subject.facts[fact]?.label
   const from = subject.facts[since ?? '']?.label
   const demand = {
@@ -82,10 +82,10 @@ function wording(pattern: Pattern, subject: Subject, {fact, since, only}: Choice
     th: {within: 'อยู่', every: 'มี', 'at-most': '', 'at-least': ''}[pattern],
     en: pattern === 'every' ? 'recur' : 'be',
   }
-  const limited = restrictions(subject).find(({key}) => key === only)
+  const limited = listRuleRestrictions(subject).find(({key}) => key === only)
   const scope = (lang: keyof Bilingual) =>
     subject.label[lang] +
-    (limited ? ` (${limited.fact.label[lang]}: ${inText(limited.value, lang, limited.fact)})` : '')
+    (limited ? ` (${limited.fact.label[lang]}: ${formatFactValue(limited.value, lang, limited.fact)})` : '')
   return {
     summary: {
       th: `สำหรับ${scope('th')} ${label?.th}ต้อง${verb.th}${demand.th}`,
@@ -99,9 +99,9 @@ function wording(pattern: Pattern, subject: Subject, {fact, since, only}: Choice
 }
 
 /** The last value or day that meets the rule, and the first that does not. */
-function boundary(pattern: Pattern, {limit, fromDay}: Choices): Example[] {
+function boundaryExamples(pattern: RulePattern, {limit, fromDay}: RulePatternInput): Example[] {
   return ['met', 'breached'].map((key, past) => {
-    if (!isOfDays(pattern)) return {key, value: limit + (pattern === 'at-most' ? past : -past)}
+    if (!isDatePattern(pattern)) return {key, value: limit + (pattern === 'at-most' ? past : -past)}
     const last = (pattern === 'within' ? addDays : addMonths)(fromDay, limit)
     return {key, day: fromDay, laterDay: addDays(last, past)}
   })
@@ -113,16 +113,16 @@ const caseNames = ['ตัวอย่างของสำนักงานท
  * Builds a rule's versions, texts and test cases from a pattern. The cases begin with the office's examples, in their
  * order.
  */
-export function fromPattern(
-  pattern: Pattern,
+export function buildRuleFromPattern(
+  pattern: RulePattern,
   subject: Subject,
-  choices: Choices,
+  choices: RulePatternInput,
 ): Pick<RuleFile, 'summary' | 'versions' | 'sentences'> & {cases: RuleCase[]} {
   const {fact, since, limit, fromDay, examples} = choices
-  const only = restrictions(subject).find(({key}) => key === choices.only)
+  const only = listRuleRestrictions(subject).find(({key}) => key === choices.only)
   const applies = [
     ...(only ? [{fact: only.name, operator: 'equal', value: only.value}] : []),
-    ...(since ? [known(since)] : []),
+    ...(since ? [isKnownCondition(since)] : []),
   ]
   const {summary, text} = wording(pattern, subject, choices)
   return {
@@ -144,7 +144,7 @@ export function fromPattern(
       breached: text,
       'not-applicable': {th: 'ไม่อยู่ในขอบเขตของเกณฑ์นี้', en: 'This rule does not concern it.'},
     },
-    cases: [...examples, ...boundary(pattern, choices)].map(({key, value, day, laterDay}, at) => ({
+    cases: [...examples, ...boundaryExamples(pattern, choices)].map(({key, value, day, laterDay}, at) => ({
       name: caseNames[at] ?? '',
       asOf: laterDay ?? fromDay,
       facts: {

@@ -1,18 +1,18 @@
 // The sections of the rule library that show which rules the office should review, and what the office has changed.
 import {can, canSome, type Deps} from '#core'
-import {authorities, type Rule} from '#core/rules'
+import {ruleAuthorities, type Rule} from '#core/rules'
 import {plainList} from '#services/lists'
 import {addDays} from '#thai'
 import {type Ctx, callout, type PageReader, translatorFor} from '#web'
-import {crumbsTo, paths} from '../addresses.ts'
-import {catalogueOf, shippedCatalogue} from '../catalogue.ts'
-import {authorityOf} from '../result-list.ts'
-import {hasChangedSince} from './apply.ts'
-import {numbersOf} from './change.fields.ts'
-import {changeBadge} from './change.page.ts'
+import {complianceCrumbs, compliancePaths} from '../addresses.ts'
+import {currentRuleCatalogue, shippedCatalogue} from '../catalogue.ts'
+import {ruleAuthority} from '../result-list.ts'
+import {hasShippedRuleChanged} from './apply.ts'
+import {latestNumericParameters} from './change.fields.ts'
+import {ruleChangeBadge} from './change.page.ts'
 import {changesOfRule} from './change.store.ts'
-import {summaryOf, unrevoked} from './change.ts'
-import {keepsRules} from './keeping.ts'
+import {parseChangeSummary, withoutRevokedChanges} from './change.ts'
+import {loadRuleEditCheck} from './keeping.ts'
 
 const noticeDays = 30
 
@@ -21,11 +21,11 @@ const noticeDays = 30
  * because it is based on the new rule.
  */
 function hasShippedChanged(deps: Deps, id: string): boolean {
-  const latest = unrevoked(deps.officeLaw.changes).findLast(({ruleId}) => ruleId === id)
-  return latest !== undefined && hasChangedSince(shippedCatalogue(deps).rules.get(id), latest)
+  const latest = withoutRevokedChanges(deps.officeLaw.changes).findLast(({ruleId}) => ruleId === id)
+  return latest !== undefined && hasShippedRuleChanged(shippedCatalogue(deps).rules.get(id), latest)
 }
 
-function whyToRead(deps: Deps, {id, citation, versions}: Rule) {
+function reviewReason(deps: Deps, {id, citation, versions}: Rule) {
   const today = deps.clock.today()
   if (hasShippedChanged(deps, id)) return 'shippedChanged'
   if ((versions.at(-1)?.to ?? today) < today) return null
@@ -34,28 +34,28 @@ function whyToRead(deps: Deps, {id, citation, versions}: Rule) {
 }
 
 /**
- * Lists the rules that the office should review, in the order of `authorities`, which begins with the Comptroller
+ * Lists the rules that the office should review, in the order of `ruleAuthorities`, which begins with the Comptroller
  * General and the Ministry of Interior.
  */
-const rulesToRead = (deps: Deps) =>
-  authorities.flatMap((authority) =>
-    [...catalogueOf(deps).rules.values()].flatMap((rule) => {
-      const why = authorityOf(rule) === authority && whyToRead(deps, rule)
+const listRulesToReview = (deps: Deps) =>
+  ruleAuthorities.flatMap((authority) =>
+    [...currentRuleCatalogue(deps).rules.values()].flatMap((rule) => {
+      const why = ruleAuthority(rule) === authority && reviewReason(deps, rule)
       return why ? {rule, authority, why} : []
     }),
   )
 
-export const toReadList = (deps: Deps) =>
+export const rulesToReviewList = (deps: Deps) =>
   plainList(deps, {
-    path: paths.toRead,
+    path: compliancePaths.toRead,
     messages: 'ruleChange.toRead',
     lead: 'ruleChange.toRead.lead',
     head: 'compliance.rule.one',
     allows: () => true,
-    above: (t) => crumbsTo(t('compliance.rule.list.title'), t, paths.rules),
+    above: (t) => complianceCrumbs(t('compliance.rule.list.title'), t, compliancePaths.rules),
     items: async ({lang, t}) =>
-      rulesToRead(deps).map(({rule: {id, title, citation}, authority, why}) => ({
-        ...{id, href: paths.rule(id), name: title[lang], under: t(`compliance.authority.${authority}`), why},
+      listRulesToReview(deps).map(({rule: {id, title, citation}, authority, why}) => ({
+        ...{id, href: compliancePaths.rule(id), name: title[lang], under: t(`compliance.authority.${authority}`), why},
         whyWords: t(why === 'unconfirmed' ? `rules.certainty.${citation.certainty}` : `ruleChange.toRead.${why}`),
         reviewBy: citation.reviewBy,
       })),
@@ -66,7 +66,7 @@ export const toReadList = (deps: Deps) =>
   })
 
 /** The source documents that only the office has, each with a pattern for the IDs of the rules based on it. */
-const papers = {
+const officeSourceDocuments = {
   audit: /^comptroller-general\/(?!internal-control-|risk-|office-)/,
   control: /^comptroller-general\/internal-control-/,
   risk: /^comptroller-general\/risk-/,
@@ -74,37 +74,37 @@ const papers = {
   interior: /^interior\/(?!national-id-|office-)/,
 }
 
-export function libraryPart(deps: Deps, {ability, lang, t}: PageReader) {
-  const toRead = rulesToRead(deps)
+export function buildLibraryReviewSection(deps: Deps, {ability, lang, t}: PageReader) {
+  const toRead = listRulesToReview(deps)
   const reads = canSome(ability, 'read', 'RuleChange')
   const items = [
     ...toRead
       .filter(({why}) => why === 'shippedChanged')
       .map(({rule}) => ({
         text: `${t('ruleChange.toRead.shippedChanged')} · ${rule.title[lang]}`,
-        href: paths.rule(rule.id),
+        href: compliancePaths.rule(rule.id),
       })),
-    ...[...catalogueOf(deps).broken.keys()].map((id) => ({
+    ...[...currentRuleCatalogue(deps).broken.keys()].map((id) => ({
       text: t('ruleChange.brokenWhy'),
-      href: reads ? paths.change(id) : null,
+      href: reads ? compliancePaths.change(id) : null,
     })),
   ]
   return {
-    papers: Object.entries(papers).flatMap(([name, ids]) => {
+    papers: Object.entries(officeSourceDocuments).flatMap(([name, ids]) => {
       const rules = toRead
         .filter(({rule, why}) => why !== 'due' && ids.test(rule.id))
-        .map(({rule}) => ({title: rule.title[lang], href: paths.rule(rule.id)}))
+        .map(({rule}) => ({title: rule.title[lang], href: compliancePaths.rule(rule.id)}))
       return rules.length > 0 ? {name: t(`ruleChange.papers.${name}`), rules} : []
     }),
-    toRead: {href: paths.toRead, count: toRead.length},
+    toRead: {href: compliancePaths.toRead, count: toRead.length},
     warning: items.length > 0 ? {tone: 'attention', title: t('ruleChange.afterUpgrade'), text: null, items} : null,
     menu: [
-      reads ? {label: t('ruleChange.many'), href: paths.changes, icon: 'clipboard'} : [],
+      reads ? {label: t('ruleChange.many'), href: compliancePaths.changes, icon: 'clipboard'} : [],
       canSome(ability, 'edit', 'RuleChange')
-        ? {label: t('ruleChange.form.add.title'), href: paths.change('new'), icon: 'pencil'}
+        ? {label: t('ruleChange.form.add.title'), href: compliancePaths.change('new'), icon: 'pencil'}
         : [],
-      reads && unrevoked(deps.officeLaw.changes).length > 0
-        ? {label: t('ruleChange.export'), href: paths.change('rules.zip'), icon: 'download'}
+      reads && withoutRevokedChanges(deps.officeLaw.changes).length > 0
+        ? {label: t('ruleChange.export'), href: compliancePaths.change('rules.zip'), icon: 'download'}
         : [],
     ].flat(),
   }
@@ -114,30 +114,30 @@ export function libraryPart(deps: Deps, {ability, lang, t}: PageReader) {
  * Builds the section of a rule's page about the office's changes. Everyone may see approved changes, just as everyone
  * may read the law.
  */
-export async function rulePart(ctx: Ctx, deps: Deps, rule: Rule) {
+export async function buildRuleChangesSection(ctx: Ctx, deps: Deps, rule: Rule) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const keeps = (await keepsRules(ctx, deps))(rule.subject.name)
+  const canEdit = (await loadRuleEditCheck(ctx, deps))(rule.subject.name)
   const form = (name: string, end: string) => ({
     label: t(`ruleChange.form.${name}.title`),
-    href: `${paths.rule(rule.id)}/${end}`,
+    href: `${compliancePaths.rule(rule.id)}/${end}`,
     icon: 'pencil',
   })
   const warning = callout('attention', t('ruleChange.toRead.shippedChanged'), t('ruleChange.shippedChangedTodo'))
   return {
-    confirm: keeps ? form('confirm', 'confirmation') : null,
-    menu: keeps
-      ? [...(Object.keys(numbersOf(rule)).length > 0 ? [form('numbers', 'numbers')] : []), form('end', 'end')]
+    confirm: canEdit ? form('confirm', 'confirmation') : null,
+    menu: canEdit
+      ? [...(Object.keys(latestNumericParameters(rule)).length > 0 ? [form('numbers', 'numbers')] : []), form('end', 'end')]
       : [],
     warning: hasShippedChanged(deps, rule.id) ? warning : null,
     changes: (await changesOfRule(deps.db, rule.id)).toReversed().flatMap((change) => {
-      const href = can(caller.ability, 'read', 'RuleChange', change) ? paths.change(change.id) : null
+      const href = can(caller.ability, 'read', 'RuleChange', change) ? compliancePaths.change(change.id) : null
       if (!href && change.state !== 'approved') return []
       return {
         href,
         name: t(`ruleChange.kind.${change.kind}`),
-        lines: summaryOf(change, lang).lines,
-        badge: changeBadge(deps, change, t),
+        lines: parseChangeSummary(change, lang).lines,
+        badge: ruleChangeBadge(deps, change, t),
       }
     }),
   }

@@ -1,13 +1,13 @@
 // Exports the office's rules as files in the shipped format, and parses another office's rule files for import.
 import {ZipFile} from 'yazl'
 import type {Translate} from '#core'
-import {isUnsure, type Rule, type RuleFile} from '#core/rules'
-import {type Catalogue, formerNumbers, readOneRule, runCases} from '#core/rules/engine'
+import {isUnconfirmedCertainty, type Rule, type RuleFile} from '#core/rules'
+import {type Catalogue, formerNumbers, readOneRule, runRuleCases} from '#core/rules/engine'
 import {invalid, invalidField, type Problem} from '#lib'
 import type {Upload} from '#web'
 import {problemAt} from '#web/fields'
-import {problemsOf, upgradeImportedRule} from './apply.ts'
-import {isInRange, numbersOf, rangeOf} from './change.fields.ts'
+import {toRuleChangeProblems, upgradeImportedRule} from './apply.ts'
+import {isInRange, latestNumericParameters, allowedParameterRange} from './change.fields.ts'
 import {patternParameters} from './patterns.ts'
 
 export function zipOfRules(rules: readonly Rule[]) {
@@ -22,7 +22,7 @@ export function zipOfRules(rules: readonly Rule[]) {
   return zip.outputStream
 }
 
-const mostKilobytes = 100
+const maxKilobytes = 100
 
 /**
  * A JSON reviver that replaces control characters with spaces, because rule titles go into Word documents, which cannot
@@ -31,9 +31,9 @@ const mostKilobytes = 100
 const withoutControls = (_: string, value: unknown) =>
   typeof value === 'string' ? value.replace(/(?!\n)\p{Cc}/gu, ' ') : value
 
-function parsed({name, bytes}: Upload): unknown {
-  if (bytes.length > mostKilobytes * 1000)
-    throw invalidField('files', 'ruleChange.problem.large', {name, most: mostKilobytes})
+function parseJsonUpload({name, bytes}: Upload): unknown {
+  if (bytes.length > maxKilobytes * 1000)
+    throw invalidField('files', 'ruleChange.problem.large', {name, most: maxKilobytes})
   try {
     return JSON.parse(new TextDecoder('utf-8', {fatal: true}).decode(bytes), withoutControls)
   } catch {
@@ -41,12 +41,12 @@ function parsed({name, bytes}: Upload): unknown {
   }
 }
 
-export const problemText = ({field, message}: Problem, t: Translate): string =>
+export const formatRuleProblem = ({field, message}: Problem, t: Translate): string =>
   [field, t(message.key, message.values)].filter(Boolean).join(': ')
 
 /** Runs a rule's test cases, and returns each failing case with its index. */
-export async function contradictions(catalogue: Catalogue, rule: Rule, t: Translate) {
-  const {failed} = await runCases({...catalogue, rules: new Map([[rule.id, rule]])})
+export async function findFailingCases(catalogue: Catalogue, rule: Rule, t: Translate) {
+  const {failed} = await runRuleCases({...catalogue, rules: new Map([[rule.id, rule]])})
   // If only a date differs, the text already holds that date with its field name, and is not translated.
   const inWords = (outcome: string) => (outcome.includes(' ') ? outcome : t(`outcome.${outcome}`))
   return failed.map(({case: name, expected, actual, problems = []}) => ({
@@ -56,22 +56,22 @@ export async function contradictions(catalogue: Catalogue, rule: Rule, t: Transl
       values: {
         name,
         expected: inWords(expected),
-        actual: actual ? inWords(actual) : problems.map((each) => problemText(each, t)).join(' '),
+        actual: actual ? inWords(actual) : problems.map((each) => formatRuleProblem(each, t)).join(' '),
       },
     },
   }))
 }
 
-function numberProblems(shipped: Catalogue, {id, file}: Rule): Problem[] {
+function validateParameters(shipped: Catalogue, {id, file}: Rule): Problem[] {
   const versions = [...shipped.rules.values()].flatMap((rule) => rule.versions)
   const labelled = [...Object.values(patternParameters), ...versions.flatMap(({parameters}) => Object.keys(parameters))]
-  const old = numbersOf(shipped.rules.get(id) ?? {versions: []})
+  const old = latestNumericParameters(shipped.rules.get(id) ?? {versions: []})
   return file.versions.flatMap(({parameters}, at) =>
     Object.entries(parameters).flatMap(([name, value]) => {
       const place = `versions[${at}].parameters.${name}`
       if (!labelled.includes(name)) return problemAt(place, 'ruleChange.problem.parameter')
-      if (formerNumbers[id]?.[name]?.some((former) => isInRange(Number(value), rangeOf(name, former)))) return []
-      const range = old[name] === undefined ? null : rangeOf(name, old[name])
+      if (formerNumbers[id]?.[name]?.some((former) => isInRange(Number(value), allowedParameterRange(name, former)))) return []
+      const range = old[name] === undefined ? null : allowedParameterRange(name, old[name])
       return range && !isInRange(Number(value), range)
         ? problemAt(place, 'ruleChange.problem.range', {min: range.min, max: range.max})
         : []
@@ -83,8 +83,8 @@ function numberProblems(shipped: Catalogue, {id, file}: Rule): Problem[] {
  * Marks an imported rule as unconfirmed, because no one in this office has read the source that the other office
  * confirmed.
  */
-function unconfirmed(file: RuleFile): RuleFile {
-  if (isUnsure(file.citation.certainty)) return file
+function markUnconfirmed(file: RuleFile): RuleFile {
+  if (isUnconfirmedCertainty(file.citation.certainty)) return file
   const versions = file.versions.map((version) => ({
     ...version,
     settings: Object.keys(version.parameters).filter((name) => typeof version.parameters[name] === 'number'),
@@ -92,32 +92,32 @@ function unconfirmed(file: RuleFile): RuleFile {
   return {...file, citation: {...file.citation, certainty: 'recalled'}, versions}
 }
 
-const longestId = 100
+const maxRuleIdLength = 100
 
 /**
  * Parses and validates an uploaded rule file and its file of test cases.
  * @throws Refusal invalid at `files`, with the location of each problem
  */
-export async function ruleInFiles(shipped: Catalogue, uploads: readonly Upload[], t: Translate): Promise<Rule> {
-  const contents = uploads.map(parsed)
+export async function parseUploadedRule(shipped: Catalogue, uploads: readonly Upload[], t: Translate): Promise<Rule> {
+  const contents = uploads.map(parseJsonUpload)
   const cases = contents.find(Array.isArray)
   const file = contents.find((each) => each !== cases) as {id?: unknown} | null | undefined
-  if (contents.length !== 2 || !cases || typeof file?.id !== 'string' || file.id.length > longestId)
+  if (contents.length !== 2 || !cases || typeof file?.id !== 'string' || file.id.length > maxRuleIdLength)
     throw invalidField('files', 'ruleChange.problem.twoFiles')
   try {
     const uploaded = readOneRule(shipped, file.id, file, cases)
-    const failed = (await contradictions(shipped, uploaded, t)).map(({at, message}) => ({
+    const failed = (await findFailingCases(shipped, uploaded, t)).map(({at, message}) => ({
       field: `cases[${at}]`,
       message,
     }))
     const rule = upgradeImportedRule(shipped, uploaded.file) ?? uploaded
-    const problems = [...numberProblems(shipped, rule), ...failed]
+    const problems = [...validateParameters(shipped, rule), ...failed]
     if (problems.length > 0) throw invalid(problems)
-    return readOneRule(shipped, rule.id, unconfirmed(rule.file), rule.cases)
+    return readOneRule(shipped, rule.id, markUnconfirmed(rule.file), rule.cases)
   } catch (error) {
     throw invalid(
-      problemsOf(error).map((problem) =>
-        problemAt('files', 'ruleChange.problem.inFile', {what: problemText(problem, t)}),
+      toRuleChangeProblems(error).map((problem) =>
+        problemAt('files', 'ruleChange.problem.inFile', {what: formatRuleProblem(problem, t)}),
       ),
     )
   }

@@ -1,44 +1,44 @@
 // Builds the readable summary of a rule change, for its approver and for later readers of the rule.
 import {translator} from '#core'
-import {inText, type Rule} from '#core/rules'
+import {formatFactValue, type Rule} from '#core/rules'
 import type {Day, Lang} from '#thai'
-import {describeVersion, parameterLabel, ruleSentence} from '../text.ts'
-import {numbersOf} from './change.fields.ts'
-import {type Edit, type Summary, summaryOf} from './change.ts'
+import {describeRuleVersion, parameterLabel, ruleSentence} from '../text.ts'
+import {latestNumericParameters} from './change.fields.ts'
+import {type RuleEdit, type RuleChangeSummary, parseChangeSummary} from './change.ts'
 import type {RuleChangeTable} from './tables.ts'
 
 /** A rule change with the rule before and after it. `latest` is the change that a revocation would cancel. */
-type Changed = {
-  edit: Edit
+type ChangeDetails = {
+  edit: RuleEdit
   fromDay: Day
   before: Rule | undefined
   after: Rule | undefined
   latest: RuleChangeTable | undefined
 }
 
-function linesOf({edit, fromDay, before, after, latest}: Changed, lang: Lang): string[] {
+function buildSummaryLines({edit, fromDay, before, after, latest}: ChangeDetails, lang: Lang): string[] {
   const t = translator(lang)
   const line = (name: string, values: Record<string, string> = {}) => t(`ruleChange.line.${name}`, {fromDay, ...values})
   const cited = (rule: Rule | undefined) => [rule?.citation.instrument, rule?.citation.clause].filter(Boolean).join(' ')
   const replaced = (label: string, old = '', now = '') => (old === now ? [] : line('replaced', {label, old, now}))
   if (edit.kind === 'end') return [line('end')]
-  if (edit.kind === 'revoke') return [line('revoke'), ...(latest ? summaryOf(latest, lang).lines : [])]
+  if (edit.kind === 'revoke') return [line('revoke'), ...(latest ? parseChangeSummary(latest, lang).lines : [])]
   if (edit.kind === 'confirm')
     return [
       line('confirm', {readBy: edit.readBy, readOn: edit.readOn, reviewBy: edit.reviewBy, cited: cited(after)}),
-      Object.entries(after ? numbersOf(after) : {}).map(([name, value]) => {
+      Object.entries(after ? latestNumericParameters(after) : {}).map(([name, value]) => {
         const found = edit.numbers?.[name]
         const key = !found ? 'numberAsBefore' : found.includes(value) ? 'numberFound' : 'numberOwn'
-        return line(key, {label: parameterLabel(name, t), value: inText(value, lang)})
+        return line(key, {label: parameterLabel(name, t), value: formatFactValue(value, lang)})
       }),
       cited(before) === cited(after) ? [] : line('cited', {old: cited(before)}),
     ].flat()
   if (edit.kind === 'numbers') {
-    const old = before ? numbersOf(before) : {}
+    const old = before ? latestNumericParameters(before) : {}
     return [
       line('from'),
       ...Object.entries(edit.numbers).map(([name, now]) =>
-        replaced(parameterLabel(name, t), inText(old[name] ?? null, lang), inText(now, lang)),
+        replaced(parameterLabel(name, t), formatFactValue(old[name] ?? null, lang), formatFactValue(now, lang)),
       ),
       ...(['title', 'remedy'] as const).map((name) =>
         replaced(t(`ruleChange.field.${name}`), before?.[name][lang], edit[name][lang]),
@@ -56,7 +56,7 @@ function linesOf({edit, fromDay, before, after, latest}: Changed, lang: Lang): s
       t(`compliance.rule.${version.to ? 'versionFromTo' : 'versionFrom'}`, {from: version.from, to: version.to ?? ''}),
       // An imported rule's own summary was written elsewhere, so the approver sees a description generated from its
       // actual conditions.
-      (edit.kind === 'add' ? ruleSentence : describeVersion)(version, {
+      (edit.kind === 'add' ? ruleSentence : describeRuleVersion)(version, {
         rule: after,
         parameters: version.parameters,
         lang,
@@ -65,11 +65,11 @@ function linesOf({edit, fromDay, before, after, latest}: Changed, lang: Lang): s
   ]
 }
 
-export function summarise(changed: Changed): Summary {
+export function summariseRuleChange(changed: ChangeDetails): RuleChangeSummary {
   const {before, after, latest} = changed
   const inLang = (lang: Lang) => ({
-    title: (before ?? after)?.title[lang] ?? (latest ? summaryOf(latest, lang).title : ''),
-    lines: linesOf(changed, lang),
+    title: (before ?? after)?.title[lang] ?? (latest ? parseChangeSummary(latest, lang).title : ''),
+    lines: buildSummaryLines(changed, lang),
   })
   return {th: inLang('th'), en: inLang('en')}
 }

@@ -2,7 +2,7 @@ import type {Role} from '#core'
 import type {Outcome} from '#core/rules'
 import type {Json} from '#lib'
 import type {Day} from '#thai'
-import type {OfResult} from '../tables.ts'
+import type {ResultRefColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -46,7 +46,7 @@ export type RuleChangeTable = {
 }
 
 /** A record whose result a change would alter. */
-export type RuleImpactTable = OfResult & {
+export type RuleImpactTable = ResultRefColumns & {
   changeId: string
   outcomeBefore: Outcome | 'missed'
   outcomeAfter: Outcome | 'missed'

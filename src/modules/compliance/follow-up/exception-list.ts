@@ -5,16 +5,16 @@ import {type Ability, can, canSome, type Deps} from '#core'
 import {plainList} from '#services/lists'
 import {countTask, type Task} from '#services/tasks'
 import {formatDay} from '#thai'
-import {paths} from '../addresses.ts'
-import {catalogueOf} from '../catalogue.ts'
+import {compliancePaths} from '../addresses.ts'
+import {currentRuleCatalogue} from '../catalogue.ts'
 import {visibleResults} from '../visible-results.store.ts'
-import {approvedExceptions, resultsOf} from './follow-up.store.ts'
-import {exceptionsPath, followUpSubject, holdsOn} from './follow-up.ts'
+import {approvedExceptions, selectFollowUpResults} from './follow-up.store.ts'
+import {exceptionsPath, followUpSubject, isExceptionInForce} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 
-export const overseesExceptions = (ability: Ability): boolean => canSome(ability, 'list', followUpSubject)
+export const canListExceptions = (ability: Ability): boolean => canSome(ability, 'list', followUpSubject)
 
-async function registered(deps: Deps, ability: Ability, rows: Awaited<ReturnType<typeof approvedExceptions>>) {
+async function filterListableExceptions(deps: Deps, ability: Ability, rows: Awaited<ReturnType<typeof approvedExceptions>>) {
   const open = []
   for (const row of rows)
     if (can(ability, 'list', followUpSubject, row) && !(await isSecretResult(deps, row))) open.push(row)
@@ -22,9 +22,9 @@ async function registered(deps: Deps, ability: Ability, rows: Awaited<ReturnType
 }
 
 export async function exceptionTasks(deps: Deps, ability: Ability): Promise<Task[]> {
-  if (!overseesExceptions(ability)) return []
-  const holding = (await approvedExceptions(deps.db)).filter((each) => holdsOn(each, deps.clock.today()))
-  const {length: count} = await registered(deps, ability, holding)
+  if (!canListExceptions(ability)) return []
+  const holding = (await approvedExceptions(deps.db)).filter((each) => isExceptionInForce(each, deps.clock.today()))
+  const {length: count} = await filterListableExceptions(deps, ability, holding)
   return countTask('resultFollowUp.list.tile', count, exceptionsPath, {tone: 'info', kind: 'note'})
 }
 
@@ -34,22 +34,22 @@ export const exceptionList = (deps: Deps) =>
     messages: 'resultFollowUp.list',
     lead: 'resultFollowUp.list.lead',
     head: 'compliance.rule.one',
-    above: (t) => [{label: t('compliance.title'), href: paths.overview}],
-    allows: overseesExceptions,
+    above: (t) => [{label: t('compliance.title'), href: compliancePaths.overview}],
+    allows: canListExceptions,
     perPage: 50,
     async items({ability, lang, t}, {offset, limit}) {
-      const rows = (await registered(deps, ability, await approvedExceptions(deps.db))).slice(offset, offset + limit)
+      const rows = (await filterListableExceptions(deps, ability, await approvedExceptions(deps.db))).slice(offset, offset + limit)
       if (rows.length === 0) return []
       const ids = rows.map(({followUpId}) => followUpId)
       const counts = new Map(rows.map(({ruleId}) => [ruleId, 1]))
-      const known = await resultsOf(deps.db, ids)
+      const known = await selectFollowUpResults(deps.db, ids)
         .where(visibleResults(deps.db, deps, ability, undefined, counts))
         .execute()
       return rows.map(({followUpId, ruleId, ruleTitle, approver, approvedOn, untilOn, revokedOn}) => {
         const result = known.find((each) => each.followUpId === followUpId)
-        const name = catalogueOf(deps).rules.get(ruleId)?.title[lang] ?? ruleTitle
+        const name = currentRuleCatalogue(deps).rules.get(ruleId)?.title[lang] ?? ruleTitle
         const under = result?.label ?? t('resultFollowUp.list.closed')
-        return {href: result ? paths.result(result.id) : '', name, under, approver, approvedOn, untilOn, revokedOn}
+        return {href: result ? compliancePaths.result(result.id) : '', name, under, approver, approvedOn, untilOn, revokedOn}
       })
     },
     columns: [

@@ -1,21 +1,21 @@
 // Who may approve an exception, and whom it concerns.
-import {officePower, ownDuty} from '#services/approvals'
-import type {Power, Stake, Typing} from '#services/from-paper'
-import {paths} from '../addresses.ts'
-import {provinceUnit} from '../office-parameter.store.ts'
-import {exceptionById, followUpById, resultsOf} from './follow-up.store.ts'
+import {buildOfficeAuthority, dutyReliefStake} from '#services/approvals'
+import type {SigningPolicy, DocumentInterests, RecordingContext} from '#services/from-paper'
+import {compliancePaths} from '../addresses.ts'
+import {findRootUnitId} from '../office-parameter.store.ts'
+import {exceptionById, followUpById, selectFollowUpResults} from './follow-up.store.ts'
 import {exceptionMatter, resultSubject} from './follow-up.ts'
-import {officialConcerned} from './record.store.ts'
+import {findOfficialOfResult} from './record.store.ts'
 
 /**
  * Lists the people with an interest in an exception: the official whom the record is about, the assignee, and the
  * requester.
  */
-export async function concernedByException(source: Pick<Typing, 'db' | 'modules'>, id: string) {
+export async function listExceptionParties(source: Pick<RecordingContext, 'db' | 'modules'>, id: string) {
   const exception = await exceptionById(source.db, id)
   const followUp = exception && (await followUpById(source.db, exception.followUpId))
   if (!followUp) return []
-  const official = await officialConcerned(source, followUp)
+  const official = await findOfficialOfResult(source, followUp)
   return [
     ...(official ? [{name: `${official.firstName} ${official.surname}`, accountId: official.accountId}] : []),
     ...(followUp.assigneeName ? [{name: followUp.assigneeName, accountId: followUp.assigneeId}] : []),
@@ -23,27 +23,27 @@ export async function concernedByException(source: Pick<Typing, 'db' | 'modules'
   ]
 }
 
-export const exceptionStake = async (typing: Typing, id: string): Promise<Stake> => ({
-  ...(await ownDuty(typing)),
-  concerned: await concernedByException(typing, id),
+export const exceptionStake = async (typing: RecordingContext, id: string): Promise<DocumentInterests> => ({
+  ...(await dutyReliefStake(typing)),
+  concerned: await listExceptionParties(typing, id),
 })
 
 /**
  * Describes who may sign an exception, and the facts to verify against the signed document. `id` is the exception's ID,
  * if it already exists.
  */
-export async function exceptionPower(typing: Typing, unitId: string | null, id?: string | null): Promise<Power> {
+export async function exceptionSigningAuthority(typing: RecordingContext, unitId: string | null, id?: string | null): Promise<SigningPolicy> {
   const {db} = typing
-  const over = unitId ?? (await provinceUnit(db)) ?? null
-  const power = officePower(typing, {offices: ['governor', 'deputy-governor'], unitId: over, matter: exceptionMatter})
+  const over = unitId ?? (await findRootUnitId(db)) ?? null
+  const power = buildOfficeAuthority(typing, {offices: ['governor', 'deputy-governor'], unitId: over, matter: exceptionMatter})
   const exception = id && (await exceptionById(db, id))
   if (!exception) return power
   const {followUpId, ruleTitle, recordLabel, justification, evidence, untilOn: day} = exception
-  const [result] = await resultsOf(db, [followUpId]).execute()
+  const [result] = await selectFollowUpResults(db, [followUpId]).execute()
   return {
     ...power,
     ...(await exceptionStake(typing, exception.id)),
-    ...(result && {about: {subject: resultSubject, subjectId: result.id, href: paths.result(result.id)}}),
+    ...(result && {about: {subject: resultSubject, subjectId: result.id, href: compliancePaths.result(result.id)}}),
     facts: [
       {label: 'resultFollowUp.exception', value: [ruleTitle, recordLabel]},
       {label: 'resultFollowUp.field.justification', value: justification},

@@ -1,56 +1,56 @@
-import {type Deps, modulesOf, type Tx} from '#core'
+import {type Deps, listAbilityModules, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {type Ended, propose, type Routing, stepsOf, withdrawRequest} from '#services/approvals'
-import {isSamePerson, markFromPaper, type Paper, type PaperAct, type PaperFacts} from '#services/from-paper'
+import {type ApprovalResult, submitForApproval, type ApprovalRouting, listDecisionSteps, withdrawRequest} from '#services/approvals'
+import {isSamePerson, markFromPaper, type ScannedPaper, type PaperAct, type PaperFacts} from '#services/from-paper'
 import type {Upload} from '#web'
-import {provinceUnit} from '../office-parameter.store.ts'
-import {recordUnitOf} from '../result.ts'
+import {findRootUnitId} from '../office-parameter.store.ts'
+import {resultRecordUnitId} from '../result.ts'
 import type {ResultRow} from '../result-list.store.ts'
-import {concernedByException, exceptionPower} from './exception-signer.ts'
-import {attachEvidence, knownResult, lockFollowUp} from './follow-up.actions.ts'
-import {exceptionById, exceptionsOf, followUpById} from './follow-up.store.ts'
+import {listExceptionParties, exceptionSigningAuthority} from './exception-signer.ts'
+import {attachFollowUpEvidence, findVisibleResult, lockFollowUp} from './follow-up.actions.ts'
+import {exceptionById, listFollowUpExceptions, followUpById} from './follow-up.store.ts'
 import {
   exceptionMatter,
   exceptionSubject,
-  exceptions,
+  resultExceptions,
   followUpSubject,
-  holdsOn,
-  isUnderWay,
-  mayDirect,
-  takesException,
+  isExceptionInForce,
+  isExceptionPending,
+  canManageFollowUp,
+  canHaveException,
 } from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
-import type {Exception} from './tables.ts'
+import type {ResultExceptionTable} from './tables.ts'
 
-type Grounds = Pick<Exception, 'justification' | 'evidence' | 'untilOn'>
+type Grounds = Pick<ResultExceptionTable, 'justification' | 'evidence' | 'untilOn'>
 
 /**
  * Checks that an exception can be requested for a result. A new one may be requested while another is in force, but not
  * while one awaits approval.
  * @throws Refusal conflict
  */
-export function assertExceptable(result: ResultRow, earlier: readonly Exception[]): void {
-  if (!takesException(result)) throw conflict('resultFollowUp.problem.noBreach')
+export function assertCanRequestException(result: ResultRow, earlier: readonly ResultExceptionTable[]): void {
+  if (!canHaveException(result)) throw conflict('resultFollowUp.problem.noBreach')
   if (earlier.some(({state}) => state === 'proposed')) throw conflict('decision.problem.onItsWay')
 }
 
-async function withdraw(tx: Tx, exception: Exception, more: {reason?: string} = {}): Promise<void> {
+async function withdrawException(tx: Tx, exception: ResultExceptionTable, more: {reason?: string} = {}): Promise<void> {
   await withdrawRequest(tx, exceptionSubject, exception.id)
-  await exceptions.change(tx, exception, {state: 'withdrawn'}, 'withdrawn', more)
+  await resultExceptions.change(tx, exception, {state: 'withdrawn'}, 'withdrawn', more)
 }
 
 async function addException(tx: Tx, deps: Deps, resultId: string, {justification, evidence, untilOn}: Grounds) {
   const {result, rule, followUp} = await lockFollowUp(tx, deps, resultId, 'answer', null)
-  const earlier = await exceptionsOf(tx.db, [followUp.id])
-  assertExceptable(result, earlier)
-  for (const returned of earlier.filter(isUnderWay)) await withdraw(tx, returned)
-  const unitId = recordUnitOf(result) ?? (await provinceUnit(tx.db)) ?? ''
+  const earlier = await listFollowUpExceptions(tx.db, [followUp.id])
+  assertCanRequestException(result, earlier)
+  for (const returned of earlier.filter(isExceptionPending)) await withdrawException(tx, returned)
+  const unitId = resultRecordUnitId(result) ?? (await findRootUnitId(tx.db)) ?? ''
   const about = {followUpId: followUp.id, unitId, ruleTitle: rule.title.th, recordLabel: result.label}
-  const id = await exceptions.add(tx, {...about, justification, evidence, untilOn, state: 'proposed'}, 'proposed')
+  const id = await resultExceptions.add(tx, {...about, justification, evidence, untilOn, state: 'proposed'}, 'proposed')
   return {id, unitId, followUp}
 }
 
-type Request = Grounds & Omit<Routing, 'note'> & {files: readonly Upload[]}
+type Request = Grounds & Omit<ApprovalRouting, 'note'> & {files: readonly Upload[]}
 
 /**
  * Creates an exception for a result and submits it for approval.
@@ -59,8 +59,8 @@ type Request = Grounds & Omit<Routing, 'note'> & {files: readonly Upload[]}
 export async function requestException(tx: Tx, deps: Deps, resultId: string, input: Request): Promise<string> {
   const {id, followUp} = await addException(tx, deps, resultId, input)
   if (await isSecretResult({...deps, db: tx.db}, followUp)) throw conflict('resultFollowUp.problem.secret')
-  await attachEvidence(tx, deps, followUp, input.files)
-  return propose(tx, deps, {
+  await attachFollowUpEvidence(tx, deps, followUp, input.files)
+  return submitForApproval(tx, deps, {
     matter: exceptionMatter,
     subjectId: id,
     route: input.route,
@@ -73,65 +73,65 @@ export async function requestException(tx: Tx, deps: Deps, resultId: string, inp
  * Records an exception that was approved on paper. It creates no approval request, so it also works for secret results
  * and for an approver outside the province.
  */
-export async function recordException(tx: Tx, deps: Deps, resultId: string, input: Grounds & Paper): Promise<void> {
+export async function recordPaperException(tx: Tx, deps: Deps, resultId: string, input: Grounds & ScannedPaper): Promise<void> {
   const {id, unitId, followUp} = await addException(tx, deps, resultId, input)
   await approveFromPaper(tx, id, input)
   await markFromPaper(tx, deps, exceptionMatter, {subjectId: followUp.id, partId: id, unitId}, input)
 }
 
 async function approveFromPaper(tx: Tx, id: string, {doneOn, signer}: PaperFacts): Promise<void> {
-  const exception = await exceptions.locked(tx, id, null)
+  const exception = await resultExceptions.locked(tx, id, null)
   if (doneOn > exception.untilOn) throw invalidField('doneOn', 'resultFollowUp.problem.afterEnd')
-  await exceptions.change(tx, exception, {state: 'approved', approvedOn: doneOn, approver: signer}, 'approved')
+  await resultExceptions.change(tx, exception, {state: 'approved', approvedOn: doneOn, approver: signer}, 'approved')
 }
 
 /**
  * Applies the outcome of an exception's approval request.
  * @throws Refusal forbidden: the signer has an interest in the exception; conflict: its end date has passed
  */
-export async function exceptionEnded(tx: Tx, id: string, {decisionId, state, on}: Ended, deps: Deps): Promise<void> {
-  const exception = await exceptions.locked(tx, id, null)
+export async function applyExceptionDecision(tx: Tx, id: string, {decisionId, state, on}: ApprovalResult, deps: Deps): Promise<void> {
+  const exception = await resultExceptions.locked(tx, id, null)
   if (state !== 'approved') {
     const next = state === 'returned' || state === 'rejected' ? state : 'withdrawn'
-    return exceptions.change(tx, exception, {state: next}, next)
+    return resultExceptions.change(tx, exception, {state: next}, next)
   }
-  const step = (await stepsOf(tx.db, decisionId)).findLast(({outcome}) => outcome === 'approve')
+  const step = (await listDecisionSteps(tx.db, decisionId)).findLast(({outcome}) => outcome === 'approve')
   const approver = step?.signedByName ?? ''
-  const concerned = await concernedByException({...deps, db: tx.db}, id)
+  const concerned = await listExceptionParties({...deps, db: tx.db}, id)
   if (concerned.some((each) => isSamePerson(each, {name: approver, accountId: step?.signedBy ?? null})))
     throw forbidden('resultFollowUp.problem.concerned')
   if (on > exception.untilOn) throw conflict('resultFollowUp.problem.afterEnd')
-  await exceptions.change(tx, exception, {state, approvedOn: on, approver}, state)
+  await resultExceptions.change(tx, exception, {state, approvedOn: on, approver}, state)
 }
 
 export async function reopenException(tx: Tx, id: string): Promise<void> {
-  const exception = await exceptions.locked(tx, id, null)
-  const [latest] = await exceptionsOf(tx.db, [exception.followUpId])
+  const exception = await resultExceptions.locked(tx, id, null)
+  const [latest] = await listFollowUpExceptions(tx.db, [exception.followUpId])
   if (latest?.id !== id || exception.revokedOn) throw conflict('resultFollowUp.problem.superseded')
-  await exceptions.change(tx, exception, {state: 'proposed', approvedOn: null, approver: null}, 'proposed')
+  await resultExceptions.change(tx, exception, {state: 'proposed', approvedOn: null, approver: null}, 'proposed')
 }
 
 /** Withdraws the pending request for an exception. If there is none, revokes the exceptions in force, from today. */
 export async function endException(tx: Tx, deps: Deps, resultId: string, reason: string): Promise<void> {
   const {followUp} = await lockFollowUp(tx, deps, resultId, 'answer', null)
-  const all = await exceptionsOf(tx.db, [followUp.id])
-  const request = all.find(isUnderWay)
-  if (request) return withdraw(tx, request, {reason})
-  const holding = all.filter((each) => holdsOn(each, tx.today))
-  if (holding.length === 0) throw conflict('resultFollowUp.problem.noException')
-  for (const each of holding) await exceptions.change(tx, each, {revokedOn: tx.today}, 'revoked', {reason})
+  const all = await listFollowUpExceptions(tx.db, [followUp.id])
+  const request = all.find(isExceptionPending)
+  if (request) return withdrawException(tx, request, {reason})
+  const inForce = all.filter((each) => isExceptionInForce(each, tx.today))
+  if (inForce.length === 0) throw conflict('resultFollowUp.problem.noException')
+  for (const each of inForce) await resultExceptions.change(tx, each, {revokedOn: tx.today}, 'revoked', {reason})
 }
 
 export const exceptionOnPaper: PaperAct = {
   label: 'resultFollowUp.approvedOnPaper',
   subject: followUpSubject,
-  power: (typing, {unitId, partId}) => exceptionPower(typing, unitId, partId),
+  power: (typing, {unitId, partId}) => exceptionSigningAuthority(typing, unitId, partId),
   titleOf: async ({db}, {partId}) => (await exceptionById(db, partId ?? ''))?.ruleTitle,
-  readsAbout: async (deps, {ability}, id) => Boolean(await knownResult(deps, deps.db, ability, id)),
+  readsAbout: async (deps, {ability}, id) => Boolean(await findVisibleResult(deps, deps.db, ability, id)),
   async mayKeep(db, ability, {subjectId}) {
     const followUp = await followUpById(db, subjectId)
-    return followUp !== undefined && mayDirect(modulesOf(ability), ability, followUp)
+    return followUp !== undefined && canManageFollowUp(listAbilityModules(ability), ability, followUp)
   },
   correct: (tx, {partId}, facts) => approveFromPaper(tx, partId ?? '', facts),
-  withdraw: async (tx, {partId}, reason) => withdraw(tx, await exceptions.locked(tx, partId ?? '', null), {reason}),
+  withdraw: async (tx, {partId}, reason) => withdrawException(tx, await resultExceptions.locked(tx, partId ?? '', null), {reason}),
 }

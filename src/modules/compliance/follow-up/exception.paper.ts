@@ -1,8 +1,8 @@
-import {type ApprovalKind, labelled, type RouteTemplate, text} from '#services/approvals'
+import {type ApprovalKind, labelledBlocks, type RouteTemplate, textBlock} from '#services/approvals'
 import {formatDay} from '#thai'
-import {paths} from '../addresses.ts'
+import {compliancePaths} from '../addresses.ts'
 import {unitNames} from '../result-list.store.ts'
-import {exceptionEnded, reopenException} from './exception.actions.ts'
+import {applyExceptionDecision, reopenException} from './exception.actions.ts'
 import {exceptionStake} from './exception-signer.ts'
 import {exceptionById} from './follow-up.store.ts'
 import {exceptionSubject} from './follow-up.ts'
@@ -11,7 +11,7 @@ import {exceptionSubject} from './follow-up.ts'
  * Builds an approval route with a single approver. There are no opinion steps, because the people in them might not be
  * allowed to read the record.
  */
-const straightTo = (office: 'governor' | 'deputy-governor'): RouteTemplate => ({
+const directRouteTo = (office: 'governor' | 'deputy-governor'): RouteTemplate => ({
   id: office,
   label: `role.${office}`,
   steps: [{office, kind: 'decision'}],
@@ -20,8 +20,8 @@ const straightTo = (office: 'governor' | 'deputy-governor'): RouteTemplate => ({
 export const exceptionApproval: ApprovalKind = {
   label: 'resultFollowUp.exception',
   subject: exceptionSubject,
-  routes: [straightTo('governor'), straightTo('deputy-governor')],
-  href: paths.result,
+  routes: [directRouteTo('governor'), directRouteTo('deputy-governor')],
+  href: compliancePaths.result,
   async draw(db, id) {
     const exception = await exceptionById(db, id)
     if (!exception) return null
@@ -35,16 +35,16 @@ export const exceptionApproval: ApprovalKind = {
       document: {
         opening: `ด้วยกรณี “${recordLabel}” มีเหตุที่ไม่อาจดำเนินการให้เป็นไปตามเกณฑ์ “${ruleTitle}” ได้ จึงขออนุมัติข้อยกเว้น โดยมีรายละเอียด ดังนี้`,
         blocks: [
-          ...labelled('เหตุผลและความจำเป็น', justification),
-          ...labelled('หลักฐาน', evidence),
-          ...labelled('ระยะเวลา', `ตั้งแต่วันที่อนุมัติถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`),
-          text('ข้อยกเว้นนี้ไม่ทำให้พ้นจากหน้าที่ตามกฎหมาย และรายการนี้ยังปรากฏในผลการตรวจว่าไม่เป็นไปตามเกณฑ์โดยมีข้อยกเว้น'),
+          ...labelledBlocks('เหตุผลและความจำเป็น', justification),
+          ...labelledBlocks('หลักฐาน', evidence),
+          ...labelledBlocks('ระยะเวลา', `ตั้งแต่วันที่อนุมัติถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`),
+          textBlock('ข้อยกเว้นนี้ไม่ทำให้พ้นจากหน้าที่ตามกฎหมาย และรายการนี้ยังปรากฏในผลการตรวจว่าไม่เป็นไปตามเกณฑ์โดยมีข้อยกเว้น'),
         ],
         closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
       },
     }
   },
   stake: exceptionStake,
-  ended: exceptionEnded,
+  ended: applyExceptionDecision,
   reopen: reopenException,
 }

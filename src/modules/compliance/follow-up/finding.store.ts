@@ -4,41 +4,41 @@ import type {Rule} from '#core/rules'
 import {newId} from '#lib'
 import type {Lang} from '#thai'
 import {withQuery} from '#web'
-import {readingOf, resultItem} from '../reading.ts'
+import {buildResultViewContext, buildResultItem} from '../reading.ts'
 import {listResults, resultById} from '../result-list.store.ts'
-import {type Query, readFilter, resultQueryOf} from '../result-list.ts'
+import {type ResultQueryParams, parseResultFilter, toResultListQuery} from '../result-list.ts'
 import {visibleResults} from '../visible-results.store.ts'
-import {exceptedAmong, marksOf} from './follow-up.store.ts'
-import {keyOf} from './follow-up.ts'
+import {exceptedBreachCondition, loadFollowUpMarks} from './follow-up.store.ts'
+import {pickResultKey} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 import type {ResultKey} from './tables.ts'
 
 export const findingFromResultsPath = '/audit/findings/from-results'
-export const maxInFinding = 500
+export const maxBreachesPerFinding = 500
 
-export const findingHref = (ability: Ability, query: [string, string][]): string | null =>
+export const findingFromResultsHref = (ability: Ability, query: [string, string][]): string | null =>
   canSome(ability, 'draft', 'Finding') ? withQuery(findingFromResultsPath, query) : null
 
 /**
  * Loads the breaches for a new finding, selected by the list's filter or by `id`. Secret results are excluded, because
  * a finding has other readers.
  */
-export async function breachesForFinding(deps: Deps, ability: Ability, query: Query, lang: Lang) {
+export async function breachesForFinding(deps: Deps, ability: Ability, query: ResultQueryParams, lang: Lang) {
   const {db} = deps
   const today = deps.clock.today()
-  const reading = readingOf(deps, ability, lang)
+  const reading = buildResultViewContext(deps, ability, lang)
   const known = visibleResults(db, deps, ability)
-  const filter = readFilter({...query, outcome: 'breached'}, reading.catalogue)
-  const among = filter.excepted ? exceptedAmong(known, today) : known
+  const filter = parseResultFilter({...query, outcome: 'breached'}, reading.catalogue)
+  const among = filter.excepted ? exceptedBreachCondition(known, today) : known
   const found = query.id
     ? [await resultById(db, known, String(query.id))]
-    : await listResults(db, among, resultQueryOf(filter, reading.catalogue), {from: null, limit: maxInFinding})
+    : await listResults(db, among, toResultListQuery(filter, reading.catalogue), {from: null, limit: maxBreachesPerFinding})
   const rows = []
   for (const row of found) if (row?.outcome === 'breached' && !(await isSecretResult(deps, row))) rows.push(row)
-  const marks = await marksOf(db, rows, today)
+  const marks = await loadFollowUpMarks(db, rows, today)
   return rows.map((row) => {
     const {citation, remedy} = reading.catalogue.rules.get(row.ruleId) as Rule
-    return {...resultItem(reading, row), ...marks(row), ...keyOf(row), citation, remedy: remedy[lang]}
+    return {...buildResultItem(reading, row), ...marks(row), ...pickResultKey(row), citation, remedy: remedy[lang]}
   })
 }
 
@@ -46,12 +46,12 @@ export async function breachesForFinding(deps: Deps, ability: Ability, query: Qu
  * Links results to a finding. Only the finding's own event records this, because readers of a result's history may not
  * be allowed to know of a draft finding.
  */
-export async function linkFinding({db}: Tx, findingId: string, results: readonly ResultKey[]): Promise<void> {
-  const rows = results.map((result) => ({id: newId(), ...keyOf(result), findingId}))
+export async function linkResultsToFinding({db}: Tx, findingId: string, results: readonly ResultKey[]): Promise<void> {
+  const rows = results.map((result) => ({id: newId(), ...pickResultKey(result), findingId}))
   await insertMany(db, 'resultFinding', rows)
 }
 
-export async function findingsOf(deps: Deps, ability: Ability, {subject, subjectId, ruleId, occurrence}: ResultKey) {
+export async function listFindingsOfResult(deps: Deps, ability: Ability, {subject, subjectId, ruleId, occurrence}: ResultKey) {
   if (!canSome(ability, 'inspect', 'Finding')) return []
   const rows = await deps.db
     .selectFrom('resultFinding')

@@ -1,43 +1,43 @@
 import {type Caller, type Deps, translator} from '#core'
-import {decisionPath, decisionsOf, knownDecision} from '#services/approvals'
-import {filesSeenBy} from '#services/files'
+import {decisionPath, listRecordDecisions, findVisibleDecision} from '#services/approvals'
+import {listFileViewsForUser} from '#services/files'
 import {comparisonPanels} from '#services/from-paper'
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import {type Day, formatDay, type Lang} from '#thai'
-import {panelsOf} from '#web'
-import {paths} from '../addresses.ts'
+import {loadRecordPanels} from '#web'
+import {compliancePaths} from '../addresses.ts'
 import type {ResultRow} from '../result-list.store.ts'
-import {findingHref, findingsOf} from './finding.store.ts'
-import {followUpOf, withProgress} from './follow-up.store.ts'
+import {findingFromResultsHref, listFindingsOfResult} from './finding.store.ts'
+import {findResultFollowUp, withFollowUpProgress} from './follow-up.store.ts'
 import {
   exceptionSubject,
   followUpSubject,
-  holdsOn,
+  isExceptionInForce,
   isAssignee,
-  isUnderWay,
-  mayDirect,
+  isExceptionPending,
+  canManageFollowUp,
   resultSubject,
-  takesException,
+  canHaveException,
 } from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
-import type {Exception} from './tables.ts'
+import type {ResultExceptionTable} from './tables.ts'
 
 /** What a result's page says of its follow-up, and what this reader may do about it. */
 export async function followUpModel(deps: Deps, caller: Caller, result: ResultRow, lang: Lang) {
   const {db} = deps
   const t = translator(lang)
   const today = deps.clock.today()
-  const stored = await followUpOf(db, result)
-  const [followUp] = await withProgress(db, stored ? [stored] : [])
+  const stored = await findResultFollowUp(db, result)
+  const [followUp] = await withFollowUpProgress(db, stored ? [stored] : [])
   const exceptions = followUp?.exceptions ?? []
-  const holding = exceptions.find((each) => holdsOn(each, today))
+  const holding = exceptions.find((each) => isExceptionInForce(each, today))
   const isSecret = await isSecretResult(deps, result)
-  const directs = mayDirect(deps.modules, caller.ability, result)
+  const directs = canManageFollowUp(deps.modules, caller.ability, result)
   const answers = directs || isAssignee(caller, followUp)
-  const excepts = answers && takesException(result) && !exceptions.some(({state}) => state === 'proposed')
-  const isAsked = exceptions.some(isUnderWay)
+  const excepts = answers && canHaveException(result) && !exceptions.some(({state}) => state === 'proposed')
+  const isAsked = exceptions.some(isExceptionPending)
   const link = (isShown: unknown, key: string, end: string, icon: string) =>
-    isShown ? [{label: t(`resultFollowUp.${key}`), href: `${paths.result(result.id)}/${end}`, icon}] : []
+    isShown ? [{label: t(`resultFollowUp.${key}`), href: `${compliancePaths.result(result.id)}/${end}`, icon}] : []
   return {
     exceptedUntil: result.outcome === 'breached' ? (holding?.untilOn ?? null) : null,
     followUp: {
@@ -50,16 +50,16 @@ export async function followUpModel(deps: Deps, caller: Caller, result: ResultRo
         ...link(excepts, 'form.fromPaper.title', 'exception/from-paper', 'file'),
         ...link(answers && (isAsked || holding), isAsked ? 'withdraw' : 'form.end.title', 'exception/end', 'close'),
       ],
-      makeFinding: result.outcome === 'breached' && !isSecret ? findingHref(caller.ability, [['id', result.id]]) : null,
-      facts: followUp ? factsOf(followUp, followUpFacts, lang) : [],
+      makeFinding: result.outcome === 'breached' && !isSecret ? findingFromResultsHref(caller.ability, [['id', result.id]]) : null,
+      facts: followUp ? buildDetailRows(followUp, followUpFacts, lang) : [],
       exceptions: await Promise.all(exceptions.map((each) => exceptionModel(deps, caller, each, lang))),
-      findings: await findingsOf(deps, caller.ability, result),
-      files: followUp ? await filesSeenBy(deps, caller.ability, {subject: followUpSubject, id: followUp.id}, t) : [],
+      findings: await listFindingsOfResult(deps, caller.ability, result),
+      files: followUp ? await listFileViewsForUser(deps, caller.ability, {subject: followUpSubject, id: followUp.id}, t) : [],
       panels: [
         ...(await comparisonPanels(deps, caller, {subject: resultSubject, id: result.id}, lang)),
-        ...(followUp ? await panelsOf(deps, caller, {subject: followUpSubject, id: followUp.id}, lang) : []),
+        ...(followUp ? await loadRecordPanels(deps, caller, {subject: followUpSubject, id: followUp.id}, lang) : []),
       ],
-      history: followUp ? (await timelineFor(deps, caller, followUpSubject, followUp.id, lang)).events : [],
+      history: followUp ? (await loadTimeline(deps, caller, followUpSubject, followUp.id, lang)).events : [],
     },
   }
 }
@@ -76,24 +76,24 @@ const followUpFacts = [
 ] as const
 const exceptionFacts = ['justification', 'evidence', 'approver', 'approvedOn', 'untilOn', 'revokedOn'] as const
 
-const factsOf = <Name extends string>(row: Record<NoInfer<Name>, string | null>, names: readonly Name[], lang: Lang) =>
+const buildDetailRows = <Name extends string>(row: Record<NoInfer<Name>, string | null>, names: readonly Name[], lang: Lang) =>
   names.flatMap((name) => {
     const value = row[name]
     const label = translator(lang)(`resultFollowUp.field.${name}`)
     return value === null ? [] : [{name, label, value: name.endsWith('On') ? formatDay(value, lang, 'short') : value}]
   })
 
-const stateOn = (exception: Exception, day: Day) =>
-  exception.state === 'approved' && !holdsOn(exception, day) ? 'ended' : exception.state
+const exceptionStateOnDate = (exception: ResultExceptionTable, day: Day) =>
+  exception.state === 'approved' && !isExceptionInForce(exception, day) ? 'ended' : exception.state
 
-async function exceptionModel({db, clock}: Deps, {ability}: Caller, exception: Exception, lang: Lang) {
-  const state = stateOn(exception, clock.today())
-  const [request] = await decisionsOf(db, exceptionSubject, exception.id)
-  const tone = state === 'approved' ? 'info' : isUnderWay(exception) ? 'attention' : 'neutral'
+async function exceptionModel({db, clock}: Deps, {ability}: Caller, exception: ResultExceptionTable, lang: Lang) {
+  const state = exceptionStateOnDate(exception, clock.today())
+  const [request] = await listRecordDecisions(db, exceptionSubject, exception.id)
+  const tone = state === 'approved' ? 'info' : isExceptionPending(exception) ? 'attention' : 'neutral'
   return {
     state,
     badge: {tone, label: translator(lang)(`resultFollowUp.state.${state}`)},
-    facts: factsOf(exception, exceptionFacts, lang),
-    request: request && (await knownDecision(db, ability, request.id)) ? decisionPath(request.id) : null,
+    facts: buildDetailRows(exception, exceptionFacts, lang),
+    request: request && (await findVisibleDecision(db, ability, request.id)) ? decisionPath(request.id) : null,
   }
 }

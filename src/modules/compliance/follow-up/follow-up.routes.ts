@@ -1,37 +1,37 @@
 import type {Deps} from '#core'
 import {conflict, type Problem} from '#lib'
-import {decisionPath, proposalFor} from '#services/approvals'
-import {filesFor} from '#services/files'
-import {offerSigners, paperFields, requiredScans, scanChoice, wrongScans} from '#services/from-paper'
+import {decisionPath, buildProposalForm} from '#services/approvals'
+import {listFileViews} from '#services/files'
+import {offerSigners, paperFields, requiredScansField, buildScanOptions, wrongScansField} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import type {Day} from '#thai'
 import {type Ctx, correctionReason, type DefinePages, field, formGroup} from '#web'
 import {problemAt} from '#web/fields'
-import {paths} from '../addresses.ts'
-import {assertExceptable, endException, recordException, requestException} from './exception.actions.ts'
+import {compliancePaths} from '../addresses.ts'
+import {assertCanRequestException, endException, recordPaperException, requestException} from './exception.actions.ts'
 import {exceptionApproval} from './exception.paper.ts'
 import {exceptionList} from './exception-list.ts'
-import {assign, explain, type Part, requireResult} from './follow-up.actions.ts'
-import {accountsWithRole, exceptionsOf} from './follow-up.store.ts'
-import {exceptionMatter, followUpSubject, isUnderWay} from './follow-up.ts'
+import {assignResult, recordResultExplanation, type FollowUpAccess, requireResultAccess} from './follow-up.actions.ts'
+import {accountsWithRole, listFollowUpExceptions} from './follow-up.store.ts'
+import {exceptionMatter, followUpSubject, isExceptionPending} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 
-const one = paths.result(':id')
+const resultRoute = compliancePaths.result(':id')
 const optional = {optional: true} as const
 
-const grounds = {
+const exceptionFields = {
   justification: field.textarea(4000),
   evidence: field.textarea(2000, {help: true, rows: 2}),
   untilOn: field.plannedDay({help: true}),
 }
 
-async function load(ctx: Ctx, deps: Deps, part: Part) {
-  const found = await requireResult(deps, deps.db, ctx.state.caller, String(ctx.params.id), part)
-  const exceptions = found.followUp ? await exceptionsOf(deps.db, [found.followUp.id]) : []
+async function load(ctx: Ctx, deps: Deps, part: FollowUpAccess) {
+  const found = await requireResultAccess(deps, deps.db, ctx.state.caller, String(ctx.params.id), part)
+  const exceptions = found.followUp ? await listFollowUpExceptions(deps.db, [found.followUp.id]) : []
   return {...found, exceptions, ruleTitle: found.rule.title[ctx.state.lang]}
 }
 
-type Loaded = Awaited<ReturnType<typeof load>>
+type FollowUpFormData = Awaited<ReturnType<typeof load>>
 
 const problemIf = (isWrong: unknown, name: string, key: string): Problem[] =>
   isWrong ? [problemAt(name, `resultFollowUp.problem.${key}`)] : []
@@ -40,18 +40,18 @@ export const followUpRoutes: DefinePages = (router, deps) => {
   listRoutes(router, deps, exceptionList(deps))
   const {db, clock} = deps
   const notAhead = (name: string, day?: Day | null) => problemIf(day && day > clock.today(), name, 'notYet')
-  const lead = ({result, ruleTitle}: Loaded) => ({record: result.label, rule: ruleTitle})
-  const version = ({followUp}: Loaded) => followUp?.version ?? 0
-  const form = formGroup<Loaded>(router, deps, {
+  const lead = ({result, ruleTitle}: FollowUpFormData) => ({record: result.label, rule: ruleTitle})
+  const version = ({followUp}: FollowUpFormData) => followUp?.version ?? 0
+  const form = formGroup<FollowUpFormData>(router, deps, {
     messages: 'resultFollowUp',
     load: (ctx) => load(ctx, deps, 'answer'),
     above: ({result}, t) => [
-      {label: t('compliance.result.list.title'), href: paths.results},
-      {label: result.label, href: paths.result(result.id)},
+      {label: t('compliance.result.list.title'), href: compliancePaths.results},
+      {label: result.label, href: compliancePaths.result(result.id)},
     ],
   })
   form('assignment', {
-    path: `${one}/assignment`,
+    path: `${resultRoute}/assignment`,
     load: (ctx) => load(ctx, deps, 'direct'),
     lead,
     version,
@@ -75,10 +75,10 @@ export const followUpRoutes: DefinePages = (router, deps) => {
       ...notAhead('assignedOn', assignedOn),
       ...problemIf(dueOn && assignedOn && dueOn < assignedOn, 'dueOn', 'beforeAssigned'),
     ],
-    run: (tx, {result}, {remove, ...input}, sent) => assign(tx, deps, result.id, remove ? null : input, sent.version),
+    run: (tx, {result}, {remove, ...input}, sent) => assignResult(tx, deps, result.id, remove ? null : input, sent.version),
   })
   form('explanation', {
-    path: `${one}/explanation`,
+    path: `${resultRoute}/explanation`,
     lead,
     version,
     fields: {
@@ -86,11 +86,11 @@ export const followUpRoutes: DefinePages = (router, deps) => {
       actionTaken: field.textarea(4000, optional),
       correctedOn: field.actDay({...optional, help: true}),
       files: field.files(),
-      wrongScans,
+      wrongScans: wrongScansField,
       reason: field.textarea(2000, {...optional, rows: 2}),
     },
     async widgets({followUp}, t) {
-      const choice = scanChoice(followUp ? await filesFor(deps, followUpSubject, followUp.id, t) : [])
+      const choice = buildScanOptions(followUp ? await listFileViews(deps, followUpSubject, followUp.id, t) : [])
       return {wrongScans: choice, ...(!choice && {reason: null})}
     },
     values: ({followUp}) => followUp,
@@ -100,48 +100,48 @@ export const followUpRoutes: DefinePages = (router, deps) => {
       ...problemIf(correctedOn && actionTaken === null, 'actionTaken', 'whatWasDone'),
       ...notAhead('correctedOn', correctedOn),
     ],
-    run: (tx, {result}, input, sent) => explain(tx, deps, result.id, input, sent.version),
+    run: (tx, {result}, input, sent) => recordResultExplanation(tx, deps, result.id, input, sent.version),
   })
-  const {route, proposedOn} = proposalFor(exceptionApproval.routes, 'resultFollowUp.field').fields
-  const suggest = ({followUp, exceptions: [last]}: Loaded) => ({
+  const {route, proposedOn} = buildProposalForm(exceptionApproval.routes, 'resultFollowUp.field').fields
+  const suggest = ({followUp, exceptions: [last]}: FollowUpFormData) => ({
     justification: last?.justification ?? followUp?.explanation,
     evidence: last?.evidence,
     route: exceptionApproval.routes[0].id,
   })
   form('exception', {
-    path: `${one}/exception`,
+    path: `${resultRoute}/exception`,
     lead,
     suggest,
     async requireOpen({result, exceptions}) {
-      assertExceptable(result, exceptions)
+      assertCanRequestException(result, exceptions)
       if (await isSecretResult(deps, result)) throw conflict('resultFollowUp.problem.secret')
     },
-    fields: {...grounds, files: field.files(), route, proposedOn},
+    fields: {...exceptionFields, files: field.files(), route, proposedOn},
     check: ({untilOn}) => problemIf(untilOn && untilOn < clock.today(), 'untilOn', 'passed'),
     run: (tx, {result}, input) => requestException(tx, deps, result.id, input),
     redirect: decisionPath,
     created: true,
   })
   form('fromPaper', {
-    path: `${one}/exception/from-paper`,
+    path: `${resultRoute}/exception/from-paper`,
     lead,
     suggest,
-    requireOpen: ({result, exceptions}) => assertExceptable(result, exceptions),
-    fields: {...grounds, ...paperFields, scans: requiredScans},
+    requireOpen: ({result, exceptions}) => assertCanRequestException(result, exceptions),
+    fields: {...exceptionFields, ...paperFields, scans: requiredScansField},
     widgets: ({result}, t, ctx) => offerSigners(deps, exceptionMatter)(result, t, ctx),
     check: ({doneOn, untilOn}) => [
       ...notAhead('doneOn', doneOn),
       ...problemIf(doneOn && untilOn && doneOn > untilOn, 'untilOn', 'afterEnd'),
     ],
-    run: (tx, {result}, input) => recordException(tx, deps, result.id, input),
+    run: (tx, {result}, input) => recordPaperException(tx, deps, result.id, input),
   })
   form('end', {
-    path: `${one}/exception/end`,
+    path: `${resultRoute}/exception/end`,
     lead,
     fields: {reason: correctionReason},
     page: ({exceptions}, t) => ({
       grave: true,
-      ...(exceptions.some(isUnderWay) && {title: t('resultFollowUp.withdraw')}),
+      ...(exceptions.some(isExceptionPending) && {title: t('resultFollowUp.withdraw')}),
     }),
     run: (tx, {result}, {reason}) => endException(tx, deps, result.id, reason),
   })

@@ -1,15 +1,15 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
-  always,
+  sqlTrue,
   cached,
   cachedQuery,
   canSome,
-  compiledCondition,
-  hasId,
+  compileSqlCondition,
+  subqueryHasId,
   inBatches,
   type Module,
-  modulesOf,
+  listAbilityModules,
   type Reader,
   readInBatches,
   recordKinds,
@@ -18,41 +18,41 @@ import {
   type Subject,
   visible,
 } from '#core'
-import {cacheFor, idsOf} from '#lib'
-import {holders} from '#services/accounts'
-import {isAuthor} from '#services/approvals'
+import {createObjectCache, pluckIds} from '#lib'
+import {selectRoleHolders} from '#services/accounts'
+import {authoredRequestsCondition} from '#services/approvals'
 import type {Day} from '#thai'
 import {isReadablePeriod} from '../calendar-duty/calendar-duty.store.ts'
-import {reachOfFields, ruleSubjectsOf} from '../rule-subject.ts'
-import {followUpSubject, holdsOn, keyOf, keyText, settledOn} from './follow-up.ts'
-import type {FollowUp, ResultKey} from './tables.ts'
+import {fieldVisibilityKey, listRuleSubjects} from '../rule-subject.ts'
+import {followUpSubject, isExceptionInForce, pickResultKey, formatResultKey, findSettlementDate} from './follow-up.ts'
+import type {ResultFollowUpTable, ResultKey} from './tables.ts'
 
-const all = (db: Reader) => db.selectFrom('resultFollowUp').selectAll('resultFollowUp')
+const selectFollowUps = (db: Reader) => db.selectFrom('resultFollowUp').selectAll('resultFollowUp')
 
-export const followUpOf = (db: Reader, result: ResultKey) =>
-  all(db)
-    .where((where) => where.and(keyOf(result)))
+export const findResultFollowUp = (db: Reader, result: ResultKey) =>
+  selectFollowUps(db)
+    .where((where) => where.and(pickResultKey(result)))
     .executeTakeFirst()
 
-export const followUpById = (db: Reader, id: string) => all(db).where('id', '=', id).executeTakeFirst()
+export const followUpById = (db: Reader, id: string) => selectFollowUps(db).where('id', '=', id).executeTakeFirst()
 
-export const followUpsOfRecords = (db: Reader, ids: readonly string[]): Promise<FollowUp[]> =>
-  readInBatches(new Set(ids), (some) => all(db).where('subjectId', 'in', some))
+export const followUpsOfRecords = (db: Reader, ids: readonly string[]): Promise<ResultFollowUpTable[]> =>
+  readInBatches(new Set(ids), (some) => selectFollowUps(db).where('subjectId', 'in', some))
 
 const assignees = cached(async (db) => {
   const rows = await db.selectFrom('resultFollowUp').select('assigneeId').distinct().execute()
   return new Set(rows.map(({assigneeId}) => assigneeId))
 })
 
-export const assignedTo = async (db: Reader, accountId: string) =>
+export const listAssignedFollowUps = async (db: Reader, accountId: string) =>
   (await assignees(db)).has(accountId)
-    ? all(db).where('assigneeId', '=', accountId).where('correctedOn', 'is', null).execute()
+    ? selectFollowUps(db).where('assigneeId', '=', accountId).where('correctedOn', 'is', null).execute()
     : []
 
 export const exceptionById = (db: Reader, id: string) => rowById(db, 'resultException', id)
 
 /** Lists the exceptions of the given follow-ups, latest first. */
-export const exceptionsOf = (db: Reader, followUpIds: string[]) =>
+export const listFollowUpExceptions = (db: Reader, followUpIds: string[]) =>
   db.selectFrom('resultException').selectAll().where('followUpId', 'in', followUpIds).orderBy('id', 'desc').execute()
 
 const sameResult = sql<SqlBool>`result_follow_up.subject_id = rule_result.subject_id
@@ -60,18 +60,18 @@ const sameResult = sql<SqlBool>`result_follow_up.subject_id = rule_result.subjec
   and result_follow_up.occurrence = rule_result.occurrence`
 
 /** Lists the unresolved assignments whose assignee's account is closed or has no roles, as after leaving the office. */
-export const leftBehind = cachedQuery((db: Reader, {today}: {today: Day}) =>
-  all(db)
+export const listOrphanedAssignments = cachedQuery((db: Reader, {today}: {today: Day}) =>
+  selectFollowUps(db)
     .innerJoin('account', 'account.id', 'resultFollowUp.assigneeId')
     .where('correctedOn', 'is', null)
     .where((eb) =>
-      eb.or([eb('account.closedAt', 'is not', null), eb('account.id', 'not in', holders(db, roles, today))]),
+      eb.or([eb('account.closedAt', 'is not', null), eb('account.id', 'not in', selectRoleHolders(db, roles, today))]),
     )
     .where(sql<SqlBool>`(select outcome from rule_result where ${sameResult}) in ('breached', 'due', 'undecided')`),
 )
 
 /** The current results of follow-ups. */
-export const resultsOf = (db: Reader, followUpIds: string[]) =>
+export const selectFollowUpResults = (db: Reader, followUpIds: string[]) =>
   db
     .selectFrom('resultFollowUp')
     .innerJoin('ruleResult', (join) => join.on(sameResult))
@@ -83,19 +83,19 @@ export const resultsOf = (db: Reader, followUpIds: string[]) =>
  * Finds a result's ID from the ID of its follow-up or exception, which is all that the audit trail and approval
  * requests store.
  */
-export async function resultIdBehind(db: Reader, id: string): Promise<string | undefined> {
+export async function resolveResultId(db: Reader, id: string): Promise<string | undefined> {
   const followUpId = (await exceptionById(db, id))?.followUpId ?? id
-  return (await resultsOf(db, [followUpId]).executeTakeFirst())?.id
+  return (await selectFollowUpResults(db, [followUpId]).executeTakeFirst())?.id
 }
 
-const holds = (day: Day) => sql<SqlBool>`result_exception.state = 'approved' and result_exception.approved_on <= ${day}
+const exceptionInForceCondition = (day: Day) => sql<SqlBool>`result_exception.state = 'approved' and result_exception.approved_on <= ${day}
   and result_exception.until_on >= ${day} and (result_exception.revoked_on is null or result_exception.revoked_on > ${day})`
 
 /** Narrows a condition on results, current or past, to the breaches that are excepted on a day. */
-export const exceptedAmong = (results: Expression<SqlBool>, day: Day) =>
+export const exceptedBreachCondition = (results: Expression<SqlBool>, day: Day) =>
   sql<SqlBool>`rule_result.outcome = 'breached' and exists (select 1 from result_follow_up
     join result_exception on result_exception.follow_up_id = result_follow_up.id
-    where ${sameResult} and ${holds(day)}) and ${results}`
+    where ${sameResult} and ${exceptionInForceCondition(day)}) and ${results}`
 
 export const approvedExceptions = cached((db) =>
   db
@@ -111,16 +111,16 @@ export const approvedExceptions = cached((db) =>
 )
 
 /** Adds to each follow-up its exceptions, and the date on which the check results showed its assignment as done. */
-export async function withProgress(db: Reader, followUps: readonly FollowUp[]) {
-  const found: Awaited<ReturnType<typeof progressOf>> = []
+export async function withFollowUpProgress(db: Reader, followUps: readonly ResultFollowUpTable[]) {
+  const found: Awaited<ReturnType<typeof loadProgressBatch>> = []
   await inBatches([...followUps], async (some) => {
-    found.push(...(await progressOf(db, some)))
+    found.push(...(await loadProgressBatch(db, some)))
   })
   return found
 }
 
-async function progressOf(db: Reader, followUps: FollowUp[]) {
-  const ids = idsOf(followUps)
+async function loadProgressBatch(db: Reader, followUps: ResultFollowUpTable[]) {
+  const ids = pluckIds(followUps)
   const past = await db
     .selectFrom('resultFollowUp')
     .innerJoin('ruleResultPast as ruleResult', (join) => join.on(sameResult))
@@ -129,37 +129,37 @@ async function progressOf(db: Reader, followUps: FollowUp[]) {
     .where(sql<SqlBool>`(assigned_after is null or rule_result.id > assigned_after)`)
     .orderBy('ruleResult.id')
     .execute()
-  const stages = Map.groupBy([...past, ...(await resultsOf(db, ids).execute())], ({followUpId}) => followUpId)
-  const exceptions = Map.groupBy(await exceptionsOf(db, ids), ({followUpId}) => followUpId)
+  const stages = Map.groupBy([...past, ...(await selectFollowUpResults(db, ids).execute())], ({followUpId}) => followUpId)
+  const exceptions = Map.groupBy(await listFollowUpExceptions(db, ids), ({followUpId}) => followUpId)
   return followUps.map((followUp) => ({
     ...followUp,
-    settledOn: followUp.assigneeName === null ? null : settledOn(stages.get(followUp.id) ?? []),
+    settledOn: followUp.assigneeName === null ? null : findSettlementDate(stages.get(followUp.id) ?? []),
     exceptions: exceptions.get(followUp.id) ?? [],
   }))
 }
 
 const progressByResult = cached(async (db, ids: string[]) => {
-  const found = await withProgress(db, await followUpsOfRecords(db, ids))
-  return new Map(found.map((followUp) => [keyText(followUp), followUp]))
+  const found = await withFollowUpProgress(db, await followUpsOfRecords(db, ids))
+  return new Map(found.map((followUp) => [formatResultKey(followUp), followUp]))
 })
 
-const openAssignee = (it: (FollowUp & {settledOn: Day | null}) | undefined) =>
+const openAssignee = (it: (ResultFollowUpTable & {settledOn: Day | null}) | undefined) =>
   it && !it.settledOn && !it.correctedOn ? it.assigneeName : null
 
-export type Marks = Awaited<ReturnType<typeof marksOf>>
+export type FollowUpMarks = Awaited<ReturnType<typeof loadFollowUpMarks>>
 
 /**
  * Returns a function that gives what lists show beside a result: its current assignee, and the end date of any
  * exception.
  */
-export async function marksOf(db: Reader, rows: readonly ResultKey[], today: Day) {
+export async function loadFollowUpMarks(db: Reader, rows: readonly ResultKey[], today: Day) {
   const found = await progressByResult(
     db,
     rows.map(({subjectId}) => subjectId),
   )
   return (row: ResultKey & {outcome: string}) => {
-    const followUp = found.get(keyText(row))
-    const exception = row.outcome === 'breached' ? followUp?.exceptions.find((each) => holdsOn(each, today)) : undefined
+    const followUp = found.get(formatResultKey(row))
+    const exception = row.outcome === 'breached' ? followUp?.exceptions.find((each) => isExceptionInForce(each, today)) : undefined
     return {assignee: openAssignee(followUp), exceptedUntil: exception?.untilOn ?? null}
   }
 }
@@ -169,23 +169,23 @@ export const accountsWithRole = (db: Reader, today: Day) =>
     .selectFrom('account')
     .select(['id', 'name'])
     .where('closedAt', 'is', null)
-    .where('id', 'in', holders(db, roles, today))
+    .where('id', 'in', selectRoleHolders(db, roles, today))
     .orderBy('name')
     .execute()
 
-const cachedRecords = cacheFor<readonly Module[], {record: Subject; names: string[]; facts: string[]}[]>(1)
+const cachedRecords = createObjectCache<readonly Module[], {record: Subject; names: string[]; facts: string[]}[]>(1)
 
 /** Each kind of record that rules judge, with the names and facts of its subjects. */
-const judgedRecords = (modules: readonly Module[]) =>
+const checkedRecordTypes = (modules: readonly Module[]) =>
   cachedRecords(modules, '', () =>
-    [...Map.groupBy(ruleSubjectsOf(modules), ({record}) => record)].map(([record, subjects]) => ({
+    [...Map.groupBy(listRuleSubjects(modules), ({record}) => record)].map(([record, subjects]) => ({
       record,
       names: subjects.map(({subject}) => subject.name),
       facts: [...new Set(subjects.flatMap(({subject}) => Object.keys(subject.facts)))],
     })),
   )
 
-const cachedReadable = cacheFor<Ability, Expression<never> | null>(1)
+const cachedReadable = createObjectCache<Ability, Expression<never> | null>(1)
 
 /**
  * Selects the IDs of the follow-ups that the user may read. The audit trail and attachments call this without the rule
@@ -194,22 +194,22 @@ const cachedReadable = cacheFor<Ability, Expression<never> | null>(1)
 export const readableFollowUps = (db: Reader, ability: Ability) =>
   cachedReadable(ability, '', () => {
     const ids = readableIds(db, ability)
-    return ids && (compiledCondition(db, ids) as Expression<never>)
+    return ids && (compileSqlCondition(db, ids) as Expression<never>)
   })
 
 function readableIds(db: Reader, ability: Ability) {
-  const modules = modulesOf(ability)
-  const conditions = judgedRecords(modules).flatMap(({record, names, facts}) => {
-    const alike = Map.groupBy(facts, reachOfFields(ability, record))
+  const modules = listAbilityModules(ability)
+  const conditions = checkedRecordTypes(modules).flatMap(({record, names, facts}) => {
+    const alike = Map.groupBy(facts, fieldVisibilityKey(ability, record))
     return [...alike.values()].flatMap((group) => {
       const ids = recordKinds({modules}).get(record)?.readable(db, ability, group[0])
       if (!ids) return []
       const ofFacts = alike.size > 1 ? sql`and result_follow_up.fact in (${sql.join(group)})` : sql``
       return sql<SqlBool>`(result_follow_up.subject in (${sql.join(names)}) ${ofFacts}
-        and ${hasId(ids, sql.ref('resultFollowUp.subjectId'))})`
+        and ${subqueryHasId(ids, sql.ref('resultFollowUp.subjectId'))})`
     })
   })
-  for (const {subject, record, duty} of ruleSubjectsOf(modules)) {
+  for (const {subject, record, duty} of listRuleSubjects(modules)) {
     const readable = duty && isReadablePeriod(db, ability, record, duty, sql.ref('resultFollowUp.subjectId'))
     if (readable) conditions.push(sql<SqlBool>`(result_follow_up.subject = ${subject.name} and ${readable})`)
   }
@@ -229,14 +229,14 @@ export function readableExceptions(db: Reader, ability: Ability) {
 export function ownExceptionRequests(db: Reader, ability: Ability) {
   const readable = readableFollowUps(db, ability)
   if (!readable) return null
-  const keepers = ruleSubjectsOf(modulesOf(ability)).map(
+  const keepers = listRuleSubjects(listAbilityModules(ability)).map(
     ({subject, keeper}) => sql`when ${subject.name} then ${keeper ?? ''}`,
   )
-  const answers = canSome(ability, 'edit', followUpSubject) ? always : sql`asked.assignee_id = decision.proposed_by`
+  const answers = canSome(ability, 'edit', followUpSubject) ? sqlTrue : sql`asked.assignee_id = decision.proposed_by`
   return sql<SqlBool>`exists (select 1 from (select result_exception.id, result_exception.unit_id, follow_up_id, assignee_id,
       case subject ${sql.join(keepers, sql` `)} end as keeper
       from result_exception join result_follow_up on result_follow_up.id = follow_up_id) as asked
     where asked.id = decision.subject_id
-    and (${visible(ability, 'inherit', followUpSubject, 'asked')} or (${isAuthor(ability)} and ${answers}))
-    and ${hasId(readable, sql.ref('asked.followUpId'))})`
+    and (${visible(ability, 'inherit', followUpSubject, 'asked')} or (${authoredRequestsCondition(ability)} and ${answers}))
+    and ${subqueryHasId(readable, sql.ref('asked.followUpId'))})`
 }

@@ -3,10 +3,10 @@
 
 import {type Ability, type Caller, can, type Module, withEvents} from '#core'
 import type {Day} from '#thai'
-import {needsAction, recordUnitOf} from '../result.ts'
-import {ruleSubjectsOf} from '../rule-subject.ts'
+import {resultNeedsAction, resultRecordUnitId} from '../result.ts'
+import {listRuleSubjects} from '../rule-subject.ts'
 import type {RuleResultTable} from '../tables.ts'
-import type {Exception, FollowUp, RecordAndRule, ResultKey} from './tables.ts'
+import type {ResultExceptionTable, ResultFollowUpTable, RecordAndRule, ResultKey} from './tables.ts'
 
 export const followUpSubject = 'ResultFollowUp'
 /**
@@ -22,14 +22,14 @@ export const resultSubject = 'RuleResult'
 export const exceptionMatter = 'rule-exception'
 export const exceptionsPath = '/compliance/exceptions'
 
-export const followUps = withEvents('resultFollowUp', {
+export const resultFollowUps = withEvents('resultFollowUp', {
   subject: followUpSubject,
   event: 'compliance.follow-up',
   own: ['version'],
   unlogged: ['subject', 'subjectId', 'ruleId', 'occurrence', 'fact', 'assigneeId', 'assignedAfter'],
 })
 
-export const exceptions = withEvents('resultException', {
+export const resultExceptions = withEvents('resultException', {
   subject: followUpSubject,
   of: 'followUpId',
   event: 'compliance.exception',
@@ -37,52 +37,52 @@ export const exceptions = withEvents('resultException', {
   unlogged: ['ruleTitle', 'recordLabel'],
 })
 
-export const keyOf = ({subject, subjectId, ruleId, occurrence}: ResultKey): ResultKey => ({
+export const pickResultKey = ({subject, subjectId, ruleId, occurrence}: ResultKey): ResultKey => ({
   subject,
   subjectId,
   ruleId,
   occurrence,
 })
-export const keyText = ({subject, subjectId, ruleId, occurrence}: RecordAndRule & {occurrence?: string}): string =>
+export const formatResultKey = ({subject, subjectId, ruleId, occurrence}: RecordAndRule & {occurrence?: string}): string =>
   `${subject} ${subjectId} ${ruleId} ${occurrence ?? ''}`.trimEnd()
 
-export const ruleSubjectOf = (modules: readonly Module[], {subject}: RecordAndRule) =>
-  ruleSubjectsOf(modules).find((each) => each.subject.name === subject)
+export const findResultRuleSubject = (modules: readonly Module[], {subject}: RecordAndRule) =>
+  listRuleSubjects(modules).find((each) => each.subject.name === subject)
 
 /**
  * Whether the user may assign and manage a result's follow-up. Those responsible for the record and the province's
  * leaders may. The caller must check that the user may see the result.
  */
-export function mayDirect(modules: readonly Module[], ability: Ability, result: ResultKey & {unitId: string | null}) {
-  const subject = ruleSubjectOf(modules, result)
+export function canManageFollowUp(modules: readonly Module[], ability: Ability, result: ResultKey & {unitId: string | null}) {
+  const subject = findResultRuleSubject(modules, result)
   if (!subject) return false
-  const record = {id: result.subjectId, unitId: recordUnitOf(result)}
+  const record = {id: result.subjectId, unitId: resultRecordUnitId(result)}
   const mayMend = subject.mayMend?.(ability, record) ?? can(ability, 'correct', subject.record, record)
   return mayMend || can(ability, 'edit', followUpSubject, {keeper: subject.keeper, unitId: record.unitId})
 }
 
-export const isAssignee = ({actor}: Pick<Caller, 'actor'>, followUp: FollowUp | undefined): boolean =>
+export const isAssignee = ({actor}: Pick<Caller, 'actor'>, followUp: ResultFollowUpTable | undefined): boolean =>
   actor.accountId !== null && followUp?.assigneeId === actor.accountId
 
-type Stage = Pick<RuleResultTable, 'outcome' | 'nextOn' | 'asOf' | 'dueOn'> & {urgency: number | null}
+type ResultState = Pick<RuleResultTable, 'outcome' | 'nextOn' | 'asOf' | 'dueOn'> & {urgency: number | null}
 
-const isFine = (stage: Stage) => !needsAction(stage)
+const needsNoAction = (stage: ResultState) => !resultNeedsAction(stage)
 
 /**
  * Returns the date on which an assignment was done, given the result's states from the assignment onwards. A recurring
  * duty is met both before and after, so it counts as done when its next due date moves.
  */
-export function settledOn(stages: readonly Stage[]): Day | null {
+export function findSettlementDate(stages: readonly ResultState[]): Day | null {
   const settled = stages.find((stage, at) => {
     const before = stages[at - 1]
-    return before && isFine(stage) && (!isFine(before) || stage.nextOn === null || stage.nextOn > (before.nextOn ?? ''))
+    return before && needsNoAction(stage) && (!needsNoAction(before) || stage.nextOn === null || stage.nextOn > (before.nextOn ?? ''))
   })
   return settled?.asOf ?? null
 }
 
-export const holdsOn = ({state, approvedOn, untilOn, revokedOn}: Exception, day: Day): boolean =>
+export const isExceptionInForce = ({state, approvedOn, untilOn, revokedOn}: ResultExceptionTable, day: Day): boolean =>
   state === 'approved' && (approvedOn ?? '') <= day && day <= untilOn && (revokedOn === null || day < revokedOn)
 
-export const isUnderWay = ({state}: Exception): boolean => state === 'proposed' || state === 'returned'
+export const isExceptionPending = ({state}: ResultExceptionTable): boolean => state === 'proposed' || state === 'returned'
 
-export const takesException = ({outcome}: Pick<Stage, 'outcome'>) => outcome === 'breached' || outcome === 'due'
+export const canHaveException = ({outcome}: Pick<ResultState, 'outcome'>) => outcome === 'breached' || outcome === 'due'

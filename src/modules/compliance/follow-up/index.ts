@@ -1,30 +1,30 @@
 // The follow-up of compliance results: a result can be assigned, explained, corrected, given an exception, or turned
 // into an audit finding.
 import type {Listener, RecordKind} from '#core'
-import {paths} from '../addresses.ts'
+import {compliancePaths} from '../addresses.ts'
 import {
   followUpById,
   ownExceptionRequests,
   readableExceptions,
   readableFollowUps,
-  resultsOf,
+  selectFollowUpResults,
 } from './follow-up.store.ts'
 import {exceptionSubject, followUpSubject} from './follow-up.ts'
-import {followFormerFiles} from './forget.store.ts'
-import {hidesEvidence, isSecretResult} from './record.store.ts'
+import {moveFollowUpsAfterMerge} from './forget.store.ts'
+import {isEvidenceHidden, isSecretResult} from './record.store.ts'
 
-export {breachesForFinding, findingFromResultsPath, linkFinding, maxInFinding} from './finding.store.ts'
-export {forgetFollowUps} from './forget.store.ts'
-export {followRekeyedResults} from './rekey.ts'
+export {breachesForFinding, findingFromResultsPath, linkResultsToFinding, maxBreachesPerFinding} from './finding.store.ts'
+export {deleteResultFollowUps} from './forget.store.ts'
+export {rekeyFollowUps} from './rekey.ts'
 
 export const followUpRecords: Record<string, RecordKind> = {
   [followUpSubject]: {
     label: 'resultFollowUp.one',
     messages: 'resultFollowUp',
-    href: paths.result,
+    href: compliancePaths.result,
     confidential: true,
     readable: readableFollowUps,
-    names: async (db, ids) => new Map((await resultsOf(db, ids).execute()).map((row) => [row.followUpId, row.label])),
+    names: async (db, ids) => new Map((await selectFollowUpResults(db, ids).execute()).map((row) => [row.followUpId, row.label])),
     abilities({actor, allow, has, units, provinces}) {
       const leaders = ['governor', 'deputy-governor', 'head-of-office'] as const
       allow('list', followUpSubject, {provinceId: {$in: provinces(...leaders, 'chief-auditor', 'auditor')}})
@@ -37,7 +37,7 @@ export const followUpRecords: Record<string, RecordKind> = {
       const followUp = await followUpById(deps.db, id)
       return !followUp || isSecretResult(deps, followUp)
     },
-    hidesFiles: hidesEvidence,
+    hidesFiles: isEvidenceHidden,
     // A user who may not read a secret follow-up could be the accused in it, so its late entries are hidden even from
     // auditors.
     isBarred: async () => true,
@@ -45,10 +45,10 @@ export const followUpRecords: Record<string, RecordKind> = {
   // This record type lets an approval request link to the result and its evidence.
   [exceptionSubject]: {
     label: 'resultFollowUp.exception',
-    href: paths.result,
+    href: compliancePaths.result,
     readable: readableExceptions,
     ownRequests: ownExceptionRequests,
   },
 }
 
-export const followMergers: Listener = {hears: ['FormerFile'], listen: followFormerFiles}
+export const followUpMergeListener: Listener = {hears: ['FormerFile'], listen: moveFollowUpsAfterMerge}

@@ -1,16 +1,16 @@
 // What a follow-up must know of the record behind a result: whether it is secret, and whom it is about.
-import {type Ability, type Deps, type Reader, recordKinds, type Subject, type Table} from '#core'
-import {idsOf} from '#lib'
+import {type Ability, type Deps, type Reader, recordKinds, type Subject, type TableName} from '#core'
+import {pluckIds} from '#lib'
 import {filesOfRecord} from '#services/files'
-import {paperEntriesOf, scansOf} from '#services/from-paper'
+import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import {followUpById} from './follow-up.store.ts'
-import {followUpSubject, ruleSubjectOf} from './follow-up.ts'
+import {followUpSubject, findResultRuleSubject} from './follow-up.ts'
 import type {RecordAndRule} from './tables.ts'
 
 type Source = {db: Reader; modules: Deps['modules']}
 
 /** Secrecy queries for the record types that inherit secrecy from their parent order or agenda item. */
-const secretWholes: Partial<Record<Subject, (db: Reader, id: string) => {execute(): Promise<unknown[]>}>> = {
+const parentSecrecyQueries: Partial<Record<Subject, (db: Reader, id: string) => {execute(): Promise<unknown[]>}>> = {
   OrderLine: (db, id) =>
     db
       .selectFrom('personnelOrderLine as line')
@@ -32,16 +32,16 @@ const secretWholes: Partial<Record<Subject, (db: Reader, id: string) => {execute
  * email.
  */
 export async function isSecretResult({db, modules}: Source, result: RecordAndRule): Promise<boolean> {
-  const subject = ruleSubjectOf(modules, result)
+  const subject = findResultRuleSubject(modules, result)
   if (!subject || subject.secret) return true
   const {record} = subject
   if (modules.some(({discreet, records}) => discreet && records?.[record])) return true
-  if ((await secretWholes[record]?.(db, result.subjectId).execute())?.length) return true
+  if ((await parentSecrecyQueries[record]?.(db, result.subjectId).execute())?.length) return true
   return (await recordKinds({modules}).get(record)?.isSecret?.({db, modules}, result.subjectId)) === true
 }
 
 /** The tables of records that are about the official in their `officialId`. */
-const personal: Partial<Record<Subject, Table>> = {
+const tablesWithOfficialId: Partial<Record<Subject, TableName>> = {
   Accused: 'accused',
   Agreement: 'agreement',
   AppraisalResult: 'appraisal',
@@ -56,9 +56,9 @@ const personal: Partial<Record<Subject, Table>> = {
  * Finds the official whom a result is about, with their account if they have one. For a personnel file or an auditor,
  * the record's ID is the official's ID.
  */
-export function officialConcerned({db, modules}: Source, result: RecordAndRule) {
-  const record = ruleSubjectOf(modules, result)?.record
-  const table = (record && personal[record]) as 'officialLeave' | undefined
+export function findOfficialOfResult({db, modules}: Source, result: RecordAndRule) {
+  const record = findResultRuleSubject(modules, result)?.record
+  const table = (record && tablesWithOfficialId[record]) as 'officialLeave' | undefined
   const id = table ? db.selectFrom(table).select('officialId').where('id', '=', result.subjectId) : result.subjectId
   return db
     .selectFrom('official')
@@ -72,11 +72,11 @@ export function officialConcerned({db, modules}: Source, result: RecordAndRule) 
  * Whether a follow-up's files are hidden from the user. Evidence, such as a medical certificate, is hidden whenever the
  * record's own files are. The scan of a signed exception is never hidden.
  */
-export async function hidesEvidence(deps: Source, ability: Ability, id: string, fileId?: string): Promise<boolean> {
+export async function isEvidenceHidden(deps: Source, ability: Ability, id: string, fileId?: string): Promise<boolean> {
   const followUp = await followUpById(deps.db, id)
-  const kind = followUp && recordKinds(deps).get(ruleSubjectOf(deps.modules, followUp)?.record ?? '')
+  const kind = followUp && recordKinds(deps).get(findResultRuleSubject(deps.modules, followUp)?.record ?? '')
   if (!followUp || !(await kind?.hidesFiles?.(deps, ability, followUp.subjectId))) return false
-  const scans = (await paperEntriesOf(deps.db, {subject: followUpSubject, id})).flatMap(scansOf)
-  const asked = fileId ? [fileId] : idsOf(await filesOfRecord(deps.db, followUpSubject, id))
-  return asked.some((each) => !scans.includes(each))
+  const scans = (await listPaperEntries(deps.db, {subject: followUpSubject, id})).flatMap(parseScanIds)
+  const fileIds = fileId ? [fileId] : pluckIds(await filesOfRecord(deps.db, followUpSubject, id))
+  return fileIds.some((each) => !scans.includes(each))
 }

@@ -2,8 +2,8 @@ import type {Day} from '#thai'
 
 declare module '#core' {
   interface Database {
-    resultFollowUp: FollowUp
-    resultException: Exception
+    resultFollowUp: ResultFollowUpTable
+    resultException: ResultExceptionTable
     resultFinding: ResultKey & {id: string; findingId: string}
   }
   interface Permissions {
@@ -20,7 +20,7 @@ export type ResultKey = {subject: string; subjectId: string; ruleId: string; occ
 /** The record and the rule of a result, whichever occurrence it is about. */
 export type RecordAndRule = Omit<ResultKey, 'occurrence'>
 
-export type FollowUp = ResultKey & {
+export type ResultFollowUpTable = ResultKey & {
   id: string
   /** A fact that the rule tests. A user who may read that fact on the record may read the follow-up. */
   fact: string
@@ -43,7 +43,7 @@ export type FollowUp = ResultKey & {
  * An exception to a rule for one result. It is in force from `approvedOn` to `untilOn`, or to the day before
  * `revokedOn`. `ruleTitle` and `recordLabel` are frozen as in its approval document.
  */
-export type Exception = {
+export type ResultExceptionTable = {
   id: string
   followUpId: string
   unitId: string

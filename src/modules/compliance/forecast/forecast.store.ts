@@ -2,7 +2,7 @@ import {isDeepStrictEqual} from 'node:util'
 import {cached, insertMany, type SqlCondition, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import {type Stretch, within} from '../result.store.ts'
+import {type RecordRange, recordRangeConditions} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
 
 /**
@@ -12,20 +12,20 @@ import type {RuleForecastTable} from '../tables.ts'
 export async function replaceForecast(
   db: Writer,
   subject: string,
-  stretch: Stretch,
+  stretch: RecordRange,
   breaches: Omit<RuleForecastTable, 'id'>[],
 ) {
   const stored = await db
     .selectFrom('ruleForecast')
     .selectAll()
     .where('subject', '=', subject)
-    .where((where) => where.and(within(stretch)))
+    .where((where) => where.and(recordRangeConditions(stretch)))
     .execute()
   if (isDeepStrictEqual(new Set(stored.map(({id: _, ...breach}) => breach)), new Set(breaches))) return
   await db
     .deleteFrom('ruleForecast')
     .where('subject', '=', subject)
-    .where((where) => where.and(within(stretch)))
+    .where((where) => where.and(recordRangeConditions(stretch)))
     .execute()
   await insertMany(
     db,
@@ -65,7 +65,7 @@ export const storedForecast = cached((db, visible: SqlCondition, after: Day, unt
  * Counts the forecast breaches of each rule, without a permission check. Callers use it to build the costly visibility
  * condition only for the few rules that have any.
  */
-export const forecastByRule = cached(async (db): Promise<ReadonlyMap<string, number>> => {
+export const countForecastByRule = cached(async (db): Promise<ReadonlyMap<string, number>> => {
   const rows = await db
     .selectFrom('ruleForecast')
     .select(({fn}) => ['ruleId', fn.countAll().as('count')])

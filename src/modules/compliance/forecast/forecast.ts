@@ -1,6 +1,6 @@
 export const forecastJob = 'compliance.forecast'
 
 /** How many days ahead the forecast looks by default. */
-export const usualDays = 90
+export const defaultForecastDays = 90
 
-export const mostDays = 366
+export const maxForecastDays = 366

@@ -1,14 +1,14 @@
 // Finds the first date of each future breach, evaluating only the dates on which a result can change.
 
-import type {Batch} from '#core'
-import type {Rule, RuleRecord, RuleSubject, TurningDay} from '#core/rules'
+import type {RecordBatch} from '#core'
+import type {Rule, RuleRecord, RuleSubject, FactChangeDate} from '#core/rules'
 import {addDays, type Day, daysBetween} from '#thai'
-import {againOn, nextEvent, type Recorded, standingOf} from '../again-on.ts'
-import {rulesOf} from '../catalogue.ts'
-import {advance, type Check, countedFor, factsFor, stopped} from '../check-steps.ts'
-import {judge, quickOutcome} from '../judging.ts'
+import {nextRecheckDate, nextEventDate, type FactsSnapshot, snapshotFacts} from '../again-on.ts'
+import {listRulesOfSubject} from '../catalogue.ts'
+import {advanceCheckProgress, type CheckContext, isolateSecretCounts, loadFactsForCheck, isCheckAborted} from '../check-steps.ts'
+import {evaluateRecords, quickOutcome} from '../judging.ts'
 import {occurrenceKey, splitByOccurrence} from '../occurrences.ts'
-import type {Stretch} from '../result.store.ts'
+import type {RecordRange} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
 
 
@@ -16,11 +16,11 @@ import type {RuleForecastTable} from '../tables.ts'
  * A record's facts from a date until the next span begins. `record` is undefined while the record is not subject to
  * checks.
  */
-type Span = {from: Day; record: RuleRecord | undefined}
+type FactSpan = {from: Day; record: RuleRecord | undefined}
 
-type Reading = {day: Day; records: Map<string, RuleRecord>}
+type RecordsOnDate = {day: Day; records: Map<string, RuleRecord>}
 
-const textOf = ({records}: Reading, id: string) => JSON.stringify(records.get(id))
+const serializeRecord = ({records}: RecordsOnDate, id: string) => JSON.stringify(records.get(id))
 
 /**
  * Loads how the facts of a batch of records change from the check date to `until`. Facts can change without any write,
@@ -28,20 +28,20 @@ const textOf = ({records}: Reading, id: string) => JSON.stringify(records.get(id
  * for the records that differ or have a known change date (`turns`) in between. The returned `through` is the batch's
  * last ID, or null for the final batch.
  */
-export async function factsAhead(
-  check: Check,
+export async function loadFutureFactSpans(
+  check: CheckContext,
   ruleSubject: RuleSubject,
-  which: Batch,
+  which: RecordBatch,
   until: Day,
-  turns: TurningDay[],
+  turns: FactChangeDate[],
 ) {
   const {deps, asOf, on} = check
-  async function read(day: Day, some: Batch): Promise<Reading> {
-    const records = await factsFor({deps, asOf: day, on: day === asOf ? on : day}, deps, ruleSubject, some)
+  async function read(day: Day, some: RecordBatch): Promise<RecordsOnDate> {
+    const records = await loadFactsForCheck({deps, asOf: day, on: day === asOf ? on : day}, deps, ruleSubject, some)
     return {day, records: new Map(records.map((record) => [record.id, record]))}
   }
   const first = await read(asOf, which)
-  const later: Reading[] = []
+  const later: RecordsOnDate[] = []
   if (ruleSubject.changesBack)
     for (let day = addDays(asOf, 1); day < until; day = addDays(day, 1)) later.push(await read(day, which))
   later.push(await read(until, which))
@@ -54,10 +54,10 @@ export async function factsAhead(
   const ownTurns = turns.filter(({id, day}) => day <= until && (id === null || isInBatch(id)))
   // A record that is checked only between the first and last dates can be found only through its known change dates.
   const ids = [...new Set([...idLists.flat(), ...ownTurns.flatMap(({id}) => id ?? [])])].filter(isInBatch)
-  const spans = new Map<string, Span[]>(ids.map((id) => [id, [{from: asOf, record: first.records.get(id)}]]))
+  const spans = new Map<string, FactSpan[]>(ids.map((id) => [id, [{from: asOf, record: first.records.get(id)}]]))
 
-  async function findChanges(among: string[], early: Reading, late: Reading): Promise<void> {
-    const differs = (id: string) => textOf(early, id) !== textOf(late, id)
+  async function findChanges(among: string[], early: RecordsOnDate, late: RecordsOnDate): Promise<void> {
+    const differs = (id: string) => serializeRecord(early, id) !== serializeRecord(late, id)
     const days = daysBetween(early.day, late.day)
     if (days <= 1) {
       for (const id of among.filter(differs)) spans.get(id)?.push({from: late.day, record: late.records.get(id)})
@@ -74,7 +74,7 @@ export async function factsAhead(
   return {spans: [...spans.values()], through}
 }
 
-export type Foreseen = Omit<RuleForecastTable, 'id'>
+export type PredictedBreach = Omit<RuleForecastTable, 'id'>
 
 const batchSize = 200
 
@@ -82,25 +82,25 @@ const batchSize = 200
  * Yields, in batches, the results that are not breached on the check date but will be by `until`. Pass null as `ids`
  * for all records.
  */
-export async function* foresee(check: Check, ruleSubject: RuleSubject, until: Day, ids: string[] | null = null) {
+export async function* predictBreaches(check: CheckContext, ruleSubject: RuleSubject, until: Day, ids: string[] | null = null) {
   if (ids?.length === 0) return
-  const rules = rulesOf(check.catalogue, ruleSubject)
+  const rules = listRulesOfSubject(check.catalogue, ruleSubject)
   const left = ids && [...ids]
   const few = ids && ids.length <= batchSize ? ids : null
   const turns = (await ruleSubject.turningDays?.(check.deps.db, check.asOf, few)) ?? []
   let after: string | null = null
-  while (!stopped(check) && left?.length !== 0) {
+  while (!isCheckAborted(check) && left?.length !== 0) {
     const some = left && {ids: left.splice(0, batchSize)}
-    const ahead = await factsAhead(check, ruleSubject, some ?? {after, limit: batchSize}, until, turns)
-    const breaches: Foreseen[] = []
+    const ahead = await loadFutureFactSpans(check, ruleSubject, some ?? {after, limit: batchSize}, until, turns)
+    const breaches: PredictedBreach[] = []
     for (const spans of ahead.spans)
       for (const rule of rulesThatMayChange(check, ruleSubject, rules, spans, until)) {
         const breach = await nextBreach(check, ruleSubject, rule, spans, until)
         if (breach) breaches.push(breach)
       }
-    const stretch: Stretch = some ?? {after, through: ahead.through}
+    const stretch: RecordRange = some ?? {after, through: ahead.through}
     yield {stretch, breaches}
-    await advance(countedFor(check, ruleSubject), ahead.spans.length)
+    await advanceCheckProgress(isolateSecretCounts(check, ruleSubject), ahead.spans.length)
     after = ahead.through
     if (!left && after === null) return
   }
@@ -108,29 +108,29 @@ export async function* foresee(check: Check, ruleSubject: RuleSubject, until: Da
 
 /** Returns the rules whose result for a record could change by `until`. For most records there are none. */
 function rulesThatMayChange(
-  check: Check,
+  check: CheckContext,
   {subject}: RuleSubject,
   rules: readonly Rule[],
-  [first, second]: Span[],
+  [first, second]: FactSpan[],
   until: Day,
 ) {
   if (second || !first?.record) return rules
-  const standing = standingOf(subject, first.record.facts, check.asOf, check.calendar)
-  if (!standing) return []
-  const event = nextEvent(subject, standing)
+  const snapshot = snapshotFacts(subject, first.record.facts, check.asOf, check.calendar)
+  if (!snapshot) return []
+  const event = nextEventDate(subject, snapshot)
   return rules.filter((rule) => {
     if (first.record?.occurrences?.[rule.id]?.length) return true
     // A recurring duty can be undecided for lack of earlier records, and only `evaluateRecords` can tell when that
     // ends.
     if (check.recordsBegin.has(subject.name) && rule.versions.some(({nextOn}) => nextOn.length > 0)) return true
-    const day = nextDay(check, rule, standing, event)
+    const day = safeRecheckDate(check, rule, snapshot, event)
     return day !== null && day <= until
   })
 }
 
-function nextDay({periods}: Check, rule: Rule, standing: Recorded, event: Day | null): Day | null {
+function safeRecheckDate({periods}: CheckContext, rule: Rule, snapshot: FactsSnapshot, event: Day | null): Day | null {
   try {
-    return againOn(periods.get(rule.id) ?? [], standing, event)
+    return nextRecheckDate(periods.get(rule.id) ?? [], snapshot, event)
   } catch {
     // The check has already logged this rule's failure, and left its result undecided.
     return null
@@ -138,9 +138,9 @@ function nextDay({periods}: Check, rule: Rule, standing: Recorded, event: Day | 
 }
 
 /** The earliest breach among the occurrences of a record that are not breached yet. */
-async function nextBreach(check: Check, ruleSubject: RuleSubject, rule: Rule, spans: Span[], until: Day) {
+async function nextBreach(check: CheckContext, ruleSubject: RuleSubject, rule: Rule, spans: FactSpan[], until: Day) {
   const split = spans.map(({from, record}) => ({from, occurrences: record ? splitByOccurrence(rule, record) : []}))
-  const coming: Foreseen[] = []
+  const coming: PredictedBreach[] = []
   for (const key of new Set(split.flatMap(({occurrences}) => occurrences.map(occurrenceKey)))) {
     const own = split.map(({from, occurrences}) => ({
       from,
@@ -153,24 +153,24 @@ async function nextBreach(check: Check, ruleSubject: RuleSubject, rule: Rule, sp
 }
 
 async function firstBreach(
-  check: Check,
+  check: CheckContext,
   ruleSubject: RuleSubject,
   rule: Rule,
-  spans: Span[],
+  spans: FactSpan[],
   until: Day,
-): Promise<Foreseen | null> {
+): Promise<PredictedBreach | null> {
   for (const [at, {from, record}] of spans.entries()) {
     const end = spans[at + 1]?.from ?? addDays(until, 1)
     for (let day = from; record && day < end; ) {
-      const standing = standingOf(ruleSubject.subject, record.facts, day, check.calendar)
-      if (!standing) break
-      const isSuspect = quickOutcome(check, rule, standing) === 'breached'
-      const [found] = isSuspect ? await judge({...check, asOf: day}, ruleSubject, [rule], [record]) : []
+      const snapshot = snapshotFacts(ruleSubject.subject, record.facts, day, check.calendar)
+      if (!snapshot) break
+      const isSuspect = quickOutcome(check, rule, snapshot) === 'breached'
+      const [found] = isSuspect ? await evaluateRecords({...check, asOf: day}, ruleSubject, [rule], [record]) : []
       if (found?.outcome === 'breached') {
         const {subject, subjectId, ruleId, unitId, label, missed, occurrence} = found
         return {subject, subjectId, ruleId, unitId, label, missed, occurrence, breachedOn: day}
       }
-      const next = found ? found.againOn : nextDay(check, rule, standing, nextEvent(ruleSubject.subject, standing))
+      const next = found ? found.againOn : safeRecheckDate(check, rule, snapshot, nextEventDate(ruleSubject.subject, snapshot))
       if (next === null) break
       day = next > day ? next : addDays(day, 1)
     }

@@ -1,11 +1,11 @@
 import {type Deps, transact} from '#core'
 import {addDays, type Day} from '#thai'
-import {saveCheckState, takeTurn} from '../check.store.ts'
-import {openCheck} from '../check.ts'
-import {type CheckOptions, stopped} from '../check-steps.ts'
+import {saveCheckState, acquireCheckLock} from '../check.store.ts'
+import {beginCheck} from '../check.ts'
+import {type CheckOptions, isCheckAborted} from '../check-steps.ts'
 import {storeForecast} from './forecast.actions.ts'
-import {usualDays} from './forecast.ts'
-import {type Foreseen, foresee} from './foresee.ts'
+import {defaultForecastDays} from './forecast.ts'
+import {type PredictedBreach, predictBreaches} from './foresee.ts'
 
 /**
  * Extra days in the stored forecast, so that it still reaches far enough after midnight, or after a weekend on which
@@ -18,24 +18,24 @@ const spareDays = 3
  * date.
  */
 export async function makeForecast(deps: Deps, wanted: Day | null = null, options: CheckOptions = {}): Promise<void> {
-  const check = await openCheck(deps, options)
+  const check = await beginCheck(deps, options)
   const {asOf, before} = check
-  const usual = addDays(asOf, usualDays + spareDays)
+  const usual = addDays(asOf, defaultForecastDays + spareDays)
   const until = wanted !== null && wanted > usual ? wanted : usual
   if (before.forecastOn === asOf && until <= (before.forecastUntil ?? '')) return
   for (const ruleSubject of check.subjects) await storeForecast(check, ruleSubject, until, null)
-  if (stopped(check)) return
+  if (isCheckAborted(check)) return
   await transact(deps, check.caller, async ({db}) => {
-    await takeTurn(db)
+    await acquireCheckLock(db)
     await saveCheckState(db, {forecastOn: asOf, forecastUntil: until})
   })
 }
 
 /** Calculates a forecast from any date without storing it. Like the report of a check, it omits secret records. */
-export async function forecastReport(deps: Deps, until: Day, options: CheckOptions = {}): Promise<Foreseen[]> {
-  const check = await openCheck(deps, options)
-  const all: Foreseen[] = []
+export async function forecastReport(deps: Deps, until: Day, options: CheckOptions = {}): Promise<PredictedBreach[]> {
+  const check = await beginCheck(deps, options)
+  const all: PredictedBreach[] = []
   for (const ruleSubject of check.subjects.filter(({secret}) => !secret))
-    for await (const {breaches} of foresee(check, ruleSubject, until)) all.push(...breaches)
+    for await (const {breaches} of predictBreaches(check, ruleSubject, until)) all.push(...breaches)
   return all.sort((one, other) => one.breachedOn.localeCompare(other.breachedOn))
 }

@@ -1,10 +1,10 @@
-import type {Reading} from '../reading.ts'
+import type {ResultViewContext} from '../reading.ts'
 import {type LegalFact, shippedLegalFacts} from './legal-source.ts'
 
-type Language = Pick<Reading, 'lang' | 't'>
+type Language = Pick<ResultViewContext, 'lang' | 't'>
 
 /** The certainties that do not imply that any document was read. */
-const unread: readonly LegalFact['certainty'][] = ['recalled', 'doubtful', 'design']
+const unreadCertainties: readonly LegalFact['certainty'][] = ['recalled', 'doubtful', 'design']
 
 /** Describes the facts that a rule cites. Unknown codes are left out, because an office's own rule may use any text. */
 export const describeLegalFacts = (codes: string | string[], language: Language) =>
@@ -13,7 +13,7 @@ export const describeLegalFacts = (codes: string | string[], language: Language)
     .map((fact) => describeLegalFact(fact, language))
 
 function describeLegalFact({code, statement, instruments, clause, certainty, sources}: LegalFact, {lang, t}: Language) {
-  const noSourceMessage = unread.includes(certainty) ? 'legalSource.notRead' : 'legalSource.notRecorded'
+  const noSourceMessage = unreadCertainties.includes(certainty) ? 'legalSource.notRead' : 'legalSource.notRecorded'
   return {
     code,
     statement: statement[lang],

@@ -3,24 +3,24 @@
 
 import {cached, canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
-import {planJob} from '#services/jobs'
+import {scheduleJob} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {addDays, addYears, type Day} from '#thai'
-import {type Ctx, field, formGroup, pagerOf, queryOf, type Routes, rowsBefore, withQuery} from '#web'
-import {crumbsTo, paths} from '../addresses.ts'
-import {checkState} from '../check.store.ts'
-import {type DayRange, dayChoice, dayProblems} from '../day-choice.ts'
+import {type Ctx, field, formGroup, buildPager, parseQueryParams, type Routes, readPageOffset, withQuery} from '#web'
+import {complianceCrumbs, compliancePaths} from '../addresses.ts'
+import {loadCheckState} from '../check.store.ts'
+import {type DayRange, readDateChoice, validateDateInRange} from '../day-choice.ts'
 import {checkedDays} from '../day-result.store.ts'
 import {checkDayJob} from '../listener.ts'
-import {type Reading, readingOf, recordHref, resultHeading} from '../reading.ts'
-import {byUrgency} from '../result.ts'
-import {pageSize} from '../result-list.ts'
-import {outcomeCounts, outcomeHeads} from '../rule.page.ts'
+import {type ResultViewContext, buildResultViewContext, resultRecordHref, resultHeading} from '../reading.ts'
+import {outcomesByUrgency} from '../result.ts'
+import {resultsPageSize} from '../result-list.ts'
+import {outcomeCounts, outcomeHeadings} from '../rule.page.ts'
 import {visibleResults} from '../visible-results.store.ts'
-import {countsOn} from '../year.store.ts'
-import {comparedResults, views} from './look-back.store.ts'
+import {countResultsOnDate} from '../year.store.ts'
+import {comparedResults, lookBackViews} from './look-back.store.ts'
 
-const rangeOn = (today: Day): DayRange => ({
+const lookBackDateRange = (today: Day): DayRange => ({
   name: 'day',
   label: 'lookBack.field.day',
   usual: addDays(today, -1),
@@ -28,59 +28,59 @@ const rangeOn = (today: Day): DayRange => ({
   last: addDays(today, -1),
 })
 
-const mayRun = ({state}: Ctx) => canSome(state.caller.ability, 'run', 'Check')
+const canRunCheck = ({state}: Ctx) => canSome(state.caller.ability, 'run', 'Check')
 
 export function lookBackRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
-    path: paths.lookBack,
+    path: compliancePaths.lookBack,
     view: 'compliance/look-back/show',
     async page(ctx) {
-      const reading = readingOf(deps, ctx.state.caller.ability, ctx.state.lang)
-      const {day, form} = dayChoice(ctx, rangeOn(deps.clock.today()))
+      const reading = buildResultViewContext(deps, ctx.state.caller.ability, ctx.state.lang)
+      const {day, form} = readDateChoice(ctx, lookBackDateRange(deps.clock.today()))
       const title = reading.t('lookBack.title')
       const page = {
         title,
-        crumbs: crumbsTo(title, reading.t),
-        path: paths.lookBack,
+        crumbs: complianceCrumbs(title, reading.t),
+        path: compliancePaths.lookBack,
         asOf: day,
         form,
-        mayCheck: mayRun(ctx),
+        mayCheck: canRunCheck(ctx),
       }
-      const results = day ? await resultsOn(ctx, deps, reading, day) : {}
+      const results = day ? await loadLookBackResults(ctx, deps, reading, day) : {}
       return {...page, ...results}
     },
   })
   formGroup(router, deps, {messages: 'lookBack'})('check', {
-    postTo: paths.lookBack,
+    postTo: compliancePaths.lookBack,
     load(ctx: Ctx) {
-      if (!mayRun(ctx)) throw forbidden()
+      if (!canRunCheck(ctx)) throw forbidden()
     },
     fields: {day: field.date()},
-    check: ({day}) => dayProblems(day, rangeOn(deps.clock.today())),
-    run: ({db, actor: {accountId}}, _, {day}) => planJob(db, {kind: checkDayJob, payload: {day}, accountId}),
+    check: ({day}) => validateDateInRange(day, lookBackDateRange(deps.clock.today())),
+    run: ({db, actor: {accountId}}, _, {day}) => scheduleJob(db, {kind: checkDayJob, payload: {day}, accountId}),
     redirect: (id) => `/jobs/${id}`,
     flash: null,
   })
 }
 
-const cachedCountsOn = cached(countsOn)
+const cachedCountsOn = cached(countResultsOnDate)
 
-async function resultsOn(ctx: Ctx, deps: Deps, reading: Reading, day: Day) {
+async function loadLookBackResults(ctx: Ctx, deps: Deps, reading: ResultViewContext, day: Day) {
   const {db} = deps
   const {t, lang, catalogue} = reading
   const visible = visibleResults(db, deps, reading.ability)
-  const {firstOn} = await checkState(db)
+  const {firstOn} = await loadCheckState(db)
   const checkedAt = (await checkedDays(db)).find((each) => each.day === day)?.checkedAt ?? null
   const hasThen = firstOn !== null && firstOn <= day
   const hasNow = checkedAt !== null
-  const possible = views.filter(
+  const possible = lookBackViews.filter(
     (view) => ({differences: hasThen && hasNow, 'known-then': hasThen, 'known-now': hasNow})[view],
   )
-  const view = possible.find((each) => each === queryOf(ctx).view) ?? possible[0]
-  const offset = rowsBefore(ctx)
-  const rows = view ? await comparedResults(db, visible, day, view, {offset, limit: pageSize + 1}) : []
-  const at = (more: object) => withQuery(paths.lookBack, {day, view, ...more})
-  const next = rows.length > pageSize ? at({from: offset + pageSize}) : null
+  const view = possible.find((each) => each === parseQueryParams(ctx).view) ?? possible[0]
+  const offset = readPageOffset(ctx)
+  const rows = view ? await comparedResults(db, visible, day, view, {offset, limit: resultsPageSize + 1}) : []
+  const at = (more: object) => withQuery(compliancePaths.lookBack, {day, view, ...more})
+  const next = rows.length > resultsPageSize ? at({from: offset + resultsPageSize}) : null
   const tally = async (title: string, source: 'kept' | 'checked', under: string | null) => ({
     title: t(title),
     href: null,
@@ -95,19 +95,19 @@ async function resultsOn(ctx: Ctx, deps: Deps, reading: Reading, day: Day) {
   return {
     hasThen,
     hasNow,
-    outcomes: outcomeHeads(byUrgency, reading),
+    outcomes: outcomeHeadings(outcomesByUrgency, reading),
     tallies: [
       ...(hasThen ? [await tally('lookBack.knownThen', 'kept', null)] : []),
       ...(hasNow ? [await tally('lookBack.knownNow', 'checked', t('lookBack.checkedAt', {checkedAt}))] : []),
     ],
     tabs: possible.map((each) => ({label: t(`lookBack.view.${each}`), href: at({view: each}), current: each === view})),
-    items: rows.slice(0, pageSize).map((row) => ({
+    items: rows.slice(0, resultsPageSize).map((row) => ({
       ...row,
-      href: recordHref(reading, row) ?? paths.rule(row.ruleId),
+      href: resultRecordHref(reading, row) ?? compliancePaths.rule(row.ruleId),
       title: catalogue.rules.get(row.ruleId)?.title[lang] ?? '',
       heading: findHeading(row),
     })),
     next,
-    pager: pagerOf(offset > 0 ? at({}) : null, next),
+    pager: buildPager(offset > 0 ? at({}) : null, next),
   }
 }

@@ -2,21 +2,21 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {cachedRows, type Reader} from '#core'
 import type {Outcome} from '#core/rules'
 import type {Day} from '#thai'
-import type {OfResult} from '../tables.ts'
+import type {ResultRefColumns} from '../tables.ts'
 
-export const views = ['differences', 'known-then', 'known-now'] as const
-export type View = (typeof views)[number]
+export const lookBackViews = ['differences', 'known-then', 'known-now'] as const
+export type LookBackView = (typeof lookBackViews)[number]
 
 /** A result's outcome as known then and as known now. An outcome is null if the record was not checked. */
-type Compared = Omit<OfResult, 'id' | 'unitId'> & Record<'knownThen' | 'knownNow', Outcome | 'missed' | null>
+type ComparedResult = Omit<ResultRefColumns, 'id' | 'unitId'> & Record<'knownThen' | 'knownNow', Outcome | 'missed' | null>
 
-const name = sql`case when rule_result.missed = 1 then 'missed' else rule_result.outcome end`
-const key = sql`rule_result.subject, rule_result.subject_id, rule_result.rule_id, rule_result.occurrence, rule_result.label`
+const outcomeNameSql = sql`case when rule_result.missed = 1 then 'missed' else rule_result.outcome end`
+const resultKeyColumns = sql`rule_result.subject, rule_result.subject_id, rule_result.rule_id, rule_result.occurrence, rule_result.label`
 const isOpen = sql`rule_result.outcome in ('breached', 'undecided', 'due')`
 const sameResult = sql`rule_result.subject = pair.subject and rule_result.subject_id = pair.subject_id
   and rule_result.rule_id = pair.rule_id and rule_result.occurrence = pair.occurrence`
 
-const shown = {
+const viewConditions = {
   differences: sql`coalesce(known_then, '') <> coalesce(known_now, '')`,
   'known-then': sql`known_then in ('breached', 'missed')`,
   'known-now': sql`known_now in ('breached', 'missed')`,
@@ -27,19 +27,19 @@ export function comparedResults(
   db: Reader,
   visible: Expression<SqlBool>,
   day: Day,
-  view: View,
+  view: LookBackView,
   {offset, limit}: {offset: number; limit: number},
 ) {
   const current = sql`rule_result where rule_result.as_of <= ${day}`
   const past = sql`rule_result_past as rule_result where rule_result.as_of <= ${day} and rule_result.ended_on > ${day}`
   const anew = sql`rule_result_of_day as rule_result where rule_result.day = ${day}`
-  const open = [current, past, anew].map((source) => sql`select ${key} from ${source} and ${isOpen}`)
-  const outcomeIn = (source: typeof current) => sql`(select ${name} from ${source} and ${sameResult} limit 1)`
-  const query = sql<Compared>`select * from (
+  const open = [current, past, anew].map((source) => sql`select ${resultKeyColumns} from ${source} and ${isOpen}`)
+  const outcomeIn = (source: typeof current) => sql`(select ${outcomeNameSql} from ${source} and ${sameResult} limit 1)`
+  const query = sql<ComparedResult>`select * from (
       select pair.*, coalesce(${outcomeIn(current)}, ${outcomeIn(past)}) as known_then, ${outcomeIn(anew)} as known_now
       from (select subject, subject_id, rule_id, occurrence, max(label) as label
         from (${sql.join(open, sql` union all `)}) as rule_result where ${visible}
         group by subject, subject_id, rule_id, occurrence) as pair
-    ) as compared where ${shown[view]} order by rule_id, subject_id, occurrence limit ${sql.lit(limit)} offset ${sql.lit(offset)}`
+    ) as compared where ${viewConditions[view]} order by rule_id, subject_id, occurrence limit ${sql.lit(limit)} offset ${sql.lit(offset)}`
   return cachedRows(db, {compile: () => query.compile(db)})
 }

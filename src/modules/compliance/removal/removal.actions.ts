@@ -1,26 +1,26 @@
 import {insertMany, type Reader, type Tx} from '#core'
 import {newId} from '#lib'
-import {takeTurn} from '../check.store.ts'
-import type {Check} from '../check-steps.ts'
+import {acquireCheckLock} from '../check.store.ts'
+import type {CheckContext} from '../check-steps.ts'
 import {isDraftWarning} from '../drafts.store.ts'
 import {resultsById} from '../result.store.ts'
-import type {Difference} from '../result.ts'
-import {secretSubjects} from '../rule-subject.ts'
+import type {ResultDifference} from '../result.ts'
+import {secretRuleSubjectNames} from '../rule-subject.ts'
 import type {RuleResultTable} from '../tables.ts'
-import {awaitingAlert, earlierGrounds, lawChangedBy, markAlerted, recordChangedBy} from './removal.store.ts'
-import {type Cause, type LawCause, lawCause, type RemovedBreach, recordCause, stillCounts} from './removal.ts'
+import {listRemovalsAwaitingAlert, earlierGrounds, findLawChangeAuthor, markRemovalsAlerted, findLastRecordEditor} from './removal.store.ts'
+import {type RemovalCause, type LawCause, detectLawCause, type RemovedBreach, classifyRecordChange, isStillBreach} from './removal.ts'
 
 /**
  * Records each breach that a check is about to end, with its cause. Secret subjects are skipped, because they appear in
  * no compliance statement.
  */
-export async function keepRemovals({db}: Tx, check: Check, {differing, gone}: Difference): Promise<void> {
-  const secret = secretSubjects(check.deps.modules)
+export async function recordRemovedBreaches({db}: Tx, check: CheckContext, {differing, gone}: ResultDifference): Promise<void> {
+  const secret = secretRuleSubjectNames(check.deps.modules)
   const rows: RemovedBreach[] = []
   for (const breach of await resultsById(db, [...differing.keys(), ...gone], 'breached')) {
     const {id, subject, subjectId, ruleId, unitId, label, missed, occurrence} = breach
-    if (secret.includes(subject) || stillCounts(breach, differing.get(id))) continue
-    const why = await explain(db, check, breach, differing)
+    if (secret.includes(subject) || isStillBreach(breach, differing.get(id))) continue
+    const why = await findRemovalCause(db, check, breach, differing)
     if (why && !(await isDraftWarning(db, check.deps, breach)))
       rows.push({
         id: newId(),
@@ -38,60 +38,60 @@ export async function keepRemovals({db}: Tx, check: Check, {differing, gone}: Di
   await insertMany(db, 'removedBreach', rows)
 }
 
-const because = (cause: Cause, changedBy: string | null, alerts: boolean) => ({
+const toRemovalCause = (cause: RemovalCause, changedBy: string | null, alerts: boolean) => ({
   cause,
   changedBy,
   awaitsAlert: Number(alerts),
 })
 
-async function explain(db: Reader, check: Check, breach: RuleResultTable, differing: Difference['differing']) {
+async function findRemovalCause(db: Reader, check: CheckContext, breach: RuleResultTable, differing: ResultDifference['differing']) {
   const found = differing.get(breach.id)
   const {subject, ruleId, dueOn} = breach
   const isNew = breach.since >= check.asOf
   async function byLaw(cause: LawCause) {
-    const author = await lawChangedBy(db, cause, ruleId, check.before.asOf ?? check.asOf)
+    const author = await findLawChangeAuthor(db, cause, ruleId, check.before.asOf ?? check.asOf)
     // A breach that was found today and removed by a change without an alert is ignored, because the office is still
     // being set up.
     if (isNew && !author) return null
     return !author && isDueToRelease(check, breach, cause)
-      ? because('release', null, false)
-      : because(cause, author, true)
+      ? toRemovalCause('release', null, false)
+      : toRemovalCause(cause, author, true)
   }
   const rule = check.catalogue.rules.get(ruleId)
   if (!rule) return byLaw('rule')
   if (!check.subjects.some((each) => each.subject.name === subject)) return byLaw('setting')
-  const editor = await recordChangedBy(db, breach)
+  const editor = await findLastRecordEditor(db, breach)
   const isLawNew = check.before.law[ruleId] !== check.law[ruleId]
   const isPeriod = breach.occurrence !== '' || check.subjects.some((each) => each.duty && each.subject.name === subject)
   // The setting for when the records begin determines which periods are owed, and from when.
   if (isPeriod && isLawNew && (!found || (!editor && found.fingerprint === breach.fingerprint))) return byLaw('setting')
-  const ofLaw = found && (isLawNew || !editor) && lawCause(breach, found)
+  const ofLaw = found && (isLawNew || !editor) && detectLawCause(breach, found)
   if (ofLaw) return byLaw(ofLaw)
   const earlier = (await earlierGrounds(db, breach)).map(({grounds}) => grounds)
-  const ownCause = found ? recordCause(rule, breach, found, earlier) : 'withdrawn'
+  const ownCause = found ? classifyRecordChange(rule, breach, found, earlier) : 'withdrawn'
   const cause = isShiftedByAct(breach, differing) ? 'recorded' : ownCause
-  if (cause === 'recorded' || cause === 'renewed') return editor && !isNew ? because(cause, editor, false) : null
-  if (!editor && isRestated(check, breach)) return byLaw('rule')
-  if (!editor) return isLawNew && cause === 'redated' ? byLaw('holiday') : because('lapsed', null, false)
+  if (cause === 'recorded' || cause === 'renewed') return editor && !isNew ? toRemovalCause(cause, editor, false) : null
+  if (!editor && isRuleVersionReplaced(check, breach)) return byLaw('rule')
+  if (!editor) return isLawNew && cause === 'redated' ? byLaw('holiday') : toRemovalCause('lapsed', null, false)
   // No alert is raised for drafts or for a new office's historical data, which are briefly wrong while they are being
   // entered.
   const isBeingTyped = isNew && (dueOn === null || dueOn < (check.recordsBegin.get(subject) ?? ''))
-  return because(cause, editor, !isBeingTyped)
+  return toRemovalCause(cause, editor, !isBeingTyped)
 }
 
 /** Whether the version that found the breach is no longer among the rule's versions. */
-const isRestated = ({periods}: Check, {ruleId, fingerprint}: RuleResultTable): boolean =>
+const isRuleVersionReplaced = ({periods}: CheckContext, {ruleId, fingerprint}: RuleResultTable): boolean =>
   !periods.get(ruleId)?.some((period) => period.fingerprint === fingerprint)
 
 /**
  * Whether a rule change with no known author came with a Mukda release. It could otherwise be an office's change with a
  * future start date.
  */
-function isDueToRelease(check: Check, breach: RuleResultTable, cause: LawCause): boolean {
+function isDueToRelease(check: CheckContext, breach: RuleResultTable, cause: LawCause): boolean {
   const {ruleId, asOf} = breach
   const changes = check.deps.officeLaw.changes.filter((change) => change.ruleId === ruleId)
   if (changes.some(({kind, fromDay}) => kind === 'add' || fromDay > asOf)) return false
-  if (cause === 'holiday' || isRestated(check, breach)) return true
+  if (cause === 'holiday' || isRuleVersionReplaced(check, breach)) return true
   return cause === 'rule' && !check.numbers.some((number) => number.rule === ruleId)
 }
 
@@ -99,7 +99,7 @@ function isDueToRelease(check: Check, breach: RuleResultTable, cause: LawCause):
  * Whether a breach ended because an act was entered afterwards for another occurrence, which restarts the following
  * intervals.
  */
-const isShiftedByAct = (breach: RuleResultTable, differing: Difference['differing']): boolean =>
+const isShiftedByAct = (breach: RuleResultTable, differing: ResultDifference['differing']): boolean =>
   breach.occurrence !== '' &&
   !breach.late &&
   differing
@@ -118,9 +118,9 @@ const maxTitles = 3
  * Raises one alert about removed breaches for each cause and person. An alert names no record, because not every
  * oversight officer may see every record.
  */
-export async function alertRemovals(tx: Tx, {catalogue}: Check): Promise<void> {
-  await takeTurn(tx.db)
-  const groups = Map.groupBy(await awaitingAlert(tx.db), ({cause, changedBy}) => `${cause} ${changedBy}`)
+export async function alertRemovedBreaches(tx: Tx, {catalogue}: CheckContext): Promise<void> {
+  await acquireCheckLock(tx.db)
+  const groups = Map.groupBy(await listRemovalsAwaitingAlert(tx.db), ({cause, changedBy}) => `${cause} ${changedBy}`)
   for (const group of groups.values()) {
     const {cause, changedBy, changedByName: name} = group[0] as (typeof group)[number]
     const titles = [...new Set(group.map(({ruleId}) => catalogue.rules.get(ruleId)?.title.th ?? ruleId))]
@@ -130,5 +130,5 @@ export async function alertRemovals(tx: Tx, {catalogue}: Check): Promise<void> {
     const alert = {key: 'compliance.alert.removed', values: {count: group.length, why, rules}, concerns: changedBy}
     tx.record({type: 'compliance.check.breaches-removed', subject: 'Check', subjectId: 'all', alert})
   }
-  await markAlerted(tx.db)
+  await markRemovalsAlerted(tx.db)
 }

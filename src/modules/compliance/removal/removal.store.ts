@@ -1,7 +1,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Reader, Writer} from '#core'
 import type {Day} from '#thai'
-import {keyOf} from '../follow-up/follow-up.ts'
+import {pickResultKey} from '../follow-up/follow-up.ts'
 import type {RuleResultTable} from '../tables.ts'
 import type {LawCause} from './removal.ts'
 
@@ -9,14 +9,14 @@ export const earlierGrounds = (db: Reader, breach: RuleResultTable) =>
   db
     .selectFrom('ruleResultPast')
     .select('grounds')
-    .where((where) => where.and({...keyOf(breach), since: breach.since, outcome: 'breached'}))
+    .where((where) => where.and({...pickResultKey(breach), since: breach.since, outcome: 'breached'}))
     .execute()
 
 /**
  * Returns the account that last changed the record since it was checked, or else the account that last made a bulk
  * change to its subject.
  */
-export async function recordChangedBy(db: Reader, {subject, subjectId}: RuleResultTable): Promise<string | null> {
+export async function findLastRecordEditor(db: Reader, {subject, subjectId}: RuleResultTable): Promise<string | null> {
   const marks = await db
     .selectFrom('checkPending')
     .select(['subjectId', 'markedBy'])
@@ -32,7 +32,7 @@ export async function recordChangedBy(db: Reader, {subject, subjectId}: RuleResu
  * Returns the account that made or proposed the latest change to a rule, setting or holiday since a date, according to
  * the alert that the change raised.
  */
-export async function lawChangedBy(db: Reader, cause: LawCause, ruleId: string, since: Day): Promise<string | null> {
+export async function findLawChangeAuthor(db: Reader, cause: LawCause, ruleId: string, since: Day): Promise<string | null> {
   const idsIn = (table: 'ruleChange' | 'officeParameter') =>
     db.selectFrom(table).select('id').where('ruleId', '=', ruleId)
   const alert = await db
@@ -49,7 +49,7 @@ export async function lawChangedBy(db: Reader, cause: LawCause, ruleId: string, 
   return alert?.concerns ?? alert?.causedBy ?? null
 }
 
-const removals = (db: Reader) =>
+const selectRemovals = (db: Reader) =>
   db
     .selectFrom('removedBreach as ruleResult')
     .leftJoin('account', 'account.id', 'ruleResult.changedBy')
@@ -57,23 +57,23 @@ const removals = (db: Reader) =>
     .select('account.name as changedByName')
     .orderBy('ruleResult.id')
 
-export const awaitingAlert = (db: Reader) => removals(db).where('awaitsAlert', '=', 1).execute()
+export const listRemovalsAwaitingAlert = (db: Reader) => selectRemovals(db).where('awaitsAlert', '=', 1).execute()
 
-export const markAlerted = (db: Writer) =>
+export const markRemovalsAlerted = (db: Writer) =>
   db.updateTable('removedBreach').set({awaitsAlert: 0}).where('awaitsAlert', '=', 1).execute()
 
 /**
  * Lists the breaches that were removed in a period, or were due in it and removed later. `isKnown` says whether the
  * user may see the result.
  */
-export const removalsWithin = (
+export const listRemovalsInPeriod = (
   db: Reader,
   visible: Expression<SqlBool>,
   isDraft: Expression<SqlBool>,
   from: Day,
   to: Day,
 ) =>
-  removals(db)
+  selectRemovals(db)
     .select(sql<number>`case when ${visible} then 1 else 0 end`.as('isKnown'))
     .select(
       sql<Day | null>`(select now.since from rule_result as now where now.subject = rule_result.subject

@@ -1,11 +1,11 @@
 // Classifies why a breach stopped counting. Every such change passes through a check, so the check distinguishes a real
 // remedy from a mere removal.
-import {isReference, leavesOf, type Rule} from '#core/rules'
+import {isReference, listRuleComparisons, type Rule} from '#core/rules'
 import type {Day} from '#thai'
-import {readGrounds} from '../grounds.ts'
-import {isShownByDays} from '../records-begin.ts'
-import type {Found} from '../result.ts'
-import type {OfResult, RuleResultTable} from '../tables.ts'
+import {parseGrounds} from '../grounds.ts'
+import {comparesRecordedDates} from '../records-begin.ts'
+import type {EvaluatedResult} from '../result.ts'
+import type {ResultRefColumns, RuleResultTable} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -21,15 +21,15 @@ export type LawCause = (typeof lawCauses)[number]
  * Why a breach stopped counting. The labels are the messages `statement.cause.<cause>`. `release`, `recorded`,
  * `renewed` and `lapsed` raise no alert.
  */
-export type Cause = LawCause | 'withdrawn' | 'exempted' | 'redated' | 'recorded' | 'renewed' | 'lapsed'
+export type RemovalCause = LawCause | 'withdrawn' | 'exempted' | 'redated' | 'recorded' | 'renewed' | 'lapsed'
 
 /**
  * A breach that stopped counting. `changedBy` is the account that last changed the record, rule or setting, if known.
  */
-export type RemovedBreach = OfResult & {
+export type RemovedBreach = ResultRefColumns & {
   occurrence: string
   missed: number | null
-  cause: Cause
+  cause: RemovalCause
   removedOn: Day
   changedBy: string | null
   awaitsAlert: number
@@ -39,32 +39,32 @@ export type RemovedBreach = OfResult & {
  * Whether a stored breach is still a breach in the new result. A breach of law that becomes a mere departure from good
  * practice is not.
  */
-export const stillCounts = (breach: RuleResultTable, found: Found | undefined): boolean =>
+export const isStillBreach = (breach: RuleResultTable, found: EvaluatedResult | undefined): boolean =>
   found?.outcome === 'breached' && (breach.missed !== null || found.missed === null)
 
-export function lawCause(breach: RuleResultTable, found: Found): LawCause | null {
-  if (readGrounds(found.grounds, breach.asOf).missing.recordsBeginOn) return 'setting'
+export function detectLawCause(breach: RuleResultTable, found: EvaluatedResult): LawCause | null {
+  if (parseGrounds(found.grounds, breach.asOf).missing.recordsBeginOn) return 'setting'
   return found.fingerprint !== breach.fingerprint || found.outcome === 'breached' ? 'rule' : null
 }
 
 /** Whether a rule is a recurring duty. Doing such a duty now remedies its breach and moves its deadline. */
-const recurs = ({versions}: Rule): boolean =>
+const isRecurringRule = ({versions}: Rule): boolean =>
   versions.some(
     ({nextOn, requires}) =>
       nextOn.length > 0 ||
-      leavesOf(requires).every(({fact, value}) => fact === 'asOf' || (isReference(value) && value.fact === 'asOf')),
+      listRuleComparisons(requires).every(({fact, value}) => fact === 'asOf' || (isReference(value) && value.fact === 'asOf')),
   )
 
 /**
  * Classifies how a change to the record ended its breach. `earlier` holds the breach's former grounds, because a late
  * date can be cleared first and then entered again.
  */
-export function recordCause(rule: Rule, breach: RuleResultTable, found: Found, earlier: string[]): Cause {
-  const reasonsIn = (grounds: string) => readGrounds(grounds, breach.asOf).reasons
+export function classifyRecordChange(rule: Rule, breach: RuleResultTable, found: EvaluatedResult, earlier: string[]): RemovalCause {
+  const reasonsIn = (grounds: string) => parseGrounds(grounds, breach.asOf).reasons
   const failedIn = (grounds: string) => reasonsIn(grounds).filter(({holds}) => holds === false)
   const failed = failedIn(breach.grounds)
-  const wasLate = [...failed, ...earlier.flatMap(failedIn)].some((reason) => isShownByDays(rule, reason))
-  const isRenewal = recurs(rule) && (!wasLate || failed.some(({fact}) => fact === 'asOf'))
+  const wasLate = [...failed, ...earlier.flatMap(failedIn)].some((reason) => comparesRecordedDates(rule, reason))
+  const isRenewal = isRecurringRule(rule) && (!wasLate || failed.some(({fact}) => fact === 'asOf'))
   if (isRenewal && found.outcome !== 'undecided') return 'renewed'
   if (found.outcome !== 'met' && found.outcome !== 'due') return 'exempted'
   // A duty with several steps gets a new deadline when the missing step is recorded, which does not count as redating.

@@ -1,49 +1,49 @@
-import {type Deps, insertMany, insertOrRefuse, type Reasoned, type Tx} from '#core'
+import {type Deps, insertMany, insertOrRefuse, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, newId, orNotFound} from '#lib'
-import {type Ended, officeNames, propose, type Routing, supersedeEarlier, withdrawReturned} from '#services/approvals'
-import {takeTurn} from '../check.store.ts'
-import {provinceUnit} from '../office-parameter.store.ts'
-import {deleteSecretResults, editionsOfYear, statementEditions} from './edition.store.ts'
-import {assertDraft, type Edition, nothingWritten, remediesOf, statementMatter, statementSubject} from './edition.ts'
-import {readOfficeFigures, readSecretTallies, requireYear} from './figures.ts'
-import type {Remedies, StatedRule} from './statement.ts'
+import {type ApprovalResult, loadOfficeNames, submitForApproval, type ApprovalRouting, supersedeEarlierRequests, withdrawReturnedRequest} from '#services/approvals'
+import {acquireCheckLock} from '../check.store.ts'
+import {findRootUnitId} from '../office-parameter.store.ts'
+import {deleteSecretResults, listStatementEditions, statementEditions} from './edition.store.ts'
+import {assertStatementDraft, type StatementEdition, emptyStaffTexts, parseStatementRemedies, statementMatter, statementSubject} from './edition.ts'
+import {readOfficeFigures, readSecretTallies, requireComplianceYear} from './figures.ts'
+import type {StatementRemedies, StatementRule} from './statement.ts'
 import {writeStatement} from './statement-text.ts'
 
 /**
  * Begins a year's statement or, if that is signed, its next edition with the same texts.
  * @throws Refusal conflict: an edition is being prepared; invalid: a later edition has no reason
  */
-export async function beginEdition(tx: Tx, fiscalYear: number, reason: string | null): Promise<string> {
-  const unitId = orNotFound(await provinceUnit(tx.db))
+export async function beginStatementEdition(tx: Tx, fiscalYear: number, reason: string | null): Promise<string> {
+  const unitId = orNotFound(await findRootUnitId(tx.db))
   tx.require('propose', statementSubject, {unitId})
-  const [latest] = await editionsOfYear(tx.db, fiscalYear)
+  const [latest] = await listStatementEditions(tx.db, fiscalYear)
   const previous = latest && (await statementEditions.locked(tx, latest.id, null))
   if (previous && previous.state !== 'signed') throw conflict('statement.problem.underWay')
   if (previous && !reason) throw invalidField('reason', 'form.required')
-  const {conclusion, remarks, remedies} = previous ?? nothingWritten
+  const {conclusion, remarks, remedies} = previous ?? emptyStaffTexts
   const row = {unitId, fiscalYear, edition: (previous?.edition ?? 0) + 1, reason, conclusion, remarks, remedies}
   const execute = () => statementEditions.add(tx, null, {...row, state: 'draft'}, 'drafted')
   return insertOrRefuse({execute}, () => conflict('statement.problem.underWay'))
 }
 
-async function lockDraft(tx: Tx, id: string, version: number | null): Promise<Edition> {
+async function lockDraft(tx: Tx, id: string, version: number | null): Promise<StatementEdition> {
   const row = await statementEditions.lockForUpdate(tx, id, 'propose', version)
-  assertDraft(row)
+  assertStatementDraft(row)
   return row
 }
 
-export async function editTexts(
+export async function editStatementTexts(
   tx: Tx,
   id: string,
   version: number,
-  texts: Pick<Edition, 'conclusion' | 'remarks' | 'reason'>,
+  texts: Pick<StatementEdition, 'conclusion' | 'remarks' | 'reason'>,
 ) {
   await statementEditions.change(tx, await lockDraft(tx, id, version), texts, 'edited')
 }
 
-export async function editRemedy(tx: Tx, id: string, version: number, rule: StatedRule, input: Remedies[string]) {
+export async function editStatementRemedy(tx: Tx, id: string, version: number, rule: StatementRule, input: StatementRemedies[string]) {
   const row = await lockDraft(tx, id, version)
-  const before = remediesOf(row)
+  const before = parseStatementRemedies(row)
   await statementEditions.change(tx, row, {remedies: JSON.stringify({...before, [rule.id]: input})}, 'edited', {
     before: {...before[rule.id]},
     after: {ruleTitle: rule.title.th, ...input},
@@ -51,13 +51,13 @@ export async function editRemedy(tx: Tx, id: string, version: number, rule: Stat
 }
 
 /** Freezes today's figures, the text and the secret annex, and sends the edition for signature. Returns the request's id. */
-export async function proposeEdition(tx: Tx, deps: Deps, id: string, routing: Routing): Promise<string> {
+export async function proposeStatementEdition(tx: Tx, deps: Deps, id: string, routing: ApprovalRouting): Promise<string> {
   const {db} = tx
   const row = await lockDraft(tx, id, null)
   // No check may change a result between the queries that count them.
-  await takeTurn(db)
+  await acquireCheckLock(db)
   const figures = await readOfficeFigures(deps, db, row.fiscalYear)
-  const secret = await readSecretTallies(deps, db, await requireYear(deps, db, row.fiscalYear))
+  const secret = await readSecretTallies(deps, db, await requireComplianceYear(deps, db, row.fiscalYear))
   await insertMany(
     db,
     'statementSecretResult',
@@ -70,20 +70,20 @@ export async function proposeEdition(tx: Tx, deps: Deps, id: string, routing: Ro
       tally: JSON.stringify(tally),
     })),
   )
-  const {office} = await officeNames(deps, db, row.unitId)
+  const {office} = await loadOfficeNames(deps, db, row.unitId)
   const document = JSON.stringify(writeStatement(figures, row, office))
   await statementEditions.change(tx, row, {state: 'proposed', figures: JSON.stringify(figures), document}, 'proposed')
-  return propose(tx, deps, {matter: statementMatter, subjectId: id, ...routing})
+  return submitForApproval(tx, deps, {matter: statementMatter, subjectId: id, ...routing})
 }
 
 /** Marks an approved edition as signed. An edition that is returned, rejected or recalled becomes a draft again. */
-export async function applyDecision(tx: Tx, id: string, {decisionId, state, on}: Ended): Promise<void> {
+export async function applyStatementDecision(tx: Tx, id: string, {decisionId, state, on}: ApprovalResult): Promise<void> {
   const row = await statementEditions.locked(tx, id, null)
   if (state === 'approved') {
     // The earlier editions are superseded here, because each edition is a separate record and the approval service
     // cannot tell that they are related.
-    for (const {id: subjectId, edition} of await editionsOfYear(tx.db, row.fiscalYear))
-      if (edition < row.edition) await supersedeEarlier(tx, {id: decisionId, matter: statementMatter, subjectId})
+    for (const {id: subjectId, edition} of await listStatementEditions(tx.db, row.fiscalYear))
+      if (edition < row.edition) await supersedeEarlierRequests(tx, {id: decisionId, matter: statementMatter, subjectId})
     return statementEditions.change(tx, row, {state: 'signed', signedOn: on}, 'signed')
   }
   await deleteSecretResults(tx.db, id)
@@ -94,18 +94,18 @@ export async function applyDecision(tx: Tx, id: string, {decisionId, state, on}:
  * Undoes a statement's signature that was recorded by mistake.
  * @throws Refusal conflict: the edition was returned, or a later edition exists
  */
-export async function undoSignature(tx: Tx, id: string): Promise<void> {
+export async function undoStatementSignature(tx: Tx, id: string): Promise<void> {
   const row = await statementEditions.locked(tx, id, null)
-  const [latest] = await editionsOfYear(tx.db, row.fiscalYear)
+  const [latest] = await listStatementEditions(tx.db, row.fiscalYear)
   if (row.state !== 'signed' || latest?.id !== id) throw conflict('decision.problem.tookEffect')
   await statementEditions.change(tx, row, {state: 'proposed', signedOn: null}, 'decision-undone')
 }
 
-export const draftWithdrawal = statementEditions.withdrawal({
+export const statementDraftWithdrawal = statementEditions.withdrawal({
   action: 'propose',
-  guard: (_db, row) => assertDraft(row),
-  async apply(tx, row, {reason}: Reasoned) {
-    await withdrawReturned(tx, statementSubject, row.id)
+  guard: (_db, row) => assertStatementDraft(row),
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
+    await withdrawReturnedRequest(tx, statementSubject, row.id)
     await statementEditions.remove(tx, row, 'discarded', {reason})
   },
 })

@@ -1,20 +1,20 @@
 // The page of one edition of the compliance statement, and the statement's summary on a fiscal year's page.
 import {can, type Deps, type Translate} from '#core'
-import {decisionPath, decisionsOf, lastRemarks, stateBadge} from '#services/approvals'
+import {decisionPath, listRecordDecisions, findLastSignerComment, decisionStateBadge} from '#services/approvals'
 import {formatDay} from '#thai'
 import {callout, fact, optionalFact, type PageReader, pageHead} from '#web'
-import {paths} from '../addresses.ts'
-import {provinceUnit} from '../office-parameter.store.ts'
-import {editionsOfYear} from './edition.store.ts'
-import {crumbsOfYear, type Edition, editionPath, editionTitle, remediesOf, statementSubject} from './edition.ts'
-import {failureParts, listCounts, proposeConclusion, type RuleReport, reportByRule, summarise} from './rule-report.ts'
-import {differencesFromRecords, figuresOfEdition} from './statement.paper.ts'
+import {compliancePaths} from '../addresses.ts'
+import {findRootUnitId} from '../office-parameter.store.ts'
+import {listStatementEditions} from './edition.store.ts'
+import {crumbsOfYear, type StatementEdition, editionPath, editionTitle, parseStatementRemedies, statementSubject} from './edition.ts'
+import {failureParts, formatNonZeroCounts, proposeConclusion, type RuleReport, buildRuleReport, summariseStatementFigures} from './rule-report.ts'
+import {compareEditionWithRecords, figuresOfEdition} from './statement.paper.ts'
 
 const tones = {draft: 'neutral', proposed: 'info', signed: 'good'} as const
 
-const newEditionPath = (year: number) => `${paths.year(year)}/statement/new`
+const newEditionPath = (year: number) => `${compliancePaths.year(year)}/statement/new`
 
-export const describeState = ({state, signedOn}: Pick<Edition, 'state' | 'signedOn'>, t: Translate): string =>
+export const describeStatementState = ({state, signedOn}: Pick<StatementEdition, 'state' | 'signedOn'>, t: Translate): string =>
   signedOn ? t('statement.signedOn', {day: signedOn}) : t(`statement.state.${state}`)
 
 /** The tables of `compliance/statement/_rules`. The rarer columns share one cell, so that a row fits a small screen. */
@@ -26,17 +26,17 @@ export const ruleTables = (report: RuleReport, t: Translate) =>
       title: t(`statement.part.${part}`),
       lines: report[part].map((line) => ({
         ...line,
-        others: listCounts(line, ['past', 'excepted', 'due', 'undecided'], t),
+        others: formatNonZeroCounts(line, ['past', 'excepted', 'due', 'undecided'], t),
       })),
     }))
 
 /** The state of a year's latest edition, its files and the next step, or null for a reader who may not read it. */
-export async function statementOfYear({db}: Deps, {ability, t}: PageReader, year: number) {
-  const province = {unitId: await provinceUnit(db)}
+export async function loadYearStatementSummary({db}: Deps, {ability, t}: PageReader, year: number) {
+  const province = {unitId: await findRootUnitId(db)}
   if (!can(ability, 'read', statementSubject, province)) return null
-  const [latest] = await editionsOfYear(db, year)
+  const [latest] = await listStatementEditions(db, year)
   if (latest) {
-    const status = `${t('statement.edition', {edition: latest.edition})} · ${describeState(latest, t)}`
+    const status = `${t('statement.edition', {edition: latest.edition})} · ${describeStatementState(latest, t)}`
     const path = editionPath(latest.id)
     return {
       status,
@@ -49,24 +49,24 @@ export async function statementOfYear({db}: Deps, {ability, t}: PageReader, year
   return {
     status: t('statement.notBegun'),
     next: can(ability, 'propose', statementSubject, province) ? begin : null,
-    print: `${paths.year(year)}/statement/print`,
-    workbook: `${paths.year(year)}/statement.xlsx`,
+    print: `${compliancePaths.year(year)}/statement/print`,
+    workbook: `${compliancePaths.year(year)}/statement.xlsx`,
   }
 }
 
-export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, row: Edition) {
+export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, row: StatementEdition) {
   const {db} = deps
   const {id, state, fiscalYear} = row
   const path = editionPath(id)
   const figures = await figuresOfEdition(deps, db, row)
-  const report = reportByRule(figures, remediesOf(row), lang)
-  const editions = await editionsOfYear(db, fiscalYear)
+  const report = buildRuleReport(figures, parseStatementRemedies(row), lang)
+  const editions = await listStatementEditions(db, fiscalYear)
   const isReplaced = editions.some((each) => each.edition > row.edition && each.state === 'signed')
-  const differences = isReplaced ? [] : await differencesFromRecords(deps, db, row, lang)
+  const differences = isReplaced ? [] : await compareEditionWithRecords(deps, db, row, lang)
   const prepares = can(ability, 'propose', statementSubject, row)
   const mayEdit = prepares && state === 'draft'
   const mayCorrect = prepares && state === 'signed' && editions[0]?.id === id
-  const requests = prepares ? await decisionsOf(db, statementSubject, id) : []
+  const requests = prepares ? await listRecordDecisions(db, statementSubject, id) : []
   const [request] = requests
   const isReturned = request?.state === 'returned' || request?.state === 'rejected'
   const link = (isShown: boolean, key: string, href: string, icon: string) =>
@@ -74,7 +74,7 @@ export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, ro
   return {
     ...pageHead(editionTitle(row, t), ...crumbsOfYear(fiscalYear, t)),
     state,
-    badge: {tone: tones[state], label: describeState(row, t)},
+    badge: {tone: tones[state], label: describeStatementState(row, t)},
     basis: t(`statement.basis.${figures.source}`, {day: figures.countedOn}),
     propose: mayEdit ? `${path}/proposal` : null,
     edit: mayEdit ? `${path}/edit` : null,
@@ -89,7 +89,7 @@ export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, ro
     notices: [
       ...(isReplaced ? [callout('info', t('statement.replaced'))] : []),
       ...(request && isReturned
-        ? [callout('attention', stateBadge(request.state, t).label, await lastRemarks(db, request.id))]
+        ? [callout('attention', decisionStateBadge(request.state, t).label, await findLastSignerComment(db, request.id))]
         : []),
     ],
     differences: differences.map(({text}) => text),
@@ -97,7 +97,7 @@ export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, ro
     conclusion: row.conclusion ?? proposeConclusion(figures),
     proposedConclusion: mayEdit && row.conclusion ? proposeConclusion(figures) : null,
     remarks: row.remarks,
-    summary: summarise(figures, lang),
+    summary: summariseStatementFigures(figures, lang),
     failures: failureParts
       .filter((part) => report[part].length > 0)
       .map((part) => ({
@@ -105,7 +105,7 @@ export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, ro
         title: t(`statement.part.${part}`),
         lines: report[part].map((line) => ({
           ...line,
-          href: `${paths.results}?rule=${line.id}&outcome=breached`,
+          href: `${compliancePaths.results}?rule=${line.id}&outcome=breached`,
           edit: mayEdit ? `${path}/remedies/${line.id}` : null,
         })),
       })),
@@ -113,11 +113,11 @@ export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, ro
     scope: figures.scope[lang],
     editions: [
       ...editions.map((each) =>
-        fact(t('statement.edition', {edition: each.edition}), describeState(each, t), {href: editionPath(each.id)}),
+        fact(t('statement.edition', {edition: each.edition}), describeStatementState(each, t), {href: editionPath(each.id)}),
       ),
       ...optionalFact(t('statement.field.reason'), row.reason),
       ...requests.map((each) =>
-        fact(t('statement.request'), stateBadge(each.state, t).label, {
+        fact(t('statement.request'), decisionStateBadge(each.state, t).label, {
           href: decisionPath(each.id),
           note: formatDay(each.proposedOn, lang, 'short'),
         }),

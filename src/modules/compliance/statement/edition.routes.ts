@@ -1,32 +1,32 @@
 // The forms with which staff prepare a statement.
 import {can} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {proposalFor} from '#services/approvals'
+import {buildProposalForm} from '#services/approvals'
 import {type Ctx, type DefinePages, field, formGroup, loadById, withdrawalForm} from '#web'
-import {paths} from '../addresses.ts'
-import {provinceUnit} from '../office-parameter.store.ts'
-import {beginEdition, draftWithdrawal, editRemedy, editTexts, proposeEdition} from './edition.actions.ts'
-import {editionsOfYear, statementEditions} from './edition.store.ts'
-import {assertDraft, crumbsOfYear, type Edition, editionPath, remediesOf, statementSubject} from './edition.ts'
-import {requireYear} from './figures.ts'
-import {proposeConclusion, proposeOwner, proposeRemedy} from './rule-report.ts'
+import {compliancePaths} from '../addresses.ts'
+import {findRootUnitId} from '../office-parameter.store.ts'
+import {beginStatementEdition, statementDraftWithdrawal, editStatementRemedy, editStatementTexts, proposeStatementEdition} from './edition.actions.ts'
+import {listStatementEditions, statementEditions} from './edition.store.ts'
+import {assertStatementDraft, crumbsOfYear, type StatementEdition, editionPath, parseStatementRemedies, statementSubject} from './edition.ts'
+import {requireComplianceYear} from './figures.ts'
+import {proposeConclusion, proposeRemedyOwner, proposeRemedy} from './rule-report.ts'
 import {figuresOfEdition, statementApproval} from './statement.paper.ts'
 
-const one = editionPath(':id')
+const editionRoute = editionPath(':id')
 const reason = field.omissible(field.textarea(500, {help: true}))
 
 /**
  * Returns null for a text that equals Mukda's suggestion. Such a text is not stored, so that the suggestion keeps
  * following the records.
  */
-const unlessProposed = (typed: string | null, proposed: string) => (typed === proposed ? null : typed)
+const nullIfSuggested = (typed: string | null, proposed: string) => (typed === proposed ? null : typed)
 
 export const editionRoutes: DefinePages = (router, deps) => {
   const {db} = deps
   async function loadYear(ctx: Ctx) {
-    if (!can(ctx.state.caller.ability, 'propose', statementSubject, {unitId: await provinceUnit(db)})) throw forbidden()
-    const {year} = await requireYear(deps, db, ctx.params.year)
-    return {year, latest: (await editionsOfYear(db, year))[0]}
+    if (!can(ctx.state.caller.ability, 'propose', statementSubject, {unitId: await findRootUnitId(db)})) throw forbidden()
+    const {year} = await requireComplianceYear(deps, db, ctx.params.year)
+    return {year, latest: (await listStatementEditions(db, year))[0]}
   }
   formGroup<{year: number}>(router, deps, {messages: 'statement', above: ({year}, t) => crumbsOfYear(year, t)})(
     'begin',
@@ -37,7 +37,7 @@ export const editionRoutes: DefinePages = (router, deps) => {
       fields: {reason},
       adapt: ({latest}) => ({reason: latest?.state === 'signed' ? reason : null}),
       page: ({latest}, t) => (latest ? {title: t('statement.correct'), lead: t('statement.correctLead')} : {}),
-      run: (tx, {year}, input) => beginEdition(tx, year, input.reason),
+      run: (tx, {year}, input) => beginStatementEdition(tx, year, input.reason),
       redirect: editionPath,
       created: true,
     },
@@ -55,12 +55,12 @@ export const editionRoutes: DefinePages = (router, deps) => {
     return {
       ...row,
       rule,
-      proposedOwner: proposeOwner(figures.tallies, rule, 'th'),
+      proposedOwner: proposeRemedyOwner(figures.tallies, rule, 'th'),
       proposedRemedy: proposeRemedy(figures.tallies, rule, 'th'),
-      typed: remediesOf(row)[rule.id],
+      typed: parseStatementRemedies(row)[rule.id],
     }
   }
-  const form = formGroup<Edition>(router, deps, {
+  const form = formGroup<StatementEdition>(router, deps, {
     messages: 'statement',
     above: ({id, fiscalYear}, t) => [
       ...crumbsOfYear(fiscalYear, t),
@@ -68,9 +68,9 @@ export const editionRoutes: DefinePages = (router, deps) => {
     ],
   })
   form('edit', {
-    path: `${one}/edit`,
+    path: `${editionRoute}/edit`,
     load: loadWithConclusion,
-    requireOpen: assertDraft,
+    requireOpen: assertStatementDraft,
     fields: {
       // A conclusion of this length still fits on the statement's first page.
       conclusion: field.textarea(1200, {optional: true, help: true, rows: 8}),
@@ -81,12 +81,12 @@ export const editionRoutes: DefinePages = (router, deps) => {
     values: (row) => ({...row, conclusion: row.conclusion ?? row.proposed}),
     version: ({version}) => version,
     run: (tx, {id, proposed}, input, {version}) =>
-      editTexts(tx, id, version, {...input, conclusion: unlessProposed(input.conclusion, proposed)}),
+      editStatementTexts(tx, id, version, {...input, conclusion: nullIfSuggested(input.conclusion, proposed)}),
   })
   form('remedy', {
-    path: `${one}/remedies/:authority/:rule`,
+    path: `${editionRoute}/remedies/:authority/:rule`,
     load: loadWithRule,
-    requireOpen: assertDraft,
+    requireOpen: assertStatementDraft,
     fields: {owner: field.text(1000, {optional: true, help: true}), remedy: field.textarea(2000, {optional: true})},
     values: ({typed, proposedOwner, proposedRemedy}) => ({
       owner: typed?.owner ?? proposedOwner,
@@ -95,24 +95,24 @@ export const editionRoutes: DefinePages = (router, deps) => {
     version: ({version}) => version,
     lead: ({rule}, _t, ctx) => ({rule: rule.breachTitle[ctx.state.lang]}),
     run: (tx, {id, rule, proposedOwner, proposedRemedy}, {owner, remedy}, {version}) =>
-      editRemedy(tx, id, version, rule, {
-        owner: unlessProposed(owner, proposedOwner),
-        remedy: unlessProposed(remedy, proposedRemedy),
+      editStatementRemedy(tx, id, version, rule, {
+        owner: nullIfSuggested(owner, proposedOwner),
+        remedy: nullIfSuggested(remedy, proposedRemedy),
       }),
   })
   form('proposal', {
-    path: `${one}/proposal`,
+    path: `${editionRoute}/proposal`,
     load,
-    requireOpen: assertDraft,
-    ...proposalFor(statementApproval.routes, 'statement.field'),
+    requireOpen: assertStatementDraft,
+    ...buildProposalForm(statementApproval.routes, 'statement.field'),
     // The submission date cannot be backdated, because the figures are calculated now.
     widgets: () => ({proposedOn: null}),
-    run: (tx, {id}, input) => proposeEdition(tx, deps, id, input),
+    run: (tx, {id}, input) => proposeStatementEdition(tx, deps, id, input),
   })
   form('withdraw', {
-    path: `${one}/withdrawal`,
+    path: `${editionRoute}/withdrawal`,
     load,
-    ...withdrawalForm(deps, draftWithdrawal),
-    redirect: (_, {fiscalYear}) => paths.year(fiscalYear),
+    ...withdrawalForm(deps, statementDraftWithdrawal),
+    redirect: (_, {fiscalYear}) => compliancePaths.year(fiscalYear),
   })
 }

@@ -1,19 +1,19 @@
-import {cached, entity, namesFrom, type Reader, rowById, type SqlCondition, translator, type Writer} from '#core'
+import {cached, entity, buildNameLookup, type Reader, rowById, type SqlCondition, translator, type Writer} from '#core'
 import {editionPath, editionTitle, statementAbilities, statementSubject} from './edition.ts'
-import {readFrozenTally, type Tally} from './statement.ts'
+import {readFrozenTally, type ResultTally} from './statement.ts'
 
 export const statementEditions = entity('complianceStatement', {
   subject: statementSubject,
   event: 'compliance.statement',
-  name: namesFrom('complianceStatement', (row) => editionTitle(row, translator('th'))),
+  name: buildNameLookup('complianceStatement', (row) => editionTitle(row, translator('th'))),
   page: {label: 'statement.one', messages: 'statement', href: editionPath, abilities: statementAbilities},
   unlogged: ['state', 'remedies', 'figures', 'document'],
 })
 
-export const editionById = (db: Reader, id: string) => rowById(db, 'complianceStatement', id)
+export const statementEditionById = (db: Reader, id: string) => rowById(db, 'complianceStatement', id)
 
 /** The editions of a year's statement, latest first. The caller checks the permission. */
-export const editionsOfYear = cached((db, year: number) =>
+export const listStatementEditions = cached((db, year: number) =>
   db
     .selectFrom('complianceStatement')
     .select(['id', 'edition', 'state', 'signedOn'])
@@ -26,7 +26,7 @@ export const deleteSecretResults = (db: Writer, statementId: string) =>
   db.deleteFrom('statementSecretResult').where('statementId', '=', statementId).execute()
 
 /** The frozen secret results that a reader may know of today. Even an overseer may be barred from a case. */
-export async function frozenSecretTallies(db: Reader, statementId: string, visible: SqlCondition): Promise<Tally[]> {
+export async function frozenSecretTallies(db: Reader, statementId: string, visible: SqlCondition): Promise<ResultTally[]> {
   const rows = await db
     .selectFrom('statementSecretResult as ruleResult')
     .select('tally')

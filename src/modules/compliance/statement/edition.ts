@@ -3,8 +3,8 @@ import type {DefineAbilities, Translate} from '#core'
 import {conflict, readJson} from '#lib'
 import {proposerActions} from '#services/approvals'
 import type {Day} from '#thai'
-import {paths} from '../addresses.ts'
-import type {Remedies} from './statement.ts'
+import {compliancePaths} from '../addresses.ts'
+import type {StatementRemedies} from './statement.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -12,7 +12,7 @@ declare module '#core' {
     ComplianceStatement: 'read' | 'propose' | 'inspect'
   }
   interface Database {
-    complianceStatement: Edition
+    complianceStatement: StatementEdition
     /** The frozen results of one secret record. `tally` is a `Tally` as JSON. */
     statementSecretResult: {
       id: string
@@ -25,7 +25,7 @@ declare module '#core' {
   }
 }
 
-export type Edition = {
+export type StatementEdition = {
   id: string
   unitId: string
   fiscalYear: number
@@ -51,28 +51,28 @@ export type Edition = {
 }
 
 /** What staff have written in an edition. */
-export type Written = Pick<Edition, 'edition' | 'reason' | 'conclusion' | 'remarks' | 'remedies'>
-export const nothingWritten: Written = {edition: 1, reason: null, conclusion: null, remarks: null, remedies: null}
+export type StatementStaffTexts = Pick<StatementEdition, 'edition' | 'reason' | 'conclusion' | 'remarks' | 'remedies'>
+export const emptyStaffTexts: StatementStaffTexts = {edition: 1, reason: null, conclusion: null, remarks: null, remedies: null}
 
 export const statementSubject = 'ComplianceStatement'
 export const statementMatter = 'compliance-statement'
 export const editionPath = (id: string): string => `/compliance/statements/${id}`
 
-export const remediesOf = ({remedies}: Written): Remedies => readJson<Remedies>(remedies ?? '{}')
+export const parseStatementRemedies = ({remedies}: StatementStaffTexts): StatementRemedies => readJson<StatementRemedies>(remedies ?? '{}')
 
-export const editionTitle = ({fiscalYear: year, edition}: Pick<Edition, 'fiscalYear' | 'edition'>, t: Translate) =>
+export const editionTitle = ({fiscalYear: year, edition}: Pick<StatementEdition, 'fiscalYear' | 'edition'>, t: Translate) =>
   edition > 1 ? t('statement.laterTitle', {year, edition}) : t('statement.title', {year})
 
 export const crumbsOfYear = (year: number, t: Translate) => [
-  {label: t('compliance.title'), href: paths.overview},
-  {label: t('compliance.year.one', {year}), href: paths.year(year)},
+  {label: t('compliance.title'), href: compliancePaths.overview},
+  {label: t('compliance.year.one', {year}), href: compliancePaths.year(year)},
 ]
 
 /**
  * Checks that an edition is still a draft.
  * @throws Refusal conflict
  */
-export function assertDraft({state}: Edition): void {
+export function assertStatementDraft({state}: StatementEdition): void {
   if (state !== 'draft') throw conflict('statement.problem.notADraft')
 }
 

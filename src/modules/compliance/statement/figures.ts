@@ -1,33 +1,33 @@
 // Reads the figures of the office's statement, of its secret annex, and of one reader's extract.
 import {isDeepStrictEqual} from 'node:util'
 import {type Ability, type Deps, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
-import {authorities, type Rule} from '#core/rules'
-import {isMissed} from '#core/rules/engine'
+import {ruleAuthorities, type Rule} from '#core/rules'
+import {isPracticeDeparture} from '#core/rules/engine'
 import {notFound} from '#lib'
-import {catalogueOf, catalogueOn, rulesOf} from '../catalogue.ts'
-import {checkState} from '../check.store.ts'
+import {currentRuleCatalogue, ruleCatalogueOnDate, listRulesOfSubject} from '../catalogue.ts'
+import {loadCheckState} from '../check.store.ts'
 import {checkedDays} from '../day-result.store.ts'
-import {draftWarnings} from '../drafts.store.ts'
-import {breachTitleOf} from '../reading.ts'
-import {authorityOf} from '../result-list.ts'
-import {ruleSubjectsOf, secretSubjects} from '../rule-subject.ts'
+import {draftWarningCondition} from '../drafts.store.ts'
+import {formatBreachTitle} from '../reading.ts'
+import {ruleAuthority} from '../result-list.ts'
+import {listRuleSubjects, secretRuleSubjectNames} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
-import {readYear, type Year, yearFrom} from '../year.ts'
-import {describeLimits, describeUnseenRules, readRemovals} from './left-out.ts'
-import {disciplinaryRules, isWhollySecret, openResults, secretResults} from './secrecy.store.ts'
-import {countResults, type ResultGroup} from './statement.store.ts'
-import {type Figures, inBothLanguages, type StatedRule, type Tally} from './statement.ts'
+import {parseStartedFiscalYear, type ComplianceYear, resolveComplianceYear} from '../year.ts'
+import {describeStatementScope, describeUnseenRules, readRemovals} from './left-out.ts'
+import {disciplinaryRuleIds, isWhollySecret, nonSecretResultCondition, secretResultCondition} from './secrecy.store.ts'
+import {countStatementResults, type ResultGroup} from './statement.store.ts'
+import {type StatementFigures, inBothLanguages, type StatementRule, type ResultTally} from './statement.ts'
 
 /**
  * Parses a fiscal year, and finds the source of its results.
  * @throws Refusal not-found: the text is not a year, or the year has no results
  */
-export async function requireYear({clock}: Deps, db: Reader, yearText: unknown): Promise<Year> {
+export async function requireComplianceYear({clock}: Deps, db: Reader, yearText: unknown): Promise<ComplianceYear> {
   const today = clock.today()
-  const year = readYear(String(yearText), today)
+  const year = parseStartedFiscalYear(String(yearText), today)
   if (year === null) throw notFound()
-  const {firstOn} = await checkState(db)
-  const period = yearFrom(year, {firstOn, days: await checkedDays(db), today})
+  const {firstOn} = await loadCheckState(db)
+  const period = resolveComplianceYear(year, {firstOn, days: await checkedDays(db), today})
   if (period.source === 'none') throw notFound()
   return period
 }
@@ -47,7 +47,7 @@ const personalRecords: readonly Subject[] = [
  * Returns the status of a group of results in the statement. A duty that was still due when its year ended counts as a
  * failure.
  */
-function statusOf({outcome, isLate, isOpen}: ResultGroup, {source}: Year): Tally['status'] {
+function tallyStatus({outcome, isLate, isOpen}: ResultGroup, {source}: ComplianceYear): ResultTally['status'] {
   if (outcome === 'met' || outcome === 'undecided' || (outcome === 'due' && source === 'standing')) return outcome
   if (Number(isLate)) return 'late'
   return Number(isOpen) ? 'open' : 'past'
@@ -60,24 +60,24 @@ function statusOf({outcome, isLate, isOpen}: ResultGroup, {source}: Year): Tally
 function isPractice(deps: Deps, rule: Rule, {outcome, missed, isLater}: ResultGroup): boolean {
   if (missed) return true
   const isConfirmedSince =
-    Number(isLater) === 1 && !isDeepStrictEqual(rule.citation, catalogueOf(deps).rules.get(rule.id)?.citation)
+    Number(isLater) === 1 && !isDeepStrictEqual(rule.citation, currentRuleCatalogue(deps).rules.get(rule.id)?.citation)
   const version = rule.versions.at(-1)?.from ?? null
-  return (outcome === 'due' || isConfirmedSince) && isMissed(rule, {outcome: 'breached', version, reasons: []})
+  return (outcome === 'due' || isConfirmedSince) && isPracticeDeparture(rule, {outcome: 'breached', version, reasons: []})
 }
 
-async function readTallies(deps: Deps, db: Reader, period: Year, among: SqlCondition, by: 'unit_id' | 'subject_id') {
-  const {rules} = catalogueOn(deps, period.asOf)
-  const personal = ruleSubjectsOf(deps.modules).filter(({record, duty}) => !duty && personalRecords.includes(record))
+async function readTallies(deps: Deps, db: Reader, period: ComplianceYear, among: SqlCondition, by: 'unit_id' | 'subject_id') {
+  const {rules} = ruleCatalogueOnDate(deps, period.asOf)
+  const personal = listRuleSubjects(deps.modules).filter(({record, duty}) => !duty && personalRecords.includes(record))
   const {year, asOf, source} = period
-  const wasDraft = draftWarnings(db, deps, {on: asOf, includesDeleted: true})
-  const groups = await countResults(db, among, year, asOf, source, by, draftWarnings(db, deps), wasDraft)
+  const wasDraft = draftWarningCondition(db, deps, {on: asOf, includesDeleted: true})
+  const groups = await countStatementResults(db, among, year, asOf, source, by, draftWarningCondition(db, deps), wasDraft)
   return groups.flatMap((group) => {
     const {subject, groupId, ruleId} = group
     const rule = rules.get(ruleId)
     if (!rule) return []
-    const tally: Tally = {
+    const tally: ResultTally = {
       ruleId,
-      status: statusOf(group, period),
+      status: tallyStatus(group, period),
       isPractice: isPractice(deps, rule, group),
       isExcepted: Number(group.isExcepted) === 1,
       isOlder: Number(group.isOlder) === 1,
@@ -89,33 +89,33 @@ async function readTallies(deps: Deps, db: Reader, period: Year, among: SqlCondi
   })
 }
 
-const isAct = ({isDraft}: {isDraft: boolean}) => !isDraft
+const isNotDraft = ({isDraft}: {isDraft: boolean}) => !isDraft
 
 /**
  * Adds its unit's name to each tally. A work group is named together with its office, because many groups have the same
  * name.
  */
-async function withUnitNames(deps: Deps, db: Reader, groups: {groupId: string | null; tally: Tally}[]) {
+async function withUnitNames(deps: Deps, db: Reader, groups: {groupId: string | null; tally: ResultTally}[]) {
   const ids = [...new Set(groups.flatMap(({groupId}) => groupId ?? []))]
   const names = ids.length > 0 ? await recordKinds(deps).get('Unit')?.letterheads?.(db, ids) : undefined
-  return groups.map(({groupId, tally}): Tally => ({...tally, unit: names?.get(groupId ?? '') ?? null}))
+  return groups.map(({groupId, tally}): ResultTally => ({...tally, unit: names?.get(groupId ?? '') ?? null}))
 }
 
 /** Describes every rule of the catalogue, so that the list says nothing about which rules have secret results. */
-function describeRules(deps: Deps, {asOf}: Year, listsEnforced: boolean): StatedRule[] {
-  const catalogue = catalogueOn(deps, asOf)
-  const allSubjects = ruleSubjectsOf(deps.modules)
-  const secretRules = disciplinaryRules(deps)
-  const placeOf = ({authority}: StatedRule) => (authorities as readonly string[]).indexOf(authority)
+function describeRules(deps: Deps, {asOf}: ComplianceYear, listsEnforced: boolean): StatementRule[] {
+  const catalogue = ruleCatalogueOnDate(deps, asOf)
+  const allSubjects = listRuleSubjects(deps.modules)
+  const secretRules = disciplinaryRuleIds(deps)
+  const placeOf = ({authority}: StatementRule) => (ruleAuthorities as readonly string[]).indexOf(authority)
   return [...catalogue.rules.values()]
-    .map((rule): StatedRule => {
-      const subjects = allSubjects.filter((each) => rulesOf(catalogue, each).includes(rule))
+    .map((rule): StatementRule => {
+      const subjects = allSubjects.filter((each) => listRulesOfSubject(catalogue, each).includes(rule))
       return {
         id: rule.id,
-        authority: authorityOf(rule),
+        authority: ruleAuthority(rule),
         certainty: rule.citation.certainty,
         title: rule.title,
-        breachTitle: inBothLanguages((t, lang) => breachTitleOf(rule, {t, lang})),
+        breachTitle: inBothLanguages((t, lang) => formatBreachTitle(rule, {t, lang})),
         remedy: rule.remedy,
         enforced: rule.enforced ?? null,
         keepers: [...new Set(subjects.map(({keeper}) => keeper ?? 'head-of-office'))],
@@ -129,18 +129,18 @@ function describeRules(deps: Deps, {asOf}: Year, listsEnforced: boolean): Stated
     .sort((one, other) => placeOf(one) - placeOf(other))
 }
 
-const datesOf = ({clock}: Deps, {year, asOf, source}: Year) => ({year, asOf, source, countedOn: clock.today()})
+const datesOf = ({clock}: Deps, {year, asOf, source}: ComplianceYear) => ({year, asOf, source, countedOn: clock.today()})
 
 /**
  * Counts all non-secret results of the office in a year. The figures depend neither on the user nor on any secret
  * matter.
  */
-export async function readOfficeFigures(deps: Deps, db: Reader, year: number): Promise<Figures> {
-  const period = await requireYear(deps, db, year)
-  const open = openResults(db, deps)
-  const groups = (await readTallies(deps, db, period, open, 'unit_id')).filter(isAct)
+export async function readOfficeFigures(deps: Deps, db: Reader, year: number): Promise<StatementFigures> {
+  const period = await requireComplianceYear(deps, db, year)
+  const open = nonSecretResultCondition(db, deps)
+  const groups = (await readTallies(deps, db, period, open, 'unit_id')).filter(isNotDraft)
   const anonymous = groups.map(({groupId, tally}) => ({groupId: tally.isPersonal ? null : groupId, tally}))
-  const limits = await describeLimits(deps, db, period)
+  const limits = await describeStatementScope(deps, db, period)
   return {
     ...datesOf(deps, period),
     rules: describeRules(deps, period, true),
@@ -151,14 +151,14 @@ export async function readOfficeFigures(deps: Deps, db: Reader, year: number): P
 }
 
 /** Counts the secret results of each record: all of them, or those that a reader may know of. */
-export const readSecretTallies = async (deps: Deps, db: Reader, period: Year, among?: SqlCondition) =>
-  (await readTallies(deps, db, period, secretResults(db, deps, among), 'subject_id')).filter(isAct)
+export const readSecretTallies = async (deps: Deps, db: Reader, period: ComplianceYear, among?: SqlCondition) =>
+  (await readTallies(deps, db, period, secretResultCondition(db, deps, among), 'subject_id')).filter(isNotDraft)
 
 /** Counts the results that a reader may know of. Secret subjects are left out even for their readers. */
-export async function readOwnCounts(deps: Deps, ability: Ability, period: Year): Promise<Figures> {
+export async function readVisibleFigures(deps: Deps, ability: Ability, period: ComplianceYear): Promise<StatementFigures> {
   const {db} = deps
-  const secret = secretSubjects(deps.modules)
-  const secretRules = disciplinaryRules(deps)
+  const secret = secretRuleSubjectNames(deps.modules)
+  const secretRules = disciplinaryRuleIds(deps)
   const visible = await readTallies(deps, db, period, visibleResults(db, deps, ability), 'unit_id')
   const {counted = [], leftOut = []} = Object.groupBy(
     visible.filter(({subject}) => !secret.includes(subject)),
@@ -178,13 +178,13 @@ export async function readOwnCounts(deps: Deps, ability: Ability, period: Year):
  * Builds the figures of a user's extract: the counts of the results that the user may see, with notes on what is left
  * out.
  */
-export async function readExtractFigures(deps: Deps, ability: Ability, period: Year): Promise<Figures> {
+export async function readExtractFigures(deps: Deps, ability: Ability, period: ComplianceYear): Promise<StatementFigures> {
   const {db} = deps
-  const limits = await describeLimits(deps, db, period)
-  const secretRules = disciplinaryRules(deps)
+  const limits = await describeStatementScope(deps, db, period)
+  const secretRules = disciplinaryRuleIds(deps)
   const unseen = describeUnseenRules(deps, ability)
   return {
-    ...(await readOwnCounts(deps, ability, period)),
+    ...(await readVisibleFigures(deps, ability, period)),
     removals: (await readRemovals(deps, db, period, visibleResults(db, deps, ability)))
       .filter(({row}) => !secretRules.includes(row.ruleId))
       .map(({removal}) => removal),

@@ -1,36 +1,36 @@
 // Describes what a statement's figures leave out, so that the number of breaches never drops without an explanation.
 import type {Ability, Deps, Reader, SqlCondition} from '#core'
-import {modulesOff, readSettings, settingField, settingKeys} from '#services/settings'
+import {listDisabledModules, readSettings, settingFieldLabels, settingKeys} from '#services/settings'
 import {fiscalYearStart} from '#thai'
-import {catalogueOf, rulesOf} from '../catalogue.ts'
-import {approvedChanges} from '../change/change.store.ts'
-import {reachesBack, summaryOf} from '../change/change.ts'
-import {draftRemovals} from '../drafts.store.ts'
-import {keyText} from '../follow-up/follow-up.ts'
-import {removalsWithin} from '../removal/removal.store.ts'
-import {authorityOf} from '../result-list.ts'
-import {ruleSubjectsOf} from '../rule-subject.ts'
-import {mayKnowRule} from '../visible-results.store.ts'
-import type {Year} from '../year.ts'
-import {inBothLanguages, type Removal} from './statement.ts'
+import {currentRuleCatalogue, listRulesOfSubject} from '../catalogue.ts'
+import {listApprovedRuleChanges} from '../change/change.store.ts'
+import {isRetroactiveChange, parseChangeSummary} from '../change/change.ts'
+import {draftRemovalCondition} from '../drafts.store.ts'
+import {formatResultKey} from '../follow-up/follow-up.ts'
+import {listRemovalsInPeriod} from '../removal/removal.store.ts'
+import {ruleAuthority} from '../result-list.ts'
+import {listRuleSubjects} from '../rule-subject.ts'
+import {canSeeRuleResults} from '../visible-results.store.ts'
+import type {ComplianceYear} from '../year.ts'
+import {inBothLanguages, type StatementRemoval} from './statement.ts'
 
 /**
  * Loads the breaches that stopped counting in a year. `row` names the record and its editor, and `removal` is
  * anonymous.
  */
-export async function readRemovals(deps: Deps, db: Reader, {year, asOf}: Year, among: SqlCondition) {
-  const rows = await removalsWithin(db, among, draftRemovals(db, deps), fiscalYearStart(year), asOf)
+export async function readRemovals(deps: Deps, db: Reader, {year, asOf}: ComplianceYear, among: SqlCondition) {
+  const rows = await listRemovalsInPeriod(db, among, draftRemovalCondition(db, deps), fiscalYearStart(year), asOf)
   const all = rows.filter(({isKnown}) => Number(isKnown))
   // An office's own rule leaves the catalogue when it is revoked, so its title is then taken from its change.
-  const changes = new Map((await approvedChanges(db)).map((change) => [change.ruleId, change]))
+  const changes = new Map((await listApprovedRuleChanges(db)).map((change) => [change.ruleId, change]))
   // A breach that was removed, came back and was removed again is still one breach.
-  return [...new Map(all.map((row) => [keyText(row), row])).values()].map((row) => {
+  return [...new Map(all.map((row) => [formatResultKey(row), row])).values()].map((row) => {
     const {ruleId, cause, removedOn, againSince} = row
     const change = changes.get(ruleId)
-    const removal: Removal = {
+    const removal: StatementRemoval = {
       title:
-        catalogueOf(deps).rules.get(ruleId)?.title ??
-        inBothLanguages((_, lang) => (change ? summaryOf(change, lang).title : ruleId)),
+        currentRuleCatalogue(deps).rules.get(ruleId)?.title ??
+        inBothLanguages((_, lang) => (change ? parseChangeSummary(change, lang).title : ruleId)),
       isPractice: row.missed === 1,
       cause,
       removedOn,
@@ -41,20 +41,20 @@ export async function readRemovals(deps: Deps, db: Reader, {year, asOf}: Year, a
 }
 
 /** Says how results are counted, from which days, which modules are off, and which rules were changed for the past. */
-export async function describeLimits({clock}: Deps, db: Reader, {year, asOf, source}: Year) {
+export async function describeStatementScope({clock}: Deps, db: Reader, {year, asOf, source}: ComplianceYear) {
   const setting = await readSettings(db, settingKeys, clock.today())
   const begun = settingKeys.filter((key) => key.startsWith('records.') && setting(key))
-  const off = await modulesOff(db, source === 'checked' ? clock.today() : asOf)
-  const changes = (await approvedChanges(db)).filter((change) => {
+  const off = await listDisabledModules(db, source === 'checked' ? clock.today() : asOf)
+  const changes = (await listApprovedRuleChanges(db)).filter((change) => {
     const day = change.approvedOn ?? ''
-    return reachesBack(change, day) && day >= fiscalYearStart(year) && change.fromDay <= asOf
+    return isRetroactiveChange(change, day) && day >= fiscalYearStart(year) && change.fromDay <= asOf
   })
   return inBothLanguages((t, lang) => [
     t('statement.counted'),
     t('statement.meaning'),
     t('statement.noDrafts'),
     t('statement.onlyBreaches'),
-    ...begun.map((key) => t('statement.recordsBegin', {name: t(settingField(key).label), day: String(setting(key))})),
+    ...begun.map((key) => t('statement.recordsBegin', {name: t(settingFieldLabels(key).label), day: String(setting(key))})),
     ...(begun.length > 0 ? [t('statement.beforeRecords')] : []),
     ...(off.length > 0
       ? [t('statement.modulesOff', {names: off.map((name) => t(`setting.module.${name}`)).join(', ')})]
@@ -62,7 +62,7 @@ export async function describeLimits({clock}: Deps, db: Reader, {year, asOf, sou
     ...changes.map((change) =>
       t('statement.ruleChanged', {
         kind: t(`ruleChange.kind.${change.kind}`),
-        rule: summaryOf(change, lang).title,
+        rule: parseChangeSummary(change, lang).title,
         from: change.fromDay,
         day: change.approvedOn ?? '',
       }),
@@ -75,11 +75,11 @@ export async function describeLimits({clock}: Deps, db: Reader, {year, asOf, sou
  * so it reveals nothing about the records.
  */
 export function describeUnseenRules(deps: Deps, ability: Ability) {
-  const catalogue = catalogueOf(deps)
-  const rules = new Set(ruleSubjectsOf(deps.modules).flatMap((each) => (each.secret ? [] : rulesOf(catalogue, each))))
-  const unseen = [...rules].filter(({id}) => !mayKnowRule(deps.db, deps, ability, id))
+  const catalogue = currentRuleCatalogue(deps)
+  const rules = new Set(listRuleSubjects(deps.modules).flatMap((each) => (each.secret ? [] : listRulesOfSubject(catalogue, each))))
+  const unseen = [...rules].filter(({id}) => !canSeeRuleResults(deps.db, deps, ability, id))
   return inBothLanguages((t) => {
-    const names = [...Map.groupBy(unseen, authorityOf)].map(
+    const names = [...Map.groupBy(unseen, ruleAuthority)].map(
       ([authority, own]) => `${t(`compliance.authority.${authority}`)} ${own.length}`,
     )
     return unseen.length > 0

@@ -4,21 +4,21 @@ import {type PageReader, pageHead} from '#web'
 import {isSecretResult} from '../follow-up/record.store.ts'
 import {unitNames} from '../result-list.store.ts'
 import {visibleResults} from '../visible-results.store.ts'
-import type {Year} from '../year.ts'
+import type {ComplianceYear} from '../year.ts'
 import {crumbsOfYear} from './edition.ts'
 import {readRemovals} from './left-out.ts'
-import {openResults} from './secrecy.store.ts'
+import {nonSecretResultCondition} from './secrecy.store.ts'
 import {removalLine} from './statement.ts'
 
 /**
  * Builds the page of a year's removed breaches. Oversight officers and auditors also see non-secret breaches outside
  * their access, without the record or unit.
  */
-export async function removedPage(deps: Deps, {ability, lang, t}: PageReader, period: Year) {
+export async function removedBreachesPage(deps: Deps, {ability, lang, t}: PageReader, period: ComplianceYear) {
   const {db} = deps
   const known = await readRemovals(deps, db, period, visibleResults(db, deps, ability))
   const knownIds = new Set(known.map(({row}) => row.id))
-  const overseen = canSome(ability, 'read', 'Alert') ? await readRemovals(deps, db, period, openResults(db, deps)) : []
+  const overseen = canSome(ability, 'read', 'Alert') ? await readRemovals(deps, db, period, nonSecretResultCondition(db, deps)) : []
   const units = await unitNames(db, [...new Set(known.flatMap(({row}) => row.unitId ?? []))])
   const all = [...known, ...overseen.filter(({row}) => !knownIds.has(row.id))]
   const removed = await Array.fromAsync(all, async ({row, removal}) => {

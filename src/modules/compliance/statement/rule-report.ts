@@ -1,40 +1,40 @@
 // Arranges a statement's figures by rule, proposes its conclusion, and compares two sets of figures.
 import {type Translate, translator} from '#core'
-import {isUnsure} from '#core/rules'
+import {isUnconfirmedCertainty} from '#core/rules'
 import type {Lang} from '#thai'
 import {
   breachStates,
-  type Counts,
-  columns,
+  type StatementCounts,
+  statementColumns,
   countTallies,
-  type Figures,
+  type StatementFigures,
   failureColumns,
   isFailure,
-  type Line,
-  lineOf,
-  type Remedies,
-  type StatedRule,
-  splitByYear,
-  type Tally,
+  type StatementLine,
+  buildStatementLine,
+  type StatementRemedies,
+  type StatementRule,
+  splitTalliesByYear,
+  type ResultTally,
 } from './statement.ts'
 
 const maxNamedUnits = 5
 
-const failuresOf = (tallies: readonly Tally[], ruleId: string) =>
+const failuresOf = (tallies: readonly ResultTally[], ruleId: string) =>
   tallies.filter((tally) => tally.ruleId === ruleId && (tally.isOlder ? tally.status === 'open' : isFailure(tally)))
 
 /**
  * Suggests the remedy for a rule's failures. The rule's own remedy asks for the missing act, so once no failure is
  * open, preventing a recurrence is suggested instead.
  */
-export function proposeRemedy(tallies: readonly Tally[], {id, remedy}: StatedRule, lang: Lang): string {
+export function proposeRemedy(tallies: readonly ResultTally[], {id, remedy}: StatementRule, lang: Lang): string {
   const failed = failuresOf(tallies, id)
   const isOver = failed.length > 0 && failed.every(({status}) => status !== 'open')
   return isOver ? translator(lang)('statement.preventRecurrence') : remedy[lang]
 }
 
 /** Proposes as owner the role that keeps the records, and the units that failed unless a unit could identify a person. */
-export function proposeOwner(tallies: readonly Tally[], {id, keepers}: StatedRule, lang: Lang): string {
+export function proposeRemedyOwner(tallies: readonly ResultTally[], {id, keepers}: StatementRule, lang: Lang): string {
   const t = translator(lang)
   const failed = failuresOf(tallies, id).filter(({isPersonal}) => !isPersonal)
   const units = [...new Set(failed.flatMap(({unit}) => unit ?? []))].sort()
@@ -43,7 +43,7 @@ export function proposeOwner(tallies: readonly Tally[], {id, keepers}: StatedRul
   return `${roles} (${units.length > maxNamedUnits ? t('statement.unitCount', {count: units.length}) : units.join(', ')})`
 }
 
-export type RuleReport = ReturnType<typeof reportByRule>
+export type RuleReport = ReturnType<typeof buildRuleReport>
 export type RuleLine = RuleReport['judged'][number]
 
 /** The parts of a report that list failures, in the order in which they are shown. */
@@ -53,21 +53,21 @@ export const failureParts = ['law', 'practice', 'older'] as const
  * Builds the tables of a statement, with one line for each rule. A breach of a rule that Mukda enforces is listed under
  * `law` or `practice` like any other.
  */
-export function reportByRule(figures: Figures, remedies: Remedies, lang: Lang) {
+export function buildRuleReport(figures: StatementFigures, remedies: StatementRemedies, lang: Lang) {
   const t = translator(lang)
-  const {ofYear, olderOpen} = splitByYear(figures)
-  function linesOf(tallies: Tally[], withEmpty = false) {
+  const {ofYear, olderOpen} = splitTalliesByYear(figures)
+  function linesOf(tallies: ResultTally[], withEmpty = false) {
     const byRule = Map.groupBy(tallies, ({ruleId}) => ruleId)
     return figures.rules
       .filter(({id, isAlwaysListed}) => byRule.has(id) || (withEmpty && isAlwaysListed))
       .map((rule) => ({
         id: rule.id,
-        ...lineOf(figures, rule.title[lang], byRule.get(rule.id) ?? []),
+        ...buildStatementLine(figures, rule.title[lang], byRule.get(rule.id) ?? []),
         authority: t(`compliance.authority.${rule.authority}`),
         breachTitle: rule.breachTitle[lang],
-        doubt: isUnsure(rule.certainty) ? t(`rules.certainty.${rule.certainty}`) : null,
+        doubt: isUnconfirmedCertainty(rule.certainty) ? t(`rules.certainty.${rule.certainty}`) : null,
         enforced: rule.enforced?.[lang] ?? null,
-        owner: remedies[rule.id]?.owner ?? proposeOwner(tallies, rule, lang),
+        owner: remedies[rule.id]?.owner ?? proposeRemedyOwner(tallies, rule, lang),
         remedy: remedies[rule.id]?.remedy ?? proposeRemedy(tallies, rule, lang),
       }))
   }
@@ -83,23 +83,23 @@ export function reportByRule(figures: Figures, remedies: Remedies, lang: Lang) {
 }
 
 /** Formats the non-zero counts among the given columns, each with its label. */
-export const listCounts = (line: Counts, among: readonly (keyof Counts)[], t: Translate): string =>
+export const formatNonZeroCounts = (line: StatementCounts, among: readonly (keyof StatementCounts)[], t: Translate): string =>
   among
     .filter((column) => line[column] > 0)
     .map((column) => t('statement.namedCount', {name: t(`statement.ruleColumn.${column}`), count: line[column]}))
     .join(t === translator('th') ? ' ' : ', ')
 
 /** The sentences with figures that always follow the conclusion, whatever staff have written there. */
-export function summarise(figures: Figures, lang: Lang): string[] {
+export function summariseStatementFigures(figures: StatementFigures, lang: Lang): string[] {
   const t = translator(lang)
-  const {ofYear, olderOpen, olderPast} = splitByYear(figures)
+  const {ofYear, olderOpen, olderPast} = splitTalliesByYear(figures)
   const failures = (isPractice: boolean) =>
-    lineOf(
+    buildStatementLine(
       figures,
       '',
       ofYear.filter((tally) => isFailure(tally) && tally.isPractice === isPractice),
     )
-  const valuesOf = (line: Line) => ({...line, states: listCounts(line, failureColumns, t)})
+  const valuesOf = (line: StatementLine) => ({...line, states: formatNonZeroCounts(line, failureColumns, t)})
   const law = failures(false)
   const practice = failures(true)
   const {undecided} = countTallies(ofYear)
@@ -114,9 +114,9 @@ export function summarise(figures: Figures, lang: Lang): string[] {
 }
 
 /** Proposes the conclusion in Thai. It has no figures, so that an edited copy does not contradict later counts. */
-export function proposeConclusion(figures: Figures): string {
+export function proposeConclusion(figures: StatementFigures): string {
   const t = translator('th')
-  const {ofYear, olderOpen} = splitByYear(figures)
+  const {ofYear, olderOpen} = splitTalliesByYear(figures)
   const failed = [...ofYear.filter(isFailure), ...olderOpen]
   const sentences: string[] = []
   if (failed.some(({isPractice}) => !isPractice)) sentences.push(t('statement.conclusion.breached'))
@@ -128,10 +128,10 @@ export function proposeConclusion(figures: Figures): string {
   return sentences.join(' ')
 }
 
-const comparedColumns = [...columns, ...breachStates, 'olderOpen', 'olderPast'] as const
+const comparedColumns = [...statementColumns, ...breachStates, 'olderOpen', 'olderPast'] as const
 
-function countsOfRule(figures: Figures, id: string) {
-  const own = splitByYear({...figures, tallies: figures.tallies.filter(({ruleId}) => ruleId === id)})
+function countsOfRule(figures: StatementFigures, id: string) {
+  const own = splitTalliesByYear({...figures, tallies: figures.tallies.filter(({ruleId}) => ruleId === id)})
   return {
     ...countTallies(own.ofYear),
     olderOpen: countTallies(own.olderOpen).checked,
@@ -140,7 +140,7 @@ function countsOfRule(figures: Figures, id: string) {
 }
 
 /** Lists the rules whose counts today are not the frozen ones. A renamed rule or unit is no difference. */
-export function compareFigures(frozen: Figures, current: Figures, lang: Lang) {
+export function compareFigures(frozen: StatementFigures, current: StatementFigures, lang: Lang) {
   const t = translator(lang)
   const rules = new Map([...current.rules, ...frozen.rules].map((rule) => [rule.id, rule]))
   return [...rules.values()].flatMap(({id, title}) => {

@@ -1,11 +1,11 @@
 // Divides results into open and secret ones, by their record and by their rule.
 import {type Expression, sql} from 'kysely'
-import {compiledCondition, type Module, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
+import {compileSqlCondition, type Module, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {type LawDeps, shippedCatalogue} from '../catalogue.ts'
-import {usedFacts} from '../rule-facts.ts'
-import {ruleSubjectsOf} from '../rule-subject.ts'
+import {usedRuleFacts} from '../rule-facts.ts'
+import {listRuleSubjects} from '../rule-subject.ts'
 
 /**
  * The SQL condition for a non-secret committee. A fact-finding committee is secret, because its mere existence reveals
@@ -17,7 +17,7 @@ const isOpenCommittee = sql`committee.kind <> 'fact-finding'`
  * For each record type that is only sometimes secret, a subquery that finds the record if it is not secret. A deleted
  * record may have been secret, so it counts as secret.
  */
-const openRecord: Partial<Record<Subject, Expression<unknown>>> = {
+const nonSecretRecordQueries: Partial<Record<Subject, Expression<unknown>>> = {
   OrderLine: sql`select 1 from personnel_order_line as line join personnel_order on personnel_order.id = line.order_id
     where line.id = rule_result.subject_id and coalesce(personnel_order.secret, 0) = 0`,
   Committee: sql`select 1 from committee where committee.id = rule_result.subject_id and ${isOpenCommittee}`,
@@ -36,7 +36,7 @@ const openRecord: Partial<Record<Subject, Expression<unknown>>> = {
 export const isWhollySecret = (modules: readonly Module[], {secret, record}: RuleSubject): boolean =>
   secret === true ||
   modules.some(({discreet, records}) => discreet && records?.[record]) ||
-  (recordKinds({modules}).get(record)?.isSecret !== undefined && !openRecord[record])
+  (recordKinds({modules}).get(record)?.isSecret !== undefined && !nonSecretRecordQueries[record])
 
 /**
  * A rule that is not treated as disciplinary. A penalty is only one of its five conditions, so the number of its
@@ -45,15 +45,15 @@ export const isWhollySecret = (modules: readonly Module[], {secret, record}: Rul
 const eligibilityRule = 'civil-service/pay-rise-eligibility'
 
 /** The ids of the rules whose figures would reveal discipline, including the office's rules that have been revoked. */
-export function disciplinaryRules(deps: LawDeps): string[] {
-  const names = ruleSubjectsOf(deps.modules).flatMap(({subject: {facts}}) =>
+export function disciplinaryRuleIds(deps: LawDeps): string[] {
+  const names = listRuleSubjects(deps.modules).flatMap(({subject: {facts}}) =>
     Object.keys(facts).filter((name) => facts[name]?.disciplinary),
   )
   const shipped = [...shippedCatalogue(deps).rules.values()].filter(
-    (rule) => rule.id !== eligibilityRule && usedFacts(rule).some((name) => names.includes(name)),
+    (rule) => rule.id !== eligibilityRule && usedRuleFacts(rule).some((name) => names.includes(name)),
   )
   const changes = deps.officeLaw.changes.filter(({content}) => names.some((name) => readsFact(content, name)))
-  return [...new Set([...idsOf(shipped), ...changes.map(({ruleId}) => ruleId)])]
+  return [...new Set([...pluckIds(shipped), ...changes.map(({ruleId}) => ruleId)])]
 }
 
 /**
@@ -63,21 +63,21 @@ export function disciplinaryRules(deps: LawDeps): string[] {
 const readsFact = (content: string, name: string): boolean => new RegExp(`"${name}"(?!:)`).test(content)
 
 /** The condition on `rule_result` for the results that the office's statement counts. */
-export function openResults(db: Reader, deps: LawDeps): SqlCondition {
+export function nonSecretResultCondition(db: Reader, deps: LawDeps): SqlCondition {
   const {modules} = deps
-  const parts = ruleSubjectsOf(modules)
+  const parts = listRuleSubjects(modules)
     .filter((each) => !isWhollySecret(modules, each))
     .map(({subject, record, duty}) =>
-      openRecord[record] && !duty
-        ? sql`(rule_result.subject = ${subject.name} and exists (${openRecord[record]}))`
+      nonSecretRecordQueries[record] && !duty
+        ? sql`(rule_result.subject = ${subject.name} and exists (${nonSecretRecordQueries[record]}))`
         : sql`rule_result.subject = ${subject.name}`,
     )
-  const secretRules = sql.join(['', ...disciplinaryRules(deps)])
-  return compiledCondition(db, sql`(rule_result.rule_id not in (${secretRules}) and (${sql.join(parts, sql` or `)}))`)
+  const secretRules = sql.join(['', ...disciplinaryRuleIds(deps)])
+  return compileSqlCondition(db, sql`(rule_result.rule_id not in (${secretRules}) and (${sql.join(parts, sql` or `)}))`)
 }
 
 /**
  * The SQL condition for the results in the secret annex, optionally limited by a user's visibility condition `among`.
  */
-export const secretResults = (db: Reader, deps: LawDeps, among?: SqlCondition): SqlCondition =>
-  compiledCondition(db, sql`(not ${openResults(db, deps)} and ${among ?? sql`1 = 1`})`)
+export const secretResultCondition = (db: Reader, deps: LawDeps, among?: SqlCondition): SqlCondition =>
+  compileSqlCondition(db, sql`(not ${nonSecretResultCondition(db, deps)} and ${among ?? sql`1 = 1`})`)

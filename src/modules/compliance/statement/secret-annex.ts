@@ -1,27 +1,27 @@
 // The secret annex of an edition. Every edition has one, whether or not there are secret matters.
 import {type Deps, translator} from '#core'
-import {officeNames} from '#services/approvals'
+import {loadOfficeNames} from '#services/approvals'
 import type {PageReader} from '#web'
 import {visibleResults} from '../visible-results.store.ts'
 import {frozenSecretTallies} from './edition.store.ts'
-import {type Edition, editionPath} from './edition.ts'
-import {readSecretTallies, requireYear} from './figures.ts'
+import {type StatementEdition, editionPath} from './edition.ts'
+import {readSecretTallies, requireComplianceYear} from './figures.ts'
 import {compareFigures} from './rule-report.ts'
 import {figuresOfEdition, statementSheet} from './statement.paper.ts'
-import {type Figures, inBothLanguages} from './statement.ts'
-import {writeUnsigned} from './statement-text.ts'
+import {type StatementFigures, inBothLanguages} from './statement.ts'
+import {writeExtractOrAnnex} from './statement-text.ts'
 
 const thai = translator('th')
 
 /** Returns the annex with the secret results that this reader may know of, and notes on how they have changed since. */
-export async function drawSecretAnnex(deps: Deps, {ability, lang, t}: PageReader, row: Edition, replacedBy?: string) {
+export async function drawSecretAnnex(deps: Deps, {ability, lang, t}: PageReader, row: StatementEdition, replacedBy?: string) {
   const {db} = deps
   const {id, edition, state, signedOn, recordedByName: author} = row
   const visible = visibleResults(db, deps, ability)
-  const period = await requireYear(deps, db, row.fiscalYear)
+  const period = await requireComplianceYear(deps, db, row.fiscalYear)
   const current = (await readSecretTallies(deps, db, period, visible)).map(({tally}) => tally)
   const open = await figuresOfEdition(deps, db, row)
-  const figures: Figures = {
+  const figures: StatementFigures = {
     ...open,
     rules: open.rules.map((rule) => ({...rule, isAlwaysListed: false})),
     tallies: state === 'draft' ? current : await frozenSecretTallies(db, id, visible),
@@ -29,10 +29,10 @@ export async function drawSecretAnnex(deps: Deps, {ability, lang, t}: PageReader
     scope: inBothLanguages((t) => [t('statement.annex.scope'), t('statement.counted'), t('statement.meaning')]),
   }
   const notice = signedOn ? thai('statement.annex.signed', {day: signedOn}) : thai('statement.annex.unsigned')
-  const text = writeUnsigned(
+  const text = writeExtractOrAnnex(
     figures,
     replacedBy ? `${replacedBy} · ${notice}` : notice,
-    (await officeNames(deps, db, row.unitId)).office,
+    (await loadOfficeNames(deps, db, row.unitId)).office,
   )
   const differences = compareFigures(figures, {...figures, tallies: current}, lang)
   return {

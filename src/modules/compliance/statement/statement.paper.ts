@@ -2,24 +2,24 @@
 import {canSome, type Deps, type Reader, translator} from '#core'
 import {
   type ApprovalKind,
-  decisionsOf,
-  holderName,
-  nameLine,
-  officeNames,
-  postOf,
-  shownBlocks,
-  stepsOf,
+  listRecordDecisions,
+  findOfficeHolderName,
+  formatSignerNameLine,
+  loadOfficeNames,
+  formatOfficePosition,
+  toBlockViews,
+  listDecisionSteps,
 } from '#services/approvals'
 import {type DocumentTemplate, readSignatureLines} from '#services/documents'
 import {type Day, formatDay} from '#thai'
-import {paths} from '../addresses.ts'
+import {compliancePaths} from '../addresses.ts'
 import {unitNames} from '../result-list.store.ts'
-import {applyDecision, proposeEdition, undoSignature} from './edition.actions.ts'
-import {editionById} from './edition.store.ts'
-import {type Edition, editionPath, editionTitle, statementMatter, statementSubject} from './edition.ts'
+import {applyStatementDecision, proposeStatementEdition, undoStatementSignature} from './edition.actions.ts'
+import {statementEditionById} from './edition.store.ts'
+import {type StatementEdition, editionPath, editionTitle, statementMatter, statementSubject} from './edition.ts'
 import {readOfficeFigures} from './figures.ts'
 import {compareFigures} from './rule-report.ts'
-import {countTallies, type Figures, readStatementFigures, removalLine, totalsOf} from './statement.ts'
+import {countTallies, type StatementFigures, readStatementFigures, removalLine, sumStatementTotals} from './statement.ts'
 import {readStatementText, type StatementText, writeStatement} from './statement-text.ts'
 
 const t = translator('th')
@@ -36,8 +36,8 @@ type SheetHead = {
   signedOn?: Day | null
 }
 
-export function statementSheet(figures: Figures, {office, summary, details, annex}: StatementText, head: SheetHead) {
-  const {kind, title, author, back = paths.year(figures.year), edition = 1, signature = [], signedOn = null} = head
+export function statementSheet(figures: StatementFigures, {office, summary, details, annex}: StatementText, head: SheetHead) {
+  const {kind, title, author, back = compliancePaths.year(figures.year), edition = 1, signature = [], signedOn = null} = head
   return {
     title,
     crumbs: [],
@@ -53,44 +53,44 @@ export function statementSheet(figures: Figures, {office, summary, details, anne
     date: formatDay(figures.countedOn, 'th', 'long'),
     signature,
     signedOn: signedOn && formatDay(signedOn, 'th', 'long'),
-    ...totalsOf(figures, t),
+    ...sumStatementTotals(figures, t),
     leftOut: figures.leftOut ? countTallies(figures.leftOut) : null,
     removed: figures.removals.map((removal) => removalLine(removal, 'th')),
-    blocks: shownBlocks([...summary, ...details]),
-    annex: shownBlocks(annex),
+    blocks: toBlockViews([...summary, ...details]),
+    annex: toBlockViews(annex),
   }
 }
 
 /** The figures as they were proposed or, for a draft, as they are today. */
-export const figuresOfEdition = async (deps: Deps, db: Reader, {figures, fiscalYear}: Edition): Promise<Figures> =>
+export const figuresOfEdition = async (deps: Deps, db: Reader, {figures, fiscalYear}: StatementEdition): Promise<StatementFigures> =>
   figures ? readStatementFigures(figures) : readOfficeFigures(deps, db, fiscalYear)
 
 /** Lists how today's records differ from the frozen figures of an edition. A draft has no differences. */
-export const differencesFromRecords = async (deps: Deps, db: Reader, row: Edition, lang: 'th' | 'en') =>
+export const compareEditionWithRecords = async (deps: Deps, db: Reader, row: StatementEdition, lang: 'th' | 'en') =>
   row.figures
     ? compareFigures(readStatementFigures(row.figures), await readOfficeFigures(deps, db, row.fiscalYear), lang)
     : []
 
 export async function governorSignature(deps: Deps, db: Reader, unitId: string): Promise<string[]> {
   return [
-    nameLine(await holderName(deps, db, 'governor', unitId)),
-    postOf('governor', await officeNames(deps, db, unitId)),
+    formatSignerNameLine(await findOfficeHolderName(deps, db, 'governor', unitId)),
+    formatOfficePosition('governor', await loadOfficeNames(deps, db, unitId)),
   ]
 }
 
-async function signatureOf(deps: Deps, db: Reader, {id, state, unitId}: Edition): Promise<string[]> {
-  const [request] = state === 'signed' ? await decisionsOf(db, statementSubject, id) : []
-  const step = request && (await stepsOf(db, request.id)).findLast(({outcome}) => outcome === 'approve')
+async function signatureOf(deps: Deps, db: Reader, {id, state, unitId}: StatementEdition): Promise<string[]> {
+  const [request] = state === 'signed' ? await listRecordDecisions(db, statementSubject, id) : []
+  const step = request && (await listDecisionSteps(db, request.id)).findLast(({outcome}) => outcome === 'approve')
   if (!step?.signature) return governorSignature(deps, db, unitId)
   return [...readSignatureLines(step.signature), ...(step.onPaper === 1 ? [] : ['ลงนามในระบบ'])]
 }
 
-async function editionSheet(deps: Deps, db: Reader, row: Edition, signature: string[]) {
+async function editionSheet(deps: Deps, db: Reader, row: StatementEdition, signature: string[]) {
   const {id, edition, document, unitId, signedOn, recordedByName: author} = row
   const figures = await figuresOfEdition(deps, db, row)
   const text = document
     ? readStatementText(document)
-    : writeStatement(figures, row, (await officeNames(deps, db, unitId)).office)
+    : writeStatement(figures, row, (await loadOfficeNames(deps, db, unitId)).office)
   const title = editionTitle(row, t)
   return statementSheet(figures, text, {
     kind: 'statement',
@@ -107,7 +107,7 @@ export const statementDocument: DocumentTemplate = {
   name: statementMatter,
   view: statementView,
   async draw(deps, db, id) {
-    const row = await editionById(db, id)
+    const row = await statementEditionById(db, id)
     return row ? {model: await editionSheet(deps, db, row, await signatureOf(deps, db, row)), named: []} : null
   },
   unkept: async () => [],
@@ -130,7 +130,7 @@ export const statementApproval: ApprovalKind = {
   ],
   href: editionPath,
   async draw(db, id) {
-    const row = await editionById(db, id)
+    const row = await statementEditionById(db, id)
     if (!row?.document) return null
     const {summary, details, annex} = readStatementText(row.document)
     const title = editionTitle(row, t)
@@ -150,19 +150,19 @@ export const statementApproval: ApprovalKind = {
   // The figures are dated, so later changes do not block the signature. Only a breach that is missing from a closed
   // year's statement does.
   async drifted(deps, db, {subjectId}) {
-    const row = await editionById(db, subjectId)
+    const row = await statementEditionById(db, subjectId)
     if (!row?.figures || (await figuresOfEdition(deps, db, row)).source === 'standing') return []
-    return (await differencesFromRecords(deps, db, row, 'th'))
+    return (await compareEditionWithRecords(deps, db, row, 'th'))
       .filter(({hasMoreBreaches}) => hasMoreBreaches)
       .map(({text}) => ({key: 'decision.difference.inRecords', values: {text}}))
   },
   async warnings(deps, id, lang) {
-    const row = await editionById(deps.db, id)
-    const differences = row ? await differencesFromRecords(deps, deps.db, row, lang) : []
+    const row = await statementEditionById(deps.db, id)
+    const differences = row ? await compareEditionWithRecords(deps, deps.db, row, lang) : []
     return differences.map(({text}) => `${translator(lang)('statement.differs.title')} · ${text}`)
   },
   async toSign(db, id, signature, _caller, deps) {
-    const row = await editionById(db, id)
+    const row = await statementEditionById(db, id)
     return row ? {view: statementView, model: await editionSheet(deps, db, row, signature)} : null
   },
   separateAnnex: (ability, id) =>
@@ -171,10 +171,10 @@ export const statementApproval: ApprovalKind = {
       : null,
   printed: statementDocument,
   async earliestDay(db, id) {
-    const figures = (await editionById(db, id))?.figures
+    const figures = (await statementEditionById(db, id))?.figures
     return figures ? readStatementFigures(figures).countedOn : undefined
   },
-  propose: proposeEdition,
-  ended: applyDecision,
-  reopen: undoSignature,
+  propose: proposeStatementEdition,
+  ended: applyStatementDecision,
+  reopen: undoStatementSignature,
 }

@@ -1,53 +1,53 @@
 // The pages, documents and workbooks of the statement of compliance.
 import {can, type Deps, translator} from '#core'
-import {showDocument, showDraft, showIssued} from '#services/documents'
-import {historyModel, timelineFor} from '#services/history'
+import {showDocument, showDraftDocument, showIssuedDocument} from '#services/documents'
+import {historyModel, loadTimeline} from '#services/history'
 import {readSetting} from '#services/settings'
-import {type Ctx, type DefinePages, loadById, queryOf, readerOf, show, translatorFor} from '#web'
-import {provinceUnit} from '../office-parameter.store.ts'
-import {describeState, editionPage} from './edition.page.ts'
+import {type Ctx, type DefinePages, loadById, parseQueryParams, getPageReader, show, translatorFor} from '#web'
+import {findRootUnitId} from '../office-parameter.store.ts'
+import {describeStatementState, editionPage} from './edition.page.ts'
 import {editionRoutes} from './edition.routes.ts'
-import {editionsOfYear, statementEditions} from './edition.store.ts'
-import {type Edition, editionPath, editionTitle, nothingWritten, remediesOf, statementSubject} from './edition.ts'
-import {readExtractFigures, readOfficeFigures, requireYear} from './figures.ts'
-import {removedPage} from './removed.page.ts'
+import {listStatementEditions, statementEditions} from './edition.store.ts'
+import {type StatementEdition, editionPath, editionTitle, emptyStaffTexts, parseStatementRemedies, statementSubject} from './edition.ts'
+import {readExtractFigures, readOfficeFigures, requireComplianceYear} from './figures.ts'
+import {removedBreachesPage} from './removed.page.ts'
 import {drawSecretAnnex} from './secret-annex.ts'
 import {
-  differencesFromRecords,
+  compareEditionWithRecords,
   figuresOfEdition,
   governorSignature,
   statementDocument,
   statementSheet,
   statementView,
 } from './statement.paper.ts'
-import {writeStatement, writeUnsigned} from './statement-text.ts'
+import {writeStatement, writeExtractOrAnnex} from './statement-text.ts'
 import {sendStatementWorkbook} from './workbook.ts'
 
 const thai = translator('th')
-const one = editionPath(':id')
+const editionRoute = editionPath(':id')
 
 export const statementRoutes: DefinePages = (router, deps) => {
   const load = loadById(deps, statementEditions, 'read')
   router.get('/compliance/years/:year/statement/print', (ctx) => printYear(ctx, deps))
   router.get('/compliance/years/:year/statement.xlsx', (ctx) => exportYear(ctx, deps))
   router.get('/compliance/years/:year/removed', async (ctx) => {
-    const period = await requireYear(deps, deps.db, ctx.params.year)
-    show(ctx, deps, 'compliance/statement/removed', await removedPage(deps, readerOf(ctx, deps), period))
+    const period = await requireComplianceYear(deps, deps.db, ctx.params.year)
+    show(ctx, deps, 'compliance/statement/removed', await removedBreachesPage(deps, getPageReader(ctx, deps), period))
   })
-  router.get(one, async (ctx) => {
+  router.get(editionRoute, async (ctx) => {
     const row = await load(ctx)
     show(ctx, deps, 'compliance/statement/show', {
-      ...(await editionPage(deps, readerOf(ctx, deps), row)),
-      ...historyModel(await timelineFor(deps, ctx.state.caller, statementSubject, row.id, ctx.state.lang)),
+      ...(await editionPage(deps, getPageReader(ctx, deps), row)),
+      ...historyModel(await loadTimeline(deps, ctx.state.caller, statementSubject, row.id, ctx.state.lang)),
     })
   })
-  router.get(`${one}/print`, async (ctx) => printEdition(ctx, deps, await load(ctx)))
-  router.get(`${one}/export.xlsx`, async (ctx) => exportEdition(ctx, deps, await load(ctx)))
-  router.get(`${one}/annex/print`, async (ctx) => {
+  router.get(`${editionRoute}/print`, async (ctx) => printEdition(ctx, deps, await load(ctx)))
+  router.get(`${editionRoute}/export.xlsx`, async (ctx) => exportEdition(ctx, deps, await load(ctx)))
+  router.get(`${editionRoute}/annex/print`, async (ctx) => {
     const row = await loadById(deps, statementEditions, 'inspect')(ctx)
     const later = await findReplacement(deps, row)
     const replacedBy = later && thai('statement.replacedBy', later.values)
-    const {model, notes} = await drawSecretAnnex(deps, readerOf(ctx, deps), row, replacedBy)
+    const {model, notes} = await drawSecretAnnex(deps, getPageReader(ctx, deps), row, replacedBy)
     await showDocument(ctx, deps, statementView, model, notes)
   })
   editionRoutes(router, deps)
@@ -60,10 +60,10 @@ export const statementRoutes: DefinePages = (router, deps) => {
 async function loadYear(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability} = ctx.state.caller
-  const period = await requireYear(deps, db, ctx.params.year)
-  const unitId = (await provinceUnit(db)) ?? ''
-  const isExtract = queryOf(ctx).scope === 'own' || !can(ability, 'read', statementSubject, {unitId})
-  const editions = isExtract ? [] : await editionsOfYear(db, period.year)
+  const period = await requireComplianceYear(deps, db, ctx.params.year)
+  const unitId = (await findRootUnitId(db)) ?? ''
+  const isExtract = parseQueryParams(ctx).scope === 'own' || !can(ability, 'read', statementSubject, {unitId})
+  const editions = isExtract ? [] : await listStatementEditions(db, period.year)
   const shown = editions.find(({state}) => state === 'signed') ?? editions[0]
   return {
     unitId,
@@ -82,12 +82,12 @@ async function printYear(ctx: Ctx, deps: Deps): Promise<void> {
   const author = ctx.state.caller.actor.name
   const title = thai(isExtract ? 'statement.extractTitle' : 'statement.title', {year: figures.year})
   if (isExtract) {
-    const text = writeUnsigned(figures, thai('statement.extractNotice'), office)
+    const text = writeExtractOrAnnex(figures, thai('statement.extractNotice'), office)
     return showDocument(ctx, deps, statementView, statementSheet(figures, text, {kind: 'extract', title, author}))
   }
   const signature = await governorSignature(deps, deps.db, unitId)
-  const text = writeStatement(figures, nothingWritten, office)
-  await showDraft(
+  const text = writeStatement(figures, emptyStaffTexts, office)
+  await showDraftDocument(
     ctx,
     deps,
     statementView,
@@ -109,21 +109,21 @@ async function exportYear(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** Finds the latest signed edition that replaces this one, and the values for the message that says so. */
-async function findReplacement({db}: Deps, {fiscalYear, edition}: Edition) {
-  const later = (await editionsOfYear(db, fiscalYear)).find((each) => each.edition > edition && each.state === 'signed')
+async function findReplacement({db}: Deps, {fiscalYear, edition}: StatementEdition) {
+  const later = (await listStatementEditions(db, fiscalYear)).find((each) => each.edition > edition && each.state === 'signed')
   return later && {id: later.id, values: {edition: later.edition, day: later.signedOn ?? ''}}
 }
 
-async function printEdition(ctx: Ctx, deps: Deps, row: Edition): Promise<void> {
+async function printEdition(ctx: Ctx, deps: Deps, row: StatementEdition): Promise<void> {
   const t = translatorFor(ctx)
   const {id, state} = row
   const later = await findReplacement(deps, row)
-  const differs = !later && (await differencesFromRecords(deps, deps.db, row, ctx.state.lang)).length > 0
+  const differs = !later && (await compareEditionWithRecords(deps, deps.db, row, ctx.state.lang)).length > 0
   const since = [
     ...(later ? [{text: t('statement.replaced'), href: editionPath(later.id)}] : []),
     ...(differs ? [{text: t('statement.differs.title'), href: editionPath(id)}] : []),
   ]
-  await showIssued(ctx, deps, statementDocument, id, {
+  await showIssuedDocument(ctx, deps, statementDocument, id, {
     drafting: state !== 'signed',
     isProposed: state === 'proposed',
     since,
@@ -131,13 +131,13 @@ async function printEdition(ctx: Ctx, deps: Deps, row: Edition): Promise<void> {
   })
 }
 
-async function exportEdition(ctx: Ctx, deps: Deps, row: Edition): Promise<void> {
+async function exportEdition(ctx: Ctx, deps: Deps, row: StatementEdition): Promise<void> {
   const t = translatorFor(ctx)
   const later = await findReplacement(deps, row)
   await sendStatementWorkbook(ctx, deps, {
     name: editionTitle(row, t),
-    status: [describeState(row, t), ...(later ? [t('statement.replacedBy', later.values)] : [])].join(' · '),
+    status: [describeStatementState(row, t), ...(later ? [t('statement.replacedBy', later.values)] : [])].join(' · '),
     figures: await figuresOfEdition(deps, deps.db, row),
-    remedies: remediesOf(row),
+    remedies: parseStatementRemedies(row),
   })
 }

@@ -2,12 +2,12 @@
 import {type Expression, type Kysely, type SqlBool, sql} from 'kysely'
 import {cached, type Database, type Reader, type SqlCondition} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {exceptedAmong} from '../follow-up/follow-up.store.ts'
-import {openBreach} from '../result.ts'
-import {type Arm, foundOn, replacedSince, standing, type YearCount} from '../year.store.ts'
-import type {Year} from '../year.ts'
+import {exceptedBreachCondition} from '../follow-up/follow-up.store.ts'
+import {openBreachUrgency} from '../result.ts'
+import {type ResultSource, separateCheckSource, resultsReplacedSince, currentResultSource, type YearCount} from '../year.store.ts'
+import type {ComplianceYear} from '../year.ts'
 
-type Period = Omit<Year, 'checkedAt'>
+type Period = Omit<ComplianceYear, 'checkedAt'>
 
 /** The flags by which results are grouped. `isLater` means that the result was found after the year ended. */
 type Flag = 'isOlder' | 'isExcepted' | 'isLate' | 'isOpen' | 'isLater' | 'isDraft'
@@ -17,29 +17,29 @@ type Flag = 'isOlder' | 'isExcepted' | 'isLate' | 'isOpen' | 'isLater' | 'isDraf
  */
 export type ResultGroup = YearCount & Record<Flag, number> & {subject: string; groupId: string | null}
 
-type Source = Arm &
+type Source = ResultSource &
   Record<'isLate' | 'isOpen' | 'isLater' | 'isDraft', Expression<SqlBool>> & {day: Expression<unknown>}
 
 /**
  * Builds the SQL for the date that places a result in a year. An undated result counts on the date it was found if it
  * is breached, and otherwise in no year.
  */
-function dayOf(table: string) {
+function countingDateSql(table: string) {
   const row = sql.raw(table)
   return sql`coalesce(${row}.counts_on, ${row}.due_on, case when ${row}.outcome = 'breached' then ${row}.since end)`
 }
 
-const isOwed = sql<SqlBool>`(rule_result.urgency = ${openBreach} or rule_result.outcome = 'due')`
+const isOwed = sql<SqlBool>`(rule_result.urgency = ${openBreachUrgency} or rule_result.outcome = 'due')`
 
 /**
  * Selects the current results that concern a year. They take precedence over year-end results, so that late acts, late
  * entries and corrections count.
  */
 function currentResults({year, asOf, source}: Period, isDraft: SqlCondition): Source {
-  const day = dayOf('rule_result')
+  const day = countingDateSql('rule_result')
   const isLater = source === 'standing' ? sql<SqlBool>`1 = 0` : sql<SqlBool>`rule_result.as_of > ${asOf}`
   return {
-    ...standing,
+    ...currentResultSource,
     where: source === 'standing' ? [] : [sql`${day} <= ${fiscalYearEnd(year)}`],
     day,
     isLater,
@@ -57,14 +57,14 @@ const hasCurrent = (condition: Expression<unknown>) => sql<SqlBool>`exists (sele
 /** The results of a closed year's last day for which today's results have no counterpart, as when a person has left. */
 function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCondition): Source {
   const isSeparate = source === 'checked'
-  const {from, where} = isSeparate ? foundOn(asOf) : replacedSince(db, asOf)
+  const {from, where} = isSeparate ? separateCheckSource(asOf) : resultsReplacedSince(db, asOf)
   const ownDay = isSeparate ? sql`rule_result.counts_on` : sql`coalesce(rule_result.counts_on, rule_result.due_on)`
   const foundDay = isSeparate ? sql`rule_result.day` : sql`rule_result.since`
   const isSameOccurrence = sql`other.occurrence = rule_result.occurrence`
   // A result from before a rule had occurrences has the empty key, or the key of whichever occurrence continued it.
   const isSameDuty = sql`(${isSameOccurrence} or rule_result.occurrence = '' or other.occurrence = ''
     or other.counts_on = ${ownDay} or rule_result.outcome <> 'breached')`
-  const todaysDay = dayOf('other')
+  const todaysDay = countingDateSql('other')
   // An undated breach that was later corrected stays a failure of its year, unless the correcting act is dated within
   // that year.
   const isCountedToday = sql`${isSameDuty} and ${todaysDay} <= ${asOf}
@@ -93,7 +93,7 @@ function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCo
     day: sql`coalesce(${ownDay}, case when rule_result.outcome = 'breached' then ${foundDay} end)`,
     isLater: sql`1 = 0`,
     isLate: sql`rule_result.late = 1 or (${isOwed} and ${isDoneSince})`,
-    isOpen: sql`${isOwed} and ${hasCurrent(sql`${isSameOccurrence} and other.urgency = ${openBreach}`)}`,
+    isOpen: sql`${isOwed} and ${hasCurrent(sql`${isSameOccurrence} and other.urgency = ${openBreachUrgency}`)}`,
   }
 }
 
@@ -109,7 +109,7 @@ async function countSource(db: Reader, among: SqlCondition, {year, asOf}: Period
   const query = sql<ResultGroup>`select ${group}, count(*) as count from (
     select rule_result.subject, rule_result.rule_id, rule_result.${sql.raw(by)} as group_id,
       rule_result.outcome, rule_result.missed, ${flag(sql`${day} < ${firstDay}`)} as is_older,
-      ${flag(exceptedAmong(sql`1 = 1`, asOf))} as is_excepted,
+      ${flag(exceptedBreachCondition(sql`1 = 1`, asOf))} as is_excepted,
       ${flag(isLate)} as is_late, ${flag(isOpen)} as is_open, ${flag(isLater)} as is_later, ${flag(isDraft)} as is_draft
     from ${from} where ${sql.join([isCounted, ...where, among], sql` and `)}
   ) as counted group by ${group} order by ${group}`
@@ -117,13 +117,13 @@ async function countSource(db: Reader, among: SqlCondition, {year, asOf}: Period
 }
 
 /** Counts what was due or done in the year, and the breaches of earlier years. */
-export const countResults = cached(
+export const countStatementResults = cached(
   async (
     db,
     among: SqlCondition,
     year: number,
     asOf: Day,
-    source: Year['source'],
+    source: ComplianceYear['source'],
     by: GroupBy,
     isDraft: SqlCondition,
     wasDraftAtYearEnd: SqlCondition,

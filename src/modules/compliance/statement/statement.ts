@@ -1,10 +1,10 @@
 // The figures of a statement of compliance, and the sums that its page, document and workbook show.
 import {type Role, type Translate, translator} from '#core'
-import {type Certainty, isUnsure} from '#core/rules'
+import {type Certainty, isUnconfirmedCertainty} from '#core/rules'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
 import type {Day, Lang} from '#thai'
-import type {Cause} from '../removal/removal.ts'
-import type {Year} from '../year.ts'
+import type {RemovalCause} from '../removal/removal.ts'
+import type {ComplianceYear} from '../year.ts'
 import {statementFiguresSchema, tallySchema} from './statement-figures.schema.ts'
 
 type InBothLanguages<T = string> = Record<Lang, T>
@@ -15,7 +15,7 @@ export const inBothLanguages = <T>(write: (t: Translate, lang: Lang) => T): InBo
 })
 
 /** What a statement prints about a rule. It is frozen with the figures, because rules change. */
-export type StatedRule = {
+export type StatementRule = {
   id: string
   authority: string
   certainty: Certainty
@@ -35,7 +35,7 @@ export type StatedRule = {
 export const breachStates = ['late', 'open', 'past'] as const
 
 /** The count of one rule's results that share a status, flags and unit. */
-export type Tally = {
+export type ResultTally = {
   ruleId: string
   status: 'met' | 'due' | 'undecided' | (typeof breachStates)[number]
   /** Whether the failure concerns only a good practice or an office-defined value, and breaks no known law. */
@@ -51,10 +51,10 @@ export type Tally = {
 
 export const readFrozenTally = frozenJsonReader('frozen tally', tallySchema)
 
-export type Removal = {
+export type StatementRemoval = {
   title: InBothLanguages
   isPractice: boolean
-  cause: Cause
+  cause: RemovalCause
   removedOn: Day
   againSince: Day | null
 }
@@ -63,51 +63,51 @@ export type Removal = {
  * The figures of a compliance statement. `asOf` is the last date that they cover, and `countedOn` is the date on which
  * the records were read.
  */
-export type Figures = Omit<Year, 'checkedAt'> & {
+export type StatementFigures = Omit<ComplianceYear, 'checkedAt'> & {
   countedOn: Day
-  rules: StatedRule[]
-  tallies: Tally[]
+  rules: StatementRule[]
+  tallies: ResultTally[]
   /**
    * What an extract leaves out although the user's result lists show it: warnings on drafts, and the results of
    * disciplinary rules.
    */
-  leftOut?: Tally[]
-  removals: Removal[]
+  leftOut?: ResultTally[]
+  removals: StatementRemoval[]
   /** Sentences that say what the figures cover and what they leave out. */
   scope: InBothLanguages<string[]>
 }
 
-type ReadStatementFigures = (json: string) => AcceptedBy<typeof statementFiguresSchema, Figures>
+type ReadStatementFigures = (json: string) => AcceptedBy<typeof statementFiguresSchema, StatementFigures>
 export const readStatementFigures = frozenJsonReader(
   'statement figures',
   statementFiguresSchema,
 ) as ReadStatementFigures
 
 /** The owners and remedies that staff have written in place of the proposed ones, by rule id. */
-export type Remedies = Record<string, {owner: string | null; remedy: string | null}>
+export type StatementRemedies = Record<string, {owner: string | null; remedy: string | null}>
 
 /**
  * The count columns promised to API and workbook users. `checked` is the total, and each result is in exactly one of
  * the other columns.
  */
-export const columns = ['checked', 'met', 'due', 'breached', 'missed', 'excepted', 'undecided'] as const
+export const statementColumns = ['checked', 'met', 'due', 'breached', 'missed', 'excepted', 'undecided'] as const
 
 /** The count columns of the tables by rule. Breaches are divided by status here, and not into law and practice. */
 export const ruleColumns = ['checked', 'met', ...breachStates, 'excepted', 'due', 'undecided'] as const
 export const failureColumns = [...breachStates, 'excepted'] as const
 
-export type Counts = Record<(typeof columns | typeof ruleColumns)[number], number>
+export type StatementCounts = Record<(typeof statementColumns | typeof ruleColumns)[number], number>
 
 /**
  * One row of counts in a statement. `rules` is the number of rules with results, and `unsure` how many of those are not
  * confirmed from a legal text.
  */
-export type Line = Counts & {name: string; rules: number; unsure: number}
+export type StatementLine = StatementCounts & {name: string; rules: number; unsure: number}
 
-export const isFailure = ({status}: Pick<Tally, 'status'>): boolean => breachStates.some((state) => state === status)
+export const isFailure = ({status}: Pick<ResultTally, 'status'>): boolean => breachStates.some((state) => state === status)
 
-export function countTallies(tallies: readonly Tally[]): Counts {
-  const counts = Object.fromEntries([...columns, ...breachStates].map((column) => [column, 0])) as Counts
+export function countTallies(tallies: readonly ResultTally[]): StatementCounts {
+  const counts = Object.fromEntries([...statementColumns, ...breachStates].map((column) => [column, 0])) as StatementCounts
   for (const tally of tallies) {
     counts.checked += tally.count
     counts[tally.isExcepted ? 'excepted' : tally.status] += tally.count
@@ -116,13 +116,13 @@ export function countTallies(tallies: readonly Tally[]): Counts {
   return counts
 }
 
-export function lineOf({rules}: Figures, name: string, tallies: readonly Tally[]): Line {
+export function buildStatementLine({rules}: StatementFigures, name: string, tallies: readonly ResultTally[]): StatementLine {
   const ruleIds = new Set(tallies.map(({ruleId}) => ruleId))
-  const unsure = rules.filter(({id, certainty}) => ruleIds.has(id) && isUnsure(certainty)).length
+  const unsure = rules.filter(({id, certainty}) => ruleIds.has(id) && isUnconfirmedCertainty(certainty)).length
   return {name, ...countTallies(tallies), rules: ruleIds.size, unsure}
 }
 
-export const splitByYear = ({tallies}: Figures) => ({
+export const splitTalliesByYear = ({tallies}: StatementFigures) => ({
   ofYear: tallies.filter(({isOlder}) => !isOlder),
   olderOpen: tallies.filter(({isOlder, status}) => isOlder && status === 'open'),
   olderPast: tallies.filter(({isOlder, status}) => isOlder && status !== 'open'),
@@ -132,21 +132,21 @@ export const splitByYear = ({tallies}: Figures) => ({
  * Sums the results over all rules, for API clients. No page prints `total`, because one large salary or appraisal round
  * would dominate it.
  */
-export function totalsOf(figures: Figures, t: Translate) {
-  const {ofYear, olderOpen, olderPast} = splitByYear(figures)
+export function sumStatementTotals(figures: StatementFigures, t: Translate) {
+  const {ofYear, olderOpen, olderPast} = splitTalliesByYear(figures)
   return {
-    total: lineOf(figures, t('statement.total'), ofYear),
-    olderOpen: lineOf(figures, t('statement.olderOpen'), olderOpen),
-    olderPast: lineOf(figures, t('statement.olderPast'), olderPast),
+    total: buildStatementLine(figures, t('statement.total'), ofYear),
+    olderOpen: buildStatementLine(figures, t('statement.olderOpen'), olderOpen),
+    olderPast: buildStatementLine(figures, t('statement.olderPast'), olderPast),
   }
 }
 
 /** Sums the year's results for each group of rules that `nameOf` gives the same name. */
-export function linesByRules(figures: Figures, nameOf: (rule: StatedRule) => string): Line[] {
-  const byRule = Map.groupBy(splitByYear(figures).ofYear, ({ruleId}) => ruleId)
+export function sumByRuleGroup(figures: StatementFigures, nameOf: (rule: StatementRule) => string): StatementLine[] {
+  const byRule = Map.groupBy(splitTalliesByYear(figures).ofYear, ({ruleId}) => ruleId)
   return [...Map.groupBy(figures.rules, nameOf)]
     .map(([name, rules]) =>
-      lineOf(
+      buildStatementLine(
         figures,
         name,
         rules.flatMap(({id}) => byRule.get(id) ?? []),
@@ -159,7 +159,7 @@ export function linesByRules(figures: Figures, nameOf: (rule: StatedRule) => str
  * Describes a breach that stopped counting. The `record` field is promised to API clients, but holds only a
  * placeholder.
  */
-export function removalLine({title, isPractice, cause, removedOn, againSince}: Removal, lang: Lang) {
+export function removalLine({title, isPractice, cause, removedOn, againSince}: StatementRemoval, lang: Lang) {
   const t = translator(lang)
   return {
     rule: title[lang] + (isPractice ? ` · ${t('statement.column.missed')}` : ''),

@@ -1,54 +1,54 @@
 // The workbook of a statement or an extract. Other software reads it, so new columns must be added after the existing
 // ones.
 import type {Deps} from '#core'
-import {certainties} from '#core/rules'
+import {ruleCertainties} from '#core/rules'
 import {sendSheet} from '#services/lists'
 import {type Ctx, translatorFor} from '#web'
-import {type RuleLine, reportByRule} from './rule-report.ts'
+import {type RuleLine, buildRuleReport} from './rule-report.ts'
 import {
   breachStates,
-  columns,
-  type Figures,
-  type Line,
-  lineOf,
-  linesByRules,
-  type Remedies,
+  statementColumns,
+  type StatementFigures,
+  type StatementLine,
+  buildStatementLine,
+  sumByRuleGroup,
+  type StatementRemedies,
   removalLine,
-  splitByYear,
-  type Tally,
-  totalsOf,
+  splitTalliesByYear,
+  type ResultTally,
+  sumStatementTotals,
 } from './statement.ts'
 
-const counts = [...columns, 'rules', 'unsure'] as const
+const counts = [...statementColumns, 'rules', 'unsure'] as const
 const texts = ['owner', 'remedy', 'doubt', 'enforced'] as const
 
 /** The content of a statement's workbook. `status` says whether the figures are signed, a draft or an extract. */
-type Workbook = {name: string; status: string; figures: Figures; remedies: Remedies}
+type Workbook = {name: string; status: string; figures: StatementFigures; remedies: StatementRemedies}
 
 export async function sendStatementWorkbook(ctx: Ctx, deps: Deps, {name, status, figures, remedies}: Workbook) {
   const {lang} = ctx.state
   const t = translatorFor(ctx)
   const {year, asOf} = figures
-  const report = reportByRule(figures, remedies, lang)
-  const tallies = splitByYear(figures)
-  const {total, olderOpen, olderPast} = totalsOf(figures, t)
-  const unitName = ({unit, isPersonal}: Tally) => unit ?? t(isPersonal ? 'statement.personal' : 'statement.noUnit')
-  const byUnit = (among: Tally[]) =>
+  const report = buildRuleReport(figures, remedies, lang)
+  const tallies = splitTalliesByYear(figures)
+  const {total, olderOpen, olderPast} = sumStatementTotals(figures, t)
+  const unitName = ({unit, isPersonal}: ResultTally) => unit ?? t(isPersonal ? 'statement.personal' : 'statement.noUnit')
+  const byUnit = (among: ResultTally[]) =>
     [...Map.groupBy(among, unitName)]
-      .map(([unit, own]) => lineOf(figures, unit, own))
+      .map(([unit, own]) => buildStatementLine(figures, unit, own))
       .sort((one, other) => one.name.localeCompare(other.name, lang))
   const byCertainty = figures.rules.toSorted(
-    (one, other) => certainties.indexOf(one.certainty) - certainties.indexOf(other.certainty),
+    (one, other) => ruleCertainties.indexOf(one.certainty) - ruleCertainties.indexOf(other.certainty),
   )
-  const groups: Record<string, Line[]> = {
-    authority: linesByRules(figures, ({authority}) => t(`compliance.authority.${authority}`)),
+  const groups: Record<string, StatementLine[]> = {
+    authority: sumByRuleGroup(figures, ({authority}) => t(`compliance.authority.${authority}`)),
     unit: byUnit(tallies.ofYear),
-    certainty: linesByRules({...figures, rules: byCertainty}, ({certainty}) => t(`rules.certainty.${certainty}`)),
+    certainty: sumByRuleGroup({...figures, rules: byCertainty}, ({certainty}) => t(`rules.certainty.${certainty}`)),
     rule: [...report.judged, ...report.enforced],
     olderRule: report.older,
     olderUnit: byUnit(tallies.olderOpen),
   }
-  const rowOf = (group: string, line: Line & Partial<RuleLine>) => [
+  const rowOf = (group: string, line: StatementLine & Partial<RuleLine>) => [
     group,
     line.name,
     ...counts.map((column) => line[column]),

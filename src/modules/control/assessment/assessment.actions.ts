@@ -1,17 +1,17 @@
-import {type Action, assertUnchanged, can, type Deps, differs, type Tx} from '#core'
+import {type Action, assertUnchanged, can, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
-import {headPower, officeNames, signatureLines} from '#services/approvals'
-import {archiveIssued} from '#services/documents'
-import {markFromPaper, type Paper, type PaperAct, type PaperFacts} from '#services/from-paper'
-import {standsForHead} from '../abilities.ts'
-import {assessmentSubject, eachComponent, mostRows} from '../control.ts'
-import {collectAnew} from '../report/report.actions.ts'
-import {reportById, reports} from '../report/report.store.ts'
-import {isOpen} from '../report/report.ts'
-import type {AssessmentTable, Components} from '../tables.ts'
+import {loadUnitHeadAuthority, loadOfficeNames, signatureLines} from '#services/approvals'
+import {archiveIssuedDocument} from '#services/documents'
+import {markFromPaper, type ScannedPaper, type PaperAct, type PaperFacts} from '#services/from-paper'
+import {isActingHeadMandate} from '../abilities.ts'
+import {assessmentSubject, mapControlComponents, maxControlRows} from '../control.ts'
+import {resetReportToCollecting} from '../report/report.actions.ts'
+import {reportById, controlReports} from '../report/report.store.ts'
+import {isControlReportOpen} from '../report/report.ts'
+import type {AssessmentTable, ControlComponents} from '../tables.ts'
 import {assessmentSheet} from './assessment.paper.ts'
-import {assessmentById, assessments, controlRows, findingsOffered, rowsOf, wholeOf} from './assessment.store.ts'
-import {gapsOf, mayType, type RowInput, uncopied} from './assessment.ts'
+import {assessmentById, assessments, controlRows, listUncoveredFindings, listAssessmentRows, loadAssessmentWithPrevious} from './assessment.store.ts'
+import {listAssessmentGaps, canEditControlAssessment, type AssessmentRowInput, listUncopiedRows} from './assessment.ts'
 
 /**
  * Locks an assessment for a change. Its report is locked first, which is the lock order everywhere.
@@ -19,15 +19,15 @@ import {gapsOf, mayType, type RowInput, uncopied} from './assessment.ts'
  */
 async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlAssessment'>) {
   const seen = orNotFound(await assessments.one(tx.db, tx.ability, id))
-  const report = await reports.locked(tx, seen.reportId, null)
+  const report = await controlReports.locked(tx, seen.reportId, null)
   const assessment = await assessments.lockForUpdate(tx, id, action, null)
-  if (!isOpen(report)) throw conflict('control.problem.goneUp')
+  if (!isControlReportOpen(report)) throw conflict('control.problem.goneUp')
   return {report, assessment}
 }
 
-async function draftOf(tx: Tx, id: string): Promise<AssessmentTable> {
+async function lockDraftAssessment(tx: Tx, id: string): Promise<AssessmentTable> {
   const {assessment} = await lockForUpdate(tx, id, 'read')
-  if (!mayType(tx.ability, assessment)) throw forbidden()
+  if (!canEditControlAssessment(tx.ability, assessment)) throw forbidden()
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
   return assessment
 }
@@ -36,30 +36,30 @@ async function draftOf(tx: Tx, id: string): Promise<AssessmentTable> {
  * Locks a draft assessment and increments its version before its rows change, so that a head cannot submit rows that
  * they have not seen.
  */
-async function forRows(tx: Tx, id: string): Promise<AssessmentTable> {
-  const assessment = await draftOf(tx, id)
+async function lockForRowChange(tx: Tx, id: string): Promise<AssessmentTable> {
+  const assessment = await lockDraftAssessment(tx, id)
   await assessments.update(tx, assessment, {})
   return assessment
 }
 
-export async function writeComponents(tx: Tx, id: string, input: Components, version: number): Promise<void> {
-  const assessment = await draftOf(tx, id)
+export async function saveAssessmentComponents(tx: Tx, id: string, input: ControlComponents, version: number): Promise<void> {
+  const assessment = await lockDraftAssessment(tx, id)
   assertUnchanged(assessment, version)
   await assessments.change(tx, assessment, input, 'written')
 }
 
-export async function addRow(tx: Tx, id: string, input: RowInput, findingId: string | null = null) {
-  const assessment = await forRows(tx, id)
-  if ((await rowsOf(tx.db, id)).length >= mostRows) throw conflict('control.problem.tooMany')
-  if (findingId && !(await findingsOffered(tx.db, tx.ability, assessment)).some((it) => it.id === findingId))
+export async function addAssessmentRow(tx: Tx, id: string, input: AssessmentRowInput, findingId: string | null = null) {
+  const assessment = await lockForRowChange(tx, id)
+  if ((await listAssessmentRows(tx.db, id)).length >= maxControlRows) throw conflict('control.problem.tooMany')
+  if (findingId && !(await listUncoveredFindings(tx.db, tx.ability, assessment)).some((it) => it.id === findingId))
     throw conflict('control.problem.findingGone')
   return controlRows.add(tx, {...input, assessmentId: id, unitId: assessment.unitId, findingId}, 'row-added')
 }
 
-export const rowCorrection = controlRows.correction({parent: forRows, verb: 'row-changed'})
+export const assessmentRowCorrection = controlRows.correction({parent: lockForRowChange, verb: 'row-changed'})
 
-export const rowWithdrawal = controlRows.withdrawal({
-  parent: forRows,
+export const assessmentRowWithdrawal = controlRows.withdrawal({
+  parent: lockForRowChange,
   async apply(tx, row) {
     if (row.earlierImprovement !== null) throw conflict('control.problem.followUp')
     await controlRows.remove(tx, row, 'row-removed')
@@ -70,15 +70,15 @@ export const rowWithdrawal = controlRows.withdrawal({
  * Copies the previous assessment's texts and rows, without overwriting anything. Each copied row must be evaluated
  * again, and its improvement followed up.
  */
-export async function copyEarlier(tx: Tx, id: string): Promise<void> {
-  const assessment = await draftOf(tx, id)
-  const whole = await wholeOf(tx.db, assessment)
-  const texts = eachComponent((name) => assessment[name] ?? whole.earlier?.[name] ?? null)
-  const rows = uncopied(whole).map(({id: earlierId, process, risk, control, owner, findingId, ...was}) => ({
+export async function copyPreviousAssessment(tx: Tx, id: string): Promise<void> {
+  const assessment = await lockDraftAssessment(tx, id)
+  const whole = await loadAssessmentWithPrevious(tx.db, assessment)
+  const texts = mapControlComponents((name) => assessment[name] ?? whole.earlier?.[name] ?? null)
+  const rows = listUncopiedRows(whole).map(({id: earlierId, process, risk, control, owner, findingId, ...was}) => ({
     ...{assessmentId: id, unitId: assessment.unitId, process, risk, control, owner, findingId, earlierId},
     earlierImprovement: was.improvement,
   }))
-  if (rows.length === 0 && !differs(assessment, texts)) throw conflict('control.problem.nothingToCopy')
+  if (rows.length === 0 && !hasChangedFields(assessment, texts)) throw conflict('control.problem.nothingToCopy')
   await assessments.change(tx, assessment, texts, 'copied')
   if (rows.length > 0) await controlRows.addAll(tx, rows, 'row-added')
 }
@@ -87,13 +87,13 @@ export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: 
   const {report, assessment} = await lockForUpdate(tx, id, 'submit')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
   assertUnchanged(assessment, version)
-  if (gapsOf(await wholeOf(tx.db, assessment)).length > 0) throw conflict('control.problem.incomplete')
-  const names = await officeNames(deps, tx.db, assessment.unitId)
-  const mandate = tx.actor.mandates.find((each) => standsForHead(each) && each.agencyIds.includes(assessment.unitId))
+  if (listAssessmentGaps(await loadAssessmentWithPrevious(tx.db, assessment)).length > 0) throw conflict('control.problem.incomplete')
+  const names = await loadOfficeNames(deps, tx.db, assessment.unitId)
+  const mandate = tx.actor.mandates.find((each) => isActingHeadMandate(each) && each.agencyIds.includes(assessment.unitId))
   const signature = JSON.stringify(signatureLines(tx.actor.name, 'unit-head', mandate ?? null, names))
   await assessments.change(tx, assessment, {state: 'submitted', submittedOn: tx.today, signature}, 'submitted')
-  await archiveIssued(tx, deps, assessmentSheet, id, {on: tx.today, reason: assessment.returnedWords})
-  await collectAnew(tx, report)
+  await archiveIssuedDocument(tx, deps, assessmentSheet, id, {on: tx.today, reason: assessment.returnedWords})
+  await resetReportToCollecting(tx, report)
 }
 
 export async function returnAssessment(tx: Tx, id: string, returnedText: string, version: number) {
@@ -102,15 +102,15 @@ export async function returnAssessment(tx: Tx, id: string, returnedText: string,
   assertUnchanged(assessment, version)
   const undone = {state: 'returned', submittedOn: null, signature: null, returnedWords: returnedText} as const
   await assessments.change(tx, assessment, undone, 'returned')
-  await collectAnew(tx, report)
+  await resetReportToCollecting(tx, report)
 }
 
 
-async function submitAs(tx: Tx, deps: Deps, assessment: AssessmentTable, {doneOn, signer}: PaperFacts, verb: string) {
-  const names = await officeNames(deps, tx.db, assessment.unitId)
+async function submitFromPaper(tx: Tx, deps: Deps, assessment: AssessmentTable, {doneOn, signer}: PaperFacts, verb: string) {
+  const names = await loadOfficeNames(deps, tx.db, assessment.unitId)
   const signature = JSON.stringify(signatureLines(signer ?? '', 'unit-head', null, names))
   await assessments.change(tx, assessment, {state: 'submitted', submittedOn: doneOn, signature}, verb)
-  await archiveIssued(tx, deps, assessmentSheet, assessment.id, {on: doneOn, reason: assessment.returnedWords})
+  await archiveIssuedDocument(tx, deps, assessmentSheet, assessment.id, {on: doneOn, reason: assessment.returnedWords})
 }
 
 /**
@@ -119,43 +119,43 @@ async function submitAs(tx: Tx, deps: Deps, assessment: AssessmentTable, {doneOn
  * @throws Refusal conflict: the assessment is already submitted, or has rows copied from last year that the letter may
  * lack
  */
-export async function recordLetter(tx: Tx, deps: Deps, id: string, letter: Paper, version: number): Promise<void> {
+export async function recordAssessmentFromPaper(tx: Tx, deps: Deps, id: string, letter: ScannedPaper, version: number): Promise<void> {
   const {report, assessment} = await lockForUpdate(tx, id, 'transcribe')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
   assertUnchanged(assessment, version)
-  if ((await rowsOf(tx.db, id)).some(({evaluation}) => evaluation === null))
+  if ((await listAssessmentRows(tx.db, id)).some(({evaluation}) => evaluation === null))
     throw conflict('control.problem.copiedRows')
   await markFromPaper(tx, deps, 'control-assessment-sent', {subjectId: id, unitId: assessment.unitId}, letter)
-  await submitAs(tx, deps, assessment, letter, 'submitted')
-  await collectAnew(tx, report)
+  await submitFromPaper(tx, deps, assessment, letter, 'submitted')
+  await resetReportToCollecting(tx, report)
 }
 
 /**
  * Checks that the paper record still describes the assessment's current submission.
  * @throws Refusal conflict: the assessment has been returned since
  */
-function assertStands({submittedOn}: AssessmentTable, {doneOn}: PaperFacts): void {
+function assertSubmissionCurrent({submittedOn}: AssessmentTable, {doneOn}: PaperFacts): void {
   if (submittedOn !== doneOn) throw conflict('control.problem.superseded')
 }
 
-export const assessmentSent: PaperAct = {
+export const assessmentSentPaperAct: PaperAct = {
   label: 'control.act.assessment',
   subject: assessmentSubject,
-  power: (typing, {unitId}) => headPower(typing, unitId ?? '', 'control-assessment-sent'),
+  power: (typing, {unitId}) => loadUnitHeadAuthority(typing, unitId ?? '', 'control-assessment-sent'),
   async mayKeep(db, ability, {subjectId}) {
     const assessment = await assessmentById(db, subjectId)
     return assessment !== undefined && can(ability, 'transcribe', assessmentSubject, assessment)
   },
   async correct(tx, entry, facts, deps) {
     const assessment = await assessments.locked(tx, entry.subjectId, null)
-    assertStands(assessment, entry)
-    await submitAs(tx, deps, assessment, facts, 'changed')
+    assertSubmissionCurrent(assessment, entry)
+    await submitFromPaper(tx, deps, assessment, facts, 'changed')
   },
   async withdraw(tx, entry, reason) {
     const {report, assessment} = await lockForUpdate(tx, entry.subjectId, 'transcribe')
-    assertStands(assessment, entry)
+    assertSubmissionCurrent(assessment, entry)
     await assessments.change(tx, assessment, {state: 'draft', submittedOn: null, signature: null}, 'changed', {reason})
-    await collectAnew(tx, report)
+    await resetReportToCollecting(tx, report)
   },
   async follows(db, {subjectId}, t) {
     const assessment = await assessmentById(db, subjectId)

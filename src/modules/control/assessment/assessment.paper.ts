@@ -1,9 +1,9 @@
 // The printed forms of an agency's assessment (ปค.4 and ปค.5), which are archived each time its head submits them.
-import {officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {assessmentPath} from '../control.ts'
-import {formFive, formFour, sheetOf, sheetView} from '../sheet.ts'
-import {assessmentById, rowsOf} from './assessment.store.ts'
+import {buildControlEvaluationForm, buildComponentsForm, buildControlDocument, sheetView} from '../sheet.ts'
+import {assessmentById, listAssessmentRows} from './assessment.store.ts'
 
 export const assessmentSheet: DocumentTemplate = {
   name: 'control-assessment',
@@ -12,11 +12,11 @@ export const assessmentSheet: DocumentTemplate = {
     const it = await assessmentById(db, id)
     if (!it) return null
     const {agency, fiscalYear, signature, submittedOn: on} = it
-    const post = postOf('unit-head', await officeNames(deps, db, it.unitId, on))
-    const leaves = [formFour(agency, it), formFive(agency, fiscalYear, await rowsOf(db, id))]
+    const post = formatOfficePosition('unit-head', await loadOfficeNames(deps, db, it.unitId, on))
+    const leaves = [buildComponentsForm(agency, it), buildControlEvaluationForm(agency, fiscalYear, await listAssessmentRows(db, id))]
     const title = `ปค.4 และ ปค.5 ปีงบประมาณ ${fiscalYear} ${agency}`
-    const sheet = sheetOf(title, assessmentPath(id), leaves, {signature, on, post})
+    const sheet = buildControlDocument(title, assessmentPath(id), leaves, {signature, on, post})
     return {...sheet, named: [{kind: 'Unit', id: it.unitId, name: agency}]}
   },
-  unkept: unarchivedIn('control-assessment', 'controlAssessment', 'submittedOn'),
+  unkept: unarchivedDocumentsQuery('control-assessment', 'controlAssessment', 'submittedOn'),
 }

@@ -1,7 +1,7 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, type Message, notFound} from '#lib'
-import {showIssued, signerNote} from '#services/documents'
-import {offerSigners, paperFields, requiredScans} from '#services/from-paper'
+import {showIssuedDocument, signerNote} from '#services/documents'
+import {offerSigners, paperFields, requiredScansField} from '#services/from-paper'
 import {formatDay} from '#thai'
 import {
   type Ctx,
@@ -11,24 +11,24 @@ import {
   loadById,
   loadEntry,
   type PageReader,
-  readerOf,
+  getPageReader,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {assessmentPath, assessmentSubject, components, eachComponent, reportPath, reportSubject} from '../control.ts'
+import {assessmentPath, assessmentSubject, controlComponents, mapControlComponents, reportPath, reportSubject} from '../control.ts'
 import {controlForms} from '../forms.ts'
-import {badgeOf, type Entry, factsOf, showRecord, stepLink, type View} from '../page.ts'
+import {controlStateBadge, type ControlPageEntry, toLabelledFacts, showControlRecord, stepLink, type ControlPageView} from '../page.ts'
 import {reportById} from '../report/report.store.ts'
-import {isOpen} from '../report/report.ts'
+import {isControlReportOpen} from '../report/report.ts'
 import {showScannedForm} from '../scanned-form.ts'
 import {uncheckedFormNotes} from '../sheet.ts'
-import type {AssessmentTable, RowTable} from '../tables.ts'
+import type {AssessmentTable, ControlRowTable} from '../tables.ts'
 import * as act from './assessment.actions.ts'
 import {assessmentSheet} from './assessment.paper.ts'
-import {assessmentById, assessments, findingsOffered, rowsOf, wholeOf} from './assessment.store.ts'
-import {checkRow, componentFields, followUpFields, gapsOf, isLate, mayType, rowFields, uncopied} from './assessment.ts'
+import {assessmentById, assessments, listUncoveredFindings, listAssessmentRows, loadAssessmentWithPrevious} from './assessment.store.ts'
+import {validateAssessmentRow, componentFields, improvementProgressFields, listAssessmentGaps, isAssessmentOverdue, canEditControlAssessment, assessmentRowFields, listUncopiedRows} from './assessment.ts'
 
-function rowEntry(row: RowTable, at: number, writes: boolean, {lang, t}: PageReader): Entry {
+function rowEntry(row: ControlRowTable, at: number, canEdit: boolean, {lang, t}: PageReader): ControlPageEntry {
   const {
     process,
     risk,
@@ -56,8 +56,8 @@ function rowEntry(row: RowTable, at: number, writes: boolean, {lang, t}: PageRea
   return {
     name: `${at + 1}. ${process}`,
     badge: evaluation === null && {tone: 'attention', label: t('control.unevaluated')},
-    facts: factsOf({...payload, owner, dueOn}, t),
-    ways: writes
+    facts: toLabelledFacts({...payload, owner, dueOn}, t),
+    ways: canEdit
       ? [stepLink('changeRow', href, t), !earlierImprovement && stepLink('removeRow', `${href}/removal`, t)]
       : [],
   }
@@ -66,44 +66,44 @@ function rowEntry(row: RowTable, at: number, writes: boolean, {lang, t}: PageRea
 /** Returns the warnings of an unsent assessment's page, for the head who signs it on paper. */
 async function draftWarnings({db, clock}: Deps, assessment: AssessmentTable): Promise<Message[]> {
   const report = await reportById(db, assessment.reportId)
-  if (!report || !isOpen(report)) return [{key: 'control.problem.goneUp'}]
+  if (!report || !isControlReportOpen(report)) return [{key: 'control.problem.goneUp'}]
   const reason = assessment.state === 'returned' && assessment.returnedWords
   return [
     ...(reason ? [{key: 'control.returnedBecause', values: {reason}}] : []),
-    ...(isLate(assessment, report.dueOn, clock.today()) ? [{key: 'control.late'}] : []),
-    ...gapsOf(await wholeOf(db, assessment)),
+    ...(isAssessmentOverdue(assessment, report.dueOn, clock.today()) ? [{key: 'control.late'}] : []),
+    ...listAssessmentGaps(await loadAssessmentWithPrevious(db, assessment)),
   ]
 }
 
-async function assessmentPage(db: Reader, assessment: AssessmentTable, reader: PageReader): Promise<View> {
+async function assessmentPage(db: Reader, assessment: AssessmentTable, reader: PageReader): Promise<ControlPageView> {
   const {ability, today, t} = reader
   const {id, state, fiscalYear, returnedWords: returnedText, submittedOn} = assessment
   const [named, report, whole, findings] = await Promise.all([
     assessmentById(db, id),
     reportById(db, assessment.reportId),
-    wholeOf(db, assessment),
-    findingsOffered(db, ability, assessment),
+    loadAssessmentWithPrevious(db, assessment),
+    listUncoveredFindings(db, ability, assessment),
   ])
   if (!named || !report) throw notFound()
   const may = (action: Action<'ControlAssessment'>) =>
-    isOpen(report) && can(ability, action, assessmentSubject, assessment)
+    isControlReportOpen(report) && can(ability, action, assessmentSubject, assessment)
   const link = (name: string, path: string) => stepLink(name, `${assessmentPath(id)}/${path}`, t)
   const transcribes = may('transcribe') && state !== 'submitted'
   const isAgency = may('write') && state !== 'submitted'
-  const writes = isAgency || transcribes
-  const gaps = isAgency ? gapsOf(whole).map(({key, values}) => t(key, values)) : []
-  const isBlank = components.every((name) => assessment[name] === null)
-  const copies = isAgency && ((whole.earlier && isBlank) || uncopied(whole).some(({improvement}) => improvement))
+  const canEdit = isAgency || transcribes
+  const gaps = isAgency ? listAssessmentGaps(whole).map(({key, values}) => t(key, values)) : []
+  const isBlank = controlComponents.every((name) => assessment[name] === null)
+  const copies = isAgency && ((whole.earlier && isBlank) || listUncopiedRows(whole).some(({improvement}) => improvement))
   const isReady = isAgency && gaps.length === 0
   const offered = findings.map(({id, title}) => ({name: title, ways: [link('fromFinding', `findings/${id}`)]}))
   return {
     title: t('control.name.assessment', {agency: named.agency, fiscalYear}),
-    badge: badgeOf(state, t),
+    badge: controlStateBadge(state, t),
     lead: submittedOn ? t('control.submittedOn', {day: submittedOn}) : t('control.agencyDue', {day: report.dueOn}),
     notices: [
       state === 'returned' && {tone: 'attention', title: t('control.field.returnedWords'), text: returnedText},
-      isOpen(report) && isLate(assessment, report.dueOn, today) && {tone: 'attention', title: t('control.late')},
-      !isOpen(report) && !submittedOn && {tone: 'info', title: t('control.problem.goneUp')},
+      isControlReportOpen(report) && isAssessmentOverdue(assessment, report.dueOn, today) && {tone: 'attention', title: t('control.late')},
+      !isControlReportOpen(report) && !submittedOn && {tone: 'info', title: t('control.problem.goneUp')},
       gaps.length > 0 && {tone: 'info', title: t('control.gaps'), items: gaps},
       isReady && !may('submit') && {tone: 'info', title: t('control.awaitsHead')},
     ],
@@ -117,23 +117,23 @@ async function assessmentPage(db: Reader, assessment: AssessmentTable, reader: P
         id: 'components',
         title: t('control.form.4'),
         note: isBlank && t(submittedOn ? 'control.seeScan' : 'control.none.components'),
-        facts: factsOf(
-          eachComponent((name) => assessment[name]),
+        facts: toLabelledFacts(
+          mapControlComponents((name) => assessment[name]),
           t,
         ),
-        ways: [writes && link('components', 'components')],
+        ways: [canEdit && link('components', 'components')],
       },
       {
         id: 'rows',
         title: t('control.form.5'),
         note: whole.rows.length === 0 && t(submittedOn ? 'control.seeScan' : 'control.none.rows'),
-        entries: whole.rows.map((row, at) => rowEntry(row, at, writes, reader)),
+        entries: whole.rows.map((row, at) => rowEntry(row, at, canEdit, reader)),
         ways: [
-          writes && link('addRow', 'rows/new'),
+          canEdit && link('addRow', 'rows/new'),
           may('return') && state === 'submitted' && link('return', 'return'),
         ],
       },
-      ...(writes && offered.length > 0 ? [{id: 'findings', title: t('control.findings'), entries: offered}] : []),
+      ...(canEdit && offered.length > 0 ? [{id: 'findings', title: t('control.findings'), entries: offered}] : []),
     ],
     prints: [
       {label: t('control.form.both'), href: `${assessmentPath(id)}/print`},
@@ -145,28 +145,28 @@ async function assessmentPage(db: Reader, assessment: AssessmentTable, reader: P
   }
 }
 
-const one = assessmentPath(':id')
+const assessmentRoute = assessmentPath(':id')
 
 const crumbOf = ({id, fiscalYear}: AssessmentTable, t: Translate) => ({
   label: t('control.name.own', {fiscalYear}),
   href: assessmentPath(id),
 })
 
-const typable = (deps: Deps) => async (ctx: Ctx) => {
+const loadEditableAssessment = (deps: Deps) => async (ctx: Ctx) => {
   const assessment = await loadById(deps, assessments, 'read')(ctx)
-  if (!mayType(ctx.state.caller.ability, assessment)) throw forbidden()
+  if (!canEditControlAssessment(ctx.state.caller.ability, assessment)) throw forbidden()
   return assessment
 }
 
 export const assessmentRoutes: DefinePages = (router, deps) => {
   const readable = loadById(deps, assessments, 'read')
-  const writable = typable(deps)
+  const writable = loadEditableAssessment(deps)
   const form = controlForms(router, deps, crumbOf)
-  router.get(one, async (ctx) => {
+  router.get(assessmentRoute, async (ctx) => {
     const it = await readable(ctx)
-    await showRecord(ctx, deps, assessmentSubject, it, await assessmentPage(deps.db, it, readerOf(ctx, deps)))
+    await showControlRecord(ctx, deps, assessmentSubject, it, await assessmentPage(deps.db, it, getPageReader(ctx, deps)))
   })
-  router.get(`${one}/print`, async (ctx) => {
+  router.get(`${assessmentRoute}/print`, async (ctx) => {
     const assessment = await readable(ctx)
     const {id, state} = assessment
     const drafting = state !== 'submitted'
@@ -177,38 +177,38 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
       ...warnings.map((warning) => signerNote(t, warning)),
       ...(await uncheckedFormNotes(deps.db, t, drafting)),
     ]
-    await showIssued(ctx, deps, assessmentSheet, id, {drafting, since})
+    await showIssuedDocument(ctx, deps, assessmentSheet, id, {drafting, since})
   })
   form('components', {
-    path: `${one}/components`,
+    path: `${assessmentRoute}/components`,
     load: writable,
     fields: componentFields,
     values: (assessment) => assessment,
     version: ({version}) => version,
-    run: (tx, {id}, input, {version}) => act.writeComponents(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => act.saveAssessmentComponents(tx, id, input, version),
   })
-  form('copy', {path: `${one}/copy`, load: writable, run: (tx, {id}) => act.copyEarlier(tx, id)})
+  form('copy', {path: `${assessmentRoute}/copy`, load: writable, run: (tx, {id}) => act.copyPreviousAssessment(tx, id)})
   const warning = async ({reportId}: AssessmentTable, t: Translate) => ({
     warning: (await reportById(deps.db, reportId))?.state === 'collecting' ? '' : t('control.undoesMerge'),
   })
   form('submit', {
-    path: `${one}/submission`,
+    path: `${assessmentRoute}/submission`,
     load: loadById(deps, assessments, 'submit'),
     lead: warning,
     version: ({version}) => version,
     run: (tx, {id}, _, {version}) => act.submitAssessment(tx, deps, id, version),
   })
   form('letter', {
-    path: `${one}/from-paper`,
+    path: `${assessmentRoute}/from-paper`,
     load: loadById(deps, assessments, 'transcribe'),
     lead: warning,
-    fields: {...paperFields, scans: requiredScans},
+    fields: {...paperFields, scans: requiredScansField},
     widgets: offerSigners(deps, 'control-assessment-sent'),
     version: ({version}) => version,
-    run: (tx, {id}, input, {version}) => act.recordLetter(tx, deps, id, input, version),
+    run: (tx, {id}, input, {version}) => act.recordAssessmentFromPaper(tx, deps, id, input, version),
   })
   form('return', {
-    path: `${one}/return`,
+    path: `${assessmentRoute}/return`,
     load: loadById(deps, assessments, 'return'),
     lead: warning,
     fields: {returnedWords: field.textarea(2000, {rows: 3})},
@@ -219,22 +219,22 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
 }
 
 const rowRoutes: DefinePages = (router, deps) => {
-  const writable = typable(deps)
+  const writable = loadEditableAssessment(deps)
   const form = controlForms(router, deps, crumbOf)
   const redirect = (_: unknown, {id}: AssessmentTable) => `${assessmentPath(id)}#rows`
-  const newRow = {fields: rowFields, adapt: () => followUpFields(null), check: checkRow, redirect}
-  const withRow = loadEntry(deps, writable, rowsOf, 'row')
+  const newRow = {fields: assessmentRowFields, adapt: () => improvementProgressFields(null), check: validateAssessmentRow, redirect}
+  const withRow = loadEntry(deps, writable, listAssessmentRows, 'row')
   form('addRow', {
-    path: `${one}/rows/new`,
+    path: `${assessmentRoute}/rows/new`,
     load: writable,
     ...newRow,
-    run: (tx, {id}, input) => act.addRow(tx, id, input),
+    run: (tx, {id}, input) => act.addAssessmentRow(tx, id, input),
   })
   form('fromFinding', {
-    path: `${one}/findings/:finding`,
+    path: `${assessmentRoute}/findings/:finding`,
     async load(ctx) {
       const assessment = await writable(ctx)
-      const offered = await findingsOffered(deps.db, ctx.state.caller.ability, assessment)
+      const offered = await listUncoveredFindings(deps.db, ctx.state.caller.ability, assessment)
       const finding = offered.find(({id}) => id === ctx.params.finding)
       return {...assessment, findingId: String(ctx.params.finding), finding}
     },
@@ -250,21 +250,21 @@ const rowRoutes: DefinePages = (router, deps) => {
       owner: finding?.owner,
       dueOn: finding?.dueOn,
     }),
-    run: (tx, {id, findingId}, input) => act.addRow(tx, id, input, findingId),
+    run: (tx, {id, findingId}, input) => act.addAssessmentRow(tx, id, input, findingId),
   })
   form('changeRow', {
-    path: `${one}/rows/:row`,
+    path: `${assessmentRoute}/rows/:row`,
     load: withRow,
-    ...correctionForm(deps, act.rowCorrection),
-    fields: rowFields,
-    adapt: ({entry}) => followUpFields(entry.earlierImprovement),
-    check: checkRow,
+    ...correctionForm(deps, act.assessmentRowCorrection),
+    fields: assessmentRowFields,
+    adapt: ({entry}) => improvementProgressFields(entry.earlierImprovement),
+    check: validateAssessmentRow,
     redirect,
   })
   form('removeRow', {
-    path: `${one}/rows/:row/removal`,
+    path: `${assessmentRoute}/rows/:row/removal`,
     load: withRow,
-    ...withdrawalForm(deps, act.rowWithdrawal),
+    ...withdrawalForm(deps, act.assessmentRowWithdrawal),
     fields: {},
     lead: ({entry}) => ({risk: entry.risk}),
     redirect,

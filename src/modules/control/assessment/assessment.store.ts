@@ -9,25 +9,25 @@ import {
   visible,
   withEvents,
 } from '#core'
-import {unitNameOn, yearEndOf} from '#modules/personnel'
+import {unitNameOn, fiscalYearEndSql} from '#modules/personnel'
 import type {Day} from '#thai'
 import {assessmentPath, assessmentSubject} from '../control.ts'
-import {openStates} from '../report/report.ts'
-import type {AssessmentTable, RowTable} from '../tables.ts'
-import type {Whole} from './assessment.ts'
+import {openReportStates} from '../report/report.ts'
+import type {AssessmentTable, ControlRowTable} from '../tables.ts'
+import type {AssessmentWithPrevious} from './assessment.ts'
 
-const named = (db: Reader) =>
+const selectWithAgencyName = (db: Reader) =>
   db
     .selectFrom('controlAssessment')
     .innerJoin('unit', 'unit.id', 'controlAssessment.unitId')
     .selectAll('controlAssessment')
-    .select(unitNameOn('unit', yearEndOf('controlAssessment.fiscalYear')).as('agency'))
+    .select(unitNameOn('unit', fiscalYearEndSql('controlAssessment.fiscalYear')).as('agency'))
 
 export const assessments = entity('controlAssessment', {
   subject: assessmentSubject,
   event: 'control.assessment',
   async name(db, ids, lang) {
-    const found = await named(db).where('controlAssessment.id', 'in', ids).execute()
+    const found = await selectWithAgencyName(db).where('controlAssessment.id', 'in', ids).execute()
     return new Map(
       found.map(({id, agency, fiscalYear}) => [id, translator(lang)('control.name.assessment', {agency, fiscalYear})]),
     )
@@ -46,14 +46,14 @@ export const controlRows = withEvents('controlRow', {
 })
 
 export const assessmentById = (db: Reader, id: string) =>
-  named(db).where('controlAssessment.id', '=', id).executeTakeFirst()
+  selectWithAgencyName(db).where('controlAssessment.id', '=', id).executeTakeFirst()
 
-export const assessmentsOf = (db: Reader, reportId: string) =>
-  named(db).where('reportId', '=', reportId).orderBy('controlAssessment.id').execute()
+export const listReportAssessments = (db: Reader, reportId: string) =>
+  selectWithAgencyName(db).where('reportId', '=', reportId).orderBy('controlAssessment.id').execute()
 
 /** Selects assessments with their report's status and due date, latest year first. */
-const writable = (db: Reader, rows: SqlCondition) =>
-  named(db)
+const selectWithReport = (db: Reader, rows: SqlCondition) =>
+  selectWithAgencyName(db)
     .innerJoin('controlReport', 'controlReport.id', 'controlAssessment.reportId')
     .select(['controlReport.dueOn', 'controlReport.state as reportState'])
     .where(rows)
@@ -61,27 +61,27 @@ const writable = (db: Reader, rows: SqlCondition) =>
     .orderBy('controlAssessment.id')
 
 export const ownAssessments = (db: Reader, ability: Ability) =>
-  writable(db, visible(ability, 'write', assessmentSubject, 'controlAssessment')).execute()
+  selectWithReport(db, visible(ability, 'write', assessmentSubject, 'controlAssessment')).execute()
 
-const owed = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  writable(db, rows).where('controlAssessment.state', '!=', 'submitted').where('controlReport.state', 'in', openStates),
+const pendingAssessmentsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  selectWithReport(db, rows).where('controlAssessment.state', '!=', 'submitted').where('controlReport.state', 'in', openReportStates),
 )
 
-export const owedAssessments = (db: Reader, ability: Ability) =>
-  owed(db, {rows: visible(ability, 'write', assessmentSubject, 'controlAssessment')})
+export const listPendingAssessments = (db: Reader, ability: Ability) =>
+  pendingAssessmentsQuery(db, {rows: visible(ability, 'write', assessmentSubject, 'controlAssessment')})
 
 /** Lists the assessments that are not submitted after their due date, while their report is still open. */
 export const lateAssessments = (db: Reader, ability: Ability, today: Day) =>
-  named(db)
+  selectWithAgencyName(db)
     .innerJoin('controlReport', 'controlReport.id', 'controlAssessment.reportId')
     .where(visible(ability, 'read', assessmentSubject, 'controlAssessment'))
     .where('controlAssessment.state', '!=', 'submitted')
-    .where('controlReport.state', 'in', openStates)
+    .where('controlReport.state', 'in', openReportStates)
     .where('controlReport.dueOn', '<', today)
     .orderBy('controlAssessment.id')
     .execute()
 
-export const rowsOf = (db: Reader, assessmentId: string) =>
+export const listAssessmentRows = (db: Reader, assessmentId: string) =>
   db.selectFrom('controlRow').selectAll().where('assessmentId', '=', assessmentId).orderBy('id').execute()
 
 export const rowsOfReport = (db: Reader, reportId: string) =>
@@ -124,7 +124,7 @@ async function findMergedUnits(db: Reader, unitId: string, fiscalYear: number): 
 }
 
 /** Returns the improvements that merged agencies last promised, and that no submitted assessment has followed up. */
-async function findInheritedRows(db: Reader, {unitId, fiscalYear}: AssessmentTable): Promise<RowTable[]> {
+async function findInheritedRows(db: Reader, {unitId, fiscalYear}: AssessmentTable): Promise<ControlRowTable[]> {
   const mergedIds = await findMergedUnits(db, unitId, fiscalYear)
   const last = await Array.fromAsync(mergedIds, (id) => findLastSubmitted(db, id, fiscalYear))
   const assessmentIds = last.flatMap((each) => each?.id ?? [])
@@ -145,17 +145,17 @@ async function findInheritedRows(db: Reader, {unitId, fiscalYear}: AssessmentTab
     .execute()
 }
 
-export async function wholeOf(db: Reader, assessment: AssessmentTable): Promise<Whole> {
+export async function loadAssessmentWithPrevious(db: Reader, assessment: AssessmentTable): Promise<AssessmentWithPrevious> {
   const earlier = await findLastSubmitted(db, assessment.unitId, assessment.fiscalYear)
-  const earlierRows = [...(earlier ? await rowsOf(db, earlier.id) : []), ...(await findInheritedRows(db, assessment))]
-  return {assessment, rows: await rowsOf(db, assessment.id), earlier, earlierRows}
+  const earlierRows = [...(earlier ? await listAssessmentRows(db, earlier.id) : []), ...(await findInheritedRows(db, assessment))]
+  return {assessment, rows: await listAssessmentRows(db, assessment.id), earlier, earlierRows}
 }
 
 /**
  * Lists the open audit findings about the agency or its groups that the user may read, and that no row of the
  * assessment covers yet.
  */
-export async function findingsOffered(db: Reader, ability: Ability, {id, unitId}: AssessmentTable) {
+export async function listUncoveredFindings(db: Reader, ability: Ability, {id, unitId}: AssessmentTable) {
   if (!canSome(ability, 'read', 'Finding')) return []
   const groups = db.selectFrom('unit').select('id').where('parentId', '=', unitId).where('kind', '=', 'group')
   const taken = db

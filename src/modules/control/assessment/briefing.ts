@@ -1,12 +1,12 @@
 import {canSome, type Module} from '#core'
-import {lateByAgency} from '#services/briefing'
+import {buildOverdueByAgency} from '#services/briefing'
 import {assessmentPath, assessmentSubject, controlPath} from '../control.ts'
 import {lateAssessments} from './assessment.store.ts'
 
 /** Lists the agencies whose internal control assessment (ปค.4 and ปค.5) is overdue, for the Monday briefing. */
-export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
+export const lateAssessmentBriefing: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'read', assessmentSubject)) return []
   const late = await lateAssessments(db, ability, from)
   const agencies = late.map(({id, agency}) => ({agency, count: 1, href: assessmentPath(id)}))
-  return [lateByAgency('monday.list.assessments', controlPath, agencies)]
+  return [buildOverdueByAgency('monday.list.assessments', controlPath, agencies)]
 }

@@ -1,32 +1,32 @@
-import {assertUnchanged, can, type Deps, insertOrRefuse, type Reader, type Reasoned, type Tx} from '#core'
+import {assertUnchanged, can, type Deps, insertOrRefuse, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {
-  approvalPower,
+  createApprovalAuthority,
   correctEarlierApproval,
-  decisionsOf,
-  propose,
-  type Routing,
+  listRecordDecisions,
+  submitForApproval,
+  type ApprovalRouting,
   withdrawEarlierApproval,
 } from '#services/approvals'
 import {markFromPaper, type PaperAct, type PaperRecordTable} from '#services/from-paper'
 import {addMonths, type Day, fiscalYearStart} from '#thai'
 import type {Input} from '#web'
-import {matters, mostRows, planPath, planSubject} from '../control.ts'
-import {type Approval, signedAs} from '../from-paper.ts'
+import {controlMatters, maxControlRows, planPath, planSubject} from '../control.ts'
+import {type ControlPaperApproval, correctedSignature} from '../from-paper.ts'
 import type {PlanTable} from '../tables.ts'
-import {ofYear} from '../year.store.ts'
-import {lastApprovalOf, planById, plans, risks, risksOf} from './plan.store.ts'
-import {hasBegun, type RiskInput, type resultFields, unapproved} from './plan.ts'
+import {findYearlyRecord} from '../year.store.ts'
+import {findLastPlanApproval, planById, riskPlans, plannedRisks, listPlannedRisks} from './plan.store.ts'
+import {hasPlanYearBegun, type RiskInput, type riskResultFields, unapprovedPlanColumns} from './plan.ts'
 
 /**
  * Creates a year's draft risk plan. With `copy`, it starts with last year's risks, with their latest scores and with
  * due dates one year later.
  */
-export async function beginPlan(tx: Tx, unitId: string, fiscalYear: number, copy: boolean): Promise<string> {
-  const execute = () => plans.add(tx, 'edit', {unitId, fiscalYear, state: 'draft'}, 'begun')
+export async function beginRiskPlan(tx: Tx, unitId: string, fiscalYear: number, copy: boolean): Promise<string> {
+  const execute = () => riskPlans.add(tx, 'edit', {unitId, fiscalYear, state: 'draft'}, 'begun')
   const planId = await insertOrRefuse({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
-  const earlier = copy && (await ofYear(tx.db, 'riskPlan', unitId, fiscalYear - 1))
-  const copies = (earlier ? await risksOf(tx.db, earlier.id) : []).map(
+  const earlier = copy && (await findYearlyRecord(tx.db, 'riskPlan', unitId, fiscalYear - 1))
+  const copies = (earlier ? await listPlannedRisks(tx.db, earlier.id) : []).map(
     ({kind, process, risk, response, measure, owner, dueOn, ...was}) => ({
       ...{planId, unitId, kind, process, risk, response, measure, owner},
       likelihood: was.likelihoodAfter ?? was.likelihood,
@@ -34,12 +34,12 @@ export async function beginPlan(tx: Tx, unitId: string, fiscalYear: number, copy
       dueOn: dueOn && addMonths(dueOn, 12),
     }),
   )
-  if (copies.length > 0) await risks.addAll(tx, copies, 'risk-added')
+  if (copies.length > 0) await plannedRisks.addAll(tx, copies, 'risk-added')
   return planId
 }
 
-async function planIn(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
-  const plan = await plans.lockForUpdate(tx, id, 'edit', null)
+async function lockPlanInState(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
+  const plan = await riskPlans.lockForUpdate(tx, id, 'edit', null)
   if (plan.state !== state) throw conflict(`control.problem.plan.${plan.state}`)
   return plan
 }
@@ -48,86 +48,86 @@ async function planIn(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<
  * Locks a plan and increments its version before its risks change, so that no one submits risks that they have not
  * seen.
  */
-async function forRisks(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
-  const plan = await planIn(tx, id, state)
-  await plans.update(tx, plan, {})
+async function lockForRiskChange(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
+  const plan = await lockPlanInState(tx, id, state)
+  await riskPlans.update(tx, plan, {})
   return plan
 }
 
-const draftForRisks = (tx: Tx, id: string) => forRisks(tx, id, 'draft')
+const lockDraftForRiskChange = (tx: Tx, id: string) => lockForRiskChange(tx, id, 'draft')
 
 export async function addRisk(tx: Tx, planId: string, input: RiskInput): Promise<string> {
-  const {unitId} = await draftForRisks(tx, planId)
-  if ((await risksOf(tx.db, planId)).length >= mostRows) throw conflict('control.problem.tooMany')
-  return risks.add(tx, {...input, planId, unitId}, 'risk-added')
+  const {unitId} = await lockDraftForRiskChange(tx, planId)
+  if ((await listPlannedRisks(tx.db, planId)).length >= maxControlRows) throw conflict('control.problem.tooMany')
+  return plannedRisks.add(tx, {...input, planId, unitId}, 'risk-added')
 }
 
-export const riskCorrection = risks.correction({parent: draftForRisks, verb: 'risk-changed'})
+export const riskCorrection = plannedRisks.correction({parent: lockDraftForRiskChange, verb: 'risk-changed'})
 
-export const riskWithdrawal = risks.withdrawal({parent: draftForRisks, verb: 'risk-removed'})
+export const riskWithdrawal = plannedRisks.withdrawal({parent: lockDraftForRiskChange, verb: 'risk-removed'})
 
-export async function writeResult(
+export async function recordRiskResult(
   tx: Tx,
   planId: string,
   id: string,
-  input: Input<typeof resultFields>,
+  input: Input<typeof riskResultFields>,
   version: number,
 ): Promise<void> {
-  if (!hasBegun(await forRisks(tx, planId, 'approved'), tx.today)) throw conflict('control.problem.yearNotBegun')
-  await risks.change(tx, await risks.locked(tx, id, version, {planId}), input, 'result-written')
+  if (!hasPlanYearBegun(await lockForRiskChange(tx, planId, 'approved'), tx.today)) throw conflict('control.problem.yearNotBegun')
+  await plannedRisks.change(tx, await plannedRisks.locked(tx, id, version, {planId}), input, 'result-written')
 }
 
 /** Reopens an approved plan as a draft. The approved version stays published until the revision is approved. */
-export async function revisePlan(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const plan = await planIn(tx, id, 'approved')
+export async function reviseRiskPlan(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const plan = await lockPlanInState(tx, id, 'approved')
   assertUnchanged(plan, version)
-  await plans.change(tx, plan, {state: 'draft'}, 'revised', {reason})
+  await riskPlans.change(tx, plan, {state: 'draft'}, 'revised', {reason})
 }
 
 /**
  * Deletes a plan that was created by mistake.
  * @throws Refusal conflict: an approval request refers to the plan
  */
-export const planWithdrawal = plans.withdrawal({
+export const planWithdrawal = riskPlans.withdrawal({
   action: 'edit',
-  async apply(tx, plan, {reason}: Reasoned) {
-    if ((await decisionsOf(tx.db, planSubject, plan.id)).length > 0) throw conflict('control.problem.planWentUp')
-    for (const risk of await risksOf(tx.db, plan.id)) await risks.remove(tx, risk, 'risk-removed')
-    await plans.remove(tx, plan, 'removed', {reason})
+  async apply(tx, plan, {reason}: ReasonOnlyInput) {
+    if ((await listRecordDecisions(tx.db, planSubject, plan.id)).length > 0) throw conflict('control.problem.planWentUp')
+    for (const risk of await listPlannedRisks(tx.db, plan.id)) await plannedRisks.remove(tx, risk, 'risk-removed')
+    await riskPlans.remove(tx, plan, 'removed', {reason})
   },
 })
 
-export async function requireRisks(db: Reader, id: string): Promise<void> {
+export async function assertPlanHasRisks(db: Reader, id: string): Promise<void> {
   const remedy = {label: 'control.step.addRisk.title', href: `${planPath(id)}/risks/new`}
-  if ((await risksOf(db, id)).length === 0) throw conflict('control.problem.noRisks', {remedy})
+  if ((await listPlannedRisks(db, id)).length === 0) throw conflict('control.problem.noRisks', {remedy})
 }
 
 /**
  * Submits a draft risk plan for approval.
  * @returns the ID of the approval request
  */
-export async function proposePlan(tx: Tx, deps: Deps, id: string, input: Routing, version: number) {
-  const plan = await planIn(tx, id, 'draft')
+export async function proposeRiskPlan(tx: Tx, deps: Deps, id: string, input: ApprovalRouting, version: number) {
+  const plan = await lockPlanInState(tx, id, 'draft')
   assertUnchanged(plan, version)
-  await requireRisks(tx.db, id)
-  await plans.change(tx, plan, {state: 'proposed'}, 'proposed')
-  return propose(tx, deps, {matter: matters.plan, subjectId: id, ...input})
+  await assertPlanHasRisks(tx.db, id)
+  await riskPlans.change(tx, plan, {state: 'proposed'}, 'proposed')
+  return submitForApproval(tx, deps, {matter: controlMatters.plan, subjectId: id, ...input})
 }
 
 async function requireResults(db: Reader, id: string): Promise<void> {
-  if ((await risksOf(db, id)).some(({progress}) => progress === null)) throw conflict('control.problem.noResults')
+  if ((await listPlannedRisks(db, id)).some(({progress}) => progress === null)) throw conflict('control.problem.noResults')
 }
 
 /**
  * Submits a report on the plan's results, which the office may do any number of times.
  * @returns the ID of the approval request
  */
-export async function proposeResults(tx: Tx, deps: Deps, id: string, input: Routing, version: number) {
-  const plan = await planIn(tx, id, 'approved')
+export async function proposeRiskResults(tx: Tx, deps: Deps, id: string, input: ApprovalRouting, version: number) {
+  const plan = await lockPlanInState(tx, id, 'approved')
   assertUnchanged(plan, version)
   await requireResults(tx.db, id)
-  await plans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
-  return propose(tx, deps, {matter: matters.results, subjectId: id, ...input})
+  await riskPlans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
+  return submitForApproval(tx, deps, {matter: controlMatters.results, subjectId: id, ...input})
 }
 
 
@@ -136,14 +136,14 @@ export async function proposeResults(tx: Tx, deps: Deps, id: string, input: Rout
  * approval, because revisions are submitted in Mukda.
  * @throws Refusal conflict
  */
-export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: Approval, version: number) {
-  const plan = await planIn(tx, id, 'draft')
+export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: ControlPaperApproval, version: number) {
+  const plan = await lockPlanInState(tx, id, 'draft')
   assertUnchanged(plan, version)
   if (plan.approvedOn !== null) throw conflict('control.problem.approvedBefore')
-  await requireRisks(tx.db, id)
+  await assertPlanHasRisks(tx.db, id)
   await markFromPaper(tx, deps, 'risk-plan-approved', {subjectId: id, unitId: plan.unitId}, input)
-  await plans.change(tx, plan, {state: 'proposed'}, 'proposed')
-  await propose(tx, deps, {matter: matters.plan, subjectId: id, route: null, note: null, earlier: input})
+  await riskPlans.change(tx, plan, {state: 'proposed'}, 'proposed')
+  await submitForApproval(tx, deps, {matter: controlMatters.plan, subjectId: id, route: null, note: null, earlier: input})
 }
 
 /**
@@ -151,7 +151,7 @@ export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: 
  * @throws Refusal conflict: the plan was revised or reported on since
  */
 async function lockAsSigned(tx: Tx, {subjectId, doneOn}: PaperRecordTable) {
-  const plan = await plans.locked(tx, subjectId, null)
+  const plan = await riskPlans.locked(tx, subjectId, null)
   if (plan.state !== 'approved' || plan.signedOn !== doneOn) throw conflict('control.problem.superseded')
   return plan
 }
@@ -161,29 +161,29 @@ async function lockAsSigned(tx: Tx, {subjectId, doneOn}: PaperRecordTable) {
  * same date as the approval.
  * @throws Refusal conflict
  */
-async function stillAsApproved(tx: Tx, entry: PaperRecordTable) {
+async function lockUnreportedPlan(tx: Tx, entry: PaperRecordTable) {
   const plan = await lockAsSigned(tx, entry)
   if (plan.reportedOn !== null) throw conflict('control.problem.superseded')
   return plan
 }
 
-export const planApproved: PaperAct = {
+export const riskPlanApprovedPaperAct: PaperAct = {
   label: 'control.act.plan',
   subject: planSubject,
-  power: approvalPower(matters.plan),
+  power: createApprovalAuthority(controlMatters.plan),
   async mayKeep(db, ability, {subjectId}) {
     const plan = await planById(db, subjectId)
     return plan !== undefined && can(ability, 'edit', planSubject, plan)
   },
   async correct(tx, entry, facts, deps) {
-    const plan = await stillAsApproved(tx, entry)
-    await plans.change(tx, plan, {...signedAs(plan, facts), approvedOn: facts.doneOn})
+    const plan = await lockUnreportedPlan(tx, entry)
+    await riskPlans.change(tx, plan, {...correctedSignature(plan, facts), approvedOn: facts.doneOn})
     await correctEarlierApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
-    const plan = await stillAsApproved(tx, entry)
+    const plan = await lockUnreportedPlan(tx, entry)
     await withdrawEarlierApproval(tx, entry, reason)
-    await plans.change(tx, plan, {...unapproved, state: 'draft'}, 'changed', {reason})
+    await riskPlans.change(tx, plan, {...unapprovedPlanColumns, state: 'draft'}, 'changed', {reason})
   },
 }
 
@@ -198,31 +198,31 @@ function assertReportable({approvedOn, fiscalYear}: PlanTable, doneOn: Day): voi
  * Records the first report on a plan's results, which the governor saw on paper before it was entered.
  * @throws Refusal conflict: a risk has no result, or the plan was reported on before; invalid at `doneOn`
  */
-export async function recordReportedResults(tx: Tx, deps: Deps, id: string, input: Approval, version: number) {
-  const plan = await planIn(tx, id, 'approved')
+export async function recordReportedResults(tx: Tx, deps: Deps, id: string, input: ControlPaperApproval, version: number) {
+  const plan = await lockPlanInState(tx, id, 'approved')
   assertUnchanged(plan, version)
   if (plan.reportedOn !== null) throw conflict('control.problem.reportedBefore')
   await requireResults(tx.db, id)
   assertReportable(plan, input.doneOn)
   await markFromPaper(tx, deps, 'risk-results-reported', {subjectId: id, unitId: plan.unitId}, input)
-  await plans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
-  await propose(tx, deps, {matter: matters.results, subjectId: id, route: null, note: null, earlier: input})
+  await riskPlans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
+  await submitForApproval(tx, deps, {matter: controlMatters.results, subjectId: id, route: null, note: null, earlier: input})
 }
 
-export const resultsReported: PaperAct = {
-  ...planApproved,
+export const riskResultsPaperAct: PaperAct = {
+  ...riskPlanApprovedPaperAct,
   label: 'control.act.results',
-  power: approvalPower(matters.results),
+  power: createApprovalAuthority(controlMatters.results),
   async correct(tx, entry, facts, deps) {
     const plan = await lockAsSigned(tx, entry)
     assertReportable(plan, facts.doneOn)
-    await plans.change(tx, plan, {...signedAs(plan, facts), reportedOn: facts.doneOn})
+    await riskPlans.change(tx, plan, {...correctedSignature(plan, facts), reportedOn: facts.doneOn})
     await correctEarlierApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
     const plan = await lockAsSigned(tx, entry)
     await withdrawEarlierApproval(tx, entry, reason)
-    const approval = await lastApprovalOf(tx.db, plan.id)
-    await plans.change(tx, plan, {...approval, reportedOn: null, figures: null}, 'changed', {reason})
+    const approval = await findLastPlanApproval(tx.db, plan.id)
+    await riskPlans.change(tx, plan, {...approval, reportedOn: null, figures: null}, 'changed', {reason})
   },
 }

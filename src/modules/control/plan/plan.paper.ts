@@ -2,40 +2,40 @@
 
 import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
-import {levelOf, levelsFrom} from '#modules/audit'
+import {calculateMatrixRiskLevel, matrixRiskThresholds} from '#modules/audit'
 import {
   type ApprovalKind,
-  decisionsOf,
-  holderName,
+  listRecordDecisions,
+  findOfficeHolderName,
   isIssuedState,
-  nameFreezer,
-  text,
-  whenAmended,
+  createNameFreezer,
+  textBlock,
+  planAmendmentStake,
 } from '#services/approvals'
-import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
-import {paperEntriesOf} from '#services/from-paper'
+import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
+import {listPaperEntries} from '#services/from-paper'
 import type {LivePage} from '#services/live-pages'
-import {matters, planPath, planSubject, routesTo} from '../control.ts'
-import {longDay, sheetOf, sheetView, shortDay, stacked, table, thai} from '../sheet.ts'
+import {controlMatters, planPath, planSubject, governorApprovalRoutes} from '../control.ts'
+import {longDay, buildControlDocument, sheetView, shortDay, joinNonEmptyLines, textTableBlock, thaiControlText} from '../sheet.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
-import {ofYear} from '../year.store.ts'
-import {planById, plans, risksOf} from './plan.store.ts'
-import {risksIn, unapproved} from './plan.ts'
+import {findYearlyRecord} from '../year.store.ts'
+import {planById, riskPlans, listPlannedRisks} from './plan.store.ts'
+import {parseRiskSnapshot, unapprovedPlanColumns} from './plan.ts'
 
-export function levelText(likelihood: number | null, impact: number | null, t = translator('th')): string | null {
+export function formatRiskLevel(likelihood: number | null, impact: number | null, t = translator('th')): string | null {
   if (likelihood === null || impact === null) return null
-  const {level, score} = levelOf({likelihood, impact})
+  const {level, score} = calculateMatrixRiskLevel({likelihood, impact})
   return `${t(`matrix.levelName.${level}`)} (${likelihood} × ${impact} = ${score})`
 }
 
 type Column = [head: string, of: (risk: RiskTable) => string | null]
 
-const common: Column[] = [
-  ['ประเภท', ({kind}) => thai(`kind.${kind}`)],
+const sharedColumns: Column[] = [
+  ['ประเภท', ({kind}) => thaiControlText(`kind.${kind}`)],
   ['ภารกิจ/ขั้นตอน', ({process}) => process],
   ['ความเสี่ยง', ({risk}) => risk],
-  ['ระดับ (โอกาส × ผลกระทบ)', ({likelihood, impact}) => levelText(likelihood, impact)],
-  ['มาตรการ', ({response, measure}) => `${thai(`response.${response}`)}: ${measure}`],
+  ['ระดับ (โอกาส × ผลกระทบ)', ({likelihood, impact}) => formatRiskLevel(likelihood, impact)],
+  ['มาตรการ', ({response, measure}) => `${thaiControlText(`response.${response}`)}: ${measure}`],
 ]
 
 const owner: Column = ['ผู้รับผิดชอบ', (risk) => risk.owner]
@@ -43,7 +43,7 @@ const owner: Column = ['ผู้รับผิดชอบ', (risk) => risk.ow
 const forms = {
   plan: {
     title: 'แผนบริหารจัดการความเสี่ยง',
-    columns: [...common, ['กำหนดเสร็จ', ({dueOn}) => shortDay(dueOn)]] as Column[],
+    columns: [...sharedColumns, ['กำหนดเสร็จ', ({dueOn}) => shortDay(dueOn)]] as Column[],
     up: 'proposed',
     kept: 'content',
     day: 'approvedOn',
@@ -52,9 +52,9 @@ const forms = {
   results: {
     title: 'รายงานผลการบริหารจัดการความเสี่ยง',
     columns: [
-      ...common,
-      ['ผลการดำเนินการ', (risk) => stacked(risk.progress && thai(`progress.${risk.progress}`), risk.progressWords)],
-      ['ระดับที่เหลืออยู่', (risk) => levelText(risk.likelihoodAfter, risk.impactAfter)],
+      ...sharedColumns,
+      ['ผลการดำเนินการ', (risk) => joinNonEmptyLines(risk.progress && thaiControlText(`progress.${risk.progress}`), risk.progressWords)],
+      ['ระดับที่เหลืออยู่', (risk) => formatRiskLevel(risk.likelihoodAfter, risk.impactAfter)],
     ] as Column[],
     up: 'reporting',
     kept: 'figures',
@@ -63,7 +63,7 @@ const forms = {
   },
 } as const
 
-type Which = keyof typeof forms
+type PlanDocumentKind = keyof typeof forms
 
 const grid = (columns: readonly Column[], risks: readonly RiskTable[]) => ({
   head: columns.map(([head]) => head),
@@ -71,44 +71,44 @@ const grid = (columns: readonly Column[], risks: readonly RiskTable[]) => ({
 })
 
 const levelsExplanation = (): string =>
-  `ระดับความเสี่ยงคิดจากโอกาสคูณผลกระทบ ตั้งแต่ ${levelsFrom.medium} เป็นปานกลาง ตั้งแต่ ${levelsFrom.high} เป็นสูง`
+  `ระดับความเสี่ยงคิดจากโอกาสคูณผลกระทบ ตั้งแต่ ${matrixRiskThresholds.medium} เป็นปานกลาง ตั้งแต่ ${matrixRiskThresholds.high} เป็นสูง`
 
-function blocksOf(which: Which, risks: readonly RiskTable[], hasDoubtInBody = false) {
+function blocksOf(which: PlanDocumentKind, risks: readonly RiskTable[], hasDoubtInBody = false) {
   const {head, rows} = grid([...forms[which].columns, owner], risks)
   return [
-    table(head, rows),
-    text(hasDoubtInBody ? translator('th')('control.levels', levelsFrom) : levelsExplanation()),
+    textTableBlock(head, rows),
+    textBlock(hasDoubtInBody ? translator('th')('control.levels', matrixRiskThresholds) : levelsExplanation()),
   ]
 }
 
-const titleOf = (which: Which, {fiscalYear}: PlanTable) => `${forms[which].title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
+const titleOf = (which: PlanDocumentKind, {fiscalYear}: PlanTable) => `${forms[which].title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
 /** Whether the plan or its results have changes that the governor has not signed. */
-export const isAhead = (which: Which, plan: PlanTable, risks: readonly RiskTable[]): boolean =>
+export const hasUnsignedPlanChanges = (which: PlanDocumentKind, plan: PlanTable, risks: readonly RiskTable[]): boolean =>
   which === 'plan'
     ? plan.state === 'draft' || plan.state === 'proposed'
-    : JSON.stringify(blocksOf(which, risks)) !== JSON.stringify(blocksOf(which, risksIn(plan.figures)))
+    : JSON.stringify(blocksOf(which, risks)) !== JSON.stringify(blocksOf(which, parseRiskSnapshot(plan.figures)))
 
-const sheet = (which: Which): DocumentTemplate => ({
-  name: matters[which],
+const sheet = (which: PlanDocumentKind): DocumentTemplate => ({
+  name: controlMatters[which],
   view: sheetView,
   async draw(deps, db, id) {
     const plan = await planById(db, id)
-    const risks = await risksOf(db, id)
+    const risks = await listPlannedRisks(db, id)
     if (!plan) return null
     const title = titleOf(which, plan)
     const leaf = {form: null, wide: true as const, head: [plan.province, title], blocks: blocksOf(which, risks)}
-    const on = isAhead(which, plan, risks) ? null : plan.signedOn
+    const on = hasUnsignedPlanChanges(which, plan, risks) ? null : plan.signedOn
     const signing = {
       signature: plan.signature,
       on,
       post: `ผู้ว่าราชการ${plan.province}`,
-      name: await holderName(deps, db, 'governor', plan.unitId, on ?? undefined),
+      name: await findOfficeHolderName(deps, db, 'governor', plan.unitId, on ?? undefined),
       isUp: isProposedPlan(which, plan),
     }
-    return sheetOf(title, planPath(id), [leaf], signing)
+    return buildControlDocument(title, planPath(id), [leaf], signing)
   },
-  unkept: unarchivedIn(matters[which], 'riskPlan', forms[which].day),
+  unkept: unarchivedDocumentsQuery(controlMatters[which], 'riskPlan', forms[which].day),
 })
 
 export const planSheets = {plan: sheet('plan'), results: sheet('results')}
@@ -118,16 +118,16 @@ export const planSheets = {plan: sheet('plan'), results: sheet('results')}
  * before a revision.
  */
 async function reopenPlan(tx: Tx, id: string): Promise<void> {
-  const plan = await plans.locked(tx, id, null)
-  const [last, ...earlier] = await decisionsOf(tx.db, planSubject, id)
+  const plan = await riskPlans.locked(tx, id, null)
+  const [last, ...earlier] = await listRecordDecisions(tx.db, planSubject, id)
   const isApproved = last?.state === 'approved'
   const hasFollowed =
     earlier.some(({state}) => isIssuedState(state)) ||
-    (await risksOf(tx.db, id)).some(({progress}) => progress !== null) ||
-    (await paperEntriesOf(tx.db, {subject: planSubject, id})).length > 0
+    (await listPlannedRisks(tx.db, id)).some(({progress}) => progress !== null) ||
+    (await listPaperEntries(tx.db, {subject: planSubject, id})).length > 0
   if (plan.state !== (isApproved ? 'approved' : 'draft') || (isApproved && hasFollowed))
     throw conflict('decision.problem.tookEffect')
-  await plans.change(tx, plan, {state: 'proposed', ...(isApproved && unapproved)}, 'proposed')
+  await riskPlans.change(tx, plan, {state: 'proposed', ...(isApproved && unapprovedPlanColumns)}, 'proposed')
 }
 
 const requestOpening = `
@@ -139,45 +139,45 @@ const shippedRequests = {
   results: `${requestOpening}\nจึงเรียนมาเพื่อโปรดทราบ`,
 }
 
-export const isProposedPlan = (which: Which, {state}: PlanTable): boolean => state === forms[which].up
+export const isProposedPlan = (which: PlanDocumentKind, {state}: PlanTable): boolean => state === forms[which].up
 
 /**
  * Whether the plan has the status in which this document can be submitted: `draft` for the plan, or `approved` for its
  * results.
  */
-export const isDraftRequest = (which: Which, {state}: PlanTable): boolean =>
+export const canProposePlanDocument = (which: PlanDocumentKind, {state}: PlanTable): boolean =>
   state === (which === 'plan' ? 'draft' : 'approved')
 
-const approvalKind = (which: Which): ApprovalKind => ({
+const approvalKind = (which: PlanDocumentKind): ApprovalKind => ({
   label: `control.${which}`,
   subject: planSubject,
-  routes: routesTo('decision'),
+  routes: governorApprovalRoutes('decision'),
   href: planPath,
   printed: planSheets[which],
   doubt: async (_db, _id, t) => t('control.levelsDoubt'),
   async requireAuthor(_, db, {ability}, id) {
-    const plan = await plans.require(db, ability, id, 'edit')
+    const plan = await riskPlans.require(db, ability, id, 'edit')
     const record = {subject: planSubject, subjectId: id, unitId: plan.unitId}
-    return {record, href: planPath(id), stage: isDraftRequest(which, plan) ? 'draft' : 'frozen'}
+    return {record, href: planPath(id), stage: canProposePlanDocument(which, plan) ? 'draft' : 'frozen'}
   },
   async stake(typing, id) {
     const plan = await planById(typing.db, id)
     if (!plan || which !== 'plan') return {}
     const isFirst = plan.approvedOn === null || (plan.state === 'approved' && plan.signedOn === plan.approvedOn)
-    return whenAmended(typing, {subject: planSubject, table: 'riskPlan', id}, !isFirst)
+    return planAmendmentStake(typing, {subject: planSubject, table: 'riskPlan', id}, !isFirst)
   },
   async draw(db, id, names) {
     const plan = await planById(db, id)
-    const risks = await risksOf(db, id)
+    const risks = await listPlannedRisks(db, id)
     if (!plan) return null
-    const {say, usedNames} = nameFreezer(names)
+    const {say, usedNames} = createNameFreezer(names)
     const title = titleOf(which, plan)
     const unitName = say(plan.unitId, plan.province)
     const corruption = risks.filter(({kind}) => kind === 'corruption').length
     // Older requests had the caveat about risk levels in their body, and must keep their frozen text.
     const hasDoubtInBody = say('doubtPlace', names ? 'body' : 'note') === 'body'
     const body = shippedBody({
-      kind: matters[which],
+      kind: controlMatters[which],
       unitId: plan.unitId,
       shipped: shippedRequests[which],
       required: {ตารางความเสี่ยง: blocksOf(which, risks, hasDoubtInBody)},
@@ -192,14 +192,14 @@ const approvalKind = (which: Which): ApprovalKind => ({
     return {unitId: plan.unitId, unitName, title, amount: null, ...body, names: usedNames, ...asks}
   },
   async ended(tx, id, {state, on, signature = []}) {
-    const plan = await plans.locked(tx, id, null)
+    const plan = await riskPlans.locked(tx, id, null)
     if (state !== 'approved' && state !== 'noted')
-      return plans.change(tx, plan, {state: which === 'plan' ? 'draft' : 'approved'}, 'came-back')
-    const snapshot = JSON.stringify(await risksOf(tx.db, id))
+      return riskPlans.change(tx, plan, {state: which === 'plan' ? 'draft' : 'approved'}, 'came-back')
+    const snapshot = JSON.stringify(await listPlannedRisks(tx.db, id))
     const own =
       which === 'plan' ? {approvedOn: plan.approvedOn ?? on, content: snapshot} : {reportedOn: on, figures: snapshot}
     const signed = {signedOn: on, signature: JSON.stringify(signature)}
-    await plans.change(tx, plan, {state: 'approved', ...signed, ...own}, state)
+    await riskPlans.change(tx, plan, {state: 'approved', ...signed, ...own}, state)
   },
   ...(which === 'plan' && {reopen: reopenPlan}),
 })
@@ -207,16 +207,16 @@ const approvalKind = (which: Which): ApprovalKind => ({
 export const planApprovals = {plan: approvalKind('plan'), results: approvalKind('results')}
 
 /** Builds a public page of the plan's risks. It shows only what the governor has signed, without the risks' owners. */
-export const risksPage =
-  (which: Which, only?: RiskTable['kind']): LivePage =>
+export const publicRisksPage =
+  (which: PlanDocumentKind, only?: RiskTable['kind']): LivePage =>
   async ({db, provinceId, fiscalYear, t}) => {
     const {columns, kept, day, did} = forms[which]
-    const plan = await ofYear(db, 'riskPlan', provinceId, fiscalYear)
+    const plan = await findYearlyRecord(db, 'riskPlan', provinceId, fiscalYear)
     const on = plan?.[day]
-    const risks = risksIn(plan?.[kept] ?? null).filter(({kind}) => !only || kind === only)
+    const risks = parseRiskSnapshot(plan?.[kept] ?? null).filter(({kind}) => !only || kind === only)
     if (!on || risks.length === 0) return null
     return [
       {text: `ผู้ว่าราชการจังหวัด${did}เมื่อวันที่ ${longDay(on)}`, table: grid(only ? columns.slice(1) : columns, risks)},
-      {text: t('control.levels', levelsFrom)},
+      {text: t('control.levels', matrixRiskThresholds)},
     ]
   }

@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
-import {levelOf, levelsFrom} from '#modules/audit'
-import {approvalFields, requestDocumentName} from '#services/approvals'
-import {draftCallout, showIssued, signerNote} from '#services/documents'
+import {calculateMatrixRiskLevel, matrixRiskThresholds} from '#modules/audit'
+import {paperApprovalFields, requestDocumentName} from '#services/approvals'
+import {draftCallout, showIssuedDocument, signerNote} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {addMonths, fiscalYearOf, formatDay} from '#thai'
 import {
@@ -11,34 +11,34 @@ import {
   loadById,
   loadEntry,
   type PageReader,
-  queryOf,
-  readerOf,
+  parseQueryParams,
+  getPageReader,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {controlPath, matters, planPath, planSubject} from '../control.ts'
-import {controlForms, editableProvince, proposal} from '../forms.ts'
-import {badgeOf, type Entry, factsOf, showRecord, stepLink, type View} from '../page.ts'
+import {controlPath, controlMatters, planPath, planSubject} from '../control.ts'
+import {controlForms, editableProvince, controlProposalForm} from '../forms.ts'
+import {controlStateBadge, type ControlPageEntry, toLabelledFacts, showControlRecord, stepLink, type ControlPageView} from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import * as act from './plan.actions.ts'
-import {isAhead, isDraftRequest, isProposedPlan, levelText, planSheets} from './plan.paper.ts'
-import {plans, risksOf} from './plan.store.ts'
-import {checkRisk, hasBegun, resultFields, riskFields} from './plan.ts'
+import {hasUnsignedPlanChanges, canProposePlanDocument, isProposedPlan, formatRiskLevel, planSheets} from './plan.paper.ts'
+import {riskPlans, listPlannedRisks} from './plan.store.ts'
+import {validatePlannedRisk, hasPlanYearBegun, riskResultFields, riskFields} from './plan.ts'
 
 const tones = {high: 'attention', medium: 'info', low: 'neutral'}
 
-function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}: PageReader): View {
+function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}: PageReader): ControlPageView {
   const {id, state, fiscalYear, approvedOn, reportedOn} = plan
   const canEdit = can(ability, 'edit', planSubject, plan)
-  const drafts = canEdit && state === 'draft'
-  const revises = canEdit && state === 'approved'
-  const follows = revises && hasBegun(plan, today)
+  const canEditDraft = canEdit && state === 'draft'
+  const canRevise = canEdit && state === 'approved'
+  const canRecordResults = canRevise && hasPlanYearBegun(plan, today)
   const link = (name: string, path: string) => stepLink(name, `${planPath(id)}/${path}`, t)
   const short = (day: string | null) => day && formatDay(day, lang, 'short')
-  const entry = ({process, measure, owner, progressWords: progressText, ...it}: RiskTable): Entry => ({
+  const entry = ({process, measure, owner, progressWords: progressText, ...it}: RiskTable): ControlPageEntry => ({
     name: it.risk,
-    badge: {tone: tones[levelOf(it).level], label: levelText(it.likelihood, it.impact, t) ?? ''},
-    facts: factsOf(
+    badge: {tone: tones[calculateMatrixRiskLevel(it).level], label: formatRiskLevel(it.likelihood, it.impact, t) ?? ''},
+    facts: toLabelledFacts(
       {
         ...{kind: t(`control.kind.${it.kind}`), process, response: t(`control.response.${it.response}`), measure},
         ...{
@@ -47,45 +47,45 @@ function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}
           progress: it.progress && t(`control.progress.${it.progress}`),
           progressWords: progressText,
         },
-        levelAfter: levelText(it.likelihoodAfter, it.impactAfter, t),
+        levelAfter: formatRiskLevel(it.likelihoodAfter, it.impactAfter, t),
       },
       t,
     ),
     ways: [
-      drafts && link('changeRisk', `risks/${it.id}`),
-      drafts && link('removeRisk', `risks/${it.id}/removal`),
-      follows && link('result', `risks/${it.id}/result`),
+      canEditDraft && link('changeRisk', `risks/${it.id}`),
+      canEditDraft && link('removeRisk', `risks/${it.id}/removal`),
+      canRecordResults && link('result', `risks/${it.id}/result`),
     ],
   })
   const unreported = risks.filter(({progress}) => progress === null).length
   return {
     title: t('control.name.plan', {fiscalYear}),
-    badge: badgeOf(state, t),
+    badge: controlStateBadge(state, t),
     lead: t('control.planLead', {
       all: risks.length,
       corruption: risks.filter(({kind}) => kind === 'corruption').length,
     }),
     notices: [
-      revises && !follows && {tone: 'info', title: t('control.problem.yearNotBegun')},
-      follows && unreported > 0 && {tone: 'info', title: t('control.unreported', {number: unreported})},
+      canRevise && !canRecordResults && {tone: 'info', title: t('control.problem.yearNotBegun')},
+      canRecordResults && unreported > 0 && {tone: 'info', title: t('control.unreported', {number: unreported})},
     ],
     next: [
-      drafts && risks.length > 0 && link('proposePlan', 'proposal'),
-      follows && unreported === 0 && isAhead('results', plan, risks) && link('proposeResults', 'results'),
+      canEditDraft && risks.length > 0 && link('proposePlan', 'proposal'),
+      canRecordResults && unreported === 0 && hasUnsignedPlanChanges('results', plan, risks) && link('proposeResults', 'results'),
     ],
     sections: [
       {
         id: 'risks',
         title: t('control.risks'),
-        note: risks.length === 0 ? t('control.none.risks') : t('control.levels', levelsFrom),
-        facts: factsOf({approvedOn: short(approvedOn), reportedOn: short(reportedOn)}, t),
+        note: risks.length === 0 ? t('control.none.risks') : t('control.levels', matrixRiskThresholds),
+        facts: toLabelledFacts({approvedOn: short(approvedOn), reportedOn: short(reportedOn)}, t),
         entries: risks.map(entry),
         ways: [
-          drafts && link('addRisk', 'risks/new'),
-          drafts && !approvedOn && risks.length > 0 && link('planFromPaper', 'from-paper'),
-          follows && unreported === 0 && !reportedOn && link('resultsFromPaper', 'results/from-paper'),
-          revises && link('revise', 'revision'),
-          drafts && !approvedOn && link('removePlan', 'removal'),
+          canEditDraft && link('addRisk', 'risks/new'),
+          canEditDraft && !approvedOn && risks.length > 0 && link('planFromPaper', 'from-paper'),
+          canRecordResults && unreported === 0 && !reportedOn && link('resultsFromPaper', 'results/from-paper'),
+          canRevise && link('revise', 'revision'),
+          canEditDraft && !approvedOn && link('removePlan', 'removal'),
         ],
       },
     ],
@@ -96,7 +96,7 @@ function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}
   }
 }
 
-const one = planPath(':id')
+const planRoute = planPath(':id')
 
 const crumbOf = ({id, fiscalYear}: PlanTable, t: Translate) => ({
   label: t('control.name.plan', {fiscalYear}),
@@ -104,8 +104,8 @@ const crumbOf = ({id, fiscalYear}: PlanTable, t: Translate) => ({
 })
 
 export const planRoutes: DefinePages = (router, deps) => {
-  const readable = loadById(deps, plans, 'read')
-  const editable = loadById(deps, plans, 'edit')
+  const readable = loadById(deps, riskPlans, 'read')
+  const editable = loadById(deps, riskPlans, 'edit')
   const form = controlForms(router, deps, crumbOf)
   const nearYear = () => {
     const now = fiscalYearOf(deps.clock.today())
@@ -116,42 +116,42 @@ export const planRoutes: DefinePages = (router, deps) => {
     load: editableProvince(deps, planSubject),
     fields: {fiscalYear: nearYear(), copy: field.checkbox()},
     adapt: () => ({fiscalYear: nearYear()}),
-    values: (_, ctx) => ({fiscalYear: queryOf(ctx).year ?? fiscalYearOf(addMonths(deps.clock.today(), 3)), copy: true}),
-    run: (tx, unitId, {fiscalYear, copy}) => act.beginPlan(tx, unitId, fiscalYear, copy),
+    values: (_, ctx) => ({fiscalYear: parseQueryParams(ctx).year ?? fiscalYearOf(addMonths(deps.clock.today(), 3)), copy: true}),
+    run: (tx, unitId, {fiscalYear, copy}) => act.beginRiskPlan(tx, unitId, fiscalYear, copy),
     redirect: planPath,
     created: true,
   })
-  router.get(one, async (ctx) => {
+  router.get(planRoute, async (ctx) => {
     const plan = await readable(ctx)
-    await showRecord(ctx, deps, planSubject, plan, planPage(plan, await risksOf(deps.db, plan.id), readerOf(ctx, deps)))
+    await showControlRecord(ctx, deps, planSubject, plan, planPage(plan, await listPlannedRisks(deps.db, plan.id), getPageReader(ctx, deps)))
   })
   for (const [which, print, path, name, propose] of [
-    ['plan', 'print', 'proposal', 'proposePlan', act.proposePlan],
-    ['results', 'results/print', 'results', 'proposeResults', act.proposeResults],
+    ['plan', 'print', 'proposal', 'proposePlan', act.proposeRiskPlan],
+    ['results', 'results/print', 'results', 'proposeResults', act.proposeRiskResults],
   ] as const) {
-    router.get(`${one}/${print}`, async (ctx) => {
+    router.get(`${planRoute}/${print}`, async (ctx) => {
       const plan = await readable(ctx)
-      const risks = await risksOf(deps.db, plan.id)
-      const drafting = isAhead(which, plan, risks)
+      const risks = await listPlannedRisks(deps.db, plan.id)
+      const drafting = hasUnsignedPlanChanges(which, plan, risks)
       const number = which === 'results' ? risks.filter(({progress}) => progress === null).length : 0
       const warnings = [
         {key: 'control.levelsDoubt'},
         ...(number > 0 ? [{key: 'control.unreported', values: {number}}] : []),
       ]
       const since = drafting ? warnings.map((warning) => signerNote(translatorFor(ctx), warning)) : []
-      await showIssued(ctx, deps, planSheets[which], plan.id, {
+      await showIssuedDocument(ctx, deps, planSheets[which], plan.id, {
         drafting,
         since,
         isProposed: isProposedPlan(which, plan),
       })
     })
     form(name, {
-      path: `${one}/${path}`,
+      path: `${planRoute}/${path}`,
       load: editable,
-      ...proposal,
+      ...controlProposalForm,
       page: (plan, t) => ({
-        callout: isDraftRequest(which, plan)
-          ? draftCallout(t, requestDocumentName(matters[which]), plan.id, `${planPath(plan.id)}/${print}`)
+        callout: canProposePlanDocument(which, plan)
+          ? draftCallout(t, requestDocumentName(controlMatters[which]), plan.id, `${planPath(plan.id)}/${print}`)
           : null,
       }),
       version: ({version}) => version,
@@ -159,67 +159,67 @@ export const planRoutes: DefinePages = (router, deps) => {
     })
   }
   form('planFromPaper', {
-    path: `${one}/from-paper`,
+    path: `${planRoute}/from-paper`,
     load: editable,
-    requireOpen: ({id}) => act.requireRisks(deps.db, id),
-    fields: approvalFields,
+    requireOpen: ({id}) => act.assertPlanHasRisks(deps.db, id),
+    fields: paperApprovalFields,
     widgets: offerSigners(deps, 'risk-plan-approved'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.recordApprovedPlan(tx, deps, id, input, version),
   })
   form('resultsFromPaper', {
-    path: `${one}/results/from-paper`,
+    path: `${planRoute}/results/from-paper`,
     load: editable,
-    fields: approvalFields,
+    fields: paperApprovalFields,
     widgets: offerSigners(deps, 'risk-results-reported'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.recordReportedResults(tx, deps, id, input, version),
   })
   form('revise', {
-    path: `${one}/revision`,
+    path: `${planRoute}/revision`,
     load: editable,
     fields: {reason: field.textarea(2000, {rows: 3})},
     version: ({version}) => version,
-    run: (tx, {id}, {reason}, {version}) => act.revisePlan(tx, id, reason, version),
+    run: (tx, {id}, {reason}, {version}) => act.reviseRiskPlan(tx, id, reason, version),
   })
   form('removePlan', {
-    path: `${one}/removal`,
+    path: `${planRoute}/removal`,
     load: editable,
     ...withdrawalForm(deps, act.planWithdrawal),
     page: () => ({grave: true}),
     redirect: () => controlPath,
   })
   form('addRisk', {
-    path: `${one}/risks/new`,
+    path: `${planRoute}/risks/new`,
     load: editable,
     fields: riskFields,
-    check: checkRisk,
+    check: validatePlannedRisk,
     run: (tx, {id}, input) => act.addRisk(tx, id, input),
   })
 
   const ofRisk = {
-    load: loadEntry(deps, editable, risksOf, 'risk'),
+    load: loadEntry(deps, editable, listPlannedRisks, 'risk'),
     lead: ({entry}: {entry: RiskTable}) => ({risk: entry.risk}),
   }
   form('changeRisk', {
-    path: `${one}/risks/:risk`,
+    path: `${planRoute}/risks/:risk`,
     ...ofRisk,
     ...correctionForm(deps, act.riskCorrection),
     fields: riskFields,
-    check: checkRisk,
+    check: validatePlannedRisk,
   })
   form('removeRisk', {
-    path: `${one}/risks/:risk/removal`,
+    path: `${planRoute}/risks/:risk/removal`,
     ...ofRisk,
     ...withdrawalForm(deps, act.riskWithdrawal),
     fields: {},
   })
   form('result', {
-    path: `${one}/risks/:risk/result`,
+    path: `${planRoute}/risks/:risk/result`,
     ...ofRisk,
-    fields: resultFields,
+    fields: riskResultFields,
     values: ({entry}) => entry,
     version: ({entry}) => entry.version,
-    run: (tx, {id, entry}, input, {version}) => act.writeResult(tx, id, entry.id, input, version),
+    run: (tx, {id, entry}, input, {version}) => act.recordRiskResult(tx, id, entry.id, input, version),
   })
 }

@@ -1,17 +1,17 @@
-import {entity, namesFrom, type Reader, translator, withEvents} from '#core'
-import {matters, planPath, planSubject} from '../control.ts'
-import {gravestFirst} from './plan.ts'
+import {entity, buildNameLookup, type Reader, translator, withEvents} from '#core'
+import {controlMatters, planPath, planSubject} from '../control.ts'
+import {sortRisksByScore} from './plan.ts'
 
-export const plans = entity('riskPlan', {
+export const riskPlans = entity('riskPlan', {
   subject: planSubject,
   event: 'control.plan',
-  name: namesFrom('riskPlan', ({fiscalYear}) => translator('th')('control.name.plan', {fiscalYear})),
+  name: buildNameLookup('riskPlan', ({fiscalYear}) => translator('th')('control.name.plan', {fiscalYear})),
   lists: ['signature'],
   unlogged: ['content', 'figures'],
   page: {label: 'control.plan', messages: 'control', href: planPath},
 })
 
-export const risks = withEvents('plannedRisk', {
+export const plannedRisks = withEvents('plannedRisk', {
   subject: planSubject,
   of: 'planId',
   event: 'control.plan',
@@ -28,18 +28,18 @@ export const planById = (db: Reader, id: string) =>
     .where('riskPlan.id', '=', id)
     .executeTakeFirst()
 
-export const risksOf = async (db: Reader, planId: string) =>
-  gravestFirst(await db.selectFrom('plannedRisk').selectAll().where('planId', '=', planId).orderBy('id').execute())
+export const listPlannedRisks = async (db: Reader, planId: string) =>
+  sortRisksByScore(await db.selectFrom('plannedRisk').selectAll().where('planId', '=', planId).orderBy('id').execute())
 
 /** The date and signature of the plan's latest approval. */
-export const lastApprovalOf = (db: Reader, planId: string) =>
+export const findLastPlanApproval = (db: Reader, planId: string) =>
   db
     .selectFrom('decision')
     .innerJoin('decisionStep', 'decisionStep.decisionId', 'decision.id')
     .select(['decisionStep.signedOn', 'decisionStep.signature'])
     .where('decision.subject', '=', planSubject)
     .where('decision.subjectId', '=', planId)
-    .where('decision.matter', '=', matters.plan)
+    .where('decision.matter', '=', controlMatters.plan)
     .where('decision.state', '=', 'approved')
     .where('decisionStep.outcome', '=', 'approve')
     .orderBy('decision.id', 'desc')

@@ -5,7 +5,7 @@ import {type AcceptedBy, frozenJsonReader} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {field, type Input} from '#web'
 import {choice, problemAt} from '#web/fields'
-import {progresses} from '../control.ts'
+import {progressStatuses} from '../control.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import {frozenRisksSchema} from './frozen-risks.schema.ts'
 
@@ -13,7 +13,7 @@ const riskKinds = ['strategic', 'operational', 'financial', 'compliance', 'techn
 const responses = ['reduce', 'avoid', 'share', 'accept'] as const
 const scores = ['1', '2', '3', '4', '5'] as const
 
-const score = (keyPrefix: string) =>
+const scoreField = (keyPrefix: string) =>
   field.parsedBy(
     field.radios(scores, keyPrefix),
     z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(scores)).transform(Number),
@@ -23,8 +23,8 @@ export const riskFields = {
   kind: field.radios(riskKinds, 'control.kind'),
   process: field.textarea(2000, {rows: 2}),
   risk: field.textarea(2000, {rows: 3}),
-  likelihood: score('matrix.likelihood'),
-  impact: score('matrix.impact'),
+  likelihood: scoreField('matrix.likelihood'),
+  impact: scoreField('matrix.impact'),
   response: field.radios(responses, 'control.response'),
   measure: field.textarea(2000, {rows: 3}),
   owner: field.text(240),
@@ -33,27 +33,27 @@ export const riskFields = {
 
 export type RiskInput = Input<typeof riskFields>
 
-export const checkRisk = ({response, dueOn}: Partial<RiskInput>) =>
+export const validatePlannedRisk = ({response, dueOn}: Partial<RiskInput>) =>
   response && response !== 'accept' && dueOn === null ? [problemAt('dueOn', 'control.problem.measureDay')] : []
 
-export const resultFields = {
-  progress: field.radios(progresses, 'control.progress'),
+export const riskResultFields = {
+  progress: field.radios(progressStatuses, 'control.progress'),
   progressWords: field.textarea(2000, {rows: 3}),
-  likelihoodAfter: score('matrix.likelihood'),
-  impactAfter: score('matrix.impact'),
+  likelihoodAfter: scoreField('matrix.likelihood'),
+  impactAfter: scoreField('matrix.impact'),
 }
 
 /** Whether the plan's fiscal year has begun. A plan can be approved earlier, but has no results until then. */
-export const hasBegun = ({fiscalYear}: PlanTable, today: Day): boolean => fiscalYear <= fiscalYearOf(today)
+export const hasPlanYearBegun = ({fiscalYear}: PlanTable, today: Day): boolean => fiscalYear <= fiscalYearOf(today)
 
-export const gravestFirst = (risks: readonly RiskTable[]): RiskTable[] =>
+export const sortRisksByScore = (risks: readonly RiskTable[]): RiskTable[] =>
   risks.toSorted((a, b) => b.likelihood * b.impact - a.likelihood * a.impact)
 
 /** Parses the snapshot of risks that was stored when a plan was approved or reported on. */
-export const risksIn = (json: string | null): RiskTable[] => readFrozenRisks(json ?? '[]')
+export const parseRiskSnapshot = (json: string | null): RiskTable[] => readFrozenRisks(json ?? '[]')
 
 /** The column values of a plan that has never been approved. */
-export const unapproved = {approvedOn: null, signedOn: null, signature: null, content: null}
+export const unapprovedPlanColumns = {approvedOn: null, signedOn: null, signature: null, content: null}
 
 export const readFrozenRisks = frozenJsonReader<AcceptedBy<typeof frozenRisksSchema, RiskTable[]>>(
   'frozen risks',

@@ -3,66 +3,66 @@ import {
   assertUnchanged,
   can,
   type Deps,
-  differs,
+  hasChangedFields,
   insertOrRefuse,
   type Reader,
-  type Reasoned,
+  type ReasonOnlyInput,
   type Tx,
 } from '#core'
 import {conflict, invalidField} from '#lib'
-import {type DirectoryUnit, directoryOn, isGroup} from '#modules/personnel'
+import {type DirectoryUnit, loadUnitDirectoryOnDate, isGroup} from '#modules/personnel'
 import {
-  approvalPower,
+  createApprovalAuthority,
   correctEarlierApproval,
-  propose,
-  type Routing,
+  submitForApproval,
+  type ApprovalRouting,
   withdrawEarlierApproval,
-  withdrawReturned,
+  withdrawReturnedRequest,
 } from '#services/approvals'
-import {archiveIssued} from '#services/documents'
-import {markFromPaper, type PaperAct, paperEntriesOf} from '#services/from-paper'
+import {archiveIssuedDocument} from '#services/documents'
+import {markFromPaper, type PaperAct, listPaperEntries} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
-import {assessments, assessmentsOf, rowsOfReport} from '../assessment/assessment.store.ts'
-import {eachComponent, matters, reportSubject, reviewSubject} from '../control.ts'
-import {type Approval, signedAs} from '../from-paper.ts'
+import {assessments, listReportAssessments, rowsOfReport} from '../assessment/assessment.store.ts'
+import {mapControlComponents, controlMatters, reportSubject, reviewSubject} from '../control.ts'
+import {type ControlPaperApproval, correctedSignature} from '../from-paper.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
-import {chiefAuditor, reportSheets} from './report.paper.ts'
-import {reportById, reports, reviewOf, reviews} from './report.store.ts'
-import {firstSentOn, isOpen, type Merged, mergedOf, type mergeFields, type ReviewInput, verdictOf} from './report.ts'
+import {chiefAuditorTitle, reportSheets} from './report.paper.ts'
+import {reportById, controlReports, findControlReview, controlReviews} from './report.store.ts'
+import {firstSentOn, isControlReportOpen, type MergedReport, parseMergedReport, type mergeFields, type ReviewInput, managementVerdict} from './report.ts'
 
-type Call = {dueOn: Day; agencies: string[]}
+type AssessmentRequest = {dueOn: Day; agencies: string[]}
 
 /** Lists the province's open agencies that can be asked for an assessment, in directory order. */
-export const agenciesOf = async (db: Reader, provinceId: string): Promise<DirectoryUnit[]> =>
-  [...(await directoryOn(db)).values()].filter(
+export const listAssessableAgencies = async (db: Reader, provinceId: string): Promise<DirectoryUnit[]> =>
+  [...(await loadUnitDirectoryOnDate(db)).values()].filter(
     (unit) => unit.provinceId === provinceId && unit.id !== provinceId && !isGroup(unit) && unit.closedOn === null,
   )
 
-async function call(tx: Tx, report: Pick<ReportTable, 'id' | 'unitId' | 'fiscalYear'>, ids: string[]) {
+async function createAssessments(tx: Tx, report: Pick<ReportTable, 'id' | 'unitId' | 'fiscalYear'>, ids: string[]) {
   const {id: reportId, unitId: provinceId, fiscalYear} = report
-  const called = (await agenciesOf(tx.db, provinceId)).filter(({id}) => ids.includes(id))
+  const called = (await listAssessableAgencies(tx.db, provinceId)).filter(({id}) => ids.includes(id))
   if (called.length < ids.length) throw invalidField('agencies', 'form.choiceUnknown')
   const drafts = called.map(({id: unitId}) => ({unitId, provinceId, reportId, fiscalYear, state: 'draft' as const}))
   if (drafts.length > 0) await assessments.addAll(tx, drafts, 'called')
 }
 
-export async function callAgencies(tx: Tx, unitId: string, input: Call & {fiscalYear: number}): Promise<string> {
+export async function requestAgencyAssessments(tx: Tx, unitId: string, input: AssessmentRequest & {fiscalYear: number}): Promise<string> {
   const {fiscalYear, dueOn} = input
-  const execute = () => reports.add(tx, 'edit', {unitId, fiscalYear, dueOn, state: 'collecting'}, 'called')
+  const execute = () => controlReports.add(tx, 'edit', {unitId, fiscalYear, dueOn, state: 'collecting'}, 'called')
   const id = await insertOrRefuse({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
-  await call(tx, {id, unitId, fiscalYear}, input.agencies)
+  await createAssessments(tx, {id, unitId, fiscalYear}, input.agencies)
   return id
 }
 
-export const isBegun = ({version}: AssessmentTable): boolean => version > 1
+export const isAssessmentBegun = ({version}: AssessmentTable): boolean => version > 1
 
-export const isUntouched = (report: ReportTable, called: readonly AssessmentTable[]): boolean =>
-  mergedOf(report) === null && !called.some(isBegun)
+export const isReportUntouched = (report: ReportTable, called: readonly AssessmentTable[]): boolean =>
+  parseMergedReport(report) === null && !called.some(isAssessmentBegun)
 
-async function openReport(tx: Tx, id: string, version: number | null): Promise<ReportTable> {
-  const report = await reports.lockForUpdate(tx, id, 'edit', null)
-  if (!isOpen(report)) throw conflict('control.problem.goneUp')
+async function lockOpenReport(tx: Tx, id: string, version: number | null): Promise<ReportTable> {
+  const report = await controlReports.lockForUpdate(tx, id, 'edit', null)
+  if (!isControlReportOpen(report)) throw conflict('control.problem.goneUp')
   if (version !== null) assertUnchanged(report, version)
   return report
 }
@@ -71,54 +71,54 @@ async function openReport(tx: Tx, id: string, version: number | null): Promise<R
  * Changes the due date and the agencies that are asked for an assessment. An agency that has begun its assessment
  * cannot be removed.
  */
-export async function changeCall(tx: Tx, id: string, {dueOn, agencies}: Call, version: number): Promise<void> {
-  const report = await openReport(tx, id, version)
-  const called = await assessmentsOf(tx.db, id)
-  const spared = called.filter((it) => !isBegun(it) && !agencies.includes(it.unitId))
+export async function changeAssessmentRequest(tx: Tx, id: string, {dueOn, agencies}: AssessmentRequest, version: number): Promise<void> {
+  const report = await lockOpenReport(tx, id, version)
+  const called = await listReportAssessments(tx.db, id)
+  const removed = called.filter((it) => !isAssessmentBegun(it) && !agencies.includes(it.unitId))
   const added = agencies.filter((unitId) => !called.some((it) => it.unitId === unitId))
-  if (called.length + added.length === spared.length) throw invalidField('agencies', 'form.choiceRequired')
-  for (const {agency: _, ...assessment} of spared) await assessments.remove(tx, assessment, 'spared')
-  await call(tx, report, added)
-  await reports.change(tx, report, {dueOn}, 'call-changed')
-  if (spared.length + added.length > 0) await collectAnew(tx, {...report, dueOn, version: version + 1})
+  if (called.length + added.length === removed.length) throw invalidField('agencies', 'form.choiceRequired')
+  for (const {agency: _, ...assessment} of removed) await assessments.remove(tx, assessment, 'spared')
+  await createAssessments(tx, report, added)
+  await controlReports.change(tx, report, {dueOn}, 'call-changed')
+  if (removed.length + added.length > 0) await resetReportToCollecting(tx, {...report, dueOn, version: version + 1})
 }
 
 /**
  * Deletes a year's report and its assessments, if they were requested by mistake.
  * @throws Refusal conflict: an agency has begun, or the report is merged
  */
-export const callWithdrawal = reports.withdrawal({
-  lock: openReport,
+export const assessmentRequestWithdrawal = controlReports.withdrawal({
+  lock: lockOpenReport,
   async apply(tx, report) {
-    const called = await assessmentsOf(tx.db, report.id)
-    if (!isUntouched(report, called)) throw conflict('control.problem.begun')
+    const called = await listReportAssessments(tx.db, report.id)
+    if (!isReportUntouched(report, called)) throw conflict('control.problem.begun')
     for (const {agency: _, ...assessment} of called) await assessments.remove(tx, assessment, 'spared')
-    await reports.remove(tx, report, 'withdrawn')
+    await controlReports.remove(tx, report, 'withdrawn')
   },
 })
 
 async function voidReview(tx: Tx, report: ReportTable): Promise<void> {
-  const review = await reviewOf(tx.db, report.id)
+  const review = await findControlReview(tx.db, report.id)
   if (review?.state !== 'signed') return
-  await reviews.change(tx, review, {state: 'void'}, 'voided')
-  reports.tell(tx, report, 'review-voided')
+  await controlReviews.change(tx, review, {state: 'void'}, 'voided')
+  controlReports.tell(tx, report, 'review-voided')
 }
 
 /**
  * Returns a report to the `collecting` status and voids its review, because its assessments have changed and must be
  * merged again. The caller must have locked the report.
  */
-export async function collectAnew(tx: Tx, report: ReportTable): Promise<void> {
-  if (report.state === 'collecting') await reports.update(tx, report, {})
-  else await reports.change(tx, report, {state: 'collecting'}, 'reopened')
+export async function resetReportToCollecting(tx: Tx, report: ReportTable): Promise<void> {
+  if (report.state === 'collecting') await controlReports.update(tx, report, {})
+  else await controlReports.change(tx, report, {state: 'collecting'}, 'reopened')
   await voidReview(tx, report)
 }
 
 /**
  * Loads the submitted assessments and their rows for merging, with the names of the agencies that have not submitted.
  */
-export async function toMerge(db: Reader, reportId: string) {
-  const called = await assessmentsOf(db, reportId)
+export async function loadAssessmentsToMerge(db: Reader, reportId: string) {
+  const called = await listReportAssessments(db, reportId)
   const rows = await rowsOfReport(db, reportId)
   const sent = called.filter(({state}) => state === 'submitted')
   const sheetRows = sent.flatMap(({id, agency}) =>
@@ -130,25 +130,25 @@ export async function toMerge(db: Reader, reportId: string) {
 }
 
 export async function mergeReport(tx: Tx, id: string, input: Input<typeof mergeFields>, version: number) {
-  const report = await openReport(tx, id, version)
+  const report = await lockOpenReport(tx, id, version)
   const {rows: chosen, verdict: text, ...texts} = input
-  const verdict = text ?? verdictOf(mergedOf(report)) ?? 'adequate'
-  const {sent, lines, missing} = await toMerge(tx.db, id)
+  const verdict = text ?? managementVerdict(parseMergedReport(report)) ?? 'adequate'
+  const {sent, lines, missing} = await loadAssessmentsToMerge(tx.db, id)
   const rows = lines.filter((row) => chosen.includes(row.id))
   if (rows.length < chosen.length) throw invalidField('rows', 'form.choiceUnknown')
   const leftOut = lines.filter((row) => !chosen.includes(row.id))
-  const province = (await directoryOn(tx.db)).get(report.unitId)?.name ?? ''
-  const merged: Merged = {province, rows, leftOut: leftOut.map((row) => row.id), sent: sent.length, missing}
-  const called = new Set((await assessmentsOf(tx.db, id)).map(({unitId}) => unitId))
-  const uncalled = (await agenciesOf(tx.db, report.unitId)).filter((unit) => !called.has(unit.id)).length
+  const province = (await loadUnitDirectoryOnDate(tx.db)).get(report.unitId)?.name ?? ''
+  const merged: MergedReport = {province, rows, leftOut: leftOut.map((row) => row.id), sent: sent.length, missing}
+  const called = new Set((await listReportAssessments(tx.db, id)).map(({unitId}) => unitId))
+  const uncalled = (await listAssessableAgencies(tx.db, report.unitId)).filter((unit) => !called.has(unit.id)).length
   if (uncalled > 0) merged.uncalled = uncalled
   if (verdict === 'inadequate') merged.inadequate = true
-  const amends = mergedOf(report)?.amends
+  const amends = parseMergedReport(report)?.amends
   if (amends) merged.amends = amends
   const changes = {...texts, content: JSON.stringify(merged)}
-  if (report.state !== 'collecting' && !differs(report, changes)) return
+  if (report.state !== 'collecting' && !hasChangedFields(report, changes)) return
   const after = {verdict, rowsMerged: rows.length, ...(leftOut.length > 0 && {leftOut: leftOut.map(({risk}) => risk)})}
-  await reports.change(tx, report, {...changes, state: 'merged'}, 'merged', {after})
+  await controlReports.change(tx, report, {...changes, state: 'merged'}, 'merged', {after})
   await voidReview(tx, report)
 }
 
@@ -157,12 +157,12 @@ export async function mergeReport(tx: Tx, id: string, input: Input<typeof mergeF
  * @returns the ID of the approval request
  * @throws Refusal conflict: the report has no valid review, or its year is not over
  */
-export async function proposeReport(tx: Tx, deps: Deps, id: string, input: Routing, version: number) {
-  const report = await openReport(tx, id, version)
+export async function proposeReport(tx: Tx, deps: Deps, id: string, input: ApprovalRouting, version: number) {
+  const report = await lockOpenReport(tx, id, version)
   if (report.state !== 'reviewed') throw conflict('control.problem.notReviewed')
   if (tx.today < fiscalYearEnd(report.fiscalYear)) throw conflict('control.problem.yearNotOver')
-  await reports.change(tx, report, {state: 'proposed'}, 'proposed')
-  return propose(tx, deps, {matter: matters.certificate, subjectId: id, ...input})
+  await controlReports.change(tx, report, {state: 'proposed'}, 'proposed')
+  return submitForApproval(tx, deps, {matter: controlMatters.certificate, subjectId: id, ...input})
 }
 
 type Sending = {letter: string; sentOn: Day; formsSent?: string[]}
@@ -172,18 +172,18 @@ type Sending = {letter: string; sentOn: Day; formsSent?: string[]}
  * is unchanged.
  */
 export async function sendReport(tx: Tx, id: string, {formsSent = [], ...input}: Sending, version: number) {
-  const report = await reports.lockForUpdate(tx, id, 'edit', version)
+  const report = await controlReports.lockForUpdate(tx, id, 'edit', version)
   if (report.signedOn === null) throw conflict('control.problem.notSigned')
   const forms = formsSent.length > 0 && {formsSent: JSON.stringify(formsSent)}
-  await reports.change(tx, report, {...input, ...forms, state: 'sent'}, 'sent')
+  await controlReports.change(tx, report, {...input, ...forms, state: 'sent'}, 'sent')
 }
 
 /**
  * Whether a report is signed and can be amended. A signature that was recorded from paper is undone by withdrawing its
  * paper record instead.
  */
-export const isAmendable = async (db: Reader, {id, signedOn}: ReportTable): Promise<boolean> =>
-  signedOn !== null && (await paperEntriesOf(db, {subject: reportSubject, id})).length === 0
+export const isReportAmendable = async (db: Reader, {id, signedOn}: ReportTable): Promise<boolean> =>
+  signedOn !== null && (await listPaperEntries(db, {subject: reportSubject, id})).length === 0
 
 /**
  * Reopens a signed report, so that it can be signed and sent again. Its earlier approval request and archived forms
@@ -191,15 +191,15 @@ export const isAmendable = async (db: Reader, {id, signedOn}: ReportTable): Prom
  * @throws Refusal conflict
  */
 export async function amendReport(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const report = await reports.lockForUpdate(tx, id, 'edit', version)
-  if (!(await isAmendable(tx.db, report))) throw conflict('control.problem.notAmendable')
-  const merged = mergedOf(report)
+  const report = await controlReports.lockForUpdate(tx, id, 'edit', version)
+  if (!(await isReportAmendable(tx.db, report))) throw conflict('control.problem.notAmendable')
+  const merged = parseMergedReport(report)
   const {state, addressee, signedOn, signature, sentOn, letter} = report
   // The snapshot omits an earlier amendment's snapshot, so that snapshots do not nest.
   const signed = JSON.stringify({...merged, amends: merged?.amends && {...merged.amends, before: undefined}})
   const before = {
     report: {
-      ...eachComponent((name) => report[name]),
+      ...mapControlComponents((name) => report[name]),
       state,
       addressee,
       signedOn,
@@ -209,16 +209,16 @@ export async function amendReport(tx: Tx, id: string, reason: string, version: n
       content: signed,
     },
     agencies: await agencyVersions(tx.db, id),
-    review: (await reviewOf(tx.db, id))?.version ?? 0,
+    review: (await findControlReview(tx.db, id))?.version ?? 0,
   }
   const amends = {reason, signedOn: merged?.amends?.signedOn ?? signedOn, sentOn: firstSentOn(report), before}
   const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null}
   const content = JSON.stringify({...merged, amends})
-  await reports.change(tx, report, {...unsigned, content, state: 'reviewed'}, 'revised', {reason})
+  await controlReports.change(tx, report, {...unsigned, content, state: 'reviewed'}, 'revised', {reason})
 }
 
 const agencyVersions = async (db: Reader, reportId: string): Promise<string> =>
-  (await assessmentsOf(db, reportId))
+  (await listReportAssessments(db, reportId))
     .map(({id, version}) => `${id}:${version}`)
     .sort()
     .join()
@@ -227,11 +227,11 @@ const agencyVersions = async (db: Reader, reportId: string): Promise<string> =>
  * Drops an amendment and restores the signed report.
  * @throws Refusal conflict: an agency's assessment or the review has changed since the report was signed
  */
-export const amendmentWithdrawal = reports.withdrawal({
-  lock: openReport,
-  async apply(tx, report, {reason}: Reasoned) {
-    const before = mergedOf(report)?.amends?.before
-    const review = await reviewOf(tx.db, report.id)
+export const amendmentWithdrawal = controlReports.withdrawal({
+  lock: lockOpenReport,
+  async apply(tx, report, {reason}: ReasonOnlyInput) {
+    const before = parseMergedReport(report)?.amends?.before
+    const review = await findControlReview(tx.db, report.id)
     if (!before || !review) throw conflict('control.problem.noAmendment')
     const isVoid = review.state === 'void'
     // Voiding raises the review's version by one. Any further increase means that the auditors changed the review.
@@ -240,9 +240,9 @@ export const amendmentWithdrawal = reports.withdrawal({
       before.agencies !== (await agencyVersions(tx.db, report.id))
     )
       throw conflict('control.problem.amendedByOthers')
-    if (isVoid) await reviews.change(tx, review, {state: 'signed'}, 'restored', {reason})
-    await withdrawReturned(tx, reportSubject, report.id)
-    await reports.change(tx, report, before.report, 'revision-dropped', {reason})
+    if (isVoid) await controlReviews.change(tx, review, {state: 'signed'}, 'restored', {reason})
+    await withdrawReturnedRequest(tx, reportSubject, report.id)
+    await controlReports.change(tx, report, before.report, 'revision-dropped', {reason})
   },
 })
 
@@ -250,24 +250,24 @@ export const amendmentWithdrawal = reports.withdrawal({
  * A version that increases with every change to the report or its review, so that the chief audit executive cannot sign
  * an unseen change.
  */
-export const versionOfBoth = (report: ReportTable, review: ReviewTable | undefined): number =>
+export const reportAndReviewVersion = (report: ReportTable, review: ReviewTable | undefined): number =>
   report.version + (review?.version ?? 0)
 
 async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlReview'>) {
-  const report = await reports.lockForUpdate(tx, id, 'read', null)
+  const report = await controlReports.lockForUpdate(tx, id, 'read', null)
   tx.require(action, reviewSubject, report)
-  if (!isOpen(report)) throw conflict('control.problem.goneUp')
-  return {report, review: await reviewOf(tx.db, id)}
+  if (!isControlReportOpen(report)) throw conflict('control.problem.goneUp')
+  return {report, review: await findControlReview(tx.db, id)}
 }
 
 /** Saves the auditors' review as a draft. A signed review that is changed must be signed again. */
 export async function writeReview(tx: Tx, id: string, input: ReviewInput, version: number) {
   const {report, review} = await lockForUpdate(tx, id, 'write')
   if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
-  if (review && !differs(review, input)) return
+  if (review && !hasChangedFields(review, input)) return
   const draft = {...input, state: 'draft', signedOn: null, signature: null} as const
-  await reviews.put(tx, review, {...draft, reportId: id, unitId: report.unitId}, 'written')
-  if (report.state === 'reviewed') await reports.change(tx, report, {state: 'merged'}, 'review-withdrawn')
+  await controlReviews.put(tx, review, {...draft, reportId: id, unitId: report.unitId}, 'written')
+  if (report.state === 'reviewed') await controlReports.change(tx, report, {state: 'merged'}, 'review-withdrawn')
 }
 
 /**
@@ -275,29 +275,29 @@ export async function writeReview(tx: Tx, id: string, input: ReviewInput, versio
  * the report being amended.
  */
 async function assertReviewDay(tx: Tx, report: ReportTable, signedOn: Day): Promise<void> {
-  const submissionDays = (await assessmentsOf(tx.db, report.id)).map(({submittedOn}) => submittedOn ?? '')
-  const day = [...submissionDays, mergedOf(report)?.amends?.signedOn ?? ''].sort().at(-1) ?? ''
+  const submissionDays = (await listReportAssessments(tx.db, report.id)).map(({submittedOn}) => submittedOn ?? '')
+  const day = [...submissionDays, parseMergedReport(report)?.amends?.signedOn ?? ''].sort().at(-1) ?? ''
   if (signedOn < day || signedOn > tx.today) throw invalidField('signedOn', 'control.problem.reviewedOn', {day})
 }
 
 /** Signs ปค.6 with the stated date, or today's. Signing again with another stated date corrects the date. */
 export async function signReview(tx: Tx, deps: Deps, id: string, version: number, statedDay: Day | null = null) {
   const {report, review} = await lockForUpdate(tx, id, 'sign')
-  if (versionOfBoth(report, review) !== version) throw conflict('control.problem.changedUnseen')
+  if (reportAndReviewVersion(report, review) !== version) throw conflict('control.problem.changedUnseen')
   const isRedated = report.state === 'reviewed' && statedDay !== null && statedDay !== review?.signedOn
   if ((report.state !== 'merged' && !isRedated) || !review) throw conflict('control.problem.nothingToSign')
   if (statedDay) await assertReviewDay(tx, report, statedDay)
   const signedOn = statedDay ?? tx.today
-  const signature = JSON.stringify([`(${tx.actor.name})`, chiefAuditor])
-  await reviews.change(tx, review, {state: 'signed', signedOn, signature}, 'signed')
-  await reports.change(tx, report, {state: 'reviewed'}, 'reviewed')
-  await archiveIssued(tx, deps, reportSheets[6], id, {on: signedOn})
+  const signature = JSON.stringify([`(${tx.actor.name})`, chiefAuditorTitle])
+  await controlReviews.change(tx, review, {state: 'signed', signedOn, signature}, 'signed')
+  await controlReports.change(tx, report, {state: 'reviewed'}, 'reviewed')
+  await archiveIssuedDocument(tx, deps, reportSheets[6], id, {on: signedOn})
 }
 
 
 function assertSignable(report: ReportTable, doneOn: Day): void {
   if (doneOn < fiscalYearEnd(report.fiscalYear)) throw invalidField('doneOn', 'control.problem.yearNotOver')
-  const day = mergedOf(report)?.amends?.signedOn
+  const day = parseMergedReport(report)?.amends?.signedOn
   if (day && doneOn < day) throw invalidField('doneOn', 'control.problem.beforeFirst', {day})
 }
 
@@ -305,47 +305,47 @@ function assertSignable(report: ReportTable, doneOn: Day): void {
  * Records a report that the governor signed on paper before it was entered. Its content in Mukda counts as signed only
  * if it was merged and reviewed by that date. Otherwise only the scan shows what was signed.
  */
-export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: Approval, version: number) {
-  const report = await openReport(tx, id, version)
+export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: ControlPaperApproval, version: number) {
+  const report = await lockOpenReport(tx, id, version)
   assertSignable(report, input.doneOn)
   await markFromPaper(tx, deps, 'control-report-signed', {subjectId: id, unitId: report.unitId}, input)
-  const reviewedOn = report.state === 'reviewed' && (await reviewOf(tx.db, id))?.signedOn
-  const province = (await directoryOn(tx.db)).get(report.unitId)?.name ?? ''
-  const merged: Merged = {province, rows: [], leftOut: [], sent: 0, missing: [], ...mergedOf(report), onPaper: true}
+  const reviewedOn = report.state === 'reviewed' && (await findControlReview(tx.db, id))?.signedOn
+  const province = (await loadUnitDirectoryOnDate(tx.db)).get(report.unitId)?.name ?? ''
+  const merged: MergedReport = {province, rows: [], leftOut: [], sent: 0, missing: [], ...parseMergedReport(report), onPaper: true}
   const content = reviewedOn && reviewedOn <= input.doneOn ? report.content : JSON.stringify(merged)
-  await reports.change(tx, report, {state: 'proposed', content}, 'proposed')
-  await propose(tx, deps, {matter: matters.certificate, subjectId: id, route: null, note: null, earlier: input})
+  await controlReports.change(tx, report, {state: 'proposed', content}, 'proposed')
+  await submitForApproval(tx, deps, {matter: controlMatters.certificate, subjectId: id, route: null, note: null, earlier: input})
 }
 
-export const reportSigned: PaperAct = {
+export const controlReportSignedPaperAct: PaperAct = {
   label: 'control.act.report',
   subject: reportSubject,
-  power: approvalPower(matters.certificate),
+  power: createApprovalAuthority(controlMatters.certificate),
   async mayKeep(db, ability, {subjectId}) {
     const report = await reportById(db, subjectId)
     return report !== undefined && can(ability, 'edit', reportSubject, report)
   },
   async correct(tx, entry, facts, deps) {
-    const report = await reports.locked(tx, entry.subjectId, null)
+    const report = await controlReports.locked(tx, entry.subjectId, null)
     const {doneOn: on} = facts
     assertSignable(report, on)
     if (report.sentOn && report.sentOn < on) throw invalidField('doneOn', 'control.problem.afterSending')
-    await reports.change(tx, report, signedAs(report, facts))
+    await controlReports.change(tx, report, correctedSignature(report, facts))
     await correctEarlierApproval(tx, deps, entry, facts)
     for (const form of [1, 4, 5] as const)
-      await archiveIssued(tx, deps, reportSheets[form], report.id, {on, isSamePaper: true})
+      await archiveIssuedDocument(tx, deps, reportSheets[form], report.id, {on, isSamePaper: true})
   },
   async withdraw(tx, entry, reason) {
-    const report = await reports.locked(tx, entry.subjectId, null)
-    const merged = mergedOf(report)
+    const report = await controlReports.locked(tx, entry.subjectId, null)
+    const merged = parseMergedReport(report)
     if (!merged) throw conflict('control.problem.notSigned')
     await withdrawEarlierApproval(tx, entry, reason)
     const {onPaper, ...rest} = merged
     // Only a merge sets the addressee, so a report without one has no merged content to keep.
     const content = report.addressee === null ? null : JSON.stringify(rest)
     const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null, formsSent: null, content}
-    await reports.change(tx, report, {...unsigned, state: 'reviewed'}, 'changed', {reason})
-    if (onPaper) await collectAnew(tx, await reports.locked(tx, report.id, null))
+    await controlReports.change(tx, report, {...unsigned, state: 'reviewed'}, 'changed', {reason})
+    if (onPaper) await resetReportToCollecting(tx, await controlReports.locked(tx, report.id, null))
   },
   async follows(db, {subjectId}, t) {
     const report = await reportById(db, subjectId)

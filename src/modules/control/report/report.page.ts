@@ -1,25 +1,25 @@
 import {can, type Deps} from '#core'
 import {daysBetween, fiscalYearEnd, formatDay} from '#thai'
 import type {PageReader} from '#web'
-import {assessmentsOf} from '../assessment/assessment.store.ts'
-import {isLate} from '../assessment/assessment.ts'
-import {assessmentPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
-import {badgeOf, factsOf, type Section, stepLink, type View} from '../page.ts'
+import {listReportAssessments} from '../assessment/assessment.store.ts'
+import {isAssessmentOverdue} from '../assessment/assessment.ts'
+import {assessmentPath, mapControlComponents, reportPath, reportSubject, reviewSubject} from '../control.ts'
+import {controlStateBadge, toLabelledFacts, type ControlPageSection, stepLink, type ControlPageView} from '../page.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
-import {lastDays} from '../tasks.ts'
-import {isAmendable, isUntouched} from './report.actions.ts'
-import {reviewOf} from './report.store.ts'
-import {isDisputed, isOpen, mergedOf, verdictOf} from './report.ts'
+import {loadReportDeadlines} from '../tasks.ts'
+import {isReportAmendable, isReportUntouched} from './report.actions.ts'
+import {findControlReview} from './report.store.ts'
+import {isDisputedByAuditors, isControlReportOpen, parseMergedReport, managementVerdict} from './report.ts'
 
 const stepsDone = {collecting: 0, merged: 2, reviewed: 3, proposed: 3, signed: 4, sent: 5}
 
 /** Builds the section that lists the agencies' assessments, with unsubmitted ones first. */
-function agencies(report: ReportTable, called: (AssessmentTable & {agency: string})[], {today, t}: PageReader) {
+function agenciesSection(report: ReportTable, called: (AssessmentTable & {agency: string})[], {today, t}: PageReader) {
   const owing = called.filter(({submittedOn}) => submittedOn === null)
   const late = (until: string) => t('control.lateBy', {number: daysBetween(report.dueOn, until)})
   const entries = [...owing, ...called.filter(({submittedOn}) => submittedOn !== null)].map((it) => {
-    const badge = badgeOf(it.state, t)
-    const since = it.submittedOn ?? (isOpen(report) && isLate(it, report.dueOn, today) ? today : report.dueOn)
+    const badge = controlStateBadge(it.state, t)
+    const since = it.submittedOn ?? (isControlReportOpen(report) && isAssessmentOverdue(it, report.dueOn, today) ? today : report.dueOn)
     const label = `${badge.label} · ${late(since)}`
     return {
       name: it.agency,
@@ -31,7 +31,7 @@ function agencies(report: ReportTable, called: (AssessmentTable & {agency: strin
   return {id: 'agencies', title: t('control.field.agencies'), note, entries}
 }
 
-function reviewSection(review: ReviewTable | undefined, isAuditor: boolean, {lang, t}: PageReader): Section {
+function reviewSection(review: ReviewTable | undefined, isAuditor: boolean, {lang, t}: PageReader): ControlPageSection {
   const section = {id: 'review', title: t('control.form.6')}
   if (!review || (review.state === 'draft' && !isAuditor)) return {...section, note: t('control.none.review')}
   const {state, opinion, risksSeen, observations, signedOn} = review
@@ -41,36 +41,36 @@ function reviewSection(review: ReviewTable | undefined, isAuditor: boolean, {lan
     risksSeen,
     observations,
   }
-  return {...section, facts: factsOf({...payload, signedOn: signedOn && formatDay(signedOn, lang, 'short')}, t)}
+  return {...section, facts: toLabelledFacts({...payload, signedOn: signedOn && formatDay(signedOn, lang, 'short')}, t)}
 }
 
-export async function reportPage(deps: Deps, report: ReportTable, reader: PageReader): Promise<View> {
+export async function reportPage(deps: Deps, report: ReportTable, reader: PageReader): Promise<ControlPageView> {
   const {ability, lang, t} = reader
   const {id, state, fiscalYear, signedOn, sentOn, letter, addressee} = report
   const [called, review, lastDay] = await Promise.all([
-    assessmentsOf(deps.db, id),
-    reviewOf(deps.db, id),
-    lastDays(deps),
+    listReportAssessments(deps.db, id),
+    findControlReview(deps.db, id),
+    loadReportDeadlines(deps),
   ])
   const canEdit = can(ability, 'edit', reportSubject, report)
   const isAuditor = can(ability, 'write', reviewSubject, report)
   const link = (name: string, path: string) => stepLink(name, `${reportPath(id)}/${path}`, t)
-  const {onPaper, amends} = mergedOf(report) ?? {}
-  const merged = state === 'collecting' || onPaper ? null : mergedOf(report)
-  const open = isOpen(report)
+  const {onPaper, amends} = parseMergedReport(report) ?? {}
+  const merged = state === 'collecting' || onPaper ? null : parseMergedReport(report)
+  const open = isControlReportOpen(report)
   const short = (day: string | null | undefined) => (day ? formatDay(day, lang, 'short') : null)
   const days = [null, null, review?.state === 'signed' ? review.signedOn : null, signedOn, sentOn]
   const done = stepsDone[state]
   const isOver = reader.today >= fiscalYearEnd(fiscalYear)
   const missing = merged?.missing.length ?? 0
-  const verdict = merged && !merged.onPaper ? t(`control.verdict.${verdictOf(merged)}`) : null
+  const verdict = merged && !merged.onPaper ? t(`control.verdict.${managementVerdict(merged)}`) : null
   const print = (form: number) => ({label: t(`control.form.${form}`), href: `${reportPath(id)}/print/${form}`})
   const merge = canEdit && open && called.some(({submittedOn}) => submittedOn) && link('merge', 'merge')
   const write = isAuditor && open && merged && link('review', 'review')
   const sign = review && can(ability, 'sign', reviewSubject, report) && link('sign', 'review/signature')
   return {
     title: t('control.name.report', {fiscalYear}),
-    badge: badgeOf(state, t),
+    badge: controlStateBadge(state, t),
     lead: sentOn
       ? t('control.sentOn', {day: sentOn, letter: letter ?? ''})
       : amends?.sentOn
@@ -85,7 +85,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
       review?.state === 'void' && {tone: 'attention', title: t('control.voided')},
       open &&
         merged &&
-        isDisputed(merged, review) && {
+        isDisputedByAuditors(merged, review) && {
           tone: 'attention',
           title: t('control.disagrees'),
           text: t('control.disagreesHow'),
@@ -103,10 +103,10 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
     ],
     sections: [
       {
-        ...agencies(report, called, reader),
+        ...agenciesSection(report, called, reader),
         ways: [
           canEdit && open && link('changeCall', 'call'),
-          canEdit && isUntouched(report, called) && link('withdraw', 'withdrawal'),
+          canEdit && isReportUntouched(report, called) && link('withdraw', 'withdrawal'),
         ],
       },
       {
@@ -115,12 +115,12 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
         note: merged
           ? t('control.rowsMerged', {rows: merged.rows.length, left: merged.leftOut.length})
           : t(onPaper ? 'control.seeScan' : 'control.none.merged'),
-        facts: merged ? factsOf({addressee, verdict, ...eachComponent((name) => report[name])}, t) : [],
+        facts: merged ? toLabelledFacts({addressee, verdict, ...mapControlComponents((name) => report[name])}, t) : [],
         ways: [
           merged && merge,
           canEdit && open && isOver && link('reportFromPaper', 'from-paper'),
           canEdit && state === 'sent' && {...link('send', 'sending'), label: t('control.mendSending')},
-          canEdit && (await isAmendable(deps.db, report)) && link('amend', 'revision'),
+          canEdit && (await isReportAmendable(deps.db, report)) && link('amend', 'revision'),
           canEdit && open && amends?.before !== undefined && link('dropAmendment', 'revision/removal'),
         ],
       },

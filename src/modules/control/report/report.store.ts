@@ -3,7 +3,7 @@ import {
   cachedQuery,
   type Database,
   entity,
-  namesFrom,
+  buildNameLookup,
   type Reader,
   rowById,
   type SqlCondition,
@@ -12,10 +12,10 @@ import {
 } from '#core'
 import {reportPath, reportSubject, reviewSubject} from '../control.ts'
 
-export const reports = entity('controlReport', {
+export const controlReports = entity('controlReport', {
   subject: reportSubject,
   event: 'control.report',
-  name: namesFrom('controlReport', ({fiscalYear}) => translator('th')('control.name.report', {fiscalYear})),
+  name: buildNameLookup('controlReport', ({fiscalYear}) => translator('th')('control.name.report', {fiscalYear})),
   lists: ['signature', 'formsSent'],
   as: {dueOn: 'agenciesDueOn'},
   unlogged: ['content'],
@@ -26,7 +26,7 @@ export const reports = entity('controlReport', {
  * The auditors' review of a control report (ปค.6). Only auditors see its drafts and history, and others see the signed
  * version.
  */
-export const reviews = entity('controlReview', {
+export const controlReviews = entity('controlReview', {
   subject: reviewSubject,
   event: 'control.review',
   name: null,
@@ -37,7 +37,7 @@ export const reviews = entity('controlReview', {
 
 export const reportById = (db: Reader, id: string) => rowById(db, 'controlReport', id)
 
-export const reviewOf = (db: Reader, reportId: string) =>
+export const findControlReview = (db: Reader, reportId: string) =>
   db.selectFrom('controlReview').selectAll().where('reportId', '=', reportId).executeTakeFirst()
 
 type ReportState = Database['controlReport']['state']
@@ -46,5 +46,5 @@ const inStates = cachedQuery((db: Reader, {rows, states}: {rows: SqlCondition; s
   db.selectFrom('controlReport').selectAll().where(rows).where('state', 'in', states),
 )
 
-export const reportsIn = (db: Reader, ability: Ability, states: ReportState[]) =>
+export const listReportsInStates = (db: Reader, ability: Ability, states: ReportState[]) =>
   inStates(db, {rows: visible(ability, 'read', reportSubject, 'controlReport'), states})

@@ -3,20 +3,20 @@
 import {type AcceptedBy, frozenJsonReader, readJson} from '#lib'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
-import {optionalChoice, problemAt, ticked} from '#web/fields'
-import {eachComponent} from '../control.ts'
-import type {SheetRow} from '../sheet.ts'
+import {optionalChoice, problemAt, requiredTickedIds} from '#web/fields'
+import {mapControlComponents} from '../control.ts'
+import type {ControlFormRow} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {mergedContentSchema} from './merged-content.schema.ts'
 
 /** The statuses before a report is submitted to the governor, in which its assessments and review can still change. */
-export const openStates = ['collecting', 'merged', 'reviewed'] as const
-export const isOpen = ({state}: Pick<ReportTable, 'state'>): boolean => openStates.some((each) => each === state)
+export const openReportStates = ['collecting', 'merged', 'reviewed'] as const
+export const isControlReportOpen = ({state}: Pick<ReportTable, 'state'>): boolean => openReportStates.some((each) => each === state)
 
 /** The merged content of a report, with units' names frozen at the time of the merge. */
-export type Merged = {
+export type MergedReport = {
   province: string
-  rows: SheetRow[]
+  rows: ControlFormRow[]
   /** The IDs of the agencies' rows that were left out of the merge. */
   leftOut: string[]
   sent: number
@@ -35,7 +35,7 @@ export type Merged = {
   amends?: {reason: string; signedOn: Day; sentOn: Day | null; before?: BeforeAmendment}
 }
 
-export const readMergedContent = frozenJsonReader<AcceptedBy<typeof mergedContentSchema, Merged>>(
+export const readMergedContent = frozenJsonReader<AcceptedBy<typeof mergedContentSchema, MergedReport>>(
   'merged content',
   mergedContentSchema,
 )
@@ -48,16 +48,16 @@ const verdicts = ['adequate', 'inadequate'] as const
  * Returns management's conclusion on internal control. It is null before the first merge, because the governor
  * certifies it and it must be chosen deliberately.
  */
-export const verdictOf = (merged: Merged | null) => merged && (merged.inadequate ? 'inadequate' : 'adequate')
+export const managementVerdict = (merged: MergedReport | null) => merged && (merged.inadequate ? 'inadequate' : 'adequate')
 
-export const isDisputed = ({inadequate}: Merged, review: ReviewTable | undefined): boolean =>
+export const isDisputedByAuditors = ({inadequate}: MergedReport, review: ReviewTable | undefined): boolean =>
   !inadequate && review?.state === 'signed' && review.opinion === 'inadequate'
 
-export const mergedOf = ({content}: Pick<ReportTable, 'content'>): Merged | null =>
+export const parseMergedReport = ({content}: Pick<ReportTable, 'content'>): MergedReport | null =>
   content ? readMergedContent(content) : null
 
 /** Returns the date on which the report was first sent, so that an amendment does not make a timely report late. */
-export const firstSentOn = (report: ReportTable): Day | null => mergedOf(report)?.amends?.sentOn ?? report.sentOn
+export const firstSentOn = (report: ReportTable): Day | null => parseMergedReport(report)?.amends?.sentOn ?? report.sentOn
 
 export const reportForms = ['1', '4', '5', '6']
 
@@ -67,16 +67,16 @@ export const reportForms = ['1', '4', '5', '6']
  */
 export function formsSentWith(report: ReportTable): string[] | undefined {
   if (report.formsSent !== null) return readJson(report.formsSent)
-  return mergedOf(report)?.onPaper ? undefined : reportForms
+  return parseMergedReport(report)?.onPaper ? undefined : reportForms
 }
 
-export const longestMerged = 16_000
+export const maxMergedTextLength = 16_000
 
 export const mergeFields = {
   addressee: field.text(240, {help: true}),
-  ...eachComponent(() => field.textarea(longestMerged, {rows: 6})),
+  ...mapControlComponents(() => field.textarea(maxMergedTextLength, {rows: 6})),
   verdict: field.parsedBy(field.radios(verdicts, 'control.verdict', {help: true}), optionalChoice(verdicts)),
-  rows: field.custom({kind: 'checkboxes'}, ticked()),
+  rows: field.custom({kind: 'checkboxes'}, requiredTickedIds()),
 }
 
 const opinions = ['adequate', 'with-observations', 'inadequate'] as const satisfies ReviewTable['opinion'][]
@@ -89,7 +89,7 @@ export const reviewFields = {
 
 export type ReviewInput = Input<typeof reviewFields>
 
-export function checkReview({opinion, risksSeen, observations}: Partial<ReviewInput>) {
+export function validateControlReview({opinion, risksSeen, observations}: Partial<ReviewInput>) {
   if (opinion === 'adequate')
     return risksSeen || observations ? [problemAt('opinion', 'control.problem.hasObservations')] : []
   return opinion && observations === null ? [problemAt('observations', 'control.problem.observations')] : []

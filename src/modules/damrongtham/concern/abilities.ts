@@ -1,13 +1,13 @@
 // Turns a user's bars (exclusions from matters) into prohibitions, so that every `can` and `visible` check respects
 // them.
-import {type DefineAbilities, hasRole, type TieName, type TiesOf} from '#core'
+import {type DefineAbilities, hasRole, type ActorLinkName, type LoadActorLinks} from '#core'
 import {linkSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {type BarTie, tiesOf} from './concern.store.ts'
-import {readerRoles} from './concern.ts'
+import {type BarListKind, listBarredRecords} from './concern.store.ts'
+import {matterReaderRoles} from './concern.ts'
 
 declare module '#core' {
-  interface TieLists {
+  interface ActorLinkLists {
     'damrongtham.barred-matters': string[]
     'damrongtham.barred-papers': string[]
     'damrongtham.barred-items': string[]
@@ -16,19 +16,19 @@ declare module '#core' {
   }
 }
 
-const nameOf = (tie: BarTie): TieName => `damrongtham.barred-${tie}`
+const barListName = (tie: BarListKind): ActorLinkName => `damrongtham.barred-${tie}`
 
-export const barTies: TiesOf = async (db, actor, day) => {
+export const loadBarActorLinks: LoadActorLinks = async (db, actor, day) => {
   if (actor.kind !== 'account') return {}
   // A user who reads matters through their own role, such as a deputy acting for the governor, does not inherit the
   // bars of the position they act for.
-  const standsInFor = hasRole(actor, ...readerRoles) ? [] : actor.mandates.filter(({office}) => office !== 'unit-head')
-  const byTie = Map.groupBy(await tiesOf(db, actor, standsInFor, day), ({tie}) => tie)
-  return Object.fromEntries([...byTie].map(([tie, rows]) => [nameOf(tie), rows.map(({id}) => id)]))
+  const standsInFor = hasRole(actor, ...matterReaderRoles) ? [] : actor.mandates.filter(({office}) => office !== 'unit-head')
+  const byTie = Map.groupBy(await listBarredRecords(db, actor, standsInFor, day), ({tie}) => tie)
+  return Object.fromEntries([...byTie].map(([tie, rows]) => [barListName(tie), rows.map(({id}) => id)]))
 }
 
 export const barAbilities: DefineAbilities = ({allow, forbid, tied}) => {
-  const among = (tie: BarTie) => ({$in: tied(nameOf(tie))})
+  const among = (tie: BarListKind) => ({$in: tied(barListName(tie))})
   // If the head of the centre is barred from a matter, the centre's officers may close it.
   allow('settle', matterSubject, {id: among('headless'), state: {$ne: 'handed-over'}, destroyedOn: null})
   if (among('matters').$in.length === 0) return

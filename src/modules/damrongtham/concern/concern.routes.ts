@@ -1,12 +1,12 @@
 import type {Deps, Translate} from '#core'
-import {type Ctx, done, type Routes} from '#web'
-import {hasWrongField, leadAbout, matterForms} from '../desk/matter-form.ts'
+import {type Ctx, redirectAfterChange, type Routes} from '#web'
+import {hasUnparsedField, leadWithMatterTitle, matterForms} from '../desk/matter-form.ts'
 import {matters} from '../matter/matter.store.ts'
-import {isOpen, matterPath, mattersPath} from '../matter/matter.ts'
-import type {Section} from '../matter/section.ts'
-import {correctConcern, isSettled, readCorrection} from './concern.actions.ts'
+import {isMatterOpen, matterPath, mattersPath} from '../matter/matter.ts'
+import type {MatterSection} from '../matter/section.ts'
+import {correctConcern, isConfirmedBar, parseConcernCorrection} from './concern.actions.ts'
 import {concernChoices, concernCorrectionFields, concernValues} from './concern.form.ts'
-import {barsOf} from './concern.store.ts'
+import {listMatterBars} from './concern.store.ts'
 import {type BarTable, concernPath, isSameBar} from './concern.ts'
 
 export function concernRoutes(router: Routes, deps: Deps): void {
@@ -16,27 +16,27 @@ export function concernRoutes(router: Routes, deps: Deps): void {
     fields: concernCorrectionFields,
     adapt: ({unitId}) => concernChoices(deps, unitId),
     async widgets({id}, t) {
-      const items = barItems((await barsOf(deps.db, id)).filter(isSettled), t)
+      const items = barItems((await listMatterBars(deps.db, id)).filter(isConfirmedBar), t)
       const options = items.map(({id, label}) => ({value: id, label}))
       return options.length > 0
         ? {named: {optional: true}, lifted: {help: true, options}}
         : {lifted: null, reason: null}
     },
-    values: async ({id}) => concernValues(await barsOf(deps.db, id)),
+    values: async ({id}) => concernValues(await listMatterBars(deps.db, id)),
     version: ({version}) => version,
-    page: leadAbout('concern'),
+    page: leadWithMatterTitle('concern'),
     check: async (input, matter) =>
-      hasWrongField(input) ? (await readCorrection(deps.db, deps.clock.today(), matter, input)).problems : [],
+      hasUnparsedField(input) ? (await parseConcernCorrection(deps.db, deps.clock.today(), matter, input)).problems : [],
     run: (tx, {id}, input, {version}) => correctConcern(tx, id, input, version),
-    respond: (_, {id}, ctx) => leadUnlessShutOut(ctx, deps, matterPath(id), 'concern.said'),
+    respond: (_, {id}, ctx) => redirectUnlessBarred(ctx, deps, matterPath(id), 'concern.said'),
   })
 }
 
 /** Redirects to `location`, or to the list of matters if the user has just barred themselves from the matter. */
-export async function leadUnlessShutOut(ctx: Ctx, deps: Deps, location: string, key: string): Promise<void> {
+export async function redirectUnlessBarred(ctx: Ctx, deps: Deps, location: string, key: string): Promise<void> {
   const ability = await deps.abilityOf(ctx.state.caller.actor)
-  const isOpenToHim = await matters.one(deps.db, ability, String(ctx.params.id))
-  await (isOpenToHim ? done(ctx, location, {key}) : done(ctx, mattersPath, {key: 'concern.shutOut'}))
+  const isStillVisible = await matters.one(deps.db, ability, String(ctx.params.id))
+  await (isStillVisible ? redirectAfterChange(ctx, location, {key}) : redirectAfterChange(ctx, mattersPath, {key: 'concern.shutOut'}))
 }
 
 /** Builds the display list of bars without duplicates, because merged matters may each bar the same person. */
@@ -49,8 +49,8 @@ export const barItems = (bars: readonly BarTable[], t: Translate) =>
       note: t(`concern.why.${why}`),
     }))
 
-export const concernSection: Section = async ({deps, matter, may, t}) => {
-  const bars = await barsOf(deps.db, matter.id)
+export const concernSection: MatterSection = async ({deps, matter, may, t}) => {
+  const bars = await listMatterBars(deps.db, matter.id)
   const isUnasked = matter.concernAskedOn === null && !bars.some(({why}) => why === 'named')
   const notes = [
     ...(isUnasked ? ['unasked'] : bars.length === 0 ? ['none'] : []),
@@ -58,7 +58,7 @@ export const concernSection: Section = async ({deps, matter, may, t}) => {
   ]
   const model = {notes: notes.map((name) => t(`concern.note.${name}`)), bars: barItems(bars, t)}
   // This is not the next step for a new matter, because triage asks the same question.
-  const next = isOpen(matter) && matter.state !== 'new' && bars.some(({why}) => why === 'mentioned')
+  const next = isMatterOpen(matter) && matter.state !== 'new' && bars.some(({why}) => why === 'mentioned')
   return {
     aside: {view: 'damrongtham/concern/_panel', model},
     ways: may.keep ? [{name: 'concern', label: t('concern.title'), href: concernPath(matter.id), next}] : [],

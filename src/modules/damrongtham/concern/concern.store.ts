@@ -1,13 +1,13 @@
 import {sql} from 'kysely'
 import {type Actor, cachedQuery, type Reader, type Role, withEvents} from '#core'
-import {holders} from '#services/accounts'
+import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
-import {offeredAs} from '../field/taking-back.ts'
+import {matterOfferSubjects} from '../field/taking-back.ts'
 import {linkSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {type BarTable, centreRoles, type Holder, posts} from './concern.ts'
+import {type BarTable, centreRoles, type MatterRoleHolder, barrablePosts} from './concern.ts'
 
-export const bars = withEvents('matterBar', {
+export const matterBars = withEvents('matterBar', {
   subject: matterSubject,
   event: 'damrongtham.matter',
   of: 'matterId',
@@ -17,7 +17,7 @@ export const bars = withEvents('matterBar', {
 })
 
 /** Joins each bar to every matter that it covers: its own matter, and all matters merged with that one. */
-const barred = (db: Reader) =>
+const selectBarsWithMatters = (db: Reader) =>
   db
     .selectFrom('matterBar as bar')
     .innerJoin('matter as own', 'own.id', 'bar.matterId')
@@ -27,7 +27,7 @@ const barred = (db: Reader) =>
     })
 
 /** Lists the bars that apply to a matter, including those of the matters merged with it. */
-export function barsOf(db: Reader, matterId: string): Promise<BarTable[]> {
+export function listMatterBars(db: Reader, matterId: string): Promise<BarTable[]> {
   const lead = db
     .selectFrom('matter')
     .select(sql<string>`coalesce(joined_to_id, id)`.as('id'))
@@ -42,7 +42,7 @@ export function barsOf(db: Reader, matterId: string): Promise<BarTable[]> {
 const notOpen = ['closed', 'handed-over', 'joined'] as const
 
 export const barsOfOpenMatters = (db: Reader) =>
-  barred(db).selectAll('bar').select('matter.id as closes').where('matter.state', 'not in', notOpen).execute()
+  selectBarsWithMatters(db).selectAll('bar').select('matter.id as closes').where('matter.state', 'not in', notOpen).execute()
 
 export const anyOpenMatter = (db: Reader) =>
   db.selectFrom('matter').select('id').where('state', 'not in', notOpen).limit(1).executeTakeFirst()
@@ -51,28 +51,28 @@ export const anyOpenMatter = (db: Reader) =>
  * Lists the people named as concerned in a matter, so that a committee can recuse them. People barred because of a
  * disciplinary case are not disclosed.
  */
-export const concernedBy = async (db: Reader, matterId: string) =>
-  (await barsOf(db, matterId))
+export const listMatterParties = async (db: Reader, matterId: string) =>
+  (await listMatterBars(db, matterId))
     .filter(({why, accountId, officialId}) => why === 'named' && (accountId ?? officialId) !== null)
     .map(({officialId, name}) => ({officialId, name}))
 
 /** Lists the matters that have a bar, among the given matters and the source matters of the given agenda items. */
-export function barredAmong(db: Reader, ids: string[], itemIds: string[]) {
+export function findMattersWithBars(db: Reader, ids: string[], itemIds: string[]) {
   const sources = db
     .selectFrom('agendaItem')
     .select('sourceId')
     .where('id', 'in', ['', ...itemIds])
-  return barred(db)
+  return selectBarsWithMatters(db)
     .select(['matter.id', 'matter.joinedToId'])
     .distinct()
     .where((where) => where.or([where('matter.id', 'in', ['', ...ids]), where('matter.id', 'in', sources)]))
     .execute()
 }
 
-export const holdersOn = (db: Reader, day: Day): Promise<Holder[]> =>
+export const listMatterRoleHolders = (db: Reader, day: Day): Promise<MatterRoleHolder[]> =>
   db
     .selectFrom(
-      holders(db, [...posts, ...centreRoles, 'unit-head'], day)
+      selectRoleHolders(db, [...barrablePosts, ...centreRoles, 'unit-head'], day)
         .select(['roleGrant.role', 'roleGrant.scopeId'])
         .as('holder'),
     )
@@ -87,18 +87,18 @@ export const holdersOn = (db: Reader, day: Day): Promise<Holder[]> =>
  * The user whose bars are looked up. `headed` lists the agencies that they head, `ownPosts` their positions, and
  * `offices` the positions that they act for.
  */
-type Whose = {
+type BarLookup = {
   accountId: string | null
   officialId: string
   headed: string[]
-  ownPosts: (typeof posts)[number][]
+  ownPosts: (typeof barrablePosts)[number][]
   offices: Role[]
   day: Day
 }
 
 /** Selects the matters from which the user is barred. */
-function closedTo(db: Reader, {accountId, officialId, headed, ownPosts, offices, day}: Whose) {
-  return barred(db)
+function selectBarredMatters(db: Reader, {accountId, officialId, headed, ownPosts, offices, day}: BarLookup) {
+  return selectBarsWithMatters(db)
     .select('matter.id')
     .where((where) =>
       where.or([
@@ -106,18 +106,18 @@ function closedTo(db: Reader, {accountId, officialId, headed, ownPosts, offices,
         where('bar.officialId', '=', officialId),
         where('bar.agencyId', 'in', ['', ...headed]),
         ...ownPosts.map((post) => where('bar.post', '=', post)),
-        ...(offices.length > 0 ? [where('bar.accountId', 'in', holders(db, offices, day))] : []),
+        ...(offices.length > 0 ? [where('bar.accountId', 'in', selectRoleHolders(db, offices, day))] : []),
       ]),
     )
 }
 
 /** Selects the matters from which a head of the centre is barred. */
-function withoutHead(db: Reader, day: Day) {
+function selectMattersBarredToHead(db: Reader, day: Day) {
   const heads = db
     .selectFrom('account')
-    .where('account.id', 'in', holders(db, ['centre-head'], day))
+    .where('account.id', 'in', selectRoleHolders(db, ['centre-head'], day))
     .where('account.closedAt', 'is', null)
-  return barred(db)
+  return selectBarsWithMatters(db)
     .select('matter.id')
     .where((where) =>
       where.or([
@@ -128,37 +128,37 @@ function withoutHead(db: Reader, day: Day) {
     )
 }
 
-export type BarTie = 'matters' | 'papers' | 'items' | 'offers' | 'headless'
+export type BarListKind = 'matters' | 'papers' | 'items' | 'offers' | 'headless'
 
-const tie = (name: BarTie) => sql.lit(name).as('tie')
+const listKindColumn = (name: BarListKind) => sql.lit(name).as('tie')
 
-function barTies(db: Reader, whose: Whose) {
+function selectBarredRecords(db: Reader, lookup: BarLookup) {
   const letters = db
     .selectFrom('link')
     .innerJoin('decision', (on) => on.on('decision.subject', '=', linkSubject).onRef('subjectId', '=', 'link.id'))
-  const items = db.selectFrom('agendaItem').where('sourceSubject', 'in', offeredAs)
-  const offers = db.selectFrom('agendaOffer').where('subject', 'in', offeredAs)
-  const closed = closedTo(db, whose)
+  const items = db.selectFrom('agendaItem').where('sourceSubject', 'in', matterOfferSubjects)
+  const offers = db.selectFrom('agendaOffer').where('subject', 'in', matterOfferSubjects)
+  const closed = selectBarredMatters(db, lookup)
   return closed
-    .select(tie('matters'))
-    .union(letters.where('link.matterId', 'in', closed).select(['decision.id', tie('papers')]))
-    .union(items.where('sourceId', 'in', closed).select(['id', tie('items')]))
-    .union(offers.where('subjectId', 'in', closed).select(['id', tie('offers')]))
+    .select(listKindColumn('matters'))
+    .union(letters.where('link.matterId', 'in', closed).select(['decision.id', listKindColumn('papers')]))
+    .union(items.where('sourceId', 'in', closed).select(['id', listKindColumn('items')]))
+    .union(offers.where('subjectId', 'in', closed).select(['id', listKindColumn('offers')]))
 }
 
-const anyClosed = cachedQuery((db: Reader, whose: Whose) => closedTo(db, whose).limit(1))
+const anyBarredMatterQuery = cachedQuery((db: Reader, lookup: BarLookup) => selectBarredMatters(db, lookup).limit(1))
 
-const ofAnybody = cachedQuery(barTies)
+const barredRecordsQuery = cachedQuery(selectBarredRecords)
 
-const ofOfficer = cachedQuery((db: Reader, whose: Whose) =>
-  barTies(db, whose).union(withoutHead(db, whose.day).select(tie('headless'))),
+const officerBarredRecordsQuery = cachedQuery((db: Reader, lookup: BarLookup) =>
+  selectBarredRecords(db, lookup).union(selectMattersBarredToHead(db, lookup.day).select(listKindColumn('headless'))),
 )
 
 /**
  * Lists the records from which a user is barred. It runs whenever permissions are built, so a cheap query first rules
  * out the many users with no bar. `standsInFor` holds the mandates that are the user's only access to matters.
  */
-export async function tiesOf(
+export async function listBarredRecords(
   db: Reader,
   {accountId, officialId, grants}: Actor,
   standsInFor: Actor['mandates'],
@@ -167,14 +167,14 @@ export async function tiesOf(
   const offices = standsInFor.map(({office}) => office)
   const roles = [...grants.map(({role}) => role), ...offices]
   const headed = grants.flatMap(({role, scopeId}) => (role === 'unit-head' && scopeId) || [])
-  const ownPosts = posts.filter((post) => roles.includes(post))
-  const whose = {accountId, officialId: officialId ?? '', headed, ownPosts, offices, day}
-  if (grants.some(({role}) => role === 'centre-officer')) return ofOfficer(db, whose)
-  return (await anyClosed(db, whose)).length > 0 ? ofAnybody(db, whose) : []
+  const ownPosts = barrablePosts.filter((post) => roles.includes(post))
+  const lookup = {accountId, officialId: officialId ?? '', headed, ownPosts, offices, day}
+  if (grants.some(({role}) => role === 'centre-officer')) return officerBarredRecordsQuery(db, lookup)
+  return (await anyBarredMatterQuery(db, lookup)).length > 0 ? barredRecordsQuery(db, lookup) : []
 }
 
 /** Lists the next batch of matters, in ID order, for which no one has stated whom they concern. */
-export const unaskedAfter = (db: Reader, after: string) =>
+export const listMattersLackingConcern = (db: Reader, after: string) =>
   db
     .selectFrom('matter')
     .select(['id', 'title', 'what'])
@@ -186,7 +186,7 @@ export const unaskedAfter = (db: Reader, after: string) =>
     .limit(250)
     .execute()
 
-export const additionsTo = (db: Reader, matterIds: string[]) =>
+export const listMatterAdditions = (db: Reader, matterIds: string[]) =>
   db
     .selectFrom('matterNote')
     .select(['matterId', 'words'])

@@ -10,11 +10,11 @@ declare module '#core' {
 }
 
 /** The positions that the forms offer for barring, highest first. */
-export const posts = [...lineOfCommand.toReversed(), 'centre-head'] as const
-type Post = (typeof posts)[number]
+export const barrablePosts = [...lineOfCommand.toReversed(), 'centre-head'] as const
+type Post = (typeof barrablePosts)[number]
 
 export const centreRoles = ['centre-head', 'centre-officer'] as const
-export const readerRoles = [...centreRoles, 'governor', 'deputy-governor', 'head-of-office'] as const
+export const matterReaderRoles = [...centreRoles, 'governor', 'deputy-governor', 'head-of-office'] as const
 
 /**
  * The exclusion of a person or position from a matter. A bar on a position applies to anyone who holds it or acts in
@@ -38,12 +38,12 @@ export type BarTable = {
   recordedByName: string
 }
 
-export type Bar = Pick<BarTable, 'post' | 'agencyId' | 'accountId' | 'officialId' | 'name' | 'why'>
-export type Person = Pick<Bar, 'accountId' | 'officialId' | 'name'>
+export type MatterBar = Pick<BarTable, 'post' | 'agencyId' | 'accountId' | 'officialId' | 'name' | 'why'>
+export type BarredPerson = Pick<MatterBar, 'accountId' | 'officialId' | 'name'>
 
 export const concernPath = (matterId: string): string => `${matterPath(matterId)}/concern`
 
-export const barOn = ({accountId, officialId, name}: Person, why: Bar['why']): Bar => ({
+export const buildPersonBar = ({accountId, officialId, name}: BarredPerson, why: MatterBar['why']): MatterBar => ({
   post: null,
   agencyId: null,
   accountId,
@@ -52,13 +52,13 @@ export const barOn = ({accountId, officialId, name}: Person, why: Bar['why']): B
   why,
 })
 
-export const isSameBar = (one: Bar, other: Bar): boolean =>
+export const isSameBar = (one: MatterBar, other: MatterBar): boolean =>
   (['post', 'agencyId', 'accountId', 'officialId'] as const).every((column) => one[column] === other[column])
 
 /** One role of one account, with the unit that it is held at. */
-export type Holder = Person & {role: string; scopeId: string | null; lastSignInAt: string | null}
+export type MatterRoleHolder = BarredPerson & {role: string; scopeId: string | null; lastSignInAt: string | null}
 
-export const stops = (bar: Bar, holder: Holder): boolean =>
+export const barAppliesTo = (bar: MatterBar, holder: MatterRoleHolder): boolean =>
   bar.accountId === holder.accountId ||
   (bar.officialId !== null && bar.officialId === holder.officialId) ||
   (bar.post === holder.role && (bar.agencyId === null || bar.agencyId === holder.scopeId))
@@ -67,13 +67,13 @@ export const stops = (bar: Bar, holder: Holder): boolean =>
  * Returns the role holders who are not barred. An account that is barred through any one of its roles is removed
  * entirely.
  */
-export function unbarred(holders: readonly Holder[], bars: readonly Bar[]): Holder[] {
-  const out = holders.filter((holder) => bars.some((bar) => stops(bar, holder))).map(({accountId}) => accountId)
+export function filterUnbarredHolders(holders: readonly MatterRoleHolder[], bars: readonly MatterBar[]): MatterRoleHolder[] {
+  const out = holders.filter((holder) => bars.some((bar) => barAppliesTo(bar, holder))).map(({accountId}) => accountId)
   return holders.filter(({accountId}) => !out.includes(accountId))
 }
 
-export const isOfCentre = ({role}: Holder): boolean => centreRoles.some((each) => each === role)
+export const isCentreStaff = ({role}: MatterRoleHolder): boolean => centreRoles.some((each) => each === role)
 
 /** Whether these bars leave nobody of the centre who could work on the matter. */
-export const leavesNobody = (holders: readonly Holder[], bars: readonly Bar[]): boolean =>
-  holders.some(isOfCentre) && !unbarred(holders, bars).some(isOfCentre)
+export const barsAllCentreStaff = (holders: readonly MatterRoleHolder[], bars: readonly MatterBar[]): boolean =>
+  holders.some(isCentreStaff) && !filterUnbarredHolders(holders, bars).some(isCentreStaff)

@@ -1,40 +1,40 @@
 // Keeps bars in force when matters are merged, separated or proposed to committees, and backfills bars for existing
 // matters.
-import {type Recorded, type Tx, transact, yieldToEventLoop} from '#core'
-import {renewAbilities} from '#services/accounts'
-import {drawRequest, hashOf, namesOf, withdrawRequest} from '#services/approvals'
+import {type RecordedEvent, type Tx, transact, yieldToEventLoop} from '#core'
+import {invalidateAllAbilities} from '#services/accounts'
+import {buildApprovalRequest, hashRequestContent, parseFrozenNames, withdrawRequest} from '#services/approvals'
 import type {JobRunner} from '#services/jobs'
-import {closeAtCommittees} from '../field/taking-back.ts'
-import {proposedLetter} from '../link/letter.paper.ts'
-import {links, linksOf} from '../link/link.store.ts'
+import {restrictMatterAtCommittees} from '../field/taking-back.ts'
+import {linkApprovalKind} from '../link/letter.paper.ts'
+import {serviceLinks, listMatterLinks} from '../link/link.store.ts'
 import {linkSubject} from '../link/link.ts'
-import {pendingApproval, signingOf} from '../link/signer.ts'
+import {findPendingLinkApproval, resolveMatterSigner} from '../link/signer.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {addBars, barMentioned} from './concern.actions.ts'
-import {additionsTo, barredAmong, barsOf, concernedBy, holdersOn, unaskedAfter} from './concern.store.ts'
-import {mentionedIn} from './mention.ts'
+import {addMatterBars, barMentionedPeople} from './concern.actions.ts'
+import {listMatterAdditions, findMattersWithBars, listMatterBars, listMatterParties, listMatterRoleHolders, listMattersLackingConcern} from './concern.store.ts'
+import {detectMentionBars} from './mention.ts'
 
-const atOnce = 500
+const batchSize = 500
 
-export async function followBars(tx: Tx, events: readonly Recorded[]): Promise<void> {
+export async function propagateMatterBars(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   let isRenewed = events.some(({type}) => type === 'damrongtham.matter.parted')
-  for (let from = 0; from < events.length; from += atOnce) {
-    const some = events.slice(from, from + atOnce)
+  for (let from = 0; from < events.length; from += batchSize) {
+    const some = events.slice(from, from + batchSize)
     const idsOf = (wanted: string) => some.flatMap(({subject, subjectId}) => (subject === wanted ? subjectId : []))
-    const found = await barredAmong(tx.db, idsOf(matterSubject), idsOf('AgendaItem'))
+    const found = await findMattersWithBars(tx.db, idsOf(matterSubject), idsOf('AgendaItem'))
     for (const leadId of new Set(found.map(({id, joinedToId}) => joinedToId ?? id))) {
       // The bars are copied to the leading matter, because what was written there remains after the other matter is
       // separated.
-      await addBars(tx, await matters.locked(tx, leadId, null), await barsOf(tx.db, leadId))
-      await returnOutdated(tx, leadId)
-      await closeAtCommittees(tx, leadId, await concernedBy(tx.db, leadId))
+      await addMatterBars(tx, await matters.locked(tx, leadId, null), await listMatterBars(tx.db, leadId))
+      await returnOutdatedLetters(tx, leadId)
+      await restrictMatterAtCommittees(tx, leadId, await listMatterParties(tx.db, leadId))
       isRenewed = true
     }
   }
   for (const {type, subjectId} of events)
-    if (type === 'damrongtham.matter.bar-lifted') await returnOutdated(tx, subjectId)
-  if (isRenewed) await renewAbilities(tx)
+    if (type === 'damrongtham.matter.bar-lifted') await returnOutdatedLetters(tx, subjectId)
+  if (isRenewed) await invalidateAllAbilities(tx)
   await tx.flush()
 }
 
@@ -42,22 +42,22 @@ export async function followBars(tx: Tx, events: readonly Recorded[]): Promise<v
  * Returns a letter that awaits signature to the centre, if the bars have made its signer, addressee or wording
  * outdated.
  */
-async function returnOutdated(tx: Tx, matterId: string): Promise<void> {
-  for (const link of await linksOf(tx.db, matterId)) {
-    const approvalRequest = link.state === 'proposed' && (await pendingApproval(tx.db, link.id))
+async function returnOutdatedLetters(tx: Tx, matterId: string): Promise<void> {
+  for (const link of await listMatterLinks(tx.db, matterId)) {
+    const approvalRequest = link.state === 'proposed' && (await findPendingLinkApproval(tx.db, link.id))
     if (!approvalRequest) continue
-    const {office, concernsHeadOf} = await signingOf(tx.db, matterId, tx.today)
-    const asProposed = {names: namesOf(approvalRequest) ?? {}, requestId: approvalRequest.id}
-    const drawn = await drawRequest(tx.db, proposedLetter, link.id, asProposed)
+    const {office, concernsHeadOf} = await resolveMatterSigner(tx.db, matterId, tx.today)
+    const asProposed = {names: parseFrozenNames(approvalRequest) ?? {}, requestId: approvalRequest.id}
+    const drawn = await buildApprovalRequest(tx.db, linkApprovalKind, link.id, asProposed)
     if (
       office === approvalRequest.office &&
       !concernsHeadOf(link.agencyId) &&
       drawn &&
-      hashOf(drawn) === approvalRequest.contentHash
+      hashRequestContent(drawn) === approvalRequest.contentHash
     )
       continue
     await withdrawRequest(tx, linkSubject, link.id)
-    await links.change(tx, link, {state: 'returned'}, 'returned')
+    await serviceLinks.change(tx, link, {state: 'returned'}, 'returned')
   }
 }
 
@@ -65,19 +65,19 @@ async function returnOutdated(tx: Tx, matterId: string): Promise<void> {
  * A one-off job after the upgrade, which bars the people mentioned in existing matters. No one was asked whom those
  * matters concern.
  */
-export const barStored: JobRunner = async (deps, {caller, signal}) => {
-  const holders = await holdersOn(deps.db, deps.clock.today())
-  for (let rows = await unaskedAfter(deps.db, ''); rows.length > 0; ) {
+export const backfillMatterBars: JobRunner = async (deps, {caller, signal}) => {
+  const holders = await listMatterRoleHolders(deps.db, deps.clock.today())
+  for (let rows = await listMattersLackingConcern(deps.db, ''); rows.length > 0; ) {
     const ids = rows.map(({id}) => id)
-    const added = Map.groupBy(await additionsTo(deps.db, ids), ({matterId}) => matterId)
+    const added = Map.groupBy(await listMatterAdditions(deps.db, ids), ({matterId}) => matterId)
     for (const {id, title, what} of rows) {
       if (signal.aborted) return null
       const text = [title, what, ...(added.get(id) ?? []).map(({words: text}) => text)].join('\n')
-      if (mentionedIn(text, holders).length > 0)
-        await transact(deps, caller, async (tx) => barMentioned(tx, await matters.locked(tx, id, null), text))
+      if (detectMentionBars(text, holders).length > 0)
+        await transact(deps, caller, async (tx) => barMentionedPeople(tx, await matters.locked(tx, id, null), text))
     }
     await yieldToEventLoop()
-    rows = await unaskedAfter(deps.db, ids.at(-1) ?? '')
+    rows = await listMattersLackingConcern(deps.db, ids.at(-1) ?? '')
   }
   return {}
 }

@@ -1,50 +1,50 @@
-import {type Deps, differs, type Reader, type Tx} from '#core'
+import {type Deps, hasChangedFields, type Reader, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
-import {archiveIssued} from '#services/documents'
-import {correctionReason, field, type Input, type State} from '#web'
-import {lawOf} from '../counter/law.ts'
+import {archiveIssuedDocument} from '#services/documents'
+import {correctionReason, field, type Input, type RequestState} from '#web'
+import {loadCounterDeadlines} from '../counter/law.ts'
 import {
-  letter,
-  longText,
-  named,
-  type Steps,
+  counterLetterNumberField,
+  longTextField,
+  requireNamedEntry,
+  type CaseSteps,
   type StepWithdrawal,
-  stepsFrom,
-  type Taken,
+  stepAndLaterSteps,
+  type TakenStep,
   takeStep,
 } from '../counter/step.ts'
-import {takeFromCommittees} from '../field/taking-back.ts'
-import {restand} from '../link/lock.ts'
-import {editableMatter, noteFormerText} from '../matter/matter.actions.ts'
-import {matters, notes, notesOf} from '../matter/matter.store.ts'
-import {isOpen} from '../matter/matter.ts'
+import {withdrawMatterFromCommittees} from '../field/taking-back.ts'
+import {refreshMatterState} from '../link/lock.ts'
+import {lockEditableMatter, saveFormerTextAsNote} from '../matter/matter.actions.ts'
+import {matters, matterNotes, listMatterNotes} from '../matter/matter.store.ts'
+import {isMatterOpen} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {lapseResultsOf} from '../telling/telling.actions.ts'
+import {voidMatterResults} from '../telling/telling.actions.ts'
 import {disputeTemplates} from './consumer.papers.ts'
-import {disputeOf, disputes, mediations, meetingOfRound, meetingsOf} from './consumer.store.ts'
-import {awaited, type Case, disputeSubject, notices} from './consumer.ts'
-import {agreement, endNotes, outcome, referral, unsettled} from './ending.steps.ts'
-import {clockTime, invitation, record} from './mediation.steps.ts'
-import {evidence, evidenceCame, sheet, sheetOf} from './sheet.steps.ts'
+import {findDispute, disputes, mediations, findMediationByRound, listMediations} from './consumer.store.ts'
+import {nextDisputeStep, type DisputeCase, disputeSubject, consumerNotices} from './consumer.ts'
+import {agreementStep, disputeEndNotes, outcomeStep, referralStep, unsettledStep} from './ending.steps.ts'
+import {clockTime, mediationInvitationStep, mediationRecordStep} from './mediation.steps.ts'
+import {evidenceRequestStep, evidenceReceivedStep, complaintSheetStep, requireDispute} from './sheet.steps.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
-export const disputeSteps: Steps<Case> = {
-  sheet,
-  evidence,
-  'evidence-came': evidenceCame,
-  invitation,
-  record,
-  agreement,
-  unsettled,
-  referral,
-  outcome,
+export const disputeSteps: CaseSteps<DisputeCase> = {
+  sheet: complaintSheetStep,
+  evidence: evidenceRequestStep,
+  'evidence-came': evidenceReceivedStep,
+  invitation: mediationInvitationStep,
+  record: mediationRecordStep,
+  agreement: agreementStep,
+  unsettled: unsettledStep,
+  referral: referralStep,
+  outcome: outcomeStep,
 }
 
-export async function caseOf(deps: Deps, db: Reader, matter: MatterTable): Promise<Case> {
+export async function loadDisputeCase(deps: Deps, db: Reader, matter: MatterTable): Promise<DisputeCase> {
   const [dispute, meetings, law] = await Promise.all([
-    disputeOf(db, matter.id),
-    meetingsOf(db, [matter.id]),
-    lawOf(deps, db),
+    findDispute(db, matter.id),
+    listMediations(db, [matter.id]),
+    loadCounterDeadlines(deps, db),
   ])
   return {matter, dispute, meetings, law, today: deps.clock.today()}
 }
@@ -53,14 +53,14 @@ export async function caseOf(deps: Deps, db: Reader, matter: MatterTable): Promi
  * Carries out one step of a consumer dispute. It locks the matter, which also guards the dispute.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
-export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name: string, body: State['body']) {
-  const it = await caseOf(deps, tx.db, await matters.lockForUpdate(tx, matterId, 'edit', null))
-  await takeStep(tx, deps, named(disputeSteps, name), {...it, today: tx.today}, it.dispute?.version ?? 0, body)
+export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name: string, body: RequestState['body']) {
+  const it = await loadDisputeCase(deps, tx.db, await matters.lockForUpdate(tx, matterId, 'edit', null))
+  await takeStep(tx, deps, requireNamedEntry(disputeSteps, name), {...it, today: tx.today}, it.dispute?.version ?? 0, body)
 }
 
 
 const day = field.omissible(field.actDay())
-const text = field.omissible(longText({}))
+const text = field.omissible(longTextField({}))
 
 /** The fields that correct a dispute. The form omits the fields of steps that were not taken. */
 export const disputeCorrectionFields = {
@@ -73,29 +73,29 @@ export const disputeCorrectionFields = {
   unsettledKnownOn: day,
   referredOn: day,
   opinion: text,
-  letter,
+  letter: counterLetterNumberField,
   decidedOn: day,
   decision: text,
   reason: correctionReason,
 }
 type DisputeCorrection = Input<typeof disputeCorrectionFields>
 
-export const meetingCorrectionFields = {
+export const mediationCorrectionFields = {
   plannedOn: field.plannedDay(),
   beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, clockTime),
   venue: field.text(240),
-  letter,
+  letter: counterLetterNumberField,
   heldOn: field.actDay(),
-  present: longText({help: true}),
-  offer: longText({optional: true, help: true}),
+  present: longTextField({help: true}),
+  offer: longTextField({optional: true, help: true}),
   mayRecord: field.checkbox(),
   result: field.radios(['agreed', 'again', 'failed'], 'consumer.result'),
   reason: correctionReason,
 }
-type MeetingCorrection = Input<typeof meetingCorrectionFields>
+type MeetingCorrection = Input<typeof mediationCorrectionFields>
 
 /** The columns that each step of a dispute fills, with its date column first. */
-export const stepColumns = {
+export const disputeStepColumns = {
   evidence: ['evidenceAskedOn', 'evidenceWanted', 'evidenceLetter'],
   agreement: ['settledOn', 'terms'],
   unsettled: ['unsettledKnownOn', 'unsettledWhy'],
@@ -103,20 +103,20 @@ export const stepColumns = {
   outcome: ['decidedOn', 'decision'],
 } as const
 
-export const emptied = (columns: readonly string[]) => Object.fromEntries(columns.map((name) => [name, null]))
+export const toNullColumns = (columns: readonly string[]) => Object.fromEntries(columns.map((name) => [name, null]))
 
-type DisputeStep = Taken & {changes?: Partial<DisputeTable>; meeting?: MediationTable}
+type DisputeStep = TakenStep & {changes?: Partial<DisputeTable>; meeting?: MediationTable}
 
 /** Lists the steps taken in a dispute, in order, each with the data needed to undo it. */
-export function stepsTaken({dispute, meetings}: Case): DisputeStep[] {
+export function listTakenDisputeSteps({dispute, meetings}: DisputeCase): DisputeStep[] {
   if (!dispute) return []
   const step = (name: string, more: Partial<DisputeStep> = {}) => ({
     name,
     label: `consumer.step.${name}.title`,
     ...more,
   })
-  const filled = (name: keyof typeof stepColumns) =>
-    dispute[stepColumns[name][0]] ? [step(name, {changes: emptied(stepColumns[name])})] : []
+  const filled = (name: keyof typeof disputeStepColumns) =>
+    dispute[disputeStepColumns[name][0]] ? [step(name, {changes: toNullColumns(disputeStepColumns[name])})] : []
   return [
     step('sheet'),
     ...filled('evidence'),
@@ -133,30 +133,30 @@ export function stepsTaken({dispute, meetings}: Case): DisputeStep[] {
 async function withdrawSteps(
   tx: Tx,
   deps: Deps,
-  it: Case,
+  it: DisputeCase,
   steps: readonly DisputeStep[],
   reason: string,
 ): Promise<void> {
   const {matter} = it
-  const dispute = sheetOf(it)
+  const dispute = requireDispute(it)
   const more = {unitId: matter.unitId, reason}
   const has = (name: string) => steps.some((step) => step.name === name)
-  if (!isOpen(matter)) throw conflict('centreCorrection.problem.closed')
+  if (!isMatterOpen(matter)) throw conflict('centreCorrection.problem.closed')
   for (const {name, meeting} of steps) {
-    const changes = name === 'record' ? emptied(['heldOn', 'present', 'offer', 'result']) : {withdrawnOn: tx.today}
+    const changes = name === 'record' ? toNullColumns(['heldOn', 'present', 'offer', 'result']) : {withdrawnOn: tx.today}
     if (meeting) await mediations.change(tx, meeting, changes, 'step-withdrawn', more)
   }
   await disputes.change(tx, dispute, Object.assign({}, ...steps.map(({changes}) => changes)), 'step-withdrawn', more)
-  if (has('referral')) await takeFromCommittees(tx, matter.id, [disputeSubject])
-  if (has('outcome')) await noteFormerText(tx, deps, matter, dispute.decision ?? '')
-  for (const note of await notesOf(tx.db, matter.id))
-    if (note.kind === 'note' && Object.entries(endNotes).some(([name, text]) => has(name) && note.words === text))
-      await notes.change(tx, note, {kind: 'mistaken'}, 'entry-withdrawn', more)
-  const isOver = awaited(await caseOf(deps, tx.db, matter)) === null
+  if (has('referral')) await withdrawMatterFromCommittees(tx, matter.id, [disputeSubject])
+  if (has('outcome')) await saveFormerTextAsNote(tx, deps, matter, dispute.decision ?? '')
+  for (const note of await listMatterNotes(tx.db, matter.id))
+    if (note.kind === 'note' && Object.entries(disputeEndNotes).some(([name, text]) => has(name) && note.words === text))
+      await matterNotes.change(tx, note, {kind: 'mistaken'}, 'entry-withdrawn', more)
+  const isOver = nextDisputeStep(await loadDisputeCase(deps, tx.db, matter)) === null
   if (isOver && matter.state === 'ours') await matters.change(tx, matter, {state: 'checked'})
-  if (isOver || awaited(it) !== null) return
-  await lapseResultsOf(tx, matter.id)
-  await restand(tx, matter.id)
+  if (isOver || nextDisputeStep(it) !== null) return
+  await voidMatterResults(tx, matter.id)
+  await refreshMatterState(tx, matter.id)
 }
 
 /**
@@ -164,21 +164,21 @@ async function withdrawSteps(
  * @throws Refusal not-found; forbidden; conflict
  */
 export const disputeStepWithdrawal = disputes.withdrawal({
-  parent: editableMatter,
+  parent: lockEditableMatter,
   async apply(tx, dispute, {step, reason}: StepWithdrawal, {deps, parent: matter}) {
-    const it = await caseOf(deps, tx.db, matter)
+    const it = await loadDisputeCase(deps, tx.db, matter)
     // Withdrawing an evidence step leaves the mediation intact, because mediation does not depend on the evidence.
-    const steps = stepsFrom(stepsTaken(it), step).filter(
+    const steps = stepAndLaterSteps(listTakenDisputeSteps(it), step).filter(
       ({name}) => !step.startsWith('evidence') || name.startsWith('evidence'),
     )
     if (step === 'unsettled' && it.meetings.at(-1)?.result === 'failed')
       throw conflict('centreCorrection.problem.failedMeeting')
-    if (step === 'sheet' && (await meetingOfRound(tx.db, dispute.id, 1)))
+    if (step === 'sheet' && (await findMediationByRound(tx.db, dispute.id, 1)))
       throw conflict('centreCorrection.problem.invited')
     await withdrawSteps(tx, deps, it, steps, reason)
     if (step !== 'sheet') return
     const {firmName, goods, damage, wish} = dispute
-    await noteFormerText(tx, deps, matter, [firmName, goods, damage, wish].join('\n'))
+    await saveFormerTextAsNote(tx, deps, matter, [firmName, goods, damage, wish].join('\n'))
     await disputes.remove(tx, dispute, 'step-withdrawn', {reason})
   },
 })
@@ -189,17 +189,17 @@ export const disputeStepWithdrawal = disputes.withdrawal({
  * @throws Refusal not-found; forbidden; conflict
  */
 export const disputeCorrection = disputes.correction({
-  parent: editableMatter,
+  parent: lockEditableMatter,
   async apply(tx, before, {reason, noticesToldOn, ...changes}: DisputeCorrection, {deps, parent: matter}) {
     // Entering this date also marks all notices as given, because the complaint sheet of a closed matter cannot be
     // edited.
-    const notified = noticesToldOn === null ? {} : {noticesToldOn, notices: JSON.stringify(notices)}
+    const notified = noticesToldOn === null ? {} : {noticesToldOn, notices: JSON.stringify(consumerNotices)}
     await disputes.change(tx, before, {...changes, ...notified}, 'changed', {reason})
-    if (before.decision && before.decision !== changes.decision) await noteFormerText(tx, deps, matter, before.decision)
+    if (before.decision && before.decision !== changes.decision) await saveFormerTextAsNote(tx, deps, matter, before.decision)
     for (const name of ['evidence', 'agreement', 'referral'] as const) {
-      const on = changes[stepColumns[name][0]]
-      if (on && stepColumns[name].some((column) => before[column] !== changes[column]))
-        await archiveIssued(tx, deps, disputeTemplates[name], before.id, {on, reason, isSamePaper: true})
+      const on = changes[disputeStepColumns[name][0]]
+      if (on && disputeStepColumns[name].some((column) => before[column] !== changes[column]))
+        await archiveIssuedDocument(tx, deps, disputeTemplates[name], before.id, {on, reason, isSamePaper: true})
     }
   },
 })
@@ -208,9 +208,9 @@ export const disputeCorrection = disputes.correction({
  * Corrects a mediation meeting. Changing its result withdraws the steps that followed from the former result.
  * @throws Refusal not-found; forbidden; conflict
  */
-export const meetingCorrection = mediations.correction({
+export const mediationCorrection = mediations.correction({
   async parent(tx, id, version) {
-    const matter = await editableMatter(tx, id, null)
+    const matter = await lockEditableMatter(tx, id, null)
     await disputes.locked(tx, id, version)
     return matter
   },
@@ -218,10 +218,10 @@ export const meetingCorrection = mediations.correction({
   async apply(tx, meeting, input: MeetingCorrection, {deps, parent: matter}) {
     if (meeting.withdrawnOn) throw notFound()
     const {reason, mayRecord: _, heldOn, present, offer, result, ...invitation} = input
-    const it = await caseOf(deps, tx.db, matter)
+    const it = await loadDisputeCase(deps, tx.db, matter)
     const isOtherResult = result !== meeting.result
     if (isOtherResult)
-      await withdrawSteps(tx, deps, it, stepsFrom(stepsTaken(it), `record-${meeting.round}`).slice(1), reason)
+      await withdrawSteps(tx, deps, it, stepAndLaterSteps(listTakenDisputeSteps(it), `record-${meeting.round}`).slice(1), reason)
     const isSameDay = meeting.invitedOn === meeting.plannedOn || invitation.plannedOn < meeting.invitedOn
     const invitedOn = isSameDay && invitation.plannedOn <= heldOn ? invitation.plannedOn : meeting.invitedOn
     const changes = {...invitation, invitedOn, heldOn, present, offer, result}
@@ -230,8 +230,8 @@ export const meetingCorrection = mediations.correction({
     if (result === 'failed' && (isOtherResult || dispute.unsettledKnownOn === meeting.heldOn))
       await disputes.change(tx, dispute, {unsettledKnownOn: heldOn, unsettledWhy: 'failed'}, 'unsettled')
     else await disputes.update(tx, dispute, {})
-    if (differs(meeting, invitation))
-      await archiveIssued(tx, deps, disputeTemplates.invitation, meeting.id, {on: invitedOn, reason, isSamePaper: true})
-    await archiveIssued(tx, deps, disputeTemplates.record, meeting.id, {on: heldOn, reason, isSamePaper: true})
+    if (hasChangedFields(meeting, invitation))
+      await archiveIssuedDocument(tx, deps, disputeTemplates.invitation, meeting.id, {on: invitedOn, reason, isSamePaper: true})
+    await archiveIssuedDocument(tx, deps, disputeTemplates.record, meeting.id, {on: heldOn, reason, isSamePaper: true})
   },
 })

@@ -2,20 +2,20 @@
 // committee in Mukda.
 
 import {canSome} from '#core'
-import type {OfferKind} from '#services/agenda-offers'
-import {concernedBy} from '../concern/concern.store.ts'
+import type {AgendaProposalKind} from '#services/agenda-offers'
+import {listMatterParties} from '../concern/concern.store.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
-import {disputeOf, disputesReferred} from './consumer.store.ts'
+import {findDispute, listReferredDisputes} from './consumer.store.ts'
 
 /**
  * Describes referred disputes as proposed agenda items. The committee learns neither who the buyer is nor what was said
  * in mediation.
  */
-export const offeredDisputes: OfferKind = {
+export const offeredDisputes: AgendaProposalKind = {
   label: 'consumer.many',
   may: (ability) => canSome(ability, 'edit', matterSubject),
   offers: async ({db}, ability, which) =>
-    (await disputesReferred(db, ability, which)).map((row) => ({
+    (await listReferredDisputes(db, ability, which)).map((row) => ({
       id: row.id,
       unitId: row.unitId,
       title: `เรื่องร้องทุกข์ของผู้บริโภค ที่ ${matterNumber(row)}`,
@@ -24,7 +24,7 @@ export const offeredDisputes: OfferKind = {
       secret: true,
     })),
   async concerned(db, id) {
-    const dispute = await disputeOf(db, id)
-    return dispute ? [{officialId: null, name: dispute.firmName}, ...(await concernedBy(db, id))] : []
+    const dispute = await findDispute(db, id)
+    return dispute ? [{officialId: null, name: dispute.firmName}, ...(await listMatterParties(db, id))] : []
   },
 }

@@ -1,41 +1,41 @@
 // The consumer dispute section on a matter's page.
 
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
-import {panelsOf} from '#web'
+import {loadRecordPanels} from '#web'
 import {dueCallout} from '../counter/law.ts'
-import {correctionPaths, linksOf} from '../counter/step.ts'
-import type {Reading, Section} from '../matter/section.ts'
-import {caseOf, disputeSteps} from './consumer.actions.ts'
-import {disputeOf} from './consumer.store.ts'
+import {correctionPaths, availableStepLinks} from '../counter/step.ts'
+import type {MatterPageContext, MatterSection} from '../matter/section.ts'
+import {loadDisputeCase, disputeSteps} from './consumer.actions.ts'
+import {findDispute} from './consumer.store.ts'
 import {
   disputePath,
   disputeSubject,
-  documentPath,
-  duesOfDispute,
+  disputeDocumentPath,
+  listDisputeDeadlines,
   meetingCorrectionPath,
-  noticesMissing,
+  listMissingNotices,
 } from './consumer.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
-export const consumerSection: Section = async (reading) => {
+export const consumerSection: MatterSection = async (reading) => {
   const {deps, caller, matter, may, lang, t} = reading
   const {id} = matter
-  if (matter.nature !== 'consumer' && !(await disputeOf(deps.db, id))) return {}
-  const it = await caseOf(deps, deps.db, matter)
-  const links = may.keep ? linksOf(disputeSteps, it, 'consumer', disputePath(id), t) : []
-  const due = matter.state === 'ours' && dueCallout(duesOfDispute(it), it.today, t)
+  if (matter.nature !== 'consumer' && !(await findDispute(deps.db, id))) return {}
+  const it = await loadDisputeCase(deps, deps.db, matter)
+  const links = may.keep ? availableStepLinks(disputeSteps, it, 'consumer', disputePath(id), t) : []
+  const due = matter.state === 'ours' && dueCallout(listDisputeDeadlines(it), it.today, t)
   const top = due ? {top: {view: 'partials/callout', model: due}} : {}
   if (!it.dispute) return {...top, ways: links}
   const [panels, history] = await Promise.all([
-    panelsOf(deps, caller, {subject: disputeSubject, id}, lang),
-    timelineFor(deps, caller, disputeSubject, id, lang, 20),
+    loadRecordPanels(deps, caller, {subject: disputeSubject, id}, lang),
+    loadTimeline(deps, caller, disputeSubject, id, lang, 20),
   ])
   const model = {
     slips: may.keep ? correctionPaths(disputePath(id)) : null,
-    facts: factsOf(it.dispute, reading),
+    facts: buildDisputeFacts(it.dispute, reading),
     papers: documentLinks(it.dispute, reading),
-    meetings: it.meetings.map((meeting) => meetingOf(meeting, reading)),
+    meetings: it.meetings.map((meeting) => buildMediationView(meeting, reading)),
     ways: links.filter(({next}) => !next),
     panels,
     history: history.events,
@@ -47,15 +47,15 @@ export const consumerSection: Section = async (reading) => {
   }
 }
 
-const factsFrom = (values: Record<string, string | null>, {t}: Reading) =>
+const toLabelledValues = (values: Record<string, string | null>, {t}: MatterPageContext) =>
   Object.entries(values).flatMap(([name, value]) => (value ? [{label: t(`consumer.field.${name}`), value}] : []))
 
-function factsOf(row: DisputeTable, reading: Reading) {
+function buildDisputeFacts(row: DisputeTable, reading: MatterPageContext) {
   const {may, lang, t} = reading
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
   const {firmName, firmTaxNumber, firmAddress, goods, paidBy, damage, wish, evidence} = row
-  const missing = noticesMissing(row).map((notice) => t(`consumer.notices.${notice}`))
-  return factsFrom(
+  const missing = listMissingNotices(row).map((notice) => t(`consumer.notices.${notice}`))
+  return toLabelledValues(
     {
       ...{firmName, firmTaxNumber, firmAddress, goods},
       boughtOn: day(row.boughtOn),
@@ -78,16 +78,16 @@ function factsOf(row: DisputeTable, reading: Reading) {
   )
 }
 
-const linksTo = (documents: Record<string, unknown>, id: string, query: string, {may, t}: Reading) =>
+const linksTo = (documents: Record<string, unknown>, id: string, query: string, {may, t}: MatterPageContext) =>
   Object.keys(documents)
     .filter((name) => may.keep && documents[name])
-    .map((name) => ({label: t(`consumer.paper.${name}`), href: documentPath(id, name) + query}))
+    .map((name) => ({label: t(`consumer.paper.${name}`), href: disputeDocumentPath(id, name) + query}))
 
-const documentLinks = ({id, evidenceAskedOn, settledOn, referredOn}: DisputeTable, reading: Reading) =>
+const documentLinks = ({id, evidenceAskedOn, settledOn, referredOn}: DisputeTable, reading: MatterPageContext) =>
   linksTo({notices: true, evidence: evidenceAskedOn, agreement: settledOn, referral: referredOn}, id, '', reading)
 
 /** Builds the view of one mediation meeting. Only the centre's staff see who attended and what was offered. */
-function meetingOf(row: MediationTable, reading: Reading) {
+function buildMediationView(row: MediationTable, reading: MatterPageContext) {
   const {may, t} = reading
   const {round, heldOn, plannedOn, beginsAt, venue, present, offer, result} = row
   return {
@@ -96,7 +96,7 @@ function meetingOf(row: MediationTable, reading: Reading) {
     when: heldOn
       ? t('consumer.held', {day: heldOn, venue})
       : t('consumer.planned', {day: plannedOn, time: beginsAt, venue}),
-    facts: factsFrom({...(may.keep && {present, offer}), result: result && t(`consumer.result.${result}`)}, reading),
+    facts: toLabelledValues({...(may.keep && {present, offer}), result: result && t(`consumer.result.${result}`)}, reading),
     papers: linksTo({invitation: true, record: heldOn}, row.disputeId, `?round=${round}`, reading),
   }
 }

@@ -1,57 +1,57 @@
-import {type Deps, type Reader, recordSeen, type Translate} from '#core'
+import {type Deps, type Reader, recordReadAccess, type Translate} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {filledIn, showDocument, showIssued} from '#services/documents'
-import {type Ctx, correctionForm, queryOf, type Routes, withdrawalForm} from '#web'
+import {fillModelPassages, showDocument, showIssuedDocument} from '#services/documents'
+import {type Ctx, correctionForm, parseQueryParams, type Routes, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
-import {blank, documentView} from '../counter/paper.ts'
+import {handwritingBlank, counterDocumentView} from '../counter/paper.ts'
 import {
   correctionPaths,
-  named,
-  orderProblems,
-  stepChoice,
+  requireNamedEntry,
+  validateDateOrder,
+  takenStepWidget,
   stepConsequences,
   stepForm,
   stepWithdrawalFields,
 } from '../counter/step.ts'
 import {correctionPage, matterForms} from '../desk/matter-form.ts'
 import {matterConsequences} from '../matter/consequences.ts'
-import {petitionerOf} from '../matter/matter.store.ts'
-import {openMatter} from '../matter/opened.ts'
-import {identityOf} from '../matter/petitioner.ts'
+import {loadPetitioner} from '../matter/matter.store.ts'
+import {requireMatter} from '../matter/opened.ts'
+import {decryptPetitionerIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {
-  caseOf,
+  loadDisputeCase,
   disputeCorrection,
   disputeCorrectionFields,
   disputeSteps,
   disputeStepWithdrawal,
-  emptied,
-  meetingCorrection,
-  meetingCorrectionFields,
-  stepColumns,
-  stepsTaken,
+  toNullColumns,
+  mediationCorrection,
+  mediationCorrectionFields,
+  disputeStepColumns,
+  listTakenDisputeSteps,
   takeDisputeStep,
 } from './consumer.actions.ts'
 import {disputeTemplates, noticesDocument} from './consumer.papers.ts'
-import {disputes, meetingsOf, numberedDispute} from './consumer.store.ts'
-import {type Case, disputePath, documentPath, duesOfDispute, meetingCorrectionPath, mostMeetings} from './consumer.ts'
-import {lastDay} from './mediation.steps.ts'
-import {sheetOf} from './sheet.steps.ts'
+import {disputes, listMediations, findDisputeWithNumber} from './consumer.store.ts'
+import {type DisputeCase, disputePath, disputeDocumentPath, listDisputeDeadlines, meetingCorrectionPath, maxMediationMeetings} from './consumer.ts'
+import {earliestNextStepDate} from './mediation.steps.ts'
+import {requireDispute} from './sheet.steps.ts'
 
 export function consumerRoutes(router: Routes, deps: Deps): void {
-  router.get(documentPath(':id', ':paper'), (ctx) => showPrint(ctx, deps))
+  router.get(disputeDocumentPath(':id', ':paper'), (ctx) => showPrint(ctx, deps))
 
   const form = matterForms(router, deps, 'consumer')
   const paths = correctionPaths(disputePath(':id'))
   async function load(ctx: Ctx) {
-    const matter = await openMatter(ctx, deps, 'edit')
-    const it = await caseOf(deps, deps.db, matter)
-    return {...matter, it, entry: sheetOf(it)}
+    const matter = await requireMatter(ctx, deps, 'edit')
+    const it = await loadDisputeCase(deps, deps.db, matter)
+    return {...matter, it, entry: requireDispute(it)}
   }
   async function follows(db: Reader, matter: MatterTable, t: Translate) {
-    const it = await caseOf(deps, db, matter)
+    const it = await loadDisputeCase(deps, db, matter)
     return [
-      ...stepConsequences(stepsTaken(it), duesOfDispute(it), t),
+      ...stepConsequences(listTakenDisputeSteps(it), listDisputeDeadlines(it), t),
       ...(await matterConsequences(deps, db, matter.id, t)),
     ]
   }
@@ -61,7 +61,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     follows,
     ...withdrawalForm(deps, disputeStepWithdrawal),
     fields: stepWithdrawalFields,
-    widgets: ({it}, t) => stepChoice(stepsTaken(it), t),
+    widgets: ({it}, t) => takenStepWidget(listTakenDisputeSteps(it), t),
     page: ({title}, t) => correctionPage('withdraw', 'steps', title, t),
   })
   form('centreCorrection', {
@@ -71,13 +71,13 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     ...correctionForm(deps, disputeCorrection),
     fields: disputeCorrectionFields,
     adapt: ({entry: dispute}) =>
-      emptied(Object.values(stepColumns).flatMap((columns) => (dispute[columns[0]] ? [] : columns))),
+      toNullColumns(Object.values(disputeStepColumns).flatMap((columns) => (dispute[columns[0]] ? [] : columns))),
     page: ({title}, t) => correctionPage('correct', 'papers', title, t),
     check: (input, {it, receivedOn}) => [
-      ...orderProblems([receivedOn, ['noticesToldOn', input.noticesToldOn], it.today]),
-      ...orderProblems([receivedOn, ['evidenceAskedOn', input.evidenceAskedOn], it.today]),
-      ...orderProblems([
-        lastDay(it),
+      ...validateDateOrder([receivedOn, ['noticesToldOn', input.noticesToldOn], it.today]),
+      ...validateDateOrder([receivedOn, ['evidenceAskedOn', input.evidenceAskedOn], it.today]),
+      ...validateDateOrder([
+        earliestNextStepDate(it),
         ['settledOn', input.settledOn],
         ['unsettledKnownOn', input.unsettledKnownOn],
         ['referredOn', input.referredOn],
@@ -95,8 +95,8 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
       return {...loaded, dispute: loaded.entry, entry: meeting}
     },
     follows,
-    ...correctionForm(deps, meetingCorrection),
-    fields: meetingCorrectionFields,
+    ...correctionForm(deps, mediationCorrection),
+    fields: mediationCorrectionFields,
     version: ({dispute}) => dispute.version,
     values: ({entry: meeting}) => ({...meeting, mayRecord: meeting.offer !== null}),
     page: ({entry: {round}}, t) => correctionPage('correct', 'meeting', t('consumer.round', {round}), t),
@@ -106,10 +106,10 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
       const endedOn = dispute.settledOn ?? (result === 'failed' ? dispute.referredOn : dispute.unsettledKnownOn)
       const next = result === meeting.result ? (it.meetings[round]?.heldOn ?? endedOn) : null
       return [
-        ...orderProblems([earliest, ['plannedOn', plannedOn]]),
-        ...orderProblems([earliest, ['heldOn', heldOn], next, it.today]),
+        ...validateDateOrder([earliest, ['plannedOn', plannedOn]]),
+        ...validateDateOrder([earliest, ['heldOn', heldOn], next, it.today]),
         ...(offer && !mayRecord ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : []),
-        ...(result === 'again' && round >= mostMeetings(it)
+        ...(result === 'again' && round >= maxMediationMeetings(it)
           ? [problemAt('result', 'centreCorrection.problem.lastMeeting')]
           : []),
       ]
@@ -119,11 +119,11 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
   form('step', {
     path: `${disputePath(':id')}/:step`,
     async load(ctx: Ctx) {
-      const matter = await openMatter(ctx, deps, 'edit')
+      const matter = await requireMatter(ctx, deps, 'edit')
       const name = String(ctx.params.step)
-      return {...matter, name, step: named(disputeSteps, name), it: await caseOf(deps, deps.db, matter)}
+      return {...matter, name, step: requireNamedEntry(disputeSteps, name), it: await loadDisputeCase(deps, deps.db, matter)}
     },
-    ...stepForm<Case>(deps, 'consumer', takeDisputeStep),
+    ...stepForm<DisputeCase>(deps, 'consumer', takeDisputeStep),
     version: ({it}) => it.dispute?.version ?? 0,
   })
 }
@@ -133,19 +133,19 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
  * trail.
  */
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id, petitionerKind} = await openMatter(ctx, deps, 'edit')
+  const {id, petitionerKind} = await requireMatter(ctx, deps, 'edit')
   const {db, keys} = deps
   const documentName = String(ctx.params.paper)
-  const dispute = orNotFound(await numberedDispute(db, id))
-  const form = documentName === 'notices' ? null : named(disputeTemplates, documentName)
+  const dispute = orNotFound(await findDisputeWithNumber(db, id))
+  const form = documentName === 'notices' ? null : requireNamedEntry(disputeTemplates, documentName)
   const ofMeeting = documentName === 'invitation' || documentName === 'record'
-  const meetings = ofMeeting ? await meetingsOf(db, [id]) : []
-  const subjectId = ofMeeting ? meetings.find(({round}) => String(round) === queryOf(ctx).round)?.id : id
+  const meetings = ofMeeting ? await listMediations(db, [id]) : []
+  const subjectId = ofMeeting ? meetings.find(({round}) => String(round) === parseQueryParams(ctx).round)?.id : id
   if (!subjectId) throw notFound()
   const mayName = dispute.mayName === 1 && petitionerKind !== 'secret' && !ctx.state.caller.actor.token
-  const name = mayName ? identityOf(keys, await petitionerOf(db, id))?.name : null
-  const fill = {buyer: name ?? blank, ...(name && {petitioner: name})}
-  if (form) await showIssued(ctx, deps, form, subjectId, {fill})
-  else await showDocument(ctx, deps, documentView, filledIn((await noticesDocument(deps, dispute)).model, fill))
-  if (name) await recordSeen(deps, ctx.state.caller, async (tx) => disputes.tell(tx, dispute, 'printed'))
+  const name = mayName ? decryptPetitionerIdentity(keys, await loadPetitioner(db, id))?.name : null
+  const fill = {buyer: name ?? handwritingBlank, ...(name && {petitioner: name})}
+  if (form) await showIssuedDocument(ctx, deps, form, subjectId, {fill})
+  else await showDocument(ctx, deps, counterDocumentView, fillModelPassages((await noticesDocument(deps, dispute)).model, fill))
+  if (name) await recordReadAccess(deps, ctx.state.caller, async (tx) => disputes.tell(tx, dispute, 'printed'))
 }

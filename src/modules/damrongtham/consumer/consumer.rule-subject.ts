@@ -1,14 +1,14 @@
 import {can} from '#core'
-import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
-import {idsOf} from '#lib'
+import {readFilteredBatch, type RuleSubject, type Subject} from '#core/rules'
+import {pluckIds} from '#lib'
 import {bangkokDay} from '#thai'
-import {counterRules, lawOf} from '../counter/law.ts'
+import {counterRules, loadCounterDeadlines} from '../counter/law.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
-import {disputeIds, disputesToEvaluate, lastSheetChanges, meetingsOf, type NumberedDispute} from './consumer.store.ts'
-import {disputeSubject, drops, notices, noticesMissing, owesReferralAfterClosing} from './consumer.ts'
+import {disputeIds, disputesToEvaluate, lastSheetChanges, listMediations, type NumberedDispute} from './consumer.store.ts'
+import {disputeSubject, disputeEndingOutcomes, consumerNotices, listMissingNotices, owesReferralAfterClosing} from './consumer.ts'
 import {disputeResolvingForm} from './resolving-forms.ts'
 
-const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
+const dateFact = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
 const subject: Subject = {
   name: 'consumer-dispute',
@@ -16,22 +16,22 @@ const subject: Subject = {
   facts: {
     noticesMissing: {
       type: 'list',
-      values: notices,
-      valueKeys: Object.fromEntries(notices.map((notice) => [notice, `consumer.notices.${notice}`])),
+      values: consumerNotices,
+      valueKeys: Object.fromEntries(consumerNotices.map((notice) => [notice, `consumer.notices.${notice}`])),
       label: {th: 'ข้อที่ยังไม่ได้แจ้งผู้บริโภค', en: 'notices not given'},
     },
-    noticesToldOn: day('วันที่แจ้งสิทธิและหน้าที่ครบทุกข้อ', 'day by which all notices were given'),
-    receivedOn: day('วันที่รับเรื่อง', 'day of receipt'),
-    firstMediationOn: day('วันไกล่เกลี่ยครั้งแรก', 'day of the first mediation'),
+    noticesToldOn: dateFact('วันที่แจ้งสิทธิและหน้าที่ครบทุกข้อ', 'day by which all notices were given'),
+    receivedOn: dateFact('วันที่รับเรื่อง', 'day of receipt'),
+    firstMediationOn: dateFact('วันไกล่เกลี่ยครั้งแรก', 'day of the first mediation'),
     mediations: {type: 'int', label: {th: 'จำนวนครั้งที่ไกล่เกลี่ย', en: 'meetings held'}},
-    settledOn: day('วันที่ตกลงกันได้', 'day of the agreement'),
-    unsettledKnownOn: day('วันที่ทราบว่าตกลงกันไม่ได้', 'day it was known to be unsettled'),
-    referredOn: day('วันที่ส่งคณะอนุกรรมการ', 'day of the referral'),
-    droppedOn: day('วันที่ยุติเพราะแก้ไขแล้ว ถอนเรื่อง หรือฟ้องคดีเอง', 'day it was closed as solved, withdrawn or in court'),
+    settledOn: dateFact('วันที่ตกลงกันได้', 'day of the agreement'),
+    unsettledKnownOn: dateFact('วันที่ทราบว่าตกลงกันไม่ได้', 'day it was known to be unsettled'),
+    referredOn: dateFact('วันที่ส่งคณะอนุกรรมการ', 'day of the referral'),
+    droppedOn: dateFact('วันที่ยุติเพราะแก้ไขแล้ว ถอนเรื่อง หรือฟ้องคดีเอง', 'day it was closed as solved, withdrawn or in court'),
   },
 }
 
-const hasUndatedNotices = (row: NumberedDispute) => row.noticesToldOn === null && noticesMissing(row).length === 0
+const hasUndatedNotices = (row: NumberedDispute) => row.noticesToldOn === null && listMissingNotices(row).length === 0
 
 const lapsed = [{key: '', name: '', facts: {}, hasLapsed: true}]
 
@@ -48,20 +48,20 @@ export const disputeRuleSubject: RuleSubject = {
   keeper: 'centre-head',
   async facts(deps, which, on = null) {
     const {db} = deps
-    const rows = await fullBatch(
+    const rows = await readFilteredBatch(
       which,
       (some) => disputesToEvaluate(db, some),
       (all) => all.filter(({receivedOn}) => on === null || receivedOn <= on),
     )
     if (rows.length === 0) return []
-    const law = await lawOf(deps, db)
-    const changedAt = await lastSheetChanges(db, idsOf(rows.filter(hasUndatedNotices)))
+    const law = await loadCounterDeadlines(deps, db)
+    const changedAt = await lastSheetChanges(db, pluckIds(rows.filter(hasUndatedNotices)))
     // A sheet that was last saved in time proves that its notices were in time. A later save proves nothing.
     function provenNoticeDay({id, recordedAt, receivedOn}: NumberedDispute) {
       const savedOn = bangkokDay(changedAt.get(id) ?? recordedAt)
       return savedOn <= (law.dueOn('notices', {receivedOn}) ?? '') ? savedOn : undefined
     }
-    const meetings = await meetingsOf(db, idsOf(rows))
+    const meetings = await listMediations(db, pluckIds(rows))
     const meetingsByDispute = Map.groupBy(
       meetings.filter(({heldOn}) => heldOn !== null && (on === null || heldOn <= on)),
       ({disputeId}) => disputeId,
@@ -71,7 +71,7 @@ export const disputeRuleSubject: RuleSubject = {
       unitId: row.unitId,
       label: `เรื่องที่ ${matterNumber(row)}`,
       facts: {
-        noticesMissing: noticesMissing(row),
+        noticesMissing: listMissingNotices(row),
         noticesToldOn: hasUndatedNotices(row) ? provenNoticeDay(row) : row.noticesToldOn,
         receivedOn: row.receivedOn,
         firstMediationOn: meetingsByDispute.get(row.id)?.[0]?.heldOn ?? null,
@@ -79,7 +79,7 @@ export const disputeRuleSubject: RuleSubject = {
         settledOn: row.settledOn,
         unsettledKnownOn: row.unsettledKnownOn,
         referredOn: row.referredOn,
-        droppedOn: drops.includes(row.outcome) ? row.closedOn : null,
+        droppedOn: disputeEndingOutcomes.includes(row.outcome) ? row.closedOn : null,
       },
       occurrences: row.closedOn !== null && (on === null || row.closedOn <= on) ? lapsedByClosing(row) : {},
     }))

@@ -1,9 +1,9 @@
 import {
   type Ability,
   type Action,
-  type Batch,
+  type RecordBatch,
   canSome,
-  namesFrom,
+  buildNameLookup,
   type Reader,
   type RecordKind,
   readBatch,
@@ -11,7 +11,7 @@ import {
   visible,
   withEvents,
 } from '#core'
-import {isGenuine} from '../matter/matter.store.ts'
+import {isNotMistakenMatter} from '../matter/matter.store.ts'
 import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {disputeSubject} from './consumer.ts'
 import type {} from './tables.ts'
@@ -46,17 +46,17 @@ export const mediations = withEvents('mediation', {
 
 const withMatter = (db: Reader) =>
   db.selectFrom('consumerDispute').innerJoin('matter', 'matter.id', 'consumerDispute.id')
-const reached = (ability: Ability, action: Action<'Matter'>) => visible(ability, action, matterSubject, 'matter')
+const matterAccessCondition = (ability: Ability, action: Action<'Matter'>) => visible(ability, action, matterSubject, 'matter')
 
 export const disputeRecords: Record<string, RecordKind> = {
   [disputeSubject]: {
     label: 'consumer.one',
     messages: 'consumer',
     href: matterPath,
-    names: namesFrom('matter', matterNumber),
+    names: buildNameLookup('matter', matterNumber),
     readable: (db, ability) =>
       canSome(ability, 'read', matterSubject)
-        ? withMatter(db).select('consumerDispute.id').where(reached(ability, 'read'))
+        ? withMatter(db).select('consumerDispute.id').where(matterAccessCondition(ability, 'read'))
         : null,
     // This permission serves only the compliance overview. Access to an individual dispute follows from its matter.
     abilities({allow, has}) {
@@ -66,9 +66,9 @@ export const disputeRecords: Record<string, RecordKind> = {
   },
 }
 
-export const disputeOf = async (db: Reader, id: string) => (await rowById(db, 'consumerDispute', id)) ?? null
+export const findDispute = async (db: Reader, id: string) => (await rowById(db, 'consumerDispute', id)) ?? null
 
-export const meetingsOf = (db: Reader, ids: readonly string[]) =>
+export const listMediations = (db: Reader, ids: readonly string[]) =>
   db
     .selectFrom('mediation')
     .selectAll()
@@ -78,7 +78,7 @@ export const meetingsOf = (db: Reader, ids: readonly string[]) =>
     .execute()
 
 /** Finds the mediation meeting of a round, even if it was withdrawn, because the next invitation reuses its row. */
-export const meetingOfRound = (db: Reader, disputeId: string, round: number) =>
+export const findMediationByRound = (db: Reader, disputeId: string, round: number) =>
   db
     .selectFrom('mediation')
     .selectAll()
@@ -86,19 +86,19 @@ export const meetingOfRound = (db: Reader, disputeId: string, round: number) =>
     .where('round', '=', round)
     .executeTakeFirst()
 
-export const meetingOf = (db: Reader, id: string) => rowById(db, 'mediation', id)
+export const mediationById = (db: Reader, id: string) => rowById(db, 'mediation', id)
 
 const withNumber = (db: Reader) =>
   withMatter(db)
     .selectAll('consumerDispute')
     .select(['matter.number', 'matter.fiscalYear', 'matter.receivedOn', 'matter.outcome', 'matter.closedOn'])
 
-export const numberedDispute = (db: Reader, id: string) => withNumber(db).where('matter.id', '=', id).executeTakeFirst()
+export const findDisputeWithNumber = (db: Reader, id: string) => withNumber(db).where('matter.id', '=', id).executeTakeFirst()
 
-export type NumberedDispute = NonNullable<Awaited<ReturnType<typeof numberedDispute>>>
+export type NumberedDispute = NonNullable<Awaited<ReturnType<typeof findDisputeWithNumber>>>
 
-export function disputesToEvaluate(db: Reader, which: Batch) {
-  const all = withNumber(db).where('matter.state', 'not in', ['joined', 'handed-over']).where(isGenuine)
+export function disputesToEvaluate(db: Reader, which: RecordBatch) {
+  const all = withNumber(db).where('matter.state', 'not in', ['joined', 'handed-over']).where(isNotMistakenMatter)
   return readBatch(all, 'matter.id', which)
 }
 
@@ -135,9 +135,9 @@ export const disputeIds = (db: Reader, ids: readonly string[]) =>
     .where('id', 'in', ['', ...ids])
 
 /** Lists the disputes that were referred to the sub-committee and await its decision. */
-export function disputesReferred(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
+export function listReferredDisputes(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
   const all = withNumber(db)
-    .where(reached(ability, 'edit'))
+    .where(matterAccessCondition(ability, 'edit'))
     .where('referredOn', 'is not', null)
     .where('decidedOn', 'is', null)
     .orderBy('matter.id', 'desc')
@@ -147,12 +147,12 @@ export function disputesReferred(db: Reader, ability: Ability, which: {ids: stri
 /**
  * Lists the consumer matters that the centre is handling, each with its dispute record (if any) and mediation meetings.
  */
-export async function disputesUnderWay(db: Reader, ability: Ability) {
+export async function listActiveDisputes(db: Reader, ability: Ability) {
   const ours = db
     .selectFrom('matter')
     .where('matter.state', '=', 'ours')
     .where('matter.nature', '=', 'consumer')
-    .where(reached(ability, 'edit'))
+    .where(matterAccessCondition(ability, 'edit'))
   const [matters, sheets, meetings] = await Promise.all([
     ours.select(['id', 'number', 'fiscalYear', 'receivedOn']).execute(),
     db.selectFrom('consumerDispute').selectAll().where('id', 'in', ours.select('matter.id')).execute(),

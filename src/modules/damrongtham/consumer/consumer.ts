@@ -3,8 +3,8 @@
 
 import {readJson} from '#lib'
 import {addDays, type Day} from '#thai'
-import type {Due, Law} from '../counter/law.ts'
-import {matterPath, type Outcome} from '../matter/matter.ts'
+import type {DueAction, CounterDeadlines} from '../counter/law.ts'
+import {matterPath, type MatterOutcome} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
@@ -12,30 +12,30 @@ export const disputeSubject = 'ConsumerDispute'
 export const disputePath = (id: string): string => `${matterPath(id)}/consumer`
 export const meetingCorrectionPath = (id: string, meetingId: string): string =>
   `${disputePath(id)}/meetings/${meetingId}/correction`
-export const documentPath = (id: string, documentName: string): string => `${disputePath(id)}/papers/${documentName}`
+export const disputeDocumentPath = (id: string, documentName: string): string => `${disputePath(id)}/papers/${documentName}`
 
 /** The outcomes of a matter after which nothing is left to mediate, refer or decide. */
-export const drops: readonly (Outcome | null)[] = ['solved', 'withdrawn', 'in-court', 'mistaken']
+export const disputeEndingOutcomes: readonly (MatterOutcome | null)[] = ['solved', 'withdrawn', 'in-court', 'mistaken']
 
-export const notices = ['limitation', 'own-lawsuit', 'bankruptcy', 'follow-up'] as const
+export const consumerNotices = ['limitation', 'own-lawsuit', 'bankruptcy', 'follow-up'] as const
 
-export function noticesMissing(dispute: Pick<DisputeTable, 'notices'>): string[] {
+export function listMissingNotices(dispute: Pick<DisputeTable, 'notices'>): string[] {
   const sent = readJson(dispute.notices)
-  return notices.filter((notice) => !sent.includes(notice))
+  return consumerNotices.filter((notice) => !sent.includes(notice))
 }
 
-export type Case = {
+export type DisputeCase = {
   matter: MatterTable
   dispute: DisputeTable | null
   meetings: readonly MediationTable[]
-  law: Law
+  law: CounterDeadlines
   today: Day
 }
 
-type Standing = Omit<Case, 'matter' | 'today'> & {matter: Pick<MatterTable, 'receivedOn'>}
+type DisputeProgress = Omit<DisputeCase, 'matter' | 'today'> & {matter: Pick<MatterTable, 'receivedOn'>}
 
 /** Returns the name of the dispute's next step, or null if the dispute has ended. */
-export function awaited({dispute, meetings}: Pick<Case, 'dispute' | 'meetings'>) {
+export function nextDisputeStep({dispute, meetings}: Pick<DisputeCase, 'dispute' | 'meetings'>) {
   if (!dispute) return 'sheet'
   if (dispute.decidedOn) return null
   if (dispute.referredOn) return 'outcome'
@@ -47,28 +47,28 @@ export function awaited({dispute, meetings}: Pick<Case, 'dispute' | 'meetings'>)
   return dispute.evidenceAskedOn ? 'evidence-came' : 'evidence'
 }
 
-export const mediationEndsOn = ({meetings, law}: Pick<Case, 'meetings' | 'law'>): Day | null =>
+export const mediationEndsOn = ({meetings, law}: Pick<DisputeCase, 'meetings' | 'law'>): Day | null =>
   law.dueOn('mediation', {firstMediationOn: meetings[0]?.heldOn ?? null})
 
-export const mostMeetings = ({meetings, law, today}: Case): number =>
+export const maxMediationMeetings = ({meetings, law, today}: DisputeCase): number =>
   law.number('mostMeetings', meetings[0]?.heldOn ?? today)
 
 /** The referral is still owed if the matter was closed as referred or as not solved before the letter was written. */
 export const owesReferralAfterClosing = ({outcome}: Pick<MatterTable, 'outcome'>): boolean =>
   outcome === 'referred' || outcome === 'not-solved'
 
-export function duesOfDispute(it: Standing): Due[] {
+export function listDisputeDeadlines(it: DisputeProgress): DueAction[] {
   const {matter, dispute, law} = it
-  if (!dispute || noticesMissing(dispute).length === 0) return duesOfNextStep(it)
+  if (!dispute || listMissingNotices(dispute).length === 0) return nextStepDeadlines(it)
   return [
     {what: 'consumer.due.notices', dueOn: law.dueOn('notices', {receivedOn: matter.receivedOn})},
-    ...duesOfNextStep(it),
+    ...nextStepDeadlines(it),
   ]
 }
 
-function duesOfNextStep(it: Standing): Due[] {
+function nextStepDeadlines(it: DisputeProgress): DueAction[] {
   const {matter, dispute, meetings, law} = it
-  const step = awaited(it)
+  const step = nextDisputeStep(it)
   const due = (what: string, dueOn: Day | null = null) => ({what: `consumer.due.${what}`, dueOn})
   if (step === null) return []
   if (step === 'sheet' || step === 'evidence')

@@ -1,9 +1,9 @@
 // The shipped wording of a dispute's letters, and the facts that all its documents share.
 import {translator} from '#core'
-import {lines} from '#services/approvals'
-import {withheld} from '#services/documents'
+import {linesToBlocks} from '#services/approvals'
+import {markWithheld} from '#services/documents'
 import {type Day, formatBaht} from '#thai'
-import {blank, facts, type Letters, longDay} from '../counter/paper.ts'
+import {handwritingBlank, labelledValuesBlock, type CounterLetters, longDay} from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'
 import type {NumberedDispute} from './consumer.store.ts'
 import type {MediationTable} from './tables.ts'
@@ -15,25 +15,25 @@ const subCommittee = 'คณะอนุกรรมการคุ้มคร�
  * The placeholder for the buyer's name in a record that the buyer signs. If the name may not be printed, a dotted line
  * is left to fill in by hand.
  */
-export const buyer = withheld('buyer', blank)
+export const buyerNamePlaceholder = markWithheld('buyer', handwritingBlank)
 
 /**
  * The placeholder for the petitioner's name in a letter. If the name may not be printed, the matter's number appears
  * instead.
  */
-const petitioner = (row: NumberedDispute) => withheld('petitioner', `ผู้ร้อง เรื่องที่ ${matterNumber(row)}`)
+const petitioner = (row: NumberedDispute) => markWithheld('petitioner', `ผู้ร้อง เรื่องที่ ${matterNumber(row)}`)
 
-export const sides = (row: NumberedDispute) => ({
-  ผู้บริโภค: buyer,
+export const disputePartyFacts = (row: NumberedDispute) => ({
+  ผู้บริโภค: buyerNamePlaceholder,
   ผู้ประกอบธุรกิจ: row.firmName,
   เลขประจำตัวผู้เสียภาษี: row.firmTaxNumber,
   ที่อยู่ผู้ประกอบธุรกิจ: row.firmAddress,
   สินค้าหรือบริการ: row.goods,
 })
 
-export const sheet = (row: NumberedDispute, name = buyer) =>
-  facts({
-    ...sides(row),
+export const complaintDetailsBlock = (row: NumberedDispute, name = buyerNamePlaceholder) =>
+  labelledValuesBlock({
+    ...disputePartyFacts(row),
     ผู้บริโภค: name,
     วันที่ซื้อหรือทำสัญญา: row.boughtOn && longDay(row.boughtOn),
     ราคา: row.price === null ? null : `${formatBaht(row.price)} บาท`,
@@ -43,7 +43,7 @@ export const sheet = (row: NumberedDispute, name = buyer) =>
     พยานหลักฐาน: row.evidence,
   })
 
-const received = (from: string) => `ศูนย์ดำรงธรรมจังหวัดได้รับเรื่องร้องทุกข์${from} เมื่อวันที่ {วันที่รับเรื่อง} กรณี {สินค้าหรือบริการ}`
+const receiptSentence = (from: string) => `ศูนย์ดำรงธรรมจังหวัดได้รับเรื่องร้องทุกข์${from} เมื่อวันที่ {วันที่รับเรื่อง} กรณี {สินค้าหรือบริการ}`
 
 const commonFacts = (row: NumberedDispute) => ({
   วันที่รับเรื่อง: longDay(row.receivedOn),
@@ -52,23 +52,23 @@ const commonFacts = (row: NumberedDispute) => ({
   ความประสงค์ของผู้บริโภค: row.wish,
 })
 
-export const evidenceLetter = (row: NumberedDispute, on: Day): Letters => ({
+export const evidenceLetter = (row: NumberedDispute, on: Day): CounterLetters => ({
   kind: 'consumer-evidence',
   heads: [{title: 'ขอให้ส่งพยานหลักฐานเพิ่มเติม', on, to: petitioner(row), letter: row.evidenceLetter}],
   shipped: `
-    ตามที่${received('ของท่าน')} นั้น จังหวัดขอให้ท่านชี้แจงข้อเท็จจริงหรือส่งพยานหลักฐานเพิ่มเติม ดังนี้
+    ตามที่${receiptSentence('ของท่าน')} นั้น จังหวัดขอให้ท่านชี้แจงข้อเท็จจริงหรือส่งพยานหลักฐานเพิ่มเติม ดังนี้
     {พยานหลักฐานที่ขอ}
     จึงเรียนมาเพื่อโปรดส่งให้ศูนย์ดำรงธรรมจังหวัดโดยเร็ว`,
-  required: {พยานหลักฐานที่ขอ: lines(row.evidenceWanted)},
+  required: {พยานหลักฐานที่ขอ: linesToBlocks(row.evidenceWanted)},
   optional: commonFacts(row),
 })
 
 const invitation = (from: string, bring: string) => `
-  ด้วย${received(from)} โดยผู้บริโภคมีความประสงค์ ดังนี้ {ความประสงค์ของผู้บริโภค}
+  ด้วย${receiptSentence(from)} โดยผู้บริโภคมีความประสงค์ ดังนี้ {ความประสงค์ของผู้บริโภค}
   จังหวัดขอเชิญท่านร่วมการไกล่เกลี่ย ในวันที่ {วันนัด} เวลา {เวลานัด} น. ณ {สถานที่} โดยโปรดนำ${bring}มาด้วย ทั้งนี้ การไกล่เกลี่ยเป็นไปโดยสมัครใจและเป็นการลับ
   จึงเรียนมาเพื่อโปรดเข้าร่วมตามวัน เวลา และสถานที่ดังกล่าว`
 
-export function invitationLetters(row: NumberedDispute, on: Day, meeting: MediationTable): Letters {
+export function invitationLetters(row: NumberedDispute, on: Day, meeting: MediationTable): CounterLetters {
   const {round, plannedOn, beginsAt, venue, letter} = meeting
   const head = (to: string) => ({title: `ขอเชิญร่วมการไกล่เกลี่ยข้อพิพาท ครั้งที่ ${round}`, on, to, letter})
   return {
@@ -85,7 +85,7 @@ export function invitationLetters(row: NumberedDispute, on: Day, meeting: Mediat
 
 const unsettled = '{การไกล่เกลี่ยที่ผ่านมา} เรื่องไม่เป็นที่ยุติ เนื่องจาก{เหตุที่ไม่ยุติ}'
 
-export function referralLetters(row: NumberedDispute, on: Day, meetings: MediationTable[]): Letters {
+export function referralLetters(row: NumberedDispute, on: Day, meetings: MediationTable[]): CounterLetters {
   const {letter} = row
   const days = meetings.flatMap(({heldOn}) => (heldOn ? `วันที่ ${longDay(heldOn)}` : []))
   const tried = days.length > 0 ? `ศูนย์ได้ไกล่เกลี่ยแล้ว ${days.length} ครั้ง เมื่อ${days.join(' และ')}` : ''
@@ -96,14 +96,14 @@ export function referralLetters(row: NumberedDispute, on: Day, meetings: Mediati
       {title: 'แจ้งการส่งเรื่องร้องทุกข์ให้คณะอนุกรรมการ', on, to: petitioner(row), letter},
     ],
     shipped: `
-      ด้วย${received('จากผู้บริโภค')} มีรายละเอียด ดังนี้
+      ด้วย${receiptSentence('จากผู้บริโภค')} มีรายละเอียด ดังนี้
       {รายละเอียดเรื่องร้องทุกข์}
       ${unsettled} และศูนย์มีความเห็น ดังนี้ {ความเห็นของศูนย์}
       จึงเรียนมาเพื่อโปรดพิจารณาดำเนินการ และแจ้งผลให้ศูนย์ดำรงธรรมจังหวัดทราบด้วย
       {ขึ้นหนังสือฉบับที่สอง}
-      ตามที่${received('ของท่าน')} นั้น ${unsettled} จังหวัดจึงได้ส่งเรื่องให้${subCommittee}พิจารณาดำเนินการแล้ว
+      ตามที่${receiptSentence('ของท่าน')} นั้น ${unsettled} จังหวัดจึงได้ส่งเรื่องให้${subCommittee}พิจารณาดำเนินการแล้ว
       จึงเรียนมาเพื่อทราบ ทั้งนี้ ${thai('consumer.notice.limitation')}`,
-    required: {รายละเอียดเรื่องร้องทุกข์: [sheet(row, petitioner(row))], ความเห็นของศูนย์: row.opinion ?? ''},
+    required: {รายละเอียดเรื่องร้องทุกข์: [complaintDetailsBlock(row, petitioner(row))], ความเห็นของศูนย์: row.opinion ?? ''},
     optional: {
       ...commonFacts(row),
       การไกล่เกลี่ยที่ผ่านมา: tried,

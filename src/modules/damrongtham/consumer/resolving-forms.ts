@@ -1,12 +1,12 @@
 // Finds the form on which a user can fix an unmet compliance rule about a consumer dispute.
 
 import {can} from '#core'
-import type {MendContext, RuleSubject} from '#core/rules'
+import type {ResolvingFormContext, RuleSubject} from '#core/rules'
 import {counterRules} from '../counter/law.ts'
-import {isOpen, matterPath, matterSubject} from '../matter/matter.ts'
-import {sortingPath} from '../sorting/sorting.ts'
+import {isMatterOpen, matterPath, matterSubject} from '../matter/matter.ts'
+import {triagePath} from '../sorting/sorting.ts'
 import {disputeProgress} from './consumer.store.ts'
-import {disputePath, noticesMissing, owesReferralAfterClosing} from './consumer.ts'
+import {disputePath, listMissingNotices, owesReferralAfterClosing} from './consumer.ts'
 
 type Progress = NonNullable<Awaited<ReturnType<typeof disputeProgress>>>
 
@@ -14,10 +14,10 @@ type Progress = NonNullable<Awaited<ReturnType<typeof disputeProgress>>>
  * Returns the name of the form that resolves a rule's result. Returns null if the dispute can take no step, for example
  * while an agency has the matter.
  */
-function findFormName(matter: Progress, {ruleId, isPast}: MendContext): string | null {
+function findFormName(matter: Progress, {ruleId, isPast}: ResolvingFormContext): string | null {
   if (isPast) return 'correction'
   if (ruleId === counterRules.notices)
-    return isOpen(matter) && noticesMissing(matter).length > 0 ? 'sheet' : 'correction'
+    return isMatterOpen(matter) && listMissingNotices(matter).length > 0 ? 'sheet' : 'correction'
   if (ruleId === counterRules.referral)
     return matter.state === 'ours' || owesReferralAfterClosing(matter) ? 'referral' : null
   if (ruleId !== counterRules.mediation || matter.state !== 'ours') return null
@@ -28,9 +28,9 @@ function findFormName(matter: Progress, {ruleId, isPast}: MendContext): string |
 export const disputeResolvingForm: RuleSubject['mend'] = async (id, _fact, context) => {
   const matter = await disputeProgress(context.deps.db, id)
   const name = matter && findFormName(matter, context)
-  if (!matter || (!name && !isOpen(matter))) return null
+  if (!matter || (!name && !isMatterOpen(matter))) return null
   if (!name && matter.state === 'sent') return {waitsFor: 'agency'}
-  const matterStep = matter.state === 'new' ? sortingPath(id) : `${matterPath(id)}#next`
+  const matterStep = matter.state === 'new' ? triagePath(id) : `${matterPath(id)}#next`
   return {
     href: name ? `${disputePath(id)}/${name}` : matterStep,
     isAllowed: can(context.caller.ability, 'edit', matterSubject, matter),

@@ -1,9 +1,9 @@
 import type {Reader} from '#core'
-import {disputeOf, meetingsOf} from './consumer.store.ts'
-import {awaited} from './consumer.ts'
+import {findDispute, listMediations} from './consumer.store.ts'
+import {nextDisputeStep} from './consumer.ts'
 
 /** Loads the next step of a matter's dispute. Returns null if the matter has no dispute, or the dispute has ended. */
-export async function disputeAwaits(db: Reader, id: string) {
-  const dispute = await disputeOf(db, id)
-  return dispute && awaited({dispute, meetings: await meetingsOf(db, [id])})
+export async function loadNextDisputeStep(db: Reader, id: string) {
+  const dispute = await findDispute(db, id)
+  return dispute && nextDisputeStep({dispute, meetings: await listMediations(db, [id])})
 }

@@ -1,7 +1,7 @@
 // The legal deadlines and limits of consumer disputes and permit applications, under short names.
 
 import type {Deps, Reader, Translate} from '#core'
-import {type Deadlines, deadlines} from '#modules/compliance'
+import {type Deadlines, loadRuleDeadlines} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {type Day, endOfTime} from '#thai'
 
@@ -18,23 +18,23 @@ const numbers = {
   mostMeetings: {rule: counterRules.mediation, name: 'mostMeetings'},
 }
 
-export type Law = Deadlines<keyof typeof counterRules, keyof typeof numbers>
+export type CounterDeadlines = Deadlines<keyof typeof counterRules, keyof typeof numbers>
 
-export const lawOf = (deps: Deps, db: Reader): Promise<Law> => deadlines(deps, db, counterRules, numbers)
+export const loadCounterDeadlines = (deps: Deps, db: Reader): Promise<CounterDeadlines> => loadRuleDeadlines(deps, db, counterRules, numbers)
 
 /** A pending action with its due date. `what` is a message key. */
-export type Due = {what: string; dueOn: Day | null}
+export type DueAction = {what: string; dueOn: Day | null}
 
 /** Builds the model of the `callout` partial that lists pending deadlines, or null if no action has a due date. */
-export function dueCallout(dues: readonly Due[], today: Day, t: Translate) {
+export function dueCallout(dues: readonly DueAction[], today: Day, t: Translate) {
   const dated = dues.flatMap(({what, dueOn}) => (dueOn ? [{what: t(what), day: dueOn}] : []))
   if (dated.length === 0) return null
   const items = dated.map((due) => ({text: t(due.day < today ? 'counter.wasDue' : 'counter.due', due), href: null}))
   return {tone: dated.some(({day}) => day < today) ? 'danger' : 'attention', title: null, text: null, items}
 }
 
-const mostTasks = 30
+const maxTasks = 30
 
 /** Returns the tasks that are due soonest, up to the limit. The rest can be found on the list pages. */
-export const firstTasks = (tasks: readonly Task[]): Task[] =>
-  tasks.toSorted((one, other) => (one.dueOn ?? endOfTime).localeCompare(other.dueOn ?? endOfTime)).slice(0, mostTasks)
+export const pickSoonestTasks = (tasks: readonly Task[]): Task[] =>
+  tasks.toSorted((one, other) => (one.dueOn ?? endOfTime).localeCompare(other.dueOn ?? endOfTime)).slice(0, maxTasks)

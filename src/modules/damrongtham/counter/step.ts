@@ -13,12 +13,12 @@ import {
   field,
   type Input,
   parseFields,
-  type State,
+  type RequestState,
   type Submission,
 } from '#web'
 import {optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
 import {dayConsequence} from '../matter/consequences.ts'
-import type {Due} from './law.ts'
+import type {DueAction} from './law.ts'
 
 type Step<Case, F extends Fields = Fields> = {
   /** Whether the step is available: `next` if the case is waiting for it, `also` if it is optional now, or false. */
@@ -33,18 +33,18 @@ type Step<Case, F extends Fields = Fields> = {
 }
 
 /** Returns a function that defines a step for a case type, and infers the step's input type from its fields. */
-export const stepOf =
+export const createStepDefiner =
   <Case>() =>
   <F extends Fields>(step: Step<Case, F>): Step<Case> =>
     step
 
-export type Steps<Case> = Readonly<Record<string, Step<Case>>>
+export type CaseSteps<Case> = Readonly<Record<string, Step<Case>>>
 
 /**
  * Returns an object's own entry with the given name.
  * @throws Refusal not-found
  */
-export function named<T>(all: Readonly<Record<string, T>>, name: unknown): T {
+export function requireNamedEntry<T>(all: Readonly<Record<string, T>>, name: unknown): T {
   const found = typeof name === 'string' && Object.hasOwn(all, name) ? all[name] : undefined
   if (!found) throw notFound()
   return found
@@ -66,7 +66,7 @@ export async function takeStep<Case>(
   step: Step<Case>,
   it: Case,
   version: number,
-  body: State['body'],
+  body: RequestState['body'],
 ) {
   requireOffered(step, it)
   if (body.version !== undefined && Number(body.version) !== version) throw conflict('refusal.changed')
@@ -74,7 +74,7 @@ export async function takeStep<Case>(
 }
 
 /** Builds the links to the steps that are available now. Their messages are under `<keyPrefix>.step.<name>`. */
-export const linksOf = <Case>(steps: Steps<Case>, it: Case, keyPrefix: string, under: string, t: Translate) =>
+export const availableStepLinks = <Case>(steps: CaseSteps<Case>, it: Case, keyPrefix: string, under: string, t: Translate) =>
   Object.entries(steps).flatMap(([name, step]) => {
     const offered = step.offered(it)
     const label = t(`${keyPrefix}.step.${name}.title`)
@@ -83,9 +83,9 @@ export const linksOf = <Case>(steps: Steps<Case>, it: Case, keyPrefix: string, u
 
 type Loaded<Case> = {id: string; name: string; step: Step<Case>; it: Case}
 
-type Take = (tx: Tx, deps: Deps, id: string, name: string, body: State['body']) => Promise<void>
+type Take = (tx: Tx, deps: Deps, id: string, name: string, body: RequestState['body']) => Promise<void>
 
-const unread = (fields: Fields): Fields =>
+const withoutValidation = (fields: Fields): Fields =>
   Object.fromEntries(Object.entries(fields).map(([name, each]) => [name, field.parsedBy(each, z.unknown())]))
 
 /** Builds the form options for the step that the URL names. Its messages are under `<keyPrefix>.step.<name>`. */
@@ -95,7 +95,7 @@ export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
     fields,
     requireOpen: ({step, it}: Loaded<Case>) => requireOffered(step, it),
     // An unavailable step skips field validation, so that it is rejected as unavailable whatever was entered.
-    adapt: ({step, it}: Loaded<Case>) => (step.offered(it) ? step.fields(it) : unread(step.fields(it))),
+    adapt: ({step, it}: Loaded<Case>) => (step.offered(it) ? step.fields(it) : withoutValidation(step.fields(it))),
     values: ({step, it}: Loaded<Case>) => step.values?.(it),
     suggest: ({step, it}: Loaded<Case>, ctx: Ctx) => step.suggest?.(it, ctx),
     page({name}: Loaded<Case>, t: Translate) {
@@ -117,36 +117,36 @@ export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
   }
 }
 
-const within = (from: Day | null, to: Day | null) => (day: Day | null, context: z.RefinementCtx) => {
+const dateRangeRefinement = (from: Day | null, to: Day | null) => (day: Day | null, context: z.RefinementCtx) => {
   const early = day && from && day < from && problemAt('', 'counter.notBefore', {day: from})
   const wrong = early || (day && to && day > to && problemAt('', 'counter.notAfter', {day: to}))
   if (wrong) context.addIssue({code: 'custom', message: wrong.message.key, params: wrong.message.values})
 }
 
 /** A field for the date of an act, limited to a range. Null leaves that end open. */
-export const dayWithin = (from: Day | null, to: Day | null) =>
-  field.parsedBy(field.actDay(), thaiDate().superRefine(within(from, to)))
+export const actDayWithin = (from: Day | null, to: Day | null) =>
+  field.parsedBy(field.actDay(), thaiDate().superRefine(dateRangeRefinement(from, to)))
 
 export const optionalActDayWithin = (from: Day | null, to: Day | null, extras: {help?: true} = {}) =>
-  field.parsedBy(field.actDay({...extras, optional: true}), optionalThaiDate().superRefine(within(from, to)))
+  field.parsedBy(field.actDay({...extras, optional: true}), optionalThaiDate().superRefine(dateRangeRefinement(from, to)))
 
 export const plannedDayWithin = (from: Day | null, to: Day | null) =>
-  field.parsedBy(field.date(), thaiDate().superRefine(within(from, to)))
+  field.parsedBy(field.date(), thaiDate().superRefine(dateRangeRefinement(from, to)))
 export const optionalDayWithin = (from: Day | null, to: Day | null) =>
-  field.parsedBy(field.date({optional: true}), optionalThaiDate().superRefine(within(from, to)))
+  field.parsedBy(field.date({optional: true}), optionalThaiDate().superRefine(dateRangeRefinement(from, to)))
 
 /** The field for the number that the office's registry gave a letter. */
-export const letter = field.text(120, {label: 'counter.letter', help: 'counter.letterHelp', optional: true})
+export const counterLetterNumberField = field.text(120, {label: 'counter.letter', help: 'counter.letterHelp', optional: true})
 
-export const longText = <const E extends {optional?: true; help?: true}>(extras: E) =>
+export const longTextField = <const E extends {optional?: true; help?: true}>(extras: E) =>
   field.textarea(4000, {rows: 3, ...extras})
 
 
 /** A step that was taken. `label` is a message key; `round` tells meetings, or letters, apart. */
-export type Taken = {name: string; label: string; round?: number}
+export type TakenStep = {name: string; label: string; round?: number}
 
-const keyOf = ({name, round}: Taken) => (round ? `${name}-${round}` : name)
-const labelOf = ({label, round}: Taken, t: Translate) => (round ? `${t(label)} (${round})` : t(label))
+const keyOf = ({name, round}: TakenStep) => (round ? `${name}-${round}` : name)
+const labelOf = ({label, round}: TakenStep, t: Translate) => (round ? `${t(label)} (${round})` : t(label))
 
 export const stepWithdrawalFields = {
   step: field.custom({kind: 'radios', label: 'centreCorrection.step'}, requiredText(40)),
@@ -154,7 +154,7 @@ export const stepWithdrawalFields = {
 }
 export type StepWithdrawal = Input<typeof stepWithdrawalFields>
 
-export const stepChoice = (steps: readonly Taken[], t: Translate) => ({
+export const takenStepWidget = (steps: readonly TakenStep[], t: Translate) => ({
   step: {options: steps.map((step) => ({value: keyOf(step), label: labelOf(step, t)}))},
 })
 
@@ -162,13 +162,13 @@ export const stepChoice = (steps: readonly Taken[], t: Translate) => ({
  * Returns the chosen step and all later steps, which are withdrawn with it.
  * @throws Refusal conflict
  */
-export function stepsFrom<T extends Taken>(steps: readonly T[], key: string): T[] {
+export function stepAndLaterSteps<T extends TakenStep>(steps: readonly T[], key: string): T[] {
   const at = steps.findIndex((step) => keyOf(step) === key)
   if (at < 0) throw conflict('centreCorrection.problem.withdrawn')
   return steps.slice(at)
 }
 
-export const stepConsequences = (steps: readonly Taken[], dues: readonly Due[], t: Translate): Consequence[] => [
+export const stepConsequences = (steps: readonly TakenStep[], dues: readonly DueAction[], t: Translate): Consequence[] => [
   ...steps.map((step) => ({label: labelOf(step, t), value: t('centreCorrection.recorded')})),
   ...dues.map(({what, dueOn}) => ({
     ...dayConsequence(what, dueOn, t),
@@ -184,7 +184,7 @@ type Dated = Day | null | undefined
  * Checks that a chain of dates is in chronological order. Entered dates are given as `[field, date]` and can get
  * errors, and plain dates are fixed bounds.
  */
-export function orderProblems(chain: readonly (Dated | [field: string, day: Dated])[]): Problem[] {
+export function validateDateOrder(chain: readonly (Dated | [field: string, day: Dated])[]): Problem[] {
   const days = chain.map((each) => (Array.isArray(each) ? each[1] : each))
   return chain.flatMap((each, at) => {
     if (!Array.isArray(each) || !each[1]) return []

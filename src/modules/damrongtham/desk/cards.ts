@@ -1,49 +1,49 @@
 import {canSome, type Module, type Reader} from '#core'
-import {beforeRecords, card} from '#services/briefing'
+import {cardIfUnrecorded, buildOverviewCard} from '#services/briefing'
 import {formatNumber} from '#thai'
 import type {PageReader} from '#web'
-import {bars} from '#web/charts'
-import {overdueByAgency} from '../link/link.store.ts'
+import {buildBarChart} from '#web/charts'
+import {countOverdueLinksByAgency} from '../link/link.store.ts'
 import {linkSubject, linksPath} from '../link/link.ts'
-import {listPath} from '../list/list.ts'
-import {matterSubject, openStates} from '../matter/matter.ts'
-import {centreRecords} from '../records-begin.store.ts'
-import {countsQuery} from './desk.store.ts'
+import {matterListPath} from '../list/list.ts'
+import {matterSubject, openMatterStates} from '../matter/matter.ts'
+import {centreRecordSource} from '../records-begin.store.ts'
+import {openMatterCountsQuery} from './desk.store.ts'
 
 const maxAgencies = 5
 const latePath = `${linksPath}?show=overdue`
 
-export const overview: NonNullable<Module['overview']> = async ({db}, reader) => {
+export const centreOverviewCards: NonNullable<Module['overview']> = async ({db}, reader) => {
   if (!canSome(reader.ability, 'know', matterSubject)) return []
-  return (await centreCards(db, await countsQuery(db, reader.ability).execute(), reader)).slice(0, 1)
+  return (await centreCards(db, await openMatterCountsQuery(db, reader.ability).execute(), reader)).slice(0, 1)
 }
 
 /** The open matters by state and, if there are any, the agencies that are late with their answers. */
 export async function centreCards(db: Reader, counts: {state: string; count: number}[], reader: PageReader) {
   const {ability, today, t} = reader
-  const heading = {id: 'matters', title: t('overview.matters.title'), href: listPath({state: 'open'})}
-  const unrecorded = counts.length === 0 && (await beforeRecords(db, centreRecords, heading, reader))
+  const heading = {id: 'matters', title: t('overview.matters.title'), href: matterListPath({state: 'open'})}
+  const unrecorded = counts.length === 0 && (await cardIfUnrecorded(db, centreRecordSource, heading, reader))
   if (unrecorded) return [unrecorded]
-  const overdue = canSome(ability, 'read', linkSubject) ? await overdueByAgency(db, ability, today) : []
+  const overdue = canSome(ability, 'read', linkSubject) ? await countOverdueLinksByAgency(db, ability, today) : []
   const agencies = overdue.map(({agency, late}) => ({label: agency, count: Number(late), late: Number(late)}))
   const late = total(agencies)
-  const states = openStates.map((state) => ({
+  const states = openMatterStates.map((state) => ({
     label: t(`matter.state.${state}`),
-    href: listPath({state}),
+    href: matterListPath({state}),
     count: Number(counts.find((each) => each.state === state)?.count ?? 0),
   }))
-  const matters = card({
+  const matters = buildOverviewCard({
     ...heading,
     figure: formatNumber(total(states)),
     unit: t('overview.matters.unit'),
     late: late > 0 ? {label: t('overview.matters.late', {count: late}), href: latePath} : null,
-    chart: bars(t('overview.matters.chart'), states, t),
+    chart: buildBarChart(t('overview.matters.chart'), states, t),
   })
   if (late === 0) return [matters]
   const title = t('overview.lateAnswers.title')
   const unit = t('overview.lateAnswers.unit', {count: agencies.length})
-  const chart = bars(title, agencies.slice(0, maxAgencies), t)
-  return [matters, card({id: 'late-answers', title, href: latePath, figure: formatNumber(late), unit, chart})]
+  const chart = buildBarChart(title, agencies.slice(0, maxAgencies), t)
+  return [matters, buildOverviewCard({id: 'late-answers', title, href: latePath, figure: formatNumber(late), unit, chart})]
 }
 
 const total = (rows: readonly {count: number}[]) => rows.reduce((sum, {count}) => sum + count, 0)

@@ -3,15 +3,15 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {formatNumber} from '#thai'
-import {type Ctx, pageHead, type Routes, readerOf, show, translatorFor} from '#web'
-import {entryPath} from '../entry/entry.ts'
-import {followAt} from '../entry/receipt.page.ts'
-import {itemOf} from '../list/list.page.ts'
-import {listPath, nowhere} from '../list/list.ts'
-import {deskPath, matterSubject, openStates} from '../matter/matter.ts'
-import {openingPath} from '../opening/opening.ts'
+import {type Ctx, pageHead, type Routes, getPageReader, show, translatorFor} from '#web'
+import {newMatterPath} from '../entry/entry.ts'
+import {findMatterTrackingUrl} from '../entry/receipt.page.ts'
+import {buildMatterListItem} from '../list/list.page.ts'
+import {matterListPath, noDistrictFilter} from '../list/list.ts'
+import {deskPath, matterSubject, openMatterStates} from '../matter/matter.ts'
+import {openMattersImportPath} from '../opening/opening.ts'
 import {centreCards} from './cards.ts'
-import {waiting} from './desk.store.ts'
+import {loadWaitingMatters} from './desk.store.ts'
 import {centreTabs} from './tabs.ts'
 
 export function deskRoutes(router: Routes, deps: Deps): void {
@@ -22,38 +22,38 @@ async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
-  const {counts, first} = await waiting(deps.db, ability)
+  const {counts, first} = await loadWaitingMatters(deps.db, ability)
   const countOf = (state: string) => Number(counts.find((each) => each.state === state)?.count ?? 0)
   const sum = (name: 'count' | 'unplaced' | 'unasked') => counts.reduce((all, each) => all + Number(each[name]), 0)
   const canEdit = canSome(ability, 'edit', matterSubject)
   show(ctx, deps, 'damrongtham/desk/index', {
     ...pageHead(t('desk.title')),
     lead: t('desk.lead', {count: sum('count')}),
-    add: canEdit ? entryPath : null,
-    opening: canEdit ? openingPath : null,
-    outbox: canEdit ? {entry: entryPath, follow: await followAt(ctx, deps)} : null,
+    add: canEdit ? newMatterPath : null,
+    opening: canEdit ? openMattersImportPath : null,
+    outbox: canEdit ? {entry: newMatterPath, follow: await findMatterTrackingUrl(ctx, deps)} : null,
     tabs: centreTabs(ability, deskPath, t),
-    cards: await centreCards(deps.db, counts, readerOf(ctx, deps)),
-    tiles: openStates.map((state) => ({
+    cards: await centreCards(deps.db, counts, getPageReader(ctx, deps)),
+    tiles: openMatterStates.map((state) => ({
       state,
       label: t(`matter.state.${state}`),
       value: formatNumber(countOf(state)),
       note: null,
-      href: listPath({state}),
+      href: matterListPath({state}),
       tone: countOf(state) === 0 ? 'neutral' : state === 'sent' ? 'info' : 'attention',
     })),
-    unplaced: sum('unplaced') > 0 ? {count: sum('unplaced'), href: listPath({state: 'open', district: nowhere})} : null,
+    unplaced: sum('unplaced') > 0 ? {count: sum('unplaced'), href: matterListPath({state: 'open', district: noDistrictFilter})} : null,
     unasked:
       canEdit && sum('unasked') > 0
-        ? {count: sum('unasked'), href: listPath({state: 'open', concern: 'unasked'})}
+        ? {count: sum('unasked'), href: matterListPath({state: 'open', concern: 'unasked'})}
         : null,
     groups: first
       .filter(({rows}) => rows.length > 0)
       .map(({state, rows}) => ({
         state,
         heading: t(`matter.state.${state}`),
-        items: rows.map((row) => itemOf(row, t)),
-        all: countOf(state) > rows.length ? {count: countOf(state), href: listPath({state})} : null,
+        items: rows.map((row) => buildMatterListItem(row, t)),
+        all: countOf(state) > rows.length ? {count: countOf(state), href: matterListPath({state})} : null,
       })),
     empty: {why: t('desk.nothingWaits'), todo: null, action: null},
   })

@@ -2,23 +2,23 @@
 
 import {filesOfRecord} from '#services/files'
 import {fact, withQuery} from '#web'
-import {entryPath} from '../entry/entry.ts'
-import {takesOthers} from '../joining/joining.actions.ts'
-import {joinedTo, knownAs, mattersAbout} from '../joining/joining.store.ts'
-import {briefly} from '../list/list.page.ts'
-import type {Listed} from '../list/list.store.ts'
-import {petitionerOf} from '../matter/matter.store.ts'
+import {newMatterPath} from '../entry/entry.ts'
+import {acceptsJoinedMatters} from '../joining/joining.actions.ts'
+import {listVisibleJoinedMatters, listVisibleMattersByIds, listMattersReferringTo} from '../joining/joining.store.ts'
+import {createMatterSummariser} from '../list/list.page.ts'
+import type {MatterListRow} from '../list/list.store.ts'
+import {loadPetitioner} from '../matter/matter.store.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {petitionerSubject} from '../matter/petitioner.ts'
-import type {Reading, Section} from '../matter/section.ts'
-import {below} from './matter-form.ts'
+import type {MatterPageContext, MatterSection} from '../matter/section.ts'
+import {matterSubpath} from './matter-form.ts'
 
-const actionsIf = (when: boolean, {matter, t}: Reading, ...names: string[]) =>
-  when ? names.map((name) => ({name, label: t(`desk.${name}.title`), href: below(matter.id, name), next: false})) : []
+const actionsIf = (when: boolean, {matter, t}: MatterPageContext, ...names: string[]) =>
+  when ? names.map((name) => ({name, label: t(`desk.${name}.title`), href: matterSubpath(matter.id, name), next: false})) : []
 
-export const petitionerSection: Section = async (reading) => {
+export const petitionerSection: MatterSection = async (reading) => {
   const {deps, matter, may, t} = reading
-  const isKnown = (await petitionerOf(deps.db, matter.id)).identitySealed !== null
+  const isKnown = (await loadPetitioner(deps.db, matter.id)).identitySealed !== null
   const {length: count} = await filesOfRecord(deps.db, petitionerSubject, matter.id)
   const sealed = fact(t('desk.sealed.label'), t('desk.sealed.count', {count}), {note: t('desk.sealed.help')})
   const opensFiles = count > 0 && may.settle
@@ -41,34 +41,34 @@ export const petitionerSection: Section = async (reading) => {
   }
 }
 
-export const relatedSection: Section = async (reading) => {
+export const relatedSection: MatterSection = async (reading) => {
   const {deps, caller, matter, may, lang, t} = reading
   const {id, joinedToId, aboutId, state} = matter
   const [named, joined, later] = await Promise.all([
-    knownAs(deps.db, caller.ability, [joinedToId ?? [], aboutId ?? []].flat()),
-    joinedTo(deps.db, caller.ability, id),
-    mattersAbout(deps.db, caller.ability, id),
+    listVisibleMattersByIds(deps.db, caller.ability, [joinedToId ?? [], aboutId ?? []].flat()),
+    listVisibleJoinedMatters(deps.db, caller.ability, id),
+    listMattersReferringTo(deps.db, caller.ability, id),
   ])
-  const groupsOf = (rows: Record<string, Listed[]>) => {
+  const groupsOf = (rows: Record<string, MatterListRow[]>) => {
     const groups = Object.entries(rows)
       .filter(([, {length}]) => length > 0)
       .map(([name, own]) => ({
         name,
         heading: t(`desk.related.${name}`, {count: own.length}),
-        items: own.map(briefly(lang)),
+        items: own.map(createMatterSummariser(lang)),
       }))
     return groups.length > 0 && {view: 'damrongtham/desk/related', model: {groups}}
   }
   const withId = (wanted: string | null) => named.filter((row) => row.id === wanted)
   const top = groupsOf({joinedTo: withId(joinedToId)})
   const main = groupsOf({about: withId(aboutId), later, joined})
-  const href = withQuery(entryPath, {about: matterNumber(matter)})
+  const href = withQuery(newMatterPath, {about: matterNumber(matter)})
   return {
     ...(top && {top}),
     ...(main && {main}),
     ways: [
       ...actionsIf(may.keep && state === 'joined', reading, 'parting'),
-      ...actionsIf(may.keep && (await takesOthers(deps.db, matter)), reading, 'joining'),
+      ...actionsIf(may.keep && (await acceptsJoinedMatters(deps.db, matter)), reading, 'joining'),
       ...(may.keep && state !== 'new' ? [{name: 'about', label: t('desk.related.take'), href, next: false}] : []),
     ],
   }

@@ -3,10 +3,10 @@ import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {field, formGroup, type Routes} from '#web'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
-import {openMatter} from '../matter/opened.ts'
+import {requireMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
-export const below = (id: string, name: string): string => `${matterPath(id)}/${name}`
+export const matterSubpath = (id: string, name: string): string => `${matterPath(id)}/${name}`
 
 /**
  * Creates the form group for a matter's forms. A form's name is the prefix of its messages `title`, `lead`, `submit`
@@ -16,16 +16,16 @@ export const matterForms = (router: Routes, deps: Deps, messages: string) =>
   formGroup<MatterTable>(router, deps, {
     messages,
     keyOf: (name) => name,
-    load: (ctx) => openMatter(ctx, deps, 'edit'),
+    load: (ctx) => requireMatter(ctx, deps, 'edit'),
     above: matterCrumbs,
     back: ({id}) => matterPath(id),
   })
 
 /** Returns page options that use one message as both the form's title and its button label. */
-export const titled = (key: string, t: Translate) => ({title: t(key), verb: t(key)})
+export const titleAndButton = (key: string, t: Translate) => ({title: t(key), verb: t(key)})
 
 /** Returns page options that put the matter's title before the form's lead text. */
-export const leadAbout = (key: string) => (matter: MatterTable, t: Translate) => ({
+export const leadWithMatterTitle = (key: string) => (matter: MatterTable, t: Translate) => ({
   lead: `${matter.title} · ${t(`${key}.lead`)}`,
 })
 
@@ -35,7 +35,7 @@ export const reasonField = field.text(500, {label: 'desk.field.reason', help: 'd
 export const actDayField = (label: string) => field.actDay({label, help: 'desk.help.actDay', optional: true})
 
 /** A checkbox field whose values are IDs. The form's `widgets` supplies the options, and its action validates them. */
-export const tickedIds = (label: string) =>
+export const idCheckboxesField = (label: string) =>
   field.custom(
     {kind: 'checkboxes', label, optional: true},
     z.custom<string | string[] | undefined>().transform((ids) => [ids ?? []].flat()),
@@ -45,11 +45,11 @@ export const tickedIds = (label: string) =>
  * Whether any field failed parsing. The action normally validates its own input, so a form runs that validation only
  * when an invalid field prevents the action from running.
  */
-export const hasWrongField = (input: object): boolean => Object.values(input).includes(undefined)
+export const hasUnparsedField = (input: object): boolean => Object.values(input).includes(undefined)
 
 /** The page of a form that corrects or withdraws the entry that `about` names. Its lead is `centreCorrection.lead.<name>`. */
 export const correctionPage = (verb: 'correct' | 'withdraw', name: string, about: string, t: Translate) => ({
-  ...titled(`centreCorrection.${verb}`, t),
+  ...titleAndButton(`centreCorrection.${verb}`, t),
   lead: `${about} · ${t(`centreCorrection.lead.${name}`)}`,
   ...(verb === 'withdraw' && {grave: true as const}),
 })

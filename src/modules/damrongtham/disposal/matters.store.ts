@@ -3,26 +3,26 @@
 
 import {randomBytes} from 'node:crypto'
 import {type Reader, type Tx, visible} from '#core'
-import {idsOf} from '#lib'
-import {forgetFollowUps} from '#modules/compliance'
-import {type Disposable, textsIn, wipe} from '#services/disposal'
-import {barsOf} from '../concern/concern.store.ts'
+import {pluckIds} from '#lib'
+import {deleteResultFollowUps} from '#modules/compliance'
+import {type Disposable, extractRowTexts, wipeServiceData} from '#services/disposal'
+import {listMatterBars} from '../concern/concern.store.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {visitSubject} from '../field/visit.ts'
-import {enclosureSubject, entrySubject, linkSubject} from '../link/link.ts'
-import {readNumber} from '../list/list.ts'
+import {linkEnclosureSubject, linkEntrySubject, linkSubject} from '../link/link.ts'
+import {parseMatterNumber} from '../list/list.ts'
 import {matters} from '../matter/matter.store.ts'
-import {matterNumber, matterPath, matterSubject, noteSubject} from '../matter/matter.ts'
-import {identityOf, noIdentity, petitionerSubject} from '../matter/petitioner.ts'
+import {matterNumber, matterPath, matterSubject, matterNoteSubject} from '../matter/matter.ts'
+import {decryptPetitionerIdentity, emptyIdentityColumns, petitionerSubject} from '../matter/petitioner.ts'
 import {thai} from '../telling/telling.ts'
 
-type Numbered = {id: string; number: number; fiscalYear: number}
+type NumberedMatter = {id: string; number: number; fiscalYear: number}
 
 /**
  * Returns a function that gives, for a matter ID, the matters joined to it directly or indirectly, and the IDs of the
  * whole group.
  */
-async function groups(db: Reader) {
+async function loadJoinedGroupLookup(db: Reader) {
   const joined = await db
     .selectFrom('matter')
     .select(['id', 'number', 'fiscalYear', 'joinedToId'])
@@ -30,7 +30,7 @@ async function groups(db: Reader) {
     .orderBy('id')
     .execute()
   const to = Map.groupBy(joined, ({joinedToId}) => joinedToId)
-  const under = (id: string): Numbered[] => (to.get(id) ?? []).flatMap((each) => [each, ...under(each.id)])
+  const under = (id: string): NumberedMatter[] => (to.get(id) ?? []).flatMap((each) => [each, ...under(each.id)])
   return (id: string) => ({joined: under(id), ids: [id, ...under(id).map((each) => each.id)]})
 }
 
@@ -38,7 +38,7 @@ async function groups(db: Reader) {
  * Loads these matters and their related rows: petitioners, notes, site visits, notifications, referrals and consumer
  * disputes.
  */
-async function rowsOf(db: Reader, ids: string[]) {
+async function loadMatterRows(db: Reader, ids: string[]) {
   const of = <T extends 'matterNote' | 'siteVisit' | 'telling' | 'petitioner'>(table: T) =>
     db.selectFrom(table as 'matterNote').where('matterId', 'in', ids)
   const links = db.selectFrom('link').where((where) => where('matterId', 'in', ids).or('originId', 'in', ids))
@@ -86,26 +86,26 @@ async function handedOverLetterIds(db: Reader, ids: string[]): Promise<string[]>
   return letters.map(({subjectId}) => subjectId)
 }
 
-async function destroy(tx: Tx, id: string): Promise<void> {
+async function destroyMatter(tx: Tx, id: string): Promise<void> {
   const {db} = tx
-  const {ids} = (await groups(db))(id)
-  const rows = await rowsOf(db, ids)
+  const {ids} = (await loadJoinedGroupLookup(db))(id)
+  const rows = await loadMatterRows(db, ids)
   // The matter's access bars name people, so they are destroyed too. To keep those people out, only the centre may read
   // what remains.
-  const readers = (await barsOf(db, id)).length > 0 ? {centreOnly: 1} : {}
-  await forgetFollowUps(tx, [...ids, ...idsOf(rows.links)])
-  await wipe(tx, {
+  const readers = (await listMatterBars(db, id)).length > 0 ? {centreOnly: 1} : {}
+  await deleteResultFollowUps(tx, [...ids, ...pluckIds(rows.links)])
+  await wipeServiceData(tx, {
     [matterSubject]: ids,
     [petitionerSubject]: ids,
-    [noteSubject]: idsOf(rows.notes),
-    [visitSubject]: idsOf(rows.visits),
-    [linkSubject]: idsOf(rows.links),
-    [enclosureSubject]: idsOf(rows.links),
-    [entrySubject]: idsOf(rows.entries),
+    [matterNoteSubject]: pluckIds(rows.notes),
+    [visitSubject]: pluckIds(rows.visits),
+    [linkSubject]: pluckIds(rows.links),
+    [linkEnclosureSubject]: pluckIds(rows.links),
+    [linkEntrySubject]: pluckIds(rows.entries),
     [disputeSubject]: ids,
     // Notifications and mediations have archived documents under their own IDs.
-    Telling: [...new Set([...idsOf(rows.tellings), ...(await handedOverLetterIds(db, ids))])],
-    Mediation: idsOf(rows.mediations),
+    Telling: [...new Set([...pluckIds(rows.tellings), ...(await handedOverLetterIds(db, ids))])],
+    Mediation: pluckIds(rows.mediations),
   })
   for (const link of rows.links) {
     await db.deleteFrom('linkEntry').where('linkId', '=', link.id).execute()
@@ -118,7 +118,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   for (const petitioner of rows.petitioners)
     await db
       .updateTable('petitioner')
-      .set({...noIdentity, receiptHash: randomBytes(32).toString('hex')})
+      .set({...emptyIdentityColumns, receiptHash: randomBytes(32).toString('hex')})
       .where('id', '=', petitioner.id)
       .execute()
   const emptied = {title: thai('disposal.placeholder'), what: '', searchText: '', spot: null, destroyedOn: tx.today}
@@ -129,9 +129,9 @@ async function destroy(tx: Tx, id: string): Promise<void> {
  * Destroys what remains of the matters that the centre handed over to these destroyed dockets. A docket's disposal
  * covers those matters (see `takes` in the docket's `Disposable`).
  */
-export async function destroyHandedOver(tx: Tx, docketIds: string[]): Promise<void> {
-  const ties = tx.db.selectFrom('handover').select('matterId').where('docketId', 'in', docketIds)
-  for (const {matterId} of await ties.where('cameOn', 'is', null).execute()) await destroy(tx, matterId)
+export async function destroyHandedOverMatters(tx: Tx, docketIds: string[]): Promise<void> {
+  const handoverQuery = tx.db.selectFrom('handover').select('matterId').where('docketId', 'in', docketIds)
+  for (const {matterId} of await handoverQuery.where('cameOn', 'is', null).execute()) await destroyMatter(tx, matterId)
   await tx.flush()
 }
 
@@ -149,7 +149,7 @@ export const disposableMatters: Disposable = {
       .orderBy('closedOn')
       .orderBy('id')
       .execute()
-    const groupOf = await groups(db)
+    const groupOf = await loadJoinedGroupLookup(db)
     return rows.map((row) => ({
       id: row.id,
       reference: [row, ...groupOf(row.id).joined].map(matterNumber).join(', '),
@@ -157,25 +157,25 @@ export const disposableMatters: Disposable = {
     }))
   },
   async numbered(db, ability, reference) {
-    const number = readNumber(reference)
-    const there = matters.all(db, ability).where('destroyedOn', 'is', null)
-    return number ? (await there.where((where) => where.and(number)).executeTakeFirst())?.id : undefined
+    const number = parseMatterNumber(reference)
+    const undestroyed = matters.all(db, ability).where('destroyedOn', 'is', null)
+    return number ? (await undestroyed.where((where) => where.and(number)).executeTakeFirst())?.id : undefined
   },
   async contents({db, keys}, requestedIds) {
-    const groupOf = await groups(db)
+    const groupOf = await loadJoinedGroupLookup(db)
     const all = requestedIds.map((id) => ({id, ids: groupOf(id).ids}))
-    const {matters, petitioners, ...others} = await rowsOf(
+    const {matters, petitioners, ...others} = await loadMatterRows(
       db,
       all.flatMap(({ids}) => ids),
     )
     const written = [
       ...matters.map(({id, title, what, spot}) => ({matterId: id, title, what, spot})),
-      ...petitioners.map((row) => ({matterId: row.matterId, ...identityOf(keys, row)})),
+      ...petitioners.map((row) => ({matterId: row.matterId, ...decryptPetitionerIdentity(keys, row)})),
       ...Object.values(others).flat(),
     ]
     const of = Map.groupBy(written, ({matterId}) => matterId)
-    return all.map((each) => ({...each, words: each.ids.flatMap((id) => of.get(id) ?? []).flatMap(textsIn)}))
+    return all.map((each) => ({...each, words: each.ids.flatMap((id) => of.get(id) ?? []).flatMap(extractRowTexts)}))
   },
   lock: (tx, id) => matters.locked(tx, id, null),
-  destroy,
+  destroy: destroyMatter,
 }

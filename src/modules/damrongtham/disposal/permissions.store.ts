@@ -1,20 +1,20 @@
 // Disposal of permit applications. A destroyed application keeps its number, dates and decision.
 
 import type {Ability, Reader} from '#core'
-import {forgetFollowUps} from '#modules/compliance'
-import {type Disposable, wipe} from '#services/disposal'
-import {readNumber} from '../list/list.ts'
+import {deleteResultFollowUps} from '#modules/compliance'
+import {type Disposable, wipeServiceData} from '#services/disposal'
+import {parseMatterNumber} from '../list/list.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {requests} from '../permission/permission.store.ts'
-import {requestSubject} from '../permission/permission.ts'
+import {permitRequests} from '../permission/permission.store.ts'
+import {permitRequestSubject} from '../permission/permission.ts'
 import {thai} from '../telling/telling.ts'
 
-const there = (db: Reader, ability: Ability) => requests.all(db, ability).where('destroyedOn', 'is', null)
+const selectUndestroyedRequests = (db: Reader, ability: Ability) => permitRequests.all(db, ability).where('destroyedOn', 'is', null)
 
-export const disposablePermissions: Disposable = {
-  subject: requestSubject,
+export const disposablePermitRequests: Disposable = {
+  subject: permitRequestSubject,
   async ended(db, ability, until, id) {
-    const rows = await there(db, ability)
+    const rows = await selectUndestroyedRequests(db, ability)
       .where('state', '=', 'ended')
       .where('toldOn', '<=', until)
       .$if(id !== undefined, (query) => query.where('id', '=', id ?? ''))
@@ -24,19 +24,19 @@ export const disposablePermissions: Disposable = {
     return rows.map((row) => ({id: row.id, reference: matterNumber(row), endedOn: row.toldOn ?? until}))
   },
   async numbered(db, ability, reference) {
-    const number = readNumber(reference)
-    const found = number && there(db, ability).where((where) => where.and(number))
+    const number = parseMatterNumber(reference)
+    const found = number && selectUndestroyedRequests(db, ability).where((where) => where.and(number))
     return found ? (await found.executeTakeFirst())?.id : undefined
   },
   async contents({db}, ids) {
     const rows = await db.selectFrom('permissionRequest').selectAll().where('id', 'in', ids).execute()
     return rows.map(({id, applicant, grounds}) => ({id, ids: [id], words: [applicant, grounds]}))
   },
-  lock: (tx, id) => requests.locked(tx, id, null),
+  lock: (tx, id) => permitRequests.locked(tx, id, null),
   async destroy(tx, id) {
     const delays = await tx.db.selectFrom('permissionDelay').select('id').where('requestId', '=', id).execute()
-    await forgetFollowUps(tx, [id])
-    await wipe(tx, {[requestSubject]: [id], PermissionDelay: delays.map((delay) => delay.id)})
+    await deleteResultFollowUps(tx, [id])
+    await wipeServiceData(tx, {[permitRequestSubject]: [id], PermissionDelay: delays.map((delay) => delay.id)})
     await tx.db.updateTable('permissionDelay').set({why: ''}).where('requestId', '=', id).execute()
     const emptied = {
       applicant: thai('disposal.placeholder'),
@@ -45,6 +45,6 @@ export const disposablePermissions: Disposable = {
       gaps: '[]',
       lacking: '[]',
     }
-    await requests.update(tx, await requests.locked(tx, id, null), {...emptied, destroyedOn: tx.today})
+    await permitRequests.update(tx, await permitRequests.locked(tx, id, null), {...emptied, destroyedOn: tx.today})
   },
 }

@@ -1,53 +1,53 @@
 // The form fields for a matter and its petitioner. A field without a `label` uses the message `matter.field.<name>`.
 
 import {z} from 'zod'
-import {pastedAddress} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
+import {parsePastedAddress} from '#lib'
+import {buildAcceptAttribute} from '#lib/file-kinds'
 import {arabicDigits} from '#thai'
 import {correctionReason, field, type Input, plainOptions} from '#web'
 import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
 import {concernFields} from '../concern/concern.form.ts'
 import {reasonField} from '../desk/matter-form.ts'
-import {placeOf} from '../matter/matter.page.ts'
-import {natures, petitionerKinds, replyChannels} from '../matter/matter.ts'
-import {type Choices, identityParts, placeIn} from './entry.ts'
+import {formatMatterLocation} from '../matter/matter.page.ts'
+import {matterNatures, petitionerKinds, replyChannels} from '../matter/matter.ts'
+import {type MatterChoices, petitionerIdentityFields, parsePlaceKey} from './entry.ts'
 
 /** Builds an optional select field from a list that the office maintains. */
-export const listedField = (values: readonly string[]) =>
+export const officeListField = (values: readonly string[]) =>
   field.custom({kind: 'select', optional: true, options: plainOptions(values)}, optionalChoice(values))
 
 export const placeOptions = (keys: readonly string[]) =>
-  keys.map((value) => ({value, label: placeOf({...placeIn(value), spot: null})}))
+  keys.map((value) => ({value, label: formatMatterLocation({...parsePlaceKey(value), spot: null})}))
 
 /** Builds the select fields whose options come from the office's lists, for use in a form's `adapt`. */
-export const listedFields = ({place, topic, channel, importance}: Choices) => ({
+export const buildOfficeListFields = ({place, topic, channel, importance}: MatterChoices) => ({
   place: field.custom(
     {kind: 'select', label: 'desk.field.place', optional: true, options: placeOptions(place), blank: 'desk.unknown'},
     optionalChoice(place),
   ),
-  topic: listedField(topic),
+  topic: officeListField(topic),
   channel: field.custom({kind: 'select', options: plainOptions(channel), blank: null}, choice(channel)),
-  importance: listedField(importance),
+  importance: officeListField(importance),
 })
 
-const listed = listedFields({place: [], topic: [], channel: [], importance: []})
+const emptyListFields = buildOfficeListFields({place: [], topic: [], channel: [], importance: []})
 
 const matterFields = {
   what: field.textarea(16_000, {rows: 5, help: 'desk.help.what'}),
   title: field.text(240, {help: 'desk.help.title', optional: true}),
-  place: listed.place,
-  topic: listed.topic,
+  place: emptyListFields.place,
+  topic: emptyListFields.topic,
   urgent: field.checkbox({optional: true}),
   spot: field.text(240, {help: 'desk.help.spot', optional: true}),
-  channel: listed.channel,
-  nature: field.select(natures, 'matter.nature', {blank: null}),
-  importance: listed.importance,
+  channel: emptyListFields.channel,
+  nature: field.select(matterNatures, 'matter.nature', {blank: null}),
+  importance: emptyListFields.importance,
   receivedOn: field.actDay({help: 'desk.help.receivedOn', optional: true}),
   about: field.text(30, {label: 'desk.field.about', help: 'desk.help.about', width: 'medium', optional: true}),
 }
 export type MatterInput = Input<typeof matterFields>
 
-export const correctionFields = {
+export const matterCorrectionFields = {
   ...matterFields,
   newNumber: field.integer(1, 999_999, {
     label: 'centreCorrection.newNumber',
@@ -56,54 +56,54 @@ export const correctionFields = {
   }),
   reason: field.textarea(2000, {...correctionReason.widget, help: 'centreCorrection.reasonHelp', optional: true}),
 }
-export type CorrectionInput = Input<typeof correctionFields>
+export type MatterCorrectionInput = Input<typeof matterCorrectionFields>
 
-const personal = (name: string) => ({label: `desk.field.${name}`, autocomplete: 'off', optional: true}) as const
+const personalFieldOptions = (name: string) => ({label: `desk.field.${name}`, autocomplete: 'off', optional: true}) as const
 const hasDigits = (text: string) => arabicDigits(text).replace(/\D/g, '').length >= 3
 
-export const contactFields = {
-  name: field.text(240, personal('name')),
+export const petitionerContactFields = {
+  name: field.text(240, personalFieldOptions('name')),
   phone: field.custom(
-    {kind: 'tel', max: 60, width: 'medium', ...personal('phone')},
+    {kind: 'tel', max: 60, width: 'medium', ...personalFieldOptions('phone')},
     optionalText(60).refine((text) => !text || hasDigits(text), 'desk.problem.phone'),
   ),
-  address: field.text(500, personal('address')),
+  address: field.text(500, personalFieldOptions('address')),
   email: field.custom(
-    {kind: 'email', max: 240, ...personal('email')},
+    {kind: 'email', max: 240, ...personalFieldOptions('email')},
     optionalText(240)
-      .transform((text) => text && pastedAddress(text))
+      .transform((text) => text && parsePastedAddress(text))
       .refine((text) => !text || /^\S+@\S+$/.test(text), 'desk.problem.email'),
   ),
-  erase: field.checkboxes(identityParts, 'desk.field', {label: 'desk.field.erase', optional: true}),
+  erase: field.checkboxes(petitionerIdentityFields, 'desk.field', {label: 'desk.field.erase', optional: true}),
   petitionerKind: field.radios(petitionerKinds, 'matter.petitionerKind'),
   mayShare: field.checkbox({optional: true}),
   replyWay: field.select(replyChannels, 'matter.replyWay', {blank: 'desk.bestWay', optional: true}),
   reason: reasonField,
 }
-export type ContactInput = Input<typeof contactFields>
+export type PetitionerContactInput = Input<typeof petitionerContactFields>
 
-const {name, phone, petitionerKind, mayShare, address, email, replyWay} = contactFields
+const {name, phone, petitionerKind, mayShare, address, email, replyWay} = petitionerContactFields
 const {what, place, topic, channel, urgent, ...seldom} = matterFields
 const {named, ...concerned} = concernFields
 
 /** The fields that the new-matter form always shows. The remaining fields are in a collapsed section. */
-export const usualFields = {name, phone, what, place, topic, petitionerKind, mayShare, channel, urgent, named}
+export const primaryMatterFields = {name, phone, what, place, topic, petitionerKind, mayShare, channel, urgent, named}
 
-const asSent = field.hidden(z.unknown().transform((sent) => (sent ? String(sent) : null)))
+const hiddenTextField = field.hidden(z.unknown().transform((sent) => (sent ? String(sent) : null)))
 
-export const entryFields = {
-  ...usualFields,
+export const newMatterFields = {
+  ...primaryMatterFields,
   ...concerned,
   ...{address, email, replyWay},
   ...seldom,
-  files: field.files({label: 'desk.field.files', accept: acceptedFiles()}),
+  files: field.files({label: 'desk.field.files', accept: buildAcceptAttribute()}),
   /** The ID of the mobile unit's outing at which the matter is received. */
-  mobile: asSent,
+  mobile: hiddenTextField,
   /**
    * For a matter queued offline on a phone: the receipt code already given to the petitioner and, in `waited`, the
    * seconds spent in the queue.
    */
-  code: asSent,
+  code: hiddenTextField,
   waited: field.hidden(optionalWholeNumber(0, 366 * 86_400).catch(null)),
 }
-export type EntryInput = Input<typeof entryFields>
+export type NewMatterInput = Input<typeof newMatterFields>

@@ -8,14 +8,14 @@ declare module '#core' {
   }
 }
 
-export const entries = withEvents('matterEntry', {
+export const matterEntries = withEvents('matterEntry', {
   subject: matterSubject,
   event: 'damrongtham.matter',
   of: 'matterId',
   own: [],
 })
 
-export const enteredWith = (db: Reader, key: string) =>
+export const findMatterBySubmission = (db: Reader, key: string) =>
   db
     .selectFrom('matterEntry')
     .innerJoin('matter', 'matter.id', 'matterEntry.matterId')
@@ -24,5 +24,5 @@ export const enteredWith = (db: Reader, key: string) =>
     .executeTakeFirst()
 
 /** Finds the ID of the matter whose receipt code has this hash. */
-export const openedBy = async (db: Reader, hash: string): Promise<string | undefined> =>
+export const findMatterIdByReceiptHash = async (db: Reader, hash: string): Promise<string | undefined> =>
   (await db.selectFrom('petitioner').select('matterId').where('receiptHash', '=', hash).executeTakeFirst())?.matterId

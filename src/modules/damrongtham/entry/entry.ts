@@ -3,21 +3,21 @@
 import type {Problem} from '#lib'
 import {addDays, bangkokDay, type Day, daysBetween} from '#thai'
 import {problemAt} from '#web/fields'
-import type {Lists} from '../lists.ts'
+import type {CentreLists} from '../lists.ts'
 import {mattersPath, type PetitionerKind, type ReplyChannel} from '../matter/matter.ts'
-import type {Identity} from '../matter/petitioner.ts'
+import type {PetitionerIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
-export const entryPath = `${mattersPath}/new`
-export const alikePath = `${mattersPath}/alike`
+export const newMatterPath = `${mattersPath}/new`
+export const similarMattersPath = `${mattersPath}/alike`
 
-export const identityParts = ['name', 'phone', 'address', 'email'] as const
+export const petitionerIdentityFields = ['name', 'phone', 'address', 'email'] as const
 
 type Place = Pick<MatterTable, 'district' | 'subdistrict'>
 
 export const placeKey = ({district, subdistrict}: Place): string => [district, subdistrict].filter(Boolean).join(' ')
 
-export function placeIn(key: string | null): Place {
+export function parsePlaceKey(key: string | null): Place {
   const [district = null, subdistrict = null] = key ? key.split(' ') : []
   return {district, subdistrict}
 }
@@ -26,7 +26,7 @@ export function placeIn(key: string | null): Place {
  * Builds the options of the matter form: the office's lists, plus the matter's current values even if they are no
  * longer listed.
  */
-export function choicesOf({channels, topics, importances, places}: Lists, matter?: MatterTable) {
+export function buildMatterChoices({channels, topics, importances, places}: CentreLists, matter?: MatterTable) {
   const and = (list: readonly string[], own?: string | null) => [...new Set([...list, ...(own ? [own] : [])])]
   const keys = places.flatMap(({district, subdistricts}) =>
     [...subdistricts, null].map((subdistrict) => placeKey({district, subdistrict})),
@@ -38,12 +38,12 @@ export function choicesOf({channels, topics, importances, places}: Lists, matter
     place: and(keys, matter && placeKey(matter)),
   }
 }
-export type Choices = ReturnType<typeof choicesOf>
+export type MatterChoices = ReturnType<typeof buildMatterChoices>
 
-type Petitioner = Identity & {petitionerKind: PetitionerKind; replyWay: ReplyChannel | null; mayShare: boolean}
+type Petitioner = PetitionerIdentity & {petitionerKind: PetitionerKind; replyWay: ReplyChannel | null; mayShare: boolean}
 
 /** Checks the petitioner's details for contradictions. A field that failed to parse is undefined. */
-export function petitionerProblems({petitionerKind, replyWay, mayShare, ...is}: Partial<Petitioner>): Problem[] {
+export function validatePetitioner({petitionerKind, replyWay, mayShare, ...is}: Partial<Petitioner>): Problem[] {
   const when = (wrong: unknown, field: string, key: string) => (wrong ? [problemAt(field, `desk.problem.${key}`)] : [])
   return [
     ...when(petitionerKind === 'unnamed' && is.name, 'petitionerKind', 'named'),
@@ -57,7 +57,7 @@ export function petitionerProblems({petitionerKind, replyWay, mayShare, ...is}: 
  * Builds the petitioner's identity and the related matter columns. A person without a name or contact details becomes
  * `unnamed`. The reply channel defaults to phone, then letter, then the public page.
  */
-export function petitionerFrom({name, phone, address, email, petitionerKind, replyWay, mayShare}: Petitioner) {
+export function buildPetitioner({name, phone, address, email, petitionerKind, replyWay, mayShare}: Petitioner) {
   const isKnown = Boolean(name || phone || address || email)
   const columns: Pick<MatterTable, 'petitionerKind' | 'replyWay' | 'mayShare'> = {
     petitionerKind: !isKnown && petitionerKind === 'person' ? 'unnamed' : petitionerKind,
@@ -71,7 +71,7 @@ export function petitionerFrom({name, phone, address, email, petitionerKind, rep
  * Calculates the receipt date of a matter that was queued offline on a phone. Only the elapsed time is used, because
  * the phone's clock may be wrong.
  */
-export function takenOn({now, today}: {now: string; today: Day}, waitedSeconds: number): Day {
+export function calculateOfflineReceiptDate({now, today}: {now: string; today: Day}, waitedSeconds: number): Day {
   const then = new Date(Date.parse(now) - waitedSeconds * 1000).toISOString()
   return addDays(today, -daysBetween(bangkokDay(then), bangkokDay(now)))
 }

@@ -1,13 +1,13 @@
 import {type Ability, cachedQuery, type Reader, visible} from '#core'
-import {matterSubject, openStates} from '../matter/matter.ts'
-import {offeredAs} from './taking-back.ts'
+import {matterSubject, openMatterStates} from '../matter/matter.ts'
+import {matterOfferSubjects} from './taking-back.ts'
 
 /**
  * Lists the matters that can be proposed to a committee. With `ids`, returns those that are open or whose proposal can
  * still be withdrawn. With `most`, returns the latest open matters that had a site visit. Consumer disputes reach a
  * committee by their own procedure.
  */
-export function mattersToOffer(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
+export function listMattersForCommittee(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
   const query = db
     .selectFrom('matter')
     .selectAll()
@@ -15,7 +15,7 @@ export function mattersToOffer(db: Reader, ability: Ability, which: {ids: string
     .orderBy('id', 'desc')
   if ('most' in which)
     return query
-      .where('state', 'in', openStates)
+      .where('state', 'in', openMatterStates)
       .where('nature', '<>', 'consumer')
       .where('id', 'in', db.selectFrom('siteVisit').select('matterId'))
       .limit(which.most)
@@ -29,29 +29,29 @@ export function mattersToOffer(db: Reader, ability: Ability, which: {ids: string
   return query
     .where('id', 'in', ['', ...which.ids])
     .where((where) =>
-      where.or([where('state', 'in', openStates).and('nature', '<>', 'consumer'), where('id', 'in', waiting)]),
+      where.or([where('state', 'in', openMatterStates).and('nature', '<>', 'consumer'), where('id', 'in', waiting)]),
     )
     .execute()
 }
 
-const handedOver = cachedQuery((db: Reader) =>
+const handedOverItemsQuery = cachedQuery((db: Reader) =>
   db
     .selectFrom('agendaItem')
     .innerJoin('matter', 'matter.id', 'agendaItem.sourceId')
     .select(['agendaItem.id', 'agendaItem.state', 'agendaItem.secrecy', 'matter.id as matterId'])
-    .where('agendaItem.sourceSubject', 'in', offeredAs)
+    .where('agendaItem.sourceSubject', 'in', matterOfferSubjects)
     .where('matter.state', '=', 'handed-over'),
 )
 
 /** Lists the committee agenda items about matters that were handed over to HR. */
-export const itemsHandedOver = (db: Reader) => handedOver(db, {})
+export const listHandedOverAgendaItems = (db: Reader) => handedOverItemsQuery(db, {})
 
-export const offersHandedOver = (db: Reader) =>
+export const listHandedOverAgendaOffers = (db: Reader) =>
   db
     .selectFrom('agendaOffer')
     .innerJoin('matter', 'matter.id', 'agendaOffer.subjectId')
     .select('matter.id as matterId')
-    .where('agendaOffer.subject', 'in', offeredAs)
+    .where('agendaOffer.subject', 'in', matterOfferSubjects)
     .where('agendaOffer.state', '=', 'waiting')
     .where('matter.state', '=', 'handed-over')
     .execute()

@@ -1,25 +1,25 @@
-import type {Deps, Reasoned, Tx} from '#core'
+import type {Deps, ReasonOnlyInput, Tx} from '#core'
 import {conflict} from '#lib'
 import {filesOfRecord} from '#services/files'
 import {field, type Input} from '#web'
 import {optionalText} from '#web/fields'
-import {addNote, editableMatter, noteFormerText} from '../matter/matter.actions.ts'
+import {addMatterNote, lockEditableMatter, saveFormerTextAsNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
-import {isOpen} from '../matter/matter.ts'
+import {isMatterOpen} from '../matter/matter.ts'
 import {pictureFields, savePictures} from './pictures.ts'
-import {visits} from './visit.store.ts'
-import {describeVisit, readCoordinates, visitSubject} from './visit.ts'
+import {siteVisits} from './visit.store.ts'
+import {describeVisit, parseCoordinates, visitSubject} from './visit.ts'
 
-export const longestPlace = 240
+export const maxVisitPlaceLength = 240
 
 export const visitFields = {
   visitedOn: field.actDay({label: 'matter.field.visitedOn'}),
-  place: field.text(longestPlace),
+  place: field.text(maxVisitPlaceLength),
   coordinates: field.custom(
     {kind: 'text', max: 60, help: true, optional: true},
     optionalText(60)
-      .refine((typed) => typed === null || readCoordinates(typed) !== null, 'siteVisit.problem.coordinates')
-      .transform((typed) => typed && readCoordinates(typed)),
+      .refine((typed) => typed === null || parseCoordinates(typed) !== null, 'siteVisit.problem.coordinates')
+      .transform((typed) => typed && parseCoordinates(typed)),
   ),
   visitors: field.textarea(2000, {help: true, rows: 3}),
   found: field.textarea(16_000, {help: true, rows: 8}),
@@ -35,9 +35,9 @@ type Keys = Pick<Deps, 'keys'>
  */
 export async function recordVisit(tx: Tx, {keys}: Keys, matterId: string, {files, remove, ...input}: VisitInput) {
   const matter = await matters.lockForUpdate(tx, matterId, 'edit', null)
-  if (!isOpen(matter)) throw conflict('siteVisit.problem.ended')
+  if (!isMatterOpen(matter)) throw conflict('siteVisit.problem.ended')
   const {unitId} = matter
-  const subjectId = await visits.add(tx, {...input, matterId}, 'visited', {unitId})
+  const subjectId = await siteVisits.add(tx, {...input, matterId}, 'visited', {unitId})
   await savePictures(tx, {files, remove}, {subject: visitSubject, subjectId, unitId, sealWith: keys})
 }
 
@@ -46,18 +46,18 @@ export async function recordVisit(tx: Tx, {keys}: Keys, matterId: string, {files
  * matter.
  * @throws Refusal not-found; forbidden; conflict
  */
-export const visitCorrection = visits.correction({
-  parent: editableMatter,
+export const visitCorrection = siteVisits.correction({
+  parent: lockEditableMatter,
   async apply(tx, visit, {files, remove, ...input}: VisitInput, {deps, parent: matter}) {
     const {unitId} = matter
-    await visits.change(tx, visit, input, 'visit-corrected', {unitId})
+    await siteVisits.change(tx, visit, input, 'visit-corrected', {unitId})
     await savePictures(tx, {files, remove}, {subject: visitSubject, subjectId: visit.id, unitId, sealWith: deps.keys})
     const names = {place: 'สถานที่', coordinates: 'พิกัด', visitors: 'ผู้ลงพื้นที่', found: 'ข้อเท็จจริงที่พบ'}
     const former = (['place', 'coordinates', 'visitors', 'found'] as const)
       .filter((name) => visit[name] !== null && visit[name] !== input[name])
       .map((name) => `${names[name]}: ${visit[name]}`)
     if (former.length > 0)
-      await addNote(tx, deps, matter, {kind: 'note', words: ['บันทึกการลงพื้นที่ก่อนแก้ไข', ...former].join('\n')})
+      await addMatterNote(tx, deps, matter, {kind: 'note', words: ['บันทึกการลงพื้นที่ก่อนแก้ไข', ...former].join('\n')})
   },
 })
 
@@ -65,11 +65,11 @@ export const visitCorrection = visits.correction({
  * Withdraws a site visit, and moves its text and files into a note on the matter.
  * @throws Refusal not-found; forbidden
  */
-export const visitWithdrawal = visits.withdrawal({
-  parent: editableMatter,
+export const visitWithdrawal = siteVisits.withdrawal({
+  parent: lockEditableMatter,
   version: 'none',
-  async apply(tx, visit, {reason}: Reasoned, {deps, parent: matter}) {
-    await noteFormerText(tx, deps, matter, describeVisit(visit), await filesOfRecord(tx.db, visitSubject, visit.id))
-    await visits.remove(tx, visit, 'entry-withdrawn', {unitId: matter.unitId, reason})
+  async apply(tx, visit, {reason}: ReasonOnlyInput, {deps, parent: matter}) {
+    await saveFormerTextAsNote(tx, deps, matter, describeVisit(visit), await filesOfRecord(tx.db, visitSubject, visit.id))
+    await siteVisits.remove(tx, visit, 'entry-withdrawn', {unitId: matter.unitId, reason})
   },
 })

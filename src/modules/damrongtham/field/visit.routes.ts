@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {filesFor, filesForMany, type ShownFile} from '#services/files'
+import {listFileViews, listFileViewsByRecord, type FileView} from '#services/files'
 import {type Day, formatDay} from '#thai'
 import {
   type Ctx,
@@ -15,26 +15,26 @@ import {
 } from '#web'
 import {problemAt} from '#web/fields'
 import {correctionPage, matterForms} from '../desk/matter-form.ts'
-import {placeOf} from '../matter/matter.page.ts'
-import {isOpen, matterNumber, matterPath} from '../matter/matter.ts'
-import {openMatter} from '../matter/opened.ts'
-import type {Section} from '../matter/section.ts'
+import {formatMatterLocation} from '../matter/matter.page.ts'
+import {isMatterOpen, matterNumber, matterPath} from '../matter/matter.ts'
+import {requireMatter} from '../matter/opened.ts'
+import type {MatterSection} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {pictureProblems, picturesOf, pictureWidgets} from './pictures.ts'
+import {validatePictures, buildPictureList, pictureWidgets} from './pictures.ts'
 import {
-  longestPlace,
+  maxVisitPlaceLength,
   recordVisit,
   type VisitInput,
   visitCorrection,
   visitFields,
   visitWithdrawal,
 } from './visit.actions.ts'
-import {visitsOf} from './visit.store.ts'
+import {listSiteVisits} from './visit.store.ts'
 import {type VisitTable, visitPath, visitSubject} from './visit.ts'
 
 export function visitRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'siteVisit')
-  const load = loadEntry(deps, (ctx) => openMatter(ctx, deps, 'edit'), visitsOf, 'visit')
+  const load = loadEntry(deps, (ctx) => requireMatter(ctx, deps, 'edit'), listSiteVisits, 'visit')
   const shared = {
     fields: visitFields,
     view: 'damrongtham/field/form',
@@ -43,20 +43,20 @@ export function visitRoutes(router: Routes, deps: Deps): void {
       return {...page, rest: page.form.list.slice(page.form.list.findIndex(({name}) => name === 'coordinates') + 1)}
     },
     check: async (input: Partial<VisitInput>, {receivedOn}: MatterTable) => [
-      ...dayProblems(input, receivedOn, deps.clock.today()),
-      ...(await pictureProblems(deps, input)),
+      ...validateVisitDate(input, receivedOn, deps.clock.today()),
+      ...(await validatePictures(deps, input)),
     ],
   }
   form('siteVisit', {
     path: visitPath(':id', 'new'),
     ...shared,
     requireOpen(matter) {
-      if (!isOpen(matter)) throw conflict('siteVisit.problem.ended')
+      if (!isMatterOpen(matter)) throw conflict('siteVisit.problem.ended')
     },
     widgets: () => pictureWidgets([]),
     values: (matter, {state}) => ({
       visitedOn: deps.clock.today(),
-      place: placeOf(matter).slice(0, longestPlace),
+      place: formatMatterLocation(matter).slice(0, maxVisitPlaceLength),
       visitors: state.caller.actor.name,
     }),
     page: ({title}, t) => ({title: t('siteVisit.add'), lead: title, verb: t('siteVisit.save')}),
@@ -68,7 +68,7 @@ export function visitRoutes(router: Routes, deps: Deps): void {
     load,
     ...shared,
     ...correctionForm(deps, visitCorrection),
-    widgets: async ({entry}, t) => pictureWidgets(await filesFor(deps, visitSubject, entry.id, t)),
+    widgets: async ({entry}, t) => pictureWidgets(await listFileViews(deps, visitSubject, entry.id, t)),
     page: ({title}, t) => ({title: t('siteVisit.correct'), lead: title, verb: t('siteVisit.save')}),
     flash: 'siteVisit.said.corrected',
   })
@@ -79,28 +79,28 @@ export function visitRoutes(router: Routes, deps: Deps): void {
     page: ({entry}, t) => correctionPage('withdraw', 'note', entry.place, t),
   })
   router.get(`${visitPath(':id', ':visit')}/print`, async (ctx) => {
-    const matter = await openMatter(ctx, deps)
-    const sheet = minutesSheet(matter, await visitOf(ctx, deps, matter.id))
+    const matter = await requireMatter(ctx, deps)
+    const sheet = minutesSheet(matter, await loadVisitWithFiles(ctx, deps, matter.id))
     await showDocument(ctx, deps, 'damrongtham/field/minutes', sheet)
   })
 }
 
-async function visitOf(ctx: Ctx, deps: Deps, matterId: string) {
-  const all = await visitsOf(deps.db, matterId)
+async function loadVisitWithFiles(ctx: Ctx, deps: Deps, matterId: string) {
+  const all = await listSiteVisits(deps.db, matterId)
   const visit = orNotFound(all.find(({id}) => id === ctx.params.visit))
-  return {visit, nth: all.indexOf(visit) + 1, files: await filesFor(deps, visitSubject, visit.id, translatorFor(ctx))}
+  return {visit, nth: all.indexOf(visit) + 1, files: await listFileViews(deps, visitSubject, visit.id, translatorFor(ctx))}
 }
 
 /** Validates that the visit date is between the matter's receipt date and today. */
-function dayProblems({visitedOn}: Partial<VisitInput>, receivedOn: Day, today: Day) {
+function validateVisitDate({visitedOn}: Partial<VisitInput>, receivedOn: Day, today: Day) {
   const day = visitedOn ?? today
   if (day > today) return [problemAt('visitedOn', 'siteVisit.problem.future')]
   return day < receivedOn ? [problemAt('visitedOn', 'siteVisit.problem.early', {receivedOn})] : []
 }
 
-type There = {visit: VisitTable; nth: number; files: ShownFile[]}
+type LoadedVisit = {visit: VisitTable; nth: number; files: FileView[]}
 
-const minutesSheet = (matter: MatterTable, {visit, nth, files}: There) => ({
+const minutesSheet = (matter: MatterTable, {visit, nth, files}: LoadedVisit) => ({
   title: `บันทึกการลงพื้นที่ ครั้งที่ ${nth} เรื่องที่ ${matterNumber(matter)}`,
   crumbs: [],
   back: matterPath(matter.id),
@@ -111,17 +111,17 @@ const minutesSheet = (matter: MatterTable, {visit, nth, files}: There) => ({
   coordinates: visit.coordinates,
   visitors: visit.visitors.split('\n').filter(Boolean),
   found: visit.found.split('\n').filter(Boolean),
-  pictures: picturesOf(files),
+  pictures: buildPictureList(files),
   by: visit.recordedByName,
 })
 
-export const visitSection: Section = async ({deps, matter, may, t}) => {
-  const rows = await visitsOf(deps.db, matter.id)
+export const visitSection: MatterSection = async ({deps, matter, may, t}) => {
+  const rows = await listSiteVisits(deps.db, matter.id)
   const add = {name: 'visit', label: t('siteVisit.add'), href: visitPath(matter.id, 'new'), next: false}
-  const links = may.keep && isOpen(matter) ? [add] : []
+  const links = may.keep && isMatterOpen(matter) ? [add] : []
   if (rows.length === 0) return {ways: links}
   const ids = rows.map(({id}) => id)
-  const files = await filesForMany(deps, visitSubject, ids, t)
+  const files = await listFileViewsByRecord(deps, visitSubject, ids, t)
   const visits = rows.map(({id, visitedOn, place, coordinates, visitors, found}, at) => ({
     nth: at + 1,
     visitedOn,
@@ -130,7 +130,7 @@ export const visitSection: Section = async ({deps, matter, may, t}) => {
       fact(t('siteVisit.field.visitors'), visitors.split(/\n+/).join(', ')),
     ],
     found,
-    pictures: picturesOf(files.get(id) ?? []),
+    pictures: buildPictureList(files.get(id) ?? []),
     print: `${visitPath(matter.id, id)}/print`,
     edit: may.keep ? `${visitPath(matter.id, id)}/edit` : null,
     withdraw: may.keep ? `${visitPath(matter.id, id)}/withdrawal` : null,

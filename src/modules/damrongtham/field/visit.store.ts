@@ -2,7 +2,7 @@ import {canSome, type Reader, type RecordKind, visible, withEvents} from '#core'
 import {matterSubject} from '../matter/matter.ts'
 import {visitSubject} from './visit.ts'
 
-export const visits = withEvents('siteVisit', {
+export const siteVisits = withEvents('siteVisit', {
   subject: matterSubject,
   of: 'matterId',
   event: 'damrongtham.matter',
@@ -25,5 +25,5 @@ export const visitRecords: Record<string, RecordKind> = {
   },
 }
 
-export const visitsOf = (db: Reader, matterId: string) =>
+export const listSiteVisits = (db: Reader, matterId: string) =>
   db.selectFrom('siteVisit').selectAll().where('matterId', '=', matterId).orderBy('visitedOn').orderBy('id').execute()

@@ -31,15 +31,15 @@ export const visitPath = (matterId: string, id: string): string => `${matterPath
 export const describeVisit = ({visitedOn, place, coordinates, visitors, found}: VisitTable): string =>
   `ลงพื้นที่ ${formatDay(visitedOn, 'th', 'short')} ${place}${coordinates ? ` (${coordinates})` : ''}\n${visitors}\n${found}`
 
-const degrees = String.raw`(-?\d{1,3}\.\d+)\s*°?\s*`
-const pair = new RegExp(String.raw`^\(?${degrees}N?[\s,;]+${degrees}E?\)?$`, 'i')
+const degreesPattern = String.raw`(-?\d{1,3}\.\d+)\s*°?\s*`
+const coordinatesPattern = new RegExp(String.raw`^\(?${degreesPattern}N?[\s,;]+${degreesPattern}E?\)?$`, 'i')
 
 /**
  * Parses decimal degrees copied from a phone or map, and formats them to six decimal places. Returns null for invalid
  * coordinates.
  */
-export function readCoordinates(typed: string): string | null {
-  const [, north, east] = pair.exec(arabicDigits(typed))?.map(Number) ?? []
+export function parseCoordinates(typed: string): string | null {
+  const [, north, east] = coordinatesPattern.exec(arabicDigits(typed))?.map(Number) ?? []
   if (north === undefined || east === undefined || Math.abs(north) > 90 || Math.abs(east) > 180) return null
   return `${north.toFixed(6)}, ${east.toFixed(6)}`
 }

@@ -2,82 +2,82 @@
 // belongs to the centre.
 
 import {canSome, type Deps, type Tx} from '#core'
-import {newsForCentre, partForCentre} from '#modules/integrity'
-import {actorOfAccount} from '#services/accounts'
-import {attachAll, uploadsFrom} from '#services/files'
+import {listDocketUpdatesForCentre, extractDocketForCentre} from '#modules/integrity'
+import {findAccountActor} from '#services/accounts'
+import {attachUploads, readFilesAsUploads} from '#services/files'
 import type {Day} from '#thai'
-import {addBars, barMentioned} from '../concern/concern.actions.ts'
-import {barOn} from '../concern/concern.ts'
-import {addNote, beginMatter, searchTextOf} from '../matter/matter.actions.ts'
-import {matters, petitionerOf, petitioners} from '../matter/matter.store.ts'
+import {addMatterBars, barMentionedPeople} from '../concern/concern.actions.ts'
+import {buildPersonBar} from '../concern/concern.ts'
+import {addMatterNote, createMatter, buildMatterSearchText} from '../matter/matter.actions.ts'
+import {matters, loadPetitioner, petitioners} from '../matter/matter.store.ts'
 import {matterSubject, type ReplyChannel} from '../matter/matter.ts'
-import {sealedIdentity} from '../matter/petitioner.ts'
+import {encryptPetitionerIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {recordStandings} from '../report/standing.store.ts'
+import {updateMatterTimelines} from '../report/standing.store.ts'
 import {thai} from '../telling/telling.ts'
-import {handovers, handoversOf} from './handover.store.ts'
+import {handovers, listDocketHandovers} from './handover.store.ts'
 import type {HandoverTable} from './handover.ts'
 
-export async function hearFromDockets(tx: Tx, deps: Deps, docketIds: string[]): Promise<void> {
-  for (const {docketId, toldOn, isSent} of await newsForCentre(tx, docketIds)) {
-    const ties = await handoversOf(tx.db, docketId)
-    if (ties.some(({cameOn}) => cameOn !== null)) continue
-    for (const tie of ties) await noteTold(tx, tie, toldOn)
-    if (isSent) await takeFromDocket(tx, deps, docketId, ties)
+export async function syncMattersFromDockets(tx: Tx, deps: Deps, docketIds: string[]): Promise<void> {
+  for (const {docketId, toldOn, isSent} of await listDocketUpdatesForCentre(tx, docketIds)) {
+    const docketHandovers = await listDocketHandovers(tx.db, docketId)
+    if (docketHandovers.some(({cameOn}) => cameOn !== null)) continue
+    for (const handover of docketHandovers) await syncNotificationDate(tx, handover, toldOn)
+    if (isSent) await transferDocketToCentre(tx, deps, docketId, docketHandovers)
   }
   await tx.flush()
 }
 
-async function noteTold(tx: Tx, tie: HandoverTable, byDocket: Day | null): Promise<void> {
-  const matter = await matters.locked(tx, tie.matterId, null)
-  const toldOn = tie.toldOn ?? byDocket
+async function syncNotificationDate(tx: Tx, handover: HandoverTable, byDocket: Day | null): Promise<void> {
+  const matter = await matters.locked(tx, handover.matterId, null)
+  const toldOn = handover.toldOn ?? byDocket
   if (matter.toldOn !== toldOn) await matters.change(tx, matter, {toldOn}, 'told')
 }
 
-type Part = Awaited<ReturnType<typeof partForCentre>>
-type Complainant = Part['complainants'][number]
+type DocketExtract = Awaited<ReturnType<typeof extractDocketForCentre>>
+type Complainant = DocketExtract['complainants'][number]
 
-const nobody = {id: null, identity: null, wantsSecrecy: false, receiptHash: null}
+const anonymousComplainant = {id: null, identity: null, wantsSecrecy: false, receiptHash: null}
 
 /**
  * Transfers a docket to the centre as one matter per complainant, with the later matters joined to the first. A matter
  * that the centre had handed over keeps its number.
  */
-async function takeFromDocket(tx: Tx, deps: Deps, docketId: string, ties: HandoverTable[]): Promise<void> {
-  const part = await partForCentre(tx, deps, docketId)
-  const readers = await readersAmong(tx, deps, part.barred)
+async function transferDocketToCentre(tx: Tx, deps: Deps, docketId: string, docketHandovers: HandoverTable[]): Promise<void> {
+  const part = await extractDocketForCentre(tx, deps, docketId)
+  const readers = await filterMatterReaders(tx, deps, part.barred)
   const isWithheld = readers.length > 0
   // The access bars use a placeholder name, so that the centre does not learn whom the docket accuses.
   const bars = readers.map((accountId) =>
-    barOn({accountId, officialId: null, name: thai('concern.fromDocket')}, 'docket'),
+    buildPersonBar({accountId, officialId: null, name: thai('concern.fromDocket')}, 'docket'),
   )
   const {title, what} = isWithheld ? {title: thai('handover.came.title'), what: thai('handover.came.withheld')} : part
   let first: MatterTable | undefined
-  for (const complainant of part.complainants.length > 0 ? part.complainants : [nobody]) {
-    const tie = ties.find(({complainantId}) => complainantId === complainant.id)
-    const matter = tie ? await matters.locked(tx, tie.matterId, null) : await begin(tx, deps, part, title)
+  for (const complainant of part.complainants.length > 0 ? part.complainants : [anonymousComplainant]) {
+    const handover = docketHandovers.find(({complainantId}) => complainantId === complainant.id)
+    const matter = handover ? await matters.locked(tx, handover.matterId, null) : await createMatterFromDocket(tx, deps, part, title)
     // A complainant who asked HR for confidentiality stays anonymous to the centre, unless the matter came from the
     // centre.
-    const identity = complainant.wantsSecrecy && !tie ? null : complainant.identity
-    const sender = await seatPetitioner(tx, deps, matter, {identity, receiptHash: complainant.receiptHash})
+    const identity = complainant.wantsSecrecy && !handover ? null : complainant.identity
+    const sender = await copyComplainantToPetitioner(tx, deps, matter, {identity, receiptHash: complainant.receiptHash})
     const state = first ? ({state: 'joined', joinedToId: first.id} as const) : ({state: 'new'} as const)
-    const changes = {title, what, searchText: searchTextOf({title, what}), ...sender, ...state}
+    const changes = {title, what, searchText: buildMatterSearchText({title, what}), ...sender, ...state}
     await matters.change(tx, matter, changes, 'came-from-hr', {after: {cameOn: part.sentOn}})
-    await recordStandings(tx, [matter.id], part.sentOn)
-    await addBars(tx, matter, bars)
-    await barMentioned(tx, matter, `${title}\n${what}`)
-    if (tie) await handovers.update(tx, tie, {cameOn: part.sentOn})
+    await updateMatterTimelines(tx, [matter.id], part.sentOn)
+    await addMatterBars(tx, matter, bars)
+    await barMentionedPeople(tx, matter, `${title}\n${what}`)
+    if (handover) await handovers.update(tx, handover, {cameOn: part.sentOn})
     else await handovers.insert(tx, {matterId: matter.id, docketId, cameOn: part.sentOn})
     first ??= matter
   }
   if (!first || isWithheld) return
   const text = [thai('handover.came.note'), part.memorandum].filter(Boolean).join('\n')
-  await addNote(tx, deps, first, {kind: 'note', onDay: part.sentOn, words: text})
+  await addMatterNote(tx, deps, first, {kind: 'note', onDay: part.sentOn, words: text})
   const owner = {subject: matterSubject, subjectId: first.id, unitId: first.unitId, sealWith: deps.keys}
-  for await (const file of uploadsFrom({db: tx.db, keys: deps.keys}, part.files)) await attachAll(tx, [file], owner)
+  for await (const file of readFilesAsUploads({db: tx.db, keys: deps.keys}, part.files)) await attachUploads(tx, [file], owner)
 }
 
-async function begin(tx: Tx, deps: Deps, part: Part, title: string): Promise<MatterTable> {
+async function createMatterFromDocket(tx: Tx, deps: Deps, part: DocketExtract, title: string): Promise<MatterTable> {
   const {unitId} = part
   const earlier = {firstReceivedOn: part.receivedOn, firstToldOn: part.toldOn}
   const arrival = {
@@ -87,14 +87,14 @@ async function begin(tx: Tx, deps: Deps, part: Part, title: string): Promise<Mat
     nature: 'complaint',
   } as const
   const unknown = {petitionerKind: 'unnamed', replyWay: 'none', mayShare: 0, urgent: 0} as const
-  return (await beginMatter(tx, deps, {...arrival, ...earlier, ...unknown, title, what: title})).matter
+  return (await createMatter(tx, deps, {...arrival, ...earlier, ...unknown, title, what: title})).matter
 }
 
 /**
  * Copies a complainant's identity and receipt hash to the matter's petitioner, so that the receipt code keeps working.
  * @returns the matter's petitioner type and reply channel
  */
-async function seatPetitioner(
+async function copyComplainantToPetitioner(
   tx: Tx,
   {keys}: Deps,
   {id}: MatterTable,
@@ -106,17 +106,17 @@ async function seatPetitioner(
     phone: identity.phone,
     email: identity.email,
   }
-  const changes = {...(known && sealedIdentity(keys, id, known)), ...(receiptHash && {receiptHash})}
-  if (known || receiptHash) await petitioners.update(tx, await petitionerOf(tx.db, id), changes)
+  const changes = {...(known && encryptPetitionerIdentity(keys, id, known)), ...(receiptHash && {receiptHash})}
+  if (known || receiptHash) await petitioners.update(tx, await loadPetitioner(tx.db, id), changes)
   const replyChannel: ReplyChannel = known?.phone ? 'phone' : known?.address ? 'letter' : receiptHash ? 'page' : 'none'
   return {petitionerKind: known ? ('secret' as const) : ('unnamed' as const), replyWay: replyChannel}
 }
 
 /** Filters these account IDs to the accounts that have permission to read matters. */
-async function readersAmong({db, today}: Tx, deps: Deps, accountIds: string[]): Promise<string[]> {
+async function filterMatterReaders({db, today}: Tx, deps: Deps, accountIds: string[]): Promise<string[]> {
   const readers: string[] = []
   for (const accountId of accountIds) {
-    const actor = await actorOfAccount(db, accountId, today)
+    const actor = await findAccountActor(db, accountId, today)
     if (actor && canSome(await deps.abilityOf(actor, db), 'read', matterSubject)) readers.push(accountId)
   }
   return readers

@@ -1,33 +1,33 @@
 import type {Deps, Reader, Tx} from '#core'
-import {conflict, idsOf, invalid} from '#lib'
-import {categories, type Handed, lineOfCommand, takeFromCentre} from '#modules/integrity'
-import {filesOfRecord, filesOfRecords, removeFile, uploadsFrom} from '#services/files'
+import {conflict, pluckIds, invalid} from '#lib'
+import {complaintCategories, type HandedOverMatter, lineOfCommand, createDocketFromHandover} from '#modules/integrity'
+import {filesOfRecord, filesOfRecords, removeFile, readFilesAsUploads} from '#services/files'
 import {type Day, formatDay} from '#thai'
-import {field, type Versioned} from '#web'
-import {isSettled} from '../concern/concern.actions.ts'
-import {barsOf} from '../concern/concern.store.ts'
-import {disputeOf} from '../consumer/consumer.store.ts'
+import {field, type VersionedInput} from '#web'
+import {isConfirmedBar} from '../concern/concern.actions.ts'
+import {listMatterBars} from '../concern/concern.store.ts'
+import {findDispute} from '../consumer/consumer.store.ts'
 import {actDayField} from '../desk/matter-form.ts'
-import {visits, visitsOf} from '../field/visit.store.ts'
+import {siteVisits, listSiteVisits} from '../field/visit.store.ts'
 import {describeVisit} from '../field/visit.ts'
-import {filesIn} from '../hiding/hiding.actions.ts'
-import {emptyLetters, letterSubjectIds, originalsOf} from '../letters/letters.store.ts'
-import {entriesOf, linksOf} from '../link/link.store.ts'
-import {placeOf} from '../matter/matter.page.ts'
-import {matters, notes, notesOf, petitionerOf, petitioners} from '../matter/matter.store.ts'
-import {answerClock, matterNumber} from '../matter/matter.ts'
-import {identityOf, noIdentity, petitionerSubject} from '../matter/petitioner.ts'
+import {listMatterFiles} from '../hiding/hiding.actions.ts'
+import {eraseLetterContent, letterSubjectIds, listSignedLetterOriginals} from '../letters/letters.store.ts'
+import {listLinkEntries, listMatterLinks} from '../link/link.store.ts'
+import {formatMatterLocation} from '../matter/matter.page.ts'
+import {matters, matterNotes, listMatterNotes, loadPetitioner, petitioners} from '../matter/matter.store.ts'
+import {matterResponseDates, matterNumber} from '../matter/matter.ts'
+import {decryptPetitionerIdentity, emptyIdentityColumns, petitionerSubject} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {taken, takenAt} from '../mobile/outing.store.ts'
-import {validateActDay} from '../report/standing.store.ts'
-import {joinedTo, tellings, tellingsOf} from '../telling/telling.store.ts'
+import {outingMatters, findMatterOuting} from '../mobile/outing.store.ts'
+import {validateMatterActDate} from '../report/standing.store.ts'
+import {listJoinedMatters, petitionerNotifications, listPetitionerNotifications} from '../telling/telling.store.ts'
 import {thai} from '../telling/telling.ts'
 import {handovers} from './handover.store.ts'
-import {mayHandOver} from './handover.ts'
+import {canHandOverMatter} from './handover.ts'
 
 export const handoverFields = {
   against: field.textarea(1000, {label: 'handover.against', help: 'handover.againstHelp', rows: 2}),
-  category: field.radios(categories, 'docket.category', {label: 'docket.field.category'}),
+  category: field.radios(complaintCategories, 'docket.category', {label: 'docket.field.category'}),
   named: field.checkboxes(lineOfCommand, 'docket.desk', {
     label: 'intake.field.named',
     help: 'intake.help.named',
@@ -35,9 +35,9 @@ export const handoverFields = {
   }),
   handedOn: actDayField('matter.field.handedOn'),
 }
-type Handover = Omit<Versioned<typeof handoverFields>, 'handedOn'> & {handedOn?: Day | null}
+type HandoverInput = Omit<VersionedInput<typeof handoverFields>, 'handedOn'> & {handedOn?: Day | null}
 
-const emptied = {
+const erasedMatterColumns = {
   state: 'handed-over',
   title: '',
   what: '',
@@ -61,59 +61,59 @@ const emptied = {
  * Hands a matter, and the matters joined to it, over to HR as a new docket, and erases their content at the centre.
  * @throws Refusal not-found; forbidden; conflict
  */
-export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...input}: Handover): Promise<void> {
+export async function handOverMatter(tx: Tx, deps: Deps, id: string, {version, ...input}: HandoverInput): Promise<void> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
-  if (!mayHandOver(matter)) throw conflict('handover.problem.notNow')
-  const all = [await contentOf(tx, deps, matter)]
-  for (const joined of await joinedTo(tx.db, id))
-    all.push(await contentOf(tx, deps, await matters.locked(tx, joined.id, null)))
+  if (!canHandOverMatter(matter)) throw conflict('handover.problem.notNow')
+  const all = [await loadHandoverContent(tx, deps, matter)]
+  for (const joined of await listJoinedMatters(tx.db, id))
+    all.push(await loadHandoverContent(tx, deps, await matters.locked(tx, joined.id, null)))
   const handedOn = input.handedOn ?? tx.today
   for (const {row} of all) {
-    const problems = await validateActDay(tx, row, 'handedOn', handedOn)
+    const problems = await validateMatterActDate(tx, row, 'handedOn', handedOn)
     if (problems.length > 0) throw invalid(problems)
   }
-  const bars = (await barsOf(tx.db, id)).filter(isSettled)
+  const bars = (await listMatterBars(tx.db, id)).filter(isConfirmedBar)
   const people = bars.filter(({accountId, officialId}) => (accountId ?? officialId) !== null)
-  const {docketId, complainantIds} = await takeFromCentre(tx, deps, {
+  const {docketId, complainantIds} = await createDocketFromHandover(tx, deps, {
     ...input,
     handedOn,
     named: lineOfCommand.filter((desk) => input.named.includes(desk) || bars.some(({post}) => post === desk)),
     barred: [...new Map(people.map((bar) => [bar.accountId ?? bar.officialId, bar])).values()],
     unitId: matter.unitId,
     number: matterNumber(matter),
-    centreOn: answerClock(matter).from,
-    toldOn: answerClock(matter).toldOn,
-    matters: all.map(({handed}) => handed) as [Handed],
+    centreOn: matterResponseDates(matter).from,
+    toldOn: matterResponseDates(matter).toldOn,
+    matters: all.map(({handed}) => handed) as [HandedOverMatter],
   })
   for (const [at, {row, petitioner, written, files}] of all.entries()) {
-    await emptyLetters(tx.db, await letterSubjectIds(tx.db, row.id))
+    await eraseLetterContent(tx.db, await letterSubjectIds(tx.db, row.id))
     for (const file of files) await removeFile(tx, file.id)
     // The letters of these notifications stay in the archive, where no page shows them, until the matter is destroyed.
-    for (const telling of await tellingsOf(tx.db, [row.id])) await tellings.remove(tx, telling, 'emptied')
-    for (const note of written) await notes.remove(tx, note, 'emptied')
-    for (const visit of await visitsOf(tx.db, row.id)) await visits.remove(tx, visit, 'emptied')
-    const outing = await takenAt(tx.db, row.id)
-    if (outing) await taken.remove(tx, outing, 'emptied')
-    await petitioners.update(tx, petitioner, noIdentity)
-    const tie = {docketId, complainantId: complainantIds[at] ?? null, handedOn, toldOn: row.toldOn}
-    await handovers.insert(tx, {matterId: row.id, ...tie})
-    await matters.update(tx, row, emptied)
+    for (const telling of await listPetitionerNotifications(tx.db, [row.id])) await petitionerNotifications.remove(tx, telling, 'emptied')
+    for (const note of written) await matterNotes.remove(tx, note, 'emptied')
+    for (const visit of await listSiteVisits(tx.db, row.id)) await siteVisits.remove(tx, visit, 'emptied')
+    const outing = await findMatterOuting(tx.db, row.id)
+    if (outing) await outingMatters.remove(tx, outing, 'emptied')
+    await petitioners.update(tx, petitioner, emptyIdentityColumns)
+    const handover = {docketId, complainantId: complainantIds[at] ?? null, handedOn, toldOn: row.toldOn}
+    await handovers.insert(tx, {matterId: row.id, ...handover})
+    await matters.update(tx, row, erasedMatterColumns)
     matters.tell(tx, row, 'handed-over', {after: {handedOn}})
   }
 }
 
-async function contentOf({db}: Tx, {keys}: Deps, row: MatterTable) {
-  const petitioner = await petitionerOf(db, row.id)
-  const written = (await notesOf(db, row.id)).reverse()
-  const files = await filesIn(db, row.id)
-  const originalIds = idsOf(await originalsOf(db, await letterSubjectIds(db, row.id)))
+async function loadHandoverContent({db}: Tx, {keys}: Deps, row: MatterTable) {
+  const petitioner = await loadPetitioner(db, row.id)
+  const written = (await listMatterNotes(db, row.id)).reverse()
+  const files = await listMatterFiles(db, row.id)
+  const originalIds = pluckIds(await listSignedLetterOriginals(db, await letterSubjectIds(db, row.id)))
   const scans = await filesOfRecords(db, 'IssuedPaper', originalIds)
   const sealed = [...(await filesOfRecord(db, petitionerSubject, row.id)), ...scans]
-  const identity = identityOf(keys, petitioner)
-  const handed: Handed = {
+  const identity = decryptPetitionerIdentity(keys, petitioner)
+  const handed: HandedOverMatter = {
     title: row.title,
     what: row.what,
-    whenWhere: placeOf(row) || null,
+    whenWhere: formatMatterLocation(row) || null,
     added: written.flatMap(({kind, words: text}) => (kind === 'added' ? text : [])),
     noted: written
       .filter(({kind}) => kind !== 'added')
@@ -121,12 +121,12 @@ async function contentOf({db}: Tx, {keys}: Deps, row: MatterTable) {
         const values = {kind: thai(`matter.kind.${kind}`), day: formatDay(onDay, 'th', 'short')}
         return `${thai('handover.noted', values)}\n${text}`
       })
-      .concat((await visitsOf(db, row.id)).map(describeVisit), await gatheredIn(db, row.id)),
+      .concat((await listSiteVisits(db, row.id)).map(describeVisit), await collectRelatedTexts(db, row.id)),
     identity: identity && {...identity, nationalId: null},
     wantsSecrecy: row.petitionerKind === 'secret',
     receiptHash: petitioner.receiptHash,
-    files: uploadsFrom({db, keys}, files),
-    sealedFiles: uploadsFrom({db, keys}, sealed),
+    files: readFilesAsUploads({db, keys}, files),
+    sealedFiles: readFilesAsUploads({db, keys}, sealed),
   }
   return {row, petitioner, written, files: [...files, ...sealed], handed}
 }
@@ -135,13 +135,13 @@ async function contentOf({db}: Tx, {keys}: Deps, row: MatterTable) {
  * Collects the agencies' replies and the consumer dispute's details as text for the docket, because the original rows
  * become unreadable after the handover.
  */
-async function gatheredIn(db: Reader, id: string): Promise<string[]> {
+async function collectRelatedTexts(db: Reader, id: string): Promise<string[]> {
   const texts: string[] = []
-  for (const link of await linksOf(db, id))
-    for (const {kind, onDay, words: text} of (await entriesOf(db, [link.id])).reverse())
+  for (const link of await listMatterLinks(db, id))
+    for (const {kind, onDay, words: text} of (await listLinkEntries(db, [link.id])).reverse())
       if (['progress', 'answer', 'not-ours'].includes(kind))
         texts.push(`${link.agencyName} · ${thai(`link.kind.${kind}`)} · ${formatDay(onDay, 'th', 'short')}\n${text}`)
-  const dispute = await disputeOf(db, id)
+  const dispute = await findDispute(db, id)
   const sheet = (['firmName', 'goods', 'damage', 'wish', 'evidence'] as const).flatMap((name) =>
     dispute?.[name] ? `${thai(`consumer.field.${name}`)}: ${dispute[name]}` : [],
   )

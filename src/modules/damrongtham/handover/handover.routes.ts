@@ -3,13 +3,13 @@ import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {formatDay} from '#thai'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
-import {barsOf} from '../concern/concern.store.ts'
-import {hasWrongField, leadAbout, matterForms} from '../desk/matter-form.ts'
-import {matterCrumbs, matterNumber, matterPath, matterSubject, stateBadge} from '../matter/matter.ts'
-import {validateActDay} from '../report/standing.store.ts'
+import {listMatterBars} from '../concern/concern.store.ts'
+import {hasUnparsedField, leadWithMatterTitle, matterForms} from '../desk/matter-form.ts'
+import {matterCrumbs, matterNumber, matterPath, matterSubject, matterStateBadge} from '../matter/matter.ts'
+import {validateMatterActDate} from '../report/standing.store.ts'
 import {thai} from '../telling/telling.ts'
-import {handOver, handoverFields} from './handover.actions.ts'
-import {handedOver} from './handover.store.ts'
+import {handOverMatter, handoverFields} from './handover.actions.ts'
+import {findHandedOverMatter} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
 
 export function handoverRoutes(router: Routes, deps: Deps): void {
@@ -17,32 +17,32 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
   form('handover', {
     path: handoverPath(':id'),
     fields: handoverFields,
-    values: async ({id}) => ({named: (await barsOf(deps.db, id)).flatMap(({post}) => post ?? [])}),
+    values: async ({id}) => ({named: (await listMatterBars(deps.db, id)).flatMap(({post}) => post ?? [])}),
     version: ({version}) => version,
-    page: (matter, t) => ({...leadAbout('handover')(matter, t), grave: true}),
+    page: (matter, t) => ({...leadWithMatterTitle('handover')(matter, t), grave: true}),
     check: (input, matter) =>
-      hasWrongField(input)
-        ? validateActDay({db: deps.db, today: deps.clock.today()}, matter, 'handedOn', input.handedOn)
+      hasUnparsedField(input)
+        ? validateMatterActDate({db: deps.db, today: deps.clock.today()}, matter, 'handedOn', input.handedOn)
         : [],
-    run: (tx, {id}, input, {version}) => handOver(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => handOverMatter(tx, deps, id, {...input, version}),
   })
-  router.get(`${handoverPath(':id')}/print`, (ctx) => showRecord(ctx, deps))
+  router.get(`${handoverPath(':id')}/print`, (ctx) => showHandoverRecord(ctx, deps))
 }
 
 /**
  * Finds the handed-over matter in the URL, for the centre's staff only. A user who can merely read matters might be the
  * accused.
  */
-async function known({state: {caller}, params}: Ctx, {db}: Deps) {
-  return canSome(caller.ability, 'edit', matterSubject) ? handedOver(db, caller.ability, String(params.id)) : undefined
+async function findForCentreStaff({state: {caller}, params}: Ctx, {db}: Deps) {
+  return canSome(caller.ability, 'edit', matterSubject) ? findHandedOverMatter(db, caller.ability, String(params.id)) : undefined
 }
 
 /**
  * Renders the placeholder page of a matter that was handed over to HR.
  * @returns false if the user can see no such handed-over matter
  */
-export async function showHandedOver(ctx: Ctx, deps: Deps): Promise<boolean> {
-  const matter = await known(ctx, deps)
+export async function showHandedOverMatter(ctx: Ctx, deps: Deps): Promise<boolean> {
+  const matter = await findForCentreStaff(ctx, deps)
   const t = translatorFor(ctx)
   if (!matter) return false
   const {id, receivedOn, toldOn} = matter
@@ -54,7 +54,7 @@ export async function showHandedOver(ctx: Ctx, deps: Deps): Promise<boolean> {
     state,
     title: t('matter.title', {number}),
     crumbs: matterCrumbs(matter, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
-    badge: stateBadge({state, outcome: null}, t),
+    badge: matterStateBadge({state, outcome: null}, t),
     receivedOn,
     toldOn,
     record: matter.handedOn && `${handoverPath(id)}/print`,
@@ -62,8 +62,8 @@ export async function showHandedOver(ctx: Ctx, deps: Deps): Promise<boolean> {
   return true
 }
 
-async function showRecord(ctx: Ctx, deps: Deps): Promise<void> {
-  const matter = await known(ctx, deps)
+async function showHandoverRecord(ctx: Ctx, deps: Deps): Promise<void> {
+  const matter = await findForCentreStaff(ctx, deps)
   if (!matter?.handedOn) throw notFound()
   await showDocument(ctx, deps, 'damrongtham/handover/print', {
     title: thai('handover.record'),

@@ -10,14 +10,14 @@ export const handovers = withEvents('handover', {
   unlogged: 'all',
 })
 
-export const handoversOf = (db: Reader, docketId: string) =>
+export const listDocketHandovers = (db: Reader, docketId: string) =>
   db.selectFrom('handover').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
 
 /**
  * Finds a matter that was handed over to HR, with the only details that the centre retains: its number, its dates and
  * who handed it over.
  */
-export const handedOver = (db: Reader, ability: Ability, id: string) =>
+export const findHandedOverMatter = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('matter')
     .leftJoin('handover', 'handover.matterId', 'matter.id')

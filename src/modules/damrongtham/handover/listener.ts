@@ -1,7 +1,7 @@
 import type {Deps, Listener} from '#core'
 import {docketSubject} from '#modules/integrity'
-import {destroyHandedOver} from '../disposal/matters.store.ts'
-import {hearFromDockets} from './from-docket.ts'
+import {destroyHandedOverMatters} from '../disposal/matters.store.ts'
+import {syncMattersFromDockets} from './from-docket.ts'
 
 export const docketListener = (deps: Deps): Listener => ({
   hears: [docketSubject],
@@ -11,7 +11,7 @@ export const docketListener = (deps: Deps): Listener => ({
     ]
     const ids = idsOf(/\.step-(recorded|signed|withdrawn)$/)
     const gone = idsOf(/^trail\.record\.destroyed$/)
-    if (ids.length > 0) await hearFromDockets(tx, deps, ids)
-    if (gone.length > 0) await destroyHandedOver(tx, gone)
+    if (ids.length > 0) await syncMattersFromDockets(tx, deps, ids)
+    if (gone.length > 0) await destroyHandedOverMatters(tx, gone)
   },
 })

@@ -1,29 +1,29 @@
 import type {Deps} from '#core'
-import {fileName} from '#services/files'
-import {longestPhrases} from '#thai'
+import {readFileName} from '#services/files'
+import {maxPhrasesLength} from '#thai'
 import {field, type Routes} from '#web'
-import {below, hasWrongField, matterForms, reasonField, tickedIds, titled} from '../desk/matter-form.ts'
-import {openMatter} from '../matter/opened.ts'
-import {filesIn, hideInMatter, hidingProblems} from './hiding.actions.ts'
+import {matterSubpath, hasUnparsedField, matterForms, reasonField, idCheckboxesField, titleAndButton} from '../desk/matter-form.ts'
+import {requireMatter} from '../matter/opened.ts'
+import {listMatterFiles, redactMatter, validateMatterRedaction} from './hiding.actions.ts'
 
-export function hidingRoutes(router: Routes, deps: Deps): void {
+export function matterRedactionRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'desk')
   form('desk.hiding', {
-    path: below(':id', 'hiding'),
-    load: (ctx) => openMatter(ctx, deps, 'settle'),
+    path: matterSubpath(':id', 'hiding'),
+    load: (ctx) => requireMatter(ctx, deps, 'settle'),
     fields: {
-      phrases: field.textarea(longestPhrases, {help: true, optional: true}),
-      fileIds: tickedIds('desk.field.fileIds'),
+      phrases: field.textarea(maxPhrasesLength, {help: true, optional: true}),
+      fileIds: idCheckboxesField('desk.field.fileIds'),
       reason: reasonField,
     },
     async widgets({id}) {
-      const options = (await filesIn(deps.db, id)).map((file) => ({value: file.id, label: fileName(deps, file)}))
+      const options = (await listMatterFiles(deps.db, id)).map((file) => ({value: file.id, label: readFileName(deps, file)}))
       return options.length > 0 ? {fileIds: {options}} : {phrases: {optional: false}, fileIds: null}
     },
-    page: (_, t) => ({...titled('desk.hiding.title', t), grave: true}),
+    page: (_, t) => ({...titleAndButton('desk.hiding.title', t), grave: true}),
     check: (input, {id}, {state}) =>
-      hasWrongField(input) ? hidingProblems(deps.db, state.caller.ability, id, input) : [],
-    run: (tx, {id}, input) => hideInMatter(tx, id, input),
+      hasUnparsedField(input) ? validateMatterRedaction(deps.db, state.caller.ability, id, input) : [],
+    run: (tx, {id}, input) => redactMatter(tx, id, input),
     flash: 'desk.said.hidden',
   })
 }

@@ -1,21 +1,21 @@
 // Reads and rewrites, for redaction, the texts about a matter that are stored in other tables.
-import {anyTable, type Reader, type Table, type Writer} from '#core'
+import {anyTable, type Reader, type TableName, type Writer} from '#core'
 import {visitSubject} from '../field/visit.ts'
-import {letterSubjectIds, originalsOf, wordingsOf} from '../letters/letters.store.ts'
-import {enclosureSubject, entrySubject} from '../link/link.ts'
-import {noteSubject} from '../matter/matter.ts'
+import {letterSubjectIds, listSignedLetterOriginals, listLetterWordings} from '../letters/letters.store.ts'
+import {linkEnclosureSubject, linkEntrySubject} from '../link/link.ts'
+import {matterNoteSubject} from '../matter/matter.ts'
 
 /**
  * A table that stores text about a matter. `by` is the column with the matter's ID or, if `through` is set, a
  * referral's ID. `files` is the subject under which a row's files are stored. `state` limits redaction to rows in that
  * state.
  */
-type Kind = {table: Table; by: string; through?: true; columns: string[]; files?: string; state?: string}
+type TextSource = {table: TableName; by: string; through?: true; columns: string[]; files?: string; state?: string}
 
-const kinds: Kind[] = [
-  {table: 'matterNote', by: 'matterId', columns: ['words'], files: noteSubject},
-  {table: 'link', by: 'matterId', columns: ['title', 'what', 'spot', 'enclosures'], files: enclosureSubject},
-  {table: 'linkEntry', by: 'linkId', through: true, columns: ['words'], files: entrySubject},
+const textSources: TextSource[] = [
+  {table: 'matterNote', by: 'matterId', columns: ['words'], files: matterNoteSubject},
+  {table: 'link', by: 'matterId', columns: ['title', 'what', 'spot', 'enclosures'], files: linkEnclosureSubject},
+  {table: 'linkEntry', by: 'linkId', through: true, columns: ['words'], files: linkEntrySubject},
   {table: 'siteVisit', by: 'matterId', columns: ['place', 'visitors', 'found'], files: visitSubject},
   {
     table: 'consumerDispute',
@@ -28,12 +28,12 @@ const kinds: Kind[] = [
   {table: 'agendaItem', by: 'sourceId', columns: ['background', 'proposal'], state: 'waiting'},
 ]
 
-export type Written = {table: Table; id: string; texts: [column: string, text: string][]; files: string | undefined}
+export type MatterTextRow = {table: TableName; id: string; texts: [column: string, text: string][]; files: string | undefined}
 
-export async function writtenAbout(db: Reader, matterId: string): Promise<Written[]> {
+export async function listMatterTextRows(db: Reader, matterId: string): Promise<MatterTextRow[]> {
   const links = db.selectFrom('link').select('id').where('matterId', '=', matterId)
-  const found: Written[] = []
-  for (const {table, by, through, columns, files, state} of kinds) {
+  const found: MatterTextRow[] = []
+  for (const {table, by, through, columns, files, state} of textSources) {
     const rows = await anyTable(db)
       .selectFrom(table as 'any')
       .selectAll()
@@ -41,19 +41,19 @@ export async function writtenAbout(db: Reader, matterId: string): Promise<Writte
       .$if(state !== undefined, (query) => query.where('state', '=', state ?? ''))
       .execute()
     for (const row of rows) {
-      const texts = columns.flatMap((column): Written['texts'] => (row[column] ? [[column, String(row[column])]] : []))
+      const texts = columns.flatMap((column): MatterTextRow['texts'] => (row[column] ? [[column, String(row[column])]] : []))
       found.push({table, id: String(row.id), texts, files})
     }
   }
   const subjectIds = await letterSubjectIds(db, matterId)
-  for (const {id, wording} of await wordingsOf(db, subjectIds))
+  for (const {id, wording} of await listLetterWordings(db, subjectIds))
     found.push({table: 'documentWording', id, texts: [['wording', wording ?? '']], files: undefined})
-  for (const {id, signerChanges} of await originalsOf(db, subjectIds))
+  for (const {id, signerChanges} of await listSignedLetterOriginals(db, subjectIds))
     found.push({table: 'signedOriginal', id, texts: [['signerChanges', signerChanges ?? '']], files: undefined})
   return found
 }
 
-export const rewrite = (db: Writer, {table, id}: Written, texts: Written['texts']) =>
+export const updateMatterTextRow = (db: Writer, {table, id}: MatterTextRow, texts: MatterTextRow['texts']) =>
   anyTable(db)
     .updateTable(table as 'any')
     .set(Object.fromEntries(texts))

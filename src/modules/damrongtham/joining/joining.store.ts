@@ -1,20 +1,20 @@
 import {type Ability, type Reader, visible} from '#core'
-import {mattersFor} from '../list/list.store.ts'
+import {selectVisibleMatters} from '../list/list.store.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
 
-export const joinedTo = (db: Reader, ability: Ability, id: string) =>
-  mattersFor(db, ability, 'know').where('joinedToId', '=', id).orderBy('id').execute()
+export const listVisibleJoinedMatters = (db: Reader, ability: Ability, id: string) =>
+  selectVisibleMatters(db, ability, 'know').where('joinedToId', '=', id).orderBy('id').execute()
 
-export const mattersAbout = (db: Reader, ability: Ability, id: string) =>
-  mattersFor(db, ability, 'know').where('aboutId', '=', id).orderBy('id').execute()
+export const listMattersReferringTo = (db: Reader, ability: Ability, id: string) =>
+  selectVisibleMatters(db, ability, 'know').where('aboutId', '=', id).orderBy('id').execute()
 
-export const knownAs = (db: Reader, ability: Ability, ids: readonly string[]) =>
-  ids.length === 0 ? Promise.resolve([]) : mattersFor(db, ability, 'know').where('id', 'in', ids).execute()
+export const listVisibleMattersByIds = (db: Reader, ability: Ability, ids: readonly string[]) =>
+  ids.length === 0 ? Promise.resolve([]) : selectVisibleMatters(db, ability, 'know').where('id', 'in', ids).execute()
 
 /**
  * Lists the notes that petitioners added to the matters joined to this matter, each with the number of its own matter.
  */
-export async function additionsOfJoined(db: Reader, ability: Ability, id: string) {
+export async function listJoinedMatterAdditions(db: Reader, ability: Ability, id: string) {
   const rows = await db
     .selectFrom('matter')
     .innerJoin('matterNote', 'matterNote.matterId', 'matter.id')
@@ -28,7 +28,7 @@ export async function additionsOfJoined(db: Reader, ability: Ability, id: string
 }
 
 /** Returns the ID of the matter's latest event with one of these verbs. Event IDs sort chronologically. */
-export async function lastEventOf(db: Reader, matterId: string, verbs: readonly string[]): Promise<string | null> {
+export async function findLastMatterEventId(db: Reader, matterId: string, verbs: readonly string[]): Promise<string | null> {
   const types = verbs.map((verb) => `damrongtham.matter.${verb}`)
   const last = await db
     .selectFrom('event')
@@ -42,7 +42,7 @@ export async function lastEventOf(db: Reader, matterId: string, verbs: readonly 
 }
 
 /** Lists the IDs of leading matters, and of matters whose petitioner is confidential or anonymous. */
-export async function mattersToProtect(db: Reader): Promise<string[]> {
+export async function listMatterIdsToProtect(db: Reader): Promise<string[]> {
   const leads = db.selectFrom('matter').select('joinedToId').where('state', '=', 'joined')
   const rows = await db
     .selectFrom('matter')

@@ -2,30 +2,30 @@
 import {type Ability, type Caller, can, type Deps, type Reader} from '#core'
 import {forbidden} from '#lib'
 import type {Authorship} from '#services/documents'
-import {matters, petitionerOf} from '../matter/matter.store.ts'
+import {matters, loadPetitioner} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {revealedSince} from '../matter/petitioner.ts'
+import {revealWindowStart} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {wordingProblems} from '../petitioner/naming.ts'
-import {petitionersWith} from '../petitioner/petitioner.store.ts'
-import {hasRevealed, revealersOf} from '../telling/telling.store.ts'
-import {hasHiddenText} from './letters.store.ts'
+import {validateAnonymousWording} from '../petitioner/naming.ts'
+import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
+import {hasRevealedPetitioner, listPetitionerRevealers} from '../telling/telling.store.ts'
+import {hasMatterRedactions} from './letters.store.ts'
 
 const isReservedForHead = async (db: Reader, ability: Ability, matter: MatterTable): Promise<boolean> =>
-  !can(ability, 'settle', matterSubject, matter) && (await hasHiddenText(db, matter.joinedToId ?? matter.id))
+  !can(ability, 'settle', matterSubject, matter) && (await hasMatterRedactions(db, matter.joinedToId ?? matter.id))
 
 /**
  * Returns the accounts that may open the scans stored with an approval request, by the same rule as
  * `requireMatterAuthor`.
  */
-export async function scanReadersOf(
+export async function listMatterScanReaders(
   {db, clock}: {db: Reader; clock: Deps['clock']},
   ability: Ability,
   matter: MatterTable,
 ): Promise<string[] | 'all'> {
   if (!can(ability, 'edit', matterSubject, matter) || (await isReservedForHead(db, ability, matter))) return []
-  if ((await petitionerOf(db, matter.id)).identitySealed === null) return 'all'
-  return revealersOf(db, matter.id, revealedSince(clock.now()))
+  if ((await loadPetitioner(db, matter.id)).identitySealed === null) return 'all'
+  return listPetitionerRevealers(db, matter.id, revealWindowStart(clock.now()))
 }
 
 /**
@@ -42,19 +42,19 @@ export async function requireMatterAuthor(
 ): Promise<Omit<Authorship, 'href' | 'stage'>> {
   const matter = await matters.require(db, ability, matterId, 'edit')
   if (actor.token) throw forbidden()
-  const petitioners = await petitionersWith(db, keys, matter)
+  const petitioners = await listJoinedPetitioners(db, keys, matter)
   const people = petitioners.filter(({petitionerKind}) => petitionerKind !== 'group' && petitionerKind !== 'agency')
   async function scanRefusal() {
     if (await isReservedForHead(db, ability, matter)) return 'counter.scanForHead'
     if (!petitioners.find((each) => each.matterId === matterId)?.identity) return null
-    const isRevealed = await hasRevealed(db, matterId, actor.accountId, revealedSince(clock.now()))
+    const isRevealed = await hasRevealedPetitioner(db, matterId, actor.accountId, revealWindowStart(clock.now()))
     return isRevealed ? null : 'counter.scanAfterReveal'
   }
   return {
     record: {subject: matterSubject, subjectId: matterId, unitId: matter.unitId},
     // The withheld passages of these letters are only placeholders for encrypted values, so any author may see them.
     may: () => true,
-    checkText: (text) => wordingProblems(text, people).map(({message}) => message),
+    checkText: (text) => validateAnonymousWording(text, people).map(({message}) => message),
     scanRefusal: await scanRefusal(),
   }
 }

@@ -1,6 +1,6 @@
 // The wordings and signed originals that belong to a matter's letters. A letter is stored under the id of its record.
 import type {Reader, Writer} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {matterSubject} from '../matter/matter.ts'
 
 /** Returns the ids of a matter and of all its records that can have a letter. */
@@ -11,10 +11,10 @@ export async function letterSubjectIds(db: Reader, matterId: string): Promise<st
     .unionAll(db.selectFrom('telling').select('id').where('matterId', '=', matterId))
     .unionAll(db.selectFrom('mediation').select('id').where('disputeId', '=', matterId))
     .execute()
-  return [matterId, ...idsOf(rows)]
+  return [matterId, ...pluckIds(rows)]
 }
 
-export const wordingsOf = (db: Reader, subjectIds: string[]) =>
+export const listLetterWordings = (db: Reader, subjectIds: string[]) =>
   db.selectFrom('documentWording').selectAll().where('subjectId', 'in', subjectIds).orderBy('id', 'desc').execute()
 
 /**
@@ -35,22 +35,22 @@ export async function lastWordingId(db: Reader, kinds: string[], {id, unitId}: {
 const editionIds = (db: Reader, subjectIds: string[]) =>
   db.selectFrom('issuedPaper').select('id').where('subjectId', 'in', subjectIds)
 
-export const originalsOf = (db: Reader, subjectIds: string[]) =>
+export const listSignedLetterOriginals = (db: Reader, subjectIds: string[]) =>
   db.selectFrom('signedOriginal').selectAll().where('id', 'in', editionIds(db, subjectIds)).execute()
 
 /**
  * Redacts phrases in letter wordings and signers' changes, leaving placeholders intact. Returns whether a wording
  * changed.
  */
-export async function hideInLetters(db: Writer, subjectIds: string[], hide: (text: string) => string) {
+export async function redactLetters(db: Writer, subjectIds: string[], hide: (text: string) => string) {
   let hasChanged = false
-  for (const {id, wording: before} of await wordingsOf(db, subjectIds)) {
+  for (const {id, wording: before} of await listLetterWordings(db, subjectIds)) {
     const wording = before?.replace(/\{[^{}]*\}|[^{}]+/g, (part) => (part.startsWith('{') ? part : hide(part))) ?? null
     if (wording === before) continue
     await db.updateTable('documentWording').set({wording}).where('id', '=', id).execute()
     hasChanged = true
   }
-  for (const {id, signerChanges} of await originalsOf(db, subjectIds))
+  for (const {id, signerChanges} of await listSignedLetterOriginals(db, subjectIds))
     if (signerChanges && hide(signerChanges) !== signerChanges)
       await db
         .updateTable('signedOriginal')
@@ -61,13 +61,13 @@ export async function hideInLetters(db: Writer, subjectIds: string[], hide: (tex
 }
 
 /** Deletes the wordings and the signers' changes, and detaches the scans. The caller removes the files. */
-export async function emptyLetters(db: Writer, subjectIds: string[]): Promise<void> {
+export async function eraseLetterContent(db: Writer, subjectIds: string[]): Promise<void> {
   await db.deleteFrom('documentWording').where('subjectId', 'in', subjectIds).execute()
-  for (const {id} of await originalsOf(db, subjectIds))
+  for (const {id} of await listSignedLetterOriginals(db, subjectIds))
     await db.updateTable('signedOriginal').set({fileId: null, signerChanges: null}).where('id', '=', id).execute()
 }
 
-export const hasHiddenText = async (db: Reader, matterId: string): Promise<boolean> =>
+export const hasMatterRedactions = async (db: Reader, matterId: string): Promise<boolean> =>
   (await db
     .selectFrom('event')
     .select('id')

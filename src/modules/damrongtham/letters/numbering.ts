@@ -2,9 +2,9 @@
 import {invalidField} from '#lib'
 import type {Day} from '#thai'
 
-export type Numbered = {letter: string; signedOn: Day}
+export type LetterNumbering = {letter: string; signedOn: Day}
 
-export const numberingReason = 'ลงเลขที่และวันที่หลังลงนาม'
+export const letterNumberingReason = 'ลงเลขที่และวันที่หลังลงนาม'
 
 /**
  * Asserts that a letter's signature date is between `earliest` and `latest`, so that its record's dates stay in order.

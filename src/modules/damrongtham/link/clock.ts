@@ -1,7 +1,7 @@
 // Calculates the deadlines of a referral (Service Link letter) from the parameters of its compliance rules.
 
 import type {Deps, Reader} from '#core'
-import {certain, deadlines} from '#modules/compliance'
+import {requireDueDate, loadRuleDeadlines} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 
 export const linkRules = {
@@ -11,17 +11,17 @@ export const linkRules = {
 }
 const {report, reminder} = linkRules
 
-const numbers = {
+const ruleParameters = {
   days: {rule: report, name: 'days'},
   receiptDays: {rule: report, name: 'receiptDays'},
   reminders: {rule: reminder, name: 'reminders'},
 }
 
-export async function linkClock(deps: Deps, db: Reader) {
-  const {dueOn, number} = await deadlines(deps, db, {report, reminder}, numbers)
+export async function loadLinkDeadlines(deps: Deps, db: Reader) {
+  const {dueOn, number} = await loadRuleDeadlines(deps, db, {report, reminder}, ruleParameters)
   return {
     days: (day: Day) => number('days', day),
-    dueAfter: (agencyReceivedOn: Day) => certain(dueOn('report', {agencyReceivedOn})),
+    dueAfter: (agencyReceivedOn: Day) => requireDueDate(dueOn('report', {agencyReceivedOn})),
     /** Returns the date on which the agency is deemed to have received the letter if no receipt is confirmed. */
     deemedOn: (sentOn: Day) => addDays(sentOn, number('receiptDays', sentOn)),
     /** Returns the due date of the next reminder, or null once all reminders have been sent. */
@@ -32,4 +32,4 @@ export async function linkClock(deps: Deps, db: Reader) {
   }
 }
 
-export type LinkClock = Awaited<ReturnType<typeof linkClock>>
+export type LinkDeadlines = Awaited<ReturnType<typeof loadLinkDeadlines>>

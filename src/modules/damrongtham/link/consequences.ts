@@ -1,9 +1,9 @@
 import type {Reader, Translate} from '#core'
 import type {Consequence} from '#web'
 import {dayConsequence} from '../matter/consequences.ts'
-import {stateBadge} from '../matter/matter.ts'
+import {matterStateBadge} from '../matter/matter.ts'
 import {matterById} from '../tell/tell.store.ts'
-import {entriesOf, linkById} from './link.store.ts'
+import {listLinkEntries, linkById} from './link.store.ts'
 
 /**
  * Lists a referral's derived values for the preview of a correction. Only the centre's staff (`isInside`) also see the
@@ -24,10 +24,10 @@ export async function linkConsequences(
     ),
   ]
   if (!isInside) return own
-  const kinds = (await entriesOf(db, [id])).reverse().map(({kind}) => t(`link.kind.${kind}`))
+  const kinds = (await listLinkEntries(db, [id])).reverse().map(({kind}) => t(`link.kind.${kind}`))
   return [
     ...own,
     {label: t('link.entries'), value: kinds.join(', ') || null},
-    {label: t('centreCorrection.matterState'), value: stateBadge(await matterById(db, link.matterId), t).label},
+    {label: t('centreCorrection.matterState'), value: matterStateBadge(await matterById(db, link.matterId), t).label},
   ]
 }

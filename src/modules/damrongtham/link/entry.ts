@@ -4,11 +4,11 @@ import {type Ability, can} from '#core'
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import type {MatterTable} from '../matter/tables.ts'
-import type {Entered} from './link.fields.ts'
-import {isLive, isWithAgency, linkSubject, mayBeNamed, namesInformant} from './link.ts'
-import type {ActName, EntryTable, LinkTable} from './tables.ts'
+import type {LinkEntryInput} from './link.fields.ts'
+import {isActiveLink, isLinkWithAgency, linkSubject, canNamePetitioner, disclosesInformant} from './link.ts'
+import type {LinkActName, LinkEntryTable, LinkTable} from './tables.ts'
 
-export type Act = {
+export type LinkAct = {
   /** The required permission. The centre may also record an agency's acts (`answer`) from the agency's letter. */
   by: 'answer' | 'edit' | 'settle'
   when(link: LinkTable, origin: MatterTable): boolean
@@ -21,67 +21,67 @@ export type Act = {
 
 const isSent = ({state}: LinkTable) => state === 'sent'
 
-export const acts: Record<ActName, Act> = {
+export const linkActs: Record<LinkActName, LinkAct> = {
   receipt: {by: 'answer', when: (link) => isSent(link) && link.receivedOn === null},
   answer: {by: 'answer', when: isSent, words: 'required'},
   progress: {by: 'answer', when: isSent, words: 'required'},
   'not-ours': {by: 'answer', when: isSent, words: 'required'},
   accepted: {by: 'edit', when: ({state}) => state === 'answered', words: 'optional', isDated: true},
   more: {by: 'edit', when: ({state}) => state === 'answered' || state === 'not-ours', words: 'required', isDated: true},
-  reminded: {by: 'edit', when: isWithAgency, words: 'required', inner: true, isDated: true},
-  ended: {by: 'edit', when: (link) => isLive(link) && link.state !== 'answered', words: 'required', isDated: true},
+  reminded: {by: 'edit', when: isLinkWithAgency, words: 'required', inner: true, isDated: true},
+  ended: {by: 'edit', when: (link) => isActiveLink(link) && link.state !== 'answered', words: 'required', isDated: true},
   disclosed: {
     by: 'settle',
-    when: (link, origin) => isWithAgency(link) && mayBeNamed(origin) && !namesInformant(link, origin),
+    when: (link, origin) => isLinkWithAgency(link) && canNamePetitioner(origin) && !disclosesInformant(link, origin),
     words: 'required',
     inner: true,
   },
   revealed: {
     by: 'edit',
-    when: (link, origin) => isLive(link) && namesInformant(link, origin),
+    when: (link, origin) => isActiveLink(link) && disclosesInformant(link, origin),
     words: 'required',
     inner: true,
   },
 }
 
-export const actNames = Object.keys(acts) as ActName[]
+export const linkActNames = Object.keys(linkActs) as LinkActName[]
 
-export const mayEnter = (ability: Ability, {by}: Act, link: LinkTable): boolean =>
+export const canRecordLinkAct = (ability: Ability, {by}: LinkAct, link: LinkTable): boolean =>
   can(ability, by, linkSubject, link) || (by === 'answer' && can(ability, 'edit', linkSubject, link))
 
-export const isOnPaper = (ability: Ability, {by}: Act, link: LinkTable): boolean =>
+export const isRecordedForAgency = (ability: Ability, {by}: LinkAct, link: LinkTable): boolean =>
   by === 'answer' && can(ability, 'edit', linkSubject, link)
 
-export const isAct = (kind: string): kind is ActName => kind in acts
+export const isLinkAct = (kind: string): kind is LinkActName => kind in linkActs
 
 /**
  * Returns whether the user may correct or withdraw a referral entry. Each side corrects only the entries that it
  * recorded, and an agency only until the centre has reviewed its answer. The centre may withdraw the entries of either
  * side. Reveals of the informant, numbered reminders and agency mergers cannot be changed.
  */
-export function allowedCorrections(ability: Ability, link: LinkTable, entry: EntryTable, all: readonly EntryTable[]) {
+export function linkEntryPermissions(ability: Ability, link: LinkTable, entry: LinkEntryTable, all: readonly LinkEntryTable[]) {
   const {kind, onPaper} = entry
   const isCentre = can(ability, 'edit', linkSubject, link)
-  if (!isAct(kind) || kind === 'revealed') return {correct: false, withdraw: isCentre && kind.startsWith('matter-')}
-  const {by} = acts[kind]
+  if (!isLinkAct(kind) || kind === 'revealed') return {correct: false, withdraw: isCentre && kind.startsWith('matter-')}
+  const {by} = linkActs[kind]
   if (by !== 'answer')
     return {correct: can(ability, by, linkSubject, link), withdraw: can(ability, by, linkSubject, link)}
   if (isCentre) return {correct: onPaper === 1, withdraw: true}
-  const isChecked = !isLive(link) || all.some((later) => later.kind === 'more' && later.id > entry.id)
+  const isChecked = !isActiveLink(link) || all.some((later) => later.kind === 'more' && later.id > entry.id)
   const isOwn = onPaper === 0 && !isChecked && can(ability, 'answer', linkSubject, link)
   return {correct: isOwn, withdraw: isOwn}
 }
 
-export function entryProblems(
-  name: ActName,
+export function validateLinkEntry(
+  name: LinkActName,
   link: LinkTable,
-  {onDay, dueOn, words: text}: Entered,
+  {onDay, dueOn, words: text}: LinkEntryInput,
   today: Day,
 ): Problem[] {
   const answeredOn = name === 'accepted' || name === 'more' ? link.reportedOn : null
   const earliest = answeredOn ?? (name === 'reminded' ? null : link.receivedOn) ?? link.sentOn ?? today
   const found: [string, boolean, string, Day?][] = [
-    ['words', acts[name].words === 'required' && text === null, 'form.required'],
+    ['words', linkActs[name].words === 'required' && text === null, 'form.required'],
     ['onDay', onDay !== null && onDay > today, 'link.problem.notYet'],
     ['onDay', onDay !== null && onDay < earliest, 'link.problem.tooEarly', earliest],
     ['dueOn', dueOn !== null && dueOn <= (onDay ?? today), 'link.problem.passed'],

@@ -1,81 +1,81 @@
 // Keeps referrals in sync when their matter or their agency changes.
 
-import {differs, type Recorded, type Tx} from '#core'
-import {directoryOn, type Successor, successorOf} from '#modules/personnel'
-import {forgetDispatches} from '#services/dispatch'
+import {hasChangedFields, type RecordedEvent, type Tx} from '#core'
+import {loadUnitDirectoryOnDate, type SuccessorUnit, findSuccessorUnit} from '#modules/personnel'
+import {deleteRecordDispatches} from '#services/dispatch'
 import type {Day} from '#thai'
 import {matters} from '../matter/matter.store.ts'
-import {isOpen} from '../matter/matter.ts'
+import {isMatterOpen} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {leftBehind, links, linksFrom, linksOf, originOf, withClosedAgencies} from './link.store.ts'
-import {isLive, isSameBody, linkSubject} from './link.ts'
-import {enter, lockLink, recalled, restand} from './lock.ts'
-import type {EntryTable, LinkTable} from './tables.ts'
+import {listOutOfSyncLinkIds, serviceLinks, listLinksByOrigin, listMatterLinks, loadOriginMatter, listLinksToClosedAgencies} from './link.store.ts'
+import {isActiveLink, isSameRecipient, linkSubject} from './link.ts'
+import {addLinkEntry, lockLink, recallPendingLetter, refreshMatterState} from './lock.ts'
+import type {LinkEntryTable, LinkTable} from './tables.ts'
 
-const atOnce = 500
+const batchSize = 500
 
-export async function followMatters(tx: Tx, events: readonly Recorded[]): Promise<void> {
+export async function syncLinksWithMatters(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const ids = [...new Set(events.map(({subjectId}) => subjectId))]
-  for (let from = 0; from < ids.length; from += atOnce)
-    for (const id of await leftBehind(tx.db, ids.slice(from, from + atOnce))) await followMatter(tx, id)
+  for (let from = 0; from < ids.length; from += batchSize)
+    for (const id of await listOutOfSyncLinkIds(tx.db, ids.slice(from, from + batchSize))) await syncLinkWithMatter(tx, id)
   await tx.flush()
 }
 
-async function followMatter(tx: Tx, id: string): Promise<void> {
+async function syncLinkWithMatter(tx: Tx, id: string): Promise<void> {
   const {matter, link} = await lockLink(tx, id)
-  if (link.originId !== matter.id && (await originOf(tx.db, link)).state !== 'joined') {
-    await moveTo(tx, link, link.originId)
-    return restand(tx, matter.id)
+  if (link.originId !== matter.id && (await loadOriginMatter(tx.db, link)).state !== 'joined') {
+    await moveLinkToMatter(tx, link, link.originId)
+    return refreshMatterState(tx, matter.id)
   }
-  if (isOpen(matter)) return
+  if (isMatterOpen(matter)) return
   if (matter.state === 'handed-over') {
-    await forgetDispatches(tx.db, linkSubject, [link.id])
-    return stop(tx, link, 'matter-ended', {past: 1, hidden: 1})
+    await deleteRecordDispatches(tx.db, linkSubject, [link.id])
+    return endLink(tx, link, 'matter-ended', {past: 1, hidden: 1})
   }
-  if (matter.state === 'joined' && matter.joinedToId !== null) return moveTo(tx, link, matter.joinedToId)
-  return stop(tx, link, matter.outcome === 'withdrawn' ? 'matter-withdrawn' : 'matter-ended', {past: 1})
+  if (matter.state === 'joined' && matter.joinedToId !== null) return moveLinkToMatter(tx, link, matter.joinedToId)
+  return endLink(tx, link, matter.outcome === 'withdrawn' ? 'matter-withdrawn' : 'matter-ended', {past: 1})
 }
 
-async function stop(tx: Tx, link: LinkTable, kind: EntryTable['kind'], changes: Partial<LinkTable>) {
-  if (isLive(link)) await enter(tx, link, {kind}, {...changes, state: 'ended'})
-  else await links.change(tx, link, changes, 'followed')
+async function endLink(tx: Tx, link: LinkTable, kind: LinkEntryTable['kind'], changes: Partial<LinkTable>) {
+  if (isActiveLink(link)) await addLinkEntry(tx, link, {kind}, {...changes, state: 'ended'})
+  else await serviceLinks.change(tx, link, changes, 'followed')
 }
 
 /**
  * Moves a referral to another matter. If the same agency is already working on that matter, an unanswered referral
  * ends, so that the agency answers only once.
  */
-async function moveTo(tx: Tx, link: LinkTable, matterId: string): Promise<void> {
+async function moveLinkToMatter(tx: Tx, link: LinkTable, matterId: string): Promise<void> {
   const matter = await matters.locked(tx, matterId, null)
-  const hasBoth = (await linksOf(tx.db, matterId)).some((other) => other.state === 'sent' && isSameBody(other, link))
-  if (hasBoth && link.state !== 'answered') await stop(tx, link, 'matter-joined', {matterId})
-  else await links.change(tx, link, {matterId}, 'followed')
-  await (isOpen(matter) ? restand(tx, matterId) : followMatter(tx, link.id))
+  const hasBoth = (await listMatterLinks(tx.db, matterId)).some((other) => other.state === 'sent' && isSameRecipient(other, link))
+  if (hasBoth && link.state !== 'answered') await endLink(tx, link, 'matter-joined', {matterId})
+  else await serviceLinks.change(tx, link, {matterId}, 'followed')
+  await (isMatterOpen(matter) ? refreshMatterState(tx, matterId) : syncLinkWithMatter(tx, link.id))
 }
 
 /**
  * Updates a matter's referrals after its receipt date or number is corrected. The sending deadline runs from the new
  * date, and letters awaiting signature are recalled because they show the old values.
  */
-export async function followReceipt(
+export async function syncLinksWithReceipt(
   tx: Tx,
   before: MatterTable,
   receivedOn: Day,
   isRenumbered: boolean,
 ): Promise<void> {
-  for (const link of await linksFrom(tx.db, before.id)) {
+  for (const link of await listLinksByOrigin(tx.db, before.id)) {
     const readyOn = link.readyOn === before.receivedOn ? receivedOn : link.readyOn
-    const changes = {readyOn, ...((isRenumbered || receivedOn !== before.receivedOn) && (await recalled(tx, link)))}
-    if (differs(link, changes)) await links.change(tx, link, changes, 'followed')
+    const changes = {readyOn, ...((isRenumbered || receivedOn !== before.receivedOn) && (await recallPendingLetter(tx, link)))}
+    if (hasChangedFields(link, changes)) await serviceLinks.change(tx, link, changes, 'followed')
   }
 }
 
 /** Finds the current successor of a closed unit, following any number of mergers. */
-async function heirOf({db, today}: Tx, unitId: string): Promise<Successor | null> {
-  const directory = await directoryOn(db)
+async function findCurrentSuccessor({db, today}: Tx, unitId: string): Promise<SuccessorUnit | null> {
+  const directory = await loadUnitDirectoryOnDate(db)
   const passed = new Set([unitId])
   for (const id of passed) {
-    const next = await successorOf(db, id)
+    const next = await findSuccessorUnit(db, id)
     if (!next) return null
     const closedOn = directory.get(next.id)?.closedOn ?? null
     if (closedOn === null || closedOn > today) return next
@@ -88,15 +88,15 @@ async function heirOf({db, today}: Tx, unitId: string): Promise<Successor | null
  * Moves the referrals of closed agencies to their successors, keeping the due date. Without a successor, the referral
  * returns to the centre.
  */
-export async function followAgencies(tx: Tx): Promise<void> {
-  for (const {id} of await withClosedAgencies(tx.db, tx.today)) {
+export async function reassignClosedAgencyLinks(tx: Tx): Promise<void> {
+  for (const {id} of await listLinksToClosedAgencies(tx.db, tx.today)) {
     const {link} = await lockLink(tx, id)
-    const heir = await heirOf(tx, link.agencyId ?? '')
-    const body = heir && {agencyId: heir.id, agencyName: heir.name}
-    if (body) await enter(tx, link, {kind: 'moved', ...body}, body)
+    const successor = await findCurrentSuccessor(tx, link.agencyId ?? '')
+    const body = successor && {agencyId: successor.id, agencyName: successor.name}
+    if (body) await addLinkEntry(tx, link, {kind: 'moved', ...body}, body)
     else if (link.state === 'sent')
-      await enter(tx, link, {kind: 'dissolved'}, {state: 'not-ours', lastNewsOn: tx.today})
-    await restand(tx, link.matterId)
+      await addLinkEntry(tx, link, {kind: 'dissolved'}, {state: 'not-ours', lastNewsOn: tx.today})
+    await refreshMatterState(tx, link.matterId)
   }
   await tx.flush()
 }

@@ -7,31 +7,31 @@ import type {Day} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {thai} from '../telling/telling.ts'
-import {linkClock} from './clock.ts'
+import {loadLinkDeadlines} from './clock.ts'
 import {linkConsequences} from './consequences.ts'
-import {asSent} from './course.ts'
+import {buildSentLinkColumns} from './course.ts'
 import {recomputeLink} from './entry.actions.ts'
-import {headOf, isExempt} from './letter.ts'
-import {entriesOf, linkById, links} from './link.store.ts'
+import {loadAgencyHeadTitle, isExemptFromOrders} from './letter.ts'
+import {listLinkEntries, linkById, serviceLinks} from './link.store.ts'
 import {linkSubject} from './link.ts'
-import {enter, lockLink, restand} from './lock.ts'
+import {addLinkEntry, lockLink, refreshMatterState} from './lock.ts'
 import type {LinkTable} from './tables.ts'
 
-type Earlier = Pick<LinkTable, 'agencyId' | 'agencyName'> & {sentOn: Day; letter: string}
+type ImportedLetter = Pick<LinkTable, 'agencyId' | 'agencyName'> & {sentOn: Day; letter: string}
 
 /**
  * Records a referral that was sent on paper. The matter's text is not copied, because the agency can read the referral
  * and no one has checked that text for names.
  * @returns the referral's ID
  */
-export async function recordEarlierLetter(tx: Tx, deps: Deps, matter: MatterTable, earlier: Earlier): Promise<string> {
+export async function recordImportedLink(tx: Tx, deps: Deps, matter: MatterTable, earlier: ImportedLetter): Promise<string> {
   const {id: matterId, unitId} = matter
   const {agencyId, agencyName, sentOn, letter} = earlier
-  const addressee = agencyId ? await headOf(deps, tx.db, agencyId) : agencyName
-  const exempt = Number(isExempt(await readSetting(tx.db, 'centre.askedOnly', tx.today), `${agencyName} ${addressee}`))
+  const addressee = agencyId ? await loadAgencyHeadTitle(deps, tx.db, agencyId) : agencyName
+  const exempt = Number(isExemptFromOrders(await readSetting(tx.db, 'centre.askedOnly', tx.today), `${agencyName} ${addressee}`))
   const row = {
     ...earlier,
-    ...asSent(sentOn, await linkClock(deps, tx.db)),
+    ...buildSentLinkColumns(sentOn, await loadLinkDeadlines(deps, tx.db)),
     // Earlier reminders on paper are unknown, so the reminder period starts today.
     lastNewsOn: tx.today,
     ...{unitId, matterId, originId: matterId, readyOn: matter.receivedOn, addressee, exempt, asked: exempt},
@@ -41,7 +41,7 @@ export async function recordEarlierLetter(tx: Tx, deps: Deps, matter: MatterTabl
     soFar: 'not-yet',
     informant: 'blank',
   } as const
-  const subjectId = await links.add(tx, 'edit', row, 'sent')
+  const subjectId = await serviceLinks.add(tx, 'edit', row, 'sent')
   await markFromPaper(
     tx,
     deps,
@@ -49,11 +49,11 @@ export async function recordEarlierLetter(tx: Tx, deps: Deps, matter: MatterTabl
     {subjectId, unitId},
     {doneOn: sentOn, paperNumber: letter, signer: null, scans: []},
   )
-  await restand(tx, matterId)
+  await refreshMatterState(tx, matterId)
   return subjectId
 }
 
-export const linkSent: PaperAct = {
+export const linkSentPaperAct: PaperAct = {
   label: 'openMatters.sent',
   subject: linkSubject,
   async mayKeep(db, ability, {subjectId}) {
@@ -62,19 +62,19 @@ export const linkSent: PaperAct = {
   },
   async correct(tx, {subjectId}, {doneOn, paperNumber}, deps) {
     const {link} = await lockLink(tx, subjectId)
-    const [day] = (await entriesOf(tx.db, [link.id])).map(({onDay}) => onDay).sort()
+    const [day] = (await listLinkEntries(tx.db, [link.id])).map(({onDay}) => onDay).sort()
     if (doneOn < link.readyOn) throw invalidField('doneOn', 'counter.notBefore', {day: link.readyOn})
     if (day && doneOn > day) throw invalidField('doneOn', 'counter.notAfter', {day})
     if (paperNumber === null) throw invalidField('paperNumber', 'form.required')
-    await links.change(tx, link, {sentOn: doneOn, letter: paperNumber}, 'corrected')
+    await serviceLinks.change(tx, link, {sentOn: doneOn, letter: paperNumber}, 'corrected')
     await recomputeLink(tx, deps, link.id)
   },
   async withdraw(tx, {subjectId}, reason) {
     const {link} = await lockLink(tx, subjectId)
     if (link.receivedOn !== null) throw conflict('centreCorrection.problem.hasEntries')
     const unsent = {state: 'ended', sentOn: null, letter: null, countsFrom: null, dueOn: null} as const
-    await enter(tx, link, {kind: 'ended', words: reason}, unsent)
-    await restand(tx, link.matterId)
+    await addLinkEntry(tx, link, {kind: 'ended', words: reason}, unsent)
+    await refreshMatterState(tx, link.matterId)
   },
   follows: (db, {subjectId}, t) => linkConsequences(db, subjectId, true, t),
 }

@@ -1,58 +1,58 @@
 // Redacts third-party data in a matter's referral letters and in the replies to them.
 
-import {differs, type Reader, type Tx} from '#core'
+import {hasChangedFields, type Reader, type Tx} from '#core'
 import {stopDispatches} from '#services/dispatch'
 import {fileById, removeFile} from '#services/files'
-import {hiddenMark} from '#thai'
-import {hideInLetters, wordingsOf} from '../letters/letters.store.ts'
+import {redactionMark} from '#thai'
+import {redactLetters, listLetterWordings} from '../letters/letters.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {entries, entriesOf, links, linksOf} from './link.store.ts'
-import {enclosedIn} from './link.ts'
-import {recalled} from './lock.ts'
+import {linkEntries, listLinkEntries, serviceLinks, listMatterLinks} from './link.store.ts'
+import {parseEnclosedFileIds} from './link.ts'
+import {recallPendingLetter} from './lock.ts'
 
 /**
  * Redacts text in the referrals of a locked matter. A changed letter that awaits signature is recalled, because it no
  * longer matches what was submitted.
  */
-export async function hideInLinks(tx: Tx, matterId: string, hide: (text: string) => string): Promise<void> {
-  for (const link of await linksOf(tx.db, matterId)) {
+export async function redactLinks(tx: Tx, matterId: string, hide: (text: string) => string): Promise<void> {
+  for (const link of await listMatterLinks(tx.db, matterId)) {
     const text = {
       title: hide(link.title).slice(0, 240),
       what: hide(link.what),
       spot: link.spot && hide(link.spot),
       enclosures: link.enclosures && hide(link.enclosures),
     }
-    const touched = (await entriesOf(tx.db, [link.id])).filter(({words: text}) => text !== null && hide(text) !== text)
-    for (const entry of touched) await entries.update(tx, entry, {words: hide(entry.words ?? '')})
-    const isChanged = (await hideInLetters(tx.db, [link.id], hide)) || differs(link, text)
+    const touched = (await listLinkEntries(tx.db, [link.id])).filter(({words: text}) => text !== null && hide(text) !== text)
+    for (const entry of touched) await linkEntries.update(tx, entry, {words: hide(entry.words ?? '')})
+    const isChanged = (await redactLetters(tx.db, [link.id], hide)) || hasChangedFields(link, text)
     if (touched.length === 0 && !isChanged) continue
     if (isChanged) await stopDispatches(tx.db, link.id)
-    await links.change(tx, link, {...text, ...(isChanged && (await recalled(tx, link)))}, 'hidden')
+    await serviceLinks.change(tx, link, {...text, ...(isChanged && (await recallPendingLetter(tx, link)))}, 'hidden')
   }
 }
 
 /**
  * Whether the wording of a referral's letters has been redacted. The archived copies still contain the original text.
  */
-export const hasHiddenWording = async (db: Reader, linkId: string): Promise<boolean> =>
-  (await wordingsOf(db, [linkId])).some(({wording}) => wording?.includes(hiddenMark))
+export const hasRedactedLinkWording = async (db: Reader, linkId: string): Promise<boolean> =>
+  (await listLetterWordings(db, [linkId])).some(({wording}) => wording?.includes(redactionMark))
 
 /**
  * Removes enclosures from the referrals of a locked matter. `fileIds` identifies the enclosed copies or their
  * originals, or is 'all'.
  */
-export async function dropEnclosures(
+export async function removeLinkEnclosures(
   tx: Tx,
   {id, joinedToId}: MatterTable,
   fileIds: readonly string[] | 'all',
 ): Promise<void> {
   const isDropped = (pair: string[]) => fileIds === 'all' || pair.some((each) => fileIds.includes(each))
-  for (const link of await linksOf(tx.db, joinedToId ?? id)) {
-    const dropped = enclosedIn(link).filter(isDropped)
+  for (const link of await listMatterLinks(tx.db, joinedToId ?? id)) {
+    const dropped = parseEnclosedFileIds(link).filter(isDropped)
     if (dropped.length === 0) continue
     for (const [, copyId] of dropped) if (await fileById(tx.db, copyId)) await removeFile(tx, copyId)
     await stopDispatches(tx.db, link.id)
-    const enclosedFiles = JSON.stringify(Object.fromEntries(enclosedIn(link).filter((pair) => !isDropped(pair))))
-    await links.change(tx, link, {enclosedFiles, ...(await recalled(tx, link))}, 'enclosed')
+    const enclosedFiles = JSON.stringify(Object.fromEntries(parseEnclosedFileIds(link).filter((pair) => !isDropped(pair))))
+    await serviceLinks.change(tx, link, {enclosedFiles, ...(await recallPendingLetter(tx, link))}, 'enclosed')
   }
 }

@@ -1,36 +1,36 @@
 // Service Link: the letters that forward a matter to an agency, and their follow-up.
 
 import {canSome, type Listener} from '#core'
-import type {NavEntry, PanelsFor} from '#web'
+import type {NavEntry, PanelLoader} from '#web'
 import {matterSubject} from '../matter/matter.ts'
-import {followAgencies, followMatters} from './follow.ts'
-import {letterPanel} from './link.page.ts'
-import {linkMatter, linkSubject, linksPath} from './link.ts'
-import {remindNightly} from './remind.ts'
+import {reassignClosedAgencyLinks, syncLinksWithMatters} from './follow.ts'
+import {linkLetterPanel} from './link.page.ts'
+import {linkDocumentType, linkSubject, linksPath} from './link.ts'
+import {remindAgenciesNightly} from './remind.ts'
 import {hasReadableLink} from './tasks.store.ts'
 
 export {linkRecords} from './link.store.ts'
 export {linkPath, linkSubject} from './link.ts'
 export {linkRuleSubject} from './rule-subject.ts'
-export {briefingNews as linkBriefing} from './tasks.ts'
+export {overdueLinksBriefing} from './tasks.ts'
 
-export const linkJobs = {'damrongtham.remind': remindNightly}
+export const linkJobs = {'damrongtham.remind': remindAgenciesNightly}
 
 export const linkListeners: Listener[] = [
-  {hears: [matterSubject], listen: followMatters},
-  {hears: ['Unit'], listen: followAgencies},
+  {hears: [matterSubject], listen: syncLinksWithMatters},
+  {hears: ['Unit'], listen: reassignClosedAgencyLinks},
 ]
 
-export const linkApprovals = {[linkMatter]: async () => (await import('./letter.paper.ts')).proposedLetter}
+export const linkApprovals = {[linkDocumentType]: async () => (await import('./letter.paper.ts')).linkApprovalKind}
 
 export const linkDispatches = {[linkSubject]: async () => (await import('./letter.mail.ts')).linkMail}
 
-export const linkLetter = async () => (await import('./letter.paper.ts')).letterForm
+export const loadLinkLetterTemplate = async () => (await import('./letter.paper.ts')).linkLetterTemplate
 
-export const linkReminder = async () => (await import('./letter.paper.ts')).reminderForm
+export const loadLinkReminderTemplate = async () => (await import('./letter.paper.ts')).linkReminderTemplate
 
-export const linkPanels: PanelsFor = async (deps, caller, of, lang) =>
-  of.subject === linkSubject ? letterPanel(deps, caller, of, lang) : []
+export const linkPanels: PanelLoader = async (deps, caller, of, lang) =>
+  of.subject === linkSubject ? linkLetterPanel(deps, caller, of, lang) : []
 
 export const linkNav: NavEntry = {
   label: 'link.nav',

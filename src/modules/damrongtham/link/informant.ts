@@ -1,12 +1,12 @@
 // The informant's encrypted details, which are inserted into a referral letter only when it is displayed.
 import {type Caller, can, type Deps} from '#core'
-import {petitionerOf} from '../matter/matter.store.ts'
-import {identityOf} from '../matter/petitioner.ts'
-import {entriesOf, originOf} from './link.store.ts'
-import {linkSubject, namesInformant} from './link.ts'
+import {loadPetitioner} from '../matter/matter.store.ts'
+import {decryptPetitionerIdentity} from '../matter/petitioner.ts'
+import {listLinkEntries, loadOriginMatter} from './link.store.ts'
+import {linkSubject, disclosesInformant} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
-export const informantParts = ['name', 'address', 'phone', 'email'] as const
+export const informantFieldNames = ['name', 'address', 'phone', 'email'] as const
 
 /**
  * Whether the caller, an officer of the centre, has recorded a reason today for printing this letter with the
@@ -14,8 +14,8 @@ export const informantParts = ['name', 'address', 'phone', 'email'] as const
  */
 export async function hasRevealedInformant({db, clock}: Deps, {ability, actor}: Caller, link: LinkTable) {
   if (actor.token || !can(ability, 'edit', linkSubject, link)) return false
-  if (!namesInformant(link, await originOf(db, link))) return false
-  return (await entriesOf(db, [link.id])).some(
+  if (!disclosesInformant(link, await loadOriginMatter(db, link))) return false
+  return (await listLinkEntries(db, [link.id])).some(
     ({kind, accountId, onDay}) => kind === 'revealed' && accountId === actor.accountId && onDay === clock.today(),
   )
 }
@@ -24,7 +24,7 @@ export async function hasRevealedInformant({db, clock}: Deps, {ability, actor}: 
  * Returns the informant's decrypted details, keyed by the letter's placeholder names. The caller must have checked that
  * the user may see them.
  */
-export async function informantFill({db, keys}: Deps, {originId}: LinkTable): Promise<Record<string, string>> {
-  const identity = identityOf(keys, await petitionerOf(db, originId))
-  return Object.fromEntries(identity ? informantParts.map((part) => [part, identity[part] ?? '-']) : [])
+export async function loadInformantDetails({db, keys}: Deps, {originId}: LinkTable): Promise<Record<string, string>> {
+  const identity = decryptPetitionerIdentity(keys, await loadPetitioner(db, originId))
+  return Object.fromEntries(identity ? informantFieldNames.map((part) => [part, identity[part] ?? '-']) : [])
 }

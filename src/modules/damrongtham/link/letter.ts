@@ -2,34 +2,34 @@
 
 import type {Deps, Reader} from '#core'
 import type {Problem} from '#lib'
-import {directoryOn} from '#modules/personnel'
-import {officeNames, postOf} from '#services/approvals'
+import {loadUnitDirectoryOnDate} from '#modules/personnel'
+import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
 import type {Day} from '#thai'
-import type {Letter} from './link.fields.ts'
+import type {LinkLetterInput} from './link.fields.ts'
 
-export const agencyKinds = ['provincial-office', 'agency', 'district-office']
+export const linkRecipientUnitKinds = ['provincial-office', 'agency', 'district-office']
 
-export const agenciesOf = async (db: Reader, provinceId: string, today: Day) =>
-  [...(await directoryOn(db)).values()].filter(
+export const listRecipientAgencies = async (db: Reader, provinceId: string, today: Day) =>
+  [...(await loadUnitDirectoryOnDate(db)).values()].filter(
     (unit) =>
       unit.provinceId === provinceId &&
-      agencyKinds.includes(unit.kind) &&
+      linkRecipientUnitKinds.includes(unit.kind) &&
       (unit.closedOn === null || unit.closedOn > today),
   )
-type Agency = Awaited<ReturnType<typeof agenciesOf>>[number]
+type Agency = Awaited<ReturnType<typeof listRecipientAgencies>>[number]
 
 /** Returns the title of an agency's head, which a letter uses as its addressee. */
-export async function headOf(deps: Deps, db: Reader, agencyId: string): Promise<string> {
-  const names = await officeNames(deps, db, agencyId)
+export async function loadAgencyHeadTitle(deps: Deps, db: Reader, agencyId: string): Promise<string> {
+  const names = await loadOfficeNames(deps, db, agencyId)
   const district = /^ที่(?:ทำการปกครอง|ว่าการ)(อำเภอ.+)$/.exec(names.unit)?.[1]
-  return district ? `นาย${district}` : postOf('unit-head', names)
+  return district ? `นาย${district}` : formatOfficePosition('unit-head', names)
 }
 
 /**
  * Resolves and validates the recipient: the selected agency, or an outside body entered by name. An entered name that
  * matches a registered agency resolves to that agency.
  */
-export function bodyOf(agencies: readonly Agency[], {agencyId, outside}: Pick<Letter, 'agencyId' | 'outside'>) {
+export function resolveLinkRecipient(agencies: readonly Agency[], {agencyId, outside}: Pick<LinkLetterInput, 'agencyId' | 'outside'>) {
   const agency = agencies.find(({id, name}) => (agencyId === null ? name === outside : id === agencyId))
   const problem = (field: string, key: string): Problem[] => [{field, message: {key}}]
   const problems = [
@@ -44,5 +44,5 @@ export function bodyOf(agencies: readonly Agency[], {agencyId, outside}: Pick<Le
  * Whether the named body is exempt from the governor's orders. Each line of `kinds` describes one type of body by
  * comma-separated keywords that occur in its name.
  */
-export const isExempt = (kinds: readonly string[], name: string): boolean =>
+export const isExemptFromOrders = (kinds: readonly string[], name: string): boolean =>
   kinds.flatMap((line) => line.split(',')).some((word) => word.trim() !== '' && name.includes(word.trim()))

@@ -2,7 +2,7 @@
 import {shippedBody} from '#services/documents'
 
 /** The wording keys for a letter that gives an order and for a letter that requests cooperation. */
-export const letterKinds = {ordered: 'service-link', asked: 'service-link-asked'}
+export const linkWordingKinds = {ordered: 'service-link', asked: 'service-link-asked'}
 
 type Frame = {province: string; asked: boolean; answerTo: string}
 
@@ -24,7 +24,7 @@ type LetterFacts = Record<'reference' | 'received' | 'what' | 'soFar', string> &
   days: number
 }
 
-export function letterBody(unitId: string, letter: Frame & LetterFacts) {
+export function buildLinkLetterBody(unitId: string, letter: Frame & LetterFacts) {
   const {province, asked, spot, informant} = letter
   const parts = {
     '1. วันเวลาที่รับเรื่อง': letter.received,
@@ -34,7 +34,7 @@ export function letterBody(unitId: string, letter: Frame & LetterFacts) {
     '5. ผู้แจ้ง': informant?.map(({label, value}) => `${label} ${value}`).join(' ') ?? '-',
   }
   return shippedBody({
-    kind: asked ? letterKinds.asked : letterKinds.ordered,
+    kind: asked ? linkWordingKinds.asked : linkWordingKinds.ordered,
     unitId,
     shipped: asked ? askingLetter : orderingLetter,
     required: {
@@ -59,7 +59,7 @@ const askingReminder = `
   ${noAnswerYet}
   จึงเรียนมาเพื่อโปรดพิจารณา และขอความอนุเคราะห์แจ้งผลหรือความคืบหน้าให้{ผู้รับรายงานผล}ทราบ จะขอบคุณยิ่ง`
 
-export const reminderBody = (unitId: string, reminder: Frame & {about: string; due: string}) =>
+export const buildLinkReminderBody = (unitId: string, reminder: Frame & {about: string; due: string}) =>
   shippedBody({
     kind: reminder.asked ? 'link-reminder-asked' : 'link-reminder',
     unitId,
@@ -77,7 +77,7 @@ const earlierRequestText = `
   ศูนย์ดำรงธรรมจังหวัดได้จัดทำหนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ {เลขที่เรื่อง} เพื่อส่งให้หน่วยงานที่เกี่ยวข้อง ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง {รหัสร่าง})
   จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามใน{หนังสือที่ขอให้ลงนาม}`
 
-export const requestBody = (
+export const buildLinkMemorandumBody = (
   unitId: string,
   {reference, mark, toSign}: Record<'reference' | 'mark' | 'toSign', string>,
   isEarlier: boolean,

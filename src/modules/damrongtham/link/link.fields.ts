@@ -2,9 +2,9 @@
 
 import {proposedOnField} from '#services/approvals'
 import {correctionReason, field, type Input} from '#web'
-import {tickedIds} from '../desk/matter-form.ts'
+import {idCheckboxesField} from '../desk/matter-form.ts'
 
-const bodyFields = {
+const recipientFields = {
   agencyId: field.reference({optional: true}),
   outside: field.text(200, {label: 'link.form.outside', help: 'link.form.outsideHelp', optional: true}),
 }
@@ -12,15 +12,15 @@ const bodyFields = {
 export const agencyOptions = (agencies: readonly {id: string; name: string}[]) =>
   agencies.map(({id, name}) => ({value: id, label: name}))
 
-export const letterFields = {
-  ...bodyFields,
+export const linkLetterFields = {
+  ...recipientFields,
   addressee: field.text(240, {help: 'link.form.addresseeHelp', optional: true}),
   asked: field.checkbox({help: 'link.form.askedHelp'}),
   title: field.text(240),
   spot: field.text(500, {optional: true}),
   what: field.textarea(20_000, {help: 'link.form.whatHelp', rows: 8}),
   enclosures: field.text(500, {help: 'link.form.enclosuresHelp', optional: true}),
-  fileIds: tickedIds('link.field.enclosedFiles'),
+  fileIds: idCheckboxesField('link.field.enclosedFiles'),
   filesChecked: field.checkbox({label: 'link.form.filesChecked', help: 'link.form.filesCheckedHelp', optional: true}),
   namesake: field.checkbox({label: 'link.form.namesake', help: 'link.form.namesakeHelp'}),
   soFar: field.radios(['not-yet', 'told', 'advised'], 'link.soFar'),
@@ -32,25 +32,25 @@ export const letterFields = {
  * The input of the referral letter form. `namesake` confirms that a partial match with a petitioner's name in the text
  * refers to someone else or is an ordinary word.
  */
-export type Letter = Omit<Input<typeof letterFields>, Seldom> & Partial<Pick<Input<typeof letterFields>, Seldom>>
-type Seldom = 'namesake' | 'enclosures' | 'fileIds' | 'filesChecked' | 'proposedOn' | 'asDraft'
+export type LinkLetterInput = Omit<Input<typeof linkLetterFields>, OptionalLetterField> & Partial<Pick<Input<typeof linkLetterFields>, OptionalLetterField>>
+type OptionalLetterField = 'namesake' | 'enclosures' | 'fileIds' | 'filesChecked' | 'proposedOn' | 'asDraft'
 
 /** All fields of a referral entry. Each type of entry shows a subset. */
-export const entryFields = {
+export const linkEntryFields = {
   onDay: field.actDay({optional: true}),
   letter: field.text(100, {label: 'link.form.paperNumber', width: 'medium', optional: true}),
   words: field.textarea(8000, {optional: true}),
-  ...bodyFields,
+  ...recipientFields,
   dueOn: field.plannedDay({optional: true}),
   files: field.files({label: 'link.form.files'}),
 }
-export type Entered = Omit<Input<typeof entryFields>, 'files' | 'letter'> & {letter?: string | null}
+export type LinkEntryInput = Omit<Input<typeof linkEntryFields>, 'files' | 'letter'> & {letter?: string | null}
 
-const {agencyId: _agencyId, outside: _outside, ...correctable} = entryFields
+const {agencyId: _agencyId, outside: _outside, ...correctable} = linkEntryFields
 
-export const entryCorrectionFields = {
+export const linkEntryCorrectionFields = {
   ...correctable,
-  remove: tickedIds('centreCorrection.removeFiles'),
+  remove: idCheckboxesField('centreCorrection.removeFiles'),
   reason: correctionReason,
 }
-export type EntryCorrection = Input<typeof entryCorrectionFields>
+export type LinkEntryCorrectionInput = Input<typeof linkEntryCorrectionFields>

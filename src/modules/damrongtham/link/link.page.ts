@@ -1,42 +1,42 @@
 import {type Ability, can, type Deps, type Translate, translator} from '#core'
 import {decisionPath} from '#services/approvals'
-import {filesFor, filesForMany, type ShownFile} from '#services/files'
+import {listFileViews, listFileViewsByRecord, type FileView} from '#services/files'
 import {type Day, formatDay, type Lang} from '#thai'
-import {callout, optionalFact, type PanelsFor} from '#web'
-import type {ActionLink, Section} from '../matter/section.ts'
+import {callout, optionalFact, type PanelLoader} from '#web'
+import type {ActionLink, MatterSection} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {actNames, acts, allowedCorrections, isOnPaper, mayEnter} from './entry.ts'
-import {rewordedLetter} from './letter.paper.ts'
-import {entriesOf, lastEndings, links, linksOf, originOf} from './link.store.ts'
+import {linkActNames, linkActs, linkEntryPermissions, isRecordedForAgency, canRecordLinkAct} from './entry.ts'
+import {findRewordedLinkBody} from './letter.paper.ts'
+import {listLinkEntries, loadLinkApprovalOutcomes, serviceLinks, listMatterLinks, loadOriginMatter} from './link.store.ts'
 import {
-  enclosureSubject,
-  entrySubject,
-  isDraft,
-  isEarlierLetter,
-  isLive,
-  isSendable,
+  linkEnclosureSubject,
+  linkEntrySubject,
+  isDraftLink,
+  isImportedLink,
+  isActiveLink,
+  canReferMatter,
   linkBadge,
   linkEntryPath,
   linkPath,
   linkSubject,
-  namesInformant,
+  disclosesInformant,
   newLinkPath,
-  wasSentBack,
+  wasReturnedBySigner,
 } from './link.ts'
-import {type PendingApproval, pendingApproval} from './signer.ts'
-import type {ActName, EntryTable, LinkTable} from './tables.ts'
+import {type PendingLinkApproval, findPendingLinkApproval} from './signer.ts'
+import type {LinkActName, LinkEntryTable, LinkTable} from './tables.ts'
 
-export type Reader = {ability: Ability; accountId: string | null; today: Day; lang: Lang; t: Translate}
+export type LinkViewer = {ability: Ability; accountId: string | null; today: Day; lang: Lang; t: Translate}
 
 /**
  * Lists the actions that the user can take on a referral. `approvalRequest` is the request that awaits a signature, if
  * any.
  */
-export function actionsOf(
+export function listLinkActions(
   link: LinkTable,
   origin: MatterTable,
-  approvalRequest: PendingApproval,
-  reader: Reader,
+  approvalRequest: PendingLinkApproval,
+  reader: LinkViewer,
 ): ActionLink[] {
   const {ability, accountId, t} = reader
   const linkTo = (name: string, next: boolean, href = `${linkPath(link.id)}/${name}`) => ({
@@ -48,29 +48,29 @@ export function actionsOf(
   const canEdit = can(ability, 'edit', linkSubject, link)
   const signs = approvalRequest && can(ability, 'decide', 'DecisionStep', approvalRequest)
   const records = approvalRequest && canEdit && approvalRequest.proposedBy !== accountId
-  const awaited: ActName[] = link.state === 'answered' ? ['accepted', 'more'] : [link.receivedOn ? 'answer' : 'receipt']
+  const awaited: LinkActName[] = link.state === 'answered' ? ['accepted', 'more'] : [link.receivedOn ? 'answer' : 'receipt']
   return [
     ...(signs ? [linkTo('sign', true, decisionPath(approvalRequest.id))] : []),
     ...(records ? [linkTo('pen', false, `${decisionPath(approvalRequest.id)}/paper`)] : []),
-    ...(canEdit && isDraft(link) ? [linkTo('correct', link.state === 'returned')] : []),
+    ...(canEdit && isDraftLink(link) ? [linkTo('correct', link.state === 'returned')] : []),
     ...(canEdit && link.state === 'not-ours' ? [linkTo('on', true)] : []),
-    ...actNames
-      .filter((name) => mayEnter(ability, acts[name], link) && acts[name].when(link, origin))
+    ...linkActNames
+      .filter((name) => canRecordLinkAct(ability, linkActs[name], link) && linkActs[name].when(link, origin))
       .map((name) => {
-        const onPaper = isOnPaper(ability, acts[name], link)
+        const onPaper = isRecordedForAgency(ability, linkActs[name], link)
         const label = t(`link.act.${name}.${onPaper ? 'paper' : 'label'}`)
         return {name, label, href: `${linkPath(link.id)}/${name}`, next: !onPaper && awaited.includes(name)}
       }),
   ]
 }
 
-export const isInner = ({kind}: EntryTable): boolean => kind in acts && acts[kind as ActName].inner === true
+export const isInternalLinkEntry = ({kind}: LinkEntryTable): boolean => kind in linkActs && linkActs[kind as LinkActName].inner === true
 
-export const entryItem = (entry: EntryTable, files: Map<string, ShownFile[]>, t: Translate) => ({
+export const buildLinkEntryItem = (entry: LinkEntryTable, files: Map<string, FileView[]>, t: Translate) => ({
   kind: entry.kind,
   what: entry.nth === null ? t(`link.kind.${entry.kind}`) : t('link.nthReminder', {nth: entry.nth}),
   onDay: entry.onDay,
-  by: entry.kind in acts ? t(entry.onPaper ? 'link.fromPaper' : 'link.by', {name: entry.recordedByName}) : null,
+  by: entry.kind in linkActs ? t(entry.onPaper ? 'link.fromPaper' : 'link.by', {name: entry.recordedByName}) : null,
   words: entry.words,
   paperNumber: entry.onPaper ? entry.letter : null,
   dueOn: entry.kind === 'more' ? entry.dueOn : null,
@@ -79,8 +79,8 @@ export const entryItem = (entry: EntryTable, files: Map<string, ShownFile[]>, t:
   files: files.get(entry.id) ?? [],
 })
 
-export function correctionLinks(ability: Ability, link: LinkTable, entry: EntryTable, all: readonly EntryTable[]) {
-  const {correct, withdraw} = allowedCorrections(ability, link, entry, all)
+export function linkEntryCorrectionPaths(ability: Ability, link: LinkTable, entry: LinkEntryTable, all: readonly LinkEntryTable[]) {
+  const {correct, withdraw} = linkEntryPermissions(ability, link, entry, all)
   const path = linkEntryPath(link.id, entry.id)
   return {correct: correct ? `${path}/correction` : null, withdraw: withdraw ? `${path}/withdrawal` : null}
 }
@@ -94,23 +94,23 @@ const letterFacts = (link: LinkTable, origin: MatterTable, t: Translate) => [
   ...optionalFact(t('link.field.soFar'), t(`link.soFar.${link.soFar}`)),
   ...optionalFact(
     t('link.field.informant'),
-    t(`link.informant.${namesInformant(link, origin) ? link.informant : 'blank'}`),
+    t(`link.informant.${disclosesInformant(link, origin) ? link.informant : 'blank'}`),
   ),
 ]
 
 /** Builds the model for the view `damrongtham/link/_letter`. */
-export const letterModel = async (deps: Deps, link: LinkTable, origin: MatterTable, t: Translate) => ({
+export const buildLinkLetterModel = async (deps: Deps, link: LinkTable, origin: MatterTable, t: Translate) => ({
   facts: letterFacts(link, origin, t),
   what: link.what,
-  reworded: await rewordedLetter(deps, link),
-  files: await enclosedFiles(deps, link, t),
-  print: isEarlierLetter(link) ? null : `${linkPath(link.id)}/print`,
+  reworded: await findRewordedLinkBody(deps, link),
+  files: await listLinkEnclosures(deps, link, t),
+  print: isImportedLink(link) ? null : `${linkPath(link.id)}/print`,
 })
 
-export const enclosedFiles = async (deps: Deps, link: LinkTable, t: Translate) =>
-  link.enclosedFiles && link.state !== 'ended' ? filesFor(deps, enclosureSubject, link.id, t) : []
+export const listLinkEnclosures = async (deps: Deps, link: LinkTable, t: Translate) =>
+  link.enclosedFiles && link.state !== 'ended' ? listFileViews(deps, linkEnclosureSubject, link.id, t) : []
 
-export function dayFacts(link: LinkTable, remindOn: Day | null, {lang, t}: Reader) {
+export function buildLinkDateFacts(link: LinkTable, remindOn: Day | null, {lang, t}: LinkViewer) {
   const day = (name: string, is: Day | null, note: string | null = null) =>
     optionalFact(t(`link.field.${name}`), is && formatDay(is, lang, 'long'), {note})
   const {countsFrom, receivedOn} = link
@@ -128,17 +128,17 @@ export function dayFacts(link: LinkTable, remindOn: Day | null, {lang, t}: Reade
  * Builds the notice at the top of a referral's page. `request` holds the outcome and comments of the last approval
  * request.
  */
-export function noticeOf(
+export function buildLinkNotice(
   link: LinkTable,
-  entries: EntryTable[],
+  entries: LinkEntryTable[],
   request: {ending: string | undefined; remarks: string | null},
-  {t}: Reader,
+  {t}: LinkViewer,
 ) {
   const notice = (tone: string, title: string, text: string | null) => callout(tone, title, text)
-  const last = entries.find((entry) => !isInner(entry) && entry.kind !== 'receipt')
+  const last = entries.find((entry) => !isInternalLinkEntry(entry) && entry.kind !== 'receipt')
   if (link.state === 'proposed') return notice('info', t('link.state.proposed'), t('link.notice.proposed'))
   if (link.state === 'returned')
-    return wasSentBack(request.ending)
+    return wasReturnedBySigner(request.ending)
       ? notice('attention', t('link.notice.returned'), request.remarks)
       : notice('info', t('link.notice.draft'), null)
   if (link.state === 'ended') return notice('neutral', t(`link.kind.${last?.kind ?? 'ended'}`), t('link.notice.ended'))
@@ -155,24 +155,24 @@ export function noticeOf(
 }
 
 /** The section of a matter's page that lists its referrals. */
-export const linkSection: Section = async ({deps, caller, matter, may, lang, t}) => {
+export const linkSection: MatterSection = async ({deps, caller, matter, may, lang, t}) => {
   const {db} = deps
-  const all = await linksOf(db, matter.id)
+  const all = await listMatterLinks(db, matter.id)
   const label = t(all.length === 0 ? 'link.way.new' : 'link.way.another')
-  const next = matter.state === 'ours' && matter.nature !== 'consumer' && !all.some(isLive)
-  const first = may.keep && isSendable(matter) ? [{name: 'link', label, href: newLinkPath(matter.id), next}] : []
+  const next = matter.state === 'ours' && matter.nature !== 'consumer' && !all.some(isActiveLink)
+  const first = may.keep && canReferMatter(matter) ? [{name: 'link', label, href: newLinkPath(matter.id), next}] : []
   if (all.length === 0) return {ways: first}
   const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: deps.clock.today(), lang, t}
   const linkIds = all.map(({id}) => id)
-  const entries = (await entriesOf(db, linkIds)).filter((entry) => !isInner(entry))
+  const entries = (await listLinkEntries(db, linkIds)).filter((entry) => !isInternalLinkEntry(entry))
   const answers = entries.filter(({kind}) => kind === 'answer')
   const answerIds = answers.map(({id}) => id)
-  const files = await filesForMany(deps, entrySubject, answerIds, t)
-  const endings = await lastEndings(db, all)
+  const files = await listFileViewsByRecord(deps, linkEntrySubject, answerIds, t)
+  const endings = await loadLinkApprovalOutcomes(db, all)
   const rows = await Promise.all(
     all.map(async (link) => {
-      const approvalRequest = link.state === 'proposed' ? await pendingApproval(db, link.id) : undefined
-      const links = actionsOf(link, matter, approvalRequest, reader).filter(
+      const approvalRequest = link.state === 'proposed' ? await findPendingLinkApproval(db, link.id) : undefined
+      const links = listLinkActions(link, matter, approvalRequest, reader).filter(
         ({name}) => name !== 'disclosed' && name !== 'revealed',
       )
       const isAnswered = link.state === 'answered' || link.state === 'checked'
@@ -187,7 +187,7 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
         agencyName,
         ...days,
         ...shown,
-        last: last ? entryItem(last, files, t) : null,
+        last: last ? buildLinkEntryItem(last, files, t) : null,
         ways: links,
       }
     }),
@@ -195,16 +195,16 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
   const awaited = rows.flatMap(({ways: links, agencyName}) =>
     links
       .filter((link) => link.next)
-      .map((link) => (rows.filter(isLive).length > 1 ? {...link, label: `${link.label} · ${agencyName}`} : link)),
+      .map((link) => (rows.filter(isActiveLink).length > 1 ? {...link, label: `${link.label} · ${agencyName}`} : link)),
   )
   const model = {links: rows.map((row) => ({...row, ways: row.ways.filter((link) => !link.next)}))}
   return {main: {view: 'damrongtham/link/_links', model, tab: 'links'}, ways: [...awaited, ...first]}
 }
 
-export const letterPanel: PanelsFor = async (deps, {ability}, of, lang) => {
+export const linkLetterPanel: PanelLoader = async (deps, {ability}, of, lang) => {
   const {db} = deps
-  const link = await links.one(db, ability, of.id)
+  const link = await serviceLinks.one(db, ability, of.id)
   if (!link) return []
-  const model = await letterModel(deps, link, await originOf(db, link), translator(lang))
+  const model = await buildLinkLetterModel(deps, link, await loadOriginMatter(db, link), translator(lang))
   return [{view: 'damrongtham/link/_letter', model}]
 }

@@ -2,7 +2,7 @@ import {
   type Ability,
   canSome,
   entity,
-  namesFrom,
+  buildNameLookup,
   type Reader,
   type RecordKind,
   rowById,
@@ -12,8 +12,8 @@ import {
 import {readJson} from '#lib'
 import {proposerActions} from '#services/approvals'
 import type {Day} from '#thai'
-import {openStates} from '../matter/matter.ts'
-import {centreStates, enclosureSubject, entrySubject, linkMatter, linkPath, linkSubject} from './link.ts'
+import {openMatterStates} from '../matter/matter.ts'
+import {linkStatesAwaitingCentre, linkEnclosureSubject, linkEntrySubject, linkDocumentType, linkPath, linkSubject} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 declare module '#core' {
@@ -23,7 +23,7 @@ declare module '#core' {
 }
 
 const eventOptions = {subject: linkSubject, event: 'damrongtham.link'} as const
-const yes = (is: number) => is === 1
+const toBoolean = (is: number) => is === 1
 
 /**
  * The referral (Service Link) entity. Its permissions are:
@@ -34,18 +34,18 @@ const yes = (is: number) => is === 1
  * `edit`: work on the referral at the centre.
  * `settle`: take the actions reserved for the head of the centre.
  */
-export const links = entity('link', {
+export const serviceLinks = entity('link', {
   ...eventOptions,
   seenBy: 'open',
   historyReadBy: 'read',
-  name: namesFrom('link', ({letter, agencyName}) => letter ?? agencyName),
+  name: buildNameLookup('link', ({letter, agencyName}) => letter ?? agencyName),
   long: ['title', 'what', 'spot', 'enclosures'],
   unlogged: ['originId', 'year', 'number', 'signature'],
   say: {
-    exempt: yes,
-    asked: yes,
-    past: yes,
-    hidden: yes,
+    exempt: toBoolean,
+    asked: toBoolean,
+    past: toBoolean,
+    hidden: toBoolean,
     enclosedFiles: (json) => Object.keys(readJson<object>(json)).length,
   },
   page: {
@@ -57,7 +57,7 @@ export const links = entity('link', {
     abilities({allow, forbid, has, units, provinces, mandates}) {
       const centre = provinces('centre-head', 'centre-officer')
       const inPlace = mandates()
-        .filter(({mandate}) => mandate.office === 'head-of-office' && (mandate.matters?.includes(linkMatter) ?? true))
+        .filter(({mandate}) => mandate.office === 'head-of-office' && (mandate.matters?.includes(linkDocumentType) ?? true))
         .flatMap((each) => each.provinces)
       const above = [...provinces('governor', 'deputy-governor', 'head-of-office'), ...inPlace]
       allow(['open', 'read'], linkSubject, {unitId: {$in: [...centre, ...above]}, hidden: 0})
@@ -66,66 +66,66 @@ export const links = entity('link', {
       const sentTo = (ids: string[]) => ({agencyId: {$in: ids}, sentOn: {$ne: null}, hidden: 0})
       allow(['open', 'answer'], linkSubject, sentTo(units('centre-contact', 'unit-head')))
       allow('attend', linkSubject, sentTo(units('centre-contact')))
-      const approvalRequests = {matter: linkMatter, unitId: {$in: centre}}
+      const approvalRequests = {matter: linkDocumentType, unitId: {$in: centre}}
       allow(proposerActions, 'Decision', approvalRequests)
       allow(['follow', 'record'], 'DecisionStep', approvalRequests)
       // A letter goes above the Chief of the Provincial Office only if the matter concerns the Chief. It must then
       // bypass everyone who cannot read the matter.
       if (centre.length > 0) return
-      if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: linkMatter})
+      if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: linkDocumentType})
       if (above.length === 0 && mandates().length > 0)
-        forbid(['read', 'decide'], 'DecisionStep', {matter: linkMatter, office: {$ne: 'head-of-office'}})
+        forbid(['read', 'decide'], 'DecisionStep', {matter: linkDocumentType, office: {$ne: 'head-of-office'}})
     },
   },
 })
 
-export const entries = withEvents('linkEntry', {
+export const linkEntries = withEvents('linkEntry', {
   ...eventOptions,
   of: 'linkId',
   own: ['recordedAt', 'recordedByName'],
   long: ['words'],
   unlogged: ['accountId', 'agencyId'],
   as: {agencyName: 'nextAgency', letter: 'reminderNumber'},
-  say: {onPaper: yes},
+  say: {onPaper: toBoolean},
 })
 
-const seen = (db: Reader, ability: Ability) =>
+const selectVisibleLinks = (db: Reader, ability: Ability) =>
   db.selectFrom('link').where(visible(ability, 'open', linkSubject, 'link'))
 
 export const linkRecords: Record<string, RecordKind> = {
-  ...links.record,
-  [enclosureSubject]: {
+  ...serviceLinks.record,
+  [linkEnclosureSubject]: {
     label: 'link.field.enclosedFiles',
     // The enclosures of an ended referral are unreadable, because it may have been sent to the wrong agency.
     readable: (db, ability) =>
-      canSome(ability, 'open', linkSubject) ? seen(db, ability).where('state', '<>', 'ended').select('link.id') : null,
+      canSome(ability, 'open', linkSubject) ? selectVisibleLinks(db, ability).where('state', '<>', 'ended').select('link.id') : null,
   },
-  [entrySubject]: {
+  [linkEntrySubject]: {
     label: 'link.entryRecord',
     readable: (db, ability) =>
       canSome(ability, 'open', linkSubject)
-        ? seen(db, ability).innerJoin('linkEntry', 'linkEntry.linkId', 'link.id').select('linkEntry.id')
+        ? selectVisibleLinks(db, ability).innerJoin('linkEntry', 'linkEntry.linkId', 'link.id').select('linkEntry.id')
         : null,
   },
 }
 
 export const linkById = (db: Reader, id: string) => rowById(db, 'link', id)
 
-export const originOf = (db: Reader, {originId}: Pick<LinkTable, 'originId'>) =>
+export const loadOriginMatter = (db: Reader, {originId}: Pick<LinkTable, 'originId'>) =>
   db.selectFrom('matter').selectAll().where('id', '=', originId).executeTakeFirstOrThrow()
 
-export const linksOf = (db: Reader, matterId: string) =>
+export const listMatterLinks = (db: Reader, matterId: string) =>
   db.selectFrom('link').selectAll().where('matterId', '=', matterId).orderBy('id').execute()
 
 /** Lists the referrals originally written for a matter, even if that matter has since been joined to another. */
-export const linksFrom = (db: Reader, originId: string) =>
+export const listLinksByOrigin = (db: Reader, originId: string) =>
   db.selectFrom('link').selectAll().where('originId', '=', originId).orderBy('id').execute()
 
 /**
  * Maps each referral in the state `returned` to the outcome of its last approval request. Drafts that were never
  * submitted also have that state, and are left out.
  */
-export async function lastEndings(
+export async function loadLinkApprovalOutcomes(
   db: Reader,
   rows: readonly Pick<LinkTable, 'id' | 'state'>[],
 ): Promise<Map<string, string>> {
@@ -141,14 +141,14 @@ export async function lastEndings(
   return new Map(requests.map(({subjectId, state}) => [subjectId, state]))
 }
 
-export const entryById = (db: Reader, id: string) => rowById(db, 'linkEntry', id)
+export const linkEntryById = (db: Reader, id: string) => rowById(db, 'linkEntry', id)
 
 /** Lists the entries of these referrals, newest first. */
-export const entriesOf = (db: Reader, linkIds: string[]) =>
+export const listLinkEntries = (db: Reader, linkIds: string[]) =>
   db.selectFrom('linkEntry').selectAll().where('linkId', 'in', linkIds).orderBy('id', 'desc').execute()
 
 /** Returns the year's next referral number. The caller must hold the province lock. */
-export async function nextNumber(db: Reader, unitId: string, year: number): Promise<number> {
+export async function nextLinkNumber(db: Reader, unitId: string, year: number): Promise<number> {
   const last = await db
     .selectFrom('link')
     .select('number')
@@ -164,7 +164,7 @@ export async function nextNumber(db: Reader, unitId: string, year: number): Prom
  * Lists the IDs of referrals that need updating because one of these matters was closed, joined, separated or handed
  * over.
  */
-export async function leftBehind(db: Reader, matterIds: string[]) {
+export async function listOutOfSyncLinkIds(db: Reader, matterIds: string[]) {
   const joined = db
     .selectFrom('link')
     .innerJoin('matter', 'matter.id', 'link.matterId')
@@ -174,7 +174,7 @@ export async function leftBehind(db: Reader, matterIds: string[]) {
     .where((where) =>
       where.or([
         where('matter.state', '=', 'handed-over'),
-        where('link.past', '=', 0).and('matter.state', 'not in', openStates),
+        where('link.past', '=', 0).and('matter.state', 'not in', openMatterStates),
         where('link.matterId', '<>', where.ref('link.originId')).and('origin.state', '<>', 'joined'),
       ]),
     )
@@ -185,7 +185,7 @@ export async function leftBehind(db: Reader, matterIds: string[]) {
   return rows.map(({id}) => id)
 }
 
-export const withClosedAgencies = (db: Reader, today: Day) =>
+export const listLinksToClosedAgencies = (db: Reader, today: Day) =>
   db
     .selectFrom('link')
     .innerJoin('unit', 'unit.id', 'link.agencyId')
@@ -194,22 +194,22 @@ export const withClosedAgencies = (db: Reader, today: Day) =>
     .where('unit.closedOn', '<=', today)
     .execute()
 
-export const awaitedLinks = (db: Reader) =>
+export const listUnansweredLinks = (db: Reader) =>
   db.selectFrom('link').select(['id', 'lastNewsOn', 'reminders']).where('state', '=', 'sent').orderBy('id').execute()
 
-export const buckets = ['sent', 'overdue', 'reminded', 'centre', 'proposed', 'all'] as const
-export type Bucket = (typeof buckets)[number]
+export const linkListFilters = ['sent', 'overdue', 'reminded', 'centre', 'proposed', 'all'] as const
+export type LinkListFilter = (typeof linkListFilters)[number]
 
-function onBucket(query: ReturnType<typeof seen>, bucket: Bucket, today: Day) {
+function applyListFilter(query: ReturnType<typeof selectVisibleLinks>, bucket: LinkListFilter, today: Day) {
   if (bucket === 'all') return query
-  if (bucket === 'centre') return query.where('state', 'in', centreStates)
+  if (bucket === 'centre') return query.where('state', 'in', linkStatesAwaitingCentre)
   if (bucket === 'proposed') return query.where('state', '=', 'proposed')
   const sent = query.where('state', '=', 'sent')
   if (bucket === 'overdue') return sent.where('dueOn', '<', today)
   return bucket === 'reminded' ? sent.where('reminders', '>', 0) : sent
 }
 
-export const listed = [
+export const linkListColumns = [
   'id',
   'title',
   'letter',
@@ -222,18 +222,18 @@ export const listed = [
   'reminders',
 ] as const
 
-type LinkQuery = {shelf: Bucket; agencyId: string | null; skip: number; most: number}
+type LinkQuery = {shelf: LinkListFilter; agencyId: string | null; skip: number; most: number}
 
-export function linksOn(db: Reader, ability: Ability, {shelf: bucket, agencyId, skip, most}: LinkQuery, today: Day) {
-  const all = onBucket(seen(db, ability), bucket, today).select(listed)
+export function listFilteredLinks(db: Reader, ability: Ability, {shelf: bucket, agencyId, skip, most}: LinkQuery, today: Day) {
+  const all = applyListFilter(selectVisibleLinks(db, ability), bucket, today).select(linkListColumns)
   const query = agencyId === null ? all : all.where('agencyId', '=', agencyId)
   const ordered =
     bucket === 'all' ? query.orderBy('id', 'desc') : query.orderBy('agencyName').orderBy('dueOn').orderBy('id')
   return ordered.limit(most).offset(skip).execute()
 }
 
-export const overdueByAgency = (db: Reader, ability: Ability, today: Day) =>
-  onBucket(seen(db, ability), 'overdue', today)
+export const countOverdueLinksByAgency = (db: Reader, ability: Ability, today: Day) =>
+  applyListFilter(selectVisibleLinks(db, ability), 'overdue', today)
     .select(({fn}) => ['agencyName as agency', fn.countAll<number>().as('late')])
     .groupBy('agencyName')
     .orderBy('late', 'desc')

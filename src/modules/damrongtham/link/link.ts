@@ -8,13 +8,13 @@ import type {MatterTable} from '../matter/tables.ts'
 import type {LinkState, LinkTable} from './tables.ts'
 
 export const linkSubject = 'Link'
-export const entrySubject = 'LinkEntry'
+export const linkEntrySubject = 'LinkEntry'
 /** The subject under which a letter's enclosed files are stored. The subject ID is the referral's ID. */
-export const enclosureSubject = 'LinkEnclosure'
+export const linkEnclosureSubject = 'LinkEnclosure'
 /** The document type of a referral letter in approval requests. */
-export const linkMatter = 'service-link'
+export const linkDocumentType = 'service-link'
 /** The positions that may sign a referral letter, in order of preference. */
-export const signingOffices = ['head-of-office', 'deputy-governor', 'governor'] as const
+export const linkSigningOffices = ['head-of-office', 'deputy-governor', 'governor'] as const
 
 export const linksPath = `${deskPath}/links`
 export const linkPath = (id: string): string => `${linksPath}/${id}`
@@ -22,56 +22,56 @@ export const linkEntryPath = (linkId: string, id: string): string => `${linkPath
 export const newLinkPath = (matterId: string): string => `${matterPath(matterId)}/links/new`
 
 const draftStates: readonly LinkState[] = ['proposed', 'returned']
-export const liveStates: readonly LinkState[] = [...draftStates, 'sent', 'answered', 'not-ours']
+export const activeLinkStates: readonly LinkState[] = [...draftStates, 'sent', 'answered', 'not-ours']
 /** The referral states in which the centre must take the next step. */
-export const centreStates: readonly LinkState[] = ['returned', 'answered', 'not-ours']
+export const linkStatesAwaitingCentre: readonly LinkState[] = ['returned', 'answered', 'not-ours']
 
-export const isDraft = ({state}: Pick<LinkTable, 'state'>): boolean => draftStates.includes(state)
-export const isLive = ({state}: Pick<LinkTable, 'state'>): boolean => liveStates.includes(state)
-export const isWithAgency = ({state}: Pick<LinkTable, 'state'>): boolean => state === 'sent' || state === 'answered'
+export const isDraftLink = ({state}: Pick<LinkTable, 'state'>): boolean => draftStates.includes(state)
+export const isActiveLink = ({state}: Pick<LinkTable, 'state'>): boolean => activeLinkStates.includes(state)
+export const isLinkWithAgency = ({state}: Pick<LinkTable, 'state'>): boolean => state === 'sent' || state === 'answered'
 
 /** Whether the referral was sent outside Mukda and imported with the matters that were open at the start. */
-export const isEarlierLetter = ({sentOn, signature}: LinkTable): boolean => sentOn !== null && signature === null
-export const isOverdue = ({state, dueOn}: Pick<LinkTable, 'state' | 'dueOn'>, today: Day): boolean =>
+export const isImportedLink = ({sentOn, signature}: LinkTable): boolean => sentOn !== null && signature === null
+export const isLinkOverdue = ({state, dueOn}: Pick<LinkTable, 'state' | 'dueOn'>, today: Day): boolean =>
   state === 'sent' && dueOn !== null && dueOn < today
 
 /** Whether a matter can be referred to an agency. It must be open and already triaged. */
-export const isSendable = ({state}: Pick<MatterTable, 'state'>): boolean =>
+export const canReferMatter = ({state}: Pick<MatterTable, 'state'>): boolean =>
   ['ours', 'sent', 'answered', 'checked'].includes(state)
 
-type Body = Pick<LinkTable, 'agencyId' | 'agencyName'>
-export const isSameBody = (one: Body, other: Body): boolean =>
+type Recipient = Pick<LinkTable, 'agencyId' | 'agencyName'>
+export const isSameRecipient = (one: Recipient, other: Recipient): boolean =>
   one.agencyId === other.agencyId && (one.agencyId !== null || one.agencyName === other.agencyName)
 
-export const mayBeNamed = ({petitionerKind}: Pick<MatterTable, 'petitionerKind'>): boolean =>
+export const canNamePetitioner = ({petitionerKind}: Pick<MatterTable, 'petitionerKind'>): boolean =>
   petitionerKind !== 'secret' && petitionerKind !== 'unnamed'
 
 /**
  * Whether the letter discloses the informant. Withdrawn consent, or a later request for confidentiality, takes effect
  * immediately.
  */
-export const namesInformant = ({informant}: Pick<LinkTable, 'informant'>, origin: MatterTable): boolean =>
-  mayBeNamed(origin) && (informant === 'needed' || (informant === 'agreed' && origin.mayShare === 1))
+export const disclosesInformant = ({informant}: Pick<LinkTable, 'informant'>, origin: MatterTable): boolean =>
+  canNamePetitioner(origin) && (informant === 'needed' || (informant === 'agreed' && origin.mayShare === 1))
 
 /**
  * Derives an open matter's state and responsible agency from its referrals, passed oldest first. An agency that
  * returned the referral never counts as responsible.
  */
-export function standingOf(all: readonly LinkTable[]): {state: MatterState; agencyId: string | null} {
+export function deriveMatterState(all: readonly LinkTable[]): {state: MatterState; agencyId: string | null} {
   const links = all.filter(({past}) => past === 0)
   const some = (state: LinkState) => links.some((link) => link.state === state)
   const holder =
-    links.findLast(isWithAgency) ??
+    links.findLast(isLinkWithAgency) ??
     all.findLast(({state}) => state === 'checked') ??
     all.findLast(({state, sentOn, reportedOn}) => state === 'ended' && sentOn !== null && reportedOn === null)
   const agencyId = holder?.agencyId ?? null
   if (some('answered')) return {state: 'answered', agencyId}
   if (some('sent')) return {state: 'sent', agencyId}
-  return {state: some('checked') && !links.some(isLive) ? 'checked' : 'ours', agencyId}
+  return {state: some('checked') && !links.some(isActiveLink) ? 'checked' : 'ours', agencyId}
 }
 
 /** Whether the signer sent a draft back. `ending` is the state of its last approval request, if it has one. */
-export const wasSentBack = (ending: string | undefined): boolean => ending === 'returned' || ending === 'rejected'
+export const wasReturnedBySigner = (ending: string | undefined): boolean => ending === 'returned' || ending === 'rejected'
 
 export function linkBadge(
   link: Pick<LinkTable, 'state' | 'dueOn' | 'receivedOn'>,
@@ -80,18 +80,18 @@ export function linkBadge(
   ending: string | undefined,
 ) {
   const {state, receivedOn} = link
-  if (state === 'returned' && wasSentBack(ending)) return {tone: 'attention', label: t('link.sentBack')}
-  if (isOverdue(link, today)) return {tone: 'danger', label: t('link.overdue')}
+  if (state === 'returned' && wasReturnedBySigner(ending)) return {tone: 'attention', label: t('link.sentBack')}
+  if (isLinkOverdue(link, today)) return {tone: 'danger', label: t('link.overdue')}
   if (state === 'sent') return {tone: 'info', label: t(receivedOn ? 'link.atWork' : 'link.unconfirmed')}
-  const tone = state === 'checked' ? 'good' : isLive(link) ? 'attention' : 'neutral'
+  const tone = state === 'checked' ? 'good' : isActiveLink(link) ? 'attention' : 'neutral'
   return {tone, label: t(`link.state.${state}`)}
 }
 
 /** Lists a referral's enclosures as pairs of the original file's ID and its copy's ID. */
-export const enclosedIn = ({enclosedFiles}: LinkTable) => Object.entries<string>(readJson(enclosedFiles ?? '{}'))
+export const parseEnclosedFileIds = ({enclosedFiles}: LinkTable) => Object.entries<string>(readJson(enclosedFiles ?? '{}'))
 
 /** Returns the officer's text, keyed by the placeholders that stand for it in the archived letter. */
-export const letterFill = ({title, what, spot, enclosures}: LinkTable) => ({
+export const linkPlaceholderValues = ({title, what, spot, enclosures}: LinkTable) => ({
   title,
   what,
   spot: spot ?? '',

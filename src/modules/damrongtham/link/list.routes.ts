@@ -3,30 +3,30 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {type Ctx, formModel, pageHead, pagerOf, queryOf, translatorFor, withQuery} from '#web'
-import {agencyKinds} from './letter.ts'
-import {type Bucket, buckets, lastEndings, linksOn} from './link.store.ts'
+import {type Ctx, formModel, pageHead, buildPager, parseQueryParams, translatorFor, withQuery} from '#web'
+import {linkRecipientUnitKinds} from './letter.ts'
+import {type LinkListFilter, linkListFilters, loadLinkApprovalOutcomes, listFilteredLinks} from './link.store.ts'
 import {linkBadge, linkPath, linkSubject, linksPath} from './link.ts'
 
 const perPage = 50
-const forAgencies: readonly Bucket[] = ['sent', 'overdue', 'all']
+const agencyFilters: readonly LinkListFilter[] = ['sent', 'overdue', 'all']
 
-export async function loadList(ctx: Ctx, deps: Deps) {
+export async function loadLinkListPage(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const today = deps.clock.today()
-  const query = queryOf(ctx)
+  const query = parseQueryParams(ctx)
   if (!canSome(ability, 'open', linkSubject)) throw notFound()
   const isInside = canSome(ability, 'read', linkSubject)
-  const offered = isInside ? buckets : forAgencies
+  const offered = isInside ? linkListFilters : agencyFilters
   const bucket = offered.find((each) => each === query.show) ?? 'sent'
   const units = isInside ? [...(await unitDirectory(deps.db)).values()] : []
-  const agencies = units.filter(({kind}) => agencyKinds.includes(kind))
+  const agencies = units.filter(({kind}) => linkRecipientUnitKinds.includes(kind))
   const agency = agencies.find(({id}) => id === query.agency)
   const page = /^[1-9]\d{0,4}$/.test(query.page ?? '') ? Number(query.page) : 1
   const params = {shelf: bucket, agencyId: agency?.id ?? null, skip: (page - 1) * perPage, most: perPage + 1}
-  const rows = await linksOn(deps.db, ability, params, today)
-  const endings = await lastEndings(deps.db, rows)
+  const rows = await listFilteredLinks(deps.db, ability, params, today)
+  const endings = await loadLinkApprovalOutcomes(deps.db, rows)
   const pathWith = (more = {}) => withQuery(linksPath, {show: bucket, agency: agency?.id, ...more})
   const options = agencies.map(({id, name}) => ({value: id, label: name}))
   const field = {
@@ -50,7 +50,7 @@ export async function loadList(ctx: Ctx, deps: Deps) {
     rows: rows
       .slice(0, perPage)
       .map((row) => ({...row, href: linkPath(row.id), badge: linkBadge(row, today, t, endings.get(row.id))})),
-    pager: pagerOf(page > 1 ? pathWith() : null, rows.length > perPage ? pathWith({page: page + 1}) : null),
+    pager: buildPager(page > 1 ? pathWith() : null, rows.length > perPage ? pathWith({page: page + 1}) : null),
     empty: {why: t('link.list.none'), todo: isInside ? t('link.list.todo') : null, action: null},
   }
 }

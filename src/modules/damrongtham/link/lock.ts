@@ -1,50 +1,50 @@
 // Shared steps for changing a referral. Every change locks the matter first, and afterwards derives the matter's state
 // from its referrals.
 
-import {differs, type NewRow, type Tx} from '#core'
+import {hasChangedFields, type NewRow, type Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {withdrawRequest} from '#services/approvals'
 import {stopDispatches} from '#services/dispatch'
 import {matters} from '../matter/matter.store.ts'
-import {isOpen} from '../matter/matter.ts'
-import {entries, linkById, links, linksOf} from './link.store.ts'
-import {isDraft, linkSubject, standingOf} from './link.ts'
-import type {EntryTable, LinkTable} from './tables.ts'
+import {isMatterOpen} from '../matter/matter.ts'
+import {linkEntries, linkById, serviceLinks, listMatterLinks} from './link.store.ts'
+import {isDraftLink, linkSubject, deriveMatterState} from './link.ts'
+import type {LinkEntryTable, LinkTable} from './tables.ts'
 
 export async function lockLink(tx: Tx, id: string) {
   const found = orNotFound(await linkById(tx.db, id))
   const matter = await matters.locked(tx, found.matterId, null)
-  const link = await links.locked(tx, id, null)
+  const link = await serviceLinks.locked(tx, id, null)
   if (link.matterId !== matter.id) throw conflict('link.problem.overtaken')
   return {matter, link}
 }
 
-export async function restand(tx: Tx, matterId: string): Promise<void> {
+export async function refreshMatterState(tx: Tx, matterId: string): Promise<void> {
   const matter = await matters.locked(tx, matterId, null)
-  const standing = standingOf(await linksOf(tx.db, matterId))
-  if (isOpen(matter) && differs(matter, standing)) await matters.change(tx, matter, standing, 'linked')
+  const derived = deriveMatterState(await listMatterLinks(tx.db, matterId))
+  if (isMatterOpen(matter) && hasChangedFields(matter, derived)) await matters.change(tx, matter, derived, 'linked')
 }
 
 /**
  * Recalls the approval request of a letter that awaits signature, for use when the letter has changed.
  * @returns the changes to apply to the referral
  */
-export async function recalled(tx: Tx, link: LinkTable): Promise<Partial<LinkTable>> {
+export async function recallPendingLetter(tx: Tx, link: LinkTable): Promise<Partial<LinkTable>> {
   if (link.state !== 'proposed') return {}
   await withdrawRequest(tx, linkSubject, link.id)
   return {state: 'returned'}
 }
 
-type Entered = Pick<EntryTable, 'kind'> & Partial<NewRow<'linkEntry'>>
+type NewEntry = Pick<LinkEntryTable, 'kind'> & Partial<NewRow<'linkEntry'>>
 
 /**
  * Adds an entry to a locked referral and applies `changes` to the referral, as one event.
  * @returns the entry's ID
  */
-export async function enter(tx: Tx, link: LinkTable, entry: Entered, changes: Partial<LinkTable> = {}) {
-  if (isDraft(link) && changes.state === 'ended') await withdrawRequest(tx, linkSubject, link.id)
+export async function addLinkEntry(tx: Tx, link: LinkTable, entry: NewEntry, changes: Partial<LinkTable> = {}) {
+  if (isDraftLink(link) && changes.state === 'ended') await withdrawRequest(tx, linkSubject, link.id)
   if (changes.state === 'ended') await stopDispatches(tx.db, link.id)
-  const changed = differs(link, changes) ? await links.update(tx, link, changes) : {}
+  const changed = hasChangedFields(link, changes) ? await serviceLinks.update(tx, link, changes) : {}
   const row = {linkId: link.id, onDay: tx.today, onPaper: 0, ...entry}
-  return entries.add(tx, row, entry.kind, {...changed, unitId: link.unitId})
+  return linkEntries.add(tx, row, entry.kind, {...changed, unitId: link.unitId})
 }

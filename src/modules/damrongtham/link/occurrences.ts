@@ -3,18 +3,18 @@
 import type {Occurrence} from '#core/rules'
 import {numberedOccurrence} from '#modules/compliance'
 import type {Day} from '#thai'
-import type {LinkClock} from './clock.ts'
-import {asSent, type Course, type CourseEntry, replayEntry} from './course.ts'
-import type {JudgedLink} from './rule-subject.store.ts'
+import type {LinkDeadlines} from './clock.ts'
+import {buildSentLinkColumns, type LinkProgress, type LinkProgressEntry, replayLinkEntry} from './course.ts'
+import type {LinkToEvaluate} from './rule-subject.store.ts'
 
 /**
  * A period in which the centre waited without an update from the agency. `key` is the ID of the entry that began the
  * period, or `sent`.
  */
-type Silence = {key: string; from: Day; endedOn: Day | null; reminders: CourseEntry[]}
+type WaitingPeriod = {key: string; from: Day; endedOn: Day | null; reminders: LinkProgressEntry[]}
 
 /** Returns the date of the act that an entry records. */
-function actDayOf({matterClosedOn}: JudgedLink, {kind, onDay, firstIssuedOn}: JudgedLink['entries'][number]): Day {
+function entryActDate({matterClosedOn}: LinkToEvaluate, {kind, onDay, firstIssuedOn}: LinkToEvaluate['entries'][number]): Day {
   // The agency sees a reminder when Mukda issues it, even if the registry dates the letter later.
   const otherDay = kind.startsWith('matter-') ? matterClosedOn : firstIssuedOn
   return otherDay && otherDay < onDay ? otherDay : onDay
@@ -24,20 +24,20 @@ function actDayOf({matterClosedOn}: JudgedLink, {kind, onDay, firstIssuedOn}: Ju
  * Lists the periods in which a referral had no update from the agency, oldest first. For an imported referral, the
  * first period begins at the import.
  */
-export function listSilences(link: JudgedLink, clock: LinkClock): Silence[] {
+export function listLinkWaitingPeriods(link: LinkToEvaluate, clock: LinkDeadlines): WaitingPeriod[] {
   if (link.sentOn === null || link.matterOutcome === 'mistaken') return []
   const from = link.importedOn ?? link.sentOn
-  const course: Course = {
-    ...asSent(link.sentOn, clock),
+  const course: LinkProgress = {
+    ...buildSentLinkColumns(link.sentOn, clock),
     lastNewsOn: from,
     receivedOn: null,
     reportedOn: null,
     reminders: 0,
   }
-  const silences: Silence[] = [{key: 'sent', from, endedOn: null, reminders: []}]
+  const silences: WaitingPeriod[] = [{key: 'sent', from, endedOn: null, reminders: []}]
   for (const entry of link.entries) {
-    const onDay = actDayOf(link, entry)
-    const changes = replayEntry(course, entry, clock)
+    const onDay = entryActDate(link, entry)
+    const changes = replayLinkEntry(course, entry, clock)
     Object.assign(course, changes)
     if (entry.kind === 'reminder' || entry.kind === 'reminded')
       silences.findLast((silence) => silence.from <= onDay)?.reminders.push({...entry, onDay})
@@ -49,8 +49,8 @@ export function listSilences(link: JudgedLink, clock: LinkClock): Silence[] {
 }
 
 /** Returns one reminder for each round, in order. A round begins after the deadline of the round before it. */
-function selectAnsweringReminders(reminders: readonly CourseEntry[], from: Day, clock: LinkClock): CourseEntry[] {
-  const answering: CourseEntry[] = []
+function selectAnsweringReminders(reminders: readonly LinkProgressEntry[], from: Day, clock: LinkDeadlines): LinkProgressEntry[] {
+  const answering: LinkProgressEntry[] = []
   for (const entry of reminders.toSorted((one, other) => one.onDay.localeCompare(other.onDay))) {
     const previousDueOn = answering.length > 0 ? clock.nextReminder(from, answering.length - 1) : null
     if (previousDueOn === null || entry.onDay > previousDueOn) answering.push(entry)
@@ -59,13 +59,13 @@ function selectAnsweringReminders(reminders: readonly CourseEntry[], from: Day, 
 }
 
 /** A required reminder, with the entry that fulfils it, if any. */
-type ReminderOccurrence = Occurrence & {entry: CourseEntry | undefined}
+type ReminderOccurrence = Occurrence & {entry: LinkProgressEntry | undefined}
 
 /**
  * Lists a referral's required reminders: those sent, those overdue and the next one. An entry fulfils only one
  * reminder, within its own waiting period.
  */
-export function reminderOccurrences(silences: readonly Silence[], clock: LinkClock, today: Day): ReminderOccurrence[] {
+export function reminderOccurrences(silences: readonly WaitingPeriod[], clock: LinkDeadlines, today: Day): ReminderOccurrence[] {
   const occurrences: ReminderOccurrence[] = []
   for (const {key, from, endedOn, reminders} of silences) {
     const entries = selectAnsweringReminders(reminders, from, clock)
@@ -94,10 +94,10 @@ export function reminderOccurrences(silences: readonly Silence[], clock: LinkClo
  * Returns a rule occurrence for an answer that was already overdue when the referral ended, so that it remains a
  * breach. Other referrals get no occurrence and are checked against their own facts.
  */
-export function lapsedAnswer(
-  link: JudgedLink,
-  silences: readonly Silence[],
-  clock: LinkClock,
+export function missedAnswerOccurrences(
+  link: LinkToEvaluate,
+  silences: readonly WaitingPeriod[],
+  clock: LinkDeadlines,
   today: Day,
 ): Occurrence[] {
   const {countsFrom, reportedOn} = link

@@ -1,6 +1,6 @@
 import type {Action, Deps, Translate} from '#core'
 import type {Ctx} from '#web'
-import {links} from './link.store.ts'
+import {serviceLinks} from './link.store.ts'
 import {linkPath, linksPath} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
@@ -8,8 +8,8 @@ import type {LinkTable} from './tables.ts'
  * Loads the referral whose ID is in the URL, and checks the user's permission for `action`.
  * @throws Refusal not-found; forbidden
  */
-export async function openLink(ctx: Ctx, {db}: Deps, action: Action<'Link'> = 'open'): Promise<LinkTable> {
-  return links.require(db, ctx.state.caller.ability, String(ctx.params.id), action)
+export async function requireServiceLink(ctx: Ctx, {db}: Deps, action: Action<'Link'> = 'open'): Promise<LinkTable> {
+  return serviceLinks.require(db, ctx.state.caller.ability, String(ctx.params.id), action)
 }
 
 export const linkCrumbs = ({id, letter}: LinkTable, t: Translate) => [

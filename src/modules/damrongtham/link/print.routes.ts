@@ -1,100 +1,100 @@
 // The print pages of a Service Link letter and of its reminders.
-import {can, type Deps, recordSeen} from '#core'
+import {can, type Deps, recordReadAccess} from '#core'
 import {notFound} from '#lib'
-import {decisionsOf} from '#services/approvals'
+import {listRecordDecisions} from '#services/approvals'
 import {
   type DocumentTemplate,
-  filledIn,
-  modelReadBy,
-  type Note,
+  fillModelPassages,
+  redactModelPassages,
+  type DocumentNote,
   showDocument,
-  showIssued,
+  showIssuedDocument,
   signerNote,
 } from '#services/documents'
 import {filesOfRecord} from '#services/files'
-import {type Ctx, queryOf, translatorFor} from '#web'
+import {type Ctx, parseQueryParams, translatorFor} from '#web'
 import type {MatterTable} from '../matter/tables.ts'
-import {hasHiddenWording} from './hidden.ts'
-import {hasRevealedInformant, informantFill} from './informant.ts'
-import {drawReworded, letterForm, linkSignature, reminderForm, requireLinkAuthor} from './letter.paper.ts'
-import {enclosedFiles} from './link.page.ts'
-import {entriesOf, links, originOf} from './link.store.ts'
-import {isDraft, isEarlierLetter, isWithAgency, letterFill, linkSubject, namesInformant} from './link.ts'
-import {openLink} from './opened.ts'
+import {hasRedactedLinkWording} from './hidden.ts'
+import {hasRevealedInformant, loadInformantDetails} from './informant.ts'
+import {buildRewordedLinkModel, linkLetterTemplate, linkSignature, linkReminderTemplate, requireLinkAuthor} from './letter.paper.ts'
+import {listLinkEnclosures} from './link.page.ts'
+import {listLinkEntries, serviceLinks, loadOriginMatter} from './link.store.ts'
+import {isDraftLink, isImportedLink, isLinkWithAgency, linkPlaceholderValues, linkSubject, disclosesInformant} from './link.ts'
+import {requireServiceLink} from './opened.ts'
 import type {LinkTable} from './tables.ts'
 
 /**
  * Returns whether an agency user may see the informant, which is allowed only while the agency has the referral. Each
  * view is recorded in the audit trail.
  */
-export async function tellsAgency(ctx: Ctx, deps: Deps, link: LinkTable, origin: MatterTable): Promise<boolean> {
+export async function discloseInformantToAgency(ctx: Ctx, deps: Deps, link: LinkTable, origin: MatterTable): Promise<boolean> {
   const {caller} = ctx.state
   if (caller.actor.token) return false
-  const tells = can(caller.ability, 'answer', linkSubject, link) && isWithAgency(link) && namesInformant(link, origin)
-  if (tells) await recordSeen(deps, caller, async (tx) => links.tell(tx, link, 'viewed'))
-  return tells
+  const isDisclosed = can(caller.ability, 'answer', linkSubject, link) && isLinkWithAgency(link) && disclosesInformant(link, origin)
+  if (isDisclosed) await recordReadAccess(deps, caller, async (tx) => serviceLinks.tell(tx, link, 'viewed'))
+  return isDisclosed
 }
 
-export async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
-  const link = await openLink(ctx, deps)
-  if (isEarlierLetter(link)) throw notFound()
+export async function showLinkLetter(ctx: Ctx, deps: Deps): Promise<void> {
+  const link = await requireServiceLink(ctx, deps)
+  if (isImportedLink(link)) throw notFound()
   const isRevealed = await hasRevealedInformant(deps, ctx.state.caller, link)
-  const may = isRevealed || (await tellsAgency(ctx, deps, link, await originOf(deps.db, link)))
+  const may = isRevealed || (await discloseInformantToAgency(ctx, deps, link, await loadOriginMatter(deps.db, link)))
   const t = translatorFor(ctx)
-  const toPrint = (await enclosedFiles(deps, link, t)).map(({name, href}) => ({
+  const toPrint = (await listLinkEnclosures(deps, link, t)).map(({name, href}) => ({
     text: t('link.printFile', {name}),
     href,
   }))
-  const since: Note[] = link.state === 'ended' ? [{text: t('link.notice.ended'), href: null}] : toPrint
-  const informant = may ? await informantFill(deps, link) : {}
-  since.push(...(await closedScanNotes(ctx, deps, link)))
-  if (isDraft(link) && (await linkSignature(deps, deps.db, link)).lacksDelegation)
+  const since: DocumentNote[] = link.state === 'ended' ? [{text: t('link.notice.ended'), href: null}] : toPrint
+  const informant = may ? await loadInformantDetails(deps, link) : {}
+  since.push(...(await restrictedScanNotes(ctx, deps, link)))
+  if (isDraftLink(link) && (await linkSignature(deps, deps.db, link)).lacksDelegation)
     since.push(signerNote(t, {key: 'link.noDelegation'}))
-  const fill = {...informant, ...letterFill(link)}
-  await showUnlessHidden(ctx, deps, link, {template: letterForm, id: link.id, fill, since})
+  const fill = {...informant, ...linkPlaceholderValues(link)}
+  await showArchivedOrRedacted(ctx, deps, link, {template: linkLetterTemplate, id: link.id, fill, since})
 }
 
 /**
  * Builds a note that explains to the centre's staff how to get access to a restricted scan on the letter's approval
  * request.
  */
-async function closedScanNotes(ctx: Ctx, deps: Deps, link: LinkTable): Promise<Note[]> {
+async function restrictedScanNotes(ctx: Ctx, deps: Deps, link: LinkTable): Promise<DocumentNote[]> {
   const {caller} = ctx.state
   if (caller.actor.token || !can(caller.ability, 'edit', linkSubject, link)) return []
-  const [request] = await decisionsOf(deps.db, linkSubject, link.id)
+  const [request] = await listRecordDecisions(deps.db, linkSubject, link.id)
   if (!request || (await filesOfRecord(deps.db, 'Decision', request.id)).length === 0) return []
   const {scanRefusal} = await requireLinkAuthor(deps, deps.db, caller, link.id)
   return scanRefusal ? [{text: translatorFor(ctx)(scanRefusal), href: null}] : []
 }
 
-export async function showReminder(ctx: Ctx, deps: Deps): Promise<void> {
-  const link = await openLink(ctx, deps)
-  const fill = letterFill(link)
+export async function showLinkReminder(ctx: Ctx, deps: Deps): Promise<void> {
+  const link = await requireServiceLink(ctx, deps)
+  const fill = linkPlaceholderValues(link)
   if (ctx.params.nth === 'next' && link.state === 'sent' && can(ctx.state.caller.ability, 'edit', linkSubject, link))
-    return showIssued(ctx, deps, reminderForm, link.id, {fill})
-  const entries = await entriesOf(deps.db, [link.id])
+    return showIssuedDocument(ctx, deps, linkReminderTemplate, link.id, {fill})
+  const entries = await listLinkEntries(deps.db, [link.id])
   const reminder = entries.find(({kind, nth}) => kind === 'reminder' && String(nth) === ctx.params.nth)
   if (!reminder) throw notFound()
   const t = translatorFor(ctx)
-  const since: Note[] = reminder.letter === null ? [{text: t('link.unnumbered'), href: null}] : []
+  const since: DocumentNote[] = reminder.letter === null ? [{text: t('link.unnumbered'), href: null}] : []
   if (can(ctx.state.caller.ability, 'edit', linkSubject, link)) {
-    if (queryOf(ctx).number === 'blank') {
-      const blank = {...(await drawReworded(deps, reminderForm, reminder.id)), letter: null, date: null}
-      return showDocument(ctx, deps, reminderForm.view, filledIn(blank, fill))
+    if (parseQueryParams(ctx).number === 'blank') {
+      const blank = {...(await buildRewordedLinkModel(deps, linkReminderTemplate, reminder.id)), letter: null, date: null}
+      return showDocument(ctx, deps, linkReminderTemplate.view, fillModelPassages(blank, fill))
     }
     since.push({text: t('link.printWithoutNumber'), href: `${ctx.path}?number=blank`})
   }
-  await showUnlessHidden(ctx, deps, link, {template: reminderForm, id: reminder.id, fill, since})
+  await showArchivedOrRedacted(ctx, deps, link, {template: linkReminderTemplate, id: reminder.id, fill, since})
 }
 
-type Shown = {template: DocumentTemplate; id: string; fill: Record<string, string>; since: Note[]}
+type PrintRequest = {template: DocumentTemplate; id: string; fill: Record<string, string>; since: DocumentNote[]}
 
 /** Shows a letter's archived copy. If the wording has since been redacted, the letter is rendered again instead. */
-async function showUnlessHidden(ctx: Ctx, deps: Deps, link: LinkTable, {template, id, fill, since}: Shown) {
+async function showArchivedOrRedacted(ctx: Ctx, deps: Deps, link: LinkTable, {template, id, fill, since}: PrintRequest) {
   const may = () => false
-  if (!link.sentOn || queryOf(ctx).as === 'scan' || !(await hasHiddenWording(deps.db, link.id)))
-    return showIssued(ctx, deps, template, id, {may, fill, since})
-  const model = modelReadBy(filledIn(await drawReworded(deps, template, id), fill), may)
+  if (!link.sentOn || parseQueryParams(ctx).as === 'scan' || !(await hasRedactedLinkWording(deps.db, link.id)))
+    return showIssuedDocument(ctx, deps, template, id, {may, fill, since})
+  const model = redactModelPassages(fillModelPassages(await buildRewordedLinkModel(deps, template, id), fill), may)
   await showDocument(ctx, deps, template.view, model, [
     ...since,
     {text: translatorFor(ctx)('link.redrawn'), href: null},

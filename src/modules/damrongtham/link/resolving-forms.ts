@@ -1,29 +1,29 @@
 // Finds the form in which a user can resolve a compliance result of a referral. Each finder returns null if no form
 // applies.
-import type {MendContext, ResolvingForm, RuleSubject} from '#core/rules'
-import {decisionsOf, findSignatureForm, penApproval, stepsOf} from '#services/approvals'
-import {linkClock, linkRules} from './clock.ts'
-import {entriesOf, linkById} from './link.store.ts'
-import {isWithAgency, linkEntryPath, linkPath, linkSubject} from './link.ts'
-import {listSilences, reminderOccurrences} from './occurrences.ts'
+import type {ResolvingFormContext, ResolvingForm, RuleSubject} from '#core/rules'
+import {listRecordDecisions, findSignatureForm, findPaperApprovalStep, listDecisionSteps} from '#services/approvals'
+import {loadLinkDeadlines, linkRules} from './clock.ts'
+import {listLinkEntries, linkById} from './link.store.ts'
+import {isLinkWithAgency, linkEntryPath, linkPath, linkSubject} from './link.ts'
+import {listLinkWaitingPeriods, reminderOccurrences} from './occurrences.ts'
 import {linksToEvaluate} from './rule-subject.store.ts'
 import type {LinkTable} from './tables.ts'
 
-type FormFinder = (link: LinkTable, context: MendContext) => Promise<ResolvingForm>
+type FormFinder = (link: LinkTable, context: ResolvingFormContext) => Promise<ResolvingForm>
 
 const findSendingForm: FormFinder = async ({id, state}, context) => {
   const {db} = context.deps
   if (state === 'returned') return `${linkPath(id)}/correct`
   if (state === 'proposed') return findSignatureForm(linkSubject, id, context)
-  const [request] = await decisionsOf(db, linkSubject, id)
-  if (request?.state !== 'approved' || !(await stepsOf(db, request.id)).at(-1)?.onPaper) return null
+  const [request] = await listRecordDecisions(db, linkSubject, id)
+  if (request?.state !== 'approved' || !(await listDecisionSteps(db, request.id)).at(-1)?.onPaper) return null
   const href = `${linkPath(id)}/signed-day`
-  return (await penApproval(db, context.caller.ability, request)) ? href : {href, isAllowed: false}
+  return (await findPaperApprovalStep(db, context.caller.ability, request)) ? href : {href, isAllowed: false}
 }
 
 const findAnswerForm: FormFinder = async ({id, state}, {deps: {db}, isPast}) => {
   if (!isPast) return state === 'sent' ? `${linkPath(id)}/answer` : null
-  const first = (await entriesOf(db, [id])).findLast(({kind}) => ['answer', 'not-ours', 'ended'].includes(kind))
+  const first = (await listLinkEntries(db, [id])).findLast(({kind}) => ['answer', 'not-ours', 'ended'].includes(kind))
   // The centre corrects only the entries that it typed itself.
   return first && (first.onPaper || first.kind === 'ended') ? `${linkEntryPath(id, first.id)}/correction` : null
 }
@@ -31,12 +31,12 @@ const findAnswerForm: FormFinder = async ({id, state}, {deps: {db}, isPast}) => 
 const findReminderForm: FormFinder = async (link, {deps, occurrence, isPast}) => {
   const [judged] = isPast ? await linksToEvaluate(deps.db, {ids: [link.id]}) : []
   if (judged?.entries.some(({kind}) => kind === 'reminded')) {
-    const clock = await linkClock(deps, deps.db)
-    const reminders = reminderOccurrences(listSilences(judged, clock), clock, deps.clock.today())
+    const clock = await loadLinkDeadlines(deps, deps.db)
+    const reminders = reminderOccurrences(listLinkWaitingPeriods(judged, clock), clock, deps.clock.today())
     const entry = reminders.find(({key}) => key === occurrence)?.entry
     if (entry?.kind === 'reminded') return `${linkEntryPath(link.id, entry.id)}/correction`
   }
-  return isWithAgency(link) ? `${linkPath(link.id)}/reminded` : null
+  return isLinkWithAgency(link) ? `${linkPath(link.id)}/reminded` : null
 }
 
 const finders = {

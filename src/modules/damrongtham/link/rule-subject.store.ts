@@ -1,13 +1,13 @@
 // Loads referrals, with the dates of their entries, for the compliance rules.
-import {type Batch, type Reader, readBatch, readInBatches} from '#core'
-import {idsOf} from '#lib'
+import {type RecordBatch, type Reader, readBatch, readInBatches} from '#core'
+import {pluckIds} from '#lib'
 import {linkSubject} from './link.ts'
 
 /**
  * Selects the referrals that the rules check. A letter that was abandoned before sending creates no obligation and is
  * excluded.
  */
-const judgedLinks = (db: Reader) =>
+const selectLinksToEvaluate = (db: Reader) =>
   db
     .selectFrom('link')
     .innerJoin('matter', 'matter.id', 'link.matterId')
@@ -39,12 +39,12 @@ const datedEntries = (db: Reader) =>
     )
     .orderBy('id')
 
-export async function linksToEvaluate(db: Reader, which: Batch) {
+export async function linksToEvaluate(db: Reader, which: RecordBatch) {
   if ('ids' in which && which.ids.length === 0) return []
-  const links = await readBatch(judgedLinks(db), 'link.id', which)
-  const entries = await readInBatches(idsOf(links), (ids) => datedEntries(db).where('linkId', 'in', ids))
+  const links = await readBatch(selectLinksToEvaluate(db), 'link.id', which)
+  const entries = await readInBatches(pluckIds(links), (ids) => datedEntries(db).where('linkId', 'in', ids))
   const entriesByLink = Map.groupBy(entries, ({linkId}) => linkId)
   return links.map((link) => ({...link, entries: entriesByLink.get(link.id) ?? []}))
 }
 
-export type JudgedLink = Awaited<ReturnType<typeof linksToEvaluate>>[number]
+export type LinkToEvaluate = Awaited<ReturnType<typeof linksToEvaluate>>[number]

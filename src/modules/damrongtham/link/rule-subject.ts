@@ -1,9 +1,9 @@
 import {can} from '#core'
 import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {linkClock, linkRules} from './clock.ts'
+import {loadLinkDeadlines, linkRules} from './clock.ts'
 import {linkSubject} from './link.ts'
-import {lapsedAnswer, listSilences, reminderOccurrences} from './occurrences.ts'
+import {missedAnswerOccurrences, listLinkWaitingPeriods, reminderOccurrences} from './occurrences.ts'
 import {linkResolvingForm} from './resolving-forms.ts'
 import {linksToEvaluate} from './rule-subject.store.ts'
 
@@ -11,10 +11,10 @@ import {linksToEvaluate} from './rule-subject.store.ts'
  * Calculates the due date of the next reminder. Each interval in `pauses` is counted from the due date of the previous
  * reminder.
  */
-export const reminderDay = (lastNewsOn: Day, input: number, pauses: readonly number[]): Day =>
-  pauses.slice(0, input + 1).reduce(addDays, lastNewsOn)
+export const calculateReminderDueDate = (lastNewsOn: Day, sentCount: number, pauses: readonly number[]): Day =>
+  pauses.slice(0, sentCount + 1).reduce(addDays, lastNewsOn)
 
-const pause = {from: 'parameter', type: 'int'} as const
+const intervalParameter = {from: 'parameter', type: 'int'} as const
 
 const linkFacts: Subject = {
   name: 'service-link',
@@ -44,16 +44,16 @@ const linkFacts: Subject = {
       params: {
         than: {from: 'fact', type: 'date'},
         given: {from: 'fact', type: 'int'},
-        first: pause,
-        second: pause,
-        third: pause,
+        first: intervalParameter,
+        second: intervalParameter,
+        third: intervalParameter,
       },
       words: {
         th: 'วันเตือนครั้งถัดไป นับจาก{{than}} {{first}} วัน แล้วอีก {{second}} วัน และอีก {{third}} วัน ตาม{{given}}',
         en: 'the next reminder: {{first}} days after {{than}}, then {{second}} and {{third}} more, by the {{given}}',
       },
       compute: ({than, given, first, second, third}) =>
-        reminderDay(String(than), Number(given), [first, second, third].map(Number)),
+        calculateReminderDueDate(String(than), Number(given), [first, second, third].map(Number)),
     },
   },
 }
@@ -68,10 +68,10 @@ export const linkRuleSubject: RuleSubject = {
   async facts(deps, which, on = null) {
     const links = await linksToEvaluate(deps.db, which)
     if (links.length === 0) return []
-    const clock = await linkClock(deps, deps.db)
+    const clock = await loadLinkDeadlines(deps, deps.db)
     const today = on ?? deps.clock.today()
     return links.map((link) => {
-      const silences = listSilences(link, clock)
+      const silences = listLinkWaitingPeriods(link, clock)
       return {
         id: link.id,
         label: [link.letter, link.agencyName].filter(Boolean).join(' ').slice(0, 240),
@@ -89,7 +89,7 @@ export const linkRuleSubject: RuleSubject = {
           worded: link.asked === 1 ? 'request' : 'order',
         },
         occurrences: {
-          [linkRules.report]: lapsedAnswer(link, silences, clock, today),
+          [linkRules.report]: missedAnswerOccurrences(link, silences, clock, today),
           [linkRules.reminder]: reminderOccurrences(silences, clock, today),
         },
       }

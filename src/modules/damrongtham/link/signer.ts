@@ -1,26 +1,26 @@
 // Chooses who signs a letter: the Chief of the Provincial Office, a deputy governor or the governor, in that order,
 // skipping anyone whom the matter concerns.
 import type {Deps, Reader} from '#core'
-import {letterSignature, nameLine, officeNames, openDecision, postOf, stepsOf} from '#services/approvals'
+import {letterSignature, formatSignerNameLine, loadOfficeNames, findOpenDecision, formatOfficePosition, listDecisionSteps} from '#services/approvals'
 import type {Day} from '#thai'
-import {barsOf, holdersOn} from '../concern/concern.store.ts'
-import {stops, unbarred} from '../concern/concern.ts'
-import {linkSubject, signingOffices} from './link.ts'
+import {listMatterBars, listMatterRoleHolders} from '../concern/concern.store.ts'
+import {barAppliesTo, filterUnbarredHolders} from '../concern/concern.ts'
+import {linkSubject, linkSigningOffices} from './link.ts'
 
 /**
  * Determines which position signs a matter's letters, and whom the matter concerns. `office` is null if it concerns
  * every possible signer.
  */
-export async function signingOf(db: Reader, matterId: string, day: Day) {
-  const bars = await barsOf(db, matterId)
-  const holders = bars.length > 0 ? await holdersOn(db, day) : []
-  const free = unbarred(holders, bars)
+export async function resolveMatterSigner(db: Reader, matterId: string, day: Day) {
+  const bars = await listMatterBars(db, matterId)
+  const holders = bars.length > 0 ? await listMatterRoleHolders(db, day) : []
+  const free = filterUnbarredHolders(holders, bars)
   const isConcerned = (office: string) =>
     bars.some(({post}) => post === office) ||
     (holders.some(({role}) => role === office) && !free.some(({role}) => role === office))
   // A vacant Chief's position may have an acting holder, but a province may have no deputy governor at all.
-  const isThere = (office: string) => office !== 'deputy-governor' || free.some(({role}) => role === office)
-  const office = signingOffices.find((each) => !isConcerned(each) && isThere(each)) ?? null
+  const isAvailable = (office: string) => office !== 'deputy-governor' || free.some(({role}) => role === office)
+  const office = linkSigningOffices.find((each) => !isConcerned(each) && isAvailable(each)) ?? null
   const heads = holders.filter(({role}) => role === 'unit-head')
   return {
     office,
@@ -34,7 +34,7 @@ export async function signingOf(db: Reader, matterId: string, day: Day) {
     concernsHeadOf: (agencyId: string | null) =>
       agencyId !== null &&
       bars.some(
-        (bar) => bar.agencyId === agencyId || heads.some((head) => head.scopeId === agencyId && stops(bar, head)),
+        (bar) => bar.agencyId === agencyId || heads.some((head) => head.scopeId === agencyId && barAppliesTo(bar, head)),
       ),
   }
 }
@@ -45,17 +45,17 @@ type Letter = {unitId: string; day: Day; matter?: string}
  * Builds the signature of a letter that needs no approval request. If the matter concerns an official, only the
  * position is printed, because the known post holder may be that official.
  */
-export async function signatureInMatter(deps: Deps, db: Reader, matterId: string, letter: Letter) {
-  const {office, isSecret} = await signingOf(db, matterId, letter.day)
+export async function buildMatterSignature(deps: Deps, db: Reader, matterId: string, letter: Letter) {
+  const {office, isSecret} = await resolveMatterSigner(db, matterId, letter.day)
   if (!isSecret) return letterSignature(deps, db, letter)
-  const post = office ? postOf(office, await officeNames(deps, db, letter.unitId)) : `ตำแหน่ง ${'.'.repeat(40)}`
-  return {signerName: null, signature: [nameLine(), post]}
+  const post = office ? formatOfficePosition(office, await loadOfficeNames(deps, db, letter.unitId)) : `ตำแหน่ง ${'.'.repeat(40)}`
+  return {signerName: null, signature: [formatSignerNameLine(), post]}
 }
 
 /** Finds a referral's open approval request, with the position that must sign it. */
-export async function pendingApproval(db: Reader, linkId: string) {
-  const approvalRequest = await openDecision(db, linkSubject, linkId)
-  return approvalRequest && {...approvalRequest, office: (await stepsOf(db, approvalRequest.id))[0]?.office}
+export async function findPendingLinkApproval(db: Reader, linkId: string) {
+  const approvalRequest = await findOpenDecision(db, linkSubject, linkId)
+  return approvalRequest && {...approvalRequest, office: (await listDecisionSteps(db, approvalRequest.id))[0]?.office}
 }
 
-export type PendingApproval = Awaited<ReturnType<typeof pendingApproval>>
+export type PendingLinkApproval = Awaited<ReturnType<typeof findPendingLinkApproval>>

@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 declare module '#core' {
   interface Database {
     link: LinkTable
-    linkEntry: EntryTable
+    linkEntry: LinkEntryTable
   }
 }
 
@@ -72,7 +72,7 @@ export type LinkTable = Recorded & {
 }
 
 /** The types of referral entry that users record through a form. */
-export type ActName =
+export type LinkActName =
   | 'receipt'
   | 'progress'
   | 'answer'
@@ -84,9 +84,9 @@ export type ActName =
   | 'disclosed'
   | 'revealed'
 
-export type EntryTable = Recorded & {
+export type LinkEntryTable = Recorded & {
   linkId: string
-  kind: ActName | 'reminder' | 'moved' | 'dissolved' | 'matter-ended' | 'matter-withdrawn' | 'matter-joined'
+  kind: LinkActName | 'reminder' | 'moved' | 'dissolved' | 'matter-ended' | 'matter-withdrawn' | 'matter-joined'
   onDay: Day
   words: string | null
   /** 1 if the centre recorded the entry from the agency's letter. */

@@ -1,10 +1,10 @@
 // Lists and counts the referrals that await action, for users' tasks.
 import {type Ability, cachedQuery, type Database, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
-import {listed} from './link.store.ts'
-import {centreStates, linkSubject, liveStates} from './link.ts'
+import {linkListColumns} from './link.store.ts'
+import {linkStatesAwaitingCentre, linkSubject, activeLinkStates} from './link.ts'
 
-const firstDue = cachedQuery(
+const earliestDueQuery = cachedQuery(
   (
     db: Reader,
     {rows, states, most}: {rows: SqlCondition; states: readonly Database['link']['state'][]; most: number},
@@ -12,21 +12,21 @@ const firstDue = cachedQuery(
     db
       .selectFrom('link')
       .where(rows)
-      .select(listed)
+      .select(linkListColumns)
       .where('state', 'in', states)
       .orderBy('dueOn')
       .orderBy('id')
       .limit(most),
 )
 
-export const waitingFor = (db: Reader, ability: Ability, action: 'answer' | 'edit', most: number) =>
-  firstDue(db, {
+export const listLinksAwaitingAction = (db: Reader, ability: Ability, action: 'answer' | 'edit', most: number) =>
+  earliestDueQuery(db, {
     rows: visible(ability, action, linkSubject, 'link'),
-    states: action === 'answer' ? ['sent'] : centreStates,
+    states: action === 'answer' ? ['sent'] : linkStatesAwaitingCentre,
     most,
   })
 
-const countLive = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+const activeCountsQuery = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
   db
     .selectFrom('link')
     .where(rows)
@@ -37,12 +37,12 @@ const countLive = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; t
       eb.fn.count<number>(eb.case().when('reminders', '>', 0).then(1).end()).as('reminded'),
       eb.fn.min('dueOn').as('firstDueOn'),
     ])
-    .where('state', 'in', liveStates)
+    .where('state', 'in', activeLinkStates)
     .groupBy('state'),
 )
 
-export const liveCounts = (db: Reader, ability: Ability, today: Day) =>
-  countLive(db, {rows: visible(ability, 'open', linkSubject, 'link'), today})
+export const countActiveLinksByState = (db: Reader, ability: Ability, today: Day) =>
+  activeCountsQuery(db, {rows: visible(ability, 'open', linkSubject, 'link'), today})
 
 export async function hasReadableLink(db: Reader, ability: Ability): Promise<boolean> {
   const readable = db
@@ -53,7 +53,7 @@ export async function hasReadableLink(db: Reader, ability: Ability): Promise<boo
 }
 
 /** Lists the sent referrals that `countActiveLinksByState` counts as overdue or reminded, earliest due date first. */
-export const linksToChase = (db: Reader, ability: Ability, bucket: 'overdue' | 'reminded', today: Day, limit: number) =>
+export const listLinksToChase = (db: Reader, ability: Ability, bucket: 'overdue' | 'reminded', today: Day, limit: number) =>
   db
     .selectFrom('link')
     .select(['id', 'title', 'agencyName', 'dueOn'])

@@ -1,18 +1,18 @@
 import {canSome, type Module} from '#core'
-import {lateByAgency} from '#services/briefing'
-import {countTask, maxItems, type ReadTasks, readItems, type Task, type Tone} from '#services/tasks'
-import {type Bucket, lastEndings, overdueByAgency} from './link.store.ts'
-import {isOverdue, linkPath, linkSubject, linksPath} from './link.ts'
-import {linksToChase, liveCounts, waitingFor} from './tasks.store.ts'
+import {buildOverdueByAgency} from '#services/briefing'
+import {countTask, maxTaskItems, type ReadTasks, loadTaskItems, type Task, type TaskTone} from '#services/tasks'
+import {type LinkListFilter, loadLinkApprovalOutcomes, countOverdueLinksByAgency} from './link.store.ts'
+import {isLinkOverdue, linkPath, linkSubject, linksPath} from './link.ts'
+import {listLinksToChase, countActiveLinksByState, listLinksAwaitingAction} from './tasks.store.ts'
 
 /** The maximum number of referrals shown as tasks. The rest appear only in the list of referrals. */
-const mostTasks = 30
+const maxTasks = 30
 
 export const linkTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const waiting = (action: 'answer' | 'edit') =>
-    canSome(ability, action, linkSubject) ? waitingFor(db, ability, action, mostTasks) : []
+    canSome(ability, action, linkSubject) ? listLinksAwaitingAction(db, ability, action, maxTasks) : []
   const rows = (await Promise.all([waiting('answer'), waiting('edit')])).flat()
-  const endings = await lastEndings(db, rows)
+  const endings = await loadLinkApprovalOutcomes(db, rows)
   return rows.map((link): Task => {
     const {state, title, agencyName, lastNewsOn} = link
     const href = linkPath(link.id)
@@ -25,7 +25,7 @@ export const linkTasks: ReadTasks = async ({db, clock}, {ability}) => {
     const taskKind = link.reminders > 0 ? 'reminded' : link.receivedOn === null ? 'receipt' : 'answer'
     const about = {key: 'link.task.about', values: {title, of: link.letter ?? ''}}
     // A new referral is listed by its arrival date, so that it gets attention now instead of near its due date.
-    const isNew = taskKind === 'receipt' && !isOverdue(link, clock.today())
+    const isNew = taskKind === 'receipt' && !isLinkOverdue(link, clock.today())
     const days = isNew ? {cameOn: link.sentOn ?? clock.today()} : {dueOn: link.dueOn}
     return {
       label: {key: `link.task.${taskKind}`},
@@ -38,16 +38,16 @@ export const linkTasks: ReadTasks = async ({db, clock}, {ability}) => {
 }
 
 export const linkCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
-  const counts = await liveCounts(db, ability, clock.today())
+  const counts = await countActiveLinksByState(db, ability, clock.today())
   const sent = counts.find(({state}) => state === 'sent')
   const proposed = counts.find(({state}) => state === 'proposed')
-  const task = (bucket: Bucket, count: number | undefined, tone: Tone): Task[] =>
+  const task = (bucket: LinkListFilter, count: number | undefined, tone: TaskTone): Task[] =>
     countTask(`link.tile.${bucket}`, Number(count), `${linksPath}?show=${bucket}`, {tone})
   const canEdit = canSome(ability, 'edit', linkSubject)
   const toChase = {label: {key: 'link.tile.chase'}, tone: 'breached', dueOn: sent?.firstDueOn ?? null} as const
   const itemsOf = (bucket: 'overdue' | 'reminded') =>
-    readItems(canEdit ? Number(sent?.[bucket] ?? 0) : 0, async () =>
-      (await linksToChase(db, ability, bucket, clock.today(), maxItems)).map(({id, title, agencyName, dueOn}) => ({
+    loadTaskItems(canEdit ? Number(sent?.[bucket] ?? 0) : 0, async () =>
+      (await listLinksToChase(db, ability, bucket, clock.today(), maxTaskItems)).map(({id, title, agencyName, dueOn}) => ({
         about: {key: 'link.task.about', values: {title, of: agencyName}},
         form: linkPath(id),
         ...(bucket === 'overdue' && {dueOn}),
@@ -67,9 +67,9 @@ export const linkCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
 }
 
 /** Lists the agencies with overdue answers for the Monday briefing, without any details of the matters. */
-export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
+export const overdueLinksBriefing: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'open', linkSubject)) return []
   const href = `${linksPath}?show=overdue`
-  const late = (await overdueByAgency(db, ability, from)).map(({agency, late}) => ({agency, count: Number(late), href}))
-  return [lateByAgency('monday.list.links', href, late)]
+  const late = (await countOverdueLinksByAgency(db, ability, from)).map(({agency, late}) => ({agency, count: Number(late), href}))
+  return [buildOverdueByAgency('monday.list.links', href, late)]
 }

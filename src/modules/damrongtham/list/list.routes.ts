@@ -3,16 +3,16 @@ import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {arrangeList, listRoutes} from '#services/lists'
 import {cleanText, fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, parseQueryParams, type Routes, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
-import {entryPath} from '../entry/entry.ts'
-import {listsOn} from '../lists.ts'
+import {newMatterPath} from '../entry/entry.ts'
+import {loadCentreLists} from '../lists.ts'
 import {matterSubject, mattersPath} from '../matter/matter.ts'
-import {foundByPerson} from './alike.ts'
+import {searchMattersByPetitioner} from './alike.ts'
 import {mattersPage} from './list.page.ts'
-import {mattersSource} from './list.source.ts'
-import {listed} from './list.store.ts'
-import {atOnce, parseQuery} from './list.ts'
+import {matterListSource} from './list.source.ts'
+import {listMattersOnPage} from './list.store.ts'
+import {matterPageSize, parseMatterListQuery} from './list.ts'
 
 const view = 'damrongtham/list/index'
 
@@ -27,7 +27,7 @@ export function matterListRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const mostOfPerson = 200
+const maxPetitionerMatches = 200
 
 async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
   const {caller} = ctx.state
@@ -36,20 +36,20 @@ async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
   const canEdit = canSome(caller.ability, 'edit', matterSubject)
   if (!(person === null ? canSome(caller.ability, 'know', matterSubject) : canEdit)) throw notFound()
   if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')
-  const params = person === null ? parseQuery(queryOf(ctx)) : {}
-  const source = mattersSource(deps.db, caller.ability, params, t)
+  const params = person === null ? parseMatterListQuery(parseQueryParams(ctx)) : {}
+  const source = matterListSource(deps.db, caller.ability, params, t)
   // A search by petitioner has no URL of its own, so it offers no columns for sorting or counting.
-  const list = await arrangeList(ctx, person === null ? source : {...source, columns: []}, {pageSize: atOnce})
+  const list = await arrangeList(ctx, person === null ? source : {...source, columns: []}, {pageSize: matterPageSize})
   const [rows, lists] = await Promise.all([
     person === null
-      ? (list.rows ?? listed(deps.db, caller.ability, params))
-      : foundByPerson(deps, caller, {name: person, phone: person}, mostOfPerson),
-    listsOn(deps.db, today),
+      ? (list.rows ?? listMattersOnPage(deps.db, caller.ability, params))
+      : searchMattersByPetitioner(deps, caller, {name: person, phone: person}, maxPetitionerMatches),
+    loadCentreLists(deps.db, today),
   ])
   const page = {
     ...mattersPage({asked: params, rows, person, lists, thisYear: fiscalYearOf(today)}, t),
     tabs: centreTabs(caller.ability, mattersPath, t),
-    add: canEdit ? entryPath : null,
+    add: canEdit ? newMatterPath : null,
   }
   return list.complete({...page, ...(list.total !== null && {lead: t('list.selected', {count: list.total})})})
 }

@@ -1,9 +1,9 @@
 // The columns by which the list of matters can be sorted and counted.
 import type {Ability, Reader, Translate} from '#core'
 import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
-import {itemOf} from './list.page.ts'
-import {allListed, type Listed} from './list.store.ts'
-import type {ListQuery} from './list.ts'
+import {buildMatterListItem} from './list.page.ts'
+import {listAllMatchingMatters, type MatterListRow} from './list.store.ts'
+import type {MatterListQuery} from './list.ts'
 
 /**
  * Builds a column getter that hides the value for matters handed over to HR, which show only their number, dates and
@@ -11,10 +11,10 @@ import type {ListQuery} from './list.ts'
  */
 const unlessHandedOver =
   (name: 'title' | 'topic' | 'district') =>
-  (row: Listed): ColumnValue =>
+  (row: MatterListRow): ColumnValue =>
     row.state === 'handed-over' ? hiddenValue : row[name]
 
-export const mattersSource = (db: Reader, ability: Ability, query: ListQuery, t: Translate): ListSource<Listed> => ({
+export const matterListSource = (db: Reader, ability: Ability, query: MatterListQuery, t: Translate): ListSource<MatterListRow> => ({
   columns: [
     {name: 'title', label: t('matter.field.title'), value: unlessHandedOver('title'), sortOnly: true},
     {
@@ -27,7 +27,7 @@ export const mattersSource = (db: Reader, ability: Ability, query: ListQuery, t:
     {name: 'receivedOn', label: t('matter.field.receivedOn'), kind: 'day', value: (row) => row.receivedOn},
     {name: 'topic', label: t('matter.field.topic'), value: unlessHandedOver('topic')},
     {name: 'district', label: t('matter.field.district'), value: unlessHandedOver('district')},
-    {name: 'state', label: t('matter.field.state'), value: (row) => itemOf(row, t).badge.label},
+    {name: 'state', label: t('matter.field.state'), value: (row) => buildMatterListItem(row, t).badge.label},
   ],
-  readAll: () => allListed(db, ability, query),
+  readAll: () => listAllMatchingMatters(db, ability, query),
 })

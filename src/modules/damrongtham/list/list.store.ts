@@ -1,12 +1,12 @@
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, type Action, cachedQuery, likePattern, type Reader, visible, withoutIndex} from '#core'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 import {comparedLength, searchText} from '#thai'
-import {type MatterState, matterSubject, openStates} from '../matter/matter.ts'
+import {type MatterState, matterSubject, openMatterStates} from '../matter/matter.ts'
 import type {MatterTable, PetitionerTable} from '../matter/tables.ts'
-import {atOnce, type ListQuery, type MatterNumber, nowhere, readNumber} from './list.ts'
+import {matterPageSize, type MatterListQuery, type MatterNumber, noDistrictFilter, parseMatterNumber} from './list.ts'
 
-const shown = [
+const listColumns = [
   'id',
   'number',
   'fiscalYear',
@@ -21,37 +21,37 @@ const shown = [
   'toldOn',
 ] as const
 
-export type Listed = Pick<MatterTable, (typeof shown)[number]>
+export type MatterListRow = Pick<MatterTable, (typeof listColumns)[number]>
 
 /**
  * Replaces the permission `know` with `list`, because a matter from which the user is barred is counted but never
  * listed.
  */
-const forRows = (action: Action<'Matter'>) => (action === 'know' ? 'list' : action)
+const toRowAction = (action: Action<'Matter'>) => (action === 'know' ? 'list' : action)
 
 /**
  * Builds a query for the matters that the user may access. The permission filter avoids indexes, because nearly all
  * matters belong to the same province.
  */
-export const mattersFor = (db: Reader, ability: Ability, action: Action<'Matter'> = 'read') =>
+export const selectVisibleMatters = (db: Reader, ability: Ability, action: Action<'Matter'> = 'read') =>
   db
     .selectFrom('matter')
-    .select(shown)
-    .where(withoutIndex(visible(ability, forRows(action), matterSubject, 'matter')))
+    .select(listColumns)
+    .where(withoutIndex(visible(ability, toRowAction(action), matterSubject, 'matter')))
 
 type Values = Record<string, string | number | undefined>
 
-const maxTextLength = 5
+const maxSearchWords = 5
 
 /** Converts the list's filters to query parameters. Lists with the same parameter names share one cached query. */
-export function valuesOf({q = '', year, state, district, ...same}: ListQuery): Values {
-  const number = readNumber(q)
-  const words = number ? [] : q.split(' ').filter(Boolean).slice(0, maxTextLength)
+export function buildMatterQueryValues({q = '', year, state, district, ...same}: MatterListQuery): Values {
+  const number = parseMatterNumber(q)
+  const words = number ? [] : q.split(' ').filter(Boolean).slice(0, maxSearchWords)
   return {
     ...same,
     ...(year && {year: Number(year)}),
     ...(state && (state === 'open' ? {open: 1} : {state})),
-    ...(district && (district === nowhere ? {unplaced: 1} : {district})),
+    ...(district && (district === noDistrictFilter ? {unplaced: 1} : {district})),
     ...number,
     ...Object.fromEntries(words.map((word, at) => [`word ${at}`, likePattern(searchText(word))])),
   }
@@ -61,16 +61,16 @@ export function valuesOf({q = '', year, state, district, ...same}: ListQuery): V
  * Builds the query for one page of matters plus one extra row, newest first. Filters on content never match a
  * handed-over matter.
  */
-export function listQuery(db: Reader, ability: Ability, values: Values) {
+export function buildMatterListQuery(db: Reader, ability: Ability, values: Values) {
   const {before, year, state, open, number, fiscalYear, ...content} = values
-  let query = mattersFor(db, ability, Object.keys(content).length > 0 ? 'read' : 'know')
+  let query = selectVisibleMatters(db, ability, Object.keys(content).length > 0 ? 'read' : 'know')
   const is = (column: string, value: unknown) => sql<SqlBool>`${sql.ref(column)} = ${value}`
   if (number !== undefined)
     query = query.where('unitId', 'in', provinces(db)).where(is('fiscalYear', fiscalYear)).where(is('number', number))
   if (year) query = query.where(is('fiscalYear', year))
   // Nearly all matters are closed, so the index on the year is more selective than the index on the state.
   if (state) query = query.where(year ? withoutIndex(is('state', state)) : is('state', state))
-  if (open) query = query.where('state', 'in', openStates)
+  if (open) query = query.where('state', 'in', openMatterStates)
   if (before) query = query.where('id', '<', String(before))
   for (const [name, value] of Object.entries(content))
     if (name === 'unplaced') query = query.where('district', 'is', null)
@@ -78,39 +78,39 @@ export function listQuery(db: Reader, ability: Ability, values: Values) {
     else if (name.startsWith('word')) query = query.where(sql<boolean>`search_text like ${value} escape '!'`)
     else query = query.where(is(name, value))
   // A search by number is left unordered, because ordering by ID would make the database scan the whole year.
-  return number === undefined ? query.orderBy('id', 'desc').limit(sql.lit(atOnce + 1)) : query
+  return number === undefined ? query.orderBy('id', 'desc').limit(sql.lit(matterPageSize + 1)) : query
 }
 
 /** A subquery for the province IDs, needed because the index on matter numbers starts with the province. */
 const provinces = (db: Reader) => db.selectFrom('unit').select('id').where('parentId', 'is', null)
 
-const queryFor = (ability: Ability) => cachedQuery((db, values: Values) => listQuery(db, ability, values))
-const cache = cacheFor<Ability, ReturnType<typeof queryFor>>(20)
+const createCachedListQuery = (ability: Ability) => cachedQuery((db, values: Values) => buildMatterListQuery(db, ability, values))
+const cache = createObjectCache<Ability, ReturnType<typeof createCachedListQuery>>(20)
 
-export function listed(db: Reader, ability: Ability, query: ListQuery): Promise<Listed[]> {
-  const values = valuesOf(query)
-  return cache(ability, Object.keys(values).join(), () => queryFor(ability))(db, values)
+export function listMattersOnPage(db: Reader, ability: Ability, query: MatterListQuery): Promise<MatterListRow[]> {
+  const values = buildMatterQueryValues(query)
+  return cache(ability, Object.keys(values).join(), () => createCachedListQuery(ability))(db, values)
 }
 
 /** Lists all matters that match the filters, without pagination. */
-export const allListed = (db: Reader, ability: Ability, {before: _, ...query}: ListQuery): Promise<Listed[]> =>
-  listQuery(db, ability, valuesOf(query)).clearLimit().execute()
+export const listAllMatchingMatters = (db: Reader, ability: Ability, {before: _, ...query}: MatterListQuery): Promise<MatterListRow[]> =>
+  buildMatterListQuery(db, ability, buildMatterQueryValues(query)).clearLimit().execute()
 
-export const numbered = (db: Reader, ability: Ability, numbers: readonly MatterNumber[]): Promise<Listed[]> =>
-  mattersFor(db, ability, 'know')
+export const listMattersByNumber = (db: Reader, ability: Ability, numbers: readonly MatterNumber[]): Promise<MatterListRow[]> =>
+  selectVisibleMatters(db, ability, 'know')
     .where('unitId', 'in', provinces(db))
     .where((where) => where.or(numbers.map((each) => where.and(each))))
     .execute()
 
-export type Indexes = Pick<PetitionerTable, 'nameIndex' | 'phoneIndex' | 'otherPhoneIndex'>
+export type PetitionerBlindIndexes = Pick<PetitionerTable, 'nameIndex' | 'phoneIndex' | 'otherPhoneIndex'>
 
 /**
  * Lists matters by the blind indexes of a petitioner's name or phone. Matters of confidential petitioners are excluded,
  * because a match would identify the petitioner.
  */
-export function ofPerson(db: Reader, ability: Ability, indexes: Indexes, most: number) {
+export function listMattersByBlindIndex(db: Reader, ability: Ability, indexes: PetitionerBlindIndexes, limit: number) {
   const phones = [indexes.phoneIndex ?? '', indexes.otherPhoneIndex ?? '']
-  const his = db
+  const matchingIds = db
     .selectFrom('petitioner')
     .select('matterId')
     .where((where) =>
@@ -120,25 +120,25 @@ export function ofPerson(db: Reader, ability: Ability, indexes: Indexes, most: n
         where('otherPhoneIndex', 'in', phones),
       ]),
     )
-  return mattersFor(db, ability, 'edit')
+  return selectVisibleMatters(db, ability, 'edit')
     .select('unitId')
-    .where('id', 'in', his)
+    .where('id', 'in', matchingIds)
     .where('petitionerKind', '!=', 'secret')
     .orderBy('id', 'desc')
-    .limit(most)
+    .limit(limit)
     .execute()
 }
 
-const mostCompared = 300
+const maxComparedMatters = 300
 
 /** The latest matters of a district and those without a place, with the beginning of their text. */
-export const latestIn = (db: Reader, ability: Ability, district: string | null) =>
-  mattersFor(db, ability)
+export const listRecentDistrictMatters = (db: Reader, ability: Ability, district: string | null) =>
+  selectVisibleMatters(db, ability)
     .select(sql<string>`substr(what, 1, ${sql.lit(comparedLength)})`.as('what'))
     .where(withoutIndex(sql`state <> ${'joined' satisfies MatterState}`))
     .$if(district !== null, (query) =>
       query.where((where) => where.or([where('district', '=', district), where('district', 'is', null)])),
     )
     .orderBy('id', 'desc')
-    .limit(mostCompared)
+    .limit(maxComparedMatters)
     .execute()

@@ -3,8 +3,8 @@ import type {Deps, Reader, Translate} from '#core'
 import type {Day} from '#thai'
 import type {Consequence} from '#web'
 import {matterById} from '../tell/tell.store.ts'
-import {answerDeadline} from '../telling/deadline.ts'
-import {matterNumber, stateBadge} from './matter.ts'
+import {loadAnswerDeadlineCalculator} from '../telling/deadline.ts'
+import {matterNumber, matterStateBadge} from './matter.ts'
 
 export const dayConsequence = (label: string, day: Day | null, t: Translate): Consequence => ({
   label: t(label),
@@ -15,8 +15,8 @@ export async function matterConsequences(deps: Deps, db: Reader, id: string, t: 
   const matter = await matterById(db, id)
   return [
     {label: t('matter.field.number'), value: matterNumber(matter)},
-    {label: t('centreCorrection.matterState'), value: stateBadge(matter, t).label},
-    dayConsequence('telling.dueOn', (await answerDeadline(deps, db))(matter), t),
+    {label: t('centreCorrection.matterState'), value: matterStateBadge(matter, t).label},
+    dayConsequence('telling.dueOn', (await loadAnswerDeadlineCalculator(deps, db))(matter), t),
     dayConsequence('matter.field.toldOn', matter.toldOn, t),
   ]
 }

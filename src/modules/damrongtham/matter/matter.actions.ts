@@ -1,28 +1,28 @@
 import type {Deps, NewRow, Tx} from '#core'
 import {lockProvince} from '#modules/personnel'
 import {
-  attachAll,
+  attachUploads,
   type CleanedUpload,
   cleanUploads,
   copyFiles,
   type FileTable,
   removeFile,
-  setUncleanAside,
+  quarantineUncleanFiles,
 } from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import {fiscalYearOf, searchText} from '#thai'
 import type {Upload} from '#web'
-import {addBars, barMentioned} from '../concern/concern.actions.ts'
-import type {Bar} from '../concern/concern.ts'
-import {matters, nextNumber, notes, petitioners} from './matter.store.ts'
-import {matterSubject, noteSubject} from './matter.ts'
-import {type Identity, isUnknown, petitionerSubject, sealedIdentity} from './petitioner.ts'
-import type {MatterTable, NoteTable} from './tables.ts'
+import {addMatterBars, barMentionedPeople} from '../concern/concern.actions.ts'
+import type {MatterBar} from '../concern/concern.ts'
+import {matters, nextMatterNumber, matterNotes, petitioners} from './matter.store.ts'
+import {matterSubject, matterNoteSubject} from './matter.ts'
+import {type PetitionerIdentity, isProtectedPetitioner, petitionerSubject, encryptPetitionerIdentity} from './petitioner.ts'
+import type {MatterTable, MatterNoteTable} from './tables.ts'
 
-export type Entry = Omit<NewRow<'matter'>, 'fiscalYear' | 'number' | 'state' | 'searchText'> & {number?: number}
+export type NewMatter = Omit<NewRow<'matter'>, 'fiscalYear' | 'number' | 'state' | 'searchText'> & {number?: number}
 
 /** Builds a matter's `searchText` column. Update that column whenever `title`, `what` or `spot` changes. */
-export const searchTextOf = ({title, what, spot}: Pick<Entry, 'title' | 'what' | 'spot'>): string =>
+export const buildMatterSearchText = ({title, what, spot}: Pick<NewMatter, 'title' | 'what' | 'spot'>): string =>
   searchText(title, spot ?? '', what.slice(0, 2000))
 
 /**
@@ -31,21 +31,21 @@ export const searchTextOf = ({title, what, spot}: Pick<Entry, 'title' | 'what' |
  * mentioned in its text are barred.
  * @returns the matter and its receipt code, of which only a hash is stored
  */
-export async function beginMatter(
+export async function createMatter(
   tx: Tx,
   {keys}: Pick<Deps, 'keys'>,
-  entry: Entry,
+  entry: NewMatter,
   {
     identity = null,
     uploads = [],
     code = newReceiptCode(),
     concerns = null,
-  }: {identity?: Identity | null; uploads?: readonly Upload[]; code?: string; concerns?: Bar[] | null} = {},
+  }: {identity?: PetitionerIdentity | null; uploads?: readonly Upload[]; code?: string; concerns?: MatterBar[] | null} = {},
 ): Promise<{matter: MatterTable; code: string}> {
   const {unitId} = entry
   await lockProvince(tx.db, unitId)
   const fiscalYear = fiscalYearOf(entry.receivedOn)
-  const number = entry.number ?? (await nextNumber(tx.db, unitId, fiscalYear))
+  const number = entry.number ?? (await nextMatterNumber(tx.db, unitId, fiscalYear))
   const id = await matters.add(
     tx,
     null,
@@ -54,20 +54,20 @@ export async function beginMatter(
       fiscalYear,
       number,
       state: 'new',
-      searchText: searchTextOf(entry),
+      searchText: buildMatterSearchText(entry),
       concernAskedOn: concerns && tx.today,
     },
     'received',
   )
-  if (concerns) await addBars(tx, {id, unitId}, concerns)
-  else await barMentioned(tx, {id, unitId}, `${entry.title}\n${entry.what}`)
+  if (concerns) await addMatterBars(tx, {id, unitId}, concerns)
+  else await barMentionedPeople(tx, {id, unitId}, `${entry.title}\n${entry.what}`)
   await petitioners.insert(tx, {
     matterId: id,
     receiptHash: receiptHash(keys, code),
-    ...(identity && sealedIdentity(keys, id, identity)),
+    ...(identity && encryptPetitionerIdentity(keys, id, identity)),
   })
-  const open = isUnknown(entry) ? await sealUnclean(tx, keys, id, await cleanUploads(uploads)) : uploads
-  await attachAll(tx, open, {subject: matterSubject, subjectId: id, unitId, sealWith: keys})
+  const open = isProtectedPetitioner(entry) ? await sealUncleanedUploads(tx, keys, id, await cleanUploads(uploads)) : uploads
+  await attachUploads(tx, open, {subject: matterSubject, subjectId: id, unitId, sealWith: keys})
   return {matter: await matters.locked(tx, id, null), code}
 }
 
@@ -75,38 +75,38 @@ export async function beginMatter(
  * Stores the uploads whose metadata could not be removed with the petitioner's sealed files.
  * @returns the remaining uploads, which may be attached to the matter
  */
-export const sealUnclean = (tx: Tx, keys: Deps['keys'], matterId: string, files: readonly CleanedUpload[]) =>
-  setUncleanAside(tx, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
+export const sealUncleanedUploads = (tx: Tx, keys: Deps['keys'], matterId: string, files: readonly CleanedUpload[]) =>
+  quarantineUncleanFiles(tx, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
 
-type Note = Pick<NoteTable, 'kind' | 'words'> & {onDay?: string; uploads?: readonly Upload[]}
+type Note = Pick<MatterNoteTable, 'kind' | 'words'> & {onDay?: string; uploads?: readonly Upload[]}
 
 /** Adds a note to a matter. The caller must have locked the matter. */
-export async function addNote(
+export async function addMatterNote(
   tx: Tx,
   {keys}: Pick<Deps, 'keys'>,
   {id, unitId}: MatterTable,
   note: Note,
 ): Promise<string> {
   const {kind, words: text, onDay = tx.today, uploads = []} = note
-  const subjectId = await notes.add(tx, {matterId: id, kind, onDay, words: text}, 'noted', {unitId})
-  if (kind === 'added') await barMentioned(tx, {id, unitId}, text)
-  await attachAll(tx, uploads, {subject: noteSubject, subjectId, unitId, sealWith: keys})
+  const subjectId = await matterNotes.add(tx, {matterId: id, kind, onDay, words: text}, 'noted', {unitId})
+  if (kind === 'added') await barMentionedPeople(tx, {id, unitId}, text)
+  await attachUploads(tx, uploads, {subject: matterNoteSubject, subjectId, unitId, sealWith: keys})
   return subjectId
 }
 
 /** Moves the text and files of a withdrawn entry into an internal note, because the audit trail stores neither. */
-export async function noteFormerText(
+export async function saveFormerTextAsNote(
   tx: Tx,
   deps: Pick<Deps, 'keys'>,
   matter: MatterTable,
   text: string,
   files: FileTable[] = [],
 ) {
-  const subjectId = await addNote(tx, deps, matter, {kind: 'mistaken', words: text})
-  await copyFiles(tx, deps.keys, files, {subject: noteSubject, subjectId, unitId: matter.unitId})
+  const subjectId = await addMatterNote(tx, deps, matter, {kind: 'mistaken', words: text})
+  await copyFiles(tx, deps.keys, files, {subject: matterNoteSubject, subjectId, unitId: matter.unitId})
   for (const {id} of files) await removeFile(tx, id)
 }
 
 /** Locks a matter for a change of one of its entries. @throws Refusal not-found; forbidden; conflict */
-export const editableMatter = (tx: Tx, id: string, version: number | null) =>
+export const lockEditableMatter = (tx: Tx, id: string, version: number | null) =>
   matters.lockForUpdate(tx, id, 'edit', version)

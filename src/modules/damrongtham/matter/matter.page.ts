@@ -1,35 +1,35 @@
 import type {Translate} from '#core'
-import type {ShownFile} from '#services/files'
+import type {FileView} from '#services/files'
 import {formatDay, type Lang} from '#thai'
-import {fact, stagesOf} from '#web'
+import {fact, buildStageProgress} from '#web'
 import {
   isWithdrawableNote,
   type MatterState,
   matterCrumbs,
   matterNumber,
   noteWithdrawalPath,
-  stateBadge,
+  matterStateBadge,
 } from './matter.ts'
-import type {Reading, Section} from './section.ts'
-import type {MatterTable, NoteTable} from './tables.ts'
+import type {MatterPageContext, MatterSection} from './section.ts'
+import type {MatterTable, MatterNoteTable} from './tables.ts'
 
-export const placeOf = ({
+export const formatMatterLocation = ({
   spot,
   subdistrict,
   district,
 }: Pick<MatterTable, 'spot' | 'subdistrict' | 'district'>): string =>
   [spot, subdistrict && `ตำบล${subdistrict}`, district && `อำเภอ${district}`].filter(Boolean).join(' ')
 
-type Beside = {
-  added: Awaited<ReturnType<Section>>[]
+type MatterPageData = {
+  added: Awaited<ReturnType<MatterSection>>[]
   /** The notes to show. For a note of a joined matter, `from` is that matter's number. */
-  notes: (NoteTable & {from?: string})[]
-  files: ShownFile[]
-  noteFiles: Map<string, ShownFile[]>
+  notes: (MatterNoteTable & {from?: string})[]
+  files: FileView[]
+  noteFiles: Map<string, FileView[]>
 }
 
-const throughAgency: MatterState[] = ['new', 'sent', 'answered', 'checked', 'closed']
-const atCentre: MatterState[] = ['new', 'ours', 'closed']
+const agencyStages: MatterState[] = ['new', 'sent', 'answered', 'checked', 'closed']
+const centreStages: MatterState[] = ['new', 'ours', 'closed']
 
 /**
  * Builds a matter's progress indicator. The agency stages appear only while the matter is in one of them, because many
@@ -37,13 +37,13 @@ const atCentre: MatterState[] = ['new', 'ours', 'closed']
  */
 function matterStages({state, receivedOn, closedOn}: MatterTable, lang: Lang, t: Translate) {
   const days: Partial<Record<MatterState, string | null>> = {new: receivedOn, closed: closedOn}
-  return stagesOf(atCentre.includes(state) ? atCentre : throughAgency, state, (stage) => {
+  return buildStageProgress(centreStages.includes(state) ? centreStages : agencyStages, state, (stage) => {
     const day = days[stage]
     return {label: t(`matter.stage.${stage}`), on: day ? formatDay(day, lang, 'short') : null}
   })
 }
 
-export function matterPage({matter, may, lang, t}: Reading, {added, notes, files, noteFiles}: Beside) {
+export function matterPage({matter, may, lang, t}: MatterPageContext, {added, notes, files, noteFiles}: MatterPageData) {
   const fieldFact = (name: string, value: string | null) => (value ? [fact(t(`matter.field.${name}`), value)] : [])
   const day = (name: 'receivedOn' | 'firstReceivedOn' | 'toldOn' | 'firstToldOn' | 'closedOn') =>
     fieldFact(name, matter[name] && formatDay(matter[name], lang, 'long'))
@@ -60,7 +60,7 @@ export function matterPage({matter, may, lang, t}: Reading, {added, notes, files
     title: t('matter.title', {number}),
     crumbs: [...(list ? [list] : []), {label: number, href: null}],
     lead: matter.title,
-    badge: stateBadge(matter, t),
+    badge: matterStateBadge(matter, t),
     urgent: matter.urgent === 1,
     what,
     files,
@@ -87,7 +87,7 @@ export function matterPage({matter, may, lang, t}: Reading, {added, notes, files
       ...fieldFact('nature', t(`matter.nature.${matter.nature}`)),
       ...fieldFact('topic', matter.topic),
       ...fieldFact('importance', matter.importance),
-      ...fieldFact('spot', placeOf(matter)),
+      ...fieldFact('spot', formatMatterLocation(matter)),
       ...day('toldOn'),
       ...day('closedOn'),
     ],

@@ -1,6 +1,6 @@
 import {type SqlBool, sql} from 'kysely'
-import {canSome, entity, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
-import {matterNumber, matterPath, matterSubject, noteSubject} from './matter.ts'
+import {canSome, entity, buildNameLookup, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {matterNumber, matterPath, matterSubject, matterNoteSubject} from './matter.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -23,7 +23,7 @@ const eventOptions = {subject: matterSubject, event: 'damrongtham.matter'} as co
  */
 export const matters = entity('matter', {
   ...eventOptions,
-  name: namesFrom('matter', matterNumber),
+  name: buildNameLookup('matter', matterNumber),
   // Free text is kept out of the audit trail, so that it can be redacted or handed over to HR.
   long: ['title', 'what', 'spot'],
   unlogged: ['searchText'],
@@ -53,7 +53,7 @@ export const matters = entity('matter', {
 
 export const petitioners = withEvents('petitioner', {...eventOptions, of: 'matterId', own: [], unlogged: 'all'})
 
-export const notes = withEvents('matterNote', {
+export const matterNotes = withEvents('matterNote', {
   ...eventOptions,
   of: 'matterId',
   own: ['recordedAt', 'recordedByName'],
@@ -62,7 +62,7 @@ export const notes = withEvents('matterNote', {
 
 export const matterRecords: Record<string, RecordKind> = {
   ...matters.record,
-  [noteSubject]: {
+  [matterNoteSubject]: {
     label: 'matter.noteRecord',
     readable: (db, ability) =>
       canSome(ability, 'read', matterSubject)
@@ -76,7 +76,7 @@ export const matterRecords: Record<string, RecordKind> = {
 }
 
 /** Returns the fiscal year's next matter number. The caller must hold the province lock. */
-export async function nextNumber(db: Reader, unitId: string, fiscalYear: number): Promise<number> {
+export async function nextMatterNumber(db: Reader, unitId: string, fiscalYear: number): Promise<number> {
   const last = await db
     .selectFrom('matter')
     .select('number')
@@ -91,17 +91,17 @@ export async function nextNumber(db: Reader, unitId: string, fiscalYear: number)
 /**
  * An SQL condition that excludes matters entered by mistake. Use it in every query for statistics or compliance checks.
  */
-export const isGenuine = sql<SqlBool>`coalesce(matter.outcome, '') <> 'mistaken'`
+export const isNotMistakenMatter = sql<SqlBool>`coalesce(matter.outcome, '') <> 'mistaken'`
 
-export const isNumberTaken = async (db: Reader, key: {unitId: string; fiscalYear: number; number: number}) =>
+export const isMatterNumberTaken = async (db: Reader, key: {unitId: string; fiscalYear: number; number: number}) =>
   (await db
     .selectFrom('matter')
     .select('id')
     .where((where) => where.and(key))
     .executeTakeFirst()) !== undefined
 
-export const notesOf = (db: Reader, matterId: string) =>
+export const listMatterNotes = (db: Reader, matterId: string) =>
   db.selectFrom('matterNote').selectAll().where('matterId', '=', matterId).orderBy('id', 'desc').execute()
 
-export const petitionerOf = (db: Reader, matterId: string) =>
+export const loadPetitioner = (db: Reader, matterId: string) =>
   db.selectFrom('petitioner').selectAll().where('matterId', '=', matterId).executeTakeFirstOrThrow()

@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import type {Day} from '#thai'
 
 export const matterSubject = 'Matter'
-export const noteSubject = 'MatterNote'
+export const matterNoteSubject = 'MatterNote'
 
 export const deskPath = '/damrongtham'
 export const mattersPath = `${deskPath}/matters`
@@ -17,7 +17,7 @@ export const matterNumber = ({number, fiscalYear}: {number: number; fiscalYear: 
  * The fixed types of work that the centre does. Channels, topics and importance levels are configured by the office
  * instead.
  */
-export const natures = [
+export const matterNatures = [
   'complaint',
   'consumer',
   'advice',
@@ -28,7 +28,7 @@ export const natures = [
   'relief',
   'suggestion',
 ] as const
-export type Nature = (typeof natures)[number]
+export type MatterNature = (typeof matterNatures)[number]
 
 /**
  * The types of petitioner. Only the centre may know the identity of a `secret` petitioner, and an `unnamed` petitioner
@@ -45,11 +45,11 @@ export type ReplyChannel = (typeof replyChannels)[number]
  * agency. `answered`: the agency's answer awaits the centre's review. `checked`: the centre has yet to notify the
  * petitioner and close the matter.
  */
-export const openStates = ['new', 'ours', 'sent', 'answered', 'checked'] as const
-export const matterStates = [...openStates, 'closed', 'joined', 'handed-over'] as const
+export const openMatterStates = ['new', 'ours', 'sent', 'answered', 'checked'] as const
+export const matterStates = [...openMatterStates, 'closed', 'joined', 'handed-over'] as const
 export type MatterState = (typeof matterStates)[number]
 
-export const isOpen = ({state}: {state: MatterState}): boolean => openStates.some((open) => open === state)
+export const isMatterOpen = ({state}: {state: MatterState}): boolean => openMatterStates.some((open) => open === state)
 
 type Days = {receivedOn: Day} & Record<'toldOn' | 'firstReceivedOn' | 'firstToldOn', Day | null>
 
@@ -57,20 +57,20 @@ type Days = {receivedOn: Day} & Record<'toldOn' | 'firstReceivedOn' | 'firstTold
  * Returns the start of the time limit for answering the petitioner, and the date of the first notification. The limit
  * runs from the first receipt by any group of the office.
  */
-export const answerClock = (matter: Days) => ({
+export const matterResponseDates = (matter: Days) => ({
   from: matter.firstReceivedOn ?? matter.receivedOn,
   toldOn: matter.firstToldOn ?? matter.toldOn,
 })
 
-export const outcomes = ['solved', 'advised', 'not-solved', 'withdrawn', 'in-court', 'referred', 'rejected'] as const
+export const matterOutcomes = ['solved', 'advised', 'not-solved', 'withdrawn', 'in-court', 'referred', 'rejected'] as const
 /**
  * The outcome of a closed matter. A `mistaken` matter was entered in error, and is excluded from statistics and
  * compliance checks.
  */
-export type Outcome = (typeof outcomes)[number] | 'mistaken'
+export type MatterOutcome = (typeof matterOutcomes)[number] | 'mistaken'
 
-export const stateBadge = ({state, outcome}: {state: MatterState; outcome: Outcome | null}, t: Translate) => ({
-  tone: outcome === 'solved' ? 'good' : !isOpen({state}) ? 'neutral' : state === 'sent' ? 'info' : 'attention',
+export const matterStateBadge = ({state, outcome}: {state: MatterState; outcome: MatterOutcome | null}, t: Translate) => ({
+  tone: outcome === 'solved' ? 'good' : !isMatterOpen({state}) ? 'neutral' : state === 'sent' ? 'info' : 'attention',
   label: t(state === 'closed' && outcome ? `matter.outcome.${outcome}` : `matter.state.${state}`),
 })
 

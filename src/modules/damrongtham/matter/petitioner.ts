@@ -1,9 +1,9 @@
 // The petitioner is the person who brought a matter. The name and contact details are stored encrypted.
 import {blindIndex, type Keys, readJson, seal, unseal} from '#lib'
-import {bareName, phonesIn, searchText} from '#thai'
+import {nameWithoutTitle, listPhoneNumbers, searchText} from '#thai'
 import type {MatterTable, PetitionerTable} from './tables.ts'
 
-export type Identity = Record<'name' | 'address' | 'phone' | 'email', string | null>
+export type PetitionerIdentity = Record<'name' | 'address' | 'phone' | 'email', string | null>
 
 /**
  * The subject under which a petitioner's sealed files are stored, with the matter's ID. Only the page that reveals the
@@ -12,7 +12,7 @@ export type Identity = Record<'name' | 'address' | 'phone' | 'email', string | n
 export const petitionerSubject = 'Petitioner'
 
 /** Whether the petitioner is confidential or anonymous, and so must not be identifiable to the matter's readers. */
-export const isUnknown = ({petitionerKind}: Pick<MatterTable, 'petitionerKind'>): boolean =>
+export const isProtectedPetitioner = ({petitionerKind}: Pick<MatterTable, 'petitionerKind'>): boolean =>
   petitionerKind === 'secret' || petitionerKind === 'unnamed'
 
 const phoneIndexesOf = (row: PetitionerTable): string[] =>
@@ -21,42 +21,42 @@ const phoneIndexesOf = (row: PetitionerTable): string[] =>
 /**
  * Whether two petitioners have the same name and no conflicting phone numbers. Petitioners without a name never match.
  */
-export const isSamePerson = (one: PetitionerTable, other: PetitionerTable): boolean =>
+export const isSamePetitioner = (one: PetitionerTable, other: PetitionerTable): boolean =>
   one.nameIndex !== null &&
   one.nameIndex === other.nameIndex &&
   (one.phoneIndex === null ||
     other.phoneIndex === null ||
     phoneIndexesOf(one).some((index) => phoneIndexesOf(other).includes(index)))
 
-const purposeOf = (matterId: string) => `petitioner ${matterId}`
+const encryptionPurpose = (matterId: string) => `petitioner ${matterId}`
 
 /**
  * Builds the blind indexes of a petitioner's name and phone numbers, ignoring titles in the name and spacing in the
  * numbers.
  */
-export function indexesOf(keys: Keys, {name, phone}: Pick<Identity, 'name' | 'phone'>) {
+export function buildPetitionerIndexes(keys: Keys, {name, phone}: Pick<PetitionerIdentity, 'name' | 'phone'>) {
   const index = (purpose: string, text: string) => (text === '' ? null : blindIndex(keys, purpose, text))
-  const [first = '', second = ''] = phonesIn(phone ?? '')
+  const [first = '', second = ''] = listPhoneNumbers(phone ?? '')
   return {
-    nameIndex: index('petitioner name', searchText(bareName(name ?? ''))),
+    nameIndex: index('petitioner name', searchText(nameWithoutTitle(name ?? ''))),
     phoneIndex: index('petitioner phone', first),
     otherPhoneIndex: index('petitioner phone', second),
   }
 }
 
-export const noIdentity = {identitySealed: null, nameIndex: null, phoneIndex: null, otherPhoneIndex: null}
+export const emptyIdentityColumns = {identitySealed: null, nameIndex: null, phoneIndex: null, otherPhoneIndex: null}
 
-export const sealedIdentity = (keys: Keys, matterId: string, identity: Identity) => ({
-  identitySealed: seal(keys, purposeOf(matterId), JSON.stringify(identity)),
-  ...indexesOf(keys, identity),
+export const encryptPetitionerIdentity = (keys: Keys, matterId: string, identity: PetitionerIdentity) => ({
+  identitySealed: seal(keys, encryptionPurpose(matterId), JSON.stringify(identity)),
+  ...buildPetitionerIndexes(keys, identity),
 })
 
 /**
  * Decrypts a petitioner's identity. Returns null if none was given, or if it was encrypted with a different key file.
  */
-export function identityOf(keys: Keys, {matterId, identitySealed}: PetitionerTable): Identity | null {
+export function decryptPetitionerIdentity(keys: Keys, {matterId, identitySealed}: PetitionerTable): PetitionerIdentity | null {
   try {
-    return identitySealed === null ? null : readJson<Identity>(unseal(keys, purposeOf(matterId), identitySealed))
+    return identitySealed === null ? null : readJson<PetitionerIdentity>(unseal(keys, encryptionPurpose(matterId), identitySealed))
   } catch {
     return null
   }
@@ -68,4 +68,4 @@ export function identityOf(keys: Keys, {matterId, identitySealed}: PetitionerTab
  */
 export const revealMinutes = 15
 
-export const revealedSince = (now: string): string => new Date(Date.parse(now) - revealMinutes * 60_000).toISOString()
+export const revealWindowStart = (now: string): string => new Date(Date.parse(now) - revealMinutes * 60_000).toISOString()

@@ -3,7 +3,7 @@ import type {Lang} from '#thai'
 import type {Panel} from '#web'
 import type {MatterTable} from './tables.ts'
 
-export type Reading = {
+export type MatterPageContext = {
   deps: Deps
   caller: Caller
   matter: MatterTable
@@ -19,4 +19,4 @@ export type ActionLink = {name: string; label: string; href: string; next: boole
  * Builds one feature's contribution to a matter's page: panels above the next step (`top`), below it (`main`) and in
  * the sidebar (`aside`), and action links (`ways`).
  */
-export type Section = (reading: Reading) => Promise<{top?: Panel; main?: Panel; aside?: Panel; ways?: ActionLink[]}>
+export type MatterSection = (reading: MatterPageContext) => Promise<{top?: Panel; main?: Panel; aside?: Panel; ways?: ActionLink[]}>

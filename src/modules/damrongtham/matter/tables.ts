@@ -1,11 +1,11 @@
 import type {Day} from '#thai'
-import type {MatterState, Nature, Outcome, PetitionerKind, ReplyChannel} from './matter.ts'
+import type {MatterState, MatterNature, MatterOutcome, PetitionerKind, ReplyChannel} from './matter.ts'
 
 declare module '#core' {
   interface Database {
     matter: MatterTable
     petitioner: PetitionerTable
-    matterNote: NoteTable
+    matterNote: MatterNoteTable
   }
 }
 
@@ -21,7 +21,7 @@ export type MatterTable = Recorded & {
    * The channel, topic, importance and place are stored as text, copied from the office's lists at the time of entry.
    */
   channel: string
-  nature: Nature
+  nature: MatterNature
   topic: string | null
   importance: string | null
   urgent: number
@@ -42,7 +42,7 @@ export type MatterTable = Recorded & {
   /** For a matter that came from the HR group: the dates on which HR received it and first notified the petitioner. */
   firstReceivedOn: Day | null
   firstToldOn: Day | null
-  outcome: Outcome | null
+  outcome: MatterOutcome | null
   closedOn: Day | null
   joinedToId: string | null
   /** The earlier matter that this one is about. */
@@ -75,7 +75,7 @@ export type PetitionerTable = {
  * A dated note on a matter, labelled by the message `matter.kind.<kind>`. The petitioner can read only notes of the
  * kind `told`.
  */
-export type NoteTable = Recorded & {
+export type MatterNoteTable = Recorded & {
   matterId: string
   kind: 'note' | 'added' | 'told' | 'sorted' | 'closed' | 'reopened' | 'mistaken'
   onDay: Day

@@ -1,41 +1,41 @@
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {choice} from '#web/fields'
 import {placeOptions} from '../entry/entry.fields.ts'
 import {pictureFields} from '../field/pictures.ts'
-import type {Lists} from '../lists.ts'
+import type {CentreLists} from '../lists.ts'
 import {type OutingTable, serviceKey} from './outing.ts'
 
-const mostPeople = 100_000
+const maxPeople = 100_000
 
 /**
  * Builds the select field for an outing's location. Each value is a district and a subdistrict, separated by a space.
  */
-export function placeField(places: Lists['places'], own?: OutingTable) {
+export function outingPlaceField(places: CentreLists['places'], own?: OutingTable) {
   const listed = places.flatMap(({district, subdistricts}) => subdistricts.map((name) => `${district} ${name}`))
   const keys = [...new Set([...listed, ...(own ? [`${own.district} ${own.subdistrict}`] : [])])]
   return field.custom({kind: 'select', label: 'outing.field.subdistrict', options: placeOptions(keys)}, choice(keys))
 }
 
-export const planFields = {
+export const outingPlanFields = {
   onDay: field.plannedDay(),
-  place: placeField([]),
+  place: outingPlaceField([]),
   villages: field.text(240, {help: true}),
   officers: field.textarea(4000, {help: true}),
 }
-export type PlanInput = Input<typeof planFields>
+export type OutingPlanInput = Input<typeof outingPlanFields>
 
-export const cancellationFields = {why: field.textarea(2000, {rows: 3})}
-export type CancellationInput = Versioned<typeof cancellationFields>
+export const outingCancellationFields = {why: field.textarea(2000, {rows: 3})}
+export type OutingCancellationInput = VersionedInput<typeof outingCancellationFields>
 
-export const postponementFields = {onDay: field.plannedDay(), ...cancellationFields}
-export type PostponementInput = Versioned<typeof postponementFields>
+export const outingPostponementFields = {onDay: field.plannedDay(), ...outingCancellationFields}
+export type OutingPostponementInput = VersionedInput<typeof outingPostponementFields>
 
-export function servedRows(services: readonly string[]) {
+export function serviceCountRows(services: readonly string[]) {
   const byKey = new Map(services.map((service) => [serviceKey(service), service]))
   return field.rows({
     keys: [...byKey.keys()],
     fieldsOf: (key) => ({
-      count: field.integer(0, mostPeople, {
+      count: field.integer(0, maxPeople, {
         label: 'outing.count',
         values: {service: byKey.get(key) ?? ''},
         optional: true,
@@ -45,10 +45,10 @@ export function servedRows(services: readonly string[]) {
   })
 }
 
-export const resultFields = {
-  people: field.integer(0, mostPeople, {help: true}),
-  served: servedRows([]),
+export const outingResultFields = {
+  people: field.integer(0, maxPeople, {help: true}),
+  served: serviceCountRows([]),
   remarks: field.textarea(8000, {help: true, optional: true}),
   ...pictureFields,
 }
-export type ResultInput = Versioned<typeof resultFields>
+export type OutingResultInput = VersionedInput<typeof outingResultFields>

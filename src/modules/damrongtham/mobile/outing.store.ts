@@ -1,7 +1,7 @@
 import {type Ability, entity, type Reader, visible, withEvents} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {matterSubject} from '../matter/matter.ts'
-import {outingPath, outingSubject, servedIn} from './outing.ts'
+import {outingPath, outingSubject, parseServiceCounts} from './outing.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -13,7 +13,7 @@ export const outings = entity('outing', {
   subject: outingSubject,
   event: 'damrongtham.outing',
   name: 'villages',
-  say: {served: (served) => servedIn({served}).map((each) => each.join(' '))},
+  say: {served: (served) => parseServiceCounts({served}).map((each) => each.join(' '))},
   page: {
     label: 'outing.one',
     messages: 'outing',
@@ -30,7 +30,7 @@ export const outings = entity('outing', {
  * Links matters to the outings at which they were received. Events appear only in the matter's history and omit the
  * outing, so that the village cannot be traced after a handover to HR.
  */
-export const taken = withEvents('outingMatter', {
+export const outingMatters = withEvents('outingMatter', {
   subject: matterSubject,
   of: 'matterId',
   event: 'damrongtham.matter',
@@ -38,10 +38,10 @@ export const taken = withEvents('outingMatter', {
   unlogged: 'all',
 })
 
-export const outingsBetween = (db: Reader, ability: Ability, from: Day, to: Day) =>
+export const listOutingsBetween = (db: Reader, ability: Ability, from: Day, to: Day) =>
   outings.all(db, ability).where('onDay', '>=', from).where('onDay', '<=', to).orderBy('onDay').orderBy('id').execute()
 
-export const unreportedBefore = (db: Reader, ability: Ability, year: number) =>
+export const listEarlierUnreportedOutings = (db: Reader, ability: Ability, year: number) =>
   outings
     .all(db, ability)
     .where('state', '=', 'planned')
@@ -50,13 +50,13 @@ export const unreportedBefore = (db: Reader, ability: Ability, year: number) =>
     .execute()
 
 export const outingsOfYear = (db: Reader, ability: Ability, year: number) =>
-  outingsBetween(db, ability, fiscalYearStart(year), fiscalYearEnd(year))
+  listOutingsBetween(db, ability, fiscalYearStart(year), fiscalYearEnd(year))
 
 /**
  * Lists the matters received at these outings. Matters handed over to HR are excluded, because the village could
  * identify the complainant.
  */
-export const mattersTaken = (db: Reader, ability: Ability, outingIds: readonly string[]) =>
+export const listOutingMatters = (db: Reader, ability: Ability, outingIds: readonly string[]) =>
   db
     .selectFrom('outingMatter')
     .innerJoin('matter', 'matter.id', 'outingMatter.matterId')
@@ -66,7 +66,7 @@ export const mattersTaken = (db: Reader, ability: Ability, outingIds: readonly s
     .orderBy('matter.id')
     .execute()
 
-export const takenAt = (db: Reader, matterId: string) =>
+export const findMatterOuting = (db: Reader, matterId: string) =>
   db
     .selectFrom('outingMatter')
     .innerJoin('outing', 'outing.id', 'outingMatter.outingId')

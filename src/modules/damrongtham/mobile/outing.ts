@@ -29,7 +29,7 @@ export type OutingTable = {
   why: string | null
   /** The number of distinct people served. In `served` (JSON), a person counts once for each service received. */
   people: number | null
-  served: Json<Served> | null
+  served: Json<ServiceCounts> | null
   remarks: string | null
   recordedAt: string
   recordedByName: string
@@ -37,28 +37,28 @@ export type OutingTable = {
 }
 
 export const outingSubject = 'Outing'
-export const mobilePath = `${deskPath}/mobile`
-export const outingPath = (id: string): string => `${mobilePath}/${id}`
+export const mobileUnitPath = `${deskPath}/mobile`
+export const outingPath = (id: string): string => `${mobileUnitPath}/${id}`
 
-export type Served = [service: string, count: number][]
+export type ServiceCounts = [service: string, count: number][]
 
-export const servedIn = ({served}: Pick<OutingTable, 'served'>): Served => readJson(served ?? '[]')
+export const parseServiceCounts = ({served}: Pick<OutingTable, 'served'>): ServiceCounts => readJson(served ?? '[]')
 
 /**
  * Lists the services for an outing's form: the office's list, plus any delisted service that the outing has already
  * counted.
  */
-export const servicesFor = (listed: readonly string[], outing: OutingTable): string[] => [
-  ...new Set([...listed, ...servedIn(outing).map(([service]) => service)]),
+export const listOutingServices = (listed: readonly string[], outing: OutingTable): string[] => [
+  ...new Set([...listed, ...parseServiceCounts(outing).map(([service]) => service)]),
 ]
 
 /** Derives a service's form key from its name, because its position in the list may change while the form is open. */
 export const serviceKey = (service: string): string => createHash('sha256').update(service).digest('hex').slice(0, 8)
-export const serviceField = (service: string): string => `served-${serviceKey(service)}`
+export const serviceCountFieldName = (service: string): string => `served-${serviceKey(service)}`
 
-export function servedInAll(outings: readonly Pick<OutingTable, 'served'>[]): Served {
+export function sumServiceCounts(outings: readonly Pick<OutingTable, 'served'>[]): ServiceCounts {
   const sums = new Map<string, number>()
-  for (const [service, count] of outings.flatMap(servedIn)) sums.set(service, (sums.get(service) ?? 0) + count)
+  for (const [service, count] of outings.flatMap(parseServiceCounts)) sums.set(service, (sums.get(service) ?? 0) + count)
   return [...sums].sort((a, b) => b[1] - a[1])
 }
 

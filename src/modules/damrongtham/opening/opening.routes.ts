@@ -1,28 +1,28 @@
 import type {Deps} from '#core'
-import {receiving, sendExample, tableUpload} from '#services/imports'
+import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {formGroup, type Routes} from '#web'
 import {deskPath} from '../matter/matter.ts'
 import {requireEditableProvince} from '../outside/outside.ts'
-import {mostRows} from '../outside/outside-form.ts'
+import {maxMatterImportRows} from '../outside/outside-form.ts'
 import {thai} from '../telling/telling.ts'
-import {openingIntake} from './opening.actions.ts'
-import {openingPath} from './opening.ts'
+import {openMattersIntake} from './opening.actions.ts'
+import {openMattersImportPath} from './opening.ts'
 
-export function openingRoutes(router: Routes, deps: Deps): void {
+export function openMattersImportRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {
     messages: 'openMatters',
     keyOf: () => 'openMatters',
     above: (_, t) => [{label: t('desk.title'), href: deskPath}],
   })('import', {
-    path: openingPath,
+    path: openMattersImportPath,
     load: ({state}) => requireEditableProvince(state.caller.ability),
-    fields: {file: tableUpload('openMatters.file', mostRows)},
+    fields: {file: tableUploadField('openMatters.file', maxMatterImportRows)},
     lead: () => ({secret: thai('matter.petitionerKind.secret')}),
     view: 'table-upload',
-    ...receiving(deps, 'open-matters'),
+    ...buildImportFormOptions(deps, 'open-matters'),
   })
-  router.get(`${openingPath}/example.xlsx`, async (ctx) => {
-    const {form} = await openingIntake(deps, ctx.state.caller)
-    await sendExample(ctx, 'openMatters.file', form.columns)
+  router.get(`${openMattersImportPath}/example.xlsx`, async (ctx) => {
+    const {form} = await openMattersIntake(deps, ctx.state.caller)
+    await sendExampleWorkbook(ctx, 'openMatters.file', form.columns)
   })
 }

@@ -1,17 +1,17 @@
 // The columns and row validation for importing the matters that were open when the office started using Mukda.
 import type {z} from 'zod'
 import type {Problem} from '#lib'
-import {type Column, vocabularyOf} from '#lib/tables'
+import {type Column, buildVocabulary} from '#lib/tables'
 import type {Day} from '#thai'
 import {optionalChoice, optionalText, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
-import type {Lists} from '../lists.ts'
+import type {CentreLists} from '../lists.ts'
 import {mattersPath, petitionerKinds} from '../matter/matter.ts'
-import {districtOf, outsideForm, rowInput} from '../outside/outside-form.ts'
+import {findRowDistrict, buildExternalImportForm, importedMatterSchema} from '../outside/outside-form.ts'
 import {thai} from '../telling/telling.ts'
 
-export const openingPath = `${mattersPath}/import`
+export const openMattersImportPath = `${mattersPath}/import`
 
-export const openingRow = rowInput.extend({
+export const openMatterRowSchema = importedMatterSchema.extend({
   receivedOn: thaiDate(),
   title: requiredText(240),
   address: optionalText(500),
@@ -24,11 +24,11 @@ export const openingRow = rowInput.extend({
   answeredOn: optionalThaiDate(),
   answer: optionalText(8000),
 })
-export type OpeningRow = z.infer<typeof openingRow>
+export type OpenMatterRow = z.infer<typeof openMatterRowSchema>
 
-export function openingColumns(lists: Lists, agencies: Column['kind']): Column[] {
+export function openMatterColumns(lists: CentreLists, agencies: Column['kind']): Column[] {
   const kinds = petitionerKinds.map((value) => ({value, label: thai(`matter.petitionerKind.${value}`)}))
-  const shared = outsideForm('', null, lists).columns.filter(({field}) => field !== 'reference' && field !== 'ours')
+  const shared = buildExternalImportForm('', null, lists).columns.filter(({field}) => field !== 'reference' && field !== 'ours')
   return [
     {field: 'reference', heading: 'เลขที่เรื่อง', also: ['เลขที่รับเรื่อง', 'เลขรับ'], kind: 'code'},
     ...shared.map((column) => (['receivedOn', 'title'].includes(column.field) ? {...column, needed: true} : column)),
@@ -36,7 +36,7 @@ export function openingColumns(lists: Lists, agencies: Column['kind']): Column[]
     {
       field: 'petitionerKind',
       heading: 'ประเภทผู้ร้อง',
-      kind: {...vocabularyOf('centre-petitioner', kinds), inLine: () => []},
+      kind: {...buildVocabulary('centre-petitioner', kinds), inLine: () => []},
     },
     {field: 'toldOn', heading: 'วันที่แจ้งผู้ร้อง', also: ['วันที่ตอบผู้ร้อง'], kind: 'day'},
     {field: 'agencyId', heading: 'หน่วยงานที่ส่งต่อ', also: ['หน่วยงาน', 'หน่วยงานที่รับผิดชอบ'], kind: agencies},
@@ -51,7 +51,7 @@ export function openingColumns(lists: Lists, agencies: Column['kind']): Column[]
 /**
  * Checks an imported row for dates out of order, incomplete referral details and a subdistrict outside its district.
  */
-export function rowProblems(row: OpeningRow, lists: Lists, today: Day): Problem[] {
+export function validateOpenMatterRow(row: OpenMatterRow, lists: CentreLists, today: Day): Problem[] {
   const {receivedOn, agencyId, outside, letter, sentOn, answeredOn, answer} = row
   const together = (group: object, isNeeded = Object.values(group).some(Boolean)) =>
     Object.entries(group).flatMap(([name, value]) => (isNeeded && !value ? problemAt(name, 'form.required') : []))
@@ -68,6 +68,6 @@ export function rowProblems(row: OpeningRow, lists: Lists, today: Day): Problem[
       [agencyId, outside, letter, sentOn, answeredOn].some(Boolean),
     ),
     ...together({answeredOn, answer}),
-    ...(row.subdistrict && !districtOf(row, lists) ? [problemAt('subdistrict', 'outside.problem.elsewhere')] : []),
+    ...(row.subdistrict && !findRowDistrict(row, lists) ? [problemAt('subdistrict', 'outside.problem.elsewhere')] : []),
   ]
 }

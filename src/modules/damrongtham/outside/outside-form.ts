@@ -1,16 +1,16 @@
 // The columns and row schema for importing matters from an external system's workbook.
 import {z} from 'zod'
 import {translator} from '#core'
-import {type Column, type TableForm, vocabularyOf} from '#lib/tables'
+import {type Column, type TableForm, buildVocabulary} from '#lib/tables'
 import {optionalText, optionalThaiDate} from '#web/fields'
-import type {Lists} from '../lists.ts'
-import {natures} from '../matter/matter.ts'
-import {type Headings, headingOf, referenceField} from './outside.ts'
+import type {CentreLists} from '../lists.ts'
+import {matterNatures} from '../matter/matter.ts'
+import {type MatterExportHeadings, translateExportHeading, externalNumberSchema} from './outside.ts'
 
-export const mostRows = 500
+export const maxMatterImportRows = 500
 
-export const rowInput = z.object({
-  reference: referenceField,
+export const importedMatterSchema = z.object({
+  reference: externalNumberSchema,
   ours: optionalText(20),
   receivedOn: optionalThaiDate(),
   title: optionalText(240),
@@ -24,21 +24,21 @@ export const rowInput = z.object({
   phone: optionalText(40),
 })
 
-export type RowInput = z.infer<typeof rowInput>
-export type Field = keyof RowInput
+export type ImportedMatterRow = z.infer<typeof importedMatterSchema>
+export type ImportedMatterField = keyof ImportedMatterRow
 
 /**
  * Defines the import columns for an external system's workbook. `chosen` holds the headings that the office uses in its
  * own export to that system.
  */
-export function outsideForm(
+export function buildExternalImportForm(
   system: string,
-  chosen: Headings | null,
-  {channels, topics, places}: Lists,
-): TableForm<Field> {
+  chosen: MatterExportHeadings | null,
+  {channels, topics, places}: CentreLists,
+): TableForm<ImportedMatterField> {
   const t = translator('th')
   const vocabulary = (name: string, all: string[], also: (word: string) => string[] = () => []) => ({
-    ...vocabularyOf(
+    ...buildVocabulary(
       `centre-${name}`,
       [...new Set(all)].map((word) => ({value: word, label: word, also: also(word)})),
     ),
@@ -54,10 +54,10 @@ export function outsideForm(
     places.flatMap((place) => place.subdistricts),
     (name) => [`ตำบล${name}`, `ต.${name}`],
   )
-  const kinds = natures.map((value) => ({value, label: t(`matter.nature.${value}`)}))
-  const column = (field: Field, kind: Column['kind'], also: string[], more: Partial<Column<Field>> = {}) => ({
+  const kinds = matterNatures.map((value) => ({value, label: t(`matter.nature.${value}`)}))
+  const column = (field: ImportedMatterField, kind: Column['kind'], also: string[], more: Partial<Column<ImportedMatterField>> = {}) => ({
     field,
-    heading: headingOf(field, t),
+    heading: translateExportHeading(field, t),
     kind,
     also: [(chosen as Record<string, string | null> | null)?.[field] ?? [], also].flat(),
     ...more,
@@ -65,7 +65,7 @@ export function outsideForm(
   const numbers = [`เลขที่ ${system}`, 'เลขที่เรื่อง', 'เลขที่รับเรื่อง', 'รหัสเรื่อง', 'เลขอ้างอิง', 'เลขที่คำร้อง']
   return {
     name: 'outside',
-    mostRows,
+    mostRows: maxMatterImportRows,
     columns: [
       column('reference', 'code', numbers, {needed: true, key: true}),
       column('ours', 'code', [], {key: true}),
@@ -73,7 +73,7 @@ export function outsideForm(
       column('title', 'text', ['หัวข้อ', 'ชื่อเรื่อง', 'หัวเรื่อง', 'เรื่องร้องเรียน'], {key: true}),
       column('what', 'lines', ['รายละเอียดเรื่อง', 'ข้อเท็จจริง']),
       column('channel', vocabulary('channel', channels), []),
-      column('nature', {...vocabularyOf('centre-nature', kinds), inLine: () => []}, []),
+      column('nature', {...buildVocabulary('centre-nature', kinds), inLine: () => []}, []),
       column('topic', vocabulary('topic', topics), ['ประเภท', 'หมวด']),
       column('district', districts, []),
       column('subdistrict', subdistricts, []),
@@ -83,7 +83,7 @@ export function outsideForm(
   }
 }
 
-export const districtOf = ({district, subdistrict}: RowInput, {places}: Lists) =>
+export const findRowDistrict = ({district, subdistrict}: ImportedMatterRow, {places}: CentreLists) =>
   places.find(
     (place) => (district ?? place.district) === place.district && place.subdistricts.includes(subdistrict ?? ''),
   )?.district

@@ -1,51 +1,51 @@
-import {differs, type Tx} from '#core'
+import {hasChangedFields, type Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {matters} from '../matter/matter.store.ts'
-import {layoutOf, layouts, numberIn, numbersKeyed, outsideNumbers} from './outside.store.ts'
-import {type Headings, keyOf, type Outside, type OutsideNumber} from './outside.ts'
+import {findExportLayout, externalExportLayouts, findExternalNumber, listExternalNumbersByKey, externalNumbers} from './outside.store.ts'
+import {type MatterExportHeadings, normaliseExternalNumber, type ExternalSystem, type ExternalNumberTable} from './outside.ts'
 
-type Changes = Partial<Pick<OutsideNumber, 'reference' | 'keyedOn' | 'keyedVersion'>>
+type Changes = Partial<Pick<ExternalNumberTable, 'reference' | 'keyedOn' | 'keyedVersion'>>
 
 /**
  * Creates or updates a matter's number and entry status in an external system. The caller must hold the province lock.
  */
-export async function putNumber(tx: Tx, outside: Outside, matterId: string, changes: Changes): Promise<void> {
-  const there = await numberIn(tx.db, matterId, outside.systemName)
+export async function upsertExternalNumber(tx: Tx, outside: ExternalSystem, matterId: string, changes: Changes): Promise<void> {
+  const existing = await findExternalNumber(tx.db, matterId, outside.systemName)
   const {reference} = changes
-  const input = {...changes, ...(reference !== undefined && {referenceKey: reference && keyOf(reference)})}
+  const input = {...changes, ...(reference !== undefined && {referenceKey: reference && normaliseExternalNumber(reference)})}
   const verb = changes.keyedOn ? 'keyed' : 'numbered'
-  if (there ? !differs(there, input) : !reference && !changes.keyedOn) return
-  if (there) await outsideNumbers.change(tx, there, input, verb)
-  else await outsideNumbers.add(tx, {...outside, matterId, keyedVersion: 0, ...input}, verb)
+  if (existing ? !hasChangedFields(existing, input) : !reference && !changes.keyedOn) return
+  if (existing) await externalNumbers.change(tx, existing, input, verb)
+  else await externalNumbers.add(tx, {...outside, matterId, keyedVersion: 0, ...input}, verb)
 }
 
 /**
  * An update to one matter's external record. `seen` is the matter version that the user entered in the external system,
  * or null. `was` is the version of the external number's row that the form showed.
  */
-export type Ticked = {id: string; seen: number | null; reference?: string | null; field: string; was?: number}
+export type ExternalNumberUpdate = {id: string; seen: number | null; reference?: string | null; field: string; was?: number}
 
 /**
  * Saves external numbers and marks matters as entered in the external system, all or none. A matter that changed after
  * the user saw it remains pending.
  * @throws Refusal invalid if another matter has the number; conflict
  */
-export async function saveNumbers(tx: Tx, outside: Outside, all: readonly Ticked[]): Promise<void> {
+export async function saveExternalNumbers(tx: Tx, outside: ExternalSystem, all: readonly ExternalNumberUpdate[]): Promise<void> {
   await lockProvince(tx.db, outside.unitId)
-  const keys = all.flatMap(({reference}) => (reference ? keyOf(reference) : []))
-  const owners = new Map((await numbersKeyed(tx.db, outside, keys)).map((row) => [row.referenceKey, row.matterId]))
+  const keys = all.flatMap(({reference}) => (reference ? normaliseExternalNumber(reference) : []))
+  const owners = new Map((await listExternalNumbersByKey(tx.db, outside, keys)).map((row) => [row.referenceKey, row.matterId]))
   const problems: Problem[] = []
   for (const {id, seen, reference, field, was} of all) {
     // Skip a matter that was handed over to HR after the list was displayed.
     if (!(await matters.one(tx.db, tx.ability, id))) continue
     const matter = await matters.lockForUpdate(tx, id, 'edit', null)
-    if (was !== undefined && was !== ((await numberIn(tx.db, id, outside.systemName))?.version ?? 0))
+    if (was !== undefined && was !== ((await findExternalNumber(tx.db, id, outside.systemName))?.version ?? 0))
       throw conflict('refusal.changed')
-    if (reference && owners.getOrInsert(keyOf(reference), id) !== id)
+    if (reference && owners.getOrInsert(normaliseExternalNumber(reference), id) !== id)
       problems.push({field, message: {key: 'outside.problem.taken', values: {reference}}})
     else
-      await putNumber(tx, {...outside, unitId: matter.unitId}, id, {
+      await upsertExternalNumber(tx, {...outside, unitId: matter.unitId}, id, {
         ...(reference !== undefined && {reference}),
         ...(seen !== null && {keyedOn: tx.today, keyedVersion: Math.min(seen, matter.version)}),
       })
@@ -57,10 +57,10 @@ export async function saveNumbers(tx: Tx, outside: Outside, all: readonly Ticked
  * Saves the column headings of the export to an external system.
  * @throws Refusal conflict if another user changed them in the meantime
  */
-export async function chooseColumns(tx: Tx, outside: Outside, headings: Headings, version: number): Promise<void> {
+export async function saveExportHeadings(tx: Tx, outside: ExternalSystem, headings: MatterExportHeadings, version: number): Promise<void> {
   tx.require('edit', 'OutsideLayout', outside)
   await lockProvince(tx.db, outside.unitId)
-  const there = await layoutOf(tx.db, outside)
-  if ((there?.version ?? 0) !== version) throw conflict('refusal.changed')
-  await layouts.put(tx, there, {...outside, headings: JSON.stringify(headings)}, there ? 'changed' : 'added')
+  const existing = await findExportLayout(tx.db, outside)
+  if ((existing?.version ?? 0) !== version) throw conflict('refusal.changed')
+  await externalExportLayouts.put(tx, existing, {...outside, headings: JSON.stringify(headings)}, existing ? 'changed' : 'added')
 }

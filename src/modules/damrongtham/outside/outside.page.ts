@@ -2,63 +2,63 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {readSetting} from '#services/settings'
-import {type FieldDefinition, type FormState, formModel, pagerOf} from '#web'
+import {type FieldDefinition, type FormState, formModel, buildPager} from '#web'
 import {deskPath, matterNumber, matterPath} from '../matter/matter.ts'
-import type {Section} from '../matter/section.ts'
-import {progressOf} from '../report/report.ts'
-import {numbersOf, type Waiting} from './outside.store.ts'
-import {longestReference, numberPath, type SheetField, systemPath} from './outside.ts'
+import type {MatterSection} from '../matter/section.ts'
+import {progressByMatterState} from '../report/report.ts'
+import {listExternalNumbers, type UnsyncedMatter} from './outside.store.ts'
+import {maxExternalNumberLength, externalNumberPath, type MatterExportField, externalSystemPath} from './outside.ts'
 
-export const pageSize = 50
+export const unsyncedMattersPageSize = 50
 
-export const numberField = (matterId: string): string => `number-${matterId}`
+export const externalNumberFieldName = (matterId: string): string => `number-${matterId}`
 
-export const outsideCrumbs = (system: string, t: Translate) => [
+export const externalSystemCrumbs = (system: string, t: Translate) => [
   {label: t('centreReport.centre'), href: deskPath},
-  {label: t('outside.many'), href: systemPath(system)},
+  {label: t('outside.many'), href: externalSystemPath(system)},
 ]
 
-type OutsidePageData = {system: string; systems: string[]; rows: Waiting[]; total: number; after: string | null}
+type OutsidePageData = {system: string; systems: string[]; rows: UnsyncedMatter[]; total: number; after: string | null}
 
-export function waitingPage(
+export function unsyncedMattersPage(
   {system, systems, rows, total, after}: OutsidePageData,
   formState: FormState,
   t: Translate,
 ) {
-  const shown = rows.slice(0, pageSize)
+  const shown = rows.slice(0, unsyncedMattersPageSize)
   const fields = shown.map(
     (row): FieldDefinition => ({
-      name: numberField(row.id),
+      name: externalNumberFieldName(row.id),
       kind: 'text',
       label: 'outside.numberOf',
       values: {number: matterNumber(row)},
-      max: longestReference,
+      max: maxExternalNumberLength,
     }),
   )
   const values = {
-    ...Object.fromEntries(shown.map(({id, reference}) => [numberField(id), reference])),
+    ...Object.fromEntries(shown.map(({id, reference}) => [externalNumberFieldName(id), reference])),
     ...formState.values,
   }
   const form = formModel({fields, submission: newId()}, values, formState.problems, t)
   const ticked = [formState.values?.keyed ?? []].flat()
-  const here = systemPath(system)
-  const last = rows.length > pageSize ? shown.at(-1) : undefined
-  const link = (name: string, end: string, icon: string) => ({label: t(name), href: systemPath(system, end), icon})
+  const here = externalSystemPath(system)
+  const last = rows.length > unsyncedMattersPageSize ? shown.at(-1) : undefined
+  const link = (name: string, end: string, icon: string) => ({label: t(name), href: externalSystemPath(system, end), icon})
   return {
     title: t('outside.many'),
-    crumbs: outsideCrumbs(system, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
+    crumbs: externalSystemCrumbs(system, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
     lead: t('outside.lead', {system, count: total}),
     system,
     total,
-    systems: systems.map((name) => ({label: name, href: systemPath(name), current: name === system})),
-    export: {href: systemPath(system, '/export.xlsx'), count: total},
+    systems: systems.map((name) => ({label: name, href: externalSystemPath(name), current: name === system})),
+    export: {href: externalSystemPath(system, '/export.xlsx'), count: total},
     menu: [link('outside.import.title', '/import', 'sheet'), link('outside.layout.title', '/columns', 'pencil')],
     action: after ? `${here}&after=${after}` : here,
     form,
     items: shown.map((row, at) => {
       // When the form is redisplayed after an error, the checkbox keeps the matter version that the user originally
       // saw.
-      const mine = ticked.find((each) => each.startsWith(`${row.id}.`))
+      const submittedTick = ticked.find((each) => each.startsWith(`${row.id}.`))
       return {
         id: row.id,
         href: matterPath(row.id),
@@ -67,21 +67,21 @@ export function waitingPage(
         receivedOn: row.receivedOn,
         progress: progressName(row, t),
         why: row.keyedOn ? t('outside.changed', {day: row.keyedOn}) : t('outside.new'),
-        tick: mine ?? `${row.id}.${row.version}`,
-        ticked: mine !== undefined,
+        tick: submittedTick ?? `${row.id}.${row.version}`,
+        ticked: submittedTick !== undefined,
         was: row.reference ?? '',
         field: form.list[at],
       }
     }),
-    pager: pagerOf(after && here, last ? `${here}&after=${last.id}` : null),
+    pager: buildPager(after && here, last ? `${here}&after=${last.id}` : null),
     empty: {why: t('outside.none', {system}), todo: null, action: null},
   }
 }
 
-const progressName = ({state}: Waiting, t: Translate) =>
-  t(state === 'joined' ? 'matter.state.joined' : `centreReport.column.${progressOf[state]}`)
+const progressName = ({state}: UnsyncedMatter, t: Translate) =>
+  t(state === 'joined' ? 'matter.state.joined' : `centreReport.column.${progressByMatterState[state]}`)
 
-export const cellsOf = (row: Waiting, t: Translate): Record<SheetField, WrittenCell> => ({
+export const buildMatterExportCells = (row: UnsyncedMatter, t: Translate): Record<MatterExportField, WrittenCell> => ({
   ...row,
   ours: matterNumber(row),
   receivedOn: {date: row.receivedOn},
@@ -91,9 +91,9 @@ export const cellsOf = (row: Waiting, t: Translate): Record<SheetField, WrittenC
   closedOn: row.closedOn && {date: row.closedOn},
 })
 
-export const outsideSection: Section = async ({deps: {db, clock}, matter, may, t}) => {
+export const externalNumbersSection: MatterSection = async ({deps: {db, clock}, matter, may, t}) => {
   const [numbers, systems] = await Promise.all([
-    numbersOf(db, matter.id),
+    listExternalNumbers(db, matter.id),
     readSetting(db, 'centre.outsideSystems', clock.today()),
   ])
   const names = new Set([...(may.keep ? systems : []), ...numbers.map(({systemName}) => systemName)])
@@ -105,7 +105,7 @@ export const outsideSection: Section = async ({deps: {db, clock}, matter, may, t
       reference,
       note: keyedOn ? t(note, {day: keyedOn}) : t('outside.new'),
       href:
-        may.keep && systems.includes(system) ? `${numberPath(matter.id)}?system=${encodeURIComponent(system)}` : null,
+        may.keep && systems.includes(system) ? `${externalNumberPath(matter.id)}?system=${encodeURIComponent(system)}` : null,
     }
   })
   return items.length > 0 ? {aside: {view: 'damrongtham/outside/_numbers', model: {items}}} : {}

@@ -1,8 +1,8 @@
 import {type Ability, entity, type Reader, visible, withEvents, withoutIndex} from '#core'
 import {readJson} from '#lib'
-import {isGenuine} from '../matter/matter.store.ts'
+import {isNotMistakenMatter} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
-import type {Headings, Outside} from './outside.ts'
+import type {MatterExportHeadings, ExternalSystem} from './outside.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -10,7 +10,7 @@ declare module '#core' {
   }
 }
 
-export const outsideNumbers = withEvents('outsideNumber', {
+export const externalNumbers = withEvents('outsideNumber', {
   subject: matterSubject,
   event: 'damrongtham.outside',
   of: 'matterId',
@@ -20,7 +20,7 @@ export const outsideNumbers = withEvents('outsideNumber', {
   unlogged: ['referenceKey', 'keyedVersion'],
 })
 
-export const layouts = entity('outsideLayout', {
+export const externalExportLayouts = entity('outsideLayout', {
   subject: 'OutsideLayout',
   event: 'damrongtham.outside-layout',
   name: 'systemName',
@@ -37,23 +37,23 @@ export const layouts = entity('outsideLayout', {
   },
 })
 
-export const layoutOf = (db: Reader, outside: Outside) =>
+export const findExportLayout = (db: Reader, outside: ExternalSystem) =>
   db
     .selectFrom('outsideLayout')
     .selectAll()
     .where((where) => where.and(outside))
     .executeTakeFirst()
 
-export const headingsIn = (layout: {headings: string} | undefined): Headings | null =>
-  layout ? readJson<Headings>(layout.headings) : null
+export const parseExportHeadings = (layout: {headings: string} | undefined): MatterExportHeadings | null =>
+  layout ? readJson<MatterExportHeadings>(layout.headings) : null
 
-export const numbersOf = (db: Reader, matterId: string) =>
+export const listExternalNumbers = (db: Reader, matterId: string) =>
   db.selectFrom('outsideNumber').selectAll().where('matterId', '=', matterId).orderBy('id').execute()
 
-export const numberIn = async (db: Reader, matterId: string, system: string) =>
-  (await numbersOf(db, matterId)).find(({systemName}) => systemName === system)
+export const findExternalNumber = async (db: Reader, matterId: string, system: string) =>
+  (await listExternalNumbers(db, matterId)).find(({systemName}) => systemName === system)
 
-export const numbersKeyed = (db: Reader, outside: Outside, keys: readonly string[]) =>
+export const listExternalNumbersByKey = (db: Reader, outside: ExternalSystem, keys: readonly string[]) =>
   db
     .selectFrom('outsideNumber')
     .selectAll()
@@ -65,7 +65,7 @@ export const numbersKeyed = (db: Reader, outside: Outside, keys: readonly string
  * Selects the matters to enter in an external system: new matters, and those changed since they were entered. A matter
  * that was joined to another before being entered is excluded.
  */
-const waiting = (db: Reader, ability: Ability, {unitId, systemName}: Outside) =>
+const selectUnsyncedMatters = (db: Reader, ability: Ability, {unitId, systemName}: ExternalSystem) =>
   db
     .selectFrom('matter')
     .leftJoin('outsideNumber as there', (join) =>
@@ -77,21 +77,21 @@ const waiting = (db: Reader, ability: Ability, {unitId, systemName}: Outside) =>
     .where('matter.destroyedOn', 'is', null)
     .where((where) =>
       where.or([
-        where.and([where('there.id', 'is', null), where('matter.state', '!=', 'joined'), isGenuine]),
+        where.and([where('there.id', 'is', null), where('matter.state', '!=', 'joined'), isNotMistakenMatter]),
         where('there.keyedVersion', '!=', where.ref('matter.version')),
       ]),
     )
 
-export async function countWaiting(db: Reader, ability: Ability, outside: Outside): Promise<number> {
-  const {count} = await waiting(db, ability, outside)
+export async function countUnsyncedMatters(db: Reader, ability: Ability, outside: ExternalSystem): Promise<number> {
+  const {count} = await selectUnsyncedMatters(db, ability, outside)
     .select(({fn}) => fn.countAll().as('count'))
     .executeTakeFirstOrThrow()
   return Number(count)
 }
 
 /** Lists a page of the matters that still have to be entered or updated in an external system, newest first. */
-export const listWaiting = (db: Reader, ability: Ability, outside: Outside, after: string | null, limit: number) =>
-  waiting(db, ability, outside)
+export const listUnsyncedMatters = (db: Reader, ability: Ability, outside: ExternalSystem, after: string | null, limit: number) =>
+  selectUnsyncedMatters(db, ability, outside)
     .selectAll('matter')
     .select(['there.reference', 'there.keyedOn'])
     .$if(after !== null, (query) => query.where('matter.id', '<', after ?? ''))
@@ -99,10 +99,10 @@ export const listWaiting = (db: Reader, ability: Ability, outside: Outside, afte
     .limit(limit)
     .execute()
 
-export type Waiting = Awaited<ReturnType<typeof listWaiting>>[number]
+export type UnsyncedMatter = Awaited<ReturnType<typeof listUnsyncedMatters>>[number]
 
 /** Lists the matters that imported rows might match, by receipt date or by matter number. */
-export const mattersLike = (db: Reader, {unitId, systemName}: Outside, days: string[], numbers: number[]) =>
+export const listImportMatchCandidates = (db: Reader, {unitId, systemName}: ExternalSystem, days: string[], numbers: number[]) =>
   db
     .selectFrom('matter')
     .innerJoin('petitioner', 'petitioner.matterId', 'matter.id')

@@ -1,6 +1,6 @@
 // Tracks which matters have been entered in external systems, such as 1567. Nothing is sent automatically: officers
 // enter the matters there by hand.
-import {type Ability, branches, can, type Translate} from '#core'
+import {type Ability, listPermissionBranches, can, type Translate} from '#core'
 import {notFound} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {optionalNumberText} from '#web/fields'
@@ -8,7 +8,7 @@ import {deskPath, matterPath, matterSubject} from '../matter/matter.ts'
 
 declare module '#core' {
   interface Database {
-    outsideNumber: OutsideNumber
+    outsideNumber: ExternalNumberTable
     outsideLayout: {
       id: string
       unitId: string
@@ -22,7 +22,7 @@ declare module '#core' {
   }
 }
 
-export type OutsideNumber = {
+export type ExternalNumberTable = {
   id: string
   matterId: string
   unitId: string
@@ -37,25 +37,25 @@ export type OutsideNumber = {
 }
 
 /** Identifies an external system as used by one province. */
-export type Outside = {unitId: string; systemName: string}
+export type ExternalSystem = {unitId: string; systemName: string}
 
-export const outsidePath = `${deskPath}/outside`
-export const systemPath = (system: string, end = ''): string =>
-  `${outsidePath}${end}?system=${encodeURIComponent(system)}`
-export const numberPath = (matterId: string): string => `${matterPath(matterId)}/outside`
+export const externalSystemsPath = `${deskPath}/outside`
+export const externalSystemPath = (system: string, end = ''): string =>
+  `${externalSystemsPath}${end}?system=${encodeURIComponent(system)}`
+export const externalNumberPath = (matterId: string): string => `${matterPath(matterId)}/outside`
 
 /** Normalises an external number for comparison: Arabic digits, no spaces and lower case. */
-export const keyOf = (reference: string): string => arabicDigits(reference).replace(/\s/g, '').toLowerCase()
+export const normaliseExternalNumber = (reference: string): string => arabicDigits(reference).replace(/\s/g, '').toLowerCase()
 
-export const longestReference = 40
-export const referenceField = optionalNumberText(longestReference)
+export const maxExternalNumberLength = 40
+export const externalNumberSchema = optionalNumberText(maxExternalNumberLength)
 
 /**
  * Returns the ID of the province whose matters the user may edit.
  * @throws Refusal not-found
  */
 export function requireEditableProvince(ability: Ability): string {
-  const unitId = branches(ability, 'know', matterSubject)
+  const unitId = listPermissionBranches(ability, 'know', matterSubject)
     ?.flatMap(({values}) => values)
     .find((id) => can(ability, 'edit', matterSubject, {unitId: id, state: 'new'}))
   if (!unitId) throw notFound()
@@ -63,7 +63,7 @@ export function requireEditableProvince(ability: Ability): string {
 }
 
 /** The columns of the exported workbook. The petitioner's identity is never exported. */
-export const sheetFields = [
+export const matterExportFields = [
   'ours',
   'reference',
   'receivedOn',
@@ -78,16 +78,16 @@ export const sheetFields = [
   'outcome',
   'closedOn',
 ] as const
-export type SheetField = (typeof sheetFields)[number]
+export type MatterExportField = (typeof matterExportFields)[number]
 
 /** The heading of each export column. A column whose heading is null is not exported. */
-export type Headings = Record<SheetField, string | null>
+export type MatterExportHeadings = Record<MatterExportField, string | null>
 
-export const headingOf = (field: string, t: Translate): string => t(`outside.column.${field}`)
+export const translateExportHeading = (field: string, t: Translate): string => t(`outside.column.${field}`)
 
 /**
  * Returns the default export headings. A matter's text may name other people, so it is exported only if the office
  * enables that column.
  */
-export const usualHeadings = (t: Translate) =>
-  Object.fromEntries(sheetFields.map((field) => [field, field === 'what' ? null : headingOf(field, t)])) as Headings
+export const defaultExportHeadings = (t: Translate) =>
+  Object.fromEntries(matterExportFields.map((field) => [field, field === 'what' ? null : translateExportHeading(field, t)])) as MatterExportHeadings

@@ -6,14 +6,14 @@ import {inThaiOrder} from '#thai'
 import {type Ctx, confirmButton, formGroup, loadById, pageHead, type Routes, show, translatorFor} from '#web'
 import {publishManual, reviseManual, withdrawManual} from './permission.actions.ts'
 import {manualFields} from './permission.fields.ts'
-import {feeOf, manualModel, tabsOf, topCrumb} from './permission.page.ts'
-import {currentManuals, editionsOf, manuals} from './permission.store.ts'
-import {listIn, manualPath, manualSubject, manualsPath, publicManualsPath} from './permission.ts'
+import {formatManualFee, manualModel, buildPermitTabs, permitListCrumb} from './permission.page.ts'
+import {listCurrentManuals, listManualEditions, permitManuals} from './permission.store.ts'
+import {parseJsonStringList, manualPath, permitManualSubject, manualsPath, publicManualsPath} from './permission.ts'
 import type {ManualTable} from './tables.ts'
 
-const above = (t: Translate) => [topCrumb(t), {label: t('manual.many'), href: manualsPath}]
+const manualCrumbs = (t: Translate) => [permitListCrumb(t), {label: t('manual.many'), href: manualsPath}]
 const byTitle = (one: ManualTable, other: ManualTable) => inThaiOrder(one.title, other.title)
-const badgeOf = ({state}: ManualTable, t: Translate) => ({
+const manualBadge = ({state}: ManualTable, t: Translate) => ({
   tone: state === 'current' ? 'good' : 'neutral',
   label: t(`manual.state.${state}`),
 })
@@ -22,12 +22,12 @@ export function manualRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, manualList(deps))
   const form = formGroup(router, deps, {
     messages: 'manual',
-    above: (_, t) => above(t),
+    above: (_, t) => manualCrumbs(t),
     flashOf: () => 'manual.said.published',
   })
-  const editable = loadById(deps, manuals, 'edit')
+  const editable = loadById(deps, permitManuals, 'edit')
   function requireKeeper({state}: Ctx): void {
-    if (!canSome(state.caller.ability, 'edit', manualSubject)) throw notFound()
+    if (!canSome(state.caller.ability, 'edit', permitManualSubject)) throw notFound()
   }
   const shared = {
     fields: manualFields,
@@ -56,7 +56,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
       return editable(ctx)
     },
     ...shared,
-    values: (old) => ({...old, steps: listIn(old.steps).join('\n'), papers: listIn(old.papers).join('\n')}),
+    values: (old) => ({...old, steps: parseJsonStringList(old.steps).join('\n'), papers: parseJsonStringList(old.papers).join('\n')}),
     page: ({id}, t) => ({...formLabels('manual.revise', t), back: manualPath(id)}),
     run: (tx, {id}, input) => reviseManual(tx, id, input),
   })
@@ -74,7 +74,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
 export function publicManualRoutes(router: Routes, deps: Deps): void {
   router.get(publicManualsPath, async (ctx) => {
     const t = translatorFor(ctx)
-    const all = (await currentManuals(deps.db)).sort(byTitle).map((manual) => manualModel(manual, t))
+    const all = (await listCurrentManuals(deps.db)).sort(byTitle).map((manual) => manualModel(manual, t))
     show(ctx, deps, 'damrongtham/permission/public', {title: t('manual.many'), crumbs: [], manuals: all})
   })
 }
@@ -83,16 +83,16 @@ const manualList = (deps: Deps) =>
   plainList(deps, {
     path: manualsPath,
     messages: 'manual',
-    allows: (ability) => canSome(ability, 'read', manualSubject),
+    allows: (ability) => canSome(ability, 'read', permitManualSubject),
     async items({ability, t}) {
-      const rows = await manuals.all(deps.db, ability).where('state', '<>', 'replaced').execute()
+      const rows = await permitManuals.all(deps.db, ability).where('state', '<>', 'replaced').execute()
       return rows.sort(byTitle).map((row) => ({
         href: manualPath(row.id),
         name: row.title,
         under: row.agency,
         days: String(row.days),
-        fee: feeOf(row, t),
-        badge: badgeOf(row, t),
+        fee: formatManualFee(row, t),
+        badge: manualBadge(row, t),
       }))
     },
     head: 'manual.field.title',
@@ -101,32 +101,32 @@ const manualList = (deps: Deps) =>
       {label: 'manual.field.fee', of: ({fee}) => fee, as: 'number'},
       {label: 'manual.field.state', of: ({badge}) => badge},
     ],
-    above: (t) => [topCrumb(t)],
+    above: (t) => [permitListCrumb(t)],
     place: ({ability, t}) => ({
-      ...(canSome(ability, 'edit', manualSubject) && {
+      ...(canSome(ability, 'edit', permitManualSubject) && {
         lead: t('manual.lead'),
         add: `${manualsPath}/new`,
         addLabel: t('manual.add'),
       }),
-      ...tabsOf('manuals', t),
+      ...buildPermitTabs('manuals', t),
     }),
   })
 
 async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
-  const manual = await loadById(deps, manuals, 'read')(ctx)
+  const manual = await loadById(deps, permitManuals, 'read')(ctx)
   const t = translatorFor(ctx)
   const path = manualPath(manual.id)
-  const canEdit = can(ctx.state.caller.ability, 'edit', manualSubject, manual)
-  const takes = canEdit && manual.state === 'current'
+  const canEdit = can(ctx.state.caller.ability, 'edit', permitManualSubject, manual)
+  const acceptsRequests = canEdit && manual.state === 'current'
   const withdrawal = {action: `${path}/withdrawal`, label: t('manual.withdraw'), what: t('manual.withdrawWhat')}
-  const editions = await editionsOf(deps.db, manual.firstId ?? manual.id)
+  const editions = await listManualEditions(deps.db, manual.firstId ?? manual.id)
   show(ctx, deps, 'damrongtham/permission/manual', {
     ...manualModel(manual, t),
-    ...pageHead(manual.title, ...above(t)),
-    badge: badgeOf(manual, t),
-    receive: takes ? `${path}/request` : null,
+    ...pageHead(manual.title, ...manualCrumbs(t)),
+    badge: manualBadge(manual, t),
+    receive: acceptsRequests ? `${path}/request` : null,
     revise: canEdit && manual.state !== 'replaced' ? `${path}/edition` : null,
-    withdraw: takes ? confirmButton(withdrawal, t) : null,
+    withdraw: acceptsRequests ? confirmButton(withdrawal, t) : null,
     everybody: publicManualsPath,
     editions: editions.map(({id, edition, publishedOn, recordedByName}) => ({
       label: t('manual.published', {edition, day: publishedOn}),

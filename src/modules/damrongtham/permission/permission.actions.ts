@@ -1,54 +1,54 @@
-import {assertUnchanged, type Deps, differs, type Reader, type Tx} from '#core'
+import {assertUnchanged, type Deps, hasChangedFields, type Reader, type Tx} from '#core'
 import {conflict, newId, seal} from '#lib'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
-import {archiveIssued} from '#services/documents'
+import {archiveIssuedDocument} from '#services/documents'
 import {addDays, fiscalYearOf} from '#thai'
-import type {State} from '#web'
-import {lawOf} from '../counter/law.ts'
-import {named, type StepWithdrawal, stepsFrom, type Taken, takeStep} from '../counter/step.ts'
-import {readRecordsBegin} from './explanations.ts'
-import type {DelayCorrection, ManualInput, RequestCorrection, RequestInput} from './permission.fields.ts'
-import {requestTemplates} from './permission.papers.ts'
-import {requestSteps} from './permission.steps.ts'
-import {delays, delaysOf, manualOf, manuals, nextRequestNumber, requests} from './permission.store.ts'
-import {type Case, contactPurpose, hasResultLetter, listIn} from './permission.ts'
-import type {DelayTable, RequestTable} from './tables.ts'
+import type {RequestState} from '#web'
+import {loadCounterDeadlines} from '../counter/law.ts'
+import {requireNamedEntry, type StepWithdrawal, stepAndLaterSteps, type TakenStep, takeStep} from '../counter/step.ts'
+import {readPermitRecordsStart} from './explanations.ts'
+import type {DelayCorrectionInput, ManualInput, PermitCorrectionInput, PermitRequestInput} from './permission.fields.ts'
+import {permitTemplates} from './permission.papers.ts'
+import {permitSteps} from './permission.steps.ts'
+import {permitDelays, listPermitDelays, loadPermitManual, permitManuals, nextPermitRequestNumber, permitRequests} from './permission.store.ts'
+import {type PermitCase, applicantEncryptionPurpose, hasResultLetter, parseJsonStringList} from './permission.ts'
+import type {PermitDelayTable, PermitRequestTable} from './tables.ts'
 
 /**
  * Registers a permit application, and issues the note that confirms it is complete or lists the missing documents.
  * @returns the application's ID
  */
-export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, input: RequestInput): Promise<string> {
-  const manual = await manuals.lockForUpdate(tx, manualId, 'edit', null)
+export async function receivePermitRequest(tx: Tx, deps: Deps, manualId: string, input: PermitRequestInput): Promise<string> {
+  const manual = await permitManuals.lockForUpdate(tx, manualId, 'edit', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
   const {applicant, contact, receivedOn, supplyBy} = input
-  const gaps = listIn(manual.papers).filter((document) => !input.papers.includes(document))
+  const gaps = parseJsonStringList(manual.papers).filter((document) => !input.papers.includes(document))
   const id = newId()
   const {unitId} = manual
   const fiscalYear = fiscalYearOf(receivedOn)
   await lockProvince(tx.db, unitId)
   const row = {
     ...{unitId, fiscalYear, manualId, applicant, receivedOn},
-    number: await nextRequestNumber(tx.db, unitId, fiscalYear),
-    contactSealed: seal(deps.keys, contactPurpose(id), contact),
+    number: await nextPermitRequestNumber(tx.db, unitId, fiscalYear),
+    contactSealed: seal(deps.keys, applicantEncryptionPurpose(id), contact),
     gaps: JSON.stringify(gaps),
     lacking: JSON.stringify(gaps),
     ...(gaps.length > 0
       ? ({state: 'incomplete', supplyBy} as const)
       : ({state: 'complete', completeOn: receivedOn, dueOn: addDays(receivedOn, manual.days)} as const)),
   }
-  requests.tell(tx, {id, unitId}, 'received', (await requests.insert(tx, row, id)).payload)
-  await archiveIssued(tx, deps, requestTemplates.note, id, {on: receivedOn})
+  permitRequests.tell(tx, {id, unitId}, 'received', (await permitRequests.insert(tx, row, id)).payload)
+  await archiveIssuedDocument(tx, deps, permitTemplates.note, id, {on: receivedOn})
   return id
 }
 
-export async function caseOf(deps: Deps, db: Reader, request: RequestTable): Promise<Case> {
+export async function loadPermitCase(deps: Deps, db: Reader, request: PermitRequestTable): Promise<PermitCase> {
   const [manual, delays, law, recordsBeginOn] = await Promise.all([
-    manualOf(db, request.manualId),
-    delaysOf(db, [request.id]),
-    lawOf(deps, db),
-    readRecordsBegin(deps, db, [request]),
+    loadPermitManual(db, request.manualId),
+    listPermitDelays(db, [request.id]),
+    loadCounterDeadlines(deps, db),
+    readPermitRecordsStart(deps, db, [request]),
   ])
   return {request, manual, delays, law, recordsBeginOn, today: deps.clock.today()}
 }
@@ -57,36 +57,36 @@ export async function caseOf(deps: Deps, db: Reader, request: RequestTable): Pro
  * Records the named processing step on a permit application.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
-export async function takeRequestStep(
+export async function recordPermitStep(
   tx: Tx,
   deps: Deps,
   id: string,
   name: string,
-  body: State['body'],
+  body: RequestState['body'],
 ): Promise<void> {
-  const it = await caseOf(deps, tx.db, await requests.lockForUpdate(tx, id, 'edit', null))
-  await takeStep(tx, deps, named(requestSteps, name), {...it, today: tx.today}, it.request.version, body)
+  const it = await loadPermitCase(deps, tx.db, await permitRequests.lockForUpdate(tx, id, 'edit', null))
+  await takeStep(tx, deps, requireNamedEntry(permitSteps, name), {...it, today: tx.today}, it.request.version, body)
 }
 
 
-type RequestStep = Taken & {changes?: Partial<RequestTable>; delay?: DelayTable}
+type RequestStep = TakenStep & {changes?: Partial<PermitRequestTable>; delay?: PermitDelayTable}
 
-const endings = {granted: 'decision', refused: 'decision', returned: 'return', withdrawn: 'withdrawal'}
+const stepByDecision = {granted: 'decision', refused: 'decision', returned: 'return', withdrawn: 'withdrawal'}
 
 /** Lists the recorded steps of a permit application in order, each with the changes that would undo it. */
-export function stepsTaken({request, delays: letters, today}: Case): RequestStep[] {
+export function listRecordedPermitSteps({request, delays: letters, today}: PermitCase): RequestStep[] {
   const {gaps, lacking, completeOn, decision, toldOn} = request
   const step = (name: string, more: Partial<RequestStep>) => ({name, label: `permission.step.${name}.title`, ...more})
-  const untold = {toldOn: null, letter: null}
+  const unnotified = {toldOn: null, letter: null}
   const undecided = {
-    ...untold,
+    ...unnotified,
     state: completeOn ? 'complete' : 'incomplete',
     decision: null,
     decidedOn: null,
     grounds: null,
   } as const
   if (decision === 'mistaken') return [{name: 'mistake', label: 'permission.decision.mistaken', changes: undecided}]
-  const ending = decision && endings[decision]
+  const ending = decision && stepByDecision[decision]
   // `toldOn` is set because the retention period of an ended application starts on that date.
   const mistaken = {state: 'ended', decision: 'mistaken', decidedOn: today, toldOn: today} as const
   const unsupplied = {state: 'incomplete', lacking: gaps, completeOn: null, dueOn: null} as const
@@ -95,12 +95,12 @@ export function stepsTaken({request, delays: letters, today}: Case): RequestStep
     ...(lacking === gaps ? [] : [step('papers', {changes: unsupplied})]),
     ...letters.map((delay, at) => step('delay', {delay, round: at + 1})),
     ...(ending ? [step(ending, {changes: undecided})] : []),
-    ...(ending === 'decision' && toldOn ? [step('telling', {changes: {...untold, state: 'decided'}})] : []),
+    ...(ending === 'decision' && toldOn ? [step('telling', {changes: {...unnotified, state: 'decided'}})] : []),
   ]
 }
 
-async function lockRequest(tx: Tx, id: string, version: number | null): Promise<RequestTable> {
-  const request = await requests.lockForUpdate(tx, id, 'edit', null)
+async function lockRequest(tx: Tx, id: string, version: number | null): Promise<PermitRequestTable> {
+  const request = await permitRequests.lockForUpdate(tx, id, 'edit', null)
   if (version !== null) assertUnchanged({version: request.version}, version)
   return request
 }
@@ -109,16 +109,16 @@ async function lockRequest(tx: Tx, id: string, version: number | null): Promise<
  * Withdraws a step of a permit application, together with the later steps that depend on it.
  * @throws Refusal not-found; forbidden; conflict
  */
-export const requestStepWithdrawal = requests.withdrawal({
+export const permitStepWithdrawal = permitRequests.withdrawal({
   lock: lockRequest,
   async apply(tx, request, {step, reason}: StepWithdrawal, {deps}) {
     const more = {unitId: request.unitId, reason}
-    const later = stepsFrom(stepsTaken(await caseOf(deps, tx.db, request)), step)
+    const later = stepAndLaterSteps(listRecordedPermitSteps(await loadPermitCase(deps, tx.db, request)), step)
     // No other step depends on a delay letter, so it is withdrawn alone.
     const steps = later[0]?.delay ? later.slice(0, 1) : later.toReversed()
     for (const {delay} of steps)
-      if (delay) await delays.change(tx, delay, {withdrawnOn: tx.today}, 'step-withdrawn', more)
-    await requests.change(tx, request, Object.assign({}, ...steps.map(({changes}) => changes)), 'step-withdrawn', more)
+      if (delay) await permitDelays.change(tx, delay, {withdrawnOn: tx.today}, 'step-withdrawn', more)
+    await permitRequests.change(tx, request, Object.assign({}, ...steps.map(({changes}) => changes)), 'step-withdrawn', more)
   },
 })
 
@@ -127,11 +127,11 @@ export const requestStepWithdrawal = requests.withdrawal({
  * application that moves to another fiscal year gets that year's next number.
  * @throws Refusal not-found; forbidden; conflict
  */
-export const requestCorrection = requests.correction({
+export const permitRequestCorrection = permitRequests.correction({
   lock: lockRequest,
-  async apply(tx, request, {contact, reason, ...input}: RequestCorrection, {deps}) {
+  async apply(tx, request, {contact, reason, ...input}: PermitCorrectionInput, {deps}) {
     const {id, unitId} = request
-    const {manual} = await caseOf(deps, tx.db, request)
+    const {manual} = await loadPermitCase(deps, tx.db, request)
     await lockProvince(tx.db, unitId)
     const fiscalYear = fiscalYearOf(input.receivedOn)
     const completeOn = request.gaps === '[]' ? input.receivedOn : input.completeOn
@@ -141,14 +141,14 @@ export const requestCorrection = requests.correction({
       dueOn: completeOn && addDays(completeOn, manual.days),
       ...(fiscalYear !== request.fiscalYear && {
         fiscalYear,
-        number: await nextRequestNumber(tx.db, unitId, fiscalYear),
+        number: await nextPermitRequestNumber(tx.db, unitId, fiscalYear),
       }),
-      ...(contact && {contactSealed: seal(deps.keys, contactPurpose(id), contact)}),
+      ...(contact && {contactSealed: seal(deps.keys, applicantEncryptionPurpose(id), contact)}),
     }
-    await requests.change(tx, request, changes, 'corrected', {reason})
-    await archiveIssued(tx, deps, requestTemplates.note, id, {on: input.receivedOn, reason, isSamePaper: true})
+    await permitRequests.change(tx, request, changes, 'corrected', {reason})
+    await archiveIssuedDocument(tx, deps, permitTemplates.note, id, {on: input.receivedOn, reason, isSamePaper: true})
     if (input.toldOn && hasResultLetter(request))
-      await archiveIssued(tx, deps, requestTemplates.result, id, {on: input.toldOn, reason, isSamePaper: true})
+      await archiveIssuedDocument(tx, deps, permitTemplates.result, id, {on: input.toldOn, reason, isSamePaper: true})
   },
 })
 
@@ -156,13 +156,13 @@ export const requestCorrection = requests.correction({
  * Corrects a letter that explains a delay, and archives a new edition of it.
  * @throws Refusal not-found; forbidden; conflict
  */
-export const delayCorrection = delays.correction({
+export const permitDelayCorrection = permitDelays.correction({
   parent: lockRequest,
   version: 'parent',
-  async apply(tx, delay, {reason, ...input}: DelayCorrection, {deps, parent: request}) {
-    await delays.change(tx, delay, input, 'corrected', {unitId: request.unitId, reason})
-    await requests.update(tx, request, {})
-    await archiveIssued(tx, deps, requestTemplates.delay, delay.id, {on: input.explainedOn, reason, isSamePaper: true})
+  async apply(tx, delay, {reason, ...input}: DelayCorrectionInput, {deps, parent: request}) {
+    await permitDelays.change(tx, delay, input, 'corrected', {unitId: request.unitId, reason})
+    await permitRequests.update(tx, request, {})
+    await archiveIssuedDocument(tx, deps, permitTemplates.delay, delay.id, {on: input.explainedOn, reason, isSamePaper: true})
   },
 })
 
@@ -171,9 +171,9 @@ export const delayCorrection = delays.correction({
  * @returns the manual's ID
  */
 export async function publishManual(tx: Tx, input: ManualInput): Promise<string> {
-  const unitId = (await provinceUnit(tx.db)) ?? ''
+  const unitId = (await findRootUnitId(tx.db)) ?? ''
   const row = {...input, unitId, edition: 1, state: 'current', publishedOn: tx.today} as const
-  return manuals.add(tx, 'edit', row, 'published')
+  return permitManuals.add(tx, 'edit', row, 'published')
 }
 
 /**
@@ -182,16 +182,16 @@ export async function publishManual(tx: Tx, input: ManualInput): Promise<string>
  * @throws Refusal conflict
  */
 export async function reviseManual(tx: Tx, id: string, input: ManualInput): Promise<string> {
-  const old = await manuals.lockForUpdate(tx, id, 'edit', null)
+  const old = await permitManuals.lockForUpdate(tx, id, 'edit', null)
   if (old.state === 'replaced') throw conflict('manual.replaced')
-  if (old.state === 'current' && !differs(old, input)) return id
-  await manuals.change(tx, old, {state: 'replaced'}, 'replaced')
+  if (old.state === 'current' && !hasChangedFields(old, input)) return id
+  await permitManuals.change(tx, old, {state: 'replaced'}, 'replaced')
   const edition = {unitId: old.unitId, firstId: old.firstId ?? id, edition: old.edition + 1}
-  return manuals.add(tx, null, {...input, ...edition, state: 'current', publishedOn: tx.today}, 'published')
+  return permitManuals.add(tx, null, {...input, ...edition, state: 'current', publishedOn: tx.today}, 'published')
 }
 
 export async function withdrawManual(tx: Tx, id: string): Promise<void> {
-  const manual = await manuals.lockForUpdate(tx, id, 'edit', null)
+  const manual = await permitManuals.lockForUpdate(tx, id, 'edit', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
-  await manuals.change(tx, manual, {state: 'withdrawn'}, 'withdrawn')
+  await permitManuals.change(tx, manual, {state: 'withdrawn'}, 'withdrawn')
 }

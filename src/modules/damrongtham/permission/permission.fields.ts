@@ -3,61 +3,61 @@
 import {roundField} from '#modules/compliance'
 import type {Day} from '#thai'
 import {correctionReason, field, type Input, plainOptions} from '#web'
-import {choices, words} from '#web/fields'
-import {dayWithin, letter, longText} from '../counter/step.ts'
+import {choices, requiredLineList} from '#web/fields'
+import {actDayWithin, counterLetterNumberField, longTextField} from '../counter/step.ts'
 
-const mostLines = 40
+const maxLines = 40
 
-const list = field.custom(
+const lineListField = field.custom(
   {kind: 'textarea', rows: 5, help: true},
-  words(240)
-    .refine((lines) => lines.length <= mostLines, {message: 'manual.tooManyLines', params: {max: mostLines}})
+  requiredLineList(240)
+    .refine((lines) => lines.length <= maxLines, {message: 'manual.tooManyLines', params: {max: maxLines}})
     .transform((lines) => JSON.stringify(lines)),
 )
 
 export const manualFields = {
   title: field.text(240),
   agency: field.text(240),
-  steps: list,
-  papers: list,
+  steps: lineListField,
+  papers: lineListField,
   days: field.integer(1, 730, {help: true}),
   fee: field.money({zero: true}, {help: true}),
 }
 export type ManualInput = Input<typeof manualFields>
 
 /** Builds the fields for a new permit application. `documents` are the documents that the manual requires. */
-export const requestFields = (documents: string[], today: Day | null) => ({
+export const permitRequestFields = (documents: string[], today: Day | null) => ({
   applicant: field.text(240),
   contact: field.textarea(500, {rows: 2, help: true}),
-  receivedOn: dayWithin(null, today),
+  receivedOn: actDayWithin(null, today),
   papers: field.custom({kind: 'checkboxes', options: plainOptions(documents), help: true}, choices(documents)),
   supplyBy: field.plannedDay({optional: true, help: true}),
 })
-export type RequestInput = Input<ReturnType<typeof requestFields>>
+export type PermitRequestInput = Input<ReturnType<typeof permitRequestFields>>
 
-const laterDay = field.omissible(field.actDay())
+const stepDateField = field.omissible(field.actDay())
 
 /** The fields for correcting a permit application. The form omits the fields of steps that have not been recorded. */
-export const requestCorrectionFields = {
+export const permitCorrectionFields = {
   applicant: field.text(240),
   contact: field.textarea(500, {rows: 2, help: 'centreCorrection.contactHelp', optional: true}),
   receivedOn: field.actDay(),
   supplyBy: field.omissible(field.plannedDay()),
-  completeOn: laterDay,
-  decidedOn: laterDay,
-  grounds: longText({optional: true}),
-  toldOn: laterDay,
-  letter,
+  completeOn: stepDateField,
+  decidedOn: stepDateField,
+  grounds: longTextField({optional: true}),
+  toldOn: stepDateField,
+  letter: counterLetterNumberField,
   reason: correctionReason,
 }
-export type RequestCorrection = Input<typeof requestCorrectionFields>
+export type PermitCorrectionInput = Input<typeof permitCorrectionFields>
 
 export const delayCorrectionFields = {
-  why: longText({}),
+  why: longTextField({}),
   expectedOn: field.date({optional: true}),
   explainedOn: field.actDay(),
   roundCountsFrom: roundField,
-  letter,
+  letter: counterLetterNumberField,
   reason: correctionReason,
 }
-export type DelayCorrection = Input<typeof delayCorrectionFields>
+export type DelayCorrectionInput = Input<typeof delayCorrectionFields>

@@ -2,45 +2,45 @@ import type {Translate} from '#core'
 import {type Keys, unseal} from '#lib'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {dueCallout} from '../counter/law.ts'
-import {correctionPaths, linksOf} from '../counter/step.ts'
+import {correctionPaths, availableStepLinks} from '../counter/step.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {requestSteps} from './permission.steps.ts'
+import {permitSteps} from './permission.steps.ts'
 import {
-  type Case,
-  contactPurpose,
+  type PermitCase,
+  applicantEncryptionPurpose,
   delayCorrectionPath,
-  duesOfRequest,
+  listPermitDeadlines,
   hasResultLetter,
-  listIn,
+  parseJsonStringList,
   manualPath,
   manualsPath,
-  requestBadge,
-  requestPath,
-  requestsPath,
+  permitRequestBadge,
+  permitRequestPath,
+  permitRequestsPath,
 } from './permission.ts'
-import type {ManualTable, RequestTable} from './tables.ts'
+import type {ManualTable, PermitRequestTable} from './tables.ts'
 
-export const topCrumb = (t: Translate) => ({label: t('permission.many'), href: requestsPath})
+export const permitListCrumb = (t: Translate) => ({label: t('permission.many'), href: permitRequestsPath})
 
-export const tabsOf = (current: 'open' | 'ended' | 'manuals', t: Translate) => ({
+export const buildPermitTabs = (current: 'open' | 'ended' | 'manuals', t: Translate) => ({
   tabsLabel: t('permission.many'),
-  tabs: Object.entries({open: requestsPath, ended: `${requestsPath}?ended=yes`, manuals: manualsPath}).map(
+  tabs: Object.entries({open: permitRequestsPath, ended: `${permitRequestsPath}?ended=yes`, manuals: manualsPath}).map(
     ([name, href]) => ({label: t(`permission.tab.${name}`), href, current: name === current}),
   ),
 })
 
-export const feeOf = ({fee}: ManualTable, t: Translate): string =>
+export const formatManualFee = ({fee}: ManualTable, t: Translate): string =>
   fee === 0 ? t('manual.free') : `${formatBaht(fee)} ${t('form.moneyUnit')}`
 
 /** Builds the view model of a citizens' manual, with only its public information. */
 export const manualModel = (manual: ManualTable, t: Translate) => ({
   name: manual.title,
-  steps: listIn(manual.steps),
-  papers: listIn(manual.papers),
+  steps: parseJsonStringList(manual.steps),
+  papers: parseJsonStringList(manual.papers),
   facts: [
     {label: t('manual.field.agency'), value: manual.agency},
     {label: t('manual.time'), value: t('manual.takes', {days: manual.days})},
-    {label: t('manual.field.fee'), value: feeOf(manual, t)},
+    {label: t('manual.field.fee'), value: formatManualFee(manual, t)},
     {
       label: t('manual.field.edition'),
       value: t('manual.published', {edition: manual.edition, day: manual.publishedOn}),
@@ -49,31 +49,31 @@ export const manualModel = (manual: ManualTable, t: Translate) => ({
 })
 
 /** Decrypts the applicant's contact details. Returns null if they were encrypted with a different key file. */
-function contactOf(keys: Keys, {id, contactSealed}: RequestTable): string | null {
+function decryptContact(keys: Keys, {id, contactSealed}: PermitRequestTable): string | null {
   try {
-    return unseal(keys, contactPurpose(id), contactSealed)
+    return unseal(keys, applicantEncryptionPurpose(id), contactSealed)
   } catch {
     return null
   }
 }
 
-export function requestPage(
-  it: Case,
+export function permitRequestPage(
+  it: PermitCase,
   {keys, keeps, lang, t}: {keys: Keys | null; keeps: boolean; lang: Lang; t: Translate},
 ) {
   const {request, manual, delays, today} = it
-  const path = requestPath(request.id)
+  const path = permitRequestPath(request.id)
   const number = matterNumber(request)
-  const lacking = listIn(request.lacking)
+  const lacking = parseJsonStringList(request.lacking)
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
   const documentLink = (name: string, query = '') => ({
     label: t(`permission.paper.${name}`),
     href: `${path}/papers/${name}${query}`,
   })
-  const links = keeps ? linksOf(requestSteps, it, 'permission', path, t) : []
+  const links = keeps ? availableStepLinks(permitSteps, it, 'permission', path, t) : []
   const facts = {
     applicant: request.applicant,
-    contact: keeps && keys ? contactOf(keys, request) : null,
+    contact: keeps && keys ? decryptContact(keys, request) : null,
     receivedOn: day(request.receivedOn),
     completeOn: day(request.completeOn),
     dueOn: day(request.dueOn),
@@ -84,21 +84,21 @@ export function requestPage(
   }
   return {
     title: t('permission.title', {number}),
-    crumbs: [topCrumb(t), {label: number, href: null}],
+    crumbs: [permitListCrumb(t), {label: number, href: null}],
     state: request.state,
-    badge: requestBadge(request, today, t),
+    badge: permitRequestBadge(request, today, t),
     manual: {
       label: t('manual.ofEdition', {title: manual.title, edition: manual.edition}),
       href: manualPath(manual.id),
     },
-    due: dueCallout(duesOfRequest(it), today, t),
+    due: dueCallout(listPermitDeadlines(it), today, t),
     next: links.filter(({next}) => next),
     otherWays: links.filter(({next}) => !next),
     facts: Object.entries(facts).flatMap(([name, value]) =>
       value ? [{label: t(`permission.field.${name}`), value}] : [],
     ),
     slips: keeps ? correctionPaths(path) : null,
-    ticks: listIn(manual.papers).map((name) => ({
+    ticks: parseJsonStringList(manual.papers).map((name) => ({
       name,
       badge: lacking.includes(name)
         ? {tone: 'attention', label: t('permission.lacks')}

@@ -1,9 +1,9 @@
 import {can, canSome, type Deps, type Reader, type Translate} from '#core'
 import {conflict, idPattern, notFound, orNotFound} from '#lib'
 import {roundField, roundWidget} from '#modules/compliance'
-import {showDestroyed} from '#services/disposal'
-import {showIssued} from '#services/documents'
-import {timelineFor} from '#services/history'
+import {showDestroyedRecord} from '#services/disposal'
+import {showIssuedDocument} from '#services/documents'
+import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
@@ -14,9 +14,9 @@ import {
   listPage,
   loadById,
   pageHead,
-  pagerOf,
-  panelsOf,
-  queryOf,
+  buildPager,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
   show,
   translatorFor,
@@ -26,84 +26,84 @@ import {
 import {problemAt} from '#web/fields'
 import {
   correctionPaths,
-  named,
-  orderProblems,
-  stepChoice,
+  requireNamedEntry,
+  validateDateOrder,
+  takenStepWidget,
   stepConsequences,
   stepForm,
   stepWithdrawalFields,
 } from '../counter/step.ts'
 import {correctionPage} from '../desk/matter-form.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {explanationRounds} from './explanations.ts'
+import {listDelayExplanationRounds} from './explanations.ts'
 import {manualRoutes} from './manual.routes.ts'
 import {
-  caseOf,
-  delayCorrection,
-  receiveRequest,
-  requestCorrection,
-  requestStepWithdrawal,
-  stepsTaken,
-  takeRequestStep,
+  loadPermitCase,
+  permitDelayCorrection,
+  receivePermitRequest,
+  permitRequestCorrection,
+  permitStepWithdrawal,
+  listRecordedPermitSteps,
+  recordPermitStep,
 } from './permission.actions.ts'
-import {delayCorrectionFields, requestCorrectionFields, requestFields} from './permission.fields.ts'
-import {requestPage, tabsOf, topCrumb} from './permission.page.ts'
-import {requestTemplates} from './permission.papers.ts'
-import {requestSteps} from './permission.steps.ts'
-import {delaysOf, manuals, requestOf, requests, requestsListed} from './permission.store.ts'
+import {delayCorrectionFields, permitCorrectionFields, permitRequestFields} from './permission.fields.ts'
+import {permitRequestPage, buildPermitTabs, permitListCrumb} from './permission.page.ts'
+import {permitTemplates} from './permission.papers.ts'
+import {permitSteps} from './permission.steps.ts'
+import {listPermitDelays, permitManuals, permitRequestById, permitRequests, listPermitRequests} from './permission.store.ts'
 import {
-  type Case,
+  type PermitCase,
   delayCorrectionPath,
-  duesOfRequest,
-  listIn,
+  listPermitDeadlines,
+  parseJsonStringList,
   manualPath,
   manualsPath,
-  requestBadge,
-  requestPath,
-  requestSubject,
-  requestsPath,
+  permitRequestBadge,
+  permitRequestPath,
+  permitRequestSubject,
+  permitRequestsPath,
 } from './permission.ts'
-import type {ManualTable, RequestTable} from './tables.ts'
+import type {ManualTable, PermitRequestTable} from './tables.ts'
 
-const one = requestPath(':id')
+const requestRoute = permitRequestPath(':id')
 const pageSize = 50
 
 function requestFormRoutes(router: Routes, deps: Deps): void {
   async function load(ctx: Ctx) {
-    const request = await loadById(deps, requests, 'edit')(ctx)
+    const request = await loadById(deps, permitRequests, 'edit')(ctx)
     if (request.destroyedOn) throw notFound()
-    return {...request, it: await caseOf(deps, deps.db, request)}
+    return {...request, it: await loadPermitCase(deps, deps.db, request)}
   }
   const form = formGroup(router, deps, {
     messages: 'permission',
     keyOf: () => 'centreCorrection',
     load,
-    above: (request, t) => [topCrumb(t), {label: matterNumber(request), href: requestPath(request.id)}],
+    above: (request, t) => [permitListCrumb(t), {label: matterNumber(request), href: permitRequestPath(request.id)}],
   })
-  const paths = correctionPaths(one)
+  const paths = correctionPaths(requestRoute)
   const shared = {
-    page: (request: RequestTable, t: Translate) => correctionPage('correct', 'papers', request.applicant, t),
-    async follows(db: Reader, request: RequestTable, t: Translate) {
-      const it = await caseOf(deps, db, (await requestOf(db, request.id)) ?? request)
+    page: (request: PermitRequestTable, t: Translate) => correctionPage('correct', 'papers', request.applicant, t),
+    async follows(db: Reader, request: PermitRequestTable, t: Translate) {
+      const it = await loadPermitCase(deps, db, (await permitRequestById(db, request.id)) ?? request)
       return [
         {label: t('permission.field.number'), value: matterNumber(it.request)},
-        ...stepConsequences(stepsTaken(it), duesOfRequest(it), t),
+        ...stepConsequences(listRecordedPermitSteps(it), listPermitDeadlines(it), t),
       ]
     },
   }
   form('mistake', {
     path: paths.withdraw,
     ...shared,
-    ...withdrawalForm(deps, requestStepWithdrawal),
+    ...withdrawalForm(deps, permitStepWithdrawal),
     fields: stepWithdrawalFields,
-    widgets: ({it}, t) => stepChoice(stepsTaken(it), t),
+    widgets: ({it}, t) => takenStepWidget(listRecordedPermitSteps(it), t),
     page: (request, t) => correctionPage('withdraw', 'steps', request.applicant, t),
   })
   form('correction', {
     path: paths.correct,
     ...shared,
-    ...correctionForm(deps, requestCorrection),
-    fields: requestCorrectionFields,
+    ...correctionForm(deps, permitRequestCorrection),
+    fields: permitCorrectionFields,
     adapt: ({supplyBy, completeOn, decidedOn, toldOn}) => ({
       ...(!supplyBy && {supplyBy: null}),
       ...(!(supplyBy && completeOn) && {completeOn: null}),
@@ -111,8 +111,8 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
       ...(!toldOn && {toldOn: null, letter: null}),
     }),
     check: ({receivedOn, supplyBy, completeOn, decidedOn, toldOn, grounds}, {it: {request, delays, today}}) => [
-      ...orderProblems([receivedOn, ['supplyBy', supplyBy]]),
-      ...orderProblems([
+      ...validateDateOrder([receivedOn, ['supplyBy', supplyBy]]),
+      ...validateDateOrder([
         ['receivedOn', receivedOn],
         ['completeOn', completeOn],
         ...delays.map(({explainedOn}) => explainedOn),
@@ -133,7 +133,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
       return {...request, entry, at: request.it.delays.indexOf(entry)}
     },
     ...shared,
-    ...correctionForm(deps, delayCorrection),
+    ...correctionForm(deps, permitDelayCorrection),
     fields: delayCorrectionFields,
     // If the submitted correction omits `roundCountsFrom`, the stored value is kept.
     adapt: ({entry}, {method, state}) =>
@@ -147,10 +147,10 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
         : {},
     widgets({it, entry}, t) {
       const otherLetters = it.delays.filter(({id}) => id !== entry.id)
-      return roundWidget(explanationRounds({...it, delays: otherLetters}), t, entry.roundCountsFrom)
+      return roundWidget(listDelayExplanationRounds({...it, delays: otherLetters}), t, entry.roundCountsFrom)
     },
     check: ({explainedOn}, {it: {request, delays, today}, at}) =>
-      orderProblems([
+      validateDateOrder([
         delays[at - 1]?.explainedOn ?? request.completeOn,
         ['explainedOn', explainedOn],
         delays[at + 1]?.explainedOn ?? request.decidedOn ?? today,
@@ -158,49 +158,49 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
   })
   // Registered last, because `:step` would also match the paths above.
   form('step', {
-    path: `${one}/:step`,
+    path: `${requestRoute}/:step`,
     async load(ctx: Ctx) {
-      const request = await loadById(deps, requests, 'edit')(ctx)
+      const request = await loadById(deps, permitRequests, 'edit')(ctx)
       const name = String(ctx.params.step)
-      return {...request, name, step: named(requestSteps, name), it: await caseOf(deps, deps.db, request)}
+      return {...request, name, step: requireNamedEntry(permitSteps, name), it: await loadPermitCase(deps, deps.db, request)}
     },
-    ...stepForm<Case>(deps, 'permission', takeRequestStep),
-    widgets: ({it}, t) => roundWidget(explanationRounds(it), t),
+    ...stepForm<PermitCase>(deps, 'permission', recordPermitStep),
+    widgets: ({it}, t) => roundWidget(listDelayExplanationRounds(it), t),
     version: ({version}) => version,
   })
 }
 
-export function permissionRoutes(router: Routes, deps: Deps): void {
+export function permitRoutes(router: Routes, deps: Deps): void {
   manualRoutes(router, deps)
-  listRoutes(router, deps, {path: requestsPath, page: (ctx) => loadList(ctx, deps)})
-  router.get(one, (ctx) => showRequest(ctx, deps))
-  router.get(`${one}/papers/:paper`, (ctx) => showDocument(ctx, deps))
+  listRoutes(router, deps, {path: permitRequestsPath, page: (ctx) => loadList(ctx, deps)})
+  router.get(requestRoute, (ctx) => showRequest(ctx, deps))
+  router.get(`${requestRoute}/papers/:paper`, (ctx) => showDocument(ctx, deps))
   formGroup<ManualTable>(router, deps, {
     messages: 'permission',
     keyOf: () => 'permission.receive',
-    above: ({id, title}, t) => [topCrumb(t), {label: title, href: manualPath(id)}],
+    above: ({id, title}, t) => [permitListCrumb(t), {label: title, href: manualPath(id)}],
   })('receive', {
     path: `${manualPath(':id')}/request`,
-    load: loadById(deps, manuals, 'edit'),
+    load: loadById(deps, permitManuals, 'edit'),
     requireOpen({state}) {
       if (state !== 'current') throw conflict('manual.notCurrent')
     },
-    fields: requestFields([], null),
-    adapt: ({papers}) => requestFields(listIn(papers), deps.clock.today()),
+    fields: permitRequestFields([], null),
+    adapt: ({papers}) => permitRequestFields(parseJsonStringList(papers), deps.clock.today()),
     values: () => ({receivedOn: deps.clock.today()}),
     lead: ({title}) => ({title}),
     check({papers, supplyBy, receivedOn}, manual) {
       // Skip validation for a manual that is no longer current, so that the request is rejected for that reason
       // instead.
       if (manual.state !== 'current') return []
-      if (!papers || listIn(manual.papers).every((document) => papers.includes(document))) return []
+      if (!papers || parseJsonStringList(manual.papers).every((document) => papers.includes(document))) return []
       if (supplyBy === null) return [problemAt('supplyBy', 'permission.problem.supplyBy')]
       return supplyBy && receivedOn && supplyBy < receivedOn
         ? [problemAt('supplyBy', 'counter.notBefore', {day: receivedOn})]
         : []
     },
-    run: (tx, {id}, input) => receiveRequest(tx, deps, id, input),
-    redirect: requestPath,
+    run: (tx, {id}, input) => receivePermitRequest(tx, deps, id, input),
+    redirect: permitRequestPath,
     created: true,
   })
   requestFormRoutes(router, deps)
@@ -209,29 +209,29 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
 async function loadList(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const query = queryOf(ctx)
+  const query = parseQueryParams(ctx)
   const today = deps.clock.today()
-  if (!canSome(caller.ability, 'read', requestSubject)) throw notFound()
+  if (!canSome(caller.ability, 'read', permitRequestSubject)) throw notFound()
   const tab = query.ended === 'yes' ? 'ended' : 'open'
   const before = idPattern.test(query.before ?? '') ? String(query.before) : null
-  const rows = await requestsListed(deps.db, caller.ability, tab === 'ended', before, pageSize + 1)
+  const rows = await listPermitRequests(deps.db, caller.ability, tab === 'ended', before, pageSize + 1)
   const items = rows.slice(0, pageSize).map((row) => ({
-    href: requestPath(row.id),
+    href: permitRequestPath(row.id),
     name: `${matterNumber(row)} ${row.applicant}`,
     under: row.title,
     received: formatDay(row.receivedOn, lang, 'short'),
     due: row.dueOn && formatDay(row.dueOn, lang, 'short'),
-    badge: requestBadge(row, today, t),
+    badge: permitRequestBadge(row, today, t),
   }))
   const filter = {ended: tab === 'ended' ? 'yes' : null}
-  const next = rows.length > pageSize ? withQuery(requestsPath, {...filter, before: rows[pageSize - 1]?.id}) : null
+  const next = rows.length > pageSize ? withQuery(permitRequestsPath, {...filter, before: rows[pageSize - 1]?.id}) : null
   const place = {
     ...pageHead(t('permission.many')),
     lead: t(`permission.lead.${tab}`),
-    add: canSome(caller.ability, 'edit', requestSubject) ? manualsPath : null,
+    add: canSome(caller.ability, 'edit', permitRequestSubject) ? manualsPath : null,
     addLabel: t('permission.receive.title'),
-    ...tabsOf(tab, t),
-    pager: pagerOf(before && withQuery(requestsPath, filter), next),
+    ...buildPermitTabs(tab, t),
+    pager: buildPager(before && withQuery(permitRequestsPath, filter), next),
     empty: {why: t('permission.none'), todo: null, action: null},
   }
   return listPage(
@@ -248,21 +248,21 @@ async function loadList(ctx: Ctx, deps: Deps) {
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
-  const request = await loadById(deps, requests, 'read')(ctx)
+  const request = await loadById(deps, permitRequests, 'read')(ctx)
   const {caller, lang} = ctx.state
   const {id, destroyedOn} = request
   if (destroyedOn) {
     const title = matterNumber(request)
-    const above = [topCrumb(translatorFor(ctx))]
-    return showDestroyed(ctx, deps, {subject: requestSubject, id, title, above, destroyedOn})
+    const above = [permitListCrumb(translatorFor(ctx))]
+    return showDestroyedRecord(ctx, deps, {subject: permitRequestSubject, id, title, above, destroyedOn})
   }
   const [it, panels, history] = await Promise.all([
-    caseOf(deps, deps.db, request),
-    panelsOf(deps, caller, {subject: requestSubject, id: request.id}, lang),
-    timelineFor(deps, caller, requestSubject, request.id, lang, 20),
+    loadPermitCase(deps, deps.db, request),
+    loadRecordPanels(deps, caller, {subject: permitRequestSubject, id: request.id}, lang),
+    loadTimeline(deps, caller, permitRequestSubject, request.id, lang, 20),
   ])
-  const canEdit = can(caller.ability, 'edit', requestSubject, request)
-  const page = requestPage(it, {
+  const canEdit = can(caller.ability, 'edit', permitRequestSubject, request)
+  const page = permitRequestPage(it, {
     keys: caller.actor.token ? null : deps.keys,
     keeps: canEdit,
     lang,
@@ -272,11 +272,11 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id, destroyedOn} = await loadById(deps, requests, 'read')(ctx)
+  const {id, destroyedOn} = await loadById(deps, permitRequests, 'read')(ctx)
   if (destroyedOn) throw notFound()
-  const form = named(requestTemplates, ctx.params.paper)
+  const form = requireNamedEntry(permitTemplates, ctx.params.paper)
   const subjectId =
-    form === requestTemplates.delay ? (await delaysOf(deps.db, [id]))[Number(queryOf(ctx).round) - 1]?.id : id
+    form === permitTemplates.delay ? (await listPermitDelays(deps.db, [id]))[Number(parseQueryParams(ctx).round) - 1]?.id : id
   if (!subjectId) throw notFound()
-  await showIssued(ctx, deps, form, subjectId)
+  await showIssuedDocument(ctx, deps, form, subjectId)
 }

@@ -1,27 +1,27 @@
 import {can} from '#core'
-import {fullBatch, occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
-import {idsOf} from '#lib'
-import {beginningOfRecords} from '#modules/compliance'
+import {readFilteredBatch, occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
+import {pluckIds} from '#lib'
+import {loadRecordStartDates} from '#modules/compliance'
 import {type Day, daysBetween} from '#thai'
-import {counterRules, lawOf} from '../counter/law.ts'
+import {counterRules, loadCounterDeadlines} from '../counter/law.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {explanationOccurrences} from './explanations.ts'
-import {agenciesOfManuals, delaysOf, requestsToEvaluate} from './permission.store.ts'
-import {requestSubject} from './permission.ts'
-import {requestResolvingForm} from './resolving-forms.ts'
+import {delayExplanationOccurrences} from './explanations.ts'
+import {loadManualAgencyIds, listPermitDelays, permitRequestsToEvaluate} from './permission.store.ts'
+import {permitRequestSubject} from './permission.ts'
+import {permitResolvingForm} from './resolving-forms.ts'
 
-const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
+const dateFact = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
 const subject: Subject = {
   name: 'permission-request',
   label: {th: 'คำขออนุญาต', en: 'request for a permission'},
   facts: {
     ...occurrenceFacts,
-    completeOn: day('วันที่เอกสารครบถ้วน', 'day it was complete'),
-    dueByManualOn: {...day('วันครบกำหนดตามคู่มือ', 'last day by the manual'), plan: true},
-    decidedOn: day('วันที่พิจารณาแล้วเสร็จ', 'day of the decision'),
-    toldOn: day('วันที่แจ้งผล', 'day the applicant was told'),
-    lastExplainedOn: day('วันที่แจ้งเหตุแห่งความล่าช้าครั้งล่าสุด', 'day the delay was last explained'),
+    completeOn: dateFact('วันที่เอกสารครบถ้วน', 'day it was complete'),
+    dueByManualOn: {...dateFact('วันครบกำหนดตามคู่มือ', 'last day by the manual'), plan: true},
+    decidedOn: dateFact('วันที่พิจารณาแล้วเสร็จ', 'day of the decision'),
+    toldOn: dateFact('วันที่แจ้งผล', 'day the applicant was told'),
+    lastExplainedOn: dateFact('วันที่แจ้งเหตุแห่งความล่าช้าครั้งล่าสุด', 'day the delay was last explained'),
     longestSilenceDays: {
       type: 'int',
       absent: 0,
@@ -34,39 +34,39 @@ const subject: Subject = {
  * Returns the longest gap in days before any explanation letter, counted from the previous letter or, for the first
  * letter, from the manual's due date.
  */
-const longestSilence = (dueOn: Day | null, letters: readonly Day[]): number =>
+const longestExplanationGap = (dueOn: Day | null, letters: readonly Day[]): number =>
   Math.max(0, ...letters.map((day, at) => daysBetween(letters[at - 1] ?? dueOn ?? day, day)))
 
-export const requestRuleSubject: RuleSubject = {
+export const permitRuleSubject: RuleSubject = {
   subject,
-  record: requestSubject,
+  record: permitRequestSubject,
   keeper: 'centre-head',
   async facts(deps, which, on = null) {
     const {db} = deps
-    const rows = await fullBatch(
+    const rows = await readFilteredBatch(
       which,
-      (some) => requestsToEvaluate(db, some),
+      (some) => permitRequestsToEvaluate(db, some),
       (all) => all.filter(({receivedOn}) => on === null || receivedOn <= on),
     )
     if (rows.length === 0) return []
     const timing = {
-      law: await lawOf(deps, db),
+      law: await loadCounterDeadlines(deps, db),
       today: on ?? deps.clock.today(),
-      recordsBeginOn: (await beginningOfRecords(deps, subject.name, on)).named,
+      recordsBeginOn: (await loadRecordStartDates(deps, subject.name, on)).named,
     }
-    const delays = await delaysOf(db, idsOf(rows))
+    const delays = await listPermitDelays(db, pluckIds(rows))
     const letters = Map.groupBy(
       delays.filter(({explainedOn}) => on === null || explainedOn <= on),
       ({requestId}) => requestId,
     )
-    const agencies = await agenciesOfManuals(
+    const agencies = await loadManualAgencyIds(
       db,
       rows.map(({manualId}) => manualId),
     )
     return rows.map((row) => {
       const {id, unitId, completeOn, dueOn, decidedOn, toldOn} = row
       const days = (letters.get(id) ?? []).map(({explainedOn}) => explainedOn)
-      const explained = {lastExplainedOn: days.at(-1) ?? null, longestSilenceDays: longestSilence(dueOn, days)}
+      const explained = {lastExplainedOn: days.at(-1) ?? null, longestSilenceDays: longestExplanationGap(dueOn, days)}
       return {
         id,
         unitId,
@@ -74,11 +74,11 @@ export const requestRuleSubject: RuleSubject = {
         label: `คำขอที่ ${matterNumber(row)}`,
         facts: {completeOn, dueByManualOn: dueOn, decidedOn, toldOn, ...explained},
         occurrences: {
-          [counterRules.delay]: explanationOccurrences({...timing, request: row, delays: letters.get(id) ?? []}),
+          [counterRules.delay]: delayExplanationOccurrences({...timing, request: row, delays: letters.get(id) ?? []}),
         },
       }
     })
   },
-  mend: requestResolvingForm,
-  mayMend: (ability, record) => can(ability, 'edit', requestSubject, record),
+  mend: permitResolvingForm,
+  mayMend: (ability, record) => can(ability, 'edit', permitRequestSubject, record),
 }

@@ -1,9 +1,9 @@
 import {
   type Abilities,
   type Ability,
-  type Batch,
+  type RecordBatch,
   entity,
-  namesFrom,
+  buildNameLookup,
   type Reader,
   readBatch,
   rowById,
@@ -11,7 +11,7 @@ import {
   withEvents,
 } from '#core'
 import {matterNumber} from '../matter/matter.ts'
-import {manualPath, manualSubject, requestPath, requestSubject} from './permission.ts'
+import {manualPath, permitManualSubject, permitRequestPath, permitRequestSubject} from './permission.ts'
 import type {} from './tables.ts'
 
 declare module '#core' {
@@ -21,47 +21,47 @@ declare module '#core' {
   }
 }
 
-const atTheCentre =
+const defineCentreAbilities =
   (subject: 'PermissionManual' | 'PermissionRequest') =>
   ({allow, provinces}: Abilities) => {
     allow('read', subject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
     allow(['read', 'edit'], subject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
   }
 
-export const manuals = entity('permissionManual', {
-  subject: manualSubject,
+export const permitManuals = entity('permissionManual', {
+  subject: permitManualSubject,
   event: 'damrongtham.manual',
   name: 'title',
   lists: ['steps', 'papers'],
   as: {firstId: 'permissionManualId', fee: 'feeAmount'},
-  page: {label: 'manual.one', messages: 'manual', href: manualPath, abilities: atTheCentre(manualSubject)},
+  page: {label: 'manual.one', messages: 'manual', href: manualPath, abilities: defineCentreAbilities(permitManualSubject)},
 })
 
-const eventOptions = {subject: requestSubject, event: 'damrongtham.permission'} as const
+const eventOptions = {subject: permitRequestSubject, event: 'damrongtham.permission'} as const
 
-export const requests = entity('permissionRequest', {
+export const permitRequests = entity('permissionRequest', {
   ...eventOptions,
-  name: namesFrom('permissionRequest', matterNumber),
+  name: buildNameLookup('permissionRequest', matterNumber),
   lists: ['gaps', 'lacking'],
   as: {manualId: 'permissionManualId'},
   unlogged: ['contactSealed'],
-  page: {label: 'permission.one', messages: 'permission', href: requestPath, abilities: atTheCentre(requestSubject)},
+  page: {label: 'permission.one', messages: 'permission', href: permitRequestPath, abilities: defineCentreAbilities(permitRequestSubject)},
 })
 
-export const delays = withEvents('permissionDelay', {
+export const permitDelays = withEvents('permissionDelay', {
   ...eventOptions,
   of: 'requestId',
   own: ['recordedAt', 'recordedByName'],
 })
 
 /** Lists the current citizens' manuals. They are public, so no permission is checked. */
-export const currentManuals = (db: Reader) =>
+export const listCurrentManuals = (db: Reader) =>
   db.selectFrom('permissionManual').selectAll().where('state', '=', 'current').execute()
 
-export const manualOf = (db: Reader, id: string) =>
+export const loadPermitManual = (db: Reader, id: string) =>
   db.selectFrom('permissionManual').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
-export const editionsOf = (db: Reader, firstId: string) =>
+export const listManualEditions = (db: Reader, firstId: string) =>
   db
     .selectFrom('permissionManual')
     .selectAll()
@@ -69,15 +69,15 @@ export const editionsOf = (db: Reader, firstId: string) =>
     .orderBy('edition', 'desc')
     .execute()
 
-export const requestOf = (db: Reader, id: string) => rowById(db, 'permissionRequest', id)
+export const permitRequestById = (db: Reader, id: string) => rowById(db, 'permissionRequest', id)
 
-export const delayOf = (db: Reader, id: string) => rowById(db, 'permissionDelay', id)
+export const permitDelayById = (db: Reader, id: string) => rowById(db, 'permissionDelay', id)
 
 /**
  * Lists the delay letters of these applications by date, which can differ from the order of entry. Withdrawn letters
  * are excluded.
  */
-export const delaysOf = (db: Reader, ids: readonly string[]) =>
+export const listPermitDelays = (db: Reader, ids: readonly string[]) =>
   db
     .selectFrom('permissionDelay')
     .selectAll()
@@ -88,7 +88,7 @@ export const delaysOf = (db: Reader, ids: readonly string[]) =>
     .execute()
 
 /** Returns the fiscal year's next application number. The caller must hold the province lock. */
-export async function nextRequestNumber(db: Reader, unitId: string, fiscalYear: number): Promise<number> {
+export async function nextPermitRequestNumber(db: Reader, unitId: string, fiscalYear: number): Promise<number> {
   const {last} = await db
     .selectFrom('permissionRequest')
     .select(({fn}) => fn.max('number').as('last'))
@@ -101,8 +101,8 @@ export async function nextRequestNumber(db: Reader, unitId: string, fiscalYear: 
 const openStates = ['incomplete', 'complete', 'decided'] as const
 
 /** Lists a page of open or ended permit applications, newest first. */
-export function requestsListed(db: Reader, ability: Ability, ended: boolean, before: string | null, most: number) {
-  const all = requests
+export function listPermitRequests(db: Reader, ability: Ability, ended: boolean, before: string | null, limit: number) {
+  const all = permitRequests
     .all(db, ability)
     .select(({selectFrom}) =>
       selectFrom('permissionManual')
@@ -111,14 +111,14 @@ export function requestsListed(db: Reader, ability: Ability, ended: boolean, bef
         .as('title'),
     )
     .where('state', 'in', ended ? ['ended'] : openStates)
-  return (before ? all.where('id', '<', before) : all).orderBy('id', 'desc').limit(most).execute()
+  return (before ? all.where('id', '<', before) : all).orderBy('id', 'desc').limit(limit).execute()
 }
 
-export async function requestsUnderWay(db: Reader, ability: Ability) {
+export async function listOpenPermitRequests(db: Reader, ability: Ability) {
   const open = db
     .selectFrom('permissionRequest')
     .where('state', 'in', openStates)
-    .where(visible(ability, 'edit', requestSubject, 'permissionRequest'))
+    .where(visible(ability, 'edit', permitRequestSubject, 'permissionRequest'))
   const [rows, explained] = await Promise.all([
     open.selectAll().execute(),
     db
@@ -133,7 +133,7 @@ export async function requestsUnderWay(db: Reader, ability: Ability) {
   return rows.map((request) => ({request, delays: of.get(request.id) ?? []}))
 }
 
-export function requestsToEvaluate(db: Reader, which: Batch) {
+export function permitRequestsToEvaluate(db: Reader, which: RecordBatch) {
   const all = db
     .selectFrom('permissionRequest')
     .selectAll()
@@ -142,7 +142,7 @@ export function requestsToEvaluate(db: Reader, which: Batch) {
 }
 
 /** Maps each manual's ID to the unit ID of its licensing agency, if a registered unit has that agency's name. */
-export async function agenciesOfManuals(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
+export async function loadManualAgencyIds(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
   const rows = await db
     .selectFrom('permissionManual as manual')
     .innerJoin('unit', 'unit.name', 'manual.agency')

@@ -2,35 +2,35 @@
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
-import type {Due} from '../counter/law.ts'
+import type {DueAction} from '../counter/law.ts'
 import {deskPath} from '../matter/matter.ts'
-import {nextExplanationDay, type RequestTimeline} from './explanations.ts'
-import type {ManualTable, RequestTable} from './tables.ts'
+import {nextExplanationDueDate, type PermitTimeline} from './explanations.ts'
+import type {ManualTable, PermitRequestTable} from './tables.ts'
 
-export const requestSubject = 'PermissionRequest'
-export const manualSubject = 'PermissionManual'
+export const permitRequestSubject = 'PermissionRequest'
+export const permitManualSubject = 'PermissionManual'
 
-export const requestsPath = `${deskPath}/permissions`
-export const requestPath = (id: string): string => `${requestsPath}/requests/${id}`
+export const permitRequestsPath = `${deskPath}/permissions`
+export const permitRequestPath = (id: string): string => `${permitRequestsPath}/requests/${id}`
 export const delayCorrectionPath = (id: string, delayId: string): string =>
-  `${requestPath(id)}/delays/${delayId}/correction`
-export const manualsPath = `${requestsPath}/manuals`
+  `${permitRequestPath(id)}/delays/${delayId}/correction`
+export const manualsPath = `${permitRequestsPath}/manuals`
 export const manualPath = (id: string): string => `${manualsPath}/${id}`
 export const publicManualsPath = '/tell/manuals'
 
-export const listIn = (json: string): string[] => readJson<string[]>(json)
+export const parseJsonStringList = (json: string): string[] => readJson<string[]>(json)
 
-export const contactPurpose = (requestId: string): string => `applicant ${requestId}`
+export const applicantEncryptionPurpose = (requestId: string): string => `applicant ${requestId}`
 
-export type Case = RequestTimeline & {manual: ManualTable}
+export type PermitCase = PermitTimeline & {manual: ManualTable}
 
-export const hasResultLetter = ({toldOn, decision}: RequestTable): boolean =>
+export const hasResultLetter = ({toldOn, decision}: PermitRequestTable): boolean =>
   toldOn !== null && decision !== 'withdrawn' && decision !== 'mistaken'
 
-export const isLate = ({request: {state, dueOn}, today}: Pick<Case, 'request' | 'today'>): boolean =>
+export const isPermitOverdue = ({request: {state, dueOn}, today}: Pick<PermitCase, 'request' | 'today'>): boolean =>
   state === 'complete' && dueOn !== null && dueOn < today
 
-export function duesOfRequest(it: RequestTimeline): Due[] {
+export function listPermitDeadlines(it: PermitTimeline): DueAction[] {
   const {request, law} = it
   const {state, dueOn, decidedOn, supplyBy, completeOn} = request
   const due = (what: string, dueOn: Day | null) => ({what: `permission.due.${what}`, dueOn})
@@ -40,13 +40,13 @@ export function duesOfRequest(it: RequestTimeline): Due[] {
   if (state !== 'complete' || !dueOn) return []
   return [
     due('decision', law.dueOn('permission', facts)),
-    ...(isLate(it) ? [due('delay', nextExplanationDay(it))] : []),
+    ...(isPermitOverdue(it) ? [due('delay', nextExplanationDueDate(it))] : []),
   ]
 }
 
-export function requestBadge(request: RequestTable, today: Day, t: Translate) {
+export function permitRequestBadge(request: PermitRequestTable, today: Day, t: Translate) {
   const {state, decision} = request
-  if (isLate({request, today})) return {tone: 'danger', label: t('permission.late')}
+  if (isPermitOverdue({request, today})) return {tone: 'danger', label: t('permission.late')}
   if (state === 'ended')
     return {tone: decision === 'granted' ? 'good' : 'neutral', label: t(`permission.decision.${decision}`)}
   return {tone: state === 'complete' ? 'info' : 'attention', label: t(`permission.state.${state}`)}

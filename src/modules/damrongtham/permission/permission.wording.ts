@@ -1,14 +1,14 @@
 // The default wording of the letters that give a permit application's result or explain its delay.
-import {lines} from '#services/approvals'
-import {type Letters, longDay, numbered} from '../counter/paper.ts'
+import {linesToBlocks} from '#services/approvals'
+import {type CounterLetters, longDay, numberedParagraphs} from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {hasResultLetter, listIn} from './permission.ts'
-import type {DelayTable, ManualTable, RequestTable} from './tables.ts'
+import {hasResultLetter, parseJsonStringList} from './permission.ts'
+import type {PermitDelayTable, ManualTable, PermitRequestTable} from './tables.ts'
 
-const theRequest = 'คำขอที่ {เลขที่คำขอ} เรื่อง {เรื่องที่ขอ} เมื่อวันที่ {วันที่ยื่นคำขอ} ซึ่ง{หน่วยงานผู้พิจารณา}เป็นผู้พิจารณา'
-const appeal = 'หากไม่เห็นด้วย ท่านอาจอุทธรณ์ตามกฎหมายว่าด้วยวิธีปฏิบัติราชการทางปกครอง หรือยื่นคำขอใหม่ได้'
+const requestReferenceText = 'คำขอที่ {เลขที่คำขอ} เรื่อง {เรื่องที่ขอ} เมื่อวันที่ {วันที่ยื่นคำขอ} ซึ่ง{หน่วยงานผู้พิจารณา}เป็นผู้พิจารณา'
+const appealNoticeText = 'หากไม่เห็นด้วย ท่านอาจอุทธรณ์ตามกฎหมายว่าด้วยวิธีปฏิบัติราชการทางปกครอง หรือยื่นคำขอใหม่ได้'
 
-const requestFacts = (request: RequestTable, {title, agency}: ManualTable) => ({
+const requestFacts = (request: PermitRequestTable, {title, agency}: ManualTable) => ({
   เลขที่คำขอ: matterNumber(request),
   เรื่องที่ขอ: title,
   วันที่ยื่นคำขอ: longDay(request.receivedOn),
@@ -17,17 +17,17 @@ const requestFacts = (request: RequestTable, {title, agency}: ManualTable) => ({
 })
 
 const returnedText = `
-  ตามที่ท่านได้ยื่น${theRequest} นั้น จังหวัดขอคืนคำขอ เนื่องจากไม่ได้รับเอกสารต่อไปนี้ภายในวันที่ {กำหนดยื่นเอกสาร}
+  ตามที่ท่านได้ยื่น${requestReferenceText} นั้น จังหวัดขอคืนคำขอ เนื่องจากไม่ได้รับเอกสารต่อไปนี้ภายในวันที่ {กำหนดยื่นเอกสาร}
   {เอกสารที่ขาด}
-  จึงเรียนมาเพื่อทราบ ${appeal}`
+  จึงเรียนมาเพื่อทราบ ${appealNoticeText}`
 
 const decidedText = `
-  ตามที่ท่านได้ยื่น${theRequest} นั้น
+  ตามที่ท่านได้ยื่น${requestReferenceText} นั้น
   บัดนี้ {หน่วยงานผู้พิจารณา}ได้พิจารณาแล้วเสร็จเมื่อวันที่ {วันที่พิจารณาแล้วเสร็จ} ผลการพิจารณาคือ {ผลการพิจารณา}
   {เหตุผลหรือเงื่อนไข}
   จึงเรียนมาเพื่อทราบ`
 
-export function resultLetter(request: RequestTable, manual: ManualTable): Letters | null {
+export function buildPermitResultLetter(request: PermitRequestTable, manual: ManualTable): CounterLetters | null {
   const {decision, decidedOn, toldOn, grounds, supplyBy} = request
   if (!toldOn || !decidedOn || !hasResultLetter(request)) return null
   const head = {on: toldOn, to: request.applicant, letter: request.letter}
@@ -37,30 +37,30 @@ export function resultLetter(request: RequestTable, manual: ManualTable): Letter
       ...common,
       heads: [{...head, title: 'คืนคำขอ'}],
       shipped: returnedText,
-      required: {กำหนดยื่นเอกสาร: longDay(supplyBy ?? decidedOn), เอกสารที่ขาด: numbered(listIn(request.lacking))},
+      required: {กำหนดยื่นเอกสาร: longDay(supplyBy ?? decidedOn), เอกสารที่ขาด: numberedParagraphs(parseJsonStringList(request.lacking))},
     }
   const isGranted = decision === 'granted'
   return {
     ...common,
     heads: [{...head, title: 'แจ้งผลการพิจารณาคำขอ'}],
-    shipped: isGranted ? decidedText : `${decidedText} ${appeal}`,
+    shipped: isGranted ? decidedText : `${decidedText} ${appealNoticeText}`,
     required: {
       วันที่พิจารณาแล้วเสร็จ: longDay(decidedOn),
       ผลการพิจารณา: isGranted ? 'อนุญาต' : 'ไม่อนุญาต',
-      เหตุผลหรือเงื่อนไข: lines(grounds),
+      เหตุผลหรือเงื่อนไข: linesToBlocks(grounds),
     },
   }
 }
 
 const delayText = `
-  ตามที่ท่านได้ยื่น${theRequest} นั้น
+  ตามที่ท่านได้ยื่น${requestReferenceText} นั้น
   คำขอดังกล่าวครบกำหนดตามคู่มือสำหรับประชาชนเมื่อวันที่ {วันครบกำหนด} แต่ยังพิจารณาไม่แล้วเสร็จ เนื่องจาก {เหตุที่ล่าช้า} {กำหนดที่คาดว่าจะแล้วเสร็จ}
   จึงเรียนมาเพื่อทราบ และขออภัยในความล่าช้า ทั้งนี้ ได้ส่งสำเนาหนังสือนี้ให้ ก.พ.ร. ทราบด้วยแล้ว
   {ขึ้นหนังสือฉบับที่สอง}
-  ด้วยจังหวัดได้รับ${theRequest} และยังพิจารณาไม่แล้วเสร็จตามกำหนด จังหวัดได้แจ้งผู้ยื่นคำขอแล้วตามสิ่งที่ส่งมาด้วย
+  ด้วยจังหวัดได้รับ${requestReferenceText} และยังพิจารณาไม่แล้วเสร็จตามกำหนด จังหวัดได้แจ้งผู้ยื่นคำขอแล้วตามสิ่งที่ส่งมาด้วย
   จึงเรียนมาเพื่อโปรดทราบ`
 
-export function delayLetters(request: RequestTable, manual: ManualTable, delay: DelayTable): Letters {
+export function buildPermitDelayLetters(request: PermitRequestTable, manual: ManualTable, delay: PermitDelayTable): CounterLetters {
   const {explainedOn: on, letter, why, expectedOn} = delay
   const enclosed = 'สำเนาหนังสือแจ้งผู้ยื่นคำขอ จำนวน 1 ฉบับ'
   return {

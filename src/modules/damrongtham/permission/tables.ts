@@ -3,8 +3,8 @@ import type {Day} from '#thai'
 declare module '#core' {
   interface Database {
     permissionManual: ManualTable
-    permissionRequest: RequestTable
-    permissionDelay: DelayTable
+    permissionRequest: PermitRequestTable
+    permissionDelay: PermitDelayTable
   }
 }
 
@@ -28,7 +28,7 @@ export type ManualTable = Recorded & {
   version: number
 }
 
-export type RequestTable = Recorded & {
+export type PermitRequestTable = Recorded & {
   unitId: string
   fiscalYear: number
   number: number
@@ -55,7 +55,7 @@ export type RequestTable = Recorded & {
   version: number
 }
 
-export type DelayTable = Recorded & {
+export type PermitDelayTable = Recorded & {
   requestId: string
   explainedOn: Day
   /** The start date of the reporting interval that this letter covers, or null if the user chose no interval. */

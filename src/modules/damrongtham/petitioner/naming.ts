@@ -2,26 +2,26 @@
 
 import type {Problem} from '#lib'
 import {
-  bareFirstNames,
+  findBareFirstNames,
   cleanText,
   type Mention,
-  mentionsOf,
-  titledFirstNames,
-  withoutMentions,
-  withoutOthers,
+  findPersonMentions,
+  findTitledFirstNames,
+  redactMentions,
+  redactOtherPeople,
 } from '#thai'
 import {problemAt} from '#web/fields'
-import {isUnknown} from '../matter/petitioner.ts'
+import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {Petitioner} from './petitioner.store.ts'
 
 /**
  * Finds the petitioners' identifying details in a text. An address counts only for confidential or anonymous
  * petitioners, because it may also be the location of the problem.
  */
-export const mentionsIn = (text: string, petitioners: readonly Petitioner[]): Mention[] =>
+export const findPetitionerMentions = (text: string, petitioners: readonly Petitioner[]): Mention[] =>
   petitioners.flatMap(({identity, ...matter}) => {
     if (!identity) return []
-    const found = mentionsOf(text, isUnknown(matter) ? identity : {...identity, address: null})
+    const found = findPersonMentions(text, isProtectedPetitioner(matter) ? identity : {...identity, address: null})
     const hidesName = matter.mayShare === 0 && matter.petitionerKind !== 'group' && matter.petitionerKind !== 'agency'
     return found.filter(({isCertain}) => isCertain || hidesName)
   })
@@ -31,17 +31,17 @@ export const mentionsIn = (text: string, petitioners: readonly Petitioner[]): Me
  * that partial matches refer to someone else. Omit it if the form has no such checkbox; a first name alone is then
  * accepted, since it may be an ordinary word.
  */
-export function namingProblems(
+export function validateNoPetitionerNamed(
   texts: Record<string, string | null | undefined>,
   petitioners: readonly Petitioner[],
   isNamesake?: boolean,
 ): Problem[] {
-  const secret = isNamesake === false ? petitioners.filter(isUnknown) : []
+  const secret = isNamesake === false ? petitioners.filter(isProtectedPetitioner) : []
   return Object.entries(texts).flatMap(([field, typed]) => {
     const text = cleanText(typed ?? '')
     const found = [
-      ...mentionsIn(text, petitioners).filter(({isCertain}) => isCertain || !isNamesake),
-      ...secret.flatMap(({identity}) => bareFirstNames(text, identity?.name ?? '')),
+      ...findPetitionerMentions(text, petitioners).filter(({isCertain}) => isCertain || !isNamesake),
+      ...secret.flatMap(({identity}) => findBareFirstNames(text, identity?.name ?? '')),
     ]
     return mentionProblems(field, found)
   })
@@ -51,12 +51,12 @@ export function namingProblems(
  * Validates that a letter's wording identifies no petitioner. A title with a first name is rejected too, even if the
  * agency may know that petitioner's name.
  */
-export const wordingProblems = (text: string, petitioners: readonly Petitioner[]): Problem[] =>
+export const validateAnonymousWording = (text: string, petitioners: readonly Petitioner[]): Problem[] =>
   mentionProblems('text', [
-    ...mentionsIn(cleanText(text), petitioners),
+    ...findPetitionerMentions(cleanText(text), petitioners),
     ...text
       .split('\n')
-      .flatMap((line) => petitioners.flatMap(({identity}) => titledFirstNames(cleanText(line), identity?.name ?? ''))),
+      .flatMap((line) => petitioners.flatMap(({identity}) => findTitledFirstNames(cleanText(line), identity?.name ?? ''))),
   ])
 
 function mentionProblems(field: string, found: readonly Mention[]): Problem[] {
@@ -64,15 +64,15 @@ function mentionProblems(field: string, found: readonly Mention[]): Problem[] {
   return found.length > 0 ? [problemAt(field, 'link.problem.named', {words})] : []
 }
 
-export const withoutUnknown = (text: string, petitioners: readonly Petitioner[]): string =>
-  withoutMentions(text, mentionsIn(text, petitioners.filter(isUnknown)))
+export const redactProtectedPetitioners = (text: string, petitioners: readonly Petitioner[]): string =>
+  redactMentions(text, findPetitionerMentions(text, petitioners.filter(isProtectedPetitioner)))
 
 /**
  * Returns a function that gives the text as one matter's petitioner may read it, with the petitioners of the other
  * joined matters redacted.
  */
-export function redactForEach(text: string, petitioners: readonly Petitioner[]): (matterId: string) => string {
-  const readBy = withoutOthers(
+export function createPetitionerRedactor(text: string, petitioners: readonly Petitioner[]): (matterId: string) => string {
+  const readBy = redactOtherPeople(
     text,
     petitioners.map(({identity}) => identity),
   )

@@ -1,5 +1,5 @@
 import {type Ability, can, type Tx} from '#core'
-import {conflict, idsOf, invalid, type Keys, Refusal} from '#lib'
+import {conflict, pluckIds, invalid, type Keys, Refusal} from '#lib'
 import {
   type CleanedUpload,
   cleanUploads,
@@ -8,29 +8,29 @@ import {
   filesOfRecords,
   hasNeutralName,
   storeFile,
-  uploadsFrom,
+  readFilesAsUploads,
 } from '#services/files'
-import {type JobRunner, renewKeys} from '#services/jobs'
+import {type JobRunner, rebuildDerivedKeys} from '#services/jobs'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import {problemAt} from '#web/fields'
-import type {ContactInput} from '../entry/entry.fields.ts'
-import {identityParts, petitionerFrom, petitionerProblems} from '../entry/entry.ts'
-import {dropEnclosures, hideInLinks} from '../link/hidden.ts'
-import {matters, petitionerOf, petitioners} from '../matter/matter.store.ts'
-import {matterSubject, noteSubject} from '../matter/matter.ts'
+import type {PetitionerContactInput} from '../entry/entry.fields.ts'
+import {petitionerIdentityFields, buildPetitioner, validatePetitioner} from '../entry/entry.ts'
+import {removeLinkEnclosures, redactLinks} from '../link/hidden.ts'
+import {matters, loadPetitioner, petitioners} from '../matter/matter.store.ts'
+import {matterSubject, matterNoteSubject} from '../matter/matter.ts'
 import {
-  type Identity,
-  identityOf,
-  indexesOf,
-  isUnknown,
-  noIdentity,
+  type PetitionerIdentity,
+  decryptPetitionerIdentity,
+  buildPetitionerIndexes,
+  isProtectedPetitioner,
+  emptyIdentityColumns,
   petitionerSubject,
-  sealedIdentity,
+  encryptPetitionerIdentity,
 } from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {notesOfKind} from '../telling/telling.store.ts'
-import {withoutUnknown} from './naming.ts'
-import {moveToSealedSide, petitionersWith} from './petitioner.store.ts'
+import {listMatterNotesByKind} from '../telling/telling.store.ts'
+import {redactProtectedPetitioners} from './naming.ts'
+import {moveToSealedFiles, listJoinedPetitioners} from './petitioner.store.ts'
 
 /**
  * Decrypts a petitioner's identity and records the reason in the audit trail. The head of the centre also gets access
@@ -39,7 +39,7 @@ import {moveToSealedSide, petitionersWith} from './petitioner.store.ts'
  */
 export async function revealPetitioner(tx: Tx, keys: Keys, id: string, {reason}: {reason: string}) {
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
-  const identity = identityOf(keys, await petitionerOf(tx.db, id))
+  const identity = decryptPetitionerIdentity(keys, await loadPetitioner(tx.db, id))
   const opensFiles = can(tx.ability, 'settle', matterSubject, matter)
   const files = opensFiles ? await filesOfRecord(tx.db, petitionerSubject, id) : []
   if (!identity && files.length === 0) throw conflict('desk.problem.nobody')
@@ -51,9 +51,9 @@ export async function revealPetitioner(tx: Tx, keys: Keys, id: string, {reason}:
  * Issues a new receipt code and invalidates the old code. This is refused for an anonymous petitioner, who cannot prove
  * that the matter is theirs.
  */
-export async function replaceCode(tx: Tx, keys: Keys, id: string, {reason}: {reason: string}): Promise<string> {
+export async function replaceMatterReceiptCode(tx: Tx, keys: Keys, id: string, {reason}: {reason: string}): Promise<string> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
-  const row = await petitionerOf(tx.db, id)
+  const row = await loadPetitioner(tx.db, id)
   const code = newReceiptCode()
   if (row.identitySealed === null) throw conflict('desk.problem.nobody')
   await petitioners.change(tx, row, {receiptHash: receiptHash(keys, code)}, 'code-replaced', {
@@ -67,44 +67,44 @@ export async function replaceCode(tx: Tx, keys: Keys, id: string, {reason}: {rea
  * Merges corrected details into the stored identity. Blank fields keep their value unless marked for erasure, so a
  * correction needs no reveal.
  */
-const merged = (was: Identity | null, input: Partial<ContactInput>) =>
+const mergeIdentity = (previous: PetitionerIdentity | null, input: Partial<PetitionerContactInput>) =>
   Object.fromEntries(
-    identityParts.map((part) => [part, input[part] ?? (input.erase?.includes(part) ? null : (was?.[part] ?? null))]),
-  ) as Identity
+    petitionerIdentityFields.map((part) => [part, input[part] ?? (input.erase?.includes(part) ? null : (previous?.[part] ?? null))]),
+  ) as PetitionerIdentity
 
 /**
  * Validates a correction of a petitioner's details. Only the head of the centre may lift a petitioner's
  * confidentiality.
  */
-export function contactProblems(
+export function validatePetitionerCorrection(
   ability: Ability,
   matter: MatterTable,
-  was: Identity | null,
-  input: Partial<ContactInput>,
+  previous: PetitionerIdentity | null,
+  input: Partial<PetitionerContactInput>,
 ) {
   const staysSecret = matter.petitionerKind === 'secret' && !can(ability, 'settle', matterSubject, matter)
   return [
     ...(staysSecret && input.petitionerKind !== 'secret' ? [problemAt('petitionerKind', 'desk.problem.headOnly')] : []),
-    ...petitionerProblems({...input, ...merged(was, input)}),
+    ...validatePetitioner({...input, ...mergeIdentity(previous, input)}),
   ]
 }
 
-export async function correctPetitioner(tx: Tx, keys: Keys, id: string, input: ContactInput, version: number) {
+export async function correctPetitioner(tx: Tx, keys: Keys, id: string, input: PetitionerContactInput, version: number) {
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
-  const row = await petitionerOf(tx.db, id)
-  const was = identityOf(keys, row)
-  const problems = contactProblems(tx.ability, matter, was, input)
+  const row = await loadPetitioner(tx.db, id)
+  const previous = decryptPetitionerIdentity(keys, row)
+  const problems = validatePetitionerCorrection(tx.ability, matter, previous, input)
   if (problems.length > 0) throw invalid(problems)
-  const {identity, columns} = petitionerFrom({...input, ...merged(was, input)})
+  const {identity, columns} = buildPetitioner({...input, ...mergeIdentity(previous, input)})
   // An identity encrypted with a lost key is kept until new details replace it.
-  if (identity || was) await petitioners.update(tx, row, identity ? sealedIdentity(keys, id, identity) : noIdentity)
+  if (identity || previous) await petitioners.update(tx, row, identity ? encryptPetitionerIdentity(keys, id, identity) : emptyIdentityColumns)
   await matters.change(tx, matter, columns, 'petitioner-corrected', {reason: input.reason})
   // The enclosures were selected when the petitioner required less privacy, so they are removed.
-  if (columns.mayShare < matter.mayShare || (isUnknown(columns) && !isUnknown(matter)))
-    await dropEnclosures(tx, matter, 'all')
-  if (!isUnknown(columns)) return
-  await sealStoredFiles(tx, keys, matter)
-  await hideFromAgencies(tx, keys, matter)
+  if (columns.mayShare < matter.mayShare || (isProtectedPetitioner(columns) && !isProtectedPetitioner(matter)))
+    await removeLinkEnclosures(tx, matter, 'all')
+  if (!isProtectedPetitioner(columns)) return
+  await sealPetitionerFiles(tx, keys, matter)
+  await redactPetitionersInLinks(tx, keys, matter)
 }
 
 
@@ -112,9 +112,9 @@ export async function correctPetitioner(tx: Tx, keys: Keys, id: string, input: C
  * Makes a copy of a stored file without its metadata. Returns null if the file cannot be cleaned, its key is lost, or
  * its type is no longer accepted.
  */
-async function cleanCopyOf({db}: Tx, keys: Keys, file: FileTable) {
+async function makeCleanCopy({db}: Tx, keys: Keys, file: FileTable) {
   try {
-    const uploads = await Array.fromAsync(uploadsFrom({db, keys}, [file]))
+    const uploads = await Array.fromAsync(readFilesAsUploads({db, keys}, [file]))
     const [copy] = (await cleanUploads(uploads)) as [CleanedUpload]
     return copy.isClean ? {...copy, wasCleaned: uploads.every(hasNeutralName)} : null
   } catch (error) {
@@ -127,16 +127,16 @@ async function cleanCopyOf({db}: Tx, keys: Keys, file: FileTable) {
  * Protects the files that were stored before a petitioner became confidential. Each original moves to the petitioner's
  * sealed files, and a copy without metadata replaces it where possible. Nothing is deleted.
  */
-export async function sealStoredFiles(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
-  const additions = await notesOfKind(tx.db, [matter.id], ['added'])
+export async function sealPetitionerFiles(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
+  const additions = await listMatterNotesByKind(tx.db, [matter.id], ['added'])
   const files = [
     ...(await filesOfRecords(tx.db, matterSubject, [matter.id])),
-    ...(await filesOfRecords(tx.db, noteSubject, idsOf(additions))),
+    ...(await filesOfRecords(tx.db, matterNoteSubject, pluckIds(additions))),
   ]
   for (const [at, file] of files.entries()) {
-    const copy = await cleanCopyOf(tx, keys, file)
+    const copy = await makeCleanCopy(tx, keys, file)
     if (copy?.wasCleaned) continue
-    await moveToSealedSide(tx.db, file.id, matter.id)
+    await moveToSealedFiles(tx.db, file.id, matter.id)
     matters.tell(tx, matter, 'file-sealed')
     const owner = {subject: file.subject, subjectId: file.subjectId, unitId: file.unitId, sealWith: keys}
     // Passing `mediaType` prevents the copy from being rejected by a size limit that has since been lowered.
@@ -154,9 +154,9 @@ export async function sealStoredFiles(tx: Tx, keys: Keys, matter: MatterTable): 
  * Redacts confidential petitioners' details from a matter's referrals, which agencies can read. The caller must have
  * locked the matter.
  */
-export async function hideFromAgencies(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
-  const petitioners = await petitionersWith(tx.db, keys, matter)
-  await hideInLinks(tx, matter.joinedToId ?? matter.id, (text) => withoutUnknown(text, petitioners))
+export async function redactPetitionersInLinks(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
+  const petitioners = await listJoinedPetitioners(tx.db, keys, matter)
+  await redactLinks(tx, matter.joinedToId ?? matter.id, (text) => redactProtectedPetitioners(text, petitioners))
 }
 
 /**
@@ -164,9 +164,9 @@ export async function hideFromAgencies(tx: Tx, keys: Keys, matter: MatterTable):
  * existing indexes.
  */
 export const renewPetitionerKeys: JobRunner = async (deps, run) => {
-  await renewKeys(deps, run, 'petitioner', (row) => {
-    const identity = identityOf(deps.keys, row)
-    return identity ? indexesOf(deps.keys, identity) : {}
+  await rebuildDerivedKeys(deps, run, 'petitioner', (row) => {
+    const identity = decryptPetitionerIdentity(deps.keys, row)
+    return identity ? buildPetitionerIndexes(deps.keys, identity) : {}
   })
   return run.signal.aborted ? null : {}
 }

@@ -1,47 +1,47 @@
 import {type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
-import {fileById, filesFor, sendFile} from '#services/files'
+import {fileById, listFileViews, sendFile} from '#services/files'
 import {type Ctx, fact, pageHead, type Routes, show, translatorFor} from '#web'
-import {below, matterForms, reasonField, titled} from '../desk/matter-form.ts'
-import {contactFields} from '../entry/entry.fields.ts'
-import {identityParts} from '../entry/entry.ts'
-import {showReceipt} from '../entry/receipt.page.ts'
-import {matters, petitionerOf} from '../matter/matter.store.ts'
+import {matterSubpath, matterForms, reasonField, titleAndButton} from '../desk/matter-form.ts'
+import {petitionerContactFields} from '../entry/entry.fields.ts'
+import {petitionerIdentityFields} from '../entry/entry.ts'
+import {showMatterReceipt} from '../entry/receipt.page.ts'
+import {matters, loadPetitioner} from '../matter/matter.store.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
-import {openMatter} from '../matter/opened.ts'
-import {identityOf, petitionerSubject, revealedSince, revealMinutes} from '../matter/petitioner.ts'
+import {requireMatter} from '../matter/opened.ts'
+import {decryptPetitionerIdentity, petitionerSubject, revealWindowStart, revealMinutes} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {hasRevealed} from '../telling/telling.store.ts'
-import {contactProblems, correctPetitioner, replaceCode, revealPetitioner} from './petitioner.actions.ts'
+import {hasRevealedPetitioner} from '../telling/telling.store.ts'
+import {validatePetitionerCorrection, correctPetitioner, replaceMatterReceiptCode, revealPetitioner} from './petitioner.actions.ts'
 
 export function petitionerRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'matter')
   form('desk.reveal', {
-    path: below(':id', 'reveal'),
+    path: matterSubpath(':id', 'reveal'),
     fields: {reason: reasonField},
-    page: (_, t) => titled('desk.reveal.title', t),
+    page: (_, t) => titleAndButton('desk.reveal.title', t),
     run: (tx, {id}, input) => revealPetitioner(tx, deps.keys, id, input),
     respond: (revealed, matter, ctx) => showIdentity(ctx, deps, matter, revealed),
   })
-  router.get(below(':id', 'reveal/files/:file'), (ctx) => sendSealed(ctx, deps))
+  router.get(matterSubpath(':id', 'reveal/files/:file'), (ctx) => sendSealedFile(ctx, deps))
   form('desk.code', {
-    path: below(':id', 'code'),
+    path: matterSubpath(':id', 'code'),
     fields: {reason: reasonField},
-    page: (_, t) => titled('desk.code.title', t),
-    run: (tx, {id}, input) => replaceCode(tx, deps.keys, id, input),
-    respond: (code, matter, ctx) => showReceipt(ctx, deps, matter, code),
+    page: (_, t) => titleAndButton('desk.code.title', t),
+    run: (tx, {id}, input) => replaceMatterReceiptCode(tx, deps.keys, id, input),
+    respond: (code, matter, ctx) => showMatterReceipt(ctx, deps, matter, code),
   })
   form('desk.contact', {
-    path: below(':id', 'contact'),
-    fields: contactFields,
+    path: matterSubpath(':id', 'contact'),
+    fields: petitionerContactFields,
     values: ({petitionerKind, replyWay, mayShare}) => ({petitionerKind, replyWay, mayShare}),
     version: ({version}) => version,
-    page: (_, t) => titled('desk.contact.title', t),
+    page: (_, t) => titleAndButton('desk.contact.title', t),
     check: async (input, matter, {state}) =>
-      contactProblems(
+      validatePetitionerCorrection(
         state.caller.ability,
         matter,
-        identityOf(deps.keys, await petitionerOf(deps.db, matter.id)),
+        decryptPetitionerIdentity(deps.keys, await loadPetitioner(deps.db, matter.id)),
         input,
       ),
     run: (tx, {id}, input, {version}) => correctPetitioner(tx, deps.keys, id, input, version),
@@ -49,27 +49,27 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function sendSealed(ctx: Ctx, deps: Deps): Promise<void> {
-  const matter = await openMatter(ctx, deps, 'settle')
+async function sendSealedFile(ctx: Ctx, deps: Deps): Promise<void> {
+  const matter = await requireMatter(ctx, deps, 'settle')
   const file = await fileById(deps.db, String(ctx.params.file))
   if (file?.subject !== petitionerSubject || file.subjectId !== matter.id) throw notFound()
   const {caller} = ctx.state
-  if (!(await hasRevealed(deps.db, matter.id, caller.actor.accountId, revealedSince(deps.clock.now()))))
+  if (!(await hasRevealedPetitioner(deps.db, matter.id, caller.actor.accountId, revealWindowStart(deps.clock.now()))))
     throw forbidden('desk.sealed.closed')
   await transact(deps, caller, async (tx) => matters.tell(tx, matter, 'sealed-file-read'))
   await sendFile(ctx, deps, file, true)
 }
 
-type Revealed = Awaited<ReturnType<typeof revealPetitioner>>
+type RevealedPetitioner = Awaited<ReturnType<typeof revealPetitioner>>
 
-async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity, hasFiles}: Revealed): Promise<void> {
+async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity, hasFiles}: RevealedPetitioner): Promise<void> {
   const t = translatorFor(ctx)
-  const files = hasFiles ? await filesFor(deps, petitionerSubject, matter.id, t) : []
+  const files = hasFiles ? await listFileViews(deps, petitionerSubject, matter.id, t) : []
   show(ctx, deps, 'damrongtham/desk/identity', {
     ...pageHead(t('matter.field.petitionerKind'), ...matterCrumbs(matter, t)),
     secret: matter.petitionerKind === 'secret',
-    facts: identity && identityParts.map((part) => fact(t(`desk.field.${part}`), identity[part])),
-    files: files.map((file) => ({...file, href: below(matter.id, `reveal/files/${file.id}`)})),
+    facts: identity && petitionerIdentityFields.map((part) => fact(t(`desk.field.${part}`), identity[part])),
+    files: files.map((file) => ({...file, href: matterSubpath(matter.id, `reveal/files/${file.id}`)})),
     minutes: revealMinutes,
     back: matterPath(matter.id),
   })

@@ -3,41 +3,41 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import type {JobRunner} from '#services/jobs'
-import {passLeadOn, standAlone} from '../joining/joining.actions.ts'
-import {lastEventOf, mattersToProtect} from '../joining/joining.store.ts'
+import {reassignLeadingMatter, detachJoinedMatter} from '../joining/joining.actions.ts'
+import {findLastMatterEventId, listMatterIdsToProtect} from '../joining/joining.store.ts'
 import {matters} from '../matter/matter.store.ts'
-import {isOpen} from '../matter/matter.ts'
-import {isUnknown} from '../matter/petitioner.ts'
+import {isMatterOpen} from '../matter/matter.ts'
+import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {passOn} from '../telling/telling.actions.ts'
-import {joinedTo, notesOfKind, tellingsOf} from '../telling/telling.store.ts'
-import {redactForEach} from './naming.ts'
-import {hideFromAgencies, sealStoredFiles} from './petitioner.actions.ts'
-import {petitionersWith} from './petitioner.store.ts'
+import {copyNotificationToMatter} from '../telling/telling.actions.ts'
+import {listJoinedMatters, listMatterNotesByKind, listPetitionerNotifications} from '../telling/telling.store.ts'
+import {createPetitionerRedactor} from './naming.ts'
+import {redactPetitionersInLinks, sealPetitionerFiles} from './petitioner.actions.ts'
+import {listJoinedPetitioners} from './petitioner.store.ts'
 
 /**
  * Copies to each joined matter the notifications sent since it was joined. A matter that was joined to an already
  * closed matter is separated again.
  */
-async function separate(tx: Tx, deps: Deps, lead: MatterTable, lastTellingId: string): Promise<void> {
+async function upgradeJoinedMatters(tx: Tx, deps: Deps, lead: MatterTable, lastTellingId: string): Promise<void> {
   const {db} = tx
-  const petitioners = await petitionersWith(db, deps.keys, lead)
+  const petitioners = await listJoinedPetitioners(db, deps.keys, lead)
   const notes = new Map(
-    (await notesOfKind(db, [lead.id], ['told'])).map(({id, words: text}) => [id, redactForEach(text, petitioners)]),
+    (await listMatterNotesByKind(db, [lead.id], ['told'])).map(({id, words: text}) => [id, createPetitionerRedactor(text, petitioners)]),
   )
-  const tellings = (await tellingsOf(db, [lead.id])).filter(({id}) => id <= lastTellingId)
-  const closedAt = lead.state === 'closed' ? await lastEventOf(db, lead.id, ['closed']) : null
-  for (const {id} of await joinedTo(db, lead.id)) {
+  const tellings = (await listPetitionerNotifications(db, [lead.id])).filter(({id}) => id <= lastTellingId)
+  const closedAt = lead.state === 'closed' ? await findLastMatterEventId(db, lead.id, ['closed']) : null
+  for (const {id} of await listJoinedMatters(db, lead.id)) {
     const joined = await matters.locked(tx, id, null)
-    const joinedAt = await lastEventOf(db, id, ['joined', 'sent-again', 'came-from-hr'])
+    const joinedAt = await findLastMatterEventId(db, id, ['joined', 'sent-again', 'came-from-hr'])
     if (joinedAt === null) continue
-    if (closedAt !== null && closedAt < joinedAt) await standAlone(tx, joined)
+    if (closedAt !== null && closedAt < joinedAt) await detachJoinedMatter(tx, joined)
     for (const telling of tellings.filter((each) => each.id > joinedAt))
-      await passOn(tx, deps, id, {...telling, words: notes.get(telling.noteId)?.(id) ?? ''})
-    if (joined.urgent > lead.urgent && isOpen(lead))
+      await copyNotificationToMatter(tx, deps, id, {...telling, words: notes.get(telling.noteId)?.(id) ?? ''})
+    if (joined.urgent > lead.urgent && isMatterOpen(lead))
       await matters.change(tx, await matters.locked(tx, lead.id, null), {urgent: 1})
   }
-  if (lead.outcome === 'withdrawn') await passLeadOn(tx, deps.keys, lead)
+  if (lead.outcome === 'withdrawn') await reassignLeadingMatter(tx, deps.keys, lead)
 }
 
 /**
@@ -45,19 +45,19 @@ async function separate(tx: Tx, deps: Deps, lead: MatterTable, lastTellingId: st
  * the upgraded code has already copied them.
  */
 export const protectPetitioners: JobRunner = async (deps, {caller, signal, payload}) => {
-  const ids = await mattersToProtect(deps.db)
+  const ids = await listMatterIdsToProtect(deps.db)
   for (const id of ids) {
     if (signal.aborted) return null
     await transact(deps, caller, async (tx) => {
       const matter = await matters.locked(tx, id, null)
-      const leads = (await joinedTo(tx.db, id)).length > 0
+      const leads = (await listJoinedMatters(tx.db, id)).length > 0
       // Earlier releases stored joined petitioners' additions on the leading matter without an author, so one protected
       // petitioner is enough to seal them all.
-      if ((leads ? await petitionersWith(tx.db, deps.keys, matter) : [matter]).some(isUnknown)) {
-        await sealStoredFiles(tx, deps.keys, matter)
-        await hideFromAgencies(tx, deps.keys, matter)
+      if ((leads ? await listJoinedPetitioners(tx.db, deps.keys, matter) : [matter]).some(isProtectedPetitioner)) {
+        await sealPetitionerFiles(tx, deps.keys, matter)
+        await redactPetitionersInLinks(tx, deps.keys, matter)
       }
-      if (leads) await separate(tx, deps, matter, String(payload.lastTellingId ?? ''))
+      if (leads) await upgradeJoinedMatters(tx, deps, matter, String(payload.lastTellingId ?? ''))
     })
   }
   return {matters: ids.length}

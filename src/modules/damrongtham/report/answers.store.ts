@@ -1,13 +1,13 @@
 // Determines on which dates a matter counted as answered, from the dates of its referrals and its consumer dispute.
 import type {Reader} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
-import {disputeOf} from '../consumer/consumer.store.ts'
-import {entriesOf, linksOf} from '../link/link.store.ts'
-import type {EntryTable, LinkState, LinkTable} from '../link/tables.ts'
+import {findDispute} from '../consumer/consumer.store.ts'
+import {listLinkEntries, listMatterLinks} from '../link/link.store.ts'
+import type {LinkEntryTable, LinkState, LinkTable} from '../link/tables.ts'
 import type {AnswerHistory} from './standing.ts'
 
-const stateAfterEntry: Partial<Record<EntryTable['kind'], LinkState>> = {
+const stateAfterEntry: Partial<Record<LinkEntryTable['kind'], LinkState>> = {
   answer: 'answered',
   accepted: 'checked',
   more: 'sent',
@@ -36,9 +36,9 @@ const readRestarts = (db: Reader, matterId: string) =>
     .execute()
 
 export async function readAnswerHistory(db: Reader, matterId: string): Promise<AnswerHistory> {
-  const links = await linksOf(db, matterId)
-  const newestEntries = links.length > 0 ? await entriesOf(db, idsOf(links)) : []
-  const {settledOn = null, unsettledKnownOn = null, decidedOn = null} = (await disputeOf(db, matterId)) ?? {}
+  const links = await listMatterLinks(db, matterId)
+  const newestEntries = links.length > 0 ? await listLinkEntries(db, pluckIds(links)) : []
+  const {settledOn = null, unsettledKnownOn = null, decidedOn = null} = (await findDispute(db, matterId)) ?? {}
   const restarts = await readRestarts(db, matterId)
 
   function isAnsweredOn(day: Day): boolean {

@@ -1,12 +1,12 @@
 // Compares a period's opening balance with the last closing balance that the centre sent, and proposes an explanation.
 import {type Reader, type Translate, translator} from '#core'
 import {addDays} from '#thai'
-import {countMatters, unrecordedIn} from './report.store.ts'
-import {countPending, type MatterCounts, type Period, tableOf} from './report.ts'
-import {readLastSendings} from './reporting.store.ts'
+import {countMatters, findUnrecordedCentrePeriod} from './report.store.ts'
+import {countPendingMatters, type MatterCounts, type CentreReportPeriod, buildMatterCounts} from './report.ts'
+import {readPreviousCentreReports} from './reporting.store.ts'
 import {
-  countsSent,
-  differencesOf,
+  parseSentCounts,
+  diffReportTotals,
   type OpeningDifference,
   parseOpeningDifference,
   parsePeriodKey,
@@ -17,16 +17,16 @@ import {
  * Finds the most recently sent report for the last period before `period`. September and its fiscal year end on the
  * same date, so a month is then compared with the month, and a year with the year.
  */
-async function findLastSending(db: Reader, provinceId: string, period: Period) {
-  const {numbered, onPaper} = await readLastSendings(db, provinceId, period)
+async function findPreviousSentReport(db: Reader, provinceId: string, period: CentreReportPeriod) {
+  const {numbered, onPaper} = await readPreviousCentreReports(db, provinceId, period)
   const sendings = [
     ...onPaper.map((report) => ({...report, counts: null})),
     ...numbered.map((report) => {
-      const counts = countsSent(report)
-      return {...report, counts, closingBalance: countPending(counts.total)}
+      const counts = parseSentCounts(report)
+      return {...report, counts, closingBalance: countPendingMatters(counts.total)}
     }),
   ].map((report) => ({...report, period: parsePeriodKey(report.period, period.from)}))
-  const isSameKind = ({month}: Period) => Boolean(month) === Boolean(period.month)
+  const isSameKind = ({month}: CentreReportPeriod) => Boolean(month) === Boolean(period.month)
   const rank = ({period, closingBalance, sentOn, recordedAt}: (typeof sendings)[number]) =>
     `${period.until} ${Number(closingBalance !== null)} ${Number(isSameKind(period))} ${sentOn} ${recordedAt}`
   return sendings.sort((one, other) => rank(one).localeCompare(rank(other))).at(-1)
@@ -38,7 +38,7 @@ async function findLastSending(db: Reader, provinceId: string, period: Period) {
  */
 function describeLateEntries(sent: MatterCounts | null, recount: MatterCounts, t: Translate): string {
   if (!sent) return t('centreReport.opening.onPaper')
-  const changes = differencesOf(sent, recount)
+  const changes = diffReportTotals(sent, recount)
     .filter(({column}) => ['carried', 'received', 'returned', 'closed', 'left'].includes(column))
     .map((change) => t('centreReport.opening.change', {...change, column: t(`centreReport.column.${change.column}`)}))
   return t('centreReport.opening.lateEntries', {changes: changes.join(' ')})
@@ -52,11 +52,11 @@ function describeLateEntries(sent: MatterCounts | null, recount: MatterCounts, t
 export async function findOpeningDifference(
   db: Reader,
   provinceId: string,
-  {period, counts}: {period: Period; counts: MatterCounts},
+  {period, counts}: {period: CentreReportPeriod; counts: MatterCounts},
   earlier?: SentReport | null,
 ): Promise<OpeningDifference | null> {
-  if ((await unrecordedIn(db, period, addDays(period.until, 1)))?.isWhole) return null
-  const last = await findLastSending(db, provinceId, period)
+  if ((await findUnrecordedCentrePeriod(db, period, addDays(period.until, 1)))?.isWhole) return null
+  const last = await findPreviousSentReport(db, provinceId, period)
   const openingBalance = counts.total.carried
   if (!last || last.closingBalance === null || last.closingBalance === openingBalance) return null
   const {closingBalance, letterNumber} = last
@@ -66,8 +66,8 @@ export async function findOpeningDifference(
     return {...balances, explanation: former.explanation}
 
   const t = translator('th')
-  const recount = tableOf(await countMatters(db, {provinceId}, last.period), [])
-  const recounted = countPending(recount.total)
+  const recount = buildMatterCounts(await countMatters(db, {provinceId}, last.period), [])
+  const recounted = countPendingMatters(recount.total)
   const reasons = [
     ...(recounted === closingBalance ? [] : [describeLateEntries(last.counts, recount, t)]),
     ...(recounted === openingBalance ? [] : [t('centreReport.opening.unsentMonths', {recounted, openingBalance})]),

@@ -1,11 +1,11 @@
 // Earlier releases counted an agency's answer from the date on which it was entered. This job rebuilds the matters'
 // timelines with the actual dates.
 import {type Deps, type Reader, transact, yieldToEventLoop} from '#core'
-import {type JobRunner, lastAttempt, planJob} from '#services/jobs'
+import {type JobRunner, findLastJobAttempt, scheduleJob} from '#services/jobs'
 import {matters} from '../matter/matter.store.ts'
-import {recordStandings} from './standing.store.ts'
+import {updateMatterTimelines} from './standing.store.ts'
 
-export const recountJob = 'damrongtham.recount'
+export const matterRecountJob = 'damrongtham.recount'
 
 /**
  * Selects the matters that have a referral or a consumer dispute. Destroyed matters are excluded, because the records
@@ -27,10 +27,10 @@ const selectAnswerableMatters = (db: Reader) =>
  * Schedules the recount job unless it has already succeeded. The job is idempotent, so it is harmless if it runs again
  * after the queue has pruned that result.
  */
-export async function planRecount({db}: Deps): Promise<void> {
-  if ((await lastAttempt(db, recountJob))?.result) return
+export async function scheduleMatterRecount({db}: Deps): Promise<void> {
+  if ((await findLastJobAttempt(db, matterRecountJob))?.result) return
   if (await selectAnswerableMatters(db).limit(1).executeTakeFirst())
-    await planJob(db, {kind: recountJob, slot: recountJob})
+    await scheduleJob(db, {kind: matterRecountJob, slot: matterRecountJob})
 }
 
 export const recountMatters: JobRunner = async (deps, {caller, signal}) => {
@@ -38,7 +38,7 @@ export const recountMatters: JobRunner = async (deps, {caller, signal}) => {
     if (signal.aborted) return null
     await transact(deps, caller, async (tx) => {
       const matter = await matters.locked(tx, id, null)
-      if (!matter.destroyedOn && (await recordStandings(tx, [id], tx.today))) matters.tell(tx, matter, 'recounted')
+      if (!matter.destroyedOn && (await updateMatterTimelines(tx, [id], tx.today))) matters.tell(tx, matter, 'recounted')
     })
     await yieldToEventLoop()
   }

@@ -1,40 +1,40 @@
 // Formats the centre's report, so that the page, the printed documents and the workbook show the same figures.
 
 import type {Translate} from '#core'
-import type {Unrecorded} from '#services/settings'
+import type {UnrecordedPeriod} from '#services/settings'
 import {addMonths, type Day, fiscalYearOf, fiscalYearStart, formatMonth, formatNumber, type Lang} from '#thai'
 import {callout, pageHead} from '#web'
-import {deskPath, natures} from '../matter/matter.ts'
+import {deskPath, matterNatures} from '../matter/matter.ts'
 import {
-  agenciesPath,
-  type Counts,
-  countPending,
+  agencyStatisticsPath,
+  type ReportRowCounts,
+  countPendingMatters,
   type MatterCounts,
-  type Origins,
-  type Period,
+  type DistrictCounts,
+  type CentreReportPeriod,
   progressColumns,
-  reportPath,
-  type Share,
+  centreReportPath,
+  type PlaceCount,
 } from './report.ts'
 import type {OpeningDifference} from './sent-report.ts'
 
-export type ReportPageData = {
-  period: Period
+export type CentreReportData = {
+  period: CentreReportPeriod
   counts: MatterCounts
   openingDifference: OpeningDifference | null
-  unrecorded?: Unrecorded | null
+  unrecorded?: UnrecordedPeriod | null
 }
 
-export const periodName = ({year, month, from}: Period, lang: Lang, t: Translate): string =>
+export const formatReportPeriod = ({year, month, from}: CentreReportPeriod, lang: Lang, t: Translate): string =>
   month ? t('centreReport.ofMonth', {month: formatMonth(from, lang)}) : t('centreReport.ofYear', {year})
 
-export const titleOf = (period: Period, lang: Lang, t: Translate): string =>
-  t('centreReport.title', {period: periodName(period, lang, t)})
+export const centreReportTitle = (period: CentreReportPeriod, lang: Lang, t: Translate): string =>
+  t('centreReport.title', {period: formatReportPeriod(period, lang, t)})
 
-const isNature = (column: string) => natures.some((nature) => nature === column)
+const isNature = (column: string) => matterNatures.some((nature) => nature === column)
 
-function gridOf({rows, total}: MatterCounts, columns: readonly (keyof Counts)[], t: Translate) {
-  const toRow = (name: string, counts: Counts) => [name, ...columns.map((column) => counts[column])]
+function buildCountGrid({rows, total}: MatterCounts, columns: readonly (keyof ReportRowCounts)[], t: Translate) {
+  const toRow = (name: string, counts: ReportRowCounts) => [name, ...columns.map((column) => counts[column])]
   return {
     head: [
       t('matter.field.topic'),
@@ -48,7 +48,7 @@ function gridOf({rows, total}: MatterCounts, columns: readonly (keyof Counts)[],
 }
 
 /** Formats a table of counts for the partials `paper/table` and `number-table`. */
-export const shownGrid = ({head, rows}: {head: string[]; rows: (string | number)[][]}) => ({
+export const formatCountTable = ({head, rows}: {head: string[]; rows: (string | number)[][]}) => ({
   head: head.map((text, at) => ({text, number: at > 0})),
   rows: rows.map((row) =>
     row.map((cell, at) => ({
@@ -69,72 +69,72 @@ export const describeOpeningDifference = (difference: OpeningDifference | null, 
   difference ? [t('centreReport.opening.difference', difference)] : []
 
 /** Describes, by cause, how many matters re-entered or left the centre's workload. */
-export const describeMovements = ({movements}: MatterCounts, t: Translate): string[] =>
+export const describeMatterMovements = ({movements}: MatterCounts, t: Translate): string[] =>
   Object.entries(movements).flatMap(([name, count]) => (count > 0 ? t(`centreReport.movement.${name}`, {count}) : []))
 
-export const tablesOf = (counts: MatterCounts, t: Translate) =>
-  Object.entries({progress: listProgressColumns(counts), natures}).map(([name, columns]) => ({
+export const buildCentreReportTables = (counts: MatterCounts, t: Translate) =>
+  Object.entries({progress: listProgressColumns(counts), natures: matterNatures}).map(([name, columns]) => ({
     name,
     title: t(`centreReport.table.${name}`),
-    ...shownGrid(gridOf(counts, columns, t)),
+    ...formatCountTable(buildCountGrid(counts, columns, t)),
   }))
 
-export const notesOf = ({period, counts, openingDifference, unrecorded}: ReportPageData, t: Translate): string[] => [
+export const buildCentreReportNotes = ({period, counts, openingDifference, unrecorded}: CentreReportData, t: Translate): string[] => [
   ...(unrecorded ? [unrecorded.text] : []),
   t('centreReport.note.day', {day: period.until}),
   ...describeOpeningDifference(openingDifference, t),
-  ...describeMovements(counts, t),
-  ...(unrecorded?.isWhole ? [] : [t('centreReport.note.closing', {count: countPending(counts.total)})]),
+  ...describeMatterMovements(counts, t),
+  ...(unrecorded?.isWhole ? [] : [t('centreReport.note.closing', {count: countPendingMatters(counts.total)})]),
   t('centreReport.note.progress'),
   t('centreReport.note.joined', {count: counts.joined}),
   t('centreReport.note.handedOver', {count: counts.handedOver}),
 ]
 
-export function sheetOf(read: ReportPageData, sending: readonly string[], lang: Lang, t: Translate) {
+export function buildCentreReportSheet(read: CentreReportData, sending: readonly string[], lang: Lang, t: Translate) {
   // `returned` and `left` come last, so that the other columns have the same position in every workbook.
   const columns = listProgressColumns(read.counts).sort(
     (one, other) => Number(isMovement(one)) - Number(isMovement(other)),
   )
-  const {head, rows} = gridOf(read.counts, [...natures, ...columns], t)
-  const notes = [titleOf(read.period, lang, t), ...notesOf(read, t), ...sending]
+  const {head, rows} = buildCountGrid(read.counts, [...matterNatures, ...columns], t)
+  const notes = [centreReportTitle(read.period, lang, t), ...buildCentreReportNotes(read, t), ...sending]
   return {headings: head, widths: [34], rows: [...rows, [], ...notes.map((note) => [note])]}
 }
 
-function barsOf(shares: readonly Share[], t: Translate) {
-  const most = Math.max(1, ...shares.map(({count}) => count ?? 0))
+function buildChartBars(shares: readonly PlaceCount[], t: Translate) {
+  const maxCount = Math.max(1, ...shares.map(({count}) => count ?? 0))
   return shares.map(({name, count}) => ({
     label: name ?? t('centreReport.noPlace'),
     href: null,
     value: count === null ? '*' : formatNumber(count),
-    width: Math.round((100 * (count ?? 0)) / most),
+    width: Math.round((100 * (count ?? 0)) / maxCount),
   }))
 }
 
-const chartOf = (origins: Origins, least: number, t: Translate) => ({
-  rows: barsOf(origins, t),
+const buildLocationChart = (origins: DistrictCounts, minCount: number, t: Translate) => ({
+  rows: buildChartBars(origins, t),
   districts: origins
     .filter(({subdistricts}) => subdistricts.some(({count}) => count))
     .map(({name, subdistricts}) => ({
       title: t('centreReport.within', {name: name ?? ''}),
-      rows: barsOf(subdistricts, t),
+      rows: buildChartBars(subdistricts, t),
     })),
-  note: t('centreReport.note.small', {least}),
+  note: t('centreReport.note.small', {least: minCount}),
 })
 
 const yearsOffered = 5
 
-export const yearsUpTo = (today: Day, requestedYear: number): number[] => [
+export const listReportYears = (today: Day, requestedYear: number): number[] => [
   ...new Set([...Array.from({length: yearsOffered}, (_, back) => fiscalYearOf(today) - back), requestedYear]),
 ]
 
-function choicesOf({year, month}: Period, today: Day, lang: Lang, t: Translate) {
+function buildPeriodMenus({year, month}: CentreReportPeriod, today: Day, lang: Lang, t: Translate) {
   const months = Array.from({length: 12}, (_, at) => addMonths(fiscalYearStart(year), at)).filter((day) => day <= today)
-  const item = (label: string, to: Pick<Period, 'year' | 'month'>) => ({label, href: reportPath(to)})
+  const item = (label: string, to: Pick<CentreReportPeriod, 'year' | 'month'>) => ({label, href: centreReportPath(to)})
   const whole = t('centreReport.wholeYear')
   return [
     {
       label: t('centreReport.ofYear', {year}),
-      items: yearsUpTo(today, year).map((each) => item(String(each), {year: each, month: null})),
+      items: listReportYears(today, year).map((each) => item(String(each), {year: each, month: null})),
     },
     {
       label: month ? formatMonth(`${month}-01`, lang) : whole,
@@ -146,33 +146,33 @@ function choicesOf({year, month}: Period, today: Day, lang: Lang, t: Translate) 
   ]
 }
 
-function leadOf({period, counts, unrecorded}: ReportPageData, lang: Lang, t: Translate): string {
-  const name = periodName(period, lang, t)
+function buildLeadText({period, counts, unrecorded}: CentreReportData, lang: Lang, t: Translate): string {
+  const name = formatReportPeriod(period, lang, t)
   const figures = unrecorded?.isWhole ? name : t('centreReport.lead', {period: name, ...counts.total})
   return unrecorded ? `${figures} · ${unrecorded.text}` : figures
 }
 
-export function reportPage(
-  read: ReportPageData & {origins: Origins; least: number; today: Day},
+export function centreReportPage(
+  read: CentreReportData & {origins: DistrictCounts; least: number; today: Day},
   lang: Lang,
   t: Translate,
 ) {
   const {period, counts, origins, least, today} = read
   const link = (name: string, end: string, icon: string) => ({
     label: t(`centreReport.${name}`),
-    href: reportPath(period, end),
+    href: centreReportPath(period, end),
     icon,
   })
   return {
     ...pageHead(t('centreReport.many'), {label: t('centreReport.centre'), href: deskPath}),
-    lead: leadOf(read, lang, t),
-    choices: choicesOf(period, today, lang, t),
-    memo: reportPath(period, '/memo'),
+    lead: buildLeadText(read, lang, t),
+    choices: buildPeriodMenus(period, today, lang, t),
+    memo: centreReportPath(period, '/memo'),
     menu: [
       link('letter', '/letter', 'file'),
       link('print', '/print', 'printer'),
       link('workbook', '/export.xlsx', 'download'),
-      {label: t('centreReport.agencies.title'), href: `${agenciesPath}?year=${period.year}`, icon: 'building'},
+      {label: t('centreReport.agencies.title'), href: `${agencyStatisticsPath}?year=${period.year}`, icon: 'building'},
     ],
     period,
     counts,
@@ -181,8 +181,8 @@ export function reportPage(
       callout('attention', null, text),
     ),
     origins,
-    tables: tablesOf(counts, t),
-    chart: chartOf(origins, least, t),
-    notes: notesOf(read, t),
+    tables: buildCentreReportTables(counts, t),
+    chart: buildLocationChart(origins, least, t),
+    notes: buildCentreReportNotes(read, t),
   }
 }

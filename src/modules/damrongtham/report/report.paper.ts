@@ -3,30 +3,30 @@
 
 import {can, type Deps, type Reader, translator} from '#core'
 import {notFound} from '#lib'
-import {provinceUnit} from '#modules/compliance'
-import {holderName, memo, postOf, text} from '#services/approvals'
+import {findRootUnitId} from '#modules/compliance'
+import {findOfficeHolderName, buildMemorandumModel, formatOfficePosition, textBlock} from '#services/approvals'
 import {applyWording, type DocumentTemplate, shippedBody} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Day, formatDay, formatNumber} from '#thai'
-import {listsOn} from '../lists.ts'
+import {loadCentreLists} from '../lists.ts'
 import {findOpeningDifference} from './opening-balance.ts'
 import {
-  describeMovements,
+  describeMatterMovements,
   describeOpeningDifference,
-  notesOf,
-  periodName,
-  type ReportPageData,
-  tablesOf,
-  titleOf,
+  buildCentreReportNotes,
+  formatReportPeriod,
+  type CentreReportData,
+  buildCentreReportTables,
+  centreReportTitle,
 } from './report.page.ts'
-import {countMatters, unrecordedIn} from './report.store.ts'
-import {countPending, type Period, periodOf, reportPath, tableOf} from './report.ts'
-import {reportingSubject, sentReportById} from './reporting.store.ts'
+import {countMatters, findUnrecordedCentrePeriod} from './report.store.ts'
+import {countPendingMatters, type CentreReportPeriod, parseReportPeriod, centreReportPath, buildMatterCounts} from './report.ts'
+import {centreReportingSubject, sentReportById} from './reporting.store.ts'
 import {
-  countsSent,
+  parseSentCounts,
   parseOpeningDifference,
-  periodKey,
-  periodSent,
+  reportPeriodKey,
+  sentReportPeriod,
   type SentReport,
   sentReportSubject,
 } from './sent-report.ts'
@@ -35,9 +35,9 @@ export const reportDocumentKinds = ['print', 'memo', 'letter'] as const
 
 export type ReportDocumentKind = (typeof reportDocumentKinds)[number]
 
-const matters = (count: number) => `${formatNumber(count)} เรื่อง`
+const formatMatterCount = (count: number) => `${formatNumber(count)} เรื่อง`
 
-function summaryOf({period, counts, openingDifference, unrecorded}: ReportPageData): string[] {
+function buildSummaryParagraphs({period, counts, openingDifference, unrecorded}: CentreReportData): string[] {
   const {total, rows, handedOver} = counts
   const t = translator('th')
   if (unrecorded?.isWhole) return [unrecorded.text]
@@ -45,20 +45,20 @@ function summaryOf({period, counts, openingDifference, unrecorded}: ReportPageDa
     .filter(({topic, received}) => topic !== null && received > 0)
     .toSorted((one, other) => other.received - one.received)
   // At most three topics are named, and none that ties with a topic which is left out.
-  const most = ranked
+  const topTopics = ranked
     .filter(({received}) => received > (ranked[3]?.received ?? 0))
-    .map(({topic, received}) => `${topic} ${matters(received)}`)
-  const returned = total.returned > 0 ? ` นำกลับมาดำเนินการ ${matters(total.returned)}` : ''
-  const left = total.left > 0 ? ` จำหน่ายออก ${matters(total.left)}` : ''
+    .map(({topic, received}) => `${topic} ${formatMatterCount(received)}`)
+  const returned = total.returned > 0 ? ` นำกลับมาดำเนินการ ${formatMatterCount(total.returned)}` : ''
+  const left = total.left > 0 ? ` จำหน่ายออก ${formatMatterCount(total.left)}` : ''
   return [
-    `มีเรื่องยกมา ${matters(total.carried)} รับใหม่ ${matters(total.received)}${returned} รวม ${matters(total.all)} ` +
-      `ณ วันที่ ${formatDay(period.until, 'th', 'long')} ยุติเรื่องแล้ว ${matters(total.closed)}${left} ` +
-      `หน่วยงานรายงานผลแล้ว ${matters(total.reported)} และอยู่ระหว่างดำเนินการ ${matters(total.working)} ` +
-      `รวมคงเหลือยกไป ${matters(countPending(total))}`,
+    `มีเรื่องยกมา ${formatMatterCount(total.carried)} รับใหม่ ${formatMatterCount(total.received)}${returned} รวม ${formatMatterCount(total.all)} ` +
+      `ณ วันที่ ${formatDay(period.until, 'th', 'long')} ยุติเรื่องแล้ว ${formatMatterCount(total.closed)}${left} ` +
+      `หน่วยงานรายงานผลแล้ว ${formatMatterCount(total.reported)} และอยู่ระหว่างดำเนินการ ${formatMatterCount(total.working)} ` +
+      `รวมคงเหลือยกไป ${formatMatterCount(countPendingMatters(total))}`,
     ...describeOpeningDifference(openingDifference, t),
-    ...describeMovements(counts, t),
-    ...(most.length > 0 ? [`ประเภทเรื่องที่รับใหม่มากที่สุด ได้แก่ ${most.join(' ')}`] : []),
-    ...(handedOver > 0 ? [`นอกจากนี้มีเรื่องที่รับในงวดนี้และส่งกลุ่มงานบริหารทรัพยากรบุคคลดำเนินการ ${matters(handedOver)}`] : []),
+    ...describeMatterMovements(counts, t),
+    ...(topTopics.length > 0 ? [`ประเภทเรื่องที่รับใหม่มากที่สุด ได้แก่ ${topTopics.join(' ')}`] : []),
+    ...(handedOver > 0 ? [`นอกจากนี้มีเรื่องที่รับในงวดนี้และส่งกลุ่มงานบริหารทรัพยากรบุคคลดำเนินการ ${formatMatterCount(handedOver)}`] : []),
   ]
 }
 
@@ -72,12 +72,12 @@ const letterText = `{จังหวัด}ขอรายงานผลกา�
  * Derives an ID for a draft report from its period. A report has no row until it is sent, so its custom wording is
  * stored under this ID.
  */
-export const draftIdOf = (period: Period): string => periodKey(period).replace('-', '').padStart(26, '0')
+export const centreReportDraftId = (period: CentreReportPeriod): string => reportPeriodKey(period).replace('-', '').padStart(26, '0')
 
-function periodOfDraft(id: string, today: Day): Period | null {
+function parseDraftId(id: string, today: Day): CentreReportPeriod | null {
   const [, year = '', month] = /^0+([1-9]\d{3})(\d\d)?$/.exec(id) ?? []
-  const period = periodOf(month ? {month: `${year}-${month}`} : {year}, today)
-  return draftIdOf(period) === id ? period : null
+  const period = parseReportPeriod(month ? {month: `${year}-${month}`} : {year}, today)
+  return centreReportDraftId(period) === id ? period : null
 }
 
 function citeReport(kind: ReportDocumentKind, {memoNumber, letterNumber, sentOn}: SentReport): string {
@@ -86,50 +86,50 @@ function citeReport(kind: ReportDocumentKind, {memoNumber, letterNumber, sentOn}
 }
 
 /** Builds the print model of the centre's report. Without `sent`, the document is a draft with a blank number. */
-export async function drawReport(
+export async function buildCentreReportDocument(
   deps: Deps,
   db: Reader,
   kind: ReportDocumentKind,
-  read: ReportPageData,
+  read: CentreReportData,
   sent?: SentReport,
   replaced?: SentReport,
 ) {
   const day = sent?.sentOn ?? deps.clock.today()
   const office = await readSetting(db, 'office.name', day)
-  const unitId = (await provinceUnit(db)) ?? ''
+  const unitId = (await findRootUnitId(db)) ?? ''
   const t = translator('th')
   const names = {office, unit: office}
   const province = office.replace(/^สำนักงาน/, '')
-  const title = titleOf(read.period, 'th', t)
+  const title = centreReportTitle(read.period, 'th', t)
   const isMemo = kind === 'memo'
   const {document, wording} = shippedBody({
     kind: `centre-report-${kind}`,
     unitId,
     shipped: isMemo ? memoText : letterText,
     required: {
-      รอบรายงาน: periodName(read.period, 'th', t),
+      รอบรายงาน: formatReportPeriod(read.period, 'th', t),
       เหตุที่ส่งแทนฉบับก่อน: sent?.reason
         ? `แทนรายงานฉบับก่อน ${replaced ? citeReport(kind, replaced) : ''}เนื่องจาก${sent.reason}`
         : '',
-      สรุปจำนวนเรื่อง: summaryOf(read).map(text),
+      สรุปจำนวนเรื่อง: buildSummaryParagraphs(read).map(textBlock),
     },
     optional: {จังหวัด: province},
   })
   const responsibleUnit = `${office} กลุ่มงานศูนย์ดำรงธรรมจังหวัด`
   const head = isMemo
-    ? {from: responsibleUnit, to: postOf('governor', names)}
+    ? {from: responsibleUnit, to: formatOfficePosition('governor', names)}
     : {from: `ศาลากลาง${province}`, to: 'ปลัดกระทรวงมหาดไทย'}
   const model = {
-    ...memo({title, day, document, ...head, letter: (isMemo ? sent?.memoNumber : sent?.letterNumber) ?? null}),
+    ...buildMemorandumModel({title, day, document, ...head, letter: (isMemo ? sent?.memoNumber : sent?.letterNumber) ?? null}),
     isMemo,
     isLetter: kind === 'letter',
-    signer: postOf(isMemo ? 'head-of-office' : 'governor', names),
-    signerName: await holderName(deps, db, isMemo ? 'head-of-office' : 'governor', unitId, day),
+    signer: formatOfficePosition(isMemo ? 'head-of-office' : 'governor', names),
+    signerName: await findOfficeHolderName(deps, db, isMemo ? 'head-of-office' : 'governor', unitId, day),
     responsibleUnit,
-    back: reportPath(read.period),
+    back: centreReportPath(read.period),
     office,
-    tables: tablesOf(read.counts, t).map((table, at) => ({...table, ownPage: at > 0})),
-    notes: notesOf(read, t),
+    tables: buildCentreReportTables(read.counts, t).map((table, at) => ({...table, ownPage: at > 0})),
+    notes: buildCentreReportNotes(read, t),
   }
   return {model, wording: kind === 'print' ? undefined : wording, named: []}
 }
@@ -138,8 +138,8 @@ export async function drawReport(
  * Counts all matters of the province for a period, regardless of the user's permissions. These are the figures that
  * would be sent today.
  */
-export const countProvince = async (db: Reader, provinceId: string, period: Period, today: Day) =>
-  tableOf(await countMatters(db, {provinceId}, period), (await listsOn(db, today)).topics)
+export const countProvinceMatters = async (db: Reader, provinceId: string, period: CentreReportPeriod, today: Day) =>
+  buildMatterCounts(await countMatters(db, {provinceId}, period), (await loadCentreLists(db, today)).topics)
 
 /**
  * Defines the template of one report document. `replaced` is the sent report that a correction supersedes and cites.
@@ -150,31 +150,31 @@ export const defineReportTemplate = (kind: ReportDocumentKind, replaced?: SentRe
   async draw(deps, db, id) {
     const sent = await sentReportById(db, id)
     const day = sent?.sentOn ?? deps.clock.today()
-    const period = sent ? periodSent(sent) : periodOfDraft(id, day)
+    const period = sent ? sentReportPeriod(sent) : parseDraftId(id, day)
     if (!period) return null
-    const provinceId = (await provinceUnit(db)) ?? ''
-    const counts = sent ? countsSent(sent) : await countProvince(db, provinceId, period, day)
+    const provinceId = (await findRootUnitId(db)) ?? ''
+    const counts = sent ? parseSentCounts(sent) : await countProvinceMatters(db, provinceId, period, day)
     const openingDifference = sent
       ? parseOpeningDifference(sent)
       : await findOpeningDifference(db, provinceId, {period, counts})
-    const read = {period, counts, openingDifference, unrecorded: await unrecordedIn(db, period, day)}
-    if (!sent) return drawReport(deps, db, kind, read)
-    const drawn = await drawReport(deps, db, kind, read, sent, replaced)
-    return {...(await applyWording(db, `centre-report-${kind}`, draftIdOf(period), drawn)), wording: undefined}
+    const read = {period, counts, openingDifference, unrecorded: await findUnrecordedCentrePeriod(db, period, day)}
+    if (!sent) return buildCentreReportDocument(deps, db, kind, read)
+    const drawn = await buildCentreReportDocument(deps, db, kind, read, sent, replaced)
+    return {...(await applyWording(db, `centre-report-${kind}`, centreReportDraftId(period), drawn)), wording: undefined}
   },
   async requireAuthor({clock}, db, {ability}, id) {
-    const unitId = (await provinceUnit(db)) ?? ''
+    const unitId = (await findRootUnitId(db)) ?? ''
     const sent = await sentReportById(db, id)
-    const period = sent ? periodSent(sent) : periodOfDraft(id, clock.today())
+    const period = sent ? sentReportPeriod(sent) : parseDraftId(id, clock.today())
     if (!period || kind === 'print' || !can(ability, 'edit', sentReportSubject, {unitId})) throw notFound()
-    const href = reportPath(period, `/${kind}`)
+    const href = centreReportPath(period, `/${kind}`)
     if (sent) return {record: {subject: sentReportSubject, subjectId: id, unitId}, href, stage: 'frozen'}
-    return {record: {subject: reportingSubject, subjectId: unitId, unitId}, href: `${href}&view=today`, stage: 'draft'}
+    return {record: {subject: centreReportingSubject, subjectId: unitId, unitId}, href: `${href}&view=today`, stage: 'draft'}
   },
   unkept: async () => [],
 })
 
-export const reportForms = {
+export const centreReportTemplates = {
   print: defineReportTemplate('print'),
   memo: defineReportTemplate('memo'),
   letter: defineReportTemplate('letter'),

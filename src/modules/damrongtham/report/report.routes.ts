@@ -1,47 +1,47 @@
-import {type Ability, branches, canSome, type Deps, type Translate, translator} from '#core'
+import {type Ability, listPermissionBranches, canSome, type Deps, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {provinceUnit} from '#modules/compliance'
-import {draftCallout, duplicateNumberQuestions, originalFields, showDocument, showIssued} from '#services/documents'
+import {findRootUnitId} from '#modules/compliance'
+import {draftCallout, duplicateNumberQuestions, originalFields, showDocument, showIssuedDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {readSetting, type Unrecorded} from '#services/settings'
+import {readSetting, type UnrecordedPeriod} from '#services/settings'
 import {addMonths} from '#thai'
-import {type Ctx, callout, field, formGroup, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {type Ctx, callout, field, formGroup, parseQueryParams, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {optionalText, problemAt} from '#web/fields'
-import {titled} from '../desk/matter-form.ts'
+import {titleAndButton} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
-import {listsOn} from '../lists.ts'
+import {loadCentreLists} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {agenciesPage, readAgencies} from './agencies.page.ts'
+import {agencyStatisticsPage, loadAgencyMatterStatistics} from './agencies.page.ts'
 import {findOpeningDifference} from './opening-balance.ts'
-import {periodName, reportPage, sheetOf, titleOf} from './report.page.ts'
+import {formatReportPeriod, centreReportPage, buildCentreReportSheet, centreReportTitle} from './report.page.ts'
 import {
-  countProvince,
-  draftIdOf,
-  drawReport,
+  countProvinceMatters,
+  centreReportDraftId,
+  buildCentreReportDocument,
   type ReportDocumentKind,
   reportDocumentKinds,
-  reportForms,
+  centreReportTemplates,
 } from './report.paper.ts'
-import {countMatters, countPlaces, unrecordedIn} from './report.store.ts'
+import {countMatters, countMattersByPlace, findUnrecordedCentrePeriod} from './report.store.ts'
 import {
-  agenciesPath,
+  agencyStatisticsPath,
   type MatterCounts,
-  originsOf,
-  type Period,
-  periodOf,
-  reportPath,
-  reportsPath,
-  tableOf,
-  yearPeriod,
+  buildDistrictCounts,
+  type CentreReportPeriod,
+  parseReportPeriod,
+  centreReportPath,
+  centreReportsPath,
+  buildMatterCounts,
+  yearReportPeriod,
 } from './report.ts'
-import {owedMonth, paperReportOf, sentReportOf} from './reporting.store.ts'
-import {recordPaperReport, sendReport} from './sent-report.actions.ts'
+import {findFirstUnreportedMonth, findPaperCentreReport, findSentCentreReport} from './reporting.store.ts'
+import {recordPaperReport, sendCentreReport} from './sent-report.actions.ts'
 import {
-  countsSent,
-  differencesOf,
-  fingerprint,
-  hasEnded,
+  parseSentCounts,
+  diffReportTotals,
+  hashMatterCounts,
+  hasReportPeriodEnded,
   type OpeningDifference,
   type PaperReport,
   parseOpeningDifference,
@@ -49,8 +49,8 @@ import {
   sentReportSubject,
 } from './sent-report.ts'
 
-function provinceOf(ability: Ability, action: 'read' | 'edit'): string {
-  const unitId = branches(ability, action, sentReportSubject)?.flatMap(({values}) => values)[0]
+function requireReportProvince(ability: Ability, action: 'read' | 'edit'): string {
+  const unitId = listPermissionBranches(ability, action, sentReportSubject)?.flatMap(({values}) => values)[0]
   if (!unitId) throw canSome(ability, 'read', sentReportSubject) ? forbidden() : notFound()
   return unitId
 }
@@ -59,17 +59,17 @@ function provinceOf(ability: Ability, action: 'read' | 'edit'): string {
  * Resolves `?month=owed` to the first month whose report has not been sent. If no sent report is on record, it resolves
  * to the previous month.
  */
-async function owedPeriod({db, clock}: Deps, ability: Ability): Promise<Period> {
+async function owedPeriod({db, clock}: Deps, ability: Ability): Promise<CentreReportPeriod> {
   const today = clock.today()
-  const day = (await owedMonth(db, provinceOf(ability, 'read'), today)) ?? addMonths(today, -1)
-  return periodOf({month: day.slice(0, 7)}, today)
+  const day = (await findFirstUnreportedMonth(db, requireReportProvince(ability, 'read'), today)) ?? addMonths(today, -1)
+  return parseReportPeriod({month: day.slice(0, 7)}, today)
 }
 
 /** Links to the wording and the printed draft of both the memorandum and the letter. */
-function draftsCallout(period: Period, t: Translate) {
+function draftsCallout(period: CentreReportPeriod, t: Translate) {
   function calloutOf(kind: ReportDocumentKind, label: string) {
-    const print = `${reportPath(period, `/${kind}`)}&view=today`
-    const links = draftCallout(t, reportForms[kind].name, draftIdOf(period), print)
+    const print = `${centreReportPath(period, `/${kind}`)}&view=today`
+    const links = draftCallout(t, centreReportTemplates[kind].name, centreReportDraftId(period), print)
     return {...links, items: links.items.map(({text, href}) => ({text: `${text} · ${label}`, href}))}
   }
   const memo = calloutOf('memo', t('centreReport.sending.memo'))
@@ -77,18 +77,18 @@ function draftsCallout(period: Period, t: Translate) {
 }
 
 function sendingRoutes(router: Routes, deps: Deps): void {
-  const form = formGroup<{period: Period}>(router, deps, {
+  const form = formGroup<{period: CentreReportPeriod}>(router, deps, {
     messages: 'centreReport',
-    above: ({period}, t) => [{label: t('centreReport.many'), href: reportPath(period)}],
+    above: ({period}, t) => [{label: t('centreReport.many'), href: centreReportPath(period)}],
   })
   form('sending', {
-    path: `${reportsPath}/sending`,
+    path: `${centreReportsPath}/sending`,
     async load(ctx) {
       const {ability} = ctx.state.caller
-      const unitId = provinceOf(ability, 'edit')
-      const period = periodOf(queryOf(ctx), deps.clock.today())
-      const earlier = await sentReportOf(deps.db, ability, period)
-      const counts = await countProvince(deps.db, unitId, period, deps.clock.today())
+      const unitId = requireReportProvince(ability, 'edit')
+      const period = parseReportPeriod(parseQueryParams(ctx), deps.clock.today())
+      const earlier = await findSentCentreReport(deps.db, ability, period)
+      const counts = await countProvinceMatters(deps.db, unitId, period, deps.clock.today())
       const difference = await findOpeningDifference(deps.db, unitId, {period, counts}, earlier)
       return {unitId, period, earlier, counts, difference}
     },
@@ -112,30 +112,30 @@ function sendingRoutes(router: Routes, deps: Deps): void {
     suggest: ({difference}) => ({openingDifference: difference?.explanation}),
     version: ({earlier}) => earlier?.version ?? 0,
     page({period, earlier, counts}, t, ctx) {
-      const numbers = t('centreReport.lead', {period: periodName(period, ctx.state.lang, t), ...counts.total})
+      const numbers = t('centreReport.lead', {period: formatReportPeriod(period, ctx.state.lang, t), ...counts.total})
       return {
-        ...titled(earlier ? 'centreReport.sending.again' : 'centreReport.sending.first', t),
+        ...titleAndButton(earlier ? 'centreReport.sending.again' : 'centreReport.sending.first', t),
         lead: `${numbers} · ${t('centreReport.sending.lead')}`,
-        action: reportPath(period, '/sending'),
+        action: centreReportPath(period, '/sending'),
         callout: draftsCallout(period, t),
-        hidden: [{name: 'seen', value: fingerprint(counts)}],
+        hidden: [{name: 'seen', value: hashMatterCounts(counts)}],
       }
     },
     async model({period}, shown, ctx) {
       const refused = callout('attention', translatorFor(ctx)('centreReport.problem.notEnded'))
-      return {...(await shown.page()), ...(!hasEnded(period, deps.clock.today()) && {refused})}
+      return {...(await shown.page()), ...(!hasReportPeriodEnded(period, deps.clock.today()) && {refused})}
     },
-    run: (tx, {unitId, period}, input, {version}) => sendReport(tx, deps, unitId, period, {...input, version}),
+    run: (tx, {unitId, period}, input, {version}) => sendCentreReport(tx, deps, unitId, period, {...input, version}),
     flash: 'centreReport.sending.done',
   })
   form('paper', {
-    path: `${reportsPath}/from-paper`,
+    path: `${centreReportsPath}/from-paper`,
     async load(ctx) {
       const {ability} = ctx.state.caller
-      const unitId = provinceOf(ability, 'edit')
-      const {month} = queryOf(ctx)
-      const period = month ? periodOf({month}, deps.clock.today()) : await owedPeriod(deps, ability)
-      return {unitId, period, earlier: await paperReportOf(deps.db, ability, period)}
+      const unitId = requireReportProvince(ability, 'edit')
+      const {month} = parseQueryParams(ctx)
+      const period = month ? parseReportPeriod({month}, deps.clock.today()) : await owedPeriod(deps, ability)
+      return {unitId, period, earlier: await findPaperCentreReport(deps.db, ability, period)}
     },
     fields: {
       sentOn: field.actDay(),
@@ -147,8 +147,8 @@ function sendingRoutes(router: Routes, deps: Deps): void {
     uncheckedIf: 'remove',
     values: ({earlier}) => earlier,
     version: ({earlier}) => earlier?.version ?? 0,
-    lead: ({period}, t, ctx) => ({period: periodName(period, ctx.state.lang, t)}),
-    page: ({period}) => ({action: reportPath(period, '/from-paper')}),
+    lead: ({period}, t, ctx) => ({period: formatReportPeriod(period, ctx.state.lang, t)}),
+    page: ({period}) => ({action: centreReportPath(period, '/from-paper')}),
     check: ({sentOn}, {period}) =>
       sentOn && (sentOn < period.until || sentOn > deps.clock.today())
         ? [problemAt('sentOn', 'centreReport.problem.sentOn', {day: period.until})]
@@ -159,27 +159,27 @@ function sendingRoutes(router: Routes, deps: Deps): void {
 
 
 /** Compares a sent report with the province's current figures for the same period. */
-function compared(report: SentReport, now: MatterCounts) {
+function compareWithCurrent(report: SentReport, now: MatterCounts) {
   const {sentOn, memoNumber, letterNumber, reason} = report
-  const counts = countsSent(report)
-  const differs = fingerprint(counts) !== fingerprint(now)
-  return {sentOn, memoNumber, letterNumber, reason, differs, differences: differencesOf(counts, now)}
+  const counts = parseSentCounts(report)
+  const differs = hashMatterCounts(counts) !== hashMatterCounts(now)
+  return {sentOn, memoNumber, letterNumber, reason, differs, differences: diffReportTotals(counts, now)}
 }
 
-type Compared = ReturnType<typeof compared>
+type ReportComparison = ReturnType<typeof compareWithCurrent>
 
-function differenceLines({differs, differences}: Compared, t: Translate): string[] {
+function differenceLines({differs, differences}: ReportComparison, t: Translate): string[] {
   if (differs && differences.length === 0) return [t('centreReport.sent.rowsDiffer')]
   return differences.map(({column, sent, now}) =>
     t('centreReport.sent.difference', {column: t(`centreReport.column.${column}`), sent, now}),
   )
 }
 
-type State = {
-  sent: Compared | null
+type SendingStatus = {
+  sent: ReportComparison | null
   onPaper: PaperReport | undefined
   isEnded: boolean
-  unrecorded: Unrecorded | null
+  unrecorded: UnrecordedPeriod | null
   isToday: boolean
   openingDifference: OpeningDifference | null
 }
@@ -188,7 +188,7 @@ type State = {
  * Builds the notice that says whether the period's report was sent and what has changed since. Returns null until the
  * period has ended.
  */
-function sendingNotice({sent, onPaper, isEnded, isToday}: State, t: Translate) {
+function sendingNotice({sent, onPaper, isEnded, isToday}: SendingStatus, t: Translate) {
   if (!sent && onPaper) {
     const title = t('centreReport.sent.onPaper', {day: onPaper.sentOn, letterNumber: onPaper.letterNumber})
     return callout('good', title, t('centreReport.sent.today'))
@@ -204,35 +204,35 @@ function sendingNotice({sent, onPaper, isEnded, isToday}: State, t: Translate) {
 }
 
 /** Returns the notice about the report's sending status as plain lines, for printed documents and the workbook. */
-function sendingLines(state: State, t: Translate): string[] {
+function sendingLines(state: SendingStatus, t: Translate): string[] {
   const notice = sendingNotice(state, t)
   return notice ? [...(notice.title ? [notice.title] : []), notice.text, ...notice.items.map(({text}) => text)] : []
 }
 
 /** Lists the links for sending, correcting or recording the period's report, depending on its status. */
 function sendingLinks(
-  period: Period,
-  {sent, onPaper, unrecorded, openingDifference, isEnded, isToday}: State,
+  period: CentreReportPeriod,
+  {sent, onPaper, unrecorded, openingDifference, isEnded, isToday}: SendingStatus,
   t: Translate,
 ) {
   const link = (name: string, href: string) => ({label: t(`centreReport.sending.${name}`), href})
-  const form = reportPath(period, '/sending')
+  const form = centreReportPath(period, '/sending')
   const paper =
-    onPaper || (period.month && !sent) ? [link(onPaper ? 'mendPaper' : 'paper', reportPath(period, '/from-paper'))] : []
+    onPaper || (period.month && !sent) ? [link(onPaper ? 'mendPaper' : 'paper', centreReportPath(period, '/from-paper'))] : []
   if (unrecorded?.isWhole) return isEnded ? paper : []
   if (!sent) return isEnded ? [link('first', form), ...paper] : []
   if (!sent.differs) return openingDifference ? [link('again', form), ...paper] : paper
-  const page = reportPath(period)
+  const page = centreReportPath(period)
   return [isToday ? link('asSent', page) : link('today', `${page}&view=today`), link('again', form), ...paper]
 }
 
-export function reportRoutes(router: Routes, deps: Deps): void {
-  router.get(reportsPath, (ctx) => showReport(ctx, deps))
-  for (const kind of reportDocumentKinds) router.get(`${reportsPath}/${kind}`, (ctx) => showPrint(ctx, deps, kind))
-  router.get(`${reportsPath}/export.xlsx`, (ctx) => sendTable(ctx, deps))
+export function centreReportRoutes(router: Routes, deps: Deps): void {
+  router.get(centreReportsPath, (ctx) => showReport(ctx, deps))
+  for (const kind of reportDocumentKinds) router.get(`${centreReportsPath}/${kind}`, (ctx) => showPrint(ctx, deps, kind))
+  router.get(`${centreReportsPath}/export.xlsx`, (ctx) => sendTable(ctx, deps))
   sendingRoutes(router, deps)
   listRoutes(router, deps, {
-    path: agenciesPath,
+    path: agencyStatisticsPath,
     view: 'damrongtham/report/agencies',
     page: (ctx) => loadAgencies(ctx, deps),
   })
@@ -248,30 +248,30 @@ async function readReport(ctx: Ctx, deps: Deps, t = translatorFor(ctx)) {
   const {ability} = ctx.state.caller
   const today = clock.today()
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
-  const period = queryOf(ctx).month === 'owed' ? await owedPeriod(deps, ability) : periodOf(queryOf(ctx), today)
-  const isEnded = hasEnded(period, today)
-  const unrecorded = await unrecordedIn(db, period, today, t)
+  const period = parseQueryParams(ctx).month === 'owed' ? await owedPeriod(deps, ability) : parseReportPeriod(parseQueryParams(ctx), today)
+  const isEnded = hasReportPeriodEnded(period, today)
+  const unrecorded = await findUnrecordedCentrePeriod(db, period, today, t)
   const sends = canSome(ability, 'edit', sentReportSubject)
-  const [lists, report] = await Promise.all([listsOn(db, today), isEnded ? sentReportOf(db, ability, period) : null])
-  const isToday = !report || (sends && queryOf(ctx).view === 'today')
-  const counts = isToday ? tableOf(await countMatters(db, ability, period), lists.topics) : countsSent(report)
-  const sent = report ? compared(report, await countProvince(db, report.unitId, period, today)) : null
-  const onPaper = isEnded ? await paperReportOf(db, ability, period) : undefined
+  const [lists, report] = await Promise.all([loadCentreLists(db, today), isEnded ? findSentCentreReport(db, ability, period) : null])
+  const isToday = !report || (sends && parseQueryParams(ctx).view === 'today')
+  const counts = isToday ? buildMatterCounts(await countMatters(db, ability, period), lists.topics) : parseSentCounts(report)
+  const sent = report ? compareWithCurrent(report, await countProvinceMatters(db, report.unitId, period, today)) : null
+  const onPaper = isEnded ? await findPaperCentreReport(db, ability, period) : undefined
   const openingDifference = isToday
-    ? await findOpeningDifference(db, (await provinceUnit(db)) ?? '', {period, counts}, report)
+    ? await findOpeningDifference(db, (await findRootUnitId(db)) ?? '', {period, counts}, report)
     : parseOpeningDifference(report)
   return {period, today, lists, counts, openingDifference, report, sent, onPaper, isEnded, isToday, sends, unrecorded}
 }
 
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readReport(ctx, deps)
-  const least = await readSetting(deps.db, 'centre.smallestShown', read.today)
-  const origins = originsOf(await countPlaces(deps.db, ctx.state.caller.ability, read.period), read.lists.places, least)
+  const minCount = await readSetting(deps.db, 'centre.smallestShown', read.today)
+  const origins = buildDistrictCounts(await countMattersByPlace(deps.db, ctx.state.caller.ability, read.period), read.lists.places, minCount)
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const tabs = centreTabs(caller.ability, reportsPath, t)
+  const tabs = centreTabs(caller.ability, centreReportsPath, t)
   show(ctx, deps, 'damrongtham/report/show', {
-    ...reportPage({...read, origins, least}, lang, t),
+    ...centreReportPage({...read, origins, least: minCount}, lang, t),
     tabs,
     sent: read.sent,
     notice: sendingNotice(read, t),
@@ -284,19 +284,19 @@ async function showPrint(ctx: Ctx, deps: Deps, kind: ReportDocumentKind): Promis
   const since = sendingLines({...read, isToday: false}, translatorFor(ctx)).map((text) => ({text, href: null}))
   // The status lines describe the latest edition, so they are omitted when a specific edition is requested.
   if (read.report && !read.isToday)
-    return showIssued(ctx, deps, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})
-  const drawn = await drawReport(deps, deps.db, kind, read)
-  if (kind === 'print') return showDocument(ctx, deps, reportForms.print.view, drawn.model, since)
+    return showIssuedDocument(ctx, deps, centreReportTemplates[kind], read.report.id, parseQueryParams(ctx).edition ? {} : {since})
+  const drawn = await buildCentreReportDocument(deps, deps.db, kind, read)
+  if (kind === 'print') return showDocument(ctx, deps, centreReportTemplates.print.view, drawn.model, since)
   // A draft prints the same counts that this user sees on the page.
-  await showIssued(ctx, deps, {...reportForms[kind], draw: async () => drawn}, draftIdOf(read.period), {since})
+  await showIssuedDocument(ctx, deps, {...centreReportTemplates[kind], draw: async () => drawn}, centreReportDraftId(read.period), {since})
 }
 
 async function sendTable(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readReport(ctx, deps)
   const t = translatorFor(ctx)
   const {lang} = ctx.state
-  const bytes = await writeWorkbook({sheet: t('centreReport.centre'), ...sheetOf(read, sendingLines(read, t), lang, t)})
-  sendWorkbook(ctx, titleOf(read.period, lang, t), bytes)
+  const bytes = await writeWorkbook({sheet: t('centreReport.centre'), ...buildCentreReportSheet(read, sendingLines(read, t), lang, t)})
+  sendWorkbook(ctx, centreReportTitle(read.period, lang, t), bytes)
 }
 
 async function loadAgencies(ctx: Ctx, deps: Deps) {
@@ -304,7 +304,7 @@ async function loadAgencies(ctx: Ctx, deps: Deps) {
   const today = deps.clock.today()
   const t = translatorFor(ctx)
   if (!canSome(ability, 'count', matterSubject)) throw notFound()
-  const {year} = periodOf(queryOf(ctx), today)
-  const agencies = await readAgencies(deps.db, ability, yearPeriod(year, today), t)
-  return agenciesPage(agencies, year, today, t)
+  const {year} = parseReportPeriod(parseQueryParams(ctx), today)
+  const agencies = await loadAgencyMatterStatistics(deps.db, ability, yearReportPeriod(year, today), t)
+  return agencyStatisticsPage(agencies, year, today, t)
 }

@@ -2,12 +2,12 @@
 
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, type Action, type Reader, translator, visible, withoutIndex} from '#core'
-import {unrecordedOf} from '#services/settings'
+import {findUnrecordedPeriod} from '#services/settings'
 import {addDays, type Day} from '#thai'
-import {isGenuine} from '../matter/matter.store.ts'
+import {isNotMistakenMatter} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {centreRecords} from '../records-begin.store.ts'
-import type {Group, Period, PlaceGroup} from './report.ts'
+import {centreRecordSource} from '../records-begin.store.ts'
+import type {MatterCountGroup, CentreReportPeriod, PlaceGroup} from './report.ts'
 
 /**
  * The matters to count: those that a user's permissions allow, or all matters of a province for its official report.
@@ -20,17 +20,17 @@ const inScope = (scope: Scope) =>
     : visible(scope, 'know', matterSubject, 'matter')
 
 /** Selects the matters received by the end of a period, with their status on its last date. */
-const standingAt = (db: Reader, among: Expression<SqlBool>, {until}: Period) =>
+const selectMattersAtPeriodEnd = (db: Reader, among: Expression<SqlBool>, {until}: CentreReportPeriod) =>
   db
     .selectFrom('matter')
     .innerJoin('matterStanding as standing', 'standing.matterId', 'matter.id')
     .where(withoutIndex(among))
-    .where(isGenuine)
+    .where(isNotMistakenMatter)
     .where('matter.receivedOn', '<=', until)
     .where('standing.fromDay', '<=', until)
     .where('standing.toDay', '>=', until)
 
-const counted = <Row extends {count: unknown}>(rows: Row[]) => rows.map((row) => ({...row, count: Number(row.count)}))
+const withNumericCounts = <Row extends {count: unknown}>(rows: Row[]) => rows.map((row) => ({...row, count: Number(row.count)}))
 const count = sql<number>`count(*)`.as('count')
 
 const isWithHr = (day: Day) => sql<SqlBool>`matter.id in (select matter_id from handover
@@ -41,16 +41,16 @@ const isWithHr = (day: Day) => sql<SqlBool>`matter.id in (select matter_id from 
  * the next opening balance.
  */
 const statusOn = (span: 'standing' | 'opening', day: Day) =>
-  sql<Group['progress']>`case when ${isWithHr(day)} then 'handed-over'
+  sql<MatterCountGroup['progress']>`case when ${isWithHr(day)} then 'handed-over'
     when ${sql.ref(`${span}.closedOn`)} > ${day} then 'working' else ${sql.ref(`${span}.progress`)} end`
 
 /** Counts the matters that were not closed before a period, by their status before the period and at its end. */
-export function tableQuery(db: Reader, scope: Scope, period: Period) {
+export function buildMatterCountQuery(db: Reader, scope: Scope, period: CentreReportPeriod) {
   const {from, until} = period
   const dayBefore = addDays(from, -1)
-  const before = sql<Group['before']>`case when matter.received_on >= ${from} then 'new'
+  const before = sql<MatterCountGroup['before']>`case when matter.received_on >= ${from} then 'new'
     else ${statusOn('opening', dayBefore)} end`
-  return standingAt(db, inScope(scope), period)
+  return selectMattersAtPeriodEnd(db, inScope(scope), period)
     .leftJoin('matterStanding as opening', (join) =>
       join
         .onRef('opening.matterId', '=', 'matter.id')
@@ -68,28 +68,28 @@ export function tableQuery(db: Reader, scope: Scope, period: Period) {
     .groupBy(['standing.topic', 'standing.nature', 'atStart', 'atEnd'])
 }
 
-export async function countMatters(db: Reader, scope: Scope, period: Period): Promise<Group[]> {
-  const rows = await tableQuery(db, scope, period).execute()
-  return counted(rows).map(({atStart, atEnd, ...row}) => ({...row, before: atStart, progress: atEnd}))
+export async function countMatters(db: Reader, scope: Scope, period: CentreReportPeriod): Promise<MatterCountGroup[]> {
+  const rows = await buildMatterCountQuery(db, scope, period).execute()
+  return withNumericCounts(rows).map(({atStart, atEnd, ...row}) => ({...row, before: atStart, progress: atEnd}))
 }
 
 /** Selects the matters that the report counts as received in a period, excluding joined and handed-over matters. */
-const received = (db: Reader, ability: Ability, action: Action<'Matter'>, period: Period) =>
-  standingAt(db, visible(ability, action, matterSubject, 'matter'), period)
+const selectReceivedMatters = (db: Reader, ability: Ability, action: Action<'Matter'>, period: CentreReportPeriod) =>
+  selectMattersAtPeriodEnd(db, visible(ability, action, matterSubject, 'matter'), period)
     .where('matter.receivedOn', '>=', period.from)
     .where(({not}) => not(isWithHr(period.until)))
     .where('standing.progress', '!=', 'joined')
 
-export const countPlaces = async (db: Reader, ability: Ability, period: Period): Promise<PlaceGroup[]> =>
-  counted(
-    await received(db, ability, 'know', period)
+export const countMattersByPlace = async (db: Reader, ability: Ability, period: CentreReportPeriod): Promise<PlaceGroup[]> =>
+  withNumericCounts(
+    await selectReceivedMatters(db, ability, 'know', period)
       .select(['district', 'subdistrict', count])
       .groupBy(['district', 'subdistrict'])
       .execute(),
   )
 
 /** Counts the referred matters received in a period, by their current agency, topic, state and outcome. */
-export async function countByAgency(db: Reader, ability: Ability, {from, until}: Pick<Period, 'from' | 'until'>) {
+export async function countMattersByAgency(db: Reader, ability: Ability, {from, until}: Pick<CentreReportPeriod, 'from' | 'until'>) {
   const rows = await db
     .selectFrom('matter')
     .where(withoutIndex(visible(ability, 'count', matterSubject, 'matter')))
@@ -97,24 +97,24 @@ export async function countByAgency(db: Reader, ability: Ability, {from, until}:
     .where('receivedOn', '<=', until)
     .where('state', 'not in', ['handed-over', 'joined'])
     .where('agencyId', 'is not', null)
-    .where(isGenuine)
+    .where(isNotMistakenMatter)
     .select(['agencyId', 'topic', 'state', 'outcome', count])
     .groupBy(['agencyId', 'topic', 'state', 'outcome'])
     .execute()
-  return counted(rows)
+  return withNumericCounts(rows)
 }
 
 /** Lists a province's matters that were closed in a period, without checking permissions. */
-export const endedIn = (db: Reader, provinceId: string, {from, until}: Period) =>
+export const listMattersClosedInPeriod = (db: Reader, provinceId: string, {from, until}: CentreReportPeriod) =>
   db
     .selectFrom('matter')
     .select(['nature', 'receivedOn', 'toldOn', 'closedOn'])
     .where('unitId', '=', provinceId)
     .where('state', '=', 'closed')
-    .where(isGenuine)
+    .where(isNotMistakenMatter)
     .where('closedOn', '>=', from)
     .where('closedOn', '<=', until)
     .execute()
 
-export const unrecordedIn = (db: Reader, {from, until}: Period, today: Day, t = translator('th')) =>
-  unrecordedOf(db, centreRecords, {from, until, today}, t)
+export const findUnrecordedCentrePeriod = (db: Reader, {from, until}: CentreReportPeriod, today: Day, t = translator('th')) =>
+  findUnrecordedPeriod(db, centreRecordSource, {from, until, today}, t)

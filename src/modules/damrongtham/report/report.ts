@@ -1,44 +1,44 @@
 // The centre's matter statistics for a month or a fiscal year.
-import {type Figure, partsShown, sum} from '#lib'
+import {type SuppressibleCount, suppressSmallCounts, sumCounts} from '#lib'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, isDay} from '#thai'
-import type {Lists} from '../lists.ts'
-import {deskPath, type Nature, natures} from '../matter/matter.ts'
+import type {CentreLists} from '../lists.ts'
+import {deskPath, type MatterNature, matterNatures} from '../matter/matter.ts'
 
-export const reportsPath = `${deskPath}/reports`
-export const agenciesPath = `${reportsPath}/agencies`
+export const centreReportsPath = `${deskPath}/reports`
+export const agencyStatisticsPath = `${centreReportsPath}/agencies`
 
 /**
  * A reporting period. `month` is `YYYY-MM`, or null for a whole fiscal year. `until` is the end date, or today if the
  * period has not ended.
  */
-export type Period = {year: number; month: string | null; from: Day; until: Day}
+export type CentreReportPeriod = {year: number; month: string | null; from: Day; until: Day}
 
-export function yearPeriod(year: number, today: Day): Period {
+export function yearReportPeriod(year: number, today: Day): CentreReportPeriod {
   const last = fiscalYearEnd(year)
   return {year, month: null, from: fiscalYearStart(year), until: last < today ? last : today}
 }
 
-const mostYearsBack = 50
+const maxYearsBack = 50
 
 /** Parses a reporting period from query parameters. An invalid or future period falls back to the current month. */
-export function periodOf({year, month}: {year?: string; month?: string}, today: Day): Period {
+export function parseReportPeriod({year, month}: {year?: string; month?: string}, today: Day): CentreReportPeriod {
   const isYearInRange = (it: number) =>
-    Number.isInteger(it) && it <= fiscalYearOf(today) && it > fiscalYearOf(today) - mostYearsBack
-  if (!month && isYearInRange(Number(year))) return yearPeriod(Number(year), today)
+    Number.isInteger(it) && it <= fiscalYearOf(today) && it > fiscalYearOf(today) - maxYearsBack
+  if (!month && isYearInRange(Number(year))) return yearReportPeriod(Number(year), today)
   const typed = `${month}-01`
   const from = isDay(typed) && typed <= today && isYearInRange(fiscalYearOf(typed)) ? typed : `${today.slice(0, 7)}-01`
   const last = addDays(addMonths(from, 1), -1)
   return {year: fiscalYearOf(from), month: from.slice(0, 7), from, until: last < today ? last : today}
 }
 
-export const reportPath = ({year, month}: Pick<Period, 'year' | 'month'>, end = ''): string =>
-  `${reportsPath}${end}?${month ? `month=${month}` : `year=${year}`}`
+export const centreReportPath = ({year, month}: Pick<CentreReportPeriod, 'year' | 'month'>, end = ''): string =>
+  `${centreReportsPath}${end}?${month ? `month=${month}` : `year=${year}`}`
 
 /**
  * Maps matter states to the three statuses of official reports: in progress (ดำเนินการ), reported (รายงาน) and closed
  * (ยุติเรื่อง). Joined matters are counted separately.
  */
-export const progressOf = {
+export const progressByMatterState = {
   new: 'working',
   ours: 'working',
   sent: 'working',
@@ -50,9 +50,9 @@ export const progressOf = {
   'handed-over': 'working',
 } as const
 
-export type Progress = (typeof progressOf)[keyof typeof progressOf]
+export type MatterProgress = (typeof progressByMatterState)[keyof typeof progressByMatterState]
 
-export const isPending = (progress: string): boolean => progress === 'working' || progress === 'reported'
+export const isPendingProgress = (progress: string): boolean => progress === 'working' || progress === 'reported'
 
 /**
  * The report's progress columns, which satisfy: carried + received + returned = all = working + reported + closed +
@@ -70,100 +70,100 @@ export const progressColumns = [
 ] as const
 
 /** One row of the report. The counts by type of work add up to `received`. */
-export type Counts = Record<(typeof progressColumns)[number] | Nature, number>
+export type ReportRowCounts = Record<(typeof progressColumns)[number] | MatterNature, number>
 
 /** Returns the closing balance: the number of matters still pending at the end of the period. */
-export const countPending = ({working, reported}: Counts): number => working + reported
+export const countPendingMatters = ({working, reported}: ReportRowCounts): number => working + reported
 
-export const zeroCounts = Object.fromEntries([...progressColumns, ...natures].map((name) => [name, 0])) as Counts
+export const zeroCounts = Object.fromEntries([...progressColumns, ...matterNatures].map((name) => [name, 0])) as ReportRowCounts
 
 /**
  * A count of matters that share a topic, a type, a status before the period (`before`) and a status at its end
  * (`progress`).
  */
-export type Group = {
+export type MatterCountGroup = {
   topic: string | null
-  nature: Nature
-  before: Progress | 'handed-over' | 'new'
-  progress: Progress | 'handed-over'
+  nature: MatterNature
+  before: MatterProgress | 'handed-over' | 'new'
+  progress: MatterProgress | 'handed-over'
   count: number
 }
 
-const isElsewhere = ({progress}: Group) => progress === 'joined' || progress === 'handed-over'
+const isJoinedOrHandedOver = ({progress}: MatterCountGroup) => progress === 'joined' || progress === 'handed-over'
 
-function countsOf(groups: readonly Group[]): Counts {
+function sumRowCounts(groups: readonly MatterCountGroup[]): ReportRowCounts {
   const counts = {...zeroCounts}
   for (const group of groups) {
     const {nature, before, progress, count} = group
-    const origin = before === 'new' ? ['received', nature] : [isPending(before) ? 'carried' : 'returned']
-    for (const name of [...origin, 'all', isElsewhere(group) ? 'left' : progress]) counts[name as keyof Counts] += count
+    const origin = before === 'new' ? ['received', nature] : [isPendingProgress(before) ? 'carried' : 'returned']
+    for (const name of [...origin, 'all', isJoinedOrHandedOver(group) ? 'left' : progress]) counts[name as keyof ReportRowCounts] += count
   }
   return counts
 }
 
-const countWith = (groups: readonly Group[], side: 'before' | 'progress', status: Group['progress']) =>
-  sum(groups.map((group) => (group[side] === status ? group.count : 0)))
+const countByStatus = (groups: readonly MatterCountGroup[], side: 'before' | 'progress', status: MatterCountGroup['progress']) =>
+  sumCounts(groups.map((group) => (group[side] === status ? group.count : 0)))
 
 /** Breaks down the columns `returned` and `left` by cause, as totals across all topics. */
-export const countMovements = (groups: readonly Group[]) => ({
-  reopened: countWith(groups, 'before', 'closed'),
-  separated: countWith(groups, 'before', 'joined'),
-  takenBack: countWith(groups, 'before', 'handed-over'),
-  joined: countWith(groups, 'progress', 'joined'),
-  handedOver: countWith(groups, 'progress', 'handed-over'),
+export const countMatterMovements = (groups: readonly MatterCountGroup[]) => ({
+  reopened: countByStatus(groups, 'before', 'closed'),
+  separated: countByStatus(groups, 'before', 'joined'),
+  takenBack: countByStatus(groups, 'before', 'handed-over'),
+  joined: countByStatus(groups, 'progress', 'joined'),
+  handedOver: countByStatus(groups, 'progress', 'handed-over'),
 })
 
 /**
  * Orders row names: first the office's list, then names that are no longer listed, then null if any matter has no
  * value.
  */
-function namesOf(listed: readonly string[], found: readonly (string | null)[]): (string | null)[] {
+function orderRowNames(listed: readonly string[], found: readonly (string | null)[]): (string | null)[] {
   const others = found.filter((name) => name !== null).sort()
   return [...new Set([...listed, ...others, ...(found.includes(null) ? [null] : [])])]
 }
 
-export function tableOf(groups: readonly Group[], topics: readonly string[]) {
+export function buildMatterCounts(groups: readonly MatterCountGroup[], topics: readonly string[]) {
   const arrivals = groups.filter(({before}) => before === 'new')
-  const counted = groups.filter((group) => isPending(group.before) || !isElsewhere(group))
+  const counted = groups.filter((group) => isPendingProgress(group.before) || !isJoinedOrHandedOver(group))
   const byTopic = Map.groupBy(counted, ({topic}) => topic)
   return {
-    rows: namesOf(topics, [...byTopic.keys()]).map((topic) => ({topic, ...countsOf(byTopic.get(topic) ?? [])})),
-    total: countsOf(counted),
-    joined: countWith(arrivals, 'progress', 'joined'),
-    handedOver: countWith(arrivals, 'progress', 'handed-over'),
-    movements: countMovements(counted),
+    rows: orderRowNames(topics, [...byTopic.keys()]).map((topic) => ({topic, ...sumRowCounts(byTopic.get(topic) ?? [])})),
+    total: sumRowCounts(counted),
+    joined: countByStatus(arrivals, 'progress', 'joined'),
+    handedOver: countByStatus(arrivals, 'progress', 'handed-over'),
+    movements: countMatterMovements(counted),
   }
 }
 
-export type MatterCounts = ReturnType<typeof tableOf>
+export type MatterCounts = ReturnType<typeof buildMatterCounts>
 
 export type PlaceGroup = {district: string | null; subdistrict: string | null; count: number}
-export type Share = {name: string | null; count: Figure}
+export type PlaceCount = {name: string | null; count: SuppressibleCount}
 
-function sharesOf(groups: readonly PlaceGroup[], by: 'district' | 'subdistrict', listed: string[], least: number) {
+function sumByPlace(groups: readonly PlaceGroup[], by: 'district' | 'subdistrict', listed: string[], minCount: number) {
   const found = Map.groupBy(groups, (group) => group[by])
-  const names = namesOf(listed, [...found.keys()])
-  const counts = partsShown(
-    names.map((name) => sum((found.get(name) ?? []).map(({count}) => count))),
-    least,
+  const names = orderRowNames(listed, [...found.keys()])
+  const counts = suppressSmallCounts(
+    names.map((name) => sumCounts((found.get(name) ?? []).map(({count}) => count))),
+    minCount,
   )
-  return names.map((name, at): Share => ({name, count: counts[at] ?? null}))
+  return names.map((name, at): PlaceCount => ({name, count: counts[at] ?? null}))
 }
 
 /**
  * Builds matter counts by district and subdistrict, suppressing small counts. A suppressed district lists no
  * subdistricts, because their sum would reveal its count.
  */
-export const originsOf = (groups: readonly PlaceGroup[], places: Lists['places'], least: number) =>
-  sharesOf(
+export const buildDistrictCounts = (groups: readonly PlaceGroup[], places: CentreLists['places'], minCount: number) =>
+  sumByPlace(
     groups,
     'district',
     places.map(({district}) => district),
-    least,
+    minCount,
   ).map(({name, count}) => {
     const within = groups.filter(({district}) => district === name)
     const listed = places.find(({district}) => district === name)?.subdistricts ?? []
-    return {name, count, subdistricts: count && name !== null ? sharesOf(within, 'subdistrict', listed, least) : []}
+    return {name, count, subdistricts: count && name !== null ? sumByPlace(within, 'subdistrict', listed, minCount) : []}
   })
 
-export type Origins = ReturnType<typeof originsOf>
+export type DistrictCounts = ReturnType<typeof buildDistrictCounts>

@@ -3,8 +3,8 @@
 import {type Ability, canSome, entity, type Reader, type RecordKind, rowById, visible, withEvents} from '#core'
 import {readJson} from '#lib'
 import {addMonths, type Day} from '#thai'
-import {type Period, reportsPath} from './report.ts'
-import {periodKey, sentReportSubject} from './sent-report.ts'
+import {type CentreReportPeriod, centreReportsPath} from './report.ts'
+import {reportPeriodKey, sentReportSubject} from './sent-report.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -22,7 +22,7 @@ export const sentReports = entity('centreReport', {
   page: {
     label: 'centreReport.one',
     messages: 'centreReport',
-    href: () => reportsPath,
+    href: () => centreReportsPath,
     abilities({allow, provinces}) {
       allow(['read', 'edit'], sentReportSubject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
       allow('read', sentReportSubject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
@@ -30,8 +30,8 @@ export const sentReports = entity('centreReport', {
   },
 })
 
-export const sentReportOf = (db: Reader, ability: Ability, period: Period) =>
-  sentReports.all(db, ability).where('period', '=', periodKey(period)).executeTakeFirst()
+export const findSentCentreReport = (db: Reader, ability: Ability, period: CentreReportPeriod) =>
+  sentReports.all(db, ability).where('period', '=', reportPeriodKey(period)).executeTakeFirst()
 
 export const sentReportById = (db: Reader, id: string) => rowById(db, 'centreReport', id)
 
@@ -41,42 +41,42 @@ declare module '#core' {
   }
 }
 
-export const reportingSubject = 'CentreReporting'
+export const centreReportingSubject = 'CentreReporting'
 
-export const reportingRecord: RecordKind = {
+export const centreReportingRecord: RecordKind = {
   label: 'centreReport.reporting',
   messages: 'centreReport',
-  href: () => reportsPath,
+  href: () => centreReportsPath,
   abilities({allow, provinces}) {
-    allow(['read', 'correct'], reportingSubject, {id: {$in: provinces('centre-head', 'centre-officer')}})
-    allow('read', reportingSubject, {id: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
+    allow(['read', 'correct'], centreReportingSubject, {id: {$in: provinces('centre-head', 'centre-officer')}})
+    allow('read', centreReportingSubject, {id: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
   },
   readable: (db, ability) =>
-    canSome(ability, 'read', reportingSubject)
+    canSome(ability, 'read', centreReportingSubject)
       ? db
           .selectFrom('unit')
           .select('id')
-          .where(visible(ability, 'read', reportingSubject, 'unit'))
+          .where(visible(ability, 'read', centreReportingSubject, 'unit'))
       : null,
 }
 
 export const paperReports = withEvents('centrePaperReport', {
-  subject: reportingSubject,
+  subject: centreReportingSubject,
   of: 'unitId',
   event: 'damrongtham.paper-report',
   known: ['period'],
 })
 
-export const paperReportOf = (db: Reader, ability: Ability, period: Period) =>
+export const findPaperCentreReport = (db: Reader, ability: Ability, period: CentreReportPeriod) =>
   db
     .selectFrom('centrePaperReport')
     .selectAll()
     .where(visible(ability, 'read', sentReportSubject, 'centrePaperReport'))
-    .where('period', '=', periodKey(period))
+    .where('period', '=', reportPeriodKey(period))
     .executeTakeFirst()
 
 /** Reads the last monthly report, the last yearly report and the last report on paper before a period. */
-export async function readLastSendings(db: Reader, unitId: string, {year, from}: Period) {
+export async function readPreviousCentreReports(db: Reader, unitId: string, {year, from}: CentreReportPeriod) {
   const month = from.slice(0, 7)
   const last = db.selectFrom('centreReport').selectAll().where('unitId', '=', unitId).orderBy('period', 'desc').limit(1)
   const monthly = await last.where('period', 'like', '%-%').where('period', '<', month).execute()
@@ -93,7 +93,7 @@ export async function readLastSendings(db: Reader, unitId: string, {year, from}:
 }
 
 /** Lists the monthly reports that were sent, whether issued in Mukda or recorded from paper, earliest first. */
-export const sendings = (db: Reader, unitId: string) =>
+export const listSentMonthlyReports = (db: Reader, unitId: string) =>
   db
     .selectFrom('centreReport')
     .select(['period', 'firstSentOn'])
@@ -110,8 +110,8 @@ export const sendings = (db: Reader, unitId: string) =>
  * sent. Reports without `firstSentOn` do not start the sequence, because they predate the recording of reports sent on
  * paper.
  */
-export async function owedMonth(db: Reader, unitId: string, day: Day): Promise<Day | null> {
-  const rows = await sendings(db, unitId)
+export async function findFirstUnreportedMonth(db: Reader, unitId: string, day: Day): Promise<Day | null> {
+  const rows = await listSentMonthlyReports(db, unitId)
   const sent = rows.filter(({firstSentOn}) => (firstSentOn ?? day) <= day)
   const months = new Set(sent.map(({period}) => `${period}-01`))
   let [month = null] = sent.flatMap(({period, firstSentOn}) => (firstSentOn ? `${period}-01` : [])).sort()

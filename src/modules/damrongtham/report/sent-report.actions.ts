@@ -1,20 +1,20 @@
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
 import {findOpeningDifference} from './opening-balance.ts'
-import {titleOf} from './report.page.ts'
-import {countProvince, defineReportTemplate, reportDocumentKinds, reportForms} from './report.paper.ts'
-import {unrecordedIn} from './report.store.ts'
-import type {Period} from './report.ts'
-import {paperReportOf, paperReports, sentReportOf, sentReports} from './reporting.store.ts'
-import {countsSent, fingerprint, hasEnded, periodKey, sentReportSubject} from './sent-report.ts'
+import {centreReportTitle} from './report.page.ts'
+import {countProvinceMatters, defineReportTemplate, reportDocumentKinds, centreReportTemplates} from './report.paper.ts'
+import {findUnrecordedCentrePeriod} from './report.store.ts'
+import type {CentreReportPeriod} from './report.ts'
+import {findPaperCentreReport, paperReports, findSentCentreReport, sentReports} from './reporting.store.ts'
+import {parseSentCounts, hashMatterCounts, hasReportPeriodEnded, reportPeriodKey, sentReportSubject} from './sent-report.ts'
 
-async function lockPeriod(tx: Tx, unitId: string, period: Period): Promise<void> {
+async function lockPeriod(tx: Tx, unitId: string, period: CentreReportPeriod): Promise<void> {
   tx.require('edit', sentReportSubject, {unitId})
-  if (!hasEnded(period, tx.today)) throw conflict('centreReport.problem.notEnded')
+  if (!hasReportPeriodEnded(period, tx.today)) throw conflict('centreReport.problem.notEnded')
   await lockProvince(tx.db, unitId)
 }
 
@@ -22,28 +22,28 @@ async function lockPeriod(tx: Tx, unitId: string, period: Period): Promise<void>
  * The input for sending a report. `seen` is the fingerprint of the figures shown on the form, which API clients may
  * omit. `version` is 0 for the first sending.
  */
-type Sending = {seen: string | null; version: number; reason: string | null; openingDifference: string | null} & Signed
+type SendReportInput = {seen: string | null; version: number; reason: string | null; openingDifference: string | null} & SignedReportInput
 
 /**
  * The details of a report that was signed before being recorded. Blank document numbers are taken from the register.
  */
-type Signed = OriginalInput & {sentOn?: Day | null; memoNumber?: string | null; letterNumber?: string | null}
+type SignedReportInput = OriginalInput & {sentOn?: Day | null; memoNumber?: string | null; letterNumber?: string | null}
 
 /**
  * Records a period's report as sent: numbers the memorandum and the letter, and archives them with the table.
  * @throws Refusal forbidden, conflict, invalid
  */
-export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Period, input: Sending) {
+export async function sendCentreReport(tx: Tx, deps: Deps, unitId: string, period: CentreReportPeriod, input: SendReportInput) {
   await lockPeriod(tx, unitId, period)
-  if ((await unrecordedIn(tx.db, period, tx.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
-  const earlier = await sentReportOf(tx.db, tx.ability, period)
+  if ((await findUnrecordedCentrePeriod(tx.db, period, tx.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
+  const earlier = await findSentCentreReport(tx.db, tx.ability, period)
   if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')
-  const counts = await countProvince(tx.db, unitId, period, tx.today)
-  if (input.seen && input.seen !== fingerprint(counts)) throw conflict('centreReport.problem.changed')
+  const counts = await countProvinceMatters(tx.db, unitId, period, tx.today)
+  if (input.seen && input.seen !== hashMatterCounts(counts)) throw conflict('centreReport.problem.changed')
   const difference = await findOpeningDifference(tx.db, unitId, {period, counts}, earlier)
   const openingDifference =
     difference && JSON.stringify({...difference, explanation: input.openingDifference ?? difference.explanation})
-  const hasSameCounts = earlier && fingerprint(countsSent(earlier)) === fingerprint(counts)
+  const hasSameCounts = earlier && hashMatterCounts(parseSentCounts(earlier)) === hashMatterCounts(counts)
   if (hasSameCounts && earlier.openingDifference === openingDifference) throw conflict('centreReport.problem.same')
   if (earlier && !input.reason) throw invalidField('reason', 'form.required')
 
@@ -53,10 +53,10 @@ export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Per
   if (sentOn > tx.today) throw invalidField('sentOn', 'counter.notAfter', {day: tx.today})
 
   const id = earlier?.id ?? newId()
-  const holder = {subject: sentReportSubject, subjectId: id, label: titleOf(period, 'th', translator('th'))}
+  const holder = {subject: sentReportSubject, subjectId: id, label: centreReportTitle(period, 'th', translator('th'))}
   const row = {
     unitId,
-    period: periodKey(period),
+    period: reportPeriodKey(period),
     counts: JSON.stringify(counts),
     openingDifference,
     sentOn,
@@ -68,12 +68,12 @@ export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Per
   if (earlier) await sentReports.put(tx, earlier, row, 'corrected')
   else sentReports.tell(tx, {id, unitId}, 'sent', (await sentReports.insert(tx, row, id)).payload)
   for (const kind of reportDocumentKinds)
-    await archiveIssued(tx, deps, defineReportTemplate(kind, earlier), id, {on: sentOn, reason: row.reason})
+    await archiveIssuedDocument(tx, deps, defineReportTemplate(kind, earlier), id, {on: sentOn, reason: row.reason})
   const record = {subject: sentReportSubject, subjectId: id, unitId}
-  await attachOriginal(tx, deps, {kind: reportForms.letter.name, subjectId: id, record}, input)
+  await attachSignedOriginal(tx, deps, {kind: centreReportTemplates.letter.name, subjectId: id, record}, input)
 }
 
-type OnPaper = {
+type PaperReportInput = {
   sentOn: Day
   letterNumber: string
   closingBalance: number | null
@@ -82,10 +82,10 @@ type OnPaper = {
 }
 
 /** Records, corrects or removes the entry for a monthly report that was sent outside Mukda. */
-export async function recordPaperReport(tx: Tx, unitId: string, period: Period, {remove, version, ...sent}: OnPaper) {
+export async function recordPaperReport(tx: Tx, unitId: string, period: CentreReportPeriod, {remove, version, ...sent}: PaperReportInput) {
   await lockPeriod(tx, unitId, period)
-  const earlier = await paperReportOf(tx.db, tx.ability, period)
+  const earlier = await findPaperCentreReport(tx.db, tx.ability, period)
   if ((earlier?.version ?? 0) !== version) throw conflict('centreReport.problem.sentMeanwhile')
-  if (!remove) await paperReports.put(tx, earlier, {...sent, unitId, period: periodKey(period)}, 'recorded')
+  if (!remove) await paperReports.put(tx, earlier, {...sent, unitId, period: reportPeriodKey(period)}, 'recorded')
   else if (earlier) await paperReports.remove(tx, earlier)
 }

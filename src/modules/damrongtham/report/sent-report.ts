@@ -4,7 +4,7 @@ import {hash} from 'node:crypto'
 import {z} from 'zod'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
 import type {Day} from '#thai'
-import {countMovements, type MatterCounts, type Period, periodOf, progressColumns, zeroCounts} from './report.ts'
+import {countMatterMovements, type MatterCounts, type CentreReportPeriod, parseReportPeriod, progressColumns, zeroCounts} from './report.ts'
 import {sentCountsSchema} from './sent-counts.schema.ts'
 
 export const sentReportSubject = 'CentreReport'
@@ -67,16 +67,16 @@ export const readOpeningDifference = frozenJsonReader('opening difference', open
 export const parseOpeningDifference = (report?: SentReport | null): OpeningDifference | null =>
   report?.openingDifference ? readOpeningDifference(report.openingDifference) : null
 
-export const periodKey = ({year, month}: Period): string => month ?? String(year)
+export const reportPeriodKey = ({year, month}: CentreReportPeriod): string => month ?? String(year)
 
-export const parsePeriodKey = (key: string, today: Day): Period =>
-  periodOf(key.includes('-') ? {month: key} : {year: key}, today)
+export const parsePeriodKey = (key: string, today: Day): CentreReportPeriod =>
+  parseReportPeriod(key.includes('-') ? {month: key} : {year: key}, today)
 
-export const periodSent = ({period, sentOn}: SentReport): Period => parsePeriodKey(period, sentOn)
+export const sentReportPeriod = ({period, sentOn}: SentReport): CentreReportPeriod => parsePeriodKey(period, sentOn)
 
 /** Reads the table that was sent. The columns and movements that an earlier release did not count are zero. */
-export function countsSent({counts}: SentReport): MatterCounts {
-  const {rows, total, movements = countMovements([]), ...others} = readSentCounts(counts)
+export function parseSentCounts({counts}: SentReport): MatterCounts {
+  const {rows, total, movements = countMatterMovements([]), ...others} = readSentCounts(counts)
   return {
     rows: rows.map(({topic, ...row}) => ({topic, ...zeroCounts, ...row})),
     total: {...zeroCounts, ...total},
@@ -85,10 +85,10 @@ export function countsSent({counts}: SentReport): MatterCounts {
   }
 }
 
-export const hasEnded = ({until}: Period, today: Day): boolean => until < today
+export const hasReportPeriodEnded = ({until}: CentreReportPeriod, today: Day): boolean => until < today
 
 /** Hashes a report's counts. Empty topics and the order of topics do not affect the hash. */
-export const fingerprint = ({rows, joined, handedOver}: MatterCounts): string =>
+export const hashMatterCounts = ({rows, joined, handedOver}: MatterCounts): string =>
   hash(
     'sha256',
     JSON.stringify([rows.flatMap((row) => (row.all > 0 ? JSON.stringify(row) : [])).sort(), joined, handedOver]),
@@ -98,7 +98,7 @@ export const fingerprint = ({rows, joined, handedOver}: MatterCounts): string =>
  * Lists the totals that differ between a sent report and the current counts. Topics are not compared, because that
  * could reveal the topic of a single late or handed-over matter.
  */
-export function differencesOf(sent: MatterCounts, now: MatterCounts) {
+export function diffReportTotals(sent: MatterCounts, now: MatterCounts) {
   return [
     ...progressColumns.map((column) => ({column, sent: sent.total[column], now: now.total[column]})),
     ...(['joined', 'handedOver'] as const).map((column) => ({column, sent: sent[column], now: now[column]})),

@@ -3,49 +3,49 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {Routes} from '#web'
 import {problemAt} from '#web/fields'
-import {isSettled} from '../concern/concern.actions.ts'
-import {type Concern, concernChoices, concernValues, readConcern} from '../concern/concern.form.ts'
-import {barItems, leadUnlessShutOut} from '../concern/concern.routes.ts'
-import {barsOf} from '../concern/concern.store.ts'
-import {hasWrongField, leadAbout, matterForms} from '../desk/matter-form.ts'
-import {listedField} from '../entry/entry.fields.ts'
-import {choicesOf} from '../entry/entry.ts'
+import {isConfirmedBar} from '../concern/concern.actions.ts'
+import {type ConcernAnswer, concernChoices, concernValues, parseConcernAnswer} from '../concern/concern.form.ts'
+import {barItems, redirectUnlessBarred} from '../concern/concern.routes.ts'
+import {listMatterBars} from '../concern/concern.store.ts'
+import {hasUnparsedField, leadWithMatterTitle, matterForms} from '../desk/matter-form.ts'
+import {officeListField} from '../entry/entry.fields.ts'
+import {buildMatterChoices} from '../entry/entry.ts'
 import {handoverPath} from '../handover/handover.ts'
-import {listsOn} from '../lists.ts'
+import {loadCentreLists} from '../lists.ts'
 import {matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {validateActDay} from '../report/standing.store.ts'
-import {replyChannelsOf} from '../telling/telling.actions.ts'
+import {validateMatterActDate} from '../report/standing.store.ts'
+import {listPetitionerChannels} from '../telling/telling.actions.ts'
 import {replyChannelOptions} from '../telling/telling.fields.ts'
-import {type SortingInput, sortingFields, sortMatter} from './sorting.actions.ts'
-import {endsFor, maySort, sortingPath} from './sorting.ts'
+import {type TriageInput, triageFields, triageMatter} from './sorting.actions.ts'
+import {listTriageOutcomes, canTriageMatter, triagePath} from './sorting.ts'
 
-export function sortingRoutes(router: Routes, deps: Deps): void {
+export function triageRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   const topicsForHr = () => readSetting(db, 'centre.hrTopics', clock.today())
   const form = matterForms(router, deps, 'matter')
   form('sorting', {
-    path: sortingPath(':id'),
-    elsewhere: (matter) => (maySort(matter) ? null : matterPath(matter.id)),
-    fields: sortingFields,
+    path: triagePath(':id'),
+    elsewhere: (matter) => (canTriageMatter(matter) ? null : matterPath(matter.id)),
+    fields: triageFields,
     async adapt(matter) {
-      const {topic, importance} = choicesOf(await listsOn(db, clock.today()), matter)
+      const {topic, importance} = buildMatterChoices(await loadCentreLists(db, clock.today()), matter)
       return {
         ...(await concernChoices(deps, matter.unitId)),
-        topic: listedField(topic),
-        importance: listedField(importance),
+        topic: officeListField(topic),
+        importance: officeListField(importance),
       }
     },
     async widgets(matter, t, {state}) {
       const topics = (await topicsForHr()).join(', ')
-      const ends = endsFor(matter).map((value) => ({
+      const ends = listTriageOutcomes(matter).map((value) => ({
         value,
         label: t(`sorting.end.${value}`),
         help: t(`sorting.endHelp.${value}`, {topics}),
       }))
-      const names = barItems((await barsOf(db, matter.id)).filter(isSettled), t).map(({label}) => label)
+      const names = barItems((await listMatterBars(db, matter.id)).filter(isConfirmedBar), t).map(({label}) => label)
       const closedTo = names.length > 0 && {help: 'concern.help.already', values: {names: names.join(', ')}}
-      const channelOptions = replyChannelOptions(matter, await replyChannelsOf(deps, db, matter), t)
+      const channelOptions = replyChannelOptions(matter, await listPetitionerChannels(deps, db, matter), t)
       return {
         end: {options: ends},
         named: {...closedTo, optional: names.length > 0 || matter.concernAskedOn !== null},
@@ -58,38 +58,38 @@ export function sortingRoutes(router: Routes, deps: Deps): void {
       const {nature, topic, importance, urgent, state, replyWay} = matter
       const isAdvice = state === 'new' && (nature === 'advice' || nature === 'information')
       const end = (await topicsForHr()).includes(topic ?? '') ? 'hr' : isAdvice ? 'advised' : 'ours'
-      const channel = (await replyChannelsOf(deps, db, matter)).find((each) => each === replyWay) ?? 'later'
-      return {end, nature, topic, importance, urgent, way: channel, ...concernValues(await barsOf(db, matter.id))}
+      const channel = (await listPetitionerChannels(deps, db, matter)).find((each) => each === replyWay) ?? 'later'
+      return {end, nature, topic, importance, urgent, way: channel, ...concernValues(await listMatterBars(db, matter.id))}
     },
     version: ({version}) => version,
-    page: (matter, t) => ({...leadAbout('sorting')(matter, t), hidden: [{name: 'asksConcern', value: 'yes'}]}),
+    page: (matter, t) => ({...leadWithMatterTitle('sorting')(matter, t), hidden: [{name: 'asksConcern', value: 'yes'}]}),
     check: async (input, matter) =>
-      hasWrongField(input)
+      hasUnparsedField(input)
         ? [
-            ...(await concernIn(db, clock.today(), matter, input)).problems,
-            ...(await validateActDay({db, today: clock.today()}, matter, 'sortedOn', input.sortedOn)),
+            ...(await readTriageConcern(db, clock.today(), matter, input)).problems,
+            ...(await validateMatterActDate({db, today: clock.today()}, matter, 'sortedOn', input.sortedOn)),
           ]
         : [],
     async run(tx, matter, input, {version}) {
-      await sortMatter(tx, deps, matter.id, {...input, version}, await concernIn(tx.db, tx.today, matter, input))
+      await triageMatter(tx, deps, matter.id, {...input, version}, await readTriageConcern(tx.db, tx.today, matter, input))
       return input.end
     },
-    redirect: locationAfter,
-    respond: (end, matter, ctx) => leadUnlessShutOut(ctx, deps, locationAfter(end, matter), `sorting.said.${end}`),
+    redirect: redirectAfterTriage,
+    respond: (end, matter, ctx) => redirectUnlessBarred(ctx, deps, redirectAfterTriage(end, matter), `sorting.said.${end}`),
   })
 }
 
-const locationAfter = (end: string, {id}: MatterTable) => (end === 'hr' ? handoverPath : matterPath)(id)
+const redirectAfterTriage = (end: string, {id}: MatterTable) => (end === 'hr' ? handoverPath : matterPath)(id)
 
 /**
  * Reads from the triage form which officials the matter concerns. The web form requires an answer if none is recorded,
  * but an API client that omits `asksConcern` may leave it open.
  */
-async function concernIn(db: Reader, day: Day, matter: MatterTable, input: Partial<SortingInput>): Promise<Concern> {
-  const standing = (await barsOf(db, matter.id)).filter(isSettled)
-  const concern = await readConcern({db, provinceId: matter.unitId, day}, input, standing)
+async function readTriageConcern(db: Reader, day: Day, matter: MatterTable, input: Partial<TriageInput>): Promise<ConcernAnswer> {
+  const settledBars = (await listMatterBars(db, matter.id)).filter(isConfirmedBar)
+  const concern = await parseConcernAnswer({db, provinceId: matter.unitId, day}, input, settledBars)
   if (concern.bars || !input.asksConcern || input.end === 'hr') return concern
-  const isAnswered = matter.concernAskedOn !== null || standing.length > 0
+  const isAnswered = matter.concernAskedOn !== null || settledBars.length > 0
   return isAnswered
     ? {bars: [], problems: []}
     : {bars: null, problems: [problemAt('named', 'concern.problem.unanswered')]}

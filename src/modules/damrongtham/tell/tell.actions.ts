@@ -1,45 +1,45 @@
 // The actions that petitioners take on the public portal, without an account.
 
-import {type Deps, differs, type Reader, type Tx} from '#core'
+import {type Deps, hasChangedFields, type Reader, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import type {CleanedUpload} from '#services/files'
-import {receivedNow} from '#services/portal'
+import {currentReceiptDate} from '#services/portal'
 import {addDays} from '#thai'
 import type {Input} from '#web'
-import {takesOthers} from '../joining/joining.actions.ts'
-import {addNote, beginMatter, sealUnclean} from '../matter/matter.actions.ts'
+import {acceptsJoinedMatters} from '../joining/joining.actions.ts'
+import {addMatterNote, createMatter, sealUncleanedUploads} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
-import {isOpen} from '../matter/matter.ts'
-import {indexesOf, isUnknown} from '../matter/petitioner.ts'
+import {isMatterOpen} from '../matter/matter.ts'
+import {buildPetitionerIndexes, isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {writeHelped} from '../telling/telling.actions.ts'
+import {savePetitionerFeedback} from '../telling/telling.actions.ts'
 import {thai} from '../telling/telling.ts'
-import {matterById, openUnder} from './tell.store.ts'
-import type {answerFields, TellInput} from './tell.ts'
+import {matterById, listOpenMattersByTitle} from './tell.store.ts'
+import type {portalFeedbackFields, PetitionInput} from './tell.ts'
 
-const sameLetterDays = 30
+const duplicateWindowDays = 30
 
 /**
  * Registers a matter from the public portal and returns a new receipt code. A recent duplicate from the same sender is
  * joined to the first submission automatically.
  */
-export async function sendMatter(tx: Tx, deps: Deps, input: TellInput): Promise<{code: string}> {
-  const unitId = await provinceUnit(tx.db)
+export async function submitPortalMatter(tx: Tx, deps: Deps, input: PetitionInput): Promise<{code: string}> {
+  const unitId = await findRootUnitId(tx.db)
   if (unitId === null) throw notFound()
   const {title, what, place, spot, petitionerKind, replyWay, name, phone, address} = input
   const where = {district: place?.district ?? null, subdistrict: place?.subdistrict ?? null, spot}
   const payload = {what, ...where, petitionerKind, replyWay, mayShare: Number(input.mayShare)}
   const identity = petitionerKind === 'unnamed' ? null : {name, phone, address, email: null}
-  const arrival = {unitId, receivedOn: await receivedNow(tx.db, deps.clock), channel: thai('tell.channel')}
+  const arrival = {unitId, receivedOn: await currentReceiptDate(tx.db, deps.clock), channel: thai('tell.channel')}
   const entry = {...arrival, ...payload, title, nature: 'complaint' as const, urgent: 0, centreOnly: 1}
-  const {matter, code} = await beginMatter(tx, deps, entry, {identity})
-  const same = {...payload, ...indexesOf(deps.keys, input)}
-  const earlier = (await openUnder(tx.db, title, addDays(tx.today, -sameLetterDays))).find(
-    (other) => other.id !== matter.id && !differs(other, same),
+  const {matter, code} = await createMatter(tx, deps, entry, {identity})
+  const same = {...payload, ...buildPetitionerIndexes(deps.keys, input)}
+  const earlier = (await listOpenMattersByTitle(tx.db, title, addDays(tx.today, -duplicateWindowDays))).find(
+    (other) => other.id !== matter.id && !hasChangedFields(other, same),
   )
   const first = earlier && (await matters.locked(tx, earlier.id, null))
-  if (first && (await takesOthers(tx.db, first)))
+  if (first && (await acceptsJoinedMatters(tx.db, first)))
     await matters.change(tx, matter, {state: 'joined', joinedToId: first.id, toldOn: first.toldOn}, 'sent-again')
   return {code}
 }
@@ -47,7 +47,7 @@ export async function sendMatter(tx: Tx, deps: Deps, input: TellInput): Promise<
 /**
  * Returns a matter followed by the matters to which it was successively joined. The last element is the leading matter.
  */
-export async function joinChainOf(db: Reader, own: MatterTable): Promise<MatterTable[]> {
+export async function loadMatterJoinChain(db: Reader, own: MatterTable): Promise<MatterTable[]> {
   const chain = [own]
   for (let id = own.joinedToId; id !== null && !chain.some((matter) => matter.id === id); ) {
     const matter = await matterById(db, id)
@@ -61,11 +61,11 @@ export async function joinChainOf(db: Reader, own: MatterTable): Promise<MatterT
  * Adds a petitioner's text and files to their own matter, even if it is joined to another.
  * @throws Refusal conflict if the matter has ended or was handed over to HR
  */
-export async function addToMatter(tx: Tx, deps: Deps, id: string, text: string, files: readonly CleanedUpload[] = []) {
+export async function addPetitionerMessage(tx: Tx, deps: Deps, id: string, text: string, files: readonly CleanedUpload[] = []) {
   const matter = await matters.locked(tx, id, null)
-  if (!isOpen((await joinChainOf(tx.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
-  const uploads = isUnknown(matter) ? await sealUnclean(tx, deps.keys, id, files) : files
-  await addNote(tx, deps, matter, {kind: 'added', words: text, uploads, onDay: await receivedNow(tx.db, deps.clock)})
+  if (!isMatterOpen((await loadMatterJoinChain(tx.db, matter)).at(-1) ?? matter)) throw conflict('tell.problem.ended')
+  const uploads = isProtectedPetitioner(matter) ? await sealUncleanedUploads(tx, deps.keys, id, files) : files
+  await addMatterNote(tx, deps, matter, {kind: 'added', words: text, uploads, onDay: await currentReceiptDate(tx.db, deps.clock)})
 }
 
 /**
@@ -73,10 +73,10 @@ export async function addToMatter(tx: Tx, deps: Deps, id: string, text: string, 
  * centre to read.
  * @throws Refusal conflict
  */
-export async function answer(tx: Tx, deps: Deps, id: string, {helped, comment}: Input<typeof answerFields>) {
+export async function submitPetitionerFeedback(tx: Tx, deps: Deps, id: string, {helped, comment}: Input<typeof portalFeedbackFields>) {
   const matter = await matters.locked(tx, id, null)
-  await writeHelped(tx, matter, helped)
+  await savePetitionerFeedback(tx, matter, helped)
   if (helped === 'yes' && comment === null) return
   const text = [thai(`matter.helped.${helped}`), comment].filter(Boolean).join('\n')
-  await addNote(tx, deps, matter, {kind: 'added', words: text})
+  await addMatterNote(tx, deps, matter, {kind: 'added', words: text})
 }

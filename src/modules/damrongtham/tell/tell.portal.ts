@@ -2,7 +2,7 @@ import type {Reader} from '#core'
 import type {Clock} from '#lib'
 import {readSetting} from '#services/settings'
 
-export const tellPortal = {
+export const petitionPortal = {
   under: 'tell',
   label: 'tell.title',
   isOpen: async ({db, clock}: {db: Reader; clock: Clock}) =>

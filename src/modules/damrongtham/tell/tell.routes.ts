@@ -1,80 +1,80 @@
 import type {Deps, Translate} from '#core'
-import {refusedNotice} from '#services/accounts'
-import {officeNames} from '#services/approvals'
+import {buildRefusalNotice} from '#services/accounts'
+import {loadOfficeNames} from '#services/approvals'
 import {
-  addingForm,
-  type Following,
-  fileFields,
+  buildPortalFollowUpForm,
+  type PortalTracking,
+  portalFileFields,
   portalRoutes,
-  type Sender,
-  type Sent,
-  secretFiles,
+  type PortalSender,
+  type SubmittedPortalForm,
+  prepareSecretSenderFiles,
 } from '#services/portal'
 import {readSettings} from '#services/settings'
 import {type Fields, parseFields, type Routes, show, translatorFor} from '#web'
-import {isStaffed} from '../concern/readers.ts'
-import {listsOn} from '../lists.ts'
-import {answerClock, isOpen} from '../matter/matter.ts'
-import {isUnknown} from '../matter/petitioner.ts'
+import {isCentreStaffed} from '../concern/readers.ts'
+import {loadCentreLists} from '../lists.ts'
+import {matterResponseDates, isMatterOpen} from '../matter/matter.ts'
+import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {publicManualRoutes} from '../permission/manual.routes.ts'
-import {redactForEach} from '../petitioner/naming.ts'
-import {petitionersWith} from '../petitioner/petitioner.store.ts'
-import {answerDeadline} from '../telling/deadline.ts'
-import {closingText} from '../telling/telling.page.ts'
-import {notesOfKind, resultOf} from '../telling/telling.store.ts'
+import {createPetitionerRedactor} from '../petitioner/naming.ts'
+import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
+import {loadAnswerDeadlineCalculator} from '../telling/deadline.ts'
+import {findMatterClosingText} from '../telling/telling.page.ts'
+import {listMatterNotesByKind, findResultNotification} from '../telling/telling.store.ts'
 import {thai} from '../telling/telling.ts'
-import {addToMatter, answer, joinChainOf, sendMatter} from './tell.actions.ts'
-import {tellPortal} from './tell.portal.ts'
+import {addPetitionerMessage, submitPetitionerFeedback, loadMatterJoinChain, submitPortalMatter} from './tell.actions.ts'
+import {petitionPortal} from './tell.portal.ts'
 import {matterByReceipt} from './tell.store.ts'
-import {additionFields, answerFields, petitionerProblems, placeField, tellFields} from './tell.ts'
+import {petitionerMessageFields, portalFeedbackFields, validatePortalPetitioner, portalPlaceField, petitionFields} from './tell.ts'
 
 // The public portal shows only a matter's number, dates, progress and agency, and the text written for the petitioner.
 
-const settingsOf = ({db, clock}: Deps) => readSettings(db, ['office.name', 'report.open'], clock.today())
+const readPortalSettings = ({db, clock}: Deps) => readSettings(db, ['office.name', 'report.open'], clock.today())
 
 async function formDetails(deps: Deps) {
-  const setting = await settingsOf(deps)
-  return {office: setting('office.name'), hasReport: setting('report.open') === 'on', isStaffed: await isStaffed(deps)}
+  const setting = await readPortalSettings(deps)
+  return {office: setting('office.name'), hasReport: setting('report.open') === 'on', isStaffed: await isCentreStaffed(deps)}
 }
 
 /**
  * Loads the progress that a petitioner sees. The state and agency come from the leading matter, and the notifications
  * and feedback from the petitioner's own matter.
  */
-async function standing(deps: Deps, own: MatterTable, now: MatterTable) {
+async function loadPetitionerProgress(deps: Deps, own: MatterTable, lead: MatterTable) {
   const {db} = deps
-  const isUntold = isOpen(now) && answerClock(own).toldOn === null && own.replyWay !== 'none'
-  const [told, closedWith, result, dueOf, names] = await Promise.all([
-    notesOfKind(db, [own.id], ['told']),
-    closingText(deps, now),
-    resultOf(db, own.id),
-    isUntold ? answerDeadline(deps) : null,
-    now.agencyId && ['sent', 'answered', 'checked'].includes(now.state) ? officeNames(deps, db, now.agencyId) : null,
+  const awaitsNotification = isMatterOpen(lead) && matterResponseDates(own).toldOn === null && own.replyWay !== 'none'
+  const [notifications, closedWith, result, dueOf, names] = await Promise.all([
+    listMatterNotesByKind(db, [own.id], ['told']),
+    findMatterClosingText(deps, lead),
+    findResultNotification(db, own.id),
+    awaitsNotification ? loadAnswerDeadlineCalculator(deps) : null,
+    lead.agencyId && ['sent', 'answered', 'checked'].includes(lead.state) ? loadOfficeNames(deps, db, lead.agencyId) : null,
   ])
-  const closing = closedWith && redactForEach(closedWith, await petitionersWith(db, deps.keys, now))(own.id)
+  const closing = closedWith && createPetitionerRedactor(closedWith, await listJoinedPetitioners(db, deps.keys, lead))(own.id)
   return {
     agency: names?.unit ?? null,
     dueOn: dueOf?.(own) ?? null,
-    closedOn: now.closedOn,
-    told: told.map(({onDay, words: text}) => ({onDay, words: text})),
-    closing: told.some(({words: text}) => text === closing) ? null : closing,
+    closedOn: lead.closedOn,
+    told: notifications.map(({onDay, words: text}) => ({onDay, words: text})),
+    closing: notifications.some(({words: text}) => text === closing) ? null : closing,
     isAsked: result !== undefined && (result.helped === null || result.helped === 'unreached'),
   }
 }
 
-const nothing = {agency: null, dueOn: null, closedOn: null, told: [], closing: null, isAsked: false}
+const emptyProgress = {agency: null, dueOn: null, closedOn: null, told: [], closing: null, isAsked: false}
 
-async function progressPage(deps: Deps, following: Following<MatterTable & Sender>, sent: Sent, t: Translate) {
+async function progressPage(deps: Deps, following: PortalTracking<MatterTable & PortalSender>, sent: SubmittedPortalForm, t: Translate) {
   const {sender, visit, megabytes} = following
-  const chain = await joinChainOf(deps.db, sender)
-  const now = chain.at(-1) as MatterTable
-  const isHandedOver = now.state === 'handed-over'
-  const {isAsked, ...stands} = isHandedOver ? nothing : await standing(deps, sender, now)
-  const progress = now.state === 'closed' && now.outcome ? now.outcome : now.state
+  const chain = await loadMatterJoinChain(deps.db, sender)
+  const lead = chain.at(-1) as MatterTable
+  const isHandedOver = lead.state === 'handed-over'
+  const {isAsked, ...progressDetails} = isHandedOver ? emptyProgress : await loadPetitionerProgress(deps, sender, lead)
+  const progress = lead.state === 'closed' && lead.outcome ? lead.outcome : lead.state
   // A rejected form is shown again with the petitioner's input, even if it can no longer be submitted.
   const form = (name: string, fields: Fields, isOffered: boolean) =>
-    isOffered || (sent.form === name && sent.formState.values) ? addingForm(name, fields, 'tell', sent, t) : null
+    isOffered || (sent.form === name && sent.formState.values) ? buildPortalFollowUpForm(name, fields, 'tell', sent, t) : null
   return {
     title: t(visit.isNew ? 'door.received' : 'tell.follow'),
     crumbs: [],
@@ -84,30 +84,30 @@ async function progressPage(deps: Deps, following: Following<MatterTable & Sende
     progress,
     progressWords: t(`tell.progress.${progress}`),
     isJoined: chain.length > 1,
-    ...stands,
-    handedOver: isHandedOver ? {toldOn: now.toldOn, hasReport: (await settingsOf(deps))('report.open') === 'on'} : null,
-    refused: refusedNotice(sent.formState, t),
-    helped: form('helped', answerFields, isAsked),
-    words: form('words', additionFields, isOpen(now)),
-    files: form('files', fileFields(megabytes, isUnknown(sender)), isOpen(now)),
-    sealsFiles: isUnknown(sender),
+    ...progressDetails,
+    handedOver: isHandedOver ? {toldOn: lead.toldOn, hasReport: (await readPortalSettings(deps))('report.open') === 'on'} : null,
+    refused: buildRefusalNotice(sent.formState, t),
+    helped: form('helped', portalFeedbackFields, isAsked),
+    words: form('words', petitionerMessageFields, isMatterOpen(lead)),
+    files: form('files', portalFileFields(megabytes, isProtectedPetitioner(sender)), isMatterOpen(lead)),
+    sealsFiles: isProtectedPetitioner(sender),
   }
 }
 
-export function tellRoutes(router: Routes, deps: Deps): void {
+export function petitionPortalRoutes(router: Routes, deps: Deps): void {
   // The citizens' manuals stay available even while the portal is closed.
   publicManualRoutes(router, deps)
   portalRoutes(router, deps, {
-    portal: tellPortal,
+    portal: petitionPortal,
     area: 'tell',
     letter: {
       view: 'damrongtham/tell/form',
       details: () => formDetails(deps),
-      fields: tellFields,
-      adapt: async () => ({place: placeField((await listsOn(deps.db, deps.clock.today())).places)}),
+      fields: petitionFields,
+      adapt: async () => ({place: portalPlaceField((await loadCentreLists(deps.db, deps.clock.today())).places)}),
       values: () => ({replyWay: 'page'}),
-      check: petitionerProblems,
-      send: (tx, input) => sendMatter(tx, deps, input),
+      check: validatePortalPetitioner,
+      send: (tx, input) => submitPortalMatter(tx, deps, input),
     },
     senderOf: matterByReceipt,
     async showProgress(ctx, following, sent) {
@@ -116,20 +116,20 @@ export function tellRoutes(router: Routes, deps: Deps): void {
     },
     forms: {
       words({state}, {id}) {
-        const {words: text} = parseFields(additionFields, state.body)
-        return {keep: (tx) => addToMatter(tx, deps, id, text), flash: {key: 'door.said.words'}}
+        const {words: text} = parseFields(petitionerMessageFields, state.body)
+        return {keep: (tx) => addPetitionerMessage(tx, deps, id, text), flash: {key: 'door.said.words'}}
       },
       helped({state}, {id}) {
-        const input = parseFields(answerFields, state.body)
-        return {keep: (tx) => answer(tx, deps, id, input), flash: {key: 'tell.thanks'}}
+        const input = parseFields(portalFeedbackFields, state.body)
+        return {keep: (tx) => submitPetitionerFeedback(tx, deps, id, input), flash: {key: 'tell.thanks'}}
       },
     },
     files({state}, sender, sent) {
       const values = {count: sent.length}
-      const {files, flash} = isUnknown(sender)
-        ? secretFiles(state.body, sent)
+      const {files, flash} = isProtectedPetitioner(sender)
+        ? prepareSecretSenderFiles(state.body, sent)
         : {files: sent, flash: {key: 'door.said.files', values}}
-      return {keep: (tx) => addToMatter(tx, deps, sender.id, thai('tell.sentFiles', values), files), flash}
+      return {keep: (tx) => addPetitionerMessage(tx, deps, sender.id, thai('tell.sentFiles', values), files), flash}
     },
   })
 }

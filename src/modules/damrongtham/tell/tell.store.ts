@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 import type {Day} from '#thai'
-import {matterNumber, openStates} from '../matter/matter.ts'
+import {matterNumber, openMatterStates} from '../matter/matter.ts'
 
 export async function matterByReceipt(db: Reader, receiptHash: string) {
   const matter = await db
@@ -19,14 +19,14 @@ export const matterById = (db: Reader, id: string) =>
  * Lists the open matters with this title received since a date, with the fields needed to detect a duplicate
  * submission.
  */
-export const openUnder = (db: Reader, title: string, since: Day) =>
+export const listOpenMattersByTitle = (db: Reader, title: string, since: Day) =>
   db
     .selectFrom('matter')
     .innerJoin('petitioner', 'petitioner.matterId', 'matter.id')
     .select(['matter.id', 'what', 'district', 'subdistrict', 'spot', 'petitionerKind', 'replyWay', 'mayShare'])
     .select(['nameIndex', 'phoneIndex', 'otherPhoneIndex'])
     .where('receivedOn', '>=', since)
-    .where('state', 'in', openStates)
+    .where('state', 'in', openMatterStates)
     .where('title', '=', title)
     .orderBy('matter.id')
     .execute()

@@ -3,9 +3,9 @@ import type {Problem} from '#lib'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
 import {optionalChoice, optionalText, problemAt, requiredText} from '#web/fields'
-import type {Lists} from '../lists.ts'
-import {placeOf} from '../matter/matter.page.ts'
-import {helpedAnswers, longest} from '../telling/telling.ts'
+import type {CentreLists} from '../lists.ts'
+import {formatMatterLocation} from '../matter/matter.page.ts'
+import {petitionerFeedbackAnswers, maxMatterTextLength} from '../telling/telling.ts'
 
 const kinds = ['person', 'secret', 'unnamed'] as const
 const replyChannels = ['page', 'phone', 'letter'] as const
@@ -20,7 +20,7 @@ const shortText = (max: number, widget: {kind?: 'tel'; width?: 'medium'} = {}) =
  * Builds the location field as a single list of districts, each followed by its subdistricts, so that it works without
  * JavaScript.
  */
-export function placeField(districts: Lists['places']) {
+export function portalPlaceField(districts: CentreLists['places']) {
   const places = districts.flatMap(({district, subdistricts}) =>
     [null, ...subdistricts].map((subdistrict) => ({
       value: [district, subdistrict ?? []].flat().join(' '),
@@ -28,17 +28,17 @@ export function placeField(districts: Lists['places']) {
       subdistrict,
     })),
   )
-  const options = () => places.map((place) => ({value: place.value, label: placeOf({...place, spot: null})}))
+  const options = () => places.map((place) => ({value: place.value, label: formatMatterLocation({...place, spot: null})}))
   return field.custom(
     {kind: 'select', optional: true, options},
     optionalChoice(places.map(({value}) => value)).transform((chosen) => places.find(({value}) => value === chosen)),
   )
 }
 
-export const tellFields = {
+export const petitionFields = {
   title: field.parsedBy(field.text(200, {autocomplete: 'off'}), requiredText(200).transform(cleanText)),
-  what: field.textarea(longest, {rows: 6, help: 'tell.whatHelp'}),
-  place: placeField([]),
+  what: field.textarea(maxMatterTextLength, {rows: 6, help: 'tell.whatHelp'}),
+  place: portalPlaceField([]),
   spot: shortText(200),
   petitionerKind: field.radios(kinds, 'tell.kind', {
     options: (t) => kinds.map((value) => ({value, label: t(`tell.kind.${value}`), help: t(`tell.kindHelp.${value}`)})),
@@ -53,27 +53,27 @@ export const tellFields = {
   mayShare: field.checkbox({optional: true}),
 }
 
-export type TellInput = Input<typeof tellFields>
+export type PetitionInput = Input<typeof petitionFields>
 
-export const additionFields = {words: field.textarea(longest)}
+export const petitionerMessageFields = {words: field.textarea(maxMatterTextLength)}
 
-export const answerFields = {
-  helped: field.radios(helpedAnswers, 'matter.helped'),
-  comment: field.textarea(longest, {rows: 3, optional: true}),
+export const portalFeedbackFields = {
+  helped: field.radios(petitionerFeedbackAnswers, 'matter.helped'),
+  comment: field.textarea(maxMatterTextLength, {rows: 3, optional: true}),
 }
 
 /**
  * Validates the contact details against the chosen petitioner type and reply channel. Conflicting input is rejected
  * instead of being silently dropped or stored.
  */
-export function petitionerProblems({
+export function validatePortalPetitioner({
   petitionerKind,
   replyWay,
   mayShare,
   name,
   phone,
   address,
-}: Partial<TellInput>): Problem[] {
+}: Partial<PetitionInput>): Problem[] {
   const isUnnamed = petitionerKind === 'unnamed'
   const isNamed = petitionerKind === 'person' || petitionerKind === 'secret'
   const when = (isWrong: unknown, at: string, key: string) => (isWrong ? [problemAt(at, `tell.problem.${key}`)] : [])

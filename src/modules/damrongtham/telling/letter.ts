@@ -2,37 +2,37 @@
 
 import type {Deps, Reader} from '#core'
 import {orNotFound} from '#lib'
-import {lines, officeNames, shownDocument} from '#services/approvals'
-import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
+import {linesToBlocks, loadOfficeNames, toDocumentView} from '#services/approvals'
+import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
 import {formatDay} from '#thai'
 import {requireMatterAuthor} from '../letters/authorship.ts'
-import {signatureInMatter} from '../link/signer.ts'
+import {buildMatterSignature} from '../link/signer.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
-import {tellingForLetter} from './telling.store.ts'
-import {letterPath} from './telling.ts'
+import {findLetterNotification} from './telling.store.ts'
+import {petitionerLetterPath} from './telling.ts'
 
-const name = 'petitioner-letter'
+const templateName = 'petitioner-letter'
 
-const payload = {progress: 'ความคืบหน้า', result: 'ผลการดำเนินการ'}
+const subjectLabels = {progress: 'ความคืบหน้า', result: 'ผลการดำเนินการ'}
 
-const shipped = `
+const defaultWording = `
   ตามที่ท่านได้ยื่นเรื่องต่อศูนย์ดำรงธรรม{จังหวัด} ซึ่งรับไว้เป็นเรื่องที่ {เลขที่เรื่อง} เมื่อวันที่ {วันที่รับเรื่อง} นั้น จังหวัดขอแจ้ง{ความคืบหน้าหรือผล} ดังนี้
   {ข้อความที่แจ้ง}
   จึงเรียนมาเพื่อทราบ`
 
-export async function drawLetter(deps: Deps, db: Reader, id: string) {
-  const telling = await tellingForLetter(db, id)
+export async function buildPetitionerLetter(deps: Deps, db: Reader, id: string) {
+  const telling = await findLetterNotification(db, id)
   if (!telling) return null
-  const {unit} = await officeNames(deps, db, telling.unitId)
+  const {unit} = await loadOfficeNames(deps, db, telling.unitId)
   const number = matterNumber(telling)
-  const about = payload[telling.what]
+  const about = subjectLabels[telling.what]
   const received = formatDay(telling.receivedOn, 'th', 'long')
   const {unitId, matterId, onDay: day} = telling
   const {document, wording} = shippedBody({
-    kind: name,
+    kind: templateName,
     unitId,
-    shipped,
-    required: {ความคืบหน้าหรือผล: about, ข้อความที่แจ้ง: lines(telling.words)},
+    shipped: defaultWording,
+    required: {ความคืบหน้าหรือผล: about, ข้อความที่แจ้ง: linesToBlocks(telling.words)},
     optional: {จังหวัด: unit, เลขที่เรื่อง: number, วันที่รับเรื่อง: received},
   })
   const model = {
@@ -41,27 +41,27 @@ export async function drawLetter(deps: Deps, db: Reader, id: string) {
     back: matterPath(telling.matterId),
     letter: telling.letter,
     province: unit,
-    ...(await signatureInMatter(deps, db, matterId, {unitId, day})),
+    ...(await buildMatterSignature(deps, db, matterId, {unitId, day})),
     date: formatDay(telling.onDay, 'th', 'long'),
     to: `ผู้ร้อง เรื่องที่ ${number}`,
     address: null,
-    document: shownDocument(document),
+    document: toDocumentView(document),
   }
   return {model, wording, named: []}
 }
 
-export const tellingLetter: DocumentTemplate = {
-  name,
+export const petitionerLetterTemplate: DocumentTemplate = {
+  name: templateName,
   view: 'damrongtham/telling/letter',
-  draw: drawLetter,
+  draw: buildPetitionerLetter,
   async requireAuthor(deps, db, caller, id) {
-    const {matterId, withdrawnOn} = orNotFound(await tellingForLetter(db, id))
+    const {matterId, withdrawnOn} = orNotFound(await findLetterNotification(db, id))
     const author = await requireMatterAuthor(deps, db, caller, matterId)
-    return {...author, href: letterPath(matterId, id), stage: withdrawnOn ? 'frozen' : 'unsigned'}
+    return {...author, href: petitionerLetterPath(matterId, id), stage: withdrawnOn ? 'frozen' : 'unsigned'}
   },
   // Imported lazily to avoid a cycle, because the actions import this template.
   recordNumber: async (tx, deps, id, numbered): Promise<void> =>
-    (await import('./telling.actions.ts')).numberTelling(tx, deps, id, numbered),
+    (await import('./telling.actions.ts')).numberPetitionerLetter(tx, deps, id, numbered),
   hasPrivateScan: true,
-  unkept: unarchivedIn(name, 'telling', 'onDay', {way: 'letter'}),
+  unkept: unarchivedDocumentsQuery(templateName, 'telling', 'onDay', {way: 'letter'}),
 }

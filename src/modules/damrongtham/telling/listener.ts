@@ -1,13 +1,13 @@
 import type {Listener} from '#core'
 import {matterSubject} from '../matter/matter.ts'
-import {lapseResults} from './telling.actions.ts'
+import {voidOutdatedResults} from './telling.actions.ts'
 
-const idle = /\.(received|noted|told|asked|closed|viewed|revealed|downloaded|attached)$/
+const irrelevantEventPattern = /\.(received|noted|told|asked|closed|viewed|revealed|downloaded|attached)$/
 
-export const resultListener: Listener = {
+export const outdatedResultListener: Listener = {
   hears: [matterSubject],
   async listen(tx, events) {
-    const ids = new Set(events.filter(({type}) => !idle.test(type)).map(({subjectId}) => subjectId))
-    if (ids.size > 0) await lapseResults(tx, [...ids])
+    const ids = new Set(events.filter(({type}) => !irrelevantEventPattern.test(type)).map(({subjectId}) => subjectId))
+    if (ids.size > 0) await voidOutdatedResults(tx, [...ids])
   },
 }

@@ -5,26 +5,26 @@ import type {RuleSubject} from '#core/rules'
 import {complaintSubject} from '#modules/integrity'
 import {readSetting, settingRows} from '#services/settings'
 import {addDays, type Day} from '#thai'
-import {answerClock, isOpen, matterNumber, matterSubject} from '../matter/matter.ts'
-import {answerDeadline} from './deadline.ts'
+import {matterResponseDates, isMatterOpen, matterNumber, matterSubject} from '../matter/matter.ts'
+import {loadAnswerDeadlineCalculator} from './deadline.ts'
 import {matterResolvingForm} from './resolving-forms.ts'
-import {mattersToJudge} from './telling.store.ts'
-import {routingRule, tellingRule, thai} from './telling.ts'
+import {mattersToEvaluate} from './telling.store.ts'
+import {complaintRoutingRule, complaintAnswerRule, thai} from './telling.ts'
 
-type JudgedMatter = Awaited<ReturnType<typeof mattersToJudge>>[number]
+type MatterToEvaluate = Awaited<ReturnType<typeof mattersToEvaluate>>[number]
 
 /**
  * Finds the matters whose topic belongs to HR, and which the centre kept without a written reason. A matter that the
  * centre worked on to its end still counts, if the topic belonged to HR on the closing date too.
  */
-async function findMisrouted(db: Reader, matters: readonly JudgedMatter[], today: Day): Promise<Set<JudgedMatter>> {
+async function findMisrouted(db: Reader, matters: readonly MatterToEvaluate[], today: Day): Promise<Set<MatterToEvaluate>> {
   const topicsOn = (day: Day) => readSetting(db, 'centre.hrTopics', day)
   const topics = await topicsOn(today)
   // A destroyed matter has lost its notes, so a missing reason proves nothing.
   const suspects = matters.filter(
     ({topic, hasReason, destroyedOn}) => topics.includes(topic ?? '') && !hasReason && !destroyedOn,
   )
-  const misrouted = suspects.filter(isOpen)
+  const misrouted = suspects.filter(isMatterOpen)
   const finished = suspects.filter(({outcome}) => outcome === 'solved' || outcome === 'not-solved')
   for (const [day, closed] of Map.groupBy(finished, ({closedOn}) => closedOn ?? today)) {
     const topicsThen = await topicsOn(day)
@@ -35,7 +35,7 @@ async function findMisrouted(db: Reader, matters: readonly JudgedMatter[], today
 
 export const mattersRuleSubject: RuleSubject = {
   subject: {...complaintSubject, name: 'centre-matter', label: {th: 'เรื่องร้องทุกข์', en: 'matter of the centre'}},
-  borrows: [tellingRule, routingRule],
+  borrows: [complaintAnswerRule, complaintRoutingRule],
   record: matterSubject,
   keeper: 'centre-head',
   mend: matterResolvingForm,
@@ -45,27 +45,27 @@ export const mattersRuleSubject: RuleSubject = {
       .flatMap(({fromDay, toDay}) => (toDay ? [fromDay, addDays(toDay, 1)] : fromDay))
       .flatMap((day) => (day > after ? {id: null, day} : [])),
   async facts(deps, which) {
-    const matters = await mattersToJudge(deps.db, which)
+    const matters = await mattersToEvaluate(deps.db, which)
     if (matters.length === 0) return []
     const misrouted = await findMisrouted(deps.db, matters, deps.clock.today())
-    const deadlineOf = await answerDeadline(deps)
-    const wasWithdrawnInTime = (matter: JudgedMatter) =>
+    const deadlineOf = await loadAnswerDeadlineCalculator(deps)
+    const wasWithdrawnInTime = (matter: MatterToEvaluate) =>
       matter.outcome === 'withdrawn' && matter.toldOn === null && (matter.closedOn ?? '') <= (deadlineOf(matter) ?? '')
     return matters.map((matter) => ({
       id: matter.id,
       unitId: matter.unitId,
       label: thai('matter.title', {number: matterNumber(matter)}),
       facts: {
-        receivedOn: answerClock(matter).from,
+        receivedOn: matterResponseDates(matter).from,
         reachable: matter.replyWay !== 'none' && !wasWithdrawnInTime(matter),
-        acknowledgedOn: answerClock(matter).toldOn,
+        acknowledgedOn: matterResponseDates(matter).toldOn,
         progressToldOn: null,
         againstOfficialUnderGovernor: misrouted.has(matter),
         routedTo: matter.state === 'new' || matter.state === 'joined' ? null : 'damrongtham',
         screening: matter.outcome === 'referred' ? 'other-commander' : 'service',
       },
       occurrences: {
-        [tellingRule]: matter.outcome === 'withdrawn' ? [{key: '', name: '', facts: {}, hasLapsed: true}] : [],
+        [complaintAnswerRule]: matter.outcome === 'withdrawn' ? [{key: '', name: '', facts: {}, hasLapsed: true}] : [],
       },
     }))
   },

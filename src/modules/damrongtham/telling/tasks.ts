@@ -3,16 +3,16 @@
 import {type Caller, can, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, type Day} from '#thai'
-import {answerClock, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
-import {answerDeadline} from './deadline.ts'
-import {unanswered, untoldJoined, waitingMatters} from './telling.store.ts'
-import {closedBy} from './telling.ts'
+import {matterResponseDates, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
+import {loadAnswerDeadlineCalculator} from './deadline.ts'
+import {listMattersAwaitingReply, listUnnotifiedJoinedMatters, listMattersAwaitingCentre} from './telling.store.ts'
+import {matterClosingPermission} from './telling.ts'
 
 /** The maximum number of tasks per query. Further matters appear only in the list of matters. */
-const most = 40
+const maxTasks = 40
 const recentDays = 90
 
-type Waiting = Awaited<ReturnType<typeof waitingMatters>>[number]
+type PendingMatter = Awaited<ReturnType<typeof listMattersAwaitingCentre>>[number]
 
 /**
  * The form that each task opens. Triage and reading tasks open the matter's page instead, because it shows the
@@ -20,7 +20,7 @@ type Waiting = Awaited<ReturnType<typeof waitingMatters>>[number]
  */
 const forms: Record<string, string> = {tell: 'telling', result: 'telling', close: 'closing'}
 
-const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day | null; cameOn?: Day}): Task => ({
+const buildTask = (matter: PendingMatter, name: string, days: {dueOn?: Day | null; cameOn?: Day}): Task => ({
   label: {key: `telling.task.${name}`},
   about: {key: 'telling.task.about', values: {number: matterNumber(matter), title: matter.title}},
   href: matterPath(matter.id),
@@ -29,27 +29,27 @@ const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day | null; cameOn
   ...days,
 })
 
-export async function tellingTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
+export async function centreMatterTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const {db, clock} = deps
   const [dueOf, waiting, joined, recent] = await Promise.all([
-    answerDeadline(deps),
-    waitingMatters(db, ability, most),
-    untoldJoined(db, ability, most),
-    unanswered(db, ability, addDays(clock.today(), -recentDays), most),
+    loadAnswerDeadlineCalculator(deps),
+    listMattersAwaitingCentre(db, ability, maxTasks),
+    listUnnotifiedJoinedMatters(db, ability, maxTasks),
+    listMattersAwaitingReply(db, ability, addDays(clock.today(), -recentDays), maxTasks),
   ])
-  const daysOf = (matter: Waiting, cameOn: Day) =>
-    answerClock(matter).toldOn === null && matter.replyWay !== 'none' ? {dueOn: dueOf(matter)} : {cameOn}
+  const daysOf = (matter: PendingMatter, cameOn: Day) =>
+    matterResponseDates(matter).toldOn === null && matter.replyWay !== 'none' ? {dueOn: dueOf(matter)} : {cameOn}
   const tasks = [...waiting, ...joined].flatMap((matter): Task[] => {
     const {state, receivedOn, replyWay, toldOn} = matter
-    if (state === 'new') return [taskOf(matter, 'sort', daysOf(matter, receivedOn))]
+    if (state === 'new') return [buildTask(matter, 'sort', daysOf(matter, receivedOn))]
     if (replyWay !== 'none' && (state === 'checked' ? !matter.hasResult : toldOn === null))
-      return [taskOf(matter, state === 'checked' ? 'result' : 'tell', daysOf(matter, receivedOn))]
-    return can(ability, closedBy(matter), matterSubject, matter) ? [taskOf(matter, 'close', {cameOn: receivedOn})] : []
+      return [buildTask(matter, state === 'checked' ? 'result' : 'tell', daysOf(matter, receivedOn))]
+    return can(ability, matterClosingPermission(matter), matterSubject, matter) ? [buildTask(matter, 'close', {cameOn: receivedOn})] : []
   })
   const more = recent.map((matter) =>
     matter.kind === 'added'
-      ? taskOf(matter, 'read', {cameOn: matter.onDay})
-      : taskOf(matter, 'result', daysOf(matter, matter.onDay)),
+      ? buildTask(matter, 'read', {cameOn: matter.onDay})
+      : buildTask(matter, 'result', daysOf(matter, matter.onDay)),
   )
   return [...new Map([...tasks, ...more].map((task) => [`${task.href} ${task.label.key}`, task])).values()]
 }

@@ -1,12 +1,12 @@
 import type {ExpressionBuilder} from 'kysely'
-import {type Ability, type Batch, type Database, type Reader, readBatch, visible, withEvents} from '#core'
+import {type Ability, type RecordBatch, type Database, type Reader, readBatch, visible, withEvents} from '#core'
 import type {Day} from '#thai'
-import {isGenuine} from '../matter/matter.store.ts'
-import {matterSubject, openStates} from '../matter/matter.ts'
-import type {NoteTable} from '../matter/tables.ts'
+import {isNotMistakenMatter} from '../matter/matter.store.ts'
+import {matterSubject, openMatterStates} from '../matter/matter.ts'
+import type {MatterNoteTable} from '../matter/tables.ts'
 import {thai} from './telling.ts'
 
-export const tellings = withEvents('telling', {
+export const petitionerNotifications = withEvents('telling', {
   subject: matterSubject,
   event: 'damrongtham.matter',
   of: 'matterId',
@@ -15,11 +15,11 @@ export const tellings = withEvents('telling', {
   unlogged: ['noteId', 'stands', 'copyOfId'],
 })
 
-export const tellingsOf = (db: Reader, matterIds: string[]) =>
+export const listPetitionerNotifications = (db: Reader, matterIds: string[]) =>
   db.selectFrom('telling').selectAll().where('matterId', 'in', matterIds).orderBy('id').execute()
 
 /** Lists a notification and its copies on joined matters, including matters that have since been separated. */
-export const withCopies = (db: Reader, id: string) =>
+export const listNotificationWithCopies = (db: Reader, id: string) =>
   db
     .selectFrom('telling')
     .selectAll()
@@ -29,17 +29,17 @@ export const withCopies = (db: Reader, id: string) =>
     .execute()
 
 /** Finds the notification of a matter's current result. A superseded result is not returned. */
-export const resultOf = (db: Reader, matterId: string) =>
+export const findResultNotification = (db: Reader, matterId: string) =>
   db.selectFrom('telling').selectAll().where('matterId', '=', matterId).where('stands', '=', 1).executeTakeFirst()
 
 /** Lists the current result notifications of a matter and of the matters joined to it. */
-export async function resultsWith(db: Reader, matterId: string) {
-  const ids = [matterId, ...(await joinedTo(db, matterId)).map(({id}) => id)]
-  return (await tellingsOf(db, ids)).filter(({stands}) => stands === 1)
+export async function listJoinedResultNotifications(db: Reader, matterId: string) {
+  const ids = [matterId, ...(await listJoinedMatters(db, matterId)).map(({id}) => id)]
+  return (await listPetitionerNotifications(db, ids)).filter(({stands}) => stands === 1)
 }
 
 /** Lists the result notifications of those matters that have since been referred to an agency. */
-export const overtakenResults = (db: Reader, matterIds: string[]) =>
+export const listOutdatedResultNotifications = (db: Reader, matterIds: string[]) =>
   db
     .selectFrom('telling')
     .innerJoin('matter', 'matter.id', 'telling.matterId')
@@ -49,10 +49,10 @@ export const overtakenResults = (db: Reader, matterIds: string[]) =>
     .where('matter.state', 'in', ['sent', 'answered'])
     .execute()
 
-export const joinedTo = (db: Reader, matterId: string) =>
+export const listJoinedMatters = (db: Reader, matterId: string) =>
   db.selectFrom('matter').select(['id', 'toldOn']).where('joinedToId', '=', matterId).orderBy('id').execute()
 
-export const notesOfKind = (db: Reader, matterIds: string[], kinds: NoteTable['kind'][]) =>
+export const listMatterNotesByKind = (db: Reader, matterIds: string[], kinds: MatterNoteTable['kind'][]) =>
   db
     .selectFrom('matterNote')
     .selectAll()
@@ -61,7 +61,7 @@ export const notesOfKind = (db: Reader, matterIds: string[], kinds: NoteTable['k
     .orderBy('id')
     .execute()
 
-export const tellingForLetter = (db: Reader, id: string) =>
+export const findLetterNotification = (db: Reader, id: string) =>
   db
     .selectFrom('telling')
     .innerJoin('matter', 'matter.id', 'telling.matterId')
@@ -73,7 +73,7 @@ export const tellingForLetter = (db: Reader, id: string) =>
     .executeTakeFirst()
 
 /** Returns the accounts that have revealed a matter's petitioner since an instant. */
-export async function revealersOf(db: Reader, matterId: string, since: string): Promise<string[]> {
+export async function listPetitionerRevealers(db: Reader, matterId: string, since: string): Promise<string[]> {
   const events = await db
     .selectFrom('event')
     .select('accountId')
@@ -85,8 +85,8 @@ export async function revealersOf(db: Reader, matterId: string, since: string): 
   return events.flatMap(({accountId}) => accountId ?? [])
 }
 
-export const hasRevealed = async (db: Reader, matterId: string, accountId: string | null, since: string) =>
-  accountId !== null && (await revealersOf(db, matterId, since)).includes(accountId)
+export const hasRevealedPetitioner = async (db: Reader, matterId: string, accountId: string | null, since: string) =>
+  accountId !== null && (await listPetitionerRevealers(db, matterId, since)).includes(accountId)
 
 const hasResult = ({exists, selectFrom}: ExpressionBuilder<Database, 'matter'>) =>
   exists(
@@ -102,9 +102,9 @@ const editableMatters = (db: Reader, ability: Ability) =>
     .where(visible(ability, 'edit', matterSubject, 'matter'))
 
 /** Lists the open matters that await triage, a notification or closing, oldest first. */
-export const waitingMatters = (db: Reader, ability: Ability, most: number) =>
+export const listMattersAwaitingCentre = (db: Reader, ability: Ability, limit: number) =>
   editableMatters(db, ability)
-    .where('state', 'in', openStates)
+    .where('state', 'in', openMatterStates)
     .where((where) =>
       where.or([
         where('state', 'in', ['new', 'checked']),
@@ -113,14 +113,14 @@ export const waitingMatters = (db: Reader, ability: Ability, most: number) =>
       ]),
     )
     .orderBy('receivedOn')
-    .limit(most)
+    .limit(limit)
     .execute()
 
 /**
  * Lists the joined matters whose petitioner has never been notified. A matter is skipped if its lead still owes a first
  * notification, which would be copied to it.
  */
-export const untoldJoined = (db: Reader, ability: Ability, most: number) =>
+export const listUnnotifiedJoinedMatters = (db: Reader, ability: Ability, limit: number) =>
   editableMatters(db, ability)
     .where('state', '=', 'joined')
     .where('toldOn', 'is', null)
@@ -130,25 +130,25 @@ export const untoldJoined = (db: Reader, ability: Ability, most: number) =>
         selectFrom('matter as leading')
           .select('leading.id')
           .whereRef('leading.id', '=', 'matter.joinedToId')
-          .where('leading.state', 'in', openStates)
+          .where('leading.state', 'in', openMatterStates)
           .where((where) => where('leading.toldOn', 'is not', null).or('leading.replyWay', '=', 'none')),
       ),
     )
     .orderBy('receivedOn')
-    .limit(most)
+    .limit(limit)
     .execute()
 
 /**
  * Lists the matters whose latest note is from the petitioner, and the closed matters whose petitioner has not been
  * notified of the result.
  */
-export const unanswered = (db: Reader, ability: Ability, since: Day, most: number) =>
+export const listMattersAwaitingReply = (db: Reader, ability: Ability, since: Day, limit: number) =>
   editableMatters(db, ability)
     .innerJoin('matterNote as note', 'note.matterId', 'matter.id')
     .select(['note.kind', 'note.onDay'])
     .where('note.kind', 'in', ['added', 'closed'])
     .where('note.onDay', '>=', since)
-    .where(isGenuine)
+    .where(isNotMistakenMatter)
     .where((where) => {
       const later = where
         .selectFrom('matterNote as later')
@@ -167,14 +167,14 @@ export const unanswered = (db: Reader, ability: Ability, since: Day, most: numbe
       ])
     })
     .orderBy('note.onDay')
-    .limit(most)
+    .limit(limit)
     .execute()
 
 /**
  * Loads a batch of matters for the compliance rules. Handed-over matters are excluded, because they are checked as HR
  * dockets.
  */
-export function mattersToJudge(db: Reader, which: Batch) {
+export function mattersToEvaluate(db: Reader, which: RecordBatch) {
   const query = db
     .selectFrom('matter')
     .select(['id', 'unitId', 'number', 'fiscalYear', 'receivedOn', 'toldOn', 'replyWay', 'state', 'outcome', 'topic'])
@@ -189,6 +189,6 @@ export function mattersToJudge(db: Reader, which: Batch) {
       ).as('hasReason'),
     )
     .where('state', '<>', 'handed-over')
-    .where(isGenuine)
+    .where(isNotMistakenMatter)
   return readBatch(query, 'id', which)
 }

@@ -2,22 +2,22 @@
 // on the matter.
 import {type Translate, translator} from '#core'
 import type {Day} from '#thai'
-import {matterPath, type Outcome, outcomes} from '../matter/matter.ts'
+import {matterPath, type MatterOutcome, matterOutcomes} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 
 declare module '#core' {
   interface Database {
-    telling: TellingTable
+    telling: PetitionerNotificationTable
   }
 }
 
-export type TellingTable = {
+export type PetitionerNotificationTable = {
   id: string
   matterId: string
   noteId: string
   what: 'progress' | 'result'
   /** The channel by which the petitioner was notified. It is `unknown` for imported matters. */
-  way: TellingChannel | 'unknown'
+  way: PetitionerChannel | 'unknown'
   onDay: Day
   letter: string | null
   /**
@@ -25,7 +25,7 @@ export type TellingTable = {
    * result.
    */
   stands: number
-  helped: Helped | null
+  helped: PetitionerFeedback | null
   /** The original notification, if this one was copied to a joined matter. */
   copyOfId: string | null
   /**
@@ -37,48 +37,48 @@ export type TellingTable = {
   recordedByName: string
 }
 
-export const tellingChannels = ['phone', 'letter', 'page', 'in-person'] as const
-export type TellingChannel = (typeof tellingChannels)[number]
+export const petitionerChannels = ['phone', 'letter', 'page', 'in-person'] as const
+export type PetitionerChannel = (typeof petitionerChannels)[number]
 
-export const helpedAnswers = ['yes', 'partly', 'no'] as const
-export type Helped = (typeof helpedAnswers)[number] | 'unreached'
+export const petitionerFeedbackAnswers = ['yes', 'partly', 'no'] as const
+export type PetitionerFeedback = (typeof petitionerFeedbackAnswers)[number] | 'unreached'
 
-export const tellingRule = 'prime-minister/complaint-answered-in-15-days'
+export const complaintAnswerRule = 'prime-minister/complaint-answered-in-15-days'
 
-export const routingRule = 'interior/complaint-routed'
+export const complaintRoutingRule = 'interior/complaint-routed'
 
-export const longest = 8000
+export const maxMatterTextLength = 8000
 
 /** Translates a message into Thai. Records and documents are always in Thai, regardless of the page's language. */
 export const thai: Translate = (key, values) => translator('th')(key, values)
 
-export const copyPath = (matterId: string, id: string): string => `${matterPath(matterId)}/telling/${id}/copy`
-export const correctionPath = (matterId: string, id: string): string =>
+export const addressedLetterPath = (matterId: string, id: string): string => `${matterPath(matterId)}/telling/${id}/copy`
+export const notificationCorrectionPath = (matterId: string, id: string): string =>
   `${matterPath(matterId)}/telling/${id}/correction`
-export const letterPath = (matterId: string, id: string): string => `${matterPath(matterId)}/telling/${id}/print`
+export const petitionerLetterPath = (matterId: string, id: string): string => `${matterPath(matterId)}/telling/${id}/print`
 
 /**
  * Lists what the petitioner can be notified of now: progress, the result, or both. A referred matter has no result
  * until the centre has accepted the agency's answer.
  */
-export function tellable({state}: Pick<MatterTable, 'state'>, hasResult: boolean): TellingTable['what'][] {
+export function listAllowedNotifications({state}: Pick<MatterTable, 'state'>, hasResult: boolean): PetitionerNotificationTable['what'][] {
   if (state === 'handed-over') return []
   if (state === 'closed') return hasResult ? [] : ['result']
   return (state === 'ours' || state === 'checked') && !hasResult ? ['progress', 'result'] : ['progress']
 }
 
 /** Lists the outcomes with which a matter can be closed in its current state. */
-export function endsOf({state}: Pick<MatterTable, 'state'>): readonly Outcome[] {
+export function listClosingOutcomes({state}: Pick<MatterTable, 'state'>): readonly MatterOutcome[] {
   if (state === 'sent' || state === 'answered' || state === 'joined') return ['withdrawn']
   if (state === 'new') return ['withdrawn', 'in-court', 'rejected']
-  return state === 'ours' || state === 'checked' ? outcomes : []
+  return state === 'ours' || state === 'checked' ? matterOutcomes : []
 }
 
-export const whyOnlyWithdrawn = ({state}: Pick<MatterTable, 'state'>) => (state === 'joined' ? 'joined' : 'sent')
+export const closingRestrictionKey = ({state}: Pick<MatterTable, 'state'>) => (state === 'joined' ? 'joined' : 'sent')
 
 /**
  * Returns the permission needed to close a matter. Any officer may close requests for advice or information, and only
  * the head of the centre may close other matters.
  */
-export const closedBy = ({nature}: Pick<MatterTable, 'nature'>) =>
+export const matterClosingPermission = ({nature}: Pick<MatterTable, 'nature'>) =>
   nature === 'advice' || nature === 'information' ? 'edit' : 'settle'

@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, idsOf} from '#lib'
-import {timelineFor} from '#services/history'
+import {forbidden, pluckIds} from '#lib'
+import {loadTimeline} from '#services/history'
 import {formatBaht, fullName, type Lang} from '#thai'
 import {
   type Ctx,
@@ -11,57 +11,57 @@ import {
   formGroup,
   loadById,
   pageHead,
-  queryOf,
+  parseQueryParams,
   type Routes,
   show,
   translatorFor,
 } from '#web'
 import {choices, optionalText} from '#web/fields'
-import {periodOf, requestedYear, yearCrumbs} from '../requested-year.ts'
-import {needsOf, type Year} from '../year/year.store.ts'
-import {isClosed, yearPath} from '../year/year.ts'
+import {formatTrainingPeriod, requireDevelopmentYear, developmentYearCrumbs} from '../requested-year.ts'
+import {countDevelopmentNeeds, type DevelopmentYearKey} from '../year/year.store.ts'
+import {isDevelopmentYearClosed, developmentYearPath} from '../year/year.ts'
 import * as act from './course.actions.ts'
-import {candidatesFor, participantsFor, participantsOf} from './course.store.ts'
+import {listCourseCandidates, listVisibleParticipants, listCourseParticipants} from './course.store.ts'
 import {type Course, courseBadge, coursePath, courseSubject, courses, participantSubject} from './course.ts'
 
-const one = coursePath(':id')
-const longestList = 40_000
+const courseRoute = coursePath(':id')
+const maxNameListLength = 40_000
 
-const namingFields = {
+const nominationFields = {
   planned: field.omissible(field.custom({kind: 'checkboxes'}, choices<string>([]))),
-  names: field.textarea(longestList, {help: true, rows: 8, optional: true}),
+  names: field.textarea(maxNameListLength, {help: true, rows: 8, optional: true}),
 }
 
-const above = (record: Year | Course, t: Translate) => [
-  ...yearCrumbs(record.fiscalYear, t),
+const courseCrumbs = (record: DevelopmentYearKey | Course, t: Translate) => [
+  ...developmentYearCrumbs(record.fiscalYear, t),
   ...('id' in record ? [{label: record.title, href: coursePath(record.id)}] : []),
 ]
 
 export function courseRoutes(router: Routes, deps: Deps): void {
   const readable = loadById(deps, courses, 'read')
   const editable = loadById(deps, courses, 'edit')
-  const form = formGroup(router, deps, {messages: 'course', above})
-  async function suggestNeeds(year: Year, ctx: Ctx) {
-    const {all} = await needsOf(deps.db, ctx.state.caller.ability, year, deps.clock.today())
+  const form = formGroup(router, deps, {messages: 'course', above: courseCrumbs})
+  async function suggestNeeds(year: DevelopmentYearKey, ctx: Ctx) {
+    const {all} = await countDevelopmentNeeds(deps.db, ctx.state.caller.ability, year, deps.clock.today())
     return {need: field.text(240, {optional: true, help: true, suggestions: all.slice(0, 40).map(({need}) => need)})}
   }
   form('new', {
     path: coursePath('new'),
-    load: (ctx: Ctx) => requestedYear(ctx, deps, 'edit'),
+    load: (ctx: Ctx) => requireDevelopmentYear(ctx, deps, 'edit'),
     fields: act.courseFields,
     adapt: suggestNeeds,
-    values: (_, ctx) => ({need: queryOf(ctx).need, provider: 'own', trainingKind: 'course'}),
-    page: ({fiscalYear}) => ({action: yearPath(fiscalYear, '/courses/new')}),
-    check: (input) => act.checkCourse(input, 0),
+    values: (_, ctx) => ({need: parseQueryParams(ctx).need, provider: 'own', trainingKind: 'course'}),
+    page: ({fiscalYear}) => ({action: developmentYearPath(fiscalYear, '/courses/new')}),
+    check: (input) => act.validateCourse(input, 0),
     run: (tx, {unitId}, input) => act.planCourse(tx, unitId, input),
     redirect: coursePath,
     created: true,
   })
   form('edit', {
-    path: `${one}/edit`,
+    path: `${courseRoute}/edit`,
     async load(ctx: Ctx) {
       const course = await editable(ctx)
-      const named = (await participantsOf(deps.db, course.id)).filter(act.takesPlace).length
+      const named = (await listCourseParticipants(deps.db, course.id)).filter(act.occupiesCoursePlace).length
       return {...course, named}
     },
     fields: act.courseFields,
@@ -69,63 +69,63 @@ export function courseRoutes(router: Routes, deps: Deps): void {
     merges: true,
     values: (course) => course,
     version: ({version}) => version,
-    check: (input, {named}) => act.checkCourse(input, named),
+    check: (input, {named}) => act.validateCourse(input, named),
     run: (tx, {id}, input, {version}) => act.correctCourse(tx, id, input, version),
   })
   form('cancellation', {
-    path: `${one}/cancellation`,
+    path: `${courseRoute}/cancellation`,
     load: editable,
     fields: {reason: field.textarea(2000, {rows: 2})},
     version: ({version}) => version,
     run: (tx, {id}, {reason}, {version}) => act.cancelCourse(tx, id, reason, version),
   })
   form('reopening', {
-    path: `${one}/reopening`,
+    path: `${courseRoute}/reopening`,
     load: editable,
     fields: {reason: correctionReason},
     version: ({version}) => version,
     follows: async (db, {id}, t) => [
       {
         label: t('course.result.passed'),
-        value: String((await participantsOf(db, id)).filter(({result}) => result === 'passed').length),
+        value: String((await listCourseParticipants(db, id)).filter(({result}) => result === 'passed').length),
       },
     ],
     run: (tx, {id}, {reason}, {version}) => act.reopenCourse(tx, id, reason, version),
   })
   form('participants', {
-    path: `${one}/participants`,
+    path: `${courseRoute}/participants`,
     async load(ctx: Ctx) {
       const course = await readable(ctx)
       if (!canSome(ctx.state.caller.ability, 'name', participantSubject)) throw forbidden()
       return course
     },
-    fields: namingFields,
+    fields: nominationFields,
     async adapt(course, {state: {caller, body}}) {
-      const candidates = await candidatesFor(deps.db, caller.ability, course)
+      const candidates = await listCourseCandidates(deps.db, caller.ability, course)
       const options = candidates
         .filter((official) => can(caller.ability, 'name', participantSubject, official))
         .map((official) => ({value: official.id, label: fullName(official), help: official.unitName}))
       if (options.length === 0 && !body.planned)
         return {
           planned: null,
-          names: field.parsedBy(field.textarea(longestList, {help: true, rows: 8}), optionalText(longestList)),
+          names: field.parsedBy(field.textarea(maxNameListLength, {help: true, rows: 8}), optionalText(maxNameListLength)),
         }
       // Existing participants are valid choices too, because a ticked candidate may have been nominated in the
       // meantime.
-      const named = (await participantsOf(deps.db, course.id)).map(({officialId}) => officialId)
-      const known = choices([...idsOf(candidates), ...named])
+      const named = (await listCourseParticipants(deps.db, course.id)).map(({officialId}) => officialId)
+      const known = choices([...pluckIds(candidates), ...named])
       return {planned: field.custom({kind: 'checkboxes', options, optional: true}, known)}
     },
-    run: (tx, {id}, {planned, names}) => act.namePeople(tx, id, planned ?? [], names ?? ''),
+    run: (tx, {id}, {planned, names}) => act.nominateParticipants(tx, id, planned ?? [], names ?? ''),
   })
   form('results', {
-    path: `${one}/results`,
+    path: `${courseRoute}/results`,
     async load(ctx: Ctx) {
       const course = await editable(ctx)
-      return {...course, people: await participantsFor(deps.db, ctx.state.caller.ability, 'judge', course.id)}
+      return {...course, people: await listVisibleParticipants(deps.db, ctx.state.caller.ability, 'judge', course.id)}
     },
-    fields: act.resultFields,
-    adapt: ({people}, ctx) => ({rows: act.resultRows(people, ctx.state.body)}),
+    fields: act.courseResultFields,
+    adapt: ({people}, ctx) => ({rows: act.courseResultRows(people, ctx.state.body)}),
     widgets: ({state}) => (state === 'planned' ? {reason: null} : {}),
     values: ({state, cost, people}) =>
       Object.fromEntries([
@@ -137,28 +137,28 @@ export function courseRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     lead: ({title}) => ({title}),
     page: (_, t) => ({verb: t('course.form.results.title')}),
-    check: (input, {people}) => act.checkResults(input, people),
-    run: (tx, {id}, input, {version}) => act.recordResults(tx, id, {...input, version}),
+    check: (input, {people}) => act.validateCourseResults(input, people),
+    run: (tx, {id}, input, {version}) => act.recordCourseResults(tx, id, {...input, version}),
   })
   form('withdrawal', {
-    postTo: `${one}/participants/:participant/removal`,
+    postTo: `${courseRoute}/participants/:participant/removal`,
     load: readable,
-    run: (tx, {id}, _, {param}) => act.withdrawName(tx, id, param('participant')),
+    run: (tx, {id}, _, {param}) => act.withdrawCourseNomination(tx, id, param('participant')),
     flash: 'course.said.withdrawn',
   })
-  router.get(one, async (ctx) => showCourse(ctx, deps, await readable(ctx)))
+  router.get(courseRoute, async (ctx) => showCourse(ctx, deps, await readable(ctx)))
 }
 
 const tones = {named: 'info', passed: 'good', failed: 'attention', absent: 'neutral'}
 
-function factsOf(course: Course, lang: Lang, t: Translate) {
+function buildCourseFacts(course: Course, lang: Lang, t: Translate) {
   const {need, letter, venue, audience, funds, reason, cost} = course
   const payload = {
     need,
     provider: course.organiser ?? t(`course.provider.${course.provider}`),
     letter,
     trainingKind: t(`trail.value.trainingKind.${course.trainingKind}`),
-    period: periodOf(course, lang),
+    period: formatTrainingPeriod(course, lang),
     hours: String(course.hours),
     venue,
     audience,
@@ -179,15 +179,15 @@ async function showCourse(ctx: Ctx, deps: Deps, course: Course): Promise<void> {
   const {ability} = caller
   const canEdit = can(ability, 'edit', courseSubject, course)
   const [all, people, closed, history] = await Promise.all([
-    participantsOf(deps.db, course.id),
-    participantsFor(deps.db, ability, 'read', course.id),
-    isClosed(deps.db, course.unitId, course.fiscalYear),
-    timelineFor(deps, caller, courseSubject, course.id, lang),
+    listCourseParticipants(deps.db, course.id),
+    listVisibleParticipants(deps.db, ability, 'read', course.id),
+    isDevelopmentYearClosed(deps.db, course.unitId, course.fiscalYear),
+    loadTimeline(deps, caller, courseSubject, course.id, lang),
   ])
   const path = coursePath(course.id)
-  const stands = course.state !== 'cancelled'
-  const isOpen = stands && !closed
-  const free = Math.max(0, course.places - all.filter(act.takesPlace).length)
+  const isActive = course.state !== 'cancelled'
+  const isOpen = isActive && !closed
+  const free = Math.max(0, course.places - all.filter(act.occupiesCoursePlace).length)
   const went = all.filter(({result}) => result === 'passed' || result === 'failed').length
   const hasAllResults = course.state === 'held' && all.every(({result}) => result !== 'named')
   const link = (name: string, icon: string, may: boolean, text = name) =>
@@ -196,7 +196,7 @@ async function showCourse(ctx: Ctx, deps: Deps, course: Course): Promise<void> {
     ...link(
       'results',
       'check',
-      canEdit && stands && course.endsOn <= today && all.length > 0,
+      canEdit && isActive && course.endsOn <= today && all.length > 0,
       hasAllResults ? 'mendResults' : 'results',
     ),
     ...link('participants', 'plus', isOpen && free > 0 && canSome(ability, 'name', participantSubject)),
@@ -220,7 +220,7 @@ async function showCourse(ctx: Ctx, deps: Deps, course: Course): Promise<void> {
     }
   })
   show(ctx, deps, 'development/course/show', {
-    ...pageHead(course.title, ...yearCrumbs(course.fiscalYear, t)),
+    ...pageHead(course.title, ...developmentYearCrumbs(course.fiscalYear, t)),
     status: courseBadge(course, today, t),
     lead: t(`course.count.${course.state === 'held' ? 'held' : 'planned'}`, {
       places: course.places,
@@ -233,7 +233,7 @@ async function showCourse(ctx: Ctx, deps: Deps, course: Course): Promise<void> {
     rows,
     removes: rows.some(({removal}) => removal),
     hidden: all.length - people.length,
-    facts: factsOf(course, lang, t),
+    facts: buildCourseFacts(course, lang, t),
     history: history.events,
   })
 }

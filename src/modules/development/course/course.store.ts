@@ -1,24 +1,24 @@
 import {type Ability, type Action, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import {leftService, unitNameOn} from '#modules/personnel'
 import type {Day} from '#thai'
-import {nameColumns} from '../names.store.ts'
-import {planSubject} from '../plan/plan.ts'
+import {officialNameColumns} from '../names.store.ts'
+import {individualPlanSubject} from '../plan/plan.ts'
 import {type Course, courseSubject, participantSubject} from './course.ts'
 
 /**
  * Lists all participants of a course without checking permissions, for counting places and updating personnel files.
  */
-export const participantsOf = (db: Reader, courseId: string) =>
+export const listCourseParticipants = (db: Reader, courseId: string) =>
   db.selectFrom('courseParticipant').selectAll().where('courseId', '=', courseId).orderBy('id').execute()
 
-export const participantsFor = (db: Reader, ability: Ability, action: Action<'CourseParticipant'>, courseId: string) =>
+export const listVisibleParticipants = (db: Reader, ability: Ability, action: Action<'CourseParticipant'>, courseId: string) =>
   db
     .selectFrom('courseParticipant')
     .innerJoin('official', 'official.id', 'courseParticipant.officialId')
     .innerJoin('unit', 'unit.id', 'courseParticipant.unitId')
     .innerJoin('course', 'course.id', 'courseParticipant.courseId')
     .selectAll('courseParticipant')
-    .select(({ref}) => [...nameColumns, unitNameOn('unit', ref('course.startsOn')).as('unitName')])
+    .select(({ref}) => [...officialNameColumns, unitNameOn('unit', ref('course.startsOn')).as('unitName')])
     .where('courseId', '=', courseId)
     .where(visible(ability, action, participantSubject, 'courseParticipant'))
     .orderBy('official.sortKey')
@@ -28,16 +28,16 @@ export const participantsFor = (db: Reader, ability: Ability, action: Action<'Co
  * Lists the officials who are not yet nominated and whose agreed individual plan includes the need that the course
  * covers. Only plans that the user may read are considered.
  */
-export const candidatesFor = (db: Reader, ability: Ability, {id, need, fiscalYear}: Course) =>
+export const listCourseCandidates = (db: Reader, ability: Ability, {id, need, fiscalYear}: Course) =>
   db
     .selectFrom('individualPlan')
     .innerJoin('official', 'official.id', 'individualPlan.officialId')
     .innerJoin('unit', 'unit.id', 'official.unitId')
-    .select(['official.id', 'official.unitId', ...nameColumns, 'unit.name as unitName'])
+    .select(['official.id', 'official.unitId', ...officialNameColumns, 'unit.name as unitName'])
     .where('fiscalYear', '=', fiscalYear)
     .where('individualPlan.state', '=', 'agreed')
     .where('official.status', '!=', leftService)
-    .where(visible(ability, 'read', planSubject, 'individualPlan'))
+    .where(visible(ability, 'read', individualPlanSubject, 'individualPlan'))
     .where('individualPlan.id', 'in', (of) =>
       of
         .selectFrom('planActivity')
@@ -50,7 +50,7 @@ export const candidatesFor = (db: Reader, ability: Ability, {id, need, fiscalYea
     .limit(300)
     .execute()
 
-const unjudged = cachedQuery(
+const awaitingResultsQuery = cachedQuery(
   (db: Reader, {rows, judged, today}: {rows: SqlCondition; judged: SqlCondition; today: Day}) =>
     db
       .selectFrom('course')
@@ -64,15 +64,15 @@ const unjudged = cachedQuery(
 )
 
 /** Lists the finished courses that lack a result which the user may record. */
-export const coursesToJudge = (db: Reader, ability: Ability, today: Day) =>
-  unjudged(db, {
+export const listCoursesAwaitingResults = (db: Reader, ability: Ability, today: Day) =>
+  awaitingResultsQuery(db, {
     rows: visible(ability, 'edit', courseSubject, 'course'),
     judged: visible(ability, 'judge', participantSubject, 'courseParticipant'),
     today,
   })
 
 /** Courses of earlier years that were neither held nor cancelled, or lack somebody's result. */
-export const coursesOpenBefore = cached(async (db: Reader, unitId: string, fiscalYear: number) => {
+export const listEarlierOpenCourses = cached(async (db: Reader, unitId: string, fiscalYear: number) => {
   const withoutResult = db.selectFrom('courseParticipant').select('courseId').where('result', '=', 'named')
   return db
     .selectFrom('course')

@@ -1,8 +1,8 @@
 // A training course in the year's development plan, and the participants nominated for it.
 import {canSome, entity, type Translate} from '#core'
 import type {Day} from '#thai'
-import {namedAfterOfficial} from '../names.store.ts'
-import {developmentPath, keepers, type Recorded} from '../year/year.ts'
+import {createOfficialNameLookup} from '../names.store.ts'
+import {developmentPath, developmentEditorRoles, type VersionedRowColumns} from '../year/year.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -11,30 +11,30 @@ declare module '#core' {
 }
 
 /** The types of course provider. `ocsc` is the Office of the Civil Service Commission (สำนักงาน ก.พ.). */
-export const providers = ['own', 'ocsc', 'other'] as const
+export const courseProviders = ['own', 'ocsc', 'other'] as const
 /** The types of training, which match those of a training entry in the personnel file. */
 export const trainingKinds = ['course', 'seminar', 'visit', 'online'] as const
 /**
  * A participant's possible results. `named` means nominated, with no result yet. Both `passed` and `failed` count as
  * attendance.
  */
-export const results = ['named', 'passed', 'failed', 'absent'] as const
+export const courseResults = ['named', 'passed', 'failed', 'absent'] as const
 
 declare module '#core' {
   interface Database {
     course: Course
-    courseParticipant: Participant
+    courseParticipant: CourseParticipant
   }
 }
 
-export type Course = Recorded & {
+export type Course = VersionedRowColumns & {
   /** The ID of the province. */
   unitId: string
   /** The fiscal year in which the course starts. */
   fiscalYear: number
   title: string
   need: string | null
-  provider: (typeof providers)[number]
+  provider: (typeof courseProviders)[number]
   organiser: string | null
   letter: string | null
   trainingKind: (typeof trainingKinds)[number]
@@ -52,13 +52,13 @@ export type Course = Recorded & {
 }
 
 /** A course participant, with the unit, position and level held on the course's start date. */
-export type Participant = Recorded & {
+export type CourseParticipant = VersionedRowColumns & {
   courseId: string
   officialId: string
   unitId: string
   post: string | null
   positionLevel: string | null
-  result: (typeof results)[number]
+  result: (typeof courseResults)[number]
   certificate: string | null
 }
 
@@ -82,10 +82,10 @@ export const courses = entity('course', {
  * The course participant entity. It has its own history, because everyone can read a course but not individual results.
  * Users cannot record their own result.
  */
-export const participants = entity('courseParticipant', {
+export const courseParticipants = entity('courseParticipant', {
   subject: participantSubject,
   event: 'development.participant',
-  name: namedAfterOfficial('courseParticipant'),
+  name: createOfficialNameLookup('courseParticipant'),
   known: ['courseId'],
   unlogged: ['officialId'],
   page: {
@@ -93,8 +93,8 @@ export const participants = entity('courseParticipant', {
     messages: 'course',
     abilities({allow, forbid, units, actor: {officialId}}) {
       allow('read', participantSubject, {unitId: {$in: units('governor', 'deputy-governor', 'head-of-office')}})
-      allow(['read', 'name'], participantSubject, {unitId: {$in: units(...keepers, 'agency-hr-clerk', 'unit-head')}})
-      allow('judge', participantSubject, {unitId: {$in: units(...keepers)}})
+      allow(['read', 'name'], participantSubject, {unitId: {$in: units(...developmentEditorRoles, 'agency-hr-clerk', 'unit-head')}})
+      allow('judge', participantSubject, {unitId: {$in: units(...developmentEditorRoles)}})
       if (officialId === null) return
       allow('read', participantSubject, {officialId})
       forbid('judge', participantSubject, {officialId})

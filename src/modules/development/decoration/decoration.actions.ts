@@ -13,22 +13,22 @@ import {
 } from '#modules/personnel'
 import {isSamePerson} from '#services/from-paper'
 import type {Day} from '#thai'
-import {correctionReason, field, type Input, plainOptions, type Ticks, tickedAmong} from '#web'
+import {correctionReason, field, type Input, plainOptions, type RowSelection, requireSelectedRows} from '#web'
 import {choice, problemAt} from '#web/fields'
-import {type Family, type Proposal, proposals} from './decoration.ts'
-import {type Listed, listedOfficials, listOf, thisYear, type View} from './list.ts'
-import {holds, usualName} from './reach.ts'
+import {type DecorationFamily, type DecorationProposal, decorationProposals} from './decoration.ts'
+import {type DecorationListRow, decorationOfficialsFilter, streamDecorationRows, toBuddhistCalendarYear, type DecorationView} from './list.ts'
+import {hasDecorationOrHigher, normaliseDecorationName} from './reach.ts'
 
 
-const decorations = plainOptions(decorationNames)
+const decorationOptions = plainOptions(decorationNames)
 
-export const stepFields = {
+export const decorationStepFields = {
   step: field.custom({kind: 'radios'}, z.unknown()),
   letter: field.omissible(field.text(100, {width: 'medium'})),
   sentOn: field.omissible(field.actDay()),
   gazette: field.omissible(field.text(200, {help: true})),
   grantedOn: field.omissible(field.date()),
-  decoration: field.omissible(field.custom({kind: 'select', options: decorations}, choice(decorationNames))),
+  decoration: field.omissible(field.custom({kind: 'select', options: decorationOptions}, choice(decorationNames))),
   ground: field.omissible(field.textarea(1000, {help: true})),
   whyDropped: field.omissible(field.parsedBy(field.text(1000, {optional: true, help: true}), field.text(1000).schema)),
   reason: field.omissible(
@@ -36,11 +36,11 @@ export const stepFields = {
   ),
 }
 
-type StepInput = Partial<Input<typeof stepFields>>
+type StepInput = Partial<Input<typeof decorationStepFields>>
 
-type Name = keyof typeof stepFields
+type StepFieldName = keyof typeof decorationStepFields
 
-const onward: Partial<Record<View, Name[]>> = {
+const defaultStepFields: Partial<Record<DecorationView, StepFieldName[]>> = {
   reach: ['decoration', 'ground'],
   not: ['decoration', 'ground'],
   proposed: ['letter', 'sentOn'],
@@ -49,7 +49,7 @@ const onward: Partial<Record<View, Name[]>> = {
 }
 
 /** The alternative steps that each view of the list offers besides its default step, with their fields. */
-const otherSteps: Partial<Record<View, Record<string, Name[]>>> = {
+const otherSteps: Partial<Record<DecorationView, Record<string, StepFieldName[]>>> = {
   proposed: {drop: ['whyDropped'], change: ['decoration', 'ground']},
   sent: {drop: ['whyDropped'], back: ['reason']},
 }
@@ -58,65 +58,65 @@ const otherSteps: Partial<Record<View, Record<string, Name[]>>> = {
  * Adapts the form below the decorations list to a view. It shows the fields of all the view's steps, but parses only
  * those of the chosen step.
  */
-export function fieldsOfView(view: View, body: Record<string, unknown>): object {
+export function adaptDecorationFields(view: DecorationView, body: Record<string, unknown>): object {
   const others = Object.entries(otherSteps[view] ?? {})
-  const usual = onward[view] ?? []
+  const usual = defaultStepFields[view] ?? []
   const shown = [...usual, ...others.flatMap(([, names]) => ['step', ...names])]
   const acceptsTable = view === 'reach' && !body.decoration && !body.ground
   const read: string[] = others.find(([step]) => step === body.step)?.[1] ?? (acceptsTable ? [] : usual)
   const ignored = z.unknown().transform(() => null)
-  const unread = Object.entries(stepFields).filter(([name]) => !read.includes(name))
+  const unread = Object.entries(decorationStepFields).filter(([name]) => !read.includes(name))
   return Object.fromEntries(
     unread.map(([name, {widget}]) => [name, shown.includes(name) ? field.custom(widget, ignored) : null]),
   )
 }
 
-export function checkStep({sentOn, grantedOn}: StepInput, year: number, today: Day) {
+export function validateDecorationStep({sentOn, grantedOn}: StepInput, year: number, today: Day) {
   if (sentOn && sentOn > today) return [problemAt('sentOn', 'decoration.problem.notYet')]
-  if (grantedOn && thisYear(grantedOn) < year) return [problemAt('grantedOn', 'decoration.problem.beforeYear', {year})]
+  if (grantedOn && toBuddhistCalendarYear(grantedOn) < year) return [problemAt('grantedOn', 'decoration.problem.beforeYear', {year})]
   return grantedOn && grantedOn > today ? [problemAt('grantedOn', 'decoration.problem.notYet')] : []
 }
 
 /**
  * Whether a row of the list is about the acting user. An account that is not linked to an official is matched by name.
  */
-export const isOwnRow = (actor: Caller['actor'], officialId: string, name: string): boolean =>
+export const isOwnDecorationRow = (actor: Caller['actor'], officialId: string, name: string): boolean =>
   actor.officialId ? officialId === actor.officialId : isSamePerson({name}, actor)
 
 /** Whether the user may act on a row of the decorations list. Users can never act on their own row. */
-export const mayActOn = ({ability, actor}: Pick<Caller, 'ability' | 'actor'>, {career}: Listed): boolean =>
-  !isOwnRow(actor, career.id, career.name) && can(ability, 'edit', 'DecorationProposal', career)
+export const canEditDecorationRow = ({ability, actor}: Pick<Caller, 'ability' | 'actor'>, {career}: DecorationListRow): boolean =>
+  !isOwnDecorationRow(actor, career.id, career.name) && can(ability, 'edit', 'DecorationProposal', career)
 
 /** Identifies the displayed list. `within` repeats the filter that the user applied. */
-type Which = {year: number; view: View; within?: (row: Listed) => boolean}
+type ListSelection = {year: number; view: DecorationView; within?: (row: DecorationListRow) => boolean}
 
 /**
  * Applies the chosen step to the ticked rows of one view, all or none.
  * @returns the number of rows
  * @throws Refusal
  */
-export async function advance(
+export async function applyDecorationStep(
   tx: Tx,
-  {year, view, within = () => true}: Which,
-  ticks: Ticks,
+  {year, view, within = () => true}: ListSelection,
+  ticks: RowSelection,
   input: StepInput = {},
 ): Promise<number> {
   if (!canSome(tx.ability, 'edit', 'DecorationProposal')) throw forbidden()
   await lockProvinces(tx)
-  const listed = await Array.fromAsync(listOf(tx.db, listedOfficials(tx.ability), year, tx.today))
-  const rows = tickedAmong(
-    listed.filter((row) => row.view === view && within(row) && mayActOn(tx, row)),
+  const listed = await Array.fromAsync(streamDecorationRows(tx.db, decorationOfficialsFilter(tx.ability), year, tx.today))
+  const rows = requireSelectedRows(
+    listed.filter((row) => row.view === view && within(row) && canEditDecorationRow(tx, row)),
     ticks,
   )
   const {whyDropped, decoration, ground, letter, sentOn, gazette, grantedOn, reason} = input
-  if ((view === 'proposed' || view === 'sent') && whyDropped) await change(tx, rows, {whyDropped}, 'dropped')
-  else if ((view === 'sent' || view === 'announced') && reason) await takeBack(tx, rows, reason)
+  if ((view === 'proposed' || view === 'sent') && whyDropped) await setProposalState(tx, rows, {whyDropped}, 'dropped')
+  else if ((view === 'sent' || view === 'announced') && reason) await revertProposals(tx, rows, reason)
   else if (['reach', 'not', 'proposed'].includes(view) && decoration && ground)
     await propose(tx, year, rows, listed, {decoration, ground})
   else if (view === 'reach') await propose(tx, year, rows, listed, null)
-  else if (view === 'proposed' && letter && sentOn) await change(tx, rows, {letter, sentOn}, 'sent')
+  else if (view === 'proposed' && letter && sentOn) await setProposalState(tx, rows, {letter, sentOn}, 'sent')
   else if (view === 'sent' && gazette && grantedOn) await announce(tx, rows, {gazette, grantedOn})
-  else if (view === 'dropped') for (const row of rows) await proposals.remove(tx, row.proposal!)
+  else if (view === 'dropped') for (const row of rows) await decorationProposals.remove(tx, row.proposal!)
   else throw new Error(`the step from ${view} lacks its input`)
   return rows.length
 }
@@ -134,44 +134,44 @@ type Choice = {decoration: string; ground: string}
  * Nominates each row for the class that HR chose or, without a choice, the class from the eligibility table. A choice
  * replaces the class of an existing nomination.
  */
-async function propose(tx: Tx, year: number, rows: Listed[], wholeList: Listed[], choice: Choice | null) {
+async function propose(tx: Tx, year: number, rows: DecorationListRow[], wholeList: DecorationListRow[], choice: Choice | null) {
   const occupied = new Set(wholeList.flatMap(({id, proposal}) => (proposal ? id : [])))
   const problems: Problem[] = []
   const added = []
   for (const {career, proposal, ...row} of rows) {
     const decoration = choice?.decoration ?? row.decoration ?? ''
-    const family: Family = decoration === serviceMedal ? 'medal' : 'order'
+    const family: DecorationFamily = decoration === serviceMedal ? 'medal' : 'order'
     const rowId = `${career.id}-${family}`
     const {name, unitId, id: officialId} = career
     const columns = {...choice, decoration, family}
-    if (holds(career, decoration)) problems.push(problemAt('', 'decoration.problem.held', {name}))
+    if (hasDecorationOrHigher(career, decoration)) problems.push(problemAt('', 'decoration.problem.held', {name}))
     else if (occupied.has(rowId) && proposal?.family !== family)
       problems.push(problemAt('', 'decoration.problem.twice', {name}))
-    else if (proposal) await proposals.change(tx, proposal, columns, 'changed')
+    else if (proposal) await decorationProposals.change(tx, proposal, columns, 'changed')
     else added.push({unitId, officialId, year, state: 'proposed' as const, ...columns})
     occupied.add(rowId)
   }
   if (problems.length > 0) throw invalid(problems)
-  await proposals.addAll(tx, added, 'proposed')
+  await decorationProposals.addAll(tx, added, 'proposed')
 }
 
-async function change(tx: Tx, rows: Listed[], input: Partial<Proposal>, state: Proposal['state']) {
-  for (const {proposal} of rows) await proposals.change(tx, proposal!, {...input, state}, state)
+async function setProposalState(tx: Tx, rows: DecorationListRow[], input: Partial<DecorationProposal>, state: DecorationProposal['state']) {
+  for (const {proposal} of rows) await decorationProposals.change(tx, proposal!, {...input, state}, state)
 }
 
 /**
  * Marks nominations as announced in the Royal Gazette, and adds each decoration to the personnel file unless it is
  * already there.
  */
-async function announce(tx: Tx, rows: Listed[], input: {gazette: string; grantedOn: Day}): Promise<void> {
+async function announce(tx: Tx, rows: DecorationListRow[], input: {gazette: string; grantedOn: Day}): Promise<void> {
   const early = rows.find(({proposal}) => (proposal?.sentOn ?? '') > input.grantedOn)
   if (early) {
     const values = {name: early.career.name, day: early.proposal?.sentOn ?? ''}
     throw invalidField('grantedOn', 'decoration.problem.beforeSent', values)
   }
-  await change(tx, rows, input, 'announced')
+  await setProposalState(tx, rows, input, 'announced')
   const granted = rows
-    .filter(({career, decoration}) => !career.decorations.some(({name}) => usualName(name) === decoration))
+    .filter(({career, decoration}) => !career.decorations.some(({name}) => normaliseDecorationName(name) === decoration))
     .map(({career: {id, unitId}, decoration}) => ({official: {id, unitId}, decoration: decoration ?? ''}))
   await recordDecorations(tx, granted, input.grantedOn, input.gazette)
 }
@@ -179,13 +179,13 @@ async function announce(tx: Tx, rows: Listed[], input: {gazette: string; granted
 /**
  * Reverts each nomination by one step. Reverting an announcement also removes the decoration from the personnel file.
  */
-async function takeBack(tx: Tx, rows: Listed[], reason: string): Promise<void> {
+async function revertProposals(tx: Tx, rows: DecorationListRow[], reason: string): Promise<void> {
   for (const proposal of rows.flatMap((row) => row.proposal ?? [])) {
     const isAnnounced = proposal.state === 'announced'
-    const before: Partial<Proposal> = isAnnounced
+    const before: Partial<DecorationProposal> = isAnnounced
       ? {state: 'sent', gazette: null, grantedOn: null}
       : {state: 'proposed', letter: null, sentOn: null}
-    await proposals.change(tx, proposal, before, 'taken-back', {reason})
+    await decorationProposals.change(tx, proposal, before, 'taken-back', {reason})
     if (isAnnounced) await removeDecoration(tx, proposal, reason)
   }
 }

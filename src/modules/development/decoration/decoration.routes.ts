@@ -1,56 +1,56 @@
-import {type Caller, can, canSome, citationIn, type Deps, type Translate} from '#core'
-import {forbidden, notFound, sum} from '#lib'
-import {provinceUnit} from '#modules/compliance'
-import {directoryOn, officialPath, unitDirectory, unitFilter} from '#modules/personnel'
+import {type Caller, can, canSome, translateCitation, type Deps, type Translate} from '#core'
+import {forbidden, notFound, sumCounts} from '#lib'
+import {findRootUnitId} from '#modules/compliance'
+import {loadUnitDirectoryOnDate, officialPath, unitDirectory, unitFilter} from '#modules/personnel'
 import {sendSheet} from '#services/lists'
 import type {Lang} from '#thai'
 import {
   type Ctx,
   callout,
-  checkTicks,
+  validateRowSelection,
   fact,
   formGroup,
   formModel,
-  openWork,
-  optionsOf,
-  queryOf,
+  buildOpenWorkCard,
+  buildTranslatedOptions,
+  parseQueryParams,
   type Routes,
-  rowsBefore,
+  readPageOffset,
   type ShownForm,
   tickFields,
   tickPage,
-  ticksOf,
-  ticksShown,
+  toRowSelection,
+  tickPageSize,
   translatorFor,
   withQuery,
 } from '#web'
-import {linkToDocument} from '../document/document.store.ts'
-import {listMatter} from '../document/document.ts'
-import {askAboutObjections, askAboutUnsigned} from '../document/warnings.ts'
-import {advance, checkStep, fieldsOfView, isOwnRow, mayActOn, stepFields} from './decoration.actions.ts'
-import {countOpenBefore, yearsProposed} from './decoration.store.ts'
+import {buildDevelopmentDocumentLink} from '../document/document.store.ts'
+import {decorationListType} from '../document/document.ts'
+import {buildObjectionQuestions, buildUnsignedNomineeQuestions} from '../document/warnings.ts'
+import {applyDecorationStep, validateDecorationStep, adaptDecorationFields, isOwnDecorationRow, canEditDecorationRow, decorationStepFields} from './decoration.actions.ts'
+import {countEarlierPendingProposals, listDecorationYears} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
-import {importPath} from './import.actions.ts'
+import {decorationImportPath} from './import.actions.ts'
 import {
   careerUpTo,
-  isEvaluatedYear,
-  type Listed,
-  listedOfficials,
+  isEligibilityYear,
+  type DecorationListRow,
+  decorationOfficialsFilter,
   listedUnitId,
-  listOf,
-  pastReferenceDay,
-  placesOf,
-  rowsOf,
-  thisYear,
-  type View,
-  views,
+  streamDecorationRows,
+  pastDecorationReferenceDate,
+  loadDecorationListIndex,
+  loadDecorationRows,
+  toBuddhistCalendarYear,
+  type DecorationView,
+  decorationViews,
 } from './list.ts'
-import {citation, highestOf, type Terms, termsOf} from './reach.ts'
+import {citation, findHighestDecoration, type DecorationCriteria, findDecorationCriteria} from './reach.ts'
 
 
-const heads = ['name', 'post', 'held', 'decoration', 'why'].map((each) => `decoration.field.${each}`)
+const columnLabelKeys = ['name', 'post', 'held', 'decoration', 'why'].map((each) => `decoration.field.${each}`)
 
-function notesOf({why, proposal}: Listed, t: Translate): string[] {
+function buildRowNotes({why, proposal}: DecorationListRow, t: Translate): string[] {
   const reasons = why.map(({key, values}) => t(key, values))
   if (!proposal) return reasons
   const {ground, letter, sentOn, gazette, grantedOn, whyDropped, recordedByName: name} = proposal
@@ -64,26 +64,26 @@ function notesOf({why, proposal}: Listed, t: Translate): string[] {
   ].filter((each) => each !== null)
 }
 
-function listedRow(row: Listed, unit: string, year: number, t: Translate) {
+function formatListRow(row: DecorationListRow, unit: string, year: number, t: Translate) {
   const {id, name, post} = row.career
-  const highest = highestOf(careerUpTo(row.career, year))
+  const highest = findHighestDecoration(careerUpTo(row.career, year))
   const cells = [
     post,
     highest ? t('decoration.heldOn', {name: highest.name, day: highest.on}) : '',
     row.decoration ?? '',
   ]
-  return {id: row.id, name, href: officialPath(id), under: unit, cells: [...cells, notesOf(row, t).join(' · ')]}
+  return {id: row.id, name, href: officialPath(id), under: unit, cells: [...cells, buildRowNotes(row, t).join(' · ')]}
 }
 
-const certaintyOf = (lang: Lang, t: Translate) =>
+const certaintyCallout = (lang: Lang, t: Translate) =>
   callout(
     citation.certainty === 'confirmed' ? 'info' : 'attention',
     t('decoration.certainty', {certainty: t(`rules.certainty.${citation.certainty}`)}),
-    `${citationIn(lang, citation.instrument)} · ${citation.note[lang]}`,
+    `${translateCitation(lang, citation.instrument)} · ${citation.note[lang]}`,
   )
 
 /** Formats the eligibility table for display: for each level, its decoration classes and their conditions. */
-function tableOf({ladders, serviceYears, medalYears}: Terms, t: Translate) {
+function formatEligibilityTable({ladders, serviceYears, medalYears}: DecorationCriteria, t: Translate) {
   const of = (key: string, values: Record<string, string | number>) => t(`decoration.table.${key}`, values)
   return [
     ...Object.entries(serviceYears).map(([kind, years]) => fact(kind, of('service', {years}))),
@@ -117,10 +117,10 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
       if (ctx.method === 'POST' && !canSome(ctx.state.caller.ability, 'edit', 'DecorationProposal')) throw forbidden()
       return request
     },
-    fields: {...tickFields, ...stepFields},
-    adapt: ({view}, ctx) => fieldsOfView(view, ctx.state.body),
+    fields: {...tickFields, ...decorationStepFields},
+    adapt: ({view}, ctx) => adaptDecorationFields(view, ctx.state.body),
     widgets: ({view}) => ({
-      step: {options: (t) => optionsOf([view, 'drop', view === 'sent' ? 'back' : 'change'], 'decoration.step', t)},
+      step: {options: (t) => buildTranslatedOptions([view, 'drop', view === 'sent' ? 'back' : 'change'], 'decoration.step', t)},
       decoration: {optional: view !== 'not'},
       ground: {optional: view !== 'not'},
       reason: {optional: view === 'sent'},
@@ -128,20 +128,20 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
     values: ({view}) => ({step: view}),
     view: 'development/decorations',
     model: (request, shown, ctx) => decorationsPage(ctx, deps, request, shown),
-    check: (input, {year, today}) => [...checkStep(input, year, today), ...checkTicks(input)],
+    check: (input, {year, today}) => [...validateDecorationStep(input, year, today), ...validateRowSelection(input)],
     async questions({year, today, view, within}, {sentOn, all, ids}, {state: {caller}}) {
       if (!sentOn) return []
-      const listed = await Array.fromAsync(listOf(deps.db, listedOfficials(caller.ability), year, today))
+      const listed = await Array.fromAsync(streamDecorationRows(deps.db, decorationOfficialsFilter(caller.ability), year, today))
       const rows = listed.filter(
-        (row) => row.view === view && within(row) && mayActOn(caller, row) && (all || ids.includes(row.id)),
+        (row) => row.view === view && within(row) && canEditDecorationRow(caller, row) && (all || ids.includes(row.id)),
       )
-      const unitId = (await provinceUnit(deps.db)) ?? ''
+      const unitId = (await findRootUnitId(deps.db)) ?? ''
       return [
-        ...askAboutObjections(rows),
-        ...(await askAboutUnsigned(deps.db, {unitId, matter: listMatter, year}, rows)),
+        ...buildObjectionQuestions(rows),
+        ...(await buildUnsignedNomineeQuestions(deps.db, {unitId, matter: decorationListType, year}, rows)),
       ]
     },
-    run: (tx, request, input) => advance(tx, request, ticksOf(input), input),
+    run: (tx, request, input) => applyDecorationStep(tx, request, toRowSelection(input), input),
     redirect: (_, {address}) => address({}),
     flash: (count) => ({key: 'decoration.said', values: {count}}),
   })
@@ -150,20 +150,20 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
 
 async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
-  const query = queryOf(ctx)
+  const query = parseQueryParams(ctx)
   const today = clock.today()
   if (!canSome(ability, 'read', 'DecorationProposal')) throw notFound()
-  const year = /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : thisYear(today)
-  const pastDay = pastReferenceDay(year, today)
-  const directory = await (pastDay ? directoryOn(db, pastDay) : unitDirectory(db))
-  const view = views.find((each) => each === query.view) ?? (year < thisYear(today) ? 'announced' : 'reach')
+  const year = /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : toBuddhistCalendarYear(today)
+  const pastDay = pastDecorationReferenceDate(year, today)
+  const directory = await (pastDay ? loadUnitDirectoryOnDate(db, pastDay) : unitDirectory(db))
+  const view = decorationViews.find((each) => each === query.view) ?? (year < toBuddhistCalendarYear(today) ? 'announced' : 'reach')
   const unit = directory.get(query.unit ?? '')?.id ?? ''
   const isWithin = (id: string | null | undefined): boolean =>
     unit === '' || id === unit || (!!id && isWithin(directory.get(id)?.parentId))
   return {
     ...{year, view, unit, directory, today, isWithin},
-    within: ({career}: Listed) => isWithin(listedUnitId(career)),
-    unitOf: ({career}: Listed) => directory.get(listedUnitId(career))?.label ?? '',
+    within: ({career}: DecorationListRow) => isWithin(listedUnitId(career)),
+    unitOf: ({career}: DecorationListRow) => directory.get(listedUnitId(career))?.label ?? '',
     address: (other: Record<string, string>, end = '') =>
       withQuery(decorationsPath + end, {year, view, unit, ...other}),
   }
@@ -173,22 +173,22 @@ type Request = Awaited<ReturnType<typeof readRequest>>
 
 /** The rows of one page, the number in each view, and the `total` of this view on which the caller may act. */
 async function readPage({db}: Deps, {ability, actor}: Caller, {year, today, view, isWithin}: Request, before: number) {
-  const officials = listedOfficials(ability)
-  const groups = (await placesOf(db, officials, year, today)).filter(({listedIn}) => isWithin(listedIn))
-  const counts = new Map<View, number>()
+  const officials = decorationOfficialsFilter(ability)
+  const groups = (await loadDecorationListIndex(db, officials, year, today)).filter(({listedIn}) => isWithin(listedIn))
+  const counts = new Map<DecorationView, number>()
   for (const group of groups) counts.set(group.view, (counts.get(group.view) ?? 0) + group.places.length)
   const inView = groups.filter((group) => group.view === view)
   const editable = inView.filter(({unitId}) => can(ability, 'edit', 'DecorationProposal', {unitId}))
-  const total = sum(
-    editable.map(({places}) => places.filter(({officialId, name}) => !isOwnRow(actor, officialId, name)).length),
+  const total = sumCounts(
+    editable.map(({places}) => places.filter(({officialId, name}) => !isOwnDecorationRow(actor, officialId, name)).length),
   )
-  const end = before + ticksShown + 1
+  const end = before + tickPageSize + 1
   const shown = inView
     .flatMap(({places}) => places.slice(0, end))
     .sort((a, b) => a.at - b.at)
     .slice(before, end)
   const ids = new Set(shown.map(({officialId, family}) => `${officialId}-${family}`))
-  const rows = await rowsOf(
+  const rows = await loadDecorationRows(
     db,
     officials,
     year,
@@ -199,10 +199,10 @@ async function readPage({db}: Deps, {ability, actor}: Caller, {year, today, view
 }
 
 async function readLinks({db}: Deps, {ability}: Caller, year: number, t: Translate) {
-  const unitId = (await provinceUnit(db)) ?? ''
-  const importLink = {label: t('decoration.form.import.title'), href: importPath, icon: 'upload'}
+  const unitId = (await findRootUnitId(db)) ?? ''
+  const importLink = {label: t('decoration.form.import.title'), href: decorationImportPath, icon: 'upload'}
   return {
-    approval: await linkToDocument(db, ability, {unitId, matter: listMatter, year}, t),
+    approval: await buildDevelopmentDocumentLink(db, ability, {unitId, matter: decorationListType, year}, t),
     more: canSome(ability, 'edit', 'DecorationProposal') ? [importLink] : [],
   }
 }
@@ -211,16 +211,16 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
   const {year, view, unit, directory, today, unitOf, address} = request
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const before = rowsBefore(ctx)
+  const before = readPageOffset(ctx)
   const {counts, rows, total} = await readPage(deps, caller, request, before)
-  const terms = isEvaluatedYear(year, today) ? termsOf(year) : null
-  const years = [...new Set([...(await yearsProposed(deps.db)), thisYear(today), thisYear(today) + 1, year])].sort()
+  const terms = isEligibilityYear(year, today) ? findDecorationCriteria(year) : null
+  const years = [...new Set([...(await listDecorationYears(deps.db)), toBuddhistCalendarYear(today), toBuddhistCalendarYear(today) + 1, year])].sort()
   const ofYears = years.map((each) => ({
     label: String(each),
     href: `${decorationsPath}?year=${each}${unit && `&unit=${unit}`}`,
     current: each === year,
   }))
-  const ofViews = views.map((each) => ({
+  const ofViews = decorationViews.map((each) => ({
     label: t('decoration.counted', {label: t(`decoration.state.${each}`), count: counts.get(each) ?? 0}),
     href: address({view: each}),
     current: each === view,
@@ -228,7 +228,7 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
   const hiddenFields = Object.entries({year, view}).map(([name, value]) => ({name, value}))
   const filter = {...unitFilter(directory), kind: 'select', blank: 'list.all', optional: true} as const
   const {list: fields} = formModel({fields: [filter], submission: null}, {unit}, [], t)
-  const open = year === thisYear(today) ? await countOpenBefore(deps.db, caller.ability, year) : []
+  const open = year === toBuddhistCalendarYear(today) ? await countEarlierPendingProposals(deps.db, caller.ability, year) : []
   const earlier = open.map((each) => ({
     label: t('decoration.titleOf', {year: each.year}),
     note: t('decoration.counted', {label: t(`decoration.state.${each.state}`), count: Number(each.count)}),
@@ -236,7 +236,7 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
   }))
   const place = {
     ...(await readLinks(deps, caller, year, t)),
-    earlier: openWork('earlier', t('list.earlier'), earlier),
+    earlier: buildOpenWorkCard('earlier', t('list.earlier'), earlier),
     title: t('decoration.titleOf', {year}),
     crumbs: [{label: t('decoration.title'), href: null}],
     lead: terms ? t('decoration.lead', {day: terms.countedOn}) : t('decoration.leadPast'),
@@ -245,17 +245,17 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
       {label: t('decoration.field.year'), tabs: ofYears, isYears: true},
       {label: t('decoration.field.state'), tabs: ofViews},
     ],
-    heads,
+    heads: columnLabelKeys,
     none: t('decoration.none'),
     act: {verb: t(`decoration.verb.${view}`), total},
     filters: {action: decorationsPath, count: unit ? 1 : 0, keep: hiddenFields, fields},
     export: counts.has(view) ? {href: address({}, '/export.xlsx'), count: counts.get(view) ?? 0} : null,
-    certainty: terms && certaintyOf(lang, t),
-    table: terms && tableOf(terms, t),
+    certainty: terms && certaintyCallout(lang, t),
+    table: terms && formatEligibilityTable(terms, t),
   }
   const items = rows.map((row) => ({
-    ...listedRow(row, unitOf(row), year, t),
-    ...(!mayActOn(caller, row) && {id: null}),
+    ...formatListRow(row, unitOf(row), year, t),
+    ...(!canEditDecorationRow(caller, row) && {id: null}),
   }))
   return tickPage(place, items, before, shown, t)
 }
@@ -267,11 +267,11 @@ async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const isByTable = view === 'reach' || view === 'not'
-  const all = await Array.fromAsync(listOf(deps.db, listedOfficials(caller.ability), year, today))
+  const all = await Array.fromAsync(streamDecorationRows(deps.db, decorationOfficialsFilter(caller.ability), year, today))
   const listed = all.filter((row) => row.view === view && within(row))
   async function* rows() {
     for (const row of listed) {
-      const {name, under, cells} = listedRow(row, unitOf(row), year, t)
+      const {name, under, cells} = formatListRow(row, unitOf(row), year, t)
       yield [name, ...cells, under, row.career.personnelType, {date: row.career.enteredOn}]
     }
   }
@@ -279,8 +279,8 @@ async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
   const sheet = {
     name: `${t('decoration.titleOf', {year})} ${t(`decoration.state.${view}`)}`,
     sheet: t(`decoration.state.${view}`),
-    headings: [...heads, ...['unitId', 'personnelType', 'enteredOn'].map((each) => `official.field.${each}`)].map(
-      (key) => (key === heads.at(-1) && isByTable ? `${t(key)} (${certaintyOf(lang, t).title})` : t(key)),
+    headings: [...columnLabelKeys, ...['unitId', 'personnelType', 'enteredOn'].map((each) => `official.field.${each}`)].map(
+      (key) => (key === columnLabelKeys.at(-1) && isByTable ? `${t(key)} (${certaintyCallout(lang, t).title})` : t(key)),
     ),
     widths: [30, 40, 40, 32, 70, 45, 18, 14],
     wrap: true,

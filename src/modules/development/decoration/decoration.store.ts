@@ -4,7 +4,7 @@ import {type Ability, cached, cachedRows, type Reader, visible} from '#core'
  * Lists a year's nominations and earlier nominations that are still pending. All units are included, because a
  * nomination follows an official who moves, so the caller must filter by the officials that the user may see.
  */
-export const proposalsUpTo = (db: Reader, year: number) =>
+export const listYearAndPendingProposals = (db: Reader, year: number) =>
   db
     .selectFrom('decorationProposal')
     .selectAll()
@@ -12,7 +12,7 @@ export const proposalsUpTo = (db: Reader, year: number) =>
     .where((is) => is.or([is('year', '=', year), is('state', 'in', ['proposed', 'sent'])]))
     .execute()
 
-export const yearsProposed = cached(
+export const listDecorationYears = cached(
   async (db: Reader): Promise<number[]> =>
     (await db.selectFrom('decorationProposal').select('year').distinct().execute()).map(({year}) => year),
 )
@@ -21,7 +21,7 @@ export const yearsProposed = cached(
  * Counts the pending nominations of earlier years, by year and state, for the officials whose files the user may
  * export.
  */
-export const countOpenBefore = (db: Reader, ability: Ability, year: number) =>
+export const countEarlierPendingProposals = (db: Reader, ability: Ability, year: number) =>
   cachedRows(
     db,
     db
@@ -37,7 +37,7 @@ export const countOpenBefore = (db: Reader, ability: Ability, year: number) =>
   )
 
 /** The proposals on a province's list, in the order of entry. A proposal that was sent stays listed even if it is not granted. */
-export const listedProposals = (db: Reader, provinceId: string, year: number) =>
+export const listProvinceDecorationProposals = (db: Reader, provinceId: string, year: number) =>
   db
     .selectFrom('decorationProposal')
     .selectAll()

@@ -11,27 +11,27 @@ declare module '#core' {
 
 declare module '#core' {
   interface Database {
-    decorationProposal: Proposal
+    decorationProposal: DecorationProposal
   }
 }
 
-export const states = ['proposed', 'sent', 'announced', 'dropped'] as const
+export const decorationProposalStates = ['proposed', 'sent', 'announced', 'dropped'] as const
 
 /** The category of a decoration. An official may be nominated for one order and one medal per year. */
-export type Family = 'order' | 'medal'
+export type DecorationFamily = 'order' | 'medal'
 
 /**
  * A nomination for a decoration. `year` is a Buddhist calendar year. `ground` is HR's reason for departing from the
  * eligibility table.
  */
-export type Proposal = {
+export type DecorationProposal = {
   id: string
   unitId: string
   officialId: string
   year: number
-  family: Family
+  family: DecorationFamily
   decoration: string
-  state: (typeof states)[number]
+  state: (typeof decorationProposalStates)[number]
   ground: string | null
   letter: string | null
   sentOn: Day | null
@@ -45,7 +45,7 @@ export type Proposal = {
 
 export const decorationsPath = '/duties/decorations'
 
-export const proposals = entity('decorationProposal', {
+export const decorationProposals = entity('decorationProposal', {
   subject: 'DecorationProposal',
   event: 'development.decoration',
   name: 'decoration',

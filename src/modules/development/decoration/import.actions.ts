@@ -2,7 +2,7 @@
 
 import {type Caller, can, type Deps} from '#core'
 import {forbidden} from '#lib'
-import {type TableForm, vocabularyOf} from '#lib/tables'
+import {type TableForm, buildVocabulary} from '#lib/tables'
 import {
   decorationNames,
   isOwnFile,
@@ -11,17 +11,17 @@ import {
   personColumns,
   unitDirectory,
 } from '#modules/personnel'
-import {differingFields, type Intake, wholeTable} from '#services/imports'
+import {differingFields, type ImportHandler, readAllRowsOrReject} from '#services/imports'
 import {addYears, type Day} from '#thai'
 import {field, parseFields} from '#web'
 import {problemAt} from '#web/fields'
-import {officialsOf} from '../names.store.ts'
+import {loadOfficialSummaries} from '../names.store.ts'
 import {readAppointmentDay} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
-import {usualName} from './reach.ts'
+import {normaliseDecorationName} from './reach.ts'
 
-export const importPath = `${decorationsPath}/import`
-export const maxRows = 5000
+export const decorationImportPath = `${decorationsPath}/import`
+export const maxDecorationImportRows = 5000
 /** A two-digit year is interpreted as falling within this many years before today. */
 const maxCareerYears = 50
 
@@ -48,14 +48,14 @@ const tableForm = (today: Day): TableForm => ({
   name: 'decorations',
   people: true,
   carriesKeys: true,
-  mostRows: maxRows,
+  mostRows: maxDecorationImportRows,
   columns: [
     ...personColumns,
     {
       field: 'decoration',
       heading: 'ชั้นตรา',
       also: [/^(ชั้น(ตรา)?|(ชื่อ|ชั้น(ตรา)?)?เครื่องราช(อิสริยาภรณ์)?)(ที่ได้รับ)?(พระราชทาน)?(ล่าสุด|สูงสุด)?$/],
-      kind: vocabularyOf(
+      kind: buildVocabulary(
         'decoration',
         decorationNames.map((name) => ({value: name, label: name, also: listSpellings(name)})),
       ),
@@ -83,23 +83,23 @@ const rowFields = {decoration: field.text(255), validFrom: field.date(), gazette
 export async function decorationsIntake(
   {db, keys, clock}: Deps,
   {ability}: Caller,
-): Promise<Intake & {form: TableForm}> {
+): Promise<ImportHandler & {form: TableForm}> {
   const mayEdit = (unitId = '') => can(ability, 'edit', 'DecorationProposal', {unitId})
   const unit = [...(await unitDirectory(db)).values()].find(({id}) => mayEdit(id))
   if (!unit) throw forbidden()
   const form = tableForm(clock.today())
   return {
     office: {area: 'personnel', unitId: unit.id},
-    from: {label: 'decoration.form.import.title', href: importPath},
+    from: {label: 'decoration.form.import.title', href: decorationImportPath},
     form,
     atOnce: true,
     async take(tx, _, table) {
       const findOfficial = await officialFinder(tx.db, keys, table.rows, {
         provinceId: unit.provinceId,
-        includes: async (id) => mayEdit((await officialsOf(tx.db, [id])).get(id)?.unitId),
+        includes: async (id) => mayEdit((await loadOfficialSummaries(tx.db, [id])).get(id)?.unitId),
         unknown: 'decoration.problem.unknown',
       })
-      const added = await wholeTable(table, form.columns, async (values) => {
+      const added = await readAllRowsOrReject(table, form.columns, async (values) => {
         if (!values.decoration && !values.validFrom && !values.gazette)
           return {skipped: problemAt('decoration', 'decoration.problem.none')}
         const {decoration, validFrom, gazette} = parseFields(rowFields, values)
@@ -107,7 +107,7 @@ export async function decorationsIntake(
         if (typeof officialId !== 'string') return {unmatched: officialId}
         if (await isOwnFile(tx, officialId)) return {skipped: problemAt('name', 'decoration.problem.own')}
         const {entries, addDecoration} = await lockDecorations(tx, keys, officialId)
-        const entry = entries.find(({details}) => usualName(String(details.decoration)) === decoration)
+        const entry = entries.find(({details}) => normaliseDecorationName(String(details.decoration)) === decoration)
         if (entry) return {known: differingFields({validFrom, gazette}, {...entry, ...entry.details})}
         await addDecoration({decoration, validFrom, gazette})
         const enteredOn = await readAppointmentDay(tx.db, officialId)

@@ -1,21 +1,21 @@
-import {receiving, sendExample, tableUpload} from '#services/imports'
+import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {type DefinePages, formGroup} from '#web'
 import {decorationsPath} from './decoration.ts'
-import {decorationsIntake, importPath, maxRows} from './import.actions.ts'
+import {decorationsIntake, decorationImportPath, maxDecorationImportRows} from './import.actions.ts'
 
-export const importRoutes: DefinePages = (router, deps) => {
+export const decorationImportRoutes: DefinePages = (router, deps) => {
   formGroup(router, deps, {
     messages: 'decoration',
     above: (_, t) => [{label: t('decoration.title'), href: decorationsPath}],
   })('import', {
-    path: importPath,
+    path: decorationImportPath,
     load: ({state}) => decorationsIntake(deps, state.caller),
-    fields: {file: tableUpload('decoration.file', maxRows)},
+    fields: {file: tableUploadField('decoration.file', maxDecorationImportRows)},
     view: 'table-upload',
-    ...receiving(deps, 'decorations'),
+    ...buildImportFormOptions(deps, 'decorations'),
   })
-  router.get(`${importPath}/example.xlsx`, async (ctx) => {
+  router.get(`${decorationImportPath}/example.xlsx`, async (ctx) => {
     const {form} = await decorationsIntake(deps, ctx.state.caller)
-    await sendExample(ctx, 'decoration.file', form.columns)
+    await sendExampleWorkbook(ctx, 'decoration.file', form.columns)
   })
 }

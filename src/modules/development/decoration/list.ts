@@ -2,62 +2,62 @@
 
 import {type Ability, cached, type Reader, type SqlCondition, visible} from '#core'
 import type {Message} from '#lib'
-import {type Career, careersFor} from '#modules/personnel'
+import {type Career, streamCareers} from '#modules/personnel'
 import {buddhistOffset, type Day, yearOf} from '#thai'
-import {proposalsUpTo} from './decoration.store.ts'
-import {type Family, type Proposal, states} from './decoration.ts'
-import {holds, medalFor, orderFor, termsOf, type Verdict} from './reach.ts'
+import {listYearAndPendingProposals} from './decoration.store.ts'
+import {type DecorationFamily, type DecorationProposal, decorationProposalStates} from './decoration.ts'
+import {hasDecorationOrHigher, checkMedalEligibility, checkOrderEligibility, findDecorationCriteria, type DecorationEligibility} from './reach.ts'
 
-export const views = ['reach', 'not', ...states] as const
-export type View = (typeof views)[number]
+export const decorationViews = ['reach', 'not', ...decorationProposalStates] as const
+export type DecorationView = (typeof decorationViews)[number]
 
 /**
  * A row of the decorations list. `why` holds the eligibility reasons or, for a pending nomination, the objections that
  * have arisen since.
  */
-export type Listed = {
+export type DecorationListRow = {
   id: string
-  view: View
+  view: DecorationView
   career: Career
-  family: Family
+  family: DecorationFamily
   decoration: string | null
   why: Message[]
-  proposal: Proposal | null
+  proposal: DecorationProposal | null
   /** The eligibility table's verdict, if HR overrode it with another class in a pending nomination. */
-  overridden?: Verdict | undefined
+  overridden?: DecorationEligibility | undefined
 }
 
-export const thisYear = (today: Day): number => yearOf(today) + buddhistOffset
+export const toBuddhistCalendarYear = (today: Day): number => yearOf(today) + buddhistOffset
 
 /**
  * Whether eligibility is calculated for a year: only last year, whose announcement may be pending, this year and next
  * year. Current personnel files cannot show eligibility in earlier years.
  */
-export const isEvaluatedYear = (year: number, today: Day): boolean => Math.abs(year - thisYear(today)) <= 1
+export const isEligibilityYear = (year: number, today: Day): boolean => Math.abs(year - toBuddhistCalendarYear(today)) <= 1
 
 /** Returns the year's ceremony date. The decorations list shows positions and units as of that date. */
-export const referenceDay = (year: number): Day => termsOf(year)?.ceremonyOn ?? `${year - buddhistOffset}-12-31`
+export const decorationReferenceDate = (year: number): Day => findDecorationCriteria(year)?.ceremonyOn ?? `${year - buddhistOffset}-12-31`
 
 /**
  * Returns the year's ceremony date if it has passed. Until then it returns undefined, and the list uses current
  * personnel data.
  */
-export const pastReferenceDay = (year: number, today: Day): Day | undefined =>
-  referenceDay(year) < today ? referenceDay(year) : undefined
+export const pastDecorationReferenceDate = (year: number, today: Day): Day | undefined =>
+  decorationReferenceDate(year) < today ? decorationReferenceDate(year) : undefined
 
 export const listedUnitId = ({formerUnitId, unitId}: Career): string => formerUnitId ?? unitId
 
 /** Returns a career without the decorations of later years. */
 export const careerUpTo = (career: Career, year: number): Career => ({
   ...career,
-  decorations: career.decorations.filter(({on}) => !on || thisYear(on) <= year),
+  decorations: career.decorations.filter(({on}) => !on || toBuddhistCalendarYear(on) <= year),
 })
 
 /**
  * Makes an official ineligible while an earlier year's nomination is pending. The personnel file shows that decoration
  * only after its announcement.
  */
-const unlessAwaited = (verdict: Verdict, earlier: Proposal | undefined): Verdict =>
+const blockIfPending = (verdict: DecorationEligibility, earlier: DecorationProposal | undefined): DecorationEligibility =>
   earlier
     ? {decoration: null, why: [{key: 'decoration.why.awaited', values: {name: earlier.decoration, year: earlier.year}}]}
     : verdict
@@ -67,50 +67,50 @@ const unlessAwaited = (verdict: Verdict, earlier: Proposal | undefined): Verdict
  * class that was granted in an earlier year.
  */
 function findObjections(
-  {state, year, decoration, ground}: Proposal,
+  {state, year, decoration, ground}: DecorationProposal,
   career: Career,
-  verdict: Verdict | null,
+  verdict: DecorationEligibility | null,
 ): Message[] {
   if (state !== 'proposed' && state !== 'sent') return []
   return [
-    ...(holds(careerUpTo(career, year - 1), decoration) ? [{key: 'decoration.why.granted'}] : []),
+    ...(hasDecorationOrHigher(careerUpTo(career, year - 1), decoration) ? [{key: 'decoration.why.granted'}] : []),
     ...(verdict?.decoration === null && ground === null ? verdict.why : []),
   ]
 }
 
-function findOverriddenVerdict({state, decoration, ground}: Proposal, verdict: Verdict | null): Verdict | undefined {
+function findOverriddenVerdict({state, decoration, ground}: DecorationProposal, verdict: DecorationEligibility | null): DecorationEligibility | undefined {
   if ((state !== 'proposed' && state !== 'sent') || ground === null || verdict?.decoration === decoration) return
   // The verdict on the service medal is null until the required years of service are complete.
   return verdict ?? {decoration: null, why: []}
 }
 
-export const listedOfficials = (ability: Ability) => visible(ability, 'export', 'Official', 'official')
+export const decorationOfficialsFilter = (ability: Ability) => visible(ability, 'export', 'Official', 'official')
 
 /**
  * Yields the rows of a year's decorations list one by one, to avoid holding a whole province's personnel files in
  * memory.
  */
-export async function* listOf(
+export async function* streamDecorationRows(
   db: Reader,
   officials: SqlCondition,
   year: number,
   today: Day,
   among?: string[],
-): AsyncGenerator<Listed> {
+): AsyncGenerator<DecorationListRow> {
   const [careers, made] = await Promise.all([
-    careersFor(db, officials, among, pastReferenceDay(year, today)),
-    proposalsUpTo(db, year),
+    streamCareers(db, officials, among, pastDecorationReferenceDate(year, today)),
+    listYearAndPendingProposals(db, year),
   ])
-  const keyed = (some: Proposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
+  const keyed = (some: DecorationProposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
   const byKey = keyed(made.filter((each) => each.year === year))
   const awaited = keyed(made.filter((each) => each.year < year))
-  const terms = isEvaluatedYear(year, today) ? termsOf(year) : null
+  const terms = isEligibilityYear(year, today) ? findDecorationCriteria(year) : null
   for await (const career of careers)
     for (const family of ['order', 'medal'] as const) {
       const id = `${career.id}-${family}`
       const proposal = byKey.get(id) ?? null
-      const ofFile = terms && (family === 'order' ? orderFor : medalFor)(careerUpTo(career, year), terms)
-      const verdict = ofFile && unlessAwaited(ofFile, awaited.get(id))
+      const ofFile = terms && (family === 'order' ? checkOrderEligibility : checkMedalEligibility)(careerUpTo(career, year), terms)
+      const verdict = ofFile && blockIfPending(ofFile, awaited.get(id))
       if (proposal) {
         const why = findObjections(proposal, career, verdict)
         const overridden = terms ? findOverriddenVerdict(proposal, verdict) : undefined
@@ -121,16 +121,16 @@ export async function* listOf(
 }
 
 /** An index entry for one row. `at` is the row's position in the full list. */
-type Place = {at: number; officialId: string; name: string; family: Family}
+type RowIndexEntry = {at: number; officialId: string; name: string; family: DecorationFamily}
 
 /**
  * Builds an index of the decorations list, grouped by view and unit. It reads every personnel file, so it is cached for
  * users who see the same officials.
  */
-export const placesOf = cached(async (db, officials: SqlCondition, year: number, today: Day) => {
-  const groups = new Map<string, {view: View; unitId: string; listedIn: string; places: Place[]}>()
+export const loadDecorationListIndex = cached(async (db, officials: SqlCondition, year: number, today: Day) => {
+  const groups = new Map<string, {view: DecorationView; unitId: string; listedIn: string; places: RowIndexEntry[]}>()
   let at = 0
-  for await (const {view, family, career} of listOf(db, officials, year, today)) {
+  for await (const {view, family, career} of streamDecorationRows(db, officials, year, today)) {
     const group = groups.getOrInsertComputed(`${view} ${career.unitId} ${listedUnitId(career)}`, () => ({
       view,
       unitId: career.unitId,
@@ -142,6 +142,6 @@ export const placesOf = cached(async (db, officials: SqlCondition, year: number,
   return [...groups.values()]
 })
 
-export const rowsOf = cached((db, officials: SqlCondition, year: number, today: Day, among: string[]) =>
-  Array.fromAsync(listOf(db, officials, year, today, among)),
+export const loadDecorationRows = cached((db, officials: SqlCondition, year: number, today: Day, among: string[]) =>
+  Array.fromAsync(streamDecorationRows(db, officials, year, today, among)),
 )

@@ -3,7 +3,7 @@
 
 import type {Message} from '#lib'
 import {wordKey} from '#lib/tables'
-import {type Career, countedFrom, decorationClasses, decorationNames, serviceMedal} from '#modules/personnel'
+import {type Career, adjustStartForServiceBreaks, decorationClasses, decorationNames, serviceMedal} from '#modules/personnel'
 import table from '#rules/parameters/decorations.json' with {type: 'json'}
 import {addDays, addYears, buddhistOffset, type Day, yearOf} from '#thai'
 
@@ -11,7 +11,7 @@ import {addDays, addYears, buddhistOffset, type Day, yearOf} from '#thai'
  * One way to qualify for a class, all of whose conditions must be met. A class may have several alternatives. `salary`
  * is in baht.
  */
-type Step = {
+type ClassRequirement = {
   class: string
   levelYears?: number
   salary?: number
@@ -20,24 +20,24 @@ type Step = {
   afterYears?: number
 }
 
-type Version = {
+type EligibilityTableVersion = {
   from: Day
   to: Day | null
   ceremony: string
   daysBefore: number
   serviceYears: Record<string, number>
   medalYears: number
-  ladders: Record<string, Step[]>
+  ladders: Record<string, ClassRequirement[]>
 }
 
 export const {citation} = table
-const versions: readonly Version[] = table.versions
+const versions: readonly EligibilityTableVersion[] = table.versions
 
 /** The eligibility criteria for one year. `countedOn` is the date by which the required years must be complete. */
-export type Terms = Version & {year: number; ceremonyOn: Day; countedOn: Day}
+export type DecorationCriteria = EligibilityTableVersion & {year: number; ceremonyOn: Day; countedOn: Day}
 
-export function termsOf(year: number): Terms | null {
-  const dayIn = ({ceremony}: Version) => `${year - buddhistOffset}-${ceremony}`
+export function findDecorationCriteria(year: number): DecorationCriteria | null {
+  const dayIn = ({ceremony}: EligibilityTableVersion) => `${year - buddhistOffset}-${ceremony}`
   const version = versions.find((each) => each.from <= dayIn(each) && dayIn(each) <= (each.to ?? '9'))
   return version
     ? {...version, year, ceremonyOn: dayIn(version), countedOn: addDays(dayIn(version), -version.daysBefore)}
@@ -54,7 +54,7 @@ const spellings = new Map(
 )
 
 /** Returns the canonical name of a decoration from its full or abbreviated name, or null if it is not recognised. */
-export const usualName = (text: string): string | null =>
+export const normaliseDecorationName = (text: string): string | null =>
   spellings.get(text) ??
   spellings.get(wordKey(text)) ??
   text
@@ -63,109 +63,109 @@ export const usualName = (text: string): string | null =>
     .find(Boolean) ??
   null
 
-const rankOf = (text: string): number => decorationClasses.indexOf(usualName(text) ?? '')
+const classRank = (text: string): number => decorationClasses.indexOf(normaliseDecorationName(text) ?? '')
 const buddhistYear = (day: Day) => yearOf(day) + buddhistOffset
-const why = (key: string, values: Message['values'] = {}): Message => ({key: `decoration.why.${key}`, values})
+const reasonMessage = (key: string, values: Message['values'] = {}): Message => ({key: `decoration.why.${key}`, values})
 
 /** Returns the highest decoration class in an official's file, or null if there is none. */
-export const highestOf = ({decorations}: Career) =>
-  decorations.filter(({name}) => rankOf(name) >= 0).sort((a, b) => rankOf(b.name) - rankOf(a.name))[0] ?? null
+export const findHighestDecoration = ({decorations}: Career) =>
+  decorations.filter(({name}) => classRank(name) >= 0).sort((a, b) => classRank(b.name) - classRank(a.name))[0] ?? null
 
 /** Whether the official already has this decoration or a higher class. */
-export const holds = ({decorations}: Career, decoration: string): boolean =>
+export const hasDecorationOrHigher = ({decorations}: Career, decoration: string): boolean =>
   decorations.some(({name}) =>
-    decoration === serviceMedal ? usualName(name) === serviceMedal : rankOf(name) >= rankOf(decoration),
+    decoration === serviceMedal ? normaliseDecorationName(name) === serviceMedal : classRank(name) >= classRank(decoration),
   )
 
 /**
  * Returns the date on which `years` of service from `since` are complete: the day before the anniversary, postponed by
  * any breaks in service.
  */
-const fullOn = ({breaks = []}: Career, since: Day, years: number): Day =>
-  addDays(addYears(countedFrom(since, breaks), years), -1)
+const serviceCompletionDate = ({breaks = []}: Career, since: Day, years: number): Day =>
+  addDays(addYears(adjustStartForServiceBreaks(since, breaks), years), -1)
 
 /** Describes the breaks in service that were deducted, because the start date alone would not explain the result. */
 const breakNotes = ({breaks = []}: Career): Message[] =>
   breaks.flatMap(({from, backOn}) => {
     if (backOn === null) return []
-    return [from === null ? why('breakUnknown', {backOn}) : why('break', {from, backOn})]
+    return [from === null ? reasonMessage('breakUnknown', {backOn}) : reasonMessage('break', {from, backOn})]
   })
 
 /**
  * The result of an eligibility check. `why` lists the conditions met or, if `decoration` is null, the reasons for
  * ineligibility.
  */
-export type Verdict = {decoration: string | null; why: Message[]}
+export type DecorationEligibility = {decoration: string | null; why: Message[]}
 
-export function orderFor(career: Career, terms: Terms): Verdict {
+export function checkOrderEligibility(career: Career, terms: DecorationCriteria): DecorationEligibility {
   const {personnelType, grade, enteredOn} = career
   const {ladders} = terms
   const ladder = ladders[grade ?? ''] ?? ladders[`${personnelType} ${grade}`] ?? ladders[personnelType]
-  const barred = barsOf(career, terms)
-  if (!ladder) return {decoration: null, why: [...barred, why(grade ? 'noLadder' : 'noGrade')]}
+  const barred = listDisqualifications(career, terms)
+  if (!ladder) return {decoration: null, why: [...barred, reasonMessage(grade ? 'noLadder' : 'noGrade')]}
   const above = ladder
-    .filter((step) => !holds(career, step.class))
-    .sort((a, b) => rankOf(a.class) - rankOf(b.class))
-    .map((step) => ({decoration: usualName(step.class), conditions: conditionsOf(step, career, terms)}))
+    .filter((step) => !hasDecorationOrHigher(career, step.class))
+    .sort((a, b) => classRank(a.class) - classRank(b.class))
+    .map((step) => ({decoration: normaliseDecorationName(step.class), conditions: evaluateConditions(step, career, terms)}))
   const reached = above.findLast(({conditions}) => conditions.every(({met}) => met))
   if (reached && barred.length === 0)
     return {
       decoration: reached.decoration,
-      why: [why('entered', {day: enteredOn}), ...reached.conditions.map(({message}) => message), ...breakNotes(career)],
+      why: [reasonMessage('entered', {day: enteredOn}), ...reached.conditions.map(({message}) => message), ...breakNotes(career)],
     }
   const [next] = above
-  if (!next) return {decoration: null, why: [why('highest')]}
+  if (!next) return {decoration: null, why: [reasonMessage('highest')]}
   const missing = next.conditions.filter(({met}) => !met).map(({message}) => message)
   return {
     decoration: null,
     why: [
       ...barred,
-      ...(reached ? [] : [why('next', {name: next.decoration ?? ''}), ...missing]),
+      ...(reached ? [] : [reasonMessage('next', {name: next.decoration ?? ''}), ...missing]),
       ...breakNotes(career),
     ],
   }
 }
 
 /** Lists the reasons that disqualify an official from every class. */
-function barsOf(career: Career, {year, countedOn, serviceYears}: Terms): Message[] {
+function listDisqualifications(career: Career, {year, countedOn, serviceYears}: DecorationCriteria): Message[] {
   const years = serviceYears[career.personnelType] ?? 0
-  const servedOn = fullOn(career, career.enteredOn, years)
-  const last = highestOf(career)
-  const unread = career.decorations.find(({name}) => usualName(name) === null && /ช้างเผือก|มงกุฎ/.test(name))
+  const servedOn = serviceCompletionDate(career, career.enteredOn, years)
+  const last = findHighestDecoration(career)
+  const unread = career.decorations.find(({name}) => normaliseDecorationName(name) === null && /ช้างเผือก|มงกุฎ/.test(name))
   const penalty = career.penalties.find(({on, name}) => name !== 'ภาคทัณฑ์' && on > addYears(countedOn, -1))
   return [
-    career.stands !== 'serves' && why(career.stands),
-    servedOn > countedOn && why('service', {years, day: servedOn}),
-    last && buddhistYear(last.on) >= year - 1 && why('recent', {year: buddhistYear(last.on)}),
-    penalty && why('penalty', {day: penalty.on}),
-    unread && why('unread', {name: unread.name}),
+    career.stands !== 'serves' && reasonMessage(career.stands),
+    servedOn > countedOn && reasonMessage('service', {years, day: servedOn}),
+    last && buddhistYear(last.on) >= year - 1 && reasonMessage('recent', {year: buddhistYear(last.on)}),
+    penalty && reasonMessage('penalty', {day: penalty.on}),
+    unread && reasonMessage('unread', {name: unread.name}),
   ].filter((each) => typeof each === 'object' && each !== null)
 }
 
-function conditionsOf(step: Step, career: Career, {year, countedOn}: Terms) {
+function evaluateConditions(step: ClassRequirement, career: Career, {year, countedOn}: DecorationCriteria) {
   const {levelSince, pay, decorations} = career
   const all: {met: boolean; message: Message}[] = []
   const add = (met: boolean, key: string, values: Message['values']) =>
-    all.push({met, message: why(met ? key : `${key}Not`, values)})
+    all.push({met, message: reasonMessage(met ? key : `${key}Not`, values)})
   function lasted(key: string, since: Day | null | undefined, years: number) {
-    if (since) add(fullOn(career, since, years) <= countedOn, key, {years, day: since})
-    else all.push({met: false, message: why('levelUnknown', {years})})
+    if (since) add(serviceCompletionDate(career, since, years) <= countedOn, key, {years, day: since})
+    else all.push({met: false, message: reasonMessage('levelUnknown', {years})})
   }
   if (step.levelYears) lasted('level', levelSince, step.levelYears)
   if (step.salary) {
-    const least = step.salary * 100
-    const below = pay.findIndex(({salary}) => (salary ?? 0) < least)
+    const minSalary = step.salary * 100
+    const below = pay.findIndex(({salary}) => (salary ?? 0) < minSalary)
     const since = pay
       .slice(0, below < 0 ? undefined : below)
       .map((each) => each.since)
       .sort()[0]
-    add(since !== undefined, 'salary', {salary: least})
+    add(since !== undefined, 'salary', {salary: minSalary})
     if (since && step.salaryYears) lasted('paid', since, step.salaryYears)
   }
   if (step.after) {
-    const name = usualName(step.after) ?? ''
+    const name = normaliseDecorationName(step.after) ?? ''
     const years = step.afterYears ?? 0
-    const had = decorations.filter((each) => usualName(each.name) === name)
+    const had = decorations.filter((each) => normaliseDecorationName(each.name) === name)
     add(
       had.some(({on}) => year - buddhistYear(on) >= years),
       'after',
@@ -179,14 +179,14 @@ function conditionsOf(step: Step, career: Career, {year, countedOn}: Terms) {
  * Checks eligibility for the service medal. Returns null if the official is not a civil servant, has not served long
  * enough, or already has the medal.
  */
-export function medalFor(career: Career, {medalYears: years, ceremonyOn}: Terms): Verdict | null {
+export function checkMedalEligibility(career: Career, {medalYears: years, ceremonyOn}: DecorationCriteria): DecorationEligibility | null {
   const {personnelType, enteredOn, stands, penalties} = career
-  if (personnelType !== 'ข้าราชการ' || fullOn(career, enteredOn, years) > ceremonyOn || holds(career, serviceMedal))
+  if (personnelType !== 'ข้าราชการ' || serviceCompletionDate(career, enteredOn, years) > ceremonyOn || hasDecorationOrHigher(career, serviceMedal))
     return null
   const barred = [
-    ...(stands === 'serves' ? [] : [why(stands)]),
-    ...penalties.slice(0, 1).map(({on}) => why('penalty', {day: on})),
+    ...(stands === 'serves' ? [] : [reasonMessage(stands)]),
+    ...penalties.slice(0, 1).map(({on}) => reasonMessage('penalty', {day: on})),
   ]
-  if (barred.length > 0) return {decoration: null, why: [why('next', {name: serviceMedal}), ...barred]}
-  return {decoration: serviceMedal, why: [why('medal', {years, day: enteredOn}), ...breakNotes(career)]}
+  if (barred.length > 0) return {decoration: null, why: [reasonMessage('next', {name: serviceMedal}), ...barred]}
+  return {decoration: serviceMedal, why: [reasonMessage('medal', {years, day: enteredOn}), ...breakNotes(career)]}
 }

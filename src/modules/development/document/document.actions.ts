@@ -1,35 +1,35 @@
 import {type Deps, insertOrRefuse, type Reader, type Tx} from '#core'
 import {conflict, invalid} from '#lib'
 import {
-  approvalPower,
+  createApprovalAuthority,
   correctEarlierApproval,
   findPaperApproval,
-  propose,
+  submitForApproval,
   validateAmendmentDay,
   validateAmendmentReason,
   withdrawEarlierApproval,
   type YearlyProposal,
 } from '#services/approvals'
-import {archiveIssued} from '#services/documents'
+import {archiveIssuedDocument} from '#services/documents'
 import {markFromPaper, type PaperAct} from '#services/from-paper'
-import {listedProposals} from '../decoration/decoration.store.ts'
-import {yearPlanOf} from '../year/year.store.ts'
-import {documentTemplate} from './document.paper.ts'
-import {findDocument, readRequests} from './document.store.ts'
-import {type DocumentKey, documentSubject, documents, planMatter, signedAct} from './document.ts'
+import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
+import {findDevelopmentYear} from '../year/year.store.ts'
+import {developmentDocumentTemplate} from './document.paper.ts'
+import {findDevelopmentDocument, readDevelopmentApprovals} from './document.store.ts'
+import {type DevelopmentDocumentKey, developmentDocumentSubject, developmentDocuments, developmentPlanType, developmentApprovalActName} from './document.ts'
 
 /** Returns the id of a year's document, which is created if it does not exist. @throws Refusal forbidden */
-export async function beginDocument(tx: Tx, key: DocumentKey): Promise<string> {
-  tx.require('propose', documentSubject, key)
-  const existing = await findDocument(tx.db, key)
-  const execute = () => documents.add(tx, null, key, 'begun')
+export async function ensureDevelopmentDocument(tx: Tx, key: DevelopmentDocumentKey): Promise<string> {
+  tx.require('propose', developmentDocumentSubject, key)
+  const existing = await findDevelopmentDocument(tx.db, key)
+  const execute = () => developmentDocuments.add(tx, null, key, 'begun')
   return existing?.id ?? insertOrRefuse({execute}, () => conflict('refusal.changed'))
 }
 
-async function assertHasContent(db: Reader, {unitId, matter, year}: DocumentKey): Promise<void> {
-  if (matter === planMatter) {
-    if (!(await yearPlanOf(db, {unitId, fiscalYear: year}))) throw conflict('developmentDocument.problem.noAims')
-  } else if ((await listedProposals(db, unitId, year)).length === 0)
+async function assertHasContent(db: Reader, {unitId, matter, year}: DevelopmentDocumentKey): Promise<void> {
+  if (matter === developmentPlanType) {
+    if (!(await findDevelopmentYear(db, {unitId, fiscalYear: year}))) throw conflict('developmentDocument.problem.noAims')
+  } else if ((await listProvinceDecorationProposals(db, unitId, year)).length === 0)
     throw conflict('developmentDocument.problem.nobody')
 }
 
@@ -39,9 +39,9 @@ async function assertHasContent(db: Reader, {unitId, matter, year}: DocumentKey)
  * @returns the approval request's ID
  * @throws Refusal not-found, forbidden, invalid, conflict
  */
-export async function proposeDocument(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string> {
-  const document = await documents.lockForUpdate(tx, id, 'propose', null)
-  const requests = await readRequests(tx.db, document)
+export async function proposeDevelopmentDocument(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string> {
+  const document = await developmentDocuments.lockForUpdate(tx, id, 'propose', null)
+  const requests = await readDevelopmentApprovals(tx.db, document)
   if (requests.open) throw conflict('decision.problem.onItsWay')
   await assertHasContent(tx.db, document)
   const {earlier, note} = input
@@ -50,17 +50,17 @@ export async function proposeDocument(tx: Tx, deps: Deps, id: string, input: Yea
     ...(earlier ? validateAmendmentDay('doneOn', earlier.doneOn, requests.approved[0]?.closedOn) : []),
   ]
   if (problems.length > 0) throw invalid(problems)
-  documents.tell(tx, document, 'proposed', note ? {reason: note} : {})
-  if (earlier) await markFromPaper(tx, deps, signedAct, {subjectId: id, unitId: document.unitId}, earlier)
-  return propose(tx, deps, {...input, matter: document.matter, subjectId: id})
+  developmentDocuments.tell(tx, document, 'proposed', note ? {reason: note} : {})
+  if (earlier) await markFromPaper(tx, deps, developmentApprovalActName, {subjectId: id, unitId: document.unitId}, earlier)
+  return submitForApproval(tx, deps, {...input, matter: document.matter, subjectId: id})
 }
 
 /** Records that a request ended without approval. If its text was archived, the previous approved text is current again. */
-export async function restoreApproval(tx: Tx, deps: Deps, id: string): Promise<void> {
-  const document = await documents.locked(tx, id, null)
-  const on = (await readRequests(tx.db, document)).approved[0]?.closedOn
-  if (on) await archiveIssued(tx, deps, documentTemplate(document.matter), id, {on})
-  documents.tell(tx, document, 'returned')
+export async function restorePreviousApproval(tx: Tx, deps: Deps, id: string): Promise<void> {
+  const document = await developmentDocuments.locked(tx, id, null)
+  const on = (await readDevelopmentApprovals(tx.db, document)).approved[0]?.closedOn
+  if (on) await archiveIssuedDocument(tx, deps, developmentDocumentTemplate(document.matter), id, {on})
+  developmentDocuments.tell(tx, document, 'returned')
 }
 
 /**
@@ -68,32 +68,32 @@ export async function restoreApproval(tx: Tx, deps: Deps, id: string): Promise<v
  * @throws Refusal conflict if an amendment has followed that approval
  */
 async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string}) {
-  const document = await documents.locked(tx, entry.subjectId, null)
-  return {document, ...findPaperApproval(await readRequests(tx.db, document), entry)}
+  const document = await developmentDocuments.locked(tx, entry.subjectId, null)
+  return {document, ...findPaperApproval(await readDevelopmentApprovals(tx.db, document), entry)}
 }
 
-export const documentSigned: PaperAct = {
+export const developmentApprovalPaperAct: PaperAct = {
   label: 'developmentDocument.signedAct',
-  subject: documentSubject,
+  subject: developmentDocumentSubject,
   async labelOf({db}, id) {
-    const document = await findDocument(db, {id})
+    const document = await findDevelopmentDocument(db, {id})
     return document && `developmentDocument.matter.${document.matter}`
   },
   async power(typing, actedOn) {
-    const document = await findDocument(typing.db, {id: actedOn.subjectId})
-    return approvalPower(document?.matter ?? planMatter)(typing, actedOn)
+    const document = await findDevelopmentDocument(typing.db, {id: actedOn.subjectId})
+    return createApprovalAuthority(document?.matter ?? developmentPlanType)(typing, actedOn)
   },
-  mayKeep: async (db, ability, {subjectId}) => Boolean(await documents.one(db, ability, subjectId)),
+  mayKeep: async (db, ability, {subjectId}) => Boolean(await developmentDocuments.one(db, ability, subjectId)),
   async correct(tx, entry, facts, deps) {
     const {document, decisionId, previousDay} = await lockPaperApproval(tx, entry)
     const problems = validateAmendmentDay('doneOn', facts.doneOn, previousDay)
     if (problems.length > 0) throw invalid(problems)
     await correctEarlierApproval(tx, deps, {...entry, decisionId}, facts)
-    documents.tell(tx, document, 'approved')
+    developmentDocuments.tell(tx, document, 'approved')
   },
   async withdraw(tx, entry, reason, deps) {
     const {decisionId} = await lockPaperApproval(tx, entry)
     await withdrawEarlierApproval(tx, {...entry, decisionId}, reason)
-    await restoreApproval(tx, deps, entry.subjectId)
+    await restorePreviousApproval(tx, deps, entry.subjectId)
   },
 }

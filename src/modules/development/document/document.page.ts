@@ -2,64 +2,64 @@ import {type Caller, type Deps, type Reader, type Translate, translator} from '#
 import {orNotFound} from '#lib'
 import {
   describeDocumentRequests,
-  differencesOf,
-  drawRequest,
+  listRequestDifferences,
+  buildApprovalRequest,
   requestDocumentName,
-  shownDocument,
+  toDocumentView,
 } from '#services/approvals'
 import {wordingPath} from '#services/documents'
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import type {Lang} from '#thai'
-import {callout, pageHead, panelsOf} from '#web'
+import {callout, pageHead, loadRecordPanels} from '#web'
 import {decorationsPath} from '../decoration/decoration.ts'
-import {yearCrumbs} from '../requested-year.ts'
-import {documentApprovals} from './document.approval.ts'
+import {developmentYearCrumbs} from '../requested-year.ts'
+import {developmentApprovalKinds} from './document.approval.ts'
 import {readFrozenText} from './document.paper.ts'
-import {readRequests} from './document.store.ts'
+import {readDevelopmentApprovals} from './document.store.ts'
 import {
-  type DocumentKey,
-  documentPath,
-  documentSubject,
-  documentTitle,
-  planMatter,
-  type YearDocument,
+  type DevelopmentDocumentKey,
+  developmentDocumentPath,
+  developmentDocumentSubject,
+  developmentDocumentTitle,
+  developmentPlanType,
+  type DevelopmentDocument,
 } from './document.ts'
 
-export const documentCrumbs = ({matter, year}: DocumentKey, t: Translate) =>
-  matter === planMatter
-    ? yearCrumbs(year, t)
+export const developmentDocumentCrumbs = ({matter, year}: DevelopmentDocumentKey, t: Translate) =>
+  matter === developmentPlanType
+    ? developmentYearCrumbs(year, t)
     : [{label: t('decoration.titleOf', {year}), href: `${decorationsPath}?year=${year}`}]
 
 /** Builds the text that would be submitted for approval now, with the office's custom wording. */
-export const drawDraft = async (db: Reader, {id, matter}: YearDocument) =>
-  orNotFound(await drawRequest(db, documentApprovals[matter], id))
+export const buildDevelopmentDraft = async (db: Reader, {id, matter}: DevelopmentDocument) =>
+  orNotFound(await buildApprovalRequest(db, developmentApprovalKinds[matter], id))
 
-export async function documentPage(deps: Deps, caller: Caller, document: YearDocument, lang: Lang) {
+export async function developmentDocumentPage(deps: Deps, caller: Caller, document: DevelopmentDocument, lang: Lang) {
   const {db} = deps
   const {id, matter} = document
   const t = translator(lang)
-  const path = documentPath(id)
-  const requests = await readRequests(db, document)
+  const path = developmentDocumentPath(id)
+  const requests = await readDevelopmentApprovals(db, document)
   const {open, approved} = requests
   const current = open ?? approved[0]
-  const text = current ? readFrozenText(current) : await drawDraft(db, document)
-  const differences = current && !open ? await differencesOf(deps, db, current) : []
+  const text = current ? readFrozenText(current) : await buildDevelopmentDraft(db, document)
+  const differences = current && !open ? await listRequestDifferences(deps, db, current) : []
   const items = differences.map(({key, values}) => ({text: t(key, values), href: null}))
-  const history = await timelineFor(deps, caller, documentSubject, id, lang)
+  const history = await loadTimeline(deps, caller, developmentDocumentSubject, id, lang)
   const draftLinks = [
     {label: t('wording.form.edit.title'), href: wordingPath(requestDocumentName(matter), id), icon: 'pencil'},
     {label: t('developmentDocument.form.paper.title'), href: `${path}/from-paper`, icon: 'clipboard'},
   ]
   return {
-    ...pageHead(documentTitle(document, t), ...documentCrumbs(document, t)),
+    ...pageHead(developmentDocumentTitle(document, t), ...developmentDocumentCrumbs(document, t)),
     ...describeDocumentRequests(requests, path, t),
     more: [
       {label: t('developmentDocument.print'), href: `${path}/print`, icon: 'printer'},
       ...(open ? [] : draftLinks),
     ],
     changes: items.length > 0 ? {...callout('attention', null, t('developmentDocument.changed')), items} : null,
-    document: shownDocument(text.document),
-    panels: await panelsOf(deps, caller, {subject: documentSubject, id}, lang),
+    document: toDocumentView(text.document),
+    panels: await loadRecordPanels(deps, caller, {subject: developmentDocumentSubject, id}, lang),
     history: history.events,
     allHistory: history.all,
   }

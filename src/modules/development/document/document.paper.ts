@@ -2,54 +2,54 @@
 import type {Deps, Reader} from '#core'
 import {
   type ApprovalRequest,
-  contentOf,
+  parseDecisionContent,
   type DecisionTable,
-  holderName,
-  nameLine,
-  namesOf,
-  officeNames,
-  postOf,
-  shownDocument,
-  stepsOf,
+  findOfficeHolderName,
+  formatSignerNameLine,
+  parseFrozenNames,
+  loadOfficeNames,
+  formatOfficePosition,
+  toDocumentView,
+  listDecisionSteps,
 } from '#services/approvals'
 import {type DocumentTemplate, type RequireAuthor, readSignatureLines} from '#services/documents'
 import {type Day, formatDay} from '#thai'
-import {readRequests} from './document.store.ts'
-import {documentPath, documentSubject, documents, type Matter} from './document.ts'
+import {readDevelopmentApprovals} from './document.store.ts'
+import {developmentDocumentPath, developmentDocumentSubject, developmentDocuments, type DevelopmentDocumentType} from './document.ts'
 
 type Text = Pick<ApprovalRequest, 'title' | 'unitId' | 'unitName' | 'document'>
 
-export const printView = 'development/document/print'
+export const developmentPrintView = 'development/document/print'
 
 export const readFrozenText = (request: DecisionTable): Text => ({
   title: request.title,
   unitId: request.unitId,
-  unitName: namesOf(request)?.[request.unitId] ?? '',
-  document: contentOf(request),
+  unitName: parseFrozenNames(request)?.[request.unitId] ?? '',
+  document: parseDecisionContent(request),
 })
 
-export const buildSheet = (id: string, text: Text, signature: string[], signedOn: Day | null = null) => ({
+export const buildDevelopmentSheet = (id: string, text: Text, signature: string[], signedOn: Day | null = null) => ({
   title: text.title,
   crumbs: [],
-  back: documentPath(id),
+  back: developmentDocumentPath(id),
   province: text.unitName,
-  document: shownDocument(text.document),
+  document: toDocumentView(text.document),
   signature,
   date: signedOn && formatDay(signedOn, 'th', 'long'),
 })
 
-export async function buildDraftSheet(deps: Deps, id: string, text: Text) {
-  const name = await holderName(deps, deps.db, 'governor', text.unitId)
-  return buildSheet(id, text, [nameLine(name), postOf('governor', await officeNames(deps, deps.db, text.unitId))])
+export async function buildDevelopmentDraftSheet(deps: Deps, id: string, text: Text) {
+  const name = await findOfficeHolderName(deps, deps.db, 'governor', text.unitId)
+  return buildDevelopmentSheet(id, text, [formatSignerNameLine(name), formatOfficePosition('governor', await loadOfficeNames(deps, deps.db, text.unitId))])
 }
 
 /**
  * Checks that the caller may edit the document's wording. It stays editable after an approval, because it then applies
  * to the next amendment.
  */
-export const requireAuthor: RequireAuthor = async (_, db, {ability}, id) => {
-  const {unitId} = await documents.require(db, ability, id, 'propose')
-  return {record: {subject: documentSubject, subjectId: id, unitId}, href: documentPath(id), stage: 'draft'}
+export const requireDevelopmentAuthor: RequireAuthor = async (_, db, {ability}, id) => {
+  const {unitId} = await developmentDocuments.require(db, ability, id, 'propose')
+  return {record: {subject: developmentDocumentSubject, subjectId: id, unitId}, href: developmentDocumentPath(id), stage: 'draft'}
 }
 
 /**
@@ -57,22 +57,22 @@ export const requireAuthor: RequireAuthor = async (_, db, {ability}, id) => {
  * before its request closes.
  */
 async function drawSigned(_: Deps, db: Reader, id: string) {
-  const {open, approved} = await readRequests(db, {id})
+  const {open, approved} = await readDevelopmentApprovals(db, {id})
   for (const request of open ? [open, ...approved] : approved) {
-    const step = (await stepsOf(db, request.id)).findLast(({outcome}) => outcome === 'approve')
+    const step = (await listDecisionSteps(db, request.id)).findLast(({outcome}) => outcome === 'approve')
     if (step?.signature)
       return {
-        model: buildSheet(id, readFrozenText(request), readSignatureLines(step.signature), step.signedOn),
+        model: buildDevelopmentSheet(id, readFrozenText(request), readSignatureLines(step.signature), step.signedOn),
         named: [],
       }
   }
   return null
 }
 
-export const documentTemplate = (matter: Matter): DocumentTemplate => ({
+export const developmentDocumentTemplate = (matter: DevelopmentDocumentType): DocumentTemplate => ({
   name: matter,
-  view: printView,
+  view: developmentPrintView,
   draw: drawSigned,
-  requireAuthor: async (...args) => ({...(await requireAuthor(...args)), stage: 'frozen'}),
+  requireAuthor: async (...args) => ({...(await requireDevelopmentAuthor(...args)), stage: 'frozen'}),
   unkept: async () => [],
 })

@@ -1,67 +1,67 @@
 import {can} from '#core'
 import {notFound} from '#lib'
 import {addYearlyProposalForms, requestDocumentName} from '#services/approvals'
-import {draftCallout, showDraft, showIssued} from '#services/documents'
-import {type Ctx, type DefinePages, formGroup, loadById, queryOf, show} from '#web'
-import {requestedYear} from '../requested-year.ts'
-import {beginDocument, proposeDocument} from './document.actions.ts'
-import {documentCrumbs, documentPage, drawDraft} from './document.page.ts'
-import {buildDraftSheet, documentTemplate, printView, readFrozenText} from './document.paper.ts'
-import {readRequests} from './document.store.ts'
+import {draftCallout, showDraftDocument, showIssuedDocument} from '#services/documents'
+import {type Ctx, type DefinePages, formGroup, loadById, parseQueryParams, show} from '#web'
+import {requireDevelopmentYear} from '../requested-year.ts'
+import {ensureDevelopmentDocument, proposeDevelopmentDocument} from './document.actions.ts'
+import {developmentDocumentCrumbs, developmentDocumentPage, buildDevelopmentDraft} from './document.page.ts'
+import {buildDevelopmentDraftSheet, developmentDocumentTemplate, developmentPrintView, readFrozenText} from './document.paper.ts'
+import {readDevelopmentApprovals} from './document.store.ts'
 import {
-  type DocumentKey,
-  documentPath,
-  documentSubject,
-  documents,
-  documentTitle,
-  matters,
-  newDocumentPath,
-  planMatter,
-  signedAct,
-  type YearDocument,
+  type DevelopmentDocumentKey,
+  developmentDocumentPath,
+  developmentDocumentSubject,
+  developmentDocuments,
+  developmentDocumentTitle,
+  developmentDocumentTypes,
+  newDevelopmentDocumentPath,
+  developmentPlanType,
+  developmentApprovalActName,
+  type DevelopmentDocument,
 } from './document.ts'
-import {readDocumentWarnings} from './warnings.ts'
+import {listDevelopmentDocumentWarnings} from './warnings.ts'
 
-const path = documentPath(':id')
+const path = developmentDocumentPath(':id')
 const messages = 'developmentDocument'
 
-export const documentRoutes: DefinePages = (router, deps) => {
-  const load = loadById(deps, documents, 'read')
-  formGroup<DocumentKey>(router, deps, {messages, above: documentCrumbs})('new', {
-    path: documentPath('new'),
+export const developmentDocumentRoutes: DefinePages = (router, deps) => {
+  const load = loadById(deps, developmentDocuments, 'read')
+  formGroup<DevelopmentDocumentKey>(router, deps, {messages, above: developmentDocumentCrumbs})('new', {
+    path: developmentDocumentPath('new'),
     async load(ctx: Ctx) {
-      const {unitId, fiscalYear: year} = await requestedYear(ctx, deps, 'edit')
-      const matter = matters.find((each) => each === (queryOf(ctx).matter ?? planMatter))
-      if (!matter || !can(ctx.state.caller.ability, 'propose', documentSubject, {unitId, matter})) throw notFound()
+      const {unitId, fiscalYear: year} = await requireDevelopmentYear(ctx, deps, 'edit')
+      const matter = developmentDocumentTypes.find((each) => each === (parseQueryParams(ctx).matter ?? developmentPlanType))
+      if (!matter || !can(ctx.state.caller.ability, 'propose', developmentDocumentSubject, {unitId, matter})) throw notFound()
       return {unitId, matter, year}
     },
-    page: (key) => ({action: newDocumentPath(key)}),
-    run: (tx, key) => beginDocument(tx, key),
-    redirect: documentPath,
+    page: (key) => ({action: newDevelopmentDocumentPath(key)}),
+    run: (tx, key) => ensureDevelopmentDocument(tx, key),
+    redirect: developmentDocumentPath,
   })
   router.get(path, async (ctx) => {
-    const page = await documentPage(deps, ctx.state.caller, await load(ctx), ctx.state.lang)
+    const page = await developmentDocumentPage(deps, ctx.state.caller, await load(ctx), ctx.state.lang)
     show(ctx, deps, 'development/document/show', page)
   })
   router.get(`${path}/print`, async (ctx) => {
     const document = await load(ctx)
-    const {open, approved} = await readRequests(deps.db, document)
-    const {draft, edition} = queryOf(ctx)
+    const {open, approved} = await readDevelopmentApprovals(deps.db, document)
+    const {draft, edition} = parseQueryParams(ctx)
     if (approved.length > 0 && !draft && (edition || !open))
-      return showIssued(ctx, deps, documentTemplate(document.matter), document.id)
-    const text = open ? readFrozenText(open) : await drawDraft(deps.db, document)
-    await showDraft(ctx, deps, printView, await buildDraftSheet(deps, document.id, text))
+      return showIssuedDocument(ctx, deps, developmentDocumentTemplate(document.matter), document.id)
+    const text = open ? readFrozenText(open) : await buildDevelopmentDraft(deps.db, document)
+    await showDraftDocument(ctx, deps, developmentPrintView, await buildDevelopmentDraftSheet(deps, document.id, text))
   })
-  addYearlyProposalForms<YearDocument>(router, deps, {
+  addYearlyProposalForms<DevelopmentDocument>(router, deps, {
     path,
     messages,
-    subject: documentSubject,
-    signedAct,
-    load: loadById(deps, documents, 'propose'),
-    above: (row, t) => [...documentCrumbs(row, t), {label: documentTitle(row, t), href: documentPath(row.id)}],
+    subject: developmentDocumentSubject,
+    signedAct: developmentApprovalActName,
+    load: loadById(deps, developmentDocuments, 'propose'),
+    above: (row, t) => [...developmentDocumentCrumbs(row, t), {label: developmentDocumentTitle(row, t), href: developmentDocumentPath(row.id)}],
     draftLinks: ({id, matter}, t) =>
-      draftCallout(t, requestDocumentName(matter), id, `${documentPath(id)}/print?draft=1`),
-    warnings: ({id}, t) => readDocumentWarnings(deps, id, t),
-    propose: proposeDocument,
+      draftCallout(t, requestDocumentName(matter), id, `${developmentDocumentPath(id)}/print?draft=1`),
+    warnings: ({id}, t) => listDevelopmentDocumentWarnings(deps, id, t),
+    propose: proposeDevelopmentDocument,
   })
 }

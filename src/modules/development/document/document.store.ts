@@ -1,8 +1,8 @@
 import {type Ability, can, type Reader, type Translate} from '#core'
 import {readDocumentRequests} from '#services/approvals'
-import {type DocumentKey, documentPath, documentSubject, newDocumentPath} from './document.ts'
+import {type DevelopmentDocumentKey, developmentDocumentPath, developmentDocumentSubject, newDevelopmentDocumentPath} from './document.ts'
 
-export const findDocument = (db: Reader, key: DocumentKey | {id: string}) =>
+export const findDevelopmentDocument = (db: Reader, key: DevelopmentDocumentKey | {id: string}) =>
   db
     .selectFrom('developmentDocument')
     .selectAll()
@@ -10,12 +10,12 @@ export const findDocument = (db: Reader, key: DocumentKey | {id: string}) =>
     .executeTakeFirst()
 
 /** Reads a document's approval requests, latest first. A document that was not begun has none. */
-export const readRequests = (db: Reader, document: {id: string} | undefined) =>
-  readDocumentRequests(db, documentSubject, document?.id)
+export const readDevelopmentApprovals = (db: Reader, document: {id: string} | undefined) =>
+  readDocumentRequests(db, developmentDocumentSubject, document?.id)
 
 /** Returns the link from a year's page to its document, or null if the reader may not propose the document. */
-export async function linkToDocument(db: Reader, ability: Ability, key: DocumentKey, t: Translate) {
-  if (!can(ability, 'propose', documentSubject, key)) return null
-  const document = await findDocument(db, key)
-  return {label: t('developmentDocument.link'), href: document ? documentPath(document.id) : newDocumentPath(key)}
+export async function buildDevelopmentDocumentLink(db: Reader, ability: Ability, key: DevelopmentDocumentKey, t: Translate) {
+  if (!can(ability, 'propose', developmentDocumentSubject, key)) return null
+  const document = await findDevelopmentDocument(db, key)
+  return {label: t('developmentDocument.link'), href: document ? developmentDocumentPath(document.id) : newDevelopmentDocumentPath(key)}
 }

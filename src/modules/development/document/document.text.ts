@@ -1,18 +1,18 @@
 // Builds the text of the development plan and of the decorations list from the records of their year.
 import {inBatches, type Reader, translator} from '#core'
-import {directoryOn, type PostHeld, postsHeldOn} from '#modules/personnel'
-import {type ApprovalKind, markAmendment, nameFreezer, toDocumentBlocks} from '#services/approvals'
+import {loadUnitDirectoryOnDate, type OfficialPositionSummary, loadOfficialPositionsOnDate} from '#modules/personnel'
+import {type ApprovalKind, markAmendment, createNameFreezer, toDocumentBlocks} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {fiscalYearEnd} from '#thai'
-import {listedProposals} from '../decoration/decoration.store.ts'
-import {referenceDay} from '../decoration/list.ts'
+import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
+import {decorationReferenceDate} from '../decoration/list.ts'
 import {readPlanSections} from '../year/year.live.ts'
-import {findDocument, readRequests} from './document.store.ts'
-import {type DocumentKey, documentTitle, planMatter} from './document.ts'
+import {findDevelopmentDocument, readDevelopmentApprovals} from './document.store.ts'
+import {type DevelopmentDocumentKey, developmentDocumentTitle, developmentPlanType} from './document.ts'
 
-type FreezeName = ReturnType<typeof nameFreezer>['say']
+type FreezeName = ReturnType<typeof createNameFreezer>['say']
 
-async function buildPlan(db: Reader, {unitId, matter, year}: DocumentKey, province: string) {
+async function buildPlan(db: Reader, {unitId, matter, year}: DevelopmentDocumentKey, province: string) {
   const sections = await readPlanSections(db, {unitId, fiscalYear: year}, fiscalYearEnd(year), translator('th'))
   return shippedBody({
     kind: matter,
@@ -38,17 +38,17 @@ async function buildPlan(db: Reader, {unitId, matter, year}: DocumentKey, provin
   })
 }
 
-async function buildList(db: Reader, {unitId, matter, year}: DocumentKey, province: string, freezeName: FreezeName) {
-  const day = referenceDay(year)
-  const proposals = await listedProposals(db, unitId, year)
-  const posts = new Map<string, PostHeld>()
+async function buildList(db: Reader, {unitId, matter, year}: DevelopmentDocumentKey, province: string, freezeName: FreezeName) {
+  const day = decorationReferenceDate(year)
+  const proposals = await listProvinceDecorationProposals(db, unitId, year)
+  const posts = new Map<string, OfficialPositionSummary>()
   await inBatches(
     proposals.map(({officialId}) => officialId),
     async (ids) => {
-      for (const post of await postsHeldOn(db, ids, day)) posts.set(post.officialId, post)
+      for (const post of await loadOfficialPositionsOnDate(db, ids, day)) posts.set(post.officialId, post)
     },
   )
-  const units = await directoryOn(db, day)
+  const units = await loadUnitDirectoryOnDate(db, day)
   const rows = proposals.map(({officialId, family, decoration, ground}, at) => {
     const {name = '', post, agencyId = ''} = posts.get(officialId) ?? {}
     const officeId = units.get(agencyId)?.officeId ?? agencyId
@@ -72,15 +72,15 @@ async function buildList(db: Reader, {unitId, matter, year}: DocumentKey, provin
   })
 }
 
-export const drawDocument: ApprovalKind['draw'] = async (db, id, frozenNames) => {
-  const document = await findDocument(db, {id})
+export const buildDevelopmentDocument: ApprovalKind['draw'] = async (db, id, frozenNames) => {
+  const document = await findDevelopmentDocument(db, {id})
   if (!document) return null
   const {unitId, matter} = document
-  const {say: freezeName, usedNames: names} = nameFreezer(frozenNames)
-  const province = freezeName(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
-  const body = await (matter === planMatter ? buildPlan : buildList)(db, document, province, freezeName)
+  const {say: freezeName, usedNames: names} = createNameFreezer(frozenNames)
+  const province = freezeName(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
+  const body = await (matter === developmentPlanType ? buildPlan : buildList)(db, document, province, freezeName)
   // The amendment number is frozen, so that it does not increase when this request is approved.
-  const amendment = freezeName('amendment', String((await readRequests(db, document)).approved.length))
-  const title = markAmendment(documentTitle(document), amendment)
+  const amendment = freezeName('amendment', String((await readDevelopmentApprovals(db, document)).approved.length))
+  const title = markAmendment(developmentDocumentTitle(document), amendment)
   return {unitId, unitName: province, title, amount: null, names, ...body}
 }

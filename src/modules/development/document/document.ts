@@ -1,52 +1,52 @@
 // The development plan or the decorations list of a year, as a document that the governor approves.
 // The row only identifies the document. Its approval requests hold the texts, states, dates and signatures.
-import {entity, namesFrom, translator} from '#core'
+import {entity, buildNameLookup, translator} from '#core'
 import {proposerActions} from '#services/approvals'
-import {developmentPath, keepers, type Recorded} from '../year/year.ts'
+import {developmentPath, developmentEditorRoles, type VersionedRowColumns} from '../year/year.ts'
 
-export const planMatter = 'development-plan'
-export const listMatter = 'decoration-list'
-export const matters = [planMatter, listMatter] as const
-export type Matter = (typeof matters)[number]
+export const developmentPlanType = 'development-plan'
+export const decorationListType = 'decoration-list'
+export const developmentDocumentTypes = [developmentPlanType, decorationListType] as const
+export type DevelopmentDocumentType = (typeof developmentDocumentTypes)[number]
 
 /**
  * Identifies a document. `year` is the fiscal year of a development plan, or the calendar year of a decorations list.
  */
-export type DocumentKey = {unitId: string; matter: Matter; year: number}
-export type YearDocument = Recorded & DocumentKey
+export type DevelopmentDocumentKey = {unitId: string; matter: DevelopmentDocumentType; year: number}
+export type DevelopmentDocument = VersionedRowColumns & DevelopmentDocumentKey
 
 declare module '#core' {
   interface Permissions {
     DevelopmentDocument: 'read' | 'propose'
   }
   interface Database {
-    developmentDocument: YearDocument
+    developmentDocument: DevelopmentDocument
   }
 }
 
-export const documentSubject = 'DevelopmentDocument'
-export const signedAct = 'development-document-approved'
-export const documentPath = (id: string): string => `${developmentPath}/documents/${id}`
-export const newDocumentPath = ({matter, year}: DocumentKey): string =>
-  `${documentPath('new')}?matter=${matter}&year=${year}`
+export const developmentDocumentSubject = 'DevelopmentDocument'
+export const developmentApprovalActName = 'development-document-approved'
+export const developmentDocumentPath = (id: string): string => `${developmentPath}/documents/${id}`
+export const newDevelopmentDocumentPath = ({matter, year}: DevelopmentDocumentKey): string =>
+  `${developmentDocumentPath('new')}?matter=${matter}&year=${year}`
 
-export const documentTitle = ({matter, year}: DocumentKey, t = translator('th')): string =>
+export const developmentDocumentTitle = ({matter, year}: DevelopmentDocumentKey, t = translator('th')): string =>
   t(`developmentDocument.title.${matter}`, {year})
 
-export const documents = entity('developmentDocument', {
-  subject: documentSubject,
+export const developmentDocuments = entity('developmentDocument', {
+  subject: developmentDocumentSubject,
   event: 'development.document',
-  name: namesFrom('developmentDocument', (row) => documentTitle(row)),
+  name: buildNameLookup('developmentDocument', (row) => developmentDocumentTitle(row)),
   page: {
     label: 'developmentDocument.one',
     messages: 'developmentDocument',
-    href: documentPath,
+    href: developmentDocumentPath,
     abilities({allow, provinces, units}) {
       // The list names people of all agencies, so it needs a role over the whole province.
-      const unitIds = {[planMatter]: provinces(...keepers), [listMatter]: units(...keepers)}
-      for (const matter of matters) {
+      const unitIds = {[developmentPlanType]: provinces(...developmentEditorRoles), [decorationListType]: units(...developmentEditorRoles)}
+      for (const matter of developmentDocumentTypes) {
         const condition = {matter, unitId: {$in: unitIds[matter]}}
-        allow(['read', 'propose'], documentSubject, condition)
+        allow(['read', 'propose'], developmentDocumentSubject, condition)
         allow(proposerActions, 'Decision', condition)
       }
     },

@@ -1,12 +1,12 @@
 // Warnings for the people who propose, sign and send the development plan and the decorations list.
-import {always, type Deps, type Reader, type Translate} from '#core'
+import {sqlTrue, type Deps, type Reader, type Translate} from '#core'
 import type {Message} from '#lib'
-import {contentOf, namesOf} from '#services/approvals'
-import {listedProposals} from '../decoration/decoration.store.ts'
-import {type Listed, listOf} from '../decoration/list.ts'
-import {figuresOf} from '../year/year.store.ts'
-import {findDocument, readRequests} from './document.store.ts'
-import {type DocumentKey, planMatter} from './document.ts'
+import {parseDecisionContent, parseFrozenNames} from '#services/approvals'
+import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
+import {type DecorationListRow, streamDecorationRows} from '../decoration/list.ts'
+import {loadDevelopmentFigures} from '../year/year.store.ts'
+import {findDevelopmentDocument, readDevelopmentApprovals} from './document.store.ts'
+import {type DevelopmentDocumentKey, developmentPlanType} from './document.ts'
 
 /**
  * Matches the reasons that involve salary or discipline. They are not spelled out, because many people read an approval
@@ -14,7 +14,7 @@ import {type DocumentKey, planMatter} from './document.ts'
  */
 const privateReasons = /^decoration\.why\.(penalty|suspended|salary|paid)/
 
-function describeProposal({proposal, career, why, overridden}: Listed, t: Translate): string[] {
+function describeProposal({proposal, career, why, overridden}: DecorationListRow, t: Translate): string[] {
   const describe = (lead: string, reasons: Message[]) => {
     const texts = reasons.map(({key, values}) =>
       privateReasons.test(key) ? t('decoration.note.private') : t(key, values),
@@ -27,21 +27,21 @@ function describeProposal({proposal, career, why, overridden}: Listed, t: Transl
 }
 
 /** Warns of a plan whose courses exceed its budget, and of each proposal that the table of conditions does not support. */
-export async function readDocumentWarnings({db, clock}: Deps, id: string, t: Translate): Promise<string[]> {
-  const document = await findDocument(db, {id})
+export async function listDevelopmentDocumentWarnings({db, clock}: Deps, id: string, t: Translate): Promise<string[]> {
+  const document = await findDevelopmentDocument(db, {id})
   if (!document) return []
   const {unitId, matter, year} = document
-  if (matter === planMatter) {
-    const {plan, allotted} = await figuresOf(db, {unitId, fiscalYear: year}, clock.today())
+  if (matter === developmentPlanType) {
+    const {plan, allotted} = await loadDevelopmentFigures(db, {unitId, fiscalYear: year}, clock.today())
     return plan && allotted > plan.budget ? [t('development.coursesOver', {by: allotted - plan.budget})] : []
   }
-  const ids = (await listedProposals(db, unitId, year)).map(({officialId}) => officialId)
-  const rows = await Array.fromAsync(listOf(db, always, year, clock.today(), ids))
+  const ids = (await listProvinceDecorationProposals(db, unitId, year)).map(({officialId}) => officialId)
+  const rows = await Array.fromAsync(streamDecorationRows(db, sqlTrue, year, clock.today(), ids))
   return rows.flatMap((row) => describeProposal(row, t))
 }
 
 /** Returns a confirmation question for each nomination that has an objection. */
-export const askAboutObjections = (rows: Listed[]): Message[] =>
+export const buildObjectionQuestions = (rows: DecorationListRow[]): Message[] =>
   rows
     .filter(({why}) => why.length > 0)
     .map(({career: {name}, decoration}) => ({
@@ -50,11 +50,11 @@ export const askAboutObjections = (rows: Listed[]): Message[] =>
     }))
 
 /** Returns a question for each row whose person and class are not on the signed list, if a list was signed. */
-export async function askAboutUnsigned(db: Reader, key: DocumentKey, rows: Listed[]): Promise<Message[]> {
-  const [signed] = (await readRequests(db, await findDocument(db, key))).approved
+export async function buildUnsignedNomineeQuestions(db: Reader, key: DevelopmentDocumentKey, rows: DecorationListRow[]): Promise<Message[]> {
+  const [signed] = (await readDevelopmentApprovals(db, await findDevelopmentDocument(db, key))).approved
   if (!signed) return []
-  const names = namesOf(signed) ?? {}
-  const signedRows = contentOf(signed).blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))
+  const names = parseFrozenNames(signed) ?? {}
+  const signedRows = parseDecisionContent(signed).blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))
   const entries = new Set(signedRows.map(([, name, , decoration]) => `${name?.text} ${decoration?.text}`))
   return rows
     .filter(({career, decoration}) => !entries.has(`${names[career.id]} ${decoration}`))

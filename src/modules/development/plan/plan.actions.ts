@@ -1,42 +1,42 @@
 import {
   can,
   type Deps,
-  differs,
+  hasChangedFields,
   type EventExtras,
   insertOrRefuse,
   type Reader,
-  type Reasoned,
+  type ReasonOnlyInput,
   type Tx,
   transact,
   translator,
 } from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
-import {superiorsIn} from '#modules/performance'
-import {leftService, noteSuperior, provinceOfUnit} from '#modules/personnel'
-import {assertUnused} from '#services/disposal'
+import {loadSuperiorsLookup} from '#modules/performance'
+import {leftService, recordSuperiorSignature, provinceOfUnit} from '#modules/personnel'
+import {assertRecordUnused} from '#services/disposal'
 import type {JobRunner} from '#services/jobs'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
-import {officialsIn} from '../course/course.actions.ts'
-import {officialsOf} from '../names.store.ts'
-import {backwards} from '../requested-year.ts'
-import {staffOn, type Year} from '../year/year.store.ts'
-import {activitiesOf, appraisalWithGaps, planOfYear, runningPlans} from './plan.store.ts'
+import {resolveNomineeIds} from '../course/course.actions.ts'
+import {loadOfficialSummaries} from '../names.store.ts'
+import {validateStartBeforeEnd} from '../requested-year.ts'
+import {loadStaffIdsOnDate, type DevelopmentYearKey} from '../year/year.store.ts'
+import {listPlanActivities, findAppraisalWithNeeds, findIndividualPlan, listActiveIndividualPlans} from './plan.store.ts'
 import {
-  type Activity,
-  activities,
-  findings,
-  isAgreed,
-  isSettled,
-  methods,
-  type Plan,
-  planSubject,
-  plans,
+  type PlanActivity,
+  planActivities,
+  activityFollowUpStatuses,
+  isPlanAgreed,
+  isActivityFinished,
+  developmentMethods,
+  type IndividualPlan,
+  individualPlanSubject,
+  individualPlans,
 } from './plan.ts'
 
 /** Returns the period from today to the end of a fiscal year, or the whole year if it is not the current year. */
-export const restOfYear = (fiscalYear: number, today: string) => ({
+export const remainingFiscalYearPeriod = (fiscalYear: number, today: string) => ({
   startsOn: fiscalYearOf(today) === fiscalYear ? today : fiscalYearStart(fiscalYear),
   endsOn: fiscalYearEnd(fiscalYear),
 })
@@ -45,39 +45,39 @@ export const restOfYear = (fiscalYear: number, today: string) => ({
  * Locks an official's individual plan for a year, creating the plan if it does not exist.
  * @throws Refusal forbidden, conflict
  */
-async function planFor(tx: Tx, officialId: string, fiscalYear: number, appraisalId: string | null): Promise<Plan> {
-  const there = await planOfYear(tx.db, officialId, fiscalYear)
-  if (there) return plans.lockForUpdate(tx, there.id, 'write', null)
-  const official = (await officialsOf(tx.db, [officialId])).get(officialId)
-  const [place] = await placesOf(tx.db, official ? [official] : [], tx.today)
+async function lockOrCreatePlan(tx: Tx, officialId: string, fiscalYear: number, appraisalId: string | null): Promise<IndividualPlan> {
+  const existing = await findIndividualPlan(tx.db, officialId, fiscalYear)
+  if (existing) return individualPlans.lockForUpdate(tx, existing.id, 'write', null)
+  const official = (await loadOfficialSummaries(tx.db, [officialId])).get(officialId)
+  const [place] = await loadReportingLines(tx.db, official ? [official] : [], tx.today)
   if (!place) throw notFound()
   if (official?.status === leftService) {
-    const staff = await staffOn(tx.db, await provinceOfUnit(tx.db, place.unitId), fiscalYearStart(fiscalYear))
+    const staff = await loadStaffIdsOnDate(tx.db, await provinceOfUnit(tx.db, place.unitId), fiscalYearStart(fiscalYear))
     if (!staff.has(officialId)) throw conflict('individualPlan.problem.left')
   }
-  const execute = () => plans.add(tx, 'write', {...place, officialId, fiscalYear, appraisalId, state: 'draft'}, 'begun')
-  return plans.locked(tx, await insertOrRefuse({execute}, () => conflict('refusal.changed')), null)
+  const execute = () => individualPlans.add(tx, 'write', {...place, officialId, fiscalYear, appraisalId, state: 'draft'}, 'begun')
+  return individualPlans.locked(tx, await insertOrRefuse({execute}, () => conflict('refusal.changed')), null)
 }
 
 /** Returns a changed plan to draft, so that the official and the superior must both agree again. */
-async function reopen(tx: Tx, plan: Plan, more: EventExtras = {}): Promise<void> {
+async function resetAgreement(tx: Tx, plan: IndividualPlan, more: EventExtras = {}): Promise<void> {
   const anew = {state: 'draft', officialAgreedOn: null, superiorAgreedOn: null, superiorAgreedBy: null} as const
-  if (plan.state === 'draft') await plans.update(tx, plan, {})
-  else await plans.change(tx, plan, anew, 'reopened', more)
+  if (plan.state === 'draft') await individualPlans.update(tx, plan, {})
+  else await individualPlans.change(tx, plan, anew, 'reopened', more)
 }
 
-async function addNeeds(tx: Tx, plan: Plan, needs: Partial<Activity>[]): Promise<void> {
-  const there = await activitiesOf(tx.db, plan.id)
+async function addNeeds(tx: Tx, plan: IndividualPlan, needs: Partial<PlanActivity>[]): Promise<void> {
+  const existing = await listPlanActivities(tx.db, plan.id)
   const rows = needs
-    .filter(({need, way}) => !there.some((it) => it.need === need && (!way || it.way === way)))
-    .map(({need = '', way = null, method = null}) => ({need, way, method, ...restOfYear(plan.fiscalYear, tx.today)}))
+    .filter(({need, way}) => !existing.some((it) => it.need === need && (!way || it.way === way)))
+    .map(({need = '', way = null, method = null}) => ({need, way, method, ...remainingFiscalYearPeriod(plan.fiscalYear, tx.today)}))
   if (rows.length === 0) return
-  await activities.addAll(
+  await planActivities.addAll(
     tx,
     rows.map((row) => ({...row, planId: plan.id, progress: 'open' as const})),
     'activity-added',
   )
-  await reopen(tx, plan)
+  await resetAgreement(tx, plan)
 }
 
 /**
@@ -85,107 +85,107 @@ async function addNeeds(tx: Tx, plan: Plan, needs: Partial<Activity>[]): Promise
  * plan. If `appraisalId` is null, it uses the user's own plan and latest appraisal, if any.
  * @returns the plan's ID
  */
-export async function beginPlan(tx: Tx, appraisalId: string | null): Promise<string> {
+export async function beginIndividualPlan(tx: Tx, appraisalId: string | null): Promise<string> {
   const {officialId: own} = tx.actor
   const [by, id] = appraisalId === null ? (['officialId', own] as const) : (['id', appraisalId] as const)
-  const form = await appraisalWithGaps(tx.db, tx.ability, by, id ?? '', tx.today)
+  const form = await findAppraisalWithNeeds(tx.db, tx.ability, by, id ?? '', tx.today)
   const officialId = form?.officialId ?? (appraisalId === null ? own : null)
   if (officialId === null) throw notFound()
-  const plan = await planFor(tx, officialId, fiscalYearOf(tx.today), form?.id ?? null)
+  const plan = await lockOrCreatePlan(tx, officialId, fiscalYearOf(tx.today), form?.id ?? null)
   await addNeeds(tx, plan, form?.needs ?? [])
   return plan.id
 }
 
-export const activityFields = {
+export const planActivityFields = {
   need: field.textarea(1000, {rows: 2, help: true}),
   way: field.textarea(2000, {rows: 3, help: true}),
-  method: field.radios(methods, 'individualPlan.method', {optional: true}),
+  method: field.radios(developmentMethods, 'individualPlan.method', {optional: true}),
   startsOn: field.date(),
   endsOn: field.date(),
 }
 
-type ActivityInput = Input<typeof activityFields>
+type ActivityInput = Input<typeof planActivityFields>
 
-export const checkActivity = (input: Partial<ActivityInput>, {fiscalYear}: Plan) => [
-  ...backwards(input),
+export const validatePlanActivity = (input: Partial<ActivityInput>, {fiscalYear}: IndividualPlan) => [
+  ...validateStartBeforeEnd(input),
   ...(['startsOn', 'endsOn'] as const)
     .filter((name) => input[name] && fiscalYearOf(input[name]) !== fiscalYear)
     .map((name) => problemAt(name, 'individualPlan.problem.year', {year: fiscalYear})),
 ]
 
-async function unsettled(tx: Tx, plan: Plan, id: string): Promise<Activity> {
-  const activity = await activities.locked(tx, id, null, {planId: plan.id})
-  if (isSettled(activity)) throw conflict('individualPlan.problem.settled')
+async function lockUnfinishedActivity(tx: Tx, plan: IndividualPlan, id: string): Promise<PlanActivity> {
+  const activity = await planActivities.locked(tx, id, null, {planId: plan.id})
+  if (isActivityFinished(activity)) throw conflict('individualPlan.problem.settled')
   return activity
 }
 
 /** Adds an activity to a plan, or updates it if `activityId` is set. `version` is the version of the whole plan. */
-export async function writeActivity(
+export async function savePlanActivity(
   tx: Tx,
   id: string,
   activityId: string | null,
   typed: ActivityInput,
   version: number,
 ) {
-  const plan = await plans.lockForUpdate(tx, id, 'write', version)
+  const plan = await individualPlans.lockForUpdate(tx, id, 'write', version)
   // The keys are reordered because the history lists changes in this order.
   const {need, method, ...rest} = typed
   const input = {need, method, ...rest}
-  if (activityId === null) await activities.add(tx, {...input, planId: id, progress: 'open'}, 'activity-added')
+  if (activityId === null) await planActivities.add(tx, {...input, planId: id, progress: 'open'}, 'activity-added')
   else {
-    const activity = await unsettled(tx, plan, activityId)
-    if (!differs(activity, input)) return
-    await activities.change(tx, activity, input, 'activity-changed')
+    const activity = await lockUnfinishedActivity(tx, plan, activityId)
+    if (!hasChangedFields(activity, input)) return
+    await planActivities.change(tx, activity, input, 'activity-changed')
   }
-  await reopen(tx, plan)
+  await resetAgreement(tx, plan)
 }
 
-export async function removeActivity(tx: Tx, id: string, activityId: string, version: number): Promise<void> {
-  const plan = await plans.lockForUpdate(tx, id, 'write', version)
-  await activities.remove(tx, await unsettled(tx, plan, activityId), 'activity-removed')
-  await reopen(tx, plan)
+export async function removePlanActivity(tx: Tx, id: string, activityId: string, version: number): Promise<void> {
+  const plan = await individualPlans.lockForUpdate(tx, id, 'write', version)
+  await planActivities.remove(tx, await lockUnfinishedActivity(tx, plan, activityId), 'activity-removed')
+  await resetAgreement(tx, plan)
 }
 
 /** Returns the message key that says why a plan cannot be agreed yet, or null if it can. */
-export function hindranceOf(all: readonly Activity[]): string | null {
+export function findPlanAgreementObstacle(all: readonly PlanActivity[]): string | null {
   if (all.length === 0) return 'individualPlan.problem.empty'
   return all.some(({way}) => way === null) ? 'individualPlan.problem.noWay' : null
 }
 
-async function agreed(tx: Tx, plan: Plan, labels: Partial<Plan>, verb: string): Promise<void> {
-  const all = await activitiesOf(tx.db, plan.id)
-  const hindrance = isAgreed(plan) ? 'individualPlan.problem.agreed' : hindranceOf(all)
+async function recordAgreement(tx: Tx, plan: IndividualPlan, agreementColumns: Partial<IndividualPlan>, verb: string): Promise<void> {
+  const all = await listPlanActivities(tx.db, plan.id)
+  const hindrance = isPlanAgreed(plan) ? 'individualPlan.problem.agreed' : findPlanAgreementObstacle(all)
   if (hindrance) throw conflict(hindrance)
-  const {officialAgreedOn, superiorAgreedOn} = {...plan, ...labels}
-  const state = officialAgreedOn && superiorAgreedOn ? stateOf(all) : 'proposed'
-  await plans.change(tx, plan, {...labels, state}, verb)
+  const {officialAgreedOn, superiorAgreedOn} = {...plan, ...agreementColumns}
+  const state = officialAgreedOn && superiorAgreedOn ? deriveAgreedState(all) : 'proposed'
+  await individualPlans.change(tx, plan, {...agreementColumns, state}, verb)
 }
 
-const stateOf = (all: readonly Activity[]) => (all.every(isSettled) ? 'done' : 'agreed')
+const deriveAgreedState = (all: readonly PlanActivity[]) => (all.every(isActivityFinished) ? 'done' : 'agreed')
 
 /** Records that the official or the superior agrees to this version of the plan. Either may agree first. */
-export async function agreePlan(tx: Tx, id: string, version: number): Promise<void> {
-  const plan = await plans.lockForUpdate(tx, id, 'read', version)
-  if (can(tx.ability, 'accept', planSubject, plan)) return agreed(tx, plan, {officialAgreedOn: tx.today}, 'accepted')
-  tx.require('approve', planSubject, plan)
-  await agreed(tx, plan, {superiorAgreedOn: tx.today, superiorAgreedBy: tx.actor.name}, 'approved')
+export async function agreeToIndividualPlan(tx: Tx, id: string, version: number): Promise<void> {
+  const plan = await individualPlans.lockForUpdate(tx, id, 'read', version)
+  if (can(tx.ability, 'accept', individualPlanSubject, plan)) return recordAgreement(tx, plan, {officialAgreedOn: tx.today}, 'accepted')
+  tx.require('approve', individualPlanSubject, plan)
+  await recordAgreement(tx, plan, {superiorAgreedOn: tx.today, superiorAgreedBy: tx.actor.name}, 'approved')
 }
 
 /** Records that both parties signed the printed plan, for people without an account. */
-export async function agreeOnPaper(tx: Tx, deps: Deps, id: string, signedOn: Day, version: number): Promise<void> {
-  const plan = await plans.lockForUpdate(tx, id, 'transcribe', version)
+export async function recordPlanSignedOnPaper(tx: Tx, deps: Deps, id: string, signedOn: Day, version: number): Promise<void> {
+  const plan = await individualPlans.lockForUpdate(tx, id, 'transcribe', version)
   if (signedOn > tx.today) throw invalidField('signedOn', 'individualPlan.problem.future')
-  const labels = {
+  const agreementColumns = {
     officialAgreedOn: plan.officialAgreedOn ?? signedOn,
     superiorAgreedOn: plan.superiorAgreedOn ?? signedOn,
     superiorAgreedBy: plan.superiorAgreedBy ?? plan.superiorName,
   }
-  await agreed(tx, plan, labels, 'transcribed')
-  if (plan.superiorAgreedOn === null) await noteSuperior(tx, deps, 'individual-plan-signed', plan, signedOn)
+  await recordAgreement(tx, plan, agreementColumns, 'transcribed')
+  if (plan.superiorAgreedOn === null) await recordSuperiorSignature(tx, deps, 'individual-plan-signed', plan, signedOn)
 }
 
-export const followFields = {
-  progress: field.radios(findings, 'individualPlan.progress'),
+export const activityProgressFields = {
+  progress: field.radios(activityFollowUpStatuses, 'individualPlan.progress'),
   result: field.textarea(2000, {rows: 4, help: true}),
   hours: field.integer(1, 2000, {optional: true, help: true}),
 }
@@ -194,57 +194,57 @@ export const followFields = {
  * Records an activity's progress. The official may report progress, but only the superior or HR may mark the activity
  * as done or move it to next year's plan.
  */
-export async function followActivity(
+export async function recordActivityProgress(
   tx: Tx,
   id: string,
   activityId: string,
-  input: Input<typeof followFields>,
+  input: Input<typeof activityProgressFields>,
   version: number,
 ) {
-  const plan = await plans.lockForUpdate(tx, id, 'write', version)
-  if (!isAgreed(plan)) throw conflict('individualPlan.problem.notAgreed')
-  const activity = await activities.locked(tx, activityId, null, {planId: id})
+  const plan = await individualPlans.lockForUpdate(tx, id, 'write', version)
+  if (!isPlanAgreed(plan)) throw conflict('individualPlan.problem.notAgreed')
+  const activity = await planActivities.locked(tx, activityId, null, {planId: id})
   if (activity.progress === 'moved' && input.progress === 'moved') throw conflict('individualPlan.problem.settled')
-  const settles = input.progress !== 'running' || isSettled(activity)
-  if (settles && !can(tx.ability, 'settle', planSubject, plan)) throw forbidden('individualPlan.problem.settles')
-  await activities.change(tx, activity, input, 'followed')
+  const settles = input.progress !== 'running' || isActivityFinished(activity)
+  if (settles && !can(tx.ability, 'settle', individualPlanSubject, plan)) throw forbidden('individualPlan.problem.settles')
+  await planActivities.change(tx, activity, input, 'followed')
   if (activity.progress === 'moved') await removeMovedCopy(tx, plan, activity)
   if (input.progress === 'moved')
-    await addNeeds(tx, await planFor(tx, plan.officialId, plan.fiscalYear + 1, null), [activity])
-  const state = stateOf(await activitiesOf(tx.db, id))
-  if (state === plan.state) await plans.update(tx, plan, {})
-  else await plans.change(tx, plan, {state}, state === 'done' ? 'done' : 'resumed')
+    await addNeeds(tx, await lockOrCreatePlan(tx, plan.officialId, plan.fiscalYear + 1, null), [activity])
+  const state = deriveAgreedState(await listPlanActivities(tx.db, id))
+  if (state === plan.state) await individualPlans.update(tx, plan, {})
+  else await individualPlans.change(tx, plan, {state}, state === 'done' ? 'done' : 'resumed')
 }
 
 /** Removes the copy of a moved activity from next year's plan, unless someone has already agreed to that plan. */
-async function removeMovedCopy(tx: Tx, {officialId, fiscalYear}: Plan, {need, way}: Activity): Promise<void> {
-  const next = await planOfYear(tx.db, officialId, fiscalYear + 1)
+async function removeMovedCopy(tx: Tx, {officialId, fiscalYear}: IndividualPlan, {need, way}: PlanActivity): Promise<void> {
+  const next = await findIndividualPlan(tx.db, officialId, fiscalYear + 1)
   if (next?.state !== 'draft') return
-  const copy = (await activitiesOf(tx.db, next.id)).find(
+  const copy = (await listPlanActivities(tx.db, next.id)).find(
     (it) => it.need === need && it.way === way && it.progress === 'open',
   )
-  if (copy) await removeActivity(tx, next.id, copy.id, next.version)
+  if (copy) await removePlanActivity(tx, next.id, copy.id, next.version)
 }
 
 /**
  * Creates plans for the listed officials. HR uses this for people who have no account or appraisal in Mukda.
  * @returns the plans' IDs
  */
-export async function beginPlansOf(tx: Tx, year: Year, names: string): Promise<string[]> {
+export async function beginPlansForOfficials(tx: Tx, year: DevelopmentYearKey, names: string): Promise<string[]> {
   const ids = []
-  for (const officialId of await officialsIn(tx, year, names, fiscalYearStart(year.fiscalYear)))
-    ids.push((await planFor(tx, officialId, year.fiscalYear, null)).id)
+  for (const officialId of await resolveNomineeIds(tx, year, names, fiscalYearStart(year.fiscalYear)))
+    ids.push((await lockOrCreatePlan(tx, officialId, year.fiscalYear, null)).id)
   return ids
 }
 
 /** Withdraws the agreement to a plan, keeping its progress reports. An empty, unused draft is deleted instead. */
-export const planWithdrawal = plans.withdrawal({
+export const individualPlanWithdrawal = individualPlans.withdrawal({
   action: 'transcribe',
-  async apply(tx, plan, {reason}: Reasoned) {
-    if (plan.state !== 'draft') return reopen(tx, plan, {reason})
-    if ((await activitiesOf(tx.db, plan.id)).length > 0) throw conflict('individualPlan.problem.stays')
-    await assertUnused(tx, 'development-plan', {[planSubject]: [plan.id]}, 'individualPlan.problem.stays')
-    await plans.remove(tx, plan, 'removed', {reason})
+  async apply(tx, plan, {reason}: ReasonOnlyInput) {
+    if (plan.state !== 'draft') return resetAgreement(tx, plan, {reason})
+    if ((await listPlanActivities(tx.db, plan.id)).length > 0) throw conflict('individualPlan.problem.stays')
+    await assertRecordUnused(tx, 'development-plan', {[individualPlanSubject]: [plan.id]}, 'individualPlan.problem.stays')
+    await individualPlans.remove(tx, plan, 'removed', {reason})
   },
 })
 
@@ -252,11 +252,11 @@ export const planWithdrawal = plans.withdrawal({
 type Official = {id: string; unitId: string}
 
 /** Returns each official's current unit and superiors, as the columns of an individual plan. */
-export async function placesOf(db: Reader, officials: Official[], today: Day) {
+export async function loadReportingLines(db: Reader, officials: Official[], today: Day) {
   if (!officials[0]) return []
-  const above = await superiorsIn(db, officials[0].unitId, today)
+  const above = await loadSuperiorsLookup(db, officials[0].unitId, today)
   const chains = officials.map((official) => ({unitId: official.unitId, chain: above(official)}))
-  const heads = await officialsOf(db, [...new Set(chains.flatMap(({chain}) => chain[0] ?? []))])
+  const heads = await loadOfficialSummaries(db, [...new Set(chains.flatMap(({chain}) => chain[0] ?? []))])
   return chains.map(({unitId, chain: [superiorId = null, upperId = null]}) => ({
     unitId,
     superiorId,
@@ -269,15 +269,15 @@ export async function placesOf(db: Reader, officials: Official[], today: Day) {
  * A job that updates active plans to each official's current unit and superior. An agreed plan stays agreed under a new
  * superior.
  */
-export const followSuperiors: JobRunner = async (deps, {caller}) => {
-  const open = await runningPlans(deps.db, fiscalYearOf(deps.clock.today()))
+export const syncPlanSuperiors: JobRunner = async (deps, {caller}) => {
+  const open = await listActiveIndividualPlans(deps.db, fiscalYearOf(deps.clock.today()))
   const officials = open.map(({officialId, worksIn}) => ({id: officialId, unitId: worksIn}))
-  const places = await placesOf(deps.db, officials, deps.clock.today())
+  const places = await loadReportingLines(deps.db, officials, deps.clock.today())
   let changed = 0
   for (const [at, plan] of open.entries()) {
     const place = places[at]
-    if (!place || !differs(plan, place)) continue
-    await transact(deps, caller, async (tx) => plans.change(tx, await plans.locked(tx, plan.id, null), place, 'handed'))
+    if (!place || !hasChangedFields(plan, place)) continue
+    await transact(deps, caller, async (tx) => individualPlans.change(tx, await individualPlans.locked(tx, plan.id, null), place, 'handed'))
     changed += 1
   }
   return {changed}

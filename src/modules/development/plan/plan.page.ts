@@ -1,55 +1,55 @@
 // The view models for the page and the printout of an individual development plan.
 
 import {type Action, can, type Deps, type Reader, type Translate, translator} from '#core'
-import {directoryOn, formerOfficialNames, postsHeldOn} from '#modules/personnel'
-import {holderOn} from '#services/approvals'
+import {loadUnitDirectoryOnDate, formerOfficialNames, loadOfficialPositionsOnDate} from '#modules/personnel'
+import {findOfficeHolderOn} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader} from '#web'
 import {coursePath} from '../course/course.ts'
-import {periodOf, yearCrumbs} from '../requested-year.ts'
-import {hoursIn, measuresOn} from '../year/year.store.ts'
-import {reportingDay, yearPath} from '../year/year.ts'
-import {hindranceOf} from './plan.actions.ts'
-import {activitiesOf, appraisalWithGaps, coursesFor} from './plan.store.ts'
-import {type Activity, isAgreed, isSettled, type Plan, planPath, planSubject} from './plan.ts'
+import {formatTrainingPeriod, developmentYearCrumbs} from '../requested-year.ts'
+import {sumDevelopmentHours, readDevelopmentTargets} from '../year/year.store.ts'
+import {reportingDay, developmentYearPath} from '../year/year.ts'
+import {findPlanAgreementObstacle} from './plan.actions.ts'
+import {listPlanActivities, findAppraisalWithNeeds, listCoursesForPlan} from './plan.store.ts'
+import {type PlanActivity, isPlanAgreed, isActivityFinished, type IndividualPlan, individualPlanPath, individualPlanSubject} from './plan.ts'
 
 const planTones = {draft: 'neutral', proposed: 'attention', agreed: 'info', done: 'good'}
 const activityTones = {open: 'neutral', running: 'info', done: 'good', moved: 'attention'}
 
-const wordOf = (result: string | null): string =>
+const courseStatusKey = (result: string | null): string =>
   result === null
     ? 'individualPlan.fits'
     : result === 'named'
       ? 'course.form.participants.said'
       : `course.result.${result}`
 
-export const planBadge = ({state}: Plan, t: Translate) => ({
+export const individualPlanBadge = ({state}: IndividualPlan, t: Translate) => ({
   label: t(`individualPlan.state.${state}`),
   tone: planTones[state],
 })
 
-export const planCrumbs = ({fiscalYear}: {fiscalYear: number}, t: Translate) => [
-  ...yearCrumbs(fiscalYear, t),
-  {label: t('individualPlan.one'), href: yearPath(fiscalYear, '/plans')},
+export const individualPlanCrumbs = ({fiscalYear}: {fiscalYear: number}, t: Translate) => [
+  ...developmentYearCrumbs(fiscalYear, t),
+  {label: t('individualPlan.one'), href: developmentYearPath(fiscalYear, '/plans')},
 ]
 
 /**
  * Loads a plan's activities and its official's details as of the date of agreement, but no later than the end of the
  * plan's year.
  */
-async function whole(db: Reader, plan: Plan, today: Day) {
+async function loadPlanDetails(db: Reader, plan: IndividualPlan, today: Day) {
   const day = reportingDay(plan.fiscalYear, plan.officialAgreedOn ?? today)
-  const [all, [official]] = await Promise.all([activitiesOf(db, plan.id), postsHeldOn(db, [plan.officialId], day)])
+  const [all, [official]] = await Promise.all([listPlanActivities(db, plan.id), loadOfficialPositionsOnDate(db, [plan.officialId], day)])
   const [former] = (await formerOfficialNames(db, [plan.officialId], day)).values()
-  const agency = (await directoryOn(db, day)).get(official?.agencyId ?? '')?.label ?? null
+  const agency = (await loadUnitDirectoryOnDate(db, day)).get(official?.agencyId ?? '')?.label ?? null
   return {all, name: former ?? official?.name ?? '', post: official?.post ?? null, agency}
 }
 
-function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: PageReader) {
-  const may = (action: Action<'IndividualPlan'>) => can(ability, action, planSubject, plan)
+function buildActivityModel(plan: IndividualPlan, activity: PlanActivity, {ability, lang, t}: PageReader) {
+  const may = (action: Action<'IndividualPlan'>) => can(ability, action, individualPlanSubject, plan)
   const {id, need, way, method, progress, result, hours} = activity
-  const path = `${planPath(plan.id)}/activities/${id}`
-  const writes = may('write') && !isSettled(activity)
+  const path = `${individualPlanPath(plan.id)}/activities/${id}`
+  const writes = may('write') && !isActivityFinished(activity)
   const removal = {
     action: `${path}/removal`,
     label: t('individualPlan.remove'),
@@ -63,31 +63,31 @@ function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: PageR
     result,
     under: [
       method && t(`individualPlan.method.${method}`),
-      periodOf(activity, lang),
+      formatTrainingPeriod(activity, lang),
       hours && t('individualPlan.hours', {hours}),
     ]
       .filter(Boolean)
       .join(' · '),
     badge: {label: t(`individualPlan.progress.${progress}`), tone: activityTones[progress]},
     edit: writes ? path : null,
-    follow: isAgreed(plan) && (writes || may('settle')) ? `${path}/follow-up` : null,
+    follow: isPlanAgreed(plan) && (writes || may('settle')) ? `${path}/follow-up` : null,
     removal: writes ? confirmButton(removal, t) : null,
   }
 }
 
-export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
+export async function planPage(db: Reader, plan: IndividualPlan, reader: PageReader) {
   const {ability, lang, t, today} = reader
-  const {all, name, post, agency} = await whole(db, plan, today)
+  const {all, name, post, agency} = await loadPlanDetails(db, plan, today)
   const needs = all.map(({need}) => need)
   const [courses, hours, measures, appraisal] = await Promise.all([
-    coursesFor(db, plan, needs),
-    hoursIn(db, plan.fiscalYear, [plan.officialId]),
-    measuresOn(db, reportingDay(plan.fiscalYear, today)),
-    plan.appraisalId ? appraisalWithGaps(db, ability, 'id', plan.appraisalId, today) : null,
+    listCoursesForPlan(db, plan, needs),
+    sumDevelopmentHours(db, plan.fiscalYear, [plan.officialId]),
+    readDevelopmentTargets(db, reportingDay(plan.fiscalYear, today)),
+    plan.appraisalId ? findAppraisalWithNeeds(db, ability, 'id', plan.appraisalId, today) : null,
   ])
-  const may = (action: Action<'IndividualPlan'>) => can(ability, action, planSubject, plan)
-  const path = planPath(plan.id)
-  const hindrance = hindranceOf(all)
+  const may = (action: Action<'IndividualPlan'>) => can(ability, action, individualPlanSubject, plan)
+  const path = individualPlanPath(plan.id)
+  const hindrance = findPlanAgreementObstacle(all)
   const isAsked = may('accept') ? !plan.officialAgreedOn : may('approve') && !plan.superiorAgreedOn
   const agreement = {
     action: `${path}/agreement`,
@@ -100,11 +100,11 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
     plan.superiorAgreedBy && plan.superiorAgreedBy !== plan.superiorName ? `${plan.superiorAgreedBy} · ` : ''
   const word = (on: Day | null) => (on ? t('individualPlan.agreedOn', {on}) : t('individualPlan.notYet'))
   const days = Math.floor(((hours.get(plan.officialId) ?? 0) * 10) / measures.hoursPerDay) / 10
-  const onPaper = may('transcribe') && !isAgreed(plan) && !hindrance
+  const onPaper = may('transcribe') && !isPlanAgreed(plan) && !hindrance
   return {
     title: t('individualPlan.title', {name}),
-    crumbs: [...planCrumbs(plan, t), {label: name, href: null}],
-    status: planBadge(plan, t),
+    crumbs: [...individualPlanCrumbs(plan, t), {label: name, href: null}],
+    status: individualPlanBadge(plan, t),
     lead: t(`individualPlan.stands.${plan.state === 'proposed' && plan.superiorAgreedOn ? 'approved' : plan.state}`),
     hindrance: hindrance && callout('info', null, t(hindrance)),
     agree: isAsked && !hindrance ? confirmButton(agreement, t) : null,
@@ -112,11 +112,11 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
     print: `${path}/print`,
     withdrawal: may('transcribe') && (plan.state !== 'draft' || all.length === 0) ? `${path}/withdrawal` : null,
     onPaper: onPaper ? `${path}/paper` : null,
-    activities: all.map((activity) => activityShown(plan, activity, reader)),
+    activities: all.map((activity) => buildActivityModel(plan, activity, reader)),
     courses: courses.map((course) => ({
       label: course.title,
       href: coursePath(course.id),
-      note: `${periodOf(course, lang)} · ${t(wordOf(course.result))}`,
+      note: `${formatTrainingPeriod(course, lang)} · ${t(courseStatusKey(course.result))}`,
       tone: course.result === 'passed' ? 'good' : 'info',
     })),
     facts: [
@@ -139,24 +139,24 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
   }
 }
 
-export async function planDocument(deps: Deps, plan: Plan, today: Day) {
+export async function buildIndividualPlanDocument(deps: Deps, plan: IndividualPlan, today: Day) {
   const {db} = deps
   const governor = plan.superiorId
     ? null
-    : await holderOn(deps, db, 'governor', plan.unitId, plan.superiorAgreedOn ?? reportingDay(plan.fiscalYear, today))
+    : await findOfficeHolderOn(deps, db, 'governor', plan.unitId, plan.superiorAgreedOn ?? reportingDay(plan.fiscalYear, today))
   const t = translator('th')
-  const {all, ...official} = await whole(db, plan, today)
+  const {all, ...official} = await loadPlanDetails(db, plan, today)
   const on = (day: Day | null) => day && `เห็นชอบเมื่อวันที่ ${formatDay(day, 'th', 'long')}`
   return {
     title: t('duty.name', {kind: t('individualPlan.one'), year: plan.fiscalYear}),
     crumbs: [],
-    back: planPath(plan.id),
+    back: individualPlanPath(plan.id),
     ...official,
     rows: all.map((it) => ({
       need: it.need,
       way: it.way,
       method: it.method && t(`individualPlan.method.${it.method}`),
-      period: periodOf(it, 'th'),
+      period: formatTrainingPeriod(it, 'th'),
       progress: it.progress === 'open' ? null : t(`individualPlan.progress.${it.progress}`),
       result: it.result,
     })),

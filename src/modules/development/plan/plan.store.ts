@@ -1,15 +1,15 @@
 import {sql} from 'kysely'
-import {type Ability, type Action, cachedQuery, type Reader, type SqlCondition, visible, whoHas} from '#core'
-import {gapsIn, toldAppraisals, wishesIn} from '#modules/performance'
+import {type Ability, type Action, cachedQuery, type Reader, type SqlCondition, visible, createRowPrecheck} from '#core'
+import {selectCompetencyGaps, selectReleasedAppraisals, selectStatedDevelopmentNeeds} from '#modules/performance'
 import {leftService, provinceOfUnit} from '#modules/personnel'
-import {deletedWhole, textsIn, wipe} from '#services/disposal'
+import {defineDeletingDisposable, extractRowTexts, wipeServiceData} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {type Day, fiscalYearEnd} from '#thai'
 import {maxOpenItems} from '#web'
-import {nameColumns} from '../names.store.ts'
-import {type Plan, planSubject, plans} from './plan.ts'
+import {officialNameColumns} from '../names.store.ts'
+import {type IndividualPlan, individualPlanSubject, individualPlans} from './plan.ts'
 
-export const planOfYear = (db: Reader, officialId: string, fiscalYear: number) =>
+export const findIndividualPlan = (db: Reader, officialId: string, fiscalYear: number) =>
   db
     .selectFrom('individualPlan')
     .selectAll()
@@ -17,63 +17,63 @@ export const planOfYear = (db: Reader, officialId: string, fiscalYear: number) =
     .where('fiscalYear', '=', fiscalYear)
     .executeTakeFirst()
 
-export const activitiesOf = (db: Reader, planId: string) =>
+export const listPlanActivities = (db: Reader, planId: string) =>
   db.selectFrom('planActivity').selectAll().where('planId', '=', planId).orderBy('id').execute()
 
 /**
  * Finds a released appraisal, by its ID or as an official's latest, with the development needs that it identifies.
  * Returns null unless the user may read its result.
  */
-export async function appraisalWithGaps(db: Reader, ability: Ability, by: 'id' | 'officialId', id: string, today: Day) {
-  const form = await toldAppraisals(db, ability)
+export async function findAppraisalWithNeeds(db: Reader, ability: Ability, by: 'id' | 'officialId', id: string, today: Day) {
+  const form = await selectReleasedAppraisals(db, ability)
     .select(['appraisal.id', 'appraisal.officialId'])
     .where(`appraisal.${by}`, '=', id)
     .orderBy('appraisalRound.endsOn', 'desc')
     .executeTakeFirst()
   if (!form) return null
-  const one = toldAppraisals(db, ability).where('appraisal.id', '=', form.id)
+  const one = selectReleasedAppraisals(db, ability).where('appraisal.id', '=', form.id)
   const [gaps, wishes] = await Promise.all([
-    gapsIn(one, await readSetting(db, 'development.gapBelow', today))
+    selectCompetencyGaps(one, await readSetting(db, 'development.gapBelow', today))
       .select('appraisalItem.name as need')
       .orderBy('appraisalItem.number')
       .execute(),
-    wishesIn(one).select(['need', 'way', 'period']).orderBy('appraisalDevelopment.id').execute(),
+    selectStatedDevelopmentNeeds(one).select(['need', 'way', 'period']).orderBy('appraisalDevelopment.id').execute(),
   ])
   const written = wishes.map(({need, way, period}) => ({need, way: `${way} (${period})`}))
   const unwritten = gaps.filter(({need}) => !written.some((wish) => wish.need === need))
   return {...form, needs: [...unwritten.map(({need}) => ({need, way: null})), ...written]}
 }
 
-const withNames = (db: Reader) =>
+const selectPlansWithNames = (db: Reader) =>
   db
     .selectFrom('individualPlan')
     .innerJoin('official', 'official.id', 'individualPlan.officialId')
     .selectAll('individualPlan')
-    .select(nameColumns)
+    .select(officialNameColumns)
 
-export const plansOfYear = (db: Reader, ability: Ability, fiscalYear: number, from: number, most: number) =>
-  withNames(db)
+export const listIndividualPlans = (db: Reader, ability: Ability, fiscalYear: number, from: number, limit: number) =>
+  selectPlansWithNames(db)
     .where('fiscalYear', '=', fiscalYear)
-    .where(visible(ability, 'read', planSubject, 'individualPlan'))
+    .where(visible(ability, 'read', individualPlanSubject, 'individualPlan'))
     .orderBy('official.sortKey')
     .orderBy('official.id')
-    .limit(most)
+    .limit(limit)
     .offset(from)
     .execute()
 
 /** The unfinished plans of earlier years, of officials who are still in service. */
-export const plansOpenBefore = (db: Reader, ability: Ability, fiscalYear: number) =>
-  withNames(db)
+export const listEarlierUnfinishedPlans = (db: Reader, ability: Ability, fiscalYear: number) =>
+  selectPlansWithNames(db)
     .where('fiscalYear', '<', fiscalYear)
     .where('state', '!=', 'done')
     .where('official.status', '!=', leftService)
-    .where(visible(ability, 'read', planSubject, 'individualPlan'))
+    .where(visible(ability, 'read', individualPlanSubject, 'individualPlan'))
     .orderBy('individualPlan.id')
     .limit(maxOpenItems)
     .execute()
 
-export const openPlansUnder = (db: Reader, superiorId: string) =>
-  withNames(db)
+export const listOpenPlansBySuperior = (db: Reader, superiorId: string) =>
+  selectPlansWithNames(db)
     .where('superiorId', '=', superiorId)
     .where('state', '!=', 'done')
     .where('official.status', '!=', leftService)
@@ -88,7 +88,7 @@ const waitingPlans = cachedQuery(
       .where('planId', '=', sql.ref<string>('individualPlan.id'))
       .where('progress', 'in', ['open', 'running'])
       .where('endsOn', '<=', today)
-    return withNames(db)
+    return selectPlansWithNames(db)
       .select(({selectFrom}) =>
         selectFrom('planActivity')
           .select(({fn}) => fn.min('endsOn').as('dueOn'))
@@ -109,7 +109,7 @@ const waitingPlans = cachedQuery(
   },
 )
 
-const hasPlans = whoHas((db) =>
+const hasPlans = createRowPrecheck((db) =>
   db
     .selectFrom('individualPlan')
     .select(['officialId', 'superiorId', 'unitId'])
@@ -120,10 +120,10 @@ const hasPlans = whoHas((db) =>
  * Lists the plans that await the user's agreement or follow-up. `dueOn` is the earliest end date of a plan's unfinished
  * activities.
  */
-export async function plansWaiting(db: Reader, ability: Ability, today: Day) {
-  const rules = [...ability.rulesFor('accept', planSubject), ...ability.rulesFor('approve', planSubject)]
+export async function listPlansAwaitingUser(db: Reader, ability: Ability, today: Day) {
+  const rules = [...ability.rulesFor('accept', individualPlanSubject), ...ability.rulesFor('approve', individualPlanSubject)]
   if (!(await hasPlans(db, rules))) return []
-  const may = (action: Action<'IndividualPlan'>) => visible(ability, action, planSubject, 'individualPlan')
+  const may = (action: Action<'IndividualPlan'>) => visible(ability, action, individualPlanSubject, 'individualPlan')
   return waitingPlans(db, {accept: may('accept'), approve: may('approve'), today})
 }
 
@@ -131,7 +131,7 @@ export async function plansWaiting(db: Reader, ability: Ability, today: Day) {
  * Lists the year's courses for which the plan's official is nominated, and the planned courses that cover one of
  * `needs`.
  */
-export const coursesFor = (db: Reader, {officialId, fiscalYear}: Plan, needs: string[]) =>
+export const listCoursesForPlan = (db: Reader, {officialId, fiscalYear}: IndividualPlan, needs: string[]) =>
   db
     .selectFrom('course')
     .leftJoin('courseParticipant', (join) => join.onRef('courseId', '=', 'course.id').on('officialId', '=', officialId))
@@ -145,7 +145,7 @@ export const coursesFor = (db: Reader, {officialId, fiscalYear}: Plan, needs: st
     .execute()
 
 /** Lists the plans that are unfinished or whose year has not ended, each with its official's current unit. */
-export const runningPlans = (db: Reader, fiscalYear: number) =>
+export const listActiveIndividualPlans = (db: Reader, fiscalYear: number) =>
   db
     .selectFrom('individualPlan')
     .innerJoin('official', 'official.id', 'individualPlan.officialId')
@@ -158,15 +158,15 @@ export const runningPlans = (db: Reader, fiscalYear: number) =>
  * Disposal of individual plans. Retention runs from the end of a plan's fiscal year, even if it is unfinished, and its
  * activities are deleted with it.
  */
-export const disposablePlans = deletedWhole('individualPlan', {
-  subject: planSubject,
+export const disposableIndividualPlans = defineDeletingDisposable('individualPlan', {
+  subject: individualPlanSubject,
   endedOn: ({fiscalYear}) => fiscalYearEnd(fiscalYear),
   words: async ({id}, db) => [
-    ...(await plans.names(db, [id], 'th')).values(),
-    ...(await activitiesOf(db, id)).flatMap(textsIn),
+    ...(await individualPlans.names(db, [id], 'th')).values(),
+    ...(await listPlanActivities(db, id)).flatMap(extractRowTexts),
   ],
   async clear(tx, {id, unitId, fiscalYear}) {
-    await wipe(tx, {[planSubject]: [id]})
+    await wipeServiceData(tx, {[individualPlanSubject]: [id]})
     await tx.db.deleteFrom('planActivity').where('planId', '=', id).execute()
     return {unitId: await provinceOfUnit(tx.db, unitId), fiscalYear}
   },

@@ -1,10 +1,10 @@
 // An individual development plan sets out what an official is to learn in a year, as agreed with their superior.
 
 import {type Ability, canSome, type DefineAbilities, entity, withEvents} from '#core'
-import {servingOfficial} from '#modules/performance'
+import {getServingOfficialId} from '#modules/performance'
 import type {Day} from '#thai'
-import {namedAfterOfficial} from '../names.store.ts'
-import {developmentPath, keepers, type Recorded} from '../year/year.ts'
+import {createOfficialNameLookup} from '../names.store.ts'
+import {developmentPath, developmentEditorRoles, type VersionedRowColumns} from '../year/year.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -12,20 +12,20 @@ declare module '#core' {
   }
 }
 
-export const methods = ['work', 'others', 'course'] as const
+export const developmentMethods = ['work', 'others', 'course'] as const
 /**
  * The statuses that a follow-up can give an activity. `moved` means that the activity continues in next year's plan.
  */
-export const findings = ['running', 'done', 'moved'] as const
+export const activityFollowUpStatuses = ['running', 'done', 'moved'] as const
 
 declare module '#core' {
   interface Database {
-    individualPlan: Plan
-    planActivity: Activity
+    individualPlan: IndividualPlan
+    planActivity: PlanActivity
   }
 }
 
-export type Plan = Recorded & {
+export type IndividualPlan = VersionedRowColumns & {
   officialId: string
   unitId: string
   fiscalYear: number
@@ -45,26 +45,26 @@ export type Plan = Recorded & {
   superiorAgreedBy: string | null
 }
 
-export type Activity = Recorded & {
+export type PlanActivity = VersionedRowColumns & {
   planId: string
   need: string
-  method: (typeof methods)[number] | null
+  method: (typeof developmentMethods)[number] | null
   way: string | null
   startsOn: Day
   endsOn: Day
-  progress: 'open' | (typeof findings)[number]
+  progress: 'open' | (typeof activityFollowUpStatuses)[number]
   hours: number | null
   result: string | null
 }
 
-export const planSubject = 'IndividualPlan'
-export const plansPath = `${developmentPath}/plans`
-export const planPath = (id: string): string => `${plansPath}/${id}`
-export const followJob = 'development.follow-superiors'
+export const individualPlanSubject = 'IndividualPlan'
+export const individualPlansPath = `${developmentPath}/plans`
+export const individualPlanPath = (id: string): string => `${individualPlansPath}/${id}`
+export const syncSuperiorsJob = 'development.follow-superiors'
 
-export const isSettled = ({progress}: Activity): boolean => progress === 'done' || progress === 'moved'
-export const isAgreed = ({state}: Plan): boolean => state === 'agreed' || state === 'done'
-export const mayListPlans = (ability: Ability): boolean => canSome(ability, 'read', planSubject)
+export const isActivityFinished = ({progress}: PlanActivity): boolean => progress === 'done' || progress === 'moved'
+export const isPlanAgreed = ({state}: IndividualPlan): boolean => state === 'agreed' || state === 'done'
+export const canListIndividualPlans = (ability: Ability): boolean => canSome(ability, 'read', individualPlanSubject)
 
 /**
  * The permissions on individual plans. The official, their superiors and HR may read a plan. The official agrees with
@@ -76,26 +76,26 @@ const abilities: DefineAbilities = ({allow, forbid, units, mandates, actor, tied
   const acting = mandates().filter(({mandate}) => mandate.office === 'governor' && mandate.matters === null)
   const governed = [...units('governor'), ...acting.flatMap((each) => each.units)]
   const leads = ['read', 'write', 'approve', 'settle'] as const
-  allow(['read', 'write', 'transcribe', 'settle'], planSubject, {unitId: {$in: units(...keepers)}})
-  allow('read', planSubject, {unitId: {$in: [...units('unit-head'), ...governed]}})
-  allow(leads, planSubject, {superiorId: null, unitId: {$in: governed}})
+  allow(['read', 'write', 'transcribe', 'settle'], individualPlanSubject, {unitId: {$in: units(...developmentEditorRoles)}})
+  allow('read', individualPlanSubject, {unitId: {$in: [...units('unit-head'), ...governed]}})
+  allow(leads, individualPlanSubject, {superiorId: null, unitId: {$in: governed}})
   if (officialId === null) return
-  if (servingOfficial({actor, tied})) {
-    allow(leads, planSubject, {superiorId: officialId})
-    allow('read', planSubject, {upperId: officialId})
+  if (getServingOfficialId({actor, tied})) {
+    allow(leads, individualPlanSubject, {superiorId: officialId})
+    allow('read', individualPlanSubject, {upperId: officialId})
   }
-  allow(['read', 'write', 'accept'], planSubject, {officialId})
-  forbid(['approve', 'transcribe', 'settle'], planSubject, {officialId})
+  allow(['read', 'write', 'accept'], individualPlanSubject, {officialId})
+  forbid(['approve', 'transcribe', 'settle'], individualPlanSubject, {officialId})
 }
 
 const event = 'development.plan'
 
-export const plans = entity('individualPlan', {
-  subject: planSubject,
+export const individualPlans = entity('individualPlan', {
+  subject: individualPlanSubject,
   event,
-  name: namedAfterOfficial('individualPlan'),
+  name: createOfficialNameLookup('individualPlan'),
   unlogged: ['officialId', 'appraisalId', 'superiorId', 'upperId'],
-  page: {label: 'individualPlan.one', messages: 'individualPlan', href: planPath, abilities},
+  page: {label: 'individualPlan.one', messages: 'individualPlan', href: individualPlanPath, abilities},
 })
 
-export const activities = withEvents('planActivity', {subject: planSubject, of: 'planId', event, known: ['need']})
+export const planActivities = withEvents('planActivity', {subject: individualPlanSubject, of: 'planId', event, known: ['need']})

@@ -1,10 +1,10 @@
 import {insertOrRefuse, type Tx} from '#core'
 import {conflict} from '#lib'
 import {field, type Input} from '#web'
-import {readPlanRequests, type Year, yearPlanOf} from './year.store.ts'
-import {assertOpen, yearSubject, years} from './year.ts'
+import {readDevelopmentPlanApprovals, type DevelopmentYearKey, findDevelopmentYear} from './year.store.ts'
+import {assertDevelopmentYearOpen, developmentYearSubject, developmentYears} from './year.ts'
 
-export const yearFields = {
+export const developmentYearFields = {
   aims: field.textarea(8000, {rows: 6}),
   budget: field.money({zero: true}),
   staffBudget: field.money({}, {help: 'development.help', optional: true}),
@@ -12,12 +12,12 @@ export const yearFields = {
 }
 
 /** Writes the aims and the budget of a year. @throws Refusal forbidden, conflict */
-export async function planYear(tx: Tx, year: Year, input: Input<typeof yearFields>, version: number): Promise<void> {
-  tx.require('edit', yearSubject, year)
-  await assertOpen(tx.db, year)
-  if ((await readPlanRequests(tx.db, year)).open) throw conflict('development.problem.proposed')
-  const there = await yearPlanOf(tx.db, year)
-  const locked = there && (await years.locked(tx, there.id, version))
-  const execute = () => years.put(tx, locked, {...year, ...input}, 'planned')
+export async function saveDevelopmentYear(tx: Tx, year: DevelopmentYearKey, input: Input<typeof developmentYearFields>, version: number): Promise<void> {
+  tx.require('edit', developmentYearSubject, year)
+  await assertDevelopmentYearOpen(tx.db, year)
+  if ((await readDevelopmentPlanApprovals(tx.db, year)).open) throw conflict('development.problem.proposed')
+  const existing = await findDevelopmentYear(tx.db, year)
+  const locked = existing && (await developmentYears.locked(tx, existing.id, version))
+  const execute = () => developmentYears.put(tx, locked, {...year, ...input}, 'planned')
   await insertOrRefuse({execute}, () => conflict('refusal.changed'))
 }

@@ -2,50 +2,50 @@
 // data.
 
 import type {Reader, Translate} from '#core'
-import {differencesOf} from '#services/approvals'
-import type {Block, LivePage} from '#services/live-pages'
+import {listRequestDifferences} from '#services/approvals'
+import type {LivePageBlock, LivePage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {type Day, formatBaht} from '#thai'
-import {findDocument, readRequests} from '../document/document.store.ts'
-import {planMatter} from '../document/document.ts'
-import {periodOf} from '../requested-year.ts'
-import {type Figures, figuresOf, needsOf, type Year} from './year.store.ts'
+import {findDevelopmentDocument, readDevelopmentApprovals} from '../document/document.store.ts'
+import {developmentPlanType} from '../document/document.ts'
+import {formatTrainingPeriod} from '../requested-year.ts'
+import {type DevelopmentFigures, loadDevelopmentFigures, countDevelopmentNeeds, type DevelopmentYearKey} from './year.store.ts'
 import {reportingDay} from './year.ts'
 
 /** Formats a percentage, truncated to two decimals, so that a value just below the target is not rounded up to it. */
-const percentOf = (part: number, whole: number): string =>
+const formatTruncatedPercent = (part: number, whole: number): string =>
   String(Number((BigInt(part) * 10_000n) / BigInt(whole)) / 100)
 
-export function budgetMeasure({plan, measures}: Figures, t: Translate): string | null {
+export function describeBudgetShare({plan, measures}: DevelopmentFigures, t: Translate): string | null {
   if (!plan?.staffBudget) return null
-  return t('development.measure.budget', {share: percentOf(plan.budget, plan.staffBudget), percent: measures.percent})
+  return t('development.measure.budget', {share: formatTruncatedPercent(plan.budget, plan.staffBudget), percent: measures.percent})
 }
 
-const headOf = (t: Translate, ...names: string[]) => names.map((name) => t(`course.field.${name}`))
+const translateCourseHeadings = (t: Translate, ...names: string[]) => names.map((name) => t(`course.field.${name}`))
 
-export const planPage: LivePage = async ({deps, db, provinceId: unitId, fiscalYear, on, t}) => {
+export const developmentPlanLivePage: LivePage = async ({deps, db, provinceId: unitId, fiscalYear, on, t}) => {
   const sections = await readPlanSections(db, {unitId, fiscalYear}, on, t)
   if (!sections) return null
-  const [signed] = (await readRequests(db, await findDocument(db, {unitId, matter: planMatter, year: fiscalYear})))
+  const [signed] = (await readDevelopmentApprovals(db, await findDevelopmentDocument(db, {unitId, matter: developmentPlanType, year: fiscalYear})))
     .approved
-  const hasChanged = signed && (await differencesOf(deps, db, signed)).length > 0
+  const hasChanged = signed && (await listRequestDifferences(deps, db, signed)).length > 0
   const notice = hasChanged ? [{text: t('development.paper.unapproved', {day: signed.closedOn ?? ''})}] : []
-  return [...notice, ...Object.values<Block[]>(sections).flat()]
+  return [...notice, ...Object.values<LivePageBlock[]>(sections).flat()]
 }
 
 /** Returns the sections of a year's plan in their printed order, or null if the year has no aims yet. */
-export async function readPlanSections(db: Reader, year: Year, on: Day, t: Translate) {
-  const figures = await figuresOf(db, year, on)
+export async function readPlanSections(db: Reader, year: DevelopmentYearKey, on: Day, t: Translate) {
+  const figures = await loadDevelopmentFigures(db, year, on)
   const {plan, measures} = figures
   if (!plan) return null
-  const needs = await needsOf(db, null, year, on)
+  const needs = await countDevelopmentNeeds(db, null, year, on)
   const smallest = await readSetting(db, 'integrity.smallestShown', on)
   const people = (count: number) => (count < smallest ? t('development.needs.few', {smallest}) : String(count))
   // Suppressed small counts sort as equal, because their order would reveal their relative sizes.
   const gaps = needs.gaps.toSorted(
     (a, b) => Math.max(b.people, smallest - 1) - Math.max(a.people, smallest - 1) || a.need.localeCompare(b.need, 'th'),
   )
-  const needed: Block = {
+  const needed: LivePageBlock = {
     heading: t('development.needs.title'),
     text: t('development.needs.lead', {year: needs.from, count: needs.appraised, least: needs.least}),
     table: {
@@ -55,11 +55,11 @@ export async function readPlanSections(db: Reader, year: Year, on: Day, t: Trans
   }
   const rows = figures.courses
     .filter(({state}) => state !== 'cancelled')
-    .map((it) => [it.title, it.audience ?? '-', periodOf(it, 'th'), String(it.places), formatBaht(it.budget)])
-  const head = headOf(t, 'title', 'audience', 'period', 'places', 'budgetInBaht')
+    .map((it) => [it.title, it.audience ?? '-', formatTrainingPeriod(it, 'th'), String(it.places), formatBaht(it.budget)])
+  const head = translateCourseHeadings(t, 'title', 'audience', 'period', 'places', 'budgetInBaht')
   const budget = [
     t('development.paper.budget', {budget: plan.budget}),
-    budgetMeasure(figures, t),
+    describeBudgetShare(figures, t),
     t('development.paper.allotted', {allotted: figures.allotted}),
   ]
   return {
@@ -76,18 +76,18 @@ export async function readPlanSections(db: Reader, year: Year, on: Day, t: Trans
   }
 }
 
-export const reportPage: LivePage = async ({db, provinceId: unitId, fiscalYear, on, t}) => {
-  const figures = await figuresOf(db, {unitId, fiscalYear}, on)
+export const developmentReportLivePage: LivePage = async ({db, provinceId: unitId, fiscalYear, on, t}) => {
+  const figures = await loadDevelopmentFigures(db, {unitId, fiscalYear}, on)
   const {plan, courses, measures, staff, developed, reached, plans, spent, deleted} = figures
   if (!courses.some(({state}) => state === 'held') && plans.agreed + deleted === 0) return null
   const rows = courses.map((it) => [
     it.title,
-    `${periodOf(it, 'th')} (${t(`course.state.${it.state}`)})`,
+    `${formatTrainingPeriod(it, 'th')} (${t(`course.state.${it.state}`)})`,
     String(it.named),
     ...[it.went, it.passed].map((count) => (it.state === 'held' ? String(count) : '-')),
     it.cost === null ? '-' : formatBaht(it.cost),
   ])
-  const head = headOf(t, 'title', 'period', 'named', 'went', 'passed', 'costInBaht')
+  const head = translateCourseHeadings(t, 'title', 'period', 'named', 'went', 'passed', 'costInBaht')
   const unrecorded = courses.filter(({state, endsOn}) => state === 'planned' && endsOn < on).length
   return [
     {

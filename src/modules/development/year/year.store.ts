@@ -1,37 +1,37 @@
 // A year's development statistics: needs, courses, individual plans and the training hours in personnel files.
 
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, cached, hasId, type Reader} from '#core'
-import {idsOf, readJson, sum} from '#lib'
+import {type Ability, cached, subqueryHasId, type Reader} from '#core'
+import {pluckIds, readJson, sumCounts} from '#lib'
 import type {Completion} from '#modules/duties'
-import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '#modules/performance'
-import {leftService, postedOn} from '#modules/personnel'
-import {deletedOfYear} from '#services/disposal'
+import {selectCompetencyGaps, hasDestroyedRound, selectReleasedAppraisals, selectStatedDevelopmentNeeds} from '#modules/performance'
+import {leftService, listUnitStaffOnDate} from '#modules/personnel'
+import {countDeletedInYear} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {findDocument, readRequests} from '../document/document.store.ts'
-import {planMatter} from '../document/document.ts'
-import {planSubject} from '../plan/plan.ts'
+import {findDevelopmentDocument, readDevelopmentApprovals} from '../document/document.store.ts'
+import {developmentPlanType} from '../document/document.ts'
+import {individualPlanSubject} from '../plan/plan.ts'
 import {reportingDay} from './year.ts'
 
-export type Year = {unitId: string; fiscalYear: number}
+export type DevelopmentYearKey = {unitId: string; fiscalYear: number}
 
-const unitsOf = (db: Reader, {unitId}: Pick<Year, 'unitId'>) =>
+const selectProvinceUnitIds = (db: Reader, {unitId}: Pick<DevelopmentYearKey, 'unitId'>) =>
   db.selectFrom('unit').select('id').where('provinceId', '=', unitId)
 
-const staffOf = (db: Reader, year: Year) =>
-  db.selectFrom('official').where('official.unitId', 'in', unitsOf(db, year)).where('status', '!=', leftService)
+const selectCurrentStaff = (db: Reader, year: DevelopmentYearKey) =>
+  db.selectFrom('official').where('official.unitId', 'in', selectProvinceUnitIds(db, year)).where('status', '!=', leftService)
 
 /** Returns the IDs of the officials who served in a province on a date, regardless of later arrivals and departures. */
-export const staffOn = cached(async (db: Reader, unitId: string, day: Day) => {
-  const units = idsOf(await unitsOf(db, {unitId}).execute())
-  return new Set(idsOf(await postedOn(db, units, day)))
+export const loadStaffIdsOnDate = cached(async (db: Reader, unitId: string, day: Day) => {
+  const units = pluckIds(await selectProvinceUnitIds(db, {unitId}).execute())
+  return new Set(pluckIds(await listUnitStaffOnDate(db, units, day)))
 })
 
-export const readPlanRequests = async (db: Reader, {unitId, fiscalYear}: Year) =>
-  readRequests(db, await findDocument(db, {unitId, matter: planMatter, year: fiscalYear}))
+export const readDevelopmentPlanApprovals = async (db: Reader, {unitId, fiscalYear}: DevelopmentYearKey) =>
+  readDevelopmentApprovals(db, await findDevelopmentDocument(db, {unitId, matter: developmentPlanType, year: fiscalYear}))
 
-export const yearPlanOf = (db: Reader, {unitId, fiscalYear}: Year) =>
+export const findDevelopmentYear = (db: Reader, {unitId, fiscalYear}: DevelopmentYearKey) =>
   db
     .selectFrom('developmentYear')
     .selectAll()
@@ -43,8 +43,8 @@ export const yearPlanOf = (db: Reader, {unitId, fiscalYear}: Year) =>
  * Returns the date on which the year's plan counts as complete: its first approval or, without one, the date from which
  * it had both aims and an uncancelled course.
  */
-export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
-  const plan = await yearPlanOf(db, year)
+export const findPlanCompletionDate: Completion['dayOf'] = async (db, year, earlier) => {
+  const plan = await findDevelopmentYear(db, year)
   const course = await db
     .selectFrom('course')
     .select('recordedAt')
@@ -54,7 +54,7 @@ export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
     .limit(1)
     .executeTakeFirst()
   if (!plan || !course) return null
-  const {approved} = await readPlanRequests(db, year)
+  const {approved} = await readDevelopmentPlanApprovals(db, year)
   const [approvedOn] = [plan.approvedOn, approved.at(-1)?.closedOn].filter(Boolean).sort()
   return approvedOn ?? earlier ?? bangkokDay(plan.recordedAt > course.recordedAt ? plan.recordedAt : course.recordedAt)
 }
@@ -64,15 +64,15 @@ export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
  * previous year has no appraisals. People who left before the year began are excluded, but later departures are not.
  * Nothing is counted once an appraisal round of the source year has been destroyed.
  */
-export const needsOf = (db: Reader, ability: Ability | null, {unitId, fiscalYear}: Year, today: Day) =>
-  needs(db, ability, unitId, fiscalYear, reportingDay(fiscalYear, today))
+export const countDevelopmentNeeds = (db: Reader, ability: Ability | null, {unitId, fiscalYear}: DevelopmentYearKey, today: Day) =>
+  cachedNeeds(db, ability, unitId, fiscalYear, reportingDay(fiscalYear, today))
 
-const needs = cached(async (db: Reader, ability: Ability | null, unitId: string, fiscalYear: number, today: Day) => {
+const cachedNeeds = cached(async (db: Reader, ability: Ability | null, unitId: string, fiscalYear: number, today: Day) => {
   const year = {unitId, fiscalYear}
   const appraisalsIn = (fiscalYear: number) =>
-    toldAppraisals(db, ability)
+    selectReleasedAppraisals(db, ability)
       .where('appraisalRound.fiscalYear', '=', fiscalYear)
-      .where('appraisalRound.unitId', 'in', unitsOf(db, year))
+      .where('appraisalRound.unitId', 'in', selectProvinceUnitIds(db, year))
   const hasEarlier = await appraisalsIn(year.fiscalYear - 1)
     .select('appraisal.id')
     .limit(1)
@@ -95,27 +95,27 @@ const needs = cached(async (db: Reader, ability: Ability | null, unitId: string,
   if (await hasDestroyedRound(db, from)) return {from, least, gone: true, appraised: 0, gaps: [], all: []}
   const [all, gaps, wishes] = await Promise.all([
     forms.select('appraisal.officialId').execute(),
-    gapsIn(forms, least).select(['appraisalItem.name as need', 'appraisal.officialId']).execute(),
-    wishesIn(forms).select(['appraisalDevelopment.need', 'appraisal.officialId']).execute(),
+    selectCompetencyGaps(forms, least).select(['appraisalItem.name as need', 'appraisal.officialId']).execute(),
+    selectStatedDevelopmentNeeds(forms).select(['appraisalDevelopment.need', 'appraisal.officialId']).execute(),
   ])
-  const staff = from < fiscalYear ? await staffOn(db, unitId, fiscalYearStart(fiscalYear)) : null
+  const staff = from < fiscalYear ? await loadStaffIdsOnDate(db, unitId, fiscalYearStart(fiscalYear)) : null
   const hasServed = ({officialId}: {officialId: string}) => staff?.has(officialId) ?? true
   return {
     from,
     least,
     appraised: all.filter(hasServed).length,
-    gaps: counted(gaps.filter(hasServed)),
-    all: counted([...gaps, ...wishes].filter(hasServed)),
+    gaps: countPeopleByNeed(gaps.filter(hasServed)),
+    all: countPeopleByNeed([...gaps, ...wishes].filter(hasServed)),
   }
 })
 
-const counted = (rows: {need: string; officialId: string}[]) =>
+const countPeopleByNeed = (rows: {need: string; officialId: string}[]) =>
   [...Map.groupBy(rows, ({need}) => need)]
     .map(([need, of]) => ({need, people: new Set(of.map(({officialId}) => officialId)).size}))
     .sort((a, b) => b.people - a.people || a.need.localeCompare(b.need, 'th'))
 
 /** Lists a year's courses with the numbers of people who were nominated, attended and passed. */
-async function coursesOf(db: Reader, {unitId, fiscalYear}: Year) {
+async function listCoursesWithCounts(db: Reader, {unitId, fiscalYear}: DevelopmentYearKey) {
   const ofYear = db.selectFrom('course').where('course.unitId', '=', unitId).where('fiscalYear', '=', fiscalYear)
   const [all, counts] = await Promise.all([
     ofYear.selectAll().orderBy('startsOn').orderBy('id').execute(),
@@ -137,9 +137,9 @@ async function coursesOf(db: Reader, {unitId, fiscalYear}: Year) {
  * Sums each official's development hours in a year, from the training entries in the personnel file and completed plan
  * activities other than courses.
  */
-export async function hoursIn(db: Reader, fiscalYear: number, people: string[] | Expression<unknown>) {
+export async function sumDevelopmentHours(db: Reader, fiscalYear: number, people: string[] | Expression<unknown>) {
   const isAmong = (column: string) =>
-    Array.isArray(people) ? sql<SqlBool>`${sql.ref(column)} in (${sql.join(people)})` : hasId(people, sql.ref(column))
+    Array.isArray(people) ? sql<SqlBool>`${sql.ref(column)} in (${sql.join(people)})` : subqueryHasId(people, sql.ref(column))
   const [trainings, activities] = await Promise.all([
     db
       .selectFrom('officialEntry')
@@ -170,7 +170,7 @@ export async function hoursIn(db: Reader, fiscalYear: number, people: string[] |
   return sums
 }
 
-export async function measuresOn(db: Reader, day: Day) {
+export async function readDevelopmentTargets(db: Reader, day: Day) {
   const [days, hoursPerDay, percent] = await Promise.all([
     readSetting(db, 'development.daysPerPerson', day),
     readSetting(db, 'development.hoursPerDay', day),
@@ -187,37 +187,37 @@ const staffHours = cached(async (db: Reader, unitId: string, fiscalYear: number,
   const year = {unitId, fiscalYear}
   const end = fiscalYearEnd(year.fiscalYear)
   if (isOver) {
-    const served = await staffOn(db, unitId, end)
-    const all = await hoursIn(db, year.fiscalYear, db.selectFrom('official').select('official.id'))
+    const served = await loadStaffIdsOnDate(db, unitId, end)
+    const all = await sumDevelopmentHours(db, year.fiscalYear, db.selectFrom('official').select('official.id'))
     return {hours: new Map([...all].filter(([id]) => served.has(id))), people: {count: served.size}}
   }
-  const staff = staffOf(db, year).where((is) => is.or([is('enteredOn', 'is', null), is('enteredOn', '<=', end)]))
+  const staff = selectCurrentStaff(db, year).where((is) => is.or([is('enteredOn', 'is', null), is('enteredOn', '<=', end)]))
   const [hours, people] = await Promise.all([
-    hoursIn(db, year.fiscalYear, staff.select('official.id')),
+    sumDevelopmentHours(db, year.fiscalYear, staff.select('official.id')),
     staff.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
   ])
   return {hours, people}
 })
 
 /** Loads all statistics for a year's development page and printed documents. */
-export const figuresOf = (db: Reader, {unitId, fiscalYear}: Year, today: Day) => figures(db, unitId, fiscalYear, today)
+export const loadDevelopmentFigures = (db: Reader, {unitId, fiscalYear}: DevelopmentYearKey, today: Day) => cachedFigures(db, unitId, fiscalYear, today)
 
-const figures = cached(async (db: Reader, unitId: string, fiscalYear: number, today: Day) => {
+const cachedFigures = cached(async (db: Reader, unitId: string, fiscalYear: number, today: Day) => {
   const year = {unitId, fiscalYear}
   const end = fiscalYearEnd(year.fiscalYear)
   const [plan, courses, measures, {hours, people}, states, deleted] = await Promise.all([
-    yearPlanOf(db, year),
-    coursesOf(db, year),
-    measuresOn(db, reportingDay(fiscalYear, today)),
+    findDevelopmentYear(db, year),
+    listCoursesWithCounts(db, year),
+    readDevelopmentTargets(db, reportingDay(fiscalYear, today)),
     staffHours(db, unitId, fiscalYear, end < today),
     db
       .selectFrom('individualPlan')
       .select(({fn}) => ['state', fn.countAll().as('count')])
       .where('fiscalYear', '=', year.fiscalYear)
-      .where('unitId', 'in', unitsOf(db, year))
+      .where('unitId', 'in', selectProvinceUnitIds(db, year))
       .groupBy('state')
       .execute(),
-    deletedOfYear(db, planSubject, year.unitId, year.fiscalYear),
+    countDeletedInYear(db, individualPlanSubject, year.unitId, year.fiscalYear),
   ])
   const plans = (...wanted: string[]) =>
     states.reduce((sum, {state, count}) => sum + (wanted.includes(state) ? Number(count) : 0), 0)
@@ -231,10 +231,10 @@ const figures = cached(async (db: Reader, unitId: string, fiscalYear: number, to
     deleted,
     developed: hours.size,
     reached: [...hours.values()].filter((sum) => sum >= measures.days * measures.hoursPerDay).length,
-    allotted: sum(live.map(({budget}) => budget)),
+    allotted: sumCounts(live.map(({budget}) => budget)),
     spent: live.reduce((sum, {cost}) => sum + (cost ?? 0), 0),
     plans: {all: plans('draft', 'proposed', 'agreed', 'done'), agreed: plans('agreed', 'done'), done: plans('done')},
   }
 })
 
-export type Figures = Awaited<ReturnType<typeof figuresOf>>
+export type DevelopmentFigures = Awaited<ReturnType<typeof loadDevelopmentFigures>>

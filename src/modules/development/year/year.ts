@@ -1,8 +1,8 @@
 // The province's plan for the development of its people in one fiscal year.
 
-import {entity, namesFrom, type Reader, translator} from '#core'
+import {entity, buildNameLookup, type Reader, translator} from '#core'
 import {conflict} from '#lib'
-import {dutyOfYear, insiders} from '#modules/duties'
+import {findDutyYear, provinceStaffRoles} from '#modules/duties'
 import {type Day, fiscalYearEnd} from '#thai'
 
 declare module '#core' {
@@ -12,12 +12,12 @@ declare module '#core' {
   }
 }
 
-export type Recorded = {id: string; recordedAt: string; recordedByName: string; version: number}
+export type VersionedRowColumns = {id: string; recordedAt: string; recordedByName: string; version: number}
 
 declare module '#core' {
   interface Database {
     /** A year's development aims and budget, in satang. The budget target is a percentage of `staffBudget`. */
-    developmentYear: Recorded & {
+    developmentYear: VersionedRowColumns & {
       unitId: string
       fiscalYear: number
       aims: string
@@ -28,39 +28,39 @@ declare module '#core' {
   }
 }
 
-export const keepers = ['hr-head', 'hr-officer'] as const
-export const yearSubject = 'DevelopmentYear'
+export const developmentEditorRoles = ['hr-head', 'hr-officer'] as const
+export const developmentYearSubject = 'DevelopmentYear'
 export const developmentPath = '/duties/development'
-export const yearPath = (fiscalYear: number, page = ''): string => `${developmentPath}${page}?year=${fiscalYear}`
+export const developmentYearPath = (fiscalYear: number, page = ''): string => `${developmentPath}${page}?year=${fiscalYear}`
 
 /** Returns the day whose staff, names and settings apply to a year: today, or the last day of a year that is over. */
 export const reportingDay = (fiscalYear: number, today: Day): Day =>
   fiscalYearEnd(fiscalYear) < today ? fiscalYearEnd(fiscalYear) : today
 
-export const years = entity('developmentYear', {
-  subject: yearSubject,
+export const developmentYears = entity('developmentYear', {
+  subject: developmentYearSubject,
   event: 'development.year',
-  name: namesFrom('developmentYear', ({fiscalYear: year}) => translator('th')('development.title', {year})),
+  name: buildNameLookup('developmentYear', ({fiscalYear: year}) => translator('th')('development.title', {year})),
   page: {
     label: 'development.one',
     messages: 'development',
     abilities({allow, provinces, actor}) {
-      for (const subject of [yearSubject, 'Course'] as const) {
+      for (const subject of [developmentYearSubject, 'Course'] as const) {
         if (actor.officialId !== null) allow('read', subject)
-        allow('read', subject, {unitId: {$in: provinces(...insiders)}})
-        allow('edit', subject, {unitId: {$in: provinces(...keepers)}})
+        allow('read', subject, {unitId: {$in: provinces(...provinceStaffRoles)}})
+        allow('edit', subject, {unitId: {$in: provinces(...developmentEditorRoles)}})
       }
     },
   },
 })
 
-export const isClosed = async (db: Reader, unitId: string, fiscalYear: number): Promise<boolean> =>
-  Boolean((await dutyOfYear(db, unitId, 'development', fiscalYear))?.closedOn)
+export const isDevelopmentYearClosed = async (db: Reader, unitId: string, fiscalYear: number): Promise<boolean> =>
+  Boolean((await findDutyYear(db, unitId, 'development', fiscalYear))?.closedOn)
 
 /**
  * Asserts that the development duty of this fiscal year has not been closed.
  * @throws Refusal conflict
  */
-export async function assertOpen(db: Reader, {unitId, fiscalYear}: {unitId: string; fiscalYear: number}) {
-  if (await isClosed(db, unitId, fiscalYear)) throw conflict('development.problem.closed')
+export async function assertDevelopmentYearOpen(db: Reader, {unitId, fiscalYear}: {unitId: string; fiscalYear: number}) {
+  if (await isDevelopmentYearClosed(db, unitId, fiscalYear)) throw conflict('development.problem.closed')
 }

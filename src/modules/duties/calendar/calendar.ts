@@ -16,9 +16,9 @@ import {
   yearOf,
 } from '#thai'
 import type {Panel} from '#web'
-import {calendarPath} from '../tabs.ts'
+import {dutyCalendarPath} from '../tabs.ts'
 
-export function monthsOf(fiscalYear: number, today: Day, lang: Lang) {
+export function buildOfficeCalendarMonths(fiscalYear: number, today: Day, lang: Lang) {
   const {entries = []} = year.versions.findLast(({from}) => from <= fiscalYear) ?? year.versions[0] ?? {}
   return Array.from({length: 12}, (_, at) => addMonths(fiscalYearStart(fiscalYear), at)).map((first) => ({
     month: first.slice(0, 7),
@@ -32,6 +32,6 @@ export function monthsOf(fiscalYear: number, today: Day, lang: Lang) {
 
 export async function calendarPanel({clock}: Deps, _caller: unknown, lang: Lang): Promise<Panel[]> {
   const fiscalYear = fiscalYearOf(clock.today())
-  const model = {year: fiscalYear, months: monthsOf(fiscalYear, clock.today(), lang), href: calendarPath}
+  const model = {year: fiscalYear, months: buildOfficeCalendarMonths(fiscalYear, clock.today(), lang), href: dutyCalendarPath}
   return [{view: 'duties/first-page', model}]
 }

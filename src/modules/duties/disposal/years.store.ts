@@ -1,18 +1,18 @@
 // Destroys a duty year after its retention period, or removes a year opened by mistake. A destroyed year keeps its row,
 // closed and empty, so that it cannot be reopened or copied.
 import {type Ability, type Reader, type Tx, translator, type Writer} from '#core'
-import {idsOf} from '#lib'
-import {forgetResults, periodId} from '#modules/compliance'
-import {type Disposable, textsIn, wipe} from '#services/disposal'
+import {pluckIds} from '#lib'
+import {deleteResultsOfRecords, dutyPeriodId} from '#modules/compliance'
+import {type Disposable, extractRowTexts, wipeServiceData} from '#services/disposal'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
-import {duties, dutyOfYear, evidenceOf, itemsOf} from '../duty.store.ts'
-import {type DutyKind, type DutyTable, dutySubject, evidenceSubject, itemSubject} from '../duty.ts'
-import {calendarDuties} from '../office-year.ts'
+import {duties, findDutyYear, listDutyEvidence, listDutyItems} from '../duty.store.ts'
+import {type DutyKind, type DutyTable, dutySubject, dutyEvidenceSubject, dutyItemSubject} from '../duty.ts'
+import {yearlyDutyRuleSubjects} from '../office-year.ts'
 import {opennessFacts} from '../openness/year-facts.ts'
 import {pmqaRuleSubject} from '../pmqa/rule-subject.ts'
 
 /** The tables whose rows are deleted with a duty year. Each table precedes the tables that it references. */
-export const tablesOfYear = [
+export const dutyYearTables = [
   'disclosure',
   'disclosureScore',
   'pmqaAnswer',
@@ -25,19 +25,19 @@ export const tablesOfYear = [
 ] as const
 
 /** The live pages that are generated from each type of duty's records. */
-const pagesOf: Partial<Record<DutyKind, string[]>> = {ethics: ['ethics-code', 'ethics-report'], pmqa: ['pmqa-score']}
+const livePagesByKind: Partial<Record<DutyKind, string[]>> = {ethics: ['ethics-code', 'ethics-report'], pmqa: ['pmqa-score']}
 
-const there = (db: Reader, ability: Ability) => duties.all(db, ability).where('destroyedOn', 'is', null)
+const selectUndestroyedDuties = (db: Reader, ability: Ability) => duties.all(db, ability).where('destroyedOn', 'is', null)
 
 /** Formats a duty year's reference without spaces, as it is entered in a legal hold. */
-const referenceOf = ({kind, fiscalYear}: DutyTable): string =>
+const formatDutyReference = ({kind, fiscalYear}: DutyTable): string =>
   `${translator('th')(`duty.kind.${kind}`).replace(/ \(.*/, '')}/${fiscalYear}`
 
 /**
  * Whether an open duty year uses one of this year's live pages as evidence, and so needs this year's data in order to
  * close.
  */
-async function isNeeded(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<boolean> {
+async function isUsedAsEvidence(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<boolean> {
   const found = await db
     .selectFrom('dutyEvidence')
     .innerJoin('duty', 'duty.id', 'dutyEvidence.dutyId')
@@ -45,7 +45,7 @@ async function isNeeded(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Prom
     .where('duty.unitId', '=', unitId)
     .where('duty.closedOn', 'is', null)
     .where('withdrawnOn', 'is', null)
-    .where('page', 'in', pagesOf[kind] ?? [''])
+    .where('page', 'in', livePagesByKind[kind] ?? [''])
     .where('dutyEvidence.fiscalYear', '=', fiscalYear)
     .executeTakeFirst()
   return found !== undefined
@@ -55,8 +55,8 @@ async function isNeeded(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Prom
  * Lists the IDs of finished PMQA actions that were copied into the next year when it opened and then removed
  * immediately. Their events still contain this year's data.
  */
-export async function removedCopies(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<string[]> {
-  const next = kind === 'pmqa' && (await dutyOfYear(db, unitId, kind, fiscalYear + 1))
+export async function listRemovedActionCopyIds(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<string[]> {
+  const next = kind === 'pmqa' && (await findDutyYear(db, unitId, kind, fiscalYear + 1))
   if (!next) return []
   const opened = db
     .selectFrom('event')
@@ -65,26 +65,26 @@ export async function removedCopies(db: Reader, {unitId, kind, fiscalYear}: Duty
   const rows = await db
     .selectFrom('event')
     .select('subjectId')
-    .where((where) => where.and({subject: itemSubject, unitId, type: 'duties.item.pmqa-settled'}))
+    .where((where) => where.and({subject: dutyItemSubject, unitId, type: 'duties.item.pmqa-settled'}))
     .where('at', 'in', opened)
     .execute()
   return rows.map(({subjectId}) => subjectId)
 }
 
-async function destroy(tx: Tx, id: string): Promise<void> {
+async function destroyDutyYear(tx: Tx, id: string): Promise<void> {
   const {db} = tx
   const duty = await duties.locked(tx, id, null)
   // Keep these facts, because the compliance rules still need them to check the same year's ethics duty.
   const more = duty.kind === 'openness' ? await opennessFacts(db, duty.unitId, duty.fiscalYear) : {}
-  await wipe(tx, {
+  await wipeServiceData(tx, {
     [dutySubject]: [id],
-    [itemSubject]: [...idsOf(await itemsOf(db, id)), ...(await removedCopies(db, duty))],
-    [evidenceSubject]: idsOf(await evidenceOf(db, 'dutyId', id)),
+    [dutyItemSubject]: [...pluckIds(await listDutyItems(db, id)), ...(await listRemovedActionCopyIds(db, duty))],
+    [dutyEvidenceSubject]: pluckIds(await listDutyEvidence(db, 'dutyId', id)),
   })
-  await forgetResults(tx, pmqaRuleSubject.subject.name, [id])
-  for (const {subject} of calendarDuties.filter((each) => each.duty?.columns?.kind === duty.kind))
-    await forgetResults(tx, subject.name, [id, periodId(duty.unitId, fiscalYearStart(duty.fiscalYear))])
-  for (const table of tablesOfYear) await db.deleteFrom(table).where('dutyId', '=', id).execute()
+  await deleteResultsOfRecords(tx, pmqaRuleSubject.subject.name, [id])
+  for (const {subject} of yearlyDutyRuleSubjects.filter((each) => each.duty?.columns?.kind === duty.kind))
+    await deleteResultsOfRecords(tx, subject.name, [id, dutyPeriodId(duty.unitId, fiscalYearStart(duty.fiscalYear))])
+  for (const table of dutyYearTables) await db.deleteFrom(table).where('dutyId', '=', id).execute()
   await duties.update(tx, duty, {
     listSource: '',
     listConfirmedByName: null,
@@ -94,9 +94,9 @@ async function destroy(tx: Tx, id: string): Promise<void> {
 }
 
 /** Collects all texts of a duty year, including its archived documents, which name the owners of its items. */
-async function textsOf(db: Reader, id: string): Promise<string[]> {
+async function collectDutyTexts(db: Reader, id: string): Promise<string[]> {
   const rows: {id: string}[] = []
-  for (const table of tablesOfYear)
+  for (const table of dutyYearTables)
     rows.push(...(await db.selectFrom(table).selectAll().where('dutyId', '=', id).execute()))
   const evidence = db.selectFrom('dutyEvidence').select('id').where('dutyId', '=', id)
   const documents = await db
@@ -104,13 +104,13 @@ async function textsOf(db: Reader, id: string): Promise<string[]> {
     .select('model')
     .where((where) => where('subjectId', '=', id).or('subjectId', 'in', evidence))
     .execute()
-  return [...rows, ...documents].flatMap(textsIn)
+  return [...rows, ...documents].flatMap(extractRowTexts)
 }
 
-export const disposableYears: Disposable = {
+export const disposableDutyYears: Disposable = {
   subject: dutySubject,
   async ended(db, ability, until, id) {
-    const closed = await there(db, ability)
+    const closed = await selectUndestroyedDuties(db, ability)
       .where('closedOn', '<=', until)
       .$if(id !== undefined, (query) => query.where('id', '=', id ?? ''))
       .orderBy('id')
@@ -119,33 +119,33 @@ export const disposableYears: Disposable = {
     for (const duty of closed) {
       // Use the later date, because a duty year can be closed before the fiscal year ends.
       const endedOn = [duty.closedOn ?? until, fiscalYearEnd(duty.fiscalYear)].sort()[1] ?? until
-      if (endedOn <= until && !(await isNeeded(db, duty)))
-        found.push({id: duty.id, reference: referenceOf(duty), endedOn})
+      if (endedOn <= until && !(await isUsedAsEvidence(db, duty)))
+        found.push({id: duty.id, reference: formatDutyReference(duty), endedOn})
     }
     return found.sort((one, other) => one.endedOn.localeCompare(other.endedOn))
   },
   numbered: async (db, ability, reference) =>
-    (await there(db, ability).execute()).find((duty) => referenceOf(duty) === reference)?.id,
+    (await selectUndestroyedDuties(db, ability).execute()).find((duty) => formatDutyReference(duty) === reference)?.id,
   async contents({db}, ids) {
     const found = []
-    for (const id of ids) found.push({id, ids: [id], words: await textsOf(db, id)})
+    for (const id of ids) found.push({id, ids: [id], words: await collectDutyTexts(db, id)})
     return found
   },
   lock: (tx, id) => duties.locked(tx, id, null),
-  destroy,
+  destroy: destroyDutyYear,
 }
 
 /** The tables that hold users' work. A year with rows in any of them cannot be removed as opened by mistake. */
-const work = ['dutyEvidence', 'disclosure', 'disclosureScore', 'ethicsActivity', 'ethicsPlannedActivity'] as const
+const userWorkTables = ['dutyEvidence', 'disclosure', 'disclosureScore', 'ethicsActivity', 'ethicsPlannedActivity'] as const
 /** The tables that opening a year can fill automatically, from its checklist or from the previous year. */
-const drafts = ['pmqaAnswer', 'pmqaAssessment', 'ethicsYear', 'dutyItem'] as const
+const prefilledTables = ['pmqaAnswer', 'pmqaAssessment', 'ethicsYear', 'dutyItem'] as const
 
-export async function hasWork(db: Reader, dutyId: string): Promise<boolean> {
-  for (const table of work)
+export async function hasRecordedDutyWork(db: Reader, dutyId: string): Promise<boolean> {
+  for (const table of userWorkTables)
     if (await db.selectFrom(table).select('id').where('dutyId', '=', dutyId).executeTakeFirst()) return true
   return Boolean(await db.selectFrom('issuedPaper').select('id').where('subjectId', '=', dutyId).executeTakeFirst())
 }
 
-export async function deleteDrafts(db: Writer, dutyId: string): Promise<void> {
-  for (const table of drafts) await db.deleteFrom(table).where('dutyId', '=', dutyId).execute()
+export async function deletePrefilledDutyRows(db: Writer, dutyId: string): Promise<void> {
+  for (const table of prefilledTables) await db.deleteFrom(table).where('dutyId', '=', dutyId).execute()
 }

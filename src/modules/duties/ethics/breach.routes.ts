@@ -7,9 +7,9 @@ import {signerWidget} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {type Ctx, field, formGroup, plainOptions, type Routes} from '#web'
 import {choice, thaiDate} from '#web/fields'
-import {noteMeasure, superiorPower} from './ethics.actions.ts'
-import {breaches, officialsNamed} from './ethics.store.ts'
-import {breachesPath, breachPath, breachSubject, measures, standardsOn} from './ethics.ts'
+import {recordMeasureSignature, conductMeasureAuthority} from './ethics.actions.ts'
+import {conductBreaches, loadOfficialNamesAndProvinces} from './ethics.store.ts'
+import {conductBreachesPath, conductBreachPath, conductBreachSubject, conductMeasures, ethicsStandardsInForce} from './ethics.ts'
 
 const standardField = (standards: string[]) =>
   field.custom({kind: 'radios', options: plainOptions(standards)}, choice(standards))
@@ -17,7 +17,7 @@ const standardField = (standards: string[]) =>
 const breachFields = ({clock}: Deps) => ({
   standard: standardField([]),
   what: field.textarea(4000),
-  measure: field.radios(measures, 'misconduct.measure', {help: 'misconduct.measureHelp'}),
+  measure: field.radios(conductMeasures, 'misconduct.measure', {help: 'misconduct.measureHelp'}),
   orderedBy: field.text(240),
   orderedOn: field.parsedBy(
     field.actDay(),
@@ -31,37 +31,37 @@ const breachFields = ({clock}: Deps) => ({
  * Loads the official in the URL, or the breach in the URL with its official, and checks the edit permission.
  * @throws Refusal
  */
-async function opened(ctx: Ctx, {db, clock}: Deps) {
+async function loadBreachContext(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
   const {id, official} = ctx.params
-  const row = id ? await breaches.one(db, ability, id) : undefined
+  const row = id ? await conductBreaches.one(db, ability, id) : undefined
   const officialId = row?.officialId ?? official ?? ''
-  const who = (await officialsNamed(db, [officialId])).get(officialId)
+  const who = (await loadOfficialNamesAndProvinces(db, [officialId])).get(officialId)
   const of = {officialId, unitId: row?.unitId ?? who?.unitId ?? ''}
-  if (!who || !can(ability, 'edit', breachSubject, of)) throw row ? forbidden() : notFound()
+  if (!who || !can(ability, 'edit', conductBreachSubject, of)) throw row ? forbidden() : notFound()
   return {
     row,
     of,
     name: who.name,
-    standards: [...new Set([...standardsOn(clock.today()).standards, row?.standard ?? []].flat())],
+    standards: [...new Set([...ethicsStandardsInForce(clock.today()).standards, row?.standard ?? []].flat())],
   }
 }
 
-export function breachRoutes(router: Routes, deps: Deps): void {
+export function conductBreachRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, breachList(deps))
-  router.get(breachPath(':id'), async (ctx) => {
-    const row = orNotFound(await breaches.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
+  router.get(conductBreachPath(':id'), async (ctx) => {
+    const row = orNotFound(await conductBreaches.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
     ctx.status = 303
     ctx.redirect(`${officialPath(row.officialId)}#misconduct`)
   })
-  const form = formGroup<Awaited<ReturnType<typeof opened>>>(router, deps, {
+  const form = formGroup<Awaited<ReturnType<typeof loadBreachContext>>>(router, deps, {
     messages: 'misconduct',
     above: ({name, of}) => [{label: name, href: officialPath(of.officialId)}],
   })
-  for (const path of [`${breachesPath}/of/:official`, `${breachPath(':id')}/edit`])
+  for (const path of [`${conductBreachesPath}/of/:official`, `${conductBreachPath(':id')}/edit`])
     form('breach', {
       path,
-      load: (ctx) => opened(ctx, deps),
+      load: (ctx) => loadBreachContext(ctx, deps),
       page: ({name, row}, t) => ({
         title: t('misconduct.one'),
         lead: t('misconduct.lead', {name}),
@@ -72,30 +72,30 @@ export function breachRoutes(router: Routes, deps: Deps): void {
       adapt: ({row, standards}) => ({standard: standardField(standards), ...(!row && {reason: null})}),
       async widgets({of, name}, _, {state}) {
         const typing = {...deps, actor: state.caller.actor}
-        return {orderedBy: await signerWidget(typing, superiorPower(typing, {...of, name}), state.body.orderedOn)}
+        return {orderedBy: await signerWidget(typing, conductMeasureAuthority(typing, {...of, name}), state.body.orderedOn)}
       },
       values: ({row}) => row ?? {},
       async run(tx, {row, of, name}, {reason, ...input}, {version}) {
-        const id = row?.id ?? (await breaches.add(tx, 'edit', {...input, ...of}))
+        const id = row?.id ?? (await conductBreaches.add(tx, 'edit', {...input, ...of}))
         if (input.orderedBy !== row?.orderedBy || input.orderedOn !== row.orderedOn)
-          await noteMeasure(tx, deps, {...of, name}, {...input, id})
+          await recordMeasureSignature(tx, deps, {...of, name}, {...input, id})
         if (!row) return id
-        const locked = await breaches.lockForUpdate(tx, row.id, 'edit', version)
-        return breaches.change(tx, locked, {...input, reason, retractedOn: reason && (locked.retractedOn ?? tx.today)})
+        const locked = await conductBreaches.lockForUpdate(tx, row.id, 'edit', version)
+        return conductBreaches.change(tx, locked, {...input, reason, retractedOn: reason && (locked.retractedOn ?? tx.today)})
       },
-      redirect: () => breachesPath,
+      redirect: () => conductBreachesPath,
       flash: 'dutyItem.said',
     })
 }
 
 const breachList = (deps: Deps) =>
   plainList(deps, {
-    path: breachesPath,
+    path: conductBreachesPath,
     messages: 'misconduct',
-    allows: (ability) => canSome(ability, 'read', breachSubject),
+    allows: (ability) => canSome(ability, 'read', conductBreachSubject),
     async items({ability}) {
-      const rows = await breaches.all(deps.db, ability).orderBy('orderedOn', 'desc').execute()
-      const named = await officialsNamed(
+      const rows = await conductBreaches.all(deps.db, ability).orderBy('orderedOn', 'desc').execute()
+      const named = await loadOfficialNamesAndProvinces(
         deps.db,
         rows.map(({officialId}) => officialId),
       )
@@ -116,7 +116,7 @@ const breachList = (deps: Deps) =>
       {label: 'misconduct.field.orderedOn', arranged: {name: 'orderedOn'}, of: (row) => row.orderedOn, isDay: true},
     ],
     place({ability, t}) {
-      if (!canSome(ability, 'edit', breachSubject)) return {}
+      if (!canSome(ability, 'edit', conductBreachSubject)) return {}
       const action = {label: t('misconduct.find'), href: '/personnel/officials'}
       return {lead: t('misconduct.how'), empty: {why: t('misconduct.none'), todo: null, action}}
     },

@@ -1,21 +1,21 @@
 import type {Reader} from '#core'
 import {giftPolicyDeclaredOn} from '#modules/integrity'
 import {bangkokDay} from '#thai'
-import {dutyOfYear} from '../duty.store.ts'
+import {findDutyYear} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
 import type {Completion} from '../item/completion.ts'
-import {activitiesOf, ethicsYearOf} from './ethics.store.ts'
+import {listEthicsActivities, findEthicsYear} from './ethics.store.ts'
 
-const dutyIdOf = async (db: Reader, {unitId, fiscalYear}: {unitId: string; fiscalYear: number}) =>
-  (await dutyOfYear(db, unitId, 'ethics', fiscalYear))?.id ?? ''
+const findEthicsDutyId = async (db: Reader, {unitId, fiscalYear}: {unitId: string; fiscalYear: number}) =>
+  (await findDutyYear(db, unitId, 'ethics', fiscalYear))?.id ?? ''
 
-const hears = [dutySubject]
+const watchedSubjects = [dutySubject]
 
 export const ethicsCompletions: Record<string, Completion> = {
   'ethics-responsible': {
-    hears,
+    hears: watchedSubjects,
     async dayOf(db, year, earlier) {
-      const row = await ethicsYearOf(db, await dutyIdOf(db, year))
+      const row = await findEthicsYear(db, await findEthicsDutyId(db, year))
       return row?.namedBy ? (row.namedOn ?? earlier ?? bangkokDay(row.recordedAt)) : null
     },
   },
@@ -24,9 +24,9 @@ export const ethicsCompletions: Record<string, Completion> = {
     dayOf: (db, {unitId, fiscalYear}) => giftPolicyDeclaredOn(db, unitId, fiscalYear),
   },
   'ethics-activities': {
-    hears,
+    hears: watchedSubjects,
     async dayOf(db, year) {
-      const activities = await activitiesOf(db, await dutyIdOf(db, year))
+      const activities = await listEthicsActivities(db, await findEthicsDutyId(db, year))
       const clean = activities.find(({kind}) => kind === 'clean-thailand')
       const withPublic = activities.find(({citizens}) => citizens > 0)
       if (!clean || !withPublic) return null
@@ -34,7 +34,7 @@ export const ethicsCompletions: Record<string, Completion> = {
     },
   },
   'ethics-report': {
-    hears,
-    dayOf: async (db, year) => (await ethicsYearOf(db, await dutyIdOf(db, year)))?.sentOn ?? null,
+    hears: watchedSubjects,
+    dayOf: async (db, year) => (await findEthicsYear(db, await findEthicsDutyId(db, year)))?.sentOn ?? null,
   },
 }

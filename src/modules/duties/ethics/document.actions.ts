@@ -3,12 +3,12 @@
 import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {
-  type approvalFields,
-  approvalPower,
+  type paperApprovalFields,
+  createApprovalAuthority,
   correctEarlierApproval,
-  openDecision,
-  propose,
-  type Routing,
+  findOpenDecision,
+  submitForApproval,
+  type ApprovalRouting,
   withdrawEarlierApproval,
 } from '#services/approvals'
 import {markFromPaper, type PaperAct} from '#services/from-paper'
@@ -16,15 +16,15 @@ import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
 import {duties, dutyById} from '../duty.store.ts'
 import {type DutyTable, dutySubject} from '../duty.ts'
-import {whileOpen} from '../item/item.actions.ts'
-import {restoreSignedEdition} from './document.paper.ts'
-import {assertDraft, readDocumentState} from './document-state.ts'
+import {requireOpenDuty} from '../item/item.actions.ts'
+import {restoreSignedEthicsEdition} from './document.paper.ts'
+import {assertEthicsDraft, readEthicsDocumentState} from './document-state.ts'
 import {lockEthicsYear} from './ethics.actions.ts'
-import {ethicsYearOf, ethicsYears, readPlannedActivities, setApprovedRequest} from './ethics.store.ts'
-import {type DocumentKind, ethicsDocuments} from './ethics.ts'
-import {restoreSignedPlan} from './plan.actions.ts'
+import {findEthicsYear, ethicsYears, readPlannedActivities, setEthicsApproval} from './ethics.store.ts'
+import {type EthicsDocumentKind, ethicsDocuments} from './ethics.ts'
+import {restoreSignedEthicsPlan} from './plan.actions.ts'
 
-const isTooEarly = ({fiscalYear}: DutyTable, kind: DocumentKind, day: Day) =>
+const isTooEarly = ({fiscalYear}: DutyTable, kind: EthicsDocumentKind, day: Day) =>
   kind === 'report' && day <= fiscalYearEnd(fiscalYear)
 
 function assertNotBefore(doneOn: Day, day: Day | null | undefined): void {
@@ -32,62 +32,62 @@ function assertNotBefore(doneOn: Day, day: Day | null | undefined): void {
 }
 
 /** Returns the message key that says why a draft cannot be proposed yet, or null if it can. */
-export async function findProposalObstacle(db: Reader, duty: DutyTable, kind: DocumentKind, today: Day) {
-  if (!(await ethicsYearOf(db, duty.id))) return 'ethics.nameFirst'
+export async function findProposalObstacle(db: Reader, duty: DutyTable, kind: EthicsDocumentKind, today: Day) {
+  if (!(await findEthicsYear(db, duty.id))) return 'ethics.nameFirst'
   if (isTooEarly(duty, kind, today)) return 'ethics.problem.yearNotOver'
   if (kind === 'plan' && (await readPlannedActivities(db, duty.id)).length === 0) return 'ethics.problem.emptyPlan'
-  return (await openDecision(db, dutySubject, duty.id)) ? 'ethics.problem.waiting' : null
+  return (await findOpenDecision(db, dutySubject, duty.id)) ? 'ethics.problem.waiting' : null
 }
 
 /**
  * The input for submitting a document. `earlier` holds the signature details if the document was already signed on
  * paper.
  */
-type Proposal = Routing & {earlier?: Input<typeof approvalFields>}
+type Proposal = ApprovalRouting & {earlier?: Input<typeof paperApprovalFields>}
 
 /**
  * Submits the ethics plan or report for approval, or records its earlier approval on paper.
  * @returns the approval request's ID
  * @throws Refusal
  */
-export async function proposeDocument(tx: Tx, deps: Deps, dutyId: string, kind: DocumentKind, input: Proposal) {
+export async function proposeEthicsDocument(tx: Tx, deps: Deps, dutyId: string, kind: EthicsDocumentKind, input: Proposal) {
   const {matter, act} = ethicsDocuments[kind]
   const duty = await lockEthicsYear(tx, dutyId)
-  await assertDraft(tx.db, dutyId, kind)
+  await assertEthicsDraft(tx.db, dutyId, kind)
   const obstacle = await findProposalObstacle(tx.db, duty, kind, tx.today)
   if (obstacle) throw conflict(obstacle)
   if (input.earlier) {
     if (isTooEarly(duty, kind, input.earlier.doneOn)) throw invalidField('doneOn', 'ethics.problem.yearNotOver')
-    assertNotBefore(input.earlier.doneOn, (await readDocumentState(tx.db, dutyId, kind)).signed?.closedOn)
+    assertNotBefore(input.earlier.doneOn, (await readEthicsDocumentState(tx.db, dutyId, kind)).signed?.closedOn)
     await markFromPaper(tx, deps, act, {subjectId: dutyId, unitId: duty.unitId}, input.earlier)
   }
-  return propose(tx, deps, {...input, matter, subjectId: dutyId})
+  return submitForApproval(tx, deps, {...input, matter, subjectId: dutyId})
 }
 
 /** Begins the draft of an amendment. The signed edition stands until the amendment is approved. */
-export async function amendDocument(tx: Tx, dutyId: string, kind: DocumentKind, reason: string): Promise<void> {
+export async function amendEthicsDocument(tx: Tx, dutyId: string, kind: EthicsDocumentKind, reason: string): Promise<void> {
   await lockEthicsYear(tx, dutyId)
-  if ((await readDocumentState(tx.db, dutyId, kind)).state !== 'approved') throw conflict('ethics.problem.notApproved')
-  await setApprovedRequest(tx, dutyId, kind, null, reason)
+  if ((await readEthicsDocumentState(tx.db, dutyId, kind)).state !== 'approved') throw conflict('ethics.problem.notApproved')
+  await setEthicsApproval(tx, dutyId, kind, null, reason)
 }
 
 /**
  * Discards a draft amendment and restores the signed edition.
  * @throws Refusal conflict if there is no such draft
  */
-export async function abandonAmendment(tx: Tx, dutyId: string, kind: DocumentKind): Promise<void> {
+export async function abandonEthicsAmendment(tx: Tx, dutyId: string, kind: EthicsDocumentKind): Promise<void> {
   const {unitId} = await lockEthicsYear(tx, dutyId)
-  const year = await ethicsYearOf(tx.db, dutyId)
-  const {state, signed} = await readDocumentState(tx.db, dutyId, kind)
+  const year = await findEthicsYear(tx.db, dutyId)
+  const {state, signed} = await readEthicsDocumentState(tx.db, dutyId, kind)
   if (!year || !signed || state !== 'draft') throw conflict('ethics.problem.noAmendment')
-  if (kind === 'plan') await restoreSignedPlan(tx, dutyId, unitId)
+  if (kind === 'plan') await restoreSignedEthicsPlan(tx, dutyId, unitId)
   await ethicsYears.change(tx, year, {[ethicsDocuments[kind].column]: signed.id}, `${kind}-restored`)
 }
 
-export function definePaperApproval(kind: DocumentKind): PaperAct {
+export function defineEthicsPaperApproval(kind: EthicsDocumentKind): PaperAct {
   async function lockApproval(tx: Tx, entry: {id: string; subjectId: string}) {
-    const duty = whileOpen(await duties.locked(tx, entry.subjectId, null))
-    const {state, requests, signed, approvals} = await readDocumentState(tx.db, duty.id, kind)
+    const duty = requireOpenDuty(await duties.locked(tx, entry.subjectId, null))
+    const {state, requests, signed, approvals} = await readEthicsDocumentState(tx.db, duty.id, kind)
     // IDs sort chronologically and a paper entry is written just before its request, so the first later request belongs
     // to this entry.
     if (state === 'proposed' || !signed || signed !== requests.findLast(({id}) => id > entry.id))
@@ -97,7 +97,7 @@ export function definePaperApproval(kind: DocumentKind): PaperAct {
   return {
     label: ethicsDocuments[kind].label,
     subject: dutySubject,
-    power: approvalPower(ethicsDocuments[kind].matter),
+    power: createApprovalAuthority(ethicsDocuments[kind].matter),
     mayKeep: async (db, ability, {subjectId}) => can(ability, 'edit', dutySubject, await dutyById(db, subjectId)),
     async correct(tx, entry, facts, deps) {
       const {duty, decisionId, previousDay} = await lockApproval(tx, entry)
@@ -108,8 +108,8 @@ export function definePaperApproval(kind: DocumentKind): PaperAct {
     async withdraw(tx, entry, reason, deps) {
       const {duty, decisionId} = await lockApproval(tx, entry)
       await withdrawEarlierApproval(tx, {...entry, decisionId}, reason)
-      await setApprovedRequest(tx, duty.id, kind, null, reason)
-      await restoreSignedEdition(tx, deps, duty.id, kind)
+      await setEthicsApproval(tx, duty.id, kind, null, reason)
+      await restoreSignedEthicsEdition(tx, deps, duty.id, kind)
     },
   }
 }

@@ -3,37 +3,37 @@ import {type Deps, type Reader, type Tx, translator} from '#core'
 import {notFound} from '#lib'
 import {
   type ApprovalKind,
-  contentOf,
+  parseDecisionContent,
   type DocumentBlock,
-  drawRequest,
-  holderName,
+  buildApprovalRequest,
+  findOfficeHolderName,
   markAmendment,
-  nameLine,
-  namesOf,
-  officeNames,
-  postOf,
-  shownDocument,
-  stepsOf,
+  formatSignerNameLine,
+  parseFrozenNames,
+  loadOfficeNames,
+  formatOfficePosition,
+  toDocumentView,
+  listDecisionSteps,
   toDocumentBlocks,
 } from '#services/approvals'
 import {
-  archiveIssued,
+  archiveIssuedDocument,
   type DocumentTemplate,
   type RequireAuthor,
   readSignatureLines,
   shippedBody,
 } from '#services/documents'
-import type {Block} from '#services/live-pages'
+import type {LivePageBlock} from '#services/live-pages'
 import {fiscalYearStart} from '#thai'
 import {duties, dutyById} from '../duty.store.ts'
 import {type DutyTable, dutyPath, dutySubject} from '../duty.ts'
-import {sheetOf} from '../evidence/live.ts'
-import {whileOpen} from '../item/item.actions.ts'
-import {readDocumentState} from './document-state.ts'
-import {ethicsYearOf, readPlannedActivities, setApprovedRequest} from './ethics.store.ts'
-import {type DocumentKind, ethicsDocuments} from './ethics.ts'
-import {drawPlanTable, freezePlan} from './plan.ts'
-import {ethicsReport} from './report.ts'
+import {buildDutySheet} from '../evidence/live.ts'
+import {requireOpenDuty} from '../item/item.actions.ts'
+import {readEthicsDocumentState} from './document-state.ts'
+import {findEthicsYear, readPlannedActivities, setEthicsApproval} from './ethics.store.ts'
+import {type EthicsDocumentKind, ethicsDocuments} from './ethics.ts'
+import {buildEthicsPlanTable, serialiseEthicsPlan} from './plan.ts'
+import {buildEthicsReport} from './report.ts'
 
 const thai = translator('th')
 
@@ -47,8 +47,8 @@ const shippedWording = {
 }
 
 /** Converts document blocks to live-page blocks, one per heading. API clients read the report's JSON in that format. */
-function toPageBlocks(blocks: readonly DocumentBlock[]): Block[] {
-  const sections: Block[] = []
+function toPageBlocks(blocks: readonly DocumentBlock[]): LivePageBlock[] {
+  const sections: LivePageBlock[] = []
   for (const block of blocks) {
     const section = (block.kind !== 'heading' && sections.pop()) || {}
     if (block.kind === 'heading') section.heading = block.text
@@ -62,52 +62,52 @@ function toPageBlocks(blocks: readonly DocumentBlock[]): Block[] {
   return sections
 }
 
-async function drawContent(
+async function buildContentBlocks(
   db: Reader,
   {id, unitId, fiscalYear}: DutyTable,
-  kind: DocumentKind,
+  kind: EthicsDocumentKind,
 ): Promise<Record<string, DocumentBlock[]>> {
   if (kind === 'plan')
-    return {กิจกรรมตามแผน: toDocumentBlocks([{table: drawPlanTable(await readPlannedActivities(db, id), thai)}])}
+    return {กิจกรรมตามแผน: toDocumentBlocks([{table: buildEthicsPlanTable(await readPlannedActivities(db, id), thai)}])}
   // A far-future date makes the report cover the whole year and use the latest setting for when the records begin.
-  const blocks = await ethicsReport({db, provinceId: unitId, fiscalYear, on: '9999-12-31', t: thai})
+  const blocks = await buildEthicsReport({db, provinceId: unitId, fiscalYear, on: '9999-12-31', t: thai})
   return {ผลการดำเนินงาน: toDocumentBlocks(blocks ?? [])}
 }
 
 const authorCheck =
-  (kind: DocumentKind): RequireAuthor =>
+  (kind: EthicsDocumentKind): RequireAuthor =>
   async (_, db, {ability}, id) => {
     const duty = await duties.require(db, ability, id, 'edit')
     if (duty.kind !== 'ethics' || duty.destroyedOn) throw notFound()
-    const isDraft = !duty.closedOn && (await readDocumentState(db, id, kind)).state === 'draft'
+    const isDraft = !duty.closedOn && (await readEthicsDocumentState(db, id, kind)).state === 'draft'
     const record = {subject: dutySubject, subjectId: id, unitId: duty.unitId}
     return {record, href: dutyPath(id), stage: isDraft ? 'draft' : 'frozen'}
   }
 
-const defineTemplate = (kind: DocumentKind): DocumentTemplate => ({
+const defineTemplate = (kind: EthicsDocumentKind): DocumentTemplate => ({
   name: ethicsDocuments[kind].matter,
   view: 'duties/ethics/document',
   async draw(deps, db, id, issuedOn) {
     const {unitId, fiscalYear} = await dutyById(db, id)
-    const current = await readDocumentState(db, id, kind)
+    const current = await readEthicsDocumentState(db, id, kind)
     const {state, request} = issuedOn && current.signed ? {state: 'approved', request: current.signed} : current
-    const amendment = request ? namesOf(request)?.amendment : String(current.approvals.length)
-    const body = request ? contentOf(request) : (await drawRequest(db, ethicsApprovals[kind], id))?.document
+    const amendment = request ? parseFrozenNames(request)?.amendment : String(current.approvals.length)
+    const body = request ? parseDecisionContent(request) : (await buildApprovalRequest(db, ethicsApprovals[kind], id))?.document
     if (!body) return null
     const signed =
       request && state === 'approved'
-        ? (await stepsOf(db, request.id)).findLast(({outcome}) => outcome === 'approve')
+        ? (await listDecisionSteps(db, request.id)).findLast(({outcome}) => outcome === 'approve')
         : null
     const head = {unitId, fiscalYear, title: markAmendment(ethicsDocuments[kind].title, amendment), back: dutyPath(id)}
     const model = {
-      ...(await sheetOf(deps, db, head, toPageBlocks(body.blocks))),
-      document: shownDocument(body),
+      ...(await buildDutySheet(deps, db, head, toPageBlocks(body.blocks))),
+      document: toDocumentView(body),
       signedOn: signed?.signedOn ?? null,
       signature: signed?.signature
         ? readSignatureLines(signed.signature)
         : [
-            nameLine(await holderName(deps, db, 'governor', unitId)),
-            postOf('governor', await officeNames(deps, db, unitId)),
+            formatSignerNameLine(await findOfficeHolderName(deps, db, 'governor', unitId)),
+            formatOfficePosition('governor', await loadOfficeNames(deps, db, unitId)),
           ],
     }
     return {model, named: []}
@@ -119,15 +119,15 @@ const defineTemplate = (kind: DocumentKind): DocumentTemplate => ({
 export const ethicsTemplates = {plan: defineTemplate('plan'), report: defineTemplate('report')}
 
 /** Makes the signed text the latest edition again, after an amendment that was archived has lost its approval. */
-export async function restoreSignedEdition(tx: Tx, deps: Deps, id: string, kind: DocumentKind): Promise<void> {
-  const on = (await readDocumentState(tx.db, id, kind)).signed?.closedOn
+export async function restoreSignedEthicsEdition(tx: Tx, deps: Deps, id: string, kind: EthicsDocumentKind): Promise<void> {
+  const on = (await readEthicsDocumentState(tx.db, id, kind)).signed?.closedOn
   const template = ethicsTemplates[kind]
-  if (on) await archiveIssued(tx, deps, {...template, draw: () => template.draw(deps, tx.db, id, on)}, id, {on})
+  if (on) await archiveIssuedDocument(tx, deps, {...template, draw: () => template.draw(deps, tx.db, id, on)}, id, {on})
 }
 
-const governor = {office: 'governor', kind: 'decision'} as const
+const governorStep = {office: 'governor', kind: 'decision'} as const
 
-function defineApproval(kind: DocumentKind): ApprovalKind {
+function defineApproval(kind: EthicsDocumentKind): ApprovalKind {
   const {matter, title, label, act} = ethicsDocuments[kind]
   return {
     label,
@@ -136,9 +136,9 @@ function defineApproval(kind: DocumentKind): ApprovalKind {
       {
         id: 'head-of-office',
         label: 'ethics.route.head',
-        steps: [{office: 'head-of-office', kind: 'opinion'}, governor],
+        steps: [{office: 'head-of-office', kind: 'opinion'}, governorStep],
       },
-      {id: 'governor', label: 'ethics.route.governor', steps: [governor]},
+      {id: 'governor', label: 'ethics.route.governor', steps: [governorStep]},
     ],
     href: dutyPath,
     paperAct: act,
@@ -151,7 +151,7 @@ function defineApproval(kind: DocumentKind): ApprovalKind {
       return drawn && {view, model: {...drawn.model, signature}}
     },
     async draw(db, id, frozen) {
-      const year = await ethicsYearOf(db, id)
+      const year = await findEthicsYear(db, id)
       if (!year) return null
       const duty = await dutyById(db, id)
       const {unitId, fiscalYear} = duty
@@ -159,32 +159,32 @@ function defineApproval(kind: DocumentKind): ApprovalKind {
         kind: matter,
         unitId,
         shipped: shippedWording[kind],
-        required: await drawContent(db, duty, kind),
+        required: await buildContentBlocks(db, duty, kind),
         optional: {ปีงบประมาณ: String(fiscalYear), หน่วยงานรับผิดชอบ: year.responsible},
       })
       const amendment = frozen
         ? (frozen.amendment ?? '0')
-        : String((await readDocumentState(db, id, kind)).approvals.length)
+        : String((await readEthicsDocumentState(db, id, kind)).approvals.length)
       return {
         unitId,
         unitName: year.responsible,
         title: markAmendment(`${title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`, amendment),
-        names: {amendment, ...(kind === 'plan' && {plan: freezePlan(await readPlannedActivities(db, id))})},
+        names: {amendment, ...(kind === 'plan' && {plan: serialiseEthicsPlan(await readPlannedActivities(db, id))})},
         amount: null,
         ...body,
       }
     },
     earliestDay: async (db, id) =>
-      (await readDocumentState(db, id, kind)).signed?.closedOn ??
+      (await readEthicsDocumentState(db, id, kind)).signed?.closedOn ??
       (kind === 'report' ? fiscalYearStart((await dutyById(db, id)).fiscalYear + 1) : null),
     async ended(tx, id, {state, decisionId}, deps) {
       await duties.locked(tx, id, null)
-      if (state === 'approved') await setApprovedRequest(tx, id, kind, decisionId)
-      else await restoreSignedEdition(tx, deps, id, kind)
+      if (state === 'approved') await setEthicsApproval(tx, id, kind, decisionId)
+      else await restoreSignedEthicsEdition(tx, deps, id, kind)
     },
     async reopen(tx, id) {
-      whileOpen(await duties.locked(tx, id, null))
-      await setApprovedRequest(tx, id, kind, null)
+      requireOpenDuty(await duties.locked(tx, id, null))
+      await setEthicsApproval(tx, id, kind, null)
     },
   }
 }

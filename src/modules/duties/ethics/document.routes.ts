@@ -1,31 +1,31 @@
 // The print pages of the ethics plan and the yearly report, and the forms of their approval.
 import type {Deps, Translate} from '#core'
-import {approvalFields, differencesOf, proposalFor, requestDocumentName} from '#services/approvals'
-import {draftCallout, showIssued} from '#services/documents'
+import {paperApprovalFields, listRequestDifferences, buildProposalForm, requestDocumentName} from '#services/approvals'
+import {draftCallout, showIssuedDocument} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
-import {type Ctx, queryOf, type Routes} from '#web'
-import {dutyForms, reasonFields} from '../forms.ts'
-import {type OpenedYear, openedYear} from '../year/opened.ts'
-import {abandonAmendment, amendDocument, findProposalObstacle, proposeDocument} from './document.actions.ts'
+import {type Ctx, parseQueryParams, type Routes} from '#web'
+import {dutyForms, dutyReasonFields} from '../forms.ts'
+import {type DutyYearContext, requireDutyYear} from '../year/opened.ts'
+import {abandonEthicsAmendment, amendEthicsDocument, findProposalObstacle, proposeEthicsDocument} from './document.actions.ts'
 import {ethicsApprovals, ethicsTemplates} from './document.paper.ts'
-import {readDocumentState} from './document-state.ts'
-import {ethicsYearOf, readReopeningReason} from './ethics.store.ts'
-import {type DocumentKind, ethicsDocuments, ethicsYearPath} from './ethics.ts'
+import {readEthicsDocumentState} from './document-state.ts'
+import {findEthicsYear, readReopeningReason} from './ethics.store.ts'
+import {type EthicsDocumentKind, ethicsDocuments, ethicsYearPath} from './ethics.ts'
 
-export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: DocumentKind): void {
+export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: EthicsDocumentKind): void {
   const {matter, act} = ethicsDocuments[kind]
   const form = dutyForms(router, deps, 'duty')
   const printPath = (id: string) => `${ethicsYearPath(id)}/${kind}`
-  async function beforeSigning({duty, t}: OpenedYear) {
-    if (duty.closedOn || (await readDocumentState(deps.db, duty.id, kind)).state !== 'draft') return null
+  async function beforeSigning({duty, t}: DutyYearContext) {
+    if (duty.closedOn || (await readEthicsDocumentState(deps.db, duty.id, kind)).state !== 'draft') return null
     const obstacle = await findProposalObstacle(deps.db, duty, kind, deps.clock.today())
     if (obstacle) return {tone: 'attention', title: t(obstacle), text: null, items: []}
     return draftCallout(t, requestDocumentName(matter), duty.id, `${printPath(duty.id)}?draft=yes`)
   }
   const step = (name: string) => ({
     path: `${printPath(':id')}/${name}`,
-    load: (ctx: Ctx) => openedYear(ctx, deps, 'edit', 'ethics'),
-    async page(year: OpenedYear, t: Translate) {
+    load: (ctx: Ctx) => requireDutyYear(ctx, deps, 'edit', 'ethics'),
+    async page(year: DutyYearContext, t: Translate) {
       const title = t(`ethics.way.${kind}-${name}`)
       return {
         title,
@@ -37,33 +37,33 @@ export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: DocumentK
   })
   form('proposal', {
     ...step('proposal'),
-    ...proposalFor(ethicsApprovals[kind].routes, 'ethics.field'),
+    ...buildProposalForm(ethicsApprovals[kind].routes, 'ethics.field'),
     async suggest({duty}) {
-      const {signed} = await readDocumentState(deps.db, duty.id, kind)
+      const {signed} = await readEthicsDocumentState(deps.db, duty.id, kind)
       return signed && {note: await readReopeningReason(deps.db, duty.id, kind)}
     },
-    run: (tx, {duty}, input) => proposeDocument(tx, deps, duty.id, kind, input),
+    run: (tx, {duty}, input) => proposeEthicsDocument(tx, deps, duty.id, kind, input),
   })
   form('from-paper', {
     ...step('from-paper'),
-    fields: approvalFields,
+    fields: paperApprovalFields,
     widgets: ({duty}, t, ctx) => offerSigners(deps, act)(duty, t, ctx),
-    run: (tx, {duty}, earlier) => proposeDocument(tx, deps, duty.id, kind, {route: null, note: null, earlier}),
+    run: (tx, {duty}, earlier) => proposeEthicsDocument(tx, deps, duty.id, kind, {route: null, note: null, earlier}),
   })
   form('amendment', {
     ...step('amendment'),
-    fields: reasonFields(),
-    run: (tx, {duty}, {reason}) => amendDocument(tx, duty.id, kind, reason),
+    fields: dutyReasonFields(),
+    run: (tx, {duty}, {reason}) => amendEthicsDocument(tx, duty.id, kind, reason),
   })
-  form('abandonment', {...step('abandonment'), run: (tx, {duty}) => abandonAmendment(tx, duty.id, kind)})
+  form('abandonment', {...step('abandonment'), run: (tx, {duty}) => abandonEthicsAmendment(tx, duty.id, kind)})
   router.get(printPath(':id'), async (ctx) => {
-    const {duty, t} = await openedYear(ctx, deps, 'read', 'ethics')
-    const {state, signed, request = signed} = await readDocumentState(deps.db, duty.id, kind)
+    const {duty, t} = await requireDutyYear(ctx, deps, 'read', 'ethics')
+    const {state, signed, request = signed} = await readEthicsDocumentState(deps.db, duty.id, kind)
     // Until its amendment is proposed, a document that was signed or sent is shown as it was issued.
-    const isSent = kind === 'report' && (await ethicsYearOf(deps.db, duty.id))?.sentOn
-    const showsIssued = !queryOf(ctx).draft && (signed || isSent)
-    const hasChanged = request && !duty.closedOn && (await differencesOf(deps, deps.db, request)).length > 0
-    await showIssued(ctx, deps, ethicsTemplates[kind], duty.id, {
+    const isSent = kind === 'report' && (await findEthicsYear(deps.db, duty.id))?.sentOn
+    const showsIssued = !parseQueryParams(ctx).draft && (signed || isSent)
+    const hasChanged = request && !duty.closedOn && (await listRequestDifferences(deps, deps.db, request)).length > 0
+    await showIssuedDocument(ctx, deps, ethicsTemplates[kind], duty.id, {
       drafting: state === 'proposed' || (state === 'draft' && !showsIssued),
       isProposed: state === 'proposed',
       since: hasChanged ? [{text: t('ethics.changedSince'), href: null}] : [],

@@ -1,21 +1,21 @@
-import {assertUnchanged, can, type Deps, type Reasoned, type RowOf, type Tx} from '#core'
+import {assertUnchanged, can, type Deps, type ReasonOnlyInput, type RowOf, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {officialPath, postsHeldOn} from '#modules/personnel'
-import {headPower} from '#services/approvals'
-import {archiveIssued} from '#services/documents'
-import {noteSignature, type Power, type Typing, typingIn, withdrawSignatures} from '#services/from-paper'
+import {officialPath, loadOfficialPositionsOnDate} from '#modules/personnel'
+import {loadUnitHeadAuthority} from '#services/approvals'
+import {archiveIssuedDocument} from '#services/documents'
+import {noteSignature, type SigningPolicy, type RecordingContext, buildRecordingContext, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {duties} from '../duty.store.ts'
-import {whileOpen} from '../item/item.actions.ts'
+import {requireOpenDuty} from '../item/item.actions.ts'
 import {ethicsTemplates} from './document.paper.ts'
-import {readDocumentState} from './document-state.ts'
-import {activities, ethicsYearOf, ethicsYears, questions, readPlannedActivities} from './ethics.store.ts'
-import {activityKinds, questionSubject} from './ethics.ts'
+import {readEthicsDocumentState} from './document-state.ts'
+import {ethicsActivities, findEthicsYear, ethicsYears, ethicsQuestions, readPlannedActivities} from './ethics.store.ts'
+import {ethicsActivityKinds, ethicsQuestionSubject} from './ethics.ts'
 
-export const lockEthicsYear = async (tx: Tx, id: string) => whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
+export const lockEthicsYear = async (tx: Tx, id: string) => requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', null))
 
-export const responsibleFields = {
+export const ethicsResponsibleFields = {
   responsible: field.text(240),
   namedBy: field.text(240, {optional: true}),
   namedOn: field.actDay({optional: true}),
@@ -26,21 +26,21 @@ export const responsibleFields = {
  * Records who is responsible for ethics in a year.
  * @param version the version of the existing record, or 0 if there is none
  */
-export async function nameResponsible(
+export async function setEthicsResponsible(
   tx: Tx,
   dutyId: string,
   version: number,
-  input: Input<typeof responsibleFields>,
+  input: Input<typeof ethicsResponsibleFields>,
 ): Promise<void> {
   const {unitId} = await lockEthicsYear(tx, dutyId)
-  const there = await ethicsYearOf(tx.db, dutyId)
-  if (there) assertUnchanged(there, version)
-  await ethicsYears.put(tx, there, {...input, unitId, dutyId}, 'named')
+  const existing = await findEthicsYear(tx.db, dutyId)
+  if (existing) assertUnchanged(existing, version)
+  await ethicsYears.put(tx, existing, {...input, unitId, dutyId}, 'named')
 }
 
-export const activityFields = {
+export const ethicsActivityFields = {
   plannedId: field.reference({label: 'duty.field.plannedActivity', optional: true}),
-  kind: field.radios(activityKinds, 'duty.activityKind', {label: 'duty.field.activityKind'}),
+  kind: field.radios(ethicsActivityKinds, 'duty.activityKind', {label: 'duty.field.activityKind'}),
   title: field.text(240, {label: 'duty.field.activity'}),
   heldOn: field.actDay(),
   staff: field.integer(0, 100_000, {label: 'duty.field.attended'}),
@@ -48,7 +48,7 @@ export const activityFields = {
   words: field.textarea(2000, {optional: true, help: 'ethics.forAllHelp'}),
 }
 
-type Activity = Input<typeof activityFields>
+type Activity = Input<typeof ethicsActivityFields>
 
 /** Returns the title of a planned activity, for the history. @throws Refusal invalid if the year's plan lacks it */
 async function namePlannedActivity(tx: Tx, dutyId: string, plannedId: string | null) {
@@ -57,49 +57,49 @@ async function namePlannedActivity(tx: Tx, dutyId: string, plannedId: string | n
   return {after: {plannedActivity: planned?.title ?? null}}
 }
 
-export async function addActivity(tx: Tx, dutyId: string, input: Activity): Promise<void> {
+export async function addEthicsActivity(tx: Tx, dutyId: string, input: Activity): Promise<void> {
   const {unitId} = await lockEthicsYear(tx, dutyId)
-  await activities.add(tx, {...input, dutyId, unitId}, 'held', await namePlannedActivity(tx, dutyId, input.plannedId))
+  await ethicsActivities.add(tx, {...input, dutyId, unitId}, 'held', await namePlannedActivity(tx, dutyId, input.plannedId))
 }
 
 /** Corrects a recorded ethics activity, or removes it if `input` is null. */
-export async function changeActivity(tx: Tx, dutyId: string, id: string, version: number, input: Activity | null) {
+export async function changeEthicsActivity(tx: Tx, dutyId: string, id: string, version: number, input: Activity | null) {
   await lockEthicsYear(tx, dutyId)
-  const row = await activities.locked(tx, id, version, {dutyId})
-  if (!input) return activities.remove(tx, row, 'struck')
+  const row = await ethicsActivities.locked(tx, id, version, {dutyId})
+  if (!input) return ethicsActivities.remove(tx, row, 'struck')
   const extras = input.plannedId === row.plannedId ? {} : await namePlannedActivity(tx, dutyId, input.plannedId)
-  await activities.change(tx, row, input, 'corrected', extras)
+  await ethicsActivities.change(tx, row, input, 'corrected', extras)
 }
 
 /**
  * Records that the ethics report was sent. If it is sent again, the first letter and its date still count. A report
  * that was not submitted for approval in Mukda is archived as it is now, without a signature.
  */
-export async function sendReport(tx: Tx, deps: Deps, dutyId: string, input: {sentOn: Day; letter: string}) {
+export async function recordEthicsReportSent(tx: Tx, deps: Deps, dutyId: string, input: {sentOn: Day; letter: string}) {
   await lockEthicsYear(tx, dutyId)
-  const year = await ethicsYearOf(tx.db, dutyId)
+  const year = await findEthicsYear(tx.db, dutyId)
   if (!year) throw conflict('ethics.nameFirst')
-  const {state, requests} = await readDocumentState(tx.db, dutyId, 'report')
+  const {state, requests} = await readEthicsDocumentState(tx.db, dutyId, 'report')
   const day = requests.findLast((each) => each.state === 'approved')?.closedOn
   if (day && input.sentOn < day) throw invalidField('sentOn', 'ethics.problem.beforeApproval', {day})
   if (year.sentOn && year.sentOn < input.sentOn) ethicsYears.tell(tx, year, 'reported', {after: input})
   else await ethicsYears.change(tx, year, input, 'reported')
-  if (state === 'draft' && !day) await archiveIssued(tx, deps, ethicsTemplates.report, dutyId, {on: input.sentOn})
+  if (state === 'draft' && !day) await archiveIssuedDocument(tx, deps, ethicsTemplates.report, dutyId, {on: input.sentOn})
 }
 
-export const ask = (tx: Tx, unitId: string, question: string): Promise<string> =>
-  questions.add(tx, null, {unitId, question, accountId: tx.actor.accountId ?? '', askedOn: tx.today}, 'asked')
+export const askEthicsQuestion = (tx: Tx, unitId: string, question: string): Promise<string> =>
+  ethicsQuestions.add(tx, null, {unitId, question, accountId: tx.actor.accountId ?? '', askedOn: tx.today}, 'asked')
 
-export async function advise(tx: Tx, id: string, version: number, input: {answer: string; forAll: string | null}) {
-  const row = await questions.lockForUpdate(tx, id, 'answer', version)
+export async function answerEthicsQuestion(tx: Tx, id: string, version: number, input: {answer: string; forAll: string | null}) {
+  const row = await ethicsQuestions.lockForUpdate(tx, id, 'answer', version)
   const by = {answeredOn: row.answeredOn ?? tx.today, answeredByName: tx.actor.name}
-  await questions.change(tx, row, {...input, ...by}, 'answered')
+  await ethicsQuestions.change(tx, row, {...input, ...by}, 'answered')
 }
 
 /** Withdraws the record that the ethics report was sent. The archived report remains as an earlier edition. */
-export async function withdrawSending(tx: Tx, dutyId: string, reason: string): Promise<void> {
+export async function withdrawEthicsReportSending(tx: Tx, dutyId: string, reason: string): Promise<void> {
   await lockEthicsYear(tx, dutyId)
-  const year = await ethicsYearOf(tx.db, dutyId)
+  const year = await findEthicsYear(tx.db, dutyId)
   if (!year?.sentOn) throw conflict('ethics.notSent')
   await ethicsYears.change(tx, year, {sentOn: null, letter: null}, 'sending-withdrawn', {reason})
 }
@@ -108,23 +108,23 @@ export async function withdrawSending(tx: Tx, dutyId: string, reason: string): P
  * Whether the user may withdraw an ethics question or its answer. Advisers may withdraw an answer, and the asker may
  * withdraw an unanswered question.
  */
-export const mayWithdraw = ({ability, actor}: Pick<Tx, 'ability' | 'actor'>, row: RowOf<'ethicsQuestion'>): boolean =>
+export const canWithdrawEthicsAdvice = ({ability, actor}: Pick<Tx, 'ability' | 'actor'>, row: RowOf<'ethicsQuestion'>): boolean =>
   row.answer === null
     ? !row.withdrawnOn && row.accountId === actor.accountId
-    : can(ability, 'answer', questionSubject, row)
+    : can(ability, 'answer', ethicsQuestionSubject, row)
 
-export const adviceWithdrawal = questions.withdrawal({
+export const ethicsAdviceWithdrawal = ethicsQuestions.withdrawal({
   action: 'read',
-  async apply(tx, row, {reason}: Reasoned) {
-    if (!mayWithdraw(tx, row)) throw forbidden()
-    if (row.answer === null) return questions.change(tx, row, {withdrawnOn: tx.today}, 'removed', {reason})
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
+    if (!canWithdrawEthicsAdvice(tx, row)) throw forbidden()
+    if (row.answer === null) return ethicsQuestions.change(tx, row, {withdrawnOn: tx.today}, 'removed', {reason})
     const unanswered = {answer: null, forAll: null, answeredOn: null, answeredByName: null}
-    await questions.change(tx, row, unanswered, 'answer-withdrawn', {reason})
+    await ethicsQuestions.change(tx, row, unanswered, 'answer-withdrawn', {reason})
   },
 })
 
 
-const act = 'misconduct-ordered'
+const measureOrderAct = 'misconduct-ordered'
 
 type Official = {officialId: string; unitId: string; name: string}
 
@@ -132,15 +132,15 @@ type Official = {officialId: string; unitId: string; name: string}
  * Defines who may order a measure for a breach of conduct: a superior of the official, never the official. Measures are
  * ordered only on paper, so an HR user who is that superior may record their own order.
  */
-export const superiorPower = (typing: Typing, {unitId, ...official}: Official): Power => ({
+export const conductMeasureAuthority = (typing: RecordingContext, {unitId, ...official}: Official): SigningPolicy => ({
   concerned: [official],
   allowsTypist: true,
   // Refer to the official instead of the breach, because a new breach gets a different ID when its form is resubmitted
   // after verification.
   about: {subject: 'Official', subjectId: official.officialId, href: officialPath(official.officialId)},
   async holders(day) {
-    const [post] = await postsHeldOn(typing.db, [official.officialId], day)
-    return (await headPower(typing, post?.agencyId ?? unitId, act, ['governor', 'deputy-governor'])).holders(day)
+    const [post] = await loadOfficialPositionsOnDate(typing.db, [official.officialId], day)
+    return (await loadUnitHeadAuthority(typing, post?.agencyId ?? unitId, measureOrderAct, ['governor', 'deputy-governor'])).holders(day)
   },
 })
 
@@ -150,11 +150,11 @@ type Order = {id: string; measure: string; orderedBy: string; orderedOn: Day}
  * Records who ordered the measure for a breach, replacing any signature recorded earlier.
  * @throws Refusal invalid at `orderedBy`
  */
-export async function noteMeasure(tx: Tx, deps: Deps, official: Official, order: Order) {
+export async function recordMeasureSignature(tx: Tx, deps: Deps, official: Official, order: Order) {
   const {id, measure, orderedBy, orderedOn} = order
   const on = {subjectId: id, unitId: official.unitId}
   const facts = [{label: 'misconduct.field.measure', value: {key: `misconduct.measure.${measure}`}}]
-  const options = {power: superiorPower(typingIn(tx, deps), official), field: 'orderedBy', facts}
+  const options = {power: conductMeasureAuthority(buildRecordingContext(tx, deps), official), field: 'orderedBy', facts}
   await withdrawSignatures(tx, on)
-  await noteSignature(tx, deps, act, on, {signer: orderedBy, doneOn: orderedOn, paperNumber: null}, options)
+  await noteSignature(tx, deps, measureOrderAct, on, {signer: orderedBy, doneOn: orderedOn, paperNumber: null}, options)
 }

@@ -10,10 +10,10 @@ import {
   withEvents,
 } from '#core'
 import {readJson} from '#lib'
-import {firstDaysIn, type RecordSource} from '#services/settings'
+import {listEarliestDates, type RecordSource} from '#services/settings'
 import {type Day, fullName} from '#thai'
-import {dutySubject, keepersOf} from '../duty.ts'
-import {breachPath, breachSubject, type DocumentKind, ethicsDocuments, questionPath, questionSubject} from './ethics.ts'
+import {dutySubject, editorRolesByDutyKind} from '../duty.ts'
+import {conductBreachPath, conductBreachSubject, type EthicsDocumentKind, ethicsDocuments, ethicsQuestionPath, ethicsQuestionSubject} from './ethics.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -22,15 +22,15 @@ declare module '#core' {
   }
 }
 
-const ofYear = {subject: dutySubject, of: 'dutyId', event: 'duties.ethics'} as const
-export const ethicsYears = withEvents('ethicsYear', {...ofYear, unlogged: ['planRequestId', 'reportRequestId']})
-export const plannedActivities = withEvents('ethicsPlannedActivity', {
-  ...ofYear,
+const yearEventOptions = {subject: dutySubject, of: 'dutyId', event: 'duties.ethics'} as const
+export const ethicsYears = withEvents('ethicsYear', {...yearEventOptions, unlogged: ['planRequestId', 'reportRequestId']})
+export const plannedEthicsActivities = withEvents('ethicsPlannedActivity', {
+  ...yearEventOptions,
   as: {kind: 'activityKind', title: 'activity'},
   known: ['title'],
 })
-export const activities = withEvents('ethicsActivity', {
-  ...ofYear,
+export const ethicsActivities = withEvents('ethicsActivity', {
+  ...yearEventOptions,
   as: {kind: 'activityKind', title: 'activity', staff: 'attended'},
   unlogged: ['plannedId'],
   known: ['title'],
@@ -40,73 +40,73 @@ export const activities = withEvents('ethicsActivity', {
  * The ethics question entity, readable by the asker and the advisers. The audit trail records only that a question was
  * asked and answered, without any text.
  */
-export const questions = entity('ethicsQuestion', {
-  subject: questionSubject,
+export const ethicsQuestions = entity('ethicsQuestion', {
+  subject: ethicsQuestionSubject,
   event: 'duties.advice',
   name: null,
   unlogged: 'all',
   page: {
     label: 'advice.one',
-    href: questionPath,
+    href: ethicsQuestionPath,
     abilities({allow, forbid, provinces, actor: {accountId}}) {
-      allow(['read', 'answer'], questionSubject, {unitId: {$in: provinces(...keepersOf.ethics)}})
-      forbid('answer', questionSubject, {withdrawnOn: {$ne: null}})
+      allow(['read', 'answer'], ethicsQuestionSubject, {unitId: {$in: provinces(...editorRolesByDutyKind.ethics)}})
+      forbid('answer', ethicsQuestionSubject, {withdrawnOn: {$ne: null}})
       if (!accountId) return
-      allow('read', questionSubject, {accountId})
-      forbid('answer', questionSubject, {accountId})
+      allow('read', ethicsQuestionSubject, {accountId})
+      forbid('answer', ethicsQuestionSubject, {accountId})
     },
   },
 })
 
 /** The conduct breach entity. Officials can read their own breaches, but can never edit them. */
-export const breaches = entity('ethicsBreach', {
-  subject: breachSubject,
+export const conductBreaches = entity('ethicsBreach', {
+  subject: conductBreachSubject,
   event: 'duties.misconduct',
   name: null,
   page: {
     label: 'misconduct.one',
     messages: 'misconduct',
-    href: breachPath,
+    href: conductBreachPath,
     confidential: true,
     abilities({allow, forbid, provinces, actor: {officialId}}) {
-      allow(['read', 'edit'], breachSubject, {unitId: {$in: provinces(...keepersOf.ethics)}})
-      allow('read', breachSubject, {unitId: {$in: provinces('governor')}})
+      allow(['read', 'edit'], conductBreachSubject, {unitId: {$in: provinces(...editorRolesByDutyKind.ethics)}})
+      allow('read', conductBreachSubject, {unitId: {$in: provinces('governor')}})
       if (!officialId) return
-      allow('read', breachSubject, {officialId})
-      forbid('edit', breachSubject, {officialId})
+      allow('read', conductBreachSubject, {officialId})
+      forbid('edit', conductBreachSubject, {officialId})
     },
   },
 })
 
-export const ethicsRecords = {...questions.record, ...breaches.record}
+export const ethicsRecords = {...ethicsQuestions.record, ...conductBreaches.record}
 
-const yearOfDuty = cachedQuery((db, {dutyId}: {dutyId: string}) =>
+const ethicsYearQuery = cachedQuery((db, {dutyId}: {dutyId: string}) =>
   db.selectFrom('ethicsYear').selectAll().where('dutyId', '=', dutyId),
 )
 
-export const ethicsYearOf = async (db: Reader, dutyId: string) => (await yearOfDuty(db, {dutyId}))[0]
+export const findEthicsYear = async (db: Reader, dutyId: string) => (await ethicsYearQuery(db, {dutyId}))[0]
 
 /** Stores the request that approved a document, or null to reopen the document. The caller has locked the year. */
-export async function setApprovedRequest(
+export async function setEthicsApproval(
   tx: Tx,
   dutyId: string,
-  kind: DocumentKind,
+  kind: EthicsDocumentKind,
   requestId: string | null,
   reason?: string,
 ) {
-  const year = await ethicsYearOf(tx.db, dutyId)
+  const year = await findEthicsYear(tx.db, dutyId)
   const verb = `${kind}-${requestId ? 'approved' : 'reopened'}`
   if (year)
     await ethicsYears.change(tx, year, {[ethicsDocuments[kind].column]: requestId}, verb, reason ? {reason} : {})
 }
 
 /** Returns the reason with which a document was last reopened. Only the audit trail has that reason. */
-export async function readReopeningReason(db: Reader, dutyId: string, kind: DocumentKind): Promise<string | undefined> {
+export async function readReopeningReason(db: Reader, dutyId: string, kind: EthicsDocumentKind): Promise<string | undefined> {
   const latest = await db
     .selectFrom('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select('body')
-    .where((where) => where.and({subject: dutySubject, subjectId: dutyId, type: `${ofYear.event}.${kind}-reopened`}))
+    .where((where) => where.and({subject: dutySubject, subjectId: dutyId, type: `${yearEventOptions.event}.${kind}-reopened`}))
     .orderBy('event.id', 'desc')
     .limit(1)
     .executeTakeFirst()
@@ -122,13 +122,13 @@ export const readPlannedActivities = (db: Reader, dutyId: string) =>
     .orderBy('id')
     .execute()
 
-const heldInYear = cachedQuery((db, {dutyId}: {dutyId: string}) =>
+const activitiesQuery = cachedQuery((db, {dutyId}: {dutyId: string}) =>
   db.selectFrom('ethicsActivity').selectAll().where('dutyId', '=', dutyId).orderBy('heldOn').orderBy('id'),
 )
 
-export const activitiesOf = (db: Reader, dutyId: string) => heldInYear(db, {dutyId})
+export const listEthicsActivities = (db: Reader, dutyId: string) => activitiesQuery(db, {dutyId})
 
-export const adviceForAll = cached((db: Reader, unitId: string) =>
+export const listPublishedAdvice = cached((db: Reader, unitId: string) =>
   db
     .selectFrom('ethicsQuestion')
     .select(['forAll', 'answeredOn'])
@@ -138,7 +138,7 @@ export const adviceForAll = cached((db: Reader, unitId: string) =>
     .execute(),
 )
 
-const withoutAnswer = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const unansweredQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('ethicsQuestion')
     .selectAll()
@@ -147,14 +147,14 @@ const withoutAnswer = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .where('withdrawnOn', 'is', null),
 )
 
-export const unanswered = (db: Reader, ability: Ability) =>
-  withoutAnswer(db, {rows: visible(ability, 'read', questionSubject, 'ethicsQuestion')})
+export const listUnansweredEthicsQuestions = (db: Reader, ability: Ability) =>
+  unansweredQuery(db, {rows: visible(ability, 'read', ethicsQuestionSubject, 'ethicsQuestion')})
 
 /**
  * Loads the ethics questions (`asked`) and conduct breaches (`found`) of a period, with only the columns needed for
  * statistics.
  */
-export async function casesBetween(db: Reader, unitId: string, from: Day, to: Day) {
+export async function listEthicsCasesInPeriod(db: Reader, unitId: string, from: Day, to: Day) {
   const query = db.selectFrom('ethicsQuestion').select('answeredOn').where('unitId', '=', unitId)
   const found = db.selectFrom('ethicsBreach').select('measure').where('unitId', '=', unitId)
   return {
@@ -180,7 +180,7 @@ export const provinceOfOfficial = cachedQuery((db: Reader, {id}: {id: string}) =
 )
 
 /** Maps each official's ID to their full name and their province's ID (`unitId`). */
-export async function officialsNamed(db: Reader, ids: readonly string[]) {
+export async function loadOfficialNamesAndProvinces(db: Reader, ids: readonly string[]) {
   const rows = await db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
@@ -198,8 +198,8 @@ export async function officialsNamed(db: Reader, ids: readonly string[]) {
 export const ethicsRecordSource: RecordSource = {
   setting: 'records.ethics',
   async firstDays(db) {
-    const [firstUse] = await firstDaysIn(db.selectFrom('ethicsYear'), 'recordedAt')
-    const breaches = await firstDaysIn(db.selectFrom('ethicsBreach').where('retractedOn', 'is', null), 'orderedOn')
+    const [firstUse] = await listEarliestDates(db.selectFrom('ethicsYear'), 'recordedAt')
+    const breaches = await listEarliestDates(db.selectFrom('ethicsBreach').where('retractedOn', 'is', null), 'orderedOn')
     // Dates after the first use are omitted, so that a long gap without breaches does not make the first use look like
     // a backdated entry.
     return firstUse ? [...breaches.filter((day) => day < firstUse), firstUse] : breaches

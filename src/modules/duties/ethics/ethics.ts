@@ -3,10 +3,10 @@
 import editions from '#rules/parameters/ethics-standards.json' with {type: 'json'}
 import type {Day} from '#thai'
 
-export const activityKinds = ['activity', 'training', 'clean-thailand'] as const
+export const ethicsActivityKinds = ['activity', 'training', 'clean-thailand'] as const
 
-export const documentKinds = ['plan', 'report'] as const
-export type DocumentKind = (typeof documentKinds)[number]
+export const ethicsDocumentKinds = ['plan', 'report'] as const
+export type EthicsDocumentKind = (typeof ethicsDocumentKinds)[number]
 
 /**
  * The definitions of the ethics plan and the yearly report. `act` names the approval when it is recorded from paper,
@@ -30,9 +30,9 @@ export const ethicsDocuments = {
 } as const
 
 /** The measures for a breach of conduct. The Civil Service Act allows no others, and no fines (EC-05). */
-export const measures = ['warning', 'weighed', 'development'] as const
+export const conductMeasures = ['warning', 'weighed', 'development'] as const
 
-export const standardsOn = (day: Day) => editions.findLast(({from}) => from <= day) ?? (editions[0] as Edition)
+export const ethicsStandardsInForce = (day: Day) => editions.findLast(({from}) => from <= day) ?? (editions[0] as Edition)
 type Edition = (typeof editions)[number]
 
 declare module '#core' {
@@ -46,9 +46,9 @@ declare module '#core' {
 }
 
 /** The columns shared by all ethics tables. `unitId` is the province's ID. */
-type Own = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
+type CommonColumns = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
-type YearTable = Own & {
+type YearTable = CommonColumns & {
   dutyId: string
   responsible: string
   namedBy: string | null
@@ -61,18 +61,18 @@ type YearTable = Own & {
   reportRequestId: string | null
 }
 
-type PlannedActivityTable = Own & {
+type PlannedActivityTable = CommonColumns & {
   dutyId: string
-  kind: (typeof activityKinds)[number]
+  kind: (typeof ethicsActivityKinds)[number]
   title: string
   plannedOn: Day
   target: string | null
   notHeldReason: string | null
 }
 
-type ActivityTable = Own & {
+type ActivityTable = CommonColumns & {
   dutyId: string
-  kind: (typeof activityKinds)[number]
+  kind: (typeof ethicsActivityKinds)[number]
   title: string
   heldOn: Day
   staff: number
@@ -82,7 +82,7 @@ type ActivityTable = Own & {
   plannedId: string | null
 }
 
-type QuestionTable = Own & {
+type QuestionTable = CommonColumns & {
   accountId: string
   askedOn: Day
   question: string
@@ -95,12 +95,12 @@ type QuestionTable = Own & {
   withdrawnOn: Day | null
 }
 
-type BreachTable = Own & {
+type BreachTable = CommonColumns & {
   officialId: string
   /** The text of the breached standard, as worded when the breach was recorded. */
   standard: string
   what: string
-  measure: (typeof measures)[number]
+  measure: (typeof conductMeasures)[number]
   orderedBy: string
   orderedOn: Day
   result: string | null
@@ -108,11 +108,11 @@ type BreachTable = Own & {
   reason: string | null
 }
 
-export const questionSubject = 'EthicsQuestion'
-export const breachSubject = 'EthicsBreach'
+export const ethicsQuestionSubject = 'EthicsQuestion'
+export const conductBreachSubject = 'EthicsBreach'
 
 export const ethicsPath = '/duties/ethics'
-export const questionPath = (id: string): string => `${ethicsPath}/questions/${id}`
-export const breachesPath = `${ethicsPath}/breaches`
-export const breachPath = (id: string): string => `${breachesPath}/${id}`
+export const ethicsQuestionPath = (id: string): string => `${ethicsPath}/questions/${id}`
+export const conductBreachesPath = `${ethicsPath}/breaches`
+export const conductBreachPath = (id: string): string => `${conductBreachesPath}/${id}`
 export const ethicsYearPath = (dutyId: string): string => `${ethicsPath}/years/${dutyId}`

@@ -1,26 +1,26 @@
 // The hooks that add ethics content and checks to a duty year.
 import {canSome, type Reader} from '#core'
-import {decisionPath, knownDecision, openDecision} from '#services/approvals'
+import {decisionPath, findVisibleDecision, findOpenDecision} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {fiscalYearEnd} from '#thai'
 import {type DutyTable, dutySubject} from '../duty.ts'
-import type {DutyKindHooks, Reading} from '../work-of-kind.ts'
-import {readDocumentState} from './document-state.ts'
-import {activitiesOf, ethicsYearOf, ethicsYears} from './ethics.store.ts'
-import {breachesPath, breachSubject, type DocumentKind, ethicsDocuments, ethicsPath, ethicsYearPath} from './ethics.ts'
-import {describeOutcome, readPlanProgress} from './plan.ts'
+import type {DutyKindHooks, DutyPageContext} from '../work-of-kind.ts'
+import {readEthicsDocumentState} from './document-state.ts'
+import {listEthicsActivities, findEthicsYear, ethicsYears} from './ethics.store.ts'
+import {conductBreachesPath, conductBreachSubject, type EthicsDocumentKind, ethicsDocuments, ethicsPath, ethicsYearPath} from './ethics.ts'
+import {describeActivityOutcome, readEthicsPlanProgress} from './plan.ts'
 
 /**
  * Whether the province sends its own ethics report. This is a setting, because it is uncertain whether a province must
  * do so (EC-03).
  */
-export const reportsItself = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'fiscalYear'>): Promise<boolean> =>
+export const sendsOwnEthicsReport = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'fiscalYear'>): Promise<boolean> =>
   (await readSetting(db, 'ethics.ownReport', fiscalYearEnd(fiscalYear))) === 'on'
 
 /** Describes the state of the plan or the report, with a link to its latest request if the reader may open that. */
-async function describeDocument({deps: {db}, caller, duty, t}: Reading, kind: DocumentKind) {
-  const {state, signed, requests} = await readDocumentState(db, duty.id, kind)
-  const latest = requests[0] && (await knownDecision(db, caller.ability, requests[0].id))
+async function describeDocument({deps: {db}, caller, duty, t}: DutyPageContext, kind: EthicsDocumentKind) {
+  const {state, signed, requests} = await readEthicsDocumentState(db, duty.id, kind)
+  const latest = requests[0] && (await findVisibleDecision(db, caller.ability, requests[0].id))
   const isAmending = signed !== undefined && state !== 'approved'
   return {
     kind,
@@ -36,28 +36,28 @@ export const ethicsHooks: DutyKindHooks = {
   async year(reading) {
     const {deps, caller, duty, may, t} = reading
     const {db, clock} = deps
-    const plan = await readPlanProgress(db, duty.id)
+    const plan = await readEthicsPlanProgress(db, duty.id)
     const documents = {plan: await describeDocument(reading, 'plan'), report: await describeDocument(reading, 'report')}
     const mayPlan = may.keep && documents.plan.state === 'draft'
-    const [year, activities] = await Promise.all([ethicsYearOf(db, duty.id), activitiesOf(db, duty.id)])
+    const [year, activities] = await Promise.all([findEthicsYear(db, duty.id), listEthicsActivities(db, duty.id)])
     const at = ethicsYearPath(duty.id)
     const over = clock.today() > fiscalYearEnd(duty.fiscalYear)
     const link = (shown: boolean, name: string, next = false, href = `${at}/${name}`) =>
       shown ? [{name, label: t(`ethics.way.${name}`), href, next}] : []
-    function approvalLinks(kind: DocumentKind, isReady: boolean, isNext: boolean) {
+    function approvalLinks(kind: EthicsDocumentKind, isReady: boolean, isNext: boolean) {
       const names = {draft: isReady ? ['proposal', 'from-paper'] : [], proposed: [], approved: ['amendment']}
       if (documents[kind].isAmending) names.draft.push('abandonment')
       return names[documents[kind].state].flatMap((name) =>
         link(may.keep && year !== undefined, `${kind}-${name}`, isNext && name === 'proposal', `${at}/${kind}/${name}`),
       )
     }
-    const owesReport = over && !year?.sentOn && (await reportsItself(db, duty))
+    const owesReport = over && !year?.sentOn && (await sendsOwnEthicsReport(db, duty))
     const model = {
       documents: Object.values(documents),
       plan: plan.map((each) => ({
         title: each.title,
         plannedOn: each.plannedOn,
-        outcome: describeOutcome(each, t),
+        outcome: describeActivityOutcome(each, t),
         links: [
           ...link(may.keep && !each.heldOn, 'carriedOut', false, `${at}/activity?planned=${each.id}`),
           ...link(may.keep && !each.heldOn, 'outcome', false, `${at}/planned/${each.id}/outcome`),
@@ -86,18 +86,18 @@ export const ethicsHooks: DutyKindHooks = {
         ...link(may.keep && year !== undefined, 'sending', owesReport && documents.report.state === 'approved'),
         ...link(may.keep && Boolean(year?.sentOn), 'mistake', false, `${at}/sending/withdrawal`),
         ...link(true, 'advice', false, ethicsPath),
-        ...link(canSome(caller.ability, 'edit', breachSubject), 'breaches', false, breachesPath),
+        ...link(canSome(caller.ability, 'edit', conductBreachSubject), 'breaches', false, conductBreachesPath),
       ],
     }
   },
   async hindrances(db, duty) {
-    const year = await ethicsYearOf(db, duty.id)
+    const year = await findEthicsYear(db, duty.id)
     if (!year) return [{key: 'ethics.nameFirst'}]
-    if (await openDecision(db, dutySubject, duty.id)) return [{key: 'ethics.problem.waiting'}]
-    return !year.sentOn && (await reportsItself(db, duty)) ? [{key: 'ethics.sendFirst'}] : []
+    if (await findOpenDecision(db, dutySubject, duty.id)) return [{key: 'ethics.problem.waiting'}]
+    return !year.sentOn && (await sendsOwnEthicsReport(db, duty)) ? [{key: 'ethics.sendFirst'}] : []
   },
   async copy(tx, {from, to}) {
-    const {responsible, namedBy = null} = (await ethicsYearOf(tx.db, from.id)) ?? {}
+    const {responsible, namedBy = null} = (await findEthicsYear(tx.db, from.id)) ?? {}
     if (responsible) await ethicsYears.add(tx, {responsible, namedBy, dutyId: to.id, unitId: to.unitId}, 'named')
   },
 }

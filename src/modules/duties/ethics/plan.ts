@@ -2,10 +2,10 @@
 
 import type {Reader, Translate} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
-import {namesOf} from '#services/approvals'
+import {parseFrozenNames} from '#services/approvals'
 import {formatDay} from '#thai'
-import {readDocumentState} from './document-state.ts'
-import {activitiesOf, readPlannedActivities} from './ethics.store.ts'
+import {readEthicsDocumentState} from './document-state.ts'
+import {listEthicsActivities, readPlannedActivities} from './ethics.store.ts'
 import {signedPlanSchema} from './signed-plan.schema.ts'
 
 type Planned = Awaited<ReturnType<typeof readPlannedActivities>>[number]
@@ -17,15 +17,15 @@ export const readPlanRows = frozenJsonReader<AcceptedBy<typeof signedPlanSchema,
 )
 
 /** Serialises the planned activities as the JSON snapshot that is stored with an approval request. */
-export const freezePlan = (plan: PlanRow[]): string =>
+export const serialiseEthicsPlan = (plan: PlanRow[]): string =>
   JSON.stringify(plan, ['id', 'kind', 'title', 'plannedOn', 'target', 'notHeldReason'])
 
 /** Returns the activities of the signed plan with their present outcomes, or null if no plan is signed. */
-export async function readSignedPlan(db: Reader, dutyId: string): Promise<PlanRow[] | null> {
-  const {signed} = await readDocumentState(db, dutyId, 'plan')
+export async function readSignedEthicsPlan(db: Reader, dutyId: string): Promise<PlanRow[] | null> {
+  const {signed} = await readEthicsDocumentState(db, dutyId, 'plan')
   if (!signed) return null
   const current = await readPlannedActivities(db, dutyId)
-  const rows = readPlanRows(namesOf(signed)?.plan ?? freezePlan(current))
+  const rows = readPlanRows(parseFrozenNames(signed)?.plan ?? serialiseEthicsPlan(current))
   return rows.map((row) => ({...row, notHeldReason: (current.find(({id}) => id === row.id) ?? row).notHeldReason}))
 }
 
@@ -33,22 +33,22 @@ export async function readSignedPlan(db: Reader, dutyId: string): Promise<PlanRo
  * Returns the planned activities with the date on which each was held. A planned activity counts as held only if a
  * recorded activity refers to it.
  */
-export async function readPlanProgress(db: Reader, dutyId: string, plan?: PlanRow[] | null) {
-  const activities = await activitiesOf(db, dutyId)
+export async function readEthicsPlanProgress(db: Reader, dutyId: string, plan?: PlanRow[] | null) {
+  const activities = await listEthicsActivities(db, dutyId)
   const rows: PlanRow[] = plan ?? (await readPlannedActivities(db, dutyId))
   return rows.map((planned) => ({
     ...planned,
     heldOn: activities.find(({plannedId}) => plannedId === planned.id)?.heldOn ?? null,
   }))
 }
-type Progress = Awaited<ReturnType<typeof readPlanProgress>>[number]
+type Progress = Awaited<ReturnType<typeof readEthicsPlanProgress>>[number]
 
-export function describeOutcome({heldOn, notHeldReason}: Progress, t: Translate): string {
+export function describeActivityOutcome({heldOn, notHeldReason}: Progress, t: Translate): string {
   if (heldOn) return t('ethics.outcome.held', {day: heldOn})
   return notHeldReason ? t('ethics.outcome.notHeld', {reason: notHeldReason}) : t('ethics.outcome.open')
 }
 
-export function drawPlanTable(plan: PlanRow[], t: Translate) {
+export function buildEthicsPlanTable(plan: PlanRow[], t: Translate) {
   return {
     head: ['plannedOn', 'activity', 'activityKind', 'target'].map((name) => t(`duty.field.${name}`)),
     rows: plan.map(({plannedOn, title, kind, target}) => [
@@ -61,12 +61,12 @@ export function drawPlanTable(plan: PlanRow[], t: Translate) {
 }
 
 /** Builds the report section that compares the activities held with the plan. It is empty for a year without a plan. */
-export async function drawPlanProgress(db: Reader, dutyId: string, t: Translate) {
-  const plan = await readPlanProgress(db, dutyId, await readSignedPlan(db, dutyId))
+export async function buildPlanProgressSection(db: Reader, dutyId: string, t: Translate) {
+  const plan = await readEthicsPlanProgress(db, dutyId, await readSignedEthicsPlan(db, dutyId))
   if (plan.length === 0) return []
   const table = {
     head: [t('duty.field.plannedOn'), t('duty.field.activity'), t('ethics.outcome.title')],
-    rows: plan.map((each) => [formatDay(each.plannedOn, 'th', 'short'), each.title, describeOutcome(each, t)]),
+    rows: plan.map((each) => [formatDay(each.plannedOn, 'th', 'short'), each.title, describeActivityOutcome(each, t)]),
   }
   const counts = {planned: plan.length, done: plan.filter(({heldOn}) => heldOn).length}
   return [{heading: t('ethics.progress'), text: t('ethics.progressCount', counts), table}]

@@ -1,21 +1,21 @@
 // Two live pages on the office's ethics work: the code of conduct, and a summary that also serves as the yearly report.
-import {deletedOfYear} from '#services/disposal'
-import type {Block, LivePage} from '#services/live-pages'
-import {unrecordedOf} from '#services/settings'
+import {countDeletedInYear} from '#services/disposal'
+import type {LivePageBlock, LivePage} from '#services/live-pages'
+import {findUnrecordedPeriod} from '#services/settings'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
-import {dutyOfYear} from '../duty.store.ts'
-import {activitiesOf, adviceForAll, casesBetween, ethicsRecordSource, ethicsYearOf} from './ethics.store.ts'
-import {measures, questionSubject, standardsOn} from './ethics.ts'
-import {drawPlanProgress, drawPlanTable, readSignedPlan} from './plan.ts'
+import {findDutyYear} from '../duty.store.ts'
+import {listEthicsActivities, listPublishedAdvice, listEthicsCasesInPeriod, ethicsRecordSource, findEthicsYear} from './ethics.store.ts'
+import {conductMeasures, ethicsQuestionSubject, ethicsStandardsInForce} from './ethics.ts'
+import {buildPlanProgressSection, buildEthicsPlanTable, readSignedEthicsPlan} from './plan.ts'
 
 type EthicsReportRequest = Omit<Parameters<LivePage>[0], 'deps'>
 
 /** Loads the content shared by both ethics pages. Returns null until the year records who is responsible for ethics. */
-async function yearOf({db, provinceId, fiscalYear, on, t}: EthicsReportRequest) {
-  const duty = await dutyOfYear(db, provinceId, 'ethics', fiscalYear)
-  const year = duty && (await ethicsYearOf(db, duty.id))
+async function loadSharedContent({db, provinceId, fiscalYear, on, t}: EthicsReportRequest) {
+  const duty = await findDutyYear(db, provinceId, 'ethics', fiscalYear)
+  const year = duty && (await findEthicsYear(db, duty.id))
   if (!year) return null
-  const activities = (await activitiesOf(db, year.dutyId)).filter(({heldOn}) => heldOn <= on)
+  const activities = (await listEthicsActivities(db, year.dutyId)).filter(({heldOn}) => heldOn <= on)
   const head = ['heldOn', 'activity', 'activityKind', 'attended', 'citizens'].map((name) => t(`duty.field.${name}`))
   const rows = activities.map(({heldOn, title, words: text, kind, staff, citizens}) => [
     formatDay(heldOn, 'th', 'short'),
@@ -26,52 +26,52 @@ async function yearOf({db, provinceId, fiscalYear, on, t}: EthicsReportRequest) 
   const period = {from: fiscalYearStart(fiscalYear), until: fiscalYearEnd(fiscalYear), today: on}
   // The usual wrapper for unrecorded periods is not used here, because it would also hide content that is valid for a
   // year without records.
-  const unrecorded = await unrecordedOf(db, ethicsRecordSource, period, t)
-  const blocks = (withoutActivities: string): Block[] => [
+  const unrecorded = await findUnrecordedPeriod(db, ethicsRecordSource, period, t)
+  const blocks = (withoutActivities: string): LivePageBlock[] => [
     {heading: t('duty.field.responsible'), text: [year.responsible, year.namedBy].filter(Boolean).join(' ตาม')},
     {heading: t('ethics.activities'), ...(rows.length > 0 ? {table: {head, rows}} : {text: withoutActivities})},
   ]
   return {year, unrecorded, blocks}
 }
 
-export const ethicsCode: LivePage = async (context) => {
+export const ethicsCodeLivePage: LivePage = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
-  const found = await yearOf(context)
+  const found = await loadSharedContent(context)
   if (!found) return null
-  const plan = await readSignedPlan(db, found.year.dutyId)
+  const plan = await readSignedEthicsPlan(db, found.year.dutyId)
   const end = fiscalYearEnd(fiscalYear)
-  const {citation, standards} = standardsOn(on < end ? on : end)
-  const advice = (await adviceForAll(db, provinceId)).filter(({answeredOn}) => String(answeredOn) <= end)
+  const {citation, standards} = ethicsStandardsInForce(on < end ? on : end)
+  const advice = (await listPublishedAdvice(db, provinceId)).filter(({answeredOn}) => String(answeredOn) <= end)
   return [
     {heading: t('ethics.standards'), text: t('ethics.standardsOf', citation)},
     ...standards.map((standard, at) => ({text: `(${at + 1}) ${standard}`})),
     ...found.blocks(found.unrecorded?.text ?? t('ethics.none')),
-    ...(plan ? [{heading: t('ethics.document.plan'), table: drawPlanTable(plan, t)}] : []),
+    ...(plan ? [{heading: t('ethics.document.plan'), table: buildEthicsPlanTable(plan, t)}] : []),
     {heading: t('advice.many'), text: t('ethics.whereToAsk', {responsible: found.year.responsible})},
     ...advice.map(({forAll}) => ({text: String(forAll)})),
   ]
 }
 
-export async function ethicsReport(context: EthicsReportRequest): Promise<Block[] | null> {
+export async function buildEthicsReport(context: EthicsReportRequest): Promise<LivePageBlock[] | null> {
   const {db, provinceId, fiscalYear, t} = context
-  const found = await yearOf(context)
+  const found = await loadSharedContent(context)
   if (!found) return null
-  const cases = await casesBetween(db, provinceId, fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear))
-  const deleted = await deletedOfYear(db, questionSubject, provinceId, fiscalYear)
+  const cases = await listEthicsCasesInPeriod(db, provinceId, fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear))
+  const deleted = await countDeletedInYear(db, ethicsQuestionSubject, provinceId, fiscalYear)
   const questionCount = deleted + cases.asked.length
   const answered = deleted + cases.asked.filter(({answeredOn}) => answeredOn).length
   const {unrecorded} = found
   const none = t(unrecorded?.isWhole ? 'setting.records.missing' : 'ethics.none')
   const advice =
     unrecorded?.isWhole && questionCount === 0 ? none : t('ethics.adviceCount', {asked: questionCount, answered})
-  const rows = measures.map((measure) => [
+  const rows = conductMeasures.map((measure) => [
     t(`misconduct.measure.${measure}`),
     String(cases.found.filter((each) => each.measure === measure).length || none),
   ])
   return [
     ...(unrecorded ? [{text: unrecorded.text}] : []),
     ...found.blocks(none),
-    ...(await drawPlanProgress(db, found.year.dutyId, t)),
+    ...(await buildPlanProgressSection(db, found.year.dutyId, t)),
     {heading: t('advice.many'), text: advice},
     {heading: t('misconduct.many'), table: {head: [t('misconduct.field.measure'), t('ethics.cases')], rows}},
     {heading: t('duty.field.remarks'), text: found.year.remarks ?? t('setting.records.missing')},

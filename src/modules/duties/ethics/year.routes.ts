@@ -1,29 +1,29 @@
 import type {Deps, Translate} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
-import {type Ctx, correctionReason, field, queryOf, type Routes} from '#web'
+import {type Ctx, correctionReason, field, parseQueryParams, type Routes} from '#web'
 import {thaiDate} from '#web/fields'
-import {daysAhead, dutyForms} from '../forms.ts'
-import {dueIn} from '../list/list.ts'
-import {type OpenedYear, openedYear} from '../year/opened.ts'
+import {validateDatesNotInFuture, dutyForms} from '../forms.ts'
+import {resolveFiscalDate} from '../list/list.ts'
+import {type DutyYearContext, requireDutyYear} from '../year/opened.ts'
 import {ethicsDocumentRoutes} from './document.routes.ts'
-import {readDocumentState} from './document-state.ts'
+import {readEthicsDocumentState} from './document-state.ts'
 import {
-  activityFields,
-  addActivity,
-  changeActivity,
-  nameResponsible,
-  responsibleFields,
-  sendReport,
-  withdrawSending,
+  ethicsActivityFields,
+  addEthicsActivity,
+  changeEthicsActivity,
+  setEthicsResponsible,
+  ethicsResponsibleFields,
+  recordEthicsReportSent,
+  withdrawEthicsReportSending,
 } from './ethics.actions.ts'
-import {activitiesOf, ethicsYearOf, readPlannedActivities} from './ethics.store.ts'
-import {documentKinds, ethicsYearPath} from './ethics.ts'
-import {changePlannedActivity, planActivity, plannedFields, recordNotHeld} from './plan.actions.ts'
+import {listEthicsActivities, findEthicsYear, readPlannedActivities} from './ethics.store.ts'
+import {ethicsDocumentKinds, ethicsYearPath} from './ethics.ts'
+import {changePlannedActivity, planEthicsActivity, plannedEthicsActivityFields, recordActivityNotHeld} from './plan.actions.ts'
 
 export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   const form = dutyForms(router, deps, 'duty')
-  const load = (ctx: Ctx) => openedYear(ctx, deps, 'edit', 'ethics')
+  const load = (ctx: Ctx) => requireDutyYear(ctx, deps, 'edit', 'ethics')
   const ofYear = (name: string, path = name) => ({
     path: `${ethicsYearPath(':id')}/${path}`,
     load,
@@ -41,22 +41,22 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
         .refine(fits, {error, abort: true})
         .refine((day) => day <= deps.clock.today(), 'ethics.dayAhead'),
     )
-  const heldInYear = ({duty}: OpenedYear) => ({
+  const heldInYear = ({duty}: DutyYearContext) => ({
     heldOn: pastDay((day) => fiscalYearOf(day) === duty.fiscalYear, 'ethics.otherYear'),
   })
-  const plannedInYear = ({duty}: OpenedYear) => ({
+  const plannedInYear = ({duty}: DutyYearContext) => ({
     plannedOn: field.parsedBy(
-      plannedFields.plannedOn,
+      plannedEthicsActivityFields.plannedOn,
       thaiDate().refine((day) => fiscalYearOf(day) === duty.fiscalYear, 'ethics.otherYear'),
     ),
   })
-  const findPlanned = async ({duty}: OpenedYear, plannedId: unknown) =>
+  const findPlanned = async ({duty}: DutyYearContext, plannedId: unknown) =>
     (await readPlannedActivities(deps.db, duty.id)).find(({id}) => id === plannedId)
   async function loadPlanned(ctx: Ctx) {
     const opened = await load(ctx)
     return {...opened, row: orNotFound(await findPlanned(opened, ctx.params.planned))}
   }
-  async function offerPlanned({duty}: OpenedYear) {
+  async function offerPlanned({duty}: DutyYearContext) {
     const options = (await readPlannedActivities(deps.db, duty.id)).map(({id, title}) => ({value: id, label: title}))
     return {plannedId: options.length > 0 ? {options} : null}
   }
@@ -64,14 +64,14 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
 
   form('planned', {
     ...ofYear('planned'),
-    fields: plannedFields,
+    fields: plannedEthicsActivityFields,
     adapt: plannedInYear,
-    run: (tx, {duty}, input) => planActivity(tx, duty.id, input),
+    run: (tx, {duty}, input) => planEthicsActivity(tx, duty.id, input),
   })
   form('replanning', {
     ...ofYear('replanning', 'planned/:planned'),
     load: loadPlanned,
-    fields: {...plannedFields, remove},
+    fields: {...plannedEthicsActivityFields, remove},
     adapt: plannedInYear,
     uncheckedIf: 'remove',
     values: ({row}) => row,
@@ -85,40 +85,40 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     fields: {notHeldReason: field.textarea(2000, {optional: true, help: 'ethics.forAllHelp'})},
     values: ({row}) => row,
     version: ({row}) => row.version,
-    run: (tx, {row}, {notHeldReason}, {version}) => recordNotHeld(tx, {...row, version}, notHeldReason),
+    run: (tx, {row}, {notHeldReason}, {version}) => recordActivityNotHeld(tx, {...row, version}, notHeldReason),
   })
   form('responsible', {
     ...ofYear('responsible'),
     async load(ctx) {
       const opened = await load(ctx)
-      return {...opened, row: await ethicsYearOf(deps.db, opened.duty.id)}
+      return {...opened, row: await findEthicsYear(deps.db, opened.duty.id)}
     },
-    fields: responsibleFields,
-    check: ({namedOn}) => daysAhead({namedOn}, deps),
+    fields: ethicsResponsibleFields,
+    check: ({namedOn}) => validateDatesNotInFuture({namedOn}, deps),
     values: ({row}) => row ?? {},
     version: ({row}) => row?.version ?? 0,
-    run: (tx, {duty}, input, {version}) => nameResponsible(tx, duty.id, version, input),
+    run: (tx, {duty}, input, {version}) => setEthicsResponsible(tx, duty.id, version, input),
   })
   form('activity', {
     ...ofYear('activity'),
-    fields: activityFields,
+    fields: ethicsActivityFields,
     adapt: heldInYear,
     widgets: offerPlanned,
     async values(year, ctx) {
-      const planned = await findPlanned(year, queryOf(ctx).planned)
+      const planned = await findPlanned(year, parseQueryParams(ctx).planned)
       return {citizens: 0, plannedId: planned?.id, kind: planned?.kind, title: planned?.title}
     },
-    run: (tx, {duty}, input) => addActivity(tx, duty.id, input),
+    run: (tx, {duty}, input) => addEthicsActivity(tx, duty.id, input),
   })
   form('correction', {
     ...ofYear('correction', 'activities/:activity'),
     async load(ctx) {
       const opened = await load(ctx)
-      const row = (await activitiesOf(deps.db, opened.duty.id)).find(({id}) => id === ctx.params.activity)
+      const row = (await listEthicsActivities(deps.db, opened.duty.id)).find(({id}) => id === ctx.params.activity)
       if (!row) throw notFound()
       return {...opened, row}
     },
-    fields: {...activityFields, remove},
+    fields: {...ethicsActivityFields, remove},
     widgets: offerPlanned,
     adapt: heldInYear,
     uncheckedIf: 'remove',
@@ -127,18 +127,18 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     run(tx, {duty, row}, {remove, ...input}, {version, ctx}) {
       // If an API client omits `plannedId`, the activity keeps its link to the planned activity.
       const {plannedId} = ctx.state.body.plannedId === undefined ? row : input
-      return changeActivity(tx, duty.id, row.id, version, remove ? null : {...input, plannedId})
+      return changeEthicsActivity(tx, duty.id, row.id, version, remove ? null : {...input, plannedId})
     },
   })
   form('mistake', {
     ...ofYear('mistake', 'sending/withdrawal'),
     fields: {reason: correctionReason},
-    run: (tx, {duty}, {reason}) => withdrawSending(tx, duty.id, reason),
+    run: (tx, {duty}, {reason}) => withdrawEthicsReportSending(tx, duty.id, reason),
   })
   form('sending', {
     ...ofYear('sending'),
     async page(year, t) {
-      const isApproved = (await readDocumentState(deps.db, year.duty.id, 'report')).signed
+      const isApproved = (await readEthicsDocumentState(deps.db, year.duty.id, 'report')).signed
       const items = ['proposal', 'from-paper'].map((name) => ({
         text: t(`ethics.way.report-${name}`),
         href: `${ethicsYearPath(year.duty.id)}/report/${name}`,
@@ -151,9 +151,9 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       }
     },
     fields: {sentOn: field.actDay(), letter: field.text(120)},
-    adapt: ({duty}) => ({sentOn: pastDay((day) => day >= dueIn(duty.fiscalYear, '09-01'), 'ethics.tooEarly')}),
+    adapt: ({duty}) => ({sentOn: pastDay((day) => day >= resolveFiscalDate(duty.fiscalYear, '09-01'), 'ethics.tooEarly')}),
     values: () => ({sentOn: deps.clock.today()}),
-    run: (tx, {duty}, input) => sendReport(tx, deps, duty.id, input),
+    run: (tx, {duty}, input) => recordEthicsReportSent(tx, deps, duty.id, input),
   })
-  for (const kind of documentKinds) ethicsDocumentRoutes(router, deps, kind)
+  for (const kind of ethicsDocumentKinds) ethicsDocumentRoutes(router, deps, kind)
 }

@@ -22,5 +22,5 @@ declare module '#core' {
   }
 }
 
-export const completionsOf = (modules: readonly Module[]): [string, Completion][] =>
+export const listDutyCompletions = (modules: readonly Module[]): [string, Completion][] =>
   modules.flatMap(({completions}) => Object.entries(completions ?? {}))

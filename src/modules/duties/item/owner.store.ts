@@ -2,41 +2,41 @@
 import {type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
 import {leftService} from '#modules/personnel'
-import {holders} from '#services/accounts'
+import {selectRoleHolders} from '#services/accounts'
 import {type Day, inThaiOrder} from '#thai'
-import {insiders} from '../duty.store.ts'
+import {provinceStaffRoles} from '../duty.store.ts'
 
 /**
  * An SQL condition that is true if the account is closed or its official has left the service. The query must join
  * `account` and `official`.
  */
-export const hasLeft = sql<SqlBool>`(account.closed_at is not null or coalesce(official.status, '') = ${leftService})`
+export const hasOwnerLeft = sql<SqlBool>`(account.closed_at is not null or coalesce(official.status, '') = ${leftService})`
 
-export type Owner = {id: string; name: string; unit: string | null; officialId: string | null}
+export type DutyItemOwner = {id: string; name: string; unit: string | null; officialId: string | null}
 
 /** Lists the accounts that can own a duty item: the province's officials, and others who hold a role in it. */
-export async function possibleOwners(db: Reader, provinceId: string, day: Day): Promise<Owner[]> {
+export async function listPossibleItemOwners(db: Reader, provinceId: string, day: Day): Promise<DutyItemOwner[]> {
   const units = db.selectFrom('unit').select('id').where('provinceId', '=', provinceId)
   const rows = await db
     .selectFrom('account')
     .leftJoin('official', 'official.id', 'account.officialId')
     .leftJoin('unit', 'unit.id', 'official.unitId')
     .select(['account.id', 'account.name', 'account.officialId', 'unit.name as unit'])
-    .where((where) => where.not(hasLeft))
+    .where((where) => where.not(hasOwnerLeft))
     .where((where) =>
       where.or([
         where('unit.provinceId', '=', provinceId),
-        where('account.id', 'in', holders(db, insiders, day).where('roleGrant.scopeId', 'in', units)),
+        where('account.id', 'in', selectRoleHolders(db, provinceStaffRoles, day).where('roleGrant.scopeId', 'in', units)),
       ]),
     )
     .execute()
   return rows.sort((one, other) => inThaiOrder(one.name, other.name))
 }
 
-export const ownerOptions = (owners: readonly Owner[]) =>
+export const dutyOwnerOptions = (owners: readonly DutyItemOwner[]) =>
   owners.map(({id, name, unit}) => ({value: id, label: unit ? `${name} · ${unit}` : name}))
 
-export const itemsOwnedBy = (db: Reader, officialId: string) =>
+export const listOpenItemsByOfficial = (db: Reader, officialId: string) =>
   db
     .selectFrom('dutyItem')
     .innerJoin('duty', 'duty.id', 'dutyItem.dutyId')

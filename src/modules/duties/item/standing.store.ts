@@ -1,17 +1,17 @@
 // Loads summaries of duty items, each with its owner and evidence count, in one query.
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, whoHas} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, createRowPrecheck} from '#core'
 import type {Day} from '#thai'
-import {itemSubject} from '../duty.ts'
-import {hasLeft} from './owner.store.ts'
+import {dutyItemSubject} from '../duty.ts'
+import {hasOwnerLeft} from './owner.store.ts'
 
-const standing = (db: Reader) =>
+const selectItemSummaries = (db: Reader) =>
   db
     .selectFrom('dutyItem')
     .innerJoin('duty', 'duty.id', 'dutyItem.dutyId')
     .leftJoin('account', 'account.id', 'dutyItem.ownerId')
     .leftJoin('official', 'official.id', 'account.officialId')
     .select(['dutyItem.id', 'dutyId', 'code', 'dutyItem.title', 'dutyItem.state', 'dueOn', 'doneOn'])
-    .select(['duty.kind', 'duty.fiscalYear', 'account.name as owner', hasLeft.as('ownerLeft')])
+    .select(['duty.kind', 'duty.fiscalYear', 'account.name as owner', hasOwnerLeft.as('ownerLeft')])
     .select(({selectFrom, fn}) =>
       selectFrom('dutyEvidence')
         .select(fn.countAll<number>().as('count'))
@@ -20,40 +20,40 @@ const standing = (db: Reader) =>
         .as('evidence'),
     )
 
-const ofYear = cachedQuery((db, {dutyId}: {dutyId: string}) =>
-  standing(db).where('dutyId', '=', dutyId).orderBy('dutyItem.position'),
+const yearSummariesQuery = cachedQuery((db, {dutyId}: {dutyId: string}) =>
+  selectItemSummaries(db).where('dutyId', '=', dutyId).orderBy('dutyItem.position'),
 )
 
-export const standingOfYear = (db: Reader, dutyId: string) => ofYear(db, {dutyId})
+export const listDutyItemSummaries = (db: Reader, dutyId: string) => yearSummariesQuery(db, {dutyId})
 
-export const standingOfItem = (db: Reader, id: string) =>
-  standing(db).where('dutyItem.id', '=', id).executeTakeFirstOrThrow()
+export const loadDutyItemSummary = (db: Reader, id: string) =>
+  selectItemSummaries(db).where('dutyItem.id', '=', id).executeTakeFirstOrThrow()
 
-export type Standing = Awaited<ReturnType<typeof standingOfItem>>
+export type DutyItemSummary = Awaited<ReturnType<typeof loadDutyItemSummary>>
 
-const open = (db: Reader) => standing(db).where('dutyItem.state', '=', 'open').orderBy('dueOn').orderBy('dutyItem.id')
+const selectOpenItems = (db: Reader) => selectItemSummaries(db).where('dutyItem.state', '=', 'open').orderBy('dueOn').orderBy('dutyItem.id')
 
-export const hasOpenItems = whoHas((db) =>
+export const hasOpenDutyItems = createRowPrecheck((db) =>
   db.selectFrom('dutyItem').select('ownerId').distinct().where('state', '=', 'open'),
 )
 
-export const openItemsOf = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
-  open(db).where('ownerId', '=', accountId),
+export const listOpenItemsByAccount = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
+  selectOpenItems(db).where('ownerId', '=', accountId),
 )
 
 const laggingRows = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
-  open(db)
+  selectOpenItems(db)
     .where(rows)
-    .where((where) => where.or([where('dueOn', '<', today), where('ownerId', 'is', null), hasLeft])),
+    .where((where) => where.or([where('dueOn', '<', today), where('ownerId', 'is', null), hasOwnerLeft])),
 )
 
 /** Lists the open duty items that are overdue, unassigned, or owned by someone who has left. */
-export const lagging = (db: Reader, ability: Ability, action: 'read' | 'edit', today: Day) =>
-  laggingRows(db, {rows: visible(ability, action, itemSubject, 'dutyItem'), today})
+export const listLateOrUnownedItems = (db: Reader, ability: Ability, action: 'read' | 'edit', today: Day) =>
+  laggingRows(db, {rows: visible(ability, action, dutyItemSubject, 'dutyItem'), today})
 
-export const dueBetween = (db: Reader, ability: Ability, from: Day, to: Day) =>
-  standing(db)
-    .where(visible(ability, 'read', itemSubject, 'dutyItem'))
+export const listDutyItemsDueBetween = (db: Reader, ability: Ability, from: Day, to: Day) =>
+  selectItemSummaries(db)
+    .where(visible(ability, 'read', dutyItemSubject, 'dutyItem'))
     .where('dutyItem.state', '<>', 'dropped')
     .where('dueOn', '>=', from)
     .where('dueOn', '<=', to)

@@ -1,68 +1,68 @@
 // The fields and validation of a checklist item, whether entered in a form or imported from a workbook row.
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {type Problem, readJson} from '#lib'
-import {livePagesOf} from '#services/live-pages'
+import {collectLivePages} from '#services/live-pages'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'
 import {optionalChoice, optionalText, problemAt, requiredText} from '#web/fields'
-import {itemsOf} from '../duty.store.ts'
-import type {DutyTable, ItemTable} from '../duty.ts'
-import {formulaOf} from '../pmqa/standing.ts'
-import {type Listed, listFor, titleKey} from './list.ts'
+import {listDutyItems} from '../duty.store.ts'
+import type {DutyTable, DutyItemTable} from '../duty.ts'
+import {parsePmqaFormula} from '../pmqa/standing.ts'
+import {type ChecklistItem, loadChecklist, normaliseItemTitle} from './list.ts'
 
 /**
  * Loads what is needed to validate checklist entries: the year's items, the available live pages and, for PMQA, the
  * categories and levels.
  */
-export async function listContext(deps: Deps, db: Reader, duty: DutyTable) {
-  const items = await itemsOf(db, duty.id)
-  const live = livePagesOf(deps)
+export async function loadChecklistContext(deps: Deps, db: Reader, duty: DutyTable) {
+  const items = await listDutyItems(db, duty.id)
+  const live = collectLivePages(deps)
   const names = [...new Set([...live.keys(), ...items.flatMap(({page}) => page ?? [])])]
   const pages = (t: Translate = translator('th')) =>
     names.map((value) => ({value, label: live.has(value) ? t(`live.${value}`) : value}))
-  return {deps, duty, items, pages, ...formulaOf(duty)}
+  return {deps, duty, items, pages, ...parsePmqaFormula(duty)}
 }
-export type ListContext = Awaited<ReturnType<typeof listContext>>
+export type ChecklistContext = Awaited<ReturnType<typeof loadChecklistContext>>
 
 /**
  * Normalises an item code. The manuals of the Integrity and Transparency Assessment (ITA) write the same code as `o2`,
  * `O 2` and `O2`.
  */
-const tidyCode = (text: string): string => arabicDigits(text).replace(/^(?:ข้อ ?)?o ?(?=\d)/i, 'O')
+const normaliseCode = (text: string): string => arabicDigits(text).replace(/^(?:ข้อ ?)?o ?(?=\d)/i, 'O')
 const isCode = (code: string | null) => code === null || /^[\p{L}\d]\S*$/u.test(code)
 const codeField = field.text(20, {label: 'dutyItem.field.code', width: 'short'})
 
-export const optionalCode = field.custom(
+export const optionalItemCodeField = field.custom(
   {...codeField.widget, optional: true, help: 'dutyList.help.code'},
   optionalText(20)
-    .transform((code) => code && tidyCode(code))
+    .transform((code) => code && normaliseCode(code))
     .refine(isCode, 'dutyList.problem.code'),
 )
 
-const lines = (most: number, longest: number, problem: string) =>
+const lineListSchema = (maxLines: number, maxLineLength: number, problem: string) =>
   optionalText(20_000)
     .transform((text) => [...new Set(text?.split('\n').map((line) => line.trim()))].filter(Boolean))
-    .refine((all) => all.length <= most && all.every(({length}) => length <= longest), problem)
+    .refine((all) => all.length <= maxLines && all.every(({length}) => length <= maxLineLength), problem)
 
-export const pointsName = (level: number | string): string => `points-${level}`
+export const checkPointsFieldName = (level: number | string): string => `points-${level}`
 
-export function entryFields(context?: ListContext) {
+export function checklistEntryFields(context?: ChecklistContext) {
   const {levels = [], pages = () => []} = context ?? {}
   const textarea = {kind: 'textarea', max: 20_000, help: 'dutyItem.lines'} as const
   return {
-    code: field.parsedBy(codeField, requiredText(20).transform(tidyCode).refine(isCode, 'dutyList.problem.code')),
+    code: field.parsedBy(codeField, requiredText(20).transform(normaliseCode).refine(isCode, 'dutyList.problem.code')),
     title: field.text(240, {label: 'dutyItem.field.title'}),
     demands: field.custom(
       {...textarea, label: 'dutyItem.field.demands', optional: true},
-      lines(50, 1000, 'dutyList.problem.demands'),
+      lineListSchema(50, 1000, 'dutyList.problem.demands'),
     ),
     levels: field.rows({
       keys: levels.map((_, at) => String(at)),
-      nameOf: (_, at) => pointsName(at),
+      nameOf: (_, at) => checkPointsFieldName(at),
       fieldsOf: (at) => ({
         points: field.custom(
           {...textarea, label: 'dutyList.points', values: {level: levels[Number(at)]?.name ?? ''}},
-          lines(20, 500, 'dutyList.problem.points'),
+          lineListSchema(20, 500, 'dutyList.problem.points'),
         ),
       }),
     }),
@@ -72,20 +72,20 @@ export function entryFields(context?: ListContext) {
     ),
   }
 }
-export type Entry = Input<ReturnType<typeof entryFields>>
+export type ChecklistEntry = Input<ReturnType<typeof checklistEntryFields>>
 
-export const noPage = 'none'
+export const noLivePageChoice = 'none'
 
 /**
  * Builds a field for choosing the live page of each ITA item whose title is new. An empty field accepts the suggested
  * page.
  */
-export function pageChoiceFields(list: readonly Listed[] = [], context?: ListContext) {
+export function pageChoiceFields(list: readonly ChecklistItem[] = [], context?: ChecklistContext) {
   const {items = [], pages = () => []} = context ?? {}
-  const knownTitles = new Set(items.map(({title}) => titleKey(title)))
-  const retitled = context?.duty.kind === 'openness' ? list.filter(({title}) => !knownTitles.has(titleKey(title))) : []
-  const options = (t: Translate) => [{value: noPage, label: t('dutyList.noPage')}, ...pages(t)]
-  const schema = optionalChoice([noPage, ...pages().map(({value}) => value)])
+  const knownTitles = new Set(items.map(({title}) => normaliseItemTitle(title)))
+  const retitled = context?.duty.kind === 'openness' ? list.filter(({title}) => !knownTitles.has(normaliseItemTitle(title))) : []
+  const options = (t: Translate) => [{value: noLivePageChoice, label: t('dutyList.noPage')}, ...pages(t)]
+  const schema = optionalChoice([noLivePageChoice, ...pages().map(({value}) => value)])
   return field.rows({
     keys: retitled.map(({position}) => String(position)),
     fieldsOf(position) {
@@ -101,7 +101,7 @@ export function pageChoiceFields(list: readonly Listed[] = [], context?: ListCon
  * Validates that a PMQA entry has a category and check points for every level. Check points must be unique within an
  * item, because claims are stored by their text.
  */
-export function checkEntry({code, levels = []}: Partial<Entry>, {categories}: ListContext): Problem[] {
+export function validateChecklistEntry({code, levels = []}: Partial<ChecklistEntry>, {categories}: ChecklistContext): Problem[] {
   if (categories.length === 0) return []
   const all = levels.flatMap(({points = []}) => points)
   return [
@@ -109,17 +109,17 @@ export function checkEntry({code, levels = []}: Partial<Entry>, {categories}: Li
       ? [problemAt('code', 'dutyList.problem.category', {most: categories.length})]
       : []),
     ...levels.flatMap(({key, points}) => {
-      if (points?.length === 0) return problemAt(pointsName(key), 'dutyList.problem.points')
+      if (points?.length === 0) return problemAt(checkPointsFieldName(key), 'dutyList.problem.points')
       const isRepeated = points?.some((point) => all.indexOf(point) !== all.lastIndexOf(point))
-      return isRepeated ? problemAt(pointsName(key), 'dutyList.problem.samePoint') : []
+      return isRepeated ? problemAt(checkPointsFieldName(key), 'dutyList.problem.samePoint') : []
     }),
   ]
 }
 
 /** Converts a checklist item to the values of its form and its workbook row. */
-export function entryValues({code, title, demands, page, more}: Listed): Record<string, string | null> {
+export function checklistEntryValues({code, title, demands, page, more}: ChecklistItem): Record<string, string | null> {
   const {points} = readJson<{points?: unknown}>(more)
-  const levels = (Array.isArray(points) ? points : []).map((each, at) => [pointsName(at), [each].flat().join('\n')])
+  const levels = (Array.isArray(points) ? points : []).map((each, at) => [checkPointsFieldName(at), [each].flat().join('\n')])
   return {code, title, page, demands: readJson<string[]>(demands).join('\n'), ...Object.fromEntries(levels)}
 }
 
@@ -127,12 +127,12 @@ export function entryValues({code, title, demands, page, more}: Listed): Record<
  * Builds an item's columns from an entry, keeping from `was` whatever the entry does not specify. Choosing a live page
  * also sets its year offset and companion pages.
  */
-export function listedFrom(entry: Entry, was: ItemTable | undefined, {deps, duty, items}: ListContext) {
+export function buildChecklistItem(entry: ChecklistEntry, was: DutyItemTable | undefined, {deps, duty, items}: ChecklistContext) {
   const {code, title, demands, page, levels} = entry
   const usual =
     was?.page === page
       ? was
-      : [...items, ...listFor(deps, duty.kind, duty.fiscalYear).items].find((each) => page && each.page === page)
+      : [...items, ...loadChecklist(deps, duty.kind, duty.fiscalYear).items].find((each) => page && each.page === page)
   const scoring = levels.length > 0 && {category: Number.parseInt(code, 10), points: levels.map(({points}) => points)}
   return {
     ...{code, title, page},

@@ -1,18 +1,18 @@
 // Describes in sentences how a changed checklist would affect a duty year's items.
-import {livePagesOf} from '#services/live-pages'
-import type {ItemTable} from '../duty.ts'
-import {editionsOf} from '../openness/disclosure.store.ts'
-import type {Reading} from '../work-of-kind.ts'
-import {type Differences, type Listed, titleKey} from './list.ts'
+import {collectLivePages} from '#services/live-pages'
+import type {DutyItemTable} from '../duty.ts'
+import {listDisclosures} from '../openness/disclosure.store.ts'
+import type {DutyPageContext} from '../work-of-kind.ts'
+import {type ChecklistChanges, type ChecklistItem, normaliseItemTitle} from './list.ts'
 
-export async function describeChanges({deps, duty, t}: Reading, {added, kept, gone}: Differences): Promise<string[]> {
-  const editions = await editionsOf(deps.db, 'dutyId', duty.id)
+export async function describeChecklistChanges({deps, duty, t}: DutyPageContext, {added, kept, gone}: ChecklistChanges): Promise<string[]> {
+  const editions = await listDisclosures(deps.db, 'dutyId', duty.id)
   const published = new Set(editions.flatMap(({state, itemId}) => (state === 'standing' ? itemId : [])))
   const say = (what: string, {code, title}: {code: string; title: string}) => t(`duty.change.${what}`, {code, title})
-  const sentence = (item: ItemTable, ...parts: (string | false)[]) =>
+  const sentence = (item: DutyItemTable, ...parts: (string | false)[]) =>
     [...parts, published.has(item.id) && t('duty.change.public')].filter(Boolean).join(' · ')
-  const livePages = livePagesOf(deps)
-  const describePage = ({page, yearsBack}: Listed) =>
+  const livePages = collectLivePages(deps)
+  const describePage = ({page, yearsBack}: ChecklistItem) =>
     livePages.has(page ?? '') &&
     t('duty.change.usesPage', {title: t(`live.${page}`), year: duty.fiscalYear - yearsBack})
   const changed = kept.filter(
@@ -24,8 +24,8 @@ export async function describeChanges({deps, duty, t}: Reading, {added, kept, go
       sentence(
         item,
         say(otherwise ? 'changed' : item.code === listed.code ? 'page' : 'renumbered', listed),
-        (item.code !== listed.code || titleKey(item.title) !== titleKey(listed.title)) && say('was', item),
-        titleKey(item.title) !== titleKey(listed.title) && describePage(listed),
+        (item.code !== listed.code || normaliseItemTitle(item.title) !== normaliseItemTitle(listed.title)) && say('was', item),
+        normaliseItemTitle(item.title) !== normaliseItemTitle(listed.title) && describePage(listed),
         item.page !== null && listed.page === null && t('duty.change.noPage'),
       ),
     ),

@@ -6,21 +6,21 @@ import {join} from 'node:path'
 import {fileURLToPath} from 'node:url'
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {certainties} from '#core/rules'
-import {cacheFor, Refusal} from '#lib'
+import {ruleCertainties} from '#core/rules'
+import {createObjectCache, Refusal} from '#lib'
 import {buddhistOffset, type Day, isDay} from '#thai'
-import type {DutyKind, ItemTable} from '../duty.ts'
-import {matchRewordedTitles, type PageOption, type Titled} from './reworded-titles.ts'
+import type {DutyKind, DutyItemTable} from '../duty.ts'
+import {matchRewordedTitles, type LivePageOption, type MatchableItem} from './reworded-titles.ts'
 
-export const mostItems = 1000
+export const maxDutyItems = 1000
 
 const trimmedText = (max: number) => z.string().trim().min(1).max(max)
-const more = z.record(z.string(), z.unknown()).default({})
+const extraDataSchema = z.record(z.string(), z.unknown()).default({})
 
-const listFile = z.strictObject({
+const checklistFileSchema = z.strictObject({
   source: trimmedText(2000),
-  certainty: z.enum(certainties),
-  more,
+  certainty: z.enum(ruleCertainties),
+  more: extraDataSchema,
   items: z
     .array(
       z.strictObject({
@@ -33,28 +33,28 @@ const listFile = z.strictObject({
         // No default value, so that the hashes of checklists without this field do not change.
         doneBy: trimmedText(60).optional(),
         yearsBack: z.int().min(0).max(10).default(0),
-        more,
+        more: extraDataSchema,
       }),
     )
     .min(1)
-    .max(mostItems)
+    .max(maxDutyItems)
     .refine((all) => new Set(all.map(({code}) => code)).size === all.length, 'code × 2'),
 })
 
 /** Converts `MM-DD` to a date in the given fiscal year, or `+MM-DD` to a date in the following fiscal year. */
-export function dueIn(fiscalYear: number, due: string): Day {
+export function resolveFiscalDate(fiscalYear: number, due: string): Day {
   const monthDay = due.replace(/^\+/, '')
   return `${fiscalYear - buddhistOffset + Number(due !== monthDay) - Number(monthDay >= '10')}-${monthDay}`
 }
 
-const shipped = fileURLToPath(new URL('../../../../rules/duties', import.meta.url))
+const suppliedChecklistsDir = fileURLToPath(new URL('../../../../rules/duties', import.meta.url))
 
 /**
  * Finds the latest checklist file up to this fiscal year. The office's own file takes precedence over a supplied file
  * of the same year.
  */
-function fileFor({config}: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: number) {
-  return [join(config.dataDir, 'duties', kind), join(shipped, kind)]
+function findChecklistFile({config}: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: number) {
+  return [join(config.dataDir, 'duties', kind), join(suppliedChecklistsDir, kind)]
     .flatMap((folder) => (existsSync(folder) ? readdirSync(folder).map((name) => ({folder, name})) : []))
     .filter(({name}) => /^\d{4}\.json$/.test(name))
     .map((file) => ({...file, year: Number.parseInt(file.name, 10)}))
@@ -62,7 +62,7 @@ function fileFor({config}: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: num
     .toSorted((one, other) => other.year - one.year)[0]
 }
 
-function jsonIn(path: string): unknown {
+function readJsonFile(path: string): unknown {
   try {
     return JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, ''))
   } catch {
@@ -70,16 +70,16 @@ function jsonIn(path: string): unknown {
   }
 }
 
-type ListFile = NonNullable<ReturnType<typeof fileFor>>
+type ListFile = NonNullable<ReturnType<typeof findChecklistFile>>
 
-const cache = cacheFor<Deps['config'], List>(50)
+const cache = createObjectCache<Deps['config'], Checklist>(50)
 
 /**
  * Loads a duty's checklist for a fiscal year, shaped as database columns.
  * @throws Refusal conflict if there is no checklist file, or it is invalid
  */
-export function listFor(deps: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: number) {
-  const file = fileFor(deps, kind, fiscalYear)
+export function loadChecklist(deps: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: number) {
+  const file = findChecklistFile(deps, kind, fiscalYear)
   if (!file) throw new Refusal('conflict', {key: 'duty.noList', values: {year: fiscalYear}})
   const path = join(file.folder, file.name)
   const {ctimeNs, size} = statSync(path, {bigint: true, throwIfNoEntry: false}) ?? {}
@@ -87,7 +87,7 @@ export function listFor(deps: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: 
 }
 
 function readList(file: ListFile, kind: DutyKind, fiscalYear: number) {
-  const read = listFile.safeParse(jsonIn(join(file.folder, file.name)))
+  const read = checklistFileSchema.safeParse(readJsonFile(join(file.folder, file.name)))
   if (!read.success) {
     const places = read.error.issues.map(({path, message}) => `${path.join('.')}: ${message}`).join('; ')
     throw new Refusal('conflict', {key: 'duty.wrongList', values: {file: `${kind}/${file.name}`, places}})
@@ -107,48 +107,48 @@ function readList(file: ListFile, kind: DutyKind, fiscalYear: number) {
       position,
       demands: JSON.stringify(demands),
       more: JSON.stringify(more),
-      dueOn: dueIn(fiscalYear, due),
+      dueOn: resolveFiscalDate(fiscalYear, due),
     })),
   }
 }
 
-export type List = ReturnType<typeof readList>
-export type Listed = List['items'][number]
+export type Checklist = ReturnType<typeof readList>
+export type ChecklistItem = Checklist['items'][number]
 
 /**
  * Whether a checklist entry changes what the item requires, or restores a dropped item. Due dates are ignored, because
  * the office manages them once the year is open.
  */
-export const asksOtherwise = (item: ItemTable, listed: Listed): boolean =>
+export const hasChangedRequirements = (item: DutyItemTable, listed: ChecklistItem): boolean =>
   item.state === 'dropped' || (['title', 'demands', 'more'] as const).some((name) => item[name] !== listed[name])
 
-export const isListed = ({listed, state}: ItemTable): boolean => listed === 1 && state !== 'dropped'
+export const isOnChecklist = ({listed, state}: DutyItemTable): boolean => listed === 1 && state !== 'dropped'
 
-export const titleKey = (title: string): string => title.replace(/\s/g, '').toLowerCase()
+export const normaliseItemTitle = (title: string): string => title.replace(/\s/g, '').toLowerCase()
 
 /**
  * Matches each entry of a new checklist to the existing item that it continues. Checklists are renumbered from year to
  * year, so titles take precedence over codes. ITA items also get reworded, so they are matched by live page or similar
  * title too. `recognised` excludes the pairs that share only a code.
  */
-export function counterparts<Entry extends Titled>(
-  items: readonly ItemTable[],
+export function matchChecklistEntries<Entry extends MatchableItem>(
+  items: readonly DutyItemTable[],
   entries: readonly Entry[],
-  pages: PageOption[] = [],
+  pages: LivePageOption[] = [],
 ) {
-  const all = new Map<Entry, ItemTable>()
+  const all = new Map<Entry, DutyItemTable>()
   const freeItems = () => [...new Set(items).difference(new Set(all.values()))]
   const freeEntries = () => entries.filter((entry) => !all.has(entry))
-  const freeItaItems = () => freeItems().filter((item) => item.kind === 'openness' && isListed(item))
-  function matchBy(key: (each: Titled) => unknown, candidates = freeItems()) {
+  const freeItaItems = () => freeItems().filter((item) => item.kind === 'openness' && isOnChecklist(item))
+  function matchBy(key: (each: MatchableItem) => unknown, candidates = freeItems()) {
     const groups = Map.groupBy(candidates.filter(key), key)
     for (const entry of freeEntries()) {
       const item = groups.get(key(entry))?.shift()
       if (item) all.set(entry, item)
     }
   }
-  matchBy(({code, title}) => `${code} ${titleKey(title)}`)
-  matchBy(({title}) => titleKey(title))
+  matchBy(({code, title}) => `${code} ${normaliseItemTitle(title)}`)
+  matchBy(({title}) => normaliseItemTitle(title))
   matchBy(({code, page}) => page && `${code} ${page}`, freeItaItems())
   matchBy(({page}) => page, freeItaItems())
   for (const {entry, item} of matchRewordedTitles(freeItaItems(), freeEntries(), pages)) all.set(entry, item)
@@ -158,17 +158,17 @@ export function counterparts<Entry extends Titled>(
 }
 
 /** Compares a year's items with a new checklist, and returns the items that would be added, kept and dropped. */
-export function differences(items: readonly ItemTable[], list: readonly Listed[]) {
-  const itemOf = counterparts(items, list).all
+export function diffChecklist(items: readonly DutyItemTable[], list: readonly ChecklistItem[]) {
+  const itemOf = matchChecklistEntries(items, list).all
   const staying = new Set(itemOf.values())
   return {
     added: list.filter((listed) => !itemOf.has(listed)),
     kept: list.flatMap((listed) => {
       const item = itemOf.get(listed)
-      return item ? [{item, listed, otherwise: asksOtherwise(item, listed)}] : []
+      return item ? [{item, listed, otherwise: hasChangedRequirements(item, listed)}] : []
     }),
-    gone: items.filter((item) => isListed(item) && !staying.has(item)),
+    gone: items.filter((item) => isOnChecklist(item) && !staying.has(item)),
   }
 }
 
-export type Differences = ReturnType<typeof differences>
+export type ChecklistChanges = ReturnType<typeof diffChecklist>

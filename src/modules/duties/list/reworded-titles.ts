@@ -3,9 +3,9 @@
 /**
  * The fields by which checklist items are matched. `page` is undefined if the item's live page has not been specified.
  */
-export type Titled = {code: string; title: string; page?: string | null | undefined}
+export type MatchableItem = {code: string; title: string; page?: string | null | undefined}
 
-export type PageOption = {value: string; label: string}
+export type LivePageOption = {value: string; label: string}
 
 const minSimilarity = 0.55
 const sameCodeBonus = 0.15
@@ -19,11 +19,11 @@ const minLead = 0.05
 const documentTypes = [/สถิติ/, /^(รายงาน|สรุป|ผล)|รายงานผล/, /^(ข้อมูล)?ช่องทาง/]
 
 /** Matches years, punctuation and common words, which are ignored because they say nothing about an item's subject. */
-const filler =
+const fillerPattern =
   /ประจำปี(งบประมาณ)?|ปีงบประมาณ|ปีที่ผ่านมา|พ\.ศ\.|รายงาน(ผล)?|ดำเนิน(งาน)?|ปฏิบัติ|หน่วยงาน|ข้อมูล|การ|ความ|และ|ของ|[^\p{L}\p{M}]/gu
 
 function parseTitle(title: string) {
-  const subject = title.toLowerCase().replace(filler, '')
+  const subject = title.toLowerCase().replace(fillerPattern, '')
   return {
     type: documentTypes.findIndex((pattern) => pattern.test(title)),
     // Thai has no spaces between words, so titles are compared by their runs of three letters.
@@ -43,10 +43,10 @@ function compareTitles(one: ParsedTitle, other: ParsedTitle): number {
  * Pairs an entry with an item if each is clearly the other's best match. The title of an item's live page is compared
  * too.
  */
-export function matchRewordedTitles<Item extends Titled, Entry extends Titled>(
+export function matchRewordedTitles<Item extends MatchableItem, Entry extends MatchableItem>(
   items: Item[],
   entries: Entry[],
-  pages: PageOption[],
+  pages: LivePageOption[],
 ) {
   const parsedEntries = entries.map((entry) => ({entry, title: parseTitle(entry.title)}))
   const pairs = items.flatMap((item) => {

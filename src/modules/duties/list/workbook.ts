@@ -1,25 +1,25 @@
 // Exports and imports a duty year's checklist as a workbook with one row per item.
 import {invalidField, readJson} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import type {Column, Table, TableForm, Vocabulary} from '#lib/tables'
-import {wholeTable} from '#services/imports'
+import type {Column, ParsedTable, TableForm, Vocabulary} from '#lib/tables'
+import {readAllRowsOrReject} from '#services/imports'
 import {fiscalYearEnd} from '#thai'
 import {parseFields} from '#web'
-import {checkEntry, entryFields, entryValues, type ListContext, listedFrom, pointsName} from './list.fields.ts'
-import {counterparts, isListed, type Listed, mostItems, titleKey} from './list.ts'
+import {validateChecklistEntry, checklistEntryFields, checklistEntryValues, type ChecklistContext, buildChecklistItem, checkPointsFieldName} from './list.fields.ts'
+import {matchChecklistEntries, isOnChecklist, type ChecklistItem, maxDutyItems, normaliseItemTitle} from './list.ts'
 
-export function listForm({duty, levels, pages}: ListContext): TableForm {
+export function checklistTableForm({duty, levels, pages}: ChecklistContext): TableForm {
   const all = pages()
   const unknown = {problem: {key: 'form.choiceUnknown'}, hint: null, choices: () => all}
   const livePages: Vocabulary = {
     name: 'livePage',
     all,
-    read: (text) => all.find(({label}) => titleKey(label) === titleKey(text))?.value ?? unknown,
+    read: (text) => all.find(({label}) => normaliseItemTitle(label) === normaliseItemTitle(text))?.value ?? unknown,
   }
   const key = {needed: true, key: true}
   const points = levels.map(
     ({name}, at): Column => ({
-      field: pointsName(at),
+      field: checkPointsFieldName(at),
       heading: `จุดตรวจ ${name}`,
       also: [name, `ระดับ ${name}`],
       kind: 'lines',
@@ -29,7 +29,7 @@ export function listForm({duty, levels, pages}: ListContext): TableForm {
   return {
     name: `duty-list-${duty.kind}`,
     target: {fiscalYear: duty.fiscalYear},
-    mostRows: mostItems,
+    mostRows: maxDutyItems,
     columns: [
       {field: 'code', heading: 'ข้อ', also: ['รหัส', 'ข้อที่', 'code'], kind: 'code', ...key},
       {field: 'title', heading: 'รายการ', also: ['ข้อมูล', 'ชื่อรายการ', 'หัวข้อ', 'ประเด็น', 'title'], kind: 'term', ...key},
@@ -40,11 +40,11 @@ export function listForm({duty, levels, pages}: ListContext): TableForm {
   }
 }
 
-export function workbookOfList(context: ListContext) {
-  const {columns} = listForm(context)
+export function writeChecklistWorkbook(context: ChecklistContext) {
+  const {columns} = checklistTableForm(context)
   const labels = new Map(context.pages().map(({value, label}) => [value, label]))
-  const rows = context.items.filter(isListed).map((item) => {
-    const values = Object.assign(entryValues(item), {page: labels.get(item.page ?? '') ?? null})
+  const rows = context.items.filter(isOnChecklist).map((item) => {
+    const values = Object.assign(checklistEntryValues(item), {page: labels.get(item.page ?? '') ?? null})
     return columns.map(({field}) => values[field] || null)
   })
   const headings = columns.map(({heading}) => heading)
@@ -55,8 +55,8 @@ export function workbookOfList(context: ListContext) {
  * Merges consecutive rows of the same item. Manuals put each requirement in its own row, with the code and title merged
  * or repeated.
  */
-function joinedRows({rows}: Table, columns: readonly Column[]): Table['rows'] {
-  const joined: Table['rows'][number][] = []
+function mergeItemRows({rows}: ParsedTable, columns: readonly Column[]): ParsedTable['rows'] {
+  const joined: ParsedTable['rows'][number][] = []
   for (const row of rows) {
     const {code, title} = row.values
     const above = joined.at(-1)
@@ -77,12 +77,12 @@ export type ChosenPages = ReadonlyMap<number, string | null>
  * Parses an uploaded table into checklist items.
  * @throws Refusal invalid at `file`, listing every invalid cell
  */
-export async function listInTable(table: Table, context: ListContext, chosenPages?: ChosenPages): Promise<Listed[]> {
-  const {columns} = listForm(context)
-  const fields = entryFields(context)
+export async function parseChecklistTable(table: ParsedTable, context: ChecklistContext, chosenPages?: ChosenPages): Promise<ChecklistItem[]> {
+  const {columns} = checklistTableForm(context)
+  const fields = checklistEntryFields(context)
   const codes = new Set<string>()
-  const rows = await wholeTable({...table, rows: joinedRows(table, columns)}, columns, (values) => {
-    const entry = parseFields(fields, values, (input) => checkEntry(input, context))
+  const rows = await readAllRowsOrReject({...table, rows: mergeItemRows(table, columns)}, columns, (values) => {
+    const entry = parseFields(fields, values, (input) => validateChecklistEntry(input, context))
     if (codes.has(entry.code)) throw invalidField('code', 'dutyList.problem.taken', {code: entry.code})
     codes.add(entry.code)
     return {data: {...entry, values}}
@@ -92,7 +92,7 @@ export async function listInTable(table: Table, context: ListContext, chosenPage
     const pageInFile = row.values.page === undefined ? undefined : row.page
     return {...row, page: chosenPages?.has(position) ? chosenPages.get(position) : pageInFile}
   })
-  const {all, recognised} = counterparts(context.items, entries, context.pages())
+  const {all, recognised} = matchChecklistEntries(context.items, entries, context.pages())
   let dueOn = context.items[0]?.dueOn ?? fiscalYearEnd(context.duty.fiscalYear)
   return entries.map((entry, position) => {
     const item = all.get(entry)
@@ -103,6 +103,6 @@ export async function listInTable(table: Table, context: ListContext, chosenPage
     const demands = was && entry.values.demands === undefined ? readJson(was.demands) : entry.demands
     // A new item takes the due date of the item above it.
     dueOn = item?.dueOn ?? dueOn
-    return {...listedFrom({...entry, page, demands}, was, context), position, dueOn}
+    return {...buildChecklistItem({...entry, page, demands}, was, context), position, dueOn}
   })
 }

@@ -1,19 +1,19 @@
 import {type Reader, withEvents} from '#core'
-import {itemsOf} from '../duty.store.ts'
-import {itemSubject} from '../duty.ts'
-import {type Part, readPublishedParts} from './disclosure.ts'
+import {listDutyItems} from '../duty.store.ts'
+import {dutyItemSubject} from '../duty.ts'
+import {type DisclosurePart, readPublishedParts} from './disclosure.ts'
 
-const ofItem = {subject: itemSubject, of: 'itemId', event: 'duties.item'} as const
+const itemEventOptions = {subject: dutyItemSubject, of: 'itemId', event: 'duties.item'} as const
 
 export const disclosures = withEvents('disclosure', {
-  ...ofItem,
+  ...itemEventOptions,
   known: ['edition'],
   unlogged: ['dutyId', 'state', 'title', 'pages', 'content', 'evidenceId'],
 })
 
-export const scores = withEvents('disclosureScore', {...ofItem, unlogged: ['dutyId']})
+export const disclosureScores = withEvents('disclosureScore', {...itemEventOptions, unlogged: ['dutyId']})
 
-const withoutContent = [
+const summaryColumns = [
   'id',
   'itemId',
   'edition',
@@ -27,24 +27,24 @@ const withoutContent = [
 ] as const
 
 /** Lists the published editions of an item or a duty year, without their content, newest first. */
-export const editionsOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
-  db.selectFrom('disclosure').select(withoutContent).where(by, '=', id).orderBy('edition', 'desc').execute()
+export const listDisclosures = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
+  db.selectFrom('disclosure').select(summaryColumns).where(by, '=', id).orderBy('edition', 'desc').execute()
 
-export const latestOf = (db: Reader, itemId: string) =>
+export const findLatestDisclosure = (db: Reader, itemId: string) =>
   db.selectFrom('disclosure').selectAll().where('itemId', '=', itemId).orderBy('edition', 'desc').executeTakeFirst()
 
-export const editionOf = (db: Reader, itemId: string, id: string) =>
+export const findDisclosure = (db: Reader, itemId: string, id: string) =>
   db.selectFrom('disclosure').selectAll().where('itemId', '=', itemId).where('id', '=', id).executeTakeFirst()
 
-export const scoresOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
+export const listDisclosureScores = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
   db.selectFrom('disclosureScore').selectAll().where(by, '=', id).execute()
 
 /** Each item of a year with its latest edition and its score. */
-export async function standingOf(db: Reader, dutyId: string) {
+export async function listItemsWithDisclosures(db: Reader, dutyId: string) {
   const [items, editions, scoreRows] = await Promise.all([
-    itemsOf(db, dutyId),
-    editionsOf(db, 'dutyId', dutyId),
-    scoresOf(db, 'dutyId', dutyId),
+    listDutyItems(db, dutyId),
+    listDisclosures(db, 'dutyId', dutyId),
+    listDisclosureScores(db, 'dutyId', dutyId),
   ])
   const ofItems = Map.groupBy(editions, ({itemId}) => itemId)
   const scored = new Map(scoreRows.map((it) => [it.itemId, it]))
@@ -52,7 +52,7 @@ export async function standingOf(db: Reader, dutyId: string) {
 }
 
 /** Selects a province's current editions, which are the only ones that the public may read. */
-const standing = (db: Reader, provinceId: string) =>
+const selectPublicEditions = (db: Reader, provinceId: string) =>
   db
     .selectFrom('disclosure')
     .innerJoin('dutyItem', 'dutyItem.id', 'disclosure.itemId')
@@ -60,13 +60,13 @@ const standing = (db: Reader, provinceId: string) =>
     .where('duty.unitId', '=', provinceId)
     .where('disclosure.state', '=', 'standing')
 
-export const publicYears = async (db: Reader, provinceId: string): Promise<number[]> =>
+export const listPublishedYears = async (db: Reader, provinceId: string): Promise<number[]> =>
   (
-    await standing(db, provinceId).select('duty.fiscalYear').distinct().orderBy('duty.fiscalYear', 'desc').execute()
+    await selectPublicEditions(db, provinceId).select('duty.fiscalYear').distinct().orderBy('duty.fiscalYear', 'desc').execute()
   ).map(({fiscalYear}) => fiscalYear)
 
-export const publicItems = (db: Reader, provinceId: string, year: number) =>
-  standing(db, provinceId)
+export const listPublishedItems = (db: Reader, provinceId: string, year: number) =>
+  selectPublicEditions(db, provinceId)
     .where('duty.fiscalYear', '=', year)
     .select(['disclosure.id', 'disclosure.itemId', 'disclosure.edition', 'disclosure.publishedOn', 'disclosure.url'])
     .select(({fn}) => ['dutyItem.code', fn.coalesce('disclosure.title', 'dutyItem.title').as('title')])
@@ -75,13 +75,13 @@ export const publicItems = (db: Reader, provinceId: string, year: number) =>
 
 /** Reads the newest public copy of a live page about a fiscal year, under whichever item it was published. */
 export async function readPublishedBlocks(db: Reader, provinceId: string, page: string, year: number) {
-  const editions = await standing(db, provinceId)
+  const editions = await selectPublicEditions(db, provinceId)
     .select('disclosure.content')
     .where('disclosure.pages', 'like', `%"${page}"%`)
     .where('duty.fiscalYear', '>=', year)
     .orderBy('disclosure.id', 'desc')
     .execute()
-  const parts = editions.flatMap(({content}): Part[] => readPublishedParts(content))
+  const parts = editions.flatMap(({content}): DisclosurePart[] => readPublishedParts(content))
   return parts.find(({name, fiscalYear}) => name === page && fiscalYear === year)?.blocks
 }
 

@@ -2,25 +2,25 @@
 // of live pages, files, or a link.
 import {z} from 'zod'
 import {type AcceptedBy, frozenJsonReader, type Json, readJson} from '#lib'
-import type {Block} from '#services/live-pages'
+import type {LivePageBlock} from '#services/live-pages'
 import {addYears, type Day, isDay} from '#thai'
-import {type DutyTable, dutyPath, type ItemTable, itemPath} from '../duty.ts'
-import {dueIn} from '../list/list.ts'
+import {type DutyTable, dutyPath, type DutyItemTable, dutyItemPath} from '../duty.ts'
+import {resolveFiscalDate} from '../list/list.ts'
 import {publishedPartsSchema} from './published-parts.schema.ts'
 
 declare module '#core' {
   interface Database {
     disclosure: DisclosureTable
-    disclosureScore: ScoreTable
+    disclosureScore: DisclosureScoreTable
   }
 }
 
-type OfItem = {id: string; itemId: string; dutyId: string; recordedAt: string; recordedByName: string; version: number}
+type ItemRowColumns = {id: string; itemId: string; dutyId: string; recordedAt: string; recordedByName: string; version: number}
 
 /**
  * One edition of a disclosure. An item has at most one current (`standing`) edition, and only that edition is public.
  */
-type DisclosureTable = OfItem & {
+type DisclosureTable = ItemRowColumns & {
   edition: number
   /**
    * The item's title at publication. It is stored because a changed checklist may reuse the item's code for something
@@ -44,65 +44,65 @@ type DisclosureTable = OfItem & {
  * The assessor's score for an item, out of 100. The office may respond with an explanation, after which the assessor
  * gives the final score.
  */
-export type ScoreTable = OfItem & {
+export type DisclosureScoreTable = ItemRowColumns & {
   score: number
   remark: string | null
   explanation: string | null
   finalScore: number | null
 }
 
-export type Part = {name: string; title: string; fiscalYear: number; blocks: Block[]}
+export type DisclosurePart = {name: string; title: string; fiscalYear: number; blocks: LivePageBlock[]}
 
-export const readPublishedParts = frozenJsonReader<AcceptedBy<typeof publishedPartsSchema, Part[]>>(
+export const readPublishedParts = frozenJsonReader<AcceptedBy<typeof publishedPartsSchema, DisclosurePart[]>>(
   'published parts',
   publishedPartsSchema,
 )
 
 /** A page of an item that has nothing to publish. */
-export type MissingPart = {page: string; fiscalYear: number; reason: Block['missingBecause']}
+export type MissingDisclosurePart = {page: string; fiscalYear: number; reason: LivePageBlock['missingBecause']}
 
-export const openWord = 'open'
-export const openPath = (year?: number, code?: string): string =>
-  ['', openWord, ...(year ? [year] : []), ...(code ? [encodeURIComponent(code)] : [])].join('/')
-export const disclosurePath = (itemId: string, end: string): string => `${itemPath(itemId)}/disclosure/${end}`
+export const opennessPortalSegment = 'open'
+export const publicDisclosurePath = (year?: number, code?: string): string =>
+  ['', opennessPortalSegment, ...(year ? [year] : []), ...(code ? [encodeURIComponent(code)] : [])].join('/')
+export const disclosurePath = (itemId: string, end: string): string => `${dutyItemPath(itemId)}/disclosure/${end}`
 export const disclosuresPath = (dutyId: string): string => `${dutyPath(dutyId)}/disclosures`
-export const calendarPath = (dutyId: string): string => `${dutyPath(dutyId)}/calendar`
+export const itaCalendarPath = (dutyId: string): string => `${dutyPath(dutyId)}/calendar`
 export const publicationPath = (dutyId: string): string => `${dutyPath(dutyId)}/publication`
 
 const monthDay = z.string().refine((day) => isDay(`2001-${day.replace(/^\+/, '')}`))
-export const windowNames = ['register', 'publish', 'survey', 'explain', 'confirm', 'result'] as const
-const ofList = z.object({
-  windows: z.array(z.object({name: z.enum(windowNames), from: monthDay, until: monthDay})).default([]),
+export const itaPhaseNames = ['register', 'publish', 'survey', 'explain', 'confirm', 'result'] as const
+const checklistExtrasSchema = z.object({
+  windows: z.array(z.object({name: z.enum(itaPhaseNames), from: monthDay, until: monthDay})).default([]),
 })
-const ofItem = z.object({
+const itemExtrasSchema = z.object({
   also: z.array(z.object({page: z.string(), yearsBack: z.int().min(0).max(10).default(0)})).default([]),
 })
 
-export type Window = {name: string; from: Day; until: Day}
-type OfYear = Pick<DutyTable, 'more' | 'fiscalYear'>
+export type ItaPhase = {name: string; from: Day; until: Day}
+type DutyCalendarColumns = Pick<DutyTable, 'more' | 'fiscalYear'>
 
 /**
  * Returns the assessment calendar that the office entered, either for this year or for the earlier year whose checklist
  * was carried over.
  */
-export const ownCalendar = ({more}: OfYear): {year: number; windows: Window[]} | undefined =>
-  readJson<{calendar?: {year: number; windows: Window[]}}>(more).calendar
+export const findCustomItaCalendar = ({more}: DutyCalendarColumns): {year: number; windows: ItaPhase[]} | undefined =>
+  readJson<{calendar?: {year: number; windows: ItaPhase[]}}>(more).calendar
 
 /**
  * Lists the phases of the ITA assessment with their dates, from the office's own calendar or else from the checklist.
  */
-export function windowsOf(duty: OfYear): Window[] {
-  const own = ownCalendar(duty)
-  const dayOf = (day: string) => (own ? addYears(day, duty.fiscalYear - own.year) : dueIn(duty.fiscalYear, day))
-  const windows = (own ?? ofList.safeParse(readJson(duty.more)).data)?.windows ?? []
+export function listItaPhases(duty: DutyCalendarColumns): ItaPhase[] {
+  const own = findCustomItaCalendar(duty)
+  const dayOf = (day: string) => (own ? addYears(day, duty.fiscalYear - own.year) : resolveFiscalDate(duty.fiscalYear, day))
+  const windows = (own ?? checklistExtrasSchema.safeParse(readJson(duty.more)).data)?.windows ?? []
   return windows.map(({name, from, until}) => ({name, from: dayOf(from), until: dayOf(until)}))
 }
 
-export const publishingEnd = (windows: Window[]) => windows.find(({name}) => name === 'publish')?.until
+export const findPublishingDeadline = (windows: ItaPhase[]) => windows.find(({name}) => name === 'publish')?.until
 
 /** Lists an item's main live page, followed by the companion pages that are published with it if they have content. */
-export const pagesOf = ({page, yearsBack, more}: Pick<ItemTable, 'page' | 'yearsBack' | 'more'>) =>
-  page === null ? [] : [{page, yearsBack}, ...(ofItem.safeParse(readJson(more)).data?.also ?? [])]
+export const listItemLivePages = ({page, yearsBack, more}: Pick<DutyItemTable, 'page' | 'yearsBack' | 'more'>) =>
+  page === null ? [] : [{page, yearsBack}, ...(itemExtrasSchema.safeParse(readJson(more)).data?.also ?? [])]
 
 /** Whether the item must be published, which is so unless it was waived or dropped. */
-export const isOwed = ({state}: Pick<ItemTable, 'state'>): boolean => state === 'open' || state === 'done'
+export const isDisclosureRequired = ({state}: Pick<DutyItemTable, 'state'>): boolean => state === 'open' || state === 'done'

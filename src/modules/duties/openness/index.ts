@@ -2,25 +2,25 @@
 
 import type {Module} from '#core'
 import {whoCan} from '#services/tasks'
-import {antiCorruptionPlan, antiCorruptionReport, integrityMeasures, integrityReport} from './measure/measure.live.ts'
-import {measures, measureTasks, results} from './measure/measure.ts'
-import {hasPublished} from './open.routes.ts'
+import {antiCorruptionPlanPage, antiCorruptionReportPage, integrityPlanPage, integrityReportPage} from './measure/measure.live.ts'
+import {integrityMeasureEntity, measureTasks, itaResults} from './measure/measure.ts'
+import {hasPublicDisclosures} from './open.routes.ts'
 
 export {opennessFacts} from './year-facts.ts'
 
 export const openness = {
-  records: {...measures.record, ...results.record},
+  records: {...integrityMeasureEntity.record, ...itaResults.record},
   tasks: [{concerns: whoCan('edit', 'IntegrityMeasure'), read: measureTasks}],
   portal: {
     under: 'open',
     label: 'openness.public.title',
-    isOpen: hasPublished,
-    read: async () => (await import('./open.routes.ts')).openRoutes,
+    isOpen: hasPublicDisclosures,
+    read: async () => (await import('./open.routes.ts')).publicDisclosureRoutes,
   },
   livePages: {
-    'anti-corruption-plan': antiCorruptionPlan,
-    'anti-corruption-report': antiCorruptionReport,
-    'integrity-measures': integrityMeasures,
-    'integrity-measures-report': integrityReport,
+    'anti-corruption-plan': antiCorruptionPlanPage,
+    'anti-corruption-report': antiCorruptionReportPage,
+    'integrity-measures': integrityPlanPage,
+    'integrity-measures-report': integrityReportPage,
   },
 } satisfies Partial<Module>

@@ -3,34 +3,34 @@
 import {can} from '#core'
 import {fiscalYearOf, formatDay} from '#thai'
 import {optionalFact} from '#web'
-import {evidenceOf} from '../duty.store.ts'
-import {itemPath, itemSubject} from '../duty.ts'
-import {isDoubted} from '../list/doubt.ts'
-import type {ActionLink, DutyKindHooks, Reading} from '../work-of-kind.ts'
-import {editionsOf, scoresOf, standingOf} from './disclosure.store.ts'
+import {listDutyEvidence} from '../duty.store.ts'
+import {dutyItemPath, dutyItemSubject} from '../duty.ts'
+import {isChecklistUnconfirmed} from '../list/doubt.ts'
+import type {ActionLink, DutyKindHooks, DutyPageContext} from '../work-of-kind.ts'
+import {listDisclosures, listDisclosureScores, listItemsWithDisclosures} from './disclosure.store.ts'
 import {
-  calendarPath,
+  itaCalendarPath,
   disclosurePath,
   disclosuresPath,
-  isOwed,
-  openPath,
-  ownCalendar,
+  isDisclosureRequired,
+  publicDisclosurePath,
+  findCustomItaCalendar,
   publicationPath,
-  windowsOf,
+  listItaPhases,
 } from './disclosure.ts'
 import {findEmptyEditions} from './empty-editions.ts'
-import {resultFacts} from './measure/measure.page.ts'
-import {measuresOfYear, points, resultOf, resultPath} from './measure/measure.ts'
+import {itaResultFacts} from './measure/measure.page.ts'
+import {yearMeasuresPath, formatItaScore, findItaResult, itaResultPath} from './measure/measure.ts'
 
 const card = (id: string, title: string, facts: object[]) => ({view: 'duties/openness/card', model: {id, title, facts}})
 
-const warnOfEmptyEditions = ({t}: Reading, items: {text: string; href: string}[]) => ({
+const warnOfEmptyEditions = ({t}: DutyPageContext, items: {text: string; href: string}[]) => ({
   view: 'partials/callout',
   model: {tone: 'attention', title: t('openness.emptyEdition.title'), text: t('openness.emptyEdition.advice'), items},
 })
 
 const actionLinks =
-  ({t}: Reading) =>
+  ({t}: DutyPageContext) =>
   (shows: boolean, name: string, href: string, next = false): ActionLink[] =>
     shows ? [{name: `openness-${name}`, label: t(`openness.way.${name}`), href, next}] : []
 
@@ -40,21 +40,21 @@ export const opennessHooks: DutyKindHooks = {
     const {id, unitId, fiscalYear: year} = duty
     const today = deps.clock.today()
     const link = actionLinks(reading)
-    const [all, result] = await Promise.all([standingOf(deps.db, id), resultOf(deps.db, unitId, year)])
-    const owed = all.filter(({item}) => isOwed(item))
+    const [all, result] = await Promise.all([listItemsWithDisclosures(deps.db, id), findItaResult(deps.db, unitId, year)])
+    const owed = all.filter(({item}) => isDisclosureRequired(item))
     const waiting = owed.filter(({latest}) => latest?.state !== 'standing')
     const scored = all.flatMap(({score}) => (score ? [score.finalScore ?? score.score] : []))
-    const mean = scored.length > 0 ? points((100 * scored.reduce((sum, each) => sum + each)) / scored.length) : null
-    const path = all.some(({latest}) => latest?.state === 'standing') ? openPath(year) : null
+    const mean = scored.length > 0 ? formatItaScore((100 * scored.reduce((sum, each) => sum + each)) / scored.length) : null
+    const path = all.some(({latest}) => latest?.state === 'standing') ? publicDisclosurePath(year) : null
     const published = [
       ...optionalFact(
         t('openness.state.standing'),
         t('openness.of', {some: owed.length - waiting.length, all: owed.length}),
       ),
-      ...optionalFact(t('openness.address'), path, {href: openPath(year)}),
+      ...optionalFact(t('openness.address'), path, {href: publicDisclosurePath(year)}),
       ...optionalFact(t('openness.mean'), mean, {note: t('openness.meanOf', {count: scored.length})}),
     ]
-    const windows = windowsOf(duty).flatMap(({name, from, until}) =>
+    const windows = listItaPhases(duty).flatMap(({name, from, until}) =>
       optionalFact(
         t(`openness.window.${name}`),
         `${formatDay(from, lang, 'short')} – ${formatDay(until, lang, 'short')}`,
@@ -65,28 +65,28 @@ export const opennessHooks: DutyKindHooks = {
     )
     // Confirming a checklist's items does not confirm its calendar, so the calendar is flagged until the office enters
     // this year's dates.
-    const isBorrowed = ownCalendar(duty)?.year !== year && (duty.listEditedOn !== null || isDoubted(duty))
+    const isBorrowed = findCustomItaCalendar(duty)?.year !== year && (duty.listEditedOn !== null || isChecklistUnconfirmed(duty))
     if (isBorrowed) windows.unshift(...optionalFact(t('dutyItem.field.state'), t('dutyList.borrowedCalendar')))
     const producible = may.keep && waiting.some(({item}) => item.page !== null)
     const emptyIds = may.keep ? await findEmptyEditions(reading, 'dutyId', id) : []
     const emptyItems = all
       .filter(({item}) => emptyIds.includes(item.id))
-      .map(({item}) => ({text: `${item.code} ${item.title}`, href: itemPath(item.id)}))
+      .map(({item}) => ({text: `${item.code} ${item.title}`, href: dutyItemPath(item.id)}))
     return {
       main: [
         ...(emptyItems.length > 0 ? [warnOfEmptyEditions(reading, emptyItems)] : []),
         card('published', t('openness.title'), published),
       ],
       aside: [
-        ...(result ? [card('result', t('measure.resultOf', {year}), resultFacts(result, t))] : []),
+        ...(result ? [card('result', t('measure.resultOf', {year}), itaResultFacts(result, t))] : []),
         ...(windows.length > 0 ? [card('windows', t('openness.windows'), windows)] : []),
       ],
       ways: [
         ...link(producible, 'all', publicationPath(id), true),
-        ...link(may.keep, 'calendar', calendarPath(id), isBorrowed && !isDoubted(duty)),
+        ...link(may.keep, 'calendar', itaCalendarPath(id), isBorrowed && !isChecklistUnconfirmed(duty)),
         ...link(true, 'addresses', disclosuresPath(id)),
-        ...link(true, 'measures', measuresOfYear(year)),
-        ...link(may.keep && year <= fiscalYearOf(today), 'result', resultPath(year)),
+        ...link(true, 'measures', yearMeasuresPath(year)),
+        ...link(may.keep && year <= fiscalYearOf(today), 'result', itaResultPath(year)),
       ],
     }
   },
@@ -94,25 +94,25 @@ export const opennessHooks: DutyKindHooks = {
   async item(reading, item) {
     const {deps, caller, duty, may, t} = reading
     const [editions, [score], evidence] = await Promise.all([
-      editionsOf(deps.db, 'itemId', item.id),
-      scoresOf(deps.db, 'itemId', item.id),
-      evidenceOf(deps.db, 'itemId', item.id),
+      listDisclosures(deps.db, 'itemId', item.id),
+      listDisclosureScores(deps.db, 'itemId', item.id),
+      listDutyEvidence(deps.db, 'itemId', item.id),
     ])
     const standing = editions.find(({state}) => state === 'standing')
     const link = actionLinks(reading)
     const at = (end: string) => disclosurePath(item.id, end)
-    const publishes = may.keep && isOwed(item)
+    const publishes = may.keep && isDisclosureRequired(item)
     const isBacked =
       standing?.evidenceId ||
       evidence.some(
         ({url, page, withdrawnOn}) => !withdrawnOn && (standing?.url ? url === standing.url : page === item.page),
       )
-    const href = openPath(duty.fiscalYear, item.code)
+    const href = publicDisclosurePath(duty.fiscalYear, item.code)
     const published = [
       ...(standing
         ? optionalFact(t('openness.address'), (deps.config.publicUrl ?? '') + href, {
             href,
-            note: isBacked && isOwed(item) ? null : t('openness.stillPublic'),
+            note: isBacked && isDisclosureRequired(item) ? null : t('openness.stillPublic'),
           })
         : optionalFact(t('dutyItem.field.state'), t('openness.state.none'))),
       ...editions.flatMap(({id, edition, state, publishedOn: day, withdrawnOn, reason}) =>
@@ -125,7 +125,7 @@ export const opennessHooks: DutyKindHooks = {
     const scored = (['score', 'remark', 'explanation', 'finalScore'] as const).flatMap((name) =>
       optionalFact(t(`dutyItem.field.${name}`), score?.[name]?.toString() ?? null),
     )
-    const withdraws = standing !== undefined && can(caller.ability, 'edit', itemSubject, item)
+    const withdraws = standing !== undefined && can(caller.ability, 'edit', dutyItemSubject, item)
     const isEmpty = withdraws && (await findEmptyEditions(reading, 'itemId', item.id)).length > 0
     return {
       leads: publishes && !standing,

@@ -1,17 +1,17 @@
 // Formats a disclosure's content for the partial `duties/openness/parts`, which both the public page and the preview
 // use.
 import type {Deps, Translate} from '#core'
-import {type Block, livePagesOf} from '#services/live-pages'
-import type {MissingPart, Part} from './disclosure.ts'
+import {type LivePageBlock, collectLivePages} from '#services/live-pages'
+import type {MissingDisclosurePart, DisclosurePart} from './disclosure.ts'
 
-const figure = /^([\d,.*-]*|ไม่มี|ไม่ได้บันทึก)$/
+const numericCellPattern = /^([\d,.*-]*|ไม่มี|ไม่ได้บันทึก)$/
 
 /**
  * Builds a table's view model. On a phone, a numeric table (`ofFigures`) stays a table, and each row of a text table
  * becomes a card.
  */
-function tableOf({head, rows}: NonNullable<Block['table']>, label: string) {
-  const numbers = head.map((_, at) => at > 0 && rows.every((row) => figure.test(row[at] ?? '')))
+function buildTableModel({head, rows}: NonNullable<LivePageBlock['table']>, label: string) {
+  const numbers = head.map((_, at) => at > 0 && rows.every((row) => numericCellPattern.test(row[at] ?? '')))
   return {
     label,
     ofFigures: numbers.slice(1).every(Boolean),
@@ -22,21 +22,21 @@ function tableOf({head, rows}: NonNullable<Block['table']>, label: string) {
   }
 }
 
-export const partsModel = (parts: readonly Part[]) =>
+export const buildDisclosurePartsModel = (parts: readonly DisclosurePart[]) =>
   parts.map(({title, fiscalYear, blocks}) => ({
     title,
     fiscalYear,
     blocks: blocks.map(({heading = null, text = null, table}, at) => ({
       heading,
       text,
-      table: table ? tableOf(table, heading ?? `${title} ${at + 1}`) : null,
+      table: table ? buildTableModel(table, heading ?? `${title} ${at + 1}`) : null,
     })),
   }))
 
 /** Names a page that has nothing to publish, and says what the office can do about it. */
-export function describeMissingPart(deps: Deps, {page, fiscalYear, reason}: MissingPart, t: Translate): string {
+export function describeMissingPart(deps: Deps, {page, fiscalYear, reason}: MissingDisclosurePart, t: Translate): string {
   const name = t('openness.pageOfYear', {
-    title: livePagesOf(deps).has(page) ? t(`live.${page}`) : page,
+    title: collectLivePages(deps).has(page) ? t(`live.${page}`) : page,
     year: fiscalYear,
   })
   return reason ? `${name}: ${t(`openness.missing.${reason}`)}` : name

@@ -2,10 +2,10 @@
 import type {Reader} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
-import {dutyOfYear, itemsOf} from '../duty.store.ts'
-import type {DutyTable, ItemTable} from '../duty.ts'
-import {editionsOf} from './disclosure.store.ts'
-import {isOwed, publishingEnd, windowsOf} from './disclosure.ts'
+import {findDutyYear, listDutyItems} from '../duty.store.ts'
+import type {DutyTable, DutyItemTable} from '../duty.ts'
+import {listDisclosures} from './disclosure.store.ts'
+import {isDisclosureRequired, findPublishingDeadline, listItaPhases} from './disclosure.ts'
 
 export type OpennessFacts = {
   disclosureClosesOn: Day | null
@@ -18,10 +18,10 @@ export type OpennessFacts = {
  * unpublished. A destroyed year returns the facts saved at its destruction.
  */
 export async function opennessFacts(db: Reader, provinceId: string, fiscalYear: number): Promise<OpennessFacts> {
-  const duty = await dutyOfYear(db, provinceId, 'openness', fiscalYear)
+  const duty = await findDutyYear(db, provinceId, 'openness', fiscalYear)
   if (!duty) return {disclosureClosesOn: null, disclosureItemsUnpublished: null, giftReportPublishedOn: null}
   if (duty.destroyedOn) return readJson<OpennessFacts>(duty.more)
-  const {closesOn, unpublished, giftReport} = await publicationsOf(db, duty)
+  const {closesOn, unpublished, giftReport} = await summarisePublications(db, duty)
   return {
     disclosureClosesOn: closesOn,
     disclosureItemsUnpublished: unpublished.length,
@@ -29,15 +29,15 @@ export async function opennessFacts(db: Reader, provinceId: string, fiscalYear: 
   }
 }
 
-export type Edition = Awaited<ReturnType<typeof editionsOf>>[number]
+export type DisclosureSummary = Awaited<ReturnType<typeof listDisclosures>>[number]
 
-const byDate = (one: Edition, other: Edition) => one.publishedOn.localeCompare(other.publishedOn)
+const byDate = (one: DisclosureSummary, other: DisclosureSummary) => one.publishedOn.localeCompare(other.publishedOn)
 
 /**
  * Finds the edition that gives an item its publication date, from its editions sorted newest first. A withdrawal on or
  * before the deadline cancels that edition and all earlier ones.
  */
-function firstEdition(editions: Edition[], closesOn: Day | null): Edition | undefined {
+function firstEdition(editions: DisclosureSummary[], closesOn: Day | null): DisclosureSummary | undefined {
   const cancelled = editions.findIndex(
     ({withdrawnOn}) => withdrawnOn !== null && (closesOn === null || withdrawnOn <= closesOn),
   )
@@ -48,12 +48,12 @@ function firstEdition(editions: Edition[], closesOn: Day | null): Edition | unde
  * Summarises what a duty year has published, as of `day` if given. `latest` is the first valid edition of the item that
  * was published last.
  */
-export async function publicationsOf(db: Reader, duty: DutyTable, day?: Day) {
-  const [items, editions] = await Promise.all([itemsOf(db, duty.id), editionsOf(db, 'dutyId', duty.id)])
-  const wasOwedOn = (item: ItemTable, deadline: Day) =>
-    isOwed(item) || (item.state === 'waived' && (item.waivedOn ?? deadline) > deadline)
+export async function summarisePublications(db: Reader, duty: DutyTable, day?: Day) {
+  const [items, editions] = await Promise.all([listDutyItems(db, duty.id), listDisclosures(db, 'dutyId', duty.id)])
+  const wasOwedOn = (item: DutyItemTable, deadline: Day) =>
+    isDisclosureRequired(item) || (item.state === 'waived' && (item.waivedOn ?? deadline) > deadline)
   const dueDays = items.flatMap((item) => (wasOwedOn(item, item.dueOn) ? item.dueOn : []))
-  const closesOn = publishingEnd(windowsOf(duty)) ?? dueDays.sort().at(-1) ?? null
+  const closesOn = findPublishingDeadline(listItaPhases(duty)) ?? dueDays.sort().at(-1) ?? null
   const owed = items.filter((item) => wasOwedOn(item, closesOn ?? item.dueOn))
   const published = new Set(editions.filter(({state}) => state === 'standing').map(({itemId}) => itemId))
   const byItem = Map.groupBy(

@@ -5,29 +5,29 @@ import {listRoutes} from '#services/lists'
 import {fiscalYearOf, formatDay} from '#thai'
 import {type Ctx, field, formGroup, listPage, pageHead, type Routes} from '#web'
 import {choices, optionalText, problemAt} from '#web/fields'
-import {duties, items, itemsOf} from '../duty.store.ts'
-import {type ItemTable, itemPath} from '../duty.ts'
-import {demandsOf, dutyForms} from '../forms.ts'
-import {whileOpen} from '../item/item.actions.ts'
-import {doubtOf} from '../list/doubt.ts'
-import {type OpenedYear, openedYear} from '../year/opened.ts'
-import {produce, publishAll, seenField} from './disclosure.actions.ts'
-import {standingOf} from './disclosure.store.ts'
+import {duties, dutyItems, listDutyItems} from '../duty.store.ts'
+import {type DutyItemTable, dutyItemPath} from '../duty.ts'
+import {parseItemRequirements, dutyForms} from '../forms.ts'
+import {requireOpenDuty} from '../item/item.actions.ts'
+import {buildChecklistWarning} from '../list/doubt.ts'
+import {type DutyYearContext, requireDutyYear} from '../year/opened.ts'
+import {generateDisclosureContent, publishDisclosureItems, previewHashField} from './disclosure.actions.ts'
+import {listItemsWithDisclosures} from './disclosure.store.ts'
 import {
-  calendarPath,
+  itaCalendarPath,
   disclosurePath,
   disclosuresPath,
-  isOwed,
-  openPath,
+  isDisclosureRequired,
+  publicDisclosurePath,
   publicationPath,
-  publishingEnd,
-  type Window,
-  windowNames,
-  windowsOf,
+  findPublishingDeadline,
+  type ItaPhase,
+  itaPhaseNames,
+  listItaPhases,
 } from './disclosure.ts'
-import {describeMissingPart, partsModel} from './parts.page.ts'
+import {describeMissingPart, buildDisclosurePartsModel} from './parts.page.ts'
 
-const nameOf = ({code, title}: ItemTable) => `${code} ${title}`
+const itemLabel = ({code, title}: DutyItemTable) => `${code} ${title}`
 
 const itemsField = (codes: readonly string[]) =>
   field.custom(
@@ -40,22 +40,22 @@ const itemsField = (codes: readonly string[]) =>
  * Saves the year's own assessment calendar, replacing the checklist's calendar. Items that were due on the old
  * publishing deadline move to the new deadline.
  */
-async function setCalendar(tx: Tx, id: string, version: number, windows: Window[]): Promise<void> {
-  const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', version))
+async function setCalendar(tx: Tx, id: string, version: number, windows: ItaPhase[]): Promise<void> {
+  const duty = requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', version))
   const more = JSON.stringify({...readJson<object>(duty.more), calendar: {year: duty.fiscalYear, windows}})
   const calendar = windows.map(
     ({name, from, until}) =>
       `${translator('th')(`openness.window.${name}`)} ${formatDay(from, 'th', 'short')} – ${formatDay(until, 'th', 'short')}`,
   )
   await duties.change(tx, duty, {more}, 'relisted', {after: {calendar}})
-  const before = publishingEnd(windowsOf(duty))
-  const dueOn = publishingEnd(windows)
+  const before = findPublishingDeadline(listItaPhases(duty))
+  const dueOn = findPublishingDeadline(windows)
   if (!dueOn || dueOn === before) return
-  for (const item of await itemsOf(tx.db, id)) if (item.dueOn === before) await items.change(tx, item, {dueOn})
+  for (const item of await listDutyItems(tx.db, id)) if (item.dueOn === before) await dutyItems.change(tx, item, {dueOn})
 }
 
-const windows = field.rows({
-  keys: windowNames,
+const phaseRows = field.rows({
+  keys: itaPhaseNames,
   nameOf: (end, name) => `${name}-${end}`,
   fieldsOf: (name) => ({
     from: field.date({label: 'dutyList.from', values: {name}, optional: true}),
@@ -69,22 +69,22 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
   form('publication', {
     path: publicationPath(':id'),
     async load(ctx) {
-      const year = await openedYear(ctx, deps, 'edit', 'openness')
+      const year = await requireDutyYear(ctx, deps, 'edit', 'openness')
       // The previews are generated lazily, because they are needed only when the form is displayed.
-      return {...year, previews: once(() => previewsOf(year))}
+      return {...year, previews: once(() => generatePreviews(year))}
     },
     fields: {
       items: itemsField([]),
       checked: field.checkbox({label: 'openness.checked', help: 'openness.help.checked', optional: true}),
       seen: field.hidden(optionalText(20_000)),
     },
-    adapt: async ({duty}) => ({items: itemsField((await itemsOf(deps.db, duty.id)).map(({code}) => code))}),
+    adapt: async ({duty}) => ({items: itemsField((await listDutyItems(deps.db, duty.id)).map(({code}) => code))}),
     async widgets({previews}) {
       const {ready} = await previews()
       const options = ready.map(({item}) => ({
         value: item.code,
-        label: nameOf(item),
-        help: demandsOf(item).join(' · '),
+        label: itemLabel(item),
+        help: parseItemRequirements(item).join(' · '),
       }))
       return {items: {options}}
     },
@@ -98,13 +98,13 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
         title: t('openness.way.all'),
         lead: t(ready.length > 0 ? 'openness.lead.all' : 'openness.noneReady'),
         verb: t('openness.verb.pages'),
-        hidden: [seenField(ready.map(({parts}) => parts))],
+        hidden: [previewHashField(ready.map(({parts}) => parts))],
       }
     },
     view: 'duties/openness/publish-all',
     async model({previews, duty, t}, {page}) {
       const {ready, empty} = await previews()
-      const items = empty.map(({item}) => ({text: nameOf(item), href: disclosurePath(item.id, 'pages')}))
+      const items = empty.map(({item}) => ({text: itemLabel(item), href: disclosurePath(item.id, 'pages')}))
       const missingParts = ready.flatMap(({item, missing}) =>
         missing.map((part) => ({text: `${item.code} ${describeMissingPart(deps, part, t)}`, href: null})),
       )
@@ -114,26 +114,26 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
           missingParts.length > 0
             ? {tone: 'attention', title: null, text: t('openness.lacksPart'), items: missingParts}
             : null,
-        doubt: doubtOf(duty, t),
-        ready: ready.map(({item, parts}) => ({code: item.code, title: item.title, parts: partsModel(parts)})),
+        doubt: buildChecklistWarning(duty, t),
+        ready: ready.map(({item, parts}) => ({code: item.code, title: item.title, parts: buildDisclosurePartsModel(parts)})),
         lacks: items.length > 0 ? {tone: 'info', title: null, text: t('openness.notReady'), items} : null,
       }
     },
     async run(tx, {duty}, {items: codes, ...input}) {
-      const ids = (await itemsOf(tx.db, duty.id)).flatMap(({id, code}) => (codes.includes(code) ? [id] : []))
-      await publishAll(tx, deps, ids, input)
+      const ids = (await listDutyItems(tx.db, duty.id)).flatMap(({id, code}) => (codes.includes(code) ? [id] : []))
+      await publishDisclosureItems(tx, deps, ids, input)
       return codes.length
     },
     flash: (count) => ({key: 'openness.said.all', values: {count}}),
   })
-  formGroup<OpenedYear>(router, deps, {messages: 'dutyList', above: ({above}) => above})('calendar', {
-    path: calendarPath(':id'),
-    load: (ctx) => openedYear(ctx, deps, 'edit', 'openness'),
-    fields: {windows},
+  formGroup<DutyYearContext>(router, deps, {messages: 'dutyList', above: ({above}) => above})('calendar', {
+    path: itaCalendarPath(':id'),
+    load: (ctx) => requireDutyYear(ctx, deps, 'edit', 'openness'),
+    fields: {windows: phaseRows},
     values: ({duty}) =>
       Object.assign(
         {},
-        ...windowsOf(duty).map(({name, from, until}) => ({[`${name}-from`]: from, [`${name}-until`]: until})),
+        ...listItaPhases(duty).map(({name, from, until}) => ({[`${name}-from`]: from, [`${name}-until`]: until})),
       ),
     version: ({duty}) => duty.version,
     check: ({windows = []}, {duty: {fiscalYear: year}}) =>
@@ -153,12 +153,12 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Generates previews of the required items that have a live page and are not yet published. */
-async function previewsOf({deps, duty}: OpenedYear) {
-  const waiting = (await standingOf(deps.db, duty.id)).filter(
-    ({item, latest}) => item.page !== null && isOwed(item) && latest?.state !== 'standing',
+async function generatePreviews({deps, duty}: DutyYearContext) {
+  const waiting = (await listItemsWithDisclosures(deps.db, duty.id)).filter(
+    ({item, latest}) => item.page !== null && isDisclosureRequired(item) && latest?.state !== 'standing',
   )
   const previews = []
-  for (const each of waiting) previews.push({...each, ...(await produce(deps, deps.db, each.item, duty.fiscalYear))})
+  for (const each of waiting) previews.push({...each, ...(await generateDisclosureContent(deps, deps.db, each.item, duty.fiscalYear))})
   return {
     ready: previews.filter(({parts}) => parts.length > 0),
     empty: previews.filter(({parts}) => parts.length === 0),
@@ -166,15 +166,15 @@ async function previewsOf({deps, duty}: OpenedYear) {
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
-  const {duty, above, lang, t} = await openedYear(ctx, deps, 'read', 'openness')
+  const {duty, above, lang, t} = await requireDutyYear(ctx, deps, 'read', 'openness')
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
-  const rows = (await standingOf(deps.db, duty.id))
+  const rows = (await listItemsWithDisclosures(deps.db, duty.id))
     .filter(({item, latest}) => item.state !== 'dropped' || latest?.state === 'standing')
     .map(({item, latest, score}) => ({
-      href: itemPath(item.id),
-      name: nameOf(item),
+      href: dutyItemPath(item.id),
+      name: itemLabel(item),
       code: item.code,
-      under: latest?.state === 'standing' ? site + openPath(duty.fiscalYear, item.code) : null,
+      under: latest?.state === 'standing' ? site + publicDisclosurePath(duty.fiscalYear, item.code) : null,
       state: latest?.state ?? 'none',
       publishedOn: latest?.state === 'standing' ? formatDay(latest.publishedOn, lang, 'short') : null,
       score: score?.score.toString() ?? null,

@@ -5,15 +5,15 @@ import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem, readJson} from '#lib'
 import {copyFiles, filesOfRecord} from '#services/files'
 import type {Day} from '#thai'
-import {evidence, evidenceOf, items} from '../duty.store.ts'
-import {evidenceSubject, type ItemTable} from '../duty.ts'
-import {addEvidence} from '../evidence/evidence.actions.ts'
-import {drawLive} from '../evidence/live.ts'
-import {addItem, finishItem, lockItem, reopenItem, waiveItem} from '../item/item.actions.ts'
+import {dutyEvidence, listDutyEvidence, dutyItems} from '../duty.store.ts'
+import {dutyEvidenceSubject, type DutyItemTable} from '../duty.ts'
+import {addDutyEvidence} from '../evidence/evidence.actions.ts'
+import {generateLivePage} from '../evidence/live.ts'
+import {addExtraDutyItem, finishDutyItem, lockDutyItem, reopenDutyItem, waiveDutyItem} from '../item/item.actions.ts'
 import type {DutyKindHooks} from '../work-of-kind.ts'
-import {answers, assessments, standingById, standingsOf} from './pmqa.store.ts'
-import {answerParts, type Claims, hasReached, pageLimits, printedLineCount, profileParts, type Texts} from './pmqa.ts'
-import {type Criterion, gapOf, type Standing} from './standing.ts'
+import {pmqaAnswers, pmqaAssessments, loadPmqaYearById, loadPmqaYears} from './pmqa.store.ts'
+import {pmqaAnswerParts, type CheckPointClaims, hasReachedPmqaStage, pmqaPageLimits, printedLineCount, pmqaProfileParts, type PmqaAnswerTexts} from './pmqa.ts'
+import {type PmqaCriterion, findGapItemCode, type PmqaYear} from './standing.ts'
 
 const thai = translator('th')
 
@@ -21,42 +21,42 @@ const thai = translator('th')
  * Returns the PMQA criterion for a duty item.
  * @throws Refusal not-found if the item is not a scored item
  */
-export function criterionIn({asked}: Standing, itemId: string): Criterion {
+export function requirePmqaCriterion({asked}: PmqaYear, itemId: string): PmqaCriterion {
   return orNotFound(asked.find(({item}) => item.id === itemId))
 }
 
 /** The form value for a check point that is claimed as met but has no evidence yet. */
-export const bare = 'bare'
-export const pageChoice = (page: string): string => `page:${page}`
+export const noEvidenceChoice = 'bare'
+export const livePageChoiceValue = (page: string): string => `page:${page}`
 
 /**
  * A claim that a check point is met. `field` is the form field for errors. `by` is an evidence ID, a suggested live
  * page, or `noEvidenceChoice`.
  */
 type Claim = {point: string; field: string; by: string}
-export type NewAnswer = Texts & {ties: string[]; claims: Claim[]; done: boolean; version: number}
+export type PmqaAnswerInput = PmqaAnswerTexts & {ties: string[]; claims: Claim[]; done: boolean; version: number}
 
 /**
  * Validates that an answer's texts together fit the page limit and, if the item is marked as done, that none is empty.
  */
-export function textProblems(input: Partial<Texts>, done: boolean): Problem[] {
-  const lines = answerParts.map((part) => printedLineCount([input[part] ?? null]))
+export function validatePmqaAnswerTexts(input: Partial<PmqaAnswerTexts>, done: boolean): Problem[] {
+  const lines = pmqaAnswerParts.map((part) => printedLineCount([input[part] ?? null]))
   const all = lines.reduce((sum, each) => sum + each)
-  const values = {lines: all, most: pageLimits.lines, letters: (all - pageLimits.lines) * pageLimits.letters}
-  return answerParts.flatMap((field, at): Problem[] => {
-    if (all > pageLimits.lines && at === lines.indexOf(Math.max(...lines)))
+  const values = {lines: all, most: pmqaPageLimits.lines, letters: (all - pmqaPageLimits.lines) * pmqaPageLimits.letters}
+  return pmqaAnswerParts.flatMap((field, at): Problem[] => {
+    if (all > pmqaPageLimits.lines && at === lines.indexOf(Math.max(...lines)))
       return [{field, message: {key: 'pmqa.problem.tooLong', values}}]
     return done && !input[field] ? [{field, message: {key: 'pmqa.problem.partMissing'}}] : []
   })
 }
 
-async function evidenceFor(tx: Tx, deps: Deps, criterion: Criterion, fiscalYear: number, {field, by}: Claim) {
-  if (by === bare) return ''
+async function resolveClaimEvidence(tx: Tx, deps: Deps, criterion: PmqaCriterion, fiscalYear: number, {field, by}: Claim) {
+  if (by === noEvidenceChoice) return ''
   if (criterion.evidence.some(({id}) => id === by)) return by
-  const live = {form: 'page', page: criterion.pages.find((page) => pageChoice(page) === by) ?? '', fiscalYear} as const
-  if (!(await drawLive(deps, tx.db, criterion.item.unitId, live)))
+  const live = {form: 'page', page: criterion.pages.find((page) => livePageChoiceValue(page) === by) ?? '', fiscalYear} as const
+  if (!(await generateLivePage(deps, tx.db, criterion.item.unitId, live)))
     throw invalidField(field, 'pmqa.problem.evidenceGone')
-  return addEvidence(tx, deps, criterion.item.id, live)
+  return addDutyEvidence(tx, deps, criterion.item.id, live)
 }
 
 /**
@@ -64,39 +64,39 @@ async function evidenceFor(tx: Tx, deps: Deps, criterion: Criterion, fiscalYear:
  * evidence.
  * @throws Refusal
  */
-export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, input: NewAnswer): Promise<void> {
-  const {dutyId, unitId, state} = await lockItem(tx, itemId, 'answer')
-  const standing = await standingById(tx.db, dutyId)
-  const criterion = criterionIn(standing, itemId)
-  if (hasReached(standing.stage, 'reviewed')) throw conflict('pmqa.problem.reviewed')
+export async function savePmqaAnswer(tx: Tx, deps: Deps, itemId: string, input: PmqaAnswerInput): Promise<void> {
+  const {dutyId, unitId, state} = await lockDutyItem(tx, itemId, 'answer')
+  const pmqaYear = await loadPmqaYearById(tx.db, dutyId)
+  const criterion = requirePmqaCriterion(pmqaYear, itemId)
+  if (hasReachedPmqaStage(pmqaYear.stage, 'reviewed')) throw conflict('pmqa.problem.reviewed')
   if ((criterion.answer?.version ?? 0) !== input.version) throw conflict('refusal.changed')
-  const problems = textProblems(input, input.done)
+  const problems = validatePmqaAnswerTexts(input, input.done)
   if (problems.length > 0) throw invalid(problems)
   // While the form hides the check points, keep the stored claims for when the checklist is confirmed.
-  const isHidden = !standing.computed && input.claims.length === 0
-  const claims: Claims = isHidden ? readJson(criterion.answer?.claims ?? '{}') : {}
+  const isHidden = !pmqaYear.computed && input.claims.length === 0
+  const claims: CheckPointClaims = isHidden ? readJson(criterion.answer?.claims ?? '{}') : {}
   for (const claim of input.claims)
-    claims[claim.point] = await evidenceFor(tx, deps, criterion, standing.duty.fiscalYear, claim)
+    claims[claim.point] = await resolveClaimEvidence(tx, deps, criterion, pmqaYear.duty.fiscalYear, claim)
   const {approach, deployment, outcome} = input
   const payload = {approach, deployment, outcome, ties: JSON.stringify(input.ties), claims: JSON.stringify(claims)}
-  await answers.put(tx, criterion.answer, {itemId, dutyId, unitId, ...payload}, 'pmqa-answered')
-  if (input.done && state !== 'done') await finishItem(tx, itemId)
-  if (!input.done && state === 'done') await reopenItem(tx, itemId)
+  await pmqaAnswers.put(tx, criterion.answer, {itemId, dutyId, unitId, ...payload}, 'pmqa-answered')
+  if (input.done && state !== 'done') await finishDutyItem(tx, itemId)
+  if (!input.done && state === 'done') await reopenDutyItem(tx, itemId)
 }
 
-export type Gap = {opportunity: string; action: string; ownerId: string; dueOn: Day}
+export type PmqaImprovementInput = {opportunity: string; action: string; ownerId: string; dueOn: Day}
 
 /**
  * Adds an improvement action for an item's gap. The action is an ordinary duty item of the same year.
  * @returns the action's ID
  * @throws Refusal
  */
-export async function planGap(tx: Tx, itemId: string, {opportunity, action, ownerId, dueOn}: Gap): Promise<string> {
-  const {dutyId, code} = await lockItem(tx, itemId, 'edit')
-  criterionIn(await standingById(tx.db, dutyId), itemId)
+export async function planPmqaImprovement(tx: Tx, itemId: string, {opportunity, action, ownerId, dueOn}: PmqaImprovementInput): Promise<string> {
+  const {dutyId, code} = await lockDutyItem(tx, itemId, 'edit')
+  requirePmqaCriterion(await loadPmqaYearById(tx.db, dutyId), itemId)
   const demands = [thai('pmqa.closes', {code, opportunity: opportunity.replaceAll('\n', ' ')})]
-  const id = await addItem(tx, dutyId, {title: action, demands, ownerId, dueOn})
-  await items.update(tx, await items.locked(tx, id, null), {more: JSON.stringify({gap: code})})
+  const id = await addExtraDutyItem(tx, dutyId, {title: action, demands, ownerId, dueOn})
+  await dutyItems.update(tx, await dutyItems.locked(tx, id, null), {more: JSON.stringify({gap: code})})
   return id
 }
 
@@ -104,31 +104,31 @@ export async function planGap(tx: Tx, itemId: string, {opportunity, action, owne
  * Carries an unfinished improvement action over to the new year, with its due date and evidence. The copy of a finished
  * action is removed.
  */
-async function carryOn(tx: Tx, {keys}: Deps, from: ItemTable, to: ItemTable, year: number): Promise<void> {
-  if (from.state !== 'open') return items.remove(tx, to, 'pmqa-settled')
-  await items.change(tx, to, {dueOn: from.dueOn})
-  for (const {id, form, title, url, page, fiscalYear, onDay, withdrawnOn} of await evidenceOf(
+async function carryOverAction(tx: Tx, {keys}: Deps, from: DutyItemTable, to: DutyItemTable, year: number): Promise<void> {
+  if (from.state !== 'open') return dutyItems.remove(tx, to, 'pmqa-settled')
+  await dutyItems.change(tx, to, {dueOn: from.dueOn})
+  for (const {id, form, title, url, page, fiscalYear, onDay, withdrawnOn} of await listDutyEvidence(
     tx.db,
     'itemId',
     from.id,
   )) {
     if (withdrawnOn !== null) continue
     const copy = {form, title, url, page, fiscalYear, onDay, itemId: to.id, dutyId: to.dutyId}
-    const owner = {subject: evidenceSubject, subjectId: await evidence.add(tx, copy, 'evidenced'), unitId: to.unitId}
-    await copyFiles(tx, keys, await filesOfRecord(tx.db, evidenceSubject, id), owner)
+    const owner = {subject: dutyEvidenceSubject, subjectId: await dutyEvidence.add(tx, copy, 'evidenced'), unitId: to.unitId}
+    await copyFiles(tx, keys, await filesOfRecord(tx.db, dutyEvidenceSubject, id), owner)
   }
-  await waiveItem(tx, from.id, null, thai('pmqa.carried', {year}))
+  await waiveDutyItem(tx, from.id, null, thai('pmqa.carried', {year}))
 }
 
 /**
  * Copies last year's profile and answers to a new year as drafts. No check point counts until it has evidence from the
  * new year.
  */
-export const copyYear: NonNullable<DutyKindHooks['copy']> = async (tx, years, pairs, deps) => {
-  const [last] = await standingsOf(tx.db, [years.from])
+export const copyPmqaYear: NonNullable<DutyKindHooks['copy']> = async (tx, years, pairs, deps) => {
+  const [last] = await loadPmqaYears(tx.db, [years.from])
   const ofYear = {dutyId: years.to.id, unitId: years.to.unitId}
-  const profile = Object.fromEntries(profileParts.map((part) => [part, last?.assessment?.[part] ?? null]))
-  if (last?.assessment) await assessments.add(tx, {...ofYear, ...profile, state: 'profile', staff: '[]'}, 'pmqa-copied')
+  const profile = Object.fromEntries(pmqaProfileParts.map((part) => [part, last?.assessment?.[part] ?? null]))
+  if (last?.assessment) await pmqaAssessments.add(tx, {...ofYear, ...profile, state: 'profile', staff: '[]'}, 'pmqa-copied')
   const copies = pairs.flatMap(({from, to}) => {
     const answer = last?.asked.find(({item}) => item.id === from.id)?.answer
     if (!answer) return []
@@ -136,6 +136,6 @@ export const copyYear: NonNullable<DutyKindHooks['copy']> = async (tx, years, pa
     const claims = JSON.stringify(Object.fromEntries(Object.keys(readJson(answer.claims)).map((point) => [point, ''])))
     return [{...ofYear, itemId: to.id, approach, deployment, outcome, ties, claims}]
   })
-  await answers.addAll(tx, copies, 'pmqa-copied')
-  for (const {from, to} of pairs) if (gapOf(from)) await carryOn(tx, deps, from, to, years.to.fiscalYear)
+  await pmqaAnswers.addAll(tx, copies, 'pmqa-copied')
+  for (const {from, to} of pairs) if (findGapItemCode(from)) await carryOverAction(tx, deps, from, to, years.to.fiscalYear)
 }

@@ -4,31 +4,31 @@ import {can, type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {reportYearlyResult} from '#modules/performance'
 import {
-  type approvalFields,
-  approvalPower,
+  type paperApprovalFields,
+  createApprovalAuthority,
   correctEarlierApproval,
-  type Ended,
-  proposalDay,
-  propose,
-  type Routing,
+  type ApprovalResult,
+  resolveProposalDate,
+  submitForApproval,
+  type ApprovalRouting,
   withdrawRequest,
 } from '#services/approvals'
-import {markFromPaper, type PaperAct, withdrawMarks} from '#services/from-paper'
+import {markFromPaper, type PaperAct, withdrawPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Input} from '#web'
 import {duties, dutyById} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
-import {assignItems, finishItem, whileOpen} from '../item/item.actions.ts'
-import {assessments, staffOf, standingNow} from './pmqa.store.ts'
-import {type Profile, pmqaMatter, type Stage} from './pmqa.ts'
-import {formatScore, highestScore, type Level} from './score.ts'
-import type {TypedTotals} from './score-basis.ts'
-import {scoresOf} from './standing.ts'
+import {assignDutyItems, finishDutyItem, requireOpenDuty} from '../item/item.actions.ts'
+import {pmqaAssessments, countStaffByLevel, loadPmqaYear} from './pmqa.store.ts'
+import {type PmqaProfile, pmqaDocumentType, type PmqaStage} from './pmqa.ts'
+import {formatPmqaScore, maxPmqaScore, type PmqaLevel} from './score.ts'
+import type {EnteredTotals} from './score-basis.ts'
+import {calculatePmqaScores} from './standing.ts'
 
 const thai = translator('th')
 
 /** The stages at which each step can be taken. */
-const takenAt = {
+const stagesByStep = {
   profile: ['profile', 'drafting'],
   owners: ['profile', 'drafting'],
   score: ['drafting', 'reviewed', 'approved', 'submitted', 'assessed', 'plan-running'],
@@ -39,43 +39,43 @@ const takenAt = {
   submission: ['approved', 'submitted'],
   assessor: ['submitted', 'assessed', 'plan-running'],
   indicator: ['approved', 'submitted', 'assessed', 'plan-running'],
-} satisfies Record<string, Stage[]>
-export type Step = keyof typeof takenAt
+} satisfies Record<string, PmqaStage[]>
+export type PmqaStep = keyof typeof stagesByStep
 
-export const canTake = (step: Step, stage: Stage): boolean => (takenAt[step] as Stage[]).includes(stage)
+export const isPmqaStepAllowed = (step: PmqaStep, stage: PmqaStage): boolean => (stagesByStep[step] as PmqaStage[]).includes(stage)
 
 /**
  * Locks the duty year, which also guards its assessment, and checks the stage and version for `step`.
  * @throws Refusal
  */
-async function lockForUpdate(tx: Tx, dutyId: string, step: Step, version: number | null) {
-  const duty = whileOpen(await duties.lockForUpdate(tx, dutyId, 'edit', null))
+async function lockForUpdate(tx: Tx, dutyId: string, step: PmqaStep, version: number | null) {
+  const duty = requireOpenDuty(await duties.lockForUpdate(tx, dutyId, 'edit', null))
   if (duty.kind !== 'pmqa') throw notFound()
-  const standing = await standingNow(tx.db, duty)
-  if (!canTake(step, standing.stage)) throw conflict('pmqa.problem.otherStage')
-  if (version !== null && (standing.assessment?.version ?? 0) !== version) throw conflict('refusal.changed')
-  return standing
+  const pmqaYear = await loadPmqaYear(tx.db, duty)
+  if (!isPmqaStepAllowed(step, pmqaYear.stage)) throw conflict('pmqa.problem.otherStage')
+  if (version !== null && (pmqaYear.assessment?.version ?? 0) !== version) throw conflict('refusal.changed')
+  return pmqaYear
 }
 
-async function begun(...args: Parameters<typeof lockForUpdate>) {
-  const standing = await lockForUpdate(...args)
-  if (!standing.assessment) throw conflict('pmqa.problem.otherStage')
-  return {...standing, row: standing.assessment}
+async function lockExistingAssessment(...args: Parameters<typeof lockForUpdate>) {
+  const pmqaYear = await lockForUpdate(...args)
+  if (!pmqaYear.assessment) throw conflict('pmqa.problem.otherStage')
+  return {...pmqaYear, row: pmqaYear.assessment}
 }
 
-export async function writeProfile(tx: Tx, dutyId: string, version: number | null, profile: Profile) {
+export async function savePmqaProfile(tx: Tx, dutyId: string, version: number | null, profile: PmqaProfile) {
   const {duty, assessment} = await lockForUpdate(tx, dutyId, 'profile', version)
-  const staff = JSON.stringify(await staffOf(tx.db, duty.unitId))
+  const staff = JSON.stringify(await countStaffByLevel(tx.db, duty.unitId))
   const row = {...profile, dutyId, unitId: duty.unitId, staff, state: 'drafting', profileUpdatedOn: tx.today} as const
-  await assessments.put(tx, assessment, row, 'pmqa-profiled')
+  await pmqaAssessments.put(tx, assessment, row, 'pmqa-profiled')
 }
 
 /** Assigns all items of each PMQA category to an owner. `owners` maps category numbers to account IDs. */
-export async function handOutCategories(tx: Tx, dutyId: string, owners: ReadonlyMap<number, string>) {
+export async function assignPmqaCategories(tx: Tx, dutyId: string, owners: ReadonlyMap<number, string>) {
   const {asked} = await lockForUpdate(tx, dutyId, 'owners', null)
   for (const [number, ownerId] of owners) {
     const ids = asked.flatMap(({item, category}) => (category === number ? [item.id] : []))
-    await assignItems(tx, dutyId, ids, ownerId)
+    await assignDutyItems(tx, dutyId, ids, ownerId)
   }
 }
 
@@ -89,80 +89,80 @@ function assertBetween(tx: Tx, field: string, day: Day, earliest: Day | null): v
  * approval already signed on paper.
  * @returns the approval request's ID
  */
-export async function review(
+export async function submitPmqaReview(
   tx: Tx,
   deps: Deps,
   dutyId: string,
   version: number | null,
-  input: Omit<Routing, 'route'>,
-  earlier?: Input<typeof approvalFields>,
+  input: Omit<ApprovalRouting, 'route'>,
+  earlier?: Input<typeof paperApprovalFields>,
 ) {
-  const {row, marks, basis, own, asked, wrong} = await begun(tx, dutyId, 'review', version)
+  const {row, marks, basis, own, asked, wrong} = await lockExistingAssessment(tx, dutyId, 'review', version)
   if (wrong.length > 0) throw invalidField('', 'pmqa.wrongList', {places: wrong.join(', ')})
-  for (const {item, complete} of asked) if (complete && item.state === 'open') await finishItem(tx, item.id)
+  for (const {item, complete} of asked) if (complete && item.state === 'open') await finishDutyItem(tx, item.id)
   const reviewed = {
     state: 'reviewed',
-    reviewedOn: earlier ? null : proposalDay(tx, input),
+    reviewedOn: earlier ? null : resolveProposalDate(tx, input),
     marks: JSON.stringify({...marks, basis, ownTotals: row.ownTotals}),
   } as const
-  await assessments.change(tx, row, reviewed, 'pmqa-reviewed', own ? {after: {overall: formatScore(own.overall)}} : {})
+  await pmqaAssessments.change(tx, row, reviewed, 'pmqa-reviewed', own ? {after: {overall: formatPmqaScore(own.overall)}} : {})
   if (earlier) await markFromPaper(tx, deps, 'pmqa-approved', {subjectId: dutyId, unitId: row.unitId}, earlier)
-  return propose(tx, deps, {matter: pmqaMatter, subjectId: dutyId, ...input, route: null, earlier})
+  return submitForApproval(tx, deps, {matter: pmqaDocumentType, subjectId: dutyId, ...input, route: null, earlier})
 }
 
 /**
  * Changes the review date. The review is dated by its approval request, so correcting that request's date moves the
  * review too.
  */
-export async function redateReview(tx: Tx, dutyId: string, reviewedOn: Day): Promise<void> {
-  const {assessment: row} = await standingNow(tx.db, await duties.locked(tx, dutyId, null))
+export async function redatePmqaReview(tx: Tx, dutyId: string, reviewedOn: Day): Promise<void> {
+  const {assessment: row} = await loadPmqaYear(tx.db, await duties.locked(tx, dutyId, null))
   if (!row) throw notFound()
-  await assessments.change(tx, row, {reviewedOn}, 'pmqa-reviewed')
+  await pmqaAssessments.change(tx, row, {reviewedOn}, 'pmqa-reviewed')
 }
 
-const draftAgain = {state: 'drafting', reviewedOn: null, marks: null, approvedOn: null, submittedOn: null} as const
+const draftResetColumns = {state: 'drafting', reviewedOn: null, marks: null, approvedOn: null, submittedOn: null} as const
 
-export async function decided(tx: Tx, dutyId: string, {state, on, words: text}: Ended): Promise<void> {
-  const {assessment: row} = await standingNow(tx.db, await duties.locked(tx, dutyId, null))
+export async function applyPmqaDecision(tx: Tx, dutyId: string, {state, on, words: text}: ApprovalResult): Promise<void> {
+  const {assessment: row} = await loadPmqaYear(tx.db, await duties.locked(tx, dutyId, null))
   if (!row) throw notFound()
-  if (state === 'approved') await assessments.change(tx, row, {state, approvedOn: on}, 'pmqa-approved')
-  else await assessments.change(tx, row, draftAgain, 'pmqa-returned', text ? {reason: text} : {})
+  if (state === 'approved') await pmqaAssessments.change(tx, row, {state, approvedOn: on}, 'pmqa-approved')
+  else await pmqaAssessments.change(tx, row, draftResetColumns, 'pmqa-returned', text ? {reason: text} : {})
 }
 
 /** Returns the assessment to drafting for an amendment. The approved document remains as an earlier edition. */
-export async function amend(tx: Tx, dutyId: string, version: number | null, reason: string): Promise<void> {
-  const {row} = await begun(tx, dutyId, 'amendment', version)
-  await withdrawMarks(tx, {subject: dutySubject, id: dutyId}, reason)
+export async function amendPmqaAssessment(tx: Tx, dutyId: string, version: number | null, reason: string): Promise<void> {
+  const {row} = await lockExistingAssessment(tx, dutyId, 'amendment', version)
+  await withdrawPaperEntries(tx, {subject: dutySubject, id: dutyId}, reason)
   await withdrawRequest(tx, dutySubject, dutyId)
   const firstSubmittedOn = row.firstSubmittedOn ?? row.submittedOn
-  await assessments.change(tx, row, {...draftAgain, firstSubmittedOn}, 'pmqa-amended', {reason})
+  await pmqaAssessments.change(tx, row, {...draftResetColumns, firstSubmittedOn}, 'pmqa-amended', {reason})
 }
 
-export async function recordSubmission(tx: Tx, dutyId: string, version: number | null, submittedOn: Day) {
-  const {row} = await begun(tx, dutyId, 'submission', version)
+export async function recordPmqaSubmission(tx: Tx, dutyId: string, version: number | null, submittedOn: Day) {
+  const {row} = await lockExistingAssessment(tx, dutyId, 'submission', version)
   assertBetween(tx, 'submittedOn', submittedOn, row.approvedOn)
-  await assessments.change(tx, row, {state: 'submitted', submittedOn}, 'pmqa-submitted')
+  await pmqaAssessments.change(tx, row, {state: 'submitted', submittedOn}, 'pmqa-submitted')
 }
 
 /** Records, corrects or removes the self-assessment's score from the system of ก.พ.ร. A signed document stays as it is. */
-export async function recordScore(tx: Tx, dutyId: string, version: number | null, totals: TypedTotals | null) {
-  const {row} = await begun(tx, dutyId, 'score', version)
-  await assessments.change(tx, row, {ownTotals: totals && JSON.stringify(totals)}, 'pmqa-scored')
+export async function recordPmqaOwnScore(tx: Tx, dutyId: string, version: number | null, totals: EnteredTotals | null) {
+  const {row} = await lockExistingAssessment(tx, dutyId, 'score', version)
+  await pmqaAssessments.change(tx, row, {ownTotals: totals && JSON.stringify(totals)}, 'pmqa-scored')
 }
 
 /**
  * The assessor's result. `scores` maps item codes to scores in hundredths, and an omitted item keeps the office's own
  * score.
  */
-type Assessed = {
+type AssessorResultInput = {
   assessedOn: Day
   assessorNote: string | null
   scores: Record<string, number>
-  totals?: TypedTotals | null
+  totals?: EnteredTotals | null
 }
 
-export async function recordAssessor(tx: Tx, dutyId: string, version: number | null, input: Assessed) {
-  const {row, marks, computed} = await begun(tx, dutyId, 'assessor', version)
+export async function recordPmqaAssessorResult(tx: Tx, dutyId: string, version: number | null, input: AssessorResultInput) {
+  const {row, marks, computed} = await lockExistingAssessment(tx, dutyId, 'assessor', version)
   const {scores, totals = null, ...details} = input
   assertBetween(tx, 'assessedOn', details.assessedOn, row.submittedOn)
   const changes = {
@@ -171,13 +171,13 @@ export async function recordAssessor(tx: Tx, dutyId: string, version: number | n
     assessorScores: JSON.stringify(scores),
     assessorTotals: totals && JSON.stringify(totals),
   } as const
-  const result = totals ?? (computed && scoresOf(marks, scores))
-  await assessments.change(
+  const result = totals ?? (computed && calculatePmqaScores(marks, scores))
+  await pmqaAssessments.change(
     tx,
     row,
     changes,
     'pmqa-assessed',
-    result ? {after: {overall: formatScore(result.overall)}} : {},
+    result ? {after: {overall: formatPmqaScore(result.overall)}} : {},
   )
 }
 
@@ -185,23 +185,23 @@ export async function recordAssessor(tx: Tx, dutyId: string, version: number | n
  * Returns the range in which an indicator's targets must lie for it to accept the PMQA score. The lower bound of 100
  * excludes percentages.
  */
-export const scoreRange = (levels: readonly Level[]) => ({above: 100, most: highestScore(levels) / 100})
+export const pmqaTargetRange = (levels: readonly PmqaLevel[]) => ({above: 100, most: maxPmqaScore(levels) / 100})
 
 /** Reports the official PMQA score as the yearly result of an indicator in the province's performance agreement. */
-export async function reportScore(tx: Tx, dutyId: string, version: number | null, indicatorId: string) {
-  const {row, duty, marks, official, assessed} = await begun(tx, dutyId, 'indicator', version)
+export async function reportPmqaScore(tx: Tx, dutyId: string, version: number | null, indicatorId: string) {
+  const {row, duty, marks, official, assessed} = await lockExistingAssessment(tx, dutyId, 'indicator', version)
   if (!official) throw conflict('pmqa.problem.noScore')
-  const overall = formatScore(official.overall)
+  const overall = formatPmqaScore(official.overall)
   const ownSource = official.origin === 'typed' ? 'pmqa.source.typed' : 'pmqa.source.own'
   const note = thai(assessed ? 'pmqa.source.assessor' : ownSource, {year: duty.fiscalYear})
   const result = {hundredths: official.overall, note}
-  const indicator = await reportYearlyResult(tx, {...duty, ...scoreRange(marks.levels)}, indicatorId, result)
-  await assessments.change(tx, row, {indicatorId}, 'pmqa-reported', {after: {indicator, overall}})
+  const indicator = await reportYearlyResult(tx, {...duty, ...pmqaTargetRange(marks.levels)}, indicatorId, result)
+  await pmqaAssessments.change(tx, row, {indicatorId}, 'pmqa-reported', {after: {indicator, overall}})
 }
 
 
 async function lockAssessment(tx: Tx, dutyId: string) {
-  const {assessment} = await standingNow(tx.db, whileOpen(await duties.locked(tx, dutyId, null)))
+  const {assessment} = await loadPmqaYear(tx.db, requireOpenDuty(await duties.locked(tx, dutyId, null)))
   if (!assessment) throw notFound()
   return assessment
 }
@@ -210,39 +210,39 @@ async function lockAssessment(tx: Tx, dutyId: string) {
  * Reverts an approved assessment to `reviewed` when its decision is reopened. A returned assessment must be reviewed
  * again instead, because its scores may have changed.
  */
-export async function reopenApproval(tx: Tx, dutyId: string): Promise<void> {
+export async function reopenPmqaApproval(tx: Tx, dutyId: string): Promise<void> {
   const row = await lockAssessment(tx, dutyId)
   if (row.state !== 'approved') throw conflict('decision.problem.tookEffect')
-  await assessments.change(tx, row, {state: 'reviewed', approvedOn: null}, 'pmqa-corrected')
+  await pmqaAssessments.change(tx, row, {state: 'reviewed', approvedOn: null}, 'pmqa-corrected')
 }
 
 /**
  * The approval of a PMQA assessment when recorded from paper. It has no `withdraw`, because amending the assessment
  * withdraws it.
  */
-export const pmqaApproved: PaperAct = {
+export const pmqaApprovalPaperAct: PaperAct = {
   label: 'pmqa.stage.approved',
   subject: dutySubject,
-  power: approvalPower(pmqaMatter),
+  power: createApprovalAuthority(pmqaDocumentType),
   mayKeep: async (db, ability, {subjectId}) => can(ability, 'edit', dutySubject, await dutyById(db, subjectId)),
   async correct(tx, entry, facts, deps) {
     const row = await lockAssessment(tx, entry.subjectId)
     if (row.submittedOn && row.submittedOn < facts.doneOn)
       throw invalidField('doneOn', 'pmqa.problem.dayLate', {day: row.submittedOn})
-    await assessments.change(tx, row, {approvedOn: facts.doneOn}, 'pmqa-corrected')
+    await pmqaAssessments.change(tx, row, {approvedOn: facts.doneOn}, 'pmqa-corrected')
     await correctEarlierApproval(tx, deps, entry, facts)
   },
 }
 
-type Days = {firstSubmittedOn: Day | null; submittedOn: Day | null; assessedOn: Day | null; reason: string}
+type DateCorrectionInput = {firstSubmittedOn: Day | null; submittedOn: Day | null; assessedOn: Day | null; reason: string}
 
 /**
  * Corrects the submission and assessment dates. A null date undoes that step, except that a null `firstSubmittedOn`
  * keeps the stored date.
  */
-export async function correctDays(tx: Tx, dutyId: string, version: number, input: Days) {
+export async function correctPmqaDates(tx: Tx, dutyId: string, version: number, input: DateCorrectionInput) {
   const {submittedOn, assessedOn, reason} = input
-  const {row} = await begun(tx, dutyId, 'correction', version)
+  const {row} = await lockExistingAssessment(tx, dutyId, 'correction', version)
   if (submittedOn) assertBetween(tx, 'submittedOn', submittedOn, row.approvedOn)
   else if (assessedOn) throw invalidField('submittedOn', 'form.required')
   if (assessedOn) assertBetween(tx, 'assessedOn', assessedOn, submittedOn)
@@ -254,7 +254,7 @@ export async function correctDays(tx: Tx, dutyId: string, version: number, input
     assessorScores: null,
     assessorTotals: null,
   } as const
-  await assessments.change(
+  await pmqaAssessments.change(
     tx,
     row,
     {submittedOn, assessedOn, firstSubmittedOn, ...(!assessedOn && unassessed)},

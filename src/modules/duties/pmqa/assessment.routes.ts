@@ -1,153 +1,153 @@
 import type {Deps, Translate} from '#core'
 import {readJson} from '#lib'
-import {approvalFields, proposedOnField, requestDocumentName} from '#services/approvals'
-import {draftCallout, showIssued} from '#services/documents'
+import {paperApprovalFields, proposedOnField, requestDocumentName} from '#services/approvals'
+import {draftCallout, showIssuedDocument} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {type Ctx, correctionReason, field, formGroup, type Routes, type ShownForm} from '#web'
 import {choice, problemAt} from '#web/fields'
-import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
-import {doubtOf} from '../list/doubt.ts'
-import {openedYear} from '../year/opened.ts'
+import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
+import {buildChecklistWarning} from '../list/doubt.ts'
+import {requireDutyYear} from '../year/opened.ts'
 import {
-  amend,
-  correctDays,
-  handOutCategories,
-  recordAssessor,
-  recordScore,
-  recordSubmission,
-  reportScore,
-  review,
-  type Step,
-  writeProfile,
+  amendPmqaAssessment,
+  correctPmqaDates,
+  assignPmqaCategories,
+  recordPmqaAssessorResult,
+  recordPmqaOwnScore,
+  recordPmqaSubmission,
+  reportPmqaScore,
+  submitPmqaReview,
+  type PmqaStep,
+  savePmqaProfile,
 } from './assessment.actions.ts'
 import {
-  askAboutTotals,
-  assessorFields,
-  ownerRows,
-  profileFields,
-  scoreRows,
-  toTypedTotals,
-  totalsFields,
-  totalsValues,
-  validateTotals,
+  buildTotalsMismatchQuestions,
+  pmqaAssessorFields,
+  categoryOwnerRows,
+  pmqaProfileFields,
+  pmqaItemScoreRows,
+  toEnteredTotals,
+  pmqaTotalsFields,
+  pmqaTotalsFormValues,
+  validatePmqaTotals,
 } from './pmqa.fields.ts'
-import {indicatorsFor, notice} from './pmqa.page.ts'
+import {listPmqaIndicators, buildWarningsCallout} from './pmqa.page.ts'
 import {pmqaDocument} from './pmqa.paper.ts'
-import {staffOf, standingNow} from './pmqa.store.ts'
-import {hasReached, pmqaMatter, pmqaYearPath, profileParts} from './pmqa.ts'
-import {formatScore} from './score.ts'
-import type {Totals} from './score-basis.ts'
-import {documentNotes, evidenceWarnings, warningsOf} from './warnings.ts'
+import {countStaffByLevel, loadPmqaYear} from './pmqa.store.ts'
+import {hasReachedPmqaStage, pmqaDocumentType, pmqaYearPath, pmqaProfileParts} from './pmqa.ts'
+import {formatPmqaScore} from './score.ts'
+import type {PmqaTotals} from './score-basis.ts'
+import {buildPmqaDocumentNotes, listPmqaEvidenceWarnings, listPmqaScoringWarnings} from './warnings.ts'
 
-async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'edit') {
-  const reading = await openedYear(ctx, deps, action, 'pmqa')
-  return {...reading, ...(await standingNow(deps.db, reading.duty))}
+async function loadAssessmentContext(ctx: Ctx, deps: Deps, action: 'read' | 'edit') {
+  const reading = await requireDutyYear(ctx, deps, action, 'pmqa')
+  return {...reading, ...(await loadPmqaYear(deps.db, reading.duty))}
 }
-type Opened = Awaited<ReturnType<typeof opened>>
+type AssessmentContext = Awaited<ReturnType<typeof loadAssessmentContext>>
 
 /** Adds these notes and the year's warnings above a form, unless the form is already showing an error. */
-async function withNotes(year: Opened, shown: ShownForm, notes: string[] = []) {
+async function withNotes(year: AssessmentContext, shown: ShownForm, notes: string[] = []) {
   const page = await shown.page()
-  return {...page, refused: page.refused ?? notice([...notes, ...warningsOf(year, year.t)])}
+  return {...page, refused: page.refused ?? buildWarningsCallout([...notes, ...listPmqaScoringWarnings(year, year.t)])}
 }
 
 /**
  * Returns the common form options for a step of the assessment.
  * @param lead supplies the values for the form's introductory text
  */
-const step = (name: Step, lead?: (year: Opened) => Promise<Values> | Values) => ({
+const stepFormOptions = (name: PmqaStep, lead?: (year: AssessmentContext) => Promise<Values> | Values) => ({
   path: pmqaYearPath(':id', name),
-  version: ({assessment}: Opened) => assessment?.version ?? 0,
-  async page(year: Opened, t: Translate) {
+  version: ({assessment}: AssessmentContext) => assessment?.version ?? 0,
+  async page(year: AssessmentContext, t: Translate) {
     const title = t(`pmqa.way.${name}`)
     return {title, verb: title, lead: t(`pmqa.lead.${name}`, await lead?.(year))}
   },
-  model: (year: Opened, shown: ShownForm) => withNotes(year, shown),
+  model: (year: AssessmentContext, shown: ShownForm) => withNotes(year, shown),
 })
 
-const scoreOrMissing = (totals: Totals | null, t: Translate) =>
-  totals ? formatScore(totals.overall) : t('pmqa.notRecorded')
+const scoreOrMissing = (totals: PmqaTotals | null, t: Translate) =>
+  totals ? formatPmqaScore(totals.overall) : t('pmqa.notRecorded')
 
 type Values = Record<string, string | number>
 
 /** Returns the owner of a category if one person owns all its items, and otherwise null. */
-function ownerOf({asked: criteria}: Opened, number: number) {
+function findCategoryOwner({asked: criteria}: AssessmentContext, number: number) {
   const owners = new Set(criteria.flatMap(({item, category}) => (category === number ? [item.ownerId] : [])))
   return owners.size === 1 ? [...owners][0] : null
 }
 
-function reviewNotes(year: Opened): string[] {
+function reviewNotes(year: AssessmentContext): string[] {
   const {duty, asked: criteria, incomplete, t} = year
-  const codes = (those: Opened['asked']) => those.map(({item}) => item.code).join(', ')
-  const doubt = doubtOf(duty, t)
+  const codes = (those: AssessmentContext['asked']) => those.map(({item}) => item.code).join(', ')
+  const doubt = buildChecklistWarning(duty, t)
   const lacks = {
     incomplete: incomplete.join(', '),
     unfinished: codes(criteria.filter(({item, complete}) => complete && item.state === 'open')),
   }
   return [
     ...Object.entries(lacks).flatMap(([name, codes]) => (codes ? [t(`pmqa.${name}`, {codes})] : [])),
-    ...evidenceWarnings(year, t),
+    ...listPmqaEvidenceWarnings(year, t),
     ...(doubt ? [doubt.text] : []),
   ]
 }
 
-export function assessmentRoutes(router: Routes, deps: Deps): void {
+export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'duty',
     flashOf: (name) => `pmqa.said.${name}`,
-    load: (ctx) => opened(ctx, deps, 'edit'),
+    load: (ctx) => loadAssessmentContext(ctx, deps, 'edit'),
     above: ({above}) => above,
   })
   form('profile', {
-    ...step('profile', async ({duty}) => ({
-      total: (await staffOf(deps.db, duty.unitId)).reduce((all, {count}) => all + count, 0),
+    ...stepFormOptions('profile', async ({duty}) => ({
+      total: (await countStaffByLevel(deps.db, duty.unitId)).reduce((all, {count}) => all + count, 0),
     })),
-    fields: profileFields,
-    values: ({assessment}) => Object.fromEntries(profileParts.map((name) => [name, assessment?.[name]])),
-    run: (tx, {duty}, input, {version}) => writeProfile(tx, duty.id, version, input),
+    fields: pmqaProfileFields,
+    values: ({assessment}) => Object.fromEntries(pmqaProfileParts.map((name) => [name, assessment?.[name]])),
+    run: (tx, {duty}, input, {version}) => savePmqaProfile(tx, duty.id, version, input),
   })
   form('owners', {
-    ...step('owners'),
-    fields: {owners: ownerRows([], [])},
+    ...stepFormOptions('owners'),
+    fields: {owners: categoryOwnerRows([], [])},
     adapt: async ({duty, marks}) => ({
-      owners: ownerRows(marks.categories, ownerOptions(await possibleOwners(deps.db, duty.unitId, deps.clock.today()))),
+      owners: categoryOwnerRows(marks.categories, dutyOwnerOptions(await listPossibleItemOwners(deps.db, duty.unitId, deps.clock.today()))),
     }),
     values: (year) =>
-      Object.fromEntries(year.marks.categories.map((_, at) => [`category-${at + 1}`, ownerOf(year, at + 1)])),
+      Object.fromEntries(year.marks.categories.map((_, at) => [`category-${at + 1}`, findCategoryOwner(year, at + 1)])),
     check: ({owners}) =>
       owners?.every(({ownerId}) => ownerId === null) ? [problemAt('category-1', 'form.choiceRequired')] : [],
     run(tx, year, {owners}) {
       const changed = owners.flatMap(({key, ownerId}) =>
-        ownerId && ownerId !== ownerOf(year, Number(key)) ? [[Number(key), ownerId] as const] : [],
+        ownerId && ownerId !== findCategoryOwner(year, Number(key)) ? [[Number(key), ownerId] as const] : [],
       )
-      return handOutCategories(tx, year.duty.id, new Map(changed))
+      return assignPmqaCategories(tx, year.duty.id, new Map(changed))
     },
   })
-  const reviewStep = step('review', ({own, t}) => ({score: scoreOrMissing(own, t)}))
+  const reviewStep = stepFormOptions('review', ({own, t}) => ({score: scoreOrMissing(own, t)}))
   form('review', {
     ...reviewStep,
     async page(year, t) {
       const {id, closedOn} = year.duty
-      const links = draftCallout(t, requestDocumentName(pmqaMatter), id, pmqaYearPath(id, 'print'))
+      const links = draftCallout(t, requestDocumentName(pmqaDocumentType), id, pmqaYearPath(id, 'print'))
       return {
         ...(await reviewStep.page(year, t)),
-        callout: closedOn || hasReached(year.stage, 'reviewed') ? null : links,
+        callout: closedOn || hasReachedPmqaStage(year.stage, 'reviewed') ? null : links,
       }
     },
     fields: {proposedOn: proposedOnField, note: field.textarea(2000, {label: 'pmqa.note', optional: true})},
     model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
-    run: (tx, {duty}, input, {version}) => review(tx, deps, duty.id, version, input),
+    run: (tx, {duty}, input, {version}) => submitPmqaReview(tx, deps, duty.id, version, input),
   })
   form('from-paper', {
-    ...step('from-paper', ({own, t}) => ({score: scoreOrMissing(own, t)})),
-    fields: approvalFields,
+    ...stepFormOptions('from-paper', ({own, t}) => ({score: scoreOrMissing(own, t)})),
+    fields: paperApprovalFields,
     widgets: ({duty}, t, ctx) => offerSigners(deps, 'pmqa-approved')(duty, t, ctx),
     model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
-    run: (tx, {duty}, paper, {version}) => review(tx, deps, duty.id, version, {note: null}, paper),
+    run: (tx, {duty}, paper, {version}) => submitPmqaReview(tx, deps, duty.id, version, {note: null}, paper),
     flash: 'dutyItem.said',
   })
   form('correction', {
-    ...step('correction'),
+    ...stepFormOptions('correction'),
     fields: {
       firstSubmittedOn: field.actDay({optional: true}),
       submittedOn: field.actDay({optional: true}),
@@ -160,48 +160,48 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     }),
     values: ({assessment}) => assessment,
     follows: async (db, {duty}, t) => [
-      {label: t('duty.field.overall'), value: scoreOrMissing((await standingNow(db, duty)).final, t)},
+      {label: t('duty.field.overall'), value: scoreOrMissing((await loadPmqaYear(db, duty)).final, t)},
     ],
-    run: (tx, {duty}, input, {version}) => correctDays(tx, duty.id, version, input),
+    run: (tx, {duty}, input, {version}) => correctPmqaDates(tx, duty.id, version, input),
     flash: 'dutyItem.said',
   })
   form('amendment', {
-    ...step('amendment'),
+    ...stepFormOptions('amendment'),
     fields: {reason: field.textarea(2000)},
-    run: (tx, {duty}, {reason}, {version}) => amend(tx, duty.id, version, reason),
+    run: (tx, {duty}, {reason}, {version}) => amendPmqaAssessment(tx, duty.id, version, reason),
   })
   form('submission', {
-    ...step('submission'),
+    ...stepFormOptions('submission'),
     fields: {submittedOn: field.actDay()},
     values: ({assessment}) => ({submittedOn: assessment?.submittedOn ?? deps.clock.today()}),
-    run: (tx, {duty}, {submittedOn}, {version}) => recordSubmission(tx, duty.id, version, submittedOn),
+    run: (tx, {duty}, {submittedOn}, {version}) => recordPmqaSubmission(tx, duty.id, version, submittedOn),
   })
   form('score', {
-    ...step('score'),
-    fields: totalsFields(),
-    adapt: totalsFields,
-    values: ({assessment}) => totalsValues(assessment?.ownTotals),
-    check: validateTotals,
-    questions: (_, input) => askAboutTotals(input),
-    run: (tx, {duty}, input, {version}) => recordScore(tx, duty.id, version, toTypedTotals(input)),
+    ...stepFormOptions('score'),
+    fields: pmqaTotalsFields(),
+    adapt: pmqaTotalsFields,
+    values: ({assessment}) => pmqaTotalsFormValues(assessment?.ownTotals),
+    check: validatePmqaTotals,
+    questions: (_, input) => buildTotalsMismatchQuestions(input),
+    run: (tx, {duty}, input, {version}) => recordPmqaOwnScore(tx, duty.id, version, toEnteredTotals(input)),
   })
   form('assessor', {
-    ...step('assessor'),
-    fields: assessorFields,
-    adapt: (year) => ({...totalsFields(year), scores: scoreRows(year)}),
-    check: validateTotals,
-    questions: (_, input) => askAboutTotals(input),
+    ...stepFormOptions('assessor'),
+    fields: pmqaAssessorFields,
+    adapt: (year) => ({...pmqaTotalsFields(year), scores: pmqaItemScoreRows(year)}),
+    check: validatePmqaTotals,
+    questions: (_, input) => buildTotalsMismatchQuestions(input),
     values({assessment, marks}) {
       const stored = new Map(Object.entries<number>(readJson(assessment?.assessorScores ?? '{}')))
       const scores = marks.items.map(({code}, at) => {
         const score = stored.get(code)
-        return [`score-${at + 1}`, score === undefined ? null : formatScore(score)]
+        return [`score-${at + 1}`, score === undefined ? null : formatPmqaScore(score)]
       })
       const assessedOn = assessment?.assessedOn ?? deps.clock.today()
       return {
         assessedOn,
         assessorNote: assessment?.assessorNote,
-        ...totalsValues(assessment?.assessorTotals),
+        ...pmqaTotalsFormValues(assessment?.assessorTotals),
         ...Object.fromEntries(scores),
       }
     },
@@ -210,19 +210,19 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
         const score = rows[at]?.score ?? null
         return score === null ? [] : [[code, score] as const]
       })
-      return recordAssessor(tx, duty.id, version, {
+      return recordPmqaAssessorResult(tx, duty.id, version, {
         ...input,
-        totals: toTypedTotals({overall, categories}),
+        totals: toEnteredTotals({overall, categories}),
         scores: Object.fromEntries(scores),
       })
     },
   })
   const indicatorField = (ids: string[]) => field.custom({kind: 'radios', label: 'duty.field.indicator'}, choice(ids))
   form('indicator', {
-    ...step('indicator', ({official, t}) => ({score: scoreOrMissing(official, t)})),
+    ...stepFormOptions('indicator', ({official, t}) => ({score: scoreOrMissing(official, t)})),
     async load(ctx: Ctx) {
-      const year = await opened(ctx, deps, 'edit')
-      return {...year, indicators: await indicatorsFor(deps, year, year.t)}
+      const year = await loadAssessmentContext(ctx, deps, 'edit')
+      return {...year, indicators: await listPmqaIndicators(deps, year, year.t)}
     },
     fields: {indicatorId: indicatorField([])},
     adapt: ({indicators}) => ({indicatorId: indicatorField(indicators.all.map(({id}) => id))}),
@@ -240,12 +240,12 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
       const {all, notYet} = year.indicators
       return withNotes(year, shown, all.length === 0 ? [year.t('pmqa.noIndicator')] : notYet ? [notYet] : [])
     },
-    run: (tx, {duty}, {indicatorId}, {version}) => reportScore(tx, duty.id, version, indicatorId),
+    run: (tx, {duty}, {indicatorId}, {version}) => reportPmqaScore(tx, duty.id, version, indicatorId),
   })
   router.get(pmqaYearPath(':id', 'print'), async (ctx) => {
-    const year = await opened(ctx, deps, 'read')
+    const year = await loadAssessmentContext(ctx, deps, 'read')
     const {duty, stage, t} = year
-    const options = {drafting: !hasReached(stage, 'approved'), since: documentNotes(year, t)}
-    await showIssued(ctx, deps, pmqaDocument, duty.id, options)
+    const options = {drafting: !hasReachedPmqaStage(stage, 'approved'), since: buildPmqaDocumentNotes(year, t)}
+    await showIssuedDocument(ctx, deps, pmqaDocument, duty.id, options)
   })
 }

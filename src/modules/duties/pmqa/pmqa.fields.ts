@@ -2,25 +2,25 @@
 
 import {hash} from 'node:crypto'
 import {z} from 'zod'
-import {type Message, sum} from '#lib'
+import {type Message, sumCounts} from '#lib'
 import {optionalDecimal} from '#modules/performance'
 import {field, type Input, type Option} from '#web'
 import {optionalChoice, optionalText, problemAt} from '#web/fields'
-import {type Profile, profileParts} from './pmqa.ts'
-import {formatScore, highestScore} from './score.ts'
-import {parseTypedTotals, type TypedTotals} from './score-basis.ts'
-import type {Criterion, Standing} from './standing.ts'
+import {type PmqaProfile, pmqaProfileParts} from './pmqa.ts'
+import {formatPmqaScore, maxPmqaScore} from './score.ts'
+import {parseEnteredTotals, type EnteredTotals} from './score-basis.ts'
+import type {PmqaCriterion, PmqaYear} from './standing.ts'
 
-export const profileFields = Object.fromEntries(
-  profileParts.map((name) => [name, field.textarea(4000, {optional: name !== 'mission'})]),
-) as Record<keyof Profile, field.Field<string | null>>
+export const pmqaProfileFields = Object.fromEntries(
+  pmqaProfileParts.map((name) => [name, field.textarea(4000, {optional: name !== 'mission'})]),
+) as Record<keyof PmqaProfile, field.Field<string | null>>
 
-const numbersOf = (list: readonly unknown[]) => list.map((_, at) => String(at + 1))
+const oneBasedKeys = (list: readonly unknown[]) => list.map((_, at) => String(at + 1))
 
 /** Builds an owner field for each category, keyed by the category's number. */
-export const ownerRows = (categories: readonly string[], options: readonly Option[]) =>
+export const categoryOwnerRows = (categories: readonly string[], options: readonly Option[]) =>
   field.rows({
-    keys: numbersOf(categories),
+    keys: oneBasedKeys(categories),
     nameOf: (_, number) => `category-${number}`,
     fieldsOf(key) {
       const values = {number: Number(key), title: categories[Number(key) - 1] ?? ''}
@@ -30,13 +30,13 @@ export const ownerRows = (categories: readonly string[], options: readonly Optio
   })
 
 /** Builds a score field for each item, in checklist order. */
-export const scoreRows = (year?: Pick<Standing, 'marks' | 'computed'>) =>
+export const pmqaItemScoreRows = (year?: Pick<PmqaYear, 'marks' | 'computed'>) =>
   field.rows({
-    keys: numbersOf(year?.marks.items ?? []),
+    keys: oneBasedKeys(year?.marks.items ?? []),
     nameOf: (_, number) => `score-${number}`,
     fieldsOf(key) {
       const {code = '', title = ''} = year?.marks.items[Number(key) - 1] ?? {}
-      const values = {code, title, score: formatScore(year?.computed?.items.get(code) ?? 0)}
+      const values = {code, title, score: formatPmqaScore(year?.computed?.items.get(code) ?? 0)}
       const widget = {
         kind: 'number',
         label: 'pmqa.itemNamed',
@@ -44,20 +44,20 @@ export const scoreRows = (year?: Pick<Standing, 'marks' | 'computed'>) =>
         values,
         optional: true,
       } as const
-      const max = year ? highestScore(year.marks.levels) : 0
+      const max = year ? maxPmqaScore(year.marks.levels) : 0
       return {score: field.custom(widget, optionalDecimal({places: 2, min: 0, max}))}
     },
   })
 
 /** The overall score and the categories' scores, as the system of ก.พ.ร. shows them. */
-export function totalsFields(year?: Pick<Standing, 'marks'>) {
+export function pmqaTotalsFields(year?: Pick<PmqaYear, 'marks'>) {
   const {categories = [], levels = []} = year?.marks ?? {}
-  const schema = optionalDecimal({places: 2, min: 0, max: highestScore(levels)})
+  const schema = optionalDecimal({places: 2, min: 0, max: maxPmqaScore(levels)})
   const widget = {kind: 'number', optional: true} as const
   return {
     overall: field.custom({...widget, label: 'duty.field.overall', help: 'pmqa.help.overall'}, schema),
     categories: field.rows({
-      keys: numbersOf(categories),
+      keys: oneBasedKeys(categories),
       nameOf: (_, number) => `category-${number}`,
       fieldsOf(key) {
         const values = {number: Number(key), title: categories[Number(key) - 1] ?? ''}
@@ -66,9 +66,9 @@ export function totalsFields(year?: Pick<Standing, 'marks'>) {
     }),
   }
 }
-type TotalsInput = Input<ReturnType<typeof totalsFields>>
+type TotalsInput = Input<ReturnType<typeof pmqaTotalsFields>>
 
-export const validateTotals = ({overall, categories}: Partial<TotalsInput>) =>
+export const validatePmqaTotals = ({overall, categories}: Partial<TotalsInput>) =>
   overall === null && categories?.some(({score}) => score !== null) ? [problemAt('overall', 'form.required')] : []
 
 /**
@@ -78,51 +78,51 @@ export const validateTotals = ({overall, categories}: Partial<TotalsInput>) =>
 const roundingTolerance = 100
 
 /** Returns a confirmation question if all category scores were entered and the overall score is not their mean. */
-export function askAboutTotals({overall, categories}: TotalsInput): Message[] {
+export function buildTotalsMismatchQuestions({overall, categories}: TotalsInput): Message[] {
   const scores = categories.flatMap(({score}) => score ?? [])
   if (overall === null || scores.length === 0 || scores.length < categories.length) return []
-  const mean = Math.round(sum(scores) / scores.length)
+  const mean = Math.round(sumCounts(scores) / scores.length)
   if (Math.abs(overall - mean) <= roundingTolerance) return []
-  return [{key: 'pmqa.otherMean', values: {overall: formatScore(overall), mean: formatScore(mean)}}]
+  return [{key: 'pmqa.otherMean', values: {overall: formatPmqaScore(overall), mean: formatPmqaScore(mean)}}]
 }
 
-export function toTypedTotals({overall, categories}: TotalsInput): TypedTotals | null {
+export function toEnteredTotals({overall, categories}: TotalsInput): EnteredTotals | null {
   const scores = categories.flatMap(({key, score}) => (score === null ? [] : [[key, score]]))
   return overall === null ? null : {overall, categories: Object.fromEntries(scores)}
 }
 
-export function totalsValues(json: string | null | undefined) {
-  const totals = parseTypedTotals(json)
+export function pmqaTotalsFormValues(json: string | null | undefined) {
+  const totals = parseEnteredTotals(json)
   const categories = [...(totals?.categories ?? [])].map(([number, score]) => [
     `category-${number}`,
-    formatScore(score),
+    formatPmqaScore(score),
   ])
-  return {overall: totals && formatScore(totals.overall), ...Object.fromEntries(categories)}
+  return {overall: totals && formatPmqaScore(totals.overall), ...Object.fromEntries(categories)}
 }
 
-export const assessorFields = {
+export const pmqaAssessorFields = {
   assessedOn: field.actDay(),
-  ...totalsFields(),
+  ...pmqaTotalsFields(),
   assessorNote: field.textarea(4000, {optional: true}),
-  scores: scoreRows(),
+  scores: pmqaItemScoreRows(),
 }
 
-const markOf = (point: string): string => hash('sha256', point).slice(0, 8)
+const hashCheckPoint = (point: string): string => hash('sha256', point).slice(0, 8)
 
 /**
  * Derives a check point's field name from its text, so that a form submitted after a checklist change cannot affect a
  * different check point.
  */
-export const pointField = (point: string): string => `point-${markOf(point)}`
+export const checkPointFieldName = (point: string): string => `point-${hashCheckPoint(point)}`
 
 /** Builds an evidence field for each check point, in level order. The action, not the field, validates the choice. */
-export function claimRows(checks: Criterion['checks'], levels: Standing['levels']) {
+export function checkPointClaimRows(checks: PmqaCriterion['checks'], levels: PmqaYear['levels']) {
   const points = checks.flatMap((level, at) => level.map(({point}) => ({point, level: levels[at]?.name ?? ''})))
   return field.rows({
-    keys: points.map(({point}) => markOf(point)),
+    keys: points.map(({point}) => hashCheckPoint(point)),
     nameOf: (_, mark) => `point-${mark}`,
     fieldsOf(mark) {
-      const values = points.find(({point}) => markOf(point) === mark) ?? {}
+      const values = points.find(({point}) => hashCheckPoint(point) === mark) ?? {}
       const widget = {kind: 'select', label: 'pmqa.check', values, blank: 'pmqa.point.unmet'} as const
       return {
         by: field.custom(
@@ -141,11 +141,11 @@ const answerPart = (name: string) =>
     optionalText(8000),
   )
 
-export const answerFields = {
+export const pmqaAnswerFields = {
   approach: answerPart('approach'),
   deployment: answerPart('deployment'),
   outcome: answerPart('outcome'),
-  claims: claimRows([], []),
-  ties: field.checkboxes(profileParts, 'duty.field', {optional: true}),
+  claims: checkPointClaimRows([], []),
+  ties: field.checkboxes(pmqaProfileParts, 'duty.field', {optional: true}),
   done: field.checkbox({label: 'pmqa.done', optional: true}),
 }

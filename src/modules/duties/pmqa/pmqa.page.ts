@@ -2,42 +2,42 @@
 
 import {can, type Deps, type Translate} from '#core'
 import {readJson} from '#lib'
-import {indicatorPath, yearlyIndicators} from '#modules/performance'
-import {decisionPath, decisionsOf, knownDecision} from '#services/approvals'
+import {indicatorPath, listYearlyScoreIndicators} from '#modules/performance'
+import {decisionPath, listRecordDecisions, findVisibleDecision} from '#services/approvals'
 import {blocksModel} from '#services/live-pages'
 import {formatDay} from '#thai'
-import {dutySubject, type ItemTable, itemPath, itemSubject} from '../duty.ts'
-import {standingOfYear} from '../item/standing.store.ts'
-import {itemRows} from '../item/standing.ts'
-import type {ActionLink, DutyKindHooks, ItemSection, Reading, Section} from '../work-of-kind.ts'
-import {copyYear} from './answer.actions.ts'
-import {canTake, type Step, scoreRange} from './assessment.actions.ts'
-import {profileBlocks, scoreTable} from './pmqa.paper.ts'
-import {standingNow, twoYears} from './pmqa.store.ts'
-import {answerParts, hasReached, pmqaItemPath, pmqaYearPath, stages} from './pmqa.ts'
-import {asIndicator, formatScore, isShut} from './score.ts'
-import {describeBasis} from './score-basis.ts'
-import {type Criterion, gapOf, type Standing} from './standing.ts'
-import {describeScores, warningsOf} from './warnings.ts'
+import {dutySubject, type DutyItemTable, dutyItemPath, dutyItemSubject} from '../duty.ts'
+import {listDutyItemSummaries} from '../item/standing.store.ts'
+import {buildDutyItemRows} from '../item/standing.ts'
+import type {ActionLink, DutyKindHooks, DutyItemSection, DutyPageContext, DutySection} from '../work-of-kind.ts'
+import {copyPmqaYear} from './answer.actions.ts'
+import {isPmqaStepAllowed, type PmqaStep, pmqaTargetRange} from './assessment.actions.ts'
+import {buildPmqaProfileBlocks, buildPmqaScoreTable} from './pmqa.paper.ts'
+import {loadPmqaYear, loadPmqaYearAndPrevious} from './pmqa.store.ts'
+import {pmqaAnswerParts, hasReachedPmqaStage, pmqaItemPath, pmqaYearPath, pmqaStages} from './pmqa.ts'
+import {toIndicatorScore, formatPmqaScore, isLevelBlocked} from './score.ts'
+import {describeScoreBasis} from './score-basis.ts'
+import {type PmqaCriterion, findGapItemCode, type PmqaYear} from './standing.ts'
+import {describeScoreTableBasis, listPmqaScoringWarnings} from './warnings.ts'
 
-const scoreText = (score: number | undefined) => (score === undefined ? null : formatScore(score))
-export const notice = (texts: string[]) =>
+const scoreText = (score: number | undefined) => (score === undefined ? null : formatPmqaScore(score))
+export const buildWarningsCallout = (texts: string[]) =>
   texts.length > 0
     ? {tone: 'attention', title: null, text: null, items: texts.map((text) => ({text, href: null}))}
     : null
 
 /** The check points to meet next: those of the lowest level that is not complete. */
-export const gapsOf = ({computed}: Standing, {checks}: Criterion): string[] =>
+export const listNextCheckPoints = ({computed}: PmqaYear, {checks}: PmqaCriterion): string[] =>
   (computed ? checks : [])
     .map((level) => level.flatMap(({point, by}) => (by ? [] : [point])))
     .find(({length}) => length > 0) ?? []
 
-function pathOf({stage, assessment: row}: Standing, {t, lang}: Reading) {
+function buildStageProgress({stage, assessment: row}: PmqaYear, {t, lang}: DutyPageContext) {
   const days = [row?.profileUpdatedOn, null, row?.reviewedOn, row?.approvedOn, row?.submittedOn, row?.assessedOn]
-  return stages.map((each, at) => ({
+  return pmqaStages.map((each, at) => ({
     place: at + 1,
     label: t(`pmqa.stage.${each}`),
-    done: at < stages.indexOf(stage),
+    done: at < pmqaStages.indexOf(stage),
     current: each === stage,
     on: days[at] ? formatDay(days[at], lang, 'short') : null,
   }))
@@ -47,8 +47,8 @@ function pathOf({stage, assessment: row}: Standing, {t, lang}: Reading) {
  * Lists the performance indicators that can accept the PMQA score. `chosen` is the indicator already reported to, or
  * else one with PMQA in its name.
  */
-export async function indicatorsFor({db, clock}: Deps, {duty, marks, assessment}: Standing, t: Translate) {
-  const all = await yearlyIndicators(db, {...duty, ...scoreRange(marks.levels)})
+export async function listPmqaIndicators({db, clock}: Deps, {duty, marks, assessment}: PmqaYear, t: Translate) {
+  const all = await listYearlyScoreIndicators(db, {...duty, ...pmqaTargetRange(marks.levels)})
   const chosen = all.find(({id}) => id === assessment?.indicatorId) ?? all.find(({name}) => /PMQA|4\.0/i.test(name))
   const after = (chosen ?? all[0])?.opensAfter
   return {all, chosen, notYet: after && after >= clock.today() ? t('pmqa.reportedAfter', {day: after}) : null}
@@ -58,10 +58,10 @@ export async function indicatorsFor({db, clock}: Deps, {duty, marks, assessment}
  * Describes whether the current score has been reported to the performance agreement's indicator, and whether it still
  * can be.
  */
-async function reportedOf(now: Standing, {deps, t}: Reading) {
-  if (!canTake('indicator', now.stage)) return {fact: [], waits: false, possible: false}
-  const {all, chosen, notYet} = await indicatorsFor(deps, now, t)
-  const result = chosen?.hundredths == null ? null : {...chosen, score: formatScore(chosen.hundredths)}
+async function describeIndicatorStatus(now: PmqaYear, {deps, t}: DutyPageContext) {
+  if (!isPmqaStepAllowed('indicator', now.stage)) return {fact: [], waits: false, possible: false}
+  const {all, chosen, notYet} = await listPmqaIndicators(deps, now, t)
+  const result = chosen?.hundredths == null ? null : {...chosen, score: formatPmqaScore(chosen.hundredths)}
   const same = result?.hundredths === now.final?.overall
   const note = result ? t(same ? 'pmqa.reported' : 'pmqa.reportedOther', {score: result.score}) : notYet
   const value = result?.name ?? t(all.length > 0 ? 'pmqa.unreported' : 'pmqa.noIndicator')
@@ -69,21 +69,21 @@ async function reportedOf(now: Standing, {deps, t}: Reading) {
   return {fact: [{label: t('duty.field.indicator'), value, id: result?.id, note}], waits: possible && !same, possible}
 }
 
-async function approvalLinks({deps: {db}, caller, duty, t}: Reading): Promise<ActionLink[]> {
-  const [latest] = await decisionsOf(db, dutySubject, duty.id)
-  if (!latest || !(await knownDecision(db, caller.ability, latest.id))) return []
+async function approvalLinks({deps: {db}, caller, duty, t}: DutyPageContext): Promise<ActionLink[]> {
+  const [latest] = await listRecordDecisions(db, dutySubject, duty.id)
+  if (!latest || !(await findVisibleDecision(db, caller.ability, latest.id))) return []
   return [{name: 'decision', label: t('pmqa.way.decision'), href: decisionPath(latest.id), next: false}]
 }
 
-async function year(reading: Reading): Promise<Section> {
+async function buildYearSection(reading: DutyPageContext): Promise<DutySection> {
   const {deps, duty, may, t, caller} = reading
-  const [now, last] = await twoYears(deps.db, duty.unitId, duty.fiscalYear)
+  const [now, last] = await loadPmqaYearAndPrevious(deps.db, duty.unitId, duty.fiscalYear)
   if (!now) return {}
   const {stage, asked, computed, assessedItems, final, official, marks, plan} = now
   const [reported, paper, all] = await Promise.all([
-    reportedOf(now, reading),
+    describeIndicatorStatus(now, reading),
     approvalLinks(reading),
-    plan.length > 0 ? standingOfYear(deps.db, duty.id) : [],
+    plan.length > 0 ? listDutyItemSummaries(deps.db, duty.id) : [],
   ])
   const link = (name: string, next = false): ActionLink => ({
     name,
@@ -91,10 +91,10 @@ async function year(reading: Reading): Promise<Section> {
     href: pmqaYearPath(duty.id, name),
     next,
   })
-  const step = (name: Step, next: boolean) => (may.keep && canTake(name, stage) ? [link(name, next)] : [])
-  const {head, rows} = scoreTable(now, last, t)
-  const indicator = official && asIndicator(marks.levels, official.overall)
-  const closes = new Map(plan.map((item) => [item.id, gapOf(item)]))
+  const step = (name: PmqaStep, next: boolean) => (may.keep && isPmqaStepAllowed(name, stage) ? [link(name, next)] : [])
+  const {head, rows} = buildPmqaScoreTable(now, last, t)
+  const indicator = official && toIndicatorScore(marks.levels, official.overall)
+  const closes = new Map(plan.map((item) => [item.id, findGapItemCode(item)]))
   const worths = marks.levels.map(({name, worth}) => `${name} ${worth}`).join(', ')
   const formula = {label: t('dutyList.formula'), value: worths, href: null, note: t('dutyList.formulaNote')}
   const readsAgreement = can(caller.ability, 'edit', dutySubject, duty)
@@ -102,11 +102,11 @@ async function year(reading: Reading): Promise<Section> {
   const model = {
     stage,
     overall: scoreText(final?.overall),
-    heading: final ? t('pmqa.scoreIs', {score: formatScore(final.overall)}) : t('pmqa.noScore'),
-    basis: describeScores(now, t),
+    heading: final ? t('pmqa.scoreIs', {score: formatPmqaScore(final.overall)}) : t('pmqa.noScore'),
+    basis: describeScoreTableBasis(now, t),
     isComputed: computed !== null,
-    path: pathOf(now, reading),
-    notice: notice([...warningsOf(now, t), ...(lacksAssessorTotal ? [t('pmqa.askAssessorTotal')] : [])]),
+    path: buildStageProgress(now, reading),
+    notice: buildWarningsCallout([...listPmqaScoringWarnings(now, t), ...(lacksAssessorTotal ? [t('pmqa.askAssessorTotal')] : [])]),
     head: head.slice(1),
     rows: rows.map(([name, ...cells]) => ({name, cells: cells.map((text, at) => ({text, label: head[at + 1]}))})),
     facts: [
@@ -114,9 +114,9 @@ async function year(reading: Reading): Promise<Section> {
         ? [
             {
               label: t('pmqa.asIndicator'),
-              value: indicator === null ? t('pmqa.belowTarget') : formatScore(indicator),
+              value: indicator === null ? t('pmqa.belowTarget') : formatPmqaScore(indicator),
               href: null,
-              note: t('pmqa.asIndicatorNote', {score: formatScore(official.overall)}),
+              note: t('pmqa.asIndicatorNote', {score: formatPmqaScore(official.overall)}),
             },
           ]
         : []),
@@ -126,18 +126,18 @@ async function year(reading: Reading): Promise<Section> {
         ? [{label: t('duty.field.assessorNote'), value: now.assessment.assessorNote, href: null, note: null}]
         : []),
     ],
-    profile: now.assessment ? blocksModel(profileBlocks(now.assessment, t)) : null,
+    profile: now.assessment ? blocksModel(buildPmqaProfileBlocks(now.assessment, t)) : null,
     isAssessed: assessedItems.size > 0,
     items: asked.map((each) => ({
       name: `${each.item.code} ${each.item.title}`,
-      href: itemPath(each.item.id),
+      href: dutyItemPath(each.item.id),
       own: scoreText(computed?.items.get(each.item.code)),
       assessor: scoreText(assessedItems.get(each.item.code)),
-      gaps: gapsOf(now, each).join(' · '),
+      gaps: listNextCheckPoints(now, each).join(' · '),
       planned: [...closes.values()].includes(each.item.code),
       plan: may.keep ? pmqaItemPath(each.item.id, 'gap') : null,
     })),
-    plan: itemRows(
+    plan: buildDutyItemRows(
       all.filter(({id}) => closes.has(id)),
       deps.clock.today(),
       t,
@@ -151,7 +151,7 @@ async function year(reading: Reading): Promise<Section> {
     ),
     ...step('review', now.incomplete.length === 0),
     ...step('submission', stage === 'approved'),
-    ...step('score', !official && !lacksAssessorTotal && hasReached(stage, 'submitted')),
+    ...step('score', !official && !lacksAssessorTotal && hasReachedPmqaStage(stage, 'submitted')),
     ...step('assessor', stage === 'submitted' || lacksAssessorTotal),
     ...(reported.possible ? step('indicator', reported.waits) : []),
     ...step('amendment', false),
@@ -167,39 +167,39 @@ async function year(reading: Reading): Promise<Section> {
  * Builds the display of an item's levels. A met check point in a level that is blocked by an incomplete lower level is
  * shown as met but not counted.
  */
-function levelsShown({levels}: Standing, {checks, counts}: Criterion, t: Translate) {
+function buildLevelModels({levels}: PmqaYear, {checks, counts}: PmqaCriterion, t: Translate) {
   return checks.map((level, at) => ({
     name: `${levels[at]?.name} ${counts[at]?.done}/${counts[at]?.all}`,
     points: level.map(({point, claimed, by}) => {
-      const is = by ? (isShut(levels, counts, at) ? 'shut' : 'met') : claimed ? 'bare' : 'unmet'
+      const is = by ? (isLevelBlocked(levels, counts, at) ? 'shut' : 'met') : claimed ? 'bare' : 'unmet'
       const tone = {met: 'good', shut: 'attention', bare: 'attention', unmet: 'neutral'}[is]
       return {point, is, tone, note: t(`pmqa.point.${is}`, {evidence: by?.title ?? ''})}
     }),
   }))
 }
 
-async function item(reading: Reading, row: ItemTable): Promise<ItemSection> {
+async function buildItemSection(reading: DutyPageContext, row: DutyItemTable): Promise<DutyItemSection> {
   const {deps, duty, may, t, caller} = reading
-  const [now, last] = await twoYears(deps.db, duty.unitId, duty.fiscalYear)
+  const [now, last] = await loadPmqaYearAndPrevious(deps.db, duty.unitId, duty.fiscalYear)
   const criterion = now?.asked.find(({item}) => item.id === row.id)
   if (!now || !criterion) return {}
   const score = (label: string, value: number | undefined) =>
-    value === undefined ? [] : [{label, value: formatScore(value), href: null, note: null}]
+    value === undefined ? [] : [{label, value: formatPmqaScore(value), href: null, note: null}]
   const before =
-    last && last.basis.kind !== 'unconfirmed' && hasReached(last.stage, 'approved')
+    last && last.basis.kind !== 'unconfirmed' && hasReachedPmqaStage(last.stage, 'approved')
       ? (last.assessedItems.get(row.code) ?? last.computed?.items.get(row.code))
       : undefined
   const ties = readJson(criterion.answer?.ties ?? '[]')
-  const actions = now.plan.filter((each) => gapOf(each) === row.code && can(caller.ability, 'read', itemSubject, each))
+  const actions = now.plan.filter((each) => findGapItemCode(each) === row.code && can(caller.ability, 'read', dutyItemSubject, each))
   const model = {
     score: scoreText(now.computed?.items.get(row.code)),
-    notice: notice(now.pastGate.includes(row.code) ? [t('pmqa.pastGate', {codes: row.code})] : []),
+    notice: buildWarningsCallout(now.pastGate.includes(row.code) ? [t('pmqa.pastGate', {codes: row.code})] : []),
     texts: [
-      ...answerParts.map((part) => ({label: t(`pmqa.part.${part}`), text: criterion.answer?.[part] ?? null})),
+      ...pmqaAnswerParts.map((part) => ({label: t(`pmqa.part.${part}`), text: criterion.answer?.[part] ?? null})),
       ...ties.map((part) => ({label: t('pmqa.tied', {part}), text: now.assessment?.[part] ?? null})),
     ],
-    levels: now.computed ? levelsShown(now, criterion, t) : [],
-    basis: describeBasis(now.basis, t),
+    levels: now.computed ? buildLevelModels(now, criterion, t) : [],
+    basis: describeScoreBasis(now.basis, t),
     source: duty.listSource,
     facts: [
       ...score(t('pmqa.own'), now.computed?.items.get(row.code)),
@@ -208,7 +208,7 @@ async function item(reading: Reading, row: ItemTable): Promise<ItemSection> {
       ...actions.map(({id, title, state}) => ({
         label: t('pmqa.plan'),
         value: title,
-        href: itemPath(id),
+        href: dutyItemPath(id),
         note: t(`dutyItem.state.${state}`),
       })),
     ],
@@ -216,7 +216,7 @@ async function item(reading: Reading, row: ItemTable): Promise<ItemSection> {
   const link = (shows: boolean, name: string, label: string, next = false) =>
     shows ? [{name: `pmqa-${name}`, label: t(`pmqa.way.${label}`), href: pmqaItemPath(row.id, name), next}] : []
   const links = [
-    ...link(may.answer && !hasReached(now.stage, 'reviewed'), 'answer', 'answer', row.state === 'open'),
+    ...link(may.answer && !hasReachedPmqaStage(now.stage, 'reviewed'), 'answer', 'answer', row.state === 'open'),
     ...link(may.keep, 'gap', 'gap'),
     ...link(true, 'print', 'printItem'),
   ]
@@ -227,10 +227,10 @@ async function item(reading: Reading, row: ItemTable): Promise<ItemSection> {
 
 export const pmqaHooks: DutyKindHooks = {
   // Once the review has frozen the answers, an item that is still open is completed with the standard duty form.
-  ownAnswer: async (db, duty) => !hasReached((await standingNow(db, duty)).stage, 'reviewed'),
-  year,
-  item,
-  copy: copyYear,
+  ownAnswer: async (db, duty) => !hasReachedPmqaStage((await loadPmqaYear(db, duty)).stage, 'reviewed'),
+  year: buildYearSection,
+  item: buildItemSection,
+  copy: copyPmqaYear,
   hindrances: async (db, duty) =>
-    hasReached((await standingNow(db, duty)).stage, 'submitted') ? [] : [{key: 'pmqa.problem.unsent'}],
+    hasReachedPmqaStage((await loadPmqaYear(db, duty)).stage, 'submitted') ? [] : [{key: 'pmqa.problem.unsent'}],
 }

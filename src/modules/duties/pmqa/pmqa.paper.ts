@@ -3,52 +3,52 @@
 
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {notFound, readJson} from '#lib'
-import {directoryOn} from '#modules/personnel'
+import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   type ApprovalKind,
-  cell,
-  decisionsOf,
-  figure,
-  holderName,
+  documentCell,
+  listRecordDecisions,
+  numericCell,
+  findOfficeHolderName,
   markAmendment,
-  nameFreezer,
-  nameLine,
-  namesOf,
-  officeNames,
-  postOf,
-  stepsOf,
-  text,
+  createNameFreezer,
+  formatSignerNameLine,
+  parseFrozenNames,
+  loadOfficeNames,
+  formatOfficePosition,
+  listDecisionSteps,
+  textBlock,
 } from '#services/approvals'
 import {type DocumentTemplate, readSignatureLines, shippedBody} from '#services/documents'
-import {type Block, blocksModel, type LivePage} from '#services/live-pages'
+import {type LivePageBlock, blocksModel, type LivePage} from '#services/live-pages'
 import {duties, dutyById} from '../duty.store.ts'
-import {dutyPath, dutySubject, itemPath} from '../duty.ts'
-import {decided, redateReview, reopenApproval, review} from './assessment.actions.ts'
-import {standingById, twoYears} from './pmqa.store.ts'
-import {type AssessmentTable, answerParts, hasReached, pageLimits, pmqaMatter, profileParts} from './pmqa.ts'
-import {bandOf, formatScore} from './score.ts'
-import {describeBasis, parseTypedTotals, type Totals} from './score-basis.ts'
-import type {Criterion, Standing} from './standing.ts'
-import {describeScores, documentNotes, evidenceWarnings, warningsOf} from './warnings.ts'
+import {dutyPath, dutySubject, dutyItemPath} from '../duty.ts'
+import {applyPmqaDecision, redatePmqaReview, reopenPmqaApproval, submitPmqaReview} from './assessment.actions.ts'
+import {loadPmqaYearById, loadPmqaYearAndPrevious} from './pmqa.store.ts'
+import {type PmqaAssessmentTable, pmqaAnswerParts, hasReachedPmqaStage, pmqaPageLimits, pmqaDocumentType, pmqaProfileParts} from './pmqa.ts'
+import {findPmqaBand, formatPmqaScore} from './score.ts'
+import {describeScoreBasis, parseEnteredTotals, type PmqaTotals} from './score-basis.ts'
+import type {PmqaCriterion, PmqaYear} from './standing.ts'
+import {describeScoreTableBasis, buildPmqaDocumentNotes, listPmqaEvidenceWarnings, listPmqaScoringWarnings} from './warnings.ts'
 
 const thai = translator('th')
 
-const bandName = ({marks}: Standing, overall: number, t: Translate): string =>
-  bandOf(marks.levels, overall)?.name ?? t('pmqa.belowBands')
+const bandName = ({marks}: PmqaYear, overall: number, t: Translate): string =>
+  findPmqaBand(marks.levels, overall)?.name ?? t('pmqa.belowBands')
 
 /**
  * Returns a score column's heading, with a qualifier if the scores were entered by hand or are based on unconfirmed
  * check points.
  */
-const withOrigin = (label: string, {origin}: Totals, t: Translate): string =>
+const withOrigin = (label: string, {origin}: PmqaTotals, t: Translate): string =>
   origin === 'confirmed' ? label : t(origin === 'typed' ? 'pmqa.origin.typed' : 'pmqa.origin.unconfirmed', {label})
 
 /**
  * Builds the table of category and overall scores, with columns for the self-assessment, the assessor and last year's
  * final result, where available.
  */
-export function scoreTable(now: Standing, last: Standing | undefined, t: Translate, namesOrigin = true) {
-  const before = last && hasReached(last.stage, 'approved') ? last : undefined
+export function buildPmqaScoreTable(now: PmqaYear, last: PmqaYear | undefined, t: Translate, namesOrigin = true) {
+  const before = last && hasReachedPmqaStage(last.stage, 'approved') ? last : undefined
   const columns = [
     {label: t('pmqa.own'), of: now, scores: now.own},
     {label: t('pmqa.byAssessor'), of: now, scores: now.assessed},
@@ -56,7 +56,7 @@ export function scoreTable(now: Standing, last: Standing | undefined, t: Transla
   ].flatMap(({label, of, scores}) =>
     scores ? {label: namesOrigin ? withOrigin(label, scores, t) : label, of, scores} : [],
   )
-  const scoreText = (score: number | undefined) => (score === undefined ? '-' : formatScore(score))
+  const scoreText = (score: number | undefined) => (score === undefined ? '-' : formatPmqaScore(score))
   return {
     head: [t('pmqa.category'), ...columns.map(({label}) => label)],
     rows: [
@@ -71,13 +71,13 @@ export function scoreTable(now: Standing, last: Standing | undefined, t: Transla
 }
 
 /** The live page of PMQA scores. It is empty until the governor has approved the assessment. */
-export const scorePage: LivePage = async ({db, provinceId, fiscalYear, t}) => {
-  const [now, last] = await twoYears(db, provinceId, fiscalYear)
-  if (!now?.final || !hasReached(now.stage, 'approved')) return null
-  return [{table: scoreTable(now, last, t)}, ...(now.final.origin === 'typed' ? [] : [{text: describeScores(now, t)}])]
+export const pmqaScorePage: LivePage = async ({db, provinceId, fiscalYear, t}) => {
+  const [now, last] = await loadPmqaYearAndPrevious(db, provinceId, fiscalYear)
+  if (!now?.final || !hasReachedPmqaStage(now.stage, 'approved')) return null
+  return [{table: buildPmqaScoreTable(now, last, t)}, ...(now.final.origin === 'typed' ? [] : [{text: describeScoreTableBasis(now, t)}])]
 }
 
-export function profileBlocks(row: AssessmentTable | undefined, t: Translate): Block[] {
+export function buildPmqaProfileBlocks(row: PmqaAssessmentTable | undefined, t: Translate): LivePageBlock[] {
   const staff = readJson(row?.staff ?? '[]')
   const total = staff.reduce((all, {count}) => all + count, 0)
   const table = {
@@ -86,87 +86,87 @@ export function profileBlocks(row: AssessmentTable | undefined, t: Translate): B
   }
   const counted = {heading: t('duty.field.staff'), text: t('pmqa.staff.on', {total, day: row?.profileUpdatedOn ?? ''})}
   return [
-    ...profileParts.map((part) => ({heading: t(`duty.field.${part}`), text: row?.[part] ?? '-'})),
+    ...pmqaProfileParts.map((part) => ({heading: t(`duty.field.${part}`), text: row?.[part] ?? '-'})),
     ...(row?.profileUpdatedOn ? [{...counted, ...(total > 0 && {table})}] : []),
   ]
 }
 
 /** Joins the titles of an item's evidence into one line, truncated to fit the page. */
-function evidenceLine({evidence}: Criterion): string {
+function evidenceLine({evidence}: PmqaCriterion): string {
   const all = evidence.map(({title}) => title.replaceAll('\n', ' ')).join(', ') || '-'
-  return all.length > pageLimits.evidence
-    ? thai('pmqa.andOthers', {some: all.slice(0, pageLimits.evidence), count: evidence.length})
+  return all.length > pmqaPageLimits.evidence
+    ? thai('pmqa.andOthers', {some: all.slice(0, pmqaPageLimits.evidence), count: evidence.length})
     : all
 }
 
-function itemSheet({marks, computed}: Standing, criterion: Criterion, evidence = evidenceLine(criterion)) {
+function itemSheet({marks, computed}: PmqaYear, criterion: PmqaCriterion, evidence = evidenceLine(criterion)) {
   const {code, title} = criterion.item
   const counts = (computed && marks.items.find((item) => item.code === code)?.counts) ?? []
   const ties = readJson(criterion.answer?.ties ?? '[]')
   return {
     name: `${code} ${title}`,
-    score: computed && formatScore(computed.items.get(code) ?? 0),
+    score: computed && formatPmqaScore(computed.items.get(code) ?? 0),
     levels: counts.map(({done, all}, at) => `${marks.levels[at]?.name} ${done}/${all}`).join(', '),
-    texts: answerParts.map((part) => ({label: thai(`pmqa.part.${part}`), text: criterion.answer?.[part] ?? '-'})),
+    texts: pmqaAnswerParts.map((part) => ({label: thai(`pmqa.part.${part}`), text: criterion.answer?.[part] ?? '-'})),
     ties: ties.map((part) => thai(`duty.field.${part}`)).join(', '),
     evidence,
   }
 }
 
-const titleOf = ({duty}: Standing) => thai('pmqa.report', {year: duty.fiscalYear})
+const reportTitle = ({duty}: PmqaYear) => thai('pmqa.report', {year: duty.fiscalYear})
 
 /** Builds the model of the view `duties/pmqa/print` for a single item that is submitted separately. */
-export const itemDocument = (standing: Standing, criterion: Criterion) => ({
-  title: `${titleOf(standing)} ${criterion.item.code}`,
+export const buildPmqaItemDocument = (standing: PmqaYear, criterion: PmqaCriterion) => ({
+  title: `${reportTitle(standing)} ${criterion.item.code}`,
   crumbs: [],
-  back: itemPath(criterion.item.id),
+  back: dutyItemPath(criterion.item.id),
   front: null,
   items: [itemSheet(standing, criterion)],
 })
 
 /** Whether an earlier release reviewed this assessment. Its documents must keep the wording that was frozen then. */
-const isEarlierReview = ({assessment, marks}: Standing) => Boolean(assessment?.marks) && !marks.basis
+const isLegacyReview = ({assessment, marks}: PmqaYear) => Boolean(assessment?.marks) && !marks.basis
 
 /** Builds the document's score section from the reviewed score, ignoring any score entered afterwards. */
-function reviewedScoreBlocks(now: Standing): Block[] {
-  const own = now.assessment?.marks ? (parseTypedTotals(now.marks.ownTotals) ?? now.computed) : now.own
+function reviewedScoreBlocks(now: PmqaYear): LivePageBlock[] {
+  const own = now.assessment?.marks ? (parseEnteredTotals(now.marks.ownTotals) ?? now.computed) : now.own
   if (!own) return []
-  const namesOrigin = !isEarlierReview(now)
-  const table = scoreTable({...now, own, assessed: null}, undefined, thai, namesOrigin)
+  const namesOrigin = !isLegacyReview(now)
+  const table = buildPmqaScoreTable({...now, own, assessed: null}, undefined, thai, namesOrigin)
   return [
-    {heading: thai('pmqa.scores'), table, ...(namesOrigin && now.computed && {text: describeBasis(now.basis, thai)})},
+    {heading: thai('pmqa.scores'), table, ...(namesOrigin && now.computed && {text: describeScoreBasis(now.basis, thai)})},
   ]
 }
 
 const findApprovingStep = async (db: Reader, requestId: string) =>
-  (await stepsOf(db, requestId)).findLast(({outcome}) => outcome === 'approve')
+  (await listDecisionSteps(db, requestId)).findLast(({outcome}) => outcome === 'approve')
 
 /** Counts the signed editions by their signatures, because an amendment withdraws the approved request. */
 async function countApprovals(db: Reader, dutyId: string): Promise<string> {
-  const steps = await Array.fromAsync(await decisionsOf(db, dutySubject, dutyId), ({id}) => findApprovingStep(db, id))
+  const steps = await Array.fromAsync(await listRecordDecisions(db, dutySubject, dutyId), ({id}) => findApprovingStep(db, id))
   return String(steps.filter(Boolean).length)
 }
 
 async function drawDocument(deps: Deps, db: Reader, id: string) {
-  const now = await standingById(db, id)
+  const now = await loadPmqaYearById(db, id)
   const {unitId} = now.duty
-  const names = await officeNames(deps, db, unitId)
+  const names = await loadOfficeNames(deps, db, unitId)
   const province = names.unit
-  const [request] = hasReached(now.stage, 'reviewed') ? await decisionsOf(db, dutySubject, id) : []
-  const frozen = request && namesOf(request)
+  const [request] = hasReachedPmqaStage(now.stage, 'reviewed') ? await listRecordDecisions(db, dutySubject, id) : []
+  const frozen = request && parseFrozenNames(request)
   const signed = request && (await findApprovingStep(db, request.id))
   const signature: string[] = signed?.signature
     ? readSignatureLines(signed.signature)
-    : [nameLine(await holderName(deps, db, 'governor', unitId)), postOf('governor', names)]
+    : [formatSignerNameLine(await findOfficeHolderName(deps, db, 'governor', unitId)), formatOfficePosition('governor', names)]
   const model = {
-    title: markAmendment(titleOf(now), request ? frozen?.amendment : await countApprovals(db, id)),
+    title: markAmendment(reportTitle(now), request ? frozen?.amendment : await countApprovals(db, id)),
     crumbs: [],
     back: dutyPath(id),
     front: {
       province,
       signature,
       signedOn: signed?.signedOn ?? null,
-      blocks: blocksModel([...reviewedScoreBlocks(now), ...profileBlocks(now.assessment, thai)]),
+      blocks: blocksModel([...reviewedScoreBlocks(now), ...buildPmqaProfileBlocks(now.assessment, thai)]),
     },
     items: now.asked.map((criterion) => itemSheet(now, criterion, frozen?.[criterion.item.id])),
   }
@@ -214,23 +214,23 @@ export const pmqaApproval: ApprovalKind = {
   href: dutyPath,
   printed: pmqaDocument,
   drifted: async (_deps, db, {subjectId, names = {}}) =>
-    (await standingById(db, subjectId)).asked.flatMap((criterion) => {
+    (await loadPmqaYearById(db, subjectId)).asked.flatMap((criterion) => {
       const values = {code: criterion.item.code, was: names[criterion.item.id] ?? '', now: evidenceLine(criterion)}
       return values.was && values.was !== values.now ? [{key: 'pmqa.otherEvidence', values}] : []
     }),
-  propose: (tx, deps, id, {note}) => review(tx, deps, id, null, {note}),
-  redate: redateReview,
-  ended: decided,
-  reopen: reopenApproval,
+  propose: (tx, deps, id, {note}) => submitPmqaReview(tx, deps, id, null, {note}),
+  redate: redatePmqaReview,
+  ended: applyPmqaDecision,
+  reopen: reopenPmqaApproval,
   async doubt(db, id, t) {
-    const standing = await standingById(db, id)
-    const doubts = documentNotes(standing, t).map((note) => note.text)
-    return [...warningsOf(standing, t), ...evidenceWarnings(standing, t), ...doubts].join(' · ') || undefined
+    const standing = await loadPmqaYearById(db, id)
+    const doubts = buildPmqaDocumentNotes(standing, t).map((note) => note.text)
+    return [...listPmqaScoringWarnings(standing, t), ...listPmqaEvidenceWarnings(standing, t), ...doubts].join(' · ') || undefined
   },
   async requireAuthor(_, db, {ability}, id) {
     const {kind, unitId, closedOn, destroyedOn} = await duties.require(db, ability, id, 'edit')
     if (kind !== 'pmqa' || destroyedOn) throw notFound()
-    const isFrozen = closedOn !== null || hasReached((await standingById(db, id)).stage, 'reviewed')
+    const isFrozen = closedOn !== null || hasReachedPmqaStage((await loadPmqaYearById(db, id)).stage, 'reviewed')
     return {
       record: {subject: dutySubject, subjectId: id, unitId},
       href: dutyPath(id),
@@ -239,16 +239,16 @@ export const pmqaApproval: ApprovalKind = {
   },
   async draw(db, id, frozen) {
     const {unitId, fiscalYear} = await dutyById(db, id)
-    const [now, last] = await twoYears(db, unitId, fiscalYear)
-    const {say, usedNames} = nameFreezer(frozen)
+    const [now, last] = await loadPmqaYearAndPrevious(db, unitId, fiscalYear)
+    const {say, usedNames} = createNameFreezer(frozen)
     if (!now) return null
     // Evidence can still change after approval, so the evidence titles in the document are frozen with the request.
     for (const criterion of now.asked) say(criterion.item.id, evidenceLine(criterion))
-    const {head, rows} = scoreTable(now, last, thai, !isEarlierReview(now))
-    const cells = (row: string[]) => row.map((each, at) => (at === 0 ? cell(each) : figure(each)))
-    const lacks = now.incomplete.length > 0 ? [text(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []
-    const unitName = say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
-    const title = markAmendment(titleOf(now), say('amendment', frozen ? '0' : await countApprovals(db, id)))
+    const {head, rows} = buildPmqaScoreTable(now, last, thai, !isLegacyReview(now))
+    const cells = (row: string[]) => row.map((each, at) => (at === 0 ? documentCell(each) : numericCell(each)))
+    const lacks = now.incomplete.length > 0 ? [textBlock(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []
+    const unitName = say(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
+    const title = markAmendment(reportTitle(now), say('amendment', frozen ? '0' : await countApprovals(db, id)))
     const request = {unitId, unitName, title, amount: null, names: usedNames}
     if (!now.own) {
       const facts = {required: {ข้อที่ยังไม่ครบถ้วน: lacks}, optional: {ปีงบประมาณ: String(fiscalYear)}}
@@ -259,13 +259,13 @@ export const pmqaApproval: ApprovalKind = {
     // A request that was proposed with the level's English name must keep reading as it was frozen.
     const isInThai = say('bandLanguage', frozen ? 'en' : 'th') === 'th'
     const body = shippedBody({
-      kind: pmqaMatter,
+      kind: pmqaDocumentType,
       unitId,
       shipped: isInThai ? shippedRequest : shippedRequest.replace('{ระดับ}', ' {ระดับ}'),
       required: {ตารางคะแนน: [{kind: 'table', head: cells(head), rows: rows.map(cells)}], ข้อที่ยังไม่ครบถ้วน: lacks},
       optional: {
         ปีงบประมาณ: String(fiscalYear),
-        คะแนนรวม: formatScore(overall),
+        คะแนนรวม: formatPmqaScore(overall),
         ระดับ: (isInThai && thaiBandNames.get(band)) || band,
       },
     })

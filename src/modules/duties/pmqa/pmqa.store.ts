@@ -1,25 +1,25 @@
-import {type Batch, type Reader, readBatch, translator, withEvents} from '#core'
+import {type RecordBatch, type Reader, readBatch, translator, withEvents} from '#core'
 import {readJson} from '#lib'
 import {leftService} from '#modules/personnel'
 import {inThaiOrder} from '#thai'
-import {dutyById, dutyOfYear} from '../duty.store.ts'
-import {type DutyTable, dutySubject, itemSubject} from '../duty.ts'
-import type {Staff} from './pmqa.ts'
-import {formatScore} from './score.ts'
-import type {TypedTotals} from './score-basis.ts'
-import {type Standing, standingOf} from './standing.ts'
+import {dutyById, findDutyYear} from '../duty.store.ts'
+import {type DutyTable, dutySubject, dutyItemSubject} from '../duty.ts'
+import type {PmqaStaffCount} from './pmqa.ts'
+import {formatPmqaScore} from './score.ts'
+import type {EnteredTotals} from './score-basis.ts'
+import {type PmqaYear, evaluatePmqaYear} from './standing.ts'
 
 const thai = translator('th')
 
 function describeTotals(json: string): string[] {
-  const {overall, categories} = readJson<TypedTotals>(json)
+  const {overall, categories} = readJson<EnteredTotals>(json)
   return [
-    formatScore(overall),
-    ...Object.entries(categories).map(([number, score]) => `${thai('pmqa.category')} ${number}: ${formatScore(score)}`),
+    formatPmqaScore(overall),
+    ...Object.entries(categories).map(([number, score]) => `${thai('pmqa.category')} ${number}: ${formatPmqaScore(score)}`),
   ]
 }
 
-export const assessments = withEvents('pmqaAssessment', {
+export const pmqaAssessments = withEvents('pmqaAssessment', {
   subject: dutySubject,
   of: 'dutyId',
   event: 'duties.duty',
@@ -28,15 +28,15 @@ export const assessments = withEvents('pmqaAssessment', {
     ownTotals: describeTotals,
     assessorTotals: describeTotals,
     assessorScores: (json) =>
-      Object.entries(readJson<Record<string, number>>(json)).map(([code, score]) => `${code}: ${formatScore(score)}`),
+      Object.entries(readJson<Record<string, number>>(json)).map(([code, score]) => `${code}: ${formatPmqaScore(score)}`),
   },
   // Not logged as columns: the event type implies the state, and the actions log the score and indicator as readable
   // text.
   unlogged: ['state', 'marks', 'indicatorId'],
 })
 
-export const answers = withEvents('pmqaAnswer', {
-  subject: itemSubject,
+export const pmqaAnswers = withEvents('pmqaAnswer', {
+  subject: dutyItemSubject,
   of: 'itemId',
   event: 'duties.item',
   as: {outcome: 'reached'},
@@ -49,7 +49,7 @@ export const answers = withEvents('pmqaAnswer', {
 })
 
 /** Loads the PMQA data and scores of these duty years, in four queries regardless of the number of years. */
-export async function standingsOf(db: Reader, years: readonly DutyTable[]): Promise<Standing[]> {
+export async function loadPmqaYears(db: Reader, years: readonly DutyTable[]): Promise<PmqaYear[]> {
   if (years.length === 0) return []
   const ids = years.map(({id}) => id)
   const [assessed, items, answered, evidence] = await Promise.all([
@@ -67,36 +67,36 @@ export async function standingsOf(db: Reader, years: readonly DutyTable[]): Prom
   return years.map((duty) => {
     const own = <Row extends {dutyId: string}>(rows: Row[]) => rows.filter(({dutyId}) => dutyId === duty.id)
     const rows = {assessment: own(assessed)[0], items: own(items), answers: own(answered), evidence: own(evidence)}
-    return standingOf(duty, rows)
+    return evaluatePmqaYear(duty, rows)
   })
 }
 
-export const standingNow = async (db: Reader, duty: DutyTable) => (await standingsOf(db, [duty]))[0] as Standing
+export const loadPmqaYear = async (db: Reader, duty: DutyTable) => (await loadPmqaYears(db, [duty]))[0] as PmqaYear
 
-export const standingById = async (db: Reader, dutyId: string) => standingNow(db, await dutyById(db, dutyId))
+export const loadPmqaYearById = async (db: Reader, dutyId: string) => loadPmqaYear(db, await dutyById(db, dutyId))
 
 /** Loads the PMQA data of a fiscal year and of the previous year. A year that was not opened is undefined. */
-export async function twoYears(db: Reader, unitId: string, fiscalYear: number) {
-  const years = await Promise.all([fiscalYear, fiscalYear - 1].map((year) => dutyOfYear(db, unitId, 'pmqa', year)))
-  const all = await standingsOf(
+export async function loadPmqaYearAndPrevious(db: Reader, unitId: string, fiscalYear: number) {
+  const years = await Promise.all([fiscalYear, fiscalYear - 1].map((year) => findDutyYear(db, unitId, 'pmqa', year)))
+  const all = await loadPmqaYears(
     db,
     years.filter((year) => year !== undefined),
   )
   return years.map((year) => all.find(({duty}) => duty === year))
 }
 
-export function yearsToJudge(db: Reader, which: Batch) {
+export function pmqaYearsToEvaluate(db: Reader, which: RecordBatch) {
   const rows = db.selectFrom('duty').selectAll().where('kind', '=', 'pmqa').where('destroyedOn', 'is', null)
   return readBatch(rows, 'id', which)
 }
 
-export async function yearsOfItems(db: Reader, ids: string[]): Promise<string[]> {
+export async function listPmqaDutyIdsByItems(db: Reader, ids: string[]): Promise<string[]> {
   const rows = db.selectFrom('dutyItem').select('dutyId').distinct().where('kind', '=', 'pmqa')
   return (await rows.where('id', 'in', ids).execute()).map(({dutyId}) => dutyId)
 }
 
 /** Counts the province's current staff by staff category and level. */
-export async function staffOf(db: Reader, provinceId: string): Promise<Staff[]> {
+export async function countStaffByLevel(db: Reader, provinceId: string): Promise<PmqaStaffCount[]> {
   const columns = ['personnelType', 'positionType', 'positionLevel'] as const
   const rows = await db
     .selectFrom('official')

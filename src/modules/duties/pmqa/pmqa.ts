@@ -3,10 +3,10 @@
 
 import type {Json} from '#lib'
 import type {Day} from '#thai'
-import {dutyPath, itemPath} from '../duty.ts'
+import {dutyPath, dutyItemPath} from '../duty.ts'
 
 /** The text sections of the organisation profile (ลักษณะสำคัญขององค์การ). Staff counts are stored separately. */
-export const profileParts = [
+export const pmqaProfileParts = [
   'mission',
   'products',
   'assets',
@@ -18,34 +18,34 @@ export const profileParts = [
   'challenges',
   'improving',
 ] as const
-export type Profile = Record<(typeof profileParts)[number], string | null>
+export type PmqaProfile = Record<(typeof pmqaProfileParts)[number], string | null>
 
-export const answerParts = ['approach', 'deployment', 'outcome'] as const
-export type Texts = Record<(typeof answerParts)[number], string | null>
+export const pmqaAnswerParts = ['approach', 'deployment', 'outcome'] as const
+export type PmqaAnswerTexts = Record<(typeof pmqaAnswerParts)[number], string | null>
 
 /**
  * The stages of an assessment, in order. `reviewed` awaits the governor's approval. `plan-running` is never stored: it
  * means `assessed` with an improvement plan.
  */
-export const stages = ['profile', 'drafting', 'reviewed', 'approved', 'submitted', 'assessed', 'plan-running'] as const
-export type Stage = (typeof stages)[number]
+export const pmqaStages = ['profile', 'drafting', 'reviewed', 'approved', 'submitted', 'assessed', 'plan-running'] as const
+export type PmqaStage = (typeof pmqaStages)[number]
 
-export const hasReached = (stage: Stage, least: Stage): boolean => stages.indexOf(stage) >= stages.indexOf(least)
+export const hasReachedPmqaStage = (stage: PmqaStage, minStage: PmqaStage): boolean => pmqaStages.indexOf(stage) >= pmqaStages.indexOf(minStage)
 
 declare module '#core' {
   interface Database {
-    pmqaAssessment: AssessmentTable
-    pmqaAnswer: AnswerTable
+    pmqaAssessment: PmqaAssessmentTable
+    pmqaAnswer: PmqaAnswerTable
   }
 }
 
-type OfYear = {id: string; dutyId: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
+type YearRowColumns = {id: string; dutyId: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
-export type AssessmentTable = OfYear &
-  Profile & {
-    state: Stage
+export type PmqaAssessmentTable = YearRowColumns &
+  PmqaProfile & {
+    state: PmqaStage
     /** The staff counts (`PmqaStaffCount[]`) as of the profile's last update, as JSON. */
-    staff: Json<Staff[]>
+    staff: Json<PmqaStaffCount[]>
     profileUpdatedOn: Day | null
     reviewedOn: Day | null
     /**
@@ -67,29 +67,29 @@ export type AssessmentTable = OfYear &
     indicatorId: string | null
   }
 
-export type AnswerTable = OfYear &
-  Texts & {
+export type PmqaAnswerTable = YearRowColumns &
+  PmqaAnswerTexts & {
     itemId: string
     /** The sections of the organisation profile that this answer relates to, as a JSON list. */
-    ties: Json<(keyof Profile)[]>
+    ties: Json<(keyof PmqaProfile)[]>
     /** The check points claimed as met (`CheckPointClaims`), as JSON. */
-    claims: Json<Claims>
+    claims: Json<CheckPointClaims>
   }
 
 /** Maps the text of each check point claimed as met to its evidence's ID, or to '' if it has no evidence yet. */
-export type Claims = Record<string, string>
+export type CheckPointClaims = Record<string, string>
 
-export type Staff = {kind: string; level: string; count: number}
+export type PmqaStaffCount = {kind: string; level: string; count: number}
 
-export const pmqaMatter = 'pmqa-assessment'
+export const pmqaDocumentType = 'pmqa-assessment'
 export const pmqaYearPath = (dutyId: string, name: string): string => `${dutyPath(dutyId)}/pmqa/${name}`
-export const pmqaItemPath = (itemId: string, name: string): string => `${itemPath(itemId)}/pmqa/${name}`
+export const pmqaItemPath = (itemId: string, name: string): string => `${dutyItemPath(itemId)}/pmqa/${name}`
 
 /**
  * The amount of answer text that fits on two pages along with an item's headings, score and evidence. The limits allow
  * for a wider fallback font.
  */
-export const pageLimits = {lines: 33, letters: 48, indent: 8, evidence: 120}
+export const pmqaPageLimits = {lines: 33, letters: 48, indent: 8, evidence: 120}
 
 /**
  * Estimates how many printed lines these texts take. Thai vowel and tone marks above or below a letter have no width.
@@ -98,6 +98,6 @@ export const printedLineCount = (texts: readonly (string | null)[]): number =>
   texts
     .flatMap((text) => (text ?? '').split('\n'))
     .reduce(
-      (all, line) => all + Math.ceil((line.replace(/\p{Mn}/gu, '').length + pageLimits.indent) / pageLimits.letters),
+      (all, line) => all + Math.ceil((line.replace(/\p{Mn}/gu, '').length + pmqaPageLimits.indent) / pmqaPageLimits.letters),
       0,
     )

@@ -2,9 +2,9 @@ import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {fiscalYearEnd} from '#thai'
 import {dutyName} from '../duty.store.ts'
-import {dutySubject, itemSubject} from '../duty.ts'
-import {pmqaAssessmentForm} from '../resolving-forms.ts'
-import {standingsOf, yearsOfItems, yearsToJudge} from './pmqa.store.ts'
+import {dutySubject, dutyItemSubject} from '../duty.ts'
+import {pmqaAssessmentResolvingForm} from '../resolving-forms.ts'
+import {loadPmqaYears, listPmqaDutyIdsByItems, pmqaYearsToEvaluate} from './pmqa.store.ts'
 
 /**
  * The compliance rule subject for PMQA self-assessments. It always uses the current answers, even when checking another
@@ -33,7 +33,7 @@ export const pmqaRuleSubject: RuleSubject = {
   record: dutySubject,
   keeper: 'hr-head',
   async facts({db}, which) {
-    const all = await standingsOf(db, await yearsToJudge(db, which))
+    const all = await loadPmqaYears(db, await pmqaYearsToEvaluate(db, which))
     return all.map(({duty, assessment, incomplete, pastGate, supported, assessed, official}) => ({
       id: duty.id,
       unitId: duty.unitId,
@@ -53,10 +53,10 @@ export const pmqaRuleSubject: RuleSubject = {
       },
     }))
   },
-  mend: pmqaAssessmentForm,
+  mend: pmqaAssessmentResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', dutySubject, {...record, kind: 'pmqa'}),
   touchedBy: {
-    hears: [itemSubject],
-    ids: (db, events) => yearsOfItems(db, [...new Set(events.map(({subjectId}) => subjectId))]),
+    hears: [dutyItemSubject],
+    ids: (db, events) => listPmqaDutyIdsByItems(db, [...new Set(events.map(({subjectId}) => subjectId))]),
   },
 }

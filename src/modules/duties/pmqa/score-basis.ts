@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
 import type {DutyTable} from '../duty.ts'
-import {isDoubted} from '../list/doubt.ts'
+import {isChecklistUnconfirmed} from '../list/doubt.ts'
 
 /**
  * The basis of a PMQA score. `typed`: the score is entered by hand. `confirmed`: it is computed from check points that
@@ -20,25 +20,25 @@ export type ScoreBasis =
  */
 export function findScoreBasis(duty: DutyTable, reviewed: {basis?: ScoreBasis} | null): ScoreBasis {
   if (reviewed?.basis) return reviewed.basis
-  if (isDoubted(duty)) return {kind: reviewed ? 'unconfirmed' : 'typed'}
+  if (isChecklistUnconfirmed(duty)) return {kind: reviewed ? 'unconfirmed' : 'typed'}
   return {kind: 'confirmed', source: duty.listSource, name: duty.listConfirmedByName, day: duty.listConfirmedOn}
 }
 
-export function describeBasis(basis: ScoreBasis, t: Translate): string {
+export function describeScoreBasis(basis: ScoreBasis, t: Translate): string {
   if (basis.kind !== 'confirmed') return t(basis.kind === 'typed' ? 'pmqa.basis.typed' : 'pmqa.basis.unconfirmed')
   const {source, name, day} = basis
   return name && day ? t('pmqa.basis.confirmedBy', {source, name, day}) : t('pmqa.basis.confirmed', {source})
 }
 
 /** Scores from the system of ก.พ.ร., in hundredths. `categories` is keyed by the category's number. */
-export type TypedTotals = {overall: number; categories: Record<string, number>}
+export type EnteredTotals = {overall: number; categories: Record<string, number>}
 
 /** The overall and category scores in hundredths, either entered by hand or computed. */
-export type Totals = {origin: ScoreBasis['kind']; overall: number; categories: Map<number, number>}
+export type PmqaTotals = {origin: ScoreBasis['kind']; overall: number; categories: Map<number, number>}
 
-export function parseTypedTotals(json: string | null | undefined): Totals | null {
+export function parseEnteredTotals(json: string | null | undefined): PmqaTotals | null {
   if (!json) return null
-  const {overall, categories} = readJson<TypedTotals>(json)
+  const {overall, categories} = readJson<EnteredTotals>(json)
   const entries = Object.entries(categories).map(([number, score]) => [Number(number), score] as const)
   return {origin: 'typed', overall, categories: new Map(entries)}
 }

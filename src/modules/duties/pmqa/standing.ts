@@ -1,41 +1,41 @@
 // Evaluates a PMQA year: the checklist's criteria, which check points are met, and the resulting scores.
 import {z} from 'zod'
 import {type AcceptedBy, frozenJsonReader, readJson} from '#lib'
-import type {DutyTable, EvidenceTable, ItemTable} from '../duty.ts'
+import type {DutyTable, DutyEvidenceTable, DutyItemTable} from '../duty.ts'
 import {frozenMarksSchema} from './frozen-marks.schema.ts'
-import {type AnswerTable, type AssessmentTable, answerParts, type Stage} from './pmqa.ts'
-import {type Count, exact, hundredths, itemScore, type Level, totalsOf} from './score.ts'
-import {findScoreBasis, parseTypedTotals, type ScoreBasis, type Totals} from './score-basis.ts'
+import {type PmqaAnswerTable, type PmqaAssessmentTable, pmqaAnswerParts, type PmqaStage} from './pmqa.ts'
+import {type CheckPointCount, exactScore, roundToHundredths, calculatePmqaItemScore, type PmqaLevel, calculatePmqaTotals} from './score.ts'
+import {findScoreBasis, parseEnteredTotals, type ScoreBasis, type PmqaTotals} from './score-basis.ts'
 
-const labels = z.string().trim().min(1).max(500)
-const whole = z.int().min(0).max(10_000)
+const labelSchema = z.string().trim().min(1).max(500)
+const wholeNumberSchema = z.int().min(0).max(10_000)
 
-const formula = z.object({
-  categories: z.array(labels).min(1),
+const formulaSchema = z.object({
+  categories: z.array(labelSchema).min(1),
   levels: z
-    .array(z.object({name: labels, worth: whole, gated: z.boolean(), from: whole, indicator: whole}))
+    .array(z.object({name: labelSchema, worth: wholeNumberSchema, gated: z.boolean(), from: wholeNumberSchema, indicator: wholeNumberSchema}))
     .min(1)
     .refine((all) => all.every(({from}, at) => from > (all[at - 1]?.from ?? -1))),
 })
 
-export const formulaOf = ({more}: DutyTable): Pick<Marks, 'categories' | 'levels'> =>
-  formula.safeParse(readJson(more)).data ?? {categories: [], levels: []}
+export const parsePmqaFormula = ({more}: DutyTable): Pick<PmqaScoringData, 'categories' | 'levels'> =>
+  formulaSchema.safeParse(readJson(more)).data ?? {categories: [], levels: []}
 
 /**
  * The schema of a PMQA item's extra data. `points` lists each level's check points, and `pages` the live pages
  * suggested as evidence.
  */
-const criterion = z.object({
+const criterionSchema = z.object({
   category: z.int().min(1),
-  points: z.array(z.array(labels).min(1).max(20)),
-  pages: z.array(labels).default([]),
+  points: z.array(z.array(labelSchema).min(1).max(20)),
+  pages: z.array(labelSchema).default([]),
 })
 
 /** All data from which a year's PMQA scores are calculated. */
-export type Marks = {
+export type PmqaScoringData = {
   categories: string[]
-  levels: Level[]
-  items: {code: string; title: string; category: number; counts: Count[]}[]
+  levels: PmqaLevel[]
+  items: {code: string; title: string; category: number; counts: CheckPointCount[]}[]
   /**
    * The score's basis and the hand-entered totals, frozen at the review. Reviews from earlier releases have neither.
    */
@@ -43,7 +43,7 @@ export type Marks = {
   ownTotals?: string | null
 }
 
-export const readFrozenMarks = frozenJsonReader<AcceptedBy<typeof frozenMarksSchema, Marks>>(
+export const readFrozenMarks = frozenJsonReader<AcceptedBy<typeof frozenMarksSchema, PmqaScoringData>>(
   'frozen marks',
   frozenMarksSchema,
 )
@@ -52,28 +52,28 @@ export const readFrozenMarks = frozenJsonReader<AcceptedBy<typeof frozenMarksSch
  * Calculates the item, category and overall scores. `overrides` maps item codes to scores in hundredths that replace
  * the calculated scores.
  */
-export function scoresOf({levels, items}: Marks, input: Readonly<Record<string, number>> = {}) {
-  const other = new Map(Object.entries(input))
+export function calculatePmqaScores({levels, items}: PmqaScoringData, overrides: Readonly<Record<string, number>> = {}) {
+  const other = new Map(Object.entries(overrides))
   const scored = items.map(({code, category, counts}) => {
     const score = other.get(code)
-    return {code, category, score: score === undefined ? itemScore(levels, counts) : exact(score, 100)}
+    return {code, category, score: score === undefined ? calculatePmqaItemScore(levels, counts) : exactScore(score, 100)}
   })
-  return {...totalsOf(scored), items: new Map(scored.map(({code, score}) => [code, hundredths(score)]))}
+  return {...calculatePmqaTotals(scored), items: new Map(scored.map(({code, score}) => [code, roundToHundredths(score)]))}
 }
 
 /** For an improvement action, returns the code of the item whose gap it addresses. Returns null for other items. */
-export const gapOf = ({listed, more}: ItemTable): string | null =>
+export const findGapItemCode = ({listed, more}: DutyItemTable): string | null =>
   listed ? null : (readJson<{gap?: string}>(more).gap ?? null)
 
-export type Rows = {
-  assessment: AssessmentTable | undefined
-  items: ItemTable[]
-  answers: AnswerTable[]
+export type PmqaYearRows = {
+  assessment: PmqaAssessmentTable | undefined
+  items: DutyItemTable[]
+  answers: PmqaAnswerTable[]
   /** The year's evidence, excluding withdrawn evidence. */
-  evidence: EvidenceTable[]
+  evidence: DutyEvidenceTable[]
 }
 
-function criterionOf(item: ItemTable, {category, points, pages}: z.output<typeof criterion>, rows: Rows) {
+function buildCriterion(item: DutyItemTable, {category, points, pages}: z.output<typeof criterionSchema>, rows: PmqaYearRows) {
   const answer = rows.answers.find(({itemId}) => itemId === item.id)
   const evidence = rows.evidence.filter(({itemId}) => itemId === item.id)
   const claims = new Map(Object.entries(readJson(answer?.claims ?? '{}')))
@@ -81,24 +81,24 @@ function criterionOf(item: ItemTable, {category, points, pages}: z.output<typeof
     level.map((point) => ({point, claimed: claims.has(point), by: evidence.find(({id}) => id === claims.get(point))})),
   )
   const counts = checks.map((level) => ({done: level.filter(({by}) => by).length, all: level.length}))
-  const complete = evidence.length > 0 && answerParts.every((part) => answer?.[part])
+  const complete = evidence.length > 0 && pmqaAnswerParts.every((part) => answer?.[part])
   return {item, category, pages, answer, evidence, checks, counts, complete}
 }
 
-export type Criterion = ReturnType<typeof criterionOf>
+export type PmqaCriterion = ReturnType<typeof buildCriterion>
 
 /**
  * Chooses between hand-entered and computed scores. A score entered from the system of ก.พ.ร. (OPDC) takes precedence.
  */
-function chooseScores(marks: Marks, {kind: origin}: ScoreBasis, assessment: AssessmentTable | undefined) {
+function chooseScores(marks: PmqaScoringData, {kind: origin}: ScoreBasis, assessment: PmqaAssessmentTable | undefined) {
   const assessorScores = readJson(assessment?.assessorScores ?? '{}')
-  const computed = origin === 'typed' ? null : {...scoresOf(marks), origin}
-  const recomputed = computed && assessment?.assessorScores ? {...scoresOf(marks, assessorScores), origin} : null
-  const typed = parseTypedTotals(assessment?.ownTotals)
+  const computed = origin === 'typed' ? null : {...calculatePmqaScores(marks), origin}
+  const recomputed = computed && assessment?.assessorScores ? {...calculatePmqaScores(marks, assessorScores), origin} : null
+  const typed = parseEnteredTotals(assessment?.ownTotals)
   const keepsAssessor = origin === 'unconfirmed' || Object.keys(assessorScores).length > 0
-  const own: Totals | null = typed ?? computed
-  const assessed: Totals | null =
-    parseTypedTotals(assessment?.assessorTotals) ?? (typed && !keepsAssessor ? null : recomputed)
+  const own: PmqaTotals | null = typed ?? computed
+  const assessed: PmqaTotals | null =
+    parseEnteredTotals(assessment?.assessorTotals) ?? (typed && !keepsAssessor ? null : recomputed)
   const final = assessed ?? own
   return {
     /** The scores computed from the check points, or null in a year that does not use check points. */
@@ -117,26 +117,26 @@ function chooseScores(marks: Marks, {kind: origin}: ScoreBasis, assessment: Asse
  * Builds a PMQA year's stage, criteria and scores from its rows. `wrong` lists the parts of the checklist that lack
  * valid scoring data.
  */
-export function standingOf(duty: DutyTable, rows: Rows) {
-  const {categories, levels} = formulaOf(duty)
-  const criteria: Criterion[] = []
+export function evaluatePmqaYear(duty: DutyTable, rows: PmqaYearRows) {
+  const {categories, levels} = parsePmqaFormula(duty)
+  const criteria: PmqaCriterion[] = []
   const wrong: string[] = levels.length > 0 ? [] : ['more']
   for (const item of rows.items.filter(({listed, state}) => listed === 1 && state !== 'dropped')) {
-    const {data} = criterion.safeParse(readJson(item.more))
+    const {data} = criterionSchema.safeParse(readJson(item.more))
     if (data && data.category <= categories.length && data.points.length === levels.length)
-      criteria.push(criterionOf(item, data, rows))
+      criteria.push(buildCriterion(item, data, rows))
     else wrong.push(item.code)
   }
   const items = criteria.map(({item: {code, title}, category, counts}) => ({code, title, category, counts}))
   const now = {categories, levels, items}
   const {assessment} = rows
-  const marks: Marks = assessment?.marks ? readFrozenMarks(assessment.marks) : now
-  const plan = rows.items.filter(gapOf)
+  const marks: PmqaScoringData = assessment?.marks ? readFrozenMarks(assessment.marks) : now
+  const plan = rows.items.filter(findGapItemCode)
   const stored = assessment?.state ?? 'profile'
-  const stage: Stage = stored === 'assessed' && plan.length > 0 ? 'plan-running' : stored
+  const stage: PmqaStage = stored === 'assessed' && plan.length > 0 ? 'plan-running' : stored
   const basis = findScoreBasis(duty, assessment?.marks ? marks : null)
   const scores = chooseScores(marks, basis, assessment)
-  const supported = scoresOf(now)
+  const supported = calculatePmqaScores(now)
   return {
     ...{duty, assessment, stage, asked: criteria, wrong, plan, marks, basis, supported},
     levels,
@@ -149,4 +149,4 @@ export function standingOf(duty: DutyTable, rows: Rows) {
   }
 }
 
-export type Standing = ReturnType<typeof standingOf>
+export type PmqaYear = ReturnType<typeof evaluatePmqaYear>

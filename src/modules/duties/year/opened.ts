@@ -2,13 +2,13 @@
 import {type Ability, type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, translatorFor} from '#web'
-import {duties, dutyById, dutyName, items} from '../duty.store.ts'
-import {type DutyKind, type DutyTable, dutiesPath, dutyPath, dutySubject, itemPath, itemSubject} from '../duty.ts'
-import type {Reading, Section} from '../work-of-kind.ts'
+import {duties, dutyById, dutyName, dutyItems} from '../duty.store.ts'
+import {type DutyKind, type DutyTable, dutiesPath, dutyPath, dutySubject, dutyItemPath, dutyItemSubject} from '../duty.ts'
+import type {DutyPageContext, DutySection} from '../work-of-kind.ts'
 
 type DutySubject = 'Duty' | 'DutyItem'
 
-function reading(
+function buildPageContext(
   ctx: Ctx,
   deps: Deps,
   duty: DutyTable,
@@ -24,10 +24,10 @@ function reading(
     {label: t('duty.many'), href: `${dutiesPath}?year=${duty.fiscalYear}`},
     {label: dutyName(duty, t), href: dutyPath(duty.id)},
   ]
-  return {...({deps, caller, duty, may, lang, t} satisfies Reading), above: seesYear ? above : []}
+  return {...({deps, caller, duty, may, lang, t} satisfies DutyPageContext), above: seesYear ? above : []}
 }
 
-const allowing = (ability: Ability, subject: DutySubject, row: object) => (action: Action<DutySubject>) =>
+const createPermissionCheck = (ability: Ability, subject: DutySubject, row: object) => (action: Action<DutySubject>) =>
   can(ability, action, subject, row)
 
 /**
@@ -35,32 +35,32 @@ const allowing = (ability: Ability, subject: DutySubject, row: object) => (actio
  * `above` holds the breadcrumbs for its subpages.
  * @throws Refusal not-found; forbidden
  */
-export async function anyYear(ctx: Ctx, deps: Deps, action: Action<DutySubject> = 'read', kind?: DutyKind) {
+export async function requireDutyYearOrDestroyed(ctx: Ctx, deps: Deps, action: Action<DutySubject> = 'read', kind?: DutyKind) {
   const {ability} = ctx.state.caller
   const duty = await duties.one(deps.db, ability, String(ctx.params.id))
   if (!duty || (kind && duty.kind !== kind)) throw notFound()
-  return reading(ctx, deps, duty, allowing(ability, dutySubject, duty), action)
+  return buildPageContext(ctx, deps, duty, createPermissionCheck(ability, dutySubject, duty), action)
 }
 
 /** Loads the duty year in the URL. A destroyed year is not found, because it has no subpages. */
-export async function openedYear(...args: Parameters<typeof anyYear>) {
-  const read = await anyYear(...args)
+export async function requireDutyYear(...args: Parameters<typeof requireDutyYearOrDestroyed>) {
+  const read = await requireDutyYearOrDestroyed(...args)
   if (read.duty.destroyedOn) throw notFound()
   return read
 }
 
-export async function openedItem(ctx: Ctx, deps: Deps, action: Action<DutySubject> = 'read', kind?: DutyKind) {
+export async function requireDutyItem(ctx: Ctx, deps: Deps, action: Action<DutySubject> = 'read', kind?: DutyKind) {
   const {ability} = ctx.state.caller
-  const item = await items.one(deps.db, ability, String(ctx.params.id))
+  const item = await dutyItems.one(deps.db, ability, String(ctx.params.id))
   if (!item || (kind && item.kind !== kind)) throw notFound()
-  const read = reading(ctx, deps, await dutyById(deps.db, item.dutyId), allowing(ability, itemSubject, item), action)
-  return {...read, item, above: [...read.above, {label: item.code, href: itemPath(item.id)}]}
+  const read = buildPageContext(ctx, deps, await dutyById(deps.db, item.dutyId), createPermissionCheck(ability, dutyItemSubject, item), action)
+  return {...read, item, above: [...read.above, {label: item.code, href: dutyItemPath(item.id)}]}
 }
 
-export type OpenedYear = Awaited<ReturnType<typeof openedYear>>
-export type OpenedItem = Awaited<ReturnType<typeof openedItem>>
+export type DutyYearContext = Awaited<ReturnType<typeof requireDutyYear>>
+export type DutyItemContext = Awaited<ReturnType<typeof requireDutyItem>>
 
-export function sectionsOf({main = [], aside = [], ways: links = [], leads}: Section = {}, own: Section['ways'] = []) {
+export function buildDutySectionsModel({main = [], aside = [], ways: links = [], leads}: DutySection = {}, own: DutySection['ways'] = []) {
   const all = [...links, ...own.map((link) => (leads ? {...link, next: false} : link))]
   return {sections: {main, aside}, next: all.filter(({next}) => next), otherWays: all.filter(({next}) => !next)}
 }

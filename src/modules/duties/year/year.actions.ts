@@ -1,37 +1,37 @@
-import type {Deps, Reader, Reasoned, Tx} from '#core'
-import {conflict, idsOf, invalid, invalidField, type Message, notFound} from '#lib'
-import {isGoneOn, lastDays, lockProvince} from '#modules/personnel'
-import {decisionsOf} from '#services/approvals'
-import {assertUnused} from '#services/disposal'
-import {archiveIssued} from '#services/documents'
+import type {Deps, Reader, ReasonOnlyInput, Tx} from '#core'
+import {conflict, pluckIds, invalid, invalidField, type Message, notFound} from '#lib'
+import {isAfterLastServiceDay, loadLastServiceDayLookup, lockProvince} from '#modules/personnel'
+import {listRecordDecisions} from '#services/approvals'
+import {assertRecordUnused} from '#services/disposal'
+import {archiveIssuedDocument} from '#services/documents'
 import {addYears, fiscalYearStart} from '#thai'
-import {deleteDrafts, hasWork, removedCopies} from '../disposal/years.store.ts'
-import {duties, dutyById, dutyOfYear, evidenceOf, items, itemsOf, lastEdited} from '../duty.store.ts'
-import {type DutyKind, type DutyTable, dutySubject, type ItemTable, itemSubject} from '../duty.ts'
-import {drawLive, evidenceTemplate} from '../evidence/live.ts'
-import {whileOpen} from '../item/item.actions.ts'
-import {possibleOwners} from '../item/owner.store.ts'
-import {applyDifferences, unanswered} from '../list/list.actions.ts'
-import {differences, isListed, type List, listFor} from '../list/list.ts'
-import {works} from '../works.ts'
-import {yearTemplate} from './year.paper.ts'
+import {deletePrefilledDutyRows, hasRecordedDutyWork, listRemovedActionCopyIds} from '../disposal/years.store.ts'
+import {duties, dutyById, findDutyYear, listDutyEvidence, dutyItems, listDutyItems, findLastEditedDutyYear} from '../duty.store.ts'
+import {type DutyKind, type DutyTable, dutySubject, type DutyItemTable, dutyItemSubject} from '../duty.ts'
+import {generateLivePage, dutyEvidenceTemplate} from '../evidence/live.ts'
+import {requireOpenDuty} from '../item/item.actions.ts'
+import {listPossibleItemOwners} from '../item/owner.store.ts'
+import {applyChecklistChanges, newDutyItemColumns} from '../list/list.actions.ts'
+import {diffChecklist, isOnChecklist, type Checklist, loadChecklist} from '../list/list.ts'
+import {hooksByDutyKind} from '../works.ts'
+import {dutyYearTemplate} from './year.paper.ts'
 
 /**
  * Chooses a new year's checklist: the one that the office edited in an earlier year, unless there is a newer checklist
  * file.
  */
-async function startingList(deps: Deps, db: Reader, {unitId, kind, fiscalYear}: NewDuty) {
-  const file = listFor(deps, kind, fiscalYear)
-  const own = await lastEdited(db, unitId, kind, fiscalYear)
+async function loadInitialChecklist(deps: Deps, db: Reader, {unitId, kind, fiscalYear}: NewDuty) {
+  const file = loadChecklist(deps, kind, fiscalYear)
+  const own = await findLastEditedDutyYear(db, unitId, kind, fiscalYear)
   if (!own || own.fiscalYear < file.head.listYear) return file
   const {listYear, listSource, listCertainty, listEditedOn, more} = own
   return {
     head: {...file.head, listYear, listSource, listCertainty, listEditedOn, more},
-    items: (await itemsOf(db, own.id)).filter(isListed).map((item) => yearsLater(item, fiscalYear - own.fiscalYear)),
+    items: (await listDutyItems(db, own.id)).filter(isOnChecklist).map((item) => shiftItemByYears(item, fiscalYear - own.fiscalYear)),
   }
 }
 
-function yearsLater({code, position, title, demands, page, yearsBack, more, doneBy, dueOn}: ItemTable, years: number) {
+function shiftItemByYears({code, position, title, demands, page, yearsBack, more, doneBy, dueOn}: DutyItemTable, years: number) {
   return {code, position, title, demands, page, yearsBack, more, doneBy, dueOn: addYears(dueOn, years)}
 }
 
@@ -50,33 +50,33 @@ export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): P
   const {unitId, kind, fiscalYear} = input
   tx.require('edit', dutySubject, input)
   await lockProvince(tx.db, unitId)
-  if (await dutyOfYear(tx.db, unitId, kind, fiscalYear)) throw invalidField('fiscalYear', 'duty.isThere')
-  const list = await startingList(deps, tx.db, input)
+  if (await findDutyYear(tx.db, unitId, kind, fiscalYear)) throw invalidField('fiscalYear', 'duty.isThere')
+  const list = await loadInitialChecklist(deps, tx.db, input)
   const duty = await dutyById(tx.db, await duties.add(tx, null, {...input, ...list.head}, 'opened'))
-  const from = copy ? await dutyOfYear(tx.db, unitId, kind, fiscalYear - 1) : undefined
-  const before = new Map((from ? await itemsOf(tx.db, from.id) : []).map((item) => [item.code, item]))
+  const from = copy ? await findDutyYear(tx.db, unitId, kind, fiscalYear - 1) : undefined
+  const before = new Map((from ? await listDutyItems(tx.db, from.id) : []).map((item) => [item.code, item]))
   const earlier = new Set([...before.values()].map(({ownerId}) => ownerId))
-  const owners = from ? (await possibleOwners(tx.db, unitId, tx.today)).filter(({id}) => earlier.has(id)) : []
-  const lastDayOf = await lastDays(
+  const owners = from ? (await listPossibleItemOwners(tx.db, unitId, tx.today)).filter(({id}) => earlier.has(id)) : []
+  const lastDayOf = await loadLastServiceDayLookup(
     tx.db,
     owners.map(({officialId}) => officialId),
   )
   const own = [...before.values()]
     .filter(({listed}) => listed === 0)
-    .map((item) => ({...yearsLater(item, 1), listed: 0}))
+    .map((item) => ({...shiftItemByYears(item, 1), listed: 0}))
   const rows = [...list.items.map((item) => ({...item, listed: 1})), ...own].map((item) => {
     const {ownerId = null, answer = null} = before.get(item.code) ?? {}
     const day = item.dueOn ?? fiscalYearStart(fiscalYear)
-    const stays = owners.some(({id, officialId}) => id === ownerId && !isGoneOn(lastDayOf(officialId, null), day))
-    return {...item, ...unanswered(duty), answer, ownerId: stays ? ownerId : null}
+    const stays = owners.some(({id, officialId}) => id === ownerId && !isAfterLastServiceDay(lastDayOf(officialId, null), day))
+    return {...item, ...newDutyItemColumns(duty), answer, ownerId: stays ? ownerId : null}
   })
-  await items.addAll(tx, rows)
+  await dutyItems.addAll(tx, rows)
   if (!from) return duty.id
-  const pairs = (await itemsOf(tx.db, duty.id)).flatMap((to) => {
+  const pairs = (await listDutyItems(tx.db, duty.id)).flatMap((to) => {
     const was = before.get(to.code)
     return was ? [{from: was, to}] : []
   })
-  await works[kind]?.copy?.(tx, {from, to: duty}, pairs, deps)
+  await hooksByDutyKind[kind]?.copy?.(tx, {from, to: duty}, pairs, deps)
   return duty.id
 }
 
@@ -84,9 +84,9 @@ export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): P
  * Updates an open duty year to a changed checklist file, without deleting any item. `seen` is the hash of the checklist
  * that the user previewed.
  */
-export async function takeOverList(tx: Tx, deps: Deps, id: string, seen: string): Promise<void> {
-  const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
-  const list: List = listFor(deps, duty.kind, duty.fiscalYear)
+export async function adoptUpdatedChecklist(tx: Tx, deps: Deps, id: string, seen: string): Promise<void> {
+  const duty = requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', null))
+  const list: Checklist = loadChecklist(deps, duty.kind, duty.fiscalYear)
   if (list.head.listHash !== seen) throw conflict('duty.listChangedAgain')
   await duties.change(
     tx,
@@ -94,28 +94,28 @@ export async function takeOverList(tx: Tx, deps: Deps, id: string, seen: string)
     {...list.head, listEditedOn: null, listConfirmedOn: null, listConfirmedByName: null},
     'relisted',
   )
-  await applyDifferences(tx, duty, differences(await itemsOf(tx.db, id), list.items))
+  await applyChecklistChanges(tx, duty, diffChecklist(await listDutyItems(tx.db, id), list.items))
 }
 
-const pagesOf = async (db: Reader, dutyId: string) => {
-  const itemsById = new Map((await itemsOf(db, dutyId)).map((item) => [item.id, item]))
-  return (await evidenceOf(db, 'dutyId', dutyId)).flatMap((row) => {
+const listLivePageEvidence = async (db: Reader, dutyId: string) => {
+  const itemsById = new Map((await listDutyItems(db, dutyId)).map((item) => [item.id, item]))
+  return (await listDutyEvidence(db, 'dutyId', dutyId)).flatMap((row) => {
     const item = itemsById.get(row.itemId)
     return item && row.form === 'page' && !row.withdrawnOn ? [{...row, item}] : []
   })
 }
 
 /** Lists every reason why a duty year cannot be closed yet. */
-export async function hindrancesOf(deps: Deps, db: Reader, duty: DutyTable): Promise<Message[]> {
-  const open = (await itemsOf(db, duty.id)).filter(({state}) => state === 'open').map(({code}) => code)
+export async function listDutyClosingObstacles(deps: Deps, db: Reader, duty: DutyTable): Promise<Message[]> {
+  const open = (await listDutyItems(db, duty.id)).filter(({state}) => state === 'open').map(({code}) => code)
   const found: Message[] = open.length > 0 ? [{key: 'duty.stillOpen', values: {codes: open.join(', ')}}] : []
-  const pages = Map.groupBy(await pagesOf(db, duty.id), ({page, fiscalYear}) => `${page} ${fiscalYear}`)
+  const pages = Map.groupBy(await listLivePageEvidence(db, duty.id), ({page, fiscalYear}) => `${page} ${fiscalYear}`)
   for (const same of pages.values()) {
-    if (!same[0] || (await drawLive(deps, db, duty.unitId, same[0]))) continue
+    if (!same[0] || (await generateLivePage(deps, db, duty.unitId, same[0]))) continue
     for (const {item, title} of same.filter(({item}) => item.state !== 'dropped'))
       found.push({key: 'duty.pageGone', values: {code: item.code, title}})
   }
-  return [...found, ...((await works[duty.kind]?.hindrances?.(db, duty)) ?? [])]
+  return [...found, ...((await hooksByDutyKind[duty.kind]?.hindrances?.(db, duty)) ?? [])]
 }
 
 /**
@@ -123,14 +123,14 @@ export async function hindrancesOf(deps: Deps, db: Reader, duty: DutyTable): Pro
  * @throws Refusal invalid, listing every obstacle
  */
 export async function closeDuty(tx: Tx, deps: Deps, id: string, version: number | null = null): Promise<void> {
-  const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', version))
-  const hindrances = await hindrancesOf(deps, tx.db, duty)
+  const duty = requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', version))
+  const hindrances = await listDutyClosingObstacles(deps, tx.db, duty)
   if (hindrances.length > 0) throw invalid(hindrances.map((message) => ({field: '', message})))
   await duties.change(tx, duty, {closedOn: tx.today}, 'closed')
-  await works[duty.kind]?.closing?.(tx, deps, duty)
-  for (const row of await pagesOf(tx.db, id))
-    if (row.item.state !== 'dropped') await archiveIssued(tx, deps, evidenceTemplate, row.id, {on: tx.today})
-  await archiveIssued(tx, deps, yearTemplate, id, {on: tx.today})
+  await hooksByDutyKind[duty.kind]?.closing?.(tx, deps, duty)
+  for (const row of await listLivePageEvidence(tx.db, id))
+    if (row.item.state !== 'dropped') await archiveIssuedDocument(tx, deps, dutyEvidenceTemplate, row.id, {on: tx.today})
+  await archiveIssuedDocument(tx, deps, dutyYearTemplate, id, {on: tx.today})
 }
 
 /** Reopens a closed duty year. The documents archived at its closing remain as earlier editions. */
@@ -147,14 +147,14 @@ export async function reopenDuty(tx: Tx, id: string, version: number | null, rea
  */
 export const dutyWithdrawal = duties.withdrawal({
   action: 'edit',
-  async apply(tx, duty, {reason}: Reasoned) {
-    const {id} = whileOpen(duty)
-    if ((await hasWork(tx.db, id)) || (await decisionsOf(tx.db, dutySubject, id)).length > 0)
+  async apply(tx, duty, {reason}: ReasonOnlyInput) {
+    const {id} = requireOpenDuty(duty)
+    if ((await hasRecordedDutyWork(tx.db, id)) || (await listRecordDecisions(tx.db, dutySubject, id)).length > 0)
       throw conflict('duty.hasWork')
-    const copies = await removedCopies(tx.db, {...duty, fiscalYear: duty.fiscalYear - 1})
-    const itemIds = [...idsOf(await itemsOf(tx.db, id)), ...copies]
-    await assertUnused(tx, 'duty', {[dutySubject]: [id], [itemSubject]: itemIds}, 'duty.hasWork')
-    await deleteDrafts(tx.db, id)
+    const copies = await listRemovedActionCopyIds(tx.db, {...duty, fiscalYear: duty.fiscalYear - 1})
+    const itemIds = [...pluckIds(await listDutyItems(tx.db, id)), ...copies]
+    await assertRecordUnused(tx, 'duty', {[dutySubject]: [id], [dutyItemSubject]: itemIds}, 'duty.hasWork')
+    await deletePrefilledDutyRows(tx.db, id)
     await duties.remove(tx, duty, 'removed', {reason})
   },
 })

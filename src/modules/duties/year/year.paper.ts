@@ -3,21 +3,21 @@
 import {translator} from '#core'
 import type {DocumentTemplate} from '#services/documents'
 import {formatDay} from '#thai'
-import {dutyById, evidenceOf, itemsOf} from '../duty.store.ts'
+import {dutyById, listDutyEvidence, listDutyItems} from '../duty.store.ts'
 import {dutyPath} from '../duty.ts'
-import {sheetOf} from '../evidence/live.ts'
-import {standingOfYear} from '../item/standing.store.ts'
+import {buildDutySheet} from '../evidence/live.ts'
+import {listDutyItemSummaries} from '../item/standing.store.ts'
 
-export const yearTemplate: DocumentTemplate = {
+export const dutyYearTemplate: DocumentTemplate = {
   name: 'duty-year',
   view: 'duties/sheet',
   async draw(deps, db, id) {
     const t = translator('th')
     const {unitId, kind, fiscalYear} = await dutyById(db, id)
-    const owners = new Map((await standingOfYear(db, id)).map((item) => [item.id, item.owner]))
-    const shown = (await evidenceOf(db, 'dutyId', id)).filter(({withdrawnOn}) => !withdrawnOn)
+    const owners = new Map((await listDutyItemSummaries(db, id)).map((item) => [item.id, item.owner]))
+    const shown = (await listDutyEvidence(db, 'dutyId', id)).filter(({withdrawnOn}) => !withdrawnOn)
     const byItem = Map.groupBy(shown, ({itemId}) => itemId)
-    const rows = (await itemsOf(db, id))
+    const rows = (await listDutyItems(db, id))
       .filter(({state}) => state !== 'dropped')
       .map((item) => [
         item.code,
@@ -33,7 +33,7 @@ export const yearTemplate: DocumentTemplate = {
       ])
     const head = ['code', 'title', 'owner', 'state', 'evidence'].map((name) => t(`dutyItem.field.${name}`))
     const title = t('duty.summaryOf', {kind: t(`duty.kind.${kind}`)})
-    const model = await sheetOf(deps, db, {unitId, title, fiscalYear, back: dutyPath(id)}, [{table: {head, rows}}])
+    const model = await buildDutySheet(deps, db, {unitId, title, fiscalYear, back: dutyPath(id)}, [{table: {head, rows}}])
     return {model, named: []}
   },
   unkept: async () => [],

@@ -1,44 +1,44 @@
 // Notices about changes to an accused that the personnel register shows but the docket has not recorded. Nothing from
 // the docket is passed to the register.
-import {type Leaving, leavingOf, postsHeldOn} from '#modules/personnel'
+import {type ExpectedDeparture, listExpectedDepartures, loadOfficialPositionsOnDate} from '#modules/personnel'
 import {addMonths, type Day} from '#thai'
 import {newStepPath} from '../docket/docket.ts'
-import type {Reading, Section} from '../docket/section.ts'
-import {ever, hasMovedAway} from '../docket/standing.ts'
+import type {DocketPageContext, DocketSection} from '../docket/section.ts'
+import {listStepsEver, hasAccusedTransferred} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {lawOf} from '../law.ts'
-import {hasAnotherPost, isPending} from './accused.ts'
-import {findingOf, leftOn} from './basis.ts'
+import {loadDisciplineLaw} from '../law.ts'
+import {isDifferentPosition, isCaseAwaitingOutcome} from './accused.ts'
+import {findAntiCorruptionFinding, findAccusedLeavingDate} from './basis.ts'
 
 /** The number of months in advance that an accused's retirement is announced. */
-const foresight = 6
+const retirementNoticeMonths = 6
 
-const item = (text: string, href: string | null = null) => ({text, href})
+const noticeItem = (text: string, href: string | null = null) => ({text, href})
 
 /** Lists the time limits for an inquiry and a penalty after the accused has left the service (DS-09). */
-async function limitsOf({deps, opened, t}: Reading, who: AccusedTable, left: Day) {
-  if (findingOf({...opened, who})) return [item(t('branch.limit.finding'))]
-  const law = await lawOf({deps, db: deps.db})
-  const isAccusedAfter = opened.docket.receivedOn >= left && ever({...opened, who}, 'inquiry-ordered').length === 0
+async function listLimitsAfterLeaving({deps, opened, t}: DocketPageContext, who: AccusedTable, left: Day) {
+  if (findAntiCorruptionFinding({...opened, who})) return [noticeItem(t('branch.limit.finding'))]
+  const law = await loadDisciplineLaw({deps, db: deps.db})
+  const isAccusedAfter = opened.docket.receivedOn >= left && listStepsEver({...opened, who}, 'inquiry-ordered').length === 0
   const limit = (name: string, years: number, day: Day | null) =>
-    day ? [item(t(`branch.limit.${name}`, {years, day}))] : []
+    day ? [noticeItem(t(`branch.limit.${name}`, {years, day}))] : []
   const facts = {officialLeftOn: left}
   return [
     ...(isAccusedAfter
       ? limit('inquiry', law('inquiryAfterLeavingYears', left), law.dueOn('inquireAfterLeaving', facts))
       : []),
     ...limit('penalty', law('penaltyAfterLeavingYears', left), law.dueOn('punishAfterLeaving', facts)),
-    item(t('branch.limit.minor')),
+    noticeItem(t('branch.limit.minor')),
   ]
 }
 
-async function leavingNotice(reading: Reading, who: AccusedTable, {on, how}: Leaving) {
+async function leavingNotice(reading: DocketPageContext, who: AccusedTable, {on, how}: ExpectedDeparture) {
   const {opened, deps, t} = reading
   const isAhead = on !== null && on > deps.clock.today()
   const step = how === 'moved' ? 'accused-moved' : 'accused-left'
   const kinds = isAhead ? [] : how ? [step] : ['accused-left', 'accused-moved', 'accused-died']
   const links = kinds.map((kind) =>
-    item(t('branch.news.record', {step: t(`docket.step.${kind}`)}), newStepPath(opened.docket.id, kind, who.id)),
+    noticeItem(t('branch.news.record', {step: t(`docket.step.${kind}`)}), newStepPath(opened.docket.id, kind, who.id)),
   )
   // An accused who transfers stays in service, so no time limit starts.
   if (how === 'moved')
@@ -51,35 +51,35 @@ async function leavingNotice(reading: Reading, who: AccusedTable, {on, how}: Lea
   return {
     title: t(`branch.news.${name}`, {name: who.name, day: on ?? ''}),
     text: t(isAhead || how ? 'branch.news.goesOn' : 'branch.news.why'),
-    items: [...(on === null ? [] : await limitsOf(reading, who, on)), ...links],
+    items: [...(on === null ? [] : await listLimitsAfterLeaving(reading, who, on)), ...links],
   }
 }
 
-export const registerSection: Section = async (reading) => {
+export const accusedChangesSection: DocketSection = async (reading) => {
   const {deps, opened, t} = reading
   const today = deps.clock.today()
   const watched = opened.accused.filter((who) => {
     const whose = {...opened, who}
-    const isOrdered = ever(whose, 'suspended', 'penalty-ordered').length > 0
-    return who.officialId && isPending(whose) && !isOrdered && leftOn(whose) === null && !hasMovedAway(whose)
+    const isOrdered = listStepsEver(whose, 'suspended', 'penalty-ordered').length > 0
+    return who.officialId && isCaseAwaitingOutcome(whose) && !isOrdered && findAccusedLeavingDate(whose) === null && !hasAccusedTransferred(whose)
   })
   if (!opened.allowed.edit || watched.length === 0) return null
   const ids = watched.map(({officialId}) => officialId ?? '')
-  const [posts, leavings] = await Promise.all([postsHeldOn(deps.db, ids, today), leavingOf(deps.db, ids, today)])
+  const [posts, leavings] = await Promise.all([loadOfficialPositionsOnDate(deps.db, ids, today), listExpectedDepartures(deps.db, ids, today)])
   const notices = []
   for (const who of watched) {
-    const isHis = ({officialId}: {officialId: string}) => officialId === who.officialId
-    const post = posts.find(isHis)
-    const leaving = leavings.find(isHis)
-    if (leaving && (leaving.how !== 'retired' || (leaving.on ?? today) <= addMonths(today, foresight)))
+    const isThisAccused = ({officialId}: {officialId: string}) => officialId === who.officialId
+    const post = posts.find(isThisAccused)
+    const leaving = leavings.find(isThisAccused)
+    if (leaving && (leaving.how !== 'retired' || (leaving.on ?? today) <= addMonths(today, retirementNoticeMonths)))
       notices.push(await leavingNotice(reading, who, leaving))
-    const stated = ever({...opened, who}, 'post-stated', 'accused-moved').flatMap(({details}) => details.before ?? [])
-    if (post && [who, ...stated].every((known) => hasAnotherPost(known, post)))
+    const stated = listStepsEver({...opened, who}, 'post-stated', 'accused-moved').flatMap(({details}) => details.before ?? [])
+    if (post && [who, ...stated].every((known) => isDifferentPosition(known, post)))
       notices.push({
         title: t('branch.news.moved', {name: who.name}),
         text: [post.post, post.agency].filter(Boolean).join(' '),
         items: [
-          item(
+          noticeItem(
             t('branch.news.record', {step: t('docket.step.accused-moved')}),
             newStepPath(opened.docket.id, 'accused-moved', who.id),
           ),

@@ -4,7 +4,7 @@ import type {Reader} from '#core'
  * Lists the steps that the Damrongtham centre may learn about: notifications to the complainant and referrals,
  * including withdrawn steps.
  */
-export const stepsForCentre = (db: Reader, docketIds: string[]) =>
+export const listStepsForCentre = (db: Reader, docketIds: string[]) =>
   db
     .selectFrom('docketStep')
     .select(['docketId', 'kind', 'state', 'onDay', 'details'])
@@ -14,7 +14,7 @@ export const stepsForCentre = (db: Reader, docketIds: string[]) =>
     .execute()
 
 /** Whether the docket was created by a handover from the Damrongtham centre in Mukda. */
-export const wasHandedOver = async (db: Reader, docketId: string): Promise<boolean> =>
+export const wasHandedOverByCentre = async (db: Reader, docketId: string): Promise<boolean> =>
   (await db
     .selectFrom('handover')
     .select('id')

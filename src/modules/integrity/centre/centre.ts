@@ -2,36 +2,36 @@
 
 import type {Deps, Reader, Tx} from '#core'
 import {readJson} from '#lib'
-import {attachAll, type CleanedUpload, cleanUploads, filesOfRecords} from '#services/files'
+import {attachUploads, type CleanedUpload, cleanUploads, filesOfRecords} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {addComplainant, sealUnclean} from '../complainant/complainant.actions.ts'
-import {complainantByReceipt, complainants, complainantsOf} from '../complainant/complainant.store.ts'
-import {type Identity, identityOf, withoutWriter} from '../complainant/complainant.ts'
-import {letterHashOf} from '../complaint/letter.ts'
-import {handOver} from '../complaint/taken-over.ts'
-import type {Details} from '../docket/details.ts'
-import {beginDocket} from '../docket/docket.actions.ts'
-import {type Category, type Desk, docketSubject, stepSubject} from '../docket/docket.ts'
-import {addBar, guard, stops} from '../docket/guard.ts'
+import {addComplainant, sealComplainantUploads} from '../complainant/complainant.actions.ts'
+import {complainantByReceipt, complainants, listComplainants} from '../complainant/complainant.store.ts'
+import {type ComplainantIdentity, decryptComplainantIdentity, redactComplainant} from '../complainant/complainant.ts'
+import {hashComplaint} from '../complaint/letter.ts'
+import {buildHandoverStep} from '../complaint/taken-over.ts'
+import type {DocketStepDetails} from '../docket/details.ts'
+import {createDocket} from '../docket/docket.actions.ts'
+import {type ComplaintCategory, type CaseManagerRole, docketSubject, docketStepSubject} from '../docket/docket.ts'
+import {addDocketBar, refreshDocketAccess, isBlockedByDocketBar} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
-import type {Somebody} from '../docket/tables.ts'
-import {complaintFacts} from '../rule-subject/facts.ts'
+import type {PersonReference} from '../docket/tables.ts'
+import {buildComplaintFacts} from '../rule-subject/facts.ts'
 import {thai} from '../step/paper.ts'
-import {type NewStep, stepContext, writeStep} from '../step/step-write.ts'
-import {stepsForCentre} from './centre.store.ts'
+import {type NewStep, buildStepContext, writeStep} from '../step/step-write.ts'
+import {listStepsForCentre} from './centre.store.ts'
 
 /**
  * The content of one matter that the centre hands over. `added` holds the petitioner's later messages, and `noted` the
  * centre's notes.
  */
-export type Handed = {
+export type HandedOverMatter = {
   title: string
   what: string
   whenWhere: string | null
   added: string[]
   noted: string[]
-  identity: Identity | null
+  identity: ComplainantIdentity | null
   wantsSecrecy: boolean
   receiptHash: string
   /** The matter's files, streamed one at a time because there may be many. */
@@ -39,7 +39,7 @@ export type Handed = {
   sealedFiles: AsyncIterable<Upload>
 }
 
-export type Handing = {
+export type CentreHandover = {
   unitId: string
   /** The centre's number for the matter and, in `centreOn`, the date on which the centre received it. */
   number: string
@@ -47,29 +47,29 @@ export type Handing = {
   handedOn: Day
   /** The date on which the centre first notified the petitioner. */
   toldOn: Day | null
-  category: Category
+  category: ComplaintCategory
   against: string
-  named: readonly Desk[]
+  named: readonly CaseManagerRole[]
   /** The people whom the centre had barred from the matter. */
-  barred: readonly Somebody[]
+  barred: readonly PersonReference[]
   /** The matter, and those that were joined to it. */
-  matters: [Handed, ...Handed[]]
+  matters: [HandedOverMatter, ...HandedOverMatter[]]
 }
 
-const pen = '.'.repeat(40)
+const dottedLine = '.'.repeat(40)
 
 /**
  * Creates a docket from the matters that the centre hands over. The user who hands them over is not assigned to the
  * docket.
  * @returns the docket's ID, and the complainant ID for each matter
  */
-export async function takeFromCentre(tx: Tx, deps: Deps, handing: Handing) {
-  const {unitId, number, centreOn, handedOn, toldOn, category, named, matters} = handing
+export async function createDocketFromHandover(tx: Tx, deps: Deps, handover: CentreHandover) {
+  const {unitId, number, centreOn, handedOn, toldOn, category, named, matters} = handover
   const [first] = matters
-  const without = (text: string) => matters.reduce((left, {identity}) => withoutWriter(left, identity), text)
+  const without = (text: string) => matters.reduce((left, {identity}) => redactComplainant(left, identity), text)
   const texts = {
     title: without(first.title).slice(0, 255).trim(),
-    against: without(handing.against),
+    against: without(handover.against),
     what: without(first.what),
     whenWhere: first.whenWhere && without(first.whenWhere),
   }
@@ -77,17 +77,17 @@ export async function takeFromCentre(tx: Tx, deps: Deps, handing: Handing) {
   const receivedOn = centreOn > handedOn ? centreOn : handedOn
   const anonymous = Number(matters.every(({identity}) => identity === null))
   const entry = {kind: 'complaint' as const, unitId, category, receivedOn, anonymous, ...arrival, ...texts}
-  const {docket, bars} = await beginDocket(tx, entry, {named})
-  const others = handing.barred.filter((person) => !bars.some((bar) => stops(bar, person)))
-  for (const person of others) await addBar(tx, docket, person, 'named')
-  if (others.length > 0) await guard(tx, docket.id)
-  const write = async (step: NewStep) => writeStep(tx, stepContext(tx, deps, await lockDocket(tx, docket.id)), step)
-  await write(handOver(docket, {centreOn, toldOn, handedBy: tx.actor.name, takenBy: pen}))
-  const letterHash = letterHashOf(deps.keys, {...texts, named: [...named], evidence: null, witnesses: null}, number)
+  const {docket, bars} = await createDocket(tx, entry, {named})
+  const others = handover.barred.filter((person) => !bars.some((bar) => isBlockedByDocketBar(bar, person)))
+  for (const person of others) await addDocketBar(tx, docket, person, 'named')
+  if (others.length > 0) await refreshDocketAccess(tx, docket.id)
+  const write = async (step: NewStep) => writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, docket.id)), step)
+  await write(buildHandoverStep(docket, {centreOn, toldOn, handedBy: tx.actor.name, takenBy: dottedLine}))
+  const letterHash = hashComplaint(deps.keys, {...texts, named: [...named], evidence: null, witnesses: null}, number)
   const complainantIds: string[] = []
   for (const matter of matters) {
     const {identity, wantsSecrecy, receiptHash} = matter
-    await freeCode(tx, unitId, receiptHash)
+    await releaseReceiptCode(tx, unitId, receiptHash)
     const sending = {identity, wantsSecrecy, receiptHash, letterHash, namesGovernor: named.includes('governor')}
     const id = await addComplainant(tx, deps.keys, docket, sending)
     complainantIds.push(id)
@@ -96,28 +96,28 @@ export async function takeFromCentre(tx: Tx, deps: Deps, handing: Handing) {
     // Skip duplicates, because a notification to all petitioners is stored in every joined matter.
     for (const text of matter.noted.filter((each) => matter === first || !first.noted.includes(each)))
       await write({kind: 'note', details: {}, words: without(text)})
-    await takeFiles(tx, deps, {docketId: docket.id, unitId, complainantId: id}, matter.files)
-    for await (const file of matter.sealedFiles) await sealUnclean(tx, deps.keys, id, [{...file, isClean: false}])
+    await importHandoverFiles(tx, deps, {docketId: docket.id, unitId, complainantId: id}, matter.files)
+    for await (const file of matter.sealedFiles) await sealComplainantUploads(tx, deps.keys, id, [{...file, isClean: false}])
   }
   return {docketId: docket.id, complainantIds}
 }
 
 /** Removes a receipt code from an earlier docket, so that a matter that is handed over again can keep its code. */
-async function freeCode(tx: Tx, unitId: string, receiptHash: string): Promise<void> {
+async function releaseReceiptCode(tx: Tx, unitId: string, receiptHash: string): Promise<void> {
   const earlier = await complainantByReceipt(tx.db, receiptHash)
   if (earlier) await complainants.change(tx, earlier, {receiptHash: null}, 'receipt-replaced', {unitId})
 }
 
-type Place = {docketId: string; unitId: string; complainantId: string}
+type FileTarget = {docketId: string; unitId: string; complainantId: string}
 
-async function takeFiles(tx: Tx, {keys}: Deps, place: Place, files: Handed['files']): Promise<void> {
+async function importHandoverFiles(tx: Tx, {keys}: Deps, place: FileTarget, files: HandedOverMatter['files']): Promise<void> {
   const {docketId, unitId, complainantId} = place
   let count = 0
   for await (const upload of files) {
     const [file] = (await cleanUploads([upload])) as [CleanedUpload]
     count += 1
-    const open = await sealUnclean(tx, keys, complainantId, [{...file, name: file.name.replace('1', `${count}`)}])
-    await attachAll(tx, open, {subject: docketSubject, subjectId: docketId, unitId, sealWith: keys})
+    const open = await sealComplainantUploads(tx, keys, complainantId, [{...file, name: file.name.replace('1', `${count}`)}])
+    await attachUploads(tx, open, {subject: docketSubject, subjectId: docketId, unitId, sealWith: keys})
   }
 }
 
@@ -125,12 +125,12 @@ async function takeFiles(tx: Tx, {keys}: Deps, place: Place, files: Handed['file
  * Returns, for each docket with relevant steps, when the complainant was first notified and whether the docket was
  * referred to the centre.
  */
-export async function newsForCentre({db}: {db: Reader}, docketIds: string[]) {
-  const byDocket = Map.groupBy(await stepsForCentre(db, docketIds), ({docketId}) => docketId)
+export async function listDocketUpdatesForCentre({db}: {db: Reader}, docketIds: string[]) {
+  const byDocket = Map.groupBy(await listStepsForCentre(db, docketIds), ({docketId}) => docketId)
   return [...byDocket].map(([docketId, all]) => {
     const done = all.filter(({state}) => state === 'done')
     const sent = done.find(
-      ({kind, details}) => kind === 'sent-on' && readJson<Details['sent-on']>(details).route === 'service',
+      ({kind, details}) => kind === 'sent-on' && readJson<DocketStepDetails['sent-on']>(details).route === 'service',
     )
     return {docketId, toldOn: done.find(({kind}) => kind === 'told')?.onDay ?? null, isSent: sent !== undefined}
   })
@@ -141,15 +141,15 @@ export async function newsForCentre({db}: {db: Reader}, docketIds: string[]) {
  * text. It never includes the accused, evidence, witnesses, other steps or sealed files. `barred` lists the accounts
  * that must not learn of the complaint.
  */
-export async function partForCentre(tx: Tx, {keys}: Deps, docketId: string) {
+export async function extractDocketForCentre(tx: Tx, {keys}: Deps, docketId: string) {
   const dossier = await lockDocket(tx, docketId)
   const {docket, steps, bars} = dossier
-  const {receivedOn, acknowledgedOn, progressToldOn} = complaintFacts(dossier)
+  const {receivedOn, acknowledgedOn, progressToldOn} = buildComplaintFacts(dossier)
   const added = steps.filter(({kind}) => kind === 'added')
   const ofAdded = added.map(({id}) => id)
   const files = [
     ...(await filesOfRecords(tx.db, docketSubject, [docketId])),
-    ...(await filesOfRecords(tx.db, stepSubject, ofAdded)),
+    ...(await filesOfRecords(tx.db, docketStepSubject, ofAdded)),
   ]
   return {
     unitId: docket.unitId,
@@ -161,9 +161,9 @@ export async function partForCentre(tx: Tx, {keys}: Deps, docketId: string) {
     memorandum: steps.findLast(({kind}) => kind === 'sent-on')?.words ?? null,
     files,
     barred: bars.flatMap(({accountId, liftedReason}) => (liftedReason === null && accountId) || []),
-    complainants: (await complainantsOf(tx.db, docketId)).map((row) => ({
+    complainants: (await listComplainants(tx.db, docketId)).map((row) => ({
       id: row.id,
-      identity: identityOf(keys, row),
+      identity: decryptComplainantIdentity(keys, row),
       wantsSecrecy: row.wantsSecrecy === 1,
       receiptHash: row.receiptHash,
     })),

@@ -1,37 +1,37 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, pageHead, pagerOf, type Routes, translatorFor, withQuery} from '#web'
-import {docketTabs, hasLists} from '../docket/tabs.ts'
-import {clocksByDay, pageSize, wordingOf} from './clock.page.ts'
-import {clocksPath, owners} from './clock.ts'
-import {watchedBy} from './ticking.ts'
+import {type Ctx, pageHead, buildPager, type Routes, translatorFor, withQuery} from '#web'
+import {docketTabs, canListDockets} from '../docket/tabs.ts'
+import {groupDeadlinesByDate, deadlinePageSize, loadDeadlineDisplayContext} from './clock.page.ts'
+import {docketDeadlinesPath, deadlineOwners} from './clock.ts'
+import {listDocketsWithDeadlines} from './ticking.ts'
 
-export function clockRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: clocksPath, view: 'integrity/clock/index', page: (ctx) => loadClocks(ctx, deps)})
+export function docketDeadlineRoutes(router: Routes, deps: Deps): void {
+  listRoutes(router, deps, {path: docketDeadlinesPath, view: 'integrity/clock/index', page: (ctx) => loadDeadlinesPage(ctx, deps)})
 }
 
-async function loadClocks(ctx: Ctx, deps: Deps) {
+async function loadDeadlinesPage(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
-  if (!hasLists(caller.ability)) throw notFound()
+  if (!canListDockets(caller.ability)) throw notFound()
   const t = translatorFor(ctx)
-  const whose = owners.find((each) => each === ctx.query.whose) ?? null
+  const whose = deadlineOwners.find((each) => each === ctx.query.whose) ?? null
   const page = /^[1-9]\d{0,5}$/.test(String(ctx.query.page)) ? Number(ctx.query.page) : 1
-  const [watched, wording] = await Promise.all([watchedBy(deps, caller), wordingOf(deps, lang, t)])
-  const found = clocksByDay(watched, {whose, skip: (page - 1) * pageSize}, wording)
-  const next = found.total > page * pageSize ? withQuery(clocksPath, {whose, page: page + 1}) : null
+  const [watched, wording] = await Promise.all([listDocketsWithDeadlines(deps, caller), loadDeadlineDisplayContext(deps, lang, t)])
+  const found = groupDeadlinesByDate(watched, {whose, skip: (page - 1) * deadlinePageSize}, wording)
+  const next = found.total > page * deadlinePageSize ? withQuery(docketDeadlinesPath, {whose, page: page + 1}) : null
   return {
     ...pageHead(t('deadline.title')),
-    ...docketTabs(caller.ability, clocksPath, t),
+    ...docketTabs(caller.ability, docketDeadlinesPath, t),
     sentence: t('deadline.sentence', {total: found.total, overdue: found.overdue, today: wording.today}),
-    owners: [null, ...owners].map((each) => ({
+    owners: [null, ...deadlineOwners].map((each) => ({
       label: t(`deadline.whose.${each ?? 'all'}`),
-      href: withQuery(clocksPath, {whose: each}),
+      href: withQuery(docketDeadlinesPath, {whose: each}),
       current: each === whose,
     })),
     only: whose && t(`deadline.whose.${whose}`),
     ...found,
-    pager: pagerOf(page > 1 ? withQuery(clocksPath, {whose}) : null, next),
+    pager: buildPager(page > 1 ? withQuery(docketDeadlinesPath, {whose}) : null, next),
     empty: {why: t('deadline.none'), todo: t('deadline.noneWhy'), action: null},
   }
 }

@@ -1,13 +1,13 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
-import {type Action, may} from '../docket/access.store.ts'
+import {type DocketAction, docketAccessCondition} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
-import type {DutyTable} from '../docket/tables.ts'
+import type {DocketDutyTable} from '../docket/tables.ts'
 
-const underWay = cachedQuery((db: Reader, {since, ...rows}: Record<Action | 'duties', SqlCondition> & {since: Day}) => {
-  const can = (action: Action) => sql<number>`case when ${rows[action]} then 1 else 0 end`
-  const has = (duty: DutyTable['duty']) =>
+const activeDocketsQuery = cachedQuery((db: Reader, {since, ...rows}: Record<DocketAction | 'duties', SqlCondition> & {since: Day}) => {
+  const can = (action: DocketAction) => sql<number>`case when ${rows[action]} then 1 else 0 end`
+  const has = (duty: DocketDutyTable['duty']) =>
     sql<number>`case when docket.id in (select docket_id from docket_duty
       where duty = ${duty} and ${rows.duties}) then 1 else 0 end`
   return db
@@ -28,17 +28,17 @@ const underWay = cachedQuery((db: Reader, {since, ...rows}: Record<Action | 'dut
  * assignments in each. `changes` counts the docket's events and the office's rule parameters, so it increases whenever
  * the deadlines may have changed.
  */
-export const docketsUnderWay = (db: Reader, ability: Ability, since: Day) =>
-  underWay(db, {
-    read: may(ability, 'read'),
-    assign: may(ability, 'assign'),
-    edit: may(ability, 'edit'),
-    inquire: may(ability, 'inquire'),
+export const listActiveDockets = (db: Reader, ability: Ability, since: Day) =>
+  activeDocketsQuery(db, {
+    read: docketAccessCondition(ability, 'read'),
+    assign: docketAccessCondition(ability, 'assign'),
+    edit: docketAccessCondition(ability, 'edit'),
+    inquire: docketAccessCondition(ability, 'inquire'),
     duties: visible(ability, 'read', 'DocketDuty', 'docketDuty'),
     since,
   })
 
-export type UnderWay = Awaited<ReturnType<typeof docketsUnderWay>>[number]
+export type ActiveDocket = Awaited<ReturnType<typeof listActiveDockets>>[number]
 
 export const docketsById = (db: Reader, ids: string[]) =>
   db.selectFrom('docket').selectAll().where('id', 'in', ids).execute()

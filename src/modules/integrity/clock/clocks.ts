@@ -1,66 +1,66 @@
 // Derives a docket's deadlines from the same facts and rules that the compliance checks use.
 import type {Day} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
-import {all, ever, last, type Whose} from '../docket/standing.ts'
-import {inquiryOf, objectionsOf, within} from '../inquiry/members.ts'
-import type {Law} from '../law.ts'
-import {penaltyOf} from '../penalty/course.ts'
-import {type CaseFacts, caseFacts, openingOrder} from '../rule-subject/case-facts.ts'
+import {listCurrentSteps, listStepsEver, findLastStep, type ProceedingsView} from '../docket/standing.ts'
+import {findCurrentInquiry, listMemberObjections, filterStepsByKind} from '../inquiry/members.ts'
+import type {DisciplineLaw} from '../law.ts'
+import {findPenaltyInForce} from '../penalty/course.ts'
+import {type CaseFacts, buildDisciplinaryCaseFacts, findSeriousInquiryOrder} from '../rule-subject/case-facts.ts'
 import {
-  after,
-  appealFacts,
-  complaintFacts,
-  dayOf,
-  grievanceFacts,
-  orderKnownOn,
-  penaltyFacts,
-  proceedingsOf,
+  listStepsAfter,
+  buildAppealFacts,
+  buildComplaintFacts,
+  getStepDate,
+  buildGrievanceRuleFacts,
+  findPenaltyServiceDate,
+  buildPenaltyFacts,
+  getActiveProceedings,
 } from '../rule-subject/facts.ts'
-import {type Clock, type Start, starting} from './clock.ts'
+import {type DocketDeadline, type StartDeadline, createDeadlineStarter} from './clock.ts'
 
 /** Lists all deadlines started in a docket's current proceedings, including those already met, by due date. */
-export function clocksOf(dossier: Dossier, law: Law, today: Day): Clock[] {
+export function listDocketDeadlines(dossier: Dossier, law: DisciplineLaw, today: Day): DocketDeadline[] {
   const {docket, accused} = dossier
   if (docket.state === 'withdrawn') return []
   if (docket.kind === 'grievance') {
-    const facts = grievanceFacts(dossier)
-    return starting(law, today, null, facts)('fileGrievance', facts.causeKnownOn, facts.filedOn)
+    const facts = buildGrievanceRuleFacts(dossier)
+    return createDeadlineStarter(law, today, null, facts)('fileGrievance', facts.causeKnownOn, facts.filedOn)
   }
   const ofAccused = (docket.caseOn === null ? [] : accused).flatMap((who) => {
-    const whose = proceedingsOf(dossier, who)
-    const facts = caseFacts(dossier, whose, today)
-    const on = {dossier, whose, law, today, facts, start: starting(law, today, who.id, facts)}
-    return [ofMinorCase, ofInquiry, ofObjections, ofCharge, ofFinding, ofHisService, ofDecision, ofAppeal].flatMap(
+    const whose = getActiveProceedings(dossier, who)
+    const facts = buildDisciplinaryCaseFacts(dossier, whose, today)
+    const on = {dossier, whose, law, today, facts, start: createDeadlineStarter(law, today, who.id, facts)}
+    return [minorCaseDeadlines, inquiryDeadlines, objectionDeadlines, chargeDeadlines, findingDeadlines, suspensionAndLeavingDeadlines, decisionDeadlines, appealDeadlines].flatMap(
       (of) => of(on),
     )
   })
   const once = new Map(ofAccused.map((clock) => [JSON.stringify(clock), clock]))
-  return [...ofComplaint(dossier, law, today), ...once.values()].sort((one, other) =>
+  return [...complaintDeadlines(dossier, law, today), ...once.values()].sort((one, other) =>
     one.dueOn.localeCompare(other.dueOn),
   )
 }
 
-function ofComplaint(dossier: Dossier, law: Law, today: Day): Clock[] {
-  const facts = complaintFacts(dossier)
-  const start = starting(law, today, null, facts)
+function complaintDeadlines(dossier: Dossier, law: DisciplineLaw, today: Day): DocketDeadline[] {
+  const facts = buildComplaintFacts(dossier)
+  const start = createDeadlineStarter(law, today, null, facts)
   const {receivedOn, reachable, acknowledgedOn, progressToldOn, reachedCommanderOn, investigatedOn} = facts
   const [toldOn = null] = [acknowledgedOn, progressToldOn].filter((day) => day !== null).sort()
-  const [screened] = within(dossier, 'screened', 'joined', 'finding-received')
-  const whose = within(dossier, 'fact-finding-ordered').length > 0 ? 'committee' : 'office'
+  const [screened] = filterStepsByKind(dossier, 'screened', 'joined', 'finding-received')
+  const whose = filterStepsByKind(dossier, 'fact-finding-ordered').length > 0 ? 'committee' : 'office'
   return [
-    ...start('screen', dossier.docket.receivedOn, dayOf(screened) ?? dossier.docket.closedOn),
+    ...start('screen', dossier.docket.receivedOn, getStepDate(screened) ?? dossier.docket.closedOn),
     ...start('tellComplainant', reachable ? receivedOn : null, toldOn),
     ...start('findFacts', reachedCommanderOn, investigatedOn, {whose}),
   ]
 }
 
-type On = {dossier: Dossier; whose: Whose; facts: CaseFacts; start: Start; law: Law; today: Day}
+type DeadlineContext = {dossier: Dossier; whose: ProceedingsView; facts: CaseFacts; start: StartDeadline; law: DisciplineLaw; today: Day}
 
-const isOwn = ({basis}: CaseFacts) => basis === 'inquiry' || basis === 'manifest'
+const isOwnProceeding = ({basis}: CaseFacts) => basis === 'inquiry' || basis === 'manifest'
 
-function ofMinorCase({facts, start}: On): Clock[] {
+function minorCaseDeadlines({facts, start}: DeadlineContext): DocketDeadline[] {
   const {groundsFoundOn: lawOn, inquiryAppointedOn, inquiryFinishedOn, decidedOn} = facts
-  if (facts.serious || !isOwn(facts)) return []
+  if (facts.serious || !isOwnProceeding(facts)) return []
   const deciding = {lawOn, addedDays: facts.decisionExtendedDays}
   if (inquiryAppointedOn === null) return start('decideMinor', lawOn, decidedOn, deciding)
   const inquiring = {lawOn, addedDays: facts.inquiryExtendedDays, facts: {inquiryFinishedOn: null}}
@@ -70,9 +70,9 @@ function ofMinorCase({facts, start}: On): Clock[] {
   ]
 }
 
-function ofInquiry({whose, facts, start, today}: On): Clock[] {
+function inquiryDeadlines({whose, facts, start, today}: DeadlineContext): DocketDeadline[] {
   const {inquiryAppointedOn: lawOn, inquiryFirstMeetingOn: begunOn, inquiryFinishedOn: finishedOn, reportedUpOn} = facts
-  const inquiryOrderedOn = dayOf(openingOrder(whose))
+  const inquiryOrderedOn = getStepDate(findSeriousInquiryOrder(whose))
   const nacc = start('tellNacc', facts.corruption ? inquiryOrderedOn : null, facts.naccToldOn, {
     facts: {inquiryOrderedOn},
   })
@@ -98,14 +98,14 @@ function ofInquiry({whose, facts, start, today}: On): Clock[] {
  * Lists the deadlines for objecting to committee members and for handling objections. An order that changes the members
  * restarts the accused's time to object.
  */
-function ofObjections({whose, start, today}: On): Clock[] {
-  const inquiry = inquiryOf(whose)
-  const served = after(whose, inquiry?.order, 'order-served').at(-1)
-  const answers = within(inquiry, 'objection-answered')
+function objectionDeadlines({whose, start, today}: DeadlineContext): DocketDeadline[] {
+  const inquiry = findCurrentInquiry(whose)
+  const served = listStepsAfter(whose, inquiry?.order, 'order-served').at(-1)
+  const answers = filterStepsByKind(inquiry, 'objection-answered')
   return [
-    ...start('object', served?.details.knownOn, dayOf(after(whose, served, 'objection')[0])),
-    ...objectionsOf(whose, today).flatMap(({step, state, endedOn}) => {
-      const answeredOn = dayOf(answers.find(({details}) => details.objectionStepId === step.id))
+    ...start('object', served?.details.knownOn, getStepDate(listStepsAfter(whose, served, 'objection')[0])),
+    ...listMemberObjections(whose, today).flatMap(({step, state, endedOn}) => {
+      const answeredOn = getStepDate(answers.find(({details}) => details.objectionStepId === step.id))
       return [
         ...start('answerObjection', state === 'open' || answeredOn ? step.onDay : null, answeredOn),
         ...start('decideObjection', state === 'moot' ? null : step.onDay, state === 'lapsed' ? null : endedOn, {
@@ -116,18 +116,18 @@ function ofObjections({whose, start, today}: On): Clock[] {
   ]
 }
 
-function ofCharge({whose, facts, start}: On): Clock[] {
-  const charge = last(whose, 'charged')
-  const served = after(whose, charge, 'charge-served').at(-1)
+function chargeDeadlines({whose, facts, start}: DeadlineContext): DocketDeadline[] {
+  const charge = findLastStep(whose, 'charged')
+  const served = listStepsAfter(whose, charge, 'charge-served').at(-1)
   const count = charge?.details.answerDays
-  const heardOn = dayOf(after(whose, served, 'heard').find(({details}) => details.answer !== 'waived'))
+  const heardOn = getStepDate(listStepsAfter(whose, served, 'heard').find(({details}) => details.answer !== 'waived'))
   return count && (heardOn || !facts.decidedOn) ? start('answerCharge', served?.details.knownOn, heardOn, {count}) : []
 }
 
-function ofFinding({whose, facts, start}: On): Clock[] {
+function findingDeadlines({whose, facts, start}: DeadlineContext): DocketDeadline[] {
   const {basis, corruption, findingReceivedOn: lawOn, reviewAnsweredOn, reviewPending, decidedOn} = facts
   if (lawOn === null) return []
-  const askedOn = dayOf(last(whose, 'review-asked'))
+  const askedOn = getStepDate(findLastStep(whose, 'review-asked'))
   const isWealth = basis === 'nacc-unusual-wealth'
   const number = isWealth ? 'unusualWealthDays' : basis === 'pacc' && !corruption ? 'paccDays' : 'naccDays'
   return [
@@ -136,19 +136,19 @@ function ofFinding({whose, facts, start}: On): Clock[] {
   ]
 }
 
-function ofHisService({dossier, whose, facts, start, law}: On): Clock[] {
+function suspensionAndLeavingDeadlines({dossier, whose, facts, start, law}: DeadlineContext): DocketDeadline[] {
   const {suspendedOn, decidedOn, officialLeftOn: leftOn, accusedOn} = facts
   const yearEnds = law.dueOn('endSuspension', facts)
   const lasts = !facts.suspensionStillNeeded && (decidedOn === null || (yearEnds !== null && decidedOn > yearEnds))
   const suspension = start('endSuspension', lasts ? suspendedOn : null, facts.backAtWorkOn)
   if (leftOn === null) return suspension
-  const order = penaltyFacts(dossier, whose)
+  const order = buildPenaltyFacts(dossier, whose)
   const isAccusedLater = facts.serious && facts.basis === 'inquiry' && accusedOn !== null && accusedOn > leftOn
   return [
-    ...start('inquireAfterLeaving', isAccusedLater && !last(whose, 'anew') ? leftOn : null, dayOf(openingOrder(whose))),
+    ...start('inquireAfterLeaving', isAccusedLater && !findLastStep(whose, 'anew') ? leftOn : null, getStepDate(findSeriousInquiryOrder(whose))),
     ...start(
       'punishAfterLeaving',
-      isOwn(facts) && !order.followsEarlierOrder ? order.officialLeftOn : null,
+      isOwnProceeding(facts) && !order.followsEarlierOrder ? order.officialLeftOn : null,
       order.orderedOn,
       {facts: order},
     ),
@@ -157,7 +157,7 @@ function ofHisService({dossier, whose, facts, start, law}: On): Clock[] {
 }
 
 /** Returns the deadline for reporting the decision upwards. A report to the wrong body does not meet it. */
-function ofDecision({facts, start}: On): Clock[] {
+function decisionDeadlines({facts, start}: DeadlineContext): DocketDeadline[] {
   const isRight =
     (facts.decisionReportedTo === 'ocsc') === (facts.accusedOfSeveralMinistries || facts.onMinistryResolution)
   return start('reportUp', facts.decidedOn, isRight ? facts.decisionReportedOn : null)
@@ -167,15 +167,15 @@ function ofDecision({facts, start}: On): Clock[] {
  * Lists the deadlines for appeals and court actions. An order that implements an appeal ruling can be contested only in
  * court.
  */
-function ofAppeal({whose, facts, start, law}: On): Clock[] {
-  const appeal = appealFacts(whose)
+function appealDeadlines({whose, facts, start, law}: DeadlineContext): DocketDeadline[] {
+  const appeal = buildAppealFacts(whose)
   const {orderKnownOn: knownThen, appealedOn: lawOn, decidedOn, carriedOutOn} = appeal
-  const knownOn = orderKnownOn(whose, penaltyOf(whose))
-  const rulings = after(whose, ever(whose, 'appealed').at(-1), 'appeal-decided')
+  const knownOn = findPenaltyServiceDate(whose, findPenaltyInForce(whose))
+  const rulings = listStepsAfter(whose, listStepsEver(whose, 'appealed').at(-1), 'appeal-decided')
   const outcome = rulings[0]?.details.outcome
   const maySue =
     !outcome?.startsWith('quashed') && !rulings.some(({details}) => 'by' in details && details.by === 'court')
-  const latest = all(whose, 'appealed', 'appeal-decided', 'superior-answered').findLast(
+  const latest = listCurrentSteps(whose, 'appealed', 'appeal-decided', 'superior-answered').findLast(
     (step) => step.kind !== 'superior-answered' || step.details.changes,
   )
   const isNew = !latest || (latest.kind === 'superior-answered' && knownOn !== knownThen)

@@ -1,47 +1,47 @@
 // The docket tasks on the 'My work' page. Bystanders may see that page, so the tasks show references and steps, never
 // names.
 import type {Caller, Deps} from '#core'
-import {countTask, type Task, type Tone} from '#services/tasks'
+import {countTask, type Task, type TaskTone} from '#services/tasks'
 import type {Day} from '#thai'
 import {complaintsPath, docketPath, newStepPath} from '../docket/docket.ts'
-import type {UnderWay} from './clock.store.ts'
-import {type Clock, clockState, clocksPath, isOpen} from './clock.ts'
-import {type Watched, watchedBy} from './ticking.ts'
+import type {ActiveDocket} from './clock.store.ts'
+import {type DocketDeadline, docketDeadlineState, docketDeadlinesPath, isDeadlineOpen} from './clock.ts'
+import {type DocketWithDeadlines, listDocketsWithDeadlines} from './ticking.ts'
 
 /**
  * The maximum number of docket tasks listed individually. The rest are counted, with a link to the list of deadlines.
  */
-const mostTasks = 30
+const maxTasks = 30
 
 /**
  * Whether an open deadline obliges the office or its committee to act. Requesting a review is optional, so it does not
  * count.
  */
-const isOwed = (clock: Clock, today: Day) =>
+const isObligation = (clock: DocketDeadline, today: Day) =>
   (clock.whose === 'office' || clock.whose === 'committee') &&
   clock.name !== 'askReview' &&
-  isOpen(clockState(clock, clock.dueOn, today))
+  isDeadlineOpen(docketDeadlineState(clock, clock.dueOn, today))
 
-const isHis = ({edit, investigator}: UnderWay, {whose}: Clock) => (whose === 'committee' ? investigator : edit) === 1
+const isUserResponsible = ({edit, investigator}: ActiveDocket, {whose}: DocketDeadline) => (whose === 'committee' ? investigator : edit) === 1
 
 /**
  * Whether a deadline is a task for this user. Users who can edit a docket must also chase its committee's overdue
  * deadlines.
  */
-const isHisToDo = (docket: UnderWay, clock: Clock, today: Day) =>
-  isOwed(clock, today) && (isHis(docket, clock) || (docket.edit === 1 && clock.dueOn < today))
+const isTaskForUser = (docket: ActiveDocket, clock: DocketDeadline, today: Day) =>
+  isObligation(clock, today) && (isUserResponsible(docket, clock) || (docket.edit === 1 && clock.dueOn < today))
 
-function tasksOf(dockets: Watched[], today: Day): Task[] {
+function buildDocketTasks(dockets: DocketWithDeadlines[], today: Day): Task[] {
   const tasks = dockets.flatMap(({docket, clocks}): Task[] => {
     const {reference, state} = docket
     const href = docketPath(docket.id)
-    const own = clocks.filter(({clock}) => isHisToDo(docket, clock, today))
+    const own = clocks.filter(({clock}) => isTaskForUser(docket, clock, today))
     const alike = Map.groupBy(own, ({clock}) => `${clock.name} ${clock.dueOn}`)
     if (alike.size > 0)
       return [...alike.values()].flatMap((some) =>
         some
           .slice(-1)
-          .map(({clock}) => ({...wordsOf(docket, clock), href, dueOn: clock.dueOn, ...formOf(docket, some)})),
+          .map(({clock}) => ({...buildTaskLabels(docket, clock), href, dueOn: clock.dueOn, ...findTaskForm(docket, some)})),
       )
     const hasDuty = docket.closedOn === null && (docket.officer === 1 || docket.investigator === 1)
     const about = {key: 'deadline.aboutState', values: {reference, state}}
@@ -49,50 +49,50 @@ function tasksOf(dockets: Watched[], today: Day): Task[] {
   })
   const dated = tasks.filter(({dueOn}) => dueOn).sort((one, other) => (`${one.dueOn}` < `${other.dueOn}` ? -1 : 1))
   const undated = [...dockets.flatMap(payerTasks), ...tasks.filter(({dueOn}) => !dueOn)]
-  return [...dated.slice(0, mostTasks), ...undated.slice(0, mostTasks)]
+  return [...dated.slice(0, maxTasks), ...undated.slice(0, maxTasks)]
 }
 
 /**
  * Returns the form of the step that meets all these deadlines, if there is exactly one such step and the user may take
  * it.
  */
-function formOf(docket: UnderWay, clocks: Watched['clocks']): Pick<Task, 'form'> {
+function findTaskForm(docket: ActiveDocket, clocks: DocketWithDeadlines['clocks']): Pick<Task, 'form'> {
   const [form, ...others] = new Set(
-    clocks.map(({clock, way}) => (way?.isOnly && docket[way.by] === 1 && isHis(docket, clock) ? way.href : null)),
+    clocks.map(({clock, way}) => (way?.isOnly && docket[way.by] === 1 && isUserResponsible(docket, clock) ? way.href : null)),
   )
   return form && others.length === 0 ? {form} : {}
 }
 
-function wordsOf(docket: UnderWay, clock: Clock): Pick<Task, 'label' | 'about'> {
+function buildTaskLabels(docket: ActiveDocket, clock: DocketDeadline): Pick<Task, 'label' | 'about'> {
   const {reference} = docket
-  return isHis(docket, clock)
+  return isUserResponsible(docket, clock)
     ? {label: {key: `deadline.${clock.name}.name`}, about: {key: 'deadline.about', values: {reference}}}
     : {label: {key: 'deadline.chase'}, about: {key: 'deadline.aboutClock', values: {reference, name: clock.name}}}
 }
 
-const payerTasks = ({docket, payerUntold}: Watched): Task[] =>
+const payerTasks = ({docket, payerUntold}: DocketWithDeadlines): Task[] =>
   (docket.edit === 1 ? payerUntold : []).map((accusedId) => ({
     label: {key: 'deadline.tellPayer'},
     about: {key: 'deadline.about', values: {reference: docket.reference}},
     href: newStepPath(docket.id, 'payer-told', accusedId),
   }))
 
-export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
-  const all = await watchedBy(deps, caller)
+export async function docketDeadlineTasks(deps: Deps, caller: Caller): Promise<Task[]> {
+  const all = await listDocketsWithDeadlines(deps, caller)
   const today = deps.clock.today()
   // A user who is only an investigator is not responsible for the office's deadlines.
   const owed = all.flatMap(({docket, clocks}) =>
     clocks
-      .filter(({clock}) => isOwed(clock, today) && (docket.edit === docket.inquire || isHis(docket, clock)))
+      .filter(({clock}) => isObligation(clock, today) && (docket.edit === docket.inquire || isUserResponsible(docket, clock)))
       .map(({clock}) => ({docket, clock})),
   )
   const overdue = owed.filter(({clock}) => clock.dueOn < today)
-  const own = overdue.filter(({docket, clock}) => isHisToDo(docket, clock, today))
+  const own = overdue.filter(({docket, clock}) => isTaskForUser(docket, clock, today))
   const fresh = all.filter(({docket}) => docket.assign === 1 && docket.state === 'received')
-  const tasks = tasksOf(all, today)
+  const tasks = buildDocketTasks(all, today)
   const named = new Set(tasks.map(({href}) => href))
   // A count task lists items and notifies only if some of its dockets have no task of their own.
-  const waiting = (key: string, some: {docket: UnderWay}[], href: string, tone: Tone) => {
+  const waiting = (key: string, some: {docket: ActiveDocket}[], href: string, tone: TaskTone) => {
     const isNamed = some.every(({docket}) => named.has(docketPath(docket.id)))
     const items = some.map(({docket: {id, reference}}) => ({
       about: {key: 'deadline.about', values: {reference}},
@@ -101,10 +101,10 @@ export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
     return countTask(key, some.length, href, {tone, ...(isNamed ? {notice: 'none'} : {items})})
   }
   return [
-    ...waiting('deadline.tile.overdue', own, clocksPath, 'breached'),
+    ...waiting('deadline.tile.overdue', own, docketDeadlinesPath, 'breached'),
     ...waiting('deadline.tile.fresh', fresh, complaintsPath, 'due'),
-    ...countTask('deadline.tile.passed', overdue.length - own.length, clocksPath, {tone: 'info'}),
-    ...countTask('deadline.tile.running', owed.length - overdue.length, clocksPath, {tone: 'neutral'}),
+    ...countTask('deadline.tile.passed', overdue.length - own.length, docketDeadlinesPath, {tone: 'info'}),
+    ...countTask('deadline.tile.running', owed.length - overdue.length, docketDeadlinesPath, {tone: 'neutral'}),
     ...tasks,
   ]
 }

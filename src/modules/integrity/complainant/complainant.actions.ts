@@ -1,27 +1,27 @@
 import type {Reader, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, orNotFound, readJson} from '#lib'
-import {type CleanedUpload, setUncleanAside} from '#services/files'
+import {type CleanedUpload, quarantineUncleanFiles} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
-import {hiderOf, linesOf, phraseProblems} from '#thai'
-import {knownDocket} from '../docket/access.store.ts'
-import {dockets, stepRowsOf, steps} from '../docket/docket.store.ts'
+import {createPhraseRedactor, splitNonEmptyLines, validateRedactionPhrases} from '#thai'
+import {findReadableDocket} from '../docket/access.store.ts'
+import {dockets, listDocketStepRows, docketSteps} from '../docket/docket.store.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
-import {lockDocketFor} from '../docket/lock.ts'
+import {lockDocketForAction} from '../docket/lock.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {thai} from '../step/paper.ts'
-import {complainants, complainantsOf, custodianOf, custodians, unsealings, unsealingsOf} from './complainant.store.ts'
+import {complainants, listComplainants, findCustodian, custodians, unsealings, listUnsealings} from './complainant.store.ts'
 import {
   complainantKeys,
   complainantSubject,
-  type Identity,
-  identityOf,
-  openMinutes,
-  sealIdentity,
-  withoutWriter,
+  type ComplainantIdentity,
+  decryptComplainantIdentity,
+  unsealWindowMinutes,
+  encryptComplainantIdentity,
+  redactComplainant,
 } from './complainant.ts'
 
-type Sending = {
-  identity: Identity | null
+type ComplainantInput = {
+  identity: ComplainantIdentity | null
   wantsSecrecy: boolean
   namesGovernor: boolean
   letterHash: string
@@ -34,12 +34,12 @@ type Sending = {
  * Adds a complainant to a docket, with the identity encrypted.
  * @returns the ID of the complainant's row
  */
-export function addComplainant(tx: Tx, keys: Keys, docket: DocketTable, sending: Sending): Promise<string> {
+export function addComplainant(tx: Tx, keys: Keys, docket: DocketTable, sending: ComplainantInput): Promise<string> {
   const id = newId()
   const {identity, code} = sending
   const row = {
     docketId: docket.id,
-    identitySealed: identity && sealIdentity(keys, id, identity),
+    identitySealed: identity && encryptComplainantIdentity(keys, id, identity),
     wantsSecrecy: Number(sending.wantsSecrecy),
     namesGovernor: Number(sending.namesGovernor),
     receiptHash: code === undefined ? (sending.receiptHash ?? null) : receiptHash(keys, code),
@@ -52,16 +52,16 @@ export function addComplainant(tx: Tx, keys: Keys, docket: DocketTable, sending:
  * Stores the uploads whose metadata was not removed with the complainant's sealed files.
  * @returns the remaining uploads, which may be attached to the docket
  */
-export async function sealUnclean(tx: Tx, keys: Keys, complainantId: string, files: readonly CleanedUpload[]) {
+export async function sealComplainantUploads(tx: Tx, keys: Keys, complainantId: string, files: readonly CleanedUpload[]) {
   const owner = {subject: complainantSubject, subjectId: complainantId, sealWith: complainantKeys(keys)}
-  return setUncleanAside(tx, files, owner)
+  return quarantineUncleanFiles(tx, files, owner)
 }
 
 /**
  * Lists who can be named custodian of the complainant's identity: anyone assigned to the docket except `namedBy`, the
  * case manager who is notified of each unsealing.
  */
-export const mayGuard = ({duties}: Dossier, namedBy: string | null) => [
+export const listCustodianCandidates = ({duties}: Dossier, namedBy: string | null) => [
   ...new Map(
     duties.flatMap(({accountId, name}) => (accountId && accountId !== namedBy ? [[accountId, name] as const] : [])),
   ),
@@ -72,24 +72,24 @@ export const mayGuard = ({duties}: Dossier, namedBy: string | null) => [
  * @throws Refusal not-found; forbidden; invalid
  */
 export async function nameCustodian(tx: Tx, docketId: string, accountId: string): Promise<void> {
-  const dossier = await lockDocketFor(tx, docketId, 'assign')
-  const [, name] = mayGuard(dossier, tx.actor.accountId).find(([id]) => id === accountId) ?? []
+  const dossier = await lockDocketForAction(tx, docketId, 'assign')
+  const [, name] = listCustodianCandidates(dossier, tx.actor.accountId).find(([id]) => id === accountId) ?? []
   if (name === undefined) throw invalidField('accountId', 'form.choiceRequired')
-  const there = await custodianOf(tx.db, docketId)
-  await custodians.put(tx, there, {docketId, accountId, name}, 'custodian-named', {unitId: dossier.docket.unitId})
+  const existing = await findCustodian(tx.db, docketId)
+  await custodians.put(tx, existing, {docketId, accountId, name}, 'custodian-named', {unitId: dossier.docket.unitId})
 }
 
-type Asker = Pick<Tx, 'actor' | 'ability'> & {db: Reader}
+type UserContext = Pick<Tx, 'actor' | 'ability'> & {db: Reader}
 
 /**
  * Checks that the user may unseal the complainant, and returns whether as custodian or as case manager (`isKeeper`).
  * Only the custodian may open the sealed files.
  * @throws Refusal forbidden
  */
-export async function requireOpener({db, actor, ability}: Asker, docketId: string) {
+export async function requireUnsealPermission({db, actor, ability}: UserContext, docketId: string) {
   const {accountId} = actor
-  const isCustodian = (await custodianOf(db, docketId))?.accountId === accountId
-  const isKeeper = (await knownDocket(db, ability, docketId))?.allowed.assign === true
+  const isCustodian = (await findCustodian(db, docketId))?.accountId === accountId
+  const isKeeper = (await findReadableDocket(db, ability, docketId))?.allowed.assign === true
   if (!accountId || !(isCustodian || isKeeper)) throw forbidden('complainant.problem.notCustodian')
   return {accountId, isCustodian, isKeeper}
 }
@@ -98,27 +98,27 @@ export async function requireOpener({db, actor, ability}: Asker, docketId: strin
  * Asserts that the user is the custodian or case manager and has recently unsealed the complainant.
  * @throws Refusal forbidden
  */
-export async function assertUnsealed(asker: Asker & Pick<Tx, 'now'>, docketId: string, {forFiles = false} = {}) {
-  const {accountId, isCustodian} = await requireOpener(asker, docketId)
+export async function assertRecentlyUnsealed(asker: UserContext & Pick<Tx, 'now'>, docketId: string, {forFiles = false} = {}) {
+  const {accountId, isCustodian} = await requireUnsealPermission(asker, docketId)
   if (forFiles && !isCustodian) throw forbidden('complainant.problem.filesForCustodian')
-  const since = new Date(Date.parse(asker.now) - openMinutes * 60_000).toISOString()
-  const openings = await unsealingsOf(asker.db, docketId)
+  const since = new Date(Date.parse(asker.now) - unsealWindowMinutes * 60_000).toISOString()
+  const openings = await listUnsealings(asker.db, docketId)
   if (!openings.some((each) => each.accountId === accountId && each.recordedAt >= since))
     throw forbidden('complainant.problem.sealedAgain')
 }
 
 export async function unsealComplainant(tx: Tx, docketId: string, reason: string): Promise<void> {
-  const {unitId} = (await lockDocketFor(tx, docketId, 'read')).docket
-  const {accountId, isKeeper} = await requireOpener(tx, docketId)
+  const {unitId} = (await lockDocketForAction(tx, docketId, 'read')).docket
+  const {accountId, isKeeper} = await requireUnsealPermission(tx, docketId)
   // The case manager's own unsealing counts as already acknowledged.
   const notedByName = isKeeper ? tx.actor.name : null
   await unsealings.add(tx, {docketId, accountId, reason, notedByName}, 'complainant-opened', {unitId})
 }
 
 /** Acknowledges the unsealings that the case manager has seen, up to and including `latestId`. */
-export async function noteUnsealings(tx: Tx, docketId: string, latestId: string): Promise<void> {
-  const {unitId} = (await lockDocketFor(tx, docketId, 'assign')).docket
-  for (const row of await unsealingsOf(tx.db, docketId))
+export async function acknowledgeUnsealings(tx: Tx, docketId: string, latestId: string): Promise<void> {
+  const {unitId} = (await lockDocketForAction(tx, docketId, 'assign')).docket
+  for (const row of await listUnsealings(tx.db, docketId))
     if (row.notedByName === null && row.id <= latestId)
       await unsealings.change(tx, row, {notedByName: tx.actor.name}, 'opening-noted', {unitId})
 }
@@ -127,8 +127,8 @@ export async function noteUnsealings(tx: Tx, docketId: string, latestId: string)
  * Issues the first receipt code for a complaint that an officer entered.
  * @throws Refusal conflict if it already has a code
  */
-export async function giveCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
-  const {unitId} = (await lockDocketFor(tx, docketId, 'edit')).docket
+export async function issueComplainantCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
+  const {unitId} = (await lockDocketForAction(tx, docketId, 'edit')).docket
   const row = await complainants.locked(tx, id, null, {docketId})
   const code = newReceiptCode()
   if (row.receiptHash !== null) throw conflict('complainant.problem.hasCode')
@@ -137,14 +137,14 @@ export async function giveCode(tx: Tx, keys: Keys, docketId: string, id: string)
 }
 
 /** Issues a new receipt code to an identified complainant, and invalidates all their earlier codes for this docket. */
-export async function replaceCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
-  const {unitId} = (await lockDocketFor(tx, docketId, 'read')).docket
-  await assertUnsealed(tx, docketId)
-  const rows = await complainantsOf(tx.db, docketId)
+export async function replaceComplainantCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
+  const {unitId} = (await lockDocketForAction(tx, docketId, 'read')).docket
+  await assertRecentlyUnsealed(tx, docketId)
+  const rows = await listComplainants(tx.db, docketId)
   const whose = rows.find((row) => row.id === id)
   const code = newReceiptCode()
-  const identity = orNotFound(whose && identityOf(keys, whose))
-  for (const row of rows.filter((each) => JSON.stringify(identityOf(keys, each)) === JSON.stringify(identity))) {
+  const identity = orNotFound(whose && decryptComplainantIdentity(keys, whose))
+  for (const row of rows.filter((each) => JSON.stringify(decryptComplainantIdentity(keys, each)) === JSON.stringify(identity))) {
     const hash = receiptHash(keys, row === whose ? code : newReceiptCode())
     await complainants.change(tx, row, {receiptHash: hash}, 'receipt-replaced', {unitId})
   }
@@ -155,32 +155,32 @@ export async function replaceCode(tx: Tx, keys: Keys, docketId: string, id: stri
  * Corrects a complainant's identity, leaving null fields unchanged. The audit trail records only that it changed, and
  * why.
  */
-export async function correctIdentity(
+export async function correctComplainantIdentity(
   tx: Tx,
   keys: Keys,
   docketId: string,
   id: string,
-  input: Identity & {reason: string},
+  input: ComplainantIdentity & {reason: string},
 ) {
-  const {unitId} = (await lockDocketFor(tx, docketId, 'read')).docket
-  await assertUnsealed(tx, docketId)
+  const {unitId} = (await lockDocketForAction(tx, docketId, 'read')).docket
+  await assertRecentlyUnsealed(tx, docketId)
   const row = await complainants.locked(tx, id, null, {docketId})
-  const old = orNotFound(identityOf(keys, row))
+  const old = orNotFound(decryptComplainantIdentity(keys, row))
   const typed = Object.entries(input).filter(([part, text]) => part in old && text !== null)
   if (typed.length === 0) throw invalidField('name', 'complainant.problem.nothingTyped')
   const identity = {...old, ...Object.fromEntries(typed)}
-  const reason = [old, identity].reduce(withoutWriter, input.reason)
-  await complainants.change(tx, row, {identitySealed: sealIdentity(keys, id, identity)}, 'corrected', {unitId, reason})
+  const reason = [old, identity].reduce(redactComplainant, input.reason)
+  await complainants.change(tx, row, {identitySealed: encryptComplainantIdentity(keys, id, identity)}, 'corrected', {unitId, reason})
 }
 
 /** The docket's text columns in which phrases that identify the complainant can be redacted. */
-const columns = ['title', 'against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const
+const redactableColumns = ['title', 'against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const
 
 /** Loads the steps whose text can be redacted, and all redactable texts of the docket. */
-export async function maskable(db: Reader, docket: DocketTable) {
-  const rows = (await stepRowsOf(db, docket.id)).filter(({kind}) => kind === 'added' || kind === 'note')
+export async function loadRedactableDocketTexts(db: Reader, docket: DocketTable) {
+  const rows = (await listDocketStepRows(db, docket.id)).filter(({kind}) => kind === 'added' || kind === 'note')
   const facts = rows.flatMap((row) => readJson<StepSummary>(row.said).map(({value}) => value))
-  const texts = [...columns.map((name) => docket[name]), ...rows.map((row) => row.words), ...facts].filter(
+  const texts = [...redactableColumns.map((name) => docket[name]), ...rows.map((row) => row.words), ...facts].filter(
     (text) => typeof text === 'string',
   )
   return {rows, texts}
@@ -191,16 +191,16 @@ export async function maskable(db: Reader, docket: DocketTable) {
  * text as a sealed file. Other steps and their documents stay as signed.
  * @throws Refusal not-found; forbidden; invalid
  */
-export async function maskInDocket(tx: Tx, keys: Keys, id: string, phrases: string, reason: string): Promise<void> {
-  const {docket} = await lockDocketFor(tx, id, 'edit')
-  const [complainant] = await complainantsOf(tx.db, id)
+export async function redactDocket(tx: Tx, keys: Keys, id: string, phrases: string, reason: string): Promise<void> {
+  const {docket} = await lockDocketForAction(tx, id, 'edit')
+  const [complainant] = await listComplainants(tx.db, id)
   if (!complainant) throw notFound()
-  const {rows, texts} = await maskable(tx.db, docket)
-  const [problem] = phraseProblems(linesOf(phrases), texts)
+  const {rows, texts} = await loadRedactableDocketTexts(tx.db, docket)
+  const [problem] = validateRedactionPhrases(splitNonEmptyLines(phrases), texts)
   if (problem) throw invalid([problem])
-  const hide = hiderOf(linesOf(phrases))
+  const hide = createPhraseRedactor(splitNonEmptyLines(phrases))
   const bytes = Buffer.from(texts.filter((text) => hide(text) !== text).join('\n\n'))
-  await sealUnclean(tx, keys, complainant.id, [
+  await sealComplainantUploads(tx, keys, complainant.id, [
     {field: 'phrases', name: thai('complainant.masking.file'), bytes, isClean: false},
   ])
   const more = {unitId: docket.unitId, reason: hide(reason)}
@@ -210,9 +210,9 @@ export async function maskInDocket(tx: Tx, keys: Keys, id: string, phrases: stri
       typeof fact.value === 'string' ? {...fact, value: hide(fact.value)} : fact,
     )
     const changes = {words: row.words && hide(row.words), said: JSON.stringify(facts)}
-    if (changes.words !== row.words || changes.said !== row.said) await steps.change(tx, row, changes, 'masked', more)
+    if (changes.words !== row.words || changes.said !== row.said) await docketSteps.change(tx, row, changes, 'masked', more)
   }
-  const masked = Object.fromEntries(columns.map((name) => [name, docket[name] && hide(docket[name])]))
+  const masked = Object.fromEntries(redactableColumns.map((name) => [name, docket[name] && hide(docket[name])]))
   // The title is truncated, because the redaction mark can be longer than the phrase that it replaces.
   await dockets.change(tx, docket, {...masked, title: hide(docket.title).slice(0, 255).trim()}, 'masked', more)
 }

@@ -1,40 +1,40 @@
 // The view models for a docket's complainant section, the unsealed identity page and the receipt.
 
 import type {Deps, Translate} from '#core'
-import {idsOf} from '#lib'
-import {filesForMany, filesOfRecords} from '#services/files'
+import {pluckIds} from '#lib'
+import {listFileViewsByRecord, filesOfRecords} from '#services/files'
 import {readSettings} from '#services/settings'
 import {confirmButton, fact, pageHead} from '#web'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {docketPath, newStepPath} from '../docket/docket.ts'
-import type {Opened} from '../docket/lock.ts'
-import type {Section} from '../docket/section.ts'
+import type {AuthorisedDossier} from '../docket/lock.ts'
+import type {DocketSection} from '../docket/section.ts'
 import type {DocketTable} from '../docket/tables.ts'
-import {longDay} from '../step/paper.ts'
-import {complainantsOf, custodianOf, unsealingsOf} from './complainant.store.ts'
+import {formatDocketDocumentDate} from '../step/paper.ts'
+import {listComplainants, findCustodian, listUnsealings} from './complainant.store.ts'
 import {
   complainantKeys,
   complainantSubject,
-  followPath,
-  identityOf,
-  identityParts,
-  openMinutes,
-  sealedPath,
+  complaintTrackingPath,
+  decryptComplainantIdentity,
+  complainantIdentityFields,
+  unsealWindowMinutes,
+  complainantPath,
 } from './complainant.ts'
-import {owedWord} from './told.ts'
+import {findOwedComplainantNotice} from './told.ts'
 
-export const complainantSection: Section = async ({deps: {db}, caller, opened, t}) => {
+export const complainantSection: DocketSection = async ({deps: {db}, caller, opened, t}) => {
   const {docket, allowed} = opened
-  const rows = await complainantsOf(db, docket.id)
+  const rows = await listComplainants(db, docket.id)
   if (rows.length === 0) return null
   const [custodian, openings, files] = await Promise.all([
-    custodianOf(db, docket.id),
-    unsealingsOf(db, docket.id),
-    filesOfRecords(db, complainantSubject, idsOf(rows)),
+    findCustodian(db, docket.id),
+    listUnsealings(db, docket.id),
+    filesOfRecords(db, complainantSubject, pluckIds(rows)),
   ])
   const isSigned = rows.some(({identitySealed}) => identitySealed !== null)
   const holdsAny = isSigned || files.length > 0
-  const owed = (isSigned || rows.some(({receiptHash}) => receiptHash)) && allowed.edit ? owedWord(opened) : null
+  const owed = (isSigned || rows.some(({receiptHash}) => receiptHash)) && allowed.edit ? findOwedComplainantNotice(opened) : null
   const uncoded = allowed.edit ? rows.findLast(({receiptHash}) => receiptHash === null) : undefined
   const hasDuty = opened.duties.some(({accountId}) => accountId === custodian?.accountId)
   const isUnnoted = allowed.assign && openings.some(({notedByName}) => notedByName === null)
@@ -50,17 +50,17 @@ export const complainantSection: Section = async ({deps: {db}, caller, opened, t
     ].filter(Boolean),
     sentAt: docket.channel === 'web' ? (rows[0]?.recordedAt ?? null) : null,
     tell: owed && {label: t(`complainant.owed.${owed}`), href: newStepPath(docket.id, 'told')},
-    receipt: uncoded ? sealedPath(docket.id, `${uncoded.id}/receipt`) : null,
-    mask: allowed.edit ? sealedPath(docket.id, 'masking') : null,
-    name: holdsAny && allowed.assign ? sealedPath(docket.id, 'custodian') : null,
-    open: mayOpen ? sealedPath(docket.id, 'opening') : null,
+    receipt: uncoded ? complainantPath(docket.id, `${uncoded.id}/receipt`) : null,
+    mask: allowed.edit ? complainantPath(docket.id, 'masking') : null,
+    name: holdsAny && allowed.assign ? complainantPath(docket.id, 'custodian') : null,
+    open: mayOpen ? complainantPath(docket.id, 'opening') : null,
     openings: openings.map(({recordedByName: by, recordedAt: at, reason, notedByName}) => ({
       by,
       at,
       reason,
       notedByName,
     })),
-    note: isUnnoted ? {action: sealedPath(docket.id, 'noted'), latest: openings[0]?.id} : null,
+    note: isUnnoted ? {action: complainantPath(docket.id, 'noted'), latest: openings[0]?.id} : null,
   }
   return {view: 'integrity/complainant/_section', model}
 }
@@ -68,32 +68,32 @@ export const complainantSection: Section = async ({deps: {db}, caller, opened, t
 /**
  * Builds the page of unsealed complainants. Each person appears once, even if they sent the complaint several times.
  */
-export async function unsealedPage({db, keys}: Deps, {docket}: Opened, withFiles: boolean, t: Translate) {
-  const rows = await complainantsOf(db, docket.id)
-  const files = await filesForMany({db, keys: complainantKeys(keys)}, complainantSubject, idsOf(rows), t)
-  const read = rows.map((row) => ({...row, identity: identityOf(keys, row)}))
+export async function unsealedComplainantPage({db, keys}: Deps, {docket}: AuthorisedDossier, withFiles: boolean, t: Translate) {
+  const rows = await listComplainants(db, docket.id)
+  const files = await listFileViewsByRecord({db, keys: complainantKeys(keys)}, complainantSubject, pluckIds(rows), t)
+  const read = rows.map((row) => ({...row, identity: decryptComplainantIdentity(keys, row)}))
   const people = [...Map.groupBy(read, ({identity}) => JSON.stringify(identity)).values()].map((own) => {
     const [{id, identity, identitySealed}] = own as [(typeof own)[number]]
     const replace = {
-      action: sealedPath(docket.id, `${id}/code`),
+      action: complainantPath(docket.id, `${id}/code`),
       label: t('complainant.code.label'),
       what: t('complainant.code.what'),
     }
     return {
-      facts: identityParts.flatMap((part) =>
+      facts: complainantIdentityFields.flatMap((part) =>
         identity?.[part] ? [fact(t(`intake.field.${part}`), identity[part])] : [],
       ),
       nobody: identity ? null : t(identitySealed === null ? 'complainant.unsigned' : 'complainant.keyLost'),
       files: own
         .flatMap((row) => (withFiles && files.get(row.id)) || [])
-        .map((file) => ({...file, href: sealedPath(docket.id, `files/${file.id}`)})),
-      correct: identity && sealedPath(docket.id, `${id}/correction`),
+        .map((file) => ({...file, href: complainantPath(docket.id, `files/${file.id}`)})),
+      correct: identity && complainantPath(docket.id, `${id}/correction`),
       replace: identity && confirmButton(replace, t),
     }
   })
   return {
     ...pageHead(t('complainant.unsealed.title'), ...docketCrumbs(docket, t)),
-    lead: t(withFiles ? 'complainant.unsealed.lead' : 'complainant.unsealed.leadOfKeeper', {minutes: openMinutes}),
+    lead: t(withFiles ? 'complainant.unsealed.lead' : 'complainant.unsealed.leadOfKeeper', {minutes: unsealWindowMinutes}),
     people,
     back: docketPath(docket.id),
   }
@@ -103,7 +103,7 @@ export async function unsealedPage({db, keys}: Deps, {docket}: Opened, withFiles
  * Builds the complainant's receipt. It omits the name and the subject, because a receipt is easily lost. `origin` is
  * the request's origin, used if no public URL is configured.
  */
-export async function receiptPage({db, clock, config}: Deps, docket: DocketTable, code: string, origin: string) {
+export async function complaintReceiptPage({db, clock, config}: Deps, docket: DocketTable, code: string, origin: string) {
   const setting = await readSettings(db, ['office.name', 'report.open'], clock.today())
   return {
     title: 'ใบรับเรื่องร้องเรียน',
@@ -111,8 +111,8 @@ export async function receiptPage({db, clock, config}: Deps, docket: DocketTable
     back: docketPath(docket.id),
     office: setting('office.name'),
     reference: docket.reference,
-    received: longDay(docket.receivedOn),
+    received: formatDocketDocumentDate(docket.receivedOn),
     code,
-    follow: setting('report.open') === 'on' ? `${config.publicUrl ?? origin}${followPath}` : null,
+    follow: setting('report.open') === 'on' ? `${config.publicUrl ?? origin}${complaintTrackingPath}` : null,
   }
 }

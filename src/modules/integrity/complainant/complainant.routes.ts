@@ -3,31 +3,31 @@ import {type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {fileById, sendFile} from '#services/files'
-import {linesOf, longestPhrases, phraseProblems} from '#thai'
+import {splitNonEmptyLines, maxPhrasesLength, validateRedactionPhrases} from '#thai'
 import {type Ctx, correctionReason, field, type Routes, show, translatorFor} from '#web'
-import {writerFields} from '../complaint/letter.ts'
+import {buildComplainantFields} from '../complaint/letter.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketForms} from '../docket/docket-form.ts'
-import {type Opened, openDocket} from '../docket/lock.ts'
+import {type AuthorisedDossier, requireDocket} from '../docket/lock.ts'
 import * as act from './complainant.actions.ts'
-import {maskable, maskInDocket} from './complainant.actions.ts'
-import {receiptPage, unsealedPage} from './complainant.page.ts'
-import {complainantsOf, custodianOf} from './complainant.store.ts'
-import {complainantKeys, complainantSubject, sealedPath} from './complainant.ts'
+import {loadRedactableDocketTexts, redactDocket} from './complainant.actions.ts'
+import {complaintReceiptPage, unsealedComplainantPage} from './complainant.page.ts'
+import {listComplainants, findCustodian} from './complainant.store.ts'
+import {complainantKeys, complainantSubject, complainantPath} from './complainant.ts'
 
-const at = (below: string) => sealedPath(':id', below)
+const complainantRoute = (below: string) => complainantPath(':id', below)
 
 export function complainantRoutes(router: Routes, deps: Deps): void {
   const form = docketForms(router, deps, 'complainant')
-  const guardians = (opened: Opened, {state}: Ctx) =>
-    act.mayGuard(opened, state.caller.actor.accountId).map(([value, label]) => ({value, label}))
+  const guardians = (opened: AuthorisedDossier, {state}: Ctx) =>
+    act.listCustodianCandidates(opened, state.caller.actor.accountId).map(([value, label]) => ({value, label}))
   const asSent = z.unknown().transform((sent) => String(sent ?? ''))
   form('custodian', {
-    path: at('custodian'),
-    load: (ctx) => openDocket(ctx, deps, 'assign'),
+    path: complainantRoute('custodian'),
+    load: (ctx) => requireDocket(ctx, deps, 'assign'),
     fields: {accountId: field.custom({kind: 'radios', label: 'complainant.custodian.who'}, asSent)},
     widgets: (opened, _, ctx) => ({accountId: {options: guardians(opened, ctx)}}),
-    values: ({docket}) => custodianOf(deps.db, docket.id),
+    values: ({docket}) => findCustodian(deps.db, docket.id),
     page: (opened, t, ctx) => ({
       lead: t(`complainant.custodian.${guardians(opened, ctx).length === 0 ? 'nobody' : 'lead'}`),
       verb: t('complainant.custodian.title'),
@@ -36,64 +36,64 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     flash: 'complainant.said.named',
   })
   form('opening', {
-    path: at('opening'),
+    path: complainantRoute('opening'),
     async load(ctx) {
-      const opened = await openDocket(ctx, deps)
-      await act.requireOpener({...ctx.state.caller, db: deps.db}, opened.docket.id)
+      const opened = await requireDocket(ctx, deps)
+      await act.requireUnsealPermission({...ctx.state.caller, db: deps.db}, opened.docket.id)
       return opened
     },
     fields: {reason: field.textarea(1000, {label: 'docket.field.unsealedFor'})},
     page: (_, t) => ({verb: t('complainant.opening.title')}),
     run: (tx, {docket}, {reason}) => act.unsealComplainant(tx, docket.id, reason),
     async respond(_, __, ctx) {
-      const opened = await openDocket(ctx, deps)
-      const {isCustodian} = await act.requireOpener({...ctx.state.caller, db: deps.db}, opened.docket.id)
-      const page = await unsealedPage(deps, opened, isCustodian, translatorFor(ctx))
+      const opened = await requireDocket(ctx, deps)
+      const {isCustodian} = await act.requireUnsealPermission({...ctx.state.caller, db: deps.db}, opened.docket.id)
+      const page = await unsealedComplainantPage(deps, opened, isCustodian, translatorFor(ctx))
       show(ctx, deps, 'integrity/complainant/unsealed', page)
     },
   })
-  const {signed: _signed, wantsSecrecy: _secrecy, ...identityFields} = writerFields('intake')
+  const {signed: _signed, wantsSecrecy: _secrecy, ...identityFields} = buildComplainantFields('intake')
   form('correction', {
-    path: at(':complainant/correction'),
+    path: complainantRoute(':complainant/correction'),
     async load(ctx) {
-      const opened = await openDocket(ctx, deps)
-      await act.assertUnsealed({...ctx.state.caller, db: deps.db, now: deps.clock.now()}, opened.docket.id)
+      const opened = await requireDocket(ctx, deps)
+      await act.assertRecentlyUnsealed({...ctx.state.caller, db: deps.db, now: deps.clock.now()}, opened.docket.id)
       return opened
     },
     fields: {...identityFields, reason: correctionReason},
     page: (_, t) => ({verb: t('complainant.correction.title')}),
-    run: (tx, {docket}, input, {param}) => act.correctIdentity(tx, deps.keys, docket.id, param('complainant'), input),
+    run: (tx, {docket}, input, {param}) => act.correctComplainantIdentity(tx, deps.keys, docket.id, param('complainant'), input),
     flash: 'dockets.correction.said',
   })
   form('masking', {
-    path: at('masking'),
-    load: (ctx) => openDocket(ctx, deps, 'edit'),
+    path: complainantRoute('masking'),
+    load: (ctx) => requireDocket(ctx, deps, 'edit'),
     messages: 'desk',
     fields: {
-      phrases: field.textarea(longestPhrases, {help: 'complainant.masking.help'}),
+      phrases: field.textarea(maxPhrasesLength, {help: 'complainant.masking.help'}),
       reason: field.text(500, {help: true}),
     },
     page: (_, t) => ({verb: t('complainant.masking.title')}),
-    check: async ({phrases}, {docket}) => phraseProblems(linesOf(phrases), (await maskable(deps.db, docket)).texts),
-    run: (tx, {docket}, {phrases, reason}) => maskInDocket(tx, deps.keys, docket.id, phrases, reason),
+    check: async ({phrases}, {docket}) => validateRedactionPhrases(splitNonEmptyLines(phrases), (await loadRedactableDocketTexts(deps.db, docket)).texts),
+    run: (tx, {docket}, {phrases, reason}) => redactDocket(tx, deps.keys, docket.id, phrases, reason),
     flash: 'complainant.said.masked',
   })
   form('noted', {
-    postTo: at('noted'),
+    postTo: complainantRoute('noted'),
     fields: {latest: field.hidden(asSent)},
-    run: (tx, {docket}, {latest}) => act.noteUnsealings(tx, docket.id, latest),
+    run: (tx, {docket}, {latest}) => act.acknowledgeUnsealings(tx, docket.id, latest),
     flash: 'complainant.said.noted',
   })
-  router.get(at('files/:file'), (ctx) => sendSealed(ctx, deps))
+  router.get(complainantRoute('files/:file'), (ctx) => sendSealedFile(ctx, deps))
   for (const [name, make] of [
-    ['receipt', act.giveCode],
-    ['code', act.replaceCode],
+    ['receipt', act.issueComplainantCode],
+    ['code', act.replaceComplainantCode],
   ] as const)
     form(name, {
-      postTo: at(`:complainant/${name}`),
+      postTo: complainantRoute(`:complainant/${name}`),
       run: (tx, {docket}, _, {param}) => make(tx, deps.keys, docket.id, param('complainant')),
       async respond(code, {docket}, ctx) {
-        const page = await receiptPage(deps, docket, code, `${ctx.protocol}://${ctx.host}`)
+        const page = await complaintReceiptPage(deps, docket, code, `${ctx.protocol}://${ctx.host}`)
         await showDocument(ctx, deps, 'integrity/complainant/receipt', page, [
           {text: translatorFor(ctx)('complainant.receipt.once'), href: null},
         ])
@@ -101,13 +101,13 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     })
 }
 
-async function sendSealed(ctx: Ctx, deps: Deps): Promise<void> {
-  const {docket} = await openDocket(ctx, deps)
+async function sendSealedFile(ctx: Ctx, deps: Deps): Promise<void> {
+  const {docket} = await requireDocket(ctx, deps)
   const file = await fileById(deps.db, String(ctx.params.file))
-  const rows = await complainantsOf(deps.db, docket.id)
+  const rows = await listComplainants(deps.db, docket.id)
   if (file?.subject !== complainantSubject || !rows.some(({id}) => id === file.subjectId)) throw notFound()
   await transact(deps, ctx.state.caller, async (tx) => {
-    await act.assertUnsealed(tx, docket.id, {forFiles: true})
+    await act.assertRecentlyUnsealed(tx, docket.id, {forFiles: true})
     dockets.tell(tx, docket, 'sealed-file-read', {after: {fileId: file.id}})
   })
   await sendFile(ctx, {...deps, keys: complainantKeys(deps.keys)}, file, true)

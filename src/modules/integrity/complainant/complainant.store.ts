@@ -1,28 +1,28 @@
 import {sql} from 'kysely'
 import {type Ability, type Caller, cachedQuery, type Deps, type Reader, type SqlCondition, withEvents} from '#core'
 import type {Task} from '#services/tasks'
-import {docketsFor, may} from '../docket/access.store.ts'
+import {selectAccessibleDockets, docketAccessCondition} from '../docket/access.store.ts'
 import {docketPath, docketSubject} from '../docket/docket.ts'
 import type {} from './complainant.ts'
 
-const within = {
+const docketEventOptions = {
   subject: docketSubject,
   event: 'integrity.docket',
   of: 'docketId',
   own: ['recordedAt', 'recordedByName'],
 } as const
 
-const isSo = (flag: number) => flag === 1
+const toBoolean = (flag: number) => flag === 1
 
 export const complainants = withEvents('complainant', {
-  ...within,
+  ...docketEventOptions,
   unlogged: ['receiptHash', 'letterHash'],
-  say: {identitySealed: () => true, wantsSecrecy: isSo, namesGovernor: isSo},
+  say: {identitySealed: () => true, wantsSecrecy: toBoolean, namesGovernor: toBoolean},
 })
-export const custodians = withEvents('custodian', within)
-export const unsealings = withEvents('unsealing', {...within, as: {reason: 'unsealedFor'}})
+export const custodians = withEvents('custodian', docketEventOptions)
+export const unsealings = withEvents('unsealing', {...docketEventOptions, as: {reason: 'unsealedFor'}})
 
-export const complainantsOf = (db: Reader, docketId: string) =>
+export const listComplainants = (db: Reader, docketId: string) =>
   db.selectFrom('complainant').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
 
 export const complainantByReceipt = (db: Reader, receiptHash: string) =>
@@ -38,8 +38,8 @@ export const complainantByReceipt = (db: Reader, receiptHash: string) =>
  * Finds the ID of an open docket with an identical complaint. With `ability`, only dockets that the user may edit are
  * considered.
  */
-export async function docketOfLetter(db: Reader, letterHash: string, ability?: Ability): Promise<string | null> {
-  const row = await (ability ? docketsFor(db, ability, 'edit') : db.selectFrom('docket'))
+export async function findDocketIdByLetterHash(db: Reader, letterHash: string, ability?: Ability): Promise<string | null> {
+  const row = await (ability ? selectAccessibleDockets(db, ability, 'edit') : db.selectFrom('docket'))
     .select('docket.id')
     .where('docket.id', 'in', db.selectFrom('complainant').select('docketId').where('letterHash', '=', letterHash))
     .where('docket.closedOn', 'is', null)
@@ -48,14 +48,14 @@ export async function docketOfLetter(db: Reader, letterHash: string, ability?: A
   return row?.id ?? null
 }
 
-export const custodianOf = (db: Reader, docketId: string) =>
+export const findCustodian = (db: Reader, docketId: string) =>
   db.selectFrom('custodian').selectAll().where('docketId', '=', docketId).executeTakeFirst()
 
 /** Lists the times that a docket's complainant was unsealed, newest first. */
-export const unsealingsOf = (db: Reader, docketId: string) =>
+export const listUnsealings = (db: Reader, docketId: string) =>
   db.selectFrom('unsealing').selectAll().where('docketId', '=', docketId).orderBy('id', 'desc').execute()
 
-const unnoted = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const unacknowledgedQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('docket')
     .where(rows)
@@ -67,7 +67,7 @@ const unnoted = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 
 /** Lists a task for the case manager for each docket with unsealings that have not been acknowledged. */
 export async function unsealingTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
-  const rows = await unnoted(db, {rows: may(ability, 'assign')})
+  const rows = await unacknowledgedQuery(db, {rows: docketAccessCondition(ability, 'assign')})
   return rows.map(({id, reference, times}) => ({
     // The label includes the reference, because notifications distinguish count tasks by their values.
     label: {key: 'complainant.tile', values: {reference}},

@@ -1,20 +1,20 @@
 // A complainant's identity is stored separately from the docket, encrypted with a key that is used for nothing else.
-import {type Keys, keyFor, readJson, seal, unseal} from '#lib'
-import {certainMentionsOf, withoutMentions} from '#thai'
+import {type Keys, derivePurposeKey, readJson, seal, unseal} from '#lib'
+import {findCertainMentions, redactMentions} from '#thai'
 import {docketPath} from '../docket/docket.ts'
 
 declare module '#core' {
   interface Database {
     complainant: ComplainantTable
-    custodian: InDocket & {accountId: string; name: string}
-    unsealing: InDocket & {accountId: string; reason: string; notedByName: string | null}
+    custodian: DocketRowColumns & {accountId: string; name: string}
+    unsealing: DocketRowColumns & {accountId: string; reason: string; notedByName: string | null}
   }
 }
 
-type InDocket = {id: string; docketId: string; recordedAt: string; recordedByName: string}
+type DocketRowColumns = {id: string; docketId: string; recordedAt: string; recordedByName: string}
 
 /** One submission of a complaint. A docket has several if the same complaint was sent again. */
-export type ComplainantTable = InDocket & {
+export type ComplainantTable = DocketRowColumns & {
   /** The `ComplainantIdentity` as encrypted JSON, or null for an anonymous complainant. */
   identitySealed: string | null
   wantsSecrecy: number
@@ -35,34 +35,34 @@ export type ComplainantTable = InDocket & {
 export const complainantSubject = 'Complainant'
 
 const reportPath = '/report'
-export const followPath = `${reportPath}/follow`
-export const sealedPath = (docketId: string, below: string): string => `${docketPath(docketId)}/complainant/${below}`
+export const complaintTrackingPath = `${reportPath}/follow`
+export const complainantPath = (docketId: string, below: string): string => `${docketPath(docketId)}/complainant/${below}`
 
-export const identityParts = ['name', 'address', 'phone', 'email', 'nationalId'] as const
-export type Identity = Record<(typeof identityParts)[number], string | null>
+export const complainantIdentityFields = ['name', 'address', 'phone', 'email', 'nationalId'] as const
+export type ComplainantIdentity = Record<(typeof complainantIdentityFields)[number], string | null>
 
 /**
  * The number of minutes after an unsealing during which the custodian can download sealed files and replace a receipt
  * code.
  */
-export const openMinutes = 15
+export const unsealWindowMinutes = 15
 
 export function complainantKeys(keys: Keys): Keys {
-  const own = keyFor(keys, 'complainant')
+  const own = derivePurposeKey(keys, 'complainant')
   return {...keys, field: own, file: own}
 }
 
-export const sealIdentity = (keys: Keys, id: string, identity: Identity): string =>
+export const encryptComplainantIdentity = (keys: Keys, id: string, identity: ComplainantIdentity): string =>
   seal(complainantKeys(keys), `complainant ${id}`, JSON.stringify(identity))
 
 /**
  * Decrypts a complainant's identity. Returns null if none was given, or if it was encrypted with a different key file.
  */
-export function identityOf(keys: Keys, {id, identitySealed}: ComplainantTable): Identity | null {
+export function decryptComplainantIdentity(keys: Keys, {id, identitySealed}: ComplainantTable): ComplainantIdentity | null {
   try {
     return identitySealed === null
       ? null
-      : readJson<Identity>(unseal(complainantKeys(keys), `complainant ${id}`, identitySealed))
+      : readJson<ComplainantIdentity>(unseal(complainantKeys(keys), `complainant ${id}`, identitySealed))
   } catch {
     return null
   }
@@ -72,5 +72,5 @@ export function identityOf(keys: Keys, {id, identitySealed}: ComplainantTable): 
  * Redacts definite mentions of the complainant from a text. Partial name matches remain, because they may refer to the
  * accused.
  */
-export const withoutWriter = (text: string, identity: Identity | null): string =>
-  identity === null ? text : withoutMentions(text, certainMentionsOf(text, identity), '[ผู้ร้อง]')
+export const redactComplainant = (text: string, identity: ComplainantIdentity | null): string =>
+  identity === null ? text : redactMentions(text, findCertainMentions(text, identity), '[ผู้ร้อง]')

@@ -1,40 +1,40 @@
 import {can, type Deps, transact} from '#core'
 import {invalid, notFound, type Problem} from '#lib'
-import {provinceUnit} from '#modules/compliance'
-import type {PostHeld} from '#modules/personnel'
-import {cleanUploads, fileProblems} from '#services/files'
+import {findRootUnitId} from '#modules/compliance'
+import type {OfficialPositionSummary} from '#modules/personnel'
+import {cleanUploads, validateUploads} from '#services/files'
 import {readSetting} from '#services/settings'
 import {cleanText} from '#thai'
-import {type Ctx, callerOf, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, callerWithSubmission, formGroup, type Routes, translatorFor} from '#web'
 import {complaintsPath, docketPath, docketSubject} from '../docket/docket.ts'
-import {officialMeant} from '../step/ask.ts'
+import {resolveOfficialByName} from '../step/ask.ts'
 import {enterComplaint} from './complaint.actions.ts'
-import {bodies, type EntryInput, entryFields, entryGroups, entryPath, entryProblems} from './complaint.ts'
+import {officialBodyChannels, type ComplaintEntryInput, complaintEntryFields, complaintFieldGroups, newComplaintPath, validateComplaintEntry} from './complaint.ts'
 
 export function complaintRoutes(router: Routes, deps: Deps): void {
-  async function examine(input: Partial<EntryInput>, unitId: string, {state}: Ctx) {
+  async function examine(input: Partial<ComplaintEntryInput>, unitId: string, {state}: Ctx) {
     const today = deps.clock.today()
-    const {accused, problems} = await accusedIn(deps, unitId, input.accused)
-    const wrongFiles = await fileProblems(state.uploads, await readSetting(deps.db, 'files.megabytes', today))
-    return {accused, problems: [...entryProblems(input, today), ...problems, ...wrongFiles]}
+    const {accused, problems} = await resolveAccused(deps, unitId, input.accused)
+    const wrongFiles = await validateUploads(state.uploads, await readSetting(deps.db, 'files.megabytes', today))
+    return {accused, problems: [...validateComplaintEntry(input, today), ...problems, ...wrongFiles]}
   }
   formGroup(router, deps, {
     messages: 'intake',
     keyOf: () => 'intake',
     above: (_, t) => [{label: t('docket.complaints'), href: complaintsPath}],
   })('new', {
-    path: entryPath,
+    path: newComplaintPath,
     async load(ctx) {
-      const unitId = await provinceUnit(deps.db)
+      const unitId = await findRootUnitId(deps.db)
       if (unitId === null || !can(ctx.state.caller.ability, 'enter', docketSubject, {unitId})) throw notFound()
       return unitId
     },
-    fields: entryFields,
+    fields: complaintEntryFields,
     values: () => ({receivedOn: deps.clock.today()}),
     view: 'integrity/complaint/form',
     async model(_, shown, ctx) {
       const page = await shown.page()
-      const groups = Object.entries(entryGroups).map(([group, fields]) => ({
+      const groups = Object.entries(complaintFieldGroups).map(([group, fields]) => ({
         heading: translatorFor(ctx)(`intake.group.${group}`),
         list: page.form.list.filter(({name}) => name in fields),
       }))
@@ -48,13 +48,13 @@ export function complaintRoutes(router: Routes, deps: Deps): void {
       const {accused, problems} = await examine(input, unitId, ctx)
       if (problems.length > 0) throw invalid(problems)
       const files = [
-        ...(bodies.includes(input.channel)
+        ...(officialBodyChannels.includes(input.channel)
           ? input.files.map((file) => ({...file, isClean: true}))
           : await cleanUploads(input.files)),
         ...input.sealedFiles.map((file) => ({...file, isClean: false})),
       ]
       let flash = 'intake.said.entered'
-      const location = await transact(deps, callerOf(ctx), async (tx) => {
+      const location = await transact(deps, callerWithSubmission(ctx), async (tx) => {
         const {id, isRepeated} = await enterComplaint(tx, deps, {unitId, input, accused, files})
         if (isRepeated) flash = 'intake.said.repeated'
         return id === null ? complaintsPath : docketPath(id)
@@ -70,17 +70,17 @@ export function complaintRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const mostAccused = 30
+const maxAccused = 30
 
 /** Resolves the entered names, one per line, to officials, and reports the names that cannot be resolved. */
-async function accusedIn({db, clock}: Deps, provinceId: string, typed?: string | null) {
+async function resolveAccused({db, clock}: Deps, provinceId: string, typed?: string | null) {
   const names = [...new Set((typed ?? '').split('\n').map(cleanText))].filter(Boolean)
-  const accused = new Map<string | null, PostHeld>()
+  const accused = new Map<string | null, OfficialPositionSummary>()
   const problems = [] as Problem[]
-  if (names.length > mostAccused)
-    problems.push({field: 'accused', message: {key: 'intake.problem.tooMany', values: {most: mostAccused}}})
-  for (const name of names.slice(0, mostAccused)) {
-    const found = await officialMeant({db, provinceId, day: clock.today()}, name.slice(0, 240))
+  if (names.length > maxAccused)
+    problems.push({field: 'accused', message: {key: 'intake.problem.tooMany', values: {most: maxAccused}}})
+  for (const name of names.slice(0, maxAccused)) {
+    const found = await resolveOfficialByName({db, provinceId, day: clock.today()}, name.slice(0, 240))
     if ('key' in found) problems.push({field: 'accused', message: found})
     else accused.set(found.officialId, found)
   }

@@ -1,69 +1,69 @@
 // The fields and processing shared by the officer's complaint form and the public complaint form.
-import {blindIndex, type Keys, type Problem, pastedAddress} from '#lib'
+import {blindIndex, type Keys, type Problem, parsePastedAddress} from '#lib'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
 import {choices, optionalText, requiredText} from '#web/fields'
-import {type Identity, identityParts, withoutWriter} from '../complainant/complainant.ts'
-import {categories, desks} from '../docket/docket.ts'
+import {type ComplainantIdentity, complainantIdentityFields, redactComplainant} from '../complainant/complainant.ts'
+import {complaintCategories, caseManagerRoles} from '../docket/docket.ts'
 
-export const longest = 20_000
+export const maxComplaintLength = 20_000
 
-const personal = (name: string, max: number, widget: {kind?: 'tel' | 'email'; width?: 'medium'} = {}) =>
+const identityField = (name: string, max: number, widget: {kind?: 'tel' | 'email'; width?: 'medium'} = {}) =>
   field.custom(
     {kind: 'text', label: `intake.field.${name}`, max, rows: 2, optional: true, autocomplete: 'off', ...widget},
-    optionalText(max).transform((text) => text && cleanText(widget.kind === 'email' ? pastedAddress(text) : text)),
+    optionalText(max).transform((text) => text && cleanText(widget.kind === 'email' ? parsePastedAddress(text) : text)),
   )
 
-const brief = {rows: 2, optional: true} as const
+const shortTextareaOptions = {rows: 2, optional: true} as const
 
 /** The fields for a complaint's content. Each form supplies its own labels and help, worded for its audience. */
-export const matterFields = {
+export const complaintContentFields = {
   title: field.custom({kind: 'text', max: 200, rows: 2, autocomplete: 'off'}, requiredText(200).transform(cleanText)),
-  category: field.radios(categories, 'docket.category', {label: 'docket.field.category'}),
-  against: field.textarea(1000, {...brief, help: true}),
+  category: field.radios(complaintCategories, 'docket.category', {label: 'docket.field.category'}),
+  against: field.textarea(1000, {...shortTextareaOptions, help: true}),
   named: field.parsedBy(
-    field.checkboxes(desks, 'docket.desk', {label: 'intake.field.named', help: 'intake.help.named', optional: true}),
-    choices(desks).transform((ticked) => desks.filter((desk) => ticked.includes(desk))),
+    field.checkboxes(caseManagerRoles, 'docket.desk', {label: 'intake.field.named', help: 'intake.help.named', optional: true}),
+    choices(caseManagerRoles).transform((ticked) => caseManagerRoles.filter((desk) => ticked.includes(desk))),
   ),
-  what: field.textarea(longest, {rows: 8, help: true}),
-  whenWhere: field.textarea(2000, brief),
-  evidence: field.textarea(4000, brief),
-  witnesses: field.textarea(4000, brief),
+  what: field.textarea(maxComplaintLength, {rows: 8, help: true}),
+  whenWhere: field.textarea(2000, shortTextareaOptions),
+  evidence: field.textarea(4000, shortTextareaOptions),
+  witnesses: field.textarea(4000, shortTextareaOptions),
 }
 
-export const writerFields = (area: 'intake' | 'publicReport') => ({
+export const buildComplainantFields = (area: 'intake' | 'publicReport') => ({
   signed: field.radios(['yes', 'no'], `${area}.signed`, {help: true}),
-  name: personal('name', 200),
-  address: personal('address', 400),
-  phone: personal('phone', 60, {kind: 'tel', width: 'medium'}),
-  email: personal('email', 200, {kind: 'email'}),
-  nationalId: personal('nationalId', 30, {width: 'medium'}),
+  name: identityField('name', 200),
+  address: identityField('address', 400),
+  phone: identityField('phone', 60, {kind: 'tel', width: 'medium'}),
+  email: identityField('email', 200, {kind: 'email'}),
+  nationalId: identityField('nationalId', 30, {width: 'medium'}),
   wantsSecrecy: field.checkbox({optional: true}),
 })
 
 /** The fields of the public complaint form. */
-export const letterFields = {...matterFields, ...writerFields('publicReport')}
-export type Letter = Input<typeof letterFields>
+export const publicComplaintFields = {...complaintContentFields, ...buildComplainantFields('publicReport')}
+export type ComplaintInput = Input<typeof publicComplaintFields>
 
-const isTyped = (body: Record<string, unknown>, name: string): boolean => cleanText(String(body[name] ?? '')) !== ''
+const isFilledIn = (body: Record<string, unknown>, name: string): boolean => cleanText(String(body[name] ?? '')) !== ''
 
 /**
  * Validates the identity fields against the choice to sign or stay anonymous. Conflicting input is rejected instead of
  * being silently dropped or stored.
  */
-export function signatureProblems(body: Record<string, unknown>): Problem[] {
+export function validateAnonymityChoice(body: Record<string, unknown>): Problem[] {
   if (body.signed === 'yes')
-    return isTyped(body, 'name') ? [] : [{field: 'name', message: {key: 'intake.problem.name'}}]
-  const typed = body.signed === 'no' ? identityParts.filter((part) => isTyped(body, part)) : []
+    return isFilledIn(body, 'name') ? [] : [{field: 'name', message: {key: 'intake.problem.name'}}]
+  const typed = body.signed === 'no' ? complainantIdentityFields.filter((part) => isFilledIn(body, part)) : []
   return typed.map((part) => ({field: part, message: {key: 'intake.problem.unsigned'}}))
 }
 
-export const writerOf = ({signed, name, address, phone, email, nationalId}: Letter): Identity | null =>
+export const readComplainantIdentity = ({signed, name, address, phone, email, nationalId}: ComplaintInput): ComplainantIdentity | null =>
   signed === 'yes' ? {name, address, phone, email, nationalId} : null
 
 /** Builds a docket's text columns from a complaint, with mentions of the complainant redacted. */
-export function textsOf(letter: Letter) {
-  const without = (text: string) => withoutWriter(text, writerOf(letter))
+export function buildDocketTexts(letter: ComplaintInput) {
+  const without = (text: string) => redactComplainant(text, readComplainantIdentity(letter))
   const {against, whenWhere, evidence, witnesses} = letter
   return {
     kind: 'complaint' as const,
@@ -77,13 +77,13 @@ export function textsOf(letter: Letter) {
   }
 }
 
-type Worded = 'title' | 'against' | 'named' | 'what' | 'whenWhere' | 'evidence' | 'witnesses'
+type HashedField = 'title' | 'against' | 'named' | 'what' | 'whenWhere' | 'evidence' | 'witnesses'
 
 /**
  * Hashes a complaint's text and the people it names, to detect duplicates. Whitespace and the complainant's identity do
  * not affect the hash.
  */
-export function letterHashOf(keys: Keys, letter: Pick<Letter, Worded>, ...more: unknown[]): string {
+export function hashComplaint(keys: Keys, letter: Pick<ComplaintInput, HashedField>, ...more: unknown[]): string {
   const {title, against, named, what, whenWhere, evidence, witnesses} = letter
   const texts = [title, against, what, whenWhere, evidence, witnesses].map((text) => text?.replace(/\s/g, ''))
   return blindIndex(keys, 'complaint', JSON.stringify([texts, named, more]))

@@ -2,11 +2,11 @@
 // about.
 import type {Day} from '#thai'
 import type {DocketTable} from '../docket/tables.ts'
-import {facts, longDay} from '../step/paper.ts'
-import {stepKind} from '../step/step.ts'
+import {buildStepFactsBlock, formatDocketDocumentDate} from '../step/paper.ts'
+import {defineStepKind} from '../step/step.ts'
 import type {NewStep} from '../step/step-write.ts'
 
-export const takenOver = stepKind({
+export const centreHandoverStep = defineStepKind({
   kind: 'taken-over',
   area: 'intake',
   about: 'docket',
@@ -15,11 +15,11 @@ export const takenOver = stepKind({
   details: () => ({}),
 })
 
-type HandOver = {centreOn: Day; handedBy: string; takenBy: string; toldOn?: Day | null}
+type HandoverDetails = {centreOn: Day; handedBy: string; takenBy: string; toldOn?: Day | null}
 
-export const handOver = (
+export const buildHandoverStep = (
   docket: DocketTable,
-  {centreOn, handedBy, takenBy, toldOn = null}: HandOver,
+  {centreOn, handedBy, takenBy, toldOn = null}: HandoverDetails,
 ): NewStep<'taken-over'> => ({
   kind: 'taken-over',
   details: {centreOn, toldOn},
@@ -34,10 +34,10 @@ export const handOver = (
     title: 'บันทึกการส่งมอบและรับมอบเรื่องร้องเรียน',
     opening: `${docket.sender} ได้ส่งมอบเรื่องร้องเรียนเจ้าหน้าที่ของรัฐ และผู้รับมอบได้รับไว้แล้ว ดังนี้`,
     blocks: [
-      facts({
+      buildStepFactsBlock({
         เลขที่ของศูนย์ดำรงธรรม: docket.letter,
-        วันที่ศูนย์ดำรงธรรมรับเรื่อง: longDay(centreOn),
-        วันที่ส่งมอบ: longDay(docket.receivedOn),
+        วันที่ศูนย์ดำรงธรรมรับเรื่อง: formatDocketDocumentDate(centreOn),
+        วันที่ส่งมอบ: formatDocketDocumentDate(docket.receivedOn),
         รับไว้เป็นเรื่องที่: docket.reference,
       }),
     ],

@@ -1,75 +1,75 @@
 // The steps that amend or revoke a signed document. The original and the new document both remain in the docket.
-import {idsOf, type Problem} from '#lib'
-import {lines, text} from '#services/approvals'
+import {pluckIds, type Problem} from '#lib'
+import {linesToBlocks, textBlock} from '#services/approvals'
 import {cleanText} from '#thai'
-import {stepById} from '../docket/docket.store.ts'
-import type {Step} from '../docket/dossier.ts'
-import {unnamedProblems} from '../inquiry/unnamed.ts'
+import {docketStepById} from '../docket/docket.store.ts'
+import type {DocketStep} from '../docket/dossier.ts'
+import {validateWitnessAnonymity} from '../inquiry/unnamed.ts'
 import {citedAs} from '../penalty/filing.ts'
-import {pastGovernor} from '../power/commander.ts'
+import {findGovernorSubstitute} from '../power/commander.ts'
 import * as ask from '../step/ask.ts'
-import {changesFile, isOrder} from '../step/order-number.ts'
+import {changesPersonnelFile, isDocketOrderStep} from '../step/order-number.ts'
 import {thai} from '../step/paper.ts'
 import {
-  type At,
-  type Now,
-  possible,
+  type DocketStepContext,
+  type DocketSnapshot,
+  possibleStepIf,
   readStepDocument,
   type StepDocument,
   type StepKind,
-  stepKind,
+  defineStepKind,
 } from '../step/step.ts'
-import {stepBody} from '../step/step-wording.ts'
+import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 // Imported lazily to avoid a cycle: both modules need the list of step types, which includes the two defined here.
-const corrections = () => import('./correction.ts')
-const actions = () => import('./correction.actions.ts')
+const importCorrections = () => import('./correction.ts')
+const importCorrectionActions = () => import('./correction.actions.ts')
 
-const cited = (step: Step) => `${thai(`docket.step.${step.kind}`)} ${citedAs(step)}`
-const stepIn = ({steps}: Now, id: string | undefined) => steps.find((step) => step.id === id) as Step
+const citeStep = (step: DocketStep) => `${thai(`docket.step.${step.kind}`)} ${citedAs(step)}`
+const getStep = ({steps}: DocketSnapshot, id: string | undefined) => steps.find((step) => step.id === id) as DocketStep
 const problem = (key: string): Problem[] => [{field: 'step', message: {key: `docket.problem.${key}`}}]
 
 /** Loads a step's stored document. Returns null for a step that was recorded from paper. */
-const documentOf = async ({db}: At, id: string): Promise<StepDocument | null> => {
-  const paper = (await stepById(db, id))?.paper
+const loadStepDocument = async ({db}: DocketStepContext, id: string): Promise<StepDocument | null> => {
+  const paper = (await docketStepById(db, id))?.paper
   return paper ? readStepDocument(paper) : null
 }
 
-const textsIn = (part: unknown): string[] =>
-  typeof part === 'object' ? Object.values(part ?? {}).flatMap(textsIn) : [cleanText(String(part))]
+const collectTexts = (part: unknown): string[] =>
+  typeof part === 'object' ? Object.values(part ?? {}).flatMap(collectTexts) : [cleanText(String(part))]
 
 /**
  * Whether a step of type `kind` can be the target of the amending or revoking step `by`. A wrong amendment must be
  * revoked instead of amended.
  */
-export const mayAmend = (by: string, kind: StepKind | undefined): boolean =>
+export const canAmendStepKind = (by: string, kind: StepKind | undefined): boolean =>
   Boolean(kind?.signed) && kind?.kind !== 'revoked' && kind?.kind !== by
 
-export function amendingKinds(kindOf: (name: string) => StepKind | undefined): StepKind[] {
-  const papersFor = (by: string, {steps}: Now) => steps.filter(({kind}) => mayAmend(by, kindOf(kind)))
+export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefined): StepKind[] {
+  const papersFor = (by: string, {steps}: DocketSnapshot) => steps.filter(({kind}) => canAmendStepKind(by, kindOf(kind)))
 
-  function whichPaper(by: string, now: Now) {
+  function whichPaper(by: string, now: DocketSnapshot) {
     const choices = papersFor(by, now).map((step) => {
       const who = now.accused.length > 1 && now.accused.find(({id}) => id === step.accusedId)
-      return {value: step.id, label: who ? `${cited(step)} (${who.name})` : cited(step)}
+      return {value: step.id, label: who ? `${citeStep(step)} (${who.name})` : citeStep(step)}
     })
-    return ask.one(choices, {label: 'docket.amended.step'})
+    return ask.singleChoice(choices, {label: 'docket.amended.step'})
   }
 
-  async function problemsOf(at: At, steps: Step[], day: string): Promise<Problem[]> {
+  async function validateTargetSteps(at: DocketStepContext, steps: DocketStep[], day: string): Promise<Problem[]> {
     if (!steps[0]) return problem('overtaken')
     if (day < steps[0].onDay) return problem('beforePaper')
     const needsGovernor = steps.some(({kind}) => kindOf(kind)?.signed === true)
-    return needsGovernor && (await pastGovernor(at)) ? problem('governorConcerned') : []
+    return needsGovernor && (await findGovernorSubstitute(at)) ? problem('governorConcerned') : []
   }
 
   /**
    * Builds the heading of an amendment or revocation, which has the same form and addressee as the original document.
    */
-  async function headOf(at: At, step: Step, verb: string, opinion: string) {
-    const document = await documentOf(at, step.id)
+  async function buildHeading(at: DocketStepContext, step: DocketStep, verb: string, opinion: string) {
+    const document = await loadStepDocument(at, step.id)
     const kind = kindOf(step.kind)
-    const form = document?.form ?? (kind && isOrder(kind, step) ? 'order' : 'record')
+    const form = document?.form ?? (kind && isDocketOrderStep(kind, step) ? 'order' : 'record')
     const noun = form === 'order' ? 'คำสั่ง' : 'หนังสือ'
     return {
       form,
@@ -93,63 +93,63 @@ export function amendingKinds(kindOf: (name: string) => StepKind | undefined): S
     own: ['words'],
   } as const
 
-  const amended = stepKind({
+  const amended = defineStepKind({
     ...shared,
     kind: 'amended',
-    when: (now) => possible(papersFor('amended', now).length),
+    when: (now) => possibleStepIf(papersFor('amended', now).length),
     asks: (at) => ({step: whichPaper('amended', at), was: ask.text(1000), reads: ask.text(1000)}),
     async details(at, {step, was, reads}, refuse) {
-      const document = await documentOf(at, step)
-      const isThere = textsIn({...document, forSigner: null, wording: null, urgency: null}).some((each) =>
+      const document = await loadStepDocument(at, step)
+      const isThere = collectTexts({...document, forSigner: null, wording: null, urgency: null}).some((each) =>
         each.includes(cleanText(was)),
       )
       if (document && !isThere) refuse('was', 'docket.problem.notInPaper')
       if (was === reads) refuse('reads', 'docket.problem.sameWords')
-      for (const {field, message} of unnamedProblems(at, {reads}, true)) refuse(field, message.key, message.values)
-      return {paperStepId: step, outlives: changesFile(stepIn(at, step))}
+      for (const {field, message} of validateWitnessAnonymity(at, {reads}, true)) refuse(field, message.key, message.values)
+      return {paperStepId: step, outlives: changesPersonnelFile(getStep(at, step))}
     },
-    problems: (at, {details, onDay}) => problemsOf(at, [stepIn(at, details.paperStepId)], onDay),
+    problems: (at, {details, onDay}) => validateTargetSteps(at, [getStep(at, details.paperStepId)], onDay),
     async paper(at, {words: reason}, {step, was, reads}) {
       const opinion = `${reason} เห็นควรแก้ไขข้อความ จาก "${was}" เป็น "${reads}"`
-      const {earlier, ...head} = await headOf(at, stepIn(at, step), 'แก้ไข', opinion)
+      const {earlier, ...head} = await buildHeading(at, getStep(at, step), 'แก้ไข', opinion)
       return {
         ...head,
-        ...stepBody(at, 'amended', {
+        ...buildStepDocumentBody(at, 'amended', {
           shipped: `
           ตาม{เอกสารเดิม} นั้น
           {เหตุผล}
           จึงแก้ไขข้อความ จาก "{ข้อความเดิม}" เป็น "{ข้อความใหม่}"
           นอกนั้นให้เป็นไปตามเดิม`,
-          required: {เอกสารเดิม: earlier, เหตุผล: lines(reason), ข้อความเดิม: was, ข้อความใหม่: reads},
+          required: {เอกสารเดิม: earlier, เหตุผล: linesToBlocks(reason), ข้อความเดิม: was, ข้อความใหม่: reads},
         }),
       }
     },
   })
 
-  const revoked = stepKind({
+  const revoked = defineStepKind({
     ...shared,
     kind: 'revoked',
-    when: (now) => possible(papersFor('revoked', now).length),
+    when: (now) => possibleStepIf(papersFor('revoked', now).length),
     asks: (at) => ({step: whichPaper('revoked', at)}),
     async details(at, {step}) {
-      const falling = (await corrections()).withDependents(at, [step])
-      return {stepIds: idsOf(falling), outlives: falling.some(changesFile)}
+      const falling = (await importCorrections()).listStepsWithDependents(at, [step])
+      return {stepIds: pluckIds(falling), outlives: falling.some(changesPersonnelFile)}
     },
     async problems(at, {details: {stepIds}, onDay}) {
-      const falling = (await corrections()).withDependents(at, stepIds.slice(0, 1))
+      const falling = (await importCorrections()).listStepsWithDependents(at, stepIds.slice(0, 1))
       if (falling.some((step) => step.kind === 'sent-on' && step.details.route === 'service'))
         return problem('withCentre')
-      return idsOf(falling).join() === stepIds.join() ? problemsOf(at, falling, onDay) : problem('overtaken')
+      return pluckIds(falling).join() === stepIds.join() ? validateTargetSteps(at, falling, onDay) : problem('overtaken')
     },
     says: (at, {details}, answers) => [
       ...answers,
-      ...details.stepIds.slice(1).map((id) => ({label: 'docket.revoked.also', value: cited(stepIn(at, id))})),
+      ...details.stepIds.slice(1).map((id) => ({label: 'docket.revoked.also', value: citeStep(getStep(at, id))})),
     ],
     async paper(at, {details: {stepIds}, words: reason}) {
-      const {earlier, ...head} = await headOf(at, stepIn(at, stepIds[0]), 'เพิกถอน', `${reason} เห็นควรเพิกถอนคำสั่งดังกล่าว`)
+      const {earlier, ...head} = await buildHeading(at, getStep(at, stepIds[0]), 'เพิกถอน', `${reason} เห็นควรเพิกถอนคำสั่งดังกล่าว`)
       return {
         ...head,
-        ...stepBody(at, 'revoked', {
+        ...buildStepDocumentBody(at, 'revoked', {
           shipped: `
           ตาม{เอกสารเดิม} นั้น
           {เหตุผล}
@@ -158,16 +158,16 @@ export function amendingKinds(kindOf: (name: string) => StepKind | undefined): S
           ทั้งนี้ ให้มีผล{วันที่มีผล}`,
           required: {
             เอกสารเดิม: earlier,
-            เหตุผล: lines(reason),
-            รายการที่เพิกถอน: stepIds.map((id, place) => text(`${place + 1}. ${cited(stepIn(at, id))}`)),
+            เหตุผล: linesToBlocks(reason),
+            รายการที่เพิกถอน: stepIds.map((id, place) => textBlock(`${place + 1}. ${citeStep(getStep(at, id))}`)),
             วันที่มีผล: 'ตั้งแต่วันที่ได้ดำเนินการนั้น',
           },
         }),
       }
     },
     async done(tx, at, {details, words: reason}) {
-      const falling = details.stepIds.map((id) => stepIn(at, id))
-      return (await actions()).takeOut(tx, at.deps, at, falling, {state: 'revoked', reason: reason ?? ''})
+      const falling = details.stepIds.map((id) => getStep(at, id))
+      return (await importCorrectionActions()).retractDocketSteps(tx, at.deps, at, falling, {state: 'revoked', reason: reason ?? ''})
     },
   })
   return [amended, revoked]

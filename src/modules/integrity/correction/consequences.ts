@@ -1,44 +1,44 @@
 // The derived values of a docket that correction forms preview before saving.
 import type {Deps, Reader, Translate} from '#core'
-import {postsHeldOn} from '#modules/personnel'
+import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
 import type {Consequence} from '#web'
-import {timingOf} from '../clock/clock.ts'
-import {clocksOf} from '../clock/clocks.ts'
-import {officialsIn} from '../docket/concern.ts'
-import {docketById, dossierOf} from '../docket/docket.store.ts'
+import {calculateDeadlineTiming} from '../clock/clock.ts'
+import {listDocketDeadlines} from '../clock/clocks.ts'
+import {collectOfficialIds} from '../docket/concern.ts'
+import {docketById, loadDossier} from '../docket/docket.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {stateOf} from '../docket/standing.ts'
-import {lawOf} from '../law.ts'
+import {deriveProceedingsState} from '../docket/standing.ts'
+import {loadDisciplineLaw} from '../law.ts'
 
 /**
  * Creates the `follows` option of a docket form, which lists the docket's states, step dates and deadlines, and the
  * accused's personnel status.
  */
-export const consequences =
+export const docketConsequences =
   (deps: Deps) =>
   async (db: Reader, {docket, accused}: Dossier, t: Translate): Promise<Consequence[]> => {
     const today = deps.clock.today()
-    const dossier = await dossierOf(db, await docketById(db, docket.id))
+    const dossier = await loadDossier(db, await docketById(db, docket.id))
     const calendar = await holidayCalendar(db)
     const item = (label: string, value: string, accusedId: string | null = null) => {
       const who = accused.length > 1 && accused.find(({id}) => id === accusedId)
       return {label: who ? `${label} (${who.name})` : label, value}
     }
-    const clocks = clocksOf(dossier, await lawOf({deps, db}), today).map((clock) => {
-      const {lastDay: day, state} = timingOf(clock, calendar, today)
+    const clocks = listDocketDeadlines(dossier, await loadDisciplineLaw({deps, db}), today).map((clock) => {
+      const {lastDay: day, state} = calculateDeadlineTiming(clock, calendar, today)
       const value = t(state === 'late' || state === 'overdue' ? 'docket.follows.missed' : 'docket.day', {day})
       return item(t('docket.follows.lastDay', {name: t(`deadline.${clock.name}.name`)}), value, clock.accusedId)
     })
     const items = [
       ...(dossier.accused.length > 0 ? dossier.accused : [null]).map((who) =>
-        item(t('docket.field.state'), t(`docket.state.${stateOf({...dossier, who})}`), who?.id),
+        item(t('docket.field.state'), t(`docket.state.${deriveProceedingsState({...dossier, who})}`), who?.id),
       ),
       ...dossier.steps
         .filter(({kind}) => kind !== 'note')
         .map(({kind, onDay: day, accusedId}) => item(t(`docket.step.${kind}`), t('docket.day', {day}), accusedId)),
       ...clocks,
-      ...(await postsHeldOn(db, officialsIn(accused), today)).map(({name, status}) =>
+      ...(await loadOfficialPositionsOnDate(db, collectOfficialIds(accused), today)).map(({name, status}) =>
         item(t('docket.follows.file', {name}), status),
       ),
     ]

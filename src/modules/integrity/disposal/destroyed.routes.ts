@@ -1,20 +1,20 @@
 // The pages shown for a destroyed docket. They omit its history, because the list of viewers could reveal whom it was
 // about.
 
-import {type Deps, recordSeen} from '#core'
+import {type Deps, recordReadAccess} from '#core'
 import {orNotFound} from '#lib'
-import {showIssued} from '#services/documents'
+import {showIssuedDocument} from '#services/documents'
 import {formatDay} from '#thai'
 import {type Ctx, listPage, show, translatorFor} from '#web'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {dockets} from '../docket/docket.store.ts'
-import {stepPath} from '../docket/docket.ts'
+import {docketStepPath} from '../docket/docket.ts'
 import {stepTemplate} from '../step/paper.ts'
-import {destroyedDocket, ordersLeft} from './disposable.store.ts'
+import {findDestroyedDocket, listRetainedOrders} from './disposable.store.ts'
 
-async function opened({state: {caller}, params}: Ctx, {db}: Deps) {
-  const docket = await destroyedDocket(db, caller.ability, String(params.id))
-  return docket && {docket, orders: await ordersLeft(db, caller.ability, docket.id)}
+async function loadDestroyedDocket({state: {caller}, params}: Ctx, {db}: Deps) {
+  const docket = await findDestroyedDocket(db, caller.ability, String(params.id))
+  return docket && {docket, orders: await listRetainedOrders(db, caller.ability, docket.id)}
 }
 
 /**
@@ -22,7 +22,7 @@ async function opened({state: {caller}, params}: Ctx, {db}: Deps) {
  * @returns false unless the docket in the URL was destroyed
  */
 export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean> {
-  const left = await opened(ctx, deps)
+  const left = await loadDestroyedDocket(ctx, deps)
   const t = translatorFor(ctx)
   if (!left) return false
   const {id, reference, destroyedOn} = left.docket
@@ -35,7 +35,7 @@ export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean
     empty: {why: t('docket.destroyed.nothing'), todo: null, action: null},
   }
   const items = left.orders.map(({id: stepId, kind, letter, onDay}) => ({
-    href: `${stepPath(id, stepId)}/paper`,
+    href: `${docketStepPath(id, stepId)}/paper`,
     name: t(`docket.step.${kind}`),
     under: letter,
     day: formatDay(onDay, ctx.state.lang, 'short'),
@@ -50,12 +50,12 @@ export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean
  * @returns false unless the docket in the URL was destroyed
  * @throws Refusal not-found
  */
-export async function showOrderLeft(ctx: Ctx, deps: Deps): Promise<boolean> {
-  const left = await opened(ctx, deps)
+export async function showRetainedOrder(ctx: Ctx, deps: Deps): Promise<boolean> {
+  const left = await loadDestroyedDocket(ctx, deps)
   if (!left) return false
   const order = orNotFound(left.orders.find(({id}) => id === ctx.params.step))
   const seen = {after: {step: order.kind}}
-  await recordSeen(deps, ctx.state.caller, async (tx) => dockets.tell(tx, left.docket, 'viewed', seen))
-  await showIssued(ctx, deps, stepTemplate, order.id)
+  await recordReadAccess(deps, ctx.state.caller, async (tx) => dockets.tell(tx, left.docket, 'viewed', seen))
+  await showIssuedDocument(ctx, deps, stepTemplate, order.id)
   return true
 }

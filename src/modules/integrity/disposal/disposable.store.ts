@@ -1,22 +1,22 @@
 // Disposal of dockets: which can be put on a disposal list or under a legal hold, and how they are destroyed. A docket
 // is destroyed together with the dockets joined to it.
 import {type Ability, inBatches, type Reader, type Tx, visible} from '#core'
-import {idsOf, readJson} from '#lib'
-import {forgetResults} from '#modules/compliance'
-import {type Disposable, type Ended, textsIn, wipe} from '#services/disposal'
+import {pluckIds, readJson} from '#lib'
+import {deleteResultsOfRecords} from '#modules/compliance'
+import {type Disposable, type EndedRecord, extractRowTexts, wipeServiceData} from '#services/disposal'
 import type {Day} from '#thai'
-import {complainantSubject, identityOf} from '../complainant/complainant.ts'
-import {countedFor, docketsFor} from '../docket/access.store.ts'
-import {dockets, dossiersOf} from '../docket/docket.store.ts'
-import {desks, docketSubject, stepSubject} from '../docket/docket.ts'
+import {complainantSubject, decryptComplainantIdentity} from '../complainant/complainant.ts'
+import {selectDocketsIncludingDestroyed, selectAccessibleDockets} from '../docket/access.store.ts'
+import {dockets, loadDossiers} from '../docket/docket.store.ts'
+import {caseManagerRoles, docketSubject, docketStepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import type {StepTable} from '../docket/tables.ts'
-import {suspensionOf} from '../penalty/course.ts'
-import {subjects} from '../rule-subject/subjects.ts'
+import type {DocketStepTable} from '../docket/tables.ts'
+import {findSuspensionInForce} from '../penalty/course.ts'
+import {docketSubjectDefinitions} from '../rule-subject/subjects.ts'
 
 
 /** Loads all rows of these dockets that may contain a person's name. */
-async function rowsOf(db: Reader, ids: string[]) {
+async function loadDocketRows(db: Reader, ids: string[]) {
   return {
     dockets: await db.selectFrom('docket').selectAll().select('id as docketId').where('id', 'in', ids).execute(),
     complainants: await db.selectFrom('complainant').selectAll().where('docketId', 'in', ids).execute(),
@@ -31,13 +31,13 @@ async function rowsOf(db: Reader, ids: string[]) {
  * The step details that survive destruction, because `state.ts` and `statistics.ts` derive a docket's outcome from
  * them. None is free text.
  */
-const counted = 'accusedIds changes end grounds late outcome penalty penaltyStepId stands stillOurs'.split(' ')
+const retainedDetailKeys = 'accusedIds changes end grounds late outcome penalty penaltyStepId stands stillOurs'.split(' ')
 
 /**
  * Whether a step is an order that must be retained, because it has a number in the register of orders and its text is
  * stored nowhere else.
  */
-function isOrder({state, paper, details}: StepTable): boolean {
+function isRetainedOrder({state, paper, details}: DocketStepTable): boolean {
   const {effect, orderId, outlives} = readJson<{effect?: unknown; orderId?: string; outlives?: boolean}>(details)
   return (
     (state === 'done' || state === 'revoked') &&
@@ -46,12 +46,12 @@ function isOrder({state, paper, details}: StepTable): boolean {
   )
 }
 
-async function emptySteps({db}: Tx, steps: readonly StepTable[]): Promise<void> {
+async function emptySteps({db}: Tx, steps: readonly DocketStepTable[]): Promise<void> {
   const emptied = {words: null, said: '[]', typed: null, decisionId: null, withdrawnReason: null, recordedByName: ''}
   for (const step of steps) {
-    const details = JSON.stringify(readJson(step.details), counted)
-    const left = {...emptied, details, ...(!isOrder(step) && {letter: null, paper: null, signature: null})}
-    if (step.state === 'done' || isOrder(step))
+    const details = JSON.stringify(readJson(step.details), retainedDetailKeys)
+    const left = {...emptied, details, ...(!isRetainedOrder(step) && {letter: null, paper: null, signature: null})}
+    if (step.state === 'done' || isRetainedOrder(step))
       await db.updateTable('docketStep').set(left).where('id', '=', step.id).execute()
     else await db.deleteFrom('docketStep').where('id', '=', step.id).execute()
   }
@@ -61,8 +61,8 @@ async function emptySteps({db}: Tx, steps: readonly StepTable[]): Promise<void> 
  * Deletes the dockets' access bars, except those that still protect retained orders or committee records. These lose
  * their name and reason.
  */
-async function emptyBars({db}: Tx, ids: string[], steps: readonly StepTable[]): Promise<void> {
-  const outlived = steps.filter((step) => isOrder(step) || (step.kind === 'sent-to-committee' && step.state === 'done'))
+async function emptyBars({db}: Tx, ids: string[], steps: readonly DocketStepTable[]): Promise<void> {
+  const outlived = steps.filter((step) => isRetainedOrder(step) || (step.kind === 'sent-to-committee' && step.state === 'done'))
   await db
     .deleteFrom('docketBar')
     .where('docketId', 'in', ids)
@@ -77,7 +77,7 @@ async function emptyBars({db}: Tx, ids: string[], steps: readonly StepTable[]): 
     .execute()
 }
 
-const nobody = {
+const erasedAccusedColumns = {
   officialId: null,
   accountId: null,
   name: '',
@@ -93,7 +93,7 @@ const nobody = {
   recordedByName: '',
 }
 
-const wordless = {
+const erasedDocketColumns = {
   sender: null,
   letter: null,
   title: '',
@@ -111,17 +111,17 @@ const wordless = {
  */
 export async function destroyDockets(tx: Tx, ids: string[]): Promise<void> {
   const {db} = tx
-  const {steps, ...rows} = await rowsOf(db, ids)
-  const records = {[docketSubject]: ids, [stepSubject]: idsOf(steps), [complainantSubject]: idsOf(rows.complainants)}
-  await wipe(tx, records, idsOf(steps.filter(isOrder)))
-  for (const {name} of Object.values(subjects)) await forgetResults(tx, name, [...ids, ...idsOf(rows.accused)])
+  const {steps, ...rows} = await loadDocketRows(db, ids)
+  const records = {[docketSubject]: ids, [docketStepSubject]: pluckIds(steps), [complainantSubject]: pluckIds(rows.complainants)}
+  await wipeServiceData(tx, records, pluckIds(steps.filter(isRetainedOrder)))
+  for (const {name} of Object.values(docketSubjectDefinitions)) await deleteResultsOfRecords(tx, name, [...ids, ...pluckIds(rows.accused)])
   for (const table of ['unsealing', 'custodian', 'complainant', 'docketDuty'] as const)
     await db.deleteFrom(table).where('docketId', 'in', ids).execute()
   await emptySteps(tx, steps)
   await emptyBars(tx, ids, steps)
   await db.deleteFrom('accused').where('docketId', 'in', ids).where('removedReason', 'is not', null).execute()
-  await db.updateTable('accused').set(nobody).where('docketId', 'in', ids).execute()
-  for (const docket of rows.dockets) await dockets.update(tx, docket, {...wordless, destroyedOn: tx.today})
+  await db.updateTable('accused').set(erasedAccusedColumns).where('docketId', 'in', ids).execute()
+  for (const docket of rows.dockets) await dockets.update(tx, docket, {...erasedDocketColumns, destroyedOn: tx.today})
 }
 
 /**
@@ -129,11 +129,11 @@ export async function destroyDockets(tx: Tx, ids: string[]): Promise<void> {
  * or soon will see disposal lists, legal holds or public statistics. Otherwise that person might approve its
  * destruction, or detect it in the figures.
  */
-function listable(db: Reader, ability: Ability, today: Day) {
+function selectDisposableDockets(db: Reader, ability: Ability, today: Day) {
   const granted = db
     .selectFrom('roleGrant')
     .select('accountId')
-    .where('role', 'in', [...desks, 'privacy-officer', 'auditor'])
+    .where('role', 'in', [...caseManagerRoles, 'privacy-officer', 'auditor'])
     .where('revokedAt', 'is', null)
     .where((where) => where('toDay', 'is', null).or('toDay', '>=', today))
   const mandated = db
@@ -151,13 +151,13 @@ function listable(db: Reader, ability: Ability, today: Day) {
     .select('docketId')
     .where('liftedReason', 'is', null)
     .where((where) => where('accountId', 'in', seeing.select('id')).or('officialId', 'in', seeing.select('officialId')))
-  return docketsFor(db, ability, 'assign').where('docket.id', 'not in', closed)
+  return selectAccessibleDockets(db, ability, 'assign').where('docket.id', 'not in', closed)
 }
 
 /**
  * Returns a function that gives a docket's ID followed by the IDs of the dockets joined to it, directly or indirectly.
  */
-async function groups(db: Reader) {
+async function loadJoinedGroupLookup(db: Reader) {
   const joined = db.selectFrom('docket').select(['id', 'joinedToId']).where('joinedToId', 'is not', null)
   const to = Map.groupBy(await joined.orderBy('id').execute(), ({joinedToId}) => joinedToId)
   const groupOf = (id: string): string[] => [id, ...(to.get(id) ?? []).flatMap((each) => groupOf(each.id))]
@@ -165,22 +165,22 @@ async function groups(db: Reader) {
 }
 
 /** Whether a docket has no document awaiting signature and no accused who is still suspended. */
-const isAtRest = (dossier: Dossier): boolean =>
-  dossier.proposed.length === 0 && !dossier.accused.some((who) => suspensionOf({...dossier, who}))
+const hasNothingPending = (dossier: Dossier): boolean =>
+  dossier.proposed.length === 0 && !dossier.accused.some((who) => findSuspensionInForce({...dossier, who}))
 
 export const disposableDockets: Disposable = {
   subject: docketSubject,
   async ended(db, ability, until, id, today) {
-    const groupOf = await groups(db)
-    const rows = await listable(db, ability, today)
+    const groupOf = await loadJoinedGroupLookup(db)
+    const rows = await selectDisposableDockets(db, ability, today)
       .selectAll()
       .where('closedOn', '<=', until)
       .$if(id !== undefined, (query) => query.where('id', 'in', groupOf(id ?? '')))
       .orderBy('id')
       .execute()
-    const over = new Map<string, Ended>()
+    const over = new Map<string, EndedRecord>()
     await inBatches(rows, async (some) => {
-      for (const {docket} of (await dossiersOf(db, some)).filter(isAtRest))
+      for (const {docket} of (await loadDossiers(db, some)).filter(hasNothingPending))
         over.set(docket.id, {id: docket.id, reference: docket.reference, endedOn: docket.closedOn ?? until})
     })
     return rows
@@ -193,32 +193,32 @@ export const disposableDockets: Disposable = {
       .sort((one, other) => one.endedOn.localeCompare(other.endedOn))
   },
   async numbered(db, ability, reference, today) {
-    const among = listable(db, ability, today).select('id')
+    const among = selectDisposableDockets(db, ability, today).select('id')
     const found = among
       .where('reference', '=', reference.toUpperCase())
       .where((where) => where('joinedToId', 'is', null).or('joinedToId', 'in', among))
     return (await found.executeTakeFirst())?.id
   },
   async contents({db, keys}, requestedIds) {
-    const groupOf = await groups(db)
-    const {complainants, ...others} = await rowsOf(db, requestedIds.flatMap(groupOf))
-    const identities = complainants.map((row) => ({docketId: row.docketId, ...identityOf(keys, row)}))
+    const groupOf = await loadJoinedGroupLookup(db)
+    const {complainants, ...others} = await loadDocketRows(db, requestedIds.flatMap(groupOf))
+    const identities = complainants.map((row) => ({docketId: row.docketId, ...decryptComplainantIdentity(keys, row)}))
     const of = Map.groupBy([...identities, ...Object.values(others).flat()], ({docketId}) => docketId)
     return requestedIds.map((id) => {
       const ids = groupOf(id)
-      return {id, ids, words: ids.flatMap((each) => of.get(each) ?? []).flatMap(textsIn)}
+      return {id, ids, words: ids.flatMap((each) => of.get(each) ?? []).flatMap(extractRowTexts)}
     })
   },
   takes: {
     kind: 'matter',
     async of(db, ids) {
-      const groupOf = await groups(db)
-      const ties = await db
+      const groupOf = await loadJoinedGroupLookup(db)
+      const handovers = await db
         .selectFrom('handover')
         .select(['docketId', 'matterId'])
         .where('cameOn', 'is', null)
         .execute()
-      const to = Map.groupBy(ties, ({docketId}) => docketId)
+      const to = Map.groupBy(handovers, ({docketId}) => docketId)
       const mattersOf = (id: string) => (to.get(id) ?? []).map(({matterId}) => matterId)
       return new Map(ids.map((id) => [id, groupOf(id).flatMap(mattersOf)]))
     },
@@ -226,16 +226,16 @@ export const disposableDockets: Disposable = {
   async lock(tx, id) {
     // Lock the leading docket first, so that no further docket can be joined to it.
     await dockets.locked(tx, id, null)
-    for (const joined of (await groups(tx.db))(id).slice(1)) await dockets.locked(tx, joined, null)
+    for (const joined of (await loadJoinedGroupLookup(tx.db))(id).slice(1)) await dockets.locked(tx, joined, null)
   },
-  destroy: async (tx, id) => destroyDockets(tx, (await groups(tx.db))(id)),
+  destroy: async (tx, id) => destroyDockets(tx, (await loadJoinedGroupLookup(tx.db))(id)),
 }
 
 /**
  * Finds a destroyed docket by role alone, ignoring access bars. A dead link on a disposal list would reveal to a barred
  * user that the docket concerned them.
  */
-export const destroyedDocket = (db: Reader, ability: Ability, id: string) =>
+export const findDestroyedDocket = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('docket')
     .selectAll()
@@ -245,11 +245,11 @@ export const destroyedDocket = (db: Reader, ability: Ability, id: string) =>
     .executeTakeFirst()
 
 /** Lists the retained orders of a destroyed docket, unless the user is barred from it. */
-export const ordersLeft = (db: Reader, ability: Ability, id: string) =>
+export const listRetainedOrders = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('docketStep')
     .select(['id', 'docketId', 'kind', 'letter', 'onDay'])
-    .where('docketId', 'in', countedFor(db, ability).select('id').where('id', '=', id))
+    .where('docketId', 'in', selectDocketsIncludingDestroyed(db, ability).select('id').where('id', '=', id))
     .where('paper', 'is not', null)
     .orderBy('place')
     .execute()

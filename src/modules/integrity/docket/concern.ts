@@ -1,36 +1,36 @@
 // Whom a docket concerns: the accused, their kin, and whoever the complainant names.
 
 import type {Reader} from '#core'
-import {conflictsOf} from '#modules/committee'
-import {type Relative, relativesOf} from '#modules/personnel'
-import {bareName, type Day, isCalled, searchText} from '#thai'
-import type {Desk} from './docket.ts'
+import {matchInterestConflicts} from '#modules/committee'
+import {type Relative, listOfficialRelatives} from '#modules/personnel'
+import {nameWithoutTitle, type Day, isSameFullName, searchText} from '#thai'
+import type {CaseManagerRole} from './docket.ts'
 import type {Dossier} from './dossier.ts'
-import type {BarTable, Somebody} from './tables.ts'
+import type {DocketBarTable, PersonReference} from './tables.ts'
 
 /**
  * An office holder who could receive dockets or their documents. `holds` is empty for someone who only acts for another
  * or has yet to take office.
  */
-export type Watcher = Somebody & {
-  holds: Desk[]
+export type DocketOfficeHolder = PersonReference & {
+  holds: CaseManagerRole[]
   /** The offices for which this person's account has the role. Only these make the person eligible as case manager. */
-  roles: Desk[]
+  roles: CaseManagerRole[]
   lastSignInAt?: string | null
 }
 
-export type Why = BarTable['why']
+export type DocketBarReason = DocketBarTable['why']
 
-export function isSame(one: Somebody, other: Somebody): boolean {
+export function isSameDocketPerson(one: PersonReference, other: PersonReference): boolean {
   if (one.accountId !== null && one.accountId === other.accountId) return true
   if (one.officialId !== null && other.officialId !== null) return one.officialId === other.officialId
-  return (one.accountId === null || other.accountId === null) && isCalled(one.name, other.name)
+  return (one.accountId === null || other.accountId === null) && isSameFullName(one.name, other.name)
 }
 
-export const isBarred = ({bars}: Pick<Dossier, 'bars'>, person: Somebody): boolean =>
-  bars.some((bar) => bar.liftedReason === null && isSame(bar, person))
+export const isBarredFromDocket = ({bars}: Pick<Dossier, 'bars'>, person: PersonReference): boolean =>
+  bars.some((bar) => bar.liftedReason === null && isSameDocketPerson(bar, person))
 
-const posts: Record<Desk, RegExp> = {
+const positionPatterns: Record<CaseManagerRole, RegExp> = {
   'hr-head': /(หัวหน้า|ผู้อำนวยการ|ผอ\.?|หน\.?).{0,24}(ทรัพยากรบุคคล|ฝ่ายบุคคล|งานบุคคล)/,
   'head-of-office': /(หัวหน้า|หน\.?)(สำนักงานจังหวัด|สนจ)/,
   'deputy-governor': /รอง(ผู้ว่า|ผวจ)/,
@@ -38,18 +38,18 @@ const posts: Record<Desk, RegExp> = {
   'chief-auditor': /(หัวหน้า|ผู้อำนวยการ|ผอ\.?|หน\.?).{0,12}ตรวจสอบภายใน/,
 }
 
-export const namesPost = (against: string | null, desk: Desk): boolean => posts[desk].test(searchText(against ?? ''))
+export const mentionsPosition = (against: string | null, desk: CaseManagerRole): boolean => positionPatterns[desk].test(searchText(against ?? ''))
 
 /** Caches normalised names, because the same few people are searched for in thousands of dockets. */
-const sought = new WeakMap<object, string>()
+const normalisedNameCache = new WeakMap<object, string>()
 
 /** Whether a person's full name occurs in a text normalised by `searchText`. A one-word name never matches. */
-export function standsIn(written: string, person: {name: string}): boolean {
-  if (!sought.has(person)) {
-    const bare = bareName(person.name)
-    sought.set(person, bare.includes(' ') ? searchText(bare) : '')
+export function mentionsFullName(written: string, person: {name: string}): boolean {
+  if (!normalisedNameCache.has(person)) {
+    const bare = nameWithoutTitle(person.name)
+    normalisedNameCache.set(person, bare.includes(' ') ? searchText(bare) : '')
   }
-  const name = sought.get(person)
+  const name = normalisedNameCache.get(person)
   return Boolean(name) && written.includes(name ?? '')
 }
 
@@ -57,7 +57,7 @@ export function standsIn(written: string, person: {name: string}): boolean {
  * Creates a test for whether the complaint mentions a person. A name counts anywhere in the complainant's text, but a
  * position only in `against`. Other steps are ignored, because they routinely name the docket's staff.
  */
-function naming({docket, steps}: Dossier): (person: Somebody & Partial<Watcher>) => boolean {
+function createMentionTest({docket, steps}: Dossier): (person: PersonReference & Partial<DocketOfficeHolder>) => boolean {
   const {title, what, whenWhere, evidence, witnesses} = docket
   const added = steps.flatMap(({kind, words: text}) => (kind === 'added' ? (text ?? []) : []))
   const against = searchText(docket.against ?? '')
@@ -65,22 +65,22 @@ function naming({docket, steps}: Dossier): (person: Somebody & Partial<Watcher>)
   const written = searchText(
     [against, title, what, whenWhere, evidence, witnesses, ...added].join('').replace(/\s+/g, ''),
   )
-  return (person) => (person.holds ?? []).some((desk) => posts[desk].test(against)) || standsIn(written, person)
+  return (person) => (person.holds ?? []).some((desk) => positionPatterns[desk].test(against)) || mentionsFullName(written, person)
 }
 
 /**
  * Lists the people whom the complaint's `against` text identifies. They are known before anyone is entered as accused.
  */
-function meantBy({docket}: Dossier, people: readonly (Somebody & Partial<Watcher>)[], relatives: readonly Relative[]) {
+function listComplaintTargets({docket}: Dossier, people: readonly (PersonReference & Partial<DocketOfficeHolder>)[], relatives: readonly Relative[]) {
   if (docket.against === null) return []
   const against = searchText(docket.against)
   return [
-    ...people.filter((one) => one.holds?.some((desk) => posts[desk].test(against)) || standsIn(against, one)),
-    ...relatives.filter((one) => standsIn(against, one)).map(({name}) => ({officialId: null, name})),
+    ...people.filter((one) => one.holds?.some((desk) => positionPatterns[desk].test(against)) || mentionsFullName(against, one)),
+    ...relatives.filter((one) => mentionsFullName(against, one)).map(({name}) => ({officialId: null, name})),
   ]
 }
 
-export const officialsIn = (people: readonly {officialId: string | null}[]): string[] => [
+export const collectOfficialIds = (people: readonly {officialId: string | null}[]): string[] => [
   ...new Set(people.flatMap(({officialId}) => officialId ?? [])),
 ]
 
@@ -88,17 +88,17 @@ export const officialsIn = (people: readonly {officialId: string | null}[]): str
  * Returns why each person must be barred from the docket, or null. `relatives` come from the personnel files of these
  * people and the accused. A reason whose bar was lifted is not reported again.
  */
-export function concerns(
+export function determineBarReasons(
   dossier: Dossier,
-  people: readonly Somebody[],
+  people: readonly PersonReference[],
   relatives: readonly Relative[],
-): (Why | null)[] {
+): (DocketBarReason | null)[] {
   const seats = people.map(({officialId, accountId, name}, at) => ({officialId, accountId, name, id: String(at)}))
-  const conflicts = conflictsOf(seats, dossier.accused, relatives)
-  const ofMeant = conflictsOf(seats, meantBy(dossier, people, relatives), relatives)
-  const isNamed = naming(dossier)
+  const conflicts = matchInterestConflicts(seats, dossier.accused, relatives)
+  const ofMeant = matchInterestConflicts(seats, listComplaintTargets(dossier, people, relatives), relatives)
+  const isNamed = createMentionTest(dossier)
   return people.map((person, at) => {
-    const own = dossier.bars.filter((bar) => isSame(bar, person))
+    const own = dossier.bars.filter((bar) => isSameDocketPerson(bar, person))
     const ground = conflicts.find(({memberId}) => memberId === String(at))?.ground
     if (ground === 'party') return 'accused'
     const isKin = ground || ofMeant.some((each) => each.memberId === String(at) && each.ground !== 'party')
@@ -109,8 +109,8 @@ export function concerns(
 }
 
 /** Loads the relatives, and returns for each person the reason for barring them from the docket, or null. */
-export const concernsOf = async (
+export const loadBarReasons = async (
   {db, today}: {db: Reader; today: Day},
   dossier: Dossier,
-  people: readonly Somebody[],
-) => concerns(dossier, people, await relativesOf(db, officialsIn([...people, ...dossier.accused]), today))
+  people: readonly PersonReference[],
+) => determineBarReasons(dossier, people, await listOfficialRelatives(db, collectOfficialIds([...people, ...dossier.accused]), today))

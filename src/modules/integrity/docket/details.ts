@@ -3,17 +3,17 @@
 import type {Penalty} from '#modules/committee'
 import type {Day} from '#thai'
 
-type Nothing = Record<string, never>
+type NoDetails = Record<string, never>
 
-export type ScreeningEnd = 'ours' | 'other-commander' | 'anti-corruption' | 'service' | 'closed'
-export type Route = Exclude<ScreeningEnd, 'ours' | 'closed'>
-export type Finder = 'nacc' | 'nacc-unusual-wealth' | 'pacc'
-export type Service = 'hand' | 'refused' | 'post' | 'post-abroad'
+export type ScreeningOutcome = 'ours' | 'other-commander' | 'anti-corruption' | 'service' | 'closed'
+export type ComplaintReferralRoute = Exclude<ScreeningOutcome, 'ours' | 'closed'>
+export type AntiCorruptionFindingSource = 'nacc' | 'nacc-unusual-wealth' | 'pacc'
+export type DocumentServiceMethod = 'hand' | 'refused' | 'post' | 'post-abroad'
 export type Subcommittee = 'province' | 'department' | 'ministry'
-export type Superior = 'ministry-subcommittee' | 'ocsc'
+export type SupervisoryBody = 'ministry-subcommittee' | 'ocsc'
 
 /** A person appointed to a preliminary investigation or an inquiry. `key` identifies the member across later orders. */
-export type Member = {
+export type InquiryMember = {
   key: string
   officialId: string | null
   name: string
@@ -25,7 +25,7 @@ export type Member = {
 }
 
 /** An accused's position and agency. */
-export type Post = Record<
+export type AccusedPosition = Record<
   | 'post'
   | 'agency'
   | 'agencyId'
@@ -38,7 +38,7 @@ export type Post = Record<
   string | null
 >
 
-export type Opinion = {
+export type InquiryOpinion = {
   accusedId: string
   guilt: 'none' | 'minor' | 'serious'
   section: string | null
@@ -46,7 +46,7 @@ export type Opinion = {
 }
 
 /** An order's effect on the personnel file, as stated in the order. */
-export type Effect = {
+export type PersonnelFileEffect = {
   becomes: 'suspended' | 'removed' | 'out' | 'back' | null
   /** The effective date. Null means the date of signature, and `month` the first day of that month. */
   from: Day | null
@@ -59,7 +59,7 @@ export type Effect = {
 export const grievanceCauses = ['below', 'governor', 'director-general', 'highest'] as const
 
 /** The details of each type of step, keyed by step name. Amounts are in satang. */
-export type Details = {
+export type DocketStepDetails = {
   /**
    * `admits` is the ID of an event that put a committee member's account in doubt. The note confirms that the member
    * still controls the account.
@@ -70,39 +70,39 @@ export type Details = {
 
   /** The dates on which the Damrongtham centre received the complaint and first notified the complainant. */
   'taken-over': {centreOn?: Day; toldOn?: Day | null}
-  added: Nothing
+  added: NoDetails
   told: {what: 'receipt' | 'progress' | 'result'}
 
   /**
    * `proposedOn`, the date on which the screening is submitted, counts as the date on which the complaint reaches the
    * disciplinary authority.
    */
-  screened: {end: ScreeningEnd; proposedOn: Day; unsigned?: 'evidence' | 'suspicion'}
-  'post-stated': {before: Post; post: Post}
+  screened: {end: ScreeningOutcome; proposedOn: Day; unsigned?: 'evidence' | 'suspicion'}
+  'post-stated': {before: AccusedPosition; post: AccusedPosition}
   /** If `accusedIds` is set, only the part of the case about those accused is referred. */
-  'sent-on': {to: string; route?: Route; accusedIds?: string[]}
+  'sent-on': {to: string; route?: ComplaintReferralRoute; accusedIds?: string[]}
   'hand-over-received': {sentStepId: string; receipt: string | null}
   joined: {docketId: string}
   'grounds-decided': {
     grounds: 'none' | 'minor' | 'serious'
     corruption: boolean
-    effect?: Effect
+    effect?: PersonnelFileEffect
     orderId?: string | null
   }
-  'finding-received': {finder: Finder; serious: boolean; corruption: boolean; section: string | null}
-  'review-asked': Nothing
+  'finding-received': {finder: AntiCorruptionFindingSource; serious: boolean; corruption: boolean; section: string | null}
+  'review-asked': NoDetails
   'review-answered': {stands: boolean}
   manifest: {ground: 'absence' | 'sentence' | 'confession'; absentFrom?: Day; matter?: string}
-  'accused-moved': {commander: string; stillOurs: boolean; before?: Post; post?: Post}
+  'accused-moved': {commander: string; stillOurs: boolean; before?: AccusedPosition; post?: AccusedPosition}
   'accused-left': {how: 'resigned' | 'retired' | 'other'}
-  'accused-died': Nothing
+  'accused-died': NoDetails
 
-  'fact-finding-ordered': {members: Member[]}
+  'fact-finding-ordered': {members: InquiryMember[]}
   'fact-finding-reported': {grounds: boolean}
   'inquiry-ordered': {
     accusedIds: string[]
     serious: boolean
-    members: Member[]
+    members: InquiryMember[]
     chairBelowAccused: boolean
     /**
      * The minimum committee size under the law on the order's date. If it is absent, all appointed members are
@@ -118,12 +118,12 @@ export type Details = {
     /** The position of the disciplinary authority who appoints the committee jointly with the governor. */
     together?: string
   }
-  'members-changed': {members: Member[]; chairBelowAccused: boolean; rankConfirmed?: boolean; asSigned?: true}
-  'chair-informed': Nothing
+  'members-changed': {members: InquiryMember[]; chairBelowAccused: boolean; rankConfirmed?: boolean; asSigned?: true}
+  'chair-informed': NoDetails
   /**
    * The step's date is the date of delivery or posting. `knownOn` is the date on which the accused is deemed served.
    */
-  'order-served': {way: Service; knownOn: Day}
+  'order-served': {way: DocumentServiceMethod; knownOn: Day}
   /** `decideBy` is the deadline for deciding the objection. If it passes, the member is removed on the next day. */
   objection: {memberKey: string; ground: string; decideBy: Day; late?: boolean}
   'objection-answered': {objectionStepId: string}
@@ -142,12 +142,12 @@ export type Details = {
     present?: string[]
   }
   charged: {section: string; act?: string; answerDays?: number}
-  'charge-served': {way: Service; knownOn: Day; answerBy?: Day}
+  'charge-served': {way: DocumentServiceMethod; knownOn: Day; answerBy?: Day}
   heard: {answer: 'denies' | 'admits' | 'waived'}
   extended: {of: 'inquiry' | 'decision'; days: number; accusedIds?: string[]}
   'delay-reported': {accusedIds?: string[]}
   'nacc-told': {accusedIds?: string[]}
-  'inquiry-reported': {accusedIds: string[]; opinions: Opinion[]}
+  'inquiry-reported': {accusedIds: string[]; opinions: InquiryOpinion[]}
   /** The same committee is to inquire further and report again. */
   'inquiry-resumed': {accusedIds: string[]}
 
@@ -163,21 +163,21 @@ export type Details = {
     resolutionId: string | null
     late: boolean
   }
-  resolved: {by: Subcommittee; resolutionId: string | null; guilt: Opinion['guilt']; penalty: Penalty | null}
+  resolved: {by: Subcommittee; resolutionId: string | null; guilt: InquiryOpinion['guilt']; penalty: Penalty | null}
 
   /**
    * `removed` means temporary removal pending inquiry (ให้ออกจากราชการไว้ก่อน) instead of suspension. `orderId` refers
    * to the order in the personnel register.
    */
-  suspended: {orderId: string | null; removed?: boolean; effect?: Effect}
+  suspended: {orderId: string | null; removed?: boolean; effect?: PersonnelFileEffect}
   'suspension-reviewed': {stillNeeded: boolean}
-  'brought-back': {backOn: Day; orderId: string | null; effect?: Effect}
+  'brought-back': {backOn: Day; orderId: string | null; effect?: PersonnelFileEffect}
   /** The case against the accused ends without a penalty. */
   discharged: {
     outcome: 'no-guilt' | 'remitted'
     way?: 'no-guilt' | 'pledge' | 'warning' | 'left' | 'lapsed'
     orderId?: string | null
-    effect?: Effect
+    effect?: PersonnelFileEffect
   }
   'penalty-ordered': {
     penalty: Penalty
@@ -198,16 +198,16 @@ export type Details = {
     leniency?: 'slight' | 'mitigated'
     /** For a penalty that was lowered, the date of the original order, from which the new penalty applies. */
     since?: Day
-    effect?: Effect
+    effect?: PersonnelFileEffect
   }
-  'penalty-served': {way: Service; knownOn: Day}
+  'penalty-served': {way: DocumentServiceMethod; knownOn: Day}
   'payer-told': {to: string}
-  'penalty-cancelled': {penaltyStepId: string; orderId: string | null; effect?: Effect}
-  'reported-up': {to: Superior}
+  'penalty-cancelled': {penaltyStepId: string; orderId: string | null; effect?: PersonnelFileEffect}
+  'reported-up': {to: SupervisoryBody}
   /** If `changes` is set without a `penalty`, the existing penalty is cancelled. */
   'superior-answered': {changes: boolean; penalty?: Penalty | null; anew?: boolean}
   appealed: {lastOn?: Day | null; late?: boolean}
-  'appeal-extended': Nothing
+  'appeal-extended': NoDetails
   'appeal-decided': {
     outcome: 'upheld' | 'reduced' | 'increased' | 'quashed' | 'quashed-procedure'
     by?: 'commission' | 'court'
@@ -223,7 +223,7 @@ export type Details = {
   }
   'grievance-sent': {to: string}
   'grievance-decided': {outcome: 'upheld' | 'dismissed' | 'late' | 'withdrawn'}
-  closed: Nothing
+  closed: NoDetails
   /**
    * The whole docket was entered by mistake. `stepIds` lists the steps withdrawn with it, which earlier releases did
    * not record.
@@ -236,4 +236,4 @@ export type Details = {
   revoked: {stepIds: string[]; outlives: boolean}
 }
 
-export type StepName = keyof Details
+export type DocketStepName = keyof DocketStepDetails

@@ -1,16 +1,16 @@
 import {hash} from 'node:crypto'
 import {type Ability, can, type Deps, type Reader, type RecordKind, rowById, withEvents} from '#core'
 import {readJson} from '#lib'
-import {holders} from '#services/accounts'
-import type {Person} from '#services/from-paper'
-import {docketsFor, maySome, notBarred} from './access.store.ts'
-import {concernsOf} from './concern.ts'
-import {docketPath, docketSubject, stepSubject} from './docket.ts'
-import type {Dossier, Step} from './dossier.ts'
+import {selectRoleHolders} from '#services/accounts'
+import type {PersonIdentity} from '#services/from-paper'
+import {selectAccessibleDockets, canAccessSomeDocket, notBarredCondition} from './access.store.ts'
+import {loadBarReasons} from './concern.ts'
+import {docketPath, docketSubject, docketStepSubject} from './docket.ts'
+import type {Dossier, DocketStep} from './dossier.ts'
 import type {DocketTable} from './tables.ts'
 
 const eventOptions = {subject: docketSubject, event: 'integrity.docket'} as const
-const within = {...eventOptions, of: 'docketId', own: ['recordedAt', 'recordedByName']} as const
+const childEventOptions = {...eventOptions, of: 'docketId', own: ['recordedAt', 'recordedByName']} as const
 const digest = (json: string) => hash('sha256', json).slice(0, 16)
 
 /** The docket table. Its free text is kept out of the audit trail, because it could identify the writer. */
@@ -20,12 +20,12 @@ export const dockets = withEvents('docket', {
   say: {anonymous: (is) => is === 1},
 })
 
-export const accusedRows = withEvents('accused', {...within, known: ['name']})
-export const bars = withEvents('docketBar', {...within, known: ['name']})
-export const duties = withEvents('docketDuty', {...within, known: ['name', 'duty']})
+export const accusedRows = withEvents('accused', {...childEventOptions, known: ['name']})
+export const docketBars = withEvents('docketBar', {...childEventOptions, known: ['name']})
+export const docketDuties = withEvents('docketDuty', {...childEventOptions, known: ['name', 'duty']})
 
-export const steps = withEvents('docketStep', {
-  ...within,
+export const docketSteps = withEvents('docketStep', {
+  ...childEventOptions,
   known: ['kind'],
   as: {kind: 'step', state: 'stepState'},
   long: ['words'],
@@ -38,19 +38,19 @@ type Source = Pick<Deps, 'db' | 'clock'>
  * Whether a docket, or the docket it was joined to, concerns a person. Access bars exist only for office holders and
  * assigned staff, so anyone else must be checked before learning of the docket.
  */
-async function concernsPerson(deps: Source, person: Person, id: string): Promise<boolean> {
+async function concernsPerson(deps: Source, person: PersonIdentity, id: string): Promise<boolean> {
   const {db, clock} = deps
   const docket = await rowById(db, 'docket', id)
   if (!docket) return true
   const {accountId = null, officialId = null, name} = person
-  const [why] = await concernsOf({db, today: clock.today()}, await dossierOf(db, docket), [
+  const [why] = await loadBarReasons({db, today: clock.today()}, await loadDossier(db, docket), [
     {accountId, officialId, name},
   ])
   return Boolean(why) || (docket.joinedToId !== null && concernsPerson(deps, person, docket.joinedToId))
 }
 
 async function hasBar(db: Reader, ability: Ability, id: string): Promise<boolean> {
-  const open = db.selectFrom('docket').select('joinedToId').where('id', '=', id).where(notBarred(ability))
+  const open = db.selectFrom('docket').select('joinedToId').where('id', '=', id).where(notBarredCondition(ability))
   const docket = await open.executeTakeFirst()
   return !docket || (docket.joinedToId !== null && hasBar(db, ability, docket.joinedToId))
 }
@@ -65,7 +65,7 @@ async function isBarred(deps: Source, ability: Ability, id: string): Promise<boo
   const auditors = await db
     .selectFrom('account')
     .select(['id as accountId', 'officialId', 'name'])
-    .where('id', 'in', holders(db, ['auditor'], clock.today()))
+    .where('id', 'in', selectRoleHolders(db, ['auditor'], clock.today()))
     .execute()
   // Identify the user as the account whose access bars apply to this ability.
   const reader = auditors.find(({accountId}) => can(ability, 'heed', 'DocketBar', {accountId, liftedReason: null}))
@@ -84,13 +84,13 @@ export const docketRecords: Record<string, RecordKind> = {
     isSecret: async () => true,
     isBarred,
     concernsPerson,
-    readable: (db, ability) => (maySome(ability) ? docketsFor(db, ability).select('docket.id') : null),
+    readable: (db, ability) => (canAccessSomeDocket(ability) ? selectAccessibleDockets(db, ability).select('docket.id') : null),
     async names(db, ids) {
       const rows = await db.selectFrom('docket').select(['id', 'reference']).where('id', 'in', ids).execute()
       return new Map(rows.map(({id, reference}) => [id, reference]))
     },
   },
-  [stepSubject]: {
+  [docketStepSubject]: {
     label: 'docket.stepRecord',
     href: (id) => `/integrity/steps/${id}`,
     isSecret: async () => true,
@@ -100,8 +100,8 @@ export const docketRecords: Record<string, RecordKind> = {
     },
     confidential: true,
     readable: (db, ability) =>
-      maySome(ability)
-        ? docketsFor(db, ability).innerJoin('docketStep', 'docketStep.docketId', 'docket.id').select('docketStep.id')
+      canAccessSomeDocket(ability)
+        ? selectAccessibleDockets(db, ability).innerJoin('docketStep', 'docketStep.docketId', 'docket.id').select('docketStep.id')
         : null,
   },
 }
@@ -127,7 +127,7 @@ const stepColumns = [
  * Loads these dockets with their accused, steps, assignments and bars, in four queries. The caller must check
  * permissions first.
  */
-export async function dossiersOf(db: Reader, rows: readonly DocketTable[]): Promise<Dossier[]> {
+export async function loadDossiers(db: Reader, rows: readonly DocketTable[]): Promise<Dossier[]> {
   if (rows.length === 0) return []
   const ids = rows.map(({id}) => id)
   const byDocket = async <Row extends {docketId: string}>(found: Promise<Row[]>) =>
@@ -144,7 +144,7 @@ export async function dossiersOf(db: Reader, rows: readonly DocketTable[]): Prom
     byDocket(all('docketBar').selectAll().execute()),
   ])
   return rows.map((docket) => {
-    const read = (taken.get(docket.id) ?? []).map((row) => ({...row, details: readJson(row.details)}) as Step)
+    const read = (taken.get(docket.id) ?? []).map((row) => ({...row, details: readJson(row.details)}) as DocketStep)
     return {
       docket,
       accused: accused.get(docket.id) ?? [],
@@ -156,19 +156,19 @@ export async function dossiersOf(db: Reader, rows: readonly DocketTable[]): Prom
   })
 }
 
-export const dossierOf = async (db: Reader, docket: DocketTable): Promise<Dossier> =>
-  (await dossiersOf(db, [docket]))[0] as Dossier
+export const loadDossier = async (db: Reader, docket: DocketTable): Promise<Dossier> =>
+  (await loadDossiers(db, [docket]))[0] as Dossier
 
 /** Lists all step rows of a docket with their documents, including returned and withdrawn steps. */
-export const stepRowsOf = (db: Reader, docketId: string) =>
+export const listDocketStepRows = (db: Reader, docketId: string) =>
   db.selectFrom('docketStep').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
 
-export const stepById = (db: Reader, id: string) => rowById(db, 'docketStep', id)
+export const docketStepById = (db: Reader, id: string) => rowById(db, 'docketStep', id)
 
 export const docketById = (db: Reader, id: string) =>
   db.selectFrom('docket').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
-export async function anyForSecondReader(db: Reader): Promise<boolean> {
+export async function hasUnmanagedOrWithdrawnDockets(db: Reader): Promise<boolean> {
   const found = db
     .selectFrom('docket')
     .select('id')

@@ -3,7 +3,7 @@ import {randomCode} from '#services/portal'
 import {type Day, fiscalYearOf} from '#thai'
 
 export const docketSubject = 'Docket'
-export const stepSubject = 'DocketStep'
+export const docketStepSubject = 'DocketStep'
 
 /** Names a docket as the record in whose history an event is shown. */
 export const docketRecord = ({id, unitId}: {id: string; unitId: string}) => ({
@@ -13,23 +13,23 @@ export const docketRecord = ({id, unitId}: {id: string; unitId: string}) => ({
 })
 
 /** The document type of a docket's documents, as used in approval requests and delegation orders. */
-export const disciplineMatter = 'discipline'
+export const disciplineDocumentType = 'discipline'
 
 export const complaintsPath = '/integrity/complaints'
-export const casesPath = '/integrity/cases'
+export const disciplinaryCasesPath = '/integrity/cases'
 export const docketPath = (id: string): string => `/integrity/dockets/${id}`
-export const stepPath = (docketId: string, stepId: string): string => `${docketPath(docketId)}/steps/${stepId}`
+export const docketStepPath = (docketId: string, stepId: string): string => `${docketPath(docketId)}/steps/${stepId}`
 export const newStepPath = (docketId: string, kind: string, accusedId: string | null = null): string =>
   `${docketPath(docketId)}/steps/new/${kind}${accusedId === null ? '' : `?accused=${accusedId}`}`
 
 /** Appends a query parameter to a path that may already have a query string. */
-export const withParam = (path: string, param: string): string => `${path}${path.includes('?') ? '&' : '?'}${param}`
+export const appendQueryParam = (path: string, param: string): string => `${path}${path.includes('?') ? '&' : '?'}${param}`
 
-export const channels = ['letter', 'telephone', 'in-person', 'web', 'damrongtham', 'nacc', 'pacc', 'commander'] as const
-export type Channel = (typeof channels)[number]
+export const complaintChannels = ['letter', 'telephone', 'in-person', 'web', 'damrongtham', 'nacc', 'pacc', 'commander'] as const
+export type ComplaintChannel = (typeof complaintChannels)[number]
 
-export const categories = ['corruption', 'duty', 'conduct', 'absence', 'harassment', 'other'] as const
-export type Category = (typeof categories)[number]
+export const complaintCategories = ['corruption', 'duty', 'conduct', 'absence', 'harassment', 'other'] as const
+export type ComplaintCategory = (typeof complaintCategories)[number]
 
 export const lineOfCommand = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const
 
@@ -37,13 +37,13 @@ export const lineOfCommand = ['hr-head', 'head-of-office', 'deputy-governor', 'g
  * The role that manages a docket when no one in the chain of command can. It is a fixed role, so that an accused cannot
  * choose the reader.
  */
-export const secondReader = 'chief-auditor'
+export const fallbackCaseManagerRole = 'chief-auditor'
 
 /**
  * The offices that can be a docket's case manager. A docket goes to the first office whose holder it does not concern.
  */
-export const desks = [...lineOfCommand, secondReader] as const
-export type Desk = (typeof desks)[number]
+export const caseManagerRoles = [...lineOfCommand, fallbackCaseManagerRole] as const
+export type CaseManagerRole = (typeof caseManagerRoles)[number]
 
 /** The docket states in procedural order. A docket has the state of its least advanced accused. */
 export const docketStates = [
@@ -81,6 +81,6 @@ export const docketStates = [
 ] as const
 export type DocketState = (typeof docketStates)[number]
 
-export const isEnd = (state: DocketState): boolean => docketStates.indexOf(state) >= docketStates.indexOf('final')
+export const isFinalDocketState = (state: DocketState): boolean => docketStates.indexOf(state) >= docketStates.indexOf('final')
 
-export const newReference = (receivedOn: Day): string => `${fiscalYearOf(receivedOn)}-${randomCode(7)}`
+export const newDocketReference = (receivedOn: Day): string => `${fiscalYearOf(receivedOn)}-${randomCode(7)}`

@@ -1,14 +1,14 @@
 import type {Message} from '#lib'
-import type {Details, StepName} from './details.ts'
-import type {AccusedTable, BarTable, DocketTable, DutyTable, StepTable} from './tables.ts'
+import type {DocketStepDetails, DocketStepName} from './details.ts'
+import type {AccusedTable, DocketBarTable, DocketTable, DocketDutyTable, DocketStepTable} from './tables.ts'
 
 /** A step's human-readable summary, as labelled values. `label` is a message key. */
 export type StepSummary = {label: string; value: string | Message | (string | Message)[]}[]
 
-export type Step<K extends StepName = StepName> = {
-  [Kind in K]: Omit<StepTable, 'kind' | 'details' | 'said' | 'typed' | 'paper' | 'signature'> & {
+export type DocketStep<K extends DocketStepName = DocketStepName> = {
+  [Kind in K]: Omit<DocketStepTable, 'kind' | 'details' | 'said' | 'typed' | 'paper' | 'signature'> & {
     kind: Kind
-    details: Details[Kind]
+    details: DocketStepDetails[Kind]
   }
 }[K]
 
@@ -16,8 +16,8 @@ export type Step<K extends StepName = StepName> = {
 export type Dossier = {
   docket: DocketTable
   accused: AccusedTable[]
-  steps: Step[]
-  proposed: Step[]
-  duties: DutyTable[]
-  bars: BarTable[]
+  steps: DocketStep[]
+  proposed: DocketStep[]
+  duties: DocketDutyTable[]
+  bars: DocketBarTable[]
 }

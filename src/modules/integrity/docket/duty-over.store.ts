@@ -4,11 +4,11 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
 import {sqlBangkokDay} from '#core'
-import {leftService, movingDay} from '#modules/personnel'
-import {holders} from '#services/accounts'
+import {leftService, firstMoveDateSql} from '#modules/personnel'
+import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 
-export const ofHr = ['hr-head', 'hr-officer'] as const
+export const hrStaffRoles = ['hr-head', 'hr-officer'] as const
 
 const assignedOn = (db: Reader) => sqlBangkokDay(db, sql.ref('docketDuty.recordedAt'))
 
@@ -17,13 +17,13 @@ const assignedOn = (db: Reader) => sqlBangkokDay(db, sql.ref('docketDuty.recorde
  * office, or a case officer's HR role has expired. An investigator who moves within the province stays until replaced
  * by an order.
  */
-export const isOver = (db: Reader, day: Day): Expression<SqlBool> =>
+export const expiredDutyCondition = (db: Reader, day: Day): Expression<SqlBool> =>
   sql`(coalesce(docket_duty.until_on, ${day}) < ${day}
     or exists (select 1 from official where official.id = docket_duty.official_id and official.status = ${leftService})
     or (docket_duty.duty <> 'investigator'
-      and coalesce(${movingDay(sql.ref<string>('docketDuty.officialId'), assignedOn(db))} <= ${day}, 0))
+      and coalesce(${firstMoveDateSql(sql.ref<string>('docketDuty.officialId'), assignedOn(db))} <= ${day}, 0))
     or (docket_duty.duty = 'officer'
       and exists (select 1 from role_grant as ran_out where ran_out.account_id = docket_duty.account_id
-        and ran_out.role in (${sql.join(ofHr)}) and ran_out.revoked_at is null and ran_out.to_day < ${day}
+        and ran_out.role in (${sql.join(hrStaffRoles)}) and ran_out.revoked_at is null and ran_out.to_day < ${day}
         and ran_out.to_day >= ${assignedOn(db)})
-      and docket_duty.account_id not in ${holders(db, ofHr, day)}))`
+      and docket_duty.account_id not in ${selectRoleHolders(db, hrStaffRoles, day)}))`

@@ -1,35 +1,35 @@
-import {offices, type Reader} from '#core'
-import {provinceUnit} from '#modules/compliance'
+import {approverOffices, type Reader} from '#core'
+import {findRootUnitId} from '#modules/compliance'
 import {officeHolders} from '#modules/personnel'
-import {holders, standIns} from '#services/accounts'
-import {firstOverseers, uncheckedAccounts} from '#services/alerts'
+import {selectRoleHolders, listMandateHolderIds} from '#services/accounts'
+import {initialOverseerRoles, listAccountsWithUncheckedRole} from '#services/alerts'
 import type {Day} from '#thai'
-import {isSame, type Watcher} from './concern.ts'
-import {desks} from './docket.ts'
+import {isSameDocketPerson, type DocketOfficeHolder} from './concern.ts'
+import {caseManagerRoles} from './docket.ts'
 
-const signingOffices = offices.filter((office) => office !== 'unit-head')
+const signingOffices = approverOffices.filter((office) => office !== 'unit-head')
 
 /**
  * Lists the accounts whose role or mandate starts after `day`. They are barred in advance, because it takes effect at
  * midnight without any event.
  */
-const comingAfter = (db: Reader, day: Day) =>
+const listFutureOfficeHolders = (db: Reader, day: Day) =>
   db
     .selectFrom('roleGrant')
     .select('accountId')
-    .where('role', 'in', desks)
+    .where('role', 'in', caseManagerRoles)
     .where('revokedAt', 'is', null)
     .where('fromDay', '>', day)
     .union(db.selectFrom('mandate').select('accountId').where('office', '<>', 'unit-head').where('fromDay', '>', day))
     .execute()
 
-export async function watchingAccounts(db: Reader, day: Day): Promise<Watcher[]> {
-  const [deskHolders, coming, ...standing] = await Promise.all([
-    holders(db, desks, day).select('roleGrant.role').execute(),
-    comingAfter(db, day),
-    ...signingOffices.map((office) => standIns(db, office, day)),
+export async function listOfficeHolderAccounts(db: Reader, day: Day): Promise<DocketOfficeHolder[]> {
+  const [deskHolders, coming, ...actingIds] = await Promise.all([
+    selectRoleHolders(db, caseManagerRoles, day).select('roleGrant.role').execute(),
+    listFutureOfficeHolders(db, day),
+    ...signingOffices.map((office) => listMandateHolderIds(db, office, day)),
   ])
-  const ids = [...[...deskHolders, ...coming].map(({accountId}) => accountId), ...standing.flat()]
+  const ids = [...[...deskHolders, ...coming].map(({accountId}) => accountId), ...actingIds.flat()]
   if (ids.length === 0) return []
   const accounts = await db
     .selectFrom('account')
@@ -39,16 +39,16 @@ export async function watchingAccounts(db: Reader, day: Day): Promise<Watcher[]>
     .execute()
   // A role from the initial setup that no one has verified may belong to a test account, so it does not make a case
   // manager.
-  const hasFirstOverseer = deskHolders.some(({role}) => firstOverseers.includes(role))
-  const unchecked = hasFirstOverseer ? await uncheckedAccounts(db) : []
+  const hasFirstOverseer = deskHolders.some(({role}) => initialOverseerRoles.includes(role))
+  const unchecked = hasFirstOverseer ? await listAccountsWithUncheckedRole(db) : []
   return accounts.map((account) => {
-    const roles = desks.filter((desk) =>
+    const roles = caseManagerRoles.filter((desk) =>
       deskHolders.some(({accountId, role}) => accountId === account.accountId && role === desk),
     )
     return {
       ...account,
       holds: roles,
-      roles: roles.filter((role) => firstOverseers.includes(role) || !unchecked.includes(account.accountId)),
+      roles: roles.filter((role) => initialOverseerRoles.includes(role) || !unchecked.includes(account.accountId)),
     }
   })
 }
@@ -56,9 +56,9 @@ export async function watchingAccounts(db: Reader, day: Day): Promise<Watcher[]>
 /**
  * Lists the people who hold or act in these offices according to the personnel register, with or without an account.
  */
-export async function registeredOn(db: Reader, day: Day, sought = signingOffices): Promise<Watcher[]> {
-  const unitId = (await provinceUnit(db)) ?? ''
-  const found: Watcher[] = []
+export async function listRegisteredOfficeHolders(db: Reader, day: Day, sought = signingOffices): Promise<DocketOfficeHolder[]> {
+  const unitId = (await findRootUnitId(db)) ?? ''
+  const found: DocketOfficeHolder[] = []
   for (const office of sought)
     for (const {officialId, name, mandate} of await officeHolders(db, {office, unitId, from: day, to: day}))
       found.push({officialId, name, accountId: null, holds: mandate ? [] : [office], roles: []})
@@ -69,10 +69,10 @@ export async function registeredOn(db: Reader, day: Day, sought = signingOffices
  * Lists everyone who could receive dockets through an office, merging accounts and the personnel register. A caller
  * that processes many dockets should preload `registered`.
  */
-export async function watchersOn(db: Reader, day: Day, registered?: readonly Watcher[]): Promise<Watcher[]> {
-  const watchers = await watchingAccounts(db, day)
-  for (const holder of registered ?? (await registeredOn(db, day))) {
-    const same = watchers.find((each) => isSame(each, holder))
+export async function listDocketOfficeHolders(db: Reader, day: Day, registered?: readonly DocketOfficeHolder[]): Promise<DocketOfficeHolder[]> {
+  const watchers = await listOfficeHolderAccounts(db, day)
+  for (const holder of registered ?? (await listRegisteredOfficeHolders(db, day))) {
+    const same = watchers.find((each) => isSameDocketPerson(each, holder))
     if (same) Object.assign(same, {officialId: holder.officialId, holds: [...same.holds, ...holder.holds]})
     else watchers.push({...holder})
   }

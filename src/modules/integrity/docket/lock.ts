@@ -1,17 +1,17 @@
 // The two entry points for accessing a docket: loading it for a page, and locking it for a change.
 
-import {type Deps, differs, type Tx} from '#core'
+import {type Deps, hasChangedFields, type Tx} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import type {Ctx} from '#web'
-import {type Action, type Allowed, knownDocket} from './access.store.ts'
-import {dockets, dossierOf} from './docket.store.ts'
+import {type DocketAction, type DocketPermissions, findReadableDocket} from './access.store.ts'
+import {dockets, loadDossier} from './docket.store.ts'
 import type {Dossier} from './dossier.ts'
-import {standingOf} from './standing.ts'
+import {deriveDocketColumns} from './standing.ts'
 
-export type Opened = Dossier & {allowed: Allowed}
+export type AuthorisedDossier = Dossier & {allowed: DocketPermissions}
 
-async function open({db, ability}: {db: Deps['db'] | Tx['db']; ability: Tx['ability']}, id: string, action: Action) {
-  const known = orNotFound(await knownDocket(db, ability, id))
+async function requireAccess({db, ability}: {db: Deps['db'] | Tx['db']; ability: Tx['ability']}, id: string, action: DocketAction) {
+  const known = orNotFound(await findReadableDocket(db, ability, id))
   if (action !== 'read' && !known.allowed[action]) throw forbidden()
   return known
 }
@@ -20,18 +20,18 @@ async function open({db, ability}: {db: Deps['db'] | Tx['db']; ability: Tx['abil
  * Loads the docket whose ID is in the URL, and checks the user's permission for `action`.
  * @throws Refusal not-found; forbidden
  */
-export async function openDocket(ctx: Ctx, {db}: Deps, action: Action = 'read'): Promise<Opened> {
-  const {docket, allowed} = await open({db, ability: ctx.state.caller.ability}, String(ctx.params.id), action)
-  return {...(await dossierOf(db, docket)), allowed}
+export async function requireDocket(ctx: Ctx, {db}: Deps, action: DocketAction = 'read'): Promise<AuthorisedDossier> {
+  const {docket, allowed} = await requireAccess({db, ability: ctx.state.caller.ability}, String(ctx.params.id), action)
+  return {...(await loadDossier(db, docket)), allowed}
 }
 
 /**
  * Locks a docket to serialise changes, and checks the user's permission for `action`.
  * @throws Refusal not-found; forbidden
  */
-export async function lockDocketFor(tx: Tx, id: string, action: Action): Promise<Opened> {
+export async function lockDocketForAction(tx: Tx, id: string, action: DocketAction): Promise<AuthorisedDossier> {
   const dossier = await lockDocket(tx, id)
-  return {...dossier, allowed: (await open(tx, id, action)).allowed}
+  return {...dossier, allowed: (await requireAccess(tx, id, action)).allowed}
 }
 
 /**
@@ -41,17 +41,17 @@ export async function lockDocketFor(tx: Tx, id: string, action: Action): Promise
 export async function lockDocket(tx: Tx, id: string): Promise<Dossier> {
   const docket = await dockets.locked(tx, id, null)
   if (docket.destroyedOn !== null) throw notFound()
-  return dossierOf(tx.db, docket)
+  return loadDossier(tx.db, docket)
 }
 
 /**
  * Recalculates a docket's state from its steps and accused.
  * @returns the updated dossier
  */
-export async function restand(tx: Tx, id: string): Promise<Dossier> {
+export async function refreshDocketState(tx: Tx, id: string): Promise<Dossier> {
   const dossier = await lockDocket(tx, id)
-  const standing = standingOf(dossier)
-  if (!differs(dossier.docket, standing)) return dossier
-  await dockets.change(tx, dossier.docket, standing, 'moved')
-  return {...dossier, docket: {...dossier.docket, ...standing, version: dossier.docket.version + 1}}
+  const derived = deriveDocketColumns(dossier)
+  if (!hasChangedFields(dossier.docket, derived)) return dossier
+  await dockets.change(tx, dossier.docket, derived, 'moved')
+  return {...dossier, docket: {...dossier.docket, ...derived, version: dossier.docket.version + 1}}
 }

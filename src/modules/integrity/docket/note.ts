@@ -1,12 +1,12 @@
-import {possible, stepKind} from '../step/step.ts'
+import {possibleStepIf, defineStepKind} from '../step/step.ts'
 
 /** The step for an entry in a docket's case diary. */
-export const note = stepKind({
+export const caseDiaryStep = defineStepKind({
   kind: 'note',
   area: 'docket',
   about: 'docket',
   by: 'inquire',
-  when: () => possible(true),
+  when: () => possibleStepIf(true),
   words: 'required',
   files: 'optional',
   details: () => ({}),

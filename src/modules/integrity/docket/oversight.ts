@@ -1,33 +1,33 @@
 // Alerts a second person to actions that a case manager takes alone and that could hide a docket or an accused.
 import type {Alert, Tx} from '#core'
 import {conflict} from '#lib'
-import {isBarred, type Watcher} from './concern.ts'
+import {isBarredFromDocket, type DocketOfficeHolder} from './concern.ts'
 import {dockets} from './docket.store.ts'
-import {secondReader} from './docket.ts'
+import {fallbackCaseManagerRole} from './docket.ts'
 import type {Dossier} from './dossier.ts'
-import {hasOpenAlert, watchersOn, watchingAccounts} from './guard.store.ts'
+import {hasOpenAlert, listDocketOfficeHolders, listOfficeHolderAccounts} from './guard.store.ts'
 import {lockDocket} from './lock.ts'
 
-export const raiseAlert = async (tx: Tx, {docket}: Pick<Dossier, 'docket'>, alert: Alert) =>
+export const raiseDocketAlert = async (tx: Tx, {docket}: Pick<Dossier, 'docket'>, alert: Alert) =>
   dockets.tell(tx, docket, 'alerted', {alert})
 
 /** Raises an alert for a step that ends the case against an accused without anyone's signature. */
-export const alertEnding = (tx: Tx, dossier: Dossier, {kind}: {kind: string}) =>
-  raiseAlert(tx, dossier, {key: 'dockets.alert.ended', values: {step: {key: `docket.step.${kind}`}}})
+export const alertUnsignedEnding = (tx: Tx, dossier: Dossier, {kind}: {kind: string}) =>
+  raiseDocketAlert(tx, dossier, {key: 'dockets.alert.ended', values: {step: {key: `docket.step.${kind}`}}})
 
 /**
  * Whether an office holder reviews docket alerts, as the chief auditor and the governor do in addition to the case
  * manager.
  */
-const isReviewer = ({roles}: Watcher) => roles.includes(secondReader) || roles.includes('governor')
+const isReviewer = ({roles}: DocketOfficeHolder) => roles.includes(fallbackCaseManagerRole) || roles.includes('governor')
 
 /**
  * Checks that the docket's access bars leave a reviewer, other than the acting user, who can see its alerts.
  * @throws Refusal conflict
  */
-export async function requireReviewer(tx: Tx, dossier: Dossier, problem: string): Promise<void> {
-  const others = (await watchingAccounts(tx.db, tx.today)).filter(({accountId}) => accountId !== tx.actor.accountId)
-  const free = others.filter((one) => !isBarred(dossier, one))
+export async function requireAlertReviewer(tx: Tx, dossier: Dossier, problem: string): Promise<void> {
+  const others = (await listOfficeHolderAccounts(tx.db, tx.today)).filter(({accountId}) => accountId !== tx.actor.accountId)
+  const free = others.filter((one) => !isBarredFromDocket(dossier, one))
   if (free.length < others.length && !free.some(isReviewer)) throw conflict(problem)
 }
 
@@ -39,11 +39,11 @@ export async function requireReviewer(tx: Tx, dossier: Dossier, problem: string)
 export async function alertNewBars(tx: Tx, before: Dossier, {byHand = false} = {}): Promise<void> {
   const after = await lockDocket(tx, before.docket.id)
   if (tx.actor.kind !== 'account' || after.bars.length === before.bars.length) return
-  const barred = (await watchersOn(tx.db, tx.today)).filter(
-    (one) => one.accountId !== tx.actor.accountId && isBarred(after, one) && !isBarred(before, one),
+  const barred = (await listDocketOfficeHolders(tx.db, tx.today)).filter(
+    (one) => one.accountId !== tx.actor.accountId && isBarredFromDocket(after, one) && !isBarredFromDocket(before, one),
   )
   const isAtStake = byHand || after.docket.state === 'withdrawn' || (await hasOpenAlert(tx.db, after.docket.id))
-  if (isAtStake && barred.some(isReviewer)) await requireReviewer(tx, after, 'dockets.problem.lastReviewer')
+  if (isAtStake && barred.some(isReviewer)) await requireAlertReviewer(tx, after, 'dockets.problem.lastReviewer')
   for (const {name, accountId} of barred)
-    await raiseAlert(tx, after, {key: 'dockets.alert.barred', values: {name}, concerns: accountId})
+    await raiseDocketAlert(tx, after, {key: 'dockets.alert.barred', values: {name}, concerns: accountId})
 }

@@ -1,15 +1,15 @@
 import type {Json} from '#lib'
 import type {Day} from '#thai'
-import type {StepName} from './details.ts'
-import type {Category, Channel, Desk, DocketState} from './docket.ts'
+import type {DocketStepName} from './details.ts'
+import type {ComplaintCategory, ComplaintChannel, CaseManagerRole, DocketState} from './docket.ts'
 
 declare module '#core' {
   interface Database {
     docket: DocketTable
     accused: AccusedTable
-    docketBar: BarTable
-    docketDuty: DutyTable
-    docketStep: StepTable
+    docketBar: DocketBarTable
+    docketDuty: DocketDutyTable
+    docketStep: DocketStepTable
   }
 }
 
@@ -21,13 +21,13 @@ export type DocketTable = Recorded & {
   /** A random reference. Sequential numbers would reveal a hidden docket as a gap. */
   reference: string
   kind: 'complaint' | 'grievance'
-  channel: Channel
+  channel: ComplaintChannel
   /** The body that sent the complaint, and the number of its letter. The sender is never an individual complainant. */
   sender: string | null
   letter: string | null
   receivedOn: Day
   anonymous: number
-  category: Category
+  category: ComplaintCategory
   title: string
   /** Whom the complaint is against, in the complainant's own words. */
   against: string | null
@@ -36,7 +36,7 @@ export type DocketTable = Recorded & {
   evidence: string | null
   witnesses: string | null
   /** The case manager's role, or null if the docket concerns every possible case manager. */
-  desk: Desk | null
+  desk: CaseManagerRole | null
   /** The docket's state. Like `caseOn` and `closedOn`, it is derived from the steps. */
   state: DocketState
   /** The day on which the complaint became a case. */
@@ -70,18 +70,18 @@ export type AccusedTable = Recorded & {
   removedReason: string | null
 }
 
-export type Somebody = {officialId: string | null; accountId: string | null; name: string}
+export type PersonReference = {officialId: string | null; accountId: string | null; name: string}
 
 /** An access bar, which hides a docket from a person regardless of their roles and assignments. */
-export type BarTable = Recorded &
-  Somebody & {docketId: string; why: 'accused' | 'named' | 'kin' | 'recused'; liftedReason: string | null}
+export type DocketBarTable = Recorded &
+  PersonReference & {docketId: string; why: 'accused' | 'named' | 'kin' | 'recused'; liftedReason: string | null}
 
 /**
  * An assignment to a docket. It gives access to one specific account, not to an account that is linked to the official
  * later.
  */
-export type DutyTable = Recorded &
-  Somebody & {
+export type DocketDutyTable = Recorded &
+  PersonReference & {
     docketId: string
     duty: 'officer' | 'investigator' | 'reader'
     /** The number of the order that authorises a reader. */
@@ -99,11 +99,11 @@ export type DutyTable = Recorded &
  * A step in a docket. A step that was signed through an approval request never changes, except for its document's
  * number.
  */
-export type StepTable = Recorded & {
+export type DocketStepTable = Recorded & {
   docketId: string
   /** The accused whom the step is about, or null if it is about the whole docket. */
   accusedId: string | null
-  kind: StepName
+  kind: DocketStepName
   /**
    * A `proposed` step awaits a signature, and a `returned` step was not signed. A `corrected` row is a copy of a step
    * from before a correction.

@@ -1,24 +1,24 @@
 import {type Ability, canSome, type Translate} from '#core'
-import {countsOwn, mayCount, statisticsPath} from '../statistics/statistics.ts'
-import {maySome} from './access.store.ts'
-import {casesPath, complaintsPath, docketSubject} from './docket.ts'
+import {canSeeInternalComplaintStatistics, canSeePublicComplaintStatistics, statisticsPath} from '../statistics/statistics.ts'
+import {canAccessSomeDocket} from './access.store.ts'
+import {disciplinaryCasesPath, complaintsPath, docketSubject} from './docket.ts'
 
-export const mayEnter = (ability: Ability): boolean => canSome(ability, 'enter', docketSubject)
+export const canEnterComplaint = (ability: Ability): boolean => canSome(ability, 'enter', docketSubject)
 
 /**
  * Whether the user may open the docket lists. This depends only on roles and assignments, never on whether any dockets
  * exist.
  */
-export const hasLists = (ability: Ability): boolean => mayEnter(ability) || maySome(ability)
+export const canListDockets = (ability: Ability): boolean => canEnterComplaint(ability) || canAccessSomeDocket(ability)
 
 const tabs = [
-  {label: 'docket.complaints', href: complaintsPath, shows: hasLists},
-  {label: 'docket.cases', href: casesPath, shows: hasLists},
-  {label: 'dockets.clocks', href: '/integrity/clocks', shows: hasLists},
+  {label: 'docket.complaints', href: complaintsPath, shows: canListDockets},
+  {label: 'docket.cases', href: disciplinaryCasesPath, shows: canListDockets},
+  {label: 'dockets.clocks', href: '/integrity/clocks', shows: canListDockets},
   {
     label: 'dockets.statistics',
     href: statisticsPath,
-    shows: (ability: Ability) => countsOwn(ability) || mayCount(ability),
+    shows: (ability: Ability) => canSeeInternalComplaintStatistics(ability) || canSeePublicComplaintStatistics(ability),
   },
 ]
 

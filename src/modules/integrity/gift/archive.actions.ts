@@ -1,25 +1,25 @@
 // Archives the report of a gift together with its number and its signed original.
 import type {Deps, Tx} from '#core'
-import {archiveIssued, attachOriginal, editionsOf, type OriginalInput, originalOf} from '#services/documents'
-import {paperEntriesOf} from '#services/from-paper'
+import {archiveIssuedDocument, attachSignedOriginal, listDocumentEditions, type OriginalInput, findSignedOriginal} from '#services/documents'
+import {listPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {giftMemorandum} from './gift.paper.ts'
 import {giftById} from './gift.store.ts'
 import {giftSubject} from './gift.ts'
-import {isIssued} from './stage.ts'
+import {isGiftReportIssued} from './stage.ts'
 
-type Archiving = OriginalInput & {on?: Day; reason?: string; letter?: string | null; isSamePaper?: boolean}
+type ArchiveOptions = OriginalInput & {on?: Day; reason?: string; letter?: string | null; isSamePaper?: boolean}
 
 /**
  * Returns the number and date of an edition. Without an edition, a report recorded from paper uses the number from its
  * paper entry.
  */
-async function registeredAs({db}: Tx, id: string, editionId: string | undefined) {
+async function findEditionNumber({db}: Tx, id: string, editionId: string | undefined) {
   if (editionId) {
-    const original = await originalOf(db, editionId)
+    const original = await findSignedOriginal(db, editionId)
     return {letter: original?.letter ?? null, signedOn: original?.signedOn ?? null}
   }
-  const entries = await paperEntriesOf(db, {subject: giftSubject, id})
+  const entries = await listPaperEntries(db, {subject: giftSubject, id})
   return {letter: entries.find(({paperNumber}) => paperNumber)?.paperNumber ?? null, signedOn: null}
 }
 
@@ -27,17 +27,17 @@ async function registeredAs({db}: Tx, id: string, editionId: string | undefined)
  * Archives an issued report after a change to its record. A changed text becomes a further edition, which keeps the
  * registry's number. The caller has checked the permission.
  */
-export async function archiveGiftReport(tx: Tx, deps: Deps, id: string, archiving: Archiving = {}): Promise<void> {
+export async function archiveGiftReport(tx: Tx, deps: Deps, id: string, archiving: ArchiveOptions = {}): Promise<void> {
   const {on = tx.today, reason = null, letter, isSamePaper = false, ...original} = archiving
   const gift = await giftById(tx.db, id)
-  if (!isIssued(gift)) return
+  if (!isGiftReportIssued(gift)) return
   const kind = giftMemorandum.name
-  const earlier = await editionsOf(tx.db, kind, id)
-  await archiveIssued(tx, deps, giftMemorandum, id, {on, reason, isSamePaper, isAnew: !isSamePaper})
-  const isNewEdition = (await editionsOf(tx.db, kind, id)).length > earlier.length
-  const numbered = letter ? {letter, signedOn: null} : isNewEdition && (await registeredAs(tx, id, earlier.at(-1)?.id))
+  const earlier = await listDocumentEditions(tx.db, kind, id)
+  await archiveIssuedDocument(tx, deps, giftMemorandum, id, {on, reason, isSamePaper, isAnew: !isSamePaper})
+  const isNewEdition = (await listDocumentEditions(tx.db, kind, id)).length > earlier.length
+  const numbered = letter ? {letter, signedOn: null} : isNewEdition && (await findEditionNumber(tx, id, earlier.at(-1)?.id))
   const record = {subject: giftSubject, subjectId: id, unitId: gift.unitId}
   // A report that was sent to the ministry already has its number in `sentUpLetter`.
   const input = numbered && !gift.sentUpLetter ? {...original, numbered} : original
-  await attachOriginal(tx, deps, {kind, subjectId: id, record}, input)
+  await attachSignedOriginal(tx, deps, {kind, subjectId: id, record}, input)
 }

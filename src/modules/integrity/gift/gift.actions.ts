@@ -1,50 +1,50 @@
-import {type Ability, type Action, can, type Deps, hasRole, type Reader, type Reasoned, type Tx} from '#core'
-import {conflict, idsOf, invalid, invalidField, notFound} from '#lib'
-import {provinceUnit} from '#modules/compliance'
-import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
+import {type Ability, type Action, can, type Deps, hasRole, type Reader, type ReasonOnlyInput, type Tx} from '#core'
+import {conflict, pluckIds, invalid, invalidField, notFound} from '#lib'
+import {findRootUnitId} from '#modules/compliance'
+import {loadOfficialPositionsOnDate, provinceOfUnit} from '#modules/personnel'
 import {
-  approvalPower,
+  createApprovalAuthority,
   correctEarlierApproval,
-  officeNames,
-  officePower,
-  postOf,
+  loadOfficeNames,
+  buildOfficeAuthority,
+  formatOfficePosition,
   withdrawEarlierApproval,
 } from '#services/approvals'
 import {readSignatureLines} from '#services/documents'
-import {attachAll, filesOfRecord} from '#services/files'
+import {attachUploads, filesOfRecord} from '#services/files'
 import {
   markFromPaper,
   noteSignature,
   type PaperAct,
-  paperEntriesOf,
+  listPaperEntries,
   removeScans,
   withdrawSignatures,
 } from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Input, Upload} from '#web'
-import {type Change, requireOpen} from '../record-changes.ts'
+import {type IntegrityRecordChange, requireChangeAvailable} from '../record-changes.ts'
 import {archiveGiftReport} from './archive.actions.ts'
 import type {
-  CompletenessInput,
+  GiftCompletenessInput,
   PaperRulingInput,
-  paperReportFields,
-  ReasonInput,
-  ReportInput,
-  RulingInput,
-  SendingInput,
-  SettlementInput,
+  paperGiftReportFields,
+  GiftReasonInput,
+  GiftReportInput,
+  GiftRulingInput,
+  GiftSendingInput,
+  GiftSettlementInput,
 } from './gift.fields.ts'
-import {giftById, gifts, isRuledOnPaper, policies} from './gift.store.ts'
-import {countsFrom, giftPath, giftSubject, policyMatter, policySubject} from './gift.ts'
-import {giftLaw} from './law.ts'
-import {policyDayProblems} from './policy.actions.ts'
-import {isChangeable, mayBeKept} from './stage.ts'
+import {giftById, gifts, isGiftRuledOnPaper, giftPolicies} from './gift.store.ts'
+import {giftReportingStartDate, giftPath, giftSubject, giftPolicyDocumentType, giftPolicySubject} from './gift.ts'
+import {loadGiftLaw} from './law.ts'
+import {validateGiftPolicyDate} from './policy.actions.ts'
+import {isGiftEditable, canKeepGift} from './stage.ts'
 import type {GiftTable} from './tables.ts'
 
-const attach = (tx: Tx, {id, unitId}: Pick<GiftTable, 'id' | 'unitId'>, files: Upload[]) =>
-  attachAll(tx, files, {subject: giftSubject, subjectId: id, unitId})
+const attachGiftFiles = (tx: Tx, {id, unitId}: Pick<GiftTable, 'id' | 'unitId'>, files: Upload[]) =>
+  attachUploads(tx, files, {subject: giftSubject, subjectId: id, unitId})
 
-function columnsOf({firstItem, furtherItems, files: _, ...input}: ReportInput) {
+function buildGiftColumns({firstItem, furtherItems, files: _, ...input}: GiftReportInput) {
   const items = [...firstItem, ...furtherItems].flatMap(({what, kind, value}) =>
     what === null || value === null ? [] : {what, kind: kind ?? 'goods', value},
   )
@@ -56,18 +56,18 @@ function columnsOf({firstItem, furtherItems, files: _, ...input}: ReportInput) {
  * @returns the gift's ID
  * @throws Refusal forbidden, invalid
  */
-export async function reportGift(tx: Tx, deps: Deps, input: ReportInput): Promise<string> {
+export async function reportGift(tx: Tx, deps: Deps, input: GiftReportInput): Promise<string> {
   const {db, actor, today} = tx
   const accountId = actor.accountId ?? ''
   const {officialId} = actor
   tx.require('report', giftSubject, {accountId, officialId})
-  const [post] = await postsHeldOn(db, officialId ? [officialId] : [], today)
-  const unitId = post ? await provinceOfUnit(db, post.agencyId) : await provinceUnit(db)
+  const [post] = await loadOfficialPositionsOnDate(db, officialId ? [officialId] : [], today)
+  const unitId = post ? await provinceOfUnit(db, post.agencyId) : await findRootUnitId(db)
   if (!unitId) throw notFound()
   const ofGovernor = hasRole(actor, 'governor')
   const reporter = {
     reporter: post?.name ?? actor.name,
-    post: ofGovernor ? postOf('governor', await officeNames(deps, db, unitId)) : (post?.post ?? null),
+    post: ofGovernor ? formatOfficePosition('governor', await loadOfficeNames(deps, db, unitId)) : (post?.post ?? null),
     agency: post?.agency ?? null,
     ofGovernor: Number(ofGovernor),
   }
@@ -76,27 +76,27 @@ export async function reportGift(tx: Tx, deps: Deps, input: ReportInput): Promis
     accountId,
     officialId,
     ...reporter,
-    ...columnsOf(input),
+    ...buildGiftColumns(input),
     reportedOn: today,
     state: 'reported',
   } as const
   const id = await gifts.add(tx, 'report', row, 'reported')
-  await attach(tx, {id, unitId}, input.files)
+  await attachGiftFiles(tx, {id, unitId}, input.files)
   return id
 }
 
-export const ownReportCorrection = gifts.correction({
+export const ownGiftReportCorrection = gifts.correction({
   action: 'report',
-  guard: (_, gift) => requireOpen({isOpen: isChangeable}, gift),
-  async apply(tx, gift, input: ReportInput) {
-    await gifts.change(tx, gift, columnsOf(input))
-    await attach(tx, gift, input.files)
+  guard: (_, gift) => requireChangeAvailable({isOpen: isGiftEditable}, gift),
+  async apply(tx, gift, input: GiftReportInput) {
+    await gifts.change(tx, gift, buildGiftColumns(input))
+    await attachGiftFiles(tx, gift, input.files)
   },
 })
 
 type Ruling = Pick<GiftTable, 'ruling' | 'rulingWords' | 'decidedOn' | 'decidedByName'>
 
-function rule(tx: Tx, gift: GiftTable, ruling: Ruling, verb: string): Promise<void> {
+function applyRuling(tx: Tx, gift: GiftTable, ruling: Ruling, verb: string): Promise<void> {
   const kept = ruling.ruling === 'kept' && ({outcome: 'kept', settledOn: ruling.decidedOn} as const)
   return gifts.change(tx, gift, {...ruling, ...kept, state: kept || gift.outcome ? 'closed' : 'decided'}, verb)
 }
@@ -104,39 +104,39 @@ function rule(tx: Tx, gift: GiftTable, ruling: Ruling, verb: string): Promise<vo
 const awaitsSending = ({state, ofGovernor, sentUpOn}: GiftTable) =>
   state !== 'withdrawn' && ofGovernor === 1 && !sentUpOn
 
-const all = {
+const changeDefinitions = {
   decision: {action: 'decide', isOpen: ({state}) => state === 'reported'},
   sending: {action: 'record', isOpen: awaitsSending},
   'paper-decision': {action: 'record', isOpen: (gift) => gift.state === 'reported' && !awaitsSending(gift)},
   settlement: {action: 'settle', isOpen: ({state, outcome}) => state !== 'withdrawn' && outcome === null},
   correction: {action: 'record', isOpen: ({state}) => state !== 'withdrawn'},
   completeness: {action: 'record', isOpen: ({state}) => state !== 'withdrawn'},
-  withdrawal: {action: 'report', isOpen: isChangeable},
-} satisfies Record<string, Change<GiftTable, 'Gift'>>
+  withdrawal: {action: 'report', isOpen: isGiftEditable},
+} satisfies Record<string, IntegrityRecordChange<GiftTable, 'Gift'>>
 
-export const giftChanges = {subject: giftSubject, words: 'gift', address: giftPath, all} as const
+export const giftChanges = {subject: giftSubject, words: 'gift', address: giftPath, all: changeDefinitions} as const
 
-const lockFor = async (tx: Tx, name: keyof typeof all, id: string, version: number) =>
-  requireOpen<GiftTable>(all[name], await gifts.lockForUpdate(tx, id, all[name].action, version))
+const lockGiftForChange = async (tx: Tx, name: keyof typeof changeDefinitions, id: string, version: number) =>
+  requireChangeAvailable<GiftTable>(changeDefinitions[name], await gifts.lockForUpdate(tx, id, changeDefinitions[name].action, version))
 
-export async function decideGift(tx: Tx, deps: Deps, id: string, {version, ...input}: RulingInput): Promise<void> {
-  const gift = await lockFor(tx, 'decision', id, version)
-  await rule(tx, gift, {...input, decidedOn: tx.today, decidedByName: tx.actor.name}, 'decided')
+export async function decideGift(tx: Tx, deps: Deps, id: string, {version, ...input}: GiftRulingInput): Promise<void> {
+  const gift = await lockGiftForChange(tx, 'decision', id, version)
+  await applyRuling(tx, gift, {...input, decidedOn: tx.today, decidedByName: tx.actor.name}, 'decided')
   await archiveGiftReport(tx, deps, id)
 }
 
-export async function sendGiftUp(tx: Tx, deps: Deps, id: string, sending: SendingInput): Promise<void> {
+export async function sendGiftReportToMinistry(tx: Tx, deps: Deps, id: string, sending: GiftSendingInput): Promise<void> {
   const {version, files, scan, signerChanges, ...input} = sending
-  const gift = await lockFor(tx, 'sending', id, version)
+  const gift = await lockGiftForChange(tx, 'sending', id, version)
   await gifts.change(tx, gift, input, 'sent-up')
   await archiveGiftReport(tx, deps, id, {on: input.sentUpOn, scan, signerChanges})
-  await attach(tx, gift, files)
+  await attachGiftFiles(tx, gift, files)
 }
 
-export async function recordRuling(tx: Tx, deps: Deps, id: string, ruling: PaperRulingInput) {
+export async function recordGiftRulingFromPaper(tx: Tx, deps: Deps, id: string, ruling: PaperRulingInput) {
   const {version, files, letter, scan, signerChanges, ...input} = ruling
-  const gift = await lockFor(tx, 'paper-decision', id, version)
-  await rule(tx, gift, input, 'decided-on-paper')
+  const gift = await lockGiftForChange(tx, 'paper-decision', id, version)
+  await applyRuling(tx, gift, input, 'decided-on-paper')
   const paper = {signer: input.decidedByName, doneOn: input.decidedOn, paperNumber: null}
   await noteSignature(tx, deps, 'gift-ruled', {subjectId: id, unitId: gift.unitId}, paper, {field: 'decidedByName'})
   await archiveGiftReport(tx, deps, id, {
@@ -146,38 +146,38 @@ export async function recordRuling(tx: Tx, deps: Deps, id: string, ruling: Paper
     signerChanges,
     isSamePaper: gift.sentUpOn !== null,
   })
-  await attach(tx, gift, files)
+  await attachGiftFiles(tx, gift, files)
 }
 
 export async function settleGift(
   tx: Tx,
   deps: Deps,
   id: string,
-  {version, files, ...input}: SettlementInput,
+  {version, files, ...input}: GiftSettlementInput,
 ): Promise<void> {
-  const gift = await lockFor(tx, 'settlement', id, version)
+  const gift = await lockGiftForChange(tx, 'settlement', id, version)
   await gifts.change(tx, gift, {...input, state: gift.state === 'decided' ? 'closed' : gift.state}, 'settled')
   await archiveGiftReport(tx, deps, id, {isSamePaper: true})
-  await attach(tx, gift, files)
+  await attachGiftFiles(tx, gift, files)
 }
 
 /** Records or corrects which particulars the report lacked, and when the reporter supplied them. */
-export async function recordCompleteness(tx: Tx, id: string, input: CompletenessInput): Promise<void> {
-  const gift = await lockFor(tx, 'completeness', id, input.version)
+export async function recordGiftReportCompleteness(tx: Tx, id: string, input: GiftCompletenessInput): Promise<void> {
+  const gift = await lockGiftForChange(tx, 'completeness', id, input.version)
   const itemsMissing = input.itemsMissing.length > 0 ? JSON.stringify([...new Set(input.itemsMissing)]) : null
   await gifts.change(tx, gift, {itemsMissing, completedOn: input.completedOn})
 }
 
-export async function withdrawGift(tx: Tx, id: string, {version, reason}: ReasonInput): Promise<void> {
-  await gifts.change(tx, await lockFor(tx, 'withdrawal', id, version), {state: 'withdrawn'}, 'withdrawn', {reason})
+export async function withdrawGift(tx: Tx, id: string, {version, reason}: GiftReasonInput): Promise<void> {
+  await gifts.change(tx, await lockGiftForChange(tx, 'withdrawal', id, version), {state: 'withdrawn'}, 'withdrawn', {reason})
 }
 
 /**
  * Lists a gift report's attachments, excluding the scans of a report on paper, which are corrected through its paper
  * entry.
  */
-export async function attachmentsOf(db: Reader, id: string) {
-  const entries = await paperEntriesOf(db, {subject: giftSubject, id})
+export async function listGiftAttachments(db: Reader, id: string) {
+  const entries = await listPaperEntries(db, {subject: giftSubject, id})
   return (await filesOfRecord(db, giftSubject, id)).filter(
     (file) => !entries.some(({scans}) => scans.includes(file.id)),
   )
@@ -187,32 +187,32 @@ export async function attachmentsOf(db: Reader, id: string) {
  * HR's correction of a gift report, possible at any stage.
  * @throws Refusal conflict if the ruling was to keep the gift, and the corrected gift could not be kept
  */
-export const reportCorrection = gifts.correction({
-  action: all.correction.action,
-  guard: (_, gift) => requireOpen<GiftTable>(all.correction, gift),
-  async apply(tx, gift, {reason, wrongScans, ...input}: ReportInput & Reasoned & {wrongScans: string[]}, {deps}) {
-    const columns = columnsOf(input)
-    if (gift.ruling === 'kept' && !mayBeKept({...gift, ...columns}, await giftLaw(deps, tx.db)))
+export const giftReportCorrection = gifts.correction({
+  action: changeDefinitions.correction.action,
+  guard: (_, gift) => requireChangeAvailable<GiftTable>(changeDefinitions.correction, gift),
+  async apply(tx, gift, {reason, wrongScans, ...input}: GiftReportInput & ReasonOnlyInput & {wrongScans: string[]}, {deps}) {
+    const columns = buildGiftColumns(input)
+    if (gift.ruling === 'kept' && !canKeepGift({...gift, ...columns}, await loadGiftLaw(deps, tx.db)))
       throw conflict('gift.problem.rulingFirst')
     if (gift.settledOn && gift.settledOn < input.receivedOn)
       throw invalidField('receivedOn', 'gift.problem.tooLate', {day: gift.settledOn})
-    const attached = idsOf(await attachmentsOf(tx.db, gift.id))
+    const attached = pluckIds(await listGiftAttachments(tx.db, gift.id))
     if (!wrongScans.every((fileId) => attached.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')
     await removeScans(tx, giftSubject, gift.id, {wrongScans, reason})
     await gifts.change(tx, gift, columns, 'changed', {reason})
     await archiveGiftReport(tx, deps, gift.id, {reason, isSamePaper: true})
-    await attach(tx, gift, input.files)
+    await attachGiftFiles(tx, gift, input.files)
   },
 })
 
 export const giftSteps = ['sending', 'ruling', 'settlement', 'withdrawal'] as const
 type Step = (typeof giftSteps)[number]
 
-const unsettled = {outcome: null, settledOn: null, settledWords: null}
-const emptied = {
+const clearedSettlementColumns = {outcome: null, settledOn: null, settledWords: null}
+const clearedColumnsByStep = {
   sending: {sentUpOn: null, sentUpTo: null, sentUpLetter: null},
   ruling: {ruling: null, rulingWords: null, decidedOn: null, decidedByName: null},
-  settlement: unsettled,
+  settlement: clearedSettlementColumns,
   withdrawal: {},
 }
 
@@ -220,23 +220,23 @@ const emptied = {
  * Lists the steps of a gift report that the user may withdraw. Only those who may record a step can withdraw it, so HR
  * cannot undo a ruling that the governor made in Mukda.
  */
-export async function withdrawableSteps(db: Reader, ability: Ability, gift: GiftTable): Promise<Step[]> {
+export async function listWithdrawableGiftSteps(db: Reader, ability: Ability, gift: GiftTable): Promise<Step[]> {
   const may = (action: Action<'Gift'>) => can(ability, action, giftSubject, gift)
   if (gift.state === 'withdrawn') return gift.accountId && may('report') ? ['withdrawal'] : []
   const steps: Step[] = []
   if (gift.sentUpOn && may('record')) steps.push('sending')
-  if (gift.ruling && (may('decide') || (may('record') && (await isRuledOnPaper(db, gift.id))))) steps.push('ruling')
+  if (gift.ruling && (may('decide') || (may('record') && (await isGiftRuledOnPaper(db, gift.id))))) steps.push('ruling')
   if (gift.outcome && gift.outcome !== 'kept' && may('settle')) steps.push('settlement')
   return steps
 }
 
 /** Withdraws one step of a gift report, so that it can be recorded again. The other steps remain. */
-export const stepWithdrawal = gifts.withdrawal({
+export const giftStepWithdrawal = gifts.withdrawal({
   action: 'read',
-  async apply(tx, gift, {step, reason}: Reasoned & {step: Step}, {deps}) {
-    if (!(await withdrawableSteps(tx.db, tx.ability, gift)).includes(step))
+  async apply(tx, gift, {step, reason}: ReasonOnlyInput & {step: Step}, {deps}) {
+    if (!(await listWithdrawableGiftSteps(tx.db, tx.ability, gift)).includes(step))
       throw invalidField('step', 'form.choiceUnknown')
-    const changes = {...emptied[step], ...(step === 'ruling' && gift.outcome === 'kept' && unsettled)}
+    const changes = {...clearedColumnsByStep[step], ...(step === 'ruling' && gift.outcome === 'kept' && clearedSettlementColumns)}
     const {ruling, outcome} = {...gift, ...changes}
     const state = ruling === null ? 'reported' : outcome === null ? 'decided' : 'closed'
     await gifts.change(tx, gift, {...changes, state}, 'taken-back', {reason})
@@ -251,8 +251,8 @@ export const stepWithdrawal = gifts.withdrawal({
  * gifts.
  * @throws Refusal not-found
  */
-export async function reporterOn(db: Reader, ability: Ability, officialId: string, day: Day) {
-  const [official] = await postsHeldOn(db, [officialId], day)
+export async function requireGiftReporter(db: Reader, ability: Ability, officialId: string, day: Day) {
+  const [official] = await loadOfficialPositionsOnDate(db, [officialId], day)
   if (!official) throw notFound()
   const {name: reporter, post, agency, agencyId} = official
   const owner = {unitId: await provinceOfUnit(db, agencyId), accountId: null, officialId}
@@ -264,22 +264,22 @@ export async function reporterOn(db: Reader, ability: Ability, officialId: strin
  * Records a gift report that an official signed on paper.
  * @returns the gift's ID
  */
-export async function recordGiftReport(tx: Tx, deps: Deps, officialId: string, input: Input<typeof paperReportFields>) {
+export async function recordGiftReport(tx: Tx, deps: Deps, officialId: string, input: Input<typeof paperGiftReportFields>) {
   const {doneOn, paperNumber, scans, ...report} = input
-  const reporter = await reporterOn(tx.db, tx.ability, officialId, doneOn)
+  const reporter = await requireGiftReporter(tx.db, tx.ability, officialId, doneOn)
   const {unitId} = reporter
   const id = await gifts.add(
     tx,
     null,
-    {...reporter, ...columnsOf(report), reportedOn: doneOn, state: 'reported'},
+    {...reporter, ...buildGiftColumns(report), reportedOn: doneOn, state: 'reported'},
     'reported',
   )
   await markFromPaper(tx, deps, 'gift-reported', {subjectId: id, unitId}, {doneOn, paperNumber, scans, signer: null})
-  await attach(tx, {id, unitId}, report.files)
+  await attachGiftFiles(tx, {id, unitId}, report.files)
   return id
 }
 
-export const giftReported: PaperAct = {
+export const giftReportPaperAct: PaperAct = {
   label: 'gift.one',
   subject: giftSubject,
   async mayKeep(db, ability, {subjectId}) {
@@ -289,49 +289,49 @@ export const giftReported: PaperAct = {
   async correct(tx, {subjectId}, {doneOn, paperNumber}, deps) {
     const gift = await gifts.locked(tx, subjectId, null)
     const [next] = [gift.completedOn, gift.sentUpOn, gift.decidedOn].filter((day) => day !== null).sort()
-    if (doneOn < countsFrom(gift)) throw invalidField('doneOn', 'gift.problem.tooEarly', {day: countsFrom(gift)})
+    if (doneOn < giftReportingStartDate(gift)) throw invalidField('doneOn', 'gift.problem.tooEarly', {day: giftReportingStartDate(gift)})
     if (next && doneOn > next) throw invalidField('doneOn', 'gift.problem.tooLate', {day: next})
     await gifts.change(tx, gift, {reportedOn: doneOn})
     await archiveGiftReport(tx, deps, subjectId, {letter: paperNumber, isSamePaper: true})
   },
   async withdraw(tx, {subjectId}, reason, deps) {
     const gift = await gifts.locked(tx, subjectId, null)
-    if (gift.ruling && !(await isRuledOnPaper(tx.db, subjectId))) throw conflict('gift.problem.rulingFirst')
+    if (gift.ruling && !(await isGiftRuledOnPaper(tx.db, subjectId))) throw conflict('gift.problem.rulingFirst')
     await gifts.change(tx, gift, {state: 'withdrawn'}, 'withdrawn', {reason})
     await archiveGiftReport(tx, deps, subjectId, {reason, isSamePaper: true})
   },
 }
 
 /** A ruling on a gift, recorded from paper. No one in the province may rule on the governor's own gift. */
-export const giftRuled: PaperAct = {
+export const giftRulingPaperAct: PaperAct = {
   label: 'gift.field.ruling',
   subject: giftSubject,
   async power(typing, {subjectId, unitId}) {
     const {reporter: name, accountId, officialId, ofGovernor, ruling} = await giftById(typing.db, subjectId)
     return {
-      ...officePower(typing, {offices: ofGovernor ? [] : ['governor'], unitId, matter: 'gift-ruled'}),
+      ...buildOfficeAuthority(typing, {offices: ofGovernor ? [] : ['governor'], unitId, matter: 'gift-ruled'}),
       concerned: [{name, accountId, officialId}],
       facts: ruling ? [{label: 'gift.field.ruling', value: {key: `gift.ruling.${ruling}`}}] : [],
     }
   },
 }
 
-export const policyDeclared: PaperAct = {
+export const giftPolicyPaperAct: PaperAct = {
   label: 'giftPolicy.state.declared',
-  subject: policySubject,
-  power: approvalPower(policyMatter),
-  mayKeep: async (_, ability, {unitId}) => can(ability, 'propose', policySubject, {unitId}),
+  subject: giftPolicySubject,
+  power: createApprovalAuthority(giftPolicyDocumentType),
+  mayKeep: async (_, ability, {unitId}) => can(ability, 'propose', giftPolicySubject, {unitId}),
   async correct(tx, entry, facts, deps) {
-    const policy = await policies.locked(tx, entry.subjectId, null)
-    const problems = policyDayProblems({...policy, ...facts}, tx.today)
+    const policy = await giftPolicies.locked(tx, entry.subjectId, null)
+    const problems = validateGiftPolicyDate({...policy, ...facts}, tx.today)
     if (problems.length > 0) throw invalid(problems)
     const signature = JSON.stringify(readSignatureLines(policy.signature ?? '[]').with(0, `(${facts.signer})`))
-    await policies.change(tx, policy, {declaredOn: facts.doneOn, signature})
+    await giftPolicies.change(tx, policy, {declaredOn: facts.doneOn, signature})
     await correctEarlierApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
-    const policy = await policies.locked(tx, entry.subjectId, null)
+    const policy = await giftPolicies.locked(tx, entry.subjectId, null)
     await withdrawEarlierApproval(tx, entry, reason)
-    await policies.change(tx, policy, {state: 'draft', declaredOn: null, signature: null}, 'changed', {reason})
+    await giftPolicies.change(tx, policy, {state: 'draft', declaredOn: null, signature: null}, 'changed', {reason})
   },
 }

@@ -1,24 +1,24 @@
 // The fields of the gift forms. The report form covers every particular that the regulation requires (GF-03).
 import type {Reader} from '#core'
-import {directoryOn} from '#modules/personnel'
+import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {originalFields} from '#services/documents'
 import {paperFields} from '#services/from-paper'
-import {field, type Input, type Option, type Versioned} from '#web'
+import {field, type Input, type Option, type VersionedInput} from '#web'
 import {optionalChoice} from '#web/fields'
-import {givers, itemKinds, outcomes, particulars} from './gift.ts'
+import {giverTypes, giftItemKinds, giftOutcomes, giftReportParticulars} from './gift.ts'
 
-export const agencyOptions = async (db: Reader): Promise<Option[]> =>
-  [...(await directoryOn(db)).values()]
+export const loadGiverAgencyOptions = async (db: Reader): Promise<Option[]> =>
+  [...(await loadUnitDirectoryOnDate(db)).values()]
     .filter(({id, officeId, parentId}) => id === officeId && parentId !== null)
     .map(({id, label}) => ({value: id, label}))
 
-export const agencyField = (options: Option[]) =>
+export const giverAgencyField = (options: Option[]) =>
   field.custom(
     {kind: 'select', optional: true, options, help: 'gift.help.agencyId'},
     optionalChoice(options.map(({value}) => value)),
   )
 
-export const files = field.files({label: 'gift.field.files'})
+export const giftFilesField = field.files({label: 'gift.field.files'})
 
 function itemFields(key: string) {
   // The fields are optional here. The form's `check` requires the first item, and its `widgets` mark it as required.
@@ -26,18 +26,18 @@ function itemFields(key: string) {
     key === '1' ? {label: `gift.field.${name}`} : {label: `gift.further.${name}`, values: {at: Number(key)}}
   return {
     what: field.text(240, {optional: true, ...fieldLabel('what')}),
-    kind: field.select(itemKinds, 'gift.kind', {blank: null, optional: true, ...fieldLabel('kind')}),
+    kind: field.select(giftItemKinds, 'gift.kind', {blank: null, optional: true, ...fieldLabel('kind')}),
     value: field.money({}, {optional: true, ...fieldLabel('value')}),
   }
 }
 
 const itemRows = (keys: string[]) => field.rows({keys, fieldsOf: itemFields, nameOf: (name, key) => name + key})
 
-export const reportFields = {
+export const giftReportFields = {
   firstItem: itemRows(['1']),
   giver: field.text(240, {help: true}),
-  giverIs: field.radios(givers, 'gift.giverIs', {help: true}),
-  agencyId: agencyField([]),
+  giverIs: field.radios(giverTypes, 'gift.giverIs', {help: true}),
+  agencyId: giverAgencyField([]),
   receivedOn: field.actDay(),
   occasion: field.text(1000),
   furtherItems: itemRows(['2', '3', '4', '5']),
@@ -45,51 +45,51 @@ export const reportFields = {
   relation: field.text(60, {optional: true}),
   knownOn: field.actDay({optional: true, help: true}),
   giverAddress: field.text(240, {optional: true}),
-  files,
+  files: giftFilesField,
 }
-export type ReportInput = Input<typeof reportFields>
+export type GiftReportInput = Input<typeof giftReportFields>
 
-export const rulingFields = {
-  ruling: field.radios(outcomes, 'gift.ruling'),
+export const giftRulingFields = {
+  ruling: field.radios(giftOutcomes, 'gift.ruling'),
   rulingWords: field.textarea(2000, {optional: true}),
 }
-export type RulingInput = Versioned<typeof rulingFields>
+export type GiftRulingInput = VersionedInput<typeof giftRulingFields>
 
 export const paperRulingFields = {
-  ...rulingFields,
+  ...giftRulingFields,
   decidedByName: field.text(240),
   decidedOn: field.actDay(),
   letter: field.text(120, {optional: true, label: 'gift.field.letter'}),
   ...originalFields,
-  files,
+  files: giftFilesField,
 }
-export type PaperRulingInput = Versioned<typeof paperRulingFields>
+export type PaperRulingInput = VersionedInput<typeof paperRulingFields>
 
-export const sendingFields = {
+export const giftSendingFields = {
   sentUpTo: field.text(240),
   sentUpLetter: field.text(120),
   sentUpOn: field.actDay(),
   ...originalFields,
-  files,
+  files: giftFilesField,
 }
-export type SendingInput = Versioned<typeof sendingFields>
+export type GiftSendingInput = VersionedInput<typeof giftSendingFields>
 
-export const settlementFields = {
+export const giftSettlementFields = {
   outcome: field.radios(['returned', 'handed-over'], 'gift.outcome'),
   settledOn: field.actDay(),
   settledWords: field.textarea(2000, {help: true, optional: true}),
-  files,
+  files: giftFilesField,
 }
-export type SettlementInput = Versioned<typeof settlementFields>
+export type GiftSettlementInput = VersionedInput<typeof giftSettlementFields>
 
-export const completenessFields = {
-  itemsMissing: field.checkboxes(particulars, 'gift.particular', {optional: true}),
+export const giftCompletenessFields = {
+  itemsMissing: field.checkboxes(giftReportParticulars, 'gift.particular', {optional: true}),
   completedOn: field.actDay({optional: true}),
 }
-export type CompletenessInput = Versioned<typeof completenessFields>
+export type GiftCompletenessInput = VersionedInput<typeof giftCompletenessFields>
 
-export const reasonFields = {reason: field.textarea(1000, {label: 'gift.field.reason'})}
-export type ReasonInput = Versioned<typeof reasonFields>
+export const giftReasonFields = {reason: field.textarea(1000, {label: 'gift.field.reason'})}
+export type GiftReasonInput = VersionedInput<typeof giftReasonFields>
 
 const {signer: _, ...paper} = paperFields
-export const paperReportFields = {...reportFields, ...paper}
+export const paperGiftReportFields = {...giftReportFields, ...paper}

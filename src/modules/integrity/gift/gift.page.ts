@@ -3,7 +3,7 @@ import {wordingPath} from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {listPage, type PageReader, pageHead} from '#web'
 import {interestsPath} from '../interest/interest.ts'
-import {factsOf, linksOf} from '../record-changes.ts'
+import {buildFieldFactRows, listAvailableChangeLinks} from '../record-changes.ts'
 import {giftChanges} from './gift.actions.ts'
 import {
   giftName,
@@ -11,11 +11,11 @@ import {
   giftReportName,
   giftSubject,
   giftsPath,
-  itemsOf,
+  parseGiftItems,
   missingParticulars,
-  policiesPath,
+  giftPoliciesPath,
 } from './gift.ts'
-import {isChangeable} from './stage.ts'
+import {isGiftEditable} from './stage.ts'
 import type {GiftTable} from './tables.ts'
 
 export const giftTabs = (current: string, {ability, t}: Pick<PageReader, 'ability' | 't'>) => ({
@@ -23,7 +23,7 @@ export const giftTabs = (current: string, {ability, t}: Pick<PageReader, 'abilit
   tabs: [
     {label: t('gift.many'), href: giftsPath},
     ...(canSome(ability, 'read', 'Interest') ? [{label: t('interest.many'), href: interestsPath}] : []),
-    {label: t('giftPolicy.one'), href: policiesPath},
+    {label: t('giftPolicy.one'), href: giftPoliciesPath},
   ].map((tab) => ({...tab, current: tab.href === current})),
 })
 
@@ -35,8 +35,8 @@ export const giftCrumbs = (gift: GiftTable, t: Translate) => [
 export function giftBadge({state, ofGovernor, sentUpOn, outcome, ruling}: GiftTable, t: Translate) {
   if (state === 'closed') return {tone: 'good', label: t(`gift.outcome.${outcome}`)}
   if (state === 'withdrawn') return {tone: 'neutral', label: t('gift.stands.withdrawn')}
-  const stands = state === 'decided' ? ruling : ofGovernor === 0 ? 'reported' : sentUpOn ? 'sentUp' : 'toSendUp'
-  return {tone: state === 'decided' ? 'attention' : 'info', label: t(`gift.stands.${stands}`)}
+  const statusKey = state === 'decided' ? ruling : ofGovernor === 0 ? 'reported' : sentUpOn ? 'sentUp' : 'toSendUp'
+  return {tone: state === 'decided' ? 'attention' : 'info', label: t(`gift.stands.${statusKey}`)}
 }
 
 type Years = {year: number; years: number[]; deleted: number}
@@ -98,9 +98,9 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
     outcome,
     settledWords: settledText,
   } = gift
-  const links = linksOf(giftChanges, gift, ability, t)
+  const links = listAvailableChangeLinks(giftChanges, gift, ability, t)
   const main = links.find(({name}) => !['withdrawal', 'correction', 'completeness'].includes(name)) ?? null
-  const corrects = isChangeable(gift) && can(ability, 'report', giftSubject, gift)
+  const corrects = isGiftEditable(gift) && can(ability, 'report', giftSubject, gift)
   return {
     ...pageHead(giftName(gift), {label: t('gift.many'), href: giftsPath}),
     version: gift.version,
@@ -117,9 +117,9 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
         .filter((link) => link !== main)
         .map((link) => ({...link, icon: {withdrawal: 'trash', correction: 'pencil'}[link.name] ?? 'check'})),
     ],
-    items: itemsOf(gift).map((item) => ({...item, kind: t(`gift.kind.${item.kind}`)})),
+    items: parseGiftItems(gift).map((item) => ({...item, kind: t(`gift.kind.${item.kind}`)})),
     amount: gift.amount,
-    facts: factsOf(
+    facts: buildFieldFactRows(
       'gift',
       {
         ...{reporter, post, agency, reportedOn: day(gift.reportedOn), receiver, relation, knownOn: day(gift.knownOn)},
@@ -132,7 +132,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
       },
       t,
     ),
-    course: factsOf(
+    course: buildFieldFactRows(
       'gift',
       {
         ...{sentUpTo, sentUpLetter, sentUpOn: day(gift.sentUpOn)},

@@ -1,15 +1,15 @@
 // The memorandum in which an official reports a gift.
 import {can, type Deps, type Reader, translator} from '#core'
 import {
-  cell,
+  documentCell,
   type DocumentBlock,
   type DocumentBody,
-  figure,
-  holderName,
-  memo,
-  nameLine,
-  officeNames,
-  postOf,
+  numericCell,
+  findOfficeHolderName,
+  buildMemorandumModel,
+  formatSignerNameLine,
+  loadOfficeNames,
+  formatOfficePosition,
   signerPostLines,
 } from '#services/approvals'
 import {
@@ -17,31 +17,31 @@ import {
   type EditableDocument,
   rewordedBody,
   shippedBody,
-  unarchivedIn,
+  unarchivedDocumentsQuery,
 } from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {giftById, gifts} from './gift.store.ts'
-import {giftName, giftPath, giftReportName, giftSubject, itemsOf, policySubject} from './gift.ts'
-import {giftLaw} from './law.ts'
-import {isChangeable, rulingsOf} from './stage.ts'
+import {giftName, giftPath, giftReportName, giftSubject, parseGiftItems, giftPolicySubject} from './gift.ts'
+import {loadGiftLaw} from './law.ts'
+import {isGiftEditable, listPossibleGiftRulings} from './stage.ts'
 import type {GiftTable} from './tables.ts'
 
 const thai = translator('th')
-const long = (day: Day) => formatDay(day, 'th', 'long')
+const formatLongThaiDate = (day: Day) => formatDay(day, 'th', 'long')
 const joinTexts = (...texts: (string | null | false)[]) => texts.filter(Boolean).join(' ')
 
-function shippedReport(gift: GiftTable) {
+function buildDefaultBody(gift: GiftTable) {
   const {reporter, post, agency, receiver, relation, knownOn, giver, giverAddress} = gift
   const table: DocumentBlock = {
     kind: 'table',
-    head: [cell('ของขวัญที่ได้รับ'), cell('ประเภท'), figure('มูลค่าโดยประมาณ (บาท)')],
+    head: [documentCell('ของขวัญที่ได้รับ'), documentCell('ประเภท'), numericCell('มูลค่าโดยประมาณ (บาท)')],
     rows: [
-      ...itemsOf(gift).map(({what, kind, value}) => [
-        cell(what),
-        cell(thai(`gift.kind.${kind}`)),
-        figure(formatBaht(value)),
+      ...parseGiftItems(gift).map(({what, kind, value}) => [
+        documentCell(what),
+        documentCell(thai(`gift.kind.${kind}`)),
+        numericCell(formatBaht(value)),
       ]),
-      [cell('รวม'), cell(''), figure(formatBaht(gift.amount))],
+      [documentCell('รวม'), documentCell(''), numericCell(formatBaht(gift.amount))],
     ],
   }
   return shippedBody({
@@ -58,8 +58,8 @@ function shippedReport(gift: GiftTable) {
       ผู้รับของขวัญ: receiver ? ` ${receiver} ซึ่งมีความสัมพันธ์เป็น${relation}ของข้าพเจ้า` : 'ข้าพเจ้า',
       ผู้ให้: giver,
       ฐานะของผู้ให้: thai(`gift.giverIs.${gift.giverIs}`),
-      วันที่ได้รับ: long(gift.receivedOn),
-      วันที่ทราบ: knownOn ? `ซึ่งข้าพเจ้าทราบเมื่อวันที่ ${long(knownOn)}` : '',
+      วันที่ได้รับ: formatLongThaiDate(gift.receivedOn),
+      วันที่ทราบ: knownOn ? `ซึ่งข้าพเจ้าทราบเมื่อวันที่ ${formatLongThaiDate(knownOn)}` : '',
       รายการของขวัญ: [table],
       เหตุผล: gift.occasion,
     },
@@ -72,7 +72,7 @@ function shippedReport(gift: GiftTable) {
  * never to reports recorded from paper.
  */
 async function giftReportBody(db: Reader, gift: GiftTable): Promise<DocumentBody> {
-  const {document, wording} = shippedReport(gift)
+  const {document, wording} = buildDefaultBody(gift)
   if (gift.accountId === null) return document
   return (await rewordedBody(db, wording, gift.id, {firstEditionId: gift.id})) ?? document
 }
@@ -83,55 +83,55 @@ export const editableGiftReport: EditableDocument = {
     const gift = await gifts.require(db, ability, id, 'report')
     const {unitId} = gift
     // Any official may reword their own report, but only HR may set the default wording for everyone.
-    const isHr = can(ability, 'propose', policySubject, {unitId})
+    const isHr = can(ability, 'propose', giftPolicySubject, {unitId})
     return {
       record: {subject: giftSubject, subjectId: id, unitId},
       href: `${giftPath(id)}/print`,
-      stage: isChangeable(gift) && gift.accountId !== null ? 'draft' : 'frozen',
+      stage: isGiftEditable(gift) && gift.accountId !== null ? 'draft' : 'frozen',
       checkText: (_text, asDefault) => (asDefault && !isHr ? [{key: 'gift.problem.defaultByHr'}] : []),
     }
   },
   async draft(_, db, id) {
     const gift = await giftById(db, id)
-    const names = [gift.reporter, gift.giver, gift.receiver ?? [], itemsOf(gift).map(({what}) => what)].flat()
-    return {title: giftName(gift), wording: shippedReport(gift).wording, names, takesUrgency: true}
+    const names = [gift.reporter, gift.giver, gift.receiver ?? [], parseGiftItems(gift).map(({what}) => what)].flat()
+    return {title: giftName(gift), wording: buildDefaultBody(gift).wording, names, takesUrgency: true}
   },
 }
 
 /**
  * Builds the signature block under the ruling. `decider` is kept for API clients, which read its two lines by index.
  */
-async function deciderOf(deps: Deps, db: Reader, gift: GiftTable, addressee: string) {
+async function buildRulingSignature(deps: Deps, db: Reader, gift: GiftTable, addressee: string) {
   const {decidedByName: name, decidedOn: day, unitId} = gift
   if (!name || !day) {
-    const decider = [nameLine(gift.ofGovernor ? null : await holderName(deps, db, 'governor', unitId)), addressee]
+    const decider = [formatSignerNameLine(gift.ofGovernor ? null : await findOfficeHolderName(deps, db, 'governor', unitId)), addressee]
     return {decider, deciderSignature: decider}
   }
   const post = await signerPostLines(deps, db, name, ['governor', 'deputy-governor'], {unitId, day})
-  return {decider: [`(${name})`, long(day)], deciderSignature: [`(${name})`, ...post, long(day)]}
+  return {decider: [`(${name})`, formatLongThaiDate(day)], deciderSignature: [`(${name})`, ...post, formatLongThaiDate(day)]}
 }
 
 /** Builds the print model of a gift report, laid out like the regulation's form, with the ruling below it. */
 async function giftSheet(deps: Deps, db: Reader, gift: GiftTable, on?: Day) {
-  const names = await officeNames(deps, db, gift.unitId, on)
+  const names = await loadOfficeNames(deps, db, gift.unitId, on)
   const document = await giftReportBody(db, gift)
   const {reporter, post, agency, ruling, outcome, settledOn} = gift
-  const to = gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : postOf('governor', names)
+  const to = gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : formatOfficePosition('governor', names)
   const title = `รายงานรายละเอียดข้อเท็จจริงเกี่ยวกับการรับของขวัญ${gift.state === 'withdrawn' ? ' (ถอนรายงานแล้ว)' : ''}`
   return {
-    ...memo({title, day: gift.reportedOn, to, from: agency ?? names.office, document, letter: gift.sentUpLetter}),
+    ...buildMemorandumModel({title, day: gift.reportedOn, to, from: agency ?? names.office, document, letter: gift.sentUpLetter}),
     back: giftPath(gift.id),
     signature: [`(${reporter})`, ...(post && post !== reporter ? [post] : [])],
     ruling: ruling
       ? joinTexts(thai(`gift.ruling.${ruling}`), gift.rulingWords)
-      : rulingsOf(gift, await giftLaw(deps, db))
+      : listPossibleGiftRulings(gift, await loadGiftLaw(deps, db))
           .map((each) => `(${'\u00a0'.repeat(3)}) ${thai(`gift.ruling.${each}`)}`)
           .join(' '),
-    ...(await deciderOf(deps, db, gift, to)),
+    ...(await buildRulingSignature(deps, db, gift, to)),
     outcome:
       outcome &&
       settledOn &&
-      joinTexts(thai(`gift.outcome.${outcome}`), `เมื่อวันที่ ${long(settledOn)}`, gift.settledWords),
+      joinTexts(thai(`gift.outcome.${outcome}`), `เมื่อวันที่ ${formatLongThaiDate(settledOn)}`, gift.settledWords),
   }
 }
 
@@ -145,7 +145,7 @@ export const giftMemorandum: DocumentTemplate = {
   name: archiveName,
   view: 'integrity/gift/print',
   draw: async (deps, db, id, on) => ({model: await giftSheet(deps, db, await giftById(db, id), on), named: []}),
-  unkept: unarchivedIn(archiveName, 'gift', 'decidedOn'),
+  unkept: unarchivedDocumentsQuery(archiveName, 'gift', 'decidedOn'),
   async requireAuthor(_, db, {ability}, id) {
     const {unitId} = await gifts.require(db, ability, id, 'record')
     return {record: {subject: giftSubject, subjectId: id, unitId}, href: `${giftPath(id)}/print`, stage: 'frozen'}

@@ -1,14 +1,14 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound, type Problem} from '#lib'
-import {provinceUnit} from '#modules/compliance'
-import {officeNames} from '#services/approvals'
-import {deletedOfYear, firstYearDeleted, showDeleted} from '#services/disposal'
-import {duplicateNumberQuestions, showIssued} from '#services/documents'
-import {filesFor} from '#services/files'
-import {offerSigners, scanChoice, signerNotes, wrongScans} from '#services/from-paper'
-import {timelineFor} from '#services/history'
+import {findRootUnitId} from '#modules/compliance'
+import {loadOfficeNames} from '#services/approvals'
+import {countDeletedInYear, findFirstYearWithDeletions, showDeletedRecord} from '#services/disposal'
+import {duplicateNumberQuestions, showIssuedDocument} from '#services/documents'
+import {listFileViews} from '#services/files'
+import {offerSigners, buildScanOptions, loadSignerNotes, wrongScansField} from '#services/from-paper'
+import {loadTimeline} from '#services/history'
 import {arrangeList, listRoutes} from '#services/lists'
-import {type Day, fiscalYearOf, isCalled} from '#thai'
+import {type Day, fiscalYearOf, isSameFullName} from '#thai'
 import {
   type Ctx,
   correctionForm,
@@ -16,27 +16,27 @@ import {
   field,
   formGroup,
   loadById,
-  optionsOf,
-  panelsOf,
-  queryOf,
+  buildTranslatedOptions,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   type ShownForm,
   show,
   translatorFor,
   withdrawalForm,
 } from '#web'
 import {problemAt} from '#web/fields'
-import {dayProblems, requireOpen} from '../record-changes.ts'
+import {validateRecordedActDate, requireChangeAvailable} from '../record-changes.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
 import {giftBadge, giftCrumbs, giftPage, giftsPage} from './gift.page.ts'
 import {giftMemorandum} from './gift.paper.ts'
-import {giftsSource} from './gift.source.ts'
-import {firstGiftOn, gifts, giftsListed, standingGifts} from './gift.store.ts'
-import {giftFromPaperPath, giftName, giftPath, giftSubject, giftsPath, itemsOf, missingParticulars} from './gift.ts'
-import {giftLaw} from './law.ts'
-import {isIssued, mayBeKept, rulingsOf} from './stage.ts'
+import {giftListSource} from './gift.source.ts'
+import {findFirstGiftDate, gifts, listVisibleGifts, selectUnwithdrawnGifts} from './gift.store.ts'
+import {giftFromPaperPath, giftName, giftPath, giftSubject, giftsPath, parseGiftItems, missingParticulars} from './gift.ts'
+import {loadGiftLaw} from './law.ts'
+import {isGiftReportIssued, canKeepGift, listPossibleGiftRulings} from './stage.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
 
 
@@ -44,7 +44,7 @@ const topCrumb = (t: Translate) => ({label: t('gift.many'), href: giftsPath})
 
 const problemIf = (isSo: unknown, field: string, key = 'form.required') => (isSo ? [problemAt(field, key)] : [])
 
-function reportProblems(input: Partial<fields.ReportInput>, today: Day): Problem[] {
+function validateGiftReport(input: Partial<fields.GiftReportInput>, today: Day): Problem[] {
   const {firstItem = [], furtherItems = [], receiver, relation, knownOn, receivedOn} = input
   // An item needs both a name and a value. The first item is always required.
   const begun = [...firstItem, ...furtherItems.filter(({what, value}) => what !== null || value !== null)]
@@ -53,19 +53,19 @@ function reportProblems(input: Partial<fields.ReportInput>, today: Day): Problem
       ...problemIf(what === null, `what${key}`),
       ...problemIf(value === null, `value${key}`),
     ]),
-    ...dayProblems('receivedOn', receivedOn, today),
-    ...dayProblems('knownOn', knownOn, today, receivedOn),
+    ...validateRecordedActDate('receivedOn', receivedOn, today),
+    ...validateRecordedActDate('knownOn', knownOn, today, receivedOn),
     ...problemIf(receiver && relation === null, 'relation'),
     ...problemIf(receiver === null && (relation || knownOn), 'receiver'),
   ]
 }
 
 /** Patterns for the names of the fields in each collapsed section of the form. */
-const folds = {items: /[2-5]$/, family: /^(receiver|relation|knownOn)$/, giver: /^(giverAddress|files)$/}
+const collapsedSections = {items: /[2-5]$/, family: /^(receiver|relation|knownOn)$/, giver: /^(giverAddress|files)$/}
 
 async function reportModel(_: unknown, shown: ShownForm, ctx: Ctx) {
   const page = await shown.page()
-  const groupOf = (field: string) => Object.entries(folds).find(([, names]) => names.test(field))?.[0] ?? 'main'
+  const groupOf = (field: string) => Object.entries(collapsedSections).find(([, names]) => names.test(field))?.[0] ?? 'main'
   const [first, ...folded] = [...Map.groupBy(page.form.list, ({name}) => groupOf(name))].map(([group, list]) => ({
     label: group === 'main' ? null : translatorFor(ctx)(`gift.folded.${group}`),
     list,
@@ -77,7 +77,7 @@ async function reportModel(_: unknown, shown: ShownForm, ctx: Ctx) {
 const reportValues = (gift: GiftTable) =>
   Object.assign(
     {...gift},
-    ...itemsOf(gift).map(({what, kind, value}, at) => ({
+    ...parseGiftItems(gift).map(({what, kind, value}, at) => ({
       [`what${at + 1}`]: what,
       [`kind${at + 1}`]: kind,
       [`value${at + 1}`]: value,
@@ -87,8 +87,8 @@ const reportValues = (gift: GiftTable) =>
 function giftReportRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   const shared = {
-    fields: fields.reportFields,
-    adapt: async () => ({agencyId: fields.agencyField(await fields.agencyOptions(db))}),
+    fields: fields.giftReportFields,
+    adapt: async () => ({agencyId: fields.giverAgencyField(await fields.loadGiverAgencyOptions(db))}),
     widgets: (_: unknown, t: Translate) => ({
       ...{what1: {optional: false}, kind1: {optional: false}, value1: {optional: false}},
       occasion: {suggestions: t('gift.occasions').split(', ')},
@@ -98,7 +98,7 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
     model: reportModel,
   }
   async function formLabels(title: string, verb: string, t: Translate) {
-    const law = await giftLaw(deps, db)
+    const law = await loadGiftLaw(deps, db)
     const lead = t('gift.formLead', {baht: law('customaryBaht', clock.today()), days: law('reportDays', clock.today())})
     return {title: t(title), lead, verb: t(verb)}
   }
@@ -111,7 +111,7 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
     ...shared,
     values: () => ({receivedOn: clock.today()}),
     page: (_, t) => formLabels('gift.add', 'gift.send', t),
-    check: (input) => reportProblems(input, clock.today()),
+    check: (input) => validateGiftReport(input, clock.today()),
     run: (tx, _, input) => act.reportGift(tx, deps, input),
     redirect: giftPath,
     flash: 'gift.said.reported',
@@ -119,13 +119,13 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
   })
   newForm('from-paper', {
     path: giftFromPaperPath(':id'),
-    load: (ctx: Ctx) => act.reporterOn(db, ctx.state.caller.ability, String(ctx.params.id), clock.today()),
+    load: (ctx: Ctx) => act.requireGiftReporter(db, ctx.state.caller.ability, String(ctx.params.id), clock.today()),
     ...shared,
-    fields: fields.paperReportFields,
+    fields: fields.paperGiftReportFields,
     lead: ({reporter}) => ({reporter}),
     check: ({doneOn, ...input}) => [
-      ...reportProblems(input, clock.today()),
-      ...dayProblems('doneOn', doneOn, clock.today(), input.knownOn ?? input.receivedOn),
+      ...validateGiftReport(input, clock.today()),
+      ...validateRecordedActDate('doneOn', doneOn, clock.today(), input.knownOn ?? input.receivedOn),
     ],
     run: (tx, {officialId}, input) => act.recordGiftReport(tx, deps, officialId, input),
     redirect: giftPath,
@@ -136,23 +136,23 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
     path: `${giftPath(':id')}/correction`,
     load: loadById(deps, gifts, 'record'),
     ...shared,
-    ...correctionForm(deps, act.reportCorrection),
-    fields: {...fields.reportFields, wrongScans, reason: correctionReason},
+    ...correctionForm(deps, act.giftReportCorrection),
+    fields: {...fields.giftReportFields, wrongScans: wrongScansField, reason: correctionReason},
     widgets: async (gift, t) => ({
       ...shared.widgets(gift, t),
-      wrongScans: scanChoice(await act.attachmentsOf(db, gift.id)),
+      wrongScans: buildScanOptions(await act.listGiftAttachments(db, gift.id)),
     }),
     values: reportValues,
-    check: (input, {reportedOn}) => reportProblems(input, reportedOn),
+    check: (input, {reportedOn}) => validateGiftReport(input, reportedOn),
   })
   form('edit', {
     path: `${giftPath(':id')}/edit`,
     load: loadById(deps, gifts, 'report'),
     ...shared,
-    ...correctionForm(deps, act.ownReportCorrection),
+    ...correctionForm(deps, act.ownGiftReportCorrection),
     values: reportValues,
     page: (_, t) => formLabels('gift.correct', 'gift.save', t),
-    check: (input, {reportedOn}) => reportProblems(input, reportedOn),
+    check: (input, {reportedOn}) => validateGiftReport(input, reportedOn),
     flash: 'gift.said.corrected',
   })
 }
@@ -161,7 +161,7 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
  * Lists how a gift may be disposed of. A gift that was ordered returned but cannot be returned goes to the agency
  * (GF-04). A gift ordered to the agency must go there.
  */
-const settlementsOf = ({ruling}: GiftTable): GiftOutcome[] =>
+const listAllowedSettlements = ({ruling}: GiftTable): GiftOutcome[] =>
   ruling === 'handed-over' ? [ruling] : ['returned', 'handed-over']
 
 function giftChangeRoutes(router: Routes, deps: Deps): void {
@@ -170,7 +170,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   const change = (name: keyof typeof act.giftChanges.all) => ({
     path: `${giftPath(':id')}/${name}`,
     load: loadById(deps, gifts, act.giftChanges.all[name].action),
-    requireOpen: (gift: GiftTable) => requireOpen<GiftTable>(act.giftChanges.all[name], gift),
+    requireOpen: (gift: GiftTable) => requireChangeAvailable<GiftTable>(act.giftChanges.all[name], gift),
     version: ({version}: GiftTable) => version,
     page: ({reporter, giver, amount, items}: GiftTable, t: Translate) => ({
       lead: `${t('gift.about', {reporter, giver, amount, what: giftName({items})})} · ${t(`gift.form.${name}.lead`)}`,
@@ -178,13 +178,13 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   })
   /** The rulings that are possible, and why the others are not. */
   async function rulings(gift: GiftTable) {
-    const law = await giftLaw(deps, db)
-    const why = gift.outcome ? 'gift.problem.settled' : mayBeKept(gift, law) ? null : 'gift.problem.notCustomary'
-    return {possible: rulingsOf(gift, law), why, values: {baht: law('customaryBaht', gift.receivedOn)}}
+    const law = await loadGiftLaw(deps, db)
+    const why = gift.outcome ? 'gift.problem.settled' : canKeepGift(gift, law) ? null : 'gift.problem.notCustomary'
+    return {possible: listPossibleGiftRulings(gift, law), why, values: {baht: law('customaryBaht', gift.receivedOn)}}
   }
   async function rulingWidgets(gift: GiftTable, t: Translate) {
     const {possible, why, values} = await rulings(gift)
-    return {ruling: {options: optionsOf(possible, 'gift.ruling', t), ...(why && {help: why, values})}}
+    return {ruling: {options: buildTranslatedOptions(possible, 'gift.ruling', t), ...(why && {help: why, values})}}
   }
   async function rulingProblems({ruling}: {ruling?: GiftOutcome}, gift: GiftTable): Promise<Problem[]> {
     const {possible, why, values} = await rulings(gift)
@@ -192,21 +192,21 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   }
   form('decision', {
     ...change('decision'),
-    fields: fields.rulingFields,
+    fields: fields.giftRulingFields,
     widgets: rulingWidgets,
     check: rulingProblems,
     run: (tx, {id}, input, {version}) => act.decideGift(tx, deps, id, {...input, version}),
   })
   form('sending', {
     ...change('sending'),
-    fields: fields.sendingFields,
+    fields: fields.giftSendingFields,
     widgets: (_, t) => ({sentUpTo: {suggestions: [t('gift.aboveGovernor')]}}),
     suggest: () => ({sentUpOn: clock.today()}),
     check: ({sentUpOn}, {reportedOn, decidedOn}) =>
       sentUpOn && decidedOn && sentUpOn > decidedOn
         ? [problemAt('sentUpOn', 'gift.problem.tooLate', {day: decidedOn})]
-        : dayProblems('sentUpOn', sentUpOn, clock.today(), reportedOn),
-    run: (tx, {id}, input, {version}) => act.sendGiftUp(tx, deps, id, {...input, version}),
+        : validateRecordedActDate('sentUpOn', sentUpOn, clock.today(), reportedOn),
+    run: (tx, {id}, input, {version}) => act.sendGiftReportToMinistry(tx, deps, id, {...input, version}),
   })
   form('paper-decision', {
     ...change('paper-decision'),
@@ -219,62 +219,62 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
       decidedByName: (await offerSigners(deps, 'gift-ruled', 'decidedOn')(gift, t, ctx)).signer,
     }),
     async check({decidedByName: name, decidedOn, ...input}, gift) {
-      const isOwn = name && (isCalled(name, gift.reporter) || name === gift.reporter || name === gift.post)
+      const isOwn = name && (isSameFullName(name, gift.reporter) || name === gift.reporter || name === gift.post)
       return [
         ...(await rulingProblems(input, gift)),
         ...problemIf(isOwn, 'decidedByName', 'gift.problem.ownGift'),
-        ...dayProblems('decidedOn', decidedOn, clock.today(), gift.sentUpOn ?? gift.reportedOn),
+        ...validateRecordedActDate('decidedOn', decidedOn, clock.today(), gift.sentUpOn ?? gift.reportedOn),
       ]
     },
-    run: (tx, {id}, input, {version}) => act.recordRuling(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => act.recordGiftRulingFromPaper(tx, deps, id, {...input, version}),
   })
   form('settlement', {
     ...change('settlement'),
-    fields: fields.settlementFields,
+    fields: fields.giftSettlementFields,
     widgets: (gift, t) => ({
       outcome: {
-        options: optionsOf(settlementsOf(gift), 'gift.outcome', t),
+        options: buildTranslatedOptions(listAllowedSettlements(gift), 'gift.outcome', t),
         ...(gift.ruling && {help: `gift.ordered.${gift.ruling}`}),
       },
       settledWords: {optional: gift.ruling !== 'handed-over'},
     }),
     suggest: () => ({settledOn: clock.today()}),
     check: ({outcome, settledOn, settledWords}, gift) => [
-      ...problemIf(outcome && !settlementsOf(gift).includes(outcome), 'outcome', 'gift.ordered.handed-over'),
-      ...dayProblems('settledOn', settledOn, clock.today(), gift.receivedOn),
+      ...problemIf(outcome && !listAllowedSettlements(gift).includes(outcome), 'outcome', 'gift.ordered.handed-over'),
+      ...validateRecordedActDate('settledOn', settledOn, clock.today(), gift.receivedOn),
       ...problemIf(outcome === 'handed-over' && settledWords === null, 'settledWords', 'gift.help.settledWords'),
     ],
     run: (tx, {id}, input, {version}) => act.settleGift(tx, deps, id, {...input, version}),
   })
   form('completeness', {
     ...change('completeness'),
-    fields: fields.completenessFields,
+    fields: fields.giftCompletenessFields,
     values: (gift) => ({itemsMissing: missingParticulars(gift), completedOn: gift.completedOn}),
     check: ({itemsMissing, completedOn}, {reportedOn}) => [
       ...problemIf(completedOn && itemsMissing?.length === 0, 'itemsMissing', 'form.choiceRequired'),
-      ...dayProblems('completedOn', completedOn, clock.today(), reportedOn),
+      ...validateRecordedActDate('completedOn', completedOn, clock.today(), reportedOn),
     ],
-    run: (tx, {id}, input, {version}) => act.recordCompleteness(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => act.recordGiftReportCompleteness(tx, id, {...input, version}),
   })
   form('withdrawal', {
     ...change('withdrawal'),
-    fields: fields.reasonFields,
+    fields: fields.giftReasonFields,
     run: (tx, {id}, input, {version}) => act.withdrawGift(tx, id, {...input, version}),
   })
   form('mistake', {
     path: `${giftPath(':id')}/mistake`,
     async load(ctx: Ctx) {
       const gift = await loadById(deps, gifts, 'read')(ctx)
-      return {...gift, steps: await act.withdrawableSteps(db, ctx.state.caller.ability, gift)}
+      return {...gift, steps: await act.listWithdrawableGiftSteps(db, ctx.state.caller.ability, gift)}
     },
-    ...withdrawalForm(deps, act.stepWithdrawal),
+    ...withdrawalForm(deps, act.giftStepWithdrawal),
     requireOpen({steps}) {
       if (steps.length === 0) throw conflict('gift.problem.movedOn')
     },
     fields: {step: field.radios(act.giftSteps, 'gift.step'), reason: correctionReason},
-    widgets: ({steps}, t) => ({step: {options: optionsOf(steps, 'gift.step', t)}}),
+    widgets: ({steps}, t) => ({step: {options: buildTranslatedOptions(steps, 'gift.step', t)}}),
     async follows(db, {id}, t) {
-      const gift = await standingGifts(db).where('id', '=', id).executeTakeFirst()
+      const gift = await selectUnwithdrawnGifts(db).where('id', '=', id).executeTakeFirst()
       return [{label: t('gift.standing'), value: gift ? giftBadge(gift, t).label : t('gift.stands.withdrawn')}]
     },
   })
@@ -289,40 +289,40 @@ export function giftRoutes(router: Routes, deps: Deps): void {
 }
 
 async function loadGifts(ctx: Ctx, deps: Deps) {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const today = deps.clock.today()
   if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
-  const firstStored = fiscalYearOf((await firstGiftOn(deps.db, reader.ability)) ?? today)
+  const firstStored = fiscalYearOf((await findFirstGiftDate(deps.db, reader.ability)) ?? today)
   const now = fiscalYearOf(today)
-  const first = Math.min(firstStored, (await firstYearDeleted(deps.db, giftSubject)) ?? firstStored)
+  const first = Math.min(firstStored, (await findFirstYearWithDeletions(deps.db, giftSubject)) ?? firstStored)
   const years = Array.from({length: now - first + 1}, (_, back) => now - back)
-  const year = years.find((each) => each === Number(queryOf(ctx).year)) ?? now
-  const rows = await giftsListed(deps.db, reader.ability, year)
-  const deleted = await deletedOfYear(deps.db, giftSubject, (await provinceUnit(deps.db)) ?? '', year)
-  const list = await arrangeList(ctx, giftsSource(rows, reader.t))
+  const year = years.find((each) => each === Number(parseQueryParams(ctx).year)) ?? now
+  const rows = await listVisibleGifts(deps.db, reader.ability, year)
+  const deleted = await countDeletedInYear(deps.db, giftSubject, (await findRootUnitId(deps.db)) ?? '', year)
+  const list = await arrangeList(ctx, giftListSource(rows, reader.t))
   const page = giftsPage(list.rows ?? rows, {year, years, deleted}, reader)
   return list.complete({...page, years: list.keptIn(page.years)})
 }
 
 async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const gift = await gifts.one(deps.db, caller.ability, String(ctx.params.id))
-  if (!gift) return showDeleted(ctx, deps, giftSubject, topCrumb(reader.t))
-  const agency = gift.agencyId && (await officeNames(deps, deps.db, gift.agencyId, gift.receivedOn)).unit
-  const note = (await signerNotes(deps.db, [gift.id], reader.t))(gift.decidedByName, gift.decidedOn)
+  if (!gift) return showDeletedRecord(ctx, deps, giftSubject, topCrumb(reader.t))
+  const agency = gift.agencyId && (await loadOfficeNames(deps, deps.db, gift.agencyId, gift.receivedOn)).unit
+  const note = (await loadSignerNotes(deps.db, [gift.id], reader.t))(gift.decidedByName, gift.decidedOn)
   const page = giftPage({...gift, ...(note && {decidedByName: `${gift.decidedByName} · ${note}`})}, agency, reader)
-  if ((await act.withdrawableSteps(deps.db, caller.ability, gift)).length > 0)
+  if ((await act.listWithdrawableGiftSteps(deps.db, caller.ability, gift)).length > 0)
     page.menu.push({label: reader.t('gift.form.mistake.title'), href: `${giftPath(gift.id)}/mistake`, icon: 'close'})
   show(ctx, deps, 'integrity/gift/show', {
     ...page,
-    files: await filesFor(deps, giftSubject, gift.id, reader.t),
-    panels: await panelsOf(deps, caller, {subject: giftSubject, id: gift.id}, lang),
-    history: (await timelineFor(deps, caller, giftSubject, gift.id, lang)).events,
+    files: await listFileViews(deps, giftSubject, gift.id, reader.t),
+    panels: await loadRecordPanels(deps, caller, {subject: giftSubject, id: gift.id}, lang),
+    history: (await loadTimeline(deps, caller, giftSubject, gift.id, lang)).events,
   })
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const gift = await loadById(deps, gifts, 'read')(ctx)
-  await showIssued(ctx, deps, giftMemorandum, gift.id, {drafting: !isIssued(gift), isProposed: true})
+  await showIssuedDocument(ctx, deps, giftMemorandum, gift.id, {drafting: !isGiftReportIssued(gift), isProposed: true})
 }

@@ -5,7 +5,7 @@ import {giftBadge} from './gift.page.ts'
 import {giftName} from './gift.ts'
 import type {GiftTable} from './tables.ts'
 
-export const giftsSource = (gifts: readonly GiftTable[], t: Translate): ListSource<GiftTable> => ({
+export const giftListSource = (gifts: readonly GiftTable[], t: Translate): ListSource<GiftTable> => ({
   columns: [
     {name: 'name', label: t('gift.field.what'), value: giftName, sortOnly: true},
     {name: 'reporter', label: t('gift.field.reporter'), value: (gift) => gift.reporter},

@@ -2,24 +2,24 @@ import {
   type Ability,
   cachedQuery,
   entity,
-  namesFrom,
+  buildNameLookup,
   type Reader,
   rowById,
   type SqlCondition,
   translator,
   visible,
-  whoHas,
+  createRowPrecheck,
 } from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
-import {giftName, giftPath, giftSubject, itemsOf, missingParticulars, policyPath, policySubject} from './gift.ts'
+import {giftName, giftPath, giftSubject, parseGiftItems, missingParticulars, policyPath, giftPolicySubject} from './gift.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
 export const gifts = entity('gift', {
   subject: giftSubject,
   event: 'integrity.gift',
-  name: namesFrom('gift', giftName),
+  name: buildNameLookup('gift', giftName),
   say: {
-    items: (items) => itemsOf({items}).map(({what, value}) => `${what} ${formatBaht(value)} บาท`),
+    items: (items) => parseGiftItems({items}).map(({what, value}) => `${what} ${formatBaht(value)} บาท`),
     itemsMissing: (itemsMissing) =>
       missingParticulars({itemsMissing}).map((name) => translator('th')(`gift.particular.${name}`)),
     ofGovernor: (is) => is === 1,
@@ -28,23 +28,23 @@ export const gifts = entity('gift', {
   page: {label: 'gift.one', messages: 'gift', href: giftPath, confidential: true},
 })
 
-const allOpen = (db: Reader) => db.selectFrom('gift').where('state', 'in', ['reported', 'decided'])
-const hasOpen = whoHas((db) => allOpen(db).select(['accountId', 'officialId', 'unitId']))
+const selectOpenGifts = (db: Reader) => db.selectFrom('gift').where('state', 'in', ['reported', 'decided'])
+const hasOpenGifts = createRowPrecheck((db) => selectOpenGifts(db).select(['accountId', 'officialId', 'unitId']))
 
 const openRows = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  allOpen(db).selectAll().where(rows).orderBy('id'),
+  selectOpenGifts(db).selectAll().where(rows).orderBy('id'),
 )
 
-export const openGifts = async (db: Reader, ability: Ability) =>
-  (await hasOpen(db, ability.rulesFor('read', giftSubject)))
+export const listOpenGifts = async (db: Reader, ability: Ability) =>
+  (await hasOpenGifts(db, ability.rulesFor('read', giftSubject)))
     ? openRows(db, {rows: visible(ability, 'read', giftSubject, 'gift')})
     : []
 
-const hasAny = whoHas((db) => db.selectFrom('gift').select(['accountId', 'officialId', 'unitId']))
+const hasAnyGifts = createRowPrecheck((db) => db.selectFrom('gift').select(['accountId', 'officialId', 'unitId']))
 
 /** Lists the gifts received in a fiscal year, plus the open gift reports of any year, newest first. */
-export async function giftsListed(db: Reader, ability: Ability, fiscalYear: number) {
-  if (!(await hasAny(db, ability.rulesFor('read', giftSubject)))) return []
+export async function listVisibleGifts(db: Reader, ability: Ability, fiscalYear: number) {
+  if (!(await hasAnyGifts(db, ability.rulesFor('read', giftSubject)))) return []
   return gifts
     .all(db, ability)
     .where((where) =>
@@ -58,21 +58,21 @@ export async function giftsListed(db: Reader, ability: Ability, fiscalYear: numb
     .execute()
 }
 
-export async function firstGiftOn(db: Reader, ability: Ability): Promise<Day | undefined> {
-  if (!(await hasAny(db, ability.rulesFor('read', giftSubject)))) return undefined
+export async function findFirstGiftDate(db: Reader, ability: Ability): Promise<Day | undefined> {
+  if (!(await hasAnyGifts(db, ability.rulesFor('read', giftSubject)))) return undefined
   return (await gifts.all(db, ability).orderBy('receivedOn').limit(1).executeTakeFirst())?.receivedOn
 }
 
-export const standingGifts = (db: Reader) => db.selectFrom('gift').selectAll().where('state', '!=', 'withdrawn')
+export const selectUnwithdrawnGifts = (db: Reader) => db.selectFrom('gift').selectAll().where('state', '!=', 'withdrawn')
 
 export const giftsOfYear = (db: Reader, provinceId: string, fiscalYear: number) =>
-  standingGifts(db)
+  selectUnwithdrawnGifts(db)
     .where('unitId', '=', provinceId)
     .where((where) => where.between('receivedOn', fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear)))
     .execute()
 
 /** Whether a gift's latest ruling was recorded from paper. Only the audit trail stores this. */
-export async function isRuledOnPaper(db: Reader, id: string): Promise<boolean> {
+export async function isGiftRuledOnPaper(db: Reader, id: string): Promise<boolean> {
   const onPaper = 'integrity.gift.decided-on-paper'
   const latest = await db
     .selectFrom('event')
@@ -87,28 +87,28 @@ export async function isRuledOnPaper(db: Reader, id: string): Promise<boolean> {
 export const giftById = (db: Reader, id: string) =>
   db.selectFrom('gift').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
-export const policies = entity('giftPolicy', {
-  subject: policySubject,
+export const giftPolicies = entity('giftPolicy', {
+  subject: giftPolicySubject,
   event: 'integrity.giftPolicy',
   historyReadBy: 'inspect',
-  name: namesFrom('giftPolicy', ({fiscalYear}) => `ปีงบประมาณ พ.ศ. ${fiscalYear}`),
+  name: buildNameLookup('giftPolicy', ({fiscalYear}) => `ปีงบประมาณ พ.ศ. ${fiscalYear}`),
   lists: ['signature'],
   unlogged: ['state'],
   page: {label: 'giftPolicy.one', messages: 'giftPolicy', href: policyPath},
 })
 
-export const policyById = (db: Reader, id: string): Promise<GiftPolicyTable | undefined> =>
+export const giftPolicyById = (db: Reader, id: string): Promise<GiftPolicyTable | undefined> =>
   rowById(db, 'giftPolicy', id)
 
 /** Lists a province's No Gift Policies, newest first. */
-export const policiesOf = (db: Reader, provinceId: string): Promise<GiftPolicyTable[]> =>
+export const listGiftPolicies = (db: Reader, provinceId: string): Promise<GiftPolicyTable[]> =>
   db.selectFrom('giftPolicy').selectAll().where('unitId', '=', provinceId).orderBy('id', 'desc').execute()
 
 /**
  * Lists a year's declared No Gift Policies, earliest first. There can be several, because a new governor may declare
  * the policy again.
  */
-export const policiesDeclared = (db: Reader, provinceId: string, fiscalYear: number): Promise<GiftPolicyTable[]> =>
+export const listDeclaredGiftPolicies = (db: Reader, provinceId: string, fiscalYear: number): Promise<GiftPolicyTable[]> =>
   db
     .selectFrom('giftPolicy')
     .selectAll()
@@ -119,4 +119,4 @@ export const policiesDeclared = (db: Reader, provinceId: string, fiscalYear: num
 
 /** The day on which the No Gift Policy of a year was first signed. */
 export const giftPolicyDeclaredOn = async (db: Reader, provinceId: string, fiscalYear: number): Promise<Day | null> =>
-  (await policiesDeclared(db, provinceId, fiscalYear))[0]?.declaredOn ?? null
+  (await listDeclaredGiftPolicies(db, provinceId, fiscalYear))[0]?.declaredOn ?? null

@@ -2,7 +2,7 @@
 // returned, handed over to the state, or kept as customary.
 import type {Actor, DefineAbilities} from '#core'
 import {readJson} from '#lib'
-import {isOfOneRecord} from '#services/accounts'
+import {isSingleRecordRole} from '#services/accounts'
 import {proposerActions} from '#services/approvals'
 import type {GiftTable} from './tables.ts'
 
@@ -13,15 +13,15 @@ export const giftsPath = '/integrity/gifts'
 export const giftFromPaperPath = (officialId: string): string => `${giftsPath}/officials/${officialId}/from-paper`
 export const giftPath = (id: string): string => `${giftsPath}/${id}`
 
-export const policySubject = 'GiftPolicy'
-export const policyMatter = 'gift-policy'
-export const policiesPath = '/integrity/gift-policies'
-export const policyPath = (id: string): string => `${policiesPath}/${id}`
+export const giftPolicySubject = 'GiftPolicy'
+export const giftPolicyDocumentType = 'gift-policy'
+export const giftPoliciesPath = '/integrity/gift-policies'
+export const policyPath = (id: string): string => `${giftPoliciesPath}/${id}`
 
-export const givers = ['connected', 'colleague', 'relative', 'other'] as const
-export const outcomes = ['returned', 'handed-over', 'kept'] as const
+export const giverTypes = ['connected', 'colleague', 'relative', 'other'] as const
+export const giftOutcomes = ['returned', 'handed-over', 'kept'] as const
 /** The types of benefit that count as a gift (CI-01). */
-export const itemKinds = [
+export const giftItemKinds = [
   'goods',
   'money',
   'discount',
@@ -33,21 +33,21 @@ export const itemKinds = [
 ] as const
 
 /** The particulars that a report must state (GF-03). */
-export const particulars = ['receiver', 'giver', 'date', 'gift', 'value', 'reason'] as const
+export const giftReportParticulars = ['receiver', 'giver', 'date', 'gift', 'value', 'reason'] as const
 
 export const missingParticulars = ({itemsMissing}: Pick<GiftTable, 'itemsMissing'>): string[] =>
   readJson(itemsMissing ?? '[]')
 
-export const isIncomplete = ({itemsMissing, completedOn}: GiftTable): boolean =>
+export const isGiftReportIncomplete = ({itemsMissing, completedOn}: GiftTable): boolean =>
   itemsMissing !== null && completedOn === null
 
 /** One item of a gift. `value` is an estimate in satang. */
-export type Item = {what: string; kind: (typeof itemKinds)[number]; value: number}
+export type GiftItem = {what: string; kind: (typeof giftItemKinds)[number]; value: number}
 
-export const itemsOf = ({items}: Pick<GiftTable, 'items'>): Item[] => readJson<Item[]>(items)
+export const parseGiftItems = ({items}: Pick<GiftTable, 'items'>): GiftItem[] => readJson<GiftItem[]>(items)
 
 export const giftName = (gift: Pick<GiftTable, 'items'>): string => {
-  const [first, ...others] = itemsOf(gift)
+  const [first, ...others] = parseGiftItems(gift)
   return `${first?.what}${others.length > 0 ? ' ฯลฯ' : ''}`
 }
 
@@ -55,14 +55,14 @@ export const giftName = (gift: Pick<GiftTable, 'items'>): string => {
  * Returns the date from which the time limit for reporting runs. For a gift to a family member, that is when the
  * official learned of it (GF-03).
  */
-export const countsFrom = ({knownOn, receivedOn}: Pick<GiftTable, 'knownOn' | 'receivedOn'>) => knownOn ?? receivedOn
+export const giftReportingStartDate = ({knownOn, receivedOn}: Pick<GiftTable, 'knownOn' | 'receivedOn'>) => knownOn ?? receivedOn
 
 /**
  * Whether an account belongs to an official. Assessors, committee members and administrators may be outsiders, so those
  * roles alone do not count.
  */
 const isOfficial = ({officialId, grants}: Actor): boolean =>
-  officialId !== null || grants.some(({role}) => role !== 'administrator' && !isOfOneRecord(role))
+  officialId !== null || grants.some(({role}) => role !== 'administrator' && !isSingleRecordRole(role))
 
 /**
  * The permissions on gift reports and policies. A report is visible to its reporter, HR, and the governor or acting
@@ -82,8 +82,8 @@ export const giftAbilities: DefineAbilities = ({actor, allow, forbid, provinces,
   allow(['read', 'decide'], giftSubject, {unitId: {$in: [...provinces('governor'), ...acting]}, ofGovernor: 0})
   forbid(['decide', 'record'], giftSubject, own)
 
-  allow('read', policySubject, {state: 'declared'})
-  allow(['read', 'inspect', 'propose'], policySubject, ofHr)
-  allow(proposerActions, 'Decision', {...ofHr, matter: policyMatter})
-  allow(['read', 'inspect'], policySubject, {unitId: {$in: [...provinces('governor', 'head-of-office'), ...acting]}})
+  allow('read', giftPolicySubject, {state: 'declared'})
+  allow(['read', 'inspect', 'propose'], giftPolicySubject, ofHr)
+  allow(proposerActions, 'Decision', {...ofHr, matter: giftPolicyDocumentType})
+  allow(['read', 'inspect'], giftPolicySubject, {unitId: {$in: [...provinces('governor', 'head-of-office'), ...acting]}})
 }

@@ -1,27 +1,27 @@
 // The public live pages for a year's No Gift Policy and gift statistics. They identify no recipient, giver or
 // individual gift.
 
-import {deletedOfYear} from '#services/disposal'
+import {countDeletedInYear} from '#services/disposal'
 import {readSignatureLines} from '#services/documents'
 import type {LivePage} from '#services/live-pages'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
-import {giftsOfYear, policiesDeclared} from './gift.store.ts'
-import {giftSubject, givers, outcomes} from './gift.ts'
-import {giftLaw} from './law.ts'
-import {paragraphsOf, policyTitle} from './policy.paper.ts'
+import {giftsOfYear, listDeclaredGiftPolicies} from './gift.store.ts'
+import {giftSubject, giverTypes, giftOutcomes} from './gift.ts'
+import {loadGiftLaw} from './law.ts'
+import {splitPolicyParagraphs, giftPolicyTitle} from './policy.paper.ts'
 import type {GiftTable} from './tables.ts'
 
-const long = (day: string) => formatDay(day, 'th', 'long')
+const formatLongThaiDate = (day: string) => formatDay(day, 'th', 'long')
 
-export const policyPage: LivePage = async ({deps, db, provinceId, fiscalYear}) => {
-  const policy = (await policiesDeclared(db, provinceId, fiscalYear)).at(-1)
+export const giftPolicyLivePage: LivePage = async ({deps, db, provinceId, fiscalYear}) => {
+  const policy = (await listDeclaredGiftPolicies(db, provinceId, fiscalYear)).at(-1)
   if (!policy?.declaredOn) return null
   const {declaredOn: day, signature} = policy
-  const law = await giftLaw(deps, db)
+  const law = await loadGiftLaw(deps, db)
   return [
-    {heading: policyTitle(fiscalYear)},
-    ...paragraphsOf(policy).map((text) => ({text})),
-    {text: `ประกาศ ณ วันที่ ${long(day)} ${readSignatureLines(signature ?? '[]').join(' ')}`},
+    {heading: giftPolicyTitle(fiscalYear)},
+    ...splitPolicyParagraphs(policy).map((text) => ({text})),
+    {text: `ประกาศ ณ วันที่ ${formatLongThaiDate(day)} ${readSignatureLines(signature ?? '[]').join(' ')}`},
     {
       heading: 'การรับทรัพย์สินหรือประโยชน์อื่นใดโดยธรรมจรรยา',
       text: `มาตรา 128 แห่งพระราชบัญญัติประกอบรัฐธรรมนูญว่าด้วยการป้องกันและปราบปรามการทุจริต พ.ศ. 2561 ห้ามเจ้าพนักงานของรัฐรับทรัพย์สินหรือประโยชน์อื่นใดจากผู้ใด เว้นแต่ที่ควรได้ตามกฎหมาย หรือรับโดยธรรมจรรยาตามหลักเกณฑ์ของคณะกรรมการ ป.ป.ช. และใช้บังคับต่อไปอีก ${law('yearsAfterLeaving', day)} ปีหลังพ้นจากการเป็นเจ้าพนักงานของรัฐ`,
@@ -32,19 +32,19 @@ export const policyPage: LivePage = async ({deps, db, provinceId, fiscalYear}) =
   ]
 }
 
-export const reportPage: LivePage = async ({db, provinceId, fiscalYear, on, t}) => {
+export const giftStatisticsLivePage: LivePage = async ({db, provinceId, fiscalYear, on, t}) => {
   const from = fiscalYearStart(fiscalYear)
   const end = fiscalYearEnd(fiscalYear)
   if (on < from) return null
   const all = await giftsOfYear(db, provinceId, fiscalYear)
-  const period = `ปีงบประมาณ พ.ศ. ${fiscalYear} ตั้งแต่วันที่ ${long(from)} ถึงวันที่ ${long(on < end ? on : end)}`
-  const deleted = await deletedOfYear(db, giftSubject, provinceId, fiscalYear)
+  const period = `ปีงบประมาณ พ.ศ. ${fiscalYear} ตั้งแต่วันที่ ${formatLongThaiDate(from)} ถึงวันที่ ${formatLongThaiDate(on < end ? on : end)}`
+  const deleted = await countDeletedInYear(db, giftSubject, provinceId, fiscalYear)
   const summary = {text: `${period} มีรายงานการรับของขวัญและของกำนัล ${all.length + deleted} ครั้ง`}
   if (deleted > 0) return [summary, {text: t('gift.deleted', {count: deleted})}]
   if (all.length === 0) return [{text: `${period} ไม่มีรายงานการรับของขวัญและของกำนัล`}]
   const row = (label: string, is: (gift: GiftTable) => boolean) => [label, String(all.filter(is).length || 'ไม่มี')]
-  const byOutcome = outcomes.map((each) => row(t(`gift.outcome.${each}`), ({outcome}) => outcome === each))
-  const byGiver = givers.map((each) => row(t(`gift.giverIs.${each}`), ({giverIs}) => giverIs === each))
+  const byOutcome = giftOutcomes.map((each) => row(t(`gift.outcome.${each}`), ({outcome}) => outcome === each))
+  const byGiver = giverTypes.map((each) => row(t(`gift.giverIs.${each}`), ({giverIs}) => giverIs === each))
   return [
     summary,
     {

@@ -2,16 +2,16 @@
 import type {Deps, Tx} from '#core'
 import {conflict, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {type approvalFields, type Ended, propose, type Routing} from '#services/approvals'
+import {type paperApprovalFields, type ApprovalResult, submitForApproval, type ApprovalRouting} from '#services/approvals'
 import {markFromPaper} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import type {Input} from '#web'
 import {problemAt} from '#web/fields'
-import {dayProblems} from '../record-changes.ts'
-import {policies, policiesOf} from './gift.store.ts'
-import {policyMatter, policySubject} from './gift.ts'
+import {validateRecordedActDate} from '../record-changes.ts'
+import {giftPolicies, listGiftPolicies} from './gift.store.ts'
+import {giftPolicyDocumentType, giftPolicySubject} from './gift.ts'
 
-export const usualText = [
+export const defaultGiftPolicyText = [
   'เพื่อส่งเสริมวัฒนธรรมสุจริต และป้องกันการขัดกันระหว่างประโยชน์ส่วนตนกับประโยชน์ส่วนรวม จังหวัดจึงประกาศเจตนารมณ์ว่า ผู้บริหารและเจ้าหน้าที่ทุกคนจะไม่รับของขวัญและของกำนัลทุกชนิดจากการปฏิบัติหน้าที่ ทั้งก่อน ขณะ และหลังปฏิบัติหน้าที่ โดยให้ถือปฏิบัติ ดังนี้',
   '1. ไม่ถามนำ ไม่ให้ และไม่รับของขวัญ ของกำนัล หรือประโยชน์อื่นใดจากการปฏิบัติหน้าที่',
   '2. ไม่ยินยอมหรือรู้เห็นเป็นใจให้บุคคลในครอบครัวให้หรือรับของขวัญกับผู้ที่เกี่ยวข้องในการปฏิบัติหน้าที่',
@@ -23,13 +23,13 @@ export const usualText = [
  * Lists the fiscal years for which a policy can be declared: this year and next, because it is often declared in
  * September for the coming year.
  */
-export const yearsOpen = (today: Day): string[] => [0, 1].map((ahead) => String(fiscalYearOf(today) + ahead))
+export const listDeclarablePolicyYears = (today: Day): string[] => [0, 1].map((ahead) => String(fiscalYearOf(today) + ahead))
 
-export function policyDayProblems({fiscalYear, doneOn}: {fiscalYear?: number; doneOn?: Day}, today: Day): Problem[] {
-  const isOtherYear = fiscalYear && doneOn && !yearsOpen(doneOn).includes(String(fiscalYear))
+export function validateGiftPolicyDate({fiscalYear, doneOn}: {fiscalYear?: number; doneOn?: Day}, today: Day): Problem[] {
+  const isOtherYear = fiscalYear && doneOn && !listDeclarablePolicyYears(doneOn).includes(String(fiscalYear))
   return isOtherYear
     ? [problemAt('doneOn', 'giftPolicy.otherYear', {year: fiscalYear})]
-    : dayProblems('doneOn', doneOn, today)
+    : validateRecordedActDate('doneOn', doneOn, today)
 }
 
 /**
@@ -37,9 +37,9 @@ export function policyDayProblems({fiscalYear, doneOn}: {fiscalYear?: number; do
  * @throws Refusal forbidden; conflict if a policy for that year awaits approval
  */
 async function lockDraft(tx: Tx, unitId: string, fiscalYear: number) {
-  tx.require('propose', policySubject, {unitId})
+  tx.require('propose', giftPolicySubject, {unitId})
   await lockProvince(tx.db, unitId)
-  const open = (await policiesOf(tx.db, unitId)).find(
+  const open = (await listGiftPolicies(tx.db, unitId)).find(
     (each) => each.fiscalYear === fiscalYear && each.state !== 'declared',
   )
   if (open?.state === 'proposed') throw conflict('decision.problem.onItsWay')
@@ -48,7 +48,7 @@ async function lockDraft(tx: Tx, unitId: string, fiscalYear: number) {
 
 /** Saves a policy without proposing it, so that it can be printed and its memorandum reworded. Returns its id. */
 export async function savePolicyDraft(tx: Tx, unitId: string, {fiscalYear, words}: Proposal): Promise<string> {
-  return policies.put(
+  return giftPolicies.put(
     tx,
     await lockDraft(tx, unitId, fiscalYear),
     {unitId, fiscalYear, words, state: 'draft'},
@@ -57,29 +57,29 @@ export async function savePolicyDraft(tx: Tx, unitId: string, {fiscalYear, words
 }
 
 /** The input for submitting a policy. `earlier` holds the signature details if it was already signed on paper. */
-type Proposal = Omit<Routing, 'note'> & {fiscalYear: number; words: string; earlier?: Input<typeof approvalFields>}
+type Proposal = Omit<ApprovalRouting, 'note'> & {fiscalYear: number; words: string; earlier?: Input<typeof paperApprovalFields>}
 
 /**
  * Submits a year's No Gift Policy for approval. An existing draft or returned policy is reused with the new text.
  * @returns the approval request's ID
  * @throws Refusal forbidden; conflict if a policy for that year awaits approval
  */
-export async function proposePolicy(
+export async function proposeGiftPolicy(
   tx: Tx,
   deps: Deps,
   unitId: string,
   {fiscalYear, words, route, proposedOn, earlier}: Proposal,
 ): Promise<string> {
   const open = await lockDraft(tx, unitId, fiscalYear)
-  const subjectId = await policies.put(tx, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
+  const subjectId = await giftPolicies.put(tx, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
   if (earlier) await markFromPaper(tx, deps, 'gift-policy-declared', {subjectId, unitId}, earlier)
-  return propose(tx, deps, {matter: policyMatter, subjectId, route, proposedOn, note: null, earlier})
+  return submitForApproval(tx, deps, {matter: giftPolicyDocumentType, subjectId, route, proposedOn, note: null, earlier})
 }
 
-export async function policyEnded(tx: Tx, id: string, {state, on, signature = []}: Ended): Promise<void> {
-  const policy = await policies.locked(tx, id, null)
-  if (state !== 'approved') return policies.change(tx, policy, {state: 'draft'}, 'returned')
-  await policies.change(
+export async function applyGiftPolicyDecision(tx: Tx, id: string, {state, on, signature = []}: ApprovalResult): Promise<void> {
+  const policy = await giftPolicies.locked(tx, id, null)
+  if (state !== 'approved') return giftPolicies.change(tx, policy, {state: 'draft'}, 'returned')
+  await giftPolicies.change(
     tx,
     policy,
     {state: 'declared', declaredOn: on, signature: JSON.stringify(signature)},
@@ -87,10 +87,10 @@ export async function policyEnded(tx: Tx, id: string, {state, on, signature = []
   )
 }
 
-export async function reopenPolicy(tx: Tx, id: string): Promise<void> {
-  await policies.change(
+export async function reopenGiftPolicy(tx: Tx, id: string): Promise<void> {
+  await giftPolicies.change(
     tx,
-    await policies.locked(tx, id, null),
+    await giftPolicies.locked(tx, id, null),
     {state: 'proposed', declaredOn: null, signature: null},
     'proposed',
   )

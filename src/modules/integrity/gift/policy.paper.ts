@@ -1,21 +1,21 @@
 // The documents of the No Gift Policy: the approval request, and the announcement that the governor signs.
 
-import {type ApprovalKind, holderName, lines, nameLine, officeNames, postOf} from '#services/approvals'
+import {type ApprovalKind, findOfficeHolderName, linesToBlocks, formatSignerNameLine, loadOfficeNames, formatOfficePosition} from '#services/approvals'
 import {type DocumentTemplate, type RequireAuthor, readSignatureLines, shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
-import {policies, policyById} from './gift.store.ts'
-import {policiesPath, policyMatter, policyPath, policySubject} from './gift.ts'
-import {policyEnded, reopenPolicy} from './policy.actions.ts'
+import {giftPolicies, giftPolicyById} from './gift.store.ts'
+import {giftPoliciesPath, giftPolicyDocumentType, policyPath, giftPolicySubject} from './gift.ts'
+import {applyGiftPolicyDecision, reopenGiftPolicy} from './policy.actions.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
-export const policyTitle = (fiscalYear: number): string =>
+export const giftPolicyTitle = (fiscalYear: number): string =>
   `นโยบายไม่รับของขวัญและของกำนัลทุกชนิดจากการปฏิบัติหน้าที่ (No Gift Policy) ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
-export const paragraphsOf = ({words: text}: GiftPolicyTable): string[] => text.split(/\s*\n\s*/)
+export const splitPolicyParagraphs = ({words: text}: GiftPolicyTable): string[] => text.split(/\s*\n\s*/)
 
 const requireAuthor: RequireAuthor = async (_, db, {ability}, id) => {
-  const {unitId, state} = await policies.require(db, ability, id, 'propose')
-  const record = {subject: policySubject, subjectId: id, unitId}
+  const {unitId, state} = await giftPolicies.require(db, ability, id, 'propose')
+  const record = {subject: giftPolicySubject, subjectId: id, unitId}
   return {record, href: policyPath(id), stage: state === 'draft' ? 'draft' : 'frozen'}
 }
 
@@ -23,27 +23,27 @@ const requireAuthor: RequireAuthor = async (_, db, {ability}, id) => {
  * The template of the announcement. Its whole body comes from the policy form, and the standard closing is added unless
  * the text has its own.
  */
-export const policySheet: DocumentTemplate = {
-  name: policyMatter,
+export const giftPolicyTemplate: DocumentTemplate = {
+  name: giftPolicyDocumentType,
   view: 'integrity/gift/announcement',
   async draw(deps, db, id) {
-    const policy = await policyById(db, id)
+    const policy = await giftPolicyById(db, id)
     if (!policy) return null
     const {declaredOn, signature, fiscalYear, unitId} = policy
-    const names = await officeNames(deps, db, unitId)
+    const names = await loadOfficeNames(deps, db, unitId)
     const model = {
-      title: policyTitle(fiscalYear),
+      title: giftPolicyTitle(fiscalYear),
       crumbs: [],
-      back: policiesPath,
+      back: giftPoliciesPath,
       province: names.unit,
-      paragraphs: paragraphsOf(policy),
+      paragraphs: splitPolicyParagraphs(policy),
       closing: /^\s*จึง(ขอ)?ประกาศ/m.test(policy.words) ? null : 'จึงประกาศให้ทราบและถือปฏิบัติโดยทั่วกัน',
       date: declaredOn && formatDay(declaredOn, 'th', 'long'),
       signature: signature
         ? readSignatureLines(signature)
         : [
-            nameLine(await holderName(deps, db, 'governor', unitId, declaredOn ?? undefined)),
-            postOf('governor', names),
+            formatSignerNameLine(await findOfficeHolderName(deps, db, 'governor', unitId, declaredOn ?? undefined)),
+            formatOfficePosition('governor', names),
           ],
     }
     return {model, named: []}
@@ -52,24 +52,24 @@ export const policySheet: DocumentTemplate = {
   unkept: async () => [],
 }
 
-const governor = {office: 'governor', kind: 'decision'} as const
+const governorStep = {office: 'governor', kind: 'decision'} as const
 
-export const policyApproval: ApprovalKind = {
+export const giftPolicyApproval: ApprovalKind = {
   label: 'giftPolicy.one',
-  subject: policySubject,
+  subject: giftPolicySubject,
   routes: [
     {
       id: 'head-of-office',
       label: 'giftPolicy.route.head',
-      steps: [{office: 'head-of-office', kind: 'opinion'}, governor],
+      steps: [{office: 'head-of-office', kind: 'opinion'}, governorStep],
     },
-    {id: 'governor', label: 'giftPolicy.route.governor', steps: [governor]},
+    {id: 'governor', label: 'giftPolicy.route.governor', steps: [governorStep]},
   ],
-  href: () => policiesPath,
+  href: () => giftPoliciesPath,
   async draw(db, id) {
-    const policy = await policyById(db, id)
+    const policy = await giftPolicyById(db, id)
     if (!policy) return null
-    const title = policyTitle(policy.fiscalYear)
+    const title = giftPolicyTitle(policy.fiscalYear)
     const body = shippedBody({
       kind: 'gift-policy-request',
       unitId: policy.unitId,
@@ -77,12 +77,12 @@ export const policyApproval: ApprovalKind = {
         กลุ่มงานบริหารทรัพยากรบุคคลขอเสนอประกาศจังหวัด เรื่อง {ชื่อประกาศ} ซึ่งมีข้อความ ดังนี้
         {ข้อความของประกาศ}
         จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติและลงนามในประกาศ`,
-      required: {ชื่อประกาศ: title, ข้อความของประกาศ: lines(policy.words)},
+      required: {ชื่อประกาศ: title, ข้อความของประกาศ: linesToBlocks(policy.words)},
     })
     return {unitId: policy.unitId, unitName: 'กลุ่มงานบริหารทรัพยากรบุคคล', title: `ประกาศ${title}`, amount: null, ...body}
   },
   requireAuthor,
-  printed: policySheet,
-  ended: policyEnded,
-  reopen: reopenPolicy,
+  printed: giftPolicyTemplate,
+  ended: applyGiftPolicyDecision,
+  reopen: reopenGiftPolicy,
 }

@@ -1,9 +1,9 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
-import {provinceUnit} from '#modules/compliance'
-import {approvalFields, decisionPath, openDecision, proposedOnField, requestDocumentName} from '#services/approvals'
-import {draftCallout, showIssued} from '#services/documents'
-import {offerSigners, paperEntriesOf} from '#services/from-paper'
+import {findRootUnitId} from '#modules/compliance'
+import {paperApprovalFields, decisionPath, findOpenDecision, proposedOnField, requestDocumentName} from '#services/approvals'
+import {draftCallout, showIssuedDocument} from '#services/documents'
+import {offerSigners, listPaperEntries} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
@@ -11,40 +11,40 @@ import {
   field,
   formGroup,
   loadById,
-  panelsOf,
+  loadRecordPanels,
   plainOptions,
-  queryOf,
+  parseQueryParams,
   type Routes,
   show,
   translatorFor,
 } from '#web'
 import {choice, optionalText} from '#web/fields'
 import {giftTabs} from './gift.page.ts'
-import {policies, policiesOf} from './gift.store.ts'
-import {policiesPath, policyMatter, policyPath, policySubject} from './gift.ts'
-import {policyDayProblems, proposePolicy, savePolicyDraft, usualText, yearsOpen} from './policy.actions.ts'
-import {paragraphsOf, policyApproval, policySheet} from './policy.paper.ts'
+import {giftPolicies, listGiftPolicies} from './gift.store.ts'
+import {giftPoliciesPath, giftPolicyDocumentType, policyPath, giftPolicySubject} from './gift.ts'
+import {validateGiftPolicyDate, proposeGiftPolicy, savePolicyDraft, defaultGiftPolicyText, listDeclarablePolicyYears} from './policy.actions.ts'
+import {splitPolicyParagraphs, giftPolicyApproval, giftPolicyTemplate} from './policy.paper.ts'
 
 const yearField = (years: string[]) =>
   field.custom({kind: 'radios', options: plainOptions(years)}, choice(years).transform(Number))
 
-const routeOptions = (t: Translate) => policyApproval.routes.map(({id, label}) => ({value: id, label: t(label)}))
+const routeOptions = (t: Translate) => giftPolicyApproval.routes.map(({id, label}) => ({value: id, label: t(label)}))
 
-export function policyRoutes(router: Routes, deps: Deps): void {
+export function giftPolicyRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, policyList(deps))
-  const years = () => yearsOpen(deps.clock.today())
+  const years = () => listDeclarablePolicyYears(deps.clock.today())
   const form = formGroup(router, deps, {
     messages: 'giftPolicy',
     keyOf: (name) => (name === 'new' ? 'giftPolicy' : `giftPolicy.${name}`),
     async load(ctx: Ctx) {
-      const unitId = (await provinceUnit(deps.db)) ?? ''
-      if (!can(ctx.state.caller.ability, 'propose', policySubject, {unitId})) throw forbidden()
+      const unitId = (await findRootUnitId(deps.db)) ?? ''
+      if (!can(ctx.state.caller.ability, 'propose', giftPolicySubject, {unitId})) throw forbidden()
       return unitId
     },
-    above: (_, t) => [{label: t('giftPolicy.one'), href: policiesPath}],
+    above: (_, t) => [{label: t('giftPolicy.one'), href: giftPoliciesPath}],
   })
   form('new', {
-    path: `${policiesPath}/new`,
+    path: `${giftPoliciesPath}/new`,
     page: (_, t) => ({title: t('giftPolicy.add'), lead: t('giftPolicy.formLead')}),
     fields: {
       fiscalYear: yearField([]),
@@ -55,79 +55,79 @@ export function policyRoutes(router: Routes, deps: Deps): void {
     },
     adapt: () => ({fiscalYear: yearField(years())}),
     async values(unitId, ctx) {
-      const earlier = await policiesOf(deps.db, unitId)
+      const earlier = await listGiftPolicies(deps.db, unitId)
       const taken = earlier.filter(({state}) => state !== 'draft').map(({fiscalYear}) => String(fiscalYear))
-      const draft = earlier.find(({id}) => id === queryOf(ctx).draft)
+      const draft = earlier.find(({id}) => id === parseQueryParams(ctx).draft)
       const fiscalYear = draft ? String(draft.fiscalYear) : years().find((year) => !taken.includes(year))
-      return {fiscalYear, words: (draft ?? earlier[0])?.words ?? usualText, route: policyApproval.routes[0].id}
+      return {fiscalYear, words: (draft ?? earlier[0])?.words ?? defaultGiftPolicyText, route: giftPolicyApproval.routes[0].id}
     },
     async run(tx, unitId, {asDraft, ...input}) {
       return asDraft
         ? policyPath(await savePolicyDraft(tx, unitId, input))
-        : decisionPath(await proposePolicy(tx, deps, unitId, input))
+        : decisionPath(await proposeGiftPolicy(tx, deps, unitId, input))
     },
     redirect: (path) => path,
-    flash: (path) => (path.startsWith(policiesPath) ? 'giftPolicy.draftSaved' : 'giftPolicy.said'),
+    flash: (path) => (path.startsWith(giftPoliciesPath) ? 'giftPolicy.draftSaved' : 'giftPolicy.said'),
     created: true,
   })
   form('fromPaper', {
     path: policyPath('from-paper'),
-    fields: {fiscalYear: yearField([]), words: field.textarea(8000, {rows: 12}), ...approvalFields},
+    fields: {fiscalYear: yearField([]), words: field.textarea(8000, {rows: 12}), ...paperApprovalFields},
     adapt: () => ({fiscalYear: yearField([String(fiscalYearOf(deps.clock.today()) - 1), ...years()])}),
     widgets: (unitId, t, ctx) => offerSigners(deps, 'gift-policy-declared')({unitId}, t, ctx),
     values: async (unitId) => ({
       fiscalYear: years()[0],
-      words: (await policiesOf(deps.db, unitId))[0]?.words ?? usualText,
+      words: (await listGiftPolicies(deps.db, unitId))[0]?.words ?? defaultGiftPolicyText,
     }),
-    check: (input) => policyDayProblems(input, deps.clock.today()),
+    check: (input) => validateGiftPolicyDate(input, deps.clock.today()),
     run: (tx, unitId, {fiscalYear, words, ...earlier}) =>
-      proposePolicy(tx, deps, unitId, {fiscalYear, words, route: 'governor', earlier}),
+      proposeGiftPolicy(tx, deps, unitId, {fiscalYear, words, route: 'governor', earlier}),
     created: true,
   })
   router.get(policyPath(':id'), (ctx) => showPolicy(ctx, deps))
   router.get(`${policyPath(':id')}/print`, async (ctx) => {
-    const {id, state} = await loadById(deps, policies, 'read')(ctx)
-    await showIssued(ctx, deps, policySheet, id, {drafting: state !== 'declared'})
+    const {id, state} = await loadById(deps, giftPolicies, 'read')(ctx)
+    await showIssuedDocument(ctx, deps, giftPolicyTemplate, id, {drafting: state !== 'declared'})
   })
 }
 
 const tones = {draft: 'attention', proposed: 'info', declared: 'good'}
 
 async function showPolicy(ctx: Ctx, deps: Deps): Promise<void> {
-  const policy = await loadById(deps, policies, 'read')(ctx)
+  const policy = await loadById(deps, giftPolicies, 'read')(ctx)
   const {id, state, fiscalYear: year} = policy
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const name = t('giftPolicy.year', {year})
-  const callout = draftCallout(t, requestDocumentName(policyMatter), id, `${policyPath(id)}/print`)
-  callout.items.push({text: t('giftPolicy.add'), href: `${policiesPath}/new?draft=${id}`})
+  const callout = draftCallout(t, requestDocumentName(giftPolicyDocumentType), id, `${policyPath(id)}/print`)
+  callout.items.push({text: t('giftPolicy.add'), href: `${giftPoliciesPath}/new?draft=${id}`})
   show(ctx, deps, 'integrity/gift/policy', {
     title: `${t('giftPolicy.one')} ${name}`,
     crumbs: [
-      {label: t('giftPolicy.one'), href: policiesPath},
+      {label: t('giftPolicy.one'), href: giftPoliciesPath},
       {label: name, href: null},
     ],
     badge: {tone: tones[state], label: t(`giftPolicy.state.${state}`)},
     print: `${policyPath(id)}/print`,
-    callout: state === 'draft' && can(caller.ability, 'propose', policySubject, policy) ? callout : null,
-    paragraphs: paragraphsOf(policy),
-    panels: await panelsOf(deps, caller, {subject: policySubject, id}, lang),
+    callout: state === 'draft' && can(caller.ability, 'propose', giftPolicySubject, policy) ? callout : null,
+    paragraphs: splitPolicyParagraphs(policy),
+    panels: await loadRecordPanels(deps, caller, {subject: giftPolicySubject, id}, lang),
   })
 }
 
 const policyList = (deps: Deps) =>
   plainList(deps, {
-    path: policiesPath,
+    path: giftPoliciesPath,
     messages: 'giftPolicy',
     title: 'giftPolicy.one',
     lead: 'giftPolicy.lead',
-    allows: (ability) => canSome(ability, 'read', policySubject),
+    allows: (ability) => canSome(ability, 'read', giftPolicySubject),
     async items({ability, t}) {
-      const rows = await policies.all(deps.db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
+      const rows = await giftPolicies.all(deps.db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
       const items = []
       for (const {id, fiscalYear: year, state, declaredOn} of rows) {
-        const approvalRequest = state === 'proposed' ? await openDecision(deps.db, policySubject, id) : null
-        const hasMark = (await paperEntriesOf(deps.db, {subject: policySubject, id})).length > 0
+        const approvalRequest = state === 'proposed' ? await findOpenDecision(deps.db, giftPolicySubject, id) : null
+        const hasMark = (await listPaperEntries(deps.db, {subject: giftPolicySubject, id})).length > 0
         const href =
           approvalRequest && can(ability, 'read', 'Decision', approvalRequest)
             ? decisionPath(approvalRequest.id)
@@ -142,13 +142,13 @@ const policyList = (deps: Deps) =>
       {label: 'gift.standing', of: ({state}, {t}) => ({tone: tones[state], label: t(`giftPolicy.state.${state}`)})},
     ],
     add: {
-      path: `${policiesPath}/new`,
+      path: `${giftPoliciesPath}/new`,
       label: 'giftPolicy.add',
-      allows: (ability) => canSome(ability, 'propose', policySubject),
+      allows: (ability) => canSome(ability, 'propose', giftPolicySubject),
     },
     place: (reader) => ({
-      ...giftTabs(policiesPath, reader),
-      otherAdd: canSome(reader.ability, 'propose', policySubject)
+      ...giftTabs(giftPoliciesPath, reader),
+      otherAdd: canSome(reader.ability, 'propose', giftPolicySubject)
         ? {label: reader.t('giftPolicy.fromPaper.title'), href: policyPath('from-paper')}
         : null,
     }),

@@ -1,22 +1,22 @@
 import {type Action, can} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
-import {entryPath, paperEntriesOf} from '#services/from-paper'
-import {giftChanges, withdrawableSteps} from './gift.actions.ts'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import {paperEntryPath, listPaperEntries} from '#services/from-paper'
+import {giftChanges, listWithdrawableGiftSteps} from './gift.actions.ts'
 import {gifts} from './gift.store.ts'
-import {giftPath, giftSubject, isIncomplete} from './gift.ts'
+import {giftPath, giftSubject, isGiftReportIncomplete} from './gift.ts'
 
 /**
  * Finds the form that resolves a compliance result about a gift: the next step that the user may record, or the form
  * that corrects a late step.
  */
-export async function giftResolvingForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+export async function findGiftResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {db} = context.deps
   const {ability} = context.caller
   const path = giftPath(id)
   const gift = await gifts.one(db, ability, id)
   if (!gift || gift.state === 'withdrawn') return {href: path, isAllowed: false}
   const offer = (href: string, action: Action<'Gift'>) => ({href, isAllowed: can(ability, action, giftSubject, gift)})
-  if (isIncomplete(gift)) return offer(`${path}/completeness`, 'record')
+  if (isGiftReportIncomplete(gift)) return offer(`${path}/completeness`, 'record')
   if (!context.isPast) {
     const open = (['decision', 'sending', 'paper-decision', 'settlement'] as const)
       .filter((name) => giftChanges.all[name].isOpen(gift))
@@ -24,10 +24,10 @@ export async function giftResolvingForm(id: string, fact: string, context: MendC
     return open.find(({isAllowed}) => isAllowed) ?? {href: path, isAllowed: false}
   }
   if (fact !== 'reportedOn') {
-    const isAllowed = (await withdrawableSteps(db, ability, gift)).length > 0
+    const isAllowed = (await listWithdrawableGiftSteps(db, ability, gift)).length > 0
     return {href: `${path}/mistake`, isAllowed, role: gift.outcome || gift.ofGovernor ? 'hr-head' : 'governor'}
   }
   if (gift.completedOn) return offer(`${path}/completeness`, 'record')
-  const entry = (await paperEntriesOf(db, {subject: giftSubject, id})).find(({act}) => act === 'gift-reported')
-  return offer(`${entry ? entryPath(entry.id) : path}/correction`, 'record')
+  const entry = (await listPaperEntries(db, {subject: giftSubject, id})).find(({act}) => act === 'gift-reported')
+  return offer(`${entry ? paperEntryPath(entry.id) : path}/correction`, 'record')
 }

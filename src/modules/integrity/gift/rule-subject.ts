@@ -1,23 +1,23 @@
 import {can, readBatch} from '#core'
 import type {Fact, RuleSubject, Subject} from '#core/rules'
-import {standingGifts} from './gift.store.ts'
-import {countsFrom, giftName, giftSubject, isIncomplete, missingParticulars, particulars} from './gift.ts'
+import {selectUnwithdrawnGifts} from './gift.store.ts'
+import {giftReportingStartDate, giftName, giftSubject, isGiftReportIncomplete, missingParticulars, giftReportParticulars} from './gift.ts'
 
-const fact = (type: 'date' | 'flag' | 'number' | 'list', th: string, en: string): Fact => ({type, label: {th, en}})
+const defineFact = (type: 'date' | 'flag' | 'number' | 'list', th: string, en: string): Fact => ({type, label: {th, en}})
 
 const subject: Subject = {
   name: 'gift-report',
   label: {th: 'รายงานการรับของขวัญ', en: 'report of a gift'},
   facts: {
-    valueBaht: fact('number', 'มูลค่าของขวัญ (บาท)', 'value of the gift in baht'),
-    fromRelative: fact('flag', 'ผู้ให้เป็นญาติ', 'the giver is a relative'),
-    byFamily: fact('flag', 'บุคคลในครอบครัวเป็นผู้รับ', 'received by the family'),
-    receivedOn: fact('date', 'วันที่ได้รับ หรือวันที่ทราบว่าครอบครัวได้รับ', 'day it was received, or learnt of'),
-    reportedOn: fact('date', 'วันที่รายงาน', 'day it was reported'),
+    valueBaht: defineFact('number', 'มูลค่าของขวัญ (บาท)', 'value of the gift in baht'),
+    fromRelative: defineFact('flag', 'ผู้ให้เป็นญาติ', 'the giver is a relative'),
+    byFamily: defineFact('flag', 'บุคคลในครอบครัวเป็นผู้รับ', 'received by the family'),
+    receivedOn: defineFact('date', 'วันที่ได้รับ หรือวันที่ทราบว่าครอบครัวได้รับ', 'day it was received, or learnt of'),
+    reportedOn: defineFact('date', 'วันที่รายงาน', 'day it was reported'),
     itemsMissing: {
       type: 'list',
-      values: particulars,
-      valueKeys: Object.fromEntries(particulars.map((name) => [name, `gift.particular.${name}`])),
+      values: giftReportParticulars,
+      valueKeys: Object.fromEntries(giftReportParticulars.map((name) => [name, `gift.particular.${name}`])),
       label: {th: 'รายการที่ขาดในรายงาน', en: 'what the report lacks'},
     },
     returnOrderedOn: {
@@ -25,7 +25,7 @@ const subject: Subject = {
       absent: null,
       label: {th: 'วันที่สั่งให้ส่งคืนหรือส่งมอบ', en: 'day its return or handing over was ordered'},
     },
-    returnedOrHandedOverOn: fact('date', 'วันที่ส่งคืนหรือส่งมอบให้หน่วยงาน', 'day it was returned or handed over'),
+    returnedOrHandedOverOn: defineFact('date', 'วันที่ส่งคืนหรือส่งมอบให้หน่วยงาน', 'day it was returned or handed over'),
   },
 }
 
@@ -34,10 +34,10 @@ export const giftsRuleSubject: RuleSubject = {
   record: giftSubject,
   keeper: 'hr-head',
   secret: true,
-  mend: async (id, fact, context) => (await import('./resolving-forms.ts')).giftResolvingForm(id, fact, context),
+  mend: async (id, fact, context) => (await import('./resolving-forms.ts')).findGiftResolvingForm(id, fact, context),
   mayMend: (ability, record) => can(ability, 'settle', giftSubject, record),
   async facts({db}, which, on) {
-    const all = standingGifts(db).$if(Boolean(on), (query) => query.where('reportedOn', '<=', on ?? ''))
+    const all = selectUnwithdrawnGifts(db).$if(Boolean(on), (query) => query.where('reportedOn', '<=', on ?? ''))
     return (await readBatch(all, 'id', which)).map((gift) => ({
       id: gift.id,
       label: `${gift.reporter} ${giftName(gift)}`.slice(0, 240),
@@ -46,10 +46,10 @@ export const giftsRuleSubject: RuleSubject = {
         valueBaht: gift.amount / 100,
         fromRelative: gift.giverIs === 'relative',
         byFamily: gift.receiver !== null,
-        receivedOn: countsFrom(gift),
+        receivedOn: giftReportingStartDate(gift),
         // An incomplete report counts from the date on which it was completed.
         reportedOn: gift.completedOn ?? gift.reportedOn,
-        itemsMissing: isIncomplete(gift) ? missingParticulars(gift) : [],
+        itemsMissing: isGiftReportIncomplete(gift) ? missingParticulars(gift) : [],
         returnOrderedOn: gift.ruling === 'kept' ? null : gift.decidedOn,
         returnedOrHandedOverOn: gift.outcome === 'kept' ? null : gift.settledOn,
       },

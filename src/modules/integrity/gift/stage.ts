@@ -1,18 +1,18 @@
 // Determines the stage of a gift declaration, and which rulings on it are possible.
-import {outcomes} from './gift.ts'
+import {giftOutcomes} from './gift.ts'
 import type {GiftLaw} from './law.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
 
 /** The reporter can change a report until it is sent to the ministry, decided or settled. */
-export const isChangeable = ({state, sentUpOn, outcome}: GiftTable): boolean =>
+export const isGiftEditable = ({state, sentUpOn, outcome}: GiftTable): boolean =>
   state === 'reported' && sentUpOn === null && outcome === null
 
 /** A report is issued, and therefore archived, once it is decided or sent to the ministry. */
-export const isIssued = ({decidedOn, sentUpOn}: GiftTable): boolean => decidedOn !== null || sentUpOn !== null
+export const isGiftReportIssued = ({decidedOn, sentUpOn}: GiftTable): boolean => decidedOn !== null || sentUpOn !== null
 
-export const mayBeKept = ({giverIs, amount, receivedOn}: GiftTable, law: GiftLaw): boolean =>
+export const canKeepGift = ({giverIs, amount, receivedOn}: GiftTable, law: GiftLaw): boolean =>
   giverIs === 'relative' || amount <= law('customaryBaht', receivedOn) * 100
 
 /** Returns the possible rulings. If the gift is already returned or handed over, the ruling can only approve that. */
-export const rulingsOf = (gift: GiftTable, law: GiftLaw): GiftOutcome[] =>
-  gift.outcome ? [gift.outcome] : outcomes.filter((each) => each !== 'kept' || mayBeKept(gift, law))
+export const listPossibleGiftRulings = (gift: GiftTable, law: GiftLaw): GiftOutcome[] =>
+  gift.outcome ? [gift.outcome] : giftOutcomes.filter((each) => each !== 'kept' || canKeepGift(gift, law))

@@ -9,11 +9,11 @@ declare module '#core' {
 }
 
 /** The columns that both gift tables share. `unitId` is the ID of the province. */
-type Own = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
+type CommonColumns = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
 export type GiftOutcome = 'returned' | 'handed-over' | 'kept'
 
-export type GiftTable = Own & {
+export type GiftTable = CommonColumns & {
   /** The reporter's account. Null if the gift was reported on paper. */
   accountId: string | null
   officialId: string | null
@@ -58,7 +58,7 @@ export type GiftTable = Own & {
   settledWords: string | null
 }
 
-export type GiftPolicyTable = Own & {
+export type GiftPolicyTable = CommonColumns & {
   fiscalYear: number
   words: string
   state: 'draft' | 'proposed' | 'declared'

@@ -3,18 +3,18 @@
 import {type Action, can, canSome} from '#core'
 import type {ReadTasks, Task} from '#services/tasks'
 import type {Day} from '#thai'
-import {openPostChanges, ownInterests} from '../interest/interest.store.ts'
-import {awaitsDeclaration, givingUpOf, postChangePath, postChangeSubject} from '../interest/interest.ts'
-import {openGifts} from './gift.store.ts'
+import {listOpenPostChanges, listInterestsOfOfficials} from '../interest/interest.store.ts'
+import {awaitsDeclaration, listInterestsToGiveUp, postChangePath, postChangeSubject} from '../interest/interest.ts'
+import {listOpenGifts} from './gift.store.ts'
 import {giftName, giftPath, giftSubject} from './gift.ts'
 import {postChangeDeadlines} from './law.ts'
 
 export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
   const {db} = deps
   const [gifts, changes] = await Promise.all([
-    canSome(ability, 'read', giftSubject) ? openGifts(db, ability) : [],
+    canSome(ability, 'read', giftSubject) ? listOpenGifts(db, ability) : [],
     canSome(ability, 'read', postChangeSubject)
-      ? openPostChanges(db, ability, actor.officialId, deps.clock.today())
+      ? listOpenPostChanges(db, ability, actor.officialId, deps.clock.today())
       : [],
   ])
   const tasks: Task[] = []
@@ -39,7 +39,7 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
   const own = changes.find(({officialId}) => officialId === actor.officialId)
   const [law, interests] = await Promise.all([
     postChangeDeadlines(deps, db),
-    own ? ownInterests(db, [own.officialId]) : [],
+    own ? listInterestsOfOfficials(db, [own.officialId]) : [],
   ])
   for (const change of changes) {
     const {id, name, effectiveOn, orderedOn} = change
@@ -63,7 +63,7 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
     // An official who has died or left the service can no longer be asked to declare or give up interests.
     if (effectiveOn > deps.clock.today() || Number(change.hasLeft) === 1) continue
     if ((canNotify || isOwn) && awaitsDeclaration(change)) add(isOwn ? 'declare' : 'collect')
-    if (isOwn && givingUpOf(change, interests).some(({givenUpOn}) => !givenUpOn))
+    if (isOwn && listInterestsToGiveUp(change, interests).some(({givenUpOn}) => !givenUpOn))
       add('giveUp', law.dueOn('giveUp', facts))
   }
   return tasks

@@ -1,34 +1,34 @@
 import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
 import {invalid, notFound} from '#lib'
-import {deadlines, provinceUnit} from '#modules/compliance'
-import type {PostHeld} from '#modules/personnel'
+import {loadRuleDeadlines, findRootUnitId} from '#modules/compliance'
+import type {OfficialPositionSummary} from '#modules/personnel'
 import {noteLateEntry} from '#services/from-paper'
 import {type Day, formatDay} from '#thai'
-import type {State, Upload} from '#web'
-import {describeInTime, inTime} from '../appeal/appeal.ts'
-import {beginDocket} from '../docket/docket.actions.ts'
+import type {RequestState, Upload} from '#web'
+import {describeFilingTimeliness, checkFilingTimeliness} from '../appeal/appeal.ts'
+import {createDocket} from '../docket/docket.actions.ts'
 import {docketSubject} from '../docket/docket.ts'
-import {watchersOn} from '../docket/guard.store.ts'
-import {addBar, giveDuty, guard, isBarred, isSame} from '../docket/guard.ts'
-import {hasReader} from '../docket/readers.store.ts'
-import {lawNumbers} from '../law.ts'
+import {listDocketOfficeHolders} from '../docket/guard.store.ts'
+import {addDocketBar, assignDocketDuty, refreshDocketAccess, isBarredFromDocket, isSameDocketPerson} from '../docket/guard.ts'
+import {hasActiveCaseManager} from '../docket/readers.store.ts'
+import {disciplineParameters} from '../law.ts'
 import * as ask from '../step/ask.ts'
-import {withPost} from '../step/paper.ts'
-import {readAsks} from '../step/step-form.ts'
-import {stepContext, writeStep} from '../step/step-write.ts'
-import {causes, deciders} from './grievance.ts'
+import {formatNameWithPost} from '../step/paper.ts'
+import {parseStepAnswers} from '../step/step-form.ts'
+import {buildStepContext, writeStep} from '../step/step-write.ts'
+import {grievanceCauseChoices, grievanceDeciders} from './grievance.ts'
 
 /**
  * Loads the province and the questions for the form that files a grievance.
  * @throws Refusal not-found if the user may not create dockets.
  */
-export async function grievanceForm({db, ability, today}: {db: Reader; ability: Ability; today: Day}) {
-  const unitId = await provinceUnit(db)
+export async function loadGrievanceForm({db, ability, today}: {db: Reader; ability: Ability; today: Day}) {
+  const unitId = await findRootUnitId(db)
   if (unitId === null || !can(ability, 'enter', docketSubject, {unitId})) throw notFound()
   const where = {db, provinceId: unitId, day: today}
   const asks = {
     aggrieved: ask.official(where),
-    cause: ask.one(causes),
+    cause: ask.singleChoice(grievanceCauseChoices),
     superior: ask.text(200, {help: 'grievance.superiorHelp'}),
     title: ask.text(200),
     what: ask.lines(20_000, {rows: 6}),
@@ -38,7 +38,7 @@ export async function grievanceForm({db, ability, today}: {db: Reader; ability: 
   return {where, asks}
 }
 
-const somebody = ({officialId = null, name}: Pick<PostHeld, 'name'> & {officialId?: string | null}) => ({
+const toPersonRef = ({officialId = null, name}: Pick<OfficialPositionSummary, 'name'> & {officialId?: string | null}) => ({
   officialId,
   accountId: null,
   name,
@@ -49,24 +49,24 @@ const somebody = ({officialId = null, name}: Pick<PostHeld, 'name'> & {officialI
  * @returns The docket's ID, whether the user may open the docket, and whether it has a case manager.
  * @throws Refusal not-found or invalid.
  */
-export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], uploads: readonly Upload[]) {
-  const {where, asks} = await grievanceForm(tx)
-  const {answers, problems} = await readAsks(asks, body)
-  const input = answers as ask.Answers<typeof asks>
+export async function fileGrievance(tx: Tx, deps: Deps, body: RequestState['body'], uploads: readonly Upload[]) {
+  const {where, asks} = await loadGrievanceForm(tx)
+  const {answers, problems} = await parseStepAnswers(asks, body)
+  const input = answers as ask.StepAnswers<typeof asks>
   const {aggrieved, title, what, causeKnownOn, receivedOn} = input
   const refuse = (field: string, key: string) => problems.push({field, message: {key}})
-  const meant = input.superior ? await ask.officialMeant(where, input.superior) : null
-  const posting = meant && !('key' in meant) ? meant : null
-  if (meant && 'key' in meant && meant.key !== 'docket.problem.notInRegister')
-    problems.push({field: 'superior', message: meant})
+  const matchedOfficial = input.superior ? await ask.resolveOfficialByName(where, input.superior) : null
+  const posting = matchedOfficial && !('key' in matchedOfficial) ? matchedOfficial : null
+  if (matchedOfficial && 'key' in matchedOfficial && matchedOfficial.key !== 'docket.problem.notInRegister')
+    problems.push({field: 'superior', message: matchedOfficial})
   if (posting && posting.officialId === aggrieved?.officialId) refuse('superior', 'grievance.problem.himself')
   if (receivedOn > tx.today) refuse('receivedOn', 'docket.problem.notYet')
   if (causeKnownOn > receivedOn) refuse('causeKnownOn', 'grievance.problem.knownLater')
   if (problems.length > 0) throw invalid(problems)
 
-  const superior = somebody(posting ?? {name: input.superior})
-  const watchers = await watchersOn(tx.db, tx.today)
-  const cause = watchers.some((one) => one.holds.includes('governor') && isSame(one, superior))
+  const superior = toPersonRef(posting ?? {name: input.superior})
+  const watchers = await listDocketOfficeHolders(tx.db, tx.today)
+  const cause = watchers.some((one) => one.holds.includes('governor') && isSameDocketPerson(one, superior))
     ? 'governor'
     : input.cause
   const entry = {
@@ -78,41 +78,41 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
     what,
     receivedOn,
   } as const
-  const against = posting ? withPost(posting).slice(0, 240) : input.superior
-  const {docket} = await beginDocket(
+  const against = posting ? formatNameWithPost(posting).slice(0, 240) : input.superior
+  const {docket} = await createDocket(
     tx,
     {...entry, unitId: where.provinceId, against},
     {named: cause === 'governor' ? ['governor'] : []},
   )
   await noteLateEntry(tx, deps, 'docket-received', {subjectId: docket.id, unitId: docket.unitId}, receivedOn)
-  await addBar(tx, docket, superior, 'named')
-  await addBar(tx, docket, somebody(aggrieved), 'recused')
-  const dossier = await guard(tx, docket.id)
+  await addDocketBar(tx, docket, superior, 'named')
+  await addDocketBar(tx, docket, toPersonRef(aggrieved), 'recused')
+  const dossier = await refreshDocketAccess(tx, docket.id)
   const {accountId, officialId, name} = tx.actor
-  const isFree = !isBarred(dossier, {accountId, officialId, name})
+  const isFree = !isBarredFromDocket(dossier, {accountId, officialId, name})
   if (isFree && !can(tx.ability, 'edit', docketSubject, dossier.docket))
-    await giveDuty(tx, dossier, {accountId, officialId, name}, 'officer')
+    await assignDocketDuty(tx, dossier, {accountId, officialId, name}, 'officer')
 
-  const {dueOn} = await deadlines(deps, tx.db, {filing: lawNumbers.grievanceDays.rule})
-  const timely = inTime(dueOn('filing', {causeKnownOn, filedOn: receivedOn}), receivedOn)
+  const {dueOn} = await loadRuleDeadlines(deps, tx.db, {filing: disciplineParameters.grievanceDays.rule})
+  const timely = checkFilingTimeliness(dueOn('filing', {causeKnownOn, filedOn: receivedOn}), receivedOn)
   const summary = [
-    {label: 'grievance.field.aggrieved', value: withPost(aggrieved)},
+    {label: 'grievance.field.aggrieved', value: formatNameWithPost(aggrieved)},
     {label: 'grievance.field.causeKnownOn', value: {key: 'docket.day', values: {day: causeKnownOn}}},
-    ...describeInTime(timely),
-    {label: 'grievance.goesTo', value: {key: `grievance.decider.${deciders[cause]}`}},
+    ...describeFilingTimeliness(timely),
+    {label: 'grievance.goesTo', value: {key: `grievance.decider.${grievanceDeciders[cause]}`}},
   ]
   const details = {
     causeKnownOn,
     cause,
     ...timely,
-    aggrieved: {officialId: aggrieved.officialId, name: withPost(aggrieved)},
+    aggrieved: {officialId: aggrieved.officialId, name: formatNameWithPost(aggrieved)},
   }
-  await writeStep(tx, stepContext(tx, deps, dossier), {
+  await writeStep(tx, buildStepContext(tx, deps, dossier), {
     kind: 'grievance-filed',
     onDay: receivedOn,
     details,
     said: summary,
     uploads,
   })
-  return {id: docket.id, isFree, hasKeeper: await hasReader(tx.db, dossier.docket.desk, tx.today)}
+  return {id: docket.id, isFree, hasKeeper: await hasActiveCaseManager(tx.db, dossier.docket.desk, tx.today)}
 }

@@ -1,104 +1,104 @@
 // The orders that appoint an inquiry committee and change it.
 
 import type {Problem} from '#lib'
-import {levelsOf, postsHeldOn} from '#modules/personnel'
-import {isCalled} from '#thai'
-import {act, regulation} from '../acts.ts'
-import {basisOf, isSerious} from '../branch/basis.ts'
-import type {Member} from '../docket/details.ts'
+import {levelsByPositionType, loadOfficialPositionsOnDate} from '#modules/personnel'
+import {isSameFullName} from '#thai'
+import {civilServiceAct, disciplinaryRegulation} from '../acts.ts'
+import {determineProceedingsBasis, isSeriousOffence} from '../branch/basis.ts'
+import type {InquiryMember} from '../docket/details.ts'
 import type {StepSummary} from '../docket/dossier.ts'
-import {stateOf} from '../docket/standing.ts'
+import {deriveProceedingsState} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {civilServant, isOutside, jointOf} from '../power/power.ts'
+import {civilServant, isOutsideGovernorAuthority, findJointInquiryAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {pen} from '../step/paper.ts'
-import {type At, type Now, next, type Refuse, stepKind} from '../step/step.ts'
-import {stepBody} from '../step/step-wording.ts'
-import {followMembers} from './follow.ts'
-import {compositionFaults, type Fault, inquiryOf, within} from './members.ts'
-import {describeMembers, field, fieldOfMember, membersTyped, namingProblems, problem} from './naming.ts'
-import {numberOf} from './numbers.ts'
-import {isInvestigating, isWithoutCommittee, sitting, sittingOf} from './stage.ts'
-import {unnamedProblems} from './unnamed.ts'
-import {accusedListed, gravity, listed, memberLines, part, underOrder} from './wording.ts'
+import {signerNamePlaceholder} from '../step/paper.ts'
+import {type DocketStepContext, type DocketSnapshot, nextStepIf, type ReportFieldError, defineStepKind} from '../step/step.ts'
+import {buildStepDocumentBody} from '../step/step-wording.ts'
+import {syncInquiryMembers} from './follow.ts'
+import {findCompositionFaults, type InquiryCompositionFault, findCurrentInquiry, filterStepsByKind} from './members.ts'
+import {describeMembers, inquiryFieldLabels, getMemberFieldName, resolveEnteredMembers, validateAppointees, buildInquiryProblem} from './naming.ts'
+import {loadDisciplineParameter} from './numbers.ts'
+import {isInvestigating, isMinorCaseWithoutCommittee, requireInquiryCommittee, findActiveInquiryCommittee} from './stage.ts'
+import {validateWitnessAnonymity} from './unnamed.ts'
+import {formatAccusedList, formatOffenceGravity, joinThaiNames, buildMemberListBlocks, buildHeadedSection, buildInquiryOrderPreamble} from './wording.ts'
 
 
 
-type Ranked = Pick<Member, 'positionType' | 'positionLevel'>
+type PositionRank = Pick<InquiryMember, 'positionType' | 'positionLevel'>
 
-const rankOf = ({positionType, positionLevel}: Ranked): number =>
-  (levelsOf as Record<string, readonly string[]>)[positionType ?? '']?.indexOf(positionLevel ?? '') ?? -1
+const getLevelIndex = ({positionType, positionLevel}: PositionRank): number =>
+  (levelsByPositionType as Record<string, readonly string[]>)[positionType ?? '']?.indexOf(positionLevel ?? '') ?? -1
 
 /**
  * Returns true if the chair's position level is lower than that of the accused. Returns null if a person must compare
  * the two, because the Act ranks levels only within one position type (s.46).
  */
-export function isBelow(chair: Ranked, accused: Ranked): boolean | null {
-  const own = rankOf(chair)
-  const other = rankOf(accused)
+export function isChairRankedBelow(chair: PositionRank, accused: PositionRank): boolean | null {
+  const own = getLevelIndex(chair)
+  const other = getLevelIndex(accused)
   return chair.positionType === accused.positionType && own >= 0 && other >= 0 ? own < other : null
 }
 
 /** Returns true if another disciplinary authority must appoint the committee jointly with the governor. */
-const isJoint = (accused: readonly AccusedTable[]): boolean =>
-  ['together', 'regulation'].includes(jointOf({accused}).appointer ?? '')
+const isJointAppointment = (accused: readonly AccusedTable[]): boolean =>
+  ['together', 'regulation'].includes(findJointInquiryAuthority({accused}).appointer ?? '')
 
 /**
  * Builds the form questions for the committee's seats. No single question is required, because an empty seat is
  * reported together with all other composition faults.
  */
-function compositionAsks({fromPaper}: At, joint: boolean, before: readonly Member[] = []) {
+function buildCompositionQuestions({fromPaper}: DocketStepContext, joint: boolean, before: readonly InquiryMember[] = []) {
   const first = (name: string) =>
     before
-      .filter((member) => fieldOfMember(member) === name)
+      .filter((member) => getMemberFieldName(member) === name)
       .map((member) => (name === 'outside' ? `${member.name}, ${member.post}` : member.name))
       .join('\n')
-  const seat = (name: string, optional = false) => ({...field(name), first: first(name), optional})
+  const seat = (name: string, optional = false) => ({...inquiryFieldLabels(name), first: first(name), optional})
   return {
     chair: ask.optionalText(240, seat('chair')),
-    rankConfirmed: ask.flag(field('rankConfirmed')),
+    rankConfirmed: ask.flag(inquiryFieldLabels('rankConfirmed')),
     members: ask.optionalLines(4000, {...seat('members', joint), rows: 3}),
     ...(joint && {outside: ask.optionalLines(4000, {...seat('outside', true), rows: 2})}),
     secretary: ask.optionalText(240, seat('secretary')),
-    qualified: ask.optionalText(240, field('qualified')),
-    qualification: ask.optionalOne(ask.worded('inquiry.qualification', ['degree', 'training', 'experience']), {
+    qualified: ask.optionalText(240, inquiryFieldLabels('qualified')),
+    qualification: ask.optionalSingleChoice(ask.translatedChoices('inquiry.qualification', ['degree', 'training', 'experience']), {
       label: 'inquiry.field.qualification',
     }),
-    ...(fromPaper && {asSigned: ask.flag(field('asSigned'))}),
+    ...(fromPaper && {asSigned: ask.flag(inquiryFieldLabels('asSigned'))}),
   }
 }
 
-type CompositionInput = Parameters<typeof membersTyped>[1] & {
+type CompositionInput = Parameters<typeof resolveEnteredMembers>[1] & {
   rankConfirmed: boolean
   asSigned?: boolean | undefined
   qualified: string | null
   qualification: string | null
 }
 
-async function isChairBelow(at: At, members: readonly Member[], accused: readonly AccusedTable[]): Promise<boolean> {
+async function isChairBelow(at: DocketStepContext, members: readonly InquiryMember[], accused: readonly AccusedTable[]): Promise<boolean> {
   const chair = members.find(({capacity}) => capacity === 'chair')
-  const posts = await postsHeldOn(
+  const posts = await loadOfficialPositionsOnDate(
     at.db,
     accused.flatMap(({officialId}) => officialId ?? []),
     at.today,
   )
-  return accused.some((who) => chair && isBelow(chair, posts.find((post) => post.officialId === who.officialId) ?? who))
+  return accused.some((who) => chair && isChairRankedBelow(chair, posts.find((post) => post.officialId === who.officialId) ?? who))
 }
 
-async function composed(
-  at: At,
+async function parseComposition(
+  at: DocketStepContext,
   input: CompositionInput,
-  refuse: Refuse,
+  refuse: ReportFieldError,
   accused: readonly AccusedTable[],
-  before: readonly Member[] = [],
+  before: readonly InquiryMember[] = [],
 ) {
-  const members = await membersTyped(at, input, refuse, before)
+  const members = await resolveEnteredMembers(at, input, refuse, before)
   const {qualified, qualification, rankConfirmed, asSigned = false} = input
-  const meant = members.filter(({name}) => qualified !== null && isCalled(name, qualified.replace(/\s*\(.*\)$/, '')))
-  if (qualified !== null && meant.length === 0) refuse('qualified', 'inquiry.problem.notAMember', {name: qualified})
+  const matchingMembers = members.filter(({name}) => qualified !== null && isSameFullName(name, qualified.replace(/\s*\(.*\)$/, '')))
+  if (qualified !== null && matchingMembers.length === 0) refuse('qualified', 'inquiry.problem.notAMember', {name: qualified})
   if (qualified !== null && qualification === null) refuse('qualification', 'inquiry.problem.noQualification')
   return {
-    members: members.map((member) => (member === meant[0] ? {...member, qualified: true} : member)),
+    members: members.map((member) => (member === matchingMembers[0] ? {...member, qualified: true} : member)),
     chairBelowAccused: asSigned && (await isChairBelow(at, members, accused)),
     rankConfirmed,
     ...(asSigned && {asSigned}),
@@ -106,10 +106,10 @@ async function composed(
 }
 
 /** Selects the answers that the officer attested, such as rank and qualification, to be shown in the step's summary. */
-const vouched = (answers: StepSummary): StepSummary =>
+const selectAttestedAnswers = (answers: StepSummary): StepSummary =>
   answers.filter(({label}) => /\.(rankConfirmed|qualified|qualification|asSigned)$/.test(label))
 
-const fieldOfFault: Record<Fault, string> = {
+const fieldOfFault: Record<InquiryCompositionFault, string> = {
   'too-few': 'members',
   'no-chair': 'chair',
   'no-secretary': 'secretary',
@@ -118,10 +118,10 @@ const fieldOfFault: Record<Fault, string> = {
 }
 
 /** An order from paper can be recorded with these faults, because the rule on composition reports them. */
-const judgedByRule: Fault[] = ['too-few', 'none-qualified']
+const faultsAllowedOnPaper: InquiryCompositionFault[] = ['too-few', 'none-qualified']
 
-type Composed = {
-  members: Member[]
+type Composition = {
+  members: InquiryMember[]
   rankConfirmed?: boolean
   asSigned?: true
   fewest: number
@@ -133,161 +133,161 @@ type Composed = {
  * which may have changed since the order was drafted. The rank of a `sittingChair` was checked earlier and is not
  * compared again.
  */
-async function compositionProblems(at: At, order: Composed, sittingChair?: Member): Promise<Problem[]> {
+async function validateComposition(at: DocketStepContext, order: Composition, sittingChair?: InquiryMember): Promise<Problem[]> {
   const {members, rankConfirmed, asSigned, fewest, accused} = order
   const ids = [...members, ...accused].flatMap(({officialId}) => officialId ?? [])
-  const posts = await postsHeldOn(at.db, ids, at.today)
+  const posts = await loadOfficialPositionsOnDate(at.db, ids, at.today)
   const today = (person: {officialId: string | null}) => posts.find(({officialId}) => officialId === person.officialId)
-  const problems = await namingProblems(at, members)
+  const problems = await validateAppointees(at, members)
   for (const member of members) {
     const {personnelType = civilServant, status} = today(member) ?? {}
     const {name} = member
-    if (personnelType !== civilServant) problems.push(problem(fieldOfMember(member), 'noCivilServant', {name}))
-    if (status === 'พักราชการ') problems.push(problem(fieldOfMember(member), 'suspended', {name}))
+    if (personnelType !== civilServant) problems.push(buildInquiryProblem(getMemberFieldName(member), 'noCivilServant', {name}))
+    if (status === 'พักราชการ') problems.push(buildInquiryProblem(getMemberFieldName(member), 'suspended', {name}))
   }
   const chair = members.find(({capacity, key}) => capacity === 'chair' && key !== sittingChair?.key)
   const own = chair && today(chair)
   for (const who of own ? accused : []) {
     const other = today(who) ?? who
-    const below = isBelow(own ?? other, other)
+    const below = isChairRankedBelow(own ?? other, other)
     const values = {chair: own?.post ?? '-', name: who.name, post: other.post ?? '-'}
-    if (below && !asSigned) problems.push(problem('chair', 'chairBelow', values))
-    if (below === null && !rankConfirmed) problems.push(problem('rankConfirmed', 'notComparable', values))
+    if (below && !asSigned) problems.push(buildInquiryProblem('chair', 'chairBelow', values))
+    if (below === null && !rankConfirmed) problems.push(buildInquiryProblem('rankConfirmed', 'notComparable', values))
   }
-  const faults = compositionFaults(members, fewest, false).filter(
-    (fault) => !(asSigned && judgedByRule.includes(fault)),
+  const faults = findCompositionFaults(members, fewest, false).filter(
+    (fault) => !(asSigned && faultsAllowedOnPaper.includes(fault)),
   )
-  return [...problems, ...faults.map((fault) => problem(fieldOfFault[fault], `fault.${fault}`, {fewest}))]
+  return [...problems, ...faults.map((fault) => buildInquiryProblem(fieldOfFault[fault], `fault.${fault}`, {fewest}))]
 }
 
 /**
  * Lists the accused whom a new inquiry order can cover. `needed` is true if the case against that accused cannot
  * proceed without a committee. Anyone already before a committee is included for its successor.
  */
-function candidatesOf(now: Now): {who: AccusedTable; needed: boolean; serious: boolean}[] {
-  const before = sittingOf(now)?.accused ?? []
+function listInquiryCandidates(now: DocketSnapshot): {who: AccusedTable; needed: boolean; serious: boolean}[] {
+  const before = findActiveInquiryCommittee(now)?.accused ?? []
   return (now.docket.kind === 'complaint' ? now.accused : []).flatMap((who) => {
     const whose = {...now, who}
-    const state = stateOf(whose)
-    const serious = isSerious(whose)
+    const state = deriveProceedingsState(whose)
+    const serious = isSeriousOffence(whose)
     if (before.includes(who)) return {who, needed: false, serious}
-    if (basisOf(whose) !== 'inquiry') return []
+    if (determineProceedingsBasis(whose) !== 'inquiry') return []
     // Once a minor case has been heard or reported on, a new inquiry is possible only for a serious offence.
-    const isHeard = inquiryOf(whose)
-      ? state === 'report' && !inquiryOf(whose)?.order.details.serious
+    const isHeard = findCurrentInquiry(whose)
+      ? state === 'report' && !findCurrentInquiry(whose)?.order.details.serious
       : state === 'heard'
     if (isHeard || (serious && (state === 'serious' || state === 'anew'))) return {who, needed: serious, serious: true}
-    return isWithoutCommittee(whose) ? {who, needed: false, serious} : []
+    return isMinorCaseWithoutCommittee(whose) ? {who, needed: false, serious} : []
   })
 }
 
-const chosen = ({accused}: Now, ids: readonly string[]) => accused.filter(({id}) => ids.includes(id))
+const selectAccusedByIds = ({accused}: DocketSnapshot, ids: readonly string[]) => accused.filter(({id}) => ids.includes(id))
 
-function powerProblems(now: Now, ids: readonly string[]): Problem[] {
-  const accused = chosen(now, ids)
-  const open = candidatesOf(now).map(({who}) => who.id)
-  const {appointer} = jointOf({accused})
-  const left = (sittingOf(now)?.accused ?? []).filter(({id}) => !ids.includes(id))
-  const isOurs = isJoint(accused) ? !accused.every(isOutside) : appointer === null || appointer === 'governor'
+function validateAppointingAuthority(now: DocketSnapshot, ids: readonly string[]): Problem[] {
+  const accused = selectAccusedByIds(now, ids)
+  const open = listInquiryCandidates(now).map(({who}) => who.id)
+  const {appointer} = findJointInquiryAuthority({accused})
+  const left = (findActiveInquiryCommittee(now)?.accused ?? []).filter(({id}) => !ids.includes(id))
+  const isOurs = isJointAppointment(accused) ? !accused.every(isOutsideGovernorAuthority) : appointer === null || appointer === 'governor'
   return [
     ...(ids.every((id) => open.includes(id)) ? [] : [{field: 'accused', message: {key: 'docket.problem.overtaken'}}]),
-    ...left.map(({name}) => problem('accused', 'staysInInquiry', {name})),
-    ...(isOurs ? [] : [problem('accused', 'otherAppointer')]),
+    ...left.map(({name}) => buildInquiryProblem('accused', 'staysInInquiry', {name})),
+    ...(isOurs ? [] : [buildInquiryProblem('accused', 'otherAppointer')]),
   ]
 }
 
-const coSigner = (together: string | null | undefined) => (together ? {signers: [[pen, together]]} : {})
+const buildCoSigner = (together: string | null | undefined) => (together ? {signers: [[signerNamePlaceholder, together]]} : {})
 
-export const inquiryOrdered = stepKind({
+export const inquiryOrderedStep = defineStepKind({
   kind: 'inquiry-ordered',
   area: 'inquiry',
   about: 'docket',
   by: 'edit',
   signed: true,
   when(now) {
-    const candidates = candidatesOf(now)
+    const candidates = listInquiryCandidates(now)
     if (candidates.length === 0) return false
-    return next(!sittingOf(now) && !isInvestigating(now) && candidates.some(({needed}) => needed)) || 'possible'
+    return nextStepIf(!findActiveInquiryCommittee(now) && !isInvestigating(now) && candidates.some(({needed}) => needed)) || 'possible'
   },
   letter: 'optional',
   isOrder: true,
   own: ['words'],
   asks(at) {
-    const candidates = candidatesOf(at)
+    const candidates = listInquiryCandidates(at)
     const accused = candidates.map(({who}) => who)
-    const due = [...(sittingOf(at)?.accused ?? []), ...candidates.flatMap(({who, needed}) => (needed ? who : []))]
+    const due = [...(findActiveInquiryCommittee(at)?.accused ?? []), ...candidates.flatMap(({who, needed}) => (needed ? who : []))]
     const choices = candidates.map(({who, serious}) => ({
       value: who.id,
       label: who.name,
-      help: `วินัย${gravity(serious)}`,
+      help: `วินัย${formatOffenceGravity(serious)}`,
     }))
-    const joint = accused.some((one) => accused.some((other) => isJoint(one === other ? [one] : [one, other])))
+    const joint = accused.some((one) => accused.some((other) => isJointAppointment(one === other ? [one] : [one, other])))
     return {
-      accused: ask.some(choices, {first: (due.length > 0 ? due : accused).map(({id}) => id)}),
+      accused: ask.multipleChoice(choices, {first: (due.length > 0 ? due : accused).map(({id}) => id)}),
       words: ask.lines(2000, {rows: 3}),
-      namesChecked: ask.flag(field('namesChecked')),
-      ...(joint && {together: ask.optionalText(240, field('together'))}),
-      ...compositionAsks(at, joint),
+      namesChecked: ask.flag(inquiryFieldLabels('namesChecked')),
+      ...(joint && {together: ask.optionalText(240, inquiryFieldLabels('together'))}),
+      ...buildCompositionQuestions(at, joint),
     }
   },
   async details(at, input, refuse) {
     const {accused: accusedIds, words: text, namesChecked} = input
-    const joint = isJoint(chosen(at, accusedIds))
+    const joint = isJointAppointment(selectAccusedByIds(at, accusedIds))
     if (accusedIds.length === 0) refuse('accused', 'inquiry.problem.noAccused')
     if (joint && !input.together) refuse('together', 'inquiry.problem.noTogether')
     if (!joint && input.outside) refuse('outside', 'inquiry.problem.notJoint')
-    for (const {field, message} of unnamedProblems(at, {words: text}, namesChecked))
+    for (const {field, message} of validateWitnessAnonymity(at, {words: text}, namesChecked))
       refuse(field, message.key, message.values)
     return {
       accusedIds,
-      serious: candidatesOf(at).some(({who, serious}) => serious && accusedIds.includes(who.id)),
-      ...(await composed(at, input, refuse, chosen(at, accusedIds))),
-      fewest: await numberOf(at, 'leastMembers'),
+      serious: listInquiryCandidates(at).some(({who, serious}) => serious && accusedIds.includes(who.id)),
+      ...(await parseComposition(at, input, refuse, selectAccusedByIds(at, accusedIds))),
+      fewest: await loadDisciplineParameter(at, 'leastMembers'),
       matter: text ?? '',
       ...(joint && input.together && {together: input.together}),
     }
   },
   async problems(at, {details}) {
-    const order = {...details, fewest: await numberOf(at, 'leastMembers'), accused: chosen(at, details.accusedIds)}
-    return [...powerProblems(at, details.accusedIds), ...(await compositionProblems(at, order))]
+    const order = {...details, fewest: await loadDisciplineParameter(at, 'leastMembers'), accused: selectAccusedByIds(at, details.accusedIds)}
+    return [...validateAppointingAuthority(at, details.accusedIds), ...(await validateComposition(at, order))]
   },
   says: (at, {details}, answers) => [
-    {label: 'docket.accused', value: chosen(at, details.accusedIds).map(({name}) => name)},
+    {label: 'docket.accused', value: selectAccusedByIds(at, details.accusedIds).map(({name}) => name)},
     {label: 'inquiry.field.gravity', value: {key: `inquiry.guilt.${details.serious ? 'serious' : 'minor'}`}},
     ...(details.together ? [{label: 'inquiry.field.together', value: details.together}] : []),
     ...describeMembers(details.members),
-    ...vouched(answers),
+    ...selectAttestedAnswers(answers),
   ],
   paper(at, {details: {accusedIds, serious, members, matter, together}}) {
-    const sections = listed([`มาตรา ${serious ? 93 : 92}`, ...(together ? ['มาตรา 94'] : [])])
-    const instead = sittingOf(at) ? 'ขึ้นใหม่แทนคณะเดิม ' : ''
+    const sections = joinThaiNames([`มาตรา ${serious ? 93 : 92}`, ...(together ? ['มาตรา 94'] : [])])
+    const instead = findActiveInquiryCommittee(at) ? 'ขึ้นใหม่แทนคณะเดิม ' : ''
     return {
       form: 'order',
       title: 'แต่งตั้งคณะกรรมการสอบสวน',
-      ...stepBody(at, 'inquiry-ordered', {
+      ...buildStepDocumentBody(at, 'inquiry-ordered', {
         shipped: `
           ด้วย {ผู้ถูกกล่าวหา} มีกรณีถูกกล่าวหาว่ากระทำผิดวินัย{ความร้ายแรง} ในเรื่อง {เรื่องที่กล่าวหา}
-          อาศัยอำนาจตามความใน{มาตรา} แห่ง${act} {ผู้ร่วมแต่งตั้ง} จึง{ข้อสั่งการ}เพื่อสอบสวนผู้ถูกกล่าวหาในเรื่องดังกล่าว ประกอบด้วยบุคคลดังต่อไปนี้
+          อาศัยอำนาจตามความใน{มาตรา} แห่ง${civilServiceAct} {ผู้ร่วมแต่งตั้ง} จึง{ข้อสั่งการ}เพื่อสอบสวนผู้ถูกกล่าวหาในเรื่องดังกล่าว ประกอบด้วยบุคคลดังต่อไปนี้
           {รายชื่อกรรมการ}
-          ทั้งนี้ ให้คณะกรรมการสอบสวนดำเนินการตามที่กำหนดใน${regulation} ให้แล้วเสร็จ แล้วเสนอรายงานการสอบสวนพร้อมสำนวนการสอบสวนมาเพื่อพิจารณาต่อไป
+          ทั้งนี้ ให้คณะกรรมการสอบสวนดำเนินการตามที่กำหนดใน${disciplinaryRegulation} ให้แล้วเสร็จ แล้วเสนอรายงานการสอบสวนพร้อมสำนวนการสอบสวนมาเพื่อพิจารณาต่อไป
           ถ้าคณะกรรมการสอบสวนเห็นว่ากรณีมีมูลว่าผู้ถูกกล่าวหากระทำผิดวินัยในเรื่องอื่น หรือการสอบสวนพาดพิงไปถึงข้าราชการผู้อื่น ให้ประธานกรรมการรายงานมาโดยเร็ว`,
         required: {
-          ผู้ถูกกล่าวหา: accusedListed(chosen(at, accusedIds)),
-          ความร้ายแรง: gravity(serious),
+          ผู้ถูกกล่าวหา: formatAccusedList(selectAccusedByIds(at, accusedIds)),
+          ความร้ายแรง: formatOffenceGravity(serious),
           เรื่องที่กล่าวหา: matter ?? '',
           มาตรา: sections,
           ผู้ร่วมแต่งตั้ง: together ? `ผู้ว่าราชการจังหวัดและ${together}` : '',
           ข้อสั่งการ: `${together ? 'ร่วมกัน' : ''}แต่งตั้งคณะกรรมการสอบสวน${instead}`,
-          รายชื่อกรรมการ: memberLines(members),
+          รายชื่อกรรมการ: buildMemberListBlocks(members),
         },
       }),
-      ...coSigner(together),
+      ...buildCoSigner(together),
     }
   },
-  done: (tx, at) => followMembers(tx, at),
+  done: (tx, at) => syncInquiryMembers(tx, at),
 })
 
-export const membersChanged = stepKind({
+export const membersChangedStep = defineStepKind({
   kind: 'members-changed',
   area: 'inquiry',
   about: 'docket',
@@ -295,57 +295,57 @@ export const membersChanged = stepKind({
   signed: true,
   handed: true,
   when(now) {
-    const committee = sittingOf(now)
-    return committee ? next(!committee.fit) || 'possible' : false
+    const committee = findActiveInquiryCommittee(now)
+    return committee ? nextStepIf(!committee.fit) || 'possible' : false
   },
   letter: 'optional',
   isOrder: true,
   words: 'required',
   own: ['words'],
-  asks: (at) => compositionAsks(at, sitting(at).order.details.together !== undefined, sitting(at).members),
+  asks: (at) => buildCompositionQuestions(at, requireInquiryCommittee(at).order.details.together !== undefined, requireInquiryCommittee(at).members),
   async details(at, input, refuse) {
-    const {members, accused} = sitting(at)
-    const order = await composed(at, input, refuse, accused, members)
+    const {members, accused} = requireInquiryCommittee(at)
+    const order = await parseComposition(at, input, refuse, accused, members)
     const seats = (all: typeof members) =>
       all
         .map(({key, capacity, qualified}) => `${key} ${capacity} ${qualified}`)
         .sort()
         .join()
-    if (sitting(at).fit && seats(order.members) === seats(members)) refuse('members', 'inquiry.problem.unchanged')
+    if (requireInquiryCommittee(at).fit && seats(order.members) === seats(members)) refuse('members', 'inquiry.problem.unchanged')
     return order
   },
   async problems(at, {details}) {
-    const committee = sitting(at)
+    const committee = requireInquiryCommittee(at)
     const {order, accused, members} = committee
-    const earlier = within(at, 'inquiry-ordered', 'members-changed').flatMap((step) => step.details.members)
+    const earlier = filterStepsByKind(at, 'inquiry-ordered', 'members-changed').flatMap((step) => step.details.members)
     const gone = details.members.filter(
       ({key}) => earlier.some((each) => each.key === key) && !members.some((each) => each.key === key),
     )
-    const fewest = order.details.fewest ?? (await numberOf(at, 'leastMembers'))
+    const fewest = order.details.fewest ?? (await loadDisciplineParameter(at, 'leastMembers'))
     const chair = members.find(({capacity}) => capacity === 'chair')
     return [
-      ...gone.map(({name}) => problem('members', 'wentMeanwhile', {name})),
-      ...(await compositionProblems(at, {...details, fewest, accused}, chair)),
+      ...gone.map(({name}) => buildInquiryProblem('members', 'wentMeanwhile', {name})),
+      ...(await validateComposition(at, {...details, fewest, accused}, chair)),
     ]
   },
-  says: (_at, {details}, answers) => [...describeMembers(details.members), ...vouched(answers)],
+  says: (_at, {details}, answers) => [...describeMembers(details.members), ...selectAttestedAnswers(answers)],
   paper: async (at, {details, words: wording}) => ({
     form: 'order',
     title: 'เปลี่ยนแปลงกรรมการสอบสวน',
-    ...stepBody(at, 'members-changed', {
+    ...buildStepDocumentBody(at, 'members-changed', {
       shipped: `
           {การอ้างคำสั่งสอบสวน}
           {เหตุที่เปลี่ยนแปลง}
-          อาศัยอำนาจตาม${regulation} จึงเปลี่ยนแปลงกรรมการสอบสวน โดยให้คณะกรรมการสอบสวนประกอบด้วยบุคคลดังต่อไปนี้
+          อาศัยอำนาจตาม${disciplinaryRegulation} จึงเปลี่ยนแปลงกรรมการสอบสวน โดยให้คณะกรรมการสอบสวนประกอบด้วยบุคคลดังต่อไปนี้
           {รายชื่อกรรมการ}
           ทั้งนี้ ตั้งแต่บัดนี้เป็นต้นไป การเปลี่ยนแปลงนี้ไม่กระทบถึงการสอบสวนที่ได้ดำเนินการไปแล้ว`,
       required: {
-        การอ้างคำสั่งสอบสวน: await underOrder(at, sitting(at).order),
-        เหตุที่เปลี่ยนแปลง: part('เหตุที่เปลี่ยนแปลง', wording),
-        รายชื่อกรรมการ: memberLines(details.members),
+        การอ้างคำสั่งสอบสวน: await buildInquiryOrderPreamble(at, requireInquiryCommittee(at).order),
+        เหตุที่เปลี่ยนแปลง: buildHeadedSection('เหตุที่เปลี่ยนแปลง', wording),
+        รายชื่อกรรมการ: buildMemberListBlocks(details.members),
       },
     }),
-    ...coSigner(sitting(at).order.details.together),
+    ...buildCoSigner(requireInquiryCommittee(at).order.details.together),
   }),
-  done: (tx, at) => followMembers(tx, at),
+  done: (tx, at) => syncInquiryMembers(tx, at),
 })

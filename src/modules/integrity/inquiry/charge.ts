@@ -1,137 +1,137 @@
 // The docket steps that issue the notice of charges, serve it on the accused, and record the defence statement.
 
-import {heading, text} from '#services/approvals'
+import {headingBlock, textBlock} from '#services/approvals'
 import {addDays} from '#thai'
-import {act} from '../acts.ts'
-import type {Step} from '../docket/dossier.ts'
-import {last} from '../docket/standing.ts'
+import {civilServiceAct} from '../acts.ts'
+import type {DocketStep} from '../docket/dossier.ts'
+import {findLastStep} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
-import {letterSigners} from '../step/letter-signers.ts'
-import {facts, longDay, thai, withPost} from '../step/paper.ts'
-import {served, servingAsks, servingSummary} from '../step/serving.ts'
-import {type Now, next, possible, stepKind} from '../step/step.ts'
-import {servedSince} from './informing.ts'
-import {within} from './members.ts'
-import {field, keyed, memberChoices, problem, unfitMemberProblems} from './naming.ts'
-import {personsLastDay} from './numbers.ts'
-import {hearingOf, isWithoutCommittee, meetingsOf, opinionMeetingOf, sittingOf} from './stage.ts'
-import {unnamedProblems} from './unnamed.ts'
-import {blank, gravity, part, provinceOf, signing, underOrder} from './wording.ts'
+import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
+import {buildStepFactsBlock, formatDocketDocumentDate, thai, formatNameWithPost} from '../step/paper.ts'
+import {buildServiceDetails, buildServiceQuestions, buildServiceSummary} from '../step/serving.ts'
+import {type DocketSnapshot, nextStepIf, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {findOrderService} from './informing.ts'
+import {filterStepsByKind} from './members.ts'
+import {inquiryFieldLabels, selectMembersByKeys, buildInquiryMemberChoices, buildInquiryProblem, validateMembersStillEligible} from './naming.ts'
+import {moveDeadlineToWorkingDay} from './numbers.ts'
+import {getHearingProgress, isMinorCaseWithoutCommittee, listInquiryMeetings, findOpinionMeeting, findActiveInquiryCommittee} from './stage.ts'
+import {validateWitnessAnonymity} from './unnamed.ts'
+import {dottedBlank, formatOffenceGravity, buildHeadedSection, loadProvinceTitles, buildMemberSignatures, buildInquiryOrderPreamble} from './wording.ts'
 
-const isOpen = (now: Now): boolean => sittingOf(now)?.fit ?? isWithoutCommittee(now)
+const canHearingProceed = (now: DocketSnapshot): boolean => findActiveInquiryCommittee(now)?.fit ?? isMinorCaseWithoutCommittee(now)
 
-const lastOf = <K extends 'charged' | 'charge-served' | 'heard'>(now: Now, kind: K): Step<K> | undefined =>
-  within(hearingOf(now), kind).at(-1)
+const findLastHearingStep = <K extends 'charged' | 'charge-served' | 'heard'>(now: DocketSnapshot, kind: K): DocketStep<K> | undefined =>
+  filterStepsByKind(getHearingProgress(now), kind).at(-1)
 
-export const charged = stepKind({
+export const chargeIssuedStep = defineStepKind({
   kind: 'charged',
   area: 'inquiry',
   about: 'accused',
   by: 'inquire',
   when(now) {
-    const committee = sittingOf(now)
-    if (!isOpen(now)) return false
-    if (committee && !(meetingsOf(committee, 'charge').length > 0 && servedSince(committee, now.who))) return false
+    const committee = findActiveInquiryCommittee(now)
+    if (!canHearingProceed(now)) return false
+    if (committee && !(listInquiryMeetings(committee, 'charge').length > 0 && findOrderService(committee, now.who))) return false
     if (committee && !committee.working.some(({capacity}) => capacity === 'chair')) return false
-    return next(!hearingOf(now).stage && !(committee && opinionMeetingOf(committee))) || 'possible'
+    return nextStepIf(!getHearingProgress(now).stage && !(committee && findOpinionMeeting(committee))) || 'possible'
   },
   letter: 'optional',
   own: ['words'],
-  earliest: (now) => (meetingsOf(sittingOf(now), 'charge')[0] ?? last(now, 'grounds-decided', 'anew'))?.onDay,
+  earliest: (now) => (listInquiryMeetings(findActiveInquiryCommittee(now), 'charge')[0] ?? findLastStep(now, 'grounds-decided', 'anew'))?.onDay,
   asks(at) {
-    const others = sittingOf(at)?.working.filter(({capacity}) => capacity !== 'chair')
+    const others = findActiveInquiryCommittee(at)?.working.filter(({capacity}) => capacity !== 'chair')
     return {
       act: ask.lines(8000, {help: 'inquiry.help.act'}),
       whenWhere: ask.text(500),
-      section: ask.text(240, field('section')),
+      section: ask.text(240, inquiryFieldLabels('section')),
       words: ask.lines(20_000, {rows: 6}),
-      namesChecked: ask.flag(field('namesChecked')),
+      namesChecked: ask.flag(inquiryFieldLabels('namesChecked')),
       answerDays: ask.number(1, 90, {help: 'inquiry.help.answerDays'}),
-      ...(others && {signers: ask.some(memberChoices(others), {first: others.map(({key}) => key)})}),
+      ...(others && {signers: ask.multipleChoice(buildInquiryMemberChoices(others), {first: others.map(({key}) => key)})}),
     }
   },
   details(at, {act, whenWhere, section, words: text, answerDays, signers, namesChecked}, refuse) {
     if (signers?.length === 0) refuse('signers', 'inquiry.problem.noSigner')
-    for (const {field, message} of unnamedProblems(at, {act, whenWhere, section, words: text}, namesChecked))
+    for (const {field, message} of validateWitnessAnonymity(at, {act, whenWhere, section, words: text}, namesChecked))
       refuse(field, message.key, message.values)
     return {section, answerDays, act}
   },
-  problems: (at) => unfitMemberProblems(at, sittingOf(at)?.members ?? []),
+  problems: (at) => validateMembersStillEligible(at, findActiveInquiryCommittee(at)?.members ?? []),
   async paper(at, {words: wording, details}, input) {
-    const committee = sittingOf(at)
-    const {governor} = await provinceOf(at)
-    const who = at.who && withPost(at.who)
+    const committee = findActiveInquiryCommittee(at)
+    const {governor} = await loadProvinceTitles(at)
+    const who = at.who && formatNameWithPost(at.who)
     const by = committee ? 'คณะกรรมการสอบสวน' : governor
     const from = committee
-      ? await underOrder(at, committee.order)
-      : `ด้วยกรณีมีมูลที่ควรกล่าวหาว่ามีการกระทำผิดวินัย${gravity(false)} อาศัยอำนาจตามความในมาตรา 92 แห่ง${act}`
+      ? await buildInquiryOrderPreamble(at, committee.order)
+      : `ด้วยกรณีมีมูลที่ควรกล่าวหาว่ามีการกระทำผิดวินัย${formatOffenceGravity(false)} อาศัยอำนาจตามความในมาตรา 92 แห่ง${civilServiceAct}`
     const members = committee?.members ?? []
-    const signers = [...members.filter(({capacity}) => capacity === 'chair'), ...keyed(members, input.signers ?? [])]
+    const signers = [...members.filter(({capacity}) => capacity === 'chair'), ...selectMembersByKeys(members, input.signers ?? [])]
     return {
       form: 'record',
-      title: `บันทึกการแจ้งข้อกล่าวหาและสรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา${lastOf(at, 'charge-served') ? ' (เพิ่มเติม)' : ''}`,
+      title: `บันทึกการแจ้งข้อกล่าวหาและสรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา${findLastHearingStep(at, 'charge-served') ? ' (เพิ่มเติม)' : ''}`,
       opening: `${from} ${by}จึงแจ้งข้อกล่าวหาและสรุปพยานหลักฐานให้ ${who} ทราบ ดังนี้`,
       blocks: [
-        ...part('1. ข้อกล่าวหา', input.act),
-        facts({'วัน เวลา และสถานที่': input.whenWhere, เป็นความผิดวินัยตาม: details.section}),
-        ...part('2. สรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา', wording),
-        heading('3. สิทธิของผู้ถูกกล่าวหา'),
-        text(
+        ...buildHeadedSection('1. ข้อกล่าวหา', input.act),
+        buildStepFactsBlock({'วัน เวลา และสถานที่': input.whenWhere, เป็นความผิดวินัยตาม: details.section}),
+        ...buildHeadedSection('2. สรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา', wording),
+        headingBlock('3. สิทธิของผู้ถูกกล่าวหา'),
+        textBlock(
           `ผู้ถูกกล่าวหามีสิทธิให้ถ้อยคำหรือยื่นคำชี้แจงแก้ข้อกล่าวหาเป็นหนังสือ และแสดงหรืออ้างพยานหลักฐานเพื่อขอให้เรียกมา ภายใน ${input.answerDays} วันนับแต่วันที่ทราบหรือถือว่าทราบข้อกล่าวหา ถ้าไม่ชี้แจงภายในกำหนด ให้ถือว่าไม่ประสงค์จะชี้แจงแก้ข้อกล่าวหา`,
         ),
       ],
       closing: 'บันทึกนี้ทำขึ้นสองฉบับ มีข้อความตรงกัน มอบให้ผู้ถูกกล่าวหาหนึ่งฉบับ และเก็บไว้ในสำนวนหนึ่งฉบับ',
       signers: [
-        ...(committee ? signing(signers, members) : await letterSigners(at)),
-        [`(${at.who?.name})`, 'ผู้ถูกกล่าวหา รับทราบและรับบันทึกไว้แล้ว', `วันที่ ${blank}`],
+        ...(committee ? buildMemberSignatures(signers, members) : await loadLetterSignatureBlock(at)),
+        [`(${at.who?.name})`, 'ผู้ถูกกล่าวหา รับทราบและรับบันทึกไว้แล้ว', `วันที่ ${dottedBlank}`],
       ],
     }
   },
 })
 
-const dayed = (day: string) => ({key: 'docket.day', values: {day}})
+const toDateMessage = (day: string) => ({key: 'docket.day', values: {day}})
 
-export const chargeServed = stepKind({
+export const chargeServedStep = defineStepKind({
   kind: 'charge-served',
   area: 'inquiry',
   about: 'accused',
   by: 'inquire',
-  when: (now) => next(isOpen(now) && hearingOf(now).stage === 'charged'),
+  when: (now) => nextStepIf(canHearingProceed(now) && getHearingProgress(now).stage === 'charged'),
   files: 'optional',
   own: ['onDay', 'files'],
-  earliest: (now) => lastOf(now, 'charged')?.onDay,
+  earliest: (now) => findLastHearingStep(now, 'charged')?.onDay,
   recounted: true,
-  asks: servingAsks,
+  asks: buildServiceQuestions,
   async details(at, input, refuse) {
-    const {way, knownOn} = served('charge', input, refuse)
-    const days = lastOf(at, 'charged')?.details.answerDays ?? 0
-    return {way, knownOn, answerBy: await personsLastDay(at, addDays(knownOn, days))}
+    const {way, knownOn} = buildServiceDetails('charge', input, refuse)
+    const days = findLastHearingStep(at, 'charged')?.details.answerDays ?? 0
+    return {way, knownOn, answerBy: await moveDeadlineToWorkingDay(at, addDays(knownOn, days))}
   },
   says: (at, draft, answers) => [
-    ...servingSummary(at, draft, answers),
-    {label: 'inquiry.charge-served.answerBy', value: dayed(draft.details.answerBy ?? draft.details.knownOn)},
+    ...buildServiceSummary(at, draft, answers),
+    {label: 'inquiry.charge-served.answerBy', value: toDateMessage(draft.details.answerBy ?? draft.details.knownOn)},
   ],
 })
 
-export const heard = stepKind({
+export const defenceHeardStep = defineStepKind({
   kind: 'heard',
   area: 'inquiry',
   about: 'accused',
   by: 'inquire',
   when(now) {
-    const {stage} = hearingOf(now)
-    return isOpen(now) && (next(stage === 'charge-served') || possible(stage === 'heard'))
+    const {stage} = getHearingProgress(now)
+    return canHearingProceed(now) && (nextStepIf(stage === 'charge-served') || possibleStepIf(stage === 'heard'))
   },
   words: 'optional',
   files: 'optional',
   own: ['words', 'files'],
-  earliest: (now) => lastOf(now, 'charge-served')?.onDay,
+  earliest: (now) => findLastHearingStep(now, 'charge-served')?.onDay,
   asks: (at) => ({
-    answer: ask.one(
-      ask.worded('inquiry.answer', [
+    answer: ask.singleChoice(
+      ask.translatedChoices('inquiry.answer', [
         'denies',
         'admits',
-        ...(hearingOf(at).stage === 'heard' ? [] : (['waived'] as const)),
+        ...(getHearingProgress(at).stage === 'heard' ? [] : (['waived'] as const)),
       ]),
     ),
   }),
@@ -140,24 +140,24 @@ export const heard = stepKind({
     return {answer}
   },
   async problems(at, {details, onDay}) {
-    const serving = lastOf(at, 'charge-served')?.details
+    const serving = findLastHearingStep(at, 'charge-served')?.details
     const day = serving?.answerBy ?? serving?.knownOn ?? onDay
-    return details.answer === 'waived' && onDay <= day ? [problem('answer', 'stillTime', {day})] : []
+    return details.answer === 'waived' && onDay <= day ? [buildInquiryProblem('answer', 'stillTime', {day})] : []
   },
   async paper(at, {details: {answer}, words: text, onDay}, {uploads}) {
-    const serving = (lastOf(at, 'charge-served') as Step<'charge-served'>).details
-    const known = `ตามที่ ${at.who && withPost(at.who)} ได้ทราบหรือถือว่าทราบข้อกล่าวหาและสรุปพยานหลักฐานเมื่อวันที่ ${longDay(serving.knownOn)} นั้น`
+    const serving = (findLastHearingStep(at, 'charge-served') as DocketStep<'charge-served'>).details
+    const known = `ตามที่ ${at.who && formatNameWithPost(at.who)} ได้ทราบหรือถือว่าทราบข้อกล่าวหาและสรุปพยานหลักฐานเมื่อวันที่ ${formatDocketDocumentDate(serving.knownOn)} นั้น`
     const waived = answer === 'waived'
     const message = waived
-      ? `ผู้ถูกกล่าวหาไม่ได้ชี้แจงภายในวันที่ ${longDay(serving.answerBy ?? serving.knownOn)} จึงถือว่าไม่ประสงค์จะชี้แจงแก้ข้อกล่าวหา`
-      : `ผู้ถูกกล่าวหาได้ชี้แจงเมื่อวันที่ ${longDay(onDay)} โดย${thai(`inquiry.answer.${answer}`)}${uploads.length > 0 ? ' รายละเอียดตามหนังสือชี้แจงในสำนวน' : ''}`
+      ? `ผู้ถูกกล่าวหาไม่ได้ชี้แจงภายในวันที่ ${formatDocketDocumentDate(serving.answerBy ?? serving.knownOn)} จึงถือว่าไม่ประสงค์จะชี้แจงแก้ข้อกล่าวหา`
+      : `ผู้ถูกกล่าวหาได้ชี้แจงเมื่อวันที่ ${formatDocketDocumentDate(onDay)} โดย${thai(`inquiry.answer.${answer}`)}${uploads.length > 0 ? ' รายละเอียดตามหนังสือชี้แจงในสำนวน' : ''}`
     return {
       form: 'record',
       title: waived ? 'บันทึกการไม่ชี้แจงแก้ข้อกล่าวหา' : 'บันทึกคำชี้แจงแก้ข้อกล่าวหา',
       opening: `${known} ${message}`,
-      blocks: part(waived ? 'หมายเหตุ' : 'คำชี้แจง', text),
+      blocks: buildHeadedSection(waived ? 'หมายเหตุ' : 'คำชี้แจง', text),
       closing: 'จึงบันทึกไว้เป็นหลักฐานในสำนวน',
-      signers: [...(waived ? [] : [[`(${at.who?.name})`, 'ผู้ถูกกล่าวหา']]), [`(${blank})`, 'ผู้บันทึก']],
+      signers: [...(waived ? [] : [[`(${at.who?.name})`, 'ผู้ถูกกล่าวหา']]), [`(${dottedBlank})`, 'ผู้บันทึก']],
     }
   },
 })

@@ -1,32 +1,32 @@
 // The docket step that records documents and objects as evidence. Each file is stored with the hash of its content as
 // received.
 import {hash} from 'node:crypto'
-import {tidyName} from '#lib/file-kinds'
-import {type DocumentBlock, heading, text} from '#services/approvals'
-import {isEnd} from '../docket/docket.ts'
+import {sanitiseFileName} from '#lib/file-kinds'
+import {type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
+import {isFinalDocketState} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import * as ask from '../step/ask.ts'
-import {longDay} from '../step/paper.ts'
-import {possible, stepKind} from '../step/step.ts'
-import {within} from './members.ts'
+import {formatDocketDocumentDate} from '../step/paper.ts'
+import {possibleStepIf, defineStepKind} from '../step/step.ts'
+import {filterStepsByKind} from './members.ts'
 
-export const evidence = stepKind({
+export const evidenceStep = defineStepKind({
   kind: 'evidence',
   area: 'inquiry',
   about: 'docket',
   by: 'inquire',
-  when: ({docket}) => possible(docket.kind === 'complaint' && !isEnd(docket.state)),
+  when: ({docket}) => possibleStepIf(docket.kind === 'complaint' && !isFinalDocketState(docket.state)),
   words: 'optional',
   files: 'optional',
   own: ['onDay', 'words'],
   asks: () => ({
     item: ask.text(500),
     from: ask.text(500),
-    form: ask.one(ask.worded('inquiry.form', ['original', 'copy', 'electronic', 'thing'])),
+    form: ask.singleChoice(ask.translatedChoices('inquiry.form', ['original', 'copy', 'electronic', 'thing'])),
   }),
   details(_at, {item, from, form, uploads}, refuse) {
     if (form === 'electronic' && uploads.length === 0) refuse('files', 'docket.problem.noFile')
-    const files = uploads.map(({name, bytes}) => ({name: tidyName(name), sha256: hash('sha256', bytes)}))
+    const files = uploads.map(({name, bytes}) => ({name: sanitiseFileName(name), sha256: hash('sha256', bytes)}))
     return {item, from, files}
   },
   says: (_at, {details}, answers) => [
@@ -36,19 +36,19 @@ export const evidence = stepKind({
 })
 
 /** Builds the report blocks that list the people who gave statements and each piece of evidence. */
-export function evidenceBlocks(dossier: Dossier): DocumentBlock[] {
-  const heard = within(dossier, 'statement').map(({onDay, accusedId, details}, at) => {
+export function buildEvidenceBlocks(dossier: Dossier): DocumentBlock[] {
+  const heard = filterStepsByKind(dossier, 'statement').map(({onDay, accusedId, details}, at) => {
     const name = details.witness?.name ?? dossier.accused.find(({id}) => id === accusedId)?.name ?? ''
-    return text(`${at + 1}. ${name} ${details.of === 'witness' ? 'พยาน' : 'ผู้ถูกกล่าวหา'} ให้ถ้อยคำเมื่อวันที่ ${longDay(onDay)}`)
+    return textBlock(`${at + 1}. ${name} ${details.of === 'witness' ? 'พยาน' : 'ผู้ถูกกล่าวหา'} ให้ถ้อยคำเมื่อวันที่ ${formatDocketDocumentDate(onDay)}`)
   })
-  const received = within(dossier, 'evidence').flatMap(
+  const received = filterStepsByKind(dossier, 'evidence').flatMap(
     ({onDay, details: {item = '', from = '', files = []}}, at): DocumentBlock[] => [
-      text(`${at + 1}. ${item} ได้มาจาก ${from} เมื่อวันที่ ${longDay(onDay)}`),
-      ...files.map(({name, sha256}) => text(`ไฟล์ ${name} ค่า SHA-256\n${sha256}`)),
+      textBlock(`${at + 1}. ${item} ได้มาจาก ${from} เมื่อวันที่ ${formatDocketDocumentDate(onDay)}`),
+      ...files.map(({name, sha256}) => textBlock(`ไฟล์ ${name} ค่า SHA-256\n${sha256}`)),
     ],
   )
   return [
-    ...(heard.length > 0 ? [heading('ผู้ให้ถ้อยคำ'), ...heard] : []),
-    ...(received.length > 0 ? [heading('พยานเอกสารและพยานวัตถุ'), ...received] : []),
+    ...(heard.length > 0 ? [headingBlock('ผู้ให้ถ้อยคำ'), ...heard] : []),
+    ...(received.length > 0 ? [headingBlock('พยานเอกสารและพยานวัตถุ'), ...received] : []),
   ]
 }

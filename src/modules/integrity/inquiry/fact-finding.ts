@@ -1,24 +1,24 @@
 // The steps of a preliminary investigation (การสืบสวน), in which one official or a committee establishes whether a
 // complaint has grounds.
 
-import {act} from '../acts.ts'
-import {lawOf} from '../law.ts'
-import {isOutside} from '../power/power.ts'
+import {civilServiceAct} from '../acts.ts'
+import {loadDisciplineLaw} from '../law.ts'
+import {isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {longDay} from '../step/paper.ts'
-import {type At, next, stepKind} from '../step/step.ts'
-import {stepBody} from '../step/step-wording.ts'
-import {evidenceBlocks} from './evidence.ts'
-import {followMembers} from './follow.ts'
-import {within} from './members.ts'
-import {describeMembers, field, membersTyped, namingProblems, unfitMemberProblems} from './naming.ts'
-import {factFindersOf, factFindingOf, hasBarred, isInvestigating} from './stage.ts'
-import {accusedListed, memberLines, orderCited, part, provinceOf, signing} from './wording.ts'
+import {formatDocketDocumentDate} from '../step/paper.ts'
+import {type DocketStepContext, nextStepIf, defineStepKind} from '../step/step.ts'
+import {buildStepDocumentBody} from '../step/step-wording.ts'
+import {buildEvidenceBlocks} from './evidence.ts'
+import {syncInquiryMembers} from './follow.ts'
+import {filterStepsByKind} from './members.ts'
+import {describeMembers, inquiryFieldLabels, resolveEnteredMembers, validateAppointees, validateMembersStillEligible} from './naming.ts'
+import {listActiveInvestigators, findLatestFactFinding, hasExcludedMember, isInvestigating} from './stage.ts'
+import {formatAccusedList, buildMemberListBlocks, formatInquiryOrderCitation, buildHeadedSection, loadProvinceTitles, buildMemberSignatures} from './wording.ts'
 
-const caseOf = ({accused, docket}: At) =>
-  `${accused.length > 0 ? `มีการกล่าวหา ${accusedListed(accused)}` : 'มีกรณีเป็นที่สงสัยว่ามีการกระทำผิดวินัย'} ในเรื่อง ${docket.title}`
+const describeAllegation = ({accused, docket}: DocketStepContext) =>
+  `${accused.length > 0 ? `มีการกล่าวหา ${formatAccusedList(accused)}` : 'มีกรณีเป็นที่สงสัยว่ามีการกระทำผิดวินัย'} ในเรื่อง ${docket.title}`
 
-export const factFindingOrdered = stepKind({
+export const factFindingOrderedStep = defineStepKind({
   kind: 'fact-finding-ordered',
   area: 'inquiry',
   about: 'docket',
@@ -26,9 +26,9 @@ export const factFindingOrdered = stepKind({
   signed: true,
   when(now) {
     if (!isInvestigating(now)) return false
-    const finding = factFindingOf(now)
-    const isOurs = now.accused.length === 0 || !now.accused.every(isOutside)
-    return next(isOurs && (!finding || (finding.open && finding.members.length === 0))) || 'possible'
+    const finding = findLatestFactFinding(now)
+    const isOurs = now.accused.length === 0 || !now.accused.every(isOutsideGovernorAuthority)
+    return nextStepIf(isOurs && (!finding || (finding.open && finding.members.length === 0))) || 'possible'
   },
   letter: 'optional',
   isOrder: true,
@@ -36,69 +36,69 @@ export const factFindingOrdered = stepKind({
   own: ['words'],
   asks: () => ({
     chair: ask.text(240, {help: 'docket.help.official'}),
-    members: ask.optionalLines(4000, {...field('members'), rows: 3}),
-    secretary: ask.optionalText(240, field('secretary')),
+    members: ask.optionalLines(4000, {...inquiryFieldLabels('members'), rows: 3}),
+    secretary: ask.optionalText(240, inquiryFieldLabels('secretary')),
   }),
-  details: async (at, input, refuse) => ({members: await membersTyped(at, input, refuse)}),
-  problems: (at, {details}) => namingProblems(at, details.members),
+  details: async (at, input, refuse) => ({members: await resolveEnteredMembers(at, input, refuse)}),
+  problems: (at, {details}) => validateAppointees(at, details.members),
   says: (_at, {details}) => describeMembers(details.members),
   async paper(at, {details: {members}, words: wording}) {
-    const earlier = factFindingOf(at)
-    const {province} = await provinceOf(at)
-    const reached = within(at, 'screened').at(-1)?.details.proposedOn
-    const due = reached && (await lawOf(at)).dueOn('findFacts', {reachedCommanderOn: reached})
+    const earlier = findLatestFactFinding(at)
+    const {province} = await loadProvinceTitles(at)
+    const reached = filterStepsByKind(at, 'screened').at(-1)?.details.proposedOn
+    const due = reached && (await loadDisciplineLaw(at)).dueOn('findFacts', {reachedCommanderOn: reached})
     const named = members.length > 1 ? 'คณะกรรมการสืบสวนข้อเท็จจริง' : 'ผู้สืบสวนข้อเท็จจริง'
     return {
       form: 'order',
       title: `แต่งตั้ง${named}`,
-      ...stepBody(at, 'fact-finding-ordered', {
+      ...buildStepDocumentBody(at, 'fact-finding-ordered', {
         shipped: `
           ด้วย{กรณีที่กล่าวหา}
-          อาศัยอำนาจตามความในมาตรา 91 แห่ง${act} จึง{การยกเลิกคำสั่งเดิม}แต่งตั้ง{ผู้สืบสวน} ดังนี้
+          อาศัยอำนาจตามความในมาตรา 91 แห่ง${civilServiceAct} จึง{การยกเลิกคำสั่งเดิม}แต่งตั้ง{ผู้สืบสวน} ดังนี้
           {รายชื่อผู้สืบสวน}
           {ประเด็นที่ให้สืบสวน}
           ให้{ผู้สืบสวน}รวบรวมข้อเท็จจริงและพยานหลักฐานในทางลับ แล้วรายงานพร้อมความเห็นว่ากรณีมีมูลที่ควรกล่าวหาว่ากระทำผิดวินัยหรือไม่ {กำหนดรายงาน}
           ทั้งนี้ ตั้งแต่บัดนี้เป็นต้นไป`,
         required: {
-          กรณีที่กล่าวหา: caseOf(at),
-          การยกเลิกคำสั่งเดิม: earlier?.open ? `ยกเลิก${orderCited(province, earlier.order)} และ` : '',
-          รายชื่อผู้สืบสวน: memberLines(members),
-          ประเด็นที่ให้สืบสวน: part('ประเด็นที่ให้สืบสวน', wording),
-          กำหนดรายงาน: due && due > at.today ? `ภายในวันที่ ${longDay(due)}` : 'โดยเร็ว',
+          กรณีที่กล่าวหา: describeAllegation(at),
+          การยกเลิกคำสั่งเดิม: earlier?.open ? `ยกเลิก${formatInquiryOrderCitation(province, earlier.order)} และ` : '',
+          รายชื่อผู้สืบสวน: buildMemberListBlocks(members),
+          ประเด็นที่ให้สืบสวน: buildHeadedSection('ประเด็นที่ให้สืบสวน', wording),
+          กำหนดรายงาน: due && due > at.today ? `ภายในวันที่ ${formatDocketDocumentDate(due)}` : 'โดยเร็ว',
         },
         optional: {ผู้สืบสวน: named},
       }),
     }
   },
-  done: (tx, at) => followMembers(tx, at),
+  done: (tx, at) => syncInquiryMembers(tx, at),
 })
 
-export const factFindingReported = stepKind({
+export const factFindingReportedStep = defineStepKind({
   kind: 'fact-finding-reported',
   area: 'inquiry',
   about: 'docket',
   by: 'inquire',
-  when: (now) => next(factFindersOf(now).length > 0 && !hasBarred(now, factFindersOf(now))),
+  when: (now) => nextStepIf(listActiveInvestigators(now).length > 0 && !hasExcludedMember(now, listActiveInvestigators(now))),
   letter: 'optional',
   files: 'optional',
   own: ['words'],
-  earliest: (now) => factFindingOf(now)?.order.onDay,
+  earliest: (now) => findLatestFactFinding(now)?.order.onDay,
   asks: () => ({
     words: ask.lines(20_000, {rows: 6}),
     reasons: ask.lines(8000),
-    grounds: ask.one(ask.worded('inquiry.grounds', ['yes', 'no'])),
+    grounds: ask.singleChoice(ask.translatedChoices('inquiry.grounds', ['yes', 'no'])),
   }),
   details: (_at, {grounds}) => ({grounds: grounds === 'yes'}),
-  problems: (at) => unfitMemberProblems(at, factFindersOf(at)),
+  problems: (at) => validateMembersStillEligible(at, listActiveInvestigators(at)),
   async paper(at, {details, words: wording}, {reasons}) {
-    const finding = factFindingOf(at)
-    const {province, governor} = await provinceOf(at)
+    const finding = findLatestFactFinding(at)
+    const {province, governor} = await loadProvinceTitles(at)
     const {order, members} = finding as NonNullable<typeof finding>
     return {
       form: 'memo',
       title: 'รายงานการสืบสวนข้อเท็จจริง',
       to: governor,
-      ...stepBody(at, 'fact-finding-reported', {
+      ...buildStepDocumentBody(at, 'fact-finding-reported', {
         shipped: `
           ตาม{คำสั่งแต่งตั้ง} ให้สืบสวนข้อเท็จจริงกรณี{กรณีที่กล่าวหา} นั้น บัดนี้ การสืบสวนเสร็จแล้ว ขอรายงานดังนี้
           {ข้อเท็จจริง}
@@ -108,15 +108,15 @@ export const factFindingReported = stepKind({
           กรณี{ผลการสืบสวน}ที่ควรกล่าวหาว่ากระทำผิดวินัย
           จึงเรียนมาเพื่อโปรดพิจารณา`,
         required: {
-          คำสั่งแต่งตั้ง: orderCited(province, order),
-          กรณีที่กล่าวหา: caseOf(at),
-          ข้อเท็จจริง: part('ข้อเท็จจริงที่ได้จากการสืบสวน', wording),
-          พยานหลักฐาน: evidenceBlocks(at),
-          ข้อพิจารณา: part('ข้อพิจารณา', reasons),
+          คำสั่งแต่งตั้ง: formatInquiryOrderCitation(province, order),
+          กรณีที่กล่าวหา: describeAllegation(at),
+          ข้อเท็จจริง: buildHeadedSection('ข้อเท็จจริงที่ได้จากการสืบสวน', wording),
+          พยานหลักฐาน: buildEvidenceBlocks(at),
+          ข้อพิจารณา: buildHeadedSection('ข้อพิจารณา', reasons),
           ผลการสืบสวน: details.grounds ? 'มีมูล' : 'ไม่มีมูล',
         },
       }),
-      signers: signing(members, order.details.members),
+      signers: buildMemberSignatures(members, order.details.members),
     }
   },
 })

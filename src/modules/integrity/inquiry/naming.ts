@@ -1,46 +1,46 @@
 // Parses the members' names that are entered for an appointment order, and checks that each member is eligible.
 
 import {newId, type Problem} from '#lib'
-import {isGone, type PostHeld, postsHeldOn} from '#modules/personnel'
-import {isCalled} from '#thai'
-import type {Member} from '../docket/details.ts'
+import {isDepartedStatus, type OfficialPositionSummary, loadOfficialPositionsOnDate} from '#modules/personnel'
+import {isSameFullName} from '#thai'
+import type {InquiryMember} from '../docket/details.ts'
 import type {StepSummary} from '../docket/dossier.ts'
-import {concernsOf} from '../docket/guard.ts'
-import type {Somebody} from '../docket/tables.ts'
+import {loadBarReasons} from '../docket/guard.ts'
+import type {PersonReference} from '../docket/tables.ts'
 import * as ask from '../step/ask.ts'
-import type {At, Refuse} from '../step/step.ts'
+import type {DocketStepContext, ReportFieldError} from '../step/step.ts'
 
-export const field = (name: string) => ({label: `inquiry.field.${name}`, help: `inquiry.help.${name}`})
+export const inquiryFieldLabels = (name: string) => ({label: `inquiry.field.${name}`, help: `inquiry.help.${name}`})
 
-export const problem = (field: string, key: string, values?: Record<string, string | number>): Problem => ({
+export const buildInquiryProblem = (field: string, key: string, values?: Record<string, string | number>): Problem => ({
   field,
   message: {key: `inquiry.problem.${key}`, ...(values && {values})},
 })
 
-export const fieldOfMember = ({capacity, officialId}: Member): string =>
+export const getMemberFieldName = ({capacity, officialId}: InquiryMember): string =>
   capacity !== 'member' ? capacity : officialId === null ? 'outside' : 'members'
 
-export const asSomebody = ({officialId, name}: Member): Somebody => ({officialId, accountId: null, name})
+export const memberToPerson = ({officialId, name}: InquiryMember): PersonReference => ({officialId, accountId: null, name})
 
-export const memberChoices = (members: readonly Member[]): ask.Choice[] =>
+export const buildInquiryMemberChoices = (members: readonly InquiryMember[]): ask.QuestionChoice[] =>
   members.map(({key, name}) => ({value: key, label: name}))
 
-export const keyed = (members: readonly Member[], keys: readonly string[]): Member[] =>
+export const selectMembersByKeys = (members: readonly InquiryMember[], keys: readonly string[]): InquiryMember[] =>
   members.filter(({key}) => keys.includes(key))
 
-export const describeMembers = (members: readonly Member[]): StepSummary =>
+export const describeMembers = (members: readonly InquiryMember[]): StepSummary =>
   members.map(({name, post, capacity}) => ({
     label: `inquiry.capacity.${members.length === 1 ? 'alone' : capacity}`,
     value: [name, post].filter(Boolean).join(' '),
   }))
 
 /** The maximum number of names in one field. No real order names more, and each name costs a lookup. */
-const most = 15
+const maxNames = 15
 
-const linesOf = (typed: string | null | undefined) =>
-  [...new Set((typed ?? '').split('\n').map((line) => line.trim()))].filter(Boolean)
+const splitUniqueLines = (input: string | null | undefined) =>
+  [...new Set((input ?? '').split('\n').map((line) => line.trim()))].filter(Boolean)
 
-const ofRegister = ({officialId, name, post, agency, positionType, positionLevel}: PostHeld) => ({
+const buildRegisteredMember = ({officialId, name, post, agency, positionType, positionLevel}: OfficialPositionSummary) => ({
   officialId,
   name,
   post: [post, agency].filter(Boolean).join(' '),
@@ -49,7 +49,7 @@ const ofRegister = ({officialId, name, post, agency, positionType, positionLevel
   qualified: /นิติกร/.test(post ?? ''),
 })
 
-const unplaced = (name: string, post = '') => ({
+const buildUnregisteredMember = (name: string, post = '') => ({
   officialId: null,
   name,
   post,
@@ -58,15 +58,15 @@ const unplaced = (name: string, post = '') => ({
   qualified: false,
 })
 
-type Typed = {chair: string | null; members: string | null; secretary: string | null; outside?: string | null}
+type MemberNamesInput = {chair: string | null; members: string | null; secretary: string | null; outside?: string | null}
 
 /**
  * Resolves the entered names to committee members. Existing members (`before`) keep their keys. A rejected name still
  * fills its seat, so that it causes no follow-on errors.
  */
-export async function membersTyped(at: At, typed: Typed, refuse: Refuse, before: readonly Member[] = []) {
+export async function resolveEnteredMembers(at: DocketStepContext, input: MemberNamesInput, refuse: ReportFieldError, before: readonly InquiryMember[] = []) {
   const where = {db: at.db, provinceId: at.docket.unitId, day: at.today}
-  const members: Member[] = []
+  const members: InquiryMember[] = []
   const seats = [
     ['chair', 'chair'],
     ['members', 'member'],
@@ -74,16 +74,16 @@ export async function membersTyped(at: At, typed: Typed, refuse: Refuse, before:
     ['secretary', 'secretary'],
   ] as const
   for (const [name, capacity] of seats) {
-    const lines = linesOf(typed[name])
-    if (lines.length > most) refuse(name, 'inquiry.problem.tooMany', {most})
-    for (const line of lines.slice(0, most)) {
-      const person = name === 'outside' ? outsider(line, refuse) : await registered(line, name)
-      const isHe = (other: Member) =>
+    const lines = splitUniqueLines(input[name])
+    if (lines.length > maxNames) refuse(name, 'inquiry.problem.tooMany', {most: maxNames})
+    for (const line of lines.slice(0, maxNames)) {
+      const person = name === 'outside' ? parseExternalMember(line, refuse) : await registered(line, name)
+      const isSameMember = (other: InquiryMember) =>
         person.officialId && other.officialId
           ? person.officialId === other.officialId
-          : isCalled(person.name, other.name)
-      const sat = before.find(isHe)
-      if (members.some(isHe)) refuse(name, 'inquiry.problem.twice', {name: person.name})
+          : isSameFullName(person.name, other.name)
+      const sat = before.find(isSameMember)
+      if (members.some(isSameMember)) refuse(name, 'inquiry.problem.twice', {name: person.name})
       else
         members.push({...person, capacity, key: sat?.key ?? newId(), qualified: person.qualified || !!sat?.qualified})
     }
@@ -92,47 +92,47 @@ export async function membersTyped(at: At, typed: Typed, refuse: Refuse, before:
 
   async function registered(line: string, name: string) {
     const sat = before.filter((member) => member.officialId !== null && member.name === line)
-    const [posts] = sat.length === 1 ? await postsHeldOn(at.db, [sat[0]?.officialId ?? ''], at.today) : []
-    const found = posts ?? (await ask.officialMeant(where, line))
-    if (!('key' in found)) return ofRegister(found)
+    const [posts] = sat.length === 1 ? await loadOfficialPositionsOnDate(at.db, [sat[0]?.officialId ?? ''], at.today) : []
+    const found = posts ?? (await ask.resolveOfficialByName(where, line))
+    if (!('key' in found)) return buildRegisteredMember(found)
     refuse(name, found.key, found.values)
-    return unplaced(line)
+    return buildUnregisteredMember(line)
   }
 }
 
-function outsider(line: string, refuse: Refuse) {
+function parseExternalMember(line: string, refuse: ReportFieldError) {
   const [name = '', ...post] = line.split(',').map((each) => each.trim())
   if (!name.includes(' ') || post.join('') === '' || name.length > 240)
     refuse('outside', 'inquiry.problem.outsider', {name: name.slice(0, 60)})
-  return unplaced(name, post.join(' '))
+  return buildUnregisteredMember(name, post.join(' '))
 }
 
-export type Unfit = {member: Member; why: 'accused' | 'named' | 'kin' | 'recused' | 'left'}
+export type IneligibleMember = {member: InquiryMember; why: 'accused' | 'named' | 'kin' | 'recused' | 'left'}
 
 /**
  * Finds the members who are ineligible according to today's records, because they are involved in the case or have left
  * the service.
  */
-export async function unfitAmong(at: At, members: readonly Member[]): Promise<Unfit[]> {
+export async function findIneligibleMembers(at: DocketStepContext, members: readonly InquiryMember[]): Promise<IneligibleMember[]> {
   const ids = members.flatMap(({officialId}) => officialId ?? [])
-  const concerns = await concernsOf(at, at, members.map(asSomebody))
-  const posts = await postsHeldOn(at.db, ids, at.today)
+  const concerns = await loadBarReasons(at, at, members.map(memberToPerson))
+  const posts = await loadOfficialPositionsOnDate(at.db, ids, at.today)
   return members.flatMap((member, place) => {
-    const left = posts.some(({officialId, status}) => officialId === member.officialId && isGone(status))
+    const left = posts.some(({officialId, status}) => officialId === member.officialId && isDepartedStatus(status))
     const why = concerns[place] ?? (left ? 'left' : null)
     return why ? {member, why} : []
   })
 }
 
 /** Validates that every member named in an appointment order is eligible. */
-export const namingProblems = async (at: At, members: readonly Member[]): Promise<Problem[]> =>
-  (await unfitAmong(at, members)).map(({member, why}) =>
-    problem(fieldOfMember(member), `unfit.${why}`, {name: member.name}),
+export const validateAppointees = async (at: DocketStepContext, members: readonly InquiryMember[]): Promise<Problem[]> =>
+  (await findIneligibleMembers(at, members)).map(({member, why}) =>
+    buildInquiryProblem(getMemberFieldName(member), `unfit.${why}`, {name: member.name}),
   )
 
 /**
  * Validates that the members are still eligible when they act, because a conflict may have emerged since their
  * appointment.
  */
-export const unfitMemberProblems = async (at: At, members: readonly Member[], field = 'onDay'): Promise<Problem[]> =>
-  (await unfitAmong(at, members)).map(({member}) => problem(field, 'cannotSit', {name: member.name}))
+export const validateMembersStillEligible = async (at: DocketStepContext, members: readonly InquiryMember[], field = 'onDay'): Promise<Problem[]> =>
+  (await findIneligibleMembers(at, members)).map(({member}) => buildInquiryProblem(field, 'cannotSit', {name: member.name}))

@@ -2,15 +2,15 @@
 
 import {holidayCalendar} from '#services/settings'
 import {type Day, firstWorkingDay} from '#thai'
-import {type LawNumber, lawOf} from '../law.ts'
-import type {At} from '../step/step.ts'
+import {type DisciplineParameterName, loadDisciplineLaw} from '../law.ts'
+import type {DocketStepContext} from '../step/step.ts'
 
-export const numberOf = async (at: At, which: LawNumber, day = at.today): Promise<number> =>
-  (await lawOf(at))(which, day)
+export const loadDisciplineParameter = async (at: DocketStepContext, which: DisciplineParameterName, day = at.today): Promise<number> =>
+  (await loadDisciplineLaw(at))(which, day)
 
 /**
  * Moves a person's deadline to the next working day if it falls on a day off. For a year without a holiday table, only
  * weekends are skipped.
  */
-export const personsLastDay = async ({db}: At, day: Day): Promise<Day> =>
+export const moveDeadlineToWorkingDay = async ({db}: DocketStepContext, day: Day): Promise<Day> =>
   firstWorkingDay(day, {...(await holidayCalendar(db)), covers: () => true}) ?? day

@@ -1,152 +1,152 @@
 // The docket steps for an objection to a committee member, the member's answer and the decision, and for removing a
 // member for another reason.
 
-import {certain} from '#modules/compliance'
+import {requireDueDate} from '#modules/compliance'
 import {addDays} from '#thai'
-import {regulation} from '../acts.ts'
-import type {Member} from '../docket/details.ts'
-import {lawOf} from '../law.ts'
+import {disciplinaryRegulation} from '../acts.ts'
+import type {InquiryMember} from '../docket/details.ts'
+import {loadDisciplineLaw} from '../law.ts'
 import * as ask from '../step/ask.ts'
-import {letterSigners} from '../step/letter-signers.ts'
-import {facts, longDay, thai} from '../step/paper.ts'
-import {type At, type Now, next, possible, stepKind} from '../step/step.ts'
-import {stepBody} from '../step/step-wording.ts'
-import {describeOut, followMembers, memberByKey, recuse, undoLapse} from './follow.ts'
-import {grounds, servedSince} from './informing.ts'
-import {type Objection, objectionsOf, within} from './members.ts'
-import {memberChoices, problem} from './naming.ts'
-import {numberOf, personsLastDay} from './numbers.ts'
-import {factFindersOf, hasBarred, sitting, sittingOf} from './stage.ts'
-import {part, provinceOf, underOrder} from './wording.ts'
+import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
+import {buildStepFactsBlock, formatDocketDocumentDate, thai} from '../step/paper.ts'
+import {type DocketStepContext, type DocketSnapshot, nextStepIf, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {buildStepDocumentBody} from '../step/step-wording.ts'
+import {describeMemberRemoval, syncInquiryMembers, findInquiryMemberByKey, recuseInquiryMember, undoObjectionLapse} from './follow.ts'
+import {objectionGrounds, findOrderService} from './informing.ts'
+import {type MemberObjection, listMemberObjections, filterStepsByKind} from './members.ts'
+import {buildInquiryMemberChoices, buildInquiryProblem} from './naming.ts'
+import {loadDisciplineParameter, moveDeadlineToWorkingDay} from './numbers.ts'
+import {listActiveInvestigators, hasExcludedMember, requireInquiryCommittee, findActiveInquiryCommittee} from './stage.ts'
+import {buildHeadedSection, loadProvinceTitles, buildInquiryOrderPreamble} from './wording.ts'
 
-const dayed = (label: string, day: string) => ({
+const buildDateRow = (label: string, day: string) => ({
   label: `inquiry.objection.${label}`,
   value: {key: 'docket.day', values: {day}},
 })
 
-export const objection = stepKind({
+export const memberObjectionStep = defineStepKind({
   kind: 'objection',
   area: 'inquiry',
   about: 'accused',
   by: 'edit',
   when(now) {
-    const committee = sittingOf(now)
-    return possible(committee && committee.members.length > 0 && servedSince(committee, now.who, committee.order))
+    const committee = findActiveInquiryCommittee(now)
+    return possibleStepIf(committee && committee.members.length > 0 && findOrderService(committee, now.who, committee.order))
   },
   words: 'required',
   files: 'optional',
   own: ['onDay', 'words'],
-  earliest: (now) => sitting(now).order.onDay,
+  earliest: (now) => requireInquiryCommittee(now).order.onDay,
   asks: (at) => ({
-    member: ask.one(memberChoices(sitting(at).members)),
-    ground: ask.one(ask.worded('inquiry.ground', grounds)),
+    member: ask.singleChoice(buildInquiryMemberChoices(requireInquiryCommittee(at).members)),
+    ground: ask.singleChoice(ask.translatedChoices('inquiry.ground', objectionGrounds)),
     learntOn: ask.optionalDay({help: 'inquiry.help.learntOn'}),
   }),
   async details(at, {member, ground, learntOn, onDay}, refuse) {
-    const committee = sitting(at)
-    const order = within(committee, 'inquiry-ordered', 'members-changed').find(({details}) =>
+    const committee = requireInquiryCommittee(at)
+    const order = filterStepsByKind(committee, 'inquiry-ordered', 'members-changed').find(({details}) =>
       details.members.some(({key}) => key === member),
     )
-    const known = servedSince(committee, at.who, order)?.details.knownOn ?? onDay
+    const known = findOrderService(committee, at.who, order)?.details.knownOn ?? onDay
     if (learntOn !== null && learntOn > onDay) refuse('learntOn', 'inquiry.problem.learntLater')
     if (openObjections(at).some(({step}) => step.accusedId === at.who?.id && step.details.memberKey === member))
       refuse('member', 'inquiry.problem.objectedAlready')
     const from = learntOn !== null && learntOn > known ? learntOn : known
-    const lastDay = await personsLastDay(at, addDays(from, await numberOf(at, 'objectDays')))
+    const lastDay = await moveDeadlineToWorkingDay(at, addDays(from, await loadDisciplineParameter(at, 'objectDays')))
     return {
       memberKey: member,
       ground,
-      decideBy: certain((await lawOf(at)).dueOn('decideObjection', {objectionReceivedOn: onDay})),
+      decideBy: requireDueDate((await loadDisciplineLaw(at)).dueOn('decideObjection', {objectionReceivedOn: onDay})),
       late: onDay > lastDay,
     }
   },
   says: (_at, {details}, answers) => [
     ...answers,
     {label: 'inquiry.objection.time', value: {key: `inquiry.objection.${details.late ? 'late' : 'inTime'}`}},
-    dayed('decideBy', details.decideBy),
+    buildDateRow('decideBy', details.decideBy),
   ],
   async paper(at, {onDay, words: text, details}) {
-    const {name} = memberByKey(at, details.memberKey) as Member
+    const {name} = findInquiryMemberByKey(at, details.memberKey) as InquiryMember
     return {
       form: 'record',
       title: 'บันทึกแจ้งคำคัดค้านกรรมการสอบสวน',
       to: name,
-      ...stepBody(at, 'objection', {
+      ...buildStepDocumentBody(at, 'objection', {
         shipped: `
           {การอ้างคำสั่งสอบสวน} {ผู้คัดค้าน} ได้ยื่นหนังสือคัดค้านท่านเมื่อวันที่ {วันที่คัดค้าน} ด้วยเหตุว่าท่าน{เหตุคัดค้าน}
           {ข้อเท็จจริงที่อ้าง}
           จึงแจ้งมาเพื่อให้หยุดปฏิบัติหน้าที่กรรมการสอบสวนไว้ก่อน และชี้แจงเป็นหนังสือต่อ{ผู้สั่งแต่งตั้ง}ภายใน {จำนวนวัน} วันนับแต่วันที่ได้รับแจ้ง`,
         required: {
-          การอ้างคำสั่งสอบสวน: await underOrder(at, sitting(at).order),
+          การอ้างคำสั่งสอบสวน: await buildInquiryOrderPreamble(at, requireInquiryCommittee(at).order),
           ผู้คัดค้าน: at.who?.name ?? '',
-          วันที่คัดค้าน: longDay(onDay),
+          วันที่คัดค้าน: formatDocketDocumentDate(onDay),
           เหตุคัดค้าน: thai(`inquiry.ground.${details.ground}`),
-          ข้อเท็จจริงที่อ้าง: part('ข้อเท็จจริงที่อ้างในคำคัดค้าน', text),
-          จำนวนวัน: String(await numberOf(at, 'answerObjectionDays')),
+          ข้อเท็จจริงที่อ้าง: buildHeadedSection('ข้อเท็จจริงที่อ้างในคำคัดค้าน', text),
+          จำนวนวัน: String(await loadDisciplineParameter(at, 'answerObjectionDays')),
         },
-        optional: {ผู้สั่งแต่งตั้ง: (await provinceOf(at)).governor},
+        optional: {ผู้สั่งแต่งตั้ง: (await loadProvinceTitles(at)).governor},
       }),
-      signers: [...(await letterSigners(at)), [`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
+      signers: [...(await loadLetterSignatureBlock(at)), [`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
     }
   },
-  done: (tx, at) => followMembers(tx, at),
+  done: (tx, at) => syncInquiryMembers(tx, at),
   recounted: true,
 })
 
-function openObjections(now: Now): Objection[] {
+function openObjections(now: DocketSnapshot): MemberObjection[] {
   // A lapse is derived from the date. The step that recorded it is ignored, so that the lapse does not count on an
   // earlier date.
   const steps = now.steps.filter((step) => step.kind !== 'member-out' || step.details.why !== 'undecided')
-  const members = sittingOf({...now, steps, who: null})?.members ?? []
-  return objectionsOf({...now, who: null}, now.today).filter(
+  const members = findActiveInquiryCommittee({...now, steps, who: null})?.members ?? []
+  return listMemberObjections({...now, who: null}, now.today).filter(
     ({state, member}) => state === 'open' && members.some(({key}) => key === member?.key),
   )
 }
 
-const lapsedAfter = (now: Now) =>
-  objectionsOf({...now, who: null}, now.today).flatMap(({state, step}) =>
+const listLapsedDeadlines = (now: DocketSnapshot) =>
+  listMemberObjections({...now, who: null}, now.today).flatMap(({state, step}) =>
     state === 'lapsed' ? step.details.decideBy : [],
   )
 
-const undecidedLapses = (now: Now) =>
-  objectionsOf({...now, who: null}, now.today).filter(({state, decision}) => state === 'lapsed' && !decision)
+const undecidedLapses = (now: DocketSnapshot) =>
+  listMemberObjections({...now, who: null}, now.today).filter(({state, decision}) => state === 'lapsed' && !decision)
 
 /**
  * Lists the objections for which a decision can be entered. Mukda drafts no decision after the deadline, but records a
  * late decision that was signed on paper.
  */
-const decidableObjections = (at: At) => [...openObjections(at), ...(at.fromPaper ? undecidedLapses(at) : [])]
+const decidableObjections = (at: DocketStepContext) => [...openObjections(at), ...(at.fromPaper ? undecidedLapses(at) : [])]
 
-const isAnswered = (now: Now, {step}: Objection) =>
-  within(now, 'objection-answered').some(({details}) => details.objectionStepId === step.id)
+const isAnswered = (now: DocketSnapshot, {step}: MemberObjection) =>
+  filterStepsByKind(now, 'objection-answered').some(({details}) => details.objectionStepId === step.id)
 
-function which(now: Now, objections: Objection[]) {
+function buildObjectionQuestion(now: DocketSnapshot, objections: MemberObjection[]) {
   const choices = objections.map(({step, member}) => {
     const by = now.accused.length > 1 ? ` (${now.accused.find(({id}) => id === step.accusedId)?.name})` : ''
     return {value: step.id, label: `${member?.name}${by}`}
   })
   const likely = objections.length > 1 ? objections.filter(({state}) => state !== 'lapsed') : objections
-  return ask.one(choices, {
+  return ask.singleChoice(choices, {
     label: 'inquiry.objection.member',
     first: likely.length === 1 ? (likely[0]?.step.id ?? '') : '',
   })
 }
 
-const objectionById = (now: Now, id: string) =>
-  objectionsOf({...now, who: null}, now.today).find(({step}) => step.id === id) as Objection
+const objectionById = (now: DocketSnapshot, id: string) =>
+  listMemberObjections({...now, who: null}, now.today).find(({step}) => step.id === id) as MemberObjection
 
-export const objectionAnswered = stepKind({
+export const objectionAnsweredStep = defineStepKind({
   kind: 'objection-answered',
   area: 'inquiry',
   about: 'docket',
   by: 'edit',
-  when: (now) => next(openObjections(now).some((each) => !isAnswered(now, each))),
-  lapsedAfter,
+  when: (now) => nextStepIf(openObjections(now).some((each) => !isAnswered(now, each))),
+  lapsedAfter: listLapsedDeadlines,
   words: 'required',
   files: 'optional',
   own: ['words'],
   asks: (at) => ({
-    objection: which(
+    objection: buildObjectionQuestion(
       at,
       openObjections(at).filter((each) => !isAnswered(at, each)),
     ),
@@ -164,14 +164,14 @@ const outcomes = {
   late: 'คำคัดค้านยื่นเมื่อพ้นกำหนดเวลา จึงไม่รับคำคัดค้าน และให้ผู้ถูกคัดค้านปฏิบัติหน้าที่ต่อไป',
 }
 
-export const objectionDecided = stepKind({
+export const objectionDecidedStep = defineStepKind({
   kind: 'objection-decided',
   area: 'inquiry',
   about: 'docket',
   by: 'edit',
   signed: true,
   handed: true,
-  when: (now) => next(openObjections(now).length > 0) || possible(undecidedLapses(now).length > 0),
+  when: (now) => nextStepIf(openObjections(now).length > 0) || possibleStepIf(undecidedLapses(now).length > 0),
   isOnlyFromPaper: (now) => openObjections(now).length === 0,
   letter: 'optional',
   isOrder: true,
@@ -180,7 +180,7 @@ export const objectionDecided = stepKind({
   asks(at) {
     const open = decidableObjections(at)
     const late = open.some(({step}) => step.details.late) ? (['late'] as const) : []
-    return {objection: which(at, open), outcome: ask.one(ask.worded('inquiry.outcome', ['upheld', 'refused', ...late]))}
+    return {objection: buildObjectionQuestion(at, open), outcome: ask.singleChoice(ask.translatedChoices('inquiry.outcome', ['upheld', 'refused', ...late]))}
   },
   details(at, {objection: id, outcome}, refuse) {
     if (outcome === 'late' && !objectionById(at, id).step.details.late) refuse('outcome', 'inquiry.problem.notLate')
@@ -194,69 +194,69 @@ export const objectionDecided = stepKind({
   problems: async (at, {details}) =>
     decidableObjections(at).some(({step}) => step.id === details.objectionStepId)
       ? []
-      : [problem('objection', 'notOpen')],
+      : [buildInquiryProblem('objection', 'notOpen')],
   async paper(at, {words: wording}, {objection: id, outcome}) {
     const {step, member} = objectionById(at, id)
-    const answer = within(at, 'objection-answered').find(({details}) => details.objectionStepId === id)
+    const answer = filterStepsByKind(at, 'objection-answered').find(({details}) => details.objectionStepId === id)
     return {
       form: 'order',
       title: 'การคัดค้านกรรมการสอบสวน',
-      ...stepBody(at, 'objection-decided', {
+      ...buildStepDocumentBody(at, 'objection-decided', {
         shipped: `
           {การอ้างคำสั่งสอบสวน} ผู้ถูกกล่าวหาได้คัดค้านกรรมการสอบสวน ดังนี้
           {คำคัดค้าน}
           {ข้อพิจารณา}
-          อาศัยอำนาจตาม${regulation} พิจารณาแล้วเห็นว่า{คำวินิจฉัย}
+          อาศัยอำนาจตาม${disciplinaryRegulation} พิจารณาแล้วเห็นว่า{คำวินิจฉัย}
           ให้แจ้งผู้คัดค้าน ผู้ถูกคัดค้าน และประธานกรรมการทราบโดยเร็ว`,
         required: {
-          การอ้างคำสั่งสอบสวน: await underOrder(at, sitting(at).order),
+          การอ้างคำสั่งสอบสวน: await buildInquiryOrderPreamble(at, requireInquiryCommittee(at).order),
           คำคัดค้าน: [
-            facts({
+            buildStepFactsBlock({
               ผู้คัดค้าน: at.accused.find((who) => who.id === step.accusedId)?.name,
               ผู้ถูกคัดค้าน: member?.name,
               เหตุที่อ้าง: thai(`inquiry.ground.${step.details.ground}`),
-              วันที่ได้รับคำคัดค้าน: longDay(step.onDay),
-              วันที่ผู้ถูกคัดค้านชี้แจง: answer ? longDay(answer.onDay) : 'ไม่มีคำชี้แจง',
+              วันที่ได้รับคำคัดค้าน: formatDocketDocumentDate(step.onDay),
+              วันที่ผู้ถูกคัดค้านชี้แจง: answer ? formatDocketDocumentDate(answer.onDay) : 'ไม่มีคำชี้แจง',
               // The deadline row appears only if the order was submitted by an earlier release, whose text already
               // contains it.
               ต้องสั่งภายในวันที่: at.proposedText?.includes('"label":"ต้องสั่งภายในวันที่"')
-                ? longDay(step.details.decideBy)
+                ? formatDocketDocumentDate(step.details.decideBy)
                 : null,
             }),
           ],
-          ข้อพิจารณา: part('ข้อพิจารณา', wording),
+          ข้อพิจารณา: buildHeadedSection('ข้อพิจารณา', wording),
           คำวินิจฉัย: outcomes[outcome],
         },
       }),
     }
   },
   async done(tx, before, {details}) {
-    const at = await undoLapse(tx, before, details)
-    const objected = within(at, 'objection').find(({id}) => id === details.objectionStepId)
-    const member = objected && memberByKey(at, objected.details.memberKey)
-    await followMembers(tx, details.upheld && member ? await recuse(tx, at, member) : at)
+    const at = await undoObjectionLapse(tx, before, details)
+    const objected = filterStepsByKind(at, 'objection').find(({id}) => id === details.objectionStepId)
+    const member = objected && findInquiryMemberByKey(at, objected.details.memberKey)
+    await syncInquiryMembers(tx, details.upheld && member ? await recuseInquiryMember(tx, at, member) : at)
   },
 })
 
-const activeMembers = (now: Now) => [...factFindersOf(now), ...(sittingOf(now)?.members ?? [])]
+const activeMembers = (now: DocketSnapshot) => [...listActiveInvestigators(now), ...(findActiveInquiryCommittee(now)?.members ?? [])]
 
-export const memberOut = stepKind({
+export const memberRemovedStep = defineStepKind({
   kind: 'member-out',
   area: 'inquiry',
   about: 'docket',
   by: 'edit',
-  when: (now) => next(hasBarred(now, activeMembers(now))) || possible(activeMembers(now).length > 0),
+  when: (now) => nextStepIf(hasExcludedMember(now, activeMembers(now))) || possibleStepIf(activeMembers(now).length > 0),
   words: 'required',
   files: 'optional',
-  earliest: (now) => within(now, 'fact-finding-ordered', 'inquiry-ordered').at(-1)?.onDay,
+  earliest: (now) => filterStepsByKind(now, 'fact-finding-ordered', 'inquiry-ordered').at(-1)?.onDay,
   asks: (at) => ({
-    member: ask.one(memberChoices(activeMembers(at))),
-    why: ask.one(ask.worded('inquiry.why', ['kin', 'left', 'other'])),
+    member: ask.singleChoice(buildInquiryMemberChoices(activeMembers(at))),
+    why: ask.singleChoice(ask.translatedChoices('inquiry.why', ['kin', 'left', 'other'])),
   }),
   details: (_at, {member, why}) => ({memberKey: member, why, objectionStepId: null}),
-  says: (at, {details}) => describeOut(memberByKey(at, details.memberKey) as Member, details.why),
+  says: (at, {details}) => describeMemberRemoval(findInquiryMemberByKey(at, details.memberKey) as InquiryMember, details.why),
   async done(tx, at, {details}) {
-    const member = memberByKey(at, details.memberKey) as Member
-    await followMembers(tx, details.why === 'kin' ? await recuse(tx, at, member) : at)
+    const member = findInquiryMemberByKey(at, details.memberKey) as InquiryMember
+    await syncInquiryMembers(tx, details.why === 'kin' ? await recuseInquiryMember(tx, at, member) : at)
   },
 })

@@ -1,18 +1,18 @@
-import {type Deps, recordSeen} from '#core'
+import {type Deps, recordReadAccess} from '#core'
 import {notFound} from '#lib'
-import {officeNames} from '#services/approvals'
+import {loadOfficeNames} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {type Ctx, queryOf, type Routes} from '#web'
+import {type Ctx, parseQueryParams, type Routes} from '#web'
 import {dockets} from '../docket/docket.store.ts'
-import {openDocket} from '../docket/lock.ts'
-import {blankSheet, stepTemplate} from '../step/paper.ts'
-import {whoOf} from '../step/step.actions.ts'
-import {receiptPath} from './committee.page.ts'
-import {orderServed, receiptOf} from './informing.ts'
-import {sittingOf} from './stage.ts'
+import {requireDocket} from '../docket/lock.ts'
+import {buildBlankStepSheet, stepTemplate} from '../step/paper.ts'
+import {resolveStepAccused} from '../step/step.actions.ts'
+import {orderReceiptPath} from './committee.page.ts'
+import {orderServedStep, buildOrderReceipt} from './informing.ts'
+import {findActiveInquiryCommittee} from './stage.ts'
 
-export function receiptRoutes(router: Routes, deps: Deps): void {
-  router.get(receiptPath(':id'), (ctx) => showReceipt(ctx, deps))
+export function orderReceiptRoutes(router: Routes, deps: Deps): void {
+  router.get(orderReceiptPath(':id'), (ctx) => showReceipt(ctx, deps))
 }
 
 /**
@@ -20,14 +20,14 @@ export function receiptRoutes(router: Routes, deps: Deps): void {
  * printed before the service is recorded.
  */
 async function showReceipt(ctx: Ctx, deps: Deps): Promise<void> {
-  const opened = await openDocket(ctx, deps)
+  const opened = await requireDocket(ctx, deps)
   const {docket} = opened
   const {caller} = ctx.state
   const {db} = deps
-  const who = whoOf(orderServed, opened, queryOf(ctx).accused ?? null)
+  const who = resolveStepAccused(orderServedStep, opened, parseQueryParams(ctx).accused ?? null)
   const at = {...opened, who, today: deps.clock.today(), deps, db, ability: caller.ability}
-  if (!sittingOf(at)) throw notFound()
-  await recordSeen(deps, caller, async (tx) => dockets.tell(tx, docket, 'viewed'))
-  const {office} = await officeNames(deps, db, docket.unitId)
-  await showDocument(ctx, deps, stepTemplate.view, blankSheet(docket, {...(await receiptOf(at)), office}))
+  if (!findActiveInquiryCommittee(at)) throw notFound()
+  await recordReadAccess(deps, caller, async (tx) => dockets.tell(tx, docket, 'viewed'))
+  const {office} = await loadOfficeNames(deps, db, docket.unitId)
+  await showDocument(ctx, deps, stepTemplate.view, buildBlankStepSheet(docket, {...(await buildOrderReceipt(at)), office}))
 }

@@ -2,7 +2,7 @@
 // it.
 import type {Reader} from '#core'
 import {readJson} from '#lib'
-import {deletedWhole, wipePayloads} from '#services/disposal'
+import {defineDeletingDisposable, wipeEventPayloads} from '#services/disposal'
 import {interests} from './interest.store.ts'
 import {interestSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
@@ -21,8 +21,8 @@ async function isAffirmed(db: Reader, {officialId, declaredOn}: InterestTable): 
   return changes.some((change) => (change.declaredOn ? change.declaredOn >= declaredOn : change.state === 'standing'))
 }
 
-type Logged = Partial<InterestTable>
-type LoggedEvent = {id: string; before?: Logged; after?: Logged}
+type LoggedInterest = Partial<InterestTable>
+type LoggedEvent = {id: string; before?: LoggedInterest; after?: LoggedInterest}
 
 const declaredFields = ['party', 'nature', 'heldBy', 'agencyId', 'words', 'declaredOn'] as const
 
@@ -30,7 +30,7 @@ const declaredFields = ['party', 'nature', 'heldBy', 'agencyId', 'words', 'decla
  * Returns true if the fields of an event describe this interest. The event for giving up an interest holds only the
  * party and the date; all other events hold every field.
  */
-const isAbout = (logged: Logged, interest: Logged): boolean =>
+const describesInterest = (logged: LoggedInterest, interest: LoggedInterest): boolean =>
   (logged.nature ? declaredFields : (['party', 'givenUpOn'] as const)).every(
     (name) => (logged[name] ?? null) === (interest[name] ?? null),
   )
@@ -39,11 +39,11 @@ const isAbout = (logged: Logged, interest: Logged): boolean =>
  * Returns the IDs of the events about an interest, tracing it back through its corrections. `events` must be sorted
  * newest first.
  */
-function eventsAbout(row: InterestTable, events: readonly LoggedEvent[]): string[] {
-  const versions: Logged[] = [row]
+function traceInterestEventIds(row: InterestTable, events: readonly LoggedEvent[]): string[] {
+  const versions: LoggedInterest[] = [row]
   const ids = []
   for (const {id, before, after = {}} of events) {
-    if (!versions.some((version) => isAbout(after, version))) continue
+    if (!versions.some((version) => describesInterest(after, version))) continue
     ids.push(id)
     versions.push({...after, ...before})
   }
@@ -55,7 +55,7 @@ function eventsAbout(row: InterestTable, events: readonly LoggedEvent[]): string
  * are identified there by their field values, so an event that matches two identical interests is erased with the last
  * of them.
  */
-async function eventsOf(db: Reader, row: InterestTable): Promise<string[]> {
+async function listExclusiveEventIds(db: Reader, row: InterestTable): Promise<string[]> {
   const payloads = await db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
@@ -66,11 +66,11 @@ async function eventsOf(db: Reader, row: InterestTable): Promise<string[]> {
     .execute()
   const events = payloads.map(({id, body}) => ({...readJson<Omit<LoggedEvent, 'id'>>(body), id}))
   const all = await db.selectFrom('interest').selectAll().where('officialId', '=', row.officialId).execute()
-  const ofOthers = all.flatMap((other) => (other.id === row.id ? [] : eventsAbout(other, events)))
-  return eventsAbout(row, events).filter((id) => !ofOthers.includes(id))
+  const ofOthers = all.flatMap((other) => (other.id === row.id ? [] : traceInterestEventIds(other, events)))
+  return traceInterestEventIds(row, events).filter((id) => !ofOthers.includes(id))
 }
 
-export const disposableInterests = deletedWhole('interest', {
+export const disposableInterests = defineDeletingDisposable('interest', {
   subject: interestSubject,
   async endedOn(row, db) {
     const endedOn = row.withdrawnOn ?? row.givenUpOn
@@ -80,7 +80,7 @@ export const disposableInterests = deletedWhole('interest', {
   words: async ({officialId}, db) => [...(await interests.names(db, [officialId], 'th')).values()],
   async clear(tx, row) {
     const {unitId, officialId} = row
-    await wipePayloads(tx, await eventsOf(tx.db, row))
+    await wipeEventPayloads(tx, await listExclusiveEventIds(tx.db, row))
     tx.record({type: 'trail.record.destroyed', subject: interestSubject, subjectId: officialId, unitId})
     return {unitId, fiscalYear: null}
   },

@@ -3,36 +3,36 @@ import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {listPage, type PageReader, pageHead} from '#web'
 import {giftTabs} from '../gift/gift.page.ts'
 import type {GiftLaw} from '../gift/law.ts'
-import {factsOf, linksOf} from '../record-changes.ts'
+import {buildFieldFactRows, listAvailableChangeLinks} from '../record-changes.ts'
 import {interestChanges, postChangeSteps} from './interest.actions.ts'
 import {
   awaitsDeclaration,
-  givingUpOf,
+  listInterestsToGiveUp,
   interestPath,
   interestSubject,
-  interestsOfPath,
+  officialInterestsPath,
   interestsPath,
   postChangePath,
 } from './interest.ts'
 import type {InterestTable, PostChangeTable} from './tables.ts'
 
-export function badgeOf(change: PostChangeTable, interests: readonly InterestTable[], t: Translate) {
+export function buildPostChangeBadge(change: PostChangeTable, interests: readonly InterestTable[], t: Translate) {
   const badge = (tone: string, key: string) => ({tone, label: t(`postChange.stands.${key}`)})
   if (change.state !== 'standing') return badge('neutral', change.state)
   if (awaitsDeclaration(change)) return badge('attention', 'toDeclare')
-  if (givingUpOf(change, interests).some(({givenUpOn}) => !givenUpOn)) return badge('attention', 'toGiveUp')
+  if (listInterestsToGiveUp(change, interests).some(({givenUpOn}) => !givenUpOn)) return badge('attention', 'toGiveUp')
   return change.naccToldOn ? badge('good', 'done') : badge('attention', 'toNotify')
 }
 
-type Listed = {changes: PostChangeTable[]; interests: InterestTable[]; names: Map<string, string>; ownId: string | null}
+type PostChangeListData = {changes: PostChangeTable[]; interests: InterestTable[]; names: Map<string, string>; ownId: string | null}
 
 /** Builds the page that lists position changes, followed by the other officials who have declared an interest. */
-export function listOfPostChanges({changes, interests, names, ownId}: Listed, reader: PageReader) {
+export function postChangeListPage({changes, interests, names, ownId}: PostChangeListData, reader: PageReader) {
   const {lang, t} = reader
   const place = {
     ...pageHead(t('interest.many')),
     lead: t('postChange.lead'),
-    add: ownId && interestsOfPath(ownId),
+    add: ownId && officialInterestsPath(ownId),
     addLabel: t('interest.own'),
     ...giftTabs(interestsPath, reader),
     empty: {why: t('postChange.none'), todo: null, action: null},
@@ -41,10 +41,10 @@ export function listOfPostChanges({changes, interests, names, ownId}: Listed, re
     ...changes.map((change) => {
       const {id, name, postTaken, postLeft, effectiveOn} = change
       const day = formatDay(effectiveOn, lang, 'short')
-      return {href: postChangePath(id), name, postTaken, postLeft, day, badge: badgeOf(change, interests, t)}
+      return {href: postChangePath(id), name, postTaken, postLeft, day, badge: buildPostChangeBadge(change, interests, t)}
     }),
     ...[...names].map(([id, name]) => ({
-      ...{href: interestsOfPath(id), name, postTaken: null, postLeft: null, day: null},
+      ...{href: officialInterestsPath(id), name, postTaken: null, postLeft: null, day: null},
       badge: {tone: 'info', label: t('interest.volunteered')},
     })),
   ]
@@ -73,7 +73,7 @@ export function interestsCard(
   {ability, t}: PageReader,
   from?: string,
 ) {
-  const add = `${interestsOfPath(holder.officialId)}/new${from ? `?from=${from}` : ''}`
+  const add = `${officialInterestsPath(holder.officialId)}/new${from ? `?from=${from}` : ''}`
   return {
     add: can(ability, 'declare', interestSubject, holder) ? add : null,
     rows: rows.map((row) => ({
@@ -90,7 +90,7 @@ export function interestsCard(
         ? {tone: 'neutral', label: t('interest.givenUp', {day: row.givenUpOn})}
         : {tone: 'info', label: t('interest.declared', {day: row.declaredOn})},
       correction: can(ability, 'correct', interestSubject, row) ? `${interestPath(row.id)}/correction` : null,
-      end: linksOf(interestChanges, row, ability, t)[0] ?? null,
+      end: listAvailableChangeLinks(interestChanges, row, ability, t)[0] ?? null,
     })),
   }
 }
@@ -99,7 +99,7 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
   const {ability, lang, t} = reader
   const {name, postTaken, postLeft, effectiveOn, naccLetter} = change
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
-  const links = linksOf(postChangeSteps, change, ability, t)
+  const links = listAvailableChangeLinks(postChangeSteps, change, ability, t)
   const main = links.find(({name}) => name === 'declaration' || name === 'notice') ?? null
   const years = law('yearsAfterLeaving', effectiveOn)
   const obligation = postTaken
@@ -108,13 +108,13 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
   return {
     ...pageHead(name, {label: t('interest.many'), href: interestsPath}),
     version: change.version,
-    badge: badgeOf(change, interests, t),
+    badge: buildPostChangeBadge(change, interests, t),
     lead: change.state === 'standing' ? obligation : t('postChange.asksNothing'),
     main,
     menu: links
       .filter((link) => link !== main)
       .map((link) => ({...link, icon: {waiver: 'close', revival: 'check', correction: 'pencil'}[link.name] ?? 'mail'})),
-    facts: factsOf(
+    facts: buildFieldFactRows(
       'postChange',
       {
         ...{postTaken, postLeft, orderedOn: day(change.orderedOn), effectiveOn: day(effectiveOn)},

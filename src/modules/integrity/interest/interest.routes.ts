@@ -1,10 +1,10 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {deletedById, showDeleted} from '#services/disposal'
-import {filesFor} from '#services/files'
-import {removeScans, scanChoice, wrongScans} from '#services/from-paper'
-import {timelineFor} from '#services/history'
+import {findDeletionMarker, showDeletedRecord} from '#services/disposal'
+import {listFileViews} from '#services/files'
+import {removeScans, buildScanOptions, wrongScansField} from '#services/from-paper'
+import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
@@ -15,24 +15,24 @@ import {
   type Input,
   loadById,
   pageHead,
-  panelsOf,
-  queryOf,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
 } from '#web'
-import {flag, problemAt} from '#web/fields'
-import {agencyField, agencyOptions, files, reasonFields} from '../gift/gift.fields.ts'
+import {checkboxFlag, problemAt} from '#web/fields'
+import {giverAgencyField, loadGiverAgencyOptions, giftFilesField, giftReasonFields} from '../gift/gift.fields.ts'
 import {giftTabs} from '../gift/gift.page.ts'
-import {giftLaw} from '../gift/law.ts'
-import {dayProblems, requireOpen} from '../record-changes.ts'
+import {loadGiftLaw} from '../gift/law.ts'
+import {validateRecordedActDate, requireChangeAvailable} from '../record-changes.ts'
 import * as act from './interest.actions.ts'
-import {badgeOf, interestsCard, listOfPostChanges, postChangePage} from './interest.page.ts'
-import {interests, ownInterests, postChanges} from './interest.store.ts'
+import {buildPostChangeBadge, interestsCard, postChangeListPage, postChangePage} from './interest.page.ts'
+import {interests, listInterestsOfOfficials, postChanges} from './interest.store.ts'
 import {
   interestPath,
   interestSubject,
-  interestsOfPath,
+  officialInterestsPath,
   interestsPath,
   postChangePath,
   postChangeSubject,
@@ -43,12 +43,12 @@ import type {PostChangeTable} from './tables.ts'
  * A date field in HR's correction forms for an interest or a position change. Clearing the date undoes the step that it
  * records.
  */
-const stepDay = field.actDay({optional: true})
+const stepDateField = field.actDay({optional: true})
 
 const interestCorrectionFields = {
   ...act.interestFields,
   declaredOn: field.actDay(),
-  givenUpOn: stepDay,
+  givenUpOn: stepDateField,
   remove: field.checkbox({optional: true}),
   reason: correctionReason,
 }
@@ -64,10 +64,10 @@ const interestCorrection = interests.correction({
 })
 
 const postChangeCorrectionFields = {
-  declaredOn: stepDay,
-  naccToldOn: stepDay,
+  declaredOn: stepDateField,
+  naccToldOn: stepDateField,
   naccLetter: field.text(120, {optional: true}),
-  wrongScans,
+  wrongScans: wrongScansField,
   reason: correctionReason,
 }
 
@@ -83,7 +83,7 @@ const postChangeCorrection = postChanges.correction({
 
 export function interestRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: interestsPath, page: (ctx) => loadList(ctx, deps)})
-  router.get(interestsOfPath(':id'), (ctx) => showById(ctx, deps))
+  router.get(officialInterestsPath(':id'), (ctx) => showById(ctx, deps))
   interestFormRoutes(router, deps)
   router.get(postChangePath(':id'), (ctx) => showPostChange(ctx, deps))
   postChangeFormRoutes(router, deps)
@@ -92,26 +92,26 @@ export function interestRoutes(router: Routes, deps: Deps): void {
 function interestFormRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   formGroup(router, deps, {messages: 'interest', keyOf: () => 'interest'})('new', {
-    path: `${interestsOfPath(':id')}/new`,
+    path: `${officialInterestsPath(':id')}/new`,
     async load(ctx) {
       const {ability} = ctx.state.caller
-      const holder = await act.holderOf(db, ability, String(ctx.params.id), clock.today())
+      const holder = await act.requireInterestHolder(db, ability, String(ctx.params.id), clock.today())
       if (!can(ability, 'declare', interestSubject, holder)) throw forbidden()
-      const from = fromOf(ctx)
-      return {...holder, from, back: from ? postChangePath(from) : interestsOfPath(holder.officialId)}
+      const from = readReturnPostChangeId(ctx)
+      return {...holder, from, back: from ? postChangePath(from) : officialInterestsPath(holder.officialId)}
     },
-    fields: {...act.interestFields, declaredOn: act.declaredOn},
+    fields: {...act.interestFields, declaredOn: act.declarationDateField},
     adapt: async (holder, {state}) => ({
-      agencyId: agencyField(await agencyOptions(db)),
+      agencyId: giverAgencyField(await loadGiverAgencyOptions(db)),
       ...(!can(state.caller.ability, 'correct', interestSubject, holder) && {declaredOn: null}),
     }),
-    check: (input) => dayProblems('declaredOn', input.declaredOn, clock.today()),
+    check: (input) => validateRecordedActDate('declaredOn', input.declaredOn, clock.today()),
     values: () => ({heldBy: 'self'}),
     page: ({officialId, name, from, back}, t) => ({
       title: t('interest.add'),
       above: [{label: t('interest.of', {name}), href: back}],
       verb: t('gift.save'),
-      action: `${interestsOfPath(officialId)}/new${from ? `?from=${from}` : ''}`,
+      action: `${officialInterestsPath(officialId)}/new${from ? `?from=${from}` : ''}`,
       back,
     }),
     run: (tx, {officialId}, input) => act.declareInterest(tx, officialId, input),
@@ -121,16 +121,16 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'interest',
     load: loadById(deps, interests, 'declare'),
-    above: ({officialId}, t) => [{label: t('interest.many'), href: interestsOfPath(officialId)}],
+    above: ({officialId}, t) => [{label: t('interest.many'), href: officialInterestsPath(officialId)}],
   })
   form('end', {
     path: `${interestPath(':id')}/end`,
-    requireOpen: (interest) => requireOpen(act.interestChanges.all.end, interest),
-    fields: act.endFields,
+    requireOpen: (interest) => requireChangeAvailable(act.interestChanges.all.end, interest),
+    fields: act.giveUpInterestFields,
     suggest: () => ({givenUpOn: clock.today()}),
     version: ({version}) => version,
     page: ({party}, t) => ({lead: `${party} · ${t('interest.form.end.lead')}`}),
-    check: ({givenUpOn}) => dayProblems('givenUpOn', givenUpOn, clock.today()),
+    check: ({givenUpOn}) => validateRecordedActDate('givenUpOn', givenUpOn, clock.today()),
     run: (tx, {id}, input, {version}) => act.giveUpInterest(tx, id, {...input, version}),
   })
   form('correction', {
@@ -138,10 +138,10 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
     load: loadById(deps, interests, 'correct'),
     ...correctionForm(deps, interestCorrection),
     fields: interestCorrectionFields,
-    adapt: async () => ({agencyId: agencyField(await agencyOptions(db))}),
+    adapt: async () => ({agencyId: giverAgencyField(await loadGiverAgencyOptions(db))}),
     check: ({declaredOn, givenUpOn}) => [
-      ...dayProblems('declaredOn', declaredOn, clock.today()),
-      ...dayProblems('givenUpOn', givenUpOn, clock.today()),
+      ...validateRecordedActDate('declaredOn', declaredOn, clock.today()),
+      ...validateRecordedActDate('givenUpOn', givenUpOn, clock.today()),
     ],
   })
 }
@@ -158,7 +158,7 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
   const step = (name: keyof typeof all) => ({
     path: `${postChangePath(':id')}/${name}`,
     load: loadById(deps, postChanges, all[name].action),
-    requireOpen: (change: PostChangeTable) => requireOpen<PostChangeTable>(all[name], change),
+    requireOpen: (change: PostChangeTable) => requireChangeAvailable<PostChangeTable>(all[name], change),
     version: ({version}: PostChangeTable) => version,
     page: (change: PostChangeTable, t: Translate) => ({
       lead: `${change.name} ${change.postTaken ?? change.postLeft} · ${t(`postChange.form.${name}.lead`)}`,
@@ -167,15 +167,15 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
   form('declaration', {
     ...step('declaration'),
     fields: {
-      affirmed: field.custom({kind: 'checkbox'}, flag().refine(Boolean, 'postChange.affirm.needed')),
-      declaredOn: act.declaredOn,
-      files,
+      affirmed: field.custom({kind: 'checkbox'}, checkboxFlag().refine(Boolean, 'postChange.affirm.needed')),
+      declaredOn: act.declarationDateField,
+      files: giftFilesField,
     },
     adapt: (change, {state}) =>
       can(state.caller.ability, 'correct', postChangeSubject, change) ? {} : {declaredOn: null},
-    check: (input, {orderedOn}) => dayProblems('declaredOn', input.declaredOn, deps.clock.today(), orderedOn),
+    check: (input, {orderedOn}) => validateRecordedActDate('declaredOn', input.declaredOn, deps.clock.today(), orderedOn),
     async widgets(change) {
-      const parties = (await act.partiesHeld(deps.db, change)).join(', ')
+      const parties = (await act.listCurrentInterestParties(deps.db, change)).join(', ')
       return {affirmed: {label: `postChange.affirm.${parties ? 'these' : 'none'}`, values: {parties}}}
     },
     run: (tx, {id}, input, {version}) =>
@@ -183,16 +183,16 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
   })
   form('notice', {
     ...step('notice'),
-    fields: act.noticeFields,
+    fields: act.naccNoticeFields,
     suggest: () => ({naccToldOn: deps.clock.today()}),
-    check: ({naccToldOn}, {orderedOn}) => dayProblems('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
-    run: (tx, {id}, input, {version}) => act.recordNotice(tx, id, {...input, version}),
+    check: ({naccToldOn}, {orderedOn}) => validateRecordedActDate('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
+    run: (tx, {id}, input, {version}) => act.recordNaccNotice(tx, id, {...input, version}),
   })
   for (const name of ['waiver', 'revival'] as const)
     form(name, {
       ...step(name),
-      fields: reasonFields,
-      run: (tx, {id}, input, {version}) => act.restate(tx, name, id, {...input, version}),
+      fields: giftReasonFields,
+      run: (tx, {id}, input, {version}) => act.waiveOrRevivePostChange(tx, name, id, {...input, version}),
     })
   form('correction', {
     path: `${postChangePath(':id')}/correction`,
@@ -203,18 +203,18 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
       ...(!declaredOn && {declaredOn: null}),
       ...(!naccToldOn && {naccToldOn: null, naccLetter: null}),
     }),
-    widgets: async ({id}, t) => ({wrongScans: scanChoice(await filesFor(deps, postChangeSubject, id, t))}),
+    widgets: async ({id}, t) => ({wrongScans: buildScanOptions(await listFileViews(deps, postChangeSubject, id, t))}),
     page: ({id, name}) => ({above: [{label: name, href: postChangePath(id)}]}),
     check: ({declaredOn, naccToldOn, naccLetter}, {orderedOn}) => [
-      ...dayProblems('declaredOn', declaredOn, deps.clock.today(), orderedOn),
-      ...dayProblems('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
+      ...validateRecordedActDate('declaredOn', declaredOn, deps.clock.today(), orderedOn),
+      ...validateRecordedActDate('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
       ...(naccToldOn && naccLetter === null ? [problemAt('naccLetter', 'form.required')] : []),
     ],
   })
 }
 
-function fromOf(ctx: Ctx): string | null {
-  const {from} = queryOf(ctx)
+function readReturnPostChangeId(ctx: Ctx): string | null {
+  const {from} = parseQueryParams(ctx)
   return typeof from === 'string' && idPattern.test(from) ? from : null
 }
 
@@ -224,7 +224,7 @@ const interestsView = 'integrity/interest/show'
  * Loads the list of position changes and interests. A user who may not see that list gets their own interests instead.
  */
 async function loadList(ctx: Ctx, deps: Deps) {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const ownId = ctx.state.caller.actor.officialId
   const {db} = deps
   if (!canSome(reader.ability, 'list', interestSubject)) {
@@ -237,7 +237,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
     .map(({officialId}) => officialId)
     .filter((id) => !changes.some(({officialId}) => officialId === id))
   const names = await interests.names(db, ['', ...new Set(others)], reader.lang)
-  return listOfPostChanges({changes, interests: all, names, ownId}, reader)
+  return postChangeListPage({changes, interests: all, names, ownId}, reader)
 }
 
 /**
@@ -245,20 +245,20 @@ async function loadList(ctx: Ctx, deps: Deps) {
  * one of the interests.
  */
 async function showById(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability, t} = readerOf(ctx, deps)
+  const {ability, t} = getPageReader(ctx, deps)
   const id = String(ctx.params.id)
-  if (await deletedById(deps.db, interestSubject, id))
-    return showDeleted(ctx, deps, interestSubject, {label: t('interest.many'), href: interestsPath})
+  if (await findDeletionMarker(deps.db, interestSubject, id))
+    return showDeletedRecord(ctx, deps, interestSubject, {label: t('interest.many'), href: interestsPath})
   const officialId = (await interests.one(deps.db, ability, id))?.officialId ?? id
   show(ctx, deps, interestsView, await loadInterests(ctx, deps, officialId))
 }
 
 async function loadInterests(ctx: Ctx, deps: Deps, officialId: string) {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const {db} = deps
   const {ability, lang, t} = reader
-  const holder = await act.holderOf(db, ability, officialId, deps.clock.today())
-  const rows = await ownInterests(db, [officialId])
+  const holder = await act.requireInterestHolder(db, ability, officialId, deps.clock.today())
+  const rows = await listInterestsOfOfficials(db, [officialId])
   const changes = await postChanges
     .all(db, ability)
     .where('officialId', '=', officialId)
@@ -269,25 +269,25 @@ async function loadInterests(ctx: Ctx, deps: Deps, officialId: string) {
     ...giftTabs(interestsPath, reader),
     interests: interestsCard(holder, rows, await unitDirectory(db), reader),
     changes: changes.map((change) => {
-      const {tone, label: note} = badgeOf(change, rows, t)
+      const {tone, label: note} = buildPostChangeBadge(change, rows, t)
       return {label: change.postTaken ?? change.postLeft, href: postChangePath(change.id), tone, note}
     }),
-    history: (await timelineFor(deps, ctx.state.caller, interestSubject, officialId, lang)).events,
+    history: (await loadTimeline(deps, ctx.state.caller, interestSubject, officialId, lang)).events,
   }
 }
 
 async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const {caller, lang} = ctx.state
   const {db} = deps
   const change = await loadById(deps, postChanges, 'read')(ctx)
   const {id, officialId} = change
-  const rows = await ownInterests(db, [officialId])
+  const rows = await listInterestsOfOfficials(db, [officialId])
   show(ctx, deps, 'integrity/interest/post-change', {
-    ...postChangePage(change, rows, await giftLaw(deps, db), reader),
+    ...postChangePage(change, rows, await loadGiftLaw(deps, db), reader),
     interests: interestsCard(change, rows, await unitDirectory(db), reader, id),
-    files: await filesFor(deps, postChangeSubject, id, reader.t),
-    panels: await panelsOf(deps, caller, {subject: postChangeSubject, id}, lang),
-    history: (await timelineFor(deps, caller, postChangeSubject, id, lang)).events,
+    files: await listFileViews(deps, postChangeSubject, id, reader.t),
+    panels: await loadRecordPanels(deps, caller, {subject: postChangeSubject, id}, lang),
+    history: (await loadTimeline(deps, caller, postChangeSubject, id, lang)).events,
   })
 }

@@ -1,7 +1,7 @@
-import {type Ability, cachedQuery, entity, namesFrom, type Reader, type SqlCondition, visible, whoHas} from '#core'
+import {type Ability, cachedQuery, entity, buildNameLookup, type Reader, type SqlCondition, visible, createRowPrecheck} from '#core'
 import {isOutOfService} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
-import {interestSubject, interestsOfPath, postChangePath, postChangeSubject} from './interest.ts'
+import {interestSubject, officialInterestsPath, postChangePath, postChangeSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
 
 /** The entity for private interests. All interests of one official share a single history in the audit trail. */
@@ -9,9 +9,9 @@ export const interests = entity('interest', {
   subject: interestSubject,
   of: 'officialId',
   event: 'integrity.interest',
-  name: namesFrom('official', fullName),
+  name: buildNameLookup('official', fullName),
   known: ['party'],
-  page: {label: 'interest.one', messages: 'interest', href: interestsOfPath},
+  page: {label: 'interest.one', messages: 'interest', href: officialInterestsPath},
 })
 
 export const postChanges = entity('postChange', {
@@ -22,7 +22,7 @@ export const postChanges = entity('postChange', {
   page: {label: 'postChange.one', messages: 'postChange', href: postChangePath, confidential: true},
 })
 
-export const ownInterests = (db: Reader, officialIds: readonly string[]): Promise<InterestTable[]> =>
+export const listInterestsOfOfficials = (db: Reader, officialIds: readonly string[]): Promise<InterestTable[]> =>
   db
     .selectFrom('interest')
     .selectAll()
@@ -31,7 +31,7 @@ export const ownInterests = (db: Reader, officialIds: readonly string[]): Promis
     .orderBy('id')
     .execute()
 
-export const standingPostChanges = (db: Reader) =>
+export const selectActivePostChanges = (db: Reader) =>
   db.selectFrom('postChange').selectAll().where('state', '=', 'standing')
 
 type OpenQuery = {rows: SqlCondition; officialId: string; today: Day}
@@ -53,12 +53,12 @@ const openChanges = cachedQuery((db: Reader, {rows, officialId, today}: OpenQuer
     .orderBy('id'),
 )
 
-const hasChanges = whoHas((db) => db.selectFrom('postChange').select(['officialId', 'unitId']))
+const hasChanges = createRowPrecheck((db) => db.selectFrom('postChange').select(['officialId', 'unitId']))
 
 /**
  * Lists the position changes that still need a notice or a declaration, plus all of the user's own position changes.
  */
-export const openPostChanges = async (db: Reader, ability: Ability, officialId: string | null, today: Day) =>
+export const listOpenPostChanges = async (db: Reader, ability: Ability, officialId: string | null, today: Day) =>
   (await hasChanges(db, ability.rulesFor('read', postChangeSubject)))
     ? openChanges(db, {
         rows: visible(ability, 'read', postChangeSubject, 'postChange'),
@@ -70,7 +70,7 @@ export const openPostChanges = async (db: Reader, ability: Ability, officialId: 
 export const postChangesOfOrder = (db: Reader, orderId: string) =>
   db.selectFrom('postChange').selectAll().where('orderId', '=', orderId).execute()
 
-export const ordersIssued = (db: Reader, ids: readonly string[]) =>
+export const listIssuedOrdersByIds = (db: Reader, ids: readonly string[]) =>
   db
     .selectFrom('personnelOrder')
     .select(['id', 'unitId', 'state', 'secret', 'orderedOn', 'effectiveOn'])

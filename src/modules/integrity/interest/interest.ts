@@ -2,35 +2,35 @@
 // NACC-designated position is asked to declare them.
 
 import type {DefineAbilities} from '#core'
-import type {PostHeld} from '#modules/personnel'
+import type {OfficialPositionSummary} from '#modules/personnel'
 import {searchText} from '#thai'
 import type {InterestTable, PostChangeTable} from './tables.ts'
 
 export const interestSubject = 'Interest'
 export const interestsPath = '/integrity/interests'
 export const interestPath = (id: string): string => `${interestsPath}/${id}`
-export const interestsOfPath = (officialId: string): string => `${interestsPath}/officials/${officialId}`
+export const officialInterestsPath = (officialId: string): string => `${interestsPath}/officials/${officialId}`
 
 export const postChangeSubject = 'PostChange'
 export const postChangePath = (id: string): string => `/integrity/post-changes/${id}`
 
 /** The types of private interest that the law restricts (CI-04), plus `other` for an interest that no law forbids. */
-export const natures = ['contract', 'shares', 'concession', 'job', 'other'] as const
-export const holders = ['self', 'spouse'] as const
+export const interestTypes = ['contract', 'shares', 'concession', 'job', 'other'] as const
+export const interestHolderTypes = ['self', 'spouse'] as const
 
 /**
  * Returns true if a position matches the setting that lists the NACC-designated positions. Each line of the setting is
  * a position type, a type with its level, or the start of a position title.
  */
-export const isListed = (
-  held: Pick<PostHeld, 'post' | 'positionType' | 'positionLevel'>,
+export const isDesignatedPosition = (
+  position: Pick<OfficialPositionSummary, 'post' | 'positionType' | 'positionLevel'>,
   listed: readonly string[],
 ) => {
-  const type = held.positionType ?? ''
-  const level = held.positionLevel ?? ''
+  const type = position.positionType ?? ''
+  const level = position.positionLevel ?? ''
   const ranks = [searchText(type), searchText(type, level), searchText(type, 'ระดับ', level)]
   return listed.some(
-    (line) => ranks.includes(searchText(line)) || searchText(held.post ?? '').startsWith(searchText(line)),
+    (line) => ranks.includes(searchText(line)) || searchText(position.post ?? '').startsWith(searchText(line)),
   )
 }
 
@@ -41,7 +41,7 @@ export const awaitsDeclaration = ({state, postTaken, declaredOn}: PostChangeTabl
  * Lists the shares and concessions that the official declared on taking up the position and must give up. Interests
  * declared later do not belong to this position change.
  */
-export const givingUpOf = (change: PostChangeTable, interests: readonly InterestTable[]): InterestTable[] =>
+export const listInterestsToGiveUp = (change: PostChangeTable, interests: readonly InterestTable[]): InterestTable[] =>
   interests.filter(
     ({officialId, nature, declaredOn, givenUpOn}) =>
       change.postTaken !== null &&

@@ -1,28 +1,28 @@
 // Records who takes up or leaves an NACC-designated position as soon as the order is issued, because the time limit of
 // มาตรา 107 runs from the date of the order.
 
-import {differs, inBatches, type Recorded, type Tx} from '#core'
-import {emptiesPost, explicitValues, isGone, type PostHeld, postsHeldOn} from '#modules/personnel'
+import {hasChangedFields, inBatches, type RecordedEvent, type Tx} from '#core'
+import {vacatesPosition, pickValuesSetByLine, isDepartedStatus, type OfficialPositionSummary, loadOfficialPositionsOnDate} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {addDays} from '#thai'
-import {linesOfOrder, ordersIssued, postChanges, postChangesOfOrder} from './interest.store.ts'
-import {isListed} from './interest.ts'
+import {linesOfOrder, listIssuedOrdersByIds, postChanges, postChangesOfOrder} from './interest.store.ts'
+import {isDesignatedPosition} from './interest.ts'
 import type {PostChangeTable} from './tables.ts'
 
-type Order = Awaited<ReturnType<typeof ordersIssued>>[number]
-type Found = Pick<PostChangeTable, 'officialId' | 'name' | 'postTaken' | 'postLeft'>
+type Order = Awaited<ReturnType<typeof listIssuedOrdersByIds>>[number]
+type DetectedPostChange = Pick<PostChangeTable, 'officialId' | 'name' | 'postTaken' | 'postLeft'>
 
-const changesEffect = /\.(issued|applied|cancelled|corrected|heading-changed|line-\w+)$/
+const orderEffectEventPattern = /\.(issued|applied|cancelled|corrected|heading-changed|line-\w+)$/
 
-export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise<void> {
-  const ids = new Set(events.filter(({type}) => changesEffect.test(type)).map(({subjectId}) => subjectId))
+export async function syncPostChangesWithOrders(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+  const ids = new Set(events.filter(({type}) => orderEffectEventPattern.test(type)).map(({subjectId}) => subjectId))
   if (ids.size === 0) return
-  for (const order of await ordersIssued(tx.db, [...ids])) {
+  for (const order of await listIssuedOrdersByIds(tx.db, [...ids])) {
     const {id: orderId, unitId, effectiveOn} = order
     // Wait until the order is applied if its effective date has come, as that is imminent, or if the order is secret
     // and must not be revealed earlier.
     if (order.state === 'in-force' && (effectiveOn <= tx.today || order.secret === 1)) continue
-    const found = order.state === 'cancelled' ? [] : await changesBy(tx, order)
+    const found = order.state === 'cancelled' ? [] : await detectPostChanges(tx, order)
     const known = await postChangesOfOrder(tx.db, orderId)
     for (const row of known)
       if (row.state !== 'void' && !found.some(({officialId}) => officialId === row.officialId))
@@ -32,32 +32,32 @@ export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise
       const state = row?.state === 'waived' ? row.state : 'standing'
       const now = {...change, orderedOn: order.orderedOn ?? effectiveOn, effectiveOn, state} as const
       if (!row) await postChanges.add(tx, null, {...now, unitId, orderId})
-      else if (differs(row, now)) await postChanges.change(tx, row, now)
+      else if (hasChangedFields(row, now)) await postChanges.change(tx, row, now)
     }
   }
   await tx.flush()
 }
 
-async function changesBy({db, today}: Tx, {id, state, effectiveOn}: Order): Promise<Found[]> {
-  const rows = (await linesOfOrder(db, id)).filter(emptiesPost)
+async function detectPostChanges({db, today}: Tx, {id, state, effectiveOn}: Order): Promise<DetectedPostChange[]> {
+  const rows = (await linesOfOrder(db, id)).filter(vacatesPosition)
   if (rows.length === 0) return []
   const listed = await readSetting(db, 'integrity.declaringPosts', today)
-  const postOf = (posting?: PostHeld) =>
-    posting && !isGone(posting.status) && isListed(posting, listed)
+  const postOf = (posting?: OfficialPositionSummary) =>
+    posting && !isDepartedStatus(posting.status) && isDesignatedPosition(posting, listed)
       ? [posting.post, posting.agency].join(' ').trim()
       : null
   const newcomers = new Set(
     rows.filter(({action}) => action === 'instate' || action === 'move-in').map(({officialId}) => officialId),
   )
   const pending = new Map(
-    state === 'applied' ? [] : rows.map((line) => [line.officialId, explicitValues(line, effectiveOn)]),
+    state === 'applied' ? [] : rows.map((line) => [line.officialId, pickValuesSetByLine(line, effectiveOn)]),
   )
-  const found: Found[] = []
+  const found: DetectedPostChange[] = []
   await inBatches([...new Set(rows.map(({officialId}) => officialId))], async (ids) => {
     const before = new Map(
-      (await postsHeldOn(db, ids, addDays(effectiveOn, -1))).map((posting) => [posting.officialId, posting]),
+      (await loadOfficialPositionsOnDate(db, ids, addDays(effectiveOn, -1))).map((posting) => [posting.officialId, posting]),
     )
-    for (const posting of await postsHeldOn(db, ids, effectiveOn, pending)) {
+    for (const posting of await loadOfficialPositionsOnDate(db, ids, effectiveOn, pending)) {
       const {officialId, name} = posting
       const postTaken = postOf(posting)
       const postLeft = newcomers.has(officialId) ? null : postOf(before.get(officialId))

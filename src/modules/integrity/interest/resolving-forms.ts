@@ -1,9 +1,9 @@
 import {type Action, can} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
-import {ownInterests, postChanges} from './interest.store.ts'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import {listInterestsOfOfficials, postChanges} from './interest.store.ts'
 import {
   awaitsDeclaration,
-  givingUpOf,
+  listInterestsToGiveUp,
   interestPath,
   interestSubject,
   postChangePath,
@@ -14,7 +14,7 @@ import {
  * Finds the form that resolves a compliance result about a position change: the NACC notice, the declaration, the next
  * interest to give up, or the correction of one of their dates.
  */
-export async function postChangeResolvingForm(id: string, {deps, caller, ruleId}: MendContext): Promise<ResolvingForm> {
+export async function findPostChangeResolvingForm(id: string, {deps, caller, ruleId}: ResolvingFormContext): Promise<ResolvingForm> {
   const {ability} = caller
   const change = await postChanges.one(deps.db, ability, id)
   if (change?.state !== 'standing') return {href: postChangePath(id), isAllowed: false}
@@ -24,7 +24,7 @@ export async function postChangeResolvingForm(id: string, {deps, caller, ruleId}
   })
   if (ruleId === 'anti-corruption/post-change-notified')
     return change.naccToldOn ? offer('correction', 'correct') : offer('notice', 'notify')
-  const interests = givingUpOf(change, await ownInterests(deps.db, [change.officialId]))
+  const interests = listInterestsToGiveUp(change, await listInterestsOfOfficials(deps.db, [change.officialId]))
   const retained = interests.find(({givenUpOn}) => givenUpOn === null)
   if (retained)
     return {href: `${interestPath(retained.id)}/end`, isAllowed: can(ability, 'declare', interestSubject, retained)}

@@ -1,10 +1,10 @@
 import {can, readBatch} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {idsOf} from '#lib'
-import {appointmentSubject, rulesOfListedPosts} from '#modules/personnel'
-import {ownInterests, standingPostChanges} from './interest.store.ts'
-import {givingUpOf, interestSubject, postChangeSubject} from './interest.ts'
-import {postChangeResolvingForm} from './resolving-forms.ts'
+import {pluckIds} from '#lib'
+import {appointmentSubject, naccPositionRuleIds} from '#modules/personnel'
+import {listInterestsOfOfficials, selectActivePostChanges} from './interest.store.ts'
+import {listInterestsToGiveUp, interestSubject, postChangeSubject} from './interest.ts'
+import {findPostChangeResolvingForm} from './resolving-forms.ts'
 
 /**
  * The compliance rule subject for position changes. It is separate from order entries, because officials who leave a
@@ -16,34 +16,34 @@ export const postChangesRuleSubject: RuleSubject = {
     name: 'post-change',
     label: {th: 'การเข้ารับหรือพ้นจากตำแหน่งที่ ป.ป.ช. กำหนด', en: 'taking or leaving a listed post'},
   },
-  borrows: rulesOfListedPosts,
+  borrows: naccPositionRuleIds,
   record: postChangeSubject,
   keeper: 'hr-head',
   secret: true,
-  mend: (id, _fact, context) => postChangeResolvingForm(id, context),
+  mend: (id, _fact, context) => findPostChangeResolvingForm(id, context),
   mayMend: (ability, record) => can(ability, 'declare', postChangeSubject, record),
   within: (db, {subject, id}) =>
-    subject === 'Order' ? standingPostChanges(db).clearSelect().select('id').where('orderId', '=', id) : null,
+    subject === 'Order' ? selectActivePostChanges(db).clearSelect().select('id').where('orderId', '=', id) : null,
   touchedBy: {
     hears: [postChangeSubject, interestSubject],
     async ids(db, events) {
       const ids = [...new Set(events.map(({subjectId}) => subjectId))]
-      const rows = await standingPostChanges(db).where('officialId', 'in', ids).execute()
+      const rows = await selectActivePostChanges(db).where('officialId', 'in', ids).execute()
       return [
         ...events.filter(({subject}) => subject === postChangeSubject).map(({subjectId}) => subjectId),
-        ...idsOf(rows),
+        ...pluckIds(rows),
       ]
     },
   },
   async facts({db}, which, on) {
-    const all = standingPostChanges(db).$if(Boolean(on), (query) => query.where('orderedOn', '<=', on ?? ''))
+    const all = selectActivePostChanges(db).$if(Boolean(on), (query) => query.where('orderedOn', '<=', on ?? ''))
     const changes = await readBatch(all, 'id', which)
-    const interests = await ownInterests(
+    const interests = await listInterestsOfOfficials(
       db,
       changes.map(({officialId}) => officialId),
     )
     return changes.map((change) => {
-      const days = givingUpOf(change, interests).map(({givenUpOn}) => givenUpOn)
+      const days = listInterestsToGiveUp(change, interests).map(({givenUpOn}) => givenUpOn)
       const facts = {
         declarablePost: true,
         orderedOn: change.orderedOn,

@@ -8,9 +8,9 @@ declare module '#core' {
 }
 
 /** The columns that both tables share. `unitId` is the ID of the province. */
-type Own = {id: string; unitId: string; officialId: string; recordedAt: string; recordedByName: string; version: number}
+type CommonColumns = {id: string; unitId: string; officialId: string; recordedAt: string; recordedByName: string; version: number}
 
-export type InterestTable = Own & {
+export type InterestTable = CommonColumns & {
   nature: 'contract' | 'shares' | 'concession' | 'job' | 'other'
   heldBy: 'self' | 'spouse'
   /** The name of the business or person in which the official has the interest. */
@@ -25,7 +25,7 @@ export type InterestTable = Own & {
 }
 
 /** Records that, under one order, an official took up an NACC-designated position, left one, or both. */
-export type PostChangeTable = Own & {
+export type PostChangeTable = CommonColumns & {
   orderId: string
   name: string
   postTaken: string | null

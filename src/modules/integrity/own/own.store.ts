@@ -1,13 +1,13 @@
-import {type Actor, cachedQuery, type Reader, whoHas} from '#core'
-import {services} from './own.ts'
+import {type Actor, cachedQuery, type Reader, createRowPrecheck} from '#core'
+import {serviceStepNames} from './own.ts'
 
-type Whose = Pick<Actor, 'accountId' | 'officialId'>
+type AccountIdentity = Pick<Actor, 'accountId' | 'officialId'>
 
 /**
  * Builds the query for the cases in which this official is accused and has been served a document, limited to cases for
  * which this account has been confirmed.
  */
-export const servedOn = (db: Reader, {accountId, officialId}: Whose) =>
+export const selectServedCases = (db: Reader, {accountId, officialId}: AccountIdentity) =>
   db
     .selectFrom('accused')
     .innerJoin('docket', 'docket.id', 'accused.docketId')
@@ -21,17 +21,17 @@ export const servedOn = (db: Reader, {accountId, officialId}: Whose) =>
           .whereRef('docketStep.docketId', '=', 'accused.docketId')
           .whereRef('docketStep.accusedId', '=', 'accused.id')
           .where('docketStep.state', '=', 'done')
-          .where('docketStep.kind', 'in', services),
+          .where('docketStep.kind', 'in', serviceStepNames),
       ),
     )
 
-const mayBeAccused = whoHas((db) => db.selectFrom('accused').select('accountId').where('accountId', 'is not', null))
-const firstServed = cachedQuery((db: Reader, whose: Whose) => servedOn(db, whose).select('accused.id').limit(1))
+const mayBeAccused = createRowPrecheck((db) => db.selectFrom('accused').select('accountId').where('accountId', 'is not', null))
+const firstServed = cachedQuery((db: Reader, whose: AccountIdentity) => selectServedCases(db, whose).select('accused.id').limit(1))
 
-export const isServed = async (db: Reader, {accountId, officialId}: Whose): Promise<boolean> =>
+export const hasServedCase = async (db: Reader, {accountId, officialId}: AccountIdentity): Promise<boolean> =>
   (await mayBeAccused(db, {accountId})) && (await firstServed(db, {accountId, officialId})).length > 0
 
-export async function withDocuments(db: Reader, ids: string[]): Promise<Set<string>> {
+export async function findStepIdsWithDocuments(db: Reader, ids: string[]): Promise<Set<string>> {
   if (ids.length === 0) return new Set()
   const rows = await db
     .selectFrom('docketStep')

@@ -4,54 +4,54 @@
 import type {Tx} from '#core'
 import {conflict, type Problem} from '#lib'
 import {
-  type Discipline,
+  type DisciplinaryOrderInput,
   type DisciplinePlan,
-  orderDiscipline,
+  recordDisciplinaryOrder,
   planDiscipline,
-  revertDiscipline,
+  revertDisciplinaryOrder,
 } from '#modules/personnel'
 import {readSignatureLines} from '#services/documents'
-import {orderRegister, takeNumber, writtenNumber} from '#services/registers'
+import {orderRegister, issueRegisterNumber, formatDocumentNumber} from '#services/registers'
 import {type Day, formatDay} from '#thai'
-import {act} from '../acts.ts'
-import {leftOn} from '../branch/basis.ts'
-import type {Effect} from '../docket/details.ts'
-import {steps} from '../docket/docket.store.ts'
-import {stepSubject} from '../docket/docket.ts'
-import type {Step} from '../docket/dossier.ts'
-import {ever} from '../docket/standing.ts'
+import {civilServiceAct} from '../acts.ts'
+import {findAccusedLeavingDate} from '../branch/basis.ts'
+import type {PersonnelFileEffect} from '../docket/details.ts'
+import {docketSteps} from '../docket/docket.store.ts'
+import {docketStepSubject} from '../docket/docket.ts'
+import type {DocketStep} from '../docket/dossier.ts'
+import {listStepsEver} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
-import {longDay} from '../step/paper.ts'
-import type {At, Draft, Now} from '../step/step.ts'
-import {penaltyOf, suspensionOf} from './course.ts'
+import {formatDocketDocumentDate} from '../step/paper.ts'
+import type {DocketStepContext, StepDraft, DocketSnapshot} from '../step/step.ts'
+import {findPenaltyInForce, findSuspensionInForce} from './course.ts'
 
-export type Order = Pick<Discipline, 'kind' | 'cut'> & {effect: Effect | undefined}
+export type Order = Pick<DisciplinaryOrderInput, 'kind' | 'cut'> & {effect: PersonnelFileEffect | undefined}
 
 export const firstOfMonth = (day: Day): Day => `${day.slice(0, 8)}01`
 
-const isAway = (now: Now): boolean => suspensionOf(now) !== undefined || penaltyOf(now)?.details.serious === true
+const isSuspendedOrDismissed = (now: DocketSnapshot): boolean => findSuspensionInForce(now) !== undefined || findPenaltyInForce(now)?.details.serious === true
 
 /**
  * Returns the accused's status once a suspension or dismissal ends: `back` at work, or `out` after leaving the service
  * or dying. Returns null if the accused is neither suspended nor dismissed.
  */
-export function afterwards(now: Now): Effect['becomes'] {
-  if (!isAway(now)) return null
-  return leftOn(now) !== null || ever(now, 'accused-died').length > 0 ? 'out' : 'back'
+export function afterwards(now: DocketSnapshot): PersonnelFileEffect['becomes'] {
+  if (!isSuspendedOrDismissed(now)) return null
+  return findAccusedLeavingDate(now) !== null || listStepsEver(now, 'accused-died').length > 0 ? 'out' : 'back'
 }
 
 /** Returns the monthly amount, in satang, by which a salary reduction in force lowers the accused's salary. */
-export function reductionOf(now: Now): number {
-  const details = penaltyOf(now)?.details
+export function reductionOf(now: DocketSnapshot): number {
+  const details = findPenaltyInForce(now)?.details
   return details?.penalty === 'ลดเงินเดือน' ? (details.cutAMonth ?? 0) : 0
 }
 
-function disciplineOf(now: At, orderedOn: Day, {effect, ...order}: Order): Discipline | null {
+function buildDisciplineInput(now: DocketStepContext, orderedOn: Day, {effect, ...order}: Order): DisciplinaryOrderInput | null {
   const {who, fromPaper = false} = now
   const officialId = who?.officialId
   if (!officialId || !effect) return null
   const {becomes, from, positionNumber = null, salaryBy = 0} = effect
-  const earlier = ever(now, 'suspended', 'penalty-ordered').flatMap(({details}) => details.orderId ?? [])
+  const earlier = listStepsEver(now, 'suspended', 'penalty-ordered').flatMap(({details}) => details.orderId ?? [])
   const effectiveOn = from === 'month' ? firstOfMonth(orderedOn) : (from ?? orderedOn)
   return {...order, officialId, orderedOn, effectiveOn, becomes, earlier, positionNumber, salaryBy, fromPaper}
 }
@@ -60,19 +60,19 @@ function disciplineOf(now: At, orderedOn: Day, {effect, ...order}: Order): Disci
  * Calculates how an order would change the accused's personnel file. Returns null if the accused is not in the
  * personnel register.
  */
-export async function planOf(at: At, orderedOn: Day, order: Order): Promise<DisciplinePlan | null> {
-  const discipline = disciplineOf(at, orderedOn, order)
+export async function planOf(at: DocketStepContext, orderedOn: Day, order: Order): Promise<DisciplinePlan | null> {
+  const discipline = buildDisciplineInput(at, orderedOn, order)
   return discipline && planDiscipline(at.db, discipline)
 }
 
 /** Reads the accused's personnel data on a date, by planning an order that changes nothing. */
-export const fileOf = (at: At, day = at.today) => planOf(at, day, {kind: 'punish', effect: {becomes: null, from: null}})
+export const fileOf = (at: DocketStepContext, day = at.today) => planOf(at, day, {kind: 'punish', effect: {becomes: null, from: null}})
 
 /**
  * Returns the accused's salary in the register on the order's date, or null if the penalty is not calculated from that
  * salary.
  */
-async function filedSalary(at: At, {details: {salary, since, alreadyReduced}, onDay}: Draft<'penalty-ordered'>) {
+async function loadRegisteredSalary(at: DocketStepContext, {details: {salary, since, alreadyReduced}, onDay}: StepDraft<'penalty-ordered'>) {
   return salary === null || since || alreadyReduced ? null : (await fileOf(at, onDay))?.salary
 }
 
@@ -80,20 +80,20 @@ async function filedSalary(at: At, {details: {salary, since, alreadyReduced}, on
  * Returns the effect of a signed penalty order. A reduction results in the salary that the order states, even if the
  * base salary in the register has changed since.
  */
-export async function signedEffect(at: At, step: Draft<'penalty-ordered'>) {
+export async function signedEffect(at: DocketStepContext, step: StepDraft<'penalty-ordered'>) {
   const {penalty, effect, salary, cutAMonth} = step.details
-  const filed = penalty === 'ลดเงินเดือน' && (await filedSalary(at, step))
+  const filed = penalty === 'ลดเงินเดือน' && (await loadRegisteredSalary(at, step))
   return effect && filed && salary ? {...effect, salaryBy: salary - (cutAMonth ?? 0) - filed} : effect
 }
 
-export async function otherSalary(at: At, draft: Draft<'penalty-ordered'>) {
-  const filed = await filedSalary(at, draft)
+export async function otherSalary(at: DocketStepContext, draft: StepDraft<'penalty-ordered'>) {
+  const filed = await loadRegisteredSalary(at, draft)
   const values = {salary: (filed ?? 0) + reductionOf(at), was: draft.details.salary ?? 0}
   return filed && values.salary !== values.was ? [{key: 'penalty.problem.otherSalary', values}] : []
 }
 
 /** Adds `returns` to an order's effect, which decides whether the document says that the accused returns to work. */
-export async function withReturn(at: At, effect: Effect): Promise<Effect> {
+export async function withReturn(at: DocketStepContext, effect: PersonnelFileEffect): Promise<PersonnelFileEffect> {
   const plan = await planOf(at, at.today, {kind: 'bring-back', effect})
   return {...effect, returns: plan?.returns ?? effect.becomes === 'back'}
 }
@@ -109,8 +109,8 @@ export const effectiveOnAsk = (label: string, day?: Day) =>
  * Returns the effective date of the dismissal in force. Reinstatement starts from this date, leaving no gap in service,
  * unless its order states a later date.
  */
-export function dismissedOn(now: Now): Day | undefined {
-  const order = penaltyOf(now)
+export function dismissedOn(now: DocketSnapshot): Day | undefined {
+  const order = findPenaltyInForce(now)
   return order?.details.serious ? (order.details.effect?.from ?? order.onDay) : undefined
 }
 
@@ -118,40 +118,40 @@ export function dismissedOn(now: Now): Day | undefined {
  * Builds the form questions for an order that may reinstate the accused. The position number is requested only after a
  * removal from service, because only then can the position have been lost.
  */
-export async function returnAsks(at: At) {
-  const isOut = suspensionOf(at)?.details.removed === true || penaltyOf(at)?.details.serious === true
+export async function returnAsks(at: DocketStepContext) {
+  const isOut = findSuspensionInForce(at)?.details.removed === true || findPenaltyInForce(at)?.details.serious === true
   const file = afterwards(at) === 'back' ? await fileOf(at) : undefined
   const post = {label: 'penalty.positionNumber', help: 'penalty.positionNumberHelp', width: 'medium'} as const
   return {
     ...(file !== undefined && {effectiveOn: effectiveOnAsk('penalty.backOn', dismissedOn(at))}),
     ...(file && isOut && {positionNumber: ask.optionalText(60, {...post, first: file.positionNumber ?? ''})}),
-  } as {effectiveOn: ask.Ask<Day | null>; positionNumber: ask.Ask<string | null>}
+  } as {effectiveOn: ask.StepQuestion<Day | null>; positionNumber: ask.StepQuestion<string | null>}
 }
 
-type Returned = {effectiveOn?: Day | null; positionNumber?: string | null}
+type ReinstatementInput = {effectiveOn?: Day | null; positionNumber?: string | null}
 
 /** Builds the effect of an order that only ends a suspension, a dismissal or a salary reduction. */
-export function releaseOf(at: At, {effectiveOn = null, positionNumber = null}: Returned): Promise<Effect> {
+export function releaseOf(at: DocketStepContext, {effectiveOn = null, positionNumber = null}: ReinstatementInput): Promise<PersonnelFileEffect> {
   const becomes = afterwards(at)
   const salaryBy = reductionOf(at)
-  const ended = becomes === 'out' ? ever(at, 'accused-left', 'accused-died')[0]?.onDay : undefined
-  const order = penaltyOf(at)
+  const ended = becomes === 'out' ? listStepsEver(at, 'accused-left', 'accused-died')[0]?.onDay : undefined
+  const order = findPenaltyInForce(at)
   const reducedOn = order && salaryBy > 0 ? firstOfMonth(order.details.since ?? order.onDay) : null
   const since = (becomes === 'back' ? dismissedOn(at) : null) ?? reducedOn
-  const from = ended && ended >= (suspensionOf(at)?.onDay ?? '') ? ended : (effectiveOn ?? since)
+  const from = ended && ended >= (findSuspensionInForce(at)?.onDay ?? '') ? ended : (effectiveOn ?? since)
   return withReturn(at, {becomes, from, positionNumber, salaryBy})
 }
 
-export const effectiveFromText = ({from}: Pick<Effect, 'from'>): string =>
-  from === null ? 'ตั้งแต่วันที่มีคำสั่งนี้' : from === 'month' ? 'ตั้งแต่เดือนที่มีคำสั่งนี้' : `ตั้งแต่วันที่ ${longDay(from)}`
+export const effectiveFromText = ({from}: Pick<PersonnelFileEffect, 'from'>): string =>
+  from === null ? 'ตั้งแต่วันที่มีคำสั่งนี้' : from === 'month' ? 'ตั้งแต่เดือนที่มีคำสั่งนี้' : `ตั้งแต่วันที่ ${formatDocketDocumentDate(from)}`
 
 /**
  * Returns an order's sentence on the accused's return to work, or null if the accused was neither suspended nor
  * dismissed.
  */
-export function returnText(now: Now, effect: Effect | undefined): string | null {
-  if (!effect || !isAway(now)) return null
-  const suspension = suspensionOf(now)
+export function returnText(now: DocketSnapshot, effect: PersonnelFileEffect | undefined): string | null {
+  if (!effect || !isSuspendedOrDismissed(now)) return null
+  const suspension = findSuspensionInForce(now)
   const ends = suspension
     ? `ให้คำสั่ง${suspension.details.removed ? 'ให้ออกจากราชการไว้ก่อน' : 'พักราชการ'} ${citedAs(suspension)} สิ้นผล`
     : null
@@ -165,8 +165,8 @@ export function returnText(now: Now, effect: Effect | undefined): string | null 
  * Cites a document by number and date. The prefix ที่ is omitted if the number already starts with a form of it, such
  * as ครั้งที่ or เรื่องแดงที่.
  */
-export const citedAs = ({letter, onDay}: Pick<Step, 'letter' | 'onDay'>): string =>
-  `${letter ? `${/^\S*ที่/.test(letter) ? '' : 'ที่ '}${letter} ` : ''}ลงวันที่ ${longDay(onDay)}`
+export const citedAs = ({letter, onDay}: Pick<DocketStep, 'letter' | 'onDay'>): string =>
+  `${letter ? `${/^\S*ที่/.test(letter) ? '' : 'ที่ '}${letter} ` : ''}ลงวันที่ ${formatDocketDocumentDate(onDay)}`
 
 export const problemAt = (field: string, key: string, values = {}): Problem => ({
   field,
@@ -177,7 +177,7 @@ export const problemAt = (field: string, key: string, values = {}): Problem => (
  * Validates that an order can take effect on `onDay`. `becomes` is the status that an order drafted now would produce;
  * a difference means that the draft is out of date.
  */
-export async function problemsOfEffect(at: At, onDay: Day, order: Order, becomes: Effect['becomes']) {
+export async function problemsOfEffect(at: DocketStepContext, onDay: Day, order: Order, becomes: PersonnelFileEffect['becomes']) {
   const {effect} = order
   if (effect?.from && effect.from !== 'month' && effect.from > onDay) return [problemAt('effectiveOn', 'ahead')]
   const plan = await planOf(at, onDay, order)
@@ -186,28 +186,28 @@ export async function problemsOfEffect(at: At, onDay: Day, order: Order, becomes
   return (plan?.problems ?? []).map(({about, message}) => ({field: about === 'post' ? 'positionNumber' : '', message}))
 }
 
-type Entered = Order & Pick<Parameters<typeof orderDiscipline>[2], 'subject' | 'cites' | 'cancels' | 'note' | 'notedOn'>
+type RegisterOrderInput = Order & Pick<Parameters<typeof recordDisciplinaryOrder>[2], 'subject' | 'cites' | 'cancels' | 'note' | 'notedOn'>
 
 /**
  * Enters a signed order in the register and gives the step's document the order's number. For an accused without a
  * personnel file, it only takes a number. An order recorded from paper keeps its own number.
  * @returns The order's ID in the register.
  */
-export async function enter(tx: Tx, at: At, {id, onDay}: Step, entered: Entered): Promise<string | null> {
-  const {kind, cut = null, effect, ...said} = entered
+export async function enter(tx: Tx, at: DocketStepContext, {id, onDay}: DocketStep, entered: RegisterOrderInput): Promise<string | null> {
+  const {kind, cut = null, effect, ...description} = entered
   const provinceId = at.docket.unitId
-  const row = await steps.locked(tx, id, null)
-  const discipline = disciplineOf(at, onDay, {kind, cut, effect})
+  const row = await docketSteps.locked(tx, id, null)
+  const discipline = buildDisciplineInput(at, onDay, {kind, cut, effect})
   const signature = readSignatureLines(row.signature ?? '[]')
   const paperNumber = at.fromPaper ? row.letter : null
   const order =
-    discipline && (await orderDiscipline(tx, at.deps, {...discipline, ...said, provinceId, signature, paperNumber}))
+    discipline && (await recordDisciplinaryOrder(tx, at.deps, {...discipline, ...description, provinceId, signature, paperNumber}))
   if (at.fromPaper) return order?.id ?? null
-  const holder = {subject: stepSubject, subjectId: id, label: said.subject, on: onDay}
+  const holder = {subject: docketStepSubject, subjectId: id, label: description.subject, on: onDay}
   const letter =
     order?.written ??
-    writtenNumber(await takeNumber(tx, at.deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder))
-  await steps.change(tx, row, {letter}, 'step-numbered', {unitId: provinceId})
+    formatDocumentNumber(await issueRegisterNumber(tx, at.deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder))
+  await docketSteps.change(tx, row, {letter}, 'step-numbered', {unitId: provinceId})
   return order?.id ?? null
 }
 
@@ -215,13 +215,13 @@ export async function enter(tx: Tx, at: At, {id, onDay}: Step, entered: Entered)
  * Returns the subject and citation of the register entry that ends a suspension. The entry does not state why the
  * suspension ended.
  */
-export const describeReturn = ({returns}: Effect) => ({
+export const describeReturn = ({returns}: PersonnelFileEffect) => ({
   subject: returns ? 'ให้กลับเข้าปฏิบัติราชการ' : 'ให้การพักราชการหรือการออกจากราชการไว้ก่อนสิ้นสุด',
-  cites: `มาตรา 101 แห่ง${act}`,
+  cites: `มาตรา 101 แห่ง${civilServiceAct}`,
 })
 
 /** Enters the end of a suspension in the register. It is the `done` handler of decisions that also end a suspension. */
-export async function release(tx: Tx, at: At, step: Step<'discharged' | 'grounds-decided'>) {
+export async function release(tx: Tx, at: DocketStepContext, step: DocketStep<'discharged' | 'grounds-decided'>) {
   const {effect} = step.details
   return effect && {orderId: await enter(tx, at, step, {kind: 'bring-back', effect, ...describeReturn(effect)})}
 }
@@ -230,8 +230,8 @@ export async function release(tx: Tx, at: At, step: Step<'discharged' | 'grounds
  * Undoes an order's effect on the personnel file. It is the `revert` handler of every order entered by
  * `registerDisciplinaryOrder`.
  */
-export async function revert(tx: Tx, _at: At, {details}: {details: {effect?: Effect; orderId?: string | null}}) {
+export async function revert(tx: Tx, _at: DocketStepContext, {details}: {details: {effect?: PersonnelFileEffect; orderId?: string | null}}) {
   // Earlier releases did not store which register order ended a suspension, so such a step cannot be reverted.
   if (details.effect && details.orderId === undefined) throw conflict('docket.problem.stays')
-  if (details.orderId) await revertDiscipline(tx, details.orderId)
+  if (details.orderId) await revertDisciplinaryOrder(tx, details.orderId)
 }

@@ -1,19 +1,19 @@
 // The legal percentages and time limits that penalty orders and their forms state.
 
 import type {Day} from '#thai'
-import {lawOf} from '../law.ts'
-import type {At} from '../step/step.ts'
+import {loadDisciplineLaw} from '../law.ts'
+import type {DocketStepContext} from '../step/step.ts'
 
-export async function numbersOn(at: Pick<At, 'deps' | 'db'>, day: Day) {
-  const law = await lawOf(at)
-  const least = law('leastCutMonths', day)
-  const most = law('mostCutMonths', day)
+export async function loadPenaltyParameters(at: Pick<DocketStepContext, 'deps' | 'db'>, day: Day) {
+  const law = await loadDisciplineLaw(at)
+  const minMonths = law('leastCutMonths', day)
+  const maxMonths = law('mostCutMonths', day)
   return {
     percents: {
       ตัดเงินเดือน: [law('lowCutPercent', day), law('highCutPercent', day)],
       ลดเงินเดือน: [law('lowReductionPercent', day), law('highReductionPercent', day)],
     },
-    months: Array.from({length: most - least + 1}, (_, place) => least + place),
+    months: Array.from({length: maxMonths - minMonths + 1}, (_, place) => minMonths + place),
     /** The unit to which a salary deduction or reduction is rounded, in satang. */
     step: law('roundingBaht', day) * 100,
     appeal: law('appealDays', day),
@@ -24,4 +24,4 @@ export async function numbersOn(at: Pick<At, 'deps' | 'db'>, day: Day) {
   }
 }
 
-export type Numbers = Awaited<ReturnType<typeof numbersOn>>
+export type PenaltyParameters = Awaited<ReturnType<typeof loadPenaltyParameters>>

@@ -3,18 +3,18 @@
 import type {Message} from '#lib'
 import {readSetting} from '#services/settings'
 import {arabicDigits} from '#thai'
-import type {At} from '../step/step.ts'
+import type {DocketStepContext} from '../step/step.ts'
 
 const seriousSection = '85'
 
 /** The section of the anti-corruption act on unusual wealth (NC-05). */
-export const wealthSection = '122'
+export const unusualWealthSection = '122'
 
 /**
  * Extracts each cited section with its clause from a text. For example, 'มาตรา ๘๒(๒) และ (๓)' gives `82 (2)` and `82
  * (3)`.
  */
-export function sectionsIn(text: string): string[] {
+export function parseCitedSections(text: string): string[] {
   const cited: string[] = []
   let section = ''
   for (const [, clause, number] of arabicDigits(text).matchAll(/\(\s*(\d+)\s*\)|(?:วรรค|พ\.ศ\.)\s*\d+|(\d+)/g)) {
@@ -33,19 +33,19 @@ export function sectionsIn(text: string): string[] {
  * Returns true if the text cites the section on serious offences. One such citation suffices, because a serious offence
  * may also cite the duty that was breached.
  */
-const citesSerious = (text: string): boolean => sectionsIn(text).some((each) => each.split(' ')[0] === seriousSection)
+const citesSerious = (text: string): boolean => parseCitedSections(text).some((each) => each.split(' ')[0] === seriousSection)
 
 /**
  * Loads the sections in the office's setting that apply to serious or to minor offences. The result is empty if the
  * office has listed no sections.
  */
-export async function listedSections({db, today}: Pick<At, 'db' | 'today'>, serious: boolean): Promise<string[]> {
+export async function loadOffenceSections({db, today}: Pick<DocketStepContext, 'db' | 'today'>, serious: boolean): Promise<string[]> {
   const listed = await readSetting(db, 'integrity.offenceSections', today)
-  return listed.flatMap(sectionsIn).filter((each) => citesSerious(each) === serious)
+  return listed.flatMap(parseCitedSections).filter((each) => citesSerious(each) === serious)
 }
 
-export function sectionProblem(text: string, serious: boolean, listed: readonly string[] = []): Message | null {
-  const cited = sectionsIn(text)
+export function validateOffenceSection(text: string, serious: boolean, listed: readonly string[] = []): Message | null {
+  const cited = parseCitedSections(text)
   if (cited.length === 0) return {key: 'penalty.problem.noSection'}
   if (citesSerious(text) !== serious)
     return {key: `penalty.problem.${serious ? 'minorSection' : 'seriousSection'}`, values: {section: seriousSection}}

@@ -1,35 +1,35 @@
 // The docket panel that points out where an accused's personnel file needs attention: a suspension in force, or an
 // absence with no case recorded. A docket changes the file only through orders.
-import {officialPath, unansweredAbsences} from '#modules/personnel'
+import {officialPath, listAbsenteesWithoutCase} from '#modules/personnel'
 import {newStepPath} from '../docket/docket.ts'
-import type {Section} from '../docket/section.ts'
-import {ever} from '../docket/standing.ts'
-import {suspensionOf} from './course.ts'
-import {mustReturn} from './suspension.ts'
+import type {DocketSection} from '../docket/section.ts'
+import {listStepsEver} from '../docket/standing.ts'
+import {findSuspensionInForce} from './course.ts'
+import {mustEndSuspension} from './suspension.ts'
 
-export const fileSection: Section = async ({deps, opened, t}) => {
+export const personnelFileNoticesSection: DocketSection = async ({deps, opened, t}) => {
   if (!opened.allowed.edit) return null
   const {id, category} = opened.docket
   // Suggest recording the case only after the accused has been served, because its date in the personnel file would
   // reveal the docket to them.
   const served = opened.accused.flatMap((who) =>
-    category === 'absence' && ever({...opened, who}, 'order-served', 'charge-served').length > 0
+    category === 'absence' && listStepsEver({...opened, who}, 'order-served', 'charge-served').length > 0
       ? (who.officialId ?? [])
       : [],
   )
-  const absent = await unansweredAbsences(deps.db, served)
+  const absent = await listAbsenteesWithoutCase(deps.db, served)
   const notices = opened.accused.flatMap((who) => {
     const whose = {...opened, who}
     const {name, officialId} = who
     const notice = (what: string, href: string, tone = 'attention') => ({
       tone,
-      title: t(`penalty.notice.${what}`, {name, day: suspensionOf(whose)?.onDay ?? ''}),
+      title: t(`penalty.notice.${what}`, {name, day: findSuspensionInForce(whose)?.onDay ?? ''}),
       text: null,
       items: [{text: t(what === 'absent' ? 'penalty.notice.noteCase' : 'docket.step.brought-back'), href}],
     })
     const back = newStepPath(id, 'brought-back', who.id)
     return [
-      ...(suspensionOf(whose) ? [mustReturn(whose) ? notice('overdue', back) : notice('away', back, 'info')] : []),
+      ...(findSuspensionInForce(whose) ? [mustEndSuspension(whose) ? notice('overdue', back) : notice('away', back, 'info')] : []),
       ...(officialId && absent.includes(officialId)
         ? [notice('absent', `${officialPath(officialId)}/correction`)]
         : []),

@@ -1,46 +1,46 @@
 // The docket steps that suspend an official during a disciplinary case (s.101), review the suspension, and reinstate
 // the official.
-import {act} from '../acts.ts'
-import {isSerious, leftOn} from '../branch/basis.ts'
-import {ever, isUndecided, stateOf, type Whose} from '../docket/standing.ts'
+import {civilServiceAct} from '../acts.ts'
+import {isSeriousOffence, findAccusedLeavingDate} from '../branch/basis.ts'
+import {listStepsEver, isUndecidedCase, deriveProceedingsState, type ProceedingsView} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
-import {type At, possible, stepKind} from '../step/step.ts'
-import {stepBody} from '../step/step-wording.ts'
-import {isAfter, suspensionOf} from './course.ts'
+import {type DocketStepContext, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {buildStepDocumentBody} from '../step/step-wording.ts'
+import {isLaterStep, findSuspensionInForce} from './course.ts'
 import * as filing from './filing.ts'
-import {numbersOn} from './numbers.ts'
+import {loadPenaltyParameters} from './numbers.ts'
 import * as say from './wording.ts'
 
-const own = {area: 'penalty', about: 'accused', by: 'edit', own: ['words']} as const
+const commonStepOptions = {area: 'penalty', about: 'accused', by: 'edit', own: ['words']} as const
 
-const isRunning = (now: Whose) => isUndecided(stateOf(now))
-const verbOf = (removed: boolean | undefined) => (removed ? 'ออกจากราชการไว้ก่อน' : 'พักราชการ')
-const titleOf = (removed: boolean | undefined) => `ให้${verbOf(removed)}`
-const orderOf = ({removed, effect}: {removed?: boolean; effect?: filing.Order['effect']}) =>
+const isCaseUndecided = (now: ProceedingsView) => isUndecidedCase(deriveProceedingsState(now))
+const getSuspensionVerb = (removed: boolean | undefined) => (removed ? 'ออกจากราชการไว้ก่อน' : 'พักราชการ')
+const formatSuspensionTitle = (removed: boolean | undefined) => `ให้${getSuspensionVerb(removed)}`
+const toDisciplinaryOrder = ({removed, effect}: {removed?: boolean; effect?: filing.Order['effect']}) =>
   ({kind: removed ? 'remove-pending' : 'suspend', effect}) as const
 
 /**
  * Builds the form question for the cause of a suspension. The value `criminal` covers both criminal grounds; it is
  * accepted from API clients and stored forms, but not offered for a new order.
  */
-function causeAsk(at: At): ask.Ask<string> {
-  const offered = [...(isSerious(at) ? ['serious'] : []), 'prosecuted', 'suspected']
-  const accepted = ask.one(ask.worded('penalty.cause', [...offered, 'criminal']))
-  return at.isCorrection ? accepted : {...accepted, widget: ask.one(ask.worded('penalty.cause', offered)).widget}
+function buildCauseQuestion(at: DocketStepContext): ask.StepQuestion<string> {
+  const offered = [...(isSeriousOffence(at) ? ['serious'] : []), 'prosecuted', 'suspected']
+  const accepted = ask.singleChoice(ask.translatedChoices('penalty.cause', [...offered, 'criminal']))
+  return at.isCorrection ? accepted : {...accepted, widget: ask.singleChoice(ask.translatedChoices('penalty.cause', offered)).widget}
 }
 
-export const suspended = stepKind({
-  ...own,
+export const suspendedStep = defineStepKind({
+  ...commonStepOptions,
   kind: 'suspended',
   signed: true,
   handed: true,
-  when: (now) => possible(isRunning(now) && !suspensionOf(now) && leftOn(now) === null),
+  when: (now) => possibleStepIf(isCaseUndecided(now) && !findSuspensionInForce(now) && findAccusedLeavingDate(now) === null),
   words: 'required',
   asks: (at) => ({
-    how: ask.one(ask.worded('penalty.how', ['suspended', 'removed']), {first: 'suspended'}),
-    cause: causeAsk(at),
-    ground: ask.one(ask.worded('penalty.ground', ['disturbs', 'held', 'other'])),
+    how: ask.singleChoice(ask.translatedChoices('penalty.how', ['suspended', 'removed']), {first: 'suspended'}),
+    cause: buildCauseQuestion(at),
+    ground: ask.singleChoice(ask.translatedChoices('penalty.ground', ['disturbs', 'held', 'other'])),
     otherGround: ask.optionalText(500),
     effectiveOn: filing.effectiveOnAsk('penalty.suspended.effectiveOn'),
   }),
@@ -49,37 +49,37 @@ export const suspended = stepKind({
     return {orderId: null, removed: how === 'removed', effect: {becomes: how, from: effectiveOn}}
   },
   problems: (at, {details, onDay}) =>
-    filing.problemsOfEffect(at, onDay, orderOf(details), details.effect?.becomes ?? null),
+    filing.problemsOfEffect(at, onDay, toDisciplinaryOrder(details), details.effect?.becomes ?? null),
   async paper(at, {details: {removed, effect}, words: text}, {cause, ground, otherGround}) {
     const why = ground === 'other' ? otherGround : thai(`penalty.ground.${ground}`)
-    const {grievance} = await numbersOn(at, at.today)
-    const wasNameless = at.proposedText?.includes(`จึง${titleOf(removed)}เพื่อรอฟังผล`)
+    const {grievance} = await loadPenaltyParameters(at, at.today)
+    const wasNameless = at.proposedText?.includes(`จึง${formatSuspensionTitle(removed)}เพื่อรอฟังผล`)
     return {
       form: 'order',
-      title: titleOf(removed),
-      ...stepBody(at, 'suspended', {
+      title: formatSuspensionTitle(removed),
+      ...buildStepDocumentBody(at, 'suspended', {
         shipped: `
           ด้วย {ผู้ถูกสั่ง} {กรณี} ในเรื่องดังต่อไปนี้
           {ข้อเท็จจริง}
           และมีเหตุที่จะสั่ง คือ {เหตุที่สั่ง}
-          ${say.byVirtueOf('มาตรา 101', [])} จึง{ข้อสั่งการ}เพื่อรอฟังผลการสอบสวนพิจารณาหรือผลแห่งคดี {วันที่มีผล}
+          ${say.formatAuthorityClause('มาตรา 101', [])} จึง{ข้อสั่งการ}เพื่อรอฟังผลการสอบสวนพิจารณาหรือผลแห่งคดี {วันที่มีผล}
           {สิทธิร้องทุกข์}`,
         required: {
-          ผู้ถูกสั่ง: say.named(at),
+          ผู้ถูกสั่ง: say.formatAccusedWithPost(at),
           กรณี: thai(`penalty.cause.${cause}`),
-          ข้อเท็จจริง: say.paragraphs(text),
+          ข้อเท็จจริง: say.buildParagraphBlocks(text),
           เหตุที่สั่ง: why ?? '',
-          ข้อสั่งการ: wasNameless ? titleOf(removed) : `ให้ ${at.who?.name} ${verbOf(removed)}`,
+          ข้อสั่งการ: wasNameless ? formatSuspensionTitle(removed) : `ให้ ${at.who?.name} ${getSuspensionVerb(removed)}`,
           วันที่มีผล: effect ? filing.effectiveFromText(effect) : '',
-          สิทธิร้องทุกข์: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${act}`,
+          สิทธิร้องทุกข์: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${civilServiceAct}`,
         },
       }),
     }
   },
   revert: filing.revert,
   async done(tx, at, step) {
-    const payload = {subject: titleOf(step.details.removed), cites: `มาตรา 101 แห่ง${act}`}
-    return {orderId: await filing.enter(tx, at, step, {...orderOf(step.details), ...payload})}
+    const payload = {subject: formatSuspensionTitle(step.details.removed), cites: `มาตรา 101 แห่ง${civilServiceAct}`}
+    return {orderId: await filing.enter(tx, at, step, {...toDisciplinaryOrder(step.details), ...payload})}
   },
 })
 
@@ -87,25 +87,25 @@ export const suspended = stepKind({
  * Returns true if the suspension no longer has a reason and must be ended. A suspension remains justified when the case
  * passes to another disciplinary authority.
  */
-export function mustReturn(now: Whose): boolean {
-  const review = ever(now, 'suspension-reviewed').at(-1)
-  if (review?.details.stillNeeded === false && isAfter(review, suspensionOf(now))) return true
-  return leftOn(now) !== null || (!isRunning(now) && !['to-send-on', 'handed-over'].includes(stateOf(now)))
+export function mustEndSuspension(now: ProceedingsView): boolean {
+  const review = listStepsEver(now, 'suspension-reviewed').at(-1)
+  if (review?.details.stillNeeded === false && isLaterStep(review, findSuspensionInForce(now))) return true
+  return findAccusedLeavingDate(now) !== null || (!isCaseUndecided(now) && !['to-send-on', 'handed-over'].includes(deriveProceedingsState(now)))
 }
 
-export const suspensionReviewed = stepKind({
-  ...own,
+export const suspensionReviewedStep = defineStepKind({
+  ...commonStepOptions,
   kind: 'suspension-reviewed',
-  when: (now) => possible(suspensionOf(now) && isRunning(now)),
-  earliest: (now) => suspensionOf(now)?.onDay,
+  when: (now) => possibleStepIf(findSuspensionInForce(now) && isCaseUndecided(now)),
+  earliest: (now) => findSuspensionInForce(now)?.onDay,
   words: 'required',
   files: 'optional',
-  asks: () => ({need: ask.one(ask.worded('penalty.need', ['still', 'no-more']))}),
+  asks: () => ({need: ask.singleChoice(ask.translatedChoices('penalty.need', ['still', 'no-more']))}),
   details: (_at, {need}) => ({stillNeeded: need === 'still'}),
 })
 
-const suspensionClause = (at: At) =>
-  at.proposedText?.includes(`"opening":"ตามที่ได้สั่ง${titleOf(suspensionOf(at)?.details.removed)}แก่ `)
+const suspensionClause = (at: DocketStepContext) =>
+  at.proposedText?.includes(`"opening":"ตามที่ได้สั่ง${formatSuspensionTitle(findSuspensionInForce(at)?.details.removed)}แก่ `)
     ? '{ข้อสั่งการเดิม}แก่ {ผู้ถูกสั่ง}'
     : ' {ผู้ถูกสั่ง} {ข้อสั่งการเดิม}'
 
@@ -113,14 +113,14 @@ const suspensionClause = (at: At) =>
  * Returns the phrase that introduces the reason for a reinstatement. An order submitted by an earlier release keeps its
  * shorter phrase.
  */
-const reasonLeadIn = ({proposedText}: At) => (proposedText?.includes(' นั้น บัดนี้"') ? 'บัดนี้' : 'บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้')
+const reasonLeadIn = ({proposedText}: DocketStepContext) => (proposedText?.includes(' นั้น บัดนี้"') ? 'บัดนี้' : 'บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้')
 
-export const broughtBack = stepKind({
-  ...own,
+export const reinstatedStep = defineStepKind({
+  ...commonStepOptions,
   kind: 'brought-back',
   signed: true,
   handed: true,
-  when: (now) => suspensionOf(now) !== undefined && (mustReturn(now) ? 'next' : 'possible'),
+  when: (now) => findSuspensionInForce(now) !== undefined && (mustEndSuspension(now) ? 'next' : 'possible'),
   words: 'required',
   asks: filing.returnAsks,
   async details(at, input) {
@@ -132,13 +132,13 @@ export const broughtBack = stepKind({
   paper: (at, {details: {effect}, words: text}) => ({
     form: 'order',
     title: effect ? filing.describeReturn(effect).subject : '',
-    ...stepBody(at, 'brought-back', {
+    ...buildStepDocumentBody(at, 'brought-back', {
       shipped: `
           ตามที่ได้สั่งให้${suspensionClause(at)} นั้น ${reasonLeadIn(at)}
           {เหตุผล}
-          ${say.byVirtueOf('มาตรา 101', [])} จึง{ข้อสั่งการ}`,
-      required: {ผู้ถูกสั่ง: say.named(at), เหตุผล: say.paragraphs(text), ข้อสั่งการ: filing.returnText(at, effect) ?? ''},
-      optional: {ข้อสั่งการเดิม: verbOf(suspensionOf(at)?.details.removed)},
+          ${say.formatAuthorityClause('มาตรา 101', [])} จึง{ข้อสั่งการ}`,
+      required: {ผู้ถูกสั่ง: say.formatAccusedWithPost(at), เหตุผล: say.buildParagraphBlocks(text), ข้อสั่งการ: filing.returnText(at, effect) ?? ''},
+      optional: {ข้อสั่งการเดิม: getSuspensionVerb(findSuspensionInForce(at)?.details.removed)},
     }),
   }),
   revert: filing.revert,

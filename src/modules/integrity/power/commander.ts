@@ -2,60 +2,60 @@
 
 import type {Deps, Reader, Translate} from '#core'
 import {searchText} from '#thai'
-import {standsIn} from '../docket/concern.ts'
+import {mentionsFullName} from '../docket/concern.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {registeredOn, watchersOn} from '../docket/guard.store.ts'
-import {isBarred} from '../docket/guard.ts'
+import {listRegisteredOfficeHolders, listDocketOfficeHolders} from '../docket/guard.store.ts'
+import {isBarredFromDocket} from '../docket/guard.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {type Placed, powerOver} from './power.ts'
+import {type AccusedPositionRank, findDisciplinaryAuthority} from './power.ts'
 
 /**
  * The title of the governor's own disciplinary authority: the permanent secretary of the Ministry of Interior, to which
  * the governor belongs.
  */
-export const aboveGovernor = 'ปลัดกระทรวงมหาดไทย'
+export const governorSuperiorTitle = 'ปลัดกระทรวงมหาดไทย'
 
-type Serving = Placed & Pick<AccusedTable, 'ministry' | 'department'>
+type AccusedAffiliation = AccusedPositionRank & Pick<AccusedTable, 'ministry' | 'department'>
 
 /**
  * Returns the title of an accused's disciplinary authority with its ministry or department, or null if the records do
  * not name that body.
  */
-function titleOf(who: Serving): string | null {
-  const {holder} = powerOver(who)
+function findAuthorityTitle(who: AccusedAffiliation): string | null {
+  const {holder} = findDisciplinaryAuthority(who)
   const ministry = who.ministry?.startsWith('กระทรวง') ? who.ministry : null
   if (holder === 'director-general') return who.department?.startsWith('กรม') ? `อธิบดี${who.department}` : null
   if (holder === 'permanent-secretary') return ministry && `ปลัด${ministry}`
   return holder === 'minister' && ministry ? `รัฐมนตรีว่าการ${ministry}` : null
 }
 
-export const commanderOf = (who: Serving, t: Translate): string =>
-  titleOf(who) ?? t(`power.holder.${powerOver(who).holder ?? 'unknown'}`)
+export const formatDisciplinaryAuthority = (who: AccusedAffiliation, t: Translate): string =>
+  findAuthorityTitle(who) ?? t(`power.holder.${findDisciplinaryAuthority(who).holder ?? 'unknown'}`)
 
-type Barring = {db: Reader; deps: Deps} & Pick<Dossier, 'bars'>
+type ExclusionContext = {db: Reader; deps: Deps} & Pick<Dossier, 'bars'>
 
 /**
  * Returns the position that signs instead of the governor if the docket involves the governor, or null if it does not.
  */
-export async function pastGovernor({db, deps, bars}: Barring) {
+export async function findGovernorSubstitute({db, deps, bars}: ExclusionContext) {
   if (bars.length === 0) return null
   // Use today's post holders even for a backdated step, because no one may have had an account on that earlier date.
   const today = deps.clock.today()
   const holdersOf = async (office: 'governor' | 'deputy-governor') =>
-    (await watchersOn(db, today, await registeredOn(db, today, [office]))).filter(({holds}) => holds.includes(office))
-  if (!(await holdersOf('governor')).some((one) => isBarred({bars}, one))) return null
-  return (await holdersOf('deputy-governor')).some((one) => !isBarred({bars}, one))
+    (await listDocketOfficeHolders(db, today, await listRegisteredOfficeHolders(db, today, [office]))).filter(({holds}) => holds.includes(office))
+  if (!(await holdersOf('governor')).some((one) => isBarredFromDocket({bars}, one))) return null
+  return (await holdersOf('deputy-governor')).some((one) => !isBarredFromDocket({bars}, one))
     ? 'deputy-governor'
     : 'head-of-office'
 }
 
 /** Returns true if the entered signer's name or title refers to a post holder who is excluded from the docket. */
-export async function isSignerBarred(at: Barring, signer: string): Promise<boolean> {
+export async function isSignerBarred(at: ExclusionContext, signer: string): Promise<boolean> {
   const written = searchText(signer)
   // Match the governor's title only at the start. Later in the text, it may name the position for which a deputy acts.
-  if (/^\(?(ผู้ว่า|ผวจ)/.test(written) && (await pastGovernor(at))) return true
-  if (!at.bars.some((bar) => standsIn(written, bar))) return false
-  const named = (await watchersOn(at.db, at.deps.clock.today())).filter((one) => standsIn(written, one))
+  if (/^\(?(ผู้ว่า|ผวจ)/.test(written) && (await findGovernorSubstitute(at))) return true
+  if (!at.bars.some((bar) => mentionsFullName(written, bar))) return false
+  const named = (await listDocketOfficeHolders(at.db, at.deps.clock.today())).filter((one) => mentionsFullName(written, one))
   // Check the post holders' identities, because a post holder may merely have the same name as the accused.
-  return named.length > 0 && named.every((one) => isBarred(at, one))
+  return named.length > 0 && named.every((one) => isBarredFromDocket(at, one))
 }

@@ -2,18 +2,18 @@
 
 import type {Translate} from '#core'
 import {callout, fact} from '#web'
-import {isEnd, newStepPath} from '../docket/docket.ts'
-import type {Opened} from '../docket/lock.ts'
-import type {Section} from '../docket/section.ts'
-import {ever, isUndecided, isUnscreened, stateOf} from '../docket/standing.ts'
+import {isFinalDocketState, newStepPath} from '../docket/docket.ts'
+import type {AuthorisedDossier} from '../docket/lock.ts'
+import type {DocketSection} from '../docket/section.ts'
+import {listStepsEver, isUndecidedCase, isAwaitingScreening, deriveProceedingsState} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {aboveGovernor, commanderOf, pastGovernor} from './commander.ts'
-import {jointOf, powerOver, superiorOf} from './power.ts'
+import {governorSuperiorTitle, formatDisciplinaryAuthority, findGovernorSubstitute} from './commander.ts'
+import {findJointInquiryAuthority, findDisciplinaryAuthority, findReportingAuthority} from './power.ts'
 
-function shownPower(opened: Opened, who: AccusedTable, t: Translate) {
-  const {holder, missing, clause, subcommittee} = powerOver(who)
-  const isOpen = !isEnd(stateOf({...opened, who}))
-  const wanted = holder === null || (opened.accused.length > 1 && jointOf(opened).across === null)
+function buildAuthorityRow(opened: AuthorisedDossier, who: AccusedTable, t: Translate) {
+  const {holder, missing, clause, subcommittee} = findDisciplinaryAuthority(who)
+  const isOpen = !isFinalDocketState(deriveProceedingsState({...opened, who}))
+  const wanted = holder === null || (opened.accused.length > 1 && findJointInquiryAuthority(opened).across === null)
   const note = missing
     ? t(`power.missing.${missing}`)
     : holder === 'outside-act'
@@ -24,7 +24,7 @@ function shownPower(opened: Opened, who: AccusedTable, t: Translate) {
     name: opened.accused.length > 1 ? who.name : null,
     holder,
     facts: [
-      fact(t('power.commander'), commanderOf(who, t), {note}),
+      fact(t('power.commander'), formatDisciplinaryAuthority(who, t), {note}),
       ...(subcommittee ? [fact(t('power.decides'), t(`power.subcommittee.${subcommittee}`))] : []),
     ],
     state: wanted && isOpen && opened.allowed.edit ? newStepPath(opened.docket.id, 'post-stated', who.id) : null,
@@ -35,38 +35,38 @@ function shownPower(opened: Opened, who: AccusedTable, t: Translate) {
  * Builds the row that shows who appoints a joint inquiry. It considers only the accused whose proceedings are still
  * open, here or elsewhere.
  */
-function jointFacts(opened: Opened, t: Translate) {
+function jointFacts(opened: AuthorisedDossier, t: Translate) {
   const accused = opened.accused.filter((who) => {
-    const state = stateOf({...opened, who})
-    return isUnscreened(state) || isUndecided(state) || state === 'to-send-on' || state === 'handed-over'
+    const state = deriveProceedingsState({...opened, who})
+    return isAwaitingScreening(state) || isUndecidedCase(state) || state === 'to-send-on' || state === 'handed-over'
   })
-  const {across, appointer, clause} = jointOf({accused})
+  const {across, appointer, clause} = findJointInquiryAuthority({accused})
   if (across === 'one') return []
   const why = [t(`power.across.${across ?? 'unknown'}`), clause && t('power.clause', {section: 94, clause})]
   return [fact(t('power.joint'), t(`power.holder.${appointer ?? 'unknown'}`), {note: why.filter(Boolean).join(' · ')})]
 }
 
-function sharedFacts(opened: Opened, t: Translate) {
-  const superior = superiorOf(opened, ever({...opened, who: null}, 'resolved').at(-1)?.details.by)
+function sharedFacts(opened: AuthorisedDossier, t: Translate) {
+  const superior = findReportingAuthority(opened, listStepsEver({...opened, who: null}, 'resolved').at(-1)?.details.by)
   const reported = fact(t('power.reported'), t(`power.superior.${superior ?? 'unknown'}`), {
     note: t('power.reportedBy'),
   })
-  const isOurs = opened.accused.some((who) => powerOver(who).holder === 'governor')
+  const isOurs = opened.accused.some((who) => findDisciplinaryAuthority(who).holder === 'governor')
   return [...jointFacts(opened, t), ...(isOurs ? [reported] : [])]
 }
 
-export const powerSection: Section = async ({opened, t}) =>
+export const disciplinaryAuthoritySection: DocketSection = async ({opened, t}) =>
   opened.docket.kind === 'complaint' && opened.accused.length > 0 && opened.docket.state !== 'joined'
     ? {
         view: 'integrity/power/_panel',
-        model: {people: opened.accused.map((who) => shownPower(opened, who, t)), facts: sharedFacts(opened, t)},
+        model: {people: opened.accused.map((who) => buildAuthorityRow(opened, who, t)), facts: sharedFacts(opened, t)},
       }
     : null
 
-export const governorSection: Section = async ({deps, opened, t}) => {
-  if (opened.docket.kind !== 'complaint' || isEnd(opened.docket.state)) return null
-  const signer = await pastGovernor({...opened, db: deps.db, deps})
+export const governorInvolvedSection: DocketSection = async ({deps, opened, t}) => {
+  if (opened.docket.kind !== 'complaint' || isFinalDocketState(opened.docket.state)) return null
+  const signer = await findGovernorSubstitute({...opened, db: deps.db, deps})
   if (!signer) return null
-  const text = t('power.governor.text', {to: aboveGovernor, signer: t(`docket.desk.${signer}`)})
+  const text = t('power.governor.text', {to: governorSuperiorTitle, signer: t(`docket.desk.${signer}`)})
   return {view: 'partials/callout', model: callout('attention', t('power.governor.title'), text)}
 }

@@ -2,11 +2,11 @@
 // (s.94), and to whom the decision is reported (s.103). If the records are insufficient, the result is null rather than
 // a guess.
 import {governorPower} from '#modules/personnel'
-import type {Subcommittee, Superior} from '../docket/details.ts'
+import type {Subcommittee, SupervisoryBody} from '../docket/details.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 
-export type Placed = Pick<AccusedTable, 'personnelType' | 'positionType' | 'positionLevel' | 'administration'>
-type Belonging = Placed & Pick<AccusedTable, 'ministry' | 'department' | 'agencyId'>
+export type AccusedPositionRank = Pick<AccusedTable, 'personnelType' | 'positionType' | 'positionLevel' | 'administration'>
+type AccusedAffiliation = AccusedPositionRank & Pick<AccusedTable, 'ministry' | 'department' | 'agencyId'>
 
 export const civilServant = 'ข้าราชการ'
 
@@ -14,18 +14,18 @@ export const civilServant = 'ข้าราชการ'
  * The holder of disciplinary authority. `other-governor` is the governor of another province, in which the accused
  * serves. `outside-act` means that the accused's staff category has its own disciplinary rules.
  */
-type Holder = 'governor' | 'other-governor' | 'director-general' | 'permanent-secretary' | 'minister' | 'outside-act'
+type AuthorityHolder = 'governor' | 'other-governor' | 'director-general' | 'permanent-secretary' | 'minister' | 'outside-act'
 
-export type Power = {
+export type DisciplinaryAuthority = {
   /** The holder of the authority. Null until the officer has entered the field named by `missing`. */
-  holder: Holder | null
+  holder: AuthorityHolder | null
   missing: 'personnelType' | 'positionLevel' | 'administration' | null
   /** The paragraph of s.57. */
   clause: string | null
   subcommittee: Subcommittee | null
 }
 
-const subcommittees: Record<Holder, Subcommittee | null> = {
+const subcommittees: Record<AuthorityHolder, Subcommittee | null> = {
   governor: 'province',
   'other-governor': 'province',
   'director-general': 'department',
@@ -38,7 +38,7 @@ const subcommittees: Record<Holder, Subcommittee | null> = {
  * The disciplinary authority and the paragraph of s.57 for senior positions, to which a governor never appoints,
  * wherever they are located.
  */
-const above: Record<string, [Holder, string]> = {
+const seniorPositionAuthorities: Record<string, [AuthorityHolder, string]> = {
   'บริหาร สูง': ['permanent-secretary', '(2)'],
   'บริหาร ต้น': ['permanent-secretary', '(3)'],
   'อำนวยการ สูง': ['permanent-secretary', '(5)'],
@@ -48,34 +48,34 @@ const above: Record<string, [Holder, string]> = {
   'ทั่วไป ทักษะพิเศษ': ['director-general', '(9)'],
 }
 
-const powerOfHolder = (holder: Holder, clause: string | null): Power => ({
+const buildAuthority = (holder: AuthorityHolder, clause: string | null): DisciplinaryAuthority => ({
   holder,
   missing: null,
   clause,
   subcommittee: subcommittees[holder],
 })
-const lacking = (missing: Power['missing']): Power => ({holder: null, missing, clause: null, subcommittee: null})
+const buildUnknownAuthority = (missing: DisciplinaryAuthority['missing']): DisciplinaryAuthority => ({holder: null, missing, clause: null, subcommittee: null})
 
 /**
  * Determines the disciplinary authority over an accused from their position. `administration` is the value in the
  * position register, or `elsewhere` for another province's administration.
  */
-export function powerOver({personnelType, positionType, positionLevel: level, administration}: Placed): Power {
-  if (personnelType === null) return lacking('personnelType')
-  if (personnelType !== civilServant) return powerOfHolder('outside-act', null)
-  const higher = above[`${positionType} ${level}`]
-  if (higher) return powerOfHolder(...higher)
+export function findDisciplinaryAuthority({personnelType, positionType, positionLevel: level, administration}: AccusedPositionRank): DisciplinaryAuthority {
+  if (personnelType === null) return buildUnknownAuthority('personnelType')
+  if (personnelType !== civilServant) return buildAuthority('outside-act', null)
+  const higher = seniorPositionAuthorities[`${positionType} ${level}`]
+  if (higher) return buildAuthority(...higher)
   const inProvince = governorPower({kind: personnelType, positionType, level, administration: 'provincial'})
-  if (inProvince?.discipline !== 'orders') return lacking('positionLevel')
-  if (administration === null) return lacking('administration')
-  if (administration === 'central') return powerOfHolder('director-general', level === 'ชำนาญการพิเศษ' ? '(9)' : '(10)')
-  return powerOfHolder(administration === 'provincial' ? 'governor' : 'other-governor', '(11)')
+  if (inProvince?.discipline !== 'orders') return buildUnknownAuthority('positionLevel')
+  if (administration === null) return buildUnknownAuthority('administration')
+  if (administration === 'central') return buildAuthority('director-general', level === 'ชำนาญการพิเศษ' ? '(9)' : '(10)')
+  return buildAuthority(administration === 'provincial' ? 'governor' : 'other-governor', '(11)')
 }
 
 /** Returns true if the accused is known to be outside the governor's disciplinary authority. */
-export const isOutside = (accused: Placed): boolean => ![null, 'governor'].includes(powerOver(accused).holder)
+export const isOutsideGovernorAuthority = (accused: AccusedPositionRank): boolean => ![null, 'governor'].includes(findDisciplinaryAuthority(accused).holder)
 
-export type Joint = {
+export type JointInquiryAuthority = {
   /**
    * Whether there is a single accused, or the accused span one department, several departments or several ministries.
    * Null if this is unknown.
@@ -85,18 +85,18 @@ export type Joint = {
    * Who appoints the joint inquiry. `together` means the authorities of all the accused jointly, and `regulation` that
    * the Act leaves the question to the กฎ ก.พ. Null if unknown.
    */
-  appointer: Holder | 'together' | 'prime-minister' | 'regulation' | null
+  appointer: AuthorityHolder | 'together' | 'prime-minister' | 'regulation' | null
   /** The paragraph of s.94. */
   clause: string | null
 }
 
-const underAct = (accused: readonly Belonging[]) => accused.filter((who) => powerOver(who).holder !== 'outside-act')
+const filterAccusedUnderAct = (accused: readonly AccusedAffiliation[]) => accused.filter((who) => findDisciplinaryAuthority(who).holder !== 'outside-act')
 
 /**
  * Returns true if the accused belong to different ministries or departments (`part`), or null if missing data leaves
  * this open.
  */
-function differ(accused: readonly Belonging[], part: 'ministry' | 'department'): boolean | null {
+function belongToDifferentBodies(accused: readonly AccusedAffiliation[], part: 'ministry' | 'department'): boolean | null {
   const names = accused.map((who) => who[part]?.replace(/\s/g, '') || null)
   if (new Set(names.filter(Boolean)).size > 1) return true
   const oneAgency = accused.every(({agencyId}) => agencyId !== null && agencyId === accused[0]?.agencyId)
@@ -104,20 +104,20 @@ function differ(accused: readonly Belonging[], part: 'ministry' | 'department'):
 }
 
 /** Determines who appoints the inquiry committee when several officials are jointly accused of one offence. */
-export function jointOf({accused: everybody}: {accused: readonly Belonging[]}): Joint {
-  const accused = underAct(everybody)
-  const holders = [...new Set(accused.map((who) => powerOver(who).holder))]
+export function findJointInquiryAuthority({accused: everybody}: {accused: readonly AccusedAffiliation[]}): JointInquiryAuthority {
+  const accused = filterAccusedUnderAct(everybody)
+  const holders = [...new Set(accused.map((who) => findDisciplinaryAuthority(who).holder))]
   const [first = null] = holders
-  const common = (otherwise: Joint['appointer']) =>
+  const common = (otherwise: JointInquiryAuthority['appointer']) =>
     holders.includes(null) ? null : holders.length === 1 ? first : otherwise
   if (accused.length < 2) return {across: 'one', appointer: first, clause: null}
-  const ministries = differ(accused, 'ministry')
+  const ministries = belongToDifferentBodies(accused, 'ministry')
   if (ministries) {
     const highest = accused.some((who) => who.positionType === 'บริหาร' && who.positionLevel === 'สูง')
     const together = first === 'governor' ? common('together') : holders.includes(null) ? null : 'together'
     return {across: 'ministries', appointer: highest ? 'prime-minister' : together, clause: '(3)'}
   }
-  const departments = ministries === null ? null : differ(accused, 'department')
+  const departments = ministries === null ? null : belongToDifferentBodies(accused, 'department')
   if (departments === null) return {across: null, appointer: null, clause: null}
   if (departments) return {across: 'departments', appointer: 'permanent-secretary', clause: '(2)'}
   const appointer = common('regulation')
@@ -128,10 +128,10 @@ export function jointOf({accused: everybody}: {accused: readonly Belonging[]}): 
  * Determines whether a decision is reported to ก.พ. or to the ministry's อ.ก.พ. `resolvedBy` is the อ.ก.พ. whose
  * resolution the decision followed, if any. Returns null if the ministry of one of several accused is unknown.
  */
-export function superiorOf(
-  {accused}: {accused: readonly Belonging[]},
+export function findReportingAuthority(
+  {accused}: {accused: readonly AccusedAffiliation[]},
   resolvedBy: Subcommittee | null = null,
-): Superior | null {
-  const several = resolvedBy === 'ministry' || differ(underAct(accused), 'ministry')
+): SupervisoryBody | null {
+  const several = resolvedBy === 'ministry' || belongToDifferentBodies(filterAccusedUnderAct(accused), 'ministry')
   return several === null ? null : several ? 'ocsc' : 'ministry-subcommittee'
 }

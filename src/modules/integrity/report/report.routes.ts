@@ -1,41 +1,41 @@
 // The public routes on which a complainant submits a complaint and, with the receipt code, follows its progress and
 // adds to it. They show only the docket's number, date and broad status, and the messages written for the complainant.
 import type {Deps, Reader, Translate} from '#core'
-import {idsOf, type Keys} from '#lib'
-import {refusedNotice} from '#services/accounts'
+import {pluckIds, type Keys} from '#lib'
+import {buildRefusalNotice} from '#services/accounts'
 import {
-  addingForm,
-  type Following,
-  fileFields,
+  buildPortalFollowUpForm,
+  type PortalTracking,
+  portalFileFields,
   portalRoutes,
-  type Sender,
-  type Sent,
-  secretFiles,
+  type PortalSender,
+  type SubmittedPortalForm,
+  prepareSecretSenderFiles,
 } from '#services/portal'
 import {readSetting} from '#services/settings'
-import {type Day, withoutOthers} from '#thai'
+import {type Day, redactOtherPeople} from '#thai'
 import {callout, field, parseFields, type Routes, show, translatorFor} from '#web'
-import {newsForCentre} from '../centre/centre.ts'
-import {complainantByReceipt, complainantsOf} from '../complainant/complainant.store.ts'
+import {listDocketUpdatesForCentre} from '../centre/centre.ts'
+import {complainantByReceipt, listComplainants} from '../complainant/complainant.store.ts'
 import type {ComplainantTable} from '../complainant/complainant.ts'
-import {identityOf} from '../complainant/complainant.ts'
-import {letterFields, longest, signatureProblems} from '../complaint/letter.ts'
-import {dossiersOf} from '../docket/docket.store.ts'
-import {isEnd} from '../docket/docket.ts'
-import {hasReader, readerWarning} from '../docket/readers.store.ts'
-import {ever} from '../docket/standing.ts'
+import {decryptComplainantIdentity} from '../complainant/complainant.ts'
+import {publicComplaintFields, maxComplaintLength, validateAnonymityChoice} from '../complaint/letter.ts'
+import {loadDossiers} from '../docket/docket.store.ts'
+import {isFinalDocketState} from '../docket/docket.ts'
+import {hasActiveCaseManager, findMissingReaderWarning} from '../docket/readers.store.ts'
+import {listStepsEver} from '../docket/standing.ts'
 import type {DocketTable} from '../docket/tables.ts'
-import {idsJoinedTo} from '../screening/joined.store.ts'
-import {addToComplaint, joinChainOf, sendLetter} from './report.actions.ts'
-import {reportPortal} from './report.portal.ts'
+import {listMergedDocketIds} from '../screening/joined.store.ts'
+import {addToComplaint, loadDocketMergeChain, submitPublicComplaint} from './report.actions.ts'
+import {complaintPortal} from './report.portal.ts'
 
 /**
  * The fields of the form that adds text to a complaint. A portal serves its own forms, so they are rendered and parsed
  * without `formGroup`.
  */
 const additionFields = {
-  words: field.textarea(longest, {help: 'publicReport.help.what'}),
-  named: letterFields.named,
+  words: field.textarea(maxComplaintLength, {help: 'publicReport.help.what'}),
+  named: publicComplaintFields.named,
 }
 
 
@@ -43,9 +43,9 @@ const additionFields = {
  * Maps about thirty docket statuses to five public ones, because the exact status would reveal what is happening to an
  * official.
  */
-function progressOf({state, caseOn}: DocketTable) {
+function getPublicProgress({state, caseOn}: DocketTable) {
   if (state === 'handed-over') return 'sentOn'
-  if (isEnd(state)) return 'ended'
+  if (isFinalDocketState(state)) return 'ended'
   if (state === 'received') return 'received'
   return caseOn === null ? 'screening' : 'underWay'
 }
@@ -54,19 +54,19 @@ function progressOf({state, caseOn}: DocketTable) {
  * Lists the notices to a complainant: all those recorded in their own docket since they wrote and, from a docket it was
  * merged into, only results since the merger. Other complainants' names are removed.
  */
-async function toldToComplainant(db: Reader, keys: Keys, sender: ComplainantTable, chain: DocketTable[], t: Translate) {
-  const dossiers = await dossiersOf(db, chain)
-  const ids = new Set([...idsOf(chain), ...(await idsJoinedTo(db, chain.at(-1)?.id ?? ''))])
-  const writers = (await Promise.all([...ids].map((id) => complainantsOf(db, id)))).flat()
-  const people = writers.map((row) => identityOf(keys, row))
+async function listComplainantNotices(db: Reader, keys: Keys, sender: ComplainantTable, chain: DocketTable[], t: Translate) {
+  const dossiers = await loadDossiers(db, chain)
+  const ids = new Set([...pluckIds(chain), ...(await listMergedDocketIds(db, chain.at(-1)?.id ?? ''))])
+  const writers = (await Promise.all([...ids].map((id) => listComplainants(db, id)))).flat()
+  const people = writers.map((row) => decryptComplainantIdentity(keys, row))
   return dossiers.flatMap((dossier, at) => {
     const joinedAt = dossiers[at - 1]?.steps.findLast(({kind}) => kind === 'joined')?.id ?? ''
-    return ever({...dossier, who: null}, 'told')
+    return listStepsEver({...dossier, who: null}, 'told')
       .filter(({id, details}) => id > sender.id && (at === 0 || (details.what === 'result' && id > joinedAt)))
       .map(({onDay, details, words: text}) => ({
         onDay,
         what: t(`complainant.what.${details.what}`),
-        words: text && withoutOthers(text, people)(identityOf(keys, sender)),
+        words: text && redactOtherPeople(text, people)(decryptComplainantIdentity(keys, sender)),
       }))
   })
 }
@@ -76,20 +76,20 @@ async function toldToComplainant(db: Reader, keys: Keys, sender: ComplainantTabl
  * centre's public page.
  */
 const isAtCentre = async (db: Reader, docketId: string, today: Day): Promise<boolean> =>
-  (await readSetting(db, 'centre.open', today)) === 'on' && (await newsForCentre({db}, [docketId]))[0]?.isSent === true
+  (await readSetting(db, 'centre.open', today)) === 'on' && (await listDocketUpdatesForCentre({db}, [docketId]))[0]?.isSent === true
 
 async function progressPage(
   {db, keys}: {db: Reader; keys: Keys},
-  {sender, visit, megabytes}: Following<ComplainantTable & Sender>,
-  sent: Sent,
+  {sender, visit, megabytes}: PortalTracking<ComplainantTable & PortalSender>,
+  sent: SubmittedPortalForm,
   today: Day,
   t: Translate,
 ) {
-  const chain = await joinChainOf(db, sender.docketId)
+  const chain = await loadDocketMergeChain(db, sender.docketId)
   const own = chain[0] as DocketTable
   const now = chain.at(-1) as DocketTable
-  const progress = progressOf(now)
-  const isUnread = progress === 'received' && !(await hasReader(db, now.desk, today))
+  const progress = getPublicProgress(now)
+  const isUnread = progress === 'received' && !(await hasActiveCaseManager(db, now.desk, today))
   const missing = own.desk === null ? 'nobody' : isUnread ? 'noReader' : null
   const elsewhere = missing ?? (sender.namesGovernor === 1 ? 'governor' : null)
   return {
@@ -103,20 +103,20 @@ async function progressPage(
     elsewhere:
       elsewhere && callout('attention', t(`publicReport.elsewhere.${elsewhere}`), t('publicReport.elsewhere.where')),
     atCentre: progress === 'sentOn' && now === own && (await isAtCentre(db, own.id, today)),
-    told: await toldToComplainant(db, keys, sender, chain, t),
-    refused: refusedNotice(sent.formState, t),
-    isOpen: !isEnd(now.state),
+    told: await listComplainantNotices(db, keys, sender, chain, t),
+    refused: buildRefusalNotice(sent.formState, t),
+    isOpen: !isFinalDocketState(now.state),
     // Redisplay the text that the complainant entered, even if the case has ended and it can no longer be added.
     words:
-      isEnd(now.state) && sent.form !== 'words' ? null : addingForm('words', additionFields, 'publicReport', sent, t),
-    files: addingForm('files', fileFields(megabytes, true), 'publicReport', sent, t),
+      isFinalDocketState(now.state) && sent.form !== 'words' ? null : buildPortalFollowUpForm('words', additionFields, 'publicReport', sent, t),
+    files: buildPortalFollowUpForm('files', portalFileFields(megabytes, true), 'publicReport', sent, t),
   }
 }
 
-export function reportRoutes(router: Routes, deps: Deps): void {
-  const warning = () => readerWarning(deps.db, deps.clock.today())
+export function publicComplaintRoutes(router: Routes, deps: Deps): void {
+  const warning = () => findMissingReaderWarning(deps.db, deps.clock.today())
   portalRoutes(router, deps, {
-    portal: reportPortal,
+    portal: complaintPortal,
     area: 'publicReport',
     letter: {
       view: 'integrity/report/form',
@@ -124,13 +124,13 @@ export function reportRoutes(router: Routes, deps: Deps): void {
         office: await readSetting(deps.db, 'office.name', deps.clock.today()),
         noReader: await warning(),
       }),
-      fields: letterFields,
+      fields: publicComplaintFields,
       widgets: async () => ({
         nationalId: null,
         ...(!(await warning()) && {named: {help: 'publicReport.namedHelp'}}),
       }),
-      check: signatureProblems,
-      send: (tx, letter) => sendLetter(tx, deps, letter),
+      check: validateAnonymityChoice,
+      send: (tx, letter) => submitPublicComplaint(tx, deps, letter),
     },
     senderOf: complainantByReceipt,
     async showProgress(ctx, following, sent) {
@@ -144,7 +144,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
       },
     },
     files({state}, sender, sent) {
-      const {files, flash} = secretFiles(state.body, sent)
+      const {files, flash} = prepareSecretSenderFiles(state.body, sent)
       return {keep: (tx) => addToComplaint(tx, deps, sender, {files}), flash}
     },
   })

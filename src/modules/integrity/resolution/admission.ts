@@ -3,58 +3,58 @@
 
 import type {Reader} from '#core'
 import {notFound} from '#lib'
-import {type Matter, mattersOf, peopleReached} from '#modules/committee'
+import {type OfferedMatter, listOfferedMatters, listMatterRecipients} from '#modules/committee'
 import type {Day} from '#thai'
-import {stepSubject} from '../docket/docket.ts'
+import {docketStepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {isBarred} from '../docket/guard.ts'
-import {type AtRow, peopleForm} from '../docket/people/people.ts'
-import {within} from '../inquiry/members.ts'
+import {isBarredFromDocket} from '../docket/guard.ts'
+import {type PeopleFormContext, definePeopleForm} from '../docket/people/people.ts'
+import {filterStepsByKind} from '../inquiry/members.ts'
 import * as ask from '../step/ask.ts'
 import {writeStep} from '../step/step-write.ts'
-import {handOvers} from './item-file.store.ts'
-import {answerIn} from './resolution.ts'
+import {listAccountOwnerChanges} from './item-file.store.ts'
+import {getSubcommitteeAnswer} from './resolution.ts'
 
 /**
  * Finds which of the accounts may have changed owner since the case was first sent to the sub-commission, and are not
  * yet confirmed. Sending the case again does not confirm them.
  */
-export async function unadmitted(db: Reader, dossier: Dossier, accountIds: string[]) {
-  const [sent] = within(dossier, 'sent-to-committee')
-  const admitted = within(dossier, 'note').map(({details}) => details.admits)
-  return sent ? (await handOvers(db, accountIds, sent.recordedAt)).filter(({id}) => !admitted.includes(id)) : []
+export async function findUnconfirmedAccounts(db: Reader, dossier: Dossier, accountIds: string[]) {
+  const [sent] = filterStepsByKind(dossier, 'sent-to-committee')
+  const admitted = filterStepsByKind(dossier, 'note').map(({details}) => details.admits)
+  return sent ? (await listAccountOwnerChanges(db, accountIds, sent.recordedAt)).filter(({id}) => !admitted.includes(id)) : []
 }
 
 /** Lists the unconfirmed accounts of the members and secretaries who have yet to decide a matter. */
-export async function awaitingKeeper(of: {db: Reader; today: Day}, dossier: Dossier, matter: Matter) {
-  const people = answerIn(matter) ? [] : await peopleReached(of, matter)
-  const ids = people.flatMap((person) => (isBarred(dossier, person) ? [] : (person.accountId ?? [])))
-  return unadmitted(of.db, dossier, ids)
+export async function listMembersAwaitingConfirmation(of: {db: Reader; today: Day}, dossier: Dossier, matter: OfferedMatter) {
+  const people = getSubcommitteeAnswer(matter) ? [] : await listMatterRecipients(of, matter)
+  const ids = people.flatMap((person) => (isBarredFromDocket(dossier, person) ? [] : (person.accountId ?? [])))
+  return findUnconfirmedAccounts(of.db, dossier, ids)
 }
 
 /**
  * Returns the unconfirmed account change that the URL refers to.
  * @throws Refusal not-found if there is none.
  */
-async function named(at: AtRow) {
-  const sent = within(at, 'sent-to-committee').map(({id}) => id)
-  for (const matter of await mattersOf(at.db, stepSubject, sent)) {
-    const found = (await awaitingKeeper(at, at, matter)).find(({id}) => id === at.row)
+async function requireUnconfirmedAccount(at: PeopleFormContext) {
+  const sent = filterStepsByKind(at, 'sent-to-committee').map(({id}) => id)
+  for (const matter of await listOfferedMatters(at.db, docketStepSubject, sent)) {
+    const found = (await listMembersAwaitingConfirmation(at, at, matter)).find(({id}) => id === at.row)
     if (found) return found
   }
   throw notFound()
 }
 
-export const memberAdmission = peopleForm({
+export const memberAccountConfirmationForm = definePeopleForm({
   name: 'memberAdmission',
   path: 'members/:row/admission',
   by: 'assign',
   async asks(at) {
-    const {name, accountName} = await named(at)
+    const {name, accountName} = await requireUnconfirmedAccount(at)
     return {reason: ask.text(240, {values: {name, account: accountName}})}
   },
   async act(tx, at, {reason}) {
-    const {id, name} = await named(at)
+    const {id, name} = await requireUnconfirmedAccount(at)
     const summary = [{label: 'dockets.memberAdmission.title', value: name}]
     await writeStep(tx, at, {kind: 'note', details: {admits: id}, words: reason, said: summary})
   },

@@ -1,9 +1,9 @@
 import {docketPath} from '../docket/docket.ts'
-import type {Section} from '../docket/section.ts'
+import type {DocketSection} from '../docket/section.ts'
 
-export const coverPath = (id: string): string => `${docketPath(id)}/cover`
+export const docketCoverPath = (id: string): string => `${docketPath(id)}/cover`
 
-export const coverSection: Section = async ({opened}) => ({
+export const docketCoverSection: DocketSection = async ({opened}) => ({
   view: 'integrity/resolution/_cover',
-  model: {href: coverPath(opened.docket.id)},
+  model: {href: docketCoverPath(opened.docket.id)},
 })

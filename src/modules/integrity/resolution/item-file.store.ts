@@ -1,25 +1,25 @@
 import type {Ability, Reader} from '#core'
-import {notBarred} from '../docket/access.store.ts'
+import {notBarredCondition} from '../docket/access.store.ts'
 
 /**
  * Finds the docket of a step, unless the user is excluded from it. The caller must already have checked that the user
  * has access.
  */
-export const unbarredDocketOf = (db: Reader, ability: Ability, stepId: string) =>
+export const findDocketUnlessExcluded = (db: Reader, ability: Ability, stepId: string) =>
   db
     .selectFrom('docket')
     .innerJoin('docketStep', 'docketStep.docketId', 'docket.id')
     .selectAll('docket')
     .where('docketStep.id', '=', stepId)
     .where('docket.destroyedOn', 'is', null)
-    .where(notBarred(ability))
+    .where(notBarredCondition(ability))
     .executeTakeFirst()
 
 /**
  * Returns each account's latest event after `since` that may mean a change of owner: use of a password setup link, or a
  * new link to an official or an identity provider.
  */
-export async function handOvers(db: Reader, accountIds: string[], since: string) {
+export async function listAccountOwnerChanges(db: Reader, accountIds: string[], since: string) {
   const rows = await db
     .selectFrom('event')
     .innerJoin('account', 'account.id', 'event.subjectId')

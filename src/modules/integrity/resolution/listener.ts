@@ -1,22 +1,22 @@
 import type {Deps, Listener} from '#core'
-import {docketSubject, stepSubject} from '../docket/docket.ts'
+import {docketSubject, docketStepSubject} from '../docket/docket.ts'
 import {syncResolutions} from './in-step.ts'
-import {docketsTouched} from './resolution.store.ts'
+import {findAffectedDocketIds} from './resolution.store.ts'
 
 /**
  * Matches the event types that need no synchronisation: reading and signing in change nothing, a new docket has no
  * committee matter yet, and notes are autosaved during typing.
  */
-const idle = /\.(viewed|exported|downloaded|received|noted)$|^identity\.account\.(?!renamed|tied)/
+const ignoredEventPattern = /\.(viewed|exported|downloaded|received|noted)$|^identity\.account\.(?!renamed|tied)/
 
 /**
  * Listens for the events that may affect a docket's matter before the sub-commission, and synchronises the affected
  * dockets.
  */
-export const matterListener = (deps: Deps): Listener => ({
+export const committeeMatterListener = (deps: Deps): Listener => ({
   hears: [
     docketSubject,
-    stepSubject,
+    docketStepSubject,
     'AgendaItem',
     'Resolution',
     'Meeting',
@@ -27,8 +27,8 @@ export const matterListener = (deps: Deps): Listener => ({
     'FormerFile',
   ],
   async listen(tx, events) {
-    const changes = events.filter(({type}) => !idle.test(type))
-    const ids = changes.length === 0 ? [] : await docketsTouched(tx.db, changes)
+    const changes = events.filter(({type}) => !ignoredEventPattern.test(type))
+    const ids = changes.length === 0 ? [] : await findAffectedDocketIds(tx.db, changes)
     if (ids.length > 0) await syncResolutions(tx, deps, ids)
   },
 })

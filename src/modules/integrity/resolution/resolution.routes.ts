@@ -1,42 +1,42 @@
 // Routes that put a disciplinary case on the sub-commission's agenda and show its case bundle to the members.
-import {type Deps, type Reader, recordSeen} from '#core'
-import {conflict, idsOf, notFound, orNotFound, readJson} from '#lib'
-import {itemBefore, mattersOf, meetingsAhead, placePastSecretary} from '#modules/committee'
-import {showIssued} from '#services/documents'
-import {fileById, filesForMany, sendFile} from '#services/files'
+import {type Deps, type Reader, recordReadAccess} from '#core'
+import {conflict, pluckIds, notFound, orNotFound, readJson} from '#lib'
+import {findItemOfPendingMeeting, listOfferedMatters, listScheduledMeetings, placeOfferWithoutSecretary} from '#modules/committee'
+import {showIssuedDocument} from '#services/documents'
+import {fileById, listFileViewsByRecord, sendFile} from '#services/files'
 import type {Day} from '#thai'
 import {type Ctx, field, pageHead, type Routes, show, translatorFor} from '#web'
-import {dockets, dossierOf, stepRowsOf} from '../docket/docket.store.ts'
-import {stepPath, stepSubject} from '../docket/docket.ts'
+import {dockets, loadDossier, listDocketStepRows} from '../docket/docket.store.ts'
+import {docketStepPath, docketStepSubject} from '../docket/docket.ts'
 import {docketForms} from '../docket/docket-form.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
-import {concernsOf} from '../docket/guard.ts'
-import {lockDocketFor, openDocket} from '../docket/lock.ts'
-import {describeSummary, stepTemplate, withPost} from '../step/paper.ts'
-import {unadmitted} from './admission.ts'
-import {coverRoutes} from './cover.routes.ts'
-import {unbarredDocketOf} from './item-file.store.ts'
-import {isUnattended} from './resolution.panel.ts'
-import {fileOf, itemFilePath} from './resolution.ts'
+import {loadBarReasons} from '../docket/guard.ts'
+import {lockDocketForAction, requireDocket} from '../docket/lock.ts'
+import {translateStepSummary, stepTemplate, formatNameWithPost} from '../step/paper.ts'
+import {findUnconfirmedAccounts} from './admission.ts'
+import {docketCoverRoutes} from './cover.routes.ts'
+import {findDocketUnlessExcluded} from './item-file.store.ts'
+import {isOfferWithoutSecretary} from './resolution.panel.ts'
+import {listCaseBundleSteps, caseBundlePath} from './resolution.ts'
 
-export function resolutionRoutes(router: Routes, deps: Deps): void {
-  const base = itemFilePath(':item')
-  router.get(base, (ctx) => showFile(ctx, deps))
+export function caseResolutionRoutes(router: Routes, deps: Deps): void {
+  const base = caseBundlePath(':item')
+  router.get(base, (ctx) => showCaseBundle(ctx, deps))
   router.get(`${base}/steps/:step/paper`, (ctx) => showDocument(ctx, deps))
   router.get(`${base}/files/:file`, (ctx) => download(ctx, deps))
-  coverRoutes(router, deps)
+  docketCoverRoutes(router, deps)
   const {db, clock} = deps
   const form = docketForms(router, deps, 'verdict')
   // If every secretary is excluded from the docket, the case manager puts the matter on an agenda.
   form('placing', {
-    path: `${stepPath(':id', ':step')}/placing`,
+    path: `${docketStepPath(':id', ':step')}/placing`,
     async load(ctx) {
-      const opened = await openDocket(ctx, deps, 'edit')
-      const {offer} = await matterOf(db, opened, ctx.params.step)
-      return {...opened, meetings: await meetingsAhead(db, offer.committeeId, clock.today())}
+      const opened = await requireDocket(ctx, deps, 'edit')
+      const {offer} = await requireMatterOfStep(db, opened, ctx.params.step)
+      return {...opened, meetings: await listScheduledMeetings(db, offer.committeeId, clock.today())}
     },
     async requireOpen(opened, {params}) {
-      await unattendedOffer({db, today: clock.today()}, opened, params.step)
+      await requireUnattendedOffer({db, today: clock.today()}, opened, params.step)
       if (opened.meetings.length === 0) throw conflict('verdict.problem.noMeeting')
     },
     fields: {meetingId: field.reference({kind: 'radios', label: 'offer.field.meeting'})},
@@ -51,8 +51,8 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     values: ({meetings}) => ({meetingId: meetings[0]?.id}),
     page: (_, t) => ({title: t('verdict.place'), lead: t('verdict.unattended'), verb: t('verdict.place')}),
     async run(tx, {docket}, {meetingId}, {param}) {
-      const offer = await unattendedOffer(tx, await lockDocketFor(tx, docket.id, 'edit'), param('step'))
-      await placePastSecretary(tx, offer.id, meetingId)
+      const offer = await requireUnattendedOffer(tx, await lockDocketForAction(tx, docket.id, 'edit'), param('step'))
+      await placeOfferWithoutSecretary(tx, offer.id, meetingId)
     },
     flash: 'verdict.said.placed',
   })
@@ -62,9 +62,9 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
  * Returns the committee matter that a step of this docket created.
  * @throws Refusal not-found if there is none.
  */
-async function matterOf(db: Reader, {steps}: Dossier, stepId: string | undefined) {
+async function requireMatterOfStep(db: Reader, {steps}: Dossier, stepId: string | undefined) {
   const ids = steps.flatMap(({id}) => (id === stepId ? id : []))
-  const [matter] = await mattersOf(db, stepSubject, ids)
+  const [matter] = await listOfferedMatters(db, docketStepSubject, ids)
   if (!matter) throw notFound()
   return matter
 }
@@ -73,9 +73,9 @@ async function matterOf(db: Reader, {steps}: Dossier, stepId: string | undefined
  * Returns a step's proposed agenda item, provided that no secretary can put it on an agenda.
  * @throws Refusal not-found; conflict if it is already on an agenda or a secretary can place it.
  */
-async function unattendedOffer(now: {db: Reader; today: Day}, dossier: Dossier, stepId: string | undefined) {
-  const matter = await matterOf(now.db, dossier, stepId)
-  if (!(await isUnattended(now, dossier, matter))) throw conflict('docket.problem.notNow')
+async function requireUnattendedOffer(now: {db: Reader; today: Day}, dossier: Dossier, stepId: string | undefined) {
+  const matter = await requireMatterOfStep(now.db, dossier, stepId)
+  if (!(await isOfferWithoutSecretary(now, dossier, matter))) throw conflict('docket.problem.notNow')
   return matter.offer
 }
 
@@ -85,35 +85,35 @@ async function unattendedOffer(now: {db: Reader; today: Day}, dossier: Dossier, 
  * only.
  * @throws Refusal not-found for anyone else.
  */
-async function openFile(ctx: Ctx, deps: Deps) {
+async function loadCaseBundle(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {caller} = ctx.state
   const today = deps.clock.today()
-  const item = await itemBefore(db, caller.ability, stepSubject, String(ctx.params.item), today)
-  const docket = item && (await unbarredDocketOf(db, caller.ability, item.sourceId ?? ''))
+  const item = await findItemOfPendingMeeting(db, caller.ability, docketStepSubject, String(ctx.params.item), today)
+  const docket = item && (await findDocketUnlessExcluded(db, caller.ability, item.sourceId ?? ''))
   if (!item || !docket) throw notFound()
-  const dossier = await dossierOf(db, docket)
+  const dossier = await loadDossier(db, docket)
   const sent = dossier.steps.find(({id}) => id === item.sourceId)
   const who = dossier.accused.find(({id}) => id === sent?.accusedId)
   // Check the user's involvement directly, because a family relationship entered a moment ago has not yet created an
   // exclusion.
-  const [why] = await concernsOf({db, today}, dossier, [caller.actor])
-  const [unsure] = await unadmitted(db, dossier, [caller.actor.accountId ?? ''])
-  if (!who || why || unsure) throw notFound()
+  const [why] = await loadBarReasons({db, today}, dossier, [caller.actor])
+  const [unconfirmed] = await findUnconfirmedAccounts(db, dossier, [caller.actor.accountId ?? ''])
+  if (!who || why || unconfirmed) throw notFound()
   const seen = (step?: string) => {
     const after = {name: who.name, meeting: `${item.number}/${item.year}`, ...(step && {step})}
-    return recordSeen(deps, caller, async (tx) => dockets.tell(tx, docket, 'viewed', {after}))
+    return recordReadAccess(deps, caller, async (tx) => dockets.tell(tx, docket, 'viewed', {after}))
   }
-  return {item, who, steps: fileOf({...dossier, who}), docket, seen}
+  return {item, who, steps: listCaseBundleSteps({...dossier, who}), docket, seen}
 }
 
-async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
-  const {item, who, steps, docket, seen} = await openFile(ctx, deps)
+async function showCaseBundle(ctx: Ctx, deps: Deps): Promise<void> {
+  const {item, who, steps, docket, seen} = await loadCaseBundle(ctx, deps)
   await seen()
   const t = translatorFor(ctx)
-  const path = itemFilePath(item.id)
-  const ids = idsOf(steps)
-  const [rows, files] = await Promise.all([stepRowsOf(deps.db, docket.id), filesForMany(deps, stepSubject, ids, t)])
+  const path = caseBundlePath(item.id)
+  const ids = pluckIds(steps)
+  const [rows, files] = await Promise.all([listDocketStepRows(deps.db, docket.id), listFileViewsByRecord(deps, docketStepSubject, ids, t)])
   const title = t('verdict.file.title')
   const meeting = `/meetings/${item.meetingId}`
   show(ctx, deps, 'integrity/resolution/file', {
@@ -122,7 +122,7 @@ async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
       {label: t('verdict.meeting', {number: item.number, year: item.year, day: item.heldOn}), href: meeting},
       {label: item.title, href: `${meeting}/items/${item.id}`},
     ),
-    lead: withPost(who),
+    lead: formatNameWithPost(who),
     steps: ids
       .flatMap((id) => rows.filter((row) => row.id === id))
       .toReversed()
@@ -134,7 +134,7 @@ async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
         letter,
         words: text,
         by,
-        facts: describeSummary(readJson<StepSummary>(said), t).map((fact) => ({...fact, href: null, note: null})),
+        facts: translateStepSummary(readJson<StepSummary>(said), t).map((fact) => ({...fact, href: null, note: null})),
         files: (files.get(id) ?? []).map((file) => ({...file, href: `${path}/files/${file.id}`})),
         paper: paper === null ? null : `${path}/steps/${id}/paper`,
       })),
@@ -142,16 +142,16 @@ async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
-  const {item, steps, seen} = await openFile(ctx, deps)
+  const {item, steps, seen} = await loadCaseBundle(ctx, deps)
   const step = orNotFound(steps.find(({id}) => id === ctx.params.step))
   await seen(step.kind)
-  await showIssued(ctx, deps, stepTemplate, step.id, {back: itemFilePath(item.id), latestOnly: true})
+  await showIssuedDocument(ctx, deps, stepTemplate, step.id, {back: caseBundlePath(item.id), latestOnly: true})
 }
 
 async function download(ctx: Ctx, deps: Deps): Promise<void> {
-  const {steps, seen} = await openFile(ctx, deps)
+  const {steps, seen} = await loadCaseBundle(ctx, deps)
   const file = await fileById(deps.db, String(ctx.params.file))
-  const step = file?.subject === stepSubject && steps.find(({id}) => id === file.subjectId)
+  const step = file?.subject === docketStepSubject && steps.find(({id}) => id === file.subjectId)
   if (!file || !step) throw notFound()
   await seen(step.kind)
   await sendFile(ctx, deps, file, true)

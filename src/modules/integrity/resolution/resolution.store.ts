@@ -1,16 +1,16 @@
-import {type Actor, cachedQuery, type Reader, type Recorded} from '#core'
-import {docketSubject, stepSubject} from '../docket/docket.ts'
+import {type Actor, cachedQuery, type Reader, type RecordedEvent} from '#core'
+import {docketSubject, docketStepSubject} from '../docket/docket.ts'
 
-const offered = (db: Reader) =>
+const selectDocketOffers = (db: Reader) =>
   db
     .selectFrom('agendaOffer')
     .innerJoin('docketStep', 'docketStep.id', 'agendaOffer.subjectId')
-    .where('agendaOffer.subject', '=', stepSubject)
+    .where('agendaOffer.subject', '=', docketStepSubject)
 
 const offersWithItems = (db: Reader) =>
-  offered(db)
+  selectDocketOffers(db)
     .leftJoin('agendaItem', (on) =>
-      on.on('agendaItem.sourceSubject', '=', stepSubject).onRef('agendaItem.sourceId', '=', 'docketStep.id'),
+      on.on('agendaItem.sourceSubject', '=', docketStepSubject).onRef('agendaItem.sourceId', '=', 'docketStep.id'),
     )
     .select(['agendaOffer.id as offerId', 'agendaItem.id as itemId'])
 
@@ -27,14 +27,14 @@ const barredOffers = cachedQuery((db: Reader, {accountId, officialId}: Pick<Acto
  * Lists the proposed and scheduled agenda items of the dockets from which the user is excluded. An API token is
  * excluded from every docket.
  */
-export const barredMatters = (db: Reader, {accountId, officialId, token}: Actor) =>
+export const listExcludedAgendaItems = (db: Reader, {accountId, officialId, token}: Actor) =>
   token ? offersWithItems(db).execute() : barredOffers(db, {accountId, officialId})
 
 /**
  * Returns the IDs of the dockets with a committee matter that these events affect. A change of seats, roles, accounts
  * or families affects all such dockets.
  */
-export async function docketsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+export async function findAffectedDocketIds(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
   const of = (subject: string) => ['', ...events.flatMap((event) => (event.subject === subject ? event.subjectId : []))]
   const resolved = db.selectFrom('resolution').select('itemId').where('id', 'in', of('Resolution'))
   const sources = db
@@ -50,7 +50,7 @@ export async function docketsTouched(db: Reader, events: readonly Recorded[]): P
   const isAll = events.some(({subject}) =>
     ['Committee', 'RoleGrant', 'Account', 'OfficialFamily', 'FormerFile'].includes(subject),
   )
-  const rows = await offered(db)
+  const rows = await selectDocketOffers(db)
     .innerJoin('docket', 'docket.id', 'docketStep.docketId')
     .where('docket.destroyedOn', 'is', null)
     .select('docketStep.docketId')
@@ -59,7 +59,7 @@ export async function docketsTouched(db: Reader, events: readonly Recorded[]): P
       query.where((where) =>
         where.or([
           where('docketStep.docketId', 'in', of(docketSubject)),
-          where('docketStep.id', 'in', of(stepSubject)),
+          where('docketStep.id', 'in', of(docketStepSubject)),
           where('docketStep.id', 'in', sources),
         ]),
       ),

@@ -1,41 +1,41 @@
 // A serious disciplinary case before a sub-commission (อ.ก.พ.; Civil Service Act 2551, s.97). The provincial
 // sub-commission decides the case as an agenda item.
 import {translator} from '#core'
-import {decidedIn, type Matter} from '#modules/committee'
-import type {Details} from '../docket/details.ts'
-import type {Step} from '../docket/dossier.ts'
-import {ever, last, type Whose} from '../docket/standing.ts'
+import {formatResolutionText, type OfferedMatter} from '#modules/committee'
+import type {DocketStepDetails} from '../docket/details.ts'
+import type {DocketStep} from '../docket/dossier.ts'
+import {listStepsEver, findLastStep, type ProceedingsView} from '../docket/standing.ts'
 
 export const subcommitteeKind = 'ocsc-subcommittee'
 
 /** Returns the URL path of the case bundle that members read for an agenda item. */
-export const itemFilePath = (itemId: string): string => `/integrity/items/${itemId}`
+export const caseBundlePath = (itemId: string): string => `/integrity/items/${itemId}`
 
-export const goesOnAgenda = ({details}: Pick<Step<'sent-to-committee'>, 'details'>): boolean =>
+export const goesOnAgenda = ({details}: Pick<DocketStep<'sent-to-committee'>, 'details'>): boolean =>
   details.to === 'province' && !details.decidedOutside
 
 /** Finds the sub-commission's latest answer to the referral made in the step `sent`. */
-export const answerTo = (whose: Whose, sent: Step): Step<'committee-answered'> | undefined =>
-  ever(whose, 'committee-answered').findLast(({details}) => details.sentStepId === sent.id)
+export const findCommitteeAnswerStep = (whose: ProceedingsView, sent: DocketStep): DocketStep<'committee-answered'> | undefined =>
+  listStepsEver(whose, 'committee-answered').findLast(({details}) => details.sentStepId === sent.id)
 
 /**
  * Finds the provincial sub-commission's answer to the latest referral if the motion was carried, which lets the case
  * proceed.
  */
-export function carriedFor(whose: Whose): Step<'committee-answered'> | undefined {
-  const sent = last(whose, 'sent-to-committee')
-  const answer = sent && answerTo(whose, sent)
+export function findCarriedResolution(whose: ProceedingsView): DocketStep<'committee-answered'> | undefined {
+  const sent = findLastStep(whose, 'sent-to-committee')
+  const answer = sent && findCommitteeAnswerStep(whose, sent)
   return answer?.details.outcome === 'carried' ? answer : undefined
 }
 
-export type Answer = Pick<Details['committee-answered'], 'outcome' | 'resolutionId'> &
-  Pick<Step, 'letter' | 'words'> & {onDay: string | null}
+export type SubcommitteeAnswer = Pick<DocketStepDetails['committee-answered'], 'outcome' | 'resolutionId'> &
+  Pick<DocketStep, 'letter' | 'words'> & {onDay: string | null}
 
 /**
  * Returns the outcome of a matter in the sub-commission, or null while it is pending. A withdrawn matter stays
  * withdrawn, even if it is carried over to a later agenda.
  */
-export function answerIn({offer, items}: Matter): Answer | null {
+export function getSubcommitteeAnswer({offer, items}: OfferedMatter): SubcommitteeAnswer | null {
   const none = {resolutionId: null, letter: null, words: null, onDay: null}
   if (offer.state === 'refused') return {...none, outcome: 'refused', words: offer.refusal}
   if (offer.state === 'withdrawn' || items.some(({state}) => state === 'withdrawn'))
@@ -43,7 +43,7 @@ export function answerIn({offer, items}: Matter): Answer | null {
   const item = items.at(-1)
   if (item?.state !== 'decided' && item?.state !== 'noted') return null
   const {resolutionId, text, resolvedOn, heldOn, carried, instead} = item
-  const words = text && decidedIn({text, carried: carried ?? 1, instead}, translator('th'))
+  const words = text && formatResolutionText({text, carried: carried ?? 1, instead}, translator('th'))
   const outcome = carried === null ? 'noted' : carried === 1 ? 'carried' : 'lost'
   return {outcome, resolutionId, words, letter: `ครั้งที่ ${item.number}/${item.year}`, onDay: resolvedOn ?? heldOn}
 }
@@ -52,7 +52,7 @@ export function answerIn({offer, items}: Matter): Answer | null {
  * The kinds of step that go into a case bundle. The complaint, material from the complainant and the office's internal
  * work are left out.
  */
-const inFile: readonly Step['kind'][] = [
+const caseBundleKinds: readonly DocketStep['kind'][] = [
   'finding-received',
   'review-answered',
   'manifest',
@@ -69,7 +69,7 @@ const inFile: readonly Step['kind'][] = [
 ]
 
 /** The steps that the committee reads about one accused. */
-export function fileOf(whose: Whose): Step[] {
-  const ids = ever(whose, ...inFile).map(({id}) => id)
+export function listCaseBundleSteps(whose: ProceedingsView): DocketStep[] {
+  const ids = listStepsEver(whose, ...caseBundleKinds).map(({id}) => id)
   return whose.steps.filter((step) => ids.includes(step.kind === 'amended' ? step.details.paperStepId : step.id))
 }

@@ -2,71 +2,71 @@
 // resolution's text decides the penalty; the officer's entry counts only where the text leaves a choice.
 
 import type {Problem} from '#lib'
-import {noPenalty, type Penalty, penalties, penaltiesIn} from '#modules/committee'
+import {noPenalty, type Penalty, penalties, parsePenalties} from '#modules/committee'
 import {arabicDigits} from '#thai'
-import type {Details, Opinion} from '../docket/details.ts'
-import {last, stateOf, type Whose} from '../docket/standing.ts'
-import {isGrave} from '../penalty/course.ts'
-import {describeGrounds} from '../penalty/wording.ts'
+import type {DocketStepDetails, InquiryOpinion} from '../docket/details.ts'
+import {findLastStep, deriveProceedingsState, type ProceedingsView} from '../docket/standing.ts'
+import {isSeriousPenalty} from '../penalty/course.ts'
+import {listDecisionCitations} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
-import {longDay, thai} from '../step/paper.ts'
-import {type Now, next, stepKind} from '../step/step.ts'
-import {carriedFor, goesOnAgenda} from './resolution.ts'
+import {formatDocketDocumentDate, thai} from '../step/paper.ts'
+import {type DocketSnapshot, nextStepIf, defineStepKind} from '../step/step.ts'
+import {findCarriedResolution, goesOnAgenda} from './resolution.ts'
 
 /**
  * The penalties allowed for each finding of guilt, with null for no penalty. The penalty for a minor offence may be
  * remitted (s.96), but never that for a serious offence (s.97).
  */
-const fitting: Record<Opinion['guilt'], readonly (Penalty | null)[]> = {
+const penaltiesByGuilt: Record<InquiryOpinion['guilt'], readonly (Penalty | null)[]> = {
   none: [null],
   minor: [null, 'ภาคทัณฑ์', 'ตัดเงินเดือน', 'ลดเงินเดือน'],
   serious: ['ปลดออก', 'ไล่ออก'],
 }
 
-export const resolved = stepKind({
+export const resolutionRecordedStep = defineStepKind({
   kind: 'resolved',
   area: 'verdict',
   about: 'accused',
   by: 'edit',
   when(now) {
-    const sent = last(now, 'sent-to-committee')
-    return next(stateOf(now) === 'before-committee' && (!sent || !goesOnAgenda(sent) || carriedFor(now)))
+    const sent = findLastStep(now, 'sent-to-committee')
+    return nextStepIf(deriveProceedingsState(now) === 'before-committee' && (!sent || !goesOnAgenda(sent) || findCarriedResolution(now)))
   },
   letter: 'required',
   words: 'optional',
   files: 'required',
   own: ['onDay', 'letter', 'words', 'files'],
-  takenFrom: carriedFor,
-  earliest: (now) => last(now, 'sent-to-committee')?.onDay,
+  takenFrom: findCarriedResolution,
+  earliest: (now) => findLastStep(now, 'sent-to-committee')?.onDay,
   asks(at) {
-    const answer = carriedFor(at)
+    const answer = findCarriedResolution(at)
     // The form submits the ID of the resolution text that it displayed, because the text may be corrected before the
     // form is submitted.
     const shown = answer && {
       value: answer.id,
-      label: `${answer.letter} วันที่ ${longDay(answer.onDay)}`,
+      label: `${answer.letter} วันที่ ${formatDocketDocumentDate(answer.onDay)}`,
       help: answer.words ?? '',
     }
-    const answered = shown && ask.optionalOne([shown], {kind: 'radios', optional: false, first: shown.value})
-    const open = penaltiesResolved(at)
+    const answered = shown && ask.optionalSingleChoice([shown], {kind: 'radios', optional: false, first: shown.value})
+    const open = listResolvedPenalties(at)
     const guilts = (['serious', 'minor', 'none'] as const).filter((each) =>
-      fitting[each].some((one) => open.includes(one)),
+      penaltiesByGuilt[each].some((one) => open.includes(one)),
     )
     const choices = open.flatMap((value) => (value ? {value, label: value} : []))
     const isClear = open.length === 1 && choices.length === 1
     return {
       ...(answered && {answered: {...answered, say: () => null}}),
-      guilt: ask.one(ask.worded('verdict.guilt', guilts), {first: guilts.length === 1 ? guilts : []}),
-      penalty: ask.optionalOne(choices, isClear ? {kind: 'radios', optional: false, first: open[0] ?? ''} : {}),
+      guilt: ask.singleChoice(ask.translatedChoices('verdict.guilt', guilts), {first: guilts.length === 1 ? guilts : []}),
+      penalty: ask.optionalSingleChoice(choices, isClear ? {kind: 'radios', optional: false, first: open[0] ?? ''} : {}),
     }
   },
   details(at, {guilt, penalty: chosen}, refuse) {
-    const open = penaltiesResolved(at)
+    const open = listResolvedPenalties(at)
     const penalty = open.length === 1 ? (open[0] ?? null) : chosen
-    if (!fitting[guilt].includes(penalty)) refuse('penalty', `verdict.problem.${guilt}`)
+    if (!penaltiesByGuilt[guilt].includes(penalty)) refuse('penalty', `verdict.problem.${guilt}`)
     else if (!open.includes(penalty)) refuse('penalty', 'form.choiceRequired')
-    const by = last(at, 'sent-to-committee')?.details.to ?? 'province'
-    return {by, resolutionId: carriedFor(at)?.details.resolutionId ?? null, guilt, penalty}
+    const by = findLastStep(at, 'sent-to-committee')?.details.to ?? 'province'
+    return {by, resolutionId: findCarriedResolution(at)?.details.resolutionId ?? null, guilt, penalty}
   },
 })
 
@@ -74,7 +74,7 @@ export const resolved = stepKind({
  * The step that Mukda records automatically when the provincial sub-commission concludes a matter, and again when its
  * resolution is corrected.
  */
-export const committeeAnswered = stepKind({
+export const committeeAnsweredStep = defineStepKind({
   kind: 'committee-answered',
   area: 'verdict',
   about: 'accused',
@@ -90,8 +90,8 @@ export const committeeAnswered = stepKind({
  * Lists the penalties that the resolution's text allows, with null for no penalty. All are allowed if the text names
  * none, or if another อ.ก.พ. sent its resolution by letter.
  */
-function penaltiesResolved(whose: Whose): (Penalty | null)[] {
-  const named = penaltiesIn(carriedFor(whose)?.words ?? '')
+function listResolvedPenalties(whose: ProceedingsView): (Penalty | null)[] {
+  const named = parsePenalties(findCarriedResolution(whose)?.words ?? '')
   return named.length === 0 ? [null, ...penalties] : named.map((each) => (each === noPenalty ? null : each))
 }
 
@@ -99,15 +99,15 @@ function penaltiesResolved(whose: Whose): (Penalty | null)[] {
  * Returns the penalty that the order must impose. The resolution's text takes precedence, because earlier releases
  * could store a different penalty, or none.
  */
-export function resolvedPenalty(whose: Whose): Penalty | null {
-  const recorded = last(whose, 'resolved')?.details
+export function findResolvedPenalty(whose: ProceedingsView): Penalty | null {
+  const recorded = findLastStep(whose, 'resolved')?.details
   if (!recorded || recorded.guilt === 'none') return null
-  const [only, ...others] = penaltiesResolved(whose)
-  return only && others.length === 0 && isGrave(only) === (recorded.guilt === 'serious') ? only : recorded.penalty
+  const [only, ...others] = listResolvedPenalties(whose)
+  return only && others.length === 0 && isSeriousPenalty(only) === (recorded.guilt === 'serious') ? only : recorded.penalty
 }
 
-export const resolutionProblems = (whose: Whose): Problem[] =>
-  !last(whose, 'resolved') || penaltiesResolved(whose).includes(resolvedPenalty(whose))
+export const validateRecordedResolution = (whose: ProceedingsView): Problem[] =>
+  !findLastStep(whose, 'resolved') || listResolvedPenalties(whose).includes(findResolvedPenalty(whose))
     ? []
     : [{field: '', message: {key: 'verdict.problem.misread'}}]
 
@@ -115,7 +115,7 @@ export const resolutionProblems = (whose: Whose): Problem[] =>
  * Extracts the highest percentage and number of months, written in digits, that a text gives for a salary deduction or
  * reduction. A value that is not found is zero.
  */
-export function highestRateIn(text: string): {cutPercent: number; cutMonths: number} {
+export function parseHighestCutRate(text: string): {cutPercent: number; cutMonths: number} {
   const [terms = ''] = /(?:ตัด|ลด)\s*เงินเดือน.*/s.exec(arabicDigits(text)) ?? []
   const highest = (pattern: RegExp) => Math.max(0, ...(terms.match(pattern) ?? []).map(Number))
   return {cutPercent: highest(/(?<=ร้อยละ ?)\d+|\d+(?= ?%)/g), cutMonths: highest(/\d+(?= ?เดือน)/g)}
@@ -125,26 +125,26 @@ export function highestRateIn(text: string): {cutPercent: number; cutMonths: num
  * Validates a penalty's rate against the resolution. Only a higher rate is rejected, because the text may also quote a
  * proposal that the sub-commission lowered.
  */
-export function resolvedRateProblems(whose: Whose, details: Details['penalty-ordered']): Problem[] {
-  const resolved = highestRateIn(carriedFor(whose)?.words ?? '')
+export function validateRateAgainstResolution(whose: ProceedingsView, details: DocketStepDetails['penalty-ordered']): Problem[] {
+  const resolved = parseHighestCutRate(findCarriedResolution(whose)?.words ?? '')
   return (['cutPercent', 'cutMonths'] as const)
     .filter((field) => resolved[field] > 0 && (details[field] ?? 0) > resolved[field])
     .map((field) => ({field, message: {key: 'penalty.problem.aboveResolved', values: {resolved: resolved[field]}}}))
 }
 
 /** Builds the summary of the resolution for those who sign the order. The result is empty if there is no resolution. */
-export function resolutionForSigner(now: Now): {forSigner?: string} {
-  const recorded = last(now, 'resolved')
+export function summariseResolutionForSigner(now: DocketSnapshot): {forSigner?: string} {
+  const recorded = findLastStep(now, 'resolved')
   if (!recorded) return {}
-  const text = carriedFor(now)?.words
-  const reading = `${thai(`verdict.guilt.${recorded.details.guilt}`)} ${resolvedPenalty(now) ?? noPenalty}`
+  const text = findCarriedResolution(now)?.words
+  const reading = `${thai(`verdict.guilt.${recorded.details.guilt}`)} ${findResolvedPenalty(now) ?? noPenalty}`
   const source = text
     ? `ถ้อยคำของมติไม่ได้ระบุโทษไว้ชัดเจนเพียงสถานเดียว เจ้าหน้าที่บันทึกว่า ${reading} โปรดตรวจสอบก่อนลงนาม`
     : `เจ้าหน้าที่บันทึกจากหนังสือแจ้งมติในแฟ้มว่า ${reading} ${recorded.words ?? ''}`
   const sentences = [
-    describeGrounds(now).at(-1),
+    listDecisionCitations(now).at(-1),
     text && `ความว่า "${text}"`,
-    penaltiesResolved(now).length > 1 && source,
+    listResolvedPenalties(now).length > 1 && source,
   ]
   return {forSigner: sentences.filter(Boolean).join(' ').trim()}
 }

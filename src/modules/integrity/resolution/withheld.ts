@@ -1,10 +1,10 @@
 // An exclusion from a docket also denies access to the docket's proposed agenda items, agenda items and resolutions. It
 // applies immediately, regardless of what the meeting recorded.
-import {type DefineAbilities, hasRole, type Ties, type TiesOf} from '#core'
-import {barredMatters} from './resolution.store.ts'
+import {type DefineAbilities, hasRole, type ActorLinks, type LoadActorLinks} from '#core'
+import {listExcludedAgendaItems} from './resolution.store.ts'
 
 declare module '#core' {
-  interface TieLists {
+  interface ActorLinkLists {
     'integrity.barred-offers': string[]
     'integrity.barred-items': string[]
   }
@@ -13,13 +13,13 @@ declare module '#core' {
 const barredOffers = 'integrity.barred-offers'
 const barredItems = 'integrity.barred-items'
 
-export const matterTies: TiesOf = async (db, actor): Promise<Ties> => {
+export const loadAgendaExclusions: LoadActorLinks = async (db, actor): Promise<ActorLinks> => {
   if (!actor.token && !hasRole(actor, 'committee-member', 'committee-secretary')) return {}
-  const rows = await barredMatters(db, actor)
+  const rows = await listExcludedAgendaItems(db, actor)
   return {[barredOffers]: rows.map(({offerId}) => offerId), [barredItems]: rows.flatMap(({itemId}) => itemId ?? [])}
 }
 
-export const matterAbilities: DefineAbilities = ({forbid, tied}) => {
+export const agendaExclusionAbilities: DefineAbilities = ({forbid, tied}) => {
   const offers = tied(barredOffers)
   const items = tied(barredItems)
   if (offers.length > 0) forbid('place', 'AgendaOffer', {id: {$in: offers}})

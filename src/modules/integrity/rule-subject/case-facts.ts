@@ -1,98 +1,98 @@
 // Builds the facts that compliance rules check about the current disciplinary proceedings against one accused.
 import type {Day} from '#thai'
-import {awaitsReview, basisOf, isCorruption, isSerious, leftOn} from '../branch/basis.ts'
-import type {Dossier, Step} from '../docket/dossier.ts'
-import {all, ever, last, type Whose} from '../docket/standing.ts'
-import {inquiryOf, type Objection, objectionsOf, within} from '../inquiry/members.ts'
-import {decisionOf, endsSuspension, suspensionEnds} from '../penalty/course.ts'
-import {superiorOf} from '../power/power.ts'
-import {after, dayOf} from './facts.ts'
+import {awaitsFindingReview, determineProceedingsBasis, isCorruptionCase, isSeriousOffence, findAccusedLeavingDate} from '../branch/basis.ts'
+import type {Dossier, DocketStep} from '../docket/dossier.ts'
+import {listCurrentSteps, listStepsEver, findLastStep, type ProceedingsView} from '../docket/standing.ts'
+import {findCurrentInquiry, type MemberObjection, listMemberObjections, filterStepsByKind} from '../inquiry/members.ts'
+import {findCaseDecision, endsSuspension, suspensionEndingKinds} from '../penalty/course.ts'
+import {findReportingAuthority} from '../power/power.ts'
+import {listStepsAfter, getStepDate} from './facts.ts'
 
-export type CaseFacts = ReturnType<typeof caseFacts>
+export type CaseFacts = ReturnType<typeof buildDisciplinaryCaseFacts>
 
-export function caseFacts(dossier: Dossier, whose: Whose, today: Day) {
-  const basis = basisOf(whose)
-  const decision = decisionOf(whose)
-  const left = leftOn(whose)
-  const order = basis === 'inquiry' ? last(whose, 'inquiry-ordered') : undefined
-  const grounds = last(whose, 'grounds-decided', 'anew') ?? last(whose, 'manifest')
-  const finding = last(whose, 'finding-received')
-  const review = last(whose, 'review-answered')
-  const quashed = ever(whose, 'appeal-decided').findLast(({details}) => details.outcome === 'quashed-procedure')
+export function buildDisciplinaryCaseFacts(dossier: Dossier, whose: ProceedingsView, today: Day) {
+  const basis = determineProceedingsBasis(whose)
+  const decision = findCaseDecision(whose)
+  const left = findAccusedLeavingDate(whose)
+  const order = basis === 'inquiry' ? findLastStep(whose, 'inquiry-ordered') : undefined
+  const grounds = findLastStep(whose, 'grounds-decided', 'anew') ?? findLastStep(whose, 'manifest')
+  const finding = findLastStep(whose, 'finding-received')
+  const review = findLastStep(whose, 'review-answered')
+  const quashed = listStepsEver(whose, 'appeal-decided').findLast(({details}) => details.outcome === 'quashed-procedure')
   return {
     // The inquiry order sets the gravity, so the time limits stay the same whatever the inquiry finds. An official who
     // has left the service can be punished only for a serious offence.
-    serious: order?.details.serious ?? (isSerious(whose) || (left !== null && !grounds)),
+    serious: order?.details.serious ?? (isSeriousOffence(whose) || (left !== null && !grounds)),
     basis,
-    corruption: isCorruption(whose),
+    corruption: isCorruptionCase(whose),
     accusedOn: !order && (decision || quashed) ? null : dossier.docket.receivedOn,
-    groundsFoundOn: grounds === decision ? null : dayOf(grounds),
+    groundsFoundOn: grounds === decision ? null : getStepDate(grounds),
     ...inquiryFacts(whose, order, decision),
-    ...objectionFacts(currentObjection(whose, today)),
-    findingReceivedOn: dayOf(finding),
-    reviewPending: !decision && awaitsReview(whose),
-    reviewAnsweredOn: dayOf(review),
-    decidedOn: dayOf(decision),
+    ...buildObjectionFacts(currentObjection(whose, today)),
+    findingReceivedOn: getStepDate(finding),
+    reviewPending: !decision && awaitsFindingReview(whose),
+    reviewAnsweredOn: getStepDate(review),
+    decidedOn: getStepDate(decision),
     ...reportFacts(dossier, whose, decision),
     ...suspensionFacts(whose),
     officialLeftOn: left,
-    quashedForProcedureOn: dayOf(quashed),
-    finishedAnewOn: dayOf(after(whose, quashed, 'penalty-ordered', 'discharged', 'closed')[0]),
+    quashedForProcedureOn: getStepDate(quashed),
+    finishedAnewOn: getStepDate(listStepsAfter(whose, quashed, 'penalty-ordered', 'discharged', 'closed')[0]),
   }
 }
 
 /** The order that opened the serious inquiry. An order that replaces the committee opens no new inquiry. */
-export const openingOrder = (whose: Whose): Step | undefined =>
-  basisOf(whose) === 'inquiry' ? all(whose, 'inquiry-ordered').find(({details}) => details.serious) : undefined
+export const findSeriousInquiryOrder = (whose: ProceedingsView): DocketStep | undefined =>
+  determineProceedingsBasis(whose) === 'inquiry' ? listCurrentSteps(whose, 'inquiry-ordered').find(({details}) => details.serious) : undefined
 
-const daysAdded = (steps: Step<'extended'>[]) => steps.reduce((sum, {details}) => sum + details.days, 0)
+const sumExtensionDays = (steps: DocketStep<'extended'>[]) => steps.reduce((sum, {details}) => sum + details.days, 0)
 
 /**
  * Builds the rule facts about an inquiry. Without a report, the decision counts as the inquiry's end; without a
  * recorded first meeting, the end date is used for that meeting.
  */
-function inquiryFacts(whose: Whose, order: Step<'inquiry-ordered'> | undefined, decision: Step | undefined) {
-  const inquiry = order && inquiryOf(whose)
-  const draft = within({steps: whose.proposed}, 'inquiry-ordered').find(({details}) =>
+function inquiryFacts(whose: ProceedingsView, order: DocketStep<'inquiry-ordered'> | undefined, decision: DocketStep | undefined) {
+  const inquiry = order && findCurrentInquiry(whose)
+  const draft = filterStepsByKind({steps: whose.proposed}, 'inquiry-ordered').find(({details}) =>
     details.accusedIds.includes(whose.who?.id ?? ''),
   )
-  const named = (within(inquiry, 'inquiry-ordered', 'members-changed').at(-1) ?? draft)?.details
+  const named = (filterStepsByKind(inquiry, 'inquiry-ordered', 'members-changed').at(-1) ?? draft)?.details
   // After an order for further inquiry, earlier reports do not count, and the time limit continues to run.
-  const [report] = after(whose, after(whose, order, 'inquiry-resumed').at(-1) ?? order, 'inquiry-reported')
+  const [report] = listStepsAfter(whose, listStepsAfter(whose, order, 'inquiry-resumed').at(-1) ?? order, 'inquiry-reported')
   const finished = report ?? (order && decision)
-  const [meeting] = within(inquiry, 'meeting')
-  const extensions = within(inquiry, 'extended').filter(({details}) => details.of === 'inquiry')
-  const forDecision = order ? after(whose, report, 'extended') : all(whose, 'extended')
+  const [meeting] = filterStepsByKind(inquiry, 'meeting')
+  const extensions = filterStepsByKind(inquiry, 'extended').filter(({details}) => details.of === 'inquiry')
+  const forDecision = order ? listStepsAfter(whose, report, 'extended') : listCurrentSteps(whose, 'extended')
   return {
-    inquiryOrderedOn: dayOf(order),
-    inquiryAppointedOn: dayOf(within(inquiry, 'chair-informed')[0] ?? meeting ?? report),
+    inquiryOrderedOn: getStepDate(order),
+    inquiryAppointedOn: getStepDate(filterStepsByKind(inquiry, 'chair-informed')[0] ?? meeting ?? report),
     inquiryMembers: named?.members.length ?? 0,
     qualifiedMembers: named?.members.filter(({qualified}) => qualified).length ?? 0,
     chairBelowAccused: named?.chairBelowAccused ?? false,
-    inquiryFirstMeetingOn: dayOf(meeting ?? finished),
-    chargeNotifiedOn: dayOf(after(whose, order, 'charge-served')[0]),
+    inquiryFirstMeetingOn: getStepDate(meeting ?? finished),
+    chargeNotifiedOn: getStepDate(listStepsAfter(whose, order, 'charge-served')[0]),
     extensions: extensions.length,
-    inquiryExtendedDays: daysAdded(extensions),
-    decisionExtendedDays: daysAdded(forDecision.filter(({details}) => details.of === 'decision')),
-    reportedUpOn: dayOf(within(inquiry, 'delay-reported')[0]),
-    naccToldOn: dayOf(all(whose, 'nacc-told')[0]),
-    inquiryFinishedOn: dayOf(finished),
+    inquiryExtendedDays: sumExtensionDays(extensions),
+    decisionExtendedDays: sumExtensionDays(forDecision.filter(({details}) => details.of === 'decision')),
+    reportedUpOn: getStepDate(filterStepsByKind(inquiry, 'delay-reported')[0]),
+    naccToldOn: getStepDate(listCurrentSteps(whose, 'nacc-told')[0]),
+    inquiryFinishedOn: getStepDate(finished),
     inquiryOpinion: report?.details.opinions.find(({accusedId}) => accusedId === whose.who?.id)?.guilt ?? 'none',
-    sentToSubcommitteeOn: dayOf(after(whose, report, 'sent-to-committee', 'resolved', 'discharged')[0]),
+    sentToSubcommitteeOn: getStepDate(listStepsAfter(whose, report, 'sent-to-committee', 'resolved', 'discharged')[0]),
   }
 }
 
 /** Returns the first open objection to a committee member, or else the latest objection. */
-function currentObjection(whose: Whose, today: Day) {
-  const objections = objectionsOf(whose, today)
+function currentObjection(whose: ProceedingsView, today: Day) {
+  const objections = listMemberObjections(whose, today)
   return objections.find((each) => each.state === 'open') ?? objections.at(-1)
 }
 
-export function objectionFacts(objection: Objection | undefined) {
+export function buildObjectionFacts(objection: MemberObjection | undefined) {
   const {step, state, decision, endedOn = null} = objection ?? {}
   return {
-    objectionReceivedOn: dayOf(step),
-    objectionDecidedOn: dayOf(decision),
+    objectionReceivedOn: getStepDate(step),
+    objectionDecidedOn: getStepDate(decision),
     objectedMemberLeftOn: state === 'moot' ? endedOn : null,
     objectedMemberOut: state === 'upheld' || state === 'lapsed' || state === 'moot',
   }
@@ -102,17 +102,17 @@ export function objectionFacts(objection: Objection | undefined) {
  * Builds the rule facts about reporting the decision to a higher authority. If the ministries of the accused are
  * unknown, the addressee chosen for the report is assumed to be correct.
  */
-function reportFacts(dossier: Dossier, whose: Whose, decision: Step | undefined) {
-  const reports = after(whose, decision, 'reported-up')
-  const onMinistryResolution = last(whose, 'resolved')?.details.by === 'ministry'
-  const accusedOfSeveralMinistries = (superiorOf(dossier) ?? reports[0]?.details.to) === 'ocsc'
+function reportFacts(dossier: Dossier, whose: ProceedingsView, decision: DocketStep | undefined) {
+  const reports = listStepsAfter(whose, decision, 'reported-up')
+  const onMinistryResolution = findLastStep(whose, 'resolved')?.details.by === 'ministry'
+  const accusedOfSeveralMinistries = (findReportingAuthority(dossier) ?? reports[0]?.details.to) === 'ocsc'
   const due = onMinistryResolution || accusedOfSeveralMinistries ? 'ocsc' : 'ministry-subcommittee'
   const report = reports.find(({details}) => details.to === due) ?? reports[0]
   return {
     accusedOfSeveralMinistries,
     onMinistryResolution,
     decisionReportedTo: report?.details.to ?? null,
-    decisionReportedOn: dayOf(report),
+    decisionReportedOn: getStepDate(report),
   }
 }
 
@@ -120,12 +120,12 @@ function reportFacts(dossier: Dossier, whose: Whose, decision: Step | undefined)
  * Builds the rule facts about a suspension, which ends with reinstatement, a discharge or a penalty. The suspension of
  * an official who has left the service is ignored.
  */
-function suspensionFacts(whose: Whose) {
-  const suspended = leftOn(whose) === null ? ever(whose, 'suspended').at(-1) : undefined
-  const ended = after(whose, suspended, ...suspensionEnds).find(endsSuspension)
+function suspensionFacts(whose: ProceedingsView) {
+  const suspended = findAccusedLeavingDate(whose) === null ? listStepsEver(whose, 'suspended').at(-1) : undefined
+  const ended = listStepsAfter(whose, suspended, ...suspensionEndingKinds).find(endsSuspension)
   return {
-    suspendedOn: dayOf(suspended),
-    suspensionStillNeeded: after(whose, suspended, 'suspension-reviewed').at(-1)?.details.stillNeeded ?? false,
-    backAtWorkOn: ended?.kind === 'brought-back' ? ended.details.backOn : dayOf(ended),
+    suspendedOn: getStepDate(suspended),
+    suspensionStillNeeded: listStepsAfter(whose, suspended, 'suspension-reviewed').at(-1)?.details.stillNeeded ?? false,
+    backAtWorkOn: ended?.kind === 'brought-back' ? ended.details.backOn : getStepDate(ended),
   }
 }

@@ -4,31 +4,31 @@ import type {Deps} from '#core'
 import type {Facts, LawNumbers, Occurrence} from '#core/rules'
 import {lawNumbers} from '#modules/compliance'
 import type {Day} from '#thai'
-import type {Dossier, Step} from '../docket/dossier.ts'
-import type {Whose} from '../docket/standing.ts'
+import type {Dossier, DocketStep} from '../docket/dossier.ts'
+import type {ProceedingsView} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {type CaseDuties, type CaseDuty, endingKinds} from './case-duties.ts'
-import {proceedingsOf} from './facts.ts'
+import {type CaseDuties, type CaseDuty, dutyEndingStepKinds} from './case-duties.ts'
+import {getActiveProceedings} from './facts.ts'
 
 /** The proceedings just before the step `endedBy`, or the present proceedings. */
-type Snapshot = {whose: Whose; endedBy: Step | null}
+type Snapshot = {whose: ProceedingsView; endedBy: DocketStep | null}
 
-export function caseSnapshots(dossier: Dossier, who: AccusedTable): Snapshot[] {
+export function buildCaseSnapshots(dossier: Dossier, who: AccusedTable): Snapshot[] {
   const {steps} = dossier
   const earlier = steps.flatMap((endedBy, index) =>
-    endingKinds.has(endedBy.kind)
-      ? {whose: proceedingsOf({...dossier, steps: steps.slice(0, index), proposed: []}, who), endedBy}
+    dutyEndingStepKinds.has(endedBy.kind)
+      ? {whose: getActiveProceedings({...dossier, steps: steps.slice(0, index), proposed: []}, who), endedBy}
       : [],
   )
-  return [...earlier, {whose: proceedingsOf(dossier, who), endedBy: null}]
+  return [...earlier, {whose: getActiveProceedings(dossier, who), endedBy: null}]
 }
 
 /**
  * Returns each occurrence with the last snapshot that contains it. The first occurrence has the empty key, so that it
  * continues the result that the record had before the duty arose.
  */
-export function traceDuty({startedBy}: CaseDuty, snapshots: readonly Snapshot[]) {
-  const latest = new Map<Step, Snapshot>()
+export function traceDutyOccurrences({startedBy}: CaseDuty, snapshots: readonly Snapshot[]) {
+  const latest = new Map<DocketStep, Snapshot>()
   for (const snapshot of snapshots)
     for (const start of [startedBy(snapshot.whose) ?? []].flat()) latest.set(start, snapshot)
   return [...latest].map(([start, snapshot], index) => ({...snapshot, start, key: index === 0 ? '' : start.id}))
@@ -38,7 +38,7 @@ export function traceDuty({startedBy}: CaseDuty, snapshots: readonly Snapshot[])
  * Creates a function that lists, by rule, the occurrences of each duty in one accused's case. The function loads each
  * rule at most once.
  */
-export function occurrenceReader(deps: Deps, duties: CaseDuties, today: Day) {
+export function createOccurrenceReader(deps: Deps, duties: CaseDuties, today: Day) {
   const laws = new Map<string, Promise<LawNumbers>>()
 
   /**
@@ -52,17 +52,17 @@ export function occurrenceReader(deps: Deps, duties: CaseDuties, today: Day) {
   }
 
   return async (dossier: Dossier, who: AccusedTable): Promise<Record<string, Occurrence[]>> => {
-    const snapshots = caseSnapshots(dossier, who)
+    const snapshots = buildCaseSnapshots(dossier, who)
     const byRule: Record<string, Occurrence[]> = {}
     for (const [ruleId, duty] of Object.entries(duties.rules)) {
       const found: Omit<Occurrence, 'name'>[] = []
-      for (const {key, start, whose, endedBy} of traceDuty(duty, snapshots)) {
+      for (const {key, start, whose, endedBy} of traceDutyOccurrences(duty, snapshots)) {
         const facts = {...(endedBy && duties.facts(dossier, whose, today)), ...duty.facts?.(whose, start, today)}
         if (endedBy && (await isDropped(ruleId, facts, endedBy.onDay, dossier.docket.receivedOn))) continue
         found.push({key, facts, hasLapsed: endedBy !== null})
       }
       if (found.length === 0 && duty.facts)
-        found.push({key: '', facts: duty.facts(proceedingsOf(dossier, who), undefined, today)})
+        found.push({key: '', facts: duty.facts(getActiveProceedings(dossier, who), undefined, today)})
       if (found.length > 0)
         byRule[ruleId] = found.map((each, index) => ({...each, name: found.length > 1 ? `ครั้งที่ ${index + 1}` : ''}))
     }

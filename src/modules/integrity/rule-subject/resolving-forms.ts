@@ -1,54 +1,54 @@
 // Finds the form that resolves a compliance result about a docket or one accused. The docket's deadlines identify the
 // step concerned.
 import type {Caller} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
 import {findRequestForm} from '#services/approvals'
-import {type Clock, type ClockName, clockKindOf} from '../clock/clock.ts'
-import {clocksOf} from '../clock/clocks.ts'
-import {mayWithdraw} from '../correction/correction.ts'
-import {type Allowed, knownDocket} from '../docket/access.store.ts'
-import type {StepName} from '../docket/details.ts'
-import {dossierOf} from '../docket/docket.store.ts'
-import {complaintsPath, docketPath, newStepPath, stepPath, withParam} from '../docket/docket.ts'
-import type {Step} from '../docket/dossier.ts'
-import {ever, last, stepsOf} from '../docket/standing.ts'
-import {kindOf} from '../kinds.ts'
-import {type Law, lawNumbers, lawOf} from '../law.ts'
-import {openOn, whenOf} from '../step/step.actions.ts'
-import type {Now} from '../step/step.ts'
+import {type DocketDeadline, type DocketDeadlineName, getDeadlineKind} from '../clock/clock.ts'
+import {listDocketDeadlines} from '../clock/clocks.ts'
+import {canWithdrawDocketStep} from '../correction/correction.ts'
+import {type DocketPermissions, findReadableDocket} from '../docket/access.store.ts'
+import type {DocketStepName} from '../docket/details.ts'
+import {loadDossier} from '../docket/docket.store.ts'
+import {complaintsPath, docketPath, newStepPath, docketStepPath, appendQueryParam} from '../docket/docket.ts'
+import type {DocketStep} from '../docket/dossier.ts'
+import {listStepsEver, findLastStep, listApplicableSteps} from '../docket/standing.ts'
+import {findDocketStepKind} from '../kinds.ts'
+import {type DisciplineLaw, disciplineParameters, loadDisciplineLaw} from '../law.ts'
+import {findStepAvailableDate, getStepAvailability} from '../step/step.actions.ts'
+import type {DocketSnapshot} from '../step/step.ts'
 import {caseDuties} from './case-duties.ts'
-import {caseSnapshots, traceDuty} from './occurrences.ts'
-import {docketOfAccused} from './rule-subject.store.ts'
+import {buildCaseSnapshots, traceDutyOccurrences} from './occurrences.ts'
+import {findDocketOfAccused} from './rule-subject.store.ts'
 
-type Case = Now & {allowed: Allowed; law: Law}
+type Case = DocketSnapshot & {allowed: DocketPermissions; law: DisciplineLaw}
 
-const unreadable: ResolvingForm = {href: complaintsPath, isAllowed: false}
+const inaccessibleForm: ResolvingForm = {href: complaintsPath, isAllowed: false}
 
 /**
  * Caches loaded cases by `Caller`, which lasts for one request, so that a page with many results loads each case once.
  */
 const casesByCaller = new WeakMap<Caller, Map<string, Promise<Case | undefined>>>()
 
-const loadOnce = ({caller}: MendContext, id: string, load: () => Promise<Case | undefined>) =>
+const loadOnce = ({caller}: ResolvingFormContext, id: string, load: () => Promise<Case | undefined>) =>
   casesByCaller.getOrInsertComputed(caller, () => new Map()).getOrInsertComputed(id, load)
 
-const loadDocket = (id: string, context: MendContext) =>
+const loadDocket = (id: string, context: ResolvingFormContext) =>
   loadOnce(context, id, async () => {
     const {deps, caller} = context
-    const known = await knownDocket(deps.db, caller.ability, id)
+    const known = await findReadableDocket(deps.db, caller.ability, id)
     if (!known) return undefined
-    const [dossier, law] = await Promise.all([dossierOf(deps.db, known.docket), lawOf({deps, db: deps.db})])
+    const [dossier, law] = await Promise.all([loadDossier(deps.db, known.docket), loadDisciplineLaw({deps, db: deps.db})])
     return {...dossier, allowed: known.allowed, law, who: null, today: deps.clock.today()}
   })
 
-const loadAccused = (id: string, context: MendContext) =>
+const loadAccused = (id: string, context: ResolvingFormContext) =>
   loadOnce(context, id, async () => {
-    const docket = await docketOfAccused(context.deps.db, context.caller.ability, id)
+    const docket = await findDocketOfAccused(context.deps.db, context.caller.ability, id)
     const now = docket && (await loadDocket(docket.id, context))
     return now && {...now, who: now.accused.find((who) => who.id === id) ?? null}
   })
 
-const offer = ({allowed, docket}: Case, href: string, action?: keyof Allowed | null): ResolvingForm => ({
+const buildResolvingForm = ({allowed, docket}: Case, href: string, action?: keyof DocketPermissions | null): ResolvingForm => ({
   href,
   isAllowed: allowed[action ?? 'edit'],
   ...(docket.desk && {role: docket.desk}),
@@ -58,23 +58,23 @@ const offer = ({allowed, docket}: Case, href: string, action?: keyof Allowed | n
  * Returns the form that corrects a step, or null if there is none. The date of a step signed in Mukda cannot be
  * corrected.
  */
-const correctionOf = (now: Case, step: Step | undefined): ResolvingForm =>
-  step && mayWithdraw(step) ? offer(now, `${stepPath(now.docket.id, step.id)}/correction`, kindOf(step.kind)?.by) : null
+const findCorrectionForm = (now: Case, step: DocketStep | undefined): ResolvingForm =>
+  step && canWithdrawDocketStep(step) ? buildResolvingForm(now, `${docketStepPath(now.docket.id, step.id)}/correction`, findDocketStepKind(step.kind)?.by) : null
 
 /**
  * Returns the form of the first available step in `names`. With `next`, the step must be the one that the case awaits.
  * With `possible`, any step that can be recorded now is accepted.
  */
-function stepForm(now: Case, names: readonly StepName[], needed: 'next' | 'possible'): ResolvingForm | undefined {
-  for (const kind of names.flatMap((name) => kindOf(name) ?? [])) {
+function stepForm(now: Case, names: readonly DocketStepName[], needed: 'next' | 'possible'): ResolvingForm | undefined {
+  for (const kind of names.flatMap((name) => findDocketStepKind(name) ?? [])) {
     const people = now.who ? [now.who] : now.accused
     for (const who of kind.about === 'docket' ? [null] : people) {
-      const when = whenOf(kind, {...now, who})
-      if (needed === 'next' ? when !== 'next' : !openOn(kind, {...now, who}, true)) continue
+      const when = getStepAvailability(kind, {...now, who})
+      if (needed === 'next' ? when !== 'next' : !findStepAvailableDate(kind, {...now, who}, true)) continue
       const href = newStepPath(now.docket.id, kind.kind, who?.id)
-      return offer(
+      return buildResolvingForm(
         now,
-        kind.signed && (!when || kind.isOnlyFromPaper?.(now)) ? withParam(href, 'paper=1') : href,
+        kind.signed && (!when || kind.isOnlyFromPaper?.(now)) ? appendQueryParam(href, 'paper=1') : href,
         kind.by,
       )
     }
@@ -82,13 +82,13 @@ function stepForm(now: Case, names: readonly StepName[], needed: 'next' | 'possi
   return undefined
 }
 
-function pendingRequest(now: Case, names: readonly StepName[], context: MendContext) {
-  const decisionId = ever({...now, steps: now.proposed}, ...names)[0]?.decisionId
+function pendingRequest(now: Case, names: readonly DocketStepName[], context: ResolvingFormContext) {
+  const decisionId = listStepsEver({...now, steps: now.proposed}, ...names)[0]?.decisionId
   return decisionId ? findRequestForm(decisionId, context) : undefined
 }
 
 /** The steps that lead to a decision, in their order. */
-const preparingSteps: StepName[] = [
+const preparingSteps: DocketStepName[] = [
   'screened',
   'fact-finding-ordered',
   'fact-finding-reported',
@@ -111,8 +111,8 @@ const preparingSteps: StepName[] = [
   'sent-on',
 ]
 
-async function nextForm(now: Case, clock: Clock | undefined, context: MendContext): Promise<ResolvingForm> {
-  const names = clock ? clockKindOf(clock.name).steps : []
+async function nextForm(now: Case, clock: DocketDeadline | undefined, context: ResolvingFormContext): Promise<ResolvingForm> {
+  const names = clock ? getDeadlineKind(clock.name).steps : []
   // An optional discharge would abandon the case, so it is not suggested as the remedy.
   const optional = names.filter((name) => name !== 'discharged')
   return (
@@ -121,66 +121,66 @@ async function nextForm(now: Case, clock: Clock | undefined, context: MendContex
     stepForm(now, optional, 'possible') ??
     pendingRequest(now, preparingSteps, context) ??
     stepForm(now, preparingSteps, 'next') ??
-    correctionOf(now, clock?.name === 'reportUp' ? last(now, 'reported-up') : undefined)
+    findCorrectionForm(now, clock?.name === 'reportUp' ? findLastStep(now, 'reported-up') : undefined)
   )
 }
 
 /** The deadlines that take their length from a rule's parameter, but that the rule does not check. */
-const unjudgedClocks: ClockName[] = ['screen', 'object', 'answerObjection', 'askReview']
+const uncheckedDeadlines: DocketDeadlineName[] = ['screen', 'object', 'answerObjection', 'askReview']
 
-const clocksOfRule = (now: Case, ruleId: string): Clock[] =>
-  clocksOf(now, now.law, now.today).filter(
+const clocksOfRule = (now: Case, ruleId: string): DocketDeadline[] =>
+  listDocketDeadlines(now, now.law, now.today).filter(
     ({name, number, accusedId, whose, metOn}) =>
       number !== null &&
-      lawNumbers[number].rule === ruleId &&
-      !unjudgedClocks.includes(name) &&
+      disciplineParameters[number].rule === ruleId &&
+      !uncheckedDeadlines.includes(name) &&
       (accusedId === null || accusedId === now.who?.id) &&
       (whose !== 'person' || metOn !== null),
   )
 
 /** Finds the step that fulfilled one of the given deadlines after its due date. */
-function lateStep(now: Case, clocks: Clock[]): Step | undefined {
+function lateStep(now: Case, clocks: DocketDeadline[]): DocketStep | undefined {
   const clock = clocks.find(({metOn, dueOn}) => metOn !== null && metOn > dueOn)
   if (!clock) return undefined
-  const usual = ever(now, ...clockKindOf(clock.name).steps)
-  const isOnThatDay = ({onDay}: Step) => onDay === clock.metOn
+  const usual = listStepsEver(now, ...getDeadlineKind(clock.name).steps)
+  const isOnThatDay = ({onDay}: DocketStep) => onDay === clock.metOn
   return (
     (clock.name === 'firstMeeting' ? usual.find(isOnThatDay) : usual.findLast(isOnThatDay)) ??
-    stepsOf(now).findLast(isOnThatDay) ??
+    listApplicableSteps(now).findLast(isOnThatDay) ??
     usual.at(-1)
   )
 }
 
-const isUnmet = ({metOn}: Clock) => metOn === null
+const isUnmet = ({metOn}: DocketDeadline) => metOn === null
 
-export async function docketResolvingForm(id: string, context: MendContext): Promise<ResolvingForm> {
+export async function findDocketResolvingForm(id: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {ruleId, isPast} = context
   const now = await loadDocket(id, context)
-  if (!now) return unreadable
-  const receiptCorrection = offer(now, `${docketPath(id)}/correction`)
+  if (!now) return inaccessibleForm
+  const receiptCorrection = buildResolvingForm(now, `${docketPath(id)}/correction`)
   if (now.docket.kind === 'grievance') return receiptCorrection
   const clocks = clocksOfRule(now, ruleId)
   if (ruleId === 'prime-minister/anonymous-complaint-needs-evidence')
-    return stepForm(now, ['added'], 'possible') ?? correctionOf(now, last(now, 'screened'))
+    return stepForm(now, ['added'], 'possible') ?? findCorrectionForm(now, findLastStep(now, 'screened'))
   if (!isPast) return nextForm(now, clocks.find(isUnmet), context)
   const step = lateStep(now, clocks)
-  return step ? correctionOf(now, step) : receiptCorrection
+  return step ? findCorrectionForm(now, step) : receiptCorrection
 }
 
-export async function caseResolvingForm(id: string, context: MendContext): Promise<ResolvingForm> {
+export async function findCaseResolvingForm(id: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {ruleId, isPast, occurrence} = context
   const now = await loadAccused(id, context)
-  if (!now?.who) return unreadable
+  if (!now?.who) return inaccessibleForm
   if (!isPast) return nextForm(now, clocksOfRule(now, ruleId).find(isUnmet), context)
   const duty = Object.values(caseDuties).find(({rules}) => ruleId in rules)?.rules[ruleId]
-  const found = duty && traceDuty(duty, caseSnapshots(now, now.who)).find(({key}) => key === occurrence)
+  const found = duty && traceDutyOccurrences(duty, buildCaseSnapshots(now, now.who)).find(({key}) => key === occurrence)
   if (!found) return null
   const {start, whose} = found
   if (start.kind === 'objection') {
-    const decision = ever(now, 'objection-decided').find(({details}) => details.objectionStepId === start.id)
-    if (decision) return correctionOf(now, decision)
-    return stepForm(now, ['objection-decided'], 'possible') ?? correctionOf(now, start)
+    const decision = listStepsEver(now, 'objection-decided').find(({details}) => details.objectionStepId === start.id)
+    if (decision) return findCorrectionForm(now, decision)
+    return stepForm(now, ['objection-decided'], 'possible') ?? findCorrectionForm(now, start)
   }
   const then = {...now, steps: whose.steps}
-  return correctionOf(now, lateStep(then, clocksOfRule(then, ruleId)) ?? start)
+  return findCorrectionForm(now, lateStep(then, clocksOfRule(then, ruleId)) ?? start)
 }

@@ -1,9 +1,9 @@
-import {type Ability, type Batch, type Reader, readBatch} from '#core'
+import {type Ability, type RecordBatch, type Reader, readBatch} from '#core'
 import type {Day} from '#thai'
-import {docketsFor} from '../docket/access.store.ts'
+import {selectAccessibleDockets} from '../docket/access.store.ts'
 import type {DocketTable} from '../docket/tables.ts'
 
-export function docketsToJudge(db: Reader, kind: DocketTable['kind'], which: Batch) {
+export function loadDocketsForRuleCheck(db: Reader, kind: DocketTable['kind'], which: RecordBatch) {
   const query = db
     .selectFrom('docket')
     .selectAll()
@@ -14,7 +14,7 @@ export function docketsToJudge(db: Reader, kind: DocketTable['kind'], which: Bat
 }
 
 /** Loads a batch of the accused in disciplinary cases, each with their docket, for the compliance check. */
-export function accusedToJudge(db: Reader, which: Batch) {
+export function loadAccusedForRuleCheck(db: Reader, which: RecordBatch) {
   const query = db
     .selectFrom('accused')
     .innerJoin('docket', 'docket.id', 'accused.docketId')
@@ -30,20 +30,20 @@ export function accusedToJudge(db: Reader, which: Batch) {
 const stepsAfter = (db: Reader, after: Day) =>
   db.selectFrom('docketStep').select('onDay as day').where('onDay', '>', after)
 
-export const stepDaysOfDockets = (db: Reader, after: Day) => stepsAfter(db, after).select('docketId as id').execute()
+export const listStepDatesByDocket = (db: Reader, after: Day) => stepsAfter(db, after).select('docketId as id').execute()
 
-export const stepDaysOfAccused = (db: Reader, after: Day) =>
+export const listStepDatesByAccused = (db: Reader, after: Day) =>
   stepsAfter(db, after).innerJoin('accused', 'accused.docketId', 'docketStep.docketId').select('accused.id').execute()
 
 /**
  * Builds the query for the IDs of all accused in these dockets. It includes those removed as entered in error, because
  * their compliance results must be deleted.
  */
-export const accusedIn = (db: Reader, docketIds: string[]) =>
+export const selectAccusedIds = (db: Reader, docketIds: string[]) =>
   db.selectFrom('accused').select('id').where('docketId', 'in', docketIds)
 
-export const docketOfAccused = (db: Reader, ability: Ability, accusedId: string) =>
-  docketsFor(db, ability)
+export const findDocketOfAccused = (db: Reader, ability: Ability, accusedId: string) =>
+  selectAccessibleDockets(db, ability)
     .innerJoin('accused', 'accused.docketId', 'docket.id')
     .select('docket.id')
     .where('accused.id', '=', accusedId)

@@ -3,26 +3,26 @@
 
 import type {RecordKind} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {idsOf} from '#lib'
-import {docketsFor, maySome} from '../docket/access.store.ts'
+import {pluckIds} from '#lib'
+import {selectAccessibleDockets, canAccessSomeDocket} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
-import {records} from './records.ts'
-import {accusedIn, stepDaysOfAccused, stepDaysOfDockets} from './rule-subject.store.ts'
-import {subjects} from './subjects.ts'
+import {docketFactReaders} from './records.ts'
+import {selectAccusedIds, listStepDatesByAccused, listStepDatesByDocket} from './rule-subject.store.ts'
+import {docketSubjectDefinitions} from './subjects.ts'
 
 const accusedSubject = 'Accused'
 
 /** Returns the URL path of an accused, which leads to their docket. */
 export const accusedPath = (id: string): string => `/integrity/accused/${id}`
 
-export const ruleSubjectRecords: Record<string, RecordKind> = {
+export const accusedRecordKinds: Record<string, RecordKind> = {
   [accusedSubject]: {
     label: 'docket.accused',
     confidential: true,
     href: accusedPath,
     readable: (db, ability) =>
-      maySome(ability)
-        ? docketsFor(db, ability).innerJoin('accused', 'accused.docketId', 'docket.id').select('accused.id')
+      canAccessSomeDocket(ability)
+        ? selectAccessibleDockets(db, ability).innerJoin('accused', 'accused.docketId', 'docket.id').select('accused.id')
         : null,
     async names(db, ids) {
       const rows = await db.selectFrom('accused').select(['id', 'name']).where('id', 'in', ids).execute()
@@ -31,36 +31,36 @@ export const ruleSubjectRecords: Record<string, RecordKind> = {
   },
 }
 
-const byDocket = (name: keyof typeof subjects): RuleSubject => ({
-  subject: subjects[name],
+const defineDocketRuleSubject = (name: keyof typeof docketSubjectDefinitions): RuleSubject => ({
+  subject: docketSubjectDefinitions[name],
   record: docketSubject,
   keeper: 'hr-head',
   secret: true,
-  facts: records[name],
-  turningDays: stepDaysOfDockets,
-  mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).docketResolvingForm(id, context),
+  facts: docketFactReaders[name],
+  turningDays: listStepDatesByDocket,
+  mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).findDocketResolvingForm(id, context),
 })
 
-const byAccused = (name: keyof typeof subjects): RuleSubject => ({
-  ...byDocket(name),
+const defineAccusedRuleSubject = (name: keyof typeof docketSubjectDefinitions): RuleSubject => ({
+  ...defineDocketRuleSubject(name),
   record: accusedSubject,
-  turningDays: stepDaysOfAccused,
-  mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).caseResolvingForm(id, context),
-  within: (db, page) => (page.subject === docketSubject ? accusedIn(db, [page.id]) : null),
+  turningDays: listStepDatesByAccused,
+  mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).findCaseResolvingForm(id, context),
+  within: (db, page) => (page.subject === docketSubject ? selectAccusedIds(db, [page.id]) : null),
   hasNoPage: true,
   touchedBy: {
     hears: [docketSubject],
     async ids(db, events) {
-      const rows = await accusedIn(db, [...new Set(events.map(({subjectId}) => subjectId))]).execute()
-      return idsOf(rows)
+      const rows = await selectAccusedIds(db, [...new Set(events.map(({subjectId}) => subjectId))]).execute()
+      return pluckIds(rows)
     },
   },
 })
 
 export const docketRuleSubjects: RuleSubject[] = [
-  byDocket('complaint'),
-  byDocket('grievance'),
-  byAccused('disciplinaryCase'),
-  byAccused('penaltyOrder'),
-  byAccused('appeal'),
+  defineDocketRuleSubject('complaint'),
+  defineDocketRuleSubject('grievance'),
+  defineAccusedRuleSubject('disciplinaryCase'),
+  defineAccusedRuleSubject('penaltyOrder'),
+  defineAccusedRuleSubject('appeal'),
 ]

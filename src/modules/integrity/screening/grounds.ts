@@ -1,70 +1,70 @@
 // The docket step that decides whether there are grounds (มีมูล) to proceed against an accused, and whether the offence
 // would be serious.
 
-import {lines} from '#services/approvals'
-import {act} from '../acts.ts'
-import {leftOn} from '../branch/basis.ts'
-import {hasMovedAway, isCommitteeAtWork, last, stateOf} from '../docket/standing.ts'
-import {suspensionOf} from '../penalty/course.ts'
+import {linesToBlocks} from '#services/approvals'
+import {civilServiceAct} from '../acts.ts'
+import {findAccusedLeavingDate} from '../branch/basis.ts'
+import {hasAccusedTransferred, isCommitteeAtWork, findLastStep, deriveProceedingsState} from '../docket/standing.ts'
+import {findSuspensionInForce} from '../penalty/course.ts'
 import * as filing from '../penalty/filing.ts'
-import {powerProblems} from '../power/post.ts'
-import {isOutside} from '../power/power.ts'
+import {validateGovernorAuthority} from '../power/post.ts'
+import {isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {facts, longDay, matterOf, thai, withPost} from '../step/paper.ts'
-import {type Now, possible, stepKind} from '../step/step.ts'
-import {stepBody} from '../step/step-wording.ts'
+import {buildStepFactsBlock, formatDocketDocumentDate, describeAccusation, thai, formatNameWithPost} from '../step/paper.ts'
+import {type DocketSnapshot, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 const proposals = {
-  none: `ให้ยุติเรื่องตามมาตรา 91 และรายงานตามมาตรา 103 แห่ง${act}`,
-  minor: `ให้แจ้งข้อกล่าวหาและรับฟังคำชี้แจงตามมาตรา 92 แห่ง${act}`,
-  serious: `ให้ดำเนินการทางวินัยอย่างร้ายแรงตามมาตรา 93 แห่ง${act}`,
+  none: `ให้ยุติเรื่องตามมาตรา 91 และรายงานตามมาตรา 103 แห่ง${civilServiceAct}`,
+  minor: `ให้แจ้งข้อกล่าวหาและรับฟังคำชี้แจงตามมาตรา 92 แห่ง${civilServiceAct}`,
+  serious: `ให้ดำเนินการทางวินัยอย่างร้ายแรงตามมาตรา 93 แห่ง${civilServiceAct}`,
 }
 
 /**
  * Lists the possible decisions on grounds. An accused who was charged with a minor offence must be heard and receive a
  * decision, so the only remaining choice is a serious offence.
  */
-const choicesOf = (now: Now) =>
-  last(now, 'charged') ? (['serious'] as const) : (['none', 'minor', 'serious'] as const)
+const listGroundsChoices = (now: DocketSnapshot) =>
+  findLastStep(now, 'charged') ? (['serious'] as const) : (['none', 'minor', 'serious'] as const)
 
-export const groundsDecided = stepKind({
+export const groundsDecidedStep = defineStepKind({
   kind: 'grounds-decided',
   area: 'triage',
   about: 'accused',
   by: 'edit',
   signed: true,
   when(now) {
-    const state = stateOf(now)
-    if (now.docket.kind !== 'complaint' || (now.who && isOutside(now.who)) || hasMovedAway(now)) return false
+    const state = deriveProceedingsState(now)
+    if (now.docket.kind !== 'complaint' || (now.who && isOutsideGovernorAuthority(now.who)) || hasAccusedTransferred(now)) return false
     if (state === 'investigating')
-      return last(now, 'fact-finding-reported') && !isCommitteeAtWork(now) ? 'next' : 'possible'
+      return findLastStep(now, 'fact-finding-reported') && !isCommitteeAtWork(now) ? 'next' : 'possible'
     // The governor may revise the decision on grounds until an inquiry committee is appointed.
-    return possible(['minor', 'serious', 'charged', 'heard'].includes(state) && !last(now, 'inquiry-ordered'))
+    return possibleStepIf(['minor', 'serious', 'charged', 'heard'].includes(state) && !findLastStep(now, 'inquiry-ordered'))
   },
   letter: 'optional',
   words: 'required',
   own: ['words'],
   asks: async (at) => ({
-    grounds: ask.one(ask.worded('triage.grounds', choicesOf(at))),
+    grounds: ask.singleChoice(ask.translatedChoices('triage.grounds', listGroundsChoices(at))),
     corruption: ask.flag({
       first: at.docket.category === 'corruption' ? 'yes' : '',
       help: 'triage.grounds-decided.corruptionHelp',
     }),
-    ...((suspensionOf(at) && (await filing.returnAsks(at))) as Awaited<ReturnType<typeof filing.returnAsks>>),
+    ...((findSuspensionInForce(at) && (await filing.returnAsks(at))) as Awaited<ReturnType<typeof filing.returnAsks>>),
   }),
   async details(at, {grounds, corruption, ...input}, refuse) {
     if (corruption && grounds === 'minor') refuse('grounds', 'triage.problem.corruptionIsSerious')
-    const effect = grounds === 'none' && suspensionOf(at) ? await filing.releaseOf(at, input) : undefined
+    const effect = grounds === 'none' && findSuspensionInForce(at) ? await filing.releaseOf(at, input) : undefined
     if (effect && at.fromPaper && input.letter === null) refuse('letter', 'form.required')
     if (effect && !at.fromPaper && input.letter !== null) refuse('letter', 'penalty.problem.numbersItself')
     return {grounds, corruption: corruption && grounds === 'serious', ...(effect && {effect})}
   },
   async problems(at, {details: {grounds, effect}, onDay}) {
     const isOvertaken =
-      !choicesOf(at).some((each) => each === grounds) || (grounds === 'none' && !effect !== !suspensionOf(at))
+      !listGroundsChoices(at).some((each) => each === grounds) || (grounds === 'none' && !effect !== !findSuspensionInForce(at))
     if (isOvertaken) return [{field: 'grounds', message: {key: 'docket.problem.overtaken'}}]
     return [
-      ...powerProblems(at.who, 'grounds'),
+      ...validateGovernorAuthority(at.who, 'grounds'),
       ...(effect ? await filing.problemsOfEffect(at, onDay, {kind: 'bring-back', effect}, filing.afterwards(at)) : []),
     ]
   },
@@ -82,38 +82,38 @@ export const groundsDecided = stepKind({
       return {
         form: 'order',
         title: 'ยุติเรื่องเพราะกรณีไม่มีมูล',
-        ...stepBody(at, 'grounds-decided.order', {
+        ...buildStepDocumentBody(at, 'grounds-decided.order', {
           shipped: `
           ตามที่มีการกล่าวหา {ผู้ถูกกล่าวหา} ในเรื่อง {เรื่องที่กล่าวหา} นั้น พิจารณาแล้วเห็นว่ากรณีไม่มีมูลที่ควรกล่าวหาว่ากระทำผิดวินัย
-          อาศัยอำนาจตามความในมาตรา 91 และมาตรา 101 แห่ง${act} จึงให้{ข้อสั่งการ} {การกลับเข้ารับราชการ}`,
+          อาศัยอำนาจตามความในมาตรา 91 และมาตรา 101 แห่ง${civilServiceAct} จึงให้{ข้อสั่งการ} {การกลับเข้ารับราชการ}`,
           required: {
-            ผู้ถูกกล่าวหา: who ? withPost(who) : '',
+            ผู้ถูกกล่าวหา: who ? formatNameWithPost(who) : '',
             ข้อสั่งการ: 'ยุติเรื่อง',
             การกลับเข้ารับราชการ: filing.returnText(at, effect) ?? '',
           },
-          optional: {เรื่องที่กล่าวหา: matterOf(at)},
+          optional: {เรื่องที่กล่าวหา: describeAccusation(at)},
         }),
       }
-    const report = last(at, 'fact-finding-reported')
-    const left = leftOn(at)
+    const report = findLastStep(at, 'fact-finding-reported')
+    const left = findAccusedLeavingDate(at)
     return {
       form: 'memo',
       title: grounds === 'none' ? 'การยุติเรื่องเพราะกรณีไม่มีมูล' : 'การพิจารณาว่ากรณีมีมูลที่ควรกล่าวหาว่ากระทำผิดวินัย',
       to: 'ผู้ว่าราชการจังหวัด',
-      ...stepBody(at, 'grounds-decided', {
+      ...buildStepDocumentBody(at, 'grounds-decided', {
         shipped: `
           ตามที่มีการกล่าวหา {ผู้ถูกกล่าวหา} เรื่อง {เรื่องที่ร้องเรียน} นั้น
           {เหตุผล}
           {ผลการพิจารณา}
           จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการ{ข้อเสนอ}`,
         required: {
-          ผู้ถูกกล่าวหา: who ? withPost(who) : '',
-          เหตุผล: lines(text),
+          ผู้ถูกกล่าวหา: who ? formatNameWithPost(who) : '',
+          เหตุผล: linesToBlocks(text),
           ผลการพิจารณา: [
-            facts({
+            buildStepFactsBlock({
               ผลการสืบสวน:
-                report && `${report.details.grounds ? 'มีมูล' : 'ไม่มีมูล'} ตามรายงานลงวันที่ ${longDay(report.onDay)}`,
-              ออกจากราชการเมื่อ: left && longDay(left),
+                report && `${report.details.grounds ? 'มีมูล' : 'ไม่มีมูล'} ตามรายงานลงวันที่ ${formatDocketDocumentDate(report.onDay)}`,
+              ออกจากราชการเมื่อ: left && formatDocketDocumentDate(left),
               ความเห็น: thai(`triage.grounds.${grounds}`),
               ฐานความผิด: corruption ? 'ทุจริตต่อหน้าที่ ต้องแจ้ง ป.ป.ช. เมื่อสั่งสอบสวน' : null,
             }),

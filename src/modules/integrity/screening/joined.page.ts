@@ -1,12 +1,12 @@
 // The docket panels that suggest similar dockets for a merger, and list the dockets already merged.
 import {docketPath, newStepPath} from '../docket/docket.ts'
-import type {Section} from '../docket/section.ts'
-import {joinedWith, similarTo} from './joined.store.ts'
-import {mayJoin} from './joined.ts'
+import type {DocketSection} from '../docket/section.ts'
+import {listMergedDockets, findSimilarDockets} from './joined.store.ts'
+import {canMergeDocket} from './joined.ts'
 
-export const similarSection: Section = async ({deps, caller, opened, t}) => {
-  if (!opened.allowed.edit || !mayJoin(opened)) return null
-  const items = (await similarTo(deps.db, caller.ability, opened)).map((row) => ({
+export const similarDocketsSection: DocketSection = async ({deps, caller, opened, t}) => {
+  if (!opened.allowed.edit || !canMergeDocket(opened)) return null
+  const items = (await findSimilarDockets(deps.db, caller.ability, opened)).map((row) => ({
     label: `${row.reference} ${row.title}`,
     href: docketPath(row.id),
     tone: 'info',
@@ -25,8 +25,8 @@ export const similarSection: Section = async ({deps, caller, opened, t}) => {
   return items.length > 0 ? {view: 'integrity/screening/_dockets', model} : null
 }
 
-export const joinedSection: Section = async ({deps, caller, opened: {docket}, t}) => {
-  const items = (await joinedWith(deps.db, caller.ability, docket)).map((row) => ({
+export const mergedDocketsSection: DocketSection = async ({deps, caller, opened: {docket}, t}) => {
+  const items = (await listMergedDockets(deps.db, caller.ability, docket)).map((row) => ({
     label: `${row.reference} ${row.title}`,
     href: docketPath(row.id),
     tone: 'info',

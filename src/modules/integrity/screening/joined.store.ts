@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, withoutIndex} from '#core'
-import {comparedLength, likeThese} from '#thai'
-import {may} from '../docket/access.store.ts'
+import {comparedLength, createSimilarityTest} from '#thai'
+import {docketAccessCondition} from '../docket/access.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {DocketTable} from '../docket/tables.ts'
 
@@ -9,7 +9,7 @@ import type {DocketTable} from '../docket/tables.ts'
  * Builds the query for the dockets into which the user may merge this docket. Only a later docket is merged into an
  * earlier one, which prevents cycles.
  */
-export const earlierThan = (db: Reader, ability: Ability, {id, unitId, receivedOn}: DocketTable) =>
+export const selectMergeTargetDockets = (db: Reader, ability: Ability, {id, unitId, receivedOn}: DocketTable) =>
   db
     .selectFrom('docket')
     .where((where) =>
@@ -21,24 +21,24 @@ export const earlierThan = (db: Reader, ability: Ability, {id, unitId, receivedO
           where('docket.joinedToId', 'is', null),
           where('docket.receivedOn', '<=', receivedOn),
           where.or([where('docket.receivedOn', '<', receivedOn), where('docket.id', '<', id)]),
-          may(ability, 'edit', {few: true}),
+          docketAccessCondition(ability, 'edit', {few: true}),
         ]),
       ),
     )
 
-const shown = ['docket.id', 'docket.reference', 'docket.title', 'docket.receivedOn', 'docket.state'] as const
-const latest = 200
-const offered = 6
+const summaryColumns = ['docket.id', 'docket.reference', 'docket.title', 'docket.receivedOn', 'docket.state'] as const
+const maxComparedDockets = 200
+const maxSuggestions = 6
 
 type Received = Pick<DocketTable, 'id' | 'receivedOn'>
 const olderFirst = (one: Received, other: Received) => (one.receivedOn + one.id < other.receivedOn + other.id ? -1 : 1)
 
 /** Finds earlier dockets that share an accused with this docket, and recent dockets with similar text. */
-export async function similarTo(db: Reader, ability: Ability, {docket, accused}: Dossier) {
-  const earlier = earlierThan(db, ability, docket)
-    .select([...shown, sql<string>`substr(docket.what, 1, ${comparedLength})`.as('what')])
+export async function findSimilarDockets(db: Reader, ability: Ability, {docket, accused}: Dossier) {
+  const earlier = selectMergeTargetDockets(db, ability, docket)
+    .select([...summaryColumns, sql<string>`substr(docket.what, 1, ${comparedLength})`.as('what')])
     .orderBy('docket.id', 'desc')
-    .limit(latest)
+    .limit(maxComparedDockets)
   const against = db
     .selectFrom('accused')
     .select('docketId')
@@ -54,29 +54,29 @@ export async function similarTo(db: Reader, ability: Ability, {docket, accused}:
     accused.length > 0 ? earlier.where('docket.id', 'in', against).execute() : [],
     earlier.execute(),
   ])
-  const isAlike = likeThese(docket.title, docket.what)
+  const isAlike = createSimilarityTest(docket.title, docket.what)
   const ids = new Set(same.map(({id}) => id))
   return [...same, ...recent.filter(({id}) => !ids.has(id))]
     .map(({what, ...row}) => ({...row, sameAccused: ids.has(row.id), alike: isAlike(row.title, what)}))
     .filter(({sameAccused, alike}) => sameAccused || alike)
     .sort((one, other) => Number(other.alike) - Number(one.alike) || (one.alike ? olderFirst(one, other) : 0))
-    .slice(0, offered)
+    .slice(0, maxSuggestions)
 }
 
 /**
  * Lists the docket into which this docket was merged, or else the dockets merged into it, limited to those that the
  * user may read.
  */
-export const joinedWith = (db: Reader, ability: Ability, {id, joinedToId}: DocketTable) =>
+export const listMergedDockets = (db: Reader, ability: Ability, {id, joinedToId}: DocketTable) =>
   db
     .selectFrom('docket')
-    .where(withoutIndex(may(ability, 'read', {few: true})))
-    .select(shown)
+    .where(withoutIndex(docketAccessCondition(ability, 'read', {few: true})))
+    .select(summaryColumns)
     .where(joinedToId ? 'docket.id' : 'docket.joinedToId', '=', joinedToId ?? id)
     .orderBy('docket.receivedOn')
     .orderBy('docket.id')
     .execute()
 
 /** Returns the IDs of all dockets merged into this docket, without a permission check. */
-export const idsJoinedTo = async (db: Reader, id: string): Promise<string[]> =>
+export const listMergedDocketIds = async (db: Reader, id: string): Promise<string[]> =>
   (await db.selectFrom('docket').select('id').where('joinedToId', '=', id).execute()).map((row) => row.id)

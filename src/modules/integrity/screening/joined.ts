@@ -3,62 +3,62 @@
 
 import {conflict} from '#lib'
 import {arabicDigits, formatDay} from '#thai'
-import {dossierOf} from '../docket/docket.store.ts'
+import {loadDossier} from '../docket/docket.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {isBarred, isSame} from '../docket/guard.ts'
+import {isBarredFromDocket, isSameDocketPerson} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
-import {raiseAlert} from '../docket/oversight.ts'
-import {isUndecided, isUnscreened, statesIn} from '../docket/standing.ts'
+import {raiseDocketAlert} from '../docket/oversight.ts'
+import {isUndecidedCase, isAwaitingScreening, listAccusedStates} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
-import {possible, stepKind} from '../step/step.ts'
-import {stepContext, writeStep} from '../step/step-write.ts'
-import {earlierThan, idsJoinedTo, similarTo} from './joined.store.ts'
+import {possibleStepIf, defineStepKind} from '../step/step.ts'
+import {buildStepContext, writeStep} from '../step/step-write.ts'
+import {selectMergeTargetDockets, listMergedDocketIds, findSimilarDockets} from './joined.store.ts'
 
-export const mayJoin = (dossier: Dossier): boolean =>
-  dossier.docket.kind === 'complaint' && statesIn(dossier).every((state) => state === 'received')
+export const canMergeDocket = (dossier: Dossier): boolean =>
+  dossier.docket.kind === 'complaint' && listAccusedStates(dossier).every((state) => state === 'received')
 
 /**
  * Returns true if the earlier docket has every accused and every exclusion of the later docket. Otherwise a merger
  * would lose an accusation, or expose it to someone involved.
  */
 const isCoveredBy = (earlier: Dossier, later: Dossier): boolean =>
-  later.bars.every((bar) => bar.liftedReason !== null || isBarred(earlier, bar)) &&
+  later.bars.every((bar) => bar.liftedReason !== null || isBarredFromDocket(earlier, bar)) &&
   later.accused.every((who) =>
-    earlier.accused.some((other) => isSame({...who, accountId: null}, {...other, accountId: null})),
+    earlier.accused.some((other) => isSameDocketPerson({...who, accountId: null}, {...other, accountId: null})),
   )
 
-export const joined = stepKind({
+export const docketMergedStep = defineStepKind({
   kind: 'joined',
   area: 'triage',
   about: 'docket',
   by: 'edit',
-  when: (now) => possible(mayJoin(now)),
+  when: (now) => possibleStepIf(canMergeDocket(now)),
   words: 'optional',
   own: ['words'],
   async asks(at) {
-    const choices = (await similarTo(at.db, at.ability, at)).map(({reference, title, receivedOn}) => ({
+    const choices = (await findSimilarDockets(at.db, at.ability, at)).map(({reference, title, receivedOn}) => ({
       value: reference,
       label: `${reference} · ${formatDay(receivedOn, 'th', 'short')}`,
       help: title,
     }))
     return {
-      ...(choices.length > 0 && {similar: ask.optionalOne(choices, {kind: 'radios'})}),
+      ...(choices.length > 0 && {similar: ask.optionalSingleChoice(choices, {kind: 'radios'})}),
       reference: ask.optionalText(40, {
         width: 'medium',
         optional: choices.length > 0,
         help: 'triage.joined.referenceHelp',
       }),
-    } as {similar: ask.Ask<string | null | undefined>; reference: ask.Ask<string | null>}
+    } as {similar: ask.StepQuestion<string | null | undefined>; reference: ask.StepQuestion<string | null>}
   },
   async details(at, {similar, reference}, refuse) {
     const field = reference === null && similar ? 'similar' : 'reference'
-    const meant = arabicDigits(reference ?? similar ?? '').toUpperCase()
-    const earlier = await earlierThan(at.db, at.ability, at.docket)
+    const enteredReference = arabicDigits(reference ?? similar ?? '').toUpperCase()
+    const earlier = await selectMergeTargetDockets(at.db, at.ability, at.docket)
       .selectAll()
-      .where('docket.reference', '=', meant.replace(/\s/g, ''))
+      .where('docket.reference', '=', enteredReference.replace(/\s/g, ''))
       .executeTakeFirst()
-    if (!earlier) refuse(field, meant === '' ? 'triage.problem.whichEarlier' : 'triage.problem.noEarlier')
-    else if (!isCoveredBy(await dossierOf(at.db, earlier), at)) refuse(field, 'triage.problem.wider')
+    if (!earlier) refuse(field, enteredReference === '' ? 'triage.problem.whichEarlier' : 'triage.problem.noEarlier')
+    else if (!isCoveredBy(await loadDossier(at.db, earlier), at)) refuse(field, 'triage.problem.wider')
     return {docketId: earlier?.id ?? ''}
   },
   // The summary does not name the other docket, because a withdrawn step remains visible to users who may not know of
@@ -68,9 +68,9 @@ export const joined = stepKind({
     const earlier = await lockDocket(tx, details.docketId)
     if (earlier.docket.joinedToId !== null) throw conflict('docket.problem.notNow')
     // Raise an alert if the earlier case is already decided, because no one would examine the new accusation there.
-    if (!statesIn(earlier).every((state) => isUnscreened(state) || isUndecided(state)))
-      await raiseAlert(tx, {docket}, {key: 'dockets.alert.joined'})
-    for (const id of await idsJoinedTo(tx.db, docket.id))
-      await writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details})
+    if (!listAccusedStates(earlier).every((state) => isAwaitingScreening(state) || isUndecidedCase(state)))
+      await raiseDocketAlert(tx, {docket}, {key: 'dockets.alert.joined'})
+    for (const id of await listMergedDocketIds(tx.db, docket.id))
+      await writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details})
   },
 })

@@ -1,77 +1,77 @@
 // The docket steps that refer a case, for all or some of its accused, to another authority: the referral letter and the
 // record of its receipt.
 
-import {conflict, idsOf} from '#lib'
-import {lines} from '#services/approvals'
-import {findingOf} from '../branch/basis.ts'
-import type {Route} from '../docket/details.ts'
-import type {Step} from '../docket/dossier.ts'
-import {ever, isCommitteeAtWork, isUndecided, last, stateOf} from '../docket/standing.ts'
+import {conflict, pluckIds} from '#lib'
+import {linesToBlocks} from '#services/approvals'
+import {findAntiCorruptionFinding} from '../branch/basis.ts'
+import type {ComplaintReferralRoute} from '../docket/details.ts'
+import type {DocketStep} from '../docket/dossier.ts'
+import {listStepsEver, isCommitteeAtWork, isUndecidedCase, findLastStep, deriveProceedingsState} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {aboveGovernor, commanderOf, pastGovernor} from '../power/commander.ts'
-import {isOutside} from '../power/power.ts'
+import {governorSuperiorTitle, formatDisciplinaryAuthority, findGovernorSubstitute} from '../power/commander.ts'
+import {isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {facts, longDay, matterAsk, matterOf, pen, thai, withPost} from '../step/paper.ts'
-import {type At, type Now, next, possible, stepKind} from '../step/step.ts'
-import {stepBody} from '../step/step-wording.ts'
-import {isHisOwn} from './screened.ts'
+import {buildStepFactsBlock, formatDocketDocumentDate, buildAccusationQuestion, describeAccusation, signerNamePlaceholder, thai, formatNameWithPost} from '../step/paper.ts'
+import {type DocketStepContext, type DocketSnapshot, nextStepIf, possibleStepIf, defineStepKind} from '../step/step.ts'
+import {buildStepDocumentBody} from '../step/step-wording.ts'
+import {mustGovernorDecide} from './screened.ts'
 
 /** Lists the accused whose case can be referred. An active committee must finish its work first (DP-24). */
-const sendable = (now: Now): AccusedTable[] =>
+const listReferableAccused = (now: DocketSnapshot): AccusedTable[] =>
   now.accused.filter((who) => {
-    const state = stateOf({...now, who})
-    return state === 'to-send-on' || (isUndecided(state) && !isCommitteeAtWork({...now, who}))
+    const state = deriveProceedingsState({...now, who})
+    return state === 'to-send-on' || (isUndecidedCase(state) && !isCommitteeAtWork({...now, who}))
   })
 
-const due = (now: Now) => sendable(now).filter((who) => isOutside(who) || stateOf({...now, who}) === 'to-send-on')
+const listAccusedAwaitingReferral = (now: DocketSnapshot) => listReferableAccused(now).filter((who) => isOutsideGovernorAuthority(who) || deriveProceedingsState({...now, who}) === 'to-send-on')
 
 /** Returns the destination that screening chose for the whole complaint, or null if screening did not refer it. */
-function screenedTo(now: Now): Route | null {
-  const end = last(now, 'screened')?.details.end
+function getScreeningDestination(now: DocketSnapshot): ComplaintReferralRoute | null {
+  const end = findLastStep(now, 'screened')?.details.end
   return end === undefined || end === 'ours' || end === 'closed' || now.docket.caseOn ? null : end
 }
 
-const sentIn = ({accused}: Now, {accusedIds}: Step<'sent-on'>['details']) =>
+const listReferredAccused = ({accused}: DocketSnapshot, {accusedIds}: DocketStep<'sent-on'>['details']) =>
   accused.filter(({id}) => accusedIds?.includes(id) ?? true)
 
 /**
  * Suggests the addressee and the accused for the next referral letter. Each letter goes to a single disciplinary
  * authority.
  */
-async function firstLetter(at: At): Promise<{to: string; accused: AccusedTable[]}> {
-  const route = screenedTo(at) ?? 'other-commander'
+async function suggestReferralLetter(at: DocketStepContext): Promise<{to: string; accused: AccusedTable[]}> {
+  const route = getScreeningDestination(at) ?? 'other-commander'
   if (route !== 'other-commander')
-    return {to: route === 'service' ? 'ผู้อำนวยการกลุ่มงานศูนย์ดำรงธรรมจังหวัด' : '', accused: sendable(at)}
-  if (await pastGovernor(at)) return {to: aboveGovernor, accused: sendable(at)}
+    return {to: route === 'service' ? 'ผู้อำนวยการกลุ่มงานศูนย์ดำรงธรรมจังหวัด' : '', accused: listReferableAccused(at)}
+  if (await findGovernorSubstitute(at)) return {to: governorSuperiorTitle, accused: listReferableAccused(at)}
   const commander = (who: AccusedTable) =>
-    ever({...at, who}, 'accused-moved').at(-1)?.details.commander ?? commanderOf(who, thai)
-  const first = due(at).find(isOutside)
-  if (!first) return {to: '', accused: due(at)}
+    listStepsEver({...at, who}, 'accused-moved').at(-1)?.details.commander ?? formatDisciplinaryAuthority(who, thai)
+  const first = listAccusedAwaitingReferral(at).find(isOutsideGovernorAuthority)
+  if (!first) return {to: '', accused: listAccusedAwaitingReferral(at)}
   const to = commander(first)
-  return {to, accused: due(at).filter((who) => !isOutside(who) || commander(who) === to)}
+  return {to, accused: listAccusedAwaitingReferral(at).filter((who) => !isOutsideGovernorAuthority(who) || commander(who) === to)}
 }
 
-const titles: Record<Route, string> = {
+const titles: Record<ComplaintReferralRoute, string> = {
   'other-commander': 'ส่งเรื่องกล่าวหาเพื่อดำเนินการตามอำนาจหน้าที่',
   'anti-corruption': 'ส่งเรื่องกล่าวหาเจ้าหน้าที่ของรัฐ',
   service: 'ส่งเรื่องร้องเรียนเกี่ยวกับความเดือดร้อนหรือการให้บริการ',
 }
 
 /** Summarises the steps already taken against an accused, for the authority that takes over the case. */
-function doneHere(at: At, who: AccusedTable): string {
+function describeStepsTaken(at: DocketStepContext, who: AccusedTable): string {
   const whose = {...at, who}
   const done = [
-    findingOf(whose),
-    last(whose, 'fact-finding-reported', 'inquiry-reported'),
-    last(whose, 'accused-moved'),
+    findAntiCorruptionFinding(whose),
+    findLastStep(whose, 'fact-finding-reported', 'inquiry-reported'),
+    findLastStep(whose, 'accused-moved'),
   ]
   const stepsDone = done.flatMap((step) =>
-    step ? `${thai(`docket.step.${step.kind}`)} เมื่อวันที่ ${longDay(step.onDay)}` : [],
+    step ? `${thai(`docket.step.${step.kind}`)} เมื่อวันที่ ${formatDocketDocumentDate(step.onDay)}` : [],
   )
-  return [`ผู้ถูกกล่าวหา ${withPost(who)}`, stepsDone.length > 0 && `(${stepsDone.join(', ')})`].filter(Boolean).join(' ')
+  return [`ผู้ถูกกล่าวหา ${formatNameWithPost(who)}`, stepsDone.length > 0 && `(${stepsDone.join(', ')})`].filter(Boolean).join(' ')
 }
 
-export const sentOn = stepKind({
+export const caseReferredStep = defineStepKind({
   kind: 'sent-on',
   area: 'triage',
   about: 'docket',
@@ -79,44 +79,44 @@ export const sentOn = stepKind({
   signed: 'past-governor',
   when: (now) =>
     now.docket.kind === 'complaint' &&
-    (next(now.docket.state === 'to-send-on' || due(now).length > 0) || possible(sendable(now).length > 0)),
+    (nextStepIf(now.docket.state === 'to-send-on' || listAccusedAwaitingReferral(now).length > 0) || possibleStepIf(listReferableAccused(now).length > 0)),
   letter: 'optional',
   words: 'optional',
   own: ['words'],
   async asks(at) {
-    const first = await firstLetter(at)
-    const route = screenedTo(at)
-    const people = sendable(at).map((who) => ({value: who.id, label: who.name, help: commanderOf(who, thai)}))
+    const first = await suggestReferralLetter(at)
+    const route = getScreeningDestination(at)
+    const people = listReferableAccused(at).map((who) => ({value: who.id, label: who.name, help: formatDisciplinaryAuthority(who, thai)}))
     const routes = route ? [route] : (['other-commander', 'anti-corruption'] as const)
-    const suggestions = ['เลขาธิการคณะกรรมการ ป.ป.ช.', 'เลขาธิการคณะกรรมการ ป.ป.ท.', aboveGovernor]
+    const suggestions = ['เลขาธิการคณะกรรมการ ป.ป.ช.', 'เลขาธิการคณะกรรมการ ป.ป.ท.', governorSuperiorTitle]
     const whom = people.length > 1 && routes.includes('other-commander')
     return {
-      ...(!route && {route: ask.one<Route>(ask.worded('triage.end', routes), {first: 'other-commander'})}),
+      ...(!route && {route: ask.singleChoice<ComplaintReferralRoute>(ask.translatedChoices('triage.end', routes), {first: 'other-commander'})}),
       to: ask.text(240, {first: first.to, suggestions}),
-      matter: matterAsk({...at, who: first.accused[0] ?? null}),
-      ...(whom && {whom: ask.some(people, {first: idsOf(first.accused)})}),
+      matter: buildAccusationQuestion({...at, who: first.accused[0] ?? null}),
+      ...(whom && {whom: ask.multipleChoice(people, {first: pluckIds(first.accused)})}),
     } as {
-      route: ask.Ask<Route | undefined>
-      to: ask.Ask<string>
-      matter: ask.Ask<string | null>
-      whom: ask.Ask<string[] | undefined>
+      route: ask.StepQuestion<ComplaintReferralRoute | undefined>
+      to: ask.StepQuestion<string>
+      matter: ask.StepQuestion<string | null>
+      whom: ask.StepQuestion<string[] | undefined>
     }
   },
   details(at, {to, route, whom}, refuse) {
-    const accusedIds = whom ?? sendable(at).map(({id}) => id)
+    const accusedIds = whom ?? listReferableAccused(at).map(({id}) => id)
     if (whom?.length === 0) refuse('whom', 'triage.problem.whom')
     const isPart = accusedIds.length < at.accused.length
-    return {to, route: route ?? screenedTo(at) ?? 'other-commander', ...(isPart && {accusedIds})}
+    return {to, route: route ?? getScreeningDestination(at) ?? 'other-commander', ...(isPart && {accusedIds})}
   },
   async problems(at, {details}) {
-    const sent = sentIn(at, details)
-    const route = screenedTo(at)
+    const sent = listReferredAccused(at, details)
+    const route = getScreeningDestination(at)
     const problem = (field: string, key: string) => [{field, message: {key}}]
-    if (!sent.every((who) => sendable(at).includes(who)) || (route && route !== details.route))
+    if (!sent.every((who) => listReferableAccused(at).includes(who)) || (route && route !== details.route))
       return problem('to', 'docket.problem.overtaken')
-    const mayGo = route !== null || details.route !== 'other-commander' || sent.every((who) => due(at).includes(who))
-    const together = at.accused.filter((who) => sent.includes(who) || stateOf({...at, who}) === 'handed-over')
-    return mayGo || !(await isHisOwn(at, together)) ? [] : problem('route', 'triage.problem.hisOwn')
+    const mayGo = route !== null || details.route !== 'other-commander' || sent.every((who) => listAccusedAwaitingReferral(at).includes(who))
+    const together = at.accused.filter((who) => sent.includes(who) || deriveProceedingsState({...at, who}) === 'handed-over')
+    return mayGo || !(await mustGovernorDecide(at, together)) ? [] : problem('route', 'triage.problem.hisOwn')
   },
   async revert(_tx, at, {details}) {
     if (details.route === 'service' && !at.isCorrection) throw conflict('docket.problem.withCentre')
@@ -124,13 +124,13 @@ export const sentOn = stepKind({
   paper(at, {details, words: text}, {matter}) {
     const {docket} = at
     const {to, route = 'other-commander'} = details
-    const accused = route === 'service' ? [] : sentIn(at, details)
+    const accused = route === 'service' ? [] : listReferredAccused(at, details)
     return {
       form: route === 'service' ? 'memo' : 'letter',
       title: titles[route],
       to,
       enclosed: 'สำเนาเรื่องและเอกสารที่เกี่ยวข้อง ซึ่งปกปิดชื่อผู้ร้องแล้ว',
-      ...stepBody(at, 'sent-on', {
+      ...buildStepDocumentBody(at, 'sent-on', {
         shipped: `
           ด้วยจังหวัดได้รับเรื่องร้องเรียน เรื่อง {เรื่องที่ร้องเรียน} เมื่อวันที่ {วันที่รับเรื่อง} พิจารณาแล้วเห็นว่าเป็นเรื่องที่อยู่ในหน้าที่และอำนาจของท่าน จึงขอส่งเรื่องมาพร้อมหนังสือนี้
           {ผู้ถูกกล่าวหาและการดำเนินการ}
@@ -138,60 +138,60 @@ export const sentOn = stepKind({
           ทั้งนี้ จังหวัดไม่ได้ระบุชื่อและที่ติดต่อของผู้ร้อง โปรดเก็บเรื่องเป็นความลับและคุ้มครองผู้ร้องและพยานด้วย
           จึงเรียนมาเพื่อโปรดพิจารณาดำเนินการต่อไป และโปรดแจ้งเลขรับและวันที่รับเรื่องให้จังหวัดทราบ`,
         required: {
-          เรื่องที่ร้องเรียน: matter ?? matterOf({...at, who: accused[0] ?? null}),
-          วันที่รับเรื่อง: longDay(docket.receivedOn),
-          ผู้ถูกกล่าวหาและการดำเนินการ: lines(accused.map((who) => doneHere(at, who)).join('\n')),
-          รายละเอียด: lines(text),
+          เรื่องที่ร้องเรียน: matter ?? describeAccusation({...at, who: accused[0] ?? null}),
+          วันที่รับเรื่อง: formatDocketDocumentDate(docket.receivedOn),
+          ผู้ถูกกล่าวหาและการดำเนินการ: linesToBlocks(accused.map((who) => describeStepsTaken(at, who)).join('\n')),
+          รายละเอียด: linesToBlocks(text),
         },
       }),
     }
   },
 })
 
-const unanswered = (now: Now) =>
-  ever(now, 'sent-on').filter(({id}) => !ever(now, 'hand-over-received').some(({details}) => details.sentStepId === id))
+const listUnacknowledgedReferrals = (now: DocketSnapshot) =>
+  listStepsEver(now, 'sent-on').filter(({id}) => !listStepsEver(now, 'hand-over-received').some(({details}) => details.sentStepId === id))
 
-export const handOverReceived = stepKind({
+export const referralReceivedStep = defineStepKind({
   kind: 'hand-over-received',
   area: 'triage',
   about: 'docket',
   by: 'edit',
-  when: (now) => next(unanswered(now).length),
+  when: (now) => nextStepIf(listUnacknowledgedReferrals(now).length),
   files: 'optional',
   own: ['onDay', 'files'],
-  earliest: (now) => unanswered(now)[0]?.onDay,
+  earliest: (now) => listUnacknowledgedReferrals(now)[0]?.onDay,
   asks: (at) => ({
-    sent: ask.one(
-      unanswered(at).map(({id, details}) => ({value: id, label: details.to})),
-      {first: unanswered(at)[0]?.id ?? ''},
+    sent: ask.singleChoice(
+      listUnacknowledgedReferrals(at).map(({id, details}) => ({value: id, label: details.to})),
+      {first: listUnacknowledgedReferrals(at)[0]?.id ?? ''},
     ),
     receipt: ask.text(120, {width: 'medium', help: 'triage.hand-over-received.receiptHelp'}),
     receiver: ask.optionalText(240),
   }),
   details(at, {sent, receipt, onDay}, refuse) {
     const day = at.steps.find(({id}) => id === sent)?.onDay ?? onDay
-    if (onDay < day && sent !== unanswered(at)[0]?.id) refuse('onDay', 'docket.problem.tooEarly', {day})
+    if (onDay < day && sent !== listUnacknowledgedReferrals(at)[0]?.id) refuse('onDay', 'docket.problem.tooEarly', {day})
     return {sentStepId: sent, receipt}
   },
   paper(at, {details, onDay}, {receiver}) {
-    const sent = at.steps.find(({id}) => id === details.sentStepId) as Step<'sent-on'>
+    const sent = at.steps.find(({id}) => id === details.sentStepId) as DocketStep<'sent-on'>
     return {
       form: 'record',
       title: 'บันทึกการส่งมอบเรื่อง',
       opening: `จังหวัดได้ส่งมอบเรื่องที่ ${at.docket.reference} และผู้รับได้รับเรื่องไว้แล้ว ดังนี้`,
       blocks: [
-        facts({
+        buildStepFactsBlock({
           ส่งถึง: sent.details.to,
           หนังสือที่: sent.letter,
-          ลงวันที่: longDay(sent.onDay),
-          วันที่รับ: longDay(onDay),
+          ลงวันที่: formatDocketDocumentDate(sent.onDay),
+          วันที่รับ: formatDocketDocumentDate(onDay),
           เลขรับ: details.receipt,
         }),
       ],
       closing: 'บันทึกไว้เป็นหลักฐาน',
       signers: [
-        [pen, 'ผู้ส่งมอบ'],
-        [receiver ? `(${receiver})` : pen, 'ผู้รับมอบ'],
+        [signerNamePlaceholder, 'ผู้ส่งมอบ'],
+        [receiver ? `(${receiver})` : signerNamePlaceholder, 'ผู้รับมอบ'],
       ],
     }
   },

@@ -2,15 +2,15 @@
 // statistics.
 import type {LivePage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
-import {lawOf} from '../law.ts'
-import {reportPortal} from '../report/report.portal.ts'
-import {notesOf, type StatisticsPageData, tablesOf, unrecordedIn} from './statistics.page.ts'
-import {publicFigures} from './statistics.store.ts'
+import {loadDisciplineLaw} from '../law.ts'
+import {complaintPortal} from '../report/report.portal.ts'
+import {listStatisticsNotes, type StatisticsPageData, buildComplaintTables, findUnrecordedComplaintPeriod} from './statistics.page.ts'
+import {loadPublicComplaintFigures} from './statistics.store.ts'
 
 const steps = ['receive', 'screen', 'find', 'inquire', 'decide'] as const
 
-export const complaintProcedure: LivePage = async ({deps, db, on, t}) => {
-  const law = await lawOf({deps, db})
+export const complaintProcedurePage: LivePage = async ({deps, db, on, t}) => {
+  const law = await loadDisciplineLaw({deps, db})
   const office = await readSetting(db, 'office.name', on)
   const days = {
     tell: law('tellComplainantDays', on),
@@ -36,12 +36,12 @@ export const complaintProcedure: LivePage = async ({deps, db, on, t}) => {
   ]
 }
 
-export const complaintChannel: LivePage = async ({deps, db, on, t}) => {
+export const complaintChannelsPage: LivePage = async ({deps, db, on, t}) => {
   const isOpen = (await readSetting(db, 'report.open', on)) === 'on'
   const values = {
     office: await readSetting(db, 'office.name', on),
     closesAt: await readSetting(db, 'office.closesAt', on),
-    address: `${deps.config.publicUrl ?? ''}/${reportPortal.under}`,
+    address: `${deps.config.publicUrl ?? ''}/${complaintPortal.under}`,
   }
   const channels = [...(isOpen ? ['web'] : []), 'letter', 'inPerson', 'centre']
   return [
@@ -62,22 +62,22 @@ export const complaintChannel: LivePage = async ({deps, db, on, t}) => {
  * The public page of complaint statistics. It uses exactly the figures of the public version, because a difference
  * between two sets of figures could reveal a single docket.
  */
-export const complaintStatistics: LivePage = async ({db, provinceId, fiscalYear: year, on, t}) => {
-  const figures = await publicFigures(db, {provinceId}, year, on)
+export const complaintStatisticsPage: LivePage = async ({db, provinceId, fiscalYear: year, on, t}) => {
+  const figures = await loadPublicComplaintFigures(db, {provinceId}, year, on)
   if (!figures.figures) return null
   if (figures.figures.corruption.total === null) return [{text: t('tally.tooFew'), missingBecause: 'identifying'}]
   const read: StatisticsPageData = {
     ...figures,
-    unrecorded: await unrecordedIn(db, year, on, t),
+    unrecorded: await findUnrecordedComplaintPeriod(db, year, on, t),
     year,
     report: 'ita',
     edition: 'public',
   }
   return [
-    ...tablesOf(read, 'th', t).map(({title, head, rows}) => ({
+    ...buildComplaintTables(read, 'th', t).map(({title, head, rows}) => ({
       heading: title,
       table: {head, rows: rows.map((row) => row.map(String))},
     })),
-    {text: notesOf(read, t).join('\n')},
+    {text: listStatisticsNotes(read, t).join('\n')},
   ]
 }

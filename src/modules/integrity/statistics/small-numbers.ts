@@ -1,6 +1,6 @@
 // Masks the small counts in a year's complaint statistics, so that no individual case can be identified.
-import {type Figure, partsShown, sum} from '#lib'
-import {corruptionCategories, type Figures, type Month, type Shares} from './statistics.ts'
+import {type SuppressibleCount, suppressSmallCounts, sumCounts} from '#lib'
+import {corruptionCategories, type ComplaintFigures, type ComplaintCounts, type CountBreakdown} from './statistics.ts'
 
 /**
  * The smallest yearly total published for ITA. Yearly figures reveal no month, channel, agency or verdict, so their
@@ -10,18 +10,18 @@ import {corruptionCategories, type Figures, type Month, type Shares} from './sta
 const minYearlyTotal = 3
 const minYearlyPart = 2
 
-const isSmall = (count: Figure, least: number) => count !== null && count > 0 && count < least
+const isSmall = (count: SuppressibleCount, minCount: number) => count !== null && count > 0 && count < minCount
 
-const blank = <K extends string>({rows}: Shares<K>): Shares<K> => ({
+const maskAllShares = <K extends string>({rows}: CountBreakdown<K>): CountBreakdown<K> => ({
   total: null,
   rows: rows.map(({name}) => ({name, count: null})),
 })
 
-function sharesShown<K extends string>(shares: Shares<K>, least: number): Shares<K> {
-  if (isSmall(shares.total, least)) return blank(shares)
-  const counts = partsShown(
+function maskSmallShares<K extends string>(shares: CountBreakdown<K>, minCount: number): CountBreakdown<K> {
+  if (isSmall(shares.total, minCount)) return maskAllShares(shares)
+  const counts = suppressSmallCounts(
     shares.rows.map(({count}) => count),
-    least,
+    minCount,
   )
   return {total: shares.total, rows: shares.rows.map(({name}, at) => ({name, count: counts[at] ?? null}))}
 }
@@ -30,32 +30,32 @@ function sharesShown<K extends string>(shares: Shares<K>, least: number): Shares
  * Masks small counts separately among the corruption categories and among the others, because the published total of
  * corruption and misconduct reveals the sum of each group.
  */
-function maskCategoryGroups({total, rows}: Shares, least: number): Shares {
+function maskCategoryGroups({total, rows}: CountBreakdown, minCount: number): CountBreakdown {
   const groups = Map.groupBy(rows, ({name}) => corruptionCategories.includes(name))
-  return {total, rows: [...groups.values()].flatMap((group) => sharesShown({total, rows: group}, least).rows)}
+  return {total, rows: [...groups.values()].flatMap((group) => maskSmallShares({total, rows: group}, minCount).rows)}
 }
 
 /** Whether the published numbers of finished and pending complaints would uncover a small number among the outcomes. */
-function uncoversOutcomes({finished, pending}: Month, outcome: Shares, least: number): boolean {
+function uncoversOutcomes({finished, pending}: ComplaintCounts, outcome: CountBreakdown, minCount: number): boolean {
   if (finished === null || pending === null || finished + pending === 0) return false
   const pendingPeople = outcome.rows.find(({name}) => name === 'pending')?.count ?? 0
-  const hiddenPeople = (outcome.total ?? 0) - sum(sharesShown(outcome, least).rows.map(({count}) => count))
+  const hiddenPeople = (outcome.total ?? 0) - sumCounts(maskSmallShares(outcome, minCount).rows.map(({count}) => count))
   const otherFinished = (outcome.total ?? 0) - pendingPeople - finished
-  return [pendingPeople - pending, otherFinished, hiddenPeople - pending].some((count) => isSmall(count, least))
+  return [pendingPeople - pending, otherFinished, hiddenPeople - pending].some((count) => isSmall(count, minCount))
 }
 
-function corruptionShown({months, ...year}: Figures['corruption'], least: number): Figures['corruption'] {
-  const splits = ({finished, pending}: Month) => !isSmall(finished, least) && !isSmall(pending, least)
-  const totals = partsShown(
+function maskCorruptionFigures({months, ...year}: ComplaintFigures['corruption'], minCount: number): ComplaintFigures['corruption'] {
+  const splits = ({finished, pending}: ComplaintCounts) => !isSmall(finished, minCount) && !isSmall(pending, minCount)
+  const totals = suppressSmallCounts(
     months.map(({total}) => total),
-    least,
+    minCount,
   )
-  const isSplit = (month: Month, at: number) => totals[at] !== null && splits(month)
+  const isSplit = (month: ComplaintCounts, at: number) => totals[at] !== null && splits(month)
   const rest = months.filter((month, at) => !isSplit(month, at))
   const restSplits = splits({
     total: null,
-    finished: sum(rest.map(({finished}) => finished)),
-    pending: sum(rest.map(({pending}) => pending)),
+    finished: sumCounts(rest.map(({finished}) => finished)),
+    pending: sumCounts(rest.map(({pending}) => pending)),
   })
   const unsplit = {finished: null, pending: null}
   return {
@@ -74,24 +74,24 @@ function corruptionShown({months, ...year}: Figures['corruption'], least: number
  * Masks small counts for people who may not read the dockets, allowing for readers who compare all the tables with each
  * other.
  */
-export function withoutSmall(figures: Figures, least: number): Figures {
+export function maskSmallComplaintCounts(figures: ComplaintFigures, minCount: number): ComplaintFigures {
   const {category, channel, outcome, penalty, times, corruption} = figures
   const all = category.total ?? 0
-  const published = corruptionShown(corruption, least)
+  const published = maskCorruptionFigures(corruption, minCount)
   // The complaints of corruption are published, so the total of all complaints would reveal how few the others are.
-  const hidesTables = isSmall(all, least) || isSmall(all - (published.total ?? 0), least)
-  const shown = <K extends string>(shares: Shares<K>) => (hidesTables ? blank(shares) : sharesShown(shares, least))
-  const outcomes = uncoversOutcomes(published, outcome, least) ? blank(outcome) : shown(outcome)
+  const hidesTables = isSmall(all, minCount) || isSmall(all - (published.total ?? 0), minCount)
+  const shown = <K extends string>(shares: CountBreakdown<K>) => (hidesTables ? maskAllShares(shares) : maskSmallShares(shares, minCount))
+  const outcomes = uncoversOutcomes(published, outcome, minCount) ? maskAllShares(outcome) : shown(outcome)
   const punished = outcomes.rows.find(({name}) => name === 'punished')?.count ?? null
   return {
-    category: published.total && !hidesTables ? maskCategoryGroups(category, least) : shown(category),
+    category: published.total && !hidesTables ? maskCategoryGroups(category, minCount) : shown(category),
     channel: shown(channel),
     outcome: outcomes,
-    penalty: punished === null ? blank(penalty) : shown(penalty),
+    penalty: punished === null ? maskAllShares(penalty) : shown(penalty),
     times: times.map(({name, count, median}) => ({
       name,
       count: null,
-      median: (count ?? 0) < least ? null : median,
+      median: (count ?? 0) < minCount ? null : median,
       longest: null,
     })),
     corruption: published,

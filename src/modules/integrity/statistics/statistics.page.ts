@@ -1,32 +1,32 @@
 // Builds the tables of complaint statistics that the web page, the printed report and the workbook share.
 
 import type {Reader, Translate} from '#core'
-import type {Figure} from '#lib'
+import type {SuppressibleCount} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {type Unrecorded, unrecordedOf} from '#services/settings'
+import {type UnrecordedPeriod, findUnrecordedPeriod} from '#services/settings'
 import {type Day, endOfTime, fiscalYearEnd, fiscalYearStart, formatMonth, type Lang} from '#thai'
 import {callout, pageHead, withQuery} from '#web'
-import {categories} from '../docket/docket.ts'
-import {complaintRecords} from '../records-begin.store.ts'
-import {corruptionCategories, type Figures, type Month, type Shares, statisticsPath} from './statistics.ts'
+import {complaintCategories} from '../docket/docket.ts'
+import {complaintRecordSource} from '../records-begin.store.ts'
+import {corruptionCategories, type ComplaintFigures, type ComplaintCounts, type CountBreakdown, statisticsPath} from './statistics.ts'
 
-export const reports = ['committee', 'ita'] as const
+export const complaintReportTypes = ['committee', 'ita'] as const
 
 /** Selects the statistics to show. The `public` edition is for people who may not read the dockets. */
-export type StatisticsParams = {year: number; report: (typeof reports)[number]; edition: 'own' | 'public'}
+export type StatisticsParams = {year: number; report: (typeof complaintReportTypes)[number]; edition: 'own' | 'public'}
 
 /** `figures` is null while the year of a public edition has not ended. */
 export type StatisticsPageData = StatisticsParams & {
-  figures: Figures | null
+  figures: ComplaintFigures | null
   until: Day
   least: number
-  unrecorded: Unrecorded | null
+  unrecorded: UnrecordedPeriod | null
 }
 
-export const unrecordedIn = (db: Reader, year: number, today: Day, t: Translate) =>
-  unrecordedOf(db, complaintRecords, {from: fiscalYearStart(year), until: fiscalYearEnd(year), today}, t)
+export const findUnrecordedComplaintPeriod = (db: Reader, year: number, today: Day, t: Translate) =>
+  findUnrecordedPeriod(db, complaintRecordSource, {from: fiscalYearStart(year), until: fiscalYearEnd(year), today}, t)
 
-export const pathOf = ({year, report, edition}: StatisticsParams, end = ''): string =>
+export const buildComplaintStatisticsUrl = ({year, report, edition}: StatisticsParams, end = ''): string =>
   withQuery(statisticsPath + end, {year, report, edition})
 
 type Cell = number | string
@@ -34,15 +34,15 @@ type Table = {name: string; title: string; head: string[]; rows: Cell[][]}
 
 const hiddenSign = '*'
 
-const hasHiddenFigure = ({total, finished, pending}: Month) => [total, finished, pending].includes(null)
+const hasHiddenFigure = ({total, finished, pending}: ComplaintCounts) => [total, finished, pending].includes(null)
 
-export function tablesOf(
+export function buildComplaintTables(
   {figures, report, edition, unrecorded}: StatisticsPageData,
   lang: Lang,
   t: Translate,
 ): Table[] {
   if (!figures) return []
-  const count = (figure: Figure, isKnown = !unrecorded?.isWhole): Cell =>
+  const count = (figure: SuppressibleCount, isKnown = !unrecorded?.isWhole): Cell =>
     figure === 0 ? t(isKnown ? 'tally.none' : 'setting.records.missing') : (figure ?? hiddenSign)
   const table = (name: string, head: string[], rows: Cell[][]) => ({
     name,
@@ -51,7 +51,7 @@ export function tablesOf(
     rows,
   })
   if (report === 'ita') {
-    const row = (name: string, {total, finished, pending}: Month, isKnown?: boolean) => [
+    const row = (name: string, {total, finished, pending}: ComplaintCounts, isKnown?: boolean) => [
       name,
       ...[total, finished, pending].map((figure) => count(figure, isKnown)),
     ]
@@ -66,7 +66,7 @@ export function tablesOf(
     )
     return [table('corruption', ['month', 'total', 'finished', 'pending'], [...months, totals])]
   }
-  const shares = (name: string, unit: string, {rows, total}: Shares, keyPrefix: string | null) =>
+  const shares = (name: string, unit: string, {rows, total}: CountBreakdown, keyPrefix: string | null) =>
     table(
       name,
       [name, unit],
@@ -91,7 +91,7 @@ export function tablesOf(
 
 /** Omits the tables of the committee report in which every figure is masked, and names them in one sentence. */
 export function omitHiddenTables(data: StatisticsPageData, lang: Lang, t: Translate) {
-  const all = tablesOf(data, lang, t)
+  const all = buildComplaintTables(data, lang, t)
   const hidden = all.filter(({rows}) => data.report === 'committee' && rows.every((row) => row.at(-1) === hiddenSign))
   const titles = hidden.map(({title}) => `“${title}”`).join(' ')
   return {
@@ -100,11 +100,11 @@ export function omitHiddenTables(data: StatisticsPageData, lang: Lang, t: Transl
   }
 }
 
-export const titleOf = ({report, year}: StatisticsParams, t: Translate): string => t(`tally.title.${report}`, {year})
+export const formatComplaintStatisticsTitle = ({report, year}: StatisticsParams, t: Translate): string => t(`tally.title.${report}`, {year})
 
 function describeCategories(t: Translate): string {
   const list = (names: readonly string[]) => names.map((name) => `“${t(`docket.category.${name}`)}”`).join(' ')
-  const others = categories.filter((name) => !corruptionCategories.includes(name))
+  const others = complaintCategories.filter((name) => !corruptionCategories.includes(name))
   return t('tally.note.categories', {counted: list(corruptionCategories), others: list(others)})
 }
 
@@ -117,7 +117,7 @@ function explainHiddenFigures({report, figures, least}: StatisticsPageData, t: T
 }
 
 /** Returns the notes that explain what the statistics count and what they leave out. */
-export const notesOf = (data: StatisticsPageData, t: Translate): string[] => [
+export const listStatisticsNotes = (data: StatisticsPageData, t: Translate): string[] => [
   t('tally.note.counted', {day: data.until}),
   ...(data.report === 'ita' ? [describeCategories(t)] : []),
   t(`tally.note.${data.report}`),
@@ -125,13 +125,13 @@ export const notesOf = (data: StatisticsPageData, t: Translate): string[] => [
   t(`tally.note.${data.edition}`),
 ]
 
-export const allNotesOf = (read: StatisticsPageData, t: Translate): string[] => [
+export const listAllStatisticsNotes = (read: StatisticsPageData, t: Translate): string[] => [
   ...(read.unrecorded ? [read.unrecorded.text] : []),
-  ...notesOf(read, t),
+  ...listStatisticsNotes(read, t),
 ]
 
 /** Formats the tables for the web page and for the `paper/table` partial. */
-export const shownTables = (tables: readonly Table[]) =>
+export const formatStatisticsTables = (tables: readonly Table[]) =>
   tables.map(({name, title, head, rows}) => ({
     name,
     title,
@@ -142,14 +142,14 @@ export const shownTables = (tables: readonly Table[]) =>
   }))
 
 /** Builds the worksheet of the statistics, with the tables one below the other and the notes at the end. */
-export function sheetOf(
+export function buildComplaintStatisticsSheet(
   read: StatisticsPageData,
   lang: Lang,
   t: Translate,
 ): {headings: string[]; rows: WrittenCell[][]} {
-  const tables = tablesOf(read, lang, t).flatMap(({title, head, rows}) => [[], [title], head, ...rows])
-  const title = read.edition === 'own' ? t('tally.secret', {title: titleOf(read, t)}) : titleOf(read, t)
-  return {headings: [title, '', '', ''], rows: [...tables, [], ...allNotesOf(read, t).map((note) => [note])]}
+  const tables = buildComplaintTables(read, lang, t).flatMap(({title, head, rows}) => [[], [title], head, ...rows])
+  const title = read.edition === 'own' ? t('tally.secret', {title: formatComplaintStatisticsTitle(read, t)}) : formatComplaintStatisticsTitle(read, t)
+  return {headings: [title, '', '', ''], rows: [...tables, [], ...listAllStatisticsNotes(read, t).map((note) => [note])]}
 }
 
 type Choices = {years: number[]; editions: StatisticsParams['edition'][]}
@@ -162,35 +162,35 @@ export function statisticsPage(read: StatisticsPageData, {years, editions}: Choi
   ) =>
     values.map((value) => ({
       label: label(value),
-      href: pathOf({...read, [name]: value}),
+      href: buildComplaintStatisticsUrl({...read, [name]: value}),
       current: value === read[name],
     }))
   const link = (name: string, end: string, icon: string) => ({
     label: t(`tally.${name}`),
-    href: pathOf(read, end),
+    href: buildComplaintStatisticsUrl(read, end),
     icon,
   })
   const {tables, omissions} = omitHiddenTables(read, lang, t)
   return {
     ...pageHead(t('tally.many')),
-    lead: titleOf(read, t),
+    lead: formatComplaintStatisticsTitle(read, t),
     choices: [
       {label: t('tally.choose.year'), tabs: tabs('year', years, String), isYears: true},
-      {label: t('tally.choose.report'), tabs: tabs('report', reports, (report) => t(`tally.report.${report}`))},
+      {label: t('tally.choose.report'), tabs: tabs('report', complaintReportTypes, (report) => t(`tally.report.${report}`))},
       {label: t('tally.choose.edition'), tabs: tabs('edition', editions, (edition) => t(`tally.edition.${edition}`))},
     ]
       .filter(({tabs}) => tabs.length > 1)
       .map((choice) => ({isYears: false, ...choice})),
-    print: read.figures && pathOf(read, '/print'),
+    print: read.figures && buildComplaintStatisticsUrl(read, '/print'),
     menu: [
       ...(read.figures ? [link('workbook', '/export.xlsx', 'download')] : []),
       ...(editions.includes('own') ? [link('ministry', '/ministry.xlsx', 'download')] : []),
     ],
     figures: read.figures,
-    tables: shownTables(tablesOf(read, lang, t)),
-    visibleTables: shownTables(tables),
+    tables: formatStatisticsTables(buildComplaintTables(read, lang, t)),
+    visibleTables: formatStatisticsTables(tables),
     omissions,
-    notes: notesOf(read, t),
+    notes: listStatisticsNotes(read, t),
     unrecorded: read.unrecorded && callout('attention', null, read.unrecorded.text),
     empty: {why: t('tally.notEnded'), todo: null, action: null},
   }

@@ -1,32 +1,32 @@
 import {type Deps, transact} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {type WrittenCell, workbookPieces} from '#lib/sheets'
+import {type WrittenCell, streamWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {endOfTime, fiscalYearOf} from '#thai'
-import {type Ctx, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
-import {countedFor, docketsFor} from '../docket/access.store.ts'
-import type {StepName} from '../docket/details.ts'
+import {type Ctx, parseQueryParams, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {selectDocketsIncludingDestroyed, selectAccessibleDockets} from '../docket/access.store.ts'
+import type {DocketStepName} from '../docket/details.ts'
 import {dockets} from '../docket/docket.store.ts'
-import {ever, stateOf, type Whose} from '../docket/standing.ts'
+import {listStepsEver, deriveProceedingsState, type ProceedingsView} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {docketTabs} from '../docket/tabs.ts'
 import {thai} from '../step/paper.ts'
 import {
-  allNotesOf,
+  listAllStatisticsNotes,
   omitHiddenTables,
-  pathOf,
-  reports,
+  buildComplaintStatisticsUrl,
+  complaintReportTypes,
   type StatisticsPageData,
   type StatisticsParams,
-  sheetOf,
-  shownTables,
+  buildComplaintStatisticsSheet,
+  formatStatisticsTables,
   statisticsPage,
-  titleOf,
-  unrecordedIn,
+  formatComplaintStatisticsTitle,
+  findUnrecordedComplaintPeriod,
 } from './statistics.page.ts'
-import {type DocketOfYear, publicFigures, readYear} from './statistics.store.ts'
-import {countsOwn, figuresOf, mayCount, outcomeOf, statisticsPath} from './statistics.ts'
+import {type DocketOfYear, loadPublicComplaintFigures, loadComplaintsOfYear} from './statistics.store.ts'
+import {canSeeInternalComplaintStatistics, calculateComplaintFigures, canSeePublicComplaintStatistics, getComplaintOutcome, statisticsPath} from './statistics.ts'
 
 export function statisticsRoutes(router: Routes, deps: Deps): void {
   router.get(statisticsPath, (ctx) => showStatistics(ctx, deps))
@@ -36,7 +36,7 @@ export function statisticsRoutes(router: Routes, deps: Deps): void {
 }
 
 const yearsOffered = 5
-const mostYearsBack = 100
+const maxYearsBack = 100
 
 /**
  * Parses the year, report and edition from the query string. An invalid or forbidden value is replaced by the default.
@@ -44,14 +44,14 @@ const mostYearsBack = 100
  */
 function readRequest(ctx: Ctx, {clock}: Deps) {
   const {ability} = ctx.state.caller
-  const query = queryOf(ctx)
+  const query = parseQueryParams(ctx)
   const now = fiscalYearOf(clock.today())
-  const editions = [...(countsOwn(ability) ? ['own' as const] : []), ...(mayCount(ability) ? ['public' as const] : [])]
+  const editions = [...(canSeeInternalComplaintStatistics(ability) ? ['own' as const] : []), ...(canSeePublicComplaintStatistics(ability) ? ['public' as const] : [])]
   const edition = orNotFound(editions.find((each) => each === query.edition) ?? editions[0])
-  const typed = Number(query.year)
-  const isYear = Number.isInteger(typed) && typed <= now && typed > now - mostYearsBack
-  const year = isYear ? typed : edition === 'own' ? now : now - 1
-  const params: StatisticsParams = {year, edition, report: reports.find((each) => each === query.report) ?? 'committee'}
+  const requestedYear = Number(query.year)
+  const isYear = Number.isInteger(requestedYear) && requestedYear <= now && requestedYear > now - maxYearsBack
+  const year = isYear ? requestedYear : edition === 'own' ? now : now - 1
+  const params: StatisticsParams = {year, edition, report: complaintReportTypes.find((each) => each === query.report) ?? 'committee'}
   const years = new Set([...Array.from({length: yearsOffered}, (_, back) => now - back), year])
   return {asked: params, editions, years: [...years]}
 }
@@ -65,11 +65,11 @@ async function readFigures(
   const {ability} = ctx.state.caller
   const today = clock.today()
   const {year} = params
-  const unrecorded = await unrecordedIn(db, year, today, t)
-  if (params.edition === 'public') return {...params, unrecorded, ...(await publicFigures(db, {ability}, year, today))}
+  const unrecorded = await findUnrecordedComplaintPeriod(db, year, today, t)
+  if (params.edition === 'public') return {...params, unrecorded, ...(await loadPublicComplaintFigures(db, {ability}, year, today))}
   const least = await readSetting(db, 'integrity.smallestShown', today)
-  const read = await readYear(db, countedFor(db, ability), year, endOfTime)
-  return {...params, unrecorded, least, until: today, figures: figuresOf(read, year, today)}
+  const read = await loadComplaintsOfYear(db, selectDocketsIncludingDestroyed(db, ability), year, endOfTime)
+  return {...params, unrecorded, least, until: today, figures: calculateComplaintFigures(read, year, today)}
 }
 
 async function showStatistics(ctx: Ctx, deps: Deps): Promise<void> {
@@ -84,40 +84,40 @@ async function showStatistics(ctx: Ctx, deps: Deps): Promise<void> {
  * Loads the requested statistics.
  * @throws Refusal not-found if there are no figures yet, because the year of a public edition has not ended.
  */
-async function endedFigures(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promise<StatisticsPageData> {
+async function requireFigures(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promise<StatisticsPageData> {
   const read = await readFigures(ctx, deps, readRequest(ctx, deps).asked, t)
   if (!read.figures) throw notFound()
   return read
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await endedFigures(ctx, deps, thai)
+  const read = await requireFigures(ctx, deps, thai)
   const {tables, omissions} = omitHiddenTables(read, 'th', thai)
   await showDocument(ctx, deps, 'integrity/statistics/print', {
-    title: titleOf(read, thai),
+    title: formatComplaintStatisticsTitle(read, thai),
     crumbs: [],
-    back: pathOf(read),
+    back: buildComplaintStatisticsUrl(read),
     secrecy: read.edition === 'own' ? 'ลับ' : null,
     office: await readSetting(deps.db, 'office.name', deps.clock.today()),
-    tables: shownTables(tables),
-    notes: [...omissions, ...allNotesOf(read, thai)],
+    tables: formatStatisticsTables(tables),
+    notes: [...omissions, ...listAllStatisticsNotes(read, thai)],
   })
 }
 
-type Written = {headings: string[]; rows: WrittenCell[][]; widths: number[]}
+type SheetContent = {headings: string[]; rows: WrittenCell[][]; widths: number[]}
 
-async function workbookOf(sheet: string, {rows, ...written}: Written): Promise<Buffer> {
+async function buildWorkbookBuffer(sheet: string, {rows, ...written}: SheetContent): Promise<Buffer> {
   async function* each() {
     yield* rows
   }
-  return Buffer.concat(await Array.fromAsync(workbookPieces({sheet, ...written, rows: each()})))
+  return Buffer.concat(await Array.fromAsync(streamWorkbook({sheet, ...written, rows: each()})))
 }
 
 async function sendFigures(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await endedFigures(ctx, deps)
+  const read = await requireFigures(ctx, deps)
   const t = translatorFor(ctx)
-  const sheet = {...sheetOf(read, ctx.state.lang, t), widths: [70, 18, 18, 18]}
-  sendWorkbook(ctx, sheet.headings[0] ?? '', await workbookOf(String(read.year), sheet))
+  const sheet = {...buildComplaintStatisticsSheet(read, ctx.state.lang, t), widths: [70, 18, 18, 18]}
+  sendWorkbook(ctx, sheet.headings[0] ?? '', await buildWorkbookBuffer(String(read.year), sheet))
 }
 
 /**
@@ -129,10 +129,10 @@ async function sendCases(ctx: Ctx, deps: Deps): Promise<void> {
   const {asked: params, editions} = readRequest(ctx, deps)
   if (!editions.includes('own')) throw notFound()
   const {caller} = ctx.state
-  const among = docketsFor(deps.db, caller.ability).where('docket.caseOn', 'is not', null)
-  const cases = await readYear(deps.db, among, params.year, endOfTime)
+  const among = selectAccessibleDockets(deps.db, caller.ability).where('docket.caseOn', 'is not', null)
+  const cases = await loadComplaintsOfYear(deps.db, among, params.year, endOfTime)
   const sheet = ministrySheet(cases)
-  const bytes = await workbookOf('ลับ', {...sheet, widths: sheet.headings.map(() => 22)})
+  const bytes = await buildWorkbookBuffer('ลับ', {...sheet, widths: sheet.headings.map(() => 22)})
   await transact(deps, caller, async (tx) => {
     for (const docket of cases) dockets.tell(tx, docket, 'exported')
   })
@@ -148,11 +148,11 @@ const appealResults = {
   'quashed-procedure': 'เพิกถอนเพราะขั้นตอนไม่ชอบ',
 }
 
-const on = (step: {onDay: string} | undefined): WrittenCell => (step ? {date: step.onDay} : null)
+const toDateCell = (step: {onDay: string} | undefined): WrittenCell => (step ? {date: step.onDay} : null)
 
-function rowOf(docket: DocketOfYear, who: AccusedTable | null): Record<string, WrittenCell | undefined> {
-  const whose: Whose = {steps: docket.steps, proposed: [], who}
-  const latest = <K extends StepName>(kind: K) => ever(whose, kind).at(-1)
+function buildMinistryRow(docket: DocketOfYear, who: AccusedTable | null): Record<string, WrittenCell | undefined> {
+  const whose: ProceedingsView = {steps: docket.steps, proposed: [], who}
+  const latest = <K extends DocketStepName>(kind: K) => listStepsEver(whose, kind).at(-1)
   const facts = latest('fact-finding-ordered')
   const inquiry = latest('inquiry-ordered')
   const resolved = latest('resolved')
@@ -176,38 +176,38 @@ function rowOf(docket: DocketOfYear, who: AccusedTable | null): Record<string, W
     กรม: who?.department,
     กระทรวง: who?.ministry,
     เลขที่คำสั่งสืบสวน: facts?.letter,
-    วันที่สั่งสืบสวน: on(facts),
+    วันที่สั่งสืบสวน: toDateCell(facts),
     ผลการสืบสวน: grounds && thai(`triage.grounds.${grounds.details.grounds}`),
     เลขที่คำสั่งสอบสวน: inquiry?.letter,
-    วันที่สั่งสอบสวน: on(inquiry),
-    วันที่รายงานการสอบสวน: on(latest('inquiry-reported')),
-    'วันที่ส่ง อ.ก.พ.': on(latest('sent-to-committee')),
+    วันที่สั่งสอบสวน: toDateCell(inquiry),
+    วันที่รายงานการสอบสวน: toDateCell(latest('inquiry-reported')),
+    'วันที่ส่ง อ.ก.พ.': toDateCell(latest('sent-to-committee')),
     'มติ อ.ก.พ.': resolved && [thai(`verdict.by.${resolved.details.by}`), resolved.letter].filter(Boolean).join(' '),
-    วันที่มีมติ: on(resolved),
+    วันที่มีมติ: toDateCell(resolved),
     ฐานความผิด: order?.details.section,
     โทษที่สั่ง: order?.details.penalty,
     เลขที่คำสั่งลงโทษ: order?.letter,
-    วันที่สั่งลงโทษ: on(order),
-    วันที่รายงาน: on(report),
+    วันที่สั่งลงโทษ: toDateCell(order),
+    วันที่รายงาน: toDateCell(report),
     'ผลจาก อ.ก.พ.กระทรวง': report?.details.to === 'ministry-subcommittee' ? answered : null,
     'ผลจาก ก.พ.': report?.details.to === 'ocsc' ? answered : null,
-    วันที่ได้รับผล: on(answer),
+    วันที่ได้รับผล: toDateCell(answer),
     อุทธรณ์: order && (appeal ? 'อุทธรณ์' : 'ไม่มีบันทึกการอุทธรณ์'),
-    วันที่อุทธรณ์: on(appeal),
+    วันที่อุทธรณ์: toDateCell(appeal),
     ผลอุทธรณ์: ruling && appealResults[ruling.details.outcome],
-    ผลการดำเนินการ: thai(`tally.outcome.${outcomeOf(whose)}`),
-    สถานะ: thai(`docket.state.${stateOf(whose)}`),
+    ผลการดำเนินการ: thai(`tally.outcome.${getComplaintOutcome(whose)}`),
+    สถานะ: thai(`docket.state.${deriveProceedingsState(whose)}`),
   }
 }
 
-const noDocket = {steps: [], category: 'other'} as unknown as DocketOfYear
+const placeholderDocket = {steps: [], category: 'other'} as unknown as DocketOfYear
 
 function ministrySheet(cases: readonly DocketOfYear[]) {
   const rows = cases.flatMap((docket) =>
-    (docket.accused.length > 0 ? docket.accused : [null]).map((who) => rowOf(docket, who)),
+    (docket.accused.length > 0 ? docket.accused : [null]).map((who) => buildMinistryRow(docket, who)),
   )
   return {
-    headings: Object.keys(rowOf(noDocket, null)),
+    headings: Object.keys(buildMinistryRow(placeholderDocket, null)),
     rows: rows.map((row) => Object.values(row).map((cell) => cell ?? null)),
   }
 }

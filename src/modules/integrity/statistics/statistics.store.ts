@@ -1,33 +1,33 @@
 // Reads the complaints of a fiscal year in a fixed number of queries.
 import {type Ability, type Reader, visible} from '#core'
 import {readJson} from '#lib'
-import {holders} from '#services/accounts'
+import {selectRoleHolders} from '#services/accounts'
 import {readSetting} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {type docketsFor, notBarred} from '../docket/access.store.ts'
+import {type selectAccessibleDockets, notBarredCondition} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
-import type {Step} from '../docket/dossier.ts'
-import {watchingAccounts} from '../docket/guard.store.ts'
-import {withoutSmall} from './small-numbers.ts'
-import {figuresOf} from './statistics.ts'
+import type {DocketStep} from '../docket/dossier.ts'
+import {listOfficeHolderAccounts} from '../docket/guard.store.ts'
+import {maskSmallComplaintCounts} from './small-numbers.ts'
+import {calculateComplaintFigures} from './statistics.ts'
 
-type Dockets = ReturnType<typeof docketsFor>
+type Dockets = ReturnType<typeof selectAccessibleDockets>
 
 /** The scope of the statistics: the dockets that a user may count, or those of a province for its public page. */
-type Counting = {ability: Ability} | {provinceId: string}
+type StatisticsScope = {ability: Ability} | {provinceId: string}
 
 /**
  * Builds the query for the dockets counted in published statistics, which are the same for every reader. A docket is
  * omitted if anyone with access to internal statistics is excluded from it, because comparing the two sets of figures
  * would reveal it.
  */
-export async function notClosed(db: Reader, today: Day): Promise<{dockets: Dockets}> {
-  const watchers = await watchingAccounts(db, today)
+export async function selectPubliclyCountedDockets(db: Reader, today: Day): Promise<{dockets: Dockets}> {
+  const watchers = await listOfficeHolderAccounts(db, today)
   const counting = db
     .selectFrom('account')
     .where((where) =>
       where.or([
-        where('id', 'in', holders(db, ['chief-auditor', 'auditor'], today)),
+        where('id', 'in', selectRoleHolders(db, ['chief-auditor', 'auditor'], today)),
         where('id', 'in', ['', ...watchers.flatMap(({accountId}) => accountId ?? [])]),
       ]),
     )
@@ -47,29 +47,29 @@ export async function notClosed(db: Reader, today: Day): Promise<{dockets: Docke
   }
 }
 
-async function commonDockets(db: Reader, of: Counting, today: Day): Promise<{dockets: Dockets}> {
-  const {dockets} = await notClosed(db, today)
+async function selectDocketsInScope(db: Reader, of: StatisticsScope, today: Day): Promise<{dockets: Dockets}> {
+  const {dockets} = await selectPubliclyCountedDockets(db, today)
   if ('provinceId' in of) return {dockets: dockets.where('docket.unitId', '=', of.provinceId)}
-  return {dockets: dockets.where(visible(of.ability, 'count', docketSubject, 'docket')).where(notBarred(of.ability))}
+  return {dockets: dockets.where(visible(of.ability, 'count', docketSubject, 'docket')).where(notBarredCondition(of.ability))}
 }
 
 /**
  * Loads the public statistics of a finished fiscal year, as of its end date. A year in progress has no public figures,
  * because comparing two dates could reveal a single docket.
  */
-export async function publicFigures(db: Reader, of: Counting, year: number, today: Day) {
-  const least = await readSetting(db, 'integrity.smallestShown', today)
+export async function loadPublicComplaintFigures(db: Reader, of: StatisticsScope, year: number, today: Day) {
+  const minCount = await readSetting(db, 'integrity.smallestShown', today)
   const until = fiscalYearEnd(year)
-  if (until >= today) return {least, until, figures: null}
-  const read = await readYear(db, (await commonDockets(db, of, today)).dockets, year, until)
-  return {least, until, figures: withoutSmall(figuresOf(read, year, until), least)}
+  if (until >= today) return {least: minCount, until, figures: null}
+  const read = await loadComplaintsOfYear(db, (await selectDocketsInScope(db, of, today)).dockets, year, until)
+  return {least: minCount, until, figures: maskSmallComplaintCounts(calculateComplaintFigures(read, year, until), minCount)}
 }
 
 /**
  * Loads the complaints received in a fiscal year, with their accused and the steps taken up to `until`. A merged docket
  * counts as part of the docket that it was merged into.
  */
-export async function readYear(db: Reader, among: Dockets, year: number, until: Day) {
+export async function loadComplaintsOfYear(db: Reader, among: Dockets, year: number, until: Day) {
   const dockets = among
     .where('docket.kind', '=', 'complaint')
     .where('docket.state', '<>', 'withdrawn')
@@ -104,8 +104,8 @@ export async function readYear(db: Reader, among: Dockets, year: number, until: 
   return rows.map((row) => ({
     ...row,
     accused: people.get(row.id) ?? [],
-    steps: (taken.get(row.id) ?? []).map((step) => ({...step, details: readJson(step.details)}) as Step),
+    steps: (taken.get(row.id) ?? []).map((step) => ({...step, details: readJson(step.details)}) as DocketStep),
   }))
 }
 
-export type DocketOfYear = Awaited<ReturnType<typeof readYear>>[number]
+export type DocketOfYear = Awaited<ReturnType<typeof loadComplaintsOfYear>>[number]

@@ -1,24 +1,24 @@
 // Calculates the complaint statistics of a fiscal year from the dockets' steps.
 import {type Ability, canSome} from '#core'
-import type {Figure} from '#lib'
+import type {SuppressibleCount} from '#lib'
 import {type Penalty, penalties} from '#modules/committee'
 import {addMonths, type Day, daysBetween, fiscalYearStart} from '#thai'
-import type {StepName} from '../docket/details.ts'
-import {categories, channels, docketSubject} from '../docket/docket.ts'
-import type {Step} from '../docket/dossier.ts'
-import {all, ever, isUndecided, stateOf, type Whose} from '../docket/standing.ts'
+import type {DocketStepName} from '../docket/details.ts'
+import {complaintCategories, complaintChannels, docketSubject} from '../docket/docket.ts'
+import type {DocketStep} from '../docket/dossier.ts'
+import {listCurrentSteps, listStepsEver, isUndecidedCase, deriveProceedingsState, type ProceedingsView} from '../docket/standing.ts'
 import type {DocketTable} from '../docket/tables.ts'
 
 export const statisticsPath = '/integrity/statistics'
 
 /** Returns true if the user may see the public statistics, which are masked for people who may not read the dockets. */
-export const mayCount = (ability: Ability): boolean => canSome(ability, 'count', docketSubject)
+export const canSeePublicComplaintStatistics = (ability: Ability): boolean => canSome(ability, 'count', docketSubject)
 
 /**
  * Returns true if the user may see exact statistics of the dockets that they may read. This permission comes from a
  * position, not from an assignment to individual dockets.
  */
-export const countsOwn = (ability: Ability): boolean => canSome(ability, 'tally', docketSubject)
+export const canSeeInternalComplaintStatistics = (ability: Ability): boolean => canSome(ability, 'tally', docketSubject)
 
 /** The categories that count as 'corruption and misconduct' for ITA, because they allege an abuse of office. */
 export const corruptionCategories: readonly string[] = ['corruption', 'duty'] satisfies DocketTable['category'][]
@@ -33,16 +33,16 @@ const outcomes = [
   'quashed',
   'accused-died',
 ] as const
-export type Outcome = (typeof outcomes)[number]
+export type ComplaintOutcome = (typeof outcomes)[number]
 
-export type Counted = Pick<DocketTable, 'category' | 'channel' | 'receivedOn'> & {
+export type CountedDocket = Pick<DocketTable, 'category' | 'channel' | 'receivedOn'> & {
   accused: {id: string}[]
-  steps: Step[]
+  steps: DocketStep[]
 }
 
 /** Finds the penalty order that has not been replaced, quashed or cancelled. */
-const standingPenalty = (whose: Whose): Step<'penalty-ordered'> | undefined =>
-  all(whose, 'penalty-ordered', 'penalty-cancelled', 'appeal-decided').reduce<Step<'penalty-ordered'> | undefined>(
+const findEffectivePenalty = (whose: ProceedingsView): DocketStep<'penalty-ordered'> | undefined =>
+  listCurrentSteps(whose, 'penalty-ordered', 'penalty-cancelled', 'appeal-decided').reduce<DocketStep<'penalty-ordered'> | undefined>(
     (order, step) => {
       if (step.kind === 'penalty-ordered') return step
       const ends =
@@ -54,11 +54,11 @@ const standingPenalty = (whose: Whose): Step<'penalty-ordered'> | undefined =>
     undefined,
   )
 
-export function outcomeOf(whose: Whose): Outcome {
-  const state = stateOf(whose)
-  if (isUndecided(state) || ['received', 'screening', 'to-send-on'].includes(state)) return 'pending'
-  if (standingPenalty(whose)) return 'punished'
-  const decided = all(whose, 'penalty-ordered', 'discharged').at(-1)
+export function getComplaintOutcome(whose: ProceedingsView): ComplaintOutcome {
+  const state = deriveProceedingsState(whose)
+  if (isUndecidedCase(state) || ['received', 'screening', 'to-send-on'].includes(state)) return 'pending'
+  if (findEffectivePenalty(whose)) return 'punished'
+  const decided = listCurrentSteps(whose, 'penalty-ordered', 'discharged').at(-1)
   if (decided) return decided.kind === 'discharged' ? 'discharged' : 'quashed'
   return outcomes.find((outcome) => outcome === state) ?? 'no-grounds'
 }
@@ -67,84 +67,84 @@ export function outcomeOf(whose: Whose): Outcome {
  * The stages whose duration is measured, as [starting kinds, ending kinds]. A stage runs from its first starting step,
  * or from the complaint's receipt if none is listed, to the next ending step.
  */
-const spans = {
+const measuredStages = {
   screening: [[], ['screened']],
   factFinding: [['fact-finding-ordered'], ['fact-finding-reported']],
   inquiry: [['inquiry-ordered'], ['inquiry-reported']],
   committee: [['sent-to-committee'], ['resolved']],
   order: [[], ['penalty-ordered', 'discharged']],
-} satisfies Record<string, [StepName[], StepName[]]>
+} satisfies Record<string, [DocketStepName[], DocketStepName[]]>
 
-function daysOf(whose: Whose, receivedOn: Day, [begins, ends]: [StepName[], StepName[]]): number[] {
-  const from = begins.length === 0 ? {onDay: receivedOn, place: 0} : ever(whose, ...begins)[0]
-  const to = from && ever(whose, ...ends).find(({place}) => (place ?? 0) > (from.place ?? 0))
+function measureStageDays(whose: ProceedingsView, receivedOn: Day, [begins, ends]: [DocketStepName[], DocketStepName[]]): number[] {
+  const from = begins.length === 0 ? {onDay: receivedOn, place: 0} : listStepsEver(whose, ...begins)[0]
+  const to = from && listStepsEver(whose, ...ends).find(({place}) => (place ?? 0) > (from.place ?? 0))
   return from && to ? [Math.max(0, daysBetween(from.onDay, to.onDay))] : []
 }
 
-function timeOf(days: number[]) {
+function summariseDurations(days: number[]) {
   const sorted = days.toSorted((one, other) => one - other)
   const middle = ((sorted[(sorted.length - 1) >> 1] ?? 0) + (sorted[sorted.length >> 1] ?? 0)) / 2
   return {count: days.length, median: days.length > 0 ? middle : null, longest: sorted.at(-1) ?? null}
 }
 
-export type Shares<K extends string = string> = {total: Figure; rows: {name: K; count: Figure}[]}
-export type Month = {total: Figure; finished: Figure; pending: Figure}
+export type CountBreakdown<K extends string = string> = {total: SuppressibleCount; rows: {name: K; count: SuppressibleCount}[]}
+export type ComplaintCounts = {total: SuppressibleCount; finished: SuppressibleCount; pending: SuppressibleCount}
 
-export type Figures = {
-  category: Shares
-  channel: Shares
+export type ComplaintFigures = {
+  category: CountBreakdown
+  channel: CountBreakdown
   /** `outcome` and `penalty` count people, not dockets. A docket without a named accused counts as one person. */
-  outcome: Shares<Outcome>
-  penalty: Shares<Penalty>
-  times: {name: string; count: Figure; median: Figure; longest: Figure}[]
+  outcome: CountBreakdown<ComplaintOutcome>
+  penalty: CountBreakdown<Penalty>
+  times: {name: string; count: SuppressibleCount; median: SuppressibleCount; longest: SuppressibleCount}[]
   /** Complaints of corruption and misconduct, by month of receipt. */
-  corruption: Month & {months: (Month & {from: Day})[]}
+  corruption: ComplaintCounts & {months: (ComplaintCounts & {from: Day})[]}
 }
 
-function sharesOf<K extends string>(names: readonly K[], found: readonly K[]): Shares<K> {
+function countByName<K extends string>(names: readonly K[], found: readonly K[]): CountBreakdown<K> {
   const groups = Map.groupBy(found, (name) => name)
   return {total: found.length, rows: names.map((name) => ({name, count: groups.get(name)?.length ?? 0}))}
 }
 
-const peopleIn = ({accused, steps}: Counted): Whose[] =>
+const listCasesByAccused = ({accused, steps}: CountedDocket): ProceedingsView[] =>
   (accused.length > 0 ? accused : [null]).map((who) => ({steps, proposed: [], who}))
 
-function monthOf(dockets: readonly Counted[]): Month {
-  const pending = dockets.filter((docket) => peopleIn(docket).some((whose) => outcomeOf(whose) === 'pending')).length
+function countComplaintsByStatus(dockets: readonly CountedDocket[]): ComplaintCounts {
+  const pending = dockets.filter((docket) => listCasesByAccused(docket).some((whose) => getComplaintOutcome(whose) === 'pending')).length
   return {total: dockets.length, finished: dockets.length - pending, pending}
 }
 
 /** Calculates a fiscal year's statistics from its dockets. Months that start after `until` are left out. */
-export function figuresOf(dockets: readonly Counted[], year: number, until: Day): Figures {
-  const people = dockets.flatMap(peopleIn)
-  const punished = people.filter((whose) => outcomeOf(whose) === 'punished')
+export function calculateComplaintFigures(dockets: readonly CountedDocket[], year: number, until: Day): ComplaintFigures {
+  const people = dockets.flatMap(listCasesByAccused)
+  const punished = people.filter((whose) => getComplaintOutcome(whose) === 'punished')
   const corrupt = dockets.filter(({category}) => corruptionCategories.includes(category))
   const months = Array.from({length: 12}, (_, at) => addMonths(fiscalYearStart(year), at)).filter(
     (from) => from <= until,
   )
   return {
-    category: sharesOf(
-      categories,
+    category: countByName(
+      complaintCategories,
       dockets.map(({category}) => category),
     ),
-    channel: sharesOf(
-      channels,
+    channel: countByName(
+      complaintChannels,
       dockets.map(({channel}) => channel),
     ),
-    outcome: sharesOf(outcomes, people.map(outcomeOf)),
-    penalty: sharesOf(
+    outcome: countByName(outcomes, people.map(getComplaintOutcome)),
+    penalty: countByName(
       penalties,
-      punished.flatMap((whose) => standingPenalty(whose)?.details.penalty ?? []),
+      punished.flatMap((whose) => findEffectivePenalty(whose)?.details.penalty ?? []),
     ),
-    times: Object.entries(spans).map(([name, span]) => ({
+    times: Object.entries(measuredStages).map(([name, span]) => ({
       name,
-      ...timeOf(dockets.flatMap(({steps, receivedOn}) => daysOf({steps, proposed: [], who: null}, receivedOn, span))),
+      ...summariseDurations(dockets.flatMap(({steps, receivedOn}) => measureStageDays({steps, proposed: [], who: null}, receivedOn, span))),
     })),
     corruption: {
-      ...monthOf(corrupt),
+      ...countComplaintsByStatus(corrupt),
       months: months.map((from) => ({
         from,
-        ...monthOf(corrupt.filter(({receivedOn}) => receivedOn.startsWith(from.slice(0, 7)))),
+        ...countComplaintsByStatus(corrupt.filter(({receivedOn}) => receivedOn.startsWith(from.slice(0, 7)))),
       })),
     },
   }

@@ -1,12 +1,12 @@
-import {holderName, nameLine, officeNames, postOf} from '#services/approvals'
-import {pastGovernor} from '../power/commander.ts'
-import {pen} from './paper.ts'
-import type {At} from './step.ts'
+import {findOfficeHolderName, formatSignerNameLine, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {findGovernorSubstitute} from '../power/commander.ts'
+import {signerNamePlaceholder} from './paper.ts'
+import type {DocketStepContext} from './step.ts'
 
 /** Returns the signature block of a letter that has no approval request. It is blank if the case concerns the governor. */
-export async function letterSigners(at: At): Promise<string[][]> {
-  if (await pastGovernor(at)) return [[pen]]
+export async function loadLetterSignatureBlock(at: DocketStepContext): Promise<string[][]> {
+  if (await findGovernorSubstitute(at)) return [[signerNamePlaceholder]]
   const {deps, db, docket, today} = at
-  const name = await holderName(deps, db, 'governor', docket.unitId, today)
-  return [[name ? nameLine(name) : pen, postOf('governor', await officeNames(deps, db, docket.unitId))]]
+  const name = await findOfficeHolderName(deps, db, 'governor', docket.unitId, today)
+  return [[name ? formatSignerNameLine(name) : signerNamePlaceholder, formatOfficePosition('governor', await loadOfficeNames(deps, db, docket.unitId))]]
 }

@@ -5,31 +5,31 @@ import type {Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import {
   orderRegister,
-  readPaperNumber,
+  parseDocumentNumber,
   recordTypedOrderNumber,
   registerYear,
-  typedNumberProblem,
+  validateTypedNumber,
   typedNumberQuestions,
 } from '#services/registers'
 import {isDay} from '#thai'
-import {stepSubject} from '../docket/docket.ts'
-import type {At, Draft, StepKind} from './step.ts'
+import {docketStepSubject} from '../docket/docket.ts'
+import type {DocketStepContext, StepDraft, StepKind} from './step.ts'
 
-type Where = Pick<At, 'db' | 'deps' | 'docket' | 'today' | 'fromPaper'>
+type NumberingContext = Pick<DocketStepContext, 'db' | 'deps' | 'docket' | 'today' | 'fromPaper'>
 
 /**
  * Returns true if the step is an order that changes the personnel file. When signed in Mukda, such an order takes the
  * register's next number automatically.
  */
-export const changesFile = ({details}: Pick<Draft, 'details'>): boolean => 'effect' in details
+export const changesPersonnelFile = ({details}: Pick<StepDraft, 'details'>): boolean => 'effect' in details
 
-export const isOrder = (kind: StepKind, step: Pick<Draft, 'details'>): boolean => kind.isOrder ?? changesFile(step)
+export const isDocketOrderStep = (kind: StepKind, step: Pick<StepDraft, 'details'>): boolean => kind.isOrder ?? changesPersonnelFile(step)
 
-export async function orderNumberProblems({db, docket, today, fromPaper}: Where, text: string): Promise<Problem[]> {
-  const {number, year} = readPaperNumber(text)
+export async function validateDocketOrderNumber({db, docket, today, fromPaper}: NumberingContext, text: string): Promise<Problem[]> {
+  const {number, year} = parseDocumentNumber(text)
   if (fromPaper && /^\d+$/.test(number) && year !== null && year !== registerYear(today))
     return [{field: 'letter', message: {key: 'docket.problem.otherYear', values: {day: today}}}]
-  const message = await typedNumberProblem(db, {provinceId: docket.unitId, code: orderRegister}, {text, on: today})
+  const message = await validateTypedNumber(db, {provinceId: docket.unitId, code: orderRegister}, {text, on: today})
   return message ? [{field: 'letter', message}] : []
 }
 
@@ -37,8 +37,8 @@ export async function orderNumberProblems({db, docket, today, fromPaper}: Where,
  * Returns a confirmation prompt if an order's number is far beyond the last number in the register. `typed` is the
  * form's input, not yet validated.
  */
-export async function orderNumberQuestions(
-  {db, docket, today}: Pick<At, 'db' | 'docket' | 'today'>,
+export async function listOrderNumberConfirmations(
+  {db, docket, today}: Pick<DocketStepContext, 'db' | 'docket' | 'today'>,
   kind: StepKind | null | undefined,
   typed: {letter: unknown; onDay: unknown},
 ): Promise<Message[]> {
@@ -49,7 +49,7 @@ export async function orderNumberQuestions(
   return typedNumberQuestions(db, {provinceId: docket.unitId, code: orderRegister}, {text: typed.letter.trim(), on})
 }
 
-export function registerOrderNumber(tx: Tx, {deps, docket, today}: Where, stepId: string, text: string) {
-  const holder = {subject: stepSubject, subjectId: stepId, label: 'คำสั่ง (ลับ)', on: today}
+export function registerOrderNumber(tx: Tx, {deps, docket, today}: NumberingContext, stepId: string, text: string) {
+  const holder = {subject: docketStepSubject, subjectId: stepId, label: 'คำสั่ง (ลับ)', on: today}
   return recordTypedOrderNumber(tx, deps, {provinceId: docket.unitId, text}, holder)
 }

@@ -1,41 +1,41 @@
 // Records how a document was served on the accused, and the date on which it is deemed served.
 import deemed from '#rules/parameters/deemed-receipt.json' with {type: 'json'}
 import {addDays, type Day} from '#thai'
-import type {Service} from '../docket/details.ts'
+import type {DocumentServiceMethod} from '../docket/details.ts'
 import type {StepSummary} from '../docket/dossier.ts'
 import * as ask from './ask.ts'
-import type {Refuse} from './step.ts'
+import type {ReportFieldError} from './step.ts'
 
 /** The type of document served. `order` covers both appointment orders and penalty orders. */
 type ServedDocumentKind = keyof typeof deemed
-export type Served = {way: Service; knownOn: Day}
+export type ServiceDetails = {way: DocumentServiceMethod; knownOn: Day}
 
 /** Returns the date on which a document is deemed served. `onDay` is the date on which it was handed over or posted. */
-export const knownOn = (documentKind: ServedDocumentKind, method: Service, onDay: Day): Day =>
+export const calculateDeemedServiceDate = (documentKind: ServedDocumentKind, method: DocumentServiceMethod, onDay: Day): Day =>
   method === 'hand' || method === 'refused' ? onDay : addDays(onDay, deemed[documentKind].days[method])
 
-const labelled = (name: string) => ({label: `serving.${name}`, help: `serving.${name}Help`})
+const fieldLabels = (name: string) => ({label: `serving.${name}`, help: `serving.${name}Help`})
 
 /** Builds the form questions on how a document was served, for use as a step kind's `asks`. */
-export const servingAsks = () => ({
-  way: ask.one(ask.worded('serving.ways', ['hand', 'refused', 'post', 'post-abroad']), labelled('way')),
-  witness: ask.optionalText(240, labelled('witness')),
-  posted: ask.optionalText(60, {...labelled('posted'), width: 'medium'}),
+export const buildServiceQuestions = () => ({
+  way: ask.singleChoice(ask.translatedChoices('serving.ways', ['hand', 'refused', 'post', 'post-abroad']), fieldLabels('way')),
+  witness: ask.optionalText(240, fieldLabels('witness')),
+  posted: ask.optionalText(60, {...fieldLabels('posted'), width: 'medium'}),
 })
 
 /** Builds the stored details of a service step. If the accused refused to sign, a witness is required. */
-export function served(
+export function buildServiceDetails(
   documentKind: ServedDocumentKind,
-  input: {way: Service; onDay: Day; witness: string | null},
-  refuse: Refuse,
-): Served {
+  input: {way: DocumentServiceMethod; onDay: Day; witness: string | null},
+  refuse: ReportFieldError,
+): ServiceDetails {
   const {way, onDay, witness} = input
   if (way === 'refused' && witness === null) refuse('witness', 'serving.noWitness')
-  return {way, knownOn: knownOn(documentKind, way, onDay)}
+  return {way, knownOn: calculateDeemedServiceDate(documentKind, way, onDay)}
 }
 
 /** Adds the date of deemed service to a step's summary, for use as a step kind's `says`. */
-export const servingSummary = (_at: unknown, {details}: {details: Served}, answers: StepSummary): StepSummary => [
+export const buildServiceSummary = (_at: unknown, {details}: {details: ServiceDetails}, answers: StepSummary): StepSummary => [
   ...answers,
   {label: 'serving.knownOn', value: {key: 'docket.day', values: {day: details.knownOn}}},
 ]

@@ -1,32 +1,32 @@
 // Determines who may reword a docket step's document, until when, and what the new wording must not reveal.
-import {type Actor, type Deps, type Reader, recordSeen, type Tx} from '#core'
+import {type Actor, type Deps, type Reader, recordReadAccess, type Tx} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
-import {openDecision, stepsOf, withdrawRequest} from '#services/approvals'
+import {findOpenDecision, listDecisionSteps, withdrawRequest} from '#services/approvals'
 import {type Authorship, type EditableDocument, type RequireAuthor, wordingPath} from '#services/documents'
-import {bareName} from '#thai'
-import {knownDocket} from '../docket/access.store.ts'
-import {dossierOf, stepById, steps} from '../docket/docket.store.ts'
-import {docketPath, docketRecord, stepPath, stepSubject} from '../docket/docket.ts'
+import {nameWithoutTitle} from '#thai'
+import {findReadableDocket} from '../docket/access.store.ts'
+import {loadDossier, docketStepById, docketSteps} from '../docket/docket.store.ts'
+import {docketPath, docketRecord, docketStepPath, docketStepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {guard} from '../docket/guard.ts'
-import {lockDocketFor} from '../docket/lock.ts'
-import type {StepTable} from '../docket/tables.ts'
-import {everNamed} from '../inquiry/follow.ts'
-import {within} from '../inquiry/members.ts'
-import {peopleIn, unnamedProblems} from '../inquiry/unnamed.ts'
-import {kindOf} from '../kinds.ts'
+import {refreshDocketAccess} from '../docket/guard.ts'
+import {lockDocketForAction} from '../docket/lock.ts'
+import type {DocketStepTable} from '../docket/tables.ts'
+import {listAllAppointedMembers} from '../inquiry/follow.ts'
+import {filterStepsByKind} from '../inquiry/members.ts'
+import {listMentionedPeople, validateWitnessAnonymity} from '../inquiry/unnamed.ts'
+import {findDocketStepKind} from '../kinds.ts'
 import {stepTemplate} from './paper.ts'
 import {submitStep} from './step.actions.ts'
-import {coveringMemo, coveringMemoName, storedPaper} from './step-wording.ts'
-import {stepContext} from './step-write.ts'
+import {buildOrderCoveringMemo, coveringMemoName, parseStoredStepDocument} from './step-wording.ts'
+import {buildStepContext} from './step-write.ts'
 
 const hasSignature = async (db: Reader, decisionId: string): Promise<boolean> =>
-  (await stepsOf(db, decisionId)).some(({signedOn}) => signedOn !== null)
+  (await listDecisionSteps(db, decisionId)).some(({signedOn}) => signedOn !== null)
 
-async function stageOf(db: Reader, actor: Actor, dossier: Dossier, row: StepTable): Promise<Authorship['stage']> {
-  if (!storedPaper(row)?.wording || dossier.docket.state === 'withdrawn') return 'frozen'
+async function getWordingStage(db: Reader, actor: Actor, dossier: Dossier, row: DocketStepTable): Promise<Authorship['stage']> {
+  if (!parseStoredStepDocument(row)?.wording || dossier.docket.state === 'withdrawn') return 'frozen'
   if (row.state === 'proposed') {
-    const request = await openDecision(db, stepSubject, row.id)
+    const request = await findOpenDecision(db, docketStepSubject, row.id)
     // Only the submitter may reword, because rewording resubmits the step. If a colleague became the submitter, the
     // original writer could sign the step or record its signature.
     return request && request.proposedBy === actor.accountId && !(await hasSignature(db, request.id))
@@ -34,8 +34,8 @@ async function stageOf(db: Reader, actor: Actor, dossier: Dossier, row: StepTabl
       : 'frozen'
   }
   // A committee's report can no longer be reworded once a later step has been taken.
-  const latest = dossier.steps.findLast(({kind}) => !kindOf(kind)?.aside)
-  const isReliedOn = kindOf(row.kind)?.by === 'inquire' && latest?.id !== row.id
+  const latest = dossier.steps.findLast(({kind}) => !findDocketStepKind(kind)?.aside)
+  const isReliedOn = findDocketStepKind(row.kind)?.by === 'inquire' && latest?.id !== row.id
   return row.state === 'done' && row.decisionId === null && !isReliedOn ? 'unsigned' : 'frozen'
 }
 
@@ -43,22 +43,22 @@ async function stageOf(db: Reader, actor: Actor, dossier: Dossier, row: StepTabl
  * Returns the links for rewording a pending step's document and its covering memorandum, or null if the user may not
  * reword them.
  */
-export async function wordingLinks(db: Reader, actor: Actor, dossier: Dossier, row: StepTable) {
-  if (row.state !== 'proposed' || (await stageOf(db, actor, dossier, row)) !== 'draft') return null
-  const memo = storedPaper(row)?.form === 'order' ? wordingPath(coveringMemoName, row.id) : null
+export async function buildStepWordingLinks(db: Reader, actor: Actor, dossier: Dossier, row: DocketStepTable) {
+  if (row.state !== 'proposed' || (await getWordingStage(db, actor, dossier, row)) !== 'draft') return null
+  const memo = parseStoredStepDocument(row)?.form === 'order' ? wordingPath(coveringMemoName, row.id) : null
   return {paper: wordingPath(stepTemplate.name, row.id), memo}
 }
 
 /** Replaces the request of a reworded step, so that a routing slip printed earlier does not count for the new text. */
-async function resubmit(tx: Tx, deps: Deps, {id, docketId, decisionId}: StepTable): Promise<void> {
+async function resubmit(tx: Tx, deps: Deps, {id, docketId, decisionId}: DocketStepTable): Promise<void> {
   // The request is locked before the docket, as it is when somebody signs.
-  await withdrawRequest(tx, stepSubject, id)
-  await lockDocketFor(tx, docketId, 'edit')
-  const row = await steps.locked(tx, id, null)
+  await withdrawRequest(tx, docketStepSubject, id)
+  await lockDocketForAction(tx, docketId, 'edit')
+  const row = await docketSteps.locked(tx, id, null)
   const isWaiting = row.state === 'proposed' && row.decisionId === decisionId
   if (!isWaiting || (await hasSignature(tx.db, decisionId ?? ''))) throw conflict('wording.problem.frozen')
-  const at = stepContext(tx, deps, await guard(tx, docketId), row.accusedId)
-  await submitStep(tx, deps, orNotFound(kindOf(row.kind)), id, at)
+  const at = buildStepContext(tx, deps, await refreshDocketAccess(tx, docketId), row.accusedId)
+  await submitStep(tx, deps, orNotFound(findDocketStepKind(row.kind)), id, at)
 }
 
 /** A shorter phrase of a complaint or statement is likely to be ordinary language. */
@@ -71,13 +71,13 @@ const minPhraseLength = 16
 function privateValues(dossier: Dossier, text: string): string[] {
   const {docket, accused, duties, proposed} = dossier
   const allSteps = [...dossier.steps, ...proposed]
-  const witnesses = within(dossier, 'statement').flatMap(({details}) => details.witness ?? [])
-  const aggrieved = within(dossier, 'grievance-filed').flatMap(({details}) => details.aggrieved ?? [])
-  const people = [...accused, ...duties, ...witnesses, ...aggrieved, ...everNamed({steps: allSteps})]
+  const witnesses = filterStepsByKind(dossier, 'statement').flatMap(({details}) => details.witness ?? [])
+  const aggrieved = filterStepsByKind(dossier, 'grievance-filed').flatMap(({details}) => details.aggrieved ?? [])
+  const people = [...accused, ...duties, ...witnesses, ...aggrieved, ...listAllAppointedMembers({steps: allSteps})]
   const passages = [docket.what, docket.whenWhere, docket.evidence, ...allSteps.map(({words}) => words)]
   return [
-    ...peopleIn(dossier, text),
-    ...people.flatMap(({name}) => bareName(name).split(' ')),
+    ...listMentionedPeople(dossier, text),
+    ...people.flatMap(({name}) => nameWithoutTitle(name).split(' ')),
     ...accused.flatMap(({post, agency}) => [post, agency]),
     ...[docket.reference, docket.title, docket.against, docket.letter],
     ...allSteps.map(({letter}) => letter),
@@ -87,24 +87,24 @@ function privateValues(dossier: Dossier, text: string): string[] {
 
 /** Authorises the rewording of a step's document. Its authors are the users who may take that step. */
 export const requireStepAuthor: RequireAuthor = async (deps, db, caller, id) => {
-  const row = orNotFound(await stepById(db, id))
-  const {docket, allowed} = orNotFound(await knownDocket(db, caller.ability, row.docketId))
-  const kind = kindOf(row.kind)
+  const row = orNotFound(await docketStepById(db, id))
+  const {docket, allowed} = orNotFound(await findReadableDocket(db, caller.ability, row.docketId))
+  const kind = findDocketStepKind(row.kind)
   if (!allowed[kind?.by ?? 'edit']) throw forbidden()
-  const dossier = await dossierOf(db, docket)
-  const form = storedPaper(row)?.form
+  const dossier = await loadDossier(db, docket)
+  const form = parseStoredStepDocument(row)?.form
   const leavesDocket = kind?.handed || form === 'order' || form === 'letter' || row.kind === 'sent-on'
   const isProposed = row.state === 'proposed'
   const seen = {unitId: docket.unitId, after: {step: row.kind}}
   return {
     record: docketRecord(docket),
-    href: isProposed ? docketPath(docket.id) : `${stepPath(docket.id, id)}/paper`,
-    stage: await stageOf(db, caller.actor, dossier, row),
-    checkText: (wording) => (leavesDocket ? unnamedProblems(dossier, {wording}, true).map(({message}) => message) : []),
+    href: isProposed ? docketPath(docket.id) : `${docketStepPath(docket.id, id)}/paper`,
+    stage: await getWordingStage(db, caller.actor, dossier, row),
+    checkText: (wording) => (leavesDocket ? validateWitnessAnonymity(dossier, {wording}, true).map(({message}) => message) : []),
     ...(isProposed && {afterRewording: (tx: Tx) => resubmit(tx, deps, row)}),
     secretCase: {
       privateValues: (text) => privateValues(dossier, text),
-      recordView: () => recordSeen(deps, caller, async (tx) => steps.tell(tx, row, 'viewed', seen)),
+      recordView: () => recordReadAccess(deps, caller, async (tx) => docketSteps.tell(tx, row, 'viewed', seen)),
     },
   }
 }
@@ -114,10 +114,10 @@ export const editableCoveringMemo: EditableDocument = {
   // The accused is not handed the memorandum, so it may name a witness.
   requireAuthor: async (...args) => ({...(await requireStepAuthor(...args)), checkText: () => []}),
   async draft(_, db, id) {
-    const row = await stepById(db, id)
-    const order = row && storedPaper(row)
+    const row = await docketStepById(db, id)
+    const order = row && parseStoredStepDocument(row)
     if (!row || order?.form !== 'order' || !order.wording) return null
-    const {wording} = coveringMemo(row.kind, order.wording.unitId, order)
+    const {wording} = buildOrderCoveringMemo(row.kind, order.wording.unitId, order)
     return {title: order.title, wording, names: [], takesUrgency: true}
   },
 }

@@ -4,50 +4,50 @@
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {invalid, type Problem, readJson} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
-import {uploadsOf} from '#services/files'
-import {requiredScans} from '#services/from-paper'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {filterUploadsByField} from '#services/files'
+import {requiredScansField} from '#services/from-paper'
 import {formatDay} from '#thai'
-import {type Ctx, type Fields, field, type State, type Upload, widgetsOf} from '#web'
+import {type Ctx, type Fields, field, type RequestState, type Upload, buildFormWidgets} from '#web'
 import {zodProblems} from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
-import type {StepTable} from '../docket/tables.ts'
-import {unnamedProblems} from '../inquiry/unnamed.ts'
+import type {DocketStepTable} from '../docket/tables.ts'
+import {validateWitnessAnonymity} from '../inquiry/unnamed.ts'
 import {isSignerBarred} from '../power/commander.ts'
 import * as ask from './ask.ts'
-import {isOrder, orderNumberProblems} from './order-number.ts'
-import {stepSigners} from './signer.ts'
-import type {At, Draft, Refuse, Shared, StepKind} from './step.ts'
-import {earliestDay} from './true-day.ts'
+import {isDocketOrderStep, validateDocketOrderNumber} from './order-number.ts'
+import {buildStepSignerWidget} from './signer.ts'
+import type {DocketStepContext, StepDraft, ReportFieldError, SharedStepInput, StepKind} from './step.ts'
+import {getEarliestStepDate} from './true-day.ts'
 
 const sharedNames = ['onDay', 'letter', 'words', 'files', 'signer']
 
-function labelOf({area, kind, own = []}: StepKind, name: string, {widget}: field.Field): string {
+function getFieldLabelKey({area, kind, own = []}: StepKind, name: string, {widget}: field.Field): string {
   const isShared = sharedNames.includes(name) && !(own as readonly string[]).includes(name)
   return widget.label ?? (isShared ? `docket.field.${name}` : `${area}.${kind}.${name}`)
 }
 
-const longest = 20_000
+const maxTextLength = 20_000
 
 /**
  * Builds the questions for a step recorded from paper. The number is required for an order; a kind without `letter` is
  * an order that normally takes its number from the register.
  */
-const paperAsks = ({isOrder, letter}: StepKind) => ({
+const buildPaperQuestions = ({isOrder, letter}: StepKind) => ({
   onDay: ask.day({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn'}),
   letter: (isOrder || !letter ? ask.text : ask.optionalText)(60, {width: 'medium'}),
   signer: ask.text(200, {label: 'paperRecord.field.signer'}),
 })
 
-async function asksOf(kind: StepKind, at: At): Promise<ask.Asks> {
+async function buildStepQuestions(kind: StepKind, at: DocketStepContext): Promise<ask.StepQuestions> {
   const {signed, letter, words: text} = kind
   const isTyped = !at.fromPaper && !kind.takenFrom?.(at)
   return {
-    ...(at.fromPaper && paperAsks(kind)),
+    ...(at.fromPaper && buildPaperQuestions(kind)),
     ...(isTyped && !signed && {onDay: ask.day({first: formatDay(at.today, 'th', 'numeric')})}),
     ...(isTyped && letter && {letter: (letter === 'required' ? ask.text : ask.optionalText)(120, {width: 'medium'})}),
     ...(await kind.asks?.(at)),
-    ...(text && {words: (text === 'required' ? ask.lines : ask.optionalLines)(longest, {rows: 6})}),
+    ...(text && {words: (text === 'required' ? ask.lines : ask.optionalLines)(maxTextLength, {rows: 6})}),
   }
 }
 
@@ -56,7 +56,7 @@ async function asksOf(kind: StepKind, at: At): Promise<ask.Asks> {
  * lock, because some query the database. Only dates are parsed beforehand, so that the user can be asked to confirm a
  * distant date.
  */
-export const fieldsOf = (asks: ask.Asks, labels: string): Fields =>
+export const questionsToFields = (asks: ask.StepQuestions, labels: string): Fields =>
   Object.fromEntries(
     Object.entries(asks).map(([name, {widget, schema}]) => [
       name,
@@ -67,44 +67,44 @@ export const fieldsOf = (asks: ask.Asks, labels: string): Fields =>
 const anyDay = ask.day({label: 'docket.field.onDay'})
 
 /** The date fields of a step's form for which a distant date needs confirmation, for use in the form's `adapt`. */
-export const stepDays = fieldsOf({onDay: anyDay, effectiveOn: anyDay, absentFrom: anyDay}, 'docket.field')
+export const stepDateFields = questionsToFields({onDay: anyDay, effectiveOn: anyDay, absentFrom: anyDay}, 'docket.field')
 
-export const firstOf = (asks: ask.Asks) =>
+export const getInitialAnswers = (asks: ask.StepQuestions) =>
   Object.fromEntries(Object.entries(asks).flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]])))
 
 /** Builds the fields of a step's form and their initial values. */
-export async function formOf(kind: StepKind, at: At, t: Translate, ctx?: Ctx) {
-  const asks = await asksOf(kind, at)
-  const files = field.files({accept: acceptedFiles(), optional: at.isCorrection || kind.files === 'optional'})
+export async function buildStepForm(kind: StepKind, at: DocketStepContext, t: Translate, ctx?: Ctx) {
+  const asks = await buildStepQuestions(kind, at)
+  const files = field.files({accept: buildAcceptAttribute(), optional: at.isCorrection || kind.files === 'optional'})
   const scans = at.isCorrection
-    ? field.files({...requiredScans.widget, optional: true, help: 'docket.help.otherScan'})
-    : requiredScans
+    ? field.files({...requiredScansField.widget, optional: true, help: 'docket.help.otherScan'})
+    : requiredScansField
   const all: Fields = {...asks, ...(kind.files && !kind.takenFrom?.(at) && {files}), ...(at.fromPaper && {scans})}
-  const labels = Object.entries(all).map(([name, each]) => [name, {label: labelOf(kind, name, each)}])
+  const labels = Object.entries(all).map(([name, each]) => [name, {label: getFieldLabelKey(kind, name, each)}])
   const changes = {
     ...Object.fromEntries(labels),
-    ...(at.fromPaper && ctx && {signer: await stepSigners(kind, at, ctx)}),
+    ...(at.fromPaper && ctx && {signer: await buildStepSignerWidget(kind, at, ctx)}),
   }
-  return {fields: widgetsOf(all, kind.area, t, changes).visible, first: firstOf(asks)}
+  return {fields: buildFormWidgets(all, kind.area, t, changes).visible, first: getInitialAnswers(asks)}
 }
 
 /**
  * Returns the form input of a stored step. For steps from earlier releases, which did not store it, the input is
  * reconstructed from the step's summary.
  */
-export async function storedAnswers(kind: StepKind, at: At, row: StepTable): Promise<State['body']> {
+export async function restoreStepAnswers(kind: StepKind, at: DocketStepContext, row: DocketStepTable): Promise<RequestState['body']> {
   const shared = {onDay: formatDay(row.onDay, 'th', 'numeric'), letter: row.letter ?? '', words: row.words ?? ''}
   if (row.typed !== null) return {...readJson(row.typed), ...shared}
   const summary = readJson<StepSummary>(row.said)
-  const answers = Object.entries(await asksOf(kind, at)).map(([name, each]) => {
-    const value = summary.find(({label}) => label === labelOf(kind, name, each))?.value
-    return [name, value === undefined ? (each.first ?? '') : ask.typedAgain(each, value)]
+  const answers = Object.entries(await buildStepQuestions(kind, at)).map(([name, each]) => {
+    const value = summary.find(({label}) => label === getFieldLabelKey(kind, name, each))?.value
+    return [name, value === undefined ? (each.first ?? '') : ask.summaryValueToInput(each, value)]
   })
   return {...Object.fromEntries(answers), ...shared}
 }
 
 /** Parses a form's answers, and returns the valid answers together with the errors of the rest. */
-export async function readAsks(asks: Fields, body: State['body']) {
+export async function parseStepAnswers(asks: Fields, body: RequestState['body']) {
   const answers: Record<string, unknown> = {}
   const problems: Problem[] = []
   for (const [name, {schema}] of Object.entries(asks)) {
@@ -119,14 +119,14 @@ export async function readAsks(asks: Fields, body: State['body']) {
  * Parses and validates a step's submitted form.
  * @throws Refusal invalid, listing all errors.
  */
-export async function readStep(kind: StepKind, at: At, body: State['body'], sent: readonly Upload[]) {
-  const uploads = kind.files ? uploadsOf(sent) : []
-  const scans = uploadsOf(sent, 'scans')
+export async function parseStepForm(kind: StepKind, at: DocketStepContext, body: RequestState['body'], sent: readonly Upload[]) {
+  const uploads = kind.files ? filterUploadsByField(sent) : []
+  const scans = filterUploadsByField(sent, 'scans')
   const today = at.deps.clock.today()
-  const asks = await asksOf(kind, at)
-  const {answers, problems} = await readAsks(asks, body)
+  const asks = await buildStepQuestions(kind, at)
+  const {answers, problems} = await parseStepAnswers(asks, body)
   const isReadable = problems.every(({field}) => sharedNames.includes(field))
-  const refuse: Refuse = (field, key, values) => void problems.push({field, message: values ? {key, values} : {key}})
+  const refuse: ReportFieldError = (field, key, values) => void problems.push({field, message: values ? {key, values} : {key}})
   const from = kind.takenFrom?.(at)
   const input = {
     onDay: from?.onDay ?? at.today,
@@ -134,30 +134,30 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], sent
     words: null,
     ...answers,
     uploads,
-  } as ask.Answers<ask.Asks> & Shared
+  } as ask.StepAnswers<ask.StepQuestions> & SharedStepInput
   const {onDay, letter, words: text} = input
   // The date of receipt can be in the future, because a complaint that arrives after office hours counts as received on
   // a later day.
   const receivedOn = at.docket.receivedOn < today ? at.docket.receivedOn : today
-  const earliest = 'onDay' in answers && (earliestDay(kind, at) ?? receivedOn)
+  const earliest = 'onDay' in answers && (getEarliestStepDate(kind, at) ?? receivedOn)
   if (onDay > today) refuse('onDay', 'docket.problem.notYet')
   if (earliest && onDay < earliest) refuse('onDay', 'docket.problem.tooEarly', {day: earliest})
   if (at.fromPaper && scans.length === 0) refuse('scans', 'paperRecord.problem.scan')
   if (at.fromPaper && (await isSignerBarred(at, String(answers.signer))))
     refuse('signer', 'docket.problem.signerBarred')
   if (kind.files === 'required' && uploads.length === 0 && !from) refuse('files', 'docket.problem.noFile')
-  if (kind.handed) problems.push(...unnamedProblems(at, {words: text}, true))
+  if (kind.handed) problems.push(...validateWitnessAnonymity(at, {words: text}, true))
   const isDated = !problems.some(({field}) => field === 'onDay')
-  const numberProblems = async () => (letter && isDated ? orderNumberProblems(at, letter) : [])
+  const numberProblems = async () => (letter && isDated ? validateDocketOrderNumber(at, letter) : [])
   if (!isReadable) throw invalid([...problems, ...(kind.isOrder || !kind.letter ? await numberProblems() : [])])
-  const draft = {kind: kind.kind, onDay, letter, words: text, details: await kind.details(at, input, refuse)} as Draft
-  if (isOrder(kind, draft)) problems.push(...(await numberProblems()))
+  const draft = {kind: kind.kind, onDay, letter, words: text, details: await kind.details(at, input, refuse)} as StepDraft
+  if (isDocketOrderStep(kind, draft)) problems.push(...(await numberProblems()))
   problems.push(...((await kind.problems?.(at, draft)) ?? []))
   for (const message of (await kind.outdated?.(at, draft)) ?? []) problems.push({field: '', message})
   if (problems.length > 0) throw invalid(problems)
   const summary: StepSummary = Object.entries(asks).flatMap(([name, each]) => {
     const value = sharedNames.includes(name) ? null : each.say(answers[name])
-    return value === null ? [] : [{label: labelOf(kind, name, each), value}]
+    return value === null ? [] : [{label: getFieldLabelKey(kind, name, each), value}]
   })
   const isProposed = Boolean(kind.signed && !at.fromPaper)
   // A completed step's free text is left out of the stored form input, so that no copy survives if the text is later

@@ -1,9 +1,9 @@
 // The editable wording of a docket step's document, and of the covering memorandum with which an order is submitted.
 
-import {type DocumentBlock, heading, text} from '#services/approvals'
+import {type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
 import {shippedBody, type Wording} from '#services/documents'
 import type {Dossier} from '../docket/dossier.ts'
-import type {StepTable} from '../docket/tables.ts'
+import type {DocketStepTable} from '../docket/tables.ts'
 import {readStepDocument, type StepDocument} from './step.ts'
 
 /** The name under which the wording editor knows the covering memorandum of an order. */
@@ -13,25 +13,25 @@ export const coveringMemoName = 'docket-memo'
  * Builds the body of a step's document in Mukda's default wording. Documents with the same `name` share one
  * office-defined default.
  */
-export function stepBody({docket}: Dossier, name: string, parts: Omit<Wording, 'kind' | 'unitId'>) {
+export function buildStepDocumentBody({docket}: Dossier, name: string, parts: Omit<Wording, 'kind' | 'unitId'>) {
   const {document, wording} = shippedBody({kind: `docket.${name}`, unitId: docket.unitId, ...parts})
   return {...document, wording}
 }
 
-export const storedPaper = ({paper}: Pick<StepTable, 'paper'>): StepDocument | null =>
+export const parseStoredStepDocument = ({paper}: Pick<DocketStepTable, 'paper'>): StepDocument | null =>
   paper === null ? null : readStepDocument(paper)
 
-const byVirtueOf = (block: DocumentBlock) =>
+const extractAuthorityClause = (block: DocumentBlock) =>
   block.kind === 'text' ? /^อาศัยอำนาจ(.*?)( ผู้ว่าราชการจังหวัด| จึง|$)/s.exec(block.text)?.[1] : undefined
 
 /**
  * Builds an order's covering memorandum from the order's own text, which states the facts first and the legal authority
  * afterwards.
  */
-export function coveringMemo(kind: StepTable['kind'], unitId: string, order: StepDocument) {
+export function buildOrderCoveringMemo(kind: DocketStepTable['kind'], unitId: string, order: StepDocument) {
   const {title, opening, blocks, closing, forSigner} = order
-  const whole = [...(opening ? [text(opening)] : []), ...blocks, ...(closing ? [text(closing)] : [])]
-  const law = whole.map(byVirtueOf).find(Boolean)
+  const whole = [...(opening ? [textBlock(opening)] : []), ...blocks, ...(closing ? [textBlock(closing)] : [])]
+  const law = whole.map(extractAuthorityClause).find(Boolean)
   const note = forSigner ? {ข้อพิจารณา: forSigner} : null
   // The note on an amendment is the proposer's opinion. Any other note is a resolution, which binds the signer.
   const isOpinion = kind === 'amended' || kind === 'revoked'
@@ -50,10 +50,10 @@ export function coveringMemo(kind: StepTable['kind'], unitId: string, order: Ste
       จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้`,
     required: {ชื่อคำสั่ง: title, ...(!isOpinion && note)},
     optional: {
-      ข้อเท็จจริง: whole.slice(0, Math.max(whole.findIndex(byVirtueOf), 1)),
+      ข้อเท็จจริง: whole.slice(0, Math.max(whole.findIndex(extractAuthorityClause), 1)),
       ข้อกฎหมาย: law ? `การออกคำสั่งนี้อาศัยอำนาจ${law}` : 'ตามที่ระบุในคำสั่งที่แนบ',
       ...(isOpinion && note),
     },
   })
-  return {document: {...document, attached: [heading('คำสั่งที่เสนอให้ลงนาม'), ...whole]}, wording}
+  return {document: {...document, attached: [headingBlock('คำสั่งที่เสนอให้ลงนาม'), ...whole]}, wording}
 }

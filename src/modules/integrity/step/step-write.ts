@@ -1,21 +1,21 @@
 // Writes a docket step, whether a user enters it through a form or Mukda records it automatically.
 
 import {type Deps, recordKinds, type Tx} from '#core'
-import {letterheadOf, officeNames} from '#services/approvals'
-import {archiveIssued} from '#services/documents'
-import {attachAll} from '#services/files'
+import {loadLetterhead, loadOfficeNames} from '#services/approvals'
+import {archiveIssuedDocument} from '#services/documents'
+import {attachUploads} from '#services/files'
 import type {Upload} from '#web'
-import type {StepName} from '../docket/details.ts'
-import {steps} from '../docket/docket.store.ts'
-import {stepSubject} from '../docket/docket.ts'
+import type {DocketStepName} from '../docket/details.ts'
+import {docketSteps} from '../docket/docket.store.ts'
+import {docketStepSubject} from '../docket/docket.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
-import {guard} from '../docket/guard.ts'
-import {restand} from '../docket/lock.ts'
+import {refreshDocketAccess} from '../docket/guard.ts'
+import {refreshDocketState} from '../docket/lock.ts'
 import {alertNewBars} from '../docket/oversight.ts'
-import {type ArchivedDocument, fullAddressee, stepTemplate} from './paper.ts'
-import type {At, Draft, StepDocument} from './step.ts'
+import {type ArchivedDocument, addProvinceToAddressee, stepTemplate} from './paper.ts'
+import type {DocketStepContext, StepDraft, StepDocument} from './step.ts'
 
-export const stepContext = (tx: Tx, deps: Deps, dossier: Dossier, accusedId: string | null = null): At => ({
+export const buildStepContext = (tx: Tx, deps: Deps, dossier: Dossier, accusedId: string | null = null): DocketStepContext => ({
   ...dossier,
   who: dossier.accused.find(({id}) => id === accusedId) ?? null,
   today: tx.today,
@@ -24,10 +24,10 @@ export const stepContext = (tx: Tx, deps: Deps, dossier: Dossier, accusedId: str
   ability: tx.ability,
 })
 
-export const nextPlace = ({steps}: Dossier): number => (steps.at(-1)?.place ?? 0) + 1
+export const getNextStepSequence = ({steps}: Dossier): number => (steps.at(-1)?.place ?? 0) + 1
 
-export type NewStep<K extends StepName = StepName> = Pick<Draft<K>, 'kind' | 'details'> &
-  Partial<Pick<Draft, 'onDay' | 'letter' | 'words'>> & {
+export type NewStep<K extends DocketStepName = DocketStepName> = Pick<StepDraft<K>, 'kind' | 'details'> &
+  Partial<Pick<StepDraft, 'onDay' | 'letter' | 'words'>> & {
     said?: StepSummary
     paper?: StepDocument | undefined
     uploads?: readonly Upload[]
@@ -45,17 +45,17 @@ async function withOfficeNames(
   unitId: string,
   paper: StepDocument,
 ): Promise<ArchivedDocument> {
-  const {office} = await officeNames(deps, db, unitId)
+  const {office} = await loadOfficeNames(deps, db, unitId)
   const posting = actor.officialId && (await recordKinds(deps).get('Official')?.posting?.(db, actor.officialId))
   return {
     ...paper,
-    ...(paper.form === 'memo' && paper.to && {to: fullAddressee(paper.to, office)}),
+    ...(paper.form === 'memo' && paper.to && {to: addProvinceToAddressee(paper.to, office)}),
     office,
-    responsibleUnit: posting ? await letterheadOf(deps, db, posting.unitId) : office,
+    responsibleUnit: posting ? await loadLetterhead(deps, db, posting.unitId) : office,
   }
 }
 
-export async function columnsOf<K extends StepName>(tx: Tx, {deps, docket}: At, step: NewStep<K>) {
+export async function buildStepColumns<K extends DocketStepName>(tx: Tx, {deps, docket}: DocketStepContext, step: NewStep<K>) {
   const {onDay = tx.today, letter = null, words: text = null, said = [], paper, typed, signer} = step
   const archived = paper && (await withOfficeNames(tx, deps, docket.unitId, paper))
   return {
@@ -74,7 +74,7 @@ export async function columnsOf<K extends StepName>(tx: Tx, {deps, docket}: At, 
  * Writes a step to a locked docket and updates the docket's status.
  * @returns The step's ID and the updated docket.
  */
-export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewStep<K>) {
+export async function writeStep<K extends DocketStepName>(tx: Tx, at: DocketStepContext, step: NewStep<K>) {
   const {kind, paper, uploads = [], isProposed} = step
   const {deps, docket, who} = at
   const {unitId} = docket
@@ -82,15 +82,15 @@ export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewSte
     docketId: docket.id,
     accusedId: who?.id ?? null,
     kind,
-    ...(await columnsOf(tx, at, step)),
-    ...(isProposed ? {state: 'proposed' as const} : {state: 'done' as const, place: nextPlace(at)}),
+    ...(await buildStepColumns(tx, at, step)),
+    ...(isProposed ? {state: 'proposed' as const} : {state: 'done' as const, place: getNextStepSequence(at)}),
   }
-  const id = await steps.add(tx, row, isProposed ? 'step-proposed' : 'step-recorded', {unitId})
-  await attachAll(tx, uploads, {subject: stepSubject, subjectId: id, unitId, sealWith: deps.keys})
-  if (paper && !isProposed) await archiveIssued(tx, deps, stepTemplate, id, {on: row.onDay})
+  const id = await docketSteps.add(tx, row, isProposed ? 'step-proposed' : 'step-recorded', {unitId})
+  await attachUploads(tx, uploads, {subject: docketStepSubject, subjectId: id, unitId, sealWith: deps.keys})
+  if (paper && !isProposed) await archiveIssuedDocument(tx, deps, stepTemplate, id, {on: row.onDay})
   if (kind === 'added') {
-    await guard(tx, docket.id)
+    await refreshDocketAccess(tx, docket.id)
     await alertNewBars(tx, at)
   }
-  return {id, dossier: await restand(tx, docket.id)}
+  return {id, dossier: await refreshDocketState(tx, docket.id)}
 }

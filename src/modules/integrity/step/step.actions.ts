@@ -1,35 +1,35 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalid, notFound, readJson} from '#lib'
-import {renewAbilities} from '#services/accounts'
-import {propose, withdrawReturned} from '#services/approvals'
-import {archiveIssued, copyWording, rewordedBody} from '#services/documents'
-import {markFromPaper, noteLateEntry, typingIn} from '#services/from-paper'
+import {invalidateAllAbilities} from '#services/accounts'
+import {submitForApproval, withdrawReturnedRequest} from '#services/approvals'
+import {archiveIssuedDocument, copyWording, rewordedBody} from '#services/documents'
+import {markFromPaper, noteLateEntry, buildRecordingContext} from '#services/from-paper'
 import {freeOutsideNumber} from '#services/registers'
-import type {State, Upload} from '#web'
-import {stepRowsOf, steps} from '../docket/docket.store.ts'
-import {disciplineMatter, docketRecord, stepSubject} from '../docket/docket.ts'
-import type {Dossier, Step} from '../docket/dossier.ts'
-import {watchersOn} from '../docket/guard.store.ts'
-import {guard, isBarred} from '../docket/guard.ts'
-import {lockDocketFor} from '../docket/lock.ts'
-import {ever} from '../docket/standing.ts'
-import type {StepTable} from '../docket/tables.ts'
-import {kindOf} from '../kinds.ts'
-import {pastGovernor} from '../power/commander.ts'
-import {changesFile, isOrder, orderNumberProblems, registerOrderNumber} from './order-number.ts'
+import type {RequestState, Upload} from '#web'
+import {listDocketStepRows, docketSteps} from '../docket/docket.store.ts'
+import {disciplineDocumentType, docketRecord, docketStepSubject} from '../docket/docket.ts'
+import type {Dossier, DocketStep} from '../docket/dossier.ts'
+import {listDocketOfficeHolders} from '../docket/guard.store.ts'
+import {refreshDocketAccess, isBarredFromDocket} from '../docket/guard.ts'
+import {lockDocketForAction} from '../docket/lock.ts'
+import {listStepsEver} from '../docket/standing.ts'
+import type {DocketStepTable} from '../docket/tables.ts'
+import {findDocketStepKind} from '../kinds.ts'
+import {findGovernorSubstitute} from '../power/commander.ts'
+import {changesPersonnelFile, isDocketOrderStep, validateDocketOrderNumber, registerOrderNumber} from './order-number.ts'
 import {stepTemplate} from './paper.ts'
-import {stepPower} from './signer.ts'
-import type {At, Draft, Now, StepKind} from './step.ts'
-import {readStep} from './step-form.ts'
-import {coveringMemo, storedPaper} from './step-wording.ts'
-import {stepContext, writeStep} from './step-write.ts'
-import {recordedUntil, typedDay} from './true-day.ts'
+import {loadStepSigningPolicy} from './signer.ts'
+import type {DocketStepContext, StepDraft, DocketSnapshot, StepKind} from './step.ts'
+import {parseStepForm} from './step-form.ts'
+import {buildOrderCoveringMemo, parseStoredStepDocument} from './step-wording.ts'
+import {buildStepContext, writeStep} from './step-write.ts'
+import {getLatestStepDate, parseStepDate} from './true-day.ts'
 
 /**
  * Returns whether a step is required `next`, merely `possible`, or unavailable (false). A step that already awaits a
  * signature cannot be proposed again.
  */
-export const whenOf = (kind: StepKind, now: Now) =>
+export const getStepAvailability = (kind: StepKind, now: DocketSnapshot) =>
   now.docket.state === 'withdrawn' ||
   now.proposed.some((step) => step.kind === kind.kind && step.accusedId === (now.who?.id ?? null))
     ? false
@@ -39,34 +39,34 @@ export const whenOf = (kind: StepKind, now: Now) =>
  * Returns a date on which the step is available: today or, if the user enters the step's date (`isDated`), an earlier
  * date. Returns undefined if there is none.
  */
-export const openOn = (kind: StepKind, now: Now, isDated: boolean) =>
-  [now.today, ...(isDated ? [recordedUntil(now), ...(kind.lapsedAfter?.(now) ?? [])] : [])].find((today) =>
-    whenOf(kind, {...now, today}),
+export const findStepAvailableDate = (kind: StepKind, now: DocketSnapshot, isDated: boolean) =>
+  [now.today, ...(isDated ? [getLatestStepDate(now), ...(kind.lapsedAfter?.(now) ?? [])] : [])].find((today) =>
+    getStepAvailability(kind, {...now, today}),
   )
 
 /**
  * Counts the steps of this kind already taken. A form submits the count from when it was opened, to detect a duplicate
  * of a repeatable step.
  */
-export const timesTaken = (kind: StepKind, now: Now): number => ever(now, kind.kind).length
+export const countStepsTaken = (kind: StepKind, now: DocketSnapshot): number => listStepsEver(now, kind.kind).length
 
 /**
  * Returns the accused whom a step concerns, or null for a step about the whole docket. `accusedId` may be null if there
  * is only one accused.
  * @throws Refusal not-found.
  */
-export function whoOf({about}: StepKind, {accused}: Dossier, accusedId: string | null) {
+export function resolveStepAccused({about}: StepKind, {accused}: Dossier, accusedId: string | null) {
   if (about === 'docket') return null
   const who = accusedId === null && accused.length === 1 ? accused[0] : accused.find(({id}) => id === accusedId)
   if (!who) throw notFound()
   return who
 }
 
-type Taken = {
+type TakeStepInput = {
   docketId: string
   kind: string
   accusedId?: string | null
-  body: State['body']
+  body: RequestState['body']
   uploads?: readonly Upload[]
   fromPaper?: boolean
 }
@@ -76,47 +76,47 @@ type Taken = {
  * @returns The step's ID.
  * @throws Refusal not-found, forbidden or invalid; conflict if the step is not available now.
  */
-export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string> {
+export async function takeStep(tx: Tx, deps: Deps, taken: TakeStepInput): Promise<string> {
   const {docketId, accusedId = null, body, uploads = []} = taken
-  const kind = kindOf(taken.kind)
+  const kind = findDocketStepKind(taken.kind)
   if (!kind?.by) throw notFound()
-  const opened = await lockDocketFor(tx, docketId, kind.by)
+  const opened = await lockDocketForAction(tx, docketId, kind.by)
   // Refresh the exclusions, so that someone who has recently taken office cannot sign a document in a case that
   // involves them.
-  const dossier = kind.signed ? await guard(tx, docketId) : opened
-  const now = stepContext(tx, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
+  const dossier = kind.signed ? await refreshDocketAccess(tx, docketId) : opened
+  const now = buildStepContext(tx, deps, dossier, resolveStepAccused(kind, dossier, accusedId)?.id)
   const fromPaper = Boolean(kind.signed && taken.fromPaper)
   const isDated = fromPaper || !kind.signed
-  const day = isDated ? typedDay(now, body.onDay) : undefined
-  const today = day && whenOf(kind, {...now, today: day}) ? day : openOn(kind, now, isDated && !day)
+  const day = isDated ? parseStepDate(now, body.onDay) : undefined
+  const today = day && getStepAvailability(kind, {...now, today: day}) ? day : findStepAvailableDate(kind, now, isDated && !day)
   if (!today || (!fromPaper && kind.isOnlyFromPaper?.(now))) throw conflict('docket.problem.notNow')
-  if (fromPaper && kind.signed === true && (await pastGovernor(now))) throw conflict('docket.problem.governorConcerned')
+  if (fromPaper && kind.signed === true && (await findGovernorSubstitute(now))) throw conflict('docket.problem.governorConcerned')
   const at = {...now, today, fromPaper}
-  const isOvertaken = body.taken && !kind.aside && Number(body.taken) < timesTaken(kind, at)
+  const isOvertaken = body.taken && !kind.aside && Number(body.taken) < countStepsTaken(kind, at)
   if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
-  const {step, mark} = await readStep(kind, at, body, uploads)
-  const about = stepContext(tx, deps, dossier, kind.whose?.(step) ?? at.who?.id)
+  const {step, mark} = await parseStepForm(kind, at, body, uploads)
+  const about = buildStepContext(tx, deps, dossier, kind.whose?.(step) ?? at.who?.id)
   const {id, dossier: after} = await writeStep(tx, about, step)
-  if (isOrder(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
+  if (isDocketOrderStep(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
   const record = {subjectId: id, unitId: dossier.docket.unitId}
   if (fromPaper)
     await markFromPaper(tx, deps, 'docket-step', record, mark, {
-      power: await stepPower(typingIn(tx, deps), kind, at, id),
+      power: await loadStepSigningPolicy(buildRecordingContext(tx, deps), kind, at, id),
     })
   else if (!kind.takenFrom?.(at)) await noteLateEntry(tx, deps, 'docket-step', record, step.onDay)
   if (step.isProposed && typeof body.replaces === 'string') await inheritWording(tx, at, id, body.replaces)
   if (step.isProposed) await submitStep(tx, deps, kind, id, at)
-  else await follow(tx, {...at, ...after}, id)
+  else await applyStepEffects(tx, {...at, ...after}, id)
   return id
 }
 
 /** Gives a step that is proposed again the wording of the returned step that it replaces. */
-async function inheritWording(tx: Tx, {docket}: At, id: string, earlierId: string): Promise<void> {
-  const row = await steps.locked(tx, id, null)
-  const earlier = (await stepRowsOf(tx.db, docket.id)).find((each) => each.id === earlierId)
-  const paper = storedPaper(row)
+async function inheritWording(tx: Tx, {docket}: DocketStepContext, id: string, earlierId: string): Promise<void> {
+  const row = await docketSteps.locked(tx, id, null)
+  const earlier = (await listDocketStepRows(tx.db, docket.id)).find((each) => each.id === earlierId)
+  const paper = parseStoredStepDocument(row)
   if (!paper?.wording || earlier?.state !== 'returned' || earlier.accusedId !== row.accusedId) return
-  const ofMemo = paper.form === 'order' ? [coveringMemo(row.kind, docket.unitId, paper).wording] : []
+  const ofMemo = paper.form === 'order' ? [buildOrderCoveringMemo(row.kind, docket.unitId, paper).wording] : []
   for (const wording of [paper.wording, ...ofMemo]) await copyWording(tx, wording, earlierId, id, docketRecord(docket))
 }
 
@@ -125,35 +125,35 @@ async function inheritWording(tx: Tx, {docket}: At, id: string, earlierId: strin
  * archived copy are all made.
  */
 async function storeWording(tx: Tx, id: string, unitId: string): Promise<void> {
-  const row = await steps.locked(tx, id, null)
-  const stored = storedPaper(row)
+  const row = await docketSteps.locked(tx, id, null)
+  const stored = parseStoredStepDocument(row)
   const body = stored?.wording && (await rewordedBody(tx.db, stored.wording, id))
   if (!body) return
   const paper = JSON.stringify({...stored, ...body, urgency: body.urgency})
-  if (paper !== row.paper) await steps.change(tx, row, {paper}, 'step-proposed', {unitId})
+  if (paper !== row.paper) await docketSteps.change(tx, row, {paper}, 'step-proposed', {unitId})
 }
 
 /** Makes the approval request of a proposed step. */
-export async function submitStep(tx: Tx, deps: Deps, kind: StepKind, id: string, at: At): Promise<void> {
+export async function submitStep(tx: Tx, deps: Deps, kind: StepKind, id: string, at: DocketStepContext): Promise<void> {
   const {docket, who} = at
-  const route = await routeFor(tx, kind, at)
-  for (const earlier of await stepRowsOf(tx.db, docket.id))
+  const route = await chooseApprovalRoute(tx, kind, at)
+  for (const earlier of await listDocketStepRows(tx.db, docket.id))
     if (earlier.state === 'returned' && earlier.kind === kind.kind && earlier.accusedId === (who?.id ?? null))
-      await withdrawReturned(tx, stepSubject, earlier.id)
+      await withdrawReturnedRequest(tx, docketStepSubject, earlier.id)
   await storeWording(tx, id, docket.unitId)
-  const decisionId = await propose(tx, deps, {matter: disciplineMatter, subjectId: id, route, note: null})
-  await steps.change(tx, await steps.locked(tx, id, null), {decisionId}, 'step-submitted', {unitId: docket.unitId})
-  await renewAbilities(tx)
+  const decisionId = await submitForApproval(tx, deps, {matter: disciplineDocumentType, subjectId: id, route, note: null})
+  await docketSteps.change(tx, await docketSteps.locked(tx, id, null), {decisionId}, 'step-submitted', {unitId: docket.unitId})
+  await invalidateAllAbilities(tx)
 }
 
 /**
  * Chooses the approval route of a step.
  * @throws Refusal conflict if the docket involves the governor and no subordinate can sign this step.
  */
-async function routeFor(tx: Tx, {signed}: StepKind, dossier: Dossier): Promise<string> {
-  const watchers = await watchersOn(tx.db, tx.today)
-  if (!watchers.some((one) => one.holds.includes('governor') && isBarred(dossier, one))) return 'governor'
-  const free = watchers.filter((one) => !isBarred(dossier, one) && one.accountId !== tx.actor.accountId)
+async function chooseApprovalRoute(tx: Tx, {signed}: StepKind, dossier: Dossier): Promise<string> {
+  const watchers = await listDocketOfficeHolders(tx.db, tx.today)
+  if (!watchers.some((one) => one.holds.includes('governor') && isBarredFromDocket(dossier, one))) return 'governor'
+  const free = watchers.filter((one) => !isBarredFromDocket(dossier, one) && one.accountId !== tx.actor.accountId)
   const office = (['deputy-governor', 'head-of-office'] as const).find((each) =>
     free.some(({holds}) => holds.includes(each)),
   )
@@ -162,16 +162,16 @@ async function routeFor(tx: Tx, {signed}: StepKind, dossier: Dossier): Promise<s
 }
 
 /** Runs the `done` handler of a step that has just taken effect, and stores any details that the handler returns. */
-export async function follow(tx: Tx, at: At, id: string): Promise<void> {
-  const step = at.steps.find((each) => each.id === id) as Step
-  const done = kindOf(step.kind)?.done
+export async function applyStepEffects(tx: Tx, at: DocketStepContext, id: string): Promise<void> {
+  const step = at.steps.find((each) => each.id === id) as DocketStep
+  const done = findDocketStepKind(step.kind)?.done
   const more = await done?.(tx, {...at, who: at.accused.find((who) => who.id === step.accusedId) ?? null}, step)
   // Refresh the exclusions after a backdated step, because a member who was eligible on that date may now be involved
   // in the case.
-  if (done && at.today < tx.today) await guard(tx, at.docket.id)
+  if (done && at.today < tx.today) await refreshDocketAccess(tx, at.docket.id)
   if (!more) return
   const details = JSON.stringify({...step.details, ...more})
-  await steps.change(tx, await steps.locked(tx, id, null), {details}, 'step-carried-out', {
+  await docketSteps.change(tx, await docketSteps.locked(tx, id, null), {details}, 'step-carried-out', {
     unitId: at.docket.unitId,
   })
 }
@@ -180,11 +180,11 @@ export async function follow(tx: Tx, at: At, id: string): Promise<void> {
  * Returns true if the number of a step's document can be entered or corrected by hand. A number that the register
  * assigned automatically cannot.
  */
-export const mayNumber = ({state, kind, paper, details}: StepTable): boolean =>
+export const canEnterStepNumber = ({state, kind, paper, details}: DocketStepTable): boolean =>
   state === 'done' &&
   paper !== null &&
-  Boolean(kindOf(kind)?.letter) &&
-  !changesFile({details: readJson<Draft['details']>(details)})
+  Boolean(findDocketStepKind(kind)?.letter) &&
+  !changesPersonnelFile({details: readJson<StepDraft['details']>(details)})
 
 type Numbering = {letter: string; reason: string | null}
 
@@ -192,18 +192,18 @@ type Numbering = {letter: string; reason: string | null}
  * Records the number that a step's document received in the register of confidential documents, often after signature.
  * Changing an existing number requires a reason.
  */
-export async function numberStep(tx: Tx, deps: Deps, {id, docketId, kind}: StepTable, {letter, reason}: Numbering) {
-  const dossier = await lockDocketFor(tx, docketId, kindOf(kind)?.by ?? 'edit')
-  const row = await steps.locked(tx, id, null, {docketId, state: 'done'})
+export async function numberStep(tx: Tx, deps: Deps, {id, docketId, kind}: DocketStepTable, {letter, reason}: Numbering) {
+  const dossier = await lockDocketForAction(tx, docketId, findDocketStepKind(kind)?.by ?? 'edit')
+  const row = await docketSteps.locked(tx, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()
-  if (row.letter !== null && (reason === null || !mayNumber(row))) throw conflict('docket.problem.numbered')
-  if (kindOf(row.kind)?.isOrder) {
-    const at = {...stepContext(tx, deps, dossier), today: row.onDay}
-    await freeOutsideNumber(tx, stepSubject, id)
-    const problems = await orderNumberProblems(at, letter)
+  if (row.letter !== null && (reason === null || !canEnterStepNumber(row))) throw conflict('docket.problem.numbered')
+  if (findDocketStepKind(row.kind)?.isOrder) {
+    const at = {...buildStepContext(tx, deps, dossier), today: row.onDay}
+    await freeOutsideNumber(tx, docketStepSubject, id)
+    const problems = await validateDocketOrderNumber(at, letter)
     if (problems.length > 0) throw invalid(problems)
     await registerOrderNumber(tx, at, id, letter)
   }
-  await steps.change(tx, row, {letter}, 'step-numbered', {unitId: dossier.docket.unitId, ...(reason && {reason})})
-  await archiveIssued(tx, deps, stepTemplate, id, {on: tx.today, isSamePaper: true})
+  await docketSteps.change(tx, row, {letter}, 'step-numbered', {unitId: dossier.docket.unitId, ...(reason && {reason})})
+  await archiveIssuedDocument(tx, deps, stepTemplate, id, {on: tx.today, isSamePaper: true})
 }

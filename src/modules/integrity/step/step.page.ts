@@ -3,34 +3,34 @@
 import type {Actor, Reader, Translate} from '#core'
 import {readJson} from '#lib'
 import {decisionPath} from '#services/approvals'
-import type {ShownFile} from '#services/files'
+import type {FileView} from '#services/files'
 import type {SignerNotes} from '#services/from-paper'
 import type {Day} from '#thai'
-import {mayAmend} from '../correction/amendment.ts'
-import {mayCorrect, mayWithdraw} from '../correction/correction.ts'
+import {canAmendStepKind} from '../correction/amendment.ts'
+import {canCorrectDocketStep, canWithdrawDocketStep} from '../correction/correction.ts'
 import type {StepLink} from '../docket/docket.page.ts'
-import {newStepPath, stepPath, withParam} from '../docket/docket.ts'
+import {newStepPath, docketStepPath, appendQueryParam} from '../docket/docket.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
-import type {Opened} from '../docket/lock.ts'
-import type {StepTable} from '../docket/tables.ts'
-import {kindOf, kinds} from '../kinds.ts'
-import {amendmentNotes, describeSummary, paperSigner} from './paper.ts'
-import {mayNumber, openOn, whenOf} from './step.actions.ts'
-import {wordingLinks} from './step-author.ts'
+import type {AuthorisedDossier} from '../docket/lock.ts'
+import type {DocketStepTable} from '../docket/tables.ts'
+import {findDocketStepKind, docketStepKinds} from '../kinds.ts'
+import {amendmentNotes, translateStepSummary, getStepPaperSigner} from './paper.ts'
+import {canEnterStepNumber, findStepAvailableDate, getStepAvailability} from './step.actions.ts'
+import {buildStepWordingLinks} from './step-author.ts'
 
 /** Returns a step's label, followed by the accused's name if the docket has several accused. */
-export function stepName({accused}: Pick<Dossier, 'accused'>, kind: string, accusedId: string | null, t: Translate) {
+export function formatStepName({accused}: Pick<Dossier, 'accused'>, kind: string, accusedId: string | null, t: Translate) {
   const who = accused.length > 1 ? accused.find(({id}) => id === accusedId) : undefined
   return who ? `${t(`docket.step.${kind}`)} (${who.name})` : t(`docket.step.${kind}`)
 }
 
-export const stepLinksIn = (opened: Opened, today: Day, t: Translate): StepLink[] =>
-  kinds
+export const listAvailableStepLinks = (opened: AuthorisedDossier, today: Day, t: Translate): StepLink[] =>
+  docketStepKinds
     .filter(({by, amends}) => by !== null && !amends && opened.allowed[by])
     .flatMap((kind) =>
       (kind.about === 'docket' ? [null] : opened.accused).flatMap((who) => {
-        const when = whenOf(kind, {...opened, who, today})
-        if (!when && !openOn(kind, {...opened, who, today}, true)) return []
+        const when = getStepAvailability(kind, {...opened, who, today})
+        if (!when && !findStepAvailableDate(kind, {...opened, who, today}, true)) return []
         const accusedId = who?.id ?? null
         // While a step about an accused awaits the governor's signature, no other signed step about that accused is
         // marked as next.
@@ -39,34 +39,34 @@ export const stepLinksIn = (opened: Opened, today: Day, t: Translate): StepLink[
         return {
           kind: kind.kind,
           accusedId,
-          label: stepName(opened, kind.kind, accusedId, t),
+          label: formatStepName(opened, kind.kind, accusedId, t),
           href:
             kind.signed && (!when || kind.isOnlyFromPaper?.({...opened, who, today}))
-              ? withParam(href, 'paper=1')
+              ? appendQueryParam(href, 'paper=1')
               : href,
           next: when === 'next' && !waits,
         }
       }),
     )
 
-function shownStep(opened: Opened, row: StepTable, files: ShownFile[], noteOn: SignerNotes, t: Translate) {
+function buildStepView(opened: AuthorisedDossier, row: DocketStepTable, files: FileView[], noteOn: SignerNotes, t: Translate) {
   const {id, kind, state, accusedId, onDay, letter, words: text, withdrawnReason} = row
   const {docket, allowed} = opened
-  const path = stepPath(docket.id, id)
-  const mayTake = allowed[kindOf(kind)?.by ?? 'edit']
-  const again = withParam(newStepPath(docket.id, kind, accusedId), `from=${id}`)
-  const numbering = allowed.edit && mayNumber(row) ? `${path}/number` : null
+  const path = docketStepPath(docket.id, id)
+  const mayTake = allowed[findDocketStepKind(kind)?.by ?? 'edit']
+  const again = appendQueryParam(newStepPath(docket.id, kind, accusedId), `from=${id}`)
+  const numbering = allowed.edit && canEnterStepNumber(row) ? `${path}/number` : null
   const amendmentPath = (by: string) =>
-    allowed.edit && state === 'done' && mayAmend(by, kindOf(kind)) && !opened.proposed.some((step) => step.kind === by)
-      ? withParam(newStepPath(docket.id, by), `step=${id}`)
+    allowed.edit && state === 'done' && canAmendStepKind(by, findDocketStepKind(kind)) && !opened.proposed.some((step) => step.kind === by)
+      ? appendQueryParam(newStepPath(docket.id, by), `step=${id}`)
       : null
-  const signer = paperSigner(row)
+  const signer = getStepPaperSigner(row)
   return {
     id,
     kind,
     accusedId,
     state,
-    what: stepName(opened, kind, accusedId, t),
+    what: formatStepName(opened, kind, accusedId, t),
     undone: state === 'done' || state === 'proposed' ? null : t(`docket.stepState.${state}`),
     amendments: amendmentNotes(opened.steps, id, t),
     onDay,
@@ -75,32 +75,32 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], noteOn: S
     withdrawnReason,
     by: row.recordedByName,
     fromPaper: signer === null ? null : {signer, recordedAt: row.recordedAt, note: noteOn(signer, onDay)},
-    facts: describeSummary(readJson<StepSummary>(row.said), t).map((fact) => ({...fact, href: null, note: null})),
+    facts: translateStepSummary(readJson<StepSummary>(row.said), t).map((fact) => ({...fact, href: null, note: null})),
     files,
     paper: row.paper === null ? null : `${path}/paper`,
     decision: state === 'proposed' && allowed.edit && row.decisionId ? decisionPath(row.decisionId) : null,
     number: letter === null ? numbering : null,
-    renumber: letter === null || mayCorrect(row) ? null : numbering,
-    correct: mayTake && mayCorrect(row) ? `${path}/correction` : null,
-    withdraw: mayTake && mayWithdraw(row) ? `${path}/withdrawal` : null,
+    renumber: letter === null || canCorrectDocketStep(row) ? null : numbering,
+    correct: mayTake && canCorrectDocketStep(row) ? `${path}/correction` : null,
+    withdraw: mayTake && canWithdrawDocketStep(row) ? `${path}/withdrawal` : null,
     amend: amendmentPath('amended'),
     revoke: amendmentPath('revoked'),
-    again: state === 'returned' && mayTake && !isRenewed(opened, row) ? again : null,
+    again: state === 'returned' && mayTake && !isResubmitted(opened, row) ? again : null,
   }
 }
 
-const isRenewed = ({steps, proposed}: Dossier, {id, kind, accusedId}: StepTable) =>
+const isResubmitted = ({steps, proposed}: Dossier, {id, kind, accusedId}: DocketStepTable) =>
   [...steps, ...proposed].some((step) => step.kind === kind && step.accusedId === accusedId && step.id > id)
 
 /**
  * Builds the view models of a docket's steps, newest first, with the superseded versions of corrected steps last. Steps
  * that await a signature are returned separately.
  */
-export async function shownSteps(
+export async function buildStepViews(
   {db, actor}: {db: Reader; actor: Actor},
-  opened: Opened,
-  rows: readonly StepTable[],
-  files: Map<string, ShownFile[]>,
+  opened: AuthorisedDossier,
+  rows: readonly DocketStepTable[],
+  files: Map<string, FileView[]>,
   noteOn: SignerNotes,
   t: Translate,
 ) {
@@ -109,8 +109,8 @@ export async function shownSteps(
     .sort((one, other) => Number(one.state === 'corrected') - Number(other.state === 'corrected'))
   const shown = await Promise.all(
     sorted.map(async (row) => ({
-      ...shownStep(opened, row, files.get(row.id) ?? [], noteOn, t),
-      reword: await wordingLinks(db, actor, opened, row),
+      ...buildStepView(opened, row, files.get(row.id) ?? [], noteOn, t),
+      reword: await buildStepWordingLinks(db, actor, opened, row),
     })),
   )
   return {
@@ -120,7 +120,7 @@ export async function shownSteps(
 }
 
 /** Links each available step that was returned by an approver to a form prefilled with the earlier input. */
-export function withReturned(links: readonly StepLink[], steps: Awaited<ReturnType<typeof shownSteps>>['steps']) {
+export function linkReturnedSteps(links: readonly StepLink[], steps: Awaited<ReturnType<typeof buildStepViews>>['steps']) {
   const backOf = ({kind, accusedId}: StepLink) =>
     steps.find((step) => step.again && step.kind === kind && step.accusedId === accusedId)
   return {

@@ -1,64 +1,64 @@
-import {type Deps, recordSeen} from '#core'
+import {type Deps, recordReadAccess} from '#core'
 import {conflict, newId, notFound, readJson} from '#lib'
-import {showIssued} from '#services/documents'
-import {type Ctx, type FormValues, formModel, queryOf, type Routes, translatorFor} from '#web'
-import {consequences} from '../correction/consequences.ts'
-import {showOrderLeft} from '../disposal/destroyed.routes.ts'
-import {knownDocket} from '../docket/access.store.ts'
-import {stepById, steps} from '../docket/docket.store.ts'
-import {docketPath, newStepPath, stepPath, withParam} from '../docket/docket.ts'
-import {docketForms, staysOpen, unlessShutOut} from '../docket/docket-form.ts'
+import {showIssuedDocument} from '#services/documents'
+import {type Ctx, type FormValues, formModel, parseQueryParams, type Routes, translatorFor} from '#web'
+import {docketConsequences} from '../correction/consequences.ts'
+import {showRetainedOrder} from '../disposal/destroyed.routes.ts'
+import {findReadableDocket} from '../docket/access.store.ts'
+import {docketStepById, docketSteps} from '../docket/docket.store.ts'
+import {docketPath, newStepPath, docketStepPath, appendQueryParam} from '../docket/docket.ts'
+import {docketForms, canStillReadDocket, redirectByDocketAccess} from '../docket/docket-form.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {openDocket} from '../docket/lock.ts'
-import {kindOf} from '../kinds.ts'
-import {orderNumberQuestions} from './order-number.ts'
+import {requireDocket} from '../docket/lock.ts'
+import {findDocketStepKind} from '../kinds.ts'
+import {listOrderNumberConfirmations} from './order-number.ts'
 import {amendmentNotes, stepTemplate} from './paper.ts'
-import {openOn, takeStep, timesTaken, whenOf, whoOf} from './step.actions.ts'
-import {stepName} from './step.page.ts'
-import {formOf, stepDays} from './step-form.ts'
+import {findStepAvailableDate, takeStep, countStepsTaken, getStepAvailability, resolveStepAccused} from './step.actions.ts'
+import {formatStepName} from './step.page.ts'
+import {buildStepForm, stepDateFields} from './step-form.ts'
 
-const one = stepPath(':id', ':step')
+const stepRoutePattern = docketStepPath(':id', ':step')
 
 export function stepRoutes(router: Routes, deps: Deps): void {
-  router.get('/integrity/steps/:step', (ctx) => leadToDocket(ctx, deps))
+  router.get('/integrity/steps/:step', (ctx) => redirectToDocket(ctx, deps))
   const form = docketForms(router, deps, 'docket')
   form('step', {
     path: newStepPath(':id', ':kind'),
     load: (ctx: Ctx) => loadNewStep(ctx, deps),
     requireOpen(at) {
-      if (!whenOf(at.kind, at) || (at.isProposed && at.kind.isOnlyFromPaper?.(at)))
+      if (!getStepAvailability(at.kind, at) || (at.isProposed && at.kind.isOnlyFromPaper?.(at)))
         throw conflict('docket.problem.notNow')
     },
-    adapt: () => stepDays,
+    adapt: () => stepDateFields,
     questions: (at, days, {state}) =>
-      orderNumberQuestions(at, at.kind, {letter: state.body.letter, onDay: Reflect.get(days, 'onDay')}),
-    follows: async (db, at, t) => (at.kind.kind === 'revoked' ? consequences(deps)(db, at, t) : []),
+      listOrderNumberConfirmations(at, at.kind, {letter: state.body.letter, onDay: Reflect.get(days, 'onDay')}),
+    follows: async (db, at, t) => (at.kind.kind === 'revoked' ? docketConsequences(deps)(db, at, t) : []),
     page: ({kind, ...at}, t) => ({
-      title: stepName(at, kind.kind, at.who?.id ?? null, t),
+      title: formatStepName(at, kind.kind, at.who?.id ?? null, t),
       lead: `${at.docket.title} · ${t(at.fromPaper ? 'docket.fromPaper.lead' : `${kind.area}.${kind.kind}.lead`)}`,
       verb: t(at.isProposed ? 'docket.propose' : 'docket.record'),
-      action: at.fromPaper ? withParam(at.path, 'paper=1') : at.path,
+      action: at.fromPaper ? appendQueryParam(at.path, 'paper=1') : at.path,
     }),
     view: 'integrity/step/form',
     // The form is built here because each step kind has its own questions. `takeStep` parses them after checking that
     // the step is available.
     async model({kind, ...at}, {page, state}, ctx) {
       const t = translatorFor(ctx)
-      const {from, step} = queryOf(ctx)
-      const {fields, first} = await formOf(kind, at, t, ctx)
-      const earlier = from === undefined ? null : (await stepIn(deps, at, from)).typed
+      const {from, step} = parseQueryParams(ctx)
+      const {fields, first} = await buildStepForm(kind, at, t, ctx)
+      const earlier = from === undefined ? null : (await requireDocketStep(deps, at, from)).typed
       const values = state.values ?? (earlier ? (readJson(earlier) as FormValues) : {...first, step})
       const shown = await page()
       const replaces = from ?? ctx.state.body.replaces
       return {
         ...shown,
         hidden: [
-          {name: 'taken', value: String(timesTaken(kind, at))},
+          {name: 'taken', value: String(countStepsTaken(kind, at))},
           ...(typeof replaces === 'string' ? [{name: 'replaces', value: replaces}] : []),
           ...shown.hidden,
         ],
         wordingHint: at.isProposed ? t('docket.wordingHint') : null,
-        otherForm: at.isProposed ? {label: t('docket.fromPaper.link'), href: withParam(ctx.url, 'paper=1')} : null,
+        otherForm: at.isProposed ? {label: t('docket.fromPaper.link'), href: appendQueryParam(ctx.url, 'paper=1')} : null,
         form: {...formModel({fields, submission: newId()}, values, state.problems, t), confirmed: shown.form.confirmed},
       }
     },
@@ -67,27 +67,27 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       await takeStep(tx, deps, {
         docketId: id,
         kind: kind.kind,
-        accusedId: queryOf(ctx).accused ?? null,
+        accusedId: parseQueryParams(ctx).accused ?? null,
         body,
         uploads,
         fromPaper,
       })
-      return staysOpen(tx, id)
+      return canStillReadDocket(tx, id)
     },
-    ...unlessShutOut(({isProposed}: NewStepForm) => `docket.said.${isProposed ? 'proposed' : 'recorded'}`),
+    ...redirectByDocketAccess(({isProposed}: NewStepForm) => `docket.said.${isProposed ? 'proposed' : 'recorded'}`),
   })
-  router.get(`${one}/paper`, (ctx) => showDocument(ctx, deps))
+  router.get(`${stepRoutePattern}/paper`, (ctx) => showDocument(ctx, deps))
 }
 
 async function loadNewStep(ctx: Ctx, deps: Deps) {
-  const kind = kindOf(String(ctx.params.kind))
+  const kind = findDocketStepKind(String(ctx.params.kind))
   if (!kind?.by) throw notFound()
-  const opened = await openDocket(ctx, deps, kind.by)
-  const {accused = null, paper} = queryOf(ctx)
-  const now = {...opened, who: whoOf(kind, opened, accused), today: deps.clock.today()}
+  const opened = await requireDocket(ctx, deps, kind.by)
+  const {accused = null, paper} = parseQueryParams(ctx)
+  const now = {...opened, who: resolveStepAccused(kind, opened, accused), today: deps.clock.today()}
   const fromPaper = Boolean(kind.signed && paper)
   const isProposed = Boolean(kind.signed && !paper)
-  const today = openOn(kind, now, !isProposed) ?? now.today
+  const today = findStepAvailableDate(kind, now, !isProposed) ?? now.today
   const path = newStepPath(opened.docket.id, kind.kind, now.who?.id)
   return {...now, today, deps, db: deps.db, ability: ctx.state.caller.ability, kind, fromPaper, isProposed, path}
 }
@@ -98,31 +98,31 @@ type NewStepForm = Awaited<ReturnType<typeof loadNewStep>>
  * Loads a step of this docket.
  * @throws Refusal not-found if the docket has no such step.
  */
-async function stepIn({db}: Deps, {docket}: Dossier, id: string | undefined) {
-  const step = await stepById(db, id ?? '')
+async function requireDocketStep({db}: Deps, {docket}: Dossier, id: string | undefined) {
+  const step = await docketStepById(db, id ?? '')
   if (step?.docketId !== docket.id) throw notFound()
   return step
 }
 
 /** Redirects from a step's URL to its docket, because an approval request stores only the step's ID. */
-async function leadToDocket(ctx: Ctx, {db}: Deps): Promise<void> {
-  const step = await stepById(db, String(ctx.params.step))
-  if (!step || !(await knownDocket(db, ctx.state.caller.ability, step.docketId))) throw notFound()
+async function redirectToDocket(ctx: Ctx, {db}: Deps): Promise<void> {
+  const step = await docketStepById(db, String(ctx.params.step))
+  if (!step || !(await findReadableDocket(db, ctx.state.caller.ability, step.docketId))) throw notFound()
   ctx.status = 303
   ctx.redirect(`${docketPath(step.docketId)}#step-${step.id}`)
 }
 
 async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
-  if (await showOrderLeft(ctx, deps)) return
-  const opened = await openDocket(ctx, deps)
-  const step = await stepIn(deps, opened, ctx.params.step)
+  if (await showRetainedOrder(ctx, deps)) return
+  const opened = await requireDocket(ctx, deps)
+  const step = await requireDocketStep(deps, opened, ctx.params.step)
   if (step.paper === null) throw notFound()
   const seen = {unitId: opened.docket.unitId, after: {step: step.kind}}
-  await recordSeen(deps, ctx.state.caller, async (tx) => steps.tell(tx, step, 'viewed', seen))
+  await recordReadAccess(deps, ctx.state.caller, async (tx) => docketSteps.tell(tx, step, 'viewed', seen))
   const t = translatorFor(ctx)
   const since =
     step.state === 'withdrawn' || step.state === 'revoked'
       ? [{text: t(step.state === 'revoked' ? 'docket.paperRevoked' : 'docket.paperWithdrawn'), href: null}]
       : amendmentNotes(opened.steps, step.id, t)
-  await showIssued(ctx, deps, stepTemplate, step.id, {since})
+  await showIssuedDocument(ctx, deps, stepTemplate, step.id, {since})
 }

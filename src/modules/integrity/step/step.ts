@@ -6,20 +6,20 @@ import type {DocumentBody} from '#services/approvals'
 import type {Wording} from '#services/documents'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import type {Action} from '../docket/access.store.ts'
-import type {Details, StepName} from '../docket/details.ts'
-import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
+import type {DocketAction} from '../docket/access.store.ts'
+import type {DocketStepDetails, DocketStepName} from '../docket/details.ts'
+import type {Dossier, DocketStep, StepSummary} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import type {Answers, Asks} from './ask.ts'
+import type {StepAnswers, StepQuestions} from './ask.ts'
 import {stepDocumentSchema} from './step-document.schema.ts'
 
 /** A docket on a given date, viewed for one accused (`who`) or, if that is null, as a whole. */
-export type Now = Dossier & {who: AccusedTable | null; today: Day}
+export type DocketSnapshot = Dossier & {who: AccusedTable | null; today: Day}
 /**
  * The context in which a step is taken. For a backdated step, `today` is the step's actual date. `fromPaper` is true if
  * the step was signed outside Mukda.
  */
-export type At = Now & {
+export type DocketStepContext = DocketSnapshot & {
   deps: Deps
   db: Reader
   ability: Ability
@@ -33,7 +33,7 @@ export type At = Now & {
 }
 
 /** A step that is not yet stored. If it needs a signature, its date is today until it is signed. */
-export type Draft<K extends StepName = StepName> = Pick<Step<K>, 'kind' | 'onDay' | 'letter' | 'words' | 'details'>
+export type StepDraft<K extends DocketStepName = DocketStepName> = Pick<DocketStep<K>, 'kind' | 'onDay' | 'letter' | 'words' | 'details'>
 
 /**
  * The document that a step produces, always in Thai. The form `record` is a committee's document, which lists its own
@@ -64,12 +64,12 @@ export const readStepDocument = frozenJsonReader<AcceptedBy<typeof stepDocumentS
 )
 
 /** The input of the form fields that many step kinds share. */
-export type Shared = Pick<Draft, 'onDay' | 'letter' | 'words'> & {uploads: readonly Upload[]}
-export type Refuse = (field: string, key: string, values?: Message['values']) => void
+export type SharedStepInput = Pick<StepDraft, 'onDay' | 'letter' | 'words'> & {uploads: readonly Upload[]}
+export type ReportFieldError = (field: string, key: string, values?: Message['values']) => void
 
-type Need = 'required' | 'optional'
+type FieldRequirement = 'required' | 'optional'
 
-export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
+export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQuestions = StepQuestions> = {
   kind: K
   /**
    * The message file of this step kind. `<kind>.lead` introduces the form and `<kind>.<field>` labels a field,
@@ -79,12 +79,12 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   area: string
   about: 'docket' | 'accused'
   /** The permission needed to take the step. Null if only Mukda records it. */
-  by: Exclude<Action, 'read'> | null
+  by: Exclude<DocketAction, 'read'> | null
   /**
-   * Returns `next` if the proceedings require this step now, `possible` if it is optional, or false if it is
+   * Returns `nextStepIf` if the proceedings require this step now, `possibleStepIf` if it is optional, or false if it is
    * unavailable. It is checked again when the step is recorded and when it is signed.
    */
-  when(now: Now): 'next' | 'possible' | false
+  when(now: DocketSnapshot): 'next' | 'possible' | false
   /**
    * Set if the step takes effect only once the governor signs. With `past-governor`, the next position in rank signs if
    * the docket involves the governor.
@@ -92,53 +92,53 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   signed?: true | 'past-governor'
   /** Set if the accused receives the step's document, in which case its text (`words`) must not name a witness. */
   handed?: true
-  letter?: Need
+  letter?: FieldRequirement
   /**
    * Set if the step's document is a provincial order, in which case an entered number must be unused in the register.
    */
   isOrder?: true
-  words?: Need
-  files?: Need
+  words?: FieldRequirement
+  files?: FieldRequirement
   own?: readonly ('onDay' | 'letter' | 'words' | 'files')[]
   /** Returns the earliest date that the step may have. The default is the date on which the complaint was received. */
-  earliest?(now: Now): Day | undefined
+  earliest?(now: DocketSnapshot): Day | undefined
   /** Returns the expired deadlines of this step, so that a step done on paper in time can still be recorded. */
-  lapsedAfter?(now: Now): Day[]
+  lapsedAfter?(now: DocketSnapshot): Day[]
   /** Whether the step can no longer be proposed, although a signed paper can still be recorded. */
-  isOnlyFromPaper?(now: Now): boolean
+  isOnlyFromPaper?(now: DocketSnapshot): boolean
   /**
    * Returns another record that supplies the step's date and number and replaces its attachments. The form then omits
    * those fields.
    */
-  takenFrom?(now: Now): Pick<Draft, 'onDay' | 'letter'> | undefined
-  asks?(at: At): A | Promise<A>
+  takenFrom?(now: DocketSnapshot): Pick<StepDraft, 'onDay' | 'letter'> | undefined
+  asks?(at: DocketStepContext): A | Promise<A>
   /**
    * Builds the step's stored details from the parsed answers. Call `refuse` to report answers that are inconsistent.
    */
-  details(at: At, input: Answers<A> & Shared, refuse: Refuse): Details[K] | Promise<Details[K]>
+  details(at: DocketStepContext, input: StepAnswers<A> & SharedStepInput, refuse: ReportFieldError): DocketStepDetails[K] | Promise<DocketStepDetails[K]>
   /** Returns the ID of the accused, if the answers make a docket-level step concern one accused. */
-  whose?(draft: Draft<K>): string | null
+  whose?(draft: StepDraft<K>): string | null
   /** Returns the errors that block the step. It runs when the form is submitted and again when the step is signed. */
-  problems?(at: At, draft: Draft<K>): Promise<Problem[]>
+  problems?(at: DocketStepContext, draft: StepDraft<K>): Promise<Problem[]>
   /**
    * Returns messages about figures in the step that no longer match the personnel register. Unlike `problems`, they do
    * not block a document already signed on paper.
    */
-  outdated?(at: At, draft: Draft<K>): Promise<Message[]>
+  outdated?(at: DocketStepContext, draft: StepDraft<K>): Promise<Message[]>
   /** Builds the summary shown under the step. By default, the summary lists the form's answers. */
-  says?(at: At, draft: Draft<K>, answers: StepSummary): StepSummary
-  paper?(at: At, draft: Draft<K>, input: Answers<A> & Shared): StepDocument | Promise<StepDocument>
+  says?(at: DocketStepContext, draft: StepDraft<K>, answers: StepSummary): StepSummary
+  paper?(at: DocketStepContext, draft: StepDraft<K>, input: StepAnswers<A> & SharedStepInput): StepDocument | Promise<StepDocument>
   /**
    * Applies the step's effects once it is recorded or signed; `at` already contains the step.
    * @returns Any details that become known only then.
    */
   // biome-ignore lint/suspicious/noConfusingVoidType: most have nothing to return
-  done?(tx: Tx, at: At, step: Step<K>): Promise<Partial<Details[K]> | void>
+  done?(tx: Tx, at: DocketStepContext, step: DocketStep<K>): Promise<Partial<DocketStepDetails[K]> | void>
   /**
    * Undoes the effects of `done` on other records. It runs when the step is withdrawn or revoked, and before it is
    * corrected.
    */
-  revert?(tx: Tx, at: At, step: Step<K>): Promise<void>
+  revert?(tx: Tx, at: DocketStepContext, step: DocketStep<K>): Promise<void>
   /** Set if the step is independent of the proceedings: it depends on no other step, and no step depends on it. */
   aside?: true
   /**
@@ -150,9 +150,9 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   amends?: true
 }
 
-export const stepKind = <K extends StepName, A extends Asks = Record<never, never>>(kind: StepKind<K, A>): StepKind =>
+export const defineStepKind = <K extends DocketStepName, A extends StepQuestions = Record<never, never>>(kind: StepKind<K, A>): StepKind =>
   kind as unknown as StepKind
 
-/** Returns `next` if the condition is truthy, and otherwise false. For use in a step kind's `when`. */
-export const next = (holds: unknown): 'next' | false => (holds ? 'next' : false)
-export const possible = (holds: unknown): 'possible' | false => (holds ? 'possible' : false)
+/** Returns `nextStepIf` if the condition is truthy, and otherwise false. For use in a step kind's `when`. */
+export const nextStepIf = (condition: unknown): 'next' | false => (condition ? 'next' : false)
+export const possibleStepIf = (condition: unknown): 'possible' | false => (condition ? 'possible' : false)

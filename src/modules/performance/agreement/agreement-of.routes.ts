@@ -2,23 +2,23 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {type Ctx, idParam} from '#web'
-import {type Draft, draftOf} from '../indicator/indicator.actions.ts'
-import {type NamedAgreement, visibleAgreement} from './agreement.store.ts'
+import {type AgreementDraft, findAgreementDraft} from '../indicator/indicator.actions.ts'
+import {type AgreementWithUnitName, findVisibleAgreement} from './agreement.store.ts'
 
 /**
  * Loads the agreement identified in the URL.
  * @throws Refusal not-found if the user may not read it.
  */
-export async function agreementOf(ctx: Ctx, deps: Deps): Promise<NamedAgreement> {
-  return orNotFound(await visibleAgreement(deps.db, ctx.state.caller.ability, idParam(ctx)))
+export async function loadRequestedAgreement(ctx: Ctx, deps: Deps): Promise<AgreementWithUnitName> {
+  return orNotFound(await findVisibleAgreement(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 /**
  * Loads the agreement identified in the URL, and checks that the user may perform `action` on it.
  * @throws Refusal not-found or forbidden.
  */
-export async function agreementTo(ctx: Ctx, deps: Deps, action: Action<'Agreement'>): Promise<NamedAgreement> {
-  const row = await agreementOf(ctx, deps)
+export async function loadAgreementForAction(ctx: Ctx, deps: Deps, action: Action<'Agreement'>): Promise<AgreementWithUnitName> {
+  const row = await loadRequestedAgreement(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Agreement', row)) throw forbidden()
   return row
 }
@@ -27,9 +27,9 @@ export async function agreementTo(ctx: Ctx, deps: Deps, action: Action<'Agreemen
  * Loads the agreement identified in the URL with its current draft.
  * @throws Refusal not-found or forbidden; conflict if nothing is being drafted.
  */
-export async function drafted(ctx: Ctx, deps: Deps): Promise<{agreement: NamedAgreement; draft: Draft}> {
-  const agreement = await agreementTo(ctx, deps, 'draft')
-  const draft = await draftOf(deps.db, agreement)
+export async function loadAgreementWithDraft(ctx: Ctx, deps: Deps): Promise<{agreement: AgreementWithUnitName; draft: AgreementDraft}> {
+  const agreement = await loadAgreementForAction(ctx, deps, 'draft')
+  const draft = await findAgreementDraft(deps.db, agreement)
   if (!draft) throw conflict('agreement.problem.notADraft')
   return {agreement: {...agreement, ...draft.agreement}, draft}
 }

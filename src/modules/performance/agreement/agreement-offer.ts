@@ -1,15 +1,15 @@
 // Agreements of offices that can be put on a committee's agenda, before they are signed or later to review their
 // results.
 import {canSome} from '#core'
-import type {OfferKind} from '#services/agenda-offers'
-import {agreementsToOffer} from './agreement.store.ts'
+import type {AgendaProposalKind} from '#services/agenda-offers'
+import {listAgreementsForAgenda} from './agreement.store.ts'
 import {agreementTitle} from './agreement.ts'
 
-export const offeredAgreements: OfferKind = {
+export const agreementAgendaOfferKind: AgendaProposalKind = {
   label: 'agreement.offered',
   may: (ability) => canSome(ability, 'offer', 'Agreement'),
   async offers({db}, ability, which) {
-    const rows = await agreementsToOffer(db, ability, which)
+    const rows = await listAgreementsForAgenda(db, ability, which)
     return rows.map((row) => ({
       id: row.id,
       unitId: row.unitId,

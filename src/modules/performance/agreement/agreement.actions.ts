@@ -1,29 +1,29 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {fullName} from '#thai'
-import {frameworkOf, type Scale} from '../framework/framework.ts'
+import {getFrameworkVersion, type AgreementScale} from '../framework/framework.ts'
 import type {NewAgreement} from './agreement.fields.ts'
-import {agreements, assertFirst, officialParty} from './agreement.store.ts'
-import {agreementKinds, isPersonal, type Side} from './agreement.ts'
-import {partyFinder} from './parties.ts'
+import {agreements, assertNoDuplicateAgreement, findOfficialAsParty} from './agreement.store.ts'
+import {agreementKinds, isPersonalAgreementLevel, type AgreementKey} from './agreement.ts'
+import {createAgreementPartyFinder} from './parties.ts'
 
-export const recordedBy = (tx: Tx) => ({recordedAt: tx.now, recordedByName: tx.actor.name, version: 1})
+export const buildRecordedByColumns = (tx: Tx) => ({recordedAt: tx.now, recordedByName: tx.actor.name, version: 1})
 
 /**
  * Finds the official who makes a personal agreement: the person named in the form, or else the user.
  * @throws Refusal invalid on the field `official`.
  */
-async function personOf(tx: Tx, {unitId, official}: NewAgreement) {
+async function resolveResponsibleOfficial(tx: Tx, {unitId, official}: NewAgreement) {
   const own = tx.actor.officialId
-  if (official === null && own !== null) return officialParty(tx.db, own)
+  if (official === null && own !== null) return findOfficialAsParty(tx.db, own)
   if (official === null) throw invalidField('official', 'form.required')
   const [first, ...others] = unitId
-    ? ((await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), [official])).get(official) ?? [])
+    ? ((await findOfficialsByName(tx.db, await provinceOfUnit(tx.db, unitId), [official])).get(official) ?? [])
     : []
   if (!first) throw invalidField('official', 'agreement.problem.nobodyCalled', {name: official})
   if (others.length > 0) throw invalidField('official', 'agreement.problem.severalCalled', {name: official})
-  return officialParty(tx.db, first.id)
+  return findOfficialAsParty(tx.db, first.id)
 }
 
 /**
@@ -36,13 +36,13 @@ export async function draftAgreement(tx: Tx, deps: Deps, input: NewAgreement): P
   const kind = agreementKinds.find(({value}) => value === input.kind)
   if (!kind) throw invalidField('kind', 'form.choiceUnknown')
   const {framework, level} = kind
-  const person = isPersonal(level) ? await personOf(tx, input) : null
+  const person = isPersonalAgreementLevel(level) ? await resolveResponsibleOfficial(tx, input) : null
   const unitId = person?.unitId ?? input.unitId
   if (!unitId) throw invalidField('unitId', 'form.choiceRequired')
   const side = {framework, level, fiscalYear: input.fiscalYear, unitId, officialId: person?.id ?? null}
   if (!can(tx.ability, 'draft', 'Agreement', side))
     throw invalidField(person ? 'official' : 'unitId', 'agreement.problem.notYours')
-  return addAgreement(tx, partyFinder(deps, tx.db), side, frameworkOf(framework, input.fiscalYear, tx.today))
+  return addAgreement(tx, createAgreementPartyFinder(deps, tx.db), side, getFrameworkVersion(framework, input.fiscalYear, tx.today))
 }
 
 /**
@@ -51,14 +51,14 @@ export async function draftAgreement(tx: Tx, deps: Deps, input: NewAgreement): P
  */
 export async function addAgreement(
   tx: Tx,
-  parties: ReturnType<typeof partyFinder>,
-  side: Side,
-  {scale, periods}: {scale: Scale; periods: number[]},
+  parties: ReturnType<typeof createAgreementPartyFinder>,
+  side: AgreementKey,
+  {scale, periods}: {scale: AgreementScale; periods: number[]},
 ): Promise<string> {
-  const person = side.officialId ? await officialParty(tx.db, side.officialId) : null
+  const person = side.officialId ? await findOfficialAsParty(tx.db, side.officialId) : null
   const maker = person ? {name: fullName(person), post: person.positionTitle ?? ''} : await parties.of(side, 'maker')
   const receiver = await parties.of(side, 'receiver')
-  await assertFirst(tx.db, side)
+  await assertNoDuplicateAgreement(tx.db, side)
   return agreements.add(
     tx,
     'draft',

@@ -1,8 +1,8 @@
 // The form fields for drafting a performance agreement and setting its terms.
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {choice, optionalText} from '#web/fields'
-import {someOf} from '../forms.ts'
-import {possiblePeriods, scales} from '../framework/framework.ts'
+import {nonEmptyChoices} from '../forms.ts'
+import {reportingPeriodMonths, scoringScales} from '../framework/framework.ts'
 import {agreementKinds} from './agreement.ts'
 
 export const newAgreementFields = {
@@ -20,20 +20,20 @@ export type NewAgreement = Input<typeof newAgreementFields>
  * The form fields for an agreement's parties, scale and periods. The form for a mid-period change omits the parties,
  * which stay the same.
  */
-export const termsFields = {
+export const agreementTermsFields = {
   makerName: field.omissible(field.text(255)),
   makerPost: field.omissible(field.text(255)),
   receiverName: field.parsedBy(field.text(255), optionalText(255)),
   receiverPost: field.omissible(field.text(255)),
-  scale: field.radios(scales, 'agreement.scale', {help: 'agreement.field.scaleHelp'}),
+  scale: field.radios(scoringScales, 'agreement.scale', {help: 'agreement.field.scaleHelp'}),
   periods: field.custom(
     {
       kind: 'checkboxes',
       help: 'agreement.field.periodsHelp',
       options: (t) =>
-        possiblePeriods.map((months) => ({value: String(months), label: t('agreement.months', {months})})),
+        reportingPeriodMonths.map((months) => ({value: String(months), label: t('agreement.months', {months})})),
     },
-    someOf(possiblePeriods.map(String)),
+    nonEmptyChoices(reportingPeriodMonths.map(String)),
   ),
 }
-export type AgreementTerms = Versioned<typeof termsFields>
+export type AgreementTerms = VersionedInput<typeof agreementTermsFields>

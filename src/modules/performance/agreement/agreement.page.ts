@@ -1,23 +1,23 @@
 import {can, type Translate} from '#core'
 import type {Problem} from '#lib'
-import {decisionPath, stateBadge as paperBadge, type SignedSide} from '#services/approvals'
-import {type PaperRecordTable, scansOf} from '#services/from-paper'
-import {type History, historyModel} from '#services/history'
+import {decisionPath, decisionStateBadge, type PartySignature} from '#services/approvals'
+import {type PaperRecordTable, parseScanIds} from '#services/from-paper'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
-import type {Deviation} from '../cascade/negotiation.ts'
-import {noticePath} from '../closing/closing.ts'
-import {sourceText} from '../dashboard/indicator-row.ts'
+import type {CascadeDeviation} from '../cascade/negotiation.ts'
+import {resultNoticePath} from '../closing/closing.ts'
+import {describeScoreSource} from '../dashboard/indicator-row.ts'
 import type {ScoredAgreement} from '../dashboard/standing.ts'
-import {formatWeight, wholeWeight} from '../decimal.ts'
-import {changedSince, frameworkName, frameworkOf} from '../framework/framework.ts'
-import {asAssessed} from '../indicator/assessment.ts'
-import type {Draft} from '../indicator/indicator.actions.ts'
-import {isDropped, lacksOf, weightsTotal} from '../indicator/indicator.ts'
-import {measurementLines, typedText} from '../indicator/measurement.ts'
+import {formatWeight, fullWeight} from '../decimal.ts'
+import {findUnadoptedFrameworkVersion, frameworkName, getFrameworkVersion} from '../framework/framework.ts'
+import {withAssessedFigures} from '../indicator/assessment.ts'
+import type {AgreementDraft} from '../indicator/indicator.actions.ts'
+import {isIndicatorDropped, validateIndicatorsForSigning, weightsTotal} from '../indicator/indicator.ts'
+import {measurementLines, formatManualEntryNote} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
-import type {KnownApprovalRequest} from '../papers-open.store.ts'
-import {type Outdated, outdatedNotice} from '../report/outdated.ts'
-import {reportRow} from '../report/report.page.ts'
+import type {ApprovalRequestWithAccess} from '../papers-open.store.ts'
+import {type OutdatedReport, buildOutdatedReportNotice} from '../report/outdated.ts'
+import {buildAgreementReportRow} from '../report/report.page.ts'
 import type {
   AgreementChangeTable,
   AgreementReportTable,
@@ -25,29 +25,29 @@ import type {
   IndicatorResultTable,
   IndicatorTable,
 } from '../tables.ts'
-import type {NamedAgreement} from './agreement.store.ts'
+import type {AgreementWithUnitName} from './agreement.store.ts'
 import {
   agreementPath,
   agreementsPath,
-  isInForce,
-  isOutside,
-  partyText,
-  periodsOf,
-  signersIn,
-  stateBadge,
+  isAgreementInForce,
+  hasExternalReceiver,
+  formatAgreementParty,
+  parseAgreementPeriods,
+  getAgreementSigners,
+  agreementStatusBadge,
 } from './agreement.ts'
-import {shortTitle} from './agreement-crumbs.ts'
-import {periodShown, scoreShown} from './agreements.page.ts'
-import {differences, editionAfter, editionBefore, editionOf, targetsText} from './change.ts'
+import {formatShortAgreementTitle} from './agreement-crumbs.ts'
+import {formatReportingPeriod, formatOptionalScore} from './agreements.page.ts'
+import {compareAgreementEditions, getEditionAfterChange, getEditionBeforeChange, buildAgreementEdition, formatIndicatorTargets} from './change.ts'
 
-type Signed = {row: AgreementTable; changes: readonly AgreementChangeTable[]; marks: readonly PaperRecordTable[]}
+type SignatureData = {row: AgreementTable; changes: readonly AgreementChangeTable[]; marks: readonly PaperRecordTable[]}
 
 /**
  * Builds the menu entries for correcting the external party's signatures. A signature recorded from paper is corrected
  * through its paper record instead.
  */
-function signatureCorrections({row, changes, marks}: Signed, t: Translate) {
-  if (!isOutside(row) || row.state !== 'signed') return []
+function signatureCorrections({row, changes, marks}: SignatureData, t: Translate) {
+  if (!hasExternalReceiver(row) || row.state !== 'signed') return []
   const path = agreementPath(row.id)
   const link = (label: string, of: string) => ({label, href: `${of}/signature/correction`, icon: 'pencil'})
   return [
@@ -58,31 +58,31 @@ function signatureCorrections({row, changes, marks}: Signed, t: Translate) {
   ]
 }
 
-export type AgreementRead = {
-  row: NamedAgreement
+export type AgreementPageData = {
+  row: AgreementWithUnitName
   /** The agreement's scores. Undefined for a cancelled agreement. */
   scored: ScoredAgreement | undefined
   indicators: readonly IndicatorTable[]
   results: readonly IndicatorResultTable[]
   reports: readonly AgreementReportTable[]
-  outdated: readonly Outdated[]
+  outdated: readonly OutdatedReport[]
   changes: readonly AgreementChangeTable[]
-  deviations: readonly Deviation[]
-  draft: Draft | null
+  deviations: readonly CascadeDeviation[]
+  draft: AgreementDraft | null
   /** The names of the officials responsible for the indicators, by ID. */
   owners: ReadonlyMap<string, string>
   baselines: ReadonlyMap<string, string>
   partyProblems: readonly Problem[]
-  sides: readonly SignedSide[]
-  papers: readonly KnownApprovalRequest[]
+  sides: readonly PartySignature[]
+  papers: readonly ApprovalRequestWithAccess[]
   files: {id: string}[]
   marks: readonly PaperRecordTable[]
   panels: Panel[]
-  history: History
+  history: RecordTimeline
 }
 
 /** Builds the model of an agreement's page, `/agreements/:id`. */
-export function agreementPage(read: AgreementRead, reader: PageReader) {
+export function agreementPage(read: AgreementPageData, reader: PageReader) {
   const {row, draft, reports} = read
   const {ability, lang, t} = reader
   const path = agreementPath(row.id)
@@ -90,47 +90,47 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
   const writes = draft !== null && drafts
   const sends = draft !== null && can(ability, 'propose', 'Agreement', row)
   return {
-    ...pageHead(shortTitle(row, t), {label: t('agreement.many'), href: `${agreementsPath}?year=${row.fiscalYear}`}),
+    ...pageHead(formatShortAgreementTitle(row, t), {label: t('agreement.many'), href: `${agreementsPath}?year=${row.fiscalYear}`}),
     lead: frameworkName(row.framework, lang),
-    badge: stateBadge(row.state, t),
+    badge: agreementStatusBadge(row.state, t),
     propose: sends ? `${path}/proposal` : null,
     outside: isHalfSigned(read) && can(ability, 'propose', 'Agreement', row) ? `${path}/signature` : null,
     add: writes ? `${path}/indicators/new` : null,
-    menu: menuOf(read, drafts, reader),
+    menu: buildMenu(read, drafts, reader),
     returned: returnedNotice(read, t),
-    outdated: read.outdated.map((each) => outdatedNotice(each, t)),
-    standing: standingNotice(read, t),
-    news: frameworkNews(read, drafts, reader),
-    lacks: draft && writes ? lacksShown(draft, read, reader) : null,
-    change: changeShown(read, writes, reader),
+    outdated: read.outdated.map((each) => buildOutdatedReportNotice(each, t)),
+    standing: buildScoreNotice(read, t),
+    news: buildFrameworkChangeNotice(read, drafts, reader),
+    lacks: draft && writes ? buildMissingItemsNotice(draft, read, reader) : null,
+    change: buildOpenChangeView(read, writes, reader),
     deviations: read.deviations,
-    indicators: rowsShown(read, writes, reader),
+    indicators: buildIndicatorRows(read, writes, reader),
     total: formatWeight(weightsTotal(draft?.indicators ?? read.indicators)),
-    whole: weightsTotal(draft?.indicators ?? read.indicators) === wholeWeight,
-    dropped: read.indicators.filter(isDropped).map(({id, name}) => ({name, href: indicatorPath(id)})),
+    whole: weightsTotal(draft?.indicators ?? read.indicators) === fullWeight,
+    dropped: read.indicators.filter(isIndicatorDropped).map(({id, name}) => ({name, href: indicatorPath(id)})),
     noIndicators: t(writes ? 'agreement.noIndicatorsTodo' : 'agreement.noIndicators'),
-    reports: isInForce(row) ? reports.map((report) => reportRow(report, read, reader)) : [],
+    reports: isAgreementInForce(row) ? reports.map((report) => buildAgreementReportRow(report, read, reader)) : [],
     editions: read.changes
       .filter(({state}) => state === 'signed')
       .map((change) => ({
         name: t('agreement.editionOf', {edition: change.edition}),
         signedOn: change.signedOn,
         reason: change.reason,
-        differences: differences(editionBefore(change), editionAfter(change), t).map((each) =>
-          differenceShown(each, t),
+        differences: compareAgreementEditions(getEditionBeforeChange(change), getEditionAfterChange(change), t).map((each) =>
+          buildDifferenceView(each, t),
         ),
       })),
-    facts: factsOf(read, reader),
+    facts: buildAgreementFacts(read, reader),
     papers: read.papers.map((approvalRequest) => ({
       href: approvalRequest.opens ? decisionPath(approvalRequest.id) : null,
       title: approvalRequest.title,
-      badge: paperBadge(approvalRequest.state, t),
+      badge: decisionStateBadge(approvalRequest.state, t),
       proposedOn: approvalRequest.proposedOn,
       closedOn: approvalRequest.closedOn,
     })),
     files: read.files,
     // Scans are left out of this list, because each paper record shows its own scans.
-    otherFiles: read.files.filter(({id}) => !read.marks.flatMap(scansOf).includes(id)),
+    otherFiles: read.files.filter(({id}) => !read.marks.flatMap(parseScanIds).includes(id)),
     panels: read.panels,
     ...historyModel(read.history),
   }
@@ -138,11 +138,11 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
 
 type T = PageReader['t']
 
-const openChange = ({changes}: AgreementRead) => changes.find(({state}) => state !== 'signed' && state !== 'withdrawn')
+const openChange = ({changes}: AgreementPageData) => changes.find(({state}) => state !== 'signed' && state !== 'withdrawn')
 
-const isHalfSigned = (read: AgreementRead): boolean => (openChange(read) ?? read.row).state === 'half-signed'
+const isHalfSigned = (read: AgreementPageData): boolean => (openChange(read) ?? read.row).state === 'half-signed'
 
-function menuOf(read: AgreementRead, drafts: boolean, {t, ability}: PageReader) {
+function buildMenu(read: AgreementPageData, drafts: boolean, {t, ability}: PageReader) {
   const {row, draft} = read
   const isChangeUnsigned = Boolean(draft?.change) && can(ability, 'propose', 'Agreement', row)
   const isUnsigned = row.state === 'draft' && can(ability, 'propose', 'Agreement', row)
@@ -168,9 +168,9 @@ function menuOf(read: AgreementRead, drafts: boolean, {t, ability}: PageReader) 
  * Builds a notice that the framework changed during this fiscal year, unless the agreement or a change to it has been
  * signed since.
  */
-function frameworkNews(read: AgreementRead, drafts: boolean, {today, t}: PageReader) {
+function buildFrameworkChangeNotice(read: AgreementPageData, drafts: boolean, {today, t}: PageReader) {
   const {row} = read
-  const news = isInForce(row) ? changedSince({...row, periods: periodsOf(row)}, today) : null
+  const news = isAgreementInForce(row) ? findUnadoptedFrameworkVersion({...row, periods: parseAgreementPeriods(row)}, today) : null
   const agreedOn = [row.signedOn, ...read.changes.map(({signedOn}) => signedOn)]
   if (!news || openChange(read) || agreedOn.some((day) => day !== null && day >= news.from)) return null
   const periods = news.periods.map((months) => t('agreement.months', {months})).join(', ')
@@ -184,18 +184,18 @@ function frameworkNews(read: AgreementRead, drafts: boolean, {today, t}: PageRea
 }
 
 /** The agreement's score, and the link to its notice once the closing sheet is signed. */
-function standingNotice({row, scored}: AgreementRead, t: T) {
+function buildScoreNotice({row, scored}: AgreementPageData, t: T) {
   if (!scored || (scored.score === null && !scored.final)) return null
   return {
     tone: 'info',
-    title: t('agreement.assessment.counting', {score: scoreShown(scored.score) ?? '–'}),
-    text: sourceText(scored, t),
-    items: scored.final ? [{text: t('agreementClosing.notice'), href: noticePath(row.id)}] : [],
+    title: t('agreement.assessment.counting', {score: formatOptionalScore(scored.score) ?? '–'}),
+    text: describeScoreSource(scored, t),
+    items: scored.final ? [{text: t('agreementClosing.notice'), href: resultNoticePath(row.id)}] : [],
   }
 }
 
 /** Builds a notice that the latest approval request was returned or rejected, with a link to the reason. */
-function returnedNotice({draft, papers: [latest]}: AgreementRead, t: T) {
+function returnedNotice({draft, papers: [latest]}: AgreementPageData, t: T) {
   if (!draft || !latest || (latest.state !== 'returned' && latest.state !== 'rejected')) return null
   return {
     tone: 'attention',
@@ -205,8 +205,8 @@ function returnedNotice({draft, papers: [latest]}: AgreementRead, t: T) {
   }
 }
 
-function lacksShown({agreement, indicators}: Draft, {partyProblems}: AgreementRead, {t}: PageReader) {
-  const lacks = [...partyProblems.map((each) => ({...each, id: null})), ...lacksOf(indicators, agreement.scale)]
+function buildMissingItemsNotice({agreement, indicators}: AgreementDraft, {partyProblems}: AgreementPageData, {t}: PageReader) {
+  const lacks = [...partyProblems.map((each) => ({...each, id: null})), ...validateIndicatorsForSigning(indicators, agreement.scale)]
   if (lacks.length === 0) return null
   const items = lacks.map(({id, message: {key, values}}) => ({
     text: t(key, values),
@@ -215,13 +215,13 @@ function lacksShown({agreement, indicators}: Draft, {partyProblems}: AgreementRe
   return {tone: 'info', title: t('agreement.lacks'), text: null, items}
 }
 
-const differenceShown = ({kind, name, fields}: ReturnType<typeof differences>[number], t: T) => ({
+const buildDifferenceView = ({kind, name, fields}: ReturnType<typeof compareAgreementEditions>[number], t: T) => ({
   name,
   kind: t(`agreement.difference.${kind}`),
   fields: kind === 'added' ? [] : fields,
 })
 
-function changeShown(read: AgreementRead, writes: boolean, {t}: PageReader) {
+function buildOpenChangeView(read: AgreementPageData, writes: boolean, {t}: PageReader) {
   const change = openChange(read)
   if (!change) return null
   const {row, indicators} = read
@@ -234,61 +234,61 @@ function changeShown(read: AgreementRead, writes: boolean, {t}: PageReader) {
   return {
     title: t(`agreement.changing.${change.state}`, {edition: change.edition}),
     reason: change.reason,
-    differences: differences(editionOf(row, [...indicators]), editionAfter(change), t).map((each) =>
-      differenceShown(each, t),
+    differences: compareAgreementEditions(buildAgreementEdition(row, [...indicators]), getEditionAfterChange(change), t).map((each) =>
+      buildDifferenceView(each, t),
     ),
     withdrawal: writes ? confirmButton(withdrawal, t) : null,
   }
 }
 
-function rowsShown(
-  {row, draft, indicators, results, owners, baselines}: AgreementRead,
+function buildIndicatorRows(
+  {row, draft, indicators, results, owners, baselines}: AgreementPageData,
   writes: boolean,
   {t}: PageReader,
 ) {
-  const latest = new Map(results.map((each) => [each.indicatorId, asAssessed(each)]))
+  const latest = new Map(results.map((each) => [each.indicatorId, withAssessedFigures(each)]))
   const shown = writes && draft ? draft.indicators : indicators
   return shown
-    .filter((each) => !isDropped(each))
+    .filter((each) => !isIndicatorDropped(each))
     .map((each) => ({
       id: each.id,
       name: `${each.number}. ${each.name}`,
       href: writes ? `${agreementPath(row.id)}/indicators/${each.id}` : indicatorPath(each.id),
       under: [each.measure, owners.get(each.ownerOfficialId ?? '')].filter(Boolean).join(' · '),
       weight: formatWeight(each.weight),
-      targets: targetsText(each, t),
+      targets: formatIndicatorTargets(each, t),
       baseline: baselines.get(each.id) ?? null,
-      measurement: [...measurementLines(each, t), typedText(each, latest.get(each.id), t)].filter(Boolean),
+      measurement: [...measurementLines(each, t), formatManualEntryNote(each, latest.get(each.id), t)].filter(Boolean),
       measure:
         writes && each.direction !== 'yes-no' ? `${agreementPath(row.id)}/indicators/${each.id}/measurement` : null,
-      score: scoreShown(latest.get(each.id)?.score),
-      period: periodShown(latest.get(each.id)?.period, t),
+      score: formatOptionalScore(latest.get(each.id)?.score),
+      period: formatReportingPeriod(latest.get(each.id)?.period, t),
     }))
 }
 
 /** Lists the signatures that someone other than the named parties gave on their behalf. */
-const inPlaceOf = ({makerName, receiverName}: NamedAgreement, sides: readonly SignedSide[]): readonly SignedSide[] =>
+const listProxySignatures = ({makerName, receiverName}: AgreementWithUnitName, sides: readonly PartySignature[]): readonly PartySignature[] =>
   sides.filter(({lines: [name = '']}) => ![makerName, receiverName].includes(name.replace(/^\(|\)$/g, '')))
 
-function factsOf({row, sides}: AgreementRead, {t}: PageReader) {
+function buildAgreementFacts({row, sides}: AgreementPageData, {t}: PageReader) {
   const long = (day: string | null) => (day === null ? null : t('agreement.signedOn', {day}))
-  const {citation} = frameworkOf(row.framework, row.fiscalYear)
-  const signers = signersIn(row, sides)
+  const {citation} = getFrameworkVersion(row.framework, row.fiscalYear)
+  const signers = getAgreementSigners(row, sides)
   function partyFact(label: string, party: keyof typeof signers) {
     const name = row[`${party}Name`]
     const note = (signers[party]?.name ?? name) === name ? long(row[`${party}SignedOn`]) : null
-    return fact(t(label), partyText(name, row[`${party}Post`]) || null, {note})
+    return fact(t(label), formatAgreementParty(name, row[`${party}Post`]) || null, {note})
   }
   return [
     partyFact('agreement.field.maker', 'maker'),
     partyFact('agreement.field.receiver', 'receiver'),
-    ...inPlaceOf(row, sides).map(({lines, signedOn}) =>
+    ...listProxySignatures(row, sides).map(({lines, signedOn}) =>
       fact(t('agreement.field.signature'), lines.join(' '), {note: long(signedOn)}),
     ),
     fact(t('agreement.field.scale'), t(`agreement.scale.${row.scale}`)),
     fact(
       t('agreement.field.periods'),
-      periodsOf(row)
+      parseAgreementPeriods(row)
         .map((months) => t('agreement.months', {months}))
         .join(', '),
       {note: t(`agreement.certainty.${citation.certainty}`)},

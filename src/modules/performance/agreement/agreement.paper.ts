@@ -5,52 +5,52 @@ import {type Reader, translator} from '#core'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  cell,
+  documentCell,
   type DocumentBlock,
-  figure,
-  nameFreezer,
+  numericCell,
+  createNameFreezer,
 } from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
-import {readDeviations} from '../cascade/negotiation.store.ts'
+import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
 import {describeDeviation} from '../cascade/negotiation.ts'
 import {formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {indicatorsOf} from '../indicator/indicator.store.ts'
-import {isDropped} from '../indicator/indicator.ts'
+import {listAgreementIndicators} from '../indicator/indicator.store.ts'
+import {isIndicatorDropped} from '../indicator/indicator.ts'
 import {measurementLines} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {agreementById, type NamedAgreement} from './agreement.store.ts'
-import {agreementPath, agreementSubject, agreementTitle, partyText} from './agreement.ts'
-import {openChange} from './change.store.ts'
-import {differences, type Edition, editionAfter, editionOf, targetsText} from './change.ts'
+import {agreementById, type AgreementWithUnitName} from './agreement.store.ts'
+import {agreementPath, agreementSubject, agreementTitle, formatAgreementParty} from './agreement.ts'
+import {findOpenAgreementChange} from './change.store.ts'
+import {compareAgreementEditions, type AgreementEdition, getEditionAfterChange, buildAgreementEdition, formatIndicatorTargets} from './change.ts'
 import {agreementBody, requireAgreementAuthor} from './clauses.ts'
-import {signingRoutes} from './parties.ts'
-import {agreementStake} from './signer.actions.ts'
-import {agreementEnded, proposeAgreement, reopenAgreement} from './signing.actions.ts'
+import {agreementSigningRoutes} from './parties.ts'
+import {loadAgreementInterests} from './signer.actions.ts'
+import {finishAgreementApproval, proposeAgreement, reopenAgreement} from './signing.actions.ts'
 
 const thai = translator('th')
 
 export const agreementApproval: ApprovalKind = {
   label: 'agreement.one',
   subject: agreementSubject,
-  routes: signingRoutes,
+  routes: agreementSigningRoutes,
   href: agreementPath,
   draw: drawAgreement,
   covers: 'ร่างคำรับรองการปฏิบัติราชการ',
   async requireAuthor(deps, db, caller, id) {
     const {record, stage} = await requireAgreementAuthor(deps, db, caller, id)
-    const isChanging = (await openChange(db, id))?.state === 'draft'
+    const isChanging = (await findOpenAgreementChange(db, id))?.state === 'draft'
     return {record, href: `${agreementPath(id)}/proposal`, stage: isChanging ? 'draft' : stage}
   },
   async warnings({db}, id, lang) {
     const t = translator(lang)
-    return (await readDeviations(db, id, t)).map((deviation) => describeDeviation(deviation, t))
+    return (await loadCascadeDeviations(db, id, t)).map((deviation) => describeDeviation(deviation, t))
   },
-  stake: agreementStake,
+  stake: loadAgreementInterests,
   // `signedOn` is null, because an official's signature on the earlier text does not apply to the resubmitted text.
   propose: (tx, deps, id, {note}) => proposeAgreement(tx, deps, id, {note, version: null, signedOn: null}),
-  ended: agreementEnded,
+  ended: finishAgreementApproval,
   reopen: reopenAgreement,
 }
 
@@ -61,15 +61,15 @@ async function drawAgreement(
 ): Promise<ApprovalRequest | null> {
   const found = await agreementById(db, id)
   if (!found) return null
-  const {say, usedNames} = nameFreezer(frozen)
+  const {say, usedNames} = createNameFreezer(frozen)
   const row = {...found, unitName: say(found.unitId, found.unitName)}
-  const change = row.state === 'signed' ? await openChange(db, id) : undefined
-  const before = editionOf(row, await indicatorsOf(db, id))
-  const after = change ? editionAfter(change) : before
+  const change = row.state === 'signed' ? await findOpenAgreementChange(db, id) : undefined
+  const before = buildAgreementEdition(row, await listAgreementIndicators(db, id))
+  const after = change ? getEditionAfterChange(change) : before
   const title = agreementTitle(row)
   const blocks: DocumentBlock[] = [
-    factsOf({...row, scale: after.scale, makerSignedOn: (change ?? row).makerSignedOn}),
-    ...(change ? changesShown(before, after) : []),
+    buildFactsBlock({...row, scale: after.scale, makerSignedOn: (change ?? row).makerSignedOn}),
+    ...(change ? buildChangeBlocks(before, after) : []),
     {kind: 'heading', text: change ? 'ตัวชี้วัดหลังการเปลี่ยนแปลง' : 'ตัวชี้วัด'},
     indicatorTable(after.indicators),
   ]
@@ -86,7 +86,7 @@ async function drawAgreement(
 
 const closing = 'ทั้งสองฝ่ายเข้าใจคำรับรองนี้ตรงกัน จึงลงนามไว้เป็นหลักฐาน'
 
-const changeBody = ({unitId}: NamedAgreement, reason: string, blocks: DocumentBlock[]) =>
+const changeBody = ({unitId}: AgreementWithUnitName, reason: string, blocks: DocumentBlock[]) =>
   shippedBody({
     kind: 'agreement-change',
     unitId,
@@ -99,12 +99,12 @@ const changeBody = ({unitId}: NamedAgreement, reason: string, blocks: DocumentBl
  * Builds the text of an approval request from an earlier release, which did not include the agreement's clauses. The
  * text must still match what was frozen at submission.
  */
-function summaryBody(row: NamedAgreement, blocks: DocumentBlock[]) {
-  const opening = `ข้าพเจ้า ${partyText(row.makerName, row.makerPost)} ขอให้คำรับรองแก่ ${partyText(row.receiverName, row.receiverPost)} ว่าจะปฏิบัติราชการให้เกิดผลตามตัวชี้วัดและเป้าหมายต่อไปนี้`
+function summaryBody(row: AgreementWithUnitName, blocks: DocumentBlock[]) {
+  const opening = `ข้าพเจ้า ${formatAgreementParty(row.makerName, row.makerPost)} ขอให้คำรับรองแก่ ${formatAgreementParty(row.receiverName, row.receiverPost)} ว่าจะปฏิบัติราชการให้เกิดผลตามตัวชี้วัดและเป้าหมายต่อไปนี้`
   return {document: {opening, blocks, closing}}
 }
 
-function factsOf(row: NamedAgreement): DocumentBlock {
+function buildFactsBlock(row: AgreementWithUnitName): DocumentBlock {
   const signed = row.officialId !== null && row.makerSignedOn !== null
   return {
     kind: 'facts',
@@ -119,30 +119,30 @@ function factsOf(row: NamedAgreement): DocumentBlock {
 /** Builds the table of indicators for the approval document and for printed pages. */
 const indicatorTable = (rows: readonly IndicatorTable[]): DocumentBlock => ({
   kind: 'table',
-  head: [figure('ที่'), cell('ตัวชี้วัด'), cell('หน่วยวัด'), figure('น้ำหนัก (ร้อยละ)'), cell('เป้าหมายตามระดับคะแนน')],
+  head: [numericCell('ที่'), documentCell('ตัวชี้วัด'), documentCell('หน่วยวัด'), numericCell('น้ำหนัก (ร้อยละ)'), documentCell('เป้าหมายตามระดับคะแนน')],
   rows: rows
-    .filter((row) => !isDropped(row))
+    .filter((row) => !isIndicatorDropped(row))
     .map((row) => [
-      figure(String(row.number)),
-      cell(row.name),
-      cell(row.measure),
-      figure(formatWeight(row.weight)),
-      cell([targetsText(row, thai), ...measurementLines(row, thai)].join('; ')),
+      numericCell(String(row.number)),
+      documentCell(row.name),
+      documentCell(row.measure),
+      numericCell(formatWeight(row.weight)),
+      documentCell([formatIndicatorTargets(row, thai), ...measurementLines(row, thai)].join('; ')),
     ]),
 })
 
-function changesShown(before: Edition, after: Edition): DocumentBlock[] {
-  const rows = differences(before, after, thai).flatMap(({kind, name, fields}) =>
+function buildChangeBlocks(before: AgreementEdition, after: AgreementEdition): DocumentBlock[] {
+  const rows = compareAgreementEditions(before, after, thai).flatMap(({kind, name, fields}) =>
     fields.length > 0 && kind !== 'added'
       ? fields.map(({label, ...change}) => [
-          cell(name || thai(`agreement.difference.${kind}`)),
-          cell(label),
-          cell(change.before || '-'),
-          cell(change.after || '-'),
+          documentCell(name || thai(`agreement.difference.${kind}`)),
+          documentCell(label),
+          documentCell(change.before || '-'),
+          documentCell(change.after || '-'),
         ])
-      : [[cell(name), cell(thai(`agreement.difference.${kind}`)), cell(''), cell('')]],
+      : [[documentCell(name), documentCell(thai(`agreement.difference.${kind}`)), documentCell(''), documentCell('')]],
   )
-  const head = [cell('ตัวชี้วัด'), cell('รายการ'), cell('เดิม'), cell('เปลี่ยนเป็น')]
+  const head = [documentCell('ตัวชี้วัด'), documentCell('รายการ'), documentCell('เดิม'), documentCell('เปลี่ยนเป็น')]
   return [
     {kind: 'heading', text: 'สิ่งที่เปลี่ยนแปลง'},
     {kind: 'table', head, rows},

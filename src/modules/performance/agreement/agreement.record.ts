@@ -3,7 +3,7 @@
 import {can, canSome, type RecordKind} from '#core'
 import {indicatorNames, visibleIndicatorIds} from '../indicator/indicator.store.ts'
 import {visibleResultIds} from '../indicator/result.store.ts'
-import {indicatorPath, indicatorSubject, resultSubject} from '../indicator/result.ts'
+import {indicatorPath, indicatorSubject, indicatorResultSubject} from '../indicator/result.ts'
 import {agreements, ownAgreementRequests} from './agreement.store.ts'
 import {agreementSubject} from './agreement.ts'
 
@@ -22,7 +22,7 @@ const draftFields = new Set([
  * Hides the fields of draft results in the history from users who may read an office's agreements but not report on
  * them.
  */
-const fields: NonNullable<RecordKind['fields']> = (ability, {unitId}) => {
+const filterHistoryFields: NonNullable<RecordKind['fields']> = (ability, {unitId}) => {
   const ofOffice = {unitId, level: 'agency', officialId: null}
   const onlyFollows =
     can(ability, 'read', agreementSubject, ofOffice) && !can(ability, 'report', agreementSubject, ofOffice)
@@ -32,7 +32,7 @@ const fields: NonNullable<RecordKind['fields']> = (ability, {unitId}) => {
 export const agreementRecords: Record<string, RecordKind> = {
   [agreementSubject]: {
     ...(agreements.record[agreementSubject] as RecordKind),
-    fields,
+    fields: filterHistoryFields,
     ownRequests: ownAgreementRequests,
   },
   [indicatorSubject]: {
@@ -41,7 +41,7 @@ export const agreementRecords: Record<string, RecordKind> = {
     href: indicatorPath,
     names: indicatorNames,
   },
-  [resultSubject]: {
+  [indicatorResultSubject]: {
     label: 'agreement.resultOne',
     readable: (db, ability) => (canSome(ability, 'read', agreementSubject) ? visibleResultIds(db, ability) : null),
   },

@@ -1,54 +1,54 @@
 import {type Caller, can, canSome, type Deps} from '#core'
-import {forbidden, idPattern, idsOf, notFound, once} from '#lib'
+import {forbidden, idPattern, pluckIds, notFound, once} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {signedSides} from '#services/approvals'
-import {filesFor} from '#services/files'
-import {paperEntriesOf} from '#services/from-paper'
-import {timelineFor} from '#services/history'
+import {listPartySignatures} from '#services/approvals'
+import {listFileViews} from '#services/files'
+import {listPaperEntries} from '#services/from-paper'
+import {loadTimeline} from '#services/history'
 import {arrangeList, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
-  earlierWork,
+  loadEarlierWorkCard,
   formGroup,
   linksToOpenWork,
   type PageReader,
-  panelsOf,
-  queryOf,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
 } from '#web'
-import {readDeviations} from '../cascade/negotiation.store.ts'
+import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
 import {findClosingLink} from '../closing/closing.store.ts'
-import {scoredAgreements} from '../dashboard/standing.ts'
-import {readAgreements} from '../dashboard/year.store.ts'
-import {frameworkName, frameworks, type Level, levels} from '../framework/framework.ts'
-import {baselinesOf} from '../indicator/baseline.store.ts'
-import {draftOf} from '../indicator/indicator.actions.ts'
-import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
-import {resultsOf} from '../indicator/result.store.ts'
-import {approvalRequestsOf} from '../papers-open.store.ts'
-import {reportsOf} from '../report/report.store.ts'
-import {sentResults} from '../report/report.ts'
-import {waitingReports} from '../report/waiting.ts'
+import {scoreAgreements} from '../dashboard/standing.ts'
+import {loadAgreementScoringData} from '../dashboard/year.store.ts'
+import {frameworkName, agreementFrameworks, type AgreementLevel, agreementLevels} from '../framework/framework.ts'
+import {loadIndicatorBaselines} from '../indicator/baseline.store.ts'
+import {findAgreementDraft} from '../indicator/indicator.actions.ts'
+import {listAgreementIndicators, loadIndicatorOwnerNames} from '../indicator/indicator.store.ts'
+import {listAgreementResults} from '../indicator/result.store.ts'
+import {listApprovalRequestsWithAccess} from '../papers-open.store.ts'
+import {listAgreementReports} from '../report/report.store.ts'
+import {filterSubmittedResults} from '../report/report.ts'
+import {buildPendingReportsList} from '../report/waiting.ts'
 import {draftAgreement} from './agreement.actions.ts'
 import {newAgreementFields} from './agreement.fields.ts'
 import {agreementPage} from './agreement.page.ts'
-import {agreedYears, agreementsFound, countAgreements, unsignedBefore} from './agreement.store.ts'
+import {listAgreementYears, searchAgreements, countAgreements, listEarlierUnsignedAgreements} from './agreement.store.ts'
 import {
   agreementKinds,
   agreementPath,
   agreementSubject,
   agreementsPath,
   agreementTitle,
-  isPersonal,
+  isPersonalAgreementLevel,
 } from './agreement.ts'
-import {agreementOf} from './agreement-of.routes.ts'
-import {agreementsPage, listedStates} from './agreements.page.ts'
+import {loadRequestedAgreement} from './agreement-of.routes.ts'
+import {agreementsPage, agreementFilterStates} from './agreements.page.ts'
 import {agreementsSource} from './agreements.source.ts'
-import {changesOf} from './change.store.ts'
-import {partyFinder} from './parties.ts'
+import {listAgreementChanges} from './change.store.ts'
+import {createAgreementPartyFinder} from './parties.ts'
 
 const pageSize = 50
 
@@ -68,7 +68,7 @@ export function agreementRoutes(router: Routes, deps: Deps): void {
     postTo: agreementsPath,
     load({state: {caller}}) {
       if (!canSome(caller.ability, 'draft', 'Agreement')) throw forbidden()
-      return {choices: once(() => draftable(deps, caller))}
+      return {choices: once(() => listDraftOptions(deps, caller))}
     },
     fields: newAgreementFields,
     async widgets({choices}, t, {state}) {
@@ -94,32 +94,32 @@ export function agreementRoutes(router: Routes, deps: Deps): void {
 }
 
 const requestedYear = (ctx: Ctx, deps: Deps): number => {
-  const year = Number(queryOf(ctx).year)
+  const year = Number(parseQueryParams(ctx).year)
   return Number.isInteger(year) && year > 2500 && year < 2700 ? year : fiscalYearOf(deps.clock.today())
 }
 
 async function loadAgreements(ctx: Ctx, deps: Deps) {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const {ability} = reader
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
-  const {framework, state, q = '', after = ''} = queryOf(ctx)
+  const {framework, state, q = '', after = ''} = parseQueryParams(ctx)
   const filter = {
     fiscalYear: requestedYear(ctx, deps),
-    framework: frameworks.find((each) => each.framework === framework)?.framework ?? null,
-    state: listedStates.find((each) => each === state) ?? null,
+    framework: agreementFrameworks.find((each) => each.framework === framework)?.framework ?? null,
+    state: agreementFilterStates.find((each) => each === state) ?? null,
     text: q.trim().slice(0, 100),
   }
   const place = idPattern.test(after) ? after : null
-  const agreed = await agreedYears(deps.db, ability)
+  const agreed = await listAgreementYears(deps.db, ability)
   const list = await arrangeList(ctx, agreementsSource(deps.db, reader, filter), {pageSize})
   const found =
     list.rows ??
     (agreed.includes(filter.fiscalYear)
-      ? await agreementsFound(deps.db, ability, {...filter, after: place, most: pageSize + 1})
+      ? await searchAgreements(deps.db, ability, {...filter, after: place, most: pageSize + 1})
       : [])
   const rows = found.slice(0, pageSize)
   const scored =
-    rows.length > 0 ? scoredAgreements(await readAgreements(deps.db, ability, {ids: idsOf(rows)}), reader.today) : []
+    rows.length > 0 ? scoreAgreements(await loadAgreementScoringData(deps.db, ability, {ids: pluckIds(rows)}), reader.today) : []
   const years = [...new Set([filter.fiscalYear, ...agreed])].sort((a, b) => b - a)
   const total =
     list.total ?? (!place && found.length <= pageSize ? found.length : await countAgreements(deps.db, ability, filter))
@@ -128,7 +128,7 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
   const isPresent = filter.fiscalYear === fiscalYearOf(reader.today)
   const open =
     isWhole && isPresent && agreed.length > 0
-      ? await stillOpen(deps, filter.fiscalYear, reader)
+      ? await loadOutstandingWork(deps, filter.fiscalYear, reader)
       : {waiting: null, earlier: null}
   const closing = agreed.includes(filter.fiscalYear) ? await findClosingLink(deps.db, ability, filter.fiscalYear) : null
   const page = agreementsPage(data, reader)
@@ -136,10 +136,10 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
   return list.complete({...page, years: list.keptIn(page.years), ...open, quickFilters, closing})
 }
 
-const stillOpen = async ({db}: Deps, year: number, reader: PageReader) => ({
-  waiting: await waitingReports(db, reader, canSome(reader.ability, 'report', 'Agreement') ? 'report' : 'read'),
-  earlier: await earlierWork(year, reader, async () =>
-    (await unsignedBefore(db, reader.ability, year)).map((row) => ({
+const loadOutstandingWork = async ({db}: Deps, year: number, reader: PageReader) => ({
+  waiting: await buildPendingReportsList(db, reader, canSome(reader.ability, 'report', 'Agreement') ? 'report' : 'read'),
+  earlier: await loadEarlierWorkCard(year, reader, async () =>
+    (await listEarlierUnsignedAgreements(db, reader.ability, year)).map((row) => ({
       label: agreementTitle(row),
       note: reader.t(`agreement.state.${row.state}`),
       href: agreementPath(row.id),
@@ -151,11 +151,11 @@ const stillOpen = async ({db}: Deps, year: number, reader: PageReader) => ({
  * Lists the active units and the types of agreement for which the user may create a draft. An official without a role
  * can draft only their own agreement.
  */
-async function draftable({db}: Deps, {ability, actor}: Caller) {
-  const mayDraft = (level: Level, unitId: string, officialId: string | null = null) =>
-    (officialId === null || isPersonal(level)) && can(ability, 'draft', 'Agreement', {unitId, level, officialId})
+async function listDraftOptions({db}: Deps, {ability, actor}: Caller) {
+  const mayDraft = (level: AgreementLevel, unitId: string, officialId: string | null = null) =>
+    (officialId === null || isPersonalAgreementLevel(level)) && can(ability, 'draft', 'Agreement', {unitId, level, officialId})
   const units = [...(await unitDirectory(db)).values()]
-    .filter(({id, closedOn}) => closedOn === null && levels.some((level) => mayDraft(level, id)))
+    .filter(({id, closedOn}) => closedOn === null && agreementLevels.some((level) => mayDraft(level, id)))
     .map(({id, label}) => ({value: id, label}))
   const kinds = agreementKinds.filter(
     ({level}) => units.some(({value}) => mayDraft(level, value)) || mayDraft(level, '', actor.officialId),
@@ -165,33 +165,33 @@ async function draftable({db}: Deps, {ability, actor}: Caller) {
 
 async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const reader = readerOf(ctx, deps)
-  const row = await agreementOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
+  const row = await loadRequestedAgreement(ctx, deps)
   const {db} = deps
-  const indicators = await indicatorsOf(db, row.id)
-  const draft = await draftOf(db, row)
-  const reports = await reportsOf(db, row.id)
-  const results = await resultsOf(db, row.id)
-  const read = await readAgreements(db, reader.ability, {ids: [row.id]})
+  const indicators = await listAgreementIndicators(db, row.id)
+  const draft = await findAgreementDraft(db, row)
+  const reports = await listAgreementReports(db, row.id)
+  const results = await listAgreementResults(db, row.id)
+  const read = await loadAgreementScoringData(db, reader.ability, {ids: [row.id]})
   const data = {
     row,
-    scored: scoredAgreements(read, reader.today)[0],
+    scored: scoreAgreements(read, reader.today)[0],
     indicators,
     draft,
-    results: can(reader.ability, 'report', 'Agreement', row) ? results : sentResults(results, reports),
+    results: can(reader.ability, 'report', 'Agreement', row) ? results : filterSubmittedResults(results, reports),
     reports,
     outdated: read.outdated,
-    changes: await changesOf(db, row.id),
-    deviations: await readDeviations(db, row.id, reader.t),
-    owners: await ownersOf(db, [...indicators, ...(draft?.indicators ?? [])]),
-    baselines: await baselinesOf(db, row, [...indicators, ...(draft?.change ? draft.indicators : [])], reader),
-    partyProblems: row.state === 'draft' ? await partyFinder(deps, db).problems(row) : [],
-    sides: row.decisionId === null || row.makerSignedOn === null ? [] : await signedSides(db, row.decisionId),
-    papers: await approvalRequestsOf(deps.db, reader.ability, agreementSubject, row.id),
-    files: await filesFor(deps, agreementSubject, row.id, reader.t),
-    marks: await paperEntriesOf(db, {subject: agreementSubject, id: row.id}),
-    panels: await panelsOf(deps, caller, {subject: agreementSubject, id: row.id}, lang),
-    history: await timelineFor(deps, caller, agreementSubject, row.id, lang),
+    changes: await listAgreementChanges(db, row.id),
+    deviations: await loadCascadeDeviations(db, row.id, reader.t),
+    owners: await loadIndicatorOwnerNames(db, [...indicators, ...(draft?.indicators ?? [])]),
+    baselines: await loadIndicatorBaselines(db, row, [...indicators, ...(draft?.change ? draft.indicators : [])], reader),
+    partyProblems: row.state === 'draft' ? await createAgreementPartyFinder(deps, db).problems(row) : [],
+    sides: row.decisionId === null || row.makerSignedOn === null ? [] : await listPartySignatures(db, row.decisionId),
+    papers: await listApprovalRequestsWithAccess(deps.db, reader.ability, agreementSubject, row.id),
+    files: await listFileViews(deps, agreementSubject, row.id, reader.t),
+    marks: await listPaperEntries(db, {subject: agreementSubject, id: row.id}),
+    panels: await loadRecordPanels(deps, caller, {subject: agreementSubject, id: row.id}, lang),
+    history: await loadTimeline(deps, caller, agreementSubject, row.id, lang),
   }
   show(ctx, deps, 'performance/agreement/show', agreementPage(data, reader))
 }

@@ -1,10 +1,10 @@
 import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {fiscalYearOf, fiscalYearStart} from '#thai'
 import {hasTargets, weightsTotal} from '../indicator/indicator.ts'
-import {agreementForm} from '../resolving-forms.store.ts'
-import {agreementsToJudge, indicatorsToJudge} from './agreement.store.ts'
+import {findAgreementResolvingForm} from '../resolving-forms.store.ts'
+import {loadAgreementsForRuleCheck, loadIndicatorsForRuleCheck} from './agreement.store.ts'
 import {agreementSubject, agreementTitle} from './agreement.ts'
 
 const agreementFacts: Subject = {
@@ -38,8 +38,8 @@ export const agreementRuleSubject: RuleSubject = {
   keeper: 'hr-head',
   async facts({db, clock}, which, on = null) {
     const begun = fiscalYearOf(on ?? clock.today())
-    const rows = await agreementsToJudge(db, which, {begun, past: on !== null})
-    const indicators = await indicatorsToJudge(db, idsOf(rows))
+    const rows = await loadAgreementsForRuleCheck(db, which, {begun, past: on !== null})
+    const indicators = await loadIndicatorsForRuleCheck(db, pluckIds(rows))
     return rows.map((row) => {
       const own = indicators.get(row.id) ?? []
       const facts = {
@@ -55,6 +55,6 @@ export const agreementRuleSubject: RuleSubject = {
       return {id: row.id, unitId: row.unitId, label: agreementTitle(row), facts}
     })
   },
-  mend: agreementForm,
+  mend: findAgreementResolvingForm,
   mayMend: (ability, record) => can(ability, 'draft', agreementSubject, record),
 }

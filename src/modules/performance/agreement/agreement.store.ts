@@ -1,10 +1,10 @@
 import {sql} from 'kysely'
 import {
   type Ability,
-  type Batch,
+  type RecordBatch,
   entity,
   lockRow,
-  matches,
+  columnMatchesSearch,
   type Reader,
   readBatch,
   readInBatches,
@@ -12,18 +12,18 @@ import {
   type Writer,
 } from '#core'
 import {conflict, readJson} from '#lib'
-import {leftService, unitNameOn, yearEndOf} from '#modules/personnel'
-import {isAuthor} from '#services/approvals'
+import {leftService, unitNameOn, fiscalYearEndSql} from '#modules/personnel'
+import {authoredRequestsCondition} from '#services/approvals'
 import {maxOpenItems} from '#web'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
-import {agreementPath, agreementSubject, agreementTitle, type Side} from './agreement.ts'
+import {agreementPath, agreementSubject, agreementTitle, type AgreementKey} from './agreement.ts'
 
 export const agreements = entity('agreement', {
   subject: agreementSubject,
   event: 'performance.agreement',
   name: async (db, ids) => {
-    const rows = await withUnits(db).where('agreement.id', 'in', ids).execute()
+    const rows = await selectAgreementsWithUnitName(db).where('agreement.id', 'in', ids).execute()
     return new Map(rows.map((row) => [row.id, agreementTitle(row)]))
   },
   page: {
@@ -42,23 +42,23 @@ export const agreements = entity('agreement', {
   unlogged: ['officialId', 'state', 'receiverSignedOn', 'decisionId'],
 })
 
-export const withUnits = (db: Reader) =>
+export const selectAgreementsWithUnitName = (db: Reader) =>
   db
     .selectFrom('agreement')
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
     .selectAll('agreement')
-    .select(unitNameOn('unit', yearEndOf('agreement.fiscalYear')).as('unitName'))
+    .select(unitNameOn('unit', fiscalYearEndSql('agreement.fiscalYear')).as('unitName'))
 
-export type NamedAgreement = AgreementTable & {unitName: string}
+export type AgreementWithUnitName = AgreementTable & {unitName: string}
 
-export const visibleAgreement = (db: Reader, ability: Ability, id: string): Promise<NamedAgreement | undefined> =>
-  withUnits(db)
+export const findVisibleAgreement = (db: Reader, ability: Ability, id: string): Promise<AgreementWithUnitName | undefined> =>
+  selectAgreementsWithUnitName(db)
     .where('agreement.id', '=', id)
     .where(visible(ability, 'read', 'Agreement', 'agreement'))
     .executeTakeFirst()
 
-export const agreementById = (db: Reader, id: string): Promise<NamedAgreement | undefined> =>
-  withUnits(db).where('agreement.id', '=', id).executeTakeFirst()
+export const agreementById = (db: Reader, id: string): Promise<AgreementWithUnitName | undefined> =>
+  selectAgreementsWithUnitName(db).where('agreement.id', '=', id).executeTakeFirst()
 
 export const visibleAgreementIds = (db: Reader, ability: Ability) =>
   db
@@ -73,15 +73,15 @@ export type AgreementFilter = {
   text: string
 }
 
-const found = (db: Reader, ability: Ability, {fiscalYear, framework, state, text}: AgreementFilter) => {
-  let query = withUnits(db)
+const selectFilteredAgreements = (db: Reader, ability: Ability, {fiscalYear, framework, state, text}: AgreementFilter) => {
+  let query = selectAgreementsWithUnitName(db)
     .where('agreement.fiscalYear', '=', fiscalYear)
     .where(visible(ability, 'read', 'Agreement', 'agreement'))
   if (framework) query = query.where('agreement.framework', '=', framework)
   query = state ? query.where('agreement.state', '=', state) : query.where('agreement.state', '<>', 'cancelled')
   if (!text) return query
   return query.where((where) =>
-    where.or([matches(where.ref('unit.name'), text), matches(where.ref('agreement.makerName'), text)]),
+    where.or([columnMatchesSearch(where.ref('unit.name'), text), columnMatchesSearch(where.ref('agreement.makerName'), text)]),
   )
 }
 
@@ -89,18 +89,18 @@ const found = (db: Reader, ability: Ability, {fiscalYear, framework, state, text
  * Returns a page of the agreements that match the filter, newest first. `after` is the ID of the last agreement on the
  * previous page.
  */
-export function agreementsFound(
+export function searchAgreements(
   db: Reader,
   ability: Ability,
   {after, most, ...filter}: AgreementFilter & {after: string | null; most: number},
-): Promise<NamedAgreement[]> {
-  let query = found(db, ability, filter)
+): Promise<AgreementWithUnitName[]> {
+  let query = selectFilteredAgreements(db, ability, filter)
   if (after) query = query.where('agreement.id', '<', after)
   return query.orderBy('agreement.id', 'desc').limit(sql.lit(most)).execute()
 }
 
 export async function countAgreements(db: Reader, ability: Ability, filter: AgreementFilter): Promise<number> {
-  const row = await found(db, ability, filter)
+  const row = await selectFilteredAgreements(db, ability, filter)
     .clearSelect()
     .select(({fn}) => fn.countAll().as('count'))
     .executeTakeFirst()
@@ -108,8 +108,8 @@ export async function countAgreements(db: Reader, ability: Ability, filter: Agre
 }
 
 /** The agreements of earlier years that still lack a signature. */
-export const unsignedBefore = (db: Reader, ability: Ability, year: number): Promise<NamedAgreement[]> =>
-  withUnits(db)
+export const listEarlierUnsignedAgreements = (db: Reader, ability: Ability, year: number): Promise<AgreementWithUnitName[]> =>
+  selectAgreementsWithUnitName(db)
     .where('agreement.fiscalYear', '<', year)
     .where('agreement.state', 'in', ['draft', 'proposed', 'half-signed'])
     .where(visible(ability, 'read', 'Agreement', 'agreement'))
@@ -118,7 +118,7 @@ export const unsignedBefore = (db: Reader, ability: Ability, year: number): Prom
     .execute()
 
 /** The fiscal years in which the reader can see an agreement, the latest first. */
-export async function agreedYears(db: Reader, ability: Ability): Promise<number[]> {
+export async function listAgreementYears(db: Reader, ability: Ability): Promise<number[]> {
   const rows = await db
     .selectFrom('agreement')
     .select('fiscalYear')
@@ -133,10 +133,10 @@ export async function agreedYears(db: Reader, ability: Ability): Promise<number[
  * Checks that the unit or official has no agreement yet for this fiscal year and framework.
  * @throws Refusal conflict otherwise.
  */
-export async function assertFirst(db: Writer, {framework, fiscalYear, unitId, officialId}: Side): Promise<void> {
+export async function assertNoDuplicateAgreement(db: Writer, {framework, fiscalYear, unitId, officialId}: AgreementKey): Promise<void> {
   // Lock the unit, so that two concurrent requests cannot both pass the duplicate check.
   await lockRow(db, db.selectFrom('unit').select('id').where('id', '=', unitId)).execute()
-  const there = await db
+  const existing = await db
     .selectFrom('agreement')
     .select('id')
     .where('framework', '=', framework)
@@ -145,11 +145,11 @@ export async function assertFirst(db: Writer, {framework, fiscalYear, unitId, of
     .where('officialId', officialId === null ? 'is' : '=', officialId)
     .where('state', '<>', 'cancelled')
     .executeTakeFirst()
-  if (there) throw conflict('agreement.problem.there')
+  if (existing) throw conflict('agreement.problem.there')
 }
 
 /** Loads the name, position and unit of an official who makes an agreement. */
-export const officialParty = (db: Reader, id: string) =>
+export const findOfficialAsParty = (db: Reader, id: string) =>
   db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
@@ -165,7 +165,7 @@ export const officialParty = (db: Reader, id: string) =>
 export const ownAgreementRequests = (_: Reader, ability: Ability) =>
   sql<boolean>`exists (select 1 from agreement where agreement.id = decision.subject_id
     and ${visible(ability, 'propose', agreementSubject, 'agreement')}
-    and (${isAuthor(ability)} or not exists (select 1 from account join official on official.id = account.official_id
+    and (${authoredRequestsCondition(ability)} or not exists (select 1 from account join official on official.id = account.official_id
       where account.id = decision.proposed_by and official.id = agreement.official_id
       and account.closed_at is null and official.status <> ${leftService})))`
 
@@ -173,11 +173,11 @@ export const ownAgreementRequests = (_: Reader, ability: Ability) =>
  * Loads a batch of agreements for the compliance check. It omits cancelled agreements, drafts whose fiscal year has not
  * begun and, when checking another date, all agreements of later years.
  */
-export function agreementsToJudge(
+export function loadAgreementsForRuleCheck(
   db: Reader,
-  which: Batch,
+  which: RecordBatch,
   {begun, past}: {begun: number; past: boolean},
-): Promise<NamedAgreement[]> {
+): Promise<AgreementWithUnitName[]> {
   const rows = db
     .selectFrom('agreement')
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
@@ -193,7 +193,7 @@ export function agreementsToJudge(
   return readBatch(rows, 'agreement.id', which)
 }
 
-export async function indicatorsToJudge(db: Reader, agreementIds: string[]) {
+export async function loadIndicatorsForRuleCheck(db: Reader, agreementIds: string[]) {
   const found = await readInBatches(agreementIds, (ids) =>
     db
       .selectFrom('indicator')
@@ -204,13 +204,13 @@ export async function indicatorsToJudge(db: Reader, agreementIds: string[]) {
   return Map.groupBy(found, ({agreementId}) => agreementId)
 }
 
-type Which = {ids: string[]} | {most: number}
+type AgreementSelection = {ids: string[]} | {most: number}
 
 /**
  * Lists the uncancelled agreements that the user may put before a committee, each with its number of indicators.
  * `which` selects them by ID, or limits the list to the latest `most`.
  */
-export function agreementsToOffer(db: Reader, ability: Ability, which: Which) {
+export function listAgreementsForAgenda(db: Reader, ability: Ability, which: AgreementSelection) {
   const query = db
     .selectFrom('agreement')
     .innerJoin('unit', 'unit.id', 'agreement.unitId')

@@ -1,17 +1,17 @@
 import {canSome, type Reader} from '#core'
-import {maxItems, type ReadTasks, readItems, type Task, type TaskItem} from '#services/tasks'
+import {maxTaskItems, type ReadTasks, loadTaskItems, type Task, type TaskItem} from '#services/tasks'
 import {dashboardPath} from '../dashboard/reading.ts'
-import {indicatorsPath, resultPath} from '../indicator/result.ts'
+import {indicatorsPath, indicatorResultPath} from '../indicator/result.ts'
 import {
   agreementNames,
   listResultsMissing,
-  overdueReports,
-  recentlyOutdated,
-  reportsMissing,
-  reportsToVerify,
-  resultsMissing,
+  listOverdueAgreementReports,
+  listRecentOutdatedReports,
+  countOverdueAgreementReports,
+  listReportsToVerify,
+  countMissingResults,
 } from '../report/report.store.ts'
-import {reportPath} from '../report/report.ts'
+import {agreementReportPath} from '../report/report.ts'
 import {agreementPath, agreementsPath} from './agreement.ts'
 
 type Report = {agreementId: string; period: number; returnReason?: string | null}
@@ -33,7 +33,7 @@ async function reportItems(db: Reader, reports: readonly Report[]): Promise<Task
           key: returnReason ? 'agreement.tile.returnedItem' : 'agreement.tile.item',
           values: {name: officialId === null ? unitName : makerName, months: period, year: String(fiscalYear)},
         },
-        form: reportPath(agreementId, period),
+        form: agreementReportPath(agreementId, period),
       })),
   )
 }
@@ -47,11 +47,11 @@ export const agreementTasks: ReadTasks = async ({db, clock}, {actor, ability}) =
   const reports = canSome(ability, 'report', 'Agreement')
   const [{count, returned, agreementId}, results, unverified, outdated] = await Promise.all([
     reports || canSome(ability, 'read', 'Agreement')
-      ? reportsMissing(db, ability, today, reports ? 'report' : 'read')
+      ? countOverdueAgreementReports(db, ability, today, reports ? 'report' : 'read')
       : {count: 0, returned: 0, agreementId: null},
-    actor.officialId === null ? 0 : resultsMissing(db, ability, today),
-    canSome(ability, 'verify', 'Agreement') ? reportsToVerify(db, ability) : [],
-    canSome(ability, 'reopen', 'Agreement') ? recentlyOutdated(db, ability, 'reopen', today) : [],
+    actor.officialId === null ? 0 : countMissingResults(db, ability, today),
+    canSome(ability, 'verify', 'Agreement') ? listReportsToVerify(db, ability) : [],
+    canSome(ability, 'reopen', 'Agreement') ? listRecentOutdatedReports(db, ability, 'reopen', today) : [],
   ])
   const waiting = `${agreementsPath}#waiting`
   const tasks: Task[] = []
@@ -61,17 +61,17 @@ export const agreementTasks: ReadTasks = async ({db, clock}, {actor, ability}) =
       : {key: 'agreement.tile.reportsAbout'}
   if (count > 0 && reports) {
     const href = count === 1 && agreementId ? `${agreementPath(agreementId)}#reports` : waiting
-    const named = await readItems(count, async () =>
-      reportItems(db, await overdueReports(db, ability, today, 'report')),
+    const named = await loadTaskItems(count, async () =>
+      reportItems(db, await listOverdueAgreementReports(db, ability, today, 'report')),
     )
     tasks.push({label: {key: 'agreement.tile.reports'}, about, count, href, ...named})
   } else if (count > 0)
     tasks.push({label: {key: 'agreement.tile.late'}, about, count, href: `${dashboardPath}#waiting`, tone: 'info'})
   if (results > 0) {
-    const named = await readItems(results, async () =>
-      (await listResultsMissing(db, ability, today, maxItems)).map(({id, name, period, fiscalYear}) => ({
+    const named = await loadTaskItems(results, async () =>
+      (await listResultsMissing(db, ability, today, maxTaskItems)).map(({id, name, period, fiscalYear}) => ({
         about: {key: 'agreement.tile.item', values: {name, months: period, year: String(fiscalYear)}},
-        form: resultPath(id, period),
+        form: indicatorResultPath(id, period),
       })),
     )
     tasks.push({label: {key: 'agreement.tile.results'}, count: results, href: indicatorsPath, ...named})
@@ -84,8 +84,8 @@ export const agreementTasks: ReadTasks = async ({db, clock}, {actor, ability}) =
       tasks.push({
         label: {key},
         count: all.length,
-        href: all.length === 1 ? reportPath(id, period) : waiting,
-        ...(await readItems(all.length, () => reportItems(db, all))),
+        href: all.length === 1 ? agreementReportPath(id, period) : waiting,
+        ...(await loadTaskItems(all.length, () => reportItems(db, all))),
       })
   return tasks
 }

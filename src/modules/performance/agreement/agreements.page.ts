@@ -1,18 +1,18 @@
 import {canSome} from '#core'
 import {fiscalYearOf} from '#thai'
-import {formModel, type PageReader, type PersonalReader, pageHead, pagerOf, withQuery} from '#web'
+import {formModel, type PageReader, type PersonalReader, pageHead, buildPager, withQuery} from '#web'
 import {scoreNotes} from '../dashboard/indicator-row.ts'
 import {agreementTabs} from '../dashboard/reading.ts'
 import type {ScoredAgreement} from '../dashboard/standing.ts'
 import {formatScore} from '../decimal.ts'
-import {frameworkName, frameworks} from '../framework/framework.ts'
-import {outdatedText} from '../report/outdated.ts'
-import {notDueShown} from '../report/report.ts'
+import {frameworkName, agreementFrameworks} from '../framework/framework.ts'
+import {formatOutdatedReportWarning} from '../report/outdated.ts'
+import {formatWeightNotDue} from '../report/report.ts'
 import type {AgreementState} from '../tables.ts'
-import type {AgreementFilter, NamedAgreement} from './agreement.store.ts'
-import {agreementPath, agreementsPath, renewalPath, stateBadge} from './agreement.ts'
+import type {AgreementFilter, AgreementWithUnitName} from './agreement.store.ts'
+import {agreementPath, agreementsPath, renewalPath, agreementStatusBadge} from './agreement.ts'
 
-export const listedStates = [
+export const agreementFilterStates = [
   'draft',
   'proposed',
   'half-signed',
@@ -21,11 +21,11 @@ export const listedStates = [
 ] as const satisfies AgreementState[]
 
 /** Builds the URL of the agreement list with these filters. */
-const pathOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = ''): string =>
+const buildListUrl = ({fiscalYear, framework, state, text}: AgreementFilter, after = ''): string =>
   withQuery(agreementsPath, {year: fiscalYear, framework, state, q: text, after})
 
 type AgreementsPageData = {
-  rows: readonly NamedAgreement[]
+  rows: readonly AgreementWithUnitName[]
   scored: readonly ScoredAgreement[]
   years: readonly number[]
   filter: AgreementFilter
@@ -41,14 +41,14 @@ export function agreementsPage(
 ) {
   const {ability, lang, t} = reader
   const {fiscalYear, framework, state, text} = filter
-  const next = more ? pathOf(filter, rows.at(-1)?.id) : null
+  const next = more ? buildListUrl(filter, rows.at(-1)?.id) : null
   const add = canSome(ability, 'draft', 'Agreement') ? `${agreementsPath}/new?year=${fiscalYear}` : null
   const isNarrowed = framework !== null || state !== null || text !== ''
   const scoreCell = (found: ScoredAgreement | undefined) => ({
-    score: scoreShown(found?.score),
-    period: periodShown(found?.scorePeriod ?? undefined, t),
-    notDue: notDueShown(found?.notDue ?? 0, t),
-    outdated: found?.outdated ? outdatedText(found.outdated, t) : null,
+    score: formatOptionalScore(found?.score),
+    period: formatReportingPeriod(found?.scorePeriod ?? undefined, t),
+    notDue: formatWeightNotDue(found?.notDue ?? 0, t),
+    outdated: found?.outdated ? formatOutdatedReportWarning(found.outdated, t) : null,
     scoreNotes: found ? scoreNotes(found, t) : [],
   })
   const hiddenFields = (names: Record<string, string>) =>
@@ -61,7 +61,7 @@ export function agreementsPage(
     ...agreementTabs('agreements', {...reader, year: fiscalYear}),
     years: years.map((year) => ({
       label: String(year),
-      href: pathOf({...filter, fiscalYear: year}),
+      href: buildListUrl({...filter, fiscalYear: year}),
       current: year === fiscalYear,
     })),
     search: {
@@ -78,10 +78,10 @@ export function agreementsPage(
       fields: filterFields(filter, reader),
     },
     chips: [
-      ...(framework ? [{label: frameworkName(framework, lang), href: pathOf({...filter, framework: null})}] : []),
-      ...(state ? [{label: t(`agreement.state.${state}`), href: pathOf({...filter, state: null})}] : []),
+      ...(framework ? [{label: frameworkName(framework, lang), href: buildListUrl({...filter, framework: null})}] : []),
+      ...(state ? [{label: t(`agreement.state.${state}`), href: buildListUrl({...filter, state: null})}] : []),
     ],
-    clear: pathOf({fiscalYear, framework: null, state: null, text: ''}),
+    clear: buildListUrl({fiscalYear, framework: null, state: null, text: ''}),
     items: rows.map((row) => ({
       id: row.id,
       href: agreementPath(row.id),
@@ -90,11 +90,11 @@ export function agreementsPage(
       framework: frameworkName(row.framework, lang),
       signedOn: row.signedOn,
       ...scoreCell(scored.find(({agreement}) => agreement.id === row.id)),
-      badge: stateBadge(row.state, t),
+      badge: agreementStatusBadge(row.state, t),
     })),
     next,
     total,
-    pager: pagerOf(after === null ? null : pathOf(filter), next),
+    pager: buildPager(after === null ? null : buildListUrl(filter), next),
     empty: {
       why: t(isNarrowed ? 'agreement.list.noneFound' : 'agreement.list.none', {year: fiscalYear}),
       todo: add && !isNarrowed ? t('agreement.list.noneTodo') : null,
@@ -103,16 +103,16 @@ export function agreementsPage(
   }
 }
 
-export const scoreShown = (score: number | null | undefined): string | null =>
+export const formatOptionalScore = (score: number | null | undefined): string | null =>
   score === null || score === undefined ? null : formatScore(score)
 
-export const periodShown = (months: number | undefined, t: PageReader['t']): string | null =>
+export const formatReportingPeriod = (months: number | undefined, t: PageReader['t']): string | null =>
   months === undefined ? null : t('agreement.months', {months})
 
 const filterFields = ({framework, state}: AgreementFilter, {lang, t}: PageReader) => {
   const one = {kind: 'select', blank: 'list.all', optional: true} as const
-  const ofFramework = frameworks.map(({framework: value}) => ({value, label: frameworkName(value, lang)}))
-  const ofState = listedStates.map((value) => ({value, label: t(`agreement.state.${value}`)}))
+  const ofFramework = agreementFrameworks.map(({framework: value}) => ({value, label: frameworkName(value, lang)}))
+  const ofState = agreementFilterStates.map((value) => ({value, label: t(`agreement.state.${value}`)}))
   const fields = [
     {...one, name: 'framework', label: 'agreement.field.framework', options: ofFramework},
     {...one, name: 'state', label: 'agreement.field.state', options: ofState},

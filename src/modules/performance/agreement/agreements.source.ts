@@ -1,23 +1,23 @@
 // The columns by which the agreements of a year can be sorted and counted.
 import type {Reader} from '#core'
-import {idsOf} from '#lib'
-import {batchesOf, type ListSource} from '#services/lists'
+import {pluckIds} from '#lib'
+import {splitRowsIntoBatches, type ListSource} from '#services/lists'
 import type {PageReader} from '#web'
-import {scoredAgreements} from '../dashboard/standing.ts'
-import {readAgreements} from '../dashboard/year.store.ts'
+import {scoreAgreements} from '../dashboard/standing.ts'
+import {loadAgreementScoringData} from '../dashboard/year.store.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {type AgreementFilter, agreementsFound, type NamedAgreement} from './agreement.store.ts'
-import {listedStates} from './agreements.page.ts'
+import {type AgreementFilter, searchAgreements, type AgreementWithUnitName} from './agreement.store.ts'
+import {agreementFilterStates} from './agreements.page.ts'
 
 /** `latestScore` is calculated only when the list is sorted by it. */
-type Row = NamedAgreement & {latestScore?: number | null}
+type Row = AgreementWithUnitName & {latestScore?: number | null}
 
 export function agreementsSource(db: Reader, reader: PageReader, filter: AgreementFilter): ListSource<Row> {
   const {ability, lang, today, t} = reader
-  async function withScores(rows: NamedAgreement[]): Promise<Row[]> {
+  async function withScores(rows: AgreementWithUnitName[]): Promise<Row[]> {
     const scores = new Map<string, number | null>()
-    for (const batch of batchesOf(rows, 500))
-      for (const {agreement, score} of scoredAgreements(await readAgreements(db, ability, {ids: idsOf(batch)}), today))
+    for (const batch of splitRowsIntoBatches(rows, 500))
+      for (const {agreement, score} of scoreAgreements(await loadAgreementScoringData(db, ability, {ids: pluckIds(batch)}), today))
         scores.set(agreement.id, score)
     return rows.map((row) => ({...row, latestScore: scores.get(row.id) ?? null}))
   }
@@ -35,8 +35,8 @@ export function agreementsSource(db: Reader, reader: PageReader, filter: Agreeme
         name: 'state',
         label: t('agreement.field.state'),
         value: (row) => row.state,
-        valueLabel: (state) => (listedStates.some((each) => each === state) ? t(`agreement.state.${state}`) : state),
-        order: listedStates,
+        valueLabel: (state) => (agreementFilterStates.some((each) => each === state) ? t(`agreement.state.${state}`) : state),
+        order: agreementFilterStates,
       },
       {
         name: 'signedOn',
@@ -54,7 +54,7 @@ export function agreementsSource(db: Reader, reader: PageReader, filter: Agreeme
       },
     ],
     async readAll(columnNames) {
-      const rows = await agreementsFound(db, ability, {...filter, after: null, most: Number.MAX_SAFE_INTEGER})
+      const rows = await searchAgreements(db, ability, {...filter, after: null, most: Number.MAX_SAFE_INTEGER})
       return columnNames.includes('score') ? withScores(rows) : rows
     },
   }

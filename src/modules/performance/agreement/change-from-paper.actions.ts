@@ -1,30 +1,30 @@
 // Records a change to an agreement that both parties signed on paper before it was entered in Mukda.
 import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalid, orNotFound} from '#lib'
-import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
-import {archiveIssued} from '#services/documents'
-import {markFromPaper, type Paper, type PaperAct, type PaperRecordTable, withdrawSignatures} from '#services/from-paper'
+import {correctEarlierApproval, submitForApproval, withdrawEarlierApproval} from '#services/approvals'
+import {archiveIssuedDocument} from '#services/documents'
+import {markFromPaper, type ScannedPaper, type PaperAct, type PaperRecordTable, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import {problemAt} from '#web/fields'
-import {indicatorsOf} from '../indicator/indicator.store.ts'
-import {agreementSheet} from '../paper/agreement.paper.ts'
-import {paperSigner} from '../paper/paper.store.ts'
+import {listAgreementIndicators} from '../indicator/indicator.store.ts'
+import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
+import {findAgreementPaperSigner} from '../paper/paper.store.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementMatter, agreementSubject, changeAct, isOutside} from './agreement.ts'
-import {changes, changesOf, openChange} from './change.store.ts'
-import {differences, editionAfter, editionOf} from './change.ts'
-import {mayKeepEntry} from './from-paper.actions.ts'
-import {signingRoute} from './parties.ts'
-import {undoChange} from './signed-change.actions.ts'
-import {noteMaker, receiverPower} from './signer.actions.ts'
-import {lacking, recordOutsideSignature} from './signing.actions.ts'
+import {agreementMatter, agreementSubject, agreementChangePaperAct, hasExternalReceiver} from './agreement.ts'
+import {agreementChanges, listAgreementChanges, findOpenAgreementChange} from './change.store.ts'
+import {compareAgreementEditions, getEditionAfterChange, buildAgreementEdition} from './change.ts'
+import {canManageAgreementPaperRecord} from './from-paper.actions.ts'
+import {chooseAgreementSigningRoute} from './parties.ts'
+import {undoAgreementChange} from './signed-change.actions.ts'
+import {recordMakerPaperSignature, loadReceiverSigningPolicy} from './signer.actions.ts'
+import {validateAgreementComplete, recordOutsideSignature} from './signing.actions.ts'
 
 /**
  * The input for a change signed on paper. `doneOn` and `signer` are the receiving party's signature date and name.
  * `makerName` is null for an official's own agreement.
  */
-type SignedChange = Paper & {
+type SignedChange = ScannedPaper & {
   signer: string
   signerPost: string | null
   makerName: string | null
@@ -34,7 +34,7 @@ type SignedChange = Paper & {
 
 /** Returns the dates on which the edition before a change and the edition after it were signed. */
 async function neighbouringDays(db: Reader, row: AgreementTable, {edition}: AgreementChangeTable) {
-  const signed = (await changesOf(db, row.id)).filter(({state}) => state === 'signed')
+  const signed = (await listAgreementChanges(db, row.id)).filter(({state}) => state === 'signed')
   const dayOf = (number: number) => signed.find((each) => each.edition === number)?.signedOn
   return {previous: dayOf(edition - 1) ?? row.signedOn, next: dayOf(edition + 1)}
 }
@@ -42,7 +42,7 @@ async function neighbouringDays(db: Reader, row: AgreementTable, {edition}: Agre
 /**
  * Validates that an agreement's versions stay in date order. `days` pairs each form field with the date entered in it.
  */
-async function orderProblems(db: Reader, row: AgreementTable, change: AgreementChangeTable, days: [string, Day][]) {
+async function validateEditionDateOrder(db: Reader, row: AgreementTable, change: AgreementChangeTable, days: [string, Day][]) {
   const {previous, next} = await neighbouringDays(db, row, change)
   return days.flatMap(([field, day]) => [
     ...(previous && day < previous ? [problemAt(field, 'agreement.changeFromPaper.early', {day: previous})] : []),
@@ -51,72 +51,72 @@ async function orderProblems(db: Reader, row: AgreementTable, change: AgreementC
 }
 
 /** Puts the drafted change into effect with the dates of its signatures. @throws Refusal invalid, conflict */
-export async function recordSignedChange(tx: Tx, deps: Deps, id: string, input: SignedChange): Promise<void> {
+export async function recordAgreementChangeFromPaper(tx: Tx, deps: Deps, id: string, input: SignedChange): Promise<void> {
   const row = await agreements.lockForUpdate(tx, id, 'propose', input.version)
-  const change = await openChange(tx.db, id)
+  const change = await findOpenAgreementChange(tx.db, id)
   if (change?.state !== 'draft') throw conflict('agreement.problem.notADraft')
-  const after = editionAfter(change)
-  if (differences(editionOf(row, await indicatorsOf(tx.db, id)), after, translator('th')).length === 0)
+  const after = getEditionAfterChange(change)
+  if (compareAgreementEditions(buildAgreementEdition(row, await listAgreementIndicators(tx.db, id)), after, translator('th')).length === 0)
     throw conflict('agreement.problem.unchanged')
   const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: input.makerName ?? row.makerName}
   const days: [string, Day][] = [['doneOn', input.doneOn]]
   if (input.makerSignedOn) days.push(['makerSignedOn', input.makerSignedOn])
-  const problems = [...lacking(row, after), ...(await orderProblems(tx.db, row, change, days))]
+  const problems = [...validateAgreementComplete(row, after), ...(await validateEditionDateOrder(tx.db, row, change, days))]
   if (problems.length > 0) throw invalid(problems)
   const field = input.makerName ? 'makerName' : 'makerSignedOn'
-  await noteMaker(tx, deps, row, maker.doneOn, field, {partId: change.id, name: input.makerName})
-  await markFromPaper(tx, deps, changeAct, {subjectId: id, unitId: row.unitId, partId: change.id}, input)
-  const proposed = await changes.update(tx, change, {state: 'proposed', makerSignedOn: maker.doneOn})
+  await recordMakerPaperSignature(tx, deps, row, maker.doneOn, field, {partId: change.id, name: input.makerName})
+  await markFromPaper(tx, deps, agreementChangePaperAct, {subjectId: id, unitId: row.unitId, partId: change.id}, input)
+  const proposed = await agreementChanges.update(tx, change, {state: 'proposed', makerSignedOn: maker.doneOn})
   await agreements.change(tx, row, {}, 'change-proposed', proposed)
-  const route = await signingRoute(deps, tx.db, row)
-  const earlier = isOutside(row) ? maker : {...input, firstSide: maker}
-  await propose(tx, deps, {matter: agreementMatter, subjectId: id, route, note: null, earlier})
-  if (!isOutside(row)) return
+  const route = await chooseAgreementSigningRoute(deps, tx.db, row)
+  const earlier = hasExternalReceiver(row) ? maker : {...input, firstSide: maker}
+  await submitForApproval(tx, deps, {matter: agreementMatter, subjectId: id, route, note: null, earlier})
+  if (!hasExternalReceiver(row)) return
   const {version} = await agreements.locked(tx, id, null)
   await recordOutsideSignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
 }
 
 async function lockChange(tx: Tx, {subjectId, partId}: PaperRecordTable) {
   const row = await agreements.locked(tx, subjectId, null)
-  return {row, change: orNotFound((await changesOf(tx.db, row.id)).find(({id}) => id === partId))}
+  return {row, change: orNotFound((await listAgreementChanges(tx.db, row.id)).find(({id}) => id === partId))}
 }
 
-export const changeSignedOnPaper: PaperAct = {
+export const agreementChangeOnPaperHandler: PaperAct = {
   label: 'agreement.changeFromPaper.act',
   subject: agreementSubject,
   async power(typing, on) {
-    const power = await receiverPower(typing, on)
+    const power = await loadReceiverSigningPolicy(typing, on)
     // The head who signed the change may have succeeded the head who signed the agreement.
-    const name = on.partId && (await paperSigner(typing.db, on.subjectId, on.partId, 'maker'))
+    const name = on.partId && (await findAgreementPaperSigner(typing.db, on.subjectId, on.partId, 'maker'))
     return {...power, concerned: [...(power.concerned ?? []), ...(name ? [{name}] : [])]}
   },
-  mayKeep: mayKeepEntry,
+  mayKeep: canManageAgreementPaperRecord,
   async correct(tx, entry, facts, deps) {
     const {row, change} = await lockChange(tx, entry)
     const {doneOn} = facts
     // If both parties signed on the same date, the correction applies to both signatures.
     const makerSignedOn = change.makerSignedOn === entry.doneOn ? doneOn : (change.makerSignedOn ?? doneOn)
-    const problems = await orderProblems(tx.db, row, change, [['doneOn', doneOn]])
+    const problems = await validateEditionDateOrder(tx.db, row, change, [['doneOn', doneOn]])
     if (makerSignedOn > doneOn) problems.push(problemAt('doneOn', 'agreement.fromPaper.makerLater'))
     if (problems.length > 0) throw invalid(problems)
     if (makerSignedOn !== change.makerSignedOn) {
-      const name = (await paperSigner(tx.db, row.id, change.id, 'maker')) ?? null
+      const name = (await findAgreementPaperSigner(tx.db, row.id, change.id, 'maker')) ?? null
       await withdrawSignatures(tx, entry)
-      await noteMaker(tx, deps, row, makerSignedOn, 'doneOn', {partId: change.id, name})
+      await recordMakerPaperSignature(tx, deps, row, makerSignedOn, 'doneOn', {partId: change.id, name})
     }
-    await changes.change(tx, change, {makerSignedOn, signedOn: doneOn}, 'signature-corrected', {unitId: row.unitId})
-    const last = isOutside(row) ? {doneOn: makerSignedOn, signer: null} : {doneOn, signer: facts.signer}
+    await agreementChanges.change(tx, change, {makerSignedOn, signedOn: doneOn}, 'signature-corrected', {unitId: row.unitId})
+    const last = hasExternalReceiver(row) ? {doneOn: makerSignedOn, signer: null} : {doneOn, signer: facts.signer}
     await correctEarlierApproval(tx, deps, {...entry, decisionId: change.decisionId}, last)
     if (change.edition === row.edition)
-      await archiveIssued(tx, deps, agreementSheet, row.id, {on: doneOn, isSamePaper: true})
+      await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {on: doneOn, isSamePaper: true})
   },
   async withdraw(tx, entry, reason) {
     const {row, change} = await lockChange(tx, entry)
-    if (change.edition !== row.edition || (await openChange(tx.db, row.id)))
+    if (change.edition !== row.edition || (await findOpenAgreementChange(tx.db, row.id)))
       throw conflict('agreement.changeFromPaper.followed')
     await withdrawEarlierApproval(tx, {...entry, decisionId: change.decisionId}, reason)
     await withdrawSignatures(tx, entry)
-    await undoChange(tx, row, change, {state: 'draft', makerSignedOn: null})
+    await undoAgreementChange(tx, row, change, {state: 'draft', makerSignedOn: null})
   },
   async follows(db, {subjectId}, t) {
     const row = await agreementById(db, subjectId)

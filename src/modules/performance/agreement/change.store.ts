@@ -2,7 +2,7 @@ import {type Reader, withEvents} from '#core'
 import type {AgreementChangeTable} from '../tables.ts'
 import {agreementSubject} from './agreement.ts'
 
-export const changes = withEvents('agreementChange', {
+export const agreementChanges = withEvents('agreementChange', {
   subject: agreementSubject,
   of: 'agreementId',
   event: 'performance.agreement',
@@ -13,11 +13,11 @@ export const changes = withEvents('agreementChange', {
 })
 
 /** Every change of an agreement, the latest first. */
-export const changesOf = (db: Reader, agreementId: string): Promise<AgreementChangeTable[]> =>
+export const listAgreementChanges = (db: Reader, agreementId: string): Promise<AgreementChangeTable[]> =>
   db.selectFrom('agreementChange').selectAll().where('agreementId', '=', agreementId).orderBy('id', 'desc').execute()
 
 /** The change that is being drafted or signed, if there is one. */
-export const openChange = (db: Reader, agreementId: string): Promise<AgreementChangeTable | undefined> =>
+export const findOpenAgreementChange = (db: Reader, agreementId: string): Promise<AgreementChangeTable | undefined> =>
   db
     .selectFrom('agreementChange')
     .selectAll()

@@ -3,54 +3,54 @@
 import type {Translate} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
 import {formatValue, formatWeight} from '../decimal.ts'
-import type {Scale} from '../framework/framework.ts'
-import {isDropped} from '../indicator/indicator.ts'
-import {fractionText, periodTargetsText, rollUpText, targetsOf, withMeasurement} from '../indicator/measurement.ts'
+import type {AgreementScale} from '../framework/framework.ts'
+import {isIndicatorDropped} from '../indicator/indicator.ts'
+import {fractionText, periodTargetsText, rollUpText, parseYearlyTargets, withMeasurementDefaults} from '../indicator/measurement.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable} from '../tables.ts'
-import {periodsOf} from './agreement.ts'
+import {parseAgreementPeriods} from './agreement.ts'
 import {agreementEditionSchema} from './agreement-edition.schema.ts'
 
 /** The part of an agreement that a change may touch. `periods` are in months. */
-export type Edition = {scale: Scale; periods: number[]; indicators: IndicatorTable[]}
+export type AgreementEdition = {scale: AgreementScale; periods: number[]; indicators: IndicatorTable[]}
 
-type ReadAgreementEdition = (json: string) => AcceptedBy<typeof agreementEditionSchema, Edition>
+type ReadAgreementEdition = (json: string) => AcceptedBy<typeof agreementEditionSchema, AgreementEdition>
 export const readAgreementEdition = frozenJsonReader(
   'agreement edition',
   agreementEditionSchema,
 ) as ReadAgreementEdition
 
-export const editionOf = (row: Pick<AgreementTable, 'scale' | 'periods'>, indicators: IndicatorTable[]): Edition => ({
+export const buildAgreementEdition = (row: Pick<AgreementTable, 'scale' | 'periods'>, indicators: IndicatorTable[]): AgreementEdition => ({
   scale: row.scale,
-  periods: periodsOf(row),
+  periods: parseAgreementPeriods(row),
   indicators,
 })
 
-function storedEdition(json: string): Edition {
+function parseEdition(json: string): AgreementEdition {
   const edition = readAgreementEdition(json)
-  return {...edition, indicators: edition.indicators.map(withMeasurement)}
+  return {...edition, indicators: edition.indicators.map(withMeasurementDefaults)}
 }
 
-export const editionAfter = ({newEdition}: Pick<AgreementChangeTable, 'newEdition'>): Edition =>
-  storedEdition(newEdition)
+export const getEditionAfterChange = ({newEdition}: Pick<AgreementChangeTable, 'newEdition'>): AgreementEdition =>
+  parseEdition(newEdition)
 
 /** Returns the version of the agreement that was in force before this change was signed. */
-export const editionBefore = ({oldEdition, newEdition}: Pick<AgreementChangeTable, 'oldEdition' | 'newEdition'>) =>
-  storedEdition(oldEdition ?? newEdition)
+export const getEditionBeforeChange = ({oldEdition, newEdition}: Pick<AgreementChangeTable, 'oldEdition' | 'newEdition'>) =>
+  parseEdition(oldEdition ?? newEdition)
 
 /**
  * Formats an indicator's targets for display, such as `70 / 75 / 80`, or returns the label for a yes-or-no indicator.
  */
-export const targetsText = (row: Pick<IndicatorTable, 'direction' | 'targets'>, t: Translate): string => {
+export const formatIndicatorTargets = (row: Pick<IndicatorTable, 'direction' | 'targets'>, t: Translate): string => {
   if (row.direction === 'yes-no') return t('agreement.direction.yes-no')
-  return targetsOf(row).map(formatValue).join(' / ') || t('agreement.noTargets')
+  return parseYearlyTargets(row).map(formatValue).join(' / ') || t('agreement.noTargets')
 }
 
-const compared: readonly [label: string, say: (row: IndicatorTable, t: Translate) => string][] = [
+const comparedFields: readonly [label: string, say: (row: IndicatorTable, t: Translate) => string][] = [
   ['agreement.field.name', ({name}) => name],
   ['agreement.field.weight', ({weight}) => formatWeight(weight)],
   ['agreement.field.measure', ({measure}) => measure],
   ['agreement.field.direction', ({direction}, t) => t(`agreement.direction.${direction}`)],
-  ['agreement.field.targets', targetsText],
+  ['agreement.field.targets', formatIndicatorTargets],
   ['agreement.field.periodTargets', periodTargetsText],
   ['agreement.field.fraction', fractionText],
   ['agreement.field.combining', rollUpText],
@@ -58,21 +58,21 @@ const compared: readonly [label: string, say: (row: IndicatorTable, t: Translate
   ['agreement.field.evidence', ({evidence}) => evidence ?? ''],
 ]
 
-export type Difference = {
+export type AgreementDifference = {
   kind: 'terms' | 'added' | 'dropped' | 'changed'
   name: string
   fields: {label: string; before: string; after: string}[]
 }
 
 /** Lists the differences between two versions of an agreement: first in scale and periods, then in each indicator. */
-export const differences = (before: Edition, after: Edition, t: Translate): Difference[] => [
-  ...termsChanged(before, after, t),
-  ...indicatorsChanged(before.indicators, after.indicators, t),
+export const compareAgreementEditions = (before: AgreementEdition, after: AgreementEdition, t: Translate): AgreementDifference[] => [
+  ...compareTerms(before, after, t),
+  ...compareIndicators(before.indicators, after.indicators, t),
 ]
 
-function termsChanged(before: Edition, after: Edition, t: Translate): Difference[] {
-  const scaleLabel = ({scale}: Edition) => t(`agreement.scale.${scale}`)
-  const periodsLabel = ({periods}: Edition) => periods.map((months) => t('agreement.months', {months})).join(', ')
+function compareTerms(before: AgreementEdition, after: AgreementEdition, t: Translate): AgreementDifference[] {
+  const scaleLabel = ({scale}: AgreementEdition) => t(`agreement.scale.${scale}`)
+  const periodsLabel = ({periods}: AgreementEdition) => periods.map((months) => t('agreement.months', {months})).join(', ')
   const fields = [
     {label: t('agreement.field.scale'), before: scaleLabel(before), after: scaleLabel(after)},
     {label: t('agreement.field.periods'), before: periodsLabel(before), after: periodsLabel(after)},
@@ -80,24 +80,24 @@ function termsChanged(before: Edition, after: Edition, t: Translate): Difference
   return fields.length === 0 ? [] : [{kind: 'terms', name: '', fields}]
 }
 
-function indicatorsChanged(
+function compareIndicators(
   before: readonly IndicatorTable[],
   after: readonly IndicatorTable[],
   t: Translate,
-): Difference[] {
+): AgreementDifference[] {
   const byId = (rows: readonly IndicatorTable[]) =>
-    new Map(rows.filter((row) => !isDropped(row)).map((row) => [row.id, row]))
+    new Map(rows.filter((row) => !isIndicatorDropped(row)).map((row) => [row.id, row]))
   const was = byId(before)
   const is = byId(after)
   const dropped = [...was.values()].filter(({id}) => !is.has(id))
   return [
-    ...[...is.values()].flatMap((row): Difference[] => {
+    ...[...is.values()].flatMap((row): AgreementDifference[] => {
       const old = was.get(row.id)
-      const fields = compared
+      const fields = comparedFields
         .map(([label, say]) => ({label: t(label), before: old ? say(old, t) : '', after: say(row, t)}))
         .filter((field) => field.before !== field.after)
       return fields.length === 0 ? [] : [{kind: old ? 'changed' : 'added', name: old?.name ?? row.name, fields}]
     }),
-    ...dropped.map(({name}): Difference => ({kind: 'dropped', name, fields: []})),
+    ...dropped.map(({name}): AgreementDifference => ({kind: 'dropped', name, fields: []})),
   ]
 }

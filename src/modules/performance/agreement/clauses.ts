@@ -6,9 +6,9 @@ import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
 import {agreements} from './agreement.store.ts'
-import {agreementMatter, agreementPath, agreementSubject, partyText} from './agreement.ts'
+import {agreementMatter, agreementPath, agreementSubject, formatAgreementParty} from './agreement.ts'
 
-const shipped = `
+const defaultClauses = `
   1. คำรับรองระหว่าง {ผู้รับคำรับรอง} ผู้รับคำรับรอง และ {ผู้ทำคำรับรอง} ผู้ทำคำรับรอง
   2. คำรับรองนี้ใช้สำหรับระยะเวลาตั้งแต่วันที่ {วันเริ่มต้น} ถึงวันที่ {วันสิ้นสุด}
   3. รายละเอียดของคำรับรอง ได้แก่ ตัวชี้วัด น้ำหนัก เป้าหมายและเกณฑ์การให้คะแนน ตาม{กรอบการประเมิน} ที่กำหนดไว้ในเอกสารแนบท้ายคำรับรองนี้
@@ -24,10 +24,10 @@ export const agreementBody = (row: AgreementTable, indicators: DocumentBlock[]) 
   shippedBody({
     kind: row.officialId === null ? agreementMatter : 'personal-agreement',
     unitId: row.unitId,
-    shipped,
+    shipped: defaultClauses,
     required: {
-      ผู้รับคำรับรอง: partyText(row.receiverName, row.receiverPost),
-      ผู้ทำคำรับรอง: partyText(row.makerName, row.makerPost),
+      ผู้รับคำรับรอง: formatAgreementParty(row.receiverName, row.receiverPost),
+      ผู้ทำคำรับรอง: formatAgreementParty(row.makerName, row.makerPost),
       วันเริ่มต้น: formatDay(fiscalYearStart(row.fiscalYear), 'th', 'long'),
       วันสิ้นสุด: formatDay(fiscalYearEnd(row.fiscalYear), 'th', 'long'),
       กรอบการประเมิน: frameworkName(row.framework, 'th'),

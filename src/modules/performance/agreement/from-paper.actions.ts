@@ -2,40 +2,40 @@
 
 import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
-import {correctEarlierApproval, propose, type TextCorrection, withdrawEarlierApproval} from '#services/approvals'
-import {archiveIssued} from '#services/documents'
-import {markFromPaper, type Paper, type PaperAct, paperEntriesOf, withdrawSignatures} from '#services/from-paper'
+import {correctEarlierApproval, submitForApproval, type TextCorrection, withdrawEarlierApproval} from '#services/approvals'
+import {archiveIssuedDocument} from '#services/documents'
+import {markFromPaper, type ScannedPaper, type PaperAct, listPaperEntries, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
-import {indicatorsOf} from '../indicator/indicator.store.ts'
-import {agreementSheet} from '../paper/agreement.paper.ts'
-import {settleReports} from '../report/owed.actions.ts'
-import {deleteReport, reportsOf} from '../report/report.store.ts'
+import {listAgreementIndicators} from '../indicator/indicator.store.ts'
+import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
+import {syncReportsWithPeriods} from '../report/owed.actions.ts'
+import {deleteAgreementReport, listAgreementReports} from '../report/report.store.ts'
 import type {AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementMatter, agreementPath, agreementSubject, isOutside} from './agreement.ts'
-import {changesOf} from './change.store.ts'
-import {editionOf} from './change.ts'
-import {partyFinder, signingRoute} from './parties.ts'
-import {scoreAnew} from './signed-change.actions.ts'
-import {noteMaker, receiverPower} from './signer.actions.ts'
-import {lacking, recordOutsideSignature} from './signing.actions.ts'
+import {agreementMatter, agreementPath, agreementSubject, hasExternalReceiver} from './agreement.ts'
+import {listAgreementChanges} from './change.store.ts'
+import {buildAgreementEdition} from './change.ts'
+import {createAgreementPartyFinder, chooseAgreementSigningRoute} from './parties.ts'
+import {rescoreAgreementResults} from './signed-change.actions.ts'
+import {recordMakerPaperSignature, loadReceiverSigningPolicy} from './signer.actions.ts'
+import {validateAgreementComplete, recordOutsideSignature} from './signing.actions.ts'
 
 /**
  * The input for an agreement signed on paper. `doneOn` and `signer` are the signature date and name of the receiving
  * party, which signs last.
  */
-type Signed = Paper & {signer: string; signerPost: string | null; makerSignedOn: Day | null; version: number}
+type SignedAgreementInput = ScannedPaper & {signer: string; signerPost: string | null; makerSignedOn: Day | null; version: number}
 
 /**
  * Validates an agreement's terms and recalculates its scores, because results may have been entered against mistyped
  * targets.
  * @throws Refusal invalid.
  */
-async function acceptTerms(tx: Tx, row: AgreementTable): Promise<void> {
-  const indicators = await indicatorsOf(tx.db, row.id)
-  const problems = lacking(row, editionOf(row, indicators))
+async function validateTermsAndRescore(tx: Tx, row: AgreementTable): Promise<void> {
+  const indicators = await listAgreementIndicators(tx.db, row.id)
+  const problems = validateAgreementComplete(row, buildAgreementEdition(row, indicators))
   if (problems.length > 0) throw invalid(problems)
-  await scoreAnew(tx, row, indicators)
+  await rescoreAgreementResults(tx, row, indicators)
 }
 
 /**
@@ -44,59 +44,59 @@ async function acceptTerms(tx: Tx, row: AgreementTable): Promise<void> {
  */
 const isUsed = async (db: Reader, id: string): Promise<boolean> =>
   (await agreementById(db, id))?.state !== 'signed' ||
-  (await reportsOf(db, id)).some(({sentOn}) => sentOn !== null) ||
-  (await changesOf(db, id)).some(({state}) => state !== 'withdrawn')
+  (await listAgreementReports(db, id)).some(({sentOn}) => sentOn !== null) ||
+  (await listAgreementChanges(db, id)).some(({state}) => state !== 'withdrawn')
 
 /**
  * Records a draft agreement as signed on paper by both parties.
  * @throws Refusal invalid, listing everything that is missing; conflict unless the agreement is a draft.
  */
-export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, input: Signed): Promise<void> {
+export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, input: SignedAgreementInput): Promise<void> {
   const row = await agreements.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
-  await acceptTerms(tx, {...row, receiverName: input.signer})
+  await validateTermsAndRescore(tx, {...row, receiverName: input.signer})
   await markFromPaper(tx, deps, 'agreement-signed', {subjectId: id, unitId: row.unitId}, input)
   const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: row.makerName}
-  await noteMaker(tx, deps, row, maker.doneOn, 'makerSignedOn')
-  const problems = await partyFinder(deps, tx.db).problems(row, {maker: maker.doneOn, receiver: input.doneOn})
+  await recordMakerPaperSignature(tx, deps, row, maker.doneOn, 'makerSignedOn')
+  const problems = await createAgreementPartyFinder(deps, tx.db).problems(row, {maker: maker.doneOn, receiver: input.doneOn})
   if (problems.length > 0) throw invalid(problems)
   const receiverName = row.receiverName || input.signer
   await agreements.change(tx, row, {state: 'proposed', makerSignedOn: maker.doneOn, receiverName}, 'proposed')
-  const route = await signingRoute(deps, tx.db, row)
-  const earlier = isOutside(row) ? maker : {...input, firstSide: maker}
-  await propose(tx, deps, {matter: agreementMatter, subjectId: id, route, note: null, earlier})
-  if (!isOutside(row)) return
+  const route = await chooseAgreementSigningRoute(deps, tx.db, row)
+  const earlier = hasExternalReceiver(row) ? maker : {...input, firstSide: maker}
+  await submitForApproval(tx, deps, {matter: agreementMatter, subjectId: id, route, note: null, earlier})
+  if (!hasExternalReceiver(row)) return
   const {version} = await agreements.locked(tx, id, null)
   await recordOutsideSignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
 }
 
-export const mayKeepEntry: NonNullable<PaperAct['mayKeep']> = async (db, ability, {subjectId}) => {
+export const canManageAgreementPaperRecord: NonNullable<PaperAct['mayKeep']> = async (db, ability, {subjectId}) => {
   const row = await agreementById(db, subjectId)
   return row !== undefined && can(ability, 'propose', 'Agreement', row)
 }
 
-export const agreementSigned: PaperAct = {
+export const agreementOnPaperHandler: PaperAct = {
   label: 'agreement.fromPaper.act',
   subject: agreementSubject,
-  power: receiverPower,
-  mayKeep: mayKeepEntry,
+  power: loadReceiverSigningPolicy,
+  mayKeep: canManageAgreementPaperRecord,
   async correct(tx, entry, facts, deps) {
     const row = await agreements.locked(tx, entry.subjectId, null)
     const {doneOn} = facts
-    const changedOn = (await changesOf(tx.db, row.id)).flatMap(({signedOn}) => signedOn ?? [])
+    const changedOn = (await listAgreementChanges(tx.db, row.id)).flatMap(({signedOn}) => signedOn ?? [])
     if (changedOn.some((day) => day < doneOn)) throw invalidField('doneOn', 'agreement.fromPaper.afterChange')
     // If both parties signed on the same date, the correction applies to both signatures.
     const makerSignedOn = row.makerSignedOn === entry.doneOn ? doneOn : (row.makerSignedOn ?? doneOn)
     if (makerSignedOn > doneOn) throw invalidField('doneOn', 'agreement.fromPaper.makerLater')
     if (makerSignedOn !== row.makerSignedOn) {
       await withdrawSignatures(tx, entry)
-      await noteMaker(tx, deps, row, makerSignedOn, 'doneOn')
+      await recordMakerPaperSignature(tx, deps, row, makerSignedOn, 'doneOn')
     }
     const receiverName = row.receiverName === entry.signer ? (facts.signer ?? row.receiverName) : row.receiverName
     await agreements.change(tx, row, {makerSignedOn, receiverSignedOn: doneOn, signedOn: doneOn, receiverName})
-    const last = isOutside(row) ? {doneOn: makerSignedOn, signer: null} : facts
+    const last = hasExternalReceiver(row) ? {doneOn: makerSignedOn, signer: null} : facts
     await correctEarlierApproval(tx, deps, {...entry, decisionId: row.decisionId}, last)
-    await archiveIssued(tx, deps, agreementSheet, row.id, {on: changedOn[0] ?? doneOn})
+    await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {on: changedOn[0] ?? doneOn})
   },
   async withdraw(tx, entry, reason) {
     const row = await agreements.locked(tx, entry.subjectId, null)
@@ -104,15 +104,15 @@ export const agreementSigned: PaperAct = {
     await withdrawEarlierApproval(tx, {...entry, decisionId: row.decisionId}, reason)
     await withdrawSignatures(tx, entry)
     // Delete only empty reports. Report text and results are kept for when the agreement is recorded again.
-    for (const {id, achievements} of await reportsOf(tx.db, row.id))
-      if (achievements === null) await deleteReport(tx.db, id)
+    for (const {id, achievements} of await listAgreementReports(tx.db, row.id))
+      if (achievements === null) await deleteAgreementReport(tx.db, id)
     const draft = {state: 'draft', makerSignedOn: null, receiverSignedOn: null, signedOn: null} as const
     await agreements.change(tx, row, draft, 'changed', {reason})
   },
   async parts(db, {subjectId}, t) {
     if (await isUsed(db, subjectId)) return []
     const link = (label: string, form: string) => ({label, href: `${agreementPath(subjectId)}/correction/${form}`})
-    const indicators = await indicatorsOf(db, subjectId)
+    const indicators = await listAgreementIndicators(db, subjectId)
     return [
       ...indicators.map(({id, number, name}) => link(`${number}. ${name}`, `indicators/${id}`)),
       link(t('agreement.fromPaper.weights'), 'weights'),
@@ -132,7 +132,7 @@ export const agreementCorrection: TextCorrection = {
   path: agreementPath,
   records: agreements,
   async entryOf(db, id) {
-    const entry = (await paperEntriesOf(db, {subject: agreementSubject, id})).find(
+    const entry = (await listPaperEntries(db, {subject: agreementSubject, id})).find(
       ({act}) => act === 'agreement-signed',
     )
     if (entry && (await isUsed(db, id))) throw conflict('agreement.fromPaper.inUse')
@@ -140,8 +140,8 @@ export const agreementCorrection: TextCorrection = {
   },
   async settle(tx, id, reason, deps) {
     const row = await agreements.locked(tx, id, null)
-    await acceptTerms(tx, row)
-    await settleReports(tx, row)
-    await archiveIssued(tx, deps, agreementSheet, id, {on: row.signedOn ?? tx.today, reason, isSamePaper: true})
+    await validateTermsAndRescore(tx, row)
+    await syncReportsWithPeriods(tx, row)
+    await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, id, {on: row.signedOn ?? tx.today, reason, isSamePaper: true})
   },
 }

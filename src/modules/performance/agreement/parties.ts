@@ -2,77 +2,77 @@
 // signing route.
 
 import {type Deps, type Office, type Reader, rowById} from '#core'
-import {idsOf, type Problem} from '#lib'
-import {type Directory, departureDay, directoryOn, goneBy, officialsCalled, timelines} from '#modules/personnel'
-import {officeNames, penHolders, postOf, type RouteTemplate, signatureLines} from '#services/approvals'
+import {pluckIds, type Problem} from '#lib'
+import {type UnitDirectory, findDepartureDate, loadUnitDirectoryOnDate, findExpectedLeaverIds, findOfficialsByName, loadServiceTimelines} from '#modules/personnel'
+import {loadOfficeNames, listEligibleSigners, formatOfficePosition, type RouteTemplate, signatureLines} from '#services/approvals'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, isSameName} from '#thai'
-import {frameworkOf} from '../framework/framework.ts'
+import {getFrameworkVersion} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
-import {agreementMatter, type Side} from './agreement.ts'
+import {agreementMatter, type AgreementKey} from './agreement.ts'
 
-const heads = ['unit-head', 'head-of-office'] as const
+const headRoles = ['unit-head', 'head-of-office'] as const
 
 /**
  * Returns the roles that can count as the head of a unit. The Chief of the Provincial Office may have a scope that
  * covers agencies and districts, but heads none of them.
  */
-export function headsOf(units: Directory, unitId: string): readonly Office[] {
+export function listUnitHeadRoles(units: UnitDirectory, unitId: string): readonly Office[] {
   const kind = units.get(units.get(unitId)?.officeId ?? '')?.kind
-  return kind === 'agency' || kind === 'district-office' ? ['unit-head'] : heads
+  return kind === 'agency' || kind === 'district-office' ? ['unit-head'] : headRoles
 }
 
 const parties = ['maker', 'receiver'] as const
-export type Party = (typeof parties)[number]
+export type AgreementParty = (typeof parties)[number]
 
 /** Returns the date whose post holders an agreement names: the start of a future fiscal year, or otherwise today. */
-export const namingDay = (year: number, today: Day): Day =>
+export const getPartyNamingDate = (year: number, today: Day): Day =>
   fiscalYearStart(year) > today ? fiscalYearStart(year) : today
 
-const holdersOf = (deps: Deps, db: Reader, unitId: string, office: Office, day: Day) =>
-  penHolders(deps, db, {office, unitId, matter: agreementMatter, amount: null, proposedBy: null}, day)
+const listSignatories = (deps: Deps, db: Reader, unitId: string, office: Office, day: Day) =>
+  listEligibleSigners(deps, db, {office, unitId, matter: agreementMatter, amount: null, proposedBy: null}, day)
 
 /**
  * Returns the roles that can sign for a party. The list is empty for an official who makes their own agreement, and for
  * a receiving party above the province.
  */
-function officesOf({framework, fiscalYear, level, officialId}: Side, party: Party): readonly Office[] {
-  if (party === 'maker') return officialId ? [] : level === 'province' ? ['governor'] : heads
-  return ({outside: [], governor: ['governor'], head: heads} as const)[frameworkOf(framework, fiscalYear).receiver.side]
+function listPartyRoles({framework, fiscalYear, level, officialId}: AgreementKey, party: AgreementParty): readonly Office[] {
+  if (party === 'maker') return officialId ? [] : level === 'province' ? ['governor'] : headRoles
+  return ({outside: [], governor: ['governor'], head: headRoles} as const)[getFrameworkVersion(framework, fiscalYear).receiver.side]
 }
 
 /**
  * Creates a finder for the parties of agreements, for use within one request. It caches the holders of each position,
  * because many agreements share their parties.
  */
-export function partyFinder(deps: Deps, db: Reader) {
+export function createAgreementPartyFinder(deps: Deps, db: Reader) {
   const today = deps.clock.today()
   const cache = new Map<string, {name: string; capacity: string; post: string; officePost: string}[]>()
-  let units: Directory | undefined
+  let units: UnitDirectory | undefined
 
   /**
    * Loads the holders of a position on a date, without those who will have left by then. A role often has no end date
    * even though its holder's retirement is known.
    */
   async function readHolders(unitId: string, office: Office, day: Day) {
-    const holders = await holdersOf(deps, db, unitId, office, day)
+    const holders = await listSignatories(deps, db, unitId, office, day)
     if (holders.length === 0) return []
-    const gone = await goneBy(
+    const gone = await findExpectedLeaverIds(
       db,
       holders.map(({officialId}) => officialId),
       day,
     )
-    const names = await officeNames(deps, db, unitId)
+    const names = await loadOfficeNames(deps, db, unitId)
     return holders
       .filter(({officialId}) => !gone.has(officialId))
       .map(({name, capacity, mandate}) => ({
         name,
         capacity,
         post: signatureLines(name, office, mandate, names).slice(1).join(' '),
-        officePost: postOf(office, names),
+        officePost: formatOfficePosition(office, names),
       }))
   }
 
-  async function holdersOn(side: Side, party: Party, days: Day[], offices = officesOf(side, party)) {
+  async function holdersOn(side: AgreementKey, party: AgreementParty, days: Day[], offices = listPartyRoles(side, party)) {
     const all = []
     for (const day of days)
       for (const office of offices) {
@@ -88,34 +88,34 @@ export function partyFinder(deps: Deps, db: Reader) {
    * Returns a party's name and position: the post holder, or else the person acting in the position, but never a mere
    * delegate. The name is empty if there is neither.
    */
-  async function of(side: Side, party: Party): Promise<{name: string; post: string}> {
-    let offices = officesOf(side, party)
-    if (offices === heads) {
-      units ??= await directoryOn(db)
+  async function of(side: AgreementKey, party: AgreementParty): Promise<{name: string; post: string}> {
+    let offices = listPartyRoles(side, party)
+    if (offices === headRoles) {
+      units ??= await loadUnitDirectoryOnDate(db)
       // If a group's own head is about to leave, do not fall back to the Chief of the Provincial Office.
       const hasOwnHead = (await holdersOn(side, party, [today], ['unit-head'])).length > 0
-      offices = hasOwnHead ? ['unit-head'] : headsOf(units, side.unitId)
+      offices = hasOwnHead ? ['unit-head'] : listUnitHeadRoles(units, side.unitId)
     }
-    const able = await holdersOn(side, party, [namingDay(side.fiscalYear, today)], offices)
+    const able = await holdersOn(side, party, [getPartyNamingDate(side.fiscalYear, today)], offices)
     const holder =
       able.find(({capacity}) => capacity === 'holder') ?? able.find(({capacity}) => capacity !== 'delegated')
     return (
-      holder ?? {name: '', post: party === 'maker' ? '' : frameworkOf(side.framework, side.fiscalYear).receiver.post}
+      holder ?? {name: '', post: party === 'maker' ? '' : getFrameworkVersion(side.framework, side.fiscalYear).receiver.post}
     )
   }
 
-  const namedHolder = async (row: AgreementTable, party: Party, days: Day[]) =>
+  const namedHolder = async (row: AgreementTable, party: AgreementParty, days: Day[]) =>
     (await holdersOn(row, party, days)).find(({name}) => isSameName(name, row[`${party}Name`]))
 
   /** Returns true if the party was named for the coming fiscal year and had not yet taken office on `day`. */
-  async function isIncoming(row: AgreementTable, party: Party, day: Day): Promise<boolean> {
+  async function isIncoming(row: AgreementTable, party: AgreementParty, day: Day): Promise<boolean> {
     const start = fiscalYearStart(row.fiscalYear)
     return today < start && !(await namedHolder(row, party, [day])) && Boolean(await namedHolder(row, party, [start]))
   }
 
   /** Returns true if the agreement gives an acting or delegated signer the title of the actual post holder. */
-  async function hasFalsePost(row: AgreementTable, party: Party): Promise<boolean> {
-    const named = await namedHolder(row, party, [namingDay(row.fiscalYear, today)])
+  async function hasFalsePost(row: AgreementTable, party: AgreementParty): Promise<boolean> {
+    const named = await namedHolder(row, party, [getPartyNamingDate(row.fiscalYear, today)])
     return named !== undefined && named.capacity !== 'holder' && named.officePost === row[`${party}Post`]
   }
 
@@ -123,15 +123,15 @@ export function partyFinder(deps: Deps, db: Reader) {
    * Returns true if the named party has left the position by `day`, judged by their role or, since not every signer has
    * an account, their personnel file. An unknown name gives false.
    */
-  async function hasLeft(row: AgreementTable, party: Party, day: Day): Promise<boolean> {
+  async function hasLeft(row: AgreementTable, party: AgreementParty, day: Day): Promise<boolean> {
     const name = row[`${party}Name`]
-    if (name === '' || officesOf(row, party).length === 0 || (await namedHolder(row, party, [day]))) return false
+    if (name === '' || listPartyRoles(row, party).length === 0 || (await namedHolder(row, party, [day]))) return false
     const earlier = [bangkokDay(row.recordedAt), fiscalYearEnd(row.fiscalYear - 1)].filter((each) => each < day)
     if (await namedHolder(row, party, earlier)) return true
     const unit = await rowById(db, 'unit', row.unitId)
-    const ids = idsOf((await officialsCalled(db, unit?.provinceId ?? null, [name])).get(name) ?? [])
-    const timelineOf = await timelines(db, ids, 'expected')
-    const days = ids.map((id) => departureDay(timelineOf(id), {since: bangkokDay(row.recordedAt), awayFrom: unit}))
+    const ids = pluckIds((await findOfficialsByName(db, unit?.provinceId ?? null, [name])).get(name) ?? [])
+    const timelineOf = await loadServiceTimelines(db, ids, 'expected')
+    const days = ids.map((id) => findDepartureDate(timelineOf(id), {since: bangkokDay(row.recordedAt), awayFrom: unit}))
     return days.length > 0 && days.every((each) => each !== null && each <= day)
   }
 
@@ -140,7 +140,7 @@ export function partyFinder(deps: Deps, db: Reader) {
    * position is wrong.
    */
   async function newNames(row: AgreementTable) {
-    const names: Partial<Record<`${Party}${'Name' | 'Post'}`, string>> = {}
+    const names: Partial<Record<`${AgreementParty}${'Name' | 'Post'}`, string>> = {}
     for (const party of parties) {
       const {name, post} = await of(row, party)
       const stored = row[`${party}Name`]
@@ -156,7 +156,7 @@ export function partyFinder(deps: Deps, db: Reader) {
   async function problems(row: AgreementTable, days = {maker: today, receiver: today}): Promise<Problem[]> {
     const closedOn = (await rowById(db, 'unit', row.unitId))?.closedOn
     if (closedOn && closedOn <= days.maker) return [{field: '', message: {key: 'agreement.problem.unitClosed'}}]
-    if ((await goneBy(db, [row.officialId], fiscalYearStart(row.fiscalYear))).size > 0)
+    if ((await findExpectedLeaverIds(db, [row.officialId], fiscalYearStart(row.fiscalYear))).size > 0)
       return [{field: '', message: {key: 'agreement.problem.makerGone'}}]
     const names = []
     for (const party of parties) if (await hasLeft(row, party, days[party])) names.push(row[`${party}Name`])
@@ -167,33 +167,33 @@ export function partyFinder(deps: Deps, db: Reader) {
 }
 
 /** Returns the role that signs as a unit's head: the unit head or, as in the Provincial Office, its Chief. */
-async function headOffice(deps: Deps, db: Reader, unitId: string): Promise<Office> {
-  for (const office of heads)
-    if ((await holdersOf(deps, db, unitId, office, deps.clock.today())).length > 0) return office
+async function findHeadRole(deps: Deps, db: Reader, unitId: string): Promise<Office> {
+  for (const office of headRoles)
+    if ((await listSignatories(deps, db, unitId, office, deps.clock.today())).length > 0) return office
   return 'unit-head'
 }
 
-const signs = (office: Office) => ({office, kind: 'signature' as const})
+const signatureStep = (office: Office) => ({office, kind: 'signature' as const})
 
 /**
  * The approval routes for signing an agreement. An official signs their own agreement by submitting it, so that
  * signature is not a step in any route.
  */
-export const signingRoutes: [RouteTemplate, ...RouteTemplate[]] = [
-  {id: 'unit-head-governor', label: 'agreement.route.governor', steps: [signs('unit-head'), signs('governor')]},
+export const agreementSigningRoutes: [RouteTemplate, ...RouteTemplate[]] = [
+  {id: 'unit-head-governor', label: 'agreement.route.governor', steps: [signatureStep('unit-head'), signatureStep('governor')]},
   {
     id: 'head-of-office-governor',
     label: 'agreement.route.governor',
-    steps: [signs('head-of-office'), signs('governor')],
+    steps: [signatureStep('head-of-office'), signatureStep('governor')],
   },
-  {id: 'governor', label: 'agreement.route.outside', steps: [signs('governor')]},
-  {id: 'unit-head', label: 'agreement.route.head', steps: [signs('unit-head')]},
-  {id: 'head-of-office', label: 'agreement.route.head', steps: [signs('head-of-office')]},
+  {id: 'governor', label: 'agreement.route.outside', steps: [signatureStep('governor')]},
+  {id: 'unit-head', label: 'agreement.route.head', steps: [signatureStep('unit-head')]},
+  {id: 'head-of-office', label: 'agreement.route.head', steps: [signatureStep('head-of-office')]},
 ]
 
-export async function signingRoute(deps: Deps, db: Reader, of: Side): Promise<string> {
-  const {side} = frameworkOf(of.framework, of.fiscalYear).receiver
+export async function chooseAgreementSigningRoute(deps: Deps, db: Reader, of: AgreementKey): Promise<string> {
+  const {side} = getFrameworkVersion(of.framework, of.fiscalYear).receiver
   if (side === 'outside') return 'governor'
-  const office = await headOffice(deps, db, of.unitId)
+  const office = await findHeadRole(deps, db, of.unitId)
   return side === 'governor' ? `${office}-governor` : office
 }

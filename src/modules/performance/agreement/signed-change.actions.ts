@@ -2,32 +2,32 @@
 
 import type {Tx} from '#core'
 import type {Day} from '#thai'
-import {assertResultsFit} from '../indicator/indicator.actions.ts'
-import {indicatorsOf, insertIndicators, overwriteIndicator} from '../indicator/indicator.store.ts'
-import {isDropped} from '../indicator/indicator.ts'
-import {targetsIn} from '../indicator/measurement.ts'
-import {results, resultsOf} from '../indicator/result.store.ts'
-import {scoreOf} from '../indicator/score.ts'
-import {settleReports} from '../report/owed.actions.ts'
-import {begunPeriods} from '../report/report.store.ts'
+import {assertResultTypesUnchanged} from '../indicator/indicator.actions.ts'
+import {listAgreementIndicators, insertIndicators, overwriteIndicator} from '../indicator/indicator.store.ts'
+import {isIndicatorDropped} from '../indicator/indicator.ts'
+import {getTargetsForPeriod} from '../indicator/measurement.ts'
+import {indicatorResultWriter, listAgreementResults} from '../indicator/result.store.ts'
+import {calculateIndicatorScore} from '../indicator/score.ts'
+import {syncReportsWithPeriods} from '../report/owed.actions.ts'
+import {listPeriodsWithData} from '../report/report.store.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {agreements} from './agreement.store.ts'
-import {changes} from './change.store.ts'
-import {type Edition, editionAfter, editionBefore, editionOf} from './change.ts'
+import {agreementChanges} from './change.store.ts'
+import {type AgreementEdition, getEditionAfterChange, getEditionBeforeChange, buildAgreementEdition} from './change.ts'
 
 /**
  * Applies a signed change to the agreement's indicators. Dropped indicators get a weight of zero and keep their
  * results. Results are scored again, but submitted reports stay unchanged.
  */
-export async function changeSigned(
+export async function applySignedAgreementChange(
   tx: Tx,
   row: AgreementTable,
   change: AgreementChangeTable,
   signed: {makerSignedOn: Day | null; signedOn: Day; decisionId: string | null},
 ): Promise<void> {
-  const oldEdition = JSON.stringify(editionOf(row, await indicatorsOf(tx.db, row.id)))
-  const terms = await applyEdition(tx, row, editionAfter(change))
-  const payload = await changes.update(tx, change, {...signed, state: 'signed', oldEdition})
+  const oldEdition = JSON.stringify(buildAgreementEdition(row, await listAgreementIndicators(tx.db, row.id)))
+  const terms = await applyEdition(tx, row, getEditionAfterChange(change))
+  const payload = await agreementChanges.update(tx, change, {...signed, state: 'signed', oldEdition})
   await agreements.change(tx, row, {...terms, edition: change.edition}, 'change-signed', payload)
 }
 
@@ -35,37 +35,37 @@ export async function changeSigned(
  * Restores the version before the latest change, and resets that change to the status and signature date given in
  * `unsigned`.
  */
-export async function undoChange(
+export async function undoAgreementChange(
   tx: Tx,
   row: AgreementTable,
   change: AgreementChangeTable,
   unsigned: Pick<AgreementChangeTable, 'state' | 'makerSignedOn'>,
 ) {
-  const current = await indicatorsOf(tx.db, row.id)
+  const current = await listAgreementIndicators(tx.db, row.id)
   // The responsible people are not among the signed terms, and may have changed since.
-  const withPresentOwners = (edition: Edition): Edition => ({
+  const withPresentOwners = (edition: AgreementEdition): AgreementEdition => ({
     ...edition,
     indicators: edition.indicators.map((each) => ({
       ...each,
       ownerOfficialId: current.find(({id}) => id === each.id)?.ownerOfficialId ?? null,
     })),
   })
-  const terms = await applyEdition(tx, row, withPresentOwners(editionBefore(change)))
-  const newEdition = JSON.stringify(withPresentOwners(editionAfter(change)))
+  const terms = await applyEdition(tx, row, withPresentOwners(getEditionBeforeChange(change)))
+  const newEdition = JSON.stringify(withPresentOwners(getEditionAfterChange(change)))
   const cleared = {signedOn: null, decisionId: null, oldEdition: null}
-  const payload = await changes.update(tx, change, {...unsigned, ...cleared, newEdition})
+  const payload = await agreementChanges.update(tx, change, {...unsigned, ...cleared, newEdition})
   await agreements.change(tx, row, {...terms, edition: change.edition - 1}, 'change-undone', payload)
 }
 
 /** Writes the indicators of an edition and scores the results again. @returns the agreement's new scale and periods */
-async function applyEdition(tx: Tx, row: AgreementTable, {scale, periods, indicators}: Edition) {
-  const before = await indicatorsOf(tx.db, row.id)
-  await assertResultsFit(tx.db, row.id, indicators)
+async function applyEdition(tx: Tx, row: AgreementTable, {scale, periods, indicators}: AgreementEdition) {
+  const before = await listAgreementIndicators(tx.db, row.id)
+  await assertResultTypesUnchanged(tx.db, row.id, indicators)
   await overwriteIndicators(tx, before, indicators)
-  const allPeriods = [...new Set([...periods, ...(await begunPeriods(tx.db, row.id))])].sort((a, b) => a - b)
+  const allPeriods = [...new Set([...periods, ...(await listPeriodsWithData(tx.db, row.id))])].sort((a, b) => a - b)
   const agreed = {...row, scale, periods: JSON.stringify(allPeriods)}
-  await scoreAnew(tx, agreed, indicators)
-  await settleReports(tx, agreed)
+  await rescoreAgreementResults(tx, agreed, indicators)
+  await syncReportsWithPeriods(tx, agreed)
   return {scale, periods: agreed.periods}
 }
 
@@ -74,7 +74,7 @@ async function overwriteIndicators(tx: Tx, before: readonly IndicatorTable[], ag
   for (const old of before) {
     const own = after.get(old.id)
     const next = own ? {...own, parentId: old.parentId} : {...old, weight: 0, number: after.size + old.number}
-    if (!isDropped(old) || own) await overwriteIndicator(tx.db, {...next, version: old.version + 1})
+    if (!isIndicatorDropped(old) || own) await overwriteIndicator(tx.db, {...next, version: old.version + 1})
   }
   const known = new Set(before.map(({id}) => id))
   await insertIndicators(
@@ -83,17 +83,17 @@ async function overwriteIndicators(tx: Tx, before: readonly IndicatorTable[], ag
   )
 }
 
-export async function scoreAnew(tx: Tx, {id, scale}: AgreementTable, indicators: readonly IndicatorTable[]) {
+export async function rescoreAgreementResults(tx: Tx, {id, scale}: AgreementTable, indicators: readonly IndicatorTable[]) {
   const known = new Map(indicators.map((each) => [each.id, each]))
-  for (const result of await resultsOf(tx.db, id)) {
+  for (const result of await listAgreementResults(tx.db, id)) {
     const indicator = known.get(result.indicatorId)
     if (!indicator || result.score === null) continue
     const {direction} = indicator
     const scoreFor = (value: number | null) =>
-      scoreOf({scale, direction, targets: targetsIn(indicator, result.period), value})
+      calculateIndicatorScore({scale, direction, targets: getTargetsForPeriod(indicator, result.period), value})
     const score = scoreFor(result.value)
     const assessedScore = result.assessedValue === null ? null : scoreFor(result.assessedValue)
     if (score !== result.score || assessedScore !== result.assessedScore)
-      await results.update(tx, result, {score, assessedScore})
+      await indicatorResultWriter.update(tx, result, {score, assessedScore})
   }
 }

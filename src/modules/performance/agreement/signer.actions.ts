@@ -2,35 +2,35 @@
 // party.
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
-import {namedOfficials} from '#modules/personnel'
-import {approvalPower, officePower} from '#services/approvals'
-import {archiveIssued} from '#services/documents'
+import {listOfficialIdsAndNames} from '#modules/personnel'
+import {createApprovalAuthority, buildOfficeAuthority} from '#services/approvals'
+import {archiveIssuedDocument} from '#services/documents'
 import {
-  type ActedOn,
+  type PaperActTarget,
   identifySigner,
   noteSignature,
-  type Person,
-  type Power,
-  paperEntriesOf,
-  type Stake,
-  type Typing,
-  typingIn,
+  type PersonIdentity,
+  type SigningPolicy,
+  listPaperEntries,
+  type DocumentInterests,
+  type RecordingContext,
+  buildRecordingContext,
   withdrawSignatures,
 } from '#services/from-paper'
 import type {Day} from '#thai'
-import {frameworkOf} from '../framework/framework.ts'
-import {agreementSheet} from '../paper/agreement.paper.ts'
-import {paperSigner} from '../paper/paper.store.ts'
+import {getFrameworkVersion} from '../framework/framework.ts'
+import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
+import {findAgreementPaperSigner} from '../paper/paper.store.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementSubject, isOutside, agreementMatter as matter} from './agreement.ts'
-import {changes, changesOf} from './change.store.ts'
+import {agreementSubject, hasExternalReceiver, agreementMatter as matter} from './agreement.ts'
+import {agreementChanges, listAgreementChanges} from './change.store.ts'
 
 const offices = {outside: [], governor: ['governor'], head: ['unit-head', 'head-of-office']} as const
 
-async function withMakers({db}: Typing, id: string) {
+async function loadAgreementWithMakers({db}: RecordingContext, id: string) {
   const row = orNotFound(await agreementById(db, id))
-  const makers: Person[] = row.officialId ? await namedOfficials(db, [row.officialId]) : [{name: row.makerName}]
+  const makers: PersonIdentity[] = row.officialId ? await listOfficialIdsAndNames(db, [row.officialId]) : [{name: row.makerName}]
   return {...row, makers}
 }
 
@@ -38,30 +38,30 @@ async function withMakers({db}: Typing, id: string) {
  * Returns the people who have a personal interest in an agreement's approval: its responsible party. The result is
  * empty for an agreement with the ministry, whose route has only the responsible party's signature.
  */
-export async function agreementStake(typing: Typing, id: string): Promise<Stake> {
-  const row = await withMakers(typing, id)
-  return isOutside(row) ? {} : {concerned: row.makers}
+export async function loadAgreementInterests(typing: RecordingContext, id: string): Promise<DocumentInterests> {
+  const row = await loadAgreementWithMakers(typing, id)
+  return hasExternalReceiver(row) ? {} : {concerned: row.makers}
 }
 
-export async function receiverPower(typing: Typing, {subjectId}: ActedOn): Promise<Power> {
-  const {framework, fiscalYear, unitId, makers} = await withMakers(typing, subjectId)
-  const {side} = frameworkOf(framework, fiscalYear).receiver
+export async function loadReceiverSigningPolicy(typing: RecordingContext, {subjectId}: PaperActTarget): Promise<SigningPolicy> {
+  const {framework, fiscalYear, unitId, makers} = await loadAgreementWithMakers(typing, subjectId)
+  const {side} = getFrameworkVersion(framework, fiscalYear).receiver
   // The governor can also sign, as the receiving party of a unit head's own agreement.
   const able = side === 'head' ? [...offices.head, ...offices.governor] : offices[side]
   return {
-    ...(await approvalPower(matter)(typing, {subjectId, unitId})),
-    ...officePower(typing, {offices: able, unitId, matter}),
+    ...(await createApprovalAuthority(matter)(typing, {subjectId, unitId})),
+    ...buildOfficeAuthority(typing, {offices: able, unitId, matter}),
     concerned: makers,
     isOutside: side === 'outside',
   }
 }
 
 /** Returns who may sign on paper as an agreement's responsible party. The same person signs its reports. */
-export async function makerPower(typing: Typing, {subjectId}: ActedOn): Promise<Power> {
-  const {level, unitId, officialId, makers} = await withMakers(typing, subjectId)
+export async function loadMakerSigningPolicy(typing: RecordingContext, {subjectId}: PaperActTarget): Promise<SigningPolicy> {
+  const {level, unitId, officialId, makers} = await loadAgreementWithMakers(typing, subjectId)
   const power = officialId
     ? {holders: async () => makers.map((each) => ({...each, id: officialId}))}
-    : officePower(typing, {offices: offices[level === 'province' ? 'governor' : 'head'], unitId, matter})
+    : buildOfficeAuthority(typing, {offices: offices[level === 'province' ? 'governor' : 'head'], unitId, matter})
   return {...power, allowsTypist: true}
 }
 
@@ -70,7 +70,7 @@ export async function makerPower(typing: Typing, {subjectId}: ActedOn): Promise<
  * person named in the agreement.
  * @throws Refusal invalid on `field`.
  */
-export async function noteMaker(
+export async function recordMakerPaperSignature(
   tx: Tx,
   deps: Deps,
   row: AgreementTable,
@@ -78,24 +78,24 @@ export async function noteMaker(
   field: string,
   change?: {partId: string; name: string | null},
 ): Promise<void> {
-  const typing = typingIn(tx, deps)
+  const typing = buildRecordingContext(tx, deps)
   const on = {subjectId: row.id, unitId: row.unitId, ...(change && {partId: change.partId})}
-  const name = change?.name ?? (await withMakers(typing, row.id)).makers[0]?.name ?? row.makerName
-  const power = await makerPower(typing, on)
+  const name = change?.name ?? (await loadAgreementWithMakers(typing, row.id)).makers[0]?.name ?? row.makerName
+  const power = await loadMakerSigningPolicy(typing, on)
   const {holder, problem} = await identifySigner(typing, power, name, doneOn)
   const key = change ? 'agreement.changeFromPaper.makerPowerless' : 'agreement.fromPaper.makerPowerless'
   if (problem) throw invalidField(field, key, {name, day: doneOn})
   await noteSignature(tx, deps, 'agreement-made', on, {doneOn, signer: name, paperNumber: null}, {power, holder})
 }
 
-type Received = {receiverName: string; signedOn: Day}
+type ReceiverSignature = {receiverName: string; signedOn: Day}
 
 /**
  * Records the paper signature of a receiving party above the province. `partId` is the ID of the signed change, or else
  * of the agreement.
  * @throws Refusal invalid.
  */
-export async function noteReceiver(tx: Tx, deps: Deps, row: AgreementTable, partId: string, input: Received) {
+export async function recordReceiverPaperSignature(tx: Tx, deps: Deps, row: AgreementTable, partId: string, input: ReceiverSignature) {
   const on = {subjectId: row.id, unitId: row.unitId, partId}
   const paper = {doneOn: input.signedOn, signer: input.receiverName, paperNumber: null}
   await withdrawSignatures(tx, on)
@@ -110,8 +110,8 @@ type Signature = {receiverName: string | null; signedOn: Day; reason: string}
  * @throws Refusal conflict if it has none, or if it was recorded from paper.
  */
 export async function requireOutsideSignature(db: Reader, row: AgreementTable, change?: AgreementChangeTable) {
-  if (!isOutside(row) || (change ?? row).state !== 'signed') throw conflict('agreement.outsideCorrection.none')
-  const marks = await paperEntriesOf(db, {subject: agreementSubject, id: row.id})
+  if (!hasExternalReceiver(row) || (change ?? row).state !== 'signed') throw conflict('agreement.outsideCorrection.none')
+  const marks = await listPaperEntries(db, {subject: agreementSubject, id: row.id})
   if (marks.some(({act, partId}) => (change ? partId === change.id : act === 'agreement-signed')))
     throw conflict('agreement.outsideCorrection.onPaper')
 }
@@ -120,21 +120,21 @@ export async function requireOutsideSignature(db: Reader, row: AgreementTable, c
  * Returns the later of the two parties' signature dates.
  * @throws Refusal invalid on `signedOn` if that date is in the future.
  */
-export function signedByBothOn({today}: Tx, makerSignedOn: Day | null, signedOn: Day): Day {
+export function getFullySignedDate({today}: Tx, makerSignedOn: Day | null, signedOn: Day): Day {
   if (signedOn > today) throw invalidField('signedOn', 'agreement.problem.notYet')
   return makerSignedOn !== null && makerSignedOn > signedOn ? makerSignedOn : signedOn
 }
 
-export const signatureCorrection = agreements.correction({
+export const agreementSignatureCorrection = agreements.correction({
   action: 'propose',
   guard: requireOutsideSignature,
   async apply(tx, row, input: Signature & {receiverName: string}, {deps}) {
     const {receiverName, signedOn: receiverSignedOn, reason} = input
-    const signedOn = signedByBothOn(tx, row.makerSignedOn, receiverSignedOn)
+    const signedOn = getFullySignedDate(tx, row.makerSignedOn, receiverSignedOn)
     await agreements.change(tx, row, {receiverName, receiverSignedOn, signedOn}, 'signature-corrected', {reason})
-    await noteReceiver(tx, deps, row, row.id, input)
-    const latest = (await changesOf(tx.db, row.id)).find(({state}) => state === 'signed')
-    await archiveIssued(tx, deps, agreementSheet, row.id, {on: latest?.signedOn ?? signedOn, reason, isSamePaper: true})
+    await recordReceiverPaperSignature(tx, deps, row, row.id, input)
+    const latest = (await listAgreementChanges(tx.db, row.id)).find(({state}) => state === 'signed')
+    await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {on: latest?.signedOn ?? signedOn, reason, isSamePaper: true})
   },
 })
 
@@ -142,15 +142,15 @@ export const signatureCorrection = agreements.correction({
  * Corrects the date and signer of the external party's signature on a change. The printed agreement shows those of the
  * latest change, and is then archived again.
  */
-export const changeSignatureCorrection = changes.correction({
+export const changeSignatureCorrection = agreementChanges.correction({
   parent: (tx, id) => agreements.lockForUpdate(tx, id, 'propose', null),
   async apply(tx, change, input: Signature, {deps, parent: row}) {
     await requireOutsideSignature(tx.db, row, change)
-    const signedOn = signedByBothOn(tx, change.makerSignedOn, input.signedOn)
-    await changes.change(tx, change, {signedOn}, 'signature-corrected', {unitId: row.unitId, reason: input.reason})
-    const receiverName = input.receiverName ?? (await paperSigner(tx.db, row.id, change.id))
-    if (receiverName) await noteReceiver(tx, deps, row, change.id, {...input, receiverName})
+    const signedOn = getFullySignedDate(tx, change.makerSignedOn, input.signedOn)
+    await agreementChanges.change(tx, change, {signedOn}, 'signature-corrected', {unitId: row.unitId, reason: input.reason})
+    const receiverName = input.receiverName ?? (await findAgreementPaperSigner(tx.db, row.id, change.id))
+    if (receiverName) await recordReceiverPaperSignature(tx, deps, row, change.id, {...input, receiverName})
     if (change.edition === row.edition)
-      await archiveIssued(tx, deps, agreementSheet, row.id, {on: signedOn, reason: input.reason, isSamePaper: true})
+      await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {on: signedOn, reason: input.reason, isSamePaper: true})
   },
 })

@@ -2,35 +2,35 @@
 
 import type {Deps, Translate, Tx} from '#core'
 import {conflict} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
-import {approvalFields, decisionPath, proposedOnField, requestDocumentName, withCorrection} from '#services/approvals'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {paperApprovalFields, decisionPath, proposedOnField, requestDocumentName, withTextCorrection} from '#services/approvals'
 import {draftCallout} from '#services/documents'
 import {storeFile} from '#services/files'
 import {offerSigners} from '#services/from-paper'
 import type {Day} from '#thai'
 import {type Ctx, correctionForm, correctionReason, field, formGroup, loadEntry, type Routes} from '#web'
 import {problemAt} from '#web/fields'
-import {readDeviations} from '../cascade/negotiation.store.ts'
+import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
 import {describeDeviation} from '../cascade/negotiation.ts'
-import {textsOf} from '../forms.ts'
-import {frameworkOf} from '../framework/framework.ts'
-import {paperSigner} from '../paper/paper.store.ts'
+import {translateFormTexts} from '../forms.ts'
+import {getFrameworkVersion} from '../framework/framework.ts'
+import {findAgreementPaperSigner} from '../paper/paper.store.ts'
 import {cancelAgreement} from './agreement.actions.ts'
-import {termsFields} from './agreement.fields.ts'
-import type {NamedAgreement} from './agreement.store.ts'
-import {agreementMatter, agreementPath, agreementSubject, changeAct, periodsOf} from './agreement.ts'
-import {crumbsTo} from './agreement-crumbs.ts'
-import {agreementTo, drafted} from './agreement-of.routes.ts'
-import {beginChange, settleTerms, withdrawChange} from './change.actions.ts'
-import {changesOf, openChange} from './change.store.ts'
-import {recordSignedChange} from './change-from-paper.actions.ts'
+import {agreementTermsFields} from './agreement.fields.ts'
+import type {AgreementWithUnitName} from './agreement.store.ts'
+import {agreementMatter, agreementPath, agreementSubject, agreementChangePaperAct, parseAgreementPeriods} from './agreement.ts'
+import {buildAgreementCrumbs} from './agreement-crumbs.ts'
+import {loadAgreementForAction, loadAgreementWithDraft} from './agreement-of.routes.ts'
+import {beginAgreementChange, setAgreementTerms, withdrawAgreementChange} from './change.actions.ts'
+import {listAgreementChanges, findOpenAgreementChange} from './change.store.ts'
+import {recordAgreementChangeFromPaper} from './change-from-paper.actions.ts'
 import {mayRewordAgreement} from './clauses.ts'
 import {agreementCorrection, recordSignedAgreement} from './from-paper.actions.ts'
-import {changeSignatureCorrection, requireOutsideSignature, signatureCorrection} from './signer.actions.ts'
-import {proposeAgreement, recordReceiver} from './signing.actions.ts'
+import {changeSignatureCorrection, requireOutsideSignature, agreementSignatureCorrection} from './signer.actions.ts'
+import {proposeAgreement, recordCheckedOutsideSignature} from './signing.actions.ts'
 
-const one = agreementPath(':id')
-const scan = field.file({optional: true, accept: acceptedFiles()})
+const agreementRoutePattern = agreementPath(':id')
+const scan = field.file({optional: true, accept: buildAcceptAttribute()})
 const reason = field.textarea(2000)
 const makerSignedOn = field.actDay({
   label: 'agreement.fromPaper.makerSignedOn',
@@ -43,31 +43,31 @@ const validateSigningOrder = (days: {doneOn?: Day | undefined; makerSignedOn?: D
     ? [problemAt('makerSignedOn', 'agreement.fromPaper.makerLater')]
     : []
 
-export function signingRoutesOf(router: Routes, deps: Deps): void {
+export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'agreement',
     keyOf: (name) => `agreement.${name}`,
-    load: (ctx) => agreementTo(ctx, deps, 'draft'),
-    above: crumbsTo,
+    load: (ctx) => loadAgreementForAction(ctx, deps, 'draft'),
+    above: buildAgreementCrumbs,
   })
-  const proposable = (ctx: Ctx) => agreementTo(ctx, deps, 'propose')
-  const correctable = withCorrection(form, deps, agreementCorrection)
+  const proposable = (ctx: Ctx) => loadAgreementForAction(ctx, deps, 'propose')
+  const correctable = withTextCorrection(form, deps, agreementCorrection)
   correctable('terms', {
-    path: `${one}/terms`,
+    path: `${agreementRoutePattern}/terms`,
     async load(ctx: Ctx) {
-      const {agreement, draft} = await drafted(ctx, deps)
+      const {agreement, draft} = await loadAgreementWithDraft(ctx, deps)
       return {...agreement, change: draft.change}
     },
-    fields: termsFields,
+    fields: agreementTermsFields,
     adapt: ({change}) => (change ? {makerName: null, makerPost: null, receiverName: null, receiverPost: null} : {}),
     widgets: ({framework, fiscalYear}) =>
-      frameworkOf(framework, fiscalYear).receiver.side === 'outside'
+      getFrameworkVersion(framework, fiscalYear).receiver.side === 'outside'
         ? {receiverName: {optional: true, help: 'agreement.field.outsideHelp'}}
         : {},
-    values: (row) => ({...row, periods: periodsOf(row)}),
+    values: (row) => ({...row, periods: parseAgreementPeriods(row)}),
     version: (row) => (row.change ?? row).version,
-    page: ({change}, t) => (change ? textsOf('agreement.changeTerms', t) : {}),
-    run: (tx, {id}, input, {version}) => settleTerms(tx, id, {...input, version}),
+    page: ({change}, t) => (change ? translateFormTexts('agreement.changeTerms', t) : {}),
+    run: (tx, {id}, input, {version}) => setAgreementTerms(tx, id, {...input, version}),
     flash: 'agreement.said.settled',
     // A correction cannot change the names, because they belong to the signatures and determine whether a second person
     // must verify them.
@@ -77,7 +77,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     },
   })
   form('proposal', {
-    path: `${one}/proposal`,
+    path: `${agreementRoutePattern}/proposal`,
     load: proposable,
     fields: {
       signedOn: field.omissible(field.actDay({help: 'agreement.field.signedOnHelp'})),
@@ -85,10 +85,10 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
       proposedOn: proposedOnField,
       note: field.textarea(2000, {optional: true, help: 'agreement.field.noteHelp'}),
     },
-    adapt: (row, ctx) => (isAnothers(row, ctx) ? {} : {signedOn: null, scan: null}),
+    adapt: (row, ctx) => (isSubmittedForAnother(row, ctx) ? {} : {signedOn: null, scan: null}),
     version: (row) => row.version,
     page: async (row, t, ctx) => ({
-      ...(row.officialId !== null && textsOf(isAnothers(row, ctx) ? 'agreement.penned' : 'agreement.ownProposal', t)),
+      ...(row.officialId !== null && translateFormTexts(isSubmittedForAnother(row, ctx) ? 'agreement.penned' : 'agreement.ownProposal', t)),
       callout: await withDeviations(
         deps,
         row,
@@ -104,12 +104,12 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     flash: 'agreement.said.proposed',
   })
   form('fromPaper', {
-    path: `${one}/from-paper`,
+    path: `${agreementRoutePattern}/from-paper`,
     load: proposable,
     requireOpen(row) {
       if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
     },
-    fields: {...approvalFields, makerSignedOn},
+    fields: {...paperApprovalFields, makerSignedOn},
     async widgets(row, t, ctx) {
       const {signer} = await offerSigners(deps, 'agreement-signed')(row, t, ctx)
       return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
@@ -122,13 +122,13 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     flash: 'agreement.said.signed',
   })
   form('changeFromPaper', {
-    path: `${one}/change/from-paper`,
+    path: `${agreementRoutePattern}/change/from-paper`,
     load: proposable,
     async requireOpen({id}) {
-      if ((await openChange(deps.db, id))?.state !== 'draft') throw conflict('agreement.problem.notADraft')
+      if ((await findOpenAgreementChange(deps.db, id))?.state !== 'draft') throw conflict('agreement.problem.notADraft')
     },
     fields: {
-      ...approvalFields,
+      ...paperApprovalFields,
       makerName: field.omissible(
         field.text(255, {
           label: 'agreement.changeFromPaper.makerName',
@@ -139,57 +139,57 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     },
     adapt: ({officialId}) => (officialId === null ? {} : {makerName: null}),
     async widgets(row, t, ctx) {
-      const {signer} = await offerSigners(deps, changeAct)(row, t, ctx)
+      const {signer} = await offerSigners(deps, agreementChangePaperAct)(row, t, ctx)
       return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
     },
     values: ({makerName}) => ({makerName}),
     version: (row) => row.version,
     page: async (row, t) => ({callout: await withDeviations(deps, row, t, null)}),
     check: validateSigningOrder,
-    run: (tx, {id}, input, {version}) => recordSignedChange(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => recordAgreementChangeFromPaper(tx, deps, id, {...input, version}),
     flash: 'agreement.said.signed',
   })
   form('outside', {
-    path: `${one}/signature`,
+    path: `${agreementRoutePattern}/signature`,
     load: proposable,
     fields: {receiverName: field.text(255), signedOn: field.actDay(), scan},
     values: ({receiverName}) => ({receiverName}),
     version: (row) => row.version,
     async run(tx, row, input, {version, ctx}) {
-      await recordReceiver(tx, deps, row.id, {...input, version})
+      await recordCheckedOutsideSignature(tx, deps, row.id, {...input, version})
       await storeScans(tx, row, ctx)
     },
     flash: 'agreement.said.signed',
   })
   form('outsideCorrection', {
-    path: `${one}/signature/correction`,
+    path: `${agreementRoutePattern}/signature/correction`,
     load: proposable,
-    ...correctionForm(deps, signatureCorrection),
+    ...correctionForm(deps, agreementSignatureCorrection),
     fields: {receiverName: field.text(255), signedOn: field.actDay(), reason: correctionReason},
     values: ({receiverName, receiverSignedOn}) => ({receiverName, signedOn: receiverSignedOn}),
   })
-  const loadChange = loadEntry(deps, proposable, changesOf, 'change')
+  const loadChange = loadEntry(deps, proposable, listAgreementChanges, 'change')
   form('outsideCorrection', {
-    path: `${one}/changes/:change/signature/correction`,
+    path: `${agreementRoutePattern}/changes/:change/signature/correction`,
     load: loadChange,
     ...correctionForm(deps, changeSignatureCorrection),
     requireOpen: (row) => requireOutsideSignature(deps.db, row, row.entry),
     fields: {receiverName: field.text(255, {optional: true}), signedOn: field.actDay(), reason: correctionReason},
     values: async ({id, entry}) => ({
-      receiverName: await paperSigner(deps.db, id, entry.id),
+      receiverName: await findAgreementPaperSigner(deps.db, id, entry.id),
       signedOn: entry.signedOn,
     }),
     page: ({entry: {edition}}, t) => ({title: t('agreement.outsideCorrection.ofEdition', {edition})}),
   })
   form('change', {
-    path: `${one}/change`,
+    path: `${agreementRoutePattern}/change`,
     fields: {reason},
     version: (row) => row.version,
-    run: (tx, {id}, input, {version}) => beginChange(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => beginAgreementChange(tx, id, {...input, version}),
     flash: 'agreement.said.changing',
   })
   form('cancellation', {
-    path: `${one}/cancellation`,
+    path: `${agreementRoutePattern}/cancellation`,
     fields: {reason},
     version: (row) => row.version,
     page: () => ({grave: true}),
@@ -197,27 +197,27 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     flash: 'agreement.said.cancelled',
   })
   form('withdrawal', {
-    postTo: `${one}/change/withdrawal`,
-    run: (tx, {id}, _, {version}) => withdrawChange(tx, id, {version}),
+    postTo: `${agreementRoutePattern}/change/withdrawal`,
+    run: (tx, {id}, _, {version}) => withdrawAgreementChange(tx, id, {version}),
     flash: 'agreement.said.withdrawn',
   })
 }
 
 /** Builds the callout that links to the wording editor of a draft agreement or draft change. */
-async function wordingCallout({db}: Deps, {id, state}: NamedAgreement, t: Translate) {
+async function wordingCallout({db}: Deps, {id, state}: AgreementWithUnitName, t: Translate) {
   const name = requestDocumentName(agreementMatter)
   if (state === 'draft') return draftCallout(t, name, id, `${agreementPath(id)}/print`)
-  return (await openChange(db, id))?.state === 'draft' ? draftCallout(t, name, id) : null
+  return (await findOpenAgreementChange(db, id))?.state === 'draft' ? draftCallout(t, name, id) : null
 }
 
 /** Adds the agreement's deviations from its cascaded indicators to a form's callout, above the links. */
 async function withDeviations(
   {db}: Deps,
-  {id}: NamedAgreement,
+  {id}: AgreementWithUnitName,
   t: Translate,
   links: ReturnType<typeof draftCallout> | null,
 ) {
-  const lines = (await readDeviations(db, id, t)).map((each) => ({text: describeDeviation(each, t), href: null}))
+  const lines = (await loadCascadeDeviations(db, id, t)).map((each) => ({text: describeDeviation(each, t), href: null}))
   if (lines.length === 0) return links
   return {
     tone: 'attention',
@@ -231,11 +231,11 @@ async function withDeviations(
  * Returns true if the user is submitting another official's agreement, which that official must then have signed on
  * paper.
  */
-const isAnothers = ({officialId}: NamedAgreement, {state}: Ctx) =>
+const isSubmittedForAnother = ({officialId}: AgreementWithUnitName, {state}: Ctx) =>
   officialId !== null && officialId !== state.caller.actor.officialId
 
 /** Stores every file that came with the form as a scan of the paper signature. */
-async function storeScans(tx: Tx, {id, unitId}: NamedAgreement, ctx: Ctx): Promise<void> {
+async function storeScans(tx: Tx, {id, unitId}: AgreementWithUnitName, ctx: Ctx): Promise<void> {
   for (const {field, name, bytes} of ctx.state.uploads)
     await storeFile(tx, {name, bytes, subject: agreementSubject, subjectId: id, unitId, field})
 }

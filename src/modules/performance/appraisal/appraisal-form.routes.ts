@@ -9,167 +9,167 @@ import {
   field,
   formGroup,
   idParam,
-  optionsOf,
+  buildTranslatedOptions,
   type Routes,
   withdrawalButton,
   withdrawalForm,
 } from '#web'
 import {problemAt} from '#web/fields'
 import {
-  acknowledge,
+  acknowledgeAppraisal,
   developmentWithdrawal,
-  fileGrievance,
+  fileAppraisalGrievance,
   grievanceWithdrawal,
-  outcomeWithdrawal,
+  grievanceOutcomeWithdrawal,
   planDevelopment,
-  recordOutcome,
+  recordGrievanceOutcome,
   recordReviewOnPaper,
-  recordToldOnPaper,
-  reviewForm,
-  takeBackStep,
+  recordAcknowledgementOnPaper,
+  reviewAppraisal,
+  revertAppraisalStep,
 } from './appraisal.actions.ts'
 import {
-  checkReview,
+  validateAppraisalReview,
   developmentFields,
   grievanceFields,
-  outcomeFields,
-  reviewFields,
+  grievanceOutcomeFields,
+  appraisalReviewFields,
   reviewOnPaperFields,
-  toldOnPaperFields,
+  paperAcknowledgementFields,
 } from './appraisal.fields.ts'
-import {crumbsOf} from './appraisal.page.ts'
-import {type AppraisalRow, grievancesOf, visibleAppraisal} from './appraisal.store.ts'
-import {appraisalSubject, formPath, grievanceSubject, reversibleSteps, stepsToTakeBack} from './appraisal.ts'
-import {forms} from './records.store.ts'
-import {formatScore} from './share-card.page.ts'
+import {buildAppraisalCrumbs} from './appraisal.page.ts'
+import {type AppraisalRow, listAppraisalGrievances, findVisibleAppraisal} from './appraisal.store.ts'
+import {appraisalSubject, appraisalFormPath, grievanceSubject, reversibleSteps, listReversibleAppraisalSteps} from './appraisal.ts'
+import {appraisalForms} from './records.store.ts'
+import {formatAppraisalScore} from './share-card.page.ts'
 
-const one = formPath(':id')
+const appraisalRoutePattern = appraisalFormPath(':id')
 
 /**
  * Builds the form options that require a permission on the appraisal. The permission depends on the status, so it is
  * not checked in `load`: a user who submits a stale form is told that the appraisal has changed.
  */
-const openTo = (action: Action<'Appraisal'>) => ({
+const requirePermissionOptions = (action: Action<'Appraisal'>) => ({
   requireOpen(row: AppraisalRow, ctx: Ctx) {
     if (!can(ctx.state.caller.ability, action, appraisalSubject, row)) throw forbidden()
   },
-  lead: (row: AppraisalRow) => ({name: fullName(row), score: formatScore(row.score) ?? '-', grade: row.grade ?? '-'}),
+  lead: (row: AppraisalRow) => ({name: fullName(row), score: formatAppraisalScore(row.score) ?? '-', grade: row.grade ?? '-'}),
 })
 
 export function appraisalFormRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<AppraisalRow>(router, deps, {
     messages: 'appraisal',
     keyOf: (name) => `appraisal.${name}`,
-    load: (ctx) => formOf(ctx, deps),
-    above: (row, t) => [...crumbsOf(row, {t}), {label: fullName(row), href: formPath(row.id)}],
+    load: (ctx) => loadRequestedAppraisal(ctx, deps),
+    above: (row, t) => [...buildAppraisalCrumbs(row, {t}), {label: fullName(row), href: appraisalFormPath(row.id)}],
   })
   form('review', {
-    path: `${one}/review`,
-    ...openTo('review'),
-    fields: reviewFields,
+    path: `${appraisalRoutePattern}/review`,
+    ...requirePermissionOptions('review'),
+    fields: appraisalReviewFields,
     version: (row) => row.version,
-    check: checkReview,
-    run: (tx, {id}, input, {version}) => reviewForm(tx, id, {...input, version}),
+    check: validateAppraisalReview,
+    run: (tx, {id}, input, {version}) => reviewAppraisal(tx, id, {...input, version}),
     flash: 'appraisal.said.reviewed',
   })
   form('reviewOnPaper', {
-    path: `${one}/review/paper`,
-    ...openTo('transcribe'),
+    path: `${appraisalRoutePattern}/review/paper`,
+    ...requirePermissionOptions('transcribe'),
     fields: reviewOnPaperFields,
     values: () => ({agrees: 'yes', on: deps.clock.today()}),
     version: (row) => row.version,
-    check: checkReview,
+    check: validateAppraisalReview,
     run: (tx, {id}, input, {version}) => recordReviewOnPaper(tx, deps, id, {...input, version}),
     flash: 'appraisal.said.reviewed',
   })
   form('acknowledge', {
-    postTo: `${one}/acknowledgement`,
-    run: (tx, {id}, _, {version}) => acknowledge(tx, id, version),
+    postTo: `${appraisalRoutePattern}/acknowledgement`,
+    run: (tx, {id}, _, {version}) => acknowledgeAppraisal(tx, id, version),
     flash: 'appraisal.said.acknowledged',
   })
   form('toldOnPaper', {
-    path: `${one}/paper`,
-    ...openTo('witness'),
-    fields: toldOnPaperFields,
+    path: `${appraisalRoutePattern}/paper`,
+    ...requirePermissionOptions('witness'),
+    fields: paperAcknowledgementFields,
     values: () => ({signed: 'yes', on: deps.clock.today()}),
     version: (row) => row.version,
     check: ({signed, witness}) =>
       signed === false && witness === null ? [problemAt('witness', 'appraisal.problem.witness')] : [],
-    run: (tx, {id}, input, {version}) => recordToldOnPaper(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => recordAcknowledgementOnPaper(tx, id, {...input, version}),
     flash: 'appraisal.said.toldOnPaper',
   })
   form('develop', {
-    path: `${one}/development/new`,
-    postTo: `${one}/development`,
-    ...openTo('develop'),
+    path: `${appraisalRoutePattern}/development/new`,
+    postTo: `${appraisalRoutePattern}/development`,
+    ...requirePermissionOptions('develop'),
     fields: developmentFields,
     run: (tx, {id}, input) => planDevelopment(tx, id, input),
     flash: 'appraisal.said.planned',
   })
   form('dropDevelopment', {
-    postTo: `${one}/development/:entry/removal`,
+    postTo: `${appraisalRoutePattern}/development/:entry/removal`,
     ...withdrawalButton(deps, developmentWithdrawal, 'entry'),
     flash: 'appraisal.said.dropped',
   })
   form('grieve', {
-    path: `${one}/grievances/new`,
-    postTo: `${one}/grievances`,
-    ...openTo('grieve'),
+    path: `${appraisalRoutePattern}/grievances/new`,
+    postTo: `${appraisalRoutePattern}/grievances`,
+    ...requirePermissionOptions('grieve'),
     fields: grievanceFields,
     values: () => ({filedOn: deps.clock.today()}),
-    run: (tx, {id}, input) => fileGrievance(tx, id, input),
+    run: (tx, {id}, input) => fileAppraisalGrievance(tx, id, input),
     flash: 'appraisal.said.grieved',
   })
   form('outcome', {
-    path: `${one}/grievances/:grievance`,
-    load: (ctx: Ctx) => grievanceOf(ctx, deps, 'edit'),
-    fields: outcomeFields,
+    path: `${appraisalRoutePattern}/grievances/:grievance`,
+    load: (ctx: Ctx) => loadRequestedGrievance(ctx, deps, 'edit'),
+    fields: grievanceOutcomeFields,
     values: () => ({decidedOn: deps.clock.today()}),
     version: ({entry}) => entry.version,
     page: ({entry}) => ({lead: entry.reason}),
-    run: (tx, {id, entry}, input, {version}) => recordOutcome(tx, id, entry.id, {...input, version}),
+    run: (tx, {id, entry}, input, {version}) => recordGrievanceOutcome(tx, id, entry.id, {...input, version}),
     flash: 'appraisal.said.decided',
   })
   for (const [name, action, withdrawal] of [
     ['withdrawal', 'withdraw', grievanceWithdrawal],
-    ['reopening', 'edit', outcomeWithdrawal],
+    ['reopening', 'edit', grievanceOutcomeWithdrawal],
   ] as const)
     form(`grievance.${name}`, {
-      path: `${one}/grievances/:grievance/${name}`,
-      load: (ctx: Ctx) => grievanceOf(ctx, deps, action),
+      path: `${appraisalRoutePattern}/grievances/:grievance/${name}`,
+      load: (ctx: Ctx) => loadRequestedGrievance(ctx, deps, action),
       ...withdrawalForm(deps, withdrawal),
     })
   form('correction', {
-    path: `${one}/correction`,
+    path: `${appraisalRoutePattern}/correction`,
     async load(ctx: Ctx) {
-      const row = await formOf(ctx, deps)
+      const row = await loadRequestedAppraisal(ctx, deps)
       if (!can(ctx.state.caller.ability, 'edit', appraisalSubject, row)) throw forbidden()
       return {...row, ability: ctx.state.caller.ability}
     },
     requireOpen(row) {
-      if (stepsToTakeBack(row).length === 0) throw conflict('appraisal.problem.nothingToTakeBack')
+      if (listReversibleAppraisalSteps(row).length === 0) throw conflict('appraisal.problem.nothingToTakeBack')
     },
     fields: {
       step: field.radios(reversibleSteps, 'appraisal.correction.step', {label: 'appraisal.correction.which'}),
       reason: correctionReason,
     },
-    widgets: (row, t) => ({step: {options: optionsOf(stepsToTakeBack(row), 'appraisal.correction.step', t)}}),
+    widgets: (row, t) => ({step: {options: buildTranslatedOptions(listReversibleAppraisalSteps(row), 'appraisal.correction.step', t)}}),
     version: (row) => row.version,
     async follows(db, {id, ability}, t) {
-      const {state, score, toldOn} = await forms.require(db, ability, id, 'edit')
+      const {state, score, toldOn} = await appraisalForms.require(db, ability, id, 'edit')
       return [
         {label: t('appraisal.one'), value: t(`appraisal.state.${state}`)},
-        {label: t('appraisal.correction.inFile'), value: toldOn && formatScore(score)},
+        {label: t('appraisal.correction.inFile'), value: toldOn && formatAppraisalScore(score)},
       ]
     },
-    run: (tx, row, input, {version}) => takeBackStep(tx, row, {...input, version}),
+    run: (tx, row, input, {version}) => revertAppraisalStep(tx, row, {...input, version}),
   })
 }
 
-async function grievanceOf(ctx: Ctx, deps: Deps, action: Action<'AppraisalGrievance'>) {
-  const row = await formOf(ctx, deps)
+async function loadRequestedGrievance(ctx: Ctx, deps: Deps, action: Action<'AppraisalGrievance'>) {
+  const row = await loadRequestedAppraisal(ctx, deps)
   const {ability} = ctx.state.caller
-  const entry = (await grievancesOf(deps.db, ability, row.id)).find(({id}) => id === ctx.params.grievance)
+  const entry = (await listAppraisalGrievances(deps.db, ability, row.id)).find(({id}) => id === ctx.params.grievance)
   if (!entry) throw notFound()
   if (!can(ability, action, grievanceSubject, entry)) throw forbidden()
   return {...row, entry}
@@ -179,6 +179,6 @@ async function grievanceOf(ctx: Ctx, deps: Deps, action: Action<'AppraisalGrieva
  * Loads the appraisal identified in the URL.
  * @throws Refusal not-found if it does not exist or the user may not see it.
  */
-export async function formOf(ctx: Ctx, deps: Deps) {
-  return orNotFound(await visibleAppraisal(deps.db, ctx.state.caller.ability, idParam(ctx)))
+export async function loadRequestedAppraisal(ctx: Ctx, deps: Deps) {
+  return orNotFound(await findVisibleAppraisal(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }

@@ -1,13 +1,13 @@
 import type {Abilities, ConditionSource, DefineAbilities, Office} from '#core'
-import {notLeftBehind, servingOfficial} from '../ties.store.ts'
-import type {AppraisalState, RoundState} from './tables.ts'
+import {excludeFormerUnitRecords, getServingOfficialId} from '../ties.store.ts'
+import type {AppraisalState, AppraisalRoundState} from './tables.ts'
 
-const publicStates: RoundState[] = ['announced', 'open', 'told', 'destroyed']
+const publicStates: AppraisalRoundState[] = ['announced', 'open', 'told', 'destroyed']
 const afterScoring: AppraisalState[] = ['scored', 'forwarded', 'reviewed', 'told', 'acknowledged']
 const afterForwarding = afterScoring.slice(1)
 const underReview: AppraisalState[] = ['scored', 'forwarded']
-const untold: AppraisalState[] = ['under-way', 'scored', 'forwarded', 'reviewed']
-export const toldStates: AppraisalState[] = ['told', 'acknowledged']
+const unreleasedStates: AppraisalState[] = ['under-way', 'scored', 'forwarded', 'reviewed']
+export const releasedStates: AppraisalState[] = ['told', 'acknowledged']
 
 /**
  * Grants the permissions of an official's superiors. `as` returns the condition under which the user is an appraisal's
@@ -17,17 +17,17 @@ function allowSuperior(
   allow: Abilities['allow'],
   as: (place: 'assessor' | 'reviewer' | 'upper') => Record<string, ConditionSource[string]>,
 ): void {
-  const whenCome = [
+  const readConditions = [
     as('assessor'),
     {...as('reviewer'), state: {$in: afterScoring}},
     {...as('upper'), state: {$in: afterForwarding}},
   ]
   for (const subject of ['Appraisal', 'AppraisalResult'] as const)
-    for (const which of whenCome) allow('read', subject, which)
+    for (const which of readConditions) allow('read', subject, which)
   allow('review', 'Appraisal', {...as('reviewer'), state: 'scored'})
   allow('review', 'Appraisal', {...as('upper'), state: 'forwarded'})
   allow('witness', 'Appraisal', {...as('assessor'), state: 'told'})
-  allow('develop', 'Appraisal', {...as('assessor'), state: {$in: untold}})
+  allow('develop', 'Appraisal', {...as('assessor'), state: {$in: unreleasedStates}})
   allow(['read', 'assess'], 'AppraisalShare', as('assessor'))
 }
 
@@ -40,12 +40,12 @@ function allowSuperior(
  */
 export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, tied, units, mandates}) => {
   if (actor.kind !== 'account') return
-  const rulers = ['governor', 'deputy-governor', 'head-of-office'] as const
-  const keepers = ['hr-head', 'hr-officer'] as const
-  if (actor.officialId !== null || has(...rulers)) allow('read', 'AppraisalRound', {state: {$in: publicStates}})
-  if (has(...rulers)) allow('read', 'AppraisalRound', {unitId: {$in: units(...rulers)}})
-  if (has(...keepers)) {
-    const inOwnUnits = {unitId: {$in: units(...keepers)}}
+  const executiveRoles = ['governor', 'deputy-governor', 'head-of-office'] as const
+  const hrRoles = ['hr-head', 'hr-officer'] as const
+  if (actor.officialId !== null || has(...executiveRoles)) allow('read', 'AppraisalRound', {state: {$in: publicStates}})
+  if (has(...executiveRoles)) allow('read', 'AppraisalRound', {unitId: {$in: units(...executiveRoles)}})
+  if (has(...hrRoles)) {
+    const inOwnUnits = {unitId: {$in: units(...hrRoles)}}
     for (const subject of ['AppraisalRound', 'Appraisal', 'AppraisalGrievance', 'UnitAssessor'] as const)
       allow(['read', 'edit'], subject, inOwnUnits)
     for (const subject of ['AppraisalResult', 'AppraisalShare'] as const) allow('read', subject, inOwnUnits)
@@ -53,7 +53,7 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
     allow('transcribe', 'Appraisal', {...inOwnUnits, state: {$in: underReview}})
     allow('transcribe', 'AppraisalShare', {...inOwnUnits, state: {$in: ['agreeing', 'under-way']}})
     allow('transcribe', 'AppraisalShare', {...inOwnUnits, onPaper: 1})
-    allow('appraise', 'Unit', {id: {$in: units(...keepers)}})
+    allow('appraise', 'Unit', {id: {$in: units(...hrRoles)}})
   }
   if (has('unit-head'))
     for (const subject of ['Appraisal', 'AppraisalResult'] as const)
@@ -65,18 +65,18 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
     if (mandate.office === 'governor' && mandate.matters === null) allowOffice('governor', covered)
   const {officialId} = actor
   if (officialId === null) return
-  if (servingOfficial({actor, tied}))
-    allowSuperior(allow, (place) => ({[`${place}Id`]: officialId, ...notLeftBehind(tied)}))
+  if (getServingOfficialId({actor, tied}))
+    allowSuperior(allow, (place) => ({[`${place}Id`]: officialId, ...excludeFormerUnitRecords(tied)}))
   const own = {officialId}
   forbid(['assess', 'transcribe'], 'AppraisalShare', own)
   forbid(['review', 'transcribe', 'witness', 'edit'], 'Appraisal', own)
   forbid('edit', 'AppraisalGrievance', own)
-  forbid('read', 'AppraisalResult', {...own, state: {$in: untold}})
-  allow('read', 'AppraisalResult', {...own, state: {$in: toldStates}})
+  forbid('read', 'AppraisalResult', {...own, state: {$in: unreleasedStates}})
+  allow('read', 'AppraisalResult', {...own, state: {$in: releasedStates}})
   allow('read', 'Appraisal', own)
   allow(['read', 'self-assess'], 'AppraisalShare', own)
-  allow('develop', 'Appraisal', {...own, state: {$in: untold}})
+  allow('develop', 'Appraisal', {...own, state: {$in: unreleasedStates}})
   allow('acknowledge', 'Appraisal', {...own, state: 'told'})
-  allow('grieve', 'Appraisal', {...own, state: {$in: toldStates}})
+  allow('grieve', 'Appraisal', {...own, state: {$in: releasedStates}})
   allow(['read', 'withdraw'], 'AppraisalGrievance', own)
 }

@@ -1,35 +1,35 @@
 // The actions on a scored appraisal: superiors review it, HR releases the result, and the official acknowledges it or
 // files a grievance. Steps and grievances entered in error can be withdrawn.
 
-import {type Action, type Deps, differs, type Reasoned, type Tx} from '#core'
+import {type Action, type Deps, hasChangedFields, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
-import {isOwnFile, noteSuperior} from '#modules/personnel'
-import {formsObjectedTo, hasOpenList} from '../calibration/screening/index.ts'
-import {editableRound} from '../round/round.actions.ts'
-import {roundById, rounds} from '../round/round.store.ts'
-import type {Development, GrievanceInput, Outcome, Review, ReviewOnPaper, ToldOnPaper} from './appraisal.fields.ts'
-import {deleteReviews, sharesOfForm, someUntold, tellReviewed} from './appraisal.store.ts'
-import {appraisalSubject, type ReversibleStep, stepsToTakeBack} from './appraisal.ts'
-import {fileResults, unfileResult} from './file-results.actions.ts'
-import {houseAsOf} from './house.store.ts'
-import {developments, forms, grievances, results, reviews} from './records.store.ts'
-import {takeBack} from './share.actions.ts'
-import {openPlaces} from './succession.actions.ts'
+import {isOwnFile, recordSuperiorSignature} from '#modules/personnel'
+import {countObjectedAppraisals, hasUndecidedListObjection} from '../calibration/screening/index.ts'
+import {lockEditableAppraisalRound} from '../round/round.actions.ts'
+import {roundById, appraisalRounds} from '../round/round.store.ts'
+import type {AppraisalDevelopmentInput, GrievanceInput, GrievanceOutcomeInput, AppraisalReviewInput, ReviewOnPaper, PaperAcknowledgementInput} from './appraisal.fields.ts'
+import {deleteAppraisalReviews, listAppraisalShares, hasUnreleasedResults, markReviewedResultsReleased} from './appraisal.store.ts'
+import {appraisalSubject, type ReversibleStep, listReversibleAppraisalSteps} from './appraisal.ts'
+import {addResultsToPersonnelFiles, removeResultFromPersonnelFile} from './file-results.actions.ts'
+import {loadHierarchyWithSuccessors} from './house.store.ts'
+import {appraisalDevelopments, appraisalForms, appraisalGrievances, appraisalResultEntity, appraisalReviews} from './records.store.ts'
+import {resetAppraisalScores} from './share.actions.ts'
+import {resolvePendingStepSuperiors} from './succession.actions.ts'
 import type {AppraisalTable} from './tables.ts'
 
 /**
  * Locks an appraisal and checks that the user may perform `action` on it.
  * @throws Refusal not-found or forbidden; conflict if `version` is stale.
  */
-async function lockForm(
+async function lockAppraisal(
   tx: Tx,
   id: string,
   action: Action<'Appraisal'>,
   version: number | null,
 ): Promise<AppraisalTable> {
-  if (!(await forms.one(tx.db, tx.ability, id))) throw notFound()
+  if (!(await appraisalForms.one(tx.db, tx.ability, id))) throw notFound()
   // Check the version before the permission, which depends on the status, so that a stale form gives a conflict error.
-  const form = await forms.locked(tx, id, version)
+  const form = await appraisalForms.locked(tx, id, version)
   tx.require(action, appraisalSubject, form)
   return form
 }
@@ -38,38 +38,38 @@ async function lockForm(
  * Records that a superior agrees with an appraisal's scores, or disagrees with a reason. The appraisal then goes to the
  * next superior, if there is one.
  */
-export async function reviewForm(tx: Tx, id: string, input: Review): Promise<void> {
-  const form = await lockForm(tx, id, 'review', input.version)
-  await takeReview(tx, form, {...input, on: tx.today, onPaper: false})
+export async function reviewAppraisal(tx: Tx, id: string, input: AppraisalReviewInput): Promise<void> {
+  const form = await lockAppraisal(tx, id, 'review', input.version)
+  await saveReview(tx, form, {...input, on: tx.today, onPaper: false})
 }
 
 /** HR records a review that was signed on the printed form. @throws Refusal invalid at `on` */
 export async function recordReviewOnPaper(tx: Tx, deps: Deps, id: string, input: ReviewOnPaper): Promise<void> {
-  let form = await lockForm(tx, id, 'transcribe', input.version)
+  let form = await lockAppraisal(tx, id, 'transcribe', input.version)
   if (input.on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
   const round = await roundById(tx.db, form.roundId)
   if (round && input.on < round.endsOn) throw invalidField('on', 'appraisal.problem.beforeEnd', {day: round.endsOn})
-  const last = (await sharesOfForm(tx.db, id)).at(-1)
+  const last = (await listAppraisalShares(tx.db, id)).at(-1)
   if (round && last) {
     // Attribute the review to the superior in office on its date, even if the appraisal has since passed to a
     // successor.
-    const places = openPlaces(await houseAsOf(tx.db, form.unitId, round, input.on), form, last)
-    if (differs(form, places)) {
-      await forms.update(tx, form, places)
-      form = await forms.locked(tx, id, null)
+    const places = resolvePendingStepSuperiors(await loadHierarchyWithSuccessors(tx.db, form.unitId, round, input.on), form, last)
+    if (hasChangedFields(form, places)) {
+      await appraisalForms.update(tx, form, places)
+      form = await appraisalForms.locked(tx, id, null)
     }
   }
   const superiorId = form.state === 'scored' ? form.reviewerId : form.upperId
-  await noteSuperior(tx, deps, 'appraisal-reviewed', {...form, superiorId}, input.on)
-  await takeReview(tx, form, {...input, onPaper: true})
+  await recordSuperiorSignature(tx, deps, 'appraisal-reviewed', {...form, superiorId}, input.on)
+  await saveReview(tx, form, {...input, onPaper: true})
 }
 
-type Taken = Omit<ReviewOnPaper, 'version'> & {onPaper: boolean}
+type ReviewDetails = Omit<ReviewOnPaper, 'version'> & {onPaper: boolean}
 
-async function takeReview(tx: Tx, form: AppraisalTable, {agrees, reason, on, onPaper}: Taken): Promise<void> {
+async function saveReview(tx: Tx, form: AppraisalTable, {agrees, reason, on, onPaper}: ReviewDetails): Promise<void> {
   const step = form.state === 'scored' ? 'reviewer' : 'upper'
   const hasUpper = form.upperId !== null || form.upperOffice !== null
-  await forms.update(tx, form, {state: step === 'reviewer' && hasUpper ? 'forwarded' : 'reviewed'})
+  await appraisalForms.update(tx, form, {state: step === 'reviewer' && hasUpper ? 'forwarded' : 'reviewed'})
   const review = {
     appraisalId: form.id,
     step,
@@ -79,7 +79,7 @@ async function takeReview(tx: Tx, form: AppraisalTable, {agrees, reason, on, onP
     onPaper: onPaper ? 1 : 0,
   } as const
   const verb = `${agrees ? 'agreed-to' : 'differed-from'}${onPaper ? '-on-paper' : ''}`
-  await reviews.add(tx, review, verb, {unitId: form.unitId, ...(reason && {reason})})
+  await appraisalReviews.add(tx, review, verb, {unitId: form.unitId, ...(reason && {reason})})
 }
 
 /**
@@ -88,77 +88,77 @@ async function takeReview(tx: Tx, form: AppraisalTable, {agrees, reason, on, onP
  * @returns The number of results released.
  * @throws Refusal conflict if nothing is reviewed, or an objection of the screening committee is undecided.
  */
-export async function tellResults(tx: Tx, roundId: string): Promise<number> {
-  const round = await editableRound(tx, roundId, 'open', 'told')
-  if (await hasOpenList(tx.db, roundId)) throw conflict('calibration.problem.listOpen')
-  const count = await tellReviewed(tx.db, roundId, tx.today)
+export async function releaseAppraisalResults(tx: Tx, roundId: string): Promise<number> {
+  const round = await lockEditableAppraisalRound(tx, roundId, 'open', 'told')
+  if (await hasUndecidedListObjection(tx.db, roundId)) throw conflict('calibration.problem.listOpen')
+  const count = await markReviewedResultsReleased(tx.db, roundId, tx.today)
   if (count === 0) {
-    const objected = await formsObjectedTo(tx.db, roundId)
+    const objected = await countObjectedAppraisals(tx.db, roundId)
     if (objected > 0) throw new Refusal('conflict', {key: 'calibration.problem.formsOpen', values: {count: objected}})
     throw conflict('appraisalRound.problem.noneReviewed')
   }
-  const state = (await someUntold(tx.db, roundId)) ? 'open' : 'told'
-  await rounds.change(tx, round, {state, toldOn: round.toldOn ?? tx.today}, 'results-told', {after: {count}})
-  await fileResults(tx, round)
+  const state = (await hasUnreleasedResults(tx.db, roundId)) ? 'open' : 'told'
+  await appraisalRounds.change(tx, round, {state, toldOn: round.toldOn ?? tx.today}, 'results-told', {after: {count}})
+  await addResultsToPersonnelFiles(tx, round)
   return count
 }
 
-export async function acknowledge(tx: Tx, id: string, version: number): Promise<void> {
-  const form = await lockForm(tx, id, 'acknowledge', version)
-  await forms.change(tx, form, {state: 'acknowledged', acknowledgedOn: tx.today}, 'acknowledged')
+export async function acknowledgeAppraisal(tx: Tx, id: string, version: number): Promise<void> {
+  const form = await lockAppraisal(tx, id, 'acknowledge', version)
+  await appraisalForms.change(tx, form, {state: 'acknowledged', acknowledgedOn: tx.today}, 'acknowledged')
 }
 
 /**
  * Records that the official signed the printed result, or refused to, and who witnessed the refusal. @throws Refusal
  * invalid at `on`
  */
-export async function recordToldOnPaper(tx: Tx, id: string, input: ToldOnPaper): Promise<void> {
-  const form = await lockForm(tx, id, 'witness', input.version)
+export async function recordAcknowledgementOnPaper(tx: Tx, id: string, input: PaperAcknowledgementInput): Promise<void> {
+  const form = await lockAppraisal(tx, id, 'witness', input.version)
   const {signed, on, witness, reason} = input
   if (on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
   if (form.toldOn !== null && on < form.toldOn)
     throw invalidField('on', 'appraisal.problem.beforeTold', {day: form.toldOn})
   const refusal = signed ? {} : {refusalWitness: witness, refusalReason: reason}
   const verb = signed ? 'acknowledged-on-paper' : 'acknowledgement-refused'
-  await forms.change(tx, form, {state: 'acknowledged', acknowledgedOn: on, ...refusal}, verb)
+  await appraisalForms.change(tx, form, {state: 'acknowledged', acknowledgedOn: on, ...refusal}, verb)
 }
 
 /**
  * Adds a development need to an appraisal. Both the official and the appraiser may do so.
  * @throws Refusal forbidden once the result has been released.
  */
-export async function planDevelopment(tx: Tx, id: string, input: Development): Promise<void> {
-  const {unitId} = await lockForm(tx, id, 'develop', null)
-  await developments.add(tx, {appraisalId: id, ...input}, 'development-planned', {unitId})
+export async function planDevelopment(tx: Tx, id: string, input: AppraisalDevelopmentInput): Promise<void> {
+  const {unitId} = await lockAppraisal(tx, id, 'develop', null)
+  await appraisalDevelopments.add(tx, {appraisalId: id, ...input}, 'development-planned', {unitId})
 }
 
-export const developmentWithdrawal = developments.withdrawal({
-  parent: (tx, id) => lockForm(tx, id, 'develop', null),
+export const developmentWithdrawal = appraisalDevelopments.withdrawal({
+  parent: (tx, id) => lockAppraisal(tx, id, 'develop', null),
   version: 'none',
-  apply: (tx, entry, _, {parent: {unitId}}) => developments.remove(tx, entry, 'development-dropped', {unitId}),
+  apply: (tx, entry, _, {parent: {unitId}}) => appraisalDevelopments.remove(tx, entry, 'development-dropped', {unitId}),
 })
 
 /** Records that the official has complained about the result, and to whom. @throws Refusal invalid at `filedOn` */
-export async function fileGrievance(tx: Tx, id: string, input: GrievanceInput): Promise<void> {
-  const form = await lockForm(tx, id, 'grieve', null)
+export async function fileAppraisalGrievance(tx: Tx, id: string, input: GrievanceInput): Promise<void> {
+  const form = await lockAppraisal(tx, id, 'grieve', null)
   if (input.filedOn > tx.today) throw invalidField('filedOn', 'appraisal.problem.notYet')
   if (form.toldOn !== null && input.filedOn < form.toldOn)
     throw invalidField('filedOn', 'appraisal.problem.beforeTold', {day: form.toldOn})
   const {officialId, unitId} = form
-  await grievances.add(tx, null, {appraisalId: id, officialId, unitId, ...input}, 'filed')
+  await appraisalGrievances.add(tx, null, {appraisalId: id, officialId, unitId, ...input}, 'filed')
 }
 
 /** Records how a grievance was decided. @throws Refusal invalid at `decidedOn`; conflict: already decided */
-export async function recordOutcome(tx: Tx, id: string, grievanceId: string, input: Outcome): Promise<void> {
+export async function recordGrievanceOutcome(tx: Tx, id: string, grievanceId: string, input: GrievanceOutcomeInput): Promise<void> {
   const {version, ...outcome} = input
-  const row = await grievances.lockForUpdate(tx, grievanceId, 'edit', version)
+  const row = await appraisalGrievances.lockForUpdate(tx, grievanceId, 'edit', version)
   if (row.appraisalId !== id) throw notFound()
   if (await isOwnFile(tx, row.officialId)) throw forbidden()
   if (row.decidedOn !== null) throw conflict('refusal.changed')
   if (outcome.decidedOn > tx.today) throw invalidField('decidedOn', 'appraisal.problem.notYet')
   if (outcome.decidedOn < row.filedOn)
     throw invalidField('decidedOn', 'appraisal.problem.beforeFiled', {day: row.filedOn})
-  await grievances.change(tx, row, outcome, 'decided')
+  await appraisalGrievances.change(tx, row, outcome, 'decided')
 }
 
 
@@ -168,42 +168,42 @@ const unacknowledged = {acknowledgedOn: null, refusalWitness: null, refusalReaso
  * Reverts a step of an appraisal and all later steps. A released result is removed from the personnel file until it is
  * released again.
  */
-export async function takeBackStep(
+export async function revertAppraisalStep(
   tx: Tx,
   {id, roundId}: {id: string; roundId: string},
-  {step, reason, version}: Reasoned & {step: ReversibleStep; version: number},
+  {step, reason, version}: ReasonOnlyInput & {step: ReversibleStep; version: number},
 ): Promise<void> {
-  const round = await rounds.locked(tx, roundId, null)
-  const form = await forms.lockForUpdate(tx, id, 'edit', version)
-  if (!stepsToTakeBack(form).includes(step)) throw invalidField('step', 'form.choiceUnknown')
+  const round = await appraisalRounds.locked(tx, roundId, null)
+  const form = await appraisalForms.lockForUpdate(tx, id, 'edit', version)
+  if (!listReversibleAppraisalSteps(form).includes(step)) throw invalidField('step', 'form.choiceUnknown')
   if (step === 'acknowledgement')
-    return forms.change(tx, form, {...unacknowledged, state: 'told'}, 'acknowledgement-taken-back', {reason})
+    return appraisalForms.change(tx, form, {...unacknowledged, state: 'told'}, 'acknowledgement-taken-back', {reason})
   if (form.toldOn !== null) {
     // Record this in the appraisal's history, which the official can still read, so that they see why the result
     // disappeared.
-    await forms.change(tx, form, {...unacknowledged, toldOn: null}, 'telling-taken-back', {reason})
-    await unfileResult(tx, round, form, reason)
-    if (round.state === 'told') await rounds.change(tx, round, {state: 'open'}, 'reopened')
+    await appraisalForms.change(tx, form, {...unacknowledged, toldOn: null}, 'telling-taken-back', {reason})
+    await removeResultFromPersonnelFile(tx, round, form, reason)
+    if (round.state === 'told') await appraisalRounds.change(tx, round, {state: 'open'}, 'reopened')
   }
   if (step === 'scores')
-    return results.tell(tx, form, 'share-reopened', {
-      ...(await takeBack(tx, form, await sharesOfForm(tx.db, id))),
+    return appraisalResultEntity.tell(tx, form, 'share-reopened', {
+      ...(await resetAppraisalScores(tx, form, await listAppraisalShares(tx.db, id))),
       reason,
     })
-  await deleteReviews(tx.db, id)
-  await results.change(tx, form, {state: 'scored'}, 'reviews-taken-back', {reason})
+  await deleteAppraisalReviews(tx.db, id)
+  await appraisalResultEntity.change(tx, form, {state: 'scored'}, 'reviews-taken-back', {reason})
 }
 
 /**
  * Withdraws a grievance about an appraisal.
  * @throws Refusal forbidden if the user may not withdraw it; conflict if it has been decided.
  */
-export const grievanceWithdrawal = grievances.withdrawal({
+export const grievanceWithdrawal = appraisalGrievances.withdrawal({
   action: 'withdraw',
-  async apply(tx, row, {reason}: Reasoned) {
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
     if (row.decidedOn !== null) throw conflict('appraisal.problem.grievanceDecided')
-    const {roundId} = await forms.require(tx.db, tx.ability, row.appraisalId, 'read')
-    await grievances.remove(tx, row, 'withdrawn', {before: {appraisalRoundId: roundId}, reason})
+    const {roundId} = await appraisalForms.require(tx.db, tx.ability, row.appraisalId, 'read')
+    await appraisalGrievances.remove(tx, row, 'withdrawn', {before: {appraisalRoundId: roundId}, reason})
   },
 })
 
@@ -211,10 +211,10 @@ export const grievanceWithdrawal = grievances.withdrawal({
  * Withdraws the recorded outcome of a grievance, which reopens it.
  * @throws Refusal conflict if it has no outcome.
  */
-export const outcomeWithdrawal = grievances.withdrawal({
+export const grievanceOutcomeWithdrawal = appraisalGrievances.withdrawal({
   action: 'edit',
-  async apply(tx, row, {reason}: Reasoned) {
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
     if (row.decidedOn === null) throw conflict('refusal.changed')
-    await grievances.change(tx, row, {outcome: null, decidedOn: null}, 'reopened', {reason})
+    await appraisalGrievances.change(tx, row, {outcome: null, decidedOn: null}, 'reopened', {reason})
   },
 })

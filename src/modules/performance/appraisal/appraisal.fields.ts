@@ -1,36 +1,36 @@
 // The form fields for reviewing and acknowledging an appraisal, planning development and recording a grievance.
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {problemAt} from '#web/fields'
-import {yesOrNo} from '../forms.ts'
+import {requiredYesNoField} from '../forms.ts'
 
-export const reviewFields = {
-  agrees: yesOrNo('appraisal.review.agrees', 'appraisal.review.differs'),
+export const appraisalReviewFields = {
+  agrees: requiredYesNoField('appraisal.review.agrees', 'appraisal.review.differs'),
   reason: field.textarea(4000, {optional: true, help: 'appraisal.field.reasonHelp'}),
 }
-export type Review = Versioned<typeof reviewFields>
+export type AppraisalReviewInput = VersionedInput<typeof appraisalReviewFields>
 
 /** Validates that a reviewer who disagrees gives a reason. */
-export const checkReview = ({agrees, reason}: Partial<Review>) =>
+export const validateAppraisalReview = ({agrees, reason}: Partial<AppraisalReviewInput>) =>
   agrees === false && reason === null ? [problemAt('reason', 'appraisal.problem.reason')] : []
 
-export const reviewOnPaperFields = {...reviewFields, on: field.actDay({label: 'appraisal.field.signedOn'})}
-export type ReviewOnPaper = Versioned<typeof reviewOnPaperFields>
+export const reviewOnPaperFields = {...appraisalReviewFields, on: field.actDay({label: 'appraisal.field.signedOn'})}
+export type ReviewOnPaper = VersionedInput<typeof reviewOnPaperFields>
 
 /** The form fields for recording that the official signed the printed result, or refused to sign before a witness. */
-export const toldOnPaperFields = {
-  signed: yesOrNo('appraisal.toldOnPaper.signed', 'appraisal.toldOnPaper.refused'),
+export const paperAcknowledgementFields = {
+  signed: requiredYesNoField('appraisal.toldOnPaper.signed', 'appraisal.toldOnPaper.refused'),
   on: field.actDay(),
   witness: field.text(240, {optional: true, help: 'appraisal.field.witnessHelp'}),
   reason: field.textarea(4000, {optional: true, label: 'appraisal.field.refusalReason'}),
 }
-export type ToldOnPaper = Versioned<typeof toldOnPaperFields>
+export type PaperAcknowledgementInput = VersionedInput<typeof paperAcknowledgementFields>
 
 export const developmentFields = {
   need: field.text(1000),
   way: field.text(1000),
   period: field.text(240, {width: 'medium', label: 'appraisal.field.developmentPeriod'}),
 }
-export type Development = Input<typeof developmentFields>
+export type AppraisalDevelopmentInput = Input<typeof developmentFields>
 
 export const grievanceFields = {
   reason: field.textarea(20_000, {rows: 8, label: 'appraisal.field.grievance'}),
@@ -39,5 +39,5 @@ export const grievanceFields = {
 }
 export type GrievanceInput = Input<typeof grievanceFields>
 
-export const outcomeFields = {outcome: field.textarea(20_000, {rows: 6}), decidedOn: field.actDay()}
-export type Outcome = Versioned<typeof outcomeFields>
+export const grievanceOutcomeFields = {outcome: field.textarea(20_000, {rows: 6}), decidedOn: field.actDay()}
+export type GrievanceOutcomeInput = VersionedInput<typeof grievanceOutcomeFields>

@@ -1,21 +1,21 @@
 import {type Action, can} from '#core'
-import {type History, historyModel} from '#services/history'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {bangkokDay, formatDay, fullName} from '#thai'
 import {confirmButton, fact, type PageReader, pageHead} from '#web'
-import {dueOn, stepOf, steps} from '../calibration/step.ts'
+import {getAppraisalStepDueDate, getPendingAppraisalStep, appraisalSteps} from '../calibration/step.ts'
 import {formatWeight} from '../decimal.ts'
 import {appraisalsPath, roundName, roundPath} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {
   appraisalSubject,
-  formPath,
+  appraisalFormPath,
   grievanceSubject,
-  isFromPaper,
-  resultSubject,
-  stateTones,
-  stepsToTakeBack,
+  isImportedAppraisal,
+  appraisalResultSubject,
+  appraisalStateTones,
+  listReversibleAppraisalSteps,
 } from './appraisal.ts'
-import {formatScore, type Names, shareShown, superiorName} from './share-card.page.ts'
+import {formatAppraisalScore, type OfficialAndUnitNames, buildAppraisalShareCard, superiorName} from './share-card.page.ts'
 import type {
   AppraisalDevelopmentTable,
   AppraisalGrievanceTable,
@@ -26,17 +26,17 @@ import type {
 } from './tables.ts'
 
 
-const [first, ...others] = steps
+const [first, ...others] = appraisalSteps
 /**
  * The stages in an appraisal's progress bar: the steps of `progress.ts`, with the official's self-assessment inserted
  * after the first.
  */
 const stages = [first, 'self', ...others] as const
-type Place = (typeof stages)[number]
+type Stage = (typeof stages)[number]
 
 /** Returns an appraisal's current stage, or null if it is complete. */
-function placeOf({state}: AppraisalRow, shares: readonly AppraisalShareTable[]): Place | null {
-  const step = stepOf(
+function getCurrentStage({state}: AppraisalRow, shares: readonly AppraisalShareTable[]): Stage | null {
+  const step = getPendingAppraisalStep(
     state,
     shares.some((share) => share.state === 'agreeing'),
   )
@@ -44,76 +44,76 @@ function placeOf({state}: AppraisalRow, shares: readonly AppraisalShareTable[]):
   return step === 'score' && waits ? 'self' : step
 }
 
-function stagesOf(form: AppraisalRow, shares: readonly AppraisalShareTable[], {t}: PageReader) {
-  const place = placeOf(form, shares)
+function buildStages(form: AppraisalRow, shares: readonly AppraisalShareTable[], {t}: PageReader) {
+  const place = getCurrentStage(form, shares)
   const at = place === null ? stages.length : stages.indexOf(place)
-  const assessedHimself = shares.every(({selfAssessedAt}) => selfAssessedAt !== null)
+  const isSelfAssessed = shares.every(({selfAssessedAt}) => selfAssessedAt !== null)
   return stages.map((step, index) => ({
     place: String(index + 1),
     label: t(`appraisal.way.${step}`),
-    done: index < at && (step !== 'self' || assessedHimself),
+    done: index < at && (step !== 'self' || isSelfAssessed),
     current: index === at,
-    on: index < at ? null : t('appraisal.way.by', {day: dueOn(step === 'self' ? 'score' : step, form)}),
+    on: index < at ? null : t('appraisal.way.by', {day: getAppraisalStepDueDate(step === 'self' ? 'score' : step, form)}),
   }))
 }
 
-export const formBadge = ({state}: Pick<AppraisalTable, 'state'>, {t}: Pick<PageReader, 't'>) => ({
-  tone: stateTones[state],
+export const appraisalStatusBadge = ({state}: Pick<AppraisalTable, 'state'>, {t}: Pick<PageReader, 't'>) => ({
+  tone: appraisalStateTones[state],
   label: t(`appraisal.state.${state}`),
 })
 
-export type FormContent = {
+export type AppraisalContent = {
   form: AppraisalRow
   shares: readonly AppraisalShareTable[]
   items: readonly AppraisalItemTable[]
   reviews: readonly AppraisalReviewTable[]
   development: readonly AppraisalDevelopmentTable[]
   grievances: readonly AppraisalGrievanceTable[]
-  names: Names
+  names: OfficialAndUnitNames
 }
 
-export type FormRead = FormContent & {history: History}
+export type AppraisalPageData = AppraisalContent & {history: RecordTimeline}
 
-export const crumbsOf = (form: AppraisalRow, reader: Pick<PageReader, 't'>) => [
+export const buildAppraisalCrumbs = (form: AppraisalRow, reader: Pick<PageReader, 't'>) => [
   {label: reader.t('appraisalRound.many'), href: appraisalsPath},
   {label: roundName({...form, number: form.roundNumber}, reader), href: roundPath(form.roundId)},
 ]
 
 /** Builds the model of an appraisal's page, `/appraisals/:id`. The result is included only if the user may see it. */
-export function appraisalPage(read: FormRead, reader: PageReader) {
+export function appraisalPage(read: AppraisalPageData, reader: PageReader) {
   const {form, shares, reviews, development, grievances, history} = read
   const {ability, lang, t} = reader
-  const path = formPath(form.id)
+  const path = appraisalFormPath(form.id)
   const may = (action: Action<'Appraisal'>) => can(ability, action, appraisalSubject, form)
-  const sees = can(ability, 'read', resultSubject, form)
+  const canSeeResult = can(ability, 'read', appraisalResultSubject, form)
   const develops = may('develop')
   const day = (of: string) => formatDay(of, lang, 'long')
-  const cards = shares.map((share) => shareShown(share, shares.length, read, sees, reader))
+  const cards = shares.map((share) => buildAppraisalShareCard(share, shares.length, read, canSeeResult, reader))
   return {
-    ...pageHead(fullName(form), ...crumbsOf(form, reader)),
-    status: isFromPaper(form) ? {tone: 'good', label: t('paperScores.badge')} : formBadge(form, reader),
+    ...pageHead(fullName(form), ...buildAppraisalCrumbs(form, reader)),
+    status: isImportedAppraisal(form) ? {tone: 'good', label: t('paperScores.badge')} : appraisalStatusBadge(form, reader),
     lead: [form.positionTitle, form.positionLevel, form.unitName].filter(Boolean).join(' · '),
-    way: isFromPaper(form) ? [] : stagesOf(form, shares, reader),
-    fromPaper: isFromPaper(form) ? t('paperScores.notice', {day: bangkokDay(form.scoredAt ?? form.recordedAt)}) : null,
+    way: isImportedAppraisal(form) ? [] : buildStages(form, shares, reader),
+    fromPaper: isImportedAppraisal(form) ? t('paperScores.notice', {day: bangkokDay(form.scoredAt ?? form.recordedAt)}) : null,
     corrected:
-      sees && !isFromPaper(form) && form.score !== null && (form.resultsScore ?? form.behaviourScore) === null
+      canSeeResult && !isImportedAppraisal(form) && form.score !== null && (form.resultsScore ?? form.behaviourScore) === null
         ? t('paperScores.corrected')
         : null,
-    withdraw: isFromPaper(form) && may('edit') ? `${path}/withdrawal` : null,
-    correct: may('edit') && stepsToTakeBack(form).length > 0 ? `${path}/correction` : null,
+    withdraw: isImportedAppraisal(form) && may('edit') ? `${path}/withdrawal` : null,
+    correct: may('edit') && listReversibleAppraisalSteps(form).length > 0 ? `${path}/correction` : null,
     print: `${path}/print`,
     review: may('review') ? `${path}/review` : null,
     reviewOnPaper: may('transcribe') && !may('review') ? `${path}/review/paper` : null,
     acknowledge: may('acknowledge') ? acknowledgeButton(form, path, reader) : null,
     toldOnPaper: may('witness') ? `${path}/paper` : null,
     grieve: may('grieve') ? `${path}/grievances/new` : null,
-    result: sees && form.score !== null ? resultOf(form, reader) : null,
-    pending: sees || form.state === 'under-way' ? null : t('appraisal.notTold'),
+    result: canSeeResult && form.score !== null ? buildResultTiles(form, reader) : null,
+    pending: canSeeResult || form.state === 'under-way' ? null : t('appraisal.notTold'),
     next: cards.flatMap(({ways: links}) => links).find(({main}) => main) ?? null,
     shares: cards,
-    reviews: sees
+    reviews: canSeeResult
       ? reviews.map((each) => ({
-          who: reviewerOf(each, read, reader),
+          who: getAppraisalReviewerName(each, read, reader),
           note: each.onPaper === 1 ? t('appraisal.review.recordedBy', {name: each.recordedByName}) : null,
           on: each.reviewedOn,
           badge: {
@@ -158,7 +158,7 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
           ? `${path}/grievances/${each.id}`
           : null,
     })),
-    facts: factsOf(read, reader),
+    facts: buildAppraisalFacts(read, reader),
     ...historyModel(history),
   }
 }
@@ -167,20 +167,20 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
  * Returns the reviewer's name. For a review signed on paper, this is the superior named on the appraisal rather than
  * the user who recorded it.
  */
-export function reviewerOf(
+export function getAppraisalReviewerName(
   {step, onPaper, recordedByName}: AppraisalReviewTable,
-  {form, names}: Pick<FormContent, 'form' | 'names'>,
+  {form, names}: Pick<AppraisalContent, 'form' | 'names'>,
   reader: Pick<PageReader, 't'>,
 ): string {
   if (onPaper === 0) return recordedByName
   return superiorName(form[`${step}Id`], form[`${step}Office`], names, reader) ?? recordedByName
 }
 
-const resultOf = (form: AppraisalRow, {t}: PageReader) => ({
+const buildResultTiles = (form: AppraisalRow, {t}: PageReader) => ({
   grade: form.grade,
   tiles: (['resultsScore', 'behaviourScore', 'score'] as const).map((name) => ({
     label: t(`appraisal.field.${name}`),
-    value: formatScore(form[name]) ?? '-',
+    value: formatAppraisalScore(form[name]) ?? '-',
     note:
       name === 'score'
         ? form.grade
@@ -204,7 +204,7 @@ const acknowledgeButton = ({version}: AppraisalRow, path: string, {t}: PageReade
     t,
   )
 
-function factsOf({form, names}: FormRead, reader: PageReader) {
+function buildAppraisalFacts({form, names}: AppraisalPageData, reader: PageReader) {
   const {lang, t} = reader
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
   const {assessorId, assessorOffice, reviewerId, reviewerOffice, upperId, upperOffice} = form
@@ -223,5 +223,5 @@ function factsOf({form, names}: FormRead, reader: PageReader) {
   ]
   // A missing appraiser is shown as missing. Other empty values are omitted, because the progress bar shows what is
   // still to come.
-  return facts.filter(({value}, at) => value !== null || (at === 1 && !isFromPaper(form)))
+  return facts.filter(({value}, at) => value !== null || (at === 1 && !isImportedAppraisal(form)))
 }

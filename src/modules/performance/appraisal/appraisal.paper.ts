@@ -1,14 +1,14 @@
 // The printed form, always in Thai: what was agreed and scored, with space for the signatures.
 
 import {type Ability, can, type Office, translator} from '#core'
-import {postName} from '#modules/personnel'
+import {formatPositionName} from '#modules/personnel'
 import {fullName} from '#thai'
 import {formatWeight} from '../decimal.ts'
-import {periodName} from '../round/round.paper.ts'
-import {schemeOf} from '../round/round.ts'
-import {type FormContent, reviewerOf} from './appraisal.page.ts'
-import {formPath, resultSubject} from './appraisal.ts'
-import {formatScore, superiorName} from './share-card.page.ts'
+import {formatAppraisalPeriod} from '../round/round.paper.ts'
+import {getRoundScheme} from '../round/round.ts'
+import {type AppraisalContent, getAppraisalReviewerName} from './appraisal.page.ts'
+import {appraisalFormPath, appraisalResultSubject} from './appraisal.ts'
+import {formatAppraisalScore, superiorName} from './share-card.page.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
 const thai = {t: translator('th')}
@@ -16,14 +16,14 @@ const empty = '-'
 
 /** Builds the model of the printed appraisal form. Scores are omitted if the user may not see them yet. */
 export function appraisalDocument(
-  {form, shares, items, reviews, development, names}: FormContent,
+  {form, shares, items, reviews, development, names}: AppraisalContent,
   ability: Ability,
   governor?: string,
 ) {
   const {t} = thai
-  const sees = can(ability, 'read', resultSubject, form)
+  const canSeeResult = can(ability, 'read', appraisalResultSubject, form)
   const round = {...form, number: form.roundNumber}
-  const about = schemeOf(form).about.th
+  const about = getRoundScheme(form).about.th
   const name = fullName(form)
   const {assessorId, assessorOffice, reviewerId, reviewerOffice, upperId, upperOffice} = form
   const signer = (id: string | null, office: Office | null) =>
@@ -35,15 +35,15 @@ export function appraisalDocument(
     {name: signer(upperId, upperOffice), post: 'ผู้บังคับบัญชาเหนือขึ้นไปอีกชั้นหนึ่ง'},
   ]
   return {
-    title: `แบบสรุป${about} ${name} ${periodName(round)}`,
+    title: `แบบสรุป${about} ${name} ${formatAppraisalPeriod(round)}`,
     crumbs: [],
-    back: formPath(form.id),
+    back: appraisalFormPath(form.id),
     head: `แบบสรุป${about}`,
-    period: periodName(round),
+    period: formatAppraisalPeriod(round),
     between: t('appraisal.paper.between', {from: form.startsOn, to: form.endsOn}),
     facts: [
       {label: 'ชื่อผู้รับการประเมิน', value: name},
-      {label: 'ตำแหน่ง', value: postName(form) || empty},
+      {label: 'ตำแหน่ง', value: formatPositionName(form) || empty},
       {label: 'หน่วยงาน', value: form.unitName},
     ],
     shares: shares.map((share) => ({
@@ -51,31 +51,31 @@ export function appraisalDocument(
         shares.length > 1
           ? t('appraisal.paper.share', {from: share.startsOn, to: share.endsOn, days: share.days})
           : null,
-      parts: partsOf(share, items, sees),
-      comment: sees ? share.comment : null,
+      parts: buildItemTables(share, items, canSeeResult),
+      comment: canSeeResult ? share.comment : null,
     })),
     summary: [
       {part: 'ผลสัมฤทธิ์ของงาน', weight: formatWeight(form.resultsWeight), score: form.resultsScore},
       {part: 'พฤติกรรมการปฏิบัติราชการ', weight: formatWeight(form.behaviourWeight), score: form.behaviourScore},
       {part: 'คะแนนรวม', weight: '100', score: form.score},
-    ].map((row) => ({...row, score: (sees && formatScore(row.score)) || empty})),
-    grade: sees ? form.grade : null,
-    reviews: sees
+    ].map((row) => ({...row, score: (canSeeResult && formatAppraisalScore(row.score)) || empty})),
+    grade: canSeeResult ? form.grade : null,
+    reviews: canSeeResult
       ? reviews.map((review) =>
           t(`appraisal.paper.${review.agrees === 1 ? 'agrees' : 'differs'}`, {
-            who: reviewerOf(review, {form, names}, thai),
+            who: getAppraisalReviewerName(review, {form, names}, thai),
             on: review.reviewedOn,
             reason: review.reason ?? '',
           }),
         )
       : [],
-    refused: sees && form.refusalWitness ? t('appraisal.refused', {witness: form.refusalWitness}) : null,
+    refused: canSeeResult && form.refusalWitness ? t('appraisal.refused', {witness: form.refusalWitness}) : null,
     development: development.map(({need, way, period}) => ({need, way, period})),
     signers: signers.flatMap((signer) => (signer.name === null ? [] : [{...signer, name: signer.name}])),
   }
 }
 
-const partsOf = ({id}: AppraisalShareTable, items: readonly AppraisalItemTable[], sees: boolean) =>
+const buildItemTables = ({id}: AppraisalShareTable, items: readonly AppraisalItemTable[], canSeeResult: boolean) =>
   (['result', 'competency'] as const).map((kind) => ({
     title: thai.t(`appraisal.part.${kind}`),
     rows: items
@@ -84,7 +84,7 @@ const partsOf = ({id}: AppraisalShareTable, items: readonly AppraisalItemTable[]
         place: number,
         name: target === null ? name : `${name} (เป้าหมาย ${target})`,
         weight: formatWeight(weight),
-        selfScore: formatScore(selfScore) ?? empty,
-        score: (sees && formatScore(score)) || empty,
+        selfScore: formatAppraisalScore(selfScore) ?? empty,
+        score: (canSeeResult && formatAppraisalScore(score)) || empty,
       })),
   }))

@@ -23,7 +23,7 @@ export const appraisalsWithNames = (db: Reader) =>
 
 export type AppraisalRow = Awaited<ReturnType<ReturnType<typeof appraisalsWithNames>['execute']>>[number]
 
-export const visibleAppraisal = (db: Reader, ability: Ability, id: string): Promise<AppraisalRow | undefined> =>
+export const findVisibleAppraisal = (db: Reader, ability: Ability, id: string): Promise<AppraisalRow | undefined> =>
   appraisalsWithNames(db)
     .where('appraisal.id', '=', id)
     .where(visible(ability, 'read', 'Appraisal', 'appraisal'))
@@ -32,7 +32,7 @@ export const visibleAppraisal = (db: Reader, ability: Ability, id: string): Prom
 export const appraisalById = (db: Reader, id: string): Promise<AppraisalRow | undefined> =>
   appraisalsWithNames(db).where('appraisal.id', '=', id).executeTakeFirst()
 
-export const visibleShare = (
+export const findVisibleAppraisalShare = (
   db: Reader,
   ability: Ability,
   appraisalId: string,
@@ -47,7 +47,7 @@ export const visibleShare = (
     .executeTakeFirst()
 
 /** Lists the segments (shares) of an appraisal, earliest first. */
-export const sharesOfForm = (db: Reader, appraisalId: string): Promise<AppraisalShareTable[]> =>
+export const listAppraisalShares = (db: Reader, appraisalId: string): Promise<AppraisalShareTable[]> =>
   db
     .selectFrom('appraisalShare')
     .selectAll()
@@ -57,7 +57,7 @@ export const sharesOfForm = (db: Reader, appraisalId: string): Promise<Appraisal
     .execute()
 
 /** Lists the items of these appraisal segments, with indicators before competencies. */
-export async function itemsOfShares(db: Reader, shareIds: readonly string[]): Promise<AppraisalItemTable[]> {
+export async function listAppraisalItems(db: Reader, shareIds: readonly string[]): Promise<AppraisalItemTable[]> {
   if (shareIds.length === 0) return []
   return db
     .selectFrom('appraisalItem')
@@ -68,13 +68,13 @@ export async function itemsOfShares(db: Reader, shareIds: readonly string[]): Pr
     .execute()
 }
 
-export const reviewsOf = (db: Reader, appraisalId: string): Promise<AppraisalReviewTable[]> =>
+export const listAppraisalReviews = (db: Reader, appraisalId: string): Promise<AppraisalReviewTable[]> =>
   db.selectFrom('appraisalReview').selectAll().where('appraisalId', '=', appraisalId).orderBy('id').execute()
 
-export const developmentOf = (db: Reader, appraisalId: string): Promise<AppraisalDevelopmentTable[]> =>
+export const listAppraisalDevelopmentNeeds = (db: Reader, appraisalId: string): Promise<AppraisalDevelopmentTable[]> =>
   db.selectFrom('appraisalDevelopment').selectAll().where('appraisalId', '=', appraisalId).orderBy('id').execute()
 
-export const grievancesOf = (db: Reader, ability: Ability, appraisalId: string): Promise<AppraisalGrievanceTable[]> =>
+export const listAppraisalGrievances = (db: Reader, ability: Ability, appraisalId: string): Promise<AppraisalGrievanceTable[]> =>
   db
     .selectFrom('appraisalGrievance')
     .selectAll()
@@ -84,7 +84,7 @@ export const grievancesOf = (db: Reader, ability: Ability, appraisalId: string):
     .execute()
 
 /** The names of officials and units, by id. */
-export async function namesOf(db: Reader, officialIds: readonly (string | null)[], unitIds: readonly string[]) {
+export async function loadOfficialAndUnitNames(db: Reader, officialIds: readonly (string | null)[], unitIds: readonly string[]) {
   const officials = [...new Set(officialIds.flatMap((id) => id ?? []))]
   const names = new Map<string, string>()
   if (officials.length > 0)
@@ -105,7 +105,7 @@ export async function namesOf(db: Reader, officialIds: readonly (string | null)[
 }
 
 /** Finds an official's appraiser in a round. Returns undefined if the official has no appraisal in that round. */
-export const assessorInRound = (db: Reader, roundId: string, officialId: string) =>
+export const findAssessorInRound = (db: Reader, roundId: string, officialId: string) =>
   db
     .selectFrom('appraisal')
     .select('assessorId')
@@ -113,24 +113,24 @@ export const assessorInRound = (db: Reader, roundId: string, officialId: string)
     .where('officialId', '=', officialId)
     .executeTakeFirst()
 
-export const updateItem = (db: Writer, id: string, changes: Partial<AppraisalItemTable>) =>
+export const updateAppraisalItem = (db: Writer, id: string, changes: Partial<AppraisalItemTable>) =>
   db.updateTable('appraisalItem').set(changes).where('id', '=', id).execute()
 
-export const insertItems = (db: Writer, rows: AppraisalItemTable[]) =>
+export const insertAppraisalItems = (db: Writer, rows: AppraisalItemTable[]) =>
   db.insertInto('appraisalItem').values(rows).execute()
 
-export const deleteItems = (db: Writer, ids: string[]) =>
+export const deleteAppraisalItems = (db: Writer, ids: string[]) =>
   db.deleteFrom('appraisalItem').where('id', 'in', ids).execute()
 
 /** Deletes the reviews of an appraisal, for use when its scores or reviews are withdrawn. */
-export const deleteReviews = (db: Writer, appraisalId: string) =>
+export const deleteAppraisalReviews = (db: Writer, appraisalId: string) =>
   db.deleteFrom('appraisalReview').where('appraisalId', '=', appraisalId).execute()
 
 /**
  * The SQL condition for appraisals that are reviewed and ready for release. It excludes those with an undecided
  * objection from the screening committee.
  */
-const isToBeTold = ({and, eb, not, exists, selectFrom}: ExpressionBuilder<Database, 'appraisal'>) =>
+const isReadyForRelease = ({and, eb, not, exists, selectFrom}: ExpressionBuilder<Database, 'appraisal'>) =>
   and([
     eb('appraisal.state', '=', 'reviewed'),
     not(
@@ -149,14 +149,14 @@ const isToBeTold = ({and, eb, not, exists, selectFrom}: ExpressionBuilder<Databa
  * Releases a round's pending imported results, and closes them at once because they are not acknowledged in Mukda.
  * @returns The number of results released.
  */
-export async function tellImported(db: Writer, roundId: string, toldOn: string): Promise<number> {
+export async function markImportedResultsReleased(db: Writer, roundId: string, toldOn: string): Promise<number> {
   const [done] = await db
     .updateTable('appraisal')
     .set((set) => ({state: 'acknowledged', toldOn, version: set('version', '+', 1)}))
     .where('roundId', '=', roundId)
     .where('resultsScore', 'is', null)
     .where('behaviourScore', 'is', null)
-    .where(isToBeTold)
+    .where(isReadyForRelease)
     .execute()
   return Number(done?.numUpdatedRows ?? 0)
 }
@@ -165,19 +165,19 @@ export async function tellImported(db: Writer, roundId: string, toldOn: string):
  * Marks all reviewed appraisals of a round as released, including imported results.
  * @returns The number of results released.
  */
-export async function tellReviewed(db: Writer, roundId: string, toldOn: string): Promise<number> {
-  const imported = await tellImported(db, roundId, toldOn)
+export async function markReviewedResultsReleased(db: Writer, roundId: string, toldOn: string): Promise<number> {
+  const imported = await markImportedResultsReleased(db, roundId, toldOn)
   const [done] = await db
     .updateTable('appraisal')
     .set((set) => ({state: 'told', toldOn, version: set('version', '+', 1)}))
     .where('roundId', '=', roundId)
-    .where(isToBeTold)
+    .where(isReadyForRelease)
     .execute()
   return imported + Number(done?.numUpdatedRows ?? 0)
 }
 
 /** Returns true if any result in the round has not been released yet. */
-export async function someUntold(db: Reader, roundId: string): Promise<boolean> {
+export async function hasUnreleasedResults(db: Reader, roundId: string): Promise<boolean> {
   const row = await db
     .selectFrom('appraisal')
     .select('id')
@@ -188,14 +188,14 @@ export async function someUntold(db: Reader, roundId: string): Promise<boolean> 
   return row !== undefined
 }
 
-const untoldByRound = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const queryReleasableByRound = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('appraisal')
     .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
     .select(({fn}) => ['appraisalRound.id as roundId', 'appraisalRound.acknowledgedBy', fn.countAll().as('count')])
     .where('appraisalRound.state', 'in', ['open', 'told'])
     .where(rows)
-    .where(isToBeTold)
+    .where(isReadyForRelease)
     .groupBy(['appraisalRound.id', 'appraisalRound.acknowledgedBy'])
     .orderBy('appraisalRound.acknowledgedBy'),
 )
@@ -203,11 +203,11 @@ const untoldByRound = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 /**
  * Counts the results ready for release in each round that the user manages, with the deadline for acknowledging them.
  */
-export const resultsToTell = (db: Reader, ability: Ability) =>
-  untoldByRound(db, {rows: visible(ability, 'edit', 'AppraisalRound', 'appraisalRound')})
+export const countReleasableResults = (db: Reader, ability: Ability) =>
+  queryReleasableByRound(db, {rows: visible(ability, 'edit', 'AppraisalRound', 'appraisalRound')})
 
 /** Lists the released results of a round. */
-export const toldForms = (db: Reader, roundId: string) =>
+export const listReleasedResults = (db: Reader, roundId: string) =>
   db
     .selectFrom('appraisal')
     .select(['officialId', 'unitId', 'grade', 'score'])
@@ -217,7 +217,7 @@ export const toldForms = (db: Reader, roundId: string) =>
     .execute()
 
 /** Lists an official's released appraisals in the rounds that end on the given date. */
-export const toldFormsEndingOn = (db: Reader, officialId: string, endsOn: string) =>
+export const listReleasedAppraisalsEndingOn = (db: Reader, officialId: string, endsOn: string) =>
   db
     .selectFrom('appraisal')
     .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')

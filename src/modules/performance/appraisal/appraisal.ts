@@ -2,26 +2,26 @@
 import {idPattern} from '#lib'
 import type {AppraisalShareTable, AppraisalState, AppraisalTable} from './tables.ts'
 
-export const followJob = 'performance.follow-officials'
+export const syncAppraisalsJob = 'performance.follow-officials'
 
-export const makeFormsJob = 'performance.make-appraisals'
+export const createAppraisalsJob = 'performance.make-appraisals'
 
-export const formsPath = '/appraisals'
-export const assessmentsPath = `${formsPath}/to-assess`
-export const reviewsPath = `${formsPath}/to-review`
+export const appraisalFormsPath = '/appraisals'
+export const appraisalsToAssessPath = `${appraisalFormsPath}/to-assess`
+export const appraisalsToReviewPath = `${appraisalFormsPath}/to-review`
 /** The URL path at which a reviewer agrees to several appraisals at once. */
-export const agreementPath = `${reviewsPath}/agreement`
-export const formPath = (id: string): string => `${formsPath}/${id}`
-export const sharePath = ({appraisalId, id}: Pick<AppraisalShareTable, 'appraisalId' | 'id'>): string =>
-  `${formPath(appraisalId)}/shares/${id}`
+export const bulkAppraisalReviewPath = `${appraisalsToReviewPath}/agreement`
+export const appraisalFormPath = (id: string): string => `${appraisalFormsPath}/${id}`
+export const appraisalSharePath = ({appraisalId, id}: Pick<AppraisalShareTable, 'appraisalId' | 'id'>): string =>
+  `${appraisalFormPath(appraisalId)}/shares/${id}`
 
 export const appraisalSubject = 'Appraisal'
 /**
  * The permission subject for an appraisal's result. It covers the same rows as `Appraisal`, but only for users who may
  * see the scores.
  */
-export const resultSubject = 'AppraisalResult'
-export const shareSubject = 'AppraisalShare'
+export const appraisalResultSubject = 'AppraisalResult'
+export const appraisalShareSubject = 'AppraisalShare'
 export const grievanceSubject = 'AppraisalGrievance'
 
 type Progress = Pick<AppraisalTable, 'state' | 'acknowledgedOn' | 'resultsScore' | 'behaviourScore'>
@@ -30,7 +30,7 @@ type Progress = Pick<AppraisalTable, 'state' | 'acknowledgedOn' | 'resultsScore'
  * Returns true if the result was imported. An imported result has only a total, and has the status 'reviewed' until it
  * is released. It then becomes 'acknowledged', so that no step is pending, but has no acknowledgement date.
  */
-export const isFromPaper = ({state, acknowledgedOn, resultsScore, behaviourScore}: Progress): boolean =>
+export const isImportedAppraisal = ({state, acknowledgedOn, resultsScore, behaviourScore}: Progress): boolean =>
   state === 'reviewed'
     ? resultsScore === null && behaviourScore === null
     : state === 'acknowledged' && acknowledgedOn === null
@@ -39,10 +39,10 @@ export const isFromPaper = ({state, acknowledgedOn, resultsScore, behaviourScore
  * Returns true if the result was scored in Mukda and released to the official. A total imported from a signed paper can
  * no longer replace it.
  */
-export const isToldFromForm = (form: Progress): boolean =>
-  (form.state === 'told' || form.state === 'acknowledged') && !isFromPaper(form)
+export const isScoredAndReleased = (form: Progress): boolean =>
+  (form.state === 'told' || form.state === 'acknowledged') && !isImportedAppraisal(form)
 
-export const stateTones = {
+export const appraisalStateTones = {
   'under-way': 'info',
   scored: 'attention',
   forwarded: 'attention',
@@ -55,7 +55,7 @@ export const stateTones = {
 const maxAtOnce = 50
 
 /** Parses a comma-separated list of appraisals, each written as `id.version`. */
-export const seenForms = (text: string): {id: string; version: number}[] =>
+export const parseAppraisalVersions = (text: string): {id: string; version: number}[] =>
   text
     .split(',')
     .slice(0, maxAtOnce)
@@ -71,11 +71,11 @@ export type ReversibleStep = (typeof reversibleSteps)[number]
  * Lists the steps of an appraisal that HR can revert once the appraiser no longer can. An imported result is withdrawn
  * through a separate action.
  */
-export function stepsToTakeBack(
+export function listReversibleAppraisalSteps(
   form: Progress & Pick<AppraisalTable, 'reviewerId' | 'reviewerOffice'>,
 ): ReversibleStep[] {
   const {state} = form
-  if (state === 'under-way' || state === 'scored' || isFromPaper(form)) return []
+  if (state === 'under-way' || state === 'scored' || isImportedAppraisal(form)) return []
   const applies = {
     acknowledgement: state === 'acknowledged',
     reviews: form.reviewerId !== null || form.reviewerOffice !== null,

@@ -4,7 +4,7 @@ import {type Tx, translator} from '#core'
 import {recordAppraisalResults, removeAppraisalResult} from '#modules/personnel'
 import {formatDecimal} from '../decimal.ts'
 import {roundName} from '../round/round.ts'
-import {toldForms} from './appraisal.store.ts'
+import {listReleasedResults} from './appraisal.store.ts'
 import type {AppraisalRoundTable, AppraisalTable} from './tables.ts'
 
 const thai = translator('th')
@@ -13,9 +13,9 @@ const thai = translator('th')
  * Adds each released result of a round to the official's personnel file, or updates the existing entry if the result
  * has changed.
  */
-export async function fileResults(tx: Tx, round: AppraisalRoundTable): Promise<void> {
+export async function addResultsToPersonnelFiles(tx: Tx, round: AppraisalRoundTable): Promise<void> {
   const name = roundName(round, {t: thai})
-  const forms = await toldForms(tx.db, round.id)
+  const forms = await listReleasedResults(tx.db, round.id)
   await recordAppraisalResults(
     tx,
     forms.map(({officialId, unitId, grade, score}) => ({
@@ -30,7 +30,7 @@ export async function fileResults(tx: Tx, round: AppraisalRoundTable): Promise<v
   )
 }
 
-export const unfileResult = (
+export const removeResultFromPersonnelFile = (
   tx: Tx,
   round: AppraisalRoundTable,
   {officialId, unitId}: AppraisalTable,

@@ -1,52 +1,52 @@
 // Creates the appraisals of everyone in a round, and synchronises them with the personnel register each night.
 
 import {type Tx, transact} from '#core'
-import {idsOf} from '#lib'
-import {legsBetween} from '#modules/personnel'
-import {type JobRunner, planJob} from '#services/jobs'
-import {editableRound} from '../round/round.actions.ts'
-import {openRounds, rounds, unitsWithOwnRound} from '../round/round.store.ts'
-import {competenciesIn, roundPath} from '../round/round.ts'
-import {isFromPaper, makeFormsJob} from './appraisal.ts'
+import {pluckIds} from '#lib'
+import {loadServicePeriods} from '#modules/personnel'
+import {type JobRunner, scheduleJob} from '#services/jobs'
+import {lockEditableAppraisalRound} from '../round/round.actions.ts'
+import {listOpenAppraisalRounds, appraisalRounds, unitsWithOwnRound} from '../round/round.store.ts'
+import {parseRoundCompetencies, roundPath} from '../round/round.ts'
+import {isImportedAppraisal, createAppraisalsJob} from './appraisal.ts'
 import {
-  appraisedElsewhere,
-  dropShares,
-  formsOfRound,
-  insertForms,
-  type NewForms,
-  ownedIndicators,
-  type Person,
-  peopleIn,
-  sharesOfRound,
+  loadOverlappingAppraisalCheck,
+  deleteAppraisalShares,
+  listRoundAppraisals,
+  insertAppraisals,
+  type NewAppraisalRows,
+  loadIndicatorsByOwner,
+  type AppraisedOfficial,
+  listOfficialsToAppraise,
+  listRoundAppraisalShares,
 } from './forms.store.ts'
-import {houseAsOf, unitsUnder} from './house.store.ts'
-import {type Making, newForm, newShare, placesOf} from './new-form.ts'
-import {forms, shares} from './records.store.ts'
-import {type Share, sharesOf} from './shares.ts'
-import {followSuccessors} from './succession.actions.ts'
-import {inCircles, type Superior} from './superiors.ts'
+import {loadHierarchyWithSuccessors, listRoundUnitIds} from './house.store.ts'
+import {type AppraisalCreationContext, buildNewAppraisal, buildNewAppraisalShare, resolveAppraisalSuperiors} from './new-form.ts'
+import {appraisalForms, appraisalShares} from './records.store.ts'
+import {type AppraisalSegment, calculateAppraisalSegments} from './shares.ts'
+import {reassignAppraisalsToSuccessors} from './succession.actions.ts'
+import {findAssessorCycles, type AppraisalSuperior} from './superiors.ts'
 import type {AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
 /**
  * Schedules the job that creates the appraisals of an announced round.
  * @returns The job's URL path.
  */
-export async function planForms(tx: Tx, roundId: string): Promise<string> {
-  const round = await editableRound(tx, roundId, 'announced', 'open')
-  const slot = `${makeFormsJob} ${round.id}`
+export async function scheduleAppraisalCreation(tx: Tx, roundId: string): Promise<string> {
+  const round = await lockEditableAppraisalRound(tx, roundId, 'announced', 'open')
+  const slot = `${createAppraisalsJob} ${round.id}`
   const payload = {roundId: round.id}
-  const id = await planJob(tx.db, {kind: makeFormsJob, payload, accountId: tx.actor.accountId, slot})
-  rounds.tell(tx, round, 'forms-requested')
+  const id = await scheduleJob(tx.db, {kind: createAppraisalsJob, payload, accountId: tx.actor.accountId, slot})
+  appraisalRounds.tell(tx, round, 'forms-requested')
   return `/jobs/${id}`
 }
 
-export const makeForms: JobRunner = (deps, run) =>
+export const createRoundAppraisals: JobRunner = (deps, run) =>
   transact(deps, run.caller, async (tx) => {
-    const round = await editableRound(tx, String(run.payload.roundId), 'announced', 'open')
-    const {made, changed} = await followRegister(tx, round, (done) => run.progress(done))
+    const round = await lockEditableAppraisalRound(tx, String(run.payload.roundId), 'announced', 'open')
+    const {made, changed} = await syncRoundWithRegister(tx, round, (done) => run.progress(done))
     if (round.state === 'announced' || round.openedAt === null)
-      await rounds.update(tx, round, {state: 'open', openedAt: tx.now})
-    rounds.tell(tx, round, 'forms-made', {after: {made, changed}})
+      await appraisalRounds.update(tx, round, {state: 'open', openedAt: tx.now})
+    appraisalRounds.tell(tx, round, 'forms-made', {after: {made, changed}})
     const message = {key: 'appraisalRound.said.forms', values: {made, changed}}
     const result = {location: roundPath(round.id), said: message}
     await run.conclude(tx, result)
@@ -54,18 +54,18 @@ export const makeForms: JobRunner = (deps, run) =>
   })
 
 /** The nightly job that updates the appraisals of open rounds for officials who joined, moved or got a new head. */
-export const followOfficials: JobRunner = async (deps, {caller, signal}) => {
+export const syncAppraisalsNightly: JobRunner = async (deps, {caller, signal}) => {
   const total = {made: 0, changed: 0}
-  for (const {id} of await openRounds(deps.db)) {
+  for (const {id} of await listOpenAppraisalRounds(deps.db)) {
     if (signal.aborted) return null
     const followed = await transact(deps, caller, async (tx) => {
-      const round = await rounds.locked(tx, id, null)
+      const round = await appraisalRounds.locked(tx, id, null)
       // Skip a round that is open only because imported results await screening, since HR has not asked for appraisals
       // to be created.
-      const isOnPaper = round.openedAt === null && (await formsOfRound(tx.db, id)).every(isFromPaper)
+      const isOnPaper = round.openedAt === null && (await listRoundAppraisals(tx.db, id)).every(isImportedAppraisal)
       if (round.state !== 'open' || isOnPaper) return {made: 0, changed: 0}
-      const {made, changed} = await followRegister(tx, round)
-      if (made + changed > 0) rounds.tell(tx, round, 'forms-followed', {after: {made, changed}})
+      const {made, changed} = await syncRoundWithRegister(tx, round)
+      if (made + changed > 0) appraisalRounds.tell(tx, round, 'forms-followed', {after: {made, changed}})
       return {made, changed}
     })
     total.made += followed.made
@@ -74,42 +74,42 @@ export const followOfficials: JobRunner = async (deps, {caller, signal}) => {
   return total
 }
 
-type Followed = {made: number; changed: number}
+type SyncCounts = {made: number; changed: number}
 
 /**
  * Creates a round's missing appraisals, and updates the unscored segments of existing appraisals to match the personnel
  * register.
  */
-async function followRegister(
+async function syncRoundWithRegister(
   tx: Tx,
   round: AppraisalRoundTable,
   progress: (done: number) => void = () => {},
-): Promise<Followed> {
-  const house = await houseAsOf(tx.db, round.unitId, round, tx.today)
-  const unitIds = unitsUnder(house, round.unitId, await unitsWithOwnRound(tx.db, round))
-  const legs = await legsBetween(
+): Promise<SyncCounts> {
+  const hierarchy = await loadHierarchyWithSuccessors(tx.db, round.unitId, round, tx.today)
+  const unitIds = listRoundUnitIds(hierarchy, round.unitId, await unitsWithOwnRound(tx.db, round))
+  const legs = await loadServicePeriods(
     tx.db,
     {personnelType: round.staffKind, unitIds, directing: false},
     round.startsOn,
     round.endsOn,
   )
-  const people = await peopleIn(tx.db, unitIds, round.staffKind)
+  const people = await listOfficialsToAppraise(tx.db, unitIds, round.staffKind)
   progress(0.2)
-  const worked = new Map(people.map(({id}) => [id, sharesOf(house, id, legs.get(id) ?? [])]))
-  openCircles(worked)
-  const making: Making = {
+  const worked = new Map(people.map(({id}) => [id, calculateAppraisalSegments(hierarchy, id, legs.get(id) ?? [])]))
+  clearCircularAssessors(worked)
+  const context: AppraisalCreationContext = {
     round,
-    house,
-    competencies: competenciesIn(round),
-    indicators: await ownedIndicators(tx.db, round.fiscalYear),
+    house: hierarchy,
+    competencies: parseRoundCompetencies(round),
+    indicators: await loadIndicatorsByOwner(tx.db, round.fiscalYear),
     now: tx.now,
     by: tx.actor.name,
   }
-  const known = new Map((await formsOfRound(tx.db, round.id)).map((form) => [form.officialId, form]))
-  const stored = Map.groupBy(await sharesOfRound(tx.db, round.id), ({appraisalId}) => appraisalId)
-  const isElsewhere = await appraisedElsewhere(tx.db, round)
-  const fresh: NewForms = {forms: [], shares: [], items: []}
-  const add = (parts: ReturnType<typeof newShare>[]) => {
+  const known = new Map((await listRoundAppraisals(tx.db, round.id)).map((form) => [form.officialId, form]))
+  const stored = Map.groupBy(await listRoundAppraisalShares(tx.db, round.id), ({appraisalId}) => appraisalId)
+  const isElsewhere = await loadOverlappingAppraisalCheck(tx.db, round)
+  const fresh: NewAppraisalRows = {forms: [], shares: [], items: []}
+  const add = (parts: ReturnType<typeof buildNewAppraisalShare>[]) => {
     fresh.shares.push(...parts.map(({row}) => row))
     for (const {items} of parts) fresh.items.push(...items)
   }
@@ -118,7 +118,7 @@ async function followRegister(
     const wanted = worked.get(person.id) ?? []
     const form = known.get(person.id)
     if (form) {
-      const parts = await followOne(tx, making, {person, form, stored: stored.get(form.id) ?? [], wanted})
+      const parts = await syncAppraisal(tx, context, {person, form, stored: stored.get(form.id) ?? [], wanted})
       if (parts === null) continue
       changed.push(form.id)
       add(parts)
@@ -126,14 +126,14 @@ async function followRegister(
     }
     // An official who moved out before the round's last month is on the new office's payroll, and is appraised there.
     const wasGone = (legs.get(person.id)?.at(-1)?.to ?? round.endsOn) < `${round.endsOn.slice(0, 8)}01`
-    const made = wasGone || isElsewhere(person.id) ? null : newForm(making, person, wanted)
+    const made = wasGone || isElsewhere(person.id) ? null : buildNewAppraisal(context, person, wanted)
     if (!made) continue
     fresh.forms.push(made.form)
     add(made.parts)
   }
   progress(0.5)
-  await insertForms(tx.db, fresh)
-  const succeeded = known.size > 0 ? await followSuccessors(tx, round.id, house) : []
+  await insertAppraisals(tx.db, fresh)
+  const succeeded = known.size > 0 ? await reassignAppraisalsToSuccessors(tx, round.id, hierarchy) : []
   return {made: fresh.forms.length, changed: new Set([...changed, ...succeeded]).size}
 }
 
@@ -141,14 +141,14 @@ async function followRegister(
  * Clears the appraisers of officials who would appraise each other, directly or through others, so that HR can assign
  * them.
  */
-function openCircles(shares: ReadonlyMap<string, Share[]>): void {
+function clearCircularAssessors(shares: ReadonlyMap<string, AppraisalSegment[]>): void {
   const assessors = new Map([...shares].map(([id, own]) => [id, own.at(-1)?.assessor?.officialId ?? null]))
-  for (const id of inCircles(assessors)) for (const share of shares.get(id) ?? []) share.assessor = null
+  for (const id of findAssessorCycles(assessors)) for (const share of shares.get(id) ?? []) share.assessor = null
 }
 
-type One = {person: Person; form: AppraisalTable; stored: AppraisalShareTable[]; wanted: Share[]}
+type AppraisalSyncInput = {person: AppraisedOfficial; form: AppraisalTable; stored: AppraisalShareTable[]; wanted: AppraisalSegment[]}
 
-const assignedTo = ({assigned, assessorId, assessorOffice}: AppraisalShareTable): Superior | null => {
+const getAssignedAssessor = ({assigned, assessorId, assessorOffice}: AppraisalShareTable): AppraisalSuperior | null => {
   if (assigned === 0) return null
   if (assessorId !== null) return {officialId: assessorId, office: null}
   return assessorOffice === null ? null : {officialId: null, office: assessorOffice}
@@ -158,7 +158,7 @@ const assignedTo = ({assigned, assessorId, assessorOffice}: AppraisalShareTable)
  * Updates one appraisal to match the personnel register.
  * @returns The segments to insert, or null if nothing changed.
  */
-async function followOne(tx: Tx, making: Making, {person, form, stored, wanted}: One) {
+async function syncAppraisal(tx: Tx, context: AppraisalCreationContext, {person, form, stored, wanted}: AppraisalSyncInput) {
   const last = wanted.at(-1)
   if (form.state !== 'under-way' || !last) return null
   const left = [...stored]
@@ -171,21 +171,21 @@ async function followOne(tx: Tx, making: Making, {person, form, stored, wanted}:
   if (isMoved || left.some(({state}) => state === 'scored')) return null
   const changes = pairs.flatMap(({share, row}) => {
     if (row === null || row.state === 'scored') return []
-    const {officialId: assessorId, office: assessorOffice} = assignedTo(row) ?? share.assessor ?? noSuperior
+    const {officialId: assessorId, office: assessorOffice} = getAssignedAssessor(row) ?? share.assessor ?? noSuperior
     const next = {endsOn: share.endsOn, days: share.days, assessorId, assessorOffice}
     const differs = Object.entries(next).some(([name, value]) => row[name as keyof typeof next] !== value)
     return differs ? [{row, next}] : []
   })
   const added = pairs.filter(({row}) => row === null)
   if (changes.length + added.length + left.length === 0) return null
-  for (const {row, next} of changes) await shares.update(tx, row, next)
-  await dropShares(tx.db, idsOf(left))
+  for (const {row, next} of changes) await appraisalShares.update(tx, row, next)
+  await deleteAppraisalShares(tx.db, pluckIds(left))
   const lastRow = pairs.at(-1)?.row ?? null
-  const places = placesOf(making.house, person.id, last, lastRow && assignedTo(lastRow))
+  const places = resolveAppraisalSuperiors(context.house, person.id, last, lastRow && getAssignedAssessor(lastRow))
   const {positionTitle, positionLevel} = person
-  await forms.update(tx, form, {...places, unitId: last.unitId, positionTitle, positionLevel})
+  await appraisalForms.update(tx, form, {...places, unitId: last.unitId, positionTitle, positionLevel})
   const highest = Math.max(0, ...stored.map(({number}) => number))
-  return added.map(({share}, at) => newShare(making, person, form.id, share, highest + at + 1))
+  return added.map(({share}, at) => buildNewAppraisalShare(context, person, form.id, share, highest + at + 1))
 }
 
 const noSuperior = {officialId: null, office: null}

@@ -1,11 +1,11 @@
 // Bulk queries on the appraisals of a round, and on the reported indicator levels with which appraisals are prefilled.
 import {inBatches, insertMany, type Reader, type Writer} from '#core'
-import {asAssessed} from '../indicator/assessment.ts'
-import {outdatedReports} from '../report/report.store.ts'
-import type {ShareRead} from './share.page.ts'
+import {withAssessedFigures} from '../indicator/assessment.ts'
+import {listOutdatedReports} from '../report/report.store.ts'
+import type {AppraisalShareData} from './share.page.ts'
 import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
-export type Person = {
+export type AppraisedOfficial = {
   id: string
   unitId: string
   positionTitle: string | null
@@ -15,7 +15,7 @@ export type Person = {
 }
 
 /** Lists the officials of one staff category who are in these units today, whatever their status. */
-export const peopleIn = (db: Reader, unitIds: readonly string[], personnelType: string): Promise<Person[]> =>
+export const listOfficialsToAppraise = (db: Reader, unitIds: readonly string[], personnelType: string): Promise<AppraisedOfficial[]> =>
   db
     .selectFrom('official')
     .select(['id', 'unitId', 'positionTitle', 'positionType', 'positionLevel', 'onProbationSince'])
@@ -24,10 +24,10 @@ export const peopleIn = (db: Reader, unitIds: readonly string[], personnelType: 
     .orderBy('id')
     .execute()
 
-export const formsOfRound = (db: Reader, roundId: string): Promise<AppraisalTable[]> =>
+export const listRoundAppraisals = (db: Reader, roundId: string): Promise<AppraisalTable[]> =>
   db.selectFrom('appraisal').selectAll().where('roundId', '=', roundId).execute()
 
-export const openRoundsAllTold = (db: Reader) =>
+export const listFullyReleasedOpenRounds = (db: Reader) =>
   db
     .selectFrom('appraisalRound')
     .selectAll()
@@ -41,7 +41,7 @@ type Period = {id: string; startsOn: string; endsOn: string}
  * Returns a function that tests whether an official has an appraisal in another round that overlaps this one, since a
  * period is appraised only once. If such a round was destroyed, everyone is assumed to have had one.
  */
-export async function appraisedElsewhere(db: Reader, {id, startsOn, endsOn}: Period) {
+export async function loadOverlappingAppraisalCheck(db: Reader, {id, startsOn, endsOn}: Period) {
   const rows = await db
     .selectFrom('appraisalRound')
     .leftJoin('appraisal', 'appraisal.roundId', 'appraisalRound.id')
@@ -55,7 +55,7 @@ export async function appraisedElsewhere(db: Reader, {id, startsOn, endsOn}: Per
   return (officialId: string): boolean => isUnknown || appraised.has(officialId)
 }
 
-export const sharesOfRound = (db: Reader, roundId: string): Promise<AppraisalShareTable[]> =>
+export const listRoundAppraisalShares = (db: Reader, roundId: string): Promise<AppraisalShareTable[]> =>
   db
     .selectFrom('appraisalShare')
     .innerJoin('appraisal', 'appraisal.id', 'appraisalShare.appraisalId')
@@ -75,7 +75,7 @@ export type OwnedIndicator = {
 }
 
 /** Loads the indicators of a year's signed agreements, grouped by the ID of the responsible official. */
-export async function ownedIndicators(db: Reader, fiscalYear: number): Promise<Map<string, OwnedIndicator[]>> {
+export async function loadIndicatorsByOwner(db: Reader, fiscalYear: number): Promise<Map<string, OwnedIndicator[]>> {
   const rows = await db
     .selectFrom('indicator')
     .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
@@ -97,15 +97,15 @@ export async function ownedIndicators(db: Reader, fiscalYear: number): Promise<M
   return Map.groupBy(owned, ({officialId}) => officialId)
 }
 
-export type NewForms = {forms: AppraisalTable[]; shares: AppraisalShareTable[]; items: AppraisalItemTable[]}
+export type NewAppraisalRows = {forms: AppraisalTable[]; shares: AppraisalShareTable[]; items: AppraisalItemTable[]}
 
-export async function insertForms(db: Writer, {forms, shares, items}: NewForms): Promise<void> {
+export async function insertAppraisals(db: Writer, {forms, shares, items}: NewAppraisalRows): Promise<void> {
   await insertMany(db, 'appraisal', forms)
   await insertMany(db, 'appraisalShare', shares)
   await insertMany(db, 'appraisalItem', items)
 }
 
-export async function dropShares(db: Writer, ids: string[]): Promise<void> {
+export async function deleteAppraisalShares(db: Writer, ids: string[]): Promise<void> {
   await inBatches(ids, (batch) => db.deleteFrom('appraisalItem').where('shareId', 'in', batch).execute())
   await inBatches(ids, (batch) => db.deleteFrom('appraisalShare').where('id', 'in', batch).execute())
 }
@@ -115,13 +115,13 @@ export async function dropShares(db: Writer, ids: string[]): Promise<void> {
  * Divides an agreement score to give an appraisal level in hundredths. Only results on the scale from 1 to 5 match
  * appraisal levels.
  */
-const hundredths = 1000
+const scoreToLevelDivisor = 1000
 
 /**
  * Loads each indicator's level, in hundredths, from the latest submitted agreement report whose period ends within the
  * round. The level is null if the result is outdated, has no data or is not due yet.
  */
-export async function reportedLevels(db: Reader, {form, items}: ShareRead) {
+export async function loadReportedLevels(db: Reader, {form, items}: AppraisalShareData) {
   const indicatorIds = ['', ...items.flatMap(({indicatorId}) => indicatorId ?? [])]
   const rows = await db
     .selectFrom('indicatorResult')
@@ -137,11 +137,11 @@ export async function reportedLevels(db: Reader, {form, items}: ShareRead) {
     .where('agreement.scale', '=', '1-5')
     .orderBy('indicatorResult.period')
     .execute()
-  const outdated = rows.length > 0 ? await outdatedReports(db, rows) : []
+  const outdated = rows.length > 0 ? await listOutdatedReports(db, rows) : []
   return new Map(
-    rows.map(asAssessed).map(({indicatorId, period, value, score}) => {
+    rows.map(withAssessedFigures).map(({indicatorId, period, value, score}) => {
       const isOutdated = outdated.some((each) => each.period === period && each.changes.has(indicatorId))
-      const level = isOutdated || value === null || score === null ? null : Math.round(score / hundredths)
+      const level = isOutdated || value === null || score === null ? null : Math.round(score / scoreToLevelDivisor)
       return [indicatorId, {level, isOutdated}]
     }),
   )

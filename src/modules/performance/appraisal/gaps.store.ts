@@ -2,33 +2,33 @@
 // superiors.
 import {type Ability, type Reader, visible} from '#core'
 import type {Day} from '#thai'
-import {resultSubject} from './appraisal.ts'
-import {houseDuring} from './house.store.ts'
-import {superiorsOn} from './superiors.ts'
+import {appraisalResultSubject} from './appraisal.ts'
+import {loadAppraisalHierarchy} from './house.store.ts'
+import {listSuperiorsOnDate} from './superiors.ts'
 
 /**
  * Builds the query for released appraisals only, because a competency gap would reveal an unreleased result. A null
  * `ability` skips the permission check, and must be used only for counts.
  */
-export const toldAppraisals = (db: Reader, ability: Ability | null) =>
+export const selectReleasedAppraisals = (db: Reader, ability: Ability | null) =>
   db
     .selectFrom('appraisal')
     .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
     .where('appraisal.state', 'in', ['told', 'acknowledged'])
-    .$if(ability !== null, (all) => all.where(visible(ability as Ability, 'read', resultSubject, 'appraisal')))
+    .$if(ability !== null, (all) => all.where(visible(ability as Ability, 'read', appraisalResultSubject, 'appraisal')))
 
 export async function hasDestroyedRound(db: Reader, fiscalYear: number): Promise<boolean> {
   const rounds = db.selectFrom('appraisalRound').select('id').where('fiscalYear', '=', fiscalYear)
   return (await rounds.where('state', '=', 'destroyed').executeTakeFirst()) !== undefined
 }
 
-export type ToldAppraisals = ReturnType<typeof toldAppraisals>
+export type ReleasedAppraisalsQuery = ReturnType<typeof selectReleasedAppraisals>
 
 /**
  * Builds the query for the competencies scored below the level expected of the position, or below `minLevel`. Only an
  * appraisal's last segment counts, because its appraiser may not read what an earlier appraiser wrote.
  */
-export const gapsIn = (forms: ToldAppraisals, least: number) =>
+export const selectCompetencyGaps = (forms: ReleasedAppraisalsQuery, minLevel: number) =>
   forms
     .innerJoin('appraisalShare', 'appraisalShare.appraisalId', 'appraisal.id')
     .innerJoin('appraisalItem', 'appraisalItem.shareId', 'appraisalShare.id')
@@ -45,21 +45,21 @@ export const gapsIn = (forms: ToldAppraisals, least: number) =>
     )
     .where((is) =>
       is.or([
-        is('appraisalItem.score', '<', least * 100),
+        is('appraisalItem.score', '<', minLevel * 100),
         is('appraisalItem.score', '<', is('appraisalItem.expected', '*', 100)),
       ]),
     )
 
 /** Builds the query for the development needs that the official and the appraiser entered on these appraisals. */
-export const wishesIn = (forms: ToldAppraisals) =>
+export const selectStatedDevelopmentNeeds = (forms: ReleasedAppraisalsQuery) =>
   forms.innerJoin('appraisalDevelopment', 'appraisalDevelopment.appraisalId', 'appraisal.id')
 
 /**
  * Returns a function that lists the IDs of an official's superiors on a date, nearest first. Null stands for the
  * governor.
  */
-export async function superiorsIn(db: Reader, unitId: string, day: Day) {
-  const house = await houseDuring(db, unitId, {startsOn: day, endsOn: day})
+export async function loadSuperiorsLookup(db: Reader, unitId: string, day: Day) {
+  const hierarchy = await loadAppraisalHierarchy(db, unitId, {startsOn: day, endsOn: day})
   return (official: {id: string; unitId: string}): (string | null)[] =>
-    superiorsOn(house, official.id, official.unitId, day).map(({officialId}) => officialId)
+    listSuperiorsOnDate(hierarchy, official.id, official.unitId, day).map(({officialId}) => officialId)
 }

@@ -3,24 +3,24 @@
 import {newId, readJson} from '#lib'
 import type {Day} from '#thai'
 import {formatValue} from '../decimal.ts'
-import {type Competencies, competenciesOf} from '../round/competencies.ts'
-import type {OwnedIndicator, Person} from './forms.store.ts'
-import {spread} from './score.ts'
-import type {Share} from './shares.ts'
-import {type AssessingHouse, type Superior, superiorsInOffice, unitsAbove} from './superiors.ts'
+import {type Competencies, listPositionCompetencies} from '../round/competencies.ts'
+import type {OwnedIndicator, AppraisedOfficial} from './forms.store.ts'
+import {normaliseWeights} from './score.ts'
+import type {AppraisalSegment} from './shares.ts'
+import {type AppraisalHierarchy, type AppraisalSuperior, listSuperiorsInOffice, listReportingLineUnits} from './superiors.ts'
 import type {AppraisalItemTable, AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
 /** The data that is shared when creating all appraisals of a round. */
-export type Making = {
+export type AppraisalCreationContext = {
   round: AppraisalRoundTable
   competencies: Competencies
-  house: AssessingHouse
+  house: AppraisalHierarchy
   indicators: ReadonlyMap<string, OwnedIndicator[]>
   now: string
   by: string
 }
 
-const place = (superior: Superior | undefined | null) => ({
+const toSuperiorColumns = (superior: AppraisalSuperior | undefined | null) => ({
   id: superior?.officialId ?? null,
   office: superior?.office ?? null,
 })
@@ -29,28 +29,28 @@ const place = (superior: Superior | undefined | null) => ({
  * Returns the columns for an appraisal's appraiser and reviewers, as of the end date of the segment. `assigned` is an
  * appraiser assigned by HR.
  */
-export function placesOf(house: AssessingHouse, officialId: string, share: Share, assigned: Superior | null = null) {
+export function resolveAppraisalSuperiors(house: AppraisalHierarchy, officialId: string, share: AppraisalSegment, assigned: AppraisalSuperior | null = null) {
   const assessor = assigned ?? share.assessor
   const after = [assessor?.officialId ?? assessor?.office ?? null]
-  const [reviewer, upper] = superiorsInOffice(house, {officialId, unitId: share.unitId}, share.endsOn, after)
+  const [reviewer, upper] = listSuperiorsInOffice(house, {officialId, unitId: share.unitId}, share.endsOn, after)
   return {
-    assessorId: place(assessor).id,
-    assessorOffice: place(assessor).office,
-    reviewerId: place(reviewer).id,
-    reviewerOffice: place(reviewer).office,
-    upperId: place(upper).id,
-    upperOffice: place(upper).office,
+    assessorId: toSuperiorColumns(assessor).id,
+    assessorOffice: toSuperiorColumns(assessor).office,
+    reviewerId: toSuperiorColumns(reviewer).id,
+    reviewerOffice: toSuperiorColumns(reviewer).office,
+    upperId: toSuperiorColumns(upper).id,
+    upperOffice: toSuperiorColumns(upper).office,
   }
 }
 
-const isOnProbation = ({onProbationSince}: Person, endsOn: Day): boolean =>
+const isOnProbation = ({onProbationSince}: AppraisedOfficial, endsOn: Day): boolean =>
   onProbationSince !== null && onProbationSince <= endsOn
 
 /**
  * Builds the columns that an appraisal copies from its round and from the personnel register: position, probation and
  * weights.
  */
-export function termsOf(round: AppraisalRoundTable, person: Person) {
+export function buildAppraisalTerms(round: AppraisalRoundTable, person: AppraisedOfficial) {
   const onProbation = isOnProbation(person, round.endsOn)
   return {
     roundId: round.id,
@@ -63,15 +63,15 @@ export function termsOf(round: AppraisalRoundTable, person: Person) {
   }
 }
 
-export function newForm(making: Making, person: Person, shares: readonly Share[]) {
-  const {round, now, by, house} = making
+export function buildNewAppraisal(context: AppraisalCreationContext, person: AppraisedOfficial, shares: readonly AppraisalSegment[]) {
+  const {round, now, by, house} = context
   const last = shares.at(-1)
   if (!last) return null
   const form: AppraisalTable = {
     id: newId(),
-    ...termsOf(round, person),
+    ...buildAppraisalTerms(round, person),
     unitId: last.unitId,
-    ...placesOf(house, person.id, last),
+    ...resolveAppraisalSuperiors(house, person.id, last),
     state: 'under-way',
     resultsScore: null,
     behaviourScore: null,
@@ -86,20 +86,20 @@ export function newForm(making: Making, person: Person, shares: readonly Share[]
     recordedByName: by,
     version: 1,
   }
-  return {form, parts: shares.map((share, at) => newShare(making, person, form.id, share, at + 1))}
+  return {form, parts: shares.map((share, at) => buildNewAppraisalShare(context, person, form.id, share, at + 1))}
 }
 
-export function newShare(making: Making, person: Person, appraisalId: string, share: Share, number: number) {
+export function buildNewAppraisalShare(context: AppraisalCreationContext, person: AppraisedOfficial, appraisalId: string, share: AppraisalSegment, number: number) {
   const {assessor, ...times} = share
   const row: AppraisalShareTable = {
     id: newId(),
     appraisalId,
-    roundId: making.round.id,
+    roundId: context.round.id,
     officialId: person.id,
     number,
     ...times,
-    assessorId: place(assessor).id,
-    assessorOffice: place(assessor).office,
+    assessorId: toSuperiorColumns(assessor).id,
+    assessorOffice: toSuperiorColumns(assessor).office,
     assigned: 0,
     state: 'agreeing',
     resultsScore: null,
@@ -112,19 +112,19 @@ export function newShare(making: Making, person: Person, appraisalId: string, sh
     onPaper: 0,
     version: 1,
   }
-  return {row, items: itemsOf(making, person, row)}
+  return {row, items: buildItems(context, person, row)}
 }
 
 /**
  * Builds a segment's items: the competencies of the position, and the agreement indicators for which the official is
  * responsible in that office.
  */
-function itemsOf({competencies, house, indicators}: Making, person: Person, share: AppraisalShareTable) {
-  const offices = unitsAbove(house, share.unitId)
+function buildItems({competencies, house, indicators}: AppraisalCreationContext, person: AppraisedOfficial, share: AppraisalShareTable) {
+  const offices = listReportingLineUnits(house, share.unitId)
   const owned = (indicators.get(person.id) ?? []).filter(({unitId}) => offices.includes(unitId))
-  const behaviour = competenciesOf(competencies, person)
-  const resultWeights = spread(owned.map(({weight}) => weight))
-  const behaviourWeights = spread(behaviour.map(() => 1))
+  const behaviour = listPositionCompetencies(competencies, person)
+  const resultWeights = normaliseWeights(owned.map(({weight}) => weight))
+  const behaviourWeights = normaliseWeights(behaviour.map(() => 1))
   const item = (
     kind: AppraisalItemTable['kind'],
     at: number,
@@ -145,7 +145,7 @@ function itemsOf({competencies, house, indicators}: Making, person: Person, shar
   })
   return [
     ...owned.map(({id, name, ...of}, at) =>
-      item('result', at, {indicatorId: id, name, target: targetOf(of), expected: null, weight: resultWeights[at] ?? 0}),
+      item('result', at, {indicatorId: id, name, target: formatTargets(of), expected: null, weight: resultWeights[at] ?? 0}),
     ),
     ...behaviour.map(({name, expected}, at) =>
       item('competency', at, {indicatorId: null, name, target: null, expected, weight: behaviourWeights[at] ?? 0}),
@@ -154,7 +154,7 @@ function itemsOf({competencies, house, indicators}: Making, person: Person, shar
 }
 
 /** The targets of an indicator, the lowest level first, with their unit of measurement. */
-const targetOf = ({targets, measure}: Pick<OwnedIndicator, 'targets' | 'measure'>): string | null => {
+const formatTargets = ({targets, measure}: Pick<OwnedIndicator, 'targets' | 'measure'>): string | null => {
   const values = readJson<number[]>(targets).map((value) => formatValue(value))
   return values.length > 0 ? `${values.join(' / ')} ${measure}`.trim() : null
 }

@@ -1,25 +1,25 @@
 // The entity definitions of appraisals and their related rows, which record an audit trail event with each write.
 import {entity, type Reader, withEvents} from '#core'
 import {formatWeight} from '../decimal.ts'
-import {namesOf} from './appraisal.store.ts'
-import {appraisalSubject, formPath, grievanceSubject, resultSubject} from './appraisal.ts'
+import {loadOfficialAndUnitNames} from './appraisal.store.ts'
+import {appraisalSubject, appraisalFormPath, grievanceSubject, appraisalResultSubject} from './appraisal.ts'
 
 /** Creates a name loader for a table whose records are named after the official or unit that they concern. */
-export const namedAfter =
+export const createAppraisalNameLoader =
   (whom: 'officialId' | 'unitId', table: 'appraisal' | 'appraisalGrievance' | 'unitAssessor') =>
   async (db: Reader, ids: string[]): Promise<Map<string, string>> => {
     const rows = await db.selectFrom(table).select(['id', 'officialId', 'unitId']).where('id', 'in', ids).execute()
     const about = rows.map((row) => row[whom])
-    const names = await (whom === 'unitId' ? namesOf(db, [], about) : namesOf(db, about, []))
+    const names = await (whom === 'unitId' ? loadOfficialAndUnitNames(db, [], about) : loadOfficialAndUnitNames(db, about, []))
     return new Map(rows.map((row) => [row.id, names.get(row[whom]) ?? '']))
   }
 
 const event = 'performance.appraisal'
-const named = {name: namedAfter('officialId', 'appraisal'), event}
+const sharedEntityOptions = {name: createAppraisalNameLoader('officialId', 'appraisal'), event}
 const scores = {resultsScore: formatWeight, behaviourScore: formatWeight}
 
 /** The columns that an appraisal copies from its round and from the personnel register when it is created. */
-const made = ['roundId', 'officialId', 'positionTitle', 'positionLevel', 'onProbation'] as const
+const copiedColumns = ['roundId', 'officialId', 'positionTitle', 'positionLevel', 'onProbation'] as const
 const weights = ['resultsWeight', 'behaviourWeight'] as const
 /**
  * The columns that identify the superiors. They are not logged automatically, because actions add the superiors' names
@@ -28,14 +28,14 @@ const weights = ['resultsWeight', 'behaviourWeight'] as const
 const superiors = ['assessorId', 'assessorOffice', 'reviewerId', 'reviewerOffice', 'upperId', 'upperOffice'] as const
 
 /** The appraisal entity. Lock an appraisal before changing any of its segments. */
-export const forms = entity('appraisal', {
-  ...named,
+export const appraisalForms = entity('appraisal', {
+  ...sharedEntityOptions,
   subject: appraisalSubject,
-  page: {label: 'appraisal.one', href: formPath},
+  page: {label: 'appraisal.one', href: appraisalFormPath},
   as: {acknowledgedOn: 'day'},
   // Scores are not logged here, because the official can read this history before the result is released.
   unlogged: [
-    ...made,
+    ...copiedColumns,
     ...weights,
     ...superiors,
     'state',
@@ -48,20 +48,20 @@ export const forms = entity('appraisal', {
 })
 
 /** A second entity over the appraisal table, whose events are visible only to users who may see the result. */
-export const results = entity('appraisal', {
-  ...named,
-  subject: resultSubject,
-  page: {label: 'appraisal.result', href: formPath},
+export const appraisalResultEntity = entity('appraisal', {
+  ...sharedEntityOptions,
+  subject: appraisalResultSubject,
+  page: {label: 'appraisal.result', href: appraisalFormPath},
   say: {...scores, score: formatWeight},
-  unlogged: [...made, ...weights, ...superiors, 'state', 'scoredAt'],
+  unlogged: [...copiedColumns, ...weights, ...superiors, 'state', 'scoredAt'],
 })
 
-const ofResult = {subject: resultSubject, of: 'appraisalId', event} as const
+const ofResult = {subject: appraisalResultSubject, of: 'appraisalId', event} as const
 const period = ['startsOn', 'endsOn', 'days'] as const
 const assessor = ['assessorId', 'assessorOffice', 'assigned'] as const
 const scored = ['state', 'scoredAt', 'scoredByName', 'onPaper'] as const
 
-export const shares = withEvents('appraisalShare', {
+export const appraisalShares = withEvents('appraisalShare', {
   ...ofResult,
   own: ['version'],
   say: scores,
@@ -69,7 +69,7 @@ export const shares = withEvents('appraisalShare', {
   unlogged: ['roundId', 'officialId', 'number', ...period, ...assessor, ...scored, 'selfComment', 'selfAssessedAt'],
 })
 
-export const reviews = withEvents('appraisalReview', {
+export const appraisalReviews = withEvents('appraisalReview', {
   ...ofResult,
   own: ['recordedAt', 'recordedByName'],
   as: {reviewedOn: 'day', step: 'reviewStep'},
@@ -77,17 +77,17 @@ export const reviews = withEvents('appraisalReview', {
   unlogged: ['agrees', 'onPaper', 'reason'],
 })
 
-export const developments = withEvents('appraisalDevelopment', {
+export const appraisalDevelopments = withEvents('appraisalDevelopment', {
   subject: appraisalSubject,
   of: 'appraisalId',
   event,
   own: ['recordedAt', 'recordedByName'],
 })
 
-export const grievances = entity('appraisalGrievance', {
+export const appraisalGrievances = entity('appraisalGrievance', {
   subject: grievanceSubject,
   event: 'performance.appraisal-grievance',
-  name: namedAfter('officialId', 'appraisalGrievance'),
+  name: createAppraisalNameLoader('officialId', 'appraisalGrievance'),
   page: {label: 'appraisal.grievance.one'},
   // These IDs are not logged, because the record's name already identifies the official.
   unlogged: ['appraisalId', 'officialId'],

@@ -1,10 +1,10 @@
 // Scores as whole numbers, in hundredths of a percent. Every step is rounded half up, as on the printed form, so that
 // adding up a form by hand gives the same result.
-import {timesOver, wholeWeight} from '../decimal.ts'
+import {multiplyDivideRounded, fullWeight} from '../decimal.ts'
 import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
 /** The highest level that an item can be given, 5.00, in hundredths. */
-export const highestLevel = 500
+export const maxAppraisalLevel = 500
 
 type ScoredItem = Pick<AppraisalItemTable, 'weight' | 'score'>
 
@@ -12,56 +12,56 @@ type ScoredItem = Pick<AppraisalItemTable, 'weight' | 'score'>
  * Calculates the weighted score of an appraisal's results or behaviour part, as 0 to 100 in hundredths. Returns null if
  * the part has no items or an item has no level yet.
  */
-export function partScore(items: readonly ScoredItem[]): number | null {
+export function calculateAppraisalPartScore(items: readonly ScoredItem[]): number | null {
   if (items.length === 0 || items.some(({score}) => score === null)) return null
-  return timesOver(
+  return multiplyDivideRounded(
     items.reduce((sum, {weight, score}) => sum + weight * (score ?? 0), 0),
     1,
-    highestLevel,
+    maxAppraisalLevel,
   )
 }
 
-type Counted = Pick<AppraisalShareTable, 'days' | 'resultsScore' | 'behaviourScore'>
+type ShareScores = Pick<AppraisalShareTable, 'days' | 'resultsScore' | 'behaviourScore'>
 
 /**
  * Averages one part's score over an appraisal's segments, weighted by their days. Returns null until every segment is
  * scored.
  */
-function byDays(shares: readonly Counted[], part: 'resultsScore' | 'behaviourScore'): number | null {
+function averageByDays(shares: readonly ShareScores[], part: 'resultsScore' | 'behaviourScore'): number | null {
   const days = shares.reduce((sum, share) => sum + share.days, 0)
   if (days === 0 || shares.some((share) => share[part] === null)) return null
-  return timesOver(
+  return multiplyDivideRounded(
     shares.reduce((sum, share) => sum + share.days * (share[part] ?? 0), 0),
     1,
     days,
   )
 }
 
-export type Scores = Pick<AppraisalTable, 'resultsScore' | 'behaviourScore' | 'score'>
+export type AppraisalScores = Pick<AppraisalTable, 'resultsScore' | 'behaviourScore' | 'score'>
 
 /** Calculates an appraisal's results score, behaviour score and weighted total. */
-export function scoresOf(
-  shares: readonly Counted[],
+export function calculateAppraisalScores(
+  shares: readonly ShareScores[],
   {resultsWeight, behaviourWeight}: Pick<AppraisalTable, 'resultsWeight' | 'behaviourWeight'>,
-): Scores {
-  const resultsScore = byDays(shares, 'resultsScore')
-  const behaviourScore = byDays(shares, 'behaviourScore')
+): AppraisalScores {
+  const resultsScore = averageByDays(shares, 'resultsScore')
+  const behaviourScore = averageByDays(shares, 'behaviourScore')
   const score =
     resultsScore === null || behaviourScore === null
       ? null
-      : timesOver(resultsScore * resultsWeight + behaviourScore * behaviourWeight, 1, wholeWeight)
+      : multiplyDivideRounded(resultsScore * resultsWeight + behaviourScore * behaviourWeight, 1, fullWeight)
   return {resultsScore, behaviourScore, score}
 }
 
 /** The highest band whose lower limit the score reaches. */
-export const gradeOf = (score: number, bands: readonly {grade: string; from: number}[]): string | null =>
+export const findGradeForScore = (score: number, bands: readonly {grade: string; from: number}[]): string | null =>
   bands.find(({from}) => score >= from)?.grade ?? null
 
 /** Scales weights so that they add up to 100 %. What is lost in rounding goes to the first ones. */
-export function spread(weights: readonly number[]): number[] {
+export function normaliseWeights(weights: readonly number[]): number[] {
   const sum = weights.reduce((total, weight) => total + weight, 0)
   if (sum === 0) return weights.map(() => 0)
-  const shares = weights.map((weight) => Math.floor((weight * wholeWeight) / sum))
-  let left = wholeWeight - shares.reduce((total, share) => total + share, 0)
+  const shares = weights.map((weight) => Math.floor((weight * fullWeight) / sum))
+  let left = fullWeight - shares.reduce((total, share) => total + share, 0)
   return shares.map((share) => (left-- > 0 ? share + 1 : share))
 }

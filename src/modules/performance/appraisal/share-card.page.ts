@@ -5,41 +5,41 @@ import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {formatDecimal, formatWeight} from '../decimal.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {appraisalSubject, sharePath, shareSubject} from './appraisal.ts'
+import {appraisalSubject, appraisalSharePath, appraisalShareSubject} from './appraisal.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
 /**
  * Returns a segment's status as used in message keys. The extra status `self-assessed` means that the official has
  * finished the self-assessment.
  */
-export const standingOf = ({state, selfAssessedAt}: Pick<AppraisalShareTable, 'state' | 'selfAssessedAt'>): string =>
+export const getShareStatusKey = ({state, selfAssessedAt}: Pick<AppraisalShareTable, 'state' | 'selfAssessedAt'>): string =>
   state === 'under-way' && selfAssessedAt !== null ? 'self-assessed' : state
 
 /** A level or score with two decimals, as on the printed form. */
-export const formatScore = (score: number | null): string | null =>
+export const formatAppraisalScore = (score: number | null): string | null =>
   score === null ? null : formatDecimal(score, 2, {least: 2})
 
-export type Names = ReadonlyMap<string, string>
+export type OfficialAndUnitNames = ReadonlyMap<string, string>
 
 /** The name of a superior, or of the office where the form names no person. */
-export const superiorName = (id: string | null, office: Office | null, names: Names, {t}: Pick<PageReader, 't'>) =>
+export const superiorName = (id: string | null, office: Office | null, names: OfficialAndUnitNames, {t}: Pick<PageReader, 't'>) =>
   id !== null ? (names.get(id) ?? null) : office && t(`decision.office.${office}`)
 
 /**
  * Builds the card of an appraisal segment. `count` is the appraisal's number of segments, and `canSeeScores` says
  * whether the user may see the appraiser's scores and comments.
  */
-export function shareShown(
+export function buildAppraisalShareCard(
   share: AppraisalShareTable,
   count: number,
-  {form, items, names}: {form: AppraisalRow; items: readonly AppraisalItemTable[]; names: Names},
-  sees: boolean,
+  {form, items, names}: {form: AppraisalRow; items: readonly AppraisalItemTable[]; names: OfficialAndUnitNames},
+  canSeeScores: boolean,
   reader: PageReader,
 ) {
   const {ability, t} = reader
-  const path = sharePath(share)
+  const path = appraisalSharePath(share)
   const own = items.filter(({shareId}) => shareId === share.id)
-  const may = (action: Action<'AppraisalShare'>) => can(ability, action, shareSubject, share)
+  const may = (action: Action<'AppraisalShare'>) => can(ability, action, appraisalShareSubject, share)
   const isScored = share.state === 'scored'
   const writes = may('assess') || (may('self-assess') && share.state === 'agreeing')
   const fromPaper = may('transcribe') && !may('assess') && !isScored
@@ -53,17 +53,17 @@ export function shareShown(
     }),
     badge: {
       tone: isScored ? 'good' : share.state === 'agreeing' ? 'attention' : 'info',
-      label: t(`appraisal.share.state.${standingOf(share)}`),
+      label: t(`appraisal.share.state.${getShareStatusKey(share)}`),
     },
     recorded:
       share.onPaper === 1 && share.scoredByName !== null
         ? t('appraisal.review.recordedBy', {name: share.scoredByName})
         : null,
-    scored: sees && own.some(({score}) => score !== null),
+    scored: canSeeScores && own.some(({score}) => score !== null),
     selfs: own.some(({selfScore}) => selfScore !== null),
     parts: {results: t('appraisal.part.result'), competencies: t('appraisal.part.competency')},
-    ...itemsShown(own, sees),
-    comment: sees ? share.comment : null,
+    ...buildItemLists(own, canSeeScores),
+    comment: canSeeScores ? share.comment : null,
     selfComment: share.selfComment,
     ways: [
       {shown: writes && !isScored, words: 'indicators', href: 'indicators', main: share.state === 'agreeing'},
@@ -108,7 +108,7 @@ export function shareShown(
  * Builds separate lists of indicators and competencies. The appraiser's levels and notes are included only if
  * `canSeeScores` is true.
  */
-function itemsShown(items: readonly AppraisalItemTable[], sees: boolean) {
+function buildItemLists(items: readonly AppraisalItemTable[], canSeeScores: boolean) {
   const shown = (kind: AppraisalItemTable['kind']) =>
     items
       .filter((item) => item.kind === kind)
@@ -117,9 +117,9 @@ function itemsShown(items: readonly AppraisalItemTable[], sees: boolean) {
         target: item.target,
         expected: item.expected === null ? null : String(item.expected),
         weight: formatWeight(item.weight),
-        selfScore: formatScore(item.selfScore),
-        score: sees ? formatScore(item.score) : null,
-        note: sees ? item.note : null,
+        selfScore: formatAppraisalScore(item.selfScore),
+        score: canSeeScores ? formatAppraisalScore(item.score) : null,
+        note: canSeeScores ? item.note : null,
       }))
   return {results: shown('result'), competencies: shown('competency')}
 }

@@ -1,18 +1,18 @@
 // The form fields for entering the indicators of an appraisal segment (share) and rating its items.
 import type {Problem} from '#lib'
 import {field, type Input} from '#web'
-import {flag, optionalText, problemAt} from '#web/fields'
-import {formatWeight, weightPlaces, wholeWeight} from '../decimal.ts'
+import {checkboxFlag, optionalText, problemAt} from '#web/fields'
+import {formatWeight, weightPlaces, fullWeight} from '../decimal.ts'
 import {optionalDecimal} from '../decimal-field.ts'
 import {rowKeys} from '../forms.ts'
-import {highestLevel} from './score.ts'
+import {maxAppraisalLevel} from './score.ts'
 import type {AppraisalItemTable} from './tables.ts'
 
 /** The maximum number of indicators in one appraisal segment. */
-const mostIndicators = 12
-const openRows = 4
+const maxIndicators = 12
+const minRows = 4
 
-export const indicatorRows = (keys: readonly string[]) =>
+export const buildAppraisalIndicatorRows = (keys: readonly string[]) =>
   field.rows({
     keys,
     nameOf: (part, key) => `${part}${key}`,
@@ -30,30 +30,30 @@ export const indicatorRows = (keys: readonly string[]) =>
       target: field.custom({kind: 'text', label: 'appraisal.field.target', max: 2000}, optionalText(2000)),
       weight: field.custom(
         {kind: 'number', label: 'appraisal.field.weightPercent'},
-        optionalDecimal({places: weightPlaces, min: 1, max: wholeWeight}),
+        optionalDecimal({places: weightPlaces, min: 1, max: fullWeight}),
       ),
     }),
   })
 
 /** Returns the row keys of the indicator form: one for each stored or entered indicator, plus a few blank rows. */
-export function indicatorKeys(stored: number, typed: Readonly<Record<string, unknown>>): string[] {
-  const last = rowKeys(mostIndicators).findLastIndex(
+export function listIndicatorRowKeys(stored: number, typed: Readonly<Record<string, unknown>>): string[] {
+  const last = rowKeys(maxIndicators).findLastIndex(
     (key, at) => at < stored || typed[`name${key}`] || typed[`target${key}`] || typed[`weight${key}`],
   )
-  return rowKeys(Math.min(mostIndicators, Math.max(openRows, last + 3)))
+  return rowKeys(Math.min(maxIndicators, Math.max(minRows, last + 3)))
 }
 
 /**
  * The fields of a segment's indicator form. `agreed` is set by the button with which the appraiser finalises the
  * indicators.
  */
-export const indicatorsFields = {indicators: indicatorRows([]), agreed: field.hidden(flag())}
+export const appraisalIndicatorFields = {indicators: buildAppraisalIndicatorRows([]), agreed: field.hidden(checkboxFlag())}
 
 /**
  * Validates that there is at least one indicator, that each has a name and a weight, and that the weights add up to
  * 100.
  */
-export function checkIndicators({indicators = []}: Partial<Input<typeof indicatorsFields>>): Problem[] {
+export function validateAppraisalIndicators({indicators = []}: Partial<Input<typeof appraisalIndicatorFields>>): Problem[] {
   const used = indicators.filter(({name, target, weight}) => name || target || weight)
   if (used.length === 0) return [problemAt('name0', 'form.required')]
   const missing = used.flatMap((row) =>
@@ -63,14 +63,14 @@ export function checkIndicators({indicators = []}: Partial<Input<typeof indicato
   )
   const sum = used.reduce((total, {weight}) => total + (weight ?? 0), 0)
   // Skip the sum check if a weight could not be parsed, because that field already has its own error.
-  if (missing.length > 0 || used.some(({weight}) => weight === undefined) || sum === wholeWeight) return missing
+  if (missing.length > 0 || used.some(({weight}) => weight === undefined) || sum === fullWeight) return missing
   return [problemAt(`weight${used.at(-1)?.key}`, 'appraisal.problem.weights', {sum: formatWeight(sum)})]
 }
 
 type Item = Pick<AppraisalItemTable, 'kind' | 'number' | 'name'>
 
-export const levelField = ({kind, number}: Item): string => `${kind}${number}`
-export const noteField = (item: Item): string => `${levelField(item)}Note`
+export const levelFieldName = ({kind, number}: Item): string => `${kind}${number}`
+export const levelNoteFieldName = (item: Item): string => `${levelFieldName(item)}Note`
 
 /** Officials rate themselves in whole levels, which are easy to tap on a phone. */
 const wholeLevels = ['1', '2', '3', '4', '5'].map((value) => ({value, label: value}))
@@ -84,7 +84,7 @@ function levelRows(kind: Item['kind'], items: readonly Item[], assesses: boolean
     fieldsOf: (key) => ({
       level: field.custom(
         {...widget, label: 'appraisal.levelOf', values: {item: names.get(key) ?? ''}},
-        optionalDecimal({places: 2, min: 100, max: highestLevel}),
+        optionalDecimal({places: 2, min: 100, max: maxAppraisalLevel}),
       ),
       note: field.text(2000, {label: 'appraisal.field.note', optional: true}),
     }),
@@ -95,7 +95,7 @@ function levelRows(kind: Item['kind'], items: readonly Item[], assesses: boolean
  * Builds the form fields for giving each item a level. `finished` is set by the button that submits the levels; a draft
  * may leave some empty.
  */
-export const levelsFields = (items: readonly Item[], assesses: boolean) => ({
+export const buildAppraisalLevelFields = (items: readonly Item[], assesses: boolean) => ({
   result: levelRows('result', items, assesses),
   competency: levelRows('competency', items, assesses),
   comment: field.textarea(8000, {
@@ -103,8 +103,8 @@ export const levelsFields = (items: readonly Item[], assesses: boolean) => ({
     optional: true,
     rows: 5,
   }),
-  finished: field.hidden(flag()),
+  finished: field.hidden(checkboxFlag()),
 })
 
-export const rowOf = (input: Partial<Input<ReturnType<typeof levelsFields>>>, {kind, number}: Item) =>
+export const findLevelInputRow = (input: Partial<Input<ReturnType<typeof buildAppraisalLevelFields>>>, {kind, number}: Item) =>
   input[kind]?.find(({key}) => key === String(number))

@@ -2,12 +2,12 @@ import {can} from '#core'
 import type {PageReader, ShownForm} from '#web'
 import {formatDecimal, formatWeight} from '../decimal.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {shareSubject} from './appraisal.ts'
-import {levelField, noteField} from './share.fields.ts'
-import {formatScore} from './share-card.page.ts'
+import {appraisalShareSubject} from './appraisal.ts'
+import {levelFieldName, levelNoteFieldName} from './share.fields.ts'
+import {formatAppraisalScore} from './share-card.page.ts'
 import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
 
-export type ShareRead = {
+export type AppraisalShareData = {
   form: AppraisalRow
   share: AppraisalShareTable
   items: readonly AppraisalItemTable[]
@@ -15,15 +15,15 @@ export type ShareRead = {
   back: string
 }
 
-type Reported = ReadonlyMap<string, {level: number | null; isOutdated: boolean}>
+type ReportedLevels = ReadonlyMap<string, {level: number | null; isOutdated: boolean}>
 
 type FormPage = Awaited<ReturnType<ShownForm['page']>>
 
-export const indicatorsIn = ({items}: ShareRead) => items.filter(({kind}) => kind === 'result')
+export const listShareIndicators = ({items}: AppraisalShareData) => items.filter(({kind}) => kind === 'result')
 
-export const indicatorValues = (record: ShareRead) =>
+export const buildShareIndicatorValues = (record: AppraisalShareData) =>
   Object.fromEntries(
-    indicatorsIn(record).flatMap(({name, target, weight}, at) => [
+    listShareIndicators(record).flatMap(({name, target, weight}, at) => [
       [`name${at}`, name],
       [`target${at}`, target],
       [`weight${at}`, formatWeight(weight)],
@@ -31,7 +31,7 @@ export const indicatorValues = (record: ShareRead) =>
   )
 
 /** Builds the page for editing a segment's indicators. `toSettle` adds the button that finalises them. */
-export const indicatorsPage = (page: FormPage, keys: readonly string[], toSettle: boolean, {t}: PageReader) => ({
+export const appraisalIndicatorsPage = (page: FormPage, keys: readonly string[], toSettle: boolean, {t}: PageReader) => ({
   ...page,
   rows: keys.map((key) => ({
     name: page.form.fields[`name${key}`] ?? null,
@@ -46,15 +46,15 @@ export const indicatorsPage = (page: FormPage, keys: readonly string[], toSettle
  * Returns the message key prefix of the rating form, which differs for self-assessment, scoring and recording from
  * paper.
  */
-export function levelsKey({share}: ShareRead, assesses: boolean, {ability}: Pick<PageReader, 'ability'>): string {
+export function getLevelsMessagePrefix({share}: AppraisalShareData, assesses: boolean, {ability}: Pick<PageReader, 'ability'>): string {
   if (!assesses) return 'appraisal.selfAssessment'
-  return can(ability, 'assess', shareSubject, share) ? 'appraisal.scores' : 'appraisal.scoresOnPaper'
+  return can(ability, 'assess', appraisalShareSubject, share) ? 'appraisal.scores' : 'appraisal.scoresOnPaper'
 }
 
 /** The form for levels from 1 to 5. Assessors also see how the official rated each item. */
-export function levelsPage(
+export function appraisalLevelsPage(
   page: FormPage,
-  record: ShareRead & {reported: Reported},
+  record: AppraisalShareData & {reported: ReportedLevels},
   assesses: boolean,
   reader: PageReader,
 ) {
@@ -65,9 +65,9 @@ export function levelsPage(
     isOutdated: record.reported.get(item.indicatorId ?? '')?.isOutdated ?? false,
     expected: item.expected === null ? null : String(item.expected),
     weight: formatWeight(item.weight),
-    selfScore: assesses ? formatScore(item.selfScore) : null,
-    level: page.form.fields[levelField(item)] ?? null,
-    note: page.form.fields[noteField(item)] ?? null,
+    selfScore: assesses ? formatAppraisalScore(item.selfScore) : null,
+    level: page.form.fields[levelFieldName(item)] ?? null,
+    note: page.form.fields[levelNoteFieldName(item)] ?? null,
   })
   const isOver = !assesses || share.endsOn <= today
   return {
@@ -79,7 +79,7 @@ export function levelsPage(
       rows: items.filter((item) => item.kind === kind).map(row),
     })),
     comment: page.form.fields.comment ?? null,
-    send: isOver ? {name: 'finished', label: t(`${levelsKey(record, assesses, reader)}.send`)} : null,
+    send: isOver ? {name: 'finished', label: t(`${getLevelsMessagePrefix(record, assesses, reader)}.send`)} : null,
     notYet: isOver ? null : t('appraisal.scores.notYet', {day: share.endsOn}),
   }
 }
@@ -88,12 +88,12 @@ export function levelsPage(
  * Returns the rating form's initial values. For an appraiser, an unrated indicator from a performance agreement
  * defaults to the level reported there.
  */
-export function levelValues({items, share}: ShareRead, reported: Reported, assesses: boolean) {
+export function buildLevelFormValues({items, share}: AppraisalShareData, reported: ReportedLevels, assesses: boolean) {
   const levels = items.flatMap((item) => {
     const level = assesses ? (item.score ?? reported.get(item.indicatorId ?? '')?.level ?? null) : item.selfScore
     return [
-      [levelField(item), level === null ? '' : formatDecimal(level, 2)],
-      [noteField(item), item.note],
+      [levelFieldName(item), level === null ? '' : formatDecimal(level, 2)],
+      [levelNoteFieldName(item), item.note],
     ]
   })
   return {...Object.fromEntries(levels), comment: assesses ? share.comment : share.selfComment}

@@ -1,178 +1,178 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type PageReader, pageHead, type Routes, readerOf, show} from '#web'
+import {type Ctx, formGroup, type PageReader, pageHead, type Routes, getPageReader, show} from '#web'
 import {problemAt} from '#web/fields'
-import {textsOf} from '../forms.ts'
-import {crumbsOf} from './appraisal.page.ts'
-import {appraisalById, itemsOfShares, namesOf, visibleShare} from './appraisal.store.ts'
-import {appraisalSubject, formPath, resultSubject, sharePath, shareSubject} from './appraisal.ts'
-import {reportedLevels} from './forms.store.ts'
-import {agreeIndicators, assessOneself, type Place, reopenShare, scoreShare} from './share.actions.ts'
+import {translateFormTexts} from '../forms.ts'
+import {buildAppraisalCrumbs} from './appraisal.page.ts'
+import {appraisalById, listAppraisalItems, loadOfficialAndUnitNames, findVisibleAppraisalShare} from './appraisal.store.ts'
+import {appraisalSubject, appraisalFormPath, appraisalResultSubject, appraisalSharePath, appraisalShareSubject} from './appraisal.ts'
+import {loadReportedLevels} from './forms.store.ts'
+import {saveAppraisalIndicators, saveAppraisalSelfAssessment, type AppraisalShareRef, reopenAppraisalShare, scoreAppraisalShare} from './share.actions.ts'
 import {
-  checkIndicators,
-  indicatorKeys,
-  indicatorRows,
-  indicatorsFields,
-  levelField,
-  levelsFields,
-  noteField,
-  rowOf,
+  validateAppraisalIndicators,
+  listIndicatorRowKeys,
+  buildAppraisalIndicatorRows,
+  appraisalIndicatorFields,
+  levelFieldName,
+  buildAppraisalLevelFields,
+  levelNoteFieldName,
+  findLevelInputRow,
 } from './share.fields.ts'
 import {
-  indicatorsIn,
-  indicatorsPage,
-  indicatorValues,
-  levelsKey,
-  levelsPage,
-  levelValues,
-  type ShareRead,
+  listShareIndicators,
+  appraisalIndicatorsPage,
+  buildShareIndicatorValues,
+  getLevelsMessagePrefix,
+  appraisalLevelsPage,
+  buildLevelFormValues,
+  type AppraisalShareData,
 } from './share.page.ts'
-import {type Names, shareShown} from './share-card.page.ts'
-import {followingShown} from './tasks.page.ts'
-import {nextToAssess} from './tasks.store.ts'
+import {type OfficialAndUnitNames, buildAppraisalShareCard} from './share-card.page.ts'
+import {buildNextAppraiseeLink} from './tasks.page.ts'
+import {findNextShareToAssess} from './tasks.store.ts'
 
 /**
  * Builds the page of a single appraisal segment, for an appraiser who appraised the official for only part of the
  * round.
  */
-function sharePage({form, share, items, names}: ShareRead & {names: Names}, reader: PageReader) {
+function sharePage({form, share, items, names}: AppraisalShareData & {names: OfficialAndUnitNames}, reader: PageReader) {
   const {ability} = reader
   // Users see the levels that they gave themselves. They see another appraiser's levels only if they may read the
   // result.
-  const sees = can(ability, 'assess', shareSubject, share) || can(ability, 'read', resultSubject, form)
-  const card = shareShown(share, 2, {form, items, names}, sees, reader)
+  const canSeeScores = can(ability, 'assess', appraisalShareSubject, share) || can(ability, 'read', appraisalResultSubject, form)
+  const card = buildAppraisalShareCard(share, 2, {form, items, names}, canSeeScores, reader)
   return {
-    ...pageHead(fullName(form), ...crumbsOf(form, reader)),
+    ...pageHead(fullName(form), ...buildAppraisalCrumbs(form, reader)),
     lead: [form.positionTitle, form.positionLevel].filter(Boolean).join(' · '),
     next: card.ways.find(({main}) => main) ?? null,
     share: card,
   }
 }
 
-const one = sharePath({appraisalId: ':id', id: ':share'})
+const shareRoutePattern = appraisalSharePath({appraisalId: ':id', id: ':share'})
 
 type Actions = readonly Action<'AppraisalShare'>[]
 
 /** The permissions that allow scoring: as the appraiser, or as HR recording what the appraiser signed on paper. */
-const scoring: Actions = ['assess', 'transcribe']
+const scoringActions: Actions = ['assess', 'transcribe']
 
-const may = (ctx: Ctx, actions: Actions, {share}: ShareRead): boolean =>
-  actions.some((action) => can(ctx.state.caller.ability, action, shareSubject, share))
+const canDoAny = (ctx: Ctx, actions: Actions, {share}: AppraisalShareData): boolean =>
+  actions.some((action) => can(ctx.state.caller.ability, action, appraisalShareSubject, share))
 
-const placeOf = ({share}: ShareRead): Place => ({appraisalId: share.appraisalId, shareId: share.id})
-const leadOf = ({form, share}: ShareRead) => ({name: fullName(form), from: share.startsOn, to: share.endsOn})
-const keysOf = (record: ShareRead, ctx: Ctx) => indicatorKeys(indicatorsIn(record).length, ctx.state.body)
+const toShareRef = ({share}: AppraisalShareData): AppraisalShareRef => ({appraisalId: share.appraisalId, shareId: share.id})
+const buildLeadValues = ({form, share}: AppraisalShareData) => ({name: fullName(form), from: share.startsOn, to: share.endsOn})
+const listRowKeys = (record: AppraisalShareData, ctx: Ctx) => listIndicatorRowKeys(listShareIndicators(record).length, ctx.state.body)
 
 /**
  * Registers the pages of an appraisal segment: its indicators, the official's self-assessment and the appraiser's
  * levels.
  */
-export function shareRoutes(router: Routes, deps: Deps): void {
-  router.get(one, (ctx) => showShare(ctx, deps))
+export function appraisalShareRoutes(router: Routes, deps: Deps): void {
+  router.get(shareRoutePattern, (ctx) => showShare(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'appraisal',
     flashOf: (name) => `appraisal.said.${name}`,
-    load: (ctx) => shareOf(ctx, deps),
-    above: ({form, back}, t) => [...crumbsOf(form, {t}), {label: fullName(form), href: back}],
+    load: (ctx) => loadRequestedShare(ctx, deps),
+    above: ({form, back}, t) => [...buildAppraisalCrumbs(form, {t}), {label: fullName(form), href: back}],
   })
   const shareFor = (actions: Actions) => async (ctx: Ctx) => {
-    const record = await shareOf(ctx, deps)
-    if (!may(ctx, actions, record)) throw forbidden()
+    const record = await loadRequestedShare(ctx, deps)
+    if (!canDoAny(ctx, actions, record)) throw forbidden()
     return record
   }
   form('agreed', {
-    path: `${one}/indicators`,
-    load: shareFor([...scoring, 'self-assess']),
+    path: `${shareRoutePattern}/indicators`,
+    load: shareFor([...scoringActions, 'self-assess']),
     requireOpen(record, ctx) {
       if (record.share.state === 'scored') throw conflict('appraisal.problem.scored')
-      if (record.share.state !== 'agreeing' && !may(ctx, scoring, record)) throw conflict('appraisal.problem.settled')
+      if (record.share.state !== 'agreeing' && !canDoAny(ctx, scoringActions, record)) throw conflict('appraisal.problem.settled')
     },
-    fields: indicatorsFields,
-    adapt: (record, ctx) => ({indicators: indicatorRows(keysOf(record, ctx))}),
+    fields: appraisalIndicatorFields,
+    adapt: (record, ctx) => ({indicators: buildAppraisalIndicatorRows(listRowKeys(record, ctx))}),
     widgets: () => ({agreed: null}),
-    values: indicatorValues,
+    values: buildShareIndicatorValues,
     version: ({share}) => share.version,
     page(record, t, ctx) {
-      const onPaper = may(ctx, ['transcribe'], record) && !may(ctx, ['assess'], record)
-      return textsOf(onPaper ? 'appraisal.indicatorsOnPaper' : 'appraisal.indicators', t, leadOf(record))
+      const onPaper = canDoAny(ctx, ['transcribe'], record) && !canDoAny(ctx, ['assess'], record)
+      return translateFormTexts(onPaper ? 'appraisal.indicatorsOnPaper' : 'appraisal.indicators', t, buildLeadValues(record))
     },
     view: 'performance/appraisal/indicators',
     async model(record, {page}, ctx) {
-      const toSettle = may(ctx, scoring, record) && record.share.state === 'agreeing'
-      return indicatorsPage(await page(), keysOf(record, ctx), toSettle, readerOf(ctx, deps))
+      const toSettle = canDoAny(ctx, scoringActions, record) && record.share.state === 'agreeing'
+      return appraisalIndicatorsPage(await page(), listRowKeys(record, ctx), toSettle, getPageReader(ctx, deps))
     },
-    check: checkIndicators,
+    check: validateAppraisalIndicators,
     run(tx, record, {indicators: rows, agreed}, {version}) {
       const indicators = rows.flatMap(({name, target, weight}) => (name && weight ? [{name, target, weight}] : []))
-      return agreeIndicators(tx, placeOf(record), {indicators, agreed, version})
+      return saveAppraisalIndicators(tx, toShareRef(record), {indicators, agreed, version})
     },
   })
   for (const {name, path, actions, assesses, save} of [
-    {name: 'selfAssessed', path: 'self-assessment', actions: ['self-assess'], assesses: false, save: assessOneself},
-    {name: 'scored', path: 'scores', actions: scoring, assesses: true, save: scoreShare},
+    {name: 'selfAssessed', path: 'self-assessment', actions: ['self-assess'], assesses: false, save: saveAppraisalSelfAssessment},
+    {name: 'scored', path: 'scores', actions: scoringActions, assesses: true, save: scoreAppraisalShare},
   ] as const)
     form(name, {
-      path: `${one}/${path}`,
+      path: `${shareRoutePattern}/${path}`,
       load: shareFor(actions),
       requireOpen({share: {state}}) {
         if (state === 'scored') throw conflict('appraisal.problem.scored')
         if (state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
       },
-      fields: levelsFields([], assesses),
-      adapt: ({items}) => levelsFields(items, assesses),
+      fields: buildAppraisalLevelFields([], assesses),
+      adapt: ({items}) => buildAppraisalLevelFields(items, assesses),
       widgets: ({items}) => ({
         finished: null,
-        ...(!assesses && Object.fromEntries(items.map((item) => [noteField(item), null]))),
+        ...(!assesses && Object.fromEntries(items.map((item) => [levelNoteFieldName(item), null]))),
       }),
-      values: async (record) => levelValues(record, await reportedLevels(deps.db, record), assesses),
+      values: async (record) => buildLevelFormValues(record, await loadReportedLevels(deps.db, record), assesses),
       version: ({share}) => share.version,
-      page: (record, t, ctx) => textsOf(levelsKey(record, assesses, ctx.state.caller), t, leadOf(record)),
+      page: (record, t, ctx) => translateFormTexts(getLevelsMessagePrefix(record, assesses, ctx.state.caller), t, buildLeadValues(record)),
       view: 'performance/appraisal/levels',
       model: async (record, {page}, ctx) =>
-        levelsPage(
+        appraisalLevelsPage(
           await page(),
-          {...record, reported: await reportedLevels(deps.db, record)},
+          {...record, reported: await loadReportedLevels(deps.db, record)},
           assesses,
-          readerOf(ctx, deps),
+          getPageReader(ctx, deps),
         ),
       check: (input, {items}) =>
         items
-          .filter((item) => input.finished && rowOf(input, item)?.level === null)
-          .map((item) => problemAt(levelField(item), 'appraisal.problem.level')),
+          .filter((item) => input.finished && findLevelInputRow(input, item)?.level === null)
+          .map((item) => problemAt(levelFieldName(item), 'appraisal.problem.level')),
       async run(tx, record, input, {version}) {
         const {comment, finished} = input
         const levels = record.items.map((item) => {
-          const {level = null, note = null} = rowOf(input, item) ?? {}
+          const {level = null, note = null} = findLevelInputRow(input, item) ?? {}
           return {id: item.id, level, note}
         })
-        await save(tx, placeOf(record), {levels, comment, finished, version})
+        await save(tx, toShareRef(record), {levels, comment, finished, version})
         return finished
       },
       flash: (finished) => `appraisal.said.${name}${finished ? '' : 'Draft'}`,
     })
-  form('reopened', {postTo: `${one}/reopening`, run: (tx, record) => reopenShare(tx, placeOf(record))})
+  form('reopened', {postTo: `${shareRoutePattern}/reopening`, run: (tx, record) => reopenAppraisalShare(tx, toShareRef(record))})
 }
 
 /**
  * Loads the segment identified in the URL. Pages use only the official's name and the round from its appraisal, because
  * some users may see nothing more.
  */
-async function shareOf(ctx: Ctx, deps: Deps): Promise<ShareRead> {
+async function loadRequestedShare(ctx: Ctx, deps: Deps): Promise<AppraisalShareData> {
   const {id = '', share: shareId = ''} = ctx.params
   const {ability} = ctx.state.caller
   const known = idPattern.test(id) && idPattern.test(shareId)
-  const share = known ? await visibleShare(deps.db, ability, id, shareId) : undefined
+  const share = known ? await findVisibleAppraisalShare(deps.db, ability, id, shareId) : undefined
   const form = share && (await appraisalById(deps.db, id))
   if (!share || !form) throw notFound()
-  const back = can(ability, 'read', appraisalSubject, form) ? formPath(id) : sharePath(share)
-  return {form, share, items: await itemsOfShares(deps.db, [share.id]), back}
+  const back = can(ability, 'read', appraisalSubject, form) ? appraisalFormPath(id) : appraisalSharePath(share)
+  return {form, share, items: await listAppraisalItems(deps.db, [share.id]), back}
 }
 
 async function showShare(ctx: Ctx, deps: Deps): Promise<void> {
-  const record = await shareOf(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  const names = await namesOf(deps.db, [record.share.assessorId], [record.share.unitId])
-  const following = followingShown(await nextToAssess(deps.db, reader.ability, [record.share], reader.today))
+  const record = await loadRequestedShare(ctx, deps)
+  const reader = getPageReader(ctx, deps)
+  const names = await loadOfficialAndUnitNames(deps.db, [record.share.assessorId], [record.share.unitId])
+  const following = buildNextAppraiseeLink(await findNextShareToAssess(deps.db, reader.ability, [record.share], reader.today))
   show(ctx, deps, 'performance/appraisal/share', {...sharePage({...record, names}, reader), following})
 }

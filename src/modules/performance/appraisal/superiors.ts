@@ -4,39 +4,39 @@ import type {Office} from '#core'
 import {addDays, type Day} from '#thai'
 
 /** A superior: either an official in the personnel register, or a position whose holder need not be in the register. */
-export type Superior = {officialId: string; office: null} | {officialId: null; office: Office}
+export type AppraisalSuperior = {officialId: string; office: null} | {officialId: null; office: Office}
 
 /** A period in which an official heads a unit. Both dates are inclusive. */
-export type Span = {from: Day; to: Day; officialId: string}
+export type UnitHeadTenure = {from: Day; to: Day; officialId: string}
 
 type Period = {startsOn: Day; endsOn: Day}
-type House = {
+type Hierarchy = {
   units: ReadonlyMap<string, {reportsToId: string | null; kind: string}>
   /** Who heads each unit on each day of the round. */
-  heads: ReadonlyMap<string, readonly Span[]>
+  heads: ReadonlyMap<string, readonly UnitHeadTenure[]>
   /** For each unit, the heads during the round who have since left, and the current head, if any. */
   successions?: ReadonlyMap<string, {departed: readonly string[]; headId: string | null}>
 }
 
-export type {House as AssessingHouse}
+export type {Hierarchy as AppraisalHierarchy}
 
 /**
  * A period in which an official could head a unit. Of several candidates, the one with the highest `rank` is the head.
  */
-export type Claim = Span & {rank: number}
+export type UnitHeadCandidate = UnitHeadTenure & {rank: number}
 
 /**
  * Calculates who heads a unit in each part of a period. A vacancy is assigned to the next head, who must also sign for
  * that time, or to the previous head if no one follows.
  */
-export function headSpans(claims: readonly Claim[], {startsOn, endsOn}: Period): Span[] {
+export function calculateHeadTenures(claims: readonly UnitHeadCandidate[], {startsOn, endsOn}: Period): UnitHeadTenure[] {
   const begins = [startsOn, ...claims.flatMap(({from, to}) => [from, addDays(to, 1)])]
   const days = [...new Set(begins.filter((day) => day >= startsOn && day <= endsOn))].sort()
   const terms = days.map((day, at) => {
     const next = days[at + 1]
-    return {from: day, to: next === undefined ? endsOn : addDays(next, -1), officialId: headOn(claims, day)}
+    return {from: day, to: next === undefined ? endsOn : addDays(next, -1), officialId: chooseHeadOnDate(claims, day)}
   })
-  const spans: Span[] = []
+  const spans: UnitHeadTenure[] = []
   for (const [at, {from, to, officialId}] of terms.entries()) {
     const filled =
       officialId ?? terms.slice(at).find((each) => each.officialId !== null)?.officialId ?? spans.at(-1)?.officialId
@@ -48,7 +48,7 @@ export function headSpans(claims: readonly Claim[], {startsOn, endsOn}: Period):
   return spans
 }
 
-function headOn(claims: readonly Claim[], day: Day): string | null {
+function chooseHeadOnDate(claims: readonly UnitHeadCandidate[], day: Day): string | null {
   const holding = claims.filter(({from, to}) => from <= day && day <= to)
   const first = holding.sort(
     (a, b) => b.rank - a.rank || a.from.localeCompare(b.from) || a.officialId.localeCompare(b.officialId),
@@ -56,11 +56,11 @@ function headOn(claims: readonly Claim[], day: Day): string | null {
   return first?.officialId ?? null
 }
 
-const headOf = ({heads}: House, unitId: string, day: Day): string | null =>
+const findUnitHead = ({heads}: Hierarchy, unitId: string, day: Day): string | null =>
   heads.get(unitId)?.find(({from, to}) => from <= day && day <= to)?.officialId ?? null
 
 /** The unit itself and those above it, up to the province. */
-export function unitsAbove({units}: House, unitId: string): string[] {
+export function listReportingLineUnits({units}: Hierarchy, unitId: string): string[] {
   const above: string[] = []
   for (let at: string | null = unitId; at !== null && !above.includes(at); at = units.get(at)?.reportsToId ?? null)
     above.push(at)
@@ -68,11 +68,11 @@ export function unitsAbove({units}: House, unitId: string): string[] {
 }
 
 /** Lists the superiors of an official in a unit on a given date, nearest first. */
-export function superiorsOn(house: House, officialId: string, unitId: string, day: Day): Superior[] {
-  const found: Superior[] = []
-  for (const at of unitsAbove(house, unitId)) {
-    if (house.units.get(at)?.kind === 'province') return [...found, {officialId: null, office: 'governor'}]
-    const head = headOf(house, at, day)
+export function listSuperiorsOnDate(hierarchy: Hierarchy, officialId: string, unitId: string, day: Day): AppraisalSuperior[] {
+  const found: AppraisalSuperior[] = []
+  for (const at of listReportingLineUnits(hierarchy, unitId)) {
+    if (hierarchy.units.get(at)?.kind === 'province') return [...found, {officialId: null, office: 'governor'}]
+    const head = findUnitHead(hierarchy, at, day)
     if (head && head !== officialId && !found.some((each) => each.officialId === head))
       found.push({officialId: head, office: null})
   }
@@ -83,16 +83,16 @@ export function superiorsOn(house: House, officialId: string, unitId: string, da
  * Lists an official's superiors on `day`, replacing those who have since left with their successors. Only superiors
  * above those in `after`, who already have a step in the appraisal, are returned.
  */
-export function superiorsInOffice(
-  house: House,
+export function listSuperiorsInOffice(
+  hierarchy: Hierarchy,
   {officialId, unitId}: {officialId: string; unitId: string},
   day: Day,
   after: readonly (string | null)[] = [],
-): Superior[] {
-  const above = (all: Superior[]) =>
+): AppraisalSuperior[] {
+  const above = (all: AppraisalSuperior[]) =>
     all.slice(all.findLastIndex((each) => after.includes(each.officialId ?? each.office)) + 1)
-  const successions = unitsAbove(house, unitId).flatMap((id) => house.successions?.get(id) ?? [])
-  const present = above(superiorsOn(house, officialId, unitId, day)).flatMap((each): Superior[] => {
+  const successions = listReportingLineUnits(hierarchy, unitId).flatMap((id) => hierarchy.successions?.get(id) ?? [])
+  const present = above(listSuperiorsOnDate(hierarchy, officialId, unitId, day)).flatMap((each): AppraisalSuperior[] => {
     const succession = successions.find(({departed}) => departed.includes(each.officialId ?? ''))
     if (!succession) return [each]
     const {headId} = succession
@@ -102,7 +102,7 @@ export function superiorsInOffice(
 }
 
 /** Returns the IDs of the officials whose chain of appraisers leads back to themselves. */
-export function inCircles(assessors: ReadonlyMap<string, string | null>): Set<string> {
+export function findAssessorCycles(assessors: ReadonlyMap<string, string | null>): Set<string> {
   const circling = new Set<string>()
   const done = new Set<string>()
   for (const start of assessors.keys()) {

@@ -1,7 +1,7 @@
 import type {Office} from '#core'
 import type {Json} from '#lib'
 import type {Competencies} from '../round/competencies.ts'
-import type {Band} from '../round/scheme.ts'
+import type {RatingBand} from '../round/scheme.ts'
 
 declare module '#core' {
   interface Database {
@@ -23,7 +23,7 @@ type Recorded = {recordedAt: string; recordedByName: string}
  * results are unreleased. 'told': all results are released (`toldOn` is the date of the first release). 'destroyed':
  * disposed of under a disposal list, with all its appraisals.
  */
-export type RoundState = 'draft' | 'proposed' | 'approved' | 'announced' | 'open' | 'told' | 'destroyed'
+export type AppraisalRoundState = 'draft' | 'proposed' | 'approved' | 'announced' | 'open' | 'told' | 'destroyed'
 
 /**
  * A round, with the rules that the province announces before it begins. Weights are hundredths of a percent (7000 is 70
@@ -42,14 +42,14 @@ export type AppraisalRoundTable = Recorded & {
   behaviourWeight: number
   probationResultsWeight: number
   probationBehaviourWeight: number
-  bands: Json<Band[]>
+  bands: Json<RatingBand[]>
   competencies: Json<Competencies>
   lateLimit: number | null
   agreedBy: string
   scoredBy: string
   reviewedBy: string
   acknowledgedBy: string
-  state: RoundState
+  state: AppraisalRoundState
   decisionId: string | null
   approvedOn: string | null
   announcedOn: string | null

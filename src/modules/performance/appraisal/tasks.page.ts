@@ -1,10 +1,10 @@
 import {fullName} from '#thai'
-import {confirmButton, type PageReader, pagerOf, withQuery} from '#web'
+import {confirmButton, type PageReader, buildPager, withQuery} from '#web'
 import {appraisalsPath, roundName} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {agreementPath, assessmentsPath, formPath, reviewsPath, sharePath} from './appraisal.ts'
-import {formatScore, standingOf} from './share-card.page.ts'
-import {type AppraisalTasksQuery, pageSize, type ShareRow} from './tasks.store.ts'
+import {bulkAppraisalReviewPath, appraisalsToAssessPath, appraisalFormPath, appraisalsToReviewPath, appraisalSharePath} from './appraisal.ts'
+import {formatAppraisalScore, getShareStatusKey} from './share-card.page.ts'
+import {type AppraisalTasksQuery, appraisalTaskPageSize, type AppraisalShareRow} from './tasks.store.ts'
 
 type Row = {
   id: string
@@ -38,22 +38,22 @@ function tasksPage(
     items: rows,
     next: more.next,
     total: null,
-    pager: pagerOf(more.first, more.next),
+    pager: buildPager(more.first, more.next),
     empty: {why: t(`appraisal.${text}None`), todo: null, action: null},
   }
 }
 
 /** Builds the page `/appraisals/to-assess`, which lists the officials whom the user appraises, with due dates. */
-export function assessmentsPage(found: readonly ShareRow[], {done, after}: AppraisalTasksQuery, reader: PageReader) {
+export function appraisalsToAssessPage(found: readonly AppraisalShareRow[], {done, after}: AppraisalTasksQuery, reader: PageReader) {
   const {t, today} = reader
-  const shown = found.slice(0, pageSize)
+  const shown = found.slice(0, appraisalTaskPageSize)
   const rows = shown.map((row) => {
     const dueOn = row.state === 'agreeing' ? row.agreedBy : row.scoredBy
     const isLate = row.state !== 'scored' && dueOn < today
     const toScore = row.state === 'under-way' && row.endsOn <= today
     return {
       id: row.id,
-      href: sharePath(row),
+      href: appraisalSharePath(row),
       name: fullName(row),
       post: [row.positionTitle, row.unitName].filter(Boolean).join(' · '),
       round: roundName({...row, number: row.roundNumber, startsOn: row.roundStartsOn}, reader),
@@ -63,41 +63,41 @@ export function assessmentsPage(found: readonly ShareRow[], {done, after}: Appra
         tone: row.state === 'scored' ? 'good' : isLate || toScore ? 'attention' : 'info',
         label: isLate
           ? t(`appraisal.share.late.${row.state}`, {day: dueOn})
-          : t(`appraisal.share.${toScore ? 'toScore' : 'state'}.${standingOf(row)}`, {day: dueOn}),
+          : t(`appraisal.share.${toScore ? 'toScore' : 'state'}.${getShareStatusKey(row)}`, {day: dueOn}),
       },
     }
   })
   const filter = {show: done ? 'done' : null}
   const last = shown.at(-1)
-  const next = found.length > pageSize && last ? withQuery(assessmentsPath, {...filter, after: last.id}) : null
+  const next = found.length > appraisalTaskPageSize && last ? withQuery(appraisalsToAssessPath, {...filter, after: last.id}) : null
   const tabs = [
-    {label: t('appraisal.open'), href: assessmentsPath, current: !done},
-    {label: t('appraisal.done'), href: `${assessmentsPath}?show=done`, current: done},
+    {label: t('appraisal.open'), href: appraisalsToAssessPath, current: !done},
+    {label: t('appraisal.done'), href: `${appraisalsToAssessPath}?show=done`, current: done},
   ]
-  const first = after === null ? null : withQuery(assessmentsPath, filter)
+  const first = after === null ? null : withQuery(appraisalsToAssessPath, filter)
   return tasksPage('toAssess', rows, {next, first, tabs, state: 'appraisalRound.stateHead', agree: null}, reader)
 }
 
 /** The link to the next person the reader has to assess. */
-export const followingShown = (next: ShareRow | undefined) =>
-  next ? {name: fullName(next), href: sharePath(next)} : null
+export const buildNextAppraiseeLink = (next: AppraisalShareRow | undefined) =>
+  next ? {name: fullName(next), href: appraisalSharePath(next)} : null
 
 /** Builds the page `/appraisals/to-review`, which lists the appraisals that await the user's review. */
-export function reviewsPage(found: readonly AppraisalRow[], after: string | null, reader: PageReader) {
-  const shown = found.slice(0, pageSize)
+export function appraisalsToReviewPage(found: readonly AppraisalRow[], after: string | null, reader: PageReader) {
+  const shown = found.slice(0, appraisalTaskPageSize)
   const rows = shown.map((row) => ({
     id: row.id,
-    href: formPath(row.id),
+    href: appraisalFormPath(row.id),
     name: fullName(row),
     post: [row.positionTitle, row.unitName].filter(Boolean).join(' · '),
     round: roundName({...row, number: row.roundNumber}, reader),
     startsOn: row.startsOn,
     endsOn: row.endsOn,
-    badge: {tone: 'info', label: [formatScore(row.score), row.grade].filter(Boolean).join(' ')},
+    badge: {tone: 'info', label: [formatAppraisalScore(row.score), row.grade].filter(Boolean).join(' ')},
   }))
   const last = shown.at(-1)
-  const next = found.length > pageSize && last ? withQuery(reviewsPath, {after: last.id}) : null
-  const first = after === null ? null : reviewsPath
+  const next = found.length > appraisalTaskPageSize && last ? withQuery(appraisalsToReviewPath, {after: last.id}) : null
+  const first = after === null ? null : appraisalsToReviewPath
   return tasksPage(
     'toReview',
     rows,
@@ -112,7 +112,7 @@ const agreeButton = (shown: readonly AppraisalRow[], {t}: PageReader) =>
     ? null
     : confirmButton(
         {
-          action: `${agreementPath}?forms=${shown.map(({id, version}) => `${id}.${version}`).join(',')}`,
+          action: `${bulkAppraisalReviewPath}?forms=${shown.map(({id, version}) => `${id}.${version}`).join(',')}`,
           label: t('appraisal.agreeAll.title'),
           what: t('appraisal.agreeAll.what', {count: shown.length}),
           follows: [t('appraisal.agreeAll.follows')],

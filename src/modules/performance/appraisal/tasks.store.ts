@@ -3,40 +3,40 @@ import {sql} from 'kysely'
 import {
   type Ability,
   type Action,
-  always,
+  sqlTrue,
   type Caller,
   cachedQuery,
   can,
   type Reader,
   type SqlCondition,
   visible,
-  whoHas,
+  createRowPrecheck,
 } from '#core'
 import type {Day} from '#thai'
 import {type AppraisalRow, appraisalsWithNames} from './appraisal.store.ts'
 import type {AppraisalShareTable} from './tables.ts'
 
-export const pageSize = 50
+export const appraisalTaskPageSize = 50
 
 /** Lists an official's appraisals, latest round first. There are only two or three a year. */
-export const ownAppraisals = (db: Reader, officialId: string): Promise<AppraisalRow[]> => ofOfficial(db, {officialId})
+export const ownAppraisals = (db: Reader, officialId: string): Promise<AppraisalRow[]> => queryOfficialAppraisals(db, {officialId})
 
-const ofOfficial = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
+const queryOfficialAppraisals = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
   appraisalsWithNames(db)
     .where('appraisal.officialId', '=', officialId)
     .orderBy('appraisalRound.startsOn', 'desc')
     .orderBy('appraisal.id', 'desc')
-    .limit(sql.lit(pageSize)),
+    .limit(sql.lit(appraisalTaskPageSize)),
 )
 
-const sharesFor = (ability: Ability, action: Action<'AppraisalShare'>) =>
+const sharePermissionCondition = (ability: Ability, action: Action<'AppraisalShare'>) =>
   visible(ability, action, 'AppraisalShare', 'appraisalShare')
 
 const shares = (db: Reader, rows: SqlCondition) =>
   db.selectFrom('appraisalShare').innerJoin('appraisalRound', 'appraisalRound.id', 'appraisalShare.roundId').where(rows)
 
-const namedShares = (db: Reader, ability: Ability) =>
-  shares(db, sharesFor(ability, 'assess'))
+const selectSharesWithNames = (db: Reader, ability: Ability) =>
+  shares(db, sharePermissionCondition(ability, 'assess'))
     .innerJoin('official', 'official.id', 'appraisalShare.officialId')
     .innerJoin('unit', 'unit.id', 'appraisalShare.unitId')
     .selectAll('appraisalShare')
@@ -45,7 +45,7 @@ const namedShares = (db: Reader, ability: Ability) =>
     .select(['appraisalRound.number as roundNumber', 'appraisalRound.startsOn as roundStartsOn'])
     .select(['appraisalRound.agreedBy', 'appraisalRound.scoredBy'])
 
-export type ShareRow = Awaited<ReturnType<ReturnType<typeof namedShares>['execute']>>[number]
+export type AppraisalShareRow = Awaited<ReturnType<ReturnType<typeof selectSharesWithNames>['execute']>>[number]
 
 /**
  * The filter of the appraiser's task list. `after` is the ID of the last segment on the previous page. The query reads
@@ -53,12 +53,12 @@ export type ShareRow = Awaited<ReturnType<ReturnType<typeof namedShares>['execut
  */
 export type AppraisalTasksQuery = {done: boolean; after: string | null}
 
-export const sharesToAssess = (db: Reader, ability: Ability, {done, after}: AppraisalTasksQuery): Promise<ShareRow[]> =>
-  namedShares(db, ability)
+export const listSharesToAssess = (db: Reader, ability: Ability, {done, after}: AppraisalTasksQuery): Promise<AppraisalShareRow[]> =>
+  selectSharesWithNames(db, ability)
     .where('appraisalShare.state', done ? '=' : '<>', 'scored')
     .$if(after !== null, (query) => query.where('appraisalShare.id', '>', after ?? ''))
     .orderBy('appraisalShare.id')
-    .limit(sql.lit(pageSize + 1))
+    .limit(sql.lit(appraisalTaskPageSize + 1))
     .execute()
 
 const awaitsAssessor = ({state, endsOn}: Pick<AppraisalShareTable, 'state' | 'endsOn'>, today: Day): boolean =>
@@ -68,16 +68,16 @@ const awaitsAssessor = ({state, endsOn}: Pick<AppraisalShareTable, 'state' | 'en
  * Finds the next segment for an appraiser who has dealt with the given segments. It awaits the step just completed:
  * scoring, or agreeing on indicators. Returns undefined while the given segments still await the appraiser.
  */
-export async function nextToAssess(
+export async function findNextShareToAssess(
   db: Reader,
   ability: Ability,
   shares: readonly AppraisalShareTable[],
   today: Day,
-): Promise<ShareRow | undefined> {
+): Promise<AppraisalShareRow | undefined> {
   const own = shares.filter((share) => can(ability, 'assess', 'AppraisalShare', share))
   const last = own.at(-1)
   if (!last || own.some((share) => awaitsAssessor(share, today))) return undefined
-  const query = namedShares(db, ability).orderBy('appraisalShare.id').limit(sql.lit(1))
+  const query = selectSharesWithNames(db, ability).orderBy('appraisalShare.id').limit(sql.lit(1))
   return last.state === 'scored'
     ? query
         .where('appraisalShare.state', '=', 'under-way')
@@ -86,21 +86,21 @@ export async function nextToAssess(
     : query.where('appraisalShare.state', '=', 'agreeing').executeTakeFirst()
 }
 
-export const formsToReview = (db: Reader, ability: Ability, after: string | null): Promise<AppraisalRow[]> =>
+export const listAppraisalsToReview = (db: Reader, ability: Ability, after: string | null): Promise<AppraisalRow[]> =>
   appraisalsWithNames(db)
     .where(visible(ability, 'review', 'Appraisal', 'appraisal'))
     .$if(after !== null, (query) => query.where('appraisal.id', '>', after ?? ''))
     .orderBy('appraisal.id')
-    .limit(sql.lit(pageSize + 1))
+    .limit(sql.lit(appraisalTaskPageSize + 1))
     .execute()
 
 /** The number of pending items and their earliest due date. */
-export type Waiting = {count: number; dueOn: Day | null; sole?: SoleShare}
+export type PendingAppraisalCount = {count: number; dueOn: Day | null; sole?: SoleShare}
 
 /** Identifies a pending segment and its round. The values are meaningful only if exactly one segment is pending. */
 type SoleShare = {id: string; appraisalId: string; number: number; fiscalYear: number}
 
-const waiting = ([row]: {count: number | string | bigint; dueOn: string | null}[]): Waiting => ({
+const toPendingCount = ([row]: {count: number | string | bigint; dueOn: string | null}[]): PendingAppraisalCount => ({
   count: Number(row?.count ?? 0),
   dueOn: row?.dueOn ?? null,
 })
@@ -118,8 +118,8 @@ const openShares = (db: Reader, rows: SqlCondition, today: Day) =>
     .where('appraisalShare.state', 'in', ['agreeing', 'under-way'])
     .where((is) => is('appraisalShare.state', '=', 'agreeing').or('appraisalShare.endsOn', '<=', today))
 
-const hasOpenShares = whoHas((db, today) =>
-  openShares(db, always, today).select(['appraisalShare.officialId', 'appraisalShare.assessorId']),
+const hasOpenShares = createRowPrecheck((db, today) =>
+  openShares(db, sqlTrue, today).select(['appraisalShare.officialId', 'appraisalShare.assessorId']),
 )
 
 const countOpen = (db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
@@ -135,26 +135,26 @@ const countOpen = (db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) 
     ])
     .groupBy('appraisalShare.state')
 
-function byStep(rows: ShareCount[]): {agreeing: Waiting; ended: Waiting} {
-  const inState = (state: string, day: 'agreedBy' | 'scoredBy'): Waiting => {
+function groupCountsByStep(rows: ShareCount[]): {agreeing: PendingAppraisalCount; ended: PendingAppraisalCount} {
+  const inState = (state: string, day: 'agreedBy' | 'scoredBy'): PendingAppraisalCount => {
     const row = rows.find((each) => each.state === state)
-    return row ? {count: Number(row.count), dueOn: row[day], sole: row} : waiting([])
+    return row ? {count: Number(row.count), dueOn: row[day], sole: row} : toPendingCount([])
   }
   return {agreeing: inState('agreeing', 'agreedBy'), ended: inState('under-way', 'scoredBy')}
 }
 
-const openToAssessor = cachedQuery(countOpen)
+const queryAssessorCounts = cachedQuery(countOpen)
 
 /**
  * Counts the segments whose indicators the user has yet to finalise as appraiser, and those that the user can now
  * score.
  */
-export async function assessorsShares(db: Reader, ability: Ability, today: Day) {
-  if (!(await hasOpenShares(db, ability.rulesFor('assess', 'AppraisalShare'), today))) return byStep([])
-  return byStep(await openToAssessor(db, {rows: sharesFor(ability, 'assess'), today}))
+export async function countSharesAwaitingAssessor(db: Reader, ability: Ability, today: Day) {
+  if (!(await hasOpenShares(db, ability.rulesFor('assess', 'AppraisalShare'), today))) return groupCountsByStep([])
+  return groupCountsByStep(await queryAssessorCounts(db, {rows: sharePermissionCondition(ability, 'assess'), today}))
 }
 
-const openToOfficial = cachedQuery((db: Reader, values: {rows: SqlCondition; today: Day; officialId: string}) => {
+const queryOfficialCounts = cachedQuery((db: Reader, values: {rows: SqlCondition; today: Day; officialId: string}) => {
   // Segments have no index on the official, so they are found through the official's appraisals.
   const forms = db.selectFrom('appraisal').select('appraisal.id').where('appraisal.officialId', '=', values.officialId)
   const indicators = db
@@ -173,10 +173,10 @@ const openToOfficial = cachedQuery((db: Reader, values: {rows: SqlCondition; tod
 })
 
 /** Counts the user's own segments that still need indicators, and those that still need a self-assessment. */
-export async function ownShares(db: Reader, {ability, actor}: Caller, today: Day) {
+export async function countSharesAwaitingOfficial(db: Reader, {ability, actor}: Caller, today: Day) {
   const officialId = actor.officialId ?? ''
-  if (!(await hasOpenShares(db, {officialId}, today))) return byStep([])
-  return byStep(await openToOfficial(db, {rows: sharesFor(ability, 'self-assess'), today, officialId}))
+  if (!(await hasOpenShares(db, {officialId}, today))) return groupCountsByStep([])
+  return groupCountsByStep(await queryOfficialCounts(db, {rows: sharePermissionCondition(ability, 'self-assess'), today, officialId}))
 }
 
 const formsDueBy = (day: 'reviewedBy' | 'acknowledgedBy') =>
@@ -190,7 +190,7 @@ const formsDueBy = (day: 'reviewedBy' | 'acknowledgedBy') =>
 
 const formsDue = {review: formsDueBy('reviewedBy'), acknowledge: formsDueBy('acknowledgedBy')}
 
-const hasFormsDue = whoHas((db) =>
+const hasFormsDue = createRowPrecheck((db) =>
   db
     .selectFrom('appraisal')
     .select(['state', 'officialId', 'reviewerId', 'upperId'])
@@ -198,13 +198,13 @@ const hasFormsDue = whoHas((db) =>
 )
 
 /** Counts the appraisals that await the user's review or acknowledgement. */
-export async function formsWaiting(db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<Waiting> {
-  if (!(await hasFormsDue(db, ability.rulesFor(action, 'Appraisal')))) return waiting([])
-  return waiting(await formsDue[action](db, {rows: visible(ability, action, 'Appraisal', 'appraisal')}))
+export async function countPendingAppraisals(db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<PendingAppraisalCount> {
+  if (!(await hasFormsDue(db, ability.rulesFor(action, 'Appraisal')))) return toPendingCount([])
+  return toPendingCount(await formsDue[action](db, {rows: visible(ability, action, 'Appraisal', 'appraisal')}))
 }
 
 /** Counts a round's appraisals by status. */
-export async function formCounts(db: Reader, ability: Ability, roundId: string): Promise<Map<string, number>> {
+export async function countAppraisalsByStatus(db: Reader, ability: Ability, roundId: string): Promise<Map<string, number>> {
   const rows = await db
     .selectFrom('appraisal')
     .select(({fn}) => ['state', fn.countAll().as('count')])
@@ -216,7 +216,7 @@ export async function formCounts(db: Reader, ability: Ability, roundId: string):
 }
 
 /** Lists the first 100 appraisals of a round that have a segment without an appraiser. */
-export const withoutAssessor = (db: Reader, ability: Ability, roundId: string): Promise<AppraisalRow[]> =>
+export const listAppraisalsWithoutAssessor = (db: Reader, ability: Ability, roundId: string): Promise<AppraisalRow[]> =>
   appraisalsWithNames(db)
     .where('appraisal.roundId', '=', roundId)
     .where(visible(ability, 'read', 'Appraisal', 'appraisal'))

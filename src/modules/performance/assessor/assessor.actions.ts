@@ -1,19 +1,19 @@
 // The actions with which HR assigns an appraiser to a unit or to one appraisal segment. No one may appraise themselves,
 // even through a chain of appraisers.
-import {assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
+import {assertUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound} from '#lib'
-import {departedAmong, officialsCalled, provinceOfUnit} from '#modules/personnel'
-import {planJob} from '#services/jobs'
+import {findDepartedOfficialIds, findOfficialsByName, provinceOfUnit} from '#modules/personnel'
+import {scheduleJob} from '#services/jobs'
 import {addDays} from '#thai'
 import {field, type Input} from '#web'
-import {assessorInRound, namesOf, sharesOfForm, visibleAppraisal} from '../appraisal/appraisal.store.ts'
-import {appraisalSubject, followJob} from '../appraisal/appraisal.ts'
-import {houseAsOf, houseDuring} from '../appraisal/house.store.ts'
-import {placesOf} from '../appraisal/new-form.ts'
-import {forms, shares} from '../appraisal/records.store.ts'
-import type {Place} from '../appraisal/share.actions.ts'
-import {type AssessingHouse, inCircles, superiorsOn} from '../appraisal/superiors.ts'
-import {assessorsOfUnit, unitAssessors, unitsOfOfficials} from './unit-assessor.store.ts'
+import {findAssessorInRound, loadOfficialAndUnitNames, listAppraisalShares, findVisibleAppraisal} from '../appraisal/appraisal.store.ts'
+import {appraisalSubject, syncAppraisalsJob} from '../appraisal/appraisal.ts'
+import {loadHierarchyWithSuccessors, loadAppraisalHierarchy} from '../appraisal/house.store.ts'
+import {resolveAppraisalSuperiors} from '../appraisal/new-form.ts'
+import {appraisalForms, appraisalShares} from '../appraisal/records.store.ts'
+import type {AppraisalShareRef} from '../appraisal/share.actions.ts'
+import {type AppraisalHierarchy, findAssessorCycles, listSuperiorsOnDate} from '../appraisal/superiors.ts'
+import {assessorsOfUnit, unitAssessors, loadUnitIdsByOfficial} from './unit-assessor.store.ts'
 import {unitAssessorSubject} from './unit-assessor.ts'
 
 const assessor = field.text(300, {help: 'unitAssessor.field.assessorHelp'})
@@ -28,24 +28,24 @@ type UnitAssessorInput = Omit<Input<typeof unitAssessorFields>, 'assessor'> & {
   toDay?: string | null
 }
 
-export const endFields = {toDay: field.date(), reason}
-type AssessorEnd = Input<typeof endFields>
+export const endUnitAssessorFields = {toDay: field.date(), reason}
+type AssessorEnd = Input<typeof endUnitAssessorFields>
 
 /** The form fields for assigning a different appraiser to one appraisal segment. */
-export const assignmentFields = {assessor, reason}
+export const shareAssessorFields = {assessor, reason}
 type Assignment = {assessor: Assessor; reason: string; version: number}
 
 /**
  * Finds an official by name; if several have it, the number of their post tells them apart.
  * @throws Refusal invalid at `assessor`: nobody has that name, or several do
  */
-async function officialMeant(db: Reader, unitId: string, typed: string): Promise<string> {
+async function requireOfficialIdByName(db: Reader, unitId: string, typed: string): Promise<string> {
   const provinceId = await provinceOfUnit(db, unitId)
-  const meant = (provinceId && (await officialsCalled(db, provinceId, [typed])).get(typed)) || []
-  const [only, other] = meant
+  const matches = (provinceId && (await findOfficialsByName(db, provinceId, [typed])).get(typed)) || []
+  const [only, other] = matches
   if (!only) throw invalidField('assessor', 'appraisal.problem.nobody', {name: typed})
   if (other) {
-    const which = meant.map((each) => `${each.name} (${each.positionNumber ?? '-'})`).join(', ')
+    const which = matches.map((each) => `${each.name} (${each.positionNumber ?? '-'})`).join(', ')
     throw invalidField('assessor', 'appraisal.problem.several', {which})
   }
   return only.id
@@ -56,9 +56,9 @@ async function officialMeant(db: Reader, unitId: string, typed: string): Promise
  * @throws Refusal invalid on `assessor` if the name is unknown, or the official is out of service on all the given
  * dates.
  */
-async function servingAssessor(db: Reader, unitId: string, assessor: Assessor, ...days: string[]): Promise<string> {
-  const id = typeof assessor === 'string' ? await officialMeant(db, unitId, assessor) : assessor.officialId
-  for (const day of days) if ((await departedAmong(db, [id], day)).size === 0) return id
+async function resolveServingAssessor(db: Reader, unitId: string, assessor: Assessor, ...days: string[]): Promise<string> {
+  const id = typeof assessor === 'string' ? await requireOfficialIdByName(db, unitId, assessor) : assessor.officialId
+  for (const day of days) if ((await findDepartedOfficialIds(db, [id], day)).size === 0) return id
   throw invalidField('assessor', 'appraisal.problem.departed')
 }
 
@@ -67,17 +67,17 @@ async function servingAssessor(db: Reader, unitId: string, assessor: Assessor, .
  * @throws Refusal invalid on `assessor` if that person is the appraised official or is appraised by them; conflict if
  * the segment has changed or is scored.
  */
-export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, input: Assignment): Promise<void> {
-  const seen = orNotFound(await visibleAppraisal(tx.db, tx.ability, appraisalId))
-  const form = await forms.locked(tx, appraisalId, null)
-  const all = await sharesOfForm(tx.db, appraisalId)
+export async function assignAssessor(tx: Tx, {appraisalId, shareId}: AppraisalShareRef, input: Assignment): Promise<void> {
+  const seen = orNotFound(await findVisibleAppraisal(tx.db, tx.ability, appraisalId))
+  const form = await appraisalForms.locked(tx, appraisalId, null)
+  const all = await listAppraisalShares(tx.db, appraisalId)
   const share = orNotFound(all.find(({id}) => id === shareId))
   tx.require('edit', appraisalSubject, form)
   assertUnchanged(share, input.version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
   // Accept someone in service at the segment's end, who may have scored it on paper before leaving, or someone in
   // service today, who can score it now.
-  const officialId = await servingAssessor(
+  const officialId = await resolveServingAssessor(
     tx.db,
     form.unitId,
     input.assessor,
@@ -86,16 +86,16 @@ export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, inpu
   )
   if (officialId === form.officialId) throw invalidField('assessor', 'appraisal.problem.himself')
   const isLast = all.at(-1)?.id === shareId
-  if (isLast) await refuseCircle(tx.db, form.roundId, form.officialId, officialId)
+  if (isLast) await assertNoAssessorCycle(tx.db, form.roundId, form.officialId, officialId)
   if (isLast) {
-    const house = await houseAsOf(tx.db, form.unitId, seen, tx.today)
+    const hierarchy = await loadHierarchyWithSuccessors(tx.db, form.unitId, seen, tx.today)
     const {unitId, startsOn, endsOn, days} = share
     const assigned = {officialId, office: null}
-    const places = placesOf(house, form.officialId, {unitId, startsOn, endsOn, days, assessor: assigned}, assigned)
-    await forms.update(tx, form, places)
+    const places = resolveAppraisalSuperiors(hierarchy, form.officialId, {unitId, startsOn, endsOn, days, assessor: assigned}, assigned)
+    await appraisalForms.update(tx, form, places)
   }
-  const names = await namesOf(tx.db, [share.assessorId, officialId], [])
-  await shares.change(tx, share, {assessorId: officialId, assessorOffice: null, assigned: 1}, 'assessor-assigned', {
+  const names = await loadOfficialAndUnitNames(tx.db, [share.assessorId, officialId], [])
+  await appraisalShares.change(tx, share, {assessorId: officialId, assessorOffice: null, assigned: 1}, 'assessor-assigned', {
     subject: appraisalSubject,
     unitId: form.unitId,
     before: {assessor: names.get(share.assessorId ?? '') ?? share.assessorOffice},
@@ -108,11 +108,11 @@ export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, inpu
  * Checks that a new appraiser creates no cycle, by following the round's chain of appraisers upwards.
  * @throws Refusal invalid on `assessor` if the chain leads back to the official.
  */
-async function refuseCircle(db: Reader, roundId: string, officialId: string, assessorId: string): Promise<void> {
+async function assertNoAssessorCycle(db: Reader, roundId: string, officialId: string, assessorId: string): Promise<void> {
   const passed = new Set<string>()
   for (let at: string | null = assessorId; at !== null && !passed.has(at); ) {
     passed.add(at)
-    at = (await assessorInRound(db, roundId, at))?.assessorId ?? null
+    at = (await findAssessorInRound(db, roundId, at))?.assessorId ?? null
     if (at === officialId) throw invalidField('assessor', 'appraisal.problem.circle')
   }
 }
@@ -121,30 +121,30 @@ async function refuseCircle(db: Reader, roundId: string, officialId: string, ass
  * Assigns the appraiser of a unit's staff from a given date, and ends the previous assignment on the day before. A job
  * updates unscored appraisals straight away.
  */
-export async function nameUnitAssessor(tx: Tx, input: UnitAssessorInput): Promise<void> {
+export async function assignUnitAssessor(tx: Tx, input: UnitAssessorInput): Promise<void> {
   const {unitId, fromDay, reason} = input
   tx.require('edit', unitAssessorSubject, {unitId})
-  const officialId = await servingAssessor(tx.db, unitId, input.assessor, fromDay)
+  const officialId = await resolveServingAssessor(tx.db, unitId, input.assessor, fromDay)
   const [latest] = await assessorsOfUnit(tx.db, unitId)
   if (latest && latest.fromDay >= fromDay)
     throw invalidField('fromDay', 'appraisal.problem.afterLatest', {day: latest.fromDay})
   if (latest && (latest.toDay === null || latest.toDay >= fromDay))
     await unitAssessors.change(tx, latest, {toDay: addDays(fromDay, -1)}, 'ended', {reason})
-  const name = (await namesOf(tx.db, [officialId], [])).get(officialId) ?? ''
+  const name = (await loadOfficialAndUnitNames(tx.db, [officialId], [])).get(officialId) ?? ''
   const named = {unitId, officialId, fromDay, ...(input.toDay && {toDay: input.toDay}), reason}
   await unitAssessors.add(tx, 'edit', named, 'named', {after: {assessor: name}, reason})
-  const house = await houseDuring(tx.db, unitId, {startsOn: fromDay, endsOn: fromDay})
-  if ((await circling(tx.db, house, fromDay)).has(officialId))
+  const hierarchy = await loadAppraisalHierarchy(tx.db, unitId, {startsOn: fromDay, endsOn: fromDay})
+  if ((await findHeadsInCycles(tx.db, hierarchy, fromDay)).has(officialId))
     throw invalid([{field: 'assessor', message: {key: 'appraisal.problem.circle'}}])
-  await planJob(tx.db, {kind: followJob, slot: followJob})
+  await scheduleJob(tx.db, {kind: syncAppraisalsJob, slot: syncAppraisalsJob})
 }
 
 /** Heads of units who would end up assessing each other. */
-async function circling(db: Reader, house: AssessingHouse, day: string): Promise<Set<string>> {
-  const heads = [...new Set([...house.heads.values()].flatMap((spans) => spans.map(({officialId}) => officialId)))]
-  const units = await unitsOfOfficials(db, heads)
-  return inCircles(
-    new Map([...units].map(([id, unitId]) => [id, superiorsOn(house, id, unitId, day)[0]?.officialId ?? null])),
+async function findHeadsInCycles(db: Reader, hierarchy: AppraisalHierarchy, day: string): Promise<Set<string>> {
+  const heads = [...new Set([...hierarchy.heads.values()].flatMap((spans) => spans.map(({officialId}) => officialId)))]
+  const units = await loadUnitIdsByOfficial(db, heads)
+  return findAssessorCycles(
+    new Map([...units].map(([id, unitId]) => [id, listSuperiorsOnDate(hierarchy, id, unitId, day)[0]?.officialId ?? null])),
   )
 }
 
@@ -152,26 +152,26 @@ async function circling(db: Reader, house: AssessingHouse, day: string): Promise
  * Ends a unit appraiser's assignment. From the next day, the personnel register determines the appraiser again.
  * @throws Refusal not-found; invalid on `toDay`.
  */
-export async function endAssessor(tx: Tx, id: string, {toDay, reason}: AssessorEnd): Promise<void> {
+export async function endUnitAssessor(tx: Tx, id: string, {toDay, reason}: AssessorEnd): Promise<void> {
   const row = await unitAssessors.lockForUpdate(tx, id, 'edit', null)
   if (row.toDay !== null && row.toDay < tx.today) throw conflict('appraisal.problem.ended')
   if (toDay < row.fromDay) throw invalidField('toDay', 'appraisal.problem.beforeBeginning', {day: row.fromDay})
   await unitAssessors.change(tx, row, {toDay}, 'ended', {reason})
-  await planJob(tx.db, {kind: followJob, slot: followJob})
+  await scheduleJob(tx.db, {kind: syncAppraisalsJob, slot: syncAppraisalsJob})
 }
 
 /**
  * Withdraws a unit appraiser's assignment that was entered in error. The immediately preceding assignment is extended
  * to cover its period.
  */
-export const assessorWithdrawal = unitAssessors.withdrawal({
+export const unitAssessorWithdrawal = unitAssessors.withdrawal({
   action: 'edit',
   version: 'none',
-  async apply(tx, row, {reason}: Reasoned) {
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
     const earlier = (await assessorsOfUnit(tx.db, row.unitId)).find(({toDay}) => toDay === addDays(row.fromDay, -1))
-    const assessor = (await namesOf(tx.db, [row.officialId], [])).get(row.officialId) ?? ''
+    const assessor = (await loadOfficialAndUnitNames(tx.db, [row.officialId], [])).get(row.officialId) ?? ''
     await unitAssessors.remove(tx, row, 'withdrawn', {before: {assessor}, reason})
     if (earlier) await unitAssessors.change(tx, earlier, {toDay: row.toDay}, 'resumed', {reason})
-    await planJob(tx.db, {kind: followJob, slot: followJob})
+    await scheduleJob(tx.db, {kind: syncAppraisalsJob, slot: syncAppraisalsJob})
   },
 })

@@ -2,32 +2,32 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type PageReader, pageHead, type Routes, readerOf, withdrawalForm} from '#web'
-import {crumbsOf} from '../appraisal/appraisal.page.ts'
-import {sharesOfForm} from '../appraisal/appraisal.store.ts'
-import {appraisalSubject, formPath, sharePath} from '../appraisal/appraisal.ts'
-import {formOf} from '../appraisal/appraisal-form.routes.ts'
-import {optionsByName, textsOf} from '../forms.ts'
-import {unitsToAppraise} from '../round/round.store.ts'
+import {type Ctx, formGroup, type PageReader, pageHead, type Routes, getPageReader, withdrawalForm} from '#web'
+import {buildAppraisalCrumbs} from '../appraisal/appraisal.page.ts'
+import {listAppraisalShares} from '../appraisal/appraisal.store.ts'
+import {appraisalSubject, appraisalFormPath, appraisalSharePath} from '../appraisal/appraisal.ts'
+import {loadRequestedAppraisal} from '../appraisal/appraisal-form.routes.ts'
+import {optionsByName, translateFormTexts} from '../forms.ts'
+import {listAppraisableUnits} from '../round/round.store.ts'
 import {appraisalsCrumb} from '../round/round.ts'
 import {
-  assessorWithdrawal,
+  unitAssessorWithdrawal,
   assignAssessor,
-  assignmentFields,
-  endAssessor,
-  endFields,
-  nameUnitAssessor,
+  shareAssessorFields,
+  endUnitAssessor,
+  endUnitAssessorFields,
+  assignUnitAssessor,
   unitAssessorFields,
 } from './assessor.actions.ts'
-import {assessorsNamed} from './unit-assessor.store.ts'
-import {assessorsPath, unitAssessorSubject} from './unit-assessor.ts'
+import {listUnitAssessors} from './unit-assessor.store.ts'
+import {unitAssessorsPath, unitAssessorSubject} from './unit-assessor.ts'
 
-type Named = Awaited<ReturnType<typeof assessorsNamed>>[number]
+type UnitAssessorRow = Awaited<ReturnType<typeof listUnitAssessors>>[number]
 
 /** `/appraisal/assessors`: the units for which HR has named an assessor. */
-function assessorsPage(rows: readonly Named[], reader: PageReader) {
+function assessorsPage(rows: readonly UnitAssessorRow[], reader: PageReader) {
   const {t, today} = reader
-  const add = `${assessorsPath}/new`
+  const add = `${unitAssessorsPath}/new`
   return {
     ...pageHead(t('unitAssessor.many'), appraisalsCrumb(t)),
     lead: t('unitAssessor.lead'),
@@ -39,8 +39,8 @@ function assessorsPage(rows: readonly Named[], reader: PageReader) {
       fromDay: row.fromDay,
       toDay: row.toDay,
       reason: row.reason,
-      withdraw: `${assessorsPath}/${row.id}/withdrawal`,
-      end: row.toDay === null || row.toDay >= today ? `${assessorsPath}/${row.id}/end` : null,
+      withdraw: `${unitAssessorsPath}/${row.id}/withdrawal`,
+      end: row.toDay === null || row.toDay >= today ? `${unitAssessorsPath}/${row.id}/end` : null,
     })),
     next: null,
     total: rows.length,
@@ -49,72 +49,72 @@ function assessorsPage(rows: readonly Named[], reader: PageReader) {
 }
 
 /** Registers the pages on which HR assigns appraisers where the personnel register provides none. */
-export function assessorRoutes(router: Routes, deps: Deps): void {
+export function unitAssessorRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
-    path: assessorsPath,
+    path: unitAssessorsPath,
     view: 'performance/assessor/index',
     async page(ctx) {
-      const rows = await assessorsNamed(deps.db, editorAbility(ctx))
-      return assessorsPage(rows, readerOf(ctx, deps))
+      const rows = await listUnitAssessors(deps.db, requireEditorAbility(ctx))
+      return assessorsPage(rows, getPageReader(ctx, deps))
     },
   })
   const form = formGroup(router, deps, {
     messages: 'unitAssessor',
     keyOf: (name) => `unitAssessor.${name}`,
-    above: (_, t) => [appraisalsCrumb(t), {label: t('unitAssessor.many'), href: assessorsPath}],
+    above: (_, t) => [appraisalsCrumb(t), {label: t('unitAssessor.many'), href: unitAssessorsPath}],
   })
   form('name', {
-    path: `${assessorsPath}/new`,
-    postTo: assessorsPath,
-    load: editorAbility,
+    path: `${unitAssessorsPath}/new`,
+    postTo: unitAssessorsPath,
+    load: requireEditorAbility,
     fields: unitAssessorFields,
-    widgets: async (ability) => ({unitId: {options: optionsByName(await unitsToAppraise(deps.db, ability))}}),
+    widgets: async (ability) => ({unitId: {options: optionsByName(await listAppraisableUnits(deps.db, ability))}}),
     values: () => ({fromDay: deps.clock.today()}),
-    run: (tx, _, input) => nameUnitAssessor(tx, input),
+    run: (tx, _, input) => assignUnitAssessor(tx, input),
     flash: 'unitAssessor.said.named',
   })
   async function assignmentOf(ctx: Ctx) {
-    return orNotFound((await assessorsNamed(deps.db, editorAbility(ctx))).find(({id}) => id === ctx.params.id))
+    return orNotFound((await listUnitAssessors(deps.db, requireEditorAbility(ctx))).find(({id}) => id === ctx.params.id))
   }
   form('withdrawal', {
-    path: `${assessorsPath}/:id/withdrawal`,
+    path: `${unitAssessorsPath}/:id/withdrawal`,
     load: assignmentOf,
-    ...withdrawalForm(deps, assessorWithdrawal),
+    ...withdrawalForm(deps, unitAssessorWithdrawal),
     lead: (row) => ({name: fullName(row), unit: row.unitName}),
   })
   form('end', {
-    path: `${assessorsPath}/:id/end`,
+    path: `${unitAssessorsPath}/:id/end`,
     load: assignmentOf,
-    fields: endFields,
+    fields: endUnitAssessorFields,
     values: () => ({toDay: deps.clock.today()}),
     lead: (row) => ({name: fullName(row), unit: row.unitName}),
-    run: (tx, {id}, input) => endAssessor(tx, id, input),
+    run: (tx, {id}, input) => endUnitAssessor(tx, id, input),
     flash: 'unitAssessor.said.ended',
   })
   form('assign', {
-    path: `${sharePath({appraisalId: ':id', id: ':share'})}/assessor`,
+    path: `${appraisalSharePath({appraisalId: ':id', id: ':share'})}/assessor`,
     async load(ctx: Ctx) {
-      const row = await formOf(ctx, deps)
+      const row = await loadRequestedAppraisal(ctx, deps)
       if (!can(ctx.state.caller.ability, 'edit', appraisalSubject, row)) throw forbidden()
-      const share = (await sharesOfForm(deps.db, row.id)).find(({id}) => id === ctx.params.share)
+      const share = (await listAppraisalShares(deps.db, row.id)).find(({id}) => id === ctx.params.share)
       if (!share) throw notFound()
       return {...row, share}
     },
-    fields: assignmentFields,
+    fields: shareAssessorFields,
     version: ({share}) => share.version,
     page: ({share, ...row}, t) => ({
-      ...textsOf('appraisal.assign', t, {name: fullName(row), from: share.startsOn, to: share.endsOn}),
-      above: [...crumbsOf(row, {t}), {label: fullName(row), href: formPath(row.id)}],
-      back: formPath(row.id),
+      ...translateFormTexts('appraisal.assign', t, {name: fullName(row), from: share.startsOn, to: share.endsOn}),
+      above: [...buildAppraisalCrumbs(row, {t}), {label: fullName(row), href: appraisalFormPath(row.id)}],
+      back: appraisalFormPath(row.id),
     }),
     run: (tx, {id, share}, input, {version}) =>
       assignAssessor(tx, {appraisalId: id, shareId: share.id}, {...input, version}),
-    redirect: (_, {id}) => formPath(id),
+    redirect: (_, {id}) => appraisalFormPath(id),
     flash: 'unitAssessor.said.assigned',
   })
 }
 
-function editorAbility({state: {caller}}: Ctx) {
+function requireEditorAbility({state: {caller}}: Ctx) {
   if (!canSome(caller.ability, 'edit', unitAssessorSubject)) throw forbidden()
   return caller.ability
 }

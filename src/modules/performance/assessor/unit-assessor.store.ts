@@ -1,5 +1,5 @@
 import {type Ability, entity, type Reader, visible} from '#core'
-import {namedAfter} from '../appraisal/records.store.ts'
+import {createAppraisalNameLoader} from '../appraisal/records.store.ts'
 import type {UnitAssessorTable} from '../appraisal/tables.ts'
 import {unitAssessorSubject} from './unit-assessor.ts'
 
@@ -7,14 +7,14 @@ export const unitAssessors = entity('unitAssessor', {
   subject: unitAssessorSubject,
   event: 'performance.unit-assessor',
   own: ['recordedAt', 'recordedByName'],
-  name: namedAfter('unitId', 'unitAssessor'),
+  name: createAppraisalNameLoader('unitId', 'unitAssessor'),
   page: {label: 'unitAssessor.one'},
   // These columns are not logged, because the event records the appraiser's name and has its own reason.
   unlogged: ['officialId', 'reason'],
 })
 
 /** The assessors named for units, the latest first. */
-export const assessorsNamed = (db: Reader, ability: Ability) =>
+export const listUnitAssessors = (db: Reader, ability: Ability) =>
   db
     .selectFrom('unitAssessor')
     .innerJoin('unit', 'unit.id', 'unitAssessor.unitId')
@@ -30,7 +30,7 @@ export const assessorsOfUnit = (db: Reader, unitId: string): Promise<UnitAssesso
   db.selectFrom('unitAssessor').selectAll().where('unitId', '=', unitId).orderBy('fromDay', 'desc').execute()
 
 /** The unit in which each of these officials works today, by the official's id. */
-export async function unitsOfOfficials(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
+export async function loadUnitIdsByOfficial(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()
   const rows = await db.selectFrom('official').select(['id', 'unitId']).where('id', 'in', ids).execute()
   return new Map(rows.map(({id, unitId}) => [id, unitId]))

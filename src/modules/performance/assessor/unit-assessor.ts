@@ -1,5 +1,5 @@
 // A unit assessor appraises the staff of a unit whose head holds no managerial position, such as a group leader.
 import {appraisalsPath} from '../round/round.ts'
 
-export const assessorsPath = `${appraisalsPath}/assessors`
+export const unitAssessorsPath = `${appraisalsPath}/assessors`
 export const unitAssessorSubject = 'UnitAssessor'

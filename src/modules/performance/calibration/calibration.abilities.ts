@@ -8,9 +8,9 @@ import type {DefineAbilities} from '#core'
  */
 export const calibrationAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.kind !== 'account') return
-  const keepers = ['hr-head', 'hr-officer'] as const
-  if (has(...keepers)) {
-    const inOwnUnits = {unitId: {$in: units(...keepers)}}
+  const hrRoles = ['hr-head', 'hr-officer'] as const
+  if (has(...hrRoles)) {
+    const inOwnUnits = {unitId: {$in: units(...hrRoles)}}
     allow(['follow', 'calibrate'], 'Appraisal', inOwnUnits)
     allow('remind', 'AppraisalRound', inOwnUnits)
     allow(['read', 'opine', 'edit'], 'AppraisalScreening', inOwnUnits)

@@ -5,57 +5,57 @@ import {idPattern} from '#lib'
 import type {unitDirectory} from '#modules/personnel'
 import {withQuery} from '#web'
 import {appraisalsPath} from '../round/round.ts'
-import {type Step, steps} from './step.ts'
+import {type AppraisalStep, appraisalSteps} from './step.ts'
 
-export const progressPath = `${appraisalsPath}/progress`
-export const waitingPath = `${appraisalsPath}/waiting`
+export const appraisalProgressPath = `${appraisalsPath}/progress`
+export const pendingAppraisalsPath = `${appraisalsPath}/waiting`
 /** The URL path at which HR records the paper signatures of many appraisals at once. */
-export const signedPath = `${waitingPath}/signed`
-export const spreadPath = `${appraisalsPath}/calibration`
-export const scoresPath = `${appraisalsPath}/scores`
+export const bulkPaperSignaturesPath = `${pendingAppraisalsPath}/signed`
+export const scoreDistributionPath = `${appraisalsPath}/calibration`
+export const appraisalScoresPath = `${appraisalsPath}/scores`
 export const honoursPath = `${appraisalsPath}/honours`
 
 export const screeningSubject = 'AppraisalScreening'
 
 /** The background jobs that export lists too long for an immediate download. */
-export const exportWaitingJob = 'performance.export-waiting'
+export const exportPendingAppraisalsJob = 'performance.export-waiting'
 export const exportScoresJob = 'performance.export-scores'
-export const exportSpreadJob = 'performance.export-spread'
+export const exportScoreDistributionJob = 'performance.export-spread'
 
-export const groupings = ['unit', 'assessor'] as const
-export type Grouping = (typeof groupings)[number]
+export const calibrationGroupings = ['unit', 'assessor'] as const
+export type CalibrationGrouping = (typeof calibrationGroupings)[number]
 
 /** The filters parsed from a URL's query string. Invalid values are ignored. */
 export type CalibrationQuery = {
   round: string | null
   unit: string | null
-  step: Step
+  step: AppraisalStep
   grade: string | null
-  by: Grouping
+  by: CalibrationGrouping
   after: string | null
 }
 
-export function parseQuery(query: Readonly<Record<string, string>>): CalibrationQuery {
+export function parseCalibrationQuery(query: Readonly<Record<string, string>>): CalibrationQuery {
   const id = (value: string | undefined) => (value !== undefined && idPattern.test(value) ? value : null)
   return {
     round: id(query.round),
     unit: id(query.unit),
-    step: steps.find((step) => step === query.step) ?? 'agree',
+    step: appraisalSteps.find((step) => step === query.step) ?? 'agree',
     grade: query.grade?.slice(0, 60) || null,
-    by: groupings.find((each) => each === query.by) ?? 'unit',
+    by: calibrationGroupings.find((each) => each === query.by) ?? 'unit',
     after: id(query.after),
   }
 }
 
 const links = [
-  {key: 'progress', href: progressPath, icon: 'clock', action: 'follow'},
-  {key: 'spread', href: spreadPath, icon: 'chart', action: 'calibrate'},
-  {key: 'scores', href: scoresPath, icon: 'people', action: 'calibrate'},
+  {key: 'progress', href: appraisalProgressPath, icon: 'clock', action: 'follow'},
+  {key: 'spread', href: scoreDistributionPath, icon: 'chart', action: 'calibrate'},
+  {key: 'scores', href: appraisalScoresPath, icon: 'people', action: 'calibrate'},
   {key: 'honours', href: honoursPath, icon: 'flag', action: null},
 ] as const
 
 /** Builds the menu that links from a round to its progress, distribution, scores and top ratings pages. */
-export const followMenu = (round: string, {ability, t}: {ability: Ability; t: Translate}) =>
+export const buildCalibrationMenu = (round: string, {ability, t}: {ability: Ability; t: Translate}) =>
   links
     .filter(({action}) => action === null || canSome(ability, action, 'Appraisal'))
     .map(({key, href, icon}) => ({label: t(`calibration.${key}.title`), href: withQuery(href, {round}), icon}))
@@ -64,13 +64,13 @@ export const followMenu = (round: string, {ability, t}: {ability: Ability; t: Tr
  * Which optional tabs to show. `scores` is true if the user may see the round's scores, and `honours` if the top
  * ratings are or can be published.
  */
-type Open = {scores: boolean; honours: boolean}
+type OptionalTabs = {scores: boolean; honours: boolean}
 
-export function tabsOf(current: string, round: string, ability: Ability, {scores, honours}: Open, t: Translate) {
+export function buildCalibrationTabs(current: string, round: string, ability: Ability, {scores, honours}: OptionalTabs, t: Translate) {
   const tabs = [
-    {href: progressPath, key: 'progress', open: canSome(ability, 'follow', 'Appraisal')},
-    {href: spreadPath, key: 'spread', open: scores},
-    {href: scoresPath, key: 'scores', open: scores},
+    {href: appraisalProgressPath, key: 'progress', open: canSome(ability, 'follow', 'Appraisal')},
+    {href: scoreDistributionPath, key: 'spread', open: scores},
+    {href: appraisalScoresPath, key: 'scores', open: scores},
     {href: honoursPath, key: 'honours', open: honours},
   ]
   return {
@@ -85,11 +85,11 @@ export function tabsOf(current: string, round: string, ability: Ability, {scores
   }
 }
 
-export type Directory = Awaited<ReturnType<typeof unitDirectory>>
+export type CalibrationUnitDirectory = Awaited<ReturnType<typeof unitDirectory>>
 
 /** The ids of an office and the groups within it. */
-export const unitsOfOffice = (directory: Directory, officeId: string): string[] =>
+export const listOfficeUnitIds = (directory: CalibrationUnitDirectory, officeId: string): string[] =>
   [...directory.values()].flatMap(({id, officeId: of}) => (of === officeId || id === officeId ? [id] : []))
 
-export const officeNamed = (directory: Directory, id: string | null): string | null =>
+export const findOfficeLabel = (directory: CalibrationUnitDirectory, id: string | null): string | null =>
   id === null ? null : (directory.get(id)?.label ?? null)

@@ -11,7 +11,7 @@ import {roundName, roundSubject} from '../round/round.ts'
  * Returns the file name and audit trail event of a round's export. `list` names the exported list in the event. `round`
  * is null while no round has appraisals, and the file is then empty.
  */
-export const sheetOfRound = (
+export const describeRoundExport = (
   round: AppraisalRoundTable | null,
   {title, list, t, more = {}}: {title: string; list: string; t: Translate; more?: object},
 ): Pick<Sheet, 'name' | 'eventOf'> => ({
@@ -25,18 +25,18 @@ export const sheetOfRound = (
   }),
 })
 
-const stretch = 1000
+const batchSize = 1000
 
 /**
  * Creates a generator that reads a long list in batches of 1,000, each starting after the previous batch's last row,
  * and converts the rows to cells.
  */
-export const stretches = <Row>(fetch: (last: Row | null, limit: number) => Promise<Row[]>) =>
+export const createBatchedRowStream = <Row>(fetch: (last: Row | null, limit: number) => Promise<Row[]>) =>
   async function* cells(cellsOf: (row: Row) => WrittenCell[]): AsyncGenerator<WrittenCell[], undefined> {
     for (let last: Row | null = null; ; ) {
-      const some: Row[] = await fetch(last, stretch)
+      const some: Row[] = await fetch(last, batchSize)
       for (const row of some) yield cellsOf(row)
       last = some.at(-1) ?? null
-      if (some.length < stretch) return
+      if (some.length < batchSize) return
     }
   }

@@ -2,14 +2,14 @@ import {sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 
 /** The maximum number of rounds in a page's selector, which covers several years. */
-const most = 12
+const maxRounds = 12
 
 /**
  * Lists the visible rounds that have appraisals, latest first, each with its screening committee and the publication
  * date of its top ratings. The round `roundId` comes first, however old it is. `provincial` limits the list to
  * province-wide rounds.
  */
-export function roundsFollowed(db: Reader, ability: Ability, roundId: string | null, {provincial = false} = {}) {
+export function listCalibrationRounds(db: Reader, ability: Ability, roundId: string | null, {provincial = false} = {}) {
   const wanted = roundId ?? ''
   return db
     .selectFrom('appraisalRound')
@@ -31,8 +31,8 @@ export function roundsFollowed(db: Reader, ability: Ability, roundId: string | n
     .orderBy('appraisalRound.startsOn', 'desc')
     .orderBy('appraisalRound.staffKind')
     .orderBy('appraisalRound.id', 'desc')
-    .limit(sql.lit(most))
+    .limit(sql.lit(maxRounds))
     .execute()
 }
 
-export type FollowedRound = Awaited<ReturnType<typeof roundsFollowed>>[number]
+export type CalibrationRound = Awaited<ReturnType<typeof listCalibrationRounds>>[number]

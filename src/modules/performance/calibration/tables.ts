@@ -1,5 +1,5 @@
 import type {Json} from '#lib'
-import type {Step} from './step.ts'
+import type {AppraisalStep} from './step.ts'
 
 declare module '#core' {
   interface Database {
@@ -16,7 +16,7 @@ type Recorded = {recordedAt: string; recordedByName: string}
 export type AppraisalReminderTable = Recorded & {
   id: string
   roundId: string
-  step: Step
+  step: AppraisalStep
   unitId: string
   sentOn: string
 }

@@ -2,17 +2,17 @@ import {can, type Deps} from '#core'
 import {orNotFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {listRoutes, type Sheet} from '#services/lists'
-import {type Ctx, pageHead, queryOf, type Routes} from '#web'
+import {type Ctx, pageHead, parseQueryParams, type Routes} from '#web'
 import {agreementPath} from '../agreement/agreement.ts'
-import {agreementTabs, coveragePath, type YearReader, yearLinks, yearReader} from '../dashboard/reading.ts'
-import {yearsOfAgreements} from '../dashboard/year.store.ts'
-import {formatWeight, wholeWeight} from '../decimal.ts'
+import {agreementTabs, coveragePath, type AgreementYearContext, buildAgreementYearLinks, loadAgreementYearContext} from '../dashboard/reading.ts'
+import {listRecentAgreementYears} from '../dashboard/year.store.ts'
+import {formatWeight, fullWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {agreementsIn, type CoverageAgreement, type CoverageIndicator, cascadeIn} from './coverage.store.ts'
-import {type Carrier, type Covered, coverageOf, uncarriedWeight} from './coverage.ts'
-import {carriersPath} from './hand-on.actions.ts'
+import {listVisibleAgreementsOfYear, type CoverageAgreement, type CoverageIndicator, listCascadeIndicators} from './coverage.store.ts'
+import {type CascadeNode, type IndicatorCoverage, calculateCascadeCoverage, sumUnassignedWeight} from './coverage.ts'
+import {cascadeIndicatorPath} from './hand-on.actions.ts'
 
-type CoverageRead = {
+type CoveragePageData = {
   agreements: readonly CoverageAgreement[]
   indicators: readonly CoverageIndicator[]
   years: readonly number[]
@@ -20,29 +20,29 @@ type CoverageRead = {
   of: string
 }
 
-type Shown = Covered<CoverageIndicator, CoverageAgreement>
+type CoverageEntry = IndicatorCoverage<CoverageIndicator, CoverageAgreement>
 
 /** The maximum number of cascaded indicators shown under one provincial indicator. The workbook lists them all. */
-const mostCarriers = 60
+const maxCascadedShown = 60
 
-const chosenIn = ({agreements, of}: CoverageRead): CoverageAgreement | null =>
+const findSelectedAgreement = ({agreements, of}: CoveragePageData): CoverageAgreement | null =>
   agreements.find(({id}) => id === of) ?? agreements.find(({level}) => level === 'province') ?? null
 
-function coveragePage(read: CoverageRead, reader: YearReader) {
+function coveragePage(read: CoveragePageData, reader: AgreementYearContext) {
   const {ability, year, t, nameOf, lang} = reader
   const {agreements, indicators, years} = read
-  const chosen = chosenIn(read)
-  const covered = chosen ? coverageOf(chosen.id, indicators, agreements) : []
+  const chosen = findSelectedAgreement(read)
+  const covered = chosen ? calculateCascadeCoverage(chosen.id, indicators, agreements) : []
   const uncarried = covered.filter(({reach}) => reach === null)
   // Check whether the user has any lower-level draft to which an indicator can still be cascaded.
-  const takers = agreements.some(
+  const canCascade = agreements.some(
     (each) => each.state === 'draft' && each.level !== 'province' && can(ability, 'draft', 'Agreement', each),
   )
   const provinces = agreements.filter(({level}) => level === 'province')
   return {
     ...pageHead(t('cascade.title')),
     ...agreementTabs('coverage', reader),
-    years: yearLinks(coveragePath, year, years),
+    years: buildAgreementYearLinks(coveragePath, year, years),
     lead: t(chosen ? 'cascade.lead' : 'dashboard.none', {year, count: covered.length}),
     others:
       provinces.length < 2
@@ -62,11 +62,11 @@ function coveragePage(read: CoverageRead, reader: YearReader) {
         ? null
         : {
             tone: 'attention',
-            title: t('cascade.uncarried', {count: uncarried.length, weight: formatWeight(uncarriedWeight(covered))}),
+            title: t('cascade.uncarried', {count: uncarried.length, weight: formatWeight(sumUnassignedWeight(covered))}),
             text: null,
             items: uncarried.map(({indicator}) => ({text: `${indicator.number}. ${indicator.name}`, href: null})),
           },
-    items: covered.map((each) => coveredRow(each, takers, reader)),
+    items: covered.map((each) => coveredRow(each, canCascade, reader)),
     next: null,
     total: covered.length,
     export: chosen ? {href: `${coveragePath}/export.xlsx?year=${year}&of=${chosen.id}`, count: null} : null,
@@ -74,9 +74,9 @@ function coveragePage(read: CoverageRead, reader: YearReader) {
   }
 }
 
-function coveredRow({indicator, carriers, counts, reach}: Shown, takers: boolean, reader: YearReader) {
+function coveredRow({indicator, carriers, counts, reach}: CoverageEntry, canCascade: boolean, reader: AgreementYearContext) {
   const {t} = reader
-  const below = flat(carriers, 1)
+  const below = flattenCascade(carriers, 1)
   return {
     id: indicator.id,
     place: indicator.number,
@@ -87,23 +87,23 @@ function coveredRow({indicator, carriers, counts, reach}: Shown, takers: boolean
       reach === null
         ? {tone: 'attention', label: t('cascade.reach.nobody')}
         : {tone: 'good', label: t(`cascade.reach.${reach}`)},
-    carriers: below.slice(0, mostCarriers).map((each) => carrierRow(each, indicator.name, reader)),
-    handOn: takers ? carriersPath(indicator.id) : null,
-    more: below.length > mostCarriers ? t('cascade.more', {count: below.length - mostCarriers}) : null,
+    carriers: below.slice(0, maxCascadedShown).map((each) => buildCascadedRow(each, indicator.name, reader)),
+    handOn: canCascade ? cascadeIndicatorPath(indicator.id) : null,
+    more: below.length > maxCascadedShown ? t('cascade.more', {count: below.length - maxCascadedShown}) : null,
   }
 }
 
-type Flat = Carrier<CoverageIndicator, CoverageAgreement> & {depth: number}
+type FlatCascadeNode = CascadeNode<CoverageIndicator, CoverageAgreement> & {depth: number}
 
 /** Flattens a tree of cascaded indicators depth first, adding each indicator's depth. */
-const flat = (carriers: Shown['carriers'], depth: number): Flat[] =>
-  carriers.flatMap((each) => [{...each, depth}, ...flat(each.carriers, depth + 1)])
+const flattenCascade = (carriers: CoverageEntry['carriers'], depth: number): FlatCascadeNode[] =>
+  carriers.flatMap((each) => [{...each, depth}, ...flattenCascade(each.carriers, depth + 1)])
 
 /**
  * Builds the row of a cascaded indicator. Its name is omitted if it equals `above`, the name of the provincial
  * indicator.
  */
-const carrierRow = ({agreement, indicator, depth}: Flat, above: string, {t, nameOf}: YearReader) => ({
+const buildCascadedRow = ({agreement, indicator, depth}: FlatCascadeNode, above: string, {t, nameOf}: AgreementYearContext) => ({
   id: indicator.id,
   href: agreementPath(agreement.id),
   by: nameOf(agreement),
@@ -113,19 +113,19 @@ const carrierRow = ({agreement, indicator, depth}: Flat, above: string, {t, name
   depth: Math.min(depth, 3),
 })
 
-const percent = (weight: number) => weight / (wholeWeight / 100)
+const percent = (weight: number) => weight / (fullWeight / 100)
 
 /**
  * Builds the coverage workbook, with one row per pair of provincial and cascaded indicator. An unassigned provincial
  * indicator gets a single row.
  */
-function coverageSheet(read: CoverageRead, unitId: string, {t, year, nameOf}: YearReader): Sheet {
-  const chosen = chosenIn(read)
-  const covered = chosen ? coverageOf(chosen.id, read.indicators, read.agreements) : []
+function coverageSheet(read: CoveragePageData, unitId: string, {t, year, nameOf}: AgreementYearContext): Sheet {
+  const chosen = findSelectedAgreement(read)
+  const covered = chosen ? calculateCascadeCoverage(chosen.id, read.indicators, read.agreements) : []
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (const {indicator, carriers} of covered) {
       const own = [indicator.number, indicator.name, percent(indicator.weight)]
-      const all = flat(carriers, 1)
+      const all = flattenCascade(carriers, 1)
       if (all.length === 0) yield [...own, t('cascade.reach.nobody')]
       for (const {agreement, indicator: carried} of all)
         yield [...own, t(`cascade.level.${agreement.level}`), nameOf(agreement), carried.name, percent(carried.weight)]
@@ -158,7 +158,7 @@ function coverageSheet(read: CoverageRead, unitId: string, {t, year, nameOf}: Ye
 }
 
 /** Registers the page that shows to whom each provincial indicator is cascaded. */
-export function coverageRoutes(router: Routes, deps: Deps): void {
+export function cascadeCoverageRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: coveragePath,
     view: 'performance/cascade/coverage',
@@ -168,20 +168,20 @@ export function coverageRoutes(router: Routes, deps: Deps): void {
     },
     async sheet(ctx) {
       const {read, reader} = await readCoverage(ctx, deps)
-      const chosen = orNotFound(chosenIn(read))
+      const chosen = orNotFound(findSelectedAgreement(read))
       return coverageSheet(read, chosen.unitId, reader)
     },
   })
 }
 
 async function readCoverage(ctx: Ctx, deps: Deps) {
-  const reader = await yearReader(ctx, deps)
+  const reader = await loadAgreementYearContext(ctx, deps)
   const {ability, year} = reader
-  const read: CoverageRead = {
-    agreements: await agreementsIn(deps.db, ability, year),
-    indicators: await cascadeIn(deps.db, ability, year),
-    years: await yearsOfAgreements(deps.db, ability),
-    of: queryOf(ctx).of ?? '',
+  const read: CoveragePageData = {
+    agreements: await listVisibleAgreementsOfYear(deps.db, ability, year),
+    indicators: await listCascadeIndicators(deps.db, ability, year),
+    years: await listRecentAgreementYears(deps.db, ability),
+    of: parseQueryParams(ctx).of ?? '',
   }
   return {read, reader}
 }

@@ -1,6 +1,6 @@
 import {type Ability, type Reader, visible} from '#core'
 
-const ofYear = (db: Reader, ability: Ability, year: number) =>
+const selectYearAgreements = (db: Reader, ability: Ability, year: number) =>
   db
     .selectFrom('agreement')
     .where('agreement.fiscalYear', '=', year)
@@ -8,8 +8,8 @@ const ofYear = (db: Reader, ability: Ability, year: number) =>
     .where(visible(ability, 'read', 'Agreement', 'agreement'))
 
 /** The agreements of a year that this reader may see, including those of persons. */
-export const agreementsIn = (db: Reader, ability: Ability, year: number) =>
-  ofYear(db, ability, year)
+export const listVisibleAgreementsOfYear = (db: Reader, ability: Ability, year: number) =>
+  selectYearAgreements(db, ability, year)
     .select([
       'agreement.id',
       'agreement.framework',
@@ -22,11 +22,11 @@ export const agreementsIn = (db: Reader, ability: Ability, year: number) =>
     .orderBy('agreement.id')
     .execute()
 
-export type CoverageAgreement = Awaited<ReturnType<typeof agreementsIn>>[number]
+export type CoverageAgreement = Awaited<ReturnType<typeof listVisibleAgreementsOfYear>>[number]
 
 /** Lists the indicators of a year's provincial agreements, and every indicator cascaded from another. */
-export const cascadeIn = (db: Reader, ability: Ability, year: number) =>
-  ofYear(db, ability, year)
+export const listCascadeIndicators = (db: Reader, ability: Ability, year: number) =>
+  selectYearAgreements(db, ability, year)
     .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
     .where('indicator.weight', '>', 0)
     .where((where) =>
@@ -44,4 +44,4 @@ export const cascadeIn = (db: Reader, ability: Ability, year: number) =>
     .orderBy('indicator.number')
     .execute()
 
-export type CoverageIndicator = Awaited<ReturnType<typeof cascadeIn>>[number]
+export type CoverageIndicator = Awaited<ReturnType<typeof listCascadeIndicators>>[number]

@@ -1,23 +1,23 @@
 import {can, type Deps} from '#core'
-import {forbidden, idsOf, notFound} from '#lib'
+import {forbidden, pluckIds, notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {type Ctx, field, formGroup, idParam, type Routes} from '#web'
-import {visibleAgreement} from '../agreement/agreement.store.ts'
+import {findVisibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementsPath} from '../agreement/agreement.ts'
 import {coveragePath} from '../dashboard/reading.ts'
 import {formatWeight} from '../decimal.ts'
-import {someOf} from '../forms.ts'
+import {nonEmptyChoices} from '../forms.ts'
 import {setRollUp} from '../indicator/indicator.actions.ts'
 import {weightSchema} from '../indicator/indicator.fields.ts'
-import {visibleIndicator} from '../indicator/indicator.store.ts'
+import {findVisibleIndicator} from '../indicator/indicator.store.ts'
 import {measurementFields} from '../indicator/measurement.fields.ts'
-import {agreementsIn} from './coverage.store.ts'
-import {carriersPath, handOn, isBelow} from './hand-on.actions.ts'
+import {listVisibleAgreementsOfYear} from './coverage.store.ts'
+import {cascadeIndicatorPath, cascadeIndicator, isLowerAgreementLevel} from './hand-on.actions.ts'
 
-const agreementsAmong = (rows: readonly {id: string}[]) =>
-  field.custom({kind: 'checkboxes', label: 'cascade.handOn.agreements'}, someOf(idsOf(rows)))
+const buildAgreementsField = (rows: readonly {id: string}[]) =>
+  field.custom({kind: 'checkboxes', label: 'cascade.handOn.agreements'}, nonEmptyChoices(pluckIds(rows)))
 
-export function handOnRoutes(router: Routes, deps: Deps): void {
+export function cascadeIndicatorRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'cascade',
     keyOf: () => 'cascade.handOn',
@@ -25,16 +25,16 @@ export function handOnRoutes(router: Routes, deps: Deps): void {
     above: ({year}, t) => [{label: t('cascade.title'), href: `${coveragePath}?year=${year}`}],
   })
   form('handOn', {
-    path: carriersPath(':id'),
+    path: cascadeIndicatorPath(':id'),
     fields: {
-      agreements: agreementsAmong([]),
+      agreements: buildAgreementsField([]),
       weight: field.custom(
         {kind: 'text', label: 'cascade.handOn.weight', help: 'cascade.handOn.weightHelp', width: 'short'},
         weightSchema,
       ),
       rollUp: measurementFields.rollUp,
     },
-    adapt: ({below, asksRollUp}) => ({agreements: agreementsAmong(below), ...(!asksRollUp && {rollUp: null})}),
+    adapt: ({below, asksRollUp}) => ({agreements: buildAgreementsField(below), ...(!asksRollUp && {rollUp: null})}),
     async widgets({below}) {
       const directory = await unitDirectory(deps.db)
       const options = below.map(({id, unitId, officialId, makerName}) => ({
@@ -49,7 +49,7 @@ export function handOnRoutes(router: Routes, deps: Deps): void {
       below.length > 0 ? {} : {lead: t('cascade.handOn.none', {name, year}), back: `${agreementsPath}?year=${year}`},
     async run(tx, {indicator}, input) {
       if (input.rollUp) await setRollUp(tx, indicator, input.rollUp)
-      await handOn(tx, indicator.id, input)
+      await cascadeIndicator(tx, indicator.id, input)
       return input.agreements.length
     },
     flash: (count) => ({key: 'cascade.said.handedOn', values: {count}}),
@@ -59,11 +59,11 @@ export function handOnRoutes(router: Routes, deps: Deps): void {
 /** Loads the indicator identified in the URL, and the lower-level drafts that the user may edit. */
 async function readIndicator(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const indicator = await visibleIndicator(deps.db, ability, idParam(ctx))
-  const above = indicator && (await visibleAgreement(deps.db, ability, indicator.agreementId))
+  const indicator = await findVisibleIndicator(deps.db, ability, idParam(ctx))
+  const above = indicator && (await findVisibleAgreement(deps.db, ability, indicator.agreementId))
   if (!indicator || !above) throw notFound()
-  const below = (await agreementsIn(deps.db, ability, above.fiscalYear)).filter(
-    (each) => each.state === 'draft' && isBelow(each.level, above.level) && can(ability, 'draft', 'Agreement', each),
+  const below = (await listVisibleAgreementsOfYear(deps.db, ability, above.fiscalYear)).filter(
+    (each) => each.state === 'draft' && isLowerAgreementLevel(each.level, above.level) && can(ability, 'draft', 'Agreement', each),
   )
   if (below.length === 0 && !can(ability, 'draft', 'Agreement', above)) throw forbidden()
   const drafts = above.state === 'draft' && can(ability, 'draft', 'Agreement', above)

@@ -1,31 +1,31 @@
 import type {Reader, Translate, Writer} from '#core'
 import {agreementById} from '../agreement/agreement.store.ts'
-import {openChange} from '../agreement/change.store.ts'
-import {editionAfter} from '../agreement/change.ts'
-import {indicatorsOf} from '../indicator/indicator.store.ts'
-import {type Deviation, listDeviations, type Offer} from './negotiation.ts'
+import {findOpenAgreementChange} from '../agreement/change.store.ts'
+import {getEditionAfterChange} from '../agreement/change.ts'
+import {listAgreementIndicators} from '../indicator/indicator.store.ts'
+import {type CascadeDeviation, listDeviations, type ProposedAgreementTerms} from './negotiation.ts'
 
-export const deleteAsked = (db: Writer, agreementId: string, parentId: string) =>
+export const deleteCascadedWeight = (db: Writer, agreementId: string, parentId: string) =>
   db.deleteFrom('askedIndicator').where('agreementId', '=', agreementId).where('parentId', '=', parentId).execute()
 
-export async function saveAsked(db: Writer, agreementId: string, parentId: string, weight: number): Promise<void> {
-  await deleteAsked(db, agreementId, parentId)
+export async function saveCascadedWeight(db: Writer, agreementId: string, parentId: string, weight: number): Promise<void> {
+  await deleteCascadedWeight(db, agreementId, parentId)
   await db.insertInto('askedIndicator').values({agreementId, parentId, weight}).execute()
 }
 
 /** Reads the terms of the change that is under way, or else those of the agreement itself. */
-async function readOffer(db: Reader, id: string): Promise<Offer | null> {
+async function loadProposedTerms(db: Reader, id: string): Promise<ProposedAgreementTerms | null> {
   const agreement = await agreementById(db, id)
   if (!agreement || agreement.state === 'cancelled') return null
-  const change = await openChange(db, id)
-  if (!change) return {agreement, indicators: await indicatorsOf(db, id)}
-  const {scale, periods, indicators} = editionAfter(change)
+  const change = await findOpenAgreementChange(db, id)
+  if (!change) return {agreement, indicators: await listAgreementIndicators(db, id)}
+  const {scale, periods, indicators} = getEditionAfterChange(change)
   return {agreement: {...agreement, scale, periods: JSON.stringify(periods)}, indicators}
 }
 
 /** Reads where an agreement differs from the indicators that were cascaded to it. */
-export async function readDeviations(db: Reader, id: string, t: Translate): Promise<Deviation[]> {
-  const offer = await readOffer(db, id)
+export async function loadCascadeDeviations(db: Reader, id: string, t: Translate): Promise<CascadeDeviation[]> {
+  const offer = await loadProposedTerms(db, id)
   if (!offer) return []
   const weights = await db.selectFrom('askedIndicator').selectAll().where('agreementId', '=', id).execute()
   const parentIds = [...weights, ...offer.indicators].flatMap(({parentId}) => parentId ?? [])

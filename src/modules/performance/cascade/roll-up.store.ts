@@ -1,9 +1,9 @@
 import type {Reader} from '#core'
-import {unitNameOn, yearEndOf} from '#modules/personnel'
-import {oneUnit, timesOver} from '../decimal.ts'
-import {fractionOf} from '../indicator/measurement.ts'
+import {unitNameOn, fiscalYearEndSql} from '#modules/personnel'
+import {indicatorValueScale, multiplyDivideRounded} from '../decimal.ts'
+import {parseIndicatorFraction} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {type Carrier, nearest} from './roll-up.ts'
+import {type CascadedResult, filterHighestLevelResults} from './roll-up.ts'
 
 /**
  * Returns a result's figures when HR's assessed value replaces the reported value. The denominator is kept and the
@@ -14,16 +14,16 @@ function assessedFigures(
   denominator: number | null,
   indicator: Pick<IndicatorTable, 'direction' | 'fraction'>,
 ) {
-  const fraction = fractionOf(indicator)
+  const fraction = parseIndicatorFraction(indicator)
   if (!fraction || denominator === null) return {value, numerator: null, denominator: null}
-  return {value, numerator: timesOver(value, denominator, fraction.multiplier * oneUnit), denominator}
+  return {value, numerator: multiplyDivideRounded(value, denominator, fraction.multiplier * indicatorValueScale), denominator}
 }
 
 /**
  * Loads, by parent indicator ID, the cascaded indicators with their submitted results for a period. No permission
  * filter applies, so that every user gets the same combined figure.
  */
-export async function carriersOf(db: Reader, agreementIds: string[], period: number): Promise<Map<string, Carrier[]>> {
+export async function loadCascadedResults(db: Reader, agreementIds: string[], period: number): Promise<Map<string, CascadedResult[]>> {
   const rows = await db
     .selectFrom('indicator as parent')
     .innerJoin('indicator', 'indicator.parentId', 'parent.id')
@@ -44,7 +44,7 @@ export async function carriersOf(db: Reader, agreementIds: string[], period: num
       'agreement.unitId',
       'agreement.officialId',
       'agreement.makerName',
-      unitNameOn('unit', yearEndOf('agreement.fiscalYear')).as('unitName'),
+      unitNameOn('unit', fiscalYearEndSql('agreement.fiscalYear')).as('unitName'),
     ])
     .select(['result.id as resultId', 'result.score', 'result.value', 'result.numerator', 'result.denominator'])
     .select(['result.assessedValue', 'indicator.fraction'])
@@ -60,5 +60,5 @@ export async function carriersOf(db: Reader, agreementIds: string[], period: num
     isSent: resultId !== null,
     notDue: resultId !== null && score === null,
   }))
-  return new Map([...Map.groupBy(carriers, ({parentId}) => parentId)].map(([id, all]) => [id, nearest(all)]))
+  return new Map([...Map.groupBy(carriers, ({parentId}) => parentId)].map(([id, all]) => [id, filterHighestLevelResults(all)]))
 }

@@ -2,35 +2,35 @@
 import type {Reader} from '#core'
 import {type DocumentBody, markAmendment, toDocumentBlocks} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
-import {scoreShown} from '../agreement/agreements.page.ts'
+import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {readFrozenNotices} from './closing.store.ts'
-import {type Notice, readClosingNotice} from './closing.ts'
+import {type AgencyResultNotice, readClosingNotice} from './closing.ts'
 
 /** An agency's score as it is printed, or null if the agency has no score. */
 type PrintedScore = {agreementId: string; name: string; score: string | null}
-export type Edition = {approvedOn: Day; scores: PrintedScore[]}
+export type ClosingEdition = {approvedOn: Day; scores: PrintedScore[]}
 
 /** Reads the scores that were frozen with an approved request. */
-export async function readEdition(db: Reader, decisionId: string, approvedOn: Day): Promise<Edition> {
+export async function readClosingEdition(db: Reader, decisionId: string, approvedOn: Day): Promise<ClosingEdition> {
   const scores = (await readFrozenNotices(db, decisionId)).map(({agreementId, score, notice}) => ({
     agreementId,
     name: readClosingNotice(notice).agency,
-    score: scoreShown(score),
+    score: formatOptionalScore(score),
   }))
   return {approvedOn, scores}
 }
 
-const editionName = ({approvedOn}: Edition) => `ฉบับที่อนุมัติเมื่อวันที่ ${formatDay(approvedOn, 'th', 'long')}`
+const editionName = ({approvedOn}: ClosingEdition) => `ฉบับที่อนุมัติเมื่อวันที่ ${formatDay(approvedOn, 'th', 'long')}`
 
-const scoreIn = (scores: readonly PrintedScore[], id: string) =>
+const findScore = (scores: readonly PrintedScore[], id: string) =>
   scores.find(({agreementId}) => agreementId === id)?.score ?? null
 
 /** Lists the agencies whose score differs from the previous edition, including those that only one edition has. */
-export function buildScoreChanges(previous: Edition, scores: readonly PrintedScore[]): DocumentBody['blocks'] {
+export function buildScoreChanges(previous: ClosingEdition, scores: readonly PrintedScore[]): DocumentBody['blocks'] {
   const names = new Map([...previous.scores, ...scores].map(({agreementId, name}) => [agreementId, name]))
   const rows = [...names].flatMap(([id, name]) => {
-    const before = scoreIn(previous.scores, id)
-    const after = scoreIn(scores, id)
+    const before = findScore(previous.scores, id)
+    const after = findScore(scores, id)
     return before === after ? [] : [[name, before ?? '-', after ?? '-']]
   })
   return toDocumentBlocks([
@@ -44,12 +44,12 @@ export function buildScoreChanges(previous: Edition, scores: readonly PrintedSco
  * Marks an agency's result notice as amendment `number`, and adds a note on the score that it replaces. An agency's
  * first notice is returned unchanged.
  */
-export function amendNotice(
-  notice: Notice,
+export function amendResultNotice(
+  notice: AgencyResultNotice,
   {agreementId, score}: Omit<PrintedScore, 'name'>,
-  previous: Edition,
+  previous: ClosingEdition,
   number: number,
-): Notice {
+): AgencyResultNotice {
   const before = previous.scores.find((each) => each.agreementId === agreementId)
   if (!before) return notice
   const formerScore = before.score === null ? 'ซึ่งไม่มีคะแนนสิ้นปี' : `ซึ่งได้คะแนนสิ้นปี ${before.score}`

@@ -1,11 +1,11 @@
 import {type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {
-  approvalPower,
+  createApprovalAuthority,
   correctEarlierApproval,
   findPaperApproval,
-  proposalDay,
-  propose,
+  resolveProposalDate,
+  submitForApproval,
   validateAmendmentDay,
   validateAmendmentReason,
   withdrawEarlierApproval,
@@ -14,16 +14,16 @@ import {
 import {markFromPaper, type PaperAct} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import {problemAt} from '#web/fields'
-import {amendNotice, readEdition} from './amendment.ts'
-import {findClosing, readRequests} from './closing.store.ts'
-import {buildNotice, printedScore, readAgencyScores} from './closing.text.ts'
-import {type ClosingKey, closingAct, closingMatter, closingSubject, closings} from './closing.ts'
+import {amendResultNotice, readClosingEdition} from './amendment.ts'
+import {findClosing, readClosingRequests} from './closing.store.ts'
+import {buildResultNotice, printedScore, readAgencyScores} from './closing.text.ts'
+import {type ClosingKey, closingAct, closingMatter, closingSubject, agreementClosings} from './closing.ts'
 
 /** Returns the id of a year's closing sheet, which is created if it does not exist. @throws Refusal forbidden */
-export async function beginClosing(tx: Tx, key: ClosingKey): Promise<string> {
+export async function beginAgreementClosing(tx: Tx, key: ClosingKey): Promise<string> {
   tx.require('propose', closingSubject, key)
   const existing = await findClosing(tx.db, key)
-  const execute = () => closings.add(tx, null, key, 'begun')
+  const execute = () => agreementClosings.add(tx, null, key, 'begun')
   return existing?.id ?? insertOrRefuse({execute}, () => conflict('refusal.changed'))
 }
 
@@ -41,9 +41,9 @@ function validateDay(field: string, stated: Day, {fiscalYear}: ClosingKey, previ
  * Proposes the scores as they stand, and freezes them with their notices. After an approval this is an amendment, and
  * `note` must give the reason. @returns the id of the request @throws Refusal not-found, forbidden, invalid, conflict
  */
-export async function proposeClosing(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string> {
-  const closing = await closings.lockForUpdate(tx, id, 'propose', null)
-  const requests = await readRequests(tx.db, id)
+export async function proposeAgreementClosing(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string> {
+  const closing = await agreementClosings.lockForUpdate(tx, id, 'propose', null)
+  const requests = await readClosingRequests(tx.db, id)
   if (requests.open) throw conflict('decision.problem.onItsWay')
   const {agencies} = await readAgencyScores(tx.db, closing)
   if (agencies.length === 0) throw conflict('agreementClosing.problem.noAgreements')
@@ -51,22 +51,22 @@ export async function proposeClosing(tx: Tx, deps: Deps, id: string, input: Year
   const previous = requests.approved[0]?.closedOn
   const problems = [
     ...validateAmendmentReason(requests, input),
-    ...validateDay(earlier ? 'doneOn' : 'proposedOn', earlier?.doneOn ?? proposalDay(tx, input), closing, previous),
+    ...validateDay(earlier ? 'doneOn' : 'proposedOn', earlier?.doneOn ?? resolveProposalDate(tx, input), closing, previous),
   ]
   if (problems.length > 0) throw invalid(problems)
-  closings.tell(tx, closing, 'proposed', note ? {reason: note} : {})
+  agreementClosings.tell(tx, closing, 'proposed', note ? {reason: note} : {})
   if (earlier) await markFromPaper(tx, deps, closingAct, {subjectId: id, unitId: closing.unitId}, earlier)
-  const decisionId = await propose(tx, deps, {...input, matter: closingMatter, subjectId: id})
+  const decisionId = await submitForApproval(tx, deps, {...input, matter: closingMatter, subjectId: id})
   const {approved} = requests
-  const replaced = approved[0] && previous ? await readEdition(tx.db, approved[0].id, previous) : null
+  const replaced = approved[0] && previous ? await readClosingEdition(tx.db, approved[0].id, previous) : null
   const scores = agencies.map((agency) => ({
     agreementId: agency.agreement.id,
     decisionId,
     score: agency.calculatedScore,
     notice: JSON.stringify(
       replaced
-        ? amendNotice(buildNotice(agency), printedScore(agency), replaced, approved.length)
-        : buildNotice(agency),
+        ? amendResultNotice(buildResultNotice(agency), printedScore(agency), replaced, approved.length)
+        : buildResultNotice(agency),
     ),
   }))
   await tx.db.insertInto('finalScore').values(scores).execute()
@@ -75,25 +75,25 @@ export async function proposeClosing(tx: Tx, deps: Deps, id: string, input: Year
 
 /** Finds the approval of a paper entry. @throws Refusal conflict if an amendment has followed that approval */
 async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string}) {
-  const closing = await closings.locked(tx, entry.subjectId, null)
-  return {closing, ...findPaperApproval(await readRequests(tx.db, closing.id), entry)}
+  const closing = await agreementClosings.locked(tx, entry.subjectId, null)
+  return {closing, ...findPaperApproval(await readClosingRequests(tx.db, closing.id), entry)}
 }
 
-export const closingSigned: PaperAct = {
+export const agreementClosingPaperAct: PaperAct = {
   label: 'agreementClosing.signedAct',
   subject: closingSubject,
-  power: approvalPower(closingMatter),
-  mayKeep: async (db, ability, {subjectId}) => Boolean(await closings.one(db, ability, subjectId)),
+  power: createApprovalAuthority(closingMatter),
+  mayKeep: async (db, ability, {subjectId}) => Boolean(await agreementClosings.one(db, ability, subjectId)),
   async correct(tx, entry, facts, deps) {
     const {closing, decisionId, previousDay} = await lockPaperApproval(tx, entry)
     const problems = validateDay('doneOn', facts.doneOn, closing, previousDay)
     if (problems.length > 0) throw invalid(problems)
     await correctEarlierApproval(tx, deps, {...entry, decisionId}, facts)
-    closings.tell(tx, closing, 'approved')
+    agreementClosings.tell(tx, closing, 'approved')
   },
   async withdraw(tx, entry, reason) {
     const {closing, decisionId} = await lockPaperApproval(tx, entry)
     await withdrawEarlierApproval(tx, {...entry, decisionId}, reason)
-    closings.tell(tx, closing, 'returned')
+    agreementClosings.tell(tx, closing, 'returned')
   },
 }

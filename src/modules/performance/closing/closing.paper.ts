@@ -1,21 +1,21 @@
 // The approval request for the year-end score sheet (closing sheet), and each agency's printed result notice.
 import {type Reader, translator} from '#core'
-import {type ApprovalKind, shownDocument, stepsOf, yearlyDocumentRoutes} from '#services/approvals'
+import {type ApprovalKind, toDocumentView, listDecisionSteps, yearlyDocumentRoutes} from '#services/approvals'
 import {readSignatureLines} from '#services/documents'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
-import {proposeClosing} from './closing.actions.ts'
-import {type FinalScore, findClosing, readFrozenNotices, readRequests} from './closing.store.ts'
-import {drawClosing, readClosingWarnings} from './closing.text.ts'
-import {closingPath, closingSubject, closings, type Notice, readClosingNotice} from './closing.ts'
+import {proposeAgreementClosing} from './closing.actions.ts'
+import {type FinalScore, findClosing, readFrozenNotices, readClosingRequests} from './closing.store.ts'
+import {buildClosingRequest, readClosingWarnings} from './closing.text.ts'
+import {closingPath, closingSubject, agreementClosings, type AgencyResultNotice, readClosingNotice} from './closing.ts'
 
-export const noticeView = 'performance/closing/notice'
+export const resultNoticeView = 'performance/closing/notice'
 
-export const buildNoticeSheet = (agreementId: string, notice: Notice, signature: string[], signedOn?: Day | null) => ({
+export const buildNoticeSheet = (agreementId: string, notice: AgencyResultNotice, signature: string[], signedOn?: Day | null) => ({
   ...notice,
   crumbs: [],
   back: agreementPath(agreementId),
-  document: shownDocument(notice.document),
+  document: toDocumentView(notice.document),
   signature,
   date: signedOn ? formatDay(signedOn, 'th', 'long') : null,
 })
@@ -23,7 +23,7 @@ export const buildNoticeSheet = (agreementId: string, notice: Notice, signature:
 /** Reads a notice as it was frozen, with the signature that approved its closing sheet. */
 export async function readSignedNotice(db: Reader, {agreementId, decisionId, closedOn}: FinalScore) {
   const frozen = (await readFrozenNotices(db, decisionId)).find((row) => row.agreementId === agreementId)
-  const step = (await stepsOf(db, decisionId)).findLast(({outcome}) => outcome === 'approve')
+  const step = (await listDecisionSteps(db, decisionId)).findLast(({outcome}) => outcome === 'approve')
   return (
     frozen &&
     buildNoticeSheet(
@@ -40,11 +40,11 @@ export const closingApproval: ApprovalKind = {
   subject: closingSubject,
   routes: yearlyDocumentRoutes,
   href: closingPath,
-  draw: drawClosing,
-  propose: proposeClosing,
+  draw: buildClosingRequest,
+  propose: proposeAgreementClosing,
   // The wording stays editable after an approval, because it is then the wording of the next amendment.
   async requireAuthor(_, db, {ability}, id) {
-    const {unitId} = await closings.require(db, ability, id, 'propose')
+    const {unitId} = await agreementClosings.require(db, ability, id, 'propose')
     return {record: {subject: closingSubject, subjectId: id, unitId}, href: closingPath(id), stage: 'draft'}
   },
   async earliestDay(db, id) {
@@ -53,14 +53,14 @@ export const closingApproval: ApprovalKind = {
   },
   warnings: ({db}, id, lang) => readClosingWarnings(db, id, translator(lang)),
   async toSign(db, id, signature) {
-    const {open} = await readRequests(db, id)
+    const {open} = await readClosingRequests(db, id)
     if (!open) return null
     return (await readFrozenNotices(db, open.id)).map(({agreementId, notice}) => ({
-      view: noticeView,
+      view: resultNoticeView,
       model: buildNoticeSheet(agreementId, readClosingNotice(notice), signature),
     }))
   },
   ended: async (tx, id, {state}) =>
-    closings.tell(tx, await closings.locked(tx, id, null), state === 'approved' ? 'approved' : 'returned'),
-  reopen: async (tx, id) => closings.tell(tx, await closings.locked(tx, id, null), 'proposed'),
+    agreementClosings.tell(tx, await agreementClosings.locked(tx, id, null), state === 'approved' ? 'approved' : 'returned'),
+  reopen: async (tx, id) => agreementClosings.tell(tx, await agreementClosings.locked(tx, id, null), 'proposed'),
 }

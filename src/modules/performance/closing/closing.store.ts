@@ -1,6 +1,6 @@
 import {type Ability, cachedQuery, can, type Reader, type SqlCondition, visible} from '#core'
-import {provinceUnit} from '#modules/compliance'
-import {decisionPath, knownDecision, readDocumentRequests} from '#services/approvals'
+import {findRootUnitId} from '#modules/compliance'
+import {decisionPath, findVisibleDecision, readDocumentRequests} from '#services/approvals'
 import type {Day} from '#thai'
 import type {AgreementTable} from '../tables.ts'
 import {type ClosingKey, closingPath, closingSubject, newClosingPath} from './closing.ts'
@@ -15,7 +15,7 @@ export const findClosing = (db: Reader, key: ClosingKey | {id: string}) =>
     .executeTakeFirst()
 
 /** Reads the approval requests of a closing sheet, latest first. */
-export const readRequests = (db: Reader, closingId: string) => readDocumentRequests(db, closingSubject, closingId)
+export const readClosingRequests = (db: Reader, closingId: string) => readDocumentRequests(db, closingSubject, closingId)
 
 /** Reads the scores of these agreements from the latest approved edition of their year's closing sheet. */
 export async function readFinalScores(
@@ -65,11 +65,11 @@ export const readRecentNotices = (db: Reader, ability: Ability, since: Day) =>
  * approved request if they may read that request, and otherwise null.
  */
 export async function findClosingLink(db: Reader, ability: Ability, fiscalYear: number): Promise<string | null> {
-  const unitId = await provinceUnit(db)
+  const unitId = await findRootUnitId(db)
   if (unitId === null) return null
   const closing = await findClosing(db, {unitId, fiscalYear})
   if (can(ability, 'propose', closingSubject, {unitId}))
     return closing ? closingPath(closing.id) : newClosingPath(fiscalYear)
-  const request = closing && (await readRequests(db, closing.id)).approved[0]
-  return request && (await knownDecision(db, ability, request.id))?.readable ? decisionPath(request.id) : null
+  const request = closing && (await readClosingRequests(db, closing.id)).approved[0]
+  return request && (await findVisibleDecision(db, ability, request.id))?.readable ? decisionPath(request.id) : null
 }

@@ -1,11 +1,11 @@
 import {type Ability, cached, can, canSome, type Reader} from '#core'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import type {ReadTasks, Task} from '#services/tasks'
 import {addDays, type Day, fiscalYearOf} from '#thai'
-import {agreementsPath, periodsOf} from '../agreement/agreement.ts'
-import {findClosing, readRecentNotices, readRequests} from './closing.store.ts'
+import {agreementsPath, parseAgreementPeriods} from '../agreement/agreement.ts'
+import {findClosing, readRecentNotices, readClosingRequests} from './closing.store.ts'
 import {readAgencyScores} from './closing.text.ts'
-import {type ClosingKey, closingPath, closingSubject, newClosingPath, noticePath} from './closing.ts'
+import {type ClosingKey, closingPath, closingSubject, newClosingPath, resultNoticePath} from './closing.ts'
 
 /** The number of days after approval for which a result notice stays on the agency's Today page. */
 const noticeDays = 60
@@ -16,7 +16,7 @@ const noticeDays = 60
  */
 const readSheetTasks = cached(async (db: Reader, key: ClosingKey): Promise<Task[]> => {
   const closing = await findClosing(db, key)
-  const requests = closing && (await readRequests(db, closing.id))
+  const requests = closing && (await readClosingRequests(db, closing.id))
   if (requests?.open) return []
   const {agencies} = await readAgencyScores(db, key)
   const href = closing ? closingPath(closing.id) : newClosingPath(key.fiscalYear)
@@ -35,7 +35,7 @@ const readSheetTasks = cached(async (db: Reader, key: ClosingKey): Promise<Task[
     const changed = agencies.filter(({final, isChangedSinceClosing}) => !final || isChangedSinceClosing)
     return task('agreementClosing.tile.amend', 'agreementClosing.tile.amendAbout', changed.length)
   }
-  const reported = agencies.filter(({agreement, period}) => period === periodsOf(agreement).at(-1))
+  const reported = agencies.filter(({agreement, period}) => period === parseAgreementPeriods(agreement).at(-1))
   return task('agreementClosing.tile.propose', 'agreementClosing.tile.proposeAbout', reported.length)
 })
 
@@ -45,7 +45,7 @@ async function readNoticeTasks(db: Reader, ability: Ability, today: Day): Promis
     label: {key: 'agreementClosing.tile.notice'},
     about: {key: 'agreementClosing.tile.noticeAbout', values: {year: fiscalYear}},
     href: notices.every((each) => each.agreementId === agreementId)
-      ? noticePath(agreementId)
+      ? resultNoticePath(agreementId)
       : `${agreementsPath}?year=${fiscalYear}`,
     count: new Set(notices.map((each) => each.agreementId)).size,
     latest: decisionId,
@@ -56,7 +56,7 @@ async function readNoticeTasks(db: Reader, ability: Ability, today: Day): Promis
 /** Reminds the province's HR of last fiscal year's closing sheet, and tells an agency that its notice is ready. */
 export const closingTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const today = clock.today()
-  const unitId = canSome(ability, 'propose', closingSubject) ? await provinceUnit(db) : null
+  const unitId = canSome(ability, 'propose', closingSubject) ? await findRootUnitId(db) : null
   if (unitId !== null && can(ability, 'propose', closingSubject, {unitId}))
     return [...(await readSheetTasks(db, {unitId, fiscalYear: fiscalYearOf(today) - 1}))]
   return readNoticeTasks(db, ability, today)

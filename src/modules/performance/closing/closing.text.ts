@@ -1,21 +1,21 @@
 // Builds the closing sheet and the agencies' notices from the scored agreements of their year.
 import {type Reader, type Translate, translator} from '#core'
-import {idsOf} from '#lib'
-import {directoryOn} from '#modules/personnel'
-import {type ApprovalKind, markAmendment, nameFreezer, toDocumentBlocks} from '#services/approvals'
+import {pluckIds} from '#lib'
+import {loadUnitDirectoryOnDate} from '#modules/personnel'
+import {type ApprovalKind, markAmendment, createNameFreezer, toDocumentBlocks} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {fiscalYearEnd} from '#thai'
-import {withUnits} from '../agreement/agreement.store.ts'
-import {periodsOf} from '../agreement/agreement.ts'
-import {scoreShown} from '../agreement/agreements.page.ts'
-import {valueText} from '../dashboard/indicator-row.ts'
-import {type ScoredAgreement, scoredAgreements} from '../dashboard/standing.ts'
-import {readAgreements} from '../dashboard/year.store.ts'
-import {formatWeight, onePoint, wholeWeight} from '../decimal.ts'
+import {selectAgreementsWithUnitName} from '../agreement/agreement.store.ts'
+import {parseAgreementPeriods} from '../agreement/agreement.ts'
+import {formatOptionalScore} from '../agreement/agreements.page.ts'
+import {formatIndicatorValue} from '../dashboard/indicator-row.ts'
+import {type ScoredAgreement, scoreAgreements} from '../dashboard/standing.ts'
+import {loadAgreementScoringData} from '../dashboard/year.store.ts'
+import {formatWeight, scoreUnitsPerPoint, fullWeight} from '../decimal.ts'
 import {highestScore} from '../indicator/score.ts'
-import {buildScoreChanges, type Edition, readEdition} from './amendment.ts'
-import {findClosing, readRequests} from './closing.store.ts'
-import {type ClosingKey, closingMatter, closingTitle, type Notice} from './closing.ts'
+import {buildScoreChanges, type ClosingEdition, readClosingEdition} from './amendment.ts'
+import {findClosing, readClosingRequests} from './closing.store.ts'
+import {type ClosingKey, closingMatter, closingTitle, type AgencyResultNotice} from './closing.ts'
 
 const thai = translator('th')
 
@@ -23,7 +23,7 @@ type AgencyScore = ScoredAgreement & {name: string}
 
 /** Reads the agencies' agreements of the year with their scores. `unsigned` names those that cannot be scored. */
 export async function readAgencyScores(db: Reader, {unitId, fiscalYear}: ClosingKey) {
-  const rows = await withUnits(db)
+  const rows = await selectAgreementsWithUnitName(db)
     .where('unit.provinceId', '=', unitId)
     .where('agreement.fiscalYear', '=', fiscalYear)
     .where('agreement.level', '=', 'agency')
@@ -31,7 +31,7 @@ export async function readAgencyScores(db: Reader, {unitId, fiscalYear}: Closing
     .orderBy('agreement.id')
     .execute()
   const signed = rows.filter(({state}) => state === 'signed')
-  const scored = scoredAgreements(await readAgreements(db, null, {ids: idsOf(signed)}), fiscalYearEnd(fiscalYear))
+  const scored = scoreAgreements(await loadAgreementScoringData(db, null, {ids: pluckIds(signed)}), fiscalYearEnd(fiscalYear))
   const nameOf = ({agreement}: ScoredAgreement) => signed.find(({id}) => id === agreement.id)?.unitName ?? ''
   return {
     agencies: scored.map((each): AgencyScore => ({...each, name: nameOf(each)})),
@@ -43,8 +43,8 @@ export async function readAgencyScores(db: Reader, {unitId, fiscalYear}: Closing
 function describeGaps({agreement, period, reported}: AgencyScore, t: Translate): string[] {
   if (period === null) return [t('agreementClosing.gap.noReport')]
   return [
-    ...(period === periodsOf(agreement).at(-1) ? [] : [t('agreementClosing.gap.interim', {period})]),
-    ...(reported < wholeWeight ? [t('agreementClosing.gap.weight', {weight: formatWeight(reported)})] : []),
+    ...(period === parseAgreementPeriods(agreement).at(-1) ? [] : [t('agreementClosing.gap.interim', {period})]),
+    ...(reported < fullWeight ? [t('agreementClosing.gap.weight', {weight: formatWeight(reported)})] : []),
   ]
 }
 
@@ -63,38 +63,38 @@ export async function readClosingWarnings(db: Reader, id: string, t: Translate):
   return [...warnings, ...unsigned.map((name) => `${name}: ${t('agreementClosing.gap.unsigned')}`)]
 }
 
-const fullScore = ({agreement}: AgencyScore): string => String(highestScore(agreement.scale) / onePoint)
+const fullScore = ({agreement}: AgencyScore): string => String(highestScore(agreement.scale) / scoreUnitsPerPoint)
 
 export const printedScore = ({agreement, name, calculatedScore}: AgencyScore) => ({
   agreementId: agreement.id,
   name,
-  score: scoreShown(calculatedScore),
+  score: formatOptionalScore(calculatedScore),
 })
 
 const indicatorResults = ({measured}: AgencyScore) =>
   measured.map(({indicator, results}) => {
     const last = results.at(-1)
-    const assessed = last ? valueText(last.value, indicator, thai) : '-'
+    const assessed = last ? formatIndicatorValue(last.value, indicator, thai) : '-'
     return {
       name: `${indicator.number}. ${indicator.name} (${indicator.measure})`,
       weight: formatWeight(indicator.weight),
-      reported: last?.assessment ? valueText(last.assessment.reportedValue, indicator, thai) : assessed,
+      reported: last?.assessment ? formatIndicatorValue(last.assessment.reportedValue, indicator, thai) : assessed,
       assessed,
-      score: scoreShown(last?.score) ?? '-',
+      score: formatOptionalScore(last?.score) ?? '-',
       reason: last?.assessment?.reason,
     }
   })
 
-export function buildNotice(agency: AgencyScore): Notice {
+export function buildResultNotice(agency: AgencyScore): AgencyResultNotice {
   const results = indicatorResults(agency)
-  const score = scoreShown(agency.calculatedScore)
+  const score = formatOptionalScore(agency.calculatedScore)
   const table = {
     head: ['ตัวชี้วัด', 'น้ำหนัก', 'ผลที่รายงาน', 'ผลที่ประเมิน', 'คะแนน'],
     rows: results.map(({name, weight, reported, assessed, score}) => [name, weight, reported, assessed, score]),
   }
   const reasons = results.flatMap(({name, reason}) => (reason ? [`เหตุที่ปรับผล ${name}: ${reason}`] : []))
   const opening = score
-    ? `${agency.name} ได้คะแนนสิ้นปี ${score} จาก ${fullScore(agency)} คะแนน (ประเมินตนเอง ${scoreShown(agency.sentScore) ?? '-'}) ดังนี้`
+    ? `${agency.name} ได้คะแนนสิ้นปี ${score} จาก ${fullScore(agency)} คะแนน (ประเมินตนเอง ${formatOptionalScore(agency.sentScore) ?? '-'}) ดังนี้`
     : `${agency.name} ไม่มีคะแนนสิ้นปี`
   const blocks = toDocumentBlocks([{table}, ...[...reasons, ...describeGaps(agency, thai)].map((text) => ({text}))])
   return {
@@ -104,12 +104,12 @@ export function buildNotice(agency: AgencyScore): Notice {
   }
 }
 
-function buildTables(agencies: readonly AgencyScore[], previous: Edition | null) {
+function buildTables(agencies: readonly AgencyScore[], previous: ClosingEdition | null) {
   const scores = agencies.map((agency) => [
     agency.name,
     fullScore(agency),
-    scoreShown(agency.sentScore) ?? '-',
-    scoreShown(agency.calculatedScore) ?? '-',
+    formatOptionalScore(agency.sentScore) ?? '-',
+    formatOptionalScore(agency.calculatedScore) ?? '-',
     describeGaps(agency, thai).join(' ') || '-',
   ])
   const adjustments = agencies.flatMap((agency) =>
@@ -131,20 +131,20 @@ function buildTables(agencies: readonly AgencyScore[], previous: Edition | null)
   }
 }
 
-export const drawClosing: ApprovalKind['draw'] = async (db, id, frozenNames) => {
+export const buildClosingRequest: ApprovalKind['draw'] = async (db, id, frozenNames) => {
   const closing = await findClosing(db, {id})
   if (!closing) return null
   const {unitId, fiscalYear} = closing
-  const {say: freezeName, usedNames: names} = nameFreezer(frozenNames)
-  const province = freezeName(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
+  const {say: freezeName, usedNames: names} = createNameFreezer(frozenNames)
+  const province = freezeName(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
   const {agencies} = await readAgencyScores(db, closing)
-  const {approved} = await readRequests(db, id)
+  const {approved} = await readClosingRequests(db, id)
   // The reference to the replaced version is frozen with the request. An older request frozen without that reference
   // must keep its original text.
   const replaced = frozenNames?.amendment === undefined ? approved[0] : undefined
   const previousId = freezeName('amends', replaced?.id ?? '')
   const previous = previousId
-    ? await readEdition(db, previousId, freezeName('amendsOn', replaced?.closedOn ?? ''))
+    ? await readClosingEdition(db, previousId, freezeName('amendsOn', replaced?.closedOn ?? ''))
     : null
   const body = shippedBody({
     kind: closingMatter,

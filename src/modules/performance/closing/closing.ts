@@ -2,18 +2,18 @@
 // The row only identifies the sheet. Its approval requests hold the texts, states, dates and signatures.
 
 import {z} from 'zod'
-import {entity, namesFrom, translator} from '#core'
+import {entity, buildNameLookup, translator} from '#core'
 import {frozenJsonReader} from '#lib'
 import {proposerActions} from '#services/approvals'
 import {documentBodySchema} from '#services/documents'
 import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 
 export type ClosingKey = {unitId: string; fiscalYear: number}
-export type Closing = ClosingKey & {id: string; recordedAt: string; recordedByName: string; version: number}
+export type AgreementClosing = ClosingKey & {id: string; recordedAt: string; recordedByName: string; version: number}
 
 /** The notice that informs one agency of its final score. */
 const noticeSchema = z.object({title: z.string(), agency: z.string(), document: documentBodySchema})
-export type Notice = z.infer<typeof noticeSchema>
+export type AgencyResultNotice = z.infer<typeof noticeSchema>
 
 export const readClosingNotice = frozenJsonReader('closing notice', noticeSchema)
 
@@ -22,8 +22,8 @@ declare module '#core' {
     AgreementClosing: 'read' | 'propose'
   }
   interface Database {
-    agreementClosing: Closing
-    /** An agreement's score and `Notice` (as JSON), frozen with the request. They count once that request is approved. */
+    agreementClosing: AgreementClosing
+    /** An agreement's score and `AgencyResultNotice` (as JSON), frozen with the request. They count once that request is approved. */
     finalScore: {agreementId: string; decisionId: string; score: number | null; notice: string}
   }
 }
@@ -33,15 +33,15 @@ export const closingMatter = 'agreement-closing'
 export const closingAct = 'agreement-closing-approved'
 export const closingPath = (id: string): string => `${agreementsPath}/closings/${id}`
 export const newClosingPath = (fiscalYear: number): string => `${closingPath('new')}?year=${fiscalYear}`
-export const noticePath = (agreementId: string): string => `${agreementPath(agreementId)}/notice/print`
+export const resultNoticePath = (agreementId: string): string => `${agreementPath(agreementId)}/notice/print`
 
 export const closingTitle = ({fiscalYear}: ClosingKey, t = translator('th')): string =>
   t('agreementClosing.title', {year: fiscalYear})
 
-export const closings = entity('agreementClosing', {
+export const agreementClosings = entity('agreementClosing', {
   subject: closingSubject,
   event: 'performance.closing',
-  name: namesFrom('agreementClosing', (row) => closingTitle(row)),
+  name: buildNameLookup('agreementClosing', (row) => closingTitle(row)),
   page: {
     label: 'agreementClosing.one',
     messages: 'agreementClosing',

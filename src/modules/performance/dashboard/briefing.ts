@@ -1,21 +1,21 @@
 import {canSome, type Module} from '#core'
-import {lateByAgency} from '#services/briefing'
+import {buildOverdueByAgency} from '#services/briefing'
 import {agreementSubject} from '../agreement/agreement.ts'
-import {overdueByUnit, recentlyOutdated} from '../report/report.store.ts'
-import {reportPath} from '../report/report.ts'
-import {provinceScores} from './province-scores.ts'
+import {countOverdueReportsByUnit, listRecentOutdatedReports} from '../report/report.store.ts'
+import {agreementReportPath} from '../report/report.ts'
+import {loadProvinceAgreementScores} from './province-scores.ts'
 import {dashboardPath as href} from './reading.ts'
 
 /**
  * Builds the Monday briefing's items on agreements: agencies with overdue reports, outdated reports, and the number of
  * provincial indicators that were weak when last reported.
  */
-export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
+export const agreementBriefingItems: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'read', agreementSubject)) return []
   const [overdue, {present, lastYear}, outdated] = await Promise.all([
-    overdueByUnit(db, ability, from),
-    provinceScores(db, ability, from),
-    recentlyOutdated(db, ability, 'read', from),
+    countOverdueReportsByUnit(db, ability, from),
+    loadProvinceAgreementScores(db, ability, from),
+    listRecentOutdatedReports(db, ability, 'read', from),
   ])
   const waiting = `${href}#waiting`
   const late = overdue.map(({name, count}) => ({agency: name, count: Number(count), href: waiting}))
@@ -31,10 +31,10 @@ export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {abili
   const lines = outdated.map(({agreementId, period}) => ({
     text: {key: 'agreement.outdated.list'},
     note: {key: 'dashboard.period', values: {period}},
-    href: reportPath(agreementId, period),
+    href: agreementReportPath(agreementId, period),
   }))
   return [
-    lateByAgency('monday.list.agreements', waiting, late),
+    buildOverdueByAgency('monday.list.agreements', waiting, late),
     {part: 'risks', count: lines.length, list: 'agreement.outdated.list', href, lines},
     {part: 'risks', count, list, href: row.href, lines: [row]},
   ]

@@ -1,33 +1,33 @@
 import {can, type Module, type Translate} from '#core'
-import {provinceUnit} from '#modules/compliance'
-import {type Card, card, unrecordedCard} from '#services/briefing'
+import {findRootUnitId} from '#modules/compliance'
+import {type OverviewCard, buildOverviewCard, unrecordedCard} from '#services/briefing'
 import {fiscalYearOf, formatNumber} from '#thai'
 import {pageHead} from '#web'
-import {gauges} from '#web/charts'
+import {buildGaugeChart} from '#web/charts'
 import {agreementPath, agreementSubject, agreementsPath} from '../agreement/agreement.ts'
-import {coverageOf, uncarriedWeight} from '../cascade/coverage.ts'
+import {calculateCascadeCoverage, sumUnassignedWeight} from '../cascade/coverage.ts'
 import {formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import {highestScore} from '../indicator/score.ts'
-import {outdatedNotice} from '../report/outdated.ts'
-import {notDueShown, reportPath} from '../report/report.ts'
-import {indicatorRow, sourceText, standingText} from './indicator-row.ts'
-import {provinceScores} from './province-scores.ts'
-import {agreementTabs, coveragePath, dashboardPath, type YearReader, yearLinks} from './reading.ts'
-import {endangering, isSigned, type ScoredAgreement} from './standing.ts'
+import {buildOutdatedReportNotice} from '../report/outdated.ts'
+import {formatWeightNotDue, agreementReportPath} from '../report/report.ts'
+import {buildDashboardIndicatorRow, describeScoreSource, formatIndicatorStatus} from './indicator-row.ts'
+import {loadProvinceAgreementScores} from './province-scores.ts'
+import {agreementTabs, coveragePath, dashboardPath, type AgreementYearContext, buildAgreementYearLinks} from './reading.ts'
+import {rankAtRiskIndicators, isScoredAgreementSigned, type ScoredAgreement} from './standing.ts'
 
-const mostIndicators = 3
+const maxCardIndicators = 3
 const maxAgencies = 4
 
-export const overview: NonNullable<Module['overview']> = async ({db}, {ability, today, t}) => {
-  const unitId = await provinceUnit(db)
+export const agreementOverviewCards: NonNullable<Module['overview']> = async ({db}, {ability, today, t}) => {
+  const unitId = await findRootUnitId(db)
   // Show no card to a user who may not read the province's agreement, because the card would wrongly say that none is
   // recorded.
   if (unitId === null || !can(ability, 'read', agreementSubject, {unitId, level: 'province'})) return []
   const year = fiscalYearOf(today)
-  const scores = await provinceScores(db, ability, today)
-  if (scores.lastYear.length > 0) return lastYearCards('agreement', scores, t)
+  const scores = await loadProvinceAgreementScores(db, ability, today)
+  if (scores.lastYear.length > 0) return buildLastYearScoreCards('agreement', scores, t)
   const [first] = scores.present
   if (first) return [agreementCard(first, `${dashboardPath}?of=${first.agreement.id}`, t)]
   const heading = {id: 'agreement', title: t('overview.agreement.title'), href: dashboardPath}
@@ -35,11 +35,11 @@ export const overview: NonNullable<Module['overview']> = async ({db}, {ability, 
 }
 
 /** Builds a card with last year's score, labelled with its year, and a note on why the current year has no score. */
-export const lastYearCards = (
+export const buildLastYearScoreCards = (
   id: string,
-  {present, lastYear}: Awaited<ReturnType<typeof provinceScores>>,
+  {present, lastYear}: Awaited<ReturnType<typeof loadProvinceAgreementScores>>,
   t: Translate,
-): Card[] =>
+): OverviewCard[] =>
   lastYear.slice(0, 1).map((scored) => {
     const {fiscalYear: year, id: of} = scored.agreement
     const why = present.length > 0 ? 'overview.agreement.unreported' : 'overview.agreement.none'
@@ -52,11 +52,11 @@ export const lastYearCards = (
   })
 
 /** Builds the card with an agreement's score and the indicators that lower it most. */
-function agreementCard(scored: ScoredAgreement, href: string, t: Translate): Card {
+function agreementCard(scored: ScoredAgreement, href: string, t: Translate): OverviewCard {
   const {agreement, measured, score, outdated} = scored
   const highest = highestScore(agreement.scale)
-  const rows = endangering(measured)
-    .slice(0, mostIndicators)
+  const rows = rankAtRiskIndicators(measured)
+    .slice(0, maxCardIndicators)
     .map(({indicator, results, standing}) => {
       const last = standing === 'awaited' || standing === 'no-data' ? undefined : results.at(-1)
       return {
@@ -67,21 +67,21 @@ function agreementCard(scored: ScoredAgreement, href: string, t: Translate): Car
       }
     })
   const ofFull = score === null ? t('dashboard.notScored') : t('dashboard.ofFull', {full: highest / 100_000})
-  return card({
+  return buildOverviewCard({
     id: 'agreement',
     title: t('overview.agreement.title'),
     href,
     figure: score === null ? '–' : formatScore(score),
-    unit: [ofFull, sourceText(scored, t)].filter(Boolean).join(' · '),
-    late: outdated && {label: t('agreement.outdated.badge'), href: reportPath(agreement.id, outdated.period)},
-    chart: rows.length > 0 ? gauges(t('dashboard.endangering'), rows) : null,
+    unit: [ofFull, describeScoreSource(scored, t)].filter(Boolean).join(' · '),
+    late: outdated && {label: t('agreement.outdated.badge'), href: agreementReportPath(agreement.id, outdated.period)},
+    chart: rows.length > 0 ? buildGaugeChart(t('dashboard.endangering'), rows) : null,
   })
 }
 
 /**
  * Builds the dashboard's cards: the selected agreement and, if there are any agencies, those with the lowest scores.
  */
-function dashboardCards(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {t, nameOf}: YearReader): Card[] {
+function dashboardCards(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {t, nameOf}: AgreementYearContext): OverviewCard[] {
   const weight = t('dashboard.reportedWeight', {weight: formatWeight(chosen.reported)})
   const own = {...agreementCard(chosen, '#indicators', t), note: {label: weight, href: null}}
   const agencies = scored.filter((each) => each.agreement.level !== 'province' && each !== chosen)
@@ -96,7 +96,7 @@ function dashboardCards(chosen: ScoredAgreement, scored: readonly ScoredAgreemen
       label: [
         nameOf(agreement),
         period && !shared && t('dashboard.period', {period}),
-        notDueShown(notDue, t),
+        formatWeightNotDue(notDue, t),
         outdated && t('agreement.outdated.badge'),
       ]
         .filter(Boolean)
@@ -110,11 +110,11 @@ function dashboardCards(chosen: ScoredAgreement, scored: readonly ScoredAgreemen
   const unit = [t('overview.agreement.agencies'), shared && t('dashboard.period', {period: shared})]
     .filter(Boolean)
     .join(' · ')
-  const chart = gauges(title, rows.slice(0, maxAgencies))
-  return [own, card({id: 'agencies', title, href: '#agencies', figure: formatNumber(agencies.length), unit, chart})]
+  const chart = buildGaugeChart(title, rows.slice(0, maxAgencies))
+  return [own, buildOverviewCard({id: 'agencies', title, href: '#agencies', figure: formatNumber(agencies.length), unit, chart})]
 }
 
-export type DashboardRead = {
+export type AgreementDashboardData = {
   /** The agreements of the year, those of the province first. */
   scored: readonly ScoredAgreement[]
   /** The selected agreement; null if the year has none. */
@@ -122,28 +122,28 @@ export type DashboardRead = {
   years: readonly number[]
 }
 
-const mostEndangering = 5
+const maxAtRiskIndicators = 5
 
 /** How many indicators of a signed agreement still lack a result for the period that ended last. */
-const lateness = (each: ScoredAgreement): number => (isSigned(each) ? each.awaited : 0)
+const countOverdueResults = (each: ScoredAgreement): number => (isScoredAgreementSigned(each) ? each.awaited : 0)
 
-const isDue = (each: ScoredAgreement): boolean => isSigned(each) && each.ended !== null && each.measured.length > 0
+const isDue = (each: ScoredAgreement): boolean => isScoredAgreementSigned(each) && each.ended !== null && each.measured.length > 0
 
-export function dashboardPage({scored, chosen, years}: DashboardRead, reader: YearReader) {
+export function dashboardPage({scored, chosen, years}: AgreementDashboardData, reader: AgreementYearContext) {
   const {year, t} = reader
-  const shown = chosen ? shownOf(chosen, scored, reader) : null
+  const shown = chosen ? buildAgreementSummary(chosen, scored, reader) : null
   return {
     ...pageHead(t('dashboard.title')),
     ...agreementTabs('dashboard', reader),
-    years: yearLinks(dashboardPath, year, years),
+    years: buildAgreementYearLinks(dashboardPath, year, years),
     lead: t(chosen ? 'dashboard.lead' : 'dashboard.none', {year}),
-    others: othersOf(scored, chosen, reader),
+    others: buildOtherAgreementLinks(scored, chosen, reader),
     cards: chosen ? dashboardCards(chosen, scored, reader) : [],
     // Skip the first tile, the score, because it has its own card.
     otherTiles: shown?.tiles.slice(1) ?? [],
     shown,
     empty: {why: t('dashboard.none', {year}), todo: t('dashboard.noneTodo'), action: null},
-    items: chosen ? chosen.measured.map((each) => indicatorRow(each, chosen.agreement.scale, t)) : [],
+    items: chosen ? chosen.measured.map((each) => buildDashboardIndicatorRow(each, chosen.agreement.scale, t)) : [],
     next: null,
     total: chosen?.measured.length ?? 0,
     print: chosen ? `${dashboardPath}/print?year=${year}&of=${chosen.agreement.id}` : null,
@@ -152,7 +152,7 @@ export function dashboardPage({scored, chosen, years}: DashboardRead, reader: Ye
 }
 
 /** Links to other agreements at the same level. A province may have one with each body that assesses it. */
-function othersOf(scored: readonly ScoredAgreement[], chosen: ScoredAgreement | null, {lang, year}: YearReader) {
+function buildOtherAgreementLinks(scored: readonly ScoredAgreement[], chosen: ScoredAgreement | null, {lang, year}: AgreementYearContext) {
   const same = scored.filter(({agreement}) => agreement.level === 'province' && chosen?.agreement.level === 'province')
   if (same.length < 2) return []
   return same.map(({agreement}) => ({
@@ -166,28 +166,28 @@ function othersOf(scored: readonly ScoredAgreement[], chosen: ScoredAgreement | 
  * Builds the summary of the selected agreement: its key figures, its weakest indicators, and the status of the
  * lower-level agreements.
  */
-export function shownOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], reader: YearReader) {
+export function buildAgreementSummary(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], reader: AgreementYearContext) {
   const {lang, t, nameOf} = reader
   const {agreement, measured} = chosen
-  const endangered = endangering(measured).slice(0, mostEndangering)
-  const most = Math.max(1, ...endangered.map(({atStake}) => atStake))
+  const endangered = rankAtRiskIndicators(measured).slice(0, maxAtRiskIndicators)
+  const maxAtStake = Math.max(1, ...endangered.map(({atStake}) => atStake))
   return {
     name: nameOf(agreement),
     framework: frameworkName(agreement.framework, lang),
     href: agreementPath(agreement.id),
     comparison: `${agreementPath(agreement.id)}/years`,
     ended: endedText(chosen, t),
-    source: sourceText(chosen, t),
-    outdated: chosen.outdated && outdatedNotice(chosen.outdated, t),
-    tiles: tilesOf(chosen, scored, reader),
+    source: describeScoreSource(chosen, t),
+    outdated: chosen.outdated && buildOutdatedReportNotice(chosen.outdated, t),
+    tiles: buildTiles(chosen, scored, reader),
     endangering: endangered.map((each) => ({
-      ...indicatorRow(each, agreement.scale, t),
-      share: Math.round((each.atStake * 100) / most),
-      why: standingText(each, 'why', t),
+      ...buildDashboardIndicatorRow(each, agreement.scale, t),
+      share: Math.round((each.atStake * 100) / maxAtStake),
+      why: formatIndicatorStatus(each, 'why', t),
     })),
     agencies: scored
       .filter((each) => each.agreement.level !== 'province' && each !== chosen)
-      .sort((a, b) => lateness(b) - lateness(a) || (a.score ?? 0) - (b.score ?? 0))
+      .sort((a, b) => countOverdueResults(b) - countOverdueResults(a) || (a.score ?? 0) - (b.score ?? 0))
       .map((each) => agencyRow(each, reader)),
   }
 }
@@ -198,15 +198,15 @@ const endedText = ({ended}: ScoredAgreement, t: Translate): string =>
 const scoreOfFull = ({score, agreement}: ScoredAgreement, t: Translate): string =>
   score === null ? t('dashboard.notScored') : t('dashboard.ofFull', {full: highestScore(agreement.scale) / 100_000})
 
-function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {year, t}: YearReader) {
+function buildTiles(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {year, t}: AgreementYearContext) {
   const {agreement, measured, score, reported} = chosen
   const others = scored.filter((each) => each !== chosen)
-  const late = others.filter((each) => lateness(each) > 0)
+  const late = others.filter((each) => countOverdueResults(each) > 0)
   const behind = measured.filter(({weakness}) => weakness).length
   const withResult = measured.filter(({results}) => results.length > 0).length
   const isCurrent = withResult > 0 && withResult === measured.length && chosen.awaited === 0
   const all = scored.flatMap((each) => each.measured.map(({indicator}) => indicator))
-  const covered = coverageOf(
+  const covered = calculateCascadeCoverage(
     agreement.id,
     all,
     scored.map((each) => each.agreement),
@@ -226,7 +226,7 @@ function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {y
       value: score === null ? '–' : formatScore(score),
       note: [
         scoreOfFull(chosen, t),
-        sourceText(chosen, t),
+        describeScoreSource(chosen, t),
         t('dashboard.reportedWeight', {weight: formatWeight(reported)}),
       ]
         .filter(Boolean)
@@ -249,7 +249,7 @@ function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {y
             'uncarried',
             uncarried,
             covered.length > 0,
-            t('dashboard.weight', {weight: formatWeight(uncarriedWeight(covered))}),
+            t('dashboard.weight', {weight: formatWeight(sumUnassignedWeight(covered))}),
             `${coveragePath}?year=${year}&of=${agreement.id}`,
           ),
         ]
@@ -257,9 +257,9 @@ function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {y
   ]
 }
 
-function agencyRow(each: ScoredAgreement, {t, nameOf}: YearReader) {
+function agencyRow(each: ScoredAgreement, {t, nameOf}: AgreementYearContext) {
   const {agreement, measured, awaited, score, ended} = each
-  const signed = isSigned(each)
+  const signed = isScoredAgreementSigned(each)
   const standing = !signed ? 'unsigned' : awaited > 0 ? 'awaited' : ended === null ? 'coming' : 'reported'
   const tone = {unsigned: 'neutral', awaited: 'attention', coming: 'neutral', reported: 'good'}[standing]
   return {
@@ -267,7 +267,7 @@ function agencyRow(each: ScoredAgreement, {t, nameOf}: YearReader) {
     href: agreementPath(agreement.id),
     name: nameOf(agreement),
     score: score === null ? null : formatScore(score),
-    source: sourceText(each, t),
+    source: describeScoreSource(each, t),
     badge: {tone, label: t(`dashboard.agency.${standing}`, {period: ended ?? 0, count: awaited, of: measured.length})},
     late: standing === 'awaited',
   }

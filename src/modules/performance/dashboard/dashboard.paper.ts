@@ -5,29 +5,29 @@ import {type Reader, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import {formatDay} from '#thai'
-import {formatScore, onePoint, oneUnit, scoreInHundredths, wholeWeight} from '../decimal.ts'
+import {formatScore, scoreUnitsPerPoint, indicatorValueScale, scoreInHundredths, fullWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
-import {targetsIn, targetsOf, wholeYear} from '../indicator/measurement.ts'
+import {listAgreementIndicators, loadIndicatorOwnerNames} from '../indicator/indicator.store.ts'
+import {getTargetsForPeriod, parseYearlyTargets, fullYearPeriod} from '../indicator/measurement.ts'
 import {highestScore, levelPoints} from '../indicator/score.ts'
-import {verificationOf} from '../report/report.ts'
-import {type DashboardRead, shownOf} from './dashboard.page.ts'
-import {indicatorRow, sourceText, standingText, targetText, valueText} from './indicator-row.ts'
-import {dashboardPath, type YearReader} from './reading.ts'
-import type {Measured, ScoredAgreement} from './standing.ts'
+import {getReportVerificationState} from '../report/report.ts'
+import {type AgreementDashboardData, buildAgreementSummary} from './dashboard.page.ts'
+import {buildDashboardIndicatorRow, describeScoreSource, formatIndicatorStatus, formatTopTarget, formatIndicatorValue} from './indicator-row.ts'
+import {dashboardPath, type AgreementYearContext} from './reading.ts'
+import type {MeasuredIndicator, ScoredAgreement} from './standing.ts'
 
 
 /**
  * Converts a fixed-point integer to a numeric cell that a spreadsheet can calculate with. `one` is the integer that
  * represents 1.
  */
-const figure = (units: number, one: number): WrittenCell => units / one
+const toNumberCell = (units: number, one: number): WrittenCell => units / one
 
 export function dashboardSheet(
   db: Reader,
   scored: readonly ScoredAgreement[],
   unitId: string,
-  reader: YearReader,
+  reader: AgreementYearContext,
 ): Sheet {
   const {t, year} = reader
   const title = `${t('dashboard.title')} ${year}`
@@ -36,21 +36,21 @@ export function dashboardSheet(
   const points = [...new Set(scored.flatMap(({agreement}) => levelPoints[agreement.scale]))].sort((a, b) => a - b)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (const each of scored) {
-      const indicators = await indicatorsOf(db, each.agreement.id)
-      const owners = await ownersOf(db, indicators)
+      const indicators = await listAgreementIndicators(db, each.agreement.id)
+      const owners = await loadIndicatorOwnerNames(db, indicators)
       for (const measured of each.measured) {
         const {indicator} = measured
         const row = indicators.find(({id}) => id === indicator.id)
-        const targets = targetsOf(indicator).map((target) => figure(target, oneUnit))
+        const targets = parseYearlyTargets(indicator).map((target) => toNumberCell(target, indicatorValueScale))
         yield [
-          ...cellsOf(each, measured, reader),
+          ...buildIndicatorCells(each, measured, reader),
           t(`agreement.direction.${indicator.direction}`),
           row?.dataSource ?? null,
           row?.evidence ?? null,
           owners.get(row?.ownerOfficialId ?? '') ?? null,
           ...points.map((level) => targets[levelPoints[each.agreement.scale].indexOf(level)] ?? null),
-          each.score === null ? null : figure(scoreInHundredths(each.score), 100),
-          sourceText(each, t),
+          each.score === null ? null : toNumberCell(scoreInHundredths(each.score), 100),
+          describeScoreSource(each, t),
         ]
       }
     }
@@ -73,7 +73,7 @@ export function dashboardSheet(
       of('standing.title'),
       of('reportTitle'),
       ...['direction', 'dataSource', 'evidence', 'owner'].map((name) => t(`agreementImport.column.${name}`)),
-      ...points.map((level) => t('agreementImport.target', {points: level / onePoint})),
+      ...points.map((level) => t('agreementImport.target', {points: level / scoreUnitsPerPoint})),
       of('agreementScore'),
       of('scoreSource'),
     ],
@@ -90,44 +90,44 @@ export function dashboardSheet(
   }
 }
 
-function cellsOf(
+function buildIndicatorCells(
   {agreement, outdated}: ScoredAgreement,
-  measured: Measured,
-  {t, lang, nameOf}: YearReader,
+  measured: MeasuredIndicator,
+  {t, lang, nameOf}: AgreementYearContext,
 ): WrittenCell[] {
   const {indicator, results} = measured
   const last = results.at(-1)
   const isNumber = indicator.direction !== 'yes-no'
-  const period = last?.period ?? wholeYear
-  const highest = isNumber ? targetsIn(indicator, period).at(-1) : undefined
+  const period = last?.period ?? fullYearPeriod
+  const highest = isNumber ? getTargetsForPeriod(indicator, period).at(-1) : undefined
   const change = outdated?.changes.get(indicator.id)
   const reported =
-    last?.assessment && t('dashboard.assessedValue', {value: valueText(last.assessment.reportedValue, indicator, t)})
-  const state = last ? [t(`agreement.report.${verificationOf(last)}`), reported].filter(Boolean).join(' · ') : null
+    last?.assessment && t('dashboard.assessedValue', {value: formatIndicatorValue(last.assessment.reportedValue, indicator, t)})
+  const state = last ? [t(`agreement.report.${getReportVerificationState(last)}`), reported].filter(Boolean).join(' · ') : null
   return [
     nameOf(agreement),
     t(`cascade.level.${agreement.level}`),
     frameworkName(agreement.framework, lang),
     indicator.number,
     indicator.name,
-    figure(indicator.weight, wholeWeight / 100),
+    toNumberCell(indicator.weight, fullWeight / 100),
     indicator.measure,
-    highest === undefined ? targetText(indicator, period, t) : figure(highest, oneUnit),
+    highest === undefined ? formatTopTarget(indicator, period, t) : toNumberCell(highest, indicatorValueScale),
     last ? last.period : null,
-    last ? (isNumber && last.value !== null ? figure(last.value, oneUnit) : valueText(last.value, indicator, t)) : null,
-    last ? figure(scoreInHundredths(last.score), 100) : null,
-    standingText(measured, 'standing', t),
+    last ? (isNumber && last.value !== null ? toNumberCell(last.value, indicatorValueScale) : formatIndicatorValue(last.value, indicator, t)) : null,
+    last ? toNumberCell(scoreInHundredths(last.score), 100) : null,
+    formatIndicatorStatus(measured, 'standing', t),
     change ? `${t('agreement.outdated.badge')}: ${t(change.key, change.values)}` : state,
   ]
 }
 
 const thai = translator('th')
 
-export function dashboardDocument({scored}: DashboardRead, chosen: ScoredAgreement, context: YearReader) {
-  const reader: YearReader = {...context, t: thai, lang: 'th'}
+export function dashboardDocument({scored}: AgreementDashboardData, chosen: ScoredAgreement, context: AgreementYearContext) {
+  const reader: AgreementYearContext = {...context, t: thai, lang: 'th'}
   const {year, today, nameOf} = reader
   const {agreement, score, measured} = chosen
-  const shown = shownOf(chosen, scored, reader)
+  const shown = buildAgreementSummary(chosen, scored, reader)
   const name = nameOf(agreement)
   return {
     title: `ผลการปฏิบัติราชการตามคำรับรอง ${name} ปีงบประมาณ พ.ศ. ${year}`,
@@ -143,7 +143,7 @@ export function dashboardDocument({scored}: DashboardRead, chosen: ScoredAgreeme
         : `ได้คะแนน ${formatScore(score)} จาก ${highestScore(agreement.scale) / 100_000} คะแนน ${chosen.scorePeriod === null ? 'เป็น' : 'ตามรายงาน'}${shown.source} (${shown.ended})`,
     changes: shown.outdated?.items ?? [],
     endangering: shown.endangering,
-    items: measured.map((each) => indicatorRow(each, agreement.scale, thai)),
+    items: measured.map((each) => buildDashboardIndicatorRow(each, agreement.scale, thai)),
     agencies: shown.agencies,
   }
 }

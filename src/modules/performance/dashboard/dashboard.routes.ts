@@ -3,14 +3,14 @@ import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, queryOf, type Routes} from '#web'
-import {waitingReports} from '../report/waiting.ts'
-import {type DashboardRead, dashboardPage, lastYearCards} from './dashboard.page.ts'
+import {type Ctx, parseQueryParams, type Routes} from '#web'
+import {buildPendingReportsList} from '../report/waiting.ts'
+import {type AgreementDashboardData, dashboardPage, buildLastYearScoreCards} from './dashboard.page.ts'
 import {dashboardDocument, dashboardSheet} from './dashboard.paper.ts'
-import {provinceScores} from './province-scores.ts'
-import {dashboardPath, yearReader} from './reading.ts'
-import {scoredAgreements} from './standing.ts'
-import {readAgreements, yearsOfAgreements} from './year.store.ts'
+import {loadProvinceAgreementScores} from './province-scores.ts'
+import {dashboardPath, loadAgreementYearContext} from './reading.ts'
+import {scoreAgreements} from './standing.ts'
+import {loadAgreementScoringData, listRecentAgreementYears} from './year.store.ts'
 
 export function dashboardRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
@@ -23,9 +23,9 @@ export function dashboardRoutes(router: Routes, deps: Deps): void {
       return {
         ...dashboardPage(read, reader),
         lastYear: isPresent
-          ? lastYearCards('last-year', await provinceScores(deps.db, ability, today, read.scored), t)
+          ? buildLastYearScoreCards('last-year', await loadProvinceAgreementScores(deps.db, ability, today, read.scored), t)
           : [],
-        waiting: isPresent ? await waitingReports(deps.db, reader, 'read') : null,
+        waiting: isPresent ? await buildPendingReportsList(deps.db, reader, 'read') : null,
       }
     },
     async sheet(ctx) {
@@ -42,21 +42,21 @@ export function dashboardRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const ofOffices = ['province', 'agency', 'group'] as const
+const officeLevels = ['province', 'agency', 'group'] as const
 
 /**
  * Loads the scored office agreements of the requested year. The selected agreement is the one named in the URL, or else
  * the province's first.
  */
 async function readDashboard(ctx: Ctx, deps: Deps) {
-  const reader = await yearReader(ctx, deps)
+  const reader = await loadAgreementYearContext(ctx, deps)
   const {ability, today, year} = reader
-  const found = await readAgreements(deps.db, ability, {year, levels: ofOffices})
-  const scored = scoredAgreements(found, today).sort(
-    (a, b) => ofOffices.indexOf(a.agreement.level as never) - ofOffices.indexOf(b.agreement.level as never),
+  const found = await loadAgreementScoringData(deps.db, ability, {year, levels: officeLevels})
+  const scored = scoreAgreements(found, today).sort(
+    (a, b) => officeLevels.indexOf(a.agreement.level as never) - officeLevels.indexOf(b.agreement.level as never),
   )
-  const {of} = queryOf(ctx)
+  const {of} = parseQueryParams(ctx)
   const chosen = scored.find(({agreement}) => agreement.id === of) ?? scored[0] ?? null
-  const read: DashboardRead = {scored, chosen, years: await yearsOfAgreements(deps.db, ability)}
+  const read: AgreementDashboardData = {scored, chosen, years: await listRecentAgreementYears(deps.db, ability)}
   return {read, reader}
 }

@@ -1,12 +1,12 @@
 // Formats an indicator as a row for the dashboard, its printed page and its workbook.
 import type {Translate} from '#core'
 import {formatScore, formatValue, formatWeight} from '../decimal.ts'
-import type {Scale} from '../framework/framework.ts'
-import {type Targeted, targetsIn, usesYearTargets, wholeYear} from '../indicator/measurement.ts'
+import type {AgreementScale} from '../framework/framework.ts'
+import {type IndicatorTargetColumns, getTargetsForPeriod, usesYearTargets, fullYearPeriod} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import {highestScore, lowestScore} from '../indicator/score.ts'
-import {outdatedText} from '../report/outdated.ts'
-import type {Measured, ScoredAgreement, Standing} from './standing.ts'
+import {formatOutdatedReportWarning} from '../report/outdated.ts'
+import type {MeasuredIndicator, ScoredAgreement, IndicatorStatus} from './standing.ts'
 import type {YearIndicator, YearResult} from './year.store.ts'
 
 /** The dimensions of an indicator's sparkline, in SVG units. */
@@ -18,7 +18,7 @@ const edge = 4
  * Builds a sparkline of an indicator's scores over the year, scaled from the lowest to the highest possible score.
  * Returns null if nothing was reported.
  */
-function trendLine(results: readonly Pick<YearResult, 'period' | 'score'>[], scale: Scale, t: Translate) {
+function trendLine(results: readonly Pick<YearResult, 'period' | 'score'>[], scale: AgreementScale, t: Translate) {
   const last = results.at(-1)
   if (!last) return null
   const low = lowestScore(scale)
@@ -41,26 +41,26 @@ const tones = {
   'no-data': 'attention',
   awaited: 'attention',
   coming: 'neutral',
-} as const satisfies Record<Standing, string>
+} as const satisfies Record<IndicatorStatus, string>
 
 /**
  * Describes the weak last result of an indicator that is also overdue, because its status shows only that it is
  * overdue. Returns null otherwise.
  */
-const alsoWeak = ({standing, weakness}: Measured, t: Translate): string | null =>
+const describeOverdueWeakness = ({standing, weakness}: MeasuredIndicator, t: Translate): string | null =>
   standing === 'awaited' && weakness ? t('dashboard.lastResult', {standing: t(`dashboard.standing.${weakness}`)}) : null
 
 /**
  * Formats an indicator's status with the messages under `dashboard.standing` or `dashboard.why`, and adds the weak last
  * result of an overdue indicator.
  */
-export const standingText = (measured: Measured, keyPrefix: 'standing' | 'why', t: Translate): string =>
-  [t(`dashboard.${keyPrefix}.${measured.standing}`, {period: measured.ended ?? 0}), alsoWeak(measured, t)]
+export const formatIndicatorStatus = (measured: MeasuredIndicator, keyPrefix: 'standing' | 'why', t: Translate): string =>
+  [t(`dashboard.${keyPrefix}.${measured.standing}`, {period: measured.ended ?? 0}), describeOverdueWeakness(measured, t)]
     .filter(Boolean)
     .join(' · ')
 
 /** The measured value, or a word for a yes-or-no indicator. */
-export function valueText(value: number | null, {direction}: Pick<YearIndicator, 'direction'>, t: Translate): string {
+export function formatIndicatorValue(value: number | null, {direction}: Pick<YearIndicator, 'direction'>, t: Translate): string {
   if (value === null) return t('dashboard.noData')
   if (direction === 'yes-no') return t(value > 0 ? 'layout.yes' : 'layout.no')
   return formatValue(value)
@@ -86,8 +86,8 @@ export function scoreNotes(scored: ScoredAgreement, t: Translate): string[] {
 /**
  * Lists the caveats on an agreement's score: an outdated report, the score's notes, and results that are not due yet.
  */
-export const cautionsOf = (scored: ScoredAgreement, t: Translate): string[] => [
-  ...(scored.outdated ? [outdatedText(scored.outdated, t)] : []),
+export const listScoreCaveats = (scored: ScoredAgreement, t: Translate): string[] => [
+  ...(scored.outdated ? [formatOutdatedReportWarning(scored.outdated, t)] : []),
   ...scoreNotes(scored, t),
   ...(scored.notDue > 0 ? [t('agreement.report.notDue', {weight: formatWeight(scored.notDue)})] : []),
 ]
@@ -96,24 +96,24 @@ export const cautionsOf = (scored: ScoredAgreement, t: Translate): string[] => [
  * Describes which report a score comes from, whether HR has verified it, and any caveats. Returns null if there is
  * nothing to describe.
  */
-export function sourceText(scored: ScoredAgreement, t: Translate): string | null {
+export function describeScoreSource(scored: ScoredAgreement, t: Translate): string | null {
   const {scorePeriod: period, verification, outdated} = scored
   const key = outdated ? 'dashboard.period' : `dashboard.source.${verification}`
-  return [...(period === null ? [] : [t(key, {period})]), ...cautionsOf(scored, t)].join(' · ') || null
+  return [...(period === null ? [] : [t(key, {period})]), ...listScoreCaveats(scored, t)].join(' · ') || null
 }
 
 /** The target that earns full points in a period. */
-export function targetText(indicator: Targeted, period: number, t: Translate): string {
+export function formatTopTarget(indicator: IndicatorTargetColumns, period: number, t: Translate): string {
   if (indicator.direction === 'yes-no') return t('layout.yes')
-  const highest = targetsIn(indicator, period).at(-1)
+  const highest = getTargetsForPeriod(indicator, period).at(-1)
   return highest === undefined ? t('dashboard.noTarget') : formatValue(highest)
 }
 
-export function indicatorRow(measured: Measured, scale: Scale, t: Translate) {
+export function buildDashboardIndicatorRow(measured: MeasuredIndicator, scale: AgreementScale, t: Translate) {
   const {indicator, results, standing, weakness, trend, atStake} = measured
   const last = results.at(-1)
-  const period = last?.period ?? wholeYear
-  const isOfYear = period === wholeYear || usesYearTargets(indicator, period)
+  const period = last?.period ?? fullYearPeriod
+  const isOfYear = period === fullYearPeriod || usesYearTargets(indicator, period)
   return {
     id: indicator.id,
     href: indicatorPath(indicator.id),
@@ -121,16 +121,16 @@ export function indicatorRow(measured: Measured, scale: Scale, t: Translate) {
     name: indicator.name,
     weight: formatWeight(indicator.weight),
     measure: indicator.measure,
-    target: targetText(indicator, period, t),
+    target: formatTopTarget(indicator, period, t),
     targetPeriod:
       indicator.direction === 'yes-no' ? null : t(isOfYear ? 'dashboard.wholeYear' : 'dashboard.period', {period}),
-    value: last ? valueText(last.value, indicator, t) : null,
+    value: last ? formatIndicatorValue(last.value, indicator, t) : null,
     period: last ? t('dashboard.period', {period: last.period}) : null,
     score: last ? formatScore(last.score) : null,
     standing,
     weakness,
     badge: {tone: tones[standing], label: t(`dashboard.standing.${standing}`, {period: measured.ended ?? 0})},
-    alsoWeak: alsoWeak(measured, t),
+    alsoWeak: describeOverdueWeakness(measured, t),
     trend,
     trendSaid: trend ? t(`dashboard.trend.${trend}`) : null,
     line: trendLine(results, scale, t),

@@ -1,18 +1,18 @@
 import type {Ability, Reader} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
-import {isSigned, type ScoredAgreement, scoredAgreements} from './standing.ts'
-import {readAgreements} from './year.store.ts'
+import {isScoredAgreementSigned, type ScoredAgreement, scoreAgreements} from './standing.ts'
+import {loadAgreementScoringData} from './year.store.ts'
 
 /**
  * Loads the province's scored agreements of the current fiscal year. Until a report on this year is due or submitted,
  * `lastYear` holds the previous year's signed agreements, because a year's final report arrives after it ends. Pass
  * `known` if this year's agreements are already loaded.
  */
-export async function provinceScores(db: Reader, ability: Ability, today: Day, known?: readonly ScoredAgreement[]) {
+export async function loadProvinceAgreementScores(db: Reader, ability: Ability, today: Day, known?: readonly ScoredAgreement[]) {
   const scoresOf = async (year: number) =>
-    scoredAgreements(await readAgreements(db, ability, {year, levels: ['province']}), today)
+    scoreAgreements(await loadAgreementScoringData(db, ability, {year, levels: ['province']}), today)
   const present =
     known?.filter(({agreement}) => agreement.level === 'province') ?? (await scoresOf(fiscalYearOf(today)))
   if (present.some(({ended, period}) => ended !== null || period !== null)) return {present, lastYear: []}
-  return {present, lastYear: (await scoresOf(fiscalYearOf(today) - 1)).filter(isSigned)}
+  return {present, lastYear: (await scoresOf(fiscalYearOf(today) - 1)).filter(isScoredAgreementSigned)}
 }

@@ -4,32 +4,32 @@
 import {readJson} from '#lib'
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import type {FinalScore} from '../closing/closing.store.ts'
-import {scoreInHundredths, timesOver, wholeWeight} from '../decimal.ts'
-import type {Scale} from '../framework/framework.ts'
+import {scoreInHundredths, multiplyDivideRounded, fullWeight} from '../decimal.ts'
+import type {AgreementScale} from '../framework/framework.ts'
 import {weightsTotal} from '../indicator/indicator.ts'
-import {highestScore, levelPoints, lowestScore, weightedScore} from '../indicator/score.ts'
-import type {Outdated} from '../report/outdated.ts'
-import {type VerificationState, verificationOf} from '../report/report.ts'
-import type {AgreementsRead, YearAgreement, YearIndicator, YearResult} from './year.store.ts'
+import {highestScore, levelPoints, lowestScore, calculateWeightedScore} from '../indicator/score.ts'
+import type {OutdatedReport} from '../report/outdated.ts'
+import {type VerificationState, getReportVerificationState} from '../report/report.ts'
+import type {AgreementScoringData, YearAgreement, YearIndicator, YearResult} from './year.store.ts'
 
 /**
  * An indicator's status. `coming` means that no period has ended or its result is not due yet; `awaited` that the
  * latest ended period has no result.
  */
-export type Standing = 'full' | 'on-way' | 'behind' | 'no-data' | 'awaited' | 'coming'
+export type IndicatorStatus = 'full' | 'on-way' | 'behind' | 'no-data' | 'awaited' | 'coming'
 
-export type Trend = 'better' | 'worse' | 'same'
+export type IndicatorTrend = 'better' | 'worse' | 'same'
 
 /** Returns the end date of the reporting period that covers the first `months` months of a fiscal year. */
-export const periodEnd = (fiscalYear: number, months: number): Day =>
+export const getReportingPeriodEnd = (fiscalYear: number, months: number): Day =>
   addDays(addMonths(fiscalYearStart(fiscalYear), months), -1)
 
 /** The latest period that has ended, in months; null if none has. */
-export const endedPeriod = (periods: readonly number[], fiscalYear: number, today: Day): number | null =>
-  periods.findLast((months) => periodEnd(fiscalYear, months) < today) ?? null
+export const findLatestEndedPeriod = (periods: readonly number[], fiscalYear: number, today: Day): number | null =>
+  periods.findLast((months) => getReportingPeriodEnd(fiscalYear, months) < today) ?? null
 
 /** Returns the score of a scale's middle level. An indicator that scores lower counts as behind. */
-const middleScore = (scale: Scale): number => {
+const middleScore = (scale: AgreementScale): number => {
   const points = levelPoints[scale]
   return points[Math.floor(points.length / 2)] ?? 0
 }
@@ -38,7 +38,7 @@ const middleScore = (scale: Scale): number => {
  * Determines an indicator's status from its results, which must be in period order. `ended` is the latest ended period,
  * from `findLatestEndedPeriod`.
  */
-export function standingOf(results: readonly YearResult[], ended: number | null, scale: Scale): Standing {
+export function getIndicatorStatus(results: readonly YearResult[], ended: number | null, scale: AgreementScale): IndicatorStatus {
   const last = results.at(-1)
   if (!last || (ended !== null && last.period < ended)) return ended === null ? 'coming' : 'awaited'
   if (last.value === null) return 'no-data'
@@ -52,25 +52,25 @@ type Weakness = 'behind' | 'no-data'
  * Returns whether the latest result is behind target or has no data, even if a later result is overdue. Returns null if
  * neither applies.
  */
-function weaknessOf(results: readonly YearResult[], scale: Scale): Weakness | null {
-  const standing = standingOf(results, null, scale)
+function findWeakness(results: readonly YearResult[], scale: AgreementScale): Weakness | null {
+  const standing = getIndicatorStatus(results, null, scale)
   return standing === 'behind' || standing === 'no-data' ? standing : null
 }
 
-export function trendOf(results: readonly YearResult[]): Trend | null {
+export function getIndicatorTrend(results: readonly YearResult[]): IndicatorTrend | null {
   const [before, last] = results.slice(-2)
   if (!before || !last) return null
   return last.score === before.score ? 'same' : last.score > before.score ? 'better' : 'worse'
 }
 
-export type Measured = {
+export type MeasuredIndicator = {
   indicator: YearIndicator
   results: readonly YearResult[]
-  standing: Standing
+  standing: IndicatorStatus
   /** The latest ended period, in months, to which the status refers. */
   ended: number | null
   weakness: Weakness | null
-  trend: Trend | null
+  trend: IndicatorTrend | null
   /**
    * How much the agreement's score would lose through this indicator if the year ended now, in hundred-thousandths of a
    * point.
@@ -81,7 +81,7 @@ export type Measured = {
 export type ScoredAgreement = {
   agreement: YearAgreement
   ended: number | null
-  measured: Measured[]
+  measured: MeasuredIndicator[]
   /** The score that every page shows: that of the signed closing sheet, or else `calculatedScore`. */
   score: number | null
   /** The score of the latest sent results, as HR has assessed them and by the targets that hold now. */
@@ -94,7 +94,7 @@ export type ScoredAgreement = {
   /** The latest period whose report was sent, in months. */
   period: number | null
   verification: VerificationState
-  outdated: Outdated | null
+  outdated: OutdatedReport | null
   /** The score in the submitted report. A signed change may have rescored the results since. */
   sentScore: number | null
   /** The total weight of the indicators reported as not due yet. */
@@ -110,16 +110,16 @@ const none: readonly never[] = []
 const rounded = (score: number | null) => (score === null ? null : scoreInHundredths(score))
 
 /** Scores agreements by their latest results, in the given order. */
-export function scoredAgreements(read: AgreementsRead, today: Day): ScoredAgreement[] {
+export function scoreAgreements(read: AgreementScoringData, today: Day): ScoredAgreement[] {
   const {agreements, indicators, results} = read
   const resultsOf = Map.groupBy(results, ({indicatorId}) => indicatorId)
   const indicatorsOf = Map.groupBy(indicators, ({agreementId}) => agreementId)
   const lastOf = ({id}: YearIndicator) => resultsOf.get(id)?.at(-1)
   return agreements.map((agreement) => {
     const {scale} = agreement
-    const ended = endedPeriod(readJson(agreement.periods), agreement.fiscalYear, today)
+    const ended = findLatestEndedPeriod(readJson(agreement.periods), agreement.fiscalYear, today)
     const agreed = indicatorsOf.get(agreement.id) ?? none
-    const measured = agreed.map((indicator): Measured => {
+    const measured = agreed.map((indicator): MeasuredIndicator => {
       const last = lastOf(indicator)
       const waits = last?.score === null
       const own = (resultsOf.get(indicator.id) ?? none).filter((row): row is YearResult => !waits && row.score !== null)
@@ -128,20 +128,20 @@ export function scoredAgreements(read: AgreementsRead, today: Day): ScoredAgreem
         indicator,
         results: own,
         ended,
-        standing: waits && last.period >= (ended ?? 0) ? 'coming' : standingOf(own, ended, scale),
-        weakness: weaknessOf(own, scale),
-        trend: trendOf(own),
-        atStake: timesOver(indicator.weight, highestScore(scale) - score, wholeWeight),
+        standing: waits && last.period >= (ended ?? 0) ? 'coming' : getIndicatorStatus(own, ended, scale),
+        weakness: findWeakness(own, scale),
+        trend: getIndicatorTrend(own),
+        atStake: multiplyDivideRounded(indicator.weight, highestScore(scale) - score, fullWeight),
       }
     })
     const rows = measured.map((each) => ({weight: each.indicator.weight, score: each.results.at(-1)?.score ?? null}))
-    const {score, reported} = weightedScore(rows)
+    const {score, reported} = calculateWeightedScore(rows)
     const awaited = measured.filter(({standing}) => standing === 'awaited').length
     const [latest] = agreed.flatMap((indicator) => lastOf(indicator) ?? []).sort((a, b) => b.period - a.period)
     const {period = null, sentScore = null} = latest ?? {}
     const outdated = read.outdated.find((each) => each.agreementId === agreement.id && each.period === period) ?? null
     const notDue = weightsTotal(agreed.filter((indicator) => lastOf(indicator)?.score === null))
-    const source = {period, verification: verificationOf(latest ?? {}), outdated, sentScore, notDue}
+    const source = {period, verification: getReportVerificationState(latest ?? {}), outdated, sentScore, notDue}
     const final = read.finalScores?.find(({agreementId}) => agreementId === agreement.id) ?? null
     const isChangedSinceClosing = final !== null && rounded(final.score) !== rounded(score)
     const closing = {final, isChangedSinceClosing, scorePeriod: isChangedSinceClosing ? null : period}
@@ -154,10 +154,10 @@ export function scoredAgreements(read: AgreementsRead, today: Day): ScoredAgreem
  * The indicators that cost an agreement the most points, the worst first. Left out are those not due yet and those with
  * full points.
  */
-export const endangering = (measured: readonly Measured[]): Measured[] =>
+export const rankAtRiskIndicators = (measured: readonly MeasuredIndicator[]): MeasuredIndicator[] =>
   measured
     .filter(({standing, atStake}) => atStake > 0 && standing !== 'coming')
     .sort((a, b) => b.atStake - a.atStake || a.indicator.number - b.indicator.number)
 
-export const isSigned = ({agreement}: ScoredAgreement) =>
+export const isScoredAgreementSigned = ({agreement}: ScoredAgreement) =>
   agreement.state === 'signed' || agreement.state === 'half-signed'

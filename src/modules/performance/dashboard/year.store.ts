@@ -1,11 +1,11 @@
 import {sql} from 'kysely'
-import {type Ability, always, type Reader, visible} from '#core'
+import {type Ability, sqlTrue, type Reader, visible} from '#core'
 import {type FinalScore, readFinalScores} from '../closing/closing.store.ts'
-import type {Level} from '../framework/framework.ts'
-import {asAssessed} from '../indicator/assessment.ts'
-import type {Outdated} from '../report/outdated.ts'
-import {outdatedReports} from '../report/report.store.ts'
-import type {Verification} from '../report/report.ts'
+import type {AgreementLevel} from '../framework/framework.ts'
+import {withAssessedFigures} from '../indicator/assessment.ts'
+import type {OutdatedReport} from '../report/outdated.ts'
+import {listOutdatedReports} from '../report/report.store.ts'
+import type {ReportVerification} from '../report/report.ts'
 import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 export type YearAgreement = Pick<
@@ -40,21 +40,21 @@ export type YearIndicator = Pick<
  * `sentScore` is the whole report's score at submission.
  */
 type SentResult = Pick<IndicatorResultTable, 'indicatorId' | 'period' | 'value' | 'score'> &
-  Verification & {sentScore: number | null; assessment?: {reportedValue: number | null; reason: string} | null}
+  ReportVerification & {sentScore: number | null; assessment?: {reportedValue: number | null; reason: string} | null}
 export type YearResult = SentResult & {score: number}
 
 /** Agreements with their indicators and results, as far as a reader may see them. */
-export type AgreementsRead = {
+export type AgreementScoringData = {
   agreements: YearAgreement[]
   indicators: YearIndicator[]
   results: SentResult[]
-  outdated: Outdated[]
+  outdated: OutdatedReport[]
   finalScores?: FinalScore[]
 }
 
 /** Selects agreements by fiscal year and level, by party and framework across all years (`like`), or by ID. */
 type DashboardYearQuery =
-  | {year: number; levels: readonly Level[]}
+  | {year: number; levels: readonly AgreementLevel[]}
   | {like: Pick<AgreementTable, 'framework' | 'level' | 'unitId' | 'officialId'>}
   | {ids: readonly string[]}
 
@@ -64,11 +64,11 @@ type DashboardYearQuery =
  */
 type Viewer = Ability | null
 
-function within(db: Reader, ability: Viewer, query: DashboardYearQuery) {
+function selectAgreements(db: Reader, ability: Viewer, query: DashboardYearQuery) {
   const seen = db
     .selectFrom('agreement')
     .where('agreement.state', '<>', 'cancelled')
-    .where(ability ? visible(ability, 'read', 'Agreement', 'agreement') : always)
+    .where(ability ? visible(ability, 'read', 'Agreement', 'agreement') : sqlTrue)
   if ('ids' in query) return seen.where('agreement.id', 'in', ['', ...query.ids])
   if ('year' in query)
     return seen.where('agreement.fiscalYear', '=', query.year).where('agreement.level', 'in', query.levels)
@@ -80,8 +80,8 @@ function within(db: Reader, ability: Viewer, query: DashboardYearQuery) {
     .where('agreement.officialId', officialId === null ? 'is' : '=', officialId)
 }
 
-const agreementsOf = (db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<YearAgreement[]> =>
-  within(db, ability, query)
+const loadAgreements = (db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<YearAgreement[]> =>
+  selectAgreements(db, ability, query)
     .select([
       'agreement.id',
       'agreement.framework',
@@ -99,8 +99,8 @@ const agreementsOf = (db: Reader, ability: Viewer, query: DashboardYearQuery): P
     .orderBy('agreement.id')
     .execute()
 
-const indicatorsOf = (db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<YearIndicator[]> =>
-  within(db, ability, query)
+const loadIndicators = (db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<YearIndicator[]> =>
+  selectAgreements(db, ability, query)
     .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
     // Skip indicators that a later version dropped, which have a weight of zero.
     .where('indicator.weight', '>', 0)
@@ -121,8 +121,8 @@ const indicatorsOf = (db: Reader, ability: Viewer, query: DashboardYearQuery): P
     .execute()
 
 /** Loads only the results of submitted reports, for every user, so that a draft never affects a score. */
-async function resultsOf(db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<SentResult[]> {
-  const rows = await within(db, ability, query)
+async function loadSubmittedResults(db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<SentResult[]> {
+  const rows = await selectAgreements(db, ability, query)
     .innerJoin('indicatorResult', 'indicatorResult.agreementId', 'agreement.id')
     .innerJoin('agreementReport as report', (join) =>
       join.onRef('report.agreementId', '=', 'agreement.id').onRef('report.period', '=', 'indicatorResult.period'),
@@ -135,26 +135,26 @@ async function resultsOf(db: Reader, ability: Viewer, query: DashboardYearQuery)
     .orderBy('indicatorResult.period')
     .execute()
   return rows.map(({assessmentReason: reason, ...row}) => ({
-    ...asAssessed(row),
+    ...withAssessedFigures(row),
     assessment: reason === null ? null : {reportedValue: row.value, reason},
   }))
 }
 
 /** Loads agreements with their indicators, submitted results and final scores, in a fixed number of queries. */
-export async function readAgreements(db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<AgreementsRead> {
-  const agreements = await agreementsOf(db, ability, query)
+export async function loadAgreementScoringData(db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<AgreementScoringData> {
+  const agreements = await loadAgreements(db, ability, query)
   if (agreements.length === 0) return {agreements, indicators: [], results: [], outdated: []}
   return {
     agreements,
-    indicators: await indicatorsOf(db, ability, query),
-    results: await resultsOf(db, ability, query),
-    outdated: await outdatedReports(db, agreements),
+    indicators: await loadIndicators(db, ability, query),
+    results: await loadSubmittedResults(db, ability, query),
+    outdated: await listOutdatedReports(db, agreements),
     finalScores: await readFinalScores(db, agreements),
   }
 }
 
 /** The fiscal years in which the reader can see an agreement, the latest first. */
-export async function yearsOfAgreements(db: Reader, ability: Ability): Promise<number[]> {
+export async function listRecentAgreementYears(db: Reader, ability: Ability): Promise<number[]> {
   const rows = await db
     .selectFrom('agreement')
     .select('agreement.fiscalYear')
@@ -167,7 +167,7 @@ export async function yearsOfAgreements(db: Reader, ability: Ability): Promise<n
 }
 
 /** The framework, level, unit and official of an agreement, if the reader may see it. */
-export const agreementSide = (db: Reader, ability: Ability, id: string) =>
+export const findAgreementSeriesKey = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('agreement')
     .select(['framework', 'level', 'unitId', 'officialId'])

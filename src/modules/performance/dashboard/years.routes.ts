@@ -1,15 +1,15 @@
 import type {Deps} from '#core'
 import {orNotFound} from '#lib'
 import {type Ctx, idParam, pageHead, type Routes, show} from '#web'
-import {gauges} from '#web/charts'
+import {buildGaugeChart} from '#web/charts'
 import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 import {formatDecimal, formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {highestScore} from '../indicator/score.ts'
-import {cautionsOf, valueText} from './indicator-row.ts'
-import {type YearReader, yearReader} from './reading.ts'
-import {type Measured, type ScoredAgreement, scoredAgreements} from './standing.ts'
-import {agreementSide, readAgreements} from './year.store.ts'
+import {listScoreCaveats, formatIndicatorValue} from './indicator-row.ts'
+import {type AgreementYearContext, loadAgreementYearContext} from './reading.ts'
+import {type MeasuredIndicator, type ScoredAgreement, scoreAgreements} from './standing.ts'
+import {findAgreementSeriesKey, loadAgreementScoringData} from './year.store.ts'
 
 
 /**
@@ -22,9 +22,9 @@ const shareOfFull = ({score, agreement}: ScoredAgreement): number | null =>
  * Normalises an indicator's name for comparison by removing spaces and punctuation, because names are retyped each
  * year.
  */
-const sameName = (name: string): string => name.replace(/[^\p{L}\p{M}\p{N}]/gu, '').toLowerCase()
+const normaliseName = (name: string): string => name.replace(/[^\p{L}\p{M}\p{N}]/gu, '').toLowerCase()
 
-type ComparedIndicator = {name: string; cells: (Measured | null)[]}
+type ComparedIndicator = {name: string; cells: (MeasuredIndicator | null)[]}
 
 /**
  * Matches indicators across years by name, listing those of the latest year first. `years` is in chronological order.
@@ -34,7 +34,7 @@ function comparedIndicators(years: readonly ScoredAgreement[]): ComparedIndicato
   const found = new Map<string, ComparedIndicator>()
   for (const [at, {measured}] of [...years.entries()].reverse())
     for (const each of measured) {
-      const key = sameName(each.indicator.name)
+      const key = normaliseName(each.indicator.name)
       const row = found.get(key) ?? {name: each.indicator.name, cells: years.map(() => null)}
       row.cells[at] ??= each
       found.set(key, row)
@@ -46,7 +46,7 @@ function comparedIndicators(years: readonly ScoredAgreement[]): ComparedIndicato
  * Builds the page that compares the agreement `of` with the same party's earlier agreements, indicator by indicator.
  * `years` is in chronological order and includes `of`.
  */
-function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[], reader: YearReader) {
+function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[], reader: AgreementYearContext) {
   const {t, lang, nameOf} = reader
   const title = t('dashboard.comparison.title')
   const name = nameOf(of.agreement)
@@ -69,8 +69,8 @@ function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[], reade
     ),
     lead: t('dashboard.comparison.lead', {name, framework: frameworkName(of.agreement.framework, lang)}),
     years: totals,
-    cautions: years.flatMap((each) => cautionsOf(each, t).map((text) => `${each.agreement.fiscalYear}: ${text}`)),
-    chart: gauges(
+    cautions: years.flatMap((each) => listScoreCaveats(each, t).map((text) => `${each.agreement.fiscalYear}: ${text}`)),
+    chart: buildGaugeChart(
       t('dashboard.comparison.share'),
       totals.map(({year, href, score, period, share, shareSaid}) => ({
         label: period ? `${year} · ${period}` : String(year),
@@ -86,7 +86,7 @@ function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[], reade
         return {
           year: years[at]?.agreement.fiscalYear ?? 0,
           weight: cell ? t('cascade.ownWeight', {weight: formatWeight(cell.indicator.weight)}) : null,
-          value: cell && last ? valueText(last.value, cell.indicator, t) : null,
+          value: cell && last ? formatIndicatorValue(last.value, cell.indicator, t) : null,
           period: last ? t('dashboard.period', {period: last.period}) : null,
           score: last ? t('dashboard.comparison.score', {score: formatScore(last.score)}) : null,
         }
@@ -99,21 +99,21 @@ function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[], reade
 }
 
 /** The maximum number of years that fit side by side on the page. */
-const mostYears = 5
+const maxYears = 5
 
 /** The page that compares an agreement with those of earlier years. */
-export function yearsRoutes(router: Routes, deps: Deps): void {
+export function agreementComparisonRoutes(router: Routes, deps: Deps): void {
   router.get(`${agreementPath(':id')}/years`, (ctx) => showYears(ctx, deps))
 }
 
 async function showYears(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = await yearReader(ctx, deps)
+  const reader = await loadAgreementYearContext(ctx, deps)
   const {ability, today} = reader
   const id = idParam(ctx)
-  const like = orNotFound(await agreementSide(deps.db, ability, id))
-  const all = scoredAgreements(await readAgreements(deps.db, ability, {like}), today)
+  const like = orNotFound(await findAgreementSeriesKey(deps.db, ability, id))
+  const all = scoreAgreements(await loadAgreementScoringData(deps.db, ability, {like}), today)
   const place = all.findIndex(({agreement}) => agreement.id === id)
   const of = orNotFound(all[place])
-  const years = all.slice(Math.max(0, place + 1 - mostYears), place + 1)
+  const years = all.slice(Math.max(0, place + 1 - maxYears), place + 1)
   show(ctx, deps, 'performance/dashboard/years', yearsPage(of, years, reader))
 }

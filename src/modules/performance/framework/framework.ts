@@ -4,14 +4,14 @@ import table from '#rules/parameters/agreement-frameworks.json' with {type: 'jso
 import {type Day, fiscalYearEnd, fiscalYearStart, type Lang} from '#thai'
 
 /** The levels of agreements, from highest to lowest. Indicators cascade from each level to those below it. */
-export const levels = ['province', 'agency', 'group', 'person'] as const
-export type Level = (typeof levels)[number]
+export const agreementLevels = ['province', 'agency', 'group', 'person'] as const
+export type AgreementLevel = (typeof agreementLevels)[number]
 
-export const scales = ['1-5', '50-75-100'] as const
-export type Scale = (typeof scales)[number]
+export const scoringScales = ['1-5', '50-75-100'] as const
+export type AgreementScale = (typeof scoringScales)[number]
 
 /** The months after the start of a fiscal year at whose end progress can be reported. */
-export const possiblePeriods = [3, 6, 9, 12] as const
+export const reportingPeriodMonths = [3, 6, 9, 12] as const
 
 /**
  * The receiving party of an agreement. `outside` is a party that does not use Mukda, and `head` is the head of the
@@ -26,27 +26,27 @@ type Receiver = {side: 'outside' | 'governor' | 'head'; post: string}
 export type FrameworkVersion = {
   from: Day
   to: Day | null
-  scale: Scale
+  scale: AgreementScale
   periods: number[]
   receiver: Receiver
   citation: {instrument: string | null; facts: string[]; certainty: string}
 }
 
-type Framework = {framework: string; name: Record<Lang, string>; levels: Level[]; versions: FrameworkVersion[]}
+type Framework = {framework: string; name: Record<Lang, string>; levels: AgreementLevel[]; versions: FrameworkVersion[]}
 
-export const frameworks = table as readonly Framework[]
+export const agreementFrameworks = table as readonly Framework[]
 
-const known = (framework: string): Framework | undefined => frameworks.find((each) => each.framework === framework)
+const findFramework = (framework: string): Framework | undefined => agreementFrameworks.find((each) => each.framework === framework)
 
-export const frameworkName = (framework: string, lang: Lang): string => known(framework)?.name[lang] ?? framework
+export const frameworkName = (framework: string, lang: Lang): string => findFramework(framework)?.name[lang] ?? framework
 
 /**
  * Returns the version of a framework in force on a date within a fiscal year, by default its first day. A date before
  * the first version gets that version.
  * @throws Error if the framework is unknown.
  */
-export function frameworkOf(framework: string, fiscalYear: number, on?: Day): FrameworkVersion {
-  const versions = known(framework)?.versions ?? []
+export function getFrameworkVersion(framework: string, fiscalYear: number, on?: Day): FrameworkVersion {
+  const versions = findFramework(framework)?.versions ?? []
   const first = fiscalYearStart(fiscalYear)
   const last = fiscalYearEnd(fiscalYear)
   const day = on === undefined || on < first ? first : on > last ? last : on
@@ -55,14 +55,14 @@ export function frameworkOf(framework: string, fiscalYear: number, on?: Day): Fr
   return found
 }
 
-type Agreed = {framework: string; fiscalYear: number; scale: Scale; periods: readonly number[]}
+type AgreedTerms = {framework: string; fiscalYear: number; scale: AgreementScale; periods: readonly number[]}
 
 /**
  * Returns the framework version that came into force during the year if the agreement's scale or periods still differ
  * from it, and otherwise null.
  */
-export function changedSince({framework, fiscalYear, scale, periods}: Agreed, today: Day): FrameworkVersion | null {
-  const now = frameworkOf(framework, fiscalYear, today)
-  if (now === frameworkOf(framework, fiscalYear)) return null
+export function findUnadoptedFrameworkVersion({framework, fiscalYear, scale, periods}: AgreedTerms, today: Day): FrameworkVersion | null {
+  const now = getFrameworkVersion(framework, fiscalYear, today)
+  if (now === getFrameworkVersion(framework, fiscalYear)) return null
   return now.scale === scale && now.periods.join() === periods.join() ? null : now
 }

@@ -1,8 +1,8 @@
 import {can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {periodSheetName, type Target} from '#lib/tables'
-import {problemText, readingPanel, receiving, sentOf, tableUpload, versionSeen} from '#services/imports'
+import {periodSheetName, type ImportTarget} from '#lib/tables'
+import {formatColumnProblem, buildImportPanel, buildImportFormOptions, findUploadedTable, tableUploadField, parsePreviewVersion} from '#services/imports'
 import {
   type Ctx,
   confirmButton,
@@ -10,56 +10,56 @@ import {
   idParam,
   type PageReader,
   type Routes,
-  readerOf,
+  getPageReader,
   sendWorkbook,
   show,
 } from '#web'
-import type {NamedAgreement} from '../agreement/agreement.store.ts'
-import {crumbsTo} from '../agreement/agreement-crumbs.ts'
-import {agreementOf, agreementTo} from '../agreement/agreement-of.routes.ts'
-import {valueText} from '../dashboard/indicator-row.ts'
-import {oneUnit, wholeWeight} from '../decimal.ts'
-import type {Scale} from '../framework/framework.ts'
-import {asDraft, draftOf} from '../indicator/indicator.actions.ts'
-import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
-import {isDropped, targetNames} from '../indicator/indicator.ts'
-import {fractionOf, targetsOf} from '../indicator/measurement.ts'
-import {resultsOf} from '../indicator/result.store.ts'
+import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
+import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
+import {loadRequestedAgreement, loadAgreementForAction} from '../agreement/agreement-of.routes.ts'
+import {formatIndicatorValue} from '../dashboard/indicator-row.ts'
+import {indicatorValueScale, fullWeight} from '../decimal.ts'
+import type {AgreementScale} from '../framework/framework.ts'
+import {loadAgreementAsDraft, findAgreementDraft} from '../indicator/indicator.actions.ts'
+import {listAgreementIndicators, loadIndicatorOwnerNames} from '../indicator/indicator.store.ts'
+import {isIndicatorDropped, targetFieldNames} from '../indicator/indicator.ts'
+import {parseIndicatorFraction, parseYearlyTargets} from '../indicator/measurement.ts'
+import {listAgreementResults} from '../indicator/result.store.ts'
 import type {AgreementImportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {applyImport, discardImport, importPlace, targetOf} from './agreement-import.actions.ts'
-import {importOf} from './agreement-import.store.ts'
-import {contentOf, countRows, importsPath, ofIndicators} from './agreement-import.ts'
-import {agencyColumn, type Column, fractionColumns, indicatorColumns, mostRows, resultColumns} from './columns.ts'
-import type {ReadRow} from './read-rows.ts'
+import {applyAgreementImport, discardAgreementImport, loadAgreementImportContext, buildAgreementImportTarget} from './agreement-import.actions.ts'
+import {findAgreementImport} from './agreement-import.store.ts'
+import {parseAgreementImportContent, countAgreementImportRows, agreementImportsPath, indicatorImportKind} from './agreement-import.ts'
+import {importAgencyColumn, type AgreementImportColumn, fractionColumns, indicatorColumns, maxAgreementImportRows, resultColumns} from './columns.ts'
+import type {AgreementImportRow} from './read-rows.ts'
 
 const titleOf = (what: string, t: PageReader['t']): string =>
-  what === ofIndicators ? t('agreementImport.indicators') : t('agreementImport.results', {period: what})
+  what === indicatorImportKind ? t('agreementImport.indicators') : t('agreementImport.results', {period: what})
 
 const tones = {refused: 'danger', new: 'good', changed: 'info', same: 'neutral', empty: 'neutral'} as const
-const order = {refused: 0, changed: 1, new: 2, same: 3, empty: 4}
+const outcomeSortOrder = {refused: 0, changed: 1, new: 2, same: 3, empty: 4}
 
 /** The result that a row would store, with the result that it replaces. */
-function figureText({figures}: ReadRow<unknown>, t: PageReader['t']): string | null {
+function figureText({figures}: AgreementImportRow<unknown>, t: PageReader['t']): string | null {
   if (!figures) return null
-  const value = valueText(figures.value, figures, t)
+  const value = formatIndicatorValue(figures.value, figures, t)
   if (figures.before === null || figures.before === figures.value) return value
-  return t('agreementImport.replaces', {value, before: valueText(figures.before, figures, t)})
+  return t('agreementImport.replaces', {value, before: formatIndicatorValue(figures.before, figures, t)})
 }
 
 /** Shows what the workbook would change, before anything is changed. */
-function previewPage(agreement: NamedAgreement, row: AgreementImportTable, writes: boolean, {t}: PageReader) {
-  const content = contentOf(row)
-  const counts = countRows(content)
-  const here = `${importsPath(agreement.id, row.what)}/${row.id}`
+function previewPage(agreement: AgreementWithUnitName, row: AgreementImportTable, writes: boolean, {t}: PageReader) {
+  const content = parseAgreementImportContent(row)
+  const counts = countAgreementImportRows(content)
+  const here = `${agreementImportsPath(agreement.id, row.what)}/${row.id}`
   const open = writes && row.state === 'read'
-  const rows = content.rows as ReadRow<unknown>[]
+  const rows = content.rows as AgreementImportRow<unknown>[]
   const emptying = rows.filter(({emptied}) => emptied?.length).length
-  const doubtsOf = ({doubts = []}: ReadRow<unknown>) => doubts.map(({key, values}) => t(key, values))
+  const doubtsOf = ({doubts = []}: AgreementImportRow<unknown>) => doubts.map(({key, values}) => t(key, values))
   return {
     title: t('agreementImport.preview', {file: row.fileName}),
     crumbs: [
-      ...crumbsTo(agreement, t),
-      {label: titleOf(row.what, t), href: importsPath(agreement.id, row.what)},
+      ...buildAgreementCrumbs(agreement, t),
+      {label: titleOf(row.what, t), href: agreementImportsPath(agreement.id, row.what)},
       {label: t('agreementImport.previewShort'), href: null},
     ],
     lead: t(row.state === 'applied' ? 'agreementImport.applied' : 'agreementImport.counts', counts),
@@ -94,14 +94,14 @@ function previewPage(agreement: NamedAgreement, row: AgreementImportTable, write
         )
       : null,
     items: [...rows]
-      .sort((a, b) => order[a.outcome] - order[b.outcome])
+      .sort((a, b) => outcomeSortOrder[a.outcome] - outcomeSortOrder[b.outcome])
       .map((each) => ({
         row: each.row,
         sheet: each.sheet ?? null,
         name: each.name || '–',
         badge: {tone: tones[each.outcome], label: t(`agreementImport.outcome.${each.outcome}`)},
         figure: figureText(each, t),
-        problems: each.problems.map((problem) => problemText(problem, t)),
+        problems: each.problems.map((problem) => formatColumnProblem(problem, t)),
         doubts: doubtsOf(each),
         emptied: each.emptied?.length ? t('agreementImport.emptied', {columns: each.emptied.join(', ')}) : null,
       })),
@@ -115,7 +115,7 @@ function previewPage(agreement: NamedAgreement, row: AgreementImportTable, write
 
 const thai = translator('th')
 
-const workbook = (sheet: string, columns: readonly Column[], rows: readonly Record<string, WrittenCell>[]) =>
+const workbook = (sheet: string, columns: readonly AgreementImportColumn[], rows: readonly Record<string, WrittenCell>[]) =>
   writeWorkbook({
     sheet,
     headings: columns.map(({heading}) => heading),
@@ -123,16 +123,16 @@ const workbook = (sheet: string, columns: readonly Column[], rows: readonly Reco
     rows: rows.map((row) => columns.map(({field}) => row[field] ?? null)),
   })
 
-const indicatorsTemplate = (indicators: readonly IndicatorTable[], owners: ReadonlyMap<string, string>, scale: Scale) =>
+const indicatorsTemplate = (indicators: readonly IndicatorTable[], owners: ReadonlyMap<string, string>, scale: AgreementScale) =>
   workbook(
     'ตัวชี้วัด',
     indicatorColumns(scale),
     indicators.map((row) => ({
       name: row.name,
-      weight: row.weight / (wholeWeight / 100),
+      weight: row.weight / (fullWeight / 100),
       measure: row.measure,
       direction: thai(`agreement.direction.${row.direction}`),
-      ...Object.fromEntries(targetsOf(row).map((target, at) => [targetNames[at] ?? '', target / oneUnit])),
+      ...Object.fromEntries(parseYearlyTargets(row).map((target, at) => [targetFieldNames[at] ?? '', target / indicatorValueScale])),
       dataSource: row.dataSource,
       evidence: row.evidence,
       owner: owners.get(row.ownerOfficialId ?? '') ?? null,
@@ -142,23 +142,23 @@ const indicatorsTemplate = (indicators: readonly IndicatorTable[], owners: Reado
 function resultsTemplate(
   indicators: readonly IndicatorTable[],
   results: readonly IndicatorResultTable[],
-  target: Target,
+  target: ImportTarget,
 ) {
   const resultOf = new Map(results.map((each) => [each.indicatorId, each]))
   const reached = ({direction}: IndicatorTable, value: number | null): WrittenCell => {
     if (value === null) return null
-    return direction === 'yes-no' ? thai(value > 0 ? 'layout.yes' : 'layout.no') : value / oneUnit
+    return direction === 'yes-no' ? thai(value > 0 ? 'layout.yes' : 'layout.no') : value / indicatorValueScale
   }
   const part = (row: IndicatorTable, name: 'numerator' | 'denominator'): WrittenCell => {
-    const figure = fractionOf(row) ? resultOf.get(row.id)?.[name] : null
-    return typeof figure === 'number' ? figure / oneUnit : null
+    const figure = parseIndicatorFraction(row) ? resultOf.get(row.id)?.[name] : null
+    return typeof figure === 'number' ? figure / indicatorValueScale : null
   }
   return workbook(
     periodSheetName(target) ?? '',
     [
       ...resultColumns,
-      ...(indicators.some((row) => fractionOf(row)) ? fractionColumns : []),
-      ...(target.agency ? [agencyColumn] : []),
+      ...(indicators.some((row) => parseIndicatorFraction(row)) ? fractionColumns : []),
+      ...(target.agency ? [importAgencyColumn] : []),
     ],
     indicators.map((row) => ({
       number: row.number,
@@ -172,7 +172,7 @@ function resultsTemplate(
   )
 }
 
-const all = importsPath(':id', ':what')
+const importRoutePattern = agreementImportsPath(':id', ':what')
 
 /**
  * Registers the routes that import a draft's indicators or a period's results from a workbook: upload, preview and
@@ -182,72 +182,72 @@ export function agreementImportRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'agreementImport',
     keyOf: () => 'agreementImport',
-    load: (ctx) => importAt(ctx, deps),
-    above: ({agreement}, t) => crumbsTo(agreement, t),
+    load: (ctx) => loadImportContext(ctx, deps),
+    above: ({agreement}, t) => buildAgreementCrumbs(agreement, t),
   })
   form('upload', {
-    path: all,
-    fields: {file: tableUpload('agreementImport.file', mostRows)},
+    path: importRoutePattern,
+    fields: {file: tableUploadField('agreementImport.file', maxAgreementImportRows)},
     lead: ({columns}) => ({columns: columns.map(({heading}) => heading).join(', ')}),
     page: ({what}, t) => ({title: titleOf(what, t), verb: t('agreementImport.read')}),
     view: 'performance/import/upload',
     model: async ({agreement, what, office}, {page}, ctx) => ({
       ...(await page()),
-      template: `${importsPath(agreement.id, what)}/template.xlsx`,
+      template: `${agreementImportsPath(agreement.id, what)}/template.xlsx`,
       keepsWords: can(ctx.state.caller.ability, 'edit', 'TableAnswer', office),
     }),
-    ...receiving(deps, 'agreement', ({agreement, what}: Awaited<ReturnType<typeof importAt>>) => ({
+    ...buildImportFormOptions(deps, 'agreement', ({agreement, what}: Awaited<ReturnType<typeof loadImportContext>>) => ({
       id: agreement.id,
       what,
     })),
   })
-  router.get(`${all}/template.xlsx`, (ctx) => sendTemplate(ctx, deps))
-  router.get(`${all}/:import`, (ctx) => showPreview(ctx, deps))
+  router.get(`${importRoutePattern}/template.xlsx`, (ctx) => sendTemplate(ctx, deps))
+  router.get(`${importRoutePattern}/:import`, (ctx) => showPreview(ctx, deps))
   form('apply', {
-    postTo: `${all}/:import/application`,
+    postTo: `${importRoutePattern}/:import/application`,
     run: (tx, {agreement}, _, {param, ctx}) =>
-      applyImport(tx, agreement.id, param('import'), versionSeen(ctx.state.body)),
+      applyAgreementImport(tx, agreement.id, param('import'), parsePreviewVersion(ctx.state.body)),
     flash: (count) => ({key: 'agreementImport.said.applied', values: {count}}),
   })
   form('discard', {
-    postTo: `${all}/:import/removal`,
-    run: (tx, {agreement}, _, {param}) => discardImport(tx, agreement.id, param('import')),
+    postTo: `${importRoutePattern}/:import/removal`,
+    run: (tx, {agreement}, _, {param}) => discardAgreementImport(tx, agreement.id, param('import')),
     flash: 'agreementImport.said.discarded',
   })
 }
 
-const importAt = (ctx: Ctx, {db}: Deps) => importPlace(db, ctx.state.caller.ability, ctx.params)
+const loadImportContext = (ctx: Ctx, {db}: Deps) => loadAgreementImportContext(db, ctx.state.caller.ability, ctx.params)
 
 async function sendTemplate(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
-  const {t} = readerOf(ctx, deps)
-  if (ctx.params.what === ofIndicators) {
-    const row = await agreementTo(ctx, deps, 'draft')
-    const {agreement, indicators} = (await draftOf(db, row)) ?? (await asDraft(db, row))
-    const rows = indicators.filter((each) => !isDropped(each))
+  const {t} = getPageReader(ctx, deps)
+  if (ctx.params.what === indicatorImportKind) {
+    const row = await loadAgreementForAction(ctx, deps, 'draft')
+    const {agreement, indicators} = (await findAgreementDraft(db, row)) ?? (await loadAgreementAsDraft(db, row))
+    const rows = indicators.filter((each) => !isIndicatorDropped(each))
     return sendWorkbook(
       ctx,
       t('agreementImport.indicators'),
-      await indicatorsTemplate(rows, await ownersOf(db, rows), agreement.scale),
+      await indicatorsTemplate(rows, await loadIndicatorOwnerNames(db, rows), agreement.scale),
     )
   }
-  const {agreement, what} = await importAt(ctx, deps)
-  const indicators = (await indicatorsOf(db, agreement.id)).filter((each) => !isDropped(each))
-  const results = (await resultsOf(db, agreement.id)).filter(({period}) => String(period) === what)
-  const bytes = await resultsTemplate(indicators, results, await targetOf(db, agreement, what))
+  const {agreement, what} = await loadImportContext(ctx, deps)
+  const indicators = (await listAgreementIndicators(db, agreement.id)).filter((each) => !isIndicatorDropped(each))
+  const results = (await listAgreementResults(db, agreement.id)).filter(({period}) => String(period) === what)
+  const bytes = await resultsTemplate(indicators, results, await buildAgreementImportTarget(db, agreement, what))
   sendWorkbook(ctx, t('agreementImport.results', {period: what}), bytes)
 }
 
 async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
-  const agreement = await agreementOf(ctx, deps)
+  const agreement = await loadRequestedAgreement(ctx, deps)
   const id = idParam(ctx, 'import')
-  const row = await importOf(deps.db, agreement.id, id)
+  const row = await findAgreementImport(deps.db, agreement.id, id)
   if (!row || row.what !== ctx.params.what) throw notFound()
   const {ability} = ctx.state.caller
-  const writes = can(ability, row.what === ofIndicators ? 'draft' : 'report', 'Agreement', agreement)
+  const writes = can(ability, row.what === indicatorImportKind ? 'draft' : 'report', 'Agreement', agreement)
   if (!writes) throw notFound()
   show(ctx, deps, 'performance/import/preview', {
-    ...previewPage(agreement, row, writes, readerOf(ctx, deps)),
-    reading: readingPanel(ctx, await sentOf(deps, id), row.state === 'read'),
+    ...previewPage(agreement, row, writes, getPageReader(ctx, deps)),
+    reading: buildImportPanel(ctx, await findUploadedTable(deps, id), row.state === 'read'),
   })
 }

@@ -2,7 +2,7 @@ import {type Reader, withEvents} from '#core'
 import {agreementSubject} from '../agreement/agreement.ts'
 import type {AgreementImportTable} from '../tables.ts'
 
-export const imports = withEvents('agreementImport', {
+export const agreementImports = withEvents('agreementImport', {
   subject: agreementSubject,
   of: 'agreementId',
   event: 'performance.agreement-import',
@@ -12,7 +12,7 @@ export const imports = withEvents('agreementImport', {
 })
 
 /** Finds an import of an agreement. The caller must have checked that the user may see the agreement. */
-export const importOf = (db: Reader, agreementId: string, id: string): Promise<AgreementImportTable | undefined> =>
+export const findAgreementImport = (db: Reader, agreementId: string, id: string): Promise<AgreementImportTable | undefined> =>
   db
     .selectFrom('agreementImport')
     .selectAll()

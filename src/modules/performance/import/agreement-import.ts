@@ -3,31 +3,31 @@
 
 import {readJson} from '#lib'
 import {agreementPath} from '../agreement/agreement.ts'
-import type {Scale} from '../framework/framework.ts'
+import type {AgreementScale} from '../framework/framework.ts'
 import type {AgreementImportTable} from '../tables.ts'
 import type {ImportedIndicator} from './indicator-rows.ts'
-import type {ReadRow} from './read-rows.ts'
+import type {AgreementImportRow} from './read-rows.ts'
 import type {ImportedResult} from './result-rows.ts'
 
 /**
  * Returns the URL path of an agreement's imports. `what` is `indicators`, or the length in months of the period whose
  * results are imported.
  */
-export const importsPath = (agreementId: string, what: string): string =>
+export const agreementImportsPath = (agreementId: string, what: string): string =>
   `${agreementPath(agreementId)}/imports/${what}`
 
-export const ofIndicators = 'indicators'
+export const indicatorImportKind = 'indicators'
 
-export type ImportContent =
-  | {kind: 'indicators'; scale: Scale; rows: ReadRow<ImportedIndicator>[]}
-  | {kind: 'results'; rows: ReadRow<ImportedResult>[]}
+export type AgreementImportContent =
+  | {kind: 'indicators'; scale: AgreementScale; rows: AgreementImportRow<ImportedIndicator>[]}
+  | {kind: 'results'; rows: AgreementImportRow<ImportedResult>[]}
 
-export const contentOf = ({content}: Pick<AgreementImportTable, 'content'>): ImportContent =>
-  readJson<ImportContent>(content)
+export const parseAgreementImportContent = ({content}: Pick<AgreementImportTable, 'content'>): AgreementImportContent =>
+  readJson<AgreementImportContent>(content)
 
-export const countRows = ({rows}: ImportContent) => {
-  const count = (...outcomes: ReadRow<unknown>['outcome'][]) =>
-    (rows as ReadRow<unknown>[]).filter(({outcome}) => outcomes.includes(outcome)).length
+export const countAgreementImportRows = ({rows}: AgreementImportContent) => {
+  const count = (...outcomes: AgreementImportRow<unknown>['outcome'][]) =>
+    (rows as AgreementImportRow<unknown>[]).filter(({outcome}) => outcomes.includes(outcome)).length
   return {
     new: count('new'),
     changed: count('changed'),

@@ -1,29 +1,29 @@
 // The columns of the workbooks for indicators and results, both for writing and for reading.
 import {translator} from '#core'
-import {type Column as TableColumn, vocabularyOf} from '#lib/tables'
-import {exportedAs} from '#services/imports'
-import {onePoint, valuePlaces, weightPlaces} from '../decimal.ts'
-import type {Scale} from '../framework/framework.ts'
-import {directions, targetNames} from '../indicator/indicator.ts'
+import {type Column as TableColumn, buildVocabulary} from '#lib/tables'
+import {listExportedHeadings} from '#services/imports'
+import {scoreUnitsPerPoint, valuePlaces, weightPlaces} from '../decimal.ts'
+import type {AgreementScale} from '../framework/framework.ts'
+import {indicatorDirections, targetFieldNames} from '../indicator/indicator.ts'
 import {levelPoints} from '../indicator/score.ts'
 
-export type Column = TableColumn & {width: number}
+export type AgreementImportColumn = TableColumn & {width: number}
 
-export const mostRows = 500
+export const maxAgreementImportRows = 500
 
 const thai = translator('th')
 const english = translator('en')
 
-const directionLabels = vocabularyOf(
+const directionLabels = buildVocabulary(
   'direction',
-  directions.map((value) => ({
+  indicatorDirections.map((value) => ({
     value,
     label: thai(`agreement.direction.${value}`),
     also: [english(`agreement.direction.${value}`)],
   })),
 )
 
-const name: Column = {
+const name: AgreementImportColumn = {
   field: 'name',
   heading: 'ตัวชี้วัด',
   also: ['ชื่อตัวชี้วัด', /^ตัวชี้วัดผล(?:งาน|การปฏิบัติราชการ)$/, 'indicator', 'KPI'],
@@ -33,8 +33,8 @@ const name: Column = {
   width: 60,
 }
 
-const target = (points: number, at: number): Column => ({
-  field: targetNames[at] ?? 'target1',
+const targetColumn = (points: number, at: number): AgreementImportColumn => ({
+  field: targetFieldNames[at] ?? 'target1',
   heading: thai('agreementImport.target', {points}),
   also: [
     english('agreementImport.target', {points}),
@@ -46,7 +46,7 @@ const target = (points: number, at: number): Column => ({
 })
 
 /** The columns for indicators, with one target for each level of the scale. */
-export const indicatorColumns = (scale: Scale): Column[] => [
+export const indicatorColumns = (scale: AgreementScale): AgreementImportColumn[] => [
   name,
   {
     field: 'weight',
@@ -72,7 +72,7 @@ export const indicatorColumns = (scale: Scale): Column[] => [
     kind: directionLabels,
     width: 22,
   },
-  ...levelPoints[scale].map((points, at) => target(points / onePoint, at)),
+  ...levelPoints[scale].map((points, at) => targetColumn(points / scoreUnitsPerPoint, at)),
   {
     field: 'dataSource',
     heading: 'แหล่งข้อมูล',
@@ -97,14 +97,14 @@ export const indicatorColumns = (scale: Scale): Column[] => [
 ]
 
 /** The columns for the results of one period. */
-export const resultColumns: Column[] = [
+export const resultColumns: AgreementImportColumn[] = [
   {field: 'number', heading: 'ที่', also: ['ลำดับ', 'ลำดับที่'], kind: 'any', width: 6},
   name,
   {
     field: 'value',
     heading: 'ผลการดำเนินงาน',
     also: ['ผล', 'ผลงาน', 'ผลที่ได้'],
-    fallback: exportedAs('dashboard.value'),
+    fallback: listExportedHeadings('dashboard.value'),
     kind: 'number',
     places: valuePlaces,
     needed: true,
@@ -118,7 +118,7 @@ export const resultColumns: Column[] = [
  * software may rely on those columns' positions.
  */
 export const fractionColumns = ['numerator', 'denominator'].map(
-  (field): Column => ({
+  (field): AgreementImportColumn => ({
     field,
     heading: thai(`agreement.field.${field}`),
     also: [english(`agreement.field.${field}`)],
@@ -128,7 +128,7 @@ export const fractionColumns = ['numerator', 'denominator'].map(
   }),
 )
 
-const dashboardColumn = (field: string, key: string, ...also: string[]): Column => ({
+const dashboardColumn = (field: string, key: string, ...also: string[]): AgreementImportColumn => ({
   field,
   heading: thai(key),
   also: [english(key), ...also],
@@ -137,11 +137,11 @@ const dashboardColumn = (field: string, key: string, ...also: string[]): Column 
 })
 
 /** The last column of the template for results. It lets the import notice the template of another agency. */
-export const agencyColumn = dashboardColumn('maker', 'dashboard.agency.title')
+export const importAgencyColumn = dashboardColumn('maker', 'dashboard.agency.title')
 
 /** The columns of the dashboard's yearly export that identify each row's agency, framework and period. */
 export const dashboardColumns = [
-  agencyColumn,
+  importAgencyColumn,
   dashboardColumn('framework', 'dashboard.frameworks'),
   dashboardColumn('period', 'dashboard.periodTitle', 'รอบ', 'รอบการรายงาน'),
 ]

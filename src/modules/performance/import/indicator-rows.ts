@@ -1,14 +1,14 @@
-import {differs} from '#core'
-import {cleanCell, rowAt, type Table, type TableRow} from '#lib/tables'
-import {atColumns} from '#services/imports'
+import {hasChangedFields} from '#core'
+import {cleanCell, decodeRowPosition, type ParsedTable, type TableRow} from '#lib/tables'
+import {collectColumnProblems} from '#services/imports'
 import {formatValue} from '../decimal.ts'
-import type {Scale} from '../framework/framework.ts'
+import type {AgreementScale} from '../framework/framework.ts'
 import {type IndicatorInput, indicatorFields} from '../indicator/indicator.fields.ts'
-import {targetNames, targetProblems} from '../indicator/indicator.ts'
-import {targetsOf} from '../indicator/measurement.ts'
+import {targetFieldNames, validateIndicatorTargets} from '../indicator/indicator.ts'
+import {parseYearlyTargets} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {indicatorColumns} from './columns.ts'
-import {bare, emptiedBy, parseRow, type ReadRow} from './read-rows.ts'
+import {normaliseImportText, listClearedColumns, parseRowWithFields, type AgreementImportRow} from './read-rows.ts'
 
 /**
  * An indicator parsed from a workbook row, in its database form. Fields for which the file has no column are absent.
@@ -26,56 +26,56 @@ function areFractions(rows: readonly TableRow[]): boolean {
 }
 
 /** Parses each cell separately and keeps the valid values, so that all errors in a row can be reported at once. */
-const readable = (cells: TableRow['values']): Partial<IndicatorInput> =>
+const parseValidCells = (cells: TableRow['values']): Partial<IndicatorInput> =>
   Object.fromEntries(
     Object.entries(indicatorFields).map(([name, {schema}]) => [name, schema.safeParse(cells[name]).data]),
   )
 
-function directionOf(typed: TableRow['values']) {
-  const input = readable(typed)
-  const [first = 0, ...rest] = targetNames.flatMap((name) => input[name] ?? [])
+function inferDirection(typed: TableRow['values']) {
+  const input = parseValidCells(typed)
+  const [first = 0, ...rest] = targetFieldNames.flatMap((name) => input[name] ?? [])
   const last = rest.at(-1)
   return last === undefined ? undefined : last < first ? 'falling' : 'rising'
 }
 
-const problemIf = (holds: boolean, field: string, key: string) => (holds ? [{field, message: {key}}] : [])
+const problemIf = (condition: boolean, field: string, key: string) => (condition ? [{field, message: {key}}] : [])
 
 /** Parses and validates the rows of an indicator workbook. Owners are resolved later, for all rows at once. */
-export function readIndicators({rows, reading}: Table, scale: Scale, indicators: readonly IndicatorTable[]) {
+export function parseIndicatorRows({rows, reading}: ParsedTable, scale: AgreementScale, indicators: readonly IndicatorTable[]) {
   const columns = indicatorColumns(scale)
-  const byName = new Map(indicators.map((each) => [bare(each.name), each]))
+  const byName = new Map(indicators.map((each) => [normaliseImportText(each.name), each]))
   const seen = new Set<string>()
   const isFraction = areFractions(rows)
-  return rows.map((row): ReadRow<ImportedIndicator> => {
+  return rows.map((row): AgreementImportRow<ImportedIndicator> => {
     const {values, written} = row
-    const key = bare(values.name ?? '')
+    const key = normaliseImportText(values.name ?? '')
     const before = byName.get(key)
     const stored = Object.fromEntries(
-      (before ? targetsOf(before) : []).map((it, at) => [targetNames[at], formatValue(it)]),
+      (before ? parseYearlyTargets(before) : []).map((it, at) => [targetFieldNames[at], formatValue(it)]),
     )
     // Use the unit of measure as written, because a dash is a valid unit for a yes-or-no indicator.
     const typed = {...stored, ...values, measure: cleanCell(written.measure)}
-    typed.direction ||= directionOf(typed) ?? before?.direction
-    const {data, problems: inCells} = parseRow(indicatorFields, typed)
-    const problems = atColumns(row, columns, [
+    typed.direction ||= inferDirection(typed) ?? before?.direction
+    const {data, problems: inCells} = parseRowWithFields(indicatorFields, typed)
+    const problems = collectColumnProblems(row, columns, [
       ...problemIf(isFraction, 'weight', 'agreementImport.fractions'),
       ...problemIf(!typed.direction, 'direction', 'agreementImport.noDirection'),
       ...inCells,
-      ...targetProblems(readable(typed), scale),
+      ...validateIndicatorTargets(parseValidCells(typed), scale),
       ...problemIf(seen.has(key), 'name', 'agreementImport.twice'),
     ])
     seen.add(key)
-    const payload = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), problems}
+    const payload = {...decodeRowPosition(row.place, reading.sheets), name: cleanCell(written.name), problems}
     if (!data || problems.length > 0) return {...payload, outcome: 'refused', input: null}
     const {name, weight, measure, direction, dataSource, evidence, owner} = data
     const input = {
       ...{name, weight, measure, direction, owner},
-      targets: JSON.stringify(targetNames.flatMap((each) => data[each] ?? [])),
+      targets: JSON.stringify(targetFieldNames.flatMap((each) => data[each] ?? [])),
       ...('dataSource' in values && {dataSource}),
       ...('evidence' in values && {evidence}),
       ...('owner' in values && {ownerOfficialId: null}),
     }
-    const emptied = emptiedBy(row, columns, {
+    const emptied = listClearedColumns(row, columns, {
       ...stored,
       dataSource: before?.dataSource,
       evidence: before?.evidence,
@@ -86,5 +86,5 @@ export function readIndicators({rows, reading}: Table, scale: Scale, indicators:
 }
 
 /** Returns true if an imported indicator is identical to the stored indicator. */
-export const isSame = ({owner: _, ...input}: ImportedIndicator, before: IndicatorTable | undefined): boolean =>
-  before !== undefined && !differs(before, input)
+export const isIndicatorUnchanged = ({owner: _, ...input}: ImportedIndicator, before: IndicatorTable | undefined): boolean =>
+  before !== undefined && !hasChangedFields(before, input)

@@ -1,5 +1,5 @@
 // Reads the name and the value of a result as offices write them.
-import {bare} from './read-rows.ts'
+import {normaliseImportText} from './read-rows.ts'
 
 const numbering = /^(?:ตัวชี้วัด|ข้อ|kpi|indicator)?(?:ที่)? ?\(?[\d๐-๙]{1,2}(?:\.[\d๐-๙]{1,2})*(?: ?[.):-] ?| |(?=\p{L}))/iu
 
@@ -10,7 +10,7 @@ export const withoutNumbering = (name: string): string => name.replace(numbering
 export function withoutMeasure(value: string, measure: string): string {
   const [, before = '', figure, after = ''] = /^([^\d-]*)(-?\d+(?:,\d{3})*(?:\.\d+)?)(\D*)$/.exec(value) ?? []
   const unitOf = (text: string) =>
-    bare(text)
+    normaliseImportText(text)
       .toLowerCase()
       .replace(/^จำนวน|[()]/g, '')
   const unit = unitOf(before + after)

@@ -1,13 +1,13 @@
 import {langs, translator} from '#core'
 import type {Problem} from '#lib'
-import {cleanCell, rowAt, type Table, type TableRow} from '#lib/tables'
-import {atColumns} from '#services/imports'
-import {type Basis, doubtsAbout, valueFrom} from '../indicator/figures.ts'
-import {fractionFields, resultFields} from '../indicator/indicator.fields.ts'
-import {fractionOf} from '../indicator/measurement.ts'
-import {type Grid, type GridRow, resultProblems} from '../report/grid.ts'
+import {cleanCell, decodeRowPosition, type ParsedTable, type TableRow} from '#lib/tables'
+import {collectColumnProblems} from '#services/imports'
+import {type ResultCalculationBasis, listImplausibleResultWarnings, calculateResultValue} from '../indicator/figures.ts'
+import {fractionFields, indicatorResultFields} from '../indicator/indicator.fields.ts'
+import {parseIndicatorFraction} from '../indicator/measurement.ts'
+import {type ResultGrid, type ResultGridRow, validateIndicatorResult} from '../report/grid.ts'
 import {fractionColumns, resultColumns} from './columns.ts'
-import {bare, emptiedBy, parseRow, type ReadRow} from './read-rows.ts'
+import {normaliseImportText, listClearedColumns, parseRowWithFields, type AgreementImportRow} from './read-rows.ts'
 import {withoutMeasure, withoutNumbering} from './result-cells.ts'
 
 /** `version`: the version of the result that existed when the workbook was read; 0 if there was none. */
@@ -17,16 +17,16 @@ export type ImportedResult = {
   note: string | null
   notDue: boolean
   version: number
-} & Partial<Basis>
+} & Partial<ResultCalculationBasis>
 
 const yes = ['ได้', 'มี', 'ทำได้', '1']
 const no = ['ไม่ได้', 'ไม่มี', 'ทำไม่ได้', '0']
 
 /** Converts the various words for yes and no to `yes` or `no`. Any other text is returned unchanged. */
-function answerOf(text: string): string {
+function normaliseYesNo(text: string): string {
   const means = (key: string, more: string[]) =>
     [...langs.map((lang) => translator(lang)(key).toLowerCase()), ...more].some(
-      (word) => bare(word) === bare(text).toLowerCase(),
+      (word) => normaliseImportText(word) === normaliseImportText(text).toLowerCase(),
     )
   if (means('layout.yes', yes)) return 'yes'
   return means('layout.no', no) ? 'no' : text
@@ -36,8 +36,8 @@ function answerOf(text: string): string {
  * Parses a row's numerator and denominator. `parts` is null if they are empty or unchanged, because a template shows
  * both the value and its parts, and whichever the user edited counts.
  */
-function changedParts({values}: TableRow, known: GridRow | undefined) {
-  const fraction = known && fractionOf(known.indicator)
+function changedParts({values}: TableRow, known: ResultGridRow | undefined) {
+  const fraction = known && parseIndicatorFraction(known.indicator)
   if (!known || !(values.numerator || values.denominator)) return {parts: null, problems: []}
   if (!fraction) {
     const noFormula = {field: 'numerator', message: {key: 'agreementImport.noFormula'}}
@@ -47,29 +47,29 @@ function changedParts({values}: TableRow, known: GridRow | undefined) {
   const figureOf = (part: 'numerator' | 'denominator') =>
     withoutMeasure(values[part] ?? '', /\(([^()]+)\)$/.exec(fraction[part])?.[1] ?? '')
   const typed = {numerator: figureOf('numerator'), denominator: figureOf('denominator')}
-  const {data, problems} = parseRow(fractionFields(fraction), typed)
+  const {data, problems} = parseRowWithFields(fractionFields(fraction), typed)
   const isStored = data?.numerator === known.result?.numerator && data?.denominator === known.result?.denominator
   return {parts: isStored && values.value ? null : data, problems}
 }
 
-export function readResults({rows, reading}: Table, grid: Grid): ReadRow<ImportedResult>[] {
-  const byName = new Map(grid.rows.map((each) => [bare(each.indicator.name), each]))
+export function parseResultRows({rows, reading}: ParsedTable, grid: ResultGrid): AgreementImportRow<ImportedResult>[] {
+  const byName = new Map(grid.rows.map((each) => [normaliseImportText(each.indicator.name), each]))
   const seen = new Set<string>()
-  return rows.map((row): ReadRow<ImportedResult> => {
+  return rows.map((row): AgreementImportRow<ImportedResult> => {
     const {name = '', value = '', note} = row.values
-    const known = byName.get(bare(name)) ?? byName.get(bare(withoutNumbering(name)))
+    const known = byName.get(normaliseImportText(name)) ?? byName.get(normaliseImportText(withoutNumbering(name)))
     const {indicator, result: before} = known ?? {}
-    const payload = {...rowAt(row.place, reading.sheets), name: cleanCell(row.written.name)}
+    const payload = {...decodeRowPosition(row.place, reading.sheets), name: cleanCell(row.written.name)}
     const {parts, problems: inParts} = changedParts(row, known)
     const isEmpty = value === '' && !parts && inParts.length === 0
     if (indicator && row.problems.length === 0 && isEmpty && !note)
       return {...payload, problems: [], outcome: 'empty', input: null}
     const isAnswer = indicator?.direction === 'yes-no'
     const typed = {
-      value: isAnswer ? answerOf(value) : withoutMeasure(value, indicator?.measure ?? ''),
+      value: isAnswer ? normaliseYesNo(value) : withoutMeasure(value, indicator?.measure ?? ''),
       note: note ?? before?.note,
     }
-    const parsed = parseRow(resultFields(indicator), typed)
+    const parsed = parseRowWithFields(indicatorResultFields(indicator), typed)
     const isStale = parts !== null && parsed.data?.value === before?.value
     const figures = {...parts, value: isStale ? null : (parsed.data?.value ?? null)}
     const notDue = isEmpty && (before?.score === null || /^(ยังไม่ถึง(กำหนด|รอบ)|not (yet )?due)/i.test(note ?? ''))
@@ -79,15 +79,15 @@ export function readResults({rows, reading}: Table, grid: Grid): ReadRow<Importe
       ...parsed.problems,
       ...inParts,
       ...(known && parsed.data && row.problems.length + inParts.length === 0
-        ? resultProblems(known, {...parsed.data, ...figures, notDue})
+        ? validateIndicatorResult(known, {...parsed.data, ...figures, notDue})
         : []),
     ]
-    const all = atColumns(row, [...resultColumns, ...fractionColumns], wrong)
+    const all = collectColumnProblems(row, [...resultColumns, ...fractionColumns], wrong)
     if (!indicator || !parsed.data || all.length > 0)
       return {...payload, problems: all, outcome: 'refused', input: null}
     seen.add(indicator.id)
     const {note: why} = parsed.data
-    const reached = valueFrom(indicator, figures)
+    const reached = calculateResultValue(indicator, figures)
     const hasNewParts =
       parts !== null && (parts.numerator !== before?.numerator || parts.denominator !== before?.denominator)
     const input = {
@@ -101,8 +101,8 @@ export function readResults({rows, reading}: Table, grid: Grid): ReadRow<Importe
     const isSame =
       !hasNewParts && before?.value === reached && before.note === why && notDue === (before.score === null)
     const outcome = !before ? 'new' : isSame ? 'same' : 'changed'
-    const doubts = doubtsAbout(indicator, grid.period, input, grid.results)
-    const emptied = emptiedBy(row, resultColumns, {...before, ...(parts && {value: null})})
+    const doubts = listImplausibleResultWarnings(indicator, grid.period, input, grid.results)
+    const emptied = listClearedColumns(row, resultColumns, {...before, ...(parts && {value: null})})
     const shown = {direction: indicator.direction, value: reached, before: before?.value ?? null}
     return {...payload, problems: [], outcome, input, doubts, emptied, ...(!notDue && {figures: shown})}
   })

@@ -1,12 +1,12 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {agreements} from '../agreement/agreement.store.ts'
-import {lockedReport} from '../report/report.store.ts'
+import {lockAgreementReport} from '../report/report.store.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {indicatorsOf} from './indicator.store.ts'
-import {targetsIn} from './measurement.ts'
-import {lockedResult, results} from './result.store.ts'
-import {scoreOf} from './score.ts'
+import {listAgreementIndicators} from './indicator.store.ts'
+import {getTargetsForPeriod} from './measurement.ts'
+import {lockIndicatorResult, indicatorResultWriter} from './result.store.ts'
+import {calculateIndicatorScore} from './score.ts'
 
 type Assessment = {value: number | null; reason: string; version: number}
 
@@ -15,23 +15,23 @@ type Assessment = {value: number | null; reason: string; version: number}
  * withdraws the assessment.
  * @throws Refusal not-found, forbidden; conflict if the report was not sent or the result is not due
  */
-export async function assessResult(
+export async function assessIndicatorResult(
   tx: Tx,
   {id, agreementId}: Pick<IndicatorTable, 'id' | 'agreementId'>,
   period: number,
   {value, reason, version}: Assessment,
 ): Promise<void> {
   const {scale, unitId} = await agreements.lockForUpdate(tx, agreementId, 'verify', null)
-  const indicator = orNotFound((await indicatorsOf(tx.db, agreementId)).find((row) => row.id === id))
-  if (!(await lockedReport(tx.db, agreementId, period))?.sentOn) throw conflict('agreement.problem.notReported')
-  const result = await lockedResult(tx.db, id, period)
+  const indicator = orNotFound((await listAgreementIndicators(tx.db, agreementId)).find((row) => row.id === id))
+  if (!(await lockAgreementReport(tx.db, agreementId, period))?.sentOn) throw conflict('agreement.problem.notReported')
+  const result = await lockIndicatorResult(tx.db, id, period)
   if (!result || result.score === null) throw conflict('agreement.assessment.noResult')
   assertUnchanged(result, version)
-  const score = scoreOf({scale, direction: indicator.direction, targets: targetsIn(indicator, period), value})
+  const score = calculateIndicatorScore({scale, direction: indicator.direction, targets: getTargetsForPeriod(indicator, period), value})
   const assessment =
     value === null || value === result.value
       ? {assessedValue: null, assessedScore: null, assessmentReason: null}
       : {assessedValue: value, assessedScore: score, assessmentReason: reason}
   const about = {unitId, after: {indicator: indicator.name, period}, reason}
-  await results.change(tx, result, assessment, 'result-assessed', about)
+  await indicatorResultWriter.change(tx, result, assessment, 'result-assessed', about)
 }

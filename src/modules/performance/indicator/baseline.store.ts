@@ -1,19 +1,19 @@
 // An indicator's baseline (ข้อมูลพื้นฐาน) is last year's result. It is looked up rather than copied, because the final
 // result arrives after the new agreement is drafted.
 import {type Ability, type Reader, type Translate, visible} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {wordKey} from '#lib/tables'
-import {outdatedReports} from '../report/report.store.ts'
+import {listOutdatedReports} from '../report/report.store.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
-import {asAssessed} from './assessment.ts'
-import {wholeYear} from './measurement.ts'
-import {valueShown} from './result.page.ts'
+import {withAssessedFigures} from './assessment.ts'
+import {fullYearPeriod} from './measurement.ts'
+import {formatResultWithUnit} from './result.page.ts'
 
 /**
  * Returns the baseline text, by indicator ID, for each indicator that was copied from last year or has the same name as
  * one of last year's indicators.
  */
-export async function baselinesOf(
+export async function loadIndicatorBaselines(
   db: Reader,
   {framework, fiscalYear, unitId, officialId}: AgreementTable,
   rows: readonly IndicatorTable[],
@@ -38,8 +38,8 @@ export async function baselinesOf(
     .orderBy('indicator.number')
     .execute()
   if (earlier.length === 0) return new Map()
-  const results = await sentResultsOf(db, idsOf(earlier))
-  const outdated = await outdatedReports(
+  const results = await listSubmittedResults(db, pluckIds(earlier))
+  const outdated = await listOutdatedReports(
     db,
     earlier.map(({agreementId: id}) => ({id})),
   )
@@ -49,10 +49,10 @@ export async function baselinesOf(
     const old = earlier.find((each) => each.id === previousId) ?? earlier.find(isNamesake)
     if (!old) continue
     const result = results.findLast(({indicatorId}) => indicatorId === old.id)
-    const value = result ? valueShown(old, asAssessed(result), t) : t('agreement.baseline.unreported')
+    const value = result ? formatResultWithUnit(old, withAssessedFigures(result), t) : t('agreement.baseline.unreported')
     const parts = [
       t('agreement.baseline.of', {year: fiscalYear - 1, value}),
-      result && result.period < wholeYear && t('agreement.baseline.interim', {months: result.period}),
+      result && result.period < fullYearPeriod && t('agreement.baseline.interim', {months: result.period}),
       outdated.some(({period, changes}) => period === result?.period && changes.has(old.id)) &&
         t('agreement.outdated.badge'),
       !isNamesake(old) && t('agreement.baseline.formerName', {name: old.name}),
@@ -63,7 +63,7 @@ export async function baselinesOf(
   return lines
 }
 
-const sentResultsOf = (db: Reader, indicatorIds: string[]) =>
+const listSubmittedResults = (db: Reader, indicatorIds: string[]) =>
   db
     .selectFrom('indicatorResult as result')
     .innerJoin('agreementReport as report', (join) =>

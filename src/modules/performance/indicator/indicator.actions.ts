@@ -1,67 +1,67 @@
 import {assertUnchanged, can, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound, type Problem, Refusal} from '#lib'
-import {departedAmong, goneBy, officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {findDepartedOfficialIds, findExpectedLeaverIds, findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {isBeingCorrected} from '#services/approvals'
 import {fiscalYearStart} from '#thai'
-import {recordedBy} from '../agreement/agreement.actions.ts'
+import {buildRecordedByColumns} from '../agreement/agreement.actions.ts'
 import {agreements} from '../agreement/agreement.store.ts'
-import {changes, openChange} from '../agreement/change.store.ts'
-import {editionAfter, editionOf} from '../agreement/change.ts'
-import {deleteAsked} from '../cascade/negotiation.store.ts'
-import {formatWeight, wholeWeight} from '../decimal.ts'
-import type {Scale} from '../framework/framework.ts'
-import type {AgreementChangeTable, AgreementTable, IndicatorTable, RollUp} from '../tables.ts'
+import {agreementChanges, findOpenAgreementChange} from '../agreement/change.store.ts'
+import {getEditionAfterChange, buildAgreementEdition} from '../agreement/change.ts'
+import {deleteCascadedWeight} from '../cascade/negotiation.store.ts'
+import {formatWeight, fullWeight} from '../decimal.ts'
+import type {AgreementScale} from '../framework/framework.ts'
+import type {AgreementChangeTable, AgreementTable, IndicatorTable, RollUpMethod} from '../tables.ts'
 import type {IndicatorInput} from './indicator.fields.ts'
 import {
   deleteIndicator,
-  indicators,
-  indicatorsOf,
+  indicatorEvents,
+  listAgreementIndicators,
   insertIndicators,
-  isCarried,
+  isIndicatorCascaded,
   overwriteIndicator,
 } from './indicator.store.ts'
-import {overWhole, sumProblems, targetNames, targetProblems, weightsTotal} from './indicator.ts'
-import {type MeasurementInput, measurementOf, measurementProblems} from './measurement.fields.ts'
-import {resultsOf} from './result.store.ts'
+import {validateWeightLimit, validateSumRollUp, targetFieldNames, validateIndicatorTargets, weightsTotal} from './indicator.ts'
+import {type MeasurementInput, buildMeasurementColumns, validateMeasurement} from './measurement.fields.ts'
+import {listAgreementResults} from './result.store.ts'
 import {levelPoints} from './score.ts'
 
 /**
  * Finds the official responsible for an indicator by name within the province. Returns a field error if the name is
  * unknown or ambiguous.
  */
-export async function ownerOf(
+export async function findIndicatorOwner(
   db: Reader,
   unitId: string,
   name: string | null,
 ): Promise<{id: string | null; problems: Problem[]}> {
   if (name === null) return {id: null, problems: []}
-  const found = (await officialsCalled(db, await provinceOfUnit(db, unitId), [name])).get(name) ?? []
+  const found = (await findOfficialsByName(db, await provinceOfUnit(db, unitId), [name])).get(name) ?? []
   if (found.length === 1) return {id: found[0]?.id ?? null, problems: []}
   const key = `agreement.problem.${found.length === 0 ? 'nobodyCalled' : 'severalCalled'}`
   return {id: null, problems: [{field: 'owner', message: {key, values: {name}}}]}
 }
 
 /** Validates an indicator against the other indicators of its agreement. `id` is null for a new indicator. */
-export async function indicatorProblems(
+export async function validateIndicator(
   db: Reader,
-  {agreement, indicators}: Draft,
+  {agreement, indicators}: AgreementDraft,
   id: string | null,
   input: Partial<IndicatorInput>,
 ) {
   const others = indicators.filter((row) => row.id !== id)
-  const owner = await ownerOf(db, agreement.unitId, input.owner ?? null)
+  const owner = await findIndicatorOwner(db, agreement.unitId, input.owner ?? null)
   const isNew = owner.id !== indicators.find((row) => row.id === id)?.ownerOfficialId
-  if (isNew && (await goneBy(db, [owner.id], fiscalYearStart(agreement.fiscalYear))).size > 0)
+  if (isNew && (await findExpectedLeaverIds(db, [owner.id], fiscalYearStart(agreement.fiscalYear))).size > 0)
     owner.problems.push({field: 'owner', message: {key: 'agreement.problem.ownerGone'}})
   return [
-    ...overWhole(weightsTotal(others) + (input.weight ?? 0), 'weight'),
-    ...targetProblems(input, agreement.scale),
+    ...validateWeightLimit(weightsTotal(others) + (input.weight ?? 0), 'weight'),
+    ...validateIndicatorTargets(input, agreement.scale),
     ...owner.problems,
   ]
 }
 
-async function fieldsOf(tx: Tx, draft: Draft, id: string | null, input: IndicatorInput) {
-  const problems = await indicatorProblems(tx.db, draft, id, input)
+async function buildValidatedColumns(tx: Tx, draft: AgreementDraft, id: string | null, input: IndicatorInput) {
+  const problems = await validateIndicator(tx.db, draft, id, input)
   if (problems.length > 0) throw invalid(problems)
   const {agreement} = draft
   const {name, weight, measure, direction, dataSource, evidence} = input
@@ -73,12 +73,12 @@ async function fieldsOf(tx: Tx, draft: Draft, id: string | null, input: Indicato
     targets: JSON.stringify(targetsOfInput(input, agreement.scale)),
     dataSource,
     evidence,
-    ownerOfficialId: (await ownerOf(tx.db, agreement.unitId, input.owner)).id,
+    ownerOfficialId: (await findIndicatorOwner(tx.db, agreement.unitId, input.owner)).id,
   }
 }
 
-const targetsOfInput = (input: IndicatorInput, scale: Scale): number[] =>
-  targetNames.slice(0, levelPoints[scale].length).flatMap((name) => input[name] ?? [])
+const targetsOfInput = (input: IndicatorInput, scale: AgreementScale): number[] =>
+  targetFieldNames.slice(0, levelPoints[scale].length).flatMap((name) => input[name] ?? [])
 
 /**
  * Adds an indicator to an agreement's draft.
@@ -86,7 +86,7 @@ const targetsOfInput = (input: IndicatorInput, scale: Scale): number[] =>
  * @throws Refusal invalid, with each error on its field.
  */
 export async function addIndicator(tx: Tx, agreementId: string, input: IndicatorInput): Promise<string> {
-  const draft = await draftFor(tx, agreementId)
+  const draft = await lockAgreementDraft(tx, agreementId)
   const row: IndicatorTable = {
     id: newId(),
     agreementId,
@@ -96,93 +96,93 @@ export async function addIndicator(tx: Tx, agreementId: string, input: Indicator
     fraction: null,
     rollUp: null,
     number: draft.indicators.length + 1,
-    ...(await fieldsOf(tx, draft, null, input)),
-    ...recordedBy(tx),
+    ...(await buildValidatedColumns(tx, draft, null, input)),
+    ...buildRecordedByColumns(tx),
   }
-  await saveDraft(tx, draft, [...draft.indicators, row])
-  agreements.tell(tx, draft.agreement, 'indicator-added', {after: indicators.fieldsOf(row)})
+  await saveDraftIndicators(tx, draft, [...draft.indicators, row])
+  agreements.tell(tx, draft.agreement, 'indicator-added', {after: indicatorEvents.fieldsOf(row)})
   return row.id
 }
 
-function drafted({indicators}: Draft, id: string, version: number): IndicatorTable {
+function requireDraftIndicator({indicators}: AgreementDraft, id: string, version: number): IndicatorTable {
   const row = orNotFound(indicators.find((each) => each.id === id))
   assertUnchanged(row, version)
   return row
 }
 
 export async function changeIndicator(tx: Tx, agreementId: string, id: string, input: IndicatorInput): Promise<void> {
-  const draft = await draftFor(tx, agreementId)
-  const row = drafted(draft, id, input.version)
-  await saveChanged(tx, draft, row, await fieldsOf(tx, draft, id, input))
+  const draft = await lockAgreementDraft(tx, agreementId)
+  const row = requireDraftIndicator(draft, id, input.version)
+  await saveChanged(tx, draft, row, await buildValidatedColumns(tx, draft, id, input))
 }
 
 /**
  * Sets a draft indicator's period targets, formula and roll-up method.
  * @throws Refusal invalid, with each error on its field.
  */
-export async function setMeasurement(tx: Tx, agreementId: string, id: string, input: MeasurementInput): Promise<void> {
-  const draft = await draftFor(tx, agreementId)
-  const row = drafted(draft, id, input.version)
+export async function setIndicatorMeasurement(tx: Tx, agreementId: string, id: string, input: MeasurementInput): Promise<void> {
+  const draft = await lockAgreementDraft(tx, agreementId)
+  const row = requireDraftIndicator(draft, id, input.version)
   if (row.direction === 'yes-no') throw conflict('agreement.problem.notMeasured')
-  const problems = measurementProblems(input, row, draft.agreement.scale)
+  const problems = validateMeasurement(input, row, draft.agreement.scale)
   if (problems.length > 0) throw invalid(problems)
-  await saveChanged(tx, draft, row, measurementOf(input))
+  await saveChanged(tx, draft, row, buildMeasurementColumns(input))
 }
 
 /** Sets only a draft indicator's roll-up method, which the user chooses when cascading the indicator. */
-export const setRollUp = (tx: Tx, row: IndicatorTable, rollUp: RollUp) => changeInDraft(tx, row, {rollUp})
+export const setRollUp = (tx: Tx, row: IndicatorTable, rollUp: RollUpMethod) => updateDraftIndicator(tx, row, {rollUp})
 
-export async function changeInDraft(
+export async function updateDraftIndicator(
   tx: Tx,
   {agreementId, id, version}: IndicatorTable,
   fields: Partial<IndicatorTable>,
 ) {
-  const draft = await draftFor(tx, agreementId)
-  await saveChanged(tx, draft, drafted(draft, id, version), fields)
+  const draft = await lockAgreementDraft(tx, agreementId)
+  await saveChanged(tx, draft, requireDraftIndicator(draft, id, version), fields)
 }
 
-async function saveChanged(tx: Tx, draft: Draft, row: IndicatorTable, fields: Partial<IndicatorTable>): Promise<void> {
+async function saveChanged(tx: Tx, draft: AgreementDraft, row: IndicatorTable, fields: Partial<IndicatorTable>): Promise<void> {
   const changed = {...row, ...fields, version: row.version + 1}
-  const problems = fields.rollUp ? sumProblems(changed, 'rollUp') : []
+  const problems = fields.rollUp ? validateSumRollUp(changed, 'rollUp') : []
   if (problems.length > 0) throw invalid(problems)
-  await saveDraft(
+  await saveDraftIndicators(
     tx,
     draft,
     draft.indicators.map((each) => (each === row ? changed : each)),
   )
-  agreements.tell(tx, draft.agreement, 'indicator-changed', indicators.changed(row, fields))
+  agreements.tell(tx, draft.agreement, 'indicator-changed', indicatorEvents.changed(row, fields))
 }
 
 /**
  * Changes the official responsible for an indicator. The owner is not a signed term, so no new version is needed. An
  * open change is updated too, or signing it would restore the former owner.
  */
-export async function passIndicator(
+export async function reassignIndicatorOwner(
   tx: Tx,
   {agreementId, id}: Pick<IndicatorTable, 'agreementId' | 'id'>,
   ownerOfficialId: string | null,
   reason: string,
 ): Promise<void> {
   const agreement = await agreements.lockForUpdate(tx, agreementId, 'draft', null)
-  if (ownerOfficialId && (await departedAmong(tx.db, [ownerOfficialId], tx.today)).size > 0)
+  if (ownerOfficialId && (await findDepartedOfficialIds(tx.db, [ownerOfficialId], tx.today)).size > 0)
     throw invalidField('owner', 'appraisal.problem.departed')
   const withOwner = (row: IndicatorTable) => (row.id === id ? {...row, ownerOfficialId, version: row.version + 1} : row)
-  const stored = (await indicatorsOf(tx.db, agreementId)).find((row) => row.id === id)
-  const change = await openChange(tx.db, agreementId)
-  const edition = change && editionAfter(change)
+  const stored = (await listAgreementIndicators(tx.db, agreementId)).find((row) => row.id === id)
+  const change = await findOpenAgreementChange(tx.db, agreementId)
+  const edition = change && getEditionAfterChange(change)
   const row = orNotFound(stored ?? edition?.indicators.find((each) => each.id === id))
   if (stored) await overwriteIndicator(tx.db, withOwner(stored))
   if (change && edition)
-    await changes.update(tx, change, {
+    await agreementChanges.update(tx, change, {
       newEdition: JSON.stringify({...edition, indicators: edition.indicators.map(withOwner)}),
     })
-  agreements.tell(tx, agreement, 'indicator-changed', {...indicators.changed(row, {ownerOfficialId}), reason})
+  agreements.tell(tx, agreement, 'indicator-changed', {...indicatorEvents.changed(row, {ownerOfficialId}), reason})
 }
 
 export async function removeIndicator(tx: Tx, agreementId: string, id: string, version: number): Promise<void> {
-  const draft = await draftFor(tx, agreementId)
-  const row = drafted(draft, id, version)
-  await saveDraft(
+  const draft = await lockAgreementDraft(tx, agreementId)
+  const row = requireDraftIndicator(draft, id, version)
+  await saveDraftIndicators(
     tx,
     draft,
     draft.indicators.filter((each) => each !== row),
@@ -190,26 +190,26 @@ export async function removeIndicator(tx: Tx, agreementId: string, id: string, v
   // If HR removes a cascaded indicator, the cascade itself is withdrawn. If the agreement's own party removes it, the
   // omission shows as a deviation.
   if (row.parentId && can(tx.ability, 'verify', 'Agreement', draft.agreement))
-    await deleteAsked(tx.db, agreementId, row.parentId)
-  agreements.tell(tx, draft.agreement, 'indicator-removed', {before: indicators.fieldsOf(row)})
+    await deleteCascadedWeight(tx.db, agreementId, row.parentId)
+  agreements.tell(tx, draft.agreement, 'indicator-removed', {before: indicatorEvents.fieldsOf(row)})
 }
 
 /** Sets the weights of all indicators, which must add up to 100. @throws Refusal invalid at the last weight */
-export async function weighIndicators(
+export async function setIndicatorWeights(
   tx: Tx,
   agreementId: string,
   weights: ReadonlyMap<string, number>,
   version: string,
 ): Promise<void> {
-  const draft = await draftFor(tx, agreementId)
-  if (weighedVersion(draft.indicators) !== version) throw conflict('refusal.changed')
+  const draft = await lockAgreementDraft(tx, agreementId)
+  if (buildWeightsVersionToken(draft.indicators) !== version) throw conflict('refusal.changed')
   const rows = draft.indicators.map((row) => {
     const weight = weights.get(row.id) ?? row.weight
     return weight === row.weight ? row : {...row, weight, version: row.version + 1}
   })
-  const problem = notWholeAt(rows, weightsTotal(rows))
+  const problem = validateWeightsTotal(rows, weightsTotal(rows))
   if (problem) throw invalid([problem])
-  await saveDraft(tx, draft, rows)
+  await saveDraftIndicators(tx, draft, rows)
   const formatWeights = (all: readonly IndicatorTable[]) => all.map(({weight}) => formatWeight(weight)).join(' / ')
   const before = {weight: formatWeights(draft.indicators)}
   const after = {weight: formatWeights(rows)}
@@ -217,19 +217,19 @@ export async function weighIndicators(
 }
 
 /** Builds a token from the indicators' IDs and versions, with which the weights form detects concurrent changes. */
-export const weighedVersion = (rows: readonly IndicatorTable[]): string =>
+export const buildWeightsVersionToken = (rows: readonly IndicatorTable[]): string =>
   rows.map(({id, version}) => `${id.slice(-6)}${version}`).join('.')
 
-export function notWholeAt(rows: readonly Pick<IndicatorTable, 'id'>[], total: number): Problem | null {
+export function validateWeightsTotal(rows: readonly Pick<IndicatorTable, 'id'>[], total: number): Problem | null {
   const last = rows.at(-1)
-  if (total === wholeWeight || !last) return null
-  const key = total < wholeWeight ? 'underWhole' : 'overWhole'
-  const off = formatWeight(Math.abs(wholeWeight - total))
+  if (total === fullWeight || !last) return null
+  const key = total < fullWeight ? 'underWhole' : 'overWhole'
+  const off = formatWeight(Math.abs(fullWeight - total))
   return {
     field: `weight-${last.id}`,
     message: {
       key: `agreement.problem.${key}`,
-      values: {total: formatWeight(total), [total < wholeWeight ? 'lacks' : 'over']: off},
+      values: {total: formatWeight(total), [total < fullWeight ? 'lacks' : 'over']: off},
     },
   }
 }
@@ -239,22 +239,22 @@ export function notWholeAt(rows: readonly Pick<IndicatorTable, 'id'>[], total: n
  * The editable terms of a new agreement, or of a change to a signed agreement. The signed indicators stay unchanged
  * until both parties sign the change. `agreement` carries the draft's scale and periods.
  */
-export type Draft = {agreement: AgreementTable; change: AgreementChangeTable | null; indicators: IndicatorTable[]}
+export type AgreementDraft = {agreement: AgreementTable; change: AgreementChangeTable | null; indicators: IndicatorTable[]}
 
 /** Loads an agreement's own terms as a draft, for editing before signature or for correcting a transcription error. */
-export async function asDraft(db: Reader, agreement: AgreementTable): Promise<Draft> {
-  return {agreement, change: null, indicators: await indicatorsOf(db, agreement.id)}
+export async function loadAgreementAsDraft(db: Reader, agreement: AgreementTable): Promise<AgreementDraft> {
+  return {agreement, change: null, indicators: await listAgreementIndicators(db, agreement.id)}
 }
 
 /**
  * Loads an agreement's current draft, which is the unsigned agreement or its draft change. Returns null if nothing is
  * being drafted.
  */
-export async function draftOf(db: Reader, agreement: AgreementTable): Promise<Draft | null> {
-  if (agreement.state === 'draft') return asDraft(db, agreement)
-  const change = await openChange(db, agreement.id)
+export async function findAgreementDraft(db: Reader, agreement: AgreementTable): Promise<AgreementDraft | null> {
+  if (agreement.state === 'draft') return loadAgreementAsDraft(db, agreement)
+  const change = await findOpenAgreementChange(db, agreement.id)
   if (change?.state !== 'draft') return null
-  const {scale, periods, indicators} = editionAfter(change)
+  const {scale, periods, indicators} = getEditionAfterChange(change)
   return {agreement: {...agreement, scale, periods: JSON.stringify(periods)}, change, indicators}
 }
 
@@ -262,10 +262,10 @@ export async function draftOf(db: Reader, agreement: AgreementTable): Promise<Dr
  * Locks an agreement and returns its current draft, for a user who may edit it.
  * @throws Refusal not-found or forbidden; conflict if nothing is being drafted.
  */
-export async function draftFor(tx: Tx, id: string): Promise<Draft> {
+export async function lockAgreementDraft(tx: Tx, id: string): Promise<AgreementDraft> {
   const agreement = await agreements.lockForUpdate(tx, id, 'draft', null)
-  if (isBeingCorrected(tx, id)) return asDraft(tx.db, agreement)
-  const draft = await draftOf(tx.db, agreement)
+  if (isBeingCorrected(tx, id)) return loadAgreementAsDraft(tx.db, agreement)
+  const draft = await findAgreementDraft(tx.db, agreement)
   if (!draft) throw conflict('agreement.problem.notADraft')
   return draft
 }
@@ -275,11 +275,11 @@ export async function draftFor(tx: Tx, id: string): Promise<Draft> {
  * results.
  * @throws Refusal conflict.
  */
-export async function assertResultsFit(db: Reader, agreementId: string, rows: readonly IndicatorTable[]) {
-  const entered = (await resultsOf(db, agreementId)).filter(
+export async function assertResultTypesUnchanged(db: Reader, agreementId: string, rows: readonly IndicatorTable[]) {
+  const entered = (await listAgreementResults(db, agreementId)).filter(
     ({value, assessedValue}) => (assessedValue ?? value) !== null,
   )
-  for (const {id, name, direction} of await indicatorsOf(db, agreementId)) {
+  for (const {id, name, direction} of await listAgreementIndicators(db, agreementId)) {
     const switches = rows.some((row) => row.id === id && (row.direction === 'yes-no') !== (direction === 'yes-no'))
     if (switches && entered.some(({indicatorId}) => indicatorId === id))
       throw new Refusal('conflict', {key: 'agreement.problem.resultsDoNotFit', values: {name}})
@@ -290,16 +290,16 @@ export async function assertResultsFit(db: Reader, agreementId: string, rows: re
  * Replaces a draft's indicators, and numbers them in the given order.
  * @throws Refusal conflict if a removed indicator is cascaded to a lower agreement.
  */
-export async function saveDraft(
+export async function saveDraftIndicators(
   tx: Tx,
-  {agreement, change, indicators}: Draft,
+  {agreement, change, indicators}: AgreementDraft,
   wanted: IndicatorTable[],
 ): Promise<void> {
   const edited = wanted.filter((row) => !indicators.includes(row))
-  await assertResultsFit(tx.db, agreement.id, edited)
+  await assertResultTypesUnchanged(tx.db, agreement.id, edited)
   const rows = wanted.map((row, at) => (row.number === at + 1 ? row : {...row, number: at + 1}))
   if (change) {
-    await changes.update(tx, change, {newEdition: JSON.stringify(editionOf(agreement, rows))})
+    await agreementChanges.update(tx, change, {newEdition: JSON.stringify(buildAgreementEdition(agreement, rows))})
     return
   }
   const before = new Map(indicators.map((row) => [row.id, row]))
@@ -310,7 +310,7 @@ export async function saveDraft(
   )
   for (const {id} of indicators) {
     if (rows.some((row) => row.id === id)) continue
-    if (await isCarried(tx.db, id)) throw conflict('agreement.problem.carried')
+    if (await isIndicatorCascaded(tx.db, id)) throw conflict('agreement.problem.carried')
     await deleteIndicator(tx.db, id)
   }
 }

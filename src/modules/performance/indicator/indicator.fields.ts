@@ -1,14 +1,14 @@
 // The fields of an indicator, and those of its result for a period.
-import {field, type Versioned} from '#web'
-import {answer, choice} from '#web/fields'
-import {oneUnit, valuePlaces, weightPlaces, wholeWeight} from '../decimal.ts'
-import {decimal, optionalDecimal} from '../decimal-field.ts'
+import {field, type VersionedInput} from '#web'
+import {optionalYesNo, choice} from '#web/fields'
+import {indicatorValueScale, valuePlaces, weightPlaces, fullWeight} from '../decimal.ts'
+import {requiredDecimal, optionalDecimal} from '../decimal-field.ts'
 import type {IndicatorTable} from '../tables.ts'
-import type {Basis} from './figures.ts'
-import {directions} from './indicator.ts'
-import type {Fraction} from './measurement.ts'
+import type {ResultCalculationBasis} from './figures.ts'
+import {indicatorDirections} from './indicator.ts'
+import type {IndicatorFraction} from './measurement.ts'
 
-export const weightSchema = decimal({places: weightPlaces, min: 1, max: wholeWeight})
+export const weightSchema = requiredDecimal({places: weightPlaces, min: 1, max: fullWeight})
 
 const valueSchema = optionalDecimal({places: valuePlaces})
 
@@ -24,13 +24,13 @@ export const indicatorFields = {
       kind: 'radios',
       help: 'agreement.field.targetsHelp',
       options: (t) =>
-        directions.map((value) => ({
+        indicatorDirections.map((value) => ({
           value,
           label: t(`agreement.direction.${value}`),
           help: t(`agreement.directionHelp.${value}`),
         })),
     },
-    choice(directions),
+    choice(indicatorDirections),
   ),
   target1: target,
   target2: target,
@@ -41,36 +41,36 @@ export const indicatorFields = {
   evidence: field.textarea(2000, {optional: true, rows: 2}),
   owner: field.text(255, {optional: true, help: 'agreement.field.ownerHelp'}),
 }
-export type IndicatorInput = Versioned<typeof indicatorFields>
+export type IndicatorInput = VersionedInput<typeof indicatorFields>
 
-const answered = field.parsedBy(
+const yesNoValueField = field.parsedBy(
   field.radios(['yes', 'no'], 'layout', {optional: true}),
-  answer().transform((yes) => (yes === null ? null : yes ? oneUnit : 0)),
+  optionalYesNo().transform((yes) => (yes === null ? null : yes ? indicatorValueScale : 0)),
 )
 
-const measured = (measure: string) =>
+const numericValueField = (measure: string) =>
   field.custom(
     {kind: 'text', label: 'agreement.field.valueIn', values: {measure}, optional: true, width: 'medium', max: 40},
     valueSchema,
   )
 
-const part = (name: string, values: Record<string, string>, min: number) =>
+const fractionPartField = (name: string, values: Record<string, string>, min: number) =>
   field.custom(
     {kind: 'text', label: `agreement.field.${name}Of`, values, optional: true, width: 'medium', max: 40},
     optionalDecimal({places: valuePlaces, min}),
   )
 
-export const fractionFields = ({numerator, denominator}: Pick<Fraction, 'numerator' | 'denominator'>) => ({
-  numerator: part('numerator', {name: numerator}, 0),
-  denominator: part('denominator', {name: denominator}, 1),
+export const fractionFields = ({numerator, denominator}: Pick<IndicatorFraction, 'numerator' | 'denominator'>) => ({
+  numerator: fractionPartField('numerator', {name: numerator}, 0),
+  denominator: fractionPartField('denominator', {name: denominator}, 1),
 })
 
 /**
  * Builds the form fields for a result's value and note. The value is numeric unless the given indicator is of the
  * yes-or-no type.
  */
-export const resultFields = (indicator?: IndicatorTable) => ({
-  value: indicator?.direction === 'yes-no' ? answered : measured(indicator?.measure ?? ''),
+export const indicatorResultFields = (indicator?: IndicatorTable) => ({
+  value: indicator?.direction === 'yes-no' ? yesNoValueField : numericValueField(indicator?.measure ?? ''),
   note: field.textarea(8000, {
     label: 'agreement.field.resultNote',
     help: 'agreement.field.resultNoteHelp',
@@ -80,4 +80,4 @@ export const resultFields = (indicator?: IndicatorTable) => ({
 
 export const notDueField: field.Field<boolean | null> = field.checkbox({help: 'agreement.field.notDueHelp'})
 
-export type ResultInput = Versioned<ReturnType<typeof resultFields>> & Partial<Basis> & {notDue?: boolean | null}
+export type IndicatorResultInput = VersionedInput<ReturnType<typeof indicatorResultFields>> & Partial<ResultCalculationBasis> & {notDue?: boolean | null}

@@ -3,7 +3,7 @@ import {type Ability, type Reader, translator, visible, type Writer, withEvents}
 import {fullName} from '#thai'
 import {visibleAgreementIds} from '../agreement/agreement.store.ts'
 import {agreementSubject} from '../agreement/agreement.ts'
-import {targetsText} from '../agreement/change.ts'
+import {formatIndicatorTargets} from '../agreement/change.ts'
 import {formatWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {fractionText, periodTargetsText} from './measurement.ts'
@@ -12,7 +12,7 @@ import {fractionText, periodTargetsText} from './measurement.ts'
  * Describes indicators for the audit trail. `saveDraftIndicators` writes the rows, because a signed agreement's draft
  * indicators are stored in its change instead.
  */
-export const indicators = withEvents('indicator', {
+export const indicatorEvents = withEvents('indicator', {
   subject: agreementSubject,
   of: 'agreementId',
   event: 'performance.agreement',
@@ -20,7 +20,7 @@ export const indicators = withEvents('indicator', {
   known: ['name'],
   say: {
     weight: formatWeight,
-    targets: (_, row) => targetsText(row, translator('th')),
+    targets: (_, row) => formatIndicatorTargets(row, translator('th')),
     periodTargets: (_, row) => periodTargetsText(row, translator('th')),
     fraction: (_, row) => fractionText(row, translator('th')),
   },
@@ -30,7 +30,7 @@ export const indicators = withEvents('indicator', {
 })
 
 /** The indicators of an agreement, in order. */
-export const indicatorsOf = (db: Reader, agreementId: string): Promise<IndicatorTable[]> =>
+export const listAgreementIndicators = (db: Reader, agreementId: string): Promise<IndicatorTable[]> =>
   db
     .selectFrom('indicator')
     .selectAll()
@@ -43,7 +43,7 @@ export const indicatorsOf = (db: Reader, agreementId: string): Promise<Indicator
  * Builds the query for the indicators that the user may read: those in readable agreements, and those the user is
  * responsible for.
  */
-const readable = (db: Reader, ability: Ability) =>
+const selectReadableIndicators = (db: Reader, ability: Ability) =>
   db
     .selectFrom('indicator')
     .where((where) =>
@@ -53,10 +53,10 @@ const readable = (db: Reader, ability: Ability) =>
       ]),
     )
 
-export const visibleIndicator = (db: Reader, ability: Ability, id: string): Promise<IndicatorTable | undefined> =>
-  readable(db, ability).selectAll('indicator').where('indicator.id', '=', id).executeTakeFirst()
+export const findVisibleIndicator = (db: Reader, ability: Ability, id: string): Promise<IndicatorTable | undefined> =>
+  selectReadableIndicators(db, ability).selectAll('indicator').where('indicator.id', '=', id).executeTakeFirst()
 
-export const visibleIndicatorIds = (db: Reader, ability: Ability) => readable(db, ability).select('indicator.id')
+export const visibleIndicatorIds = (db: Reader, ability: Ability) => selectReadableIndicators(db, ability).select('indicator.id')
 
 export const insertIndicators = async (db: Writer, rows: IndicatorTable[]): Promise<void> => {
   if (rows.length > 0) await db.insertInto('indicator').values(rows).execute()
@@ -66,7 +66,7 @@ export const overwriteIndicator = (db: Writer, {id, ...row}: IndicatorTable) =>
   db.updateTable('indicator').set(row).where('id', '=', id).execute()
 
 /** Returns true if this indicator is cascaded to a lower agreement that is not cancelled. */
-export const isCarried = async (db: Reader, id: string): Promise<boolean> =>
+export const isIndicatorCascaded = async (db: Reader, id: string): Promise<boolean> =>
   (await db
     .selectFrom('indicator')
     .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
@@ -84,7 +84,7 @@ export async function deleteIndicator(db: Writer, id: string): Promise<void> {
 }
 
 /** Lists the name and responsible official of every indicator in a unit's agreements, across all years. */
-export const ownersInUnit = (db: Reader, unitId: string) =>
+export const listUnitIndicatorOwners = (db: Reader, unitId: string) =>
   db
     .selectFrom('indicator')
     .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
@@ -98,7 +98,7 @@ export async function indicatorNames(db: Reader, ids: string[]): Promise<Map<str
 }
 
 /** Loads the names of the officials responsible for these indicators, by official ID. */
-export async function ownersOf(db: Reader, rows: readonly Pick<IndicatorTable, 'ownerOfficialId'>[]) {
+export async function loadIndicatorOwnerNames(db: Reader, rows: readonly Pick<IndicatorTable, 'ownerOfficialId'>[]) {
   const ids = [...new Set(rows.flatMap(({ownerOfficialId}) => ownerOfficialId ?? []))]
   if (ids.length === 0) return new Map<string, string>()
   const found = await db
@@ -113,7 +113,7 @@ export async function ownersOf(db: Reader, rows: readonly Pick<IndicatorTable, '
  * Lists the indicators for which an official is responsible, as their owner or through the official's own agreement.
  * Only agreements in force count, latest year first.
  */
-export async function indicatorsOwned(db: Reader, ability: Ability, officialId: string) {
+export async function listOwnedIndicators(db: Reader, ability: Ability, officialId: string) {
   const own = await db.selectFrom('agreement').select('id').where('officialId', '=', officialId).execute()
   const ids = own.map(({id}) => id)
   return db

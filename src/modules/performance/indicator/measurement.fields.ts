@@ -1,24 +1,24 @@
 // The fields that say how an indicator is measured: the targets of each period, and its numerator and denominator.
 
 import type {Problem} from '#lib'
-import {field, type Versioned} from '#web'
-import {rollUps} from '../cascade/roll-up.ts'
+import {field, type VersionedInput} from '#web'
+import {rollUpMethods} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
-import type {Scale} from '../framework/framework.ts'
+import type {AgreementScale} from '../framework/framework.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {indicatorFields} from './indicator.fields.ts'
-import {targetNames, targetProblems} from './indicator.ts'
-import {fractionOf, multipliers, periodTargetsOf, storedPeriodTargets} from './measurement.ts'
+import {targetFieldNames, validateIndicatorTargets} from './indicator.ts'
+import {parseIndicatorFraction, fractionMultipliers, parsePeriodTargets, serialisePeriodTargets} from './measurement.ts'
 import {levelPoints} from './score.ts'
 
 /** A row's key is the months of a period and the level, as in `6-1`. */
-const keyOf = (period: number | string, level: number): string => `${period}-${level + 1}`
+const buildRowKey = (period: number | string, level: number): string => `${period}-${level + 1}`
 
-export const periodTargetName = (period: number | string, level: number): string => `target-${keyOf(period, level)}`
+export const periodTargetName = (period: number | string, level: number): string => `target-${buildRowKey(period, level)}`
 
-export const periodTargetRows = (periods: readonly number[], scale: Scale) =>
+export const periodTargetRows = (periods: readonly number[], scale: AgreementScale) =>
   field.rows({
-    keys: periods.flatMap((period) => levelPoints[scale].map((_, level) => keyOf(period, level))),
+    keys: periods.flatMap((period) => levelPoints[scale].map((_, level) => buildRowKey(period, level))),
     nameOf: (_, key) => `target-${key}`,
     fieldsOf(key) {
       const [months = '', level = ''] = key.split('-')
@@ -32,23 +32,23 @@ export const measurementFields = {
   targets: periodTargetRows([], '1-5'),
   numeratorName: field.text(255, {optional: true, help: 'agreement.field.numeratorNameHelp'}),
   denominatorName: field.text(255, {optional: true, help: 'agreement.field.denominatorNameHelp'}),
-  multiplier: field.radios(multipliers, 'agreement.multiplier', {optional: true}),
-  rollUp: field.select(rollUps, 'agreement.rolledUp', {
+  multiplier: field.radios(fractionMultipliers, 'agreement.multiplier', {optional: true}),
+  rollUp: field.select(rollUpMethods, 'agreement.rolledUp', {
     optional: true,
     label: 'agreement.field.combining',
     help: 'agreement.field.combiningHelp',
     blank: 'agreement.measurement.ownFigure',
   }),
 }
-export type MeasurementInput = Versioned<typeof measurementFields>
+export type MeasurementInput = VersionedInput<typeof measurementFields>
 
 const byPeriod = (rows: MeasurementInput['targets']) => [...Map.groupBy(rows, ({key}) => key.split('-')[0] ?? '')]
 
-export function measurementProblems(input: Partial<MeasurementInput>, row: IndicatorTable, scale: Scale): Problem[] {
+export function validateMeasurement(input: Partial<MeasurementInput>, row: IndicatorTable, scale: AgreementScale): Problem[] {
   const inTargets = byPeriod(input.targets ?? []).flatMap(([period, levels]) => {
-    const typed = Object.fromEntries(levels.map(({target}, level) => [targetNames[level], target]))
-    return targetProblems({direction: row.direction, ...typed}, scale).map(({field: name, message}) => ({
-      field: periodTargetName(period, targetNames.indexOf(name as never)),
+    const typed = Object.fromEntries(levels.map(({target}, level) => [targetFieldNames[level], target]))
+    return validateIndicatorTargets({direction: row.direction, ...typed}, scale).map(({field: name, message}) => ({
+      field: periodTargetName(period, targetFieldNames.indexOf(name as never)),
       message,
     }))
   })
@@ -58,21 +58,21 @@ export function measurementProblems(input: Partial<MeasurementInput>, row: Indic
 }
 
 /** Converts the measurement form's validated input to indicator columns. */
-export function measurementOf(input: MeasurementInput): Pick<IndicatorTable, 'periodTargets' | 'fraction' | 'rollUp'> {
+export function buildMeasurementColumns(input: MeasurementInput): Pick<IndicatorTable, 'periodTargets' | 'fraction' | 'rollUp'> {
   const {prorated, numeratorName: numerator, denominatorName: denominator} = input
   const own = byPeriod(input.targets)
     .map(([period, levels]) => [period, levels.flatMap(({target}) => target ?? [])] as const)
     .filter(([, targets]) => targets.length > 0)
   return {
-    periodTargets: storedPeriodTargets({prorated, own: Object.fromEntries(own)}),
+    periodTargets: serialisePeriodTargets({prorated, own: Object.fromEntries(own)}),
     rollUp: input.rollUp,
     fraction: numerator && JSON.stringify({numerator, denominator, multiplier: Number(input.multiplier)}),
   }
 }
 
-export function measurementValues(row: IndicatorTable) {
-  const {prorated, own} = periodTargetsOf(row)
-  const {numerator, denominator, multiplier = 100} = fractionOf(row) ?? {}
+export function buildMeasurementFormValues(row: IndicatorTable) {
+  const {prorated, own} = parsePeriodTargets(row)
+  const {numerator, denominator, multiplier = 100} = parseIndicatorFraction(row) ?? {}
   const targets = Object.entries(own).flatMap(([period, levels]) =>
     levels.map((target, level) => [periodTargetName(period, level), formatValue(target)]),
   )

@@ -1,11 +1,11 @@
 // How an indicator is measured in each period: the targets that hold then, and the fraction that gives its result.
 import type {Translate} from '#core'
 import {readJson} from '#lib'
-import {formatValue, oneUnit, roundedOver, timesOver} from '../decimal.ts'
+import {formatValue, indicatorValueScale, divideBigIntRounded, multiplyDivideRounded} from '../decimal.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 /** The period of a whole year, in months. */
-export const wholeYear = 12
+export const fullYearPeriod = 12
 
 /**
  * An indicator's targets for interim periods. `own` holds explicit targets, keyed by the period's length in months. If
@@ -13,32 +13,32 @@ export const wholeYear = 12
  */
 export type PeriodTargets = {prorated: boolean; own: Record<string, number[]>}
 
-export const multipliers = ['100', '1', '1000', '100000'] as const
+export const fractionMultipliers = ['100', '1', '1000', '100000'] as const
 
 /**
  * An indicator's formula, with the labels of its numerator and denominator. The result is numerator / denominator *
  * multiplier.
  */
-export type Fraction = {numerator: string; denominator: string; multiplier: number}
+export type IndicatorFraction = {numerator: string; denominator: string; multiplier: number}
 
-export type Targeted = Pick<IndicatorTable, 'direction' | 'targets' | 'periodTargets'>
+export type IndicatorTargetColumns = Pick<IndicatorTable, 'direction' | 'targets' | 'periodTargets'>
 
-export const targetsOf = ({targets}: Pick<IndicatorTable, 'targets'>): number[] => readJson(targets)
+export const parseYearlyTargets = ({targets}: Pick<IndicatorTable, 'targets'>): number[] => readJson(targets)
 
-export const periodTargetsOf = ({direction, periodTargets}: Targeted): PeriodTargets =>
+export const parsePeriodTargets = ({direction, periodTargets}: IndicatorTargetColumns): PeriodTargets =>
   periodTargets === null || direction === 'yes-no' ? {prorated: false, own: {}} : readJson<PeriodTargets>(periodTargets)
 
-export const storedPeriodTargets = ({prorated, own}: PeriodTargets): string | null =>
+export const serialisePeriodTargets = ({prorated, own}: PeriodTargets): string | null =>
   prorated || Object.keys(own).length > 0 ? JSON.stringify({prorated, own}) : null
 
-export const fractionOf = ({direction, fraction}: Pick<IndicatorTable, 'direction' | 'fraction'>): Fraction | null =>
-  fraction === null || direction === 'yes-no' ? null : readJson<Fraction>(fraction)
+export const parseIndicatorFraction = ({direction, fraction}: Pick<IndicatorTable, 'direction' | 'fraction'>): IndicatorFraction | null =>
+  fraction === null || direction === 'yes-no' ? null : readJson<IndicatorFraction>(fraction)
 
 /**
  * Fills missing measurement columns with null. Agreement versions and submitted reports store indicators as JSON, and
  * older JSON lacks these columns.
  */
-export const withMeasurement = (row: IndicatorTable): IndicatorTable => ({
+export const withMeasurementDefaults = (row: IndicatorTable): IndicatorTable => ({
   ...row,
   previousId: row.previousId ?? null,
   periodTargets: row.periodTargets ?? null,
@@ -50,46 +50,46 @@ export const withMeasurement = (row: IndicatorTable): IndicatorTable => ({
  * Returns the targets against which a period's result is scored: the period's own targets, or else the yearly targets,
  * prorated if so agreed.
  */
-export function targetsIn(row: Targeted, period: number): number[] {
-  const {prorated, own} = periodTargetsOf(row)
-  return own[period] ?? targetsOf(row).map((target) => (prorated ? timesOver(target, period, wholeYear) : target))
+export function getTargetsForPeriod(row: IndicatorTargetColumns, period: number): number[] {
+  const {prorated, own} = parsePeriodTargets(row)
+  return own[period] ?? parseYearlyTargets(row).map((target) => (prorated ? multiplyDivideRounded(target, period, fullYearPeriod) : target))
 }
 
 /** Returns true if an interim period is scored against the full-year targets. */
-export function usesYearTargets(row: Targeted, period: number): boolean {
-  const {prorated, own} = periodTargetsOf(row)
-  return row.direction !== 'yes-no' && period < wholeYear && !prorated && !own[period]
+export function usesYearTargets(row: IndicatorTargetColumns, period: number): boolean {
+  const {prorated, own} = parsePeriodTargets(row)
+  return row.direction !== 'yes-no' && period < fullYearPeriod && !prorated && !own[period]
 }
 
 /**
  * Divides `a` by `b` and rounds to two decimals, so that the displayed value is the scored value. It keeps four
  * decimals if any target has more than two.
  */
-export function calculatedValue(row: Targeted, a: bigint, b: bigint): number {
-  const hundredth = oneUnit / 100
-  const targets = [...targetsOf(row), ...Object.values(periodTargetsOf(row).own).flat()]
+export function divideToTargetPrecision(row: IndicatorTargetColumns, a: bigint, b: bigint): number {
+  const hundredth = indicatorValueScale / 100
+  const targets = [...parseYearlyTargets(row), ...Object.values(parsePeriodTargets(row).own).flat()]
   const step = targets.every((target) => target % hundredth === 0) ? hundredth : 1
-  return roundedOver(a, b * BigInt(step)) * step
+  return divideBigIntRounded(a, b * BigInt(step)) * step
 }
 
-export const fractionValue = (row: Targeted, {multiplier}: Fraction, numerator: number, denominator: number): number =>
-  calculatedValue(row, BigInt(numerator) * BigInt(multiplier * oneUnit), BigInt(denominator))
+export const calculateFractionValue = (row: IndicatorTargetColumns, {multiplier}: IndicatorFraction, numerator: number, denominator: number): number =>
+  divideToTargetPrecision(row, BigInt(numerator) * BigInt(multiplier * indicatorValueScale), BigInt(denominator))
 
-const listed = (targets: readonly number[]): string => targets.map(formatValue).join(' / ')
+const joinTargets = (targets: readonly number[]): string => targets.map(formatValue).join(' / ')
 
 /** Formats a period's targets, with a note if they are the full-year targets. */
-export function targetsInText(row: Targeted, period: number, t: Translate): string {
+export function formatTargetsForPeriod(row: IndicatorTargetColumns, period: number, t: Translate): string {
   if (row.direction === 'yes-no') return t('agreement.direction.yes-no')
-  const targets = listed(targetsIn(row, period))
+  const targets = joinTargets(getTargetsForPeriod(row, period))
   return usesYearTargets(row, period) ? t('agreement.measurement.ofYear', {targets}) : targets
 }
 
 /** Describes an indicator's period targets. Returns an empty string if every period uses the yearly targets. */
-export function periodTargetsText(row: Targeted, t: Translate): string {
-  const {prorated, own} = periodTargetsOf(row)
+export function periodTargetsText(row: IndicatorTargetColumns, t: Translate): string {
+  const {prorated, own} = parsePeriodTargets(row)
   return [
     ...Object.entries(own).map(([months, targets]) =>
-      t('agreement.measurement.ofPeriod', {months, targets: listed(targets)}),
+      t('agreement.measurement.ofPeriod', {months, targets: joinTargets(targets)}),
     ),
     ...(prorated ? [t('agreement.measurement.byMonths')] : []),
   ].join('; ')
@@ -97,7 +97,7 @@ export function periodTargetsText(row: Targeted, t: Translate): string {
 
 /** Describes an indicator's formula. Returns an empty string if the result is not a fraction. */
 export function fractionText(row: Pick<IndicatorTable, 'direction' | 'fraction'>, t: Translate): string {
-  const fraction = fractionOf(row)
+  const fraction = parseIndicatorFraction(row)
   return fraction ? t('agreement.measurement.formula', fraction) : ''
 }
 
@@ -112,7 +112,7 @@ export const rollUpText = ({direction, rollUp}: IndicatorTable, t: Translate): s
  * Returns a note that a result was entered by hand although the agreement specifies a roll-up, or otherwise an empty
  * string.
  */
-export const typedText = (row: IndicatorTable, result: IndicatorResultTable | undefined, t: Translate): string =>
+export const formatManualEntryNote = (row: IndicatorTable, result: IndicatorResultTable | undefined, t: Translate): string =>
   rollUpText(row, t) && result?.value != null && !result.rollUp ? t('agreement.measurement.typed') : ''
 
 /** Describes an indicator's period targets, formula and roll-up method, with one line for each that is set. */

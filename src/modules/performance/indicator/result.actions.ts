@@ -3,49 +3,49 @@ import {conflict, forbidden, invalid, orNotFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {agreements} from '../agreement/agreement.store.ts'
-import {isInForce} from '../agreement/agreement.ts'
+import {isAgreementInForce} from '../agreement/agreement.ts'
 import {formatScore} from '../decimal.ts'
-import {resultProblems} from '../report/grid.ts'
-import {lockedReport, readGrid, reportsOf} from '../report/report.store.ts'
-import {hasBegun} from '../report/report.ts'
+import {validateIndicatorResult} from '../report/grid.ts'
+import {lockAgreementReport, loadResultGrid, listAgreementReports} from '../report/report.store.ts'
+import {hasReportingPeriodBegun} from '../report/report.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
-import {valueFrom} from './figures.ts'
-import type {ResultInput} from './indicator.fields.ts'
-import {visibleIndicator} from './indicator.store.ts'
-import {targetsIn} from './measurement.ts'
-import {lockedResult, results} from './result.store.ts'
-import {resultSubject} from './result.ts'
-import {scoreOf} from './score.ts'
+import {calculateResultValue} from './figures.ts'
+import type {IndicatorResultInput} from './indicator.fields.ts'
+import {findVisibleIndicator} from './indicator.store.ts'
+import {getTargetsForPeriod} from './measurement.ts'
+import {lockIndicatorResult, indicatorResultWriter} from './result.store.ts'
+import {indicatorResultSubject} from './result.ts'
+import {calculateIndicatorScore} from './score.ts'
 
-export const mayReport = (ability: Tx['ability'], agreement: AgreementTable, indicator: IndicatorTable): boolean =>
+export const canReportIndicator = (ability: Tx['ability'], agreement: AgreementTable, indicator: IndicatorTable): boolean =>
   can(ability, 'report', 'Agreement', agreement) || can(ability, 'report', 'Indicator', indicator)
 
 /**
  * Records an indicator's result for a period with its evidence, and scores it against that period's targets.
  * @throws Refusal not-found, forbidden or invalid; conflict if the period has not begun or its report is submitted.
  */
-export async function recordResult(
+export async function recordIndicatorResult(
   tx: Tx,
   indicatorId: string,
   period: number,
-  input: ResultInput,
+  input: IndicatorResultInput,
   evidence: readonly Upload[],
 ): Promise<void> {
-  const indicator = orNotFound(await visibleIndicator(tx.db, tx.ability, indicatorId))
+  const indicator = orNotFound(await findVisibleIndicator(tx.db, tx.ability, indicatorId))
   const agreement = await agreements.locked(tx, indicator.agreementId, null)
-  if (!mayReport(tx.ability, agreement, indicator)) throw forbidden()
-  await assertOpen(tx, agreement, period)
-  const row = (await readGrid(tx.db, agreement, period)).rows.find((each) => each.indicator.id === indicatorId)
+  if (!canReportIndicator(tx.ability, agreement, indicator)) throw forbidden()
+  await assertReportingPeriodOpen(tx, agreement, period)
+  const row = (await loadResultGrid(tx.db, agreement, period)).rows.find((each) => each.indicator.id === indicatorId)
   if (!row) throw conflict('agreement.problem.dropped')
-  const problems = resultProblems(row, input)
+  const problems = validateIndicatorResult(row, input)
   if (problems.length > 0) throw invalid(problems)
   const {direction} = indicator
   const {note} = input
-  const value = valueFrom(indicator, input)
+  const value = calculateResultValue(indicator, input)
   const score = input.notDue
     ? null
-    : scoreOf({scale: agreement.scale, direction, targets: targetsIn(indicator, period), value})
-  const before = await lockedResult(tx.db, indicatorId, period)
+    : calculateIndicatorScore({scale: agreement.scale, direction, targets: getTargetsForPeriod(indicator, period), value})
+  const before = await lockIndicatorResult(tx.db, indicatorId, period)
   if ((before?.version ?? 0) !== input.version) throw conflict('refusal.changed')
   const {id: agreementId, unitId} = agreement
   // A workbook may supply only the value. If the value is unchanged, keep the stored numerator, denominator and roll-up
@@ -67,16 +67,16 @@ export async function recordResult(
     score: score === null ? translator('th')('agreement.field.notDue') : formatScore(score),
   }
   const about = {unitId, after, ...(note !== null && {reason: note})}
-  const id = await results.put(tx, before, result, 'result-recorded', about)
+  const id = await indicatorResultWriter.put(tx, before, result, 'result-recorded', about)
   for (const {name, bytes, field} of evidence)
-    await storeFile(tx, {name, bytes, subject: resultSubject, subjectId: id, unitId, field})
+    await storeFile(tx, {name, bytes, subject: indicatorResultSubject, subjectId: id, unitId, field})
 }
 
 /** Checks that a period accepts results, which it does from its first day until its report is submitted. */
-export async function assertOpen(tx: Tx, agreement: AgreementTable, period: number): Promise<void> {
-  if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
-  const report = orNotFound(await lockedReport(tx.db, agreement.id, period))
+export async function assertReportingPeriodOpen(tx: Tx, agreement: AgreementTable, period: number): Promise<void> {
+  if (!isAgreementInForce(agreement)) throw conflict('agreement.problem.notSigned')
+  const report = orNotFound(await lockAgreementReport(tx.db, agreement.id, period))
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
-  if (!hasBegun(await reportsOf(tx.db, agreement.id), period, tx.today))
+  if (!hasReportingPeriodBegun(await listAgreementReports(tx.db, agreement.id), period, tx.today))
     throw conflict('agreement.problem.periodToCome')
 }

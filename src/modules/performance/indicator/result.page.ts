@@ -1,55 +1,55 @@
 import {can} from '#core'
-import type {ShownFile} from '#services/files'
+import type {FileView} from '#services/files'
 import {fiscalYearOf} from '#thai'
 import {type Column, fact, listPage, type PageReader, type PersonalReader, pageHead} from '#web'
-import type {NamedAgreement} from '../agreement/agreement.store.ts'
-import {isInForce} from '../agreement/agreement.ts'
-import {crumbsTo} from '../agreement/agreement-crumbs.ts'
-import {scoreShown} from '../agreement/agreements.page.ts'
-import {targetsText} from '../agreement/change.ts'
+import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
+import {isAgreementInForce} from '../agreement/agreement.ts'
+import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
+import {formatOptionalScore} from '../agreement/agreements.page.ts'
+import {formatIndicatorTargets} from '../agreement/change.ts'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
-import {gridPath} from '../report/grid.ts'
-import type {Outdated} from '../report/outdated.ts'
-import {hasBegun, type Progress, progressIn, reportBadge} from '../report/report.ts'
-import {differenceIn} from '../report/sources.ts'
+import {resultGridPath} from '../report/grid.ts'
+import type {OutdatedReport} from '../report/outdated.ts'
+import {hasReportingPeriodBegun, type IndicatorProgress, getReportProgress, reportBadge} from '../report/report.ts'
+import {describeUnreflectedSources} from '../report/sources.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {asAssessed} from './assessment.ts'
-import {fractionText, periodTargetsText, rollUpText, targetsInText, typedText} from './measurement.ts'
-import {mayReport} from './result.actions.ts'
-import {indicatorPath, indicatorsPath, resultPath} from './result.ts'
+import {withAssessedFigures} from './assessment.ts'
+import {fractionText, periodTargetsText, rollUpText, formatTargetsForPeriod, formatManualEntryNote} from './measurement.ts'
+import {canReportIndicator} from './result.actions.ts'
+import {indicatorPath, indicatorsPath, indicatorResultPath} from './result.ts'
 
-type Of = {indicator: IndicatorTable; agreement: NamedAgreement}
+type IndicatorWithAgreement = {indicator: IndicatorTable; agreement: AgreementWithUnitName}
 
 /** Builds the breadcrumbs to the agreement or, if the user may not read it, to the list of their own indicators. */
-const above = ({agreement}: Of, {ability, t}: Pick<PageReader, 'ability' | 't'>) =>
+const buildCrumbs = ({agreement}: IndicatorWithAgreement, {ability, t}: Pick<PageReader, 'ability' | 't'>) =>
   can(ability, 'read', 'Agreement', agreement)
-    ? crumbsTo(agreement, t)
+    ? buildAgreementCrumbs(agreement, t)
     : [{label: t('agreement.own.title'), href: indicatorsPath}]
 
 /** The texts and crumbs of the form for the result of a period. */
-export function resultPlace(record: Of & {period: number}, reader: Pick<PageReader, 'ability' | 't'>) {
+export function buildResultFormHeader(record: IndicatorWithAgreement & {period: number}, reader: Pick<PageReader, 'ability' | 't'>) {
   const {indicator, period} = record
   const {t} = reader
   const crumb = {label: t('agreement.numberOf', {number: indicator.number}), href: indicatorPath(indicator.id)}
   return {
     title: t('agreement.result.in', {months: period}),
-    lead: `${indicator.name} · ${t('agreement.targetsAre', {targets: targetsInText(indicator, period, t)})}`,
-    above: [...above(record, reader), crumb],
+    lead: `${indicator.name} · ${t('agreement.targetsAre', {targets: formatTargetsForPeriod(indicator, period, t)})}`,
+    above: [...buildCrumbs(record, reader), crumb],
   }
 }
 
-export type IndicatorRead = Of & {
+export type IndicatorPageData = IndicatorWithAgreement & {
   owner: string | null
   baseline: string | undefined
   reports: readonly AgreementReportTable[]
   results: readonly IndicatorResultTable[]
-  outdated: readonly Outdated[]
-  evidence: ReadonlyMap<string, ShownFile[]>
+  outdated: readonly OutdatedReport[]
+  evidence: ReadonlyMap<string, FileView[]>
 }
 
 /** A result with its unit, for people to read. */
-export const valueShown = (
+export const formatResultWithUnit = (
   {direction, measure}: IndicatorTable,
   {value, score}: IndicatorResultTable,
   t: PageReader['t'],
@@ -61,64 +61,64 @@ export const valueShown = (
 }
 
 /** HR's assessment as it is shown beside the reported result; null if HR has accepted that result. */
-export function assessmentShown(
+export function buildResultAssessmentView(
   indicator: IndicatorTable,
   result: IndicatorResultTable | null | undefined,
   t: PageReader['t'],
 ) {
   if (!result || result.assessedValue === null) return null
-  const value = valueShown(indicator, asAssessed(result), t)
-  return {value, score: scoreShown(result.assessedScore), reason: result.assessmentReason}
+  const value = formatResultWithUnit(indicator, withAssessedFigures(result), t)
+  return {value, score: formatOptionalScore(result.assessedScore), reason: result.assessmentReason}
 }
 
 /**
  * Describes how a result was calculated, such as `206 ÷ 250`, and how it differs from the results of lower agreements.
  */
-export function basisText(row: Progress, t: PageReader['t']): string | null {
+export function describeResultCalculation(row: IndicatorProgress, t: PageReader['t']): string | null {
   if (!row.result) return null
   const {numerator, denominator, rollUp} = row.result
   const parts =
     numerator === null || denominator === null ? null : `${formatValue(numerator)} ÷ ${formatValue(denominator)}`
-  const way = rollUp ? t(`agreement.rolledUp.${rollUp}`) : typedText(row.indicator, row.result, t)
-  const remarks = differenceIn('remark', row).map(({key, values}) => t(key, values))
-  return [parts, way, ...remarks].filter(Boolean).join(' · ') || null
+  const method = rollUp ? t(`agreement.rolledUp.${rollUp}`) : formatManualEntryNote(row.indicator, row.result, t)
+  const remarks = describeUnreflectedSources('remark', row).map(({key, values}) => t(key, values))
+  return [parts, method, ...remarks].filter(Boolean).join(' · ') || null
 }
 
 /** Builds the model of an indicator's page, `/indicators/:id`. */
-export function indicatorPage(read: IndicatorRead, reader: PageReader) {
+export function indicatorPage(read: IndicatorPageData, reader: PageReader) {
   const {indicator, agreement, owner, reports, results, evidence} = read
   const {ability, t} = reader
-  const writes = isInForce(agreement) && mayReport(ability, agreement, indicator)
+  const writes = isAgreementInForce(agreement) && canReportIndicator(ability, agreement, indicator)
   // A user responsible only for individual indicators gets the single-result form, because the grid would show the
   // other indicators.
   const formOf = (period: number) =>
     can(ability, 'report', 'Agreement', agreement)
-      ? `${gridPath(agreement.id, period)}#row-${indicator.id}`
-      : resultPath(indicator.id, period)
+      ? `${resultGridPath(agreement.id, period)}#row-${indicator.id}`
+      : indicatorResultPath(indicator.id, period)
   return {
     title: indicator.name,
-    crumbs: [...above(read, reader), {label: t('agreement.numberOf', {number: indicator.number}), href: null}],
-    lead: [t('agreement.targetsAre', {targets: targetsText(indicator, t)}), read.baseline].filter(Boolean).join(' · '),
+    crumbs: [...buildCrumbs(read, reader), {label: t('agreement.numberOf', {number: indicator.number}), href: null}],
+    lead: [t('agreement.targetsAre', {targets: formatIndicatorTargets(indicator, t)}), read.baseline].filter(Boolean).join(' · '),
     periods: reports.map((report) => {
       const result = results.find(({period}) => period === report.period) ?? null
-      const asSent = progressIn(report, [], []).find((row) => row.indicator.id === indicator.id)
-      const isOpen = writes && report.sentOn === null && hasBegun(reports, report.period, reader.today)
+      const asSent = getReportProgress(report, [], []).find((row) => row.indicator.id === indicator.id)
+      const isOpen = writes && report.sentOn === null && hasReportingPeriodBegun(reports, report.period, reader.today)
       const change = read.outdated.find(({period}) => period === report.period)?.changes.get(indicator.id)
       return {
         name: t('agreement.months', {months: report.period}),
         endsOn: report.endsOn,
         badge: reportBadge(report, reader.today, t, Boolean(change)),
         outdated: change ? t(change.key, change.values) : null,
-        targets: targetsInText(indicator, report.period, t),
-        value: result ? valueShown(indicator, result, t) : null,
-        basis: basisText({indicator, ...asSent, result}, t),
-        score: scoreShown(result?.score),
+        targets: formatTargetsForPeriod(indicator, report.period, t),
+        value: result ? formatResultWithUnit(indicator, result, t) : null,
+        basis: describeResultCalculation({indicator, ...asSent, result}, t),
+        score: formatOptionalScore(result?.score),
         note: result?.note ?? null,
-        assessed: assessmentShown(indicator, result, t),
+        assessed: buildResultAssessmentView(indicator, result, t),
         by: result ? {name: result.recordedByName, at: result.recordedAt} : null,
         files: result ? (evidence.get(result.id) ?? []) : [],
         enter: isOpen ? formOf(report.period) : null,
-        record: isOpen ? resultPath(indicator.id, report.period) : null,
+        record: isOpen ? indicatorResultPath(indicator.id, report.period) : null,
         verb: t(result ? 'agreement.result.correct' : 'agreement.result.title'),
       }
     }),
@@ -140,10 +140,10 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
   }
 }
 
-type Owned = IndicatorTable & {fiscalYear: number; makerName: string; officialId: string | null; unitName: string}
+type OwnedIndicatorRow = IndicatorTable & {fiscalYear: number; makerName: string; officialId: string | null; unitName: string}
 
 /** Builds the page `/indicators`, which lists the indicators that the user is responsible for. */
-export function ownIndicatorsPage(rows: readonly Owned[], {actor, today, t}: PersonalReader) {
+export function ownIndicatorsPage(rows: readonly OwnedIndicatorRow[], {actor, today, t}: PersonalReader) {
   const place = {
     ...pageHead(t('agreement.own.title')),
     lead: t('agreement.own.lead', {count: rows.length}),
@@ -157,7 +157,7 @@ export function ownIndicatorsPage(rows: readonly Owned[], {actor, today, t}: Per
     under: row.officialId === null ? row.unitName : row.makerName,
     year: row.fiscalYear,
     weight: formatWeight(row.weight),
-    targets: targetsText(row, t),
+    targets: formatIndicatorTargets(row, t),
   }))
   const columns: Column<(typeof items)[number]>[] = [
     {label: 'agreement.field.fiscalYear', of: ({year}) => String(year)},

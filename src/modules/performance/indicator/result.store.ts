@@ -4,7 +4,7 @@ import {formatScore, formatValue} from '../decimal.ts'
 import type {IndicatorResultTable} from '../tables.ts'
 import {visibleIndicatorIds} from './indicator.store.ts'
 
-export const results = withEvents('indicatorResult', {
+export const indicatorResultWriter = withEvents('indicatorResult', {
   subject: agreementSubject,
   of: 'agreementId',
   event: 'performance.agreement',
@@ -23,7 +23,7 @@ export const results = withEvents('indicatorResult', {
 })
 
 /** The results of all indicators of an agreement, period by period. */
-export const resultsOf = (db: Reader, agreementId: string): Promise<IndicatorResultTable[]> =>
+export const listAgreementResults = (db: Reader, agreementId: string): Promise<IndicatorResultTable[]> =>
   db
     .selectFrom('indicatorResult')
     .selectAll()
@@ -39,7 +39,7 @@ export const resultsOfIndicator = (db: Reader, indicatorId: string): Promise<Ind
  * Locks and returns an indicator's result for a period. Lock the agreement first, so that a result inserted
  * concurrently is found.
  */
-export const lockedResult = (
+export const lockIndicatorResult = (
   db: Writer,
   indicatorId: string,
   period: number,

@@ -1,7 +1,7 @@
 // The result of an indicator for a period: a number, yes or no, or the reason why there is no data.
 
-export const resultSubject = 'IndicatorResult'
+export const indicatorResultSubject = 'IndicatorResult'
 export const indicatorSubject = 'Indicator'
 export const indicatorsPath = '/indicators'
 export const indicatorPath = (id: string): string => `${indicatorsPath}/${id}`
-export const resultPath = (id: string, period: string | number): string => `${indicatorPath(id)}/results/${period}`
+export const indicatorResultPath = (id: string, period: string | number): string => `${indicatorPath(id)}/results/${period}`

@@ -1,23 +1,23 @@
 // Scores an indicator by interpolating between the targets of its levels, never below the lowest or above the highest.
 
-import {onePoint, timesOver, wholeWeight} from '../decimal.ts'
-import type {Scale} from '../framework/framework.ts'
-import type {Direction} from '../tables.ts'
+import {scoreUnitsPerPoint, multiplyDivideRounded, fullWeight} from '../decimal.ts'
+import type {AgreementScale} from '../framework/framework.ts'
+import type {IndicatorDirection} from '../tables.ts'
 
 /** The points of each level, the lowest first, in hundred-thousandths. */
-export const levelPoints: Readonly<Record<Scale, readonly number[]>> = {
-  '1-5': [1, 2, 3, 4, 5].map((points) => points * onePoint),
-  '50-75-100': [50, 75, 100].map((points) => points * onePoint),
+export const levelPoints: Readonly<Record<AgreementScale, readonly number[]>> = {
+  '1-5': [1, 2, 3, 4, 5].map((points) => points * scoreUnitsPerPoint),
+  '50-75-100': [50, 75, 100].map((points) => points * scoreUnitsPerPoint),
 }
 
-export const lowestScore = (scale: Scale): number => levelPoints[scale][0] ?? 0
-export const highestScore = (scale: Scale): number => levelPoints[scale].at(-1) ?? 0
+export const lowestScore = (scale: AgreementScale): number => levelPoints[scale][0] ?? 0
+export const highestScore = (scale: AgreementScale): number => levelPoints[scale].at(-1) ?? 0
 
 /** What a score is calculated from. `targets` (the lowest level first) and `value` are in ten-thousandths. */
-export type Scored = {scale: Scale; direction: Direction; targets: readonly number[]; value: number | null}
+export type IndicatorScoreInput = {scale: AgreementScale; direction: IndicatorDirection; targets: readonly number[]; value: number | null}
 
 /** The score in hundred-thousandths of a point. Without data it is the lowest of the scale. */
-export function scoreOf({scale, direction, targets, value}: Scored): number {
+export function calculateIndicatorScore({scale, direction, targets, value}: IndicatorScoreInput): number {
   const points = levelPoints[scale]
   if (value === null) return lowestScore(scale)
   if (direction === 'yes-no') return value > 0 ? highestScore(scale) : lowestScore(scale)
@@ -29,21 +29,21 @@ export function scoreOf({scale, direction, targets, value}: Scored): number {
   const high = points[reached + 1]
   if (from === undefined || low === undefined) return lowestScore(scale)
   if (to === undefined || high === undefined) return highestScore(scale)
-  return low + timesOver(Math.abs(value - from), high - low, Math.abs(to - from))
+  return low + multiplyDivideRounded(Math.abs(value - from), high - low, Math.abs(to - from))
 }
 
 /**
  * Converts targets to the levels of another scale by linear interpolation. Returns an empty list if any level lacks a
  * target.
  */
-export function targetsOnScale(targets: readonly number[], from: Scale, to: Scale): number[] {
+export function convertTargetsToScale(targets: readonly number[], from: AgreementScale, to: AgreementScale): number[] {
   if (targets.length !== levelPoints[from].length) return []
   const steps = levelPoints[to].length - 1
   return levelPoints[to].map((_, level) => {
     const place = level * (targets.length - 1)
     const low = targets[Math.floor(place / steps)] ?? 0
     const high = targets[Math.floor(place / steps) + 1] ?? low
-    return low + timesOver(high - low, place % steps, steps)
+    return low + multiplyDivideRounded(high - low, place % steps, steps)
   })
 }
 
@@ -51,7 +51,7 @@ export function targetsOnScale(targets: readonly number[], from: Scale, to: Scal
  * The score of an agreement, from its indicators and their weights. Indicators without a result are left out;
  * `reported` is the total weight of the others. The score is null if there are none.
  */
-export function weightedScore(rows: readonly {weight: number; score: number | null}[]): {
+export function calculateWeightedScore(rows: readonly {weight: number; score: number | null}[]): {
   score: number | null
   reported: number
   complete: boolean
@@ -63,5 +63,5 @@ export function weightedScore(rows: readonly {weight: number; score: number | nu
     sum += weight * score
     reported += weight
   }
-  return {score: reported === 0 ? null : timesOver(sum, 1, reported), reported, complete: reported === wholeWeight}
+  return {score: reported === 0 ? null : multiplyDivideRounded(sum, 1, reported), reported, complete: reported === fullWeight}
 }

@@ -1,18 +1,18 @@
 import type {Reader} from '#core'
-import {oneUnit} from '../decimal.ts'
-import {targetsOf, wholeYear} from './measurement.ts'
+import {indicatorValueScale} from '../decimal.ts'
+import {parseYearlyTargets, fullYearPeriod} from './measurement.ts'
 
 /**
  * Selects a province's indicators for a fiscal year. An indicator's highest target must be greater than `above` and no
  * greater than `most`.
  */
-export type Yearly = {unitId: string; fiscalYear: number; above: number; most: number}
+export type YearlyIndicatorQuery = {unitId: string; fiscalYear: number; above: number; most: number}
 
 /**
  * Lists the indicators in the province's agreements in force that can take a score from another module as their yearly
  * result, with their current results.
  */
-export async function yearlyIndicators(db: Reader, {unitId, fiscalYear, above, most}: Yearly) {
+export async function listYearlyScoreIndicators(db: Reader, {unitId, fiscalYear, above, most}: YearlyIndicatorQuery) {
   const rows = await db
     .selectFrom('indicator')
     .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
@@ -25,20 +25,20 @@ export async function yearlyIndicators(db: Reader, {unitId, fiscalYear, above, m
       selectFrom('agreementReport as earlier')
         .select(({fn}) => fn.max('earlier.endsOn').as('endsOn'))
         .whereRef('earlier.agreementId', '=', 'agreement.id')
-        .where('earlier.period', '<', wholeYear)
+        .where('earlier.period', '<', fullYearPeriod)
         .as('opensAfter'),
     )
     .where('agreement.level', '=', 'province')
     .where('agreement.unitId', '=', unitId)
     .where('agreement.fiscalYear', '=', fiscalYear)
     .where('agreement.state', 'in', ['signed', 'half-signed'])
-    .where('report.period', '=', wholeYear)
+    .where('report.period', '=', fullYearPeriod)
     .where('indicator.weight', '>', 0)
     .where('indicator.direction', '=', 'rising')
     .orderBy('indicator.number')
     .execute()
   return rows.flatMap(({targets, value, ...row}) => {
-    const aims = targetsOf({targets}).map((target) => target / oneUnit)
+    const aims = parseYearlyTargets({targets}).map((target) => target / indicatorValueScale)
     const top = aims.at(-1) ?? 0
     return top > above && top <= most ? [{...row, aims, hundredths: value === null ? null : value / 100}] : []
   })

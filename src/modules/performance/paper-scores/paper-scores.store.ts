@@ -2,7 +2,7 @@ import type {Reader, Writer} from '#core'
 import type {Day} from '#thai'
 
 /** Changes the notification date of a round's imported results from `from` to `to`. */
-export const moveToldDay = (db: Writer, roundId: string, from: Day, to: Day) =>
+export const updateImportedReleaseDate = (db: Writer, roundId: string, from: Day, to: Day) =>
   db
     .updateTable('appraisal')
     .set((set) => ({toldOn: to, version: set('version', '+', 1)}))
@@ -13,7 +13,7 @@ export const moveToldDay = (db: Writer, roundId: string, from: Day, to: Day) =>
     .execute()
 
 /** Returns true if a grievance, a screening opinion or a development plan refers to the appraisal. */
-export async function isReferredTo(db: Reader, id: string): Promise<boolean> {
+export async function isAppraisalReferenced(db: Reader, id: string): Promise<boolean> {
   for (const table of ['appraisalGrievance', 'appraisalOpinion', 'appraisalDevelopment', 'individualPlan'] as const)
     if (await db.selectFrom(table).select('id').where('appraisalId', '=', id).executeTakeFirst()) return true
   return false

@@ -2,40 +2,40 @@
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {type TableForm, targetOfDays} from '#lib/tables'
+import {type TableForm, buildPeriodImportTarget} from '#lib/tables'
 import {agencyTarget, personColumns} from '#modules/personnel'
-import type {AtColumn} from '#services/imports'
+import type {ColumnProblem} from '#services/imports'
 import type {AppraisalRoundTable, AppraisalTable} from '../appraisal/tables.ts'
 import {roundPath} from '../round/round.ts'
 import {gradeColumn, scoreColumn} from '../score-column.ts'
 
 export const paperScoresPath = (roundId: string): string => `${roundPath(roundId)}/paper-scores`
 
-export const mostRows = 5000
+export const maxScoreImportRows = 5000
 
-export const scoresForm: TableForm = {
+export const scoreImportFormat: TableForm = {
   name: 'appraisal-scores',
   people: true,
-  mostRows,
+  mostRows: maxScoreImportRows,
   columns: [...personColumns, scoreColumn, gradeColumn],
 }
 
-export const scoresFormOf = async (
+export const buildScoreImportFormat = async (
   db: Reader,
   {startsOn, endsOn, unitId}: AppraisalRoundTable,
 ): Promise<TableForm> => ({
-  ...scoresForm,
-  target: {...targetOfDays(startsOn, endsOn), agency: await agencyTarget(db, unitId)},
+  ...scoreImportFormat,
+  target: {...buildPeriodImportTarget(startsOn, endsOn), agency: await agencyTarget(db, unitId)},
 })
 
 type Result = Pick<AppraisalTable, 'officialId' | 'grade'> & {score: number; before: AppraisalTable | undefined}
 
 /** A workbook row with the outcome that importing it will have. `result` is null if the row is rejected. */
-export type ScoreRow = {
+export type ScoreImportRow = {
   place: number
   name: string
   outcome: 'new' | 'changed' | 'same' | 'refused'
-  problems: AtColumn[]
+  problems: ColumnProblem[]
   /** The reason why the row could not be matched to an official, or null if it was matched. */
   unmatched: Message | null
   result: Result | null

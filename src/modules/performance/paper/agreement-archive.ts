@@ -1,24 +1,24 @@
 // Archives an agreement's document when both parties have signed it, and again whenever a change is signed or undone.
 
-import type {Deps, Recorded, Tx} from '#core'
-import {archiveIssued} from '#services/documents'
+import type {Deps, RecordedEvent, Tx} from '#core'
+import {archiveIssuedDocument} from '#services/documents'
 import {agreementById} from '../agreement/agreement.store.ts'
-import {changesOf} from '../agreement/change.store.ts'
-import {agreementSheet} from './agreement.paper.ts'
+import {listAgreementChanges} from '../agreement/change.store.ts'
+import {agreementDocumentTemplate} from './agreement.paper.ts'
 
-const signed = [
+const archivingEventTypes = [
   'performance.agreement.signed',
   'performance.agreement.change-signed',
   'performance.agreement.change-undone',
 ]
 
-export const archiveSigned =
+export const createAgreementArchiveListener =
   (deps: Deps) =>
-  async (tx: Tx, events: readonly Recorded[]): Promise<void> => {
-    const ids = events.flatMap(({type, subjectId}) => (signed.includes(type) ? [subjectId] : []))
+  async (tx: Tx, events: readonly RecordedEvent[]): Promise<void> => {
+    const ids = events.flatMap(({type, subjectId}) => (archivingEventTypes.includes(type) ? [subjectId] : []))
     for (const id of new Set(ids)) {
-      const change = (await changesOf(tx.db, id)).find(({state}) => state === 'signed')
+      const change = (await listAgreementChanges(tx.db, id)).find(({state}) => state === 'signed')
       const on = change?.signedOn ?? (await agreementById(tx.db, id))?.signedOn ?? tx.today
-      await archiveIssued(tx, deps, agreementSheet, id, {on, reason: change?.reason ?? null})
+      await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, id, {on, reason: change?.reason ?? null})
     }
   }

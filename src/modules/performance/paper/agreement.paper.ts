@@ -3,52 +3,52 @@
 
 import {type Reader, translator} from '#core'
 import {readJson} from '#lib'
-import {directoryOn} from '#modules/personnel'
-import {openDecision, signedSides} from '#services/approvals'
+import {loadUnitDirectoryOnDate} from '#modules/personnel'
+import {findOpenDecision, listPartySignatures} from '#services/approvals'
 import {
   type DocumentBody,
   type DocumentTemplate,
   linesOfBlock,
   rewordedBody,
-  shownDocument,
-  unarchivedIn,
+  toDocumentView,
+  unarchivedDocumentsQuery,
 } from '#services/documents'
 import {type Day, formatDay, isSameName} from '#thai'
-import {agreementPath, agreementSubject, signersIn} from '../agreement/agreement.ts'
-import {changesOf} from '../agreement/change.store.ts'
+import {agreementPath, agreementSubject, getAgreementSigners} from '../agreement/agreement.ts'
+import {listAgreementChanges} from '../agreement/change.store.ts'
 import {agreementBody, requireAgreementAuthor} from '../agreement/clauses.ts'
-import {formatValue, formatWeight, onePoint} from '../decimal.ts'
+import {formatValue, formatWeight, scoreUnitsPerPoint} from '../decimal.ts'
 import {measurementLines} from '../indicator/measurement.ts'
 import {levelPoints} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
-import {agreementOnPaper, paperSigner} from './paper.store.ts'
+import {loadAgreementWithIndicators, findAgreementPaperSigner} from './paper.store.ts'
 
 export const thai = translator('th')
-export const long = (day: Day): string => formatDay(day, 'th', 'long')
+export const formatAgreementDate = (day: Day): string => formatDay(day, 'th', 'long')
 
-const side = (name: string, post: string, as: string, signedOn: Day | null) => ({
+const buildSignatureBlock = (name: string, post: string, as: string, signedOn: Day | null) => ({
   name,
   post,
   as,
-  signed: signedOn === null ? 'วันที่ ........................................' : `วันที่ ${long(signedOn)}`,
+  signed: signedOn === null ? 'วันที่ ........................................' : `วันที่ ${formatAgreementDate(signedOn)}`,
 })
 
 /**
  * Returns an agreement with the names, positions and dates of the actual signatures on its latest version. The signers
  * may differ from the parties that the draft named.
  */
-async function asSigned(db: Reader, agreement: AgreementTable): Promise<AgreementTable> {
-  const change = (await changesOf(db, agreement.id)).find(({state}) => state === 'signed')
+async function withActualSigners(db: Reader, agreement: AgreementTable): Promise<AgreementTable> {
+  const change = (await listAgreementChanges(db, agreement.id)).find(({state}) => state === 'signed')
   const signed = {
     ...agreement,
     ...(change && {
-      receiverName: (await paperSigner(db, agreement.id, change.id)) ?? agreement.receiverName,
+      receiverName: (await findAgreementPaperSigner(db, agreement.id, change.id)) ?? agreement.receiverName,
       makerSignedOn: change.makerSignedOn,
       receiverSignedOn: change.signedOn,
     }),
   }
   const {decisionId} = change ?? agreement
-  const signers = signersIn(agreement, decisionId ? await signedSides(db, decisionId) : [])
+  const signers = getAgreementSigners(agreement, decisionId ? await listPartySignatures(db, decisionId) : [])
   for (const party of ['maker', 'receiver'] as const) {
     const signer = signers[party]
     if (!signer || !signed[`${party}SignedOn`]) continue
@@ -63,18 +63,18 @@ async function asSigned(db: Reader, agreement: AgreementTable): Promise<Agreemen
 /** Returns the request that froze the clauses. A later change of the indicators leaves the clauses as they were signed. */
 async function freezingRequestId(db: Reader, {id, state, decisionId}: AgreementTable) {
   if (state === 'draft') return null
-  return state === 'proposed' ? (await openDecision(db, agreementSubject, id))?.id : decisionId
+  return state === 'proposed' ? (await findOpenDecision(db, agreementSubject, id))?.id : decisionId
 }
 
-export const agreementSheet: DocumentTemplate = {
+export const agreementDocumentTemplate: DocumentTemplate = {
   name: 'performance-agreement',
   view: 'performance/paper/agreement',
   async draw(_deps, db, id, on) {
-    const found = await agreementOnPaper(db, id)
+    const found = await loadAgreementWithIndicators(db, id)
     if (!found) return null
     const {officialId, unitId, makerName} = found.agreement
-    const name = (await directoryOn(db, on)).get(unitId)?.label ?? makerName
-    const signed = await asSigned(db, found.agreement)
+    const name = (await loadUnitDirectoryOnDate(db, on)).get(unitId)?.label ?? makerName
+    const signed = await withActualSigners(db, found.agreement)
     const {document, wording} = agreementBody(signed, [])
     const requestId = await freezingRequestId(db, signed)
     const body = (await rewordedBody(db, wording, id, {requestId})) ?? document
@@ -85,7 +85,7 @@ export const agreementSheet: DocumentTemplate = {
     }
   },
   requireAuthor: requireAgreementAuthor,
-  unkept: unarchivedIn('performance-agreement', 'agreement', 'signedOn'),
+  unkept: unarchivedDocumentsQuery('performance-agreement', 'agreement', 'signedOn'),
 }
 
 function agreementDocument(
@@ -103,13 +103,13 @@ function agreementDocument(
     unit,
     year: fiscalYear,
     edition: edition > 1 ? `ฉบับแก้ไขครั้งที่ ${edition - 1}` : null,
-    document: shownDocument(body),
+    document: toDocumentView(body),
     clauses: paragraphs.map((paragraph) => paragraph.replace(/^\d+\. /, '')),
     sides: [
-      side(receiverName, receiverPost, 'ผู้รับคำรับรอง', agreement.receiverSignedOn),
-      side(makerName, makerPost, 'ผู้ทำคำรับรอง', agreement.makerSignedOn),
+      buildSignatureBlock(receiverName, receiverPost, 'ผู้รับคำรับรอง', agreement.receiverSignedOn),
+      buildSignatureBlock(makerName, makerPost, 'ผู้ทำคำรับรอง', agreement.makerSignedOn),
     ],
-    levels: levelPoints[scale].map((points) => String(points / onePoint)),
+    levels: levelPoints[scale].map((points) => String(points / scoreUnitsPerPoint)),
     items: indicators.map((indicator) => annexRow(indicator, levelPoints[scale].length)),
     measurements: indicators.flatMap((row) =>
       measurementLines(row, thai).map((line) => `ตัวชี้วัดที่ ${row.number}: ${line}`),

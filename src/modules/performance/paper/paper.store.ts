@@ -2,7 +2,7 @@ import {type Reader, rowById} from '#core'
 import type {AgreementReportTable, AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 /** An agreement with its indicators in order. */
-export async function agreementOnPaper(
+export async function loadAgreementWithIndicators(
   db: Reader,
   id: string,
 ): Promise<{agreement: AgreementTable; indicators: IndicatorTable[]} | null> {
@@ -19,10 +19,10 @@ export async function agreementOnPaper(
   return {agreement, indicators}
 }
 
-export const reportById = (db: Reader, id: string) => rowById(db, 'agreementReport', id)
+export const agreementReportById = (db: Reader, id: string) => rowById(db, 'agreementReport', id)
 
 /** The results of a period, and the report on it if one was written. */
-export async function periodOnPaper(
+export async function loadPeriodReportAndResults(
   db: Reader,
   agreementId: string,
   period: number,
@@ -46,7 +46,7 @@ export async function periodOnPaper(
  * Finds the name recorded as having signed a report or change (`partId`) on paper. Pass `maker` for the responsible
  * party's signature, which only a change records separately.
  */
-export async function paperSigner(db: Reader, agreementId: string, partId: string, side?: 'maker') {
+export async function findAgreementPaperSigner(db: Reader, agreementId: string, partId: string, side?: 'maker') {
   const entry = await db
     .selectFrom('paperRecord')
     .select('signer')

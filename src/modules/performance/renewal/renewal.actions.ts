@@ -1,37 +1,37 @@
 import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
 import {newId, orNotFound} from '#lib'
 import {wordKey} from '#lib/tables'
-import {goneBy} from '#modules/personnel'
+import {findExpectedLeaverIds} from '#modules/personnel'
 import {type Day, fiscalYearStart} from '#thai'
-import {type Ticks, tickedAmong} from '#web'
-import {addAgreement, recordedBy} from '../agreement/agreement.actions.ts'
+import {type RowSelection, requireSelectedRows} from '#web'
+import {addAgreement, buildRecordedByColumns} from '../agreement/agreement.actions.ts'
 import {agreements} from '../agreement/agreement.store.ts'
-import {periodsOf} from '../agreement/agreement.ts'
-import {onTerms} from '../agreement/change.actions.ts'
-import {namingDay, partyFinder} from '../agreement/parties.ts'
-import {isBelow, recordHandedOn} from '../cascade/hand-on.actions.ts'
-import {frameworkOf} from '../framework/framework.ts'
-import {changeInDraft, draftFor, passIndicator, saveDraft} from '../indicator/indicator.actions.ts'
-import {indicators} from '../indicator/indicator.store.ts'
-import {agreementsOfYear, ownerlessCopies, presentUnits, renewalsOf, unitsOfStaff} from './renewal.store.ts'
-import {missingIn, sideKey, type WithIndicators} from './renewal.ts'
+import {parseAgreementPeriods} from '../agreement/agreement.ts'
+import {adaptIndicatorToTerms} from '../agreement/change.actions.ts'
+import {getPartyNamingDate, createAgreementPartyFinder} from '../agreement/parties.ts'
+import {isLowerAgreementLevel, recordIndicatorCascaded} from '../cascade/hand-on.actions.ts'
+import {getFrameworkVersion} from '../framework/framework.ts'
+import {updateDraftIndicator, lockAgreementDraft, reassignIndicatorOwner, saveDraftIndicators} from '../indicator/indicator.actions.ts'
+import {indicatorEvents} from '../indicator/indicator.store.ts'
+import {loadYearAgreementsWithIndicators, listOwnerlessIndicatorCopies, mapUnitsToSuccessors, listAgreementRenewals, loadServingOfficialUnits} from './renewal.store.ts'
+import {findMissingIndicators, buildAgreementPartyKey, type AgreementWithIndicators} from './renewal.ts'
 
-const ownerIds = (agreement?: WithIndicators) => agreement?.indicators.map((row) => row.ownerOfficialId) ?? []
+const ownerIds = (agreement?: AgreementWithIndicators) => agreement?.indicators.map((row) => row.ownerOfficialId) ?? []
 
 /**
  * Plans the renewal of last year's agreements, including updated parties and indicator owners for existing drafts,
  * because drafts are made in August and staff move in October.
  */
-export async function renewalPlan(deps: Deps, db: Reader, ability: Ability, year: number) {
+export async function planAgreementRenewals(deps: Deps, db: Reader, ability: Ability, year: number) {
   const today = deps.clock.today()
-  const renewals = await renewalsOf(db, ability, year, today)
-  const gone = await goneBy(
+  const renewals = await listAgreementRenewals(db, ability, year, today)
+  const gone = await findExpectedLeaverIds(
     db,
     renewals.flatMap(({target}) => ownerIds(target)),
-    namingDay(year, today),
+    getPartyNamingDate(year, today),
   )
-  const parties = partyFinder(deps, db)
-  const ownerOf = await stayingOwners(
+  const parties = createAgreementPartyFinder(deps, db)
+  const ownerOf = await createOwnerFilter(
     {db, today},
     renewals.flatMap(({source}) => ownerIds(source)),
     year,
@@ -58,29 +58,29 @@ export async function renewalPlan(deps: Deps, db: Reader, ability: Ability, year
  * @returns The number of drafts created or changed.
  * @throws Refusal conflict if the list has changed since it was displayed.
  */
-export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: Ticks): Promise<number> {
-  const plan = await renewalPlan(deps, tx.db, tx.ability, year)
-  const chosen = tickedAmong(
+export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: RowSelection): Promise<number> {
+  const plan = await planAgreementRenewals(deps, tx.db, tx.ability, year)
+  const chosen = requireSelectedRows(
     plan.filter(({hasWork}) => hasWork),
     ticks,
   )
-  const ownerOf = await stayingOwners(
+  const ownerOf = await createOwnerFilter(
     tx,
     chosen.flatMap(({source}) => ownerIds(source)),
     year,
   )
-  const parties = partyFinder(deps, tx.db)
+  const parties = createAgreementPartyFinder(deps, tx.db)
   const draftIds = new Map<string, string>()
   for (const {source, side, target, state, names, owners} of chosen) {
-    const key = sideKey(side)
+    const key = buildAgreementPartyKey(side)
     if (target && !draftIds.has(key)) {
       const row = await agreements.lockForUpdate(tx, target.id, 'draft', target.version)
       if (Object.keys(names).length > 0) await agreements.change(tx, row, names, 'terms-settled')
-      for (const {row, ownerOfficialId} of owners) await changeInDraft(tx, row, {ownerOfficialId})
+      for (const {row, ownerOfficialId} of owners) await updateDraftIndicator(tx, row, {ownerOfficialId})
     }
     // Keep last year's agreed scale and periods, unless the framework itself has changed.
-    const rules = frameworkOf(side.framework, year, tx.today)
-    const terms = rules === frameworkOf(side.framework, year - 1) ? {...source, periods: periodsOf(source)} : rules
+    const rules = getFrameworkVersion(side.framework, year, tx.today)
+    const terms = rules === getFrameworkVersion(side.framework, year - 1) ? {...source, periods: parseAgreementPeriods(source)} : rules
     const id = target?.id ?? draftIds.get(key) ?? (await addAgreement(tx, parties, side, terms))
     draftIds.set(key, id)
     if (state === 'open') await copyIndicators(tx, source, id, ownerOf)
@@ -93,10 +93,10 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: T
  * Assigns a successor to next year's ownerless copies of an indicator. The copies omitted the departing owner, so that
  * owner's handover does not list them.
  */
-export async function passCopies(tx: Tx, indicatorId: string, successorId: string, reason: string): Promise<void> {
-  for (const copy of await ownerlessCopies(tx.db, tx.ability, indicatorId)) {
-    const ownerOf = await stayingOwners(tx, [successorId], copy.fiscalYear)
-    if (ownerOf(successorId, copy.unitId)) await passIndicator(tx, copy, successorId, reason)
+export async function reassignIndicatorCopies(tx: Tx, indicatorId: string, successorId: string, reason: string): Promise<void> {
+  for (const copy of await listOwnerlessIndicatorCopies(tx.db, tx.ability, indicatorId)) {
+    const ownerOf = await createOwnerFilter(tx, [successorId], copy.fiscalYear)
+    if (ownerOf(successorId, copy.unitId)) await reassignIndicatorOwner(tx, copy, successorId, reason)
   }
 }
 
@@ -104,10 +104,10 @@ export async function passCopies(tx: Tx, indicatorId: string, successorId: strin
  * Returns a function that keeps an indicator's owner for the new year, or gives null if the owner has left the service
  * or the agreement's agency.
  */
-async function stayingOwners({db, today}: {db: Reader; today: Day}, ids: readonly (string | null)[], year: number) {
-  const before = await unitsOfStaff(db, ids, fiscalYearStart(year - 1))
-  const now = await unitsOfStaff(db, ids, namingDay(year, today))
-  const units = await presentUnits(db)
+async function createOwnerFilter({db, today}: {db: Reader; today: Day}, ids: readonly (string | null)[], year: number) {
+  const before = await loadServingOfficialUnits(db, ids, fiscalYearStart(year - 1))
+  const now = await loadServingOfficialUnits(db, ids, getPartyNamingDate(year, today))
+  const units = await mapUnitsToSuccessors(db)
   return (id: string | null, unitId: string) => {
     if (id === null || !now.has(id)) return null
     const isWithin = (staff: typeof now) => units.get(staff.get(id) ?? '')?.officeId === units.get(unitId)?.officeId
@@ -121,23 +121,23 @@ async function stayingOwners({db, today}: {db: Reader; today: Day}, ids: readonl
  */
 async function copyIndicators(
   tx: Tx,
-  source: WithIndicators,
+  source: AgreementWithIndicators,
   id: string,
-  ownerOf: Awaited<ReturnType<typeof stayingOwners>>,
+  ownerOf: Awaited<ReturnType<typeof createOwnerFilter>>,
 ) {
-  const draft = await draftFor(tx, id)
+  const draft = await lockAgreementDraft(tx, id)
   const {agreement} = draft
-  const copies = missingIn(draft.indicators, source.indicators).map((row) => ({
-    ...onTerms(row, source.scale, agreement.scale, periodsOf(agreement)),
+  const copies = findMissingIndicators(draft.indicators, source.indicators).map((row) => ({
+    ...adaptIndicatorToTerms(row, source.scale, agreement.scale, parseAgreementPeriods(agreement)),
     id: newId(),
     agreementId: id,
     parentId: null,
     previousId: row.id,
     ownerOfficialId: ownerOf(row.ownerOfficialId, agreement.unitId),
-    ...recordedBy(tx),
+    ...buildRecordedByColumns(tx),
   }))
-  await saveDraft(tx, draft, [...draft.indicators, ...copies])
-  for (const row of copies) agreements.tell(tx, agreement, 'indicator-added', {after: indicators.fieldsOf(row)})
+  await saveDraftIndicators(tx, draft, [...draft.indicators, ...copies])
+  for (const row of copies) agreements.tell(tx, agreement, 'indicator-added', {after: indicatorEvents.fieldsOf(row)})
 }
 
 /**
@@ -145,12 +145,12 @@ async function copyIndicators(
  * first.
  */
 async function linkCascade(tx: Tx, year: number, draftIds: ReadonlySet<string>): Promise<void> {
-  const units = await presentUnits(tx.db)
+  const units = await mapUnitsToSuccessors(tx.db)
   const rowsOf = async (fiscalYear: number) =>
-    (await agreementsOfYear(tx.db, fiscalYear))
+    (await loadYearAgreementsWithIndicators(tx.db, fiscalYear))
       .filter(({state}) => state !== 'cancelled')
       .flatMap((agreement) => {
-        const side = sideKey({...agreement, unitId: units.get(agreement.unitId)?.id ?? agreement.unitId})
+        const side = buildAgreementPartyKey({...agreement, unitId: units.get(agreement.unitId)?.id ?? agreement.unitId})
         return agreement.indicators.map((row) => ({...row, agreement, key: `${side} ${wordKey(row.name)}`}))
       })
   const before = await rowsOf(year - 1)
@@ -166,16 +166,16 @@ async function linkCascade(tx: Tx, year: number, draftIds: ReadonlySet<string>):
     if (!draftIds.has(child.agreementId) && !draftIds.has(parent.agreementId)) continue
     const {agreement} = child
     const isOpen = agreement.state === 'draft' && can(tx.ability, 'draft', 'Agreement', agreement)
-    if (!isOpen || !isBelow(agreement.level, parent.agreement.level)) continue
+    if (!isOpen || !isLowerAgreementLevel(agreement.level, parent.agreement.level)) continue
     // Mark the child as linked, because after a merger two of last year's indicators can map to it.
     child.parentId = parent.id
-    const draft = await draftFor(tx, agreement.id)
+    const draft = await lockAgreementDraft(tx, agreement.id)
     const linked = {...orNotFound(draft.indicators.find((row) => row.id === child.id)), parentId: parent.id}
-    await saveDraft(
+    await saveDraftIndicators(
       tx,
       draft,
       draft.indicators.map((row) => (row.id === child.id ? linked : row)),
     )
-    recordHandedOn(tx, agreement, linked)
+    recordIndicatorCascaded(tx, agreement, linked)
   }
 }

@@ -3,80 +3,80 @@ import {forbidden, notFound} from '#lib'
 import {addDays, fiscalYearOf} from '#thai'
 import {
   type Ctx,
-  checkTicks,
+  validateRowSelection,
   formGroup,
   type PageReader,
   pageHead,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  readerOf,
-  rowsBefore,
+  getPageReader,
+  readPageOffset,
   tickFields,
   tickPage,
-  ticksOf,
+  toRowSelection,
 } from '#web'
-import {agreementPath, agreementsPath, isInForce, renewalPath} from '../agreement/agreement.ts'
-import {yearLinks} from '../dashboard/reading.ts'
+import {agreementPath, agreementsPath, isAgreementInForce, renewalPath} from '../agreement/agreement.ts'
+import {buildAgreementYearLinks} from '../dashboard/reading.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {renewAgreements, renewalPlan} from './renewal.actions.ts'
-import {isMerged} from './renewal.ts'
+import {renewAgreements, planAgreementRenewals} from './renewal.actions.ts'
+import {isRenewalOfMergedUnit} from './renewal.ts'
 
 /** The default fiscal year is the one this many days ahead, so that August and September select the coming year. */
 const daysAhead = 61
 
-export function renewalRoutes(router: Routes, deps: Deps): void {
+export function agreementRenewalRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'agreement'})('renewal', {
     path: renewalPath,
     wording: 'agreement.renewal',
     load(ctx: Ctx) {
-      const {ability, today} = readerOf(ctx, deps)
+      const {ability, today} = getPageReader(ctx, deps)
       if (!canSome(ability, 'draft', 'Agreement')) throw forbidden()
       const years = [fiscalYearOf(today), fiscalYearOf(today) + 1]
-      const year = Number(queryOf(ctx).year ?? fiscalYearOf(addDays(today, daysAhead)))
+      const year = Number(parseQueryParams(ctx).year ?? fiscalYearOf(addDays(today, daysAhead)))
       if (!years.includes(year)) throw notFound()
       return {year, years}
     },
     fields: tickFields,
     view: 'ticks',
     async model({year, years}, shown, ctx) {
-      const reader = readerOf(ctx, deps)
+      const reader = getPageReader(ctx, deps)
       const {ability, t} = reader
-      const plan = await renewalPlan(deps, deps.db, ability, year)
+      const plan = await planAgreementRenewals(deps, deps.db, ability, year)
       const values = {year, before: year - 1}
       const place = {
         ...pageHead(t('agreement.renewal.title'), {label: t('agreement.many'), href: `${agreementsPath}?year=${year}`}),
         lead: t('agreement.renewal.lead', values),
         address: `${renewalPath}?year=${year}`,
-        tabs: [{label: t('list.fiscalYear'), tabs: yearLinks(renewalPath, year, years)}],
+        tabs: [{label: t('list.fiscalYear'), tabs: buildAgreementYearLinks(renewalPath, year, years)}],
         heads: ['agreement.field.maker', 'agreement.field.framework', 'agreement.renewal.outcome'],
         none: t('agreement.renewal.none', values),
         act: {verb: t('agreement.renewal.submit'), total: plan.filter(({hasWork}) => hasWork).length},
       }
-      const before = rowsBefore(ctx)
+      const before = readPageOffset(ctx)
       return tickPage(
         place,
-        plan.slice(before).map((each) => rowOf(each, reader)),
+        plan.slice(before).map((each) => buildRenewalRow(each, reader)),
         before,
         shown,
         t,
       )
     },
-    check: checkTicks,
-    run: (tx, {year}, input) => renewAgreements(tx, deps, year, ticksOf(input)),
+    check: validateRowSelection,
+    run: (tx, {year}, input) => renewAgreements(tx, deps, year, toRowSelection(input)),
     redirect: (_, {year}) => `${agreementsPath}?year=${year}`,
     flash: (count) => ({key: 'agreement.renewal.said', values: {count}}),
   })
 }
 
-function rowOf(renewal: Awaited<ReturnType<typeof renewalPlan>>[number], {t, lang}: PageReader) {
+function buildRenewalRow(renewal: Awaited<ReturnType<typeof planAgreementRenewals>>[number], {t, lang}: PageReader) {
   const {id, source, target, state, names, owners, hasWork} = renewal
   const {filled, emptied} = Object.groupBy(owners, ({ownerOfficialId}) => (ownerOfficialId ? 'filled' : 'emptied'))
   const renamed = (key: string, name?: string) =>
     name !== undefined && t('agreement.renewal.newName', {party: t(key), name: name || t('agreement.renewal.vacant')})
   const notes = [
     t(`agreement.renewal.state.${state}`, {count: source.indicators.length}),
-    state === 'open' && !isInForce(source) && t('agreement.renewal.unsigned'),
-    isMerged(renewal) && t('agreement.renewal.merged'),
+    state === 'open' && !isAgreementInForce(source) && t('agreement.renewal.unsigned'),
+    isRenewalOfMergedUnit(renewal) && t('agreement.renewal.merged'),
     renamed('agreement.field.maker', names.makerName),
     renamed('agreement.field.receiver', names.receiverName),
     filled && t('agreement.renewal.ownersFollow', {count: filled.length}),

@@ -1,16 +1,16 @@
 import {type Ability, can, type Reader, visible} from '#core'
-import {directoryOn, goneBy, postsHeldOn, successorOf} from '#modules/personnel'
+import {loadUnitDirectoryOnDate, findExpectedLeaverIds, loadOfficialPositionsOnDate, findSuccessorUnit} from '#modules/personnel'
 import type {Day} from '#thai'
-import {withUnits} from '../agreement/agreement.store.ts'
-import {namingDay} from '../agreement/parties.ts'
-import {isMerged, type Renewal, sideKey, takesCopy, type WithIndicators} from './renewal.ts'
+import {selectAgreementsWithUnitName} from '../agreement/agreement.store.ts'
+import {getPartyNamingDate} from '../agreement/parties.ts'
+import {isRenewalOfMergedUnit, type AgreementRenewal, buildAgreementPartyKey, shouldCopyIndicators, type AgreementWithIndicators} from './renewal.ts'
 
 /**
  * Loads a fiscal year's agreements with their indicators. If `ability` is given, only those that the user may draft are
  * included.
  */
-export async function agreementsOfYear(db: Reader, year: number, ability?: Ability): Promise<WithIndicators[]> {
-  const all = withUnits(db).where('agreement.fiscalYear', '=', year)
+export async function loadYearAgreementsWithIndicators(db: Reader, year: number, ability?: Ability): Promise<AgreementWithIndicators[]> {
+  const all = selectAgreementsWithUnitName(db).where('agreement.fiscalYear', '=', year)
   const query = ability ? all.where(visible(ability, 'draft', 'Agreement', 'agreement')) : all
   const rows = await query.orderBy('agreement.id').execute()
   if (rows.length === 0) return []
@@ -25,7 +25,7 @@ export async function agreementsOfYear(db: Reader, year: number, ability?: Abili
   return rows.map((row) => ({...row, indicators: byAgreement.get(row.id) ?? []}))
 }
 
-export const ownerlessCopies = (db: Reader, ability: Ability, indicatorId: string) =>
+export const listOwnerlessIndicatorCopies = (db: Reader, ability: Ability, indicatorId: string) =>
   db
     .selectFrom('indicator')
     .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
@@ -40,12 +40,12 @@ export const ownerlessCopies = (db: Reader, ability: Ability, indicatorId: strin
  * Maps each unit ID to the active unit that now does its work, following any mergers. A unit closed without a successor
  * is omitted.
  */
-export async function presentUnits(db: Reader) {
-  const directory = await directoryOn(db)
+export async function mapUnitsToSuccessors(db: Reader) {
+  const directory = await loadUnitDirectoryOnDate(db)
   const present = new Map(directory)
   for (const id of directory.keys()) {
     let unit = directory.get(id)
-    while (unit?.closedOn) unit = directory.get((await successorOf(db, unit.id))?.id ?? '')
+    while (unit?.closedOn) unit = directory.get((await findSuccessorUnit(db, unit.id))?.id ?? '')
     if (unit) present.set(id, unit)
     else present.delete(id)
   }
@@ -53,63 +53,63 @@ export async function presentUnits(db: Reader) {
 }
 
 /** The units of those officials who are still in service on a day. */
-export async function unitsOfStaff(db: Reader, officialIds: readonly (string | null)[], day: Day) {
-  const gone = await goneBy(db, officialIds, day)
+export async function loadServingOfficialUnits(db: Reader, officialIds: readonly (string | null)[], day: Day) {
+  const gone = await findExpectedLeaverIds(db, officialIds, day)
   const ids = [...new Set(officialIds)].flatMap((id) => (id === null || gone.has(id) ? [] : id))
-  return new Map((await postsHeldOn(db, ids, day)).map(({officialId, agencyId}) => [officialId, agencyId]))
+  return new Map((await loadOfficialPositionsOnDate(db, ids, day)).map(({officialId, agencyId}) => [officialId, agencyId]))
 }
 
 /**
  * Determines the renewal status of each of last year's agreements. Agreements of merged units come last, after those of
  * their successors.
  */
-export async function renewalsOf(db: Reader, ability: Ability, year: number, today: Day): Promise<Renewal[]> {
-  const sources = (await agreementsOfYear(db, year - 1, ability)).filter(
+export async function listAgreementRenewals(db: Reader, ability: Ability, year: number, today: Day): Promise<AgreementRenewal[]> {
+  const sources = (await loadYearAgreementsWithIndicators(db, year - 1, ability)).filter(
     ({state, indicators}) => state !== 'cancelled' && indicators.length > 0,
   )
   if (sources.length === 0) return []
-  const existing = await agreementsOfYear(db, year, ability)
-  const bySide = Map.groupBy(existing, sideKey)
-  const units = await presentUnits(db)
-  const staff = await unitsOfStaff(
+  const existing = await loadYearAgreementsWithIndicators(db, year, ability)
+  const bySide = Map.groupBy(existing, buildAgreementPartyKey)
+  const units = await mapUnitsToSuccessors(db)
+  const staff = await loadServingOfficialUnits(
     db,
     sources.map(({officialId}) => officialId),
-    namingDay(year, today),
+    getPartyNamingDate(year, today),
   )
 
   /**
    * Identifies a group's new head from the agreement drafted for them, because no register records the heads of groups.
    */
   function newHeadOf(unitId: string) {
-    const ofGroup = (row: WithIndicators) => row.level === 'group' && row.unitId === unitId && row.state !== 'cancelled'
+    const ofGroup = (row: AgreementWithIndicators) => row.level === 'group' && row.unitId === unitId && row.state !== 'cancelled'
     const oldHeads = sources.filter(ofGroup).map(({officialId}) => officialId)
     const [only, ...others] = existing.filter((row) => ofGroup(row) && !oldHeads.includes(row.officialId))
     return others.length === 0 ? only?.officialId : null
   }
 
-  function renewalOf(source: WithIndicators): Renewal {
+  function renewalOf(source: AgreementWithIndicators): AgreementRenewal {
     const {id, framework, level} = source
     const unitId = units.get(source.unitId)?.id ?? source.unitId
     const isGone = source.officialId !== null && staff.get(source.officialId) !== unitId
     const newHead = isGone && level === 'group' ? newHeadOf(unitId) : null
     const side = {framework, level, fiscalYear: year, unitId, officialId: newHead ?? source.officialId}
-    const own = bySide.get(sideKey(side)) ?? []
+    const own = bySide.get(buildAgreementPartyKey(side)) ?? []
     const target = own.find(({state}) => state !== 'cancelled')
     const renewal = {id, source, side, target}
     if (!units.has(unitId)) return {...renewal, state: 'unitClosed'}
     if (isGone && !newHead) return {...renewal, state: level === 'group' ? 'headGone' : 'makerGone'}
-    if (target) return {...renewal, state: target.level === level && takesCopy(target, renewal) ? 'open' : 'done'}
+    if (target) return {...renewal, state: target.level === level && shouldCopyIndicators(target, renewal) ? 'open' : 'done'}
     return {...renewal, state: own.some((row) => row.unitId === unitId) ? 'cancelled' : 'open'}
   }
 
   return sources
     .map(renewalOf)
     .filter(({side}) => can(ability, 'draft', 'Agreement', side))
-    .sort((a, b) => Number(isMerged(a)) - Number(isMerged(b)))
+    .sort((a, b) => Number(isRenewalOfMergedUnit(a)) - Number(isRenewalOfMergedUnit(b)))
 }
 
 /** Counts last year's agreements that the user has yet to renew, and those already renewed. */
-export async function renewalProgress(db: Reader, ability: Ability, year: number, today: Day) {
-  const {open = [], done = []} = Object.groupBy(await renewalsOf(db, ability, year, today), ({state}) => state)
+export async function countAgreementRenewals(db: Reader, ability: Ability, year: number, today: Day) {
+  const {open = [], done = []} = Object.groupBy(await listAgreementRenewals(db, ability, year, today), ({state}) => state)
   return {open: open.length, done: done.length}
 }

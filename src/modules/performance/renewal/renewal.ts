@@ -1,21 +1,21 @@
 // Renewal creates a fiscal year's agreements as copies of the previous year's agreements.
 
 import {wordKey} from '#lib/tables'
-import type {NamedAgreement} from '../agreement/agreement.store.ts'
-import type {Side} from '../agreement/agreement.ts'
+import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
+import type {AgreementKey} from '../agreement/agreement.ts'
 import type {IndicatorTable} from '../tables.ts'
 
-export type WithIndicators = NamedAgreement & {indicators: IndicatorTable[]}
+export type AgreementWithIndicators = AgreementWithUnitName & {indicators: IndicatorTable[]}
 
 /**
  * The renewal of one agreement. `source` is last year's agreement, `side` identifies who makes it this year, and
  * `target` is that party's existing agreement for the new year.
  */
-export type Renewal = {
+export type AgreementRenewal = {
   id: string
-  source: WithIndicators
-  side: Side
-  target: WithIndicators | undefined
+  source: AgreementWithIndicators
+  side: AgreementKey
+  target: AgreementWithIndicators | undefined
   state: 'open' | 'done' | 'cancelled' | 'unitClosed' | 'makerGone' | 'headGone'
 }
 
@@ -23,23 +23,23 @@ export type Renewal = {
  * Returns a key for an agreement's framework and responsible party. An official's key ignores the unit, because an
  * official has one agreement wherever they work.
  */
-export const sideKey = ({framework, unitId, officialId}: Omit<Side, 'level' | 'fiscalYear'>): string =>
+export const buildAgreementPartyKey = ({framework, unitId, officialId}: Omit<AgreementKey, 'level' | 'fiscalYear'>): string =>
   `${framework} ${officialId ?? unitId}`
 
-export const isMerged = ({source, side}: Pick<Renewal, 'source' | 'side'>): boolean =>
+export const isRenewalOfMergedUnit = ({source, side}: Pick<AgreementRenewal, 'source' | 'side'>): boolean =>
   side.officialId === null && side.unitId !== source.unitId
 
-export const missingIn = (target: readonly IndicatorTable[], source: readonly IndicatorTable[]): IndicatorTable[] =>
+export const findMissingIndicators = (target: readonly IndicatorTable[], source: readonly IndicatorTable[]): IndicatorTable[] =>
   source.filter(({name}) => !target.some((each) => wordKey(each.name) === wordKey(name)))
 
 /**
  * Returns true if a draft should receive the source agreement's indicators. Each source is copied only once, and a
  * draft written by hand receives indicators only from a merged unit.
  */
-export function takesCopy({state, indicators}: WithIndicators, renewal: Pick<Renewal, 'source' | 'side'>): boolean {
+export function shouldCopyIndicators({state, indicators}: AgreementWithIndicators, renewal: Pick<AgreementRenewal, 'source' | 'side'>): boolean {
   const offered = renewal.source.indicators
   if (state !== 'draft' || indicators.some(({previousId}) => offered.some(({id}) => id === previousId))) return false
   return (
-    missingIn(indicators, offered).length > 0 && (isMerged(renewal) || indicators.every(({previousId}) => previousId))
+    findMissingIndicators(indicators, offered).length > 0 && (isRenewalOfMergedUnit(renewal) || indicators.every(({previousId}) => previousId))
   )
 }

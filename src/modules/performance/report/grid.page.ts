@@ -1,30 +1,30 @@
 import {can, type Translate} from '#core'
-import {acceptedFiles} from '#lib/file-kinds'
-import type {ShownFile} from '#services/files'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import type {FileView} from '#services/files'
 import {type Fields, type FormModel, field, type PageReader, rowField} from '#web'
-import {type Carrier, counted, isComparable, lacksParts, rollUps} from '../cascade/roll-up.ts'
-import {valueText} from '../dashboard/indicator-row.ts'
+import {type CascadedResult, listCombinableResults, hasComparableMeasure, lacksFractionParts, rollUpMethods} from '../cascade/roll-up.ts'
+import {formatIndicatorValue} from '../dashboard/indicator-row.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
-import {resultBefore, typedFigures} from '../indicator/figures.ts'
-import {fractionFields, resultFields} from '../indicator/indicator.fields.ts'
-import {fractionOf, fractionText, rollUpText, targetsInText} from '../indicator/measurement.ts'
+import {findPreviousResult, resultToFormValues} from '../indicator/figures.ts'
+import {fractionFields, indicatorResultFields} from '../indicator/indicator.fields.ts'
+import {parseIndicatorFraction, fractionText, rollUpText, formatTargetsForPeriod} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {type Grid, type GridRow, isBound, type TypedRow} from './grid.ts'
+import {type ResultGrid, type ResultGridRow, isRollUpMandatory, type ResultGridRowInput} from './grid.ts'
 
 /**
  * Builds the fields of one row of the results grid. Without a row, it returns every possible field, for the API
  * description.
  */
-function cellsOf(row: GridRow | undefined): Fields {
-  const fraction = row ? fractionOf(row.indicator) : {numerator: '', denominator: ''}
-  const {value, note} = resultFields(row?.indicator)
+function buildRowFields(row: ResultGridRow | undefined): Fields {
+  const fraction = row ? parseIndicatorFraction(row.indicator) : {numerator: '', denominator: ''}
+  const {value, note} = indicatorResultFields(row?.indicator)
   const options = (t: Translate) =>
     (row?.offer ? [row.offer] : []).map(({rollUp, value}) => ({
       value: rollUp,
       label: `${t(`agreement.rollUp.${rollUp}`)} ${formatValue(value ?? 0)}`,
     }))
-  const blank = row && isBound(row) ? null : 'agreement.grid.typed'
-  const rollUp = field.select(rollUps, 'agreement.rollUp', {optional: true, blank, options})
+  const blank = row && isRollUpMandatory(row) ? null : 'agreement.grid.typed'
+  const rollUp = field.select(rollUpMethods, 'agreement.rollUp', {optional: true, blank, options})
   const cells = {
     // Keep parsing the roll-up field even when no roll-up is on offer, so that submitting a stale choice gives an
     // error.
@@ -33,7 +33,7 @@ function cellsOf(row: GridRow | undefined): Fields {
     value: value.widget.kind === 'radios' ? field.custom({...value.widget, kind: 'select'}, value.schema) : value,
     note: field.parsedBy(field.textarea(8000, {optional: true, rows: 1}), note.schema),
     notDue: field.checkbox(),
-    evidence: field.files({accept: acceptedFiles()}),
+    evidence: field.files({accept: buildAcceptAttribute()}),
   }
   // Labels include the indicator's number, because the error summary identifies a row only by its field's label.
   const values = {number: row?.indicator.number ?? 0}
@@ -50,21 +50,21 @@ function cellsOf(row: GridRow | undefined): Fields {
   )
 }
 
-export const gridRows = (rows: readonly GridRow[]) =>
+export const buildResultGridFields = (rows: readonly ResultGridRow[]) =>
   field.rows({
     keys: rows.map(({indicator}) => indicator.id),
-    fieldsOf: (id) => cellsOf(rows.find(({indicator}) => indicator.id === id)),
-  }) as field.Field<TypedRow[]>
+    fieldsOf: (id) => buildRowFields(rows.find(({indicator}) => indicator.id === id)),
+  }) as field.Field<ResultGridRowInput[]>
 
 /**
  * Returns the grid's initial values. A rolled-up result shows its roll-up method instead of figures, as long as that
  * roll-up is still available.
  */
-export const gridValues = (rows: readonly GridRow[]) =>
+export const buildResultGridValues = (rows: readonly ResultGridRow[]) =>
   Object.fromEntries(
     rows.flatMap(({indicator, result, offer}) => {
       const rollUp = (indicator.rollUp ?? result?.rollUp) && offer?.rollUp
-      const figures = typedFigures(indicator, rollUp || !result ? undefined : result)
+      const figures = resultToFormValues(indicator, rollUp || !result ? undefined : result)
       const cells = {rollUp, ...figures, note: result?.note, notDue: !rollUp && result?.score === null}
       return Object.entries(cells).map(([part, value]) => [rowField(part, indicator.id), value])
     }),
@@ -74,48 +74,48 @@ export const gridValues = (rows: readonly GridRow[]) =>
  * Builds the rows of `/agreements/:id/reports/:period/results`, each with its targets, previous result and cascaded
  * results.
  */
-export const gridShown = (
-  {rows, period, results}: Grid,
+export const buildResultGridView = (
+  {rows, period, results}: ResultGrid,
   form: FormModel,
-  files: Map<string, ShownFile[]>,
+  files: Map<string, FileView[]>,
   {ability, t}: PageReader,
 ) =>
   rows.map((row) => {
     const {indicator, result, carriers, offer, mayWait} = row
-    const before = resultBefore(results, indicator.id, period)
+    const before = findPreviousResult(results, indicator.id, period)
     const cell = (part: string) => form.fields[rowField(part, indicator.id)]
-    const count = counted(indicator, carriers).length
+    const count = listCombinableResults(indicator, carriers).length
     const seen = carriers.filter((carrier) => can(ability, 'read', 'Agreement', carrier))
     const isUnagreed = seen.length > 0 && !offer && indicator.direction !== 'yes-no'
-    const isTyped = !isBound(row)
+    const isTyped = !isRollUpMandatory(row)
     const notDue = isTyped && (mayWait || result?.score === null)
     const offered = {rollUp: offer, numerator: isTyped, denominator: isTyped, value: isTyped, note: true, notDue}
     return {
       id: indicator.id,
       name: `${indicator.number}. ${indicator.name} (${indicator.measure})`,
       hints: [
-        t('agreement.targetsAre', {targets: targetsInText(indicator, period, t)}),
+        t('agreement.targetsAre', {targets: formatTargetsForPeriod(indicator, period, t)}),
         fractionText(indicator, t),
         rollUpText(indicator, t) || (isUnagreed ? t('agreement.grid.notAgreed') : ''),
-        before && t('agreement.grid.before', {months: before.period, value: valueText(before.value, indicator, t)}),
+        before && t('agreement.grid.before', {months: before.period, value: formatIndicatorValue(before.value, indicator, t)}),
       ].filter(Boolean),
       carried: seen.length > 0 || offer ? t('agreement.grid.carried', {count, of: carriers.length}) : null,
-      carriers: seen.map((carrier) => ({name: carrier.name, text: carrierText(indicator, carrier, t)})),
+      carriers: seen.map((carrier) => ({name: carrier.name, text: formatCascadedResult(indicator, carrier, t)})),
       files: files.get(result?.id ?? '') ?? [],
       evidence: cell('evidence'),
       cells: Object.entries(offered).flatMap(([part, is]) => (is || cell(part)?.error ? (cell(part) ?? []) : [])),
     }
   })
 
-function carrierText(indicator: IndicatorTable, carrier: Carrier, t: Translate): string {
+function formatCascadedResult(indicator: IndicatorTable, carrier: CascadedResult, t: Translate): string {
   const {isSent, value, numerator, denominator, weight, measure} = carrier
   if (!isSent) return t('agreement.report.open')
   if (carrier.notDue) return t('agreement.field.notDue')
-  if (lacksParts(indicator, carrier)) return `${valueText(value, carrier, t)} · ${t('agreement.grid.noParts')}`
+  if (lacksFractionParts(indicator, carrier)) return `${formatIndicatorValue(value, carrier, t)} · ${t('agreement.grid.noParts')}`
   const fraction =
     numerator === null || denominator === null ? '' : ` (${formatValue(numerator)} ÷ ${formatValue(denominator)})`
-  const use = isComparable(indicator, carrier)
+  const use = hasComparableMeasure(indicator, carrier)
     ? t('cascade.ownWeight', {weight: formatWeight(weight)})
     : t('agreement.grid.otherMeasure', {measure})
-  return `${valueText(value, carrier, t)}${fraction} · ${use}`
+  return `${formatIndicatorValue(value, carrier, t)}${fraction} · ${use}`
 }

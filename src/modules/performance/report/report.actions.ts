@@ -1,51 +1,51 @@
 import {type Action, assertUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, orNotFound} from '#lib'
-import {archiveIssued} from '#services/documents'
-import {isOwnMatter, markFromPaper, type Paper, type PaperAct, withdrawMarks} from '#services/from-paper'
+import {archiveIssuedDocument} from '#services/documents'
+import {isOwnMatter, markFromPaper, type ScannedPaper, type PaperAct, withdrawPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
-import {field, type Versioned} from '#web'
+import {field, type VersionedInput} from '#web'
 import {agreementById, agreements} from '../agreement/agreement.store.ts'
-import {agreementSubject, isInForce} from '../agreement/agreement.ts'
-import {agreementStake, makerPower} from '../agreement/signer.actions.ts'
-import {assertOpen, recordResult} from '../indicator/result.actions.ts'
-import {reportSheet} from '../paper/report.paper.ts'
+import {agreementSubject, isAgreementInForce} from '../agreement/agreement.ts'
+import {loadAgreementInterests, loadMakerSigningPolicy} from '../agreement/signer.actions.ts'
+import {assertReportingPeriodOpen, recordIndicatorResult} from '../indicator/result.actions.ts'
+import {agreementReportTemplate} from '../paper/report.paper.ts'
 import type {AgreementReportTable} from '../tables.ts'
-import {changedRows, gridProblems, type TypedRow} from './grid.ts'
-import {changeBelow} from './outdated.ts'
-import {lockedReport, outdatedReports, readGrid, reports, reportsOf} from './report.store.ts'
-import {scoreOfPeriod} from './report.ts'
-import {withSources} from './sources.ts'
+import {findChangedResultRows, validateResultGrid, type ResultGridRowInput} from './grid.ts'
+import {detectCascadedChange} from './outdated.ts'
+import {lockAgreementReport, listOutdatedReports, loadResultGrid, agreementReports, listAgreementReports} from './report.store.ts'
+import {calculatePeriodScore} from './report.ts'
+import {withCascadedSources} from './sources.ts'
 
-export const reportFields = {
+export const agreementReportFields = {
   achievements: field.textarea(20_000, {rows: 8}),
   obstacles: field.textarea(20_000, {rows: 5, optional: true}),
   plans: field.textarea(20_000, {rows: 5, optional: true}),
 }
-type ReportInput = Versioned<typeof reportFields>
+type ReportInput = VersionedInput<typeof agreementReportFields>
 
 /**
  * Locks an agreement and its report for a period, and checks that the user may perform `action`.
  * @throws Refusal not-found, forbidden or conflict.
  */
-async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
+async function lockReportForAction(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
   const agreement = await agreements.lockForUpdate(tx, id, action, null)
-  if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
-  const report = orNotFound(await lockedReport(tx.db, id, period))
+  if (!isAgreementInForce(agreement)) throw conflict('agreement.problem.notSigned')
+  const report = orNotFound(await lockAgreementReport(tx.db, id, period))
   assertUnchanged(report, version)
   return {agreement, report, about: {unitId: agreement.unitId, after: {period}}}
 }
 
-export async function writeReport(tx: Tx, id: string, period: number, {version, ...texts}: ReportInput) {
-  const {report, about} = await reportFor(tx, id, period, 'report', version)
+export async function saveAgreementReportText(tx: Tx, id: string, period: number, {version, ...texts}: ReportInput) {
+  const {report, about} = await lockReportForAction(tx, id, period, 'report', version)
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
-  await reports.change(tx, report, {...texts, ...signature(tx)}, 'report-written', about)
+  await agreementReports.change(tx, report, {...texts, ...recordedByColumns(tx)}, 'report-written', about)
 }
 
 /**
  * Sends the report with the current score. @throws Refusal invalid: results or texts are missing; conflict: the period
  * is not over
  */
-export async function sendReport(
+export async function submitAgreementReport(
   tx: Tx,
   deps: Deps,
   id: string,
@@ -53,12 +53,12 @@ export async function sendReport(
   version: number,
   on = tx.today,
 ): Promise<void> {
-  const {agreement, report, about} = await reportFor(tx, id, period, 'report', version)
+  const {agreement, report, about} = await lockReportForAction(tx, id, period, 'report', version)
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
   if (tx.today < report.endsOn) throw conflict('agreement.problem.periodNotOver')
-  const {rows} = await readGrid(tx.db, agreement, period)
-  const progress = rows.map((row) => withSources(row, row.carriers))
-  const changes = rows.flatMap((row) => changeBelow(row, row.carriers)?.message ?? [])
+  const {rows} = await loadResultGrid(tx.db, agreement, period)
+  const progress = rows.map((row) => withCascadedSources(row, row.carriers))
+  const changes = rows.flatMap((row) => detectCascadedChange(row, row.carriers)?.message ?? [])
   const missing = progress.filter(({result}) => result === null)
   const problems = [
     ...missing.map(({indicator: {number}}) => ({
@@ -70,34 +70,34 @@ export async function sendReport(
     ...(report.achievements === null ? [{field: 'achievements', message: {key: 'agreement.problem.noWords'}}] : []),
   ]
   if (problems.length > 0) throw invalid(problems)
-  const {score} = scoreOfPeriod(progress)
+  const {score} = calculatePeriodScore(progress)
   const sent = {score, scale: agreement.scale, progress: JSON.stringify(progress), sentOn: on, returnReason: null}
-  await reports.change(tx, report, {...sent, ...signature(tx)}, 'reported', about)
-  await archiveIssued(tx, deps, reportSheet, report.id, {on})
+  await agreementReports.change(tx, report, {...sent, ...recordedByColumns(tx)}, 'reported', about)
+  await archiveIssuedDocument(tx, deps, agreementReportTemplate, report.id, {on})
 }
 
-const signature = ({now, actor}: Tx) => ({recordedAt: now, recordedByName: actor.name})
+const recordedByColumns = ({now, actor}: Tx) => ({recordedAt: now, recordedByName: actor.name})
 
 /**
  * Records that HR has checked a submitted report against its evidence.
  * @throws Refusal conflict if the report is not submitted, already verified or outdated.
  */
 export async function verifyReport(tx: Tx, id: string, period: number, version: number): Promise<void> {
-  const {report, about} = await reportFor(tx, id, period, 'verify', version)
+  const {report, about} = await lockReportForAction(tx, id, period, 'verify', version)
   if (report.sentOn === null) throw conflict('agreement.problem.notReported')
   if (report.verifiedOn !== null) throw conflict('agreement.problem.verified')
-  if ((await outdatedReports(tx.db, [{id}])).some((each) => each.period === period))
+  if ((await listOutdatedReports(tx.db, [{id}])).some((each) => each.period === period))
     throw conflict('agreement.problem.outdated')
-  await reports.change(tx, report, {verifiedOn: tx.today, verifiedByName: tx.actor.name}, 'report-verified', about)
+  await agreementReports.change(tx, report, {verifiedOn: tx.today, verifiedByName: tx.actor.name}, 'report-verified', about)
 }
 
 const unverified = {verifiedOn: null, verifiedByName: null}
 
 /** Withdraws a verification that was recorded in error. The report stays submitted. */
 export async function withdrawVerification(tx: Tx, id: string, period: number, version: number): Promise<void> {
-  const {report, about} = await reportFor(tx, id, period, 'verify', version)
+  const {report, about} = await lockReportForAction(tx, id, period, 'verify', version)
   if (report.verifiedOn === null) throw conflict('agreement.problem.notVerified')
-  await reports.change(tx, report, unverified, 'verification-withdrawn', about)
+  await agreementReports.change(tx, report, unverified, 'verification-withdrawn', about)
 }
 
 /** Returns a submitted report for correction. The submitted version stays in the document archive. */
@@ -107,11 +107,11 @@ export async function reopenReport(
   period: number,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const {report, about} = await reportFor(tx, id, period, 'reopen', version)
+  const {report, about} = await lockReportForAction(tx, id, period, 'reopen', version)
   if (report.sentOn === null) throw conflict('agreement.problem.notReported')
-  await withdrawMarks(tx, {subject: agreementSubject, id, partId: report.id}, reason)
+  await withdrawPaperEntries(tx, {subject: agreementSubject, id, partId: report.id}, reason)
   const none = {sentOn: null, score: null, scale: null, progress: null, ...unverified, returnReason: reason}
-  await reports.change(tx, report, none, 'report-reopened', {...about, reason})
+  await agreementReports.change(tx, report, none, 'report-reopened', {...about, reason})
 }
 
 
@@ -124,28 +124,28 @@ function assertAfterEnd({endsOn}: AgreementReportTable, doneOn: Day): void {
  * @throws Refusal invalid if results are missing or the date is before the period's end; conflict if the report is
  * already submitted.
  */
-export async function recordReport(tx: Tx, deps: Deps, id: string, period: number, input: Paper & ReportInput) {
+export async function recordAgreementReportFromLetter(tx: Tx, deps: Deps, id: string, period: number, input: ScannedPaper & ReportInput) {
   const {achievements, obstacles, plans, version, doneOn} = input
-  const {agreement, report} = await reportFor(tx, id, period, 'reopen', version)
+  const {agreement, report} = await lockReportForAction(tx, id, period, 'reopen', version)
   assertAfterEnd(report, doneOn)
-  await writeReport(tx, id, period, {achievements, obstacles, plans, version})
+  await saveAgreementReportText(tx, id, period, {achievements, obstacles, plans, version})
   const on = {subjectId: id, unitId: agreement.unitId, partId: report.id}
   await markFromPaper(tx, deps, 'agreement-reported', on, input)
-  await sendReport(tx, deps, id, period, version + 1, doneOn)
+  await submitAgreementReport(tx, deps, id, period, version + 1, doneOn)
 }
 
 /**
  * The handlers for a report recorded from a letter. There is no `withdraw` handler, because the record is withdrawn by
  * reopening the report.
  */
-export const agreementReported: PaperAct = {
+export const agreementReportPaperAct: PaperAct = {
   label: 'agreement.report.letter.act',
   subject: agreementSubject,
   // Recording one's own report counts as a personal matter, because the letter's date decides whether the report was
   // late.
   async power(typing, on) {
-    const power = await makerPower(typing, on)
-    return {...power, isOwnMatter: isOwnMatter(typing.actor, await agreementStake(typing, on.subjectId))}
+    const power = await loadMakerSigningPolicy(typing, on)
+    return {...power, isOwnMatter: isOwnMatter(typing.actor, await loadAgreementInterests(typing, on.subjectId))}
   },
   async mayKeep(db, ability, {subjectId}) {
     const row = await agreementById(db, subjectId)
@@ -153,11 +153,11 @@ export const agreementReported: PaperAct = {
   },
   async correct(tx, {subjectId, partId}, {doneOn}, deps) {
     const {unitId} = await agreements.locked(tx, subjectId, null)
-    const report = (await reportsOf(tx.db, subjectId)).find(({id}) => id === partId)
+    const report = (await listAgreementReports(tx.db, subjectId)).find(({id}) => id === partId)
     if (!report) throw notFound()
     assertAfterEnd(report, doneOn)
-    await reports.change(tx, report, {sentOn: doneOn}, 'reported', {unitId, after: {period: report.period}})
-    await archiveIssued(tx, deps, reportSheet, report.id, {on: doneOn, isSamePaper: true})
+    await agreementReports.change(tx, report, {sentOn: doneOn}, 'reported', {unitId, after: {period: report.period}})
+    await archiveIssuedDocument(tx, deps, agreementReportTemplate, report.id, {on: doneOn, isSamePaper: true})
   },
 }
 
@@ -166,20 +166,20 @@ export const agreementReported: PaperAct = {
  * @returns The number of rows saved.
  * @throws Refusal not-found, forbidden, conflict or invalid.
  */
-export async function recordResults(
+export async function saveResultGrid(
   tx: Tx,
   id: string,
   period: number,
-  {rows, version}: {rows: readonly TypedRow[]; version: number},
+  {rows, version}: {rows: readonly ResultGridRowInput[]; version: number},
 ): Promise<number> {
   const agreement = await agreements.lockForUpdate(tx, id, 'report', null)
-  await assertOpen(tx, agreement, period)
-  const grid = await readGrid(tx.db, agreement, period)
+  await assertReportingPeriodOpen(tx, agreement, period)
+  const grid = await loadResultGrid(tx.db, agreement, period)
   if (grid.version !== version) throw conflict('refusal.changed')
-  const problems = gridProblems(grid, rows)
+  const problems = validateResultGrid(grid, rows)
   if (problems.length > 0) throw invalid(problems)
-  const changed = changedRows(grid, rows)
+  const changed = findChangedResultRows(grid, rows)
   for (const {indicator, result, next, evidence} of changed)
-    await recordResult(tx, indicator.id, period, {...next, version: result?.version ?? 0}, evidence)
+    await recordIndicatorResult(tx, indicator.id, period, {...next, version: result?.version ?? 0}, evidence)
   return changed.length
 }

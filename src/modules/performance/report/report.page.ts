@@ -1,45 +1,45 @@
 import {can} from '#core'
 import type {Message} from '#lib'
 import {callout, confirmButton, type FormState, type PageReader, pageHead} from '#web'
-import type {NamedAgreement} from '../agreement/agreement.store.ts'
+import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
-import {crumbsTo, shortTitle} from '../agreement/agreement-crumbs.ts'
-import {scoreShown} from '../agreement/agreements.page.ts'
-import {targetsText} from '../agreement/change.ts'
-import type {Carrier} from '../cascade/roll-up.ts'
-import {formatWeight, wholeWeight} from '../decimal.ts'
-import {importsPath} from '../import/agreement-import.ts'
-import {assessmentPath} from '../indicator/assessment.ts'
-import {targetsIn, usesYearTargets} from '../indicator/measurement.ts'
-import {assessmentShown, basisText, valueShown} from '../indicator/result.page.ts'
-import {indicatorPath, resultPath} from '../indicator/result.ts'
+import {buildAgreementCrumbs, formatShortAgreementTitle} from '../agreement/agreement-crumbs.ts'
+import {formatOptionalScore} from '../agreement/agreements.page.ts'
+import {formatIndicatorTargets} from '../agreement/change.ts'
+import type {CascadedResult} from '../cascade/roll-up.ts'
+import {formatWeight, fullWeight} from '../decimal.ts'
+import {agreementImportsPath} from '../import/agreement-import.ts'
+import {resultAssessmentPath} from '../indicator/assessment.ts'
+import {getTargetsForPeriod, usesYearTargets} from '../indicator/measurement.ts'
+import {buildResultAssessmentView, describeResultCalculation, formatResultWithUnit} from '../indicator/result.page.ts'
+import {indicatorPath, indicatorResultPath} from '../indicator/result.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {gridPath} from './grid.ts'
-import {type Outdated, outdatedNotice, outdatedOf} from './outdated.ts'
+import {resultGridPath} from './grid.ts'
+import {type OutdatedReport, buildOutdatedReportNotice, detectOutdatedReport} from './outdated.ts'
 import {
-  notDueShown,
-  type Progress,
-  progressIn,
+  formatWeightNotDue,
+  type IndicatorProgress,
+  getReportProgress,
   reportBadge,
-  reportPath,
+  agreementReportPath,
   reportState,
-  revisedScore,
-  scoreOfPeriod,
-  verificationOf,
-  weightedText,
-  weightNotDue,
+  formatRevisedScore,
+  calculatePeriodScore,
+  getReportVerificationState,
+  formatWeightedScore,
+  sumWeightNotDue,
 } from './report.ts'
-import {differenceIn, withSources} from './sources.ts'
+import {describeUnreflectedSources, withCascadedSources} from './sources.ts'
 
 type ReportPageData = {
-  agreement: NamedAgreement
+  agreement: AgreementWithUnitName
   report: AgreementReportTable
-  progress: readonly Progress[]
+  progress: readonly IndicatorProgress[]
   /** The current indicators and results, which may differ from those frozen in a submitted report. */
   indicators: readonly IndicatorTable[]
   results: readonly IndicatorResultTable[]
   /** The results of lower agreements, by parent indicator ID. */
-  carriers: ReadonlyMap<string, Carrier[]>
+  carriers: ReadonlyMap<string, CascadedResult[]>
   formState: FormState
 }
 
@@ -47,35 +47,35 @@ type ReportPageData = {
 export function reportPage(data: ReportPageData, reader: PageReader) {
   const {agreement, report, progress, indicators, results, carriers, formState} = data
   const {ability, today, t} = reader
-  const path = reportPath(agreement.id, report.period)
+  const path = agreementReportPath(agreement.id, report.period)
   const sent = report.sentOn !== null
   const reports = can(ability, 'report', 'Agreement', agreement)
   const writes = !sent && reports
   const verifies = can(ability, 'verify', 'Agreement', agreement)
   const state = reportState(report)
   const textOf = (text: string | null) => (sent || reports ? text : null)
-  const {score, reported} = scoreOfPeriod(progress)
-  const notDue = weightNotDue(progress)
-  const complete = reported + notDue === wholeWeight
-  const outdated = outdatedOf({...report, scale: report.scale ?? agreement.scale}, progress, carriers)
-  const rows = sent ? progress : progress.map((row) => withSources(row, carriers.get(row.indicator.id)))
-  const questions = rows.flatMap((row) => differenceIn('question', row)).map(({key, values}) => t(key, values))
+  const {score, reported} = calculatePeriodScore(progress)
+  const notDue = sumWeightNotDue(progress)
+  const complete = reported + notDue === fullWeight
+  const outdated = detectOutdatedReport({...report, scale: report.scale ?? agreement.scale}, progress, carriers)
+  const rows = sent ? progress : progress.map((row) => withCascadedSources(row, carriers.get(row.indicator.id)))
+  const questions = rows.flatMap((row) => describeUnreflectedSources('question', row)).map(({key, values}) => t(key, values))
   const changeText = (change?: Message) => (change ? t(change.key, change.values) : null)
   const currentResult = ({id}: IndicatorTable) =>
     results.find((each) => each.indicatorId === id && each.period === report.period)
   const assesses = sent && verifies
   return {
-    ...pageHead(t('agreement.report.title', {months: report.period}), ...crumbsTo(agreement, t)),
-    lead: t('agreement.report.lead', {name: shortTitle(agreement, t), day: report.endsOn}),
+    ...pageHead(t('agreement.report.title', {months: report.period}), ...buildAgreementCrumbs(agreement, t)),
+    lead: t('agreement.report.lead', {name: formatShortAgreementTitle(agreement, t), day: report.endsOn}),
     state,
     badge: reportBadge(report, today, t, sent && outdated !== null),
-    notice: sent && outdated ? outdatedNotice(outdated, t) : noticeOf(report, reports, t),
+    notice: sent && outdated ? buildOutdatedReportNotice(outdated, t) : buildNotice(report, reports, t),
     menu: [
       ...(writes
         ? [
             {
               label: t('agreementImport.resultsShort'),
-              href: importsPath(agreement.id, String(report.period)),
+              href: agreementImportsPath(agreement.id, String(report.period)),
               icon: 'upload',
             },
           ]
@@ -86,7 +86,7 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
       {label: t('print.print'), href: `${path}/print`, icon: 'printer'},
     ],
     edit: writes ? `${path}/edit` : null,
-    grid: writes ? gridPath(agreement.id, report.period) : null,
+    grid: writes ? resultGridPath(agreement.id, report.period) : null,
     complete,
     send: writes && today >= report.endsOn ? button('send', `${path}/sending`, report, t, questions) : null,
     verify: verifies && state === 'sent' && !outdated ? button('verify', `${path}/verification`, report, t) : null,
@@ -102,8 +102,8 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
             text: null,
             items: formState.problems.map(({message}) => ({text: t(message.key, message.values), href: null})),
           },
-    score: scoreShown(report.score ?? score),
-    revisedScore: revisedScore(report, indicators, results),
+    score: formatOptionalScore(report.score ?? score),
+    revisedScore: formatRevisedScore(report, indicators, results),
     showsAssessment: assesses || rows.some(({indicator}) => currentResult(indicator)?.assessedValue != null),
     partly: complete || score === null ? null : t('agreement.report.partly', {weight: formatWeight(reported)}),
     notDue: notDue > 0 ? t('agreement.report.notDue', {weight: formatWeight(notDue)}) : null,
@@ -111,18 +111,18 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
       name: `${indicator.number}. ${indicator.name}`,
       href: indicatorPath(indicator.id),
       weight: formatWeight(indicator.weight),
-      targets: targetsText({...indicator, targets: JSON.stringify(targetsIn(indicator, report.period))}, t),
+      targets: formatIndicatorTargets({...indicator, targets: JSON.stringify(getTargetsForPeriod(indicator, report.period))}, t),
       hasYearTargets: usesYearTargets(indicator, report.period),
       // This link is for API clients. Users enter results in the grid.
-      record: writes ? {href: resultPath(indicator.id, report.period), label: verbOf(result, t)} : null,
-      value: result ? valueShown(indicator, result, t) : null,
-      basis: basisText({indicator, result, ...rest}, t),
+      record: writes ? {href: indicatorResultPath(indicator.id, report.period), label: getResultLinkLabel(result, t)} : null,
+      value: result ? formatResultWithUnit(indicator, result, t) : null,
+      basis: describeResultCalculation({indicator, result, ...rest}, t),
       outdated: changeText(outdated?.changes.get(indicator.id)),
       note: result?.note ?? null,
-      score: scoreShown(result?.score),
-      weighted: weightedText({indicator, result}, progress),
-      assessed: assessmentShown(indicator, currentResult(indicator), t),
-      assess: assesses && result?.score != null ? assessmentPath(indicator.id, report.period) : null,
+      score: formatOptionalScore(result?.score),
+      weighted: formatWeightedScore({indicator, result}, progress),
+      assessed: buildResultAssessmentView(indicator, currentResult(indicator), t),
+      assess: assesses && result?.score != null ? resultAssessmentPath(indicator.id, report.period) : null,
     })),
     parts: [
       {title: t('agreement.field.achievements'), text: textOf(report.achievements)},
@@ -132,11 +132,11 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
     noText: t(sent || reports ? 'setting.records.missing' : 'agreement.report.open'),
     back: agreementPath(agreement.id),
     by: report.sentOn ? t('agreement.report.by', {name: report.recordedByName, day: report.sentOn}) : null,
-    verifiedBy: verifiedText(report, t),
+    verifiedBy: formatReportVerification(report, t),
   }
 }
 
-const verbOf = (result: Progress['result'], t: PageReader['t']) =>
+const getResultLinkLabel = (result: IndicatorProgress['result'], t: PageReader['t']) =>
   t(result ? 'agreement.result.correct' : 'agreement.result.title')
 
 function button(
@@ -150,13 +150,13 @@ function button(
   return confirmButton({action, label: t(`agreement.report.${name}`), what, version}, t)
 }
 
-export function verifiedText(report: AgreementReportTable, t: PageReader['t']): string | null {
-  const key = verificationOf(report) === 'verified' ? 'agreement.report.verifiedBy' : 'agreement.report.selfVerifiedBy'
+export function formatReportVerification(report: AgreementReportTable, t: PageReader['t']): string | null {
+  const key = getReportVerificationState(report) === 'verified' ? 'agreement.report.verifiedBy' : 'agreement.report.selfVerifiedBy'
   return report.verifiedOn && t(key, {name: report.verifiedByName ?? '', day: report.verifiedOn})
 }
 
 /** Builds the notice that explains why a report was returned, or that the user can see it only after submission. */
-function noticeOf({sentOn, returnReason}: AgreementReportTable, reports: boolean, t: PageReader['t']) {
+function buildNotice({sentOn, returnReason}: AgreementReportTable, reports: boolean, t: PageReader['t']) {
   if (sentOn !== null) return null
   if (!reports) return callout('info', null, t('agreement.report.onlySent'))
   if (returnReason === null) return null
@@ -164,33 +164,33 @@ function noticeOf({sentOn, returnReason}: AgreementReportTable, reports: boolean
 }
 
 type OfAgreement = {
-  row: NamedAgreement
+  row: AgreementWithUnitName
   indicators: readonly IndicatorTable[]
   results: readonly IndicatorResultTable[]
-  outdated: readonly Outdated[]
+  outdated: readonly OutdatedReport[]
 }
 
 /** A report as a row on the page of its agreement. */
-export function reportRow(
+export function buildAgreementReportRow(
   report: AgreementReportTable,
   {row, indicators, results, outdated}: OfAgreement,
   {today, t}: PageReader,
 ) {
-  const progress = progressIn(report, indicators, results)
+  const progress = getReportProgress(report, indicators, results)
   const done = progress.filter(({result}) => result?.score != null).length
-  const score = scoreShown(report.score ?? scoreOfPeriod(progress).score)
+  const score = formatOptionalScore(report.score ?? calculatePeriodScore(progress).score)
   const isOutdated = outdated.some(({period}) => period === report.period)
   const isOnFormerScale = score !== null && report.scale !== null && report.scale !== row.scale
   return {
     name: t('agreement.months', {months: report.period}),
-    href: reportPath(row.id, report.period),
+    href: agreementReportPath(row.id, report.period),
     endsOn: report.endsOn,
     done: t('agreement.report.done', {done, count: progress.length}),
     score: isOnFormerScale
       ? t('agreement.report.onScale', {score, scale: t(`agreement.scale.${report.scale}`)})
       : score,
-    revisedScore: revisedScore(report, indicators, results),
-    notDue: notDueShown(weightNotDue(progress), t),
+    revisedScore: formatRevisedScore(report, indicators, results),
+    notDue: formatWeightNotDue(sumWeightNotDue(progress), t),
     badge: reportBadge(report, today, t, isOutdated),
   }
 }

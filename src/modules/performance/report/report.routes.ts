@@ -1,127 +1,127 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {filesForMany} from '#services/files'
+import {listFileViewsByRecord} from '#services/files'
 import {offerSigners, paperFields} from '#services/from-paper'
-import {type Ctx, type FormState, field, formGroup, fresh, type Routes, readerOf, show} from '#web'
-import {crumbsTo, shortTitle} from '../agreement/agreement-crumbs.ts'
-import {agreementOf} from '../agreement/agreement-of.routes.ts'
-import {carriersOf} from '../cascade/roll-up.store.ts'
-import {indicatorsOf} from '../indicator/indicator.store.ts'
-import {resultsOf} from '../indicator/result.store.ts'
-import {resultSubject} from '../indicator/result.ts'
-import {gridRows, gridShown, gridValues} from './grid.page.ts'
-import {gridPath, gridProblems, gridQuestions} from './grid.ts'
+import {type Ctx, type FormState, field, formGroup, initialFormState, type Routes, getPageReader, show} from '#web'
+import {buildAgreementCrumbs, formatShortAgreementTitle} from '../agreement/agreement-crumbs.ts'
+import {loadRequestedAgreement} from '../agreement/agreement-of.routes.ts'
+import {loadCascadedResults} from '../cascade/roll-up.store.ts'
+import {listAgreementIndicators} from '../indicator/indicator.store.ts'
+import {listAgreementResults} from '../indicator/result.store.ts'
+import {indicatorResultSubject} from '../indicator/result.ts'
+import {buildResultGridFields, buildResultGridView, buildResultGridValues} from './grid.page.ts'
+import {resultGridPath, validateResultGrid, listResultGridConfirmations} from './grid.ts'
 import {
-  recordReport,
-  recordResults,
+  recordAgreementReportFromLetter,
+  saveResultGrid,
   reopenReport,
-  reportFields,
-  sendReport,
+  agreementReportFields,
+  submitAgreementReport,
   verifyReport,
   withdrawVerification,
-  writeReport,
+  saveAgreementReportText,
 } from './report.actions.ts'
 import {reportPage} from './report.page.ts'
-import {readGrid, reportsOf} from './report.store.ts'
-import {hasBegun, progressIn, reportPath} from './report.ts'
+import {loadResultGrid, listAgreementReports} from './report.store.ts'
+import {hasReportingPeriodBegun, getReportProgress, agreementReportPath} from './report.ts'
 
-const one = reportPath(':id', ':period')
+const reportRoutePattern = agreementReportPath(':id', ':period')
 const view = 'performance/report/show'
 
-export function reportRoutes(router: Routes, deps: Deps): void {
-  router.get(one, async (ctx) => {
-    show(ctx, deps, view, await pageOf(ctx, deps, await reportAt(ctx, deps), fresh))
+export function agreementReportRoutes(router: Routes, deps: Deps): void {
+  router.get(reportRoutePattern, async (ctx) => {
+    show(ctx, deps, view, await loadReportPage(ctx, deps, await loadRequestedReport(ctx, deps), initialFormState))
   })
   const form = formGroup(router, deps, {
     messages: 'agreement',
     keyOf: (name) => `agreement.report.${name}`,
-    load: (ctx) => reportAt(ctx, deps),
+    load: (ctx) => loadRequestedReport(ctx, deps),
     above: ({agreement, report: {period}}, t) => [
-      ...crumbsTo(agreement, t),
-      {label: t('agreement.report.title', {months: period}), href: reportPath(agreement.id, period)},
+      ...buildAgreementCrumbs(agreement, t),
+      {label: t('agreement.report.title', {months: period}), href: agreementReportPath(agreement.id, period)},
     ],
   })
   const reportTo = (action: 'report' | 'reopen' | 'verify') => async (ctx: Ctx) => {
-    const record = await reportAt(ctx, deps)
+    const record = await loadRequestedReport(ctx, deps)
     if (!can(ctx.state.caller.ability, action, 'Agreement', record.agreement)) throw forbidden()
     return record
   }
   form('results', {
-    path: gridPath(':id', ':period'),
+    path: resultGridPath(':id', ':period'),
     async load(ctx: Ctx) {
       const {agreement, report} = await reportTo('report')(ctx)
-      return {agreement, report, grid: await readGrid(deps.db, agreement, report.period)}
+      return {agreement, report, grid: await loadResultGrid(deps.db, agreement, report.period)}
     },
     async requireOpen({agreement, report}) {
       if (report.sentOn !== null) throw conflict('agreement.problem.reported')
-      if (!hasBegun(await reportsOf(deps.db, agreement.id), report.period, deps.clock.today()))
+      if (!hasReportingPeriodBegun(await listAgreementReports(deps.db, agreement.id), report.period, deps.clock.today()))
         throw conflict('agreement.problem.periodToCome')
     },
-    fields: {rows: gridRows([])},
-    adapt: ({grid}) => ({rows: gridRows(grid.rows)}),
-    values: ({grid}) => gridValues(grid.rows),
+    fields: {rows: buildResultGridFields([])},
+    adapt: ({grid}) => ({rows: buildResultGridFields(grid.rows)}),
+    values: ({grid}) => buildResultGridValues(grid.rows),
     version: ({grid}) => grid.version,
-    lead: ({agreement, report}, t) => ({name: shortTitle(agreement, t), months: report.period}),
+    lead: ({agreement, report}, t) => ({name: formatShortAgreementTitle(agreement, t), months: report.period}),
     view: 'performance/report/grid',
     async model({grid}, shown, ctx) {
       const page = await shown.page()
-      const reader = readerOf(ctx, deps)
-      const files = await filesForMany(
+      const reader = getPageReader(ctx, deps)
+      const files = await listFileViewsByRecord(
         deps,
-        resultSubject,
+        indicatorResultSubject,
         grid.rows.flatMap(({result}) => result?.id ?? []),
         reader.t,
       )
-      return {...page, rows: gridShown(grid, page.form, files, reader)}
+      return {...page, rows: buildResultGridView(grid, page.form, files, reader)}
     },
-    check: ({rows = []}, {grid}) => gridProblems(grid, rows),
-    questions: ({grid}, {rows}) => gridQuestions(grid, rows),
+    check: ({rows = []}, {grid}) => validateResultGrid(grid, rows),
+    questions: ({grid}, {rows}) => listResultGridConfirmations(grid, rows),
     run: (tx, {agreement, report}, {rows}, {version}) =>
-      recordResults(tx, agreement.id, report.period, {rows, version}),
+      saveResultGrid(tx, agreement.id, report.period, {rows, version}),
     flash: (count) => ({key: 'agreement.said.resultsRecorded', values: {count}}),
   })
   form('writing', {
-    path: `${one}/edit`,
+    path: `${reportRoutePattern}/edit`,
     load: reportTo('report'),
-    fields: reportFields,
+    fields: agreementReportFields,
     values: ({report}) => report,
     version: ({report}) => report.version,
     run: (tx, {agreement, report}, input, {version}) =>
-      writeReport(tx, agreement.id, report.period, {...input, version}),
+      saveAgreementReportText(tx, agreement.id, report.period, {...input, version}),
     flash: 'agreement.said.reportWritten',
   })
   form('sending', {
-    path: `${one}/sending`,
+    path: `${reportRoutePattern}/sending`,
     view,
-    model: (record, {state}, ctx) => pageOf(ctx, deps, record, state),
-    run: (tx, {agreement, report}, _, {version}) => sendReport(tx, deps, agreement.id, report.period, version),
+    model: (record, {state}, ctx) => loadReportPage(ctx, deps, record, state),
+    run: (tx, {agreement, report}, _, {version}) => submitAgreementReport(tx, deps, agreement.id, report.period, version),
     flash: 'agreement.said.reported',
   })
   form('verification', {
-    postTo: `${one}/verification`,
+    postTo: `${reportRoutePattern}/verification`,
     load: reportTo('verify'),
     run: (tx, {agreement, report}, _, {version}) => verifyReport(tx, agreement.id, report.period, version),
     flash: 'agreement.said.verified',
   })
   form('verificationWithdrawal', {
-    postTo: `${one}/verification/withdrawal`,
+    postTo: `${reportRoutePattern}/verification/withdrawal`,
     load: reportTo('verify'),
     run: (tx, {agreement, report}, _, {version}) => withdrawVerification(tx, agreement.id, report.period, version),
     flash: 'agreement.said.unverified',
   })
   form('letter', {
-    path: `${one}/from-paper`,
+    path: `${reportRoutePattern}/from-paper`,
     load: reportTo('reopen'),
-    fields: {...paperFields, ...reportFields},
+    fields: {...paperFields, ...agreementReportFields},
     widgets: ({agreement}, t, ctx) => offerSigners(deps, 'agreement-reported')(agreement, t, ctx),
     values: ({report}) => report,
     version: ({report}) => report.version,
     run: (tx, {agreement, report}, input, {version}) =>
-      recordReport(tx, deps, agreement.id, report.period, {...input, version}),
+      recordAgreementReportFromLetter(tx, deps, agreement.id, report.period, {...input, version}),
     flash: 'agreement.said.reported',
   })
   form('reopening', {
-    path: `${one}/reopening`,
+    path: `${reportRoutePattern}/reopening`,
     load: reportTo('reopen'),
     fields: {reason: field.textarea(2000)},
     version: ({report}) => report.version,
@@ -131,21 +131,21 @@ export function reportRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function reportAt(ctx: Ctx, deps: Deps) {
-  const agreement = await agreementOf(ctx, deps)
-  const report = (await reportsOf(deps.db, agreement.id)).find(({period}) => period === Number(ctx.params.period))
+async function loadRequestedReport(ctx: Ctx, deps: Deps) {
+  const agreement = await loadRequestedAgreement(ctx, deps)
+  const report = (await listAgreementReports(deps.db, agreement.id)).find(({period}) => period === Number(ctx.params.period))
   if (!report) throw notFound()
   return {agreement, report}
 }
 
-async function pageOf(ctx: Ctx, deps: Deps, record: Awaited<ReturnType<typeof reportAt>>, formState: FormState) {
+async function loadReportPage(ctx: Ctx, deps: Deps, record: Awaited<ReturnType<typeof loadRequestedReport>>, formState: FormState) {
   const {agreement, report} = record
   const {db} = deps
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const seesDrafts = can(reader.ability, 'report', 'Agreement', agreement)
-  const indicators = await indicatorsOf(db, agreement.id)
-  const results = seesDrafts || report.sentOn !== null ? await resultsOf(db, agreement.id) : []
-  const progress = progressIn(report, indicators, results)
-  const carriers = await carriersOf(db, [agreement.id], report.period)
+  const indicators = await listAgreementIndicators(db, agreement.id)
+  const results = seesDrafts || report.sentOn !== null ? await listAgreementResults(db, agreement.id) : []
+  const progress = getReportProgress(report, indicators, results)
+  const carriers = await loadCascadedResults(db, [agreement.id], report.period)
   return reportPage({...record, progress, indicators, results, carriers, formState}, reader)
 }

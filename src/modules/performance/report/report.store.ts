@@ -1,6 +1,6 @@
 import {
   type Ability,
-  always,
+  sqlTrue,
   cached,
   cachedQuery,
   lockRow,
@@ -8,23 +8,23 @@ import {
   type SqlCondition,
   visible,
   type Writer,
-  whoHas,
+  createRowPrecheck,
   withEvents,
 } from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 import {maxOpenItems} from '#web'
 import {agreementSubject} from '../agreement/agreement.ts'
-import {carriersOf} from '../cascade/roll-up.store.ts'
+import {loadCascadedResults} from '../cascade/roll-up.store.ts'
 import {formatScore} from '../decimal.ts'
-import {indicatorsOf} from '../indicator/indicator.store.ts'
-import {wholeYear} from '../indicator/measurement.ts'
-import {resultsOf} from '../indicator/result.store.ts'
+import {listAgreementIndicators} from '../indicator/indicator.store.ts'
+import {fullYearPeriod} from '../indicator/measurement.ts'
+import {listAgreementResults} from '../indicator/result.store.ts'
 import type {AgreementReportTable, AgreementTable} from '../tables.ts'
-import {type Grid, gridOf} from './grid.ts'
-import {type Outdated, outdatedOf} from './outdated.ts'
-import {progressIn} from './report.ts'
+import {type ResultGrid, buildResultGrid} from './grid.ts'
+import {type OutdatedReport, detectOutdatedReport} from './outdated.ts'
+import {getReportProgress} from './report.ts'
 
-export const reports = withEvents('agreementReport', {
+export const agreementReports = withEvents('agreementReport', {
   subject: agreementSubject,
   of: 'agreementId',
   event: 'performance.agreement',
@@ -35,10 +35,10 @@ export const reports = withEvents('agreementReport', {
 })
 
 /** The reports of an agreement, one for each period, in order. */
-export const reportsOf = (db: Reader, agreementId: string): Promise<AgreementReportTable[]> =>
+export const listAgreementReports = (db: Reader, agreementId: string): Promise<AgreementReportTable[]> =>
   db.selectFrom('agreementReport').selectAll().where('agreementId', '=', agreementId).orderBy('period').execute()
 
-export const lockedReport = (
+export const lockAgreementReport = (
   db: Writer,
   agreementId: string,
   period: number,
@@ -48,10 +48,10 @@ export const lockedReport = (
     db.selectFrom('agreementReport').selectAll().where('agreementId', '=', agreementId).where('period', '=', period),
   ).executeTakeFirst()
 
-export const deleteReport = (db: Writer, id: string) => db.deleteFrom('agreementReport').where('id', '=', id).execute()
+export const deleteAgreementReport = (db: Writer, id: string) => db.deleteFrom('agreementReport').where('id', '=', id).execute()
 
 /** The periods for which a report or a result was written. */
-export async function begunPeriods(db: Reader, agreementId: string): Promise<number[]> {
+export async function listPeriodsWithData(db: Reader, agreementId: string): Promise<number[]> {
   const results = await db
     .selectFrom('indicatorResult')
     .select('period')
@@ -67,7 +67,7 @@ export async function begunPeriods(db: Reader, agreementId: string): Promise<num
   return [...new Set([...results, ...reports].map(({period}) => period))]
 }
 
-const overdue = (db: Reader, rows: SqlCondition, today: Day) =>
+const selectOverdueReports = (db: Reader, rows: SqlCondition, today: Day) =>
   db
     .selectFrom('agreementReport')
     .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
@@ -77,8 +77,8 @@ const overdue = (db: Reader, rows: SqlCondition, today: Day) =>
     .where(rows)
 
 /** The units with overdue reports, those with most first. */
-export const overdueByUnit = (db: Reader, ability: Ability, today: Day) =>
-  overdue(db, visible(ability, 'read', 'Agreement', 'agreement'), today)
+export const countOverdueReportsByUnit = (db: Reader, ability: Ability, today: Day) =>
+  selectOverdueReports(db, visible(ability, 'read', 'Agreement', 'agreement'), today)
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
     .select(({fn}) => ['unit.name', fn.countAll().as('count')])
     .groupBy(['unit.id', 'unit.name'])
@@ -87,8 +87,8 @@ export const overdueByUnit = (db: Reader, ability: Ability, today: Day) =>
     .execute()
 
 /** Lists overdue reports, with those of offices before those of individuals, and then oldest first. */
-export const overdueReports = (db: Reader, ability: Ability, today: Day, may: 'report' | 'read') =>
-  overdue(db, visible(ability, may, 'Agreement', 'agreement'), today)
+export const listOverdueAgreementReports = (db: Reader, ability: Ability, today: Day, may: 'report' | 'read') =>
+  selectOverdueReports(db, visible(ability, may, 'Agreement', 'agreement'), today)
     .select(['agreementReport.agreementId', 'agreementReport.period', 'agreementReport.returnReason'])
     .orderBy((is) => is('agreement.level', '=', 'person'))
     .orderBy('agreementReport.endsOn')
@@ -107,7 +107,7 @@ export async function areFinalReportsSent(db: Reader, ability: Ability, year: nu
     .select('agreementReport.sentOn')
     .distinct()
     .where('agreement.fiscalYear', '=', year)
-    .where('agreementReport.period', '=', wholeYear)
+    .where('agreementReport.period', '=', fullYearPeriod)
     .where('agreement.state', 'in', ['signed', 'half-signed'])
     .where(visible(ability, 'report', 'Agreement', 'agreement'))
     .execute()
@@ -115,19 +115,19 @@ export async function areFinalReportsSent(db: Reader, ability: Ability, year: nu
 }
 
 const countOverdue = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
-  overdue(db, rows, today).select(({fn}) => [
+  selectOverdueReports(db, rows, today).select(({fn}) => [
     fn.countAll().as('count'),
     fn.count('agreementReport.returnReason').as('returned'),
     fn.min('agreementReport.agreementId').as('agreementId'),
   ]),
 )
 
-const hasOverdue = whoHas((db, today) =>
-  overdue(db, always, today).select(['agreement.officialId', 'agreement.unitId']),
+const hasOverdue = createRowPrecheck((db, today) =>
+  selectOverdueReports(db, sqlTrue, today).select(['agreement.officialId', 'agreement.unitId']),
 )
 
 /** How many overdue reports the reader may send (or read), how many of them were returned, and the id of one agreement they belong to. */
-export async function reportsMissing(db: Reader, ability: Ability, today: Day, may: 'report' | 'read' = 'report') {
+export async function countOverdueAgreementReports(db: Reader, ability: Ability, today: Day, may: 'report' | 'read' = 'report') {
   const [row] = (await hasOverdue(db, ability.rulesFor(may, 'Agreement'), today))
     ? await countOverdue(db, {rows: visible(ability, may, 'Agreement', 'agreement'), today})
     : []
@@ -144,7 +144,7 @@ export const agreementNames = (db: Reader, ids: string[]) =>
     .where('agreement.id', 'in', ['', ...ids])
     .execute()
 
-const unverified = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const queryUnverifiedReports = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('agreementReport')
     .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
@@ -159,10 +159,10 @@ const unverified = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 )
 
 /** The offices' reports that wait for the reader to verify them, the oldest first. */
-export const reportsToVerify = (db: Reader, ability: Ability) =>
-  unverified(db, {rows: visible(ability, 'verify', 'Agreement', 'agreement')})
+export const listReportsToVerify = (db: Reader, ability: Ability) =>
+  queryUnverifiedReports(db, {rows: visible(ability, 'verify', 'Agreement', 'agreement')})
 
-const withoutResult = (db: Reader, rows: SqlCondition, today: Day) =>
+const selectMissingResults = (db: Reader, rows: SqlCondition, today: Day) =>
   db
     .selectFrom('indicator')
     .innerJoin('agreementReport', 'agreementReport.agreementId', 'indicator.agreementId')
@@ -180,41 +180,41 @@ const withoutResult = (db: Reader, rows: SqlCondition, today: Day) =>
     .where('indicatorResult.id', 'is', null)
 
 const countWithoutResult = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
-  withoutResult(db, rows, today).select(({fn}) => fn.countAll().as('count')),
+  selectMissingResults(db, rows, today).select(({fn}) => fn.countAll().as('count')),
 )
 
 /** Lists the user's indicators that lack a result for an ended period whose report is not submitted. */
 export const listResultsMissing = (db: Reader, ability: Ability, today: Day, limit: number) =>
-  withoutResult(db, visible(ability, 'report', 'Indicator', 'indicator'), today)
+  selectMissingResults(db, visible(ability, 'report', 'Indicator', 'indicator'), today)
     .select(['indicator.id', 'indicator.name', 'agreement.fiscalYear', 'agreementReport.period'])
     .orderBy('agreementReport.endsOn')
     .orderBy('indicator.id')
     .limit(limit)
     .execute()
 
-const hasIndicatorsDue = whoHas((db, today) =>
-  overdue(db, always, today)
+const hasIndicatorsDue = createRowPrecheck((db, today) =>
+  selectOverdueReports(db, sqlTrue, today)
     .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
     .select('indicator.ownerOfficialId')
     .distinct(),
 )
 
 /** Counts the missing results of the user's indicators, for ended periods whose report is not submitted. */
-export async function resultsMissing(db: Reader, ability: Ability, today: Day): Promise<number> {
+export async function countMissingResults(db: Reader, ability: Ability, today: Day): Promise<number> {
   if (!(await hasIndicatorsDue(db, ability.rulesFor('report', 'Indicator'), today))) return 0
   const [row] = await countWithoutResult(db, {rows: visible(ability, 'report', 'Indicator', 'indicator'), today})
   return Number(row?.count ?? 0)
 }
 
-export const readGrid = async (db: Reader, agreement: AgreementTable, period: number): Promise<Grid> =>
-  gridOf(agreement, period, {
-    indicators: await indicatorsOf(db, agreement.id),
-    results: await resultsOf(db, agreement.id),
-    carriers: await carriersOf(db, [agreement.id], period),
+export const loadResultGrid = async (db: Reader, agreement: AgreementTable, period: number): Promise<ResultGrid> =>
+  buildResultGrid(agreement, period, {
+    indicators: await listAgreementIndicators(db, agreement.id),
+    results: await listAgreementResults(db, agreement.id),
+    carriers: await loadCascadedResults(db, [agreement.id], period),
   })
 
 /** Builds the query for the submitted reports that may depend on the results of lower agreements. */
-const resting = (db: Reader) =>
+const selectDependentReports = (db: Reader) =>
   db
     .selectFrom('agreementReport as report')
     .innerJoin('agreement', 'agreement.id', 'report.agreementId')
@@ -226,27 +226,27 @@ const resting = (db: Reader) =>
     .orderBy('report.period')
     .orderBy('report.id')
 
-async function compared(db: Reader, query: ReturnType<typeof resting>): Promise<Outdated[]> {
-  const found: (Outdated | null)[] = []
+async function detectOutdatedReports(db: Reader, query: ReturnType<typeof selectDependentReports>): Promise<OutdatedReport[]> {
+  const found: (OutdatedReport | null)[] = []
   for (const [period, reports] of Map.groupBy(await query.execute(), (report) => report.period)) {
     const ids = reports.map(({agreementId}) => agreementId)
-    const carriers = await carriersOf(db, ids, period)
+    const carriers = await loadCascadedResults(db, ids, period)
     for (const {scale, ...report} of reports)
-      found.push(scale && outdatedOf({...report, scale}, progressIn(report, [], []), carriers))
+      found.push(scale && detectOutdatedReport({...report, scale}, getReportProgress(report, [], []), carriers))
   }
   return found.filter((each) => each !== null)
 }
 
-export const outdatedReports = async (db: Reader, agreements: readonly {id: string}[]): Promise<Outdated[]> =>
-  compared(db, resting(db).where('agreement.id', 'in', ['', ...agreements.map(({id}) => id)]))
+export const listOutdatedReports = async (db: Reader, agreements: readonly {id: string}[]): Promise<OutdatedReport[]> =>
+  detectOutdatedReports(db, selectDependentReports(db).where('agreement.id', 'in', ['', ...agreements.map(({id}) => id)]))
 
 const outdatedSince = cached((db, rows: SqlCondition, fiscalYear: number) =>
-  compared(db, resting(db).where('agreement.fiscalYear', '>=', fiscalYear).where(rows)),
+  detectOutdatedReports(db, selectDependentReports(db).where('agreement.fiscalYear', '>=', fiscalYear).where(rows)),
 )
 
 /**
  * Lists the outdated reports of this fiscal year and the previous year, whose final report is submitted after that year
  * ends.
  */
-export const recentlyOutdated = (db: Reader, ability: Ability, action: 'read' | 'reopen', today: Day) =>
+export const listRecentOutdatedReports = (db: Reader, ability: Ability, action: 'read' | 'reopen', today: Day) =>
   outdatedSince(db, visible(ability, action, 'Agreement', 'agreement'), fiscalYearOf(today) - 1)

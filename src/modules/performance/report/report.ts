@@ -5,15 +5,15 @@ import type {Translate} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
 import type {Day} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
-import {formatScore, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
-import {asAssessed} from '../indicator/assessment.ts'
-import {isDropped, weightsTotal} from '../indicator/indicator.ts'
-import {withMeasurement} from '../indicator/measurement.ts'
-import {weightedScore} from '../indicator/score.ts'
+import {formatScore, formatWeight, multiplyDivideRounded, fullWeight} from '../decimal.ts'
+import {withAssessedFigures} from '../indicator/assessment.ts'
+import {isIndicatorDropped, weightsTotal} from '../indicator/indicator.ts'
+import {withMeasurementDefaults} from '../indicator/measurement.ts'
+import {calculateWeightedScore} from '../indicator/score.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {sentProgressSchema} from './sent-progress.schema.ts'
 
-export const reportPath = (id: string, period: string | number): string => `${agreementPath(id)}/reports/${period}`
+export const agreementReportPath = (id: string, period: string | number): string => `${agreementPath(id)}/reports/${period}`
 
 type Values = Record<string, number | null>
 
@@ -23,28 +23,28 @@ type Values = Record<string, number | null>
  */
 type Sources = {of: number; values: Values; unaccounted?: Values}
 
-export type Progress = {indicator: IndicatorTable; result: IndicatorResultTable | null; sources?: Sources}
+export type IndicatorProgress = {indicator: IndicatorTable; result: IndicatorResultTable | null; sources?: Sources}
 
-type ReadSentProgress = (json: string) => AcceptedBy<typeof sentProgressSchema, Progress[]>
+type ReadSentProgress = (json: string) => AcceptedBy<typeof sentProgressSchema, IndicatorProgress[]>
 export const readSentProgress = frozenJsonReader('sent progress', sentProgressSchema) as ReadSentProgress
 
 /** Every indicator that has not been dropped, with its result for the period. */
-export const progressOf = (
+export const buildPeriodProgress = (
   indicators: readonly IndicatorTable[],
   results: readonly IndicatorResultTable[],
   period: number,
-): Progress[] => {
+): IndicatorProgress[] => {
   const inPeriod = new Map(results.filter((row) => row.period === period).map((row) => [row.indicatorId, row]))
   return indicators
-    .filter((row) => !isDropped(row))
+    .filter((row) => !isIndicatorDropped(row))
     .map((indicator) => ({indicator, result: inPeriod.get(indicator.id) ?? null}))
 }
 
 /** Parses a submitted report's frozen results, filling in the columns that reports from earlier releases lack. */
-const storedProgress = (json: string): Progress[] =>
+const parseStoredProgress = (json: string): IndicatorProgress[] =>
   readSentProgress(json).map(({indicator, result, ...rest}) => ({
     ...rest,
-    indicator: withMeasurement(indicator),
+    indicator: withMeasurementDefaults(indicator),
     result: result && {
       ...result,
       numerator: result.numerator ?? null,
@@ -56,43 +56,43 @@ const storedProgress = (json: string): Progress[] =>
 /**
  * Returns a report's indicators with their results: the frozen snapshot if it is submitted, or else the current data.
  */
-export const progressIn = (
+export const getReportProgress = (
   {period, progress}: Pick<AgreementReportTable, 'period' | 'progress'>,
   indicators: readonly IndicatorTable[],
   results: readonly IndicatorResultTable[],
-): Progress[] => (progress === null ? progressOf(indicators, results, period) : storedProgress(progress))
+): IndicatorProgress[] => (progress === null ? buildPeriodProgress(indicators, results, period) : parseStoredProgress(progress))
 
-export const scoreOfPeriod = (rows: readonly Progress[]) =>
-  weightedScore(rows.map(({indicator, result}) => ({weight: indicator.weight, score: result?.score ?? null})))
+export const calculatePeriodScore = (rows: readonly IndicatorProgress[]) =>
+  calculateWeightedScore(rows.map(({indicator, result}) => ({weight: indicator.weight, score: result?.score ?? null})))
 
 /** Returns the score that counts for a sent report, if an assessment or a signed change makes it differ from the reported one. */
-export function revisedScore(
+export function formatRevisedScore(
   report: AgreementReportTable,
   indicators: readonly IndicatorTable[],
   results: readonly IndicatorResultTable[],
 ): string | null {
   if (report.sentOn === null) return null
-  const {score} = scoreOfPeriod(progressOf(indicators, results.map(asAssessed), report.period))
+  const {score} = calculatePeriodScore(buildPeriodProgress(indicators, results.map(withAssessedFigures), report.period))
   return score === null || score === report.score ? null : formatScore(score)
 }
 
-export const weightNotDue = (rows: readonly Progress[]): number =>
+export const sumWeightNotDue = (rows: readonly IndicatorProgress[]): number =>
   weightsTotal(rows.flatMap(({indicator, result}) => (result?.score === null ? indicator : [])))
 
-export const notDueShown = (weight: number, t: Translate): string | null =>
+export const formatWeightNotDue = (weight: number, t: Translate): string | null =>
   weight > 0 ? t('agreement.report.notDueShort', {weight: formatWeight(weight)}) : null
 
 /**
  * Formats a result's weighted contribution to the period's score. Indicators that are not due yet are excluded from the
  * total weight.
  */
-export const weightedText = ({indicator, result}: Progress, rows: readonly Progress[]): string | null =>
+export const formatWeightedScore = ({indicator, result}: IndicatorProgress, rows: readonly IndicatorProgress[]): string | null =>
   result?.score == null
     ? null
-    : formatScore(timesOver(indicator.weight, result.score, wholeWeight - weightNotDue(rows)))
+    : formatScore(multiplyDivideRounded(indicator.weight, result.score, fullWeight - sumWeightNotDue(rows)))
 
 /** Keeps only the results of submitted reports, which are all that a read-only user may see. */
-export const sentResults = (results: readonly IndicatorResultTable[], reports: readonly AgreementReportTable[]) =>
+export const filterSubmittedResults = (results: readonly IndicatorResultTable[], reports: readonly AgreementReportTable[]) =>
   results.filter((result) => reports.some(({period, sentOn}) => period === result.period && sentOn !== null))
 
 export function reportState({sentOn, verifiedOn, returnReason}: AgreementReportTable) {
@@ -100,30 +100,30 @@ export function reportState({sentOn, verifiedOn, returnReason}: AgreementReportT
   return verifiedOn === null ? 'sent' : 'verified'
 }
 
-export type Verification = Pick<AgreementReportTable, 'verifiedOn' | 'verifiedByName' | 'recordedByName'>
+export type ReportVerification = Pick<AgreementReportTable, 'verifiedOn' | 'verifiedByName' | 'recordedByName'>
 export type VerificationState = 'sent' | 'verified' | 'selfVerified'
 
 /**
  * Returns a submitted report's verification status. It is `selfVerified` if one person both submitted and verified the
  * report, which is allowed because a small office has no one else.
  */
-export const verificationOf = ({
+export const getReportVerificationState = ({
   verifiedOn,
   verifiedByName,
   recordedByName,
-}: Partial<Verification>): VerificationState =>
+}: Partial<ReportVerification>): VerificationState =>
   !verifiedOn ? 'sent' : verifiedByName === recordedByName ? 'selfVerified' : 'verified'
 
 const tones = {open: 'neutral', owed: 'attention', returned: 'attention', sent: 'info', verified: 'good'} as const
 
 export function reportBadge(report: AgreementReportTable, today: Day, t: Translate, isOutdated: boolean) {
   if (isOutdated) return {tone: 'attention', label: t('agreement.outdated.badge')}
-  if (verificationOf(report) === 'selfVerified') return {tone: 'info', label: t('agreement.report.selfVerified')}
+  if (getReportVerificationState(report) === 'selfVerified') return {tone: 'info', label: t('agreement.report.selfVerified')}
   const state = reportState(report)
   const shown = state !== 'draft' ? state : report.endsOn < today ? 'owed' : 'open'
   return {tone: tones[shown], label: t(`agreement.report.${shown}`)}
 }
 
 /** Returns true if a period is open for results, which it is once all earlier periods have ended. */
-export const hasBegun = (reports: readonly AgreementReportTable[], period: number, today: Day): boolean =>
+export const hasReportingPeriodBegun = (reports: readonly AgreementReportTable[], period: number, today: Day): boolean =>
   reports.every((report) => report.period >= period || report.endsOn < today)

@@ -1,15 +1,15 @@
 // Compares an indicator's result with the results that lower agreements reported, for a report's submitter and readers.
 import type {Message} from '#lib'
-import {type Carrier, counted, unaccounted} from '../cascade/roll-up.ts'
+import {type CascadedResult, listCombinableResults, findUnreflectedResults} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
-import type {IndicatorTable, RollUp} from '../tables.ts'
-import type {Progress} from './report.ts'
+import type {IndicatorTable, RollUpMethod} from '../tables.ts'
+import type {IndicatorProgress} from './report.ts'
 
-const valuesOf = (rows: readonly Carrier[]) => Object.fromEntries(rows.map(({id, value}) => [id, value]))
+const mapValuesById = (rows: readonly CascadedResult[]) => Object.fromEntries(rows.map(({id, value}) => [id, value]))
 
-export function withSources({indicator, result}: Progress, carriers: readonly Carrier[] = []): Progress {
-  const values = valuesOf(counted(indicator, carriers))
-  const others = valuesOf(result ? unaccounted(indicator, result, carriers) : [])
+export function withCascadedSources({indicator, result}: IndicatorProgress, carriers: readonly CascadedResult[] = []): IndicatorProgress {
+  const values = mapValuesById(listCombinableResults(indicator, carriers))
+  const others = mapValuesById(result ? findUnreflectedResults(indicator, result, carriers) : [])
   return {indicator, result, sources: {of: carriers.length, values, unaccounted: others}}
 }
 
@@ -17,10 +17,10 @@ export function withSources({indicator, result}: Progress, carriers: readonly Ca
  * Builds a message that lists the lower agreements' values that a result does not reflect, if any. `as` selects a
  * remark beside the result or a confirmation prompt.
  */
-export function difference(
+export function describeUnreflectedValues(
   as: 'remark' | 'question',
   {number, direction}: IndicatorTable,
-  rollUp: RollUp | null,
+  rollUp: RollUpMethod | null,
   others: readonly (number | null)[],
 ): Message[] {
   if (others.length === 0) return []
@@ -29,5 +29,5 @@ export function difference(
   return [{key: `agreement.difference.${as}.${kind}`, values: {number, figures}}]
 }
 
-export const differenceIn = (as: 'remark' | 'question', {indicator, result, sources}: Progress): Message[] =>
-  difference(as, indicator, result?.rollUp ?? null, Object.values(sources?.unaccounted ?? {}))
+export const describeUnreflectedSources = (as: 'remark' | 'question', {indicator, result, sources}: IndicatorProgress): Message[] =>
+  describeUnreflectedValues(as, indicator, result?.rollUp ?? null, Object.values(sources?.unaccounted ?? {}))

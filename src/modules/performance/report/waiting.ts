@@ -1,31 +1,31 @@
 // Lists individually, across all years, the pending reports that the Today page and the Monday briefing count.
 import {canSome, type Reader} from '#core'
-import {openWork, type PageReader} from '#web'
+import {buildOpenWorkCard, type PageReader} from '#web'
 import {agreements} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
-import {overdueReports, recentlyOutdated, reportsToVerify} from './report.store.ts'
-import {reportPath} from './report.ts'
+import {listOverdueAgreementReports, listRecentOutdatedReports, listReportsToVerify} from './report.store.ts'
+import {agreementReportPath} from './report.ts'
 
 /**
  * Builds the list of outdated, unverified and overdue reports. `may` selects the overdue reports that the user may
  * submit (`report`) or may read (`read`).
  */
-export async function waitingReports(db: Reader, {ability, today, lang, t}: PageReader, may: 'report' | 'read') {
+export async function buildPendingReportsList(db: Reader, {ability, today, lang, t}: PageReader, may: 'report' | 'read') {
   const [outdated, unverified, unsent] = await Promise.all([
-    canSome(ability, 'reopen', 'Agreement') ? recentlyOutdated(db, ability, 'reopen', today) : [],
-    canSome(ability, 'verify', 'Agreement') ? reportsToVerify(db, ability) : [],
-    overdueReports(db, ability, today, may),
+    canSome(ability, 'reopen', 'Agreement') ? listRecentOutdatedReports(db, ability, 'reopen', today) : [],
+    canSome(ability, 'verify', 'Agreement') ? listReportsToVerify(db, ability) : [],
+    listOverdueAgreementReports(db, ability, today, may),
   ])
   const ids = new Set([...outdated, ...unverified, ...unsent].map(({agreementId}) => agreementId))
   if (ids.size === 0) return null
   const names = await agreements.names(db, [...ids], lang)
-  const itemsOf = (rows: {agreementId: string; period: number}[], state: string, href = reportPath) =>
+  const itemsOf = (rows: {agreementId: string; period: number}[], state: string, href = agreementReportPath) =>
     rows.map(({agreementId, period}) => ({
       label: names.get(agreementId) ?? '',
       note: `${t('dashboard.period', {period})} · ${t(state)}`,
       href: href(agreementId, period),
     }))
-  return openWork('waiting', t('agreement.waiting.title'), [
+  return buildOpenWorkCard('waiting', t('agreement.waiting.title'), [
     ...itemsOf(outdated, 'agreement.outdated.badge'),
     ...itemsOf(unverified, 'agreement.waiting.unverified'),
     ...itemsOf(unsent, 'agreement.tile.reportsAbout', (id) => `${agreementPath(id)}#reports`),

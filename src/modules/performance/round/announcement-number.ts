@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 /**
  * Returns a confirmation prompt if an announcement's number is far beyond the last number in the province's register.
  */
-export async function announcementNumberQuestions(
+export async function listAnnouncementNumberConfirmations(
   db: Reader,
   {unitId}: {unitId: string | null},
   text: string | null | undefined,

@@ -2,22 +2,22 @@
 
 import {notFound} from '#lib'
 import {
-  approvalKinds,
-  contentOf,
-  decisionsOf,
-  holderOn,
-  letterheadOf,
-  officeNames,
-  postOf,
-  shownDocument,
-  stepsOf,
+  loadApprovalKinds,
+  parseDecisionContent,
+  listRecordDecisions,
+  findOfficeHolderOn,
+  loadLetterhead,
+  loadOfficeNames,
+  formatOfficePosition,
+  toDocumentView,
+  listDecisionSteps,
 } from '#services/approvals'
-import {type DocumentTemplate, type RequireAuthor, readSignatureLines, unarchivedIn} from '#services/documents'
-import {roundById, rounds} from './round.store.ts'
+import {type DocumentTemplate, type RequireAuthor, readSignatureLines, unarchivedDocumentsQuery} from '#services/documents'
+import {roundById, appraisalRounds} from './round.store.ts'
 import {roundMatter, roundPath, roundRecord, roundSubject} from './round.ts'
 
 export const requireRoundAuthor: RequireAuthor = async (_, db, {ability}, id) => {
-  const round = await rounds.require(db, ability, id, 'edit')
+  const round = await appraisalRounds.require(db, ability, id, 'edit')
   if (round.destroyedOn) throw notFound()
   return {
     record: roundRecord(round),
@@ -26,43 +26,43 @@ export const requireRoundAuthor: RequireAuthor = async (_, db, {ability}, id) =>
   }
 }
 
-export const announcement: DocumentTemplate = {
+export const roundAnnouncementTemplate: DocumentTemplate = {
   name: 'appraisal-announcement',
   view: 'performance/round/print',
   async draw(deps, db, id) {
     const round = await roundById(db, id)
-    const [latest] = await decisionsOf(db, roundSubject, id)
+    const [latest] = await listRecordDecisions(db, roundSubject, id)
     const drawn =
       latest?.state === 'approved' || latest?.state === 'open'
-        ? {...latest, document: contentOf(latest), wording: undefined}
-        : await (await approvalKinds(deps.modules)).get(roundMatter)?.draw(db, id)
+        ? {...latest, document: parseDecisionContent(latest), wording: undefined}
+        : await (await loadApprovalKinds(deps.modules)).get(roundMatter)?.draw(db, id)
     if (!round || !drawn) return null
-    const names = await officeNames(deps, db, round.unitId)
+    const names = await loadOfficeNames(deps, db, round.unitId)
     const [head = '', subject = ''] = drawn.title.split(' เรื่อง ')
-    const lastStep = latest && round.state !== 'draft' ? (await stepsOf(db, latest.id)).at(-1) : undefined
+    const lastStep = latest && round.state !== 'draft' ? (await listDecisionSteps(db, latest.id)).at(-1) : undefined
     const approval = latest?.state === 'approved' ? lastStep : undefined
     // The governor may also sign the announcement of an agency's own round.
     const office = round.unitKind === 'province' || lastStep?.office === 'governor' ? 'governor' : 'unit-head'
-    const holder = await holderOn(deps, db, office, round.unitId, round.announcedOn ?? deps.clock.today())
+    const holder = await findOfficeHolderOn(deps, db, office, round.unitId, round.announcedOn ?? deps.clock.today())
     const model = {
       title: drawn.title,
       crumbs: [],
       head,
       subject,
       numberLine: null,
-      document: shownDocument(drawn.document),
+      document: toDocumentView(drawn.document),
       announcedOn: round.announcedOn,
-      signer: postOf(office, names),
+      signer: formatOfficePosition(office, names),
       signerName: approval?.signedByName ?? holder?.name ?? null,
       // The signature lines between name and position, present when someone signed on another's behalf.
       signedAs: readSignatureLines(approval?.signature ?? '[]').slice(1, -1),
       back: roundPath(id),
     }
-    const name = await letterheadOf(deps, db, round.unitId)
+    const name = await loadLetterhead(deps, db, round.unitId)
     return {model, wording: drawn.wording, named: [{kind: 'Unit', id: round.unitId, name}]}
   },
   requireAuthor: requireRoundAuthor,
-  unkept: unarchivedIn('appraisal-announcement', 'appraisalRound', 'announcedOn', {
+  unkept: unarchivedDocumentsQuery('appraisal-announcement', 'appraisalRound', 'announcedOn', {
     state: ['announced', 'open', 'told'],
   }),
 }

@@ -2,47 +2,47 @@
 // everything written to personnel files, orders and individual development plans.
 
 import {inBatches, lockRow, type Reader, type Tx, visible} from '#core'
-import {idsOf} from '#lib'
-import {forgetResults} from '#modules/compliance'
-import {type Disposable, wipe} from '#services/disposal'
+import {pluckIds} from '#lib'
+import {deleteResultsOfRecords} from '#modules/compliance'
+import {type Disposable, wipeServiceData} from '#services/disposal'
 import {type Day, fullName} from '#thai'
-import {appraisalSubject, grievanceSubject, resultSubject} from '../appraisal/appraisal.ts'
+import {appraisalSubject, grievanceSubject, appraisalResultSubject} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {appraisalRuleSubject} from '../calibration/rule-subject/index.ts'
-import {rounds} from './round.store.ts'
+import {appraisalRounds} from './round.store.ts'
 import {roundCode, roundSubject} from './round.ts'
 
-const formsOf = (db: Reader, roundId: string) => db.selectFrom('appraisal').where('appraisal.roundId', '=', roundId)
+const selectAppraisals = (db: Reader, roundId: string) => db.selectFrom('appraisal').where('appraisal.roundId', '=', roundId)
 
-const sharesOf = (db: Reader, roundId: string) =>
-  formsOf(db, roundId).innerJoin('appraisalShare', 'appraisalShare.appraisalId', 'appraisal.id')
+const selectShares = (db: Reader, roundId: string) =>
+  selectAppraisals(db, roundId).innerJoin('appraisalShare', 'appraisalShare.appraisalId', 'appraisal.id')
 
-const grievancesOf = (db: Reader, roundId: string) =>
-  formsOf(db, roundId).innerJoin('appraisalGrievance', 'appraisalGrievance.appraisalId', 'appraisal.id')
+const selectGrievances = (db: Reader, roundId: string) =>
+  selectAppraisals(db, roundId).innerJoin('appraisalGrievance', 'appraisalGrievance.appraisalId', 'appraisal.id')
 
-const opinionsOf = (db: Reader, roundId: string) => db.selectFrom('appraisalOpinion').where('roundId', '=', roundId)
+const selectOpinions = (db: Reader, roundId: string) => db.selectFrom('appraisalOpinion').where('roundId', '=', roundId)
 
-const valuesIn = (rows: readonly object[]): string[] => [
+const collectDistinctStrings = (rows: readonly object[]): string[] => [
   ...new Set(rows.flatMap((row) => Object.values(row)).filter((value) => typeof value === 'string')),
 ]
 
 /** The last day on which anything happened in a round or was due. Null while a grievance or an objection is undecided. */
-async function lastDayOf(db: Reader, {id, acknowledgedBy}: AppraisalRoundTable): Promise<Day | null> {
-  const grievances = await grievancesOf(db, id).select('decidedOn').execute()
-  const opinions = await opinionsOf(db, id).select(['agrees', 'heldOn', 'answeredOn']).execute()
+async function findLastActivityDate(db: Reader, {id, acknowledgedBy}: AppraisalRoundTable): Promise<Day | null> {
+  const grievances = await selectGrievances(db, id).select('decidedOn').execute()
+  const opinions = await selectOpinions(db, id).select(['agrees', 'heldOn', 'answeredOn']).execute()
   if (grievances.some(({decidedOn}) => decidedOn === null)) return null
   if (opinions.some(({agrees, answeredOn}) => agrees === 0 && answeredOn === null)) return null
-  const forms = await formsOf(db, id).select(['toldOn', 'acknowledgedOn']).distinct().execute()
+  const forms = await selectAppraisals(db, id).select(['toldOn', 'acknowledgedOn']).distinct().execute()
   const honours = await db.selectFrom('appraisalHonours').select('publishedOn').where('roundId', '=', id).execute()
-  const days = valuesIn([...grievances, ...opinions, ...forms, ...honours])
+  const days = collectDistinctStrings([...grievances, ...opinions, ...forms, ...honours])
   return days.reduce((last, day) => (day > last ? day : last), acknowledgedBy)
 }
 
 /** Collects a round's personal data: the names of the appraised officials and their superiors, and all free text. */
-async function textsOf(db: Reader, id: string): Promise<string[]> {
-  const forms = formsOf(db, id)
-  const shares = sharesOf(db, id)
-  const people = valuesIn([
+async function collectPersonalTexts(db: Reader, id: string): Promise<string[]> {
+  const forms = selectAppraisals(db, id)
+  const shares = selectShares(db, id)
+  const people = collectDistinctStrings([
     ...(await forms.select(['officialId', 'assessorId', 'reviewerId', 'upperId']).execute()),
     ...(await shares.select('appraisalShare.assessorId').distinct().execute()),
   ])
@@ -67,18 +67,18 @@ async function textsOf(db: Reader, id: string): Promise<string[]> {
     forms
       .innerJoin('appraisalDevelopment', 'appraisalDevelopment.appraisalId', 'appraisal.id')
       .select(['need', 'way', 'period']),
-    grievancesOf(db, id).select(['reason', 'filedWith', 'outcome']),
-    opinionsOf(db, id).select(['opinion', 'answerReason']),
+    selectGrievances(db, id).select(['reason', 'filedWith', 'outcome']),
+    selectOpinions(db, id).select(['opinion', 'answerReason']),
   ])
     for (const row of await query.execute()) written.push(row)
-  return [...names, ...valuesIn(written)]
+  return [...names, ...collectDistinctStrings(written)]
 }
 
 /**
  * Finds the IDs of a round's withdrawn appraisals or grievances. Their rows are deleted, so they are found through the
  * withdrawal event, which names the round.
  */
-const withdrawnFrom = (db: Reader, roundId: string, type: string) =>
+const findWithdrawnRecords = (db: Reader, roundId: string, type: string) =>
   db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
@@ -89,21 +89,21 @@ const withdrawnFrom = (db: Reader, roundId: string, type: string) =>
 
 async function destroy(tx: Tx, id: string): Promise<void> {
   const {db} = tx
-  const forms = idsOf([
-    ...(await formsOf(db, id).select('id').execute()),
-    ...(await withdrawnFrom(db, id, 'performance.appraisal.withdrawn')),
+  const forms = pluckIds([
+    ...(await selectAppraisals(db, id).select('id').execute()),
+    ...(await findWithdrawnRecords(db, id, 'performance.appraisal.withdrawn')),
   ])
-  const shares = idsOf(await sharesOf(db, id).select('appraisalShare.id').execute())
-  await wipe(tx, {
+  const shares = pluckIds(await selectShares(db, id).select('appraisalShare.id').execute())
+  await wipeServiceData(tx, {
     [roundSubject]: [id],
     [appraisalSubject]: forms,
-    [resultSubject]: forms,
-    [grievanceSubject]: idsOf([
-      ...(await grievancesOf(db, id).select('appraisalGrievance.id').execute()),
-      ...(await withdrawnFrom(db, id, 'performance.appraisal-grievance.withdrawn')),
+    [appraisalResultSubject]: forms,
+    [grievanceSubject]: pluckIds([
+      ...(await selectGrievances(db, id).select('appraisalGrievance.id').execute()),
+      ...(await findWithdrawnRecords(db, id, 'performance.appraisal-grievance.withdrawn')),
     ]),
   })
-  await forgetResults(tx, appraisalRuleSubject.subject.name, forms)
+  await deleteResultsOfRecords(tx, appraisalRuleSubject.subject.name, forms)
   for (const table of ['appraisalOpinion', 'appraisalScreening', 'appraisalHonours', 'appraisalReminder'] as const)
     await db.deleteFrom(table).where('roundId', '=', id).execute()
   await inBatches(shares, (some) => db.deleteFrom('appraisalItem').where('shareId', 'in', some).execute())
@@ -114,7 +114,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
       await db.deleteFrom(table).where('appraisalId', 'in', some).execute()
     await db.deleteFrom('appraisal').where('id', 'in', some).execute()
   })
-  await rounds.update(tx, await rounds.locked(tx, id, null), {
+  await appraisalRounds.update(tx, await appraisalRounds.locked(tx, id, null), {
     method: '',
     competencies: JSON.stringify({forAll: [], byType: {}}),
     decisionId: null,
@@ -142,24 +142,24 @@ export const disposableRounds: Disposable = {
       .execute()
     const ended = []
     for (const row of rows) {
-      const endedOn = await lastDayOf(db, row)
+      const endedOn = await findLastActivityDate(db, row)
       if (endedOn !== null && endedOn <= until) ended.push({id: row.id, reference: roundCode(row), endedOn})
     }
     return ended.sort((a, b) => a.endedOn.localeCompare(b.endedOn))
   },
   async numbered(db, ability, code) {
-    const rows = await rounds.all(db, ability).where('destroyedOn', 'is', null).execute()
+    const rows = await appraisalRounds.all(db, ability).where('destroyedOn', 'is', null).execute()
     return rows.find((row) => roundCode(row) === code.toUpperCase())?.id
   },
   async contents({db}, ids) {
     const contents = []
-    for (const id of ids) contents.push({id, ids: [id], words: await textsOf(db, id)})
+    for (const id of ids) contents.push({id, ids: [id], words: await collectPersonalTexts(db, id)})
     return contents
   },
   async lock(tx, id) {
-    await rounds.locked(tx, id, null)
+    await appraisalRounds.locked(tx, id, null)
     // Lock the appraisals too, because filing a grievance locks only its appraisal.
-    await lockRow(tx.db, formsOf(tx.db, id).select('id')).execute()
+    await lockRow(tx.db, selectAppraisals(tx.db, id).select('id')).execute()
   },
   destroy,
 }

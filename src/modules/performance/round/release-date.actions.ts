@@ -1,43 +1,43 @@
 // Corrects the date on which a round's results were released, because appraisers may have notified their staff before
 // HR released the results in Mukda.
-import {assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
+import {assertUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {entryPath, paperEntriesOf} from '#services/from-paper'
+import {paperEntryPath, listPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {firstActAfterRelease, moveReleaseDate} from './release-date.store.ts'
-import {editableRound} from './round.actions.ts'
-import {rounds} from './round.store.ts'
+import {findFirstDateAfterRelease, moveReleaseDate} from './release-date.store.ts'
+import {lockEditableAppraisalRound} from './round.actions.ts'
+import {appraisalRounds} from './round.store.ts'
 import {roundSubject} from './round.ts'
 
 /**
  * Returns the date on which a round's first results were released.
  * @throws Refusal conflict if no result is released.
  */
-export function assertReleased({toldOn}: AppraisalRoundTable): Day {
+export function requireRoundReleaseDate({toldOn}: AppraisalRoundTable): Day {
   if (toldOn === null) throw conflict('calibration.problem.notTold')
   return toldOn
 }
 
 /** If the first results were imported from paper, returns the form that corrects that entry and its date. */
 export async function paperCorrectionPath(db: Reader, {id, toldOn}: AppraisalRoundTable): Promise<string | null> {
-  const entries = await paperEntriesOf(db, {subject: roundSubject, id})
+  const entries = await listPaperEntries(db, {subject: roundSubject, id})
   const entry = entries.find(({act, doneOn}) => act === 'appraisal-scores' && doneOn === toldOn)
-  return entry ? `${entryPath(entry.id)}/correction` : null
+  return entry ? `${paperEntryPath(entry.id)}/correction` : null
 }
 
-type Correction = Reasoned & {toldOn: Day; version: number}
+type Correction = ReasonOnlyInput & {toldOn: Day; version: number}
 
 /** Corrects the release date of a round's first results, on the round and on those appraisals. */
 export async function correctReleaseDate(tx: Tx, id: string, {toldOn, reason, version}: Correction): Promise<void> {
-  const round = await editableRound(tx, id, 'open', 'told')
+  const round = await lockEditableAppraisalRound(tx, id, 'open', 'told')
   assertUnchanged(round, version)
-  const former = assertReleased(round)
+  const former = requireRoundReleaseDate(round)
   if (await paperCorrectionPath(tx.db, round)) throw conflict('refusal.changed')
   if (toldOn > tx.today) throw invalidField('toldOn', 'appraisal.problem.notYet')
   if (toldOn < round.endsOn) throw invalidField('toldOn', 'appraisal.problem.beforeEnd', {day: round.endsOn})
-  const latest = await firstActAfterRelease(tx.db, id, former)
+  const latest = await findFirstDateAfterRelease(tx.db, id, former)
   if (latest && toldOn > latest) throw invalidField('toldOn', 'appraisalRound.releaseDate.tooLate', {day: latest})
   await moveReleaseDate(tx.db, id, former, toldOn)
-  await rounds.change(tx, round, {toldOn}, 'release-corrected', {before: {toldOn: former}, after: {toldOn}, reason})
+  await appraisalRounds.change(tx, round, {toldOn}, 'release-corrected', {before: {toldOn: former}, after: {toldOn}, reason})
 }

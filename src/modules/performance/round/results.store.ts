@@ -2,16 +2,16 @@
 import {type Ability, can, type Reader} from '#core'
 import {committeesOfKind} from '#modules/committee'
 import type {Day} from '#thai'
-import {appraisalSubject, isFromPaper, isToldFromForm} from '../appraisal/appraisal.ts'
-import {screeningKind} from '../calibration/screening/index.ts'
-import {bandsOf, roundPath} from './round.ts'
-import {schemeOn} from './scheme.ts'
+import {appraisalSubject, isImportedAppraisal, isScoredAndReleased} from '../appraisal/appraisal.ts'
+import {screeningCommitteeKind} from '../calibration/screening/index.ts'
+import {parseRatingBands, roundPath} from './round.ts'
+import {getAppraisalScheme} from './scheme.ts'
 
 /**
  * Loads the appraisal rounds of a staff category that end on a date, including agencies' own rounds. The province's
  * round is preferred as `main`.
  */
-export async function appraisalsEndingOn(db: Reader, provinceId: string, staffKind: string, endsOn: Day) {
+export async function loadAppraisalRoundsEndingOn(db: Reader, provinceId: string, staffKind: string, endsOn: Day) {
   const rounds = await db
     .selectFrom('appraisalRound as round')
     .innerJoin('unit', 'unit.id', 'round.unitId')
@@ -26,7 +26,7 @@ export async function appraisalsEndingOn(db: Reader, provinceId: string, staffKi
     .orderBy('round.id')
     .execute()
   const main = rounds.find(({unitId}) => unitId === provinceId) ?? rounds[0]
-  const bands = [...(main ? [] : schemeOn(staffKind, endsOn).bands), ...[main ?? [], rounds].flat().flatMap(bandsOf)]
+  const bands = [...(main ? [] : getAppraisalScheme(staffKind, endsOn).bands), ...[main ?? [], rounds].flat().flatMap(parseRatingBands)]
   return {
     ids: rounds.map(({id}) => id),
     main: main && {...main, href: roundPath(main.id)},
@@ -38,7 +38,7 @@ export async function appraisalsEndingOn(db: Reader, provinceId: string, staffKi
  * The scores that count for pay: results that were released, and signed totals that wait for the screening. A score
  * that superiors are still reviewing may change, and does not count.
  */
-export async function scoresForPay(db: Reader, roundIds: readonly string[], officialIds: string[] | null = null) {
+export async function loadScoresForSalaryIncrease(db: Reader, roundIds: readonly string[], officialIds: string[] | null = null) {
   const rows = await db
     .selectFrom('appraisal')
     .select(['officialId', 'score', 'grade', 'state', 'acknowledgedOn', 'resultsScore', 'behaviourScore'])
@@ -46,26 +46,26 @@ export async function scoresForPay(db: Reader, roundIds: readonly string[], offi
     .$if(officialIds !== null, (query) => query.where('officialId', 'in', ['', ...(officialIds ?? [])]))
     .where('state', 'in', ['reviewed', 'told', 'acknowledged'])
     .execute()
-  return new Map(rows.filter((row) => row.state !== 'reviewed' || isFromPaper(row)).map((row) => [row.officialId, row]))
+  return new Map(rows.filter((row) => row.state !== 'reviewed' || isImportedAppraisal(row)).map((row) => [row.officialId, row]))
 }
 
 /** Returns the total on an official's form in these rounds, if this reader can replace it by a signed total. */
-export async function replaceableScore(db: Reader, ability: Ability, roundIds: readonly string[], officialId: string) {
+export async function findReplaceableScore(db: Reader, ability: Ability, roundIds: readonly string[], officialId: string) {
   const form = await db
     .selectFrom('appraisal')
     .selectAll()
     .where('roundId', 'in', ['', ...roundIds])
     .where('officialId', '=', officialId)
     .executeTakeFirst()
-  if (!form || form.score === null || isToldFromForm(form) || !can(ability, 'edit', appraisalSubject, form)) return null
-  return {score: form.score, isFromPaper: isFromPaper(form)}
+  if (!form || form.score === null || isScoredAndReleased(form) || !can(ability, 'edit', appraisalSubject, form)) return null
+  return {score: form.score, isFromPaper: isImportedAppraisal(form)}
 }
 
 /**
  * Returns the IDs of the officials who have an appraisal in these rounds, and whose top ratings those rounds therefore
  * publish.
  */
-export async function appraisedIn(db: Reader, roundIds: readonly string[]): Promise<Set<string>> {
+export async function listAppraisedOfficialIds(db: Reader, roundIds: readonly string[]): Promise<Set<string>> {
   const rows = await db
     .selectFrom('appraisal')
     .select('officialId')
@@ -74,4 +74,4 @@ export async function appraisedIn(db: Reader, roundIds: readonly string[]): Prom
   return new Set(rows.map(({officialId}) => officialId))
 }
 
-export const screeningCommittees = (db: Reader, ability: Ability) => committeesOfKind(db, ability, screeningKind)
+export const screeningCommittees = (db: Reader, ability: Ability) => committeesOfKind(db, ability, screeningCommitteeKind)

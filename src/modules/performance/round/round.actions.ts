@@ -2,62 +2,62 @@ import {assertUnchanged, can, type Deps, type NewRow, type Office, type Reader, 
 import {conflict, invalidField, notFound} from '#lib'
 import {
   correctEarlierApproval,
-  type Ended,
-  officePower,
-  propose,
-  type Routing,
+  type ApprovalResult,
+  buildOfficeAuthority,
+  submitForApproval,
+  type ApprovalRouting,
   withdrawEarlierApproval,
 } from '#services/approvals'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
-import {type ActedOn, markFromPaper, type Paper, type PaperAct, type Typing} from '#services/from-paper'
-import {announcementRegister, typedNumberProblem} from '#services/registers'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {type PaperActTarget, markFromPaper, type ScannedPaper, type PaperAct, type RecordingContext} from '#services/from-paper'
+import {announcementRegister, validateTypedNumber} from '#services/registers'
 import {readSetting} from '#services/settings'
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
-import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
-import {wholeWeight} from '../decimal.ts'
-import {announcement} from './announcement.paper.ts'
-import {announcementNumberQuestions} from './announcement-number.ts'
-import {type Competencies, positionTypes, usualCompetencies} from './competencies.ts'
-import type {Announcement, Publication} from './round.fields.ts'
-import {roundById, rounds, roundsOfUnit, unitsToAppraise} from './round.store.ts'
-import {bandsOf, roundMatter, roundRecord, roundSubject} from './round.ts'
-import {periodsOf, schemeOn, staffKinds} from './scheme.ts'
+import type {AppraisalRoundTable, AppraisalRoundState} from '../appraisal/tables.ts'
+import {fullWeight} from '../decimal.ts'
+import {roundAnnouncementTemplate} from './announcement.paper.ts'
+import {listAnnouncementNumberConfirmations} from './announcement-number.ts'
+import {type Competencies, competencyPositionTypes, getDefaultCompetencies} from './competencies.ts'
+import type {RoundRulesInput, RoundPublicationInput} from './round.fields.ts'
+import {roundById, appraisalRounds, roundsOfUnit, listAppraisableUnits} from './round.store.ts'
+import {parseRatingBands, roundMatter, roundRecord, roundSubject} from './round.ts'
+import {listAppraisalPeriods, getAppraisalScheme, appraisedStaffKinds} from './scheme.ts'
 
 /**
  * Loads the rating bands from the office's setting, as JSON by staff category. The bands of an announced round take
  * precedence over them.
  */
-export async function ownBands(db: Reader, today: Day): Promise<Record<string, string>> {
+export async function loadOfficeRatingBands(db: Reader, today: Day): Promise<Record<string, string>> {
   const staffKind = 'พนักงานราชการ'
   const setting = await readSetting(db, 'appraisal.employeeBands', today)
   if (setting === '') return {}
   const limits = setting.split(',').map((score) => Math.round(Number(score) * 100))
-  const bands = schemeOn(staffKind, today).bands.map(({grade}, at) => ({grade, from: limits[at] ?? 0}))
+  const bands = getAppraisalScheme(staffKind, today).bands.map(({grade}, at) => ({grade, from: limits[at] ?? 0}))
   return {[staffKind]: JSON.stringify(bands)}
 }
 
-type Made = {unitId: string; fiscalYear: number}
+type CreateRoundsInput = {unitId: string; fiscalYear: number}
 
 /**
  * Makes the missing rounds of a fiscal year for every kind of staff. Each takes over the rules of the round before it.
  * @returns how many were made @throws Refusal invalid at `unitId`; at `fiscalYear`: nothing is missing
  */
-export async function makeRounds(tx: Tx, {unitId, fiscalYear}: Made): Promise<number> {
-  const units = await unitsToAppraise(tx.db, tx.ability)
+export async function createAppraisalRounds(tx: Tx, {unitId, fiscalYear}: CreateRoundsInput): Promise<number> {
+  const units = await listAppraisableUnits(tx.db, tx.ability)
   if (!units.some(({id}) => id === unitId)) throw invalidField('unitId', 'form.choiceUnknown')
   tx.require('edit', roundSubject, {unitId})
-  const there = await roundsOfUnit(tx.db, unitId)
-  const bands = await ownBands(tx.db, tx.today)
-  const rows = staffKinds.flatMap((staffKind) =>
-    periodsOf(staffKind, fiscalYear)
+  const existing = await roundsOfUnit(tx.db, unitId)
+  const bands = await loadOfficeRatingBands(tx.db, tx.today)
+  const rows = appraisedStaffKinds.flatMap((staffKind) =>
+    listAppraisalPeriods(staffKind, fiscalYear)
       .filter(
         ({number}) =>
-          !there.some(
+          !existing.some(
             (each) => each.staffKind === staffKind && each.fiscalYear === fiscalYear && each.number === number,
           ),
       )
       .map((period): NewRow<'appraisalRound'> => {
-        const earlier = there.find(
+        const earlier = existing.find(
           (each) => each.staffKind === staffKind && each.startsOn < period.startsOn && !each.destroyedOn,
         )
         return {
@@ -65,7 +65,7 @@ export async function makeRounds(tx: Tx, {unitId, fiscalYear}: Made): Promise<nu
           staffKind,
           fiscalYear,
           ...period,
-          ...(earlier ? asBefore(earlier) : asUsual(staffKind, fiscalYear)),
+          ...(earlier ? copyRoundRules(earlier) : buildDefaultRules(staffKind, fiscalYear)),
           ...(bands[staffKind] && {bands: bands[staffKind]}),
           agreedBy: addDays(addMonths(period.startsOn, 1), -1),
           scoredBy: addDays(period.endsOn, 10),
@@ -76,11 +76,11 @@ export async function makeRounds(tx: Tx, {unitId, fiscalYear}: Made): Promise<nu
       }),
   )
   if (rows.length === 0) throw invalidField('fiscalYear', 'appraisalRound.problem.there')
-  await rounds.addAll(tx, rows, 'made')
+  await appraisalRounds.addAll(tx, rows, 'made')
   return rows.length
 }
 
-const asBefore = (earlier: AppraisalRoundTable) => ({
+const copyRoundRules = (earlier: AppraisalRoundTable) => ({
   method: earlier.method,
   resultsWeight: earlier.resultsWeight,
   behaviourWeight: earlier.behaviourWeight,
@@ -91,16 +91,16 @@ const asBefore = (earlier: AppraisalRoundTable) => ({
   lateLimit: earlier.lateLimit,
 })
 
-function asUsual(staffKind: string, fiscalYear: number) {
-  const {method, resultsWeight, probationResultsWeight, bands} = schemeOn(staffKind, fiscalYearStart(fiscalYear))
+function buildDefaultRules(staffKind: string, fiscalYear: number) {
+  const {method, resultsWeight, probationResultsWeight, bands} = getAppraisalScheme(staffKind, fiscalYearStart(fiscalYear))
   return {
     method,
     resultsWeight,
-    behaviourWeight: wholeWeight - resultsWeight,
+    behaviourWeight: fullWeight - resultsWeight,
     probationResultsWeight,
-    probationBehaviourWeight: wholeWeight - probationResultsWeight,
+    probationBehaviourWeight: fullWeight - probationResultsWeight,
     bands: JSON.stringify(bands),
-    competencies: JSON.stringify(usualCompetencies()),
+    competencies: JSON.stringify(getDefaultCompetencies()),
     lateLimit: null,
   }
 }
@@ -109,8 +109,8 @@ function asUsual(staffKind: string, fiscalYear: number) {
  * Locks an appraisal round that the user may edit.
  * @throws Refusal not-found or forbidden; conflict if its status is not one of `states`.
  */
-export async function editableRound(tx: Tx, id: string, ...states: RoundState[]): Promise<AppraisalRoundTable> {
-  const round = await rounds.lockForUpdate(tx, id, 'edit', null)
+export async function lockEditableAppraisalRound(tx: Tx, id: string, ...states: AppraisalRoundState[]): Promise<AppraisalRoundTable> {
+  const round = await appraisalRounds.lockForUpdate(tx, id, 'edit', null)
   if (!states.includes(round.state)) throw conflict(`appraisalRound.problem.state.${round.state}`)
   return round
 }
@@ -118,25 +118,25 @@ export async function editableRound(tx: Tx, id: string, ...states: RoundState[])
 /**
  * Changes the rules that are to be announced. @throws Refusal conflict: no longer a draft, or changed by somebody else
  */
-export async function settleAnnouncement(tx: Tx, id: string, input: Announcement): Promise<void> {
-  const round = await editableRound(tx, id, 'draft')
+export async function updateAppraisalRoundRules(tx: Tx, id: string, input: RoundRulesInput): Promise<void> {
+  const round = await lockEditableAppraisalRound(tx, id, 'draft')
   const {bands, forAll, byType, version, ...rules} = input
   assertUnchanged(round, version)
-  const grades = bandsOf(round).map(({grade}, at) => ({grade, from: bands[at]?.from ?? 0}))
+  const grades = parseRatingBands(round).map(({grade}, at) => ({grade, from: bands[at]?.from ?? 0}))
   const competencies: Competencies = {
     forAll,
-    byType: Object.fromEntries(positionTypes.map((type, at) => [type, distinctLines(byType[at]?.names ?? '')])),
+    byType: Object.fromEntries(competencyPositionTypes.map((type, at) => [type, distinctLines(byType[at]?.names ?? '')])),
   }
   const changes = {...rules, bands: JSON.stringify(grades), competencies: JSON.stringify(competencies)}
-  await rounds.change(tx, round, changes, 'settled')
+  await appraisalRounds.change(tx, round, changes, 'settled')
 }
 
 const distinctLines = (text: string) => [...new Set(text.split('\n').map((line) => line.trim()))].filter(Boolean)
 
 /** Removes a round that was made but never used. @throws Refusal conflict: its announcement is under way or decided */
-export const roundWithdrawal = rounds.withdrawal({
+export const roundWithdrawal = appraisalRounds.withdrawal({
   async lock(tx, id, version) {
-    const round = await editableRound(tx, id, 'draft')
+    const round = await lockEditableAppraisalRound(tx, id, 'draft')
     if (version !== null) assertUnchanged(round, version)
     return round
   },
@@ -146,22 +146,22 @@ export const roundWithdrawal = rounds.withdrawal({
  * Submits a round's announcement for approval.
  * @returns The ID of the approval request.
  */
-export async function proposeRound(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
-  const round = await editableRound(tx, id, 'draft')
-  await rounds.change(tx, round, {state: 'proposed'}, 'proposed')
-  return propose(tx, deps, {matter: roundMatter, subjectId: id, ...input})
+export async function proposeRound(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
+  const round = await lockEditableAppraisalRound(tx, id, 'draft')
+  await appraisalRounds.change(tx, round, {state: 'proposed'}, 'proposed')
+  return submitForApproval(tx, deps, {matter: roundMatter, subjectId: id, ...input})
 }
 
 /**
  * Updates a round when the approval request for its announcement ends. After a rejection or return, the round is a
  * draft again.
  */
-export async function roundEnded(tx: Tx, id: string, {state, on, decisionId}: Ended): Promise<void> {
-  const round = await rounds.locked(tx, id, null)
+export async function finishRoundApproval(tx: Tx, id: string, {state, on, decisionId}: ApprovalResult): Promise<void> {
+  const round = await appraisalRounds.locked(tx, id, null)
   if (round.state !== 'proposed') throw notFound()
   const isApproved = state === 'approved'
   const settled = {state: isApproved ? 'approved' : 'draft', approvedOn: isApproved ? on : null, decisionId} as const
-  await rounds.change(tx, round, settled, state, {after: {day: on}})
+  await appraisalRounds.change(tx, round, settled, state, {after: {day: on}})
 }
 
 /**
@@ -169,32 +169,32 @@ export async function roundEnded(tx: Tx, id: string, {state, on, decisionId}: En
  * @throws Refusal conflict if it has been announced.
  */
 export async function reopenRound(tx: Tx, id: string): Promise<void> {
-  const round = await rounds.locked(tx, id, null)
+  const round = await appraisalRounds.locked(tx, id, null)
   if (round.state !== 'draft' && round.state !== 'approved') throw conflict('decision.problem.tookEffect')
-  await rounds.change(tx, round, {state: 'proposed', approvedOn: null}, 'proposed')
+  await appraisalRounds.change(tx, round, {state: 'proposed', approvedOn: null}, 'proposed')
 }
 
 /**
  * Records the number and day of the announcement.
  * @throws Refusal invalid: the day lies before the approval, or in the future
  */
-export async function announceRound(tx: Tx, deps: Deps, id: string, input: Publication & OriginalInput): Promise<void> {
-  const round = await editableRound(tx, id, 'approved')
+export async function announceRound(tx: Tx, deps: Deps, id: string, input: RoundPublicationInput & OriginalInput): Promise<void> {
+  const round = await lockEditableAppraisalRound(tx, id, 'approved')
   const {version, scan, signerChanges, ...published} = input
   assertUnchanged(round, version)
   if (published.announcedOn > tx.today) throw invalidField('announcedOn', 'appraisal.problem.notYet')
   if (round.approvedOn !== null && published.announcedOn < round.approvedOn)
     throw invalidField('announcedOn', 'appraisalRound.problem.beforeApproval', {day: round.approvedOn})
-  await requireOwnNumber(tx, round, 'announcementNumber', {
+  await assertValidAnnouncementNumber(tx, round, 'announcementNumber', {
     text: published.announcementNumber,
     on: published.announcedOn,
   })
-  await rounds.change(tx, round, {...published, state: 'announced'}, 'announced')
-  await archiveIssued(tx, deps, announcement, id, {on: published.announcedOn})
-  await attachOriginal(
+  await appraisalRounds.change(tx, round, {...published, state: 'announced'}, 'announced')
+  await archiveIssuedDocument(tx, deps, roundAnnouncementTemplate, id, {on: published.announcedOn})
+  await attachSignedOriginal(
     tx,
     deps,
-    {kind: announcement.name, subjectId: id, record: roundRecord(round)},
+    {kind: roundAnnouncementTemplate.name, subjectId: id, record: roundRecord(round)},
     {scan, signerChanges},
   )
 }
@@ -203,13 +203,13 @@ export async function announceRound(tx: Tx, deps: Deps, id: string, input: Publi
  * Validates an announcement's number against the register of announcements, which only a province-wide round has.
  * @throws Refusal invalid on `field`.
  */
-export async function requireOwnNumber(
+export async function assertValidAnnouncementNumber(
   tx: Tx,
   {unitId}: AppraisalRoundTable,
   field: string,
   typed: {text: string; on: string},
 ) {
-  const problem = await typedNumberProblem(
+  const problem = await validateTypedNumber(
     tx.db,
     {provinceId: unitId, code: announcementRegister},
     {...typed, cited: true},
@@ -221,27 +221,27 @@ export const mayEditRound = (ability: Tx['ability'], round: Pick<AppraisalRoundT
   can(ability, 'edit', roundSubject, round)
 
 
-type Signed = Paper & {paperNumber: string; signer: string; signerPost: string | null; version: number}
+type SignedAnnouncementInput = ScannedPaper & {paperNumber: string; signer: string; signerPost: string | null; version: number}
 
 /**
  * Records a round's announcement that was signed on paper before it was entered in Mukda.
  * @throws Refusal invalid on `doneOn` or `paperNumber`; conflict unless the round is a draft.
  */
-export async function recordAnnouncement(tx: Tx, deps: Deps, id: string, input: Signed): Promise<void> {
-  const round = await editableRound(tx, id, 'draft')
+export async function recordRoundAnnouncementFromPaper(tx: Tx, deps: Deps, id: string, input: SignedAnnouncementInput): Promise<void> {
+  const round = await lockEditableAppraisalRound(tx, id, 'draft')
   assertUnchanged(round, input.version)
   const {doneOn, paperNumber} = input
   await markFromPaper(tx, deps, 'appraisal-announced', {subjectId: id, unitId: round.unitId}, input)
-  await requireOwnNumber(tx, round, 'paperNumber', {text: paperNumber, on: doneOn})
-  await rounds.change(tx, round, {state: 'proposed'}, 'proposed')
+  await assertValidAnnouncementNumber(tx, round, 'paperNumber', {text: paperNumber, on: doneOn})
+  await appraisalRounds.change(tx, round, {state: 'proposed'}, 'proposed')
   const route = (await roundById(tx.db, id))?.unitKind === 'province' ? 'governor' : 'unit-head'
-  await propose(tx, deps, {matter: roundMatter, subjectId: id, route, note: null, earlier: input})
+  await submitForApproval(tx, deps, {matter: roundMatter, subjectId: id, route, note: null, earlier: input})
   const announced = {state: 'announced', announcedOn: doneOn, announcementNumber: paperNumber} as const
-  await rounds.change(tx, await rounds.locked(tx, id, null), announced, 'announced')
-  await archiveIssued(tx, deps, announcement, id, {on: doneOn})
+  await appraisalRounds.change(tx, await appraisalRounds.locked(tx, id, null), announced, 'announced')
+  await archiveIssuedDocument(tx, deps, roundAnnouncementTemplate, id, {on: doneOn})
 }
 
-export const keepsRound: NonNullable<PaperAct['mayKeep']> = async (db, ability, {subjectId}) => {
+export const canManageRoundPaperRecord: NonNullable<PaperAct['mayKeep']> = async (db, ability, {subjectId}) => {
   const round = await roundById(db, subjectId)
   return round !== undefined && mayEditRound(ability, round)
 }
@@ -250,34 +250,34 @@ export const keepsRound: NonNullable<PaperAct['mayKeep']> = async (db, ability, 
  * Returns who may sign a round's documents on paper: the governor, the positions in `others` and, for an agency's own
  * round, its head.
  */
-export async function roundPower(typing: Typing, {subjectId, unitId}: ActedOn, others: Office[] = []) {
+export async function loadRoundSigningPolicy(typing: RecordingContext, {subjectId, unitId}: PaperActTarget, others: Office[] = []) {
   const heads =
     (await roundById(typing.db, subjectId))?.unitKind === 'province' ? [] : (['unit-head', 'head-of-office'] as const)
-  return officePower(typing, {offices: [...heads, 'governor', ...others], unitId, matter: roundMatter})
+  return buildOfficeAuthority(typing, {offices: [...heads, 'governor', ...others], unitId, matter: roundMatter})
 }
 
-export const roundAnnounced: PaperAct = {
+export const roundAnnouncementPaperAct: PaperAct = {
   label: 'appraisalRound.fromPaper.act',
   subject: roundSubject,
-  power: roundPower,
-  mayKeep: keepsRound,
-  questions: (db, entry, {paperNumber, doneOn}) => announcementNumberQuestions(db, entry, paperNumber, doneOn),
+  power: loadRoundSigningPolicy,
+  mayKeep: canManageRoundPaperRecord,
+  questions: (db, entry, {paperNumber, doneOn}) => listAnnouncementNumberConfirmations(db, entry, paperNumber, doneOn),
   async correct(tx, entry, facts, deps) {
-    const round = await editableRound(tx, entry.subjectId, 'announced', 'open', 'told')
+    const round = await lockEditableAppraisalRound(tx, entry.subjectId, 'announced', 'open', 'told')
     const {doneOn, paperNumber} = facts
     if (paperNumber === null) throw invalidField('paperNumber', 'form.required')
-    await requireOwnNumber(tx, round, 'paperNumber', {text: paperNumber, on: doneOn})
+    await assertValidAnnouncementNumber(tx, round, 'paperNumber', {text: paperNumber, on: doneOn})
     const days = {approvedOn: doneOn, announcedOn: doneOn}
-    await rounds.change(tx, round, {...days, announcementNumber: paperNumber}, 'announcement-corrected')
+    await appraisalRounds.change(tx, round, {...days, announcementNumber: paperNumber}, 'announcement-corrected')
     await correctEarlierApproval(tx, deps, entry, facts)
-    await archiveIssued(tx, deps, announcement, round.id, {on: doneOn, isSamePaper: true})
+    await archiveIssuedDocument(tx, deps, roundAnnouncementTemplate, round.id, {on: doneOn, isSamePaper: true})
   },
   async withdraw(tx, entry, reason) {
-    const round = await rounds.locked(tx, entry.subjectId, null)
+    const round = await appraisalRounds.locked(tx, entry.subjectId, null)
     if (round.state !== 'announced') throw conflict('appraisalRound.fromPaper.inUse')
     await withdrawEarlierApproval(tx, entry, reason)
     const none = {approvedOn: null, announcedOn: null, announcementNumber: null, decisionId: null}
-    await rounds.change(tx, round, {...none, state: 'draft'}, 'announcement-corrected', {reason})
+    await appraisalRounds.change(tx, round, {...none, state: 'draft'}, 'announcement-corrected', {reason})
   },
   async follows(db, {subjectId}, t) {
     const round = await roundById(db, subjectId)

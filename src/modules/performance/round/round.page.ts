@@ -1,22 +1,22 @@
 import {can, canSome} from '#core'
-import {sum} from '#lib'
-import type {History} from '#services/history'
+import {sumCounts} from '#lib'
+import type {RecordTimeline} from '#services/history'
 import {bangkokDay, daysBetween, formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
-import {formBadge} from '../appraisal/appraisal.page.ts'
+import {appraisalStatusBadge} from '../appraisal/appraisal.page.ts'
 import type {AppraisalRow} from '../appraisal/appraisal.store.ts'
-import {assessmentsPath, formPath, reviewsPath} from '../appraisal/appraisal.ts'
+import {appraisalsToAssessPath, appraisalFormPath, appraisalsToReviewPath} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {assessorsPath, unitAssessorSubject} from '../assessor/unit-assessor.ts'
-import {followMenu} from '../calibration/calibration.ts'
+import {unitAssessorsPath, unitAssessorSubject} from '../assessor/unit-assessor.ts'
+import {buildCalibrationMenu} from '../calibration/calibration.ts'
 import {roundScreeningPath} from '../calibration/screening/index.ts'
 import {formatWeight} from '../decimal.ts'
 import {paperScoresPath} from '../paper-scores/paper-scores.ts'
-import type {RoundRow} from './round.store.ts'
+import type {AppraisalRoundRow} from './round.store.ts'
 import {
   appraisalsPath,
-  bandsOf,
-  competenciesIn,
+  parseRatingBands,
+  parseRoundCompetencies,
   releaseDatePath,
   roundCode,
   roundName,
@@ -24,32 +24,32 @@ import {
   roundSubject,
   roundsPath,
   roundTones,
-  schemeOf,
+  getRoundScheme,
 } from './round.ts'
 
 /** The URL path of salary rounds, duplicated here because importing it from the salary module would create a cycle. */
 const salaryRoundsPath = '/personnel/salary-rounds'
 
-type Standing = Pick<AppraisalRoundTable, 'state' | 'toldOn'>
+type RoundStatus = Pick<AppraisalRoundTable, 'state' | 'toldOn'>
 
-const isPartlyTold = ({state, toldOn}: Standing): boolean => state === 'open' && toldOn !== null
+const isPartlyReleased = ({state, toldOn}: RoundStatus): boolean => state === 'open' && toldOn !== null
 
-export const roundBadge = (round: Standing, {t}: Pick<PageReader, 't'>) => ({
+export const roundBadge = (round: RoundStatus, {t}: Pick<PageReader, 't'>) => ({
   tone: roundTones[round.state],
-  label: t(isPartlyTold(round) ? 'appraisalRound.partlyTold' : `appraisalRound.state.${round.state}`),
+  label: t(isPartlyReleased(round) ? 'appraisalRound.partlyTold' : `appraisalRound.state.${round.state}`),
 })
 
 /** Builds a round's status badge. While only some results are released, it shows HR how many. */
-function countedBadge(round: RoundRow, counts: ReadonlyMap<string, number> | undefined, reader: PageReader) {
+function countedBadge(round: AppraisalRoundRow, counts: ReadonlyMap<string, number> | undefined, reader: PageReader) {
   const badge = roundBadge(round, reader)
-  if (!counts || !isPartlyTold(round)) return badge
-  const told = (counts.get('told') ?? 0) + (counts.get('acknowledged') ?? 0)
-  const total = sum([...counts.values()])
-  return {...badge, label: reader.t('appraisalRound.toldSoFar', {told, total})}
+  if (!counts || !isPartlyReleased(round)) return badge
+  const released = (counts.get('told') ?? 0) + (counts.get('acknowledged') ?? 0)
+  const total = sumCounts([...counts.values()])
+  return {...badge, label: reader.t('appraisalRound.toldSoFar', {told: released, total})}
 }
 
-type RoundRead = {
-  round: RoundRow
+type RoundPageData = {
+  round: AppraisalRoundRow
   /**
    * Only for HR: how many forms are in each state, which have no assessor, and whether the screening committee has
    * given an opinion.
@@ -61,12 +61,12 @@ type RoundRead = {
   } | null
   papers: {href: string | null; title: string; state: {tone: string; label: string}}[]
   panels: Panel[]
-  history: History | null
+  history: RecordTimeline | null
   isSourceChecked: boolean
 }
 
 /** Builds the model of a round's page, `/appraisal/rounds/:id`. */
-export function roundPage(read: RoundRead, reader: PageReader) {
+export function roundPage(read: RoundPageData, reader: PageReader) {
   const {round, forms, papers, panels, history} = read
   const {ability, lang, t} = reader
   const path = roundPath(round.id)
@@ -75,24 +75,24 @@ export function roundPage(read: RoundRead, reader: PageReader) {
   const name = roundName(round, reader)
   const link = (form: string, action: string, ...states: string[]) =>
     canEdit && states.includes(state) ? {label: t(`appraisalRound.${form}.title`), href: `${path}/${action}`} : null
-  const bands = bandsOf(round)
-  const {forAll, byType} = competenciesIn(round)
+  const bands = parseRatingBands(round)
+  const {forAll, byType} = parseRoundCompetencies(round)
   return {
     ...pageHead(name, {label: t('appraisalRound.many'), href: appraisalsPath}),
     status: countedBadge(round, forms?.counts, reader),
     lead: t('appraisalRound.lead', {unit: round.unitName, from: round.startsOn, to: round.endsOn}),
-    late: lateness(round, reader),
+    late: buildLatenessCallout(round, reader),
     settle: link('settle', 'edit', 'draft'),
     propose: link('propose', 'proposal', 'draft'),
     fromPaper: link('fromPaper', 'from-paper', 'draft'),
     publish: link('publish', 'announcement', 'approved'),
-    make: canEdit ? makeButton(round, path, reader) : null,
+    make: canEdit ? buildCreateAppraisalsButton(round, path, reader) : null,
     makeIsNext: state === 'announced',
-    tell: canEdit && forms ? tellButton(round, forms, path, reader) : null,
+    tell: canEdit && forms ? buildReleaseButton(round, forms, path, reader) : null,
     print: `${path}/print`,
     remove: canEdit && state === 'draft' ? removeButton(round, path, reader) : null,
     follow: [
-      ...(state === 'open' || state === 'told' ? followMenu(round.id, reader) : []),
+      ...(state === 'open' || state === 'told' ? buildCalibrationMenu(round.id, reader) : []),
       ...(canEdit && round.announcedOn !== null && round.endsOn <= reader.today
         ? [
             {label: t('paperScores.form.upload.title'), href: paperScoresPath(round.id), icon: 'upload'},
@@ -116,7 +116,7 @@ export function roundPage(read: RoundRead, reader: PageReader) {
       {type: t('appraisalRound.everybody'), names: forAll},
       ...Object.entries(byType).map(([type, names]) => ({type, names})),
     ].filter(({names}) => names.length > 0),
-    citation: citationOf(read, reader),
+    citation: buildCitation(read, reader),
     tiles: forms
       ? [...forms.counts].map(([of, count]) => ({
           label: t(`appraisal.state.${of}`),
@@ -126,9 +126,9 @@ export function roundPage(read: RoundRead, reader: PageReader) {
           tone: 'neutral',
         }))
       : [],
-    without: (forms?.without ?? []).map(({id, ...person}) => ({...person, href: formPath(id)})),
+    without: (forms?.without ?? []).map(({id, ...person}) => ({...person, href: appraisalFormPath(id)})),
     facts: [
-      ...factsOf(round, reader, (day) => formatDay(day, lang, 'long')),
+      ...buildRoundFacts(round, reader, (day) => formatDay(day, lang, 'long')),
       ...(canEdit && round.screenedOn
         ? [
             fact(t('appraisalRound.field.screenedOn'), formatDay(round.screenedOn, lang, 'long'), {
@@ -148,7 +148,7 @@ export function roundPage(read: RoundRead, reader: PageReader) {
  * Builds a warning if the announcement is late, because officials must know the rules before the round begins. A draft
  * entered after the start gets only a hint, as it may have been announced on paper.
  */
-function lateness({announcedOn, startsOn, state, recordedAt}: RoundRow, {today, t}: PageReader) {
+function buildLatenessCallout({announcedOn, startsOn, state, recordedAt}: AppraisalRoundRow, {today, t}: PageReader) {
   const days = daysBetween(startsOn, announcedOn ?? today)
   if (days <= 0) return null
   if (state === 'draft' && bangkokDay(recordedAt) > startsOn)
@@ -156,7 +156,7 @@ function lateness({announcedOn, startsOn, state, recordedAt}: RoundRow, {today, 
   return callout('attention', t(announcedOn ? 'appraisalRound.announcedLate' : 'appraisalRound.notAnnounced', {days}))
 }
 
-function makeButton({state, version}: RoundRow, path: string, {t}: PageReader) {
+function buildCreateAppraisalsButton({state, version}: AppraisalRoundRow, path: string, {t}: PageReader) {
   if (state !== 'announced' && state !== 'open') return null
   const keyPrefix = `appraisalRound.forms.${state}`
   return confirmButton(
@@ -171,7 +171,7 @@ function makeButton({state, version}: RoundRow, path: string, {t}: PageReader) {
   )
 }
 
-const removeButton = ({version}: RoundRow, path: string, {t}: PageReader) =>
+const removeButton = ({version}: AppraisalRoundRow, path: string, {t}: PageReader) =>
   confirmButton(
     {
       action: `${path}/removal`,
@@ -189,15 +189,15 @@ const notReady = ['under-way', 'scored', 'forwarded']
  * Builds the button that releases results. Its confirmation warns of unfinished appraisals and of a missing opinion
  * from the screening committee.
  */
-function tellButton(
-  {state, version}: RoundRow,
-  {counts, screened}: NonNullable<RoundRead['forms']>,
+function buildReleaseButton(
+  {state, version}: AppraisalRoundRow,
+  {counts, screened}: NonNullable<RoundPageData['forms']>,
   path: string,
   {t}: PageReader,
 ) {
   const reviewed = counts.get('reviewed') ?? 0
   if ((state !== 'open' && state !== 'told') || reviewed === 0) return null
-  const waiting = sum(notReady.map((each) => counts.get(each) ?? 0))
+  const waiting = sumCounts(notReady.map((each) => counts.get(each) ?? 0))
   return confirmButton(
     {
       action: `${path}/results`,
@@ -214,13 +214,13 @@ function tellButton(
   )
 }
 
-function citationOf({round, isSourceChecked}: RoundRead, {t}: PageReader) {
-  const {instrument, certainty} = schemeOf(round).citation
+function buildCitation({round, isSourceChecked}: RoundPageData, {t}: PageReader) {
+  const {instrument, certainty} = getRoundScheme(round).citation
   if (instrument === null) return {text: t('appraisalRound.office'), certainty: null}
   return {text: instrument, certainty: t(`rules.certainty.${isSourceChecked ? 'confirmed-office' : certainty}`)}
 }
 
-function factsOf(round: RoundRow, {t}: PageReader, long: (day: string) => string) {
+function buildRoundFacts(round: AppraisalRoundRow, {t}: PageReader, long: (day: string) => string) {
   return [
     fact(t('appraisalRound.field.resultsWeight'), formatWeight(round.resultsWeight)),
     fact(t('appraisalRound.field.behaviourWeight'), formatWeight(round.behaviourWeight)),
@@ -246,30 +246,30 @@ function factsOf(round: RoundRow, {t}: PageReader, long: (day: string) => string
   ]
 }
 
-type RoundsRead = {
+type RoundsPageData = {
   year: number
   years: readonly number[]
-  rounds: readonly RoundRow[]
+  rounds: readonly AppraisalRoundRow[]
   /** The user's own appraisals, or null if the account is not linked to an official. */
   own: readonly AppraisalRow[] | null
 }
 
 /** Builds the page `/appraisal`, with the user's own appraisals and the rounds of a fiscal year. */
-export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageReader) {
+export function roundsPage({year, years, rounds, own}: RoundsPageData, reader: PageReader) {
   const {ability, t} = reader
   const canEdit = canSome(ability, 'edit', roundSubject)
   const menu = [
     {
       shown: canSome(ability, 'assess', 'AppraisalShare'),
       label: 'appraisal.toAssess',
-      href: assessmentsPath,
+      href: appraisalsToAssessPath,
       icon: 'clipboard',
     },
-    {shown: canSome(ability, 'review', 'Appraisal'), label: 'appraisal.toReview', href: reviewsPath, icon: 'eye'},
+    {shown: canSome(ability, 'review', 'Appraisal'), label: 'appraisal.toReview', href: appraisalsToReviewPath, icon: 'eye'},
     {
       shown: canSome(ability, 'edit', unitAssessorSubject),
       label: 'unitAssessor.many',
-      href: assessorsPath,
+      href: unitAssessorsPath,
       icon: 'people',
     },
   ]
@@ -280,11 +280,11 @@ export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageR
     menu: menu.filter(({shown}) => shown).map(({label, href, icon}) => ({label: t(label), href, icon})),
     own: (own ?? []).map((form) => ({
       id: form.id,
-      href: formPath(form.id),
+      href: appraisalFormPath(form.id),
       round: roundName({...form, number: form.roundNumber}, reader),
       startsOn: form.startsOn,
       endsOn: form.endsOn,
-      badge: formBadge(form, reader),
+      badge: appraisalStatusBadge(form, reader),
     })),
     tabsLabel: t('appraisalRound.field.fiscalYear'),
     tabs: years.map((each) => ({

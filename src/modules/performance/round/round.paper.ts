@@ -5,20 +5,20 @@ import {orNotFound, readJson} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  cell,
+  documentCell,
   type DocumentBlock,
-  figure,
-  nameFreezer,
+  numericCell,
+  createNameFreezer,
 } from '#services/approvals'
-import {type Fact, shippedBody} from '#services/documents'
+import {type PlaceholderValue, shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
 import {requireRoundAuthor} from './announcement.paper.ts'
-import {sourceDoubt} from './announcement-warnings.ts'
-import {proposeRound, reopenRound, roundEnded} from './round.actions.ts'
-import {type RoundRow, roundById} from './round.store.ts'
-import {bandsOf, competenciesIn, isOfCivilServants, roundMatter, roundPath, roundSubject, schemeOf} from './round.ts'
+import {findAppraisalSourceWarning} from './announcement-warnings.ts'
+import {proposeRound, reopenRound, finishRoundApproval} from './round.actions.ts'
+import {type AppraisalRoundRow, roundById} from './round.store.ts'
+import {parseRatingBands, parseRoundCompetencies, isCivilServantRound, roundMatter, roundPath, roundSubject, getRoundScheme} from './round.ts'
 
 export const roundApproval: ApprovalKind = {
   label: 'appraisalRound.announcement',
@@ -36,30 +36,30 @@ export const roundApproval: ApprovalKind = {
     {id: 'unit-head', label: 'appraisalRound.route.head', steps: [{office: 'unit-head', kind: 'decision'}]},
   ],
   href: roundPath,
-  draw: drawRound,
+  draw: buildRoundRequest,
   covers: 'ร่างประกาศ',
   requireAuthor: requireRoundAuthor,
   async doubt(db, id, t) {
-    const doubt = await sourceDoubt(db, orNotFound(await roundById(db, id)))
+    const doubt = await findAppraisalSourceWarning(db, orNotFound(await roundById(db, id)))
     return doubt && t(doubt.key, doubt.values)
   },
   propose: proposeRound,
-  ended: roundEnded,
+  ended: finishRoundApproval,
   reopen: reopenRound,
 }
 
-const long = (day: string) => formatDay(day, 'th', 'long')
+const formatLongDate = (day: string) => formatDay(day, 'th', 'long')
 
 /**
  * Formats a round's period, such as 'รอบที่ 1 ประจำปีงบประมาณ พ.ศ. 2570'. The number is omitted if there is one round a
  * year.
  */
-export function periodName(round: Pick<AppraisalRoundTable, 'staffKind' | 'startsOn' | 'number' | 'fiscalYear'>) {
-  const number = schemeOf(round).rounds.length > 1 ? `รอบที่ ${round.number} ` : ''
+export function formatAppraisalPeriod(round: Pick<AppraisalRoundTable, 'staffKind' | 'startsOn' | 'number' | 'fiscalYear'>) {
+  const number = getRoundScheme(round).rounds.length > 1 ? `รอบที่ ${round.number} ` : ''
   return `${number}ประจำปีงบประมาณ พ.ศ. ${round.fiscalYear}`
 }
 
-const shipped = `
+const defaultText = `
   เพื่อให้{ชื่อการประเมิน}ของ{ผู้รับการประเมิน}เป็นไปอย่างโปร่งใสและเป็นธรรม {หลักเกณฑ์ที่อ้างถึง} {หน่วยงาน}จึงประกาศหลักเกณฑ์และวิธีการสำหรับรอบการประเมินตั้งแต่วันที่ {วันเริ่มรอบ} ถึงวันที่ {วันสิ้นรอบ} ดังนี้
   # วิธีการประเมิน
   {วิธีการประเมิน}
@@ -73,31 +73,31 @@ const shipped = `
   {กำหนดเวลา}
   จึงประกาศมาให้ทราบโดยทั่วกัน`
 
-const shippedWithCitationAtEnd = shipped
+const textWithCitationAtEnd = defaultText
   .replace(' {หลักเกณฑ์ที่อ้างถึง}', '')
   .replace('{กำหนดเวลา}', '{กำหนดเวลา}\n{หลักเกณฑ์ที่อ้างถึง}')
 
-async function drawRound(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
+async function buildRoundRequest(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
   const round = await roundById(db, id)
   if (!round) return null
-  const {say, usedNames} = nameFreezer(frozen)
+  const {say, usedNames} = createNameFreezer(frozen)
   const unitName = say(round.unitId, round.unitName)
-  const {about, people, citation} = schemeOf(round)
+  const {about, people, citation} = getRoundScheme(round)
   // Older requests were submitted with the citation at the end, and must still match their frozen text.
   const citesAtEnd = say('citationPlace', frozen ? 'end' : 'opening') === 'end'
   // Older requests used civil service terminology for every staff category, and must keep that wording.
   const usesCivilServiceTerms =
-    isOfCivilServants(round) || say('staffTerms', frozen ? 'civil-service' : 'own') !== 'own'
+    isCivilServantRound(round) || say('staffTerms', frozen ? 'civil-service' : 'own') !== 'own'
   const source = citation.instrument ? `${citesAtEnd ? 'ที่มา: ' : 'และสอดคล้องกับ'}${citation.instrument}` : ''
   return {
     unitId: round.unitId,
     unitName,
-    title: `ประกาศ${unitName} เรื่อง หลักเกณฑ์และวิธี${about.th}ของ${people.th} ${periodName(round)}`,
+    title: `ประกาศ${unitName} เรื่อง หลักเกณฑ์และวิธี${about.th}ของ${people.th} ${formatAppraisalPeriod(round)}`,
     amount: null,
     ...shippedBody({
       kind: roundMatter,
       unitId: round.unitId,
-      shipped: citesAtEnd ? shippedWithCitationAtEnd : shipped,
+      shipped: citesAtEnd ? textWithCitationAtEnd : defaultText,
       required: {ผู้รับการประเมิน: people.th, ...roundFacts(round, usesCivilServiceTerms)},
       optional: {ชื่อการประเมิน: about.th, หน่วยงาน: unitName, หลักเกณฑ์ที่อ้างถึง: source},
     }),
@@ -105,19 +105,19 @@ async function drawRound(db: Reader, id: string, frozen?: ApprovalRequest['names
   }
 }
 
-function roundFacts(round: RoundRow, usesCivilServiceTerms: boolean): Record<string, Fact> {
-  const bands = bandsOf(round)
-  const {forAll, byType} = usesCivilServiceTerms ? readJson(round.competencies) : competenciesIn(round)
+function roundFacts(round: AppraisalRoundRow, usesCivilServiceTerms: boolean): Record<string, PlaceholderValue> {
+  const bands = parseRatingBands(round)
+  const {forAll, byType} = usesCivilServiceTerms ? readJson(round.competencies) : parseRoundCompetencies(round)
   const days = [
-    {label: 'ตกลงตัวชี้วัดภายในวันที่', value: long(round.agreedBy)},
-    {label: 'ผู้ประเมินให้คะแนนภายในวันที่', value: long(round.scoredBy)},
-    {label: 'ผู้บังคับบัญชาเหนือขึ้นไปให้ความเห็นภายในวันที่', value: long(round.reviewedBy)},
-    {label: 'ผู้รับการประเมินรับทราบผลภายในวันที่', value: long(round.acknowledgedBy)},
+    {label: 'ตกลงตัวชี้วัดภายในวันที่', value: formatLongDate(round.agreedBy)},
+    {label: 'ผู้ประเมินให้คะแนนภายในวันที่', value: formatLongDate(round.scoredBy)},
+    {label: 'ผู้บังคับบัญชาเหนือขึ้นไปให้ความเห็นภายในวันที่', value: formatLongDate(round.reviewedBy)},
+    {label: 'ผู้รับการประเมินรับทราบผลภายในวันที่', value: formatLongDate(round.acknowledgedBy)},
   ]
   const types = Object.entries(byType).filter(([, names]) => names.length > 0)
   return {
-    วันเริ่มรอบ: long(round.startsOn),
-    วันสิ้นรอบ: long(round.endsOn),
+    วันเริ่มรอบ: formatLongDate(round.startsOn),
+    วันสิ้นรอบ: formatLongDate(round.endsOn),
     วิธีการประเมิน: [{kind: 'text', text: round.method}],
     สัดส่วนคะแนน: [
       {
@@ -136,11 +136,11 @@ function roundFacts(round: RoundRow, usesCivilServiceTerms: boolean): Record<str
     ระดับผลการประเมิน: [
       {
         kind: 'table',
-        head: [cell('ระดับ'), figure('คะแนนตั้งแต่'), figure('ไม่ถึง')],
+        head: [documentCell('ระดับ'), numericCell('คะแนนตั้งแต่'), numericCell('ไม่ถึง')],
         rows: bands.map(({grade, from}, at) => [
-          cell(grade),
-          figure(formatWeight(from)),
-          figure(at === 0 ? '-' : formatWeight(bands[at - 1]?.from ?? 0)),
+          documentCell(grade),
+          numericCell(formatWeight(from)),
+          numericCell(at === 0 ? '-' : formatWeight(bands[at - 1]?.from ?? 0)),
         ]),
       },
     ],
@@ -153,7 +153,7 @@ function roundFacts(round: RoundRow, usesCivilServiceTerms: boolean): Record<str
 }
 
 /** Builds the row of weights for officials on probation, or no row if their weights are the usual ones. */
-const probationRows = (round: RoundRow) =>
+const probationRows = (round: AppraisalRoundRow) =>
   round.probationResultsWeight === round.resultsWeight
     ? []
     : [

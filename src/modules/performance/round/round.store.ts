@@ -1,11 +1,11 @@
 import {type Ability, cachedRows, can, entity, type Reader, translator, visible} from '#core'
-import {unitNameOn, yearEndOf} from '#modules/personnel'
-import {paperEntriesOf, scansOf} from '#services/from-paper'
+import {unitNameOn, fiscalYearEndSql} from '#modules/personnel'
+import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
-import {bandsOf, competenciesIn, roundName, roundPath, roundSubject} from './round.ts'
+import {parseRatingBands, parseRoundCompetencies, roundName, roundPath, roundSubject} from './round.ts'
 
-export const rounds = entity('appraisalRound', {
+export const appraisalRounds = entity('appraisalRound', {
   subject: roundSubject,
   event: 'performance.appraisal-round',
   name: async (db, ids, lang) => {
@@ -23,8 +23,8 @@ export const rounds = entity('appraisalRound', {
     // Every scan except that of the announcement shows scores, and is hidden from users who may not read results.
     async hidesFiles({db}, ability, id, fileId = ''): Promise<boolean> {
       if (can(ability, 'read', 'AppraisalResult', {unitId: (await roundById(db, id))?.unitId})) return false
-      const entries = await paperEntriesOf(db, {subject: roundSubject, id})
-      return !entries.some((entry) => entry.act === 'appraisal-announced' && scansOf(entry).includes(fileId))
+      const entries = await listPaperEntries(db, {subject: roundSubject, id})
+      return !entries.some((entry) => entry.act === 'appraisal-announced' && parseScanIds(entry).includes(fileId))
     },
   },
   // Everyone may read an announced round, but only its HR staff may read its history and the scans of scores.
@@ -36,11 +36,11 @@ export const rounds = entity('appraisalRound', {
     probationResultsWeight: (weight, {probationBehaviourWeight: rest}) =>
       `${formatWeight(weight)} : ${formatWeight(rest)}`,
     bands: (_, round) =>
-      bandsOf(round)
+      parseRatingBands(round)
         .map(({grade, from}) => `${grade} ${formatWeight(from)}`)
         .join(', '),
     competencies: (_, round) => {
-      const {forAll, byType} = competenciesIn(round)
+      const {forAll, byType} = parseRoundCompetencies(round)
       return [...new Set([...forAll, ...Object.values(byType).flat()])].join(', ')
     },
   },
@@ -54,12 +54,12 @@ const visibleRows = (db: Reader, ability: Ability) =>
     .innerJoin('unit', 'unit.id', 'appraisalRound.unitId')
     .where(visible(ability, 'read', 'AppraisalRound', 'appraisalRound'))
     .selectAll('appraisalRound')
-    .select([unitNameOn('unit', yearEndOf('appraisalRound.fiscalYear')).as('unitName'), 'unit.kind as unitKind'])
+    .select([unitNameOn('unit', fiscalYearEndSql('appraisalRound.fiscalYear')).as('unitName'), 'unit.kind as unitKind'])
 
-export type RoundRow = AppraisalRoundTable & {unitName: string; unitKind: string}
+export type AppraisalRoundRow = AppraisalRoundTable & {unitName: string; unitKind: string}
 
 /** The rounds of a fiscal year by kind of staff, the earliest first. */
-export const roundsOfYear = (db: Reader, ability: Ability, fiscalYear: number): Promise<RoundRow[]> =>
+export const roundsOfYear = (db: Reader, ability: Ability, fiscalYear: number): Promise<AppraisalRoundRow[]> =>
   cachedRows(
     db,
     visibleRows(db, ability)
@@ -73,8 +73,8 @@ export const roundsOfYear = (db: Reader, ability: Ability, fiscalYear: number): 
  * Lists the rounds of earlier years that are not fully released, or that have an unreleased appraisal that the user may
  * read.
  */
-export function roundsOpenBefore(db: Reader, ability: Ability, fiscalYear: number): Promise<RoundRow[]> {
-  const untold = db
+export function listEarlierUnfinishedRounds(db: Reader, ability: Ability, fiscalYear: number): Promise<AppraisalRoundRow[]> {
+  const unreleased = db
     .selectFrom('appraisal')
     .select('appraisal.roundId')
     .where('appraisal.state', 'in', ['under-way', 'scored', 'forwarded', 'reviewed'])
@@ -82,7 +82,7 @@ export function roundsOpenBefore(db: Reader, ability: Ability, fiscalYear: numbe
   return visibleRows(db, ability)
     .where('appraisalRound.fiscalYear', '<', fiscalYear)
     .where((is) =>
-      is.or([is('appraisalRound.state', 'not in', ['told', 'destroyed']), is('appraisalRound.id', 'in', untold)]),
+      is.or([is('appraisalRound.state', 'not in', ['told', 'destroyed']), is('appraisalRound.id', 'in', unreleased)]),
     )
     .orderBy('appraisalRound.startsOn')
     .orderBy('appraisalRound.id')
@@ -103,15 +103,15 @@ export async function roundYears(db: Reader, ability: Ability): Promise<number[]
   return rows.map(({fiscalYear}) => fiscalYear)
 }
 
-export const visibleRound = (db: Reader, ability: Ability, id: string): Promise<RoundRow | undefined> =>
+export const findVisibleAppraisalRound = (db: Reader, ability: Ability, id: string): Promise<AppraisalRoundRow | undefined> =>
   visibleRows(db, ability).where('appraisalRound.id', '=', id).executeTakeFirst()
 
-export const roundById = (db: Reader, id: string): Promise<RoundRow | undefined> =>
+export const roundById = (db: Reader, id: string): Promise<AppraisalRoundRow | undefined> =>
   db
     .selectFrom('appraisalRound')
     .innerJoin('unit', 'unit.id', 'appraisalRound.unitId')
     .selectAll('appraisalRound')
-    .select([unitNameOn('unit', yearEndOf('appraisalRound.fiscalYear')).as('unitName'), 'unit.kind as unitKind'])
+    .select([unitNameOn('unit', fiscalYearEndSql('appraisalRound.fiscalYear')).as('unitName'), 'unit.kind as unitKind'])
     .where('appraisalRound.id', '=', id)
     .executeTakeFirst()
 
@@ -126,7 +126,7 @@ export const roundsOfUnit = (db: Reader, unitId: string): Promise<AppraisalRound
     .execute()
 
 /** Lists the open rounds, in which some results are not yet released. */
-export const openRounds = (db: Reader): Promise<AppraisalRoundTable[]> =>
+export const listOpenAppraisalRounds = (db: Reader): Promise<AppraisalRoundTable[]> =>
   db.selectFrom('appraisalRound').selectAll().where('state', '=', 'open').orderBy('id').execute()
 
 /**
@@ -145,7 +145,7 @@ export async function unitsWithOwnRound(db: Reader, {id, staffKind, startsOn}: A
 }
 
 /** Lists the active units for which the user may manage appraisal rounds. */
-export const unitsToAppraise = (db: Reader, ability: Ability) =>
+export const listAppraisableUnits = (db: Reader, ability: Ability) =>
   db
     .selectFrom('unit')
     .select(['unit.id', 'unit.name', 'unit.kind'])

@@ -1,10 +1,10 @@
 // A round of appraisals: the rules that are announced before it begins, and the last day of each step.
 
 import type {Translate} from '#core'
-import {codeOf, readJson} from '#lib'
-import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
+import {shortIdCode, readJson} from '#lib'
+import type {AppraisalRoundTable, AppraisalRoundState} from '../appraisal/tables.ts'
 import type {Competencies} from './competencies.ts'
-import {type Band, type Scheme, schemeOn} from './scheme.ts'
+import {type RatingBand, type AppraisalScheme, getAppraisalScheme} from './scheme.ts'
 
 export const appraisalsPath = '/appraisal'
 export const roundsPath = `${appraisalsPath}/rounds`
@@ -34,16 +34,16 @@ export const roundTones = {
   open: 'attention',
   told: 'good',
   destroyed: 'neutral',
-} as const satisfies Record<RoundState, string>
+} as const satisfies Record<AppraisalRoundState, string>
 
-export const schemeOf = ({staffKind, startsOn}: Pick<AppraisalRoundTable, 'staffKind' | 'startsOn'>): Scheme =>
-  schemeOn(staffKind, startsOn)
+export const getRoundScheme = ({staffKind, startsOn}: Pick<AppraisalRoundTable, 'staffKind' | 'startsOn'>): AppraisalScheme =>
+  getAppraisalScheme(staffKind, startsOn)
 
-type Named = Pick<AppraisalRoundTable, 'staffKind' | 'startsOn' | 'number' | 'fiscalYear'>
+type RoundNameParts = Pick<AppraisalRoundTable, 'staffKind' | 'startsOn' | 'number' | 'fiscalYear'>
 
 /** Formats a round's name, such as 'ข้าราชการ รอบที่ 1 ปีงบประมาณ พ.ศ. 2570'. */
-export const roundName = (round: Named, {t}: {t: Translate}): string =>
-  t(schemeOf(round).rounds.length > 1 ? 'appraisalRound.name' : 'appraisalRound.yearName', {
+export const roundName = (round: RoundNameParts, {t}: {t: Translate}): string =>
+  t(getRoundScheme(round).rounds.length > 1 ? 'appraisalRound.name' : 'appraisalRound.yearName', {
     kind: round.staffKind,
     number: round.number,
     year: round.fiscalYear,
@@ -54,15 +54,15 @@ export const roundName = (round: Named, {t}: {t: Translate}): string =>
  * units and staff categories.
  */
 export const roundCode = ({id, number, fiscalYear}: Pick<AppraisalRoundTable, 'id' | 'number' | 'fiscalYear'>) =>
-  `${number}/${fiscalYear}-${codeOf(id)}`
+  `${number}/${fiscalYear}-${shortIdCode(id)}`
 
-export const bandsOf = ({bands}: Pick<AppraisalRoundTable, 'bands'>): Band[] => readJson(bands)
+export const parseRatingBands = ({bands}: Pick<AppraisalRoundTable, 'bands'>): RatingBand[] => readJson(bands)
 
-export const isOfCivilServants = ({staffKind}: Pick<AppraisalRoundTable, 'staffKind'>): boolean =>
+export const isCivilServantRound = ({staffKind}: Pick<AppraisalRoundTable, 'staffKind'>): boolean =>
   staffKind === 'ข้าราชการ'
 
 /** Returns the competencies that apply in a round. Only civil servants have types of position. */
-export function competenciesIn(round: Pick<AppraisalRoundTable, 'competencies' | 'staffKind'>): Competencies {
+export function parseRoundCompetencies(round: Pick<AppraisalRoundTable, 'competencies' | 'staffKind'>): Competencies {
   const stored = readJson(round.competencies)
-  return isOfCivilServants(round) ? stored : {forAll: stored.forAll, byType: {}}
+  return isCivilServantRound(round) ? stored : {forAll: stored.forAll, byType: {}}
 }

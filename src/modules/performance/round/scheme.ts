@@ -2,7 +2,7 @@
 import table from '#rules/parameters/appraisal-schemes.json' with {type: 'json'}
 import {type Day, fiscalYearStart, type Lang} from '#thai'
 
-export type Band = {grade: string; from: number}
+export type RatingBand = {grade: string; from: number}
 
 export const publishedGrades = ['ดีเด่น', 'ดีมาก'] as const
 
@@ -10,7 +10,7 @@ export const publishedGrades = ['ดีเด่น', 'ดีมาก'] as cons
  * The appraisal rules for a staff category over a range of dates. Weights and scores are in hundredths of a percent. A
  * `certainty` of 'office' means that the numbers are the office's own and not from a legal text.
  */
-export type Scheme = {
+export type AppraisalScheme = {
   from: Day
   to: Day | null
   /** The rounds of a year, with start and end dates as `MM-DD`. */
@@ -24,33 +24,33 @@ export type Scheme = {
   probationResultsWeight: number
   /** The lowest passing band must not begin below this score. */
   lowestPass: number
-  bands: Band[]
+  bands: RatingBand[]
   citation: {instrument: string | null; facts: string[]; certainty: string}
 }
 
-const kinds: readonly {staffKind: string; versions: Scheme[]}[] = table
+const kinds: readonly {staffKind: string; versions: AppraisalScheme[]}[] = table
 
-export const staffKinds: readonly string[] = kinds.map(({staffKind}) => staffKind)
+export const appraisedStaffKinds: readonly string[] = kinds.map(({staffKind}) => staffKind)
 
 /**
  * The scheme for a kind of staff on a day. Days before the first version get that version.
  * @throws Error for a kind that is not in the table
  */
-export function schemeOn(staffKind: string, day: Day): Scheme {
+export function getAppraisalScheme(staffKind: string, day: Day): AppraisalScheme {
   const versions = kinds.find((kind) => kind.staffKind === staffKind)?.versions ?? []
   const found = versions.findLast(({from}) => from <= day) ?? versions[0]
   if (!found) throw new Error(`no appraisal of ${staffKind}`)
   return found
 }
 
-export type Period = {number: number; startsOn: Day; endsOn: Day}
+export type AppraisalPeriod = {number: number; startsOn: Day; endsOn: Day}
 
 /** The rounds of a fiscal year, from October to September. */
-export function periodsOf(staffKind: string, fiscalYear: number): Period[] {
+export function listAppraisalPeriods(staffKind: string, fiscalYear: number): AppraisalPeriod[] {
   const start = fiscalYearStart(fiscalYear)
   const year = Number(start.slice(0, 4))
   const inYear = (day: string): Day => `${day >= '10-01' ? year : year + 1}-${day}`
-  return schemeOn(staffKind, start).rounds.map(({number, startsOn, endsOn}) => ({
+  return getAppraisalScheme(staffKind, start).rounds.map(({number, startsOn, endsOn}) => ({
     number,
     startsOn: inYear(startsOn),
     endsOn: inYear(endsOn),

@@ -1,23 +1,23 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
-import {archiveIssued, attachOriginal, originalFields} from '#services/documents'
-import {certificateRegister, takeNumber, type WantedNumber} from '#services/registers'
+import {archiveIssuedDocument, attachSignedOriginal, originalFields} from '#services/documents'
+import {certificateRegister, issueRegisterNumber, type RegisterNumberRequest} from '#services/registers'
 import {fullName} from '#thai'
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
-import {certificateContent, certificateFrame, certificateSigners, certificateTemplate} from './certificate.paper.ts'
-import {certificates, visibleCertificate} from './certificate.store.ts'
+import {buildCertificateContent, buildCertificateFrame, certificateSigners, certificateTemplate} from './certificate.paper.ts'
+import {certificates, findVisibleCertificate} from './certificate.store.ts'
 import type {CertificatePayload} from './certificate.ts'
 
-export const requestFields = {
+export const certificateRequestFields = {
   purpose: field.text(200, {label: 'certificate.purpose', help: 'certificate.purposeHelp', optional: true}),
   withSalary: field.checkbox({label: 'certificate.withSalary', optional: true}),
 }
 
-export const answerFields = {
+export const certificateAnswerFields = {
   outcome: field.radios(['issue', 'refuse'], 'certificate.verb', {label: 'certificate.outcome'}),
   signer: field.custom({kind: 'select', label: 'certificate.signer', help: 'certificate.signerHelp'}, optionalText(60)),
   reason: field.textarea(2000, {
@@ -33,7 +33,7 @@ export const answerFields = {
  * The optional number and date fields for a certificate that was already signed as a printed draft. If they are empty,
  * it gets the next number and today's date.
  */
-export const numberingFields = {
+export const certificateNumberingFields = {
   number: field.integer(1, 999_999, {label: 'certificate.number', help: 'certificate.numberHelp', optional: true}),
   issuedOn: field.date({
     label: 'certificate.issuedOn',
@@ -44,11 +44,11 @@ export const numberingFields = {
   ...originalFields,
 }
 
-type CertificateRequest = Input<typeof requestFields>
-type CertificateAnswer = Versioned<typeof answerFields> & Partial<Input<typeof numberingFields>>
+type CertificateRequest = Input<typeof certificateRequestFields>
+type CertificateAnswer = VersionedInput<typeof certificateAnswerFields> & Partial<Input<typeof certificateNumberingFields>>
 
 /** Validates that issuing a certificate names a signer, and that refusing it gives a reason. */
-export const checkAnswer = ({outcome, signer, reason}: Partial<CertificateAnswer>) => [
+export const validateCertificateAnswer = ({outcome, signer, reason}: Partial<CertificateAnswer>) => [
   ...(outcome === 'issue' && signer === null ? [problemAt('signer', 'form.choiceRequired')] : []),
   ...(outcome === 'refuse' && reason === null ? [problemAt('reason', 'form.required')] : []),
 ]
@@ -58,13 +58,13 @@ export const checkAnswer = ({outcome, signer, reason}: Partial<CertificateAnswer
  * @returns The request's ID.
  * @throws Refusal not-found, forbidden or invalid.
  */
-export async function askCertificate(
+export async function requestCertificate(
   tx: Tx,
   officialId: string,
   {purpose, withSalary}: CertificateRequest,
 ): Promise<string> {
   const row = orNotFound(await visibleOfficial(tx.db, tx.ability, officialId))
-  if (!mayAskCertificate(tx.ability, row)) throw forbidden()
+  if (!canRequestCertificate(tx.ability, row)) throw forbidden()
   return certificates.add(
     tx,
     {
@@ -80,7 +80,7 @@ export async function askCertificate(
   )
 }
 
-export const mayAskCertificate = (ability: Tx['ability'], row: OfficialRow): boolean =>
+export const canRequestCertificate = (ability: Tx['ability'], row: OfficialRow): boolean =>
   can(ability, 'ask', 'Official', row) || can(ability, 'issue', 'Certificate', row)
 
 /**
@@ -88,13 +88,13 @@ export const mayAskCertificate = (ability: Tx['ability'], row: OfficialRow): boo
  * never changes.
  * @throws Refusal not-found, forbidden, invalid, conflict
  */
-export async function settleCertificate(
+export async function answerCertificateRequest(
   tx: Tx,
   deps: Deps,
   id: string,
   {outcome, signer: signerId, reason, version, number: typed, issuedOn, scan, signerChanges}: CertificateAnswer,
 ): Promise<'issue' | 'refuse'> {
-  const request = await visibleCertificate(tx.db, tx.ability, id)
+  const request = await findVisibleCertificate(tx.db, tx.ability, id)
   const row = request && (await lockVisibleOfficial(tx.db, tx.ability, request.officialId))
   if (!request || !row) throw notFound()
   if (row.id === tx.actor.officialId) throw forbidden('certificate.problem.own')
@@ -112,27 +112,27 @@ export async function settleCertificate(
   if (request.withSalary === 1 && row.salary === null) throw invalidField('outcome', 'certificate.problem.noSalary')
   const on = issuedOn ?? tx.today
   if (on > tx.today) throw invalidField('issuedOn', 'register.problem.notYet')
-  const {text} = await certificateContent(tx.db, row, request)
-  const payload = {text, ...(await certificateFrame(tx.db, row, signer, on))}
+  const {text} = await buildCertificateContent(tx.db, row, request)
+  const payload = {text, ...(await buildCertificateFrame(tx.db, row, signer, on))}
   const provinceId = await provinceOfUnit(tx.db, row.unitId)
   const holder = {subject: 'Certificate', subjectId: id, label: `หนังสือรับรอง ${fullName(row)}`, on}
-  const wanted: WantedNumber = typed ? {manner: 'external', number: typed, reason: null} : {manner: 'next'}
-  const {number, year} = await takeNumber(tx, deps, {provinceId, code: certificateRegister}, wanted, holder)
+  const wanted: RegisterNumberRequest = typed ? {manner: 'external', number: typed, reason: null} : {manner: 'next'}
+  const {number, year} = await issueRegisterNumber(tx, deps, {provinceId, code: certificateRegister}, wanted, holder)
   const issued = {number, numberYear: year, issuedOn: on, said: JSON.stringify(payload satisfies CertificatePayload)}
   await certificates.change(tx, locked, {...answered, ...issued, state: 'issued'}, 'issued', {
     unitId: row.unitId,
     after: {number: `${number}/${year}`},
   })
   const template = certificateTemplate()
-  await archiveIssued(tx, deps, template, id, {on})
+  await archiveIssuedDocument(tx, deps, template, id, {on})
   const record = {subject: 'Certificate', subjectId: id, unitId: row.unitId}
-  await attachOriginal(tx, deps, {kind: template.name, subjectId: id, record}, {scan, signerChanges})
+  await attachSignedOriginal(tx, deps, {kind: template.name, subjectId: id, record}, {scan, signerChanges})
   return outcome
 }
 
 /** Revokes an issued certificate, which keeps its number and text, or reopens a refused request. */
 export async function withdrawCertificate(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const request = orNotFound(await visibleCertificate(tx.db, tx.ability, id))
+  const request = orNotFound(await findVisibleCertificate(tx.db, tx.ability, id))
   const {officialId, unitId} = request
   tx.require('issue', 'Certificate', {id: officialId, unitId})
   const row = await certificates.locked(tx, id, version)

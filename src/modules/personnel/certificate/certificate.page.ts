@@ -1,13 +1,13 @@
 import {type Ability, type Caller, can, type Reader, type Translate, translator} from '#core'
 import {fullName, type Lang} from '#thai'
 import {type Panel, pageHead, withQuery} from '#web'
-import type {Moment} from '../entry/entry.ts'
+import type {RegisterMoment} from '../entry/entry.ts'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {mayAskCertificate} from './certificate.actions.ts'
+import {canRequestCertificate} from './certificate.actions.ts'
 import {certificateNumber} from './certificate.paper.ts'
-import {type CertificateRow, certificatesOf} from './certificate.store.ts'
-import {certificatePrint, certificatesPath} from './certificate.ts'
+import {type CertificateRow, listOfficialCertificates} from './certificate.store.ts'
+import {certificatePrintPath, certificatesPath} from './certificate.ts'
 import type {CertificateState} from './tables.ts'
 
 const tones = {waiting: 'attention', issued: 'good', refused: 'neutral', revoked: 'neutral'} as const
@@ -28,7 +28,7 @@ function certificateItem(row: CertificateRow, ability: Ability, t: Translate) {
     reason: row.reason,
     withdrawal:
       mayIssue && ['issued', 'refused'].includes(row.state) ? `${certificatesPath}/${row.id}/withdrawal` : null,
-    href: row.issuedOn ? certificatePrint(row.id) : issues ? `${certificatesPath}/${row.id}/issue` : null,
+    href: row.issuedOn ? certificatePrintPath(row.id) : issues ? `${certificatesPath}/${row.id}/issue` : null,
   }
 }
 
@@ -54,10 +54,10 @@ export function certificatesPage({rows, later, state}: List, ability: Ability, t
 
 
 /** Lists an official's newest certificates, or none if the user may not read them. */
-export const certificatesKnown = async (db: Reader, ability: Ability, row: OfficialRow): Promise<CertificateRow[]> =>
-  can(ability, 'read', 'Certificate', row) ? certificatesOf(db, row.id) : []
+export const listVisibleCertificatesOfOfficial = async (db: Reader, ability: Ability, row: OfficialRow): Promise<CertificateRow[]> =>
+  can(ability, 'read', 'Certificate', row) ? listOfficialCertificates(db, row.id) : []
 
-const shown = 5
+const maxPanelItems = 5
 
 export function certificatesPanel(
   rows: readonly CertificateRow[],
@@ -65,18 +65,18 @@ export function certificatesPanel(
   row: OfficialRow,
   lang: Lang,
 ): Panel[] {
-  if (!mayAskCertificate(ability, row)) return []
+  if (!canRequestCertificate(ability, row)) return []
   const t = translator(lang)
   const label = t(row.id === actor.officialId ? 'certificate.ask' : 'certificate.issue')
   const model = {
-    items: rows.slice(0, shown).map((each) => certificateItem(each, ability, t)),
+    items: rows.slice(0, maxPanelItems).map((each) => certificateItem(each, ability, t)),
     ask: {label, href: `${officialPath(row.id)}/certificates/new`},
   }
   return [{view: 'personnel/certificate/_of-official', model, tab: 'documents'}]
 }
 
 /** Builds the entries for an official's timeline: each issued certificate with its purpose. */
-export const certificateEvents = (rows: readonly CertificateRow[], moment: Moment | null, t: Translate) =>
+export const certificateEvents = (rows: readonly CertificateRow[], moment: RegisterMoment | null, t: Translate) =>
   rows.flatMap(({number, numberYear, issuedOn, purpose}) =>
     number === null || issuedOn === null || (moment !== null && issuedOn > (moment.knownOn ?? moment.asOf))
       ? []

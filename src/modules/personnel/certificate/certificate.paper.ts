@@ -1,20 +1,20 @@
 // The printed certificate: a draft that HR can reword, and the text that is stored when it is issued.
 import {can, type Deps, type Reader} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {type Signer, signersOf} from '#services/approvals'
+import {type DocumentSigner, listDocumentSigners} from '#services/approvals'
 import {type DocumentTemplate, rewordedBody} from '#services/documents'
-import {writtenNumber} from '#services/registers'
+import {formatDocumentNumber} from '#services/registers'
 import {type Day, formatDay, fullName} from '#thai'
-import {datedRowsOf} from '../official/official-file.store.ts'
+import {loadOfficialDatedRows} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {servesElsewhere} from '../official/official-status.ts'
-import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
+import {listServiceBreaksFromFile, findOngoingServiceBreak} from '../official/tenure/index.ts'
 import {officialsByIds} from '../order/order.store.ts'
-import {paragraphsOf} from '../paragraphs.ts'
+import {documentBodyToParagraphs} from '../paragraphs.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {officeOfUnit, unitLetterheads} from '../unit/unit-directory.ts'
-import {type CertificateRow, certificateById, visibleCertificate} from './certificate.store.ts'
-import {certificateBody, certificatePrint, certificatesPath, readCertificatePayload} from './certificate.ts'
+import {type CertificateRow, certificateById, findVisibleCertificate} from './certificate.store.ts'
+import {certificateBody, certificatePrintPath, certificatesPath, readCertificatePayload} from './certificate.ts'
 
 const blank = '................'
 
@@ -27,25 +27,25 @@ type CertificateDeps = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
  * Lists the people who may sign a certificate today. For staff of a group, the head of the group's parent office signs.
  */
 export async function certificateSigners(deps: CertificateDeps, db: Reader, {unitId}: {unitId: string}) {
-  return signersOf(deps, db, {offices, unitId: await officeOfUnit(db, unitId), matter: 'certificate'})
+  return listDocumentSigners(deps, db, {offices, unitId: await officeOfUnit(db, unitId), matter: 'certificate'})
 }
 
 /** Builds the text that a certificate would have if it were issued now. */
-export async function certificateContent(db: Reader, row: OfficialRow, request: CertificateRow) {
+export async function buildCertificateContent(db: Reader, row: OfficialRow, request: CertificateRow) {
   const unit = (await unitLetterheads(db, [row.unitId])).get(row.unitId) ?? ''
-  const {status} = await datedRowsOf(db, row.id)
-  const breaks = breaksInFile(row.enteredOn, status)
-  const movedOn = lastingBreak(breaksInFile(row.enteredOn, status, servesElsewhere))?.from ?? null
+  const {status} = await loadOfficialDatedRows(db, row.id)
+  const breaks = listServiceBreaksFromFile(row.enteredOn, status)
+  const movedOn = findOngoingServiceBreak(listServiceBreaksFromFile(row.enteredOn, status, servesElsewhere))?.from ?? null
   const terms = {purpose: request.purpose, withSalary: request.withSalary === 1}
   const {document, wording} = certificateBody(await provinceOfUnit(db, row.unitId), {row, unit, breaks, movedOn}, terms)
-  return {text: paragraphsOf((await rewordedBody(db, wording, request.id)) ?? document), wording}
+  return {text: documentBodyToParagraphs((await rewordedBody(db, wording, request.id)) ?? document), wording}
 }
 
 /**
  * Builds a certificate's letterhead, date line and signature. The letterhead is the province's, or that of the unit
  * whose head signs. A draft's date is blank.
  */
-export async function certificateFrame(db: Reader, row: OfficialRow, signer: Signer | undefined, on: Day | null) {
+export async function buildCertificateFrame(db: Reader, row: OfficialRow, signer: DocumentSigner | undefined, on: Day | null) {
   const unit = await officeOfUnit(db, row.unitId)
   const signature = signer?.lines ?? []
   const office =
@@ -56,7 +56,7 @@ export async function certificateFrame(db: Reader, row: OfficialRow, signer: Sig
 }
 
 export const certificateNumber = ({number, numberYear}: CertificateRow): string | null =>
-  number === null ? null : writtenNumber({number, year: numberYear ?? 0})
+  number === null ? null : formatDocumentNumber({number, year: numberYear ?? 0})
 
 /** The certificate as it was issued, even if the official's file has changed since. */
 export function certificateDocument(row: CertificateRow, back: string) {
@@ -79,17 +79,17 @@ export const certificateTemplate = (signerId?: string): DocumentTemplate => ({
     if (request.issuedOn) return {model: certificateDocument(request, certificatesPath), named}
     const row = orNotFound((await officialsByIds(db, [request.officialId])).get(request.officialId))
     const signers = await certificateSigners(deps, db, row)
-    const frame = await certificateFrame(db, row, signers.find((each) => each.id === signerId) ?? signers[0], null)
-    const {text, wording} = await certificateContent(db, row, request)
+    const frame = await buildCertificateFrame(db, row, signers.find((each) => each.id === signerId) ?? signers[0], null)
+    const {text, wording} = await buildCertificateContent(db, row, request)
     const back = `${certificatesPath}/${id}/issue`
     const model = {title: `หนังสือรับรอง ${fullName(row)}`, crumbs: [], back, number: blank, text, ...frame}
     return {model, named, wording}
   },
   async requireAuthor(_, db, {ability}, id) {
-    const {officialId, unitId, state} = orNotFound(await visibleCertificate(db, ability, id))
+    const {officialId, unitId, state} = orNotFound(await findVisibleCertificate(db, ability, id))
     if (!can(ability, 'issue', 'Certificate', {id: officialId, unitId})) throw forbidden()
     const record = {subject: 'Certificate', subjectId: id, unitId}
-    return {record, href: certificatePrint(id), stage: state === 'waiting' ? 'draft' : 'frozen'}
+    return {record, href: certificatePrintPath(id), stage: state === 'waiting' ? 'draft' : 'frozen'}
   },
   // Older certificates need no archiving, because they are shown from the text stored in their record.
   unkept: async () => [],

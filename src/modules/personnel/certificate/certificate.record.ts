@@ -1,7 +1,7 @@
 import {canSome, type DefineAbilities, type RecordKind, type Role} from '#core'
-import {visibleRequestIds} from '../requests.store.ts'
+import {visibleHrRequestIds} from '../requests.store.ts'
 import {certificateNumbers} from './certificate.store.ts'
-import {certificatePrint} from './certificate.ts'
+import {certificatePrintPath} from './certificate.ts'
 
 /**
  * Defines the permissions on certificates. Provincial HR issues them, because it maintains their number register.
@@ -21,7 +21,7 @@ export const certificateRecord: RecordKind = {
   label: 'certificate.one',
   table: 'certificate',
   readable: (db, ability) =>
-    canSome(ability, 'read', 'Certificate') ? visibleRequestIds(db, ability, 'certificate') : null,
-  href: certificatePrint,
+    canSome(ability, 'read', 'Certificate') ? visibleHrRequestIds(db, ability, 'certificate') : null,
+  href: certificatePrintPath,
   names: certificateNumbers,
 }

@@ -1,6 +1,6 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, type Message, notFound, orNotFound} from '#lib'
-import {draftCallout, lastEdition, showDocument, showIssued, signerNote} from '#services/documents'
+import {draftCallout, findLastEditionNumber, showDocument, showIssuedDocument, signerNote} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {certificateRegister, numberGapQuestions} from '#services/registers'
 import {fullName} from '#thai'
@@ -10,34 +10,34 @@ import {
   followsChange,
   formGroup,
   idParam,
-  queryOf,
+  parseQueryParams,
   type Routes,
   translatorFor,
   withQuery,
 } from '#web'
-import {pageSize} from '../official/list/list.ts'
+import {officialListPageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {
-  answerFields,
-  askCertificate,
-  checkAnswer,
-  mayAskCertificate,
-  numberingFields,
-  requestFields,
-  settleCertificate,
+  certificateAnswerFields,
+  requestCertificate,
+  validateCertificateAnswer,
+  canRequestCertificate,
+  certificateNumberingFields,
+  certificateRequestFields,
+  answerCertificateRequest,
   withdrawCertificate,
 } from './certificate.actions.ts'
 import {certificatesPage} from './certificate.page.ts'
-import {certificateContent, certificateDocument, certificateSigners, certificateTemplate} from './certificate.paper.ts'
-import {type CertificateRow, certificatesIn, visibleCertificate} from './certificate.store.ts'
-import {certificatePrint, certificatesPath} from './certificate.ts'
+import {buildCertificateContent, certificateDocument, certificateSigners, certificateTemplate} from './certificate.paper.ts'
+import {type CertificateRow, listCertificatesByState, findVisibleCertificate} from './certificate.store.ts'
+import {certificatePrintPath, certificatesPath} from './certificate.ts'
 
-const ofOfficial = '/personnel/officials/:id/certificates'
-const one = `${certificatesPath}/:id`
+const officialCertificatesPattern = '/personnel/officials/:id/certificates'
+const certificateRoutePattern = `${certificatesPath}/:id`
 
 /**
  * The pages of certificates (หนังสือรับรอง): an official asks for one, HR issues it, and it can be printed again
@@ -46,10 +46,10 @@ const one = `${certificatesPath}/:id`
 export function certificateRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'certificate', back: () => certificatesPath})
   form('ask', {
-    path: `${ofOfficial}/new`,
-    postTo: ofOfficial,
-    load: (ctx: Ctx) => officialOf(ctx, deps),
-    fields: requestFields,
+    path: `${officialCertificatesPattern}/new`,
+    postTo: officialCertificatesPattern,
+    load: (ctx: Ctx) => loadRequestedOfficial(ctx, deps),
+    fields: certificateRequestFields,
     values: () => ({withSalary: true}),
     page({row, isOwn}, t) {
       const back = isOwn ? `${officialPath(row.id)}/owner` : officialPath(row.id)
@@ -61,7 +61,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
         back,
       }
     },
-    run: (tx, {row}, input) => askCertificate(tx, row.id, input),
+    run: (tx, {row}, input) => requestCertificate(tx, row.id, input),
     // An official returns to their own page to wait, while HR continues to the form that issues the certificate.
     redirect: (id, {row, isOwn}) => (isOwn ? `${officialPath(row.id)}/owner` : `${certificatesPath}/${id}/issue`),
     flash: (_, {isOwn}) => (isOwn ? 'certificate.said.asked' : null),
@@ -73,9 +73,9 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     page: (ctx) => loadCertificates(ctx, deps),
   })
   form('issue', {
-    path: `${one}/issue`,
-    load: (ctx: Ctx) => toIssue(ctx, deps),
-    fields: {...answerFields, ...numberingFields},
+    path: `${certificateRoutePattern}/issue`,
+    load: (ctx: Ctx) => loadCertificateToIssue(ctx, deps),
+    fields: {...certificateAnswerFields, ...certificateNumberingFields},
     widgets: async ({official}) => ({
       signer: {
         options: (await certificateSigners(deps, deps.db, official)).map(({id, lines}) => ({
@@ -94,43 +94,43 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
       above: [{label: t('certificate.many'), href: certificatesPath}],
       lead: t('certificate.issueLead'),
       verb: t('certificate.save'),
-      callout: row.state === 'waiting' ? draftCallout(t, 'certificate', row.id, certificatePrint(row.id)) : null,
+      callout: row.state === 'waiting' ? draftCallout(t, 'certificate', row.id, certificatePrintPath(row.id)) : null,
     }),
     view: 'personnel/certificate/issue',
     model: async ({row, official}, {page}) => ({
       ...(await page()),
-      text: (await certificateContent(deps.db, official, row)).text,
+      text: (await buildCertificateContent(deps.db, official, row)).text,
     }),
     requireVersion: true,
-    check: checkAnswer,
+    check: validateCertificateAnswer,
     async questions({official}, {outcome, number, issuedOn}) {
       if (outcome !== 'issue') return []
       const register = {provinceId: await provinceOfUnit(deps.db, official.unitId), code: certificateRegister}
       const gaps = await numberGapQuestions(deps.db, register, number ?? 0, issuedOn ?? deps.clock.today())
       return [...retirementWarnings(deps, official), ...gaps]
     },
-    run: (tx, {row}, input, {version}) => settleCertificate(tx, deps, row.id, {...input, version}),
-    redirect: (outcome, {row}) => (outcome === 'issue' ? certificatePrint(row.id) : certificatesPath),
+    run: (tx, {row}, input, {version}) => answerCertificateRequest(tx, deps, row.id, {...input, version}),
+    redirect: (outcome, {row}) => (outcome === 'issue' ? certificatePrintPath(row.id) : certificatesPath),
     flash: (outcome) => `certificate.said.${outcome}`,
   })
   form('withdrawal', {
-    path: `${one}/withdrawal`,
-    load: (ctx: Ctx) => toIssue(ctx, deps),
+    path: `${certificateRoutePattern}/withdrawal`,
+    load: (ctx: Ctx) => loadCertificateToIssue(ctx, deps),
     fields: {reason: correctionReason},
     version: ({row}) => row.version,
     page: ({row}) => ({above: [{label: fullName(row), href: officialPath(row.officialId)}], grave: true}),
     run: (tx, {row}, {reason}, {version}) => withdrawCertificate(tx, row.id, reason, version),
   })
 
-  router.get(`${one}/print`, async (ctx) => {
-    const row = await certificateOf(ctx, deps)
+  router.get(`${certificateRoutePattern}/print`, async (ctx) => {
+    const row = await loadRequestedCertificate(ctx, deps)
     if (row.issuedOn === null) return printDraft(ctx, deps, row)
     const mine = row.officialId === ctx.state.caller.actor.officialId
     // A user who has just issued the certificate returns to their remaining tasks on the home page.
     const forIssuer = followsChange(ctx) ? '/' : `${certificatesPath}?state=issued`
     const back = mine ? `${officialPath(row.officialId)}/owner` : forIssuer
-    if (row.state === 'issued' && (await lastEdition(deps.db, 'certificate', row.id)))
-      return showIssued(ctx, deps, certificateTemplate(), row.id, {back})
+    if (row.state === 'issued' && (await findLastEditionNumber(deps.db, 'certificate', row.id)))
+      return showIssuedDocument(ctx, deps, certificateTemplate(), row.id, {back})
     await showDocument(ctx, deps, 'personnel/certificate/print', certificateDocument(row, back))
   })
 }
@@ -147,20 +147,20 @@ const retirementWarnings = ({clock}: Deps, {retiresOn: day, status}: OfficialRow
 async function printDraft(ctx: Ctx, deps: Deps, {id, state, officialId, unitId}: CertificateRow): Promise<void> {
   if (state !== 'waiting' || !can(ctx.state.caller.ability, 'issue', 'Certificate', {id: officialId, unitId}))
     throw notFound()
-  const {official} = await toIssue(ctx, deps)
+  const {official} = await loadCertificateToIssue(ctx, deps)
   const t = translatorFor(ctx)
   const warnings = retirementWarnings(deps, official).map((warning) => signerNote(t, warning))
   const copies = (await certificateSigners(deps, deps.db, official)).map((signer) => ({
     text: t('certificate.draftFor', {signer: signer.lines.join(' ')}),
-    href: withQuery(certificatePrint(id), {signer: signer.id}),
+    href: withQuery(certificatePrintPath(id), {signer: signer.id}),
   }))
-  await showIssued(ctx, deps, certificateTemplate(queryOf(ctx).signer), id, {since: [...warnings, ...copies]})
+  await showIssuedDocument(ctx, deps, certificateTemplate(parseQueryParams(ctx).signer), id, {since: [...warnings, ...copies]})
 }
 
-async function officialOf(ctx: Ctx, deps: Deps) {
+async function loadRequestedOfficial(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const row = orNotFound(await visibleOfficial(deps.db, ability, idParam(ctx)))
-  if (!mayAskCertificate(ability, row)) throw forbidden()
+  if (!canRequestCertificate(ability, row)) throw forbidden()
   return {row, isOwn: row.id === ctx.state.caller.actor.officialId}
 }
 
@@ -169,20 +169,20 @@ const states = ['waiting', 'issued', 'refused', 'revoked'] as const
 async function loadCertificates(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'issue', 'Certificate')) throw notFound()
-  const {state: wanted, before = ''} = queryOf(ctx)
+  const {state: wanted, before = ''} = parseQueryParams(ctx)
   const state = states.find((each) => each === wanted) ?? 'waiting'
   const place = idPattern.test(before) ? before : null
-  const rows = await certificatesIn(deps.db, ability, {state, before: place, most: pageSize + 1})
-  const list = {rows: rows.slice(0, pageSize), later: rows.length > pageSize, state}
+  const rows = await listCertificatesByState(deps.db, ability, {state, before: place, most: officialListPageSize + 1})
+  const list = {rows: rows.slice(0, officialListPageSize), later: rows.length > officialListPageSize, state}
   return certificatesPage(list, ability, translatorFor(ctx))
 }
 
-async function certificateOf(ctx: Ctx, deps: Deps): Promise<CertificateRow> {
-  return orNotFound(await visibleCertificate(deps.db, ctx.state.caller.ability, idParam(ctx)))
+async function loadRequestedCertificate(ctx: Ctx, deps: Deps): Promise<CertificateRow> {
+  return orNotFound(await findVisibleCertificate(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-async function toIssue(ctx: Ctx, deps: Deps) {
-  const row = await certificateOf(ctx, deps)
+async function loadCertificateToIssue(ctx: Ctx, deps: Deps) {
+  const row = await loadRequestedCertificate(ctx, deps)
   const {ability, actor} = ctx.state.caller
   const official = await visibleOfficial(deps.db, ability, row.officialId)
   if (official && can(ability, 'issue', 'Certificate', official)) return {row, official}

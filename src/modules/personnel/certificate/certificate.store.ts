@@ -22,23 +22,23 @@ const allCertificates = (db: Reader) =>
 const visibleCertificates = (db: Reader, ability: Ability) =>
   allCertificates(db).where(visible(ability, 'read', 'Certificate', 'official'))
 
-export type CertificateRow = Awaited<ReturnType<typeof certificatesOf>>[number]
+export type CertificateRow = Awaited<ReturnType<typeof listOfficialCertificates>>[number]
 
 /** The maximum number of certificates loaded for one official's file. */
-const mostOfOne = 50
+const maxCertificatesPerOfficial = 50
 
 const latestOfOfficial = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
-  allCertificates(db).where('officialId', '=', officialId).orderBy('certificate.id', 'desc').limit(sql.lit(mostOfOne)),
+  allCertificates(db).where('officialId', '=', officialId).orderBy('certificate.id', 'desc').limit(sql.lit(maxCertificatesPerOfficial)),
 )
 
 /** The newest certificates of one official. The caller must check that the reader may see them. */
-export const certificatesOf = (db: Reader, officialId: string) => latestOfOfficial(db, {officialId})
+export const listOfficialCertificates = (db: Reader, officialId: string) => latestOfOfficial(db, {officialId})
 
 /**
  * Lists the visible certificates with a given status, newest first. `before` is the ID of the last certificate on the
  * previous page.
  */
-export const certificatesIn = (
+export const listCertificatesByState = (
   db: Reader,
   ability: Ability,
   {state, before, most}: {state: CertificateState; before: string | null; most: number},
@@ -50,7 +50,7 @@ export const certificatesIn = (
     .limit(sql.lit(most))
     .execute()
 
-export const visibleCertificate = (db: Reader, ability: Ability, id: string): Promise<CertificateRow | undefined> =>
+export const findVisibleCertificate = (db: Reader, ability: Ability, id: string): Promise<CertificateRow | undefined> =>
   visibleCertificates(db, ability).where('certificate.id', '=', id).executeTakeFirst()
 
 export const certificateById = (db: Reader, id: string): Promise<CertificateRow | undefined> =>

@@ -5,13 +5,13 @@ import {z} from 'zod'
 import {frozenJsonReader} from '#lib'
 import {shippedBody} from '#services/documents'
 import {addDays, bahtText, type Day, formatBaht, formatDay, fullName} from '#thai'
-import {type PersonnelType, postName} from '../official/official.ts'
+import {type PersonnelType, formatPositionName} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
-import type {Break} from '../official/tenure/index.ts'
+import type {ServiceBreak} from '../official/tenure/index.ts'
 
 export const certificatesPath = '/personnel/certificates'
-export const certificatePrint = (id: string): string => `${certificatesPath}/${id}/print`
+export const certificatePrintPath = (id: string): string => `${certificatesPath}/${id}/print`
 
 /** The text of a certificate, which never changes after it is issued. */
 const certificatePayloadSchema = z.object({
@@ -30,31 +30,31 @@ const labels: Record<PersonnelType, {is: string; serves: string; pay: string}> =
   ลูกจ้างประจำ: {is: 'ลูกจ้างประจำ', serves: 'ปฏิบัติงาน', pay: 'ค่าจ้าง'},
 }
 
-type Certified = {row: OfficialRow; unit: string; breaks: readonly Break[]; movedOn?: Day | null}
+type CertifiedOfficial = {row: OfficialRow; unit: string; breaks: readonly ServiceBreak[]; movedOn?: Day | null}
 
-const day = (of: Day) => formatDay(of, 'th', 'long')
+const formatLongDate = (of: Day) => formatDay(of, 'th', 'long')
 
 /** Formats an official's periods of service with their start and end dates. The last period has no end date. */
-function periodsText(enteredOn: Day, breaks: readonly Break[]): string {
+function periodsText(enteredOn: Day, breaks: readonly ServiceBreak[]): string {
   const returns = breaks.flatMap(({from, backOn}) => {
-    const until = from === null ? 'ถึงวันที่พ้นจากราชการซึ่งไม่ปรากฏในทะเบียน' : `ถึงวันที่ ${day(addDays(from, -1))}`
-    return backOn === null ? [] : [`${until} และตั้งแต่วันที่ ${day(backOn)}`]
+    const until = from === null ? 'ถึงวันที่พ้นจากราชการซึ่งไม่ปรากฏในทะเบียน' : `ถึงวันที่ ${formatLongDate(addDays(from, -1))}`
+    return backOn === null ? [] : [`${until} และตั้งแต่วันที่ ${formatLongDate(backOn)}`]
   })
-  return [`ตั้งแต่วันที่ ${day(enteredOn)}`, ...returns].join(' ')
+  return [`ตั้งแต่วันที่ ${formatLongDate(enteredOn)}`, ...returns].join(' ')
 }
 
 /** Builds a certificate's text from the official's current data. */
 export function certificateBody(
   provinceId: string,
-  {row, unit, breaks, movedOn}: Certified,
+  {row, unit, breaks, movedOn}: CertifiedOfficial,
   {purpose, withSalary}: {purpose: string | null; withSalary: boolean},
 ) {
   const {is, serves, pay} = labels[row.personnelType as PersonnelType]
   const leftOn = breaks.find(({backOn}) => backOn === null)?.from ?? null
   const gone = row.status === leftService
-  const post = postName(row)
-  const left = leftOn === null ? 'ปัจจุบันพ้นจากราชการแล้ว' : `และพ้นจากราชการตั้งแต่วันที่ ${day(leftOn)}`
-  const moved = `และได้ไป${serves}ที่อื่น${movedOn ? `ตั้งแต่วันที่ ${day(movedOn)}` : 'แล้ว'}`
+  const post = formatPositionName(row)
+  const left = leftOn === null ? 'ปัจจุบันพ้นจากราชการแล้ว' : `และพ้นจากราชการตั้งแต่วันที่ ${formatLongDate(leftOn)}`
+  const moved = `และได้ไป${serves}ที่อื่น${movedOn ? `ตั้งแต่วันที่ ${formatLongDate(movedOn)}` : 'แล้ว'}`
   const [was, end] = row.isElsewhere ? ['ขณะอยู่ในจังหวัดนี้เป็น', moved] : ['เคยเป็น', left]
   const position = [post && `ตำแหน่ง${post}`, row.positionNumber && `ตำแหน่งเลขที่ ${row.positionNumber}`]
   const salary = withSalary && !gone ? row.salary : null

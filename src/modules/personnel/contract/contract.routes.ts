@@ -1,32 +1,32 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
-import {idsOf, notFound} from '#lib'
+import {pluckIds, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeList, arrangeSheet, batchesOf, listRoutes, type Sheet} from '#services/lists'
+import {arrangeList, arrangeSheet, splitRowsIntoBatches, listRoutes, type Sheet} from '#services/lists'
 import {type Day, daysBetween, fullName} from '#thai'
-import {type Ctx, pageHead, queryOf, type Routes, translatorFor, withQuery} from '#web'
-import {type DayPlace, readPlace, writePlace} from '../day-place.ts'
-import {contractsOf} from '../entry/entry.store.ts'
-import {exportedBy} from '../official/list/list.export.ts'
-import {pageSize, unitsWithin} from '../official/list/list.ts'
+import {type Ctx, pageHead, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
+import {type DateCursor, decodeDateCursor, encodeDateCursor} from '../day-place.ts'
+import {loadContractEntries} from '../entry/entry.store.ts'
+import {officialExportEvent} from '../official/list/list.export.ts'
+import {officialListPageSize, unitsWithin} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
-import {ordersUnderWay} from '../order/list/list.store.ts'
-import {orderPath, ordersPath, startPath} from '../order/order.ts'
+import {findPendingOrdersByOfficial} from '../order/list/list.store.ts'
+import {orderPath, ordersPath, newOrderForOfficialPath} from '../order/order.ts'
 import {unitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {contractsSource} from './contract.source.ts'
-import {type ContractRow, contractRows, countContracts, noEnd} from './contract.store.ts'
-import {contractsPath, contractTabs, fieldsOf, foreseenUntil, readContractFilter} from './contract.ts'
+import {type ContractRow, listContractRows, countContracts, missingContractEndDate} from './contract.store.ts'
+import {contractsPath, contractTabs, contractFilterToParams, getContractRenewalCutoff, readContractFilter} from './contract.ts'
 
-type ContractsRead = Awaited<ReturnType<typeof readContracts>>
+type ContractsPageData = Awaited<ReturnType<typeof readContracts>>
 
-function contractsPage(read: ContractsRead, ability: Ability, t: Translate) {
+function contractsPage(read: ContractsPageData, ability: Ability, t: Translate) {
   const {rows, later, counts, filter, directory} = read
-  const fields = fieldsOf(filter)
+  const fields = contractFilterToParams(filter)
   const last = rows.at(-1)
   const chips = filter.unit
     ? [
         {
           label: directory.get(filter.unit)?.label ?? filter.unit,
-          href: withQuery(contractsPath, fieldsOf(filter, 'unit')),
+          href: withQuery(contractsPath, contractFilterToParams(filter, 'unit')),
         },
       ]
     : []
@@ -36,18 +36,18 @@ function contractsPage(read: ContractsRead, ability: Ability, t: Translate) {
     add: canSome(ability, 'draft', 'Order') ? `${ordersPath}/new` : null,
     tabs: contractTabs.map((tab) => ({
       label: t('personnel.contract.tab', {tab: t(`personnel.contract.${tab}`), count: counts[tab]}),
-      href: withQuery(contractsPath, fieldsOf({...filter, tab})),
+      href: withQuery(contractsPath, contractFilterToParams({...filter, tab})),
       current: tab === filter.tab,
     })),
     filters: {href: withQuery(`${contractsPath}/filters`, fields), count: chips.length},
     chips,
-    clear: withQuery(contractsPath, fieldsOf({...filter, unit: ''})),
+    clear: withQuery(contractsPath, contractFilterToParams({...filter, unit: ''})),
     export: canSome(ability, 'export', 'Official')
       ? {href: withQuery(`${contractsPath}/export.xlsx`, fields), count: null}
       : null,
     items: rows.map((row) => contractItem(row, {...read, drafts: canSome(ability, 'draft', 'Order')}, t)),
     next:
-      later && last ? withQuery(contractsPath, [...fields, ['after', writePlace({...last, day: last.endsOn})]]) : null,
+      later && last ? withQuery(contractsPath, [...fields, ['after', encodeDateCursor({...last, day: last.endsOn})]]) : null,
     total: counts[filter.tab],
     empty:
       rows.length > 0
@@ -60,7 +60,7 @@ function contractsPage(read: ContractsRead, ability: Ability, t: Translate) {
   }
 }
 
-type ItemContext = Pick<ContractsRead, 'contracts' | 'renewals' | 'directory' | 'today'> & {drafts: boolean}
+type ItemContext = Pick<ContractsPageData, 'contracts' | 'renewals' | 'directory' | 'today'> & {drafts: boolean}
 
 function contractItem(row: ContractRow, {contracts, renewals, directory, today, drafts}: ItemContext, t: Translate) {
   const contract = contracts.get(row.id)?.at(-1)
@@ -73,23 +73,23 @@ function contractItem(row: ContractRow, {contracts, renewals, directory, today, 
     unit: directory.get(row.unitId)?.label ?? '',
     number: String(contract?.details.contractNumber ?? ''),
     from: contract?.validFrom ?? null,
-    to: row.endsOn === noEnd ? null : row.endsOn,
-    left: leftOf(today, row.endsOn, t),
-    renew: !renewal && drafts ? startPath('renew', row.id) : null,
+    to: row.endsOn === missingContractEndDate ? null : row.endsOn,
+    left: formatDaysRemaining(today, row.endsOn, t),
+    renew: !renewal && drafts ? newOrderForOfficialPath('renew', row.id) : null,
     renewal: renewal ? {label: t(`order.state.${renewal.state}`), href: orderPath(renewal.orderId)} : null,
   }
 }
 
-function leftOf(today: Day, endsOn: Day, t: Translate): string {
-  if (endsOn === noEnd) return t('personnel.contract.notRecorded')
+function formatDaysRemaining(today: Day, endsOn: Day, t: Translate): string {
+  if (endsOn === missingContractEndDate) return t('personnel.contract.notRecorded')
   const days = daysBetween(today, endsOn)
   return days < 0 ? t('personnel.contract.over', {count: -days}) : t('personnel.retirement.left', {count: days})
 }
 
-const rowsAtOnce = 500
+const batchSize = 500
 
 /** The list of contracts as a workbook, limited to what the reader may export. */
-async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
+async function buildContractsSheet(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const {ability, filter, directory, today, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
   const {db} = deps
@@ -98,8 +98,8 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const head = (name: string) => t(`personnel.contract.head.${name}`)
   const question = {...params, may: 'export' as const}
   async function* readBatches() {
-    for (let after: DayPlace | null = null; ; ) {
-      const some: ContractRow[] = await contractRows(db, ability, question, {tab: filter.tab, after, limit: rowsAtOnce})
+    for (let after: DateCursor | null = null; ; ) {
+      const some: ContractRow[] = await listContractRows(db, ability, question, {tab: filter.tab, after, limit: batchSize})
       const last = some.at(-1)
       if (!last) return
       after = {...last, day: last.endsOn}
@@ -107,10 +107,10 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
     }
   }
   async function* rows(arranged: ContractRow[] | null): AsyncGenerator<WrittenCell[], undefined> {
-    for await (const some of arranged ? batchesOf(arranged, rowsAtOnce) : readBatches()) {
-      const ids = idsOf(some)
-      const contracts = await contractsOf(db, ids)
-      const renewals = await ordersUnderWay(db, ability, ids, ['renew'])
+    for await (const some of arranged ? splitRowsIntoBatches(arranged, batchSize) : readBatches()) {
+      const ids = pluckIds(some)
+      const contracts = await loadContractEntries(db, ids)
+      const renewals = await findPendingOrdersByOfficial(db, ability, ids, ['renew'])
       for (const row of some) {
         const {name, position, unit, number, from, to, renewal} = contractItem(
           row,
@@ -122,13 +122,13 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
     }
   }
   const source = contractsSource(db, ability, {question, tab: filter.tab, directory}, t)
-  return arrangeSheet(source, {query: queryOf(ctx), lang: ctx.state.lang}, (arranged) => ({
+  return arrangeSheet(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, (arranged) => ({
     name: t('personnel.contract.many'),
     sheet: t('personnel.contract.many'),
     headings: [of('name'), of('position'), of('unit'), head('number'), head('from'), head('to'), head('renewal')],
     rows: rows(arranged),
     count: null,
-    eventOf: exportedBy(ability, filter.unit, directory),
+    eventOf: officialExportEvent(ability, filter.unit, directory),
   }))
 }
 
@@ -138,52 +138,52 @@ export function contractRoutes(router: Routes, deps: Deps): void {
     path: contractsPath,
     view: 'personnel/official/contracts',
     async page(ctx) {
-      const read = await readContracts(ctx, deps, readPlace(queryOf(ctx).after ?? ''))
+      const read = await readContracts(ctx, deps, decodeDateCursor(parseQueryParams(ctx).after ?? ''))
       return read.list.complete({...contractsPage(read, ctx.state.caller.ability, translatorFor(ctx)), lead: null})
     },
-    filters: (ctx) => filtersOf(ctx, deps),
-    sheet: (ctx) => sheetOf(ctx, deps),
+    filters: (ctx) => loadFilters(ctx, deps),
+    sheet: (ctx) => buildContractsSheet(ctx, deps),
   })
 }
 
 async function readRequest(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Official')) throw notFound()
-  const filter = readContractFilter(queryOf(ctx))
+  const filter = readContractFilter(parseQueryParams(ctx))
   const directory = await unitDirectory(deps.db)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   const today = deps.clock.today()
-  return {ability, filter, directory, today, asked: {units, until: foreseenUntil(today)}}
+  return {ability, filter, directory, today, asked: {units, until: getContractRenewalCutoff(today)}}
 }
 
-async function readContracts(ctx: Ctx, deps: Deps, after: DayPlace | null) {
+async function readContracts(ctx: Ctx, deps: Deps, after: DateCursor | null) {
   const {db} = deps
   const {ability, filter, directory, today, asked: params} = await readRequest(ctx, deps)
   const reading = {...params, may: 'read' as const}
   const source = contractsSource(db, ability, {question: reading, tab: filter.tab, directory}, translatorFor(ctx))
-  const list = await arrangeList(ctx, source, {pageSize})
-  const found = list.rows ?? (await contractRows(db, ability, reading, {tab: filter.tab, after, limit: pageSize + 1}))
-  const rows = found.slice(0, pageSize)
-  const ids = idsOf(rows)
+  const list = await arrangeList(ctx, source, {pageSize: officialListPageSize})
+  const found = list.rows ?? (await listContractRows(db, ability, reading, {tab: filter.tab, after, limit: officialListPageSize + 1}))
+  const rows = found.slice(0, officialListPageSize)
+  const ids = pluckIds(rows)
   return {
     list,
     rows,
-    later: found.length > pageSize,
+    later: found.length > officialListPageSize,
     counts: await countContracts(db, ability, reading),
-    contracts: await contractsOf(db, ids),
-    renewals: await ordersUnderWay(db, ability, ids, ['renew']),
+    contracts: await loadContractEntries(db, ids),
+    renewals: await findPendingOrdersByOfficial(db, ability, ids, ['renew']),
     filter,
     directory,
     today,
   }
 }
 
-async function filtersOf(ctx: Ctx, deps: Deps) {
+async function loadFilters(ctx: Ctx, deps: Deps) {
   const {filter, directory} = await readRequest(ctx, deps)
   const t = translatorFor(ctx)
   return {
     list: t('personnel.contract.many'),
-    back: withQuery(contractsPath, fieldsOf(filter)),
+    back: withQuery(contractsPath, contractFilterToParams(filter)),
     chosen: {unit: filter.unit},
     count: filter.unit ? 1 : 0,
     keep: [{name: 'tab', value: filter.tab}],

@@ -2,14 +2,14 @@
 import type {Ability, Reader, Translate} from '#core'
 import type {ListSource} from '#services/lists'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
-import type {Directory} from '../unit/unit-directory.ts'
-import {type ContractQuestion, type ContractRow, contractRows, noEnd} from './contract.store.ts'
+import type {UnitDirectory} from '../unit/unit-directory.ts'
+import {type ContractQuery, type ContractRow, listContractRows, missingContractEndDate} from './contract.store.ts'
 import type {ContractTab} from './contract.ts'
 
 export const contractsSource = (
   db: Reader,
   ability: Ability,
-  {question, tab, directory}: {question: ContractQuestion; tab: ContractTab; directory: Directory},
+  {question, tab, directory}: {question: ContractQuery; tab: ContractTab; directory: UnitDirectory},
   t: Translate,
 ): ListSource<ContractRow> => ({
   columns: [
@@ -20,8 +20,8 @@ export const contractsSource = (
       name: 'endsOn',
       label: t('personnel.contract.head.to'),
       kind: 'day',
-      value: ({endsOn}) => (endsOn === noEnd ? null : endsOn),
+      value: ({endsOn}) => (endsOn === missingContractEndDate ? null : endsOn),
     },
   ],
-  readAll: () => contractRows(db, ability, question, {tab, after: null, limit: Number.MAX_SAFE_INTEGER}),
+  readAll: () => listContractRows(db, ability, question, {tab, after: null, limit: Number.MAX_SAFE_INTEGER}),
 })

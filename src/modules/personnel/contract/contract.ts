@@ -1,6 +1,6 @@
 // The contracts of government employees (พนักงานราชการ) by their last day. A renewal is prepared six months ahead.
 import {addMonths, type Day} from '#thai'
-import type {Query} from '../official/list/list.ts'
+import type {OfficialListParams} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
 
 export const contractsPath = `${officialsPath}/contracts`
@@ -8,7 +8,7 @@ export const contractsPath = `${officialsPath}/contracts`
 const monthsAhead = 6
 
 /** Returns the cut-off date for renewals: contracts that end by this date need to be renewed now. */
-export const foreseenUntil = (today: Day): Day => addMonths(today, monthsAhead)
+export const getContractRenewalCutoff = (today: Day): Day => addMonths(today, monthsAhead)
 
 /**
  * The tabs of the contract list. `due` has the contracts that have ended or end within six months, and `none` the
@@ -19,10 +19,10 @@ export type ContractTab = (typeof contractTabs)[number]
 
 type ContractFilter = {tab: ContractTab; unit: string}
 
-export const readContractFilter = (query: Query): ContractFilter => ({
+export const readContractFilter = (query: OfficialListParams): ContractFilter => ({
   tab: contractTabs.find((tab) => tab === query.tab) ?? 'due',
   unit: (query.unit ?? '').slice(0, 26),
 })
 
-export const fieldsOf = ({tab, unit}: ContractFilter, without = ''): [string, string][] =>
+export const contractFilterToParams = ({tab, unit}: ContractFilter, without = ''): [string, string][] =>
   Object.entries({tab: tab === 'due' ? '' : tab, unit}).filter(([name, value]) => value !== '' && name !== without)

@@ -16,13 +16,13 @@ const isWithin = (alias: string, above: string) =>
   sql`${sql.ref(`${above}.id`)} in (${sql.ref(`${alias}.id`)}, coalesce(${sql.ref(`${alias}.parentId`)}, ''),
     coalesce((select above.parent_id from unit as above where above.id = ${sql.ref(`${alias}.parentId`)}), ''))`
 
-const isAround = (alias: string, unitId: Operand) =>
+const isInOrAdjacentToUnit = (alias: string, unitId: Operand) =>
   sql`exists (select 1 from unit as centre where centre.id = ${unitId}
     and (${sql.ref(`${alias}.id`)} in (centre.id, centre.parent_id, centre.reports_to_id)
       or ${sql.ref(`${alias}.parentId`)} = centre.id))`
 
 /** Builds the SQL expression for the date of an official's first move to another office after `since`. */
-export const movingDay = (officialId: Operand, since: Operand, awayFrom?: Operand) =>
+export const firstMoveDateSql = (officialId: Operand, since: Operand, awayFrom?: Operand) =>
   sql<Day | null>`(select min(arrival.valid_from) from official_posting as arrival
     join unit as new_unit on new_unit.id = arrival.unit_id
     join unit as old_unit on old_unit.id = (select former.unit_id from official_posting as former
@@ -33,4 +33,4 @@ export const movingDay = (officialId: Operand, since: Operand, awayFrom?: Operan
       and later.superseded_at is null and later.valid_from = arrival.valid_from and later.id > arrival.id)
     and not (${isWithin('newUnit', 'oldUnit')} or ${isWithin('oldUnit', 'newUnit')})
     and coalesce(old_unit.closed_on, '') <> arrival.valid_from
-    ${awayFrom ? sql`and ${isAround('oldUnit', awayFrom)} and not ${isAround('newUnit', awayFrom)}` : sql``})`
+    ${awayFrom ? sql`and ${isInOrAdjacentToUnit('oldUnit', awayFrom)} and not ${isInOrAdjacentToUnit('newUnit', awayFrom)}` : sql``})`

@@ -1,52 +1,52 @@
 // Merges two personnel files of the same person, and voids a file created in error. The audit trail of the closed file
 // is left unchanged.
-import {isReferenced, type Reader, type Tx} from '#core'
+import {isRowReferencedError, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Message, newId, notFound, Refusal} from '#lib'
-import {renewAbilities, tieAlert} from '#services/accounts'
+import {invalidateAllAbilities, buildOfficialLinkAlert} from '#services/accounts'
 import {removeFile} from '#services/files'
 import {type Day, fullName} from '#thai'
-import {nameEntriesOf} from '../entry/entry.store.ts'
-import {namesSought} from '../entry/name-borne.ts'
-import {clashes, firstHalf, lastHalf} from '../leave/days.ts'
-import {leaves, totals} from '../leave/leave.store.ts'
-import {halfYearOf} from '../leave/leave.ts'
-import {peopleOf} from '../leave/person.store.ts'
+import {loadNameChangeEntries} from '../entry/entry.store.ts'
+import {buildFormerNamesSearchText} from '../entry/name-borne.ts'
+import {isConflictingLeave, firstHalfDayIndex, lastHalfDayIndex} from '../leave/days.ts'
+import {leaves, leaveTotals} from '../leave/leave.store.ts'
+import {findFiscalHalfYear} from '../leave/leave.ts'
+import {loadLeavePeople} from '../leave/person.store.ts'
 import type {LeaveTable} from '../leave/tables.ts'
-import {rowOn} from '../official/forthcoming/index.ts'
-import {happened, requireCorrect} from '../official/official.actions.ts'
-import {datedKinds, fieldsChanged, loggedFields, loggedValue} from '../official/official-correction.ts'
+import {buildCurrentOfficialRow} from '../official/forthcoming/index.ts'
+import {buildOfficialEvent, assertCanCorrectOfficial} from '../official/official.actions.ts'
+import {datedKinds, diffOfficialFields, loggedOfficialFields, toLoggedOfficialValue} from '../official/official-correction.ts'
 import {
   type DatedKind,
   type DatedRows,
-  datedRowsOf,
-  insertDated,
+  loadOfficialDatedRows,
+  insertDatedRow,
   lockVisibleOfficial,
-  supersedeDated,
+  supersedeDatedRows,
   updateOfficial,
 } from '../official/official-file.store.ts'
-import {derivedOf, type OfficialRow} from '../official/official-row.ts'
+import {deriveOfficialColumns, type OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 import {alertOverseers} from '../official/overseer.actions.ts'
-import {overseersIn} from '../official/overseer.store.ts'
+import {loadOverseers} from '../official/overseer.store.ts'
 import {orderLines} from '../order/order.store.ts'
 import {
-  accountIdOf,
-  deleteDropped,
-  deleteWithFile,
-  documentIdsOf,
-  moveReferences,
-  type Obstacles,
-  obstaclesToMerger,
-  obstaclesToVoiding,
-  rowsOrdered,
+  findOfficialAccountId,
+  deleteDroppedRows,
+  deleteOfficialWithFile,
+  listOfficialDocumentIds,
+  moveOfficialReferences,
+  type FileClosureObstacles,
+  findMergerObstacles,
+  findVoidingObstacles,
+  findRowIdsWrittenByOrders,
 } from './duplicate.store.ts'
-import {formerFiles, mayClose} from './former-file.ts'
+import {formerFiles, canMergeOrVoidFile} from './former-file.ts'
 
 
-export type File = {row: OfficialRow; rows: DatedRows}
+export type MergeableFile = {row: OfficialRow; rows: DatedRows}
 type DatedRow = DatedRows[DatedKind][number]
 
-type JoinedFile = {
+type MergedFile = {
   next: OfficialRow
   /** The posting, salary and status rows that are valid after the merger, latest first. */
   rows: DatedRows
@@ -63,7 +63,7 @@ const isValid = ({supersededAt}: DatedRow): boolean => supersededAt === null
 /**
  * Returns true if the file `later` was created for someone returning after they left the service recorded in `earlier`.
  */
-function isReturn(earlier: File, later: File): boolean {
+function isReturn(earlier: MergeableFile, later: MergeableFile): boolean {
   const leftOn = earlier.rows.status.find(isValid)?.validFrom ?? ''
   const {enteredOn} = later.row
   return earlier.row.status === leftService && earlier.row.enteredOn < enteredOn && leftOn <= enteredOn
@@ -73,18 +73,18 @@ function isReturn(earlier: File, later: File): boolean {
  * Calculates the file that results from merging two files, without database access. `ordered` holds the IDs of the
  * dated rows that orders wrote.
  */
-export function joinFiles(
-  kept: File,
-  other: File,
+export function calculateMergedFile(
+  kept: MergeableFile,
+  other: MergeableFile,
   ordered: ReadonlySet<string>,
   times: Pick<Tx, 'today' | 'now'>,
-): JoinedFile {
+): MergedFile {
   const returned = isReturn(kept, other) ? other : isReturn(other, kept) ? kept : null
   const [present, second] = returned === other ? ([other, kept] as const) : ([kept, other] as const)
   const backOn = returned?.row.enteredOn ?? null
   const byKind = <T>(of: (kind: DatedKind) => T[]) =>
     Object.fromEntries(datedKinds.map((kind) => [kind, of(kind)])) as Record<DatedKind, T[]>
-  const validIn = ({rows}: File, kind: DatedKind): DatedRow[] => rows[kind].filter(isValid)
+  const validIn = ({rows}: MergeableFile, kind: DatedKind): DatedRow[] => rows[kind].filter(isValid)
   const all = byKind((kind) => [...validIn(present, kind), ...validIn(second, kind)])
   const rows = byKind((kind) => {
     // Undated rows in the later file apply from the official's return, not from the beginning.
@@ -93,10 +93,10 @@ export function joinFiles(
     )
     // After a return, rows written by orders get no priority, because an order may have ended the earlier service on
     // the very date of the return.
-    return oneEachDay([...first, ...validIn(second, kind)], backOn ? new Set() : ordered)
+    return pickOneRowPerDate([...first, ...validIn(second, kind)], backOn ? new Set() : ordered)
   })
-  const next = rowOn(undatedOf(kept.row, present.row, second.row, backOn), rows as DatedRows, times)
-  const conflicts: JoinedFile['conflicts'] = []
+  const next = buildCurrentOfficialRow(mergeUndatedFields(kept.row, present.row, second.row, backOn), rows as DatedRows, times)
+  const conflicts: MergedFile['conflicts'] = []
   if (!returned && (kept.row.status === leftService) !== (other.row.status === leftService)) conflicts.push('status')
   if (!returned && kept.row.personnelType !== other.row.personnelType) conflicts.push('personnelType')
   return {
@@ -110,7 +110,7 @@ export function joinFiles(
 }
 
 /** Keeps one row per date: the row that an order wrote, or else the first row that has a value. */
-function oneEachDay(rows: DatedRow[], ordered: ReadonlySet<string>): DatedRow[] {
+function pickOneRowPerDate(rows: DatedRow[], ordered: ReadonlySet<string>): DatedRow[] {
   const days = [...Map.groupBy(rows, ({validFrom}) => validFrom ?? '')].sort(([a], [b]) => (a < b ? 1 : -1))
   const isFilled = (row: DatedRow) => !('salary' in row) || row.salary !== null
   return days.flatMap(([, same]) => same.find(({id}) => ordered.has(id)) ?? same.find(isFilled) ?? same.slice(0, 1))
@@ -124,7 +124,7 @@ const absence = ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn'] as
  * Merges the undated fields of two files. Identity comes from the `kept` file and service details from the `present`
  * file, with empty values filled from `second`.
  */
-function undatedOf(kept: OfficialRow, present: OfficialRow, second: OfficialRow, backOn: Day | null): OfficialRow {
+function mergeUndatedFields(kept: OfficialRow, present: OfficialRow, second: OfficialRow, backOn: Day | null): OfficialRow {
   const filling = [...contact.map((field) => [field] as const), ...(backOn ? [] : [probation, absence])]
   const filled = filling.flatMap((fields) => (present[fields[0]] === null ? fields : []))
   const {id, nationalIdSealed, nationalIdIndex, title, firstName, surname, birthDate, createdAt, version} = kept
@@ -135,12 +135,12 @@ function undatedOf(kept: OfficialRow, present: OfficialRow, second: OfficialRow,
     // Earlier service counts towards the date of first appointment only if it was in the same staff category.
     enteredOn: backOn && second.personnelType === present.personnelType ? second.enteredOn : present.enteredOn,
   }
-  const derived = derivedOf(row, row.formerNames)
+  const derived = deriveOfficialColumns(row, row.formerNames)
   return {...row, ...derived, retiresOn: present.birthDate === birthDate ? present.retiresOn : derived.retiresOn}
 }
 
 /** The columns of a half-year leave total that a merger compares and combines. */
-const figures = [
+const leaveTotalColumns = [
   'leaveHalves',
   'leaveTimes',
   'lateTimes',
@@ -150,32 +150,32 @@ const figures = [
   'vacationLeftHalves',
 ] as const
 
-const pairs = <Row>(kept: readonly Row[], others: readonly Row[], match: (one: Row, other: Row) => boolean) =>
+const findMatchingPairs = <Row>(kept: readonly Row[], others: readonly Row[], match: (one: Row, other: Row) => boolean) =>
   kept.flatMap((one) => others.filter((other) => match(one, other)).map((other) => [one, other] as const))
 
-const isSame = (one: LeaveTable, other: LeaveTable) =>
-  one.kind === other.kind && firstHalf(one) === firstHalf(other) && lastHalf(one) === lastHalf(other)
+const isSameLeave = (one: LeaveTable, other: LeaveTable) =>
+  one.kind === other.kind && firstHalfDayIndex(one) === firstHalfDayIndex(other) && lastHalfDayIndex(one) === lastHalfDayIndex(other)
 
 /**
  * Plans the merger of two files' leave, so that no day counts twice and no figure is lost. A discrepancy blocks the
  * merger, because only a person can decide which file is right.
  */
 async function planLeave(db: Reader, keptId: string, otherId: string) {
-  const people = await peopleOf(db, [keptId, otherId])
+  const people = await loadLeavePeople(db, [keptId, otherId])
   const kept = people.get(keptId)!
   const ending = people.get(otherId)!
-  const forms = pairs(kept.leaves, ending.leaves, clashes)
-  const halves = pairs(kept.totals, ending.totals, (one, other) => one.halfYearFrom === other.halfYearFrom)
+  const forms = findMatchingPairs(kept.leaves, ending.leaves, isConflictingLeave)
+  const halves = findMatchingPairs(kept.totals, ending.totals, (one, other) => one.halfYearFrom === other.halfYearFrom)
   const problems: Message[] = []
   for (const [one, other] of forms)
-    if (!isSame(one, other)) problems.push({key: 'duplicate.refused.leave', values: {from: one.fromDay, to: one.toDay}})
+    if (!isSameLeave(one, other)) problems.push({key: 'duplicate.refused.leave', values: {from: one.fromDay, to: one.toDay}})
   for (const [one, other] of halves)
-    if (figures.some((name) => one[name] !== null && other[name] !== null && one[name] !== other[name]))
-      problems.push({key: 'duplicate.refused.leaveTotal', values: halfYearOf(one.halfYearFrom)})
+    if (leaveTotalColumns.some((name) => one[name] !== null && other[name] !== null && one[name] !== other[name]))
+      problems.push({key: 'duplicate.refused.leaveTotal', values: findFiscalHalfYear(one.halfYearFrom)})
   return {forms, halves, problems, unitId: kept.unitId}
 }
 
-const progress = ({state, cancelFrom}: LeaveTable) => Number(state === 'approved') + Number(cancelFrom !== null)
+const rankLeaveProgress = ({state, cancelFrom}: LeaveTable) => Number(state === 'approved') + Number(cancelFrom !== null)
 
 /**
  * Merges two files' leave records and totals. Of a duplicated leave request, the copy that progressed further is kept,
@@ -184,7 +184,7 @@ const progress = ({state, cancelFrom}: LeaveTable) => Number(state === 'approved
 async function mergeLeave(tx: Tx, {forms, halves, unitId}: Awaited<ReturnType<typeof planLeave>>, reason: string) {
   const more = {unitId, reason}
   for (const [one, other] of forms) {
-    const [kept, copy] = progress(other) > progress(one) ? [other, one] : [one, other]
+    const [kept, copy] = rankLeaveProgress(other) > rankLeaveProgress(one) ? [other, one] : [one, other]
     await leaves.change(
       tx,
       copy,
@@ -195,119 +195,119 @@ async function mergeLeave(tx: Tx, {forms, halves, unitId}: Awaited<ReturnType<ty
     if (copy.hasCertificate > kept.hasCertificate) await leaves.change(tx, kept, {hasCertificate: 1}, 'corrected', more)
   }
   for (const [kept, other] of halves) {
-    const joined = Object.fromEntries(figures.map((name) => [name, kept[name] ?? other[name]]))
+    const joined = Object.fromEntries(leaveTotalColumns.map((name) => [name, kept[name] ?? other[name]]))
     const {formsIncluded} = kept.leaveHalves === null && other.leaveHalves !== null ? other : kept
-    await totals.change(tx, kept, {...joined, formsIncluded}, 'totals-recorded', more)
+    await leaveTotals.change(tx, kept, {...joined, formsIncluded}, 'totals-recorded', more)
   }
 }
 
-type Confirmed = {reason: string; version: number}
+type ConfirmationInput = {reason: string; version: number}
 
 /**
  * Returns the personnel file if the user may merge or void it.
  * @throws Refusal not-found or forbidden.
  */
-export function requireClosable(caller: Pick<Tx, 'actor' | 'ability'>, row: OfficialRow | undefined): OfficialRow {
+export function requireMergeableFile(caller: Pick<Tx, 'actor' | 'ability'>, row: OfficialRow | undefined): OfficialRow {
   if (!row) throw notFound()
-  requireCorrect(caller, row)
-  if (!mayClose(caller.ability, row)) throw forbidden()
+  assertCanCorrectOfficial(caller, row)
+  if (!canMergeOrVoidFile(caller.ability, row)) throw forbidden()
   return row
 }
 
-const lockClosable = async (tx: Tx, id: string) => requireClosable(tx, await lockVisibleOfficial(tx.db, tx.ability, id))
+const lockMergeableFile = async (tx: Tx, id: string) => requireMergeableFile(tx, await lockVisibleOfficial(tx.db, tx.ability, id))
 
-const messagesOf = ({refused}: Obstacles): Message[] =>
+const describeObstacles = ({refused}: FileClosureObstacles): Message[] =>
   refused.map(({group, why}) => ({key: `duplicate.refused.${why}`, values: {group}}))
 
 /**
  * Calculates the result of merging two personnel files, and lists everything that prevents it. The plan does not depend
  * on any secret records.
  */
-export async function planMerger(db: Reader, kept: OfficialRow, other: OfficialRow, times: Pick<Tx, 'today' | 'now'>) {
-  const fileOf = async (row: OfficialRow) => ({row, rows: await datedRowsOf(db, row.id)})
-  const joined = joinFiles(await fileOf(kept), await fileOf(other), await rowsOrdered(db, [kept.id, other.id]), times)
-  const obstacles = await obstaclesToMerger(db, kept.id, other.id)
+export async function planFileMerger(db: Reader, kept: OfficialRow, other: OfficialRow, times: Pick<Tx, 'today' | 'now'>) {
+  const fileOf = async (row: OfficialRow) => ({row, rows: await loadOfficialDatedRows(db, row.id)})
+  const joined = calculateMergedFile(await fileOf(kept), await fileOf(other), await findRowIdsWrittenByOrders(db, [kept.id, other.id]), times)
+  const obstacles = await findMergerObstacles(db, kept.id, other.id)
   // Require the same name or birth date, because a merger cannot be undone and must not combine two different people by
   // accident.
   const isAlike = kept.sortKey === other.sortKey || kept.birthDate === other.birthDate
   const own = isAlike ? joined.conflicts : ['strangers']
-  const problems = [...own.map((why) => ({key: `duplicate.refused.${why}`})), ...messagesOf(obstacles)]
-  const {now, atStake} = await overseersIn(db, times.today)
+  const problems = [...own.map((why) => ({key: `duplicate.refused.${why}`})), ...describeObstacles(obstacles)]
+  const {now, atStake} = await loadOverseers(db, times.today)
   if ([kept, other].some((row) => now(row).length > 0 && atStake(row, joined.next)))
     problems.push({key: 'official.overseer.notByMerger'})
   const leave = await planLeave(db, kept.id, other.id)
   return {...joined, leave, dropped: obstacles.dropped, problems: [...problems, ...leave.problems]}
 }
 
-export async function planVoiding(db: Reader, {id}: OfficialRow) {
-  const obstacles = await obstaclesToVoiding(db, id)
-  return {dropped: obstacles.dropped, problems: messagesOf(obstacles)}
+export async function planFileVoiding(db: Reader, {id}: OfficialRow) {
+  const obstacles = await findVoidingObstacles(db, id)
+  return {dropped: obstacles.dropped, problems: describeObstacles(obstacles)}
 }
 
 /** Returns a combined version of two files, so that a change to either makes a merger's preview stale. */
-export const versionOfBoth = (kept: OfficialRow, other: OfficialRow): number => kept.version + other.version
+export const combineFileVersions = (kept: OfficialRow, other: OfficialRow): number => kept.version + other.version
 
 /**
  * Merges the personnel file `otherId` into `keptId`.
  * @throws Refusal not-found or forbidden; conflict if a file has changed or something prevents the merger.
  */
-export async function mergeFiles(tx: Tx, keptId: string, otherId: string, {reason, version}: Confirmed): Promise<void> {
+export async function mergePersonnelFiles(tx: Tx, keptId: string, otherId: string, {reason, version}: ConfirmationInput): Promise<void> {
   if (keptId === otherId) throw notFound()
-  const kept = await lockClosable(tx, keptId)
-  const other = await lockClosable(tx, otherId)
-  if (version !== versionOfBoth(kept, other)) throw conflict('duplicate.refused.changed')
-  const plan = await planMerger(tx.db, kept, other, tx)
-  await clearWay(tx, plan, reason)
+  const kept = await lockMergeableFile(tx, keptId)
+  const other = await lockMergeableFile(tx, otherId)
+  if (version !== combineFileVersions(kept, other)) throw conflict('duplicate.refused.changed')
+  const plan = await planFileMerger(tx.db, kept, other, tx)
+  await checkPlanAndDropRows(tx, plan, reason)
   await mergeLeave(tx, plan.leave, reason)
-  const accountId = await accountIdOf(tx.db, otherId)
-  await moveReferences(tx.db, otherId, keptId)
+  const accountId = await findOfficialAccountId(tx.db, otherId)
+  await moveOfficialReferences(tx.db, otherId, keptId)
   for (const kind of datedKinds) {
     const ids = plan.superseded[kind].map(({id}) => id)
-    await supersedeDated(tx.db, kind, ids, tx.now)
-    for (const row of plan.added[kind]) await insertDated(tx.db, kind, {...row, officialId: keptId}, [])
+    await supersedeDatedRows(tx.db, kind, ids, tx.now)
+    for (const row of plan.added[kind]) await insertDatedRow(tx.db, kind, {...row, officialId: keptId}, [])
   }
-  const formerNames = namesSought((await nameEntriesOf(tx.db, [keptId])).get(keptId) ?? [], tx.today, kept)
-  const next = {...plan.next, ...derivedOf(plan.next, formerNames), formerNames, retiresOn: plan.next.retiresOn}
+  const formerNames = buildFormerNamesSearchText((await loadNameChangeEntries(tx.db, [keptId])).get(keptId) ?? [], tx.today, kept)
+  const next = {...plan.next, ...deriveOfficialColumns(plan.next, formerNames), formerNames, retiresOn: plan.next.retiresOn}
   await updateOfficial(tx.db, kept, next)
-  const {before, after} = fieldsChanged(kept, next)
-  tx.record({...happened('merged', next), before, after: {formerFileId: otherId, ...after}, reason})
+  const {before, after} = diffOfficialFields(kept, next)
+  tx.record({...buildOfficialEvent('merged', next), before, after: {formerFileId: otherId, ...after}, reason})
   if (accountId) {
     const tie = {before: {officialId: otherId}, after: {officialId: keptId}}
-    const alert = await tieAlert(tx, accountId, keptId)
+    const alert = await buildOfficialLinkAlert(tx, accountId, keptId)
     tx.record({type: 'identity.account.tied', subject: 'Account', subjectId: accountId, ...tie, reason, alert})
   }
-  await close(tx, other, keptId, plan.dropped, reason)
+  await recordFileClosure(tx, other, keptId, plan.dropped, reason)
 }
 
 /**
  * Voids a personnel file that was created in error.
  * @throws Refusal not-found or forbidden; conflict if the file has changed or other records depend on it.
  */
-export async function voidFile(tx: Tx, id: string, {reason, version}: Confirmed): Promise<void> {
-  const row = await lockClosable(tx, id)
+export async function voidPersonnelFile(tx: Tx, id: string, {reason, version}: ConfirmationInput): Promise<void> {
+  const row = await lockMergeableFile(tx, id)
   if (version !== row.version) throw conflict('duplicate.refused.changed')
-  const plan = await planVoiding(tx.db, row)
-  await clearWay(tx, plan, reason)
-  const roles = (await overseersIn(tx.db, tx.today)).ever(id)
+  const plan = await planFileVoiding(tx.db, row)
+  await checkPlanAndDropRows(tx, plan, reason)
+  const roles = (await loadOverseers(tx.db, tx.today)).ever(id)
   if (roles.length > 0) await alertOverseers(tx, id, 'official.alert.voided', roles)
-  for (const fileId of await documentIdsOf(tx.db, id)) await removeFile(tx, fileId, reason)
-  await deleteWithFile(tx.db, id)
-  await close(tx, row, null, plan.dropped, reason)
+  for (const fileId of await listOfficialDocumentIds(tx.db, id)) await removeFile(tx, fileId, reason)
+  await deleteOfficialWithFile(tx.db, id)
+  await recordFileClosure(tx, row, null, plan.dropped, reason)
 }
 
-async function clearWay(tx: Tx, {problems, dropped}: Awaited<ReturnType<typeof planVoiding>>, reason: string) {
+async function checkPlanAndDropRows(tx: Tx, {problems, dropped}: Awaited<ReturnType<typeof planFileVoiding>>, reason: string) {
   if (problems[0]) throw new Refusal('conflict', problems[0])
-  await deleteDropped(tx.db, dropped).catch((error) => {
-    throw isReferenced(error) ? conflict('duplicate.refused.inUse') : error
+  await deleteDroppedRows(tx.db, dropped).catch((error) => {
+    throw isRowReferencedError(error) ? conflict('duplicate.refused.inUse') : error
   })
   for (const {reference, row} of dropped)
     if (reference.table === 'personnelOrderLine')
       orderLines.tell(tx, row, 'line-removed', {before: orderLines.fieldsOf(row), reason})
 }
 
-async function close(tx: Tx, row: OfficialRow, intoId: string | null, dropped: Obstacles['dropped'], reason: string) {
-  const values = Object.fromEntries(loggedFields.map((field) => [field, loggedValue(field, row)]))
-  tx.record({...happened('closed', row), before: {...values, nationalId: row.nationalIdSealed}, reason})
+async function recordFileClosure(tx: Tx, row: OfficialRow, intoId: string | null, dropped: FileClosureObstacles['dropped'], reason: string) {
+  const values = Object.fromEntries(loggedOfficialFields.map((field) => [field, toLoggedOfficialValue(field, row)]))
+  tx.record({...buildOfficialEvent('closed', row), before: {...values, nationalId: row.nationalIdSealed}, reason})
   const former = {officialId: intoId, unitId: row.unitId, name: fullName(row), reason}
   // The audit trail keeps a copy of the deleted rows, although no page shows them.
   const rows = dropped.map(({reference: {table}, row}) => ({table, ...row}))
@@ -315,5 +315,5 @@ async function close(tx: Tx, row: OfficialRow, intoId: string | null, dropped: O
   const {payload} = await formerFiles.insert(tx, former, row.id)
   formerFiles.tell(tx, row, intoId ? 'merged' : 'voided', {...payload, ...more})
   // Refresh permissions, because committee seats, exclusions and assignments may now belong to another account.
-  await renewAbilities(tx)
+  await invalidateAllAbilities(tx)
 }

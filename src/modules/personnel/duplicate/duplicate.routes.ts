@@ -2,27 +2,27 @@
 
 import {type Caller, can, canSome, type Deps, type Translate, translator} from '#core'
 import {forbidden, type Message, notFound} from '#lib'
-import {timelineOfRemoved} from '#services/history'
+import {loadRemovedRecordTimeline} from '#services/history'
 import {formatDay, formatInstant, fullName, isDay, type Lang} from '#thai'
 import {type Ctx, correctionReason, fact, formGroup, pageHead, type Routes, show} from '#web'
-import {entriesOf} from '../entry/entry.store.ts'
+import {listOfficialEntries} from '../entry/entry.store.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
-import {storedValues} from '../official/change/index.ts'
-import {describeRow, maskedIdOf, noteFileViewed} from '../official/file/index.ts'
-import {officialPath, officialsPath, postName} from '../official/official.ts'
+import {toOfficialFormValues} from '../official/change/index.ts'
+import {describeDatedRow, readMaskedNationalId, recordPersonnelFileView} from '../official/file/index.ts'
+import {officialPath, officialsPath, formatPositionName} from '../official/official.ts'
 import {datedKinds} from '../official/official-correction.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {statusOf} from '../official/official-status.ts'
-import {type Directory, unitDirectory} from '../unit/unit-directory.ts'
-import {mergeFiles, planMerger, planVoiding, requireClosable, versionOfBoth, voidFile} from './duplicate.actions.ts'
-import {accountIdOf, allNamesakes, documentIdsOf, filesLike, type Obstacles} from './duplicate.store.ts'
+import {resolveOfficialStatus} from '../official/official-status.ts'
+import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import {mergePersonnelFiles, planFileMerger, planFileVoiding, requireMergeableFile, combineFileVersions, voidPersonnelFile} from './duplicate.actions.ts'
+import {findOfficialAccountId, listNamesakeGroups, listOfficialDocumentIds, findSimilarFiles, type FileClosureObstacles} from './duplicate.store.ts'
 import {
   duplicatesPath,
   type FormerFileTable,
   formerFilePath,
   formerFiles,
-  mayClose,
+  canMergeOrVoidFile,
   mergerPath,
   voidingPath,
 } from './former-file.ts'
@@ -30,12 +30,12 @@ import {
 
 type Reader = {caller: Caller; lang: Lang}
 
-const above = (t: Translate) => [
+const buildCrumbs = (t: Translate) => [
   {label: t('official.many'), href: officialsPath},
   {label: t('duplicate.title'), href: duplicatesPath},
 ]
 
-const mostFormer = 100
+const maxFormerFiles = 100
 
 /**
  * Builds the page of possible duplicates. With `of`, it lists files similar to that file; otherwise all files that
@@ -44,41 +44,41 @@ const mostFormer = 100
 async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Reader, of: OfficialRow | null) {
   const t = translator(lang)
   const directory = await unitDirectory(db)
-  const groups = of ? [[of, ...(await filesLike(db, ability, of))]] : await allNamesakes(db, ability)
+  const groups = of ? [[of, ...(await findSimilarFiles(db, ability, of))]] : await listNamesakeGroups(db, ability)
   const summaryOf = (row: OfficialRow) => ({
     name: fullName(row),
-    about: [formatDay(row.birthDate, lang, 'short'), postName(row), directory.get(row.unitId)?.label, statusOf(row)]
+    about: [formatDay(row.birthDate, lang, 'short'), formatPositionName(row), directory.get(row.unitId)?.label, resolveOfficialStatus(row)]
       .filter(Boolean)
       .join(' · '),
   })
   const pairs = groups.flatMap((group) => {
-    const [kept, ...others] = group.filter((row) => mayClose(ability, row))
+    const [kept, ...others] = group.filter((row) => canMergeOrVoidFile(ability, row))
     return kept
       ? others.map((row) => ({href: mergerPath(kept.id, row.id), kept: summaryOf(kept), other: summaryOf(row)}))
       : []
   })
-  const former = of ? [] : await formerFiles.all(db, ability).orderBy('recordedAt', 'desc').limit(mostFormer).execute()
+  const former = of ? [] : await formerFiles.all(db, ability).orderBy('recordedAt', 'desc').limit(maxFormerFiles).execute()
   const title = of ? t('duplicate.of.title', {name: fullName(of)}) : t('duplicate.title')
   const part = of ? 'of' : 'all'
   return {
-    ...pageHead(title, ...above(t).slice(0, of ? 2 : 1)),
+    ...pageHead(title, ...buildCrumbs(t).slice(0, of ? 2 : 1)),
     lead: t(`duplicate.${part}.lead`),
     pairs,
     empty: {why: t(`duplicate.${part}.none`), todo: t(`duplicate.${part}.todo`), action: null},
     former: former.map((row) => ({
       href: formerFilePath(row.id),
       name: row.name,
-      fate: fateOf(row, t),
+      fate: formatClosureType(row, t),
       at: row.recordedAt,
     })),
   }
 }
 
-const fateOf = ({officialId}: FormerFileTable, t: Translate) =>
+const formatClosureType = ({officialId}: FormerFileTable, t: Translate) =>
   t(officialId ? 'duplicate.former.merged' : 'duplicate.former.voided')
 
-function noticesOf(
-  {problems, dropped}: {problems: Message[]; dropped: Obstacles['dropped']},
+function buildNotices(
+  {problems, dropped}: {problems: Message[]; dropped: FileClosureObstacles['dropped']},
   key: string,
   t: Translate,
 ) {
@@ -109,17 +109,17 @@ function noticesOf(
  * Counts a personnel file's own entries, documents and account. Other records are not counted, because a count could
  * reveal secret records.
  */
-async function contentsOf({db}: Deps, {id}: OfficialRow) {
+async function countFileContents({db}: Deps, {id}: OfficialRow) {
   const kinds = entryKinds.map(({name}) => name)
-  const entries = (await entriesOf(db, id, kinds)).filter(({supersededAt}) => supersededAt === null)
+  const entries = (await listOfficialEntries(db, id, kinds)).filter(({supersededAt}) => supersededAt === null)
   return {
     entries: entries.length,
-    documents: (await documentIdsOf(db, id)).length,
-    account: (await accountIdOf(db, id)) ? 1 : 0,
+    documents: (await listOfficialDocumentIds(db, id)).length,
+    account: (await findOfficialAccountId(db, id)) ? 1 : 0,
   }
 }
 
-const compared = [
+const comparedFields = [
   'birthDate',
   'enteredOn',
   'personnelType',
@@ -137,18 +137,18 @@ const compared = [
   'absentSince',
 ] as const
 
-function valuesOf(deps: Deps, row: OfficialRow, contents: object, directory: Directory, lang: Lang) {
+function buildFileValues(deps: Deps, row: OfficialRow, contents: object, directory: UnitDirectory, lang: Lang) {
   const t = translator(lang)
-  const stored = storedValues(row, lang)
-  const shown = (field: (typeof compared)[number]): string => {
+  const stored = toOfficialFormValues(row, lang)
+  const shown = (field: (typeof comparedFields)[number]): string => {
     const value = String(row[field])
     if (field === 'unitId') return directory.get(value)?.label ?? ''
     return isDay(value) ? formatDay(value, lang, 'short') : String(stored[field])
   }
   return [
     {label: t('duplicate.name'), value: fullName(row)},
-    {label: t('official.field.nationalId'), value: maskedIdOf(deps, row)},
-    ...compared.map((field) => ({label: t(`official.field.${field}`), value: shown(field)})),
+    {label: t('official.field.nationalId'), value: readMaskedNationalId(deps, row)},
+    ...comparedFields.map((field) => ({label: t(`official.field.${field}`), value: shown(field)})),
     ...Object.entries(contents).map(([name, count]) => ({label: t(`duplicate.count.${name}`), value: String(count)})),
   ]
 }
@@ -157,13 +157,13 @@ async function mergerPreview(deps: Deps, {lang}: Reader, kept: OfficialRow, othe
   const {db, clock} = deps
   const t = translator(lang)
   const directory = await unitDirectory(db)
-  const plan = await planMerger(db, kept, other, {today: clock.today(), now: clock.now()})
-  const mine = await contentsOf(deps, kept)
-  const theirs = await contentsOf(deps, other)
+  const plan = await planFileMerger(db, kept, other, {today: clock.today(), now: clock.now()})
+  const mine = await countFileContents(deps, kept)
+  const theirs = await countFileContents(deps, other)
   const sum = Object.fromEntries(Object.entries(mine).map(([name, count]) => [name, count + Reflect.get(theirs, name)]))
-  const ofKept = valuesOf(deps, kept, mine, directory, lang)
-  const ofOther = valuesOf(deps, other, theirs, directory, lang)
-  const values = valuesOf(deps, plan.next, sum, directory, lang).map(({label, value}, at) => ({
+  const ofKept = buildFileValues(deps, kept, mine, directory, lang)
+  const ofOther = buildFileValues(deps, other, theirs, directory, lang)
+  const values = buildFileValues(deps, plan.next, sum, directory, lang).map(({label, value}, at) => ({
     label,
     kept: ofKept[at]?.value || null,
     other: ofOther[at]?.value || null,
@@ -178,13 +178,13 @@ async function mergerPreview(deps: Deps, {lang}: Reader, kept: OfficialRow, othe
     return [...plan.rows[kind], ...aside].map((row) => ({
       kind: t(`official.dated.what.${kind}`),
       since: row.validFrom,
-      ...describeRow(kind, row, directory, {t}),
+      ...describeDatedRow(kind, row, directory, {t}),
       from: t(row.officialId === kept.id ? 'duplicate.merger.kept' : 'duplicate.merger.other'),
       superseded: aside.includes(row),
     }))
   })
   return {
-    ...noticesOf(plan, 'merger', t),
+    ...buildNotices(plan, 'merger', t),
     files: {kept: officialPath(kept.id), other: officialPath(other.id), swapped: mergerPath(other.id, kept.id)},
     values: values.filter((row) => row.kept !== null || row.other !== null),
     backOn: plan.backOn,
@@ -194,9 +194,9 @@ async function mergerPreview(deps: Deps, {lang}: Reader, kept: OfficialRow, othe
 
 async function voidingPreview(deps: Deps, {lang}: Reader, row: OfficialRow) {
   const directory = await unitDirectory(deps.db)
-  const values = valuesOf(deps, row, await contentsOf(deps, row), directory, lang)
+  const values = buildFileValues(deps, row, await countFileContents(deps, row), directory, lang)
   return {
-    ...noticesOf(await planVoiding(deps.db, row), 'voiding', translator(lang)),
+    ...buildNotices(await planFileVoiding(deps.db, row), 'voiding', translator(lang)),
     facts: values.filter(({value}) => value).map((fact) => ({...fact, href: null, note: null})),
     merger: `${duplicatesPath}?of=${row.id}`,
   }
@@ -204,17 +204,17 @@ async function voidingPreview(deps: Deps, {lang}: Reader, row: OfficialRow) {
 
 async function formerFilePage(deps: Deps, {caller, lang}: Reader, row: FormerFileTable, into?: OfficialRow) {
   const t = translator(lang)
-  const crumbs = above(t).slice(0, can(caller.ability, 'erase', 'Official', row) ? 2 : 1)
+  const crumbs = buildCrumbs(t).slice(0, can(caller.ability, 'erase', 'Official', row) ? 2 : 1)
   return {
     ...pageHead(row.name, ...crumbs),
-    state: {label: fateOf(row, t), tone: 'neutral'},
+    state: {label: formatClosureType(row, t), tone: 'neutral'},
     facts: [
       ...(into ? [fact(t('duplicate.former.into'), fullName(into), {href: officialPath(into.id)})] : []),
       fact(t('duplicate.former.at'), formatInstant(row.recordedAt, lang)),
       fact(t('duplicate.former.by'), row.recordedByName),
       fact(t('duplicate.former.reason'), row.reason),
     ],
-    events: await timelineOfRemoved(deps, caller, {subject: 'Official', id: row.id, readAs: 'FormerFile'}, lang),
+    events: await loadRemovedRecordTimeline(deps, caller, {subject: 'Official', id: row.id, readAs: 'FormerFile'}, lang),
   }
 }
 
@@ -224,7 +224,7 @@ async function formerFilePage(deps: Deps, {caller, lang}: Reader, row: FormerFil
  */
 export function duplicateRoutes(router: Routes, deps: Deps): void {
   const closable = async ({state: {caller}}: Ctx, id: unknown) =>
-    requireClosable(caller, await visibleOfficial(deps.db, caller.ability, String(id)))
+    requireMergeableFile(caller, await visibleOfficial(deps.db, caller.ability, String(id)))
 
   router.get(duplicatesPath, async (ctx) => {
     if (!canSome(ctx.state.caller.ability, 'erase', 'Official')) throw forbidden()
@@ -246,14 +246,14 @@ export function duplicateRoutes(router: Routes, deps: Deps): void {
       return {kept: await closable(ctx, ctx.params.id), other: await closable(ctx, ctx.params.other)}
     },
     fields: {reason: correctionReason},
-    version: ({kept, other}) => versionOfBoth(kept, other),
-    page: ({kept}, t) => ({above: above(t), back: officialPath(kept.id)}),
+    version: ({kept, other}) => combineFileVersions(kept, other),
+    page: ({kept}, t) => ({above: buildCrumbs(t), back: officialPath(kept.id)}),
     view: 'personnel/duplicate/merger',
     async model({kept, other}, {page}, {state}) {
-      for (const row of [kept, other]) await noteFileViewed(deps, state.caller, row)
+      for (const row of [kept, other]) await recordPersonnelFileView(deps, state.caller, row)
       return {...(await page()), ...(await mergerPreview(deps, state, kept, other))}
     },
-    run: (tx, {kept, other}, {reason}, {version}) => mergeFiles(tx, kept.id, other.id, {reason, version}),
+    run: (tx, {kept, other}, {reason}, {version}) => mergePersonnelFiles(tx, kept.id, other.id, {reason, version}),
     redirect: (_, {kept}) => officialPath(kept.id),
   })
   form('voiding', {
@@ -262,15 +262,15 @@ export function duplicateRoutes(router: Routes, deps: Deps): void {
     fields: {reason: correctionReason},
     version: ({version}) => version,
     page: (row, t) => ({
-      above: [...above(t).slice(0, 1), {label: fullName(row), href: officialPath(row.id)}],
+      above: [...buildCrumbs(t).slice(0, 1), {label: fullName(row), href: officialPath(row.id)}],
       back: officialPath(row.id),
     }),
     view: 'personnel/duplicate/voiding',
     async model(row, {page}, {state}) {
-      await noteFileViewed(deps, state.caller, row)
+      await recordPersonnelFileView(deps, state.caller, row)
       return {...(await page()), ...(await voidingPreview(deps, state, row))}
     },
-    run: (tx, {id}, {reason}, {version}) => voidFile(tx, id, {reason, version}),
+    run: (tx, {id}, {reason}, {version}) => voidPersonnelFile(tx, id, {reason, version}),
     redirect: (_, {id}) => formerFilePath(id),
   })
 }

@@ -5,11 +5,11 @@ import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {formerFileById} from './duplicate.store.ts'
-import {duplicatesPath, formerFilePath, formerFiles, mayClose, voidingPath} from './former-file.ts'
-import {returnPath} from './namesake.ts'
+import {duplicatesPath, formerFilePath, formerFiles, canMergeOrVoidFile, voidingPath} from './former-file.ts'
+import {returnToServicePath} from './namesake.ts'
 
 /** Returns the path to which a merged or voided file's URL redirects, or null if the user may not know of the file. */
-export async function pathOfFormer(db: Reader, ability: Ability, id: string): Promise<string | null> {
+export async function findFormerFileRedirect(db: Reader, ability: Ability, id: string): Promise<string | null> {
   const former = await formerFileById(db, id)
   if (!former) return null
   const into = await visibleOfficial(db, ability, former.officialId ?? '')
@@ -17,14 +17,14 @@ export async function pathOfFormer(db: Reader, ability: Ability, id: string): Pr
   return (await formerFiles.one(db, ability, id)) ? formerFilePath(id) : null
 }
 
-export const formerFilesOf = (db: Reader, ability: Ability, {id}: OfficialRow) =>
+export const listFormerFiles = (db: Reader, ability: Ability, {id}: OfficialRow) =>
   formerFiles.all(db, ability).where('officialId', '=', id).orderBy('id').execute()
 
 type File = {row: OfficialRow; former: {id: string; name: string}[]}
 
 /** Builds the last entries of a personnel file's menu: return to service, former files, merging and voiding. */
-export function closingMenu(ability: Ability, {row, former}: File, today: Day, t: Translate) {
-  const back = returnPath(ability, row, today)
+export function buildFileLifecycleMenu(ability: Ability, {row, former}: File, today: Day, t: Translate) {
+  const back = returnToServicePath(ability, row, today)
   const closing = [
     {label: t('duplicate.menu.merger'), href: `${duplicatesPath}?of=${row.id}`, icon: 'people'},
     {label: t('duplicate.menu.voiding'), href: voidingPath(row.id), icon: 'trash'},
@@ -44,6 +44,6 @@ export function closingMenu(ability: Ability, {row, former}: File, today: Day, t
       href: formerFilePath(id),
       icon: 'history',
     })),
-    ...(mayClose(ability, row) ? closing : []),
+    ...(canMergeOrVoidFile(ability, row) ? closing : []),
   ]
 }

@@ -1,6 +1,6 @@
 // The record left by a personnel file that was merged or voided. It determines where the old URL redirects and who may
 // read the file's audit trail.
-import {type Ability, can, entity, formerValues, type Reader} from '#core'
+import {type Ability, can, entity, listFormerFieldValues, type Reader} from '#core'
 import type {Keys} from '#lib'
 import {officialPath, officialsPath} from '../official/official.ts'
 import {readableNationalId} from '../official/official-row.ts'
@@ -34,7 +34,7 @@ export const voidingPath = (id: string): string => `${officialPath(id)}/voiding`
  * Returns true if the user may merge or void a personnel file. This needs permission to correct the file, which no one
  * has for their own.
  */
-export const mayClose = (ability: Ability, row: {id: string; unitId: string}): boolean =>
+export const canMergeOrVoidFile = (ability: Ability, row: {id: string; unitId: string}): boolean =>
   can(ability, 'erase', 'Official', row) && can(ability, 'correct', 'Official', row)
 
 export const formerFiles = entity('formerFile', {
@@ -49,6 +49,6 @@ export const formerFiles = entity('formerFile', {
 /** The national ids of merged and voided files, and those that were corrected. Only the trail still has them. */
 export async function formerNationalIds(db: Reader, keys: Pick<Keys, 'field'>): Promise<Set<string>> {
   const types = ['personnel.official.closed', 'personnel.official.corrected']
-  const sealed = await formerValues(db, 'Official', types, 'nationalId')
+  const sealed = await listFormerFieldValues(db, 'Official', types, 'nationalId')
   return new Set(sealed.flatMap((each) => readableNationalId(keys, {nationalIdSealed: String(each)}) ?? []))
 }

@@ -3,22 +3,22 @@
 import {type Ability, can, canSome, type Deps, type Reader, type Translate, type Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import {addDays, type Day, fullName} from '#thai'
-import {type Body, changeSchema, type FormRead} from '../official/change/index.ts'
-import {holdingOn} from '../official/moment/moment.store.ts'
+import {type OfficialFormBody, datedChangeSchema, type ParsedOfficialForm} from '../official/change/index.ts'
+import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {officialPath} from '../official/official.ts'
-import {officialsByIndex} from '../official/official-batch.store.ts'
+import {loadOfficialsByIdIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
-import {leftService, statusOf} from '../official/official-status.ts'
-import {askBack, isByPerson, isConfirmed, unusualValues} from '../official/unusual.ts'
-import {startPath} from '../order/order.ts'
-import {namesakesOf, type Person} from './duplicate.store.ts'
+import {leftService, resolveOfficialStatus} from '../official/official-status.ts'
+import {withConfirmationRequest, isBrowserSubmission, areUnusualValuesConfirmed, findUnusualOfficialValues} from '../official/unusual.ts'
+import {newOrderForOfficialPath} from '../order/order.ts'
+import {findNamesakeFiles, type NameAndBirthDate} from './duplicate.store.ts'
 
 /** The identifying values entered in an official's form. A value that could not be parsed is undefined. */
-type Typed = Partial<Person> & {nationalId?: string | null}
+type EnteredIdentity = Partial<NameAndBirthDate> & {nationalId?: string | null}
 
-async function namesakes(db: Reader, {firstName, surname, birthDate}: Typed): Promise<OfficialRow[]> {
+async function namesakes(db: Reader, {firstName, surname, birthDate}: EnteredIdentity): Promise<OfficialRow[]> {
   if (!firstName || !surname || !birthDate) return []
-  return [...(await namesakesOf(db, [{firstName, surname, birthDate}])).values()].flat()
+  return [...(await findNamesakeFiles(db, [{firstName, surname, birthDate}])).values()].flat()
 }
 
 /**
@@ -34,59 +34,59 @@ export function namesakeMessage(ability: Ability, rows: readonly OfficialRow[]):
  * Lists the confirmation prompts for an official's form: unusual values and, if the national ID is valid, a namesake.
  * `row` is the file being corrected; an unchanged name and birth date are not questioned again.
  */
-export async function formQuestions(
+export async function listOfficialFormConfirmations(
   tx: Tx,
-  body: Body,
-  values: FormRead,
+  body: OfficialFormBody,
+  values: ParsedOfficialForm,
   row: OfficialRow | null,
   problems: Problem[],
 ) {
-  if (isConfirmed(body)) return []
+  if (areUnusualValuesConfirmed(body)) return []
   // Skip the namesake prompt for API clients, which have never received it and cannot answer it.
-  const isAsked = isByPerson(body) && !problems.some(({field}) => field === 'nationalId')
+  const isAsked = isBrowserSubmission(body) && !problems.some(({field}) => field === 'nationalId')
   const found = isAsked ? await namesakes(tx.db, values) : []
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)
   const namesake = isNew ? [{field: 'surname', message: namesakeMessage(tx.ability, found)}] : []
-  const before = row && (values.salary === row.salary ? row : await withSalaryOfEve(tx.db, row, body))
-  return askBack([...unusualValues(before, values, tx.today, isByPerson(body)), ...namesake])
+  const before = row && (values.salary === row.salary ? row : await withSalaryBeforeChange(tx.db, row, body))
+  return withConfirmationRequest([...findUnusualOfficialValues(before, values, tx.today, isBrowserSubmission(body)), ...namesake])
 }
 
 /**
  * Returns the official with the salary valid on the day before the entered salary change, which is the right basis for
  * comparison and may differ from today's salary.
  */
-async function withSalaryOfEve(db: Reader, row: OfficialRow, body: Body): Promise<OfficialRow> {
-  const {salaryManner, salarySince} = changeSchema.safeParse({...body}).data ?? {}
+async function withSalaryBeforeChange(db: Reader, row: OfficialRow, body: OfficialFormBody): Promise<OfficialRow> {
+  const {salaryManner, salarySince} = datedChangeSchema.safeParse({...body}).data ?? {}
   if (salaryManner !== 'change' || !salarySince) return row
-  const eve = (await holdingOn(db, 'officialSalary', [row.id], addDays(salarySince, -1))).get(row.id)
-  return typeof eve?.salary === 'number' ? {...row, salary: eve.salary} : row
+  const previous = (await loadDatedRowsInForce(db, 'officialSalary', [row.id], addDays(salarySince, -1))).get(row.id)
+  return typeof previous?.salary === 'number' ? {...row, salary: previous.salary} : row
 }
 
 /**
  * Returns the link that starts a reinstatement (บรรจุกลับ) or transfer-in order for an official who left before
  * retirement, or null if that is not possible.
  */
-export const returnPath = (ability: Ability, row: OfficialRow, today: Day): string | null =>
+export const returnToServicePath = (ability: Ability, row: OfficialRow, today: Day): string | null =>
   row.status === leftService &&
   (row.retiresOn === null || row.retiresOn > today) &&
   canSome(ability, 'draft', 'Order') &&
   can(ability, 'correct', 'Official', row)
     ? row.isElsewhere
-      ? startPath('move-in', row.id, 'recorded')
-      : startPath('instate', row.id)
+      ? newOrderForOfficialPath('move-in', row.id, 'recorded')
+      : newOrderForOfficialPath('instate', row.id)
     : null
 
 /** Builds the notice above a rejected new-official form, listing existing files that may belong to the same person. */
-export async function knownFilesNotice({db, keys, clock}: Deps, ability: Ability, typed: Typed, t: Translate) {
-  const indexes = typed.nationalId ? [nationalIdIndex(keys, typed.nationalId)] : []
-  const [own] = (await officialsByIndex(db, indexes)).values()
-  const rows = (own ? [own] : await namesakes(db, typed)).filter((row) => can(ability, 'read', 'Official', row))
+export async function buildExistingFilesNotice({db, keys, clock}: Deps, ability: Ability, input: EnteredIdentity, t: Translate) {
+  const indexes = input.nationalId ? [nationalIdIndex(keys, input.nationalId)] : []
+  const [own] = (await loadOfficialsByIdIndex(db, indexes)).values()
+  const rows = (own ? [own] : await namesakes(db, input)).filter((row) => can(ability, 'read', 'Official', row))
   if (rows.length === 0) return null
   const items = rows.flatMap((row) => {
     const name = fullName(row)
-    const back = returnPath(ability, row, clock.today())
+    const back = returnToServicePath(ability, row, clock.today())
     return [
-      {text: t('duplicate.known.open', {name, status: statusOf(row)}), href: officialPath(row.id)},
+      {text: t('duplicate.known.open', {name, status: resolveOfficialStatus(row)}), href: officialPath(row.id)},
       ...(back
         ? [{text: t(row.isElsewhere ? 'duplicate.known.moveIn' : 'duplicate.known.reinstate', {name}), href: back}]
         : []),

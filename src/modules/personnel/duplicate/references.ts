@@ -1,10 +1,10 @@
 // Lists every column that refers to an official, and what happens to it when the official's file is merged or voided.
 // `test/modules/personnel/duplicate/references.db.test.ts` fails if such a column is missing here.
-import type {Database, Table} from '#core'
+import type {Database, TableName} from '#core'
 
-type Column<T extends Table> = keyof Database[T] & string
+type Column<T extends TableName> = keyof Database[T] & string
 
-type Named<T extends Table> = {
+type ReferenceColumn<T extends TableName> = {
   table: T
   /** The column that holds the official's ID. The default is `officialId`. */
   column?: Column<T>
@@ -12,7 +12,7 @@ type Named<T extends Table> = {
   inText?: true
 }
 
-type Clash<T extends Table> = {
+type ConflictPolicy<T extends TableName> = {
   /** The columns that are unique per official. An empty list means at most one row per official. */
   onePer?: Column<T>[]
   /**
@@ -29,11 +29,11 @@ type Clash<T extends Table> = {
   appendOnly?: true
 }
 
-type Silent = {[T in Table]: Named<T>}[Table]
-type Open = {[T in Table]: Named<T> & Clash<T>}[Table]
+type SilentReference = {[T in TableName]: ReferenceColumn<T>}[TableName]
+type ReportedReference = {[T in TableName]: ReferenceColumn<T> & ConflictPolicy<T>}[TableName]
 
 /** The references that previews and error messages may mention, grouped by their label's key in `duplicate.what`. */
-const open = {
+const reportedReferences = {
   // The rows of this group are deleted with a voided file. A row in any other group prevents voiding.
   file: [
     {table: 'officialPosting'},
@@ -82,13 +82,13 @@ const open = {
     {table: 'impairment'},
     {table: 'workHours'},
   ],
-} satisfies Record<string, Open[]>
+} satisfies Record<string, ReportedReference[]>
 
 /**
  * References that are updated silently and never block a merger or voiding, because the user may not or need not know
  * of them. Voiding sets the ID to null and keeps the stored name.
  */
-const cleared: Silent[] = [
+const cleared: SilentReference[] = [
   {table: 'accused'},
   {table: 'docketBar'},
   {table: 'docketDuty'},
@@ -110,7 +110,7 @@ const cleared: Silent[] = [
  * References that are updated silently in a merger but cannot be set to null, so a voided file's ID stays in them. They
  * have no foreign key.
  */
-const uncleared: Silent[] = [
+const uncleared: SilentReference[] = [
   {table: 'docketStep', column: 'details', inText: true},
   {table: 'agendaOffer', column: 'concerned', inText: true},
   {table: 'recusal', column: 'personId'},
@@ -126,7 +126,7 @@ const uncleared: Silent[] = [
 ]
 
 /** References that keep the old official's ID after a merger or voiding. */
-export const unchanged: Silent[] = [
+export const unchangedOfficialReferences: SilentReference[] = [
   // Signed or issued records and the audit trail are never rewritten.
   {table: 'signOff'},
   {table: 'followUp'},
@@ -142,7 +142,7 @@ export const unchanged: Silent[] = [
 ]
 
 /** For each table, the child tables whose rows are deleted with its rows, and their foreign key column. */
-export const dependents: {[T in Table]?: Silent[]} = {
+export const dependentTables: {[T in TableName]?: SilentReference[]} = {
   personnelOrderLine: [{table: 'keyedLine', column: 'id'}],
   appraisal: [
     {table: 'appraisalShare', column: 'appraisalId'},
@@ -153,15 +153,15 @@ export const dependents: {[T in Table]?: Silent[]} = {
   individualPlan: [{table: 'planActivity', column: 'planId'}],
 }
 
-export type Reference = Omit<Clash<Table>, 'onePer' | 'unfinished'> & {
-  table: Table
+export type OfficialReference = Omit<ConflictPolicy<TableName>, 'onePer' | 'unfinished'> & {
+  table: TableName
   column: string
   inText?: true
   onePer?: string[]
   unfinished?: object
-  group: keyof typeof open | 'cleared' | 'uncleared'
+  group: keyof typeof reportedReferences | 'cleared' | 'uncleared'
 }
 
-export const references = Object.entries({...open, cleared, uncleared}).flatMap(([group, all]) =>
-  all.map((each) => ({column: 'officialId', ...each, group}) as Reference),
+export const officialReferences = Object.entries({...reportedReferences, cleared, uncleared}).flatMap(([group, all]) =>
+  all.map((each) => ({column: 'officialId', ...each, group}) as OfficialReference),
 )

@@ -2,10 +2,10 @@
 import {type Deps, inBatches, insertMany, type Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import {entriesOfDay, supersedeEntries, supersedeEntry} from './entry.store.ts'
-import type {Entry} from './entry.ts'
-import {addedRow} from './entry-batch.actions.ts'
-import {entryEvent, fieldsOfEntry} from './entry-event.ts'
+import {listEntriesStartingOn, supersedeEntries, supersedeEntry} from './entry.store.ts'
+import type {PersonnelEntry} from './entry.ts'
+import {buildNewEntryRow} from './entry-batch.actions.ts'
+import {buildEntryEvent, toEntryEventFields} from './entry-event.ts'
 import type {EntryInput} from './entry-input.ts'
 
 const kind = 'appraisal'
@@ -34,18 +34,18 @@ export async function recordAppraisalResults(
   reason: string,
 ): Promise<number> {
   const ids = results.map(({officialId}) => officialId)
-  const before = new Map<string, Entry>()
+  const before = new Map<string, PersonnelEntry>()
   for (const day of new Set(results.map(({endedOn}) => endedOn)))
-    for (const entry of await entriesOfDay(tx.db, ids, kind, day)) before.set(keyOf(entry), entry)
+    for (const entry of await listEntriesStartingOn(tx.db, ids, kind, day)) before.set(buildResultKey(entry), entry)
   const changed = results.flatMap((result) => {
     const {officialId, endedOn: validFrom, round, grade, score} = result
     const details = {appraisalRound: round, appraisalGrade: grade, appraisalScore: score}
-    const was = before.get(keyOf({officialId, validFrom, details}))
+    const was = before.get(buildResultKey({officialId, validFrom, details}))
     if (was?.details.appraisalGrade === grade && was.details.appraisalScore === score) return []
     return [{result, was, details}]
   })
   const rows = changed.map(({result: {officialId, endedOn: validFrom}, was, details}) => {
-    const row = addedRow(tx, newId(), {officialId, kind, validFrom, validTo: null, details})
+    const row = buildNewEntryRow(tx, newId(), {officialId, kind, validFrom, validTo: null, details})
     return was ? {...row, entryId: was.entryId, deed: 'corrected', reason, version: was.version + 1} : row
   })
   const wrong = changed.flatMap(({was}) => (was ? [was.id] : []))
@@ -53,9 +53,9 @@ export async function recordAppraisalResults(
   await insertMany(tx.db, 'officialEntry', rows)
   for (const [at, {result, was, details}] of changed.entries())
     tx.record({
-      ...entryEvent(was ? 'corrected' : 'recorded', {entryId: rows[at]?.entryId ?? '', kind}, result.unitId),
-      ...(was && {before: fieldsOfEntry(was), reason}),
-      after: fieldsOfEntry({kind, validFrom: result.endedOn, validTo: null, details}),
+      ...buildEntryEvent(was ? 'corrected' : 'recorded', {entryId: rows[at]?.entryId ?? '', kind}, result.unitId),
+      ...(was && {before: toEntryEventFields(was), reason}),
+      after: toEntryEventFields({kind, validFrom: result.endedOn, validTo: null, details}),
     })
   return changed.length
 }
@@ -65,33 +65,33 @@ export async function recordAppraisalResults(
  * permission.
  */
 export async function removeAppraisalResult(tx: Tx, result: Omit<AppraisalResult, 'grade' | 'score'>, reason: string) {
-  for (const entry of await entriesOfDay(tx.db, [result.officialId], kind, result.endedOn)) {
+  for (const entry of await listEntriesStartingOn(tx.db, [result.officialId], kind, result.endedOn)) {
     if (entry.details.appraisalRound !== result.round) continue
     await supersedeEntry(tx.db, entry.id, {at: tx.now, name: tx.actor.name, removed: {reason}})
-    tx.record({...entryEvent('removed', entry, result.unitId), before: fieldsOfEntry(entry), reason})
+    tx.record({...buildEntryEvent('removed', entry, result.unitId), before: toEntryEventFields(entry), reason})
   }
 }
 
-const keyOf = ({officialId, validFrom, details}: Pick<Entry, 'officialId' | 'validFrom' | 'details'>): string =>
+const buildResultKey = ({officialId, validFrom, details}: Pick<PersonnelEntry, 'officialId' | 'validFrom' | 'details'>): string =>
   `${officialId} ${validFrom} ${details.appraisalRound}`
 
 /**
  * The handlers that apply a correction or removal of an appraisal entry in a personnel file to the round's result from
  * which the entry was created.
  */
-export type FiledResults = {
+export type FiledResultHandlers = {
   /** Corrects the result behind an entry, if there is one. @returns the entry as it is to be stored */
-  correct(tx: Tx, entry: Entry, input: EntryInput, reason: string): Promise<EntryInput>
+  correct(tx: Tx, entry: PersonnelEntry, input: EntryInput, reason: string): Promise<EntryInput>
   /** Withdraws the result behind an entry that was removed, if there is one. */
-  withdraw(tx: Tx, entry: Entry, reason: string): Promise<void>
+  withdraw(tx: Tx, entry: PersonnelEntry, reason: string): Promise<void>
 }
 
 declare module '#core' {
   interface Module {
-    filedResults?(): Promise<FiledResults>
+    filedResults?(): Promise<FiledResultHandlers>
   }
 }
 
 /** Returns the handlers that update an appraisal entry's source result, or undefined for any other type of entry. */
-export const filedResultsFor = async ({modules}: Deps, entry: Entry | undefined): Promise<FiledResults | undefined> =>
+export const findFiledResultHandlers = async ({modules}: Deps, entry: PersonnelEntry | undefined): Promise<FiledResultHandlers | undefined> =>
   entry?.kind === kind ? modules.find((module) => module.filedResults)?.filedResults?.() : undefined

@@ -1,13 +1,13 @@
 // Loads career histories (level, pay, decorations and penalties) from the personnel files of many officials.
 
 import {type Reader, type SqlCondition, withoutIndex, yieldToEventLoop} from '#core'
-import {idsOf, readJson} from '#lib'
+import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day, fullName} from '#thai'
-import {standingOn} from '../official/moment/moment.store.ts'
-import {postName} from '../official/official.ts'
+import {applyPostingsOnDate} from '../official/moment/moment.store.ts'
+import {formatPositionName} from '../official/official.ts'
 import {leftService, suspended} from '../official/official-status.ts'
-import {type Break, breaksOf} from '../official/tenure/index.ts'
-import type {Details} from './entry.ts'
+import {type ServiceBreak, listServiceBreaks} from '../official/tenure/index.ts'
+import type {EntryDetails} from './entry.ts'
 
 export type Career = {
   id: string
@@ -22,7 +22,7 @@ export type Career = {
   grade: string | null
   enteredOn: Day
   /** The official's periods out of service, which are excluded from all counts of years. */
-  breaks?: Break[]
+  breaks?: ServiceBreak[]
   stands: 'serves' | 'suspended' | 'left'
   /** The earliest date from which the file shows the official continuously at the current level. */
   levelSince: Day | null
@@ -33,10 +33,10 @@ export type Career = {
 }
 
 /** The number of files read per batch. Other requests are served between batches. */
-const atOnce = 200
+const batchSize = 200
 
 /** Reads careers in the order of names. With a past day `on`, everything but name and decorations is as of that day. */
-export async function careersFor(
+export async function streamCareers(
   db: Reader,
   rows: SqlCondition,
   among?: string[],
@@ -50,17 +50,17 @@ export async function careersFor(
     .orderBy('sortKey')
     .orderBy('id')
     .execute()
-  return inTurns(db, idsOf(officials), on)
+  return streamInBatches(db, pluckIds(officials), on)
 }
 
-async function* inTurns(db: Reader, ids: string[], on?: Day): AsyncGenerator<Career> {
-  for (let at = 0; at < ids.length; at += atOnce) {
+async function* streamInBatches(db: Reader, ids: string[], on?: Day): AsyncGenerator<Career> {
+  for (let at = 0; at < ids.length; at += batchSize) {
     await yieldToEventLoop()
-    yield* await careersOf(db, ids.slice(at, at + atOnce), on)
+    yield* await loadCareerBatch(db, ids.slice(at, at + batchSize), on)
   }
 }
 
-async function careersOf(db: Reader, ids: string[], on?: Day): Promise<Career[]> {
+async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Career[]> {
   const holding = <T extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(table: T) =>
     db
       .selectFrom(table as 'officialPosting')
@@ -99,18 +99,18 @@ async function careersOf(db: Reader, ids: string[], on?: Day): Promise<Career[]>
       rows.filter(({validFrom, kind}) => !on || kind === 'decoration' || (validFrom ?? '') <= on),
       ({officialId}) => officialId,
     )
-  const standings = new Map((on ? await standingOn(db, officials, on) : officials).map((row) => [row.id, row]))
+  const officialsOnDate = new Map((on ? await applyPostingsOnDate(db, officials, on) : officials).map((row) => [row.id, row]))
   const posted = byOfficial(postings)
   const paid = byOfficial(salaries)
   const noted = byOfficial(entries)
   const statusesById = byOfficial(statuses.reverse())
   return officials.map((present) => {
     // An official who entered the service after that date has no data for it, and is treated as out of service.
-    const row = standings.get(present.id) ?? {...present, status: leftService}
+    const row = officialsOnDate.get(present.id) ?? {...present, status: leftService}
     const named = (kind: string, field = kind) =>
       (noted.get(row.id) ?? [])
         .filter((entry) => entry.kind === kind)
-        .map(({validFrom, details}) => ({on: validFrom ?? '', name: String(readJson<Details>(details)[field] ?? '')}))
+        .map(({validFrom, details}) => ({on: validFrom ?? '', name: String(readJson<EntryDetails>(details)[field] ?? '')}))
     const posts = posted.get(row.id) ?? []
     const other = posts.findIndex(
       (each) => each.positionType !== row.positionType || each.positionLevel !== row.positionLevel,
@@ -123,13 +123,13 @@ async function careersOf(db: Reader, ids: string[], on?: Day): Promise<Career[]>
       unitId: present.unitId,
       formerUnitId: on && row.unitId,
       name: fullName(row),
-      post: postName(row),
+      post: formatPositionName(row),
       personnelType: row.personnelType,
       enteredOn: row.enteredOn,
       grade: row.positionLevel
         ? `${row.positionType} ${row.positionLevel}`
         : named('contract', 'payGroup')[0]?.name || null,
-      breaks: breaksOf(row.enteredOn, statusesById.get(row.id) ?? []),
+      breaks: listServiceBreaks(row.enteredOn, statusesById.get(row.id) ?? []),
       stands: row.status === leftService ? 'left' : row.status === suspended ? 'suspended' : 'serves',
       levelSince: days.at(-1) ?? null,
       pay: (paid.get(row.id) ?? []).map((each) => ({

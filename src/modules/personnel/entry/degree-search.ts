@@ -19,19 +19,19 @@ const fieldsOfStudy = [
 
 type FieldOfStudy = (typeof fieldsOfStudy)[number]
 
-const namesField = (text: string, {words, abbreviation}: FieldOfStudy): boolean =>
+const mentionsFieldOfStudy = (text: string, {words, abbreviation}: FieldOfStudy): boolean =>
   abbreviation.test(text) || words.some((word) => text.toLowerCase().includes(word))
 
 /**
  * Returns a function that tests whether a description of degrees contains the search text, or names the same field of
  * study in another way.
  */
-export function degreeMatcher(sought: string): (degrees: string) => boolean {
+export function createDegreeMatcher(query: string): (degrees: string) => boolean {
   // The subject ends in ศาสตร์, but the name of its degree continues as ศาสตรบัณฑิต.
-  const key = sought.toLowerCase().replace(/ศาสตร์$/, 'ศาสตร')
-  const fields = fieldsOfStudy.filter((field) => namesField(sought, field))
+  const key = query.toLowerCase().replace(/ศาสตร์$/, 'ศาสตร')
+  const fields = fieldsOfStudy.filter((field) => mentionsFieldOfStudy(query, field))
   // An abbreviation is matched only as a whole, because ศ.บ. is also a part of ศศ.บ.
-  const isKnownAbbreviation = fields.some(({abbreviation}) => abbreviation.test(sought))
+  const isKnownAbbreviation = fields.some(({abbreviation}) => abbreviation.test(query))
   return (degrees) =>
-    fields.some((field) => namesField(degrees, field)) || (!isKnownAbbreviation && degrees.toLowerCase().includes(key))
+    fields.some((field) => mentionsFieldOfStudy(degrees, field)) || (!isKnownAbbreviation && degrees.toLowerCase().includes(key))
 }

@@ -2,10 +2,10 @@
 // file. It is derived on reading, so a corrected or removed degree leaves no stale value.
 
 import {type Reader, translator} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {arabicDigits} from '#thai'
-import {entriesOfKind} from './entry.store.ts'
-import type {Entry} from './entry.ts'
+import {loadValidEntriesByOfficial} from './entry.store.ts'
+import type {PersonnelEntry} from './entry.ts'
 
 /** The levels of a degree, highest first, each with the words that name it in a typed text. */
 const levels: readonly (readonly [string, RegExp])[] = [
@@ -20,50 +20,50 @@ const levels: readonly (readonly [string, RegExp])[] = [
 
 export const educationLevels = levels.map(([level]) => level)
 
-const longest = 255
+const maxLength = 255
 
-type Educated = {id: string; education: string | null}
-type Degree = Pick<Entry, 'details'>
+type OfficialWithEducation = {id: string; education: string | null}
+type Degree = Pick<PersonnelEntry, 'details'>
 
-const rankOf = ({details}: Degree): number => levels.findIndex(([level]) => level === details.educationLevel)
+const getDegreeRank = ({details}: Degree): number => levels.findIndex(([level]) => level === details.educationLevel)
 
-const rankOfTyped = (typed: string): number => levels.findIndex(([, labels]) => labels.test(arabicDigits(typed)))
+const getTextRank = (freeText: string): number => levels.findIndex(([, labels]) => labels.test(arabicDigits(freeText)))
 
 /**
  * Returns the highest education level in the free-text field and the degree entries: `other` if the text names no known
  * level, and null if nothing is recorded.
  */
-export function educationLevelOf(typed: string | null, degrees: readonly Degree[]): string | null {
-  const ranks = [rankOfTyped(typed ?? ''), ...degrees.map(rankOf)].filter((rank) => rank >= 0)
-  return educationLevels[Math.min(...ranks)] ?? (typed === null ? null : 'other')
+export function getHighestEducationLevel(freeText: string | null, degrees: readonly Degree[]): string | null {
+  const ranks = [getTextRank(freeText ?? ''), ...degrees.map(getDegreeRank)].filter((rank) => rank >= 0)
+  return educationLevels[Math.min(...ranks)] ?? (freeText === null ? null : 'other')
 }
 
 /**
  * Returns the education to display: the higher of the free-text field and the highest degree. Text of unknown level is
  * shown beside the degree, since it may be higher. `degrees` are the valid entries, earliest first.
  */
-export function educationOf(typed: string | null, degrees: readonly Degree[]): string | null {
-  const highest = degrees.toSorted((a, b) => rankOf(b) - rankOf(a)).at(-1)
-  if (!highest) return typed
+export function formatHighestEducation(freeText: string | null, degrees: readonly Degree[]): string | null {
+  const highest = degrees.toSorted((a, b) => getDegreeRank(b) - getDegreeRank(a)).at(-1)
+  if (!highest) return freeText
   const {educationLevel, degree} = highest.details
-  const name = `${translator('th')(`entry.value.educationLevel.${educationLevel}`)} ${degree}`.slice(0, longest)
-  if (typed === null) return name
-  const typedRank = rankOfTyped(typed)
-  if (typedRank < 0) return `${name} / ${typed}`.slice(0, longest)
-  return typedRank <= rankOf(highest) ? typed : name
+  const name = `${translator('th')(`entry.value.educationLevel.${educationLevel}`)} ${degree}`.slice(0, maxLength)
+  if (freeText === null) return name
+  const typedRank = getTextRank(freeText)
+  if (typedRank < 0) return `${name} / ${freeText}`.slice(0, maxLength)
+  return typedRank <= getDegreeRank(highest) ? freeText : name
 }
 
-export const degreesOf = (db: Reader, officialIds: string[]) => entriesOfKind(db, officialIds, 'education')
+export const loadOfficialDegrees = (db: Reader, officialIds: string[]) => loadValidEntriesByOfficial(db, officialIds, 'education')
 
 /**
  * Returns the officials with `education` replaced by its derived display value. These rows must not be written back to
  * the database.
  */
-export async function withEducation<Row extends Educated>(db: Reader, rows: readonly Row[]): Promise<Row[]> {
-  const degrees = await degreesOf(db, idsOf(rows))
+export async function withEducation<Row extends OfficialWithEducation>(db: Reader, rows: readonly Row[]): Promise<Row[]> {
+  const degrees = await loadOfficialDegrees(db, pluckIds(rows))
   return rows.map((row) => {
     const own = degrees.get(row.id)
-    return own ? {...row, education: educationOf(row.education, own)} : row
+    return own ? {...row, education: formatHighestEducation(row.education, own)} : row
   })
 }
 
@@ -71,11 +71,11 @@ export async function withEducation<Row extends Educated>(db: Reader, rows: read
  * Decides which education text to store when a form or workbook submits one. The stored text is kept if the input
  * equals the displayed value, or if a higher degree would hide it; in that case `problem` names the degree.
  */
-export function educationToStore(stored: string | null, sent: string | null, degrees: readonly Degree[]) {
-  if (sent === stored || sent === educationOf(stored, degrees)) return {education: stored, problem: null}
-  const degree = educationOf(null, degrees)
-  if (sent === null || degree === null || sent === degree || educationOf(sent, degrees) !== degree)
-    return {education: sent, problem: null}
+export function resolveEducationToStore(stored: string | null, submitted: string | null, degrees: readonly Degree[]) {
+  if (submitted === stored || submitted === formatHighestEducation(stored, degrees)) return {education: stored, problem: null}
+  const degree = formatHighestEducation(null, degrees)
+  if (submitted === null || degree === null || submitted === degree || formatHighestEducation(submitted, degrees) !== degree)
+    return {education: submitted, problem: null}
   return {education: stored, problem: {key: 'official.form.higherDegree', values: {degree}}}
 }
 
@@ -83,6 +83,6 @@ export function educationToStore(stored: string | null, sent: string | null, deg
  * Loads an official's degrees and decides which submitted education text to store. An unparsed field is undefined, and
  * counts as unchanged.
  */
-export async function educationOfForm(db: Reader, {id, education}: Educated, sent: string | null = education) {
-  return educationToStore(education, sent, (await degreesOf(db, [id])).get(id) ?? [])
+export async function resolveSubmittedEducation(db: Reader, {id, education}: OfficialWithEducation, submitted: string | null = education) {
+  return resolveEducationToStore(education, submitted, (await loadOfficialDegrees(db, [id])).get(id) ?? [])
 }

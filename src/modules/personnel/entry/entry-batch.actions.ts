@@ -4,11 +4,11 @@ import {newId} from '#lib'
 import type {Day} from '#thai'
 import type {EntryTable} from '../tables.ts'
 import {removeEntry} from './entry.actions.ts'
-import {entriesOfKind, insertOrdered, supersedeEntry} from './entry.store.ts'
-import type {Entry} from './entry.ts'
-import {entryEvent, fieldsOfEntry} from './entry-event.ts'
+import {loadValidEntriesByOfficial, insertEntryVersions, supersedeEntry} from './entry.store.ts'
+import type {PersonnelEntry} from './entry.ts'
+import {buildEntryEvent, toEntryEventFields} from './entry-event.ts'
 import type {EntryInput} from './entry-input.ts'
-import {type EntryKind, entryKind} from './entry-kind.ts'
+import {type EntryKind, findEntryKind} from './entry-kind.ts'
 
 export type NewEntry = {official: {id: string; unitId: string}; kind: EntryKind; given: EntryInput}
 
@@ -19,20 +19,20 @@ export type NewEntry = {official: {id: string; unitId: string}; kind: EntryKind;
 export async function recordEntries(tx: Tx, entries: readonly NewEntry[]): Promise<void> {
   const rows = entries.map(({official, kind, given: {validFrom, validTo, details}}) => {
     tx.require('correct', 'Official', official)
-    return addedRow(tx, newId(), {officialId: official.id, kind: kind.name, validFrom, validTo, details})
+    return buildNewEntryRow(tx, newId(), {officialId: official.id, kind: kind.name, validFrom, validTo, details})
   })
   await insertMany(tx.db, 'officialEntry', rows)
   for (const [at, {official, kind, given: input}] of entries.entries())
     tx.record({
-      ...entryEvent('recorded', {entryId: rows[at]?.entryId ?? '', kind: kind.name}, official.unitId),
-      after: fieldsOfEntry({kind: kind.name, ...input}),
+      ...buildEntryEvent('recorded', {entryId: rows[at]?.entryId ?? '', kind: kind.name}, official.unitId),
+      after: toEntryEventFields({kind: kind.name, ...input}),
     })
 }
 
-type Added = Pick<Entry, 'officialId' | 'kind' | 'validFrom' | 'validTo' | 'details'>
+type NewEntryColumns = Pick<PersonnelEntry, 'officialId' | 'kind' | 'validFrom' | 'validTo' | 'details'>
 
 /** The row of a new entry. */
-export const addedRow = (tx: Tx, id: string, {details, ...columns}: Added): EntryTable => ({
+export const buildNewEntryRow = (tx: Tx, id: string, {details, ...columns}: NewEntryColumns): EntryTable => ({
   id,
   entryId: id,
   ...columns,
@@ -47,23 +47,23 @@ export const addedRow = (tx: Tx, id: string, {details, ...columns}: Added): Entr
   version: 1,
 })
 
-type Granted = {official: {id: string; unitId: string}; decoration: string}
+type GrantedDecoration = {official: {id: string; unitId: string}; decoration: string}
 
 /**
  * Adds the decorations announced in one gazette to the officials' personnel files.
  * @throws Refusal forbidden.
  */
-export const recordDecorations = (tx: Tx, granted: readonly Granted[], on: Day, gazette: string): Promise<void> =>
+export const recordDecorations = (tx: Tx, granted: readonly GrantedDecoration[], on: Day, gazette: string): Promise<void> =>
   recordEntries(
     tx,
     granted.map(({official, decoration}) => ({
       official,
-      kind: entryKind('decoration') as EntryKind,
+      kind: findEntryKind('decoration') as EntryKind,
       given: {validFrom: on, validTo: null, details: {decoration, gazette}},
     })),
   )
 
-type Announced = {officialId: string; decoration: string; gazette: string | null; grantedOn: Day | null}
+type GazettedDecoration = {officialId: string; decoration: string; gazette: string | null; grantedOn: Day | null}
 
 /**
  * Removes the personnel file entry that exactly matches this decoration, gazette and date, if there is one.
@@ -71,11 +71,11 @@ type Announced = {officialId: string; decoration: string; gazette: string | null
  */
 export async function removeDecoration(
   tx: Tx,
-  {officialId, decoration, gazette, grantedOn}: Announced,
+  {officialId, decoration, gazette, grantedOn}: GazettedDecoration,
   reason: string,
 ) {
-  const place = {officialId, kind: entryKind('decoration') as EntryKind}
-  const entry = (await entriesOfKind(tx.db, [officialId], 'decoration'))
+  const place = {officialId, kind: findEntryKind('decoration') as EntryKind}
+  const entry = (await loadValidEntriesByOfficial(tx.db, [officialId], 'decoration'))
     .get(officialId)
     ?.find(
       ({validFrom, details}) =>
@@ -101,11 +101,11 @@ type Result = {id: string; officialId: string; unitId: string; passed: boolean; 
  * was already entered by hand. If a result changes, its entry is corrected or removed with `reason`. The caller must
  * check the user's permission.
  */
-export async function recordTraining(tx: Tx, course: Training, results: readonly Result[], reason: string) {
+export async function syncTrainingEntries(tx: Tx, course: Training, results: readonly Result[], reason: string) {
   const kind = 'training'
   const {title, trainingKind, organiser, hours, startsOn: validFrom, endsOn: validTo} = course
   const people = results.map(({officialId}) => officialId)
-  const files = await entriesOfKind(tx.db, people, kind)
+  const files = await loadValidEntriesByOfficial(tx.db, people, kind)
   const by = {at: tx.now, name: tx.actor.name}
   const rows = []
   for (const {id: entryId, officialId, unitId, passed, certificate} of results) {
@@ -113,20 +113,20 @@ export async function recordTraining(tx: Tx, course: Training, results: readonly
     const was = own.find((entry) => entry.entryId === entryId)
     const details = {course: title, trainingKind, organiser, hours, certificate}
     const is = {officialId, kind, validFrom, validTo, details}
-    const event = (verb: string) => entryEvent(verb, {entryId, kind}, unitId)
+    const event = (verb: string) => buildEntryEvent(verb, {entryId, kind}, unitId)
     const isTyped = own.some((entry) => entry.validFrom === validFrom && entry.details.course === title)
     if (!was) {
       if (!passed || isTyped) continue
-      rows.push({...addedRow(tx, newId(), is), entryId})
-      tx.record({...event('recorded'), after: fieldsOfEntry(is)})
+      rows.push({...buildNewEntryRow(tx, newId(), is), entryId})
+      tx.record({...event('recorded'), after: toEntryEventFields(is)})
     } else if (!passed) {
       await supersedeEntry(tx.db, was.id, {...by, removed: {reason}})
-      tx.record({...event('removed'), before: fieldsOfEntry(was), reason})
-    } else if (JSON.stringify(fieldsOfEntry(was)) !== JSON.stringify(fieldsOfEntry(is))) {
+      tx.record({...event('removed'), before: toEntryEventFields(was), reason})
+    } else if (JSON.stringify(toEntryEventFields(was)) !== JSON.stringify(toEntryEventFields(is))) {
       await supersedeEntry(tx.db, was.id, by)
-      rows.push({...addedRow(tx, newId(), is), entryId, deed: 'corrected' as const, reason})
-      tx.record({...event('corrected'), before: fieldsOfEntry(was), after: fieldsOfEntry(is), reason})
+      rows.push({...buildNewEntryRow(tx, newId(), is), entryId, deed: 'corrected' as const, reason})
+      tx.record({...event('corrected'), before: toEntryEventFields(was), after: toEntryEventFields(is), reason})
     }
   }
-  await insertOrdered(tx.db, rows)
+  await insertEntryVersions(tx.db, rows)
 }

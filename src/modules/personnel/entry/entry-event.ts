@@ -1,25 +1,25 @@
 // Builds the audit trail events for entries in personnel files.
-import type {Entry} from './entry.ts'
-import {entryKind, subjectOf} from './entry-kind.ts'
+import type {PersonnelEntry} from './entry.ts'
+import {findEntryKind, getEntrySubject} from './entry-kind.ts'
 
 /** Converts a personnel file entry to the fields stored in its events. */
-export const fieldsOfEntry = ({kind, validFrom, validTo, details}: Omit<EntryFields, 'entryId'>) => ({
+export const toEntryEventFields = ({kind, validFrom, validTo, details}: Omit<EntryFields, 'entryId'>) => ({
   entryKind: kind,
   ...details,
   fromDay: validFrom,
   toDay: validTo,
 })
 
-type EntryFields = Pick<Entry, 'entryId' | 'kind' | 'validFrom' | 'validTo' | 'details'>
+type EntryFields = Pick<PersonnelEntry, 'entryId' | 'kind' | 'validFrom' | 'validTo' | 'details'>
 
 /** Builds the type and subject of an entry's audit trail event. `unitId` is the official's unit. */
-export const entryEvent = (
+export const buildEntryEvent = (
   verb: string,
   {entryId, kind}: Pick<EntryFields, 'entryId' | 'kind'>,
   unitId: string | null,
 ) => ({
   type: `personnel.entry.${verb}`,
-  subject: subjectOf(entryKind(kind) ?? {}),
+  subject: getEntrySubject(findEntryKind(kind) ?? {}),
   subjectId: entryId,
   unitId,
 })

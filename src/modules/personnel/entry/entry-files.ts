@@ -4,15 +4,15 @@ import type {Tx} from '#core'
 import type {Keys} from '#lib'
 import {storeFile} from '#services/files'
 import type {Upload} from '#web'
-import {type EntryKind, subjectOf} from './entry-kind.ts'
+import {type EntryKind, getEntrySubject} from './entry-kind.ts'
 
-export const approvalKinds = ['pdf', 'jpg', 'png'] as const
+export const entryDocumentTypes = ['pdf', 'jpg', 'png'] as const
 
 /**
  * Encrypts the uploaded documents and attaches them to an entry.
  * @throws Refusal invalid on `document` if a file is too large or of an unsupported type.
  */
-export async function attachAll(
+export async function attachEntryDocuments(
   tx: Tx,
   keys: Keys,
   kind: EntryKind,
@@ -24,10 +24,10 @@ export async function attachAll(
     await storeFile(tx, {
       name,
       bytes,
-      subject: subjectOf(kind),
+      subject: getEntrySubject(kind),
       subjectId: entryId,
       unitId,
-      kinds: approvalKinds,
+      kinds: entryDocumentTypes,
       sealWith: keys,
       field: 'document',
     })

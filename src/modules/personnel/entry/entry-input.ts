@@ -3,31 +3,31 @@ import type {Problem} from '#lib'
 import {addYears, type Day, readPersonName, readTitle} from '#thai'
 import {problemAt} from '#web/fields'
 import type {EntryFormInput} from './entry.fields.ts'
-import type {Details} from './entry.ts'
+import type {EntryDetails} from './entry.ts'
 import type {EntryKind} from './entry-kind.ts'
 
 /** The values of an entry as the form gives them. */
-export type EntryInput = {validFrom: Day | null; validTo: Day | null; details: Details}
+export type EntryInput = {validFrom: Day | null; validTo: Day | null; details: EntryDetails}
 
 /** The days that an entry is checked against. */
-type Days = {birthDate: Day; today: Day}
+type DateBounds = {birthDate: Day; today: Day}
 
 /** The maximum number of years by which an end date may lie in the future. It allows for a four-year contract. */
-export const yearsAhead = 6
+export const maxEntryYearsAhead = 6
 
 const byName = (details: EntryFormInput['details'] = []) =>
   Object.fromEntries(details.map(({key, value}) => [key, value]))
 
-export const entryInput = (kind: EntryKind, {validFrom, validTo, details}: EntryFormInput): EntryInput => ({
+export const toEntryInput = (kind: EntryKind, {validFrom, validTo, details}: EntryFormInput): EntryInput => ({
   validFrom,
   validTo,
-  details: tidy(kind, byName(details) as Details),
+  details: normaliseNames(kind, byName(details) as EntryDetails),
 })
 
-export function checkEntry(
+export function validateFileEntry(
   kind: EntryKind,
   {validFrom, validTo, details}: Partial<EntryFormInput>,
-  {birthDate, today}: Days,
+  {birthDate, today}: DateBounds,
 ): Problem[] {
   const problems: Problem[] = []
   const input = byName(details)
@@ -40,9 +40,9 @@ export function checkEntry(
       )
   }
   if (validTo && validFrom && validTo < validFrom) problems.push(problemAt('validTo', 'entry.problem.backward'))
-  if (validTo && validTo > addYears(today, yearsAhead))
+  if (validTo && validTo > addYears(today, maxEntryYearsAhead))
     problems.push(problemAt('validTo', 'entry.problem.farAhead', {day: validTo}))
-  if (kind.name === 'name') problems.push(...nameProblems(input))
+  if (kind.name === 'name') problems.push(...validateNameChange(input))
   if (typeof input.appraisalScore === 'string' && !isScore(input.appraisalScore))
     problems.push(problemAt('appraisalScore', 'entry.problem.notScore'))
   if (kind.name === 'belonging' && kind.fields.every(({name}) => input[name] === null))
@@ -53,7 +53,7 @@ export function checkEntry(
 /** A score out of a hundred with at most two decimals. */
 const isScore = (text: string): boolean => /^(100(\.0{1,2})?|\d{1,2}(\.\d{1,2})?)$/.test(text)
 
-function nameProblems(input: Record<string, unknown>): Problem[] {
+function validateNameChange(input: Record<string, unknown>): Problem[] {
   const problems: Problem[] = []
   for (const field of ['formerTitle', 'newTitle'])
     if (typeof input[field] === 'string') {
@@ -74,7 +74,7 @@ function nameProblems(input: Record<string, unknown>): Problem[] {
 }
 
 /** Puts titles and names into the form in which they are stored. */
-function tidy(kind: EntryKind, details: Details): Details {
+function normaliseNames(kind: EntryKind, details: EntryDetails): EntryDetails {
   if (kind.name !== 'name') return details
   return Object.fromEntries(
     Object.entries(details).map(([field, value]) => {

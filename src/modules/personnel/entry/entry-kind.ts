@@ -224,8 +224,8 @@ const kinds = [
 export const entryKinds: readonly EntryKind[] = kinds
 
 /** Finds an entry type by name, such as from a URL or a database row. Returns undefined for an unknown name. */
-export const entryKind = (name: string): EntryKind | undefined => kinds.find((kind) => kind.name === name)
+export const findEntryKind = (name: string): EntryKind | undefined => kinds.find((kind) => kind.name === name)
 
 /** Returns the subject under which entries of this type appear in permissions, attachments and the audit trail. */
-export const subjectOf = ({narrow}: Pick<EntryKind, 'narrow'>): 'OfficialEntry' | 'OfficialFamily' =>
+export const getEntrySubject = ({narrow}: Pick<EntryKind, 'narrow'>): 'OfficialEntry' | 'OfficialFamily' =>
   narrow ? 'OfficialFamily' : 'OfficialEntry'

@@ -1,14 +1,14 @@
 // Formats a personnel file entry for display: its title, details and dates.
 import {langs, type Translate, translator} from '#core'
-import {cacheFor, readJson} from '#lib'
+import {createObjectCache, readJson} from '#lib'
 import {formatBaht, formatDay, fullName, type Lang} from '#thai'
-import type {Details, Entry, EntryState} from './entry.ts'
-import {type EntryField, type EntryKind, entryKind} from './entry-kind.ts'
+import type {EntryDetails, PersonnelEntry, EntryState} from './entry.ts'
+import {type EntryField, type EntryKind, findEntryKind} from './entry-kind.ts'
 
 export type Locale = {t: Translate; lang: Lang}
 
 /** A value for people to read; null if there is none. */
-function formatEntryField({name, kind}: EntryField, value: Entry['details'][string], {t}: Locale): string | null {
+function formatEntryField({name, kind}: EntryField, value: PersonnelEntry['details'][string], {t}: Locale): string | null {
   if (value === null || value === undefined || value === '') return null
   if (kind === 'select') return t(`entry.value.${name}.${value}`)
   if (kind === 'money') return `${formatBaht(Number(value))} ${t('form.moneyUnit')}`
@@ -16,34 +16,34 @@ function formatEntryField({name, kind}: EntryField, value: Entry['details'][stri
 }
 
 /** Fields whose value needs its label to be understood. */
-const named = new Set(['appraisalScore', 'payGroup', 'registerKeeper', 'payer'])
+const labelledFields = new Set(['appraisalScore', 'payGroup', 'registerKeeper', 'payer'])
 
-const formatFields = (kind: EntryKind, names: readonly string[], {details}: Pick<Entry, 'details'>, locale: Locale) =>
+const formatFields = (kind: EntryKind, names: readonly string[], {details}: Pick<PersonnelEntry, 'details'>, locale: Locale) =>
   names.flatMap((name) => {
     const field = kind.fields.find((each) => each.name === name)
     const text = field ? formatEntryField(field, details[name] ?? null, locale) : null
     if (text === null) return []
     const {t} = locale
-    return named.has(name) ? `${t(`entry.field.${kind.name}.${name}`)}${t('layout.colon')}${text}` : text
+    return labelledFields.has(name) ? `${t(`entry.field.${kind.name}.${name}`)}${t('layout.colon')}${text}` : text
   })
 
 type EntrySummary = {what: string; beside: string | null; days: string | null}
 
-const cache = cacheFor<Entry['details'], EntrySummary>(langs.length)
+const cache = createObjectCache<PersonnelEntry['details'], EntrySummary>(langs.length)
 
 /**
  * Formats an entry's title, details and dates, one line each. The result is cached, because a file's page shows each
  * entry twice.
  */
-export const describeEntry = (kind: EntryKind, entry: Entry, locale: Locale): EntrySummary =>
+export const describeEntry = (kind: EntryKind, entry: PersonnelEntry, locale: Locale): EntrySummary =>
   cache(entry.details, locale.lang, () => ({
-    what: whatOf(kind, entry, locale),
-    beside: besideOf(kind, entry, locale),
-    days: daysOf(entry, locale),
+    what: formatEntryTitle(kind, entry, locale),
+    beside: formatEntryDetails(kind, entry, locale),
+    days: formatEntryDates(entry, locale),
   }))
 
 /** Formats an entry's one-line title. */
-export function whatOf(kind: EntryKind, entry: Pick<Entry, 'details'>, locale: Locale): string {
+export function formatEntryTitle(kind: EntryKind, entry: Pick<PersonnelEntry, 'details'>, locale: Locale): string {
   const texts = formatFields(kind, kind.says.what, entry, locale)
   if (kind.name === 'name') return `${texts.slice(0, 2).join('')} ${texts.slice(2).join('')}`
   if (kind.name === 'wage') return locale.t('entry.wageWhat', {group: texts[0] ?? '', step: texts[1] ?? ''})
@@ -51,15 +51,15 @@ export function whatOf(kind: EntryKind, entry: Pick<Entry, 'details'>, locale: L
 }
 
 /** The further details of an entry, in one line; null if there are none. */
-export function besideOf(kind: EntryKind, entry: Pick<Entry, 'details'>, locale: Locale): string | null {
+export function formatEntryDetails(kind: EntryKind, entry: Pick<PersonnelEntry, 'details'>, locale: Locale): string | null {
   const texts = formatFields(kind, kind.says.beside, entry, locale)
   if (kind.name === 'belonging' && entry.details.administration === null)
     texts.unshift(locale.t('entry.administrationUnknown'))
-  if (kind.name === 'name') texts.unshift(locale.t('entry.formerName', {name: formerOf(entry)}))
+  if (kind.name === 'name') texts.unshift(locale.t('entry.formerName', {name: formatFormerName(entry)}))
   return texts.join(' · ') || null
 }
 
-const formerOf = ({details}: Pick<Entry, 'details'>): string =>
+const formatFormerName = ({details}: Pick<PersonnelEntry, 'details'>): string =>
   fullName({
     title: `${details.formerTitle}`,
     firstName: `${details.formerFirstName}`,
@@ -67,7 +67,7 @@ const formerOf = ({details}: Pick<Entry, 'details'>): string =>
   })
 
 /** The days of an entry in words, such as `1 Jan` or `1 Jan to 5 Jan`; null if none is known. */
-export function daysOf({validFrom, validTo}: Pick<Entry, 'validFrom' | 'validTo'>, {t, lang}: Locale): string | null {
+export function formatEntryDates({validFrom, validTo}: Pick<PersonnelEntry, 'validFrom' | 'validTo'>, {t, lang}: Locale): string | null {
   const formatShortDay = (day: string) => formatDay(day, lang, 'short')
   if (validFrom !== null && validTo !== null)
     return validFrom === validTo
@@ -81,7 +81,7 @@ export function daysOf({validFrom, validTo}: Pick<Entry, 'validFrom' | 'validTo'
  * Builds an entry's status badge: upcoming, ended or current. Returns null for a one-off event that has already
  * happened.
  */
-export function stateOf(kind: EntryKind, state: EntryState, {t}: Locale) {
+export function buildEntryStatusBadge(kind: EntryKind, state: EntryState, {t}: Locale) {
   if (state === 'coming') return {label: t('entry.state.coming'), tone: 'info'}
   if (state === 'ended')
     return {label: t(`entry.state.${kind.shape === 'succession' ? 'former' : 'ended'}`), tone: 'neutral'}
@@ -91,8 +91,8 @@ export function stateOf(kind: EntryKind, state: EntryState, {t}: Locale) {
 /** The kind and the stored details of an entry as labels and values, in Thai. */
 export async function describeEntryPayload(name: string, json: string): Promise<string[][]> {
   const t = translator('th')
-  const details = readJson<Details>(json)
-  const fields = (entryKind(name)?.fields ?? []).flatMap((field) => {
+  const details = readJson<EntryDetails>(json)
+  const fields = (findEntryKind(name)?.fields ?? []).flatMap((field) => {
     const text = formatEntryField(field, details[field.name] ?? null, {t, lang: 'th'})
     return text === null ? [] : [[t(`entry.field.${name}.${field.name}`), text]]
   })

@@ -4,17 +4,17 @@ import {overseerAccounts} from '#services/accounts'
 import {isSamePerson} from '#services/from-paper'
 import {type Day, fullName} from '#thai'
 import type {Upload} from '#web'
-import {officialNamed} from '../official/official.actions.ts'
+import {renameOfficial} from '../official/official.actions.ts'
 import {lockVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {entriesOf, entryHolding, insertEntry, supersedeEntry} from './entry.store.ts'
-import type {Entry} from './entry.ts'
-import {entryEvent, fieldsOfEntry} from './entry-event.ts'
-import {attachAll} from './entry-files.ts'
+import {listOfficialEntries, findCurrentEntry, insertEntry, supersedeEntry} from './entry.store.ts'
+import type {PersonnelEntry} from './entry.ts'
+import {buildEntryEvent, toEntryEventFields} from './entry-event.ts'
+import {attachEntryDocuments} from './entry-files.ts'
 import type {EntryInput} from './entry-input.ts'
 import type {EntryKind} from './entry-kind.ts'
-import {requireAsOrdered, requireByHand} from './entry-ordered.ts'
-import {formerName, nameOn, namesSought} from './name-borne.ts'
+import {assertOrderedFieldsUnchanged, assertManualEntryChangeAllowed} from './entry-ordered.ts'
+import {getNameBeforeChange, deriveNameAsOf, buildFormerNamesSearchText} from './name-borne.ts'
 
 
 /**
@@ -22,7 +22,7 @@ import {formerName, nameOn, namesSought} from './name-borne.ts'
  * a false entry could remove a reader. The alert names no relative, because only HR reads family data.
  * @throws Refusal invalid if users enter themselves as an oversight officer's relative.
  */
-async function guardKin(
+async function checkOverseerKinship(
   tx: Tx,
   row: OfficialRow,
   {details}: {details: {relative?: unknown}},
@@ -37,10 +37,10 @@ async function guardKin(
 }
 
 /** The file and the kind that an entry belongs to. */
-type Place = {officialId: string; kind: EntryKind}
+type EntryTarget = {officialId: string; kind: EntryKind}
 
 /** An entry's input that has passed `validateFileEntry`, with its uploaded documents. */
-type Sent = {input: EntryInput; uploads: readonly Upload[]; keys: Keys}
+type EntrySubmission = {input: EntryInput; uploads: readonly Upload[]; keys: Keys}
 
 type Reasoned = {version: number; reason: string}
 
@@ -48,19 +48,19 @@ type Reasoned = {version: number; reason: string}
  * Whether somebody may write entries of this kind for an official. Whoever may correct the file may write all but the
  * confidential kinds.
  */
-export const mayEdit = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
+export const canEditEntryKind = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
   kind.narrow ? can(ability, 'edit', 'OfficialFamily', row) : can(ability, 'correct', 'Official', row)
 
-export const mayRead = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
+export const canReadEntryKind = (ability: Tx['ability'], kind: EntryKind, row: object): boolean =>
   kind.narrow ? can(ability, 'read', 'OfficialFamily', row) : can(ability, 'read', 'Official', row, kind.reads)
 
 /**
  * Locks an official, and checks that the user may write entries of this type in their file.
  * @throws Refusal not-found or forbidden.
  */
-async function editableOfficial(tx: Tx, {officialId, kind}: Place): Promise<OfficialRow> {
+async function lockEditableOfficial(tx: Tx, {officialId, kind}: EntryTarget): Promise<OfficialRow> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
-  requireEdit(tx, kind, row)
+  assertCanEditEntryKind(tx, kind, row)
   return row
 }
 
@@ -68,73 +68,73 @@ async function editableOfficial(tx: Tx, {officialId, kind}: Place): Promise<Offi
  * Checks that the user may edit an official's entries of this type.
  * @throws Refusal forbidden, or not-found if the user may not even read them.
  */
-export function requireEdit({ability, actor}: Pick<Tx, 'ability' | 'actor'>, kind: EntryKind, row: OfficialRow) {
-  if (mayEdit(ability, kind, row)) return
-  if (!mayRead(ability, kind, row)) throw notFound()
+export function assertCanEditEntryKind({ability, actor}: Pick<Tx, 'ability' | 'actor'>, kind: EntryKind, row: OfficialRow) {
+  if (canEditEntryKind(ability, kind, row)) return
+  if (!canReadEntryKind(ability, kind, row)) throw notFound()
   throw row.id === actor.officialId ? forbidden('official.file.ownFile') : forbidden()
 }
 
 /** Adds an entry. @returns its id @throws Refusal not-found, forbidden, invalid */
-export async function recordEntry(tx: Tx, place: Place, {input, uploads, keys}: Sent): Promise<string> {
-  const row = await editableOfficial(tx, place)
+export async function recordEntry(tx: Tx, place: EntryTarget, {input, uploads, keys}: EntrySubmission): Promise<string> {
+  const row = await lockEditableOfficial(tx, place)
   const {kind} = place
   if (kind.of && row.personnelType !== kind.of) throw conflict(`entry.problem.notOf.${kind.name}`)
   await requireNoOverlap(tx, place, input, null)
   const entry = entryRow(tx, place, input, {deed: 'added', reason: null, version: 1, entryId: newId()})
   await insertEntry(tx.db, entry)
   tx.record({
-    ...entryEvent('recorded', entry, row.unitId),
-    after: fieldsOfEntry(entry),
-    alert: await guardKin(tx, row, entry),
+    ...buildEntryEvent('recorded', entry, row.unitId),
+    after: toEntryEventFields(entry),
+    alert: await checkOverseerKinship(tx, row, entry),
   })
-  await attachAll(tx, keys, kind, entry, row, uploads)
-  await followName(tx, row, kind, {was: null, is: entry, reason: String(entry.details.nameDocument ?? '')})
+  await attachEntryDocuments(tx, keys, kind, entry, row, uploads)
+  await syncOfficialName(tx, row, kind, {was: null, is: entry, reason: String(entry.details.nameDocument ?? '')})
   return entry.entryId
 }
 
 /** Corrects an entry. The wrong row is kept as superseded. @throws Refusal not-found, forbidden, invalid, conflict */
-export async function correctEntry(tx: Tx, place: Place, entryId: string, sent: Sent & Reasoned): Promise<void> {
-  const row = await editableOfficial(tx, place)
+export async function correctEntry(tx: Tx, place: EntryTarget, entryId: string, sent: EntrySubmission & Reasoned): Promise<void> {
+  const row = await lockEditableOfficial(tx, place)
   const {kind} = place
-  const isOrdered = await requireByHand(tx.db, tx.ability, {kind, row, entryId, verb: 'correction'})
+  const isOrdered = await assertManualEntryChangeAllowed(tx.db, tx.ability, {kind, row, entryId, verb: 'correction'})
   const {input, version, reason} = sent
-  const before = await holding(tx, place, entryId, version)
-  if (isOrdered) requireAsOrdered(kind, before, input)
+  const before = await requireCurrentEntry(tx, place, entryId, version)
+  if (isOrdered) assertOrderedFieldsUnchanged(kind, before, input)
   await requireNoOverlap(tx, place, input, entryId)
   const after = entryRow(tx, place, input, {deed: 'corrected', reason, version: before.version + 1, entryId})
-  const isSame = JSON.stringify(fieldsOfEntry(before)) === JSON.stringify(fieldsOfEntry(after))
+  const isSame = JSON.stringify(toEntryEventFields(before)) === JSON.stringify(toEntryEventFields(after))
   if (isSame && sent.uploads.length === 0) throw invalid([{field: '', message: {key: 'official.form.nothingChanged'}}])
-  if (!isSame) await replace(tx, before, after)
+  if (!isSame) await replaceEntryRow(tx, before, after)
   tx.record({
-    ...entryEvent('corrected', after, row.unitId),
-    before: fieldsOfEntry(before),
-    after: fieldsOfEntry(after),
-    alert: await guardKin(tx, row, after),
+    ...buildEntryEvent('corrected', after, row.unitId),
+    before: toEntryEventFields(before),
+    after: toEntryEventFields(after),
+    alert: await checkOverseerKinship(tx, row, after),
     reason,
   })
-  await attachAll(tx, sent.keys, kind, after, row, sent.uploads)
-  await followName(tx, row, kind, {was: before, is: isSame ? before : after, reason})
+  await attachEntryDocuments(tx, sent.keys, kind, after, row, sent.uploads)
+  await syncOfficialName(tx, row, kind, {was: before, is: isSame ? before : after, reason})
 }
 
 /** Ends an entry on a day. @throws Refusal not-found, forbidden, invalid, conflict */
 export async function endEntry(
   tx: Tx,
-  place: Place,
+  place: EntryTarget,
   entryId: string,
   {validTo, version, reason}: Reasoned & {validTo: Day},
 ): Promise<void> {
-  const row = await editableOfficial(tx, place)
+  const row = await lockEditableOfficial(tx, place)
   const {kind} = place
   if (kind.to === 'none') throw notFound()
-  await requireByHand(tx.db, tx.ability, {kind, row, entryId, verb: 'end'})
-  const before = await holding(tx, place, entryId, version)
+  await assertManualEntryChangeAllowed(tx.db, tx.ability, {kind, row, entryId, verb: 'end'})
+  const before = await requireCurrentEntry(tx, place, entryId, version)
   if (validTo < (before.validFrom ?? row.birthDate)) throw invalidField('validTo', 'entry.problem.backward')
   const input = {validFrom: before.validFrom, validTo, details: before.details}
   await requireNoOverlap(tx, place, input, entryId)
   const after = entryRow(tx, place, input, {deed: 'ended', reason, version: before.version + 1, entryId})
-  await replace(tx, before, after)
+  await replaceEntryRow(tx, before, after)
   tx.record({
-    ...entryEvent('ended', after, row.unitId),
+    ...buildEntryEvent('ended', after, row.unitId),
     before: {entryKind: kind.name, toDay: before.validTo},
     after: {entryKind: kind.name, toDay: validTo},
     reason,
@@ -145,36 +145,36 @@ export async function endEntry(
  * Removes an entry that was never true. It is kept as superseded, with the reason.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function removeEntry(tx: Tx, place: Place, entryId: string, {version, reason}: Reasoned): Promise<void> {
-  const row = await editableOfficial(tx, place)
-  await requireByHand(tx.db, tx.ability, {kind: place.kind, row, entryId, verb: 'removal'})
-  const before = await holding(tx, place, entryId, version)
+export async function removeEntry(tx: Tx, place: EntryTarget, entryId: string, {version, reason}: Reasoned): Promise<void> {
+  const row = await lockEditableOfficial(tx, place)
+  await assertManualEntryChangeAllowed(tx.db, tx.ability, {kind: place.kind, row, entryId, verb: 'removal'})
+  const before = await requireCurrentEntry(tx, place, entryId, version)
   const by = {at: tx.now, name: tx.actor.name, removed: {reason}}
   if (!(await supersedeEntry(tx.db, before.id, by))) throw conflict('official.form.changedMeanwhile')
   tx.record({
-    ...entryEvent('removed', before, row.unitId),
-    before: fieldsOfEntry(before),
+    ...buildEntryEvent('removed', before, row.unitId),
+    before: toEntryEventFields(before),
     reason,
-    alert: await guardKin(tx, row, before),
+    alert: await checkOverseerKinship(tx, row, before),
   })
-  await followName(tx, row, place.kind, {was: before, is: null, reason})
+  await syncOfficialName(tx, row, place.kind, {was: before, is: null, reason})
 }
 
-async function holding(tx: Tx, {officialId, kind}: Place, entryId: string, version: number): Promise<Entry> {
-  const entry = orNotFound(await entryHolding(tx.db, officialId, kind.name, entryId))
+async function requireCurrentEntry(tx: Tx, {officialId, kind}: EntryTarget, entryId: string, version: number): Promise<PersonnelEntry> {
+  const entry = orNotFound(await findCurrentEntry(tx.db, officialId, kind.name, entryId))
   if (entry.version !== version) throw conflict('official.form.changedMeanwhile')
   return entry
 }
 
-async function replace(tx: Tx, before: Entry, after: Entry): Promise<void> {
+async function replaceEntryRow(tx: Tx, before: PersonnelEntry, after: PersonnelEntry): Promise<void> {
   if (!(await supersedeEntry(tx.db, before.id, {at: tx.now, name: tx.actor.name})))
     throw conflict('official.form.changedMeanwhile')
   await insertEntry(tx.db, after)
 }
 
-type Revision = Pick<Entry, 'deed' | 'reason' | 'version' | 'entryId'>
+type Revision = Pick<PersonnelEntry, 'deed' | 'reason' | 'version' | 'entryId'>
 
-const entryRow = (tx: Tx, {officialId, kind}: Place, input: EntryInput, revision: Revision): Entry => ({
+const entryRow = (tx: Tx, {officialId, kind}: EntryTarget, input: EntryInput, revision: Revision): PersonnelEntry => ({
   id: newId(),
   officialId,
   kind: kind.name,
@@ -191,13 +191,13 @@ const entryRow = (tx: Tx, {officialId, kind}: Place, input: EntryInput, revision
  * Checks that an entry of an exclusive type, such as a contract, overlaps no other entry of that type.
  * @throws Refusal invalid on `validFrom`.
  */
-async function requireNoOverlap(tx: Tx, {officialId, kind}: Place, input: EntryInput, but: string | null) {
+async function requireNoOverlap(tx: Tx, {officialId, kind}: EntryTarget, input: EntryInput, exceptEntryId: string | null) {
   if (!kind.exclusive) return
-  const others = await entriesOf(tx.db, officialId, [kind.name])
+  const others = await listOfficialEntries(tx.db, officialId, [kind.name])
   const other = others.find(
     ({entryId, supersededAt, validFrom, validTo}) =>
       supersededAt === null &&
-      entryId !== but &&
+      entryId !== exceptEntryId &&
       (validFrom ?? '') <= (input.validTo ?? '9') &&
       (validTo ?? '9') >= (input.validFrom ?? ''),
   )
@@ -206,22 +206,22 @@ async function requireNoOverlap(tx: Tx, {officialId, kind}: Place, input: EntryI
 }
 
 /** Updates the official's current name if changing a name entry from `was` to `is` results in a different name. */
-async function followName(tx: Tx, row: OfficialRow, kind: EntryKind, {was, is, reason}: Deed) {
+async function syncOfficialName(tx: Tx, row: OfficialRow, kind: EntryKind, {was, is, reason}: EntryChange) {
   if (kind.name !== 'name') return
-  const entries = await entriesOf(tx.db, row.id, ['name'])
+  const entries = await listOfficialEntries(tx.db, row.id, ['name'])
   const others = entries.filter(({supersededAt, id}) => supersededAt === null && id !== is?.id)
   const moment = {asOf: tx.today, knownOn: null}
-  const before = nameOn(was ? [...others, {...was, supersededAt: null}] : others, moment, row)
-  const after = nameOn(is ? [...others, is] : others, moment, was ? formerName(was) : row)
+  const before = deriveNameAsOf(was ? [...others, {...was, supersededAt: null}] : others, moment, row)
+  const after = deriveNameAsOf(is ? [...others, is] : others, moment, was ? getNameBeforeChange(was) : row)
   const isChanged = fullName(before) !== fullName(after)
   const name = isChanged ? after : row
-  await officialNamed(tx, row, name, namesSought(entries, tx.today, name), reason)
+  await renameOfficial(tx, row, name, buildFormerNamesSearchText(entries, tx.today, name), reason)
 }
 
-type Deed = {was: Entry | null; is: Entry | null; reason: string}
+type EntryChange = {was: PersonnelEntry | null; is: PersonnelEntry | null; reason: string}
 
 /** Records in an official's audit trail that the user viewed their family data. */
-export async function noteFamilyViewed(tx: Tx, row: OfficialRow): Promise<void> {
+export async function recordFamilyViewed(tx: Tx, row: OfficialRow): Promise<void> {
   tx.require('read', 'OfficialFamily', row)
   tx.record({
     type: 'personnel.family.viewed',

@@ -1,18 +1,18 @@
 // The fields of an entry's forms, which follow from the definition of its kind.
 import {z} from 'zod'
-import {acceptedFiles} from '#lib/file-kinds'
-import {titles} from '#thai'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {personTitles} from '#thai'
 import {field, type Input, plainOptions} from '#web'
-import {approvalKinds} from './entry-files.ts'
+import {entryDocumentTypes} from './entry-files.ts'
 import type {EntryField, EntryKind} from './entry-kind.ts'
 
-const mostHours = 5000
+const maxHours = 5000
 
 /**
  * Wraps the fields that depend on a record's type as one form field, which parses to a list of values keyed by field
  * name.
  */
-export const detailFields = (fields: Readonly<Record<string, field.Field>>) =>
+export const buildDetailRowsField = (fields: Readonly<Record<string, field.Field>>) =>
   field.rows({
     keys: Object.keys(fields),
     fieldsOf: (name) => ({value: fields[name] ?? field.hidden(z.unknown())}),
@@ -21,20 +21,20 @@ export const detailFields = (fields: Readonly<Record<string, field.Field>>) =>
 
 /** The base form fields for every type of entry. `buildEntryKindFields` adapts them to one type. */
 export const entryFields = {
-  details: detailFields({}),
+  details: buildDetailRowsField({}),
   validFrom: field.omissible(field.date()),
   validTo: field.omissible(field.date()),
 }
 export type EntryFormInput = Input<typeof entryFields>
 
-export const documentField = field.files({
+export const entryDocumentField = field.files({
   label: 'entry.document',
   help: 'official.document.help',
-  accept: acceptedFiles([...approvalKinds]),
+  accept: buildAcceptAttribute([...entryDocumentTypes]),
   multiple: false,
 })
 
-export const reasonField = field.textarea(2000, {label: 'official.field.reason', help: 'official.help.reason', rows: 2})
+export const entryReasonField = field.textarea(2000, {label: 'official.field.reason', help: 'official.help.reason', rows: 2})
 
 function detailField(kind: EntryKind, definition: EntryField): field.Field {
   const {name, optional, values = [], suggestions, help, max = 255} = definition
@@ -50,11 +50,11 @@ function detailField(kind: EntryKind, definition: EntryField): field.Field {
       width: 'medium',
       ...(optional && {blank: 'entry.unknown'}),
     })
-  if (definition.kind === 'number') return field.integer(1, mostHours, extras)
+  if (definition.kind === 'number') return field.integer(1, maxHours, extras)
   if (definition.kind === 'money') return field.money({}, extras)
   const text = field.text(max, extras)
   if (!name.endsWith('Title')) return text
-  return field.custom({...extras, kind: 'select', options: plainOptions(titles), width: 'medium'}, text.schema)
+  return field.custom({...extras, kind: 'select', options: plainOptions(personTitles), width: 'medium'}, text.schema)
 }
 
 function dayField(kind: EntryKind, name: 'validFrom' | 'validTo', rule: EntryKind['from']) {
@@ -62,8 +62,8 @@ function dayField(kind: EntryKind, name: 'validFrom' | 'validTo', rule: EntryKin
   return rule === 'none' ? null : field.date({label, optional: rule === 'optional'})
 }
 
-export const fieldsOfKind = (kind: EntryKind) => ({
-  details: detailFields(Object.fromEntries(kind.fields.map((each) => [each.name, detailField(kind, each)]))),
+export const buildEntryKindFields = (kind: EntryKind) => ({
+  details: buildDetailRowsField(Object.fromEntries(kind.fields.map((each) => [each.name, detailField(kind, each)]))),
   validFrom: dayField(kind, 'validFrom', kind.from),
   validTo: dayField(kind, 'validTo', kind.to),
 })

@@ -1,26 +1,26 @@
 import type {Translate} from '#core'
-import type {ShownFile} from '#services/files'
+import type {FileView} from '#services/files'
 import {type Day, formatBaht, formatDay, fullName} from '#thai'
 import {pageHead} from '#web'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {type Entry, entriesOn, entriesPath, type Moment} from './entry.ts'
+import {type PersonnelEntry, listEntriesAsOf, entriesPath, type RegisterMoment} from './entry.ts'
 import {type EntryKind, entryKinds} from './entry-kind.ts'
 import type {EntryVerb} from './entry-ordered.ts'
-import {besideOf, daysOf, describeEntry, type Locale, stateOf, whatOf} from './entry-summary.ts'
+import {formatEntryDetails, formatEntryDates, describeEntry, type Locale, buildEntryStatusBadge, formatEntryTitle} from './entry-summary.ts'
 
-export const above = (row: OfficialRow, t: Translate) => [
+export const buildPersonnelFileCrumbs = (row: OfficialRow, t: Translate) => [
   {label: t('official.many'), href: officialsPath},
   {label: fullName(row), href: officialPath(row.id)},
 ]
 
 const verbLabels = {correction: 'entry.correct', end: 'entry.end', removal: 'entry.remove'}
 
-type KindRead = {
+type EntriesPageData = {
   row: OfficialRow
   kind: EntryKind
-  entries: readonly Entry[]
-  files: ReadonlyMap<string, ShownFile[]>
+  entries: readonly PersonnelEntry[]
+  files: ReadonlyMap<string, FileView[]>
   keeps: boolean
   /** The entries that an order wrote, and what the reader may still do with them. */
   ordered: {ids: ReadonlySet<string>; verbs: readonly EntryVerb[]}
@@ -28,11 +28,11 @@ type KindRead = {
 }
 
 /** `GET /personnel/officials/:id/entries/:kind`: all entries of one kind, including corrected ones. */
-export function entriesPage({row, kind, entries, files, keeps, ordered, today}: KindRead, locale: Locale) {
+export function entriesPage({row, kind, entries, files, keeps, ordered, today}: EntriesPageData, locale: Locale) {
   const {t} = locale
   const title = t(`entry.kind.${kind.name}.title`)
   const path = entriesPath(row.id, kind)
-  const holding = entriesOn(entries, kind, {asOf: today, knownOn: null}, true)
+  const holding = listEntriesAsOf(entries, kind, {asOf: today, knownOn: null}, true)
   const gone = entries.filter(({removed, supersededAt}) => removed === 1 || supersededAt !== null)
   const items = holding.map(({entry, state}) => {
     const place = `${path}/${entry.entryId}`
@@ -41,15 +41,15 @@ export function entriesPage({row, kind, entries, files, keeps, ordered, today}: 
     const usual: EntryVerb[] = isOpenEnded ? ['correction', 'end', 'removal'] : ['correction', 'removal']
     const verbs = isOrdered ? ordered.verbs : usual
     return {
-      ...shown(kind, entry, locale),
+      ...buildEntryView(kind, entry, locale),
       id: entry.entryId,
-      state: stateOf(kind, state, locale),
+      state: buildEntryStatusBadge(kind, state, locale),
       recorded: t('entry.recorded', {at: entry.recordedAt, name: entry.recordedByName}),
       reason: entry.reason,
       files: files.get(entry.entryId) ?? [],
       earlier: gone
         .filter(({entryId}) => entryId === entry.entryId)
-        .map((each) => earlierOf(kind, each, locale))
+        .map((each) => buildSupersededView(kind, each, locale))
         .reverse(),
       ordered: isOrdered,
       verbs: keeps ? verbs.map((verb) => ({label: t(verbLabels[verb]), href: `${place}/${verb}`})) : [],
@@ -58,10 +58,10 @@ export function entriesPage({row, kind, entries, files, keeps, ordered, today}: 
   const threads = new Set(holding.map(({entry}) => entry.entryId))
   const removed = gone.filter(({entryId, removed}) => removed === 1 && !threads.has(entryId))
   return {
-    ...pageHead(title, ...above(row, t)),
+    ...pageHead(title, ...buildPersonnelFileCrumbs(row, t)),
     lead: t(`entry.kind.${kind.name}.lead`),
     items,
-    removed: removed.map((each) => earlierOf(kind, each, locale)).reverse(),
+    removed: removed.map((each) => buildSupersededView(kind, each, locale)).reverse(),
     next: null,
     total: items.length,
     add: keeps && (kind.of === undefined || kind.of === row.personnelType) ? `${path}/new` : null,
@@ -73,17 +73,17 @@ export function entriesPage({row, kind, entries, files, keeps, ordered, today}: 
   }
 }
 
-const shown = (kind: EntryKind, entry: Entry, locale: Locale) => ({
-  what: whatOf(kind, entry, locale),
-  beside: besideOf(kind, entry, locale),
-  days: daysOf(entry, locale),
+const buildEntryView = (kind: EntryKind, entry: PersonnelEntry, locale: Locale) => ({
+  what: formatEntryTitle(kind, entry, locale),
+  beside: formatEntryDetails(kind, entry, locale),
+  days: formatEntryDates(entry, locale),
   from: entry.validFrom,
   to: entry.validTo,
   values: entry.details,
 })
 
-const earlierOf = (kind: EntryKind, entry: Entry, locale: Locale) => ({
-  ...shown(kind, entry, locale),
+const buildSupersededView = (kind: EntryKind, entry: PersonnelEntry, locale: Locale) => ({
+  ...buildEntryView(kind, entry, locale),
   note: locale.t(entry.removed === 1 ? 'entry.removedNote' : 'entry.supersededNote', {
     at: entry.supersededAt ?? '',
     name: entry.supersededByName ?? '',
@@ -92,7 +92,7 @@ const earlierOf = (kind: EntryKind, entry: Entry, locale: Locale) => ({
 })
 
 /** The values of an entry as its form shows them. */
-export function storedValues(kind: EntryKind, {details, validFrom, validTo}: Entry, {lang}: Locale) {
+export function buildEntryFormValues(kind: EntryKind, {details, validFrom, validTo}: PersonnelEntry, {lang}: Locale) {
   const day = (value: Day | null) => (value === null ? '' : formatDay(value, lang, 'numeric'))
   const typed = kind.fields.map(({name, kind: how}): [string, string] => {
     const value = details[name] ?? null
@@ -105,21 +105,21 @@ export function storedValues(kind: EntryKind, {details, validFrom, validTo}: Ent
  * The input for the entry cards on a personnel file's page: one card for each type that has entries, and links to add
  * more.
  */
-type Cards = {
+type EntryCardsInput = {
   row: OfficialRow
-  entries: readonly Entry[]
-  moment: Moment
+  entries: readonly PersonnelEntry[]
+  moment: RegisterMoment
   /** Whether the page shows a past day. Then nothing can be added, and there are no links to today's entries. */
   past: boolean
   mayKeep(kind: EntryKind): boolean
   mayRead(kind: EntryKind): boolean
 }
 
-const learning = new Set(['education', 'training', 'licence'])
+const learningKinds = new Set(['education', 'training', 'licence'])
 
-export function entryCards({row, entries, moment, past}: Cards, locale: Locale) {
+export function entryCards({row, entries, moment, past}: EntryCardsInput, locale: Locale) {
   return entryKinds.flatMap((kind) => {
-    const shown = entriesOn(
+    const shown = listEntriesAsOf(
       entries.filter((entry) => entry.kind === kind.name),
       kind,
       moment,
@@ -129,13 +129,13 @@ export function entryCards({row, entries, moment, past}: Cards, locale: Locale) 
     return [
       {
         kind: kind.name,
-        tab: learning.has(kind.name) ? 'learning' : 'entries',
+        tab: learningKinds.has(kind.name) ? 'learning' : 'entries',
         title: locale.t(`entry.kind.${kind.name}.title`),
         href: past ? null : entriesPath(row.id, kind),
         rows: shown.map(({entry, state}) => ({
           id: entry.entryId,
           ...describeEntry(kind, entry, locale),
-          state: stateOf(kind, state, locale),
+          state: buildEntryStatusBadge(kind, state, locale),
           from: entry.validFrom,
           to: entry.validTo,
           values: entry.details,
@@ -146,7 +146,7 @@ export function entryCards({row, entries, moment, past}: Cards, locale: Locale) 
 }
 
 /** The links to add entries, and those to confidential kinds, which are shown only on their own page. */
-export function entryMenu({row, past, mayKeep, mayRead}: Cards, {t}: Locale) {
+export function entryMenu({row, past, mayKeep, mayRead}: EntryCardsInput, {t}: Locale) {
   if (past) return {adds: [], narrow: []}
   const pathOf = (kind: EntryKind) => entriesPath(row.id, kind)
   return {

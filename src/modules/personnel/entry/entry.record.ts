@@ -1,11 +1,11 @@
 // The record types of personnel file entries. A user who may read an entry may also read its events.
 import {type Ability, can, canSome, type RecordKind, translator} from '#core'
 import {documentsField} from '../abilities.ts'
-import {kindsOfEntries, ownerOfEntry, visibleEntryIds, visibleFamilyIds} from './entry.store.ts'
+import {loadEntryKindsById, findEntryOwner, visibleEntryIds, visibleFamilyIds} from './entry.store.ts'
 
 const names: RecordKind['names'] = async (db, ids, lang) => {
   const t = translator(lang)
-  const kinds = await kindsOfEntries(db, ids)
+  const kinds = await loadEntryKindsById(db, ids)
   return new Map([...kinds].map(([id, kind]) => [id, t(`entry.kind.${kind}.one`)]))
 }
 
@@ -13,7 +13,7 @@ const names: RecordKind['names'] = async (db, ids, lang) => {
  * Returns true if an entry's attachments must be hidden from the user. Most need access to the whole file, because a
  * contract shows the pay, and a diploma or name change certificate shows the national ID and birth date.
  */
-export const hidesDocuments = (ability: Ability, kind: string, official: {id: string; unitId: string}): boolean =>
+export const shouldHideEntryDocuments = (ability: Ability, kind: string, official: {id: string; unitId: string}): boolean =>
   !['training', 'decoration', 'appraisal'].includes(kind) && !can(ability, 'read', 'Official', official, documentsField)
 
 const entry: RecordKind = {
@@ -22,8 +22,8 @@ const entry: RecordKind = {
   names,
   confidential: true,
   async hidesFiles({db}, ability, id) {
-    const owner = await ownerOfEntry(db, id)
-    return !owner || hidesDocuments(ability, owner.kind, owner)
+    const owner = await findEntryOwner(db, id)
+    return !owner || shouldHideEntryDocuments(ability, owner.kind, owner)
   },
 }
 

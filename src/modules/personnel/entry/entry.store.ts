@@ -3,28 +3,28 @@ import {type Ability, cachedQuery, inBatches, insertMany, type Reader, readInBat
 import {readJson} from '#lib'
 import {type Day, endOfTime} from '#thai'
 import type {EntryTable} from '../tables.ts'
-import type {Details, Entry} from './entry.ts'
-import {entryKind, entryKinds} from './entry-kind.ts'
+import type {EntryDetails, PersonnelEntry} from './entry.ts'
+import {findEntryKind, entryKinds} from './entry-kind.ts'
 
-const read = (row: EntryTable): Entry => ({...row, details: readJson<Details>(row.details)})
+const parseEntryRow = (row: EntryTable): PersonnelEntry => ({...row, details: readJson<EntryDetails>(row.details)})
 
 /**
  * Lists an official's entries of the given types that start by `until`, in recording order and including superseded
  * rows. Later name changes are included too, because they reveal the earlier name. The caller must check which types
  * the user may see.
  */
-export async function entriesOf(
+export async function listOfficialEntries(
   db: Reader,
   officialId: string,
   kinds: readonly string[],
   until: Day = endOfTime,
-): Promise<Entry[]> {
+): Promise<PersonnelEntry[]> {
   if (kinds.length === 0) return []
-  const rows = await entriesBegun(db, {officialId, until})
-  const erased = rows.flatMap(({kind, removed, entryId}) => (removed === 1 && entryKind(kind)?.erased ? [entryId] : []))
+  const rows = await queryStartedEntries(db, {officialId, until})
+  const erased = rows.flatMap(({kind, removed, entryId}) => (removed === 1 && findEntryKind(kind)?.erased ? [entryId] : []))
   return rows
     .filter(({kind, entryId}) => kinds.includes(kind) && !erased.includes(entryId))
-    .map(read)
+    .map(parseEntryRow)
     .sort((a, b) => (a.id < b.id ? -1 : 1))
 }
 
@@ -32,7 +32,7 @@ export async function entriesOf(
  * Loads an official's entries of all types, because an official has so few that this is faster than filtering by type
  * in SQL.
  */
-const entriesBegun = cachedQuery((db: Reader, {officialId, until}: {officialId: string; until: Day}) =>
+const queryStartedEntries = cachedQuery((db: Reader, {officialId, until}: {officialId: string; until: Day}) =>
   db
     .selectFrom('officialEntry')
     .selectAll()
@@ -41,10 +41,10 @@ const entriesBegun = cachedQuery((db: Reader, {officialId, until}: {officialId: 
 )
 
 /** The valid contracts of each of these officials, in order of their days. */
-export const contractsOf = (db: Reader, officialIds: string[]) => entriesOfKind(db, officialIds, 'contract')
+export const loadContractEntries = (db: Reader, officialIds: string[]) => loadValidEntriesByOfficial(db, officialIds, 'contract')
 
 /** Loads the valid entries of one type for these officials, grouped by official ID and sorted by start date. */
-export async function entriesOfKind(db: Reader, officialIds: string[], kind: string): Promise<Map<string, Entry[]>> {
+export async function loadValidEntriesByOfficial(db: Reader, officialIds: string[], kind: string): Promise<Map<string, PersonnelEntry[]>> {
   const rows = await readInBatches(officialIds, (batch) =>
     db
       .selectFrom('officialEntry')
@@ -54,16 +54,16 @@ export async function entriesOfKind(db: Reader, officialIds: string[], kind: str
       .where('supersededAt', 'is', null)
       .orderBy('validFrom'),
   )
-  return Map.groupBy(rows.map(read), ({officialId}) => officialId)
+  return Map.groupBy(rows.map(parseEntryRow), ({officialId}) => officialId)
 }
 
 /** The valid entries of one kind that begin on a day, for all these officials. */
-export async function entriesOfDay(
+export async function listEntriesStartingOn(
   db: Reader,
   officialIds: string[],
   kind: string,
   validFrom: string,
-): Promise<Entry[]> {
+): Promise<PersonnelEntry[]> {
   const rows = await readInBatches(officialIds, (batch) =>
     db
       .selectFrom('officialEntry')
@@ -73,16 +73,16 @@ export async function entriesOfDay(
       .where('validFrom', '=', validFrom)
       .where('supersededAt', 'is', null),
   )
-  return rows.map(read)
+  return rows.map(parseEntryRow)
 }
 
 /** The valid row of an entry of one official. */
-export async function entryHolding(
+export async function findCurrentEntry(
   db: Reader,
   officialId: string,
   kind: string,
   entryId: string,
-): Promise<Entry | undefined> {
+): Promise<PersonnelEntry | undefined> {
   const row = await db
     .selectFrom('officialEntry')
     .selectAll()
@@ -91,7 +91,7 @@ export async function entryHolding(
     .where('kind', '=', kind)
     .where('supersededAt', 'is', null)
     .executeTakeFirst()
-  return row && read(row)
+  return row && parseEntryRow(row)
 }
 
 /** Returns those of the given entry IDs that still have a valid row. */
@@ -103,7 +103,7 @@ export async function validEntryIds(db: Reader, entryIds: string[]): Promise<Set
 }
 
 /** Returns those of the given entry IDs that an order wrote. Such an entry has the same ID as the order's line. */
-export async function orderedEntryIds(db: Reader, entryIds: string[]): Promise<Set<string>> {
+export async function findEntryIdsWrittenByOrders(db: Reader, entryIds: string[]): Promise<Set<string>> {
   const lines = db
     .selectFrom('personnelOrderLine')
     .select('id')
@@ -111,7 +111,7 @@ export async function orderedEntryIds(db: Reader, entryIds: string[]): Promise<S
   return new Set((await lines.execute()).map(({id}) => id))
 }
 
-export const insertEntry = (db: Writer, {details, ...row}: Entry) =>
+export const insertEntry = (db: Writer, {details, ...row}: PersonnelEntry) =>
   db
     .insertInto('officialEntry')
     .values({...row, details: JSON.stringify(details)})
@@ -121,7 +121,7 @@ export const insertEntry = (db: Writer, {details, ...row}: Entry) =>
  * Inserts entries with predetermined IDs, such as those of an order. An entry that was withdrawn for correction
  * continues with its next version number.
  */
-export const insertOrdered = (db: Writer, rows: EntryTable[]) =>
+export const insertEntryVersions = (db: Writer, rows: EntryTable[]) =>
   inBatches(rows, async (batch) => {
     const ids = batch.map(({entryId}) => entryId)
     const earlier = await db
@@ -194,7 +194,7 @@ export const visibleFamilyIds = (db: Reader, ability: Ability) =>
     .where(visible(ability, 'read', 'OfficialFamily', 'official'))
 
 /** Loads the type of each entry, by entry ID. The audit trail uses the type as the entry's name. */
-export async function kindsOfEntries(db: Reader, ids: string[]): Promise<Map<string, string>> {
+export async function loadEntryKindsById(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await readInBatches(ids, (batch) =>
     db.selectFrom('officialEntry').select(['entryId', 'kind']).where('entryId', 'in', batch).where('version', '=', 1),
   )
@@ -202,14 +202,14 @@ export async function kindsOfEntries(db: Reader, ids: string[]): Promise<Map<str
 }
 
 /** Loads the name change entries of these officials, including superseded rows, grouped by official ID and unsorted. */
-export async function nameEntriesOf(db: Reader, officialIds: string[]): Promise<Map<string, Entry[]>> {
+export async function loadNameChangeEntries(db: Reader, officialIds: string[]): Promise<Map<string, PersonnelEntry[]>> {
   const rows = await readInBatches(officialIds, (batch) =>
     db.selectFrom('officialEntry').selectAll().where('officialId', 'in', batch).where('kind', '=', 'name'),
   )
-  return Map.groupBy(rows.map(read), ({officialId}) => officialId)
+  return Map.groupBy(rows.map(parseEntryRow), ({officialId}) => officialId)
 }
 
-export const ownerOfEntry = (db: Reader, entryId: string) =>
+export const findEntryOwner = (db: Reader, entryId: string) =>
   db
     .selectFrom('officialEntry')
     .innerJoin('official', 'official.id', 'officialEntry.officialId')

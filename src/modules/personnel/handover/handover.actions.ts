@@ -2,31 +2,31 @@
 // transferred by its own module's action, with the permissions of the user who agreed.
 import {type Caller, type Deps, type EventExtras, type Tx, transact, translator} from '#core'
 import {conflict, invalid, type Message, newId, type Problem, Refusal} from '#lib'
-import {isOfOneRecord} from '#services/accounts'
-import type {Holder, ResponsibilityKind} from '#services/handover'
+import {isSingleRecordRole} from '#services/accounts'
+import type {ResponsibilityHolder, ResponsibilityKind} from '#services/handover'
 import {addDays, type Day} from '#thai'
 import {rowField} from '#web'
-import {comingLines, readTimeline} from '../departure/departure.store.ts'
-import {isOutOn} from '../departure/departure.ts'
-import {takeEffect} from '../official/forthcoming/index.ts'
+import {selectPendingOrderLines, loadServiceTimeline} from '../departure/departure.store.ts'
+import {isOutOfServiceOn} from '../departure/departure.ts'
+import {applyDueOfficialChanges} from '../official/forthcoming/index.ts'
 import {lockOfficials} from '../official/official-batch.store.ts'
-import {applyOrder, HeldUp} from '../order/effect/effect.actions.ts'
-import {type Choice, type HandoverInput, type ReturnInput, readChoices} from './handover.fields.ts'
+import {applyOrder, OrderBlockedError} from '../order/effect/effect.actions.ts'
+import {type HandoverChoice, type HandoverInput, type HandBackInput, resolveHandoverChoices} from './handover.fields.ts'
 import {
   type Handover,
   type HandoverView,
-  holderOf,
-  keyOf,
-  notBefore,
-  type Person,
-  peopleConcerned,
-  type Row,
-  seenBy,
-  versionOf,
-  whoAgreed,
+  findResponsibilityHolder,
+  hashResponsibilityKey,
+  clampToTodayOrLater,
+  type HandoverUser,
+  listHandoverUsers,
+  type HandoverRow,
+  buildHandoverView,
+  calculateHandoverVersion,
+  findAgreeingCaller,
 } from './handover.read.ts'
-import {successions, successionsOf} from './handover.store.ts'
-import {handoverPath, noticeDays, type Succession} from './handover.ts'
+import {successions, selectSuccessions} from './handover.store.ts'
+import {handoverPath, handoverNoticeDays, type Succession} from './handover.ts'
 
 const thai = translator('th')
 
@@ -34,25 +34,25 @@ const thai = translator('th')
  * Builds the audit event details of a succession. A secret responsibility gets a random subject id, so that the event
  * appears in no official's history.
  */
-export const eventOf = ({kinds, from}: Handover, {kind, secret}: Pick<Succession, 'kind' | 'secret'>): EventExtras =>
+export const buildSuccessionEvent = ({kinds, from}: Handover, {kind, secret}: Pick<Succession, 'kind' | 'secret'>): EventExtras =>
   secret ? {subjectId: newId()} : {unitId: from.unitId, after: {work: thai(kinds.get(kind)?.label ?? 'succession.one')}}
 
 /**
  * Returns the message that explains why a transfer was refused.
  * @throws the error itself if it is not a Refusal, or is of kind `busy`
  */
-export function reasonOf(error: unknown): Message {
+export function explainTransferRefusal(error: unknown): Message {
   if (!(error instanceof Refusal) || error.kind === 'busy') throw error
   const message = error.problems[0]?.message ?? error.reason
   // The record's own form offers only eligible people, so an unknown choice means that the successor is not eligible.
   return message.key === 'form.choiceUnknown' ? {key: 'succession.problem.unfit'} : message
 }
 
-export async function passRow(
+export async function transferResponsibility(
   tx: Tx,
   deps: Deps,
-  from: Holder,
-  choice: Pick<Choice, 'to' | 'orderNumber'> & {row: Row},
+  from: ResponsibilityHolder,
+  choice: Pick<HandoverChoice, 'to' | 'orderNumber'> & {row: HandoverRow},
   day: Day,
 ) {
   const {row, to, orderNumber} = choice
@@ -60,29 +60,29 @@ export async function passRow(
   await row.kind.pass?.(tx, {id: row.item.id, from, to, day, reason}, deps)
 }
 
-export const stillHis = async (tx: Tx, deps: Deps, from: Holder, {kind}: Pick<Row, 'kind'>, day: Day) =>
+export const listCurrentResponsibilityIds = async (tx: Tx, deps: Deps, from: ResponsibilityHolder, {kind}: Pick<HandoverRow, 'kind'>, day: Day) =>
   new Set((await kind.of(tx.db, from, day, thai, deps)).map(({id}) => id))
 
 /**
  * Transfers the chosen responsibilities. Continues after a refusal in order to collect all refusals; the caller must
  * then roll back.
  */
-async function passAll(tx: Tx, deps: Deps, from: Holder, choices: readonly Choice[], day: Day) {
-  const refused = new Map<Choice, Message>()
-  const passed = new Set<Choice>()
+async function transferAll(tx: Tx, deps: Deps, from: ResponsibilityHolder, choices: readonly HandoverChoice[], day: Day) {
+  const refused = new Map<HandoverChoice, Message>()
+  const passed = new Set<HandoverChoice>()
   for (const [kind, own] of Map.groupBy(choices, ({row}) => row.kind)) {
     // Transferring an earlier type of responsibility may already have transferred some of these items.
-    const ids = await stillHis(tx, deps, from, {kind}, day)
+    const ids = await listCurrentResponsibilityIds(tx, deps, from, {kind}, day)
     for (const choice of own.filter(({row}) => ids.has(row.item.id)))
-      await passRow(tx, deps, from, choice, day).then(
+      await transferResponsibility(tx, deps, from, choice, day).then(
         () => passed.add(choice),
-        (error) => refused.set(choice, reasonOf(error)),
+        (error) => refused.set(choice, explainTransferRefusal(error)),
       )
   }
   return {refused, passed}
 }
 
-async function rolledBack<T>(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> {
+async function runAndRollBack<T>(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> {
   const rollBack = new Error('only a trial')
   let result!: T
   await transact(deps, {...caller, submission: null}, async (tx) => {
@@ -98,12 +98,12 @@ async function rolledBack<T>(deps: Deps, caller: Caller, act: (tx: Tx) => Promis
  * Applies the successors' pending changes and orders in a dry run, so that they hold the positions they will have on
  * `tx.today`.
  */
-async function letArrive(tx: Tx, choices: readonly Choice[]): Promise<void> {
+async function applySuccessorMoves(tx: Tx, choices: readonly HandoverChoice[]): Promise<void> {
   for (const id of new Set(choices.flatMap(({to}) => to?.officialId ?? []))) {
-    await takeEffect(tx, id)
-    for (const {orderId} of await comingLines(tx.db).where('officialId', '=', id).orderBy('effectiveOn').execute())
+    await applyDueOfficialChanges(tx, id)
+    for (const {orderId} of await selectPendingOrderLines(tx.db).where('officialId', '=', id).orderBy('effectiveOn').execute())
       await applyOrder(tx, orderId).catch((error) => {
-        if (!(error instanceof HeldUp)) throw error
+        if (!(error instanceof OrderBlockedError)) throw error
       })
   }
 }
@@ -112,15 +112,15 @@ async function letArrive(tx: Tx, choices: readonly Choice[]): Promise<void> {
  * Lists the other transfers of the same types that are already agreed for `day` or earlier. They may conflict with
  * `choices`, as when two officials would appraise each other.
  */
-async function agreedBefore(deps: Deps, handover: Handover, choices: readonly Choice[], day: Day) {
-  const agreed: {sender: Caller; choice: Choice}[] = []
+async function listAgreedTransfers(deps: Deps, handover: Handover, choices: readonly HandoverChoice[], day: Day) {
+  const agreed: {sender: Caller; choice: HandoverChoice}[] = []
   for (const row of handover.rows) {
     const {entry, state, item} = row
     const alike = choices.filter((choice) => choice.row.kind === row.kind).map((choice) => choice.row.key)
     if (state !== 'agreed' || !entry || entry.fromDay > day || item.secret) continue
     if (alike.length === 0 || alike.includes(row.key)) continue
-    const sender = await whoAgreed(deps, handover, row, entry)
-    const to = await holderOf(deps.db, entry.successorId ?? '')
+    const sender = await findAgreeingCaller(deps, handover, row, entry)
+    const to = await findResponsibilityHolder(deps.db, entry.successorId ?? '')
     if (sender)
       agreed.push({sender, choice: {row: {...row, mayPass: true}, way: 'pass', to, orderNumber: entry.orderNumber}})
   }
@@ -131,39 +131,39 @@ async function agreedBefore(deps: Deps, handover: Handover, choices: readonly Ch
  * Simulates the handover to find which transfers can be made now and which would be refused on `day`. A transfer of a
  * `dated` type is made now, unless it can only succeed on that date.
  */
-async function tryOut(deps: Deps, caller: Caller, handover: Handover, changes: Choice[], day: Day) {
+async function simulateHandover(deps: Deps, caller: Caller, handover: Handover, changes: HandoverChoice[], day: Day) {
   const {from, today} = handover
   const choices = changes.filter(({row, way}) => row.mayPass && (way === 'pass' || way === 'end'))
-  if (day === today || choices.length === 0) return {atOnce: choices, refused: new Map<Choice, Message>()}
+  if (day === today || choices.length === 0) return {atOnce: choices, refused: new Map<HandoverChoice, Message>()}
   const dated = choices.filter(({row}) => row.kind.dated)
-  const tooEarly = (await rolledBack(deps, caller, (tx) => passAll(tx, deps, from, dated, day))).refused
+  const tooEarly = (await runAndRollBack(deps, caller, (tx) => transferAll(tx, deps, from, dated, day))).refused
   const atOnce = dated.filter((choice) => !tooEarly.has(choice))
   const later = choices.filter((choice) => !atOnce.includes(choice))
-  const agreed = await agreedBefore(deps, handover, changes, day)
-  const {refused} = await rolledBack(deps, caller, async (tx) => {
-    await passAll(tx, deps, from, atOnce, day)
+  const agreed = await listAgreedTransfers(deps, handover, changes, day)
+  const {refused} = await runAndRollBack(deps, caller, async (tx) => {
+    await transferAll(tx, deps, from, atOnce, day)
     const then = {...tx, today: day}
-    await letArrive(then, [...later, ...agreed.map(({choice}) => choice)])
+    await applySuccessorMoves(then, [...later, ...agreed.map(({choice}) => choice)])
     // The senders' permissions were checked when these transfers were confirmed.
     for (const {sender, choice} of agreed)
-      await passAll({...then, ...sender, caller: sender, require() {}}, deps, from, [choice], day)
-    return passAll(then, deps, from, later, day)
+      await transferAll({...then, ...sender, caller: sender, require() {}}, deps, from, [choice], day)
+    return transferAll(then, deps, from, later, day)
   })
   return {atOnce, refused}
 }
 
-function changesNothing({row: {entry, state, mayPass}, way, to, orderNumber}: Choice, hasNewDay: boolean): boolean {
+function changesNothing({row: {entry, state, mayPass}, way, to, orderNumber}: HandoverChoice, hasNewDay: boolean): boolean {
   if (way === 'leave') return !entry
   if (way === 'stay') return state === 'stays'
   if (hasNewDay || entry?.orderNumber !== orderNumber) return false
   return state === (mayPass ? 'agreed' : 'proposed') && entry?.successorId === (to?.officialId ?? null)
 }
 
-function frozenLabel({item}: Row, people: readonly Person[]) {
+function snapshotLabel({item}: HandoverRow, people: readonly HandoverUser[]) {
   if (item.secret) return {secret: 1, label: null, readers: '{}'}
   const readers = people
     .filter(({ability}) => item.mayRead(ability) || item.mayPass(ability))
-    .map(({actor}) => [actor.accountId, actor.grants.flatMap(({id, role}) => (isOfOneRecord(role) ? [] : id))])
+    .map(({actor}) => [actor.accountId, actor.grants.flatMap(({id, role}) => (isSingleRecordRole(role) ? [] : id))])
   return {secret: 0, label: item.label.trim(), readers: JSON.stringify(Object.fromEntries(readers))}
 }
 
@@ -172,23 +172,23 @@ function frozenLabel({item}: Row, people: readonly Person[]) {
  * recorded as proposals. `view` must have been loaded in Thai.
  * @throws Refusal `invalid` with the problems of all rows, or `conflict` if another user has changed the handover
  */
-export async function handOver(deps: Deps, caller: Caller, view: HandoverView, input: HandoverInput, version: number) {
+export async function handOverResponsibilities(deps: Deps, caller: Caller, view: HandoverView, input: HandoverInput, version: number) {
   const {handover} = view
   const {from, today, departure, departures} = handover
   // A handover is never backdated, because the successor is not responsible for what has already happened.
-  const day = notBefore(today, input.fromDay)
-  const {choices: all, problems} = await readChoices(deps.db, view, input, day)
+  const day = clampToTodayOrLater(today, input.fromDay)
+  const {choices: all, problems} = await resolveHandoverChoices(deps.db, view, input, day)
   const choices = all.filter((choice) => !changesNothing(choice, day !== view.day))
-  const trial = await tryOut(deps, caller, handover, choices, day)
-  const people = [caller, ...(await peopleConcerned(deps, from.officialId)).filter((each) => seenBy(handover, each))]
-  const cause = departure ?? departures.find((each) => each.day > today && each.day <= addDays(day, noticeDays))
+  const trial = await simulateHandover(deps, caller, handover, choices, day)
+  const people = [caller, ...(await listHandoverUsers(deps, from.officialId)).filter((each) => buildHandoverView(handover, each))]
+  const cause = departure ?? departures.find((each) => each.day > today && each.day <= addDays(day, handoverNoticeDays))
   await transact(deps, caller, async (tx) => {
     await lockOfficials(tx.db, [from.officialId])
-    if (version !== versionOf(view.rows, await successionsOf(tx.db, from.officialId))) throw conflict('refusal.changed')
-    const {refused, passed} = await passAll(tx, deps, from, trial.atOnce, day)
+    if (version !== calculateHandoverVersion(view.rows, await selectSuccessions(tx.db, from.officialId))) throw conflict('refusal.changed')
+    const {refused, passed} = await transferAll(tx, deps, from, trial.atOnce, day)
     const atRows = [...refused, ...trial.refused].map(([{row}, message]) => ({field: rowField('to', row.key), message}))
     if (problems.length + atRows.length > 0) throw invalid([...problems, ...atRows])
-    function stateOf(choice: Choice): Succession['state'] {
+    function stateOf(choice: HandoverChoice): Succession['state'] {
       if (choice.way === 'stay') return 'stays'
       if (trial.atOnce.includes(choice)) return passed.has(choice) ? 'passed' : 'gone'
       return choice.row.mayPass ? 'agreed' : 'proposed'
@@ -199,7 +199,7 @@ export async function handOver(deps: Deps, caller: Caller, view: HandoverView, i
         officialId: from.officialId,
         kind: row.kindName,
         itemKey: row.key,
-        ...frozenLabel(row, people),
+        ...snapshotLabel(row, people),
         successorId: to?.officialId ?? null,
         successorName: to?.name ?? null,
         fromDay: day,
@@ -209,8 +209,8 @@ export async function handOver(deps: Deps, caller: Caller, view: HandoverView, i
         problem: null,
         recordedBy: String(tx.actor.accountId),
       }
-      if (way === 'leave' && row.entry) await successions.remove(tx, row.entry, 'withdrawn', eventOf(handover, next))
-      else await successions.put(tx, row.entry, next, next.state, eventOf(handover, next))
+      if (way === 'leave' && row.entry) await successions.remove(tx, row.entry, 'withdrawn', buildSuccessionEvent(handover, next))
+      else await successions.put(tx, row.entry, next, next.state, buildSuccessionEvent(handover, next))
     }
     return handoverPath(from.officialId)
   })
@@ -220,9 +220,9 @@ export async function handOver(deps: Deps, caller: Caller, view: HandoverView, i
  * Whether the original holder has the responsibility again. Some items get a new id at every transfer, so labels are
  * compared too.
  */
-const holdsAgain = async (tx: Tx, deps: Deps, from: Holder, kind: ResponsibilityKind, entry: Succession) =>
+const isBackWithHolder = async (tx: Tx, deps: Deps, from: ResponsibilityHolder, kind: ResponsibilityKind, entry: Succession) =>
   (await kind.of(tx.db, from, entry.fromDay, thai, deps)).some(({id, label, continues}) =>
-    continues ? continues(entry.label ?? '') : keyOf(entry.kind, id) === entry.itemKey || label === entry.label,
+    continues ? continues(entry.label ?? '') : hashResponsibilityKey(entry.kind, id) === entry.itemKey || label === entry.label,
   )
 
 /**
@@ -230,25 +230,25 @@ const holdsAgain = async (tx: Tx, deps: Deps, from: Holder, kind: Responsibility
  * rescheduled.
  * @throws Refusal `invalid` with the problems of all rows, or `conflict`
  */
-export async function handBack(tx: Tx, deps: Deps, {handover, undone}: HandoverView, {rows, orderNumber}: ReturnInput) {
+export async function handBackResponsibilities(tx: Tx, deps: Deps, {handover, undone}: HandoverView, {rows, orderNumber}: HandBackInput) {
   const {from, departure} = handover
   const reason = `คืนงานให้ ${from.name}${orderNumber ? ` ตามคำสั่งที่ ${orderNumber}` : ''}`
   await lockOfficials(tx.db, [from.officialId])
-  const timeline = await readTimeline(tx.db, from.officialId, 'expected')
+  const timeline = await loadServiceTimeline(tx.db, from.officialId, 'expected')
   const problems: Problem[] = []
   for (const {entry, kind, item} of undone) {
     const outcome = rows.find(({key}) => key === entry.itemKey)?.outcome
     if (!outcome) continue
     const locked = await successions.locked(tx, entry.id, entry.version)
     const refuse = (message: Message) => problems.push({field: rowField('outcome', entry.itemKey), message})
-    const event = eventOf(handover, entry)
+    const event = buildSuccessionEvent(handover, entry)
     if (outcome === 'keep')
       await successions.change(tx, locked, {departsOn: departure?.day ?? null, orderNumber}, 'upheld', event)
-    else if (isOutOn(timeline, notBefore(tx.today, entry.fromDay))) refuse({key: 'succession.problem.gone'})
+    else if (isOutOfServiceOn(timeline, clampToTodayOrLater(tx.today, entry.fromDay))) refuse({key: 'succession.problem.gone'})
     else {
-      const passing = {from, to: await holderOf(tx.db, entry.successorId ?? ''), day: entry.fromDay, reason}
-      if (item) await kind.back?.pass(tx, {...passing, id: item.id}, deps).catch((error) => refuse(reasonOf(error)))
-      else if (!(await holdsAgain(tx, deps, from, kind, entry)))
+      const passing = {from, to: await findResponsibilityHolder(tx.db, entry.successorId ?? ''), day: entry.fromDay, reason}
+      if (item) await kind.back?.pass(tx, {...passing, id: item.id}, deps).catch((error) => refuse(explainTransferRefusal(error)))
+      else if (!(await isBackWithHolder(tx, deps, from, kind, entry)))
         refuse({key: 'succession.problem.notReturned', values: {name: from.name}})
       await successions.remove(tx, locked, 'returned', event)
     }

@@ -4,48 +4,48 @@ import {type Caller, can, type Deps, type Tx, transact} from '#core'
 import {conflict, type Message, newId} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {addDays, addMonths} from '#thai'
-import {possiblyDeparting, readTimeline, timelines} from '../departure/departure.store.ts'
-import {departuresOf, isOutOn} from '../departure/departure.ts'
+import {listDepartureCandidateIds, loadServiceTimeline, loadServiceTimelines} from '../departure/departure.store.ts'
+import {listOfficialDepartures, isOutOfServiceOn} from '../departure/departure.ts'
 import {lockOfficials} from '../official/official-batch.store.ts'
-import {eventOf, passRow, reasonOf, stillHis} from './handover.actions.ts'
+import {buildSuccessionEvent, transferResponsibility, explainTransferRefusal, listCurrentResponsibilityIds} from './handover.actions.ts'
 import {
   currentDeparture,
   type Handover,
-  holderOf,
-  type Person,
-  peopleConcerned,
-  type Row,
+  findResponsibilityHolder,
+  type HandoverUser,
+  listHandoverUsers,
+  type HandoverRow,
   readHandover,
-  toSettle,
-  whoAgreed,
+  listTransfersToSettle,
+  findAgreeingCaller,
 } from './handover.read.ts'
 import {
-  allNotices,
-  labelledUntil,
-  replaceNotice,
+  selectHandoverNotices,
+  selectLabelledSuccessions,
+  replaceHandoverNotice,
   successions,
-  successionsOf,
-  unfinishedSuccessions,
+  selectSuccessions,
+  selectOfficialsInHandover,
 } from './handover.store.ts'
-import {noticeDays, type Step, type Succession} from './handover.ts'
+import {handoverNoticeDays, type HandoverStep, type Succession} from './handover.ts'
 
 /**
  * Runs `act` in a transaction with the official locked. Does nothing if the succession has changed since it was read.
  */
-const withEntry = (deps: Deps, caller: Caller, entry: Succession, act: (tx: Tx) => Promise<void>) =>
+const withUnchangedSuccession = (deps: Deps, caller: Caller, entry: Succession, act: (tx: Tx) => Promise<void>) =>
   transact(deps, caller, async (tx) => {
     await lockOfficials(tx.db, [entry.officialId])
-    const current = await successionsOf(tx.db, entry.officialId)
+    const current = await selectSuccessions(tx.db, entry.officialId)
     if (current.some(({id, version}) => id === entry.id && version === entry.version)) await act(tx)
   })
 
-const settle = (tx: Tx, handover: Handover, entry: Succession, state: Succession['state'], problem?: Message) =>
+const setSuccessionState = (tx: Tx, handover: Handover, entry: Succession, state: Succession['state'], problem?: Message) =>
   successions.change(
     tx,
     entry,
     {state, problem: problem ? JSON.stringify(problem) : null, ...(state === 'passed' && {fromDay: tx.today})},
     state,
-    eventOf(handover, entry),
+    buildSuccessionEvent(handover, entry),
   )
 
 /**
@@ -55,38 +55,38 @@ const settle = (tx: Tx, handover: Handover, entry: Succession, state: Succession
 async function dropOutdated(deps: Deps, system: Caller, handover: Handover): Promise<void> {
   for (const entry of handover.pending.filter(({kind}) => handover.kinds.has(kind))) {
     if (handover.hasLostCause(entry) && !handover.departure)
-      await withEntry(deps, system, entry, (tx) => successions.remove(tx, entry, 'withdrawn', eventOf(handover, entry)))
+      await withUnchangedSuccession(deps, system, entry, (tx) => successions.remove(tx, entry, 'withdrawn', buildSuccessionEvent(handover, entry)))
     else if (entry.fromDay <= handover.today && !handover.rows.some((row) => row.entry === entry))
-      await withEntry(deps, system, entry, (tx) => settle(tx, handover, entry, 'gone'))
+      await withUnchangedSuccession(deps, system, entry, (tx) => setSuccessionState(tx, handover, entry, 'gone'))
   }
 }
 
-type Due = {handover: Handover; row: Row; entry: Succession; sender: Caller | null}
+type DueTransfer = {handover: Handover; row: HandoverRow; entry: Succession; sender: Caller | null}
 
-async function passDue(deps: Deps, system: Caller, {handover, row, entry, sender}: Due): Promise<void> {
+async function runDueTransfer(deps: Deps, system: Caller, {handover, row, entry, sender}: DueTransfer): Promise<void> {
   const {from, today} = handover
   const {successorId: id} = entry
   try {
     if (!sender) throw conflict('succession.problem.powerless')
-    await withEntry(deps, sender, entry, async (tx) => {
-      if (!(await stillHis(tx, deps, from, row, today)).has(row.item.id)) return settle(tx, handover, entry, 'gone')
-      if (isOutOn(await readTimeline(tx.db, id, 'expected'), today)) throw conflict('succession.problem.out')
-      await passRow(
+    await withUnchangedSuccession(deps, sender, entry, async (tx) => {
+      if (!(await listCurrentResponsibilityIds(tx, deps, from, row, today)).has(row.item.id)) return setSuccessionState(tx, handover, entry, 'gone')
+      if (isOutOfServiceOn(await loadServiceTimeline(tx.db, id, 'expected'), today)) throw conflict('succession.problem.out')
+      await transferResponsibility(
         tx,
         deps,
         from,
-        {row, orderNumber: entry.orderNumber, to: id ? await holderOf(tx.db, id) : null},
+        {row, orderNumber: entry.orderNumber, to: id ? await findResponsibilityHolder(tx.db, id) : null},
         today,
       )
-      await settle(tx, handover, entry, 'passed')
+      await setSuccessionState(tx, handover, entry, 'passed')
     })
   } catch (error) {
-    const problem = reasonOf(error)
-    await withEntry(deps, system, entry, (tx) => settle(tx, handover, entry, 'failed', problem))
+    const problem = explainTransferRefusal(error)
+    await withUnchangedSuccession(deps, system, entry, (tx) => setSuccessionState(tx, handover, entry, 'failed', problem))
   }
 }
 
-function stepOf(handover: Handover, person: Person): Step | null {
+function findNextStep(handover: Handover, person: HandoverUser): HandoverStep | null {
   const {from, rows, undone, departure, today} = handover
   const {actor, ability} = person
   const follows =
@@ -98,14 +98,14 @@ function stepOf(handover: Handover, person: Person): Step | null {
   if (all.includes('failed')) return 'failed'
   if (own.includes('proposed')) return 'confirm'
   if (departure && all.includes('open')) return 'arrange'
-  if (toSettle(handover, person).length > 0 || (follows && undone.some(({entry}) => !entry.secret))) return 'undone'
+  if (listTransfersToSettle(handover, person).length > 0 || (follows && undone.some(({entry}) => !entry.secret))) return 'undone'
   return all.includes('proposed') ? 'waiting' : null
 }
 
-async function noticeFor(deps: Deps, handover: Handover) {
+async function buildNotice(deps: Deps, handover: Handover) {
   const {from, rows, undone, departure} = handover
-  const people = rows.length + undone.length > 0 ? await peopleConcerned(deps, from.officialId) : []
-  const steps = people.map((person) => [person.actor.accountId, stepOf(handover, person)]).filter(([, step]) => step)
+  const people = rows.length + undone.length > 0 ? await listHandoverUsers(deps, from.officialId) : []
+  const steps = people.map((person) => [person.actor.accountId, findNextStep(handover, person)]).filter(([, step]) => step)
   if (!departure && steps.length === 0) return null
   return {
     officialId: from.officialId,
@@ -120,10 +120,10 @@ async function noticeFor(deps: Deps, handover: Handover) {
  * Recalculates the notice from which the Today page shows the tasks for one official's handover.
  * @returns the official's current handover
  */
-export async function announce(deps: Deps, caller: Caller, officialId: string): Promise<Handover | null> {
+export async function refreshHandoverNotice(deps: Deps, caller: Caller, officialId: string): Promise<Handover | null> {
   const handover = await readHandover(deps, caller, officialId)
-  const notice = handover && (await noticeFor(deps, handover))
-  await transact(deps, caller, (tx) => replaceNotice(tx.db, officialId, notice))
+  const notice = handover && (await buildNotice(deps, handover))
+  await transact(deps, caller, (tx) => replaceHandoverNotice(tx.db, officialId, notice))
   return handover
 }
 
@@ -131,16 +131,16 @@ export async function announce(deps: Deps, caller: Caller, officialId: string): 
  * Lists the officials whose handover notice must be recalculated. Skips officials who left long ago and were found to
  * have no responsibilities.
  */
-async function officialsToAnnounce({db, clock}: Deps): Promise<string[]> {
+async function listOfficialsToRefresh({db, clock}: Deps): Promise<string[]> {
   const today = clock.today()
-  const notices = new Map((await allNotices(db)).map((notice) => [notice.officialId, notice]))
-  const ids = [...new Set([...notices.keys(), ...(await possiblyDeparting(db, today, noticeDays))])]
-  const timelineOf = await timelines(db, ids, 'expected')
+  const notices = new Map((await selectHandoverNotices(db)).map((notice) => [notice.officialId, notice]))
+  const ids = [...new Set([...notices.keys(), ...(await listDepartureCandidateIds(db, today, handoverNoticeDays))])]
+  const timelineOf = await loadServiceTimelines(db, ids, 'expected')
   return ids.filter((id) => {
     const notice = notices.get(id)
-    const {day, isUndated} = currentDeparture(departuresOf(timelineOf(id)), notice, today) ?? {}
+    const {day, isUndated} = currentDeparture(listOfficialDepartures(timelineOf(id)), notice, today) ?? {}
     if (!notice || !day) return Boolean(notice ?? day)
-    const isRecent = !isUndated && day >= addDays(today, -noticeDays)
+    const isRecent = !isUndated && day >= addDays(today, -handoverNoticeDays)
     return day !== notice.departsOn || isRecent || notice.itemKeys !== '[]' || notice.isOpen === 1
   })
 }
@@ -148,8 +148,8 @@ async function officialsToAnnounce({db, clock}: Deps): Promise<string[]> {
 export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
   // Clear labels and failure messages after a year: they quote another record, and disposing of that record does not
   // delete them.
-  for (const entry of await labelledUntil(deps.db, addMonths(deps.clock.today(), -12)))
-    await withEntry(deps, caller, entry, (tx) =>
+  for (const entry of await selectLabelledSuccessions(deps.db, addMonths(deps.clock.today(), -12)))
+    await withUnchangedSuccession(deps, caller, entry, (tx) =>
       successions.change(
         tx,
         entry,
@@ -158,23 +158,23 @@ export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
         entry.secret ? {subjectId: newId()} : {},
       ),
     )
-  const begun = (await unfinishedSuccessions(deps.db, deps.clock.today())).map(({officialId}) => officialId)
-  const due: Due[] = []
+  const begun = (await selectOfficialsInHandover(deps.db, deps.clock.today())).map(({officialId}) => officialId)
+  const due: DueTransfer[] = []
   for (const id of begun) {
     const handover = await readHandover(deps, caller, id)
     if (!handover) continue
     await dropOutdated(deps, caller, handover)
     for (const row of handover.rows)
       if (row.state === 'agreed' && row.entry && row.entry.fromDay <= handover.today)
-        due.push({handover, row, entry: row.entry, sender: await whoAgreed(deps, handover, row, row.entry)})
+        due.push({handover, row, entry: row.entry, sender: await findAgreeingCaller(deps, handover, row, row.entry)})
   }
   // Transfer roles first, so that successors have their roles before their work. The senders' permissions were loaded
   // above, before any role moves.
   due.sort((a, b) => Number(b.entry.kind === 'role') - Number(a.entry.kind === 'role'))
-  for (const each of due) await passDue(deps, caller, each)
-  for (const id of new Set([...begun, ...(await officialsToAnnounce(deps))])) {
+  for (const each of due) await runDueTransfer(deps, caller, each)
+  for (const id of new Set([...begun, ...(await listOfficialsToRefresh(deps))])) {
     if (signal.aborted) return null
-    await announce(deps, caller, id)
+    await refreshHandoverNotice(deps, caller, id)
   }
   // The job result has no counts, because they would include secret responsibilities.
   return {}

@@ -3,29 +3,29 @@
 
 import {type Deps, type Translate, translator} from '#core'
 import {type Message, readJson} from '#lib'
-import {cell, type DocumentBlock, heading, letterheadOf, memo, officeNames, postOf, text} from '#services/approvals'
+import {documentCell, type DocumentBlock, headingBlock, loadLetterhead, buildMemorandumModel, loadOfficeNames, formatOfficePosition, textBlock} from '#services/approvals'
 import {rewordedBody} from '#services/documents'
-import {readUnitStatus, type Setback} from '#services/handover'
+import {readUnitStatus, type TransferObstacle} from '#services/handover'
 import {addDays, type Day, formatDay} from '#thai'
 import {callout, type FormModel, rowField} from '#web'
-import {officeOver} from '../leave/approver.ts'
-import {holdingOn} from '../official/moment/moment.store.ts'
-import {writtenOrder} from '../order/order.ts'
-import {type HandoverView, mayArrange, type Row, readsLabel} from './handover.read.ts'
-import {orderOn} from './handover.store.ts'
+import {findUnitHeadOffice} from '../leave/approver.ts'
+import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
+import {formatOrderNumber} from '../order/order.ts'
+import {type HandoverView, canArrangeHandover, type HandoverRow, canReadSuccessionLabel} from './handover.read.ts'
+import {findDepartureOrder} from './handover.store.ts'
 import {handoverPath, type Succession} from './handover.ts'
 import {handoverBody} from './handover.wording.ts'
 
 const sections = ['passed', 'agreed', 'waiting', 'proposed', 'refused', 'revoked', 'open', 'stays', 'gone'] as const
 
-function sectionOf(state: Row['state'], isAhead: boolean): (typeof sections)[number] {
+function sectionOf(state: HandoverRow['state'], isAhead: boolean): (typeof sections)[number] {
   if (state === 'failed') return 'open'
   if (state === 'new') return 'stays'
   return state === 'passed' && isAhead ? 'agreed' : state
 }
 
-function linesOf({handover, person, rows, done}: HandoverView, t: Translate) {
-  function statusOf(state: Row['state'], entry: Succession | undefined, setback?: Setback) {
+function buildLines({handover, person, rows, done}: HandoverView, t: Translate) {
+  function statusOf(state: HandoverRow['state'], entry: Succession | undefined, setback?: TransferObstacle) {
     const section = sectionOf(state, !!entry && entry.fromDay > handover.today)
     const plan = section === 'passed' || section === 'agreed' || section === 'proposed' ? entry : undefined
     const values = plan && {name: plan.successorName ?? '', day: plan.fromDay, by: plan.recordedByName}
@@ -56,13 +56,13 @@ function linesOf({handover, person, rows, done}: HandoverView, t: Translate) {
   }))
   const over = done.map((entry) => ({
     kind: t(handover.kinds.get(entry.kind)?.label ?? 'succession.one'),
-    label: readsLabel(entry, person) ? entry.label : null,
+    label: canReadSuccessionLabel(entry, person) ? entry.label : null,
     ...statusOf(entry.state === 'passed' ? 'passed' : 'gone', entry, entry.setback),
   }))
   return {open, over}
 }
 
-const isUndone = ({seesWhole, handover}: HandoverView) => seesWhole && handover.undone.some(({entry}) => !entry.secret)
+const hasOutdatedTransfers = ({seesWhole, handover}: HandoverView) => seesWhole && handover.undone.some(({entry}) => !entry.secret)
 
 /**
  * Prefixes each error in the form's summary with its responsibility, because the fields of all rows have the same
@@ -80,7 +80,7 @@ export function handoverPage(view: HandoverView, form: FormModel, t: Translate) 
   const {fields} = form
   const backOn = view.handover.departure?.until
   const {officialId} = view.handover.from
-  const {open, over} = linesOf(view, t)
+  const {open, over} = buildLines(view, t)
   const rows = open.map((line) => {
     const way = fields[rowField('way', line.key)]
     const to = line.isElsewhere ? undefined : fields[rowField('to', line.key)]
@@ -92,18 +92,18 @@ export function handoverPage(view: HandoverView, form: FormModel, t: Translate) 
     groups: [...Map.groupBy(rows, ({kind}) => kind)].map(([title, rows]) => ({title, rows})),
     done: over,
     hasChoices: rows.some(({way}) => way),
-    undone: isUndone(view) ? callout('attention', null, t('succession.undone')) : null,
+    undone: hasOutdatedTransfers(view) ? callout('attention', null, t('succession.undone')) : null,
     settle: view.undone.length > 0 ? `${handoverPath(officialId)}/return` : null,
     print: view.seesWhole ? `${handoverPath(officialId)}/print` : null,
-    history: mayArrange(view.handover, view.person) ? `/trail?subject=Succession&id=${officialId}` : null,
+    history: canArrangeHandover(view.handover, view.person) ? `/trail?subject=Succession&id=${officialId}` : null,
   }
 }
 
-export function returnPage({undone, person}: HandoverView, form: FormModel, t: Translate) {
+export function handBackPage({undone, person}: HandoverView, form: FormModel, t: Translate) {
   const rows = undone.map(({entry, kind, item}) => ({
     key: entry.itemKey,
     kind: t(kind.label),
-    label: item?.label ?? (readsLabel(entry, person) ? entry.label : null),
+    label: item?.label ?? (canReadSuccessionLabel(entry, person) ? entry.label : null),
     detail: t(entry.successorName ? 'succession.detail.to' : 'succession.detail.end', {
       name: entry.successorName ?? '',
       day: entry.fromDay,
@@ -114,20 +114,20 @@ export function returnPage({undone, person}: HandoverView, form: FormModel, t: T
   return {rows, form: withItemsNamed(form, rows)}
 }
 
-type Line = ReturnType<typeof linesOf>['over'][number]
+type Line = ReturnType<typeof buildLines>['over'][number]
 
 /**
  * Builds one table of responsibilities for each successor and date. Items that the user may not read are only counted
  * by type.
  */
-const tablesOf = (lines: readonly Line[]) =>
+const buildSuccessorTables = (lines: readonly Line[]) =>
   [...Map.groupBy(lines, ({detail}) => detail)].flatMap(([detail, own]): DocumentBlock[] => [
-    ...(detail ? [text(own[0]?.successor ? `ผู้รับมอบ ${detail}` : detail)] : []),
+    ...(detail ? [textBlock(own[0]?.successor ? `ผู้รับมอบ ${detail}` : detail)] : []),
     {
       kind: 'table',
-      head: ['ประเภทงาน', 'รายการ'].map(cell),
+      head: ['ประเภทงาน', 'รายการ'].map(documentCell),
       rows: [...Map.groupBy(own, ({kind, label}, at) => (label ? at : kind)).values()].map((same) =>
-        [same[0]?.kind ?? '', same[0]?.label ?? `${same.length} รายการ`].map(cell),
+        [same[0]?.kind ?? '', same[0]?.label ?? `${same.length} รายการ`].map(documentCell),
       ),
     },
   ])
@@ -136,12 +136,12 @@ const tablesOf = (lines: readonly Line[]) =>
  * Formats the orders that the memorandum cites: the order under which the official leaves, and any orders entered in
  * the form.
  */
-async function ordersCited({db}: Deps, {handover, rows, done}: HandoverView, leftOn: Day | null | undefined) {
-  const order = leftOn ? await orderOn(db, handover.from.officialId, leftOn) : null
+async function formatCitedOrders({db}: Deps, {handover, rows, done}: HandoverView, leftOn: Day | null | undefined) {
+  const order = leftOn ? await findDepartureOrder(db, handover.from.officialId, leftOn) : null
   const entries = [...done, ...rows.map(({entry}) => entry)].filter(
     (entry) => entry && !entry.secret && !handover.hasLostCause(entry),
   )
-  const number = order && writtenOrder(order)
+  const number = order && formatOrderNumber(order)
   const typed = new Set(entries.flatMap((entry) => entry?.orderNumber ?? []).filter((each) => each !== number))
   const dated = order?.orderedOn ? ` ลงวันที่ ${formatDay(order.orderedOn, 'th', 'long')}` : ''
   const own = order ? [`คำสั่ง${order.issuer} ที่ ${number}${dated}`] : []
@@ -152,13 +152,13 @@ async function readLastPosting(deps: Deps, view: HandoverView) {
   const {from, today, departure} = view.handover
   const leftOn = departure?.day ?? view.done.at(-1)?.departsOn
   const lastDay = leftOn && leftOn <= today ? addDays(leftOn, -1) : today
-  const posting = (await holdingOn(deps.db, 'officialPosting', [from.officialId], lastDay)).get(from.officialId)
+  const posting = (await loadDatedRowsInForce(deps.db, 'officialPosting', [from.officialId], lastDay)).get(from.officialId)
   const unitId = String(posting?.unitId ?? from.unitId)
   return {leftOn, posting, unitId}
 }
 
 /** Reads the current status of the long-running duties of the unit that the official leaves. */
-export async function readLeftUnitStatus(deps: Deps, view: HandoverView, t: Translate) {
+export async function readFormerUnitStatus(deps: Deps, view: HandoverView, t: Translate) {
   if (!view.seesWhole) return []
   const {unitId} = await readLastPosting(deps, view)
   return readUnitStatus(deps, deps.db, {unitId, day: view.handover.today, t})
@@ -168,35 +168,35 @@ export async function readLeftUnitStatus(deps: Deps, view: HandoverView, t: Tran
  * Builds the handover memorandum (บันทึกส่งมอบงาน) as of today, on the letterhead of the office that the official
  * leaves. `view` must have been loaded in Thai.
  */
-export async function handoverPaper(deps: Deps, view: HandoverView) {
+export async function buildHandoverMemo(deps: Deps, view: HandoverView) {
   const {from, today, units} = view.handover
-  const {open, over} = linesOf(view, translator('th'))
+  const {open, over} = buildLines(view, translator('th'))
   const lines: Line[] = [...over, ...open.filter(({isSecret}) => !isSecret)]
   const {leftOn, posting, unitId} = await readLastPosting(deps, view)
   const office = units.get(units.get(unitId)?.officeId ?? '')
-  const names = await officeNames(deps, deps.db, office?.id ?? unitId)
+  const names = await loadOfficeNames(deps, deps.db, office?.id ?? unitId)
   const post = String(posting?.positionTitle ?? '')
-  const head = office && units.get(unitId)?.kind !== 'audit-unit' ? postOf(officeOver(office), names) : null
+  const head = office && units.get(unitId)?.kind !== 'audit-unit' ? formatOfficePosition(findUnitHeadOffice(office), names) : null
   const blocks = sections.flatMap((section) => {
     const own = lines.filter((line) => line.section === section)
-    return own[0] ? [heading(own[0].status), ...tablesOf(own)] : []
+    return own[0] ? [headingBlock(own[0].status), ...buildSuccessorTables(own)] : []
   })
-  if (lines.length === 0) blocks.push(text('ไม่มีรายการ'))
+  if (lines.length === 0) blocks.push(textBlock('ไม่มีรายการ'))
   if (view.rows.some(({kindName, state}) => kindName === 'role' && state === 'agreed'))
-    blocks.push(text('บทบาทในระบบที่ต้องมีผู้ยืนยันอีกคนหนึ่ง มีผลเมื่อได้รับการยืนยันแล้ว'))
-  if (isUndone(view)) blocks.push(text('การย้ายหรือการพ้นจากตำแหน่งอันเป็นเหตุแห่งการส่งมอบ ถูกยกเลิกหรือเปลี่ยนวันในภายหลัง'))
-  for (const status of await readLeftUnitStatus(deps, view, translator('th')))
-    blocks.push(heading(status.title), text(status.text))
-  const orders = await ordersCited(deps, view, leftOn)
+    blocks.push(textBlock('บทบาทในระบบที่ต้องมีผู้ยืนยันอีกคนหนึ่ง มีผลเมื่อได้รับการยืนยันแล้ว'))
+  if (hasOutdatedTransfers(view)) blocks.push(textBlock('การย้ายหรือการพ้นจากตำแหน่งอันเป็นเหตุแห่งการส่งมอบ ถูกยกเลิกหรือเปลี่ยนวันในภายหลัง'))
+  for (const status of await readFormerUnitStatus(deps, view, translator('th')))
+    blocks.push(headingBlock(status.title), textBlock(status.text))
+  const orders = await formatCitedOrders(deps, view, leftOn)
   const signing = lines.filter(({section}) => ['passed', 'agreed', 'waiting'].includes(section))
   const {document, wording} = handoverBody(from, {orders, post, blocks})
   return {
-    ...memo({
+    ...buildMemorandumModel({
       title: `บันทึกส่งมอบงานของ ${from.name}`,
       day: today,
       // Heads of offices and auditors address the memorandum to the governor.
-      to: head && !(post && head.startsWith(post)) ? head : postOf('governor', names),
-      from: await letterheadOf(deps, deps.db, unitId),
+      to: head && !(post && head.startsWith(post)) ? head : formatOfficePosition('governor', names),
+      from: await loadLetterhead(deps, deps.db, unitId),
       document: (await rewordedBody(deps.db, wording, from.officialId)) ?? document,
     }),
     back: handoverPath(from.officialId),

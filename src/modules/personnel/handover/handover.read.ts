@@ -1,20 +1,20 @@
 // Loads an official's responsibilities from all modules, with the handover decision on each, and filters them by what a
 // user may see.
 import {crc32} from 'node:zlib'
-import {type Caller, can, type Deps, modulesFor, type Reader, translator} from '#core'
-import {addMs, dayBegan, hashToken, readJson} from '#lib'
-import {actorOfAccount, cachedCaller} from '#services/accounts'
-import type {Holder, Responsibility, ResponsibilityKind, Setback} from '#services/handover'
+import {type Caller, can, type Deps, listEnabledModules, type Reader, translator} from '#core'
+import {addMs, startOfBangkokDay, hashToken, readJson} from '#lib'
+import {findAccountActor, cachedCaller} from '#services/accounts'
+import type {ResponsibilityHolder, Responsibility, ResponsibilityKind, TransferObstacle} from '#services/handover'
 import {addDays, type Day, fullName, type Lang} from '#thai'
-import {readTimeline} from '../departure/departure.store.ts'
-import {type Departure, departuresOf} from '../departure/departure.ts'
+import {loadServiceTimeline} from '../departure/departure.store.ts'
+import {type Departure, listOfficialDepartures} from '../departure/departure.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {accountsConcerned, grantsOnEve, noticeOf, officialWithAccount, successionsOf} from './handover.store.ts'
-import {type HandoverNotice, noticeDays, pendingStates, type Succession} from './handover.ts'
+import {selectHandoverAccounts, selectPreviousDayGrants, findHandoverNotice, officialWithAccount, selectSuccessions} from './handover.store.ts'
+import {type HandoverNotice, handoverNoticeDays, pendingSuccessionStates, type Succession} from './handover.ts'
 
-export type Person = Pick<Caller, 'actor' | 'ability'>
+export type HandoverUser = Pick<Caller, 'actor' | 'ability'>
 
-export type Row = {
+export type HandoverRow = {
   key: string
   kindName: string
   kind: ResponsibilityKind
@@ -30,21 +30,21 @@ export type Row = {
  * A transfer made for a departure that was later cancelled or rescheduled. `item` is set if this type of responsibility
  * can be transferred back.
  */
-type Undone = {entry: Succession; kind: ResponsibilityKind; item: Responsibility | undefined}
+type OutdatedTransfer = {entry: Succession; kind: ResponsibilityKind; item: Responsibility | undefined}
 
 export type Handover = NonNullable<Awaited<ReturnType<typeof readHandover>>>
-export type HandoverView = NonNullable<ReturnType<typeof seenBy>>
+export type HandoverView = NonNullable<ReturnType<typeof buildHandoverView>>
 
-export const notBefore = (today: Day, day: Day | undefined): Day => (day && day > today ? day : today)
+export const clampToTodayOrLater = (today: Day, day: Day | undefined): Day => (day && day > today ? day : today)
 
-export async function holderOf(db: Reader, officialId: string): Promise<(Holder & {unitId: string}) | null> {
+export async function findResponsibilityHolder(db: Reader, officialId: string): Promise<(ResponsibilityHolder & {unitId: string}) | null> {
   const row = await officialWithAccount(db, officialId)
   return row ? {officialId, accountId: row.accountId, name: fullName(row), unitId: row.unitId} : null
 }
 
-export async function peopleConcerned(deps: Deps, officialId: string): Promise<Person[]> {
-  const people: Person[] = []
-  for (const account of await accountsConcerned(deps.db, officialId))
+export async function listHandoverUsers(deps: Deps, officialId: string): Promise<HandoverUser[]> {
+  const people: HandoverUser[] = []
+  for (const account of await selectHandoverAccounts(deps.db, officialId))
     people.push(await cachedCaller(deps, account, deps.clock.today()))
   return people
 }
@@ -53,8 +53,8 @@ export async function peopleConcerned(deps: Deps, officialId: string): Promise<P
  * Loads the responsibility types of the modules. Roles come first, because the checks of other types require the
  * successor to have a role.
  */
-async function kindsFor(deps: Deps, caller: Person) {
-  const byModule = await Promise.all(modulesFor(deps, caller).map((module) => module.responsibilities?.()))
+async function loadResponsibilityKinds(deps: Deps, caller: HandoverUser) {
+  const byModule = await Promise.all(listEnabledModules(deps, caller).map((module) => module.responsibilities?.()))
   const all = byModule.flatMap((kinds) => (kinds ? Object.entries(kinds) : []))
   return new Map(all.sort(([a], [b]) => Number(b === 'role') - Number(a === 'role')))
 }
@@ -68,78 +68,78 @@ export function currentDeparture(all: readonly Departure[], notice: HandoverNoti
   const hasLeftWork = (day: Day) => day === notice?.departsOn && notice.itemKeys !== '[]'
   const known = all
     .filter(
-      ({day, until, isUndated}) => day <= addDays(today, noticeDays) && (!until || !isUndated || hasLeftWork(day)),
+      ({day, until, isUndated}) => day <= addDays(today, handoverNoticeDays) && (!until || !isUndated || hasLeftWork(day)),
     )
     .map((each) => (each.until ? {...each, isFinal: false} : each))
-  const isRemembered = ({day, isFinal}: Departure) => isFinal || day >= addDays(today, -noticeDays) || hasLeftWork(day)
+  const isRemembered = ({day, isFinal}: Departure) => isFinal || day >= addDays(today, -handoverNoticeDays) || hasLeftWork(day)
   return known.find(({day, isFinal}) => isFinal || day >= today) ?? known.findLast(isRemembered)
 }
 
-export const keyOf = (kind: string, id: string) => hashToken(`${kind} ${id}`).slice(0, 16)
+export const hashResponsibilityKey = (kind: string, id: string) => hashToken(`${kind} ${id}`).slice(0, 16)
 
 async function withSetback(
   db: Reader,
-  from: Holder,
+  from: ResponsibilityHolder,
   entry: Succession,
   kind?: ResponsibilityKind,
-): Promise<Succession & {setback?: Setback | undefined}> {
+): Promise<Succession & {setback?: TransferObstacle | undefined}> {
   if (!kind?.setbacks || entry.state !== 'passed' || !entry.successorId) return entry
-  const to = await holderOf(db, entry.successorId)
+  const to = await findResponsibilityHolder(db, entry.successorId)
   const all = to ? await kind.setbacks(db, from, to, entry.fromDay) : []
-  return {...entry, setback: all.find(({id}) => keyOf(entry.kind, id) === entry.itemKey)?.setback}
+  return {...entry, setback: all.find(({id}) => hashResponsibilityKey(entry.kind, id) === entry.itemKey)?.setback}
 }
 
 /**
  * Loads an official's whole handover without checking permissions. Filter the result with `buildHandoverView` before
  * showing it.
  */
-export async function readHandover(deps: Deps, caller: Person, officialId: string, lang: Lang = 'th') {
+export async function readHandover(deps: Deps, caller: HandoverUser, officialId: string, lang: Lang = 'th') {
   const {db} = deps
   const today = deps.clock.today()
-  const from = await holderOf(db, officialId)
+  const from = await findResponsibilityHolder(db, officialId)
   if (!from) return null
   const [kinds, entries, notice, units] = await Promise.all([
-    kindsFor(deps, caller),
-    successionsOf(db, officialId),
-    noticeOf(db, officialId),
+    loadResponsibilityKinds(deps, caller),
+    selectSuccessions(db, officialId),
+    findHandoverNotice(db, officialId),
     unitDirectory(db),
   ])
-  const departures = departuresOf(await readTimeline(db, officialId, 'expected'))
+  const departures = listOfficialDepartures(await loadServiceTimeline(db, officialId, 'expected'))
   const departure = currentDeparture(departures, notice, today)
   const hasLostCause = ({departsOn}: Succession) => departsOn !== null && !departures.some(({day}) => day === departsOn)
   const hasMoved = departure && !departure.isFinal && departure.day <= today && departure.day === notice?.departsOn
-  function stateOf(key: string, entry: Succession | undefined): Row['state'] {
+  function stateOf(key: string, entry: Succession | undefined): HandoverRow['state'] {
     if (!entry) return hasMoved && !notice?.itemKeys.includes(key) ? 'new' : 'open'
     if (entry.state !== 'stays') return hasLostCause(entry) ? 'failed' : entry.state
     return departure && (departure.isFinal || departure.day !== entry.departsOn) ? 'open' : 'stays'
   }
-  const pending = entries.filter(({state}) => pendingStates.includes(state))
-  const rows: Row[] = []
+  const pending = entries.filter(({state}) => pendingSuccessionStates.includes(state))
+  const rows: HandoverRow[] = []
   for (const [kindName, kind] of kinds) {
     const days = pending.filter((entry) => entry.kind === kindName && !entry.secret).map(({fromDay}) => fromDay)
-    const day = notBefore(today, [departure?.day ?? today, ...days].sort()[0])
+    const day = clampToTodayOrLater(today, [departure?.day ?? today, ...days].sort()[0])
     for (const item of await kind.of(db, from, day, translator(lang), deps)) {
-      const key = keyOf(kindName, item.id)
+      const key = hashResponsibilityKey(kindName, item.id)
       const last = entries.findLast(({itemKey}) => itemKey === key)
       if (last?.state === 'passed' && last.fromDay > day) continue
       const entry = last?.state === 'passed' || last?.state === 'gone' ? undefined : last
       rows.push({key, kindName, kind, item, entry, state: stateOf(key, entry)})
     }
   }
-  const undone: Undone[] = []
+  const undone: OutdatedTransfer[] = []
   for (const entry of new Map(entries.map((each) => [each.itemKey, each])).values()) {
     const kind = kinds.get(entry.kind)
     if (!kind || entry.state !== 'passed' || !hasLostCause(entry)) continue
     if (rows.some(({key}) => key === entry.itemKey)) continue
     const formerItems = await kind.back?.of(db, from, translator(lang))
-    undone.push({entry, kind, item: formerItems?.find(({id}) => keyOf(entry.kind, id) === entry.itemKey)})
+    undone.push({entry, kind, item: formerItems?.find(({id}) => hashResponsibilityKey(entry.kind, id) === entry.itemKey)})
   }
   const over = entries.filter(
     ({kind, itemKey, secret, state}) =>
       kinds.has(kind) && !secret && state !== 'stays' && !rows.some(({key}) => key === itemKey),
   )
   // Successions of an earlier handover are shown only in the audit trail.
-  const since = addDays(departure?.day ?? over.at(-1)?.fromDay ?? today, -noticeDays)
+  const since = addDays(departure?.day ?? over.at(-1)?.fromDay ?? today, -handoverNoticeDays)
   const isCurrent = ({fromDay, departsOn}: Succession) =>
     fromDay >= since || departsOn === (departure?.day ?? over.at(-1)?.departsOn ?? '')
   return {
@@ -162,17 +162,17 @@ export async function readHandover(deps: Deps, caller: Person, officialId: strin
  * Builds the caller for the user who agreed to a transfer, or returns null if that user may no longer make it. A user
  * who leaves on the transfer date acts with the roles of the previous day.
  */
-export async function whoAgreed(deps: Deps, {from, today}: Handover, {item}: Row, {recordedBy, fromDay}: Succession) {
-  const actor = await actorOfAccount(deps.db, recordedBy, today)
+export async function findAgreeingCaller(deps: Deps, {from, today}: Handover, {item}: HandoverRow, {recordedBy, fromDay}: Succession) {
+  const actor = await findAccountActor(deps.db, recordedBy, today)
   if (!actor) return null
   const id = actor.officialId ?? ''
-  const departures = departuresOf(await readTimeline(deps.db, id, 'expected'))
+  const departures = listOfficialDepartures(await loadServiceTimeline(deps.db, id, 'expected'))
   const goes = id === from.officialId || departures.some(({day}) => day === fromDay)
   // The start of the transfer date is counted back from now, because the `TODAY` override shifts dates but not
   // timestamps.
-  const began = addMs(dayBegan(deps.clock.now()), Date.parse(fromDay) - Date.parse(today))
+  const began = addMs(startOfBangkokDay(deps.clock.now()), Date.parse(fromDay) - Date.parse(today))
   for (const each of goes
-    ? [actor, {...actor, grants: await grantsOnEve(deps.db, recordedBy, fromDay, began)}]
+    ? [actor, {...actor, grants: await selectPreviousDayGrants(deps.db, recordedBy, fromDay, began)}]
     : [actor]) {
     const ability = await deps.abilityOf(each)
     if (item.mayPass(ability)) return {actor: each, ability, address: null, requestId: null}
@@ -180,10 +180,10 @@ export async function whoAgreed(deps: Deps, {from, today}: Handover, {item}: Row
   return null
 }
 
-export const mayArrange = ({from}: Handover, {ability}: Person): boolean =>
+export const canArrangeHandover = ({from}: Handover, {ability}: HandoverUser): boolean =>
   can(ability, 'handOver', 'Official', {id: from.officialId, unitId: from.unitId})
 
-export function readsLabel({readers, officialId}: Succession, {actor}: Person): boolean {
+export function canReadSuccessionLabel({readers, officialId}: Succession, {actor}: HandoverUser): boolean {
   const grants = readJson<Record<string, string[]>>(readers)[actor.accountId ?? '']
   return (
     !!grants && (actor.officialId === officialId || grants.every((id) => actor.grants.some((grant) => grant.id === id)))
@@ -194,38 +194,38 @@ export function readsLabel({readers, officialId}: Succession, {actor}: Person): 
  * Lists the transfers for a cancelled or rescheduled departure that the user may reverse or uphold. For a transfer
  * without an `item`, the user only records what was done elsewhere.
  */
-export const toSettle = (handover: Handover, person: Person): Undone[] =>
+export const listTransfersToSettle = (handover: Handover, person: HandoverUser): OutdatedTransfer[] =>
   handover.undone.filter(({entry, item}) => {
     if (item) return item.mayPass(person.ability)
     const {officialId: id, unitId} = handover.from
-    const hasPassedIt = entry.recordedBy === person.actor.accountId && readsLabel(entry, person)
+    const hasPassedIt = entry.recordedBy === person.actor.accountId && canReadSuccessionLabel(entry, person)
     return !entry.secret && (hasPassedIt || can(person.ability, 'correct', 'Official', {id, unitId}))
   })
 
 /** Calculates the form version for optimistic locking. It changes only when a succession of one of `rows` changes. */
-export function versionOf(rows: readonly Row[], entries: readonly Succession[]): number {
+export function calculateHandoverVersion(rows: readonly HandoverRow[], entries: readonly Succession[]): number {
   const own = entries.filter(({itemKey}) => rows.some(({key}) => key === itemKey))
   return 1 + crc32(own.map(({id, version}) => id + version).join())
 }
 
 /** Filters a handover down to what a user may see. Returns null if the user may not open the handover. */
-export function seenBy(handover: Handover, person: Person, hasTask = false) {
+export function buildHandoverView(handover: Handover, person: HandoverUser, hasTask = false) {
   const {ability, actor} = person
   const {from, today, departure, departures} = handover
   const all = handover.rows.map((row) => ({...row, mayPass: row.item.mayPass(ability)}))
   // A user whose only access is to a secret responsibility sees no other rows: a proposal in that user's name would
   // reveal that the secret exists.
   const seesWhole =
-    mayArrange(handover, person) ||
+    canArrangeHandover(handover, person) ||
     all.some(({item, mayPass}) => mayPass && !item.secret) ||
-    handover.done.some((entry) => entry.recordedBy === actor.accountId && readsLabel(entry, person))
+    handover.done.some((entry) => entry.recordedBy === actor.accountId && canReadSuccessionLabel(entry, person))
   const rows = all.filter(({item, mayPass}) => (item.secret ? mayPass : seesWhole))
-  const undone = toSettle(handover, person)
+  const undone = listTransfersToSettle(handover, person)
   if (!seesWhole && !hasTask && rows.length + undone.length === 0) return null
   const planned = rows.filter(({state}) => state === 'proposed' || state === 'agreed')
   const first = planned.find(({mayPass, state}) => mayPass && state === 'proposed') ?? planned[0]
   const readsService = can(ability, 'read', 'Official', {id: from.officialId, unitId: from.unitId}, 'retiresOn')
   const distant = departures.find(({day}) => readsService && day > today && day <= addDays(today, 330))
-  const day = notBefore(today, first?.entry?.fromDay ?? (departure ?? distant)?.day)
+  const day = clampToTodayOrLater(today, first?.entry?.fromDay ?? (departure ?? distant)?.day)
   return {handover, person, seesWhole, rows, undone, done: seesWhole ? handover.done : [], day}
 }

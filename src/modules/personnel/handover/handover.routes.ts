@@ -2,14 +2,14 @@ import {transact} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {showWithSignedCopies} from '#services/documents'
 import type {Lang} from '#thai'
-import {type Ctx, callerOf, type DefinePages, formGroup, rowField, translatorFor} from '#web'
+import {type Ctx, callerWithSubmission, type DefinePages, formGroup, rowField, translatorFor} from '#web'
 import {officialPath} from '../official/official.ts'
-import {handBack, handOver} from './handover.actions.ts'
-import {handoverFields, readChoices, returnFields, returnRows, rowFields, storedValues} from './handover.fields.ts'
-import {announce} from './handover.jobs.ts'
-import {handoverPage, handoverPaper, readLeftUnitStatus, returnPage} from './handover.page.ts'
-import {type HandoverView, mayArrange, readHandover, seenBy, versionOf} from './handover.read.ts'
-import {noticeOf} from './handover.store.ts'
+import {handBackResponsibilities, handOverResponsibilities} from './handover.actions.ts'
+import {handoverFields, resolveHandoverChoices, handBackFields, buildHandBackRowFields, buildHandoverRowFields, loadHandoverFormValues} from './handover.fields.ts'
+import {refreshHandoverNotice} from './handover.jobs.ts'
+import {handoverPage, buildHandoverMemo, readFormerUnitStatus, handBackPage} from './handover.page.ts'
+import {type HandoverView, canArrangeHandover, readHandover, buildHandoverView, calculateHandoverVersion} from './handover.read.ts'
+import {findHandoverNotice} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
 import {editableHandover} from './handover.wording.ts'
 
@@ -18,8 +18,8 @@ export const handoverRoutes: DefinePages = (router, deps) => {
     const handover = orNotFound(await readHandover(deps, caller, String(params.id), lang))
     // Handover tasks are recalculated at night, so a task on the Today page may link here when the user has nothing
     // left to do.
-    const notice = await noticeOf(deps.db, handover.from.officialId)
-    return orNotFound(seenBy(handover, caller, notice?.steps.includes(`"${caller.actor.accountId}"`)))
+    const notice = await findHandoverNotice(deps.db, handover.from.officialId)
+    return orNotFound(buildHandoverView(handover, caller, notice?.steps.includes(`"${caller.actor.accountId}"`)))
   }
   /**
    * Recalculates the handover's tasks on the Today page.
@@ -27,21 +27,21 @@ export const handoverRoutes: DefinePages = (router, deps) => {
    */
   async function announced({state: {caller}}: Ctx, {handover}: HandoverView): Promise<string> {
     const {officialId} = handover.from
-    const after = await announce(deps, caller, officialId)
-    return after && seenBy(after, caller) ? handoverPath(officialId) : '/'
+    const after = await refreshHandoverNotice(deps, caller, officialId)
+    return after && buildHandoverView(after, caller) ? handoverPath(officialId) : '/'
   }
   const form = formGroup<HandoverView>(router, deps, {
     messages: 'succession',
     load: (ctx) => load(ctx, ctx.state.lang),
     above: ({handover, person}) =>
-      mayArrange(handover, person) ? [{label: handover.from.name, href: officialPath(handover.from.officialId)}] : [],
+      canArrangeHandover(handover, person) ? [{label: handover.from.name, href: officialPath(handover.from.officialId)}] : [],
   })
   form('arrange', {
     path: handoverPath(':id'),
     fields: handoverFields,
-    adapt: (view) => ({rows: rowFields(view)}),
-    values: (view) => storedValues(deps.db, view),
-    version: ({rows, handover}) => versionOf(rows, handover.entries),
+    adapt: (view) => ({rows: buildHandoverRowFields(view)}),
+    values: (view) => loadHandoverFormValues(deps.db, view),
+    version: ({rows, handover}) => calculateHandoverVersion(rows, handover.entries),
     page: ({handover}, t) => ({title: t('succession.title', {name: handover.from.name})}),
     view: 'personnel/handover/show',
     async model(view, {page}, ctx) {
@@ -49,32 +49,32 @@ export const handoverRoutes: DefinePages = (router, deps) => {
       return {
         ...plain,
         ...handoverPage(view, plain.form, translatorFor(ctx)),
-        unitStatus: await readLeftUnitStatus(deps, view, translatorFor(ctx)),
+        unitStatus: await readFormerUnitStatus(deps, view, translatorFor(ctx)),
       }
     },
     // If the date is valid, `handle` reports unknown successor names together with the problems of the other rows.
-    check: async (input, view) => (input.fromDay ? [] : (await readChoices(deps.db, view, input, view.day)).problems),
+    check: async (input, view) => (input.fromDay ? [] : (await resolveHandoverChoices(deps.db, view, input, view.day)).problems),
     async handle(view, input, {ctx, version}): Promise<string> {
       const {lang} = ctx.state
-      await handOver(deps, callerOf(ctx), lang === 'th' ? view : await load(ctx, 'th'), input, version)
+      await handOverResponsibilities(deps, callerWithSubmission(ctx), lang === 'th' ? view : await load(ctx, 'th'), input, version)
       return announced(ctx, view)
     },
     redirect: (location) => location,
   })
   form('return', {
     path: `${handoverPath(':id')}/return`,
-    fields: returnFields,
-    adapt: (view) => ({rows: returnRows(view)}),
+    fields: handBackFields,
+    adapt: (view) => ({rows: buildHandBackRowFields(view)}),
     values: ({undone}) =>
       Object.fromEntries(undone.map(({entry, item}) => [rowField('outcome', entry.itemKey), item ? 'back' : null])),
     lead: ({handover}) => ({name: handover.from.name}),
     view: 'personnel/handover/return',
     async model(view, {page}, ctx) {
       const plain = await page()
-      return {...plain, ...returnPage(view, plain.form, translatorFor(ctx))}
+      return {...plain, ...handBackPage(view, plain.form, translatorFor(ctx))}
     },
     async handle(view, input, {ctx}): Promise<string> {
-      await transact(deps, callerOf(ctx), (tx) => handBack(tx, deps, view, input))
+      await transact(deps, callerWithSubmission(ctx), (tx) => handBackResponsibilities(tx, deps, view, input))
       return announced(ctx, view)
     },
     redirect: (location) => location,
@@ -82,7 +82,7 @@ export const handoverRoutes: DefinePages = (router, deps) => {
   router.get(`${handoverPath(':id')}/print`, async (ctx) => {
     const view = await load(ctx, 'th')
     if (!view.seesWhole) throw notFound()
-    const sheet = {view: 'personnel/handover/print', model: await handoverPaper(deps, view)}
+    const sheet = {view: 'personnel/handover/print', model: await buildHandoverMemo(deps, view)}
     await showWithSignedCopies(ctx, deps, editableHandover, view.handover.from.officialId, sheet)
   })
 }

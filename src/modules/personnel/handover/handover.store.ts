@@ -1,8 +1,8 @@
 import {cached, canSome, type Grant, type Reader, type RecordKind, visible, type Writer, withEvents} from '#core'
 import {addDays, type Day} from '#thai'
 import {officialNames} from '../official/official-records.store.ts'
-import {emptiesPost, orderActions} from '../order/order.ts'
-import {type HandoverNotice, handoverPath, pendingStates} from './handover.ts'
+import {vacatesPosition, orderActions} from '../order/order.ts'
+import {type HandoverNotice, handoverPath, pendingSuccessionStates} from './handover.ts'
 
 export const successions = withEvents('succession', {
   subject: 'Succession',
@@ -39,10 +39,10 @@ export const successionRecord: RecordKind = {
       : null,
 }
 
-export const successionsOf = (db: Reader, officialId: string) =>
+export const selectSuccessions = (db: Reader, officialId: string) =>
   db.selectFrom('succession').selectAll().where('officialId', '=', officialId).orderBy('id').execute()
 
-export const labelledUntil = (db: Reader, day: Day) =>
+export const selectLabelledSuccessions = (db: Reader, day: Day) =>
   db
     .selectFrom('succession')
     .selectAll()
@@ -51,12 +51,12 @@ export const labelledUntil = (db: Reader, day: Day) =>
     .execute()
 
 /** Selects the ids of officials with a succession that is pending, or that takes effect today or later. */
-export const unfinishedSuccessions = (db: Reader, today: Day) =>
+export const selectOfficialsInHandover = (db: Reader, today: Day) =>
   db
     .selectFrom('succession')
     .select('officialId')
     .distinct()
-    .where((where) => where.or([where('state', 'in', pendingStates), where('fromDay', '>=', today)]))
+    .where((where) => where.or([where('state', 'in', pendingSuccessionStates), where('fromDay', '>=', today)]))
     .execute()
 
 /** Finds an official with their open account, or else with a closed account, to which work may still be assigned. */
@@ -73,7 +73,7 @@ export const officialWithAccount = (db: Reader, id: string) =>
  * Selects the open accounts that may take part in a handover: the official's own, and every account with a role or a
  * mandate.
  */
-export const accountsConcerned = (db: Reader, officialId: string) =>
+export const selectHandoverAccounts = (db: Reader, officialId: string) =>
   db
     .selectFrom('account')
     .select(['id', 'name', 'officialId', 'accessVersion'])
@@ -91,7 +91,7 @@ export const accountsConcerned = (db: Reader, officialId: string) =>
  * Selects the role grants that an account had on the day before `day`. Includes grants that a job has ended since the
  * timestamp `began`, but never grants that a person revoked.
  */
-export const grantsOnEve = (db: Reader, accountId: string, day: Day, began: string): Promise<Grant[]> =>
+export const selectPreviousDayGrants = (db: Reader, accountId: string, day: Day, began: string): Promise<Grant[]> =>
   db
     .selectFrom('roleGrant')
     .select(['id', 'role', 'scopeKind', 'scopeId', 'fromDay as from', 'toDay as to'])
@@ -103,17 +103,17 @@ export const grantsOnEve = (db: Reader, accountId: string, day: Day, began: stri
     .where((where) => where.or([where('awaitsSecond', '=', 0), where('confirmedAt', 'is not', null)]))
     .execute()
 
-export const allNotices = (db: Reader) => db.selectFrom('handoverNotice').selectAll().execute()
+export const selectHandoverNotices = (db: Reader) => db.selectFrom('handoverNotice').selectAll().execute()
 
-export const noticeOf = (db: Reader, officialId: string) =>
+export const findHandoverNotice = (db: Reader, officialId: string) =>
   db.selectFrom('handoverNotice').selectAll().where('officialId', '=', officialId).executeTakeFirst()
 
-export async function replaceNotice(db: Writer, officialId: string, notice: HandoverNotice | null): Promise<void> {
+export async function replaceHandoverNotice(db: Writer, officialId: string, notice: HandoverNotice | null): Promise<void> {
   await db.deleteFrom('handoverNotice').where('officialId', '=', officialId).execute()
   if (notice) await db.insertInto('handoverNotice').values(notice).execute()
 }
 
-export const openNotices = cached((db) =>
+export const listOpenHandoverNotices = cached((db) =>
   db
     .selectFrom('handoverNotice')
     .innerJoin('official', 'official.id', 'handoverNotice.officialId')
@@ -123,7 +123,7 @@ export const openNotices = cached((db) =>
 )
 
 /** Finds one of these orders that was issued and may move an official, meaning any order that is not about pay. */
-export const anyMovingOrder = (db: Reader, ids: string[]) =>
+export const findIssuedMoveOrder = (db: Reader, ids: string[]) =>
   db
     .selectFrom('personnelOrder')
     .select('id')
@@ -133,7 +133,7 @@ export const anyMovingOrder = (db: Reader, ids: string[]) =>
     .executeTakeFirst()
 
 /** The order that moves an official on a day. */
-export const orderOn = (db: Reader, officialId: string, day: Day) =>
+export const findDepartureOrder = (db: Reader, officialId: string, day: Day) =>
   db
     .selectFrom('personnelOrderLine as line')
     .innerJoin('personnelOrder as head', 'head.id', 'line.orderId')
@@ -142,7 +142,7 @@ export const orderOn = (db: Reader, officialId: string, day: Day) =>
     .where(
       'line.action',
       'in',
-      orderActions.filter((action) => action === 'second' || emptiesPost({action})),
+      orderActions.filter((action) => action === 'second' || vacatesPosition({action})),
     )
     .where('head.effectiveOn', '=', day)
     .where('head.state', 'in', ['in-force', 'applied'])

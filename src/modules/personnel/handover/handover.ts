@@ -55,12 +55,12 @@ export type HandoverNotice = {
   isOpen: number
 }
 
-export type Step = 'arrange' | 'confirm' | 'failed' | 'waiting' | 'undone'
+export type HandoverStep = 'arrange' | 'confirm' | 'failed' | 'waiting' | 'undone'
 
-export const pendingStates: readonly Succession['state'][] = ['proposed', 'agreed', 'failed']
+export const pendingSuccessionStates: readonly Succession['state'][] = ['proposed', 'agreed', 'failed']
 
 export const handoverJob = 'personnel.hand-over'
 export const handoverPath = (officialId: string): string => `${officialPath(officialId)}/handover`
 
 /** How many days before a departure its handover task appears. No law sets this period. */
-export const noticeDays = 60
+export const handoverNoticeDays = 60

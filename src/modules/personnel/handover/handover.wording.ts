@@ -2,10 +2,10 @@
 import {can} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {type DocumentBlock, type EditableDocument, shippedBody} from '#services/documents'
-import {holderOf} from './handover.read.ts'
+import {findResponsibilityHolder} from './handover.read.ts'
 import {handoverPath} from './handover.ts'
 
-const shipped = `
+const defaultWording = `
   {คำสั่งที่อ้าง} งานในความรับผิดชอบของ {ผู้ส่งมอบ} {ตำแหน่ง} เท่าที่บันทึกไว้ในระบบ โดยไม่รวมเรื่องลับ (ถ้ามี) มีสถานะการส่งมอบ ณ วันที่ของบันทึกนี้ ดังนี้
   {รายการงาน}
   จึงเรียนมาเพื่อโปรดทราบ`
@@ -16,7 +16,7 @@ export const handoverBody = ({name, unitId}: {name: string; unitId: string}, {or
   shippedBody({
     kind: 'work-handover',
     unitId,
-    shipped,
+    shipped: defaultWording,
     required: {ผู้ส่งมอบ: name, รายการงาน: blocks},
     optional: {คำสั่งที่อ้าง: orders && `ตาม${orders} นั้น`, ตำแหน่ง: post && `ตำแหน่ง${post}`},
   })
@@ -27,12 +27,12 @@ export const editableHandover: EditableDocument = {
   isNeverArchived: true,
   recurringKind: 'work-handover',
   async requireAuthor(_, db, {ability}, id) {
-    const {unitId} = orNotFound(await holderOf(db, id))
+    const {unitId} = orNotFound(await findResponsibilityHolder(db, id))
     if (!can(ability, 'handOver', 'Official', {id, unitId})) throw notFound()
     return {record: {subject: 'Official', subjectId: id, unitId}, href: `${handoverPath(id)}/print`, stage: 'draft'}
   },
   async draft(_, db, id) {
-    const giver = await holderOf(db, id)
+    const giver = await findResponsibilityHolder(db, id)
     if (!giver) return null
     const {wording} = handoverBody(giver, {orders: 'คำสั่ง …', post: ' …', blocks: [{kind: 'text', text: '…'}]})
     return {title: `บันทึกส่งมอบงานของ ${giver.name}`, wording, names: [giver.name], takesUrgency: true}

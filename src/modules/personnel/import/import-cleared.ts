@@ -1,17 +1,17 @@
 // Counts the stored values that empty cells would delete, so that the preview can warn before anything is written.
-import type {Remark} from '#lib/tables'
-import {headingOf} from '../workbook/columns.ts'
-import type {Planned} from './import-match.ts'
-import {cellsChanged, type UnitNames} from './import-row.ts'
+import type {ImportRemark} from '#lib/tables'
+import {personnelColumnHeading} from '../workbook/columns.ts'
+import type {PlannedImportRow} from './import-match.ts'
+import {listChangedCells, type UnitNames} from './import-row.ts'
 
-export const clearedKey = 'import.cleared'
+export const clearedValuesMessageKey = 'import.cleared'
 
-export function clearing(namesOf: UnitNames) {
+export function createClearedValueCounter(namesOf: UnitNames) {
   const counts = new Map<string, number>()
   return {
-    add(planned: readonly Planned[]): void {
+    add(planned: readonly PlannedImportRow[]): void {
       for (const row of planned) {
-        const cells = row.outcome === 'changed' ? cellsChanged(row.changes, namesOf) : []
+        const cells = row.outcome === 'changed' ? listChangedCells(row.changes, namesOf) : []
         // Some values are expected to be cleared: the group when the office changes, and the position type and level
         // when the staff category changes.
         const follows = (field: string) =>
@@ -19,10 +19,10 @@ export function clearing(namesOf: UnitNames) {
             (each) => each.field === (field === 'group' ? 'unit' : /Type|Level/.test(field) && 'personnelType'),
           )
         for (const {field, after} of cells)
-          if (after === null && !follows(field)) counts.set(headingOf(field), (counts.get(headingOf(field)) ?? 0) + 1)
+          if (after === null && !follows(field)) counts.set(personnelColumnHeading(field), (counts.get(personnelColumnHeading(field)) ?? 0) + 1)
       }
     },
-    remarks: (): Remark[] =>
-      [...counts].map(([column, count]) => ({column, problem: {key: clearedKey, values: {column, count}}})),
+    remarks: (): ImportRemark[] =>
+      [...counts].map(([column, count]) => ({column, problem: {key: clearedValuesMessageKey, values: {column, count}}})),
   }
 }

@@ -3,22 +3,22 @@
 
 import {type Ability, can, type Reader} from '#core'
 import {allUnits} from '../unit/unit.store.ts'
-import {directoryOf} from '../unit/unit-directory.ts'
-import type {Unit} from '../workbook/unit-lookup.ts'
-import {unitsFor} from '../workbook/unit-words.ts'
+import {buildUnitDirectory} from '../unit/unit-directory.ts'
+import type {ImportUnit} from '../workbook/unit-lookup.ts'
+import {toImportUnits} from '../workbook/unit-words.ts'
 import type {UnitNames} from './import-row.ts'
 
 export type ImportDirectory = {
-  units: Unit[]
+  units: ImportUnit[]
   /** The ids of the open units to which the importing user may add officials. */
   within: ReadonlySet<string>
   officeOf(unitId: string): string | undefined
   namesOf: UnitNames
 }
 
-export async function importDirectory(db: Reader, ability: Ability): Promise<ImportDirectory> {
-  const directory = directoryOf(await allUnits(db))
-  const units = unitsFor(directory.values(), (unitId) => can(ability, 'create', 'Official', {unitId}))
+export async function loadImportDirectory(db: Reader, ability: Ability): Promise<ImportDirectory> {
+  const directory = buildUnitDirectory(await allUnits(db))
+  const units = toImportUnits(directory.values(), (unitId) => can(ability, 'create', 'Official', {unitId}))
   const officeOf = (unitId: string) => directory.get(unitId)?.officeId
   return {
     units,

@@ -1,28 +1,28 @@
 // Asks the user to confirm workbook values that may be mistyped or older than the register's values, and withholds them
 // until then. A workbook does not show how old a cell is, so the official's change history is used instead.
-import {payloadsOf, type Reader} from '#core'
+import {listEventPayloads, type Reader} from '#core'
 import type {Message} from '#lib'
-import {type Answers, chosen, type Question} from '#lib/tables'
+import {type ImportAnswers, findAnswerChoice, type ImportQuestion} from '#lib/tables'
 import type {Day} from '#thai'
-import {fieldsOfKind} from '../official/official-correction.ts'
+import {fieldsByDatedKind} from '../official/official-correction.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {unusualValues} from '../official/unusual.ts'
-import {headingOf} from '../workbook/columns.ts'
+import {findUnusualOfficialValues} from '../official/unusual.ts'
+import {personnelColumnHeading} from '../workbook/columns.ts'
 import type {FieldChange} from './import.ts'
-import {fieldsOf} from './import-effect.ts'
-import {nameOf, type PlannedRow, refuse} from './import-plan.ts'
-import {cellsChanged, type UnitNames} from './import-row.ts'
-import {valueText} from './import-value.ts'
+import {pickChangedValues} from './import-effect.ts'
+import {formatImportedName, type PlannedRow, rejectImportRow} from './import-plan.ts'
+import {listChangedCells, type UnitNames} from './import-row.ts'
+import {formatImportValue} from './import-value.ts'
 
 type Row = PlannedRow<OfficialRow>
-type History = Awaited<ReturnType<typeof payloadsOf>>
+type History = Awaited<ReturnType<typeof listEventPayloads>>
 
 /**
  * Groups of fields that are accepted or rejected together, because applying half of a promotion or name change would
  * store data that was never true.
  */
-const together: string[][] = [
-  [...fieldsOfKind.posting, 'personnelType'],
+const linkedFields: string[][] = [
+  [...fieldsByDatedKind.posting, 'personnelType'],
   ['title', 'firstName', 'surname'],
 ]
 
@@ -45,7 +45,7 @@ function changedAt({field, after}: FieldChange, history: History, byPerson: bool
 const kinds = ['former', 'newer', 'salary'] as const
 type Kind = (typeof kinds)[number]
 
-const askedForAll = {
+const bulkQuestionKeys = {
   former: 'import.doubt.allFormer',
   newer: 'import.doubt.allNewer',
   salary: 'import.doubt.allSalaries',
@@ -57,21 +57,21 @@ const choices = [
 ]
 
 /** The maximum number of unanswered questions shown for each type. Further questions appear once these are answered. */
-const maxAsked = 50
+const maxOpenQuestions = 50
 /** The number of open questions from which the user can answer all of them at once. */
-const many = 4
+const minQuestionsForBulkAnswer = 4
 
 /**
  * The input for checking doubtful values. `byPerson` is false for an unattended import, which has no preview and
  * protects only values that were last changed outside an import.
  */
-type Context = {answers: Answers; namesOf: UnitNames; today: Day; byPerson: boolean}
+type Context = {answers: ImportAnswers; namesOf: UnitNames; today: Day; byPerson: boolean}
 
-export type Doubts = ReturnType<typeof doubting>
+export type DoubtfulValueChecker = ReturnType<typeof createDoubtfulValueChecker>
 
-export function doubting({answers, namesOf, today, byPerson}: Context) {
-  const asked: Record<Kind, Question[]> = {former: [], newer: [], salary: []}
-  const answerTo = (id: string) => chosen(choices, answers[id])?.value ?? null
+export function createDoubtfulValueChecker({answers, namesOf, today, byPerson}: Context) {
+  const questionsByKind: Record<Kind, ImportQuestion[]> = {former: [], newer: [], salary: []}
+  const answerTo = (id: string) => findAnswerChoice(choices, answers[id])?.value ?? null
 
   /**
    * Records a question and returns whether the user chose the workbook's value. Without an answer, the register's value
@@ -79,15 +79,15 @@ export function doubting({answers, namesOf, today, byPerson}: Context) {
    */
   function isChosen(kind: Kind, id: string, column: string, asks: Message): boolean {
     const answer = answerTo(id) ?? answerTo(`${kind}:all`)
-    asked[kind].push({id, asks, column, choices, rows: 1, answer})
+    questionsByKind[kind].push({id, asks, column, choices, rows: 1, answer})
     return answer === 'workbook'
   }
 
   function takes(kind: Kind, row: Row, name: string, changes: FieldChange[], at = ''): boolean {
-    const cells = cellsChanged(changes, namesOf)
+    const cells = listChangedCells(changes, namesOf)
     const side = (side: 'before' | 'after') =>
-      cells.map((cell) => valueText(cell.field, cell[side], 'th') ?? '–').join(', ')
-    const column = cells.map(({field}) => headingOf(field)).join(', ')
+      cells.map((cell) => formatImportValue(cell.field, cell[side], 'th') ?? '–').join(', ')
+    const column = cells.map(({field}) => personnelColumnHeading(field)).join(', ')
     const values = {name, column, before: side('before'), after: side('after'), at}
     const asks: Message = {key: kind === 'newer' ? 'import.doubt.newer' : 'import.doubt.salary', values}
     // The id includes the official's version, so that an answer expires when the personnel file changes again.
@@ -97,53 +97,53 @@ export function doubting({answers, namesOf, today, byPerson}: Context) {
     return isTaken
   }
 
-  const isImplausible = (before: OfficialRow | null, after: Parameters<typeof unusualValues>[1]) =>
-    byPerson && unusualValues(before, after, today).some(({field}) => field === 'salary')
+  const isImplausible = (before: OfficialRow | null, after: Parameters<typeof findUnusualOfficialValues>[1]) =>
+    byPerson && findUnusualOfficialValues(before, after, today).some(({field}) => field === 'salary')
 
   function settle(row: Row, histories: ReadonlyMap<string, History>, formerIds: ReadonlySet<string>): Row {
     if (row.outcome === 'created' && formerIds.has(row.nationalId)) {
-      const asks = {key: 'import.doubt.former', values: {name: nameOf(row.official)}}
-      if (!isChosen('former', `former:${row.row}`, headingOf('nationalId'), asks)) return refuse(row, 'former')
+      const asks = {key: 'import.doubt.former', values: {name: formatImportedName(row.official)}}
+      if (!isChosen('former', `former:${row.row}`, personnelColumnHeading('nationalId'), asks)) return rejectImportRow(row, 'former')
     }
     if (row.outcome === 'created' && isImplausible(null, row.official)) {
       const change = {field: 'salary', before: null, after: row.official.salary} as const
-      return takes('salary', row, nameOf(row.official), [change])
+      return takes('salary', row, formatImportedName(row.official), [change])
         ? row
         : {...row, official: {...row.official, salary: null}}
     }
     if (row.outcome !== 'changed') return row
     const {stored, values} = row
-    const groups = Map.groupBy(row.changes, ({field}) => together.find((fields) => fields.includes(field)) ?? field)
+    const groups = Map.groupBy(row.changes, ({field}) => linkedFields.find((fields) => fields.includes(field)) ?? field)
     const kept = [...groups].flatMap(([group, changes]) => {
       const at = changes.map((change) => changedAt(change, histories.get(stored.id) ?? [], byPerson)).find(Boolean)
       if (!at && !(group === 'salary' && isImplausible(stored, values))) return []
-      return takes(at ? 'newer' : 'salary', row, nameOf(stored), changes, at) ? [] : changes
+      return takes(at ? 'newer' : 'salary', row, formatImportedName(stored), changes, at) ? [] : changes
     })
     const changes = row.changes.filter((change) => !kept.includes(change))
     if (changes.length === 0) return {...row, outcome: 'unchanged'}
-    return {...row, changes, values: {...values, ...fieldsOf(kept, 'before')}}
+    return {...row, changes, values: {...values, ...pickChangedValues(kept, 'before')}}
   }
 
   return {
     async settle(db: Reader, planned: Row[], formerIds: ReadonlySet<string>): Promise<Row[]> {
       const ids = planned.flatMap((row) => (row.outcome === 'changed' ? row.stored.id : []))
-      const histories = Map.groupBy(await payloadsOf(db, 'Official', ids), ({subjectId}) => subjectId)
+      const histories = Map.groupBy(await listEventPayloads(db, 'Official', ids), ({subjectId}) => subjectId)
       return planned.map((row) => settle(row, histories, formerIds))
     },
-    questions: (): Question[] =>
+    questions: (): ImportQuestion[] =>
       kinds.flatMap((kind) => {
         const id = `${kind}:all`
-        const rest = asked[kind].filter((each) => answerTo(each.id) === null)
-        const key = askedForAll[kind]
+        const rest = questionsByKind[kind].filter((each) => answerTo(each.id) === null)
+        const key = bulkQuestionKeys[kind]
         const forAll = {id, asks: {key, values: {count: rest.length}}, choices, rows: rest.length, answer: answerTo(id)}
         return [
-          ...(rest.length >= many || forAll.answer ? [forAll] : []),
-          ...rest.slice(0, maxAsked),
-          ...asked[kind].filter((each) => answerTo(each.id) !== null),
+          ...(rest.length >= minQuestionsForBulkAnswer || forAll.answer ? [forAll] : []),
+          ...rest.slice(0, maxOpenQuestions),
+          ...questionsByKind[kind].filter((each) => answerTo(each.id) !== null),
         ]
       }),
   }
 }
 
-export const withoutDoubts = (answers: Answers): Answers =>
+export const omitDoubtfulValueAnswers = (answers: ImportAnswers): ImportAnswers =>
   Object.fromEntries(Object.entries(answers).filter(([id]) => !kinds.some((kind) => id.startsWith(`${kind}:`))))

@@ -1,21 +1,21 @@
 // Converts planned import rows to stored preview rows, and counts their outcomes.
 import {type Keys, newId} from '#lib'
-import type {Remark} from '#lib/tables'
-import {derivedAnew} from '../official/official-row.ts'
+import type {ImportRemark} from '#lib/tables'
+import {recalculateOfficialColumns} from '../official/official-row.ts'
 import type {RefusedRow, WorkbookReading} from '../workbook/reading.ts'
 import type {ImportCounts} from './import.ts'
-import type {Planned} from './import-match.ts'
-import {nameOf} from './import-plan.ts'
+import type {PlannedImportRow} from './import-match.ts'
+import {formatImportedName} from './import-plan.ts'
 import {
   type ColumnSet,
-  cellsChanged,
-  moved,
-  moves,
-  type RowContent,
-  sealRow,
-  setOf,
+  listChangedCells,
+  movedRowFlag,
+  changesOrderControlledFields,
+  type ImportRowContent,
+  encryptImportRow,
+  buildColumnSet,
   type UnitNames,
-  warned,
+  warnedRowFlag,
 } from './import-row.ts'
 import type {ImportRowTable} from './tables.ts'
 
@@ -24,7 +24,7 @@ type DraftContext = {
   importId: string
   namesOf: UnitNames
   /** The warnings from parsing the workbook, by row number. */
-  warnings: ReadonlyMap<number, Remark[]>
+  warnings: ReadonlyMap<number, ImportRemark[]>
   /** Whether the row is applied at once, so that the values of a new official need not be stored here. */
   atOnce?: boolean
 }
@@ -35,7 +35,7 @@ export const warningsByRow = ({warnings}: WorkbookReading) => Map.groupBy(warnin
  * Builds the stored preview row for a planned row. A new official gets an id now, so that exactly what was previewed is
  * applied.
  */
-export function draftOf(planned: Planned, context: DraftContext): ImportRowTable {
+export function buildImportRow(planned: PlannedImportRow, context: DraftContext): ImportRowTable {
   const {row, nationalId} = planned
   const warnings = [...(context.warnings.get(row) ?? []), ...planned.warnings]
   const more = warnings.length > 0 ? {warnings} : {}
@@ -44,16 +44,16 @@ export function draftOf(planned: Planned, context: DraftContext): ImportRowTable
   if (planned.outcome === 'created') {
     const {official} = planned
     const waiting = context.atOnce ? {} : {official}
-    return toImportRow(planned, {name: nameOf(official), nationalId, ...waiting, ...more}, context, {
+    return toImportRow(planned, {name: formatImportedName(official), nationalId, ...waiting, ...more}, context, {
       id: newId(),
       version: 0,
     })
   }
   const {stored} = planned
-  const name = nameOf(stored)
+  const name = formatImportedName(stored)
   if (planned.outcome === 'unchanged') return toImportRow(planned, {name, nationalId, ...more}, context, stored)
   const {retiresOn} = stored
-  const isOther = derivedAnew(stored, planned.values).retiresOn !== retiresOn
+  const isOther = recalculateOfficialColumns(stored, planned.values).retiresOn !== retiresOn
   const content = {name, nationalId, changes: planned.changes, ...(isOther ? {retiresOn} : {}), ...more}
   return toImportRow(planned, content, context, stored)
 }
@@ -61,34 +61,34 @@ export function draftOf(planned: Planned, context: DraftContext): ImportRowTable
 /**
  * Builds the stored preview row for a row that could not be parsed. Its cells are not copied from the uploaded file.
  */
-export const draftOfRefused = ({row, name, nationalId, problems}: RefusedRow, context: DraftContext): ImportRowTable =>
+export const buildRejectedImportRow = ({row, name, nationalId, problems}: RefusedRow, context: DraftContext): ImportRowTable =>
   toImportRow({row, outcome: 'refused'}, {name, nationalId, problems: [...problems]}, context)
 
 function toImportRow(
-  {row, outcome}: Pick<Planned, 'row' | 'outcome'>,
-  content: RowContent,
+  {row, outcome}: Pick<PlannedImportRow, 'row' | 'outcome'>,
+  content: ImportRowContent,
   {keys, importId, namesOf}: DraftContext,
   official: {id: string; version: number} | null = null,
 ): ImportRowTable {
-  const cells = content.changes ? cellsChanged(content.changes, namesOf).map(({field}) => field) : []
+  const cells = content.changes ? listChangedCells(content.changes, namesOf).map(({field}) => field) : []
   const refused = content.problems?.map(({column}) => column) ?? []
   return {
     importId,
     sheetRow: row,
     outcome,
     columnsTouched:
-      setOf([...cells, ...refused]) | (content.warnings ? warned : 0) | (moves(content.changes ?? []) ? moved : 0),
+      buildColumnSet([...cells, ...refused]) | (content.warnings ? warnedRowFlag : 0) | (changesOrderControlledFields(content.changes ?? []) ? movedRowFlag : 0),
     officialId: official?.id ?? null,
     officialVersion: official?.version ?? null,
-    content: sealRow(keys, importId, row, content),
+    content: encryptImportRow(keys, importId, row, content),
   }
 }
 
-const marks = warned | moved
+const flagBits = warnedRowFlag | movedRowFlag
 
-export type Tally = ImportCounts & {warned: number; columnsChanged: ColumnSet; columnsRefused: ColumnSet}
+export type ImportTally = ImportCounts & {warned: number; columnsChanged: ColumnSet; columnsRefused: ColumnSet}
 
-export const emptyTally = (): Tally => ({
+export const emptyImportTally = (): ImportTally => ({
   created: 0,
   changed: 0,
   unchanged: 0,
@@ -98,11 +98,11 @@ export const emptyTally = (): Tally => ({
   columnsRefused: 0,
 })
 
-export function addTo(tally: Tally, drafts: readonly ImportRowTable[]): void {
+export function addToImportTally(tally: ImportTally, drafts: readonly ImportRowTable[]): void {
   for (const {outcome, columnsTouched} of drafts) {
     tally[outcome] += 1
-    if (columnsTouched & warned) tally.warned += 1
-    if (outcome === 'changed') tally.columnsChanged |= columnsTouched & ~marks
-    if (outcome === 'refused') tally.columnsRefused |= columnsTouched & ~marks
+    if (columnsTouched & warnedRowFlag) tally.warned += 1
+    if (outcome === 'changed') tally.columnsChanged |= columnsTouched & ~flagBits
+    if (outcome === 'refused') tally.columnsRefused |= columnsTouched & ~flagBits
   }
 }

@@ -1,13 +1,13 @@
 // An example workbook: the right headings, and two invented officials to overwrite.
 import type {Translate} from '#core'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {type ColumnField, columns, headingOf} from '../workbook/columns.ts'
+import {type PersonnelColumnField, personnelWorkbookColumns, personnelColumnHeading} from '../workbook/columns.ts'
 
 /**
  * Two fictitious officials in fictitious offices. Their national IDs have a valid check digit but begin with 9, which
  * is never issued.
  */
-const invented: Record<ColumnField, WrittenCell>[] = [
+const exampleOfficials: Record<PersonnelColumnField, WrittenCell>[] = [
   {
     nationalId: '9-0000-00000-01-2',
     title: 'นางสาว',
@@ -55,6 +55,6 @@ const invented: Record<ColumnField, WrittenCell>[] = [
 export const exampleWorkbook = (t: Translate): Promise<Uint8Array> =>
   writeWorkbook({
     sheet: t('import.guide.sheet'),
-    headings: columns.map(({field}) => headingOf(field)),
-    rows: invented.map((official) => columns.map(({field}) => official[field])),
+    headings: personnelWorkbookColumns.map(({field}) => personnelColumnHeading(field)),
+    rows: exampleOfficials.map((official) => personnelWorkbookColumns.map(({field}) => official[field])),
   })

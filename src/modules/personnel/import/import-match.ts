@@ -2,38 +2,38 @@
 // personnel file.
 import {type Ability, can, inBatches, type Reader, yieldToEventLoop} from '#core'
 import type {Keys, Message} from '#lib'
-import {type CellProblem, type Remark, rowsNamed} from '#lib/tables'
+import {type CellProblem, type ImportRemark, formatRowPositions} from '#lib/tables'
 import type {Day} from '#thai'
-import {namesakesOf, personKey} from '../duplicate/duplicate.store.ts'
+import {findNamesakeFiles, buildNamesakeKey} from '../duplicate/duplicate.store.ts'
 import {formerNationalIds} from '../duplicate/former-file.ts'
 import {namesakeMessage} from '../duplicate/namesake.ts'
-import {degreesOf, educationToStore} from '../entry/education.ts'
-import {officialsByIndex} from '../official/official-batch.store.ts'
-import {derivedAnew, nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
-import {isGone, leftService} from '../official/official-status.ts'
-import {overseersIn} from '../official/overseer.store.ts'
-import {unusualValues} from '../official/unusual.ts'
-import {type AppliedLine, appliedLinesOf} from '../order/list/list.store.ts'
-import {writtenOrder} from '../order/order.ts'
-import {orderBehind} from '../order/ordered-values.ts'
-import {type ColumnField, headingOf} from '../workbook/columns.ts'
-import type {RowRead, WorkbookReading} from '../workbook/reading.ts'
+import {loadOfficialDegrees, resolveEducationToStore} from '../entry/education.ts'
+import {loadOfficialsByIdIndex} from '../official/official-batch.store.ts'
+import {recalculateOfficialColumns, nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
+import {isDepartedStatus, leftService} from '../official/official-status.ts'
+import {loadOverseers} from '../official/overseer.store.ts'
+import {findUnusualOfficialValues} from '../official/unusual.ts'
+import {type AppliedLine, listAppliedOrderLines} from '../order/list/list.store.ts'
+import {formatOrderNumber} from '../order/order.ts'
+import {findOrderThatSetValue} from '../order/ordered-values.ts'
+import {type PersonnelColumnField, personnelColumnHeading} from '../workbook/columns.ts'
+import type {ParsedOfficialRow, WorkbookReading} from '../workbook/reading.ts'
 import type {FieldChange} from './import.ts'
 import type {ImportDirectory} from './import-directory.ts'
-import type {Doubts} from './import-doubts.ts'
-import {fieldsOf} from './import-effect.ts'
-import {missingFrom, missingRemarks} from './import-missing.ts'
-import {nameOf, type PlannedRow, planRow, refuseChange, refuseTaken} from './import-plan.ts'
-import {postWarnings} from './import-posts.ts'
-import {cellsChanged, moves, type UnitNames} from './import-row.ts'
-import {plain} from './import-value.ts'
+import type {DoubtfulValueChecker} from './import-doubts.ts'
+import {pickChangedValues} from './import-effect.ts'
+import {listMissingOfficialIds, buildMissingOfficialRemarks} from './import-missing.ts'
+import {formatImportedName, type PlannedRow, planImportRow, rejectOwnRecordChange, rejectTakenNationalId} from './import-plan.ts'
+import {createPositionNumberChecker} from './import-posts.ts'
+import {listChangedCells, changesOrderControlledFields, type UnitNames} from './import-row.ts'
+import {importValueToPlainText} from './import-value.ts'
 
 
 /**
  * Rejects rows that would undo a change made by an order, or end an oversight officer's role. Only another order may
  * undo an order, and a workbook is often older than the latest orders. Runs no query if no row changes a guarded field.
  */
-async function refuseOrdered(
+async function rejectOrderConflicts(
   db: Reader,
   planned: PlannedRow<OfficialRow>[],
   namesOf: UnitNames,
@@ -43,23 +43,23 @@ async function refuseOrdered(
     row.outcome === 'changed' && row.changes.some(isGuarded) ? [row.stored.id] : [],
   )
   if (ids.length === 0) return planned
-  const lines = Map.groupBy(await appliedLinesOf(db, ids), ({officialId}) => officialId)
-  const {atStake} = await overseersIn(db, today)
+  const lines = Map.groupBy(await listAppliedOrderLines(db, ids), ({officialId}) => officialId)
+  const {atStake} = await loadOverseers(db, today)
   return planned.map((row) => {
     if (row.outcome !== 'changed') return row
     const problems = row.changes.filter(isGuarded).flatMap((change) => {
-      const order = isOrders(change) && orderBehind(change, lines.get(row.stored.id) ?? [])
-      if (order) return problemsAt(row.row, change, orderedProblem(order), namesOf)
+      const order = isControlledByOrders(change) && findOrderThatSetValue(change, lines.get(row.stored.id) ?? [])
+      if (order) return buildCellProblems(row.row, change, describeOrderConflict(order), namesOf)
       // The dates of birth and first appointment together determine when retirement ends a role.
-      const next = {...row.stored, ...fieldsOf(isAge(change) ? row.changes.filter(isAge) : [change], 'after')}
-      const role = atStake(row.stored, {...next, ...derivedAnew(row.stored, next)})
+      const next = {...row.stored, ...pickChangedValues(affectsRetirement(change) ? row.changes.filter(affectsRetirement) : [change], 'after')}
+      const role = atStake(row.stored, {...next, ...recalculateOfficialColumns(row.stored, next)})
       if (!role) return []
       const problem = {key: 'official.overseer.follows', values: {role}}
-      return problemsAt(row.row, change, {problem, hint: {key: 'official.overseer.notByImport'}}, namesOf)
+      return buildCellProblems(row.row, change, {problem, hint: {key: 'official.overseer.notByImport'}}, namesOf)
     })
     if (problems.length === 0) return row
     const {nationalId, warnings, stored} = row
-    return {outcome: 'refused', row: row.row, nationalId, warnings, name: nameOf(stored), problems}
+    return {outcome: 'refused', row: row.row, nationalId, warnings, name: formatImportedName(stored), problems}
   })
 }
 
@@ -67,16 +67,16 @@ async function refuseOrdered(
  * Whether a change affects a field that orders control. This includes the position's start date, because changing it
  * would replace the dated row that the order wrote.
  */
-const isOrders = (change: FieldChange): boolean =>
-  moves([change]) || (change.field === 'positionSince' && change.before !== null)
+const isControlledByOrders = (change: FieldChange): boolean =>
+  changesOrderControlledFields([change]) || (change.field === 'positionSince' && change.before !== null)
 
-const isAge = ({field}: FieldChange): boolean => field === 'birthDate' || field === 'enteredOn'
-const isGuarded = (change: FieldChange): boolean => isOrders(change) || isAge(change)
+const affectsRetirement = ({field}: FieldChange): boolean => field === 'birthDate' || field === 'enteredOn'
+const isGuarded = (change: FieldChange): boolean => isControlledByOrders(change) || affectsRetirement(change)
 
-function orderedProblem(order: AppliedLine) {
+function describeOrderConflict(order: AppliedLine) {
   const day = order.effectiveOn
   // A user who reads this import may not be allowed to know of a secret order.
-  const number = order.secret === 1 ? null : writtenOrder(order)
+  const number = order.secret === 1 ? null : formatOrderNumber(order)
   const problem: Message =
     number === null
       ? {key: 'import.refused.orderedSecret', values: {day}}
@@ -84,11 +84,11 @@ function orderedProblem(order: AppliedLine) {
   return {problem, hint: {key: 'import.refused.orderedHint'}}
 }
 
-function problemsAt(row: number, change: FieldChange, why: Pick<CellProblem, 'problem' | 'hint'>, namesOf: UnitNames) {
-  return cellsChanged([change], namesOf).map(({field, after}) => ({
+function buildCellProblems(row: number, change: FieldChange, why: Pick<CellProblem, 'problem' | 'hint'>, namesOf: UnitNames) {
+  return listChangedCells([change], namesOf).map(({field, after}) => ({
     row,
-    column: headingOf(field),
-    value: plain(field, after) ?? '',
+    column: personnelColumnHeading(field),
+    value: importValueToPlainText(field, after) ?? '',
     ...why,
   }))
 }
@@ -104,38 +104,38 @@ async function retainDegrees(db: Reader, planned: Row[]): Promise<Row[]> {
   const ids = planned.flatMap((row) =>
     row.outcome === 'changed' && row.values.education !== row.stored.education ? [row.stored.id] : [],
   )
-  const degreesById = await degreesOf(db, ids)
+  const degreesById = await loadOfficialDegrees(db, ids)
   return planned.map((row): Row => {
     if (row.outcome !== 'changed') return row
     const degrees = degreesById.get(row.stored.id)
     if (!degrees) return row
-    const {education, problem} = educationToStore(row.stored.education, row.values.education, degrees)
+    const {education, problem} = resolveEducationToStore(row.stored.education, row.values.education, degrees)
     if (education === row.values.education) return row
-    if (problem) row.warnings.push({row: row.row, column: headingOf('education'), problem})
+    if (problem) row.warnings.push({row: row.row, column: personnelColumnHeading('education'), problem})
     const changes = row.changes.filter(({field}) => field !== 'education')
     return changes.length > 0 ? {...row, changes, values: {...row.values, education}} : {...row, outcome: 'unchanged'}
   })
 }
 
-export type Planned = PlannedRow<OfficialRow> & {nationalIdIndex: string}
+export type PlannedImportRow = PlannedRow<OfficialRow> & {nationalIdIndex: string}
 
-type Matching = {
+type MatchContext = {
   keys: Pick<Keys, 'index' | 'field'>
   ability: Ability
   directory: ImportDirectory
   reading: WorkbookReading
   today: Day
-  doubts: Doubts
-  onMissing(remarks: Remark[]): unknown
+  doubts: DoubtfulValueChecker
+  onMissing(remarks: ImportRemark[]): unknown
 }
 
-const rowsAtOnce = 250
+const batchSize = 250
 
 /**
  * Plans the outcome of each workbook row, in batches and in file order. Set `lock` if the transaction will write: the
  * matched officials then stay locked until it ends.
  */
-export async function* planRows(db: Reader, matching: Matching, lock = false) {
+export async function* planImportRows(db: Reader, matching: MatchContext, lock = false) {
   const {keys, ability, directory, reading, today, doubts, onMissing} = matching
   const {rows, table} = reading
   const indexes: string[] = []
@@ -145,19 +145,19 @@ export async function* planRows(db: Reader, matching: Matching, lock = false) {
   })
   const unitIds = new Set(rows.map(({official}) => official.unitId))
   const unread = reading.refused.map(({nationalId}) => nationalIdIndex(keys, nationalId.replace(/\D/g, '')))
-  await onMissing(missingRemarks(await missingFrom(db, directory, {people: new Set(indexes.concat(unread)), unitIds})))
-  const warnOfPosts = await postWarnings(db, ability, {sheets: table.sheets, people: new Set(indexes), unitIds})
+  await onMissing(buildMissingOfficialRemarks(await listMissingOfficialIds(db, directory, {people: new Set(indexes.concat(unread)), unitIds})))
+  const warnOfPosts = await createPositionNumberChecker(db, ability, {sheets: table.sheets, people: new Set(indexes), unitIds})
   const warnOfNamesakes = namesakeWarnings(db, ability, table.sheets)
   const formerIds = await formerNationalIds(db, keys)
-  for (let from = 0; from < rows.length; from += rowsAtOnce) {
-    const piece = rows.slice(from, from + rowsAtOnce)
-    const stored = await officialsByIndex(db, indexes.slice(from, from + rowsAtOnce), lock)
+  for (let from = 0; from < rows.length; from += batchSize) {
+    const piece = rows.slice(from, from + batchSize)
+    const stored = await loadOfficialsByIdIndex(db, indexes.slice(from, from + batchSize), lock)
     const compared = piece.map((read, at) =>
       planOne(read, stored.get(indexes[from + at] ?? '') ?? null, ability, directory, today),
     )
-    const allowed = await refuseOrdered(db, await retainDegrees(db, compared), directory.namesOf, today)
+    const allowed = await rejectOrderConflicts(db, await retainDegrees(db, compared), directory.namesOf, today)
     const settled = await doubts.settle(db, allowed, formerIds)
-    const planned = settled.map((row, at): Planned => ({...row, nationalIdIndex: indexes[from + at] ?? ''}))
+    const planned = settled.map((row, at): PlannedImportRow => ({...row, nationalIdIndex: indexes[from + at] ?? ''}))
     await warnOfPosts(planned)
     await warnOfNamesakes(planned)
     yield planned
@@ -165,20 +165,20 @@ export async function* planRows(db: Reader, matching: Matching, lock = false) {
 }
 
 function planOne(
-  read: RowRead,
+  read: ParsedOfficialRow,
   stored: OfficialRow | null,
   ability: Ability,
   {officeOf}: ImportDirectory,
   today: Day,
 ): PlannedRow<OfficialRow> {
-  if (stored && !can(ability, 'read', 'Official', stored)) return refuseTaken(read)
-  const planned = planRow(read, stored, officeOf)
+  if (stored && !can(ability, 'read', 'Official', stored)) return rejectTakenNationalId(read)
+  const planned = planImportRow(read, stored, officeOf)
   if (planned.outcome !== 'changed' && planned.outcome !== 'created') return planned
-  if (stored && !can(ability, 'correct', 'Official', stored)) return refuseChange(read)
+  if (stored && !can(ability, 'correct', 'Official', stored)) return rejectOwnRecordChange(read)
   // Skip the warnings that parsing the row has already produced.
-  const warned = unusualValues(null, read.official, today, false).map(({field}) => field)
-  for (const {field, message} of unusualValues(stored, 'values' in planned ? planned.values : planned.official, today))
-    if (!warned.includes(field)) planned.warnings.push({row: read.row, column: headingOf(field), problem: message})
+  const warned = findUnusualOfficialValues(null, read.official, today, false).map(({field}) => field)
+  for (const {field, message} of findUnusualOfficialValues(stored, 'values' in planned ? planned.values : planned.official, today))
+    if (!warned.includes(field)) planned.warnings.push({row: read.row, column: personnelColumnHeading(field), problem: message})
   return planned
 }
 
@@ -190,23 +190,23 @@ function planOne(
 function namesakeWarnings(db: Reader, ability: Ability, sheets: readonly string[]) {
   const firstRows = new Map<string, number>()
   return async (planned: readonly Row[]): Promise<void> => {
-    const stored = await namesakesOf(
+    const stored = await findNamesakeFiles(
       db,
       planned.flatMap((row) => (row.outcome === 'created' ? row.official : [])),
     )
     for (const row of planned) {
-      if (row.outcome === 'changed' && row.stored.status === leftService && !isGone(row.values.status))
+      if (row.outcome === 'changed' && row.stored.status === leftService && !isDepartedStatus(row.values.status))
         warn(row, 'status', {key: 'duplicate.namesake.returns'})
       if (row.outcome !== 'created') continue
-      const key = personKey(row.official)
+      const key = buildNamesakeKey(row.official)
       const first = firstRows.getOrInsert(key, row.row)
       const files = stored.get(key)
       if (first !== row.row)
-        warn(row, 'surname', {key: 'duplicate.namesake.inFile', values: {row: rowsNamed([first], sheets)}})
+        warn(row, 'surname', {key: 'duplicate.namesake.inFile', values: {row: formatRowPositions([first], sheets)}})
       else if (files) warn(row, 'surname', namesakeMessage(ability, files))
     }
   }
 }
 
-const warn = ({row, warnings}: Row, field: ColumnField, problem: Message) =>
-  warnings.push({row, column: headingOf(field), problem})
+const warn = ({row, warnings}: Row, field: PersonnelColumnField, problem: Message) =>
+  warnings.push({row, column: personnelColumnHeading(field), problem})

@@ -1,25 +1,25 @@
 // The people in service whom a workbook leaves out. Their files stay as they are.
 import type {Ability, Reader, Translate} from '#core'
-import type {Remark} from '#lib/tables'
+import type {ImportRemark} from '#lib/tables'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficials} from '../official/official-records.store.ts'
-import {servingIn} from './import.store.ts'
+import {selectServingInUnits} from './import.store.ts'
 import type {ImportDirectory} from './import-directory.ts'
-import {nameOf} from './import-plan.ts'
+import {formatImportedName} from './import-plan.ts'
 
-export const missingKey = 'import.missing.title'
+export const missingOfficialsMessageKey = 'import.missing.title'
 const maxNamed = 100
 
 /**
  * Lists the ids of serving officials who are missing from a workbook. `people` contains the blind indexes of the
  * workbook's national IDs. If the workbook covers less than half of the register, only its own offices are checked.
  */
-export async function missingFrom(
+export async function listMissingOfficialIds(
   db: Reader,
   {within, officeOf}: ImportDirectory,
   {people, unitIds}: {people: ReadonlySet<string>; unitIds: ReadonlySet<string>},
 ): Promise<string[]> {
-  const serving = await servingIn(db, [...within])
+  const serving = await selectServingInUnits(db, [...within])
   const missing = serving.filter(({nationalIdIndex}) => !people.has(nationalIdIndex))
   const offices = new Set([...unitIds].map(officeOf))
   const isWhole = missing.length * 2 <= serving.length
@@ -30,17 +30,17 @@ export async function missingFrom(
  * Builds the import remark about missing officials. It stores ids instead of names, because remarks are not encrypted
  * and users differ in which officials they may see.
  */
-export const missingRemarks = (ids: readonly string[]): Remark[] =>
+export const buildMissingOfficialRemarks = (ids: readonly string[]): ImportRemark[] =>
   ids.length === 0
     ? []
-    : [{problem: {key: missingKey, values: {count: ids.length, ids: ids.slice(0, maxNamed).join()}}}]
+    : [{problem: {key: missingOfficialsMessageKey, values: {count: ids.length, ids: ids.slice(0, maxNamed).join()}}}]
 
-export async function missingCallout(db: Reader, ability: Ability, remarks: readonly Remark[], t: Translate) {
-  const values = remarks.find(({problem}) => problem.key === missingKey)?.problem.values
+export async function buildMissingOfficialsCallout(db: Reader, ability: Ability, remarks: readonly ImportRemark[], t: Translate) {
+  const values = remarks.find(({problem}) => problem.key === missingOfficialsMessageKey)?.problem.values
   if (!values) return null
   const people = await visibleOfficials(db, ability, String(values.ids).split(','))
-  const named = [...people.values()].map((each) => ({text: nameOf(each), href: officialPath(each.id)}))
+  const named = [...people.values()].map((each) => ({text: formatImportedName(each), href: officialPath(each.id)}))
   const count = Number(values.count) - named.length
   const items = [...named, ...(count > 0 ? [{text: t('import.page.moreWarnings', {count}), href: null}] : [])]
-  return {tone: 'info', title: t(missingKey, values), text: t('import.missing.text'), items}
+  return {tone: 'info', title: t(missingOfficialsMessageKey, values), text: t('import.missing.text'), items}
 }

@@ -4,23 +4,23 @@ import type {Reader} from '#core'
 import {invalid, type Refusal} from '#lib'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import {movedRows} from './import.store.ts'
+import {countMovedImportRows} from './import.store.ts'
 
 /**
  * An exceeded import limit: the number of rows that change fields reserved for orders, and the number that the office
  * allows.
  */
-export type TooMany = {rows: number; allowed: number}
+export type MoveLimitExcess = {rows: number; allowed: number}
 
 /**
  * Returns the count and the limit if an import moves more officials than the setting `imports.movedRows` allows, and
  * otherwise null.
  */
-export async function tooManyMoved({db, today}: {db: Reader; today: Day}, importId: string): Promise<TooMany | null> {
-  const rows = await movedRows(db, importId)
+export async function checkImportMoveLimit({db, today}: {db: Reader; today: Day}, importId: string): Promise<MoveLimitExcess | null> {
+  const rows = await countMovedImportRows(db, importId)
   const allowed = await readSetting(db, 'imports.movedRows', today)
   return rows > allowed ? {rows, allowed} : null
 }
 
-export const orderNeeded = (values: TooMany): Refusal =>
+export const orderRequiredRefusal = (values: MoveLimitExcess): Refusal =>
   invalid([{field: '', message: {key: 'import.problem.orderNeeded', values}}])

@@ -1,10 +1,10 @@
 // Imports a workbook without a preview and reports on it, for the command line and the example province.
 import {
-  allDone,
+  awaitStatements,
   type Caller,
   canSome,
   type Deps,
-  oneAhead,
+  prefetchNext,
   type Reader,
   type Translate,
   type Tx,
@@ -13,34 +13,34 @@ import {
 } from '#core'
 import {forbidden, type Keys, type Message, newId} from '#lib'
 import {parseSheets} from '#lib/sheets/parse'
-import {type Answers, type CellProblem, type Remark, rowAt} from '#lib/tables'
-import {answeredBy, answersOf, type QuestionView, questionViews, remember} from '#services/imports'
+import {type ImportAnswers, type CellProblem, type ImportRemark, decodeRowPosition} from '#lib/tables'
+import {matchAnswersToQuestions, loadSavedImportAnswers, type QuestionView, buildQuestionViews, saveImportAnswers} from '#services/imports'
 import {readSetting} from '#services/settings'
 import type {Lang} from '#thai'
-import {newRow} from '../official/official-row.ts'
-import {headingOf} from '../workbook/columns.ts'
-import {officeOfSender} from '../workbook/office.ts'
-import {type ReadingOptions, readOfficials} from '../workbook/read-officials.ts'
+import {buildNewOfficialRow} from '../official/official-row.ts'
+import {personnelColumnHeading} from '../workbook/columns.ts'
+import {findUploaderOffice} from '../workbook/office.ts'
+import {type WorkbookParseOptions, parseOfficialSheets} from '../workbook/read-officials.ts'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
 import {newImport} from './import.actions.ts'
-import {imports, insertImport, insertRows} from './import.store.ts'
+import {imports, insertImport, insertImportRows} from './import.store.ts'
 import {type ImportCounts, serializeSheets} from './import.ts'
-import {unlessOvertaken} from './import-apply.ts'
-import {clearing} from './import-cleared.ts'
-import {type ImportDirectory, importDirectory} from './import-directory.ts'
-import {doubting, withoutDoubts} from './import-doubts.ts'
-import {addTo, draftOf, draftOfRefused, emptyTally, warningsByRow} from './import-draft.ts'
-import {carryOut, type Effect, fillingOfficials} from './import-effect.ts'
-import {type Planned, planRows} from './import-match.ts'
-import {missingCallout} from './import-missing.ts'
-import {orderNeeded, tooManyMoved} from './import-moves.ts'
-import {cellsChanged, moves} from './import-row.ts'
-import {plain} from './import-value.ts'
+import {retryOnDuplicateOfficial} from './import-apply.ts'
+import {createClearedValueCounter} from './import-cleared.ts'
+import {type ImportDirectory, loadImportDirectory} from './import-directory.ts'
+import {createDoubtfulValueChecker, omitDoubtfulValueAnswers} from './import-doubts.ts'
+import {addToImportTally, buildImportRow, buildRejectedImportRow, emptyImportTally, warningsByRow} from './import-draft.ts'
+import {writeImportBatch, type ImportEffect, withDeferredOfficialIndexes} from './import-effect.ts'
+import {type PlannedImportRow, planImportRows} from './import-match.ts'
+import {buildMissingOfficialsCallout} from './import-missing.ts'
+import {orderRequiredRefusal, checkImportMoveLimit} from './import-moves.ts'
+import {listChangedCells, changesOrderControlledFields} from './import-row.ts'
+import {importValueToPlainText} from './import-value.ts'
 import type {ImportRowTable} from './tables.ts'
 
 
-type Place = ReturnType<typeof rowAt>
+type RowLocation = ReturnType<typeof decodeRowPosition>
 
 /**
  * The report of an import, as printed by `import officials --json`. `before` and `after` are plain text: dates as
@@ -48,25 +48,25 @@ type Place = ReturnType<typeof rowAt>
  */
 export type ImportReport = ImportCounts & {
   read: number
-  problems: (Place & {column: string; value: string; problem: string; hint: string})[]
-  warnings: (Partial<Place> & {column?: string; problem: string})[]
-  changes: (Place & {column: string; before: string | null; after: string | null})[]
+  problems: (RowLocation & {column: string; value: string; problem: string; hint: string})[]
+  warnings: (Partial<RowLocation> & {column?: string; problem: string})[]
+  changes: (RowLocation & {column: string; before: string | null; after: string | null})[]
   questions: QuestionView[]
   /** The names of people in service who are not in the workbook, if there are any. */
   missing?: string[]
 }
 
-type Sight = Pick<Tx, 'ability' | 'today'> & {db: Reader}
+type ReadContext = Pick<Tx, 'ability' | 'today'> & {db: Reader}
 
 /**
  * Creates a collector for the import report. It starts with the results of parsing the workbook, and planned rows are
  * then added in batches.
  */
-function reporting(
-  {db, ability, today}: Sight,
+function createReporter(
+  {db, ability, today}: ReadContext,
   reading: WorkbookReading,
   {namesOf}: ImportDirectory,
-  answers: Answers,
+  answers: ImportAnswers,
   t: Translate,
 ) {
   const formatMessage = (message: Message | null) => (message ? t(message.key, message.values) : '')
@@ -77,7 +77,7 @@ function reporting(
     problem: formatMessage(problem),
     hint: formatMessage(hint),
   })
-  const warningOf = ({problem, ...where}: Remark) => ({...where, problem: formatMessage(problem)})
+  const warningOf = ({problem, ...where}: ImportRemark) => ({...where, problem: formatMessage(problem)})
   const report: ImportReport = {
     read: reading.read,
     created: 0,
@@ -87,40 +87,40 @@ function reporting(
     problems: reading.problems.map(problemOf),
     warnings: [...reading.table.remarks, ...reading.warnings].map(warningOf),
     changes: [],
-    questions: questionViews(reading.table, t),
+    questions: buildQuestionViews(reading.table, t),
   }
-  const cleared = clearing(namesOf)
-  const doubts = doubting({answers, namesOf, today, byPerson: false})
-  async function onMissing(remarks: Remark[]) {
-    const missing = await missingCallout(db, ability, remarks, t)
+  const cleared = createClearedValueCounter(namesOf)
+  const doubts = createDoubtfulValueChecker({answers, namesOf, today, byPerson: false})
+  async function onMissing(remarks: ImportRemark[]) {
+    const missing = await buildMissingOfficialsCallout(db, ability, remarks, t)
     if (missing) report.missing = missing.items.map(({text}) => text)
   }
   return {
     report,
     hooks: {doubts, onMissing},
-    add(planned: readonly Planned[]) {
+    add(planned: readonly PlannedImportRow[]) {
       cleared.add(planned)
       for (const row of planned) {
         report[row.outcome] += 1
         for (const warning of row.warnings) report.warnings.push(warningOf(warning))
         if (row.outcome === 'refused') for (const problem of row.problems) report.problems.push(problemOf(problem))
         if (row.outcome !== 'changed') continue
-        for (const {field, before, after} of cellsChanged(row.changes, namesOf))
+        for (const {field, before, after} of listChangedCells(row.changes, namesOf))
           report.changes.push({
             row: row.row,
-            column: headingOf(field),
-            before: plain(field, before),
-            after: plain(field, after),
+            column: personnelColumnHeading(field),
+            before: importValueToPlainText(field, before),
+            after: importValueToPlainText(field, after),
           })
       }
     },
     finish() {
-      report.questions.push(...questionViews({...reading.table, questions: doubts.questions()}, t))
+      report.questions.push(...buildQuestionViews({...reading.table, questions: doubts.questions()}, t))
       report.warnings.push(...cleared.remarks().map(warningOf))
       report.problems.sort(byRow)
       report.warnings.sort(byRow)
       for (const each of [...report.problems, ...report.warnings, ...report.changes])
-        if (each.row !== undefined) Object.assign(each, rowAt(each.row, reading.table.sheets))
+        if (each.row !== undefined) Object.assign(each, decodeRowPosition(each.row, reading.table.sheets))
       return report
     },
   }
@@ -136,7 +136,7 @@ export type ImportOptions = {
    * Answers to the import's questions. Answers about cell values and column headings are saved for later imports,
    * except in a dry run.
    */
-  answers?: Answers
+  answers?: ImportAnswers
   lang?: Lang
   /** Reads the file in this thread, which saves memory in a program that has no other requests to answer. */
   alone?: boolean
@@ -155,25 +155,25 @@ export async function importOfficials(
   options: ImportOptions = {},
 ): Promise<ImportReport> {
   if (!canSome(caller.ability, 'create', 'Official')) throw forbidden()
-  const directory = await importDirectory(deps.db, caller.ability)
-  const office = await officeOfSender(deps.db, caller.actor)
-  const answers = {...(await answersOf(deps.db, office)), ...options.answers}
-  const reading = await read(bytes, {units: directory.units, today: deps.clock.today(), answers}, options)
-  const answered = answeredBy(withoutDoubts(options.answers ?? {}), reading.table)
+  const directory = await loadImportDirectory(deps.db, caller.ability)
+  const office = await findUploaderOffice(deps.db, caller.actor)
+  const answers = {...(await loadSavedImportAnswers(deps.db, office)), ...options.answers}
+  const reading = await parseWorkbook(bytes, {units: directory.units, today: deps.clock.today(), answers}, options)
+  const answered = matchAnswersToQuestions(omitDoubtfulValueAnswers(options.answers ?? {}), reading.table)
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
-  if (options.dryRun || isUnreadable) return foretell(deps, caller, reading, directory, options)
-  return unlessOvertaken(() =>
+  if (options.dryRun || isUnreadable) return reportDryRun(deps, caller, reading, directory, options)
+  return retryOnDuplicateOfficial(() =>
     transact(deps, caller, async (tx) => {
-      await remember(tx, office, answered)
-      return importReading(deps, tx, reading, directory, options)
+      await saveImportAnswers(tx, office, answered)
+      return importParsedWorkbook(deps, tx, reading, directory, options)
     }),
   )
 }
 
-const read = async (bytes: Uint8Array, reading: ReadingOptions, {alone}: ImportOptions): Promise<WorkbookReading> =>
-  alone ? readOfficials(await parseSheets(bytes), reading) : readOfficialsFile(bytes, reading)
+const parseWorkbook = async (bytes: Uint8Array, reading: WorkbookParseOptions, {alone}: ImportOptions): Promise<WorkbookReading> =>
+  alone ? parseOfficialSheets(await parseSheets(bytes), reading) : readOfficialsFile(bytes, reading)
 
-async function foretell(
+async function reportDryRun(
   {db, keys, clock}: Deps,
   {ability}: Caller,
   reading: WorkbookReading,
@@ -181,9 +181,9 @@ async function foretell(
   {lang = 'th', answers = {}}: ImportOptions,
 ): Promise<ImportReport> {
   const t = translator(lang)
-  const reporter = reporting({db, ability, today: clock.today()}, reading, directory, answers, t)
+  const reporter = createReporter({db, ability, today: clock.today()}, reading, directory, answers, t)
   let rows = 0
-  for await (const planned of planRows(db, {
+  for await (const planned of planImportRows(db, {
     keys,
     ability,
     directory,
@@ -192,14 +192,14 @@ async function foretell(
     ...reporter.hooks,
   })) {
     reporter.add(planned)
-    rows += planned.filter((row) => row.outcome === 'changed' && moves(row.changes)).length
+    rows += planned.filter((row) => row.outcome === 'changed' && changesOrderControlledFields(row.changes)).length
   }
   const allowed = await readSetting(db, 'imports.movedRows', clock.today())
   if (rows > allowed) reporter.report.warnings.push({problem: t('import.problem.orderNeeded', {rows, allowed})})
   return reporter.finish()
 }
 
-async function importReading(
+async function importParsedWorkbook(
   {keys}: Deps,
   tx: Tx,
   reading: WorkbookReading,
@@ -210,32 +210,32 @@ async function importReading(
   const importId = newId()
   const warnings = warningsByRow(reading)
   const context = {keys, importId, namesOf: directory.namesOf, warnings, atOnce: true}
-  const reporter = reporting(tx, reading, directory, answers, translator(lang))
-  const tally = emptyTally()
+  const reporter = createReporter(tx, reading, directory, answers, translator(lang))
+  const tally = emptyImportTally()
   const begun = await newImport(tx, keys, {id: importId, fileName, fileId: null})
   await insertImport(tx.db, begun)
-  const refusals = refused.map((row) => draftOfRefused(row, context))
-  addTo(tally, refusals)
-  await insertRows(tx.db, refusals)
+  const refusals = refused.map((row) => buildRejectedImportRow(row, context))
+  addToImportTally(tally, refusals)
+  await insertImportRows(tx.db, refusals)
   let done = 0
   async function* drafted() {
     const matching = {keys, ability: tx.ability, directory, reading, today: tx.today, ...reporter.hooks}
-    for await (const planned of planRows(tx.db, matching, true)) {
-      const drafts = planned.map((row) => draftOf(row, context))
-      yield {planned, drafts, effect: effectOf(planned, drafts, keys, tx.now)}
+    for await (const planned of planImportRows(tx.db, matching, true)) {
+      const drafts = planned.map((row) => buildImportRow(row, context))
+      yield {planned, drafts, effect: buildEffect(planned, drafts, keys, tx.now)}
     }
   }
-  await fillingOfficials(tx.db, rows.length, async () => {
-    for await (const {planned, drafts, effect} of oneAhead(drafted())) {
-      addTo(tally, drafts)
+  await withDeferredOfficialIndexes(tx.db, rows.length, async () => {
+    for await (const {planned, drafts, effect} of prefetchNext(drafted())) {
+      addToImportTally(tally, drafts)
       reporter.add(planned)
-      await allDone([carryOut(tx, importId, effect), insertRows(tx.db, drafts)])
+      await awaitStatements([writeImportBatch(tx, importId, effect), insertImportRows(tx.db, drafts)])
       done += planned.length
       progress?.(done, rows.length)
     }
   })
-  const tooMany = await tooManyMoved(tx, importId)
-  if (tooMany) throw orderNeeded(tooMany)
+  const tooMany = await checkImportMoveLimit(tx, importId)
+  if (tooMany) throw orderRequiredRefusal(tooMany)
   const applied = {
     ...tally,
     state: 'applied',
@@ -253,12 +253,12 @@ async function importReading(
   return reporter.finish()
 }
 
-function effectOf(planned: readonly Planned[], drafts: readonly ImportRowTable[], keys: Keys, now: string): Effect {
-  const effect: Effect = {created: [], changed: []}
+function buildEffect(planned: readonly PlannedImportRow[], drafts: readonly ImportRowTable[], keys: Keys, now: string): ImportEffect {
+  const effect: ImportEffect = {created: [], changed: []}
   for (const [at, row] of planned.entries()) {
     if (row.outcome === 'created') {
       const {official, nationalIdIndex} = row
-      effect.created.push(newRow(keys, drafts[at]?.officialId ?? '', official, now, nationalIdIndex))
+      effect.created.push(buildNewOfficialRow(keys, drafts[at]?.officialId ?? '', official, now, nationalIdIndex))
     }
     if (row.outcome === 'changed') effect.changed.push({row: row.stored, values: row.values, changes: row.changes})
   }

@@ -1,78 +1,78 @@
 // Decides what a row of the workbook changes in the register. Reads and writes nothing itself.
 
-import type {CellProblem, Remark} from '#lib/tables'
+import type {CellProblem, ImportRemark} from '#lib/tables'
 import {fullName, numberKey, plainNumber, samePhone, sameText, searchText} from '#thai'
 import {civilServant} from '../official/official.ts'
-import {type OfficialValues, valuesOf} from '../official/official-row.ts'
+import {type OfficialValues, pickOfficialValues} from '../official/official-row.ts'
 import {levelBelongsTo, readPositionLevel} from '../position/position-level.ts'
-import {unfilledProblem} from '../workbook/civil-position.ts'
-import {headingOf} from '../workbook/columns.ts'
-import type {OfficialRead, RowRead} from '../workbook/reading.ts'
-import type {FieldChange, ValueField} from './import.ts'
+import {missingPositionFieldProblems} from '../workbook/civil-position.ts'
+import {personnelColumnHeading} from '../workbook/columns.ts'
+import type {ParsedOfficial, ParsedOfficialRow} from '../workbook/reading.ts'
+import type {FieldChange, OfficialValueField} from './import.ts'
 
 /** The values of an official that are compared with a row. */
-type Stored = OfficialValues & {id: string; version: number}
+type StoredOfficial = OfficialValues & {id: string; version: number}
 
-type Planned = {row: number; nationalId: string; warnings: Remark[]}
+type PlannedRowBase = {row: number; nationalId: string; warnings: ImportRemark[]}
 
-export type PlannedRow<S = Stored> =
-  | (Planned & {outcome: 'created'; official: OfficialRead})
-  | (Planned & {outcome: 'changed'; stored: S; values: OfficialValues; changes: FieldChange[]})
-  | (Planned & {outcome: 'unchanged'; stored: S})
-  | Refused
+export type PlannedRow<S = StoredOfficial> =
+  | (PlannedRowBase & {outcome: 'created'; official: ParsedOfficial})
+  | (PlannedRowBase & {outcome: 'changed'; stored: S; values: OfficialValues; changes: FieldChange[]})
+  | (PlannedRowBase & {outcome: 'unchanged'; stored: S})
+  | RejectedRow
 
-type Refused = Planned & {outcome: 'refused'; name: string; problems: CellProblem[]}
+type RejectedRow = PlannedRowBase & {outcome: 'refused'; name: string; problems: CellProblem[]}
 
 /**
  * Decides whether a workbook row creates an official, changes one, changes nothing or is rejected. `stored` is the
  * official with the row's national ID, or null. `officeOf` maps a unit's id to its office's id.
  */
-export function planRow<S extends Stored>(
-  read: RowRead,
+export function planImportRow<S extends StoredOfficial>(
+  read: ParsedOfficialRow,
   stored: S | null,
   officeOf: (unitId: string) => string | undefined,
 ): PlannedRow<S> {
   const {row, official} = read
-  const wanted = stored ? overStored(read, valuesOf(stored), officeOf) : official
+  const newValues = stored ? mergeWithStored(read, pickOfficialValues(stored), officeOf) : official
   const planned = {
     row,
     nationalId: official.nationalId,
-    warnings: [...ignoredCells(read, wanted), ...otherNumber(read, wanted)],
+    warnings: [...ignoredCells(read, newValues), ...positionNumberWarnings(read, newValues)],
   }
-  const problems = [...unfilledCells(read, stored, wanted), ...mismatchedLevel(read, wanted)]
-  if (problems.length > 0) return {...planned, outcome: 'refused', name: nameOf(official), problems}
+  const problems = [...unfilledCells(read, stored, newValues), ...mismatchedLevel(read, newValues)]
+  if (problems.length > 0) return {...planned, outcome: 'refused', name: formatImportedName(official), problems}
   if (!stored) return {...planned, outcome: 'created', official}
-  const changes = changesTo(valuesOf(stored), wanted)
+  const changes = diffValues(pickOfficialValues(stored), newValues)
   return changes.length === 0
     ? {...planned, outcome: 'unchanged', stored}
-    : {...planned, outcome: 'changed', stored, values: wanted, changes}
+    : {...planned, outcome: 'changed', stored, values: newValues, changes}
 }
 
-export const nameOf = ({title, firstName, surname}: Pick<OfficialValues, 'title' | 'firstName' | 'surname'>): string =>
+export const formatImportedName = ({title, firstName, surname}: Pick<OfficialValues, 'title' | 'firstName' | 'surname'>): string =>
   fullName({title, firstName, surname})
 
 /**
  * Rejects a row whose national ID belongs to an official whom the importing user may not see. The message says only
  * that the ID is in use.
  */
-export const refuseTaken = (read: RowRead): Refused => refuse(read, 'taken')
+export const rejectTakenNationalId = (read: ParsedOfficialRow): RejectedRow => rejectImportRow(read, 'taken')
 
 /** Rejects a row for an official whom the importing user may see but not change, namely the user's own record. */
-export const refuseChange = (read: RowRead): Refused => refuse(read, 'notYours')
+export const rejectOwnRecordChange = (read: ParsedOfficialRow): RejectedRow => rejectImportRow(read, 'notYours')
 
-export const refuse = (
-  {row, official}: Pick<RowRead, 'row' | 'official'>,
+export const rejectImportRow = (
+  {row, official}: Pick<ParsedOfficialRow, 'row' | 'official'>,
   why: 'taken' | 'notYours' | 'former',
-): Refused => ({
+): RejectedRow => ({
   outcome: 'refused',
   row,
   nationalId: official.nationalId,
-  name: nameOf(official),
+  name: formatImportedName(official),
   warnings: [],
   problems: [
     {
       row,
-      column: headingOf('nationalId'),
+      column: personnelColumnHeading('nationalId'),
       value: official.nationalId,
       problem: {key: `import.refused.${why}`},
       hint: {key: `import.refused.${why}Hint`},
@@ -82,7 +82,7 @@ export const refuse = (
 
 const isSameText = (one: string, other: string) => searchText(one) === searchText(other)
 
-const comparisons: Partial<Record<ValueField, (stored: string, written: string) => boolean>> = {
+const comparisons: Partial<Record<OfficialValueField, (stored: string, written: string) => boolean>> = {
   positionNumber: (one, other) => numberKey(one) === numberKey(other),
   positionTitle: isSameText,
   education: isSameText,
@@ -93,7 +93,7 @@ const comparisons: Partial<Record<ValueField, (stored: string, written: string) 
  * Whether a field has the same value in the register and the workbook, ignoring formatting. A stored position title may
  * have the level appended.
  */
-function isSame(field: ValueField, stored: OfficialValues, official: OfficialRead): boolean {
+function isSame(field: OfficialValueField, stored: OfficialValues, official: ParsedOfficial): boolean {
   const one = stored[field]
   const other = official[field]
   if (one === other || typeof one !== 'string' || typeof other !== 'string') return one === other
@@ -105,55 +105,55 @@ function isSame(field: ValueField, stored: OfficialValues, official: OfficialRea
  * Warns if a position number matches the stored number but is written differently, because `0011` and `11` may be
  * different positions.
  */
-function otherNumber(
-  {row, official: {positionNumber: number}}: RowRead,
+function positionNumberWarnings(
+  {row, official: {positionNumber: number}}: ParsedOfficialRow,
   {positionNumber: stored}: OfficialValues,
-): Remark[] {
+): ImportRemark[] {
   if (number === stored || number === null || stored === null || number === plainNumber(stored)) return []
   const problem = {key: 'workbook.positionNumber.otherWriting', values: {number, stored}}
-  return [{row, column: headingOf('positionNumber'), problem}]
+  return [{row, column: personnelColumnHeading('positionNumber'), problem}]
 }
 
 /**
  * Merges a workbook row into an official's stored values. Fields without a column in the workbook keep their stored
  * value.
  */
-function overStored(
-  {official, present, groupOpen}: RowRead,
+function mergeWithStored(
+  {official, present, groupOpen}: ParsedOfficialRow,
   stored: OfficialValues,
   officeOf: (unitId: string) => string | undefined,
 ): OfficialValues {
-  const wanted: Record<string, unknown> = valuesOf(stored)
+  const newValues: Record<string, unknown> = pickOfficialValues(stored)
   for (const field of present)
-    if (field !== 'nationalId' && !isSame(field, stored, official)) wanted[field] = official[field]
-  if (groupOpen && officeOf(stored.unitId) === official.unitId) wanted.unitId = stored.unitId
-  if (wanted.personnelType !== civilServant) wanted.positionType = wanted.positionLevel = null
-  return wanted as OfficialValues
+    if (field !== 'nationalId' && !isSame(field, stored, official)) newValues[field] = official[field]
+  if (groupOpen && officeOf(stored.unitId) === official.unitId) newValues.unitId = stored.unitId
+  if (newValues.personnelType !== civilServant) newValues.positionType = newValues.positionLevel = null
+  return newValues as OfficialValues
 }
 
 /**
  * Reports empty cells that are required for a civil servant. Only the workbook's columns are checked, unless this row
  * makes the person a civil servant.
  */
-function unfilledCells(read: RowRead, stored: OfficialValues | null, wanted: OfficialValues): CellProblem[] {
-  if (read.unfilled.length === 0 || wanted.personnelType !== civilServant) return []
+function unfilledCells(read: ParsedOfficialRow, stored: OfficialValues | null, newValues: OfficialValues): CellProblem[] {
+  if (read.unfilled.length === 0 || newValues.personnelType !== civilServant) return []
   const isOne = stored?.personnelType === civilServant
   const unfilled = read.unfilled.filter(
-    (field) => wanted[field as ValueField] === null && (!isOne || read.present.includes(field)),
+    (field) => newValues[field as OfficialValueField] === null && (!isOne || read.present.includes(field)),
   )
-  return unfilledProblem({...read, unfilled})
+  return missingPositionFieldProblems({...read, unfilled})
 }
 
 /**
  * Reports a position level that does not belong to the position type, which can happen when one comes from the workbook
  * and the other from the register.
  */
-function mismatchedLevel({row, present}: RowRead, {positionType, positionLevel}: OfficialValues): CellProblem[] {
+function mismatchedLevel({row, present}: ParsedOfficialRow, {positionType, positionLevel}: OfficialValues): CellProblem[] {
   if (positionType === null || positionLevel === null || levelBelongsTo(positionLevel, positionType)) return []
   const read = readPositionLevel(positionLevel, positionType)
   if (read.ok) return []
   const isLevel = present.includes('positionLevel')
-  const column = headingOf(isLevel ? 'positionLevel' : 'positionType')
+  const column = personnelColumnHeading(isLevel ? 'positionLevel' : 'positionType')
   return [{row, column, value: isLevel ? positionLevel : positionType, problem: read.problem, hint: read.hint}]
 }
 
@@ -161,18 +161,18 @@ function mismatchedLevel({row, present}: RowRead, {positionType, positionLevel}:
  * Warns that the position type and level are ignored, when the register says that the official is not a civil servant
  * and the workbook gives no staff category.
  */
-function ignoredCells({row, official, present}: RowRead, {personnelType}: OfficialValues): Remark[] {
+function ignoredCells({row, official, present}: ParsedOfficialRow, {personnelType}: OfficialValues): ImportRemark[] {
   if (personnelType === civilServant || present.includes('personnelType')) return []
   return (['positionType', 'positionLevel'] as const)
     .filter((field) => official[field] !== null)
     .map((field) => ({
       row,
-      column: headingOf(field),
-      problem: {key: 'workbook.position.ignored', values: {column: headingOf(field), type: personnelType}},
+      column: personnelColumnHeading(field),
+      problem: {key: 'workbook.position.ignored', values: {column: personnelColumnHeading(field), type: personnelType}},
     }))
 }
 
-const compared = [
+const comparedFields = [
   'title',
   'firstName',
   'surname',
@@ -190,11 +190,11 @@ const compared = [
   'phone',
   'email',
   'status',
-] as const satisfies readonly ValueField[]
+] as const satisfies readonly OfficialValueField[]
 
-function changesTo(stored: OfficialValues, wanted: OfficialValues): FieldChange[] {
+function diffValues(stored: OfficialValues, newValues: OfficialValues): FieldChange[] {
   const changes: FieldChange[] = []
-  for (const field of compared)
-    if (stored[field] !== wanted[field]) changes.push({field, before: stored[field], after: wanted[field]})
+  for (const field of comparedFields)
+    if (stored[field] !== newValues[field]) changes.push({field, before: stored[field], after: newValues[field]})
   return changes
 }

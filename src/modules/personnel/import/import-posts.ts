@@ -2,15 +2,15 @@
 
 import {type Ability, can, type Reader} from '#core'
 import {type Message, once} from '#lib'
-import {rowsNamed} from '#lib/tables'
+import {formatRowPositions} from '#lib/tables'
 import type {OfficialRow} from '../official/official-row.ts'
-import {isGone} from '../official/official-status.ts'
-import {departmentsOf} from '../position/department.ts'
-import {type Candidates, candidatesFor, postMeant} from '../position/position-link.store.ts'
-import {type Named, namesPostAnew, titlesFit} from '../position/position-link.ts'
-import {holdersIn, seatOf, share} from '../position/shared-post.store.ts'
+import {isDepartedStatus} from '../official/official-status.ts'
+import {mapUnitsToDepartments} from '../position/department.ts'
+import {type PositionCandidates, loadPositionCandidates, pickMatchingPosition} from '../position/position-link.store.ts'
+import {type PositionReference, needsPositionLookup, positionTitlesMatch} from '../position/position-link.ts'
+import {listPositionNumberHolders, departmentPositionKey, holdSamePosition} from '../position/shared-post.store.ts'
 import {allUnits} from '../unit/unit.store.ts'
-import {headingOf} from '../workbook/columns.ts'
+import {personnelColumnHeading} from '../workbook/columns.ts'
 import type {PlannedRow} from './import-plan.ts'
 
 type Row = PlannedRow<OfficialRow>
@@ -19,25 +19,25 @@ type Row = PlannedRow<OfficialRow>
  * The posting that a workbook row describes. If `isNew`, the position is looked up when the row is written; otherwise
  * the existing link to a position stays.
  */
-type Posting = {row: Row; named: Named; isNew: boolean}
+type Posting = {row: Row; named: PositionReference; isNew: boolean}
 
 /** A summary of the workbook: the blind indexes of its national IDs, the units of its rows, and its sheet names. */
-type InFile = {people: ReadonlySet<string>; unitIds: ReadonlySet<string>; sheets: readonly string[]}
+type WorkbookSummary = {people: ReadonlySet<string>; unitIds: ReadonlySet<string>; sheets: readonly string[]}
 
 /**
  * Creates a function that adds position number warnings to planned rows. Call it with each batch of a workbook, in
  * order.
  */
-export async function postWarnings(db: Reader, ability: Ability, file: InFile) {
-  const departments = departmentsOf(await allUnits(db))
-  const registered = once(() => holdersBeside(db, file, departments))
+export async function createPositionNumberChecker(db: Reader, ability: Ability, file: WorkbookSummary) {
+  const departments = mapUnitsToDepartments(await allUnits(db))
+  const registered = once(() => loadOtherHolders(db, file, departments))
   const firstRows = new Map<string, number>()
   const postsByRow = new Map<number, string>()
   return async (planned: readonly Row[]): Promise<void> => {
     const postings = planned
       .flatMap(postingOf)
-      .filter(({named}) => named.positionNumber !== null && !isGone(named.status))
-    const candidatesOf = await candidatesFor(
+      .filter(({named}) => named.positionNumber !== null && !isDepartedStatus(named.status))
+    const candidatesOf = await loadPositionCandidates(
       db,
       postings.map(({named}) => named),
     )
@@ -45,18 +45,18 @@ export async function postWarnings(db: Reader, ability: Ability, file: InFile) {
     const check = ({row, named, isNew}: Posting) => {
       const candidates = candidatesOf(named)
       const post = isNew
-        ? postMeant(candidates, named.positionTitle)
+        ? pickMatchingPosition(candidates, named.positionTitle)
         : candidates.own.find(({id}) => id === named.positionId)
       const {personnelType, positionNumber} = named
       const holder = {personnelType, positionNumber, positionId: post?.id ?? null, unitId: (post ?? named).unitId}
-      const seat = seatOf(holder, departments)
+      const seat = departmentPositionKey(holder, departments)
       const first = firstRows.get(seat)
       if (post) postsByRow.set(row.row, post.id)
       if (!first) firstRows.set(seat, row.row)
-      else if (share({positionId: postsByRow.get(first) ?? null}, holder))
-        warn(row, named, {key: 'workbook.positionNumber.shared', values: {row: rowsNamed([first], file.sheets)}})
+      else if (holdSamePosition({positionId: postsByRow.get(first) ?? null}, holder))
+        warn(row, named, {key: 'workbook.positionNumber.shared', values: {row: formatRowPositions([first], file.sheets)}})
       if (!isNew) return
-      if (register?.get(seat)?.some((other) => share(other, holder))) warn(row, named, {key: 'import.postHeld'})
+      if (register?.get(seat)?.some((other) => holdSamePosition(other, holder))) warn(row, named, {key: 'import.postHeld'})
       if (!post) warn(row, named, whyUnlinked(candidates, named, ability))
     }
     postings.forEach(check)
@@ -68,7 +68,7 @@ function postingOf(row: Row): Posting[] {
   if (row.outcome === 'created') return [{row, named: row.official, isNew: true}]
   if (row.outcome === 'unchanged') return [{row, named: row.stored, isNew: false}]
   return [
-    {row, named: {...row.values, positionId: row.stored.positionId}, isNew: namesPostAnew(row.stored, row.values)},
+    {row, named: {...row.values, positionId: row.stored.positionId}, isNew: needsPositionLookup(row.stored, row.values)},
   ]
 }
 
@@ -76,15 +76,15 @@ function postingOf(row: Row): Posting[] {
  * Loads the officials who have a position number in the workbook's departments but are not in the workbook, grouped by
  * the key of their position.
  */
-async function holdersBeside(db: Reader, {people, unitIds}: InFile, departments: ReadonlyMap<string, string>) {
+async function loadOtherHolders(db: Reader, {people, unitIds}: WorkbookSummary, departments: ReadonlyMap<string, string>) {
   const wanted = new Set([...unitIds].map((id) => departments.get(id)))
-  const holders = await holdersIn(
+  const holders = await listPositionNumberHolders(
     db,
     [...departments.keys()].filter((id) => wanted.has(departments.get(id))),
   )
   return Map.groupBy(
     holders.filter(({nationalIdIndex}) => !people.has(nationalIdIndex)),
-    (holder) => seatOf(holder, departments),
+    (holder) => departmentPositionKey(holder, departments),
   )
 }
 
@@ -92,11 +92,11 @@ async function holdersBeside(db: Reader, {people, unitIds}: InFile, departments:
  * Explains why a position number could not be linked to a position. Positions that the importing user may not see are
  * treated as nonexistent.
  */
-function whyUnlinked({own, others}: Candidates, {positionTitle}: Named, ability: Ability): Message | null {
-  const seen = (posts: Candidates['own']) =>
+function whyUnlinked({own, others}: PositionCandidates, {positionTitle}: PositionReference, ability: Ability): Message | null {
+  const seen = (posts: PositionCandidates['own']) =>
     posts.filter((post) => post.abolishedOn === null && can(ability, 'read', 'Position', post))
   const near = seen(own)
-  if (near.some(({title}) => titlesFit(title, positionTitle))) return {key: 'position.unlinked.several'}
+  if (near.some(({title}) => positionTitlesMatch(title, positionTitle))) return {key: 'position.unlinked.several'}
   if (near[0]) return {key: 'position.unlinked.otherTitle', values: {title: near[0].title}}
   const [far] = seen(others)
   return far
@@ -104,8 +104,8 @@ function whyUnlinked({own, others}: Candidates, {positionTitle}: Named, ability:
     : null
 }
 
-function warn({row, warnings}: Row, {positionNumber}: Named, message: Message | null): void {
+function warn({row, warnings}: Row, {positionNumber}: PositionReference, message: Message | null): void {
   if (!message) return
   const values = {number: positionNumber ?? '', ...message.values}
-  warnings.push({row, column: headingOf('positionNumber'), problem: {key: message.key, values}})
+  warnings.push({row, column: personnelColumnHeading('positionNumber'), problem: {key: message.key, values}})
 }

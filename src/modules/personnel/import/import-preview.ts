@@ -2,23 +2,23 @@
 
 import {type Deps, transact} from '#core'
 import {conflict, notFound, Refusal} from '#lib'
-import type {CellProblem, Remark} from '#lib/tables'
-import {saveImportReading, storedTable} from '#services/imports'
+import type {CellProblem, ImportRemark} from '#lib/tables'
+import {saveImportReading, loadUploadedFile} from '#services/imports'
 import type {JobResult, JobRun} from '#services/jobs'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
-import {deleteRows, imports, insertRows} from './import.store.ts'
+import {deleteImportRows, imports, insertImportRows} from './import.store.ts'
 import {importPath, serializeSheets} from './import.ts'
-import {clearing} from './import-cleared.ts'
-import {importDirectory} from './import-directory.ts'
-import {doubting} from './import-doubts.ts'
-import {addTo, draftOf, draftOfRefused, emptyTally, type Tally, warningsByRow} from './import-draft.ts'
-import {planRows} from './import-match.ts'
+import {createClearedValueCounter} from './import-cleared.ts'
+import {loadImportDirectory} from './import-directory.ts'
+import {createDoubtfulValueChecker} from './import-doubts.ts'
+import {addToImportTally, buildImportRow, buildRejectedImportRow, emptyImportTally, type ImportTally, warningsByRow} from './import-draft.ts'
+import {planImportRows} from './import-match.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
-const rowsAtOnce = 1000
+const batchSize = 1000
 /** The share of the progress bar for reading the file. */
-const read = 0.4
+const parsingProgressShare = 0.4
 
 /**
  * Parses an uploaded workbook and stores its preview, replacing any rows left by a crashed run. Returns null if the
@@ -28,55 +28,55 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
   const {caller, progress, signal} = run
   const row = await imports.one(deps.db, caller.ability, importId)
   if (!row?.fileId) throw notFound()
-  await clear(deps, run, importId)
+  await deletePreviewRows(deps, run, importId)
   progress(0.05, {key: 'import.doing.reading'})
-  const directory = await importDirectory(deps.db, caller.ability)
-  const {bytes, answers} = await storedTable(deps, row.fileId)
-  const reading = await readOrRefuse(bytes, {
+  const directory = await loadImportDirectory(deps.db, caller.ability)
+  const {bytes, answers} = await loadUploadedFile(deps, row.fileId)
+  const reading = await tryParseWorkbook(bytes, {
     answers,
     units: directory.units,
     today: deps.clock.today(),
   })
-  if (reading.read === 0 && reading.problems.length > 0) return conclude(deps, run, row, reading, emptyTally())
-  progress(read, {key: 'import.doing.comparing', values: {rows: reading.read}})
+  if (reading.read === 0 && reading.problems.length > 0) return finishPreview(deps, run, row, reading, emptyImportTally())
+  progress(parsingProgressShare, {key: 'import.doing.comparing', values: {rows: reading.read}})
   const warnings = warningsByRow(reading)
-  const cleared = clearing(directory.namesOf)
+  const cleared = createClearedValueCounter(directory.namesOf)
   const context = {keys: deps.keys, importId, namesOf: directory.namesOf, warnings}
-  const tally = emptyTally()
+  const tally = emptyImportTally()
   const write = async (drafts: ImportRowTable[]) => {
-    addTo(tally, drafts)
-    await transact(deps, caller, (tx) => insertRows(tx.db, drafts))
+    addToImportTally(tally, drafts)
+    await transact(deps, caller, (tx) => insertImportRows(tx.db, drafts))
     const {created, changed, unchanged, refused} = tally
-    progress(read + ((1 - read) * (created + changed + unchanged + refused)) / reading.read)
+    progress(parsingProgressShare + ((1 - parsingProgressShare) * (created + changed + unchanged + refused)) / reading.read)
   }
   const {refused} = reading
-  for (let from = 0; from < refused.length; from += rowsAtOnce) {
+  for (let from = 0; from < refused.length; from += batchSize) {
     if (signal.aborted) return null
-    await write(refused.slice(from, from + rowsAtOnce).map((each) => draftOfRefused(each, context)))
+    await write(refused.slice(from, from + batchSize).map((each) => buildRejectedImportRow(each, context)))
   }
   const today = deps.clock.today()
-  const doubts = doubting({answers, namesOf: directory.namesOf, today, byPerson: true})
-  const missing: Remark[] = []
-  const onMissing = (remarks: Remark[]) => missing.push(...remarks)
+  const doubts = createDoubtfulValueChecker({answers, namesOf: directory.namesOf, today, byPerson: true})
+  const missing: ImportRemark[] = []
+  const onMissing = (remarks: ImportRemark[]) => missing.push(...remarks)
   const matching = {keys: deps.keys, ability: caller.ability, directory, reading, today, doubts, onMissing}
-  for await (const planned of planRows(deps.db, matching)) {
+  for await (const planned of planImportRows(deps.db, matching)) {
     if (signal.aborted) return null
     cleared.add(planned)
-    await write(planned.map((each) => draftOf(each, context)))
+    await write(planned.map((each) => buildImportRow(each, context)))
   }
   reading.table.questions.push(...doubts.questions())
-  return conclude(deps, run, row, reading, tally, [...cleared.remarks(), ...missing])
+  return finishPreview(deps, run, row, reading, tally, [...cleared.remarks(), ...missing])
 }
 
-async function clear(deps: Deps, {caller}: JobRun, importId: string): Promise<void> {
-  while ((await transact(deps, caller, (tx) => deleteRows(tx.db, importId, rowsAtOnce))) > 0);
+async function deletePreviewRows(deps: Deps, {caller}: JobRun, importId: string): Promise<void> {
+  while ((await transact(deps, caller, (tx) => deleteImportRows(tx.db, importId, batchSize))) > 0);
 }
 
 /**
  * Parses the uploaded file. If it is not a workbook, the error is returned as a problem, so that the import page shows
  * the reason.
  */
-async function readOrRefuse(
+async function tryParseWorkbook(
   bytes: Uint8Array,
   options: Parameters<typeof readOfficialsFile>[1],
 ): Promise<WorkbookReading> {
@@ -96,13 +96,13 @@ async function readOrRefuse(
   }
 }
 
-async function conclude(
+async function finishPreview(
   deps: Deps,
   run: JobRun,
   seen: ImportTable,
   reading: WorkbookReading,
-  tally: Tally,
-  remarks: Remark[] = [],
+  tally: ImportTally,
+  remarks: ImportRemark[] = [],
 ) {
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
   const result: JobResult = {location: importPath(seen.id)}

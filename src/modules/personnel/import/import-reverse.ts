@@ -1,24 +1,24 @@
 // Undoes an import: removes the officials it added and restores the officials it changed, provided that no one has
 // changed them since.
 import {can, type Deps, type Tx, transact} from '#core'
-import {conflict, idsOf, Refusal} from '#lib'
+import {conflict, pluckIds, Refusal} from '#lib'
 import {officialsWithAccount} from '#services/accounts'
 import type {JobResult, JobRun} from '#services/jobs'
 import {lockOfficials} from '../official/official-batch.store.ts'
-import {type OfficialRow, valuesOf} from '../official/official-row.ts'
-import {imports, rowsOf, touchedSince} from './import.store.ts'
-import {importPath, type TouchedRow} from './import.ts'
-import {fieldsOf, withChanges} from './import-effect.ts'
-import {openRow} from './import-row.ts'
-import {holdUnlessTouched, Touched} from './import-touched.ts'
-import {deleteOfficials, type Restored, restoreOfficials} from './official-restore.store.ts'
+import {type OfficialRow, pickOfficialValues} from '../official/official-row.ts'
+import {imports, selectImportRows, selectConflictingImportRows} from './import.store.ts'
+import {importPath, type ConflictingImportRow} from './import.ts'
+import {pickChangedValues, applyOfficialFieldChanges} from './import-effect.ts'
+import {decryptImportRow} from './import-row.ts'
+import {catchImportConflicts, ImportConflictError} from './import-touched.ts'
+import {deleteOfficials, type OfficialRestoration, restoreOfficials} from './official-restore.store.ts'
 import type {ImportRowTable} from './tables.ts'
 
-const rowsAtOnce = 250
-const mostTouched = 1000
+const batchSize = 250
+const maxConflicts = 1000
 
 export const reverseImport = (deps: Deps, run: JobRun, importId: string): Promise<JobResult> =>
-  holdUnlessTouched(deps, run, importId, 'reversal-held', () =>
+  catchImportConflicts(deps, run, importId, 'reversal-held', () =>
     transact(deps, run.caller, (tx) => reverseRows(deps, run, tx, importId)),
   )
 
@@ -27,16 +27,16 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
   const {appliedAt} = row
   if (row.state !== 'applied' || appliedAt === null) throw conflict('import.problem.not.reverse')
   const outcomes = ['created', 'changed'] as const
-  const touched = await touchedSince(tx.db, importId, {outcomes: [...outcomes], grown: 1, limit: mostTouched})
-  if (touched.length > 0) throw new Touched(touched)
+  const touched = await selectConflictingImportRows(tx.db, importId, {outcomes: [...outcomes], grown: 1, limit: maxConflicts})
+  if (touched.length > 0) throw new ImportConflictError(touched)
   let done = 0
   for (const outcome of outcomes) {
     for (let after = 0; ; ) {
-      const rows = await rowsOf(tx.db, importId, {outcomes: [outcome], touched: 0, after, limit: rowsAtOnce})
+      const rows = await selectImportRows(tx.db, importId, {outcomes: [outcome], touched: 0, after, limit: batchSize})
       const last = rows.at(-1)
       if (!last) break
       after = last.sheetRow
-      const locked = await lockOfficialsOf(tx, rows)
+      const locked = await lockUnchangedOfficials(tx, rows)
       if (outcome === 'created') await removeAll(tx, importId, locked)
       else await restoreAll(deps, tx, appliedAt, rows, locked)
       await tx.flush()
@@ -55,13 +55,13 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
  * Locks the officials of these import rows and returns them in row order.
  * @throws ImportConflictError if an official has changed since the import
  */
-async function lockOfficialsOf(tx: Tx, rows: readonly ImportRowTable[]): Promise<OfficialRow[]> {
+async function lockUnchangedOfficials(tx: Tx, rows: readonly ImportRowTable[]): Promise<OfficialRow[]> {
   const locked = await lockOfficials(
     tx.db,
     rows.map(({officialId}) => officialId ?? ''),
   )
   const found: OfficialRow[] = []
-  const touched: TouchedRow[] = []
+  const touched: ConflictingImportRow[] = []
   for (const {sheetRow, officialId, officialVersion} of rows) {
     const row = locked.get(officialId ?? '')
     const isSame = row !== undefined && row.version === Number(officialVersion) + 1
@@ -70,19 +70,19 @@ async function lockOfficialsOf(tx: Tx, rows: readonly ImportRowTable[]): Promise
     if (isSame && can(tx.ability, 'correct', 'Official', {id: row.id, unitId: row.unitId})) found.push(row)
     else touched.push({row: sheetRow, officialId: officialId ?? ''})
   }
-  if (touched.length > 0) throw new Touched(touched)
+  if (touched.length > 0) throw new ImportConflictError(touched)
   return found
 }
 
 async function removeAll(tx: Tx, importId: string, rows: readonly OfficialRow[]): Promise<void> {
-  const ids = idsOf(rows)
-  const tied = await officialsWithAccount(tx.db, ids)
-  if (tied.length > 0) throw new Refusal('conflict', {key: 'import.problem.hasAccount', values: {count: tied.length}})
+  const ids = pluckIds(rows)
+  const withAccount = await officialsWithAccount(tx.db, ids)
+  if (withAccount.length > 0) throw new Refusal('conflict', {key: 'import.problem.hasAccount', values: {count: withAccount.length}})
   await deleteOfficials(tx.db, ids)
   for (const row of rows)
     tx.record({
-      ...reversed(row.id, row.unitId),
-      before: {...valuesOf(row), nationalId: row.nationalIdSealed, retiresOn: row.retiresOn},
+      ...buildReversalEvent(row.id, row.unitId),
+      before: {...pickOfficialValues(row), nationalId: row.nationalIdSealed, retiresOn: row.retiresOn},
       after: {importId},
     })
 }
@@ -94,23 +94,23 @@ async function restoreAll(
   rows: readonly ImportRowTable[],
   locked: readonly OfficialRow[],
 ): Promise<void> {
-  const restored: Restored[] = []
+  const restored: OfficialRestoration[] = []
   for (const [at, {importId, sheetRow, content}] of rows.entries()) {
     const row = locked[at]
     if (!row) continue
-    const {changes = [], retiresOn} = openRow(keys, importId, sheetRow, content)
-    const values = withChanges(row, changes, 'before')
+    const {changes = [], retiresOn} = decryptImportRow(keys, importId, sheetRow, content)
+    const values = applyOfficialFieldChanges(row, changes, 'before')
     restored.push({row, values, retiresOn})
     tx.record({
-      ...reversed(row.id, values.unitId),
-      before: fieldsOf(changes, 'after'),
-      after: {...fieldsOf(changes, 'before'), importId},
+      ...buildReversalEvent(row.id, values.unitId),
+      before: pickChangedValues(changes, 'after'),
+      after: {...pickChangedValues(changes, 'before'), importId},
     })
   }
   await restoreOfficials(tx.db, restored, {since: appliedAt, now: tx.now})
 }
 
-const reversed = (subjectId: string, unitId: string) => ({
+const buildReversalEvent = (subjectId: string, unitId: string) => ({
   type: 'personnel.official.import-reversed',
   subject: 'Official',
   subjectId,

@@ -1,45 +1,45 @@
 // A stored row of an import. Its content is encrypted; which columns it concerns can be queried.
-import {type Keys, openBytes, readJson, sealBytes} from '#lib'
-import type {CellProblem, Remark} from '#lib/tables'
+import {type Keys, unsealBytes, readJson, sealBytes} from '#lib'
+import type {CellProblem, ImportRemark} from '#lib/tables'
 import type {Day} from '#thai'
-import {type ColumnField, columns} from '../workbook/columns.ts'
-import type {OfficialRead} from '../workbook/reading.ts'
-import type {FieldChange, Value} from './import.ts'
+import {type PersonnelColumnField, personnelWorkbookColumns} from '../workbook/columns.ts'
+import type {ParsedOfficial} from '../workbook/reading.ts'
+import type {FieldChange, ImportValue} from './import.ts'
 
 /** The person in the row, and what its outcome needs: all values of a new official, the changes, or the problems. */
-export type RowContent = {
+export type ImportRowContent = {
   name: string
   nationalId: string
-  official?: OfficialRead
+  official?: ParsedOfficial
   changes?: FieldChange[]
   /** The retirement date before the import, present only if the import changes it. */
   retiresOn?: Day | null
   problems?: CellProblem[]
-  warnings?: Remark[]
+  warnings?: ImportRemark[]
 }
 
-const purpose = (importId: string, row: number) => `import_row.content ${importId} ${row}`
+const encryptionPurpose = (importId: string, row: number) => `import_row.content ${importId} ${row}`
 
-export const sealRow = (keys: Pick<Keys, 'file'>, importId: string, row: number, content: RowContent): Buffer =>
-  sealBytes(keys.file, purpose(importId, row), Buffer.from(JSON.stringify(content)))
+export const encryptImportRow = (keys: Pick<Keys, 'file'>, importId: string, row: number, content: ImportRowContent): Buffer =>
+  sealBytes(keys.file, encryptionPurpose(importId, row), Buffer.from(JSON.stringify(content)))
 
-export const openRow = (keys: Pick<Keys, 'file'>, importId: string, row: number, sealed: Uint8Array): RowContent =>
-  readJson<RowContent>(openBytes(keys.file, purpose(importId, row), sealed).toString('utf8'))
+export const decryptImportRow = (keys: Pick<Keys, 'file'>, importId: string, row: number, sealed: Uint8Array): ImportRowContent =>
+  readJson<ImportRowContent>(unsealBytes(keys.file, encryptionPurpose(importId, row), sealed).toString('utf8'))
 
 /** A set of columns, with one bit for each in the order of the workbook, and one that marks a warning. */
 export type ColumnSet = number
 
 const bits = new Map<string, ColumnSet>(
-  columns.flatMap(({field, heading}, at) => [[field, 1 << at] as const, [heading, 1 << at] as const]),
+  personnelWorkbookColumns.flatMap(({field, heading}, at) => [[field, 1 << at] as const, [heading, 1 << at] as const]),
 )
 
-export const warned: ColumnSet = 1 << columns.length
+export const warnedRowFlag: ColumnSet = 1 << personnelWorkbookColumns.length
 
 /**
  * The flag bit for a row that replaces a value which normally only orders change. Filling in an empty field does not
  * count.
  */
-export const moved: ColumnSet = 1 << (columns.length + 1)
+export const movedRowFlag: ColumnSet = 1 << (personnelWorkbookColumns.length + 1)
 
 const changedByOrders = new Set<string>([
   'positionNumber',
@@ -52,27 +52,27 @@ const changedByOrders = new Set<string>([
 ])
 
 /** Whether these changes replace something that otherwise only orders change: post, pay or status. */
-export const moves = (changes: readonly FieldChange[]): boolean =>
+export const changesOrderControlledFields = (changes: readonly FieldChange[]): boolean =>
   changes.some(({field, before}) => before !== null && changedByOrders.has(field))
 
 /** Returns the bit of a workbook column, given its field name or heading, or 0 for an unknown name. */
-export const columnSet = (name: string): ColumnSet => bits.get(name) ?? 0
+export const findColumnBit = (name: string): ColumnSet => bits.get(name) ?? 0
 
-export const setOf = (names: Iterable<string>): ColumnSet => {
+export const buildColumnSet = (names: Iterable<string>): ColumnSet => {
   let set = 0
-  for (const name of names) set |= columnSet(name)
+  for (const name of names) set |= findColumnBit(name)
   return set
 }
 
-export const columnsIn = (set: ColumnSet) => columns.filter((_column, at) => (set & (1 << at)) !== 0)
+export const listColumnsInSet = (set: ColumnSet) => personnelWorkbookColumns.filter((_column, at) => (set & (1 << at)) !== 0)
 
 /** Looks up a unit's office name and group name, as written in a workbook. */
 export type UnitNames = (unitId: string) => {office: string; group: string | null} | undefined
 
-type CellChange = {field: ColumnField; before: Value; after: Value}
+type CellChange = {field: PersonnelColumnField; before: ImportValue; after: ImportValue}
 
 /** Converts field changes to changes of workbook cells. A unit spans two columns: office and group. */
-export function cellsChanged(changes: readonly FieldChange[], namesOf: UnitNames): CellChange[] {
+export function listChangedCells(changes: readonly FieldChange[], namesOf: UnitNames): CellChange[] {
   return changes.flatMap(({field, before, after}): CellChange[] => {
     if (field !== 'unitId') return [{field, before, after}]
     const old = namesOf(String(before))

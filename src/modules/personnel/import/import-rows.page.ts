@@ -1,35 +1,35 @@
 // The rows of an import preview, each with the person, the outcome and the reasons for it.
 import {type Reader, type Translate, translator} from '#core'
 import type {Keys, Message} from '#lib'
-import {rowAt} from '#lib/tables'
+import {decodeRowPosition} from '#lib/tables'
 import {isNationalId, type Lang, maskNationalId, plainNumber} from '#thai'
-import {formModel, pagerOf, withQuery} from '#web'
-import {columns, headingOf} from '../workbook/columns.ts'
-import {type RowQuestion, rowsOf} from './import.store.ts'
-import {type ImportOutcome, type ImportState, importOutcomes, importPath, sheetsOf} from './import.ts'
+import {formModel, buildPager, withQuery} from '#web'
+import {personnelWorkbookColumns, personnelColumnHeading} from '../workbook/columns.ts'
+import {type ImportRowQuery, selectImportRows} from './import.store.ts'
+import {type ImportOutcome, type ImportState, importOutcomes, importPath, parseImportSheetNames} from './import.ts'
 import {
   type ColumnSet,
-  cellsChanged,
-  columnSet,
-  columnsIn,
-  openRow,
-  type RowContent,
+  listChangedCells,
+  findColumnBit,
+  listColumnsInSet,
+  decryptImportRow,
+  type ImportRowContent,
   type UnitNames,
-  warned,
+  warnedRowFlag,
 } from './import-row.ts'
-import {valueText} from './import-value.ts'
+import {formatImportValue} from './import-value.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
 
-/** The tabs of a preview. `written`: new and changed rows together; `warned`: rows with a remark. */
+/** The tabs of a preview. `written`: new and changed rows together; `warnedRowFlag`: rows with a remark. */
 const views = ['written', ...importOutcomes, 'warned', 'all'] as const
 type View = (typeof views)[number]
 
 /** The filter for the rows of a preview. `sought` is the row number entered in the search box. */
 type RowFilter = {view: View; column: string; after: number; sought: string}
 
-type RowsRead = {filter: RowFilter; rows: OpenedRow[]; more: boolean}
-type OpenedRow = Pick<ImportRowTable, 'sheetRow' | 'outcome' | 'officialId'> & {content: RowContent}
+type RowsRead = {filter: RowFilter; rows: DecryptedRow[]; more: boolean}
+type DecryptedRow = Pick<ImportRowTable, 'sheetRow' | 'outcome' | 'officialId'> & {content: ImportRowContent}
 
 type RowDeps = {db: Reader; keys: Pick<Keys, 'file'>}
 type Query = Record<string, unknown>
@@ -37,29 +37,29 @@ type Query = Record<string, unknown>
 const pageSize = 50
 
 /** Loads one page of an import's rows in sheet order, filtered by the URL's query parameters. */
-export async function readRows({db, keys}: RowDeps, row: ImportTable, query: Query): Promise<RowsRead> {
+export async function loadImportPreviewRows({db, keys}: RowDeps, row: ImportTable, query: Query): Promise<RowsRead> {
   const {id} = row
   const filter = readFilter(row, query)
-  const touched = filter.view === 'warned' ? warned : columnsOf(filter)
-  const found = await walk(db, id, filter, {touched, after: filter.after, limit: pageSize + 1})
-  const rows = found.slice(0, pageSize).map((row) => open(keys, row))
+  const touched = filter.view === 'warned' ? warnedRowFlag : columnsOf(filter)
+  const found = await loadTabRows(db, id, filter, {touched, after: filter.after, limit: pageSize + 1})
+  const rows = found.slice(0, pageSize).map((row) => decryptRow(keys, row))
   return {filter, rows, more: found.length > pageSize}
 }
 
 /** Only the tabs of changed and of refused rows can be filtered by column. */
 const columnsOf = ({view, column}: RowFilter): ColumnSet =>
-  view === 'changed' || view === 'refused' ? columnSet(column) : 0
+  view === 'changed' || view === 'refused' ? findColumnBit(column) : 0
 
 /**
  * Loads the rows of the selected tab. The index is sorted by outcome, so each outcome is queried separately and the
  * results are merged in sheet order.
  */
-async function walk(db: Reader, id: string, {view}: RowFilter, question: Omit<RowQuestion, 'outcomes'>) {
-  if (view === 'all') return rowsOf(db, id, {...question, outcomes: []})
-  if (view !== 'warned' && view !== 'written') return rowsOf(db, id, {...question, outcomes: [view]})
+async function loadTabRows(db: Reader, id: string, {view}: RowFilter, question: Omit<ImportRowQuery, 'outcomes'>) {
+  if (view === 'all') return selectImportRows(db, id, {...question, outcomes: []})
+  if (view !== 'warned' && view !== 'written') return selectImportRows(db, id, {...question, outcomes: [view]})
   const walks: ImportRowTable[][] = []
   for (const outcome of view === 'written' ? writtenOutcomes : importOutcomes)
-    walks.push(await rowsOf(db, id, {...question, outcomes: [outcome]}))
+    walks.push(await selectImportRows(db, id, {...question, outcomes: [outcome]}))
   return walks
     .flat()
     .sort((one, other) => one.sheetRow - other.sheetRow)
@@ -82,39 +82,39 @@ function readFilter(row: ImportTable, query: Query): RowFilter {
   return {
     // A search by row number uses the tab of all rows, because the row may have any outcome.
     view: views.find((view) => view === text('view')) ?? (sought > 0 ? 'all' : firstView(row)),
-    column: columnSet(text('column')) === 0 ? '' : text('column'),
+    column: findColumnBit(text('column')) === 0 ? '' : text('column'),
     sought: sought > 0 ? String(sought) : '',
     after: sought > 0 ? sought - 1 : number(text('after')),
   }
 }
 
-const open = (
+const decryptRow = (
   keys: Pick<Keys, 'file'>,
   {importId, sheetRow, outcome, officialId, content}: ImportRowTable,
-): OpenedRow => ({
+): DecryptedRow => ({
   sheetRow,
   outcome,
   officialId,
-  content: openRow(keys, importId, sheetRow, content),
+  content: decryptImportRow(keys, importId, sheetRow, content),
 })
 
-const rowsAtOnce = 1000
+const batchSize = 1000
 
 /** All refused rows with their problems. */
-export async function refusedRows({db, keys}: RowDeps, {id}: Pick<ImportTable, 'id'>) {
-  const rows: OpenedRow[] = []
+export async function listRejectedImportRows({db, keys}: RowDeps, {id}: Pick<ImportTable, 'id'>) {
+  const rows: DecryptedRow[] = []
   for (let after = 0; ; ) {
-    const some = await rowsOf(db, id, {outcomes: ['refused'], touched: 0, after, limit: rowsAtOnce})
+    const some = await selectImportRows(db, id, {outcomes: ['refused'], touched: 0, after, limit: batchSize})
     const last = some.at(-1)
     if (!last) break
     after = last.sheetRow
-    rows.push(...some.map((row) => open(keys, row)))
+    rows.push(...some.map((row) => decryptRow(keys, row)))
   }
   return rows.map(({sheetRow, content}) => ({row: sheetRow, problems: content.problems ?? []}))
 }
 
 /** Builds the row list of an import page, with its tabs, search and filters. An unreadable file has no tabs or rows. */
-export function rowsPage(row: ImportTable, {filter, rows, more}: RowsRead, shown: {namesOf: UnitNames; lang: Lang}) {
+export function importRowsPage(row: ImportTable, {filter, rows, more}: RowsRead, shown: {namesOf: UnitNames; lang: Lang}) {
   const t = translator(shown.lang)
   const {view, column, after} = filter
   const last = rows.at(-1)
@@ -125,10 +125,10 @@ export function rowsPage(row: ImportTable, {filter, rows, more}: RowsRead, shown
     filters: filtersOf(row, filter, t),
     chips: column === '' ? [] : [{label: headingNamed(column), href: pathOf(row.id, {view})}],
     clear: pathOf(row.id, {view}),
-    items: rows.map((each) => rowModel(each, each.content, {state: row.state, sheets: sheetsOf(row), ...shown})),
+    items: rows.map((each) => rowModel(each, each.content, {state: row.state, sheets: parseImportSheetNames(row), ...shown})),
     next,
     total: column === '' ? countOf(row, view) : null,
-    pager: pagerOf(after > 0 ? pathOf(row.id, {view, column}) : null, next),
+    pager: buildPager(after > 0 ? pathOf(row.id, {view, column}) : null, next),
     empty: {why: t('import.row.none'), todo: t('import.row.noneTodo'), action: null},
   }
 }
@@ -144,13 +144,13 @@ function countOf(row: ImportTable, view: View): number {
 }
 
 /** Whether a tab is shown. Empty tabs are hidden, and the combined tab needs both new and changed rows. */
-const isOffered = (row: ImportTable, view: View): boolean =>
+const isTabShown = (row: ImportTable, view: View): boolean =>
   view === 'all' || (view === 'written' ? row.created > 0 && row.changed > 0 : countOf(row, view) > 0)
 
 const tabsOf = (row: ImportTable, current: View, t: Translate) => ({
   label: t('import.row.tabs'),
   tabs: views
-    .filter((view) => view === current || isOffered(row, view))
+    .filter((view) => view === current || isTabShown(row, view))
     .map((view) => ({
       label: `${t(`import.outcome.${view}`)} ${countOf(row, view).toLocaleString('en')}`,
       href: pathOf(row.id, {view}),
@@ -163,7 +163,7 @@ const searchOf = (id: string, {sought}: RowFilter) => ({action: importPath(id), 
 /** Offers only the columns in which something changes or is refused. */
 function filtersOf(row: ImportTable, {view, column}: RowFilter, t: Translate) {
   if (view !== 'changed' && view !== 'refused') return null
-  const options = columnsIn(view === 'changed' ? row.columnsChanged : row.columnsRefused)
+  const options = listColumnsInSet(view === 'changed' ? row.columnsChanged : row.columnsRefused)
   if (options.length < 2) return null
   const field = {
     name: 'column',
@@ -182,7 +182,7 @@ function filtersOf(row: ImportTable, {view, column}: RowFilter, t: Translate) {
   }
 }
 
-const headingNamed = (field: string): string => columns.find((column) => column.field === field)?.heading ?? field
+const headingNamed = (field: string): string => personnelWorkbookColumns.find((column) => column.field === field)?.heading ?? field
 
 const tones = {created: 'good', changed: 'info', unchanged: 'neutral', refused: 'attention'} as const
 const icons = {created: 'plus', changed: 'pencil', unchanged: 'minus', refused: 'alert-triangle'} as const
@@ -196,33 +196,33 @@ const outcomeBadge = (outcome: ImportOutcome, t: Translate) => ({
 
 type Row = Pick<ImportRowTable, 'sheetRow' | 'outcome' | 'officialId'>
 
-type Shown = {state: ImportState; sheets: readonly string[]; namesOf: UnitNames; lang: Lang}
+type DisplayContext = {state: ImportState; sheets: readonly string[]; namesOf: UnitNames; lang: Lang}
 
 /**
  * Builds the view model of one preview row. The national ID is always masked, and a new official gets a link only after
  * the import is applied.
  */
-function rowModel({sheetRow, outcome, officialId}: Row, content: RowContent, {state, sheets, namesOf, lang}: Shown) {
+function rowModel({sheetRow, outcome, officialId}: Row, content: ImportRowContent, {state, sheets, namesOf, lang}: DisplayContext) {
   const t = translator(lang)
   const formatMessage = (message: Message | null | undefined) => (message ? t(message.key, message.values) : null)
   const exists = outcome === 'created' ? state === 'applied' : outcome !== 'refused'
   return {
     sheet: null,
-    ...rowAt(sheetRow, sheets),
+    ...decodeRowPosition(sheetRow, sheets),
     name: content.name || t('import.row.nameless'),
-    nationalId: masked(content.nationalId),
+    nationalId: maskId(content.nationalId),
     outcome: outcomeBadge(outcome, t),
     href: exists && officialId ? `/personnel/officials/${officialId}` : null,
     facts: factsOf(content, namesOf),
     figures: figuresOf(content, lang),
-    changes: cellsChanged(content.changes ?? [], namesOf).map(({field, before, after}) => ({
-      column: headingOf(field),
-      before: valueText(field, before, lang),
-      after: valueText(field, after, lang),
+    changes: listChangedCells(content.changes ?? [], namesOf).map(({field, before, after}) => ({
+      column: personnelColumnHeading(field),
+      before: formatImportValue(field, before, lang),
+      after: formatImportValue(field, after, lang),
     })),
     problems: (content.problems ?? []).map(({column, value, problem, hint}) => ({
       column,
-      value: column === idColumn ? masked(value) : value,
+      value: column === idColumn ? maskId(value) : value,
       problem: formatMessage(problem),
       hint: formatMessage(hint),
     })),
@@ -234,7 +234,7 @@ function rowModel({sheetRow, outcome, officialId}: Row, content: RowContent, {st
 }
 
 /** Lists a new official's position and unit for the row's summary line. */
-function factsOf({official}: RowContent, namesOf: UnitNames): string[] {
+function factsOf({official}: ImportRowContent, namesOf: UnitNames): string[] {
   if (!official) return []
   const unit = namesOf(official.unitId)
   return [official.positionTitle, official.positionLevel, unit?.group, unit?.office].filter(
@@ -243,18 +243,18 @@ function factsOf({official}: RowContent, namesOf: UnitNames): string[] {
 }
 
 /** Formats a new official's salary and date of first appointment, the values most easily mistyped or misread. */
-const figuresOf = ({official}: RowContent, lang: Lang) =>
+const figuresOf = ({official}: ImportRowContent, lang: Lang) =>
   (['salary', 'enteredOn'] as const).flatMap((field) => {
-    const value = valueText(field, official?.[field] ?? null, lang)
-    return value === null ? [] : {column: headingOf(field), value}
+    const value = formatImportValue(field, official?.[field] ?? null, lang)
+    return value === null ? [] : {column: personnelColumnHeading(field), value}
   })
 
 /** Masks a national ID, valid or not, except for its last three digits, which are enough to find the row. */
-function masked(text: string): string {
+function maskId(text: string): string {
   const digits = text.replace(/[\s-]/g, '')
   if (isNationalId(digits)) return maskNationalId(digits)
   let left = text.match(/\p{Nd}/gu)?.length ?? 0
   return text.replace(/\p{Nd}/gu, (digit) => (left-- > 3 ? 'x' : digit))
 }
 
-const idColumn = headingOf('nationalId')
+const idColumn = personnelColumnHeading('nationalId')

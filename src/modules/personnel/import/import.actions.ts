@@ -1,18 +1,18 @@
 import {type Caller, canSome, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Keys, seal, unseal} from '#lib'
-import {dropTable, type Intake, retainedUntil} from '#services/imports'
-import {isUnderWay, jobProgress, planJob} from '#services/jobs'
-import {editableUnits, officeOfSender} from '../workbook/office.ts'
-import {deleteRows, imports, insertImport} from './import.store.ts'
-import {type ImportVerb, importJobs, importPath, importsPath, mayIn} from './import.ts'
-import {orderNeeded, tooManyMoved} from './import-moves.ts'
+import {deleteUploadedFile, type ImportHandler, calculateUploadExpiry} from '#services/imports'
+import {isJobActive, jobProgress, scheduleJob} from '#services/jobs'
+import {editableUnits, findUploaderOffice} from '../workbook/office.ts'
+import {deleteImportRows, imports, insertImport} from './import.store.ts'
+import {type ImportAction, importJobs, importPath, importsPath, isImportActionAllowed} from './import.ts'
+import {orderRequiredRefusal, checkImportMoveLimit} from './import-moves.ts'
 import type {ImportTable} from './tables.ts'
 
-const purpose = 'import.file_name'
+const encryptionPurpose = 'import.file_name'
 /** Decrypts the file name of an import. Returns a dash if the encryption key is lost. */
-export function openFileName(keys: Pick<Keys, 'field'>, {fileName}: Pick<ImportTable, 'fileName'>): string {
+export function decryptImportFileName(keys: Pick<Keys, 'field'>, {fileName}: Pick<ImportTable, 'fileName'>): string {
   try {
-    return unseal(keys, purpose, fileName)
+    return unseal(keys, encryptionPurpose, fileName)
   } catch {
     return '–'
   }
@@ -26,7 +26,7 @@ export async function newImport(
 ): Promise<ImportTable> {
   return {
     id,
-    fileName: seal(keys, purpose, fileName),
+    fileName: seal(keys, encryptionPurpose, fileName),
     fileId,
     accountId: tx.actor.accountId,
     accountName: tx.actor.name,
@@ -51,7 +51,7 @@ export async function newImport(
     appliedByName: null,
     reversedAt: null,
     reversedByName: null,
-    expiresAt: await retainedUntil(tx),
+    expiresAt: await calculateUploadExpiry(tx),
     version: 1,
   }
 }
@@ -61,44 +61,44 @@ export async function newImport(
  * importing user maintains exactly one unit; the command line maintains all units.
  */
 const homeUnit = async ({db, actor}: Pick<Tx, 'actor'> & {db: Reader}): Promise<string | null> =>
-  actor.kind === 'account' && editableUnits(actor).length !== 1 ? null : (await officeOfSender(db, actor)).unitId
+  actor.kind === 'account' && editableUnits(actor).length !== 1 ? null : (await findUploaderOffice(db, actor)).unitId
 
 /**
  * Builds the upload handler for personnel workbooks, which creates an import and schedules a job to parse the file.
  * @throws Refusal `forbidden`
  */
-export async function officialsIntake({db, keys}: Deps, {actor, ability}: Caller): Promise<Intake> {
+export async function officialsIntake({db, keys}: Deps, {actor, ability}: Caller): Promise<ImportHandler> {
   if (!canSome(ability, 'create', 'Official')) throw forbidden()
   const unitId = await homeUnit({db, actor})
   return {
-    office: await officeOfSender(db, actor),
+    office: await findUploaderOffice(db, actor),
     from: {label: 'import.title', href: importsPath},
     keptWith: (subjectId) => ({subject: 'Import', subjectId, unitId}),
     async later(tx, {id, name: fileName, again}) {
-      if (again) return {location: await planImport(tx, {id, version: null}, 'preview')}
+      if (again) return {location: await scheduleImportJob(tx, {id, version: null}, 'preview')}
       const row = await newImport(tx, keys, {id, fileName, fileId: id})
-      await insertImport(tx.db, {...row, jobId: await planFor(tx, 'preview', id)})
+      await insertImport(tx.db, {...row, jobId: await enqueueJob(tx, 'preview', id)})
       imports.tell(tx, row, 'uploaded')
       return {location: importPath(id), flash: {key: 'import.said.uploaded'}}
     },
   }
 }
 
-const planFor = (tx: Tx, verb: keyof typeof importJobs, importId: string): Promise<string> =>
-  planJob(tx.db, {kind: importJobs[verb], payload: {importId}, accountId: tx.actor.accountId})
+const enqueueJob = (tx: Tx, verb: keyof typeof importJobs, importId: string): Promise<string> =>
+  scheduleJob(tx.db, {kind: importJobs[verb], payload: {importId}, accountId: tx.actor.accountId})
 
-type Seen = {id: string; version: number | null}
+type VersionedId = {id: string; version: number | null}
 
 /**
  * Locks an import for an action. Throws a conflict if a job is running for the import, its version has changed, or its
  * status does not allow the action.
  */
-async function lockFor(tx: Tx, {id, version}: Seen, verb: ImportVerb): Promise<ImportTable> {
+async function lockImportForAction(tx: Tx, {id, version}: VersionedId, verb: ImportAction): Promise<ImportTable> {
   const row = await imports.lockForUpdate(tx, id, verb, null)
   const job = row.jobId ? await jobProgress(tx.db, row.jobId) : null
-  if (isUnderWay(job)) throw conflict('import.problem.underWay')
+  if (isJobActive(job)) throw conflict('import.problem.underWay')
   if (version !== null && row.version !== version) throw conflict('import.problem.changedMeanwhile')
-  if (!mayIn(verb, row.state)) throw conflict(`import.problem.not.${verb}`)
+  if (!isImportActionAllowed(verb, row.state)) throw conflict(`import.problem.not.${verb}`)
   return row
 }
 
@@ -110,27 +110,27 @@ const eventNames = {
 } as const
 
 /** Schedules the job that previews an import again, applies it or undoes it. */
-export async function planImport(tx: Tx, seen: Seen, verb: keyof typeof eventNames): Promise<string> {
-  const row = await lockFor(tx, seen, verb)
+export async function scheduleImportJob(tx: Tx, seen: VersionedId, verb: keyof typeof eventNames): Promise<string> {
+  const row = await lockImportForAction(tx, seen, verb)
   if (verb === 'preview' && row.fileId === null) throw conflict('import.problem.noFile')
-  const tooMany = verb === 'apply' ? await tooManyMoved(tx, row.id) : null
-  if (tooMany) throw orderNeeded(tooMany)
-  const jobId = await planFor(tx, verb, row.id)
+  const tooMany = verb === 'apply' ? await checkImportMoveLimit(tx, row.id) : null
+  if (tooMany) throw orderRequiredRefusal(tooMany)
+  const jobId = await enqueueJob(tx, verb, row.id)
   const changes = {jobId, touched: null, ...(verb === 'preview' && {state: 'reading' as const})}
   await imports.change(tx, row, changes, eventNames[verb])
   return importPath(row.id)
 }
 
-const rowsAtOnce = 5000
+const batchSize = 5000
 
 /** Deletes an import with its file and rows. What it changed in the register stays. */
-export async function removeImport(tx: Tx, seen: Seen): Promise<string> {
-  await disposeOf(tx, await lockFor(tx, seen, 'remove'), 'removed')
+export async function removeImport(tx: Tx, seen: VersionedId): Promise<string> {
+  await deleteImportWithFile(tx, await lockImportForAction(tx, seen, 'remove'), 'removed')
   return importsPath
 }
 
-export async function disposeOf(tx: Tx, row: ImportTable, verb: 'removed' | 'forgotten'): Promise<void> {
-  while ((await deleteRows(tx.db, row.id, rowsAtOnce)) > 0);
-  if (row.fileId) await dropTable(tx, row.fileId)
+export async function deleteImportWithFile(tx: Tx, row: ImportTable, verb: 'removed' | 'forgotten'): Promise<void> {
+  while ((await deleteImportRows(tx.db, row.id, batchSize)) > 0);
+  if (row.fileId) await deleteUploadedFile(tx, row.fileId)
   await imports.remove(tx, row, verb)
 }

@@ -2,7 +2,7 @@
 
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
-import {disposeOf} from './import.actions.ts'
+import {deleteImportWithFile} from './import.actions.ts'
 import {expiredImports} from './import.store.ts'
 import {applyImport} from './import-apply.ts'
 import {previewImport} from './import-preview.ts'
@@ -14,16 +14,16 @@ const apply: JobRunner = (deps, run) => applyImport(deps, run, String(run.payloa
 
 const reverse: JobRunner = (deps, run) => reverseImport(deps, run, String(run.payload.importId))
 
-const atOnce = 10
+const batchSize = 10
 
 /** Deletes expired imports, each in its own transaction, so that one failure does not roll back earlier deletions. */
 const forget: JobRunner = async (deps, {caller, signal}) => {
   let forgotten = 0
   for (;;) {
     if (signal.aborted) return null
-    const imports = await expiredImports(deps.db, deps.clock.now(), atOnce)
+    const imports = await expiredImports(deps.db, deps.clock.now(), batchSize)
     if (imports.length === 0) return {forgotten}
-    for (const row of imports) await transact(deps, caller, (tx) => disposeOf(tx, row, 'forgotten'))
+    for (const row of imports) await transact(deps, caller, (tx) => deleteImportWithFile(tx, row, 'forgotten'))
     forgotten += imports.length
   }
 }

@@ -2,34 +2,34 @@
 
 import {type Ability, can, canSome, type Translate} from '#core'
 import {type Message, newId, readJson} from '#lib'
-import type {Remark} from '#lib/tables'
-import {isUnderWay, type JobProgress} from '#services/jobs'
+import type {ImportRemark} from '#lib/tables'
+import {isJobActive, type JobProgress} from '#services/jobs'
 import {bangkokDay, daysBetween, formatInstant, type Lang} from '#thai'
 import {fact, formModel, pageHead} from '#web'
 import {ordersPath} from '../order/order.ts'
-import {type ImportState, type ImportVerb, importPath, importsPath, mayIn} from './import.ts'
-import {clearedKey} from './import-cleared.ts'
-import {missingKey} from './import-missing.ts'
-import type {TooMany} from './import-moves.ts'
+import {type ImportState, type ImportAction, importPath, importsPath, isImportActionAllowed} from './import.ts'
+import {clearedValuesMessageKey} from './import-cleared.ts'
+import {missingOfficialsMessageKey} from './import-missing.ts'
+import type {MoveLimitExcess} from './import-moves.ts'
 import type {ImportTable} from './tables.ts'
 
 
 const formatMessage = (message: Message, t: Translate): string => t(message.key, message.values)
 
 const fileCallouts = (row: ImportTable, t: Translate) => ({
-  unreadable: row.state === 'unreadable' ? unreadableOf(row, t) : null,
-  remarks: remarksOf(
-    warningsOf(row).filter((each) => !isCleared(each) && each.problem.key !== missingKey),
+  unreadable: row.state === 'unreadable' ? buildUnreadableCallout(row, t) : null,
+  remarks: buildRemarksCallout(
+    parseImportWarnings(row).filter((each) => !isCleared(each) && each.problem.key !== missingOfficialsMessageKey),
     'info',
     'import.page.warnings',
     t,
   ),
-  cleared: row.state === 'previewed' ? remarksOf(clearedIn(row), 'attention', 'import.page.cleared', t) : null,
+  cleared: row.state === 'previewed' ? buildRemarksCallout(clearedIn(row), 'attention', 'import.page.cleared', t) : null,
 })
 
-const clearedIn = (row: ImportTable): Remark[] => warningsOf(row).filter(isCleared)
+const clearedIn = (row: ImportTable): ImportRemark[] => parseImportWarnings(row).filter(isCleared)
 
-function unreadableOf({problems}: ImportTable, t: Translate) {
+function buildUnreadableCallout({problems}: ImportTable, t: Translate) {
   const found = readJson(problems ?? '[]')
   const items = found.map(({problem, hint}) => ({
     text: [problem, hint].flatMap((each) => (each ? [formatMessage(each, t)] : [])).join(' '),
@@ -38,15 +38,15 @@ function unreadableOf({problems}: ImportTable, t: Translate) {
   return {tone: 'attention', title: t('import.page.unreadable'), text: null, items}
 }
 
-export const warningsOf = ({warnings}: ImportTable): Remark[] => readJson(warnings ?? '[]')
+export const parseImportWarnings = ({warnings}: ImportTable): ImportRemark[] => readJson(warnings ?? '[]')
 
-const isCleared = ({problem}: Remark): boolean => problem.key === clearedKey
+const isCleared = ({problem}: ImportRemark): boolean => problem.key === clearedValuesMessageKey
 
-const mostRemarks = 30
+const maxRemarks = 30
 
-function remarksOf(found: readonly Remark[], tone: string, title: string, t: Translate) {
+function buildRemarksCallout(found: readonly ImportRemark[], tone: string, title: string, t: Translate) {
   if (found.length === 0) return null
-  const items = found.slice(0, mostRemarks).map(({row = 0, problem}) => ({
+  const items = found.slice(0, maxRemarks).map(({row = 0, problem}) => ({
     text: [problem.key === 'workbook.row.noOfficial' && t('import.touched.rowHidden', {row}), formatMessage(problem, t)]
       .filter(Boolean)
       .join(t('layout.colon')),
@@ -65,14 +65,14 @@ const tones = {
   reversed: 'neutral',
 } as const satisfies Record<ImportState, string>
 
-export const stateBadge = (state: ImportState, t: Translate) => ({
+export const importStatusBadge = (state: ImportState, t: Translate) => ({
   word: state,
   label: t(`import.state.${state}`),
   tone: tones[state],
 })
 
 /** An import row whose official was changed by someone else. Details that the user may not see are null. */
-export type TouchedRowView = {
+export type ConflictingRowView = {
   row: string
   officialId: string | null
   name: string | null
@@ -80,12 +80,12 @@ export type TouchedRowView = {
   at: string | null
 }
 
-type ImportSeen = {
+type ImportPageInput = {
   row: ImportTable
   fileName: string
   job: JobProgress | null
-  touched: {count: number; rows: TouchedRowView[]} | null
-  tooMany: TooMany | null
+  touched: {count: number; rows: ConflictingRowView[]} | null
+  tooMany: MoveLimitExcess | null
   unanswered: number
   ability: Ability
   t: Translate
@@ -93,9 +93,9 @@ type ImportSeen = {
 }
 
 /** Everything on the page except the rows and the history. */
-export function importPage(seen: ImportSeen) {
+export function importPage(seen: ImportPageInput) {
   const {row, fileName, job, t} = seen
-  const underWay = isUnderWay(job)
+  const underWay = isJobActive(job)
   const waits = row.state === 'unreadable' && seen.unanswered > 0
   const here = importPath(row.id)
   return {
@@ -103,7 +103,7 @@ export function importPage(seen: ImportSeen) {
     id: row.id,
     href: here,
     version: row.version,
-    state: {...stateBadge(row.state, t), ...(waits && {label: t('import.state.asking')})},
+    state: {...importStatusBadge(row.state, t), ...(waits && {label: t('import.state.asking')})},
     sentence: waits ? t('table.sent.look') : leadOf(row, underWay, t),
     outcomes: row.state === 'previewed' ? t('import.page.outcomes', countsOf(row)) : null,
     counts: countsOf(row),
@@ -111,9 +111,9 @@ export function importPage(seen: ImportSeen) {
     progress: underWay && job ? progressOf(job, t) : null,
     failed: job?.state === 'failed' && job.error ? formatMessage(job.error, t) : null,
     ...fileCallouts(row, t),
-    touched: touchedOf(seen),
-    orderNeeded: orderNeededOf(seen),
-    facts: aboutOf(seen),
+    touched: buildConflictCallout(seen),
+    orderNeeded: buildOrderRequiredCallout(seen),
+    facts: buildDetails(seen),
     ...actionsOf(seen, underWay),
   }
 }
@@ -143,7 +143,7 @@ const progressOf = ({state, percent, said}: JobProgress, t: Translate) => ({
   note: said ? formatMessage(said, t) : null,
 })
 
-function touchedOf({row, touched, t}: ImportSeen) {
+function buildConflictCallout({row, touched, t}: ImportPageInput) {
   if (!touched) return null
   const items = touched.rows.map(({row: number, officialId, name, by, at}) => ({
     text:
@@ -160,7 +160,7 @@ function touchedOf({row, touched, t}: ImportSeen) {
   return {tone: 'attention', title: t(key, {count: touched.count}), text: null, items}
 }
 
-function orderNeededOf({tooMany, t}: ImportSeen) {
+function buildOrderRequiredCallout({tooMany, t}: ImportPageInput) {
   if (!tooMany) return null
   const items = [{text: t('import.orderNeeded.link'), href: ordersPath}]
   return {
@@ -171,7 +171,7 @@ function orderNeededOf({tooMany, t}: ImportSeen) {
   }
 }
 
-function aboutOf({row, fileName, t, lang}: ImportSeen) {
+function buildDetails({row, fileName, t, lang}: ImportPageInput) {
   const at = (key: string, instant: string | null) =>
     instant ? [fact(t(`import.page.${key}`), formatInstant(instant, lang))] : []
   return [
@@ -186,9 +186,9 @@ function aboutOf({row, fileName, t, lang}: ImportSeen) {
 }
 
 /** The actions that are possible now, each with its consequences for the person to confirm. */
-function actionsOf({row, ability, tooMany, unanswered, t}: ImportSeen, underWay: boolean) {
+function actionsOf({row, ability, tooMany, unanswered, t}: ImportPageInput, underWay: boolean) {
   const {created, changed, refused, version} = row
-  const may = (verb: ImportVerb) => !underWay && mayIn(verb, row.state) && can(ability, verb, 'Import', row)
+  const may = (verb: ImportAction) => !underWay && isImportActionAllowed(verb, row.state) && can(ability, verb, 'Import', row)
   const form = () => formModel({fields: [], submission: newId(), version}, {}, [], t)
   const at = (noun: string) => `${importPath(row.id)}/${noun}`
   const days = Math.max(0, daysBetween(bangkokDay(row.readAt ?? row.uploadedAt), bangkokDay(row.expiresAt)))

@@ -1,16 +1,16 @@
-import {type Ability, canSome, type Deps, latestEvents, type Reader, recordSeen, type Translate} from '#core'
+import {type Ability, canSome, type Deps, latestEvents, type Reader, recordReadAccess, type Translate} from '#core'
 import {forbidden, idPattern, notFound, orNotFound, readJson} from '#lib'
-import {rowsNamed} from '#lib/tables'
-import {timelineFor} from '#services/history'
-import {readingPanel, receiving, refusedWorkbook, sentOf, storedTable, tableUpload} from '#services/imports'
-import {isUnderWay, jobProgress} from '#services/jobs'
+import {formatRowPositions} from '#lib/tables'
+import {loadTimeline} from '#services/history'
+import {buildImportPanel, buildImportFormOptions, buildRejectedRowsWorkbook, findUploadedTable, loadUploadedFile, tableUploadField} from '#services/imports'
+import {isJobActive, jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
   formGroup,
   pageHead,
-  pagerOf,
+  buildPager,
   type Routes,
   type ShownForm,
   sendWorkbook,
@@ -18,33 +18,33 @@ import {
   withQuery,
 } from '#web'
 import {visibleOfficials} from '../official/official-records.store.ts'
-import {countWithoutPost} from '../position/position-fill.store.ts'
-import {fillPath} from '../position/position-import.ts'
-import {cellsOfRows} from '../workbook/cells-of-rows.ts'
-import {columns, headingOf} from '../workbook/columns.ts'
-import {openFileName, planImport, removeImport} from './import.actions.ts'
-import {importPage, stateBadge, type TouchedRowView, warningsOf} from './import.page.ts'
-import {imports, importsOf} from './import.store.ts'
-import {importPath, importsPath, mayIn, sheetsOf} from './import.ts'
-import {importDirectory} from './import-directory.ts'
+import {countUnregisteredPositions} from '../position/position-fill.store.ts'
+import {positionsFromOfficialsPath} from '../position/position-import.ts'
+import {readWorkbookRowCells} from '../workbook/cells-of-rows.ts'
+import {personnelWorkbookColumns, personnelColumnHeading} from '../workbook/columns.ts'
+import {decryptImportFileName, scheduleImportJob, removeImport} from './import.actions.ts'
+import {importPage, importStatusBadge, type ConflictingRowView, parseImportWarnings} from './import.page.ts'
+import {imports, listVisibleImports} from './import.store.ts'
+import {importPath, importsPath, isImportActionAllowed, parseImportSheetNames} from './import.ts'
+import {loadImportDirectory} from './import-directory.ts'
 import {exampleWorkbook} from './import-example.ts'
-import {missingCallout} from './import-missing.ts'
-import {tooManyMoved} from './import-moves.ts'
-import {nameOf} from './import-plan.ts'
-import {readRows, refusedRows, rowsPage} from './import-rows.page.ts'
+import {buildMissingOfficialsCallout} from './import-missing.ts'
+import {checkImportMoveLimit} from './import-moves.ts'
+import {formatImportedName} from './import-plan.ts'
+import {loadImportPreviewRows, listRejectedImportRows, importRowsPage} from './import-rows.page.ts'
 import type {ImportTable} from './tables.ts'
 
 /** The maximum number of conflicting rows that the import page lists. */
-const mostShown = 20
+const maxShownConflicts = 20
 
-async function touchedRowViews(
+async function loadConflictViews(
   {db}: {db: Reader},
   ability: Ability,
   {touched, sheets}: Pick<ImportTable, 'touched' | 'sheets'>,
-): Promise<{count: number; rows: TouchedRowView[]} | null> {
+): Promise<{count: number; rows: ConflictingRowView[]} | null> {
   if (touched === null) return null
   const {count, rows} = readJson(touched)
-  const shown = rows.slice(0, mostShown)
+  const shown = rows.slice(0, maxShownConflicts)
   const ids = shown.map(({officialId}) => officialId).filter((id) => id !== '')
   const officials = await visibleOfficials(db, ability, ids)
   const events = await latestEvents(db, 'Official', [...officials.keys()])
@@ -54,9 +54,9 @@ async function touchedRowViews(
       const official = officials.get(officialId)
       const event = events.get(officialId)
       return {
-        row: rowsNamed([row], sheetsOf({sheets})),
+        row: formatRowPositions([row], parseImportSheetNames({sheets})),
         officialId: official?.id ?? null,
-        name: official ? nameOf(official) : null,
+        name: official ? formatImportedName(official) : null,
         by: official ? (event?.actor ?? null) : null,
         at: official ? (event?.at ?? null) : null,
       }
@@ -65,10 +65,10 @@ async function touchedRowViews(
 }
 
 
-type Listed = {row: ImportTable; fileName: string}
+type ListedImport = {row: ImportTable; fileName: string}
 
-type ImportsSeen = {
-  imports: readonly Listed[]
+type ImportsPageInput = {
+  imports: readonly ListedImport[]
   before: string | null
   more: boolean
   mayUpload: boolean
@@ -77,7 +77,7 @@ type ImportsSeen = {
   t: Translate
 }
 
-function importsPage({imports, before, more, mayUpload, keptDays: retentionDays, shown, t}: ImportsSeen) {
+function importsPage({imports, before, more, mayUpload, keptDays: retentionDays, shown, t}: ImportsPageInput) {
   const next = more ? withQuery(importsPath, {before: imports.at(-1)?.row.id}) : null
   return {
     ...pageHead(t('import.title'), {label: t('personnel.official.list.title'), href: '/personnel/officials'}),
@@ -89,7 +89,7 @@ function importsPage({imports, before, more, mayUpload, keptDays: retentionDays,
     items: imports.map((listed) => itemOf(listed, t)),
     next,
     total: null,
-    pager: pagerOf(before === null ? null : importsPath, next),
+    pager: buildPager(before === null ? null : importsPath, next),
     empty: {why: t('import.list.none'), todo: mayUpload ? t('import.list.noneTodo') : null, action: null},
   }
 }
@@ -101,13 +101,13 @@ function uploadForm({form, state: {refused}}: ShownForm, t: Translate) {
   return {...form, errors: [{href: null, text}], summary: {title: text, items: []}}
 }
 
-const itemOf = ({row, fileName}: Listed, t: Translate) => ({
+const itemOf = ({row, fileName}: ListedImport, t: Translate) => ({
   id: row.id,
   href: importPath(row.id),
   name: fileName,
   by: row.accountName,
   at: row.uploadedAt,
-  state: stateBadge(row.state, t),
+  state: importStatusBadge(row.state, t),
   read: row.rowsRead,
   created: row.created,
   changed: row.changed,
@@ -115,12 +115,12 @@ const itemOf = ({row, fileName}: Listed, t: Translate) => ({
   refused: row.refused,
 })
 
-const ofCivilServants = new Set<string>(['positionNumber', 'positionTitle', 'positionType', 'positionLevel'])
+const civilServantFields = new Set<string>(['positionNumber', 'positionTitle', 'positionType', 'positionLevel'])
 
 const guideOf = (t: Translate) =>
-  columns.map(({field, required}) => ({
-    heading: headingOf(field),
-    need: t(`import.guide.${required ? 'required' : ofCivilServants.has(field) ? 'civil' : 'optional'}`),
+  personnelWorkbookColumns.map(({field, required}) => ({
+    heading: personnelColumnHeading(field),
+    need: t(`import.guide.${required ? 'required' : civilServantFields.has(field) ? 'civil' : 'optional'}`),
     required,
     writes: t(`import.guide.${field === 'title' ? 'personTitle' : field}`),
   }))
@@ -136,10 +136,10 @@ export function importRoutes(router: Routes, deps: Deps): void {
       if (!canSome(caller.ability, 'create', 'Official') && !canSome(caller.ability, 'read', 'Import'))
         throw forbidden()
     },
-    fields: {file: tableUpload('import.upload.file')},
+    fields: {file: tableUploadField('import.upload.file')},
     view: 'personnel/import/index',
     model: (_, shown, ctx) => listImports(ctx, deps, shown),
-    ...receiving(deps, 'officials'),
+    ...buildImportFormOptions(deps, 'officials'),
   })
   router.get(`${importsPath}/example.xlsx`, (ctx) => sendExample(ctx))
   listRoutes(router, deps, {
@@ -159,7 +159,7 @@ export function importRoutes(router: Routes, deps: Deps): void {
       requireVersion: true,
       run(tx, _, __, {param, version}) {
         const seen = {id: param('id'), version}
-        return verb === 'remove' ? removeImport(tx, seen) : planImport(tx, seen, verb)
+        return verb === 'remove' ? removeImport(tx, seen) : scheduleImportJob(tx, seen, verb)
       },
       redirect: (location) => location,
       flash: verb === 'remove' ? 'import.said.removed' : 'import.said.planned',
@@ -170,8 +170,8 @@ async function listImports(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const {ability} = ctx.state.caller
   const mayUpload = canSome(ability, 'create', 'Official')
   const before = typeof ctx.query.before === 'string' && idPattern.test(ctx.query.before) ? ctx.query.before : null
-  const rows = await importsOf(deps.db, ability, before, pageSize + 1)
-  const imports = rows.slice(0, pageSize).map((row) => ({row, fileName: openFileName(deps.keys, row)}))
+  const rows = await listVisibleImports(deps.db, ability, before, pageSize + 1)
+  const imports = rows.slice(0, pageSize).map((row) => ({row, fileName: decryptImportFileName(deps.keys, row)}))
   const retentionDays = await readSetting(deps.db, 'imports.keptDays', deps.clock.today())
   const t = translatorFor(ctx)
   return importsPage({imports, before, more: rows.length > pageSize, mayUpload, keptDays: retentionDays, shown, t})
@@ -185,24 +185,24 @@ async function loadImport(ctx: Ctx, deps: Deps) {
   const row = await load(ctx, deps)
   const {caller, lang} = ctx.state
   const job = row.jobId ? await jobProgress(deps.db, row.jobId) : null
-  const {namesOf} = await importDirectory(deps.db, caller.ability)
+  const {namesOf} = await loadImportDirectory(deps.db, caller.ability)
   const t = translatorFor(ctx)
-  const seen = {row, fileName: openFileName(deps.keys, row), job, ability: caller.ability, t, lang}
-  const touched = await touchedRowViews(deps, caller.ability, row)
+  const seen = {row, fileName: decryptImportFileName(deps.keys, row), job, ability: caller.ability, t, lang}
+  const touched = await loadConflictViews(deps, caller.ability, row)
   const tooMany =
-    row.state === 'previewed' ? await tooManyMoved({db: deps.db, today: deps.clock.today()}, row.id) : null
-  const {events, all} = await timelineFor(deps, caller, 'Import', row.id, lang)
-  const sent = isUnderWay(job) ? null : await sentOf(deps, row.fileId)
-  const reading = readingPanel(ctx, sent, mayIn('preview', row.state))
+    row.state === 'previewed' ? await checkImportMoveLimit({db: deps.db, today: deps.clock.today()}, row.id) : null
+  const {events, all} = await loadTimeline(deps, caller, 'Import', row.id, lang)
+  const sent = isJobActive(job) ? null : await findUploadedTable(deps, row.fileId)
+  const reading = buildImportPanel(ctx, sent, isImportActionAllowed('preview', row.state))
   const unanswered = reading?.questions.length ?? 0
-  const count = row.state === 'applied' ? await countWithoutPost(deps.db, caller.ability) : 0
-  const fill = [{text: t('positionImport.fill.title'), href: fillPath}]
+  const count = row.state === 'applied' ? await countUnregisteredPositions(deps.db, caller.ability) : 0
+  const fill = [{text: t('positionImport.fill.title'), href: positionsFromOfficialsPath}]
   return {
     ...importPage({...seen, touched, tooMany, unanswered}),
     reading,
-    missing: await missingCallout(deps.db, caller.ability, warningsOf(row), t),
+    missing: await buildMissingOfficialsCallout(deps.db, caller.ability, parseImportWarnings(row), t),
     posts: count > 0 ? {tone: 'info', title: null, text: t('positionImport.fill.offer', {count}), items: fill} : null,
-    ...rowsPage(row, await readRows(deps, row, ctx.query), {namesOf, lang}),
+    ...importRowsPage(row, await loadImportPreviewRows(deps, row, ctx.query), {namesOf, lang}),
     history: events,
     allHistory: all,
   }
@@ -221,13 +221,13 @@ async function sendExample(ctx: Ctx): Promise<void> {
 async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await load(ctx, deps)
   if (row.fileId === null || row.refused === 0) throw notFound()
-  const refused = await refusedRows(deps, row)
-  const {units} = await importDirectory(deps.db, ctx.state.caller.ability)
+  const refused = await listRejectedImportRows(deps, row)
+  const {units} = await loadImportDirectory(deps.db, ctx.state.caller.ability)
   const rows = refused.map((each) => each.row)
-  const table = await cellsOfRows({...(await storedTable(deps, row.fileId)), units, today: deps.clock.today(), rows})
-  await recordSeen(deps, ctx.state.caller, async (tx) =>
+  const table = await readWorkbookRowCells({...(await loadUploadedFile(deps, row.fileId)), units, today: deps.clock.today(), rows})
+  await recordReadAccess(deps, ctx.state.caller, async (tx) =>
     imports.tell(tx, row, 'downloaded', {after: {refused: refused.length}}),
   )
-  const name = `${translatorFor(ctx)('import.page.refusedName')} ${openFileName(deps.keys, row).replace(/\.[^.]*$/, '')}`
-  sendWorkbook(ctx, name, await refusedWorkbook(table, refused, ctx.state.lang))
+  const name = `${translatorFor(ctx)('import.page.refusedName')} ${decryptImportFileName(deps.keys, row).replace(/\.[^.]*$/, '')}`
+  sendWorkbook(ctx, name, await buildRejectedRowsWorkbook(table, refused, ctx.state.lang))
 }

@@ -2,8 +2,8 @@
 import {sql} from 'kysely'
 import {type Ability, entity, insertMany, type Reader, readInBatches, type Writer} from '#core'
 import {leftService} from '../official/official-status.ts'
-import {type ImportOutcome, importPath, type TouchedRow} from './import.ts'
-import {type ColumnSet, moved} from './import-row.ts'
+import {type ImportOutcome, importPath, type ConflictingImportRow} from './import.ts'
+import {type ColumnSet, movedRowFlag} from './import-row.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
 export const imports = entity('import', {
@@ -19,7 +19,7 @@ export const imports = entity('import', {
 export const insertImport = (db: Writer, row: ImportTable) => db.insertInto('import').values(row).execute()
 
 /** The imports that the reader may read, newest first, beginning after the id `before`. */
-export const importsOf = (db: Reader, ability: Ability, before: string | null, limit: number): Promise<ImportTable[]> =>
+export const listVisibleImports = (db: Reader, ability: Ability, before: string | null, limit: number): Promise<ImportTable[]> =>
   imports
     .all(db, ability)
     .$if(before !== null, (query) => query.where('id', '<', before ?? ''))
@@ -30,10 +30,10 @@ export const importsOf = (db: Reader, ability: Ability, before: string | null, l
 export const expiredImports = (db: Reader, now: string, limit: number): Promise<ImportTable[]> =>
   db.selectFrom('import').selectAll().where('expiresAt', '<=', now).orderBy('expiresAt').limit(sql.lit(limit)).execute()
 
-export const insertRows = (db: Writer, rows: ImportRowTable[]): Promise<void> => insertMany(db, 'importRow', rows)
+export const insertImportRows = (db: Writer, rows: ImportRowTable[]): Promise<void> => insertMany(db, 'importRow', rows)
 
 /** Deletes up to `atOnce` rows, beginning with the first. @returns how many were deleted */
-export async function deleteRows(db: Writer, importId: string, atOnce: number): Promise<number> {
+export async function deleteImportRows(db: Writer, importId: string, atOnce: number): Promise<number> {
   const last = await db
     .selectFrom('importRow')
     .select('sheetRow')
@@ -50,7 +50,7 @@ export async function deleteRows(db: Writer, importId: string, atOnce: number): 
   return last.length
 }
 
-export type RowQuestion = {
+export type ImportRowQuery = {
   outcomes: readonly ImportOutcome[]
   /** Only rows concerning one of these columns; 0 for all rows. */
   touched: ColumnSet
@@ -60,10 +60,10 @@ export type RowQuestion = {
 }
 
 /** Selects rows of an import in sheet order. For a single outcome, one index covers all the conditions. */
-export const rowsOf = (
+export const selectImportRows = (
   db: Reader,
   importId: string,
-  {outcomes, touched, after, limit}: RowQuestion,
+  {outcomes, touched, after, limit}: ImportRowQuery,
 ): Promise<ImportRowTable[]> =>
   db
     .selectFrom('importRow')
@@ -77,13 +77,13 @@ export const rowsOf = (
     .execute()
 
 /** Counts the rows of an import that change a field which normally only orders change. */
-export async function movedRows(db: Reader, importId: string): Promise<number> {
+export async function countMovedImportRows(db: Reader, importId: string): Promise<number> {
   const {rows} = await db
     .selectFrom('importRow')
     .select(({fn}) => fn.countAll<number>().as('rows'))
     .where('importId', '=', importId)
     .where('outcome', '=', 'changed')
-    .where(sql<boolean>`(columns_touched & ${sql.lit(moved)}) <> 0`)
+    .where(sql<boolean>`(columns_touched & ${sql.lit(movedRowFlag)}) <> 0`)
     .executeTakeFirstOrThrow()
   return Number(rows)
 }
@@ -92,11 +92,11 @@ export async function movedRows(db: Reader, importId: string): Promise<number> {
  * Selects the rows whose official has changed since the preview (`grown` is 0) or since the import was applied (`grown`
  * is 1), in sheet order. New officials have version 0 in a preview.
  */
-export async function touchedSince(
+export async function selectConflictingImportRows(
   db: Reader,
   importId: string,
   {outcomes, grown, limit}: {outcomes: ImportOutcome[]; grown: 0 | 1; limit: number},
-): Promise<TouchedRow[]> {
+): Promise<ConflictingImportRow[]> {
   const rows = await db
     .selectFrom('importRow')
     .leftJoin('official', 'official.id', 'importRow.officialId')
@@ -115,7 +115,7 @@ export async function touchedSince(
   return rows.map(({sheetRow, officialId}) => ({row: sheetRow, officialId: officialId ?? ''}))
 }
 
-export function servingIn(db: Reader, unitIds: string[]) {
+export function selectServingInUnits(db: Reader, unitIds: string[]) {
   const serving = db
     .selectFrom('official')
     .select(['id', 'unitId', 'nationalIdIndex'])

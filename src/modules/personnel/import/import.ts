@@ -24,35 +24,35 @@ const importStates = ['reading', 'unreadable', 'previewed', 'applied', 'reversed
 export type ImportState = (typeof importStates)[number]
 
 /** The states in which each action is allowed. The job that does the work sets the next state. */
-const allowedIn = {
+const allowedStatesByAction = {
   preview: ['reading', 'unreadable', 'previewed'],
   apply: ['previewed'],
   reverse: ['applied'],
   remove: ['unreadable', 'previewed', 'applied', 'reversed'],
 } as const satisfies Record<string, readonly ImportState[]>
 
-export type ImportVerb = keyof typeof allowedIn
+export type ImportAction = keyof typeof allowedStatesByAction
 
-export const mayIn = (verb: ImportVerb, state: ImportState): boolean =>
-  (allowedIn[verb] as readonly ImportState[]).includes(state)
+export const isImportActionAllowed = (verb: ImportAction, state: ImportState): boolean =>
+  (allowedStatesByAction[verb] as readonly ImportState[]).includes(state)
 
 export type ImportCounts = Record<ImportOutcome, number>
 
-export type ValueField = keyof OfficialValues
-export type Value = string | number | null
+export type OfficialValueField = keyof OfficialValues
+export type ImportValue = string | number | null
 
 /**
  * A change to one field of an official. A salary is in satang, a date is `YYYY-MM-DD`, and a unit is given by its id.
  */
-export type FieldChange = {field: ValueField; before: Value; after: Value}
+export type FieldChange = {field: OfficialValueField; before: ImportValue; after: ImportValue}
 
 /** Serialises sheet names as JSON. Returns null for a single sheet, whose name is not needed to locate a row. */
 export const serializeSheets = (names: readonly string[]): string | null =>
   names.length > 1 ? JSON.stringify(names) : null
 
-export const sheetsOf = ({sheets}: {sheets: string | null}): string[] => readJson<string[]>(sheets ?? '[]')
+export const parseImportSheetNames = ({sheets}: {sheets: string | null}): string[] => readJson<string[]>(sheets ?? '[]')
 
-export type TouchedRow = {row: number; officialId: string}
+export type ConflictingImportRow = {row: number; officialId: string}
 
 /**
  * Registrars may manage their own imports as long as they maintain the import's unit. The head of HR may also see and
@@ -61,7 +61,7 @@ export type TouchedRow = {row: number; officialId: string}
 export const importAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.accountId === null || !has(...registrars)) return
   // An import has no unit if the user who uploaded it maintained several units.
-  const stillKept = [{unitId: {$in: units(...registrars)}}, {unitId: null}]
-  allow(['read', 'preview', 'apply', 'reverse', 'remove'], 'Import', {accountId: actor.accountId, $or: stillKept})
+  const inScope = [{unitId: {$in: units(...registrars)}}, {unitId: null}]
+  allow(['read', 'preview', 'apply', 'reverse', 'remove'], 'Import', {accountId: actor.accountId, $or: inScope})
   if (has('hr-head')) allow(['read', 'reverse'], 'Import', {unitId: {$in: units('hr-head')}})
 }

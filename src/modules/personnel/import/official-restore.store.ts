@@ -4,8 +4,8 @@ import {inBatches, insertMany, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {postingsInForce} from '../official/official-batch.store.ts'
-import {columnsOf, derivedAnew, type OfficialRow, type OfficialValues} from '../official/official-row.ts'
-import {overwriteRows} from '../official/official-write.store.ts'
+import {toOfficialColumns, recalculateOfficialColumns, type OfficialRow, type OfficialValues} from '../official/official-row.ts'
+import {updateOfficialRows} from '../official/official-write.store.ts'
 
 const datedTables = ['officialPosting', 'officialSalary', 'officialStatus'] as const
 type DatedTable = (typeof datedTables)[number]
@@ -22,7 +22,7 @@ export async function deleteOfficials(db: Writer, ids: string[]): Promise<void> 
  * An official's current row and the values to restore. `retiresOn` is undefined if the import did not change the
  * retirement date.
  */
-export type Restored = {row: OfficialRow; values: OfficialValues; retiresOn: Day | null | undefined}
+export type OfficialRestoration = {row: OfficialRow; values: OfficialValues; retiresOn: Day | null | undefined}
 
 /**
  * Restores officials to their state before the changes recorded at the timestamp `since`. The caller must have locked
@@ -30,20 +30,20 @@ export type Restored = {row: OfficialRow; values: OfficialValues; retiresOn: Day
  */
 export async function restoreOfficials(
   db: Writer,
-  restored: Restored[],
+  restored: OfficialRestoration[],
   {since, now}: {since: string; now: string},
 ): Promise<void> {
   const ids = restored.map(({row}) => row.id)
   for (const table of datedTables) await inBatches(ids, (batch) => restoreDated(db, table, batch, since, now))
   const postings = await postingsInForce(db, ids)
-  await overwriteRows(
+  await updateOfficialRows(
     db,
     restored.map(({row, values, retiresOn}) => {
-      const derived = derivedAnew(row, values)
+      const derived = recalculateOfficialColumns(row, values)
       const next = {
         ...row,
         positionId: postings.get(row.id)?.[0]?.positionId ?? null,
-        ...columnsOf(values),
+        ...toOfficialColumns(values),
         ...derived,
         retiresOn: retiresOn === undefined ? row.retiresOn : retiresOn,
         changedAt: now,
@@ -56,7 +56,7 @@ export async function restoreOfficials(
 
 /** Supersedes the dated rows recorded at `since`, and reinstates the rows that they had superseded. */
 async function restoreDated(db: Writer, table: DatedTable, ids: string[], since: string, now: string): Promise<void> {
-  const silenced = await supersededAt(db, table, ids, since)
+  const superseded = await supersededAt(db, table, ids, since)
   await db
     .updateTable(table)
     .set({supersededAt: now})
@@ -67,7 +67,7 @@ async function restoreDated(db: Writer, table: DatedTable, ids: string[], since:
   await insertMany(
     db,
     table,
-    silenced.map((row) => ({...row, id: newId(), recordedAt: now, supersededAt: null})) as never[],
+    superseded.map((row) => ({...row, id: newId(), recordedAt: now, supersededAt: null})) as never[],
   )
 }
 

@@ -1,6 +1,6 @@
 import type {Json} from '#lib'
-import type {CellProblem, Remark} from '#lib/tables'
-import type {ImportOutcome, ImportState, TouchedRow} from './import.ts'
+import type {CellProblem, ImportRemark} from '#lib/tables'
+import type {ImportOutcome, ImportState, ConflictingImportRow} from './import.ts'
 
 declare module '#core' {
   interface Database {
@@ -32,8 +32,8 @@ export type ImportTable = {
   columnsChanged: number
   columnsRefused: number
   problems: Json<CellProblem[]> | null
-  warnings: Json<Remark[]> | null
-  touched: Json<{count: number; rows: TouchedRow[]}> | null
+  warnings: Json<ImportRemark[]> | null
+  touched: Json<{count: number; rows: ConflictingImportRow[]}> | null
   /** The names of the sheets that were read, as JSON. */
   sheets: Json<string[]> | null
   uploadedAt: string

@@ -1,22 +1,22 @@
 // Determines who approves a leave request, using the office's table of approval limits.
 
 import type {Actor, Office, Reader} from '#core'
-import {officeNames, postOf} from '#services/approvals'
+import {loadOfficeNames, formatOfficePosition} from '#services/approvals'
 import {officeHolders} from '../office-holders.store.ts'
-import type {Directory, DirectoryUnit} from '../unit/unit-directory.ts'
-import {daysInRun, type Request} from './balance.ts'
+import type {UnitDirectory, DirectoryUnit} from '../unit/unit-directory.ts'
+import {countUnbrokenLeaveDays, type LeaveRequest} from './balance.ts'
 import type {LawDeps, LeaveLaw} from './law.ts'
-import {type Approver, isIllness, type LeaveKind} from './leave.ts'
-import type {Person} from './person.ts'
-import {approvingUnit} from './waiting.ts'
+import {type LeaveApprover, isIllness, type LeaveKind} from './leave.ts'
+import type {LeavePerson} from './person.ts'
+import {findLeaveApprovingUnit} from './waiting.ts'
 
 /** The leave types that the head of an office approves regardless of their length. */
-const ofHeads: readonly LeaveKind[] = ['vacation', 'maternity', 'paternity', 'call-up']
+const kindsApprovedByHead: readonly LeaveKind[] = ['vacation', 'maternity', 'paternity', 'call-up']
 
-function byTable(person: Person, request: Request, directory: Directory, law: LeaveLaw): Approver {
+function findApproverByLimits(person: LeavePerson, request: LeaveRequest, directory: UnitDirectory, law: LeaveLaw): LeaveApprover {
   const {kind, fromDay} = request
-  if (!isIllness(kind) && kind !== 'personal') return ofHeads.includes(kind) ? 'head' : 'governor'
-  const days = daysInRun(person, request, law)
+  if (!isIllness(kind) && kind !== 'personal') return kindsApprovedByHead.includes(kind) ? 'head' : 'governor'
+  const days = countUnbrokenLeaveDays(person, request, law)
   const isWithin = (who: string) =>
     days <= law.number('approver', `${who}${isIllness(kind) ? 'Sick' : 'Personal'}Days`, fromDay)
   if (!isWithin('governor')) return 'department'
@@ -29,15 +29,15 @@ function byTable(person: Person, request: Request, directory: Directory, law: Le
   return office.reportsToId === office.provinceId ? 'governor' : 'above'
 }
 
-type Around = {db: Reader; actor: Actor; directory: Directory; law: LeaveLaw}
+type ApproverContext = {db: Reader; actor: Actor; directory: UnitDirectory; law: LeaveLaw}
 
 /**
  * Determines who approves a leave request. Heads of offices and auditors report to no other head, so they apply to the
  * governor.
  */
-export async function approverOf(person: Person, request: Request, around: Around): Promise<Approver> {
+export async function determineLeaveApprover(person: LeavePerson, request: LeaveRequest, around: ApproverContext): Promise<LeaveApprover> {
   const {db, actor, directory, law} = around
-  const approver = byTable(person, request, directory, law)
+  const approver = findApproverByLimits(person, request, directory, law)
   const unit = directory.get(person.unitId)
   if (approver !== 'head' || !unit) return approver
   if (unit.kind === 'audit-unit' || unit.kind === 'province') return 'governor'
@@ -51,17 +51,17 @@ export async function approverOf(person: Person, request: Request, around: Aroun
     : 'head'
 }
 
-export const officeOver = ({kind}: DirectoryUnit): Office =>
+export const findUnitHeadOffice = ({kind}: DirectoryUnit): Office =>
   kind === 'province' ? 'governor' : kind === 'provincial-office' ? 'head-of-office' : 'unit-head'
 
 /** Returns the approver's title as addressed on the leave form, or null if the approver is outside the province. */
-export async function approverTitle(
+export async function loadLeaveApproverTitle(
   deps: LawDeps,
   db: Reader,
-  leave: {approver: Approver; unitId: string; decidedOn?: string | null},
-  directory: Directory,
+  leave: {approver: LeaveApprover; unitId: string; decidedOn?: string | null},
+  directory: UnitDirectory,
 ): Promise<string | null> {
-  const unit = directory.get(approvingUnit(leave, directory) ?? '')
+  const unit = directory.get(findLeaveApprovingUnit(leave, directory) ?? '')
   if (!unit) return null
-  return postOf(officeOver(unit), await officeNames(deps, db, unit.id, leave.decidedOn))
+  return formatOfficePosition(findUnitHeadOffice(unit), await loadOfficeNames(deps, db, unit.id, leave.decidedOn))
 }

@@ -4,67 +4,67 @@
 import type {Facts} from '#core/rules'
 import {addDays, addMonths, addYears, type Day, fiscalYearOf} from '#thai'
 import {
-  daysCounted,
-  daysInARow,
-  firstHalf,
+  countLeaveDays,
+  countLeaveCalendarDays,
+  firstHalfDayIndex,
   type Leave,
-  lastHalf,
-  ofSameBirth,
-  runsOf,
-  sumOfDays,
-  withGaps,
+  lastHalfDayIndex,
+  filterLeaveForSameBirth,
+  groupAdjoiningLeave,
+  sumLeaveDays,
+  withLeaveInterruptions,
 } from './days.ts'
-import {daysOf} from './half-year.store.ts'
+import {halfDaysToDays} from './half-year.store.ts'
 import type {LeaveLaw} from './law.ts'
-import {fiscalPeriod, halfYearOf, isIllness, type LeaveKind} from './leave.ts'
+import {fiscalPeriod, findFiscalHalfYear, isIllness, type LeaveKind} from './leave.ts'
 import {
-  daysWithoutForms,
+  countLeaveDaysWithoutForms,
   isVacationComplete,
-  isYearComplete,
-  lastBreak,
+  isLeaveYearComplete,
+  findLastServiceBreak,
   leavesInYear,
-  type Person,
-  totalIn,
-  vacationWithoutForms,
-  wasElsewhere,
-  withLeaves,
+  type LeavePerson,
+  findHalfYearTotal,
+  countVacationWithoutForms,
+  servedElsewhereDuring,
+  filterPersonLeave,
 } from './person.ts'
 import type {LeaveTable} from './tables.ts'
 
 /** The fields of a leave request that the rules need. The request may not have been stored yet. */
-export type Request = Leave & Pick<LeaveTable, 'birthOn' | 'ceremonyOn' | 'returnedFrom' | 'hasCertificate' | 'askedOn'>
+export type LeaveRequest = Leave & Pick<LeaveTable, 'birthOn' | 'ceremonyOn' | 'returnedFrom' | 'hasCertificate' | 'askedOn'>
 
 /** The leave types that have a yearly limit. */
-export const limitedKinds = ['vacation', 'sick', 'personal'] as const
-export type LimitedKind = (typeof limitedKinds)[number]
+export const limitedLeaveKinds = ['vacation', 'sick', 'personal'] as const
+export type LimitedLeaveKind = (typeof limitedLeaveKinds)[number]
 
 /**
  * Returns the leave type against whose limit `kind` counts. Long-term treatment uses up the paid days of sick leave; an
  * injury on duty does not.
  */
-export const limitOf = (kind: LeaveKind): LeaveKind => (kind === 'long-illness' ? 'sick' : kind)
+export const toLeaveLimitKind = (kind: LeaveKind): LeaveKind => (kind === 'long-illness' ? 'sick' : kind)
 
-export const isInTotals = (kind: LeaveKind) => kind === 'sick' || kind === 'personal'
+export const isSickOrPersonalLeave = (kind: LeaveKind) => kind === 'sick' || kind === 'personal'
 
-const isEmployee = ({personnelType}: Person) => personnelType === 'พนักงานราชการ'
+const isEmployee = ({personnelType}: LeavePerson) => personnelType === 'พนักงานราชการ'
 
-export function taken({leaves}: Person, kind: LeaveKind, year: number, {calendar}: LeaveLaw): number {
-  const alike = leaves.filter((leave) => limitOf(leave.kind) === limitOf(kind))
-  return sumOfDays(alike, calendar, fiscalPeriod(year))
+export function sumLeaveDaysOnForms({leaves}: LeavePerson, kind: LeaveKind, year: number, {calendar}: LeaveLaw): number {
+  const alike = leaves.filter((leave) => toLeaveLimitKind(leave.kind) === toLeaveLimitKind(kind))
+  return sumLeaveDays(alike, calendar, fiscalPeriod(year))
 }
 
 /**
  * Whether the days taken of a leave type in a fiscal year are known. If no form was entered, the leave may exist only
  * on paper, so it counts as zero only in a year that the agency declared complete.
  */
-export const isRecorded = (person: Person, kind: LeaveKind, year: number, {calendar}: LeaveLaw): boolean =>
-  leavesInYear(person, year).some((leave) => limitOf(leave.kind) === kind) ||
+export const isLeaveUsageKnown = (person: LeavePerson, kind: LeaveKind, year: number, {calendar}: LeaveLaw): boolean =>
+  leavesInYear(person, year).some((leave) => toLeaveLimitKind(leave.kind) === kind) ||
   (kind === 'vacation'
     ? isVacationComplete(person, year)
-    : isYearComplete(person, year) && (!isInTotals(kind) || daysWithoutForms(person, year, calendar) === 0))
+    : isLeaveYearComplete(person, year) && (!isSickOrPersonalLeave(kind) || countLeaveDaysWithoutForms(person, year, calendar) === 0))
 
-export const daysUsed = (person: Person, kind: LeaveKind, year: number, law: LeaveLaw): number =>
-  taken(person, kind, year, law) + (kind === 'vacation' ? vacationWithoutForms(person, year, law.calendar) : 0)
+export const countLeaveDaysUsed = (person: LeavePerson, kind: LeaveKind, year: number, law: LeaveLaw): number =>
+  sumLeaveDaysOnForms(person, kind, year, law) + (kind === 'vacation' ? countVacationWithoutForms(person, year, law.calendar) : 0)
 
 type Bounds = {min: number; max: number}
 
@@ -72,8 +72,8 @@ type Bounds = {min: number; max: number}
  * Calculates a fiscal year's vacation entitlement: the new days (`fresh`) and the days carried over. `carried` is null
  * if the records give only a range from `min` to `max`.
  */
-export function vacationOf(
-  person: Person,
+export function calculateVacationEntitlement(
+  person: LeavePerson,
   year: number,
   law: LeaveLaw,
 ): Bounds & {fresh: number; carried: number | null} {
@@ -89,10 +89,10 @@ export function vacationOf(
   const fresh = rightFrom <= to ? number('days') : 0
   if (rightFrom >= from || (isEmployee(person) && !hasServed('carriedAfterYears')))
     return {fresh, carried: 0, min: 0, max: 0}
-  const most = number(!isEmployee(person) && hasServed('longYears') ? 'mostDaysLong' : 'mostDays')
+  const maxDays = number(!isEmployee(person) && hasServed('longYears') ? 'mostDaysLong' : 'mostDays')
   const left = vacationLeft(person, year - 1, law)
-  const min = Math.max(0, Math.min(left.min, most - fresh))
-  const max = Math.max(0, Math.min(left.max, most - fresh))
+  const min = Math.max(0, Math.min(left.min, maxDays - fresh))
+  const max = Math.max(0, Math.min(left.max, maxDays - fresh))
   return {fresh, carried: min === max ? min : null, min, max}
 }
 
@@ -100,15 +100,15 @@ export function vacationOf(
  * Calculates the range of vacation days left on 30 September. The figure that the agency reported (`sent`) applies,
  * unless the recorded forms leave fewer days.
  */
-export function vacationLeft(person: Person, year: number, law: LeaveLaw): Bounds & {sent: number | null} {
-  const sent = daysOf(totalIn(person, halfYearOf(fiscalPeriod(year).to))?.vacationLeftHalves)
-  const used = daysUsed(person, 'vacation', year, law)
+export function vacationLeft(person: LeavePerson, year: number, law: LeaveLaw): Bounds & {sent: number | null} {
+  const sent = halfDaysToDays(findHalfYearTotal(person, findFiscalHalfYear(fiscalPeriod(year).to))?.vacationLeftHalves)
+  const used = countLeaveDaysUsed(person, 'vacation', year, law)
   if (sent !== null && used === 0) return {sent, min: sent, max: sent}
-  const isKnown = wasElsewhere(person, fiscalPeriod(year))
+  const isKnown = servedElsewhereDuring(person, fiscalPeriod(year))
     ? isVacationComplete(person, year)
-    : isRecorded(person, 'vacation', year, law)
+    : isLeaveUsageKnown(person, 'vacation', year, law)
   if (sent === null && !isKnown) return {sent, min: 0, max: Infinity}
-  const before = vacationOf(person, year, law)
+  const before = calculateVacationEntitlement(person, year, law)
   const left = (carried: number) => Math.max(0, before.fresh + carried - used)
   const max = Math.min(sent ?? Infinity, left(before.max))
   return {sent, min: sent === null ? left(before.min) : max, max}
@@ -118,11 +118,11 @@ export function vacationLeft(person: Person, year: number, law: LeaveLaw): Bound
  * Calculates a fiscal year's balance of vacation, or of paid sick or personal leave. `isWhole` is false if an unknown
  * number of carried-over days may be added.
  */
-export function balanceOf(person: Person, kind: LimitedKind, year: number, law: LeaveLaw) {
-  const used = daysUsed(person, kind, year, law)
+export function calculateLeaveBalance(person: LeavePerson, kind: LimitedLeaveKind, year: number, law: LeaveLaw) {
+  const used = countLeaveDaysUsed(person, kind, year, law)
   const balance = (days: number, isWhole = true) => ({days, used, left: Math.max(0, days - used), isWhole})
   if (kind === 'vacation') {
-    const {fresh, carried, min} = vacationOf(person, year, law)
+    const {fresh, carried, min} = calculateVacationEntitlement(person, year, law)
     return balance(fresh + min, carried !== null)
   }
   const {from} = fiscalPeriod(year)
@@ -135,23 +135,23 @@ export function balanceOf(person: Person, kind: LimitedKind, year: number, law: 
  * Returns `leave` with all adjoining leave of the same type, so that a limit cannot be avoided by splitting a long
  * leave.
  */
-function runOf({leaves}: Person, leave: Leave, {calendar}: LeaveLaw): Leave[] {
+function findAdjoiningLeave({leaves}: LeavePerson, leave: Leave, {calendar}: LeaveLaw): Leave[] {
   const alike = leaves.filter(({kind}) => kind === leave.kind || (isIllness(kind) && isIllness(leave.kind)))
-  return runsOf<Leave>([...alike, leave], calendar).find((each) => each.includes(leave)) ?? []
+  return groupAdjoiningLeave<Leave>([...alike, leave], calendar).find((each) => each.includes(leave)) ?? []
 }
 
-export function daysInRun(person: Person, leave: Leave, law: LeaveLaw): number {
-  const run = runOf(person, leave, law)
-  return run.length > 1 ? (Math.max(...run.map(lastHalf)) - Math.min(...run.map(firstHalf)) + 1) / 2 : daysInARow(leave)
+export function countUnbrokenLeaveDays(person: LeavePerson, leave: Leave, law: LeaveLaw): number {
+  const run = findAdjoiningLeave(person, leave, law)
+  return run.length > 1 ? (Math.max(...run.map(lastHalfDayIndex)) - Math.min(...run.map(firstHalfDayIndex)) + 1) / 2 : countLeaveCalendarDays(leave)
 }
 
 /**
  * Lists the leave that shares a limit with the request, including the request. All forms for one birth share one limit.
  */
-function underOneLimit(person: Person, request: Request, law: LeaveLaw): Leave[] {
-  if (request.kind === 'child-care') return runOf(person, request, law)
+function listLeaveSharingLimit(person: LeavePerson, request: LeaveRequest, law: LeaveLaw): Leave[] {
+  if (request.kind === 'child-care') return findAdjoiningLeave(person, request, law)
   return ['paternity', 'maternity'].includes(request.kind)
-    ? [...ofSameBirth(person.leaves, request), request]
+    ? [...filterLeaveForSameBirth(person.leaves, request), request]
     : [request]
 }
 
@@ -159,18 +159,18 @@ function underOneLimit(person: Person, request: Request, law: LeaveLaw): Leave[]
  * Builds the facts on which the rules check a leave request. `earlier` is the person with only the leave that counts
  * before this request. The yearly limits are those of the request's start date.
  */
-export function factsOf(person: Person, leave: Request, law: LeaveLaw, earlier = person): Facts {
-  const request = withGaps(leave, person.leaves)
+export function buildLeaveRequestFacts(person: LeavePerson, leave: LeaveRequest, law: LeaveLaw, earlier = person): Facts {
+  const request = withLeaveInterruptions(leave, person.leaves)
   const {kind, fromDay, toDay, askedOn, birthOn, ceremonyOn, returnedFrom} = request
-  const leftOn = lastBreak(person)?.from
+  const leftOn = findLastServiceBreak(person)?.from
   const year = fiscalYearOf(fromDay)
-  const vacation = balanceOf(person, 'vacation', year, law)
-  const days = sumOfDays(underOneLimit(earlier, request, law), law.calendar)
-  const daysInYear = taken(earlier, kind, year, law) + daysCounted(request, law.calendar, fiscalPeriod(year))
-  const limit = limitOf(kind)
+  const vacation = calculateLeaveBalance(person, 'vacation', year, law)
+  const days = sumLeaveDays(listLeaveSharingLimit(earlier, request, law), law.calendar)
+  const daysInYear = sumLeaveDaysOnForms(earlier, kind, year, law) + countLeaveDays(request, law.calendar, fiscalPeriod(year))
+  const limit = toLeaveLimitKind(kind)
   // Days reported only in an agency's totals may have used up the apparent balance.
-  const spare = isInTotals(limit) || limit === 'vacation' ? balanceOf(person, limit, year, law).days - daysInYear : -1
-  const withoutForms = limit === 'vacation' ? vacationWithoutForms : daysWithoutForms
+  const spare = isSickOrPersonalLeave(limit) || limit === 'vacation' ? calculateLeaveBalance(person, limit, year, law).days - daysInYear : -1
+  const withoutForms = limit === 'vacation' ? countVacationWithoutForms : countLeaveDaysWithoutForms
   const isUncertain = spare >= 0 && withoutForms(person, year, law.calendar) > spare
   return {
     ...{kind, fromDay, toDay, askedOn, personnelType: person.personnelType, servingSince: person.servingSince},
@@ -182,7 +182,7 @@ export function factsOf(person: Person, leave: Request, law: LeaveLaw, earlier =
     hasCertificate: request.hasCertificate === 1,
     isYearOfEntry: fiscalYearOf(person.enteredOn) === year,
     days,
-    daysInARow: Math.max(daysInRun(earlier, request, law), kind === 'maternity' ? days : 0),
+    daysInARow: Math.max(countUnbrokenLeaveDays(earlier, request, law), kind === 'maternity' ? days : 0),
     ...(!isUncertain && {daysInYear}),
   }
 }
@@ -191,14 +191,14 @@ export function factsOf(person: Person, leave: Request, law: LeaveLaw, earlier =
  * Builds the rule facts for a stored leave. All leave that starts earlier counts before it, regardless of when it was
  * recorded.
  */
-export function storedFactsOf(person: Person, leave: LeaveTable, law: LeaveLaw): Facts {
-  const earlier = withLeaves(person, (other) => firstHalf(other) < firstHalf(leave))
+export function buildStoredLeaveFacts(person: LeavePerson, leave: LeaveTable, law: LeaveLaw): Facts {
+  const earlier = filterPersonLeave(person, (other) => firstHalfDayIndex(other) < firstHalfDayIndex(leave))
   // Leave from before a break in service belongs to the service of that time.
   const returned = person.breaks.findLast(({backOn}) => backOn !== null && backOn <= leave.fromDay)
   const servingSince =
     leave.fromDay < person.servingSince ? (returned?.backOn ?? person.enteredOn) : person.servingSince
   return {
-    ...factsOf({...person, servingSince}, leave, law, earlier),
+    ...buildLeaveRequestFacts({...person, servingSince}, leave, law, earlier),
     ...(leave.signedAs && {signedAs: leave.signedAs}),
     approver: leave.approver,
     approvedOn: leave.state === 'approved' ? leave.decidedOn : null,
@@ -209,12 +209,12 @@ export function storedFactsOf(person: Person, leave: LeaveTable, law: LeaveLaw):
  * Returns the first unpaid date of a leave, or null. Covers only the leave types whose pay does not depend on a yearly
  * total.
  */
-export function unpaidFromOf(person: Person, request: Request, law: LeaveLaw): Day | null {
+export function findFirstUnpaidDate(person: LeavePerson, request: LeaveRequest, law: LeaveLaw): Day | null {
   const {kind, fromDay, toDay, birthOn} = request
   const within = (day: Day) => (day > toDay ? null : day < fromDay ? fromDay : day)
   if (kind === 'child-care') return fromDay
   if (kind === 'maternity' && isEmployee(person)) {
-    const used = Math.floor(sumOfDays(ofSameBirth(person.leaves, request), law.calendar))
+    const used = Math.floor(sumLeaveDays(filterLeaveForSameBirth(person.leaves, request), law.calendar))
     return within(addDays(fromDay, law.number('employeePaid', 'maternityDays', fromDay) - used))
   }
   if (kind === 'paternity' && birthOn)

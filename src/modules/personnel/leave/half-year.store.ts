@@ -2,14 +2,14 @@
 // statement of completeness.
 
 import {inBatches, type Reader} from '#core'
-import {idsOf, readJson, sum} from '#lib'
+import {pluckIds, readJson, sumCounts} from '#lib'
 import editions from '#rules/parameters/leave-against-increase.json' with {type: 'json'}
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Calendar, type Day} from '#thai'
 import {servesElsewhere} from '../official/official-status.ts'
-import {breaksOf, overlaps} from '../official/tenure/index.ts'
-import {directoryOn} from '../unit/unit-directory.ts'
-import {daysCounted, isCountable, ofSameBirth, type Period, runsOf, sumOfDays} from './days.ts'
+import {listServiceBreaks, overlapsServiceBreak} from '../official/tenure/index.ts'
+import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
+import {countLeaveDays, canCountLeaveDays, filterLeaveForSameBirth, type LeaveDateRange, groupAdjoiningLeave, sumLeaveDays} from './days.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
 
 /**
@@ -27,30 +27,30 @@ export type HalfYearLeave = {
    * Totals that are lower than the recorded forms; absent if there are none. A contradicted `leaveDays` or `leaveTimes`
    * is null.
    */
-  contradictions?: Contradiction[]
+  contradictions?: LeaveTotalMismatch[]
   /**
    * Totals that may be outdated; absent if there are none. `recorded` is the amount that forms have added since the
    * total was saved.
    */
-  laterForms?: Contradiction[]
+  laterForms?: LeaveTotalMismatch[]
 }
 
 /**
  * A mismatch between an agency's total (`sent`) and the leave forms (`recorded`). A total may include forms that were
  * never entered, but cannot be less than the recorded forms.
  */
-export type Contradiction = {figure: 'leaveDays' | 'leaveTimes' | 'daysAway'; sent: number; recorded: number}
+export type LeaveTotalMismatch = {figure: 'leaveDays' | 'leaveTimes' | 'daysAway'; sent: number; recorded: number}
 
 /** Counts a half-year's leave. `leaves` must include earlier maternity leave, because one birth has one allowance. */
-export function fromRecords(leaves: readonly LeaveTable[], calendar: Calendar, {from, to}: Period) {
+export function countHalfYearLeave(leaves: readonly LeaveTable[], calendar: Calendar, {from, to}: LeaveDateRange) {
   const law = editions.findLast((edition) => edition.from <= from) ?? editions[0]!
-  const since = (leave: LeaveTable, day: Day) => daysCounted(leave, calendar, {from: day > from ? day : from, to})
+  const since = (leave: LeaveTable, day: Day) => countLeaveDays(leave, calendar, {from: day > from ? day : from, to})
   let longIllness = 0
   function against(leave: LeaveTable): number {
     const {kind, fromDay, unpaidFrom} = leave
     if (kind === 'maternity') {
-      const earlier = ofSameBirth(leaves, leave).filter((other) => other.fromDay < fromDay)
-      return since(leave, addDays(fromDay, law.maternityDays - Math.floor(sumOfDays(earlier, calendar))))
+      const earlier = filterLeaveForSameBirth(leaves, leave).filter((other) => other.fromDay < fromDay)
+      return since(leave, addDays(fromDay, law.maternityDays - Math.floor(sumLeaveDays(earlier, calendar))))
     }
     if (law.countedWhenUnpaid.includes(kind)) return unpaidFrom ? since(leave, unpaidFrom) : 0
     if (kind !== 'long-illness') return law.counted.includes(kind) ? since(leave, from) : 0
@@ -60,17 +60,17 @@ export function fromRecords(leaves: readonly LeaveTable[], calendar: Calendar, {
   const counted = leaves.map((leave) => ({...leave, days: against(leave)})).filter(({days}) => days > 0)
   const away = leaves.filter(({kind}) => law.notAtWork.includes(kind))
   return {
-    isCountable: counted.every((leave) => isCountable(leave, calendar)),
-    days: sum(counted.map(({days}) => days)),
-    times: runsOf(counted, calendar).length,
-    away: sumOfDays(away, calendar, {from, to}),
+    isCountable: counted.every((leave) => canCountLeaveDays(leave, calendar)),
+    days: sumCounts(counted.map(({days}) => days)),
+    times: groupAdjoiningLeave(counted, calendar).length,
+    away: sumLeaveDays(away, calendar, {from, to}),
   }
 }
 
-export const daysOf = (halves: number | null = null): number | null => (halves === null ? null : halves / 2)
+export const halfDaysToDays = (halves: number | null = null): number | null => (halves === null ? null : halves / 2)
 
-export function figuresOfForms(leaves: readonly LeaveTable[], calendar: Calendar, half: Period) {
-  const {days, times, away} = fromRecords(leaves, calendar, half)
+export function sumLeaveFormFigures(leaves: readonly LeaveTable[], calendar: Calendar, half: LeaveDateRange) {
+  const {days, times, away} = countHalfYearLeave(leaves, calendar, half)
   return {leaveDays: days, leaveTimes: times, daysAway: away}
 }
 
@@ -78,18 +78,18 @@ export function figuresOfForms(leaves: readonly LeaveTable[], calendar: Calendar
  * Returns the figures of the leave forms that existed when a total was saved. Earlier releases did not store them, so
  * their totals are assumed to include all forms entered before them.
  */
-export function formsIncluded(
+export function readFormFiguresInTotal(
   total: LeaveTotalTable,
   leaves: readonly LeaveTable[],
   calendar: Calendar,
-  half: Period,
-): ReturnType<typeof figuresOfForms> {
-  if (total.formsIncluded) return readJson<ReturnType<typeof figuresOfForms>>(total.formsIncluded)
+  half: LeaveDateRange,
+): ReturnType<typeof sumLeaveFormFigures> {
+  if (total.formsIncluded) return readJson<ReturnType<typeof sumLeaveFormFigures>>(total.formsIncluded)
   const earlier = leaves.filter(({recordedAt}) => recordedAt <= total.recordedAt)
-  return figuresOfForms(earlier, calendar, half)
+  return sumLeaveFormFigures(earlier, calendar, half)
 }
 
-export const makersOf = ({makerIds}: {makerIds: string | null}): string[] => readJson<string[]>(makerIds ?? '[]')
+export const parseStatementAuthorIds = ({makerIds}: {makerIds: string | null}): string[] => readJson<string[]>(makerIds ?? '[]')
 
 /** The sources of an official's half-year figures. `leaves` contains the approved leave, sorted by start date. */
 type Sources = {leaves: readonly LeaveTable[]; total: LeaveTotalTable | undefined; isComplete: boolean}
@@ -98,14 +98,14 @@ type Sources = {leaves: readonly LeaveTable[]; total: LeaveTotalTable | undefine
  * Combines forms, totals and the agency's statement into an official's half-year figures. Pages, lists and the salary
  * round all use this calculation.
  */
-export function halfYearLeave({leaves, total, isComplete}: Sources, calendar: Calendar, half: Period): HalfYearLeave {
-  const own = fromRecords(leaves, calendar, half)
+export function calculateHalfYearLeave({leaves, total, isComplete}: Sources, calendar: Calendar, half: LeaveDateRange): HalfYearLeave {
+  const own = countHalfYearLeave(leaves, calendar, half)
   // Only forms that count against the increase make the figures known: a vacation form says nothing about sick days.
   const isKnown = (isComplete || own.days > 0) && own.isCountable
-  const contradictions: Contradiction[] = []
-  const laterForms: Contradiction[] = []
-  const included = total && leaves.length > 0 ? formsIncluded(total, leaves, calendar, half) : null
-  function agreed(figure: Contradiction['figure'], sent: number | null, recorded: number | null) {
+  const contradictions: LeaveTotalMismatch[] = []
+  const laterForms: LeaveTotalMismatch[] = []
+  const included = total && leaves.length > 0 ? readFormFiguresInTotal(total, leaves, calendar, half) : null
+  function agreed(figure: LeaveTotalMismatch['figure'], sent: number | null, recorded: number | null) {
     if (sent === null || recorded === null) return sent ?? recorded
     if (sent < recorded) {
       contradictions.push({figure, sent, recorded})
@@ -114,7 +114,7 @@ export function halfYearLeave({leaves, total, isComplete}: Sources, calendar: Ca
     if (included && recorded > included[figure]) laterForms.push({figure, sent, recorded: recorded - included[figure]})
     return sent
   }
-  const days = daysOf(total?.leaveHalves)
+  const days = halfDaysToDays(total?.leaveHalves)
   const times = total?.leaveTimes ?? null
   // If the reported days or occasions exceed the forms, some forms are missing, so the other figure cannot be derived
   // from the forms.
@@ -123,21 +123,21 @@ export function halfYearLeave({leaves, total, isComplete}: Sources, calendar: Ca
     leaveDays: days === null && lacksForms ? null : agreed('leaveDays', days, isKnown ? own.days : null),
     leaveTimes: times === null && lacksForms ? null : agreed('leaveTimes', times, isKnown ? own.times : null),
     lateTimes: total?.lateTimes ?? (isComplete ? 0 : null),
-    unexcusedDays: daysOf(total?.unexcusedHalves) ?? (isComplete ? 0 : null),
+    unexcusedDays: halfDaysToDays(total?.unexcusedHalves) ?? (isComplete ? 0 : null),
     daysAway: agreed('daysAway', total?.daysAway ?? null, own.away) ?? own.away,
   }
   return {...figures, ...(contradictions.length > 0 && {contradictions}), ...(laterForms.length > 0 && {laterForms})}
 }
 
 /** Selects the statements in which agencies declared their leave records for a half-year complete. */
-export const statementsOf = (db: Reader, halfYearFrom: Day) =>
+export const selectLeaveStatements = (db: Reader, halfYearFrom: Day) =>
   db.selectFrom('leaveStatement').selectAll().where('halfYearFrom', '=', halfYearFrom).orderBy('id').execute()
 
 /**
  * Finds the officials who served outside the province during a period. No agency of the province can declare their
  * leave records complete.
  */
-async function elsewhereDuring(db: Reader, period: Period): Promise<Set<string>> {
+async function elsewhereDuring(db: Reader, period: LeaveDateRange): Promise<Set<string>> {
   const valid = db.selectFrom('officialStatus').where('supersededAt', 'is', null)
   const rows = await valid
     .selectAll()
@@ -146,21 +146,21 @@ async function elsewhereDuring(db: Reader, period: Period): Promise<Set<string>>
     .orderBy('id')
     .execute()
   const byOfficial = [...Map.groupBy(rows, ({officialId}) => officialId)]
-  return new Set(byOfficial.flatMap(([id, own]) => (overlaps(breaksOf('', own, servesElsewhere), period) ? id : [])))
+  return new Set(byOfficial.flatMap(([id, own]) => (overlapsServiceBreak(listServiceBreaks('', own, servesElsewhere), period) ? id : [])))
 }
 
 /**
  * Loads the half-year leave figures of officials, with an entry for every requested id. Does not check permissions.
  * Runs four queries plus two per 2,000 officials.
  */
-export async function leaveInHalfYear(
+export async function loadHalfYearLeave(
   db: Reader,
   officials: readonly {id: string; unitId: string}[],
-  halfYear: Period,
+  halfYear: LeaveDateRange,
 ): Promise<Map<string, HalfYearLeave>> {
   const calendar = await holidayCalendar(db)
-  const directory = await directoryOn(db)
-  const makers = new Map((await statementsOf(db, halfYear.from)).map((row) => [row.unitId, makersOf(row)]))
+  const directory = await loadUnitDirectoryOnDate(db)
+  const makers = new Map((await selectLeaveStatements(db, halfYear.from)).map((row) => [row.unitId, parseStatementAuthorIds(row)]))
   const leaves = new Map<string, LeaveTable[]>()
   const totals = new Map<string, LeaveTotalTable>()
   async function read(ids: string[]) {
@@ -173,7 +173,7 @@ export async function leaveInHalfYear(
     const sent = db.selectFrom('officialLeaveTotal').selectAll().where('halfYearFrom', '=', halfYear.from)
     for (const row of await sent.where('officialId', 'in', ids).execute()) totals.set(row.officialId, row)
   }
-  const ids = idsOf(officials)
+  const ids = pluckIds(officials)
   await inBatches(ids, read, 2000)
 
   const elsewhere = await elsewhereDuring(db, halfYear)
@@ -181,7 +181,7 @@ export async function leaveInHalfYear(
   function halfYearOf({id, unitId}: (typeof officials)[number]): HalfYearLeave {
     const isComplete =
       !elsewhere.has(id) && makers.get(directory.get(unitId)?.officeId ?? unitId)?.includes(id) === false
-    return halfYearLeave({leaves: leaves.get(id) ?? [], total: totals.get(id), isComplete}, calendar, halfYear)
+    return calculateHalfYearLeave({leaves: leaves.get(id) ?? [], total: totals.get(id), isComplete}, calendar, halfYear)
   }
   return new Map(officials.map((official) => [official.id, halfYearOf(official)]))
 }

@@ -1,18 +1,18 @@
 // Selects the leave for which compliance results are stored: leave that is pending, has not ended, or breaches a rule.
 import {setImmediate} from 'node:timers/promises'
-import {type Batch, type Reader, readBatch} from '#core'
-import {idsOf} from '#lib'
+import {type RecordBatch, type Reader, readBatch} from '#core'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
-import {storedFactsOf} from './balance.ts'
+import {buildStoredLeaveFacts} from './balance.ts'
 import type {LeaveLaw} from './law.ts'
-import {activeStates, leaveEventSubjects} from './leave.store.ts'
-import {capacities} from './leave.ts'
-import {selectNearLimit} from './near-limit.ts'
-import {peopleOf} from './person.store.ts'
+import {activeLeaveStates, leaveEventSubjects} from './leave.store.ts'
+import {leaveSignerCapacities} from './leave.ts'
+import {filterLeaveNearLimit} from './near-limit.ts'
+import {loadLeavePeople} from './person.store.ts'
 import type {LeaveTable} from './tables.ts'
 
-const isActive = ({state}: Pick<LeaveTable, 'state'>) => activeStates.some((each) => each === state)
+const isActive = ({state}: Pick<LeaveTable, 'state'>) => activeLeaveStates.some((each) => each === state)
 
 const isOpen = ({state, toDay}: Pick<LeaveTable, 'state' | 'toDay'>, day: Day) => state === 'waiting' || toDay >= day
 
@@ -20,13 +20,13 @@ const isOpen = ({state, toDay}: Pick<LeaveTable, 'state' | 'toDay'>, day: Day) =
 async function readRecords(db: Reader, ids: string[], law: LeaveLaw, day: Day) {
   const rows = (await readBatch(db.selectFrom('officialLeave').selectAll(), 'id', {ids})).filter(isActive)
   if (rows.length === 0) return []
-  const people = await peopleOf(
+  const people = await loadLeavePeople(
     db,
     rows.map(({officialId}) => officialId),
   )
   return rows.flatMap((row) => {
     const person = people.get(row.officialId)!
-    const facts = storedFactsOf(person, row, law)
+    const facts = buildStoredLeaveFacts(person, row, law)
     return isOpen(row, day) || law.isBreached(facts, day)
       ? [{id: row.id, label: person.name, unitId: person.unitId, facts}]
       : []
@@ -63,7 +63,7 @@ async function readActiveSpans(db: Reader) {
 }
 
 const isSignedTooLow = ({signedAs, approver}: Pick<LeaveTable, 'signedAs' | 'approver'>) =>
-  signedAs !== null && capacities.indexOf(signedAs) < capacities.indexOf(approver)
+  signedAs !== null && leaveSignerCapacities.indexOf(signedAs) < leaveSignerCapacities.indexOf(approver)
 
 /** For each official who has ever left the service, the day of the latest change of status. */
 async function readLatestReturns(db: Reader) {
@@ -82,7 +82,7 @@ const officialsPerScan = 500
 /** Finds the sorted ids of all leave that needs stored compliance results. */
 async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]> {
   const spans = await readActiveSpans(db)
-  const found = new Set(idsOf(spans.filter((leave) => isOpen(leave, day) || isSignedTooLow(leave))))
+  const found = new Set(pluckIds(spans.filter((leave) => isOpen(leave, day) || isSignedTooLow(leave))))
   const byOfficial = Map.groupBy(spans, ({officialId}) => officialId)
   const returns = await readLatestReturns(db)
   const officials = await db.selectFrom('official').select(['id', 'personnelType', 'enteredOn']).execute()
@@ -91,18 +91,18 @@ async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]>
     const nearLimit = batch.flatMap(({id, personnelType, enteredOn}) => {
       const backOn = returns.get(id) ?? enteredOn
       const latestStartOn = backOn > enteredOn ? backOn : enteredOn
-      return selectNearLimit(byOfficial.get(id) ?? [], {personnelType, latestStartOn}, law)
+      return filterLeaveNearLimit(byOfficial.get(id) ?? [], {personnelType, latestStartOn}, law)
     })
     const unsettled = nearLimit.filter(({id}) => !found.has(id))
-    const unsettledIds = new Set(idsOf(unsettled))
+    const unsettledIds = new Set(pluckIds(unsettled))
     for (const person of (
-      await peopleOf(
+      await loadLeavePeople(
         db,
         unsettled.map(({officialId}) => officialId),
       )
     ).values())
       for (const leave of person.leaves)
-        if (unsettledIds.has(leave.id) && law.isBreached(storedFactsOf(person, leave, law), day)) found.add(leave.id)
+        if (unsettledIds.has(leave.id) && law.isBreached(buildStoredLeaveFacts(person, leave, law), day)) found.add(leave.id)
     await setImmediate()
   }
   return [...found].sort()
@@ -137,7 +137,7 @@ async function isOutdated(db: Reader, {lastEventId}: Scan): Promise<boolean> {
 }
 
 /** Loads one batch of leave records with their facts for a compliance check. */
-export async function readLeaveToJudge(db: Reader, which: Batch, law: LeaveLaw, day: Day) {
+export async function loadLeaveForRuleCheck(db: Reader, which: RecordBatch, law: LeaveLaw, day: Day) {
   if ('ids' in which) return readRecords(db, which.ids, law, day)
   const ids = await scannedIdsAfter(db, which.after, law, day)
   const records = []

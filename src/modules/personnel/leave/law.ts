@@ -1,6 +1,6 @@
 // Loads the legal rules on leave, with the office's own parameter values and holidays.
 import {type Deps, type Reader, translator} from '#core'
-import {type Facts, isUnsure} from '#core/rules'
+import {type Facts, isUnconfirmedCertainty} from '#core/rules'
 import {holidayCalendar} from '#services/settings'
 import type {Day, Lang} from '#thai'
 
@@ -22,9 +22,9 @@ const rules = {
 
 type RuleName = keyof typeof rules
 export type LawDeps = Pick<Deps, 'modules' | 'clock' | 'officeLaw'>
-export type LeaveLaw = Awaited<ReturnType<typeof leaveLaw>>
+export type LeaveLaw = Awaited<ReturnType<typeof loadLeaveLaw>>
 
-export async function leaveLaw({modules, clock, officeLaw}: LawDeps, db: Reader) {
+export async function loadLeaveLaw({modules, clock, officeLaw}: LawDeps, db: Reader) {
   const ask = modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no module knows the law')
   const read = new Map<string, Awaited<ReturnType<typeof ask>>>()
@@ -48,7 +48,7 @@ export async function leaveLaw({modules, clock, officeLaw}: LawDeps, db: Reader)
       [...read.values()].flatMap(({judge, severity, instrument, certainty}) => {
         const {outcome, sentence} = judge(facts, lang)
         const refuses = outcome === 'breached' && severity === 'high'
-        const doubt = isUnsure(certainty) ? translator(lang)(`rules.certainty.${certainty}`) : null
+        const doubt = isUnconfirmedCertainty(certainty) ? translator(lang)(`rules.certainty.${certainty}`) : null
         const shown = outcome === 'breached' && severity === 'low' ? 'missed' : outcome
         const result = {outcome: shown, sentence, citation: instrument, certainty: doubt, fix: null, refuses}
         return outcome === 'not-applicable' ? [] : [{...result, isMet: outcome === 'met'}]

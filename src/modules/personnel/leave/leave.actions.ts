@@ -1,35 +1,35 @@
 // Actions that request leave, record it from paper or from the audit schedule, and decide, cancel or correct it.
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
-import {officePower} from '#services/approvals'
-import {noteSignature, type Power, type Typing, typingIn, withdrawSignatures} from '#services/from-paper'
+import {buildOfficeAuthority} from '#services/approvals'
+import {noteSignature, type SigningPolicy, type RecordingContext, buildRecordingContext, withdrawSignatures} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf, type Lang} from '#thai'
-import type {Input, Versioned} from '#web'
+import type {Input, VersionedInput} from '#web'
 import {problemAt} from '#web/fields'
-import {isOwnFile, namedOfficials} from '../official/signers.ts'
-import {directoryOn} from '../unit/unit-directory.ts'
-import {approverOf, officeOver} from './approver.ts'
-import {frozenForm} from './as-signed.ts'
-import {factsOf, type Request, unpaidFromOf} from './balance.ts'
-import {clashes, dayOfHalf, daysCounted, firstHalf, isCountable, type Leave, lastHalf} from './days.ts'
-import {type LeaveLaw, leaveLaw} from './law.ts'
+import {isOwnFile, listOfficialIdsAndNames} from '../official/signers.ts'
+import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
+import {determineLeaveApprover, findUnitHeadOffice} from './approver.ts'
+import {snapshotLeaveForm} from './as-signed.ts'
+import {buildLeaveRequestFacts, type LeaveRequest, findFirstUnpaidDate} from './balance.ts'
+import {isConflictingLeave, halfDayIndexToDate, countLeaveDays, firstHalfDayIndex, canCountLeaveDays, type Leave, lastHalfDayIndex} from './days.ts'
+import {type LeaveLaw, loadLeaveLaw} from './law.ts'
 import {
-  type cancellationFields,
-  columnsOf,
-  type decisionFields,
+  type leaveCancellationFields,
+  toLeaveColumns,
+  type leaveDecisionFields,
   type LeaveInput,
-  type signedFields,
+  type leaveSignatureFields,
 } from './leave.fields.ts'
 import {leaves, removeLeave, visibleLeave} from './leave.store.ts'
-import {leaveOfPath} from './leave.ts'
-import {lockReadablePerson, peopleOf} from './person.store.ts'
-import {lastBreak, type Person, serviceProblems, unitAtDecision, withoutLeave} from './person.ts'
+import {officialLeavePath} from './leave.ts'
+import {lockOfficialForLeave, loadLeavePeople} from './person.store.ts'
+import {findLastServiceBreak, type LeavePerson, validateLeaveWithinService, findUnitAtLeaveDecision, withoutLeave} from './person.ts'
 import type {LeaveTable} from './tables.ts'
-import {approvingUnit, capacityOf, isUndecided, may, mayDecide} from './waiting.ts'
+import {findLeaveApprovingUnit, findLeaveSignerCapacity, isLeaveAwaitingDecision, hasLeavePermission, canDecideLeave} from './waiting.ts'
 
 
-type Placed = Pick<LeaveTable, 'officialId' | 'approver' | 'signedAs'> & {unitId: string}
+type LeaveWithUnit = Pick<LeaveTable, 'officialId' | 'approver' | 'signedAs'> & {unitId: string}
 
 const levels = ['head', 'above', 'governor', 'department'] as const
 
@@ -37,27 +37,27 @@ const levels = ['head', 'above', 'governor', 'department'] as const
  * Describes who may have signed a leave form: anyone with the claimed authority or a higher one. The rule on delegation
  * separately checks whether that authority was sufficient, and reports a signer recorded as having none.
  */
-export async function leavePower(typing: Typing, {officialId, unitId, approver, signedAs}: Placed): Promise<Power> {
-  const directory = await directoryOn(typing.db)
+export async function loadLeaveSigningAuthority(typing: RecordingContext, {officialId, unitId, approver, signedAs}: LeaveWithUnit): Promise<SigningPolicy> {
+  const directory = await loadUnitDirectoryOnDate(typing.db)
   const claimed = signedAs === null || signedAs === 'none' ? approver : signedAs
-  const unitIds = levels.slice(levels.indexOf(claimed)).map((approver) => approvingUnit({approver, unitId}, directory))
+  const unitIds = levels.slice(levels.indexOf(claimed)).map((approver) => findLeaveApprovingUnit({approver, unitId}, directory))
   const powers = [...new Set(unitIds)]
     .flatMap((id) => directory.get(id ?? '') ?? [])
     .map((unit) => {
-      const offices = unit.kind === 'province' ? (['governor', 'deputy-governor'] as const) : [officeOver(unit)]
-      return officePower(typing, {offices, unitId: unit.id, matter: 'leave'})
+      const offices = unit.kind === 'province' ? (['governor', 'deputy-governor'] as const) : [findUnitHeadOffice(unit)]
+      return buildOfficeAuthority(typing, {offices, unitId: unit.id, matter: 'leave'})
     })
   return {
     holders: async (day) => (await Promise.all(powers.map(({holders}) => holders(day)))).flat(),
     agencyId: powers[0]?.agencyId,
     isOutside: claimed === 'department' && approver === 'department',
     allowsPowerless: signedAs === 'none',
-    concerned: await namedOfficials(typing.db, [officialId]),
-    about: {subject: 'OfficialLeaveTotal', subjectId: officialId, href: leaveOfPath(officialId)},
+    concerned: await listOfficialIdsAndNames(typing.db, [officialId]),
+    about: {subject: 'OfficialLeaveTotal', subjectId: officialId, href: officialLeavePath(officialId)},
   }
 }
 
-type Decided = Placed &
+type DecidedLeave = LeaveWithUnit &
   Pick<LeaveTable, 'id' | 'fromDay' | 'toDay' | 'decidedOn' | 'decidedByName'> & {cancelFrom?: string | null}
 
 /**
@@ -65,14 +65,14 @@ type Decided = Placed &
  * leave type, which could reveal an illness.
  * @throws Refusal `invalid` at `field`
  */
-async function noteApprover(tx: Tx, deps: Deps, leave: Decided, outcome = 'approve', field = 'decidedByName') {
+async function recordApproverSignature(tx: Tx, deps: Deps, leave: DecidedLeave, outcome = 'approve', field = 'decidedByName') {
   const days = (['fromDay', 'toDay', 'cancelFrom'] as const).flatMap((name) => {
     const day = leave[name]
     return day ? {label: `leave.field.${name}`, value: {key: 'paperComparison.day', values: {day}}} : []
   })
   const facts = [...days, {label: 'leave.field.outcome', value: {key: `leave.outcome.${outcome}`}}]
-  const unitId = unitAtDecision((await peopleOf(tx.db, [leave.officialId])).get(leave.officialId)!, leave.decidedOn)
-  const power = {...(await leavePower(typingIn(tx, deps), {...leave, unitId})), facts}
+  const unitId = findUnitAtLeaveDecision((await loadLeavePeople(tx.db, [leave.officialId])).get(leave.officialId)!, leave.decidedOn)
+  const power = {...(await loadLeaveSigningAuthority(buildRecordingContext(tx, deps), {...leave, unitId})), facts}
   // The decision on a cancellation is recorded as a separate signature.
   const on = {subjectId: leave.id, unitId: leave.unitId, partId: leave.cancelFrom ? leave.id : null}
   const paper = {doneOn: leave.decidedOn ?? tx.today, signer: leave.decidedByName, paperNumber: null}
@@ -82,8 +82,8 @@ async function noteApprover(tx: Tx, deps: Deps, leave: Decided, outcome = 'appro
 /** `Deps` with the language in which a refusal quotes a rule. */
 type LeaveDeps = Deps & {lang: Lang}
 
-export function overlapProblems({leaves}: Person, leave: Leave): Problem[] {
-  const there = leaves.find((other) => clashes(other, leave))
+export function validateLeaveOverlap({leaves}: LeavePerson, leave: Leave): Problem[] {
+  const there = leaves.find((other) => isConflictingLeave(other, leave))
   return there ? [problemAt('from', 'leave.problem.overlap', {from: there.fromDay, to: there.toDay})] : []
 }
 
@@ -91,24 +91,24 @@ export function overlapProblems({leaves}: Person, leave: Leave): Problem[] {
  * Validates the dates of a leave request against other leave, the official's service and the calendar. The legal rules
  * are checked separately.
  */
-export function problemsOf(person: Person, request: Request, {calendar}: LeaveLaw): Problem[] {
+export function validateLeaveRequest(person: LeavePerson, request: LeaveRequest, {calendar}: LeaveLaw): Problem[] {
   const {kind, fromDay, toDay, birthOn, ceremonyOn, returnedFrom} = request
-  const problems = [...overlapProblems(person, request), ...serviceProblems(person, request, 'to')]
+  const problems = [...validateLeaveOverlap(person, request), ...validateLeaveWithinService(person, request, 'to')]
   const add = (field: string, key: string) => problems.push(problemAt(field, `leave.problem.${key}`))
   if (fromDay < person.enteredOn) add('from', 'beforeEntry')
   if (birthOn !== null && fromDay < birthOn) add('birthOn', 'beforeBirth')
   if (ceremonyOn && (ceremonyOn < fromDay || ceremonyOn > toDay)) add('ceremonyOn', 'ceremonyOutside')
-  if (returnedFrom && !lastBreak(person)) add('returnedFrom', 'noReturn')
-  if (!isCountable(request, calendar)) add('to', 'noHolidays')
-  else if (daysCounted(request, calendar) === 0) add('to', 'noWorkingDay')
+  if (returnedFrom && !findLastServiceBreak(person)) add('returnedFrom', 'noReturn')
+  if (!canCountLeaveDays(request, calendar)) add('to', 'noHolidays')
+  else if (countLeaveDays(request, calendar) === 0) add('to', 'noWorkingDay')
   if (kind === 'vacation' && fiscalYearOf(fromDay) !== fiscalYearOf(toDay)) add('to', 'twoYears')
   return problems
 }
 
 /** Locks an official and loads their leave, so that concurrent requests for the same dates cannot both succeed. */
-async function lockPerson(tx: Tx, officialId: string): Promise<Person> {
-  if (!(await lockReadablePerson(tx, officialId))) throw notFound()
-  return (await peopleOf(tx.db, [officialId])).get(officialId)!
+async function lockPerson(tx: Tx, officialId: string): Promise<LeavePerson> {
+  if (!(await lockOfficialForLeave(tx, officialId))) throw notFound()
+  return (await loadLeavePeople(tx.db, [officialId])).get(officialId)!
 }
 
 /**
@@ -117,30 +117,30 @@ async function lockPerson(tx: Tx, officialId: string): Promise<Person> {
  * check reports the breach.
  * @throws Refusal `invalid`
  */
-async function admitted(
+async function buildValidatedRequest(
   tx: Tx,
   deps: LeaveDeps,
-  person: Person,
+  person: LeavePerson,
   input: LeaveInput,
   {askedOn, state}: Pick<LeaveTable, 'askedOn' | 'state'>,
 ) {
-  const request = {...columnsOf(input), askedOn}
-  const law = await leaveLaw(deps, tx.db)
+  const request = {...toLeaveColumns(input), askedOn}
+  const law = await loadLeaveLaw(deps, tx.db)
   const breaches = law
-    .results(factsOf(person, request, law), deps.lang)
+    .results(buildLeaveRequestFacts(person, request, law), deps.lang)
     .filter(({refuses}) => refuses && state !== 'approved')
   const problems = [
-    ...problemsOf(person, request, law),
+    ...validateLeaveRequest(person, request, law),
     ...breaches.slice(0, 1).map(({sentence}) => problemAt('to', 'leave.problem.rule', {sentence})),
   ]
   if (problems.length > 0) throw invalid(problems)
-  const approver = await approverOf(person, request, {...tx, directory: await directoryOn(tx.db), law})
-  return {...request, approver, unpaidFrom: unpaidFromOf(person, request, law)}
+  const approver = await determineLeaveApprover(person, request, {...tx, directory: await loadUnitDirectoryOnDate(tx.db), law})
+  return {...request, approver, unpaidFrom: findFirstUnpaidDate(person, request, law)}
 }
 
-const halvesOf = async (tx: Tx, leave: Leave) => daysCounted(leave, await holidayCalendar(tx.db)) * 2
+const countHalfDays = async (tx: Tx, leave: Leave) => countLeaveDays(leave, await holidayCalendar(tx.db)) * 2
 
-function assertSigned(tx: Tx, decidedOn: Day | null): void {
+function assertNotSignedInFuture(tx: Tx, decidedOn: Day | null): void {
   if (decidedOn && decidedOn > tx.today) throw invalidField('decidedOn', 'paperRecord.problem.notYet')
 }
 
@@ -148,23 +148,23 @@ function assertSigned(tx: Tx, decidedOn: Day | null): void {
  * Submits an official's own leave request and returns its id.
  * @throws Refusal `forbidden`, `invalid`, or `conflict` if the official has left the service
  */
-export async function askLeave(tx: Tx, deps: LeaveDeps, officialId: string, input: LeaveInput): Promise<string> {
+export async function requestLeave(tx: Tx, deps: LeaveDeps, officialId: string, input: LeaveInput): Promise<string> {
   const person = await lockPerson(tx, officialId)
   tx.require('ask', 'OfficialLeave', person)
   if (person.hasLeft) throw conflict('leave.problem.hasLeft')
-  const request = await admitted(tx, deps, person, input, {askedOn: tx.today, state: 'waiting'})
+  const request = await buildValidatedRequest(tx, deps, person, input, {askedOn: tx.today, state: 'waiting'})
   return leaves.add(tx, {...request, officialId, state: 'waiting', cancelFromNoon: 0}, 'asked', {unitId: person.unitId})
 }
 
-type Signed = LeaveInput & Input<typeof signedFields>
+type SignedLeaveInput = LeaveInput & Input<typeof leaveSignatureFields>
 
 /** Records leave that was approved on paper. The approval date is also used as the request date. */
-export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, input: Signed): Promise<string> {
+export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, input: SignedLeaveInput): Promise<string> {
   const person = await lockPerson(tx, officialId)
   tx.require('record', 'OfficialLeave', person)
   const {decidedOn, decidedByName, signedAs} = input
-  assertSigned(tx, decidedOn)
-  const request = await admitted(tx, deps, {...person, unitId: unitAtDecision(person, decidedOn)}, input, {
+  assertNotSignedInFuture(tx, decidedOn)
+  const request = await buildValidatedRequest(tx, deps, {...person, unitId: findUnitAtLeaveDecision(person, decidedOn)}, input, {
     askedOn: decidedOn,
     state: 'approved',
   })
@@ -173,12 +173,12 @@ export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, i
     decidedOn,
     decidedByName,
     signedAs,
-    approvedHalves: await halvesOf(tx, request),
+    approvedHalves: await countHalfDays(tx, request),
   } as const
   const leave = {...request, ...approval, officialId, cancelFromNoon: 0}
-  const asSigned = await frozenForm({...deps, db: tx.db}, person, leave)
+  const asSigned = await snapshotLeaveForm({...deps, db: tx.db}, person, leave)
   const id = await leaves.add(tx, {...leave, asSigned}, 'recorded', {unitId: person.unitId})
-  await noteApprover(tx, deps, {...leave, id, unitId: person.unitId})
+  await recordApproverSignature(tx, deps, {...leave, id, unitId: person.unitId})
   return id
 }
 
@@ -186,7 +186,7 @@ export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, i
  * Locks a leave record and its official, and loads the official's other leave.
  * @throws Refusal `not-found` or `conflict`
  */
-async function locked(tx: Tx, id: string, version: number) {
+async function lockLeave(tx: Tx, id: string, version: number) {
   const seen = orNotFound(await visibleLeave(tx.db, tx.ability, id))
   const person = withoutLeave(await lockPerson(tx, seen.officialId), id)
   const row = await leaves.locked(tx, id, null)
@@ -204,37 +204,37 @@ export async function decideLeave(
   tx: Tx,
   deps: Deps,
   id: string,
-  input: Versioned<typeof decisionFields>,
+  input: VersionedInput<typeof leaveDecisionFields>,
 ): Promise<void> {
-  const {row, person, placed, at} = await locked(tx, id, input.version)
+  const {row, person, placed, at} = await lockLeave(tx, id, input.version)
   const isOnPaper = input.decidedOn !== null
-  const directory = await directoryOn(tx.db)
-  const allowed = isOnPaper ? may(tx.ability, 'record', placed) : mayDecide(tx.ability, placed, directory)
+  const directory = await loadUnitDirectoryOnDate(tx.db)
+  const allowed = isOnPaper ? hasLeavePermission(tx.ability, 'record', placed) : canDecideLeave(tx.ability, placed, directory)
   if (!allowed) throw forbidden()
-  if (!isUndecided(row)) throw conflict('leave.problem.decided')
-  assertSigned(tx, input.decidedOn)
+  if (!isLeaveAwaitingDecision(row)) throw conflict('leave.problem.decided')
+  assertNotSignedInFuture(tx, input.decidedOn)
   const {outcome, remark} = input
-  const problems = outcome === 'approve' && row.cancelFrom === null ? serviceProblems(person, row, 'outcome') : []
+  const problems = outcome === 'approve' && row.cancelFrom === null ? validateLeaveWithinService(person, row, 'outcome') : []
   if (problems.length > 0) throw invalid(problems)
   const decided = {decidedOn: input.decidedOn ?? tx.today, decidedByName: input.decidedByName ?? tx.actor.name}
-  if (isOnPaper) await noteApprover(tx, deps, {...placed, ...decided, signedAs: input.signedAs}, outcome)
+  if (isOnPaper) await recordApproverSignature(tx, deps, {...placed, ...decided, signedAs: input.signedAs}, outcome)
   else if (await isOwnFile(tx, row.officialId)) throw forbidden()
   if (row.cancelFrom === null) {
     const state = outcome === 'approve' ? 'approved' : 'refused'
-    const signedAs = isOnPaper ? input.signedAs : capacityOf(tx.ability, placed, directory)
-    const approvedHalves = await halvesOf(tx, row)
-    const asSigned = await frozenForm({...deps, db: tx.db}, person, {...row, ...decided})
+    const signedAs = isOnPaper ? input.signedAs : findLeaveSignerCapacity(tx.ability, placed, directory)
+    const approvedHalves = await countHalfDays(tx, row)
+    const asSigned = await snapshotLeaveForm({...deps, db: tx.db}, person, {...row, ...decided})
     return leaves.change(tx, row, {...decided, signedAs, remark, state, approvedHalves, asSigned}, state, at)
   }
   // The cancellation's date and signer go only into the audit event; the leave keeps those of its original approval.
   const more = {...at, after: decided}
   const answered = {...noCancellation, remark: remark ?? row.remark}
   if (outcome === 'refuse') return leaves.change(tx, row, answered, 'cancellation-refused', more)
-  const last = firstHalf({fromDay: row.cancelFrom, startsAtNoon: row.cancelFromNoon}) - 1
-  if (last < firstHalf(row)) return leaves.change(tx, row, {...answered, state: 'cancelled'}, 'cancelled', more)
-  const end = {toDay: dayOfHalf(last), endsAtNoon: Number(last % 2 === 0)}
+  const last = firstHalfDayIndex({fromDay: row.cancelFrom, startsAtNoon: row.cancelFromNoon}) - 1
+  if (last < firstHalfDayIndex(row)) return leaves.change(tx, row, {...answered, state: 'cancelled'}, 'cancelled', more)
+  const end = {toDay: halfDayIndexToDate(last), endsAtNoon: Number(last % 2 === 0)}
   const unpaidFrom = row.unpaidFrom && row.unpaidFrom <= end.toDay ? row.unpaidFrom : null
-  const approvedHalves = await halvesOf(tx, {...row, ...end})
+  const approvedHalves = await countHalfDays(tx, {...row, ...end})
   await leaves.change(tx, row, {...answered, ...end, unpaidFrom, approvedHalves}, 'shortened', more)
 }
 
@@ -242,34 +242,34 @@ export async function decideLeave(
  * Withdraws a pending leave request immediately, or requests the cancellation of approved leave, which stays valid
  * until the approver agrees.
  */
-export async function cancelLeave(tx: Tx, id: string, input: Versioned<typeof cancellationFields>): Promise<void> {
-  const {row, placed, at} = await locked(tx, id, input.version)
-  if (!may(tx.ability, 'ask', placed) && !may(tx.ability, 'record', placed)) throw forbidden()
+export async function cancelLeave(tx: Tx, id: string, input: VersionedInput<typeof leaveCancellationFields>): Promise<void> {
+  const {row, placed, at} = await lockLeave(tx, id, input.version)
+  if (!hasLeavePermission(tx.ability, 'ask', placed) && !hasLeavePermission(tx.ability, 'record', placed)) throw forbidden()
   const {cancelFrom, remark} = input
   if (row.state === 'waiting') return leaves.change(tx, row, {state: 'cancelled', remark}, 'withdrawn', at)
   if (row.state !== 'approved' || cancelFrom === null) throw conflict('leave.problem.notApproved')
   const cancelFromNoon = Number(input.cancelFromNoon)
-  if (cancelFrom < row.fromDay || firstHalf({fromDay: cancelFrom, startsAtNoon: cancelFromNoon}) > lastHalf(row))
+  if (cancelFrom < row.fromDay || firstHalfDayIndex({fromDay: cancelFrom, startsAtNoon: cancelFromNoon}) > lastHalfDayIndex(row))
     throw invalidField('cancelFrom', 'leave.problem.outside', {from: row.fromDay, to: row.toDay})
   await leaves.change(tx, row, {cancelFrom, cancelFromNoon, remark}, 'cancellation-asked', at)
 }
 
-type Explained = {why: string; version: number}
-type Correction = LeaveInput & Explained & Pick<Signed, 'signedAs'>
+type ReasonAndVersion = {why: string; version: number}
+type Correction = LeaveInput & ReasonAndVersion & Pick<SignedLeaveInput, 'signedAs'>
 
 /** Corrects a leave record that differs from the paper form. */
 export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: Correction): Promise<void> {
-  const {row, person, at} = await locked(tx, id, input.version)
+  const {row, person, at} = await lockLeave(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
   if (await isOwnFile(tx, person.id)) throw forbidden('official.file.ownFile')
-  const request = await admitted(tx, deps, {...person, unitId: unitAtDecision(person, row.decidedOn)}, input, row)
-  const approvedHalves = row.state === 'approved' ? await halvesOf(tx, request) : null
-  const asSigned = row.decidedOn && (await frozenForm({...deps, db: tx.db}, person, {...row, ...request}, row))
+  const request = await buildValidatedRequest(tx, deps, {...person, unitId: findUnitAtLeaveDecision(person, row.decidedOn)}, input, row)
+  const approvedHalves = row.state === 'approved' ? await countHalfDays(tx, request) : null
+  const asSigned = row.decidedOn && (await snapshotLeaveForm({...deps, db: tx.db}, person, {...row, ...request}, row))
   const changes = {...request, ...noCancellation, asSigned, approvedHalves, signedAs: input.signedAs ?? row.signedAs}
   await leaves.change(tx, row, changes, 'corrected', {...at, reason: input.why})
   if (row.decidedByName === null || (changes.signedAs ?? changes.approver) === (row.signedAs ?? row.approver)) return
   await withdrawSignatures(tx, {subjectId: id, partId: null})
-  await noteApprover(tx, deps, {...row, ...changes, ...at}, 'approve', 'signedAs')
+  await recordApproverSignature(tx, deps, {...row, ...changes, ...at}, 'approve', 'signedAs')
 }
 
 /**
@@ -279,25 +279,25 @@ export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: C
 export async function withdrawLeaveEntry(
   tx: Tx,
   id: string,
-  input: Explained & {wrong: 'leave' | 'decision'},
+  input: ReasonAndVersion & {wrong: 'leave' | 'decision'},
 ): Promise<void> {
-  const {row, person, at} = await locked(tx, id, input.version)
+  const {row, person, at} = await lockLeave(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
   if (await isOwnFile(tx, person.id)) throw forbidden('official.file.ownFile')
   await withdrawSignatures(tx, {subjectId: id})
   const more = {...at, reason: input.why}
   if (input.wrong === 'leave') return removeLeave(tx, row, more)
   if (row.state === 'waiting') throw invalidField('wrong', 'leave.problem.undecided')
-  const [overlap] = overlapProblems(person, row)
+  const [overlap] = validateLeaveOverlap(person, row)
   if (overlap) throw invalid([{...overlap, field: 'wrong'}])
   const undecided = {decidedOn: null, decidedByName: null, remark: null, approvedHalves: null, ...noCancellation}
   await leaves.change(tx, row, {...undecided, signedAs: null, asSigned: null, state: 'waiting'}, 'reopened', more)
 }
 
 
-type Noted = {officialId: string; kind: 'vacation' | 'sick'; fromDay: Day; toDay: Day; reason: string | null}
+type ScheduledLeave = {officialId: string; kind: 'vacation' | 'sick'; fromDay: Day; toDay: Day; reason: string | null}
 
-async function waiting(tx: Tx, id: string) {
+async function lockPendingLeave(tx: Tx, id: string) {
   const row = await leaves.locked(tx, id, null)
   if (row.state !== 'waiting') throw conflict('leave.problem.onItsPage')
   return row
@@ -309,16 +309,16 @@ async function waiting(tx: Tx, id: string) {
  * the dates are free.
  * @throws Refusal `conflict` if the leave is already decided
  */
-export async function noteLeave(
+export async function saveScheduledLeave(
   tx: Tx,
   {id, unitId, isThere}: {id: string; unitId: string; isThere: boolean},
-  leave: Noted,
+  leave: ScheduledLeave,
 ) {
   const whole = {...leave, startsAtNoon: 0, endsAtNoon: 0}
-  const person = (await peopleOf(tx.db, [leave.officialId])).get(leave.officialId)!
-  const problems = serviceProblems(person, whole, 'toDay')
+  const person = (await loadLeavePeople(tx.db, [leave.officialId])).get(leave.officialId)!
+  const problems = validateLeaveWithinService(person, whole, 'toDay')
   if (problems.length > 0) throw invalid(problems)
-  if (isThere) return leaves.change(tx, await waiting(tx, id), whole, 'corrected', {unitId})
+  if (isThere) return leaves.change(tx, await lockPendingLeave(tx, id), whole, 'corrected', {unitId})
   const request = {state: 'waiting', approver: 'governor', askedOn: tx.today} as const
   await leaves.add(tx, {...whole, ...request, hasCertificate: 0, cancelFromNoon: 0}, 'asked', {unitId}, id)
 }
@@ -327,5 +327,5 @@ export async function noteLeave(
  * Removes an auditor's pending leave from the audit schedule. The caller must check the permission and the version.
  * @throws Refusal `conflict` if the leave is already decided
  */
-export const removeNotedLeave = async (tx: Tx, id: string, unitId: string): Promise<void> =>
-  removeLeave(tx, await waiting(tx, id), {unitId})
+export const removeScheduledLeave = async (tx: Tx, id: string, unitId: string): Promise<void> =>
+  removeLeave(tx, await lockPendingLeave(tx, id), {unitId})

@@ -3,16 +3,16 @@ import {type Day, daysBetween} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import type {Leave} from './days.ts'
-import {capacities, isIllness, type LeaveKind, leaveKinds, returnGrounds} from './leave.ts'
+import {leaveSignerCapacities, isIllness, type LeaveKind, leaveKinds, vacationWaitExemptions} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
 /**
  * The maximum length of a leave. No leave type lasts longer, and a limit is needed because counting iterates over every
  * day.
  */
-const mostDays = 8 * 366
+const maxLeaveDays = 8 * 366
 
-export const countFields = {
+export const leaveCountFields = {
   kind: field.select(leaveKinds, 'leave.kind', {blank: null}),
   from: field.plannedDay({label: 'leave.field.fromDay'}),
   to: field.date({label: 'leave.field.toDay', help: true, optional: true}),
@@ -23,10 +23,10 @@ export const countFields = {
 const ifKind = (...kinds: LeaveKind[]) => ({field: 'kind', is: kinds})
 
 /** Extra form fields that the rules need for certain leave types. */
-export const kindFields = {
+export const leaveKindFields = {
   birthOn: field.date({optional: true, neededWhen: 'leave.needed.birthOn', shownIf: ifKind('paternity')}),
   ceremonyOn: field.date({optional: true, shownIf: ifKind('ordination')}),
-  returnedFrom: field.select(returnGrounds, 'leave.returnedFrom', {
+  returnedFrom: field.select(vacationWaitExemptions, 'leave.returnedFrom', {
     optional: true,
     help: true,
     shownIf: ifKind('vacation'),
@@ -35,37 +35,37 @@ export const kindFields = {
 }
 
 export const leaveFields = {
-  ...countFields,
-  ...kindFields,
+  ...leaveCountFields,
+  ...leaveKindFields,
   reason: field.textarea(500, {rows: 2, help: true, optional: true, neededWhen: 'leave.needed.reason'}),
   contact: field.text(200, {optional: true}),
   standIn: field.text(200, {optional: true, shownIf: ifKind('vacation')}),
 }
 
-export const signedFields = {
+export const leaveSignatureFields = {
   decidedOn: field.actDay(),
   decidedByName: field.text(200, {help: true}),
-  signedAs: field.select(capacities, 'leave.signedAs', {help: true, optional: true}),
+  signedAs: field.select(leaveSignerCapacities, 'leave.signedAs', {help: true, optional: true}),
 }
 
-export const decisionFields = {
+export const leaveDecisionFields = {
   outcome: field.radios(['approve', 'refuse'], 'leave.outcome'),
   remark: field.textarea(500, {rows: 2, optional: true, neededWhen: 'leave.needed.remark'}),
-  decidedOn: field.omissible(signedFields.decidedOn),
-  decidedByName: field.omissible(signedFields.decidedByName),
-  signedAs: signedFields.signedAs,
+  decidedOn: field.omissible(leaveSignatureFields.decidedOn),
+  decidedByName: field.omissible(leaveSignatureFields.decidedByName),
+  signedAs: leaveSignatureFields.signedAs,
 }
 
-export const cancellationFields = {
+export const leaveCancellationFields = {
   cancelFrom: field.omissible(field.date({help: true})),
   cancelFromNoon: field.omissible(field.checkbox()),
   remark: field.textarea(500, {rows: 2}),
 }
 
 export type LeaveInput = Input<typeof leaveFields>
-type Counted = Input<typeof countFields>
+type CountInput = Input<typeof leaveCountFields>
 
-const spanOf = ({kind, from, to, startsAtNoon, endsAtNoon}: Counted): Leave => ({
+const spanOf = ({kind, from, to, startsAtNoon, endsAtNoon}: CountInput): Leave => ({
   kind,
   fromDay: from,
   toDay: to ?? from,
@@ -77,7 +77,7 @@ const spanOf = ({kind, from, to, startsAtNoon, endsAtNoon}: Counted): Leave => (
  * Converts form input to the columns that the leave rules check. Fields that do not apply to the leave type are
  * cleared, because the form only hides them.
  */
-export const judgedColumns = (input: Counted & Input<typeof kindFields>) => ({
+export const toLeaveRuleColumns = (input: CountInput & Input<typeof leaveKindFields>) => ({
   ...spanOf(input),
   birthOn: input.kind === 'paternity' ? input.birthOn : null,
   ceremonyOn: input.kind === 'ordination' ? input.ceremonyOn : null,
@@ -85,25 +85,25 @@ export const judgedColumns = (input: Counted & Input<typeof kindFields>) => ({
   hasCertificate: Number(input.hasCertificate && isIllness(input.kind)),
 })
 
-export const columnsOf = (input: LeaveInput) => ({
-  ...judgedColumns(input),
+export const toLeaveColumns = (input: LeaveInput) => ({
+  ...toLeaveRuleColumns(input),
   reason: input.reason,
   contact: input.contact,
   standIn: input.standIn,
 })
 
-export const valuesOf = (row: LeaveTable) => ({...row, from: row.fromDay, to: row.toDay})
+export const toLeaveFormValues = (row: LeaveTable) => ({...row, from: row.fromDay, to: row.toDay})
 
-export function checkSpan({from, to, startsAtNoon, endsAtNoon}: Partial<Counted>): Problem[] {
+export function validateLeaveDates({from, to, startsAtNoon, endsAtNoon}: Partial<CountInput>): Problem[] {
   if (from === undefined || to === undefined) return []
   const last: Day = to ?? from
   if (last < from) return [problemAt('to', 'leave.problem.endsFirst')]
-  if (daysBetween(from, last) > mostDays) return [problemAt('to', 'leave.problem.tooLong')]
+  if (daysBetween(from, last) > maxLeaveDays) return [problemAt('to', 'leave.problem.tooLong')]
   return last === from && startsAtNoon && endsAtNoon ? [problemAt('endsAtNoon', 'leave.problem.noTime')] : []
 }
 
 export const checkLeave = (input: Partial<LeaveInput>): Problem[] => [
-  ...checkSpan(input),
+  ...validateLeaveDates(input),
   ...(input.kind === 'paternity' && input.birthOn === null ? [problemAt('birthOn', 'form.required')] : []),
 ]
 

@@ -1,44 +1,44 @@
 // The page of one leave, and its form on paper.
 
 import {type Caller, type Deps, type Translate, translator} from '#core'
-import {holderOn} from '#services/approvals'
-import type {Note} from '#services/documents'
-import {signerNotes} from '#services/from-paper'
-import {timelineFor} from '#services/history'
+import {findOfficeHolderOn} from '#services/approvals'
+import type {DocumentNote} from '#services/documents'
+import {loadSignerNotes} from '#services/from-paper'
+import {loadTimeline} from '#services/history'
 import {addDays, type Calendar, type Day, formatDay, fullName, type Lang} from '#thai'
 import {callout, optionalFact} from '#web'
-import {nameEntriesOf} from '../entry/entry.store.ts'
-import {nameShown} from '../entry/name-borne.ts'
-import {postName} from '../official/official.ts'
-import {directoryOn, unitDirectory} from '../unit/unit-directory.ts'
-import {approverTitle, officeOver} from './approver.ts'
-import {longDay, printedForm} from './as-signed.ts'
-import {limitOf, storedFactsOf} from './balance.ts'
-import {partsText, spanText} from './count.page.ts'
-import {daysCounted, daysInARow, isCountable, withGaps} from './days.ts'
-import {effectsOf, unpaidDays} from './effects.ts'
-import {type LeaveLaw, leaveLaw} from './law.ts'
-import {overlapProblems} from './leave.actions.ts'
+import {loadNameChangeEntries} from '../entry/entry.store.ts'
+import {getDisplayNameAsOf} from '../entry/name-borne.ts'
+import {formatPositionName} from '../official/official.ts'
+import {loadUnitDirectoryOnDate, unitDirectory} from '../unit/unit-directory.ts'
+import {loadLeaveApproverTitle, findUnitHeadOffice} from './approver.ts'
+import {formatLeaveFormDate, loadLeaveFormContent} from './as-signed.ts'
+import {toLeaveLimitKind, buildStoredLeaveFacts} from './balance.ts'
+import {formatLeavePeriods, formatLeaveSpan} from './count.page.ts'
+import {countLeaveDays, countLeaveCalendarDays, canCountLeaveDays, withLeaveInterruptions} from './days.ts'
+import {listLeaveApprovalWarnings, listUnpaidLeaveWarnings} from './effects.ts'
+import {type LeaveLaw, loadLeaveLaw} from './law.ts'
+import {validateLeaveOverlap} from './leave.actions.ts'
 import type {LeaveRow} from './leave.store.ts'
-import {isIllness, leaveOfPath, leavePath, leavesPath} from './leave.ts'
-import {peopleOf} from './person.store.ts'
-import {type Person, postingOn, serviceProblems, unitAtDecision, withoutLeave} from './person.ts'
-import {approvingUnit, isAskedToCancel, isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
+import {isIllness, officialLeavePath, leavePath, leavesPath} from './leave.ts'
+import {loadLeavePeople} from './person.store.ts'
+import {type LeavePerson, findLeavePostingOnDate, validateLeaveWithinService, findUnitAtLeaveDecision, withoutLeave} from './person.ts'
+import {findLeaveApprovingUnit, isLeaveCancellationApprover, isLeaveAwaitingDecision, hasLeavePermission, canDecideLeave, canSeeLeaveReason} from './waiting.ts'
 
 const tones = {waiting: 'attention', approved: 'good', refused: 'neutral', cancelled: 'neutral'} as const
 
-export const stateBadge = ({state, cancelFrom}: LeaveRow, t: Translate) =>
+export const leaveStatusBadge = ({state, cancelFrom}: LeaveRow, t: Translate) =>
   cancelFrom
     ? {label: t('leave.cancelling'), tone: 'attention'}
     : {label: t(`leave.state.${state}`), tone: tones[state]}
 
-export const personCrumbs = ({id, name}: {id: string; name: string}, t: Translate) => [
+export const officialLeaveCrumbs = ({id, name}: {id: string; name: string}, t: Translate) => [
   {label: t('leave.many'), href: leavesPath},
-  {label: name, href: leaveOfPath(id)},
+  {label: name, href: officialLeavePath(id)},
 ]
 
 export const leaveCrumbs = (row: LeaveRow, t: Translate) => [
-  ...personCrumbs({id: row.officialId, name: fullName(row)}, t),
+  ...officialLeaveCrumbs({id: row.officialId, name: fullName(row)}, t),
   {label: t(`leave.kind.${row.kind}`), href: leavePath(row.id)},
 ]
 
@@ -46,23 +46,23 @@ export const leaveCrumbs = (row: LeaveRow, t: Translate) => [
  * Whether Mukda can print a form for this leave type. It has the regulation's form for vacation and its form for sick,
  * maternity and personal leave.
  */
-export const hasForm = ({kind}: LeaveRow) =>
+export const hasPrintableLeaveForm = ({kind}: LeaveRow) =>
   isIllness(kind) || ['vacation', 'personal', 'child-care', 'maternity'].includes(kind)
 
-async function around(deps: Deps, caller: Caller, row: LeaveRow) {
+async function loadLeaveContext(deps: Deps, caller: Caller, row: LeaveRow) {
   const directory = await unitDirectory(deps.db)
-  const person = (await peopleOf(deps.db, [row.officialId])).get(row.officialId)!
-  const unitId = unitAtDecision(person, row.decidedOn)
-  const then = row.decidedOn ? await directoryOn(deps.db, row.decidedOn) : directory
+  const person = (await loadLeavePeople(deps.db, [row.officialId])).get(row.officialId)!
+  const unitId = findUnitAtLeaveDecision(person, row.decidedOn)
+  const then = row.decidedOn ? await loadUnitDirectoryOnDate(deps.db, row.decidedOn) : directory
   const units = then.has(unitId) ? then : directory
   return {
     directory,
     person,
     unit: units.get(unitId),
     office: units.get(units.get(unitId)?.officeId ?? ''),
-    law: await leaveLaw(deps, deps.db),
-    approver: await approverTitle(deps, deps.db, {...row, unitId}, units),
-    seesReason: await maySeeReason(deps.db, caller, row, directory),
+    law: await loadLeaveLaw(deps, deps.db),
+    approver: await loadLeaveApproverTitle(deps, deps.db, {...row, unitId}, units),
+    seesReason: await canSeeLeaveReason(deps.db, caller, row, directory),
   }
 }
 
@@ -76,18 +76,18 @@ function holidaysIn({fromDay, toDay}: LeaveRow, calendar: Calendar, lang: Lang) 
 }
 
 function noticesOf(row: LeaveRow, calendar: Calendar, lang: Lang, t: Translate) {
-  const now = daysCounted(row, calendar)
+  const now = countLeaveDays(row, calendar)
   const then = (row.approvedHalves ?? now * 2) / 2
   const notice = (key: string, values: Record<string, string | number> = {}, items: object[] = []) => [
     {tone: 'attention', title: null, text: t(key, values), items},
   ]
   const cancelled = row.cancelFrom && {...row, fromDay: row.cancelFrom, startsAtNoon: row.cancelFromNoon}
   return [
-    ...(cancelled ? notice('leave.notice.cancelling', {when: spanText(cancelled, lang, t)}) : []),
+    ...(cancelled ? notice('leave.notice.cancelling', {when: formatLeaveSpan(cancelled, lang, t)}) : []),
     ...(row.state === 'approved' && then !== now
       ? notice('leave.notice.recounted', {was: then, now}, holidaysIn(row, calendar, lang))
       : []),
-    ...(isCountable(row, calendar) ? [] : notice('leave.problem.noHolidays')),
+    ...(canCountLeaveDays(row, calendar) ? [] : notice('leave.problem.noHolidays')),
   ]
 }
 
@@ -95,47 +95,47 @@ function noticesOf(row: LeaveRow, calendar: Calendar, lang: Lang, t: Translate) 
  * Builds the warnings on a leave's page: effects that the approver should know, and conflicts with records entered
  * later.
  */
-function warningsOf(person: Person, row: LeaveRow, law: LeaveLaw, t: Translate) {
+function warningsOf(person: LeavePerson, row: LeaveRow, law: LeaveLaw, t: Translate) {
   const others = withoutLeave(person, row.id)
   const messages = [
-    ...[...overlapProblems(others, row), ...serviceProblems(person, row, '')].map(({message}) => message),
-    ...(row.state === 'waiting' ? unpaidDays(others, row, law) : []),
-    ...effectsOf(others, row, law),
+    ...[...validateLeaveOverlap(others, row), ...validateLeaveWithinService(person, row, '')].map(({message}) => message),
+    ...(row.state === 'waiting' ? listUnpaidLeaveWarnings(others, row, law) : []),
+    ...listLeaveApprovalWarnings(others, row, law),
   ]
   return messages.map(({key, values}) => callout('attention', null, t(key, values)))
 }
 
 export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang: Lang, t: Translate) {
   const {ability} = caller
-  const {directory, law, person, approver, seesReason, unit} = await around(deps, caller, row)
+  const {directory, law, person, approver, seesReason, unit} = await loadLeaveContext(deps, caller, row)
   const day = (of: Day | null) => of && formatDay(of, lang, 'short')
   const link = (shown: boolean, end: string, icon: string, key = `leave.form.${end}.title`) =>
     shown ? [{label: t(key), href: `${leavePath(row.id)}/${end}`, icon}] : []
-  const records = may(ability, 'record', row)
+  const records = hasLeavePermission(ability, 'record', row)
   const isActive = row.state === 'waiting' || row.state === 'approved'
-  const decides = mayDecide(ability, row, directory)
-  const cancels = isActive && (records || may(ability, 'ask', row))
+  const decides = canDecideLeave(ability, row, directory)
+  const cancels = isActive && (records || hasLeavePermission(ability, 'ask', row))
   const [next = null, ...menu] = [
-    ...link(isUndecided(row) && decides, 'decision', 'check'),
-    ...link(isUndecided(row) && records && !decides, 'decision', 'check', 'leave.signed.title'),
-    ...link(hasForm(row) && seesReason, 'print', 'printer', 'leave.print'),
+    ...link(isLeaveAwaitingDecision(row) && decides, 'decision', 'check'),
+    ...link(isLeaveAwaitingDecision(row) && records && !decides, 'decision', 'check', 'leave.signed.title'),
+    ...link(hasPrintableLeaveForm(row) && seesReason, 'print', 'printer', 'leave.print'),
     ...link(cancels, 'cancellation', 'close', row.state === 'waiting' ? 'leave.withdrawal.title' : undefined),
     ...link(records && isActive, 'correction', 'pencil'),
     ...link(records, 'mistake', 'trash'),
   ]
-  const noteOn = await signerNotes(deps.db, [row.id], t)
-  const seesRemark = seesReason || isAskedToCancel(caller, row, directory)
-  const results = isActive ? law.results(storedFactsOf(person, row, law), lang) : []
-  const split = withGaps(row, person.leaves)
-  const counts = {counted: daysCounted(split, law.calendar), inARow: daysInARow(row)}
+  const noteOn = await loadSignerNotes(deps.db, [row.id], t)
+  const seesRemark = seesReason || isLeaveCancellationApprover(caller, row, directory)
+  const results = isActive ? law.results(buildStoredLeaveFacts(person, row, law), lang) : []
+  const split = withLeaveInterruptions(row, person.leaves)
+  const counts = {counted: countLeaveDays(split, law.calendar), inARow: countLeaveCalendarDays(row)}
   return {
     title: `${t(`leave.kind.${row.kind}`)} · ${person.name}`,
-    crumbs: [...personCrumbs(person, t), {label: t(`leave.kind.${row.kind}`), href: null}],
-    lead: isActive ? `${partsText(split, lang, t)} · ${t('leave.count.days', counts)}` : spanText(row, lang, t),
+    crumbs: [...officialLeaveCrumbs(person, t), {label: t(`leave.kind.${row.kind}`), href: null}],
+    lead: isActive ? `${formatLeavePeriods(split, lang, t)} · ${t('leave.count.days', counts)}` : formatLeaveSpan(row, lang, t),
     ...{id: row.id, kind: row.kind, state: row.state, fromDay: row.fromDay, toDay: row.toDay, version: row.version},
     daysCounted: counts.counted,
     daysInARow: counts.inARow,
-    badge: stateBadge(row, t),
+    badge: leaveStatusBadge(row, t),
     next,
     menu,
     notices: [...noticesOf(row, law.calendar, lang, t), ...(isActive ? warningsOf(person, row, law, t) : [])],
@@ -161,19 +161,19 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
     ],
     law: results,
     met: results.filter(({isMet}) => isMet).length,
-    history: await timelineFor(deps, caller, 'OfficialLeave', row.id, lang),
+    history: await loadTimeline(deps, caller, 'OfficialLeave', row.id, lang),
   }
 }
 
 /** Returns the warnings and unmet rules on a waiting request's page, for an approver who sees only its printed form. */
-export async function leaveSignerNotes(deps: Deps, row: LeaveRow, readerLang: Lang): Promise<Note[]> {
+export async function leaveSignerNotes(deps: Deps, row: LeaveRow, readerLang: Lang): Promise<DocumentNote[]> {
   if (row.state !== 'waiting') return []
-  const person = (await peopleOf(deps.db, [row.officialId])).get(row.officialId)!
-  const law = await leaveLaw(deps, deps.db)
+  const person = (await loadLeavePeople(deps.db, [row.officialId])).get(row.officialId)!
+  const law = await loadLeaveLaw(deps, deps.db)
   function warningsIn(lang: Lang): string[] {
     const t = translator(lang)
     const notices = [...noticesOf(row, law.calendar, lang, t), ...warningsOf(person, row, law, t)]
-    const unmet = law.results(storedFactsOf(person, row, law), lang).filter(({isMet}) => !isMet)
+    const unmet = law.results(buildStoredLeaveFacts(person, row, law), lang).filter(({isMet}) => !isMet)
     return [
       ...notices.flatMap(({text}) => text ?? []),
       ...unmet.map(({sentence, citation, certainty}) => [sentence, citation, certainty].filter(Boolean).join(' · ')),
@@ -188,15 +188,15 @@ export async function leaveSignerNotes(deps: Deps, row: LeaveRow, readerLang: La
  * translator.
  */
 export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t: Translate) {
-  const {directory, person, approver, unit, office} = await around(deps, caller, row)
+  const {directory, person, approver, unit, office} = await loadLeaveContext(deps, caller, row)
   const today = deps.clock.today()
   const asOf = row.decidedOn ?? today
-  const names = (await nameEntriesOf(deps.db, [person.id])).get(person.id) ?? []
+  const names = (await loadNameChangeEntries(deps.db, [person.id])).get(person.id) ?? []
   const own = isIllness(row.kind) ? 'sick' : row.kind
-  const {addressee, statistics, acting, deciderPost = [], span, days} = await printedForm(deps, person, row)
+  const {addressee, statistics, acting, deciderPost = [], span, days} = await loadLeaveFormContent(deps, person, row)
   const {fresh, carried, last, rows} = statistics
-  const over = directory.get(approvingUnit(row, directory) ?? '')
-  const holder = over && (await holderOn(deps, deps.db, officeOver(over), over.id, asOf))
+  const over = directory.get(findLeaveApprovingUnit(row, directory) ?? '')
+  const holder = over && (await findOfficeHolderOn(deps, deps.db, findUnitHeadOffice(over), over.id, asOf))
   const kind = t(`leave.kind.${own}`)
   const name = row.kind === 'vacation' ? 'ใบลาพักผ่อน' : 'ใบลาป่วย ลาคลอดบุตร ลากิจส่วนตัว'
   return {
@@ -205,14 +205,14 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
     back: leavePath(row.id),
     formName: `แบบ${name}`,
     office: office?.name ?? '',
-    askedOn: longDay(row.askedOn),
+    askedOn: formatLeaveFormDate(row.askedOn),
     kind,
     to: addressee ?? approver,
     approverName: row.decidedByName ?? acting?.name ?? holder?.name ?? null,
     deciderPost,
     actingLines: acting?.lines ?? [],
-    name: fullName(nameShown(names, {asOf, knownOn: null}, today, row)),
-    post: postName(postingOn(person, asOf) ?? {}),
+    name: fullName(getDisplayNameAsOf(names, {asOf, knownOn: null}, today, row)),
+    post: formatPositionName(findLeavePostingOnDate(person, asOf) ?? {}),
     unit: unit?.label ?? '',
     vacation:
       row.kind === 'vacation'
@@ -224,13 +224,13 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
     contact: row.contact,
     standIn: row.standIn,
     rows: rows.map(({kind, was, isRecorded}) => {
-      const now = kind === limitOf(row.kind) ? days : 0
+      const now = kind === toLeaveLimitKind(row.kind) ? days : 0
       return {kind: t(`leave.kind.${kind}`), was, now, all: was + now, isRecorded}
     }),
     isApproved: row.state === 'approved',
     isRefused: row.state === 'refused',
     isCancelled: row.state === 'cancelled',
     decidedByName: row.decidedByName,
-    decidedOn: row.decidedOn && longDay(row.decidedOn),
+    decidedOn: row.decidedOn && formatLeaveFormDate(row.decidedOn),
   }
 }

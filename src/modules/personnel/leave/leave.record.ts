@@ -2,9 +2,9 @@ import {can, canSome, type RecordKind} from '#core'
 import {fullName} from '#thai'
 import {officialNames} from '../official/official-records.store.ts'
 import {readableLeave, visibleLeave} from './leave.store.ts'
-import {isIllness, leaveOfPath, leavePath} from './leave.ts'
-import {readablePeople} from './person.store.ts'
-import {may} from './waiting.ts'
+import {isIllness, officialLeavePath, leavePath} from './leave.ts'
+import {selectOfficialsWithReadableLeave} from './person.store.ts'
+import {hasLeavePermission} from './waiting.ts'
 
 export const leaveRecords: Record<string, RecordKind> = {
   OfficialLeave: {
@@ -21,7 +21,7 @@ export const leaveRecords: Record<string, RecordKind> = {
     reasonField: 'reason',
     async hidesFiles({db}, ability, id) {
       const row = await visibleLeave(db, ability, id)
-      return !row || (isIllness(row.kind) && !may(ability, 'ask', row) && !may(ability, 'record', row))
+      return !row || (isIllness(row.kind) && !hasLeavePermission(ability, 'ask', row) && !hasLeavePermission(ability, 'record', row))
     },
     readable: (db, ability) =>
       canSome(ability, 'read', 'OfficialLeave') ? readableLeave(db, ability).select('officialLeave.id') : null,
@@ -39,8 +39,8 @@ export const leaveRecords: Record<string, RecordKind> = {
   OfficialLeaveTotal: {
     label: 'leaveTotal.one',
     messages: 'leaveTotal',
-    href: leaveOfPath,
-    readable: (db, ability) => (canSome(ability, 'read', 'OfficialLeave') ? readablePeople(db, ability) : null),
+    href: officialLeavePath,
+    readable: (db, ability) => (canSome(ability, 'read', 'OfficialLeave') ? selectOfficialsWithReadableLeave(db, ability) : null),
     names: officialNames,
   },
 }

@@ -1,4 +1,4 @@
-import {can, type Deps, recordSeen, translator} from '#core'
+import {can, type Deps, recordReadAccess, translator} from '#core'
 import {conflict, forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {showDocument} from '#services/documents'
 import {signerWidget} from '#services/from-paper'
@@ -10,71 +10,71 @@ import {
   field,
   formGroup,
   formModel,
-  isFetched,
+  isHtmxRequest,
   pageHead,
   parseFields,
-  queryOf,
+  parseQueryParams,
   type Routes,
   type ShownForm,
   show,
   translatorFor,
   wantsJson,
-  widgetsOf,
+  buildFormWidgets,
   withQuery,
 } from '#web'
 import {problemAt} from '#web/fields'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {factsOf} from './balance.ts'
-import {previewOf, spanText} from './count.page.ts'
-import {daysCounted, daysInARow, isCountable, withGaps} from './days.ts'
-import {effectsOf} from './effects.ts'
-import {leaveLaw} from './law.ts'
+import {buildLeaveRequestFacts} from './balance.ts'
+import {buildLeavePreview, formatLeaveSpan} from './count.page.ts'
+import {countLeaveDays, countLeaveCalendarDays, canCountLeaveDays, withLeaveInterruptions} from './days.ts'
+import {listLeaveApprovalWarnings} from './effects.ts'
+import {loadLeaveLaw} from './law.ts'
 import {
-  askLeave,
+  requestLeave,
   cancelLeave,
   correctLeave,
   decideLeave,
-  leavePower,
+  loadLeaveSigningAuthority,
   recordLeave,
   withdrawLeaveEntry,
 } from './leave.actions.ts'
 import {
-  cancellationFields,
+  leaveCancellationFields,
   checkLeave,
   checkOwnLeave,
-  checkSpan,
-  columnsOf,
-  countFields,
-  decisionFields,
-  judgedColumns,
-  kindFields,
+  validateLeaveDates,
+  toLeaveColumns,
+  leaveCountFields,
+  leaveDecisionFields,
+  toLeaveRuleColumns,
+  leaveKindFields,
   type LeaveInput,
   leaveFields,
-  signedFields,
-  valuesOf,
+  leaveSignatureFields,
+  toLeaveFormValues,
 } from './leave.fields.ts'
-import {hasForm, leaveCrumbs, leaveDocument, leavePage, leaveSignerNotes, personCrumbs} from './leave.page.ts'
-import {type LeaveRow, leaves, unreadRefusals, visibleLeave} from './leave.store.ts'
-import {leaveCountPath, leaveOfPath, leavePath, leavesPath} from './leave.ts'
-import {overviewRoutes, personOf} from './overview.routes.ts'
-import {peopleOf} from './person.store.ts'
-import {lastBreak, withoutLeave} from './person.ts'
-import {totalsRoutes} from './totals.routes.ts'
-import {isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
+import {hasPrintableLeaveForm, leaveCrumbs, leaveDocument, leavePage, leaveSignerNotes, officialLeaveCrumbs} from './leave.page.ts'
+import {type LeaveRow, leaves, listUnreadLeaveRejections, visibleLeave} from './leave.store.ts'
+import {leaveCountPath, officialLeavePath, leavePath, leavesPath} from './leave.ts'
+import {leaveOverviewRoutes, requireLeavePerson} from './overview.routes.ts'
+import {loadLeavePeople} from './person.store.ts'
+import {findLastServiceBreak, withoutLeave} from './person.ts'
+import {leaveTotalsRoutes} from './totals.routes.ts'
+import {isLeaveAwaitingDecision, hasLeavePermission, canDecideLeave, canSeeLeaveReason} from './waiting.ts'
 
-const fields = {...countFields, ...kindFields}
+const fields = {...leaveCountFields, ...leaveKindFields}
 
 /**
  * Parses the query of the day counter. Invalid input throws for an API client, is shown beside the fields on a page,
  * and is ignored in the live preview, where a date may be half typed.
  */
-function read(ctx: Ctx) {
-  const query = queryOf(ctx)
+function parseCountQuery(ctx: Ctx) {
+  const query = parseQueryParams(ctx)
   try {
-    return {input: ctx.querystring === '' ? null : parseFields(fields, query, checkSpan), problems: []}
+    return {input: ctx.querystring === '' ? null : parseFields(fields, query, validateLeaveDates), problems: []}
   } catch (error) {
     if (!(error instanceof Refusal) || wantsJson(ctx)) throw error
-    return {input: null, problems: isFetched(ctx) ? [] : error.problems}
+    return {input: null, problems: isHtmxRequest(ctx) ? [] : error.problems}
   }
 }
 
@@ -86,16 +86,16 @@ function countRoutes(router: Routes, deps: Deps): void {
   router.get(leaveCountPath, async (ctx) => {
     const {caller, lang} = ctx.state
     const t = translatorFor(ctx)
-    const query = queryOf(ctx)
-    const {input, problems} = read(ctx)
-    const request = input && {...judgedColumns(input), askedOn: deps.clock.today()}
+    const query = parseQueryParams(ctx)
+    const {input, problems} = parseCountQuery(ctx)
+    const request = input && {...toLeaveRuleColumns(input), askedOn: deps.clock.today()}
     const calendar = await holidayCalendar(deps.db)
-    const inARow = request && daysInARow(request)
-    const [found] = request && query.official ? (await peopleOf(deps.db, [query.official])).values() : []
+    const inARow = request && countLeaveCalendarDays(request)
+    const [found] = request && query.official ? (await loadLeavePeople(deps.db, [query.official])).values() : []
     const isSeen = found && can(caller.ability, 'read', 'OfficialLeave', found)
     const person = isSeen && withoutLeave(found, query.except)
-    const split = request && withGaps(request, person ? person.leaves : [])
-    const counted = split && isCountable(split, calendar) ? daysCounted(split, calendar) : null
+    const split = request && withLeaveInterruptions(request, person ? person.leaves : [])
+    const counted = split && canCountLeaveDays(split, calendar) ? countLeaveDays(split, calendar) : null
     const days =
       counted === null ? t('leave.problem.noHolidays') : t('leave.count.days', {counted, inARow: inARow ?? 0})
     const count = {
@@ -103,15 +103,15 @@ function countRoutes(router: Routes, deps: Deps): void {
       title: request && days,
       text: request ? null : t('leave.count.waits'),
       items: null,
-      ...(request && person && (await previewOf(deps, caller, person, request, lang, t))),
+      ...(request && person && (await buildLeavePreview(deps, caller, person, request, lang, t))),
     }
-    const form = formModel({fields: widgetsOf(countFields, 'leave', t).visible, submission: null}, query, problems, t)
+    const form = formModel({fields: buildFormWidgets(leaveCountFields, 'leave', t).visible, submission: null}, query, problems, t)
     const model = {...pageHead(t('leave.count.title')), daysCounted: counted, daysInARow: inARow, count, form}
     show(ctx, deps, 'personnel/leave/count', model, problems.length > 0 ? 422 : 200)
   })
 }
 
-const one = leavePath(':id')
+const leaveRoutePath = leavePath(':id')
 const view = 'personnel/leave/form'
 
 /**
@@ -121,33 +121,33 @@ const view = 'personnel/leave/form'
 async function withCount({db}: Deps, {page}: ShownForm, official: string, except?: string) {
   const shown = await page()
   const rest = {list: shown.form.list.filter(({name}) => !(name in leaveFields))}
-  const hasReturned = lastBreak((await peopleOf(db, [official])).get(official)!) !== undefined
+  const hasReturned = findLastServiceBreak((await loadLeavePeople(db, [official])).get(official)!) !== undefined
   return {...shown, rest, hasReturned, count: withQuery(leaveCountPath, {official, except})}
 }
 
 async function offerApprovers(deps: Deps, leave: Pick<LeaveRow, 'officialId' | 'unitId' | 'approver'>, {state}: Ctx) {
   const typing = {...deps, actor: state.caller.actor}
-  const power = await leavePower(typing, {...leave, signedAs: null})
+  const power = await loadLeaveSigningAuthority(typing, {...leave, signedAs: null})
   return {decidedByName: await signerWidget(typing, power, state.body.decidedOn)}
 }
 
-type Asking = {lang: Lang; isApproved: boolean; except?: string}
+type ConfirmationOptions = {lang: Lang; isApproved: boolean; except?: string}
 
-async function questionsOn(deps: Deps, officialId: string, input: LeaveInput, {lang, isApproved, except}: Asking) {
-  const person = withoutLeave((await peopleOf(deps.db, [officialId])).get(officialId)!, except)
-  const request = {...columnsOf(input), askedOn: deps.clock.today()}
-  const law = await leaveLaw(deps, deps.db)
-  const breaches = isApproved ? law.results(factsOf(person, request, law), lang).filter(({refuses}) => refuses) : []
+async function listWarningsToConfirm(deps: Deps, officialId: string, input: LeaveInput, {lang, isApproved, except}: ConfirmationOptions) {
+  const person = withoutLeave((await loadLeavePeople(deps.db, [officialId])).get(officialId)!, except)
+  const request = {...toLeaveColumns(input), askedOn: deps.clock.today()}
+  const law = await loadLeaveLaw(deps, deps.db)
+  const breaches = isApproved ? law.results(buildLeaveRequestFacts(person, request, law), lang).filter(({refuses}) => refuses) : []
   return [
     ...breaches.map(({sentence}) => ({key: 'leave.count.breach', values: {sentence}})),
-    ...effectsOf(person, request, law),
+    ...listLeaveApprovalWarnings(person, request, law),
   ]
 }
 
 export function leaveRoutes(router: Routes, deps: Deps): void {
-  overviewRoutes(router, deps)
+  leaveOverviewRoutes(router, deps)
   countRoutes(router, deps)
-  totalsRoutes(router, deps)
+  leaveTotalsRoutes(router, deps)
   newLeaveRoutes(router, deps)
   oneLeaveRoutes(router, deps)
 }
@@ -156,32 +156,32 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'leave'})
   form('ask', {
     path: `${leavesPath}/new`,
-    load: (ctx: Ctx) => personOf(ctx, deps, ctx.state.caller.actor.officialId ?? ''),
+    load: (ctx: Ctx) => requireLeavePerson(ctx, deps, ctx.state.caller.actor.officialId ?? ''),
     fields: leaveFields,
     page: (_, t) => ({above: [{label: t('leave.many'), href: leavesPath}], back: leavesPath}),
     view,
     model: ({id}, shown) => withCount(deps, shown, id),
     check: checkOwnLeave,
-    questions: ({id}, input, {state: {lang}}) => questionsOn(deps, id, input, {lang, isApproved: false}),
-    run: (tx, {id}, input, {ctx}) => askLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
+    questions: ({id}, input, {state: {lang}}) => listWarningsToConfirm(deps, id, input, {lang, isApproved: false}),
+    run: (tx, {id}, input, {ctx}) => requestLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
     redirect: leavePath,
     created: true,
   })
   form('paper', {
-    path: `${leaveOfPath(':official')}/paper`,
+    path: `${officialLeavePath(':official')}/paper`,
     async load(ctx: Ctx) {
-      const person = await personOf(ctx, deps)
+      const person = await requireLeavePerson(ctx, deps)
       if (!can(ctx.state.caller.ability, 'record', 'OfficialLeave', person)) throw forbidden()
       return person
     },
-    fields: {...leaveFields, reason: field.textarea(500, {rows: 2, help: true, optional: true}), ...signedFields},
+    fields: {...leaveFields, reason: field.textarea(500, {rows: 2, help: true, optional: true}), ...leaveSignatureFields},
     widgets: ({id, unitId}, _, ctx) => offerApprovers(deps, {officialId: id, unitId, approver: 'head'}, ctx),
     lead: ({name}) => ({name}),
-    page: (person, t) => ({above: personCrumbs(person, t), back: leaveOfPath(person.id)}),
+    page: (person, t) => ({above: officialLeaveCrumbs(person, t), back: officialLeavePath(person.id)}),
     view,
     model: ({id}, shown) => withCount(deps, shown, id),
     check: checkLeave,
-    questions: ({id}, input, {state: {lang}}) => questionsOn(deps, id, input, {lang, isApproved: true}),
+    questions: ({id}, input, {state: {lang}}) => listWarningsToConfirm(deps, id, input, {lang, isApproved: true}),
     run: (tx, {id}, input, {ctx}) => recordLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
     redirect: leavePath,
     created: true,
@@ -196,10 +196,10 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     const directory = await unitDirectory(deps.db)
     return {
       ...row,
-      asks: may(ability, 'ask', row),
-      records: may(ability, 'record', row),
-      decides: mayDecide(ability, row, directory),
-      seesReason: await maySeeReason(deps.db, ctx.state.caller, row, directory),
+      asks: hasLeavePermission(ability, 'ask', row),
+      records: hasLeavePermission(ability, 'record', row),
+      decides: canDecideLeave(ability, row, directory),
+      seesReason: await canSeeLeaveReason(deps.db, ctx.state.caller, row, directory),
     }
   }
   type Loaded = Awaited<ReturnType<typeof leaveOf>>
@@ -216,23 +216,23 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   const version = (row: LeaveRow) => row.version
   const about = (row: LeaveRow, ctx: Ctx) => {
     const t = translatorFor(ctx)
-    return {name: fullName(row), kind: t(`leave.kind.${row.kind}`), when: spanText(row, ctx.state.lang, t)}
+    return {name: fullName(row), kind: t(`leave.kind.${row.kind}`), when: formatLeaveSpan(row, ctx.state.lang, t)}
   }
   function requireActive({state}: LeaveRow) {
     if (state !== 'waiting' && state !== 'approved') throw conflict('leave.problem.notApproved')
   }
 
-  router.get(one, async (ctx) => {
+  router.get(leaveRoutePath, async (ctx) => {
     const {caller, lang} = ctx.state
     const row = await leaveOf(ctx)
-    const unread = row.asks ? await unreadRefusals(deps.db, row.officialId, deps.clock.now()) : []
+    const unread = row.asks ? await listUnreadLeaveRejections(deps.db, row.officialId, deps.clock.now()) : []
     if (unread.some(({subjectId}) => subjectId === row.id))
-      await recordSeen(deps, caller, async (tx) => leaves.tell(tx, row, 'viewed'))
+      await recordReadAccess(deps, caller, async (tx) => leaves.tell(tx, row, 'viewed'))
     show(ctx, deps, 'personnel/leave/show', await leavePage(deps, caller, row, lang, translatorFor(ctx)))
   })
-  router.get(`${one}/print`, async (ctx) => {
+  router.get(`${leaveRoutePath}/print`, async (ctx) => {
     const row = await loadIf((it) => it.seesReason)(ctx)
-    if (!hasForm(row)) throw notFound()
+    if (!hasPrintableLeaveForm(row)) throw notFound()
     await showDocument(
       ctx,
       deps,
@@ -242,12 +242,12 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     )
   })
   form('decision', {
-    path: `${one}/decision`,
+    path: `${leaveRoutePath}/decision`,
     load: loadIf((it) => it.decides || it.records),
     requireOpen(row) {
-      if (!isUndecided(row)) throw conflict('leave.problem.decided')
+      if (!isLeaveAwaitingDecision(row)) throw conflict('leave.problem.decided')
     },
-    fields: decisionFields,
+    fields: leaveDecisionFields,
     adapt: ({decides, cancelFrom}) => ({
       ...(decides && {decidedOn: null, decidedByName: null}),
       ...((decides || cancelFrom !== null) && {signedAs: null}),
@@ -266,10 +266,10 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input, {version}) => decideLeave(tx, deps, id, {...input, version}),
   })
   form('cancellation', {
-    path: `${one}/cancellation`,
+    path: `${leaveRoutePath}/cancellation`,
     load: loadIf((it) => it.asks || it.records),
     requireOpen: requireActive,
-    fields: cancellationFields,
+    fields: leaveCancellationFields,
     adapt: ({state}) => (state === 'approved' ? {} : {cancelFrom: null, cancelFromNoon: null}),
     suggest: ({fromDay}) => ({cancelFrom: fromDay}),
     version,
@@ -286,28 +286,28 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     flash: (_, {state}) => (state === 'approved' ? 'leave.form.cancellation.said' : 'leave.withdrawal.said'),
   })
   form('correction', {
-    path: `${one}/correction`,
+    path: `${leaveRoutePath}/correction`,
     requireOpen: requireActive,
-    fields: {...leaveFields, signedAs: signedFields.signedAs, why: correctionReason},
+    fields: {...leaveFields, signedAs: leaveSignatureFields.signedAs, why: correctionReason},
     adapt: ({state}) => (state === 'approved' ? {} : {signedAs: null}),
     merges: true,
-    values: valuesOf,
+    values: toLeaveFormValues,
     version,
     view,
     model: ({id, officialId}, shown) => withCount(deps, shown, officialId, id),
     check: checkLeave,
     questions: ({id, officialId, state}, input, ctx) =>
-      questionsOn(deps, officialId, input, {lang: ctx.state.lang, isApproved: state === 'approved', except: id}),
+      listWarningsToConfirm(deps, officialId, input, {lang: ctx.state.lang, isApproved: state === 'approved', except: id}),
     run: (tx, {id}, input, {version, ctx}) =>
       correctLeave(tx, {...deps, lang: ctx.state.lang}, id, {...input, version}),
   })
   form('mistake', {
-    path: `${one}/mistake`,
+    path: `${leaveRoutePath}/mistake`,
     fields: {wrong: field.radios(['decision', 'leave'], 'leave.wrong'), why: correctionReason},
     version,
     lead: (row, _, ctx) => about(row, ctx),
     page: () => ({grave: true}),
     run: (tx, {id}, input, {version}) => withdrawLeaveEntry(tx, id, {...input, version}),
-    redirect: (_, {officialId}) => leaveOfPath(officialId),
+    redirect: (_, {officialId}) => officialLeavePath(officialId),
   })
 }

@@ -2,18 +2,18 @@ import {
   type Ability,
   cachedQuery,
   type Reader,
-  type Recorded,
+  type RecordedEvent,
   readInBatches,
   rowById,
   type SqlCondition,
   type Tx,
   visible,
-  whoHas,
+  createRowPrecheck,
   withEvents,
   withoutIndex,
 } from '#core'
 import {addDays, type Day} from '#thai'
-import type {Period} from './days.ts'
+import type {LeaveDateRange} from './days.ts'
 import type {LeaveTable} from './tables.ts'
 
 export const leaves = withEvents('officialLeave', {
@@ -26,7 +26,7 @@ export const leaves = withEvents('officialLeave', {
 
 const inDays = (halves: number) => halves / 2
 
-export const totals = withEvents('officialLeaveTotal', {
+export const leaveTotals = withEvents('officialLeaveTotal', {
   subject: 'OfficialLeaveTotal',
   of: 'officialId',
   event: 'personnel.leave',
@@ -47,10 +47,10 @@ export const totals = withEvents('officialLeaveTotal', {
  */
 export async function removeLeave(tx: Tx, row: LeaveTable, more: {unitId: string; reason?: string}): Promise<void> {
   await leaves.remove(tx, row, 'removed', more)
-  totals.tell(tx, row, 'recounted', {unitId: more.unitId})
+  leaveTotals.tell(tx, row, 'recounted', {unitId: more.unitId})
 }
 
-export const statements = withEvents('leaveStatement', {
+export const leaveCompletenessStatements = withEvents('leaveStatement', {
   subject: 'Unit',
   of: 'unitId',
   event: 'personnel.leave',
@@ -58,7 +58,7 @@ export const statements = withEvents('leaveStatement', {
 })
 
 /** The statuses in which leave occupies its dates: pending or approved. */
-export const activeStates = ['waiting', 'approved'] as const
+export const activeLeaveStates = ['waiting', 'approved'] as const
 
 const readable = (ability: Ability) => visible(ability, 'read', 'OfficialLeave', 'official')
 
@@ -71,7 +71,7 @@ export const readableLeave = (db: Reader, ability: Ability) => withOfficial(db).
  * Selects leave with the official's name and unit. Callers must add a selective condition: `rows` is kept from using an
  * index, or the database would start from every visible official.
  */
-const named = (db: Reader, rows: SqlCondition) =>
+const selectLeaveWithNames = (db: Reader, rows: SqlCondition) =>
   withOfficial(db)
     .where(withoutIndex(rows))
     .selectAll('officialLeave')
@@ -79,35 +79,35 @@ const named = (db: Reader, rows: SqlCondition) =>
     .orderBy('fromDay')
     .orderBy('officialLeave.id')
 
-export type LeaveRow = Awaited<ReturnType<typeof leaveOn>>[number]
+export type LeaveRow = Awaited<ReturnType<typeof listApprovedLeaveOnDate>>[number]
 
 export const visibleLeave = (db: Reader, ability: Ability, id: string): Promise<LeaveRow | undefined> =>
-  named(db, readable(ability)).where('officialLeave.id', '=', id).executeTakeFirst()
+  selectLeaveWithNames(db, readable(ability)).where('officialLeave.id', '=', id).executeTakeFirst()
 
-export const leaveOn = (db: Reader, ability: Ability, day: Day) =>
-  named(db, readable(ability))
+export const listApprovedLeaveOnDate = (db: Reader, ability: Ability, day: Day) =>
+  selectLeaveWithNames(db, readable(ability))
     .where('state', '=', 'approved')
     .where('toDay', '>=', day)
     .where('fromDay', '<=', day)
     .execute()
 
 /** One person's leave in a period, in every state. */
-export const leaveOfOne = (db: Reader, ability: Ability, officialId: string, {from, to}: Period) =>
-  named(db, readable(ability))
+export const listOfficialLeave = (db: Reader, ability: Ability, officialId: string, {from, to}: LeaveDateRange) =>
+  selectLeaveWithNames(db, readable(ability))
     .where('officialId', '=', officialId)
     .where('toDay', '>=', from)
     .where('fromDay', '<=', to)
     .execute()
 
 const undecided = cachedQuery((db, {rows}: {rows: SqlCondition}) =>
-  named(db, rows).where((where) => where('state', '=', 'waiting').or('cancelFrom', '>', '')),
+  selectLeaveWithNames(db, rows).where((where) => where('state', '=', 'waiting').or('cancelFrom', '>', '')),
 )
 
 /** Lists the pending leave requests and cancellation requests that the user may see. */
 export const undecidedLeave = (db: Reader, ability: Ability) => undecided(db, {rows: readable(ability)})
 
 /** Lists the pending and approved leave of these officials in a period, by start date. Does not check permissions. */
-export async function activeLeaveOf(db: Reader, officialIds: readonly string[], period: Period): Promise<LeaveTable[]> {
+export async function listActiveLeave(db: Reader, officialIds: readonly string[], period: LeaveDateRange): Promise<LeaveTable[]> {
   if (officialIds.length === 0) return []
   return (
     db
@@ -126,9 +126,9 @@ export async function activeLeaveOf(db: Reader, officialIds: readonly string[], 
 }
 
 /** Finds a leave record by id without checking permissions. */
-export const leaveOfId = (db: Reader, id: string) => rowById(db, 'officialLeave', id)
+export const findLeaveById = (db: Reader, id: string) => rowById(db, 'officialLeave', id)
 
-export const totalOf = (db: Reader, officialId: string, halfYearFrom: Day) =>
+export const findLeaveTotal = (db: Reader, officialId: string, halfYearFrom: Day) =>
   db
     .selectFrom('officialLeaveTotal')
     .selectAll()
@@ -137,7 +137,7 @@ export const totalOf = (db: Reader, officialId: string, halfYearFrom: Day) =>
     .executeTakeFirst()
 
 /** The account that entered the latest decision. */
-export async function decidingAccount(db: Reader, id: string) {
+export async function findLeaveDeciderAccount(db: Reader, id: string) {
   const events = db.selectFrom('event').where('subject', '=', 'OfficialLeave').where('subjectId', '=', id)
   const rows = await events.select(['type', 'accountId']).orderBy('id').execute()
   return rows.findLast(({type}) => ['personnel.leave.approved', 'personnel.leave.refused'].includes(type))?.accountId
@@ -146,15 +146,15 @@ export async function decidingAccount(db: Reader, id: string) {
 /** The audit event subjects that can affect leave figures. */
 export const leaveEventSubjects = ['OfficialLeave', 'OfficialLeaveTotal', 'Official', 'Unit', 'Holiday']
 
-const changesAll = ({subject, type}: Recorded) =>
+const affectsAllOfficials = ({subject, type}: RecordedEvent) =>
   subject === 'Holiday' || type === 'personnel.leave.stated' || type === 'personnel.leave.statement-withdrawn'
 
 /**
  * Lists the ids of the officials whose leave figures these events may have changed. Returns null if any official may be
  * affected.
  */
-export async function officialsOfLeaveEvents(db: Reader, events: readonly Recorded[]): Promise<string[] | null> {
-  if (events.some(changesAll)) return null
+export async function listOfficialsWithLeaveChanges(db: Reader, events: readonly RecordedEvent[]): Promise<string[] | null> {
+  if (events.some(affectsAllOfficials)) return null
   const idsOf = (name: string) => events.filter(({subject}) => subject === name).map(({subjectId}) => subjectId)
   const rows = await readInBatches(idsOf('OfficialLeave'), (batch) =>
     db.selectFrom('officialLeave').select('officialId').where('id', 'in', batch),
@@ -166,10 +166,10 @@ export async function officialsOfLeaveEvents(db: Reader, events: readonly Record
  * Lists the ids of the leave to check again after these events: all active leave of the affected officials, because one
  * leave changes the balance of later leave. The id 'all' requests a check of every leave.
  */
-export async function leaveTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
-  const ids = await officialsOfLeaveEvents(db, events)
+export async function listLeaveToRecheck(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
+  const ids = await listOfficialsWithLeaveChanges(db, events)
   if (ids?.length === 0) return []
-  const active = db.selectFrom('officialLeave').select('id').where('state', 'in', activeStates)
+  const active = db.selectFrom('officialLeave').select('id').where('state', 'in', activeLeaveStates)
   const rows = await (ids ? active.where('officialId', 'in', ids) : active.limit(1)).execute()
   return rows.map(({id}) => (ids ? id : 'all'))
 }
@@ -185,11 +185,11 @@ const eventsSince = cachedQuery((db, {officialId, since}: {officialId: string; s
     .orderBy('id'),
 )
 
-const newsDays = 30
+const rejectionNoticeDays = 30
 
 const refusals = ['personnel.leave.refused', 'personnel.leave.cancellation-refused']
 
-const hasRefusals = whoHas((db, since) =>
+const hasRefusals = createRowPrecheck((db, since) =>
   db
     .selectFrom('event')
     .leftJoin('officialLeave', 'officialLeave.id', 'event.subjectId')
@@ -199,8 +199,8 @@ const hasRefusals = whoHas((db, since) =>
 )
 
 /** Lists recent rejections of an official's leave or cancellation requests that the official has not viewed yet. */
-export async function unreadRefusals(db: Reader, officialId: string, now: string) {
-  const since = addDays(now.slice(0, 10), -newsDays)
+export async function listUnreadLeaveRejections(db: Reader, officialId: string, now: string) {
+  const since = addDays(now.slice(0, 10), -rejectionNoticeDays)
   if (!(await hasRefusals(db, {officialId}, since))) return []
   const events = await eventsSince(db, {officialId, since})
   return [...new Map(events.map((event) => [event.subjectId, event])).values()].filter(({type}) =>

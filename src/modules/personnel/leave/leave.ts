@@ -6,10 +6,10 @@ export const leavePath = (id: string): string => `${leavesPath}/${id}`
 export const leaveCountPath = `${leavesPath}/count`
 export const leaveYearPath = `${leavesPath}/officials`
 /** The path of the page that lists one official's leave. */
-export const leaveOfPath = (officialId: string): string => `${leaveYearPath}/${officialId}`
+export const officialLeavePath = (officialId: string): string => `${leaveYearPath}/${officialId}`
 /** The path of the page where an agency's leave totals for a half-year are uploaded or entered. */
 export const leaveTotalsPath = (halfYearFrom: Day): string => `${leavesPath}/totals/${halfYearFrom}`
-export const leaveTotalOfPath = (halfYearFrom: Day, officialId: string): string =>
+export const officialLeaveTotalPath = (halfYearFrom: Day, officialId: string): string =>
   `${leaveTotalsPath(halfYearFrom)}/officials/${officialId}`
 
 /**
@@ -42,22 +42,22 @@ export type LeaveState = 'waiting' | 'approved' | 'refused' | 'cancelled'
  * Who approves a leave: the head of the official's office, the head above a district office, the governor, or an
  * authority outside the province.
  */
-export type Approver = 'head' | 'above' | 'governor' | 'department'
+export type LeaveApprover = 'head' | 'above' | 'governor' | 'department'
 
 /** The levels of authority under which a leave form can be signed, lowest first. */
-export const capacities = ['none', 'head', 'above', 'governor', 'department'] as const
-export type Capacity = (typeof capacities)[number]
+export const leaveSignerCapacities = ['none', 'head', 'above', 'governor', 'department'] as const
+export type LeaveSignerCapacity = (typeof leaveSignerCapacities)[number]
 
 export const fiscalPeriod = (year: number) => ({from: fiscalYearStart(year), to: fiscalYearEnd(year)})
 
 /** The half of the fiscal year in which a day lies. */
-export function halfYearOf(day: Day): {from: Day; to: Day} {
+export function findFiscalHalfYear(day: Day): {from: Day; to: Day} {
   const october = fiscalYearStart(fiscalYearOf(day))
   const from = day < addMonths(october, 6) ? october : addMonths(october, 6)
   return {from, to: addDays(addMonths(from, 6), -1)}
 }
 
-export const halfYearsOf = (year: number) => [fiscalYearStart(year), fiscalYearEnd(year)].map(halfYearOf)
+export const listFiscalHalfYears = (year: number) => [fiscalYearStart(year), fiscalYearEnd(year)].map(findFiscalHalfYear)
 
 /** The reasons for a break in service that exempt a returning official from the waiting period for vacation. */
-export const returnGrounds = ['military', 'assignment', 'politics'] as const
+export const vacationWaitExemptions = ['military', 'assignment', 'politics'] as const

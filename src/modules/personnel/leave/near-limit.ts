@@ -1,7 +1,7 @@
 // A fast pre-filter for the compliance check, so that most finished leave can be skipped without loading the official's
 // whole record.
 import {addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {daysInARow, firstHalf, type Leave, lastHalf, runsOf, sumOfDays} from './days.ts'
+import {countLeaveCalendarDays, firstHalfDayIndex, type Leave, lastHalfDayIndex, groupAdjoiningLeave, sumLeaveDays} from './days.ts'
 import type {LeaveLaw} from './law.ts'
 import {isIllness} from './leave.ts'
 
@@ -15,7 +15,7 @@ type Service = {personnelType: string; latestStartOn: Day}
  * Selects the leave of one official that may exceed a limit. The test uses the lowest limits that can apply, so it may
  * select lawful leave, but must never omit a breach.
  */
-export function selectNearLimit<L extends Leave>(leaves: readonly L[], service: Service, law: LeaveLaw): L[] {
+export function filterLeaveNearLimit<L extends Leave>(leaves: readonly L[], service: Service, law: LeaveLaw): L[] {
   const inOrder = leaves.toSorted((one, other) =>
     one.fromDay === other.fromDay ? one.startsAtNoon - other.startsAtNoon : one.fromDay < other.fromDay ? -1 : 1,
   )
@@ -36,7 +36,7 @@ function isNearLimit(leave: Leave, alike: Leave[], service: Service, {number, ca
   function exceedsInYear(limit: number): boolean {
     const yearStart = fiscalYearStart(fiscalYearOf(fromDay))
     const inYear = alike.filter(({toDay}) => toDay >= yearStart)
-    return inYear.reduce((sum, other) => sum + daysInARow(other), 0) > limit && sumOfDays(inYear, calendar) > limit
+    return inYear.reduce((sum, other) => sum + countLeaveCalendarDays(other), 0) > limit && sumLeaveDays(inYear, calendar) > limit
   }
   if (kind === 'vacation')
     return (
@@ -45,9 +45,9 @@ function isNearLimit(leave: Leave, alike: Leave[], service: Service, {number, ca
     )
   if (kind !== 'sick' && kind !== 'personal') return true
   const runStart = alike.findLast(
-    (_, index) => index === 0 || runsOf(alike.slice(index - 1, index + 1), calendar).length > 1,
+    (_, index) => index === 0 || groupAdjoiningLeave(alike.slice(index - 1, index + 1), calendar).length > 1,
   )
-  const inARow = (lastHalf(leave) - firstHalf(runStart ?? leave) + 1) / 2
+  const inARow = (lastHalfDayIndex(leave) - firstHalfDayIndex(runStart ?? leave) + 1) / 2
   const paid = number(isEmployee ? 'employeePaid' : kind, `${kind}Days`, fromDay)
   if (kind === 'personal')
     return (

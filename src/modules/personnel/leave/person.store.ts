@@ -2,15 +2,15 @@
 import {type Ability, cachedQuery, inBatches, lockRow, type Reader, type Tx, visible, withoutIndex} from '#core'
 import {type Day, endOfTime, fullName, searchText} from '#thai'
 import {leftService, servesElsewhere} from '../official/official-status.ts'
-import {isFoundNow} from '../official/search/index.ts'
-import {breaksOf} from '../official/tenure/index.ts'
-import {directoryOn} from '../unit/unit-directory.ts'
-import {type Period, withGaps} from './days.ts'
-import {makersOf} from './half-year.store.ts'
-import {activeLeaveOf} from './leave.store.ts'
-import type {Person} from './person.ts'
+import {matchesCurrentOfficialText} from '../official/search/index.ts'
+import {listServiceBreaks} from '../official/tenure/index.ts'
+import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
+import {type LeaveDateRange, withLeaveInterruptions} from './days.ts'
+import {parseStatementAuthorIds} from './half-year.store.ts'
+import {listActiveLeave} from './leave.store.ts'
+import type {LeavePerson} from './person.ts'
 
-export const readablePeople = (db: Reader, ability: Ability) =>
+export const selectOfficialsWithReadableLeave = (db: Reader, ability: Ability) =>
   db
     .selectFrom('official')
     .select('official.id')
@@ -20,26 +20,26 @@ export const readablePeople = (db: Reader, ability: Ability) =>
  * Locks an official whose leave the user may read. Checks the leave permission, because someone acting for a head may
  * not read the personnel file.
  */
-export const lockReadablePerson = ({db, ability}: Tx, id: string) =>
-  lockRow(db, readablePeople(db, ability).where('official.id', '=', id)).executeTakeFirst()
+export const lockOfficialForLeave = ({db, ability}: Tx, id: string) =>
+  lockRow(db, selectOfficialsWithReadableLeave(db, ability).where('official.id', '=', id)).executeTakeFirst()
 
 /** Locks an official's row without checking permissions. */
 export const lockOfficial = ({db}: Tx, id: string) =>
   lockRow(db, db.selectFrom('official').select(['id', 'unitId']).where('id', '=', id)).executeTakeFirst()
 
-type Sought = {q: string; unitIds: string[] | null; offset: number; limit: number}
+type SearchQuery = {q: string; unitIds: string[] | null; offset: number; limit: number}
 
 /**
  * Searches the officials whose leave the user may read, sorted by name. Former staff appear only in a search by name.
  */
-export const peopleFound = (db: Reader, ability: Ability, {q, unitIds, offset, limit}: Sought) =>
+export const searchLeavePeople = (db: Reader, ability: Ability, {q, unitIds, offset, limit}: SearchQuery) =>
   db
     .selectFrom('official')
     // Makes the database read in name order until the page is full, instead of sorting all officials.
     .where(withoutIndex(visible(ability, 'read', 'OfficialLeave', 'official')))
     .select(['official.id', 'title', 'firstName', 'surname', 'unitId'])
     .$if(q === '', (all) => all.where('status', '<>', leftService))
-    .$if(q !== '', (all) => all.where(isFoundNow(searchText(q))))
+    .$if(q !== '', (all) => all.where(matchesCurrentOfficialText(searchText(q))))
     .$if(unitIds !== null, (all) => all.where('unitId', 'in', ['', ...(unitIds ?? [])]))
     .orderBy('sortKey')
     .orderBy('official.id')
@@ -47,9 +47,9 @@ export const peopleFound = (db: Reader, ability: Ability, {q, unitIds, offset, l
     .offset(offset)
     .execute()
 
-export function peopleWithTotalAndForms(db: Reader, ability: Ability, {from, to}: Period) {
+export function selectPeopleWithTotalAndForms(db: Reader, ability: Ability, {from, to}: LeaveDateRange) {
   const approved = db.selectFrom('officialLeave').select('officialId').where('state', '=', 'approved')
-  return readablePeople(db, ability)
+  return selectOfficialsWithReadableLeave(db, ability)
     .select(['title', 'firstName', 'surname', 'unitId'])
     .where('official.id', 'in', approved.where('toDay', '>=', from).where('fromDay', '<=', to))
     .where(
@@ -95,13 +95,13 @@ const statementRows = cachedQuery((db: Reader) =>
   db.selectFrom('leaveStatement').select(['unitId', 'halfYearFrom', 'makerIds']),
 )
 
-async function someOf(db: Reader, ids: string[], completeIn: (unitId: string, id: string) => Day[]): Promise<Person[]> {
+async function loadBatch(db: Reader, ids: string[], completeIn: (unitId: string, id: string) => Day[]): Promise<LeavePerson[]> {
   const rows = await officialRows(db, {ids})
   const statuses = await statusRows(db, {ids})
   const postings = await postingRows(db, {ids})
   const inForce = statuses.filter(({pending}) => pending !== 1)
   const totals = await totalRows(db, {ids})
-  const leaves = await activeLeaveOf(db, ids, {from: '', to: endOfTime})
+  const leaves = await listActiveLeave(db, ids, {from: '', to: endOfTime})
   const of = <T extends {officialId: string}>(all: T[], id: string) => all.filter(({officialId}) => officialId === id)
   return rows.map((row) => ({
     id: row.id,
@@ -110,28 +110,28 @@ async function someOf(db: Reader, ids: string[], completeIn: (unitId: string, id
     personnelType: row.personnelType,
     enteredOn: row.enteredOn,
     hasLeft: row.status === leftService,
-    servingSince: breaksOf(row.enteredOn, of(inForce, row.id)).findLast(({backOn}) => backOn)?.backOn ?? row.enteredOn,
+    servingSince: listServiceBreaks(row.enteredOn, of(inForce, row.id)).findLast(({backOn}) => backOn)?.backOn ?? row.enteredOn,
     breaks: [
-      ...breaksOf(row.enteredOn, of(statuses, row.id)),
+      ...listServiceBreaks(row.enteredOn, of(statuses, row.id)),
       ...(row.retiresOn ? [{from: row.retiresOn, backOn: null}] : []),
     ],
-    elsewhere: breaksOf(row.enteredOn, of(statuses, row.id), servesElsewhere),
+    elsewhere: listServiceBreaks(row.enteredOn, of(statuses, row.id), servesElsewhere),
     postings: of(postings, row.id).map((posting) => ({...posting, complete: completeIn(posting.unitId, row.id)})),
-    leaves: of(leaves, row.id).map((leave, _, all) => withGaps(leave, all)),
+    leaves: of(leaves, row.id).map((leave, _, all) => withLeaveInterruptions(leave, all)),
     totals: of(totals, row.id),
   }))
 }
 
 /** Loads officials with their service history, leave and leave totals, keyed by id. Does not check permissions. */
-export async function peopleOf(db: Reader, ids: readonly string[]): Promise<Map<string, Person>> {
+export async function loadLeavePeople(db: Reader, ids: readonly string[]): Promise<Map<string, LeavePerson>> {
   const statements = await statementRows(db, {})
   const byOffice = Map.groupBy(statements, ({unitId}) => unitId)
-  const directory = statements.length > 0 ? await directoryOn(db) : null
+  const directory = statements.length > 0 ? await loadUnitDirectoryOnDate(db) : null
   const completeIn = (unitId: string, id: string) =>
     byOffice
       .get(directory?.get(unitId)?.officeId ?? unitId)
-      ?.flatMap((row) => (makersOf(row).includes(id) ? [] : row.halfYearFrom)) ?? []
-  const people: Person[] = []
-  await inBatches([...new Set(ids)], async (some) => people.push(...(await someOf(db, some, completeIn))), 200)
+      ?.flatMap((row) => (parseStatementAuthorIds(row).includes(id) ? [] : row.halfYearFrom)) ?? []
+  const people: LeavePerson[] = []
+  await inBatches([...new Set(ids)], async (some) => people.push(...(await loadBatch(db, some, completeIn))), 200)
   return new Map(people.map((person) => [person.id, person]))
 }

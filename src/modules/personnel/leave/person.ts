@@ -4,13 +4,13 @@ import type {Database} from '#core'
 import type {Problem} from '#lib'
 import {addMonths, type Calendar, type Day, fiscalYearOf} from '#thai'
 import {problemAt} from '#web/fields'
-import {type Break, overlaps} from '../official/tenure/index.ts'
-import {type Leave, type Period, type Span, sumOfDays, withGaps} from './days.ts'
-import {fromRecords, halfYearLeave} from './half-year.store.ts'
-import {halfYearsOf} from './leave.ts'
+import {type ServiceBreak, overlapsServiceBreak} from '../official/tenure/index.ts'
+import {type Leave, type LeaveDateRange, type LeaveSpan, sumLeaveDays, withLeaveInterruptions} from './days.ts'
+import {countHalfYearLeave, calculateHalfYearLeave} from './half-year.store.ts'
+import {listFiscalHalfYears} from './leave.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
 
-export type Person = {
+export type LeavePerson = {
   id: string
   unitId: string
   name: string
@@ -22,7 +22,7 @@ export type Person = {
   /** The official's periods out of service, including future periods. */
   breaks: readonly {from: Day | null; backOn: Day | null}[]
   /** The periods served outside the province. They count as service, but leave taken then is known only from totals. */
-  elsewhere?: readonly Break[]
+  elsewhere?: readonly ServiceBreak[]
   /**
    * The postings in date order. `complete` lists the start dates of the half-years whose leave records the posting's
    * agency has declared complete.
@@ -34,9 +34,9 @@ export type Person = {
 }
 
 /** Finds the break in service that came just before the official's current service. */
-export const lastBreak = ({breaks, servingSince}: Person) => breaks.find(({backOn}) => backOn === servingSince)
+export const findLastServiceBreak = ({breaks, servingSince}: LeavePerson) => breaks.find(({backOn}) => backOn === servingSince)
 
-export const withLeaves = (person: Person, keeps: (leave: LeaveTable) => boolean): Person => ({
+export const filterPersonLeave = (person: LeavePerson, keeps: (leave: LeaveTable) => boolean): LeavePerson => ({
   ...person,
   leaves: person.leaves.filter(keeps),
 })
@@ -45,28 +45,28 @@ export const withLeaves = (person: Person, keeps: (leave: LeaveTable) => boolean
  * Returns a copy of the person without the leave `id`, which is being edited, and without any interruption that it
  * causes in a vacation.
  */
-export function withoutLeave(person: Person, id: string | undefined): Person {
+export function withoutLeave(person: LeavePerson, id: string | undefined): LeavePerson {
   const others = person.leaves.filter((leave) => leave.id !== id)
-  return {...person, leaves: others.map((leave) => withGaps(leave, others))}
+  return {...person, leaves: others.map((leave) => withLeaveInterruptions(leave, others))}
 }
 
-export const leavesInYear = ({leaves}: Person, year: number) =>
+export const leavesInYear = ({leaves}: LeavePerson, year: number) =>
   leaves.filter(({fromDay, toDay}) => fiscalYearOf(fromDay) <= year && year <= fiscalYearOf(toDay))
 
-export const postingOn = ({postings}: Person, day: Day) =>
+export const findLeavePostingOnDate = ({postings}: LeavePerson, day: Day) =>
   postings.findLast(({validFrom}) => (validFrom ?? '') <= day) ?? postings[0]
 
 /**
  * Returns the unit that a leave form belongs to: the official's unit on the decision date, or the current unit if the
  * request is pending.
  */
-export const unitAtDecision = (person: Person, decidedOn: Day | null): string =>
-  (decidedOn && postingOn(person, decidedOn)?.unitId) || person.unitId
+export const findUnitAtLeaveDecision = (person: LeavePerson, decidedOn: Day | null): string =>
+  (decidedOn && findLeavePostingOnDate(person, decidedOn)?.unitId) || person.unitId
 
-export const wasElsewhere = ({elsewhere = []}: Person, period: Period) => overlaps(elsewhere, period)
+export const servedElsewhereDuring = ({elsewhere = []}: LeavePerson, period: LeaveDateRange) => overlapsServiceBreak(elsewhere, period)
 
-export function serviceProblems(person: Person, {fromDay, toDay}: Span, field: string): Problem[] {
-  if (wasElsewhere(person, {from: fromDay, to: toDay})) return [problemAt(field, 'leave.problem.elsewhere')]
+export function validateLeaveWithinService(person: LeavePerson, {fromDay, toDay}: LeaveSpan, field: string): Problem[] {
+  if (servedElsewhereDuring(person, {from: fromDay, to: toDay})) return [problemAt(field, 'leave.problem.elsewhere')]
   const out = person.breaks.find(({from, backOn}) =>
     from === null ? !backOn : from <= toDay && (!backOn || fromDay < backOn),
   )
@@ -82,49 +82,49 @@ export function serviceProblems(person: Person, {fromDay, toDay}: Span, field: s
  * Finds the posting that counts for a half-year: the posting at the start of its last month, when the salary round
  * freezes its payroll.
  */
-export const postingIn = (person: Person, {from}: Period) => postingOn(person, addMonths(from, 5))
+export const findHalfYearPosting = (person: LeavePerson, {from}: LeaveDateRange) => findLeavePostingOnDate(person, addMonths(from, 5))
 
-const isComplete = (person: Person, half: Period) =>
-  !wasElsewhere(person, half) && (postingIn(person, half)?.complete.includes(half.from) ?? false)
+const isComplete = (person: LeavePerson, half: LeaveDateRange) =>
+  !servedElsewhereDuring(person, half) && (findHalfYearPosting(person, half)?.complete.includes(half.from) ?? false)
 
-export const isYearComplete = (person: Person, year: number) =>
+export const isLeaveYearComplete = (person: LeavePerson, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&
-  halfYearsOf(year).every((half) => half.to < person.enteredOn || isComplete(person, half))
+  listFiscalHalfYears(year).every((half) => half.to < person.enteredOn || isComplete(person, half))
 
-export const totalIn = ({totals}: Person, {from}: Period) => totals.find(({halfYearFrom}) => halfYearFrom === from)
+export const findHalfYearTotal = ({totals}: LeavePerson, {from}: LeaveDateRange) => totals.find(({halfYearFrom}) => halfYearFrom === from)
 
-export function halfYearOfPerson(person: Person, half: Period, calendar: Calendar) {
+export function calculatePersonHalfYearLeave(person: LeavePerson, half: LeaveDateRange, calendar: Calendar) {
   const leaves = person.leaves.filter(({state}) => state === 'approved')
-  return halfYearLeave({leaves, total: totalIn(person, half), isComplete: isComplete(person, half)}, calendar, half)
+  return calculateHalfYearLeave({leaves, total: findHalfYearTotal(person, half), isComplete: isComplete(person, half)}, calendar, half)
 }
 
 /**
  * Whether all of an official's vacation in a fiscal year is recorded. An agency that reports totals keeps its forms on
  * paper, so its statement of completeness does not cover vacation that the totals omit.
  */
-export const isVacationComplete = (person: Person, year: number) =>
+export const isVacationComplete = (person: LeavePerson, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&
-  halfYearsOf(year).every((half) => {
-    const total = totalIn(person, half)
+  listFiscalHalfYears(year).every((half) => {
+    const total = findHalfYearTotal(person, half)
     if (half.to < person.enteredOn || (total && total.vacationHalves !== null)) return true
     const hasFigures =
       total && (total.leaveHalves || total.leaveTimes || total.lateTimes || total.unexcusedHalves || total.daysAway)
     return !hasFigures && isComplete(person, half)
   })
 
-export const vacationWithoutForms = (person: Person, year: number, calendar: Calendar): number =>
-  halfYearsOf(year).reduce((sum, half) => {
-    const sent = (totalIn(person, half)?.vacationHalves ?? 0) / 2
+export const countVacationWithoutForms = (person: LeavePerson, year: number, calendar: Calendar): number =>
+  listFiscalHalfYears(year).reduce((sum, half) => {
+    const sent = (findHalfYearTotal(person, half)?.vacationHalves ?? 0) / 2
     const forms = person.leaves.filter(({kind}) => kind === 'vacation')
-    return sum + (sent && Math.max(0, sent - sumOfDays(forms, calendar, half)))
+    return sum + (sent && Math.max(0, sent - sumLeaveDays(forms, calendar, half)))
   }, 0)
 
 /**
  * Counts the days in a year's agency totals that no leave form accounts for. It is unknown whether they were sick or
  * personal leave.
  */
-export const daysWithoutForms = (person: Person, year: number, calendar: Calendar): number =>
-  halfYearsOf(year).reduce((sum, half) => {
-    const sent = (totalIn(person, half)?.leaveHalves ?? 0) / 2
-    return sum + Math.max(0, sent - fromRecords(person.leaves, calendar, half).days)
+export const countLeaveDaysWithoutForms = (person: LeavePerson, year: number, calendar: Calendar): number =>
+  listFiscalHalfYears(year).reduce((sum, half) => {
+    const sent = (findHalfYearTotal(person, half)?.leaveHalves ?? 0) / 2
+    return sum + Math.max(0, sent - countHalfYearLeave(person.leaves, calendar, half).days)
   }, 0)

@@ -1,5 +1,5 @@
 import type {Day} from '#thai'
-import type {Approver, Capacity, LeaveKind, LeaveState} from './leave.ts'
+import type {LeaveApprover, LeaveSignerCapacity, LeaveKind, LeaveState} from './leave.ts'
 
 declare module '#core' {
   interface Database {
@@ -44,11 +44,11 @@ export type LeaveTable = Recorded & {
   unpaidFrom: Day | null
   state: LeaveState
   askedOn: Day
-  approver: Approver
+  approver: LeaveApprover
   decidedOn: Day | null
   decidedByName: string | null
   /** The authority under which the decision was signed, or null if unknown. */
-  signedAs: Capacity | null
+  signedAs: LeaveSignerCapacity | null
   /** The latest comment: the reason for a rejection or for a cancellation request. */
   remark: string | null
   /** The length of the leave in half days, as counted at approval. */

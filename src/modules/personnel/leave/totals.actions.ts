@@ -1,34 +1,34 @@
 // Records the totals of leave that agencies report.
 
 import {z} from 'zod'
-import {type Caller, can, type Deps, differs, type Tx} from '#core'
-import {forbidden, idsOf, invalidField, type Message, notFound} from '#lib'
+import {type Caller, can, type Deps, hasChangedFields, type Tx} from '#core'
+import {forbidden, pluckIds, invalidField, type Message, notFound} from '#lib'
 import {type Column, cleanCell, type TableForm, type TableRow} from '#lib/tables'
-import {officialsCalled} from '#services/accounts'
-import {type About, type Intake, wholeTable} from '#services/imports'
+import {findOfficialsByName} from '#services/accounts'
+import {type ImportParameters, type ImportHandler, readAllRowsOrReject} from '#services/imports'
 import {holidayCalendar} from '#services/settings'
 import {arabicDigits, type Calendar, type Day, monthOf} from '#thai'
 import {field, type Input, parseFields} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {isOwnFile} from '../official/signers.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
-import {directoryOn, unitDirectory} from '../unit/unit-directory.ts'
+import {loadUnitDirectoryOnDate, unitDirectory} from '../unit/unit-directory.ts'
 import {agencyTarget} from '../workbook/agency-target.ts'
 import {officialFinder} from '../workbook/official-finder.ts'
 import {personColumns} from '../workbook/person-columns.ts'
-import {daysCounted} from './days.ts'
-import {daysOf, figuresOfForms, formsIncluded, halfYearLeave, makersOf, statementsOf} from './half-year.store.ts'
-import {activeLeaveOf, statements, totalOf, totals, undecidedLeave} from './leave.store.ts'
-import {halfYearOf, leaveTotalsPath} from './leave.ts'
-import {lockOfficial, peopleOf} from './person.store.ts'
-import {postingIn} from './person.ts'
+import {countLeaveDays} from './days.ts'
+import {halfDaysToDays, sumLeaveFormFigures, readFormFiguresInTotal, calculateHalfYearLeave, parseStatementAuthorIds, selectLeaveStatements} from './half-year.store.ts'
+import {listActiveLeave, leaveCompletenessStatements, findLeaveTotal, leaveTotals, undecidedLeave} from './leave.store.ts'
+import {findFiscalHalfYear, leaveTotalsPath} from './leave.ts'
+import {lockOfficial, loadLeavePeople} from './person.store.ts'
+import {findHalfYearPosting} from './person.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
 
 
-const mostInHalfYear = 183
+const maxDaysInHalfYear = 183
 
 /** A form field for a number of days in steps of 0.5. The parsed value is in half days. */
-const halves = (help = false) =>
+const halfDayField = (help = false) =>
   field.custom(
     {kind: 'number', optional: true, ...(help && {help})},
     z
@@ -36,29 +36,29 @@ const halves = (help = false) =>
       .transform((text) => text && arabicDigits(text))
       .refine((text) => text === null || /^\d+(\.[05]0*)?$/.test(text), 'leaveTotal.problem.halves')
       .transform((text) => (text === null ? null : Number(text) * 2))
-      .refine((count) => (count ?? 0) <= mostInHalfYear * 2, 'leaveTotal.problem.tooMany'),
+      .refine((count) => (count ?? 0) <= maxDaysInHalfYear * 2, 'leaveTotal.problem.tooMany'),
   )
 
-export const totalFields = {
-  leaveDays: halves(true),
-  leaveTimes: field.integer(0, mostInHalfYear, {optional: true}),
-  lateTimes: field.integer(0, mostInHalfYear, {optional: true}),
-  unexcusedDays: halves(),
-  daysAway: field.integer(0, mostInHalfYear, {optional: true, help: true}),
-  vacationDays: halves(true),
-  vacationLeft: halves(true),
+export const leaveTotalFields = {
+  leaveDays: halfDayField(true),
+  leaveTimes: field.integer(0, maxDaysInHalfYear, {optional: true}),
+  lateTimes: field.integer(0, maxDaysInHalfYear, {optional: true}),
+  unexcusedDays: halfDayField(),
+  daysAway: field.integer(0, maxDaysInHalfYear, {optional: true, help: true}),
+  vacationDays: halfDayField(true),
+  vacationLeft: halfDayField(true),
 }
 
-type TotalInput = Input<typeof totalFields>
+type TotalInput = Input<typeof leaveTotalFields>
 
-export const endsYear = (halfYearFrom: Day) => monthOf(halfYearFrom) === 4
+export const isSecondFiscalHalf = (halfYearFrom: Day) => monthOf(halfYearFrom) === 4
 
-export const totalValues = (row: LeaveTotalTable) => ({
+export const toLeaveTotalFormValues = (row: LeaveTotalTable) => ({
   ...row,
-  leaveDays: daysOf(row.leaveHalves),
-  unexcusedDays: daysOf(row.unexcusedHalves),
-  vacationDays: daysOf(row.vacationHalves),
-  vacationLeft: daysOf(row.vacationLeftHalves),
+  leaveDays: halfDaysToDays(row.leaveHalves),
+  unexcusedDays: halfDaysToDays(row.unexcusedHalves),
+  vacationDays: halfDaysToDays(row.vacationHalves),
+  vacationLeft: halfDaysToDays(row.vacationLeftHalves),
 })
 
 /**
@@ -66,8 +66,8 @@ export const totalValues = (row: LeaveTotalTable) => ({
  * count them separately.
  */
 const partsOfTotals = {
-  leaveDays: {sickDays: totalFields.leaveDays, personalDays: totalFields.leaveDays},
-  leaveTimes: {sickTimes: totalFields.leaveTimes, personalTimes: totalFields.leaveTimes},
+  leaveDays: {sickDays: leaveTotalFields.leaveDays, personalDays: leaveTotalFields.leaveDays},
+  leaveTimes: {sickTimes: leaveTotalFields.leaveTimes, personalTimes: leaveTotalFields.leaveTimes},
 }
 
 const days = {kind: 'number', unit: 'วัน(?:ทำการ)?'} as const
@@ -78,23 +78,23 @@ const sick = '(?:ลา)?ป่วย'
 const personal = '(?:ลา)?กิจ(?:ส่วนตัว)?'
 const both = `${sick}(?:และ)?${personal}`
 
-export const partColumns: Column[] = [
+export const sickAndPersonalColumns: Column[] = [
   {field: 'sickDays', heading: 'วันลาป่วย', also: [daysHeading(sick)], ...days},
   {field: 'personalDays', heading: 'วันลากิจ', also: [daysHeading(personal)], ...days},
   {field: 'sickTimes', heading: 'จำนวนครั้งที่ลาป่วย', also: [timesHeading(sick)], ...times},
   {field: 'personalTimes', heading: 'จำนวนครั้งที่ลากิจ', also: [timesHeading(personal)], ...times},
 ]
 
-export const mostTotals = 5000
+export const maxLeaveTotalRows = 5000
 
 /**
  * Defines the columns of a leave totals workbook. The user must confirm a plain วันลา (days of leave) heading, because
  * that column may include vacation, which does not count.
  */
-export const totalsForm = (halfYearFrom: Day): TableForm => ({
+export const leaveTotalsTableForm = (halfYearFrom: Day): TableForm => ({
   name: 'leave-totals',
   people: true,
-  mostRows: mostTotals,
+  mostRows: maxLeaveTotalRows,
   columns: [
     ...personColumns,
     {
@@ -105,16 +105,16 @@ export const totalsForm = (halfYearFrom: Day): TableForm => ({
       ...days,
     },
     {field: 'leaveTimes', heading: 'จำนวนครั้งที่ลา', also: [timesHeading(`ลา|${both}`)], ...times},
-    ...partColumns,
+    ...sickAndPersonalColumns,
     {field: 'lateTimes', heading: 'จำนวนครั้งที่มาสาย', also: ['มาสาย', 'สาย', timesHeading('(?:มา)?สาย')], ...times},
     {field: 'unexcusedDays', heading: 'วันขาดราชการ', also: ['ขาดราชการ', 'ขาด'], ...days},
     {field: 'daysAway', heading: 'วันลาศึกษาหรือติดตามคู่สมรส', ...days},
     {field: 'vacationDays', heading: 'วันลาพักผ่อน', also: [daysHeading('(?:ลา)?พักผ่อน')], ...days},
-    ...(endsYear(halfYearFrom) ? [{field: 'vacationLeft', heading: 'วันลาพักผ่อนคงเหลือ', ...days}] : []),
+    ...(isSecondFiscalHalf(halfYearFrom) ? [{field: 'vacationLeft', heading: 'วันลาพักผ่อนคงเหลือ', ...days}] : []),
   ],
 })
 
-type Which = {officialId: string; halfYearFrom: Day}
+type TotalKey = {officialId: string; halfYearFrom: Day}
 
 /**
  * Whether the user may record an official's totals, through either the official's current agency or the agency
@@ -122,7 +122,7 @@ type Which = {officialId: string; halfYearFrom: Day}
  */
 async function mayRecord({db, ability}: Tx, official: {id: string; unitId: string}, halfYearFrom: Day) {
   if (can(ability, 'record', 'OfficialLeave', official)) return true
-  const posting = postingIn((await peopleOf(db, [official.id])).get(official.id)!, halfYearOf(halfYearFrom))
+  const posting = findHalfYearPosting((await loadLeavePeople(db, [official.id])).get(official.id)!, findFiscalHalfYear(halfYearFrom))
   return posting !== undefined && can(ability, 'record', 'OfficialLeave', {...official, unitId: posting.unitId})
 }
 
@@ -132,59 +132,59 @@ async function mayRecord({db, ability}: Tx, official: {id: string; unitId: strin
  * `notes`.
  * @throws Refusal `not-found` or `conflict`
  */
-export async function putTotal(
+export async function saveLeaveTotal(
   tx: Tx,
-  {officialId, halfYearFrom}: Which,
+  {officialId, halfYearFrom}: TotalKey,
   input: Partial<TotalInput>,
   version: number | null,
 ): Promise<{isNews: boolean; notes: Message[]}> {
   const official = await lockOfficial(tx, officialId)
   if (!official || !(await mayRecord(tx, official, halfYearFrom))) throw notFound()
-  const found = await totalOf(tx.db, officialId, halfYearFrom)
-  const there = found && (await totals.locked(tx, found.id, version))
+  const found = await findLeaveTotal(tx.db, officialId, halfYearFrom)
+  const existing = found && (await leaveTotals.locked(tx, found.id, version))
   const {leaveDays, unexcusedDays, vacationDays, vacationLeft, leaveTimes, lateTimes, daysAway} = input
   const figures = Object.entries({
     ...{leaveHalves: leaveDays, leaveTimes, lateTimes, unexcusedHalves: unexcusedDays, daysAway},
     vacationHalves: vacationDays,
-    vacationLeftHalves: endsYear(halfYearFrom) ? vacationLeft : null,
+    vacationLeftHalves: isSecondFiscalHalf(halfYearFrom) ? vacationLeft : null,
   }).filter(([, value]) => value !== undefined)
   const row = {officialId, halfYearFrom, ...Object.fromEntries(figures)}
-  const half = halfYearOf(halfYearFrom)
+  const half = findFiscalHalfYear(halfYearFrom)
   const calendar = await holidayCalendar(tx.db)
-  const leaves = (await activeLeaveOf(tx.db, [officialId], {from: '', to: half.to})).filter(
+  const leaves = (await listActiveLeave(tx.db, [officialId], {from: '', to: half.to})).filter(
     ({state}) => state === 'approved',
   )
-  const forms = figuresOfForms(leaves, calendar, half)
-  const included = there ? formsIncluded(there, leaves, calendar, half) : forms
+  const forms = sumLeaveFormFigures(leaves, calendar, half)
+  const included = existing ? readFormFiguresInTotal(existing, leaves, calendar, half) : forms
   const confirmed = Object.fromEntries(
     Object.entries(forms).filter(([name]) => typeof Reflect.get(input, name) === 'number'),
   )
-  const isNews = there
-    ? differs(there, row) || differs(included, confirmed)
+  const isNews = existing
+    ? hasChangedFields(existing, row) || hasChangedFields(included, confirmed)
     : figures.some(([, value]) => value !== null)
   const next = {...row, formsIncluded: JSON.stringify({...included, ...confirmed})}
-  if (isNews) await totals.put(tx, there, next, 'totals-recorded', {unitId: official.unitId})
-  return {isNews, notes: notesOn(there, {...there, ...next} as LeaveTotalTable, leaves, calendar)}
+  if (isNews) await leaveTotals.put(tx, existing, next, 'totals-recorded', {unitId: official.unitId})
+  return {isNews, notes: buildPreviewNotes(existing, {...existing, ...next} as LeaveTotalTable, leaves, calendar)}
 }
 
-function notesOn(
+function buildPreviewNotes(
   before: LeaveTotalTable | undefined,
   after: LeaveTotalTable,
   leaves: LeaveTable[],
   calendar: Calendar,
 ): Message[] {
-  const half = halfYearOf(after.halfYearFrom)
-  const answerOf = (total?: LeaveTotalTable) => halfYearLeave({leaves, total, isComplete: false}, calendar, half)
+  const half = findFiscalHalfYear(after.halfYearFrom)
+  const answerOf = (total?: LeaveTotalTable) => calculateHalfYearLeave({leaves, total, isComplete: false}, calendar, half)
   const {contradictions = [], laterForms = []} = answerOf(after)
   const open = [...contradictions, ...laterForms].map(({figure}) => figure)
   const settled = answerOf(before).laterForms?.filter(({figure}) => !open.includes(figure)) ?? []
-  const values = totalValues(after)
-  const replaced = (Object.keys(totalFields) as (keyof TotalInput)[]).flatMap((figure) => {
-    const was = before ? totalValues(before)[figure] : null
+  const values = toLeaveTotalFormValues(after)
+  const replaced = (Object.keys(leaveTotalFields) as (keyof TotalInput)[]).flatMap((figure) => {
+    const was = before ? toLeaveTotalFormValues(before)[figure] : null
     return was === null || was === values[figure] ? [] : {figure, was, now: values[figure] ?? '–'}
   })
   const days = (values.leaveDays ?? 0) + (values.unexcusedDays ?? 0) + (values.vacationDays ?? 0)
-  const max = daysCounted({kind: 'sick', fromDay: half.from, toDay: half.to, startsAtNoon: 0, endsAtNoon: 0}, calendar)
+  const max = countLeaveDays({kind: 'sick', fromDay: half.from, toDay: half.to, startsAtNoon: 0, endsAtNoon: 0}, calendar)
   return [
     ...replaced.map((values) => ({key: 'leaveTotal.note.replaces', values})),
     ...settled.map((values) => ({key: 'leaveTotal.note.includes', values})),
@@ -197,7 +197,7 @@ function notesOn(
  * Whether a workbook row may be matched to this official. The uploading user's own record matches too, so that the user
  * learns why that row is skipped.
  */
-async function isInReach(tx: Tx, id: string, halfYearFrom: Day): Promise<boolean> {
+async function canMatchOfficial(tx: Tx, id: string, halfYearFrom: Day): Promise<boolean> {
   const official = await lockOfficial(tx, id)
   return id === tx.actor.officialId || (official !== undefined && mayRecord(tx, official, halfYearFrom))
 }
@@ -207,7 +207,7 @@ async function isInReach(tx: Tx, id: string, halfYearFrom: Day): Promise<boolean
  * cells is empty.
  * @throws Refusal `invalid`
  */
-function figuresIn({values, written}: TableRow) {
+function parseRowFigures({values, written}: TableRow) {
   const texts = {...values}
   let hasGap = false
   for (const [total, fields] of Object.entries(partsOfTotals)) {
@@ -228,7 +228,7 @@ function figuresIn({values, written}: TableRow) {
     hasGap ||= parts.some(([name]) => cleanCell(written[name]) === '')
     texts[total] = String(sum)
   }
-  const figures = Object.entries(parseFields(totalFields, texts)).filter(([name]) => name in texts)
+  const figures = Object.entries(parseFields(leaveTotalFields, texts)).filter(([name]) => name in texts)
   if (figures.length === 0) throw invalidField('name', 'leaveTotal.problem.noFigures')
   return {figures: Object.fromEntries(figures), hasGap}
 }
@@ -238,7 +238,7 @@ function figuresIn({values, written}: TableRow) {
  * without a column stay unchanged.
  * @throws Refusal `forbidden`
  */
-export async function totalsIntake(deps: Deps, {ability}: Caller, about: About): Promise<Intake> {
+export async function leaveTotalsIntake(deps: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
   const directory = await unitDirectory(deps.db)
   const units = [...directory.values()].filter(({id}) => can(ability, 'record', 'OfficialLeave', {unitId: id}))
   const [unit] = units
@@ -246,7 +246,7 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
   const halfYearFrom = String(about.halfYear)
   const isOfOneOffice = units.every(({officeId}) => officeId === unit.officeId)
   const agency = isOfOneOffice ? await agencyTarget(deps.db, unit.id) : undefined
-  const form = {...totalsForm(halfYearFrom), target: {period: halfYearOf(halfYearFrom), agency}}
+  const form = {...leaveTotalsTableForm(halfYearFrom), target: {period: findFiscalHalfYear(halfYearFrom), agency}}
   const location = leaveTotalsPath(halfYearFrom)
   return {
     office: {area: 'personnel', unitId: unit.id},
@@ -255,16 +255,16 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
     atOnce: true,
     async take(tx, _, table) {
       const {trial, remarks} = table.reading
-      const scope = {key: 'leaveTotal.note.scope', values: halfYearOf(halfYearFrom)}
+      const scope = {key: 'leaveTotal.note.scope', values: findFiscalHalfYear(halfYearFrom)}
       if (trial && !remarks.some(({problem}) => problem.key === scope.key)) remarks.unshift({problem: scope})
       const seen = new Set<string>()
       const find = await officialFinder(tx.db, deps.keys, table.rows, {
         provinceId: unit.provinceId,
-        includes: (id) => isInReach(tx, id, halfYearFrom),
+        includes: (id) => canMatchOfficial(tx, id, halfYearFrom),
         unknown: 'leaveTotal.problem.unknown',
       })
-      await wholeTable(table, form.columns, async (values, row) => {
-        const {figures, hasGap} = figuresIn(row)
+      await readAllRowsOrReject(table, form.columns, async (values, row) => {
+        const {figures, hasGap} = parseRowFigures(row)
         const officialId = await find(values)
         if (typeof officialId !== 'string') return {unmatched: officialId}
         if (await isOwnFile(tx, officialId)) return {skipped: problemAt('name', 'leaveTotal.problem.own')}
@@ -273,7 +273,7 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
         const filled = Object.entries(figures).filter(([, figure]) => figure !== null)
         // An API client clears a figure with an empty cell. In a person's upload, an empty cell means no change.
         const input = trial ? Object.fromEntries(filled) : figures
-        const {isNews, notes} = await putTotal(tx, {officialId, halfYearFrom}, input, null)
+        const {isNews, notes} = await saveLeaveTotal(tx, {officialId, halfYearFrom}, input, null)
         if (hasGap && isNews) notes.push({key: 'leaveTotal.note.gap'})
         if (filled.length === 0 && !isNews) notes.push({key: 'leaveTotal.note.empty'})
         return notes.length > 0 ? {noted: notes} : {known: !isNews}
@@ -284,45 +284,45 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
 }
 
 /** Used instead of an agency id to mean all agencies whose leave the caller may record. */
-export const everyOffice = 'all'
+export const allAgenciesOption = 'all'
 
 /**
  * Declares an agency's leave records for a half-year complete, or withdraws that statement.
  * @throws Refusal `invalid`
  */
-export async function stateComplete(tx: Tx, halfYearFrom: Day, input: {unitId: string; withdraw: boolean}) {
-  const directory = await directoryOn(tx.db)
+export async function declareLeaveComplete(tx: Tx, halfYearFrom: Day, input: {unitId: string; withdraw: boolean}) {
+  const directory = await loadUnitDirectoryOnDate(tx.db)
   const offices = [...directory.values()]
     .filter(
       ({id, closedOn}) =>
-        id === input.unitId || (input.unitId === everyOffice && (closedOn === null || closedOn > halfYearFrom)),
+        id === input.unitId || (input.unitId === allAgenciesOption && (closedOn === null || closedOn > halfYearFrom)),
     )
     .filter(({id, officeId}) => id === officeId && can(tx.ability, 'record', 'OfficialLeave', {unitId: id}))
     .map(({id}) => id)
   if (!offices[0]) throw invalidField('unitId', 'form.choiceUnknown')
   const provinceId = await provinceOfUnit(tx.db, offices[0])
   await lockProvince(tx.db, provinceId)
-  const stated = (await statementsOf(tx.db, halfYearFrom)).filter(({unitId}) => offices.includes(unitId))
+  const stated = (await selectLeaveStatements(tx.db, halfYearFrom)).filter(({unitId}) => offices.includes(unitId))
   if (input.withdraw) {
     if (stated.length === 0) throw invalidField('unitId', 'leaveTotal.problem.notStated')
-    for (const row of stated) await statements.remove(tx, row, 'statement-withdrawn', {unitId: row.unitId})
+    for (const row of stated) await leaveCompletenessStatements.remove(tx, row, 'statement-withdrawn', {unitId: row.unitId})
     return
   }
   const {officialId, name} = tx.actor
-  const own = officialId ? [officialId] : idsOf((await officialsCalled(tx.db, provinceId, [name])).get(name) ?? [])
-  const addsNothing = stated.filter((row) => makersOf(row).every((id) => own.includes(id)))
+  const own = officialId ? [officialId] : pluckIds((await findOfficialsByName(tx.db, provinceId, [name])).get(name) ?? [])
+  const addsNothing = stated.filter((row) => parseStatementAuthorIds(row).every((id) => own.includes(id)))
   const open = offices.filter((id) => !addsNothing.some(({unitId}) => unitId === id))
   if (open.length === 0) throw invalidField('unitId', 'leaveTotal.problem.stated')
   if (halfYearFrom > tx.today) throw invalidField('unitId', 'leaveTotal.problem.notBegun')
-  const {from, to} = halfYearOf(halfYearFrom)
+  const {from, to} = findFiscalHalfYear(halfYearFrom)
   const waiting = (await undecidedLeave(tx.db, tx.ability)).filter(
     (row) => open.includes(directory.get(row.unitId)?.officeId ?? '') && row.fromDay <= to && row.toDay >= from,
   )
   if (waiting.length > 0) throw invalidField('unitId', 'leaveTotal.problem.waiting', {waiting: waiting.length})
   for (const unitId of open) {
     // No one may vouch for their own figures. When a second person makes the statement too, each covers the other.
-    const there = stated.find((row) => row.unitId === unitId)
-    const makerIds = JSON.stringify(there ? makersOf(there).filter((id) => own.includes(id)) : own)
-    await statements.put(tx, there, {unitId, halfYearFrom, makerIds}, 'stated', {unitId, after: {halfYearFrom}})
+    const existing = stated.find((row) => row.unitId === unitId)
+    const makerIds = JSON.stringify(existing ? parseStatementAuthorIds(existing).filter((id) => own.includes(id)) : own)
+    await leaveCompletenessStatements.put(tx, existing, {unitId, halfYearFrom, makerIds}, 'stated', {unitId, after: {halfYearFrom}})
   }
 }

@@ -1,48 +1,48 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, idsOf, notFound} from '#lib'
-import {receiving, sendExample, tableUpload} from '#services/imports'
+import {forbidden, pluckIds, notFound} from '#lib'
+import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {listRoutes} from '#services/lists'
 import {holidayCalendar} from '#services/settings'
 import {addMonths, fullName, isDay, yearOf} from '#thai'
-import {type Ctx, field, formGroup, pageHead, type Routes, readerOf, withQuery} from '#web'
+import {type Ctx, field, formGroup, pageHead, type Routes, getPageReader, withQuery} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import type {Period} from './days.ts'
-import {leaveInHalfYear, makersOf, statementsOf} from './half-year.store.ts'
-import {totalOf} from './leave.store.ts'
-import {halfYearOf, leaveOfPath, leavesPath, leaveTotalsPath} from './leave.ts'
-import {leaveTabs, seesOthers} from './overview.page.ts'
-import {personOf} from './overview.routes.ts'
-import {halfYearColumns as columns, filterOf, officeOptions, peopleShown, peopleTable} from './people.page.ts'
-import {peopleOf, peopleWithTotalAndForms} from './person.store.ts'
-import {halfYearOfPerson, postingIn} from './person.ts'
+import type {LeaveDateRange} from './days.ts'
+import {loadHalfYearLeave, parseStatementAuthorIds, selectLeaveStatements} from './half-year.store.ts'
+import {findLeaveTotal} from './leave.store.ts'
+import {findFiscalHalfYear, officialLeavePath, leavesPath, leaveTotalsPath} from './leave.ts'
+import {leaveTabs, canSeeOthersLeave} from './overview.page.ts'
+import {requireLeavePerson} from './overview.routes.ts'
+import {halfYearColumns as columns, parseLeavePeopleFilter, leaveAgencyOptions, loadLeavePeoplePage, buildLeavePeopleTable} from './people.page.ts'
+import {loadLeavePeople, selectPeopleWithTotalAndForms} from './person.store.ts'
+import {calculatePersonHalfYearLeave, findHalfYearPosting} from './person.ts'
 import {
-  endsYear,
-  everyOffice,
-  mostTotals,
-  partColumns,
-  putTotal,
-  stateComplete,
-  totalFields,
-  totalsForm,
-  totalValues,
+  isSecondFiscalHalf,
+  allAgenciesOption,
+  maxLeaveTotalRows,
+  sickAndPersonalColumns,
+  saveLeaveTotal,
+  declareLeaveComplete,
+  leaveTotalFields,
+  leaveTotalsTableForm,
+  toLeaveTotalFormValues,
 } from './totals.actions.ts'
 
 const base = leaveTotalsPath(':half')
 
-const above = ({from, to}: Period, t: Translate) => [
+const above = ({from, to}: LeaveDateRange, t: Translate) => [
   {label: t('leave.many'), href: leavesPath},
   {label: t('leaveTotal.title', {from, to}), href: leaveTotalsPath(from)},
 ]
 
-function halfOf(ctx: Ctx): Period {
+function requireHalfYear(ctx: Ctx): LeaveDateRange {
   const {half = ''} = ctx.params
-  const isHalf = isDay(half) && yearOf(half) >= 2000 && yearOf(half) < 2200 && halfYearOf(half).from === half
-  if (!isHalf || !seesOthers(ctx.state.caller.ability)) throw notFound()
-  return halfYearOf(half)
+  const isHalf = isDay(half) && yearOf(half) >= 2000 && yearOf(half) < 2200 && findFiscalHalfYear(half).from === half
+  if (!isHalf || !canSeeOthersLeave(ctx.state.caller.ability)) throw notFound()
+  return findFiscalHalfYear(half)
 }
 
-function halfToRecord(ctx: Ctx): Period {
-  const half = halfOf(ctx)
+function requireRecordableHalfYear(ctx: Ctx): LeaveDateRange {
+  const half = requireHalfYear(ctx)
   if (!canSome(ctx.state.caller.ability, 'record', 'OfficialLeave')) throw forbidden()
   return half
 }
@@ -51,29 +51,29 @@ async function officesFor({db}: Deps, ctx: Ctx, action: 'read' | 'record') {
   const {ability} = ctx.state.caller
   // Include agencies closed since the half-year began: a merged agency remains responsible for its last half-year's
   // leave, although its staff are listed under its successor.
-  const since = action === 'record' ? halfOf(ctx).from : undefined
-  return officeOptions(await unitDirectory(db), (unit) => can(ability, action, 'OfficialLeave', unit), since)
+  const since = action === 'record' ? requireHalfYear(ctx).from : undefined
+  return leaveAgencyOptions(await unitDirectory(db), (unit) => can(ability, action, 'OfficialLeave', unit), since)
 }
 
 async function totalsPage(deps: Deps, ctx: Ctx) {
-  const half = halfOf(ctx)
-  const reader = readerOf(ctx, deps)
+  const half = requireHalfYear(ctx)
+  const reader = getPageReader(ctx, deps)
   const {ability, today, t} = reader
   const path = leaveTotalsPath(half.from)
-  const rows = await peopleShown(deps.db, ctx)
+  const rows = await loadLeavePeoplePage(deps.db, ctx)
   const calendar = await holidayCalendar(deps.db)
-  const people = await peopleOf(deps.db, idsOf(rows))
+  const people = await loadLeavePeople(deps.db, pluckIds(rows))
   const hrefOf = ({id, unitId}: {id: string; unitId: string}) =>
-    can(ability, 'record', 'OfficialLeave', {id, unitId}) ? `${path}/officials/${id}` : leaveOfPath(id)
+    can(ability, 'record', 'OfficialLeave', {id, unitId}) ? `${path}/officials/${id}` : officialLeavePath(id)
   const items = rows.map(({id, unitId, name, under}) => ({
     id,
     name,
     under,
     href: hrefOf({id, unitId}),
-    figures: halfYearOfPerson(people.get(id)!, half, calendar),
+    figures: calculatePersonHalfYearLeave(people.get(id)!, half, calendar),
   }))
-  const withBoth = await peopleWithTotalAndForms(deps.db, ability, half)
-  const figures = await leaveInHalfYear(deps.db, withBoth, half)
+  const withBoth = await selectPeopleWithTotalAndForms(deps.db, ability, half)
+  const figures = await loadHalfYearLeave(deps.db, withBoth, half)
   function noticeOf(what: 'contradictions' | 'laterForms', tone: string, key: string) {
     const items = withBoth
       .filter(({id}) => figures.get(id)?.[what])
@@ -81,20 +81,20 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
     return items.length > 0 ? {tone, title: t(key), text: null, items} : null
   }
   const offices = await officesFor(deps, ctx, 'read')
-  const stated = new Map((await statementsOf(deps.db, half.from)).map((row) => [row.unitId, makersOf(row)]))
-  const makers = [...(await peopleOf(deps.db, [...stated.values()].flat())).values()]
+  const stated = new Map((await selectLeaveStatements(deps.db, half.from)).map((row) => [row.unitId, parseStatementAuthorIds(row)]))
+  const makers = [...(await loadLeavePeople(deps.db, [...stated.values()].flat())).values()]
   const directory = await unitDirectory(deps.db)
   function statedText({value, label}: (typeof offices)[number]) {
     const maker = makers.find(
       (each) =>
-        stated.get(value)?.includes(each.id) && directory.get(postingIn(each, half)?.unitId ?? '')?.officeId === value,
+        stated.get(value)?.includes(each.id) && directory.get(findHalfYearPosting(each, half)?.unitId ?? '')?.officeId === value,
     )
     return maker ? t('leaveTotal.exceptMaker', {label, name: maker.name}) : label
   }
-  const step = (months: number) => withQuery(leaveTotalsPath(addMonths(half.from, months)), filterOf(ctx))
+  const step = (months: number) => withQuery(leaveTotalsPath(addMonths(half.from, months)), parseLeavePeopleFilter(ctx))
   const records = canSome(ability, 'record', 'OfficialLeave')
   return {
-    ...peopleTable(ctx, {path, messages: 'leaveTotal.column', columns}, items, offices, reader),
+    ...buildLeavePeopleTable(ctx, {path, messages: 'leaveTotal.column', columns}, items, offices, reader),
     ...pageHead(t('leaveTotal.title', half), {label: t('leave.many'), href: leavesPath}),
     lead: t('leaveTotal.lead'),
     tabs: leaveTabs('totals', today, t),
@@ -113,46 +113,46 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
   }
 }
 
-export function totalsRoutes(router: Routes, deps: Deps): void {
+export function leaveTotalsRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: base, view: 'personnel/leave/totals', page: (ctx) => totalsPage(deps, ctx)})
-  const form = formGroup(router, deps, {messages: 'leaveTotal', load: halfToRecord, above})
+  const form = formGroup(router, deps, {messages: 'leaveTotal', load: requireRecordableHalfYear, above})
   form('import', {
     path: `${base}/import`,
-    fields: {file: tableUpload('leaveTotal.field.file', mostTotals)},
+    fields: {file: tableUploadField('leaveTotal.field.file', maxLeaveTotalRows)},
     view: 'table-upload',
-    ...receiving(deps, 'leave-totals', ({from}: Period) => ({halfYear: from})),
+    ...buildImportFormOptions(deps, 'leave-totals', ({from}: LeaveDateRange) => ({halfYear: from})),
   })
   router.get(`${base}/import/example.xlsx`, (ctx) => {
-    const {from, to} = halfToRecord(ctx)
-    const shown = totalsForm(from).columns.filter((each) => each.field !== 'surname' && !partColumns.includes(each))
-    return sendExample(ctx, 'leaveTotal.one', shown, undefined, {period: {from, to}})
+    const {from, to} = requireRecordableHalfYear(ctx)
+    const shown = leaveTotalsTableForm(from).columns.filter((each) => each.field !== 'surname' && !sickAndPersonalColumns.includes(each))
+    return sendExampleWorkbook(ctx, 'leaveTotal.one', shown, undefined, {period: {from, to}})
   })
   form('statement', {
     path: `${base}/statement`,
     fields: {unitId: field.reference(), withdraw: field.checkbox()},
     async widgets(_, t, ctx) {
       const offices = await officesFor(deps, ctx, 'record')
-      const all = offices.length > 1 ? [{value: everyOffice, label: t('leaveTotal.everyOffice')}] : []
+      const all = offices.length > 1 ? [{value: allAgenciesOption, label: t('leaveTotal.everyOffice')}] : []
       return {unitId: {options: [...all, ...offices]}}
     },
     async suggest(_, ctx) {
       const [only, other] = await officesFor(deps, ctx, 'record')
       return other ? null : {unitId: only?.value}
     },
-    run: (tx, {from}, input) => stateComplete(tx, from, input),
+    run: (tx, {from}, input) => declareLeaveComplete(tx, from, input),
   })
   form('total', {
     path: `${base}/officials/:official`,
     async load(ctx: Ctx) {
-      const half = halfToRecord(ctx)
-      const person = await personOf(ctx, deps)
+      const half = requireRecordableHalfYear(ctx)
+      const person = await requireLeavePerson(ctx, deps)
       if (!can(ctx.state.caller.ability, 'record', 'OfficialLeave', person)) throw forbidden()
-      const {contradictions = [], laterForms = []} = halfYearOfPerson(person, half, await holidayCalendar(deps.db))
-      return {...half, person, contradictions, laterForms, total: await totalOf(deps.db, person.id, half.from)}
+      const {contradictions = [], laterForms = []} = calculatePersonHalfYearLeave(person, half, await holidayCalendar(deps.db))
+      return {...half, person, contradictions, laterForms, total: await findLeaveTotal(deps.db, person.id, half.from)}
     },
-    fields: totalFields,
-    adapt: ({from}) => (endsYear(from) ? {} : {vacationLeft: null}),
-    values: ({total}) => total && totalValues(total),
+    fields: leaveTotalFields,
+    adapt: ({from}) => (isSecondFiscalHalf(from) ? {} : {vacationLeft: null}),
+    values: ({total}) => total && toLeaveTotalFormValues(total),
     version: ({total}) => total?.version ?? 0,
     lead({person, from, to, contradictions, laterForms}, t) {
       const differences = [
@@ -162,6 +162,6 @@ export function totalsRoutes(router: Routes, deps: Deps): void {
       return {name: person.name, from, to, differences}
     },
     run: (tx, {person, from}, input, {version}) =>
-      putTotal(tx, {officialId: person.id, halfYearFrom: from}, input, version),
+      saveLeaveTotal(tx, {officialId: person.id, halfYearFrom: from}, input, version),
   })
 }

@@ -4,12 +4,12 @@ import type {ListColumn, ListSource} from '#services/lists'
 import {type Ctx, translatorFor} from '#web'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {filterOf, type ListedPerson, listPeople, yearColumns, type yearFigures, yearItems} from './people.page.ts'
+import {parseLeavePeopleFilter, type ListedPerson, listLeavePeople, leaveYearColumns, type calculateLeaveYearFigures, loadLeaveYearRows} from './people.page.ts'
 
 /**
  * A row of the yearly leave table. `figures` is calculated only when the table is sorted or summed by a leave figure.
  */
-type Row = ListedPerson & {figures?: ReturnType<typeof yearFigures> | undefined}
+type Row = ListedPerson & {figures?: ReturnType<typeof calculateLeaveYearFigures> | undefined}
 
 const summedFigures = ['sick', 'personal', 'vacation', 'other'] as const
 
@@ -19,16 +19,16 @@ const summedFigures = ['sick', 'personal', 'vacation', 'other'] as const
  */
 const readAllRows = cached(
   async (db, deps: Deps, ability: Ability, q: string, unit: string, year: number | null, _law: unknown[]) => {
-    const people: Row[] = await listPeople(db, ability, {q, unit})
+    const people: Row[] = await listLeavePeople(db, ability, {q, unit})
     if (year === null) return people
-    const items = await yearItems(deps, people, year)
+    const items = await loadLeaveYearRows(deps, people, year)
     return people.map((person, index): Row => ({...person, figures: items[index]?.figures}))
   },
 )
 
 export async function leaveYearSource(deps: Deps, ctx: Ctx, year: number): Promise<ListSource<Row>> {
   const t = translatorFor(ctx)
-  const figureColumns = yearColumns.map(
+  const figureColumns = leaveYearColumns.map(
     (name): ListColumn<Row> => ({
       name,
       label: t(`leave.year.${name}`),
@@ -54,8 +54,8 @@ export async function leaveYearSource(deps: Deps, ctx: Ctx, year: number): Promi
       },
     ],
     readAll(columnNames) {
-      const {q, unit} = filterOf(ctx)
-      const figuresYear = [...yearColumns, 'unrecorded'].some((name) => columnNames.includes(name)) ? year : null
+      const {q, unit} = parseLeavePeopleFilter(ctx)
+      const figuresYear = [...leaveYearColumns, 'unrecorded'].some((name) => columnNames.includes(name)) ? year : null
       const {changes, today} = deps.officeLaw
       return readAllRows(deps.db, deps, ctx.state.caller.ability, q, unit, figuresYear, [changes, today])
     },

@@ -1,50 +1,50 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound, readJson} from '#lib'
-import {readingPanel, receiving, sentOf, tableUpload} from '#services/imports'
+import {buildImportPanel, buildImportFormOptions, findUploadedTable, tableUploadField} from '#services/imports'
 import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay} from '#thai'
 import {
   type Ctx,
-  checkTicks,
+  validateRowSelection,
   confirmButton,
   field,
   formGroup,
   type Input,
   loadById,
   plainOptions,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  rowsBefore,
+  readPageOffset,
   type ShownForm,
   tickFields,
   tickPage,
-  ticksOf,
-  ticksShown,
+  toRowSelection,
+  tickPageSize,
   translatorFor,
   withdrawalForm,
 } from '#web'
 import {choice, problemAt} from '#web/fields'
-import {confirmationFields, confirmingIfAsked} from '../official/unusual.ts'
+import {unusualConfirmationFields, hideUnneededConfirmation} from '../official/unusual.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {comparisonWithdrawal, removeComparison} from './comparison.actions.ts'
-import {countDifferences, differencesFor, openByComparison} from './comparison.store.ts'
-import {comparedFields, mostCompared} from './comparison.ts'
-import {decide} from './difference.actions.ts'
-import {byWhom, differenceRow} from './difference.page.ts'
+import {countDifferences, selectDifferences, countOpenDifferences} from './comparison.store.ts'
+import {comparedFields, maxComparedRows} from './comparison.ts'
+import {decideDifferences} from './difference.actions.ts'
+import {formatLiaisonByline, differenceRow} from './difference.page.ts'
 import {
   comparisonPath,
   comparisons,
   comparisonsPath,
-  coverings,
+  comparisonScopes,
   liaisonCrumb,
-  sectionPlace,
-  systems,
+  liaisonSectionHeader,
+  externalPersonnelSystems,
 } from './liaison.ts'
 
-const sendingFields = {
-  system: field.custom({kind: 'radios', options: plainOptions(systems)}, choice(systems)),
-  covers: field.radios(coverings, 'comparison.covers'),
-  file: tableUpload('listed.file', mostCompared),
+const uploadFields = {
+  system: field.custom({kind: 'radios', options: plainOptions(externalPersonnelSystems)}, choice(externalPersonnelSystems)),
+  covers: field.radios(comparisonScopes, 'comparison.covers'),
+  file: tableUploadField('listed.file', maxComparedRows),
 }
 
 const sides = ['ours', 'theirs'] as const
@@ -53,7 +53,7 @@ const decisionFields = {
   ...tickFields,
   right: field.custom({kind: 'radios'}, choice(sides)),
   since: field.date({help: 'comparison.sinceHelp', optional: true}),
-  ...confirmationFields,
+  ...unusualConfirmationFields,
 }
 
 export function comparisonRoutes(router: Routes, deps: Deps): void {
@@ -62,8 +62,8 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, comparisonList(deps))
   form('send', {
     path: `${comparisonsPath}/new`,
-    load: allowed,
-    fields: sendingFields,
+    load: requireComparePermission,
+    fields: uploadFields,
     values: () => ({covers: 'named'}),
     page: (_, t) => ({
       title: t('comparison.add'),
@@ -72,7 +72,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
       verb: t('comparison.send'),
     }),
     check: ({file}) => (file ? [] : [problemAt('file', 'table.problem.noFile')]),
-    ...receiving(deps, 'comparison', (_, {system, covers}: Input<typeof sendingFields>) => ({system, covers})),
+    ...buildImportFormOptions(deps, 'comparison', (_, {system, covers}: Input<typeof uploadFields>) => ({system, covers})),
   })
   form('decide', {
     path: comparisonPath(':id'),
@@ -84,11 +84,11 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
         : {right: null, since: null},
     view: 'personnel/liaison/comparison',
     model: (row, shown, ctx) =>
-      comparisonPage(ctx, deps, row, {...shown, form: confirmingIfAsked(shown.form, shown.state)}),
-    check: checkTicks,
+      comparisonPage(ctx, deps, row, {...shown, form: hideUnneededConfirmation(shown.form, shown.state)}),
+    check: validateRowSelection,
     run: async (tx, {id}, input, {ctx}) => ({
       right: input.right,
-      count: await decide(tx, deps.keys, id, readRequest(ctx).about, {...input, ticks: ticksOf(input)}),
+      count: await decideDifferences(tx, deps.keys, id, readRequest(ctx).about, {...input, ticks: toRowSelection(input)}),
     }),
     redirect: (_, {id}, ctx) => viewPath(id, 'open', readRequest(ctx).about),
     flash: ({right, count}) => ({key: `comparison.said.${right}`, values: {count}}),
@@ -109,7 +109,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
 
 const mayCompare = (ability: Ability) => canSome(ability, 'edit', 'Comparison')
 
-function allowed(ctx: Ctx): Ctx {
+function requireComparePermission(ctx: Ctx): Ctx {
   if (!mayCompare(ctx.state.caller.ability)) throw notFound()
   return ctx
 }
@@ -123,9 +123,9 @@ const comparisonList = (deps: Deps) =>
     allows: mayCompare,
     async items({ability, t}) {
       const rows = await comparisons.all(deps.db, ability).orderBy('id', 'desc').limit(200).execute()
-      const open = await openByComparison(deps.db, ability)
+      const open = await countOpenDifferences(deps.db, ability)
       return rows.map(({id, fileName, system, people, recordedAt, recordedByName}) => ({
-        ...{href: comparisonPath(id), name: fileName, under: byWhom(recordedByName, bangkokDay(recordedAt), t)},
+        ...{href: comparisonPath(id), name: fileName, under: formatLiaisonByline(recordedByName, bangkokDay(recordedAt), t)},
         ...{system, people, open: open.get(id) ?? 0},
       }))
     },
@@ -136,15 +136,15 @@ const comparisonList = (deps: Deps) =>
       {label: 'comparison.state.open', of: ({open}) => open.toLocaleString('en'), as: 'number'},
     ],
     add: {path: `${comparisonsPath}/new`, label: 'comparison.add', allows: mayCompare},
-    place: ({ability, t}) => sectionPlace(ability, comparisonsPath, t),
+    place: ({ability, t}) => liaisonSectionHeader(ability, comparisonsPath, t),
   })
 
 const states = ['open', 'corrected', 'toKey', 'keyed', 'unread'] as const
-const abouts = [...comparedFields, 'onlyHere', 'onlyThere']
+const differenceTypes = [...comparedFields, 'onlyHere', 'onlyThere']
 
 function readRequest(ctx: Ctx) {
-  const {view, about} = queryOf(ctx)
-  return {state: states.find((each) => each === view) ?? 'open', about: abouts.find((each) => each === about) ?? null}
+  const {view, about} = parseQueryParams(ctx)
+  return {state: states.find((each) => each === view) ?? 'open', about: differenceTypes.find((each) => each === about) ?? null}
 }
 
 const viewPath = (id: string, state: string, about: string | null = null) =>
@@ -163,11 +163,11 @@ async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, show
   const {id, system, fileName, people, alike, compared, covers} = comparison
   const {ability, actor} = ctx.state.caller
   const t = translatorFor(ctx)
-  const before = rowsBefore(ctx)
+  const before = readPageOffset(ctx)
   const {state, about} = readRequest(ctx)
   const which = {comparisonId: id, state, ...(about && {about})}
-  const rows = await differencesFor(deps.db, ability, which)
-    .limit(ticksShown + 1)
+  const rows = await selectDifferences(deps.db, ability, which)
+    .limit(tickPageSize + 1)
     .offset(before)
     .execute()
   const counts = await countDifferences(deps.db, ability, {comparisonId: id}, actor.officialId)
@@ -179,7 +179,7 @@ async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, show
     current,
   })
   const ofStates = states.map((each) => tab(`comparison.state.${each}`, each, null, each === state))
-  const ofFields = [null, ...abouts.filter((each) => each === about || among(state, each).length > 0)].map((each) =>
+  const ofFields = [null, ...differenceTypes.filter((each) => each === about || among(state, each).length > 0)].map((each) =>
     tab(each ? `comparison.about.${each}` : 'comparison.allFields', state, each, each === about),
   )
   const isUntouched = counts.every((each) => each.state === 'open' || each.state === 'unread')
@@ -215,7 +215,7 @@ async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, show
     none: t('comparison.noRows'),
     act: state === 'open' ? {verb: t('comparison.decide'), total} : null,
     unread: state === 'open' && among('unread', null).length > 0 ? unreadCallout(id, t) : null,
-    reading: readingPanel(ctx, await sentOf(deps, id), isUntouched),
+    reading: buildImportPanel(ctx, await findUploadedTable(deps, id), isUntouched),
     withdrawal: isUntouched ? null : `${comparisonPath(id)}/withdrawal`,
     removal: isUntouched ? confirmButton({...removal, danger: true}, t) : null,
   }
@@ -223,7 +223,7 @@ async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, show
   const items = rows.map((row) => {
     const {cells, ...who} = differenceRow(row, locale)
     const isOwn = row.officialId !== null && row.officialId === actor.officialId
-    const by = isSettled ? [byWhom(row.settledByName, row.settledOn, t)] : []
+    const by = isSettled ? [formatLiaisonByline(row.settledByName, row.settledOn, t)] : []
     return {...who, ...(isOwn && {id: null, under: t('liaison.own')}), cells: [...cells, ...by]}
   })
   return tickPage(place, items, before, shown, t)

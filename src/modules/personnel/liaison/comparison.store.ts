@@ -8,9 +8,9 @@ import {
   visible,
   type Writer,
 } from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import type {OfficialRow} from '../official/official-row.ts'
-import type {Difference} from './tables.ts'
+import type {ComparisonDifference} from './tables.ts'
 
 /** Selects all officials whose personnel files the user maintains, sorted by name. */
 export const editableOfficials = (db: Reader, ability: Ability) =>
@@ -21,29 +21,29 @@ export const editableOfficials = (db: Reader, ability: Ability) =>
     .orderBy('sortKey')
     .execute() as Promise<OfficialRow[]>
 
-export type Which = {comparisonId?: string; state: Difference['state']; about?: string}
+export type DifferenceFilter = {comparisonId?: string; state: ComparisonDifference['state']; about?: string}
 
-const seen = (db: Reader, ability: Ability) =>
+const visibleDifferences = (db: Reader, ability: Ability) =>
   db.selectFrom('difference').where(visible(ability, 'read', 'Comparison', 'difference'))
 
 /**
  * Builds the query for the differences that the user may see, ordered so that each person's differences are together.
  */
-export const differencesFor = (db: Reader, ability: Ability, which: Which) =>
-  seen(db, ability)
+export const selectDifferences = (db: Reader, ability: Ability, which: DifferenceFilter) =>
+  visibleDifferences(db, ability)
     .selectAll()
     .where((where) => where.and(which))
     .orderBy('comparisonId')
     .orderBy('place')
 
-type Counted = {
+type CountQuery = {
   rows: SqlCondition
   comparisonId: string | undefined
-  state: Which['state'] | undefined
+  state: DifferenceFilter['state'] | undefined
   officialId: string
 }
 
-const countByState = cachedQuery((db: Reader, {rows, officialId, ...which}: Counted) =>
+const countByState = cachedQuery((db: Reader, {rows, officialId, ...which}: CountQuery) =>
   db
     .selectFrom('difference')
     .select(({fn, eb}) => [
@@ -61,7 +61,7 @@ const countByState = cachedQuery((db: Reader, {rows, officialId, ...which}: Coun
 export async function countDifferences(
   db: Reader,
   ability: Ability,
-  {comparisonId, state}: Partial<Omit<Which, 'about'>>,
+  {comparisonId, state}: Partial<Omit<DifferenceFilter, 'about'>>,
   officialId?: string | null,
 ) {
   const rows = visible(ability, 'read', 'Comparison', 'difference')
@@ -69,8 +69,8 @@ export async function countDifferences(
   return counts.map((row) => ({...row, count: Number(row.count), own: Number(row.own)}))
 }
 
-export async function openByComparison(db: Reader, ability: Ability): Promise<Map<string, number>> {
-  const rows = await seen(db, ability)
+export async function countOpenDifferences(db: Reader, ability: Ability): Promise<Map<string, number>> {
+  const rows = await visibleDifferences(db, ability)
     .select(({fn}) => ['comparisonId', fn.countAll().as('count')])
     .where('state', '=', 'open')
     .groupBy('comparisonId')
@@ -78,7 +78,7 @@ export async function openByComparison(db: Reader, ability: Ability): Promise<Ma
   return new Map(rows.map(({comparisonId, count}) => [comparisonId, Number(count)]))
 }
 
-export const isBegun = async (db: Reader, comparisonId: string): Promise<boolean> =>
+export const hasDecidedDifferences = async (db: Reader, comparisonId: string): Promise<boolean> =>
   (await db
     .selectFrom('difference')
     .select('id')
@@ -94,13 +94,13 @@ export const dropDifferences = (db: Writer, comparisonId: string) =>
  * Sets the status of differences, skipping any whose status has changed since they were read.
  * @returns the number of rows updated
  */
-export async function settle(tx: Tx, rows: Difference[], state: Difference['state']): Promise<number> {
+export async function updateDifferenceStates(tx: Tx, rows: ComparisonDifference[], state: ComparisonDifference['state']): Promise<number> {
   let count = 0
   await inBatches(rows, async (batch) => {
     const done = await tx.db
       .updateTable('difference')
       .set({state, settledOn: tx.today, settledByName: tx.actor.name, personSealed: null})
-      .where('id', 'in', idsOf(batch))
+      .where('id', 'in', pluckIds(batch))
       .where('state', '=', batch[0]!.state)
       .executeTakeFirst()
     count += Number(done.numUpdatedRows)
@@ -108,7 +108,7 @@ export async function settle(tx: Tx, rows: Difference[], state: Difference['stat
   return count
 }
 
-export async function systemsOf(db: Reader, ids: string[]): Promise<Map<string, string>> {
+export async function selectComparisonSystems(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows =
     ids.length > 0 ? await db.selectFrom('comparison').select(['id', 'system']).where('id', 'in', ids).execute() : []
   return new Map(rows.map(({id, system}) => [id, system]))

@@ -1,21 +1,21 @@
 // Compares the rows of a DPIS or SEIS export with the personnel register.
 
-import {textOf} from '#lib/sheets'
-import {type CellProblem, isNothing, type TableForm, type TableRow} from '#lib/tables'
+import {formatCellAsText} from '#lib/sheets'
+import {type CellProblem, isBlankOrDash, type TableForm, type TableRow} from '#lib/tables'
 import {type Day, plainNumber, readNationalId, sameText} from '#thai'
-import {fieldOf, type OfficialRow} from '../official/official-row.ts'
+import {readOfficialField, type OfficialRow} from '../official/official-row.ts'
 import {typeOfLevel} from '../position/position-level.ts'
-import type {Directory} from '../unit/unit-directory.ts'
-import {type ColumnField, headingOf} from '../workbook/columns.ts'
-import {everydayHeadings, officialsForm, type TableField} from '../workbook/officials-form.ts'
+import type {UnitDirectory} from '../unit/unit-directory.ts'
+import {type PersonnelColumnField, personnelColumnHeading} from '../workbook/columns.ts'
+import {alternativePersonnelHeadings, officialsForm, type TableField} from '../workbook/officials-form.ts'
 import {mayHaveLevel} from '../workbook/position-words.ts'
-import {good, type ReadCell} from '../workbook/read-cell.ts'
-import {readFirstNameCell, readIdCell, readSurnameCell, readTitleCell} from '../workbook/read-person.ts'
-import {readLevelCell, readSalaryCell, readTypeCell} from '../workbook/read-position.ts'
+import {validCell, type CellParseResult} from '../workbook/read-cell.ts'
+import {readFirstNameCell, readNationalIdCell, readSurnameCell, readTitleCell} from '../workbook/read-person.ts'
+import {readLevelCell, readSalaryCell, readPositionTypeCell} from '../workbook/read-position.ts'
 import {rowCells} from '../workbook/row-cells.ts'
-import type {Unit} from '../workbook/unit-lookup.ts'
+import type {ImportUnit} from '../workbook/unit-lookup.ts'
 
-export const mostCompared = 10_000
+export const maxComparedRows = 10_000
 
 /**
  * The fields that are compared. `positionLevel` combines position type and level, such as `วิชาการ ชำนาญการ`, because
@@ -37,50 +37,50 @@ export const comparedFields = [
   'education',
   'status',
 ] as const
-export type Compared = (typeof comparedFields)[number]
+export type ComparedField = (typeof comparedFields)[number]
 
-export const isCompared = (about: string): about is Compared => comparedFields.some((field) => field === about)
+export const isComparedField = (about: string): about is ComparedField => comparedFields.some((field) => field === about)
 
 /**
  * The headings of an export's status column. DPIS exports status codes, whose meaning the user is asked once. `สถานภาพ`
  * is excluded because in DPIS it means marital status.
  */
-const coded = {perhaps: /^perstatus$/, also: everydayHeadings.status.filter((heading) => heading !== 'สถานภาพ')}
+const statusHeadings = {perhaps: /^perstatus$/, also: alternativePersonnelHeadings.status.filter((heading) => heading !== 'สถานภาพ')}
 
 /**
  * Defines the columns of a DPIS or SEIS export. They follow the personnel workbook, but only the national ID is
  * required.
  */
-export function exportForm(units: readonly Unit[], today: Day): TableForm<TableField> {
+export function comparisonTableForm(units: readonly ImportUnit[], today: Day): TableForm<TableField> {
   const {columns, ...form} = officialsForm(units, today)
   return {
     ...form,
-    mostRows: mostCompared,
+    mostRows: maxComparedRows,
     columns: columns
       .filter(({field}) => field !== 'phone' && field !== 'email')
-      .map((column) => ({...column, needed: column.field === 'nationalId', ...(column.field === 'status' && coded)})),
+      .map((column) => ({...column, needed: column.field === 'nationalId', ...(column.field === 'status' && statusHeadings)})),
   }
 }
 
 /** Values as texts: days as `YYYY-MM-DD`, pay in satang, '' for none. */
-export type Values = Partial<Record<Compared, string>>
+export type ComparedValues = Partial<Record<ComparedField, string>>
 
 /**
  * A parsed row of a DPIS or SEIS export. `values` omits missing and unreadable cells. A row that is not `sound`, for
  * example with an invalid national ID, is not compared.
  */
-export type Theirs = {place: number; nationalId: string | null; sound: boolean; values: Values; problems: CellProblem[]}
+export type ExternalOfficialRow = {place: number; nationalId: string | null; sound: boolean; values: ComparedValues; problems: CellProblem[]}
 
-export function readTheirs(row: TableRow<TableField>): Theirs {
+export function parseExternalOfficialRow(row: TableRow<TableField>): ExternalOfficialRow {
   const {cell, has, take, problems} = rowCells(row)
-  const of = (field: ColumnField, read: (text: string) => ReadCell<string | number | null> = good) => {
-    const value = has(field) ? take(field, isNothing(cell(field)) ? good('') : read(cell(field))) : undefined
+  const of = (field: PersonnelColumnField, read: (text: string) => CellParseResult<string | number | null> = validCell) => {
+    const value = has(field) ? take(field, isBlankOrDash(cell(field)) ? validCell('') : read(cell(field))) : undefined
     return value === undefined ? undefined : String(value ?? '')
   }
   const title = of('title', (text) => readTitleCell(text, ''))
   function level(): string | undefined {
     if (!has('positionLevel') || !mayHaveLevel(cell('personnelType'))) return
-    const written = take('positionType', readTypeCell(cell('positionType')))
+    const written = take('positionType', readPositionTypeCell(cell('positionType')))
     const read = take('positionLevel', readLevelCell(cell('positionLevel'), written ?? null))
     return read
       ? `${written ?? read.type ?? typeOfLevel(read.level) ?? ''} ${read.level}`
@@ -88,7 +88,7 @@ export function readTheirs(row: TableRow<TableField>): Theirs {
         ? ''
         : undefined
   }
-  const values: Values = Object.fromEntries(
+  const values: ComparedValues = Object.fromEntries(
     Object.entries({
       title,
       firstName: of('firstName', (text) => readFirstNameCell(text, title || null)),
@@ -96,7 +96,7 @@ export function readTheirs(row: TableRow<TableField>): Theirs {
       birthDate: of('birthDate'),
       enteredOn: of('enteredOn'),
       personnelType: of('personnelType') || undefined,
-      positionNumber: of('positionNumber', (text) => good(plainNumber(text))),
+      positionNumber: of('positionNumber', (text) => validCell(plainNumber(text))),
       positionTitle: of('positionTitle'),
       positionLevel: level(),
       positionSince: of('positionSince'),
@@ -106,24 +106,24 @@ export function readTheirs(row: TableRow<TableField>): Theirs {
       status: of('status') || undefined,
     }).filter(([, value]) => value !== undefined),
   )
-  const id = readNationalId(cell('nationalId') || textOf(row.written.nationalId))
-  if (!id.ok && !row.alone) take('nationalId', readIdCell(cell('nationalId')))
-  const sound = id.ok && !row.alone && !problems.some(({column}) => column === headingOf('nationalId'))
+  const id = readNationalId(cell('nationalId') || formatCellAsText(row.written.nationalId))
+  if (!id.ok && !row.alone) take('nationalId', readNationalIdCell(cell('nationalId')))
+  const sound = id.ok && !row.alone && !problems.some(({column}) => column === personnelColumnHeading('nationalId'))
   return {place: row.place, nationalId: id.ok ? id.id : null, sound, values, problems}
 }
 
-export const oursOf = (row: OfficialRow, field: Compared): string =>
+export const readComparedRegisterValue = (row: OfficialRow, field: ComparedField): string =>
   field === 'positionLevel'
     ? row.positionLevel
       ? `${row.positionType} ${row.positionLevel}`
       : ''
-    : String(fieldOf(row, field) ?? '')
+    : String(readOfficialField(row, field) ?? '')
 
 /**
  * Whether the register's value (`ours`) matches the export's (`theirs`). An office matches any group within it, and a
  * level without a position type, such as ต้น, matches any type.
  */
-export function agrees(field: Compared, ours: string, theirs: string, directory: Directory): boolean {
+export function matchesExternalValue(field: ComparedField, ours: string, theirs: string, directory: UnitDirectory): boolean {
   if (field === 'unitId') return ours === theirs || directory.get(ours)?.officeId === theirs
   if (field === 'positionLevel' && theirs.startsWith(' ')) return ours.endsWith(theirs)
   if (field === 'positionNumber') return plainNumber(ours) === theirs
@@ -132,9 +132,9 @@ export function agrees(field: Compared, ours: string, theirs: string, directory:
   return ours === theirs || sameText(ours, theirs)
 }
 
-export const differencesOf = (row: OfficialRow, values: Values, directory: Directory) =>
+export const listExportDifferences = (row: OfficialRow, values: ComparedValues, directory: UnitDirectory) =>
   comparedFields.flatMap((about) => {
-    const ours = oursOf(row, about)
+    const ours = readComparedRegisterValue(row, about)
     const theirs = values[about]
-    return theirs === undefined || agrees(about, ours, theirs, directory) ? [] : [{about, ours, theirs}]
+    return theirs === undefined || matchesExternalValue(about, ours, theirs, directory) ? [] : [{about, ours, theirs}]
   })

@@ -1,31 +1,31 @@
 // Formats differences between the register and a DPIS or SEIS export for display.
 import {type Reader, type Translate, translator} from '#core'
 import {readJson} from '#lib'
-import {type AtColumn, problemText} from '#services/imports'
+import {type ColumnProblem, formatColumnProblem} from '#services/imports'
 import {formatBaht, formatDay, isDay, type Lang} from '#thai'
 import type {TickRow} from '#web'
-import {levelName, officialPath} from '../official/official.ts'
-import {type Directory, directoryOn} from '../unit/unit-directory.ts'
-import type {Difference} from './tables.ts'
+import {formatPositionLevel, officialPath} from '../official/official.ts'
+import {type UnitDirectory, loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
+import type {ComparisonDifference} from './tables.ts'
 
-export type Locale = {directory: Directory; lang: Lang; t: Translate}
+export type LiaisonDisplayContext = {directory: UnitDirectory; lang: Lang; t: Translate}
 
-function valueText(about: string, value: string | null, {directory, lang}: Locale): string {
+function valueText(about: string, value: string | null, {directory, lang}: LiaisonDisplayContext): string {
   if (!value) return ''
   if (about === 'salary') return formatBaht(Number(value))
   if (about === 'unitId') return directory.get(value)?.label ?? ''
-  if (about === 'positionLevel') return levelName(...(value.split(' ') as [string, string])) ?? ''
+  if (about === 'positionLevel') return formatPositionLevel(...(value.split(' ') as [string, string])) ?? ''
   return isDay(value) ? formatDay(value, lang, 'short') : value
 }
 
-export const byWhom = (name: string | null, day: string | null, t: Translate): string =>
+export const formatLiaisonByline = (name: string | null, day: string | null, t: Translate): string =>
   name && day ? t('liaison.byWhom', {name, day}) : ''
 
 /**
  * Builds the table row of a difference: the field, the register's value and the export's value. For an unreadable
  * export row, shows its row number and problems.
  */
-export function differenceRow(row: Difference, locale: Locale): TickRow {
+export function differenceRow(row: ComparisonDifference, locale: LiaisonDisplayContext): TickRow {
   const {id, name, officialId, about, ours, theirs} = row
   const {directory, t} = locale
   const who = {
@@ -35,8 +35,8 @@ export function differenceRow(row: Difference, locale: Locale): TickRow {
     under: officialId === null && about === 'unread' ? null : (directory.get(row.unitId)?.label ?? null),
   }
   if (about === 'unread') {
-    const problems = readJson<AtColumn[]>(theirs ?? '[]')
-    return {...who, cells: [ours ?? '', problems.map((each) => problemText(each, t)).join(' / ')]}
+    const problems = readJson<ColumnProblem[]>(theirs ?? '[]')
+    return {...who, cells: [ours ?? '', problems.map((each) => formatColumnProblem(each, t)).join(' / ')]}
   }
   return {
     ...who,
@@ -45,9 +45,9 @@ export function differenceRow(row: Difference, locale: Locale): TickRow {
 }
 
 /** Describes a difference as pairs of label and value, in Thai. */
-export async function describeDifference(db: Reader, row: Difference): Promise<string[][]> {
+export async function describeDifference(db: Reader, row: ComparisonDifference): Promise<string[][]> {
   const t = translator('th')
-  const {cells} = differenceRow(row, {directory: await directoryOn(db), lang: 'th', t})
+  const {cells} = differenceRow(row, {directory: await loadUnitDirectoryOnDate(db), lang: 'th', t})
   const names = row.about === 'unread' ? ['row', 'problem'] : ['about', 'ours', 'theirs']
   return names.flatMap((name, at) => (cells[at] ? [[t(`comparison.field.${name}`), String(cells[at])]] : []))
 }

@@ -5,39 +5,39 @@ import {notFound} from '#lib'
 import {formatDay, fullName} from '#thai'
 import {
   type Ctx,
-  checkTicks,
+  validateRowSelection,
   formGroup,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  rowsBefore,
+  readPageOffset,
   type ShownForm,
   tickFields,
   tickPage,
-  ticksOf,
-  ticksShown,
+  toRowSelection,
+  tickPageSize,
   translatorFor,
 } from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {officialsByIds, orders} from '../order/order.store.ts'
-import {orderPath, statusAfter, writtenOrder} from '../order/order.ts'
-import {newPost} from '../order/paper/paper.text.ts'
-import {kindText, reinstatementsIn} from '../order/reinstatement.ts'
+import {orderPath, statusAfterOrderAction, formatOrderNumber} from '../order/order.ts'
+import {formatNewPosition} from '../order/paper/paper.text.ts'
+import {formatOrderKind, findReinstatementIds} from '../order/reinstatement.ts'
 import {renewalText} from '../order/renewal/renewal.ts'
 import type {OrderLineTable} from '../order/tables.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {countDifferences, differencesFor, systemsOf} from './comparison.store.ts'
-import {isCompared, oursOf} from './comparison.ts'
-import {keyDifferences, keyingOf, keyLines, keyOrders} from './difference.actions.ts'
-import {byWhom, differenceRow, type Locale} from './difference.page.ts'
-import {ordersKeyed, ordersToKey} from './keying.store.ts'
-import {keyingOfDifferences, keyingOfOrder, keyingPath, liaisonCrumb, sectionPlace} from './liaison.ts'
+import {countDifferences, selectDifferences, selectComparisonSystems} from './comparison.store.ts'
+import {isComparedField, readComparedRegisterValue} from './comparison.ts'
+import {toggleDifferencesEntered, listOrderLinesForExternalEntry, toggleOrderLinesEntered, markOrdersEntered} from './difference.actions.ts'
+import {formatLiaisonByline, differenceRow, type LiaisonDisplayContext} from './difference.page.ts'
+import {selectExternallyEnteredOrders, listOrdersForExternalEntry} from './keying.store.ts'
+import {differencesExternalEntryPath, orderExternalEntryPath, externalEntryPath, liaisonCrumb, liaisonSectionHeader} from './liaison.ts'
 
 const views = ['toKey', 'keyed'] as const
 type View = (typeof views)[number]
-const viewOf = (ctx: Ctx): View => (queryOf(ctx).view === 'keyed' ? 'keyed' : 'toKey')
+const viewOf = (ctx: Ctx): View => (parseQueryParams(ctx).view === 'keyed' ? 'keyed' : 'toKey')
 
-export function keyingRoutes(router: Routes, deps: Deps): void {
+export function externalEntryRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<View>(router, deps, {messages: 'liaison.keying'})
   const list = <S extends Subject>(path: string, action: Action<S>, subject: S) => ({
     path,
@@ -47,24 +47,24 @@ export function keyingRoutes(router: Routes, deps: Deps): void {
     },
     fields: tickFields,
     view: 'ticks',
-    check: checkTicks,
+    check: validateRowSelection,
     redirect: (_: unknown, view: View, ctx: Ctx) => `${path.replace(':id', String(ctx.params.id))}?view=${view}`,
     flash: (count: unknown, view: View) => ({key: `liaison.keying.said.${view}`, values: {count: Number(count)}}),
   })
   form('orders', {
-    ...list(keyingPath, 'draft', 'Order'),
+    ...list(externalEntryPath, 'draft', 'Order'),
     model: (_, shown, ctx) => ordersPage(ctx, deps, shown),
-    run: (tx, _, input) => keyOrders(tx, ticksOf(input)),
+    run: (tx, _, input) => markOrdersEntered(tx, toRowSelection(input)),
   })
   form('lines', {
-    ...list(keyingOfOrder(':id'), 'draft', 'Order'),
+    ...list(orderExternalEntryPath(':id'), 'draft', 'Order'),
     model: (_, shown, ctx) => linesPage(ctx, deps, shown),
-    run: (tx, view, input, {param}) => keyLines(tx, param('id'), view, ticksOf(input)),
+    run: (tx, view, input, {param}) => toggleOrderLinesEntered(tx, param('id'), view, toRowSelection(input)),
   })
   form('differences', {
-    ...list(keyingOfDifferences, 'edit', 'Comparison'),
+    ...list(differencesExternalEntryPath, 'edit', 'Comparison'),
     model: (_, shown, ctx) => differencesPage(ctx, deps, shown),
-    run: (tx, view, input) => keyDifferences(tx, view, ticksOf(input)),
+    run: (tx, view, input) => toggleDifferencesEntered(tx, view, toRowSelection(input)),
   })
 }
 
@@ -84,7 +84,7 @@ function listPlace(ctx: Ctx, path: string, total: number, t: Translate) {
 }
 
 function inSection(ctx: Ctx, path: string, total: number, t: Translate) {
-  const {tabs, tabsLabel, ...section} = sectionPlace(ctx.state.caller.ability, path, t)
+  const {tabs, tabsLabel, ...section} = liaisonSectionHeader(ctx.state.caller.ability, path, t)
   const place = listPlace(ctx, path, total, t)
   return {...section, ...place, tabs: [{label: tabsLabel, tabs}, ...place.tabs]}
 }
@@ -92,28 +92,28 @@ function inSection(ctx: Ctx, path: string, total: number, t: Translate) {
 async function ordersPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
-  const before = rowsBefore(ctx)
+  const before = readPageOffset(ctx)
   const view = viewOf(ctx)
-  const open = view === 'toKey' ? await ordersToKey(deps.db, ability) : null
+  const open = view === 'toKey' ? await listOrdersForExternalEntry(deps.db, ability) : null
   const rows =
-    open?.slice(before, before + ticksShown + 1) ??
-    (await ordersKeyed(deps.db, ability)
-      .limit(ticksShown + 1)
+    open?.slice(before, before + tickPageSize + 1) ??
+    (await selectExternallyEnteredOrders(deps.db, ability)
+      .limit(tickPageSize + 1)
       .offset(before)
       .execute())
   const place = {
-    ...inSection(ctx, keyingPath, open?.length ?? 0, t),
+    ...inSection(ctx, externalEntryPath, open?.length ?? 0, t),
     lead: t('liaison.keying.ordersLead'),
     heads: ['order.one', 'liaison.keying.kind', 'liaison.keying.effectiveOn'],
   }
-  const reinstatements = await reinstatementsIn(deps.db, rows)
+  const reinstatements = await findReinstatementIds(deps.db, rows)
   const items = rows.map((order) => ({
     id: order.id,
     name: order.subject,
-    href: `${keyingOfOrder(order.id)}?view=${view}`,
-    under: `${order.issuer} ${writtenOrder(order) ?? ''}`,
+    href: `${orderExternalEntryPath(order.id)}?view=${view}`,
+    under: `${order.issuer} ${formatOrderNumber(order) ?? ''}`,
     cells: [
-      kindText(order.kind, reinstatements.has(order.id), t) +
+      formatOrderKind(order.kind, reinstatements.has(order.id), t) +
         (order.state === 'cancelled' ? ` · ${t('order.state.cancelled')}` : ''),
       formatDay(order.effectiveOn, ctx.state.lang, 'short'),
     ],
@@ -121,9 +121,9 @@ async function ordersPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   return tickPage(place, items, before, shown, t)
 }
 
-const lineText = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: boolean, {directory, t}: Locale) =>
+const lineText = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: boolean, {directory, t}: LiaisonDisplayContext) =>
   [
-    newPost(line, row ?? {}),
+    formatNewPosition(line, row ?? {}),
     line.toPositionNumber && t('order.changeOf.post', {number: line.toPositionNumber}),
     directory.get(line.toUnitId ?? '')?.label,
     line.toDepartment,
@@ -131,7 +131,7 @@ const lineText = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: b
     renewalText(line, t),
     line.toSalary !== null && (seesPay ? t('order.changeOf.salary', {salary: line.toSalary}) : t('order.hiddenSalary')),
     line.untilOn && t('order.changeOf.until', {day: line.untilOn}),
-    statusAfter[line.action],
+    statusAfterOrderAction[line.action],
   ]
     .filter(Boolean)
     .join(' · ')
@@ -139,24 +139,24 @@ const lineText = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: b
 async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
-  const before = rowsBefore(ctx)
+  const before = readPageOffset(ctx)
   const view = viewOf(ctx)
   const order = await orders.one(deps.db, ability, String(ctx.params.id))
   if (!order || !can(ability, 'draft', 'Order', order)) throw notFound()
-  const all = (await keyingOf(deps.db, order))[view]
-  const rows = all.slice(before, before + ticksShown + 1)
+  const all = (await listOrderLinesForExternalEntry(deps.db, order))[view]
+  const rows = all.slice(before, before + tickPageSize + 1)
   const people = await officialsByIds(
     deps.db,
     rows.map(({officialId}) => officialId),
   )
   const locale = {directory: await unitDirectory(deps.db), lang: ctx.state.lang, t}
-  const number = writtenOrder(order) ?? ''
+  const number = formatOrderNumber(order) ?? ''
   const {issuer, subject, effectiveOn} = order
   const place = {
-    ...listPlace(ctx, keyingOfOrder(order.id), all.length, t),
+    ...listPlace(ctx, orderExternalEntryPath(order.id), all.length, t),
     title: t('liaison.keying.title', {number}),
     crumbs: [
-      {...liaisonCrumb(t), href: keyingPath},
+      {...liaisonCrumb(t), href: externalEntryPath},
       {label: subject, href: orderPath(order.id)},
       {label: t('comparison.state.toKey'), href: null},
     ],
@@ -168,18 +168,18 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
       ...(view === 'keyed' ? ['comparison.field.by'] : []),
     ],
   }
-  const reinstatements = await reinstatementsIn(deps.db, [order])
+  const reinstatements = await findReinstatementIds(deps.db, [order])
   const items = rows.map(({id, officialId, line, tick}) => {
     const row = people.get(officialId)
     const isSeen = row !== undefined && can(ability, 'read', 'Official', row, 'salary')
-    const by = byWhom(tick?.keyedByName ?? null, tick?.keyedOn ?? null, t)
+    const by = formatLiaisonByline(tick?.keyedByName ?? null, tick?.keyedOn ?? null, t)
     return {
       id,
       name: row ? fullName(row) : '',
       href: isSeen ? officialPath(officialId) : null,
       under: tick?.stale ? t('liaison.keying.stale', {by}) : null,
       cells: [
-        line ? kindText(line.action, reinstatements.has(line.id), t) : t('order.kind.cancel'),
+        line ? formatOrderKind(line.action, reinstatements.has(line.id), t) : t('order.kind.cancel'),
         line ? lineText(line, row, isSeen, locale) : t('liaison.keying.takeOut'),
         ...(view === 'keyed' ? [by] : []),
       ],
@@ -191,10 +191,10 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
 async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
-  const before = rowsBefore(ctx)
+  const before = readPageOffset(ctx)
   const state = viewOf(ctx)
-  const rows = await differencesFor(deps.db, ability, {state})
-    .limit(ticksShown + 1)
+  const rows = await selectDifferences(deps.db, ability, {state})
+    .limit(tickPageSize + 1)
     .offset(before)
     .execute()
   const total = (await countDifferences(deps.db, ability, {state})).reduce((sum, {count}) => sum + count, 0)
@@ -202,13 +202,13 @@ async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
     deps.db,
     rows.flatMap(({officialId}) => officialId ?? []),
   )
-  const systems = await systemsOf(
+  const systems = await selectComparisonSystems(
     deps.db,
     rows.map(({comparisonId}) => comparisonId),
   )
   const locale = {directory: await unitDirectory(deps.db), lang: ctx.state.lang, t}
   const place = {
-    ...inSection(ctx, keyingOfDifferences, total, t),
+    ...inSection(ctx, differencesExternalEntryPath, total, t),
     lead: t('liaison.keying.differencesLead'),
     heads: ['name', 'about', 'ours', 'theirs', 'system', 'by'].map((each) => `comparison.field.${each}`),
   }
@@ -217,10 +217,10 @@ async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
     // Show the personnel file's current value for entry, rather than the value at the time of the comparison.
     const isNow = state === 'toKey' && file !== undefined && can(ability, 'export', 'Official', file)
     const {cells, ...who} = differenceRow(
-      isNow && isCompared(row.about) ? {...row, ours: oursOf(file, row.about)} : row,
+      isNow && isComparedField(row.about) ? {...row, ours: readComparedRegisterValue(file, row.about)} : row,
       locale,
     )
-    return {...who, cells: [...cells, systems.get(row.comparisonId) ?? '', byWhom(row.settledByName, row.settledOn, t)]}
+    return {...who, cells: [...cells, systems.get(row.comparisonId) ?? '', formatLiaisonByline(row.settledByName, row.settledOn, t)]}
   })
   return tickPage(place, items, before, shown, t)
 }

@@ -3,7 +3,7 @@
 
 import {sql} from 'kysely'
 import {type Ability, cached, can, inBatches, type Reader, visible, type Writer} from '#core'
-import {givesPower, orderActions} from '../order/order.ts'
+import {grantsMandate, orderActions} from '../order/order.ts'
 import type {} from './tables.ts'
 
 const editable = (ability: Ability) => visible(ability, 'draft', 'Order', 'personnelOrder')
@@ -12,7 +12,7 @@ const countOf = (table: 'personnelOrderLine' | 'keyedLine') =>
   sql<number>`(select count(*) from ${sql.table(table)} as counted where counted.order_id = personnel_order.id)`
 
 /** Builds the query for orders that have entries still to be entered or updated in DPIS or SEIS. */
-const waiting = (db: Reader) =>
+const selectPendingOrders = (db: Reader) =>
   db.selectFrom('personnelOrder').where(({or, and, eb, exists, selectFrom}) =>
     or([
       and([
@@ -24,7 +24,7 @@ const waiting = (db: Reader) =>
             .leftJoin('keyedLine', 'keyedLine.id', 'line.id')
             .select('line.id')
             .whereRef('line.orderId', '=', 'personnelOrder.id')
-            .where('line.action', 'not in', orderActions.filter(givesPower))
+            .where('line.action', 'not in', orderActions.filter(grantsMandate))
             .where('keyedLine.id', 'is', null),
         ),
       ]),
@@ -32,20 +32,20 @@ const waiting = (db: Reader) =>
     ]),
   )
 
-export const ordersToKey = (db: Reader, ability: Ability) =>
-  waiting(db).where(editable(ability)).selectAll().orderBy('effectiveOn').orderBy('id').execute()
+export const listOrdersForExternalEntry = (db: Reader, ability: Ability) =>
+  selectPendingOrders(db).where(editable(ability)).selectAll().orderBy('effectiveOn').orderBy('id').execute()
 
 /**
  * All orders that await entry in DPIS or SEIS. Cached, because the query counts the entries of every order ever
  * applied.
  */
-const allWaiting = cached((db: Reader) => waiting(db).selectAll().execute())
+const cachedPendingOrders = cached((db: Reader) => selectPendingOrders(db).selectAll().execute())
 
 /** Lists the orders that the user must still enter in DPIS or SEIS, unsorted, from a cache that all users share. */
-export const cachedOrdersToKey = async (db: Reader, ability: Ability) =>
-  (await allWaiting(db)).filter((order) => can(ability, 'draft', 'Order', order))
+export const cachedOrdersForExternalEntry = async (db: Reader, ability: Ability) =>
+  (await cachedPendingOrders(db)).filter((order) => can(ability, 'draft', 'Order', order))
 
-export const ordersKeyed = (db: Reader, ability: Ability) =>
+export const selectExternallyEnteredOrders = (db: Reader, ability: Ability) =>
   db
     .selectFrom('personnelOrder')
     .where(editable(ability))
@@ -54,15 +54,15 @@ export const ordersKeyed = (db: Reader, ability: Ability) =>
     .orderBy('effectiveOn', 'desc')
     .orderBy('id')
 
-export const keyedLinesOf = (db: Reader, orderId: string) =>
+export const selectExternalEntryMarks = (db: Reader, orderId: string) =>
   db.selectFrom('keyedLine').selectAll().where('orderId', '=', orderId).execute()
 
-export const dropKeyed = (db: Writer, ids: string[]) =>
+export const deleteExternalEntryMarks = (db: Writer, ids: string[]) =>
   inBatches(ids, (batch) => db.deleteFrom('keyedLine').where('id', 'in', batch).execute())
 
 /**
  * Marks order entries that were already entered in DPIS or SEIS as outdated, so that they are listed again after a
  * correction or cancellation.
  */
-export const keyAnew = (db: Writer, lineIds: string[]) =>
+export const markExternalEntriesStale = (db: Writer, lineIds: string[]) =>
   inBatches(lineIds, (batch) => db.updateTable('keyedLine').set({stale: 1}).where('id', 'in', batch).execute())

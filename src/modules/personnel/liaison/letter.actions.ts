@@ -1,18 +1,18 @@
-import type {Reader, Reasoned, Tx} from '#core'
+import type {Reader, ReasonOnlyInput, Tx} from '#core'
 import {forbidden, invalid} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
-import {attachAll, filesOfRecords, removeFile} from '#services/files'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {attachUploads, filesOfRecords, removeFile} from '#services/files'
 import {type Day, numberKey} from '#thai'
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {problemAt} from '#web/fields'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {editableUnits} from '../workbook/office.ts'
-import {letters} from './liaison.ts'
-import type {Letter} from './tables.ts'
+import {commissionLetters} from './liaison.ts'
+import type {CommissionLetter} from './tables.ts'
 
-const files = field.files({accept: acceptedFiles()})
+const files = field.files({accept: buildAcceptAttribute()})
 
-export const letterFields = {
+export const commissionLetterFields = {
   number: field.text(100, {width: 'medium', help: true}),
   title: field.text(240),
   datedOn: field.actDay(),
@@ -20,21 +20,21 @@ export const letterFields = {
   files,
 }
 
-export const answerFields = {
+export const commissionAnswerFields = {
   answeredOn: field.actDay(),
   answerer: field.text(200),
   answer: field.textarea(2000, {help: true}),
   files,
 }
 
-const wrong = (is: boolean, field: string, why: string) =>
+const problemIf = (is: boolean, field: string, why: string) =>
   is ? [problemAt(field, `commissionLetter.problem.${why}`)] : []
 
 const isAfter = (day?: Day | null, other?: Day | null): boolean => Boolean(day && other && day > other)
 
-type Writer = Pick<Tx, 'ability' | 'actor' | 'today'> & {db: Reader}
+type UserContext = Pick<Tx, 'ability' | 'actor' | 'today'> & {db: Reader}
 
-async function provinceOf({db, actor}: Writer, row: Letter | null): Promise<string> {
+async function provinceOf({db, actor}: UserContext, row: CommissionLetter | null): Promise<string> {
   const [unitId] = editableUnits(actor)
   if (!unitId) throw forbidden()
   return row?.unitId ?? provinceOfUnit(db, unitId)
@@ -44,25 +44,25 @@ async function provinceOf({db, actor}: Writer, row: Letter | null): Promise<stri
  * Validates the dates of a Civil Service Commission letter and checks that it is not a duplicate. `row` is null for a
  * new letter.
  */
-export async function checkLetter(writer: Writer, row: Letter | null, input: Partial<Input<typeof letterFields>>) {
+export async function validateCommissionLetter(writer: UserContext, row: CommissionLetter | null, input: Partial<Input<typeof commissionLetterFields>>) {
   const {number = '', datedOn, dueOn} = input
-  const others = await letters
+  const others = await commissionLetters
     .all(writer.db, writer.ability)
     .where('unitId', '=', await provinceOf(writer, row))
     .where('id', '!=', row?.id ?? '')
     .execute()
-  const isThere = others.some((it) => it.datedOn === datedOn && numberKey(it.number) === numberKey(number))
+  const isDuplicate = others.some((it) => it.datedOn === datedOn && numberKey(it.number) === numberKey(number))
   return [
-    ...wrong(isThere, 'number', 'there'),
-    ...wrong(isAfter(datedOn, writer.today), 'datedOn', 'notYet'),
-    ...wrong(isAfter(datedOn, row?.answeredOn), 'datedOn', 'afterAnswer'),
-    ...wrong(isAfter(datedOn, dueOn), 'dueOn', 'beforeLetter'),
+    ...problemIf(isDuplicate, 'number', 'there'),
+    ...problemIf(isAfter(datedOn, writer.today), 'datedOn', 'notYet'),
+    ...problemIf(isAfter(datedOn, row?.answeredOn), 'datedOn', 'afterAnswer'),
+    ...problemIf(isAfter(datedOn, dueOn), 'dueOn', 'beforeLetter'),
   ]
 }
 
-export const checkAnswer = ({datedOn}: Letter, answeredOn: Day | undefined, today: Day) => [
-  ...wrong(isAfter(answeredOn, today), 'answeredOn', 'notYet'),
-  ...wrong(isAfter(datedOn, answeredOn), 'answeredOn', 'beforeLetter'),
+export const validateCommissionAnswer = ({datedOn}: CommissionLetter, answeredOn: Day | undefined, today: Day) => [
+  ...problemIf(isAfter(answeredOn, today), 'answeredOn', 'notYet'),
+  ...problemIf(isAfter(datedOn, answeredOn), 'answeredOn', 'beforeLetter'),
 ]
 
 /**
@@ -73,34 +73,34 @@ export const checkAnswer = ({datedOn}: Letter, answeredOn: Day | undefined, toda
 export async function saveCommissionLetter(
   tx: Tx,
   id: string | null,
-  {files, version, ...input}: Versioned<typeof letterFields>,
+  {files, version, ...input}: VersionedInput<typeof commissionLetterFields>,
 ): Promise<string> {
-  const row = id === null ? null : await letters.lockForUpdate(tx, id, 'edit', version)
+  const row = id === null ? null : await commissionLetters.lockForUpdate(tx, id, 'edit', version)
   const unitId = await provinceOf(tx, row)
   // The lock makes the duplicate check reliable when two users enter the same letter at once.
   await lockProvince(tx.db, unitId)
-  const problems = await checkLetter(tx, row, input)
+  const problems = await validateCommissionLetter(tx, row, input)
   if (problems.length > 0) throw invalid(problems)
-  if (row) await letters.change(tx, row, input)
-  const subjectId = row?.id ?? (await letters.add(tx, 'edit', {...input, unitId}))
-  await attachAll(tx, files, {subject: 'CommissionLetter', subjectId, unitId})
+  if (row) await commissionLetters.change(tx, row, input)
+  const subjectId = row?.id ?? (await commissionLetters.add(tx, 'edit', {...input, unitId}))
+  await attachUploads(tx, files, {subject: 'CommissionLetter', subjectId, unitId})
   return subjectId
 }
 
 /** Records the answer, or corrects what was recorded of it. @throws Refusal not-found, forbidden, conflict */
-export async function answerLetter(tx: Tx, id: string, {files, version, ...input}: Versioned<typeof answerFields>) {
-  const row = await letters.lockForUpdate(tx, id, 'edit', version)
-  await letters.change(tx, row, input, 'answered')
-  await attachAll(tx, files, {subject: 'CommissionLetter', subjectId: id, unitId: row.unitId})
+export async function answerCommissionLetter(tx: Tx, id: string, {files, version, ...input}: VersionedInput<typeof commissionAnswerFields>) {
+  const row = await commissionLetters.lockForUpdate(tx, id, 'edit', version)
+  await commissionLetters.change(tx, row, input, 'answered')
+  await attachUploads(tx, files, {subject: 'CommissionLetter', subjectId: id, unitId: row.unitId})
 }
 
 /** Withdraws the recorded answer to a letter or, if there is no answer, deletes the letter with its attachments. */
-export const letterWithdrawal = letters.withdrawal({
+export const commissionLetterWithdrawal = commissionLetters.withdrawal({
   action: 'edit',
-  async apply(tx, row, {reason}: Reasoned) {
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
     if (row.answeredOn)
-      return letters.change(tx, row, {answeredOn: null, answerer: null, answer: null}, 'changed', {reason})
+      return commissionLetters.change(tx, row, {answeredOn: null, answerer: null, answer: null}, 'changed', {reason})
     for (const file of await filesOfRecords(tx.db, 'CommissionLetter', [row.id])) await removeFile(tx, file.id, reason)
-    await letters.remove(tx, row, 'removed', {reason})
+    await commissionLetters.remove(tx, row, 'removed', {reason})
   },
 })

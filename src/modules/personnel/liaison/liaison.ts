@@ -9,18 +9,18 @@ import type {} from './tables.ts'
 export const liaisonPath = '/personnel/liaison'
 export const comparisonsPath = `${liaisonPath}/comparisons`
 export const comparisonPath = (id: string): string => `${comparisonsPath}/${id}`
-export const keyingPath = `${liaisonPath}/keying`
-export const keyingOfOrder = (id: string): string => `${keyingPath}/orders/${id}`
-export const keyingOfDifferences = `${keyingPath}/differences`
-export const lettersPath = `${liaisonPath}/letters`
-export const letterPath = (id: string): string => `${lettersPath}/${id}`
+export const externalEntryPath = `${liaisonPath}/keying`
+export const orderExternalEntryPath = (id: string): string => `${externalEntryPath}/orders/${id}`
+export const differencesExternalEntryPath = `${externalEntryPath}/differences`
+export const commissionLettersPath = `${liaisonPath}/letters`
+export const commissionLetterPath = (id: string): string => `${commissionLettersPath}/${id}`
 
-export const systems = ['DPIS', 'SEIS'] as const
+export const externalPersonnelSystems = ['DPIS', 'SEIS'] as const
 /**
  * The staff that an export is expected to contain: those of the offices and staff categories that appear in it, or
  * everyone whose file the uploading user maintains.
  */
-export const coverings = ['named', 'all'] as const
+export const comparisonScopes = ['named', 'all'] as const
 
 /**
  * Registrars may compare the personnel files that they maintain. The province's HR staff handle the Commission's
@@ -41,18 +41,18 @@ export const comparisons = entity('comparison', {
   page: {label: 'comparison.one', messages: 'comparison', href: comparisonPath},
 })
 
-export const letters = entity('commissionLetter', {
+export const commissionLetters = entity('commissionLetter', {
   subject: 'CommissionLetter',
   event: 'personnel.commissionLetter',
   name: 'title',
-  page: {label: 'commissionLetter.one', messages: 'commissionLetter', href: letterPath},
+  page: {label: 'commissionLetter.one', messages: 'commissionLetter', href: commissionLetterPath},
 })
 
 const sections: {label: string; href: string; subject: Subject; action?: Action}[] = [
   {label: 'comparison.many', href: comparisonsPath, subject: 'Comparison'},
-  {label: 'liaison.keying.orders', href: keyingPath, subject: 'Order', action: 'draft'},
-  {label: 'liaison.keying.differences', href: keyingOfDifferences, subject: 'Comparison'},
-  {label: 'commissionLetter.many', href: lettersPath, subject: 'CommissionLetter'},
+  {label: 'liaison.keying.orders', href: externalEntryPath, subject: 'Order', action: 'draft'},
+  {label: 'liaison.keying.differences', href: differencesExternalEntryPath, subject: 'Comparison'},
+  {label: 'commissionLetter.many', href: commissionLettersPath, subject: 'CommissionLetter'},
 ]
 
 /**
@@ -61,16 +61,16 @@ const sections: {label: string; href: string; subject: Subject; action?: Action}
  */
 const courses = {label: 'liaison.courses', href: '/duties/development'}
 
-export const sectionsFor = (ability: Ability) =>
+export const listLiaisonSections = (ability: Ability) =>
   sections.filter(({action = 'read', subject}) => canSome(ability, action, subject))
 
 export const liaisonCrumb = (t: Translate) => ({label: t('liaison.title'), href: liaisonPath})
 
 /** Builds the page heading and tabs shared by the main pages of the liaison sections. */
-export const sectionPlace = (ability: Ability, path: string, t: Translate) => ({
+export const liaisonSectionHeader = (ability: Ability, path: string, t: Translate) => ({
   ...pageHead(t('liaison.title')),
   tabsLabel: t('liaison.title'),
-  tabs: [...sectionsFor(ability), ...(canSome(ability, 'read', 'Course') ? [courses] : [])].map(({label, href}) => ({
+  tabs: [...listLiaisonSections(ability), ...(canSome(ability, 'read', 'Course') ? [courses] : [])].map(({label, href}) => ({
     label: t(label),
     href,
     current: href === path,

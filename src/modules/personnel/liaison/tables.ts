@@ -3,9 +3,9 @@ import type {Day} from '#thai'
 declare module '#core' {
   interface Database {
     comparison: Comparison
-    difference: Difference
-    keyedLine: KeyedLine
-    commissionLetter: Letter
+    difference: ComparisonDifference
+    keyedLine: ExternalEntryMark
+    commissionLetter: CommissionLetter
   }
 }
 
@@ -25,12 +25,12 @@ type Comparison = Recorded & {
 }
 
 /**
- * A difference between the register (`ours`) and an export (`theirs`). `about` is a field name, `onlyHere` (only in the
+ * A difference between the register (`ours`) and an export (`theirs`). `about` is a field name, `listMissingFromExport` (only in the
  * register), `onlyThere` (only in the export, with the row encrypted in `personSealed`) or `unread` (unreadable, with
  * the problems in `theirs`). An `open` difference becomes `corrected` if the export was right; otherwise it becomes
  * `toKey`, and `keyed` once entered in the other system.
  */
-export type Difference = {
+export type ComparisonDifference = {
   id: string
   comparisonId: string
   place: number
@@ -50,7 +50,7 @@ export type Difference = {
  * Marks the order entry `id` as entered in DPIS or SEIS. `stale` is 1 if the entry was corrected or cancelled
  * afterwards.
  */
-export type KeyedLine = {
+export type ExternalEntryMark = {
   id: string
   orderId: string
   officialId: string
@@ -59,7 +59,7 @@ export type KeyedLine = {
   keyedByName: string
 }
 
-export type Letter = Recorded & {
+export type CommissionLetter = Recorded & {
   number: string
   title: string
   datedOn: Day

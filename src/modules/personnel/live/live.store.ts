@@ -1,10 +1,10 @@
 // Queries for province-wide staff statistics. They do not check permissions.
 import type {Reader} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {addDays, type Day, fiscalYearStart} from '#thai'
-import {timelines} from '../departure/departure.store.ts'
-import {isOutOn} from '../departure/departure.ts'
-import {standingOn} from '../official/moment/moment.store.ts'
+import {loadServiceTimelines} from '../departure/departure.store.ts'
+import {isOutOfServiceOn} from '../departure/departure.ts'
+import {applyPostingsOnDate} from '../official/moment/moment.store.ts'
 import {leftService} from '../official/official-status.ts'
 import type {OrderAction} from '../order/order.ts'
 
@@ -18,7 +18,7 @@ async function readService(db: Reader, provinceId: string) {
     .select(['id', 'enteredOn', 'status', 'unitId', 'personnelType', 'positionType', 'positionId', 'retiresOn'])
     .where('unitId', 'in', unitsOf(db, provinceId))
     .execute()
-  const timelineFor = await timelines(db, idsOf(rows), 'expected')
+  const timelineFor = await loadServiceTimelines(db, pluckIds(rows), 'expected')
   return rows.flatMap((row) => {
     const timeline = timelineFor(row.id)
     if (timeline.statuses.length === 0 && row.status === leftService) return []
@@ -26,20 +26,20 @@ async function readService(db: Reader, provinceId: string) {
     return {
       ...row,
       changeDays: [...days].filter((day) => day !== null),
-      servesOn: (day: Day) => row.enteredOn <= day && !isOutOn(timeline, day),
+      servesOn: (day: Day) => row.enteredOn <= day && !isOutOfServiceOn(timeline, day),
     }
   })
 }
 
 /** Lists the staff in service on a date, with their position and unit as of that date. */
-export async function staffOn(db: Reader, provinceId: string, day: Day, today: Day) {
+export async function listProvinceStaffOnDate(db: Reader, provinceId: string, day: Day, today: Day) {
   const staff = (await readService(db, provinceId)).filter(({servesOn}) => servesOn(day))
-  return day < today ? standingOn(db, staff, day) : staff
+  return day < today ? applyPostingsOnDate(db, staff, day) : staff
 }
 
 /** Reads today's posts. A post is held only by a member of staff, so a retiree's post is vacant even without an order. */
-export async function readPosts(db: Reader, provinceId: string, today: Day) {
-  const staff = await staffOn(db, provinceId, today, today)
+export async function listPositionOccupancy(db: Reader, provinceId: string, today: Day) {
+  const staff = await listProvinceStaffOnDate(db, provinceId, today, today)
   const heldIds = new Set(staff.map(({positionId}) => positionId))
   const posts = await db
     .selectFrom('position')
@@ -63,10 +63,10 @@ const selectOrderLines = (db: Reader, provinceId: string, from: Day) =>
  * The causes of joining that the staff balance lists by name. All other causes of joining or leaving are combined,
  * because a small count of dismissals or failed probations would identify a person.
  */
-export const namedEntries: OrderAction[] = ['instate', 'move-in']
-export const namedDepartures: OrderAction[] = ['retire', 'resign', 'move-out']
+export const reportedEntryCauses: OrderAction[] = ['instate', 'move-in']
+export const reportedDepartureCauses: OrderAction[] = ['retire', 'resign', 'move-out']
 
-export type Movement = {id: string; personnelType: string; action: OrderAction | null}
+export type StaffMovement = {id: string; personnelType: string; action: OrderAction | null}
 export type StaffBalance = Awaited<ReturnType<typeof readStaffBalance>>
 
 /**
@@ -79,26 +79,26 @@ export async function readStaffBalance(db: Reader, provinceId: string, fiscalYea
   const lines = await selectOrderLines(db, provinceId, from)
     .select(['line.officialId', 'line.action', 'personnelOrder.effectiveOn'])
     .where('personnelOrder.state', 'in', ['applied', 'in-force'])
-    .where('line.action', 'in', [...namedEntries, ...namedDepartures])
+    .where('line.action', 'in', [...reportedEntryCauses, ...reportedDepartureCauses])
     .execute()
   const linesByOfficial = Map.groupBy(lines, ({officialId}) => officialId)
   const findAction = (id: string, day: Day, actions: OrderAction[]) =>
     linesByOfficial.get(id)?.find(({action, effectiveOn}) => effectiveOn === day && actions.includes(action))?.action ??
     null
   const isInPeriod = (day: Day) => from <= day && day <= lastDay
-  const entries: Movement[] = []
-  const departures: Movement[] = []
+  const entries: StaffMovement[] = []
+  const departures: StaffMovement[] = []
   for (const {id, personnelType, enteredOn, retiresOn, changeDays, servesOn} of people)
     for (const day of changeDays) {
       const dayBefore = addDays(day, -1)
       if (isInPeriod(day) && servesOn(day) && !servesOn(dayBefore))
-        entries.push({id, personnelType, action: findAction(id, day, namedEntries)})
+        entries.push({id, personnelType, action: findAction(id, day, reportedEntryCauses)})
       if (isInPeriod(dayBefore) && servesOn(dayBefore) && !servesOn(day)) {
         const hasReachedAge = retiresOn && enteredOn < retiresOn && retiresOn <= day
         departures.push({
           id,
           personnelType,
-          action: findAction(id, day, namedDepartures) ?? (hasReachedAge ? 'retire' : null),
+          action: findAction(id, day, reportedDepartureCauses) ?? (hasReachedAge ? 'retire' : null),
         })
       }
     }
@@ -111,7 +111,7 @@ export async function readStaffBalance(db: Reader, provinceId: string, fiscalYea
 }
 
 /** Counts, for each order action, the people whose order took effect in a fiscal year. */
-export async function countOrderedPeople(db: Reader, provinceId: string, fiscalYear: number) {
+export async function countPeopleByOrderAction(db: Reader, provinceId: string, fiscalYear: number) {
   const rows = await selectOrderLines(db, provinceId, fiscalYearStart(fiscalYear))
     .select(['line.action', ({fn}) => fn.count<number>('line.officialId').distinct().as('count')])
     .where('personnelOrder.state', '=', 'applied')

@@ -1,27 +1,27 @@
 // Pages generated from current records: the province's organisational structure, its HR plan and its HR report.
-import type {Block, LivePage, LivePageRequest} from '#services/live-pages'
+import type {LivePageBlock, LivePage, LivePageRequest} from '#services/live-pages'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart, formatNumber} from '#thai'
 import {personnelTypes} from '../official/official.ts'
 import type {OrderAction} from '../order/order.ts'
-import {yearOfLeaving} from '../retirement/retirement-filter.ts'
+import {retirementFiscalYear} from '../retirement/retirement-filter.ts'
 import {isGroup} from '../unit/unit.ts'
-import {directoryOn} from '../unit/unit-directory.ts'
-import {countOrderedPeople, readPosts, readStaffBalance, staffOn} from './live.store.ts'
-import {drawStaffBalance} from './staff-balance.ts'
+import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
+import {countPeopleByOrderAction, listPositionOccupancy, readStaffBalance, listProvinceStaffOnDate} from './live.store.ts'
+import {buildStaffBalanceBlocks} from './staff-balance.ts'
 
-const dayOf = ({fiscalYear, on}: LivePageRequest): Day =>
+const reportDate = ({fiscalYear, on}: LivePageRequest): Day =>
   fiscalYearEnd(fiscalYear) < on ? fiscalYearEnd(fiscalYear) : on
 
-const byType = (staff: {personnelType: string}[]): string[] =>
+const countByStaffCategory = (staff: {personnelType: string}[]): string[] =>
   [...personnelTypes.map((type) => staff.filter(({personnelType}) => personnelType === type).length), staff.length].map(
     formatNumber,
   )
 
-export const structure: LivePage = async (context) => {
+export const provinceStructurePage: LivePage = async (context) => {
   const {db, provinceId, on, t} = context
-  const day = dayOf(context)
-  const directory = await directoryOn(db, day)
-  const staff = await staffOn(db, provinceId, day, on)
+  const day = reportDate(context)
+  const directory = await loadUnitDirectoryOnDate(db, day)
+  const staff = await listProvinceStaffOnDate(db, provinceId, day, on)
   const units = [...directory.values()].filter((unit) => unit.provinceId === provinceId)
   const ofOffice = Map.groupBy(staff, ({unitId}) => directory.get(unitId)?.officeId)
   const offices = units.filter((unit) => !isGroup(unit) && (unit.id !== provinceId || ofOffice.has(unit.id)))
@@ -30,7 +30,7 @@ export const structure: LivePage = async (context) => {
   const groups = units.filter((unit) => isGroup(unit) && above(unit.officeId)?.kind === 'provincial-office')
   const under = (id: string | null) =>
     id === provinceId ? t('yearTold.structure.governor') : (above(id)?.name ?? t('yearTold.structure.governor'))
-  const ofGroups: Block = {
+  const ofGroups: LivePageBlock = {
     heading: t('yearTold.structure.groups'),
     table: {
       head: [t('yearTold.structure.group'), t('yearTold.structure.under')],
@@ -51,8 +51,8 @@ export const structure: LivePage = async (context) => {
       table: {
         head: [t('yearTold.structure.office'), ...personnelTypes, t('yearTold.sum')],
         rows: [
-          ...offices.map(({id, name}) => [name, ...byType(ofOffice.get(id) ?? [])]),
-          [t('yearTold.sum'), ...byType(staff)],
+          ...offices.map(({id, name}) => [name, ...countByStaffCategory(ofOffice.get(id) ?? [])]),
+          [t('yearTold.sum'), ...countByStaffCategory(staff)],
         ],
       },
     },
@@ -63,14 +63,14 @@ export const structure: LivePage = async (context) => {
  * Builds the HR plan's sections on probation and appraisal criteria, using the rule parameters in force, including any
  * that the office has set.
  */
-async function criteria(context: LivePageRequest): Promise<Block[]> {
+async function buildCriteriaBlocks(context: LivePageRequest): Promise<LivePageBlock[]> {
   const {deps, db, t} = context
   const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no slice knows the law')
-  const blocks: Block[] = []
+  const blocks: LivePageBlock[] = []
   for (const [name, rule] of Object.entries({probation: 'probation-evaluated', appraisal: 'appraisal-weights'})) {
     const {periods, instrument} = await ask({...deps, db}, `civil-service/${rule}`)
-    const {parameters} = periods.findLast(({from}) => from <= dayOf(context)) ?? periods[0] ?? {}
+    const {parameters} = periods.findLast(({from}) => from <= reportDate(context)) ?? periods[0] ?? {}
     const text = t(`yearTold.plan.${name}Text`, {...(parameters as Record<string, number>), instrument})
     blocks.push({heading: t(`yearTold.plan.${name}`), text})
   }
@@ -81,14 +81,14 @@ const yearsAhead = 5
 
 export const hrPlan: LivePage = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
-  const day = dayOf(context)
-  const staff = await staffOn(db, provinceId, day, on)
+  const day = reportDate(context)
+  const staff = await listProvinceStaffOnDate(db, provinceId, day, on)
   if (staff.length === 0) return null
-  const posts = [...Map.groupBy(await readPosts(db, provinceId, on), ({kind}) => kind)].map(([kind, all]) => {
+  const posts = [...Map.groupBy(await listPositionOccupancy(db, provinceId, on), ({kind}) => kind)].map(([kind, all]) => {
     const filled = all.filter(({isHeld}) => isHeld).length
     return [kind, ...[all.length, filled, all.length - filled].map(formatNumber)]
   })
-  const ofPosts: Block = {
+  const ofPosts: LivePageBlock = {
     heading: t('yearTold.plan.posts', {day: on}),
     text: t('yearTold.plan.postsBasis'),
     table: {head: ['kind', 'all', 'held', 'vacant'].map((name) => t(`yearTold.plan.${name}`)), rows: posts.sort()},
@@ -98,10 +98,10 @@ export const hrPlan: LivePage = async (context) => {
   const remaining = staff.filter(({id}) => !retirees.some((retiree) => retiree.id === id))
   const leaving = (year: number) => [
     ...(year === fiscalYear ? retirees : []),
-    ...remaining.filter(({retiresOn}) => retiresOn && retiresOn > addDays(day, 1) && yearOfLeaving(retiresOn) === year),
+    ...remaining.filter(({retiresOn}) => retiresOn && retiresOn > addDays(day, 1) && retirementFiscalYear(retiresOn) === year),
   ]
   return [
-    ...(await criteria(context)),
+    ...(await buildCriteriaBlocks(context)),
     ...(posts.length > 0 ? [ofPosts] : []),
     {
       heading: t('yearTold.plan.retiring'),
@@ -110,7 +110,7 @@ export const hrPlan: LivePage = async (context) => {
         head: [t('yearTold.plan.endOfYear'), ...personnelTypes, t('yearTold.sum')],
         rows: Array.from({length: yearsAhead}, (_, ahead) => fiscalYear + ahead).map((year) => [
           t('yearTold.plan.year', {year}),
-          ...byType(leaving(year)),
+          ...countByStaffCategory(leaving(year)),
         ]),
       },
     },
@@ -121,7 +121,7 @@ export const hrPlan: LivePage = async (context) => {
  * The order actions counted in the HR report. Adverse actions are left out, because a small count could identify a
  * person.
  */
-const reported: OrderAction[] = [
+const reportedActions: OrderAction[] = [
   'instate',
   'probation-passed',
   'relocate',
@@ -136,10 +136,10 @@ const reported: OrderAction[] = [
 export const hrReport: LivePage = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
   const from = fiscalYearStart(fiscalYear)
-  const day = dayOf(context)
-  const staff = from <= on ? await staffOn(db, provinceId, day, on) : []
+  const day = reportDate(context)
+  const staff = from <= on ? await listProvinceStaffOnDate(db, provinceId, day, on) : []
   if (staff.length === 0) return null
-  const moved = await countOrderedPeople(db, provinceId, fiscalYear)
+  const moved = await countPeopleByOrderAction(db, provinceId, fiscalYear)
   const types = Map.groupBy(staff, ({positionType}) => positionType || t('yearTold.report.noType'))
   return [
     {
@@ -147,18 +147,18 @@ export const hrReport: LivePage = async (context) => {
       table: {
         head: [t('yearTold.report.type'), ...personnelTypes, t('yearTold.sum')],
         rows: [
-          ...[...types].map(([type, some]) => [type, ...byType(some)]).sort(),
-          [t('yearTold.sum'), ...byType(staff)],
+          ...[...types].map(([type, some]) => [type, ...countByStaffCategory(some)]).sort(),
+          [t('yearTold.sum'), ...countByStaffCategory(staff)],
         ],
       },
     },
-    ...(await drawStaffBalance(context, day)),
+    ...(await buildStaffBalanceBlocks(context, day)),
     {
       heading: t('yearTold.report.moved'),
       text: t('yearTold.report.between', {from, day}),
       table: {
         head: [t('yearTold.report.action'), t('yearTold.report.people')],
-        rows: reported.map((action) => [t(`order.kind.${action}`), formatNumber(moved.get(action) ?? 0)]),
+        rows: reportedActions.map((action) => [t(`order.kind.${action}`), formatNumber(moved.get(action) ?? 0)]),
       },
     },
   ]

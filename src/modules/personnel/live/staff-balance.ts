@@ -1,8 +1,8 @@
 // The HR report's table of opening staff, entries, departures and closing staff.
-import type {Block, LivePageRequest} from '#services/live-pages'
+import type {LivePageBlock, LivePageRequest} from '#services/live-pages'
 import {type Day, formatNumber} from '#thai'
 import type {OrderAction} from '../order/order.ts'
-import {type Movement, namedDepartures, namedEntries, readStaffBalance, type StaffBalance} from './live.store.ts'
+import {type StaffMovement, reportedDepartureCauses, reportedEntryCauses, readStaffBalance, type StaffBalance} from './live.store.ts'
 
 /** Compares the opening figures with last year's published report. Reports of earlier releases have no balance. */
 async function explainOpening(
@@ -28,19 +28,19 @@ async function explainOpening(
     .slice(0, 1)
 }
 
-export async function drawStaffBalance(context: LivePageRequest, day: Day): Promise<Block[]> {
+export async function buildStaffBalanceBlocks(context: LivePageRequest, day: Day): Promise<LivePageBlock[]> {
   const {db, provinceId, fiscalYear, t} = context
   const {opening, entries, departures, closing} = await readStaffBalance(db, provinceId, fiscalYear, day)
   const row = (key: string, count: number) => [t(key), formatNumber(count)]
-  const countByCause = (movements: Movement[], named: OrderAction[], otherKey: string) =>
+  const countByCause = (movements: StaffMovement[], named: OrderAction[], otherKey: string) =>
     [...named, null].map((cause) =>
       row(cause ? `order.kind.${cause}` : otherKey, movements.filter(({action}) => action === cause).length),
     )
   const rows = [
     row('yearTold.balance.opening', opening.remaining),
-    ...countByCause(entries, namedEntries, 'yearTold.balance.otherEntries'),
+    ...countByCause(entries, reportedEntryCauses, 'yearTold.balance.otherEntries'),
     row('yearTold.balance.entries', entries.length),
-    ...countByCause(departures, namedDepartures, 'yearTold.balance.otherDepartures'),
+    ...countByCause(departures, reportedDepartureCauses, 'yearTold.balance.otherDepartures'),
     row('yearTold.balance.departures', departures.length),
     row('yearTold.balance.closing', closing.remaining),
   ]

@@ -4,11 +4,11 @@
 import type {Tx} from '#core'
 import {conflict, orNotFound, Refusal} from '#lib'
 import {isWrittenByOrder} from '../order/line/line.store.ts'
-import {postProblems} from '../position/post-to-fill.ts'
-import {rowOn} from './forthcoming/index.ts'
-import {happened, requireCorrect, unitProblems} from './official.actions.ts'
-import {datedKinds, fieldsChanged, pastChanges} from './official-correction.ts'
-import {datedRowsOf, lockVisibleOfficial, supersedeDated, updateOfficial} from './official-file.store.ts'
+import {validatePositionAvailable} from '../position/post-to-fill.ts'
+import {buildCurrentOfficialRow} from './forthcoming/index.ts'
+import {buildOfficialEvent, assertCanCorrectOfficial, validateOfficialUnit} from './official.actions.ts'
+import {datedKinds, diffOfficialFields, listWithdrawableDatedRows} from './official-correction.ts'
+import {loadOfficialDatedRows, lockVisibleOfficial, supersedeDatedRows, updateOfficial} from './official-file.store.ts'
 import {leftService} from './official-status.ts'
 
 /**
@@ -16,21 +16,21 @@ import {leftService} from './official-status.ts'
  * @throws Refusal `not-found` or `forbidden`; `conflict` if the row is the first of its kind or was written by an
  * order, or if the previous position is no longer available
  */
-export async function withdrawDated(tx: Tx, officialId: string, rowId: string, reason: string): Promise<void> {
+export async function withdrawDatedRow(tx: Tx, officialId: string, rowId: string, reason: string): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
-  requireCorrect(tx, row)
-  const rows = await datedRowsOf(tx.db, officialId)
+  assertCanCorrectOfficial(tx, row)
+  const rows = await loadOfficialDatedRows(tx.db, officialId)
   const kind = orNotFound(datedKinds.find((each) => rows[each].some(({id}) => id === rowId)))
-  const mistaken = pastChanges(rows[kind]).find(({id}) => id === rowId)
+  const mistaken = listWithdrawableDatedRows(rows[kind]).find(({id}) => id === rowId)
   if (!mistaken) throw conflict('official.form.changedMeanwhile')
   if (await isWrittenByOrder(tx.db, mistaken)) throw conflict('official.dated.byOrder')
-  await supersedeDated(tx.db, kind, [rowId], tx.now)
-  const next = rowOn(row, await datedRowsOf(tx.db, officialId), tx)
-  const problems = await unitProblems(tx, next.unitId, row.unitId)
+  await supersedeDatedRows(tx.db, kind, [rowId], tx.now)
+  const next = buildCurrentOfficialRow(row, await loadOfficialDatedRows(tx.db, officialId), tx)
+  const problems = await validateOfficialUnit(tx, next.unitId, row.unitId)
   if (next.status !== leftService && (next.positionId !== row.positionId || row.status === leftService))
-    problems.push(...(await postProblems(tx, {named: next, officialId, since: mistaken.validFrom})))
+    problems.push(...(await validatePositionAvailable(tx, {named: next, officialId, since: mistaken.validFrom})))
   if (problems[0]) throw new Refusal('conflict', problems[0].message)
   if (!(await updateOfficial(tx.db, row, next))) throw conflict('refusal.changed')
-  const {before, after} = fieldsChanged(row, next)
-  tx.record({...happened('corrected', next), before: {...before, [`${kind}Since`]: mistaken.validFrom}, after, reason})
+  const {before, after} = diffOfficialFields(row, next)
+  tx.record({...buildOfficialEvent('corrected', next), before: {...before, [`${kind}Since`]: mistaken.validFrom}, after, reason})
 }

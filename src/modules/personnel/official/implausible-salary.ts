@@ -15,7 +15,7 @@ const usualPay = {from: 800_000, to: 8_000_000}
  * Returns a warning if a salary looks mistyped, and otherwise null. `before` is the salary on the day before the
  * change, if known.
  */
-export function implausibleSalary(salary: number | null, before?: number | null): Message | null {
+export function checkSalaryPlausibility(salary: number | null, before?: number | null): Message | null {
   if (typeof salary !== 'number') return null
   if (!before)
     return salary < usualPay.from || salary > usualPay.to ? {key: 'workbook.salary.outOfRange', values: {salary}} : null

@@ -1,27 +1,27 @@
 // Bulk reads, inserts and updates of officials and their dated rows.
 
-import {allDone, batchRows, inBatches, insertMany, lockRow, type Reader, readInBatches, type Writer} from '#core'
-import {idsOf, type Keys, newId} from '#lib'
+import {awaitStatements, maxBatchRows, inBatches, insertMany, lockRow, type Reader, readInBatches, type Writer} from '#core'
+import {pluckIds, type Keys, newId} from '#lib'
 import {type Day, fullName} from '#thai'
-import {positionsNamed} from '../position/position-link.store.ts'
-import {namesPostAnew} from '../position/position-link.ts'
-import type {Dated, PostingColumns} from '../tables.ts'
-import {holdingOn} from './moment/moment.store.ts'
-import {supersedeDated} from './official-file.store.ts'
+import {createPositionResolver} from '../position/position-link.store.ts'
+import {needsPositionLookup} from '../position/position-link.ts'
+import type {OfficialDatedRow, PostingColumns} from '../tables.ts'
+import {loadDatedRowsInForce} from './moment/moment.store.ts'
+import {supersedeDatedRows} from './official-file.store.ts'
 import {
-  columnsOf,
-  derivedAnew,
+  toOfficialColumns,
+  recalculateOfficialColumns,
   nationalIdIndex,
   type OfficialRow,
   type OfficialValues,
   postingFields,
-  postingOf,
+  toPostingColumns,
 } from './official-row.ts'
-import {leftService, servesElsewhere, statusOf, storedStatus} from './official-status.ts'
-import {insertRows, overwriteRows} from './official-write.store.ts'
+import {leftService, servesElsewhere, resolveOfficialStatus, toStoredOfficialStatus} from './official-status.ts'
+import {insertOfficialRows, updateOfficialRows} from './official-write.store.ts'
 
 /** Loads officials by the blind indexes of their national IDs. `lock` locks their rows for the transaction. */
-export async function officialsByIndex(db: Reader, indexes: string[], lock = false): Promise<Map<string, OfficialRow>> {
+export async function loadOfficialsByIdIndex(db: Reader, indexes: string[], lock = false): Promise<Map<string, OfficialRow>> {
   const rows = await readInBatches(indexes, (batch) => {
     const query = db.selectFrom('official').selectAll().where('nationalIdIndex', 'in', batch)
     return lock ? lockRow(db, query) : query
@@ -44,36 +44,36 @@ type Times = {now: string; today: Day}
  * row has a start date only if that date is known.
  */
 export async function insertOfficials(db: Writer, officials: OfficialRow[], times: Times): Promise<void> {
-  const postNamed = await positionsNamed(db, officials)
+  const postNamed = await createPositionResolver(db, officials)
   const rows = officials.map((row) => ({...row, positionId: postNamed(row)}))
-  await inBatches(rows, (batch) => insertBatch(db, batch, times), batchRows)
+  await inBatches(rows, (batch) => insertBatch(db, batch, times), maxBatchRows)
 }
 
 const insertBatch = (db: Writer, rows: OfficialRow[], times: Times): Promise<void> =>
-  allDone([
-    insertRows(db, rows),
+  awaitStatements([
+    insertOfficialRows(db, rows),
     insertMany(
       db,
       'officialPosting',
-      rows.map((row) => ({...dated(row.id, begun(row, times), times), ...postingOf(row, row.positionId)})),
+      rows.map((row) => ({...newDatedRow(row.id, postingStartDate(row, times), times), ...toPostingColumns(row, row.positionId)})),
     ),
     insertMany(
       db,
       'officialSalary',
-      rows.map((row) => ({...dated(row.id, null, times), salary: row.salary})),
+      rows.map((row) => ({...newDatedRow(row.id, null, times), salary: row.salary})),
     ),
     insertMany(
       db,
       'officialStatus',
-      rows.map((row) => ({...dated(row.id, null, times), ...storedStatus(statusOf(row))})),
+      rows.map((row) => ({...newDatedRow(row.id, null, times), ...toStoredOfficialStatus(resolveOfficialStatus(row))})),
     ),
   ])
 
 /** The day on which the official's posting began; null if that day is unknown or still to come. */
-const begun = ({positionSince}: OfficialValues, {today}: Times): Day | null =>
+const postingStartDate = ({positionSince}: OfficialValues, {today}: Times): Day | null =>
   positionSince !== null && positionSince <= today ? positionSince : null
 
-const dated = (officialId: string, validFrom: Day | null, {now}: Times): Dated => ({
+const newDatedRow = (officialId: string, validFrom: Day | null, {now}: Times): OfficialDatedRow => ({
   id: newId(),
   officialId,
   validFrom,
@@ -92,25 +92,25 @@ export type OfficialChange = {row: OfficialRow; values: OfficialValues; position
  */
 export async function changeOfficials(db: Writer, changes: OfficialChange[], times: Times): Promise<OfficialRow[]> {
   const named = ({row, values}: OfficialChange) => ({...values, positionId: row.positionId})
-  const isAnew = ({row, values}: OfficialChange) => namesPostAnew(row, values)
-  const postNamed = await positionsNamed(db, changes.filter(isAnew).map(named))
+  const isAnew = ({row, values}: OfficialChange) => needsPositionLookup(row, values)
+  const postNamed = await createPositionResolver(db, changes.filter(isAnew).map(named))
   const postOf = (change: OfficialChange): string | null => {
     if (change.positionId !== undefined) return change.positionId
     return isAnew(change) ? postNamed(named(change)) : change.row.positionId
   }
   const changed = changes.map((change) => {
-    const derived = derivedAnew(change.row, change.values)
-    const values = {...change.row, ...columnsOf(change.values), ...derived, positionId: postOf(change)}
+    const derived = recalculateOfficialColumns(change.row, change.values)
+    const values = {...change.row, ...toOfficialColumns(change.values), ...derived, positionId: postOf(change)}
     return {row: change.row, next: {...values, changedAt: times.now, version: change.row.version + 1}}
   })
-  await overwriteRows(db, changed)
+  await updateOfficialRows(db, changed)
   await changePostings(db, changes, postOf, times)
   const paid = changes.filter(({row, values}) => row.salary !== values.salary)
   await supersedeFrom(db, 'officialSalary', paid, times)
   await insertMany(
     db,
     'officialSalary',
-    paid.map(({row, values}) => ({...dated(row.id, times.today, times), salary: values.salary})),
+    paid.map(({row, values}) => ({...newDatedRow(row.id, times.today, times), salary: values.salary})),
   )
   await changeStatuses(db, changes, times)
   return changed.map(({next}) => next)
@@ -121,15 +121,15 @@ export async function changeOfficials(db: Writer, changes: OfficialChange[], tim
  * departure, so it keeps the departure's date.
  */
 async function changeStatuses(db: Writer, changes: OfficialChange[], times: Times): Promise<void> {
-  const stated = changes.filter(({row, values}) => statusOf(row) !== statusOf(values))
-  const movers = stated.filter(({row, values}) => row.status === leftService && statusOf(values) === servesElsewhere)
-  const exits = await holdingOn(
+  const stated = changes.filter(({row, values}) => resolveOfficialStatus(row) !== resolveOfficialStatus(values))
+  const movers = stated.filter(({row, values}) => row.status === leftService && resolveOfficialStatus(values) === servesElsewhere)
+  const exits = await loadDatedRowsInForce(
     db,
     'officialStatus',
     movers.map(({row}) => row.id),
     times.today,
   )
-  await supersedeDated(
+  await supersedeDatedRows(
     db,
     'status',
     [...exits.values()].map(({id}) => String(id)),
@@ -140,7 +140,7 @@ async function changeStatuses(db: Writer, changes: OfficialChange[], times: Time
   await insertMany(
     db,
     'officialStatus',
-    stated.map(({row, values}) => ({...dated(row.id, since(row.id), times), ...storedStatus(statusOf(values))})),
+    stated.map(({row, values}) => ({...newDatedRow(row.id, since(row.id), times), ...toStoredOfficialStatus(resolveOfficialStatus(values))})),
   )
 }
 
@@ -177,20 +177,20 @@ async function changePostings(
     moved.map(({row}) => row.id),
   )
   const superseded: string[] = []
-  const added: (Dated & PostingColumns)[] = []
+  const added: (OfficialDatedRow & PostingColumns)[] = []
   for (const change of moved) {
     const {row, values} = change
     const known = inForce.get(row.id) ?? []
     const moves = isMove(change)
-    const from = begun(values, times) ?? (moves ? times.today : (known[0]?.validFrom ?? null))
+    const from = postingStartDate(values, times) ?? (moves ? times.today : (known[0]?.validFrom ?? null))
     // a corrected first day replaces the posting itself; a move replaces only the rows for the days it covers
     const replaced = known.filter(
       ({validFrom}, at) => (!moves && at === 0) || (validFrom !== null && from !== null && validFrom >= from),
     )
-    superseded.push(...idsOf(replaced))
-    added.push({...dated(row.id, from, times), ...postingOf(values, postOf(change))})
+    superseded.push(...pluckIds(replaced))
+    added.push({...newDatedRow(row.id, from, times), ...toPostingColumns(values, postOf(change))})
   }
-  await supersedeDated(db, 'posting', superseded, times.now)
+  await supersedeDatedRows(db, 'posting', superseded, times.now)
   await insertMany(db, 'officialPosting', added)
 }
 
@@ -210,11 +210,11 @@ export async function postingsInForce(db: Reader, ids: string[]) {
 }
 
 /** Finds the id and full name of the official with this national ID, or returns null. */
-export async function officialOf(
+export async function findOfficialByNationalId(
   db: Reader,
   keys: Keys,
   nationalId: string,
 ): Promise<{id: string; name: string} | null> {
-  const [found] = (await officialsByIndex(db, [nationalIdIndex(keys, nationalId)])).values()
+  const [found] = (await loadOfficialsByIdIndex(db, [nationalIdIndex(keys, nationalId)])).values()
   return found ? {id: found.id, name: fullName(found)} : null
 }

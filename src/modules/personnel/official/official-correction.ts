@@ -1,19 +1,19 @@
-import type {Dated} from '../tables.ts'
+import type {OfficialDatedRow} from '../tables.ts'
 import type {DatedKind, StatusRow} from './official-file.store.ts'
-import {fieldOf, type OfficialRow, type OfficialValues, postingFields} from './official-row.ts'
+import {readOfficialField, type OfficialRow, type OfficialValues, postingFields} from './official-row.ts'
 import {leftService} from './official-status.ts'
 
 /** The fields that each kind of dated row holds. */
-export const fieldsOfKind = {
+export const fieldsByDatedKind = {
   posting: [...postingFields, 'positionSince'],
   salary: ['salary'],
   status: ['status'],
 } as const satisfies Record<DatedKind, readonly (keyof OfficialValues)[]>
 
-export const datedKinds = Object.keys(fieldsOfKind) as DatedKind[]
+export const datedKinds = Object.keys(fieldsByDatedKind) as DatedKind[]
 
 /** The fields that the trail records, in the order of the file. */
-export const loggedFields = [
+export const loggedOfficialFields = [
   'title',
   'firstName',
   'surname',
@@ -45,24 +45,24 @@ export const loggedFields = [
 const flags = new Set(['probationExtended', 'probationExtendedAgain', 'absenceExcused'])
 
 /** A value as events store it: flags as true and false. */
-export function loggedValue(field: (typeof loggedFields)[number], row: OfficialRow): string | number | boolean | null {
-  const value = fieldOf(row, field)
+export function toLoggedOfficialValue(field: (typeof loggedOfficialFields)[number], row: OfficialRow): string | number | boolean | null {
+  const value = readOfficialField(row, field)
   return flags.has(field) && value !== null ? value === 1 : value
 }
 
 /** Returns the old and new values of an official's changed fields, for the audit event. */
-export function fieldsChanged(row: OfficialRow, next: OfficialRow) {
-  const changed = loggedFields.filter((field) => fieldOf(row, field) !== fieldOf(next, field))
+export function diffOfficialFields(row: OfficialRow, next: OfficialRow) {
+  const changed = loggedOfficialFields.filter((field) => readOfficialField(row, field) !== readOfficialField(next, field))
   const of = (one: OfficialRow): Record<string, unknown> =>
-    Object.fromEntries(changed.map((field) => [field, loggedValue(field, one)]))
+    Object.fromEntries(changed.map((field) => [field, toLoggedOfficialValue(field, one)]))
   return {before: of(row), after: of(next)}
 }
 
-export const isExit = ({status, supersededAt}: StatusRow): boolean => status === leftService && supersededAt === null
+export const isDepartureStatusRow = ({status, supersededAt}: StatusRow): boolean => status === leftService && supersededAt === null
 
 /**
  * Lists the valid dated rows that have taken effect and can be withdrawn. The earliest is excluded, because a file
  * always needs one row. `rows` must be sorted newest first.
  */
-export const pastChanges = (rows: readonly Dated[]): Dated[] =>
+export const listWithdrawableDatedRows = (rows: readonly OfficialDatedRow[]): OfficialDatedRow[] =>
   rows.filter(({pending, supersededAt}) => pending === 0 && supersededAt === null).slice(0, -1)

@@ -3,10 +3,10 @@
 import {type Ability, cachedQuery, can, inBatches, lockRow, type Reader, rawQuery, type Writer} from '#core'
 import {newId} from '#lib'
 import {type Day, endOfTime} from '#thai'
-import type {Dated, PostingColumns} from '../tables.ts'
+import type {OfficialDatedRow, PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
 import type {StoredStatus} from './official-status.ts'
-import {noteBucketed} from './search/index.ts'
+import {queueOfficialIndexUpdates} from './search/index.ts'
 
 const oneOfficial = (db: Reader, id: string) => db.selectFrom('official').selectAll().where('id', '=', id)
 
@@ -26,25 +26,25 @@ export const lockVisibleOfficial = async (db: Writer, ability: Ability, id: stri
 export const datedTables = {posting: 'officialPosting', salary: 'officialSalary', status: 'officialStatus'} as const
 export type DatedKind = keyof typeof datedTables
 
-export type PostingRow = Dated & PostingColumns
-type SalaryRow = Dated & {salary: number | null}
-export type StatusRow = Dated & StoredStatus
+export type PostingRow = OfficialDatedRow & PostingColumns
+type SalaryRow = OfficialDatedRow & {salary: number | null}
+export type StatusRow = OfficialDatedRow & StoredStatus
 export type DatedRows = {posting: PostingRow[]; salary: SalaryRow[]; status: StatusRow[]}
 
-const dated = 'id, valid_from as validFrom, pending, recorded_at as recordedAt, superseded_at as supersededAt'
-const post = `position_id as positionId, position_number as positionNumber, position_title as positionTitle,
+const datedColumnsSql = 'id, valid_from as validFrom, pending, recorded_at as recordedAt, superseded_at as supersededAt'
+const postingColumnsSql = `position_id as positionId, position_number as positionNumber, position_title as positionTitle,
   position_type as positionType, position_level as positionLevel, position_since as positionSince, unit_id as unitId`
 const nulls = (count: number) => Array(count).fill('null').join(', ')
-const begun = `official_id = ? and coalesce(valid_from, '') <= ?`
+const startedBySql = `official_id = ? and coalesce(valid_from, '') <= ?`
 
 /**
  * The SQL that reads all dated rows of a personnel file in one statement, because round trips to the database cost more
  * than the lookups.
  */
-const fileRows = `select 'posting' as kind, ${dated}, ${post}, null as salary, null as status, line_id as lineId,
-    null as isElsewhere from official_posting where ${begun}
-  union all select 'salary', ${dated}, ${nulls(7)}, salary, null, line_id, null from official_salary where ${begun}
-  union all select 'status', ${dated}, ${nulls(7)}, null, status, null, is_elsewhere from official_status where ${begun}
+const fileRowsSql = `select 'posting' as kind, ${datedColumnsSql}, ${postingColumnsSql}, null as salary, null as status, line_id as lineId,
+    null as isElsewhere from official_posting where ${startedBySql}
+  union all select 'salary', ${datedColumnsSql}, ${nulls(7)}, salary, null, line_id, null from official_salary where ${startedBySql}
+  union all select 'status', ${datedColumnsSql}, ${nulls(7)}, null, status, null, is_elsewhere from official_status where ${startedBySql}
   union all select 'order', ${nulls(16)} from (select id from personnel_order_line where official_id = ? limit 1) as one
   union all select 'certificate', ${nulls(16)} from (select id from certificate where official_id = ? limit 1) as one
   union all select 'former', ${nulls(16)} from (select id from former_file where official_id = ? limit 1) as one
@@ -65,11 +65,11 @@ type FileRow =
 type FileRows = {rows: DatedRows; papers: Set<'order' | 'certificate' | 'former'>}
 
 /** The dated rows of an official that begin by a day, latest first, including those that were superseded. */
-export async function fileRowsOf(db: Reader, officialId: string, until: Day = endOfTime): Promise<FileRows> {
+export async function loadPersonnelFileRows(db: Reader, officialId: string, until: Day = endOfTime): Promise<FileRows> {
   const rows: DatedRows = {posting: [], salary: [], status: []}
   const papers: FileRows['papers'] = new Set()
   const of = [officialId, until]
-  for (const row of await rawQuery<FileRow>(db, fileRows, [...of, ...of, ...of, officialId, officialId, officialId])) {
+  for (const row of await rawQuery<FileRow>(db, fileRowsSql, [...of, ...of, ...of, officialId, officialId, officialId])) {
     if (row.kind === 'order' || row.kind === 'certificate' || row.kind === 'former') {
       papers.add(row.kind)
       continue
@@ -89,11 +89,11 @@ export async function fileRowsOf(db: Reader, officialId: string, until: Day = en
 }
 
 /** All dated rows of an official. */
-export const datedRowsOf = async (db: Reader, officialId: string): Promise<DatedRows> =>
-  (await fileRowsOf(db, officialId)).rows
+export const loadOfficialDatedRows = async (db: Reader, officialId: string): Promise<DatedRows> =>
+  (await loadPersonnelFileRows(db, officialId)).rows
 
 /** Officials with a recorded change whose day has come, in order of id. */
-export async function officialsWithDue(db: Reader, today: Day): Promise<string[]> {
+export async function listOfficialsWithDueChanges(db: Reader, today: Day): Promise<string[]> {
   const found = new Set<string>()
   for (const table of Object.values(datedTables)) {
     const rows = await db
@@ -121,25 +121,25 @@ export async function updateOfficial(db: Writer, row: OfficialRow, changed: Offi
     .where('id', '=', id)
     .where('version', '=', version)
     .executeTakeFirst()
-  await noteBucketed(db, [changed], [row])
+  await queueOfficialIndexUpdates(db, [changed], [row])
   return numUpdatedRows > 0n
 }
 
 /** Inserts a posting, salary or status row, and marks the rows in `supersedes` as superseded. */
-export async function insertDated<K extends DatedKind>(
+export async function insertDatedRow<K extends DatedKind>(
   db: Writer,
   kind: K,
   row: DatedRows[K][number],
   supersedes: string[],
 ): Promise<void> {
-  await supersedeDated(db, kind, supersedes, row.recordedAt)
+  await supersedeDatedRows(db, kind, supersedes, row.recordedAt)
   await db
     .insertInto(datedTables[kind])
     .values(row as never)
     .execute()
 }
 
-export const supersedeDated = (db: Writer, kind: DatedKind, ids: string[], now: string): Promise<void> =>
+export const supersedeDatedRows = (db: Writer, kind: DatedKind, ids: string[], now: string): Promise<void> =>
   inBatches(ids, (batch) =>
     db.updateTable(datedTables[kind]).set({supersededAt: now}).where('id', 'in', batch).execute(),
   )
@@ -148,8 +148,8 @@ export const supersedeDated = (db: Writer, kind: DatedKind, ids: string[], now: 
  * Changes `isElsewhere` on a status row in place, because its id may be that of an order entry. A superseded copy
  * preserves the previous value.
  */
-export async function restateStatus(db: Writer, row: StatusRow, values: {isElsewhere: number | null}, now: string) {
-  await insertDated(db, 'status', {...row, id: newId(), supersededAt: now}, [])
+export async function reclassifyStatusRow(db: Writer, row: StatusRow, values: {isElsewhere: number | null}, now: string) {
+  await insertDatedRow(db, 'status', {...row, id: newId(), supersededAt: now}, [])
   await db
     .updateTable('officialStatus')
     .set({...values, recordedAt: now})
@@ -158,7 +158,7 @@ export async function restateStatus(db: Writer, row: StatusRow, values: {isElsew
 }
 
 /** Marks rows whose day has come as valid. */
-export async function beginDated(db: Writer, kind: DatedKind, ids: string[]): Promise<void> {
+export async function activateDatedRows(db: Writer, kind: DatedKind, ids: string[]): Promise<void> {
   if (ids.length === 0) return
   await db.updateTable(datedTables[kind]).set({pending: 0}).where('id', 'in', ids).execute()
 }

@@ -5,7 +5,7 @@ import {type Ability, type Reader, readInBatches, visible, withoutIndex} from '#
 import {readJson} from '#lib'
 import {type Day, fullName} from '#thai'
 import type {OfficialTable} from '../tables.ts'
-import {fileSubject} from './official.ts'
+import {officialFileViewSubject} from './official.ts'
 
 /**
  * Builds the query for the ids of the officials whom the user may see or, with `field`, for whom the user may read that
@@ -19,7 +19,7 @@ export const visibleOfficialIds = (db: Reader, ability: Ability, field?: string)
 
 type Named = Pick<OfficialTable, 'id' | 'title' | 'firstName' | 'surname'>
 
-export async function officialRows(db: Reader, ids: string[]): Promise<Map<string, Named>> {
+export async function loadOfficialNameParts(db: Reader, ids: string[]): Promise<Map<string, Named>> {
   const rows = await readInBatches(ids, (batch) =>
     db.selectFrom('official').select(['id', 'title', 'firstName', 'surname']).where('id', 'in', batch),
   )
@@ -27,7 +27,7 @@ export async function officialRows(db: Reader, ids: string[]): Promise<Map<strin
 }
 
 export const officialNames = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>
-  new Map([...(await officialRows(db, ids))].map(([id, person]) => [id, fullName(person)]))
+  new Map([...(await loadOfficialNameParts(db, ids))].map(([id, person]) => [id, fullName(person)]))
 
 /** Those of these officials that the reader may read, by id. */
 export async function visibleOfficials(db: Reader, ability: Ability, ids: string[]): Promise<Map<string, Named>> {
@@ -54,11 +54,11 @@ export const officialsToEdit = (db: Reader, ability: Ability) =>
     .execute()
 
 /** Whether the audit trail already records that an account viewed an official's file since a timestamp. */
-export async function isViewNoted(db: Reader, officialId: string, accountId: string, since: string): Promise<boolean> {
+export async function isFileViewRecorded(db: Reader, officialId: string, accountId: string, since: string): Promise<boolean> {
   const found = await db
     .selectFrom('event')
     .select('id')
-    .where('subject', '=', fileSubject)
+    .where('subject', '=', officialFileViewSubject)
     .where('subjectId', '=', officialId)
     .where('accountId', '=', accountId)
     .where('at', '>=', since)
@@ -70,7 +70,7 @@ export async function isViewNoted(db: Reader, officialId: string, accountId: str
 export type Relative = {officialId: string; kinship: string; name: string}
 
 /** The relatives named in these officials' files, as of a day. */
-export async function relativesOf(db: Reader, officialIds: readonly string[], day: Day): Promise<Relative[]> {
+export async function listOfficialRelatives(db: Reader, officialIds: readonly string[], day: Day): Promise<Relative[]> {
   if (officialIds.length === 0) return []
   const rows = await db
     .selectFrom('officialEntry')

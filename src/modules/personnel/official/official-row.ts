@@ -1,15 +1,15 @@
 // Builds an official's database row from plain values, including its encrypted and calculated columns.
 
 import {blindIndex, type Keys, seal, unseal} from '#lib'
-import {nationalIdPurpose as purpose, searchText, sortKey, ungrouped} from '#thai'
+import {nationalIdPurpose as purpose, searchText, sortKey, stripThousandsSeparators} from '#thai'
 import {retirementAge, retirementDay} from '../retirement/retirement.ts'
 import type {OfficialTable, PostingColumns} from '../tables.ts'
-import type {OfficialRead} from '../workbook/reading.ts'
-import {statusOf, storedStatus} from './official-status.ts'
-import {bucketOf} from './search/index.ts'
+import type {ParsedOfficial} from '../workbook/reading.ts'
+import {resolveOfficialStatus, toStoredOfficialStatus} from './official-status.ts'
+import {calculateOfficialBucket} from './search/index.ts'
 
 /** What the register holds of an official besides the national id. Salary in satang a month. */
-export type OfficialValues = Omit<OfficialRead, 'nationalId'>
+export type OfficialValues = Omit<ParsedOfficial, 'nationalId'>
 
 /** A row whose status, type and level come from the fixed lists, as in every row of the register. */
 export type OfficialRow = OfficialTable & OfficialValues
@@ -18,9 +18,9 @@ export type OfficialRow = OfficialTable & OfficialValues
 export const nationalIdIndex = (keys: Pick<Keys, 'index'>, nationalId: string): string =>
   blindIndex(keys, purpose, nationalId)
 
-export const sealNationalId = (keys: Pick<Keys, 'field'>, nationalId: string): string => seal(keys, purpose, nationalId)
+export const encryptNationalId = (keys: Pick<Keys, 'field'>, nationalId: string): string => seal(keys, purpose, nationalId)
 
-export const openNationalId = (keys: Pick<Keys, 'field'>, sealed: string): string => unseal(keys, purpose, sealed)
+export const decryptNationalId = (keys: Pick<Keys, 'field'>, sealed: string): string => unseal(keys, purpose, sealed)
 
 /** The national id; null if its key is lost, as after a restore without keys. */
 export function readableNationalId(
@@ -28,30 +28,30 @@ export function readableNationalId(
   {nationalIdSealed}: Pick<OfficialTable, 'nationalIdSealed'>,
 ): string | null {
   try {
-    return openNationalId(keys, nationalIdSealed)
+    return decryptNationalId(keys, nationalIdSealed)
   } catch {
     return null
   }
 }
 
 /** The maximum length of the search text, which is what its database index covers. */
-const longestSearched = 255
+const maxSearchTextLength = 255
 
 type Derived = Pick<OfficialTable, 'sortKey' | 'searchText' | 'shelf' | 'retiresOn'>
 
 /** The calculated columns. Staff of every kind retire by the rule for civil servants (RT-01). */
-export function derivedOf(official: OfficialValues, formerNames: string | null = null): Derived {
+export function deriveOfficialColumns(official: OfficialValues, formerNames: string | null = null): Derived {
   const {firstName, surname, positionTitle, positionNumber, birthDate} = official
   // the surname on both sides, so that the name is found in either order
-  const sought = searchText(surname, firstName, surname, positionTitle ?? '', ungrouped(positionNumber ?? ''))
+  const sought = searchText(surname, firstName, surname, positionTitle ?? '', stripThousandsSeparators(positionNumber ?? ''))
   // Former names follow a space. Search text has no other spaces, so a query can exclude them for users who may not see
   // former names.
   const former = formerNames ? ` ${searchText(formerNames)}` : ''
   const key = sortKey(firstName, surname)
   return {
     sortKey: key,
-    searchText: (sought + former).slice(0, longestSearched),
-    shelf: bucketOf(key),
+    searchText: (sought + former).slice(0, maxSearchTextLength),
+    shelf: calculateOfficialBucket(key),
     retiresOn: retirementDay(birthDate, retirementAge),
   }
 }
@@ -62,29 +62,29 @@ const derivedFrom = ['firstName', 'surname', 'positionTitle', 'positionNumber', 
  * Recalculates the derived columns of an existing official. A manually corrected retirement date stays until the birth
  * date changes.
  */
-export function derivedAnew(row: OfficialRow, values: OfficialValues): Derived {
+export function recalculateOfficialColumns(row: OfficialRow, values: OfficialValues): Derived {
   if (derivedFrom.every((field) => row[field] === values[field])) {
     const {sortKey, searchText, shelf: bucket, retiresOn} = row
     return {sortKey, searchText, shelf: bucket, retiresOn}
   }
-  const derived = derivedOf(values, row.formerNames)
+  const derived = deriveOfficialColumns(values, row.formerNames)
   return row.birthDate === values.birthDate ? {...derived, retiresOn: row.retiresOn} : derived
 }
 
 /** Builds the row of a new official. `index` is the blind index of the national ID, if already calculated. */
-export function newRow(
+export function buildNewOfficialRow(
   keys: Pick<Keys, 'field' | 'index'>,
   id: string,
-  official: OfficialRead,
+  official: ParsedOfficial,
   now: string,
   index = nationalIdIndex(keys, official.nationalId),
 ): OfficialRow {
   return {
     id,
-    nationalIdSealed: sealNationalId(keys, official.nationalId),
+    nationalIdSealed: encryptNationalId(keys, official.nationalId),
     nationalIdIndex: index,
-    ...columnsOf(official),
-    ...derivedOf(official),
+    ...toOfficialColumns(official),
+    ...deriveOfficialColumns(official),
     sex: null,
     formerNames: null,
     positionId: null,
@@ -102,7 +102,7 @@ export function newRow(
 }
 
 /** Picks an official's editable values from a row, always in the same key order. */
-export const valuesOf = (row: OfficialValues): OfficialValues => ({
+export const pickOfficialValues = (row: OfficialValues): OfficialValues => ({
   title: row.title,
   firstName: row.firstName,
   surname: row.surname,
@@ -119,17 +119,17 @@ export const valuesOf = (row: OfficialValues): OfficialValues => ({
   education: row.education,
   phone: row.phone,
   email: row.email,
-  status: statusOf(row),
+  status: resolveOfficialStatus(row),
 })
 
 /** Converts an official's values to their stored columns, splitting the status into `status` and `isElsewhere`. */
-export const columnsOf = (values: OfficialValues) => ({...valuesOf(values), ...storedStatus(statusOf(values))})
+export const toOfficialColumns = (values: OfficialValues) => ({...pickOfficialValues(values), ...toStoredOfficialStatus(resolveOfficialStatus(values))})
 
 /**
  * Reads a field of an official as forms, workbooks and events show it. Only the status differs from its stored value.
  */
-export const fieldOf = <Row extends OfficialValues, Field extends keyof Row>(row: Row, field: Field) =>
-  (field === 'status' ? statusOf(row) : row[field]) as Row[Field]
+export const readOfficialField = <Row extends OfficialValues, Field extends keyof Row>(row: Row, field: Field) =>
+  (field === 'status' ? resolveOfficialStatus(row) : row[field]) as Row[Field]
 
 export const postingFields = [
   'positionNumber',
@@ -140,7 +140,7 @@ export const postingFields = [
 ] as const satisfies readonly (keyof OfficialValues & keyof PostingColumns)[]
 
 /** The posting of an official, which counts from `positionSince`, with the id of the numbered post. */
-export const postingOf = (official: OfficialValues, positionId: string | null): PostingColumns => ({
+export const toPostingColumns = (official: OfficialValues, positionId: string | null): PostingColumns => ({
   positionId,
   positionNumber: official.positionNumber,
   positionTitle: official.positionTitle,

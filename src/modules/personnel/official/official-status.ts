@@ -39,25 +39,25 @@ export const servesElsewhere: OfficialStatus = 'รับราชการท�
 
 export type StoredStatus = {status: string; isElsewhere?: number | null | undefined}
 
-export const statusOf = ({status, isElsewhere}: StoredStatus): OfficialStatus =>
+export const resolveOfficialStatus = ({status, isElsewhere}: StoredStatus): OfficialStatus =>
   status === leftService && isElsewhere === 1 ? servesElsewhere : (status as OfficialStatus)
 
-export const storedStatus = (status: OfficialStatus): {status: OfficialStatus; isElsewhere: number | null} =>
+export const toStoredOfficialStatus = (status: OfficialStatus): {status: OfficialStatus; isElsewhere: number | null} =>
   status === servesElsewhere ? {status: leftService, isElsewhere: 1} : {status, isElsewhere: null}
 
-export const exits = [servesElsewhere, leftService] as const
+export const departureStatuses = [servesElsewhere, leftService] as const
 
 /** Whether a status means that the official has left the service or serves elsewhere. */
-export const isGone = (status: string | null | undefined): boolean =>
+export const isDepartedStatus = (status: string | null | undefined): boolean =>
   status === leftService || status === servesElsewhere
 
-export const withoutDuty: readonly string[] = [leftService, servesElsewhere, suspended]
+export const offDutyStatuses: readonly string[] = [leftService, servesElsewhere, suspended]
 
 /**
  * Informal Thai terms for each status. A departure followed by a date is not matched, because that date may be in the
  * future.
  */
-const everyday: readonly [RegExp, OfficialStatus][] = [
+const informalStatusPatterns: readonly [RegExp, OfficialStatus][] = [
   [
     /^(?:(?:ปฏิบัติ(?:งาน|ราชการ|หน้าที่)|รับราชการ|ทำงาน)(?:ปกติ|อยู่)?|ปกติ|ลา(?:คลอด(?:บุตร)?|ป่วย|กิจ|พักผ่อน|อุปสมบท|บวช))$/,
     atWork,
@@ -77,6 +77,6 @@ export function readOfficialStatus(text: string): OfficialStatus | null {
   const word = cleanText(text).replace(/\s/g, '')
   if (word === '') return atWork
   return (
-    officialStatuses.find((status) => status === word) ?? everyday.find(([labels]) => labels.test(word))?.[1] ?? null
+    officialStatuses.find((status) => status === word) ?? informalStatusPatterns.find(([labels]) => labels.test(word))?.[1] ?? null
   )
 }

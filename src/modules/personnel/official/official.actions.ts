@@ -1,39 +1,39 @@
 import {z} from 'zod'
-import {can, canSome, isDuplicate, type Tx} from '#core'
+import {can, canSome, isDuplicateKeyError, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, newId, orNotFound, type Problem} from '#lib'
 import {formatNationalId} from '#thai'
 import {requiredText, zodProblems} from '#web/fields'
-import {formQuestions} from '../duplicate/namesake.ts'
-import {educationOfForm} from '../entry/education.ts'
-import {orderedProblems} from '../order/ordered-values.ts'
-import {positionsNamed} from '../position/position-link.store.ts'
-import {keepsPost, kindAndNumber} from '../position/position-link.ts'
-import {postProblems} from '../position/post-to-fill.ts'
-import {moveEvaluations} from '../probation/evaluation.store.ts'
+import {listOfficialFormConfirmations} from '../duplicate/namesake.ts'
+import {resolveSubmittedEducation} from '../entry/education.ts'
+import {validateAgainstAppliedOrders} from '../order/ordered-values.ts'
+import {createPositionResolver} from '../position/position-link.store.ts'
+import {keepsPost, staffCategoryNumberKey} from '../position/position-link.ts'
+import {validatePositionAvailable} from '../position/post-to-fill.ts'
+import {moveProbationEvaluations} from '../probation/evaluation.store.ts'
 import {lockProvince, visibleUnit} from '../unit/unit.store.ts'
-import type {OfficialRead} from '../workbook/reading.ts'
+import type {ParsedOfficial} from '../workbook/reading.ts'
 import {
-  type Body,
-  type Correction,
-  changeSchema,
-  changesByKind,
-  planCorrection,
+  type OfficialFormBody,
+  type OfficialCorrectionPlan,
+  datedChangeSchema,
+  groupDatedChangeInputs,
+  planOfficialCorrection,
   readOfficialForm,
 } from './change/index.ts'
-import {insertOfficials, officialsByIndex} from './official-batch.store.ts'
-import {fieldsChanged, loggedFields, loggedValue} from './official-correction.ts'
-import {datedRowsOf, insertDated, lockVisibleOfficial, updateOfficial, visibleOfficial} from './official-file.store.ts'
+import {insertOfficials, loadOfficialsByIdIndex} from './official-batch.store.ts'
+import {diffOfficialFields, loggedOfficialFields, toLoggedOfficialValue} from './official-correction.ts'
+import {loadOfficialDatedRows, insertDatedRow, lockVisibleOfficial, updateOfficial, visibleOfficial} from './official-file.store.ts'
 import {
-  derivedOf,
+  deriveOfficialColumns,
   nationalIdIndex,
-  newRow,
+  buildNewOfficialRow,
   type OfficialRow,
-  postingOf,
+  toPostingColumns,
   readableNationalId,
-  sealNationalId,
+  encryptNationalId,
 } from './official-row.ts'
-import {leftService, servesElsewhere, storedStatus} from './official-status.ts'
-import {overseersIn} from './overseer.store.ts'
+import {leftService, servesElsewhere, toStoredOfficialStatus} from './official-status.ts'
+import {loadOverseers} from './overseer.store.ts'
 import {archiveCircumstances} from './rule-subject/rule-subject.past.store.ts'
 import {pickCircumstances} from './rule-subject/rule-subject.ts'
 
@@ -41,15 +41,15 @@ import {pickCircumstances} from './rule-subject/rule-subject.ts'
  * Requires an order number for a correction that appoints or removes an oversight officer, now or later. If the number
  * is missing, the problem names the affected role.
  */
-async function citedOrder(
+async function checkOverseerOrder(
   {db, today}: Tx,
   row: OfficialRow,
-  {steps: [step], row: next}: Correction,
-  body: Body,
+  {steps: [step], row: next}: OfficialCorrectionPlan,
+  body: OfficialFormBody,
 ): Promise<{problems: Problem[]; after?: {orderNumber: string}}> {
   const values = {...(step?.values ?? next), retiresOn: next.retiresOn}
   const positionId = values.positionNumber === row.positionNumber ? row.positionId : null
-  const role = (await overseersIn(db, today)).atStake(row, {...values, positionId})
+  const role = (await loadOverseers(db, today)).atStake(row, {...values, positionId})
   if (!role) return {problems: []}
   const orderNumber = requiredText(200).safeParse(body.orderNumber).data
   if (orderNumber && /\p{N}/u.test(orderNumber)) return {problems: [], after: {orderNumber}}
@@ -61,23 +61,23 @@ async function citedOrder(
  * @returns the new official's id
  * @throws Refusal `forbidden`, or `invalid` with all problems of the form
  */
-export async function createOfficial(tx: Tx, keys: Keys, body: Body): Promise<string> {
+export async function createOfficial(tx: Tx, keys: Keys, body: OfficialFormBody): Promise<string> {
   if (!canSome(tx.ability, 'create', 'Official')) throw forbidden()
   const {values, problems} = readOfficialForm(body, tx.today, true)
-  problems.push(...(await unitProblems(tx, values.unitId, null)), ...(await idProblems(tx, keys, values, null)))
+  problems.push(...(await validateOfficialUnit(tx, values.unitId, null)), ...(await validateNationalIdUnique(tx, keys, values, null)))
   // Skip the vacancy check for an official who has yet to move in, because the predecessor may still hold the position.
   if (problems.length === 0 && values.status !== servesElsewhere)
     problems.push(
-      ...(await postProblems(tx, {named: values as OfficialRead, officialId: null, since: values.positionSince})),
+      ...(await validatePositionAvailable(tx, {named: values as ParsedOfficial, officialId: null, since: values.positionSince})),
     )
-  problems.push(...(await formQuestions(tx, body, values, null, problems)))
+  problems.push(...(await listOfficialFormConfirmations(tx, body, values, null, problems)))
   if (problems.length > 0) throw invalid(problems)
-  const official = values as OfficialRead & typeof values
-  const row = {...newRow(keys, newId(), official, tx.now), ...pickCircumstances(values), sex: values.sex ?? null}
-  row.retiresOn = values.retiresOn ?? derivedOf(row).retiresOn
-  await unlessIdTaken(insertOfficials(tx.db, [row], tx))
-  const after = Object.fromEntries(loggedFields.map((field) => [field, loggedValue(field, row)]))
-  tx.record({...happened('created', row), after: {...after, nationalId: row.nationalIdSealed}})
+  const official = values as ParsedOfficial & typeof values
+  const row = {...buildNewOfficialRow(keys, newId(), official, tx.now), ...pickCircumstances(values), sex: values.sex ?? null}
+  row.retiresOn = values.retiresOn ?? deriveOfficialColumns(row).retiresOn
+  await rejectDuplicateId(insertOfficials(tx.db, [row], tx))
+  const after = Object.fromEntries(loggedOfficialFields.map((field) => [field, toLoggedOfficialValue(field, row)]))
+  tx.record({...buildOfficialEvent('created', row), after: {...after, nationalId: row.nationalIdSealed}})
   return row.id
 }
 
@@ -90,19 +90,19 @@ const correction = z.object({
  * Changes an official's file as the form says: dated values, mistakes, and everything else.
  * @throws Refusal not-found, forbidden; conflict when somebody else changed the file; invalid with all problems
  */
-export async function correctOfficial(tx: Tx, keys: Keys, id: string, body: Body): Promise<void> {
+export async function correctOfficial(tx: Tx, keys: Keys, id: string, body: OfficialFormBody): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, id))
-  requireCorrect(tx, row)
+  assertCanCorrectOfficial(tx, row)
   const head = correction.safeParse({...body})
   const seen = Number(body.version)
   if (Number.isInteger(seen) && seen !== row.version) throw conflict('official.form.changedMeanwhile')
-  const planned = await plan(tx, keys, row, body)
+  const planned = await prepareCorrection(tx, keys, row, body)
   const problems = [...(head.success ? [] : zodProblems(head.error)), ...planned.problems]
   if (!head.success || problems.length > 0 || !planned.change) throw invalid(problems)
-  await carryOut(tx, row, planned.change, head.data.reason)
+  await saveCorrection(tx, row, planned.change, head.data.reason)
 }
 
-export function requireCorrect(tx: Pick<Tx, 'actor' | 'ability'>, row: OfficialRow): void {
+export function assertCanCorrectOfficial(tx: Pick<Tx, 'actor' | 'ability'>, row: OfficialRow): void {
   if (can(tx.ability, 'correct', 'Official', row)) return
   throw can(tx.ability, 'correct', 'Official', {unitId: row.unitId}) || tx.actor.officialId === row.id
     ? forbidden('official.file.ownFile')
@@ -110,33 +110,33 @@ export function requireCorrect(tx: Pick<Tx, 'actor' | 'ability'>, row: OfficialR
 }
 
 /** Validates the correction form and returns the planned change with any problems. */
-async function plan(tx: Tx, keys: Keys, row: OfficialRow, body: Body) {
+async function prepareCorrection(tx: Tx, keys: Keys, row: OfficialRow, body: OfficialFormBody) {
   const {values, problems} = readOfficialForm(body, tx.today, false)
-  const params = changeSchema.safeParse({...body})
-  problems.push(...(await unitProblems(tx, values.unitId, row.unitId)))
-  problems.push(...(await idProblems(tx, keys, values, row)))
-  const {education, problem} = await educationOfForm(tx.db, row, values.education)
+  const params = datedChangeSchema.safeParse({...body})
+  problems.push(...(await validateOfficialUnit(tx, values.unitId, row.unitId)))
+  problems.push(...(await validateNationalIdUnique(tx, keys, values, row)))
+  const {education, problem} = await resolveSubmittedEducation(tx.db, row, values.education)
   if (problem) problems.push({field: 'education', message: problem})
   if (!params.success) return {problems: [...problems, ...zodProblems(params.error)], change: null}
-  const rows = await datedRowsOf(tx.db, row.id)
+  const rows = await loadOfficialDatedRows(tx.db, row.id)
   const unread = new Set(problems.map(({field}) => field))
-  const sent = {row, rows, values: {...values, education}, asked: changesByKind(params.data), today: tx.today}
-  const change = planCorrection(sent, unread)
-  problems.push(...(await formQuestions(tx, body, values, row, problems)))
+  const sent = {row, rows, values: {...values, education}, asked: groupDatedChangeInputs(params.data), today: tx.today}
+  const change = planOfficialCorrection(sent, unread)
+  problems.push(...(await listOfficialFormConfirmations(tx, body, values, row, problems)))
   if ('problems' in change) return {problems: [...problems, ...change.problems], change: null}
-  problems.push(...(await orderedProblems(tx.db, row, rows, change.steps)))
-  problems.push(...(await fillingProblems(tx, row, change.steps)))
-  const cited = await citedOrder(tx, row, change, body)
+  problems.push(...(await validateAgainstAppliedOrders(tx.db, row, rows, change.steps)))
+  problems.push(...(await validatePositionVacant(tx, row, change.steps)))
+  const cited = await checkOverseerOrder(tx, row, change, body)
   problems.push(...cited.problems)
   const changed = withNationalId({...change, after: {...change.after, ...cited.after}}, row, values.nationalId, keys)
   if (Object.keys(changed.after).length > 0) return {problems, change: changed}
   return {problems: [{field: '', message: {key: 'official.form.nothingChanged'}}], change: null}
 }
 
-function withNationalId(change: Correction, row: OfficialRow, nationalId: string | null, keys: Keys): Correction {
+function withNationalId(change: OfficialCorrectionPlan, row: OfficialRow, nationalId: string | null, keys: Keys): OfficialCorrectionPlan {
   if (nationalId === null || nationalIdIndex(keys, nationalId) === row.nationalIdIndex) return change
   const id = {
-    nationalIdSealed: sealNationalId(keys, nationalId),
+    nationalIdSealed: encryptNationalId(keys, nationalId),
     nationalIdIndex: nationalIdIndex(keys, nationalId),
   }
   return {
@@ -147,46 +147,46 @@ function withNationalId(change: Correction, row: OfficialRow, nationalId: string
   }
 }
 
-async function carryOut(tx: Tx, row: OfficialRow, change: Correction, reason: string): Promise<void> {
+async function saveCorrection(tx: Tx, row: OfficialRow, change: OfficialCorrectionPlan, reason: string): Promise<void> {
   const {steps, before, after} = change
-  const positionId = await postOf(tx, row, steps)
+  const positionId = await resolvePositionId(tx, row, steps)
   for (const {kind, step, values} of steps) {
     const {validFrom, pending} = step
     const dated = {id: newId(), officialId: row.id, validFrom, pending, recordedAt: tx.now, supersededAt: null}
     const payload = {
-      posting: postingOf(values, positionId),
+      posting: toPostingColumns(values, positionId),
       salary: {salary: values.salary},
-      status: storedStatus(values.status),
+      status: toStoredOfficialStatus(values.status),
     }[kind]
-    await insertDated(tx.db, kind, {...dated, ...payload} as never, step.supersedes)
+    await insertDatedRow(tx.db, kind, {...dated, ...payload} as never, step.supersedes)
   }
   const isPosted = steps.some(({kind, step}) => kind === 'posting' && step.pending === 0)
   const changed = {...change.row, positionId: isPosted ? positionId : row.positionId, changedAt: tx.now}
-  if (!(await unlessIdTaken(updateOfficial(tx.db, row, changed)))) throw conflict('official.form.changedMeanwhile')
-  await moveEvaluations(tx, row, changed)
+  if (!(await rejectDuplicateId(updateOfficial(tx.db, row, changed)))) throw conflict('official.form.changedMeanwhile')
+  await moveProbationEvaluations(tx, row, changed)
   await archiveCircumstances(tx.db, row, changed, {id: newId(), untilDay: tx.today, now: tx.now})
-  tx.record({...happened('corrected', changed), before, after, reason})
+  tx.record({...buildOfficialEvent('corrected', changed), before, after, reason})
 }
 
 /** The numbered post of a new posting. */
-async function postOf({db}: Tx, row: OfficialRow, steps: Correction['steps']): Promise<string | null> {
+async function resolvePositionId({db}: Tx, row: OfficialRow, steps: OfficialCorrectionPlan['steps']): Promise<string | null> {
   const posting = steps.find(({kind}) => kind === 'posting')?.values
   if (!posting) return row.positionId
   const named = {...posting, positionId: row.positionId}
-  return keepsPost(row, posting) ? row.positionId : (await positionsNamed(db, [named]))(named)
+  return keepsPost(row, posting) ? row.positionId : (await createPositionResolver(db, [named]))(named)
 }
 
 /**
  * Checks that a new position is vacant from the posting's start date. An official may always keep their current
  * position.
  */
-async function fillingProblems(tx: Tx, row: OfficialRow, steps: Correction['steps']): Promise<Problem[]> {
+async function validatePositionVacant(tx: Tx, row: OfficialRow, steps: OfficialCorrectionPlan['steps']): Promise<Problem[]> {
   const posting = steps.find(({kind}) => kind === 'posting')
   if (!posting || row.status === leftService) return []
   const {values, step} = posting
   const isSame =
-    kindAndNumber(values) === kindAndNumber(row) && [null, row.positionId].includes(await postOf(tx, row, steps))
-  return isSame ? [] : postProblems(tx, {named: values, officialId: row.id, since: step.validFrom})
+    staffCategoryNumberKey(values) === staffCategoryNumberKey(row) && [null, row.positionId].includes(await resolvePositionId(tx, row, steps))
+  return isSame ? [] : validatePositionAvailable(tx, {named: values, officialId: row.id, since: step.validFrom})
 }
 
 /**
@@ -198,11 +198,11 @@ export async function revealNationalId(tx: Tx, keys: Keys, id: string): Promise<
   tx.require('reveal', 'Official', row)
   const nationalId = readableNationalId(keys, row)
   if (nationalId === null) throw conflict('official.reveal.unreadable')
-  tx.record(happened('revealed', row))
+  tx.record(buildOfficialEvent('revealed', row))
   return formatNationalId(nationalId)
 }
 
-export const happened = (verb: string, {id, unitId}: Pick<OfficialRow, 'id' | 'unitId'>) => ({
+export const buildOfficialEvent = (verb: string, {id, unitId}: Pick<OfficialRow, 'id' | 'unitId'>) => ({
   type: `personnel.official.${verb}`,
   subject: 'Official',
   subjectId: id,
@@ -213,7 +213,7 @@ export const happened = (verb: string, {id, unitId}: Pick<OfficialRow, 'id' | 'u
  * Checks that an official's new unit is open and within the user's scope. The current unit (`stored`) is always
  * accepted.
  */
-export async function unitProblems(tx: Tx, unitId: string, stored: string | null): Promise<Problem[]> {
+export async function validateOfficialUnit(tx: Tx, unitId: string, stored: string | null): Promise<Problem[]> {
   if (unitId === stored || unitId === '') return []
   const unit = await visibleUnit(tx.db, tx.ability, unitId)
   if (!unit) return [{field: 'unitId', message: {key: 'form.choiceUnknown'}}]
@@ -225,7 +225,7 @@ export async function unitProblems(tx: Tx, unitId: string, stored: string | null
 }
 
 /** Checks that a national ID is not already in use. The error does not reveal who has the ID. */
-async function idProblems(
+async function validateNationalIdUnique(
   {db}: Tx,
   keys: Keys,
   {nationalId}: {nationalId: string | null},
@@ -234,15 +234,15 @@ async function idProblems(
   if (!nationalId) return []
   const index = nationalIdIndex(keys, nationalId)
   if (index === row?.nationalIdIndex) return []
-  const taken = (await officialsByIndex(db, [index])).size > 0
+  const taken = (await loadOfficialsByIdIndex(db, [index])).size > 0
   return taken ? [{field: 'nationalId', message: {key: 'official.form.idTaken'}}] : []
 }
 
-async function unlessIdTaken<T>(write: Promise<T>): Promise<T> {
+async function rejectDuplicateId<T>(write: Promise<T>): Promise<T> {
   try {
     return await write
   } catch (error) {
-    if (isDuplicate(error)) throw invalidField('nationalId', 'official.form.idTaken')
+    if (isDuplicateKeyError(error)) throw invalidField('nationalId', 'official.form.idTaken')
     throw error
   }
 }
@@ -253,7 +253,7 @@ const nameParts = ['title', 'firstName', 'surname'] as const
  * Renames an official whose row is locked, and updates the sort and search columns. The search also matches
  * `formerNames`.
  */
-export async function officialNamed(
+export async function renameOfficial(
   tx: Tx,
   row: OfficialRow,
   name: Pick<OfficialRow, (typeof nameParts)[number]>,
@@ -263,9 +263,9 @@ export async function officialNamed(
   const named: OfficialRow = {...row, title: name.title, firstName: name.firstName, surname: name.surname, formerNames}
   const isRenamed = nameParts.some((part) => row[part] !== named[part])
   if (!isRenamed && formerNames === row.formerNames) return
-  const derived = {...derivedOf(named, formerNames), retiresOn: row.retiresOn}
+  const derived = {...deriveOfficialColumns(named, formerNames), retiresOn: row.retiresOn}
   const next = {...named, ...derived, changedAt: tx.now}
   if (!(await updateOfficial(tx.db, row, next))) throw conflict('official.form.changedMeanwhile')
   if (isRenamed)
-    tx.record({...happened('corrected', named), ...fieldsChanged(row, named), ...(reason !== '' && {reason})})
+    tx.record({...buildOfficialEvent('corrected', named), ...diffOfficialFields(row, named), ...(reason !== '' && {reason})})
 }

@@ -3,7 +3,7 @@ import {cleanText} from '#thai'
 
 export const officialsPath = '/personnel/officials'
 /** The path that redirects users to their own personnel file. */
-export const ownPath = `${officialsPath}/own`
+export const ownPersonnelFilePath = `${officialsPath}/own`
 /** The address of an official's file. */
 export const officialPath = (id: string): string => `${officialsPath}/${id}`
 
@@ -11,7 +11,7 @@ export const officialPath = (id: string): string => `${officialsPath}/${id}`
  * Formats a position level. The levels ต้น (primary) and สูง (higher) exist in two position types, so they are prefixed
  * with the type.
  */
-export function levelName(type: string | null, level: string | null): string | null {
+export function formatPositionLevel(type: string | null, level: string | null): string | null {
   if (level === null) return type
   return level === 'ต้น' || level === 'สูง' ? `${type ?? ''}ระดับ${level}` : level
 }
@@ -19,13 +19,13 @@ export function levelName(type: string | null, level: string | null): string | n
 type Post = {positionTitle?: string | null; positionType?: string | null; positionLevel?: string | null}
 
 /** Matches titles of heads and directors, which name an office rather than a line of work. */
-const leading = /^(หัวหน้า|ผู้อำนวยการ)/
+const headTitlePattern = /^(หัวหน้า|ผู้อำนวยการ)/
 
 /** A post as offices write it: a line of work and its level are one word, `เจ้าพนักงานธุรการชำนาญงาน`. */
-export function postName({positionTitle: title, positionType = null, positionLevel = null}: Post): string {
-  const level = levelName(positionType, positionLevel)
+export function formatPositionName({positionTitle: title, positionType = null, positionLevel = null}: Post): string {
+  const level = formatPositionLevel(positionType, positionLevel)
   if (!title || !level || (positionLevel !== null && title.endsWith(level))) return title || level || ''
-  return level === positionLevel && !leading.test(title) ? title + level : `${title} ${level}`
+  return level === positionLevel && !headTitlePattern.test(title) ? title + level : `${title} ${level}`
 }
 
 export const personnelTypes = ['ข้าราชการ', 'ลูกจ้างประจำ', 'พนักงานราชการ'] as const
@@ -55,4 +55,4 @@ export function readPersonnelType(text: string): PersonnelType | null {
 }
 
 /** The subject for events of somebody looking at an official's file, kept apart from those that change it. */
-export const fileSubject = 'OfficialFile'
+export const officialFileViewSubject = 'OfficialFile'

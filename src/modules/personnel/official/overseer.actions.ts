@@ -1,43 +1,43 @@
 // Raises an alert when a change to the register appoints or removes an oversight officer. It listens to audit events,
 // so that every way of changing the register is covered.
-import {historyOf, type Reader, type Recorded, type Role, type Tx} from '#core'
-import {roleNames} from '#services/accounts'
+import {loadRecordEvents, type Reader, type RecordedEvent, type Role, type Tx} from '#core'
+import {toRoleMessages} from '#services/accounts'
 import {fullName} from '#thai'
 import {officialsByIds, orderById} from '../order/order.store.ts'
-import {writtenOrder} from '../order/order.ts'
-import {isFirstFilling, type Overseers, overseersIn} from './overseer.store.ts'
+import {formatOrderNumber} from '../order/order.ts'
+import {isInitialRegisterImport, type Overseers, loadOverseers} from './overseer.store.ts'
 
-const changing = /^personnel\.(position\.|official\.(created|corrected|import|merged|moved|order))/
+const relevantEventPattern = /^personnel\.(position\.|official\.(created|corrected|import|merged|moved|order))/
 
 /** The fields of events that say who holds an office, and on which days. */
-const decisive =
+const relevantFieldPattern =
   /^(firstName|surname|birthDate|retiresOn|enteredOn|unitId|position(Title|Number|Type)|postingSince|status(Since)?|formerFileId)$/
 
-export async function alertOverseerChanges(tx: Tx, events: readonly Recorded[]): Promise<void> {
-  const changes = events.filter(({type}) => changing.test(type))
+export async function alertOverseerChanges(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+  const changes = events.filter(({type}) => relevantEventPattern.test(type))
   if (changes.length === 0) return
-  const overseers = await overseersIn(tx.db, tx.today)
+  const overseers = await loadOverseers(tx.db, tx.today)
   for (const event of changes) {
     if (event.subject === 'Position') await alertRetitled(tx, overseers, event)
     const roles = overseers.ever(event.subjectId)
     if (roles.length === 0) continue
     const {before, after} = await payloadOf(tx, event)
     const isFirstImport =
-      !before && event.type.endsWith('.imported') && (await isFirstFilling(tx.db, changes.length, tx.now))
-    if (!isFirstImport && Object.keys({...before, ...after}).some((field) => decisive.test(field)))
+      !before && event.type.endsWith('.imported') && (await isInitialRegisterImport(tx.db, changes.length, tx.now))
+    if (!isFirstImport && Object.keys({...before, ...after}).some((field) => relevantFieldPattern.test(field)))
       await alertOverseers(tx, event.subjectId, 'official.alert.changed', roles, after)
   }
   await tx.flush()
 }
 
-const payloadOf = async ({db}: Tx, {subject, subjectId, type}: Recorded) =>
-  (await historyOf(db, subject, subjectId, 10)).find((event) => event.type === type)?.payload ?? {}
+const payloadOf = async ({db}: Tx, {subject, subjectId, type}: RecordedEvent) =>
+  (await loadRecordEvents(db, subject, subjectId, 10)).find((event) => event.type === type)?.payload ?? {}
 
 /**
  * Raises an alert if renaming a position gives or removes an oversight office. The title in the position register
  * confers an office just as the title in the holder's file does.
  */
-async function alertRetitled(tx: Tx, {postings, officesOf}: Overseers, event: Recorded): Promise<void> {
+async function alertRetitled(tx: Tx, {postings, officesOf}: Overseers, event: RecordedEvent): Promise<void> {
   const holdings = postings.filter(({positionId}) => positionId === event.subjectId)
   for (const post of new Map(holdings.map((each) => [each.officialId, each])).values()) {
     const {before, after} = await payloadOf(tx, event)
@@ -54,8 +54,8 @@ async function alertRetitled(tx: Tx, {postings, officesOf}: Overseers, event: Re
  * Finds the account that entered an order. A job applies the order, but the user who entered it must not count as the
  * independent second person.
  */
-export const orderTypist = async (db: Reader, orderId: string) =>
-  (await historyOf(db, 'Order', orderId)).findLast((it) => it.accountId)?.accountId ?? null
+export const findOrderAuthorAccount = async (db: Reader, orderId: string) =>
+  (await loadRecordEvents(db, 'Order', orderId)).findLast((it) => it.accountId)?.accountId ?? null
 
 /**
  * Records an alert about an official for the oversight officers. It omits the status, the reason and a secret order's
@@ -71,9 +71,9 @@ export async function alertOverseers(
   const row = (await officialsByIds(tx.db, [id])).get(id)
   if (!row) return
   const order = orderId ? await orderById(tx.db, String(orderId)) : undefined
-  const concerns = order ? await orderTypist(tx.db, order.id) : null
-  const cited = order?.secret === 0 ? writtenOrder(order) : orderNumber
-  const values = {name: fullName(row), roles: roleNames(roles), order: String(cited ?? '-')}
+  const concerns = order ? await findOrderAuthorAccount(tx.db, order.id) : null
+  const cited = order?.secret === 0 ? formatOrderNumber(order) : orderNumber
+  const values = {name: fullName(row), roles: toRoleMessages(roles), order: String(cited ?? '-')}
   const about = {subject: 'Official', subjectId: id, unitId: row.unitId}
   tx.record({type: 'personnel.official.overseers-alerted', ...about, alert: {key, values, concerns}})
 }

@@ -1,32 +1,32 @@
 // Finds the province's oversight officers by role, mandate or position. Positions count because the register determines
 // who may sign on paper.
 import type {Reader, Role} from '#core'
-import {protectedRoles, roleNames, standingMandates} from '#services/accounts'
-import {rankOf} from '../office-holders.store.ts'
+import {protectedRoles, toRoleMessages, selectUnexpiredMandates} from '#services/accounts'
+import {rankPositionForOffice} from '../office-holders.store.ts'
 import type {PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
-import {withoutDuty} from './official-status.ts'
+import {offDutyStatuses} from './official-status.ts'
 
 const topOffices = ['governor', 'deputy-governor', 'head-of-office'] as const
 
 type Post = Pick<PostingColumns, 'unitId' | 'positionTitle' | 'positionType' | 'positionLevel'> & {
   positionId?: string | null
 }
-type Standing = Post & {status: string} & Pick<OfficialRow, 'enteredOn' | 'retiresOn'>
+type OfficialState = Post & {status: string} & Pick<OfficialRow, 'enteredOn' | 'retiresOn'>
 
 /**
  * Returns the date on which retirement ends an official's roles, or a far future date if the official entered service
  * after retirement age.
  */
-const endByAge = ({enteredOn, retiresOn}: Standing) => (retiresOn && enteredOn < retiresOn ? retiresOn : '9999-12-31')
+const retirementCutoff = ({enteredOn, retiresOn}: OfficialState) => (retiresOn && enteredOn < retiresOn ? retiresOn : '9999-12-31')
 
-export type Overseers = Awaited<ReturnType<typeof overseersIn>>
+export type Overseers = Awaited<ReturnType<typeof loadOverseers>>
 
 /**
  * Loads the province's oversight officers and returns lookup functions. Runs three queries, however many officials are
  * looked up.
  */
-export async function overseersIn(db: Reader, day: string) {
+export async function loadOverseers(db: Reader, day: string) {
   const units = await db
     .selectFrom('unit')
     .select(['id', 'kind', 'name'])
@@ -48,7 +48,7 @@ export async function overseersIn(db: Reader, day: string) {
     .where('closedAt', 'is', null)
     .where((where) => where('toDay', 'is', null).or('toDay', '>=', day))
     .union(
-      standingMandates(db, day)
+      selectUnexpiredMandates(db, day)
         .innerJoin('account', 'account.id', 'mandate.accountId')
         .select(['officialId', 'office as role'])
         .where('office', 'in', topOffices),
@@ -59,30 +59,30 @@ export async function overseersIn(db: Reader, day: string) {
   function officesOf(post: Post): Role[] {
     const unit = units.find(({id}) => id === post.unitId)
     const titles = [post.positionTitle ?? '', registered.get(post.positionId ?? null) ?? '']
-    return topOffices.filter((office) => unit && titles.some((title) => rankOf(office, unit, {...post, title}) > 0))
+    return topOffices.filter((office) => unit && titles.some((title) => rankPositionForOffice(office, unit, {...post, title}) > 0))
   }
-  const serves = ({status}: Standing) => !withoutDuty.includes(status)
-  const held = (row: Standing) => (serves(row) ? officesOf(row) : [])
+  const serves = ({status}: OfficialState) => !offDutyStatuses.includes(status)
+  const activeOffices = (row: OfficialState) => (serves(row) ? officesOf(row) : [])
   const ofOffice = postings.filter((post) => officesOf(post).length > 0)
   return {
     postings,
     officesOf,
-    now: (row: OfficialRow) => roleNames(serves(row) ? [...rolesOf(row.id), ...officesOf(row)] : []),
+    now: (row: OfficialRow) => toRoleMessages(serves(row) ? [...rolesOf(row.id), ...officesOf(row)] : []),
     /**
      * Lists an official's oversight roles and every oversight office in their postings. Past, future and withdrawn
      * postings count, because a document of any date can be recorded.
      */
     ever: (id: string) => [...rolesOf(id), ...ofOffice.filter(({officialId}) => officialId === id).flatMap(officesOf)],
     /** An office or role that the official would gain or lose by these values. */
-    atStake(row: Standing & {id: string}, next: Standing): Role | undefined {
-      const lost = !serves(next) || next.unitId !== row.unitId || endByAge(next) < endByAge(row) ? rolesOf(row.id) : []
-      return [...lost, ...new Set(held(row)).symmetricDifference(new Set(held(next)))][0]
+    atStake(row: OfficialState & {id: string}, next: OfficialState): Role | undefined {
+      const lost = !serves(next) || next.unitId !== row.unitId || retirementCutoff(next) < retirementCutoff(row) ? rolesOf(row.id) : []
+      return [...lost, ...new Set(activeOffices(row)).symmetricDifference(new Set(activeOffices(next)))][0]
     },
   }
 }
 
 /** Whether the register holds nothing but the `count` officials that were added at this instant. */
-export async function isFirstFilling(db: Reader, count: number, now: string): Promise<boolean> {
+export async function isInitialRegisterImport(db: Reader, count: number, now: string): Promise<boolean> {
   const {total, first} = await db
     .selectFrom('officialStatus')
     .select(({fn}) => [fn.count<number>('officialId').distinct().as('total'), fn.min('recordedAt').as('first')])

@@ -3,13 +3,13 @@
 import {can, type Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {isWrittenByOrder} from '../order/line/line.store.ts'
-import {lineById, linesOf, orderLines, orders} from '../order/order.store.ts'
+import {orderLineById, listOrderLines, orderLines, orders} from '../order/order.store.ts'
 import type {OrderAction} from '../order/order.ts'
-import {rowOn} from './forthcoming/index.ts'
-import {happened, requireCorrect} from './official.actions.ts'
-import {isExit} from './official-correction.ts'
-import {datedRowsOf, lockVisibleOfficial, restateStatus, updateOfficial} from './official-file.store.ts'
-import {type OfficialStatus, servesElsewhere, statusOf, storedStatus} from './official-status.ts'
+import {buildCurrentOfficialRow} from './forthcoming/index.ts'
+import {buildOfficialEvent, assertCanCorrectOfficial} from './official.actions.ts'
+import {isDepartureStatusRow} from './official-correction.ts'
+import {loadOfficialDatedRows, lockVisibleOfficial, reclassifyStatusRow, updateOfficial} from './official-file.store.ts'
+import {type OfficialStatus, servesElsewhere, resolveOfficialStatus, toStoredOfficialStatus} from './official-status.ts'
 
 /**
  * Changes a departure between 'left service' and 'serving elsewhere', together with the order entries behind it.
@@ -22,20 +22,20 @@ export async function reclassifyExit(
   {status, reason}: {status: OfficialStatus; reason: string},
 ) {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
-  requireCorrect(tx, row)
-  const statuses = (await datedRowsOf(tx.db, officialId)).status.filter(({supersededAt}) => supersededAt === null)
-  const exit = orNotFound(statuses.find((each) => each.id === rowId && isExit(each)))
-  if (statusOf(exit) === status) throw conflict('official.form.nothingChanged')
+  assertCanCorrectOfficial(tx, row)
+  const statuses = (await loadOfficialDatedRows(tx.db, officialId)).status.filter(({supersededAt}) => supersededAt === null)
+  const exit = orNotFound(statuses.find((each) => each.id === rowId && isDepartureStatusRow(each)))
+  if (resolveOfficialStatus(exit) === status) throw conflict('official.form.nothingChanged')
   const actions = status === servesElsewhere ? asMove : asBreak
   if ((await isWrittenByOrder(tx.db, exit)) && !(await reclassifyLine(tx, exit.id, actions, reason)))
     throw conflict('official.form.reclassification.byOrder')
   const back = statuses[statuses.indexOf(exit) - 1]
-  if (back && !isExit(back)) await reclassifyLine(tx, back.id, actions, reason)
-  await restateStatus(tx.db, exit, storedStatus(status), tx.now)
-  const next = rowOn(row, await datedRowsOf(tx.db, officialId), tx)
+  if (back && !isDepartureStatusRow(back)) await reclassifyLine(tx, back.id, actions, reason)
+  await reclassifyStatusRow(tx.db, exit, toStoredOfficialStatus(status), tx.now)
+  const next = buildCurrentOfficialRow(row, await loadOfficialDatedRows(tx.db, officialId), tx)
   if (!(await updateOfficial(tx.db, row, next))) throw conflict('refusal.changed')
   const after = {status, statusSince: exit.validFrom}
-  tx.record({...happened('corrected', next), before: {status: statusOf(exit)}, after, reason})
+  tx.record({...buildOfficialEvent('corrected', next), before: {status: resolveOfficialStatus(exit)}, after, reason})
 }
 
 type Actions = Partial<Record<OrderAction, OrderAction>>
@@ -53,7 +53,7 @@ const asBreak: Actions = {'move-out': 'resign', 'move-in': 'instate'}
  * @returns whether the entry changed
  */
 async function reclassifyLine(tx: Tx, lineId: string, actions: Actions, reason: string): Promise<boolean> {
-  const line = await lineById(tx.db, lineId)
+  const line = await orderLineById(tx.db, lineId)
   const action = line && actions[line.action]
   if (!line || !action || line.otherOffice) return false
   const order = await orders.locked(tx, line.orderId, null)
@@ -65,7 +65,7 @@ async function reclassifyLine(tx: Tx, lineId: string, actions: Actions, reason: 
     after: {officialId: line.officialId, kind: action},
   }
   await orderLines.change(tx, line, {action}, 'line-changed', more)
-  if (order.kind === line.action && (await linesOf(tx.db, order.id)).every((each) => each.action === action))
+  if (order.kind === line.action && (await listOrderLines(tx.db, order.id)).every((each) => each.action === action))
     await orders.change(tx, order, {kind: action}, 'heading-changed', {reason})
   return true
 }

@@ -7,7 +7,7 @@ export type Sex = (typeof sexes)[number]
  * Returns an official's recorded sex, or infers it from the title. Returns null for titles used by both men and women,
  * such as ม.ร.ว., ม.ล. or a rank without หญิง (female).
  */
-export function sexOf({sex, title}: {sex: Sex | null; title: string}): Sex | null {
+export function resolveOfficialSex({sex, title}: {sex: Sex | null; title: string}): Sex | null {
   if (sex !== null) return sex
   if (title === 'นาย' || title === 'Mr') return 'ชาย'
   return /^(นาง|นางสาว|Mrs|Miss|Ms)$|หญิง$/.test(title) ? 'หญิง' : null

@@ -1,11 +1,11 @@
 // Supplies officials to the checks on signatures that are recorded from paper.
 import type {Actor, Deps, Reader, Tx} from '#core'
-import {holderOn} from '#services/approvals'
+import {findOfficeHolderOn} from '#services/approvals'
 import {isSamePerson, noteSignature} from '#services/from-paper'
 import type {Day} from '#thai'
 import {officialNames} from './official-records.store.ts'
 
-export const namedOfficials = async (db: Reader, ids: string[]) =>
+export const listOfficialIdsAndNames = async (db: Reader, ids: string[]) =>
   [...(await officialNames(db, ids))].map(([officialId, name]) => ({officialId, name}))
 
 /**
@@ -14,7 +14,7 @@ export const namedOfficials = async (db: Reader, ids: string[]) =>
  */
 export const isOwnFile = async ({db, actor}: {db: Reader; actor: Actor}, officialId: string): Promise<boolean> =>
   actor.officialId === null
-    ? (await namedOfficials(db, [officialId])).some((each) => isSamePerson(each, actor))
+    ? (await listOfficialIdsAndNames(db, [officialId])).some((each) => isSamePerson(each, actor))
     : actor.officialId === officialId
 
 /** A form about an official that a superior signs. `superiorId` is null if the superior is the governor. */
@@ -24,12 +24,12 @@ type Form = {id: string; unitId: string; officialId: string; superiorId: string 
  * Records the superior's signature on a paper form. The form already identifies the superior, so the user does not
  * enter a signer.
  */
-export async function noteSuperior(tx: Tx, deps: Deps, act: string, form: Form, doneOn: Day): Promise<void> {
+export async function recordSuperiorSignature(tx: Tx, deps: Deps, act: string, form: Form, doneOn: Day): Promise<void> {
   const {id, unitId, officialId, superiorId} = form
-  const [superior] = superiorId ? await namedOfficials(tx.db, [superiorId]) : []
-  const governor = superiorId ? undefined : await holderOn(deps, tx.db, 'governor', unitId, doneOn)
+  const [superior] = superiorId ? await listOfficialIdsAndNames(tx.db, [superiorId]) : []
+  const governor = superiorId ? undefined : await findOfficeHolderOn(deps, tx.db, 'governor', unitId, doneOn)
   const holder = governor ? {...governor, office: 'governor' as const} : superior && {...superior, id: superiorId}
-  const power = {holders: async () => [], concerned: await namedOfficials(tx.db, [officialId])}
+  const power = {holders: async () => [], concerned: await listOfficialIdsAndNames(tx.db, [officialId])}
   const paper = {doneOn, signer: holder?.name ?? null, paperNumber: null}
   await noteSignature(tx, deps, act, {subjectId: id, unitId}, paper, {power, holder})
 }

@@ -3,28 +3,28 @@
 import {changeMany, type Reader, type Writer} from '#core'
 import {readJson} from '#lib'
 import {addDays} from '#thai'
-import {holdingOn} from '../official/moment/moment.store.ts'
+import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {postingFields} from '../official/official-row.ts'
 import {readFrozenEve} from './frozen-eve.ts'
-import {figuresOf} from './increase/increase.ts'
+import {parseIncreaseFigures} from './increase/increase.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
-type Posting = Eve['postings'] extends Map<string, infer Row> ? Row : never
+type Posting = ValuesBeforeOrder['postings'] extends Map<string, infer Row> ? Row : never
 type FrozenEve = Posting & {salary: number; terms?: object}
 type Lines = readonly OrderLineTable[]
 
-export type Eve = Awaited<ReturnType<typeof onEveOf>>
+export type ValuesBeforeOrder = Awaited<ReturnType<typeof loadValuesBeforeOrder>>
 
 /**
  * Loads the postings and salaries on the day before an order takes effect from the current personnel files, by official
  * id.
  */
-export async function onEveOf(db: Reader, lines: Lines, {effectiveOn}: OrderTable) {
+export async function loadValuesBeforeOrder(db: Reader, lines: Lines, {effectiveOn}: OrderTable) {
   const ids = lines.map(({officialId}) => officialId)
   const eve = addDays(effectiveOn, -1)
   return {
-    postings: await holdingOn(db, 'officialPosting', ids, eve),
-    salaries: await holdingOn(db, 'officialSalary', ids, eve),
+    postings: await loadDatedRowsInForce(db, 'officialPosting', ids, eve),
+    salaries: await loadDatedRowsInForce(db, 'officialSalary', ids, eve),
   }
 }
 
@@ -32,9 +32,9 @@ export async function onEveOf(db: Reader, lines: Lines, {effectiveOn}: OrderTabl
  * Loads the previous postings and salaries to print on an order, using frozen values where they exist. A salary round
  * freezes them on drafting, and other orders on submission.
  */
-export async function printedEveOf(db: Reader, lines: Lines, order: OrderTable): Promise<Eve> {
+export async function loadPrintedValuesBeforeOrder(db: Reader, lines: Lines, order: OrderTable): Promise<ValuesBeforeOrder> {
   const isFrozen = ({eve}: OrderLineTable) => eve && (order.state !== 'draft' || order.salaryRoundId !== null)
-  const {postings, salaries} = await onEveOf(
+  const {postings, salaries} = await loadValuesBeforeOrder(
     db,
     lines.filter((line) => !isFrozen(line)),
     order,
@@ -45,27 +45,27 @@ export async function printedEveOf(db: Reader, lines: Lines, order: OrderTable):
       postings.set(line.officialId, posting)
       salaries.set(line.officialId, {salary})
     } else if (line.toSalary !== null && order.salaryRoundId !== null)
-      salaries.set(line.officialId, {salary: line.toSalary - (figuresOf(line)?.raised ?? 0)})
+      salaries.set(line.officialId, {salary: line.toSalary - (parseIncreaseFigures(line)?.raised ?? 0)})
   }
   return {postings, salaries}
 }
 
-export const storedEve = (values: object): string => JSON.stringify(values, [...postingFields, 'salary'])
+export const serializeValuesBeforeOrder = (values: object): string => JSON.stringify(values, [...postingFields, 'salary'])
 
 /**
  * Stores each entry's previous posting and salary, with the additional terms that `termsOf` returns (see
  * `line-terms.ts`).
  */
-export async function freezeEve(
+export async function freezeValuesBeforeOrder(
   db: Writer,
   lines: Lines,
   order: OrderTable,
   termsOf: (line: OrderLineTable) => object,
 ): Promise<void> {
-  const {postings, salaries} = await onEveOf(db, lines, order)
+  const {postings, salaries} = await loadValuesBeforeOrder(db, lines, order)
   const changes = lines.map((line) => {
     const {id, eve, officialId} = line
-    const values = readJson<object>(storedEve({...postings.get(officialId), ...salaries.get(officialId)}))
+    const values = readJson<object>(serializeValuesBeforeOrder({...postings.get(officialId), ...salaries.get(officialId)}))
     const next = {id, eve: JSON.stringify({...values, terms: termsOf(line)})}
     return {row: {id, eve} as OrderLineTable, next: next as OrderLineTable}
   })

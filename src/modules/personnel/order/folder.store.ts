@@ -1,35 +1,35 @@
 // The orders of a salary round are submitted together as a folder: one approval request, attached to one of the orders,
 // decides them all.
 import type {Reader} from '#core'
-import {amends} from './increase/increase.ts'
-import {linesOf} from './order.store.ts'
+import {isSalaryAmendment} from './increase/increase.ts'
+import {listOrderLines} from './order.store.ts'
 import type {OrderTable} from './tables.ts'
 
 /**
  * Selects the orders of salary rounds in numbering order, in which each order follows those that it cites or builds on.
  */
-const ofRounds = (db: Reader) =>
+const selectRoundOrders = (db: Reader) =>
   db.selectFrom('personnelOrder').selectAll().where('salaryRoundId', 'is not', null).orderBy('id')
 
 /** Lists the orders that this order's approval request decides: its whole folder, or only the order itself. */
-export async function folderOf(db: Reader, order: OrderTable): Promise<OrderTable[]> {
-  return order.folderId === order.id ? ofRounds(db).where('folderId', '=', order.id).execute() : [order]
+export async function listFolderOrders(db: Reader, order: OrderTable): Promise<OrderTable[]> {
+  return order.folderId === order.id ? selectRoundOrders(db).where('folderId', '=', order.id).execute() : [order]
 }
 
-export const linesOfFolder = async (db: Reader, order: OrderTable) =>
-  (await Promise.all((await folderOf(db, order)).map(({id}) => linesOf(db, id)))).flat()
+export const listFolderOrderLines = async (db: Reader, order: OrderTable) =>
+  (await Promise.all((await listFolderOrders(db, order)).map(({id}) => listOrderLines(db, id)))).flat()
 
 /**
  * Lists this order and the orders that are submitted or issued together with it: the drafts of its salary round, all
  * draft amendments, or its folder.
  */
-export async function ordersInStep(db: Reader, order: OrderTable): Promise<OrderTable[]> {
+export async function listOrdersInBatch(db: Reader, order: OrderTable): Promise<OrderTable[]> {
   if (!order.terms) return [order]
   const {unitId, state, secret} = order
-  const alike = await ofRounds(db)
+  const alike = await selectRoundOrders(db)
     .where((where) => where.and({unitId, state, secret}))
     .execute()
   if (state !== 'draft') return alike.filter(({folderId}) => folderId === order.folderId)
-  const batchOf = (each: OrderTable) => (amends(each) ? 'amendments' : each.salaryRoundId)
+  const batchOf = (each: OrderTable) => (isSalaryAmendment(each) ? 'amendments' : each.salaryRoundId)
   return alike.filter((each) => each.terms && batchOf(each) === batchOf(order))
 }

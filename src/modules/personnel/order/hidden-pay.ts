@@ -2,11 +2,11 @@
 
 import {type Ability, can, type Reader, translator} from '#core'
 import type {ApprovalKind, DocumentBlock} from '#services/approvals'
-import {amountWithholder, linesOfBlock, readBy} from '#services/documents'
-import {actsAs} from './acting/acting.ts'
+import {createAmountWithholder, linesOfBlock, redactPassages} from '#services/documents'
+import {toMandateKind} from './acting/acting.ts'
 import {payLabels} from './increase/increase.proposal.ts'
-import {linesOf, officialsByIds, orderById} from './order.store.ts'
-import {concernedOfficialIds, payAmounts} from './pay-amounts.ts'
+import {listOrderLines, officialsByIds, orderById} from './order.store.ts'
+import {listOrderOfficialIds, listOrderPayAmounts} from './pay-amounts.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /**
@@ -16,7 +16,7 @@ import type {OrderLineTable, OrderTable} from './tables.ts'
 const showsPay = ({origin, salaryRoundId}: OrderTable, lines: readonly OrderLineTable[]): boolean =>
   salaryRoundId !== null ||
   lines.some(({toSalary}) => toSalary !== null) ||
-  (origin === 'own' ? lines.length > 1 : lines.length === 0 || lines.some(({action}) => actsAs(action) === null))
+  (origin === 'own' ? lines.length > 1 : lines.length === 0 || lines.some(({action}) => toMandateKind(action) === null))
 
 async function seesPay(db: Reader, ability: Ability, order: OrderTable, officialIds: string[]): Promise<boolean> {
   if (can(ability, 'read', 'Official', {unitId: order.unitId}, 'salary')) return true
@@ -28,22 +28,22 @@ async function seesPay(db: Reader, ability: Ability, order: OrderTable, official
 
 /** Returns a function that removes the old and new pay of an order's people from a text. */
 async function payRemover(db: Reader, order: OrderTable | undefined): Promise<(text: string) => string> {
-  const withhold = amountWithholder(order ? await payAmounts(db, order) : [])
-  return (text) => readBy(withhold(text), () => false)
+  const withhold = createAmountWithholder(order ? await listOrderPayAmounts(db, order) : [])
+  return (text) => redactPassages(withhold(text), () => false)
 }
 
 /** Returns the reason for an order without the pay that this reader may not see. */
-export async function preambleSeenBy(db: Reader, ability: Ability, order: OrderTable) {
-  if (!order.preamble || (await seesPay(db, ability, order, await concernedOfficialIds(db, order))))
+export async function redactOrderPreamble(db: Reader, ability: Ability, order: OrderTable) {
+  if (!order.preamble || (await seesPay(db, ability, order, await listOrderOfficialIds(db, order))))
     return order.preamble
   return (await payRemover(db, order))(order.preamble)
 }
 
 /** Whether the order's paper shows pay that this reader may not see. */
-export async function hidesPay({db}: {db: Reader}, ability: Ability, id: string): Promise<boolean> {
+export async function orderShowsRestrictedPay({db}: {db: Reader}, ability: Ability, id: string): Promise<boolean> {
   const order = await orderById(db, id)
-  if (!order || (await preambleSeenBy(db, ability, order)) !== order.preamble) return true
-  const lines = await linesOf(db, id)
+  if (!order || (await redactOrderPreamble(db, ability, order)) !== order.preamble) return true
+  const lines = await listOrderLines(db, id)
   const people = lines.map(({officialId}) => officialId)
   return showsPay(order, lines) && !(await seesPay(db, ability, order, people))
 }
@@ -59,7 +59,7 @@ const amountsInProse = /(?<!วงเงินไม่เกิน |[\d๐-๙,
  */
 export const memoWithoutPay: ApprovalKind['redacted'] = async (db, ability, id, {document, names = {}}) => {
   const order = await orderById(db, id)
-  const people = [...Object.keys(names), ...(order ? await concernedOfficialIds(db, order) : [])]
+  const people = [...Object.keys(names), ...(order ? await listOrderOfficialIds(db, order) : [])]
   if (order && (await seesPay(db, ability, order, people))) return null
   const {opening, blocks, closing, attached} = document
   const withoutPay = await payRemover(db, order)

@@ -2,18 +2,18 @@
 // frozen when the order is submitted.
 
 import {type Deps, type Reader, translator} from '#core'
-import {approvalKinds, officeNames, postOf} from '#services/approvals'
+import {loadApprovalKinds, loadOfficeNames, formatOfficePosition} from '#services/approvals'
 import {bahtText, formatBaht} from '#thai'
-import {postName} from '../official/official.ts'
+import {formatPositionName} from '../official/official.ts'
 import type {PostingColumns} from '../tables.ts'
 import {unitLetterheads} from '../unit/unit-directory.ts'
-import {type Power, powerOf} from './acting/acting.ts'
-import {onEveOf} from './eve.store.ts'
+import {type GrantedAuthority, parseGrantedAuthority} from './acting/acting.ts'
+import {loadValuesBeforeOrder} from './eve.store.ts'
 import {readFrozenEve} from './frozen-eve.ts'
 import {orderMatter} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
-import {transfersOf} from './transfer/transfer.store.ts'
-import type {Belonging} from './transfer/transfer.ts'
+import {planDepartmentTransfers} from './transfer/transfer.store.ts'
+import type {DepartmentAffiliation} from './transfer/transfer.ts'
 
 /** `office`: the post whose power is given. `conditions`: the limits of that power, or the new department and payer. */
 export type LineTerms = {office: string; conditions: string}
@@ -22,60 +22,60 @@ const t = translator('th')
 
 const phrases = (...parts: (string | null | undefined | false)[]): string => parts.filter(Boolean).join(' ')
 
-const listed = (names: string[]): string =>
+const joinThaiList = (names: string[]): string =>
   names.length > 1 ? `${names.slice(0, -1).join(' ')} และ${names.at(-1)}` : names.join('')
 
 /** Returns the matters, agencies and amount to which a line limits a power, in the words of the order. */
-export async function powerLimits(deps: Deps, db: Reader, order: OrderTable, line: OrderLineTable): Promise<string> {
-  const power = powerOf(line)
+export async function describeAuthorityLimits(deps: Deps, db: Reader, order: OrderTable, line: OrderLineTable): Promise<string> {
+  const power = parseGrantedAuthority(line)
   if (!power) return ''
   const {office, matters, limit} = power
   const unitId = line.toUnitId ?? order.unitId
   const isWholeOffice = power.agencies.length === 0 && (unitId === order.unitId || office === 'unit-head')
   const agencies = power.agencies.length > 0 ? power.agencies : [unitId]
   const units = await unitLetterheads(db, agencies)
-  const kinds = await approvalKinds(deps.modules)
+  const kinds = await loadApprovalKinds(deps.modules)
   const labels = matters.map((matter) =>
     matter === orderMatter ? t('order.title') : t(kinds.get(matter)?.label ?? matter),
   )
   return phrases(
-    matters.length > 0 ? `เฉพาะเรื่อง${listed(labels)}` : line.action === 'delegate' && 'ในทุกเรื่อง',
-    !isWholeOffice && `ในส่วนของ${listed(agencies.map((id) => units.get(id) ?? ''))} รวมถึงหน่วยงานในสังกัด`,
+    matters.length > 0 ? `เฉพาะเรื่อง${joinThaiList(labels)}` : line.action === 'delegate' && 'ในทุกเรื่อง',
+    !isWholeOffice && `ในส่วนของ${joinThaiList(agencies.map((id) => units.get(id) ?? ''))} รวมถึงหน่วยงานในสังกัด`,
     limit !== null && `ภายในวงเงินไม่เกิน ${formatBaht(limit)} บาท (${bahtText(limit)}) ต่อเรื่อง`,
   )
 }
 
-async function powerTerms(deps: Deps, db: Reader, order: OrderTable, line: OrderLineTable, power: Power) {
-  const names = await officeNames(deps, db, line.toUnitId ?? order.unitId)
-  const office = postOf(power.office, {...names, office: `สำนักงาน${order.issuer}`})
-  const {postings} = await onEveOf(db, [line], order)
+async function powerTerms(deps: Deps, db: Reader, order: OrderTable, line: OrderLineTable, power: GrantedAuthority) {
+  const names = await loadOfficeNames(deps, db, line.toUnitId ?? order.unitId)
+  const office = formatOfficePosition(power.office, {...names, office: `สำนักงาน${order.issuer}`})
+  const {postings} = await loadValuesBeforeOrder(db, [line], order)
   const posting = (postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
   // Omit the signing position if the order's main sentence already names it as the official's own position or as the
   // office.
-  const isNamed = [postName(posting), posting.positionTitle, office].some(
+  const isNamed = [formatPositionName(posting), posting.positionTitle, office].some(
     (post) => post && [post, post.replace(/จังหวัด$/, order.issuer)].includes(power.position),
   )
-  const limits = await powerLimits(deps, db, order, line)
+  const limits = await describeAuthorityLimits(deps, db, order, line)
   return {office, conditions: phrases(limits, !isNamed && `โดยลงนามในตำแหน่ง${power.position}`)}
 }
 
-function belongingTerms(line: OrderLineTable, to: Belonging | undefined): LineTerms {
+function belongingTerms(line: OrderLineTable, to: DepartmentAffiliation | undefined): LineTerms {
   const department = line.toDepartment ?? to?.department
   const keeper = line.toRegisterKeeper ?? to?.registerKeeper
   const payer = line.toPayer ?? to?.payer
   const duties = [...(keeper ? [`${keeper}เป็นผู้เก็บทะเบียนประวัติ`] : []), ...(payer ? [`${payer}เป็นผู้เบิกจ่าย`] : [])]
   return {
     office: '',
-    conditions: phrases(department && `สังกัด${department}`, duties.length > 0 && `โดยให้${listed(duties)}`),
+    conditions: phrases(department && `สังกัด${department}`, duties.length > 0 && `โดยให้${joinThaiList(duties)}`),
   }
 }
 
 /** Returns the terms of each line by its id, from the records as they are now. */
 export async function currentLineTerms(deps: Deps, db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
-  const transfers = await transfersOf(db, order, lines)
+  const transfers = await planDepartmentTransfers(db, order, lines)
   const terms = new Map<string, LineTerms>()
   for (const line of lines) {
-    const power = powerOf(line)
+    const power = parseGrantedAuthority(line)
     terms.set(
       line.id,
       power ? await powerTerms(deps, db, order, line, power) : belongingTerms(line, transfers.get(line.id)?.to),
@@ -85,10 +85,10 @@ export async function currentLineTerms(deps: Deps, db: Reader, order: OrderTable
 }
 
 /** The columns that a line's terms were made from. Frozen terms are void if the line has changed since. */
-export const termsSource = ({details, toDepartment, toRegisterKeeper, toPayer}: OrderLineTable): string =>
+export const serializeLineTermsSource = ({details, toDepartment, toRegisterKeeper, toPayer}: OrderLineTable): string =>
   JSON.stringify([details, toDepartment, toRegisterKeeper, toPayer])
 
 export function frozenLineTerms(line: OrderLineTable): LineTerms {
   const {terms} = readFrozenEve(line.eve ?? '{}')
-  return terms?.source === termsSource(line) ? terms : belongingTerms(line, undefined)
+  return terms?.source === serializeLineTermsSource(line) ? terms : belongingTerms(line, undefined)
 }

@@ -1,16 +1,16 @@
 import type {Day} from '#thai'
 import type {OfficialValues} from '../official/official-row.ts'
-import {kindsOfAction, statusAfter} from './order.ts'
+import {datedKindsByAction, statusAfterOrderAction} from './order.ts'
 import type {OrderLineTable} from './tables.ts'
 
 /** Returns the official's values that an order entry sets explicitly, omitting the fields that it leaves unchanged. */
-export function explicitValues(line: OrderLineTable, on: Day): Partial<OfficialValues> {
+export function pickValuesSetByLine(line: OrderLineTable, on: Day): Partial<OfficialValues> {
   const {action, toUnitId, toSalary} = line
-  const isPosting = kindsOfAction[action].includes('posting')
+  const isPosting = datedKindsByAction[action].includes('posting')
   // A seconded official works in another unit but keeps their position.
   const keepsPost = !isPosting || action === 'second'
   const input = {
-    status: statusAfter[action] ?? null,
+    status: statusAfterOrderAction[action] ?? null,
     salary: action === 'second' ? null : toSalary,
     unitId: isPosting ? toUnitId : null,
     positionNumber: keepsPost ? null : line.toPositionNumber,

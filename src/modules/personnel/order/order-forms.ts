@@ -3,13 +3,13 @@ import type {Deps, Translate} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {signerWidget} from '#services/from-paper'
 import {type Ctx, formGroup, idParam, type Routes} from '#web'
-import {mayDraft} from './order.actions.ts'
+import {canDraftOrders} from './order.actions.ts'
 import {orders} from './order.store.ts'
 import {orderPath, ordersPath} from './order.ts'
-import {provincePower} from './signer.actions.ts'
+import {provincialOrderAuthority} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
-export const above = (t: Translate, order?: OrderTable) => [
+export const orderCrumbs = (t: Translate, order?: OrderTable) => [
   {label: t('order.title'), href: ordersPath},
   ...(order ? [{label: order.subject, href: orderPath(order.id)}] : []),
 ]
@@ -18,7 +18,7 @@ export const above = (t: Translate, order?: OrderTable) => [
  * Loads the order named in the URL.
  * @throws Refusal `not-found` if the user may not see it
  */
-export async function orderOf(ctx: Ctx, deps: Deps): Promise<OrderTable> {
+export async function requireVisibleOrder(ctx: Ctx, deps: Deps): Promise<OrderTable> {
   return orNotFound(await orders.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
@@ -26,9 +26,9 @@ export async function orderOf(ctx: Ctx, deps: Deps): Promise<OrderTable> {
  * Loads the order named in the URL, for a user who may draft orders.
  * @throws Refusal `not-found` or `forbidden`
  */
-export async function drafted(ctx: Ctx, deps: Deps): Promise<OrderTable> {
-  const order = await orderOf(ctx, deps)
-  if (!mayDraft(ctx.state.caller.ability, order.unitId)) throw forbidden()
+export async function requireEditableOrder(ctx: Ctx, deps: Deps): Promise<OrderTable> {
+  const order = await requireVisibleOrder(ctx, deps)
+  if (!canDraftOrders(ctx.state.caller.ability, order.unitId)) throw forbidden()
   return order
 }
 
@@ -36,7 +36,7 @@ export async function drafted(ctx: Ctx, deps: Deps): Promise<OrderTable> {
  * Returns the order if it is still a draft.
  * @throws Refusal `conflict` otherwise
  */
-export function requireDraft(order: OrderTable): OrderTable {
+export function requireDraftOrder(order: OrderTable): OrderTable {
   if (order.state !== 'draft') throw conflict('order.problem.notADraft')
   return order
 }
@@ -46,16 +46,16 @@ export const orderForms = (router: Routes, deps: Deps) =>
   formGroup<OrderTable>(router, deps, {
     messages: 'order',
     keyOf: (name) => `order.${name}`,
-    load: (ctx) => drafted(ctx, deps),
-    above: (order, t) => above(t, order),
+    load: (ctx) => requireEditableOrder(ctx, deps),
+    above: (order, t) => orderCrumbs(t, order),
   })
 
 /**
  * Builds the suggestions for the signer field. No signer is prefilled, because most recorded orders come from another
  * authority.
  */
-export async function offeredSigners(deps: Deps, unitId: string, {state}: Ctx) {
+export async function loadOrderSignerSuggestions(deps: Deps, unitId: string, {state}: Ctx) {
   const typing = {...deps, actor: state.caller.actor}
-  const {suggestions = []} = await signerWidget(typing, provincePower(typing, unitId), state.body.orderedOn)
+  const {suggestions = []} = await signerWidget(typing, provincialOrderAuthority(typing, unitId), state.body.orderedOn)
   return {signedByName: {suggestions, help: 'order.signerHelp'}}
 }

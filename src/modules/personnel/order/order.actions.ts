@@ -1,17 +1,17 @@
 import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalid} from '#lib'
 import {storeFile} from '#services/files'
-import {planJob} from '#services/jobs'
+import {scheduleJob} from '#services/jobs'
 import type {Upload} from '#web'
-import {givePower} from './acting/acting.actions.ts'
-import {problemsBefore} from './effect/effect.ts'
-import {anyNames, linesOf, orders} from './order.store.ts'
-import {applyOrdersJob, givesPower, isDiscipline, undoes, writtenOrder} from './order.ts'
-import {noteOrderSigner} from './signer.actions.ts'
+import {createOrderMandates} from './acting/acting.actions.ts'
+import {validateOrderBeforeIssue} from './effect/effect.ts'
+import {isOfficialInOrders, listOrderLines, orders} from './order.store.ts'
+import {applyOrdersJob, grantsMandate, isDisciplinaryOrderKind, undoesAnotherOrder, formatOrderNumber} from './order.ts'
+import {recordOrderSignature} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
 /** Loads and locks a draft. @throws Refusal not-found, forbidden; conflict when it is no longer a draft */
-export async function draftOf(tx: Tx, id: string): Promise<OrderTable> {
+export async function lockDraftOrder(tx: Tx, id: string): Promise<OrderTable> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
   if (order.state !== 'draft') throw conflict('order.problem.notADraft')
   return order
@@ -21,10 +21,10 @@ export async function draftOf(tx: Tx, id: string): Promise<OrderTable> {
  * Checks that an order has entries and can be issued.
  * @throws Refusal `conflict` if it has no entries, or `invalid` with all problems and their entry numbers
  */
-export async function assertSound(tx: Tx, order: OrderTable): Promise<void> {
-  const lines = await linesOf(tx.db, order.id)
+export async function assertOrderIssuable(tx: Tx, order: OrderTable): Promise<void> {
+  const lines = await listOrderLines(tx.db, order.id)
   if (lines.length === 0 && order.kind !== 'cancel') throw conflict('order.problem.noLines')
-  const found = await problemsBefore(tx.db, order, lines)
+  const found = await validateOrderBeforeIssue(tx.db, order, lines)
   if (found.length === 0) return
   throw invalid(
     found.flatMap(({place, problems}) =>
@@ -34,7 +34,7 @@ export async function assertSound(tx: Tx, order: OrderTable): Promise<void> {
 }
 
 /** Attaches the scan of a signed order. @throws Refusal not-found, forbidden; invalid for other kinds of file */
-export async function attachToOrder(
+export async function attachOrderScan(
   tx: Tx,
   {keys}: Pick<Deps, 'keys'>,
   id: string,
@@ -42,7 +42,7 @@ export async function attachToOrder(
   field = 'file',
 ) {
   const {unitId, kind, secret} = await orders.lockForUpdate(tx, id, 'draft', null)
-  if (isDiscipline(kind)) throw conflict('order.problem.ofDiscipline')
+  if (isDisciplinaryOrderKind(kind)) throw conflict('order.problem.ofDiscipline')
   const kinds = ['pdf', 'jpg', 'png'] as const
   const owner = {subject: 'Order', subjectId: id, unitId, ...(secret === 1 && {sealWith: keys})}
   await storeFile(tx, {...owner, name, bytes, kinds, field})
@@ -52,37 +52,37 @@ export async function attachToOrder(
  * Puts a recorded order in force. It was decided elsewhere, so no decision is needed here.
  * @throws Refusal forbidden, conflict, invalid
  */
-export async function enforceRecorded(tx: Tx, deps: Deps, id: string, {version}: {version: number}): Promise<void> {
-  const order = await draftOf(tx, id)
+export async function putRecordedOrderInForce(tx: Tx, deps: Deps, id: string, {version}: {version: number}): Promise<void> {
+  const order = await lockDraftOrder(tx, id)
   if (order.origin !== 'recorded') throw conflict('order.problem.notRecorded')
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
-  await assertAnotherHand(tx, order)
-  await assertSound(tx, order)
-  await noteOrderSigner(tx, deps, order)
-  await putInForce(tx, order, {})
+  await assertSecondPerson(tx, order)
+  await assertOrderIssuable(tx, order)
+  await recordOrderSignature(tx, deps, order)
+  await putOrderInForce(tx, order, {})
 }
 
 /**
  * Prevents users from changing their own file alone: a user who drafts the undoing of an order about themselves must
  * let a colleague put it in force.
  */
-async function assertAnotherHand({db, actor}: Tx, {kind, correctsOrderId, recordedBy}: OrderTable): Promise<void> {
-  if (!undoes(kind) || recordedBy !== actor.accountId) return
-  if (await anyNames(db, [correctsOrderId ?? ''], actor.officialId ?? '')) throw forbidden('order.problem.ownTakenBack')
+async function assertSecondPerson({db, actor}: Tx, {kind, correctsOrderId, recordedBy}: OrderTable): Promise<void> {
+  if (!undoesAnotherOrder(kind) || recordedBy !== actor.accountId) return
+  if (await isOfficialInOrders(db, [correctsOrderId ?? ''], actor.officialId ?? '')) throw forbidden('order.problem.ownTakenBack')
 }
 
 /** Whether an order changes the user's own personnel file, because it or the order that it undoes names the user. */
-export const isAboutOneself = (db: Reader, {officialId}: Tx['actor'], order: OrderTable): Promise<boolean> =>
+export const isOrderAboutActor = (db: Reader, {officialId}: Tx['actor'], order: OrderTable): Promise<boolean> =>
   officialId === null
     ? Promise.resolve(false)
-    : anyNames(db, [order.id, ...(undoes(order.kind) ? [order.correctsOrderId ?? ''] : [])], officialId)
+    : isOfficialInOrders(db, [order.id, ...(undoesAnotherOrder(order.kind) ? [order.correctsOrderId ?? ''] : [])], officialId)
 
-export async function putInForce(tx: Tx, order: OrderTable, changes: Partial<OrderTable>): Promise<void> {
+export async function putOrderInForce(tx: Tx, order: OrderTable, changes: Partial<OrderTable>): Promise<void> {
   const issued = {...order, ...changes}
-  const after = {number: writtenOrder(issued), effectiveOn: order.effectiveOn}
+  const after = {number: formatOrderNumber(issued), effectiveOn: order.effectiveOn}
   await orders.change(tx, order, {...changes, state: 'in-force', issued: 1}, 'issued', {after})
-  if (undoes(order.kind) || givesPower(order.kind)) await givePower(tx, issued)
-  if (order.effectiveOn <= tx.today) await planJob(tx.db, {kind: applyOrdersJob, slot: applyOrdersJob})
+  if (undoesAnotherOrder(order.kind) || grantsMandate(order.kind)) await createOrderMandates(tx, issued)
+  if (order.effectiveOn <= tx.today) await scheduleJob(tx.db, {kind: applyOrdersJob, slot: applyOrdersJob})
 }
 
-export const mayDraft = (ability: Tx['ability'], unitId: string): boolean => can(ability, 'draft', 'Order', {unitId})
+export const canDraftOrders = (ability: Tx['ability'], unitId: string): boolean => can(ability, 'draft', 'Order', {unitId})

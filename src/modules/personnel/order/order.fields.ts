@@ -1,23 +1,23 @@
-import {field, type Versioned} from '#web'
+import {field, type VersionedInput} from '#web'
 import {optionalNumberText} from '#web/fields'
 
-export const signedFields = {
+export const orderSignatureFields = {
   orderedOn: field.actDay({label: 'order.orderedOn'}),
   signedByName: field.text(200, {label: 'order.signedByName'}),
   signedByPost: field.text(200, {label: 'order.signedByPost'}),
 }
 
-export const issueManners = ['next', 'reserved', 'back-filled', 'external'] as const
+export const orderNumberingMethods = ['next', 'reserved', 'back-filled', 'external'] as const
 
-export const issueFields = {
-  manner: field.radios(issueManners, 'order.issue', {label: 'order.issue.manner'}),
+export const orderIssueFields = {
+  manner: field.radios(orderNumberingMethods, 'order.issue', {label: 'order.issue.manner'}),
   number: field.custom(
     {kind: 'number', label: 'order.issue.number', help: 'order.issue.numberHelp', optional: true},
     optionalNumberText(6),
   ),
   reason: field.textarea(1000, {label: 'order.issue.reason', optional: true}),
-  ...signedFields,
+  ...orderSignatureFields,
 }
-export type Issue = Versioned<typeof issueFields>
+export type OrderIssueInput = VersionedInput<typeof orderIssueFields>
 
 export const orderCorrectionReason = field.textarea(2000, {label: 'order.correction.reason'})

@@ -1,9 +1,9 @@
 import {canSome, type DefineAbilities, type RecordKind, type Role} from '#core'
 import {proposerActions} from '#services/approvals'
-import {hidesPay} from './hidden-pay.ts'
+import {orderShowsRestrictedPay} from './hidden-pay.ts'
 import {draftableOrderIds, orders} from './order.store.ts'
-import {linePath, orderMatter, orderPath} from './order.ts'
-import {readableLineIds} from './rule-subject/rule-subject.store.ts'
+import {orderLinePath, orderMatter, orderPath} from './order.ts'
+import {readableOrderLineIds} from './rule-subject/rule-subject.store.ts'
 
 /** Proposed or approved, but not issued yet. */
 const underWay = {state: {$in: ['proposed', 'approved']}}
@@ -15,11 +15,11 @@ const underWay = {state: {$in: ['proposed', 'approved']}}
  */
 export const orderAbilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (actor.kind !== 'account') return
-  const keeping: Role[] = ['hr-head', 'hr-officer']
-  if (has(...keeping)) {
-    allow(['read', 'draft'], 'Order', {unitId: {$in: provinces(...keeping)}})
-    allow(['read', 'correct'], 'OrderLine', {unitId: {$in: provinces(...keeping)}})
-    allow(proposerActions, 'Decision', {matter: orderMatter, unitId: {$in: provinces(...keeping)}})
+  const hrRoles: Role[] = ['hr-head', 'hr-officer']
+  if (has(...hrRoles)) {
+    allow(['read', 'draft'], 'Order', {unitId: {$in: provinces(...hrRoles)}})
+    allow(['read', 'correct'], 'OrderLine', {unitId: {$in: provinces(...hrRoles)}})
+    allow(proposerActions, 'Decision', {matter: orderMatter, unitId: {$in: provinces(...hrRoles)}})
   }
   if (has('governor')) {
     const own = {unitId: {$in: provinces('governor')}}
@@ -39,21 +39,21 @@ export const orderAbilities: DefineAbilities = ({actor, allow, has, provinces}) 
 export const orderRecords: Record<string, RecordKind> = {
   Order: {
     ...(orders.record.Order as RecordKind),
-    hidesFiles: hidesPay,
-    concernsPerson: async (...args) => (await import('./signer.actions.ts')).orderConcerns(...args),
+    hidesFiles: orderShowsRestrictedPay,
+    concernsPerson: async (...args) => (await import('./signer.actions.ts')).orderConcernsPerson(...args),
   },
   /** An order entry, which compliance results refer to. Its audit events are recorded on the order. */
   OrderLine: {
     label: 'order.oneLine',
-    readable: (db, ability) => (canSome(ability, 'read', 'OrderLine') ? readableLineIds(db, ability) : null),
-    href: linePath,
+    readable: (db, ability) => (canSome(ability, 'read', 'OrderLine') ? readableOrderLineIds(db, ability) : null),
+    href: orderLinePath,
     async hidesFiles(deps, ability, id) {
       const line = await deps.db
         .selectFrom('personnelOrderLine')
         .select('orderId')
         .where('id', '=', id)
         .executeTakeFirst()
-      return !line || hidesPay(deps, ability, line.orderId)
+      return !line || orderShowsRestrictedPay(deps, ability, line.orderId)
     },
   },
   /** The workbooks sent for the annex of an order. Those who make orders may read them. */
@@ -63,6 +63,6 @@ export const orderRecords: Record<string, RecordKind> = {
     href: orderPath,
     names: orders.names,
     confidential: true,
-    hidesFiles: hidesPay,
+    hidesFiles: orderShowsRestrictedPay,
   },
 }

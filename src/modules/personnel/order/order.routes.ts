@@ -1,51 +1,51 @@
-import {type Deps, recordSeen, type Translate} from '#core'
+import {type Deps, recordReadAccess, type Translate} from '#core'
 import {type Message, notFound} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
-import {proposalFor, requestDocumentName} from '#services/approvals'
-import {draftCallout, type OriginalInput, originalFields, showIssued, wordingPath} from '#services/documents'
-import {filesSeenBy} from '#services/files'
-import {nextOrderNumber, numberGapQuestions, orderRegister, registerYear, writtenNumber} from '#services/registers'
-import {type Ctx, field, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
-import {ordersInStep} from './folder.store.ts'
-import {amends, salaryRounds} from './increase/increase.ts'
-import {attachToOrder, enforceRecorded} from './order.actions.ts'
-import {type Issue, issueFields, issueManners} from './order.fields.ts'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {buildProposalForm, requestDocumentName} from '#services/approvals'
+import {draftCallout, type OriginalInput, originalFields, showIssuedDocument, wordingPath} from '#services/documents'
+import {listFileViewsForUser} from '#services/files'
+import {nextOrderNumber, numberGapQuestions, orderRegister, registerYear, formatDocumentNumber} from '#services/registers'
+import {type Ctx, field, parseQueryParams, type Routes, type ShownForm, translatorFor} from '#web'
+import {listOrdersInBatch} from './folder.store.ts'
+import {isSalaryAmendment, salaryRounds} from './increase/increase.ts'
+import {attachOrderScan, putRecordedOrderInForce} from './order.actions.ts'
+import {type OrderIssueInput, orderIssueFields, orderNumberingMethods} from './order.fields.ts'
 import {approvalDay, approvingSignature, orders} from './order.store.ts'
-import {isDiscipline, orderMatter, orderPath} from './order.ts'
-import {orderForms, orderOf} from './order-forms.ts'
-import {differencesShown, orderShown} from './page/page.ts'
-import {nationalIdsSeen, orderForm, paysSeen} from './paper/paper.page.ts'
+import {isDisciplinaryOrderKind, orderMatter, orderPath} from './order.ts'
+import {orderForms, requireVisibleOrder} from './order-forms.ts'
+import {buildOrderDifferencesNotice, loadOrderPage} from './page/page.ts'
+import {revealOrderNationalIds, orderDocumentTemplate, loadOrderPayVisibility} from './paper/paper.page.ts'
 import {orderApproval} from './paper/paper.proposal.ts'
-import {issueOrder, proposeOrder, updateOrder} from './proposal.actions.ts'
+import {issueOrder, proposeOrder, refreshOutdatedOrder} from './proposal.actions.ts'
 import {signerChangesRoutes} from './signer-changes/signer-changes.routes.ts'
-import {requestBeforeChanges, signerChangesObstacle, signerChangesOffer} from './signer-changes/signer-changes.ts'
+import {findRequestBeforeSignerChanges, signerChangesObstacle, signerChangesOffer} from './signer-changes/signer-changes.ts'
 import type {OrderTable} from './tables.ts'
 
-const one = orderPath(':id')
+const orderRoutePath = orderPath(':id')
 
 export function orderRoutes(router: Routes, deps: Deps): void {
   const form = orderForms(router, deps)
   form('enforce', {
-    path: one,
-    postTo: `${one}/enforcement`,
-    load: (ctx: Ctx) => orderOf(ctx, deps),
+    path: orderRoutePath,
+    postTo: `${orderRoutePath}/enforcement`,
+    load: (ctx: Ctx) => requireVisibleOrder(ctx, deps),
     view: 'personnel/order/show',
     // the problems of its lines are on the page anyway, so only the reason for a refusal is added
     async model(order, {state}, ctx) {
       const refused = state.refused ?? state.problems.find(({field}) => field === 'signedByName')?.message
-      const page = await orderShown(deps, ctx.state.caller, order, queryOf(ctx), ctx.state.lang)
+      const page = await loadOrderPage(deps, ctx.state.caller, order, parseQueryParams(ctx), ctx.state.lang)
       if (!refused) return page
       const reason = translatorFor(ctx)(refused.key, refused.values)
       const title = state.refused ? reason : `${order.signedByName}: ${reason}`
       return {...page, notice: {tone: 'attention', text: null, items: [], ...page.notice, title}}
     },
-    run: (tx, {id}, _, {version}) => enforceRecorded(tx, deps, id, {version}),
+    run: (tx, {id}, _, {version}) => putRecordedOrderInForce(tx, deps, id, {version}),
     flash: 'order.said.issued',
   })
-  router.get(`${one}/print`, (ctx) => printOrder(ctx, deps))
+  router.get(`${orderRoutePath}/print`, (ctx) => printOrder(ctx, deps))
   form('update', {
-    postTo: `${one}/update`,
-    run: (tx, {id}) => updateOrder(tx, deps, id),
+    postTo: `${orderRoutePath}/update`,
+    run: (tx, {id}) => refreshOutdatedOrder(tx, deps, id),
     redirect: (location) => location,
     flash: 'decision.update.said',
   })
@@ -53,14 +53,14 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     view: 'personnel/order/step',
     model: async (order: OrderTable, {page}: ShownForm, {state}: Ctx) => ({
       ...(await page()),
-      differences: await differencesShown(deps, state.caller, order, state.lang),
+      differences: await buildOrderDifferencesNotice(deps, state.caller, order, state.lang),
     }),
     suggest: () => ({together: true}),
   }
-  const together = async (order: OrderTable) => ((await ordersInStep(deps.db, order)).length > 1 ? {} : null)
-  const proposal = proposalFor(orderApproval.routes, 'order.propose')
+  const together = async (order: OrderTable) => ((await listOrdersInBatch(deps.db, order)).length > 1 ? {} : null)
+  const proposal = buildProposalForm(orderApproval.routes, 'order.propose')
   form('propose', {
-    path: `${one}/proposal`,
+    path: `${orderRoutePath}/proposal`,
     ...proposal,
     ...compared,
     fields: {...proposal.fields, together: field.checkbox({label: 'order.propose.together', optional: true})},
@@ -70,10 +70,10 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     flash: 'order.said.proposed',
   })
   form('issue', {
-    path: `${one}/issue`,
+    path: `${orderRoutePath}/issue`,
     ...compared,
     fields: {
-      ...issueFields,
+      ...orderIssueFields,
       ...originalFields,
       together: field.checkbox({label: 'order.issue.together', help: 'order.issue.togetherHelp', optional: true}),
       asSigned: field.checkbox({label: 'order.issue.asSigned', help: 'order.issue.asSignedHelp', optional: true}),
@@ -82,12 +82,12 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     questions: (order, input) => issueQuestions(deps, order, input),
     async widgets(order, t, _, {refused, values}) {
       const year = registerYear((await approvalDay(deps.db, order.decisionId)) ?? deps.clock.today())
-      const next = writtenNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
+      const next = formatDocumentNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
       const otherChanges = {label: 'order.signerChanges.other', help: 'order.signerChanges.otherHelp'}
       return {
-        manner: {options: issueManners.map((value) => ({value, label: t(`order.issue.${value}`, {next})}))},
+        manner: {options: orderNumberingMethods.map((value) => ({value, label: t(`order.issue.${value}`, {next})}))},
         together: await together(order),
-        signerChanges: (await requestBeforeChanges(deps.db, order)) ? otherChanges : {},
+        signerChanges: (await findRequestBeforeSignerChanges(deps.db, order)) ? otherChanges : {},
         asSigned: refused?.key === 'decision.problem.outdated' || values?.asSigned ? {} : null,
       }
     },
@@ -108,17 +108,17 @@ export function orderRoutes(router: Routes, deps: Deps): void {
   })
   signerChangesRoutes(router, deps)
   form('scanForm', {
-    path: `${one}/scans/new`,
-    postTo: `${one}/scans`,
-    fields: {file: field.file({label: 'order.scan', accept: acceptedFiles(['pdf', 'jpg', 'png'])})},
-    run: (tx, {id}, {file}) => attachToOrder(tx, deps, id, file),
+    path: `${orderRoutePath}/scans/new`,
+    postTo: `${orderRoutePath}/scans`,
+    fields: {file: field.file({label: 'order.scan', accept: buildAcceptAttribute(['pdf', 'jpg', 'png'])})},
+    run: (tx, {id}, {file}) => attachOrderScan(tx, deps, id, file),
     flash: 'order.said.scanned',
   })
 }
 
 function wordingLinks({id, origin, state}: OrderTable, t: Translate) {
   if (origin !== 'own' || state !== 'draft') return null
-  const callout = draftCallout(t, orderForm.name, id, `${orderPath(id)}/print`)
+  const callout = draftCallout(t, orderDocumentTemplate.name, id, `${orderPath(id)}/print`)
   const memo = {text: t('order.propose.rewordMemo'), href: wordingPath(requestDocumentName(orderMatter), id)}
   return {...callout, items: [...callout.items, memo]}
 }
@@ -126,12 +126,12 @@ function wordingLinks({id, origin, state}: OrderTable, t: Translate) {
 async function issueQuestions(
   deps: Deps,
   order: OrderTable,
-  {manner, number, orderedOn, signerChanges}: Omit<Issue, 'version'> & OriginalInput,
+  {manner, number, orderedOn, signerChanges}: Omit<OrderIssueInput, 'version'> & OriginalInput,
 ): Promise<Message[]> {
   const {salaryRoundId, unitId} = order
   const register = {provinceId: unitId, code: orderRegister}
   return [
-    ...(salaryRoundId && !amends(order) ? await (await salaryRounds(deps)).questions(deps.db, salaryRoundId) : []),
+    ...(salaryRoundId && !isSalaryAmendment(order) ? await (await salaryRounds(deps)).questions(deps.db, salaryRoundId) : []),
     ...(manner === 'external' ? await numberGapQuestions(deps.db, register, Number(number), orderedOn) : []),
     ...(signerChanges
       ? [
@@ -148,15 +148,15 @@ async function issueQuestions(
  * disciplinary order's document is in its docket.
  */
 async function printOrder(ctx: Ctx, deps: Deps): Promise<void> {
-  const order = await orderOf(ctx, deps)
-  if (order.origin !== 'own' || isDiscipline(order.kind)) throw notFound()
+  const order = await requireVisibleOrder(ctx, deps)
+  if (order.origin !== 'own' || isDisciplinaryOrderKind(order.kind)) throw notFound()
   const {caller} = ctx.state
-  const fill = await nationalIdsSeen(deps, order, caller)
-  if (Object.keys(fill).length > 0) await recordSeen(deps, caller, async (tx) => orders.tell(tx, order, 'revealed'))
+  const fill = await revealOrderNationalIds(deps, order, caller)
+  if (Object.keys(fill).length > 0) await recordReadAccess(deps, caller, async (tx) => orders.tell(tx, order, 'revealed'))
   const t = translatorFor(ctx)
-  const scans = order.issued ? await filesSeenBy(deps, caller.ability, {subject: 'Order', id: order.id}, t) : []
+  const scans = order.issued ? await listFileViewsForUser(deps, caller.ability, {subject: 'Order', id: order.id}, t) : []
   const since = scans.map(({href, name}) =>
     href ? {text: `${t('original.note.scan')} (${name})`, href} : {text: t('original.note.scanWithheld'), href: null},
   )
-  await showIssued(ctx, deps, orderForm, order.id, {may: await paysSeen(deps.db, order, caller), fill, since})
+  await showIssuedDocument(ctx, deps, orderDocumentTemplate, order.id, {may: await loadOrderPayVisibility(deps.db, order, caller), fill, since})
 }

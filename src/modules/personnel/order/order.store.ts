@@ -1,6 +1,6 @@
 import {
   type Ability,
-  contains,
+  columnContains,
   entity,
   inBatches,
   insertMany,
@@ -15,7 +15,7 @@ import {readSignatureLines} from '#services/documents'
 import type {Day} from '#thai'
 import {type DatedKind, datedTables} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {disciplineKinds, type OrderAction, orderPath, undoes, writtenOrder} from './order.ts'
+import {disciplineKinds, type OrderAction, orderPath, undoesAnotherOrder, formatOrderNumber} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /** The entity for personnel orders. Anyone who may read an order may also read its audit events. */
@@ -28,7 +28,7 @@ export const orders = entity('personnelOrder', {
       .select(['id', 'number', 'numberYear', 'subject'])
       .where('id', 'in', ids)
       .execute()
-    return new Map(rows.map((row) => [row.id, writtenOrder(row) ?? row.subject]))
+    return new Map(rows.map((row) => [row.id, formatOrderNumber(row) ?? row.subject]))
   },
   page: {
     label: 'order.one',
@@ -113,7 +113,7 @@ export const approvalDay = async (db: Reader, decisionId: string | null): Promis
   (decisionId === null ? undefined : await approvingStep(db, decisionId))?.signedOn ?? null
 
 /** The orders that another order may correct or cancel, newest first. */
-export const ordersToCorrect = (db: Reader, ability: Ability, limit: number): Promise<OrderTable[]> =>
+export const listCorrectableOrders = (db: Reader, ability: Ability, limit: number): Promise<OrderTable[]> =>
   db
     .selectFrom('personnelOrder')
     .selectAll()
@@ -152,11 +152,11 @@ export const dueOrders = (db: Reader, today: Day): Promise<OrderTable[]> =>
     .execute()
 
 /** The first day of the latest row of each kind; null if that row has no first day. */
-export type LatestDays = Partial<Record<DatedKind, Day | null>>
+export type LatestStartDates = Partial<Record<DatedKind, Day | null>>
 
 /** The latest first day of each kind of dated row for these officials, including days in the future. */
-export async function latestDays(db: Reader, ids: string[], kinds: readonly DatedKind[]) {
-  const found = new Map<string, LatestDays>()
+export async function loadLatestStartDates(db: Reader, ids: string[], kinds: readonly DatedKind[]) {
+  const found = new Map<string, LatestStartDates>()
   for (const kind of kinds)
     await inBatches(ids, async (batch) => {
       const rows = await db
@@ -178,17 +178,17 @@ export async function officialsByIds(db: Reader, ids: string[]): Promise<Map<str
   return new Map(rows.map((row) => [row.id, row as OfficialRow]))
 }
 
-export const insertLines = (db: Writer, rows: OrderLineTable[]): Promise<void> =>
+export const insertOrderLines = (db: Writer, rows: OrderLineTable[]): Promise<void> =>
   insertMany(db, 'personnelOrderLine', rows)
 
-export const linesOf = (db: Reader, orderId: string): Promise<OrderLineTable[]> =>
+export const listOrderLines = (db: Reader, orderId: string): Promise<OrderLineTable[]> =>
   db.selectFrom('personnelOrderLine').selectAll().where('orderId', '=', orderId).orderBy('place').execute()
 
-export const lineOf = (db: Reader, orderId: string, id: string): Promise<OrderLineTable | undefined> =>
+export const findLineInOrder = (db: Reader, orderId: string, id: string): Promise<OrderLineTable | undefined> =>
   db.selectFrom('personnelOrderLine').selectAll().where('orderId', '=', orderId).where('id', '=', id).executeTakeFirst()
 
 /** Whether one of these orders has a line about an official. */
-export async function anyNames(db: Reader, orderIds: string[], officialId: string): Promise<boolean> {
+export async function isOfficialInOrders(db: Reader, orderIds: string[], officialId: string): Promise<boolean> {
   const line = await db
     .selectFrom('personnelOrderLine')
     .select('id')
@@ -199,10 +199,10 @@ export async function anyNames(db: Reader, orderIds: string[], officialId: strin
   return line !== undefined
 }
 
-export type LinesQuery = {text: string; after: number; limit: number}
+export type OrderLinesQuery = {text: string; after: number; limit: number}
 
 /** Loads a page of an order's entries after the sequence number `after`, filtered by a search for the official. */
-export const linesAfter = (db: Reader, orderId: string, {text, after, limit}: LinesQuery): Promise<OrderLineTable[]> =>
+export const listOrderLinesPage = (db: Reader, orderId: string, {text, after, limit}: OrderLinesQuery): Promise<OrderLineTable[]> =>
   db
     .selectFrom('personnelOrderLine')
     .selectAll('personnelOrderLine')
@@ -211,27 +211,27 @@ export const linesAfter = (db: Reader, orderId: string, {text, after, limit}: Li
     .$if(text !== '', (query) =>
       query
         .innerJoin('official', 'official.id', 'personnelOrderLine.officialId')
-        .where(({ref}) => contains(ref('official.searchText'), text)),
+        .where(({ref}) => columnContains(ref('official.searchText'), text)),
     )
     .orderBy('place')
     .limit(limit)
     .execute()
 
-export const markLines = (db: Writer, orderId: string, appliedAt: string | null) =>
+export const setOrderLinesAppliedAt = (db: Writer, orderId: string, appliedAt: string | null) =>
   db.updateTable('personnelOrderLine').set({appliedAt}).where('orderId', '=', orderId).execute()
 
 /**
  * Returns the action that an order's entries perform, which for a correction is that of the original order. Returns
  * null for a cancelling order.
  */
-export async function actionOf(db: Reader, {kind, correctsOrderId}: OrderTable): Promise<OrderAction | null> {
-  if (!undoes(kind)) return kind
+export async function resolveOrderAction(db: Reader, {kind, correctsOrderId}: OrderTable): Promise<OrderAction | null> {
+  if (!undoesAnotherOrder(kind)) return kind
   const original = kind === 'correct' ? await orderById(db, correctsOrderId ?? '') : undefined
-  return original && !undoes(original.kind) ? original.kind : null
+  return original && !undoesAnotherOrder(original.kind) ? original.kind : null
 }
 
 /** How many people are in each of these orders. */
-export async function countLines(db: Reader, orderIds: string[]): Promise<Map<string, number>> {
+export async function countOrderLines(db: Reader, orderIds: string[]): Promise<Map<string, number>> {
   if (orderIds.length === 0) return new Map()
   const rows = await db
     .selectFrom('personnelOrderLine')
@@ -242,4 +242,4 @@ export async function countLines(db: Reader, orderIds: string[]): Promise<Map<st
   return new Map(rows.map(({orderId, count}) => [orderId, Number(count)]))
 }
 
-export const lineById = (db: Reader, id: string) => rowById(db, 'personnelOrderLine', id)
+export const orderLineById = (db: Reader, id: string) => rowById(db, 'personnelOrderLine', id)

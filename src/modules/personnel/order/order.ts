@@ -1,12 +1,12 @@
 // An order (คำสั่ง) changes an official's post, pay or service.
 import type {Translate} from '#core'
 import type {Message} from '#lib'
-import {writtenNumber} from '#services/registers'
+import {formatDocumentNumber} from '#services/registers'
 import {addDays, type Day} from '#thai'
 import type {DatedKind} from '../official/official-file.store.ts'
 import {
   atWork,
-  isGone,
+  isDepartedStatus,
   leftService,
   type OfficialStatus,
   servesElsewhere,
@@ -23,13 +23,13 @@ export const orderPath = (id: string): string => `${ordersPath}/${id}`
 /**
  * The path of an order entry, which redirects to its order. The form for the facts required by law is under `/facts`.
  */
-export const linePath = (id: string): string => `${ordersPath}/lines/${id}`
+export const orderLinePath = (id: string): string => `${ordersPath}/lines/${id}`
 /** The path that starts a new order with its type and first official preselected, for links from other pages. */
-export const startPath = (kind: OrderKind, officialId: string, origin: OrderOrigin = 'own'): string =>
+export const newOrderForOfficialPath = (kind: OrderKind, officialId: string, origin: OrderOrigin = 'own'): string =>
   `${ordersPath}${origin === 'own' ? '' : '/recorded'}/new?${new URLSearchParams({kind, official: officialId})}`
 
 /** The number of entries shown on one page of an order. */
-export const linesShown = 50
+export const orderLinesPerPage = 50
 
 /** The actions that an order entry can perform on an official. */
 export const orderActions = [
@@ -61,7 +61,7 @@ export type DisciplineKind = (typeof disciplineKinds)[number]
  */
 export type DisciplineAction = DisciplineKind | 'put-out' | 'reinstate'
 
-export const isDiscipline = (kind: string): boolean => disciplineKinds.some((each) => each === kind)
+export const isDisciplinaryOrderKind = (kind: string): boolean => disciplineKinds.some((each) => each === kind)
 
 /** Any action of an order entry. Only a salary round creates `special-pay` (see `increase/`). */
 export type OrderAction = (typeof orderActions)[number] | DisciplineAction | 'special-pay'
@@ -70,17 +70,17 @@ export const orderKinds = [...orderActions, 'correct', 'cancel'] as const
 export type OrderKind = (typeof orderKinds)[number] | OrderAction
 
 /** Whether this kind of order undoes another one. */
-export const undoes = (kind: OrderKind): kind is 'correct' | 'cancel' => kind === 'correct' || kind === 'cancel'
+export const undoesAnotherOrder = (kind: OrderKind): kind is 'correct' | 'cancel' => kind === 'correct' || kind === 'cancel'
 
 /** Whether this kind lets somebody act for another. */
-export const givesPower = (kind: OrderKind): boolean => kind === 'act-in' || kind === 'act-for' || kind === 'delegate'
+export const grantsMandate = (kind: OrderKind): boolean => kind === 'act-in' || kind === 'act-for' || kind === 'delegate'
 
 /** The actions that the compliance rules check as appointments. */
-export const appoints: readonly OrderAction[] = ['instate', 'relocate', 'transfer', 'move-in', 'promote']
-export const resigns: readonly OrderAction[] = ['resign']
+export const appointmentOrderActions: readonly OrderAction[] = ['instate', 'relocate', 'transfer', 'move-in', 'promote']
+export const resignationOrderActions: readonly OrderAction[] = ['resign']
 
 /** The kinds of dated rows that each action writes. */
-export const kindsOfAction: Readonly<Record<OrderAction, readonly DatedKind[]>> = {
+export const datedKindsByAction: Readonly<Record<OrderAction, readonly DatedKind[]>> = {
   instate: ['posting', 'status', 'salary'],
   relocate: ['posting', 'salary'],
   transfer: ['posting', 'salary'],
@@ -109,7 +109,7 @@ export const kindsOfAction: Readonly<Record<OrderAction, readonly DatedKind[]>> 
 }
 
 /** The status that an action gives. */
-export const statusAfter: Partial<Record<OrderAction, OfficialStatus>> = {
+export const statusAfterOrderAction: Partial<Record<OrderAction, OfficialStatus>> = {
   instate: atWork,
   'move-out': servesElsewhere,
   'move-in': atWork,
@@ -126,24 +126,24 @@ export const statusAfter: Partial<Record<OrderAction, OfficialStatus>> = {
 }
 
 /** The kinds of dated rows that a line writes. It writes one for pay only when it gives a salary. */
-export const kindsWritten = ({action, toSalary}: {action: OrderAction; toSalary: number | null}): DatedKind[] =>
-  kindsOfAction[action].filter((kind) => kind !== 'salary' || toSalary !== null)
+export const listDatedKindsWritten = ({action, toSalary}: {action: OrderAction; toSalary: number | null}): DatedKind[] =>
+  datedKindsByAction[action].filter((kind) => kind !== 'salary' || toSalary !== null)
 
 /** Whether this action ends an official's service here. */
-export const leaves = (action: OrderAction): boolean => isGone(statusAfter[action])
+export const isDepartureAction = (action: OrderAction): boolean => isDepartedStatus(statusAfterOrderAction[action])
 
 /** Whether an action moves an official to or from an office outside the province. */
 export const crossesProvince = (action: string | null): boolean => action === 'move-out' || action === 'move-in'
 
 /** Whether an entry makes the official vacate their current position. A seconded official keeps it. */
-export const emptiesPost = ({action}: {action: OrderAction}): boolean =>
-  leaves(action) || (action !== 'second' && kindsOfAction[action].includes('posting'))
+export const vacatesPosition = ({action}: {action: OrderAction}): boolean =>
+  isDepartureAction(action) || (action !== 'second' && datedKindsByAction[action].includes('posting'))
 
 /**
  * Returns the date on which a seconded official's previous posting and status apply again, or null if the change has no
  * end.
  */
-export const backOn = ({action, untilOn}: {action: OrderAction; untilOn: Day | null}): Day | null =>
+export const secondmentReturnDate = ({action, untilOn}: {action: OrderAction; untilOn: Day | null}): Day | null =>
   action === 'second' && untilOn !== null ? addDays(untilOn, 1) : null
 
 /** `own`: made, decided and numbered by the province. `recorded`: copied from the paper of a ministry or department. */
@@ -171,16 +171,16 @@ export const orderStates = Object.keys(tones) as OrderState[]
  * The statuses in which the compliance rules check an order. Drafts are included, so that problems appear before
  * submission. Discarded, rejected and cancelled orders have no legal effect.
  */
-export const binding: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
+export const activeOrderStates: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
 
-export const stateBadge = (state: OrderState, t: Translate) => ({tone: tones[state], label: t(`order.state.${state}`)})
+export const orderStatusBadge = (state: OrderState, t: Translate) => ({tone: tones[state], label: t(`order.state.${state}`)})
 
 /** The authorities under which an order can be issued, regardless of who signs it. */
-export const orderPowers = ['governor', 'department', 'ministry', 'other'] as const
+export const orderAuthorities = ['governor', 'department', 'ministry', 'other'] as const
 
 /** The number and year of an order; null before it has them. */
-export const writtenOrder = (order: {number: string | null; numberYear: number | null}): string | null =>
-  order.number === null ? null : writtenNumber({number: order.number, year: order.numberYear ?? 0})
+export const formatOrderNumber = (order: {number: string | null; numberYear: number | null}): string | null =>
+  order.number === null ? null : formatDocumentNumber({number: order.number, year: order.numberYear ?? 0})
 
 /** The problems of one entry that prevent its order from being issued or applied. */
 export type LineProblem = {lineId: string; place: number; officialId: string; problems: Message[]}

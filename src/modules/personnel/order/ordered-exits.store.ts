@@ -1,9 +1,9 @@
 import type {Reader} from '#core'
 import type {Day} from '#thai'
-import {leaves, statusAfter} from './order.ts'
+import {isDepartureAction, statusAfterOrderAction} from './order.ts'
 
 /** Lists the departures, effective up to `until`, that have been ordered but not yet applied to the personnel files. */
-export async function orderedExits(db: Reader, until: Day) {
+export async function listPendingOrderedDepartures(db: Reader, until: Day) {
   const rows = await db
     .selectFrom('personnelOrder')
     .innerJoin('personnelOrderLine as line', 'line.orderId', 'personnelOrder.id')
@@ -15,7 +15,7 @@ export async function orderedExits(db: Reader, until: Day) {
     .orderBy('line.id')
     .execute()
   return rows.flatMap(({officialId, action, effectiveOn}) => {
-    const status = statusAfter[action]
-    return status && leaves(action) ? [{officialId, validFrom: effectiveOn, status}] : []
+    const status = statusAfterOrderAction[action]
+    return status && isDepartureAction(action) ? [{officialId, validFrom: effectiveOn, status}] : []
   })
 }

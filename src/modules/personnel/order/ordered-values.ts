@@ -1,13 +1,13 @@
 // Finds the order behind a value in an official's file, so that neither a workbook nor a form writes over it.
 import type {Reader} from '#core'
 import type {Problem} from '#lib'
-import type {Correction} from '../official/change/index.ts'
-import {fieldsOfKind} from '../official/official-correction.ts'
+import type {OfficialCorrectionPlan} from '../official/change/index.ts'
+import {fieldsByDatedKind} from '../official/official-correction.ts'
 import type {DatedRows} from '../official/official-file.store.ts'
-import {fieldOf, type OfficialRow, type OfficialValues} from '../official/official-row.ts'
-import {explicitValues} from './line-values.ts'
-import {type AppliedLine, appliedLinesOf} from './list/list.store.ts'
-import {writtenOrder} from './order.ts'
+import {readOfficialField, type OfficialRow, type OfficialValues} from '../official/official-row.ts'
+import {pickValuesSetByLine} from './line-values.ts'
+import {type AppliedLine, listAppliedOrderLines} from './list/list.store.ts'
+import {formatOrderNumber} from './order.ts'
 
 type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown}
 
@@ -16,9 +16,9 @@ type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown
  * first. An ended secondment has restored the earlier value, so it matches only a change back to the secondment's
  * value.
  */
-export function orderBehind({field, before, after}: ValueChange, lines: readonly AppliedLine[]): AppliedLine | null {
+export function findOrderThatSetValue({field, before, after}: ValueChange, lines: readonly AppliedLine[]): AppliedLine | null {
   for (const line of lines) {
-    const input = explicitValues(line, line.effectiveOn)[field]
+    const input = pickValuesSetByLine(line, line.effectiveOn)[field]
     if (input === undefined) continue
     if (input === before) return line
     if (line.action !== 'second') return null
@@ -31,20 +31,20 @@ export function orderBehind({field, before, after}: ValueChange, lines: readonly
  * Rejects corrections that would overwrite dated rows written by an order. A change from a later date overwrites
  * nothing and is allowed.
  */
-export async function orderedProblems(db: Reader, row: OfficialRow, rows: DatedRows, steps: Correction['steps']) {
+export async function validateAgainstAppliedOrders(db: Reader, row: OfficialRow, rows: DatedRows, steps: OfficialCorrectionPlan['steps']) {
   const replacing = steps.filter(({step}) => step.supersedes.length > 0)
-  const lines = replacing.length > 0 ? await appliedLinesOf(db, [row.id]) : []
+  const lines = replacing.length > 0 ? await listAppliedOrderLines(db, [row.id]) : []
   return replacing
     .flatMap(({kind, step, values}) => {
       const replaced = rows[kind].find(({id}) => step.supersedes.includes(id))
-      return fieldsOfKind[kind].flatMap((field): Problem[] => {
+      return fieldsByDatedKind[kind].flatMap((field): Problem[] => {
         const writer = kind === 'salary' ? lines.find(({id}) => id === (replaced?.lineId ?? replaced?.id)) : undefined
-        const order = writer ?? orderBehind({field, before: fieldOf(row, field), after: values[field]}, lines)
+        const order = writer ?? findOrderThatSetValue({field, before: readOfficialField(row, field), after: values[field]}, lines)
         if (!order || (!writer && order.effectiveOn !== replaced?.validFrom)) return []
-        const isChanged = values[field] !== fieldOf(row, field) || step.isOvertaken
+        const isChanged = values[field] !== readOfficialField(row, field) || step.isOvertaken
         if (!isChanged && step.validFrom === order.effectiveOn) return []
         // The user who maintains the personnel file may not be allowed to know of a secret order.
-        const number = order.secret === 1 ? null : writtenOrder(order)
+        const number = order.secret === 1 ? null : formatOrderNumber(order)
         const key = `official.file.${number === null ? 'orderedSecret' : 'ordered'}`
         return [
           {

@@ -1,9 +1,9 @@
 // Finds the pay amounts that must be redacted if a writer types them into an order's reason, wording or memorandum.
 import type {Reader} from '#core'
-import {withheld} from '#services/documents'
+import {markWithheld} from '#services/documents'
 import {formatBaht} from '#thai'
-import {printedEveOf} from './eve.store.ts'
-import {linesOf, orderById} from './order.store.ts'
+import {loadPrintedValuesBeforeOrder} from './eve.store.ts'
+import {listOrderLines, orderById} from './order.store.ts'
 import type {OrderTable} from './tables.ts'
 
 /**
@@ -16,8 +16,8 @@ async function withUndoneOrder(db: Reader, order: OrderTable): Promise<OrderTabl
 }
 
 /** Returns the ids of the people in an order and in the order that it corrects or cancels. */
-export async function concernedOfficialIds(db: Reader, order: OrderTable): Promise<string[]> {
-  const lines = await Array.fromAsync(await withUndoneOrder(db, order), ({id}) => linesOf(db, id))
+export async function listOrderOfficialIds(db: Reader, order: OrderTable): Promise<string[]> {
+  const lines = await Array.fromAsync(await withUndoneOrder(db, order), ({id}) => listOrderLines(db, id))
   return [...new Set(lines.flat().map(({officialId}) => officialId))]
 }
 
@@ -25,14 +25,14 @@ export async function concernedOfficialIds(db: Reader, order: OrderTable): Promi
  * Lists the old and new pay of everyone in an order and in the order that it undoes, each as a passage withheld under
  * the official's id.
  */
-export async function payAmounts(db: Reader, order: OrderTable): Promise<string[]> {
+export async function listOrderPayAmounts(db: Reader, order: OrderTable): Promise<string[]> {
   const amounts: string[] = []
   for (const each of await withUndoneOrder(db, order)) {
-    const lines = await linesOf(db, each.id)
-    const {salaries} = await printedEveOf(db, lines, each)
+    const lines = await listOrderLines(db, each.id)
+    const {salaries} = await loadPrintedValuesBeforeOrder(db, lines, each)
     for (const {officialId, toSalary} of lines)
       for (const satang of [salaries.get(officialId)?.salary, toSalary])
-        if (typeof satang === 'number') amounts.push(withheld(officialId, formatBaht(satang)))
+        if (typeof satang === 'number') amounts.push(markWithheld(officialId, formatBaht(satang)))
   }
   return amounts
 }

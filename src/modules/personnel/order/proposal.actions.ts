@@ -4,41 +4,41 @@
 import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalidField, type Message, notFound} from '#lib'
 import {
-  acceptAsSigned,
+  recordSignedDifferences,
   assertNoDifferences,
   decisionPath,
-  decisionsOf,
-  differencesOf,
-  type Ended,
-  propose,
-  type Routing,
-  updateRequest,
+  listRecordDecisions,
+  listRequestDifferences,
+  type ApprovalResult,
+  submitForApproval,
+  type ApprovalRouting,
+  replaceOutdatedRequest,
 } from '#services/approvals'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
-import {orderRegister, takeNumber} from '#services/registers'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {orderRegister, issueRegisterNumber} from '#services/registers'
 import {isSameName} from '#thai'
 import {decidedByDelegate} from './acting/acting.actions.ts'
-import {problemsBefore} from './effect/effect.ts'
-import {freezeEve} from './eve.store.ts'
-import {folderOf, ordersInStep} from './folder.store.ts'
-import {amends, salaryRounds, termsOf} from './increase/increase.ts'
-import {currentLineTerms, termsSource} from './line-terms.ts'
-import {assertSound, attachToOrder, draftOf, putInForce} from './order.actions.ts'
-import type {Issue} from './order.fields.ts'
-import {approvalDay, approvingSignature, approvingStep, linesOf, orderById, orders} from './order.store.ts'
-import {givesPower, orderMatter, orderPath, undoes} from './order.ts'
-import {orderForm} from './paper/paper.page.ts'
-import {assertNotSelfApproved, noteOrderSigner} from './signer.actions.ts'
+import {validateOrderBeforeIssue} from './effect/effect.ts'
+import {freezeValuesBeforeOrder} from './eve.store.ts'
+import {listFolderOrders, listOrdersInBatch} from './folder.store.ts'
+import {isSalaryAmendment, salaryRounds, parseIncreaseTerms} from './increase/increase.ts'
+import {currentLineTerms, serializeLineTermsSource} from './line-terms.ts'
+import {assertOrderIssuable, attachOrderScan, lockDraftOrder, putOrderInForce} from './order.actions.ts'
+import type {OrderIssueInput} from './order.fields.ts'
+import {approvalDay, approvingSignature, approvingStep, listOrderLines, orderById, orders} from './order.store.ts'
+import {grantsMandate, orderMatter, orderPath, undoesAnotherOrder} from './order.ts'
+import {orderDocumentTemplate} from './paper/paper.page.ts'
+import {assertNotSelfApproved, recordOrderSignature} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
 /**
  * Submits a draft order for approval. With `together`, also submits the other drafts of its salary round.
  * @throws Refusal `conflict` or `invalid`
  */
-export async function proposeOrder(tx: Tx, deps: Deps, id: string, input: Routing & {together?: boolean}) {
-  const order = await draftOf(tx, id)
+export async function proposeOrder(tx: Tx, deps: Deps, id: string, input: ApprovalRouting & {together?: boolean}) {
+  const order = await lockDraftOrder(tx, id)
   if (order.origin !== 'own') throw conflict('order.problem.notOwn')
-  const others = input.together ? await ordersInStep(tx.db, order) : []
+  const others = input.together ? await listOrdersInBatch(tx.db, order) : []
   return proposeFolder(tx, deps, [id, ...others.map((each) => each.id)], input)
 }
 
@@ -46,45 +46,45 @@ export async function proposeOrder(tx: Tx, deps: Deps, id: string, input: Routin
  * Submits orders in one approval request, which is attached to the first order.
  * @returns the request's id
  */
-async function proposeFolder(tx: Tx, deps: Deps, ids: string[], {route, note, proposedOn}: Routing): Promise<string> {
+async function proposeFolder(tx: Tx, deps: Deps, ids: string[], {route, note, proposedOn}: ApprovalRouting): Promise<string> {
   const [subjectId = ''] = ids
-  for (const former of await folderOf(tx.db, await draftOf(tx, subjectId)))
+  for (const former of await listFolderOrders(tx.db, await lockDraftOrder(tx, subjectId)))
     if (!ids.includes(former.id)) await orders.update(tx, former, {folderId: null})
   const drafts: OrderTable[] = []
   for (const id of new Set(ids)) {
-    const order = await draftOf(tx, id)
-    await assertSound(tx, order)
+    const order = await lockDraftOrder(tx, id)
+    await assertOrderIssuable(tx, order)
     if (order.salaryRoundId === null) {
-      const lines = await linesOf(tx.db, id)
+      const lines = await listOrderLines(tx.db, id)
       const terms = await currentLineTerms(deps, tx.db, order, lines)
-      await freezeEve(tx.db, lines, order, (line) => ({...terms.get(line.id), source: termsSource(line)}))
+      await freezeValuesBeforeOrder(tx.db, lines, order, (line) => ({...terms.get(line.id), source: serializeLineTermsSource(line)}))
     }
     const warned = await withRoundWarnings(tx, deps, order)
     await orders.update(tx, order, {...warned, state: 'proposed', folderId: order.terms ? subjectId : null})
     drafts.push(order)
   }
-  const decisionId = await propose(tx, deps, {matter: orderMatter, subjectId, route, note, proposedOn})
+  const decisionId = await submitForApproval(tx, deps, {matter: orderMatter, subjectId, route, note, proposedOn})
   for (const order of drafts) orders.tell(tx, order, 'proposed', {after: {decisionId}})
   return decisionId
 }
 
 /** Freezes the warnings of a salary round with its order, so that the memorandum prints them. */
 async function withRoundWarnings({db}: Tx, deps: Deps, order: OrderTable): Promise<{terms?: string}> {
-  if (!order.terms || !order.salaryRoundId || amends(order)) return {}
+  if (!order.terms || !order.salaryRoundId || isSalaryAmendment(order)) return {}
   const messages = await (await salaryRounds(deps)).questions(db, order.salaryRoundId)
   const warnings = messages.map(({key, values}) => translator('th')(key, values)).join(' ')
-  return {terms: JSON.stringify({...termsOf(order), warnings})}
+  return {terms: JSON.stringify({...parseIncreaseTerms(order), warnings})}
 }
 
 async function lockFolder(tx: Tx, id: string): Promise<OrderTable[]> {
   const locked: OrderTable[] = []
-  for (const each of await folderOf(tx.db, await orders.locked(tx, id, null)))
+  for (const each of await listFolderOrders(tx.db, await orders.locked(tx, id, null)))
     locked.push(await orders.locked(tx, each.id, null))
   return locked
 }
 
 /** Records the decision on an order. An approved order then waits for its number. */
-export async function orderEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+export async function recordOrderDecision(tx: Tx, id: string, ended: ApprovalResult): Promise<void> {
   const state = ended.state === 'approved' || ended.state === 'rejected' ? ended.state : 'draft'
   for (const order of await lockFolder(tx, id)) {
     if (order.state !== 'proposed') throw notFound()
@@ -97,7 +97,7 @@ export async function orderEnded(tx: Tx, id: string, ended: Ended): Promise<void
 
 /** Makes a decided order wait for its decision again. @throws Refusal conflict once it has its number, or was given up */
 export async function reopenOrder(tx: Tx, id: string): Promise<void> {
-  const [request] = await decisionsOf(tx.db, 'Order', id)
+  const [request] = await listRecordDecisions(tx.db, 'Order', id)
   const asDecided = request?.state === 'returned' ? 'draft' : request?.state
   for (const order of await lockFolder(tx, id)) {
     const isOpen = order.state === asDecided && (order.folderId ?? id) === id
@@ -109,20 +109,20 @@ export async function reopenOrder(tx: Tx, id: string): Promise<void> {
 const isWaiting = ({state}: OrderTable) => state === 'proposed' || state === 'approved'
 
 /** The request in which an order waits for its decision or its number. */
-export const requestOf = async (db: Reader, order: OrderTable) =>
-  isWaiting(order) ? (await decisionsOf(db, 'Order', order.folderId ?? order.id))[0] : undefined
+export const findPendingOrderRequest = async (db: Reader, order: OrderTable) =>
+  isWaiting(order) ? (await listRecordDecisions(db, 'Order', order.folderId ?? order.id))[0] : undefined
 
 /**
  * Lists the ways in which a submitted order is out of date. A manually drafted order had no problems at submission, so
  * every current problem counts.
  */
-export async function outdatedOrder(deps: Deps, db: Reader, id: string): Promise<Message[]> {
+export async function listOutdatedOrderReasons(deps: Deps, db: Reader, id: string): Promise<Message[]> {
   const order = await orderById(db, id)
   if (!order) return []
   if (order.salaryRoundId !== null)
-    return (await salaryRounds(deps)).outdated(deps, db, (await folderOf(db, order)).filter(isWaiting))
+    return (await salaryRounds(deps)).outdated(deps, db, (await listFolderOrders(db, order)).filter(isWaiting))
   const t = translator('th')
-  return (await problemsBefore(db, order)).flatMap(({place, problems}) =>
+  return (await validateOrderBeforeIssue(db, order)).flatMap(({place, problems}) =>
     problems.map(({key, values}) => ({key: 'order.atLine', values: {place, name: '', problem: t(key, values)}})),
   )
 }
@@ -132,19 +132,19 @@ export async function outdatedOrder(deps: Deps, db: Reader, id: string): Promise
  */
 export async function orderDifferences(deps: Deps, db: Reader, order: OrderTable): Promise<Message[]> {
   if (order.state === 'draft' && order.salaryRoundId !== null)
-    return (await salaryRounds(deps)).outdated(deps, db, await ordersInStep(db, order))
-  const request = await requestOf(db, order)
-  return request ? differencesOf(deps, db, request) : []
+    return (await salaryRounds(deps)).outdated(deps, db, await listOrdersInBatch(db, order))
+  const request = await findPendingOrderRequest(db, order)
+  return request ? listRequestDifferences(deps, db, request) : []
 }
 
 /**
  * Whether an order approved on paper is issued as signed and amended later if necessary. Orders that grant a mandate or
  * undo another order must still pass validation, because mandates change on issue.
  */
-export const standsAsSigned = async (db: Reader, {state, kind, decisionId}: OrderTable): Promise<boolean> =>
+export const isIssuedAsSigned = async (db: Reader, {state, kind, decisionId}: OrderTable): Promise<boolean> =>
   state === 'approved' &&
-  !givesPower(kind) &&
-  !undoes(kind) &&
+  !grantsMandate(kind) &&
+  !undoesAnotherOrder(kind) &&
   (await approvingStep(db, decisionId ?? ''))?.onPaper === 1
 
 /**
@@ -152,13 +152,13 @@ export const standsAsSigned = async (db: Reader, {state, kind, decisionId}: Orde
  * @returns the path to redirect to
  * @throws Refusal `not-found`, `forbidden` or `conflict`
  */
-export async function updateOrder(tx: Tx, deps: Deps, id: string): Promise<string> {
+export async function refreshOutdatedOrder(tx: Tx, deps: Deps, id: string): Promise<string> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
-  if (await standsAsSigned(tx.db, order)) throw conflict('decision.difference.signed.text')
-  const request = await requestOf(tx.db, order)
-  if (request) return updateRequest(tx, deps, request.id, order.state === 'proposed' ? 'open' : 'approved')
+  if (await isIssuedAsSigned(tx.db, order)) throw conflict('decision.difference.signed.text')
+  const request = await findPendingOrderRequest(tx.db, order)
+  if (request) return replaceOutdatedRequest(tx, deps, request.id, order.state === 'proposed' ? 'open' : 'approved')
   if ((await orderDifferences(deps, tx.db, order)).length === 0) throw conflict('decision.problem.upToDate')
-  const {orderIds, href} = await (await salaryRounds(deps)).redraft(tx, deps, await ordersInStep(tx.db, order))
+  const {orderIds, href} = await (await salaryRounds(deps)).redraft(tx, deps, await listOrdersInBatch(tx.db, order))
   return href ?? orderPath(orderIds.includes(id) ? id : (orderIds.at(-1) ?? id))
 }
 
@@ -166,7 +166,7 @@ export async function updateOrder(tx: Tx, deps: Deps, id: string): Promise<strin
  * Recalls an order and submits it again. If it has problems, it stays a draft and the path of the page for fixing them
  * is returned.
  */
-export async function proposeOrderAnew(tx: Tx, deps: Deps, id: string, route: Routing): Promise<string> {
+export async function resubmitOrder(tx: Tx, deps: Deps, id: string, route: ApprovalRouting): Promise<string> {
   const drafts: OrderTable[] = []
   for (const order of (await lockFolder(tx, id)).filter(isWaiting)) {
     await orders.change(tx, order, {state: 'draft'}, 'recalled', {after: {day: tx.today}})
@@ -176,7 +176,7 @@ export async function proposeOrderAnew(tx: Tx, deps: Deps, id: string, route: Ro
   if (!first) throw conflict('order.problem.pastReopening')
   const {orderIds, href} = first.salaryRoundId
     ? await (await salaryRounds(deps)).redraft(tx, deps, drafts)
-    : {orderIds: [id], href: (await problemsBefore(tx.db, first)).length > 0 ? orderPath(id) : null}
+    : {orderIds: [id], href: (await validateOrderBeforeIssue(tx.db, first)).length > 0 ? orderPath(id) : null}
   return href ?? decisionPath(await proposeFolder(tx, deps, orderIds, route))
 }
 
@@ -184,7 +184,7 @@ export async function proposeOrderAnew(tx: Tx, deps: Deps, id: string, route: Ro
  * The input for issuing an order. `together` also issues the rest of its folder with consecutive numbers. `asSigned`
  * issues it as signed on paper, despite later changes to the records.
  */
-type Input = Issue & OriginalInput & {together?: boolean; asSigned?: boolean}
+type Input = OrderIssueInput & OriginalInput & {together?: boolean; asSigned?: boolean}
 
 /** Numbers an approved order, which puts it in force. It is applied when its day has come. */
 export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): Promise<void> {
@@ -193,7 +193,7 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): 
   const {manner, reason, orderedOn} = input
   if (orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   // Salary round orders and orders signed on paper skip validation here; any problems block them when they are applied.
-  if (order.salaryRoundId === null && !(await standsAsSigned(tx.db, order))) await assertSound(tx, order)
+  if (order.salaryRoundId === null && !(await isIssuedAsSigned(tx.db, order))) await assertOrderIssuable(tx, order)
   const number = Number(input.number)
   if (manner !== 'next' && (input.number === null || !Number.isInteger(number) || number < 1 || number > 999_999))
     throw invalidField('number', 'form.numberUnreadable')
@@ -201,30 +201,30 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): 
   const approvedOn = await approvalDay(tx.db, order.decisionId)
   if (approvedOn !== null && orderedOn < approvedOn && reason === null)
     throw invalidField('reason', 'order.problem.datedBefore', {day: approvedOn})
-  const request = await requestOf(tx.db, order)
+  const request = await findPendingOrderRequest(tx.db, order)
   if (request) {
-    if (input.asSigned || (await approvingStep(tx.db, request.id))?.onPaper) await acceptAsSigned(tx, deps, request)
-    else assertNoDifferences(await differencesOf(deps, tx.db, request))
+    if (input.asSigned || (await approvingStep(tx.db, request.id))?.onPaper) await recordSignedDifferences(tx, deps, request)
+    else assertNoDifferences(await listRequestDifferences(deps, tx.db, request))
   }
   const {scan, signerChanges} = input
-  const issued = input.together ? await ordersInStep(tx.db, order) : [order]
+  const issued = input.together ? await listOrdersInBatch(tx.db, order) : [order]
   // Who may open a scan depends on the people of its order, so a scan cannot cover several orders.
   if (issued.length > 1 && (scan || signerChanges))
     throw invalidField(scan ? 'scan' : 'signerChanges', 'order.problem.originalOfOne')
-  if (scan) await attachToOrder(tx, deps, id, scan, 'scan')
+  if (scan) await attachOrderScan(tx, deps, id, scan, 'scan')
   for (const [at, each] of issued.entries())
     await numberOrder(tx, deps, await orders.locked(tx, each.id, each.version), input, number + at)
   const record = {subject: 'Order', subjectId: id, unitId: order.unitId}
-  await attachOriginal(tx, deps, {kind: orderForm.name, subjectId: id, record}, {signerChanges})
+  await attachSignedOriginal(tx, deps, {kind: orderDocumentTemplate.name, subjectId: id, record}, {signerChanges})
 }
 
 async function numberOrder(tx: Tx, deps: Deps, order: OrderTable, input: Input, number: number): Promise<void> {
   const {manner, reason, orderedOn, signedByName, signedByPost} = input
-  for (const id of termsOf(order)?.waitsFor ?? []) {
+  for (const id of parseIncreaseTerms(order)?.waitsFor ?? []) {
     const {state, subject = ''} = (await orderById(tx.db, id)) ?? {}
     if (state !== 'in-force' && state !== 'applied') throw invalidField('', 'order.problem.waitsFor', {subject})
   }
-  const taken = await takeNumber(
+  const taken = await issueRegisterNumber(
     tx,
     deps,
     {provinceId: order.unitId, code: orderRegister},
@@ -234,7 +234,7 @@ async function numberOrder(tx: Tx, deps: Deps, order: OrderTable, input: Input, 
   const signed = {number: String(taken.number), numberYear: taken.year, orderedOn, signedByName, signedByPost}
   // Check the signer only if different from the approver, who has already been checked.
   const [approver = ''] = await approvingSignature(tx.db, order.decisionId ?? '')
-  if (!isSameName(approver.slice(1, -1), signedByName)) await noteOrderSigner(tx, deps, {...order, ...signed})
-  await putInForce(tx, order, signed)
-  await archiveIssued(tx, deps, orderForm, order.id, {on: orderedOn})
+  if (!isSameName(approver.slice(1, -1), signedByName)) await recordOrderSignature(tx, deps, {...order, ...signed})
+  await putOrderInForce(tx, order, signed)
+  await archiveIssuedDocument(tx, deps, orderDocumentTemplate, order.id, {on: orderedOn})
 }

@@ -2,18 +2,18 @@
 // type `instate`.
 import type {Reader, Translate} from '#core'
 import {addDays} from '#thai'
-import {holdingOn} from '../official/moment/moment.store.ts'
+import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {leftService} from '../official/official-status.ts'
-import {linesOf} from './order.store.ts'
+import {listOrderLines} from './order.store.ts'
 import type {OrderTable} from './tables.ts'
 
 /** The ids of the lines that bring somebody back, and of the orders that have only such lines. */
-export async function reinstatementsIn(db: Reader, orders: readonly OrderTable[]): Promise<Set<string>> {
+export async function findReinstatementIds(db: Reader, orders: readonly OrderTable[]): Promise<Set<string>> {
   const found = new Set<string>()
   for (const order of orders.filter(({kind}) => kind === 'instate')) {
-    const lines = await linesOf(db, order.id)
+    const lines = await listOrderLines(db, order.id)
     const ids = lines.map(({officialId}) => officialId)
-    const before = await holdingOn(db, 'officialStatus', ids, addDays(order.effectiveOn, -1))
+    const before = await loadDatedRowsInForce(db, 'officialStatus', ids, addDays(order.effectiveOn, -1))
     const returning = lines.filter(
       ({officialId, action}) => action === 'instate' && before.get(officialId)?.status === leftService,
     )
@@ -24,5 +24,5 @@ export async function reinstatementsIn(db: Reader, orders: readonly OrderTable[]
 }
 
 /** The name of an order's kind, or of a line's action. */
-export const kindText = (kind: string, isReinstatement: boolean, t: Translate): string =>
+export const formatOrderKind = (kind: string, isReinstatement: boolean, t: Translate): string =>
   t(isReinstatement ? 'duplicate.reinstatement' : `order.kind.${kind}`)

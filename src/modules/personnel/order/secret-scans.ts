@@ -1,12 +1,12 @@
 import type {Tx} from '#core'
 import type {Keys} from '#lib'
-import {decisionsOf} from '#services/approvals'
+import {listRecordDecisions} from '#services/approvals'
 import {sealFiles} from '#services/files'
 import type {OrderTable} from './tables.ts'
 
 /** Encrypts the scans of an order that has become secret, and those of the papers by which it was proposed. */
-export async function sealScans(tx: Tx, keys: Keys, {id, unitId}: OrderTable): Promise<void> {
+export async function encryptOrderScans(tx: Tx, keys: Keys, {id, unitId}: OrderTable): Promise<void> {
   await sealFiles(tx, keys, {subject: 'Order', subjectId: id, unitId})
-  for (const approvalRequest of await decisionsOf(tx.db, 'Order', id))
+  for (const approvalRequest of await listRecordDecisions(tx.db, 'Order', id))
     await sealFiles(tx, keys, {subject: 'Decision', subjectId: approvalRequest.id, unitId: approvalRequest.unitId})
 }

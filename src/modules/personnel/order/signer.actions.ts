@@ -1,8 +1,8 @@
 // Checks who may sign an order, and when a second person must verify the record against the signed paper.
 
 import type {Deps, Reader, Tx} from '#core'
-import {forbidden, idsOf, invalid} from '#lib'
-import {approvalKinds, holderOn, officePower, shownDocument, stepsOf} from '#services/approvals'
+import {forbidden, pluckIds, invalid} from '#lib'
+import {loadApprovalKinds, findOfficeHolderOn, buildOfficeAuthority, toDocumentView, listDecisionSteps} from '#services/approvals'
 import {filesOfRecord} from '#services/files'
 import {
   identifySigner,
@@ -10,21 +10,21 @@ import {
   isSamePerson,
   noteSignature,
   type PaperAct,
-  type Person,
-  type Power,
-  type Stake,
-  type Typing,
-  typingIn,
+  type PersonIdentity,
+  type SigningPolicy,
+  type DocumentInterests,
+  type RecordingContext,
+  buildRecordingContext,
   withdrawSignatures,
 } from '#services/from-paper'
 import {nameLetters} from '#thai'
-import {namedOfficials} from '../official/signers.ts'
-import {directoryOn} from '../unit/unit-directory.ts'
-import {unitsOfOrder} from './concerned-units.store.ts'
-import {folderOf, linesOfFolder} from './folder.store.ts'
+import {listOfficialIdsAndNames} from '../official/signers.ts'
+import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
+import {listOrderUnitIds} from './concerned-units.store.ts'
+import {listFolderOrders, listFolderOrderLines} from './folder.store.ts'
 import {salaryRounds} from './increase/increase.ts'
-import {linesOf, orderById} from './order.store.ts'
-import {givesPower, orderMatter, undoes, writtenOrder} from './order.ts'
+import {listOrderLines, orderById} from './order.store.ts'
+import {grantsMandate, orderMatter, undoesAnotherOrder, formatOrderNumber} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /**
@@ -32,22 +32,22 @@ import type {OrderLineTable, OrderTable} from './tables.ts'
  * (`acting`) and the rest (`changed`).
  */
 async function peopleIn(db: Reader, order: OrderTable) {
-  const undone = undoes(order.kind) ? await linesOf(db, order.correctsOrderId ?? '') : []
-  const lines = [...(await linesOfFolder(db, order)), ...undone]
+  const undone = undoesAnotherOrder(order.kind) ? await listOrderLines(db, order.correctsOrderId ?? '') : []
+  const lines = [...(await listFolderOrderLines(db, order)), ...undone]
   const named = (acts: boolean) =>
-    namedOfficials(
+    listOfficialIdsAndNames(
       db,
-      lines.flatMap(({action, officialId}) => (givesPower(action) === acts ? officialId : [])),
+      lines.flatMap(({action, officialId}) => (grantsMandate(action) === acts ? officialId : [])),
     )
   return {acting: await named(true), changed: await named(false)}
 }
 
 /** Whether every entry about the recording user is a salary round increase that matches its pool's table. */
-async function followTables(typing: Typing, order: OrderTable, own: readonly OrderLineTable[]): Promise<boolean> {
-  const folder = await folderOf(typing.db, order)
+async function ownIncreasesMatchTables(typing: RecordingContext, order: OrderTable, own: readonly OrderLineTable[]): Promise<boolean> {
+  const folder = await listFolderOrders(typing.db, order)
   for (const {orderId, officialId} of own) {
     const {salaryRoundId, terms, kind = order.kind} = folder.find(({id}) => id === orderId) ?? {}
-    if (!salaryRoundId || !terms || undoes(kind)) return false
+    if (!salaryRoundId || !terms || undoesAnotherOrder(kind)) return false
     if (!(await (await salaryRounds(typing)).followsTable(typing.db, salaryRoundId, officialId))) return false
   }
   return own.length > 0
@@ -57,7 +57,7 @@ async function followTables(typing: Typing, order: OrderTable, own: readonly Ord
  * Whether a secret order personally concerns someone, by naming them. A salary round's order names everyone, so it
  * counts as concerning no one. Returns null if the order does not exist.
  */
-export async function orderConcerns({db}: Pick<Deps, 'db'>, person: Person, id: string): Promise<boolean | null> {
+export async function orderConcernsPerson({db}: Pick<Deps, 'db'>, person: PersonIdentity, id: string): Promise<boolean | null> {
   const order = await orderById(db, id)
   if (!order) return null
   const {acting, changed} = await peopleIn(db, order)
@@ -68,17 +68,17 @@ export async function orderConcerns({db}: Pick<Deps, 'db'>, person: Person, id: 
  * Determines who has a personal interest in an order, for the signature checks. The governor may sign an order that
  * gives the governor an additional duty, because it confers no new authority.
  */
-export async function orderStake(typing: Typing, id: string): Promise<Stake> {
+export async function loadOrderStake(typing: RecordingContext, id: string): Promise<DocumentInterests> {
   const {db, clock} = typing
   const order = await orderById(db, id)
   if (!order) return {}
   const {acting, changed} = await peopleIn(db, order)
-  const governor = acting[0] && (await holderOn(typing, db, 'governor', order.unitId, order.orderedOn ?? clock.today()))
+  const governor = acting[0] && (await findOfficeHolderOn(typing, db, 'governor', order.unitId, order.orderedOn ?? clock.today()))
   const own = changed.filter((each) => isSamePerson(each, typing.actor)).map(({officialId}) => officialId)
   const lines =
-    own.length > 0 ? (await linesOfFolder(db, order)).filter(({officialId}) => own.includes(officialId)) : []
+    own.length > 0 ? (await listFolderOrderLines(db, order)).filter(({officialId}) => own.includes(officialId)) : []
   const listed = [...changed, ...acting.filter((each) => !governor || !isSamePerson(each, governor))]
-  if (!(await followTables(typing, order, lines)))
+  if (!(await ownIncreasesMatchTables(typing, order, lines)))
     return {listed, facts: (await Array.fromAsync(lines, (line) => ownLineFacts(db, line))).flat()}
   return {
     listed: listed.filter((each) => !isSamePerson(each, typing.actor)),
@@ -92,7 +92,7 @@ export async function orderStake(typing: Typing, id: string): Promise<Stake> {
  */
 async function ownLineFacts(db: Reader, line: OrderLineTable) {
   const {toPositionTitle, toPositionLevel, toSalary, toUnitId, otherOffice = null, untilOn} = line
-  const unit = toUnitId === null ? otherOffice : ((await directoryOn(db)).get(toUnitId)?.name ?? null)
+  const unit = toUnitId === null ? otherOffice : ((await loadUnitDirectoryOnDate(db)).get(toUnitId)?.name ?? null)
   const until = untilOn === null ? null : {key: 'order.changeOf.until', values: {day: untilOn}}
   const pay = toSalary === null ? null : {key: 'order.ownSalary', values: {amount: toSalary}}
   const post = [toPositionTitle, toPositionLevel, pay].filter((each) => each !== null)
@@ -109,7 +109,7 @@ async function ownLineFacts(db: Reader, line: OrderLineTable) {
  * @throws Refusal `forbidden`
  */
 export async function assertNotSelfApproved({db, actor}: Tx, order: OrderTable, decisionId: string): Promise<void> {
-  if ((await stepsOf(db, decisionId)).findLast(({outcome}) => outcome === 'approve')?.onPaper) return
+  if ((await listDecisionSteps(db, decisionId)).findLast(({outcome}) => outcome === 'approve')?.onPaper) return
   if (isOwnMatter(actor, {listed: (await peopleIn(db, order)).changed})) throw forbidden('paperRecord.signer.concerned')
 }
 
@@ -117,62 +117,62 @@ export async function assertNotSelfApproved({db, actor}: Tx, order: OrderTable, 
  * Describes who may sign a provincial order: the governor or a delegate. Until the order's people are known, a delegate
  * for any agency is accepted.
  */
-export const provincePower = (typing: Typing, unitId: string, concernedUnits: string[] | 'any' = 'any'): Power =>
-  officePower(typing, {offices: ['governor'], unitId, matter: orderMatter, concernedUnits})
+export const provincialOrderAuthority = (typing: RecordingContext, unitId: string, concernedUnits: string[] | 'any' = 'any'): SigningPolicy =>
+  buildOfficeAuthority(typing, {offices: ['governor'], unitId, matter: orderMatter, concernedUnits})
 
 /**
  * Describes who may sign this order. The signer of another authority's order need not hold a recorded office, because
  * the register does not know whom that authority authorises.
  */
-async function orderPower(typing: Typing, order: OrderTable): Promise<Power> {
+async function loadSigningAuthority(typing: RecordingContext, order: OrderTable): Promise<SigningPolicy> {
   const {id, unitId, issuer, orderedBy, signedByPost} = order
-  const province = nameLetters((await directoryOn(typing.db)).get(unitId)?.name ?? '')
+  const province = nameLetters((await loadUnitDirectoryOnDate(typing.db)).get(unitId)?.name ?? '')
   const isOutside =
     orderedBy !== 'governor' &&
     !['', 'คำสั่ง', 'ผู้ว่าราชการ'].some((before) => nameLetters(issuer) === nameLetters(before) + province) &&
     !signedByPost?.includes('ผู้ว่าราชการจังหวัด')
-  const units = await unitsOfOrder(typing.db, order)
+  const units = await listOrderUnitIds(typing.db, order)
   const isUnfilled = units.length === 0 && order.state === 'draft' && order.correctsOrderId === null
-  const power = provincePower(typing, unitId, isUnfilled ? 'any' : units)
-  return {...power, ...(await orderStake(typing, id)), isOutside, allowsPowerless: isOutside}
+  const power = provincialOrderAuthority(typing, unitId, isUnfilled ? 'any' : units)
+  return {...power, ...(await loadOrderStake(typing, id)), isOutside, allowsPowerless: isOutside}
 }
 
 async function signerProblem(tx: Tx, deps: Deps, id: string) {
   const order = await orderById(tx.db, id)
   if (!order?.signedByName || !order.orderedOn) return undefined
-  const typing = typingIn(tx, deps)
-  return (await identifySigner(typing, await orderPower(typing, order), order.signedByName, order.orderedOn)).problem
+  const typing = buildRecordingContext(tx, deps)
+  return (await identifySigner(typing, await loadSigningAuthority(typing, order), order.signedByName, order.orderedOn)).problem
 }
 
 /**
  * Validates an order's stored signer without recording a signature, for example on a draft.
  * @throws Refusal `invalid`
  */
-export async function assertSigner(tx: Tx, deps: Deps, id: string, field = 'signedByName'): Promise<void> {
+export async function assertValidOrderSigner(tx: Tx, deps: Deps, id: string, field = 'signedByName'): Promise<void> {
   const message = await signerProblem(tx, deps, id)
   if (message) throw invalid([{field, message}])
 }
 
 /** Whether the stored signer may sign the order as it stands. A correction must not take it beyond the signer's agencies. */
-export const hasValidSigner = async (tx: Tx, deps: Deps, id: string): Promise<boolean> =>
+export const hasValidOrderSigner = async (tx: Tx, deps: Deps, id: string): Promise<boolean> =>
   !(await signerProblem(tx, deps, id))
 
 /**
  * Builds what the second person compares with the paper. It includes the entries, because they can change without
  * changing the order's version.
  */
-async function toCompare({db}: Tx, {modules}: Deps, order: OrderTable, stake: Stake): Promise<Stake> {
-  const drawn = await (await approvalKinds(modules)).get(orderMatter)?.draw(db, order.id)
+async function buildVerificationContent({db}: Tx, {modules}: Deps, order: OrderTable, stake: DocumentInterests): Promise<DocumentInterests> {
+  const drawn = await (await loadApprovalKinds(modules)).get(orderMatter)?.draw(db, order.id)
   const blocks =
     (order.terms ? drawn?.document.attached : drawn?.document.blocks)?.filter(({kind}) => kind === 'table') ?? []
   const facts = [
-    {label: 'order.number', value: `${order.issuer} ${writtenOrder(order)}`},
+    {label: 'order.number', value: `${order.issuer} ${formatOrderNumber(order)}`},
     {label: 'order.kindTitle', value: {key: `order.kind.${order.kind}`}},
     {label: 'order.effectiveOn', value: {key: 'paperComparison.day', values: {day: order.effectiveOn}}},
   ]
   return {
     facts: [...facts.map((fact) => ({...fact, isPublic: true})), ...(stake.facts ?? [])],
-    document: shownDocument({opening: order.subject, blocks, closing: ''}),
+    document: toDocumentView({opening: order.subject, blocks, closing: ''}),
   }
 }
 
@@ -180,23 +180,23 @@ async function toCompare({db}: Tx, {modules}: Deps, order: OrderTable, stake: St
  * Records the signature of an order that is in force, replacing any earlier signature.
  * @throws Refusal `invalid` at `signedByName`
  */
-export async function noteOrderSigner(tx: Tx, deps: Deps, order: OrderTable): Promise<void> {
+export async function recordOrderSignature(tx: Tx, deps: Deps, order: OrderTable): Promise<void> {
   const on = {subjectId: order.id, unitId: order.unitId}
-  const power = await orderPower(typingIn(tx, deps), order)
+  const power = await loadSigningAuthority(buildRecordingContext(tx, deps), order)
   const paper = {doneOn: order.orderedOn ?? tx.today, signer: order.signedByName, paperNumber: null}
   await withdrawSignatures(tx, on)
   await noteSignature(tx, deps, 'order-signed', on, paper, {
-    power: {...power, ...(isOwnMatter(tx.actor, power) && (await toCompare(tx, deps, order, power)))},
+    power: {...power, ...(isOwnMatter(tx.actor, power) && (await buildVerificationContent(tx, deps, order, power)))},
     field: 'signedByName',
-    fileIds: idsOf(await filesOfRecord(tx.db, 'Order', order.id)),
+    fileIds: pluckIds(await filesOfRecord(tx.db, 'Order', order.id)),
   })
 }
 
-export const orderSigned: PaperAct = {
+export const orderSignatureAct: PaperAct = {
   label: 'order.signedAct',
   subject: 'Order',
   async titleOf({db}, {subjectId}, t) {
     const order = await orderById(db, subjectId)
-    return order && `${order.issuer} ${writtenOrder(order)} ${t(`order.kind.${order.kind}`)}`
+    return order && `${order.issuer} ${formatOrderNumber(order)} ${t(`order.kind.${order.kind}`)}`
   },
 }

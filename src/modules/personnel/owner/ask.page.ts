@@ -2,15 +2,15 @@
 
 import type {Translate} from '#core'
 import {pageHead} from '#web'
-import {storedValues as storedEntry} from '../entry/entry.page.ts'
-import {type Entry, entriesOn} from '../entry/entry.ts'
-import {type EntryKind, entryKind, entryKinds} from '../entry/entry-kind.ts'
-import {daysOf, type Locale, whatOf} from '../entry/entry-summary.ts'
-import {storedValues} from '../official/change/index.ts'
+import {buildEntryFormValues} from '../entry/entry.page.ts'
+import {type PersonnelEntry, listEntriesAsOf} from '../entry/entry.ts'
+import {type EntryKind, findEntryKind, entryKinds} from '../entry/entry-kind.ts'
+import {formatEntryDates, type Locale, formatEntryTitle} from '../entry/entry-summary.ts'
+import {toOfficialFormValues} from '../official/change/index.ts'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 
-export const aboutText = (about: string, t: Translate): string =>
+export const formatFileSectionName = (about: string, t: Translate): string =>
   about === 'file' ? t('entry.owner.aboutFile') : t(`entry.kind.${about}.title`)
 
 const base = (row: OfficialRow) => `${officialPath(row.id)}/correction-requests`
@@ -20,7 +20,7 @@ const above = (row: OfficialRow, t: Translate) => [
 ]
 
 /** `GET /personnel/officials/:id/correction-requests/new`: asks which part of the file is wrong. */
-export function askPage(row: OfficialRow, entries: readonly Entry[], today: string, locale: Locale) {
+export function newCorrectionRequestPage(row: OfficialRow, entries: readonly PersonnelEntry[], today: string, locale: Locale) {
   const {t} = locale
   const kinds = entryKinds.filter((kind) => !kind.narrow && (kind.of === undefined || kind.of === row.personnelType))
   return {
@@ -29,9 +29,9 @@ export function askPage(row: OfficialRow, entries: readonly Entry[], today: stri
     file: {label: t('entry.owner.aboutFile'), href: `${base(row)}/file`},
     parts: kinds.map((kind) => ({
       title: t(`entry.kind.${kind.name}.title`),
-      items: entriesOn(ofKind(entries, kind), kind, {asOf: today, knownOn: null}, true).map(({entry}) => ({
-        what: whatOf(kind, entry, locale),
-        days: daysOf(entry, locale),
+      items: listEntriesAsOf(ofKind(entries, kind), kind, {asOf: today, knownOn: null}, true).map(({entry}) => ({
+        what: formatEntryTitle(kind, entry, locale),
+        days: formatEntryDates(entry, locale),
         href: `${base(row)}/${kind.name}/${entry.entryId}`,
       })),
       missing: `${base(row)}/${kind.name}`,
@@ -39,19 +39,19 @@ export function askPage(row: OfficialRow, entries: readonly Entry[], today: stri
   }
 }
 
-const ofKind = (entries: readonly Entry[], {name}: EntryKind) => entries.filter(({kind}) => kind === name)
+const ofKind = (entries: readonly PersonnelEntry[], {name}: EntryKind) => entries.filter(({kind}) => kind === name)
 
 /** Returns the initial values of the request form: the current values of the entry, or of the file's general fields. */
-export function stoodOf(row: OfficialRow, about: string, entry: Entry | null, locale: Locale): Record<string, string> {
-  const kind = entryKind(about)
-  if (kind) return entry ? storedEntry(kind, entry, locale) : {}
-  return storedValues(row, locale.lang) as Record<string, string>
+export function currentValuesForRequest(row: OfficialRow, about: string, entry: PersonnelEntry | null, locale: Locale): Record<string, string> {
+  const kind = findEntryKind(about)
+  if (kind) return entry ? buildEntryFormValues(kind, entry, locale) : {}
+  return toOfficialFormValues(row, locale.lang) as Record<string, string>
 }
 
-export function askPlace(row: OfficialRow, about: string, entry: Entry | null, t: Translate) {
+export function correctionRequestFormHeader(row: OfficialRow, about: string, entry: PersonnelEntry | null, t: Translate) {
   const lead = about === 'file' ? 'askFileLead' : entry ? 'askEntryLead' : 'askMissingLead'
   return {
-    title: aboutText(about, t),
+    title: formatFileSectionName(about, t),
     above: [...above(row, t), {label: t('entry.owner.ask'), href: `${base(row)}/new`}],
     lead: t(`entry.owner.${lead}`),
     verb: t('entry.owner.askSubmit'),
@@ -59,13 +59,13 @@ export function askPlace(row: OfficialRow, about: string, entry: Entry | null, t
   }
 }
 
-export const labelOf = (about: string, field: string, t: Translate): string =>
+export const formatRequestedFieldLabel = (about: string, field: string, t: Translate): string =>
   about === 'file'
     ? t(`official.field.${field}`)
     : t(/^valid(From|To)$/.test(field) ? `entry.${field}.${about}` : `entry.field.${about}.${field}`)
 
 /** Formats a requested value for display, using the label if it is a choice. */
-export function valueText(about: string, field: string, value: string, t: Translate): string {
-  const isChoice = entryKind(about)?.fields.some(({name, values}) => name === field && values?.includes(value))
+export function formatRequestedValue(about: string, field: string, value: string, t: Translate): string {
+  const isChoice = findEntryKind(about)?.fields.some(({name, values}) => name === field && values?.includes(value))
   return isChoice ? t(`entry.value.${field}.${value}`) : value
 }

@@ -3,7 +3,7 @@
 import {readJson} from '#lib'
 import {arabicDigits, cleanLines, samePhone} from '#thai'
 import type {FormValues} from '#web'
-import {answering} from '../asks.ts'
+import {withCorrectionRequestParam} from '../asks.ts'
 import {entriesPath} from '../entry/entry.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
 import {officialPath} from '../official/official.ts'
@@ -12,13 +12,13 @@ import {officialPath} from '../official/official.ts'
  * The sections that a correction request can concern: the entry types, and `file` for the rest. Confidential entry
  * types are excluded, so requests about them are free text.
  */
-export const abouts = ['file', ...entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)] as const
+export const correctableFileSections = ['file', ...entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)] as const
 
 /**
  * The general fields for which an official can propose new values. Position, pay and status are changed by orders, so
  * requests about them are free text.
  */
-export const askableFields = [
+export const requestableFields = [
   'title',
   'firstName',
   'surname',
@@ -35,13 +35,13 @@ type RequestedChanges = Record<string, {was: string; wanted: string}>
 const textOf = (value: FormValues[string]): string => (typeof value === 'string' ? cleanLines(value) : '')
 
 /** The fields in which the typed values differ from the present ones. */
-export function requestedChangesOf(
+export function diffRequestedChanges(
   fields: readonly string[],
-  stood: FormValues,
+  currentValues: FormValues,
   typed: FormValues,
 ): RequestedChanges | null {
   const differing = fields.flatMap((field) => {
-    const was = textOf(stood[field])
+    const was = textOf(currentValues[field])
     const wanted = textOf(typed[field])
     const isSame = field === 'phone' ? samePhone(was, wanted) : arabicDigits(was) === arabicDigits(wanted)
     return isSame || typed[field] === undefined ? [] : [[field, {was, wanted}] as const]
@@ -49,25 +49,25 @@ export function requestedChangesOf(
   return differing.length === 0 ? null : Object.fromEntries(differing)
 }
 
-export const parseChanges = (json: string | null): RequestedChanges =>
+export const parseRequestedChanges = (json: string | null): RequestedChanges =>
   json === null ? {} : readJson<RequestedChanges>(json)
 
 /** The wanted values, with which HR's form is filled in. */
-export const wantedOf = (json: string | null): Record<string, string> =>
-  Object.fromEntries(Object.entries(parseChanges(json)).map(([field, {wanted}]) => [field, wanted]))
+export const parseRequestedValues = (json: string | null): Record<string, string> =>
+  Object.fromEntries(Object.entries(parseRequestedChanges(json)).map(([field, {wanted}]) => [field, wanted]))
 
-export const requestsPath = '/personnel/correction-requests'
+export const correctionRequestsPath = '/personnel/correction-requests'
 
-type Place = {id: string; officialId: string; about: string; entryId: string | null}
+type RequestTarget = {id: string; officialId: string; about: string; entryId: string | null}
 
 /** The address of the form in which HR makes the correction. Saving that form answers the request. */
-export function correctionPlace({id, officialId, about, entryId}: Place, verb = 'correction'): string {
+export function requestCorrectionFormPath({id, officialId, about, entryId}: RequestTarget, verb = 'correction'): string {
   const form =
     about === 'file'
       ? `${officialPath(officialId)}/correction`
       : `${entriesPath(officialId, {name: about})}/${entryId === null ? 'new' : `${entryId}/${verb}`}`
-  return answering(form, id)
+  return withCorrectionRequestParam(form, id)
 }
 
 /** The number of days for which an answer to a correction request is shown as new. */
-export const newsDays = 30
+export const correctionAnswerNoticeDays = 30

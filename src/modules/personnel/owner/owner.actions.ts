@@ -1,27 +1,27 @@
 import {can, type Tx} from '#core'
 import {conflict, forbidden, idPattern, type Keys, orNotFound} from '#lib'
 import {storeFile} from '#services/files'
-import {type FormValues, field, type Input, type Versioned} from '#web'
-import {documentField} from '../entry/entry.fields.ts'
-import {approvalKinds} from '../entry/entry-files.ts'
-import {entryKind} from '../entry/entry-kind.ts'
+import {type FormValues, field, type Input, type VersionedInput} from '#web'
+import {entryDocumentField} from '../entry/entry.fields.ts'
+import {entryDocumentTypes} from '../entry/entry-files.ts'
+import {findEntryKind} from '../entry/entry-kind.ts'
 import {lockVisibleOfficial} from '../official/official-file.store.ts'
-import {askableFields, requestedChangesOf} from './correction-request.ts'
-import {certifications, correctionRequests, lastCertification, type RequestRow, requestShown} from './owner.store.ts'
+import {requestableFields, diffRequestedChanges} from './correction-request.ts'
+import {certifications, correctionRequests, lastCertification, type CorrectionRequestRow, findCorrectionRequest} from './owner.store.ts'
 
 /** The explanation and attachment fields of a correction request, shown after the fields of the section concerned. */
-export const requestFields = {
+export const correctionRequestFields = {
   request: field.textarea(4000, {label: 'entry.owner.request', help: 'entry.owner.requestHelp'}),
-  document: documentField,
+  document: entryDocumentField,
 }
 
-export const answerFields = {
+export const correctionAnswerFields = {
   outcome: field.radios(['accepted', 'refused'], 'entry.owner.verb', {label: 'entry.owner.outcome'}),
   answer: field.textarea(4000, {label: 'entry.owner.answer', help: 'entry.owner.answerHelp'}),
 }
 
-type RequestInput = Input<typeof requestFields>
-type AnswerInput = Versioned<typeof answerFields>
+type RequestInput = Input<typeof correctionRequestFields>
+type AnswerInput = VersionedInput<typeof correctionAnswerFields>
 
 /**
  * Records an official's certification that the data they supplied for their file is correct today.
@@ -54,24 +54,24 @@ export async function withdrawCertification(tx: Tx, officialId: string, id: stri
 type CorrectionTarget = {about: string; entryId: string | null; stood: FormValues}
 
 /** A submitted correction request. `typed` holds the requested values, which are stored exactly as entered. */
-type Sent = RequestInput & {typed: FormValues; keys: Keys}
+type SubmittedRequest = RequestInput & {typed: FormValues; keys: Keys}
 
 /**
  * Creates an official's request to correct their personnel file, with any attached evidence.
  * @returns the request's id
  * @throws Refusal `not-found`, `forbidden` or `invalid`
  */
-export async function askCorrection(
+export async function requestFileCorrection(
   tx: Tx,
   officialId: string,
   {about, entryId, stood}: CorrectionTarget,
-  {typed, request, document, keys}: Sent,
+  {typed, request, document, keys}: SubmittedRequest,
 ): Promise<string> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   tx.require('ask', 'Official', row)
-  const kind = entryKind(about)
-  const fields = kind ? [...kind.fields.map(({name}) => name), 'validFrom', 'validTo'] : askableFields
-  const changes = requestedChangesOf(fields, stood, typed)
+  const kind = findEntryKind(about)
+  const fields = kind ? [...kind.fields.map(({name}) => name), 'validFrom', 'validTo'] : requestableFields
+  const changes = diffRequestedChanges(fields, stood, typed)
   const {unitId} = row
   const id = await correctionRequests.add(
     tx,
@@ -90,7 +90,7 @@ export async function askCorrection(
   )
   const subject = {subject: 'CorrectionRequest', subjectId: id, unitId}
   for (const {name, bytes} of document)
-    await storeFile(tx, {...subject, name, bytes, kinds: approvalKinds, sealWith: keys, field: 'document'})
+    await storeFile(tx, {...subject, name, bytes, kinds: entryDocumentTypes, sealWith: keys, field: 'document'})
   return id
 }
 
@@ -98,11 +98,11 @@ export async function askCorrection(
  * HR refuses a request with a reason, or says how it was solved in another way.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function answerCorrection(tx: Tx, id: string, {outcome, answer, version}: AnswerInput): Promise<void> {
-  const request = orNotFound(await requestShown(tx.db, tx.ability, id))
+export async function answerCorrectionRequest(tx: Tx, id: string, {outcome, answer, version}: AnswerInput): Promise<void> {
+  const request = orNotFound(await findCorrectionRequest(tx.db, tx.ability, id))
   if (request.officialId === tx.actor.officialId) throw forbidden('official.file.ownFile')
   tx.require('answer', 'CorrectionRequest', {id: request.officialId, unitId: request.unitId})
-  if (!(await settle(tx, {...request, version}, outcome, answer))) throw conflict('official.form.changedMeanwhile')
+  if (!(await saveAnswer(tx, {...request, version}, outcome, answer))) throw conflict('official.form.changedMeanwhile')
 }
 
 /**
@@ -110,18 +110,18 @@ export async function answerCorrection(tx: Tx, id: string, {outcome, answer, ver
  * stays.
  * @returns whether it answered the request
  */
-export async function answerByCorrection(
+export async function acceptRequestAfterCorrection(
   tx: Tx,
   officialId: string,
   {requestId, answer}: {requestId: string | undefined; answer: string},
 ): Promise<boolean> {
-  const request = idPattern.test(requestId ?? '') && (await requestShown(tx.db, tx.ability, requestId ?? ''))
+  const request = idPattern.test(requestId ?? '') && (await findCorrectionRequest(tx.db, tx.ability, requestId ?? ''))
   if (!request || request.officialId !== officialId) return false
   const isTheirs = can(tx.ability, 'answer', 'CorrectionRequest', {id: officialId, unitId: request.unitId})
-  return isTheirs && settle(tx, request, 'accepted', answer)
+  return isTheirs && saveAnswer(tx, request, 'accepted', answer)
 }
 
-async function settle(tx: Tx, request: RequestRow, state: 'accepted' | 'refused', answer: string) {
+async function saveAnswer(tx: Tx, request: CorrectionRequestRow, state: 'accepted' | 'refused', answer: string) {
   const row = await correctionRequests.locked(tx, request.id, null)
   if (row.state !== 'waiting' || row.version !== request.version) return false
   const answered = {state, answer, answeredAt: tx.now, answeredByName: tx.actor.name}
@@ -130,7 +130,7 @@ async function settle(tx: Tx, request: RequestRow, state: 'accepted' | 'refused'
   return true
 }
 
-export function requireAnswered({state}: Pick<RequestRow, 'state'>): void {
+export function assertCorrectionRequestAnswered({state}: Pick<CorrectionRequestRow, 'state'>): void {
   if (state === 'waiting') throw conflict('entry.owner.notAnswered')
 }
 
@@ -138,12 +138,12 @@ export function requireAnswered({state}: Pick<RequestRow, 'state'>): void {
  * Sets an answered correction request back to pending. Corrections already made to the file remain.
  * @throws Refusal `not-found`, `forbidden` or `conflict`
  */
-export async function reopenRequest(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const request = orNotFound(await requestShown(tx.db, tx.ability, id))
+export async function reopenCorrectionRequest(tx: Tx, id: string, reason: string, version: number): Promise<void> {
+  const request = orNotFound(await findCorrectionRequest(tx.db, tx.ability, id))
   const {officialId, unitId} = request
   tx.require('answer', 'CorrectionRequest', {id: officialId, unitId})
   const row = await correctionRequests.locked(tx, id, version)
-  requireAnswered(row)
+  assertCorrectionRequestAnswered(row)
   const waiting = {state: 'waiting', answer: null, answeredAt: null, answeredByName: null} as const
   await correctionRequests.change(tx, row, waiting, 'reopened', {unitId, reason})
 }

@@ -1,12 +1,12 @@
 import {type Caller, type Deps, type Translate, translator} from '#core'
-import type {ShownFile} from '#services/files'
+import type {FileView} from '#services/files'
 import {fullName, type Lang} from '#thai'
 import {confirmButton, type Panel, pageHead} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {aboutText, labelOf, valueText} from './ask.page.ts'
-import {correctionPlace, parseChanges, requestsPath} from './correction-request.ts'
-import {type RequestRow, requestsShown} from './owner.store.ts'
+import {formatFileSectionName, formatRequestedFieldLabel, formatRequestedValue} from './ask.page.ts'
+import {requestCorrectionFormPath, parseRequestedChanges, correctionRequestsPath} from './correction-request.ts'
+import {type CorrectionRequestRow, listCorrectionRequests} from './owner.store.ts'
 import type {CertificationTable} from './tables.ts'
 
 const tones = {waiting: 'attention', accepted: 'good', refused: 'neutral'} as const
@@ -16,24 +16,24 @@ const stateBadge = (state: string, t: Translate) => ({
   tone: tones[state as keyof typeof tones],
 })
 
-type Around = {
-  files: readonly ShownFile[]
+type RequestItemContext = {
+  files: readonly FileView[]
   /** Whether the user may answer the request. */
   answers: boolean
   /** Whether the entry that the request concerns has been removed. */
   gone: boolean
 }
 
-export const requestItem = (row: RequestRow, {files, answers, gone}: Around, t: Translate) => ({
+export const correctionRequestItem = (row: CorrectionRequestRow, {files, answers, gone}: RequestItemContext, t: Translate) => ({
   id: row.id,
   name: fullName(row),
   official: officialPath(row.officialId),
-  about: aboutText(row.about, t),
+  about: formatFileSectionName(row.about, t),
   request: row.request,
-  asked: Object.entries(parseChanges(row.asked)).map(([field, {was, wanted}]) => ({
-    label: labelOf(row.about, field, t),
-    was: was === '' ? null : valueText(row.about, field, was, t),
-    wanted: wanted === '' ? t('layout.none') : valueText(row.about, field, wanted, t),
+  asked: Object.entries(parseRequestedChanges(row.asked)).map(([field, {was, wanted}]) => ({
+    label: formatRequestedFieldLabel(row.about, field, t),
+    was: was === '' ? null : formatRequestedValue(row.about, field, was, t),
+    wanted: wanted === '' ? t('layout.none') : formatRequestedValue(row.about, field, wanted, t),
   })),
   askedAt: row.askedAt,
   state: stateBadge(row.state, t),
@@ -42,21 +42,21 @@ export const requestItem = (row: RequestRow, {files, answers, gone}: Around, t: 
     row.answeredAt === null ? null : t('entry.owner.answered', {at: row.answeredAt, name: row.answeredByName ?? ''}),
   files,
   anchor: `request-${row.id}`,
-  reopening: answers && row.state !== 'waiting' ? `${requestsPath}/${row.id}/reopening` : null,
+  reopening: answers && row.state !== 'waiting' ? `${correctionRequestsPath}/${row.id}/reopening` : null,
   ways: answers && row.state === 'waiting' ? actionsOf(row, gone, t) : null,
 })
 
 /** Builds the links for answering a request: a prefilled correction form, removal of the entry, or a written reply. */
-function actionsOf(row: RequestRow, gone: boolean, t: Translate) {
+function actionsOf(row: CorrectionRequestRow, gone: boolean, t: Translate) {
   const isEntry = row.entryId !== null
   return {
-    correction: gone ? null : correctionPlace(row),
-    removal: isEntry && !gone ? {label: t('entry.remove'), href: correctionPlace(row, 'removal')} : null,
-    answer: `${requestsPath}/${row.id}/answer`,
+    correction: gone ? null : requestCorrectionFormPath(row),
+    removal: isEntry && !gone ? {label: t('entry.remove'), href: requestCorrectionFormPath(row, 'removal')} : null,
+    answer: `${correctionRequestsPath}/${row.id}/answer`,
   }
 }
 
-type Items = ReturnType<typeof requestItem>[]
+type Items = ReturnType<typeof correctionRequestItem>[]
 type Owner = {
   row: OfficialRow
   certified: CertificationTable | undefined
@@ -70,7 +70,7 @@ type Owner = {
  * Builds the page on which officials certify their own file and see its access log and their requests (`GET
  * /personnel/officials/:id/owner`).
  */
-export function ownerPage({row, certified, changes, looks, requests, panels}: Owner, t: Translate) {
+export function fileOwnerPage({row, certified, changes, looks, requests, panels}: Owner, t: Translate) {
   const path = officialPath(row.id)
   return {
     ...pageHead(t('entry.owner.title'), {label: fullName(row), href: path}),
@@ -95,7 +95,7 @@ export function ownerPage({row, certified, changes, looks, requests, panels}: Ow
 }
 
 /** The requests that HR has to answer. */
-export const requestsPage = (items: Items, t: Translate) => ({
+export const correctionRequestsPage = (items: Items, t: Translate) => ({
   ...pageHead(t('entry.owner.inbox')),
   lead: t('entry.owner.inboxLead'),
   items,
@@ -105,9 +105,9 @@ export const requestsPage = (items: Items, t: Translate) => ({
 })
 
 /** The number of correction requests, with their answers, shown in an official's own personnel file. */
-const shown = 3
+const maxShownRequests = 3
 
-export async function ownRequests(
+export async function ownCorrectionRequestsPanel(
   {db}: Pick<Deps, 'db'>,
   {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
   officialId: string,
@@ -115,9 +115,9 @@ export async function ownRequests(
 ): Promise<Panel[]> {
   if (actor.officialId !== officialId) return []
   const t = translator(lang)
-  const rows = await requestsShown(db, ability, officialId, shown)
+  const rows = await listCorrectionRequests(db, ability, officialId, maxShownRequests)
   const items = rows.map((row) => ({
-    about: aboutText(row.about, t),
+    about: formatFileSectionName(row.about, t),
     state: stateBadge(row.state, t),
     answer: row.answer,
   }))

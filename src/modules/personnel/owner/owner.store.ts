@@ -35,14 +35,14 @@ export const lastCertification = async (db: Reader, officialId: string): Promise
   (await latestCertification(db, {officialId}))[0]
 
 /** The number of changes to a file after an instant, counted by events. */
-export async function changesSince(db: Reader, officialId: string, at: string): Promise<number> {
+export async function countFileChangesSince(db: Reader, officialId: string, at: string): Promise<number> {
   const {count} = await db
     .selectFrom('event')
     .select(({fn}) => fn.countAll<number>().as('count'))
     .where('subject', '=', 'Official')
     .where('subjectId', '=', officialId)
     .where('at', '>', at)
-    .where('type', 'in', changing)
+    .where('type', 'in', changeEventTypes)
     .executeTakeFirstOrThrow()
   const entries = await db
     .selectFrom('officialEntry')
@@ -55,18 +55,18 @@ export async function changesSince(db: Reader, officialId: string, at: string): 
   return Number(count) + Number(entries.count)
 }
 
-const changing = ['corrected', 'imported', 'import-reversed', 'moved', 'took-effect', 'withdrawn'].map(
+const changeEventTypes = ['corrected', 'imported', 'import-reversed', 'moved', 'took-effect', 'withdrawn'].map(
   (verb) => `personnel.official.${verb}`,
 )
 
-const looking = [
+const accessEventTypes = [
   'personnel.official.revealed',
   'personnel.official.viewed',
   'personnel.family.viewed',
   'files.file.downloaded',
 ]
 
-const latestLooks = cachedQuery(
+const latestAccesses = cachedQuery(
   (
     db: Reader,
     {
@@ -84,7 +84,7 @@ const latestLooks = cachedQuery(
           where.and([
             where('subject', 'in', ['Official', 'OfficialDocument', 'OfficialFile']),
             where('subjectId', '=', officialId),
-            where('type', 'in', looking),
+            where('type', 'in', accessEventTypes),
           ]),
           where.and([
             where('subject', '=', 'Unit'),
@@ -104,8 +104,8 @@ const latestLooks = cachedQuery(
  * Lists the latest events in which other users accessed a personnel file: viewing its confidential parts or documents,
  * or exporting a unit that contains it.
  */
-export const looksAt = (db: Reader, officialId: string, unitIds: readonly string[], own: string | null, most: number) =>
-  latestLooks(db, {officialId, unitIds, own: own ?? undefined, most})
+export const listPersonnelFileAccesses = (db: Reader, officialId: string, unitIds: readonly string[], own: string | null, limit: number) =>
+  latestAccesses(db, {officialId, unitIds, own: own ?? undefined, most: limit})
 
 const requests = (db: Reader, ability: Ability) =>
   db
@@ -115,16 +115,16 @@ const requests = (db: Reader, ability: Ability) =>
     .select(['title', 'firstName', 'surname', 'unitId'])
     .where(withoutIndex(visible(ability, 'read', 'CorrectionRequest', 'official')))
 
-export type RequestRow = Awaited<ReturnType<typeof requestsShown>>[number]
+export type CorrectionRequestRow = Awaited<ReturnType<typeof listCorrectionRequests>>[number]
 
 /** The newest requests that a reader may see, waiting ones first. With `officialId`, only those of one official. */
-export const requestsShown = (db: Reader, ability: Ability, officialId: string | null, most: number) =>
+export const listCorrectionRequests = (db: Reader, ability: Ability, officialId: string | null, limit: number) =>
   requests(db, ability)
     .$if(officialId !== null, (query) => query.where('officialId', '=', officialId ?? ''))
     .orderBy('state', 'desc')
     .orderBy('correctionRequest.id', 'desc')
-    .limit(sql.lit(most))
+    .limit(sql.lit(limit))
     .execute()
 
-export const requestShown = (db: Reader, ability: Ability, id: string): Promise<RequestRow | undefined> =>
+export const findCorrectionRequest = (db: Reader, ability: Ability, id: string): Promise<CorrectionRequestRow | undefined> =>
   requests(db, ability).where('correctionRequest.id', '=', id).executeTakeFirst()

@@ -6,7 +6,7 @@ import {isGroup, type Unit} from '../unit/unit.ts'
  * Maps each unit id to a key shared by all units of one department. A group follows its office, and offices of one
  * ministry share a key if their names differ only in the place, such as the provincial and district ที่ทำการปกครอง.
  */
-export function departmentsOf(units: readonly Unit[]): Map<string, string> {
+export function mapUnitsToDepartments(units: readonly Unit[]): Map<string, string> {
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   const keyOf = (unit: Unit): string => {
     const above = isGroup(unit) && byId.get(unit.parentId ?? '')

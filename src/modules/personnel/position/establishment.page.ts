@@ -1,19 +1,19 @@
 import type {Translate} from '#core'
 import {type Day, formatDay, type Lang} from '#thai'
-import {type Filtered, pageHead, withQuery} from '#web'
+import {type ListFilterField, pageHead, withQuery} from '#web'
 import {personnelTypes} from '../official/official.ts'
-import type {Directory} from '../unit/unit-directory.ts'
-import {type EstablishmentRow, establishmentOf, establishmentPath, positionTabs} from './establishment.ts'
+import type {UnitDirectory} from '../unit/unit-directory.ts'
+import {type EstablishmentRow, groupEstablishmentByUnit, establishmentPath, positionTabs} from './establishment.ts'
 import {positionPath, positionsPath} from './position.ts'
 
 export type EstablishmentFilter = {unit: string; kind: string}
 type Fields = [string, string][]
 
-export const establishmentFields = ({unit, kind}: EstablishmentFilter, without = ''): Fields =>
+export const establishmentFilterToParams = ({unit, kind}: EstablishmentFilter, without = ''): Fields =>
   Object.entries({unit, kind}).filter(([name, value]) => value !== '' && name !== without)
 
 /** The tabs for the two views of posts. Each keeps those filters that the next view also has. */
-export const tabsOfPositions = (current: (typeof positionTabs)[number], fields: Fields, t: Translate) =>
+export const buildPositionTabs = (current: (typeof positionTabs)[number], fields: Fields, t: Translate) =>
   positionTabs.map((tab) => {
     const isTable = tab === 'establishment'
     const carried = fields.filter(([name]) => name !== 'order' && (!isTable || name === 'unit' || name === 'kind'))
@@ -27,18 +27,18 @@ export const tabsOfPositions = (current: (typeof positionTabs)[number], fields: 
 type EstablishmentPageData = {
   rows: EstablishmentRow[]
   filter: EstablishmentFilter
-  directory: Directory
+  directory: UnitDirectory
   keeps: boolean
   today: Day
 }
-export type Locale = {lang: Lang; t: Translate}
+export type EstablishmentLocale = {lang: Lang; t: Translate}
 
 /** The table for the page, the print page and the workbook. */
 export function establishmentTable(
   {rows, directory, today}: Omit<EstablishmentPageData, 'keeps' | 'filter'>,
-  {lang, t}: Locale,
+  {lang, t}: EstablishmentLocale,
 ) {
-  const {units, total} = establishmentOf(rows, [...directory.keys()])
+  const {units, total} = groupEstablishmentByUnit(rows, [...directory.keys()])
   return {
     on: t('establishment.on', {day: formatDay(today, lang, 'long')}),
     total,
@@ -63,14 +63,14 @@ export function establishmentTable(
   }
 }
 
-export function establishmentPage(read: EstablishmentPageData, locale: Locale) {
+export function establishmentPage(read: EstablishmentPageData, locale: EstablishmentLocale) {
   const {filter, directory, keeps} = read
   const {t} = locale
-  const fields = establishmentFields(filter)
+  const fields = establishmentFilterToParams(filter)
   const table = establishmentTable(read, locale)
   const chip = (name: string, label: string) => ({
     label,
-    href: withQuery(establishmentPath, establishmentFields(filter, name)),
+    href: withQuery(establishmentPath, establishmentFilterToParams(filter, name)),
   })
   const chips = [
     ...(filter.unit ? [chip('unit', directory.get(filter.unit)?.label ?? filter.unit)] : []),
@@ -82,7 +82,7 @@ export function establishmentPage(read: EstablishmentPageData, locale: Locale) {
     sentence: t('establishment.sentence', table.total),
     next: null,
     count: table.total.posts,
-    tabs: tabsOfPositions('establishment', fields, t),
+    tabs: buildPositionTabs('establishment', fields, t),
     filters: {href: withQuery(`${establishmentPath}/filters`, fields), count: chips.length},
     chips,
     clear: establishmentPath,
@@ -96,7 +96,7 @@ export function establishmentPage(read: EstablishmentPageData, locale: Locale) {
   }
 }
 
-export function establishmentDocument(read: EstablishmentPageData, locale: Locale) {
+export function establishmentDocument(read: EstablishmentPageData, locale: EstablishmentLocale) {
   const {filter, directory} = read
   const {t} = locale
   const of = [directory.get(filter.unit)?.label, filter.kind].filter(Boolean).join(' ')
@@ -115,11 +115,11 @@ export function establishmentDocument(read: EstablishmentPageData, locale: Local
     items,
     withOpen: items.filter(({open}) => open.length > 0),
     sentence: t('establishment.sentence', table.total),
-    back: withQuery(establishmentPath, establishmentFields(filter)),
+    back: withQuery(establishmentPath, establishmentFilterToParams(filter)),
   }
 }
 
-export const establishmentFilters = (directory: Directory): Filtered[] => [
+export const establishmentFilters = (directory: UnitDirectory): ListFilterField[] => [
   {
     name: 'unit',
     label: 'establishment.branch',

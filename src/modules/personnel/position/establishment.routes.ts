@@ -3,18 +3,18 @@ import {notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {listRoutes, type Sheet} from '#services/lists'
-import {type Ctx, queryOf, type Routes, readerOf, translatorFor, withQuery} from '#web'
+import {type Ctx, parseQueryParams, type Routes, getPageReader, translatorFor, withQuery} from '#web'
 import {unitsWithin} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
-import {exportEvent, unitDirectory, unitTaken} from '../unit/unit-directory.ts'
+import {unitExportEvent, unitDirectory, resolveExportUnitId} from '../unit/unit-directory.ts'
 import {
   type EstablishmentFilter,
   establishmentDocument,
-  establishmentFields,
+  establishmentFilterToParams,
   establishmentFilters,
   establishmentPage,
   establishmentTable,
-  type Locale,
+  type EstablishmentLocale,
 } from './establishment.page.ts'
 import {establishmentRows} from './establishment.store.ts'
 import {establishmentPath} from './establishment.ts'
@@ -22,7 +22,7 @@ import {establishmentPath} from './establishment.ts'
 /** The establishment table, whose rows the page and the exported workbook share. */
 type Table = ReturnType<typeof establishmentTable>
 
-function establishmentSheet({items}: Table, unitId: string, {t}: Locale): Sheet {
+function establishmentSheet({items}: Table, unitId: string, {t}: EstablishmentLocale): Sheet {
   const head = ['unit', 'kind', 'type', 'levels', 'posts', 'occupied', 'vacant', 'frozen', 'openPosts'] as const
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (const {unit, lines, open} of items)
@@ -41,7 +41,7 @@ function establishmentSheet({items}: Table, unitId: string, {t}: Locale): Sheet 
     headings: head.map((name) => t(`establishment.head.${name}`)),
     rows: rows(),
     count: null,
-    eventOf: exportEvent('personnel.position.exported', unitId),
+    eventOf: unitExportEvent('personnel.position.exported', unitId),
   }
 }
 
@@ -50,7 +50,7 @@ export function establishmentRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: establishmentPath,
     view: 'personnel/position/establishment',
-    page: async (ctx) => establishmentPage(await readTable(ctx, deps), readerOf(ctx, deps)),
+    page: async (ctx) => establishmentPage(await readTable(ctx, deps), getPageReader(ctx, deps)),
     filters: (ctx) => filtersOf(ctx, deps),
     sheet: (ctx) => sheetOf(ctx, deps),
   })
@@ -61,7 +61,7 @@ export function establishmentRoutes(router: Routes, deps: Deps): void {
 }
 
 function filterOf(ctx: Ctx): EstablishmentFilter {
-  const query = queryOf(ctx)
+  const query = parseQueryParams(ctx)
   const kind = personnelTypes.find((each) => each === query.kind) ?? ''
   return {unit: (query.unit ?? '').slice(0, 26), kind}
 }
@@ -83,7 +83,7 @@ async function filtersOf(ctx: Ctx, deps: Deps) {
   const filter = filterOf(ctx)
   const directory = await unitDirectory(deps.db)
   const t = translatorFor(ctx)
-  const fields = establishmentFields(filter)
+  const fields = establishmentFilterToParams(filter)
   return {
     list: t('establishment.title'),
     back: withQuery(establishmentPath, fields),
@@ -96,7 +96,7 @@ async function filtersOf(ctx: Ctx, deps: Deps) {
 
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const read = await readTable(ctx, deps)
-  const locale = readerOf(ctx, deps)
-  const unitId = unitTaken(read.directory, read.filter.unit)
+  const locale = getPageReader(ctx, deps)
+  const unitId = resolveExportUnitId(read.directory, read.filter.unit)
   return establishmentSheet(establishmentTable(read, locale), unitId, locale)
 }

@@ -4,7 +4,7 @@ import {type Ability, cachedRows, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import type {EstablishmentRow} from './establishment.ts'
-import {isHeld} from './position-list.store.ts'
+import {isPositionOccupied} from './position-list.store.ts'
 
 /**
  * The filter of the establishment table. A null `units` means all units, and an empty `kind` means all staff
@@ -20,7 +20,7 @@ export function establishmentRows(db: Reader, ability: Ability, {units, kind}: E
   const each = db
     .selectFrom('position')
     .select(['id', 'unitId', 'kind', 'positionType', 'levelLow', 'levelHigh', 'number', 'title', 'frozen', 'numberKey'])
-    .select((where) => where.case().when(isHeld(where)).then(1).else(0).end().as('held'))
+    .select((where) => where.case().when(isPositionOccupied(where)).then(1).else(0).end().as('held'))
     .where('abolishedOn', 'is', null)
     .where(visible(ability, 'read', 'Position', 'position'))
     .$if(units !== null, (query) => query.where('unitId', 'in', units?.length ? units : ['']))
@@ -41,12 +41,12 @@ export function establishmentRows(db: Reader, ability: Ability, {units, kind}: E
     .groupBy([unlessHeld('id'), unlessHeld('number'), unlessHeld('title'), unlessHeld('numberKey')])
   return cachedRows(
     db,
-    db.selectFrom(counted.as('counted')).selectAll().select(leftOn(today).as('since')).orderBy('numberKey'),
+    db.selectFrom(counted.as('counted')).selectAll().select(vacantSinceSql(today).as('since')).orderBy('numberKey'),
   ) as Promise<EstablishmentRow[]>
 }
 
 /** The SQL equivalent of `vacantSince`: the latest date on which a holder of the position moved or left the service. */
-const leftOn = (today: Day) => {
+const vacantSinceSql = (today: Day) => {
   const later = sql`said.superseded_at is null and said.valid_from <= ${today}
     and (held.valid_from is null or said.valid_from > held.valid_from)`
   const elsewhere = sql`(select min(said.valid_from) from official_posting said

@@ -1,7 +1,7 @@
 // The establishment table (อัตรากำลัง): posts by unit, kind, type and level, and the vacant ones among them.
 import type {Day} from '#thai'
 import {personnelTypes} from '../official/official.ts'
-import {levelsName} from './position.ts'
+import {formatLevelRange} from './position.ts'
 import {levelRank, type PositionLevel, type PositionType, positionTypes} from './position-level.ts'
 
 export const establishmentPath = '/personnel/establishment'
@@ -23,22 +23,22 @@ export type EstablishmentRow = {
   since: Day | null
 }
 
-export type Counted = {posts: number; occupied: number; vacant: number; frozen: number}
-type Open = {id: string; number: string; title: string; rank: string; frozen: boolean; since: Day | null}
-type RowGroup = Counted & {kind: string; type: string | null; levels: string | null}
-type UnitEstablishment = {unitId: string; total: Counted; lines: RowGroup[]; open: Open[]}
+export type PositionCounts = {posts: number; occupied: number; vacant: number; frozen: number}
+type UnfilledPosition = {id: string; number: string; title: string; rank: string; frozen: boolean; since: Day | null}
+type RowGroup = PositionCounts & {kind: string; type: string | null; levels: string | null}
+type UnitEstablishment = {unitId: string; total: PositionCounts; lines: RowGroup[]; open: UnfilledPosition[]}
 
-const none = (): Counted => ({posts: 0, occupied: 0, vacant: 0, frozen: 0})
+const emptyCounts = (): PositionCounts => ({posts: 0, occupied: 0, vacant: 0, frozen: 0})
 
-function add(to: Counted, row: EstablishmentRow): void {
+function add(to: PositionCounts, row: EstablishmentRow): void {
   const posts = Number(row.posts)
   to.posts += posts
   to[row.held ? 'occupied' : row.frozen ? 'frozen' : 'vacant'] += posts
 }
 
 /** The units in the given order, each with its posts from the highest type and level down, and the total. */
-export function establishmentOf(rows: readonly EstablishmentRow[], unitOrder: readonly string[]) {
-  const total = none()
+export function groupEstablishmentByUnit(rows: readonly EstablishmentRow[], unitOrder: readonly string[]) {
+  const total = emptyCounts()
   for (const row of rows) add(total, row)
   const byUnit = Map.groupBy(rows, ({unitId}) => unitId)
   const units = unitOrder.flatMap((unitId) => {
@@ -49,31 +49,31 @@ export function establishmentOf(rows: readonly EstablishmentRow[], unitOrder: re
 }
 
 function unitOf(unitId: string, rows: EstablishmentRow[]): UnitEstablishment {
-  const total = none()
+  const total = emptyCounts()
   const groups = new Map<string, {line: RowGroup; row: EstablishmentRow}>()
   for (const row of rows) {
     const {kind, positionType, levelLow, levelHigh} = row
     const key = [kind, positionType, levelLow, levelHigh].join('\n')
-    const found = groups.get(key) ?? {line: {kind, type: positionType, levels: levelsName(row), ...none()}, row}
+    const found = groups.get(key) ?? {line: {kind, type: positionType, levels: formatLevelRange(row), ...emptyCounts()}, row}
     add(found.line, row)
     add(total, row)
     groups.set(key, found)
   }
-  const sorted = [...groups.values()].sort((a, b) => place(a.row) - place(b.row))
+  const sorted = [...groups.values()].sort((a, b) => sortRank(a.row) - sortRank(b.row))
   return {unitId, total, lines: sorted.map(({line}) => line), open: rows.flatMap(openOf)}
 }
 
-const openOf = (row: EstablishmentRow): Open[] => {
+const openOf = (row: EstablishmentRow): UnfilledPosition[] => {
   const {openId: id, number, title, positionType, frozen, since} = row
   if (id === null) return []
-  const rank = [positionType, levelsName(row)].filter(Boolean).join(' ')
+  const rank = [positionType, formatLevelRange(row)].filter(Boolean).join(' ')
   return [{id, number: number ?? '', title: title ?? '', rank, frozen: frozen === 1, since}]
 }
 
 const last = 99
 
 /** The sort key of a row: kinds and types in the order of the law, within a type the highest level first. */
-function place({kind, positionType, levelLow, levelHigh}: EstablishmentRow): number {
+function sortRank({kind, positionType, levelLow, levelHigh}: EstablishmentRow): number {
   const type = positionType as PositionType | null
   const rank = (level: string | null) => (type && level ? last - levelRank(type, level as PositionLevel) : last)
   const of = (list: readonly string[], value: string | null) => (list.indexOf(value ?? '') + last) % last

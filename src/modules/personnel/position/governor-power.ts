@@ -24,14 +24,14 @@ const informedOnly: GovernorPower = {appointment: 'told', promotion: 'told', sal
  * up to อาวุโส, under the Civil Service Act 2551, s.53. Discipline is decided with the Provincial Civil Service
  * Sub-Commission (อ.ก.พ.จังหวัด).
  */
-const ordered: GovernorPower = {
+const governorDecides: GovernorPower = {
   appointment: 'orders',
   promotion: 'delegated',
   salary: 'orders',
   discipline: 'orders',
 }
-const headed: GovernorPower = {...informedOnly, salary: 'opinion'}
-const employed: GovernorPower = {appointment: 'agency', promotion: 'agency', salary: 'agency', discipline: 'agency'}
+const managerialPowers: GovernorPower = {...informedOnly, salary: 'opinion'}
+const agencyDecides: GovernorPower = {appointment: 'agency', promotion: 'agency', salary: 'agency', discipline: 'agency'}
 
 const orderedLevels: Readonly<Record<string, readonly string[]>> = {
   วิชาการ: ['ปฏิบัติการ', 'ชำนาญการ', 'ชำนาญการพิเศษ'],
@@ -46,11 +46,11 @@ const ministryLevels = ['เชี่ยวชาญ', 'ทรงคุณวุ
 export function governorPower({kind, positionType, level, administration}: Post): GovernorPower | null {
   if (administration === null) return null
   if (administration === 'central') return informedOnly
-  if (kind !== 'ข้าราชการ') return employed
+  if (kind !== 'ข้าราชการ') return agencyDecides
   if (positionType === 'บริหาร') return informedOnly
-  if (positionType === 'อำนวยการ') return headed
+  if (positionType === 'อำนวยการ') return managerialPowers
   if (positionType === null || level === null) return null
-  if (orderedLevels[positionType]?.includes(level)) return ordered
+  if (orderedLevels[positionType]?.includes(level)) return governorDecides
   return ministryLevels.includes(level) ? informedOnly : null
 }
 
@@ -58,7 +58,7 @@ export function governorPower({kind, positionType, level, administration}: Post)
  * Determines the governor's authority for a position with a range of levels. Returns null if it differs between the
  * lowest and highest level.
  */
-export function governorPowerOver({
+export function governorPowerForLevelRange({
   levelLow,
   levelHigh,
   ...post
@@ -69,7 +69,7 @@ export function governorPowerOver({
 }
 
 /** Returns the message key suffix that explains the result of `governorPower`, whose branches it mirrors. */
-export function governorGround(post: Post): string {
+export function governorPowerReasonKey(post: Post): string {
   const {kind, positionType, administration} = post
   if (administration === null) return 'administrationUnknown'
   if (administration === 'central') return 'central'
@@ -78,5 +78,5 @@ export function governorGround(post: Post): string {
   if (positionType === 'อำนวยการ') return 'directing'
   const power = governorPower(post)
   if (power === null) return 'levelUnknown'
-  return power === ordered ? 'ordered' : 'ministryLevel'
+  return power === governorDecides ? 'ordered' : 'ministryLevel'
 }

@@ -1,7 +1,7 @@
 // Derives the title of a unit's head, as used in letters and signature blocks.
-import {directingRank} from '../official/tenure/index.ts'
+import {rankManagerialPosition} from '../official/tenure/index.ts'
 
-export type Titled = {title: string; positionType: string | null; positionLevel: string | null}
+export type TitledPosition = {title: string; positionType: string | null; positionLevel: string | null}
 
 /** Heads whose title follows from the beginning of their unit's name. */
 const byName: [unit: RegExp, title: string][] = [
@@ -15,20 +15,20 @@ const area = /(จังหวัด|อำเภอ)$/
  * Matches titles that cannot belong to a unit's head: deputies, assistants, heads of subdivisions and generic lines of
  * work.
  */
-const noHead = /^(รอง|ผู้ช่วย|นักปกครอง|นักบริหาร|(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|งาน))/
+const nonHeadTitlePattern = /^(รอง|ผู้ช่วย|นักปกครอง|นักบริหาร|(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|งาน))/
 
 /**
  * Extracts the office's title from a position title. Registers combine it with the line of work, as in `ผู้อำนวยการ
  * (คลังจังหวัด)`.
  */
-export function officeIn(written: string): string {
+export function extractOfficeTitle(written: string): string {
   const parts = written.split(/[()]/).map((part) => part.trim())
   const title = parts.find((part) => /จังหวัด|อำเภอ/.test(part)) ?? parts[0] ?? ''
   return title.replace(/^ผู้อำนวยการ(เฉพาะด้าน.*|(ระดับ)?(ต้น|สูง))$/, 'ผู้อำนวยการ')
 }
 
 /** Completes a head's title with the place name, taken from the unit's name. */
-function placed(title: string, unit: string): string {
+function appendPlaceName(title: string, unit: string): string {
   if (title === 'ผู้อำนวยการ') return title + unit
   const word = area.exec(title)?.[0]
   if (word) return title + (unit.split(word)[1]?.trim().split(' ')[0] ?? '')
@@ -39,22 +39,22 @@ function placed(title: string, unit: string): string {
 }
 
 /** Scores how likely a position is to be that of the unit's head; 0 means that it cannot be. */
-export function headRank(unit: string, post: Titled): number {
-  const title = officeIn(post.title)
+export function scoreUnitHeadPosition(unit: string, post: TitledPosition): number {
+  const title = extractOfficeTitle(post.title)
   const isNamedAfter = area.test(title) && unit.includes(title)
-  return title === '' || noHead.test(title) ? 0 : directingRank(post) + (isNamedAfter ? 0.5 : 0)
+  return title === '' || nonHeadTitlePattern.test(title) ? 0 : rankManagerialPosition(post) + (isNamedAfter ? 0.5 : 0)
 }
 
 /**
  * The title of the highest post that directs a unit, or of the post that the unit is named after (`สถิติจังหวัด`). Null
  * where neither the posts nor the unit's name tell.
  */
-export function headTitle(unit: string, posts: readonly Titled[]): string | null {
+export function deriveUnitHeadTitle(unit: string, posts: readonly TitledPosition[]): string | null {
   const [head] = posts
-    .map((post) => ({title: officeIn(post.title), rank: headRank(unit, post)}))
+    .map((post) => ({title: extractOfficeTitle(post.title), rank: scoreUnitHeadPosition(unit, post)}))
     .filter(({rank}) => rank > 0)
     .sort((a, b) => b.rank - a.rank)
-  if (head) return placed(head.title, unit)
+  if (head) return appendPlaceName(head.title, unit)
   const [pattern, title] = byName.find(([each]) => each.test(unit)) ?? []
   return pattern && title ? unit.replace(pattern, title) : null
 }

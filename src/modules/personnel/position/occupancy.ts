@@ -6,7 +6,7 @@ import {leftService} from '../official/official-status.ts'
  * A period in which an official held a position. `from` is null if the start date is unknown. `to` is the day after the
  * period ends, or null if it continues.
  */
-export type Holding = {officialId: string; positionId: string; from: Day | null; to: Day | null}
+export type PositionHolding = {officialId: string; positionId: string; from: Day | null; to: Day | null}
 
 type DatedRow = {validFrom: Day | null; id: string}
 export type PostingRow = DatedRow & {positionId: string | null}
@@ -16,22 +16,22 @@ const byDay = (a: DatedRow, b: DatedRow): number =>
   (a.validFrom ?? '').localeCompare(b.validFrom ?? '') || (a.id < b.id ? -1 : 1)
 
 /** The latest row that had begun by a day. */
-const holdingOn = <S extends DatedRow>(rows: readonly S[], day: Day): S | undefined =>
+const rowInForceOn = <S extends DatedRow>(rows: readonly S[], day: Day): S | undefined =>
   rows.findLast(({validFrom}) => validFrom === null || validFrom <= day)
 
 /** The posts that one official held, in order. Takes valid rows only, including those that begin in the future. */
-export function holdingsOf(
+export function listPositionHoldings(
   officialId: string,
   postings: readonly PostingRow[],
   statuses: readonly StatusRow[],
-): Holding[] {
+): PositionHolding[] {
   const posted = [...postings].sort(byDay)
   const stated = [...statuses].sort(byDay)
   const days = [...new Set([...posted, ...stated].map(({validFrom}) => validFrom ?? ''))].sort()
-  const found: Holding[] = []
+  const found: PositionHolding[] = []
   for (const day of days) {
-    const left = holdingOn(stated, day)?.status === leftService
-    const positionId = left ? null : (holdingOn(posted, day)?.positionId ?? null)
+    const left = rowInForceOn(stated, day)?.status === leftService
+    const positionId = left ? null : (rowInForceOn(posted, day)?.positionId ?? null)
     const last = found.at(-1)
     if (last?.to === null) {
       if (last.positionId === positionId) continue
@@ -42,12 +42,12 @@ export function holdingsOf(
   return found
 }
 
-export const holds = ({from, to}: Holding, day: Day): boolean =>
+export const isHoldingActiveOn = ({from, to}: PositionHolding, day: Day): boolean =>
   (from === null || from <= day) && (to === null || to > day)
 
 /** The day on which a post became vacant; null if it is occupied or no holder is known. */
-export function vacantSince(holdings: readonly Holding[], today: Day): Day | null {
-  if (holdings.some((each) => holds(each, today))) return null
+export function vacantSince(holdings: readonly PositionHolding[], today: Day): Day | null {
+  if (holdings.some((each) => isHoldingActiveOn(each, today))) return null
   const ended = holdings.flatMap(({to}) => (to !== null && to <= today ? [to] : []))
   return ended.sort().at(-1) ?? null
 }

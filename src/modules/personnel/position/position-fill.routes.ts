@@ -4,12 +4,12 @@ import {forbidden, invalidField, newId} from '#lib'
 import {field, formGroup, type Routes, rowField} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {positionsPath} from './position.ts'
-import {departmentsWithoutPosts} from './position-fill.store.ts'
-import {savePreview} from './position-import.actions.ts'
-import {usedNumbers} from './position-import.store.ts'
-import {checkPositionRows, fillPath, positionImportPath, postKey} from './position-import.ts'
+import {groupUnregisteredPositions} from './position-fill.store.ts'
+import {savePositionImportPreview} from './position-import.actions.ts'
+import {loadUsedPositionKeys} from './position-import.store.ts'
+import {checkPositionRows, positionsFromOfficialsPath, positionImportPath, positionIdentityKey} from './position-import.ts'
 
-type Departments = Awaited<ReturnType<typeof departmentsWithoutPosts>>
+type Departments = Awaited<ReturnType<typeof groupUnregisteredPositions>>
 
 const rowsFor = (departments: Departments) =>
   field.rows({
@@ -28,7 +28,7 @@ const rowsFor = (departments: Departments) =>
  * @throws Refusal `invalid` if no department is named
  */
 async function preview(tx: Tx, named: {key: string; department: string | null}[]): Promise<string> {
-  const rows = (await departmentsWithoutPosts(tx.db, tx.ability)).flatMap(({office, people}) => {
+  const rows = (await groupUnregisteredPositions(tx.db, tx.ability)).flatMap(({office, people}) => {
     const department = named.find(({key}) => key === office.id)?.department
     if (!department) return []
     return people.map((each) => ({
@@ -44,18 +44,18 @@ async function preview(tx: Tx, named: {key: string; department: string | null}[]
     }))
   })
   if (rows.length === 0) throw invalidField(rowField('department', named[0]?.key ?? ''), 'positionImport.fill.nameOne')
-  const used = await usedNumbers(
+  const used = await loadUsedPositionKeys(
     tx.db,
     rows.map(({number}) => number),
   )
   const directory = await unitDirectory(tx.db)
   const checked = checkPositionRows(
     {rows: rows.map((values, at) => ({place: at + 1, values, written: values, problems: []})), reading: {sheets: []}},
-    {isUsed: (post) => used.has(postKey(post)), unitName: (id) => directory.get(id)?.label ?? ''},
+    {isUsed: (post) => used.has(positionIdentityKey(post)), unitName: (id) => directory.get(id)?.label ?? ''},
     tx.today,
   )
   const id = newId()
-  await savePreview(tx, {id, name: translator('th')('positionImport.fill.source'), again: false}, checked)
+  await savePositionImportPreview(tx, {id, name: translator('th')('positionImport.fill.source'), again: false}, checked)
   return id
 }
 
@@ -65,10 +65,10 @@ export function positionFillRoutes(router: Routes, deps: Deps): void {
     keyOf: () => 'positionImport.fill',
     above: (_, t) => [{label: t('position.many'), href: positionsPath}],
   })('fill', {
-    path: fillPath,
+    path: positionsFromOfficialsPath,
     load({state: {caller}}) {
       if (!canSome(caller.ability, 'edit', 'Position')) throw forbidden()
-      return departmentsWithoutPosts(deps.db, caller.ability)
+      return groupUnregisteredPositions(deps.db, caller.ability)
     },
     elsewhere: (found) =>
       found.length > 0 ? null : {location: positionsPath, flash: {key: 'positionImport.fill.none'}},

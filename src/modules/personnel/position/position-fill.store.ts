@@ -2,7 +2,7 @@ import {type Ability, can, type Reader} from '#core'
 import {leftService} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {departmentsOf} from './department.ts'
+import {mapUnitsToDepartments} from './department.ts'
 
 const withoutPost = (db: Reader) =>
   db
@@ -13,7 +13,7 @@ const withoutPost = (db: Reader) =>
     .where('status', 'not in', [leftService, 'ช่วยราชการ'])
 
 /** How many officials have a number that is not in the register of posts, in units whose posts the reader keeps. */
-export async function countWithoutPost(db: Reader, ability: Ability): Promise<number> {
+export async function countUnregisteredPositions(db: Reader, ability: Ability): Promise<number> {
   const units = await withoutPost(db)
     .select(({fn}) => ['unitId', fn.countAll<number>().as('count')])
     .groupBy('unitId')
@@ -25,12 +25,12 @@ export async function countWithoutPost(db: Reader, ability: Ability): Promise<nu
  * Groups the officials whose position number is not registered by department. Each group has its first office, and the
  * department's name if an existing position supplies it.
  */
-export async function departmentsWithoutPosts(db: Reader, ability: Ability) {
+export async function groupUnregisteredPositions(db: Reader, ability: Ability) {
   const officials = await withoutPost(db)
     .select(['unitId', 'personnelType', 'positionNumber', 'positionTitle', 'positionType', 'positionLevel'])
     .orderBy('id')
     .execute()
-  const keys = departmentsOf(await allUnits(db))
+  const keys = mapUnitsToDepartments(await allUnits(db))
   const posts = await db.selectFrom('position').select(['unitId', 'department']).distinct().execute()
   const editable = officials.filter(({unitId}) => can(ability, 'edit', 'Position', {unitId}))
   const staff = Map.groupBy(editable, ({unitId}) => keys.get(unitId))

@@ -1,10 +1,10 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {forbidden, type Message, orNotFound, readJson} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {rowAt} from '#lib/tables'
-import {timelineFor} from '#services/history'
-import {readingPanel, receiving, sentOf, versionSeen} from '#services/imports'
-import {isUnderWay, type JobProgress, jobProgress} from '#services/jobs'
+import {decodeRowPosition} from '#lib/tables'
+import {loadTimeline} from '#services/history'
+import {buildImportPanel, buildImportFormOptions, findUploadedTable, parsePreviewVersion} from '#services/imports'
+import {isJobActive, type JobProgress, jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
@@ -13,25 +13,25 @@ import {
   formGroup,
   idParam,
   pageHead,
-  queryOf,
+  parseQueryParams,
   type Routes,
   sendWorkbook,
   translatorFor,
 } from '#web'
-import {describeProblems, describeUnanswered, listFile, rowsShown, sendListPage} from '../workbook/listed.page.ts'
-import {levelsName, positionsPath} from './position.ts'
-import {planPositions} from './position-import.actions.ts'
+import {translateRowProblems, describeUnansweredQuestions, listUploadField, paginatePreviewRows, listUploadPage} from '../workbook/listed.page.ts'
+import {formatLevelRange, positionsPath} from './position.ts'
+import {schedulePositionImport} from './position-import.actions.ts'
 import {positionImports} from './position-import.store.ts'
 import {
-  type CheckedPosts,
-  columns,
-  type ImportField,
-  importColumns,
-  importFields,
+  type PositionImportPreview,
+  positionImportColumns,
+  type PositionImportField,
+  positionImportHeadings,
+  positionImportFields,
   positionImportPath,
   positionImportsPath,
-  type ReadPost,
-  type RefusedPost,
+  type AcceptedPositionRow,
+  type RejectedPositionRow,
 } from './position-import.ts'
 import type {PositionImportTable} from './tables.ts'
 
@@ -46,28 +46,28 @@ function sendPositionsPage(form: FormModel, t: Translate) {
     action: positionImportsPath,
     back: positionsPath,
   }
-  return sendListPage(place, columns, (field) => t(`positionImport.column.${field}`), form, t)
+  return listUploadPage(place, positionImportColumns, (field) => t(`positionImport.column.${field}`), form, t)
 }
 
-type Seen = {
+type ImportPageInput = {
   row: PositionImportTable
   job: JobProgress | null
   underWay: boolean
-  reading: ReturnType<typeof readingPanel>
+  reading: ReturnType<typeof buildImportPanel>
   query: {view?: string; after?: string}
   t: Translate
 }
 
 /** Builds the preview page of a position import. Rejected rows come first, because they need correcting. */
-function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
-  const content = readJson<CheckedPosts>(row.content)
+function positionImportPage({row, job, underWay, reading, query, t}: ImportPageInput) {
+  const content = readJson<PositionImportPreview>(row.content)
   const path = positionImportPath(row.id)
   const formatMessage = ({key, values}: Message) => t(key, values)
-  const views: Record<'refused' | 'accepted', (ReadPost | RefusedPost)[]> = {
+  const views: Record<'refused' | 'accepted', (AcceptedPositionRow | RejectedPositionRow)[]> = {
     refused: content.refused,
     accepted: content.accepted,
   }
-  const {view, shown, ...paged} = rowsShown(views, path, query, (each, count) =>
+  const {view, shown, ...paged} = paginatePreviewRows(views, path, query, (each, count) =>
     t(`positionImport.view.${each}`, {count}),
   )
   const mayApply = row.state === 'previewed' && !underWay && row.accepted > 0
@@ -92,7 +92,7 @@ function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
             follows: [
               t('positionImport.applyLinks'),
               ...(row.refused > 0 ? [t('positionImport.applyLeaves', {count: row.refused})] : []),
-              ...describeUnanswered(reading, t),
+              ...describeUnansweredQuestions(reading, t),
             ],
           },
           t,
@@ -106,23 +106,23 @@ function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
       'post' in each
         ? {
             sheet: null,
-            ...rowAt(each.row, content.sheets ?? []),
+            ...decodeRowPosition(each.row, content.sheets ?? []),
             number: each.post.number,
             title: each.post.title,
             kind: each.post.kind,
-            rank: [each.post.positionType, levelsName(each.post)].filter(Boolean).join(' '),
+            rank: [each.post.positionType, formatLevelRange(each.post)].filter(Boolean).join(' '),
             unit: each.unit,
             problems: [],
           }
         : {
             sheet: null,
-            ...rowAt(each.row, content.sheets ?? []),
+            ...decodeRowPosition(each.row, content.sheets ?? []),
             number: each.number,
             title: each.title,
             kind: null,
             rank: '',
             unit: '',
-            problems: describeProblems(each.problems, t),
+            problems: translateRowProblems(each.problems, t),
           },
     ),
     none: t(`positionImport.none.${view}`),
@@ -130,7 +130,7 @@ function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
 }
 
 /** A fictitious position for the example workbook. */
-const post: Record<ImportField, string | null> = {
+const post: Record<PositionImportField, string | null> = {
   kind: 'ข้าราชการ',
   number: '123',
   title: 'นักจัดการงานทั่วไป',
@@ -145,7 +145,7 @@ const post: Record<ImportField, string | null> = {
   payer: null,
   since: '1 ต.ค. 2566',
 }
-const invented = [
+const exampleRows = [
   post,
   {
     ...post,
@@ -161,8 +161,8 @@ const invented = [
 const positionsExample = (t: Translate): Promise<Uint8Array> =>
   writeWorkbook({
     sheet: t('position.many'),
-    headings: importFields.map((field) => importColumns[field]),
-    rows: invented.map((each) => importFields.map((field) => each[field])),
+    headings: positionImportFields.map((field) => positionImportHeadings[field]),
+    rows: exampleRows.map((each) => positionImportFields.map((field) => each[field])),
   })
 
 /** The pages to send a workbook of posts, look at its preview, and add the posts. */
@@ -171,10 +171,10 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
   form('send', {
     path: positionImportsPath,
     load: requireEdit,
-    fields: {file: listFile},
+    fields: {file: listUploadField},
     view: 'personnel/listed/send',
     model: (_, shown, ctx) => sendPositionsPage(shown.form, translatorFor(ctx)),
-    ...receiving(deps, 'positions'),
+    ...buildImportFormOptions(deps, 'positions'),
   })
   router.get(`${positionImportsPath}/example.xlsx`, async (ctx) => {
     requireEdit(ctx)
@@ -188,7 +188,7 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
   })
   form('application', {
     postTo: `${positionImportsPath}/:id/application`,
-    run: (tx, _, __, {param, ctx}) => planPositions(tx, param('id'), versionSeen(ctx.state.body)),
+    run: (tx, _, __, {param, ctx}) => schedulePositionImport(tx, param('id'), parsePreviewVersion(ctx.state.body)),
     redirect: (location) => location,
     flash: 'positionImport.said.planned',
   })
@@ -202,9 +202,9 @@ async function loadImport(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   const row = orNotFound(await positionImports.one(deps.db, caller.ability, idParam(ctx)))
   const job = row.jobId ? await jobProgress(deps.db, row.jobId) : null
-  const {events, all} = await timelineFor(deps, caller, 'PositionImport', row.id, lang)
-  const underWay = row.state === 'previewed' && isUnderWay(job)
-  const reading = readingPanel(ctx, await sentOf(deps, row.id), row.state === 'previewed' && !underWay)
-  const model = positionImportPage({row, job, underWay, reading, query: queryOf(ctx), t: translatorFor(ctx)})
+  const {events, all} = await loadTimeline(deps, caller, 'PositionImport', row.id, lang)
+  const underWay = row.state === 'previewed' && isJobActive(job)
+  const reading = buildImportPanel(ctx, await findUploadedTable(deps, row.id), row.state === 'previewed' && !underWay)
+  const model = positionImportPage({row, job, underWay, reading, query: parseQueryParams(ctx), t: translatorFor(ctx)})
   return {...model, history: events, allHistory: all}
 }

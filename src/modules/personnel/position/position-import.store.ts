@@ -1,7 +1,7 @@
 import {entity, type Reader, readInBatches} from '#core'
-import {idsOf} from '#lib'
-import {positionImportPath, postKey} from './position-import.ts'
-import {postsNumbered} from './position-link.store.ts'
+import {pluckIds} from '#lib'
+import {positionImportPath, positionIdentityKey} from './position-import.ts'
+import {listPositionsByNumber} from './position-link.store.ts'
 
 /** The entity for position imports. The user who uploaded the workbook may read its audit events. */
 export const positionImports = entity('positionImport', {
@@ -16,12 +16,12 @@ export const positionImports = entity('positionImport', {
 })
 
 /** The numbers that are in use already, by kind, department and number, also for posts that the reader may not see. */
-export const usedNumbers = async (db: Reader, numbers: readonly string[]): Promise<Set<string>> =>
-  new Set((await postsNumbered(db, numbers)).map(postKey))
+export const loadUsedPositionKeys = async (db: Reader, numbers: readonly string[]): Promise<Set<string>> =>
+  new Set((await listPositionsByNumber(db, numbers)).map(positionIdentityKey))
 
 /** Loads the full rows of the positions with these numbers, keyed by `positionIdentityKey`. */
-export async function postsByKey(db: Reader, numbers: readonly string[]) {
-  const ids = idsOf(await postsNumbered(db, numbers))
+export async function loadPositionsByKey(db: Reader, numbers: readonly string[]) {
+  const ids = pluckIds(await listPositionsByNumber(db, numbers))
   const posts = await readInBatches(ids, (batch) => db.selectFrom('position').selectAll().where('id', 'in', batch))
-  return new Map<string, Record<string, unknown>>(posts.map((post) => [postKey(post), post]))
+  return new Map<string, Record<string, unknown>>(posts.map((post) => [positionIdentityKey(post), post]))
 }

@@ -1,21 +1,21 @@
 // Reads posts from a workbook: each row is a post to add, or has all its problems with what to do about them.
 
 import type {Message, Problem} from '#lib'
-import {cleanCell, type RowNote, rowsNamed, type Table, type TableRow} from '#lib/tables'
+import {cleanCell, type RowNote, formatRowPositions, type ParsedTable, type TableRow} from '#lib/tables'
 import {type Day, numberKey} from '#thai'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
-import {type Columns, type RowProblem, rowProblems} from '../workbook/listed.ts'
-import {checkLevels, newPositionFields, type PositionInput} from './position.fields.ts'
+import {type ListImportColumns, type RowProblem, mergeRowProblems} from '../workbook/listed.ts'
+import {validatePositionLevels, newPositionFields, type PositionInput} from './position.fields.ts'
 import {positionsPath} from './position.ts'
 import {positionTypes, readPositionLevel, typeOfLevel} from './position-level.ts'
 
 export const positionImportsPath = `${positionsPath}/imports`
 export const positionImportPath = (id: string): string => `${positionImportsPath}/${id}`
-export const fillPath = `${positionsPath}/from-officials`
+export const positionsFromOfficialsPath = `${positionsPath}/from-officials`
 export const applyPositionsJob = 'personnel.apply-positions'
 
-export const importColumns = {
+export const positionImportHeadings = {
   kind: 'ประเภทบุคลากร',
   number: 'เลขที่ตำแหน่ง',
   title: 'ชื่อตำแหน่ง',
@@ -30,37 +30,37 @@ export const importColumns = {
   payer: 'ผู้เบิกจ่ายเงินเดือน',
   since: 'มีผลตั้งแต่',
 } as const
-export type ImportField = keyof typeof importColumns
-export type PostField = ImportField | 'group'
-export const importFields = Object.keys(importColumns) as ImportField[]
-export const columns: Columns<ImportField> = {
-  headings: importColumns,
+export type PositionImportField = keyof typeof positionImportHeadings
+export type ParsedPositionField = PositionImportField | 'group'
+export const positionImportFields = Object.keys(positionImportHeadings) as PositionImportField[]
+export const positionImportColumns: ListImportColumns<PositionImportField> = {
+  headings: positionImportHeadings,
   required: ['kind', 'number', 'title', 'unitId', 'ministry', 'department'],
 }
 
 export type NewPost = PositionInput & {since: Day | null}
-export type ReadPost = {row: number; post: NewPost; unit: string}
-export type RefusedPost = {row: number; number: string; title: string; problems: RowProblem[]}
+export type AcceptedPositionRow = {row: number; post: NewPost; unit: string}
+export type RejectedPositionRow = {row: number; number: string; title: string; problems: RowProblem[]}
 
 /**
  * The stored preview of a position import. Each `row` is a row's position in the workbook; previews from earlier
  * releases have no `sheets`.
  */
-export type CheckedPosts = {accepted: ReadPost[]; refused: RefusedPost[]; sheets?: string[]}
+export type PositionImportPreview = {accepted: AcceptedPositionRow[]; refused: RejectedPositionRow[]; sheets?: string[]}
 
 /** What is needed besides the file: the names of units, and the numbers in use. */
-export type ImportContext = {
+export type PositionImportContext = {
   unitName(id: string): string
   isUsed(post: Pick<PositionInput, 'kind' | 'department' | 'number'>): boolean
   /** Whether the register already has this position with the same values. */
   isKnown?(post: PositionInput): boolean
 }
 
-export const postKey = ({kind, department, number}: {kind: string; department: string; number: string}): string =>
+export const positionIdentityKey = ({kind, department, number}: {kind: string; department: string; number: string}): string =>
   [kind, department, numberKey(number)].join('\n')
 
 /** Converts a workbook row to the input of the position form, inferring a missing position type from the level. */
-function formInputOf({values}: TableRow<PostField>) {
+function formInputOf({values}: TableRow<ParsedPositionField>) {
   const input = {...values, unitId: values.group || values.unitId}
   for (const field of ['levelLow', 'levelHigh'] as const) {
     const type = positionTypes.find((each) => each === input.positionType) ?? null
@@ -72,22 +72,22 @@ function formInputOf({values}: TableRow<PostField>) {
   return input
 }
 
-const newPosition = rowSchema(newPositionFields, checkLevels)
+const newPosition = rowSchema(newPositionFields, validatePositionLevels)
 
 /** Separates posts to add from rows with problems. If two rows have the same number, the second is wrong. */
 export function checkPositionRows(
-  {rows, reading: {sheets}}: Pick<Table<PostField>, 'rows'> & {reading: {sheets: string[]}},
-  context: ImportContext,
+  {rows, reading: {sheets}}: Pick<ParsedTable<ParsedPositionField>, 'rows'> & {reading: {sheets: string[]}},
+  context: PositionImportContext,
   today: Day,
-): CheckedPosts & {known: RowNote[]} {
+): PositionImportPreview & {known: RowNote[]} {
   const known: RowNote[] = []
-  const accepted: ReadPost[] = []
-  const refused: RefusedPost[] = []
+  const accepted: AcceptedPositionRow[] = []
+  const refused: RejectedPositionRow[] = []
   const seen = new Map<string, number>()
   for (const each of rows) {
     const {place: row, written} = each
     const read = newPosition.safeParse(formInputOf(each))
-    const problems = rowProblems(each, read.success || each.alone ? [] : zodProblems(read.error).map(rowProblem))
+    const problems = mergeRowProblems(each, read.success || each.alone ? [] : zodProblems(read.error).map(rowProblem))
     const {since} = read.success ? read.data : {since: null}
     if (since !== null && since > today)
       problems.push(rowProblem({field: 'since', message: {key: 'position.problem.dayAhead', values: {today}}}))
@@ -96,10 +96,10 @@ export function checkPositionRows(
       continue
     }
     if (read.success) {
-      const key = postKey(read.data)
+      const key = positionIdentityKey(read.data)
       const before = seen.get(key)
-      if (before !== undefined) problems.push(inNumber('twice', {row: rowsNamed([before], sheets)}))
-      else if (context.isUsed(read.data)) problems.push(inNumber('used', {number: read.data.number}))
+      if (before !== undefined) problems.push(numberProblem('twice', {row: formatRowPositions([before], sheets)}))
+      else if (context.isUsed(read.data)) problems.push(numberProblem('used', {number: read.data.number}))
       else seen.set(key, row)
     }
     if (read.success && problems.length === 0)
@@ -109,14 +109,14 @@ export function checkPositionRows(
   return {accepted, refused, sheets, known}
 }
 
-const inNumber = (why: 'twice' | 'used', values: Message['values']): RowProblem => ({
-  column: importColumns.number,
+const numberProblem = (why: 'twice' | 'used', values: Message['values']): RowProblem => ({
+  column: positionImportHeadings.number,
   problem: {key: `positionImport.problem.${why}`, values},
   todo: {key: `positionImport.todo.${why}`},
 })
 
 const rowProblem = ({field, message}: Problem): RowProblem => ({
-  column: importColumns[field as ImportField] ?? '',
+  column: positionImportHeadings[field as PositionImportField] ?? '',
   problem: message,
   todo: {key: `positionImport.todo.${todoOf(field, message.key)}`},
 })

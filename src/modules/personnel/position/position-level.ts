@@ -12,16 +12,16 @@ export const positionTypes = ['บริหาร', 'อำนวยการ', 
 export type PositionType = (typeof positionTypes)[number]
 
 /** Civil Service Act 2551, s.46: the levels of each type, lowest first. */
-export const levelsOf = {
+export const levelsByPositionType = {
   บริหาร: ['ต้น', 'สูง'],
   อำนวยการ: ['ต้น', 'สูง'],
   วิชาการ: ['ปฏิบัติการ', 'ชำนาญการ', 'ชำนาญการพิเศษ', 'เชี่ยวชาญ', 'ทรงคุณวุฒิ'],
   ทั่วไป: ['ปฏิบัติงาน', 'ชำนาญงาน', 'อาวุโส', 'ทักษะพิเศษ'],
 } as const satisfies Record<PositionType, readonly string[]>
-export type PositionLevel = (typeof levelsOf)[PositionType][number]
+export type PositionLevel = (typeof levelsByPositionType)[PositionType][number]
 
 /** Each level once, although ต้น and สูง belong to two types. */
-export const positionLevels: readonly PositionLevel[] = [...new Set(positionTypes.flatMap((type) => levelsOf[type]))]
+export const positionLevels: readonly PositionLevel[] = [...new Set(positionTypes.flatMap((type) => levelsByPositionType[type]))]
 
 /** Codes that mean the same in every system (PS-03). */
 const codedTypes: Readonly<Record<string, PositionType>> = {O: 'ทั่วไป', K: 'วิชาการ'}
@@ -41,7 +41,7 @@ const ambiguousCode = /^[MSD]([12])?$/
 
 /** The rank of a level in its type, from 0 for the lowest; -1 if the type does not have the level. */
 export const levelRank = (type: PositionType, level: PositionLevel): number =>
-  (levelsOf[type] as readonly PositionLevel[]).indexOf(level)
+  (levelsByPositionType[type] as readonly PositionLevel[]).indexOf(level)
 
 /** Whether this type has this level. */
 export const levelBelongsTo = (level: PositionLevel, type: PositionType): boolean => levelRank(type, level) >= 0
@@ -52,17 +52,17 @@ export function typeOfLevel(level: PositionLevel): PositionType | null {
   return types.length === 1 ? types[0]! : null
 }
 
-type Refused = {ok: false; problem: Message; hint: Message}
-type ReadType = {ok: true; type: PositionType} | Refused
+type ParseFailure = {ok: false; problem: Message; hint: Message}
+type ReadType = {ok: true; type: PositionType} | ParseFailure
 /** The result of parsing a level. `type` is null if the text names only the level. */
-type ReadLevel = {ok: true; level: PositionLevel; type: PositionType | null} | Refused
+type ReadLevel = {ok: true; level: PositionLevel; type: PositionType | null} | ParseFailure
 
 /** Reads a position type such as `วิชาการ` or `ประเภทวิชาการ`; the text must not be empty. */
 export function readPositionType(text: string): ReadType {
-  const word = wordOf(text)
+  const word = normaliseTerm(text)
   const type = positionTypes.find((each) => each === word)
   if (type) return {ok: true, type}
-  return ambiguity(word) ?? refused('positionType.unknown', {value: cleanText(text)}, positionTypes)
+  return ambiguity(word) ?? parseFailure('positionType.unknown', {value: cleanText(text)}, positionTypes)
 }
 
 /**
@@ -70,41 +70,41 @@ export function readPositionType(text: string): ReadType {
  * the same row, if known.
  */
 export function readPositionLevel(text: string, type: PositionType | null): ReadLevel {
-  const word = wordOf(text)
+  const word = normaliseTerm(text)
   const ambiguous = ambiguity(word)
   if (ambiguous) return ambiguous
   const [, named, rest = word] = typeAndLevel.exec(word) ?? []
   const [, letter = '', place = ''] = /^([OK])(\d)$/.exec(abbreviated.get(rest.replaceAll('.', '')) ?? rest) ?? []
   const coded = codedTypes[letter] ?? (named as PositionType | undefined) ?? null
-  const levels: readonly PositionLevel[] = coded ? levelsOf[coded] : positionLevels
+  const levels: readonly PositionLevel[] = coded ? levelsByPositionType[coded] : positionLevels
   const level = place ? levels[Number(place) - 1] : levels.find((each) => each === rest)
   if (!level) return unknownLevel(cleanText(text), type)
   const belongs = type === null || (levelBelongsTo(level, type) && (coded === null || coded === type))
   if (belongs) return {ok: true, level, type: coded}
-  return refused('positionLevel.otherType', {level, type}, levelsOf[type])
+  return parseFailure('positionLevel.otherType', {level, type}, levelsByPositionType[type])
 }
 
 /** The word without `ประเภท` or `ระดับ` before it and without spaces. Codes are in capitals, digits are Arabic. */
-const wordOf = (text: string): string =>
+const normaliseTerm = (text: string): string =>
   arabicDigits(cleanText(text))
     .replace(/\s/g, '')
     .replace(/^(?:ประเภท|ระดับ)+/, '')
     .toUpperCase()
 
-function ambiguity(word: string): Refused | null {
+function ambiguity(word: string): ParseFailure | null {
   const found = ambiguousCode.exec(word)
   if (!found) return null
-  const levels = found[1] ? [levelsOf.อำนวยการ[Number(found[1]) - 1]!] : levelsOf.อำนวยการ
+  const levels = found[1] ? [levelsByPositionType.อำนวยการ[Number(found[1]) - 1]!] : levelsByPositionType.อำนวยการ
   const choices = levels.flatMap((level) => [`อำนวยการ ${level}`, `บริหาร ${level}`])
-  return refused('positionLevel.ambiguous', {code: word}, choices)
+  return parseFailure('positionLevel.ambiguous', {code: word}, choices)
 }
 
-const unknownLevel = (value: string, type: PositionType | null): Refused =>
+const unknownLevel = (value: string, type: PositionType | null): ParseFailure =>
   type
-    ? refused('positionLevel.unknownInType', {value, type}, levelsOf[type])
-    : refused('positionLevel.unknown', {value}, positionLevels)
+    ? parseFailure('positionLevel.unknownInType', {value, type}, levelsByPositionType[type])
+    : parseFailure('positionLevel.unknown', {value}, positionLevels)
 
-const refused = (reason: string, values: Message['values'], choices: readonly string[]): Refused => ({
+const parseFailure = (reason: string, values: Message['values'], choices: readonly string[]): ParseFailure => ({
   ok: false,
   problem: {key: `workbook.${reason}`, values},
   hint: {key: 'workbook.choices', values: {choices: choices.join(', ')}},

@@ -3,9 +3,9 @@ import {sql} from 'kysely'
 import {type Reader, readInBatches} from '#core'
 import {numberKey} from '#thai'
 import {allUnits} from '../unit/unit.store.ts'
-import {departmentsOf} from './department.ts'
-import {numberOrder} from './position.ts'
-import {kindAndNumber, type Named, titlesFit} from './position-link.ts'
+import {mapUnitsToDepartments} from './department.ts'
+import {positionNumberSortKey} from './position.ts'
+import {staffCategoryNumberKey, type PositionReference, positionTitlesMatch} from './position-link.ts'
 import type {PositionTable} from './tables.ts'
 
 const columns = ['id', 'kind', 'number', 'title', 'unitId', 'ministry', 'department', 'abolishedOn'] as const
@@ -14,16 +14,16 @@ const seconded = 'ช่วยราชการ'
 type NumberedPost = Pick<PositionTable, (typeof columns)[number]>
 
 /** The posts with one kind and number, abolished ones too: those of the official's department, and the others. */
-export type Candidates = {own: NumberedPost[]; others: NumberedPost[]}
+export type PositionCandidates = {own: NumberedPost[]; others: NumberedPost[]}
 
 /** Loads the positions with these numbers, however the numbers are formatted. Does not check permissions. */
-export async function postsNumbered(db: Reader, numbers: readonly string[]): Promise<NumberedPost[]> {
+export async function listPositionsByNumber(db: Reader, numbers: readonly string[]): Promise<NumberedPost[]> {
   if (numbers.length === 0 || !(await db.selectFrom('position').select('id').limit(sql.lit(1)).executeTakeFirst()))
     return []
   const keys = new Set(numbers.map(numberKey))
   // The sort key ignores Thai digits and leading zeros, but not a trailing '.0', so that variant is searched too.
   const written = new Set([...numbers, ...keys, ...[...keys].map((key) => `${key}.0`)])
-  const posts: NumberedPost[] = await readInBatches(new Set([...written].map(numberOrder)), (batch) =>
+  const posts: NumberedPost[] = await readInBatches(new Set([...written].map(positionNumberSortKey)), (batch) =>
     db.selectFrom('position').select(columns).where('numberKey', 'in', batch),
   )
   return posts.filter(({number}) => keys.has(numberKey(number)))
@@ -34,27 +34,27 @@ export async function postsNumbered(db: Reader, numbers: readonly string[]): Pro
  * unit is in the official's department. Failing that, a position of the same ministry counts if its department has
  * positions in the official's office, or if the official is seconded and has its title.
  */
-export async function candidatesFor(db: Reader, named: readonly Named[]): Promise<(one: Named) => Candidates> {
-  const posts = await postsNumbered(
+export async function loadPositionCandidates(db: Reader, named: readonly PositionReference[]): Promise<(one: PositionReference) => PositionCandidates> {
+  const posts = await listPositionsByNumber(
     db,
     named.flatMap(({positionNumber}) => positionNumber ?? []),
   )
   if (posts.length === 0) return () => ({own: [], others: []})
-  const byNumber = Map.groupBy(posts, ({kind, number}) => kindAndNumber({personnelType: kind, positionNumber: number}))
+  const byNumber = Map.groupBy(posts, ({kind, number}) => staffCategoryNumberKey({personnelType: kind, positionNumber: number}))
   const units = await allUnits(db)
-  const departments = departmentsOf(units)
+  const departments = mapUnitsToDepartments(units)
   const ministries = new Map(units.map(({id, ministry}) => [id, ministry]))
-  const same = (one: Named) => byNumber.get(kindAndNumber(one)) ?? []
-  const near = (one: Named) =>
+  const same = (one: PositionReference) => byNumber.get(staffCategoryNumberKey(one)) ?? []
+  const near = (one: PositionReference) =>
     same(one).filter(({id, unitId}) => id === one.positionId || departments.get(unitId) === departments.get(one.unitId))
-  const farther = (one: Named) =>
+  const farther = (one: PositionReference) =>
     near(one).length > 0 ? [] : same(one).filter(({ministry}) => ministry === ministries.get(one.unitId))
-  const seats = await seatsOf(db, named.flatMap(farther), departments)
+  const seats = await loadDepartmentLocations(db, named.flatMap(farther), departments)
   return (one) => {
-    const isHis = ({department, title}: NumberedPost) =>
+    const isOwnDepartment = ({department, title}: NumberedPost) =>
       seats.has(`${department}\n${departments.get(one.unitId)}`) ||
-      (one.status === seconded && titlesFit(title, one.positionTitle))
-    const own = [...near(one), ...farther(one).filter(isHis)]
+      (one.status === seconded && positionTitlesMatch(title, one.positionTitle))
+    const own = [...near(one), ...farther(one).filter(isOwnDepartment)]
     return {own, others: same(one).filter((post) => !own.includes(post))}
   }
 }
@@ -63,7 +63,7 @@ export async function candidatesFor(db: Reader, named: readonly Named[]): Promis
  * Finds where the departments of these positions have any positions, as pairs of a department name and a unit group key
  * from `departments`.
  */
-async function seatsOf(db: Reader, posts: readonly NumberedPost[], departments: ReadonlyMap<string, string>) {
+async function loadDepartmentLocations(db: Reader, posts: readonly NumberedPost[], departments: ReadonlyMap<string, string>) {
   const rows = await readInBatches(new Set(posts.map(({department}) => department)), (batch) =>
     db
       .selectFrom('position')
@@ -78,13 +78,13 @@ async function seatsOf(db: Reader, posts: readonly NumberedPost[], departments: 
 /**
  * Picks the only position in the official's department that matches the title. Returns null if none or several match.
  */
-export function postMeant({own}: Candidates, title: string | null): NumberedPost | null {
-  const [post = null, other] = own.filter((each) => each.abolishedOn === null && titlesFit(each.title, title))
+export function pickMatchingPosition({own}: PositionCandidates, title: string | null): NumberedPost | null {
+  const [post = null, other] = own.filter((each) => each.abolishedOn === null && positionTitlesMatch(each.title, title))
   return other ? null : post
 }
 
 /** Loads the positions for several postings, and returns a function that gives each posting's position id or null. */
-export async function positionsNamed(db: Reader, named: readonly Named[]): Promise<(one: Named) => string | null> {
-  const candidates = await candidatesFor(db, named)
-  return (one) => postMeant(candidates(one), one.positionTitle)?.id ?? null
+export async function createPositionResolver(db: Reader, named: readonly PositionReference[]): Promise<(one: PositionReference) => string | null> {
+  const candidates = await loadPositionCandidates(db, named)
+  return (one) => pickMatchingPosition(candidates(one), one.positionTitle)?.id ?? null
 }

@@ -1,9 +1,9 @@
 // Decides whether two postings refer to the same numbered position.
-import {grouped, numberKey, plainNumber, searchText, thaiDigits} from '#thai'
+import {formatWithCommas, numberKey, plainNumber, searchText, thaiDigits} from '#thai'
 import {positionLevels} from './position-level.ts'
 
 /** What identifies a post. `unitId` is where the official works. Without a title, any title fits. */
-export type Named = {
+export type PositionReference = {
   personnelType: string
   positionNumber: string | null
   positionTitle: string | null
@@ -13,42 +13,42 @@ export type Named = {
   positionId?: string | null
 }
 
-type Numbered = Pick<Named, 'personnelType' | 'positionNumber'>
+type Numbered = Pick<PositionReference, 'personnelType' | 'positionNumber'>
 
 /** Builds a key from the staff category and position number, because each category has its own numbering. */
-export const kindAndNumber = ({personnelType, positionNumber}: Numbered): string =>
+export const staffCategoryNumberKey = ({personnelType, positionNumber}: Numbered): string =>
   `${personnelType} ${numberKey(positionNumber ?? '')}`
 
 const levelAtEnd = new RegExp(`(ระดับ)?(${positionLevels.join('|')})$`)
 const bareTitle = (title: string) => searchText(title).replace(levelAtEnd, '')
 
 /** Whether two position titles match, ignoring an appended level. A null title matches anything. */
-export const titlesFit = (one: string | null, other: string | null): boolean =>
+export const positionTitlesMatch = (one: string | null, other: string | null): boolean =>
   one === other || one === null || other === null || bareTitle(one) === bareTitle(other)
 
 /**
  * Whether an official keeps their position after a change. They do so in any unit, as long as the number, staff
  * category and title stay the same.
  */
-export const keepsPost = (current: Named, next: Named): boolean =>
+export const keepsPost = (current: PositionReference, next: PositionReference): boolean =>
   Boolean(current.positionId) &&
-  kindAndNumber(current) === kindAndNumber(next) &&
-  titlesFit(current.positionTitle ?? '', next.positionTitle)
+  staffCategoryNumberKey(current) === staffCategoryNumberKey(next) &&
+  positionTitlesMatch(current.positionTitle ?? '', next.positionTitle)
 
 /** Whether the post must be looked up again. */
-export function namesPostAnew(current: Named, next: Named): boolean {
+export function needsPositionLookup(current: PositionReference, next: PositionReference): boolean {
   const fields = ['positionNumber', 'personnelType', 'positionTitle', 'unitId', 'status'] as const
   return fields.some((field) => current[field] !== next[field]) && !keepsPost(current, next)
 }
 
-const mostDigits = 8
+const maxDigits = 8
 
 /** Lists the spellings of a position number to search for, because postings store the number exactly as typed. */
-export function numberWritings(number: string): string[] {
+export function listPositionNumberSpellings(number: string): string[] {
   const key = numberKey(number)
-  const filled = Array.from({length: mostDigits}, (_, at) => key.padStart(at + 1, '0'))
+  const filled = Array.from({length: maxDigits}, (_, at) => key.padStart(at + 1, '0'))
   const others = /^\d+$/.test(key)
-    ? [...filled, grouped(Number(key)), `${key}.0`, `${key}.00`]
+    ? [...filled, formatWithCommas(Number(key)), `${key}.0`, `${key}.00`]
     : [key, key.replace(/(?=\d)/, ' ')]
   const arabic = [plainNumber(number), ...others]
   return [...new Set([number, ...arabic, ...arabic.map(thaiDigits)])]

@@ -1,35 +1,35 @@
 import type {Translate} from '#core'
 import {formatDay, fullName, type Lang} from '#thai'
-import {pageHead, pagerOf, withQuery} from '#web'
+import {pageHead, buildPager, withQuery} from '#web'
 import {officialPath} from '../official/official.ts'
-import type {Directory} from '../unit/unit-directory.ts'
-import {tabsOfPositions} from './establishment.page.ts'
-import {levelsName, type Occupancy, positionPath, positionsPath} from './position.ts'
+import type {UnitDirectory} from '../unit/unit-directory.ts'
+import {buildPositionTabs} from './establishment.page.ts'
+import {formatLevelRange, type Occupancy, positionPath, positionsPath} from './position.ts'
 import {positionImportsPath} from './position-import.ts'
-import {choiceNames, choices, cursorOf, fieldsOf, type PositionFilter, pageSize} from './position-list.ts'
-import type {ShownPosition} from './read-positions.ts'
+import {positionFilterNames, positionFilterChoices, encodeKeysetCursor, positionFilterToParams, type PositionFilter, positionListPageSize} from './position-list.ts'
+import type {PositionWithHolders} from './read-positions.ts'
 import type {PositionColumns} from './tables.ts'
 
 const tones = {occupied: 'good', vacant: 'attention', frozen: 'neutral'} as const
 
-export const occupancyOf = ({row, holders}: Pick<ShownPosition, 'row' | 'holders'>): Occupancy => {
+export const resolvePositionOccupancy = ({row, holders}: Pick<PositionWithHolders, 'row' | 'holders'>): Occupancy => {
   if (holders.length > 0) return 'occupied'
   return row.frozen === 1 ? 'frozen' : 'vacant'
 }
 
-export const stateBadge = (state: Occupancy, t: Translate) => ({
+export const occupancyBadge = (state: Occupancy, t: Translate) => ({
   tone: tones[state],
   label: t(`position.state.${state}`),
 })
 
 /** Formats a position's type and range of levels. */
-export const rankOf = (row: Pick<PositionColumns, 'positionType' | 'levelLow' | 'levelHigh'>): string =>
-  [row.positionType, levelsName(row)].filter(Boolean).join(' ')
+export const formatPositionTypeAndLevels = (row: Pick<PositionColumns, 'positionType' | 'levelLow' | 'levelHigh'>): string =>
+  [row.positionType, formatLevelRange(row)].filter(Boolean).join(' ')
 
 type PositionListPageData = {
-  shown: ShownPosition[]
+  shown: PositionWithHolders[]
   filter: PositionFilter
-  directory: Directory
+  directory: UnitDirectory
   total: number
   onFirst: boolean
   keeps: boolean
@@ -40,16 +40,16 @@ export function positionsPage(
   lang: Lang,
   t: Translate,
 ) {
-  const page = shown.slice(0, pageSize)
+  const page = shown.slice(0, positionListPageSize)
   const last = page.at(-1)?.row
-  const fields = fieldsOf(filter)
+  const fields = positionFilterToParams(filter)
   const path = withQuery(positionsPath, fields)
   const key = filter.order === 'title' ? 'sortKey' : 'numberKey'
   const next =
-    shown.length > pageSize && last
-      ? withQuery(positionsPath, [...fields, ['after', cursorOf({key: last[key], id: last.id})]])
+    shown.length > positionListPageSize && last
+      ? withQuery(positionsPath, [...fields, ['after', encodeKeysetCursor({key: last[key], id: last.id})]])
       : null
-  const narrowed = fieldsOf({...filter, order: 'number'}).length > 0
+  const narrowed = positionFilterToParams({...filter, order: 'number'}).length > 0
   return {
     ...pageHead(t('position.many')),
     sentence: t('position.list.sentence', {count: total}),
@@ -58,12 +58,12 @@ export function positionsPage(
       q: filter.text,
       label: t('position.list.search'),
       placeholder: t('position.list.search'),
-      keep: fieldsOf(filter, 'q').map(([name, value]) => ({name, value})),
+      keep: positionFilterToParams(filter, 'q').map(([name, value]) => ({name, value})),
     },
     filters: {href: withQuery(`${positionsPath}/filters`, fields), count: chipsOf(filter, directory, t).length},
     chips: chipsOf(filter, directory, t),
     clear: positionsPath,
-    tabs: tabsOfPositions('list', fields, t),
+    tabs: buildPositionTabs('list', fields, t),
     quickFilters: (['level', 'agency'] as const).map((countBy) => ({
       label: t(`position.list.vacantBy.${countBy}`),
       href: withQuery(positionsPath, {q: filter.text, state: 'vacant', countBy}),
@@ -72,7 +72,7 @@ export function positionsPage(
     items: page.map((each) => itemOf(each, directory, lang, t)),
     next,
     total,
-    pager: pagerOf(onFirst ? null : path, next),
+    pager: buildPager(onFirst ? null : path, next),
     export: total > 0 ? {href: withQuery(`${positionsPath}/export.xlsx`, fields), count: total} : null,
     add: keeps ? `${positionsPath}/new` : null,
     upload: keeps ? positionImportsPath : null,
@@ -84,64 +84,64 @@ export function positionsPage(
   }
 }
 
-function itemOf(each: ShownPosition, directory: Directory, lang: Lang, t: Translate) {
+function itemOf(each: PositionWithHolders, directory: UnitDirectory, lang: Lang, t: Translate) {
   const {row, holders, since} = each
-  const state = occupancyOf(each)
+  const state = resolvePositionOccupancy(each)
   return {
     id: row.id,
     href: positionPath(row.id),
     number: row.number,
     title: row.title,
     kind: row.kind,
-    rank: rankOf(row),
+    rank: formatPositionTypeAndLevels(row),
     unit: directory.get(row.unitId)?.label ?? '',
     department: row.department,
     occupancy: state,
-    badge: stateBadge(state, t),
+    badge: occupancyBadge(state, t),
     holders: holders.map(({official, unitId}) => ({
       name: official ? fullName(official) : t('position.holderUnseen'),
       href: official ? officialPath(official.id) : null,
-      elsewhere: unitId === row.unitId ? null : elsewhereOf(directory.get(unitId)?.label, t),
+      elsewhere: unitId === row.unitId ? null : formatWorksElsewhereNote(directory.get(unitId)?.label, t),
     })),
     vacantSince: since,
     vacant: since === null ? null : t('position.vacantSince', {since: formatDay(since, lang, 'short')}),
   }
 }
 
-export const elsewhereOf = (unit: string | undefined, t: Translate): string =>
+export const formatWorksElsewhereNote = (unit: string | undefined, t: Translate): string =>
   t('position.worksElsewhere', {unit: unit ?? t('position.otherUnit')})
 
-function chipsOf(filter: PositionFilter, directory: Directory, t: Translate) {
-  const chip = (name: string, label: string) => ({label, href: withQuery(positionsPath, fieldsOf(filter, name))})
+function chipsOf(filter: PositionFilter, directory: UnitDirectory, t: Translate) {
+  const chip = (name: string, label: string) => ({label, href: withQuery(positionsPath, positionFilterToParams(filter, name))})
   return [
     ...(filter.unit ? [chip('unit', directory.get(filter.unit)?.label ?? filter.unit)] : []),
     ...(filter.ministry ? [chip('ministry', filter.ministry)] : []),
-    ...choiceNames.flatMap((name) => {
+    ...positionFilterNames.flatMap((name) => {
       const value = filter.only[name]
       return value ? [chip(name, name === 'state' ? t(`position.state.${value}`) : value)] : []
     }),
   ]
 }
 
-export function positionFilters(filter: PositionFilter, directory: Directory, ministries: string[], t: Translate) {
+export function positionFilters(filter: PositionFilter, directory: UnitDirectory, ministries: string[], t: Translate) {
   const plain = (values: readonly string[]) => values.map((value) => ({value, label: value}))
   const units = [...directory.values()]
     .filter(({id, closedOn}) => closedOn === null || id === filter.unit)
     .map(({id, label}) => ({value: id, label}))
-  const hiddenFields = fieldsOf(filter).filter(([name]) => name === 'q' || name === 'order')
-  const states = choices.state.map((value) => ({value, label: t(`position.state.${value}`)}))
+  const hiddenFields = positionFilterToParams(filter).filter(([name]) => name === 'q' || name === 'order')
+  const states = positionFilterChoices.state.map((value) => ({value, label: t(`position.state.${value}`)}))
   return {
     list: t('position.many'),
-    back: withQuery(positionsPath, fieldsOf(filter)),
-    chosen: Object.fromEntries(fieldsOf(filter)),
+    back: withQuery(positionsPath, positionFilterToParams(filter)),
+    chosen: Object.fromEntries(positionFilterToParams(filter)),
     count: chipsOf(filter, directory, t).length,
     keep: hiddenFields.map(([name, value]) => ({name, value})),
     filters: [
       {name: 'unit', label: 'position.field.unitId', options: units},
       {name: 'state', label: 'position.stateLabel', options: states},
-      {name: 'kind', label: 'position.field.kind', options: plain(choices.kind)},
-      {name: 'type', label: 'position.field.positionType', options: plain(choices.type)},
-      {name: 'level', label: 'position.level', options: plain(choices.level)},
+      {name: 'kind', label: 'position.field.kind', options: plain(positionFilterChoices.kind)},
+      {name: 'type', label: 'position.field.positionType', options: plain(positionFilterChoices.type)},
+      {name: 'level', label: 'position.level', options: plain(positionFilterChoices.level)},
       {name: 'ministry', label: 'position.field.ministry', options: plain(ministries)},
     ],
   }

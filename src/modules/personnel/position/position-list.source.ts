@@ -6,16 +6,16 @@ import type {Day} from '#thai'
 import {agencyColumn} from '../list-columns.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
 import {occupancies} from './position.ts'
-import {levelsOf, type PositionLevel, positionTypes} from './position-level.ts'
-import {occupancyOf, rankOf} from './position-list.page.ts'
+import {levelsByPositionType, type PositionLevel, positionTypes} from './position-level.ts'
+import {resolvePositionOccupancy, formatPositionTypeAndLevels} from './position-list.page.ts'
 import {listPositions, type PositionListQuery} from './position-list.store.ts'
-import {type PositionsParams, type ShownPosition, withHolders} from './read-positions.ts'
+import {type PositionsParams, type PositionWithHolders, withPositionHolders} from './read-positions.ts'
 
 /** Every level and range of levels, type by type, from the lowest level. */
 const ranks = positionTypes.flatMap((positionType) => {
-  const levels: readonly PositionLevel[] = levelsOf[positionType]
+  const levels: readonly PositionLevel[] = levelsByPositionType[positionType]
   return levels.flatMap((levelLow, index) =>
-    levels.slice(index).map((levelHigh) => rankOf({positionType, levelLow, levelHigh})),
+    levels.slice(index).map((levelHigh) => formatPositionTypeAndLevels({positionType, levelLow, levelHigh})),
   )
 })
 
@@ -23,7 +23,7 @@ const noRank = 'no-rank'
 
 const columnsOfHolders = ['state', 'holder', 'vacantSince']
 
-function holderName({holders: [holder]}: ShownPosition): ColumnValue {
+function holderName({holders: [holder]}: PositionWithHolders): ColumnValue {
   if (!holder) return null
   return holder.official ? `${holder.official.firstName} ${holder.official.surname}` : hiddenValue
 }
@@ -35,8 +35,8 @@ function holderName({holders: [holder]}: ShownPosition): ColumnValue {
 const readAllPositions = cached(
   async (db, deps: Deps, ability: Ability, query: string, needsHolders: boolean, _today: Day) => {
     const rows = await listPositions(db, ability, readJson<PositionListQuery>(query), null, Number.MAX_SAFE_INTEGER)
-    if (needsHolders) return withHolders(deps, ability, rows)
-    return rows.map((row): ShownPosition => ({row, holders: [], since: null}))
+    if (needsHolders) return withPositionHolders(deps, ability, rows)
+    return rows.map((row): PositionWithHolders => ({row, holders: [], since: null}))
   },
 )
 
@@ -49,7 +49,7 @@ export const positionsSource = (
   ability: Ability,
   {directory, asks}: PositionsParams,
   t: Translate,
-): ListSource<ShownPosition> => ({
+): ListSource<PositionWithHolders> => ({
   columns: [
     // Padding sorts position 9 before position 10.
     {name: 'number', label: t('position.field.number'), value: ({row}) => row.number.padStart(20, '0'), sortOnly: true},
@@ -59,17 +59,17 @@ export const positionsSource = (
       label: t('position.rank'),
       // Only civil service positions have a type and level, so other positions are labelled as having none rather than
       // as missing data.
-      value: ({row}) => rankOf(row) || (row.kind === civilServant ? null : noRank),
+      value: ({row}) => formatPositionTypeAndLevels(row) || (row.kind === civilServant ? null : noRank),
       valueLabel: (rank) => (rank === noRank ? t('position.noRank') : rank),
       order: ranks,
     },
-    agencyColumn<ShownPosition>(directory, ({row}) => row.unitId, t),
+    agencyColumn<PositionWithHolders>(directory, ({row}) => row.unitId, t),
     {name: 'department', label: t('position.field.department'), value: ({row}) => row.department},
     {name: 'kind', label: t('position.field.kind'), value: ({row}) => row.kind, order: personnelTypes},
     {
       name: 'state',
       label: t('position.stateLabel'),
-      value: occupancyOf,
+      value: resolvePositionOccupancy,
       valueLabel: (state) => (occupancies.some((each) => each === state) ? t(`position.state.${state}`) : state),
       order: occupancies,
     },

@@ -1,14 +1,14 @@
 import {type ExpressionBuilder, sql} from 'kysely'
-import {type Ability, cachedRows, contains, type Database, type Reader, visible} from '#core'
-import {inThaiOrder, searchText, ungrouped} from '#thai'
+import {type Ability, cachedRows, columnContains, type Database, type Reader, visible} from '#core'
+import {inThaiOrder, searchText, stripThousandsSeparators} from '#thai'
 import {leftService} from '../official/official-status.ts'
-import type {Place, PositionFilter} from './position-list.ts'
+import type {KeysetCursor, PositionFilter} from './position-list.ts'
 
 /** `units` limits the list to these units, null for all. */
 export type PositionListQuery = {filter: PositionFilter; units: string[] | null}
 
 /** Whether somebody in service holds the post. */
-export const isHeld = (where: ExpressionBuilder<Database, 'position'>) =>
+export const isPositionOccupied = (where: ExpressionBuilder<Database, 'position'>) =>
   where.exists(
     where
       .selectFrom('official')
@@ -32,25 +32,25 @@ function filtered(db: Reader, ability: Ability, {filter: {text, ministry, only},
     query = query.where((where) =>
       where.or([where('position.levelLow', '=', level), where('position.levelHigh', '=', level)]),
     )
-  if (state === 'occupied') query = query.where(isHeld)
+  if (state === 'occupied') query = query.where(isPositionOccupied)
   if (state === 'vacant' || state === 'frozen')
-    query = query.where((where) => where.not(isHeld(where))).where('position.frozen', '=', state === 'frozen' ? 1 : 0)
-  const sought = searchText(ungrouped(text))
-  return sought === '' ? query : query.where(({ref}) => contains(ref('position.searchText'), sought))
+    query = query.where((where) => where.not(isPositionOccupied(where))).where('position.frozen', '=', state === 'frozen' ? 1 : 0)
+  const sought = searchText(stripThousandsSeparators(text))
+  return sought === '' ? query : query.where(({ref}) => columnContains(ref('position.searchText'), sought))
 }
 
 /** Lists up to `limit` positions that match the filter, in the chosen sort order, after the cursor `from`. */
 export function listPositions(
   db: Reader,
   ability: Ability,
-  asks: PositionListQuery,
-  from: Place | null,
+  listQuery: PositionListQuery,
+  from: KeysetCursor | null,
   limit: number,
 ) {
-  const column = asks.filter.order === 'title' ? 'position.sortKey' : 'position.numberKey'
+  const column = listQuery.filter.order === 'title' ? 'position.sortKey' : 'position.numberKey'
   return cachedRows(
     db,
-    filtered(db, ability, asks)
+    filtered(db, ability, listQuery)
       .selectAll('position')
       .$if(from !== null, (query) =>
         query
@@ -63,16 +63,16 @@ export function listPositions(
   )
 }
 
-export async function countPositions(db: Reader, ability: Ability, asks: PositionListQuery): Promise<number> {
+export async function countPositions(db: Reader, ability: Ability, listQuery: PositionListQuery): Promise<number> {
   const [row] = await cachedRows(
     db,
-    filtered(db, ability, asks).select(({fn}) => fn.countAll<number>().as('count')),
+    filtered(db, ability, listQuery).select(({fn}) => fn.countAll<number>().as('count')),
   )
   return Number(row?.count)
 }
 
 /** The ministries of the posts that a reader may read. */
-export async function ministriesOf(db: Reader, ability: Ability): Promise<string[]> {
+export async function listPositionMinistries(db: Reader, ability: Ability): Promise<string[]> {
   const rows = await db
     .selectFrom('position')
     .select('ministry')

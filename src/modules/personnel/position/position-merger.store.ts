@@ -1,16 +1,16 @@
 import {inBatches, insertMany, lockRow, type Reader, type Writer} from '#core'
-import {idsOf, newId} from '#lib'
+import {pluckIds, newId} from '#lib'
 import type {Day} from '#thai'
 import type {PositionStateTable} from './tables.ts'
 
 /** The posts of a unit that are not abolished, locked for the rest of the transaction. */
-export const postsStandingIn = (db: Writer, unitId: string) =>
+export const lockUnitPositions = (db: Writer, unitId: string) =>
   lockRow(
     db,
     db.selectFrom('position').select('id').where('unitId', '=', unitId).where('abolishedOn', 'is', null),
   ).execute()
 
-export async function countPostsIn(db: Reader, unitId: string): Promise<number> {
+export async function countUnitPositions(db: Reader, unitId: string): Promise<number> {
   const {count} = await db
     .selectFrom('position')
     .select(({fn}) => fn.countAll<number>().as('count'))
@@ -26,8 +26,8 @@ type Move = {to: string; since: Day; now: string; by: string}
  * Moves positions to the unit `to` from the date `since`, in bulk. A position whose latest state starts on or after
  * that date moves from the start of that state.
  */
-export async function standElsewhere(db: Writer, posts: {id: string}[], {to, since, now, by}: Move): Promise<void> {
-  await inBatches(idsOf(posts), async (batch) => {
+export async function reassignPositionsToUnit(db: Writer, posts: {id: string}[], {to, since, now, by}: Move): Promise<void> {
+  await inBatches(pluckIds(posts), async (batch) => {
     const states = await db
       .selectFrom('positionState')
       .selectAll()

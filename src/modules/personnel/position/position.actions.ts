@@ -1,37 +1,37 @@
-import {assertUnchanged, can, differs, isDuplicate, type Tx} from '#core'
+import {assertUnchanged, can, hasChangedFields, isDuplicateKeyError, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import type {Day} from '#thai'
 import type {LatestChangeInput} from '../latest-change.ts'
 import {visibleUnit} from '../unit/unit.store.ts'
 import type {PositionChange, PositionFreeze, PositionInput} from './position.fields.ts'
 import {
-  beginPositions,
-  holdingsOfPositions,
-  insertState,
-  latestState,
-  linkHolders,
+  insertInitialPositionStates,
+  loadPositionHoldings,
+  insertPositionState,
+  loadLatestPositionState,
+  linkPositionHolders,
   positions,
-  statesOf,
-  supersedeState,
+  listPositionStates,
+  supersedePositionState,
 } from './position.store.ts'
-import {columnsOf, dayProblem, derivedOf, type NewPosition, positionRow} from './position.ts'
-import {postsNumbered} from './position-link.store.ts'
-import {postsStandingIn, standElsewhere} from './position-merger.store.ts'
+import {pickPositionColumns, validatePositionChangeDate, derivePositionColumns, type NewPosition, positionRow} from './position.ts'
+import {listPositionsByNumber} from './position-link.store.ts'
+import {lockUnitPositions, reassignPositionsToUnit} from './position-merger.store.ts'
 import type {PositionColumns, PositionTable} from './tables.ts'
 
 /** Adds posts whose first state begins on the same day, null if that is not known. @returns their ids */
 export async function addPositions(tx: Tx, rows: readonly NewPosition[], since: Day | null): Promise<string[]> {
   const ids = await positions.addAll(tx, rows, 'created', since ? {after: {since}} : {})
   const posts = rows.map((row, at) => ({...row, id: String(ids[at])}))
-  await beginPositions(tx.db, posts, {from: since, reason: null, now: tx.now, by: tx.actor.name})
+  await insertInitialPositionStates(tx.db, posts, {from: since, reason: null, now: tx.now, by: tx.actor.name})
   return ids
 }
 
 /** Adds a post. @returns its id @throws Refusal forbidden; invalid at `unitId`, `since`, `number` */
 export async function createPosition(tx: Tx, {since, ...input}: PositionInput & {since: Day | null}): Promise<string> {
-  const wrong = [...(await unitProblems(tx, input.unitId, null)), since && dayProblem(since, null, tx.today)]
-  throwAny([...wrong, await numberProblem(tx, input, null)])
-  const [id] = await unlessTaken(addPositions(tx, [positionRow(input, tx.now)], since))
+  const wrong = [...(await unitProblems(tx, input.unitId, null)), since && validatePositionChangeDate(since, null, tx.today)]
+  assertNoProblems([...wrong, await numberProblem(tx, input, null)])
+  const [id] = await rejectDuplicateNumber(addPositions(tx, [positionRow(input, tx.now)], since))
   return String(id)
 }
 
@@ -45,7 +45,7 @@ async function numberProblem(
   stored: PositionTable | null,
 ): Promise<Problem | null> {
   if (stored?.number === number && stored.department === department) return null
-  const posts = await postsNumbered(db, [number])
+  const posts = await listPositionsByNumber(db, [number])
   const isTaken = posts.some((post) => post.id !== stored?.id && post.kind === kind && post.department === department)
   return isTaken ? {field: 'number', message: {key: 'position.problem.numberTaken'}} : null
 }
@@ -60,7 +60,7 @@ async function unitProblems(tx: Tx, unitId: string, stored: string | null): Prom
   return unit.closedOn === null ? [] : [{field: 'unitId', message: {key: 'official.form.unitClosed'}}]
 }
 
-function throwAny(problems: readonly (Problem | null | '')[]): void {
+function assertNoProblems(problems: readonly (Problem | null | '')[]): void {
   const wrong = problems.filter((each): each is Problem => Boolean(each))
   if (wrong.length > 0) throw invalid(wrong)
 }
@@ -86,10 +86,10 @@ export async function changePosition(tx: Tx, id: string, change: PositionChange)
     await numberProblem(tx, change, row),
     kind === row.kind ? null : {field: 'kind', message: {key: 'position.problem.kindStays'}},
   ]
-  const next = columnsOf({...input, frozen: row.frozen})
+  const next = pickPositionColumns({...input, frozen: row.frozen})
   const verb = manner === 'change' ? 'changed' : 'corrected'
-  await write(tx, row, next, {since: manner === 'change' ? since : null, reason, verb, wrong})
-  await linkHolders(tx.db, [next.number])
+  await saveState(tx, row, next, {since: manner === 'change' ? since : null, reason, verb, wrong})
+  await linkPositionHolders(tx.db, [next.number])
 }
 
 export const freezePosition = (tx: Tx, id: string, input: PositionFreeze) => setFrozen(tx, id, 1, input)
@@ -98,18 +98,18 @@ export const releasePosition = (tx: Tx, id: string, input: PositionFreeze) => se
 async function setFrozen(tx: Tx, id: string, frozen: 0 | 1, {since, reason, version}: PositionFreeze) {
   const row = await lockForUpdate(tx, id, version)
   if (row.frozen === frozen) throw conflict(frozen ? 'position.problem.frozenAlready' : 'position.problem.notFrozen')
-  await write(tx, row, {frozen}, {since, reason, verb: frozen ? 'frozen' : 'released', wrong: []})
+  await saveState(tx, row, {frozen}, {since, reason, verb: frozen ? 'frozen' : 'released', wrong: []})
 }
 
 /** Abolishes a post on a day. @throws Refusal conflict when somebody holds it, or has or will have it after that day */
 export async function abolishPosition(tx: Tx, id: string, {since, reason, version}: PositionFreeze): Promise<void> {
   const row = await lockForUpdate(tx, id, version)
   await assertVacant(tx, id, since)
-  await write(tx, row, {abolishedOn: since}, {since, reason, verb: 'abolished', wrong: []})
+  await saveState(tx, row, {abolishedOn: since}, {since, reason, verb: 'abolished', wrong: []})
 }
 
 async function assertVacant(tx: Tx, id: string, since: Day): Promise<void> {
-  const holdings = (await holdingsOfPositions(tx.db, [id])).get(id) ?? []
+  const holdings = (await loadPositionHoldings(tx.db, [id])).get(id) ?? []
   if (holdings.some(({to}) => to === null || to > since)) throw conflict('position.problem.occupied')
 }
 
@@ -117,17 +117,17 @@ async function assertVacant(tx: Tx, id: string, since: Day): Promise<void> {
  * Corrects the date of a position's latest change, or withdraws that change. Earlier changes are reached by withdrawing
  * later ones first.
  */
-export const latestChangeCorrection = positions.correction({
+export const positionChangeCorrection = positions.correction({
   action: 'edit',
   async apply(tx, row, {manner, since, reason}: LatestChangeInput) {
-    const last = await latestState(tx.db, row.id)
-    const [, previous] = await statesOf(tx.db, row.id)
+    const last = await loadLatestPositionState(tx.db, row.id)
+    const [, previous] = await listPositionStates(tx.db, row.id)
     const recorded = {reason, now: tx.now, by: tx.actor.name, replaces: last.id}
     const more = {reason, before: {since: last.validFrom}}
     if (manner === 'redate' && since !== null) {
-      throwAny([dayProblem(since, previous?.validFrom ?? null, tx.today)])
+      assertNoProblems([validatePositionChangeDate(since, previous?.validFrom ?? null, tx.today)])
       if (row.abolishedOn) await assertVacant(tx, row.id, since)
-      await insertState(tx.db, row, {...recorded, from: since})
+      await insertPositionState(tx.db, row, {...recorded, from: since})
       return positions.change(tx, row, {abolishedOn: row.abolishedOn && since, changedAt: tx.now}, 'redated', {
         ...more,
         after: {since},
@@ -137,14 +137,14 @@ export const latestChangeCorrection = positions.correction({
     // that change.
     const source = row.abolishedOn ? last : previous
     if (!source) throw invalidField('manner', 'personnel.mistake.first')
-    const changes = {...columnsOf(source), ...derivedOf(source), abolishedOn: null, changedAt: tx.now}
+    const changes = {...pickPositionColumns(source), ...derivePositionColumns(source), abolishedOn: null, changedAt: tx.now}
     const restored = {...row, ...changes}
     if ((await unitProblems(tx, source.unitId, null)).length > 0 || (await numberProblem(tx, restored, row)))
       throw conflict('personnel.mistake.placeGone')
-    if (previous && !differs(previous, columnsOf(source))) await supersedeState(tx.db, last.id, tx.now)
-    else await insertState(tx.db, restored, {...recorded, from: last.validFrom})
-    await unlessTaken(positions.change(tx, row, changes, 'taken-back', more))
-    await linkHolders(tx.db, [source.number])
+    if (previous && !hasChangedFields(previous, pickPositionColumns(source))) await supersedePositionState(tx.db, last.id, tx.now)
+    else await insertPositionState(tx.db, restored, {...recorded, from: last.validFrom})
+    await rejectDuplicateNumber(positions.change(tx, row, changes, 'taken-back', more))
+    await linkPositionHolders(tx.db, [source.number])
   },
 })
 
@@ -152,35 +152,35 @@ type Changes = Partial<PositionColumns & Pick<PositionTable, 'abolishedOn'>>
 type Change = {since: Day | null; reason: string; verb: string; wrong: (Problem | null)[]}
 
 /** Saves a new dated state of a position. A null `since` corrects the latest state and keeps its start date. */
-async function write(tx: Tx, row: PositionTable, changes: Changes, {since, reason, verb, wrong}: Change) {
-  const last = await latestState(tx.db, row.id)
-  throwAny([...wrong, since === null ? null : dayProblem(since, last.validFrom, tx.today)])
-  if (!differs(row, changes)) throw invalidField('', 'official.form.nothingChanged')
+async function saveState(tx: Tx, row: PositionTable, changes: Changes, {since, reason, verb, wrong}: Change) {
+  const last = await loadLatestPositionState(tx.db, row.id)
+  assertNoProblems([...wrong, since === null ? null : validatePositionChangeDate(since, last.validFrom, tx.today)])
+  if (!hasChangedFields(row, changes)) throw invalidField('', 'official.form.nothingChanged')
   const next = {...row, ...changes}
   const replaces = since === null || since === last.validFrom ? last.id : null
   const recorded = {from: since ?? last.validFrom, reason, now: tx.now, by: tx.actor.name, replaces}
-  await insertState(tx.db, next, recorded)
-  const all = {...changes, ...derivedOf(next), changedAt: tx.now}
-  await unlessTaken(positions.change(tx, row, all, verb, {reason, ...(since && {after: {since}})}))
+  await insertPositionState(tx.db, next, recorded)
+  const all = {...changes, ...derivePositionColumns(next), changedAt: tx.now}
+  await rejectDuplicateNumber(positions.change(tx, row, all, verb, {reason, ...(since && {after: {since}})}))
 }
 
 /**
  * Converts a duplicate key error from a write into a validation problem.
  * @throws Refusal `invalid` at `number`
  */
-async function unlessTaken<T>(done: Promise<T>): Promise<T> {
+async function rejectDuplicateNumber<T>(done: Promise<T>): Promise<T> {
   try {
     return await done
   } catch (error) {
-    if (isDuplicate(error)) throw invalidField('number', 'position.problem.numberTaken')
+    if (isDuplicateKeyError(error)) throw invalidField('number', 'position.problem.numberTaken')
     throw error
   }
 }
 
 /** Moves the posts of a merged unit to the other unit. */
-export async function movePosts(tx: Tx, {from, to, since}: {from: string; to: string; since: Day}): Promise<void> {
-  const posts = await postsStandingIn(tx.db, from)
-  await standElsewhere(tx.db, posts, {to, since, now: tx.now, by: tx.actor.name})
+export async function moveMergedUnitPositions(tx: Tx, {from, to, since}: {from: string; to: string; since: Day}): Promise<void> {
+  const posts = await lockUnitPositions(tx.db, from)
+  await reassignPositionsToUnit(tx.db, posts, {to, since, now: tx.now, by: tx.actor.name})
   for (const {id} of posts)
     positions.tell(tx, {id, unitId: to}, 'changed', {before: {unitId: from}, after: {unitId: to, since}})
 }

@@ -1,7 +1,7 @@
 import type {Problem} from '#lib'
-import {field, type Input, plainOptions, type Versioned} from '#web'
+import {field, type Input, plainOptions, type VersionedInput} from '#web'
 import {choice, numberText, optionalChoice, problemAt} from '#web/fields'
-import {mannerOptions} from '../fields.ts'
+import {changeOrCorrectionOptions} from '../fields.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
 import {administrations} from './position.ts'
 import {levelBelongsTo, levelRank, positionLevels, positionTypes} from './position-level.ts'
@@ -42,28 +42,28 @@ export const newPositionFields = {
  * The fields for editing a position. `manner` is `change` if the values apply from a date, or `correction` if the old
  * values were a mistake. The staff category cannot be changed.
  */
-export const changeFields = {
+export const positionChangeFields = {
   ...positionFields,
   manner: field.radios(['change', 'correction'], 'position.manner', {
     label: 'position.mannerLabel',
-    options: mannerOptions('position'),
+    options: changeOrCorrectionOptions('position'),
   }),
   since: field.date({label: 'position.since', help: 'position.help.sinceChange', optional: true}),
   reason,
 }
 
 /** The date and reason fields for freezing, unfreezing or abolishing a position. */
-export const dayFields = {since: field.date({label: 'position.since'}), reason}
+export const positionStatusChangeFields = {since: field.date({label: 'position.since'}), reason}
 
 export type PositionInput = Input<typeof positionFields>
-export type PositionChange = Versioned<typeof changeFields>
-export type PositionFreeze = Versioned<typeof dayFields>
+export type PositionChange = VersionedInput<typeof positionChangeFields>
+export type PositionFreeze = VersionedInput<typeof positionStatusChangeFields>
 
 /**
  * Validates a position's type and levels against the Civil Service Act 2551, s.45 and s.46. A range must run from the
  * lower to the higher level.
  */
-export function checkLevels(input: Partial<PositionInput>): Problem[] {
+export function validatePositionLevels(input: Partial<PositionInput>): Problem[] {
   const {kind, positionType: type, levelLow: low, levelHigh: high} = input
   if (kind === undefined || type === undefined) return []
   if (kind !== civilServant)

@@ -1,35 +1,35 @@
 import {type Caller, can, type Deps, type Translate, translator} from '#core'
-import {type History, historyModel} from '#services/history'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {formatDay, fullName, type Lang} from '#thai'
 import {fact, type PageReader, type Panel, pageHead} from '#web'
-import {entriesOf} from '../entry/entry.store.ts'
+import {listOfficialEntries} from '../entry/entry.store.ts'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 import {unitsPath} from '../unit/unit.ts'
-import {type Directory, unitDirectory} from '../unit/unit-directory.ts'
-import {governorActs, governorGround, governorPower, governorPowerOver} from './governor-power.ts'
-import {type Holding, vacantSince} from './occupancy.ts'
+import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import {governorActs, governorPowerReasonKey, governorPower, governorPowerForLevelRange} from './governor-power.ts'
+import {type PositionHolding, vacantSince} from './occupancy.ts'
 import {positions} from './position.store.ts'
-import {levelsName, positionPath, positionsPath} from './position.ts'
-import {elsewhereOf, occupancyOf, stateBadge} from './position-list.page.ts'
-import type {Holder} from './read-positions.ts'
+import {formatLevelRange, positionPath, positionsPath} from './position.ts'
+import {formatWorksElsewhereNote, resolvePositionOccupancy, occupancyBadge} from './position-list.page.ts'
+import type {PositionHolder} from './read-positions.ts'
 import type {PositionColumns, PositionStateTable, PositionTable} from './tables.ts'
 
 type Named = {id: string; title: string; firstName: string; surname: string; positionLevel: string | null}
 
-type PositionRead = {
+type PositionPageData = {
   row: PositionTable
-  holders: Holder[]
-  holdings: Holding[]
+  holders: PositionHolder[]
+  holdings: PositionHolding[]
   officials: ReadonlyMap<string, Named>
   states: PositionStateTable[]
-  directory: Directory
-  history: History
+  directory: UnitDirectory
+  history: RecordTimeline
 }
 
 /** The page of a post: its holder, its values, its history, and what the governor may do about its holder. */
-export function positionPage(read: PositionRead, {ability, lang, today, t}: PageReader) {
+export function positionPage(read: PositionPageData, {ability, lang, today, t}: PageReader) {
   const {row, holders, holdings, directory, states, history} = read
   const path = positionPath(row.id)
   const canEdit = row.abolishedOn === null && can(ability, 'edit', 'Position', row)
@@ -40,15 +40,15 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Page
     id: row.id,
     state:
       row.abolishedOn === null
-        ? stateBadge(occupancyOf({row, holders}), t)
+        ? occupancyBadge(resolvePositionOccupancy({row, holders}), t)
         : {tone: 'neutral', label: t('position.abolished')},
-    lead: [row.kind, row.positionType, levelsName(row), directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
+    lead: [row.kind, row.positionType, formatLevelRange(row), directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
     change: canEdit ? `${path}/change` : null,
     menu: canEdit ? [link(row.frozen === 1 ? 'release' : 'freeze', 'lock'), link('abolition', 'trash')] : [],
     holders: holders.map(({official, unitId}) => ({
       name: official ? fullName(official) : t('position.holderUnseen'),
       href: official ? officialPath(official.id) : null,
-      elsewhere: unitId === row.unitId ? null : elsewhereOf(directory.get(unitId)?.label, t),
+      elsewhere: unitId === row.unitId ? null : formatWorksElsewhereNote(directory.get(unitId)?.label, t),
     })),
     nobody:
       holders.length > 0
@@ -58,7 +58,7 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Page
           : t('position.vacantSince', {since: formatDay(since, lang, 'long')}),
     shared: holders.length > 1 ? t('position.shared', {count: holders.length}) : null,
     facts: factsOf(row, directory, t),
-    power: powerOf(row, holders, t),
+    power: describeGovernorPower(row, holders, t),
     past: [...holdings].reverse().map(({officialId, from, to}) => {
       const official = read.officials.get(officialId)
       return {
@@ -70,7 +70,7 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Page
     }),
     states: states.map((state, at) => ({
       since: state.validFrom === null ? t('position.longSince') : formatDay(state.validFrom, lang, 'short'),
-      said: payloadOf(state, states[at + 1], directory, t),
+      said: describeStateChanges(state, states[at + 1], directory, t),
       reason: state.reason,
       by: state.recordedByName,
     })),
@@ -79,7 +79,7 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Page
   }
 }
 
-export const shownFields = [
+export const displayedPositionFields = [
   'number',
   'title',
   'positionType',
@@ -93,14 +93,14 @@ export const shownFields = [
   'payer',
 ] as const
 
-function shownValue(row: PositionColumns, field: (typeof shownFields)[number], directory: Directory, t: Translate) {
+function shownValue(row: PositionColumns, field: (typeof displayedPositionFields)[number], directory: UnitDirectory, t: Translate) {
   if (field === 'unitId') return directory.get(row.unitId)?.label ?? null
   if (field === 'administration') return t(`position.administration.${row.administration ?? 'unknown'}`)
   return row[field]
 }
 
-const factsOf = (row: PositionTable, directory: Directory, t: Translate) =>
-  shownFields
+const factsOf = (row: PositionTable, directory: UnitDirectory, t: Translate) =>
+  displayedPositionFields
     .filter((field) => row[field] !== null || field === 'administration')
     .map((field) =>
       fact(t(`position.field.${field}`), shownValue(row, field, directory, t), {
@@ -109,14 +109,14 @@ const factsOf = (row: PositionTable, directory: Directory, t: Translate) =>
     )
 
 /** What a state changed from the one before it. */
-function payloadOf(
+function describeStateChanges(
   state: PositionStateTable,
   before: PositionStateTable | undefined,
-  directory: Directory,
+  directory: UnitDirectory,
   t: Translate,
 ) {
   if (!before) return [t('position.firstState')]
-  const changed = shownFields
+  const changed = displayedPositionFields
     .filter((field) => state[field] !== before[field])
     .map(
       (field) => `${t(`position.field.${field}`)}${t('layout.colon')}${shownValue(state, field, directory, t) ?? '-'}`,
@@ -131,9 +131,9 @@ function payloadOf(
  * Describes the governor's authority over the position's holder, using the holder's level if known and otherwise the
  * position's range of levels.
  */
-function powerOf(row: PositionTable, holders: Holder[], t: Translate) {
+function describeGovernorPower(row: PositionTable, holders: PositionHolder[], t: Translate) {
   const level = holders[0]?.official?.positionLevel ?? null
-  const power = level === null ? governorPowerOver(row) : governorPower({...row, level})
+  const power = level === null ? governorPowerForLevelRange(row) : governorPower({...row, level})
   return governorActs.map((act) =>
     fact(t(`position.governor.${act}`), t(`position.power.${power?.[act] ?? 'unknown'}`)),
   )
@@ -144,7 +144,7 @@ function powerOf(row: PositionTable, holders: Holder[], t: Translate) {
  * Builds the personnel file's panel about the official's numbered position and the governor's authority over them. It
  * is omitted for former staff, and for users who may not see the service history.
  */
-export async function officialPost(
+export async function officialPositionPanel(
   {db, clock}: Pick<Deps, 'db' | 'clock'>,
   {ability}: Pick<Caller, 'ability'>,
   row: OfficialRow,
@@ -172,7 +172,7 @@ export async function officialPost(
     unlinked:
       post || row.positionNumber === null ? null : t('position.ofOfficial.unlinked', {number: row.positionNumber}),
     elsewhere: elsewhere && t('position.ofOfficial.elsewhere', elsewhere),
-    ground: t(`position.ground.${governorGround(params)}`),
+    ground: t(`position.ground.${governorPowerReasonKey(params)}`),
     acts,
   }
   return [{view: 'personnel/position/_of-official', model, tab: 'orders'}]
@@ -183,7 +183,7 @@ export async function officialPost(
  * position's.
  */
 async function ownAdministration(db: Deps['db'], officialId: string, today: string): Promise<string | null> {
-  const current = (await entriesOf(db, officialId, ['belonging'])).filter(
+  const current = (await listOfficialEntries(db, officialId, ['belonging'])).filter(
     ({supersededAt, validFrom, validTo}) =>
       supersededAt === null && (validFrom ?? '') <= today && (validTo === null || validTo >= today),
   )

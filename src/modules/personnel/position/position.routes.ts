@@ -1,63 +1,63 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, correctionForm, formGroup, idParam, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, correctionForm, formGroup, idParam, parseQueryParams, type Routes, getPageReader, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {checkLatestChange, latestChange, latestChangeFields} from '../latest-change.ts'
+import {checkLatestChange, describeLatestChange, latestChangeFields} from '../latest-change.ts'
 import {personnelTypes} from '../official/official.ts'
-import {type Directory, exportEvent, unitDirectory, unitTaken} from '../unit/unit-directory.ts'
+import {type UnitDirectory, unitExportEvent, unitDirectory, resolveExportUnitId} from '../unit/unit-directory.ts'
 import {
   abolishPosition,
   changePosition,
   createPosition,
   freezePosition,
-  latestChangeCorrection,
+  positionChangeCorrection,
   releasePosition,
 } from './position.actions.ts'
-import {changeFields, checkLevels, dayFields, newPositionFields} from './position.fields.ts'
-import {positionPage, shownFields} from './position.page.ts'
-import {holdersOf, holdingsOfPositions, latestState, officialsNamed, positions, statesOf} from './position.store.ts'
+import {positionChangeFields, validatePositionLevels, positionStatusChangeFields, newPositionFields} from './position.fields.ts'
+import {positionPage, displayedPositionFields} from './position.page.ts'
+import {loadCurrentPositionHolders, loadPositionHoldings, loadLatestPositionState, loadVisibleOfficialNames, positions, listPositionStates} from './position.store.ts'
 import {positionPath, positionsPath} from './position.ts'
-import {occupancyOf, positionFilters, positionsPage} from './position-list.page.ts'
+import {resolvePositionOccupancy, positionFilters, positionsPage} from './position-list.page.ts'
 import {positionsSource} from './position-list.source.ts'
-import {countPositions, ministriesOf} from './position-list.store.ts'
-import {type Place, pageSize, readPlace} from './position-list.ts'
-import {readPositions, requestedPositions, type ShownPosition, withHolders} from './read-positions.ts'
+import {countPositions, listPositionMinistries} from './position-list.store.ts'
+import {type KeysetCursor, positionListPageSize, decodeKeysetCursor} from './position-list.ts'
+import {readPositions, parsePositionListRequest, type PositionWithHolders, withPositionHolders} from './read-positions.ts'
 import type {PositionTable} from './tables.ts'
 
-const stretch = 500
+const batchSize = 500
 
-const columns = ['kind', ...shownFields] as const
+const columns = ['kind', ...displayedPositionFields] as const
 
 /** The list of posts as a workbook, with the same rows in the same order as on the page. */
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const {caller} = ctx.state
   if (!canSome(caller.ability, 'read', 'Position')) throw notFound()
-  const query = queryOf(ctx)
-  const params = await requestedPositions(deps, query)
+  const query = parseQueryParams(ctx)
+  const params = await parsePositionListRequest(deps, query)
   const {filter, directory, asks} = params
   const t = translatorFor(ctx)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
-    for (let from: Place | null = null; ; ) {
-      const some: ShownPosition[] = await readPositions(deps, caller.ability, asks, {from, limit: stretch})
+    for (let from: KeysetCursor | null = null; ; ) {
+      const some: PositionWithHolders[] = await readPositions(deps, caller.ability, asks, {from, limit: batchSize})
       for (const each of some) yield cellsOf(each, directory, t)
       const last = some.at(-1)?.row
-      if (!last || some.length < stretch) return
+      if (!last || some.length < batchSize) return
       from = {id: last.id, key: filter.order === 'title' ? last.sortKey : last.numberKey}
     }
   }
-  async function* arrangedRows(arranged: ShownPosition[]) {
-    const shown = await withHolders(
+  async function* arrangedRows(arranged: PositionWithHolders[]) {
+    const shown = await withPositionHolders(
       deps,
       caller.ability,
       arranged.map(({row}) => row),
     )
     for (const each of shown) yield cellsOf(each, directory, t)
   }
-  const unitId = unitTaken(directory, filter.unit)
+  const unitId = resolveExportUnitId(directory, filter.unit)
   const source = positionsSource(deps, caller.ability, params, t)
   return arrangeSheet(source, {query, lang: ctx.state.lang}, (arranged) => ({
     name: t('position.many'),
@@ -70,11 +70,11 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
     ],
     rows: arranged ? arrangedRows(arranged) : rows(),
     count: null,
-    eventOf: exportEvent('personnel.position.exported', unitId),
+    eventOf: unitExportEvent('personnel.position.exported', unitId),
   }))
 }
 
-function cellsOf(each: ShownPosition, directory: Directory, t: Translate): WrittenCell[] {
+function cellsOf(each: PositionWithHolders, directory: UnitDirectory, t: Translate): WrittenCell[] {
   const {row, holders, since} = each
   const cells = columns.map((column) => {
     if (column === 'unitId') return directory.get(row.unitId)?.label ?? ''
@@ -82,11 +82,11 @@ function cellsOf(each: ShownPosition, directory: Directory, t: Translate): Writt
     return row[column]
   })
   const names = holders.map(({official}) => (official ? fullName(official) : t('position.holderUnseen')))
-  const state = t(`position.state.${occupancyOf(each)}`)
+  const state = t(`position.state.${resolvePositionOccupancy(each)}`)
   return [...cells, state, names.join(', ') || null, since === null ? null : {date: since}]
 }
 
-const one = `${positionsPath}/:id`
+const positionRoutePath = `${positionsPath}/:id`
 
 /** The pages of numbered posts. */
 export function positionRoutes(router: Routes, deps: Deps): void {
@@ -98,7 +98,7 @@ export function positionRoutes(router: Routes, deps: Deps): void {
     sheet: (ctx) => sheetOf(ctx, deps),
   })
   positionFormRoutes(router, deps)
-  router.get(one, (ctx) => showPosition(ctx, deps))
+  router.get(positionRoutePath, (ctx) => showPosition(ctx, deps))
 }
 
 function positionFormRoutes(router: Routes, deps: Deps): void {
@@ -125,7 +125,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
     widgets: (_, __, ctx) => unitWidget(ctx, null),
     values: () => ({kind: personnelTypes[0]}),
     page: (_, t) => ({...texts('new', t), lead: t('position.newLead')}),
-    check: checkLevels,
+    check: validatePositionLevels,
     run: (tx, _, input) => createPosition(tx, input),
     redirect: positionPath,
     flash: 'position.said.created',
@@ -139,14 +139,14 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
     keyOf: () => 'personnel.mistake',
     flashOf: (name) => `position.said.${name}`,
     async load(ctx) {
-      const row = await positionOf(ctx, deps)
+      const row = await requirePosition(ctx, deps)
       if (!can(ctx.state.caller.ability, 'edit', 'Position', row)) throw forbidden()
       return row
     },
     above: (row, t) => [listCrumb(t), {label: nameOf(row), href: positionPath(row.id)}],
   })
   const change = (name: string) => ({
-    path: `${one}/${name}`,
+    path: `${positionRoutePath}/${name}`,
     requireOpen({abolishedOn}: PositionTable) {
       if (abolishedOn !== null) throw conflict('position.problem.isAbolished')
     },
@@ -160,25 +160,25 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
   })
   form('change', {
     ...change('change'),
-    fields: changeFields,
+    fields: positionChangeFields,
     widgets: (row, _, ctx) => unitWidget(ctx, row.unitId),
     merges: true,
     values: (row) => row,
     check: (input) => [
-      ...checkLevels(input),
+      ...validatePositionLevels(input),
       ...(input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
     ],
     run: (tx, {id}, input, {version}) => changePosition(tx, id, {...input, version}),
   })
   form('mistake', {
-    path: `${one}/mistake`,
-    ...correctionForm(deps, latestChangeCorrection),
+    path: `${positionRoutePath}/mistake`,
+    ...correctionForm(deps, positionChangeCorrection),
     fields: latestChangeFields,
     check: checkLatestChange,
     async follows(db, {id}, t) {
-      const state = await latestState(db, id)
+      const state = await loadLatestPositionState(db, id)
       return [
-        latestChange(state, t),
+        describeLatestChange(state, t),
         {label: t('position.record'), value: `${state.number} ${state.title}`},
         {label: t('position.abolished'), value: t(state.abolished ? 'layout.yes' : 'layout.no')},
       ]
@@ -192,7 +192,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
   ] as const)
     form(name, {
       ...change(name),
-      fields: dayFields,
+      fields: positionStatusChangeFields,
       values: () => ({since: deps.clock.today()}),
       run: (tx, {id}, input, {version}) => act(tx, id, {...input, version}),
     })
@@ -202,19 +202,19 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   const {ability} = caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
-  const query = queryOf(ctx)
+  const query = parseQueryParams(ctx)
   const t = translatorFor(ctx)
-  const params = await requestedPositions(deps, query)
+  const params = await parsePositionListRequest(deps, query)
   const {filter, directory, asks} = params
-  const from = readPlace(query.after)
-  const list = await arrangeList(ctx, positionsSource(deps, ability, params, t), {pageSize})
+  const from = decodeKeysetCursor(query.after)
+  const list = await arrangeList(ctx, positionsSource(deps, ability, params, t), {pageSize: positionListPageSize})
   const shown = list.rows
-    ? await withHolders(
+    ? await withPositionHolders(
         deps,
         ability,
         list.rows.map(({row}) => row),
       )
-    : await readPositions(deps, ability, asks, {from, limit: pageSize + 1})
+    : await readPositions(deps, ability, asks, {from, limit: positionListPageSize + 1})
   const total = list.total ?? (await countPositions(deps.db, ability, asks))
   const keeps = canSome(ability, 'edit', 'Position')
   return list.complete(positionsPage({shown, filter, directory, total, onFirst: from === null, keeps}, lang, t))
@@ -223,29 +223,29 @@ async function pageOf(ctx: Ctx, deps: Deps) {
 async function filtersOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
-  const {filter, directory} = await requestedPositions(deps, queryOf(ctx))
-  const ministries = await ministriesOf(deps.db, ability)
+  const {filter, directory} = await parsePositionListRequest(deps, parseQueryParams(ctx))
+  const ministries = await listPositionMinistries(deps.db, ability)
   return positionFilters(filter, directory, ministries, translatorFor(ctx))
 }
 
-async function positionOf(ctx: Ctx, deps: Deps): Promise<PositionTable> {
+async function requirePosition(ctx: Ctx, deps: Deps): Promise<PositionTable> {
   return orNotFound(await positions.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const {ability} = caller
-  const row = await positionOf(ctx, deps)
-  const holdings = (await holdingsOfPositions(deps.db, [row.id])).get(row.id) ?? []
+  const row = await requirePosition(ctx, deps)
+  const holdings = (await loadPositionHoldings(deps.db, [row.id])).get(row.id) ?? []
   const ids = [...new Set(holdings.map(({officialId}) => officialId))]
   const details = {
     row,
-    holders: (await holdersOf(deps.db, ability, [row.id])).get(row.id) ?? [],
+    holders: (await loadCurrentPositionHolders(deps.db, ability, [row.id])).get(row.id) ?? [],
     holdings,
-    officials: await officialsNamed(deps.db, ability, ids),
-    states: await statesOf(deps.db, row.id),
+    officials: await loadVisibleOfficialNames(deps.db, ability, ids),
+    states: await listPositionStates(deps.db, row.id),
     directory: await unitDirectory(deps.db),
-    history: await timelineFor(deps, caller, 'Position', row.id, lang),
+    history: await loadTimeline(deps, caller, 'Position', row.id, lang),
   }
-  show(ctx, deps, 'personnel/position/show', positionPage(details, readerOf(ctx, deps)))
+  show(ctx, deps, 'personnel/position/show', positionPage(details, getPageReader(ctx, deps)))
 }

@@ -4,12 +4,12 @@ import {
   type Action,
   cached,
   cachedQuery,
-  contains,
+  columnContains,
   entity,
   inBatches,
   insertMany,
   type Reader,
-  reaches,
+  canOnMatchingRows,
   readInBatches,
   visible,
   type Writer,
@@ -18,11 +18,11 @@ import {
 import {newId} from '#lib'
 import {type Day, searchText} from '#thai'
 import {leftService} from '../official/official-status.ts'
-import {headTitle} from './head-title.ts'
-import {type Holding, holdingsOf, holds, type PostingRow, type StatusRow} from './occupancy.ts'
-import {columnsOf, positionPath} from './position.ts'
-import {positionsNamed} from './position-link.store.ts'
-import {type Named, numberWritings} from './position-link.ts'
+import {deriveUnitHeadTitle} from './head-title.ts'
+import {type PositionHolding, listPositionHoldings, isHoldingActiveOn, type PostingRow, type StatusRow} from './occupancy.ts'
+import {pickPositionColumns, positionPath} from './position.ts'
+import {createPositionResolver} from './position-link.store.ts'
+import {type PositionReference, listPositionNumberSpellings} from './position-link.ts'
 import type {PositionStateTable, PositionTable} from './tables.ts'
 
 /** The entity for numbered positions. Anyone who may read a position may also read its audit events. */
@@ -49,10 +49,10 @@ const states = (db: Reader, positionId: string) =>
     .orderBy('id', 'desc')
 
 /** The states of a post, newest first, without corrected ones. */
-export const statesOf = (db: Reader, positionId: string): Promise<PositionStateTable[]> =>
+export const listPositionStates = (db: Reader, positionId: string): Promise<PositionStateTable[]> =>
   states(db, positionId).execute()
 
-export const latestState = (db: Reader, positionId: string): Promise<PositionStateTable> =>
+export const loadLatestPositionState = (db: Reader, positionId: string): Promise<PositionStateTable> =>
   states(db, positionId).limit(sql.lit(1)).executeTakeFirstOrThrow()
 
 type Recorded = {from: Day | null; reason: string | null; now: string; by: string}
@@ -63,7 +63,7 @@ const stateRow = (row: Post, {from, reason, now, by}: Recorded): PositionStateTa
   id: newId(),
   positionId: row.id,
   validFrom: from,
-  ...columnsOf(row),
+  ...pickPositionColumns(row),
   abolished: row.abolishedOn === null ? 0 : 1,
   reason,
   recordedAt: now,
@@ -72,25 +72,25 @@ const stateRow = (row: Post, {from, reason, now, by}: Recorded): PositionStateTa
 })
 
 /** Writes the first state of new posts, and links the officials whose postings already have the number. */
-export async function beginPositions(db: Writer, rows: readonly Post[], recorded: Recorded): Promise<void> {
+export async function insertInitialPositionStates(db: Writer, rows: readonly Post[], recorded: Recorded): Promise<void> {
   await insertMany(
     db,
     'positionState',
     rows.map((row) => stateRow(row, recorded)),
   )
-  await linkHolders(
+  await linkPositionHolders(
     db,
     rows.map(({number}) => number),
   )
 }
 
-export const supersedeState = (db: Writer, id: string, now: string) =>
+export const supersedePositionState = (db: Writer, id: string, now: string) =>
   db.updateTable('positionState').set({supersededAt: now}).where('id', '=', id).execute()
 
 /** Adds a state that counts from a day. It supersedes `replaces`. */
-export async function insertState(db: Writer, row: Post, recorded: Recorded & {replaces: string | null}) {
+export async function insertPositionState(db: Writer, row: Post, recorded: Recorded & {replaces: string | null}) {
   const {replaces, now} = recorded
-  if (replaces) await supersedeState(db, replaces, now)
+  if (replaces) await supersedePositionState(db, replaces, now)
   await db.insertInto('positionState').values(stateRow(row, recorded)).execute()
 }
 
@@ -98,20 +98,20 @@ export async function insertState(db: Writer, row: Post, recorded: Recorded & {r
  * Links officials to posts that are new in the register, if their posting names one. The postings stay otherwise
  * unchanged.
  */
-export async function linkHolders(db: Writer, numbers: string[]): Promise<void> {
-  const officials = await readInBatches(new Set(numbers.flatMap(numberWritings)), (batch) =>
+export async function linkPositionHolders(db: Writer, numbers: string[]): Promise<void> {
+  const officials = await readInBatches(new Set(numbers.flatMap(listPositionNumberSpellings)), (batch) =>
     db
       .selectFrom('official')
       .select(['id', 'personnelType', 'positionNumber', 'positionTitle', 'unitId', 'status'])
       .where('positionNumber', 'in', batch)
       .where('positionId', 'is', null),
   )
-  const postOf = await positionsNamed(db, officials)
+  const postOf = await createPositionResolver(db, officials)
   for (const official of officials) await link(db, official, postOf)
 }
 
 /** The numbers of posts and of officials that were stored with a comma. */
-export async function numbersWithCommas(db: Reader): Promise<string[]> {
+export async function listPositionNumbersWithCommas(db: Reader): Promise<string[]> {
   const posts = await db.selectFrom('position').select('number').where('number', 'like', '%,%').execute()
   const holders = await db
     .selectFrom('official')
@@ -125,7 +125,7 @@ export async function numbersWithCommas(db: Reader): Promise<string[]> {
  * Links an official to the position that their number refers to, together with any of their unlinked postings that
  * refer to the same position.
  */
-async function link(db: Writer, official: Named & {id: string}, postOf: (one: Named) => string | null): Promise<void> {
+async function link(db: Writer, official: PositionReference & {id: string}, postOf: (one: PositionReference) => string | null): Promise<void> {
   const positionId = postOf(official)
   if (positionId === null) return
   await db.updateTable('official').set({positionId}).where('id', '=', official.id).execute()
@@ -160,19 +160,19 @@ const statusRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
 )
 
 /** The past, present and future holders of each of these posts, earliest first. */
-export async function holdingsOfPositions(db: Reader, ids: string[]): Promise<Map<string, Holding[]>> {
+export async function loadPositionHoldings(db: Reader, ids: string[]): Promise<Map<string, PositionHolding[]>> {
   const wanted = new Set(ids)
   const officials = new Set<string>()
   await inBatches(ids, async (batch) => {
     const rows = await everPosted(db, {ids: batch})
     for (const {officialId} of rows) officials.add(officialId)
   })
-  const found: Holding[] = []
+  const found: PositionHolding[] = []
   await inBatches([...officials], async (batch) => {
     const [postings, statuses] = await Promise.all([postingRows(db, {ids: batch}), statusRows(db, {ids: batch})])
     const posted: Map<string, PostingRow[]> = Map.groupBy(postings, ({officialId}) => officialId)
     const stated: Map<string, StatusRow[]> = Map.groupBy(statuses, ({officialId}) => officialId)
-    for (const id of batch) found.push(...holdingsOf(id, posted.get(id) ?? [], stated.get(id) ?? []))
+    for (const id of batch) found.push(...listPositionHoldings(id, posted.get(id) ?? [], stated.get(id) ?? []))
   })
   const ofWanted = found.filter(({positionId}) => wanted.has(positionId))
   return Map.groupBy(
@@ -195,20 +195,20 @@ const holderRows = cached((db, ids: string[]) =>
 /**
  * Loads the current holders of these positions, by position id. `official` is null if the user may not see that holder.
  */
-export async function holdersOf(db: Reader, ability: Ability, ids: string[]) {
+export async function loadCurrentPositionHolders(db: Reader, ability: Ability, ids: string[]) {
   return Map.groupBy(
     (await holderRows(db, ids)).map(({positionId, unitId, ...official}) => ({
       id: official.id,
       positionId,
       unitId,
-      official: reaches(ability, 'read', 'Official', {id: official.id, unitId}) ? official : null,
+      official: canOnMatchingRows(ability, 'read', 'Official', {id: official.id, unitId}) ? official : null,
     })),
     ({positionId}) => positionId ?? '',
   )
 }
 
 /** Those of these officials that the reader may read, with their names. */
-export async function officialsNamed(db: Reader, ability: Ability, ids: string[]) {
+export async function loadVisibleOfficialNames(db: Reader, ability: Ability, ids: string[]) {
   const rows = await readInBatches(ids, (batch) =>
     db
       .selectFrom('official')
@@ -233,14 +233,14 @@ const postRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
 )
 
 /** Loads these positions with their holders on a date. `officialId` is null for a position that was vacant. */
-export async function postsOnDay(db: Reader, ids: readonly string[], day: Day): Promise<Map<string, PostOnDay>> {
+export async function loadPositionHoldersOnDate(db: Reader, ids: readonly string[], day: Day): Promise<Map<string, PostOnDay>> {
   const found = new Map<string, PostOnDay>()
   if (ids.length === 0) return found
-  const holdings = await holdingsOfPositions(db, [...ids])
+  const holdings = await loadPositionHoldings(db, [...ids])
   await inBatches([...ids], async (batch) => {
     const rows = await postRows(db, {ids: batch})
     for (const {id, title, unitId, positionType} of rows) {
-      const holder = holdings.get(id)?.findLast((each) => holds(each, day))
+      const holder = holdings.get(id)?.findLast((each) => isHoldingActiveOn(each, day))
       const heads = directing.includes(positionType ?? '')
       found.set(id, {title, unitId, heads, officialId: holder?.officialId ?? null})
     }
@@ -248,7 +248,7 @@ export async function postsOnDay(db: Reader, ids: readonly string[], day: Day): 
   return found
 }
 
-const allowed = (db: Reader, ability: Ability, action: Action<'Position'>) =>
+const selectPermittedPositions = (db: Reader, ability: Ability, action: Action<'Position'>) =>
   db
     .selectFrom('position')
     .innerJoin('unit', 'unit.id', 'position.unitId')
@@ -257,22 +257,22 @@ const allowed = (db: Reader, ability: Ability, action: Action<'Position'>) =>
     .where(visible(ability, action, 'Position', 'position'))
 
 /** Posts for which an ability allows an action, found by part of the title or number. Abolished posts are left out. */
-export const postsFound = (db: Reader, ability: Ability, action: Action<'Position'>, text: string, limit: number) =>
-  allowed(db, ability, action)
-    .where(({ref}) => contains(ref('position.searchText'), searchText(text)))
+export const searchPermittedPositions = (db: Reader, ability: Ability, action: Action<'Position'>, text: string, limit: number) =>
+  selectPermittedPositions(db, ability, action)
+    .where(({ref}) => columnContains(ref('position.searchText'), searchText(text)))
     .orderBy('position.sortKey')
     .orderBy('position.id')
     .limit(sql.lit(limit))
     .execute()
 
 /** Finds a position by id, if it is not abolished and the user may perform `action` on it. */
-export const postAllowed = (db: Reader, ability: Ability, action: Action<'Position'>, id: string) =>
-  allowed(db, ability, action).where('position.id', '=', id).executeTakeFirst()
+export const findPermittedPosition = (db: Reader, ability: Ability, action: Action<'Position'>, id: string) =>
+  selectPermittedPositions(db, ability, action).where('position.id', '=', id).executeTakeFirst()
 
 /**
  * Finds the title of a unit's head from the position register, or else from the personnel files of the unit's staff.
  */
-export async function headTitleOf(db: Reader, unitId: string, unitName: string): Promise<string | null> {
+export async function loadUnitHeadTitle(db: Reader, unitId: string, unitName: string): Promise<string | null> {
   const posts = await db
     .selectFrom('position')
     .select(['title', 'positionType', 'levelLow as positionLevel'])
@@ -281,7 +281,7 @@ export async function headTitleOf(db: Reader, unitId: string, unitName: string):
     .where('abolishedOn', 'is', null)
     .orderBy('title')
     .execute()
-  const registered = posts.length > 0 ? headTitle(unitName, posts) : null
+  const registered = posts.length > 0 ? deriveUnitHeadTitle(unitName, posts) : null
   if (registered !== null) return registered
   const staff = await db
     .selectFrom('official')
@@ -291,7 +291,7 @@ export async function headTitleOf(db: Reader, unitId: string, unitName: string):
     .where('status', '<>', leftService)
     .orderBy('positionTitle')
     .execute()
-  return headTitle(
+  return deriveUnitHeadTitle(
     unitName,
     staff.map(({positionTitle, ...rank}) => ({title: positionTitle ?? '', ...rank})),
   )

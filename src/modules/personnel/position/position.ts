@@ -2,7 +2,7 @@
 
 import type {DefineAbilities} from '#core'
 import type {Problem} from '#lib'
-import {arabicDigits, type Day, searchText, sortKey, ungrouped} from '#thai'
+import {arabicDigits, type Day, searchText, sortKey, stripThousandsSeparators} from '#thai'
 import {problemAt} from '#web/fields'
 import {registrars} from '../abilities.ts'
 import type {PositionColumns, PositionTable} from './tables.ts'
@@ -22,13 +22,13 @@ export const occupancies = ['occupied', 'vacant', 'frozen'] as const
 export type Occupancy = (typeof occupancies)[number]
 
 /** Checks that a change to a position starts neither in the future nor before its latest change. */
-export function dayProblem(since: Day, latest: Day | null, today: Day): Problem | null {
+export function validatePositionChangeDate(since: Day, latest: Day | null, today: Day): Problem | null {
   if (since > today) return problemAt('since', 'position.problem.dayAhead', {today})
   if (latest !== null && since < latest) return problemAt('since', 'position.problem.dayBeforeLast', {latest})
   return null
 }
 
-export const columnsOf = (row: PositionColumns): PositionColumns => ({
+export const pickPositionColumns = (row: PositionColumns): PositionColumns => ({
   number: row.number,
   title: row.title,
   positionType: row.positionType,
@@ -43,17 +43,17 @@ export const columnsOf = (row: PositionColumns): PositionColumns => ({
   frozen: row.frozen,
 })
 
-export const numberOrder = (number: string): string =>
-  sortKey(arabicDigits(ungrouped(number)).replace(/\d+/g, (digits) => digits.padStart(12, '0')))
+export const positionNumberSortKey = (number: string): string =>
+  sortKey(arabicDigits(stripThousandsSeparators(number)).replace(/\d+/g, (digits) => digits.padStart(12, '0')))
 
 /**
  * Calculates a position's sort and search columns. Numbers sort numerically (2 before 10), and titles in Thai
  * dictionary order.
  */
-export const derivedOf = ({number, title}: Pick<PositionColumns, 'number' | 'title'>) => ({
-  numberKey: numberOrder(number),
+export const derivePositionColumns = ({number, title}: Pick<PositionColumns, 'number' | 'title'>) => ({
+  numberKey: positionNumberSortKey(number),
   sortKey: sortKey(title, number),
-  searchText: searchText(title, ungrouped(number)).slice(0, 255),
+  searchText: searchText(title, stripThousandsSeparators(number)).slice(0, 255),
 })
 
 export type NewPosition = Omit<PositionTable, 'id' | 'version'>
@@ -62,12 +62,12 @@ export const positionRow = (
   {kind, ...input}: Pick<PositionTable, 'kind'> & Omit<PositionColumns, 'frozen'>,
   now: string,
 ): NewPosition => {
-  const columns = columnsOf({...input, frozen: 0})
-  return {kind, ...columns, ...derivedOf(columns), abolishedOn: null, changedAt: now}
+  const columns = pickPositionColumns({...input, frozen: 0})
+  return {kind, ...columns, ...derivePositionColumns(columns), abolishedOn: null, changedAt: now}
 }
 
 /** A level in words, or a range from the lower to the higher one. */
-export function levelsName({levelLow, levelHigh}: Pick<PositionColumns, 'levelLow' | 'levelHigh'>): string | null {
+export function formatLevelRange({levelLow, levelHigh}: Pick<PositionColumns, 'levelLow' | 'levelHigh'>): string | null {
   if (levelLow === null || levelHigh === null || levelLow === levelHigh) return levelLow ?? levelHigh
   return `${levelLow}/${levelHigh}`
 }

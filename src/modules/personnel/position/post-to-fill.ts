@@ -2,31 +2,31 @@
 import {lockRow, type Tx, type Writer} from '#core'
 import type {Problem} from '#lib'
 import {type Day, fullName} from '#thai'
-import {type Holding, holds} from './occupancy.ts'
-import {holdingsOfPositions, officialsNamed} from './position.store.ts'
-import {candidatesFor, postMeant} from './position-link.store.ts'
-import type {Named} from './position-link.ts'
+import {type PositionHolding, isHoldingActiveOn} from './occupancy.ts'
+import {loadPositionHoldings, loadVisibleOfficialNames} from './position.store.ts'
+import {loadPositionCandidates, pickMatchingPosition} from './position-link.store.ts'
+import type {PositionReference} from './position-link.ts'
 
-type Filling = {named: Named; officialId: string | null; since: Day | null}
+type NewPosting = {named: PositionReference; officialId: string | null; since: Day | null}
 
 /**
  * Checks that a posting's numbered position can be filled, reporting problems at `positionNumber`. An unregistered
  * number is accepted, because the position register may be incomplete. A different title does not make an occupied or
  * frozen number available.
  */
-export async function postProblems(tx: Tx, {named, officialId, since}: Filling): Promise<Problem[]> {
+export async function validatePositionAvailable(tx: Tx, {named, officialId, since}: NewPosting): Promise<Problem[]> {
   if (named.positionNumber === null) return []
-  const found = (await candidatesFor(tx.db, [named]))(named)
-  const id = (postMeant(found, named.positionTitle) ?? postMeant(found, null))?.id
+  const found = (await loadPositionCandidates(tx.db, [named]))(named)
+  const id = (pickMatchingPosition(found, named.positionTitle) ?? pickMatchingPosition(found, null))?.id
   // with several posts of this number, it is unclear which one is meant
   if (id === undefined) return found.own.length === 1 ? [problem('abolished')] : []
   const post = await lockForUpdate(tx.db, id)
   if (post.frozen === 1) return [problem('frozen')]
-  const holdings = (await holdingsOfPositions(tx.db, [id])).get(id) ?? []
-  const others = holdings.filter((each) => each.officialId !== officialId && meets(each, since, tx.today))
+  const holdings = (await loadPositionHoldings(tx.db, [id])).get(id) ?? []
+  const others = holdings.filter((each) => each.officialId !== officialId && conflictsWithPosting(each, since, tx.today))
   const [other] = others
   if (!other) return []
-  const official = (await officialsNamed(tx.db, tx.ability, [other.officialId])).get(other.officialId)
+  const official = (await loadVisibleOfficialNames(tx.db, tx.ability, [other.officialId])).get(other.officialId)
   return [official ? problem('heldByNamed', {name: fullName(official)}) : problem('heldBy')]
 }
 
@@ -39,8 +39,8 @@ const problem = (why: string, values?: Record<string, string>): Problem => ({
  * Whether another official's holding conflicts with an open-ended posting that starts on `since`. If the start date is
  * unknown, only the current holder conflicts.
  */
-const meets = (each: Holding, since: Day | null, today: Day): boolean =>
-  since === null ? holds(each, today) : each.to === null || each.to > since
+const conflictsWithPosting = (each: PositionHolding, since: Day | null, today: Day): boolean =>
+  since === null ? isHoldingActiveOn(each, today) : each.to === null || each.to > since
 
 /** Locks the post, so that two people cannot fill it at the same time. */
 const lockForUpdate = (db: Writer, id: string) =>

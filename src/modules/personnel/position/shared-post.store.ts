@@ -3,24 +3,24 @@ import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {leftService} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
-import {departmentsOf} from './department.ts'
-import {kindAndNumber, numberWritings} from './position-link.ts'
+import {mapUnitsToDepartments} from './department.ts'
+import {staffCategoryNumberKey, listPositionNumberSpellings} from './position-link.ts'
 
 /**
  * An official who has a position number. `unitId` is the linked position's unit if there is one, because the official
  * may work elsewhere.
  */
-export type Holder = {personnelType: string; positionNumber: string | null; positionId: string | null; unitId: string}
+export type PositionNumberHolder = {personnelType: string; positionNumber: string | null; positionId: string | null; unitId: string}
 
 /** Builds a key that is equal for officials with the same department, staff category and position number. */
-export const seatOf = (holder: Holder, departments: ReadonlyMap<string, string>): string =>
-  `${departments.get(holder.unitId)} ${kindAndNumber(holder)}`
+export const departmentPositionKey = (holder: PositionNumberHolder, departments: ReadonlyMap<string, string>): string =>
+  `${departments.get(holder.unitId)} ${staffCategoryNumberKey(holder)}`
 
 /**
  * Whether two officials with the same position number share a position. They do unless they are linked to different
  * registered positions.
  */
-export const share = (one: Pick<Holder, 'positionId'>, other: Pick<Holder, 'positionId'>): boolean =>
+export const holdSamePosition = (one: Pick<PositionNumberHolder, 'positionId'>, other: Pick<PositionNumberHolder, 'positionId'>): boolean =>
   one.positionId === null || other.positionId === null || one.positionId === other.positionId
 
 const homeUnit = sql<string>`coalesce(${sql.ref('position.unitId')}, ${sql.ref('official.unitId')})`
@@ -33,7 +33,7 @@ const holders = (db: Reader) =>
     .where('status', '<>', leftService)
 
 /** Lists the serving officials who have a position number in these units. */
-export const holdersIn = (db: Reader, unitIds: string[]) =>
+export const listPositionNumberHolders = (db: Reader, unitIds: string[]) =>
   holders(db).where('positionNumber', 'is not', null).where(homeUnit, 'in', unitIds).execute()
 
 export async function isPostShared(
@@ -41,11 +41,11 @@ export async function isPostShared(
   official: {positionNumber: string | null; nationalIdIndex: string},
 ): Promise<boolean> {
   if (official.positionNumber === null) return false
-  const all = await holders(db).where('positionNumber', 'in', numberWritings(official.positionNumber)).execute()
+  const all = await holders(db).where('positionNumber', 'in', listPositionNumberSpellings(official.positionNumber)).execute()
   const own = all.find(({nationalIdIndex}) => nationalIdIndex === official.nationalIdIndex)
   if (!own || all.length === 1) return false
-  const departments = departmentsOf(await allUnits(db))
+  const departments = mapUnitsToDepartments(await allUnits(db))
   return all.some(
-    (other) => other !== own && seatOf(other, departments) === seatOf(own, departments) && share(own, other),
+    (other) => other !== own && departmentPositionKey(other, departments) === departmentPositionKey(own, departments) && holdSamePosition(own, other),
   )
 }

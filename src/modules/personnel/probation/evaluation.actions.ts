@@ -2,11 +2,11 @@ import {assertUnchanged, type Tx} from '#core'
 import {invalid, invalidField, newId, orNotFound, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {problemAt} from '#web/fields'
-import {requireCorrect} from '../official/official.actions.ts'
-import {fieldsChanged} from '../official/official-correction.ts'
+import {assertCanCorrectOfficial} from '../official/official.actions.ts'
+import {diffOfficialFields} from '../official/official-correction.ts'
 import {lockVisibleOfficial, updateOfficial} from '../official/official-file.store.ts'
 import {archiveCircumstances} from '../official/rule-subject/rule-subject.past.store.ts'
-import {evaluations, readEvaluations} from './evaluation.store.ts'
+import {probationEvaluationRows, readProbationEvaluations} from './evaluation.store.ts'
 import {readProbations} from './history.store.ts'
 import type {Probation} from './history.ts'
 
@@ -14,7 +14,7 @@ import type {Probation} from './history.ts'
 const maxEvaluations = 20
 
 /** Lists the evaluations that can be given a date: those that are counted, and the next one of each probation. */
-export const evaluationChoices = (probations: readonly Probation[]) =>
+export const listProbationEvaluationChoices = (probations: readonly Probation[]) =>
   probations.flatMap((probation) =>
     [...probation.evaluations, null].slice(0, maxEvaluations).map((stored, index) => ({
       value: `${probation.since}/${index + 1}`,
@@ -24,7 +24,7 @@ export const evaluationChoices = (probations: readonly Probation[]) =>
     })),
   )
 
-export type EvaluationChoice = ReturnType<typeof evaluationChoices>[number]
+export type EvaluationChoice = ReturnType<typeof listProbationEvaluationChoices>[number]
 
 type EvaluationInput = {evaluation: string; evaluatedOn: Day | null; remove: boolean; reason: string | null}
 
@@ -48,17 +48,17 @@ function validateEvaluation(
  * Records, corrects or withdraws the date of one evaluation, and keeps the counter in the file in step.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
-export async function saveEvaluation(
+export async function saveProbationEvaluation(
   tx: Tx,
   officialId: string,
   input: EvaluationInput,
   version: number,
 ): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
-  requireCorrect(tx, row)
+  assertCanCorrectOfficial(tx, row)
   assertUnchanged({version: row.version}, version)
   const probations = (await readProbations(tx.db, [row])).get(officialId) ?? []
-  const choice = evaluationChoices(probations).find(({value}) => value === input.evaluation)
+  const choice = listProbationEvaluationChoices(probations).find(({value}) => value === input.evaluation)
   if (!choice) throw invalidField('evaluation', 'form.choiceUnknown')
   const problems = validateEvaluation(choice, input, tx.today)
   if (problems.length > 0) throw invalid(problems)
@@ -71,11 +71,11 @@ export async function saveEvaluation(
   await updateOfficial(tx.db, row, changed)
   await archiveCircumstances(tx.db, row, changed, {id: newId(), untilDay: tx.today, now: tx.now})
 
-  const existing = (await readEvaluations(tx.db, [officialId])).find(
+  const existing = (await readProbationEvaluations(tx.db, [officialId])).find(
     (evaluation) => evaluation.probationSince === probation.since && evaluation.number === number,
   )
-  const event = {...fieldsChanged(row, changed), unitId: row.unitId, ...(input.reason && {reason: input.reason})}
+  const event = {...diffOfficialFields(row, changed), unitId: row.unitId, ...(input.reason && {reason: input.reason})}
   const key = {officialId, probationSince: probation.since, number}
-  if (evaluatedOn) await evaluations.put(tx, existing, {...key, evaluatedOn}, 'corrected', event)
-  else await evaluations.remove(tx, orNotFound(existing), 'corrected', event)
+  if (evaluatedOn) await probationEvaluationRows.put(tx, existing, {...key, evaluatedOn}, 'corrected', event)
+  else await probationEvaluationRows.remove(tx, orNotFound(existing), 'corrected', event)
 }

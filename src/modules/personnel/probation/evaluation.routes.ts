@@ -2,15 +2,15 @@ import type {Deps, Translate} from '#core'
 import type {LawNumbers} from '#core/rules'
 import {orNotFound} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, idParam, queryOf, type Routes} from '#web'
-import {requireCorrect} from '../official/official.actions.ts'
+import {type Ctx, field, formGroup, idParam, parseQueryParams, type Routes} from '#web'
+import {assertCanCorrectOfficial} from '../official/official.actions.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
-import {type EvaluationChoice, evaluationChoices, saveEvaluation} from './evaluation.actions.ts'
+import {type EvaluationChoice, listProbationEvaluationChoices, saveProbationEvaluation} from './evaluation.actions.ts'
 import {readProbations} from './history.store.ts'
 import type {Probation} from './history.ts'
-import {stageKey} from './occurrences.ts'
-import {evaluationPath, evaluationStages, evaluationsAsked, probationLaw} from './probation.ts'
+import {probationStageKey} from './occurrences.ts'
+import {probationEvaluationPath, evaluationStages, countRequiredEvaluations, probationLaw} from './probation.ts'
 
 const fields = {
   evaluation: field.reference(),
@@ -30,38 +30,38 @@ function choiceLabel({number, stored, probation: {since}}: EvaluationChoice, t: 
  */
 function suggestEvaluation(probations: readonly Probation[], law: LawNumbers, key: string | undefined) {
   const [ofStage] = probations.flatMap((probation, index) => {
-    const extensions = evaluationStages.findIndex((stage) => stageKey(index, stage) === key)
-    const required = evaluationsAsked(law, probation.since) + extensions
-    return extensions < 0 ? [] : evaluationChoices([probation]).slice(0, required).slice(-1)
+    const extensions = evaluationStages.findIndex((stage) => probationStageKey(index, stage) === key)
+    const required = countRequiredEvaluations(law, probation.since) + extensions
+    return extensions < 0 ? [] : listProbationEvaluationChoices([probation]).slice(0, required).slice(-1)
   })
-  const choice = ofStage ?? evaluationChoices(probations).at(-1)
+  const choice = ofStage ?? listProbationEvaluationChoices(probations).at(-1)
   return {evaluation: choice?.value, evaluatedOn: choice?.stored?.evaluatedOn}
 }
 
 /** The form for the date of a probation evaluation. The form stays open after the probation has ended. */
-export function evaluationRoutes(router: Routes, deps: Deps): void {
+export function probationEvaluationRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'probationEvaluation'})('record', {
-    path: evaluationPath(':id'),
+    path: probationEvaluationPath(':id'),
     async load(ctx: Ctx) {
       const row = orNotFound(await visibleOfficial(deps.db, ctx.state.caller.ability, idParam(ctx)))
-      requireCorrect(ctx.state.caller, row)
+      assertCanCorrectOfficial(ctx.state.caller, row)
       return {...row, probations: (await readProbations(deps.db, [row])).get(row.id) ?? []}
     },
     fields,
     widgets: ({probations}, t) => ({
       evaluation: {
-        options: evaluationChoices(probations).map((choice) => ({value: choice.value, label: choiceLabel(choice, t)})),
+        options: listProbationEvaluationChoices(probations).map((choice) => ({value: choice.value, label: choiceLabel(choice, t)})),
       },
     }),
     suggest: async ({probations}, ctx) =>
-      suggestEvaluation(probations, (await probationLaw(deps)).all, queryOf(ctx).stage),
+      suggestEvaluation(probations, (await probationLaw(deps)).all, parseQueryParams(ctx).stage),
     version: ({version}) => version,
     page: (row, t) => ({
       above: [{label: fullName(row), href: officialPath(row.id)}],
       back: officialPath(row.id),
       ...(row.probations.length === 0 && {lead: t('probationEvaluation.noProbation')}),
     }),
-    run: (tx, {id}, input, {version}) => saveEvaluation(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => saveProbationEvaluation(tx, id, input, version),
     redirect: (_, {id}) => officialPath(id),
   })
 }

@@ -1,7 +1,7 @@
 import {type Reader, readInBatches, type Tx, withEvents} from '#core'
 import type {OfficialTable} from '../tables.ts'
 
-export const evaluations = withEvents('probationEvaluation', {
+export const probationEvaluationRows = withEvents('probationEvaluation', {
   subject: 'Official',
   of: 'officialId',
   event: 'personnel.official',
@@ -10,15 +10,15 @@ export const evaluations = withEvents('probationEvaluation', {
 })
 
 /** Reads the dated evaluations of some officials, without checking any permission. */
-export const readEvaluations = (db: Reader, officialIds: string[]) =>
+export const readProbationEvaluations = (db: Reader, officialIds: string[]) =>
   readInBatches(officialIds, (ids) =>
     db.selectFrom('probationEvaluation').selectAll().where('officialId', 'in', ids).orderBy('id'),
   )
 
 /** Keeps the evaluations with their probation when its first day is corrected. The caller records the event. */
-export async function moveEvaluations(tx: Tx, before: OfficialTable, {onProbationSince}: OfficialTable): Promise<void> {
+export async function moveProbationEvaluations(tx: Tx, before: OfficialTable, {onProbationSince}: OfficialTable): Promise<void> {
   if (!before.onProbationSince || !onProbationSince || before.onProbationSince === onProbationSince) return
-  for (const row of await readEvaluations(tx.db, [before.id]))
+  for (const row of await readProbationEvaluations(tx.db, [before.id]))
     if (row.probationSince === before.onProbationSince)
-      await evaluations.update(tx, row, {probationSince: onProbationSince})
+      await probationEvaluationRows.update(tx, row, {probationSince: onProbationSince})
 }

@@ -1,16 +1,16 @@
-import {type Reader, type Recorded, readInBatches} from '#core'
-import {idsOf} from '#lib'
+import {type Reader, type RecordedEvent, readInBatches} from '#core'
+import {pluckIds} from '#lib'
 import {pastCircumstances} from '../official/rule-subject/rule-subject.past.store.ts'
-import {readEvaluations} from './evaluation.store.ts'
+import {readProbationEvaluations} from './evaluation.store.ts'
 import {listProbations, type Probation, type Probationer} from './history.ts'
 
 const resultActions = ['probation-passed', 'probation-failed'] as const
 
 /** Reads the running and ended probations of some officials, without checking any permission. */
 export async function readProbations(db: Reader, rows: readonly Probationer[]): Promise<Map<string, Probation[]>> {
-  const ids = idsOf(rows)
+  const ids = pluckIds(rows)
   const past = await pastCircumstances(db, ids)
-  const dated = Map.groupBy(await readEvaluations(db, ids), ({officialId}) => officialId)
+  const dated = Map.groupBy(await readProbationEvaluations(db, ids), ({officialId}) => officialId)
   const orders = Map.groupBy(await readResultOrders(db, ids), ({officialId}) => officialId)
   return new Map(
     rows.map((row) => [
@@ -21,7 +21,7 @@ export async function readProbations(db: Reader, rows: readonly Probationer[]): 
 }
 
 /** Finds the officials whose order on the result of probation has changed, since its date may have been corrected. */
-export async function officialsOfResultOrders(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+export async function listOfficialsInProbationOrders(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
   const lines = await readInBatches(new Set(events.map(({subjectId}) => subjectId)), (ids) =>
     db
       .selectFrom('personnelOrderLine')

@@ -4,9 +4,9 @@ import {readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import type {OfficialRow} from '../official/official-row.ts'
 import type {CircumstancePastTable, OfficialTable, ProbationEvaluationTable} from '../tables.ts'
-import type {OnProbation} from './probation.ts'
+import type {ProbationProgress} from './probation.ts'
 
-export type Probationer = OnProbation & Pick<OfficialTable, 'id' | 'createdAt' | 'changedAt'>
+export type Probationer = ProbationProgress & Pick<OfficialTable, 'id' | 'createdAt' | 'changedAt'>
 
 type ResultOrder = {action: string; heldBefore: string | null; orderedOn: Day | null; effectiveOn: Day}
 

@@ -2,7 +2,7 @@
 import type {Facts, LawNumbers, Occurrence} from '#core/rules'
 import type {Day} from '#thai'
 import type {Probation, ProbationEvaluation} from './history.ts'
-import {evaluationStages, evaluationsAsked} from './probation.ts'
+import {evaluationStages, countRequiredEvaluations} from './probation.ts'
 
 const stageNames = {
   initial: '',
@@ -17,10 +17,10 @@ type Stage = keyof typeof stageNames
  * Builds the occurrence key of a probation stage. The first stage of the first probation has an empty key, to match the
  * single result that earlier releases stored.
  */
-export const stageKey = (index: number, stage: Stage): string =>
+export const probationStageKey = (index: number, stage: Stage): string =>
   index === 0 && stage === 'initial' ? '' : `${index + 1}-${stage}`
 
-export const isResultKey = (key: string): boolean => key.endsWith('-result')
+export const isProbationResultKey = (key: string): boolean => key.endsWith('-result')
 
 function evaluationFacts(evaluation: ProbationEvaluation | undefined, hasPassed: boolean): Facts {
   // An order that confirms the appointment follows the evaluations, so only their dates are unknown.
@@ -40,9 +40,9 @@ export const probationOccurrences = (
 ): Occurrence[] =>
   probations.flatMap(({since, extensions, evaluations, decidedOn, hasPassed, closedOn}, index) => {
     const endedOn = closedOn ?? leftOn
-    const required = evaluationsAsked(law, since)
+    const required = countRequiredEvaluations(law, since)
     const step = (stage: Stage, facts: Facts): Occurrence => ({
-      key: stageKey(index, stage),
+      key: probationStageKey(index, stage),
       name: stageNames[stage],
       facts: {onProbationSince: since, probationEvaluations: evaluations.length, probationStage: stage, ...facts},
       hasLapsed: endedOn !== null,

@@ -1,22 +1,22 @@
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
-import {isUnsure} from '#core/rules'
-import {idsOf, notFound} from '#lib'
+import {isUnconfirmedCertainty} from '#core/rules'
+import {pluckIds, notFound} from '#lib'
 import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists'
 import {type Day, daysBetween, formatMonth, fullName, type Lang} from '#thai'
-import {type Ctx, pageHead, queryOf, type Routes, translatorFor, withQuery} from '#web'
-import {type DayPlace, readPlace, writePlace} from '../day-place.ts'
-import {exportedBy} from '../official/list/list.export.ts'
-import {pageSize, unitsWithin} from '../official/list/list.ts'
-import {officialPath, officialsPath, postName} from '../official/official.ts'
-import {ordersUnderWay, type UnderWay} from '../order/list/list.store.ts'
-import {orderPath, startPath} from '../order/order.ts'
-import {type Directory, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
-import {type Probation, probationsSource} from './probation.source.ts'
-import {onProbation, type ProbationRow} from './probation.store.ts'
+import {type Ctx, pageHead, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
+import {type DateCursor, decodeDateCursor, encodeDateCursor} from '../day-place.ts'
+import {officialExportEvent} from '../official/list/list.export.ts'
+import {officialListPageSize, unitsWithin} from '../official/list/list.ts'
+import {officialPath, officialsPath, formatPositionName} from '../official/official.ts'
+import {findPendingOrdersByOfficial, type PendingOrdersByOfficial} from '../order/list/list.store.ts'
+import {orderPath, newOrderForOfficialPath} from '../order/order.ts'
+import {type UnitDirectory, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
+import {type ProbationListItem, probationsSource} from './probation.source.ts'
+import {listProbationers, type ProbationRow} from './probation.store.ts'
 import {
-  evaluationPath,
-  evaluationsOf,
-  fieldsOf,
+  probationEvaluationPath,
+  calculateProbationSchedule,
+  probationFilterToParams,
   type ProbationFilter,
   type ProbationLaw,
   type ProbationTab,
@@ -24,68 +24,68 @@ import {
   probationsPath,
   probationTabs,
   readProbationFilter,
-  standingOf,
+  resolveProbationStatus,
 } from './probation.ts'
 
 /** A placeholder due date for people who only await the order on the result, so that they sort last. */
 const nothingDue = '9999-12-31'
 
 /** Adds due dates and a status to each probation, and sorts by the next due date and then by name. */
-const inOrder = (rows: readonly ProbationRow[], law: ProbationLaw, today: Day): Probation[] =>
+const buildSortedProbations = (rows: readonly ProbationRow[], law: ProbationLaw, today: Day): ProbationListItem[] =>
   rows
     .map((row) => {
-      const evaluations = evaluationsOf(row, law)
-      return {...row, evaluations, standing: standingOf(evaluations, today), day: evaluations.next ?? nothingDue}
+      const evaluations = calculateProbationSchedule(row, law)
+      return {...row, evaluations, standing: resolveProbationStatus(evaluations, today), day: evaluations.next ?? nothingDue}
     })
-    .sort(before)
+    .sort(compareByDueDate)
 
 /** Compares two list positions by date, name and id; negative if `one` comes first. */
-function before(one: DayPlace, other: DayPlace): number {
-  const keyOf = ({day, sortKey, id}: DayPlace) => `${day}${sortKey} ${id}`
+function compareByDueDate(one: DateCursor, other: DateCursor): number {
+  const keyOf = ({day, sortKey, id}: DateCursor) => `${day}${sortKey} ${id}`
   const left = keyOf(one)
   const right = keyOf(other)
   return left < right ? -1 : left > right ? 1 : 0
 }
 
-const within = (rows: readonly Probation[], tab: ProbationTab): Probation[] =>
+const filterByTab = (rows: readonly ProbationListItem[], tab: ProbationTab): ProbationListItem[] =>
   rows.filter(({standing}) => tab === 'all' || standing === tab)
 
-type Reading = {
+type PageContext = {
   law: ProbationLaw
   filter: ProbationFilter
-  directory: Directory
+  directory: UnitDirectory
   today: Day
   ability: Ability
-  orders: UnderWay
+  orders: PendingOrdersByOfficial
   lang: Lang
   t: Translate
 }
 
-function probationsPage(all: readonly Probation[], shown: Probation[], later: boolean, reading: Reading) {
+function probationsPage(all: readonly ProbationListItem[], shown: ProbationListItem[], later: boolean, reading: PageContext) {
   const {filter, directory, ability, t} = reading
-  const fields = fieldsOf(filter)
+  const fields = probationFilterToParams(filter)
   const last = shown.at(-1)
-  const count = (tab: ProbationTab) => within(all, tab).length
+  const count = (tab: ProbationTab) => filterByTab(all, tab).length
   const unit = filter.unit && (directory.get(filter.unit)?.label ?? filter.unit)
-  const chips = unit ? [{label: unit, href: withQuery(probationsPath, fieldsOf(filter, 'unit'))}] : []
+  const chips = unit ? [{label: unit, href: withQuery(probationsPath, probationFilterToParams(filter, 'unit'))}] : []
   return {
     ...pageHead(t('personnel.probation.many'), {label: t('personnel.official.list.title'), href: officialsPath}),
     sentence: t('personnel.probation.sentence', {count: all.length, overdue: count('overdue')}),
     tabs: probationTabs.map((tab) => ({
       label: t('personnel.contract.tab', {tab: t(`personnel.probation.${tab}`), count: count(tab)}),
-      href: withQuery(probationsPath, fieldsOf({...filter, tab})),
+      href: withQuery(probationsPath, probationFilterToParams({...filter, tab})),
       current: tab === filter.tab,
     })),
     filters: {href: withQuery(`${probationsPath}/filters`, fields), count: chips.length},
     chips,
-    clear: withQuery(probationsPath, fieldsOf({...filter, unit: ''})),
+    clear: withQuery(probationsPath, probationFilterToParams({...filter, unit: ''})),
     export: canSome(ability, 'export', 'Official')
       ? {href: withQuery(`${probationsPath}/export.xlsx`, fields), count: null}
       : null,
-    items: shown.map((row, at) => ({...itemOf(row, reading), part: partOf(row, shown[at - 1], reading)})),
-    units: unitsOf(all, reading),
+    items: shown.map((row, at) => ({...itemOf(row, reading), part: sectionHeading(row, shown[at - 1], reading)})),
+    units: countByUnit(all, reading),
     law: describeLaw(reading),
-    next: later && last ? withQuery(probationsPath, [...fields, ['after', writePlace(last)]]) : null,
+    next: later && last ? withQuery(probationsPath, [...fields, ['after', encodeDateCursor(last)]]) : null,
     total: count(filter.tab),
     empty:
       shown.length > 0
@@ -99,8 +99,8 @@ function probationsPage(all: readonly Probation[], shown: Probation[], later: bo
 }
 
 /** The heading above a row if a new month begins there or the overdue ones end; otherwise null. */
-function partOf(row: Probation, above: Probation | undefined, {lang, t}: Reading): string | null {
-  const textOf = ({standing, day}: Probation) =>
+function sectionHeading(row: ProbationListItem, above: ProbationListItem | undefined, {lang, t}: PageContext): string | null {
+  const textOf = ({standing, day}: ProbationListItem) =>
     standing === 'coming'
       ? t('personnel.probation.month', {month: formatMonth(day, lang)})
       : t(`personnel.probation.${standing}`)
@@ -108,7 +108,7 @@ function partOf(row: Probation, above: Probation | undefined, {lang, t}: Reading
   return above && textOf(above) === own ? null : own
 }
 
-function itemOf(row: Probation, {directory, today, ability, orders, t}: Reading) {
+function itemOf(row: ProbationListItem, {directory, today, ability, orders, t}: PageContext) {
   const {evaluations, standing} = row
   const order = orders.get(row.id)
   const drafts = standing === 'evaluated' && !order && canSome(ability, 'draft', 'Order')
@@ -117,19 +117,19 @@ function itemOf(row: Probation, {directory, today, ability, orders, t}: Reading)
     id: row.id,
     href: officialPath(row.id),
     name: fullName(row),
-    position: postName(row),
+    position: formatPositionName(row),
     unit: directory.get(row.unitId)?.label ?? '',
     since: row.onProbationSince,
     extended: row.probationExtended === 1,
     first: evaluations.first,
     last: evaluations.last,
-    badge: {tone: tones[standing], label: standingText(row, today, t)},
+    badge: {tone: tones[standing], label: formatStatus(row, today, t)},
     order: order ? {label: t(`order.state.${order.state}`), href: orderPath(order.orderId)} : null,
-    record: records ? evaluationPath(row.id) : null,
+    record: records ? probationEvaluationPath(row.id) : null,
     results: drafts
       ? (['probation-passed', 'probation-failed'] as const).map((kind) => ({
           label: t(`personnel.probation.order.${kind}`),
-          href: startPath(kind, row.id),
+          href: newOrderForOfficialPath(kind, row.id),
         }))
       : [],
   }
@@ -137,7 +137,7 @@ function itemOf(row: Probation, {directory, today, ability, orders, t}: Reading)
 
 const tones = {overdue: 'attention', coming: 'info', evaluated: 'neutral'} as const
 
-function standingText({evaluations: {next}, standing}: Probation, today: Day, t: Translate): string {
+function formatStatus({evaluations: {next}, standing}: ProbationListItem, today: Day, t: Translate): string {
   if (next === null) return t('personnel.probation.awaitsOrder')
   if (standing === 'overdue') return t('personnel.contract.over', {count: daysBetween(next, today)})
   return next === today
@@ -146,15 +146,15 @@ function standingText({evaluations: {next}, standing}: Probation, today: Day, t:
 }
 
 /** The numbers for each unit, with the most overdue first. Empty if there is only one unit. */
-function unitsOf(all: readonly Probation[], {filter, directory}: Reading) {
+function countByUnit(all: readonly ProbationListItem[], {filter, directory}: PageContext) {
   const places = new Map([...directory.keys()].map((id, at) => [id, at]))
   const units = [...Map.groupBy(all, ({unitId}) => unitId)].map(([id, rows]) => ({
     id,
     name: directory.get(id)?.label ?? '',
-    href: withQuery(probationsPath, fieldsOf({...filter, unit: id})),
+    href: withQuery(probationsPath, probationFilterToParams({...filter, unit: id})),
     people: rows.length,
-    overdue: within(rows, 'overdue').length,
-    evaluated: within(rows, 'evaluated').length,
+    overdue: filterByTab(rows, 'overdue').length,
+    evaluated: filterByTab(rows, 'evaluated').length,
   }))
   const placeOf = ({id}: {id: string}) => places.get(id) ?? places.size
   return units.length < 2
@@ -163,9 +163,9 @@ function unitsOf(all: readonly Probation[], {filter, directory}: Reading) {
 }
 
 /** Describes the legal basis of the due dates and how certain it is. */
-const describeLaw = ({law: {firstMonths, all}, t}: Reading) => ({
+const describeLaw = ({law: {firstMonths, all}, t}: PageContext) => ({
   citation: all.instrument,
-  certainty: isUnsure(all.certainty) ? t(`rules.certainty.${all.certainty}`) : null,
+  certainty: isUnconfirmedCertainty(all.certainty) ? t(`rules.certainty.${all.certainty}`) : null,
   first: t('personnel.probation.firstMonths', {count: firstMonths}),
   href: all.href,
 })
@@ -173,13 +173,13 @@ const describeLaw = ({law: {firstMonths, all}, t}: Reading) => ({
 /** The probation calendar as a workbook, limited to what the reader may export. */
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const {all, filter, source, readingOf} = await readAll(ctx, deps, 'export')
-  return arrangeSheet(source, {query: queryOf(ctx), lang: ctx.state.lang}, async (arranged) => {
-    const rows = arranged ?? within(all, filter.tab)
+  return arrangeSheet(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, async (arranged) => {
+    const rows = arranged ?? filterByTab(all, filter.tab)
     return probationsSheet(rows, await readingOf(rows))
   })
 }
 
-function probationsSheet(rows: readonly Probation[], reading: Reading): Sheet {
+function probationsSheet(rows: readonly ProbationListItem[], reading: PageContext): Sheet {
   const {ability, filter, directory, today, t} = reading
   const of = (name: string) => t(`personnel.official.${name}`)
   const head = (name: string) => t(`personnel.probation.head.${name}`)
@@ -210,13 +210,13 @@ function probationsSheet(rows: readonly Probation[], reading: Reading): Sheet {
           t(extended ? 'layout.yes' : 'layout.no'),
           {date: first.dueOn},
           {date: last.dueOn},
-          standingText(row, today, t),
+          formatStatus(row, today, t),
           order?.label ?? null,
         ]
       }
     })(),
     count: rows.length,
-    eventOf: exportedBy(ability, filter.unit, directory),
+    eventOf: officialExportEvent(ability, filter.unit, directory),
   }
 }
 
@@ -236,39 +236,39 @@ async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {
   const {caller, lang} = ctx.state
   const {ability} = caller
   if (!canSome(ability, may, 'Official')) throw notFound()
-  const filter = readProbationFilter(queryOf(ctx))
+  const filter = readProbationFilter(parseQueryParams(ctx))
   const directory = await unitDirectory(db)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   const law = await probationLaw(deps)
   const today = deps.clock.today()
-  const all = inOrder(await onProbation(db, ability, {units, may}), law, today)
-  const readingOf = async (rows: readonly Probation[]): Promise<Reading> => {
-    const ids = idsOf(rows)
-    const orders = await ordersUnderWay(db, ability, ids, ['probation-passed', 'probation-failed'])
+  const all = buildSortedProbations(await listProbationers(db, ability, {units, may}), law, today)
+  const readingOf = async (rows: readonly ProbationListItem[]): Promise<PageContext> => {
+    const ids = pluckIds(rows)
+    const orders = await findPendingOrdersByOfficial(db, ability, ids, ['probation-passed', 'probation-failed'])
     return {law, filter, directory, today, ability, orders, lang, t: translatorFor(ctx)}
   }
-  const source = probationsSource(within(all, filter.tab), directory, translatorFor(ctx))
+  const source = probationsSource(filterByTab(all, filter.tab), directory, translatorFor(ctx))
   return {all, filter, source, readingOf}
 }
 
 async function pageOf(ctx: Ctx, deps: Deps) {
   const {all, filter, source, readingOf} = await readAll(ctx, deps, 'read')
-  const list = await arrangeList(ctx, source, {pageSize})
-  const after = readPlace(queryOf(ctx).after ?? '')
-  const rest = within(all, filter.tab).filter((row) => after === null || before(after, row) < 0)
-  const rows = list.rows ?? rest.slice(0, pageSize)
-  const page = probationsPage(all, rows, rest.length > pageSize, await readingOf(rows))
+  const list = await arrangeList(ctx, source, {pageSize: officialListPageSize})
+  const after = decodeDateCursor(parseQueryParams(ctx).after ?? '')
+  const rest = filterByTab(all, filter.tab).filter((row) => after === null || compareByDueDate(after, row) < 0)
+  const rows = list.rows ?? rest.slice(0, officialListPageSize)
+  const page = probationsPage(all, rows, rest.length > officialListPageSize, await readingOf(rows))
   return list.complete({...page, lead: null})
 }
 
 async function filtersOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Official')) throw notFound()
-  const filter = readProbationFilter(queryOf(ctx))
+  const filter = readProbationFilter(parseQueryParams(ctx))
   const t = translatorFor(ctx)
   return {
     list: t('personnel.probation.many'),
-    back: withQuery(probationsPath, fieldsOf(filter)),
+    back: withQuery(probationsPath, probationFilterToParams(filter)),
     chosen: {unit: filter.unit},
     count: filter.unit ? 1 : 0,
     keep: [{name: 'tab', value: filter.tab}],

@@ -1,29 +1,29 @@
 // The columns by which the probation calendar can be sorted and counted.
 import type {Translate} from '#core'
 import type {ListSource} from '#services/lists'
-import type {DayPlace} from '../day-place.ts'
+import type {DateCursor} from '../day-place.ts'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
-import type {Directory} from '../unit/unit-directory.ts'
+import type {UnitDirectory} from '../unit/unit-directory.ts'
 import type {ProbationRow} from './probation.store.ts'
-import {type Evaluations, type ProbationTab, probationTabs} from './probation.ts'
+import {type ProbationSchedule, type ProbationTab, probationTabs} from './probation.ts'
 
-export type Probation = ProbationRow & DayPlace & {evaluations: Evaluations; standing: Exclude<ProbationTab, 'all'>}
+export type ProbationListItem = ProbationRow & DateCursor & {evaluations: ProbationSchedule; standing: Exclude<ProbationTab, 'all'>}
 
 export const probationsSource = (
-  rows: readonly Probation[],
-  directory: Directory,
+  rows: readonly ProbationListItem[],
+  directory: UnitDirectory,
   t: Translate,
-): ListSource<Probation> => ({
+): ListSource<ProbationListItem> => ({
   columns: [
-    nameColumn<Probation>(t),
+    nameColumn<ProbationListItem>(t),
     {name: 'positionTitle', label: t('personnel.official.position'), value: (row) => row.positionTitle},
-    agencyColumn<Probation>(directory, (row) => row.unitId, t),
+    agencyColumn<ProbationListItem>(directory, (row) => row.unitId, t),
     {name: 'since', label: t('personnel.probation.head.since'), kind: 'day', value: (row) => row.onProbationSince},
     ...(['first', 'last'] as const).map((name) => ({
       name,
       label: t(`personnel.probation.head.${name}`),
       kind: 'day' as const,
-      value: ({evaluations}: Probation) => evaluations[name].dueOn,
+      value: ({evaluations}: ProbationListItem) => evaluations[name].dueOn,
       sortOnly: true,
     })),
     {

@@ -7,15 +7,15 @@ import {leftService} from '../official/official-status.ts'
  * The query of the probation list. A null `units` means all units. `may` selects the officials whom the user may read,
  * or only those the user may also export.
  */
-type ProbationQuestion = {units: readonly string[] | null; may: 'read' | 'export'}
+type ProbationQuery = {units: readonly string[] | null; may: 'read' | 'export'}
 
-export type ProbationRow = Awaited<ReturnType<typeof onProbation>>[number]
+export type ProbationRow = Awaited<ReturnType<typeof listProbationers>>[number]
 
 /** The officials of whose probation the reader may know. */
-const knownTo = (ability: Ability) => visible(ability, 'read', 'Official', 'official', 'onProbationSince')
+const visibleProbationers = (ability: Ability) => visible(ability, 'read', 'Official', 'official', 'onProbationSince')
 
 /** Civil servants on probation. */
-const serving = (db: Reader, rows: SqlCondition) =>
+const selectProbationers = (db: Reader, rows: SqlCondition) =>
   db
     .selectFrom('official')
     .where('onProbationSince', 'is not', null)
@@ -23,29 +23,29 @@ const serving = (db: Reader, rows: SqlCondition) =>
     .where('status', '<>', leftService)
     .where(withoutIndex(rows))
 
-const countAlike = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  serving(db, rows)
+const countByProgress = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  selectProbationers(db, rows)
     .select(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'])
     .select(({fn}) => fn.countAll<number>().as('count'))
     .groupBy(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain']),
 )
 
 /** Counts the officials on probation, grouped by start date, number of evaluations and extensions. */
-export const probationCounts = (db: Reader, ability: Ability) => countAlike(db, {rows: knownTo(ability)})
+export const probationCounts = (db: Reader, ability: Ability) => countByProgress(db, {rows: visibleProbationers(ability)})
 
 const namesSince = cachedQuery((db: Reader, {rows, days}: {rows: SqlCondition; days: readonly string[]}) =>
-  serving(db, rows)
+  selectProbationers(db, rows)
     .select(['id', 'title', 'firstName', 'surname'])
     .select(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'])
     .where('onProbationSince', 'in', days)
     .orderBy('sortKey'),
 )
 
-export const begunOn = (db: Reader, ability: Ability, days: string[]) => namesSince(db, {rows: knownTo(ability), days})
+export const listProbationersByStartDate = (db: Reader, ability: Ability, days: string[]) => namesSince(db, {rows: visibleProbationers(ability), days})
 
 /** Loads all matching officials on probation, unsorted. There are always few, so no paging is needed. */
-export function onProbation(db: Reader, ability: Ability, {units, may}: ProbationQuestion) {
-  let query = serving(db, knownTo(ability)).select([
+export function listProbationers(db: Reader, ability: Ability, {units, may}: ProbationQuery) {
+  let query = selectProbationers(db, visibleProbationers(ability)).select([
     'id',
     'title',
     'firstName',

@@ -1,19 +1,19 @@
 import {type Ability, canSome, type Reader} from '#core'
-import {idsOf, sum} from '#lib'
-import {asText} from '#services/briefing'
-import {countTask, maxItems, type ReadTasks, type Task} from '#services/tasks'
+import {pluckIds, sumCounts} from '#lib'
+import {literalMessage} from '#services/briefing'
+import {countTask, maxTaskItems, type ReadTasks, type Task} from '#services/tasks'
 import {type Day, fullName} from '#thai'
 import {officialPath} from '../official/official.ts'
-import {ordersUnderWay} from '../order/list/list.store.ts'
-import {begunOn, probationCounts} from './probation.store.ts'
+import {findPendingOrdersByOfficial} from '../order/list/list.store.ts'
+import {listProbationersByStartDate, probationCounts} from './probation.store.ts'
 import {
-  evaluationPath,
-  evaluationsOf,
-  type OnProbation,
+  probationEvaluationPath,
+  calculateProbationSchedule,
+  type ProbationProgress,
   type ProbationTab,
   probationLaw,
   probationsPath,
-  standingOf,
+  resolveProbationStatus,
 } from './probation.ts'
 
 /** Up to this many overdue evaluations get one notification each. A larger number is notified as one count. */
@@ -26,16 +26,16 @@ type Group = {count: number; dueOn: Day | null; named: {id: string; name: string
 export const probationTasks: ReadTasks = async (deps, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const [counts, law] = await Promise.all([probationCounts(deps.db, ability), probationLaw(deps)])
-  async function readGroup(standing: ProbationTab): Promise<Group> {
-    const select = <Row extends OnProbation>(rows: Row[]) =>
+  async function readGroup(status: ProbationTab): Promise<Group> {
+    const select = <Row extends ProbationProgress>(rows: Row[]) =>
       rows
-        .map((row) => ({...row, ...evaluationsOf(row, law)}))
-        .filter((row) => standingOf(row, deps.clock.today()) === standing)
+        .map((row) => ({...row, ...calculateProbationSchedule(row, law)}))
+        .filter((row) => resolveProbationStatus(row, deps.clock.today()) === status)
     const alike = select(counts)
-    const count = sum(alike.map((each) => Number(each.count)))
+    const count = sumCounts(alike.map((each) => Number(each.count)))
     const [dueOn = null] = alike.map(({next}) => next).sort()
     const days = alike.flatMap(({onProbationSince}) => onProbationSince ?? [])
-    const rows = count === 0 || count > maxItems ? [] : select(await begunOn(deps.db, ability, days))
+    const rows = count === 0 || count > maxTaskItems ? [] : select(await listProbationersByStartDate(deps.db, ability, days))
     return {count, dueOn, named: rows.map((row) => ({id: row.id, name: fullName(row), next: row.next}))}
   }
   const [overdue, evaluated] = await Promise.all([readGroup('overdue'), readGroup('evaluated')])
@@ -47,8 +47,8 @@ function evaluationTasks({count, dueOn, named}: Group): Task[] {
   const label = {key: 'personnel.tile.probation'}
   const all = {label, count, href: `${probationsPath}?tab=overdue`, dueOn}
   const itemOf = ({id, name, next}: Group['named'][number]) => ({
-    about: asText(name),
-    form: evaluationPath(id),
+    about: literalMessage(name),
+    form: probationEvaluationPath(id),
     dueOn: next,
   })
   if (count > maxNotified) return [{...all, items: named.map(itemOf)}]
@@ -60,8 +60,8 @@ async function resultOrderTasks(db: Reader, ability: Ability, {count, named}: Gr
   const key = 'personnel.tile.probationOrder'
   const list = `${probationsPath}?tab=evaluated`
   if (named.length === 0) return countTask(key, count, list)
-  const orders = await ordersUnderWay(db, ability, idsOf(named), ['probation-passed', 'probation-failed'])
+  const orders = await findPendingOrdersByOfficial(db, ability, pluckIds(named), ['probation-passed', 'probation-failed'])
   return named
     .filter(({id}) => !orders.has(id))
-    .map(({id, name}) => ({label: {key}, about: asText(name), href: officialPath(id), form: list, isNextStep: true}))
+    .map(({id, name}) => ({label: {key}, about: literalMessage(name), href: officialPath(id), form: list, isNextStep: true}))
 }

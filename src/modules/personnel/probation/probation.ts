@@ -5,11 +5,11 @@ import type {Deps} from '#core'
 import type {LawNumbers} from '#core/rules'
 import {readSetting} from '#services/settings'
 import {addMonths, type Day} from '#thai'
-import type {Query} from '../official/list/list.ts'
+import type {OfficialListParams} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 
 export const probationsPath = `${officialsPath}/probations`
-export const evaluationPath = (officialId: string): string => `${officialPath(officialId)}/probation-evaluation`
+export const probationEvaluationPath = (officialId: string): string => `${officialPath(officialId)}/probation-evaluation`
 
 export const probationRule = 'civil-service/probation-evaluated'
 
@@ -25,18 +25,18 @@ export type ProbationTab = (typeof probationTabs)[number]
 
 export type ProbationFilter = {tab: ProbationTab; unit: string}
 
-export const readProbationFilter = (query: Query): ProbationFilter => ({
+export const readProbationFilter = (query: OfficialListParams): ProbationFilter => ({
   tab: probationTabs.find((tab) => tab === query.tab) ?? 'all',
   unit: (query.unit ?? '').slice(0, 26),
 })
 
-export const fieldsOf = ({tab, unit}: ProbationFilter, without = ''): [string, string][] =>
+export const probationFilterToParams = ({tab, unit}: ProbationFilter, without = ''): [string, string][] =>
   Object.entries({tab: tab === 'all' ? '' : tab, unit}).filter(([name, value]) => value !== '' && name !== without)
 
 /** The basis of the due days: the rule for all evaluations, and the office's own setting for the first one. */
 export type ProbationLaw = {firstMonths: number; all: LawNumbers}
 
-export function readRule(deps: Deps, ruleId: string): Promise<LawNumbers> {
+export function loadPersonnelRuleParameters(deps: Deps, ruleId: string): Promise<LawNumbers> {
   const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no module knows the law')
   return ask(deps, ruleId)
@@ -45,18 +45,18 @@ export function readRule(deps: Deps, ruleId: string): Promise<LawNumbers> {
 export async function probationLaw(deps: Deps): Promise<ProbationLaw> {
   const [firstMonths, all] = await Promise.all([
     readSetting(deps.db, 'probation.firstMonths', deps.clock.today()),
-    readRule(deps, probationRule),
+    loadPersonnelRuleParameters(deps, probationRule),
   ])
   return {firstMonths, all}
 }
 
 /** Returns the number of evaluations that the law required on `day`, the start date of the probation. */
-export function evaluationsAsked({periods}: LawNumbers, day: Day): number {
+export function countRequiredEvaluations({periods}: LawNumbers, day: Day): number {
   const period = periods.findLast(({from}) => from <= day) ?? periods[0]
   return Number(period?.parameters.evaluations)
 }
 
-export type OnProbation = {
+export type ProbationProgress = {
   onProbationSince: string | null
   probationEvaluations: number
   probationExtended: number
@@ -67,16 +67,16 @@ export type OnProbation = {
  * The due dates of a probation's first and last evaluation. `next` is the due date of the next evaluation, or null if
  * all are done.
  */
-export type Evaluations = {
+export type ProbationSchedule = {
   first: {dueOn: Day; done: boolean}
   last: {dueOn: Day; done: boolean}
   next: Day | null
 }
 
-export function evaluationsOf({onProbationSince, ...row}: OnProbation, {firstMonths, all}: ProbationLaw): Evaluations {
+export function calculateProbationSchedule({onProbationSince, ...row}: ProbationProgress, {firstMonths, all}: ProbationLaw): ProbationSchedule {
   const since = onProbationSince ?? ''
   const extensions = row.probationExtended + row.probationExtendedAgain
-  const evaluations = evaluationsAsked(all, since)
+  const evaluations = countRequiredEvaluations(all, since)
   const stages = evaluationStages.slice(0, extensions + 1).flatMap((probationStage, extension) => {
     const dueOn = all.dueOn({onProbationSince, probationStage})
     return dueOn ? [{dueOn, done: row.probationEvaluations >= evaluations + extension}] : []
@@ -86,7 +86,7 @@ export function evaluationsOf({onProbationSince, ...row}: OnProbation, {firstMon
 }
 
 /** The state of a probation on a day. An evaluation on the last day is still in time. */
-export function standingOf({next}: Pick<Evaluations, 'next'>, today: Day): Exclude<ProbationTab, 'all'> {
+export function resolveProbationStatus({next}: Pick<ProbationSchedule, 'next'>, today: Day): Exclude<ProbationTab, 'all'> {
   if (next === null) return 'evaluated'
   return next < today ? 'overdue' : 'coming'
 }

@@ -3,16 +3,16 @@
 import {type Deps, translator} from '#core'
 import {orNotFound} from '#lib'
 import {addDays, type Day, fiscalYearOf, formatDay, formatNumber} from '#thai'
-import {balanceOf, vacationLeft, vacationOf} from '../leave/balance.ts'
-import {type LeaveLaw, leaveLaw} from '../leave/law.ts'
-import {halfYearsOf} from '../leave/leave.ts'
-import {figureText, halfYearColumns, yearColumns, yearFigures} from '../leave/people.page.ts'
-import {peopleOf} from '../leave/person.store.ts'
-import {halfYearOfPerson, leavesInYear, type Person} from '../leave/person.ts'
-import {lastingBreak} from '../official/tenure/index.ts'
-import type {OrderKnown} from '../order/list/list.official.ts'
-import {writtenOrder} from '../order/order.ts'
-import {movesOut} from './official-record.ts'
+import {calculateLeaveBalance, vacationLeft, calculateVacationEntitlement} from '../leave/balance.ts'
+import {type LeaveLaw, loadLeaveLaw} from '../leave/law.ts'
+import {listFiscalHalfYears} from '../leave/leave.ts'
+import {formatLeaveFigure, halfYearColumns, leaveYearColumns, calculateLeaveYearFigures} from '../leave/people.page.ts'
+import {loadLeavePeople} from '../leave/person.store.ts'
+import {calculatePersonHalfYearLeave, leavesInYear, type LeavePerson} from '../leave/person.ts'
+import {findOngoingServiceBreak} from '../official/tenure/index.ts'
+import type {PersonnelFileOrder} from '../order/list/list.official.ts'
+import {formatOrderNumber} from '../order/order.ts'
+import {isActiveMoveOut} from './official-record.ts'
 
 const t = translator('th')
 
@@ -25,22 +25,22 @@ const fact = (label: string, value: string | null | undefined) => ({
  * Builds the section for a pending move order, or else for the move from which the official has not returned.
  * @throws Refusal `not-found` if there is no such move
  */
-export async function moveSection(deps: Deps, id: string, orders: readonly OrderKnown[]) {
-  const person = orNotFound((await peopleOf(deps.db, [id])).get(id))
-  const away = lastingBreak(person.elsewhere ?? [])
+export async function buildMoveOutSection(deps: Deps, id: string, orders: readonly PersonnelFileOrder[]) {
+  const person = orNotFound((await loadLeavePeople(deps.db, [id])).get(id))
+  const away = findOngoingServiceBreak(person.elsewhere ?? [])
   const order = orders
     .map(({order}) => order)
-    .find((each) => movesOut(each) && (each.state === 'in-force' || each.effectiveOn === away?.from))
+    .find((each) => isActiveMoveOut(each) && (each.state === 'in-force' || each.effectiveOn === away?.from))
   const on = order?.effectiveOn ?? orNotFound(away).from
   const here = {...person, elsewhere: person.elsewhere?.filter((each) => each !== away) ?? []}
   return {
     facts: [
       fact('official.move.to', order?.otherOffice),
       fact('official.move.on', on && formatDay(on, 'th', 'long')),
-      fact('official.move.order', order && `${order.issuer} ที่ ${writtenOrder(order)}`),
+      fact('official.move.order', order && `${order.issuer} ที่ ${formatOrderNumber(order)}`),
       fact('official.move.servingSince', formatDay(person.servingSince, 'th', 'long')),
     ],
-    leave: on === null ? [] : leaveUntil(here, addDays(on, -1), await leaveLaw(deps, deps.db)),
+    leave: on === null ? [] : leaveUntil(here, addDays(on, -1), await loadLeaveLaw(deps, deps.db)),
   }
 }
 
@@ -48,10 +48,10 @@ export async function moveSection(deps: Deps, id: string, orders: readonly Order
  * Formats the remaining vacation as the leave page does: net of pending requests, and with a note if the records are
  * incomplete.
  */
-function vacationText(person: Person, year: number, law: LeaveLaw): string {
+function vacationText(person: LeavePerson, year: number, law: LeaveLaw): string {
   const {min, max} = vacationLeft(person, year, law)
   if (min === max) return formatNumber(min)
-  const {left, days, isWhole} = balanceOf(person, 'vacation', year, law)
+  const {left, days, isWhole} = calculateLeaveBalance(person, 'vacation', year, law)
   const doubts = [max === Infinity && t('leave.left.unrecorded', {days}), !isWhole && t('leave.left.atLeast')]
   return [formatNumber(left), ...doubts].filter(Boolean).join(' · ')
 }
@@ -60,22 +60,22 @@ function vacationText(person: Person, year: number, law: LeaveLaw): string {
  * Summarises the fiscal year's leave up to the official's last day in the province. Leave booked for later dates is not
  * counted.
  */
-function leaveUntil(all: Person, lastDay: Day, law: LeaveLaw) {
+function leaveUntil(all: LeavePerson, lastDay: Day, law: LeaveLaw) {
   const leaves = all.leaves
     .filter(({fromDay}) => fromDay <= lastDay)
     .map((leave) => (leave.toDay > lastDay ? {...leave, toDay: lastDay, endsAtNoon: 0} : leave))
   const person = {...all, leaves}
   const year = fiscalYearOf(lastDay)
-  const ofYear = yearFigures(person, year, law)
-  const figure = (name: string) => (name === 'left' ? vacationText(person, year, law) : figureText(ofYear, name, t))
-  const carried = fiscalYearOf(addDays(lastDay, 1)) > year ? vacationOf(person, year + 1, law).carried : null
+  const ofYear = calculateLeaveYearFigures(person, year, law)
+  const figure = (name: string) => (name === 'left' ? vacationText(person, year, law) : formatLeaveFigure(ofYear, name, t))
+  const carried = fiscalYearOf(addDays(lastDay, 1)) > year ? calculateVacationEntitlement(person, year + 1, law).carried : null
   const open = leavesInYear(all, year).filter(({state, toDay}) => state !== 'approved' || toDay > lastDay)
-  const halves = halfYearsOf(year).filter(({from}) => from <= lastDay)
+  const halves = listFiscalHalfYears(year).filter(({from}) => from <= lastDay)
   return [
     {
       heading: t('official.move.year', {year}),
       facts: [
-        ...yearColumns.map((name) => fact(`leave.year.${name}`, figure(name))),
+        ...leaveYearColumns.map((name) => fact(`leave.year.${name}`, figure(name))),
         ...(carried === null ? [] : [fact('official.move.carried', formatNumber(carried))]),
         ...open.map(({kind, state, fromDay, toDay}) =>
           fact(
@@ -86,10 +86,10 @@ function leaveUntil(all: Person, lastDay: Day, law: LeaveLaw) {
       ],
     },
     ...halves.map((half) => {
-      const figures = halfYearOfPerson(person, half, law.calendar)
+      const figures = calculatePersonHalfYearLeave(person, half, law.calendar)
       return {
         heading: t('official.move.half', {from: half.from, to: half.to < lastDay ? half.to : lastDay}),
-        facts: halfYearColumns.map((name) => fact(`leaveTotal.column.${name}`, figureText(figures, name, t))),
+        facts: halfYearColumns.map((name) => fact(`leaveTotal.column.${name}`, formatLeaveFigure(figures, name, t))),
       }
     }),
   ]

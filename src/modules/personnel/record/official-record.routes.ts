@@ -1,35 +1,35 @@
-import {can, canOn, type Deps, translator} from '#core'
+import {can, buildFieldPermissionCheck, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {addDays, type Day, formatBaht, formatDay, fullName} from '#thai'
-import {type Ctx, idParam, queryOf, type Routes, withQuery} from '#web'
-import {mayRead} from '../entry/entry.actions.ts'
-import {entriesOf} from '../entry/entry.store.ts'
-import {entriesOn, type Moment} from '../entry/entry.ts'
+import {type Ctx, idParam, parseQueryParams, type Routes, withQuery} from '#web'
+import {canReadEntryKind} from '../entry/entry.actions.ts'
+import {listOfficialEntries} from '../entry/entry.store.ts'
+import {listEntriesAsOf, type RegisterMoment} from '../entry/entry.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
-import {besideOf, daysOf, whatOf} from '../entry/entry-summary.ts'
-import {maskedIdOf, noteFileViewed, type OfficialFile} from '../official/file/index.ts'
-import {datedThen, officialThen} from '../official/moment/moment.file.ts'
-import {readMoment} from '../official/moment/moment.page.ts'
-import {officialPath, postName} from '../official/official.ts'
-import {datedRowsOf, visibleOfficial} from '../official/official-file.store.ts'
-import {statusOf} from '../official/official-status.ts'
+import {formatEntryDetails, formatEntryDates, formatEntryTitle} from '../entry/entry-summary.ts'
+import {readMaskedNationalId, recordPersonnelFileView, type OfficialFile} from '../official/file/index.ts'
+import {filterDatedRowsAsOf, buildPastOfficial} from '../official/moment/moment.file.ts'
+import {parseMomentParams} from '../official/moment/moment.page.ts'
+import {officialPath, formatPositionName} from '../official/official.ts'
+import {loadOfficialDatedRows, visibleOfficial} from '../official/official-file.store.ts'
+import {resolveOfficialStatus} from '../official/official-status.ts'
 import {readStudyingOfficials, withStudyLeave} from '../official/study-leave.store.ts'
-import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
-import {numbersByRow, ordersKnown} from '../order/list/list.official.ts'
-import {labelOn, unitDirectory} from '../unit/unit-directory.ts'
-import {moveSection} from './move.paper.ts'
-import {keeperOfPost} from './official-record.store.ts'
-import {mayPrintMove, mayPrintRecord} from './official-record.ts'
+import {listServiceBreaksFromFile, findOngoingServiceBreak} from '../official/tenure/index.ts'
+import {mapOrderNumbersByRow, listPersonnelFileOrders} from '../order/list/list.official.ts'
+import {unitLabelOnDate, unitDirectory} from '../unit/unit-directory.ts'
+import {buildMoveOutSection} from './move.paper.ts'
+import {findPositionRegisterKeeper} from './official-record.store.ts'
+import {canPrintMoveOutRecord, canPrintPersonnelRecord} from './official-record.ts'
 
 
 /** Official papers are in Thai for every reader. */
 const locale = {t: translator('th'), lang: 'th' as const}
 const {t} = locale
 
-type RecordRead = {
+type PrintoutData = {
   file: Pick<OfficialFile, 'row' | 'rows' | 'entries' | 'directory' | 'maskedId' | 'studying'>
-  moment: Moment | null
+  moment: RegisterMoment | null
   today: Day
   /** The order behind each dated row, if the reader may know it. */
   orders: ReadonlyMap<string, string>
@@ -39,14 +39,14 @@ type RecordRead = {
 
 const day = (of: Day | null): string => (of === null ? t('official.paper.notKnown') : formatDay(of, 'th', 'long'))
 
-function recordDocument({file, moment, today, orders, keeper}: RecordRead) {
+function recordDocument({file, moment, today, orders, keeper}: PrintoutData) {
   const at = moment ?? {asOf: today, knownOn: null}
-  const row = officialThen(file, at, today)
+  const row = buildPastOfficial(file, at, today)
   const name = fullName(row)
   const path = officialPath(row.id)
   const listed = (kind: string) => rowsOf(file.entries, kind, at)
   const degrees = listed('education')
-  const gone = lastingBreak(breaksInFile(file.row.enteredOn, datedThen(file.rows, at).status))
+  const gone = findOngoingServiceBreak(listServiceBreaksFromFile(file.row.enteredOn, filterDatedRowsAsOf(file.rows, at).status))
   const lastDayHere = gone?.from ? addDays(gone.from, -1) : at.asOf
   return {
     title: t('official.paper.title', {name}),
@@ -64,8 +64,8 @@ function recordDocument({file, moment, today, orders, keeper}: RecordRead) {
       {label: t('official.field.birthDate'), value: day(file.row.birthDate)},
       {label: t('official.field.enteredOn'), value: day(file.row.enteredOn)},
       {label: t('official.field.personnelType'), value: row.personnelType},
-      {label: t('official.field.unitId'), value: labelOn(file.directory, row.unitId, lastDayHere) ?? ''},
-      {label: t('official.field.status'), value: statusOf(withStudyLeave(row, file.studying))},
+      {label: t('official.field.unitId'), value: unitLabelOnDate(file.directory, row.unitId, lastDayHere) ?? ''},
+      {label: t('official.field.status'), value: resolveOfficialStatus(withStudyLeave(row, file.studying))},
       {label: t('official.field.retiresOn'), value: day(gone ? gone.from : file.row.retiresOn)},
     ],
     education: degrees.length > 0 || moment ? degrees : typedEducation(file.row.education),
@@ -86,24 +86,24 @@ const typedEducation = (education: string | null) =>
   education === null ? [] : [{days: t('official.paper.notKnown'), what: education, beside: ''}]
 
 /** Entries of a kind as of a moment, earliest first, as usual on paper. */
-function rowsOf(entries: OfficialFile['entries'], name: string, at: Moment) {
+function rowsOf(entries: OfficialFile['entries'], name: string, at: RegisterMoment) {
   const kind = entryKinds.find((each) => each.name === name)
   if (!kind) throw new Error(`no kind of entry ${name}`)
   const own = entries.filter((entry) => entry.kind === name)
-  return entriesOn(own, kind, at)
+  return listEntriesAsOf(own, kind, at)
     .reverse()
     .map(({entry}) => ({
-      days: daysOf(entry, locale) ?? t('official.paper.notKnown'),
-      what: whatOf(kind, entry, locale),
-      beside: besideOf(kind, entry, locale) ?? '',
+      days: formatEntryDates(entry, locale) ?? t('official.paper.notKnown'),
+      what: formatEntryTitle(kind, entry, locale),
+      beside: formatEntryDetails(kind, entry, locale) ?? '',
     }))
 }
 
-type Serving = {file: RecordRead['file']; at: Moment; orders: RecordRead['orders']}
+type Serving = {file: PrintoutData['file']; at: RegisterMoment; orders: PrintoutData['orders']}
 
 /** Posts, pay and status in one table by day, each change with its order. */
 function serviceRows({file, at, orders}: Serving) {
-  const {posting, salary, status} = datedThen(file.rows, at)
+  const {posting, salary, status} = filterDatedRowsAsOf(file.rows, at)
   const of = (rows: readonly {id: string; validFrom: Day | null}[]) => rows.map(({id, validFrom}) => ({id, validFrom}))
   const all = [...of(posting), ...of(salary), ...of(status)]
   const days = [...new Set(all.map(({validFrom}) => validFrom))].sort((a, b) => ((a ?? '') < (b ?? '') ? -1 : 1))
@@ -118,10 +118,10 @@ function serviceRows({file, at, orders}: Serving) {
     return {
       on: on === null ? t('official.paper.before') : formatDay(on, 'th', 'short'),
       what: [
-        post && postName(post),
+        post && formatPositionName(post),
         post?.positionNumber && t('official.dated.number', {number: post.positionNumber}),
-        post && labelOn(file.directory, post.unitId, on),
-        state && statusOf(state),
+        post && unitLabelOnDate(file.directory, post.unitId, on),
+        state && resolveOfficialStatus(state),
       ]
         .filter(Boolean)
         .join(' '),
@@ -136,7 +136,7 @@ function serviceRows({file, at, orders}: Serving) {
  * The route that prints an official's record as of a date. The printout uses the headings of the legal register
  * (ก.พ.7), and states that it is not that register.
  */
-export function recordRoutes(router: Routes, deps: Deps): void {
+export function personnelRecordRoutes(router: Routes, deps: Deps): void {
   router.get('/personnel/officials/:id/record', (ctx) => printRecord(ctx, deps))
 }
 
@@ -145,30 +145,30 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const id = idParam(ctx)
   const row = await visibleOfficial(db, ability, id)
-  if (!row || !mayPrintRecord(canOn(ability, 'read', 'Official', row))) throw notFound()
-  const isForNewOffice = queryOf(ctx).for === 'new-office'
-  if (isForNewOffice && !mayPrintMove(ctx.state.caller, row)) throw notFound()
-  await noteFileViewed(deps, ctx.state.caller, row)
+  if (!row || !canPrintPersonnelRecord(buildFieldPermissionCheck(ability, 'read', 'Official', row))) throw notFound()
+  const isForNewOffice = parseQueryParams(ctx).for === 'new-office'
+  if (isForNewOffice && !canPrintMoveOutRecord(ctx.state.caller, row)) throw notFound()
+  await recordPersonnelFileView(deps, ctx.state.caller, row)
   const today = deps.clock.today()
-  const {moment} = readMoment(isForNewOffice ? {} : queryOf(ctx), today)
-  const kinds = entryKinds.filter((kind) => !kind.narrow && mayRead(ability, kind, row)).map(({name}) => name)
-  const entries = await entriesOf(db, id, kinds)
-  const orders = await ordersKnown(db, ability, row)
-  const read: RecordRead = {
+  const {moment} = parseMomentParams(isForNewOffice ? {} : parseQueryParams(ctx), today)
+  const kinds = entryKinds.filter((kind) => !kind.narrow && canReadEntryKind(ability, kind, row)).map(({name}) => name)
+  const entries = await listOfficialEntries(db, id, kinds)
+  const orders = await listPersonnelFileOrders(db, ability, row)
+  const read: PrintoutData = {
     file: {
       row,
       entries,
-      rows: await datedRowsOf(db, id),
+      rows: await loadOfficialDatedRows(db, id),
       directory: await unitDirectory(db),
       studying: await readStudyingOfficials(db, moment?.asOf ?? today),
-      maskedId: can(ability, 'read', 'Official', row, 'nationalId') ? maskedIdOf(deps, row) : null,
+      maskedId: can(ability, 'read', 'Official', row, 'nationalId') ? readMaskedNationalId(deps, row) : null,
     },
     moment,
     today,
-    orders: numbersByRow(orders),
-    keeper: keeperOf(entries, moment ?? {asOf: today, knownOn: null}) ?? (await keeperOfPost(db, row.positionId)),
+    orders: mapOrderNumbersByRow(orders),
+    keeper: findRegisterKeeper(entries, moment ?? {asOf: today, knownOn: null}) ?? (await findPositionRegisterKeeper(db, row.positionId)),
   }
-  const move = isForNewOffice ? await moveSection(deps, row.id, orders) : null
+  const move = isForNewOffice ? await buildMoveOutSection(deps, row.id, orders) : null
   await showDocument(ctx, deps, 'personnel/official/record', {...recordDocument(read), move})
 }
 
@@ -176,10 +176,10 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
  * Finds who keeps the official's legal register (ก.พ.7) according to the personnel file. The caller falls back to the
  * position's value.
  */
-function keeperOf(entries: RecordRead['file']['entries'], at: Parameters<typeof entriesOn>[2]): string | null {
+function findRegisterKeeper(entries: PrintoutData['file']['entries'], at: Parameters<typeof listEntriesAsOf>[2]): string | null {
   const kind = entryKinds.find(({name}) => name === 'belonging')
   if (!kind) return null
   const own = entries.filter((entry) => entry.kind === 'belonging')
-  const holds = entriesOn(own, kind, at).find(({state}) => state === 'holds')
+  const holds = listEntriesAsOf(own, kind, at).find(({state}) => state === 'holds')
   return (holds?.entry.details.registerKeeper as string | null | undefined) ?? null
 }

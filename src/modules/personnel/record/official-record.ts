@@ -9,13 +9,13 @@ const shown = [...fields, ...entryKinds.filter(({narrow}) => !narrow).map(({read
 /**
  * Whether the user may print an official's record, which requires access to every field in it. `may` tests one field.
  */
-export const mayPrintRecord = (may: (field: string) => boolean): boolean => shown.every(may)
+export const canPrintPersonnelRecord = (may: (field: string) => boolean): boolean => shown.every(may)
 
 /**
  * Whether the user may print the record for an official's new office. It includes leave, which API tokens may not read.
  */
-export const mayPrintMove = ({ability, actor}: Caller, row: {id: string; unitId: string}): boolean =>
+export const canPrintMoveOutRecord = ({ability, actor}: Caller, row: {id: string; unitId: string}): boolean =>
   !actor.token && can(ability, 'read', 'OfficialLeave', row)
 
-export const movesOut = ({action, state}: {action: string; state: string}): boolean =>
+export const isActiveMoveOut = ({action, state}: {action: string; state: string}): boolean =>
   action === 'move-out' && state !== 'cancelled'

@@ -1,20 +1,20 @@
 // The announcement (ประกาศ) of those who retire at the end of a fiscal year, with a list attached.
 import {can, type Reader} from '#core'
 import {notFound} from '#lib'
-import {type EditableDocument, ownWording, rewordedBody, shippedBody} from '#services/documents'
+import {type EditableDocument, findCustomWording, rewordedBody, shippedBody} from '#services/documents'
 import {addDays, bangkokDay, type Day, fiscalYearEnd, fiscalYearOf, formatDay, fullName} from '#thai'
 import {withQuery} from '#web'
-import {civilServant, postName} from '../official/official.ts'
-import {paragraphsOf} from '../paragraphs.ts'
-import {type Directory, directoryOn} from '../unit/unit-directory.ts'
-import {retirementsPath, yearsFrom} from './retirement-filter.ts'
+import {civilServant, formatPositionName} from '../official/official.ts'
+import {documentBodyToParagraphs} from '../paragraphs.ts'
+import {type UnitDirectory, loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
+import {retirementsPath, listUpcomingRetirementYears} from './retirement-filter.ts'
 import type {Retirement} from './retirements.store.ts'
 
-export const noticePath = `${retirementsPath}/notice`
+export const retirementNoticePath = `${retirementsPath}/notice`
 
 const noticeKind = 'retirement-notice'
 
-const shipped = `
+const defaultWording = `
   ด้วยข้าราชการและเจ้าหน้าที่ในสังกัดส่วนราชการของ{จังหวัด} จำนวน {จำนวน} ราย ครบเกษียณอายุ และจะพ้นจากราชการเมื่อสิ้นปีงบประมาณ พ.ศ. {ปีงบประมาณ} ดังบัญชีรายชื่อแนบท้ายประกาศนี้
   {ข้อกฎหมาย}
   ทั้งนี้ {วันที่พ้นจากราชการ}`
@@ -25,7 +25,7 @@ const noticeBody = (unitId: string, {year, count, civil, province, since}: Facts
   shippedBody({
     kind: noticeKind,
     unitId,
-    shipped,
+    shipped: defaultWording,
     required: {จำนวน: String(count), ปีงบประมาณ: String(year), วันที่พ้นจากราชการ: since},
     optional: {
       จังหวัด: province,
@@ -43,19 +43,19 @@ const noticeBody = (unitId: string, {year, count, civil, province, since}: Facts
 const idOfYear = (provinceId: string, year: number): string => `${provinceId.slice(0, -4)}${year}`
 
 /** Returns the id of a year's wording. A wording that was saved under the province's own id serves the year of its saving. */
-export async function noticeWordingId(db: Reader, provinceId: string, year: number): Promise<string> {
+export async function findRetirementNoticeWordingId(db: Reader, provinceId: string, year: number): Promise<string> {
   const id = idOfYear(provinceId, year)
-  if (await ownWording(db, noticeKind, id)) return id
-  const ofProvince = await ownWording(db, noticeKind, provinceId)
+  if (await findCustomWording(db, noticeKind, id)) return id
+  const ofProvince = await findCustomWording(db, noticeKind, provinceId)
   return ofProvince && fiscalYearOf(bangkokDay(ofProvince.recordedAt)) === year ? provinceId : id
 }
 
 /** @throws Refusal not-found unless the id is that of a province, or of one of its coming years */
 async function provinceAndYear(db: Reader, id: string, today: Day) {
-  for (const province of (await directoryOn(db)).values()) {
+  for (const province of (await loadUnitDirectoryOnDate(db)).values()) {
     if (province.parentId !== null) continue
     const year =
-      id === province.id ? fiscalYearOf(today) : yearsFrom(today).find((each) => idOfYear(province.id, each) === id)
+      id === province.id ? fiscalYearOf(today) : listUpcomingRetirementYears(today).find((each) => idOfYear(province.id, each) === id)
     if (year) return {unitId: province.id, province: province.name, year}
   }
   throw notFound()
@@ -65,13 +65,13 @@ async function provinceAndYear(db: Reader, id: string, today: Day) {
  * The retirement announcement as an editable document. Each year has its own wording, but signed copies are attached to
  * the province, so that those of past years stay accessible.
  */
-export const editableNotice: EditableDocument = {
+export const editableRetirementNotice: EditableDocument = {
   name: noticeKind,
   isNeverArchived: true,
   async requireAuthor({clock}, db, {ability}, id) {
     const {unitId, year} = await provinceAndYear(db, id, clock.today())
     if (!can(ability, 'draft', 'Order', {unitId})) throw notFound()
-    const href = id === unitId ? noticePath : `${noticePath}?year=${year}`
+    const href = id === unitId ? retirementNoticePath : `${retirementNoticePath}?year=${year}`
     return {record: {subject: 'Unit', subjectId: unitId, unitId}, href, stage: 'draft'}
   },
   async draft({clock}, db, id) {
@@ -81,7 +81,7 @@ export const editableNotice: EditableDocument = {
   },
 }
 
-type Notice = {unitId: string; year: number; rows: readonly Retirement[]; directory: Directory; signature: string[]}
+type Notice = {unitId: string; year: number; rows: readonly Retirement[]; directory: UnitDirectory; signature: string[]}
 
 /**
  * Builds the retirement announcement for a fiscal year, always in Thai. The law that it cites applies only to civil
@@ -104,7 +104,7 @@ export async function retirementNotice(db: Reader, {unitId, year, rows, director
     ]),
     head: `ประกาศ${province}`,
     subject,
-    text: paragraphsOf((await rewordedBody(db, wording, await noticeWordingId(db, unitId, year))) ?? document),
+    text: documentBodyToParagraphs((await rewordedBody(db, wording, await findRetirementNoticeWordingId(db, unitId, year))) ?? document),
     given: 'ประกาศ ณ วันที่ ................................................',
     signature,
     isUsual,
@@ -113,7 +113,7 @@ export async function retirementNotice(db: Reader, {unitId, year, rows, director
       place: String(at + 1),
       name: fullName(row),
       kind: row.personnelType,
-      post: postName(row),
+      post: formatPositionName(row),
       unit: directory.get(row.unitId)?.label ?? '',
       on: row.retiresOn === null ? '' : formatDay(row.retiresOn, 'th', 'short'),
     })),

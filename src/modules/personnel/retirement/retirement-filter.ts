@@ -1,6 +1,6 @@
 // The filter of the retirement list, parsed from the URL's query parameters.
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import type {Query} from '../official/list/list.ts'
+import type {OfficialListParams} from '../official/list/list.ts'
 import {officialsPath, personnelTypes} from '../official/official.ts'
 import {positionLevels, positionTypes} from '../position/position-level.ts'
 
@@ -9,54 +9,54 @@ export const retirementsPath = `${officialsPath}/retirements`
 const yearsAhead = 10
 
 /** The Buddhist years of the fiscal years that can be chosen, beginning with the present one. */
-export const yearsFrom = (today: Day): number[] => Array.from({length: yearsAhead}, (_, at) => fiscalYearOf(today) + at)
+export const listUpcomingRetirementYears = (today: Day): number[] => Array.from({length: yearsAhead}, (_, at) => fiscalYearOf(today) + at)
 
 /** A range of retirement dates, including `from` and excluding `until`. */
-export type Span = {from: Day; until: Day}
+export type RetirementDateRange = {from: Day; until: Day}
 
 /**
  * Returns the range of retirement dates of people whose last working day falls in these fiscal years. Someone who
  * serves until 30 September has the retirement date 1 October.
  */
-export const spanOf = (first: number, last = first): Span => ({
+export const retirementDateRange = (first: number, last = first): RetirementDateRange => ({
   from: addDays(fiscalYearStart(first), 1),
   until: addDays(fiscalYearEnd(last), 2),
 })
 
 /** Returns the fiscal year of an official's last day in service, which is the day before `retiresOn`. */
-export const yearOfLeaving = (retiresOn: Day): number => fiscalYearOf(addDays(retiresOn, -1))
+export const retirementFiscalYear = (retiresOn: Day): number => fiscalYearOf(addDays(retiresOn, -1))
 
 /** The allowed values of each fixed-choice filter, by query parameter name. */
 const choices = {kind: personnelTypes, type: positionTypes, level: positionLevels} as const
-export type Choice = keyof typeof choices
+export type RetirementFilterName = keyof typeof choices
 
 /** What the table of years can be broken down by. */
-export const breakdowns = ['kind', 'rank', 'unit'] as const
-export type Breakdown = (typeof breakdowns)[number]
+export const retirementBreakdowns = ['kind', 'rank', 'unit'] as const
+export type RetirementBreakdown = (typeof retirementBreakdowns)[number]
 
 export type RetirementFilter = {
   from: number
   to: number
   unit: string
-  only: Partial<Record<Choice, string>>
-  by: Breakdown
+  only: Partial<Record<RetirementFilterName, string>>
+  by: RetirementBreakdown
 }
 
 /** Parses the retirement list's filter from the query. A year outside `years` is ignored. */
-export function readRetirementFilter(query: Query, years: readonly number[]): RetirementFilter {
+export function readRetirementFilter(query: OfficialListParams, years: readonly number[]): RetirementFilter {
   const yearIn = (input: string | undefined) => years.find((year) => String(year) === input)
   const from = yearIn(query.from) ?? years[0] ?? 0
   const to = Math.max(from, yearIn(query.to) ?? years.at(-1) ?? from)
   const only: RetirementFilter['only'] = {}
-  for (const name of Object.keys(choices) as Choice[]) {
+  for (const name of Object.keys(choices) as RetirementFilterName[]) {
     const found = (choices[name] as readonly string[]).find((value) => value === query[name])
     if (found) only[name] = found
   }
-  return {from, to, unit: (query.unit ?? '').slice(0, 26), only, by: breakdowns.find((by) => by === query.by) ?? 'kind'}
+  return {from, to, unit: (query.unit ?? '').slice(0, 26), only, by: retirementBreakdowns.find((by) => by === query.by) ?? 'kind'}
 }
 
 /** Converts the filter to query parameters, omitting the names in `without`. */
-export function fieldsOf(
+export function retirementFilterToParams(
   {from, to, unit, only, by}: RetirementFilter,
   years: readonly number[],
   without: readonly string[] = [],

@@ -1,16 +1,16 @@
 import type {Translate} from '#core'
-import {sum} from '#lib'
+import {sumCounts} from '#lib'
 import {type Day, daysBetween, fullName} from '#thai'
-import {type Filtered, pageHead, withQuery} from '#web'
-import {bars} from '#web/charts'
-import {writePlace} from '../day-place.ts'
-import {levelName, officialPath, officialsPath, personnelTypes, postName} from '../official/official.ts'
-import {orderPath, writtenOrder} from '../order/order.ts'
-import {levelsOf, positionLevels, positionTypes} from '../position/position-level.ts'
-import {type Directory, unitFilter} from '../unit/unit-directory.ts'
-import {noticePath} from './notice.paper.ts'
-import {breakdowns, fieldsOf, type RetirementFilter, retirementsPath, yearOfLeaving} from './retirement-filter.ts'
-import type {ordersToLeave, Retirement, retirementCounts} from './retirements.store.ts'
+import {type ListFilterField, pageHead, withQuery} from '#web'
+import {buildBarChart} from '#web/charts'
+import {encodeDateCursor} from '../day-place.ts'
+import {formatPositionLevel, officialPath, officialsPath, personnelTypes, formatPositionName} from '../official/official.ts'
+import {orderPath, formatOrderNumber} from '../order/order.ts'
+import {levelsByPositionType, positionLevels, positionTypes} from '../position/position-level.ts'
+import {type UnitDirectory, unitFilter} from '../unit/unit-directory.ts'
+import {retirementNoticePath} from './notice.paper.ts'
+import {retirementBreakdowns, retirementFilterToParams, type RetirementFilter, retirementsPath, retirementFiscalYear} from './retirement-filter.ts'
+import type {findPendingDepartureOrders, Retirement, retirementCounts} from './retirements.store.ts'
 
 /**
  * The number of people who retire in each year, in total and by staff category, level or unit. `thing` is the category,
@@ -33,27 +33,27 @@ function yearsTable(
   const rows = new Map<string | null, number[]>()
   for (const {retiresOn, thing, count} of counted) {
     const counts = rows.get(thing) ?? years.map(() => 0)
-    const at = years.indexOf(yearOfLeaving(retiresOn))
+    const at = years.indexOf(retirementFiscalYear(retiresOn))
     if (at >= 0) counts[at] = (counts[at] ?? 0) + count
     rows.set(thing, counts)
   }
-  const places = new Map(order.map((thing, at) => [thing, at]))
-  const placeOf = (thing: string | null) => (thing === null ? order.length : (places.get(thing) ?? order.length - 0.5))
+  const places = new Map(order.map((groupKey, at) => [groupKey, at]))
+  const placeOf = (groupKey: string | null) => (groupKey === null ? order.length : (places.get(groupKey) ?? order.length - 0.5))
   return {
-    years: years.map((year, at) => ({year, count: sum([...rows.values()].map((counts) => counts[at] ?? 0))})),
+    years: years.map((year, at) => ({year, count: sumCounts([...rows.values()].map((counts) => counts[at] ?? 0))})),
     rows: [...rows]
       .sort(([one], [other]) => placeOf(one) - placeOf(other))
-      .map(([thing, counts]) => ({thing, counts, total: sum(counts)})),
+      .map(([groupKey, counts]) => ({thing: groupKey, counts, total: sumCounts(counts)})),
   }
 }
 
-type RetirementsRead = {
+type RetirementsPageData = {
   rows: Retirement[]
   count: number
   counted: Awaited<ReturnType<typeof retirementCounts>>
   filter: RetirementFilter
   years: readonly number[]
-  directory: Directory
+  directory: UnitDirectory
   today: Day
   later: boolean
   /** Whether the user may export any of the listed officials. */
@@ -64,30 +64,30 @@ type RetirementsRead = {
   isOwnOnly: boolean
 }
 
-type Shown = Pick<RetirementsRead, 'counted' | 'filter' | 'years' | 'directory'>
+type ChartData = Pick<RetirementsPageData, 'counted' | 'filter' | 'years' | 'directory'>
 
-const orderOf = ({filter, directory}: Shown): readonly string[] => {
+const orderOf = ({filter, directory}: ChartData): readonly string[] => {
   if (filter.by === 'unit') return [...directory.keys()]
   if (filter.by === 'kind') return personnelTypes
-  return positionTypes.flatMap((type) => levelsOf[type].map((level) => `${type} ${level}`))
+  return positionTypes.flatMap((type) => levelsByPositionType[type].map((level) => `${type} ${level}`))
 }
 
 /** The table of years for the page and the print page. */
-function yearsShown(read: Shown, t: Translate) {
+function buildYearsChart(read: ChartData, t: Translate) {
   const {filter, directory} = read
   const table: YearsTable = yearsTable(read.counted, read.years, orderOf(read))
-  const most = Math.max(1, ...table.years.map(({count}) => count))
+  const maxCount = Math.max(1, ...table.years.map(({count}) => count))
   const isInRange = (year: number) => year >= filter.from && year <= filter.to
-  const named = (thing: string | null): string => {
-    if (thing === null) return t(`personnel.retirement.unknown.${filter.by}`)
-    if (filter.by === 'unit') return directory.get(thing)?.label ?? t('personnel.retirement.unknown.unit')
-    if (filter.by === 'kind') return thing
-    const [type = '', level = ''] = thing.split(' ')
-    return levelName(type, level) || thing
+  const named = (groupKey: string | null): string => {
+    if (groupKey === null) return t(`personnel.retirement.unknown.${filter.by}`)
+    if (filter.by === 'unit') return directory.get(groupKey)?.label ?? t('personnel.retirement.unknown.unit')
+    if (filter.by === 'kind') return groupKey
+    const [type = '', level = ''] = groupKey.split(' ')
+    return formatPositionLevel(type, level) || groupKey
   }
   return {
-    most,
-    bars: bars(
+    most: maxCount,
+    bars: buildBarChart(
       t('personnel.retirement.ahead'),
       table.years.map(({year, count}) => ({
         label: String(year),
@@ -106,50 +106,50 @@ function yearsShown(read: Shown, t: Translate) {
       inRange: isInRange(year),
     })),
     rows: table.rows.map(({thing, counts, total}) => ({name: named(thing), counts, total})),
-    total: sum(table.years.map(({count}) => count)),
+    total: sumCounts(table.years.map(({count}) => count)),
   }
 }
 
-const yearHref = ({filter, years}: Shown, year: number): string =>
-  withQuery(retirementsPath, fieldsOf({...filter, from: year, to: year}, years))
+const yearHref = ({filter, years}: ChartData, year: number): string =>
+  withQuery(retirementsPath, retirementFilterToParams({...filter, from: year, to: year}, years))
 
-function rowShown(row: Retirement, {directory, today}: {directory: Directory; today: Day}, t: Translate) {
+function buildRow(row: Retirement, {directory, today}: {directory: UnitDirectory; today: Day}, t: Translate) {
   return {
     id: row.id,
     href: officialPath(row.id),
     name: fullName(row),
     positionNumber: row.positionNumber,
     position: row.positionTitle,
-    level: levelName(row.positionType, row.positionLevel),
+    level: formatPositionLevel(row.positionType, row.positionLevel),
     unit: directory.get(row.unitId)?.label ?? '',
     personnelType: row.personnelType,
     retiresOn: row.retiresOn,
-    left: leftOf(today, row.retiresOn, t),
+    left: formatDaysLeft(today, row.retiresOn, t),
   }
 }
 
 /** The departure orders of the people on this page, and how many people in the whole list have such an order. */
-type Ordered = {orders: Awaited<ReturnType<typeof ordersToLeave>>; count: number}
+type DepartureOrders = {orders: Awaited<ReturnType<typeof findPendingDepartureOrders>>; count: number}
 
-function orderShown({id}: Retirement, ordered: Ordered | null, t: Translate) {
+function buildOrderLink({id}: Retirement, ordered: DepartureOrders | null, t: Translate) {
   const order = ordered?.orders.get(id)
-  return order ? {href: orderPath(order.id), label: writtenOrder(order) ?? t(`order.state.${order.state}`)} : null
+  return order ? {href: orderPath(order.id), label: formatOrderNumber(order) ?? t(`order.state.${order.state}`)} : null
 }
 
-const sentenceOf = ({count, filter, isOwnOnly}: RetirementsRead, t: Translate): string =>
+const sentenceOf = ({count, filter, isOwnOnly}: RetirementsPageData, t: Translate): string =>
   isOwnOnly
     ? t('personnel.retirement.ownOnly')
     : t('personnel.retirement.sentence', {count, range: rangeText(filter, t)})
 
-export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, t: Translate) {
+export function retirementsPage(read: RetirementsPageData, ordered: DepartureOrders | null, t: Translate) {
   const {rows, count, filter, years, directory, later, exports, announces} = read
   const title = t('personnel.retirement.many')
   const last = rows.at(-1)
-  const fields = fieldsOf(filter, years)
-  const narrowed = fieldsOf(filter, years, ['by'])
+  const fields = retirementFilterToParams(filter, years)
+  const narrowed = retirementFilterToParams(filter, years, ['by'])
   const chip = (names: string[], label: string) => ({
     label,
-    href: withQuery(retirementsPath, fieldsOf(without(filter, years, names), years)),
+    href: withQuery(retirementsPath, retirementFilterToParams(resetFilters(filter, years, names), years)),
   })
   const isAll = filter.from === years[0] && filter.to === years.at(-1)
   const chips = [
@@ -160,10 +160,10 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
   return {
     ...pageHead(title, {label: t('personnel.official.list.title'), href: officialsPath}),
     sentence: sentenceOf(read, t),
-    chart: yearsShown(read, t),
-    tabs: breakdowns.map((by) => ({
+    chart: buildYearsChart(read, t),
+    tabs: retirementBreakdowns.map((by) => ({
       label: t(`personnel.retirement.by.${by}`),
-      href: withQuery(retirementsPath, fieldsOf({...filter, by}, years)),
+      href: withQuery(retirementsPath, retirementFilterToParams({...filter, by}, years)),
       current: by === filter.by,
     })),
     filters: {href: withQuery(`${retirementsPath}/filters`, fields), count: chips.length},
@@ -173,7 +173,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
     notice: announces
       ? {
           label: t('personnel.retirement.notice', {year: filter.from}),
-          href: withQuery(noticePath, [['year', String(filter.from)]]),
+          href: withQuery(retirementNoticePath, [['year', String(filter.from)]]),
         }
       : null,
     export: exports ? {href: withQuery(`${retirementsPath}/export.xlsx`, narrowed), count: null} : null,
@@ -181,10 +181,10 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
       ordered && count > 0
         ? t('personnel.retirement.ordered', {some: ordered.count, others: count - ordered.count})
         : null,
-    items: rows.map((row) => ({...rowShown(row, read, t), order: orderShown(row, ordered, t)})),
+    items: rows.map((row) => ({...buildRow(row, read, t), order: buildOrderLink(row, ordered, t)})),
     next:
       later && last
-        ? withQuery(retirementsPath, [...fields, ['after', writePlace({...last, day: last.retiresOn ?? ''})]])
+        ? withQuery(retirementsPath, [...fields, ['after', encodeDateCursor({...last, day: last.retiresOn ?? ''})]])
         : null,
     total: count,
     empty:
@@ -199,7 +199,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
 }
 
 /** Returns the filter with the named fields reset. */
-function without(filter: RetirementFilter, years: readonly number[], names: readonly string[]): RetirementFilter {
+function resetFilters(filter: RetirementFilter, years: readonly number[], names: readonly string[]): RetirementFilter {
   const only = Object.fromEntries(Object.entries(filter.only).filter(([name]) => !names.includes(name)))
   const [from, to] = names.includes('from') ? [years[0] ?? 0, years.at(-1) ?? 0] : [filter.from, filter.to]
   return {...filter, from, to, unit: names.includes('unit') ? '' : filter.unit, only}
@@ -208,7 +208,7 @@ function without(filter: RetirementFilter, years: readonly number[], names: read
 const rangeText = ({from, to}: RetirementFilter, t: Translate): string =>
   from === to ? t('personnel.retirement.oneYear', {year: from}) : t('personnel.retirement.range', {from, to})
 
-export function retirementsDocument(read: RetirementsRead, t: Translate) {
+export function retirementsDocument(read: RetirementsPageData, t: Translate) {
   const {filter, years, directory, rows} = read
   const of = [directory.get(filter.unit)?.label, ...Object.values(filter.only)].filter(Boolean).join(' ')
   return {
@@ -216,16 +216,16 @@ export function retirementsDocument(read: RetirementsRead, t: Translate) {
     crumbs: [],
     of,
     sentence: sentenceOf(read, t),
-    chart: yearsShown(read, t),
+    chart: buildYearsChart(read, t),
     ahead: t('personnel.retirement.aheadOf', {from: years[0] ?? 0, to: years.at(-1) ?? 0}),
     by: t(`personnel.retirement.by.${filter.by}`),
-    items: rows.map((row, at) => ({...rowShown(row, read, t), post: postName(row), place: at + 1})),
+    items: rows.map((row, at) => ({...buildRow(row, read, t), post: formatPositionName(row), place: at + 1})),
     cut: read.later ? t('personnel.retirement.cut', {count: rows.length}) : null,
-    back: withQuery(retirementsPath, fieldsOf(filter, years)),
+    back: withQuery(retirementsPath, retirementFilterToParams(filter, years)),
   }
 }
 
-export const retirementFilters = (directory: Directory, years: readonly number[], t: Translate): Filtered[] => {
+export const retirementFilters = (directory: UnitDirectory, years: readonly number[], t: Translate): ListFilterField[] => {
   const chosen = (values: readonly string[]) => values.map((value) => ({value, label: value}))
   const ofYears = years.map((year) => ({value: String(year), label: t('personnel.retirement.oneYear', {year})}))
   return [
@@ -238,7 +238,7 @@ export const retirementFilters = (directory: Directory, years: readonly number[]
   ]
 }
 
-function leftOf(today: Day, retiresOn: Day | null, t: Translate): string {
+function formatDaysLeft(today: Day, retiresOn: Day | null, t: Translate): string {
   const days = retiresOn === null ? 0 : daysBetween(today, retiresOn)
   return days > 0 ? t('personnel.retirement.left', {count: days}) : t('personnel.retirement.passed')
 }

@@ -1,53 +1,53 @@
 import {canSome, type Deps, translator} from '#core'
-import {conflict, idsOf, notFound} from '#lib'
+import {conflict, pluckIds, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {signersOf} from '#services/approvals'
+import {listDocumentSigners} from '#services/approvals'
 import {showDocument, showWithSignedCopies} from '#services/documents'
 import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists'
 import {arabicDigits, formatDay, fullName} from '#thai'
 import {
   type Ctx,
-  earlierWork,
+  loadEarlierWorkCard,
   linksToOpenWork,
   maxOpenItems,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   translatorFor,
   withQuery,
 } from '#web'
-import {type DayPlace, readPlace} from '../day-place.ts'
-import {pageSize, unitsWithin} from '../official/list/list.ts'
+import {type DateCursor, decodeDateCursor} from '../day-place.ts'
+import {officialListPageSize, unitsWithin} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
-import {isOffered} from '../roster/columns.ts'
-import {exportEvent, unitDirectory, unitTaken} from '../unit/unit-directory.ts'
-import {editableNotice, noticePath, noticeWordingId, retirementNotice} from './notice.paper.ts'
-import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearOfLeaving, yearsFrom} from './retirement-filter.ts'
+import {canReadRosterColumn} from '../roster/columns.ts'
+import {unitExportEvent, unitDirectory, resolveExportUnitId} from '../unit/unit-directory.ts'
+import {editableRetirementNotice, retirementNoticePath, findRetirementNoticeWordingId, retirementNotice} from './notice.paper.ts'
+import {retirementFilterToParams, readRetirementFilter, retirementsPath, retirementDateRange, retirementFiscalYear, listUpcomingRetirementYears} from './retirement-filter.ts'
 import {retirementFilters, retirementsDocument, retirementsPage} from './retirements.page.ts'
 import {retirementsSource} from './retirements.source.ts'
 import {
-  countOrdered,
+  countRetirementsWithOrder,
   countRetirements,
-  ordersToLeave,
+  findPendingDepartureOrders,
   type Retirement,
   retirementCounts,
-  retirements,
+  listRetirements,
 } from './retirements.store.ts'
 
-const rowsAtOnce = 500
+const batchSize = 500
 
 /** The list of people leaving service as a workbook, limited to what the reader may export. */
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const {ability, filter, directory, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
   const {db} = deps
-  const unitId = unitTaken(directory, filter.unit)
+  const unitId = resolveExportUnitId(directory, filter.unit)
   const t = translatorFor(ctx)
   const of = (name: string) => t(`personnel.official.${name}`)
   const question = {...params, may: 'export' as const}
   async function* usualRows() {
-    for (let after: DayPlace | null = null; ; ) {
-      const some: Retirement[] = await retirements(db, ability, question, {after, limit: rowsAtOnce})
+    for (let after: DateCursor | null = null; ; ) {
+      const some: Retirement[] = await listRetirements(db, ability, question, {after, limit: batchSize})
       const last = some.at(-1)
       if (!last) return
       after = {...last, day: last.retiresOn ?? ''}
@@ -65,11 +65,11 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
         row.positionLevel,
         directory.get(row.unitId)?.label ?? null,
         row.retiresOn === null ? null : {date: row.retiresOn},
-        row.retiresOn === null ? null : yearOfLeaving(row.retiresOn),
+        row.retiresOn === null ? null : retirementFiscalYear(row.retiresOn),
       ]
   }
   const source = retirementsSource(db, ability, {question, directory}, t)
-  return arrangeSheet(source, {query: queryOf(ctx), lang: ctx.state.lang}, (arranged) => ({
+  return arrangeSheet(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, (arranged) => ({
     name: t('personnel.retirement.many'),
     sheet: t('personnel.retirement.many'),
     headings: [
@@ -85,7 +85,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
     ],
     rows: rows(arranged),
     count: null,
-    eventOf: exportEvent('personnel.official.exported', unitId),
+    eventOf: unitExportEvent('personnel.official.exported', unitId),
   }))
 }
 
@@ -99,36 +99,36 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
     sheet: (ctx) => sheetOf(ctx, deps),
   })
   router.get(`${retirementsPath}/print`, async (ctx) => {
-    const read = await readList(ctx, deps, mostPrinted)
+    const read = await readList(ctx, deps, maxPrintedRows)
     const document = retirementsDocument(read, translator('th'))
     await showDocument(ctx, deps, 'personnel/official/retirements-print', document)
   })
-  router.get(noticePath, (ctx) => printNotice(ctx, deps))
+  router.get(retirementNoticePath, (ctx) => printNotice(ctx, deps))
 }
 
 async function loadPage(ctx: Ctx, deps: Deps) {
-  const {ability, t} = readerOf(ctx, deps)
-  const usual = await readList(ctx, deps, pageSize)
+  const {ability, t} = getPageReader(ctx, deps)
+  const usual = await readList(ctx, deps, officialListPageSize)
   const source = retirementsSource(deps.db, ability, {question: usual.reading, directory: usual.directory}, t)
-  const list = await arrangeList(ctx, source, {pageSize})
+  const list = await arrangeList(ctx, source, {pageSize: officialListPageSize})
   const read = {...usual, rows: list.rows ?? usual.rows}
-  const page = retirementsPage(read, await readOrdered(ctx, deps, read), t)
+  const page = retirementsPage(read, await loadDepartureOrders(ctx, deps, read), t)
   const earlier = await stillInService(ctx, deps, read)
   return list.complete({...page, lead: null, earlier, quickFilters: linksToOpenWork(earlier)})
 }
 
 /** The print page holds at most this many names; longer lists need the workbook. */
-const mostPrinted = 2000
+const maxPrintedRows = 2000
 
 async function readRequest(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Official')) throw notFound()
   const today = deps.clock.today()
-  const years = yearsFrom(today)
-  const filter = readRetirementFilter(queryOf(ctx), years)
+  const years = listUpcomingRetirementYears(today)
+  const filter = readRetirementFilter(parseQueryParams(ctx), years)
   const directory = await unitDirectory(deps.db)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
-  const params = {span: spanOf(filter.from, filter.to), units, only: filter.only}
+  const params = {span: retirementDateRange(filter.from, filter.to), units, only: filter.only}
   return {ability, today, years, filter, directory, asked: params}
 }
 
@@ -136,9 +136,9 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
   const {ability, today, years, filter, directory, asked: params} = await readRequest(ctx, deps)
   const {db} = deps
   const reading = {...params, may: 'read' as const}
-  const after = readPlace(queryOf(ctx).after ?? '')
-  const found = await retirements(db, ability, reading, {after, limit: limit + 1})
-  const ahead = {...reading, span: spanOf(years[0] ?? 0, years.at(-1) ?? 0)}
+  const after = decodeDateCursor(parseQueryParams(ctx).after ?? '')
+  const found = await listRetirements(db, ability, reading, {after, limit: limit + 1})
+  const ahead = {...reading, span: retirementDateRange(years[0] ?? 0, years.at(-1) ?? 0)}
   return {
     reading,
     rows: found.slice(0, limit),
@@ -146,7 +146,7 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
     count: await countRetirements(db, ability, reading),
     counted: await retirementCounts(db, ability, ahead, filter.by),
     exports: canSome(ability, 'export', 'Official'),
-    isOwnOnly: !isOffered(ability, 'retiresOn'),
+    isOwnOnly: !canReadRosterColumn(ability, 'retiresOn'),
     announces: canSome(ability, 'correct', 'Official'),
     filter,
     years,
@@ -157,10 +157,10 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
 
 /** Lists the officials whose retirement date fell in an earlier year, but whose departure has not been recorded. */
 function stillInService(ctx: Ctx, deps: Deps, {reading, filter}: Awaited<ReturnType<typeof readList>>) {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const before = {...reading, span: {from: '1900-01-01', until: reading.span.from}}
-  return earlierWork(filter.from, reader, async () =>
-    (await retirements(deps.db, reader.ability, before, {after: null, limit: maxOpenItems})).map((row) => ({
+  return loadEarlierWorkCard(filter.from, reader, async () =>
+    (await listRetirements(deps.db, reader.ability, before, {after: null, limit: maxOpenItems})).map((row) => ({
       label: fullName(row),
       note: reader.t('personnel.stillInService', {day: formatDay(row.retiresOn ?? '', reader.lang, 'short')}),
       href: officialPath(row.id),
@@ -169,46 +169,46 @@ function stillInService(ctx: Ctx, deps: Deps, {reading, filter}: Awaited<ReturnT
 }
 
 /** Loads the departure orders of the listed officials, or returns null if the user may not read orders. */
-async function readOrdered(ctx: Ctx, {db}: Deps, {rows, reading}: Awaited<ReturnType<typeof readList>>) {
+async function loadDepartureOrders(ctx: Ctx, {db}: Deps, {rows, reading}: Awaited<ReturnType<typeof readList>>) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Order')) return null
   return {
-    orders: await ordersToLeave(db, ability, idsOf(rows)),
-    count: await countOrdered(db, ability, reading),
+    orders: await findPendingDepartureOrders(db, ability, pluckIds(rows)),
+    count: await countRetirementsWithOrder(db, ability, reading),
   }
 }
 
 /** The row limit of the retirement announcement, high enough to include everyone who retires in a year. */
-const inNotice = 20_000
+const maxNoticeRows = 20_000
 
 /** Shows the printable retirement announcement of a fiscal year. Only registrars may open it. */
 async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, years, filter, directory, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'correct', 'Official')) throw notFound()
-  const requested = queryOf(ctx).year
+  const requested = parseQueryParams(ctx).year
   const year = requested ? Number(arabicDigits(requested)) : filter.from
   // The list has only people who are still in service, so the announcement of a past year would be incomplete.
   if (!years.includes(year))
     throw conflict('personnel.retirement.yearNotOffered', {
-      remedy: {label: 'personnel.retirement.openCurrentNotice', href: noticePath},
+      remedy: {label: 'personnel.retirement.openCurrentNotice', href: retirementNoticePath},
     })
-  const reading = {...params, span: spanOf(year), may: 'read' as const}
-  const rows = await retirements(deps.db, ability, reading, {after: null, limit: inNotice})
+  const reading = {...params, span: retirementDateRange(year), may: 'read' as const}
+  const rows = await listRetirements(deps.db, ability, reading, {after: null, limit: maxNoticeRows})
   const unitId = [...directory.values()].find(({parentId}) => parentId === null)?.id ?? ''
-  const [signer] = await signersOf(deps, deps.db, {offices: ['governor'], unitId, matter: 'retirement-notice'})
+  const [signer] = await listDocumentSigners(deps, deps.db, {offices: ['governor'], unitId, matter: 'retirement-notice'})
   const notice = await retirementNotice(deps.db, {unitId, year, rows, directory, signature: signer?.lines ?? []})
   const sheet = {view: 'personnel/official/retirement-notice', model: notice, period: `ปีงบประมาณ พ.ศ. ${year}`}
-  const wordingId = await noticeWordingId(deps.db, unitId, year)
-  await showWithSignedCopies(ctx, deps, editableNotice, unitId, {...sheet, wordingId})
+  const wordingId = await findRetirementNoticeWordingId(deps.db, unitId, year)
+  await showWithSignedCopies(ctx, deps, editableRetirementNotice, unitId, {...sheet, wordingId})
 }
 
 async function filtersOf(ctx: Ctx, deps: Deps) {
   const {years, filter, directory} = await readRequest(ctx, deps)
   const t = translatorFor(ctx)
-  const fields = fieldsOf(filter, years, ['by'])
+  const fields = retirementFilterToParams(filter, years, ['by'])
   return {
     list: t('personnel.retirement.many'),
-    back: withQuery(retirementsPath, fieldsOf(filter, years)),
+    back: withQuery(retirementsPath, retirementFilterToParams(filter, years)),
     chosen: Object.fromEntries(fields),
     count: fields.length,
     keep: [{name: 'by', value: filter.by}],

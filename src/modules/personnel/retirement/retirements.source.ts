@@ -2,18 +2,18 @@
 import type {Ability, Reader, Translate} from '#core'
 import type {ListSource} from '#services/lists'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
-import {levelName, personnelTypes} from '../official/official.ts'
-import {levelsOf, positionTypes} from '../position/position-level.ts'
-import type {Directory} from '../unit/unit-directory.ts'
-import {yearOfLeaving} from './retirement-filter.ts'
-import {type Retirement, type RetirementQuestion, retirements} from './retirements.store.ts'
+import {formatPositionLevel, personnelTypes} from '../official/official.ts'
+import {levelsByPositionType, positionTypes} from '../position/position-level.ts'
+import type {UnitDirectory} from '../unit/unit-directory.ts'
+import {retirementFiscalYear} from './retirement-filter.ts'
+import {type Retirement, type RetirementQuery, listRetirements} from './retirements.store.ts'
 
-const levels = positionTypes.flatMap((type) => levelsOf[type].map((level) => levelName(type, level) ?? level))
+const levels = positionTypes.flatMap((type) => levelsByPositionType[type].map((level) => formatPositionLevel(type, level) ?? level))
 
 export const retirementsSource = (
   db: Reader,
   ability: Ability,
-  {question, directory}: {question: RetirementQuestion; directory: Directory},
+  {question, directory}: {question: RetirementQuery; directory: UnitDirectory},
   t: Translate,
 ): ListSource<Retirement> => ({
   columns: [
@@ -22,7 +22,7 @@ export const retirementsSource = (
     {
       name: 'level',
       label: t('personnel.official.positionLevel'),
-      value: (row) => levelName(row.positionType, row.positionLevel),
+      value: (row) => formatPositionLevel(row.positionType, row.positionLevel),
       order: levels,
     },
     agencyColumn<Retirement>(directory, (row) => row.unitId, t),
@@ -43,9 +43,9 @@ export const retirementsSource = (
     {
       name: 'year',
       label: t('personnel.retirement.fiscalYear'),
-      value: ({retiresOn}) => retiresOn && String(yearOfLeaving(retiresOn)),
+      value: ({retiresOn}) => retiresOn && String(retirementFiscalYear(retiresOn)),
       order: [],
     },
   ],
-  readAll: () => retirements(db, ability, question, {after: null, limit: Number.MAX_SAFE_INTEGER}),
+  readAll: () => listRetirements(db, ability, question, {after: null, limit: Number.MAX_SAFE_INTEGER}),
 })

@@ -1,25 +1,25 @@
 import {type RawBuilder, sql} from 'kysely'
 import {type Ability, cachedQuery, cachedRows, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
 import {addDays, type Day} from '#thai'
-import type {DayPlace} from '../day-place.ts'
+import type {DateCursor} from '../day-place.ts'
 import {leftService} from '../official/official-status.ts'
-import {binding, leaves, orderActions} from '../order/order.ts'
-import type {Breakdown, Choice, Span} from './retirement-filter.ts'
+import {activeOrderStates, isDepartureAction, orderActions} from '../order/order.ts'
+import type {RetirementBreakdown, RetirementFilterName, RetirementDateRange} from './retirement-filter.ts'
 
 /**
  * The query of the retirement list. A null `units` means all units. `may` selects the officials whom the user may read,
  * or only those the user may also export.
  */
-export type RetirementQuestion = {
-  span: Span
+export type RetirementQuery = {
+  span: RetirementDateRange
   units: readonly string[] | null
-  only: Partial<Record<Choice, string>>
+  only: Partial<Record<RetirementFilterName, string>>
   may: 'read' | 'export'
 }
 
 const columnOf = {kind: 'personnelType', type: 'positionType', level: 'positionLevel'} as const
 
-const knownTo = (ability: Ability) => visible(ability, 'read', 'Official', 'official', 'retiresOn')
+const visibleRetirementDates = (ability: Ability) => visible(ability, 'read', 'Official', 'official', 'retiresOn')
 
 type Within = {rows: SqlCondition; from: Day; until: Day}
 
@@ -32,18 +32,18 @@ const leavingWithin = (db: Reader, {rows, from, until}: Within) =>
     .where(withoutIndex(rows))
 
 /** People in service who leave within a span, if the reader may know the day. */
-function leaving(db: Reader, ability: Ability, {span, units, only, may}: RetirementQuestion) {
-  let query = leavingWithin(db, {rows: knownTo(ability), ...span})
+function selectRetiring(db: Reader, ability: Ability, {span, units, only, may}: RetirementQuery) {
+  let query = leavingWithin(db, {rows: visibleRetirementDates(ability), ...span})
   if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
   if (units) query = units.length > 0 ? query.where('unitId', 'in', units) : query.where(sql<boolean>`0 = 1`)
-  for (const [name, value] of Object.entries(only)) query = query.where(columnOf[name as Choice], '=', value)
+  for (const [name, value] of Object.entries(only)) query = query.where(columnOf[name as RetirementFilterName], '=', value)
   return query
 }
 
-export async function countRetirements(db: Reader, ability: Ability, query: RetirementQuestion): Promise<number> {
+export async function countRetirements(db: Reader, ability: Ability, query: RetirementQuery): Promise<number> {
   const [row] = await cachedRows(
     db,
-    leaving(db, ability, query).select(({fn}) => fn.countAll<number>().as('count')),
+    selectRetiring(db, ability, query).select(({fn}) => fn.countAll<number>().as('count')),
   )
   return Number(row?.count)
 }
@@ -53,8 +53,8 @@ const countWithin = cachedQuery((db: Reader, within: Within) =>
 )
 
 /** Counts all retirements in a date range that the user may see. It has no filters, so its query is built only once. */
-export async function countAllRetirements(db: Reader, ability: Ability, {from, until}: Span): Promise<number> {
-  const [row] = await countWithin(db, {rows: knownTo(ability), from, until})
+export async function countAllRetirements(db: Reader, ability: Ability, {from, until}: RetirementDateRange): Promise<number> {
+  const [row] = await countWithin(db, {rows: visibleRetirementDates(ability), from, until})
   return Number(row?.count ?? 0)
 }
 
@@ -66,14 +66,14 @@ const namesWithin = cachedQuery((db: Reader, within: Within) =>
  * Lists the officials whose files the user maintains and who are still recorded as serving on or after their retirement
  * date.
  */
-export const pastRetirement = (db: Reader, ability: Ability, today: Day) =>
+export const listOverdueRetirements = (db: Reader, ability: Ability, today: Day) =>
   namesWithin(db, {
     rows: visible(ability, 'correct', 'Official', 'official'),
     from: '1900-01-01',
     until: addDays(today, 1),
   })
 
-const thingOf: Record<Breakdown, RawBuilder<string | null>> = {
+const breakdownSql: Record<RetirementBreakdown, RawBuilder<string | null>> = {
   kind: sql`personnel_type`,
   rank: sql`case when position_type is null then null else concat(position_type, ' ', coalesce(position_level, '')) end`,
   unit: sql`unit_id`,
@@ -86,30 +86,30 @@ const thingOf: Record<Breakdown, RawBuilder<string | null>> = {
 export async function retirementCounts(
   db: Reader,
   ability: Ability,
-  query: RetirementQuestion,
-  by: Breakdown,
+  query: RetirementQuery,
+  by: RetirementBreakdown,
 ): Promise<{retiresOn: Day; thing: string | null; count: number}[]> {
   const rows = await cachedRows(
     db,
-    leaving(db, ability, query)
-      .select(({fn}) => ['retiresOn', thingOf[by].as('thing'), fn.countAll<number>().as('count')])
-      .groupBy(['retiresOn', thingOf[by]]),
+    selectRetiring(db, ability, query)
+      .select(({fn}) => ['retiresOn', breakdownSql[by].as('thing'), fn.countAll<number>().as('count')])
+      .groupBy(['retiresOn', breakdownSql[by]]),
   )
   return rows.map(({retiresOn, thing, count}) => ({retiresOn: retiresOn ?? '', thing, count: Number(count)}))
 }
 
-export type Retirement = Awaited<ReturnType<typeof retirements>>[number]
+export type Retirement = Awaited<ReturnType<typeof listRetirements>>[number]
 
 /** Lists up to `limit` retiring officials after the cursor, sorted by retirement date and then by name. */
-export const retirements = (
+export const listRetirements = (
   db: Reader,
   ability: Ability,
-  query: RetirementQuestion,
-  {after, limit}: {after: DayPlace | null; limit: number},
+  query: RetirementQuery,
+  {after, limit}: {after: DateCursor | null; limit: number},
 ) =>
   cachedRows(
     db,
-    leaving(db, ability, query)
+    selectRetiring(db, ability, query)
       .select([
         'id',
         'title',
@@ -144,22 +144,22 @@ export const retirements = (
   )
 
 /** The lines by which people will leave, in orders that the reader may read, drafts included. */
-const linesToLeave = (db: Reader, ability: Ability) =>
+const selectDepartureLines = (db: Reader, ability: Ability) =>
   db
     .selectFrom('personnelOrderLine as line')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
-    .where('line.action', 'in', orderActions.filter(leaves))
+    .where('line.action', 'in', orderActions.filter(isDepartureAction))
     // Applied orders are excluded: an official who still serves after such an order has since returned.
     .where(
       'personnelOrder.state',
       'in',
-      binding.filter((state) => state !== 'applied'),
+      activeOrderStates.filter((state) => state !== 'applied'),
     )
     .where(visible(ability, 'read', 'Order', 'personnelOrder'))
 
 /** The order by which each of these officials will leave; an issued one rather than a draft. */
-export async function ordersToLeave(db: Reader, ability: Ability, officialIds: string[]) {
-  const rows = await linesToLeave(db, ability)
+export async function findPendingDepartureOrders(db: Reader, ability: Ability, officialIds: string[]) {
+  const rows = await selectDepartureLines(db, ability)
     .select(['line.officialId', 'personnelOrder.id', 'number', 'numberYear', 'state'])
     .where('line.officialId', 'in', ['', ...officialIds])
     .orderBy('issued')
@@ -169,12 +169,12 @@ export async function ordersToLeave(db: Reader, ability: Ability, officialIds: s
 }
 
 /** Counts the retiring officials who are already named in a draft or pending departure order. */
-export async function countOrdered(db: Reader, ability: Ability, query: RetirementQuestion): Promise<number> {
+export async function countRetirementsWithOrder(db: Reader, ability: Ability, query: RetirementQuery): Promise<number> {
   const [row] = await cachedRows(
     db,
-    leaving(db, ability, query)
+    selectRetiring(db, ability, query)
       .select(({fn}) => fn.countAll<number>().as('count'))
-      .where('official.id', 'in', linesToLeave(db, ability).select('line.officialId')),
+      .where('official.id', 'in', selectDepartureLines(db, ability).select('line.officialId')),
   )
   return Number(row?.count)
 }

@@ -1,29 +1,29 @@
 // The columns of a roster: who may read each, and its value for an official on a day.
-import {type Ability, branches, type Translate} from '#core'
+import {type Ability, listPermissionBranches, type Translate} from '#core'
 import {type ColumnValue, hiddenValue} from '#services/lists'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {educationLevelOf, educationOf} from '../entry/education.ts'
-import type {Entry} from '../entry/entry.ts'
-import {civilServant, levelName} from '../official/official.ts'
-import {isGone} from '../official/official-status.ts'
-import {sexOf} from '../official/sex.ts'
-import {type Break, countedFrom, lastingBreak, monthsBetween} from '../official/tenure/index.ts'
-import {yearOfLeaving} from '../retirement/retirement-filter.ts'
-import type {Directory} from '../unit/unit-directory.ts'
+import {getHighestEducationLevel, formatHighestEducation} from '../entry/education.ts'
+import type {PersonnelEntry} from '../entry/entry.ts'
+import {civilServant, formatPositionLevel} from '../official/official.ts'
+import {isDepartedStatus} from '../official/official-status.ts'
+import {resolveOfficialSex} from '../official/sex.ts'
+import {type ServiceBreak, adjustStartForServiceBreaks, findOngoingServiceBreak, monthsBetween} from '../official/tenure/index.ts'
+import {retirementFiscalYear} from '../retirement/retirement-filter.ts'
+import type {UnitDirectory} from '../unit/unit-directory.ts'
 import type {RosterRow} from './roster.store.ts'
 
-export type Details = Record<'nationalId' | 'positionSince' | 'phone' | 'email', string | null> & {
+export type RosterDetails = Record<'nationalId' | 'positionSince' | 'phone' | 'email', string | null> & {
   salary: number | null
 }
 
 /** The additional data needed to calculate roster cells for a batch of officials, as of the roster's date. */
-export type Facts = {
+export type RosterCellContext = {
   day: Day
-  directory: Directory
+  directory: UnitDirectory
   may(row: RosterRow, field: string): boolean
-  degrees(row: RosterRow): readonly Pick<Entry, 'details'>[]
-  breaks(row: RosterRow): readonly Break[]
-  details(row: RosterRow): Details | null
+  degrees(row: RosterRow): readonly Pick<PersonnelEntry, 'details'>[]
+  breaks(row: RosterRow): readonly ServiceBreak[]
+  details(row: RosterRow): RosterDetails | null
 }
 
 /**
@@ -34,12 +34,12 @@ type Column = {
   field: string
   needs?: 'degrees' | 'breaks' | 'details'
   as?: 'day' | 'number' | 'money'
-  of(row: RosterRow, facts: Facts): string | number | null
+  of(row: RosterRow, facts: RosterCellContext): string | number | null
 }
 
 const ofRow = (field: keyof RosterRow): Column => ({field, of: (row) => row[field]})
 
-const ofDetails = (field: keyof Details): Column => ({
+const ofDetails = (field: keyof RosterDetails): Column => ({
   field,
   needs: 'details',
   of: (row, {details}) => details(row)?.[field] ?? null,
@@ -51,30 +51,30 @@ const yearsBetween = (from: Day, to: Day): number => Math.max(0, Math.floor(mont
  * Calculates an official's age. Users who may not see the birth date get the age at the start of the fiscal year, which
  * the retirement date already reveals.
  */
-const ageOf = (row: RosterRow, {day, may}: Facts): number =>
+const ageOf = (row: RosterRow, {day, may}: RosterCellContext): number =>
   yearsBetween(row.birthDate, may(row, 'birthDate') ? day : fiscalYearStart(fiscalYearOf(day)))
 
 /** Counts whole years of service excluding breaks, as the personnel file's page does. */
-function serviceOf(row: RosterRow, {day, breaks}: Facts): number | null {
-  const gone = lastingBreak(breaks(row))
+function serviceOf(row: RosterRow, {day, breaks}: RosterCellContext): number | null {
+  const gone = findOngoingServiceBreak(breaks(row))
   const end = gone ? gone.from : day
-  return end === null ? null : yearsBetween(countedFrom(row.enteredOn, breaks(row)), end)
+  return end === null ? null : yearsBetween(adjustStartForServiceBreaks(row.enteredOn, breaks(row)), end)
 }
 
 /** Returns the first day of retirement, or null for somebody who left the service or the province before that day. */
-function retirementOf(row: RosterRow, {breaks, day}: Facts): Day | null {
-  if (row.retiresOn === null || !isGone(row.status)) return row.retiresOn
-  return (lastingBreak(breaks(row))?.from ?? day) < row.retiresOn ? null : row.retiresOn
+function retirementOf(row: RosterRow, {breaks, day}: RosterCellContext): Day | null {
+  if (row.retiresOn === null || !isDepartedStatus(row.status)) return row.retiresOn
+  return (findOngoingServiceBreak(breaks(row))?.from ?? day) < row.retiresOn ? null : row.retiresOn
 }
 
 /** The fiscal year of the last day in service, as on the page of retirements. */
-function retirementYearOf(row: RosterRow, facts: Facts): string | null {
+function retirementYearOf(row: RosterRow, facts: RosterCellContext): string | null {
   const day = retirementOf(row, facts)
-  return day === null ? null : String(yearOfLeaving(day))
+  return day === null ? null : String(retirementFiscalYear(day))
 }
 
 /** Every degree with its major, and the education that was typed into the file. */
-function degreesOf(row: RosterRow, {degrees}: Facts): string | null {
+function degreesOf(row: RosterRow, {degrees}: RosterCellContext): string | null {
   const names = degrees(row).map(({details}) => [details.degree, details.major].filter(Boolean).join(' '))
   return [...new Set([...names, row.education])].filter(Boolean).join(', ') || null
 }
@@ -83,7 +83,7 @@ function degreesOf(row: RosterRow, {degrees}: Facts): string | null {
 export const noLevel = 'none'
 
 function levelOf({personnelType, positionType, positionLevel}: RosterRow): string | null {
-  if (positionLevel !== null) return levelName(positionType, positionLevel)
+  if (positionLevel !== null) return formatPositionLevel(positionType, positionLevel)
   return personnelType === civilServant ? null : noLevel
 }
 
@@ -95,7 +95,7 @@ const declared = {
   unit: ofRow('unitId'),
   kind: ofRow('personnelType'),
   status: ofRow('status'),
-  sex: {field: 'sex', of: sexOf},
+  sex: {field: 'sex', of: resolveOfficialSex},
   birthDate: {...ofRow('birthDate'), as: 'day'},
   age: {field: 'retiresOn', as: 'number', of: ageOf},
   enteredOn: {...ofRow('enteredOn'), as: 'day'},
@@ -106,9 +106,9 @@ const declared = {
   educationLevel: {
     field: 'education',
     needs: 'degrees',
-    of: (row, {degrees}) => educationLevelOf(row.education, degrees(row)),
+    of: (row, {degrees}) => getHighestEducationLevel(row.education, degrees(row)),
   },
-  education: {field: 'education', needs: 'degrees', of: (row, {degrees}) => educationOf(row.education, degrees(row))},
+  education: {field: 'education', needs: 'degrees', of: (row, {degrees}) => formatHighestEducation(row.education, degrees(row))},
   degrees: {field: 'education', needs: 'degrees', of: degreesOf},
   phone: ofDetails('phone'),
   email: ofDetails('email'),
@@ -116,21 +116,21 @@ const declared = {
   nationalId: ofDetails('nationalId'),
 } satisfies Record<string, Column>
 
-export type ColumnName = keyof typeof declared
-export const columns: Record<ColumnName, Column> = declared
-export const columnNames = Object.keys(columns) as ColumnName[]
+export type RosterColumnName = keyof typeof declared
+export const rosterColumns: Record<RosterColumnName, Column> = declared
+export const rosterColumnNames = Object.keys(rosterColumns) as RosterColumnName[]
 
-export const cellOf = (name: ColumnName, row: RosterRow, facts: Facts): ColumnValue =>
-  facts.may(row, columns[name].field) ? columns[name].of(row, facts) : hiddenValue
+export const readRosterCell = (name: RosterColumnName, row: RosterRow, facts: RosterCellContext): ColumnValue =>
+  facts.may(row, rosterColumns[name].field) ? rosterColumns[name].of(row, facts) : hiddenValue
 
 /** Whether the user may read a roster column in at least one unit. Each row is still checked individually. */
-export const isOffered = (ability: Ability, name: ColumnName): boolean =>
-  branches(ability, 'read', 'Official', columns[name].field)?.some(
+export const canReadRosterColumn = (ability: Ability, name: RosterColumnName): boolean =>
+  listPermissionBranches(ability, 'read', 'Official', rosterColumns[name].field)?.some(
     ({field, values}) => field === 'unitId' && values.length > 0,
   ) ?? false
 
 /** Formats a roster value other than a date or an amount. */
-export function labelOf(name: ColumnName, value: ColumnValue, directory: Directory, t: Translate): string {
+export function formatRosterValue(name: RosterColumnName, value: ColumnValue, directory: UnitDirectory, t: Translate): string {
   if (value === hiddenValue) return t('list.hiddenValue')
   if (value === null) return t('roster.unrecorded')
   if (name === 'agency' || name === 'unit') return directory.get(String(value))?.name ?? t('roster.unrecorded')

@@ -1,31 +1,31 @@
 // A roster as a workbook. Unlike the personnel workbook it is made for people, and cannot be imported.
-import {type Caller, canSome, type Deps, type NewEvent, recordSeen, type Translate, translator} from '#core'
+import {type Caller, canSome, type Deps, type NewEvent, recordReadAccess, type Translate, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeSheet, batchesOf, type ColumnValue, type SheetOf} from '#services/lists'
+import {arrangeSheet, splitRowsIntoBatches, type ColumnValue, type SheetLoader} from '#services/lists'
 import {formatDay} from '#thai'
-import {filtersOf, readChoice} from './choice.ts'
-import {type ColumnName, cellOf, columns, labelOf} from './columns.ts'
+import {buildRosterFilters, parseRosterChoice} from './choice.ts'
+import {type RosterColumnName, readRosterCell, rosterColumns, formatRosterValue} from './columns.ts'
 import {openRoster, type Roster} from './roster.read.ts'
 import {rosterListColumns} from './roster.source.ts'
-import {atOnce, type RosterRow} from './roster.store.ts'
-import {rosterViewed} from './roster.ts'
+import {rosterBatchSize, type RosterRow} from './roster.store.ts'
+import {rosterViewedEvent} from './roster.ts'
 
-export const rosterSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
+export const rosterSheet: SheetLoader = async (deps, {ability}, {query, lang}) => {
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
-  const roster = await openRoster(deps, ability, 'export', readChoice(query, ability))
+  const roster = await openRoster(deps, ability, 'export', parseRosterChoice(query, ability))
   const t = translator(lang)
   const names = roster.choice.columns
   async function* rows(arranged: RosterRow[] | null) {
-    for await (const batch of arranged ? batchesOf(arranged, atOnce) : roster.batches()) {
+    for await (const batch of arranged ? splitRowsIntoBatches(arranged, rosterBatchSize) : roster.batches()) {
       const facts = await roster.factsOf(batch, names)
       for (const row of batch)
-        yield [row.name, ...names.map((name) => written(name, cellOf(name, row, facts), roster, t))]
+        yield [row.name, ...names.map((name) => toWorkbookCell(name, readRosterCell(name, row, facts), roster, t))]
     }
   }
-  let arrangedBy: ColumnName[] = []
+  let arrangedBy: RosterColumnName[] = []
   function readAll(columnNames: string[]) {
-    arrangedBy = columnNames as ColumnName[]
+    arrangedBy = columnNames as RosterColumnName[]
     return roster.rowsWith(arrangedBy)
   }
   const source = {columns: rosterListColumns(ability, roster.directory, t), readAll}
@@ -36,22 +36,22 @@ export const rosterSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
     rows: rows(arranged),
     count: null,
     eventOf: (count) =>
-      rosterEvent('personnel.official.exported', roster, [...columnsUsed(roster), ...arrangedBy], count),
+      rosterEvent('personnel.official.exported', roster, [...listUsedRosterColumns(roster), ...arrangedBy], count),
   }))
 }
 
-function written(name: ColumnName, value: ColumnValue, {directory}: Roster, t: Translate): WrittenCell {
-  const {as} = columns[name]
+function toWorkbookCell(name: RosterColumnName, value: ColumnValue, {directory}: Roster, t: Translate): WrittenCell {
+  const {as} = rosterColumns[name]
   if (typeof value === 'number') return as === 'money' ? value / 100 : value
-  return typeof value === 'string' && as === 'day' ? {date: value} : labelOf(name, value, directory, t)
+  return typeof value === 'string' && as === 'day' ? {date: value} : formatRosterValue(name, value, directory, t)
 }
 
 /** Lists the columns that a roster shows or filters by, because both disclose the column's data. */
-export const columnsUsed = ({choice}: Roster): ColumnName[] => [
-  ...new Set([...choice.columns, ...filtersOf(choice).map(({name}) => name)]),
+export const listUsedRosterColumns = ({choice}: Roster): RosterColumnName[] => [
+  ...new Set([...choice.columns, ...buildRosterFilters(choice).map(({name}) => name)]),
 ]
 
-const rosterEvent = (type: string, roster: Roster, used: ColumnName[], rows: number): NewEvent => ({
+const rosterEvent = (type: string, roster: Roster, used: RosterColumnName[], rows: number): NewEvent => ({
   type,
   subject: 'Unit',
   subjectId: roster.unitId,
@@ -59,13 +59,13 @@ const rosterEvent = (type: string, roster: Roster, used: ColumnName[], rows: num
   after: {rows, day: roster.day, rosterColumns: [...new Set(used)]},
 })
 
-const openColumns = new Set(['positionTitle', 'level', 'positionNumber', 'agency', 'unit', 'kind', 'status'])
+const publicColumns = new Set(['positionTitle', 'level', 'positionNumber', 'agency', 'unit', 'kind', 'status'])
 
 /**
  * Records a view of a roster in the audit trail if it uses a confidential column. Columns about who holds which
  * position are not confidential.
  */
-export async function recordRosterViewed(deps: Deps, caller: Caller, roster: Roster, used: ColumnName[], rows: number) {
-  if (used.some((name) => !openColumns.has(name)))
-    await recordSeen(deps, caller, async (tx) => tx.record(rosterEvent(rosterViewed, roster, used, rows)))
+export async function recordRosterViewed(deps: Deps, caller: Caller, roster: Roster, used: RosterColumnName[], rows: number) {
+  if (used.some((name) => !publicColumns.has(name)))
+    await recordReadAccess(deps, caller, async (tx) => tx.record(rosterEvent(rosterViewedEvent, roster, used, rows)))
 }

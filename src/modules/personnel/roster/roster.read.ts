@@ -1,28 +1,28 @@
 // Reads the officials of a roster in batches, so that a large roster neither exhausts memory nor blocks other requests.
 
-import {type Ability, cached, canOn, type Deps, yieldToEventLoop} from '#core'
-import {idsOf, readJson} from '#lib'
+import {type Ability, cached, buildFieldPermissionCheck, type Deps, yieldToEventLoop} from '#core'
+import {pluckIds, readJson} from '#lib'
 import type {ColumnValue} from '#services/lists'
 import type {Day} from '#thai'
-import {questionOn, readStrategy} from '../official/list/list.read.ts'
-import {narrow, readFilter, scopeOf} from '../official/list/list.ts'
-import {holdingOn} from '../official/moment/moment.store.ts'
+import {buildPastOfficialListQuery, chooseOfficialListStrategy} from '../official/list/list.read.ts'
+import {applyFilterToOfficialScope, parseOfficialListFilter, resolveOfficialScope} from '../official/list/list.ts'
+import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {readableNationalId} from '../official/official-row.ts'
-import {isGone} from '../official/official-status.ts'
-import type {Place} from '../official/search/index.ts'
+import {isDepartedStatus} from '../official/official-status.ts'
+import type {OfficialListCursor} from '../official/search/index.ts'
 import {readStudyingOfficials, withStudyLeave} from '../official/study-leave.store.ts'
-import {breaksOf} from '../official/tenure/index.ts'
+import {listServiceBreaks} from '../official/tenure/index.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {type Choice, filtersOf, listFilterOf, unrecorded} from './choice.ts'
-import {type ColumnName, cellOf, columns, type Details, type Facts} from './columns.ts'
+import {type RosterChoice, buildRosterFilters, parseCarriedListFilter, unrecordedFilterValue} from './choice.ts'
+import {type RosterColumnName, readRosterCell, rosterColumns, type RosterDetails, type RosterCellContext} from './columns.ts'
 import {
-  atOnce,
-  degreesOn,
-  detailsOf,
-  type RosterQuestion,
+  rosterBatchSize,
+  loadDegreesOnDate,
+  selectRosterDetails,
+  type RosterQuery,
   type RosterRow,
   rosterRows,
-  statusesOfLeavers,
+  loadLeaverStatuses,
 } from './roster.store.ts'
 
 export type Roster = Awaited<ReturnType<typeof openRoster>>
@@ -35,23 +35,23 @@ export async function openRoster(
   deps: Deps,
   ability: Ability,
   action: 'read' | 'export',
-  choice: Choice,
+  choice: RosterChoice,
   today = deps.clock.today(),
 ) {
   const day = choice.asOf ?? today
   const asOf = day === today ? null : day
   const directory = await unitDirectory(deps.db)
   const may = fieldsReadable(ability)
-  const filters = filtersOf(choice)
+  const filters = buildRosterFilters(choice)
   const filtered = filters.map(({name}) => name)
-  const scope = {...scopeOf(ability, action), own: null}
-  const agency = choice.agency === unrecorded ? null : choice.agency
-  const filter = choice.within ? listFilterOf(choice.within) : readFilter({unit: agency ?? '', kind: choice.kind ?? ''})
+  const scope = {...resolveOfficialScope(ability, action), own: null}
+  const agency = choice.agency === unrecordedFilterValue ? null : choice.agency
+  const filter = choice.within ? parseCarriedListFilter(choice.within) : parseOfficialListFilter({unit: agency ?? '', kind: choice.kind ?? ''})
 
-  async function questionOf(): Promise<RosterQuestion> {
-    if (asOf !== null) return questionOn(deps.db, scope, filter, directory)
-    const narrowed = narrow(scope, filter, directory)
-    return {...narrowed, ...(await readStrategy(deps.db, scope, filter, narrowed)), within: null}
+  async function questionOf(): Promise<RosterQuery> {
+    if (asOf !== null) return buildPastOfficialListQuery(deps.db, scope, filter, directory)
+    const narrowed = applyFilterToOfficialScope(scope, filter, directory)
+    return {...narrowed, ...(await chooseOfficialListStrategy(deps.db, scope, filter, narrowed)), within: null}
   }
 
   /**
@@ -59,27 +59,27 @@ export async function openRoster(
    * even without an order.
    */
   const isInService = ({status, retiresOn}: RosterRow) =>
-    !isGone(status) && !(day > today && retiresOn !== null && retiresOn <= day)
+    !isDepartedStatus(status) && !(day > today && retiresOn !== null && retiresOn <= day)
 
   /** Loads what these columns need for these rows. */
-  async function factsOf(rows: readonly RosterRow[], names: readonly ColumnName[]): Promise<Facts> {
-    const ids = idsOf(rows)
-    const needs = new Set(ids.length > 0 ? names.map((name) => columns[name].needs) : [])
-    const degrees = needs.has('degrees') ? await degreesOn(deps.db, ids, day) : null
-    const statuses = needs.has('breaks') ? await statusesOfLeavers(deps.db, ids, day) : null
+  async function factsOf(rows: readonly RosterRow[], names: readonly RosterColumnName[]): Promise<RosterCellContext> {
+    const ids = pluckIds(rows)
+    const needs = new Set(ids.length > 0 ? names.map((name) => rosterColumns[name].needs) : [])
+    const degrees = needs.has('degrees') ? await loadDegreesOnDate(deps.db, ids, day) : null
+    const statuses = needs.has('breaks') ? await loadLeaverStatuses(deps.db, ids, day) : null
     const details = needs.has('details') ? await detailsOn(deps, ids, asOf, names.includes('nationalId')) : null
     return {
       day,
       directory,
       may,
       degrees: ({id}) => degrees?.get(id) ?? [],
-      breaks: ({id, enteredOn}) => breaksOf(enteredOn, statuses?.get(id) ?? []),
+      breaks: ({id, enteredOn}) => listServiceBreaks(enteredOn, statuses?.get(id) ?? []),
       details: ({id}) => details?.get(id) ?? null,
     }
   }
 
   /** Yields the officials who match the filters, in batches and in name order, after the cursor. */
-  async function* batches(after: Place | null = null): AsyncGenerator<RosterRow[]> {
+  async function* batches(after: OfficialListCursor | null = null): AsyncGenerator<RosterRow[]> {
     const question = await questionOf()
     const studying = await readStudyingOfficials(deps.db, day)
     for (let from = after; ; await yieldToEventLoop()) {
@@ -87,20 +87,20 @@ export async function openRoster(
       const shown = read.map((row) => withStudyLeave(row, studying))
       const rows = choice.status === null ? shown.filter(isInService) : shown
       const facts = await factsOf(rows, filtered)
-      yield rows.filter((row) => filters.every(({name, passes}) => passes(cellOf(name, row, facts))))
-      if (read.length < atOnce) return
+      yield rows.filter((row) => filters.every(({name, passes}) => passes(readRosterCell(name, row, facts))))
+      if (read.length < rosterBatchSize) return
       from = read.at(-1) ?? null
     }
   }
 
   const unitId = [agency ?? '', ...directory.keys()].find((id) => scope.units?.includes(id) ?? directory.has(id))
   /** Reads all rows, each with its values in these columns. */
-  const rowsWith = (names: readonly ColumnName[]): Promise<readonly ValuedRow[]> =>
+  const rowsWith = (names: readonly RosterColumnName[]): Promise<readonly RosterRowWithValues[]> =>
     readValuedRows(deps.db, deps, ability, action, JSON.stringify({...choice, columns: []}), today, names.toSorted())
   return {choice, day, today, directory, unitId: unitId ?? '', batches, factsOf, rowsWith}
 }
 
-export type ValuedRow = RosterRow & {values: Partial<Record<ColumnName, ColumnValue>>}
+export type RosterRowWithValues = RosterRow & {values: Partial<Record<RosterColumnName, ColumnValue>>}
 
 const readValuedRows = cached(
   async (
@@ -110,14 +110,14 @@ const readValuedRows = cached(
     action: 'read' | 'export',
     choice: string,
     today: Day,
-    names: readonly ColumnName[],
-  ): Promise<ValuedRow[]> => {
-    const roster = await openRoster(deps, ability, action, readJson<Choice>(choice), today)
-    const all: ValuedRow[] = []
+    names: readonly RosterColumnName[],
+  ): Promise<RosterRowWithValues[]> => {
+    const roster = await openRoster(deps, ability, action, readJson<RosterChoice>(choice), today)
+    const all: RosterRowWithValues[] = []
     for await (const rows of roster.batches()) {
       const facts = await roster.factsOf(rows, names)
       for (const row of rows)
-        all.push({...row, values: Object.fromEntries(names.map((name) => [name, cellOf(name, row, facts)]))})
+        all.push({...row, values: Object.fromEntries(names.map((name) => [name, readRosterCell(name, row, facts)]))})
     }
     return all
   },
@@ -127,20 +127,20 @@ const readValuedRows = cached(
  * Creates a cached check of field permissions. They differ only by unit and for the user's own record, so each unit is
  * checked once.
  */
-function fieldsReadable(ability: Ability): Facts['may'] {
-  const {own} = scopeOf(ability, 'read')
+function fieldsReadable(ability: Ability): RosterCellContext['may'] {
+  const {own} = resolveOfficialScope(ability, 'read')
   const known = new Map<string, Map<string, boolean>>()
   return ({id, unitToday: unitId}, field) =>
     known
       .getOrInsertComputed(id === own ? id : unitId, () => new Map())
-      .getOrInsertComputed(field, () => canOn(ability, 'read', 'Official', {id, unitId})(field))
+      .getOrInsertComputed(field, () => buildFieldPermissionCheck(ability, 'read', 'Official', {id, unitId})(field))
 }
 
 async function detailsOn({db, keys}: Deps, ids: string[], asOf: Day | null, withNationalId: boolean) {
-  const salaries = asOf === null ? null : await holdingOn(db, 'officialSalary', ids, asOf)
-  const postings = asOf === null ? null : await holdingOn(db, 'officialPosting', ids, asOf)
-  const details = new Map<string, Details>()
-  for (const row of await detailsOf(db, ids))
+  const salaries = asOf === null ? null : await loadDatedRowsInForce(db, 'officialSalary', ids, asOf)
+  const postings = asOf === null ? null : await loadDatedRowsInForce(db, 'officialPosting', ids, asOf)
+  const details = new Map<string, RosterDetails>()
+  for (const row of await selectRosterDetails(db, ids))
     details.set(row.id, {
       ...row,
       nationalId: withNationalId ? readableNationalId(keys, row) : null,

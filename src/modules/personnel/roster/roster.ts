@@ -1,6 +1,6 @@
 // A roster is a list of officials with the columns and filters that somebody has chosen. Statistics count the same rows.
 import {type Ability, entity} from '#core'
-import {scopeOf} from '../official/list/list.ts'
+import {resolveOfficialScope} from '../official/list/list.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -13,13 +13,13 @@ declare module '#core' {
 }
 
 export const rosterPath = '/personnel/lists'
-export const choicePath = `${rosterPath}/choice`
-export const statisticsPath = '/personnel/statistics'
+export const rosterChoicePath = `${rosterPath}/choice`
+export const staffStatisticsPath = '/personnel/statistics'
 
-export const rosterViewed = 'personnel.roster.viewed'
+export const rosterViewedEvent = 'personnel.roster.viewed'
 
 /** Whether the reader may see the officials of any unit. Those who may read only their own file need no list. */
-export const reachesUnits = (ability: Ability): boolean => scopeOf(ability, 'read').units?.length !== 0
+export const canListOfficials = (ability: Ability): boolean => resolveOfficialScope(ability, 'read').units?.length !== 0
 
 export const savedLists = entity('savedList', {
   subject: 'SavedList',

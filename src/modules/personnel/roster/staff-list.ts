@@ -3,10 +3,10 @@
 import type {Ability} from '#core'
 import {type Day, readNationalId} from '#thai'
 import {withQuery} from '#web'
-import {type Filter, fieldsOf} from '../official/list/list.ts'
+import {type OfficialListFilter, officialFilterToParams} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
 import {anyStatus, inService} from '../official/official-status.ts'
-import {type Choice, readChoice} from './choice.ts'
+import {type RosterChoice, parseRosterChoice} from './choice.ts'
 
 /** The fields of a choice that the staff list has beside its own filters. */
 const detailFields = [
@@ -22,34 +22,34 @@ const detailFields = [
   'serviceTo',
   'retiresOnFrom',
   'retiresOnTo',
-] as const satisfies (keyof Choice)[]
+] as const satisfies (keyof RosterChoice)[]
 
 /**
  * Maps a roster field to its query parameter in the staff list. `level` becomes `rank`, because the staff list's own
  * `level` excludes the position type.
  */
-export const listParameter = (name: string): string => (name === 'level' ? 'rank' : name)
+export const toStaffListParameter = (name: string): string => (name === 'level' ? 'rank' : name)
 
 /** Picks the staff list's query parameters that need a roster. */
-export const readDetails = (query: Record<string, string>): [string, string][] =>
-  detailFields.map(listParameter).flatMap((name): [string, string][] => (query[name] ? [[name, query[name]]] : []))
+export const pickRosterParameters = (query: Record<string, string>): [string, string][] =>
+  detailFields.map(toStaffListParameter).flatMap((name): [string, string][] => (query[name] ? [[name, query[name]]] : []))
 
 /**
  * Returns the choice that lists the same people as an address of the staff list. A choice can be saved, so it leaves
  * out a national ID that was searched for. @throws Refusal invalid
  */
-export function choiceOfStaffList(query: Record<string, string>, filter: Filter, asOf: Day | null, ability: Ability) {
+export function staffListToRosterChoice(query: Record<string, string>, filter: OfficialListFilter, asOf: Day | null, ability: Ability) {
   const {status = anyStatus} = filter.only
-  const own = fieldsOf(filter, ['status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
-  const details = Object.fromEntries(detailFields.map((name) => [name, query[listParameter(name)] ?? '']))
+  const own = officialFilterToParams(filter, ['status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
+  const details = Object.fromEntries(detailFields.map((name) => [name, query[toStaffListParameter(name)] ?? '']))
   const within = String(new URLSearchParams(own))
-  return readChoice({...details, status: status === inService ? '' : status, asOf: asOf ?? '', within}, ability)
+  return parseRosterChoice({...details, status: status === inService ? '' : status, asOf: asOf ?? '', within}, ability)
 }
 
 /** Returns the address at which the staff list shows a choice. */
-export function staffListPath(choice: Choice): string {
+export function staffListPath(choice: RosterChoice): string {
   const {within, kind, status, asOf} = choice
-  const details = detailFields.map((name) => [listParameter(name), choice[name]?.toString()])
+  const details = detailFields.map((name) => [toStaffListParameter(name), choice[name]?.toString()])
   const own = Object.fromEntries(new URLSearchParams(within ?? ''))
   return withQuery(officialsPath, {...own, ...(kind && {kind}), status, asOf, ...Object.fromEntries(details)})
 }

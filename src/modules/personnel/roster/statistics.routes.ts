@@ -7,29 +7,29 @@ import {
   formModel,
   type PageReader,
   pageHead,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  readerOf,
-  widgetsOf,
+  getPageReader,
+  buildFormWidgets,
   withQuery,
 } from '#web'
-import {bars} from '#web/charts'
+import {buildBarChart} from '#web/charts'
 import {officialsPath} from '../official/official.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
-  type Choice,
-  choiceFields,
-  choiceWidgets,
+  type RosterChoice,
+  rosterChoiceFields,
+  rosterChoiceWidgets,
   facetLabel,
-  facets,
-  queryOfChoice,
-  readChoice,
-  unrecorded,
+  rosterFacets,
+  rosterChoiceToQuery,
+  parseRosterChoice,
+  unrecordedFilterValue,
 } from './choice.ts'
-import {isOffered} from './columns.ts'
-import {chipsOf, notesOf} from './roster.page.ts'
+import {canReadRosterColumn} from './columns.ts'
+import {buildRosterFilterChips, listRosterCaveats} from './roster.page.ts'
 import {openRoster, type Roster} from './roster.read.ts'
-import {reachesUnits, rosterPath, statisticsPath} from './roster.ts'
+import {canListOfficials, rosterPath, staffStatisticsPath} from './roster.ts'
 
 /** The dimensions by which the staff statistics count a roster's officials. */
 const dimensions = ['sex', 'kind', 'educationLevel', 'age', 'level', 'agency'] as const
@@ -39,7 +39,7 @@ type Dimension = (typeof dimensions)[number]
  * One counted group. `filter` is the roster filter that lists its members, or null if the value is hidden from the
  * user.
  */
-type Group = {label: string; count: number; filter: Partial<Record<keyof Choice, string | number | null>> | null}
+type Group = {label: string; count: number; filter: Partial<Record<keyof RosterChoice, string | number | null>> | null}
 
 type Counts = ReadonlyMap<ColumnValue, number>
 
@@ -48,7 +48,7 @@ async function statisticsOf(roster: Roster, chosen: readonly Dimension[], t: Tra
   return {
     total: rows.length,
     dimensions: chosen.map((name) => {
-      const byValue = Map.groupBy(rows, ({values}) => values[name] ?? unrecorded)
+      const byValue = Map.groupBy(rows, ({values}) => values[name] ?? unrecordedFilterValue)
       const counts: Counts = new Map([...byValue].map(([value, {length}]) => [value, length]))
       const groups = name === 'age' ? ageGroups(counts, t) : groupsOf(name, counts, roster, t)
       const unseen = counts.get(hiddenValue)
@@ -77,7 +77,7 @@ const ageGroups = (counts: Counts, t: Translate): Group[] =>
 function groupsOf(name: Exclude<Dimension, 'age'>, counts: Counts, {directory}: Roster, t: Translate): Group[] {
   const countOf = (value: string) => counts.get(value) ?? 0
   const values: readonly string[] =
-    name === 'agency' ? [...[...directory.keys()].sort((a, b) => countOf(b) - countOf(a)), unrecorded] : facets[name]
+    name === 'agency' ? [...[...directory.keys()].sort((a, b) => countOf(b) - countOf(a)), unrecordedFilterValue] : rosterFacets[name]
   return values.filter(countOf).map((value) => ({
     label: facetLabel(name, value, directory, t),
     count: countOf(value),
@@ -85,12 +85,12 @@ function groupsOf(name: Exclude<Dimension, 'age'>, counts: Counts, {directory}: 
   }))
 }
 
-const {asOf, agency, kind, sex} = choiceFields
+const {asOf, agency, kind, sex} = rosterChoiceFields
 const filterFields = {asOf, agency, kind, sex}
 
-export function statisticsRoutes(router: Routes, deps: Deps): void {
+export function staffStatisticsRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
-    path: statisticsPath,
+    path: staffStatisticsPath,
     view: 'personnel/roster/statistics',
     async page(ctx) {
       try {
@@ -105,65 +105,65 @@ export function statisticsRoutes(router: Routes, deps: Deps): void {
 }
 
 function allowedReader(ctx: Ctx, deps: Deps): PageReader {
-  if (!reachesUnits(ctx.state.caller.ability)) throw notFound()
-  return readerOf(ctx, deps)
+  if (!canListOfficials(ctx.state.caller.ability)) throw notFound()
+  return getPageReader(ctx, deps)
 }
 
-async function counted(ctx: Ctx, deps: Deps) {
+async function loadStatistics(ctx: Ctx, deps: Deps) {
   const reader = allowedReader(ctx, deps)
   const {ability, t} = reader
-  const roster = await openRoster(deps, ability, 'read', {...readChoice(queryOf(ctx), ability), columns: []})
-  const offered = dimensions.filter((name) => isOffered(ability, name))
+  const roster = await openRoster(deps, ability, 'read', {...parseRosterChoice(parseQueryParams(ctx), ability), columns: []})
+  const offered = dimensions.filter((name) => canReadRosterColumn(ability, name))
   return {reader, roster, ...(await statisticsOf(roster, offered, t))}
 }
 
 async function frameOf(ctx: Ctx, deps: Deps, problems: readonly Problem[]) {
   const {ability, t} = allowedReader(ctx, deps)
-  const widgets = choiceWidgets(ability, await unitDirectory(deps.db), t)
-  const {visible} = widgetsOf(filterFields, 'roster', t, widgets)
+  const widgets = rosterChoiceWidgets(ability, await unitDirectory(deps.db), t)
+  const {visible} = buildFormWidgets(filterFields, 'roster', t, widgets)
   return {
     ...pageHead(t('staffStatistics.title'), {label: t('official.many'), href: officialsPath}),
-    action: statisticsPath,
+    action: staffStatisticsPath,
     keep: [],
-    form: formModel({fields: visible, submission: null}, queryOf(ctx), problems, t),
+    form: formModel({fields: visible, submission: null}, parseQueryParams(ctx), problems, t),
   }
 }
 
 const noFigures = {lead: null, day: null, total: null, notes: [], chips: [], clear: null, export: null, cards: []}
 
 async function figuresOf(ctx: Ctx, deps: Deps) {
-  const {reader, roster, total, dimensions} = await counted(ctx, deps)
+  const {reader, roster, total, dimensions} = await loadStatistics(ctx, deps)
   const {t} = reader
-  const query = queryOfChoice(roster.choice)
+  const query = rosterChoiceToQuery(roster.choice)
   const cards = dimensions.map(({name, title, groups}) => {
     const rows = groups.map(({label, count, filter}) => ({
       label,
       count,
       ...(filter && count > 0 && {href: withQuery(rosterPath, {...query, ...filter})}),
     }))
-    return {name, title, groups: rows, chart: bars(title, rows, t)}
+    return {name, title, groups: rows, chart: buildBarChart(title, rows, t)}
   })
   return {
     lead: t('staffStatistics.sentence', {count: total, day: roster.day}),
     day: roster.day,
     total,
-    notes: notesOf(roster, isOffered(reader.ability, 'age'), reader),
-    chips: chipsOf(roster, statisticsPath, reader),
-    clear: statisticsPath,
-    export: total > 0 ? {href: withQuery(`${statisticsPath}/export.xlsx`, query), count: null} : null,
+    notes: listRosterCaveats(roster, canReadRosterColumn(reader.ability, 'age'), reader),
+    chips: buildRosterFilterChips(roster, staffStatisticsPath, reader),
+    clear: staffStatisticsPath,
+    export: total > 0 ? {href: withQuery(`${staffStatisticsPath}/export.xlsx`, query), count: null} : null,
     cards: total > 0 ? cards : [],
   }
 }
 
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
-  const {reader, roster, total, dimensions} = await counted(ctx, deps)
+  const {reader, roster, total, dimensions} = await loadStatistics(ctx, deps)
   const {lang, t} = reader
   const {unitId, day} = roster
   const share = (count: number) => (total === 0 ? null : Math.round((count * 1000) / total) / 10)
   const remarks = [
     t('staffStatistics.sentence', {count: total, day}),
-    ...chipsOf(roster, statisticsPath, reader).map(({label}) => label),
-    ...notesOf(roster, isOffered(reader.ability, 'age'), reader),
+    ...buildRosterFilterChips(roster, staffStatisticsPath, reader).map(({label}) => label),
+    ...listRosterCaveats(roster, canReadRosterColumn(reader.ability, 'age'), reader),
   ]
   const rows = [
     ...dimensions.flatMap(({title, groups}) => groups.map(({label, count}) => [title, label, count, share(count)])),

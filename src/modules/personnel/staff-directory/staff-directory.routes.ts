@@ -1,25 +1,25 @@
 import {type Caller, cached, can, type Deps, type Reader, type Translate} from '#core'
-import {forbidden, idsOf, notFound, orNotFound, sum} from '#lib'
+import {forbidden, pluckIds, notFound, orNotFound, sumCounts} from '#lib'
 import {listRoutes} from '#services/lists'
-import {fullName, phonesIn} from '#thai'
-import {type Ctx, field, formGroup, pageHead, pagerOf, queryOf, type Routes, show, translatorFor, withQuery} from '#web'
-import {cursorOf, narrow, pageSize, type Query, readFilter, readPlace, scopeOf} from '../official/list/list.ts'
-import {postName} from '../official/official.ts'
+import {fullName, listPhoneNumbers} from '#thai'
+import {type Ctx, field, formGroup, pageHead, buildPager, parseQueryParams, type Routes, show, translatorFor, withQuery} from '#web'
+import {encodeOfficialListCursor, applyFilterToOfficialScope, officialListPageSize, type OfficialListParams, parseOfficialListFilter, parseOfficialListCursor, resolveOfficialScope} from '../official/list/list.ts'
+import {formatPositionName} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
-import {isGone} from '../official/official-status.ts'
-import {countsOf} from '../official/search/index.ts'
-import {headRank} from '../position/head-title.ts'
+import {isDepartedStatus} from '../official/official-status.ts'
+import {loadOfficialCounts} from '../official/search/index.ts'
+import {scoreUnitHeadPosition} from '../position/head-title.ts'
 import {unitRows, visibleUnit} from '../unit/unit.store.ts'
 import {isGroup} from '../unit/unit.ts'
 import {type DirectoryUnit, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
-import {colleagues, possibleHeads} from './staff-directory.store.ts'
-import {chartPath, readsStaffDirectory, staffDirectoryPath, unitPhonePath} from './staff-directory.ts'
+import {listDirectoryStaff, listUnitHeadCandidates} from './staff-directory.store.ts'
+import {organisationChartPath, canReadStaffDirectory, staffDirectoryPath, unitPhonePath} from './staff-directory.ts'
 
 /** The open units of the provinces in which the reader serves or reads files. */
 async function unitsFor(db: Reader, {ability, actor}: Caller) {
   const directory = await unitDirectory(db)
   const own = actor.officialId === null ? undefined : await visibleOfficial(db, ability, actor.officialId)
-  const reached = [own?.unitId ?? '', ...(scopeOf(ability, 'read').units ?? [])]
+  const reached = [own?.unitId ?? '', ...(resolveOfficialScope(ability, 'read').units ?? [])]
   const provinces = new Set(reached.map((id) => directory.get(id)?.provinceId))
   const units = [...directory.values()].filter(
     ({provinceId, closedOn}) => provinces.has(provinceId) && closedOn === null,
@@ -31,17 +31,17 @@ const frameOf = (current: string, t: Translate) => ({
   ...pageHead(t('staffDirectory.title')),
   tabs: [
     {label: t('staffDirectory.people'), href: staffDirectoryPath, current: current === staffDirectoryPath},
-    {label: t('staffDirectory.chart'), href: chartPath, current: current === chartPath},
+    {label: t('staffDirectory.chart'), href: organisationChartPath, current: current === organisationChartPath},
   ],
 })
 
-async function staffDirectoryPage(db: Reader, caller: Caller, query: Query, t: Translate) {
+async function staffDirectoryPage(db: Reader, caller: Caller, query: OfficialListParams, t: Translate) {
   const {directory, units} = await unitsFor(db, caller)
-  const filter = readFilter({q: query.q, unit: query.unit})
-  const narrowed = narrow({units: idsOf(units), own: null, nowOnly: true, key: 0}, filter, directory)
-  const {from} = readPlace({after: query.after})
-  const found = await colleagues(db, narrowed.units ?? [], narrowed.text, query.after, pageSize + 1)
-  const last = found.length > pageSize ? found[pageSize - 1] : undefined
+  const filter = parseOfficialListFilter({q: query.q, unit: query.unit})
+  const narrowed = applyFilterToOfficialScope({units: pluckIds(units), own: null, nowOnly: true, key: 0}, filter, directory)
+  const {from} = parseOfficialListCursor({after: query.after})
+  const found = await listDirectoryStaff(db, narrowed.units ?? [], narrowed.text, query.after, officialListPageSize + 1)
+  const last = found.length > officialListPageSize ? found[officialListPageSize - 1] : undefined
   const params = {q: filter.text, unit: filter.unit}
   const chosen = units.find(({id}) => id === filter.unit)
   const clear = withQuery(staffDirectoryPath, {q: filter.text})
@@ -57,14 +57,14 @@ async function staffDirectoryPage(db: Reader, caller: Caller, query: Query, t: T
     filters: {href: withQuery(`${staffDirectoryPath}/filters`, params), count: chosen ? 1 : 0},
     chips: chosen ? [{label: chosen.label, href: clear}] : [],
     clear,
-    items: found.slice(0, pageSize).map((row) => {
+    items: found.slice(0, officialListPageSize).map((row) => {
       const unit = directory.get(row.unitId)
       const phone = unit?.phone ?? directory.get(unit?.officeId ?? '')?.phone ?? null
-      return {name: row.name, post: postName(row), unit: unit?.label ?? '', phone}
+      return {name: row.name, post: formatPositionName(row), unit: unit?.label ?? '', phone}
     }),
-    pager: pagerOf(
+    pager: buildPager(
       from && withQuery(staffDirectoryPath, params),
-      last ? withQuery(staffDirectoryPath, {...params, after: cursorOf(last)}) : null,
+      last ? withQuery(staffDirectoryPath, {...params, after: encodeOfficialListCursor(last)}) : null,
     ),
     empty: {
       why: t('personnel.official.list.noneFound'),
@@ -74,54 +74,54 @@ async function staffDirectoryPage(db: Reader, caller: Caller, query: Query, t: T
   }
 }
 
-type Candidate = Awaited<ReturnType<typeof possibleHeads>>[number]
+type Candidate = Awaited<ReturnType<typeof listUnitHeadCandidates>>[number]
 
 /** Finds a unit's head: the holder of its highest managerial position. Returns null if two people tie. */
 function headOf(unit: DirectoryUnit, staff: readonly Candidate[]) {
   const rankOf = ({positionTitle, ...rank}: Candidate) =>
     isGroup(unit)
       ? Number(/^(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|หน่วย)/.test(positionTitle ?? ''))
-      : headRank(unit.name, {...rank, title: positionTitle ?? ''})
+      : scoreUnitHeadPosition(unit.name, {...rank, title: positionTitle ?? ''})
   const highest = Math.max(...staff.map(rankOf))
   const [head, other] = staff.filter((each) => highest > 0 && rankOf(each) === highest)
   return head && !other ? {name: fullName(head), post: head.positionTitle} : null
 }
 
 const unitHeads = cached(async (db) => {
-  const candidates = Map.groupBy(await possibleHeads(db), ({unitId}) => unitId)
+  const candidates = Map.groupBy(await listUnitHeadCandidates(db), ({unitId}) => unitId)
   return new Map([...(await unitDirectory(db))].map(([id, unit]) => [id, headOf(unit, candidates.get(id) ?? [])]))
 })
 
-type Box = {
+type ChartNode = {
   name: string
   href: string
   head: ReturnType<typeof headOf>
   count: number
   phone: string | null
   change: string | null
-  below: Box[]
+  below: ChartNode[]
 }
 
 /** Builds the organisation chart along reporting lines. Each unit's count includes the staff of the units below it. */
 async function chartPage(db: Reader, caller: Caller, t: Translate) {
   const {units} = await unitsFor(db, caller)
   const heads = await unitHeads(db)
-  const {byUnit} = await countsOf(db)
+  const {byUnit} = await loadOfficialCounts(db)
   const reporting = Map.groupBy(units, ({reportsToId}) => reportsToId)
-  function boxOf(unit: DirectoryUnit): Box {
+  function boxOf(unit: DirectoryUnit): ChartNode {
     const below = (reporting.get(unit.id) ?? []).map(boxOf)
-    const own = (byUnit.get(unit.id) ?? []).filter(({status}) => !isGone(status))
+    const own = (byUnit.get(unit.id) ?? []).filter(({status}) => !isDepartedStatus(status))
     return {
       name: unit.name,
       href: withQuery(staffDirectoryPath, {unit: unit.id}),
       head: heads.get(unit.id) ?? null,
-      count: sum([...own.map(({officials}) => officials), ...below.map(({count}) => count)]),
+      count: sumCounts([...own.map(({officials}) => officials), ...below.map(({count}) => count)]),
       phone: unit.phone ?? null,
       change: can(caller.ability, 'setPhone', 'Unit', unit) ? unitPhonePath(unit.id) : null,
       below,
     }
   }
-  return {...frameOf(chartPath, t), provinces: (reporting.get(null) ?? []).map(boxOf)}
+  return {...frameOf(organisationChartPath, t), provinces: (reporting.get(null) ?? []).map(boxOf)}
 }
 
 const isMobile = (number: string): boolean => /^0[689]\d{8}$/.test(number)
@@ -130,10 +130,10 @@ export function staffDirectoryRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: staffDirectoryPath,
     view: 'personnel/staff-directory/index',
-    page: (ctx) => staffDirectoryPage(deps.db, allowedCaller(ctx), queryOf(ctx), translatorFor(ctx)),
+    page: (ctx) => staffDirectoryPage(deps.db, allowedCaller(ctx), parseQueryParams(ctx), translatorFor(ctx)),
     async filters(ctx) {
       const {units} = await unitsFor(deps.db, allowedCaller(ctx))
-      const {text, unit} = readFilter(queryOf(ctx))
+      const {text, unit} = parseOfficialListFilter(parseQueryParams(ctx))
       return {
         list: translatorFor(ctx)('staffDirectory.title'),
         back: withQuery(staffDirectoryPath, {q: text, unit}),
@@ -144,7 +144,7 @@ export function staffDirectoryRoutes(router: Routes, deps: Deps): void {
       }
     },
   })
-  router.get(chartPath, async (ctx) =>
+  router.get(organisationChartPath, async (ctx) =>
     show(
       ctx,
       deps,
@@ -154,7 +154,7 @@ export function staffDirectoryRoutes(router: Routes, deps: Deps): void {
   )
   formGroup(router, deps, {
     messages: 'staffDirectory',
-    above: (_, t) => [{label: t('staffDirectory.chart'), href: chartPath}],
+    above: (_, t) => [{label: t('staffDirectory.chart'), href: organisationChartPath}],
   })('phone', {
     path: unitPhonePath(':id'),
     async load(ctx: Ctx) {
@@ -167,7 +167,7 @@ export function staffDirectoryRoutes(router: Routes, deps: Deps): void {
     values: (unit) => unit,
     version: (unit) => unit.version,
     lead: ({name}) => ({name}),
-    questions: (_, {phone}) => (phonesIn(phone ?? '').some(isMobile) ? [{key: 'staffDirectory.mobile'}] : []),
+    questions: (_, {phone}) => (listPhoneNumbers(phone ?? '').some(isMobile) ? [{key: 'staffDirectory.mobile'}] : []),
     async run(tx, {id}, input, {version}) {
       const unit = await unitRows.locked(tx, id, version)
       tx.require('setPhone', 'Unit', unit)
@@ -177,6 +177,6 @@ export function staffDirectoryRoutes(router: Routes, deps: Deps): void {
 }
 
 function allowedCaller({state: {caller}}: Ctx) {
-  if (!readsStaffDirectory(caller.ability, caller.actor)) throw notFound()
+  if (!canReadStaffDirectory(caller.ability, caller.actor)) throw notFound()
   return caller
 }

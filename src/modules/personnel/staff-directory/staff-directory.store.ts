@@ -1,29 +1,29 @@
 import {cached, type Reader} from '#core'
-import {readPlace} from '../official/list/list.ts'
+import {parseOfficialListCursor} from '../official/list/list.ts'
 import {leftService} from '../official/official-status.ts'
-import {bucketsFor, listAs, type OfficialListRow, ofToday} from '../official/search/index.ts'
+import {bucketsFor, listOfficialsWithView, type OfficialListRow, currentOfficialsView} from '../official/search/index.ts'
 
-const inService = {...ofToday, where: {text: 'official.status <> ?', values: [leftService], leads: false}}
+const inService = {...currentOfficialsView, where: {text: 'official.status <> ?', values: [leftService], leads: false}}
 
 /** Above this many units, one scan of the name index is faster than a scan for each unit. */
-const fewUnits = 12
+const maxUnitsForSeparateScans = 12
 
 /**
  * Lists the serving officials of these units in name order. `text` is a normalised search key; former names are not
  * searched.
  */
-export const colleagues = cached(
+export const listDirectoryStaff = cached(
   async (db: Reader, units: readonly string[], text: string, after: string | undefined, limit: number) => {
-    const {from} = readPlace({after})
-    const wide = units.length > fewUnits
+    const {from} = parseOfficialListCursor({after})
+    const wide = units.length > maxUnitsForSeparateScans
     const shelves = wide && text !== '' ? await bucketsFor(db, text) : null
     const question = {units, own: null, only: {}, text, nowOnly: true, wide, shelves, from, back: false, limit}
-    return listAs<OfficialListRow>(db, question, inService)
+    return listOfficialsWithView<OfficialListRow>(db, question, inService)
   },
 )
 
 /** Those in service whose post may be that of a unit's head. */
-export const possibleHeads = (db: Reader) =>
+export const listUnitHeadCandidates = (db: Reader) =>
   db
     .selectFrom('official')
     .select(['unitId', 'title', 'firstName', 'surname', 'positionTitle', 'positionType', 'positionLevel'])

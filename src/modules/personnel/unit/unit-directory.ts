@@ -3,8 +3,8 @@
 import {cached, type Reader} from '#core'
 import type {Sheet} from '#services/lists'
 import {type Day, inThaiOrder} from '#thai'
-import type {Filtered} from '#web'
-import {allUnits, changedStates, unitsOn} from './unit.store.ts'
+import type {ListFilterField} from '#web'
+import {allUnits, listChangedUnitStates, listUnitsOnDate} from './unit.store.ts'
 import {isGroup, type Unit, unitKinds} from './unit.ts'
 
 /**
@@ -14,14 +14,14 @@ import {isGroup, type Unit, unitKinds} from './unit.ts'
 export type DirectoryUnit = Unit & {label: string; officeId: string}
 
 /** Units by id, in tree order: each comes before those that belong to it, and siblings are in Thai order. */
-export type Directory = ReadonlyMap<string, DirectoryUnit>
+export type UnitDirectory = ReadonlyMap<string, DirectoryUnit>
 
-const histories = new WeakMap<Directory, Awaited<ReturnType<typeof changedStates>>>()
+const histories = new WeakMap<UnitDirectory, Awaited<ReturnType<typeof listChangedUnitStates>>>()
 
 /** Loads all current units (cached), with the former names that `unitLabelOnDate` needs. */
-export const unitDirectory = cached(async (db): Promise<Directory> => {
-  const directory = directoryOf(await allUnits(db))
-  histories.set(directory, await changedStates(db))
+export const unitDirectory = cached(async (db): Promise<UnitDirectory> => {
+  const directory = buildUnitDirectory(await allUnits(db))
+  histories.set(directory, await listChangedUnitStates(db))
   return directory
 })
 
@@ -29,7 +29,7 @@ export const unitDirectory = cached(async (db): Promise<Directory> => {
  * Returns a unit's label on a date. The directory must come from `unitDirectory`. A null `day` means the time before
  * any recorded change.
  */
-export function labelOn(directory: Directory, unitId: string, day: Day | null): string | null {
+export function unitLabelOnDate(directory: UnitDirectory, unitId: string, day: Day | null): string | null {
   function stateOf(id: string | null) {
     const states = histories.get(directory)?.filter((state) => state.unitId === id) ?? []
     return states.findLast(({validFrom}) => (validFrom ?? '') <= (day ?? '')) ?? states[0] ?? directory.get(id ?? '')
@@ -41,32 +41,32 @@ export function labelOn(directory: Directory, unitId: string, day: Day | null): 
 }
 
 /** The unit under which the trail records an exported list: the one asked for, or else the first. */
-export const unitTaken = (directory: Directory, requested: string): string =>
+export const resolveExportUnitId = (directory: UnitDirectory, requested: string): string =>
   directory.has(requested) ? requested : ([...directory.keys()][0] ?? '')
 
 /** All units as they are now, or were on a day. */
-export const directoryOn = cached(
-  async (db, on?: Day): Promise<Directory> =>
-    directoryOf(on === undefined ? await allUnits(db) : await unitsOn(db, on)),
+export const loadUnitDirectoryOnDate = cached(
+  async (db, on?: Day): Promise<UnitDirectory> =>
+    buildUnitDirectory(on === undefined ? await allUnits(db) : await listUnitsOnDate(db, on)),
 )
 
 /** The name of each unit as its letters have it at the top, or had it on a day. */
 export async function unitLetterheads(db: Reader, ids: string[], on?: Day): Promise<Map<string, string>> {
-  const directory = await directoryOn(db, on)
+  const directory = await loadUnitDirectoryOnDate(db, on)
   return new Map(ids.map((id) => [id, directory.get(id)?.label ?? '']))
 }
 
 /** The office that a group belongs to; for other units, the unit itself. */
 export const officeOfUnit = async (db: Reader, id: string): Promise<string> =>
-  (await directoryOn(db)).get(id)?.officeId ?? id
+  (await loadUnitDirectoryOnDate(db)).get(id)?.officeId ?? id
 
 const kindOrder: readonly string[] = unitKinds
 
 /** Sorts siblings as an office lists them: its own groups last, the others by kind, then by name. */
-export const inOfficeOrder = <U extends Pick<Unit, 'kind' | 'name'>>(units: readonly U[]): U[] =>
+export const sortSiblingUnits = <U extends Pick<Unit, 'kind' | 'name'>>(units: readonly U[]): U[] =>
   [...units].sort((a, b) => kindOrder.indexOf(a.kind) - kindOrder.indexOf(b.kind) || inThaiOrder(a.name, b.name))
 
-export function directoryOf(units: readonly Unit[]): Directory {
+export function buildUnitDirectory(units: readonly Unit[]): UnitDirectory {
   const children = Map.groupBy(units, (unit) => unit.parentId)
   const directory = new Map<string, DirectoryUnit>()
   const add = (unit: Unit, above: DirectoryUnit | null) => {
@@ -74,20 +74,20 @@ export function directoryOf(units: readonly Unit[]): Directory {
     const office = within ? (directory.get(within.officeId) ?? within) : null
     const entry = {...unit, label: office ? `${unit.name} ${office.name}` : unit.name, officeId: office?.id ?? unit.id}
     directory.set(unit.id, entry)
-    for (const child of inOfficeOrder(children.get(unit.id) ?? [])) if (!directory.has(child.id)) add(child, entry)
+    for (const child of sortSiblingUnits(children.get(unit.id) ?? [])) if (!directory.has(child.id)) add(child, entry)
   }
-  for (const root of inOfficeOrder(children.get(null) ?? [])) add(root, null)
+  for (const root of sortSiblingUnits(children.get(null) ?? [])) add(root, null)
   return directory
 }
 
 /** Builds a list's filter by unit. Selecting a unit includes its subunits. */
-export const unitFilter = (directory: Directory): Filtered => ({
+export const unitFilter = (directory: UnitDirectory): ListFilterField => ({
   name: 'unit',
   label: 'personnel.official.unit',
   options: [...directory.values()].filter((each) => each.closedOn === null).map(({id, label}) => ({value: id, label})),
 })
 
 /** The event of a list's export, which is recorded under a unit. `unitId` is empty while there are no units. */
-export const exportEvent =
+export const unitExportEvent =
   (type: string, unitId: string, params: Record<string, unknown> = {}): Sheet['eventOf'] =>
   (rows) => ({type, subject: 'Unit', subjectId: unitId, unitId: unitId || null, after: {rows, ...params}})

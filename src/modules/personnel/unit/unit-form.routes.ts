@@ -1,7 +1,7 @@
 import {readFile} from 'node:fs/promises'
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {receiving, tableUpload} from '#services/imports'
+import {buildImportFormOptions, tableUploadField} from '#services/imports'
 import {
   type Ctx,
   correctionForm,
@@ -17,31 +17,31 @@ import {
   withQuery,
 } from '#web'
 import {problemAt} from '#web/fields'
-import {checkLatestChange, latestChange, latestChangeFields} from '../latest-change.ts'
+import {checkLatestChange, describeLatestChange, latestChangeFields} from '../latest-change.ts'
 import {officialsPath} from '../official/official.ts'
 import {positionsPath} from '../position/position.ts'
 import {
   closeUnit,
-  latestChangeCorrection,
+  unitChangeCorrection,
   mergeUnit,
   moveUnit,
-  openInside,
+  loadUnitClosureBlockers,
   openUnit,
   renameUnit,
 } from './unit.actions.ts'
-import {namingFields, newUnitFields, placingFields, since} from './unit.fields.ts'
-import {allUnits, latestState, visibleUnit} from './unit.store.ts'
-import {shippedUnits, subtreeOf, type Unit, unitKinds, unitsPath} from './unit.ts'
-import {type Directory, directoryOf, inOfficeOrder} from './unit-directory.ts'
+import {unitRenameFields, newUnitFields, unitMoveFields, unitChangeDateField} from './unit.fields.ts'
+import {allUnits, loadLatestUnitState, visibleUnit} from './unit.store.ts'
+import {shippedUnits, collectUnitSubtree, type Unit, unitKinds, unitsPath} from './unit.ts'
+import {type UnitDirectory, buildUnitDirectory, sortSiblingUnits} from './unit-directory.ts'
 import {unitsForm} from './unit-table-form.ts'
 
 
 /** The texts and links of a page that opens or changes a unit. `follows` lists the consequences of the change. */
-type Place = {title: string; submit: string; action: string; back: string; follows: string[]}
+type PageLayout = {title: string; submit: string; action: string; back: string; follows: string[]}
 
 const unitChangePage = (
-  {title, ...place}: Place,
-  {unit, directory}: {unit: Unit | null; directory: Directory},
+  {title, ...place}: PageLayout,
+  {unit, directory}: {unit: Unit | null; directory: UnitDirectory},
   {form, state}: ShownForm,
   t: Translate,
 ) => ({
@@ -64,7 +64,7 @@ const unitChangePage = (
  * After a conflict, shows the other person's version beside what was typed, so that whoever sends the form again has
  * seen both.
  */
-function refusedNotice({refused, detail}: FormState, directory: Directory, t: Translate) {
+function refusedNotice({refused, detail}: FormState, directory: UnitDirectory, t: Translate) {
   if (!refused) return null
   const theirs = detail.theirs as Unit | undefined
   const item = (label: string, value: string | null) => ({
@@ -83,7 +83,7 @@ function refusedNotice({refused, detail}: FormState, directory: Directory, t: Tr
   return {tone: 'attention', title: null, text: t(refused.key, refused.values), items}
 }
 
-type Inside = {people: number; posts: number; units: readonly Unit[]}
+type UnitContents = {people: number; posts: number; units: readonly Unit[]}
 
 const postsOf = ({id}: Unit) => withQuery(positionsPath, {unit: id})
 
@@ -91,7 +91,7 @@ const postsOf = ({id}: Unit) => withQuery(positionsPath, {unit: id})
  * Builds the notice that a unit cannot be closed while it has people, positions or subunits, with links to them and to
  * a merger. Returns null for an empty unit.
  */
-function blockedBy(unit: Unit, {people, posts, units}: Inside, t: Translate) {
+function buildClosureBlockers(unit: Unit, {people, posts, units}: UnitContents, t: Translate) {
   if (people === 0 && posts === 0 && units.length === 0) return null
   const list = withQuery(officialsPath, {unit: unit.id})
   return {
@@ -102,22 +102,22 @@ function blockedBy(unit: Unit, {people, posts, units}: Inside, t: Translate) {
       items: [
         ...(people > 0 ? [{text: t('personnel.unit.peopleInside', {count: people}), href: list}] : []),
         ...(posts > 0 ? [{text: t('personnel.unit.postsInside', {count: posts}), href: postsOf(unit)}] : []),
-        ...inOfficeOrder(units).map((each) => ({text: each.name, href: `${unitsPath}/${each.id}`})),
+        ...sortSiblingUnits(units).map((each) => ({text: each.name, href: `${unitsPath}/${each.id}`})),
       ],
     },
     merge: {label: t('personnel.unit.mergeInstead'), href: `${unitsPath}/${unit.id}/merger`},
   }
 }
 
-type Loaded = {unit: Unit; units: Unit[]; directory: Directory}
+type Loaded = {unit: Unit; units: Unit[]; directory: UnitDirectory}
 
 const view = 'personnel/unit/form'
 const pathOf = (id: string) => `${unitsPath}/${id}`
 
 /** Lists the province's open units in tree order, as options for a parent unit. Excludes `without` and its subunits. */
-function places(directory: Directory, provinceId: string, without: string | null = null) {
+function parentOptions(directory: UnitDirectory, provinceId: string, without: string | null = null) {
   const units = [...directory.values()]
-  const own = without === null ? new Set<string>() : subtreeOf(units, without, 'belongs-to')
+  const own = without === null ? new Set<string>() : collectUnitSubtree(units, without, 'belongs-to')
   const open = units.filter((unit) => unit.provinceId === provinceId && unit.closedOn === null && !own.has(unit.id))
   return {options: open.map((unit) => ({value: unit.id, label: unit.label}))}
 }
@@ -135,11 +135,11 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
       const [first] = mine
       if (!first) throw forbidden()
       const parent = mine.find(({id}) => id === query.parent || id === body.parentId)
-      return {parent, provinceId: (parent ?? first).provinceId, directory: directoryOf(units)}
+      return {parent, provinceId: (parent ?? first).provinceId, directory: buildUnitDirectory(units)}
     },
     fields: newUnitFields,
     widgets({directory, provinceId}) {
-      const above = places(directory, provinceId)
+      const above = parentOptions(directory, provinceId)
       return {parentId: above, reportsToId: above}
     },
     values: ({parent}) => ({parentId: parent?.id, ministry: parent?.ministry, since: deps.clock.today()}),
@@ -160,10 +160,10 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
   form('import', {
     path: `${unitsPath}/import`,
     load: requireImport,
-    fields: {file: tableUpload('personnel.unit.import.file', unitsForm.mostRows)},
+    fields: {file: tableUploadField('personnel.unit.import.file', unitsForm.mostRows)},
     view: 'personnel/unit/import',
     model: (_, {form}, ctx) => importPage(ctx, form),
-    ...receiving(deps, 'units'),
+    ...buildImportFormOptions(deps, 'units'),
   })
   changeRoutes(router, deps)
   formGroup(router, deps, {
@@ -176,13 +176,13 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
     above: (unit) => [{label: unit.name, href: pathOf(unit.id)}],
   })('mistake', {
     path: `${pathOf(':id')}/mistake`,
-    ...correctionForm(deps, latestChangeCorrection),
+    ...correctionForm(deps, unitChangeCorrection),
     fields: latestChangeFields,
     check: checkLatestChange,
     async follows(db, {id, directory}, t) {
-      const state = await latestState(db, id)
+      const state = await loadLatestUnitState(db, id)
       return [
-        latestChange(state, t),
+        describeLatestChange(state, t),
         {label: t('personnel.unit.name'), value: state.name},
         {label: t('personnel.unit.belongsTo'), value: directory.get(state.parentId ?? '')?.name ?? null},
         {label: t('personnel.unit.closed'), value: t(state.closed ? 'layout.yes' : 'layout.no')},
@@ -217,7 +217,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
   })
   form('naming', {
     ...change('naming', 'rename'),
-    fields: namingFields,
+    fields: unitRenameFields,
     merges: true,
     values: ({unit}) => unit,
     check: (input) => (input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
@@ -225,9 +225,9 @@ function changeRoutes(router: Routes, deps: Deps): void {
   })
   form('placing', {
     ...change('placing', 'move', (_, t) => [t('personnel.unit.moveFollows')]),
-    fields: placingFields,
+    fields: unitMoveFields,
     widgets({unit, directory}) {
-      const above = places(directory, unit.provinceId, unit.id)
+      const above = parentOptions(directory, unit.provinceId, unit.id)
       return {parentId: above, reportsToId: above}
     },
     values: ({unit: {parentId, reportsToId}}) => ({
@@ -238,7 +238,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
   })
   form('merger', {
     ...change('merger', 'merge', async ({unit, units}, t) => {
-      const inside = await openInside(deps.db, unit, units)
+      const inside = await loadUnitClosureBlockers(deps.db, unit, units)
       return [
         t('personnel.unit.mergeFollowsPeople', {count: inside.people}),
         t('personnel.unit.mergeFollowsPosts', {count: inside.posts}),
@@ -246,16 +246,16 @@ function changeRoutes(router: Routes, deps: Deps): void {
         t('personnel.unit.mergeFollowsClosed', {unit: unit.name}),
       ]
     }),
-    fields: {intoId: field.reference({label: 'personnel.unit.mergeInto'}), since},
-    widgets: ({unit, directory}) => ({intoId: places(directory, unit.provinceId, unit.id)}),
+    fields: {intoId: field.reference({label: 'personnel.unit.mergeInto'}), since: unitChangeDateField},
+    widgets: ({unit, directory}) => ({intoId: parentOptions(directory, unit.provinceId, unit.id)}),
     run: (tx, {unit}, input, {version}) => mergeUnit(tx, unit.id, {...input, version}),
   })
   const closure = change('closure', 'close', (_, t) => [t('personnel.unit.closeFollows')])
   form('closure', {
     ...closure,
-    fields: {since},
+    fields: {since: unitChangeDateField},
     async model(record, shown, ctx) {
-      const blocked = blockedBy(record.unit, await openInside(deps.db, record.unit, record.units), translatorFor(ctx))
+      const blocked = buildClosureBlockers(record.unit, await loadUnitClosureBlockers(deps.db, record.unit, record.units), translatorFor(ctx))
       return {...(await closure.model(record, shown, ctx)), ...(blocked && {refused: null, blocked})}
     },
     run: (tx, {unit}, input, {version}) => closeUnit(tx, unit.id, {...input, version}),
@@ -267,7 +267,7 @@ async function loadUnit(ctx: Ctx, {db}: Deps, action: Action<'Unit'>): Promise<L
   const unit = orNotFound(await visibleUnit(db, ability, idParam(ctx)))
   if (!can(ability, action, 'Unit', unit)) throw forbidden()
   const units = await allUnits(db)
-  return {unit, units, directory: directoryOf(units)}
+  return {unit, units, directory: buildUnitDirectory(units)}
 }
 
 function requireImport(ctx: Ctx): void {

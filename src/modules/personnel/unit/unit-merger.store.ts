@@ -1,10 +1,10 @@
 // Moves all people of a unit to another. Takes one statement for each table, however many people there are.
 
 import {inBatches, insertMany, lockRow, type Writer} from '#core'
-import {idsOf, newId} from '#lib'
+import {pluckIds, newId} from '#lib'
 import type {Day} from '#thai'
-import {supersedeDated} from '../official/official-file.store.ts'
-import type {Dated, PostingColumns} from '../tables.ts'
+import {supersedeDatedRows} from '../official/official-file.store.ts'
+import type {OfficialDatedRow, PostingColumns} from '../tables.ts'
 
 type Move = {from: string; to: string; since: Day; left: string}
 
@@ -12,7 +12,7 @@ type Move = {from: string; to: string; since: Day; left: string}
  * Moves all serving officials of a unit, and all its future postings, to another unit.
  * @returns each official with their start date in the new unit: the merger date, or their arrival date if that is later
  */
-export async function movePeople(
+export async function moveMergedUnitStaff(
   {db, now}: {db: Writer; now: string},
   {from, to, since, left}: Move,
 ): Promise<{id: string; since: Day}[]> {
@@ -30,8 +30,8 @@ export async function movePeople(
   const toCome = postings.filter((row) => row.pending === 1)
   const moves = [...people].map((id) => moveOf(id, inForce.get(id), since))
   const added = [...moves.map((move) => move.added), ...toCome.map((row) => ({...row, id: newId()}))]
-  const superseded = [...moves.flatMap((move) => move.superseded ?? []), ...idsOf(toCome)]
-  await supersedeDated(db, 'posting', superseded, now)
+  const superseded = [...moves.flatMap((move) => move.superseded ?? []), ...pluckIds(toCome)]
+  await supersedeDatedRows(db, 'posting', superseded, now)
   await insertMany(
     db,
     'officialPosting',
@@ -47,7 +47,7 @@ export async function movePeople(
   return moves.map(({added: {officialId, validFrom}}) => ({id: officialId, since: validFrom ?? since}))
 }
 
-type Posting = Dated & PostingColumns
+type Posting = OfficialDatedRow & PostingColumns
 
 /**
  * Builds an official's posting in the new unit. A posting that starts on or after the merger date is replaced and keeps

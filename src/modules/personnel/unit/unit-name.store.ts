@@ -18,7 +18,7 @@ export function unitNameOn(alias: string, day: Day | null | Expression<unknown>)
  * An SQL expression for the last day of the Buddhist fiscal year in `column`. A year's records show the unit names
  * valid on that date.
  */
-export const yearEndOf = (column: string) => sql<Day>`concat(${sql.ref(column)} - 543, '-09-30')`
+export const fiscalYearEndSql = (column: string) => sql<Day>`concat(${sql.ref(column)} - 543, '-09-30')`
 
 export async function formerUnitNames(db: Reader, ids: string[], on: Day): Promise<Map<string, string>> {
   const rows = await readInBatches(ids, (batch) =>

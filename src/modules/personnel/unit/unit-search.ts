@@ -1,15 +1,15 @@
 // The global search source for open units, matched by Thai name, English name or abbreviation.
 import {can, canSome, termsInEnglish} from '#core'
-import {cacheFor} from '#lib'
-import type {Source} from '#services/search'
+import {createObjectCache} from '#lib'
+import type {SearchSource} from '#services/search'
 import {searchText} from '#thai'
 import {isGroup, unitsPath} from './unit.ts'
-import {type Directory, directoryOn} from './unit-directory.ts'
+import {type UnitDirectory, loadUnitDirectoryOnDate} from './unit-directory.ts'
 
 const withoutDots = (text: string) => text.replaceAll('.', '')
 
 /** The open units with their search keys. Offices come before groups. */
-const searchedUnitsOf = (directory: Directory) =>
+const searchedUnitsOf = (directory: UnitDirectory) =>
   [...directory.values()]
     .filter(({closedOn}) => closedOn === null)
     .sort((one, other) => Number(isGroup(one)) - Number(isGroup(other)))
@@ -19,14 +19,14 @@ const searchedUnitsOf = (directory: Directory) =>
       shortKey: withoutDots(searchText(unit.abbreviation ?? '')),
     }))
 
-const cachedUnits = cacheFor<Directory, ReturnType<typeof searchedUnitsOf>>(1)
-const searchedUnits = (directory: Directory) => cachedUnits(directory, '', () => searchedUnitsOf(directory))
+const cachedUnits = createObjectCache<UnitDirectory, ReturnType<typeof searchedUnitsOf>>(1)
+const searchedUnits = (directory: UnitDirectory) => cachedUnits(directory, '', () => searchedUnitsOf(directory))
 
-export const unitSource: Source = {
+export const unitSearchSource: SearchSource = {
   kind: 'units',
   may: (ability) => canSome(ability, 'read', 'Unit'),
   async find(db, ability, {words, after, limit}) {
-    const found = searchedUnits(await directoryOn(db))
+    const found = searchedUnits(await loadUnitDirectoryOnDate(db))
       .filter(({nameKey, shortKey}) =>
         words.every((word) => nameKey.includes(word) || shortKey.includes(withoutDots(word) || word)),
       )
@@ -46,7 +46,7 @@ export const unitSource: Source = {
    * makes สขจ a synonym of ขนส่งจังหวัด.
    */
   shortForms: async (db) =>
-    searchedUnits(await directoryOn(db)).flatMap(({unit: {kind, name, abbreviation}}): [string, string][] => {
+    searchedUnits(await loadUnitDirectoryOnDate(db)).flatMap(({unit: {kind, name, abbreviation}}): [string, string][] => {
       if (kind !== 'agency' || !abbreviation) return []
       const short = withoutDots(abbreviation.replace(/\.[^.]{2,}\.?$/, ''))
       return [[searchText(short), name.replace(/^(?:สำนักงาน|ที่ทำการ)(?!จังหวัด)|(?<=จังหวัด).*/g, '') || name]]

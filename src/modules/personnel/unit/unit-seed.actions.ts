@@ -1,32 +1,32 @@
 import {type Caller, canSome, type Deps, type Translate, type Tx, transact} from '#core'
 import {forbidden, invalid, newId, type Problem} from '#lib'
-import type {Answers, Table} from '#lib/tables'
-import {renewAbilities} from '#services/accounts'
+import type {ImportAnswers, ParsedTable} from '#lib/tables'
+import {invalidateAllAbilities} from '#services/accounts'
 import {
-  answeredBy,
-  answersOf,
+  matchAnswersToQuestions,
+  loadSavedImportAnswers,
   differingFields,
-  type Intake,
-  noteKnown,
-  questionViews,
-  refuseUnread,
-  remember,
-  tableIn,
+  type ImportHandler,
+  noteExistingRow,
+  buildQuestionViews,
+  assertTableHasRows,
+  saveImportAnswers,
+  parseTableFile,
 } from '#services/imports'
 import {unitLookup} from '../workbook/unit-lookup.ts'
-import {unlessAbbreviationTaken} from './unit.actions.ts'
+import {rejectDuplicateAbbreviation} from './unit.actions.ts'
 import {allUnits, insertUnits, unitRows} from './unit.store.ts'
-import {placeProblems, type Unit, unitsPath} from './unit.ts'
-import {bare, registered, type UnitImportRow, unitImportRows} from './unit-table.ts'
+import {validateUnitPlacement, type Unit, unitsPath} from './unit.ts'
+import {normaliseUnitName, createRegisteredUnitFinder, type UnitImportRow, unitImportRows} from './unit-table.ts'
 import {type UnitField, unitsForm} from './unit-table-form.ts'
 
-type Seeded = {added: number; known: number}
+type SeedCounts = {added: number; known: number}
 
 /**
  * Builds the upload handler for a table of units, which is imported completely or not at all.
  * @throws Refusal `forbidden`
  */
-export async function unitsIntake(_deps: Deps, {ability}: Caller): Promise<Intake<UnitField>> {
+export async function unitsIntake(_deps: Deps, {ability}: Caller): Promise<ImportHandler<UnitField>> {
   if (!canSome(ability, 'import', 'Unit')) throw forbidden()
   return {
     // No province exists before the first import, so saved import choices belong to the installation.
@@ -45,28 +45,28 @@ export async function unitsIntake(_deps: Deps, {ability}: Caller): Promise<Intak
 export async function importUnits(
   deps: Deps,
   caller: Caller,
-  file: {bytes: Uint8Array; answers: Answers},
+  file: {bytes: Uint8Array; answers: ImportAnswers},
   t: Translate,
 ) {
   const {office} = await unitsIntake(deps, caller)
-  const table = await tableIn(deps, file.bytes, unitsForm, {...(await answersOf(deps.db, office)), ...file.answers})
-  const answered = answeredBy(file.answers, table.reading)
-  const questions = questionViews(table.reading, t)
+  const table = await parseTableFile(deps, file.bytes, unitsForm, {...(await loadSavedImportAnswers(deps.db, office)), ...file.answers})
+  const answered = matchAnswersToQuestions(file.answers, table.reading)
+  const questions = buildQuestionViews(table.reading, t)
   const warnings = table.reading.remarks.map(({problem}) => ({problem: t(problem.key, problem.values)}))
   if (questions.length > 0) return {added: 0, known: 0, questions, warnings}
-  refuseUnread(table)
+  assertTableHasRows(table)
   return transact(deps, caller, async (tx) => {
-    await remember(tx, office, answered)
+    await saveImportAnswers(tx, office, answered)
     return {...(await seedTable(tx, table)), questions, warnings}
   })
 }
 
 type OnKnown = (row: UnitImportRow, differing: string[]) => void
 
-const seedTable = async (tx: Tx, table: Table<UnitField>): Promise<Seeded> =>
+const seedTable = async (tx: Tx, table: ParsedTable<UnitField>): Promise<SeedCounts> =>
   seedUnits(tx, unitImportRows(table, await allUnits(tx.db)), ({name, parent}, differing) => {
     const row = table.rows.find(({values}) => values.name === name && (values.parent || null) === parent)
-    noteKnown(table.reading, {place: row?.place ?? 0, name}, unitsForm.columns, differing)
+    noteExistingRow(table.reading, {place: row?.place ?? 0, name}, unitsForm.columns, differing)
   })
 
 /**
@@ -74,33 +74,33 @@ const seedTable = async (tx: Tx, table: Table<UnitField>): Promise<Seeded> =>
  * they are, so importing the same table again changes nothing.
  * @throws Refusal forbidden; invalid with all problems
  */
-export async function seedUnits(tx: Tx, rows: readonly UnitImportRow[], onKnown?: OnKnown): Promise<Seeded> {
+export async function seedUnits(tx: Tx, rows: readonly UnitImportRow[], onKnown?: OnKnown): Promise<SeedCounts> {
   tx.require('import', 'Unit', {})
   const known = await allUnits(tx.db)
   const {added, problems} = planUnits(known, rows, onKnown)
   if (problems.length > 0) throw invalid(problems)
   if (added.length === 0) return {added: 0, known: rows.length}
-  await unlessAbbreviationTaken(insertUnits(tx.db, added, tx.now))
-  await renewAbilities(tx)
+  await rejectDuplicateAbbreviation(insertUnits(tx.db, added, tx.now))
+  await invalidateAllAbilities(tx)
   for (const unit of added) unitRows.tell(tx, unit, 'opened', {unitId: unit.id, after: unitRows.fieldsOf(unit)})
   return {added: added.length, known: rows.length - added.length}
 }
 
 /** Matches each line to an existing unit by its parent and any writing of its name: a name is unique under its parent. */
 function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[], onKnown?: OnKnown) {
-  const byPlace = new Map(known.map((unit) => [`${unit.parentId} ${bare(unit.name)}`, unit]))
+  const byPlace = new Map(known.map((unit) => [`${unit.parentId} ${normaliseUnitName(unit.name)}`, unit]))
   // names that other lines refer to are unique in the table
   const named = new Map<string, Unit>()
   const lookup = unitLookup(known.filter(({closedOn}) => closedOn === null))
-  const inRegister = registered(known)
-  const unitCalled = (name: string) => named.get(bare(name)) ?? inRegister(name)[0]
+  const inRegister = createRegisteredUnitFinder(known)
+  const unitCalled = (name: string) => named.get(normaliseUnitName(name)) ?? inRegister(name)[0]
   const added: {line: UnitImportRow; unit: Unit}[] = []
   for (const row of rows) {
     const parent = row.parent === null ? null : (unitCalled(row.parent) ?? null)
     const called = lookup.named(row.name).find(({parentId, kind}) => parentId === parent?.id && kind === row.kind)
-    const found = byPlace.get(`${parent?.id ?? null} ${bare(row.name)}`) ?? known.find(({id}) => id === called?.id)
+    const found = byPlace.get(`${parent?.id ?? null} ${normaliseUnitName(row.name)}`) ?? known.find(({id}) => id === called?.id)
     const unit = found ?? newUnit(row, parent)
-    named.set(bare(row.name), unit)
+    named.set(normaliseUnitName(row.name), unit)
     const cells = {...row, name: null, reports_to: row.reportsTo && (unitCalled(row.reportsTo)?.id ?? row.reportsTo)}
     if (found) onKnown?.(row, differingFields(cells, {...found, reports_to: found.reportsToId}))
     else added.push({line: row, unit})
@@ -108,7 +108,7 @@ function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[], onKno
   for (const {line, unit} of added)
     if (line.reportsTo !== null) unit.reportsToId = unitCalled(line.reportsTo)?.id ?? unit.reportsToId
   const units = added.map(({unit}) => unit)
-  return {added: units, problems: problemsOf(known, units)}
+  return {added: units, problems: validateNewUnits(known, units)}
 }
 
 function newUnit({name, abbreviation, ministry, kind}: UnitImportRow, parent: Unit | null): Unit {
@@ -129,9 +129,9 @@ function newUnit({name, abbreviation, ministry, kind}: UnitImportRow, parent: Un
 }
 
 /** Checks that every unit except a province has a valid place in a tree. */
-function problemsOf(known: readonly Unit[], added: readonly Unit[]): Problem[] {
+function validateNewUnits(known: readonly Unit[], added: readonly Unit[]): Problem[] {
   const all = [...known, ...added]
-  const taken = new Map(known.flatMap(({abbreviation, id}) => (abbreviation ? [[bare(abbreviation), id]] : [])))
+  const taken = new Map(known.flatMap(({abbreviation, id}) => (abbreviation ? [[normaliseUnitName(abbreviation), id]] : [])))
   return added.flatMap((unit) => {
     const {name, abbreviation} = unit
     const wrong = (reason: string): Problem => ({
@@ -139,9 +139,9 @@ function problemsOf(known: readonly Unit[], added: readonly Unit[]): Problem[] {
       message: {key: `personnel.unit.import.${reason}`, values: {name, abbreviation: abbreviation ?? ''}},
     })
     if ((unit.parentId === null) !== (unit.kind === 'province')) return [wrong('rootIsProvince')]
-    if (abbreviation && taken.has(bare(abbreviation))) return [wrong('abbreviationTaken')]
+    if (abbreviation && taken.has(normaliseUnitName(abbreviation))) return [wrong('abbreviationTaken')]
     if (unit.parentId === null) return []
-    const here = placeProblems(
+    const here = validateUnitPlacement(
       all.filter((each) => each.id !== unit.id),
       unit,
       unit,

@@ -1,12 +1,12 @@
 // A table of units, in Thai or English: what its columns are called, and what they hold.
 import {translator} from '#core'
-import {type TableForm, vocabularyOf} from '#lib/tables'
+import {type TableForm, buildVocabulary} from '#lib/tables'
 import {type UnitKind, unitKinds} from './unit.ts'
 
 /** The columns of a table of units. Each name also serves as the English heading. */
 export type UnitField = 'name' | 'abbreviation' | 'parent' | 'reports_to' | 'ministry' | 'kind'
 
-const everyday: Record<UnitKind, string[]> = {
+const informalKindNames: Record<UnitKind, string[]> = {
   province: [],
   'provincial-office': ['สนจ.'],
   agency: ['ส่วนราชการ', 'ส่วนราชการส่วนภูมิภาค'],
@@ -15,11 +15,11 @@ const everyday: Record<UnitKind, string[]> = {
   'audit-unit': ['หน่วยงานตรวจสอบภายใน', 'ตรวจสอบภายใน'],
 }
 
-const kindLabels = vocabularyOf(
+const kindLabels = buildVocabulary(
   'unitKind',
   unitKinds.map((value) => {
     const key = `personnel.unit.kinds.${value}`
-    return {value, label: translator('th')(key), also: [translator('en')(key), ...everyday[value]]}
+    return {value, label: translator('th')(key), also: [translator('en')(key), ...informalKindNames[value]]}
   }),
 )
 

@@ -1,8 +1,8 @@
 // Reads the units of a province from a table, with the unit that each belongs to and the one it reports to.
 import {type Message, type Problem, Refusal} from '#lib'
-import {limits} from '#lib/sheets'
-import {csvSheets} from '#lib/sheets/parse'
-import {cleanCell, readTable, rowsNamed, type Table, type TableRow} from '#lib/tables'
+import {sheetLimits} from '#lib/sheets'
+import {parseCsvSheets} from '#lib/sheets/parse'
+import {cleanCell, readTable, formatRowPositions, type ParsedTable, type TableRow} from '#lib/tables'
 import {arabicDigits, cleanText} from '#thai'
 import {type Unit, type UnitKind, unitKinds} from './unit.ts'
 import {type UnitField, unitsForm} from './unit-table-form.ts'
@@ -28,19 +28,19 @@ type RowProblemAt = {row: number; reason: string; values?: Message['values']; ot
  * @throws Refusal invalid with all problems, each with the number of its row as `field`: a unit or abbreviation that
  * appears twice, an unknown or ambiguous parent, or a circle
  */
-export function unitImportRows({rows, reading: {sheets}}: Table<UnitField>, known: readonly Unit[]): UnitImportRow[] {
+export function unitImportRows({rows, reading: {sheets}}: ParsedTable<UnitField>, known: readonly Unit[]): UnitImportRow[] {
   const items = rows.map(rowOf)
-  const problems = [...rows.flatMap((row) => [...wrongCells(row)]), ...repeated(items), ...unknownUnits(items, known)]
+  const problems = [...rows.flatMap((row) => [...wrongCells(row)]), ...findDuplicates(items), ...unknownUnits(items, known)]
   if (problems.length > 0) throw refusal(problems, sheets)
-  return inOrder(items, sheets).map(({row: _, ...line}) => line)
+  return sortParentsFirst(items, sheets).map(({row: _, ...line}) => line)
 }
 
 /**
  * Parses a province's units from a CSV file that raises no questions, such as the supplied file. The table has no
  * dates, so `today` is arbitrary.
  */
-export const readUnits = (bytes: Uint8Array): UnitImportRow[] =>
-  unitImportRows(readTable(csvSheets(bytes, limits), unitsForm, {today: '2000-01-01'}), [])
+export const parseUnitsCsv = (bytes: Uint8Array): UnitImportRow[] =>
+  unitImportRows(readTable(parseCsvSheets(bytes, sheetLimits), unitsForm, {today: '2000-01-01'}), [])
 
 const rowOf = ({place, values}: TableRow<UnitField>): NumberedUnitRow => ({
   row: place,
@@ -52,7 +52,7 @@ const rowOf = ({place, values}: TableRow<UnitField>): NumberedUnitRow => ({
   kind: values.kind as UnitKind,
 })
 
-const longest = 255
+const maxCellLength = 255
 
 function* wrongCells({place: row, values, written, problems}: TableRow<UnitField>): Generator<RowProblemAt> {
   for (const {field, heading: column} of unitsForm.columns) {
@@ -60,31 +60,31 @@ function* wrongCells({place: row, values, written, problems}: TableRow<UnitField
     const value = cleanCell(written[field])
     if (field === 'kind' && text === '') yield {row, reason: 'kind', values: {kind: value, kinds: unitKinds.join(', ')}}
     else if (problems.some((each) => each.column === column)) yield {row, reason: 'cell', values: {column, value}}
-    else if (text.length > longest) yield {row, reason: 'tooLong', values: {column, longest}}
+    else if (text.length > maxCellLength) yield {row, reason: 'tooLong', values: {column, longest: maxCellLength}}
     else if (text === '' && (field === 'name' || field === 'ministry')) yield {row, reason: `${field}Missing`}
   }
 }
 
-const identity = ({name, parent}: NumberedUnitRow): string => `${bare(name)} < ${bare(parent ?? '')}`
+const identity = ({name, parent}: NumberedUnitRow): string => `${normaliseUnitName(name)} < ${normaliseUnitName(parent ?? '')}`
 
 /** Normalises a unit name for comparison by removing whitespace and converting Thai digits. */
-export const bare = (text: string): string => arabicDigits(cleanText(text)).replace(/\s/g, '')
+export const normaliseUnitName = (text: string): string => arabicDigits(cleanText(text)).replace(/\s/g, '')
 
 /**
  * Creates a lookup of registered units by name or abbreviation. Closed units are returned only if no open unit matches.
  */
-export function registered(known: readonly Unit[]): (name: string) => Unit[] {
-  const names = Map.groupBy(known, ({name}) => bare(name))
-  const abbreviations = Map.groupBy(known, ({abbreviation}) => bare(abbreviation ?? ''))
+export function createRegisteredUnitFinder(known: readonly Unit[]): (name: string) => Unit[] {
+  const names = Map.groupBy(known, ({name}) => normaliseUnitName(name))
+  const abbreviations = Map.groupBy(known, ({abbreviation}) => normaliseUnitName(abbreviation ?? ''))
   return (name) => {
-    const all = names.get(bare(name)) ?? abbreviations.get(bare(name)) ?? []
+    const all = names.get(normaliseUnitName(name)) ?? abbreviations.get(normaliseUnitName(name)) ?? []
     const open = all.filter(({closedOn}) => closedOn === null)
     return open.length > 0 ? open : all
   }
 }
 
 /** Finds repeated lines. Units may share a name if their parents differ, but abbreviations must be unique. */
-function repeated(rows: readonly NumberedUnitRow[]): RowProblemAt[] {
+function findDuplicates(rows: readonly NumberedUnitRow[]): RowProblemAt[] {
   const problems: RowProblemAt[] = []
   const names = new Map<string, number>()
   const abbreviations = new Map<string, number>()
@@ -94,25 +94,25 @@ function repeated(rows: readonly NumberedUnitRow[]): RowProblemAt[] {
     if (before !== undefined && name !== '') problems.push({row, reason: 'nameTwice', values: {name}, other: before})
     names.set(identity(item), row)
     if (abbreviation === null) continue
-    const other = abbreviations.get(bare(abbreviation))
+    const other = abbreviations.get(normaliseUnitName(abbreviation))
     if (other !== undefined) problems.push({row, reason: 'abbreviationTwice', values: {abbreviation}, other})
-    abbreviations.set(bare(abbreviation), row)
+    abbreviations.set(normaliseUnitName(abbreviation), row)
   }
   return problems
 }
 
 /** The lines by name. A parent must match exactly one. */
 function byName(rows: readonly NumberedUnitRow[]): Map<string, NumberedUnitRow[]> {
-  return Map.groupBy(rows, ({name}) => bare(name))
+  return Map.groupBy(rows, ({name}) => normaliseUnitName(name))
 }
 
 function unknownUnits(rows: readonly NumberedUnitRow[], known: readonly Unit[]): RowProblemAt[] {
-  const inRegister = registered(known)
+  const inRegister = createRegisteredUnitFinder(known)
   const named = byName(rows)
   return rows.flatMap(({row, parent, reportsTo}) =>
     [parent, reportsTo].flatMap((name): RowProblemAt[] => {
       if (name === null) return []
-      const count = (named.get(bare(name)) ?? inRegister(name)).length
+      const count = (named.get(normaliseUnitName(name)) ?? inRegister(name)).length
       if (count === 1) return []
       return [{row, reason: count === 0 ? 'parentUnknown' : 'parentSeveral', values: {name}}]
     }),
@@ -120,9 +120,9 @@ function unknownUnits(rows: readonly NumberedUnitRow[], known: readonly Unit[]):
 }
 
 /** Sorts parents before their children. @throws Refusal when units form a circle in either of the two trees */
-function inOrder(rows: readonly NumberedUnitRow[], sheets: readonly string[]): NumberedUnitRow[] {
+function sortParentsFirst(rows: readonly NumberedUnitRow[], sheets: readonly string[]): NumberedUnitRow[] {
   const named = byName(rows)
-  const rowOf = (name: string | null) => (name === null ? null : (named.get(bare(name))?.[0] ?? null))
+  const rowOf = (name: string | null) => (name === null ? null : (named.get(normaliseUnitName(name))?.[0] ?? null))
   const parentOf = ({parent}: NumberedUnitRow) => rowOf(parent)
   const superiorOf = ({parent, reportsTo}: NumberedUnitRow) => rowOf(reportsTo ?? parent)
   const circular = rows.filter(
@@ -143,10 +143,10 @@ function inOrder(rows: readonly NumberedUnitRow[], sheets: readonly string[]): N
 function isCircular(
   row: NumberedUnitRow,
   above: (row: NumberedUnitRow) => NumberedUnitRow | null,
-  most: number,
+  maxSteps: number,
 ): boolean {
   let current = above(row)
-  for (let step = 0; current && step < most; step += 1) {
+  for (let step = 0; current && step < maxSteps; step += 1) {
     if (current === row) return true
     current = above(current)
   }
@@ -155,10 +155,10 @@ function isCircular(
 
 function refusal(rowProblems: readonly RowProblemAt[], sheets: readonly string[]): Refusal {
   const problems: Problem[] = rowProblems.map(({row, reason, values, other = row}) => ({
-    field: rowsNamed([row], sheets),
+    field: formatRowPositions([row], sheets),
     message: {
       key: `workbook.units.${reason}`,
-      values: {...values, line: rowsNamed([row], sheets), row: rowsNamed([other], sheets)},
+      values: {...values, line: formatRowPositions([row], sheets), row: formatRowPositions([other], sheets)},
     },
   }))
   return new Refusal('invalid', {key: 'workbook.units.refused', values: {count: problems.length}}, problems)

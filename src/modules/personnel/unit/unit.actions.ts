@@ -1,30 +1,30 @@
 // Opens, changes, merges and closes units.
-import {type Action, assertUnchanged, differs, isDuplicate, type Reader, type Tx} from '#core'
+import {type Action, assertUnchanged, hasChangedFields, isDuplicateKeyError, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
-import {renewAbilities} from '#services/accounts'
+import {invalidateAllAbilities} from '#services/accounts'
 import type {Day} from '#thai'
 import type {LatestChangeInput} from '../latest-change.ts'
 import {leftService} from '../official/official-status.ts'
-import {movePosts} from '../position/position.actions.ts'
-import {countPostsIn} from '../position/position-merger.store.ts'
+import {moveMergedUnitPositions} from '../position/position.actions.ts'
+import {countUnitPositions} from '../position/position-merger.store.ts'
 import type {UnitStateTable} from '../tables.ts'
-import type {NewUnit, UnitNaming, UnitPlacing} from './unit.fields.ts'
+import type {NewUnit, UnitRenameInput, UnitMoveInput} from './unit.fields.ts'
 import {
   allUnits,
-  insertState,
+  insertUnitState,
   insertUnits,
-  latestState,
+  loadLatestUnitState,
   lockProvince,
-  peopleIn,
+  countUnitStaff,
   provinceOfUnit,
-  stateOf,
-  statesOf,
-  supersedeState,
+  toOpenUnitState,
+  listUnitStates,
+  supersedeUnitState,
   unitRows,
   visibleUnit,
 } from './unit.store.ts'
-import {dayProblem, nameTaken, placeProblems, subtreeOf, type Unit, type UnitState} from './unit.ts'
-import {movePeople} from './unit-merger.store.ts'
+import {validateUnitChangeDate, isUnitNameTaken, validateUnitPlacement, collectUnitSubtree, type Unit, type UnitState} from './unit.ts'
+import {moveMergedUnitStaff} from './unit-merger.store.ts'
 
 
 /**
@@ -43,7 +43,7 @@ async function loadUnit(tx: Tx, id: string, seen: number, action: Action<'Unit'>
 }
 
 /** Whoever moves a unit must also have the permission at its new place. @throws Refusal forbidden */
-function requirePlace(tx: Tx, units: readonly Unit[], id: string | null): void {
+function requireParentPermission(tx: Tx, units: readonly Unit[], id: string | null): void {
   const place = units.find((each) => each.id === id)
   if (place) tx.require('open', 'Unit', place)
 }
@@ -55,28 +55,28 @@ type Change = {since: Day | null; verb: string; mergedIntoId?: string}
  * @throws Refusal invalid at `since`, or at `abbreviation` when another unit has it; conflict
  */
 async function changeUnit(tx: Tx, unit: Unit, changes: Partial<Unit>, {since, verb, mergedIntoId}: Change) {
-  const last = await latestState(tx.db, unit.id)
-  const wrong = since === null ? null : dayProblem(since, last.validFrom, tx.today)
+  const last = await loadLatestUnitState(tx.db, unit.id)
+  const wrong = since === null ? null : validateUnitChangeDate(since, last.validFrom, tx.today)
   if (wrong) throw invalid([wrong])
   const changed = {...unit, ...changes}
   const closed = changed.closedOn === null ? 0 : 1
-  const state: UnitState = {...stateOf(changed), closed, mergedIntoId: mergedIntoId ?? null}
+  const state: UnitState = {...toOpenUnitState(changed), closed, mergedIntoId: mergedIntoId ?? null}
   const replaces = since === null || since === last.validFrom ? last.id : null
-  await insertState(tx.db, unit.id, {state, from: since ?? last.validFrom, replaces, now: tx.now})
+  await insertUnitState(tx.db, unit.id, {state, from: since ?? last.validFrom, replaces, now: tx.now})
   const after = {...(since && {since}), ...(mergedIntoId && {mergedIntoId})}
-  await unlessAbbreviationTaken(unitRows.change(tx, unit, changes, verb, {unitId: unit.id, after}))
-  await renewAbilities(tx)
+  await rejectDuplicateAbbreviation(unitRows.change(tx, unit, changes, verb, {unitId: unit.id, after}))
+  await invalidateAllAbilities(tx)
 }
 
 /**
  * Converts a duplicate key error from a write into a validation problem.
  * @throws Refusal `invalid` at `abbreviation`
  */
-export async function unlessAbbreviationTaken<T>(write: Promise<T>): Promise<T> {
+export async function rejectDuplicateAbbreviation<T>(write: Promise<T>): Promise<T> {
   try {
     return await write
   } catch (error) {
-    if (isDuplicate(error)) throw invalidField('abbreviation', 'personnel.unit.abbreviationTaken')
+    if (isDuplicateKeyError(error)) throw invalidField('abbreviation', 'personnel.unit.abbreviationTaken')
     throw error
   }
 }
@@ -97,54 +97,54 @@ export async function openUnit(tx: Tx, {since, ...input}: NewUnit): Promise<stri
     closedOn: null,
     version: 1,
   }
-  const dayWrong = dayProblem(since, parent.openedOn, tx.today)
-  const problems = [...placeProblems(units, unit, unit), ...(dayWrong ? [dayWrong] : [])]
-  if (nameTaken(units, unit)) problems.push({field: 'name', message: {key: 'personnel.unit.nameTaken'}})
+  const dayWrong = validateUnitChangeDate(since, parent.openedOn, tx.today)
+  const problems = [...validateUnitPlacement(units, unit, unit), ...(dayWrong ? [dayWrong] : [])]
+  if (isUnitNameTaken(units, unit)) problems.push({field: 'name', message: {key: 'personnel.unit.nameTaken'}})
   if (problems.length > 0) throw invalid(problems)
-  requirePlace(tx, units, unit.reportsToId)
-  await unlessAbbreviationTaken(insertUnits(tx.db, [unit], tx.now))
-  await renewAbilities(tx)
+  requireParentPermission(tx, units, unit.reportsToId)
+  await rejectDuplicateAbbreviation(insertUnits(tx.db, [unit], tx.now))
+  await invalidateAllAbilities(tx)
   unitRows.tell(tx, unit, 'opened', {unitId: unit.id, after: {...unitRows.fieldsOf(unit), since}})
   return unit.id
 }
 
 /** Renames a unit from a day on, or corrects a mistake in its name. @throws Refusal as `changeUnit` */
-export async function renameUnit(tx: Tx, id: string, input: UnitNaming): Promise<void> {
+export async function renameUnit(tx: Tx, id: string, input: UnitRenameInput): Promise<void> {
   const {name, abbreviation, ministry, manner, since, version} = input
   const {unit, units} = await loadUnit(tx, id, version, 'rename')
-  if (nameTaken(units, {...unit, name})) throw invalidField('name', 'personnel.unit.nameTaken')
+  if (isUnitNameTaken(units, {...unit, name})) throw invalidField('name', 'personnel.unit.nameTaken')
   const isChange = manner === 'change'
   const when = {since: isChange ? since : null, verb: isChange ? 'renamed' : 'corrected'}
   await changeUnit(tx, unit, {name, abbreviation, ministry}, when)
 }
 
 /** Moves a unit in one of the trees from a day on. @throws Refusal as `changeUnit`; forbidden */
-export async function moveUnit(tx: Tx, id: string, {since, version, ...input}: UnitPlacing): Promise<void> {
+export async function moveUnit(tx: Tx, id: string, {since, version, ...input}: UnitMoveInput): Promise<void> {
   const {unit, units} = await loadUnit(tx, id, version, 'move')
   if (unit.kind === 'province') throw conflict('personnel.unit.provinceStays')
   const place = {parentId: input.parentId, reportsToId: input.reportsToId ?? input.parentId}
-  const problems = placeProblems(units, unit, place)
-  if (nameTaken(units, {...unit, parentId: place.parentId}))
+  const problems = validateUnitPlacement(units, unit, place)
+  if (isUnitNameTaken(units, {...unit, parentId: place.parentId}))
     problems.push({field: 'parentId', message: {key: 'personnel.unit.nameTakenThere'}})
   if (problems.length > 0) throw invalid(problems)
-  requirePlace(tx, units, place.parentId)
-  requirePlace(tx, units, place.reportsToId)
+  requireParentPermission(tx, units, place.parentId)
+  requireParentPermission(tx, units, place.reportsToId)
   await changeUnit(tx, unit, place, {since, verb: 'moved'})
 }
 
 /** What prevents a unit from being closed: its people, its posts, and the open units that belong or report to it. */
-export async function openInside(db: Reader, unit: Unit, units: readonly Unit[]) {
+export async function loadUnitClosureBlockers(db: Reader, unit: Unit, units: readonly Unit[]) {
   const inside = units.filter(
     (each) => each.closedOn === null && (each.parentId === unit.id || each.reportsToId === unit.id),
   )
-  return {people: await peopleIn(db, unit.id, leftService), posts: await countPostsIn(db, unit.id), units: inside}
+  return {people: await countUnitStaff(db, unit.id, leftService), posts: await countUnitPositions(db, unit.id), units: inside}
 }
 
 /** Closes an empty unit on a day. @throws Refusal conflict with the number of people, posts and units in it */
 export async function closeUnit(tx: Tx, id: string, {since, version}: {since: Day; version: number}): Promise<void> {
   const {unit, units} = await loadUnit(tx, id, version, 'close')
   if (unit.kind === 'province') throw conflict('personnel.unit.provinceStays')
-  const inside = await openInside(tx.db, unit, units)
+  const inside = await loadUnitClosureBlockers(tx.db, unit, units)
   if (inside.people > 0 || inside.posts > 0 || inside.units.length > 0) {
     const values = {people: inside.people, posts: inside.posts, units: inside.units.length}
     throw new Refusal('conflict', {key: 'personnel.unit.notEmpty', values})
@@ -164,8 +164,8 @@ export async function mergeUnit(
 ): Promise<void> {
   const {unit, units} = await loadUnit(tx, id, version, 'merge')
   if (unit.kind === 'province') throw conflict('personnel.unit.provinceStays')
-  const into = targetOf(units, unit, intoId)
-  requirePlace(tx, units, into.id)
+  const into = requireMergeTarget(units, unit, intoId)
+  requireParentPermission(tx, units, into.id)
   for (const below of units) {
     if (below.closedOn !== null || below.id === unit.id) continue
     const change = {
@@ -174,8 +174,8 @@ export async function mergeUnit(
     }
     if (Object.keys(change).length > 0) await changeUnit(tx, below, change, {since, verb: 'moved'})
   }
-  await movePosts(tx, {from: unit.id, to: into.id, since})
-  const moved = await movePeople(tx, {from: unit.id, to: into.id, since, left: leftService})
+  await moveMergedUnitPositions(tx, {from: unit.id, to: into.id, since})
+  const moved = await moveMergedUnitStaff(tx, {from: unit.id, to: into.id, since, left: leftService})
   for (const official of moved)
     tx.record({
       type: 'personnel.official.moved',
@@ -192,12 +192,12 @@ export async function mergeUnit(
  * Finds and validates the target of a merger, which must be another open unit of the province and not one of the unit's
  * own subunits.
  */
-function targetOf(units: readonly Unit[], unit: Unit, intoId: string): Unit {
+function requireMergeTarget(units: readonly Unit[], unit: Unit, intoId: string): Unit {
   const into = units.find((each) => each.id === intoId)
   if (!into || into.closedOn !== null || into.provinceId !== unit.provinceId || into.id === unit.id)
     throw invalidField('intoId', 'form.choiceUnknown')
   const inside =
-    subtreeOf(units, unit.id, 'belongs-to').has(into.id) || subtreeOf(units, unit.id, 'reports-to').has(into.id)
+    collectUnitSubtree(units, unit.id, 'belongs-to').has(into.id) || collectUnitSubtree(units, unit.id, 'reports-to').has(into.id)
   if (inside) throw invalidField('intoId', 'personnel.unit.mergeIntoPart')
   return into
 }
@@ -206,7 +206,7 @@ function targetOf(units: readonly Unit[], unit: Unit, intoId: string): Unit {
  * Corrects the date of a unit's latest change, or withdraws that change. Earlier changes are reached by withdrawing
  * later ones first.
  */
-export const latestChangeCorrection = unitRows.correction({
+export const unitChangeCorrection = unitRows.correction({
   async lock(tx, id, version) {
     await lockProvince(tx.db, await provinceOfUnit(tx.db, id))
     const unit = await unitRows.locked(tx, id, version)
@@ -214,23 +214,23 @@ export const latestChangeCorrection = unitRows.correction({
     return unit
   },
   async apply(tx, unit, {manner, since, reason}: LatestChangeInput) {
-    const last = await latestState(tx.db, unit.id)
-    const [, previous] = await statesOf(tx.db, unit.id)
+    const last = await loadLatestUnitState(tx.db, unit.id)
+    const [, previous] = await listUnitStates(tx.db, unit.id)
     const isRedated = manner === 'redate' && since !== null
-    const changes = isRedated ? await redate(tx, last, previous, since) : await takeBack(tx, unit, last, previous)
+    const changes = isRedated ? await redate(tx, last, previous, since) : await withdrawChange(tx, unit, last, previous)
     const more = {unitId: unit.id, reason, before: {since: last.validFrom}, after: {since: isRedated ? since : null}}
-    await unlessAbbreviationTaken(unitRows.change(tx, unit, changes, isRedated ? 'redated' : 'taken-back', more))
-    await renewAbilities(tx)
+    await rejectDuplicateAbbreviation(unitRows.change(tx, unit, changes, isRedated ? 'redated' : 'taken-back', more))
+    await invalidateAllAbilities(tx)
   },
 })
 
 async function redate(tx: Tx, last: UnitStateTable, previous: UnitStateTable | undefined, since: Day) {
   // A merger cannot be redated, because its date is also stored in the record of every person and position that moved.
   if (last.mergedIntoId) throw invalidField('manner', 'personnel.mistake.merged')
-  const problem = dayProblem(since, previous?.validFrom ?? null, tx.today)
+  const problem = validateUnitChangeDate(since, previous?.validFrom ?? null, tx.today)
   if (problem) throw invalid([problem])
-  await insertState(tx.db, last.unitId, {
-    state: {...stateOf(last), closed: last.closed},
+  await insertUnitState(tx.db, last.unitId, {
+    state: {...toOpenUnitState(last), closed: last.closed},
     from: since,
     replaces: last.id,
     now: tx.now,
@@ -238,19 +238,19 @@ async function redate(tx: Tx, last: UnitStateTable, previous: UnitStateTable | u
   return {...(!previous && {openedOn: since}), ...(last.closed === 1 && {closedOn: since})}
 }
 
-async function takeBack(tx: Tx, unit: Unit, last: UnitStateTable, previous: UnitStateTable | undefined) {
+async function withdrawChange(tx: Tx, unit: Unit, last: UnitStateTable, previous: UnitStateTable | undefined) {
   // A closure replaces any other change of the same date, so restore from the closed state itself to preserve that
   // change.
   const source = last.closed === 1 ? last : previous
   if (!source) throw invalidField('manner', 'personnel.mistake.first')
-  const state = stateOf(source)
+  const state = toOpenUnitState(source)
   const {closed: _, mergedIntoId: __, ...columns} = state
   const units = await allUnits(tx.db)
-  const isMisplaced = unit.kind !== 'province' && placeProblems(units, unit, state).length > 0
-  if (isMisplaced || nameTaken(units, {...unit, ...columns})) throw conflict('personnel.mistake.placeGone')
-  requirePlace(tx, units, state.parentId)
-  requirePlace(tx, units, state.reportsToId)
-  if (previous && !differs(previous, state)) await supersedeState(tx.db, last.id, tx.now)
-  else await insertState(tx.db, unit.id, {state, from: last.validFrom, replaces: last.id, now: tx.now})
+  const isMisplaced = unit.kind !== 'province' && validateUnitPlacement(units, unit, state).length > 0
+  if (isMisplaced || isUnitNameTaken(units, {...unit, ...columns})) throw conflict('personnel.mistake.placeGone')
+  requireParentPermission(tx, units, state.parentId)
+  requireParentPermission(tx, units, state.reportsToId)
+  if (previous && !hasChangedFields(previous, state)) await supersedeUnitState(tx.db, last.id, tx.now)
+  else await insertUnitState(tx.db, unit.id, {state, from: last.validFrom, replaces: last.id, now: tx.now})
   return {...columns, closedOn: null}
 }

@@ -1,25 +1,25 @@
 import {type Ability, type Action, can, type Translate} from '#core'
-import {type History, historyModel} from '#services/history'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import {fact, type Panel, withQuery} from '#web'
 import {officialsPath} from '../official/official.ts'
 import type {UnitStateTable} from '../tables.ts'
-import {subtreeOf, type Unit, unitsPath} from './unit.ts'
-import {inOfficeOrder} from './unit-directory.ts'
+import {collectUnitSubtree, type Unit, unitsPath} from './unit.ts'
+import {sortSiblingUnits} from './unit-directory.ts'
 
-export type UnitRead = {
+export type UnitPageData = {
   unit: Unit
   units: readonly Unit[]
   states: UnitStateTable[]
   panels: Panel[]
-  history: History
+  history: RecordTimeline
   /** The number of staff in each unit whose people the user may see, or null if the user may see none. */
   people: ReadonlyMap<string, number> | null
 }
 
 const pathOf = (id: string): string => `${unitsPath}/${id}`
 
-export function unitPage(read: UnitRead, ability: Ability, lang: Lang, t: Translate) {
+export function unitPage(read: UnitPageData, ability: Ability, lang: Lang, t: Translate) {
   const {unit, units, states, history} = read
   const may = (action: Action<'Unit'>) => unit.closedOn === null && can(ability, action, 'Unit', unit)
   const named = (id: string | null) => units.find((each) => each.id === id) ?? null
@@ -30,7 +30,7 @@ export function unitPage(read: UnitRead, ability: Ability, lang: Lang, t: Transl
     id: unit.id,
     href: pathOf(unit.id),
     unit,
-    state: stateOf(unit, states[0], named, t),
+    state: statusBadge(unit, states[0], named, t),
     abbreviation: unit.abbreviation,
     facts: factsOf(unit, named, lang, t),
     people: peopleOf(read, t),
@@ -71,17 +71,17 @@ function crumbsOf(units: readonly Unit[], unit: Unit, t: Translate) {
   return [{label: t('personnel.unit.many'), href: unitsPath}, ...above, {label: unit.name, href: null}]
 }
 
-type Named = (id: string | null) => Unit | null
+type FindUnit = (id: string | null) => Unit | null
 
 /** Builds the 'closed' or 'merged' badge of a unit. Returns null for an open unit. */
-function stateOf(unit: Unit, last: UnitStateTable | undefined, named: Named, t: Translate) {
+function statusBadge(unit: Unit, last: UnitStateTable | undefined, named: FindUnit, t: Translate) {
   if (unit.closedOn === null) return null
   const into = named(last?.mergedIntoId ?? null)
   const label = into ? t('personnel.unit.mergedInto', {unit: into.name}) : t('personnel.unit.closed')
   return {label, tone: 'neutral'}
 }
 
-function factsOf(unit: Unit, named: Named, lang: Lang, t: Translate) {
+function factsOf(unit: Unit, named: FindUnit, lang: Lang, t: Translate) {
   const linked = (label: string, above: Unit | null, note: string | null = null) =>
     fact(t(label), above?.name ?? null, {href: above ? pathOf(above.id) : null, note})
   const plain = (label: string, value: string | null) => fact(t(label), value)
@@ -101,9 +101,9 @@ function factsOf(unit: Unit, named: Named, lang: Lang, t: Translate) {
   ]
 }
 
-function peopleOf({unit, units, people}: UnitRead, t: Translate) {
+function peopleOf({unit, units, people}: UnitPageData, t: Translate) {
   if (!people) return null
-  const below = [...subtreeOf(units, unit.id, 'belongs-to')]
+  const below = [...collectUnitSubtree(units, unit.id, 'belongs-to')]
   const seen = below.filter((id) => people.has(id))
   if (seen.length === 0) return null
   const count = seen.reduce((sum, id) => sum + (people.get(id) ?? 0), 0)
@@ -116,11 +116,11 @@ function peopleOf({unit, units, people}: UnitRead, t: Translate) {
 }
 
 /** The units that belong to this one, and those that belong elsewhere but report to it. */
-function subunitsOf({unit, units, people}: UnitRead, t: Translate) {
+function subunitsOf({unit, units, people}: UnitPageData, t: Translate) {
   const open = units.filter((each) => each.closedOn === null && each.id !== unit.id)
   const own = open.filter(({parentId}) => parentId === unit.id)
   const answering = open.filter(({parentId, reportsToId}) => parentId !== unit.id && reportsToId === unit.id)
-  return [...inOfficeOrder(own), ...inOfficeOrder(answering)].map((each) => ({
+  return [...sortSiblingUnits(own), ...sortSiblingUnits(answering)].map((each) => ({
     href: pathOf(each.id),
     name: each.name,
     kindName: t(`personnel.unit.kinds.${each.kind}`),
@@ -137,14 +137,14 @@ function noteOf(each: Unit, unit: Unit, units: readonly Unit[], t: Translate): s
 }
 
 /** The former states of the unit, newest first, each with what was different. */
-function describeStates(states: readonly UnitStateTable[], named: Named, lang: Lang, t: Translate) {
+function describeStates(states: readonly UnitStateTable[], named: FindUnit, lang: Lang, t: Translate) {
   return states.map((state, at) => ({
     since: state.validFrom ? formatDay(state.validFrom, lang, 'short') : t('personnel.unit.sinceUnknown'),
-    said: sayings(state, states[at + 1], named, t),
+    said: describeChange(state, states[at + 1], named, t),
   }))
 }
 
-function sayings(state: UnitStateTable, before: UnitStateTable | undefined, named: Named, t: Translate): string[] {
+function describeChange(state: UnitStateTable, before: UnitStateTable | undefined, named: FindUnit, t: Translate): string[] {
   const name = (id: string | null) => named(id)?.name ?? ''
   if (!before) return [t('personnel.unit.told.first', {name: state.name})]
   if (state.mergedIntoId) return [t('personnel.unit.told.merged', {unit: name(state.mergedIntoId)})]

@@ -1,26 +1,26 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
-import {notFound, orNotFound, sum} from '#lib'
-import {timelineFor} from '#services/history'
+import {notFound, orNotFound, sumCounts} from '#lib'
+import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, readThaiDate, searchText} from '#thai'
-import {type Ctx, idParam, pageHead, panelsOf, type Routes, show, translatorFor, withQuery} from '#web'
-import {scopeOf} from '../official/list/list.ts'
-import {isGone} from '../official/official-status.ts'
-import {countsOf} from '../official/search/index.ts'
+import {type Ctx, idParam, pageHead, loadRecordPanels, type Routes, show, translatorFor, withQuery} from '#web'
+import {resolveOfficialScope} from '../official/list/list.ts'
+import {isDepartedStatus} from '../official/official-status.ts'
+import {loadOfficialCounts} from '../official/search/index.ts'
 import {actingPanel} from '../order/acting/acting.panel.ts'
 import {unitPage} from './unit.page.ts'
-import {allUnits, statesOf, unitsOn, visibleUnit} from './unit.store.ts'
-import {linkOf, type Tree, trees, type Unit, unitsPath} from './unit.ts'
-import {inOfficeOrder} from './unit-directory.ts'
+import {allUnits, listUnitStates, listUnitsOnDate, visibleUnit} from './unit.store.ts'
+import {parentColumnByTree, type UnitTree, unitTrees, type Unit, unitsPath} from './unit.ts'
+import {sortSiblingUnits} from './unit-directory.ts'
 import {unitFormRoutes} from './unit-form.routes.ts'
 
-type UnitsParams = {tree: Tree; on: Day | null; text: string}
+type UnitsParams = {tree: UnitTree; on: Day | null; text: string}
 
 /**
  * The data for the list of units. `people` is the staff count of each unit whose people the user may see; it is null if
  * there is no such unit or a past date is shown.
  */
-type UnitsRead = {
+type UnitsPageData = {
   units: readonly Unit[]
   people: ReadonlyMap<string, number> | null
   asked: UnitsParams
@@ -32,7 +32,7 @@ type UnitsRead = {
 
 type Can = {open: boolean; import: boolean}
 
-function unitsPage(read: UnitsRead, can: Can, t: Translate) {
+function unitsPage(read: UnitsPageData, can: Can, t: Translate) {
   const {units, asked: params, today} = read
   const roots = treeOf(read, t)
   const shown = flatten(roots)
@@ -46,7 +46,7 @@ function unitsPage(read: UnitsRead, can: Can, t: Translate) {
       placeholder: t('personnel.unit.searchPlaceholder'),
       keep: fields(params, ['q']).map(([name, value]) => ({name, value})),
     },
-    tabs: trees.map((tree) => ({
+    tabs: unitTrees.map((tree) => ({
       label: t(`personnel.unit.tree.${tree}`),
       href: withQuery(unitsPath, fields({...params, tree})),
       current: tree === params.tree,
@@ -101,14 +101,14 @@ type UnitNode = {
 }
 
 /** The units that match the text, and those above them; without a text, all units. The province is unfolded. */
-function treeOf({units, people, asked: params}: UnitsRead, t: Translate): UnitNode[] {
-  const link = linkOf[params.tree]
+function treeOf({units, people, asked: params}: UnitsPageData, t: Translate): UnitNode[] {
+  const link = parentColumnByTree[params.tree]
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   const children = Map.groupBy(units, (unit) => (unit[link] !== null && byId.has(unit[link]) ? unit[link] : null))
   const sought = searchText(params.text)
   const other = params.tree === 'belongs-to' ? 'reportsToId' : 'parentId'
   const nodeOf = (unit: Unit, depth: number): UnitNode | null => {
-    const below = inOfficeOrder(children.get(unit.id) ?? []).flatMap((child) => nodeOf(child, depth + 1) ?? [])
+    const below = sortSiblingUnits(children.get(unit.id) ?? []).flatMap((child) => nodeOf(child, depth + 1) ?? [])
     const isFound = sought === '' || searchText(unit.name, unit.abbreviation ?? '').includes(sought)
     if (!isFound && below.length === 0) return null
     const own = people ? (people.get(unit.id) ?? null) : null
@@ -124,24 +124,24 @@ function treeOf({units, people, asked: params}: UnitsRead, t: Translate): UnitNo
       parentId: unit.parentId,
       reportsToId: unit.reportsToId,
       people: own,
-      peopleInAll: sought === '' ? inAll(own, below) : own,
+      peopleInAll: sought === '' ? sumWithSubunits(own, below) : own,
       elsewhere: elsewhere === null ? null : t(`personnel.unit.elsewhere.${params.tree}`, {unit: elsewhere}),
       belowLabel: t('personnel.unit.below', {count: below.length}),
       isOpen: depth === 0 || sought !== '',
       children: below,
     }
   }
-  return inOfficeOrder(children.get(null) ?? []).flatMap((root) => nodeOf(root, 0) ?? [])
+  return sortSiblingUnits(children.get(null) ?? []).flatMap((root) => nodeOf(root, 0) ?? [])
 }
 
-function inAll(own: number | null, below: readonly UnitNode[]): number | null {
+function sumWithSubunits(own: number | null, below: readonly UnitNode[]): number | null {
   const known = [own, ...below.map(({peopleInAll}) => peopleInAll)].filter((count) => count !== null)
-  return known.length === 0 ? null : sum(known)
+  return known.length === 0 ? null : sumCounts(known)
 }
 
 const flatten = (nodes: readonly UnitNode[]): UnitNode[] => nodes.flatMap((node) => [node, ...flatten(node.children)])
 
-function sentenceOf({asked: params, today}: UnitsRead, count: number, t: Translate): string {
+function sentenceOf({asked: params, today}: UnitsPageData, count: number, t: Translate): string {
   const on = params.on ?? today
   if (params.text !== '') return t('personnel.unit.found', {count, text: params.text})
   return on === today ? t('personnel.unit.sentence', {count}) : t('personnel.unit.sentenceOn', {count, on})
@@ -171,13 +171,13 @@ async function loadUnits(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
   const on = read?.ok && read.day !== today ? read.day : null
   const params: UnitsParams = {
-    tree: trees.find((tree) => tree === single(ctx.query.tree)) ?? 'belongs-to',
+    tree: unitTrees.find((tree) => tree === single(ctx.query.tree)) ?? 'belongs-to',
     on,
     text: single(ctx.query.q).trim().slice(0, 255),
   }
   const units =
-    on === null ? (await allUnits(deps.db)).filter(({closedOn}) => closedOn === null) : await unitsOn(deps.db, on)
-  const people = on === null ? await peopleSeen(deps, ability) : null
+    on === null ? (await allUnits(deps.db)).filter(({closedOn}) => closedOn === null) : await listUnitsOnDate(deps.db, on)
+  const people = on === null ? await countVisibleStaff(deps, ability) : null
   const dayProblem = read && !read.ok ? t(read.problem.key, read.problem.values) : null
   const may = {open: canSome(ability, 'open', 'Unit') && units.length > 0, import: canSome(ability, 'import', 'Unit')}
   return unitsPage({units, people, asked: params, today, dayProblem, typedDay}, may, t)
@@ -186,15 +186,15 @@ async function loadUnits(ctx: Ctx, deps: Deps) {
 const single = (value: string | string[] | undefined): string => (Array.isArray(value) ? value[0] : value) ?? ''
 
 /** Counts the serving staff of each unit whose people the user may see. Returns null if there is no such unit. */
-async function peopleSeen({db}: Pick<Deps, 'db'>, ability: Ability): Promise<Map<string, number> | null> {
-  const {units} = scopeOf(ability, 'read')
+async function countVisibleStaff({db}: Pick<Deps, 'db'>, ability: Ability): Promise<Map<string, number> | null> {
+  const {units} = resolveOfficialScope(ability, 'read')
   if (units?.length === 0) return null
-  const {byUnit} = await countsOf(db)
+  const {byUnit} = await loadOfficialCounts(db)
   const seen = units ?? (await allUnits(db)).map(({id}) => id)
   return new Map(
     seen.map((id) => {
-      const inService = (byUnit.get(id) ?? []).filter(({status}) => !isGone(status))
-      return [id, sum(inService.map(({officials}) => officials))]
+      const inService = (byUnit.get(id) ?? []).filter(({status}) => !isDepartedStatus(status))
+      return [id, sumCounts(inService.map(({officials}) => officials))]
     }),
   )
 }
@@ -208,12 +208,12 @@ async function showUnit(ctx: Ctx, deps: Deps): Promise<void> {
     unit,
     units,
     panels: [
-      ...(await panelsOf(deps, caller, {subject: 'Unit', id: unit.id}, lang)),
+      ...(await loadRecordPanels(deps, caller, {subject: 'Unit', id: unit.id}, lang)),
       ...(await actingPanel(deps, caller, {unitId: unit.id}, unitName, lang)),
     ],
-    states: await statesOf(deps.db, unit.id),
-    history: await timelineFor(deps, caller, 'Unit', unit.id, lang),
-    people: await peopleSeen(deps, caller.ability),
+    states: await listUnitStates(deps.db, unit.id),
+    history: await loadTimeline(deps, caller, 'Unit', unit.id, lang),
+    people: await countVisibleStaff(deps, caller.ability),
   }
   show(ctx, deps, 'personnel/unit/show', unitPage(read, caller.ability, lang, translatorFor(ctx)))
 }

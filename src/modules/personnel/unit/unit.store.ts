@@ -64,7 +64,7 @@ async function statesOn(db: Reader, day: Day): Promise<(UnitState & {unitId: str
 }
 
 /** The units that were open on a day, as they were then. */
-export async function unitsOn(db: Reader, day: Day): Promise<Unit[]> {
+export async function listUnitsOnDate(db: Reader, day: Day): Promise<Unit[]> {
   const today = new Map((await allUnits(db)).map((unit) => [unit.id, unit]))
   const states = await statesOn(db, day)
   return states.flatMap(({unitId, closed, mergedIntoId: _, ...state}) => {
@@ -76,7 +76,7 @@ export async function unitsOn(db: Reader, day: Day): Promise<Unit[]> {
 }
 
 /** The states of a unit, newest first, without corrected ones. */
-export const statesOf = (db: Reader, unitId: string): Promise<UnitStateTable[]> =>
+export const listUnitStates = (db: Reader, unitId: string): Promise<UnitStateTable[]> =>
   db
     .selectFrom('unitState')
     .selectAll()
@@ -87,7 +87,7 @@ export const statesOf = (db: Reader, unitId: string): Promise<UnitStateTable[]> 
     .execute()
 
 /** The names and places of the units that were ever changed, oldest first. */
-export function changedStates(db: Reader) {
+export function listChangedUnitStates(db: Reader) {
   const states = db.selectFrom('unitState').where('supersededAt', 'is', null)
   return states
     .select(['unitId', 'validFrom', 'name', 'kind', 'parentId'])
@@ -98,10 +98,10 @@ export function changedStates(db: Reader) {
 }
 
 /** Loads the date on which each unit took its current name, only for units that were renamed. */
-export async function unitsNamedSince(db: Reader, ids: string[], today: Day): Promise<Map<string, Day>> {
+export async function loadUnitRenameDates(db: Reader, ids: string[], today: Day): Promise<Map<string, Day>> {
   const since = new Map<string, Day>()
   for (const id of ids) {
-    const states = (await statesOf(db, id)).filter(({validFrom}) => (validFrom ?? '') <= today)
+    const states = (await listUnitStates(db, id)).filter(({validFrom}) => (validFrom ?? '') <= today)
     const before = states.findIndex(({name}) => name !== states[0]?.name)
     const day = states[before - 1]?.validFrom
     if (day) since.set(id, day)
@@ -110,7 +110,7 @@ export async function unitsNamedSince(db: Reader, ids: string[], today: Day): Pr
 }
 
 /** Loads a unit's current dated state. */
-export const latestState = (db: Reader, unitId: string): Promise<UnitStateTable> =>
+export const loadLatestUnitState = (db: Reader, unitId: string): Promise<UnitStateTable> =>
   db
     .selectFrom('unitState')
     .selectAll()
@@ -136,27 +136,27 @@ export async function insertUnits(db: Writer, units: Unit[], now: string): Promi
   await inBatches(rows, (batch) => db.insertInto('unit').values(batch).execute(), 200)
   for (const {id, parentId, reportsToId} of units)
     if (reportsToId !== parentId) await db.updateTable('unit').set({reportsToId}).where('id', '=', id).execute()
-  const states = units.map((unit) => stateRow(unit.id, stateOf(unit), unit.openedOn, now))
+  const states = units.map((unit) => stateRow(unit.id, toOpenUnitState(unit), unit.openedOn, now))
   await inBatches(states, (batch) => db.insertInto('unitState').values(batch).execute(), 200)
 }
 
-export const supersedeState = (db: Writer, id: string, now: string) =>
+export const supersedeUnitState = (db: Writer, id: string, now: string) =>
   db.updateTable('unitState').set({supersededAt: now}).where('id', '=', id).execute()
 
 /** Adds a state that counts from a day. It supersedes one that began on the same day, or the one it corrects. */
-export async function insertState(
+export async function insertUnitState(
   db: Writer,
   unitId: string,
   {state, from, replaces, now}: {state: UnitState; from: Day | null; replaces: string | null; now: string},
 ): Promise<void> {
-  if (replaces) await supersedeState(db, replaces, now)
+  if (replaces) await supersedeUnitState(db, replaces, now)
   await db
     .insertInto('unitState')
     .values(stateRow(unitId, state, from, now))
     .execute()
 }
 
-export const stateOf = ({name, abbreviation, parentId, reportsToId, ministry, kind}: Unit | UnitState): UnitState => ({
+export const toOpenUnitState = ({name, abbreviation, parentId, reportsToId, ministry, kind}: Unit | UnitState): UnitState => ({
   name,
   abbreviation,
   parentId,
@@ -177,7 +177,7 @@ const stateRow = (unitId: string, state: UnitState, validFrom: Day | null, now: 
 })
 
 /** The number of people in service who belong to the unit itself or will move there. */
-export async function peopleIn(db: Reader, unitId: string, left: string): Promise<number> {
+export async function countUnitStaff(db: Reader, unitId: string, left: string): Promise<number> {
   const rows = await db
     .selectFrom('official')
     .select('id')
@@ -196,7 +196,7 @@ export async function peopleIn(db: Reader, unitId: string, left: string): Promis
 }
 
 /** The open unit with this name or abbreviation; null if there is none or more than one. */
-export async function unitNamed(db: Reader, typed: string): Promise<Unit | null> {
+export async function findUnitByName(db: Reader, typed: string): Promise<Unit | null> {
   const found = await db
     .selectFrom('unit')
     .selectAll()
@@ -207,7 +207,7 @@ export async function unitNamed(db: Reader, typed: string): Promise<Unit | null>
   return found.length === 1 ? (found[0] ?? null) : null
 }
 
-export const unitIds = (db: Reader, ability: Ability) =>
+export const selectVisibleUnitIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('unit')
     .select('unit.id')
@@ -226,7 +226,7 @@ export const provinceOfUnit = async (db: Reader, unitId: string): Promise<string
  * Finds the name of the agency where the user works, from their personnel file or else from their roles if these are
  * all in one agency. Returns null otherwise, and for staff of the Provincial Office.
  */
-export async function agencyOf({db}: Deps, {actor: {officialId, grants}}: Caller): Promise<string | null> {
+export async function findCallerAgencyName({db}: Deps, {actor: {officialId, grants}}: Caller): Promise<string | null> {
   const unitIds = grants.flatMap(({scopeKind, scopeId}) => (scopeKind === 'unit' && scopeId ? [scopeId] : []))
   if (officialId === null && unitIds.length === 0) return null
   const units = db.selectFrom('unit').select(['name', 'kind', 'parentId'])
@@ -240,10 +240,10 @@ export async function agencyOf({db}: Deps, {actor: {officialId, grants}}: Caller
   return names.size === 1 ? ([...names][0] ?? null) : null
 }
 
-export type Successor = {id: string; name: string; since: Day | null}
+export type SuccessorUnit = {id: string; name: string; since: Day | null}
 
 /** The unit into which another was merged, and since when; null if it was not merged. */
-export async function successorOf(db: Reader, unitId: string): Promise<Successor | null> {
+export async function findSuccessorUnit(db: Reader, unitId: string): Promise<SuccessorUnit | null> {
   const row = await db
     .selectFrom('unitState')
     .innerJoin('unit', 'unit.id', 'unitState.mergedIntoId')

@@ -20,19 +20,19 @@ export type Unit = UnitTable
  * The two hierarchies of units. `belongs-to` links a unit to the unit that it is part of. `reports-to` links it to the
  * unit that it answers to, and determines the scope of roles.
  */
-export const trees = ['belongs-to', 'reports-to'] as const
-export type Tree = (typeof trees)[number]
+export const unitTrees = ['belongs-to', 'reports-to'] as const
+export type UnitTree = (typeof unitTrees)[number]
 
 type Link = 'parentId' | 'reportsToId'
-export const linkOf = {'belongs-to': 'parentId', 'reports-to': 'reportsToId'} as const satisfies Record<Tree, Link>
+export const parentColumnByTree = {'belongs-to': 'parentId', 'reports-to': 'reportsToId'} as const satisfies Record<UnitTree, Link>
 
 type Linked = Pick<Unit, 'id' | 'parentId' | 'reportsToId'>
 
 /** The ids of a unit and of all units below it in one tree. */
-export function subtreeOf(units: readonly Linked[], id: string, tree: Tree): Set<string> {
+export function collectUnitSubtree(units: readonly Linked[], id: string, tree: UnitTree): Set<string> {
   const below = new Map<string, string[]>()
   for (const unit of units) {
-    const above = unit[linkOf[tree]]
+    const above = unit[parentColumnByTree[tree]]
     if (above !== null) below.getOrInsert(above, []).push(unit.id)
   }
   const found = new Set([id])
@@ -52,7 +52,7 @@ type Place = Pick<UnitState, 'parentId' | 'reportsToId'>
  * A change may not begin in the future or before the latest one, because a unit's history is written in order.
  * `latest` is the first day of the present state, null if that is not known.
  */
-export function dayProblem(since: Day, latest: Day | null, today: Day): Problem | null {
+export function validateUnitChangeDate(since: Day, latest: Day | null, today: Day): Problem | null {
   if (since > today) return problemAt('since', 'personnel.unit.dayAhead', {today})
   if (latest !== null && since < latest) return problemAt('since', 'personnel.unit.dayBeforeLast', {latest})
   return null
@@ -63,7 +63,7 @@ export function dayProblem(since: Day, latest: Day | null, today: Day): Problem 
  * audit unit of a province reports to the governor alone (Cabinet resolution of 17 August 2519, letter สร 0201/ว 78;
  * IA-20).
  */
-export function placeProblems(
+export function validateUnitPlacement(
   units: readonly Unit[],
   unit: Pick<Unit, 'id' | 'kind' | 'provinceId'>,
   {parentId, reportsToId}: Place,
@@ -76,7 +76,7 @@ export function placeProblems(
     const found = units.find((each) => each.id === above)
     if (!found || found.closedOn !== null || found.provinceId !== unit.provinceId)
       problems.push(problemAt(field, 'form.choiceUnknown'))
-    else if (subtreeOf(units, unit.id, tree).has(found.id))
+    else if (collectUnitSubtree(units, unit.id, tree).has(found.id))
       problems.push(problemAt(field, `personnel.unit.circle.${tree}`))
   }
   const reports = units.find((each) => each.id === reportsToId)
@@ -86,7 +86,7 @@ export function placeProblems(
 }
 
 /** Whether another open unit under the same parent has this name. Groups of different offices may share a name. */
-export const nameTaken = (units: readonly Unit[], unit: Pick<Unit, 'id' | 'name' | 'parentId'>): boolean =>
+export const isUnitNameTaken = (units: readonly Unit[], unit: Pick<Unit, 'id' | 'name' | 'parentId'>): boolean =>
   units.some(
     (each) =>
       each.id !== unit.id && each.closedOn === null && each.name === unit.name && each.parentId === unit.parentId,

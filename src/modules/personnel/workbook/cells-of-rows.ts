@@ -1,9 +1,9 @@
 // Reads the texts of some rows of a workbook again, for rows that are refused.
-import {inWorker} from '#lib/sheets'
+import {runInWorker} from '#lib/sheets'
 import type {PlainTable} from '#lib/tables'
-import type {ReadingOptions} from './read-officials.ts'
+import type {WorkbookParseOptions} from './read-officials.ts'
 
-export type CellsTask = ReadingOptions & {bytes: Uint8Array; rows: readonly number[]}
+export type CellsTask = WorkbookParseOptions & {bytes: Uint8Array; rows: readonly number[]}
 
 const worker = new URL('./cells-of-rows.worker.ts', import.meta.url)
 
@@ -11,5 +11,5 @@ const worker = new URL('./cells-of-rows.worker.ts', import.meta.url)
  * Rereads the cells of the given workbook rows in a worker thread.
  * @throws Refusal `too-large` or `invalid` if the file cannot be read
  */
-export const cellsOfRows = (task: CellsTask): Promise<PlainTable> =>
-  inWorker<CellsTask, never, PlainTable>(worker, task)
+export const readWorkbookRowCells = (task: CellsTask): Promise<PlainTable> =>
+  runInWorker<CellsTask, never, PlainTable>(worker, task)

@@ -1,15 +1,15 @@
 // Reads the five cells of a position, which depend on one another. Civil servants must have all of them; others have
 // no type or level.
 
-import {type CellProblem, isNothing} from '#lib/tables'
+import {type CellProblem, isBlankOrDash} from '#lib/tables'
 import {plainNumber} from '#thai'
 import {civilServant, type PersonnelType} from '../official/official.ts'
 import {type PositionLevel, type PositionType, typeOfLevel} from '../position/position-level.ts'
-import {headingOf} from './columns.ts'
-import {bad, message, readOptionalText} from './read-cell.ts'
-import {missing} from './read-person.ts'
-import {readLevelCell, readPersonnelTypeCell, readTypeCell, unfilledLevel, unfilledType} from './read-position.ts'
-import type {RowRead} from './reading.ts'
+import {personnelColumnHeading} from './columns.ts'
+import {invalidCell, workbookMessage, readOptionalText} from './read-cell.ts'
+import {missingCellMessage} from './read-person.ts'
+import {readLevelCell, readPersonnelTypeCell, readPositionTypeCell, missingPositionLevelError, missingPositionTypeError} from './read-position.ts'
+import type {ParsedOfficialRow} from './reading.ts'
 import type {FieldCells} from './row-cells.ts'
 
 const civilFields = ['positionNumber', 'positionTitle', 'positionType', 'positionLevel'] as const
@@ -42,7 +42,7 @@ export function readCivilPosition(row: FieldCells): CivilPosition {
     warnIgnored(row, personnelType)
     return {fields: {...known, positionType: null, positionLevel: null}, unfilled: [], typeFromLevel: false}
   }
-  const written = take('positionType', readTypeCell(cell('positionType')))
+  const written = take('positionType', readPositionTypeCell(cell('positionType')))
   const level = take('positionLevel', readLevelCell(cell('positionLevel'), written ?? null))
   const positionLevel = level === null ? null : level?.level
   const coded = level?.type ?? (has('positionType') || !positionLevel ? null : typeOfLevel(positionLevel))
@@ -53,8 +53,8 @@ export function readCivilPosition(row: FieldCells): CivilPosition {
 
 function warnIgnored({cell, warn}: FieldCells, type: PersonnelType): void {
   for (const field of ['positionType', 'positionLevel'] as const) {
-    if (isNothing(cell(field))) continue
-    warn(field, message('position.ignored', {column: headingOf(field), type}))
+    if (isBlankOrDash(cell(field))) continue
+    warn(field, workbookMessage('position.ignored', {column: personnelColumnHeading(field), type}))
   }
 }
 
@@ -70,20 +70,20 @@ function refuseUnfilled({take, has}: FieldCells, fields: PositionRead): CivilFie
 }
 
 function whyUnfilled(field: CivilField, type: PositionType | null, level: PositionLevel | null) {
-  if (field === 'positionType') return unfilledType(level)
-  if (field === 'positionLevel') return unfilledLevel(type)
-  return bad(missing(field), message(`${field}.write`))
+  if (field === 'positionType') return missingPositionTypeError(level)
+  if (field === 'positionLevel') return missingPositionLevelError(type)
+  return invalidCell(missingCellMessage(field), workbookMessage(`${field}.write`))
 }
 
 /**
  * Builds the problems for a row's missing position fields. Use it once the official is known to be a civil servant with
  * no stored values for them.
  */
-export function unfilledProblem({row, official, unfilled}: RowRead): CellProblem[] {
+export function missingPositionFieldProblems({row, official, unfilled}: ParsedOfficialRow): CellProblem[] {
   return civilFields
     .filter((field) => unfilled.includes(field))
     .map((field) => {
       const {problem, hint} = whyUnfilled(field, official.positionType, official.positionLevel)
-      return {row, column: headingOf(field), value: '', problem, hint}
+      return {row, column: personnelColumnHeading(field), value: '', problem, hint}
     })
 }

@@ -1,6 +1,6 @@
 // The columns of the personnel workbook.
 
-export type Column = {field: ColumnField; heading: string; required: boolean}
+export type PersonnelWorkbookColumn = {field: PersonnelColumnField; heading: string; required: boolean}
 
 const table = [
   ['nationalId', 'เลขประจำตัวประชาชน', true],
@@ -24,12 +24,12 @@ const table = [
   ['status', 'สถานะ', false],
 ] as const
 
-export type ColumnField = (typeof table)[number][0]
+export type PersonnelColumnField = (typeof table)[number][0]
 
 /** All columns, in the order of an export. */
-export const columns: readonly Column[] = table.map(([field, heading, required]) => ({field, heading, required}))
+export const personnelWorkbookColumns: readonly PersonnelWorkbookColumn[] = table.map(([field, heading, required]) => ({field, heading, required}))
 
-const byField = new Map(columns.map((column) => [column.field, column]))
+const byField = new Map(personnelWorkbookColumns.map((column) => [column.field, column]))
 
 /** The correct heading of a column. */
-export const headingOf = (field: ColumnField): string => byField.get(field)!.heading
+export const personnelColumnHeading = (field: PersonnelColumnField): string => byField.get(field)!.heading

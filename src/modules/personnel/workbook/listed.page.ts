@@ -1,18 +1,18 @@
 // The upload form and row preview shared by position imports and order annexes.
 
 import type {Translate} from '#core'
-import {tableUpload} from '#services/imports'
-import {type Crumb, type FormModel, pagerOf, withQuery} from '#web'
-import {type Columns, mostRows, type RowProblem} from './listed.ts'
+import {tableUploadField} from '#services/imports'
+import {type Crumb, type FormModel, buildPager, withQuery} from '#web'
+import {type ListImportColumns, maxListImportRows, type RowProblem} from './listed.ts'
 
-export const listFile = tableUpload('listed.file', mostRows)
+export const listUploadField = tableUploadField('listed.file', maxListImportRows)
 
-type SendPlace = {title: string; above: Crumb[]; lead: string; action: string; back: string}
+type UploadPageLayout = {title: string; above: Crumb[]; lead: string; action: string; back: string}
 
 /** The form to send a list, with a guide to its columns: `means` says how to fill in each one. */
-export function sendListPage<F extends string>(
-  {above, ...place}: SendPlace,
-  {headings, required}: Columns<F>,
+export function listUploadPage<F extends string>(
+  {above, ...place}: UploadPageLayout,
+  {headings, required}: ListImportColumns<F>,
   means: (field: F) => string,
   form: FormModel,
   t: Translate,
@@ -31,7 +31,7 @@ export function sendListPage<F extends string>(
   }
 }
 
-const shownRows = 50
+const rowsPerPage = 50
 
 type ListedParams = {view?: string; after?: string}
 
@@ -39,7 +39,7 @@ type ListedParams = {view?: string; after?: string}
  * Paginates the rows of the selected preview tab by row number. If the URL names no tab, the first tab with rows is
  * shown.
  */
-export function rowsShown<V extends string, R extends {row: number}>(
+export function paginatePreviewRows<V extends string, R extends {row: number}>(
   views: Readonly<Record<V, readonly R[]>>,
   path: string,
   query: ListedParams,
@@ -50,15 +50,15 @@ export function rowsShown<V extends string, R extends {row: number}>(
   const rows = view ? views[view] : []
   const after = Number(query.after) || 0
   const rest = rows.filter(({row}) => row > after)
-  const shown = rest.slice(0, shownRows)
+  const shown = rest.slice(0, rowsPerPage)
   const at = (more: Record<string, string>) => withQuery(path, {view, ...more})
-  const next = rest.length > shownRows ? at({after: String(shown.at(-1)?.row)}) : null
+  const next = rest.length > rowsPerPage ? at({after: String(shown.at(-1)?.row)}) : null
   return {
     view,
     shown,
     next,
     total: rows.length,
-    pager: pagerOf(after > 0 ? at({}) : null, next),
+    pager: buildPager(after > 0 ? at({}) : null, next),
     tabs: names.map((name) => ({
       label: label(name, views[name].length),
       href: at({view: name}),
@@ -67,7 +67,7 @@ export function rowsShown<V extends string, R extends {row: number}>(
   }
 }
 
-export const describeProblems = (problems: readonly RowProblem[], t: Translate) =>
+export const translateRowProblems = (problems: readonly RowProblem[], t: Translate) =>
   problems.map(({column, problem, todo}) => ({
     column,
     problem: t(problem.key, problem.values),
@@ -75,5 +75,5 @@ export const describeProblems = (problems: readonly RowProblem[], t: Translate) 
   }))
 
 /** Returns the warning about unanswered import questions for the apply button's confirmation, if there are any. */
-export const describeUnanswered = (reading: {questions: readonly unknown[]} | null, t: Translate): string[] =>
+export const describeUnansweredQuestions = (reading: {questions: readonly unknown[]} | null, t: Translate): string[] =>
   reading?.questions.length ? [t('import.apply.unanswered', {count: reading.questions.length})] : []

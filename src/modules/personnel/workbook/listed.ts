@@ -2,19 +2,19 @@
 import type {Message} from '#lib'
 import type {TableRow} from '#lib/tables'
 
-export const mostRows = 20_000
+export const maxListImportRows = 20_000
 
 /** `column` is the heading of the cell. `todo` says what to do, if the problem itself does not. */
 export type RowProblem = {column: string; problem: Message; todo: Message | null}
 
 /** The columns of an example file: the headings by field, in order, and the fields whose heading is required. */
-export type Columns<F extends string> = {headings: Readonly<Record<F, string>>; required: readonly F[]}
+export type ListImportColumns<F extends string> = {headings: Readonly<Record<F, string>>; required: readonly F[]}
 
 /**
  * Merges a row's parsing problems with other problems, keeping only the first for each column, so that an unreadable
  * cell is not also reported as empty.
  */
-export const rowProblems = ({problems}: TableRow, others: readonly RowProblem[]): RowProblem[] =>
+export const mergeRowProblems = ({problems}: TableRow, others: readonly RowProblem[]): RowProblem[] =>
   [...problems.map(({column, problem, hint}) => ({column, problem, todo: hint})), ...others].filter(
     ({column}, at, all) => all.findIndex((each) => each.column === column) === at,
   )

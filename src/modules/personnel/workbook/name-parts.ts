@@ -1,13 +1,13 @@
 // Splits a cell that combines a title, names and a national ID.
 import {cleanText, englishTitles, splitTitle} from '#thai'
 
-const id = /\(?([\d๐-๙](?:[ \-‐-―−]?[\d๐-๙]){11,12})\)?/
+const nationalIdPattern = /\(?([\d๐-๙](?:[ \-‐-―−]?[\d๐-๙]){11,12})\)?/
 
-export function nameAndId(text: string): {name: string; nationalId?: string} {
+export function splitNameAndNationalId(text: string): {name: string; nationalId?: string} {
   const clean = cleanText(text)
-  const nationalId = id.exec(clean)?.[1]
+  const nationalId = nationalIdPattern.exec(clean)?.[1]
   return nationalId
-    ? {name: cleanText(clean.replace(id, '').replace(/^[ /,]+|(?<![ /,])[ /,]+$/g, '')), nationalId}
+    ? {name: cleanText(clean.replace(nationalIdPattern, '').replace(/^[ /,]+|(?<![ /,])[ /,]+$/g, '')), nationalId}
     : {name: clean}
 }
 
@@ -21,7 +21,7 @@ const otherTitle = /^(นายแพทย์|นายสัตวแพทย
  * Splits the title off a name. `own` is the title from a separate cell; if there is one, a name that merely starts like
  * a title stays whole.
  */
-export function titleAndName(name: string, own: string | undefined): {title?: string; rest: string} {
+export function splitTitleAndName(name: string, own: string | undefined): {title?: string; rest: string} {
   const [taken = '', other] = otherTitle.exec(name) ?? []
   const split = other?.startsWith('นาย') ? null : splitTitle(name)
   if (own && split && englishTitles.includes(split.title)) return {rest: split.rest}
@@ -35,9 +35,9 @@ const beginsPost = /^(?:นัก|เจ้าพนักงาน|เจ้า
  * Splits a cell into title, first name, surname and national ID. The surname may have several words, such as `ณ
  * อยุธยา`, and ends where a note or position title begins.
  */
-export function nameParts(text: string, title: string | undefined) {
-  const {name, ...id} = nameAndId(text)
-  const {rest, ...titled} = titleAndName(name, title)
+export function splitNameCell(text: string, title: string | undefined) {
+  const {name, ...id} = splitNameAndNationalId(text)
+  const {rest, ...titled} = splitTitleAndName(name, title)
   const [firstName = '', ...words] = rest.replace(/(?<=\S)[(*]/, ' $&').split(' ')
   const lines = text.split(/[\r\n]+/).slice(1)
   const firstWords = new Set(lines.map((line) => cleanText(line).split(' ')[0]))

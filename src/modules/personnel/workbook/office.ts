@@ -1,6 +1,6 @@
 // Determines which office's saved import choices apply to a personnel table that a user uploads.
 import type {Actor, Reader} from '#core'
-import type {Office} from '#services/imports'
+import type {ImportScope} from '#services/imports'
 import {registrars} from '../abilities.ts'
 import {allUnits} from '../unit/unit.store.ts'
 
@@ -17,7 +17,7 @@ export const editableUnits = ({grants}: Actor): string[] => [
  * Finds the office whose saved import choices apply to the user. The command line and the administrator maintain no
  * unit, so they use the province's.
  */
-export async function officeOfSender(db: Reader, actor: Actor): Promise<Office> {
+export async function findUploaderOffice(db: Reader, actor: Actor): Promise<ImportScope> {
   const [firstEditable] = editableUnits(actor).sort()
   return {
     area: 'personnel',

@@ -1,13 +1,13 @@
 import type {Reader} from '#core'
 import type {Keys, Problem} from '#lib'
 import type {TableRow} from '#lib/tables'
-import {officialsCalled} from '#services/accounts'
+import {findOfficialsByName} from '#services/accounts'
 import {isSameName} from '#thai'
 import {problemAt} from '#web/fields'
-import {officialOf} from '../official/official-batch.store.ts'
+import {findOfficialByNationalId} from '../official/official-batch.store.ts'
 import {nameInRow} from './person-columns.ts'
 
-type Among = {
+type SearchScope = {
   provinceId: string
   /**
    * Whether a row may refer to this official. Anyone else is reported in the same way as a person who is not in the
@@ -19,8 +19,8 @@ type Among = {
 }
 
 /** Creates a function that finds the official whom a table row refers to, by national ID or by an unambiguous name. */
-export async function officialFinder(db: Reader, keys: Keys, rows: readonly TableRow[], among: Among) {
-  const called = await officialsCalled(
+export async function officialFinder(db: Reader, keys: Keys, rows: readonly TableRow[], among: SearchScope) {
+  const called = await findOfficialsByName(
     db,
     among.provinceId,
     rows.flatMap(({values}) => nameInRow(values) || []),
@@ -28,10 +28,10 @@ export async function officialFinder(db: Reader, keys: Keys, rows: readonly Tabl
   return async (values: TableRow['values']): Promise<string | Problem> => {
     const name = nameInRow(values)
     if (values.nationalId) {
-      const found = await officialOf(db, keys, values.nationalId)
+      const found = await findOfficialByNationalId(db, keys, values.nationalId)
       if (!found || !(await among.includes(found.id))) return problemAt('nationalId', among.unknown)
-      const isHis = found.name.endsWith(name) || called.get(name)?.some(({id}) => id === found.id)
-      return isHis || isSameName(found.name, name) ? found.id : problemAt('name', 'personnel.row.otherName')
+      const nameMatches = found.name.endsWith(name) || called.get(name)?.some(({id}) => id === found.id)
+      return nameMatches || isSameName(found.name, name) ? found.id : problemAt('name', 'personnel.row.otherName')
     }
     const ids: string[] = []
     for (const {id} of called.get(name) ?? []) if (await among.includes(id)) ids.push(id)

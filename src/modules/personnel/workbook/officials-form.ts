@@ -1,17 +1,17 @@
 // The personnel workbook as offices keep it: what its columns are called, and what they hold.
 import type {Column, TableForm} from '#lib/tables'
 import {addYears, cleanText, type Day, readTitle} from '#thai'
-import {type ColumnField, columns} from './columns.ts'
-import {isWholeName, nameParts, titleAndName} from './name-parts.ts'
-import {kindLabels, levelLabels, levelOffTitle, mayHaveLevel, statusLabels, typeLabels} from './position-words.ts'
-import type {Unit} from './unit-lookup.ts'
+import {type PersonnelColumnField, personnelWorkbookColumns} from './columns.ts'
+import {isWholeName, splitNameCell, splitTitleAndName} from './name-parts.ts'
+import {staffCategoryVocabulary, positionLevelVocabulary, splitTitleIfLevelMatches, mayHaveLevel, officialStatusVocabulary, positionTypeVocabulary} from './position-words.ts'
+import type {ImportUnit} from './unit-lookup.ts'
 import {unitVocabularies} from './unit-words.ts'
 
 /**
  * The fields read from a personnel workbook. `besideName` is not a column, but any text that follows a name in its
  * cell.
  */
-export type TableField = ColumnField | 'wholeName' | 'besideName'
+export type TableField = PersonnelColumnField | 'wholeName' | 'besideName'
 
 const day = '(?:วัน|วันที่|วดป|วันเดือนปี)?(?:ที่)?'
 
@@ -19,7 +19,7 @@ const day = '(?:วัน|วันที่|วดป|วันเดือน�
  * Alternative column headings that offices use in tables of people and positions. Headings with an underscore come from
  * DPIS (DX-05).
  */
-export const everydayHeadings = {
+export const alternativePersonnelHeadings = {
   nationalId: [
     /^(?:หมาย)?(?:เลข|รหัส)?(?:ที่)?(?:บัตร)?(?:ประจำตัว)?(?:บัตร)?(?:ประชาชน|ปชช)$/,
     'เลขบัตร',
@@ -100,49 +100,49 @@ export const everydayHeadings = {
   ],
   email: ['อีเมล์', 'อีเมลล์', 'e-mail', 'e-mail address', 'ที่อยู่อีเมล'],
   status: ['สถานะการปฏิบัติงาน', 'สถานะการปฏิบัติราชการ', 'สถานะปัจจุบัน', 'สถานภาพ', 'status', 'per_status'],
-} satisfies Record<ColumnField | 'wholeName', Column['also']>
+} satisfies Record<PersonnelColumnField | 'wholeName', Column['also']>
 
 type Split = NonNullable<Column<TableField>['split']>
 
 const splitFirstName: Split = (text, beside) => {
-  if (beside('surname') === undefined) return nameParts(text, beside('title'))
+  if (beside('surname') === undefined) return splitNameCell(text, beside('title'))
   if (beside('title')) return null
-  const {title, rest} = titleAndName(cleanText(text), undefined)
+  const {title, rest} = splitTitleAndName(cleanText(text), undefined)
   return title ? {title, firstName: rest} : null
 }
 
 const splitPositionTitle: Split = (text, beside) => {
-  const parts = levelOffTitle(text, beside('positionLevel'))
+  const parts = splitTitleIfLevelMatches(text, beside('positionLevel'))
   return parts && mayHaveLevel(beside('personnelType'))
     ? {positionTitle: parts.title, positionLevel: parts.level}
     : null
 }
 
 /** The lower end of the plausible age range of people in a workbook. */
-const youngest = 15
-const oldest = 75
+const minAge = 15
+const maxAge = 75
 
-export function officialsForm(units: readonly Unit[], today: Day): TableForm<TableField> {
+export function officialsForm(units: readonly ImportUnit[], today: Day): TableForm<TableField> {
   const {unit, group} = unitVocabularies(units)
   const inService: Column<TableField>['fits'] = (day, beside) =>
-    day <= addYears(today, 1) && day >= addYears(beside('birthDate') ?? addYears(today, -oldest), youngest)
+    day <= addYears(today, 1) && day >= addYears(beside('birthDate') ?? addYears(today, -maxAge), minAge)
   const ofCivilServants: Column<TableField>['applies'] = ({personnelType}) => mayHaveLevel(personnelType)
-  const specs: Record<ColumnField, Omit<Column<TableField>, 'field' | 'heading'>> = {
+  const specs: Record<PersonnelColumnField, Omit<Column<TableField>, 'field' | 'heading'>> = {
     nationalId: {kind: 'nationalId', key: true, unique: true},
     title: {kind: 'text', holds: (text) => readTitle(text).ok},
     firstName: {kind: 'text', key: true, split: splitFirstName},
     surname: {kind: 'text', key: true},
-    birthDate: {kind: 'day', fits: (day) => day >= addYears(today, -oldest) && day <= addYears(today, -youngest)},
+    birthDate: {kind: 'day', fits: (day) => day >= addYears(today, -maxAge) && day <= addYears(today, -minAge)},
     enteredOn: {kind: 'day', fits: inService},
-    personnelType: {kind: kindLabels, between: true},
+    personnelType: {kind: staffCategoryVocabulary, between: true},
     positionNumber: {kind: 'code'},
     positionTitle: {
       kind: 'term',
       split: splitPositionTitle,
       holds: (text) => /^(?:นัก|เจ้าพนักงาน|เจ้าหน้าที่|นายช่าง)/.test(text),
     },
-    positionType: {kind: typeLabels, between: true, applies: ofCivilServants},
-    positionLevel: {kind: levelLabels, within: 'positionType', applies: ofCivilServants},
+    positionType: {kind: positionTypeVocabulary, between: true, applies: ofCivilServants},
+    positionLevel: {kind: positionLevelVocabulary, within: 'positionType', applies: ofCivilServants},
     unit: {kind: unit, between: true},
     group: {kind: group, within: 'unit', between: true, holds: (text) => /^(?:กลุ่ม|ฝ่าย)/.test(text)},
     salary: {kind: 'money'},
@@ -150,23 +150,23 @@ export function officialsForm(units: readonly Unit[], today: Day): TableForm<Tab
     education: {kind: 'term'},
     phone: {kind: 'phone'},
     email: {kind: 'email'},
-    status: {kind: statusLabels},
+    status: {kind: officialStatusVocabulary},
   }
   const wholeName: Column<TableField> = {
     field: 'wholeName',
     heading: 'ชื่อ-นามสกุล',
-    also: ['ชื่อ-สกุล', ...everydayHeadings.wholeName],
+    also: ['ชื่อ-สกุล', ...alternativePersonnelHeadings.wholeName],
     kind: 'text',
     key: true,
     gives: ['firstName', 'surname'],
     holds: isWholeName,
-    split: (text, beside) => nameParts(text, beside('title')),
+    split: (text, beside) => splitNameCell(text, beside('title')),
   }
-  const own = columns.map(({field, heading, required: needed}) => ({
+  const own = personnelWorkbookColumns.map(({field, heading, required: needed}) => ({
     field,
     heading,
     needed,
-    also: everydayHeadings[field],
+    also: alternativePersonnelHeadings[field],
     ...specs[field],
   }))
   return {name: 'officials', people: true, columns: [...own.slice(0, 4), wholeName, ...own.slice(4)]}

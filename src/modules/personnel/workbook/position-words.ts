@@ -1,55 +1,55 @@
 // Vocabularies that recognise staff categories, position types, levels and statuses in workbook cells.
-import {cacheFor} from '#lib'
-import {isNothing, nearestFirst, type Unknown, unbroken, type Vocabulary, wordKey} from '#lib/tables'
+import {createObjectCache} from '#lib'
+import {isBlankOrDash, sortChoicesBySimilarity, type UnknownValueError, joinThaiLineBreaks, type Vocabulary, wordKey} from '#lib/tables'
 import {cleanText} from '#thai'
-import {levelName, personnelTypes, readPersonnelType} from '../official/official.ts'
+import {formatPositionLevel, personnelTypes, readPersonnelType} from '../official/official.ts'
 import {officialStatuses} from '../official/official-status.ts'
-import {levelsOf, type PositionType, positionTypes, readPositionLevel} from '../position/position-level.ts'
-import {message, type ReadCell} from './read-cell.ts'
-import {readPersonnelTypeCell, readStatusCell, readTypeCell} from './read-position.ts'
+import {levelsByPositionType, type PositionType, positionTypes, readPositionLevel} from '../position/position-level.ts'
+import {workbookMessage, type CellParseResult} from './read-cell.ts'
+import {readPersonnelTypeCell, readStatusCell, readPositionTypeCell} from './read-position.ts'
 
 const choicesOf = (words: readonly string[]) => words.map((word) => ({value: word, label: word}))
 
-function oneOf(name: string, words: readonly string[], read: (text: string) => ReadCell<string | null>): Vocabulary {
+function oneOf(name: string, words: readonly string[], read: (text: string) => CellParseResult<string | null>): Vocabulary {
   const all = choicesOf(words)
   return {
     name,
     all,
     read(text) {
       const word = read(text)
-      return word.ok ? (word.value ?? '') : {...word, choices: () => nearestFirst(text, all)}
+      return word.ok ? (word.value ?? '') : {...word, choices: () => sortChoicesBySimilarity(text, all)}
     },
     inLine: (line) => [line.replace(/^[\d๐-๙.) ]*(?:ตำแหน่ง)?| ?\(.*\)$/g, '')].filter((text) => text && read(text).ok),
   }
 }
 
-export const statusLabels = oneOf('status', officialStatuses, readStatusCell)
-export const typeLabels = oneOf('positionType', positionTypes, readTypeCell)
+export const officialStatusVocabulary = oneOf('status', officialStatuses, readStatusCell)
+export const positionTypeVocabulary = oneOf('positionType', positionTypes, readPositionTypeCell)
 
 const kinds = oneOf('personnelType', personnelTypes, readPersonnelTypeCell)
-const notKept = /^\d*(?:พนักงานกระทรวงสาธารณสุข|พกส|ลูกจ้างชั่วคราว|(?:พนักงาน|ลูก)?จ้างเหมา)/
+const unsupportedCategoryPattern = /^\d*(?:พนักงานกระทรวงสาธารณสุข|พกส|ลูกจ้างชั่วคราว|(?:พนักงาน|ลูก)?จ้างเหมา)/
 
-export const kindLabels: Vocabulary = {
+export const staffCategoryVocabulary: Vocabulary = {
   ...kinds,
   // Do not infer the category from a title that mentions civil servants, because such lists often include other staff.
   inTitle: (title) =>
     /ข้าราชการ|ชั่วคราว|จ้างเหมา/.test(title) ? [] : personnelTypes.filter((kind) => title.includes(kind)),
-  read: (value, within): string | Unknown =>
-    notKept.test(wordKey(value))
-      ? {problem: message('personnelType.notKept', {value}), hint: message('personnelType.nothingToDo'), alone: true}
+  read: (value, within): string | UnknownValueError =>
+    unsupportedCategoryPattern.test(wordKey(value))
+      ? {problem: workbookMessage('personnelType.notKept', {value}), hint: workbookMessage('personnelType.nothingToDo'), alone: true}
       : kinds.read(value, within),
-  inLine: (line) => (notKept.test(wordKey(line)) ? [line] : (kinds.inLine?.(line) ?? [])),
+  inLine: (line) => (unsupportedCategoryPattern.test(wordKey(line)) ? [line] : (kinds.inLine?.(line) ?? [])),
 }
 
 const levels = positionTypes.flatMap((type) =>
-  levelsOf[type].map((level) => ({type, value: type + level, label: levelName(type, level) ?? level})),
+  levelsByPositionType[type].map((level) => ({type, value: type + level, label: formatPositionLevel(type, level) ?? level})),
 )
 
 /**
  * The vocabulary of position levels. It passes valid text on unchanged to `readPositionLevel`, which checks the level
  * against the row's position type.
  */
-export const levelLabels: Vocabulary = {
+export const positionLevelVocabulary: Vocabulary = {
   name: 'level',
   all: levels.map(({value, label}) => ({value, label})),
   read(text, within) {
@@ -57,26 +57,26 @@ export const levelLabels: Vocabulary = {
     const read = readPositionLevel(text, type)
     if (read.ok || readPositionLevel(text, null).ok) return text
     const own = levels.filter((level) => type === null || level.type === type)
-    return {...read, choices: () => nearestFirst(text, own), ...(type && {scope: type})}
+    return {...read, choices: () => sortChoicesBySimilarity(text, own), ...(type && {scope: type})}
   },
 }
 
-const written = [...levelsOf.วิชาการ, ...levelsOf.ทั่วไป].join('|')
+const levelNamesPattern = [...levelsByPositionType.วิชาการ, ...levelsByPositionType.ทั่วไป].join('|')
 const levelAtEnd = new RegExp(
-  `^(.{4,}?)(?<!ห้อง|ศูนย์|ฝ่าย|หน่วย|ผู้)(?:[ /,–-]*\\(?(?:ระดับ ?)?(${written})|(?:[ /,–-]+\\(?|\\()((?:[ปช][กงพช]|อว)\\.?|[KO]\\d|(?:ประเภท)?(?:อำนวยการ|บริหาร) ?(?:ระดับ)?(?:ต้น|สูง)))\\)?( \\([^()]*\\))?$`,
+  `^(.{4,}?)(?<!ห้อง|ศูนย์|ฝ่าย|หน่วย|ผู้)(?:[ /,–-]*\\(?(?:ระดับ ?)?(${levelNamesPattern})|(?:[ /,–-]+\\(?|\\()((?:[ปช][กงพช]|อว)\\.?|[KO]\\d|(?:ประเภท)?(?:อำนวยการ|บริหาร) ?(?:ระดับ)?(?:ต้น|สูง)))\\)?( \\([^()]*\\))?$`,
 )
 
-const cachedTitles = cacheFor<RegExp, {title: string; level: string} | null>(500)
+const cachedTitles = createObjectCache<RegExp, {title: string; level: string} | null>(500)
 
 /**
  * Splits a position title that ends in a level, such as `เจ้าพนักงานธุรการชำนาญงาน`, into title and level. Returns null
  * if it has no level.
  */
-export const titleAndLevel = (text: string) =>
+export const splitTitleAndLevel = (text: string) =>
   cachedTitles(levelAtEnd, text, () => {
     // no title is that long, and the pattern's time grows with the square of the length
     if (text.length > 1000) return null
-    const [, title, word, short, aside = ''] = levelAtEnd.exec(cleanText(unbroken(text))) ?? []
+    const [, title, word, short, aside = ''] = levelAtEnd.exec(cleanText(joinThaiLineBreaks(text))) ?? []
     return title ? {title: title + aside, level: word ?? short ?? ''} : null
   })
 
@@ -84,9 +84,9 @@ export const titleAndLevel = (text: string) =>
  * Splits the level off a position title. Returns null if the title has no level, or if the separate level cell (`own`)
  * contradicts it.
  */
-export function levelOffTitle(text: string, own = '') {
-  const parts = titleAndLevel(text)
-  if (!parts || isNothing(own)) return parts
+export function splitTitleIfLevelMatches(text: string, own = '') {
+  const parts = splitTitleAndLevel(text)
+  if (!parts || isBlankOrDash(own)) return parts
   const one = readPositionLevel(parts.level, null)
   const other = readPositionLevel(own, null)
   return one.ok && other.ok && one.level === other.level ? parts : null

@@ -1,21 +1,21 @@
 // Reads one value of an official from its clean text, in a table or a form: the value, or what is wrong and what to do.
 import type {Message} from '#lib'
-import {isNothing} from '#lib/tables'
+import {isBlankOrDash} from '#lib/tables'
 
-export type ReadCell<Value> = {ok: true; value: Value} | {ok: false; problem: Message; hint: Message | null}
+export type CellParseResult<Value> = {ok: true; value: Value} | {ok: false; problem: Message; hint: Message | null}
 
-const longestText = 255
+const maxTextLength = 255
 
-export const good = <Value>(value: Value): ReadCell<Value> => ({ok: true, value})
+export const validCell = <Value>(value: Value): CellParseResult<Value> => ({ok: true, value})
 
-export const bad = (problem: Message, hint: Message | null = null) => ({ok: false as const, problem, hint})
+export const invalidCell = (problem: Message, hint: Message | null = null) => ({ok: false as const, problem, hint})
 
-export const message = (reason: string, values?: Message['values']): Message =>
+export const workbookMessage = (reason: string, values?: Message['values']): Message =>
   values ? {key: `workbook.${reason}`, values} : {key: `workbook.${reason}`}
 
 /** Text of at most 255 characters; null if the cell is empty or has only a dash. */
-export function readOptionalText(text: string): ReadCell<string | null> {
-  if (isNothing(text)) return good(null)
-  const length = text.length > longestText ? [...text].length : 0
-  return length > longestText ? bad(message('cell.tooLong', {length, longest: longestText})) : good(text)
+export function readOptionalText(text: string): CellParseResult<string | null> {
+  if (isBlankOrDash(text)) return validCell(null)
+  const length = text.length > maxTextLength ? [...text].length : 0
+  return length > maxTextLength ? invalidCell(workbookMessage('cell.tooLong', {length, longest: maxTextLength})) : validCell(text)
 }

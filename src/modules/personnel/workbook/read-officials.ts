@@ -1,38 +1,38 @@
 // Reads a personnel workbook. Each row gives an official, or is refused with a helpful reason.
-import {type Sheet, textOf} from '#lib/sheets'
-import {type Answers, readTable, type TableRow} from '#lib/tables'
+import {type Sheet, formatCellAsText} from '#lib/sheets'
+import {type ImportAnswers, readTable, type TableRow} from '#lib/tables'
 import {type Day, fullName} from '#thai'
 import {officialsForm, type TableField} from './officials-form.ts'
-import {rowReader} from './read-row.ts'
-import type {RefusedRow, RowRead, WorkbookReading} from './reading.ts'
-import type {Unit} from './unit-lookup.ts'
+import {createOfficialRowParser} from './read-row.ts'
+import type {RefusedRow, ParsedOfficialRow, WorkbookReading} from './reading.ts'
+import type {ImportUnit} from './unit-lookup.ts'
 
-export type ReadingOptions = {
-  units: readonly Unit[]
+export type WorkbookParseOptions = {
+  units: readonly ImportUnit[]
   /** Today, for ages, future days and the salary table in force. */
   today: Day
-  answers?: Answers
+  answers?: ImportAnswers
 }
 
 /** Receives the rows one by one, in the order of the sheet. */
-type RowTaker = {good(row: RowRead): void; refused(row: RefusedRow): void}
+type RowHandler = {good(row: ParsedOfficialRow): void; refused(row: RefusedRow): void}
 
 /** The result of parsing a workbook, without its rows. */
-export type ReadingFrame = Pick<WorkbookReading, 'read' | 'warnings' | 'table'>
+export type WorkbookParseSummary = Pick<WorkbookReading, 'read' | 'warnings' | 'table'>
 
-export const officialsTable = (sheets: readonly Sheet[], options: ReadingOptions) =>
+export const officialsTable = (sheets: readonly Sheet[], options: WorkbookParseOptions) =>
   readTable(sheets, officialsForm(options.units, options.today), options)
 
 /** Reads all rows. It needs no database and changes nothing. */
-export function readOfficials(sheets: readonly Sheet[], options: ReadingOptions): WorkbookReading {
-  const rows: RowRead[] = []
+export function parseOfficialSheets(sheets: readonly Sheet[], options: WorkbookParseOptions): WorkbookReading {
+  const rows: ParsedOfficialRow[] = []
   const refused: RefusedRow[] = []
   const frame = readEachOfficial(sheets, options, {good: (row) => rows.push(row), refused: (row) => refused.push(row)})
-  return wholeReading(frame, rows, refused)
+  return assembleWorkbookReading(frame, rows, refused)
 }
 
 /** Combines a parse summary with its rows. Problems with the headings come before the problems of rows. */
-export const wholeReading = (frame: ReadingFrame, rows: RowRead[], refused: RefusedRow[]): WorkbookReading => ({
+export const assembleWorkbookReading = (frame: WorkbookParseSummary, rows: ParsedOfficialRow[], refused: RefusedRow[]): WorkbookReading => ({
   ...frame,
   rows,
   refused,
@@ -40,10 +40,10 @@ export const wholeReading = (frame: ReadingFrame, rows: RowRead[], refused: Refu
 })
 
 /** Parses a personnel workbook like `parseOfficialSheets`, but passes each row to `taker` as soon as it is parsed. */
-export function readEachOfficial(sheets: readonly Sheet[], options: ReadingOptions, taker: RowTaker): ReadingFrame {
+export function readEachOfficial(sheets: readonly Sheet[], options: WorkbookParseOptions, taker: RowHandler): WorkbookParseSummary {
   const {reading, rows} = officialsTable(sheets, options)
-  const frame: ReadingFrame = {read: rows.length, warnings: [], table: reading}
-  const readRow = rowReader(options)
+  const frame: WorkbookParseSummary = {read: rows.length, warnings: [], table: reading}
+  const readRow = createOfficialRowParser(options)
   for (const row of rows) {
     const {read, problems, warnings} = readRow(row)
     if (read) {
@@ -55,6 +55,6 @@ export function readEachOfficial(sheets: readonly Sheet[], options: ReadingOptio
 }
 
 const personIn = ({written: {title, firstName, surname, nationalId}}: TableRow<TableField>) => ({
-  name: fullName({title: textOf(title), firstName: textOf(firstName), surname: textOf(surname)}),
-  nationalId: textOf(nationalId),
+  name: fullName({title: formatCellAsText(title), firstName: formatCellAsText(firstName), surname: formatCellAsText(surname)}),
+  nationalId: formatCellAsText(nationalId),
 })

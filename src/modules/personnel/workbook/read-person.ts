@@ -1,40 +1,40 @@
 // Reads the cells with an official's national id, title and names.
 import {readNationalId, readPersonName, readTitle, splitTitle} from '#thai'
-import {headingOf} from './columns.ts'
-import {bad, good, message, type ReadCell} from './read-cell.ts'
+import {personnelColumnHeading} from './columns.ts'
+import {invalidCell, validCell, workbookMessage, type CellParseResult} from './read-cell.ts'
 
-export function readIdCell(text: string): ReadCell<string> {
+export function readNationalIdCell(text: string): CellParseResult<string> {
   const id = readNationalId(text)
-  return id.ok ? good(id.id) : bad(id.problem, message('id.compareCard'))
+  return id.ok ? validCell(id.id) : invalidCell(id.problem, workbookMessage('id.compareCard'))
 }
 
 /**
  * Parses a personal title. If the cell is empty and the title is joined to the first name, the error hints at splitting
  * them.
  */
-export function readTitleCell(text: string, firstName: string): ReadCell<string> {
+export function readTitleCell(text: string, firstName: string): CellParseResult<string> {
   if (text !== '') {
     const read = readTitle(text)
-    return read.ok ? good(read.title) : bad(read.problem)
+    return read.ok ? validCell(read.title) : invalidCell(read.problem)
   }
   const split = splitTitle(firstName)
-  if (!split) return bad(missing('title'), message('title.choices'))
-  return bad(message('title.glued'), message('title.split', {title: split.title, name: split.rest}))
+  if (!split) return invalidCell(missingCellMessage('title'), workbookMessage('title.choices'))
+  return invalidCell(workbookMessage('title.glued'), workbookMessage('title.split', {title: split.title, name: split.rest}))
 }
 
 /** The first name, without the title if that is repeated there. */
-export function readFirstNameCell(text: string, title: string | null): ReadCell<string> {
+export function readFirstNameCell(text: string, title: string | null): CellParseResult<string> {
   const split = title === null ? null : splitTitle(text)
   return readName('firstName', split && split.title === title ? split.rest : text)
 }
 
-export const readSurnameCell = (text: string): ReadCell<string> => readName('surname', text)
+export const readSurnameCell = (text: string): CellParseResult<string> => readName('surname', text)
 
-function readName(field: 'firstName' | 'surname', text: string): ReadCell<string> {
-  if (text === '') return bad(missing(field), message(`${field}.none`))
+function readName(field: 'firstName' | 'surname', text: string): CellParseResult<string> {
+  if (text === '') return invalidCell(missingCellMessage(field), workbookMessage(`${field}.none`))
   const read = readPersonName(text)
-  return read.ok ? good(read.name) : bad(read.problem)
+  return read.ok ? validCell(read.name) : invalidCell(read.problem)
 }
 
 /** The problem of an empty cell that is required. */
-export const missing = (field: Parameters<typeof headingOf>[0]) => message('cell.missing', {column: headingOf(field)})
+export const missingCellMessage = (field: Parameters<typeof personnelColumnHeading>[0]) => workbookMessage('cell.missing', {column: personnelColumnHeading(field)})

@@ -1,85 +1,85 @@
 // Reads one row of the workbook: an official, or everything that is wrong with it.
 
-import {pastedAddress} from '#lib'
-import {type CellProblem, isNothing, type Remark, type TableRow} from '#lib/tables'
+import {parsePastedAddress} from '#lib'
+import {type CellProblem, isBlankOrDash, type ImportRemark, type TableRow} from '#lib/tables'
 import {addYears, type Day, readPhone, readThaiDate} from '#thai'
-import {unusualValues} from '../official/unusual.ts'
+import {findUnusualOfficialValues} from '../official/unusual.ts'
 import {isGroup} from '../unit/unit.ts'
 import {readCivilPosition} from './civil-position.ts'
-import {type ColumnField, columns, headingOf} from './columns.ts'
-import {bad, good, message, type ReadCell, readOptionalText} from './read-cell.ts'
-import {missing, readFirstNameCell, readIdCell, readSurnameCell, readTitleCell} from './read-person.ts'
+import {type PersonnelColumnField, personnelWorkbookColumns, personnelColumnHeading} from './columns.ts'
+import {invalidCell, validCell, workbookMessage, type CellParseResult, readOptionalText} from './read-cell.ts'
+import {missingCellMessage, readFirstNameCell, readNationalIdCell, readSurnameCell, readTitleCell} from './read-person.ts'
 import {readSalaryCell, readStatusCell} from './read-position.ts'
-import type {OfficialField, OfficialRead, RowRead} from './reading.ts'
+import type {OfficialField, ParsedOfficial, ParsedOfficialRow} from './reading.ts'
 import {type FieldCells, rowCells} from './row-cells.ts'
-import type {Unit} from './unit-lookup.ts'
+import type {ImportUnit} from './unit-lookup.ts'
 
 
-const oldestYears = 100
-const youngestYears = 15
+const maxAgeYears = 100
+const minEntryAgeYears = 15
 const yearsAhead = 1
 
-function readDayCell(text: string, field: ColumnField): ReadCell<Day> {
-  if (text === '') return bad(message('cell.missing', {column: headingOf(field)}), message('cell.writeDay'))
+function readDayCell(text: string, field: PersonnelColumnField): CellParseResult<Day> {
+  if (text === '') return invalidCell(workbookMessage('cell.missing', {column: personnelColumnHeading(field)}), workbookMessage('cell.writeDay'))
   const read = readThaiDate(text)
-  return read.ok ? good(read.day) : bad(read.problem, message('cell.writeDay'))
+  return read.ok ? validCell(read.day) : invalidCell(read.problem, workbookMessage('cell.writeDay'))
 }
 
 /** Like `readDayCell`, but null if the cell is empty. */
-const readOptionalDayCell = (text: string, field: ColumnField): ReadCell<Day | null> =>
-  isNothing(text) ? good(null) : readDayCell(text, field)
+const readOptionalDayCell = (text: string, field: PersonnelColumnField): CellParseResult<Day | null> =>
+  isBlankOrDash(text) ? validCell(null) : readDayCell(text, field)
 
 /** A birth date must not be in the future or over a hundred years ago. */
-function checkBirth(birth: Day, today: Day): ReadCell<Day> {
-  if (birth > today) return bad(message('day.birthAhead', {day: birth}), message('day.checkYear'))
-  if (birth < addYears(today, -oldestYears))
-    return bad(message('day.birthTooLong', {day: birth}), message('day.checkYear'))
-  return good(birth)
+function checkBirth(birth: Day, today: Day): CellParseResult<Day> {
+  if (birth > today) return invalidCell(workbookMessage('day.birthAhead', {day: birth}), workbookMessage('day.checkYear'))
+  if (birth < addYears(today, -maxAgeYears))
+    return invalidCell(workbookMessage('day.birthTooLong', {day: birth}), workbookMessage('day.checkYear'))
+  return validCell(birth)
 }
 
 /**
  * Checks that the first appointment is at age 15 or later, and at most a year from today. `birth` is null if unknown.
  */
-function checkEntry(entered: Day, birth: Day | null, today: Day): ReadCell<Day> {
-  if (birth !== null && entered < addYears(birth, youngestYears))
-    return bad(message('day.entryTooYoung', {day: entered, birth, years: youngestYears}), message('day.checkBoth'))
+function checkEntry(entered: Day, birth: Day | null, today: Day): CellParseResult<Day> {
+  if (birth !== null && entered < addYears(birth, minEntryAgeYears))
+    return invalidCell(workbookMessage('day.entryTooYoung', {day: entered, birth, years: minEntryAgeYears}), workbookMessage('day.checkBoth'))
   if (entered > addYears(today, yearsAhead))
-    return bad(message('day.entryAhead', {day: entered}), message('day.checkYear'))
-  return good(entered)
+    return invalidCell(workbookMessage('day.entryAhead', {day: entered}), workbookMessage('day.checkYear'))
+  return validCell(entered)
 }
 
 
 /** An e-mail address without what was pasted around it. It must have a name, an @ and a domain. */
-function readEmailCell(cell: string): ReadCell<string | null> {
+function readEmailCell(cell: string): CellParseResult<string | null> {
   const text = readOptionalText(cell)
   if (!text.ok || text.value === null) return text
-  const address = pastedAddress(text.value)
-  if (/^[^\s@]+@[^\s@]+$/.test(address)) return good(address)
-  return bad(message('email.unreadable', {value: text.value}), message('email.write'))
+  const address = parsePastedAddress(text.value)
+  if (/^[^\s@]+@[^\s@]+$/.test(address)) return validCell(address)
+  return invalidCell(workbookMessage('email.unreadable', {value: text.value}), workbookMessage('email.write'))
 }
 
 /** The result of parsing a row. `read` is null if any cell was rejected. */
-type RowOutcome = {read: RowRead | null; problems: CellProblem[]; warnings: Remark[]}
+type RowOutcome = {read: ParsedOfficialRow | null; problems: CellProblem[]; warnings: ImportRemark[]}
 
-const placeOfColumn = ({column}: CellProblem) => columns.findIndex(({heading}) => heading === column)
+const placeOfColumn = ({column}: CellProblem) => personnelWorkbookColumns.findIndex(({heading}) => heading === column)
 
 /** Creates a parser for workbook rows, which reports all invalid cells of a row. */
-export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) {
+export function createOfficialRowParser({units, today}: {units: readonly ImportUnit[]; today: Day}) {
   const groups = new Set(units.filter(isGroup).map(({id}) => id))
   const presentIn = presentFields()
-  return (row: TableRow<ColumnField | 'besideName'>): RowOutcome => {
+  return (row: TableRow<PersonnelColumnField | 'besideName'>): RowOutcome => {
     const cells = rowCells(row)
     const {cell, take, has, problems, warnings} = cells
     if (row.alone) return {read: null, problems, warnings}
     const position = readCivilPosition(cells)
-    const unit = cell('unit') ? good(cell('group') || cell('unit')) : bad(missing('unit'), message('unit.write'))
-    const {title, firstName, surname} = readPerson(cells)
-    const {birthDate, enteredOn} = readDays(cells, today)
+    const unit = cell('unit') ? validCell(cell('group') || cell('unit')) : invalidCell(missingCellMessage('unit'), workbookMessage('unit.write'))
+    const {title, firstName, surname} = readNameCells(cells)
+    const {birthDate, enteredOn} = readBirthAndEntryDates(cells, today)
     const {personnelType, positionNumber, positionTitle, positionType, positionLevel} = position.fields
-    const {salary, positionSince, education, phone, email, status} = readRest(cells)
+    const {salary, positionSince, education, phone, email, status} = readRemainingOfficialCells(cells)
     // The fields are listed explicitly, because spreading objects for 100,000 rows takes more time and memory.
     const official = {
-      nationalId: take('nationalId', cell('nationalId') ? good(cell('nationalId')) : readIdCell('')),
+      nationalId: take('nationalId', cell('nationalId') ? validCell(cell('nationalId')) : readNationalIdCell('')),
       title,
       firstName,
       surname,
@@ -100,8 +100,8 @@ export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) 
     }
     problems.sort((one, other) => placeOfColumn(one) - placeOfColumn(other))
     if (!isWhole(official, problems)) return {read: null, problems, warnings}
-    for (const unusual of unusualValues(null, official, today, false)) cells.warn(unusual.field, unusual.message)
-    if (row.written.besideName) cells.warn('surname', message('surname.beside', {text: String(row.written.besideName)}))
+    for (const unusual of findUnusualOfficialValues(null, official, today, false)) cells.warn(unusual.field, unusual.message)
+    if (row.written.besideName) cells.warn('surname', workbookMessage('surname.beside', {text: String(row.written.besideName)}))
     const present = presentIn((field) => has(field) || (field === 'positionType' && position.typeFromLevel))
     const groupOpen = !has('group') && !groups.has(official.unitId)
     return {read: {row: row.place, official, present, groupOpen, unfilled: position.unfilled}, problems, warnings}
@@ -112,13 +112,13 @@ export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) 
  * Creates a function that lists the fields present in a row. The lists are cached, so that thousands of rows share one
  * array.
  */
-function presentFields(): (has: (field: ColumnField) => boolean) => OfficialField[] {
+function presentFields(): (has: (field: PersonnelColumnField) => boolean) => OfficialField[] {
   const lists = new Map<number, OfficialField[]>()
   return (has) => {
-    const set = columns.reduce((bits, {field}) => bits * 2 + Number(has(field)), 0)
+    const set = personnelWorkbookColumns.reduce((bits, {field}) => bits * 2 + Number(has(field)), 0)
     const list =
       lists.get(set) ??
-      columns.flatMap(({field}) => (field === 'group' || !has(field) ? [] : field === 'unit' ? 'unitId' : field))
+      personnelWorkbookColumns.flatMap(({field}) => (field === 'group' || !has(field) ? [] : field === 'unit' ? 'unitId' : field))
     lists.set(set, list)
     return list
   }
@@ -129,19 +129,19 @@ function presentFields(): (has: (field: ColumnField) => boolean) => OfficialFiel
  * problems.
  */
 const isWhole = (
-  official: {[Field in OfficialField]: OfficialRead[Field] | undefined},
+  official: {[Field in OfficialField]: ParsedOfficial[Field] | undefined},
   problems: readonly CellProblem[],
-): official is OfficialRead => problems.length === 0
+): official is ParsedOfficial => problems.length === 0
 
 /** Reads the title and the names, each of which may depend on the others. */
-export function readPerson({cell, take}: FieldCells) {
+export function readNameCells({cell, take}: FieldCells) {
   const title = take('title', readTitleCell(cell('title'), cell('firstName')))
   const firstName = take('firstName', readFirstNameCell(cell('firstName'), title ?? null))
   return {title, firstName, surname: take('surname', readSurnameCell(cell('surname')))}
 }
 
 /** Reads the days of birth and entry, which must fit together. */
-export function readDays({cell, take}: FieldCells, today: Day) {
+export function readBirthAndEntryDates({cell, take}: FieldCells, today: Day) {
   const born = take('birthDate', readDayCell(cell('birthDate'), 'birthDate'))
   const birthDate = born === undefined ? undefined : take('birthDate', checkBirth(born, today))
   const entered = take('enteredOn', readDayCell(cell('enteredOn'), 'enteredOn'))
@@ -150,7 +150,7 @@ export function readDays({cell, take}: FieldCells, today: Day) {
 }
 
 /** Reads the cells that depend on no other. */
-export const readRest = ({cell, take}: FieldCells) => ({
+export const readRemainingOfficialCells = ({cell, take}: FieldCells) => ({
   salary: take('salary', readSalaryCell(cell('salary'))),
   positionSince: take('positionSince', readOptionalDayCell(cell('positionSince'), 'positionSince')),
   education: take('education', readOptionalText(cell('education'))),

@@ -1,5 +1,5 @@
 // The result of reading a personnel workbook: officials, refused rows, and warnings.
-import type {CellProblem, Reading, Remark} from '#lib/tables'
+import type {CellProblem, TableReadReport, ImportRemark} from '#lib/tables'
 import type {Day} from '#thai'
 import type {PersonnelType} from '../official/official.ts'
 import type {OfficialStatus} from '../official/official-status.ts'
@@ -9,7 +9,7 @@ import type {PositionLevel, PositionType} from '../position/position-level.ts'
  * An official as parsed from a workbook row; null means an empty cell. `salary` is monthly, in satang. `unitId` is the
  * group if the row names one.
  */
-export type OfficialRead = {
+export type ParsedOfficial = {
   nationalId: string
   title: string
   firstName: string
@@ -30,12 +30,12 @@ export type OfficialRead = {
   status: OfficialStatus
 }
 
-export type OfficialField = keyof OfficialRead
+export type OfficialField = keyof ParsedOfficial
 
-export type RowRead = {
-  /** The row's position in the workbook, which `rowAt` converts to a sheet and row number. */
+export type ParsedOfficialRow = {
+  /** The row's position in the workbook, which `decodeRowPosition` converts to a sheet and row number. */
   row: number
-  official: OfficialRead
+  official: ParsedOfficial
   /** The fields for which the file has columns. The others keep what is stored. */
   present: readonly OfficialField[]
   /**
@@ -56,11 +56,11 @@ export type RefusedRow = {row: number; name: string; nationalId: string; problem
 export type WorkbookReading = {
   /** The number of officials in the file, including refused rows. */
   read: number
-  rows: RowRead[]
+  rows: ParsedOfficialRow[]
   refused: RefusedRow[]
   /** The problems of all refused rows, and of the headings if they make the file unreadable. */
   problems: CellProblem[]
   /** The warnings about individual rows. */
-  warnings: Remark[]
-  table: Reading
+  warnings: ImportRemark[]
+  table: TableReadReport
 }

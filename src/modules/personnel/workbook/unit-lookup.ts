@@ -7,7 +7,7 @@ import {isGroup} from '../unit/unit.ts'
  * A unit as imports see it. `parentId` is the unit that it belongs to, and `barred` is the reason why the uploading
  * user may not use it.
  */
-export type Unit = {
+export type ImportUnit = {
   id: string
   name: string
   abbreviation: string | null
@@ -17,7 +17,7 @@ export type Unit = {
 }
 
 /** Common abbreviations and informal terms in unit names, with their full forms. */
-const everyday: readonly [RegExp, string][] = [
+const expansions: readonly [RegExp, string][] = [
   [/สนง\.?/g, 'สำนักงาน'],
   [/(?<=^|[ .]|สำนักงาน\S*|ปกครอง)จ\./g, 'จังหวัด'],
   [/อ\./g, 'อำเภอ'],
@@ -25,45 +25,45 @@ const everyday: readonly [RegExp, string][] = [
   [/^กง\./, 'กลุ่มงาน'],
 ]
 
-export const spelledOut = (text: string): string =>
-  wordKey(everyday.reduce((word, [short, whole]) => word.replace(short, whole), cleanText(text)))
+export const expandUnitName = (text: string): string =>
+  wordKey(expansions.reduce((word, [short, whole]) => word.replace(short, whole), cleanText(text)))
 
-export function unitLookup(units: readonly Unit[]) {
+export function unitLookup(units: readonly ImportUnit[]) {
   const byId = new Map(units.map((unit) => [unit.id, unit]))
-  function above(unit: Unit): Unit[] {
-    const found: Unit[] = []
+  function above(unit: ImportUnit): ImportUnit[] {
+    const found: ImportUnit[] = []
     for (let it = byId.get(unit.parentId ?? ''); it && !found.includes(it); it = byId.get(it.parentId ?? ''))
       found.push(it)
     return found
   }
-  const officeOf = (unit: Unit): Unit => [unit, ...above(unit)].find((each) => !isGroup(each)) ?? unit
-  const provinceOf = (unit: Unit) =>
+  const officeOf = (unit: ImportUnit): ImportUnit => [unit, ...above(unit)].find((each) => !isGroup(each)) ?? unit
+  const provinceOf = (unit: ImportUnit) =>
     above(unit)
       .at(-1)
       ?.name.replace(/^จังหวัด/, '') ?? ''
-  const index = (keysOf: (unit: Unit) => string[]) => {
+  const index = (keysOf: (unit: ImportUnit) => string[]) => {
     const keyed = units.flatMap((unit) => [...new Set(keysOf(unit))].filter(Boolean).map((key) => ({key, unit})))
     return new Map([...Map.groupBy(keyed, ({key}) => key)].map(([key, some]) => [key, some.map(({unit}) => unit)]))
   }
-  const exact = index(({name, abbreviation}) => [wordKey(name), spelledOut(name), wordKey(abbreviation ?? '')])
+  const exact = index(({name, abbreviation}) => [wordKey(name), expandUnitName(name), wordKey(abbreviation ?? '')])
   const called = index((unit) => (isGroup(unit) ? groupKeys(unit, officeOf(unit)) : officeKeys(unit, provinceOf(unit))))
   const stems = index((unit) => (isGroup(unit) || unit.parentId === null ? [] : [stemOf(unit)]))
-  const offices = index((unit) => (isGroup(unit) || unit.parentId === null ? [] : [spelledOut(unit.name)]))
+  const offices = index((unit) => (isGroup(unit) || unit.parentId === null ? [] : [expandUnitName(unit.name)]))
   const find = (text: string) =>
-    [exact, called].map((it) => it.get(wordKey(text)) ?? it.get(spelledOut(text))).find(Boolean)
+    [exact, called].map((it) => it.get(wordKey(text)) ?? it.get(expandUnitName(text))).find(Boolean)
   return {
     byId,
     above,
     officeOf,
     /** The keys of the names by which an office is called. */
-    namesOf: (office: Unit): string[] => officeKeys(office, provinceOf(office)),
+    namesOf: (office: ImportUnit): string[] => officeKeys(office, provinceOf(office)),
     /** Finds all units with this name, ignoring a department or ministry written after it. */
-    named: (text: string): readonly Unit[] => find(text) ?? find(text.replace(/ \(?(?:สังกัด|กระทรวง|กรม).*$/, '')) ?? [],
+    named: (text: string): readonly ImportUnit[] => find(text) ?? find(text.replace(/ \(?(?:สังกัด|กระทรวง|กรม).*$/, '')) ?? [],
     /** Finds the offices whose abbreviation, without its province suffix, equals the text. */
-    abbreviated: (text: string): readonly Unit[] => stems.get(wordKey(text)) ?? [],
+    abbreviated: (text: string): readonly ImportUnit[] => stems.get(wordKey(text)) ?? [],
     /** Finds the offices whose full names occur in a sentence. */
-    mentioned(text: string): Unit[] {
-      const sentence = spelledOut(text)
+    mentioned(text: string): ImportUnit[] {
+      const sentence = expandUnitName(text)
       const keys = [...offices.keys()].filter((key) => sentence.includes(key))
       const longest = keys.filter((key) => !keys.some((other) => other !== key && other.includes(key)))
       return longest.flatMap((key) => offices.get(key) ?? [])
@@ -71,14 +71,14 @@ export function unitLookup(units: readonly Unit[]) {
   }
 }
 
-const stemOf = ({abbreviation}: Unit): string => wordKey(abbreviation?.replace(/\.[^.]+\.?$/, '') ?? '')
+const stemOf = ({abbreviation}: ImportUnit): string => wordKey(abbreviation?.replace(/\.[^.]+\.?$/, '') ?? '')
 
 /**
  * Lists the lookup keys of an office: its name with and without the province, and with and without the word for
  * 'office'.
  */
-function officeKeys(unit: Unit, province: string): string[] {
-  const name = spelledOut(unit.name)
+function officeKeys(unit: ImportUnit, province: string): string[] {
+  const name = expandUnitName(unit.name)
   const whole = province !== '' && name.endsWith(`จังหวัด${province}`) ? [name, name.slice(0, -province.length)] : [name]
   const short = whole.map((each) => each.replace(/^(?:สำนักงาน|ที่ทำการ)(?!จังหวัด)/, ''))
   return [...whole, ...short, `${name}จังหวัด${province}`, stemOf(unit) && stemOf(unit) + province]
@@ -87,9 +87,9 @@ function officeKeys(unit: Unit, province: string): string[] {
 /**
  * Lists the lookup keys of a group: its name combined with its office's name, and with either Thai word for 'group'.
  */
-function groupKeys({name}: Unit, office: Unit): string[] {
-  const own = spelledOut(name)
-  const its = spelledOut(office.name)
+function groupKeys({name}: ImportUnit, office: ImportUnit): string[] {
+  const own = expandUnitName(name)
+  const its = expandUnitName(office.name)
   const bare = own.replace(/^กลุ่ม(?:งาน)?/, '')
   return [own + its, its + own, ...(bare === own ? [] : [`กลุ่ม${bare}`, `กลุ่มงาน${bare}`])]
 }

@@ -1,14 +1,14 @@
 // Vocabularies that resolve the names of offices and groups in workbook cells to unit ids.
-import {nearestNames, type Unknown, type Vocabulary} from '#lib/tables'
+import {nearestNames, type UnknownValueError, type Vocabulary} from '#lib/tables'
 import {isGroup} from '../unit/unit.ts'
-import {message} from './read-cell.ts'
-import {spelledOut, type Unit, unitLookup} from './unit-lookup.ts'
+import {workbookMessage} from './read-cell.ts'
+import {expandUnitName, type ImportUnit, unitLookup} from './unit-lookup.ts'
 
 /** Converts units for an import, marking those that are closed or that the uploading user may not use. */
-export const unitsFor = (
-  units: Iterable<Omit<Unit, 'barred'> & {closedOn: string | null}>,
+export const toImportUnits = (
+  units: Iterable<Omit<ImportUnit, 'barred'> & {closedOn: string | null}>,
   mayUse: (unitId: string) => boolean,
-): Unit[] =>
+): ImportUnit[] =>
   Array.from(units, ({id, name, abbreviation, parentId, kind, closedOn}) => ({
     ...{id, name, abbreviation, parentId, kind},
     ...(closedOn !== null ? {barred: 'closed' as const} : !mayUse(id) && {barred: 'outOfReach' as const}),
@@ -18,10 +18,10 @@ export const unitsFor = (
  * The maximum number of unknown names for which suggestions are calculated. A column with more does not contain units,
  * and comparing them all would take minutes.
  */
-const mostCompared = 1000
+const maxSuggestionLookups = 1000
 
 /** Strips the numbering, label and headcount from a subheading such as `1. สังกัด: สำนักงานคลังจังหวัด (4 คน)`. */
-const bareLine = (text: string) =>
+const stripSubheading = (text: string) =>
   text
     .replace(/^[\d๐-๙.)( ]+/, '')
     .replace(/^(?:สังกัด ?:?|(?:หน่วยงาน|ส่วนราชการ)(?: ?:| )) ?/, '')
@@ -31,72 +31,72 @@ const bareLine = (text: string) =>
  * Builds the vocabularies of the two unit columns. `unit` accepts an office, or a group whose name is unique; `group`
  * accepts a group within the row's unit.
  */
-export function unitVocabularies(units: readonly Unit[]): {unit: Vocabulary; group: Vocabulary} {
+export function unitVocabularies(units: readonly ImportUnit[]): {unit: Vocabulary; group: Vocabulary} {
   const lookup = unitLookup(units)
   const usable = units.filter(({barred}) => !barred)
-  const choiceOf = (unit: Unit) => ({
+  const choiceOf = (unit: ImportUnit) => ({
     value: unit.id,
     label: isGroup(unit) ? `${unit.name} ${lookup.officeOf(unit).name}` : unit.name,
   })
-  const officesOf = (some: readonly Unit[]) => some.map((unit) => lookup.above(unit)[0]?.name ?? unit.name).join(', ')
+  const officesOf = (some: readonly ImportUnit[]) => some.map((unit) => lookup.above(unit)[0]?.name ?? unit.name).join(', ')
   let compared = 0
 
-  function suggestionsFor(text: string, among: readonly Unit[]): Pick<Unknown, 'hint' | 'choices'> {
+  function suggestionsFor(text: string, among: readonly ImportUnit[]): Pick<UnknownValueError, 'hint' | 'choices'> {
     const alike =
-      ++compared > mostCompared ? [] : nearestNames(spelledOut(text), [...new Set(among.map(({name}) => name))])
+      ++compared > maxSuggestionLookups ? [] : nearestNames(expandUnitName(text), [...new Set(among.map(({name}) => name))])
     const abbreviated = lookup.abbreviated(text).filter((unit) => among.includes(unit))
     const names = [...new Set([...abbreviated.map(({name}) => name), ...alike])]
     const near = names.flatMap((name) => among.filter((unit) => unit.name === name))
     return {
-      hint: names.length === 0 ? message('unit.noneAlike') : message('unit.nearest', {names: names.join(', ')}),
+      hint: names.length === 0 ? workbookMessage('unit.noneAlike') : workbookMessage('unit.nearest', {names: names.join(', ')}),
       choices: () => [...new Set([...near, ...among])].map(choiceOf),
     }
   }
 
-  function barredOf(named: readonly Unit[], unit: string): Unknown {
+  function barredOf(named: readonly ImportUnit[], unit: string): UnknownValueError {
     const why = named.some(({barred}) => barred === 'outOfReach') ? 'outOfReach' : 'closed'
     return {problem: {key: `listed.unit.${why}`, values: {unit}}, hint: {key: `listed.unitTodo.${why}`}}
   }
 
-  function readUnit(value: string): string | Unknown {
+  function readUnit(value: string): string | UnknownValueError {
     const named = lookup.named(value)
     const open = named.filter(({barred}) => !barred)
     if (open.length === 1) return open[0]!.id
-    if (named.length === 0) return {problem: message('unit.unknown', {value}), ...suggestionsFor(value, usable)}
+    if (named.length === 0) return {problem: workbookMessage('unit.unknown', {value}), ...suggestionsFor(value, usable)}
     if (open.length === 0) return barredOf(named, value)
-    return {problem: message('unit.several', {value, offices: officesOf(open)}), hint: message('unit.chooseOffice')}
+    return {problem: workbookMessage('unit.several', {value, offices: officesOf(open)}), hint: workbookMessage('unit.chooseOffice')}
   }
 
-  function readGroup(value: string, unitId: string | null): string | Unknown {
+  function readGroup(value: string, unitId: string | null): string | UnknownValueError {
     const named = lookup.named(value).filter(isGroup)
     const within = lookup.byId.get(unitId ?? '')
     // Skip validating the group if its office is unknown.
     if (!within) return ''
     if (value === 'ไม่มี' || lookup.named(value).includes(within)) return within.id
-    const isWithin = (unit: Unit) => isGroup(unit) && lookup.above(unit).includes(within)
+    const isWithin = (unit: ImportUnit) => isGroup(unit) && lookup.above(unit).includes(within)
     const own = (named.length > 0 ? named : lookup.named(`กลุ่ม${value}`)).filter(isWithin)
     const open = own.filter(({barred}) => !barred)
     if (open.length === 1) return open[0]!.id
     const values = {value, office: within.name}
-    if (open.length > 1) return {problem: message('group.several', values), hint: message('group.useAbbreviation')}
+    if (open.length > 1) return {problem: workbookMessage('group.several', values), hint: workbookMessage('group.useAbbreviation')}
     if (own.length > 0) return barredOf(own, value)
     const question = {...suggestionsFor(value, usable.filter(isWithin)), scope: within.name}
-    if (named.length === 0) return {problem: message('group.unknown', values), ...question}
-    const problem = message('group.elsewhere', {...values, offices: officesOf(named)})
-    return {...question, problem, hint: message('group.checkBoth')}
+    if (named.length === 0) return {problem: workbookMessage('group.unknown', values), ...question}
+    const problem = workbookMessage('group.elsewhere', {...values, offices: officesOf(named)})
+    return {...question, problem, hint: workbookMessage('group.checkBoth')}
   }
 
   function officesIn(line: string): string[] {
     // Ignore an office named as the table's author or recipient, because the table is not about that office.
-    const text = bareLine(
+    const text = stripSubheading(
       line.replace(/(?:โดย|เรียน|เสนอ(?:ต่อ)?|(?<!ขน)ส่ง(?:ให้|ถึง|ที่)?)[ :]*(?=สำนัก|สน[งจ]|ที่ทำการ|กลุ่ม).*/, ''),
     )
-    const isOffice = (unit: Unit) => !isGroup(unit) && unit.parentId !== null
+    const isOffice = (unit: ImportUnit) => !isGroup(unit) && unit.parentId !== null
     const byWord = () => text.split(' ').flatMap((word) => lookup.named(word))
     const lookups = [lookup.named(text), lookup.abbreviated(text), lookup.mentioned(text), byWord()]
     const found = lookups.map((some) => some.filter(isOffice)).find((some) => some.length > 0) ?? []
     // Every province has an office with the same short name, so prefer the user's own province.
-    const isOurs = (unit: Unit) => usable.some((each) => lookup.above(each).at(-1) === lookup.above(unit).at(-1))
+    const isOurs = (unit: ImportUnit) => usable.some((each) => lookup.above(each).at(-1) === lookup.above(unit).at(-1))
     return [...new Set((found.some(isOurs) ? found.filter(isOurs) : found).map(({name}) => name))]
   }
 
@@ -107,7 +107,7 @@ export function unitVocabularies(units: readonly Unit[]): {unit: Vocabulary; gro
       name: 'group',
       all: usable.filter(isGroup).map(choiceOf),
       read: readGroup,
-      inLine: (line) => [bareLine(line)].filter(isGroupLine),
+      inLine: (line) => [stripSubheading(line)].filter(isGroupLine),
     },
   }
 }

@@ -2,22 +2,22 @@ import {type Tx, translator} from '#core'
 import {conflict, notFound} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {field, type Input} from '#web'
-import {ownProvince} from '../law.ts'
-import {activities, activityRows, activitySubject} from './activity.store.ts'
-import {activitiesOf, bases} from './activity.ts'
+import {requireOwnProvinceId} from '../law.ts'
+import {processingActivities, selectProcessingActivities, processingActivitySubject} from './activity.store.ts'
+import {listProcessingActivities, lawfulBases} from './activity.ts'
 
-const long = {rows: 3, help: true} as const
+const longTextOptions = {rows: 3, help: true} as const
 
-export const activityFields = {
+export const processingActivityFields = {
   name: field.omissible(field.text(240)),
-  whom: field.omissible(field.textarea(1000, long)),
-  held: field.omissible(field.textarea(2000, long)),
-  purpose: field.textarea(2000, long),
-  basis: field.radios(bases, 'processing.basis'),
-  law: field.textarea(1000, {...long, optional: true}),
-  recipients: field.textarea(2000, long),
-  keeping: field.textarea(1000, long),
-  safeguards: field.textarea(2000, {...long, optional: true}),
+  whom: field.omissible(field.textarea(1000, longTextOptions)),
+  held: field.omissible(field.textarea(2000, longTextOptions)),
+  purpose: field.textarea(2000, longTextOptions),
+  basis: field.radios(lawfulBases, 'processing.basis'),
+  law: field.textarea(1000, {...longTextOptions, optional: true}),
+  recipients: field.textarea(2000, longTextOptions),
+  keeping: field.textarea(1000, longTextOptions),
+  safeguards: field.textarea(2000, {...longTextOptions, optional: true}),
   ended: field.omissible(field.checkbox({optional: true})),
 }
 
@@ -29,19 +29,19 @@ export const activityFields = {
 export async function saveProcessingActivity(
   tx: Tx,
   key: string | null,
-  input: Input<typeof activityFields>,
+  input: Input<typeof processingActivityFields>,
   version: number,
 ) {
-  const unitId = await ownProvince(tx.db)
-  tx.require('edit', activitySubject, {unitId})
+  const unitId = await requireOwnProvinceId(tx.db)
+  tx.require('edit', processingActivitySubject, {unitId})
   const {name, whom, held, ended, ...shared} = input
   const outside = {name: name ?? '', whom, held, ...shared, ended: Number(ended)}
-  if (key === null) return activities.add(tx, null, {unitId, ...outside})
+  if (key === null) return processingActivities.add(tx, null, {unitId, ...outside})
   await lockProvince(tx.db, unitId)
-  const activity = activitiesOf(await activityRows(tx.db, unitId), translator('th')).find((it) => it.key === key)
+  const activity = listProcessingActivities(await selectProcessingActivities(tx.db, unitId), translator('th')).find((it) => it.key === key)
   if (!activity) throw notFound()
   if (version !== (activity.row?.version ?? 0)) throw conflict('refusal.changed')
-  if (activity.row) await activities.change(tx, activity.row, activity.isOwn ? shared : outside)
-  else await activities.add(tx, null, {unitId, code: key, name: activity.name, ended: 0, ...shared})
+  if (activity.row) await processingActivities.change(tx, activity.row, activity.isOwn ? shared : outside)
+  else await processingActivities.add(tx, null, {unitId, code: key, name: activity.name, ended: 0, ...shared})
   return key
 }

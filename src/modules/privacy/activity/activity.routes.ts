@@ -1,68 +1,68 @@
 import {canSome, type Deps, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import {showDocument} from '#services/documents'
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
-import {copiedColumns} from '../copy/copy.text.ts'
-import {ownProvince} from '../law.ts'
-import {documentOf, documentView} from '../paper.ts'
-import {type CardFor, privacyCrumb} from '../privacy.ts'
-import {activityFields, saveProcessingActivity} from './activity.actions.ts'
-import {activitiesPath, activityPath, activityRows, activitySubject} from './activity.store.ts'
-import {type Activity, activitiesOf, factsOf, recordBlocks} from './activity.ts'
+import {describeCopiedColumns} from '../copy/copy.text.ts'
+import {requireOwnProvinceId} from '../law.ts'
+import {buildPrivacyDocument, privacyDocumentView} from '../paper.ts'
+import {type PrivacyCardBuilder, privacyCrumb} from '../privacy.ts'
+import {processingActivityFields, saveProcessingActivity} from './activity.actions.ts'
+import {processingActivitiesPath, processingActivityPath, selectProcessingActivities, processingActivitySubject} from './activity.store.ts'
+import {type ProcessingActivity, listProcessingActivities, describeProcessingActivity, buildProcessingRecordBlocks} from './activity.ts'
 
-const canEdit = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'edit', activitySubject)
-const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: activitiesPath}]
+const canEdit = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'edit', processingActivitySubject)
+const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: processingActivitiesPath}]
 /** Lists all processing activities. Before the units are imported, only the built-in activities exist. */
-async function allOf({db}: Deps, t: Translate) {
-  const unitId = await provinceUnit(db)
-  return activitiesOf(unitId === null ? [] : await activityRows(db, unitId), t)
+async function loadActivities({db}: Deps, t: Translate) {
+  const unitId = await findRootUnitId(db)
+  return listProcessingActivities(unitId === null ? [] : await selectProcessingActivities(db, unitId), t)
 }
 
-function badgeOf({row}: Activity, t: Translate) {
+function badgeOf({row}: ProcessingActivity, t: Translate) {
   if (!row) return {tone: 'attention', label: t('processing.open')}
   return row.ended
     ? {tone: 'neutral', label: t('processing.field.ended')}
     : {tone: 'good', label: t('processing.whole')}
 }
 
-export const activityCard: CardFor = async (deps, _caller, lang) => {
+export const processingActivityCard: PrivacyCardBuilder = async (deps, _caller, lang) => {
   const t = translator(lang)
-  const all = (await allOf(deps, t)).filter(({row}) => !row?.ended)
+  const all = (await loadActivities(deps, t)).filter(({row}) => !row?.ended)
   const lead = t('processing.card', {all: all.length, open: all.filter(({row}) => !row).length})
-  return {title: t('processing.many'), lead, href: activitiesPath, items: []}
+  return {title: t('processing.many'), lead, href: processingActivitiesPath, items: []}
 }
 
-export function activityRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: activitiesPath, view: 'privacy/activities', page: (ctx) => loadList(ctx, deps)})
-  router.get(`${activitiesPath}/print`, (ctx) => showPrint(ctx, deps))
+export function processingActivityRoutes(router: Routes, deps: Deps): void {
+  listRoutes(router, deps, {path: processingActivitiesPath, view: 'privacy/activities', page: (ctx) => loadList(ctx, deps)})
+  router.get(`${processingActivitiesPath}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'processing',
     flashOf: () => 'privacy.saved',
     above: (_, t) => above(t),
   })
   form('new', {
-    path: `${activitiesPath}/new`,
+    path: `${processingActivitiesPath}/new`,
     async load(ctx) {
       if (!canEdit(ctx)) throw forbidden()
     },
-    fields: activityFields,
+    fields: processingActivityFields,
     adapt: () => ({ended: null}),
     version: () => 0,
     page: (_, t) => ({title: t('processing.add'), lead: t('processing.outsideLead'), verb: t('privacy.save')}),
     run: (tx, _, input) => saveProcessingActivity(tx, null, input, 0),
-    redirect: activityPath,
+    redirect: processingActivityPath,
     created: true,
   })
   form('edit', {
-    path: `${activityPath(':key')}/edit`,
+    path: `${processingActivityPath(':key')}/edit`,
     load(ctx) {
       if (!canEdit(ctx)) throw forbidden()
-      return opened(ctx, deps)
+      return requireActivity(ctx, deps)
     },
-    fields: activityFields,
+    fields: processingActivityFields,
     adapt: ({isOwn}) => (isOwn ? {name: null, whom: null, held: null, ended: null} : {}),
     merges: true,
     values: ({row}) => row ?? {},
@@ -71,17 +71,17 @@ export function activityRoutes(router: Routes, deps: Deps): void {
       title: name,
       lead: isOwn ? t('processing.ownLead', {whom, held}) : t('processing.outsideLead'),
       verb: t('privacy.save'),
-      action: `${activityPath(key)}/edit`,
-      back: activityPath(key),
+      action: `${processingActivityPath(key)}/edit`,
+      back: processingActivityPath(key),
     }),
     run: (tx, {key}, input, {version}) => saveProcessingActivity(tx, key, input, version),
-    redirect: activityPath,
+    redirect: processingActivityPath,
   })
-  router.get(activityPath(':key'), (ctx) => showOne(ctx, deps))
+  router.get(processingActivityPath(':key'), (ctx) => showOne(ctx, deps))
 }
 
-async function opened(ctx: Ctx, deps: Deps): Promise<Activity> {
-  const found = (await allOf(deps, translatorFor(ctx))).find(({key, row}) =>
+async function requireActivity(ctx: Ctx, deps: Deps): Promise<ProcessingActivity> {
+  const found = (await loadActivities(deps, translatorFor(ctx))).find(({key, row}) =>
     [key, row?.id].includes(String(ctx.params.key)),
   )
   if (!found) throw notFound()
@@ -90,8 +90,8 @@ async function opened(ctx: Ctx, deps: Deps): Promise<Activity> {
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
-  const rows = (await allOf(deps, t)).map((it) => ({
-    href: activityPath(it.key),
+  const rows = (await loadActivities(deps, t)).map((it) => ({
+    href: processingActivityPath(it.key),
     name: it.name,
     whom: it.whom,
     where: t(it.isOwn ? 'processing.inside' : 'processing.outside'),
@@ -99,39 +99,39 @@ async function loadList(ctx: Ctx, deps: Deps) {
   }))
   return {
     ...pageHead(t('processing.many'), privacyCrumb(t)),
-    add: canEdit(ctx) ? `${activitiesPath}/new` : null,
-    print: `${activitiesPath}/print`,
+    add: canEdit(ctx) ? `${processingActivitiesPath}/new` : null,
+    print: `${processingActivitiesPath}/print`,
     rows,
   }
 }
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
-  const it = await opened(ctx, deps)
+  const it = await requireActivity(ctx, deps)
   const t = translatorFor(ctx)
   const {caller, lang} = ctx.state
   show(ctx, deps, 'privacy/record', {
     ...pageHead(it.name, ...above(t)),
     badge: badgeOf(it, t),
     callout: null,
-    ways: canEdit(ctx) ? [{label: t('processing.edit'), href: `${activityPath(it.key)}/edit`, next: !it.row}] : [],
+    ways: canEdit(ctx) ? [{label: t('processing.edit'), href: `${processingActivityPath(it.key)}/edit`, next: !it.row}] : [],
     cards: [
-      {title: t('processing.one'), facts: factsOf(it, t)},
-      {title: t('processing.columns'), facts: await copiedColumns(deps, it.key, lang)},
+      {title: t('processing.one'), facts: describeProcessingActivity(it, t)},
+      {title: t('processing.columns'), facts: await describeCopiedColumns(deps, it.key, lang)},
     ].filter(({facts}) => facts.length > 0),
     files: null,
     panels: [],
-    history: it.row ? (await timelineFor(deps, caller, activitySubject, it.row.id, lang)).events : [],
+    history: it.row ? (await loadTimeline(deps, caller, processingActivitySubject, it.row.id, lang)).events : [],
   })
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translator('th')
-  const blocks = recordBlocks(await allOf(deps, t), t)
-  const sheet = {title: t('processing.many'), on: deps.clock.today(), back: activitiesPath, blocks}
+  const blocks = buildProcessingRecordBlocks(await loadActivities(deps, t), t)
+  const sheet = {title: t('processing.many'), on: deps.clock.today(), back: processingActivitiesPath, blocks}
   await showDocument(
     ctx,
     deps,
-    documentView,
-    (await documentOf(deps, deps.db, await ownProvince(deps.db), sheet)).model,
+    privacyDocumentView,
+    (await buildPrivacyDocument(deps, deps.db, await requireOwnProvinceId(deps.db), sheet)).model,
   )
 }

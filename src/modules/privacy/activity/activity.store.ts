@@ -7,16 +7,16 @@ declare module '#core' {
   }
 }
 
-export const activitySubject = 'ProcessingActivity'
-export const activitiesPath = `${privacyPath}/activities`
-export const activityPath = (key: string): string => `${activitiesPath}/${key}`
+export const processingActivitySubject = 'ProcessingActivity'
+export const processingActivitiesPath = `${privacyPath}/activities`
+export const processingActivityPath = (key: string): string => `${processingActivitiesPath}/${key}`
 
 /**
  * The entity for processing activities. All data subjects may see the record, but only the officers responsible for it
  * may read its history.
  */
-export const activities = entity('processingActivity', {
-  subject: activitySubject,
+export const processingActivities = entity('processingActivity', {
+  subject: processingActivitySubject,
   event: 'privacy.processing',
   name: 'name',
   unlogged: ['code'],
@@ -24,13 +24,13 @@ export const activities = entity('processingActivity', {
   page: {
     label: 'processing.one',
     messages: 'processing',
-    href: activityPath,
+    href: processingActivityPath,
     abilities({allow, provinces}) {
-      allow(['read', 'edit'], activitySubject, {unitId: {$in: provinces('privacy-officer')}})
-      allow('read', activitySubject, {unitId: {$in: provinces('governor', 'head-of-office')}})
+      allow(['read', 'edit'], processingActivitySubject, {unitId: {$in: provinces('privacy-officer')}})
+      allow('read', processingActivitySubject, {unitId: {$in: provinces('governor', 'head-of-office')}})
     },
   },
 })
 
-export const activityRows = (db: Reader, unitId: string) =>
+export const selectProcessingActivities = (db: Reader, unitId: string) =>
   db.selectFrom('processingActivity').selectAll().where('unitId', '=', unitId).orderBy('id').execute()

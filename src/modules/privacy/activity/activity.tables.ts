@@ -4,7 +4,7 @@
  * The reasons for excluding a table from every copy of personal data. Each copy lists them all, using the messages
  * under `held.leftOut`.
  */
-export const leftOut = [
+export const dataCopyExclusionReasons = [
   'others',
   'credentials',
   'audit',
@@ -23,22 +23,22 @@ export const leftOut = [
  * for them, must be allowed to read the record of one of the `subjects` whose id is in the column `by`, or else the row
  * itself. With `isHis`, the data subject always receives the row.
  */
-export type Gate = {subjects: string[]; by: string; isHis?: true}
+export type DataCopyPermission = {subjects: string[]; by: string; isHis?: true}
 
 /**
  * Whether a table's rows appear in a person's copy of their data: excluded for a reason, subject to a permission check,
- * or (`himself`) only in a copy that the person makes themselves.
+ * or (`selfOnly`) only in a copy that the person makes themselves.
  */
-export type Copied = (typeof leftOut)[number] | 'himself' | Gate
+export type DataCopyRule = (typeof dataCopyExclusionReasons)[number] | 'himself' | DataCopyPermission
 
-const himself = 'himself'
+const selfOnly = 'himself'
 const inFile = {subjects: ['OfficialDocument'], by: 'officialId'}
 
 /**
  * The table prefixes of each built-in activity, in the order used in a copy of personal data. The longest matching
  * prefix wins. Each activity's messages are under `processing.own`.
  */
-const ownActivities = {
+const builtInActivities = {
   personnel: {
     official: inFile,
     official_trigram: 'passing',
@@ -58,27 +58,27 @@ const ownActivities = {
     sent_table: 'passing',
   },
   accounts: {
-    account: himself,
+    account: selfOnly,
     account_link: 'credentials',
     calendar_feed: 'credentials',
     account_factor: 'credentials',
-    role_grant: himself,
-    session: himself,
+    role_grant: selfOnly,
+    session: selfOnly,
     api_token: 'credentials',
     sign_on_link: 'credentials',
-    mandate: himself,
-    notice_choice: himself,
+    mandate: selfOnly,
+    notice_choice: selfOnly,
     notice_told: 'logs',
     event: 'logs',
     traffic: 'logs',
     submission: 'logs',
     job: 'logs',
     mail: 'logs',
-    mail_address: himself,
+    mail_address: selfOnly,
     decision: 'work',
     paper_record: 'work',
     dispatch: 'logs',
-    monday_wish: himself,
+    monday_wish: selfOnly,
     saved_list: 'work',
   },
   performance: {
@@ -87,22 +87,22 @@ const ownActivities = {
     agreement: {subjects: ['Agreement'], by: 'agreementId'},
     agreement_import: 'passing',
     indicator: 'work',
-    unit_assessor: himself,
+    unit_assessor: selfOnly,
     salary_line: {subjects: ['SalaryLine'], by: 'id'},
   },
-  development: {course_participant: himself, individual_plan: himself, plan_activity: himself},
-  ethics: {ethics_breach: {subjects: ['EthicsBreach'], by: 'id'}, ethics_question: himself},
+  development: {course_participant: selfOnly, individual_plan: selfOnly, plan_activity: selfOnly},
+  ethics: {ethics_breach: {subjects: ['EthicsBreach'], by: 'id'}, ethics_question: selfOnly},
   auditors: {
-    auditor: himself,
-    work_hours: himself,
-    impairment: himself,
-    assessor: himself,
+    auditor: selfOnly,
+    work_hours: selfOnly,
+    impairment: selfOnly,
+    assessor: selfOnly,
     assessor_note: 'audit',
     assessment: 'audit',
   },
   audit: {audit_: 'audit', engagement: 'audit', follow_up: 'audit', risk_opinion: 'audit', sign_off: 'audit'},
   committees: {
-    committee_member: himself,
+    committee_member: selfOnly,
     item_: 'meetings',
     proceedings_draft: 'meetings',
     keeper_recusal: 'meetings',
@@ -114,20 +114,20 @@ const ownActivities = {
   },
   discipline: {accused: 'dockets', docket: 'dockets', custodian: 'dockets', unsealing: 'dockets'},
   centre: {link: 'centre', matter_bar: 'centre'},
-  gifts: {gift: himself, interest: himself, post_change: {subjects: ['PostChange'], by: 'id'}},
-  privacy: {data_request: himself},
-} satisfies Record<string, Record<string, Copied>>
+  gifts: {gift: selfOnly, interest: selfOnly, post_change: {subjects: ['PostChange'], by: 'id'}},
+  privacy: {data_request: selfOnly},
+} satisfies Record<string, Record<string, DataCopyRule>>
 
-export type OwnCode = keyof typeof ownActivities
-export const ownCodes = Object.keys(ownActivities) as OwnCode[]
+export type BuiltInActivityCode = keyof typeof builtInActivities
+export const builtInActivityCodes = Object.keys(builtInActivities) as BuiltInActivityCode[]
 
-const beginnings = ownCodes
-  .flatMap((code) => Object.entries<Copied>(ownActivities[code]).map(([prefix, copied]) => ({code, prefix, copied})))
+const tablePrefixes = builtInActivityCodes
+  .flatMap((code) => Object.entries<DataCopyRule>(builtInActivities[code]).map(([prefix, copied]) => ({code, prefix, copied})))
   .map((place, rank) => ({...place, rank}))
   .sort((one, other) => other.prefix.length - one.prefix.length)
 
 /** Finds the processing activity and copy rule of a table, or returns undefined if it belongs to no activity. */
-export const placeOfTable = (table: string) => beginnings.find(({prefix}) => table.startsWith(prefix))
+export const findTableActivity = (table: string) => tablePrefixes.find(({prefix}) => table.startsWith(prefix))
 
-export const pointsToPerson = (columns: readonly string[]): boolean =>
+export const hasPersonIdColumn = (columns: readonly string[]): boolean =>
   columns.some((column) => /(^|_)(official|account)_id$/.test(column))

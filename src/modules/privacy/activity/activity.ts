@@ -1,13 +1,13 @@
 // The record of processing activities (Personal Data Protection Act, s.39): Mukda's built-in activities as completed by
 // the office, and activities outside Mukda.
 import type {Translate} from '#core'
-import type {Block} from '#services/live-pages'
-import type {Recorded} from '../privacy.ts'
-import {ownCodes} from './activity.tables.ts'
+import type {LivePageBlock} from '#services/live-pages'
+import type {PrivacyRecordColumns} from '../privacy.ts'
+import {builtInActivityCodes} from './activity.tables.ts'
 
-export const bases = ['public-task', 'legal-duty', 'contract', 'consent', 'other'] as const
+export const lawfulBases = ['public-task', 'legal-duty', 'contract', 'consent', 'other'] as const
 
-export type ActivityTable = Recorded & {
+export type ProcessingActivityTable = PrivacyRecordColumns & {
   /**
    * The code of a built-in activity, whose data subjects and data Mukda describes itself. Null for an activity outside
    * Mukda.
@@ -17,7 +17,7 @@ export type ActivityTable = Recorded & {
   whom: string | null
   held: string | null
   purpose: string
-  basis: (typeof bases)[number]
+  basis: (typeof lawfulBases)[number]
   law: string | null
   recipients: string
   keeping: string
@@ -27,7 +27,7 @@ export type ActivityTable = Recorded & {
 
 declare module '#core' {
   interface Database {
-    processingActivity: ActivityTable
+    processingActivity: ProcessingActivityTable
   }
 }
 
@@ -35,17 +35,17 @@ declare module '#core' {
  * A processing activity. `key` is the code of a built-in activity, or otherwise the row's id. `row` is undefined until
  * the office has completed a built-in activity.
  */
-export type Activity = {
+export type ProcessingActivity = {
   key: string
   isOwn: boolean
   name: string
   whom: string
   held: string
-  row: ActivityTable | undefined
+  row: ProcessingActivityTable | undefined
 }
 
-export const activitiesOf = (rows: readonly ActivityTable[], t: Translate): Activity[] => [
-  ...ownCodes.map((code) => {
+export const listProcessingActivities = (rows: readonly ProcessingActivityTable[], t: Translate): ProcessingActivity[] => [
+  ...builtInActivityCodes.map((code) => {
     const textOf = (part: string) => t(`processing.own.${code}.${part}`)
     const row = rows.find((each) => each.code === code)
     return {key: code, isOwn: true, name: textOf('name'), whom: textOf('whom'), held: textOf('held'), row}
@@ -55,7 +55,7 @@ export const activitiesOf = (rows: readonly ActivityTable[], t: Translate): Acti
     .map((row) => ({key: row.id, isOwn: false, name: row.name, whom: row.whom ?? '', held: row.held ?? '', row})),
 ]
 
-export function factsOf({isOwn, whom, held, row}: Activity, t: Translate): {label: string; value: string | null}[] {
+export function describeProcessingActivity({isOwn, whom, held, row}: ProcessingActivity, t: Translate): {label: string; value: string | null}[] {
   const values = {
     whom,
     held,
@@ -68,7 +68,7 @@ export function factsOf({isOwn, whom, held, row}: Activity, t: Translate): {labe
   return Object.entries(values).map(([name, value]) => ({label: t(`processing.field.${name}`), value: value || null}))
 }
 
-export const recordBlocks = (activities: readonly Activity[], t: Translate): Block[] => [
+export const buildProcessingRecordBlocks = (activities: readonly ProcessingActivity[], t: Translate): LivePageBlock[] => [
   {text: t('processing.rights')},
   ...activities
     .filter(({row}) => !row?.ended)
@@ -76,7 +76,7 @@ export const recordBlocks = (activities: readonly Activity[], t: Translate): Blo
       heading: `${at + 1}. ${activity.name}`,
       table: {
         head: [t('privacy.what'), t('privacy.said')],
-        rows: factsOf(activity, t).map(({label, value}) => [label, value ?? t('processing.open')]),
+        rows: describeProcessingActivity(activity, t).map(({label, value}) => [label, value ?? t('processing.open')]),
       },
     })),
 ]

@@ -1,24 +1,24 @@
-import {actorText, assertUnchanged, type Caller, type Deps, hasRole, recordKinds, type Tx, translator} from '#core'
+import {formatTrailActor, assertUnchanged, type Caller, type Deps, hasRole, recordKinds, type Tx, translator} from '#core'
 import {conflict, invalidField} from '#lib'
-import {mediaTypes, writeWorkbook} from '#lib/sheets'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
-import {attachAll, storeFile} from '#services/files'
+import {sheetMediaTypes, writeWorkbook} from '#lib/sheets'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {attachUploads, storeFile} from '#services/files'
 import {removeScans} from '#services/from-paper'
-import {eventFilter, eventsReached, eventText, reachOf} from '#services/history'
-import {bangkokDay, bangkokInstant, bangkokMinute, type Day, formatDay} from '#thai'
+import {toEventFilter, listReadableEvents, describeEventType, loadReadableRecordSets} from '#services/history'
+import {bangkokDay, bangkokInstant, bangkokDateTime, type Day, formatDay} from '#thai'
 import type {Upload} from '#web'
-import {lawOf, ownProvince} from '../law.ts'
-import type {Facts, Notice, Supplement, Telling} from './breach.fields.ts'
-import {noticeTemplate, sentSupplement, supplementReason, tellingTemplate} from './breach.papers.ts'
+import {loadBreachTimeLimits, requireOwnProvinceId} from '../law.ts'
+import type {BreachDetailsInput, BreachNoticeInput, BreachSupplementInput, DataSubjectNotificationInput} from './breach.fields.ts'
+import {breachNoticeTemplate, sentBreachSupplementTemplate, supplementReason, dataSubjectNotificationTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {
   type BreachTable,
   breachSubject,
   hoursLater,
   noticeCompletedOn,
-  partsUnwritten,
-  type StepName,
-  steps,
+  listUnwrittenNoticeParts,
+  type BreachStepName,
+  breachSteps,
 } from './breach.ts'
 
 
@@ -31,27 +31,27 @@ const subjects = new Set([
   ...['Official', 'OfficialFile', 'OfficialDocument', 'OfficialEntry'],
 ])
 
-const most = 20_000
+const maxExtractEvents = 20_000
 
 /**
  * Builds a workbook of the audit events in a period that the caller may read, as evidence for a breach. Others will
  * read it, so it shows who did what and when, but no record content.
  * @throws Refusal `invalid` if there are no events or too many
  */
-async function extractOf(deps: Deps, {actor, ability}: Pick<Caller, 'actor' | 'ability'>, from: Day, to: Day) {
+async function buildTrailExtract(deps: Deps, {actor, ability}: Pick<Caller, 'actor' | 'ability'>, from: Day, to: Day) {
   const t = translator('th')
-  const reached = (await reachOf(deps, ability)).filter(({subject}) => subjects.has(subject))
-  const filter = eventFilter({from, to, subject: null, id: null, type: null, account: null})
-  const events = await eventsReached(deps.db, ability, reached, filter, null, most + 1)
+  const reached = (await loadReadableRecordSets(deps, ability)).filter(({subject}) => subjects.has(subject))
+  const filter = toEventFilter({from, to, subject: null, id: null, type: null, account: null})
+  const events = await listReadableEvents(deps.db, ability, reached, filter, null, maxExtractEvents + 1)
   if (events.length === 0) throw invalidField('from', 'dataBreach.problem.noEvents')
-  if (events.length > most) throw invalidField('from', 'dataBreach.problem.manyEvents', {most})
+  if (events.length > maxExtractEvents) throw invalidField('from', 'dataBreach.problem.manyEvents', {most: maxExtractEvents})
   const rows = events
     .reverse()
     .map((event) => [
       {date: bangkokDay(event.at)},
-      bangkokMinute(event.at).slice(11) + event.at.slice(16, 19),
-      actorText(event.actor, event.accountId, t),
-      eventText(event.type, t),
+      bangkokDateTime(event.at).slice(11) + event.at.slice(16, 19),
+      formatTrailActor(event.actor, event.accountId, t),
+      describeEventType(event.type, t),
       t(recordKinds(deps).get(event.subject)?.label ?? 'event.other'),
       hasRole(actor, 'administrator') || event.accountId === actor.accountId ? event.address : null,
       event.id,
@@ -65,16 +65,16 @@ async function extractOf(deps: Deps, {actor, ability}: Pick<Caller, 'actor' | 'a
  * Locks a data breach and checks that the step is currently available.
  * @throws Refusal `not-found`, `forbidden` or `conflict`
  */
-async function lockFor(tx: Tx, step: StepName, id: string, version: number | null): Promise<BreachTable> {
-  const row = await breaches.lockForUpdate(tx, id, steps[step].action, null)
-  if (row.destroyedOn || !steps[step].offered(row)) throw conflict('dataBreach.problem.notNow')
+async function lockBreachForStep(tx: Tx, step: BreachStepName, id: string, version: number | null): Promise<BreachTable> {
+  const row = await breaches.lockForUpdate(tx, id, breachSteps[step].action, null)
+  if (row.destroyedOn || !breachSteps[step].offered(row)) throw conflict('dataBreach.problem.notNow')
   if (version !== null) assertUnchanged(row, version)
   return row
 }
 
-async function columnsOf(tx: Tx, deps: Deps, {knownOn, knownTime, kinds, ...facts}: Facts, knownBefore: string) {
+async function columnsOf(tx: Tx, deps: Deps, {knownOn, knownTime, kinds, ...facts}: BreachDetailsInput, knownBefore: string) {
   const knownAt = knownOn && knownTime ? bangkokInstant(knownOn, knownTime) : knownBefore
-  const dueAt = hoursLater(knownAt, (await lawOf(deps, tx.db))('noticeHours', bangkokDay(knownAt)))
+  const dueAt = hoursLater(knownAt, (await loadBreachTimeLimits(deps, tx.db))('noticeHours', bangkokDay(knownAt)))
   return {...facts, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
 }
 
@@ -82,21 +82,21 @@ async function columnsOf(tx: Tx, deps: Deps, {knownOn, knownTime, kinds, ...fact
  * Records a new personal data breach and returns its id.
  * @throws Refusal `forbidden`
  */
-export async function recordBreach(tx: Tx, deps: Deps, input: Facts): Promise<string> {
-  const unitId = await ownProvince(tx.db)
+export async function recordBreach(tx: Tx, deps: Deps, input: BreachDetailsInput): Promise<string> {
+  const unitId = await requireOwnProvinceId(tx.db)
   return breaches.add(tx, 'edit', {unitId, ...(await columnsOf(tx, deps, input, tx.now))})
 }
 
-type Correction = Facts & {wrongScans: string[]; reason: string | null; completedOn?: Day | null}
+type Correction = BreachDetailsInput & {wrongScans: string[]; reason: string | null; completedOn?: Day | null}
 
-export async function changeFacts(
+export async function updateBreachDetails(
   tx: Tx,
   deps: Deps,
   id: string,
   {wrongScans, reason, completedOn, ...input}: Correction,
   version: number,
 ) {
-  const row = await lockFor(tx, 'facts', id, version)
+  const row = await lockBreachForStep(tx, 'facts', id, version)
   await removeScans(tx, breachSubject, id, {wrongScans, reason})
   const lateReason = row.notifiedAt ? row.lateReason : input.lateReason
   const columns = await columnsOf(tx, deps, {...input, lateReason}, row.knownAt)
@@ -109,30 +109,30 @@ export async function changeFacts(
  */
 async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, input: Partial<BreachTable> & OriginalInput) {
   const {scan, signerChanges, ...changes} = input
-  const missing = partsUnwritten(row)
+  const missing = listUnwrittenNoticeParts(row)
   const earlier = noticeCompletedOn(row)
   const completedOn = earlier === null && missing.length === 0 ? (row.completedOn ?? on) : (earlier ?? row.completedOn)
   const sent = {...changes, lastSentOn: on, completedOn, partsMissing: JSON.stringify(missing)}
   await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
-  const template = row.notifiedAt ? sentSupplement : noticeTemplate
-  await archiveIssued(tx, deps, template, row.id, {on, reason: row.notifiedAt && supplementReason})
+  const template = row.notifiedAt ? sentBreachSupplementTemplate : breachNoticeTemplate
+  await archiveIssuedDocument(tx, deps, template, row.id, {on, reason: row.notifiedAt && supplementReason})
   const record = {subject: breachSubject, subjectId: row.id, unitId: row.unitId}
-  await attachOriginal(tx, deps, {kind: template.name, subjectId: row.id, record}, {scan, signerChanges})
+  await attachSignedOriginal(tx, deps, {kind: template.name, subjectId: row.id, record}, {scan, signerChanges})
 }
 
-export async function sendNotice(tx: Tx, deps: Deps, id: string, input: Notice, version: number) {
+export async function recordBreachNotice(tx: Tx, deps: Deps, id: string, input: BreachNoticeInput, version: number) {
   const {notifiedOn, notifiedTime, withoutReason: _, ...rest} = input
-  const row = await lockFor(tx, 'notice', id, version)
+  const row = await lockBreachForStep(tx, 'notice', id, version)
   await send(tx, deps, row, notifiedOn, {...rest, notifiedAt: bangkokInstant(notifiedOn, notifiedTime)})
 }
 
-export async function sendSupplement(tx: Tx, deps: Deps, id: string, input: Supplement, version: number) {
-  await send(tx, deps, await lockFor(tx, 'supplement', id, version), input.lastSentOn, input)
+export async function recordBreachSupplement(tx: Tx, deps: Deps, id: string, input: BreachSupplementInput, version: number) {
+  await send(tx, deps, await lockBreachForStep(tx, 'supplement', id, version), input.lastSentOn, input)
 }
 
-export async function tellPersons(tx: Tx, deps: Deps, id: string, input: Telling, version: number) {
-  await breaches.change(tx, await lockFor(tx, 'telling', id, version), input, 'told')
-  await archiveIssued(tx, deps, tellingTemplate, id, {on: input.toldOn})
+export async function recordDataSubjectNotification(tx: Tx, deps: Deps, id: string, input: DataSubjectNotificationInput, version: number) {
+  await breaches.change(tx, await lockBreachForStep(tx, 'telling', id, version), input, 'told')
+  await archiveIssuedDocument(tx, deps, dataSubjectNotificationTemplate, id, {on: input.toldOn})
 }
 
 const ownerOf = ({id, unitId}: BreachTable, {keys}: Deps) => ({
@@ -142,20 +142,20 @@ const ownerOf = ({id, unitId}: BreachTable, {keys}: Deps) => ({
   sealWith: keys,
 })
 
-export async function attachExtract(tx: Tx, deps: Deps, id: string, from: Day, to: Day) {
-  const row = await lockFor(tx, 'extract', id, null)
-  const bytes = await extractOf({...deps, db: tx.db}, tx, from, to)
+export async function attachBreachTrailExtract(tx: Tx, deps: Deps, id: string, from: Day, to: Day) {
+  const row = await lockBreachForStep(tx, 'extract', id, null)
+  const bytes = await buildTrailExtract({...deps, db: tx.db}, tx, from, to)
   const name = `ประวัติการใช้งาน ${formatDay(from, 'th', 'short')} ถึง ${formatDay(to, 'th', 'short')}.xlsx`
-  await storeFile(tx, {...ownerOf(row, deps), name, bytes, mediaType: mediaTypes.xlsx})
+  await storeFile(tx, {...ownerOf(row, deps), name, bytes, mediaType: sheetMediaTypes.xlsx})
 }
 
-export async function attachEvidence(tx: Tx, deps: Deps, id: string, uploads: readonly Upload[]) {
-  const row = await lockFor(tx, 'attach', id, null)
+export async function attachBreachEvidence(tx: Tx, deps: Deps, id: string, uploads: readonly Upload[]) {
+  const row = await lockBreachForStep(tx, 'attach', id, null)
   if (uploads.length === 0) throw invalidField('files', 'dataBreach.problem.noFile')
-  await attachAll(tx, uploads, ownerOf(row, deps))
+  await attachUploads(tx, uploads, ownerOf(row, deps))
 }
 
-const unsent = {
+const clearedColumns = {
   notice: {notifiedAt: null, lastSentOn: null, completedOn: null, letter: null, partsMissing: null},
   telling: {toldOn: null, toldHow: null, remedy: null},
 }
@@ -164,14 +164,14 @@ const unsent = {
  * Withdraws a wrongly recorded notification of the regulator, including its supplements, or of the data subjects. The
  * archived letters remain as earlier versions.
  */
-export async function takeBackSending(
+export async function withdrawBreachNotification(
   tx: Tx,
   _: Deps,
   id: string,
-  input: {sending: keyof typeof unsent; reason: string},
+  input: {sending: keyof typeof clearedColumns; reason: string},
   version: number,
 ) {
-  await breaches.change(tx, await lockFor(tx, 'mistake', id, version), unsent[input.sending], 'taken-back', {
+  await breaches.change(tx, await lockBreachForStep(tx, 'mistake', id, version), clearedColumns[input.sending], 'taken-back', {
     reason: input.reason,
   })
 }

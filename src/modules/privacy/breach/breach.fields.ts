@@ -4,9 +4,9 @@ import type {OriginalInput} from '#services/documents'
 import {bangkokDay, bangkokInstant, type Day, formatInstant, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {choices, problemAt, requiredText, thaiDate} from '#web/fields'
-import {type BreachTable, breachKinds, hasPassed, risks} from './breach.ts'
+import {type BreachTable, breachKinds, hasInstantPassed, breachRiskLevels} from './breach.ts'
 
-const long = field.textarea(4000, {rows: 3, optional: true, help: true})
+const longText = field.textarea(4000, {rows: 3, optional: true, help: true})
 const letter = field.text(120, {optional: true})
 const time = field.custom(
   {kind: 'text', width: 'short', help: true},
@@ -15,7 +15,7 @@ const time = field.custom(
     .refine((read) => read !== '', 'dataBreach.problem.time'),
 )
 
-export const dayBetween = (first: Day, today: Day) =>
+export const boundedDateField = (first: Day, today: Day) =>
   field.parsedBy(
     field.actDay(),
     thaiDate().superRefine((day, context) => {
@@ -24,7 +24,7 @@ export const dayBetween = (first: Day, today: Day) =>
     }),
   )
 
-export const factFields = {
+export const breachDetailFields = {
   title: field.text(240, {help: true}),
   knownOn: field.omissible(field.actDay()),
   knownTime: field.omissible(time),
@@ -32,42 +32,42 @@ export const factFields = {
     field.checkboxes(breachKinds, 'dataBreach.kinds'),
     choices(breachKinds).refine((some) => some.length > 0, 'form.choiceRequired'),
   ),
-  risk: field.radios(risks, 'dataBreach.risk', {help: true}),
-  riskReason: long,
-  nature: long,
+  risk: field.radios(breachRiskLevels, 'dataBreach.risk', {help: true}),
+  riskReason: longText,
+  nature: longText,
   persons: field.integer(0, 100_000_000, {optional: true}),
-  contact: long,
-  effects: long,
-  measures: long,
-  lateReason: long,
+  contact: longText,
+  effects: longText,
+  measures: longText,
+  lateReason: longText,
 }
-export const noticeFields = {
+export const breachNoticeFields = {
   notifiedOn: field.actDay(),
   notifiedTime: time,
   letter,
-  lateReason: long,
+  lateReason: longText,
   withoutReason: field.checkbox({optional: true}),
 }
-export const supplementFields = {lastSentOn: field.actDay(), letter}
-export const tellingFields = {
+export const breachSupplementFields = {lastSentOn: field.actDay(), letter}
+export const dataSubjectNotificationFields = {
   toldOn: field.actDay(),
   toldHow: field.text(240, {help: true}),
   remedy: field.textarea(4000, {rows: 3, help: true}),
 }
 
-export type Facts = Input<typeof factFields>
-export type Notice = Omit<Input<typeof noticeFields>, 'withoutReason'> & {withoutReason?: boolean} & OriginalInput
-export type Supplement = Input<typeof supplementFields> & OriginalInput
-export type Telling = Input<typeof tellingFields>
+export type BreachDetailsInput = Input<typeof breachDetailFields>
+export type BreachNoticeInput = Omit<Input<typeof breachNoticeFields>, 'withoutReason'> & {withoutReason?: boolean} & OriginalInput
+export type BreachSupplementInput = Input<typeof breachSupplementFields> & OriginalInput
+export type DataSubjectNotificationInput = Input<typeof dataSubjectNotificationFields>
 
 type Moment = Pick<Tx, 'now' | 'today'>
 
-export const checkFacts = (
-  {knownOn, knownTime, risk, riskReason}: Partial<Facts>,
+export const validateBreachDetails = (
+  {knownOn, knownTime, risk, riskReason}: Partial<BreachDetailsInput>,
   row: BreachTable | null,
   moment: Moment,
 ) => [
-  ...(knownOn && knownTime && !hasPassed(bangkokInstant(knownOn, knownTime), moment)
+  ...(knownOn && knownTime && !hasInstantPassed(bangkokInstant(knownOn, knownTime), moment)
     ? [problemAt('knownTime', 'privacy.ahead')]
     : []),
   ...(risk === 'none' && riskReason === null ? [problemAt('riskReason', 'dataBreach.problem.noRisk')] : []),
@@ -78,21 +78,21 @@ export const checkFacts = (
  * Checks that the date on which a breach notice became complete lies between the first notice and the latest
  * supplement.
  */
-export function checkCompletion(completedOn: Day | null | undefined, {notifiedAt, lastSentOn}: BreachTable) {
+export function validateNoticeCompletionDate(completedOn: Day | null | undefined, {notifiedAt, lastSentOn}: BreachTable) {
   if (!completedOn || !notifiedAt || !lastSentOn) return []
   const from = bangkokDay(notifiedAt)
   const isBetween = from <= completedOn && completedOn <= lastSentOn
   return isBetween ? [] : [problemAt('completedOn', 'dataBreach.problem.completedOn', {from, to: lastSentOn})]
 }
 
-export function checkNotice(
-  {notifiedOn, notifiedTime, lateReason, withoutReason}: Partial<Notice>,
+export function validateBreachNotice(
+  {notifiedOn, notifiedTime, lateReason, withoutReason}: Partial<BreachNoticeInput>,
   row: BreachTable,
   moment: Moment,
 ) {
   if (!notifiedOn || !notifiedTime) return []
   const at = bangkokInstant(notifiedOn, notifiedTime)
-  if (!hasPassed(at, moment)) return [problemAt('notifiedTime', 'privacy.ahead')]
+  if (!hasInstantPassed(at, moment)) return [problemAt('notifiedTime', 'privacy.ahead')]
   if (at < row.knownAt) return [problemAt('notifiedTime', 'dataBreach.problem.early')]
   const due = {due: formatInstant(row.dueAt, 'th')}
   return at > row.dueAt && lateReason === null && !withoutReason

@@ -1,25 +1,25 @@
 import {type Ability, can, canSome, type Deps, type Translate, translator} from '#core'
-import {codeOf, readJson} from '#lib'
+import {shortIdCode, readJson} from '#lib'
 import {addDays, bangkokDay, type Day, formatDay, formatInstant, type Lang} from '#thai'
 import {pageHead} from '#web'
-import {lawOf} from '../law.ts'
-import {type CardFor, privacyCrumb} from '../privacy.ts'
+import {loadBreachTimeLimits} from '../law.ts'
+import {type PrivacyCardBuilder, privacyCrumb} from '../privacy.ts'
 import {breaches} from './breach.store.ts'
 import {
   type BreachTable,
   breachesPath,
   breachPath,
   breachSubject,
-  owed,
-  partsMissing,
-  partsUnwritten,
-  steps,
+  listPendingBreachNotices,
+  listMissingNoticeParts,
+  listUnwrittenNoticeParts,
+  breachSteps,
 } from './breach.ts'
 
 const isLate = ({dueAt}: BreachTable, {clock}: Deps) => bangkokDay(dueAt) < clock.today() || dueAt < clock.now()
 
 export function breachBadge(row: BreachTable, deps: Deps, t: Translate) {
-  const [next] = owed(row)
+  const [next] = listPendingBreachNotices(row)
   if (next === 'notice' && isLate(row, deps)) return {tone: 'danger', label: t('privacy.late')}
   if (next) return {tone: 'attention', label: t(`dataBreach.owed.${next}`)}
   return row.notifiedAt
@@ -29,12 +29,12 @@ export function breachBadge(row: BreachTable, deps: Deps, t: Translate) {
 
 export const breachCrumbs = (t: Translate) => [privacyCrumb(t), {label: t('dataBreach.many'), href: breachesPath}]
 
-export const breachCard: CardFor = async (deps, {ability}, lang) => {
+export const breachCard: PrivacyCardBuilder = async (deps, {ability}, lang) => {
   if (!canSome(ability, 'know', breachSubject)) return null
   const t = translator(lang)
   const rows = await breaches.all(deps.db, ability).orderBy('knownAt').execute()
   const items = rows
-    .filter((row) => owed(row).length > 0)
+    .filter((row) => listPendingBreachNotices(row).length > 0)
     .map((row) => {
       const {tone, label} = breachBadge(row, deps, t)
       return {label: row.title, note: label, href: breachPath(row.id), tone}
@@ -48,16 +48,16 @@ export const breachCard: CardFor = async (deps, {ability}, lang) => {
 }
 
 async function calloutOf(row: BreachTable, deps: Deps, t: Translate) {
-  const open = owed(row)
+  const open = listPendingBreachNotices(row)
   const knownOn = bangkokDay(row.knownAt)
   if (open.length === 0) return null
   const late = open.includes('notice') && isLate(row, deps)
-  const lastDay = addDays(knownOn, (await lawOf(deps, deps.db))('lateDays', knownOn))
+  const lastDay = addDays(knownOn, (await loadBreachTimeLimits(deps, deps.db))('lateDays', knownOn))
   const lacksOnlyNumber = row.nature !== null && row.persons === null
-  const missing = partsMissing(row).map((part) =>
+  const missing = listMissingNoticeParts(row).map((part) =>
     t(`dataBreach.field.${part === 'nature' && lacksOnlyNumber ? 'persons' : part}`),
   )
-  const lacking = partsUnwritten(row).length === 0 ? 'written' : row.notifiedAt ? 'lacked' : 'lacks'
+  const lacking = listUnwrittenNoticeParts(row).length === 0 ? 'written' : row.notifiedAt ? 'lacked' : 'lacks'
   const texts = [
     open.includes('notice') && t(late ? 'dataBreach.wasDue' : 'dataBreach.due', {at: row.dueAt, day: lastDay}),
     missing.length > 0 && t(`dataBreach.${lacking}`, {parts: missing.join(', ')}),
@@ -87,7 +87,7 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
     .map((kind) => t(`dataBreach.kinds.${kind}`))
     .join(', ')
   // Suggest completing the missing details first, because a supplement without them would add nothing.
-  const next: string[] = owed(row).map((it) => (it === 'supplement' && partsUnwritten(row).length > 0 ? 'facts' : it))
+  const next: string[] = listPendingBreachNotices(row).map((it) => (it === 'supplement' && listUnwrittenNoticeParts(row).length > 0 ? 'facts' : it))
   const documentLink = (name: string, label: string) => ({
     label: t(`dataBreach.paper.${label}`),
     href: `${path}/papers/${name}`,
@@ -98,7 +98,7 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
     badge: breachBadge(row, deps, t),
     callout: await calloutOf(row, deps, t),
     ways: [
-      ...Object.entries(steps)
+      ...Object.entries(breachSteps)
         .filter(([, {offered, action}]) => offered(row) && can(ability, action, breachSubject, row))
         .map(([name]) => ({
           label: t(`dataBreach.step.${name}.title`),
@@ -114,7 +114,7 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
         kinds,
         risk: t(`dataBreach.risk.${row.risk}`),
         riskReason,
-        code: codeOf(row.id),
+        code: shortIdCode(row.id),
       }),
       card('notice', {nature, persons: row.persons?.toLocaleString('en') ?? null, contact, effects, measures}),
       card('sent', {notifiedAt: at(row.notifiedAt), lastSentOn: day(row.lastSentOn), letter, lateReason}),

@@ -1,21 +1,21 @@
 import {type Deps, type Reader, translator} from '#core'
 import {notFound, readJson} from '#lib'
-import {heading, text} from '#services/approvals'
+import {headingBlock, textBlock} from '#services/approvals'
 import {
   type Authorship,
   type DocumentTemplate,
-  editionOf,
-  editionsOf,
-  originalOf,
+  loadDocumentEdition,
+  listDocumentEditions,
+  findSignedOriginal,
   type RequireAuthor,
   readArchivedLetter,
 } from '#services/documents'
-import {bangkokDay, bangkokMinute, formatDay} from '#thai'
-import {documentView, drawLetter} from '../paper.ts'
+import {bangkokDay, bangkokDateTime, formatDay} from '#thai'
+import {privacyDocumentView, buildPrivacyLetter} from '../paper.ts'
 import {breachById, breaches} from './breach.store.ts'
 import {type BreachTable, breachPath, breachSubject} from './breach.ts'
 
-const follows = 'อยู่ระหว่างตรวจสอบ และจะแจ้งเพิ่มเติมโดยเร็ว'
+const pendingDetailsText = 'อยู่ระหว่างตรวจสอบ และจะแจ้งเพิ่มเติมโดยเร็ว'
 
 const opening = 'ด้วยจังหวัดได้ทราบเหตุการละเมิดข้อมูลส่วนบุคคล เรื่อง {เรื่อง} เมื่อวันที่ {วันเวลาที่ทราบเหตุ} จึงขอแจ้งรายละเอียด ดังนี้'
 
@@ -23,22 +23,22 @@ const supplementOpening =
   'ตามที่จังหวัดได้แจ้งเหตุการละเมิดข้อมูลส่วนบุคคล เรื่อง {เรื่อง} เมื่อวันที่ {วันเวลาที่แจ้งครั้งแรก} นั้น บัดนี้ขอแจ้งข้อมูลเพิ่มเติม โดยมีรายละเอียดทั้งหมดดังนี้'
 
 const dayAndTime = (instant: string) =>
-  `${formatDay(bangkokDay(instant), 'th', 'long')} เวลา ${bangkokMinute(instant).slice(11).replace(':', '.')} น.`
+  `${formatDay(bangkokDay(instant), 'th', 'long')} เวลา ${bangkokDateTime(instant).slice(11).replace(':', '.')} น.`
 
 const numbered = (parts: Record<string, string | null>) =>
   Object.entries(parts).flatMap(([name, typed], at) => [
-    heading(`${at + 1}. ${translator('th')(`dataBreach.field.${name}`)}`),
-    text(typed ?? follows),
+    headingBlock(`${at + 1}. ${translator('th')(`dataBreach.field.${name}`)}`),
+    textBlock(typed ?? pendingDetailsText),
   ])
 
 function natureOf({kinds, nature, persons}: BreachTable): string {
   const named = readJson(kinds).map((kind) => translator('th')(`dataBreach.kinds.${kind}`))
-  const many = persons === null ? follows : `ประมาณ ${persons.toLocaleString('en')} คน`
-  return `${nature ?? follows}\nประเภทของการละเมิด: ${named.join(' ')}\nเจ้าของข้อมูลที่เกี่ยวข้อง: ${many}`
+  const many = persons === null ? pendingDetailsText : `ประมาณ ${persons.toLocaleString('en')} คน`
+  return `${nature ?? pendingDetailsText}\nประเภทของการละเมิด: ${named.join(' ')}\nเจ้าของข้อมูลที่เกี่ยวข้อง: ${many}`
 }
 
 /** The print pages below a breach's `/papers`. */
-export const printPages = {notice: 'notice', supplement: 'notice?draft=supplement', telling: 'telling'}
+export const breachPrintPages = {notice: 'notice', supplement: 'notice?draft=supplement', telling: 'telling'}
 
 const authorOf =
   (page: string, stageOf: (row: BreachTable) => Authorship['stage']): RequireAuthor =>
@@ -54,10 +54,10 @@ export const supplementReason = 'แจ้งข้อมูลเพิ่ม�
 
 /** Reads the first notice's number and date from the archive, because a breach stores only its latest number. */
 async function firstNoticeReference(db: Reader, id: string): Promise<string | null> {
-  const notice = (await editionsOf(db, 'breach-notice', id)).findLast(({reason}) => reason !== supplementReason)
+  const notice = (await listDocumentEditions(db, 'breach-notice', id)).findLast(({reason}) => reason !== supplementReason)
   if (!notice) return null
-  const original = await originalOf(db, notice.id)
-  const {model} = await editionOf(db, 'breach-notice', id, notice.edition)
+  const original = await findSignedOriginal(db, notice.id)
+  const {model} = await loadDocumentEdition(db, 'breach-notice', id, notice.edition)
   const number = original?.letter ?? readArchivedLetter(model).letter
   return number ? `ที่ ${number} ลงวันที่ ${formatDay(original?.signedOn ?? notice.issuedOn, 'th', 'long')}` : null
 }
@@ -79,7 +79,7 @@ async function drawNotice(deps: Deps, db: Reader, row: BreachTable, supplements:
     refers: supplements && (await firstNoticeReference(db, id)),
     back: breachPath(id),
   }
-  return drawLetter(deps, db, letter, {
+  return buildPrivacyLetter(deps, db, letter, {
     kind: name,
     unitId,
     shipped: `${supplements ? supplementOpening : opening}\n{รายละเอียด}\nจึงเรียนมาเพื่อโปรดทราบ`,
@@ -91,41 +91,41 @@ async function drawNotice(deps: Deps, db: Reader, row: BreachTable, supplements:
   })
 }
 
-export const noticeTemplate: DocumentTemplate = {
+export const breachNoticeTemplate: DocumentTemplate = {
   name: 'breach-notice',
-  view: documentView,
+  view: privacyDocumentView,
   async draw(deps, db, id) {
     const row = await breachById(db, id)
     return row ? drawNotice(deps, db, row, null) : null
   },
-  requireAuthor: authorOf(printPages.notice, ({notifiedAt}) => (notifiedAt ? 'frozen' : 'draft')),
+  requireAuthor: authorOf(breachPrintPages.notice, ({notifiedAt}) => (notifiedAt ? 'frozen' : 'draft')),
   unkept: async () => [],
 }
 
 /** The draft of the next supplement. Nothing is archived under its name. */
-export const supplementDraft: DocumentTemplate = {
+export const breachSupplementDraftTemplate: DocumentTemplate = {
   name: 'breach-supplement',
-  view: documentView,
+  view: privacyDocumentView,
   async draw(deps, db, id) {
     const row = await breachById(db, id)
     return row?.notifiedAt ? drawNotice(deps, db, {...row, letter: null, lastSentOn: null}, row.notifiedAt) : null
   },
-  requireAuthor: authorOf(printPages.supplement, () => 'draft'),
+  requireAuthor: authorOf(breachPrintPages.supplement, () => 'draft'),
   unkept: async () => [],
 }
 
 /** A supplement is archived as a further edition of the notice, in the wording of its draft. */
-export const sentSupplement: DocumentTemplate = {
-  ...noticeTemplate,
+export const sentBreachSupplementTemplate: DocumentTemplate = {
+  ...breachNoticeTemplate,
   async draw(deps, db, id) {
     const row = await breachById(db, id)
     return row ? {...(await drawNotice(deps, db, row, row.notifiedAt)), wording: undefined} : null
   },
 }
 
-export const tellingTemplate: DocumentTemplate = {
+export const dataSubjectNotificationTemplate: DocumentTemplate = {
   name: 'breach-telling',
-  view: documentView,
+  view: privacyDocumentView,
   async draw(deps, db, id) {
     const row = await breachById(db, id)
     if (!row?.toldOn) return null
@@ -139,7 +139,7 @@ export const tellingTemplate: DocumentTemplate = {
       letter: null,
       back: breachPath(id),
     }
-    return drawLetter(deps, db, letter, {
+    return buildPrivacyLetter(deps, db, letter, {
       kind: letter.name,
       unitId: row.unitId,
       shipped: `${opening}\n{รายละเอียด}\nจึงเรียนมาเพื่อทราบ`,
@@ -147,6 +147,6 @@ export const tellingTemplate: DocumentTemplate = {
       optional: {เรื่อง: row.title, วันเวลาที่ทราบเหตุ: dayAndTime(row.knownAt)},
     })
   },
-  requireAuthor: authorOf(printPages.telling, ({toldOn}) => (toldOn ? 'unsigned' : 'frozen')),
+  requireAuthor: authorOf(breachPrintPages.telling, ({toldOn}) => (toldOn ? 'unsigned' : 'frozen')),
   unkept: async () => [],
 }

@@ -1,21 +1,21 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
-import {codeOf, conflict, forbidden, notFound, readJson} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
-import {showDestroyed} from '#services/disposal'
-import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
-import {filesFor} from '#services/files'
-import {scanChoice, wrongScans} from '#services/from-paper'
-import {timelineFor} from '#services/history'
+import {shortIdCode, conflict, forbidden, notFound, readJson} from '#lib'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {showDestroyedRecord} from '#services/disposal'
+import {draftCallout, duplicateNumberQuestions, originalFields, showIssuedDocument} from '#services/documents'
+import {listFileViews} from '#services/files'
+import {buildScanOptions, wrongScansField} from '#services/from-paper'
+import {loadTimeline} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
-import {bangkokDay, bangkokMinute, formatInstant} from '#thai'
+import {bangkokDay, bangkokDateTime, formatInstant} from '#thai'
 import {
   type Ctx,
   correctionReason,
   field,
   formGroup,
   loadById,
-  panelsOf,
-  queryOf,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
   type Submission,
   show,
@@ -25,17 +25,17 @@ import {problemAt} from '#web/fields'
 import {privacyCrumb} from '../privacy.ts'
 import * as act from './breach.actions.ts'
 import {
-  checkCompletion,
-  checkFacts,
-  checkNotice,
-  dayBetween,
-  factFields,
-  noticeFields,
-  supplementFields,
-  tellingFields,
+  validateNoticeCompletionDate,
+  validateBreachDetails,
+  validateBreachNotice,
+  boundedDateField,
+  breachDetailFields,
+  breachNoticeFields,
+  breachSupplementFields,
+  dataSubjectNotificationFields,
 } from './breach.fields.ts'
 import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
-import {noticeTemplate, printPages, supplementDraft, tellingTemplate} from './breach.papers.ts'
+import {breachNoticeTemplate, breachPrintPages, breachSupplementDraftTemplate, dataSubjectNotificationTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {
   type BreachTable,
@@ -43,12 +43,12 @@ import {
   breachPath,
   breachSubject,
   noticeCompletedOn,
-  type StepName,
-  steps,
+  type BreachStepName,
+  breachSteps,
 } from './breach.ts'
 
-const one = breachPath(':id')
-const saving = {page: (_: unknown, t: Translate) => ({verb: t('privacy.save')})}
+const breachRoute = breachPath(':id')
+const saveButtonOptions = {page: (_: unknown, t: Translate) => ({verb: t('privacy.save')})}
 
 /** The page of a form that records a signed letter. It links to the letter's wording and draft. */
 const pageWithDraft =
@@ -61,24 +61,24 @@ const pageWithDraft =
 function breachFormRoutes(router: Routes, deps: Deps): void {
   const today = () => deps.clock.today()
   const moment = () => ({now: deps.clock.now(), today: today()})
-  const since = (first: string) => dayBetween(first, today())
+  const since = (first: string) => boundedDateField(first, today())
   const form = formGroup<BreachTable | null>(router, deps, {
     messages: 'dataBreach',
     keyOf: (name) => `dataBreach.step.${name}`,
     flashOf: () => 'privacy.saved',
     above: (row, t) => [...breachCrumbs(t), ...(row ? [{label: row.title, href: breachPath(row.id)}] : [])],
   })
-  const step = (name: StepName) => ({
-    path: `${one}/${name}`,
+  const step = (name: BreachStepName) => ({
+    path: `${breachRoute}/${name}`,
     async load(ctx: Ctx) {
-      const row = await loadById(deps, breaches, steps[name].action)(ctx)
+      const row = await loadById(deps, breaches, breachSteps[name].action)(ctx)
       if (row.destroyedOn) throw notFound()
       return row
     },
     requireOpen(row: BreachTable) {
-      if (!steps[name].offered(row)) throw conflict('dataBreach.problem.notNow')
+      if (!breachSteps[name].offered(row)) throw conflict('dataBreach.problem.notNow')
     },
-    ...saving,
+    ...saveButtonOptions,
   })
   /**
    * Adds optimistic locking to a form. An API client may omit the version, in which case the version that its input was
@@ -96,11 +96,11 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
       if (!canSome(ctx.state.caller.ability, 'edit', breachSubject)) throw forbidden()
       return null
     },
-    ...saving,
-    fields: factFields,
+    ...saveButtonOptions,
+    fields: breachDetailFields,
     adapt: () => ({knownOn: since(''), lateReason: null}),
     values: () => ({knownOn: today(), risk: 'some'}),
-    check: (input) => checkFacts(input, null, moment()),
+    check: (input) => validateBreachDetails(input, null, moment()),
     run: (tx, _, input) => act.recordBreach(tx, deps, input),
     redirect: breachPath,
     created: true,
@@ -108,13 +108,13 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
   form('facts', {
     ...step('facts'),
     fields: {
-      ...factFields,
+      ...breachDetailFields,
       completedOn: field.actDay({optional: true}),
-      wrongScans,
+      wrongScans: wrongScansField,
       reason: field.textarea(2000, {label: 'dataBreach.removalReason', optional: true, rows: 2}),
     },
     async widgets({id}, t) {
-      const choice = scanChoice(await filesFor(deps, breachSubject, id, t))
+      const choice = buildScanOptions(await listFileViews(deps, breachSubject, id, t))
       return {wrongScans: choice, reason: choice && {}}
     },
     // Once the notice is sent, the time at which the office learned of the breach cannot be changed, because the
@@ -126,38 +126,38 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     values: ({knownAt, kinds, ...row}) => ({
       ...row,
       knownOn: bangkokDay(knownAt),
-      knownTime: bangkokMinute(knownAt).slice(11),
+      knownTime: bangkokDateTime(knownAt).slice(11),
       kinds: readJson(kinds),
     }),
-    check: (input, row) => [...checkFacts(input, row, moment()), ...checkCompletion(input.completedOn, row)],
-    ...versioned(act.changeFacts),
+    check: (input, row) => [...validateBreachDetails(input, row, moment()), ...validateNoticeCompletionDate(input.completedOn, row)],
+    ...versioned(act.updateBreachDetails),
   })
   form('notice', {
     ...step('notice'),
-    fields: {...noticeFields, ...originalFields},
-    page: pageWithDraft(noticeTemplate.name, printPages.notice),
+    fields: {...breachNoticeFields, ...originalFields},
+    page: pageWithDraft(breachNoticeTemplate.name, breachPrintPages.notice),
     questions: ({id}, {letter, notifiedOn}) =>
-      duplicateNumberQuestions(deps.db, letter, notifiedOn, {kind: noticeTemplate.name, subjectId: id}),
+      duplicateNumberQuestions(deps.db, letter, notifiedOn, {kind: breachNoticeTemplate.name, subjectId: id}),
     adapt: ({knownAt}) => ({notifiedOn: since(bangkokDay(knownAt))}),
     values: ({lateReason}) => ({notifiedOn: today(), lateReason}),
-    check: (input, row) => checkNotice(input, row, moment()),
-    ...versioned(act.sendNotice),
+    check: (input, row) => validateBreachNotice(input, row, moment()),
+    ...versioned(act.recordBreachNotice),
   })
   form('supplement', {
     ...step('supplement'),
-    fields: {...supplementFields, ...originalFields},
-    page: pageWithDraft(supplementDraft.name, printPages.supplement),
+    fields: {...breachSupplementFields, ...originalFields},
+    page: pageWithDraft(breachSupplementDraftTemplate.name, breachPrintPages.supplement),
     questions: (_, {letter, lastSentOn}) => duplicateNumberQuestions(deps.db, letter, lastSentOn),
     adapt: ({lastSentOn}) => ({lastSentOn: since(lastSentOn ?? '')}),
     values: () => ({lastSentOn: today()}),
-    ...versioned(act.sendSupplement),
+    ...versioned(act.recordBreachSupplement),
   })
   form('telling', {
     ...step('telling'),
-    fields: tellingFields,
+    fields: dataSubjectNotificationFields,
     adapt: ({knownAt}) => ({toldOn: since(bangkokDay(knownAt))}),
     values: () => ({toldOn: today()}),
-    ...versioned(act.tellPersons),
+    ...versioned(act.recordDataSubjectNotification),
   })
   const sendings = ['notice', 'telling'] as const
   form('mistake', {
@@ -169,7 +169,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
         'dataBreach.sending',
       ),
     }),
-    ...versioned(act.takeBackSending),
+    ...versioned(act.withdrawBreachNotification),
   })
   form('extract', {
     ...step('extract'),
@@ -177,25 +177,25 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     adapt: () => ({from: since(''), to: since('')}),
     values: ({knownAt}) => ({from: bangkokDay(knownAt), to: today()}),
     check: ({from, to}) => (from && to && to < from ? [problemAt('to', 'privacy.notBefore', {day: from})] : []),
-    run: (tx, {id}, {from, to}) => act.attachExtract(tx, deps, id, from, to),
+    run: (tx, {id}, {from, to}) => act.attachBreachTrailExtract(tx, deps, id, from, to),
   })
   form('attach', {
     ...step('attach'),
-    fields: {files: field.files({optional: false, accept: acceptedFiles()})},
-    run: (tx, {id}, {files}) => act.attachEvidence(tx, deps, id, files),
+    fields: {files: field.files({optional: false, accept: buildAcceptAttribute()})},
+    run: (tx, {id}, {files}) => act.attachBreachEvidence(tx, deps, id, files),
   })
 }
 
 export function breachRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, breachList(deps))
   breachFormRoutes(router, deps)
-  router.get(one, (ctx) => showBreach(ctx, deps))
-  for (const [name, paper] of Object.entries({notice: noticeTemplate, telling: tellingTemplate}))
-    router.get(`${one}/papers/${name}`, async (ctx) => {
+  router.get(breachRoute, (ctx) => showBreach(ctx, deps))
+  for (const [name, paper] of Object.entries({notice: breachNoticeTemplate, telling: dataSubjectNotificationTemplate}))
+    router.get(`${breachRoute}/papers/${name}`, async (ctx) => {
       const {id, destroyedOn, notifiedAt, toldOn} = await loadById(deps, breaches, 'know')(ctx)
       if (destroyedOn) throw notFound()
-      if (queryOf(ctx).draft === 'supplement') return showIssued(ctx, deps, supplementDraft, id)
-      await showIssued(ctx, deps, paper, id, {drafting: !(name === 'notice' ? notifiedAt : toldOn)})
+      if (parseQueryParams(ctx).draft === 'supplement') return showIssuedDocument(ctx, deps, breachSupplementDraftTemplate, id)
+      await showIssuedDocument(ctx, deps, paper, id, {drafting: !(name === 'notice' ? notifiedAt : toldOn)})
     })
 }
 
@@ -235,14 +235,14 @@ async function showBreach(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, destroyedOn} = row
   if (destroyedOn) {
     const t = translatorFor(ctx)
-    const title = `${t('dataBreach.one')} ${codeOf(id)}`
-    return showDestroyed(ctx, deps, {subject: breachSubject, id, title, above: breachCrumbs(t), destroyedOn})
+    const title = `${t('dataBreach.one')} ${shortIdCode(id)}`
+    return showDestroyedRecord(ctx, deps, {subject: breachSubject, id, title, above: breachCrumbs(t), destroyedOn})
   }
   const [page, files, panels, history] = await Promise.all([
     breachPage(deps, row, caller.ability, lang),
-    filesFor(deps, breachSubject, row.id, translatorFor(ctx)),
-    panelsOf(deps, caller, {subject: breachSubject, id: row.id}, lang),
-    timelineFor(deps, caller, breachSubject, row.id, lang),
+    listFileViews(deps, breachSubject, row.id, translatorFor(ctx)),
+    loadRecordPanels(deps, caller, {subject: breachSubject, id: row.id}, lang),
+    loadTimeline(deps, caller, breachSubject, row.id, lang),
   ])
   show(ctx, deps, 'privacy/record', {...page, files, panels, history: history.events})
 }

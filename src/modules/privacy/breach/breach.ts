@@ -3,19 +3,19 @@
 
 import {addMs, hourMs, type Json, readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
-import {privacyPath, type Recorded} from '../privacy.ts'
+import {privacyPath, type PrivacyRecordColumns} from '../privacy.ts'
 
 export const breachKinds = ['confidentiality', 'integrity', 'availability'] as const
-export const risks = ['some', 'high', 'none'] as const
+export const breachRiskLevels = ['some', 'high', 'none'] as const
 export const noticeParts = ['nature', 'contact', 'effects', 'measures'] as const
 
-export type BreachTable = Recorded & {
+export type BreachTable = PrivacyRecordColumns & {
   title: string
   knownAt: string
   dueAt: string
   /** A JSON array of `breachKinds`. */
   kinds: Json<string[]>
-  risk: (typeof risks)[number]
+  risk: (typeof breachRiskLevels)[number]
   riskReason: string | null
   nature: string | null
   persons: number | null
@@ -53,11 +53,11 @@ export const breachPath = (id: string): string => `${breachesPath}/${id}`
 export const hoursLater = (instant: string, hours: number): string => addMs(instant, hours * hourMs)
 
 /** Lists the parts that a notice sent now would lack. The `nature` part also requires the number of people affected. */
-export const partsUnwritten = (row: BreachTable): string[] =>
+export const listUnwrittenNoticeParts = (row: BreachTable): string[] =>
   noticeParts.filter((part) => row[part] === null || (part === 'nature' && row.persons === null))
 
-export const partsMissing = (row: BreachTable): string[] =>
-  row.partsMissing === null ? partsUnwritten(row) : readJson(row.partsMissing)
+export const listMissingNoticeParts = (row: BreachTable): string[] =>
+  row.partsMissing === null ? listUnwrittenNoticeParts(row) : readJson(row.partsMissing)
 
 /** Whether a letter of this date was sent by the notice's due date, or no later than the first notice. */
 export const isSentInTime = ({dueAt, notifiedAt}: BreachTable, day: Day): boolean =>
@@ -68,7 +68,7 @@ export const isSentInTime = ({dueAt, notifiedAt}: BreachTable, day: Day): boolea
  * row does not prove that all parts were sent in time.
  */
 export function noticeCompletedOn(row: BreachTable): Day | null | undefined {
-  if (row.notifiedAt === null || partsMissing(row).length > 0) return null
+  if (row.notifiedAt === null || listMissingNoticeParts(row).length > 0) return null
   const lastSentOn = row.lastSentOn ?? bangkokDay(row.notifiedAt)
   return row.completedOn ?? (isSentInTime(row, lastSentOn) ? lastSentOn : undefined)
 }
@@ -77,10 +77,10 @@ export function noticeCompletedOn(row: BreachTable): Day | null | undefined {
  * Lists the notifications that the office still has to send for a breach. `telling` is the notification of the people
  * affected.
  */
-export function owed(row: BreachTable): ('notice' | 'supplement' | 'telling')[] {
+export function listPendingBreachNotices(row: BreachTable): ('notice' | 'supplement' | 'telling')[] {
   if (row.risk === 'none') return []
   const notice =
-    row.notifiedAt === null ? (['notice'] as const) : partsMissing(row).length > 0 ? (['supplement'] as const) : []
+    row.notifiedAt === null ? (['notice'] as const) : listMissingNoticeParts(row).length > 0 ? (['supplement'] as const) : []
   return [...notice, ...(row.risk === 'high' && row.toldOn === null ? (['telling'] as const) : [])]
 }
 
@@ -88,7 +88,7 @@ export function owed(row: BreachTable): ('notice' | 'supplement' | 'telling')[] 
  * The steps of handling a breach, each with its required permission and the condition under which it is offered. Anyone
  * who may see a breach may attach evidence, because that does not change the record.
  */
-export const steps = {
+export const breachSteps = {
   notice: {action: 'edit', offered: ({risk, notifiedAt}: BreachTable) => risk !== 'none' && notifiedAt === null},
   supplement: {action: 'edit', offered: ({notifiedAt}: BreachTable) => notifiedAt !== null},
   telling: {action: 'edit', offered: ({toldOn}: BreachTable) => toldOn === null},
@@ -98,11 +98,11 @@ export const steps = {
   mistake: {action: 'edit', offered: ({notifiedAt, toldOn}: BreachTable) => Boolean(notifiedAt ?? toldOn)},
 } as const
 
-export type StepName = keyof typeof steps
+export type BreachStepName = keyof typeof breachSteps
 
 /**
  * Whether an instant has passed. Dates are compared before times, because the clock's `today` may be set to a different
  * date than its `now`.
  */
-export const hasPassed = (instant: string, {now, today}: {now: string; today: Day}): boolean =>
+export const hasInstantPassed = (instant: string, {now, today}: {now: string; today: Day}): boolean =>
   bangkokDay(instant) < today || (bangkokDay(instant) === today && (bangkokDay(now) !== today || instant <= now))

@@ -2,15 +2,15 @@
 // the annual statistics do not change.
 
 import {type Ability, type Reader, translator} from '#core'
-import {codeOf} from '#lib'
-import {forgetResults} from '#modules/compliance'
-import {type Disposable, wipe} from '#services/disposal'
+import {shortIdCode} from '#lib'
+import {deleteResultsOfRecords} from '#modules/compliance'
+import {type Disposable, wipeServiceData} from '#services/disposal'
 import {bangkokDay} from '#thai'
 import {breachRuleSubject} from '../rule-subject.store.ts'
 import {breaches} from './breach.store.ts'
-import {type BreachTable, breachSubject, owed} from './breach.ts'
+import {type BreachTable, breachSubject, listPendingBreachNotices} from './breach.ts'
 
-const emptied = {
+const clearedFields = {
   riskReason: null,
   nature: null,
   contact: null,
@@ -22,15 +22,15 @@ const emptied = {
   remedy: null,
 }
 
-const written = ['title', ...(Object.keys(emptied) as (keyof typeof emptied)[])] as const
+const textColumns = ['title', ...(Object.keys(clearedFields) as (keyof typeof clearedFields)[])] as const
 
-const there = (db: Reader, ability: Ability) => breaches.all(db, ability).where('destroyedOn', 'is', null)
+const selectUndestroyedBreaches = (db: Reader, ability: Ability) => breaches.all(db, ability).where('destroyedOn', 'is', null)
 
 /**
  * Returns the last date on which anything was sent, recorded or attached for a breach. This date counts as the end,
  * because a breach is never explicitly closed.
  */
-async function lastDayOf(db: Reader, {id, knownAt, lastSentOn, toldOn}: BreachTable) {
+async function findLastActivityDate(db: Reader, {id, knownAt, lastSentOn, toldOn}: BreachTable) {
   const last = async (table: 'event' | 'file', column: 'at' | 'storedAt') => {
     const row = await db
       .selectFrom(table as 'event')
@@ -48,26 +48,26 @@ async function lastDayOf(db: Reader, {id, knownAt, lastSentOn, toldOn}: BreachTa
 export const disposableBreaches: Disposable = {
   subject: breachSubject,
   async ended(db, ability, until, id) {
-    const rows = await there(db, ability)
+    const rows = await selectUndestroyedBreaches(db, ability)
       .$if(id !== undefined, (query) => query.where('id', '=', id ?? ''))
       .orderBy('id')
       .execute()
     const ended = []
-    for (const row of rows.filter((each) => owed(each).length === 0))
-      ended.push({id: row.id, reference: codeOf(row.id), endedOn: await lastDayOf(db, row)})
+    for (const row of rows.filter((each) => listPendingBreachNotices(each).length === 0))
+      ended.push({id: row.id, reference: shortIdCode(row.id), endedOn: await findLastActivityDate(db, row)})
     return ended.filter(({endedOn}) => endedOn <= until).sort((a, b) => a.endedOn.localeCompare(b.endedOn))
   },
   numbered: async (db, ability, code) =>
-    (await there(db, ability).execute()).find(({id}) => codeOf(id) === code.toUpperCase())?.id,
+    (await selectUndestroyedBreaches(db, ability).execute()).find(({id}) => shortIdCode(id) === code.toUpperCase())?.id,
   async contents({db}, ids) {
     const rows = await db.selectFrom('dataBreach').selectAll().where('id', 'in', ids).execute()
-    return rows.map((row) => ({id: row.id, ids: [row.id], words: written.map((name) => row[name])}))
+    return rows.map((row) => ({id: row.id, ids: [row.id], words: textColumns.map((name) => row[name])}))
   },
   lock: (tx, id) => breaches.locked(tx, id, null),
   async destroy(tx, id) {
-    await wipe(tx, {[breachSubject]: [id]})
-    await forgetResults(tx, breachRuleSubject.subject.name, [id])
+    await wipeServiceData(tx, {[breachSubject]: [id]})
+    await deleteResultsOfRecords(tx, breachRuleSubject.subject.name, [id])
     const left = {title: translator('th')('disposal.placeholder'), destroyedOn: tx.today}
-    await breaches.update(tx, await breaches.locked(tx, id, null), {...emptied, ...left})
+    await breaches.update(tx, await breaches.locked(tx, id, null), {...clearedFields, ...left})
   },
 }

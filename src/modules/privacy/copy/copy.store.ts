@@ -1,43 +1,43 @@
 // Finds the rows about one person by inspecting the columns of the database's tables.
 
 import {type Expression, sql} from 'kysely'
-import {type Ability, anyTable, type Deps, type Reader, recordKinds, tablesOf} from '#core'
-import {readableOf} from '#services/history'
-import {type Gate, placeOfTable} from '../activity/activity.tables.ts'
+import {type Ability, anyTable, type Deps, type Reader, recordKinds, readSchemaLines} from '#core'
+import {selectReadableIds} from '#services/history'
+import {type DataCopyPermission, findTableActivity} from '../activity/activity.tables.ts'
 
-export type Row = Record<string, unknown>
+export type PersonalDataRow = Record<string, unknown>
 
 /**
  * The official whose data is copied. `his` holds the official's permissions without any role. `bearer` holds the
  * permissions of the user who collects the copy on the official's behalf, or null if the official collects it.
  */
-export type Person = {officialId: string; accountIds: string[]; his: Ability; bearer: Ability | null}
+export type DataSubject = {officialId: string; accountIds: string[]; his: Ability; bearer: Ability | null}
 
-const camel = (name: string) => name.replace(/_(\w)/g, (_, letter: string) => letter.toUpperCase())
+const toCamelCase = (name: string) => name.replace(/_(\w)/g, (_, letter: string) => letter.toUpperCase())
 
 /**
  * Lists the tables whose rows may appear in a copy of personal data. A table comes before the tables whose names start
  * with its name.
  */
-export async function copiedTables(db: Reader) {
-  return (await tablesOf(db)).flatMap((line) => {
+export async function listCopiedTables(db: Reader) {
+  return (await readSchemaLines(db)).flatMap((line) => {
     const [name = '', ...columns] = line.split(' ')
-    const place = placeOfTable(name)
+    const place = findTableActivity(name)
     const isCopied = place?.copied === 'himself' || typeof place?.copied === 'object'
-    return place && isCopied ? [{...place, table: camel(name), columns: columns.map(camel)}] : []
+    return place && isCopied ? [{...place, table: toCamelCase(name), columns: columns.map(toCamelCase)}] : []
   })
 }
 
-export type CopiedTable = Awaited<ReturnType<typeof copiedTables>>[number]
+export type CopiedTable = Awaited<ReturnType<typeof listCopiedTables>>[number]
 
-export const accountsOf = async (db: Reader, officialId: string): Promise<string[]> =>
+export const listDataSubjectAccountIds = async (db: Reader, officialId: string): Promise<string[]> =>
   (await db.selectFrom('account').select('id').where('officialId', '=', officialId).execute()).map(({id}) => id)
 
 /**
  * Selects the entries of non-confidential orders that have taken effect. Reading an order normally requires a role, but
  * officials are entitled to their own entries in such orders.
  */
-const openLines = (db: Reader) =>
+const selectDisclosableOrderLines = (db: Reader) =>
   db
     .selectFrom('personnelOrderLine')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
@@ -50,10 +50,10 @@ const openLines = (db: Reader) =>
  * Builds the SQL condition that `column` refers to a record which both the official and the user collecting the copy
  * may read.
  */
-function passes(deps: Deps, column: string, {subjects, isHis}: Omit<Gate, 'by'>, {his, bearer}: Person) {
+function buildReadableCondition(deps: Deps, column: string, {subjects, isHis}: Omit<DataCopyPermission, 'by'>, {his, bearer}: DataSubject) {
   const all = subjects.map((subject) => {
-    const readable = (ability: Ability) => readableOf(deps.db, ability, recordKinds(deps).get(subject))
-    const own = isHis ? [] : [subject === 'OrderLine' ? openLines(deps.db) : readable(his)]
+    const readable = (ability: Ability) => selectReadableIds(deps.db, ability, recordKinds(deps).get(subject))
+    const own = isHis ? [] : [subject === 'OrderLine' ? selectDisclosableOrderLines(deps.db) : readable(his)]
     const among = [...own, ...(bearer ? [readable(bearer)] : [])]
     return sql.join(
       [sql`1 = 1`, ...among.map((ids) => (ids ? sql`${sql.ref(column)} in ${ids}` : sql`1 = 0`))],
@@ -67,15 +67,15 @@ function passes(deps: Deps, column: string, {subjects, isHis}: Omit<Gate, 'by'>,
  * Returns the column that identifies a row's owner, with the person's IDs for that column. Returns null if the table
  * has no such column.
  */
-function ownerOf({table, columns}: CopiedTable, {officialId, accountIds}: Person): [string, string[]] | null {
+function findOwnerColumn({table, columns}: CopiedTable, {officialId, accountIds}: DataSubject): [string, string[]] | null {
   if (table === 'official') return ['id', [officialId]]
   if (columns.includes('officialId')) return ['officialId', [officialId]]
   return columns.includes('accountId') ? ['accountId', accountIds] : null
 }
 
-async function rowsIn(deps: Deps, it: CopiedTable, among: [string, string[]][], gate?: Expression<boolean>) {
+async function loadCurrentRows(deps: Deps, it: CopiedTable, among: [string, string[]][], gate?: Expression<boolean>) {
   if (among.every(([, ids]) => ids.length === 0)) return []
-  const rows: Row[] = await anyTable(deps.db)
+  const rows: PersonalDataRow[] = await anyTable(deps.db)
     .selectFrom(it.table as 'any')
     .selectAll()
     .where((where) => where.or(among.map(([column, ids]) => where(column, 'in', ids))))
@@ -86,45 +86,45 @@ async function rowsIn(deps: Deps, it: CopiedTable, among: [string, string[]][], 
   return rows.filter((row) => !row.supersededAt && !row.removed && !row.pending)
 }
 
-const byId = (row: Row) => [String(row.id), row] as const
+const byId = (row: PersonalDataRow) => [String(row.id), row] as const
 
 /**
  * Picks a parent row's appraisal round or fiscal year. Child rows of several forms or plans share one table, so each
  * needs its period as a label.
  */
-const periodOf = ({roundId, fiscalYear}: Row = {}): Row => (roundId ? {roundId} : fiscalYear ? {fiscalYear} : {})
+const pickPeriod = ({roundId, fiscalYear}: PersonalDataRow = {}): PersonalDataRow => (roundId ? {roundId} : fiscalYear ? {fiscalYear} : {})
 
 /** Loads the person's own rows, and their child rows from tables that have no owner column. */
-export async function rowsAbout(deps: Deps, person: Person): Promise<(CopiedTable & {rows: Row[]})[]> {
-  const tables = await copiedTables(deps.db)
-  const found = new Map<CopiedTable, Row[]>()
+export async function loadPersonalDataRows(deps: Deps, person: DataSubject): Promise<(CopiedTable & {rows: PersonalDataRow[]})[]> {
+  const tables = await listCopiedTables(deps.db)
+  const found = new Map<CopiedTable, PersonalDataRow[]>()
   for (const it of tables) {
-    const owner = ownerOf(it, person)
+    const owner = findOwnerColumn(it, person)
     const {copied} = it
     if (!owner) continue
     if (typeof copied === 'object') {
       const column = `${it.table}.${it.columns.includes(copied.by) ? copied.by : 'id'}`
-      found.set(it, await rowsIn(deps, it, [owner], passes(deps, column, copied, person)))
-    } else if (!person.bearer) found.set(it, await rowsIn(deps, it, [owner]))
+      found.set(it, await loadCurrentRows(deps, it, [owner], buildReadableCondition(deps, column, copied, person)))
+    } else if (!person.bearer) found.set(it, await loadCurrentRows(deps, it, [owner]))
   }
-  for (const it of tables.filter((each) => ownerOf(each, person) === null)) {
+  for (const it of tables.filter((each) => findOwnerColumn(each, person) === null)) {
     const parents = new Map([...found].flatMap(([{code}, rows]) => (code === it.code ? rows : [])).map(byId))
     const links = it.columns.filter((column) => column.endsWith('Id'))
     const among = links.map((column): [string, string[]] => [column, [...parents.keys()]])
-    const parentOf = (row: Row) => links.map((column) => parents.get(String(row[column]))).find(Boolean)
-    const rows = (await rowsIn(deps, it, among)).map((row) => ({...periodOf(parentOf(row)), ...row}))
+    const parentOf = (row: PersonalDataRow) => links.map((column) => parents.get(String(row[column]))).find(Boolean)
+    const rows = (await loadCurrentRows(deps, it, among)).map((row) => ({...pickPeriod(parentOf(row)), ...row}))
     found.set(it, rows)
   }
   return tables.flatMap((it) => (found.get(it)?.length ? [{...it, rows: found.get(it) ?? []}] : []))
 }
 
 /** Lists the attachments of `rows` that both the official and the user collecting the copy may open. */
-export async function filesAbout(deps: Deps, person: Person, rows: readonly Row[]) {
+export async function listPersonalDataFiles(deps: Deps, person: DataSubject, rows: readonly PersonalDataRow[]) {
   const ids = [...new Set(rows.map(({id, entryId}) => String(entryId ?? id)).concat(rows.map(({id}) => String(id))))]
   const ofRows = deps.db.selectFrom('file').where('subjectId', 'in', ['', ...ids])
   const found = []
   for (const {subject} of await ofRows.select('subject').distinct().orderBy('subject').execute()) {
-    const open = passes(deps, 'file.subjectId', {subjects: [subject]}, person)
+    const open = buildReadableCondition(deps, 'file.subjectId', {subjects: [subject]}, person)
     found.push(...(await ofRows.selectAll().where('subject', '=', subject).where(open).orderBy('id').execute()))
   }
   return found

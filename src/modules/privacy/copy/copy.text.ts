@@ -1,15 +1,15 @@
 // Formats a person's rows as readable text. Technical columns, credentials and the names of other people are left out.
 
-import {type Deps, readAreas, recordKinds, translator} from '#core'
+import {type Deps, readMessageAreas, recordKinds, translator} from '#core'
 import {once, readJson} from '#lib'
 import {describeDifference, describeEntryPayload, readableNationalId, servesElsewhere} from '#modules/personnel'
-import {approvalKinds} from '#services/approvals'
-import {describeValue, fieldLabel, type RecordNames, subjectOfField} from '#services/history'
+import {loadApprovalKinds} from '#services/approvals'
+import {describeValue, findTrailFieldLabel, type RecordNames, subjectOfField} from '#services/history'
 import type {Lang} from '#thai'
-import {type CopiedTable, copiedTables, type Row} from './copy.store.ts'
+import {type CopiedTable, listCopiedTables, type PersonalDataRow} from './copy.store.ts'
 
 /** The foreign key columns that are shown as the name of the referenced record, each with the record's type. */
-const named: Record<string, string> = {
+const referenceColumns: Record<string, string> = {
   unitId: 'Unit',
   toUnitId: 'Unit',
   agencyId: 'Unit',
@@ -20,65 +20,65 @@ const named: Record<string, string> = {
   engagementId: 'Engagement',
 }
 
-const ofProgram =
+const technicalColumnPattern =
   /^(id|version|shelf|pending|isElsewhere|removed|supersededAt|said|asked|details|heldBefore|eve|toAmend|asSigned|formsIncluded|makerIds|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed|reference|namesakes|recorded|answers|reasons|edition|payroll|ownPercent)$/
-const keysAndOthers =
+const keyOrThirdPartyPattern =
   /(Id|Hash|Index|Key|Version|Sealed|searchText|By|ByName|Office|Witness)$|^(receiver|maker|giver|party|superiorName)/
 /**
  * Columns that could reveal a confidential complaint case: the date on which a case was opened, and HR's reasons
  * concerning a decoration.
  */
-const ofDockets = ['disciplinaryCaseOpenedOn', 'ground', 'whyDropped']
+const docketRevealingColumns = ['disciplinaryCaseOpenedOn', 'ground', 'whyDropped']
 
 const isDisclosed = (column: string): boolean =>
-  column in named ||
+  column in referenceColumns ||
   ['nationalIdSealed', 'otherOffice'].includes(column) ||
-  !(ofProgram.test(column) || keysAndOthers.test(column) || ofDockets.includes(column))
+  !(technicalColumnPattern.test(column) || keyOrThirdPartyPattern.test(column) || docketRevealingColumns.includes(column))
 
-const areas = once(() => readAreas('th'))
+const thaiMessages = once(() => readMessageAreas('th'))
 const labelAt = (key: string): unknown =>
-  key.split('.').reduce<unknown>((labels, name) => (labels as Record<string, unknown> | undefined)?.[name], areas())
+  key.split('.').reduce<unknown>((labels, name) => (labels as Record<string, unknown> | undefined)?.[name], thaiMessages())
 const isMessage = (key: string) => typeof labelAt(key) === 'string'
-const has = (group: string, name: string) => isMessage(`held.${group}.${name}`)
+const hasCopyMessage = (group: string, name: string) => isMessage(`held.${group}.${name}`)
 
-const subjectOf = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + table.slice(1)
+const tableSubject = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + table.slice(1)
 
 /**
  * Returns the message prefix that the pages for a table's records use, or the table's name if there are no such pages.
  */
-const kindOf = (deps: Deps, it: CopiedTable) => ({
-  messages: recordKinds(deps).get(wordedAs[it.table] ?? subjectOf(it))?.messages ?? it.table,
+const findTableMessages = (deps: Deps, it: CopiedTable) => ({
+  messages: recordKinds(deps).get(labelSubjectByTable[it.table] ?? tableSubject(it))?.messages ?? it.table,
 })
 
-const wordedAs: Record<string, string> = {planActivity: 'IndividualPlan', difference: 'Comparison'}
+const labelSubjectByTable: Record<string, string> = {planActivity: 'IndividualPlan', difference: 'Comparison'}
 
-export function tableName(deps: Deps, it: CopiedTable, lang: Lang): string {
-  const label = has('table', it.table) ? `held.table.${it.table}` : recordKinds(deps).get(subjectOf(it))?.label
+export function copiedTableLabel(deps: Deps, it: CopiedTable, lang: Lang): string {
+  const label = hasCopyMessage('table', it.table) ? `held.table.${it.table}` : recordKinds(deps).get(tableSubject(it))?.label
   return translator(lang)(label ?? `processing.own.${it.code}.name`)
 }
 
-function columnName(deps: Deps, it: CopiedTable, column: string, lang: Lang): string {
+function copiedColumnLabel(deps: Deps, it: CopiedTable, column: string, lang: Lang): string {
   const t = translator(lang)
-  const kind = kindOf(deps, it)
-  if (has(it.table, column)) return t(`held.${it.table}.${column}`)
-  const ofPages = fieldLabel(subjectOf(it), column, t, kind)
-  const isShared = ofPages === fieldLabel('', column, t)
-  return isShared && has('field', column) ? t(`held.field.${column}`) : (ofPages ?? column)
+  const kind = findTableMessages(deps, it)
+  if (hasCopyMessage(it.table, column)) return t(`held.${it.table}.${column}`)
+  const ofPages = findTrailFieldLabel(tableSubject(it), column, t, kind)
+  const isShared = ofPages === findTrailFieldLabel('', column, t)
+  return isShared && hasCopyMessage('field', column) ? t(`held.field.${column}`) : (ofPages ?? column)
 }
 
 /** Lists the personal data columns in the tables of one activity, for the record of processing activities. */
-export async function copiedColumns(deps: Deps, code: string, lang: Lang) {
-  const tables = (await copiedTables(deps.db)).filter((it) => it.code === code && has('table', it.table))
+export async function describeCopiedColumns(deps: Deps, code: string, lang: Lang) {
+  const tables = (await listCopiedTables(deps.db)).filter((it) => it.code === code && hasCopyMessage('table', it.table))
   return tables.map((it) => ({
-    label: tableName(deps, it, lang),
-    value: it.columns.flatMap((column) => (isDisclosed(column) ? columnName(deps, it, column, lang) : [])).join(', '),
+    label: copiedTableLabel(deps, it, lang),
+    value: it.columns.flatMap((column) => (isDisclosed(column) ? copiedColumnLabel(deps, it, column, lang) : [])).join(', '),
   }))
 }
 
 /** The names of the units, committees, rounds and orders of these rows. */
-export async function namesFor(deps: Deps, rows: readonly Row[]): Promise<RecordNames> {
+export async function loadReferencedRecordNames(deps: Deps, rows: readonly PersonalDataRow[]): Promise<RecordNames> {
   const names = new Map<string, string>()
-  for (const [column, subject] of Object.entries(named)) {
+  for (const [column, subject] of Object.entries(referenceColumns)) {
     const ids = [...new Set(rows.flatMap((row) => (row[column] ? String(row[column]) : [])))]
     const found = ids.length > 0 ? await recordKinds(deps).get(subject)?.names?.(deps.db, ids, 'th') : null
     for (const [id, name] of found ?? []) names.set(id, name)
@@ -87,7 +87,7 @@ export async function namesFor(deps: Deps, rows: readonly Row[]): Promise<Record
 }
 
 /** The message key prefixes for the coded values of columns that the audit trail labels under a different name. */
-const codes: Record<string, string> = {
+const valueMessagePrefixes: Record<string, string> = {
   'appraisal.state': 'appraisal.state',
   'appraisalItem.kind': 'appraisal.part',
   'appraisalReview.step': 'trail.value.reviewStep',
@@ -105,36 +105,36 @@ const codes: Record<string, string> = {
   'salaryLine.state': 'salaryLine.standing',
 }
 
-const hundredths = /^(score|weight|percent|.+Score|.+Weight)$/
-const flags =
+const hundredthsColumnPattern = /^(score|weight|percent|.+Score|.+Weight)$/
+const booleanColumnPattern =
   /^(absenceExcused|probationExtended(Again)?|onProbation|onPaper|agrees|ofGovernor|forAll|waived|.+Noon|hasCertificate|retires)$/
 
-function textOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: RecordNames): string | null {
+function formatColumnValue(deps: Deps, it: CopiedTable, row: PersonalDataRow, column: string, names: RecordNames): string | null {
   const value = row[column]
   const t = translator('th')
   if (value === null || value === '' || value === '[]') return null
   if (column === 'nationalIdSealed') return readableNationalId(deps.keys, {nationalIdSealed: String(value)})
   if (column === 'status' && row.isElsewhere) return servesElsewhere
-  if (column in named) return names(subjectOfField(column) ?? '', String(value))
-  if (typeof value === 'number' && hundredths.test(column)) return String(value / 100)
-  if (flags.test(column)) return t(value ? 'layout.yes' : 'layout.no')
-  const list = listIn(value)
+  if (column in referenceColumns) return names(subjectOfField(column) ?? '', String(value))
+  if (typeof value === 'number' && hundredthsColumnPattern.test(column)) return String(value / 100)
+  if (booleanColumnPattern.test(column)) return t(value ? 'layout.yes' : 'layout.no')
+  const list = parseIfJsonArray(value)
   if (Array.isArray(list) && typeof list[0] === 'number') return list.join(', ')
   if (Array.isArray(list) && typeof list[0] === 'object')
     return list
       .map((part) =>
         Object.keys(part)
-          .flatMap((name) => textOf(deps, it, part, name, names) ?? [])
+          .flatMap((name) => formatColumnValue(deps, it, part, name, names) ?? [])
           .join(' '),
       )
       .join(', ')
-  const keyPrefix = codes[`${it.table}.${column}`]
+  const keyPrefix = valueMessagePrefixes[`${it.table}.${column}`]
   if (keyPrefix && isMessage(`${keyPrefix}.${value}`)) return t(`${keyPrefix}.${value}`)
-  const text = describeValue(column === 'value' ? 'amount' : column, list, 'th', names, kindOf(deps, it))
+  const text = describeValue(column === 'value' ? 'amount' : column, list, 'th', names, findTableMessages(deps, it))
   return text ?? null
 }
 
-function listIn(value: unknown): unknown {
+function parseIfJsonArray(value: unknown): unknown {
   try {
     return typeof value === 'string' && /^\[["{\d]/.test(value) ? readJson<unknown>(value) : value
   } catch {
@@ -146,10 +146,10 @@ function listIn(value: unknown): unknown {
  * Formats the columns that only their own module can describe. Returns the names of these columns, and the label and
  * value pairs.
  */
-async function valuesByModule({db, modules}: Deps, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
+async function valuesByModule({db, modules}: Deps, {table}: CopiedTable, row: PersonalDataRow): Promise<[string[], string[][]]> {
   if (table === 'mandate' && row.matters) {
     const t = translator('th')
-    const kinds = await approvalKinds(modules)
+    const kinds = await loadApprovalKinds(modules)
     const matters = readJson<string[]>(String(row.matters))
     const labels = matters.map((matter) => t(kinds.get(matter)?.label ?? 'mandate.unknownMatter'))
     return [['matters'], [[t('mandate.matters'), labels.join(', ')]]]
@@ -160,7 +160,7 @@ async function valuesByModule({db, modules}: Deps, {table}: CopiedTable, row: Ro
 }
 
 /** Labels and values of one row. */
-export async function describeRow(deps: Deps, it: CopiedTable, row: Row, names: RecordNames): Promise<string[][]> {
+export async function describePersonalDataRow(deps: Deps, it: CopiedTable, row: PersonalDataRow, names: RecordNames): Promise<string[][]> {
   const first = Object.keys(labelAt('held.field') ?? {})
   const place = (column: string) => (first.indexOf(column) + 1 || first.length + 1) + (column.endsWith('At') ? 1000 : 0)
   const [done, moduleFacts] = await valuesByModule(deps, it, row)
@@ -168,8 +168,8 @@ export async function describeRow(deps: Deps, it: CopiedTable, row: Row, names: 
   const facts = columns
     .sort((one, other) => place(one) - place(other))
     .flatMap((column) => {
-      const value = textOf(deps, it, row, column, names)
-      return value === null ? [] : [[columnName(deps, it, column, 'th'), value]]
+      const value = formatColumnValue(deps, it, row, column, names)
+      return value === null ? [] : [[copiedColumnLabel(deps, it, column, 'th'), value]]
     })
   return [...moduleFacts, ...facts]
 }

@@ -3,53 +3,53 @@
 
 import {Readable} from 'node:stream'
 import {ZipFile} from 'yazl'
-import {type Caller, type Deps, nobody, translator} from '#core'
-import {emptyLayout, readSheet, wordFile} from '#services/documents'
-import {fileContent, fileName, fileSize} from '#services/files'
-import type {Block} from '#services/live-pages'
-import {leftOut} from '../activity/activity.tables.ts'
-import {documentOf, documentView} from '../paper.ts'
-import {accountsOf, filesAbout, type Person, type Row, rowsAbout} from './copy.store.ts'
-import {describeRow, namesFor, tableName} from './copy.text.ts'
+import {type Caller, type Deps, anonymousActor, translator} from '#core'
+import {emptyLayout, parseSheet, buildOfficeWordFile} from '#services/documents'
+import {streamFileContent, readFileName, formatFileSize} from '#services/files'
+import type {LivePageBlock} from '#services/live-pages'
+import {dataCopyExclusionReasons} from '../activity/activity.tables.ts'
+import {buildPrivacyDocument, privacyDocumentView} from '../paper.ts'
+import {listDataSubjectAccountIds, listPersonalDataFiles, type DataSubject, type PersonalDataRow, loadPersonalDataRows} from './copy.store.ts'
+import {describePersonalDataRow, loadReferencedRecordNames, copiedTableLabel} from './copy.text.ts'
 
-type Of = {officialId: string; applicant: string; unitId: string; back: string}
+type CopyRequest = {officialId: string; applicant: string; unitId: string; back: string}
 
-const byDay = (one: Row, other: Row) => String(one.validFrom ?? '').localeCompare(String(other.validFrom ?? ''))
+const byDay = (one: PersonalDataRow, other: PersonalDataRow) => String(one.validFrom ?? '').localeCompare(String(other.validFrom ?? ''))
 
 /**
  * Loads the official's accounts and permissions for the copy. Roles are ignored, because the data that a role gives
  * access to belongs to the office, not to the official.
  */
-async function personOf(deps: Deps, {actor, ability}: Caller, officialId: string): Promise<Person> {
-  const his = await deps.abilityOf({...nobody, kind: 'account', accountId: officialId, officialId})
+async function loadDataSubject(deps: Deps, {actor, ability}: Caller, officialId: string): Promise<DataSubject> {
+  const his = await deps.abilityOf({...anonymousActor, kind: 'account', accountId: officialId, officialId})
   const bearer = actor.officialId === officialId ? null : ability
-  return {officialId, accountIds: await accountsOf(deps.db, officialId), his, bearer}
+  return {officialId, accountIds: await listDataSubjectAccountIds(deps.db, officialId), his, bearer}
 }
 
-export async function copyOf(deps: Deps, caller: Caller, {officialId, applicant, unitId, back}: Of) {
+export async function buildPersonalDataCopy(deps: Deps, caller: Caller, {officialId, applicant, unitId, back}: CopyRequest) {
   const t = translator('th')
-  const person = await personOf(deps, caller, officialId)
-  const tables = await rowsAbout(deps, person)
+  const person = await loadDataSubject(deps, caller, officialId)
+  const tables = await loadPersonalDataRows(deps, person)
   const all = tables.flatMap(({rows}) => rows)
-  const names = await namesFor(deps, all)
-  const found = await filesAbout(deps, person, all)
-  const files = found.map((file, at) => ({...file, name: `${at + 1} ${fileName(deps, file)}`}))
-  const blocks: Block[] = [{text: t('held.lead', {name: applicant})}]
+  const names = await loadReferencedRecordNames(deps, all)
+  const found = await listPersonalDataFiles(deps, person, all)
+  const files = found.map((file, at) => ({...file, name: `${at + 1} ${readFileName(deps, file)}`}))
+  const blocks: LivePageBlock[] = [{text: t('held.lead', {name: applicant})}]
   if (person.bearer) blocks.push({text: t('held.byBearer')})
   for (const it of tables.toSorted((one, other) => one.rank - other.rank)) {
-    const rows = await Promise.all(it.rows.toSorted(byDay).map((row) => describeRow(deps, it, row, names)))
+    const rows = await Promise.all(it.rows.toSorted(byDay).map((row) => describePersonalDataRow(deps, it, row, names)))
     const inLines = rows.map((facts, at) => [String(at + 1), facts.map((fact) => fact.join(': ')).join(' · ')])
     const table =
       rows.length === 1
         ? {head: [t('privacy.what'), t('privacy.said')], rows: rows[0] ?? []}
         : {head: [t('held.nth'), t('privacy.said')], rows: inLines}
-    blocks.push({heading: tableName(deps, it, 'th'), table})
+    blocks.push({heading: copiedTableLabel(deps, it, 'th'), table})
   }
-  const listed = {head: [t('held.file'), t('held.size')], rows: files.map(({name, size}) => [name, fileSize(size)])}
+  const listed = {head: [t('held.file'), t('held.size')], rows: files.map(({name, size}) => [name, formatFileSize(size)])}
   blocks.push({heading: t('held.files'), ...(files.length > 0 ? {table: listed} : {text: t('file.none')})})
   blocks.push({heading: t('held.without'), text: t('held.never')})
-  blocks.push(...leftOut.map((why, at) => ({text: `(${at + 1}) ${t(`held.leftOut.${why}`)}`})))
-  const {model} = await documentOf(deps, deps.db, unitId, {
+  blocks.push(...dataCopyExclusionReasons.map((why, at) => ({text: `(${at + 1}) ${t(`held.leftOut.${why}`)}`})))
+  const {model} = await buildPrivacyDocument(deps, deps.db, unitId, {
     title: t('held.title'),
     on: deps.clock.today(),
     back,
@@ -61,13 +61,13 @@ export async function copyOf(deps: Deps, caller: Caller, {officialId, applicant,
 /**
  * Streams a ZIP archive of the Word document and the attachments. Attachments are read into memory one chunk at a time.
  */
-export async function zipOf(deps: Deps, {model, files}: Awaited<ReturnType<typeof copyOf>>): Promise<Readable> {
+export async function zipPersonalDataCopy(deps: Deps, {model, files}: Awaited<ReturnType<typeof buildPersonalDataCopy>>): Promise<Readable> {
   const zip = new ZipFile()
   const pieces = zip.outputStream as Readable
-  const sheet = readSheet(deps.render(documentView, {...model, ...emptyLayout}, 'th'))
-  zip.addBuffer(Buffer.from(await wordFile(deps, sheet, model.title)), `${model.title}.docx`)
+  const sheet = parseSheet(deps.render(privacyDocumentView, {...model, ...emptyLayout}, 'th'))
+  zip.addBuffer(Buffer.from(await buildOfficeWordFile(deps, sheet, model.title)), `${model.title}.docx`)
   for (const {id, name} of files) {
-    const content = Readable.from(fileContent(deps, id)).on('error', (error) => pieces.destroy(error))
+    const content = Readable.from(streamFileContent(deps, id)).on('error', (error) => pieces.destroy(error))
     zip.addReadStream(content, name.replace(/[\\/:]/g, '-'), {compress: false})
   }
   zip.end()

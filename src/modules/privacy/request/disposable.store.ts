@@ -1,18 +1,18 @@
 // Disposal of data subject requests. A destroyed request keeps its type, dates and outcome.
 
 import {type Ability, type Reader, translator} from '#core'
-import {codeOf} from '#lib'
-import {forgetFollowUps} from '#modules/compliance'
-import {type Disposable, wipe} from '#services/disposal'
-import {requests} from './request.store.ts'
+import {shortIdCode} from '#lib'
+import {deleteResultFollowUps} from '#modules/compliance'
+import {type Disposable, wipeServiceData} from '#services/disposal'
+import {dataRequests} from './request.store.ts'
 import {requestSubject} from './request.ts'
 
-const there = (db: Reader, ability: Ability) => requests.all(db, ability).where('destroyedOn', 'is', null)
+const selectUndestroyedRequests = (db: Reader, ability: Ability) => dataRequests.all(db, ability).where('destroyedOn', 'is', null)
 
 export const disposableRequests: Disposable = {
   subject: requestSubject,
   async ended(db, ability, until, id) {
-    const rows = await there(db, ability)
+    const rows = await selectUndestroyedRequests(db, ability)
       .where((where) =>
         where.or([where('answeredOn', '<=', until), where('state', '=', 'withdrawn').and('receivedOn', '<=', until)]),
       )
@@ -20,10 +20,10 @@ export const disposableRequests: Disposable = {
       .orderBy('answeredOn')
       .orderBy('id')
       .execute()
-    return rows.map((row) => ({id: row.id, reference: codeOf(row.id), endedOn: row.answeredOn ?? row.receivedOn}))
+    return rows.map((row) => ({id: row.id, reference: shortIdCode(row.id), endedOn: row.answeredOn ?? row.receivedOn}))
   },
   numbered: async (db, ability, code) =>
-    (await there(db, ability).execute()).find(({id}) => codeOf(id) === code.toUpperCase())?.id,
+    (await selectUndestroyedRequests(db, ability).execute()).find(({id}) => shortIdCode(id) === code.toUpperCase())?.id,
   async contents({db}, ids) {
     const rows = await db.selectFrom('dataRequest').selectAll().where('id', 'in', ids).execute()
     return rows.map(({id, applicant, contact, words: text, answer}) => ({
@@ -32,12 +32,12 @@ export const disposableRequests: Disposable = {
       words: [applicant, contact, text, answer],
     }))
   },
-  lock: (tx, id) => requests.locked(tx, id, null),
+  lock: (tx, id) => dataRequests.locked(tx, id, null),
   async destroy(tx, id) {
-    await forgetFollowUps(tx, [id])
-    await wipe(tx, {[requestSubject]: [id]})
+    await deleteResultFollowUps(tx, [id])
+    await wipeServiceData(tx, {[requestSubject]: [id]})
     const emptied = {officialId: null, contact: null, words: null, identifiedBy: null, answer: null, letter: null}
     const left = {applicant: translator('th')('disposal.placeholder'), destroyedOn: tx.today}
-    await requests.update(tx, await requests.locked(tx, id, null), {...emptied, ...left})
+    await dataRequests.update(tx, await dataRequests.locked(tx, id, null), {...emptied, ...left})
   },
 }

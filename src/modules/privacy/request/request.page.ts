@@ -1,15 +1,15 @@
 import {type Action, type Caller, can, canSome, type Deps, translator} from '#core'
-import {codeOf} from '#lib'
+import {shortIdCode} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {bangkokDay, type Day, formatDay, type Lang} from '#thai'
-import {callout, pageHead, pagerOf, withQuery} from '#web'
-import {answerDeadline, ownProvince} from '../law.ts'
-import {type CardFor, privacyCrumb} from '../privacy.ts'
-import {mayWithdraw} from './request.actions.ts'
-import {correctionsWaiting, requests, requestsUnderWay} from './request.store.ts'
+import {callout, pageHead, buildPager, withQuery} from '#web'
+import {answerDeadline, requireOwnProvinceId} from '../law.ts'
+import {type PrivacyCardBuilder, privacyCrumb} from '../privacy.ts'
+import {canWithdrawDataRequest} from './request.actions.ts'
+import {listPendingFileCorrections, dataRequests, listOpenDataRequests} from './request.store.ts'
 import {
-  copyUntil,
-  hasCopy,
+  copyAvailableUntil,
+  isCopyAvailable,
   ownDataLinks,
   type RequestTable,
   requestBadge,
@@ -20,7 +20,7 @@ import {
 
 const pageSize = 50
 
-const itemOf = (row: RequestTable, today: Day, lang: Lang, t = translator(lang)) => ({
+const toListItem = (row: RequestTable, today: Day, lang: Lang, t = translator(lang)) => ({
   href: requestPath(row.id) as string | null,
   name: row.applicant,
   kind: t(`dataRequest.kind.${row.kind}`),
@@ -38,7 +38,7 @@ async function correctionItems(deps: Deps, {ability}: Caller, lang: Lang) {
   const {db} = deps
   const t = translator(lang)
   const dueOf = await answerDeadline(deps, db)
-  return (await correctionsWaiting(db, await ownProvince(db))).map(({askedByName: name, askedAt, state}) => {
+  return (await listPendingFileCorrections(db, await requireOwnProvinceId(db))).map(({askedByName: name, askedAt, state}) => {
     const receivedOn = bangkokDay(askedAt)
     const dueOn = dueOf(receivedOn)
     const badge = requestBadge({state, dueOn}, deps.clock.today(), t)
@@ -46,12 +46,12 @@ async function correctionItems(deps: Deps, {ability}: Caller, lang: Lang) {
   })
 }
 
-export const requestCard: CardFor = async (deps, caller, lang) => {
+export const requestCard: PrivacyCardBuilder = async (deps, caller, lang) => {
   if (!canSome(caller.ability, 'know', requestSubject)) return null
   const t = translator(lang)
   const today = deps.clock.today()
-  const rows = (await requestsUnderWay(deps.db, caller.ability)).filter(({state}) => state === 'waiting')
-  const waiting = [...rows.map((row) => itemOf(row, today, lang)), ...(await correctionItems(deps, caller, lang))]
+  const rows = (await listOpenDataRequests(deps.db, caller.ability)).filter(({state}) => state === 'waiting')
+  const waiting = [...rows.map((row) => toListItem(row, today, lang)), ...(await correctionItems(deps, caller, lang))]
   const items = waiting
     .sort((one, other) => one.dueOn.localeCompare(other.dueOn))
     .slice(0, 10)
@@ -74,7 +74,7 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
   const {ability, actor} = caller
   const t = translator(lang)
   const today = deps.clock.today()
-  const all = requests.all(deps.db, ability)
+  const all = dataRequests.all(deps.db, ability)
   const waiting = before ? [] : await all.where('state', '=', 'waiting').orderBy('dueOn').execute()
   const answered = await all
     .where('state', '<>', 'waiting')
@@ -82,7 +82,7 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
     .orderBy('id', 'desc')
     .limit(pageSize + 1)
     .execute()
-  const items = (rows: RequestTable[]) => rows.map((row) => itemOf(row, today, lang))
+  const items = (rows: RequestTable[]) => rows.map((row) => toListItem(row, today, lang))
   const next = answered.length > pageSize ? withQuery(requestsPath, {before: answered[pageSize - 1]?.id}) : null
   return {
     ...pageHead(t('dataRequest.many'), privacyCrumb(t)),
@@ -93,14 +93,14 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
       ...(before ? [] : await correctionItems(deps, caller, lang)),
       ...items(answered.slice(0, pageSize)),
     ],
-    pager: pagerOf(before && requestsPath, next),
+    pager: buildPager(before && requestsPath, next),
   }
 }
 
 export function requestPage(row: RequestTable, {ability}: Caller, today: Day, lang: Lang) {
   const t = translator(lang)
   const path = requestPath(row.id)
-  const until = copyUntil(row)
+  const until = copyAvailableUntil(row)
   const may = (action: Action<'DataRequest'>) => can(ability, action, requestSubject, row)
   const link = (name: string, href: string, next = false) => ({label: t(`dataRequest.way.${name}`), href, next})
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
@@ -114,7 +114,7 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
   const waits = row.state === 'waiting'
   const channel = t(`dataRequest.channel.${row.channel}`)
   const badge = requestBadge(row, today, t)
-  const copy = until && t(`dataRequest.copy.${hasCopy(row, today) ? row.channel : 'over'}`, {day: until})
+  const copy = until && t(`dataRequest.copy.${isCopyAvailable(row, today) ? row.channel : 'over'}`, {day: until})
   const text = waits ? t('dataRequest.due', {day: row.dueOn}) : copy
   const title = t(`dataRequest.kind.${row.kind}`)
   return {
@@ -125,15 +125,15 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
       ...(waits && may('answer') ? [link('answer', `${path}/answer`, true)] : []),
       ...(waits && may('answer') && may('copy') && officialId ? [link('file', officialPath(officialId))] : []),
       ...(row.state !== 'withdrawn' && may('redate') ? [link('receipt', `${path}/receipt`)] : []),
-      ...(hasCopy(row, today) && may('copy')
+      ...(isCopyAvailable(row, today) && may('copy')
         ? [link('zip', `${path}/copy/zip`, true), link('copy', `${path}/copy`)]
         : []),
       ...(row.answeredOn ? [link('letter', `${path}/letter`)] : []),
-      ...(mayWithdraw(ability, row) ? [link(waits ? 'withdrawal' : 'answerWithdrawal', `${path}/withdrawal`)] : []),
+      ...(canWithdrawDataRequest(ability, row) ? [link(waits ? 'withdrawal' : 'answerWithdrawal', `${path}/withdrawal`)] : []),
     ],
     cards: [
       card('dataRequest.one', {
-        code: codeOf(row.id),
+        code: shortIdCode(row.id),
         applicant,
         contact,
         identifiedBy,

@@ -1,14 +1,14 @@
 // The letter that answers a request about personal data.
 import {type Deps, type Reader, translator} from '#core'
 import {invalidField, notFound} from '#lib'
-import {text} from '#services/approvals'
-import {archiveIssued, type DocumentTemplate} from '#services/documents'
+import {textBlock} from '#services/approvals'
+import {archiveIssuedDocument, type DocumentTemplate} from '#services/documents'
 import {type Day, formatDay} from '#thai'
-import {documentView, drawLetter} from '../paper.ts'
-import {requestById, requests} from './request.store.ts'
-import {copyUntil, requestPath, requestSubject} from './request.ts'
+import {privacyDocumentView, buildPrivacyLetter} from '../paper.ts'
+import {requestById, dataRequests} from './request.store.ts'
+import {copyAvailableUntil, requestPath, requestSubject} from './request.ts'
 
-const name = 'data-request-answer'
+const templateName = 'data-request-answer'
 
 const answerText = (outcome: string) => `
   ตามที่ท่านได้{คำขอ} ซึ่งจังหวัดได้รับคำขอเมื่อวันที่ {วันที่รับคำขอ} นั้น
@@ -17,14 +17,14 @@ const answerText = (outcome: string) => `
   {การรับสำเนา}
   จึงเรียนมาเพื่อทราบ`
 
-async function drawAnswer(deps: Deps, db: Reader, id: string, signedOn?: Day) {
+async function buildAnswerLetter(deps: Deps, db: Reader, id: string, signedOn?: Day) {
   const row = await requestById(db, id)
   if (!row?.answeredOn || row.destroyedOn) return null
   const kindName = translator('th')(`dataRequest.kind.${row.kind}`)
-  const until = copyUntil(row)
+  const until = copyAvailableUntil(row)
   const where = row.channel === 'page' ? 'ที่หน้าคำขอของท่านในระบบ' : 'ที่กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัด'
   const letter = {
-    name,
+    name: templateName,
     subjectId: id,
     title: `แจ้งผลการพิจารณาคำ${kindName}`,
     on: signedOn ?? row.answeredOn,
@@ -32,12 +32,12 @@ async function drawAnswer(deps: Deps, db: Reader, id: string, signedOn?: Day) {
     letter: row.letter,
     back: requestPath(id),
   }
-  return drawLetter(deps, db, letter, {
+  return buildPrivacyLetter(deps, db, letter, {
     kind: `data-request-${row.state}`,
     unitId: row.unitId,
     shipped: answerText(row.state === 'granted' ? 'ได้ดำเนินการตามคำขอของท่าน' : 'ไม่อาจดำเนินการตามคำขอได้ ด้วยเหตุผลดังนี้'),
     required: {
-      คำตอบ: row.answer ? [text(row.answer)] : [],
+      คำตอบ: row.answer ? [textBlock(row.answer)] : [],
       การรับสำเนา: until ? `ท่านรับสำเนาข้อมูลได้${where} ภายในวันที่ ${formatDay(until, 'th', 'long')}` : '',
     },
     optional: {คำขอ: kindName, วันที่รับคำขอ: formatDay(row.receivedOn, 'th', 'long'), ผู้ขอ: row.applicant},
@@ -45,11 +45,11 @@ async function drawAnswer(deps: Deps, db: Reader, id: string, signedOn?: Day) {
 }
 
 export const answerTemplate: DocumentTemplate = {
-  name,
-  view: documentView,
-  draw: drawAnswer,
+  name: templateName,
+  view: privacyDocumentView,
+  draw: buildAnswerLetter,
   async requireAuthor(_, db, {ability}, id) {
-    const {unitId, answeredOn, destroyedOn} = await requests.require(db, ability, id, 'answer')
+    const {unitId, answeredOn, destroyedOn} = await dataRequests.require(db, ability, id, 'answer')
     if (!answeredOn || destroyedOn) throw notFound()
     return {
       record: {subject: requestSubject, subjectId: id, unitId},
@@ -59,11 +59,11 @@ export const answerTemplate: DocumentTemplate = {
   },
   // `answeredOn` is not changed, because the signed letter states a deadline that counts from that date.
   async recordNumber(tx, deps, id, {letter, signedOn}) {
-    const row = await requests.lockForUpdate(tx, id, 'answer', null)
+    const row = await dataRequests.lockForUpdate(tx, id, 'answer', null)
     if (signedOn < row.receivedOn) throw invalidField('signedOn', 'privacy.notBefore', {day: row.receivedOn})
-    await requests.change(tx, row, {letter})
-    const dated = {...answerTemplate, draw: () => drawAnswer(deps, tx.db, id, signedOn)}
-    await archiveIssued(tx, deps, dated, id, {on: signedOn, reason: 'ลงเลขที่และวันที่หลังลงนาม', isSamePaper: true})
+    await dataRequests.change(tx, row, {letter})
+    const dated = {...answerTemplate, draw: () => buildAnswerLetter(deps, tx.db, id, signedOn)}
+    await archiveIssuedDocument(tx, deps, dated, id, {on: signedOn, reason: 'ลงเลขที่และวันที่หลังลงนาม', isSamePaper: true})
   },
   unkept: async () => [],
 }

@@ -1,10 +1,10 @@
 import {can, canSome, type Deps, type Translate, transact} from '#core'
-import {codeOf, conflict, forbidden, notFound} from '#lib'
-import {showDestroyed} from '#services/disposal'
-import {duplicateNumberQuestions, showDocument, showIssued} from '#services/documents'
-import {filesFor} from '#services/files'
-import {scanChoice, wrongScans} from '#services/from-paper'
-import {readBefore, timelineFor} from '#services/history'
+import {shortIdCode, conflict, forbidden, notFound} from '#lib'
+import {showDestroyedRecord} from '#services/disposal'
+import {duplicateNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
+import {listFileViews} from '#services/files'
+import {buildScanOptions, wrongScansField} from '#services/from-paper'
+import {parseBeforeCursor, loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
@@ -13,51 +13,51 @@ import {
   field,
   formGroup,
   loadById,
-  panelsOf,
-  queryOf,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
   show,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {copyOf, zipOf} from '../copy/copy.ts'
-import {ownProvince} from '../law.ts'
-import {documentView} from '../paper.ts'
+import {buildPersonalDataCopy, zipPersonalDataCopy} from '../copy/copy.ts'
+import {requireOwnProvinceId} from '../law.ts'
+import {privacyDocumentView} from '../paper.ts'
 import {privacyCrumb} from '../privacy.ts'
 import {
-  answerFields,
-  answerRequest,
-  askAboutOwnData,
+  dataRequestAnswerFields,
+  answerDataRequest,
+  submitOwnDataRequest,
   checkAnswer,
-  letterFields,
-  mayWithdraw,
-  notAhead,
-  noteCopy,
-  officialMeant,
+  dataRequestLetterFields,
+  canWithdrawDataRequest,
+  validateDateNotInFuture,
+  recordCopyDownload,
+  findApplicantOfficial,
   receiptCorrection,
-  recordRequest,
+  recordDataRequest,
   requestWithdrawal,
 } from './request.actions.ts'
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerTemplate} from './request.paper.ts'
-import {requestById, requests} from './request.store.ts'
-import {type RequestTable, requestPath, requestSubject, requestsPath, stoppingKinds} from './request.ts'
+import {requestById, dataRequests} from './request.store.ts'
+import {type RequestTable, requestPath, requestSubject, requestsPath, stopProcessingKinds} from './request.ts'
 
-const one = requestPath(':id')
-const above = (t: Translate) => [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
-const answering = ({kind, officialId}: RequestTable) => (kind !== 'see' ? kind : officialId ? 'copy' : 'public')
+const requestRoute = requestPath(':id')
+const requestCrumbs = (t: Translate) => [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
+const answerVariant = ({kind, officialId}: RequestTable) => (kind !== 'see' ? kind : officialId ? 'copy' : 'public')
 
 export function requestRoutes(router: Routes, deps: Deps): void {
-  const known = loadById(deps, requests, 'know')
-  const answerable = loadById(deps, requests, 'answer')
+  const known = loadById(deps, dataRequests, 'know')
+  const answerable = loadById(deps, dataRequests, 'answer')
   const form = formGroup(router, deps, {
     messages: 'dataRequest',
     flashOf: () => 'privacy.saved',
-    above: (_, t) => above(t),
+    above: (_, t) => requestCrumbs(t),
   })
   const scanWidget = async (row: RequestTable, t: Translate, {state}: Ctx) => ({
     wrongScans: can(state.caller.ability, 'answer', requestSubject, row)
-      ? scanChoice(await filesFor(deps, requestSubject, row.id, t))
+      ? buildScanOptions(await listFileViews(deps, requestSubject, row.id, t))
       : null,
   })
   listRoutes(router, deps, {
@@ -66,7 +66,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     async page(ctx) {
       const {caller, lang} = ctx.state
       if (!canSome(caller.ability, 'know', requestSubject)) throw notFound()
-      return requestsPage(deps, caller, readBefore(queryOf(ctx).before), lang)
+      return requestsPage(deps, caller, parseBeforeCursor(parseQueryParams(ctx).before), lang)
     },
   })
   const ofOfficial = (name: string) => ({
@@ -81,59 +81,59 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   form('own', {
     ...ofOfficial('own'),
     fields: {words: field.textarea(4000, {optional: true})},
-    run: (tx, _, {words}) => askAboutOwnData(tx, deps, 'see', words),
+    run: (tx, _, {words}) => submitOwnDataRequest(tx, deps, 'see', words),
   })
   form('objection', {
     ...ofOfficial('objection'),
-    fields: {kind: field.radios(stoppingKinds, 'dataRequest.kind'), words: field.textarea(4000)},
-    run: (tx, _, {kind, words}) => askAboutOwnData(tx, deps, kind, words),
+    fields: {kind: field.radios(stopProcessingKinds, 'dataRequest.kind'), words: field.textarea(4000)},
+    run: (tx, _, {kind, words}) => submitOwnDataRequest(tx, deps, kind, words),
   })
   form('new', {
     path: requestPath('new'),
     load(ctx) {
       if (!canSome(ctx.state.caller.ability, 'record', requestSubject)) throw forbidden()
     },
-    fields: letterFields,
+    fields: dataRequestLetterFields,
     values: () => ({receivedOn: deps.clock.today()}),
     check: async (input) => [
-      ...notAhead('receivedOn', input.receivedOn, deps.clock.today()),
-      ...(await officialMeant(deps.db, await ownProvince(deps.db), input)).problems,
+      ...validateDateNotInFuture('receivedOn', input.receivedOn, deps.clock.today()),
+      ...(await findApplicantOfficial(deps.db, await requireOwnProvinceId(deps.db), input)).problems,
     ],
-    run: (tx, _, input) => recordRequest(tx, deps, input),
+    run: (tx, _, input) => recordDataRequest(tx, deps, input),
     redirect: requestPath,
     flash: 'dataRequest.received',
     created: true,
   })
   form('answer', {
-    path: `${one}/answer`,
+    path: `${requestRoute}/answer`,
     load: answerable,
     requireOpen({state}) {
       if (state !== 'waiting') throw conflict('dataRequest.problem.answered')
     },
-    fields: answerFields,
+    fields: dataRequestAnswerFields,
     // The field is shown as required but parsed as optional, so that `checkAnswer` can report a more specific error.
     adapt: (row) => ({
       answer: field.parsedBy(
-        field.textarea(8000, {optional: answering(row) === 'copy', help: true}),
-        answerFields.answer.schema,
+        field.textarea(8000, {optional: answerVariant(row) === 'copy', help: true}),
+        dataRequestAnswerFields.answer.schema,
       ),
     }),
     values: () => ({answeredOn: deps.clock.today()}),
     page: (row, t) => ({
-      lead: t(`dataRequest.answering.${answering(row)}`, {name: row.applicant}),
+      lead: t(`dataRequest.answering.${answerVariant(row)}`, {name: row.applicant}),
       back: requestPath(row.id),
     }),
     check: (input, row) => checkAnswer(input, row, deps.clock.today()),
     questions: ({id}, {letter, answeredOn}) =>
       duplicateNumberQuestions(deps.db, letter, answeredOn, {kind: answerTemplate.name, subjectId: id}),
-    run: (tx, {id}, input) => answerRequest(tx, deps, id, input),
+    run: (tx, {id}, input) => answerDataRequest(tx, deps, id, input),
     redirect: (_, {id}) => requestPath(id),
   })
   form('receipt', {
-    path: `${one}/receipt`,
-    load: loadById(deps, requests, 'redate'),
+    path: `${requestRoute}/receipt`,
+    load: loadById(deps, dataRequests, 'redate'),
     ...correctionForm(deps, receiptCorrection),
-    fields: {receivedOn: field.actDay(), wrongScans, reason: field.text(500)},
+    fields: {receivedOn: field.actDay(), wrongScans: wrongScansField, reason: field.text(500)},
     widgets: scanWidget,
     values: ({receivedOn}) => ({receivedOn}),
     async follows(db, {id}, t) {
@@ -141,18 +141,18 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       return row ? [{label: t('dataRequest.one'), value: t('dataRequest.due', {day: row.dueOn})}] : []
     },
     page: ({id}) => ({back: requestPath(id)}),
-    check: ({receivedOn}) => notAhead('receivedOn', receivedOn, deps.clock.today()),
+    check: ({receivedOn}) => validateDateNotInFuture('receivedOn', receivedOn, deps.clock.today()),
     redirect: (_, {id}) => requestPath(id),
   })
   form('withdrawal', {
-    path: `${one}/withdrawal`,
+    path: `${requestRoute}/withdrawal`,
     async load(ctx: Ctx) {
       const row = await known(ctx)
-      if (!mayWithdraw(ctx.state.caller.ability, row)) throw forbidden()
+      if (!canWithdrawDataRequest(ctx.state.caller.ability, row)) throw forbidden()
       return row
     },
     ...withdrawalForm(deps, requestWithdrawal),
-    fields: {wrongScans, reason: correctionReason},
+    fields: {wrongScans: wrongScansField, reason: correctionReason},
     widgets: scanWidget,
     page: ({id, answeredOn}, t) => ({
       back: requestPath(id),
@@ -160,46 +160,46 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     }),
     redirect: (_, {id}) => requestPath(id),
   })
-  router.get(one, (ctx) => showRequest(ctx, deps))
-  router.get(`${one}/letter`, async (ctx) => {
+  router.get(requestRoute, (ctx) => showRequest(ctx, deps))
+  router.get(`${requestRoute}/letter`, async (ctx) => {
     const {id, answeredOn} = await known(ctx)
     if (!answeredOn) throw notFound()
-    await showIssued(ctx, deps, answerTemplate, id)
+    await showIssuedDocument(ctx, deps, answerTemplate, id)
   })
-  router.get(`${one}/copy`, async (ctx) => showDocument(ctx, deps, documentView, (await taken(ctx, deps)).model))
-  router.get(`${one}/copy/zip`, async (ctx) => {
-    const copy = await taken(ctx, deps)
-    ctx.body = await zipOf(deps, copy)
+  router.get(`${requestRoute}/copy`, async (ctx) => showDocument(ctx, deps, privacyDocumentView, (await recordAndBuildCopy(ctx, deps)).model))
+  router.get(`${requestRoute}/copy/zip`, async (ctx) => {
+    const copy = await recordAndBuildCopy(ctx, deps)
+    ctx.body = await zipPersonalDataCopy(deps, copy)
     ctx.attachment(`${copy.model.title}.zip`, {fallback: 'personal-data.zip'})
     ctx.type = 'application/zip'
   })
 }
 
-async function taken(ctx: Ctx, deps: Deps) {
-  const {id} = await loadById(deps, requests, 'copy')(ctx)
+async function recordAndBuildCopy(ctx: Ctx, deps: Deps) {
+  const {id} = await loadById(deps, dataRequests, 'copy')(ctx)
   const {caller} = ctx.state
-  const row = await transact(deps, caller, (tx) => noteCopy(tx, id))
-  return copyOf(deps, caller, {...row, back: requestPath(id)})
+  const row = await transact(deps, caller, (tx) => recordCopyDownload(tx, id))
+  return buildPersonalDataCopy(deps, caller, {...row, back: requestPath(id)})
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await loadById(deps, requests, 'know')(ctx)
+  const row = await loadById(deps, dataRequests, 'know')(ctx)
   const {caller, lang} = ctx.state
   const {id, destroyedOn} = row
   if (destroyedOn) {
     const t = translatorFor(ctx)
-    return showDestroyed(ctx, deps, {
+    return showDestroyedRecord(ctx, deps, {
       subject: requestSubject,
       id,
-      title: `${t('dataRequest.one')} ${codeOf(id)}`,
-      above: above(t),
+      title: `${t('dataRequest.one')} ${shortIdCode(id)}`,
+      above: requestCrumbs(t),
       destroyedOn,
     })
   }
   const [attached, panels, history] = await Promise.all([
-    filesFor(deps, requestSubject, row.id, translatorFor(ctx)),
-    panelsOf(deps, caller, {subject: requestSubject, id: row.id}, lang),
-    timelineFor(deps, caller, requestSubject, row.id, lang),
+    listFileViews(deps, requestSubject, row.id, translatorFor(ctx)),
+    loadRecordPanels(deps, caller, {subject: requestSubject, id: row.id}, lang),
+    loadTimeline(deps, caller, requestSubject, row.id, lang),
   ])
   const page = requestPage(row, caller, deps.clock.today(), lang)
   show(ctx, deps, 'privacy/record', {...page, files: attached, panels, history: history.events})

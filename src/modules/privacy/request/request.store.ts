@@ -4,13 +4,13 @@ import {
   cachedQuery,
   entity,
   lockRow,
-  namesFrom,
+  buildNameLookup,
   type Reader,
   rowById,
   type SqlCondition,
   translator,
   visible,
-  whoHas,
+  createRowPrecheck,
 } from '#core'
 import {requestPath, requestSubject} from './request.ts'
 
@@ -26,11 +26,11 @@ declare module '#core' {
  * or the head of HR does for an official who applied by letter. The head of HR also answers such letters when they
  * request a correction.
  */
-export const requests = entity('dataRequest', {
+export const dataRequests = entity('dataRequest', {
   subject: requestSubject,
   event: 'privacy.dataRequest',
   seenBy: 'know',
-  name: namesFrom('dataRequest', ({kind, applicant}) => `${translator('th')(`dataRequest.kind.${kind}`)} ${applicant}`),
+  name: buildNameLookup('dataRequest', ({kind, applicant}) => `${translator('th')(`dataRequest.kind.${kind}`)} ${applicant}`),
   // These fields stay out of the audit trail, because the trail is permanent and the applicant's data is eventually
   // destroyed.
   unlogged: ['officialId', 'applicant', 'contact', 'words', 'identifiedBy', 'answer'],
@@ -54,23 +54,23 @@ export const requests = entity('dataRequest', {
   },
 })
 
-const allUnderWay = (db: Reader) =>
+const selectOpenRequests = (db: Reader) =>
   db
     .selectFrom('dataRequest')
     .where(({or, and}) =>
       or([and({state: 'waiting'}), and({state: 'granted', kind: 'see'}).and('copiedOn', 'is', null)]),
     )
 
-const hasUnderWay = whoHas((db) => allUnderWay(db).select(['officialId', 'unitId']))
+const hasOpenRequests = createRowPrecheck((db) => selectOpenRequests(db).select(['officialId', 'unitId']))
 
-const underWay = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  allUnderWay(db).selectAll().where(rows).orderBy('dueOn'),
+const openRequestsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  selectOpenRequests(db).selectAll().where(rows).orderBy('dueOn'),
 )
 
 /** Lists the requests that are unanswered, or whose granted copy has not been downloaded. */
-export const requestsUnderWay = async (db: Reader, ability: Ability) =>
-  (await hasUnderWay(db, ability.rulesFor('know', requestSubject)))
-    ? underWay(db, {rows: visible(ability, 'know', requestSubject, 'dataRequest')})
+export const listOpenDataRequests = async (db: Reader, ability: Ability) =>
+  (await hasOpenRequests(db, ability.rulesFor('know', requestSubject)))
+    ? openRequestsQuery(db, {rows: visible(ability, 'know', requestSubject, 'dataRequest')})
     : []
 
 export const requestById = (db: Reader, id: string) => rowById(db, 'dataRequest', id)
@@ -85,7 +85,7 @@ export const lockOfficial = (db: Reader, id: string) =>
  * Selects officials' requests to correct their personnel files. Only the applicant, times and status are read, never
  * the content.
  */
-const corrections = (db: Reader, unitId: string) =>
+const selectCorrectionRequests = (db: Reader, unitId: string) =>
   db
     .selectFrom('correctionRequest')
     .innerJoin('official', 'official.id', 'correctionRequest.officialId')
@@ -93,8 +93,8 @@ const corrections = (db: Reader, unitId: string) =>
     .select(['askedByName', 'askedAt', 'answeredAt', 'state'])
     .where('unit.provinceId', '=', unitId)
 
-export const correctionsWaiting = (db: Reader, unitId: string) =>
-  corrections(db, unitId).where('state', '=', 'waiting').orderBy('askedAt').limit(sql.lit(200)).execute()
+export const listPendingFileCorrections = (db: Reader, unitId: string) =>
+  selectCorrectionRequests(db, unitId).where('state', '=', 'waiting').orderBy('askedAt').limit(sql.lit(200)).execute()
 
-export const correctionsBetween = (db: Reader, unitId: string, from: string, until: string) =>
-  corrections(db, unitId).where('askedAt', '>=', from).where('askedAt', '<', until).execute()
+export const listFileCorrectionsBetween = (db: Reader, unitId: string, from: string, until: string) =>
+  selectCorrectionRequests(db, unitId).where('askedAt', '>=', from).where('askedAt', '<', until).execute()

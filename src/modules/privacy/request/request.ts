@@ -3,18 +3,18 @@
 import type {Translate} from '#core'
 import {officialPath} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
-import {privacyPath, type Recorded} from '../privacy.ts'
+import {privacyPath, type PrivacyRecordColumns} from '../privacy.ts'
 
 /**
  * The request types that ask the office to stop processing data. The Act's deadline for access requests does not apply
  * to them, so they have their own rule.
  */
-export const stoppingKinds = ['erase', 'object'] as const
-export const requestKinds = ['see', 'correct', ...stoppingKinds] as const
+export const stopProcessingKinds = ['erase', 'object'] as const
+export const requestKinds = ['see', 'correct', ...stopProcessingKinds] as const
 
-export const asksToStop = (kind: string): boolean => stoppingKinds.some((each) => each === kind)
+export const isStopProcessingKind = (kind: string): boolean => stopProcessingKinds.some((each) => each === kind)
 
-export type RequestTable = Recorded & {
+export type RequestTable = PrivacyRecordColumns & {
   kind: (typeof requestKinds)[number]
   channel: 'page' | 'letter'
   /** Null for a member of the public. */
@@ -61,10 +61,10 @@ export const ownDataLinks = (officialId: string) => ({
 const copyDays = 30
 
 /** Returns the last date on which the copy can be downloaded, or null if the request grants no copy. */
-export const copyUntil = ({kind, state, officialId, answeredOn}: RequestTable): Day | null =>
+export const copyAvailableUntil = ({kind, state, officialId, answeredOn}: RequestTable): Day | null =>
   kind === 'see' && state === 'granted' && officialId && answeredOn ? addDays(answeredOn, copyDays) : null
 
-export const hasCopy = (request: RequestTable, today: Day): boolean => today <= (copyUntil(request) ?? '')
+export const isCopyAvailable = (request: RequestTable, today: Day): boolean => today <= (copyAvailableUntil(request) ?? '')
 
 export function requestBadge({state, dueOn}: {state: string; dueOn: Day}, today: Day, t: Translate) {
   if (state !== 'waiting')

@@ -1,82 +1,82 @@
 // Actions on a disposal list, which one person creates and another approves, before its records are destroyed one by
 // one.
 import {type Ability, type Deps, type Reader, type Tx, transact, yieldToEventLoop} from '#core'
-import {conflict, idsOf, invalidField} from '#lib'
-import {provinceUnit} from '#modules/compliance'
+import {conflict, pluckIds, invalidField} from '#lib'
+import {findRootUnitId} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
-import {proposalDay, propose, type Routing, withdrawRequest} from '#services/approvals'
-import type {Disposable, Ended} from '#services/disposal'
-import {holdsOn, type JobRunner, planJob} from '#services/jobs'
+import {resolveProposalDate, submitForApproval, type ApprovalRouting, withdrawRequest} from '#services/approvals'
+import type {Disposable, EndedRecord} from '#services/disposal'
+import {listActiveLegalHolds, type JobRunner, scheduleJob} from '#services/jobs'
 import {buddhistOffset, type Day, yearOf} from '#thai'
-import {disposals, lines, linesOf, listedIds, nextNumber, yearsOf} from './retention.store.ts'
+import {disposals, disposalLines, listDisposalLines, findIdsAwaitingDisposal, nextDisposalNumber, readRetentionYears} from './retention.store.ts'
 import {
   type DisposalTable,
   destroyJob,
-  directKinds,
-  disposableOf,
+  directToGovernorKinds,
+  loadDisposable,
   disposalMatter,
   disposalPath,
   disposalSubject,
-  isHeld,
-  isLive,
-  isProposable,
-  type LineTable,
-  mostLines,
-  runOutBy,
+  isUnderLegalHold,
+  isDisposalActive,
+  isDisposalProposable,
+  type DisposalLineTable,
+  maxDisposalLines,
+  retentionCutoffDate,
 } from './retention.ts'
 
-async function heldAsKind(deps: Deps, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
-  const holds = ids.length > 0 ? await holdsOn(db, kind) : []
+async function findDirectlyHeldIds(deps: Deps, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
+  const holds = ids.length > 0 ? await listActiveLegalHolds(db, kind) : []
   if (holds.length === 0) return new Set()
-  const contents = await (await disposableOf(deps, kind)).contents({db, keys: deps.keys}, ids)
-  return new Set(contents.filter((content) => isHeld(content, holds)).map(({id}) => id))
+  const contents = await (await loadDisposable(deps, kind)).contents({db, keys: deps.keys}, ids)
+  return new Set(contents.filter((content) => isUnderLegalHold(content, holds)).map(({id}) => id))
 }
 
 /**
  * Returns the IDs of the records that are under a legal hold, either directly or through a dependent record that would
  * be destroyed with them.
  */
-export async function heldAmong(deps: Deps, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
-  const held = await heldAsKind(deps, db, kind, ids)
-  const {takes} = await disposableOf(deps, kind)
+export async function findIdsUnderLegalHold(deps: Deps, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
+  const held = await findDirectlyHeldIds(deps, db, kind, ids)
+  const {takes} = await loadDisposable(deps, kind)
   if (!takes) return held
-  const taken = await takes.of(db, ids)
-  const others = await heldAsKind(deps, db, takes.kind, [...taken.values()].flat())
-  return new Set(ids.filter((id) => held.has(id) || taken.get(id)?.some((other) => others.has(other))))
+  const dependents = await takes.of(db, ids)
+  const others = await findDirectlyHeldIds(deps, db, takes.kind, [...dependents.values()].flat())
+  return new Set(ids.filter((id) => held.has(id) || dependents.get(id)?.some((other) => others.has(other))))
 }
 
-type Asking = {db: Reader; ability: Ability; today: Day}
+type QueryContext = {db: Reader; ability: Ability; today: Day}
 
 /**
  * Lists the records whose retention period has expired. The period of their dependent records, counted from the same
  * date, must have expired too. `id` limits the search to one record.
  */
-async function pastPeriod({db, ability, today}: Asking, kind: string, disposable: Disposable, id?: string) {
-  const ended = await disposable.ended(db, ability, runOutBy(today, await yearsOf(db, kind)), id, today)
+async function listExpiredRecords({db, ability, today}: QueryContext, kind: string, disposable: Disposable, id?: string) {
+  const ended = await disposable.ended(db, ability, retentionCutoffDate(today, await readRetentionYears(db, kind)), id, today)
   if (!disposable.takes) return ended
-  const until = runOutBy(today, await yearsOf(db, disposable.takes.kind))
+  const until = retentionCutoffDate(today, await readRetentionYears(db, disposable.takes.kind))
   const later = ended.filter(({endedOn}) => endedOn > until).map((each) => each.id)
-  const taken = await disposable.takes.of(db, later)
-  return ended.filter((each) => !taken.get(each.id)?.length)
+  const dependents = await disposable.takes.of(db, later)
+  return ended.filter((each) => !dependents.get(each.id)?.length)
 }
 
 /**
  * Lists the expired records that are neither on a disposal list nor under a legal hold, up to the maximum size of one
  * list.
  */
-export async function runOut(deps: Deps, at: Asking, kind: string) {
-  const disposable = await disposableOf(deps, kind)
-  const years = await yearsOf(at.db, kind)
-  const listed = await listedIds(at.db)
-  const all = (await pastPeriod(at, kind, disposable)).filter(({id}) => !listed.has(id))
-  const free: Ended[] = []
-  for (let from = 0; from < all.length && free.length < mostLines; from += mostLines) {
-    const some = all.slice(from, from + mostLines)
-    const ids = idsOf(some)
-    const held = await heldAmong(deps, at.db, kind, ids)
+export async function listDisposalCandidates(deps: Deps, at: QueryContext, kind: string) {
+  const disposable = await loadDisposable(deps, kind)
+  const years = await readRetentionYears(at.db, kind)
+  const listed = await findIdsAwaitingDisposal(at.db)
+  const all = (await listExpiredRecords(at, kind, disposable)).filter(({id}) => !listed.has(id))
+  const free: EndedRecord[] = []
+  for (let from = 0; from < all.length && free.length < maxDisposalLines; from += maxDisposalLines) {
+    const some = all.slice(from, from + maxDisposalLines)
+    const ids = pluckIds(some)
+    const held = await findIdsUnderLegalHold(deps, at.db, kind, ids)
     free.push(...some.filter(({id}) => !held.has(id)))
   }
-  return {years, records: free.slice(0, mostLines)}
+  return {years, records: free.slice(0, maxDisposalLines)}
 }
 
 /**
@@ -85,7 +85,7 @@ export async function runOut(deps: Deps, at: Asking, kind: string) {
  */
 export async function lockRetention(tx: Tx, {db}: Pick<Deps, 'db'>): Promise<string> {
   // Read outside the transaction, because the transaction's snapshot would otherwise start before the lock is taken.
-  const unitId = (await provinceUnit(db)) ?? ''
+  const unitId = (await findRootUnitId(db)) ?? ''
   await lockProvince(tx.db, unitId)
   return unitId
 }
@@ -94,23 +94,23 @@ export async function lockRetention(tx: Tx, {db}: Pick<Deps, 'db'>): Promise<str
  * Creates a disposal list and submits it for approval, unless it is a draft.
  * @throws Refusal forbidden; invalid when one of the records cannot be listed now
  */
-export async function listForDisposal(
+export async function createDisposalList(
   tx: Tx,
   deps: Deps,
   kind: string,
-  input: Omit<Routing, 'route'> & {records: string[]; asDraft?: boolean},
+  input: Omit<ApprovalRouting, 'route'> & {records: string[]; asDraft?: boolean},
 ) {
   const unitId = await lockRetention(tx, deps)
   tx.require('edit', disposalSubject, {unitId, kind})
-  const {years, records} = await runOut(deps, tx, kind)
+  const {years, records} = await listDisposalCandidates(deps, tx, kind)
   const chosen = records.filter(({id}) => input.records.includes(id))
   if (chosen.length < input.records.length) throw invalidField('records', 'disposal.problem.notFree')
-  const year = yearOf(proposalDay(tx, input)) + buddhistOffset
-  const number = await nextNumber(tx.db, year)
+  const year = yearOf(resolveProposalDate(tx, input)) + buddhistOffset
+  const number = await nextDisposalNumber(tx.db, year)
   const list = {unitId, kind, year, number, years, state: input.asDraft ? 'draft' : 'proposed'} as const
   const disposalId = await disposals.add(tx, null, list, input.asDraft ? 'added' : 'proposed')
   const listed = chosen.map(({id, ...line}) => ({...line, disposalId, recordId: id, fate: 'listed' as const}))
-  await lines.addAll(tx, listed, 'listed', {unitId})
+  await disposalLines.addAll(tx, listed, 'listed', {unitId})
   if (!input.asDraft) await requestApproval(tx, deps, {id: disposalId, kind}, input)
   return disposalId
 }
@@ -119,12 +119,12 @@ const requestApproval = (
   tx: Tx,
   deps: Deps,
   {id, kind}: Pick<DisposalTable, 'id' | 'kind'>,
-  {note, proposedOn}: Omit<Routing, 'route'>,
+  {note, proposedOn}: Omit<ApprovalRouting, 'route'>,
 ) =>
-  propose(tx, deps, {
+  submitForApproval(tx, deps, {
     matter: disposalMatter,
     subjectId: id,
-    route: directKinds.includes(kind) ? 'direct' : null,
+    route: directToGovernorKinds.includes(kind) ? 'direct' : null,
     note,
     proposedOn,
   })
@@ -133,19 +133,19 @@ const requestApproval = (
  * Submits a draft or returned disposal list for approval.
  * @throws Refusal not-found, forbidden, conflict
  */
-export async function proposeList(tx: Tx, deps: Deps, id: string, input: Omit<Routing, 'route'> & {version: number}) {
+export async function proposeDisposalList(tx: Tx, deps: Deps, id: string, input: Omit<ApprovalRouting, 'route'> & {version: number}) {
   await lockRetention(tx, deps)
   const list = await disposals.lockForUpdate(tx, id, 'edit', input.version)
-  if (!isProposable(list)) throw conflict('disposal.problem.proposed')
+  if (!isDisposalProposable(list)) throw conflict('disposal.problem.proposed')
   await disposals.change(tx, list, {state: 'proposed'}, 'proposed')
   await requestApproval(tx, deps, list, input)
 }
 
 /** Cancels a disposal list. Records that are not yet destroyed are kept and can be listed again. */
-export async function giveUp(tx: Tx, deps: Deps, id: string, input: {reason: string; version: number}) {
+export async function cancelDisposalList(tx: Tx, deps: Deps, id: string, input: {reason: string; version: number}) {
   await lockRetention(tx, deps)
   const list = await disposals.lockForUpdate(tx, id, 'edit', input.version)
-  if (!isLive(list)) throw conflict('disposal.problem.over')
+  if (!isDisposalActive(list)) throw conflict('disposal.problem.over')
   await withdrawRequest(tx, disposalSubject, id)
   await disposals.change(tx, list, {state: 'given-up'}, 'given-up', {reason: input.reason})
 }
@@ -158,7 +158,7 @@ export async function orderDestruction(tx: Tx, id: string, {archives, version}: 
   const list = await disposals.lockForUpdate(tx, id, 'edit', version)
   if (list.state !== 'approved') throw conflict('disposal.problem.notApproved')
   await disposals.change(tx, list, {archives}, 'ordered')
-  return planJob(tx.db, {
+  return scheduleJob(tx.db, {
     kind: destroyJob,
     slot: `${destroyJob} ${id}`,
     payload: {id},
@@ -166,17 +166,17 @@ export async function orderDestruction(tx: Tx, id: string, {archives, version}: 
   })
 }
 
-async function fateOf(tx: Tx, deps: Deps, {kind}: DisposalTable, disposable: Disposable, row: LineTable) {
-  const [now] = await pastPeriod(tx, kind, disposable, row.recordId)
+async function decideLineOutcome(tx: Tx, deps: Deps, {kind}: DisposalTable, disposable: Disposable, row: DisposalLineTable) {
+  const [now] = await listExpiredRecords(tx, kind, disposable, row.recordId)
   if (now?.endedOn !== row.endedOn || now.reference !== row.reference) return 'changed'
-  return (await heldAmong(deps, tx.db, kind, [now.id])).size > 0 ? 'held' : 'destroyed'
+  return (await findIdsUnderLegalHold(deps, tx.db, kind, [now.id])).size > 0 ? 'held' : 'destroyed'
 }
 
 /**
  * The job that destroys the records on a disposal list. Each record is checked again and destroyed in its own
  * transaction.
  */
-export const destroyListed: JobRunner = async (deps, {payload, caller, progress, signal}) => {
+export const destroyListedRecords: JobRunner = async (deps, {payload, caller, progress, signal}) => {
   const id = String(payload.id)
   const onList = (act: (tx: Tx, list: DisposalTable) => Promise<void>) =>
     transact(deps, caller, async (tx) => {
@@ -185,23 +185,23 @@ export const destroyListed: JobRunner = async (deps, {payload, caller, progress,
       if (list.state === 'approved') await act(tx, list)
       else if (list.state !== 'destroyed') throw conflict('disposal.problem.notApproved')
     })
-  const all = await linesOf(deps.db, id)
+  const all = await listDisposalLines(deps.db, id)
   for (const [at, {id: lineId}] of all.entries()) {
     if (signal.aborted) return null
     progress(at / all.length)
     await onList(async (tx, list) => {
-      const row = await lines.locked(tx, lineId, null)
-      const disposable = await disposableOf(deps, list.kind)
+      const row = await disposalLines.locked(tx, lineId, null)
+      const disposable = await loadDisposable(deps, list.kind)
       if (row.fate !== 'listed') return
       await disposable.lock(tx, row.recordId)
-      const fate = await fateOf(tx, deps, list, disposable, row)
+      const fate = await decideLineOutcome(tx, deps, list, disposable, row)
       if (fate === 'destroyed') await disposable.destroy(tx, row.recordId)
-      await lines.change(tx, row, {fate, settledOn: tx.today}, 'settled', {unitId: list.unitId})
+      await disposalLines.change(tx, row, {fate, settledOn: tx.today}, 'settled', {unitId: list.unitId})
     })
     await yieldToEventLoop()
   }
   await onList((tx, list) => disposals.change(tx, list, {state: 'destroyed', destroyedOn: tx.today}, 'destroyed'))
-  const destroyed = (await linesOf(deps.db, id)).filter(({fate}) => fate === 'destroyed').length
+  const destroyed = (await listDisposalLines(deps.db, id)).filter(({fate}) => fate === 'destroyed').length
   const message = {key: 'disposal.done', values: {destroyed, kept: all.length - destroyed}}
   return {location: disposalPath(id), open: {key: 'disposal.open'}, said: message}
 }

@@ -3,52 +3,52 @@
 
 import {translator} from '#core'
 import {conflict} from '#lib'
-import {type ApprovalKind, cell, type DocumentBlock, figure, heading, ownDuty} from '#services/approvals'
+import {type ApprovalKind, documentCell, type DocumentBlock, numericCell, headingBlock, dutyReliefStake} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {type Day, formatDay} from '#thai'
-import {disposalById, disposals, linesOf} from './retention.store.ts'
+import {disposalById, disposals, listDisposalLines} from './retention.store.ts'
 import {
   type DisposalTable,
   disposalPath,
   disposalSubject,
-  isProposable,
-  type LineTable,
-  listNumber,
+  isDisposalProposable,
+  type DisposalLineTable,
+  formatDisposalNumber,
   minimumPeriodText,
   retainedUntil,
 } from './retention.ts'
 
 const thai = translator('th')
-const short = (day: Day) => formatDay(day, 'th', 'short')
+const formatShortDate = (day: Day) => formatDay(day, 'th', 'short')
 
-export const listTitle = (list: DisposalTable): string => thai('disposal.title', {number: listNumber(list)})
+export const disposalListTitle = (list: DisposalTable): string => thai('disposal.title', {number: formatDisposalNumber(list)})
 
 /**
  * Builds the table of records on a disposal list. If `fateOf` is passed, a last column shows the outcome for each
  * record.
  */
-export const listTable = (
+export const buildDisposalListTable = (
   list: DisposalTable,
-  rows: LineTable[],
-  fateOf?: (row: LineTable) => string,
+  rows: DisposalLineTable[],
+  fateOf?: (row: DisposalLineTable) => string,
 ): DocumentBlock => ({
   kind: 'table',
-  head: [figure('ลำดับที่'), ...['เลขทะเบียน', 'วันที่เรื่องยุติ', 'เก็บถึงวันที่', ...(fateOf ? ['การพิจารณา'] : [])].map(cell)],
+  head: [numericCell('ลำดับที่'), ...['เลขทะเบียน', 'วันที่เรื่องยุติ', 'เก็บถึงวันที่', ...(fateOf ? ['การพิจารณา'] : [])].map(documentCell)],
   rows: rows.map((row, at) => [
-    figure(String(at + 1)),
-    ...[row.reference, short(row.endedOn), short(retainedUntil(row.endedOn, list.years))].map(cell),
-    ...(fateOf ? [cell(fateOf(row))] : []),
+    numericCell(String(at + 1)),
+    ...[row.reference, formatShortDate(row.endedOn), formatShortDate(retainedUntil(row.endedOn, list.years))].map(documentCell),
+    ...(fateOf ? [documentCell(fateOf(row))] : []),
   ]),
 })
 
-const shipped = `
+const defaultWording = `
   ได้สำรวจ{ประเภทข้อมูล}ที่เก็บไว้ในระบบแล้ว พบว่าครบอายุการเก็บ {อายุการเก็บ} ปี จำนวน {จำนวนรายการ} รายการ ตามบัญชีนี้ เมื่อทำลายแล้วจะเรียกคืนไม่ได้ รายการที่ถูกระงับการทำลายในภายหลังจะไม่ถูกทำลาย
   {บัญชีหนังสือขอทำลาย}
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้ทำลาย`
 
 const states = {approved: 'approved', returned: 'returned', rejected: 'rejected'} as const
 
-export const proposedList: ApprovalKind = {
+export const disposalApprovalKind: ApprovalKind = {
   label: 'disposal.one',
   subject: disposalSubject,
   routes: [
@@ -63,27 +63,27 @@ export const proposedList: ApprovalKind = {
     {id: 'direct', label: 'role.governor', steps: [{office: 'governor', kind: 'decision'}]},
   ],
   href: disposalPath,
-  stake: ownDuty,
+  stake: dutyReliefStake,
   doubt: async (_db, _id, t) => minimumPeriodText(t),
   async draw(db, id) {
     const list = await disposalById(db, id)
     if (!list) return null
-    const rows = await linesOf(db, id)
+    const rows = await listDisposalLines(db, id)
     const body = shippedBody({
       kind: 'disposal-list-request',
       unitId: list.unitId,
-      shipped,
+      shipped: defaultWording,
       required: {
         ประเภทข้อมูล: thai(`retention.kind.${list.kind}`),
         อายุการเก็บ: String(list.years),
         จำนวนรายการ: String(rows.length),
-        บัญชีหนังสือขอทำลาย: [heading(listTitle(list)), listTable(list, rows)],
+        บัญชีหนังสือขอทำลาย: [headingBlock(disposalListTitle(list)), buildDisposalListTable(list, rows)],
       },
     })
     return {
       unitId: list.unitId,
       unitName: 'สำนักงานจังหวัด',
-      title: `ขออนุมัติทำลายตาม${listTitle(list)}`,
+      title: `ขออนุมัติทำลายตาม${disposalListTitle(list)}`,
       amount: null,
       ...body,
     }
@@ -91,7 +91,7 @@ export const proposedList: ApprovalKind = {
   async requireAuthor(_, db, {ability}, id) {
     const list = await disposals.require(db, ability, id, 'edit')
     const record = {subject: disposalSubject, subjectId: id, unitId: list.unitId}
-    return {record, href: disposalPath(id), stage: isProposable(list) ? 'draft' : 'frozen'}
+    return {record, href: disposalPath(id), stage: isDisposalProposable(list) ? 'draft' : 'frozen'}
   },
   async reopen(tx, id) {
     const list = await disposals.locked(tx, id, null)

@@ -1,42 +1,42 @@
 import {can, canSome, type Deps, recordKinds, type Translate, translator} from '#core'
 import {conflict, notFound, once} from '#lib'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import {
   decisionPath,
-  decisionsOf,
-  knownDecision,
-  officeNames,
+  listRecordDecisions,
+  findVisibleDecision,
+  loadOfficeNames,
   proposedOnField,
   requestDocumentName,
-  shownBlocks,
+  toBlockViews,
 } from '#services/approvals'
 import {draftCallout, showDocument} from '#services/documents'
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
 import {type Ctx, fact, field, formGroup, listPage, loadById, pageHead, type Routes, show, translatorFor} from '#web'
-import {ticked} from '#web/fields'
+import {requiredTickedIds} from '#web/fields'
 import * as act from './disposal.actions.ts'
-import {listTable, listTitle} from './disposal.paper.ts'
-import {disposals, linesOf} from './retention.store.ts'
+import {buildDisposalListTable, disposalListTitle} from './disposal.paper.ts'
+import {disposals, listDisposalLines} from './retention.store.ts'
 import {
-  crumbsTo,
+  retentionCrumbs,
   type DisposalTable,
-  disposableOf,
+  loadDisposable,
   disposalMatter,
   disposalPath,
   disposalSubject,
   disposalsPath,
-  isLive,
-  isProposable,
-  type LineTable,
-  listBadge,
-  listNumber,
+  isDisposalActive,
+  isDisposalProposable,
+  type DisposalLineTable,
+  disposalBadge,
+  formatDisposalNumber,
   minimumPeriodText,
-  mostLines,
+  maxDisposalLines,
   newDisposalPath,
   periodSubject,
-  placeOf,
+  retentionPageHead,
   retainedUntil,
   retentionPath,
 } from './retention.ts'
@@ -50,13 +50,13 @@ function listingRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'disposal',
     keyOf: () => 'disposal.new',
-    load: (ctx) => kindToList(ctx, deps),
-    above: (_, t) => crumbsTo('retention', t),
+    load: (ctx) => loadDisposalKind(ctx, deps),
+    above: (_, t) => retentionCrumbs('retention', t),
   })
   form('new', {
     path: newDisposalPath(':kind'),
     fields: {
-      records: field.custom({kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help'}, ticked()),
+      records: field.custom({kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help'}, requiredTickedIds()),
       proposedOn: proposedOnField,
       note,
       asDraft: field.checkbox({label: 'disposal.new.asDraft', help: 'disposal.new.asDraftHelp', optional: true}),
@@ -71,15 +71,15 @@ function listingRoutes(router: Routes, deps: Deps): void {
     values: async ({expired}) => ({records: (await expired()).records.map(({id}) => id)}),
     async page({kind, expired}, t) {
       const {years, records} = await expired()
-      const lead = t('disposal.new.lead', {years, count: records.length, most: mostLines})
+      const lead = t('disposal.new.lead', {years, count: records.length, most: maxDisposalLines})
       return {title: listingTitle(kind, t), lead: `${lead} ${minimumPeriodText(t)}`}
     },
     view: async ({expired}) => ((await expired()).records.length > 0 ? 'form' : 'list'),
     async model({kind, expired}, {page}, ctx) {
       const {years, records} = await expired()
-      return records.length > 0 ? page() : nothingToList(kind, years, translatorFor(ctx))
+      return records.length > 0 ? page() : noExpiredRecordsPage(kind, years, translatorFor(ctx))
     },
-    run: (tx, {kind}, input) => act.listForDisposal(tx, deps, kind, input),
+    run: (tx, {kind}, input) => act.createDisposalList(tx, deps, kind, input),
     redirect: disposalPath,
     created: true,
   })
@@ -89,51 +89,51 @@ function listingRoutes(router: Routes, deps: Deps): void {
  * Reads the record type from the URL and checks the permission. The returned `expired` loads the expired records
  * lazily.
  */
-async function kindToList(ctx: Ctx, deps: Deps) {
+async function loadDisposalKind(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const kind = String(ctx.params.kind)
-  if (!can(ability, 'edit', disposalSubject, {kind, unitId: await provinceUnit(deps.db)})) throw notFound()
-  return {kind, expired: once(() => act.runOut(deps, {db: deps.db, ability, today: deps.clock.today()}, kind))}
+  if (!can(ability, 'edit', disposalSubject, {kind, unitId: await findRootUnitId(deps.db)})) throw notFound()
+  return {kind, expired: once(() => act.listDisposalCandidates(deps, {db: deps.db, ability, today: deps.clock.today()}, kind))}
 }
 
-function nothingToList(kind: string, years: number, t: Translate) {
+function noExpiredRecordsPage(kind: string, years: number, t: Translate) {
   const empty = {why: t('disposal.new.none', {years}), todo: t('disposal.new.noneWhy'), action: null}
-  return listPage({...pageHead(listingTitle(kind, t), ...crumbsTo('retention', t)), empty}, 'disposal.one', [], [], t)
+  return listPage({...pageHead(listingTitle(kind, t), ...retentionCrumbs('retention', t)), empty}, 'disposal.one', [], [], t)
 }
 
-const one = disposalPath(':id')
+const disposalRoute = disposalPath(':id')
 
 export function disposalRoutes(router: Routes, deps: Deps): void {
   listingRoutes(router, deps)
   listRoutes(router, deps, disposalList(deps))
-  router.get(one, (ctx) => showList(ctx, deps))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
+  router.get(disposalRoute, (ctx) => showList(ctx, deps))
+  router.get(`${disposalRoute}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup<DisposalTable>(router, deps, {
     messages: 'disposal',
     keyOf: (name) => `disposal.${name}`,
     load: loadById(deps, disposals, 'edit'),
-    above: (list, t) => [...crumbsTo('disposal', t), {label: listNumber(list), href: disposalPath(list.id)}],
+    above: (list, t) => [...retentionCrumbs('disposal', t), {label: formatDisposalNumber(list), href: disposalPath(list.id)}],
   })
   const step = {
     version: (list: DisposalTable) => list.version,
     async lead(list: DisposalTable, t: Translate) {
-      const {going, held} = await standing(deps, list, t)
+      const {going, held} = await loadLineOutcomes(deps, list, t)
       return {going, held, what: t(`retention.note.${list.kind}`)}
     },
     page: () => ({grave: true as const}),
   }
   form('proposal', {
-    path: `${one}/proposal`,
+    path: `${disposalRoute}/proposal`,
     requireOpen(list) {
-      if (!isProposable(list)) throw conflict('disposal.problem.proposed')
+      if (!isDisposalProposable(list)) throw conflict('disposal.problem.proposed')
     },
     fields: {proposedOn: proposedOnField, note},
     version: step.version,
     page: ({id}, t) => ({callout: draftCallout(t, requestDocumentName(disposalMatter), id)}),
-    run: (tx, {id}, input, {version}) => act.proposeList(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => act.proposeDisposalList(tx, deps, id, {...input, version}),
   })
   form('destroy', {
-    path: `${one}/destroy`,
+    path: `${disposalRoute}/destroy`,
     ...step,
     requireOpen({state}) {
       if (state !== 'approved') throw conflict('disposal.problem.notApproved')
@@ -145,17 +145,17 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     flash: null,
   })
   form('give-up', {
-    path: `${one}/give-up`,
+    path: `${disposalRoute}/give-up`,
     ...step,
     requireOpen(list) {
-      if (!isLive(list)) throw conflict('disposal.problem.over')
+      if (!isDisposalActive(list)) throw conflict('disposal.problem.over')
     },
     fields: {reason: field.textarea(1000, {help: 'disposal.give-up.help', rows: 3})},
-    run: (tx, {id}, {reason}, {version}) => act.giveUp(tx, deps, id, {reason, version}),
+    run: (tx, {id}, {reason}, {version}) => act.cancelDisposalList(tx, deps, id, {reason, version}),
   })
 }
 
-const titleOf = (list: DisposalTable, t: Translate) => t('disposal.title', {number: listNumber(list)})
+const formatListTitle = (list: DisposalTable, t: Translate) => t('disposal.title', {number: formatDisposalNumber(list)})
 
 const disposalList = (deps: Deps) =>
   plainList(deps, {
@@ -166,10 +166,10 @@ const disposalList = (deps: Deps) =>
       const lists = await disposals.all(deps.db, ability).orderBy('id', 'desc').execute()
       return lists.map((list) => ({
         href: disposalPath(list.id),
-        name: titleOf(list, t),
+        name: formatListTitle(list, t),
         under: t(`retention.kind.${list.kind}`),
         listed: formatDay(bangkokDay(list.recordedAt), lang, 'short'),
-        badge: listBadge(list, t),
+        badge: disposalBadge(list, t),
       }))
     },
     columns: [
@@ -177,7 +177,7 @@ const disposalList = (deps: Deps) =>
       {label: 'disposal.field.state', of: ({badge}) => badge},
     ],
     place: ({t}) => ({
-      ...placeOf('disposal', t),
+      ...retentionPageHead('disposal', t),
       empty: {
         why: t('disposal.none'),
         todo: t('disposal.todo'),
@@ -190,13 +190,13 @@ const disposalList = (deps: Deps) =>
  * Loads the lines of a disposal list, with each line's current outcome and its label, and counts the records to be
  * destroyed and those under a legal hold.
  */
-async function standing(deps: Deps, list: DisposalTable, t: Translate) {
-  const lines = await linesOf(deps.db, list.id)
-  const waiting = isLive(list) ? lines.filter(({fate}) => fate === 'listed').map(({recordId}) => recordId) : []
-  const held = await act.heldAmong(deps, deps.db, list.kind, waiting)
-  const fateOf = ({fate, recordId}: LineTable) =>
-    held.has(recordId) ? 'held' : fate === 'listed' && !isLive(list) ? 'stays' : fate
-  const textOf = (row: LineTable) => t(`disposal.fate.${fateOf(row)}`)
+async function loadLineOutcomes(deps: Deps, list: DisposalTable, t: Translate) {
+  const lines = await listDisposalLines(deps.db, list.id)
+  const waiting = isDisposalActive(list) ? lines.filter(({fate}) => fate === 'listed').map(({recordId}) => recordId) : []
+  const held = await act.findIdsUnderLegalHold(deps, deps.db, list.kind, waiting)
+  const fateOf = ({fate, recordId}: DisposalLineTable) =>
+    held.has(recordId) ? 'held' : fate === 'listed' && !isDisposalActive(list) ? 'stays' : fate
+  const textOf = (row: DisposalLineTable) => t(`disposal.fate.${fateOf(row)}`)
   return {lines, fateOf, textOf, going: waiting.length - held.size, held: held.size}
 }
 
@@ -205,15 +205,15 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const [{lines, fateOf, textOf}, [paper], history, {subject}] = await Promise.all([
-    standing(deps, list, t),
-    decisionsOf(deps.db, disposalSubject, list.id),
-    timelineFor(deps, caller, disposalSubject, list.id, lang),
-    disposableOf(deps, list.kind),
+    loadLineOutcomes(deps, list, t),
+    listRecordDecisions(deps.db, disposalSubject, list.id),
+    loadTimeline(deps, caller, disposalSubject, list.id, lang),
+    loadDisposable(deps, list.kind),
   ])
   const path = disposalPath(list.id)
   const canEdit = can(caller.ability, 'edit', disposalSubject, list)
   const hrefOf = canEdit ? recordKinds(deps).get(subject)?.href : undefined
-  const isKnown = paper && (await knownDecision(deps.db, caller.ability, paper.id))
+  const isKnown = paper && (await findVisibleDecision(deps.db, caller.ability, paper.id))
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
   const facts = {
     kind: t(`retention.kind.${list.kind}`),
@@ -226,16 +226,16 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     id: list.id,
     version: list.version,
     state: list.state,
-    title: titleOf(list, t),
-    crumbs: [...crumbsTo('disposal', t), {label: listNumber(list), href: null}],
-    badge: listBadge(list, t),
+    title: formatListTitle(list, t),
+    crumbs: [...retentionCrumbs('disposal', t), {label: formatDisposalNumber(list), href: null}],
+    badge: disposalBadge(list, t),
     lead: t(`disposal.next.${list.state}`),
-    propose: canEdit && isProposable(list) ? `${path}/proposal` : null,
+    propose: canEdit && isDisposalProposable(list) ? `${path}/proposal` : null,
     destroy: canEdit && list.state === 'approved' ? `${path}/destroy` : null,
     menu: [
       {label: t('disposal.print'), href: `${path}/print`, icon: 'printer'},
       ...(isKnown ? [{label: t('disposal.paper'), href: decisionPath(paper.id), icon: 'file'}] : []),
-      ...(canEdit && isLive(list)
+      ...(canEdit && isDisposalActive(list)
         ? [{label: t('disposal.give-up.title'), href: `${path}/give-up`, icon: 'close'}]
         : []),
     ],
@@ -260,20 +260,20 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const list = await loadById(deps, disposals, 'read')(ctx)
   const thai = translator('th')
-  const {lines, textOf} = await standing(deps, list, thai)
+  const {lines, textOf} = await loadLineOutcomes(deps, list, thai)
   const long = (day: string | null) => day && formatDay(day, 'th', 'long')
   await showDocument(ctx, deps, 'privacy/retention/print', {
-    title: listTitle(list),
+    title: disposalListTitle(list),
     crumbs: [],
     back: disposalPath(list.id),
-    office: (await officeNames(deps, deps.db, list.unitId)).office,
+    office: (await loadOfficeNames(deps, deps.db, list.unitId)).office,
     kind: thai(`retention.kind.${list.kind}`),
     years: list.years,
     listed: long(bangkokDay(list.recordedAt)),
     approved: long(list.approvedOn),
     destroyed: long(list.destroyedOn),
     state: thai(`disposal.state.${list.state}`),
-    blocks: shownBlocks([listTable(list, lines, textOf)]),
+    blocks: toBlockViews([buildDisposalListTable(list, lines, textOf)]),
     signer: list.recordedByName,
   })
 }

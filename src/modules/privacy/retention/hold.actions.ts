@@ -2,37 +2,37 @@ import {type Ability, can, canSome, type Deps, type Reader, type Tx} from '#core
 import {conflict, forbidden, invalidField} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {lockRetention} from './disposal.actions.ts'
-import {holds} from './retention.store.ts'
-import {disposableOf, holdSubject, offeredKinds, passing} from './retention.ts'
+import {legalHolds} from './retention.store.ts'
+import {loadDisposable, holdSubject, listDisposableKinds, temporaryDataSettings} from './retention.ts'
 
-export const scopes = ['record', 'person', 'kind'] as const
-export type Scope = (typeof scopes)[number]
+export const legalHoldScopes = ['record', 'person', 'kind'] as const
+export type LegalHoldScope = (typeof legalHoldScopes)[number]
 
 /**
  * Lists the record types on which the user may place a legal hold of this scope. A hold on a single record also
  * requires permission to read that type.
  */
-export async function kindsToHold(deps: Deps, ability: Ability, unitId: string | null, scope: Scope) {
+export async function listHoldableKinds(deps: Deps, ability: Ability, unitId: string | null, scope: LegalHoldScope) {
   const may = (kind: string) => can(ability, 'place', holdSubject, {unitId, kind})
-  if (scope !== 'record') return [...offeredKinds(deps), ...Object.keys(passing)].filter(may)
+  if (scope !== 'record') return [...listDisposableKinds(deps), ...Object.keys(temporaryDataSettings)].filter(may)
   const found: string[] = []
-  for (const kind of offeredKinds(deps).filter(may))
-    if (canSome(ability, 'read', (await disposableOf(deps, kind)).subject)) found.push(kind)
+  for (const kind of listDisposableKinds(deps).filter(may))
+    if (canSome(ability, 'read', (await loadDisposable(deps, kind)).subject)) found.push(kind)
   return found
 }
 
-export const mayHoldPeople = (ability: Ability, unitId: string | null): boolean =>
+export const canPlaceHoldOnPerson = (ability: Ability, unitId: string | null): boolean =>
   can(ability, 'place', holdSubject, {unitId, kind: null})
 
-const plainReference = (typed: string) => arabicDigits(typed).replaceAll(' ', '')
+const normaliseReference = (typed: string) => arabicDigits(typed).replaceAll(' ', '')
 
 /** Returns the ID of the record with this reference number, if the user may see the record. */
-export const recordNumbered = async (
+export const findRecordIdByReference = async (
   deps: Deps,
   {db, ability, today}: {db: Reader; ability: Ability; today: Day},
   kind: string,
   reference: string,
-) => (await disposableOf(deps, kind)).numbered(db, ability, plainReference(reference), today)
+) => (await loadDisposable(deps, kind)).numbered(db, ability, normaliseReference(reference), today)
 
 /**
  * The input for a legal hold, which covers a person, a record type, or one record identified by its type and reference
@@ -45,21 +45,21 @@ export type NewHold = {reason: string; person?: string; kind?: string; reference
  * @returns the hold's id
  * @throws Refusal forbidden; invalid
  */
-export async function placeHold(tx: Tx, deps: Deps, scope: Scope, input: NewHold): Promise<string> {
+export async function placeHold(tx: Tx, deps: Deps, scope: LegalHoldScope, input: NewHold): Promise<string> {
   const unitId = await lockRetention(tx, deps)
   const add = (record?: {reference: string; recordId: string}) =>
-    holds.add(tx, 'place', {unitId, scope, kind: null, placedBy: tx.actor.accountId, ...input, ...record}, 'placed')
+    legalHolds.add(tx, 'place', {unitId, scope, kind: null, placedBy: tx.actor.accountId, ...input, ...record}, 'placed')
   if (scope === 'person') return add()
   const {kind = '', reference = ''} = input
-  if (!(await kindsToHold(deps, tx.ability, unitId, scope)).includes(kind)) throw forbidden()
+  if (!(await listHoldableKinds(deps, tx.ability, unitId, scope)).includes(kind)) throw forbidden()
   if (scope === 'kind') return add()
-  const recordId = await recordNumbered(deps, tx, kind, reference)
+  const recordId = await findRecordIdByReference(deps, tx, kind, reference)
   if (!recordId) throw invalidField('reference', 'hold.problem.unknown')
-  return add({reference: plainReference(reference), recordId})
+  return add({reference: normaliseReference(reference), recordId})
 }
 
 export async function releaseHold(tx: Tx, id: string, releaseReason: string, version: number) {
-  const hold = await holds.lockForUpdate(tx, id, 'release', version)
+  const hold = await legalHolds.lockForUpdate(tx, id, 'release', version)
   if (hold.releasedOn !== null) throw conflict('hold.problem.released')
-  await holds.change(tx, hold, {releasedOn: tx.today, releaseReason}, 'released')
+  await legalHolds.change(tx, hold, {releasedOn: tx.today, releaseReason}, 'released')
 }

@@ -1,36 +1,36 @@
 import {can, type Deps, type Translate, type Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
-import {provinceUnit} from '#modules/compliance'
-import {timelineFor} from '#services/history'
-import type {HoldTable} from '#services/jobs'
+import {findRootUnitId} from '#modules/compliance'
+import {loadTimeline} from '#services/history'
+import type {LegalHoldTable} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
 import {type Ctx, fact, field, formGroup, listPage, loadById, pageHead, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {
-  kindsToHold,
-  mayHoldPeople,
+  listHoldableKinds,
+  canPlaceHoldOnPerson,
   type NewHold,
   placeHold,
-  recordNumbered,
+  findRecordIdByReference,
   releaseHold,
-  type Scope,
-  scopes,
+  type LegalHoldScope,
+  legalHoldScopes,
 } from './hold.actions.ts'
-import {mustKnow} from './period.routes.ts'
-import {holds} from './retention.store.ts'
-import {crumbsTo, holdName, holdPath, holdSubject, holdsPath, placeOf, untitled} from './retention.ts'
+import {requireRetentionAccess} from './period.routes.ts'
+import {legalHolds} from './retention.store.ts'
+import {retentionCrumbs, holdName, holdPath, holdSubject, holdsPath, retentionPageHead, stripNameTitles} from './retention.ts'
 
-const newPath = (scope: Scope) => `${holdsPath}/new/${scope}`
+const newPath = (scope: LegalHoldScope) => `${holdsPath}/new/${scope}`
 
 /**
  * Lists the record types that the form for a new hold offers. Returns null if the user may not place a hold of this
  * scope.
  */
-async function offeredTo({state: {caller}}: Ctx, deps: Deps, scope: Scope): Promise<string[] | null> {
-  const unitId = await provinceUnit(deps.db)
-  if (scope === 'person') return mayHoldPeople(caller.ability, unitId) ? [] : null
-  const kinds = await kindsToHold(deps, caller.ability, unitId, scope)
+async function listKindChoices({state: {caller}}: Ctx, deps: Deps, scope: LegalHoldScope): Promise<string[] | null> {
+  const unitId = await findRootUnitId(deps.db)
+  if (scope === 'person') return canPlaceHoldOnPerson(caller.ability, unitId) ? [] : null
+  const kinds = await listHoldableKinds(deps, caller.ability, unitId, scope)
   return kinds.length > 0 ? kinds : null
 }
 
@@ -38,14 +38,14 @@ export function holdRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: holdsPath, view: 'privacy/retention/holds', page: (ctx) => loadHolds(ctx, deps)})
   newHoldRoutes(router, deps)
   router.get(holdPath(':id'), (ctx) => showHold(ctx, deps))
-  const form = formGroup<HoldTable>(router, deps, {
+  const form = formGroup<LegalHoldTable>(router, deps, {
     messages: 'hold',
     keyOf: (name) => `hold.${name}`,
-    above: (hold, t) => [...crumbsTo('hold', t), {label: holdName(hold, t), href: holdPath(hold.id)}],
+    above: (hold, t) => [...retentionCrumbs('hold', t), {label: holdName(hold, t), href: holdPath(hold.id)}],
   })
   form('release', {
     path: `${holdPath(':id')}/release`,
-    load: loadById(deps, holds, 'release'),
+    load: loadById(deps, legalHolds, 'release'),
     requireOpen({releasedOn}) {
       if (releasedOn) throw conflict('hold.problem.released')
     },
@@ -57,12 +57,12 @@ export function holdRoutes(router: Routes, deps: Deps): void {
 }
 
 function newHoldRoutes(router: Routes, deps: Deps): void {
-  const form = formGroup(router, deps, {messages: 'hold', keyOf: () => 'hold', above: (_, t) => crumbsTo('hold', t)})
+  const form = formGroup(router, deps, {messages: 'hold', keyOf: () => 'hold', above: (_, t) => retentionCrumbs('hold', t)})
   const kindAmong = (kinds: string[]) => ({kind: field.radios(kinds, 'retention.kind')})
   const reason = field.textarea(2000, {help: true, rows: 3})
-  const placing = (scope: Scope) => ({
+  const placing = (scope: LegalHoldScope) => ({
     path: newPath(scope),
-    load: async (ctx: Ctx) => orNotFound(await offeredTo(ctx, deps, scope)),
+    load: async (ctx: Ctx) => orNotFound(await listKindChoices(ctx, deps, scope)),
     values: (kinds: string[]) => (kinds.length === 1 ? {kind: kinds[0]} : {}),
     page: (_: unknown, t: Translate) => ({title: t(`hold.new.${scope}`), lead: t(`hold.keeps.${scope}`)}),
     run: (tx: Tx, _: unknown, input: NewHold) => placeHold(tx, deps, scope, input),
@@ -75,7 +75,7 @@ function newHoldRoutes(router: Routes, deps: Deps): void {
     adapt: kindAmong,
     async check({kind, reference}, _, {state}) {
       const reader = {db: deps.db, ability: state.caller.ability, today: deps.clock.today()}
-      const isUnknown = kind && reference && !(await recordNumbered(deps, reader, kind, reference))
+      const isUnknown = kind && reference && !(await findRecordIdByReference(deps, reader, kind, reference))
       return isUnknown ? [problemAt('reference', 'hold.problem.unknown')] : []
     },
   })
@@ -83,18 +83,18 @@ function newHoldRoutes(router: Routes, deps: Deps): void {
     ...placing('person'),
     fields: {person: field.text(240, {help: true}), reason},
     check: ({person}) =>
-      person && !untitled(person).includes(' ') ? [problemAt('person', 'hold.problem.wholeName')] : [],
+      person && !stripNameTitles(person).includes(' ') ? [problemAt('person', 'hold.problem.wholeName')] : [],
   })
   form('kind', {...placing('kind'), fields: {...kindAmong([]), reason}, adapt: kindAmong})
 }
 
-const badgeOf = ({releasedOn}: HoldTable, t: Translate) =>
+const holdBadge = ({releasedOn}: LegalHoldTable, t: Translate) =>
   releasedOn ? {tone: 'neutral', label: t('hold.state.released')} : {tone: 'attention', label: t('hold.state.held')}
 
 async function loadHolds(ctx: Ctx, deps: Deps) {
-  const ability = mustKnow(ctx)
+  const ability = requireRetentionAccess(ctx)
   const t = translatorFor(ctx)
-  const rows = await holds.all(deps.db, ability).orderBy('id', 'desc').execute()
+  const rows = await legalHolds.all(deps.db, ability).orderBy('id', 'desc').execute()
   const items = rows
     .toSorted((one, other) => Number(one.releasedOn !== null) - Number(other.releasedOn !== null))
     .map((hold) => ({
@@ -102,15 +102,15 @@ async function loadHolds(ctx: Ctx, deps: Deps) {
       name: holdName(hold, t),
       under: hold.reason,
       placed: formatDay(bangkokDay(hold.recordedAt), ctx.state.lang, 'short'),
-      badge: badgeOf(hold, t),
+      badge: holdBadge(hold, t),
     }))
   const menu = []
-  for (const scope of scopes)
-    if (await offeredTo(ctx, deps, scope))
+  for (const scope of legalHoldScopes)
+    if (await listKindChoices(ctx, deps, scope))
       menu.push({label: t(`hold.new.${scope}`), href: newPath(scope), icon: 'lock'})
   const [first, ...others] = menu
   const empty = {why: t('hold.none'), todo: null, action: null}
-  const place = {...placeOf('hold', t), add: first?.href ?? null, addLabel: first?.label ?? '', menu: others, empty}
+  const place = {...retentionPageHead('hold', t), add: first?.href ?? null, addLabel: first?.label ?? '', menu: others, empty}
   return listPage(
     place,
     'hold.what',
@@ -124,18 +124,18 @@ async function loadHolds(ctx: Ctx, deps: Deps) {
 }
 
 async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
-  const hold = await loadById(deps, holds, 'read')(ctx)
+  const hold = await loadById(deps, legalHolds, 'read')(ctx)
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const {events} = await timelineFor(deps, caller, holdSubject, hold.id, lang)
+  const {events} = await loadTimeline(deps, caller, holdSubject, hold.id, lang)
   const {reason, releasedOn, releaseReason} = hold
   const facts = {reason, ...(releasedOn && {releasedOn: formatDay(releasedOn, lang, 'long'), releaseReason})}
   const mayRelease = releasedOn === null && can(caller.ability, 'release', holdSubject, hold)
   show(ctx, deps, 'privacy/retention/hold', {
     id: hold.id,
     version: hold.version,
-    ...pageHead(holdName(hold, t), ...crumbsTo('hold', t)),
-    badge: badgeOf(hold, t),
+    ...pageHead(holdName(hold, t), ...retentionCrumbs('hold', t)),
+    badge: holdBadge(hold, t),
     lead: t(releasedOn ? 'hold.release.said' : `hold.keeps.${hold.scope}`),
     release: mayRelease ? `${holdPath(hold.id)}/release` : null,
     facts: Object.entries(facts).map(([name, value]) => fact(t(`hold.field.${name}`), value)),

@@ -1,25 +1,25 @@
 // The retention module: how long records are kept, and how they are destroyed through approved disposal lists.
 import {can, canSome, type Module} from '#core'
 import {type ReadTasks, whoCan} from '#services/tasks'
-import {destroyListed} from './disposal.actions.ts'
-import {approvedLists, disposals, holds, periods} from './retention.store.ts'
+import {destroyListedRecords} from './disposal.actions.ts'
+import {listApprovedDisposals, disposals, legalHolds, retentionPeriods} from './retention.store.ts'
 import {
   destroyJob,
   disposalMatter,
   disposalPath,
   disposalSubject,
-  listNumber,
+  formatDisposalNumber,
   periodSubject,
   retentionPath,
 } from './retention.ts'
 
 const disposalTasks: ReadTasks = async ({db}, {ability}) => {
-  const lists = await approvedLists(db, ability)
+  const lists = await listApprovedDisposals(db, ability)
   return lists
     .filter((list) => can(ability, 'edit', disposalSubject, list))
     .map((list) => ({
       label: {key: 'disposal.destroy.title'},
-      about: {key: 'disposal.title', values: {number: listNumber(list)}},
+      about: {key: 'disposal.title', values: {number: formatDisposalNumber(list)}},
       href: disposalPath(list.id),
       ...(list.approvedOn && {cameOn: list.approvedOn}),
     }))
@@ -28,9 +28,9 @@ const disposalTasks: ReadTasks = async ({db}, {ability}) => {
 export const retention: Module = {
   name: 'retention',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
-  records: {...periods.record, ...disposals.record, ...holds.record},
-  approvalKinds: {[disposalMatter]: async () => (await import('./disposal.paper.ts')).proposedList},
-  jobs: {[destroyJob]: destroyListed},
+  records: {...retentionPeriods.record, ...disposals.record, ...legalHolds.record},
+  approvalKinds: {[disposalMatter]: async () => (await import('./disposal.paper.ts')).disposalApprovalKind},
+  jobs: {[destroyJob]: destroyListedRecords},
   nav: [
     {
       label: 'retention.nav',

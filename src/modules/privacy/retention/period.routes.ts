@@ -1,22 +1,22 @@
 import {type Ability, can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import {readSetting} from '#services/settings'
 import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
 import {lockRetention} from './disposal.actions.ts'
-import {holds, ownPeriods, periods} from './retention.store.ts'
+import {legalHolds, listOfficeRetentionPeriods, retentionPeriods} from './retention.store.ts'
 import {
-  crumbsTo,
+  retentionCrumbs,
   disposalSubject,
-  kinds,
-  law,
+  retentionKinds,
+  retentionLaw,
   minimumPeriodText,
-  mostYears,
+  maxRetentionYears,
   newDisposalPath,
-  passing,
+  temporaryDataSettings,
   periodPath,
   periodSubject,
-  placeOf,
+  retentionPageHead,
   retentionPath,
 } from './retention.ts'
 
@@ -24,7 +24,7 @@ import {
  * Returns the caller's permissions.
  * @throws Refusal not-found if the caller may not read retention periods
  */
-export function mustKnow({state: {caller}}: Ctx): Ability {
+export function requireRetentionAccess({state: {caller}}: Ctx): Ability {
   if (!canSome(caller.ability, 'read', periodSubject)) throw notFound()
   return caller.ability
 }
@@ -34,19 +34,19 @@ export function periodRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'retention',
     keyOf: () => 'retention',
-    above: (_, t) => crumbsTo('retention', t),
+    above: (_, t) => retentionCrumbs('retention', t),
   })
   form('period', {
     path: periodPath(':kind'),
     async load(ctx: Ctx) {
-      const found = kinds.find(({kind, years}) => kind === ctx.params.kind && years !== null)
+      const found = retentionKinds.find(({kind, years}) => kind === ctx.params.kind && years !== null)
       if (!found || !canSome(ctx.state.caller.ability, 'edit', periodSubject)) throw notFound()
-      return {...found, own: (await ownPeriods(deps.db)).find(({kind}) => kind === found.kind)}
+      return {...found, own: (await listOfficeRetentionPeriods(deps.db)).find(({kind}) => kind === found.kind)}
     },
     fields: {
-      years: field.integer(law.leastYears, mostYears, {
+      years: field.integer(retentionLaw.leastYears, maxRetentionYears, {
         help: 'retention.help',
-        values: {least: law.leastYears, most: mostYears},
+        values: {least: retentionLaw.leastYears, most: maxRetentionYears},
       }),
       reason: field.textarea(1000, {rows: 3}),
     },
@@ -59,22 +59,22 @@ export function periodRoutes(router: Routes, deps: Deps): void {
     async run(tx, {kind}, input, {version}) {
       const unitId = await lockRetention(tx, deps)
       tx.require('edit', periodSubject, {unitId})
-      const own = (await ownPeriods(tx.db)).find((each) => each.kind === kind)
+      const own = (await listOfficeRetentionPeriods(tx.db)).find((each) => each.kind === kind)
       if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
-      await periods.put(tx, own, {unitId, kind, ...input}, 'changed')
+      await retentionPeriods.put(tx, own, {unitId, kind, ...input}, 'changed')
     },
   })
 }
 
 async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
-  const ability = mustKnow(ctx)
+  const ability = requireRetentionAccess(ctx)
   const t = translatorFor(ctx)
   const {db} = deps
   const [own, unitId, kindHolds, days] = await Promise.all([
-    ownPeriods(db),
-    provinceUnit(db),
-    holds.all(db, ability).where('scope', '=', 'kind').where('releasedOn', 'is', null).execute(),
-    Promise.all(Object.values(passing).map((key) => readSetting(db, key, deps.clock.today()))),
+    listOfficeRetentionPeriods(db),
+    findRootUnitId(db),
+    legalHolds.all(db, ability).where('scope', '=', 'kind').where('releasedOn', 'is', null).execute(),
+    Promise.all(Object.values(temporaryDataSettings).map((key) => readSetting(db, key, deps.clock.today()))),
   ])
   const row = (kind: string, method: string, period: string, basis: string) => ({
     kind,
@@ -89,20 +89,20 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
     change: null as string | null,
     list: method === 'list' && can(ability, 'edit', disposalSubject, {kind, unitId}) ? newDisposalPath(kind) : null,
   })
-  const kindRows = kinds.map(({kind, years}) => {
+  const kindRows = retentionKinds.map(({kind, years}) => {
     if (years === null) return row(kind, 'never', t('retention.forEver'), t('retention.basis.practice'))
     const set = own.find((each) => each.kind === kind)
-    const basis = set ? t('retention.basis.own', {reason: set.reason}) : t(`rules.certainty.${law.certainty}`)
+    const basis = set ? t('retention.basis.own', {reason: set.reason}) : t(`rules.certainty.${retentionLaw.certainty}`)
     return {
       ...row(kind, 'list', t('retention.years', {years: set?.years ?? years}), basis),
       change: canSome(ability, 'edit', periodSubject) ? periodPath(kind) : null,
     }
   })
-  const copies = Object.keys(passing).map((kind, at) =>
+  const copies = Object.keys(temporaryDataSettings).map((kind, at) =>
     row(kind, 'night', t('retention.days', {days: days[at] ?? 0}), t(`retention.basis.${kind}`)),
   )
   show(ctx, deps, 'privacy/retention/periods', {
-    ...placeOf('retention', t),
+    ...retentionPageHead('retention', t),
     law: minimumPeriodText(t),
     kinds: [...kindRows, ...copies],
   })

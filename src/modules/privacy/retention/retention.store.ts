@@ -3,7 +3,7 @@ import {
   type Ability,
   cachedQuery,
   entity,
-  namesFrom,
+  buildNameLookup,
   type Reader,
   rowById,
   type SqlCondition,
@@ -13,15 +13,15 @@ import {
 } from '#core'
 import {isRequestFor} from '#services/approvals'
 import {
-  directKinds,
+  directToGovernorKinds,
   disposalPath,
   disposalSubject,
   holdName,
   holdPath,
   holdSubject,
-  kinds,
-  listNumber,
-  liveStates,
+  retentionKinds,
+  formatDisposalNumber,
+  activeDisposalStates,
   periodSubject,
   retentionPath,
 } from './retention.ts'
@@ -40,7 +40,7 @@ const approvers = ['governor', 'deputy-governor', 'head-of-office'] as const
  * Record types whose disposal requires a role over the whole province. A role over one agency reads only that agency's
  * records, while disposal lists and holds cover all agencies.
  */
-const readByUnit = ['appraisal', 'development-plan']
+const unitScopedKinds = ['appraisal', 'development-plan']
 
 /**
  * Defines the retention permissions. The data protection officer sets periods and holds, but sees only the disposal
@@ -49,29 +49,29 @@ const readByUnit = ['appraisal', 'development-plan']
  */
 function abilities({allow, provinces, units, actor}: Abilities): void {
   const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})
-  allow('read', periodSubject, of(...approvers, ...kinds.flatMap(({lister}) => lister ?? [])))
+  allow('read', periodSubject, of(...approvers, ...retentionKinds.flatMap(({lister}) => lister ?? [])))
   allow('edit', periodSubject, of('privacy-officer'))
   for (const role of approvers) {
-    const theirs = {...of(role), ...(role !== 'governor' && {kind: {$nin: directKinds}})}
-    allow('read', disposalSubject, theirs)
-    allow('read', holdSubject, {scope: {$ne: 'person'}, ...theirs})
+    const approverScope = {...of(role), ...(role !== 'governor' && {kind: {$nin: directToGovernorKinds}})}
+    allow('read', disposalSubject, approverScope)
+    allow('read', holdSubject, {scope: {$ne: 'person'}, ...approverScope})
   }
   allow(['read', 'place', 'release'], holdSubject, of('privacy-officer'))
-  for (const {kind, lister} of kinds) {
+  for (const {kind, lister} of retentionKinds) {
     if (!lister || provinces(lister).length === 0) continue
-    const his = {kind, unitId: {$in: (readByUnit.includes(kind) ? units : provinces)(lister)}}
-    allow(['read', 'edit'], disposalSubject, his)
-    allow(['read', 'place'], holdSubject, his)
-    allow('release', holdSubject, {...his, placedBy: actor.accountId})
+    const listerScope = {kind, unitId: {$in: (unitScopedKinds.includes(kind) ? units : provinces)(lister)}}
+    allow(['read', 'edit'], disposalSubject, listerScope)
+    allow(['read', 'place'], holdSubject, listerScope)
+    allow('release', holdSubject, {...listerScope, placedBy: actor.accountId})
   }
 }
 
 const kindLabel = (kind: string) => translator('th')(`retention.kind.${kind}`)
 
-export const periods = entity('retentionPeriod', {
+export const retentionPeriods = entity('retentionPeriod', {
   subject: periodSubject,
   event: 'privacy.retention',
-  name: namesFrom('retentionPeriod', ({kind}) => kindLabel(kind)),
+  name: buildNameLookup('retentionPeriod', ({kind}) => kindLabel(kind)),
   known: ['kind'],
   page: {label: 'retention.one', messages: 'retention', href: () => retentionPath, abilities},
 })
@@ -80,7 +80,7 @@ const eventOptions = {subject: disposalSubject, event: 'privacy.disposal'} as co
 
 export const disposals = entity('disposal', {
   ...eventOptions,
-  name: namesFrom('disposal', listNumber),
+  name: buildNameLookup('disposal', formatDisposalNumber),
   say: {kind: kindLabel},
   page: {
     label: 'disposal.one',
@@ -98,7 +98,7 @@ export const disposals = entity('disposal', {
   },
 })
 
-export const lines = withEvents('disposalLine', {
+export const disposalLines = withEvents('disposalLine', {
   ...eventOptions,
   of: 'disposalId',
   own: [],
@@ -106,30 +106,30 @@ export const lines = withEvents('disposalLine', {
   unlogged: ['recordId'],
 })
 
-export const holds = entity('legalHold', {
+export const legalHolds = entity('legalHold', {
   subject: holdSubject,
   event: 'privacy.hold',
-  name: namesFrom('legalHold', (row) => holdName(row, translator('th'))),
+  name: buildNameLookup('legalHold', (row) => holdName(row, translator('th'))),
   unlogged: ['recordId', 'placedBy'],
   say: {kind: kindLabel},
   page: {label: 'hold.one', messages: 'hold', table: 'legal_hold', href: holdPath},
 })
 
-export const ownPeriods = (db: Reader) => db.selectFrom('retentionPeriod').selectAll().execute()
+export const listOfficeRetentionPeriods = (db: Reader) => db.selectFrom('retentionPeriod').selectAll().execute()
 
 /**
  * Returns a record type's retention period in years: the office's own period, or else the default. Throws for a type
  * that is kept permanently.
  */
-export async function yearsOf(db: Reader, kind: string): Promise<number> {
-  const years = [...(await ownPeriods(db)), ...kinds].find((each) => each.kind === kind)?.years
+export async function readRetentionYears(db: Reader, kind: string): Promise<number> {
+  const years = [...(await listOfficeRetentionPeriods(db)), ...retentionKinds].find((each) => each.kind === kind)?.years
   if (!years) throw new Error(`${kind} has no period`)
   return years
 }
 
 export const disposalById = (db: Reader, id: string) => rowById(db, 'disposal', id)
 
-export const linesOf = (db: Reader, id: string) =>
+export const listDisposalLines = (db: Reader, id: string) =>
   db
     .selectFrom('disposalLine')
     .selectAll()
@@ -139,19 +139,19 @@ export const linesOf = (db: Reader, id: string) =>
     .execute()
 
 /** Returns the IDs of the records that await destruction on an active disposal list. */
-export async function listedIds(db: Reader): Promise<Set<string>> {
+export async function findIdsAwaitingDisposal(db: Reader): Promise<Set<string>> {
   const rows = await db
     .selectFrom('disposal')
     .innerJoin('disposalLine', 'disposalLine.disposalId', 'disposal.id')
     .select('recordId')
-    .where('state', 'in', liveStates)
+    .where('state', 'in', activeDisposalStates)
     .where('fate', '=', 'listed')
     .execute()
   return new Set(rows.map(({recordId}) => recordId))
 }
 
 /** Returns the next disposal list number of a year. Call this while holding the province's lock. */
-export async function nextNumber(db: Reader, year: number): Promise<number> {
+export async function nextDisposalNumber(db: Reader, year: number): Promise<number> {
   const {last} = await db
     .selectFrom('disposal')
     .select(({fn}) => fn.max('number').as('last'))
@@ -160,9 +160,9 @@ export async function nextNumber(db: Reader, year: number): Promise<number> {
   return Number(last ?? 0) + 1
 }
 
-const approved = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const approvedListsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db.selectFrom('disposal').selectAll().where(rows).where('state', '=', 'approved').orderBy('id'),
 )
 
-export const approvedLists = (db: Reader, ability: Ability) =>
-  approved(db, {rows: visible(ability, 'read', disposalSubject, 'disposal')})
+export const listApprovedDisposals = (db: Reader, ability: Ability) =>
+  approvedListsQuery(db, {rows: visible(ability, 'read', disposalSubject, 'disposal')})

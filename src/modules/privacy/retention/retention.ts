@@ -3,21 +3,21 @@
 import type {Deps, Role, Translate} from '#core'
 import {notFound} from '#lib'
 import shipped from '#rules/parameters/retention.json' with {type: 'json'}
-import type {Content, Disposable} from '#services/disposal'
-import type {HoldTable} from '#services/jobs'
-import {addDays, addYears, bareName, type Day, searchText, splitTitle} from '#thai'
+import type {DisposableContent, Disposable} from '#services/disposal'
+import type {LegalHoldTable} from '#services/jobs'
+import {addDays, addYears, nameWithoutTitle, type Day, searchText, splitTitle} from '#thai'
 import {pageHead} from '#web'
-import {privacyCrumb, privacyPath, type Recorded} from '../privacy.ts'
+import {privacyCrumb, privacyPath, type PrivacyRecordColumns} from '../privacy.ts'
 
 declare module '#core' {
   interface Database {
-    retentionPeriod: Recorded & {kind: string; years: number; reason: string}
+    retentionPeriod: PrivacyRecordColumns & {kind: string; years: number; reason: string}
     disposal: DisposalTable
-    disposalLine: LineTable
+    disposalLine: DisposalLineTable
   }
 }
 
-export type DisposalTable = Recorded & {
+export type DisposalTable = PrivacyRecordColumns & {
   kind: string
   /** The calendar year in the Buddhist era. */
   year: number
@@ -35,7 +35,7 @@ export type DisposalTable = Recorded & {
  * One record on a disposal list. The `fate` is `changed` if the record was spared because it was reopened or its
  * retention period was extended.
  */
-export type LineTable = {
+export type DisposalLineTable = {
   id: string
   disposalId: string
   recordId: string
@@ -45,9 +45,9 @@ export type LineTable = {
   settledOn: Day | null
 }
 
-export const liveStates = ['draft', 'proposed', 'returned', 'approved'] as const
-export const isProposable = ({state}: DisposalTable): boolean => state === 'draft' || state === 'returned'
-export const isLive = ({state}: DisposalTable): boolean => liveStates.some((live) => live === state)
+export const activeDisposalStates = ['draft', 'proposed', 'returned', 'approved'] as const
+export const isDisposalProposable = ({state}: DisposalTable): boolean => state === 'draft' || state === 'returned'
+export const isDisposalActive = ({state}: DisposalTable): boolean => activeDisposalStates.some((live) => live === state)
 
 export const disposalSubject = 'Disposal'
 export const holdSubject = 'LegalHold'
@@ -63,10 +63,10 @@ export const newDisposalPath = (kind: string): string => `${periodPath(kind)}/li
 export const holdsPath = `${privacyPath}/holds`
 export const holdPath = (id: string): string => `${holdsPath}/${id}`
 
-export const mostYears = 100
-export const mostLines = 500
+export const maxRetentionYears = 100
+export const maxDisposalLines = 500
 
-export const law = shipped.papers
+export const retentionLaw = shipped.papers
 
 /**
  * Formats the legal minimum retention period with its source and certainty. Shown wherever a user relies on a retention
@@ -74,9 +74,9 @@ export const law = shipped.papers
  */
 export const minimumPeriodText = (t: Translate): string =>
   t('retention.law', {
-    years: law.leastYears,
-    instrument: law.instrument,
-    certainty: t(`rules.certainty.${law.certainty}`),
+    years: retentionLaw.leastYears,
+    instrument: retentionLaw.instrument,
+    certainty: t(`rules.certainty.${retentionLaw.certainty}`),
   })
 
 /**
@@ -84,26 +84,26 @@ export const minimumPeriodText = (t: Translate): string =>
  * that creates the type's disposal lists. `direct` lists go straight to the governor, bypassing approvers who have been
  * audited.
  */
-export const kinds = shipped.kinds as {kind: string; years: number | null; lister?: Role; direct?: true}[]
+export const retentionKinds = shipped.kinds as {kind: string; years: number | null; lister?: Role; direct?: true}[]
 
-export const directKinds = kinds.flatMap(({kind, direct}) => (direct ? kind : []))
+export const directToGovernorKinds = retentionKinds.flatMap(({kind, direct}) => (direct ? kind : []))
 
 /**
  * Maps each type of temporary data to the setting that holds its retention in days. This data is not an official
  * record, so a nightly job deletes it unless its type is under a legal hold.
  */
-export const passing = {'working-copy': 'imports.keptDays', 'traffic-log': 'traffic.keptDays'} as const
+export const temporaryDataSettings = {'working-copy': 'imports.keptDays', 'traffic-log': 'traffic.keptDays'} as const
 
-export const offeredKinds = ({modules}: Pick<Deps, 'modules'>): string[] =>
-  kinds.map(({kind}) => kind).filter((kind) => modules.some(({disposables: disposes}) => disposes?.[kind]))
+export const listDisposableKinds = ({modules}: Pick<Deps, 'modules'>): string[] =>
+  retentionKinds.map(({kind}) => kind).filter((kind) => modules.some(({disposables: disposes}) => disposes?.[kind]))
 
 /**
  * Loads the disposal operations that a module provides for a record type.
  * @throws Refusal not-found
  */
-export function disposableOf({modules}: Pick<Deps, 'modules'>, kind: string): Promise<Disposable> {
+export function loadDisposable({modules}: Pick<Deps, 'modules'>, kind: string): Promise<Disposable> {
   const read =
-    offeredKinds({modules}).includes(kind) && modules.map(({disposables: disposes}) => disposes?.[kind]).find(Boolean)
+    listDisposableKinds({modules}).includes(kind) && modules.map(({disposables: disposes}) => disposes?.[kind]).find(Boolean)
   if (!read) throw notFound()
   return read()
 }
@@ -112,7 +112,7 @@ export function disposableOf({modules}: Pick<Deps, 'modules'>, kind: string): Pr
 export const retainedUntil = (endedOn: Day, years: number): Day => addYears(endedOn, years)
 
 /** Returns the cut-off date: the retention period has expired for records that ended on or before that date. */
-export function runOutBy(today: Day, years: number): Day {
+export function retentionCutoffDate(today: Day, years: number): Day {
   // A period that ends on 28 February may have begun on 28 or 29 February.
   const day = addYears(today, -years)
   return retainedUntil(day, years) < today ? day : addDays(day, -1)
@@ -122,29 +122,29 @@ export function runOutBy(today: Day, years: number): Day {
  * Removes titles from a person's name, including separate and abbreviated titles, because a record may use a different
  * title or none.
  */
-export const untitled = (person: string): string =>
-  bareName(splitTitle(person)?.rest ?? person).replace(/^.*\. ?(หญิง )?(?=\S+ \S)/, '')
+export const stripNameTitles = (person: string): string =>
+  nameWithoutTitle(splitTitle(person)?.rest ?? person).replace(/^.*\. ?(หญิง )?(?=\S+ \S)/, '')
 
 /**
  * Whether a text may mention a person. A Thai title can precede the first name without a space, so only the end of the
  * first name and the surname are matched. A hold may wrongly cover a namesake's record, but must never miss a record.
  */
-export function names(text: string, person: string): boolean {
-  const [first = '', last = ''] = untitled(person).split(' ').slice(-2)
+export function mayMentionPerson(text: string, person: string): boolean {
+  const [first = '', last = ''] = stripNameTitles(person).split(' ').slice(-2)
   return searchText(text).includes(searchText(last ? `${searchText(first).slice(-2)} ${last}` : first))
 }
 
-export const isHeld = ({ids, words}: Content, holds: readonly HoldTable[]): boolean =>
+export const isUnderLegalHold = ({ids, words}: DisposableContent, holds: readonly LegalHoldTable[]): boolean =>
   holds.some(
     ({scope, recordId, person}) =>
       scope === 'kind' ||
       (recordId !== null && ids.includes(recordId)) ||
-      (person !== null && words.some((text) => text !== null && names(text, person))),
+      (person !== null && words.some((text) => text !== null && mayMentionPerson(text, person))),
   )
 
-export const listNumber = ({number, year}: Pick<DisposalTable, 'number' | 'year'>): string => `${number}/${year}`
+export const formatDisposalNumber = ({number, year}: Pick<DisposalTable, 'number' | 'year'>): string => `${number}/${year}`
 
-export const holdName = ({scope, kind, reference, person}: HoldTable, t: Translate): string =>
+export const holdName = ({scope, kind, reference, person}: LegalHoldTable, t: Translate): string =>
   person ?? t(`hold.name.${scope}`, {kind: t(`retention.kind.${kind}`), reference: reference ?? ''})
 
 const tones = {proposed: 'info', returned: 'attention', approved: 'attention', destroyed: 'good'} as Record<
@@ -152,20 +152,20 @@ const tones = {proposed: 'info', returned: 'attention', approved: 'attention', d
   string
 >
 
-export const listBadge = ({state}: DisposalTable, t: Translate) => ({
+export const disposalBadge = ({state}: DisposalTable, t: Translate) => ({
   tone: tones[state] ?? 'neutral',
   label: t(`disposal.state.${state}`),
 })
 
 const pages = {retention: retentionPath, disposal: disposalsPath, hold: holdsPath}
 
-export const crumbsTo = (page: keyof typeof pages, t: Translate) => [
+export const retentionCrumbs = (page: keyof typeof pages, t: Translate) => [
   privacyCrumb(t),
   {label: t(`${page}.many`), href: pages[page]},
 ]
 
 /** Builds the title, breadcrumbs and tabs of the page for retention periods, disposal lists or legal holds. */
-export const placeOf = (page: keyof typeof pages, t: Translate) => ({
+export const retentionPageHead = (page: keyof typeof pages, t: Translate) => ({
   ...pageHead(t(`${page}.many`), privacyCrumb(t)),
   lead: t(`${page}.lead`),
   tabsLabel: t('retention.many'),

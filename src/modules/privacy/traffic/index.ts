@@ -3,10 +3,10 @@
 import {canSome, type Module} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {daysBetween} from '#thai'
-import {startTrafficWriter, writeTraffic} from './recorder.ts'
-import {forgetTraffic} from './traffic.actions.ts'
-import {logs, theLog, wholeSince} from './traffic.store.ts'
-import {dayNow, logSubject, trafficPath} from './traffic.ts'
+import {startTrafficWriter, flushTrafficLog} from './recorder.ts'
+import {purgeExpiredTraffic} from './traffic.actions.ts'
+import {trafficLogs, findTrafficLog, findLogCompleteSince} from './traffic.store.ts'
+import {wallClockDate, trafficLogSubject, trafficPath} from './traffic.ts'
 
 const label = {th: 'ข้อมูลจราจรทางคอมพิวเตอร์', en: 'traffic log'}
 
@@ -19,18 +19,18 @@ const logRuleSubject: RuleSubject = {
       loggedDays: {type: 'int', label: {th: 'จำนวนวันตั้งแต่เริ่มบันทึก', en: 'days since it was begun'}},
     },
   },
-  record: logSubject,
+  record: trafficLogSubject,
   keeper: 'privacy-officer',
   // No form can restore lost log entries, so the link leads to the page where the administrator exports the remaining
   // entries.
   mend: (_id, _fact, {caller}) => ({
     href: trafficPath,
-    isAllowed: canSome(caller.ability, 'take', logSubject),
+    isAllowed: canSome(caller.ability, 'take', trafficLogSubject),
     role: 'administrator',
   }),
   async facts({db, clock}, which, on = null) {
-    const log = await theLog(db)
-    const today = dayNow(clock)
+    const log = await findTrafficLog(db)
+    const today = wallClockDate(clock)
     // Facts exist only for today, because the log's contents on another date are unknown.
     if (
       !log ||
@@ -39,28 +39,28 @@ const logRuleSubject: RuleSubject = {
     )
       return []
     const since = (day: string) => Math.max(0, daysBetween(day, today))
-    const facts = {oldestKeptDays: since(await wholeSince(db, log, today)), loggedDays: since(log.beganOn)}
+    const facts = {oldestKeptDays: since(await findLogCompleteSince(db, log, today)), loggedDays: since(log.beganOn)}
     return [{id: log.id, unitId: log.unitId, label: label.th, facts}]
   },
 }
 
-const forgetJob = 'traffic.forget'
+const purgeJob = 'traffic.forget'
 
 export const traffic: Module = {
   name: 'traffic',
   pages: {under: ['traffic'], read: async () => (await import('./traffic.routes.ts')).trafficRoutes},
-  records: logs.record,
+  records: trafficLogs.record,
   ruleSubjects: [logRuleSubject],
-  jobs: {[forgetJob]: forgetTraffic},
+  jobs: {[purgeJob]: purgeExpiredTraffic},
   nav: [
     {
       label: 'traffic.nav',
       href: trafficPath,
       group: 'office',
       order: 11,
-      shows: (ability) => canSome(ability, 'take', logSubject),
+      shows: (ability) => canSome(ability, 'take', trafficLogSubject),
     },
   ],
   start: async (deps) => startTrafficWriter(deps),
-  stop: writeTraffic,
+  stop: flushTrafficLog,
 }

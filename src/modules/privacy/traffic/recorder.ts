@@ -2,44 +2,44 @@
 // response.
 
 import type {Deps} from '#core'
-import {Refusal, statusOf} from '#lib'
-import {type Middleware, portalsOf} from '#web'
-import {insertEntries} from './traffic.store.ts'
-import {isLogged, pageOf, type TrafficEntry} from './traffic.ts'
+import {Refusal, refusalHttpStatus} from '#lib'
+import {type Middleware, listPortals} from '#web'
+import {insertTrafficEntries} from './traffic.store.ts'
+import {isPathLogged, loggedPagePattern, type TrafficEntry} from './traffic.ts'
 
-const everyMs = 2000
-const atOnce = 250
+const flushIntervalMs = 2000
+const batchSize = 250
 
 /** The maximum number of entries buffered while the database is unavailable. Further requests are not logged. */
-const mostWaiting = 100_000
+const maxBufferedEntries = 100_000
 
-type Waiting = {lines: TrafficEntry[]; writing: Promise<void>}
-const waiting = new WeakMap<Deps, Waiting>()
+type TrafficBuffer = {lines: TrafficEntry[]; writing: Promise<void>}
+const buffers = new WeakMap<Deps, TrafficBuffer>()
 
-const waitingIn = (deps: Deps): Waiting =>
-  waiting.get(deps) ?? (waiting.set(deps, {lines: [], writing: Promise.resolve()}).get(deps) as Waiting)
+const getBuffer = (deps: Deps): TrafficBuffer =>
+  buffers.get(deps) ?? (buffers.set(deps, {lines: [], writing: Promise.resolve()}).get(deps) as TrafficBuffer)
 
-export function noteRequests(deps: Deps): Middleware {
-  const {lines} = waitingIn(deps)
-  const portals = portalsOf(deps).map(({under}) => under)
+export function trafficLogMiddleware(deps: Deps): Middleware {
+  const {lines} = getBuffer(deps)
+  const portals = listPortals(deps).map(({under}) => under)
   return async function noteRequest(ctx, next) {
     const {method, path, state} = ctx
-    if (!isLogged(path, portals)) return next()
+    if (!isPathLogged(path, portals)) return next()
     const at = deps.clock.now()
     let status = 500
     try {
       await next()
       status = ctx.status
     } catch (error) {
-      if (error instanceof Refusal) status = statusOf[error.kind]
+      if (error instanceof Refusal) status = refusalHttpStatus[error.kind]
       throw error
     } finally {
       const {id: accountId = null, name: actor = null} = state.account ?? {}
       const address = state.address.slice(0, 60).trim()
-      const page = pageOf(path, ctx.routerPath)
+      const page = loggedPagePattern(path, ctx.routerPath)
       // Anonymous page views are not logged, because the visitor may be about to file a complaint.
       const onlyLooks = accountId === null && method !== 'POST' && !state.byProgram
-      if (!onlyLooks && lines.length < mostWaiting) lines.push({at, accountId, actor, address, method, page, status})
+      if (!onlyLooks && lines.length < maxBufferedEntries) lines.push({at, accountId, actor, address, method, page, status})
     }
   }
 }
@@ -48,22 +48,22 @@ export function noteRequests(deps: Deps): Middleware {
  * Writes the buffered entries to the database. Entries that could not be written stay in the buffer for the next
  * attempt.
  */
-export function writeTraffic(deps: Deps): Promise<void> {
-  const its = waitingIn(deps)
-  its.writing = its.writing.then(async () => {
+export function flushTrafficLog(deps: Deps): Promise<void> {
+  const buffer = getBuffer(deps)
+  buffer.writing = buffer.writing.then(async () => {
     try {
-      for (let left = its.lines.length; left > 0; left -= atOnce) {
-        const some = its.lines.slice(0, Math.min(left, atOnce))
-        await insertEntries(deps.db, some)
-        its.lines.splice(0, some.length)
+      for (let left = buffer.lines.length; left > 0; left -= batchSize) {
+        const batch = buffer.lines.slice(0, Math.min(left, batchSize))
+        await insertTrafficEntries(deps.db, batch)
+        buffer.lines.splice(0, batch.length)
       }
     } catch (error) {
-      deps.log.error({err: error, waiting: its.lines.length}, 'the traffic log could not be written')
+      deps.log.error({err: error, waiting: buffer.lines.length}, 'the traffic log could not be written')
     }
   })
-  return its.writing
+  return buffer.writing
 }
 
 export function startTrafficWriter(deps: Deps): void {
-  setTimeout(() => void writeTraffic(deps).then(() => startTrafficWriter(deps)), everyMs).unref()
+  setTimeout(() => void flushTrafficLog(deps).then(() => startTrafficWriter(deps)), flushIntervalMs).unref()
 }

@@ -1,15 +1,15 @@
 import {canSome, type Deps} from '#core'
 import {invalidField, notFound} from '#lib'
-import {type Sheet, takeSheet} from '#services/lists'
+import {type Sheet, exportSheetFile} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {addDays, bangkokDay, bangkokInstant, bangkokMinute, formatDay} from '#thai'
+import {addDays, bangkokDay, bangkokInstant, bangkokDateTime, formatDay} from '#thai'
 import {type Ctx, field, formGroup, type Input, type Routes, sendWorkbook, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {openLog} from './traffic.actions.ts'
-import {countEntries, trafficBetween} from './traffic.store.ts'
-import {dayNow, logSubject, trafficPath} from './traffic.ts'
+import {ensureTrafficLog} from './traffic.actions.ts'
+import {countTrafficEntries, trafficBetween} from './traffic.store.ts'
+import {wallClockDate, trafficLogSubject, trafficPath} from './traffic.ts'
 
-const mostRows = 200_000
+const maxRows = 200_000
 
 const fields = {
   fromDay: field.date(),
@@ -21,31 +21,31 @@ export function trafficRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'traffic', keyOf: () => 'traffic'})('take', {
     path: trafficPath,
     load({state: {caller}}) {
-      if (!canSome(caller.ability, 'take', logSubject)) throw notFound()
+      if (!canSome(caller.ability, 'take', trafficLogSubject)) throw notFound()
     },
     fields,
-    values: () => ({fromDay: dayNow(deps.clock), toDay: dayNow(deps.clock)}),
+    values: () => ({fromDay: wallClockDate(deps.clock), toDay: wallClockDate(deps.clock)}),
     lead: async () => ({days: await readSetting(deps.db, 'traffic.keptDays', deps.clock.today())}),
     page: (_, t) => ({title: t('traffic.one')}),
     check: ({fromDay, toDay}) =>
       fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'traffic.problem.order')] : [],
-    handle: (_, input, {ctx}) => workbookOf(ctx, deps, input),
+    handle: (_, input, {ctx}) => exportTrafficWorkbook(ctx, deps, input),
     respond: ({name, bytes}, _, ctx) => sendWorkbook(ctx, name, bytes),
   })
 }
 
-async function workbookOf(ctx: Ctx, deps: Deps, {fromDay, toDay, reason}: Input<typeof fields>) {
+async function exportTrafficWorkbook(ctx: Ctx, deps: Deps, {fromDay, toDay, reason}: Input<typeof fields>) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const log = await openLog(deps, caller)
+  const log = await ensureTrafficLog(deps, caller)
   const from = bangkokInstant(fromDay)
   const before = bangkokInstant(addDays(toDay, 1))
-  const count = await countEntries(deps.db, from, before)
+  const count = await countTrafficEntries(deps.db, from, before)
   if (count === 0) throw invalidField('fromDay', 'traffic.problem.none')
   async function* rows() {
     for await (const some of trafficBetween(deps.db, from, before))
       for (const {at, actor, accountId, address, method, page, status} of some) {
-        const time = bangkokMinute(at).slice(11) + at.slice(16, 19)
+        const time = bangkokDateTime(at).slice(11) + at.slice(16, 19)
         yield [formatDay(bangkokDay(at), lang, 'numeric'), time, actor, accountId, address, method, page, status]
       }
   }
@@ -59,14 +59,14 @@ async function workbookOf(ctx: Ctx, deps: Deps, {fromDay, toDay, reason}: Input<
     count,
     eventOf: (entries) => ({
       type: 'privacy.traffic.exported',
-      subject: logSubject,
+      subject: trafficLogSubject,
       subjectId: log.id,
       unitId: log.unitId,
       after: {fromDay, toDay, lines: entries},
       reason,
     }),
   }
-  const taken = await takeSheet(deps, caller, sheet, {form: 'xlsx', most: mostRows})
-  if (!taken) throw invalidField('toDay', 'traffic.problem.tooMany', {most: mostRows})
+  const taken = await exportSheetFile(deps, caller, sheet, {form: 'xlsx', most: maxRows})
+  if (!taken) throw invalidField('toDay', 'traffic.problem.tooMany', {most: maxRows})
   return {name: sheet.name, bytes: taken.bytes}
 }

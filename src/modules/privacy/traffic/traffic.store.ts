@@ -1,7 +1,7 @@
-import {entity, hasRole, overwriteMany, type Reader, tryAgain, type Writer} from '#core'
+import {entity, hasRole, overwriteMany, type Reader, retryOnLockConflict, type Writer} from '#core'
 import {newId} from '#lib'
 import {bangkokDay, bangkokInstant, type Day} from '#thai'
-import {logSubject, type TrafficEntry} from './traffic.ts'
+import {trafficLogSubject, type TrafficEntry} from './traffic.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -13,8 +13,8 @@ declare module '#core' {
  * The traffic log entity. The administrator exports entries, and the supervising roles can see each export and its
  * reason.
  */
-export const logs = entity('trafficLog', {
-  subject: logSubject,
+export const trafficLogs = entity('trafficLog', {
+  subject: trafficLogSubject,
   event: 'privacy.traffic',
   own: [],
   name: null,
@@ -22,23 +22,23 @@ export const logs = entity('trafficLog', {
     label: 'traffic.one',
     messages: 'traffic',
     abilities({allow, provinces, actor}) {
-      if (hasRole(actor, 'administrator')) allow('take', logSubject)
+      if (hasRole(actor, 'administrator')) allow('take', trafficLogSubject)
       // Export events need no further restriction, because only the supervising roles may read the log's record.
-      allow('read', 'Reading', {subject: logSubject})
-      allow('read', logSubject, {unitId: {$in: provinces('privacy-officer', 'governor', 'head-of-office')}})
+      allow('read', 'Reading', {subject: trafficLogSubject})
+      allow('read', trafficLogSubject, {unitId: {$in: provinces('privacy-officer', 'governor', 'head-of-office')}})
     },
   },
 })
 
-export const theLog = (db: Reader) => db.selectFrom('trafficLog').selectAll().orderBy('id').executeTakeFirst()
+export const findTrafficLog = (db: Reader) => db.selectFrom('trafficLog').selectAll().orderBy('id').executeTakeFirst()
 
-export function insertEntries(db: Reader, entries: readonly TrafficEntry[]) {
+export function insertTrafficEntries(db: Reader, entries: readonly TrafficEntry[]) {
   const rows = entries.map((entry) => ({id: newId(), ...entry}))
   // A retry overwrites the rows, because a database node may have stored them before it failed.
-  return tryAgain(() => overwriteMany(db as Writer, 'trafficLine', rows))
+  return retryOnLockConflict(() => overwriteMany(db as Writer, 'trafficLine', rows))
 }
 
-export async function firstDayFrom(db: Reader, day: Day | null): Promise<Day | null> {
+export async function findFirstTrafficDate(db: Reader, day: Day | null): Promise<Day | null> {
   const first = await db
     .selectFrom('trafficLine')
     .select('at')
@@ -49,7 +49,7 @@ export async function firstDayFrom(db: Reader, day: Day | null): Promise<Day | n
   return first ? bangkokDay(first.at) : null
 }
 
-const atOnce = 500
+const batchSize = 500
 
 /** Yields the traffic log entries of a period in batches, oldest first. */
 export async function* trafficBetween(db: Reader, from: string, before: string) {
@@ -63,7 +63,7 @@ export async function* trafficBetween(db: Reader, from: string, before: string) 
       .where((where) => where('at', '>', at).or('id', '>', id))
       .orderBy('at')
       .orderBy('id')
-      .limit(atOnce)
+      .limit(batchSize)
       .execute()
     const end = some.at(-1)
     if (!end) return
@@ -72,7 +72,7 @@ export async function* trafficBetween(db: Reader, from: string, before: string) 
   }
 }
 
-export async function countEntries(db: Reader, from: string, before: string): Promise<number> {
+export async function countTrafficEntries(db: Reader, from: string, before: string): Promise<number> {
   const {count} = await db
     .selectFrom('trafficLine')
     .select(({fn}) => fn.countAll().as('count'))
@@ -82,14 +82,14 @@ export async function countEntries(db: Reader, from: string, before: string): Pr
   return Number(count)
 }
 
-export const deleteEntries = (db: Writer, ids: string[]) =>
+export const deleteTrafficEntries = (db: Writer, ids: string[]) =>
   db.deleteFrom('trafficLine').where('id', 'in', ids).execute()
 
 /**
  * Returns the date since which the log has no gaps. This is later than `log.wholeFrom` if entries that the nightly job
  * retained have since disappeared.
  */
-export async function wholeSince(db: Reader, log: {wholeFrom: Day; oldestOn: Day | null}, today: Day): Promise<Day> {
-  const first = (await firstDayFrom(db, log.wholeFrom)) ?? today
+export async function findLogCompleteSince(db: Reader, log: {wholeFrom: Day; oldestOn: Day | null}, today: Day): Promise<Day> {
+  const first = (await findFirstTrafficDate(db, log.wholeFrom)) ?? today
   return log.oldestOn !== null && first > log.oldestOn ? first : log.wholeFrom
 }

@@ -5,7 +5,7 @@ import {bangkokDay, type Day} from '#thai'
 declare module '#core' {
   interface Database {
     trafficLine: TrafficEntry & {id: string}
-    trafficLog: LogTable
+    trafficLog: TrafficLogTable
   }
 }
 
@@ -27,22 +27,22 @@ export type TrafficEntry = {
  * The state of the traffic log. The log has no gaps from `wholeFrom` on. `oldestOn` is the date of the first entry
  * since then, as of the last check.
  */
-export type LogTable = {id: string; unitId: string; beganOn: Day; wholeFrom: Day; oldestOn: Day | null}
+export type TrafficLogTable = {id: string; unitId: string; beganOn: Day; wholeFrom: Day; oldestOn: Day | null}
 
-export const logSubject = 'TrafficLog'
+export const trafficLogSubject = 'TrafficLog'
 export const trafficPath = '/traffic'
 
 /**
  * Returns the date of `clock.now()`. Log entries carry real timestamps, even when `clock.today()` is fixed to another
  * date.
  */
-export const dayNow = (clock: Clock): Day => bangkokDay(clock.now())
+export const wallClockDate = (clock: Clock): Day => bangkokDay(clock.now())
 
 /**
  * URL areas that are never logged, because even a page view would reveal a confidential complaint case to the
  * administrator.
  */
-const unlogged = ['integrity']
+const unloggedAreas = ['integrity']
 
 /**
  * URL areas for which only the first path segment is logged, because the exact page could reveal that a petition became
@@ -50,19 +50,19 @@ const unlogged = ['integrity']
  */
 const onlyByArea = ['damrongtham']
 
-const areaOf = (path: string) => path.split('/', 2)[1]?.toLowerCase() ?? ''
+const firstPathSegment = (path: string) => path.split('/', 2)[1]?.toLowerCase() ?? ''
 
 /**
  * Whether requests to a path are logged.
  * @param portals the first path segments of the public complaint pages
  */
-export const isLogged = (path: string, portals: string[]): boolean => ![...unlogged, ...portals].includes(areaOf(path))
+export const isPathLogged = (path: string, portals: string[]): boolean => ![...unloggedAreas, ...portals].includes(firstPathSegment(path))
 
 /**
  * Returns the value to log as a request's page.
  * @param route the route pattern that matched, if any
  */
-export function pageOf(path: string, route: unknown): string {
-  if (onlyByArea.includes(areaOf(path))) return `/${areaOf(path)}`
+export function loggedPagePattern(path: string, route: unknown): string {
+  if (onlyByArea.includes(firstPathSegment(path))) return `/${firstPathSegment(path)}`
   return typeof route === 'string' ? route : '-'
 }

@@ -16,7 +16,7 @@ export const validateNotAfter = (
  * Corrects the dates of a completed assessment that the compliance rules check.
  * @throws Refusal conflict; invalid at the dates
  */
-export const datesCorrection = assessments.correction({
+export const assessmentDatesCorrection = assessments.correction({
   action: 'edit',
   guard(_db, row) {
     if (!isCompleted(row)) throw conflict('assessment.problem.notConcluded')

@@ -1,25 +1,25 @@
 // Builds the report of an assessment for the governor and the Comptroller General's Department. Like all official
 // documents, the report is in Thai.
-import {cell, type DocumentBlock, type DocumentBody, figure, heading, lines} from '#services/approvals'
+import {documentCell, type DocumentBlock, type DocumentBody, numericCell, headingBlock, linesToBlocks} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
-import {linesOf} from '../assessor/assessor.ts'
+import {splitTrimmedLines} from '../assessor/assessor.ts'
 import type {AssessorTable} from '../assessor/tables.ts'
-import type {EarlierAction, ImprovementActionTable} from '../improvement/tables.ts'
-import type {Edition} from '../standard/standard.ts'
-import {assessmentMatter, isBeingAmended, isFromReport, isSelf} from './assessment.ts'
-import {externalKind} from './external-kind.ts'
-import {concluded, highestOf, practicesOf, standingsOf} from './practice-score.ts'
+import type {EarlierImprovement, ImprovementActionTable} from '../improvement/tables.ts'
+import type {StandardsEdition} from '../standard/standard.ts'
+import {assessmentMatter, isBeingAmended, isFromReceivedReport, isSelfAssessment} from './assessment.ts'
+import {findExternalAssessmentKind} from './external-kind.ts'
+import {calculateAssessmentResult, highestScaleScore, listEditionPractices, averageScoresByStandard} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {statedVerdict} from './verdict.ts'
 
-export type Reported = {
+export type AssessmentReportData = {
   row: QualityAssessmentTable
-  by: Edition
+  by: StandardsEdition
   scores: readonly PracticeScoreTable[]
   actions: readonly ImprovementActionTable[]
   /** Improvements of earlier assessments that were open when this one was completed. */
-  earlier: readonly EarlierAction[]
+  earlier: readonly EarlierImprovement[]
   /** The external assessors who were still on the team when the assessment was completed. */
   team: readonly Assessor[]
 }
@@ -27,12 +27,12 @@ export type Reported = {
 type Assessor = Pick<AssessorTable, 'name' | 'post' | 'office'> & {leads: boolean}
 
 export const assessorText = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
-  isSelf(row) ? 'หน่วยตรวจสอบภายในประเมินตนเอง' : `ประเมินโดย${externalKind(row.kind)?.name.th ?? row.kind}`
+  isSelfAssessment(row) ? 'หน่วยตรวจสอบภายในประเมินตนเอง' : `ประเมินโดย${findExternalAssessmentKind(row.kind)?.name.th ?? row.kind}`
 
 export const assessmentTitle = (row: QualityAssessmentTable): string =>
-  `รายงานผลการประเมินคุณภาพงานตรวจสอบภายใน${isSelf(row) ? '' : 'จากภายนอกองค์กร'} ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear}`
+  `รายงานผลการประเมินคุณภาพงานตรวจสอบภายใน${isSelfAssessment(row) ? '' : 'จากภายนอกองค์กร'} ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear}`
 
-const day = (input: string | null): string => (input ? formatDay(input, 'th', 'short') : '-')
+const formatShortDate = (input: string | null): string => (input ? formatDay(input, 'th', 'short') : '-')
 
 const amendsLine = 'ฉบับแก้ไขของรายงานที่ผู้ว่าราชการจังหวัดรับทราบเมื่อวันที่'
 const periodLabel = 'ช่วงเวลาประเมิน'
@@ -85,55 +85,55 @@ export function removeUnstatedVerdict(
  * Extracts the results from a report, so that two reports can be compared. The improvement plan is left out because it
  * keeps changing. So are a self-assessment's assessors, because anyone who restores a score is added to them.
  */
-export function findingsIn({blocks}: DocumentBody, row: QualityAssessmentTable): DocumentBlock[] {
+export function extractComparableResults({blocks}: DocumentBody, row: QualityAssessmentTable): DocumentBlock[] {
   const plan = blocks.findIndex(
     (block) => block.kind === 'heading' && [planHeading, earlierHeading].includes(block.text),
   )
   const isCompared = ({label}: {label: string}) =>
-    label === resultLabel || (!isSelf(row) && ![periodLabel, completionLabel].includes(label))
+    label === resultLabel || (!isSelfAssessment(row) && ![periodLabel, completionLabel].includes(label))
   return removeUnstatedVerdict(blocks, row)
     .slice(0, plan < 0 ? undefined : plan)
     .filter((block) => block.kind !== 'text' || !block.text.startsWith(amendsLine))
     .map((block) => (block.kind === 'facts' ? {...block, rows: block.rows.filter(isCompared)} : block))
 }
 
-const shipped = `
+const defaultWording = `
   ขอรายงานผลการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} ({วิธีประเมิน}) ดังนี้
   {ผลการประเมิน}
   จึงเรียนมาเพื่อโปรดทราบ`
 
 /** Builds the report. For a comparison with a `frozen` report it uses that report's layout, so that only facts differ. */
-export function assessmentBody(reported: Reported, frozen?: DocumentBody) {
+export function assessmentBody(reported: AssessmentReportData, frozen?: DocumentBody) {
   const isOldLayout = frozen !== undefined && hasOldLayout(frozen)
   const {row, by, scores, actions} = reported
   return shippedBody({
     kind: assessmentMatter,
     unitId: row.unitId,
-    shipped,
+    shipped: defaultWording,
     required: {
       ผลการประเมิน: [
-        ...lines(isBeingAmended(row) ? `${amendsLine} ${day(row.reportedOn)}` : null),
-        {kind: 'facts', rows: factsOf(reported, isOldLayout, frozen)},
-        ...lines(row.summary),
+        ...linesToBlocks(isBeingAmended(row) ? `${amendsLine} ${formatShortDate(row.reportedOn)}` : null),
+        {kind: 'facts', rows: buildFactRows(reported, isOldLayout, frozen)},
+        ...linesToBlocks(row.summary),
         ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores, isOldLayout) : []),
-        ...gapsOf(by, scores),
+        ...buildGapBlocks(by, scores),
         ...listedRecommendations(actions),
-        ...planOf(
+        ...buildPlanBlocks(
           planHeading,
           actions.filter(({sameAsId}) => sameAsId === null),
         ),
-        ...(isOldLayout ? planOf(earlierHeading, reported.earlier) : listEarlierRecommendations(reported.earlier)),
+        ...(isOldLayout ? buildPlanBlocks(earlierHeading, reported.earlier) : listEarlierRecommendations(reported.earlier)),
       ],
     },
     optional: {ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
   })
 }
 
-const scoreTable = (by: Edition, scores: readonly PracticeScoreTable[], isOldLayout: boolean): DocumentBlock[] => [
-  heading(scoreHeading),
+const scoreTable = (by: StandardsEdition, scores: readonly PracticeScoreTable[], isOldLayout: boolean): DocumentBlock[] => [
+  headingBlock(scoreHeading),
   {
     kind: 'table',
-    head: [cell('รหัส'), cell('มาตรฐาน'), figure(isOldLayout ? oldScoreLabel : `คะแนน (เต็ม ${highestOf(by.scale)})`)],
+    head: [documentCell('รหัส'), documentCell('มาตรฐาน'), numericCell(isOldLayout ? oldScoreLabel : `คะแนน (เต็ม ${highestScaleScore(by.scale)})`)],
     rows: standardRows(by, scores),
   },
 ]
@@ -144,24 +144,24 @@ const scoreTable = (by: Edition, scores: readonly PracticeScoreTable[], isOldLay
  */
 function describeDates(row: QualityAssessmentTable, frozen?: DocumentBody) {
   const {startsOn, completedOn, dueOn, onPaper} = row
-  const isKnown = !isFromReport(row) && startsOn < (completedOn ?? '') && !(onPaper === 1 && startsOn === dueOn)
-  if (isKnown) return {label: periodLabel, value: `${day(startsOn)} ถึง ${day(completedOn)}`}
+  const isKnown = !isFromReceivedReport(row) && startsOn < (completedOn ?? '') && !(onPaper === 1 && startsOn === dueOn)
+  if (isKnown) return {label: periodLabel, value: `${formatShortDate(startsOn)} ถึง ${formatShortDate(completedOn)}`}
   // Earlier versions also called a single date a period.
   const hasPeriod = frozen?.blocks.some(
     (block) => block.kind === 'facts' && block.rows.some(({label}) => label === periodLabel),
   )
-  return {label: hasPeriod ? periodLabel : completionLabel, value: day(completedOn)}
+  return {label: hasPeriod ? periodLabel : completionLabel, value: formatShortDate(completedOn)}
 }
 
 /**
  * Lists the assessors for the report. In a self-assessment they are the users who entered scores. If no external
  * assessor was registered, the assessing organisation is named.
  */
-function assessorsOf({row, scores, team}: Reported) {
+function buildAssessorRows({row, scores, team}: AssessmentReportData) {
   const label = 'ผู้ประเมิน'
-  if (isSelf(row)) return [{label, value: [...new Set(scores.map(({recordedByName}) => recordedByName))].join(', ')}]
-  if (isFromReport(row)) return linesOf(row.assessorNames).map((value) => ({label, value}))
-  if (team.length === 0) return [{label, value: externalKind(row.kind)?.name.th ?? row.kind}]
+  if (isSelfAssessment(row)) return [{label, value: [...new Set(scores.map(({recordedByName}) => recordedByName))].join(', ')}]
+  if (isFromReceivedReport(row)) return splitTrimmedLines(row.assessorNames).map((value) => ({label, value}))
+  if (team.length === 0) return [{label, value: findExternalAssessmentKind(row.kind)?.name.th ?? row.kind}]
   return team
     .toSorted((a, b) => Number(b.leads) - Number(a.leads))
     .map(({name, post, office, leads}) => ({
@@ -170,82 +170,82 @@ function assessorsOf({row, scores, team}: Reported) {
     }))
 }
 
-function factsOf(reported: Reported, isOldLayout: boolean, frozen?: DocumentBody) {
+function buildFactRows(reported: AssessmentReportData, isOldLayout: boolean, frozen?: DocumentBody) {
   const {row, by, scores} = reported
-  const result = concluded(scores, by.scale)
+  const result = calculateAssessmentResult(scores, by.scale)
   const verdict = statedVerdict(row, scores)
   const score = result ? `ร้อยละ ${result.percent.toFixed(1)}` : row.statedScore && `คะแนน ${row.statedScore}`
   return [
     {label: 'มาตรฐานที่ใช้ประเมิน', value: by.name.th},
-    ...assessorsOf(reported),
+    ...buildAssessorRows(reported),
     describeDates(row, frozen),
     {label: resultLabel, value: verdict && score ? `${verdict} (${score})` : (verdict ?? score ?? '-')},
     ...(row.verdictByName ? [{label: isOldLayout ? oldSignerLabel : 'ผู้สรุปผลการประเมิน', value: row.verdictByName}] : []),
   ]
 }
 
-const standardRows = ({standards}: Edition, scores: readonly PracticeScoreTable[]) => {
-  const standings = standingsOf(scores)
+const standardRows = ({standards}: StandardsEdition, scores: readonly PracticeScoreTable[]) => {
+  const averages = averageScoresByStandard(scores)
   return standards.flatMap(({code, th}) => {
-    const standing = standings.get(code)
-    if (!standing) return []
-    return [[cell(code), cell(th), figure(standing.average === null ? 'ไม่เกี่ยวข้อง' : standing.average.toFixed(1))]]
+    const standardAverage = averages.get(code)
+    if (!standardAverage) return []
+    return [[documentCell(code), documentCell(th), numericCell(standardAverage.average === null ? 'ไม่เกี่ยวข้อง' : standardAverage.average.toFixed(1))]]
   })
 }
 
 /** The gaps with their recommendations and, if there are any, the audit unit's answers. */
-function gapsOf(by: Edition, scores: readonly PracticeScoreTable[]): DocumentBlock[] {
+function buildGapBlocks(by: StandardsEdition, scores: readonly PracticeScoreTable[]): DocumentBlock[] {
   const found = new Map(scores.filter(({gap}) => gap !== null).map((row) => [row.practice, row]))
   if (found.size === 0) return []
   const answered = [...found.values()].some(({answer}) => answer !== null)
-  const rows = practicesOf(by).flatMap(({practice}) => {
+  const rows = listEditionPractices(by).flatMap(({practice}) => {
     const row = found.get(practice.code)
     if (!row) return []
-    const cells = [cell(practice.code), cell(row.gap ?? ''), cell(row.remedy ?? '')]
-    return [answered ? [...cells, cell(row.answer ?? '-')] : cells]
+    const cells = [documentCell(practice.code), documentCell(row.gap ?? ''), documentCell(row.remedy ?? '')]
+    return [answered ? [...cells, documentCell(row.answer ?? '-')] : cells]
   })
-  const head = [cell('รหัส'), cell('สิ่งที่ยังขาด'), cell('ข้อเสนอแนะ')]
+  const head = [documentCell('รหัส'), documentCell('สิ่งที่ยังขาด'), documentCell('ข้อเสนอแนะ')]
   return [
-    heading('ข้อสังเกตและข้อเสนอแนะ'),
-    {kind: 'table', head: answered ? [...head, cell('คำชี้แจงของหน่วยตรวจสอบภายใน')] : head, rows},
+    headingBlock('ข้อสังเกตและข้อเสนอแนะ'),
+    {kind: 'table', head: answered ? [...head, documentCell('คำชี้แจงของหน่วยตรวจสอบภายใน')] : head, rows},
   ]
 }
 
 function listedRecommendations(actions: readonly ImprovementActionTable[]): DocumentBlock[] {
   const rows = actions
     .filter(({isListed}) => isListed)
-    .map(({practice, gap, recommendation}) => [practice, gap, recommendation].map((text) => cell(text || '-')))
-  const head = ['รหัส', 'ข้อสังเกต', 'ข้อเสนอแนะ'].map(cell)
-  return rows.length === 0 ? [] : [heading('ข้อเสนอแนะของผู้ประเมิน'), {kind: 'table', head, rows}]
+    .map(({practice, gap, recommendation}) => [practice, gap, recommendation].map((text) => documentCell(text || '-')))
+  const head = ['รหัส', 'ข้อสังเกต', 'ข้อเสนอแนะ'].map(documentCell)
+  return rows.length === 0 ? [] : [headingBlock('ข้อเสนอแนะของผู้ประเมิน'), {kind: 'table', head, rows}]
 }
 
-const planOf = (title: string, actions: readonly ImprovementActionTable[]): DocumentBlock[] =>
+const buildPlanBlocks = (title: string, actions: readonly ImprovementActionTable[]): DocumentBlock[] =>
   actions.length === 0
     ? []
     : [
-        heading(title),
+        headingBlock(title),
         {
           kind: 'table',
-          head: ['รหัส', ...planColumns].map(cell),
+          head: ['รหัส', ...planColumns].map(documentCell),
           rows: actions.map(({practice, remedy, ownerName, dueOn}) => [
-            cell(practice || '-'),
-            cell(remedy),
-            cell(ownerName ?? '-'),
-            cell(day(dueOn)),
+            documentCell(practice || '-'),
+            documentCell(remedy),
+            documentCell(ownerName ?? '-'),
+            documentCell(formatShortDate(dueOn)),
           ]),
         },
       ]
 
-function listEarlierRecommendations(actions: readonly EarlierAction[]): DocumentBlock[] {
+function listEarlierRecommendations(actions: readonly EarlierImprovement[]): DocumentBlock[] {
   const rows = actions.map(({kind, fiscalYear, practice, recommendation, remedy, ownerName, dueOn}) =>
     [
       `${assessorText({kind})} ปีงบประมาณ พ.ศ. ${fiscalYear}`,
       `${practice} ${recommendation ?? remedy}`.trim(),
       remedy === recommendation ? 'ดำเนินการตามข้อเสนอแนะ' : remedy,
       ownerName ?? '-',
-      day(dueOn),
-    ].map(cell),
+      formatShortDate(dueOn),
+    ].map(documentCell),
   )
-  const head = ['ที่มา', 'ข้อเสนอแนะ', ...planColumns].map(cell)
-  return rows.length === 0 ? [] : [heading(earlierHeading), {kind: 'table', head, rows}]
+  const head = ['ที่มา', 'ข้อเสนอแนะ', ...planColumns].map(documentCell)
+  return rows.length === 0 ? [] : [headingBlock(earlierHeading), {kind: 'table', head, rows}]
 }

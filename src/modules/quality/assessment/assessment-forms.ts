@@ -1,11 +1,11 @@
 // The loaders and breadcrumbs shared by an assessment's forms.
 import {type Action, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
-import {ownAuditUnit} from '#modules/audit'
+import {requireOwnAuditUnit} from '#modules/audit'
 import type {Lang} from '#thai'
 import {type Ctx, loadById} from '#web'
 import {assessments} from './assessment.store.ts'
-import {aboveAssessment} from './practice-score.page.ts'
+import {crumbsToAssessment} from './practice-score.page.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 /** An assessment with the user's language, which is needed to name the assessment's type. */
@@ -18,7 +18,7 @@ export const loadAssessment =
     lang: ctx.state.lang,
   })
 
-export const assessmentCrumbs = (row: LoadedAssessment, t: Translate) => aboveAssessment(row, row.lang, t)
+export const assessmentCrumbs = (row: LoadedAssessment, t: Translate) => crumbsToAssessment(row, row.lang, t)
 
 /**
  * Returns a loader for the caller's audit unit. Without permission for `action`, users who can read assessments get
@@ -28,5 +28,5 @@ export const loadAuditUnit = (deps: Deps, action: 'prepare' | 'edit') => (ctx: C
   const {ability} = ctx.state.caller
   if (!canSome(ability, action, 'QualityAssessment'))
     throw canSome(ability, 'read', 'QualityAssessment') ? forbidden() : notFound()
-  return ownAuditUnit(deps.db, ability, action, 'QualityAssessment')
+  return requireOwnAuditUnit(deps.db, ability, action, 'QualityAssessment')
 }

@@ -2,8 +2,8 @@
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {holderName, letterheadOf, memo, officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, readDocumentBody, shippedBody, unarchivedIn} from '#services/documents'
+import {findOfficeHolderName, loadLetterhead, buildMemorandumModel, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {type DocumentTemplate, readDocumentBody, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
 import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentPath, assessmentSubject, isCompleted} from './assessment.ts'
 import {
@@ -13,8 +13,8 @@ import {
   countUnplannedRows,
   removeUnstatedVerdict,
 } from './assessment-document.ts'
-import {letterKind, readReference} from './previous-letter.ts'
-import {reportedOf} from './read-report.ts'
+import {assessmentLetterKind, readPreviousLetterReference} from './previous-letter.ts'
+import {readAssessmentReportData} from './read-report.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 /**
@@ -23,41 +23,41 @@ import type {QualityAssessmentTable} from './tables.ts'
  */
 const department = 'อธิบดีกรมบัญชีกลาง'
 
-const shipped = `
+const defaultWording = `
   ด้วย{หน่วยตรวจสอบ}ได้จัดให้มีการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} ({วิธีประเมิน}) แล้วเสร็จ จังหวัดขอรายงานผลการประเมิน ดังนี้
   {ผลการประเมิน}
   จึงเรียนมาเพื่อโปรดทราบ`
 
 /** The letter that sends the results to the Department after the governor has seen them. */
 export const assessmentLetter: DocumentTemplate = {
-  name: letterKind,
+  name: assessmentLetterKind,
   view: 'quality/assessment/letter',
   async draw(deps, db, id) {
     const row = await assessmentById(db, id)
-    const content = row?.state === 'reported' ? await contentNow(db, row) : null
+    const content = row?.state === 'reported' ? await readAssessmentReportContent(db, row) : null
     if (!row || !content) return null
-    const names = await officeNames(deps, db, row.unitId)
-    const unitName = await letterheadOf(deps, db, row.unitId)
+    const names = await loadOfficeNames(deps, db, row.unitId)
+    const unitName = await loadLetterhead(deps, db, row.unitId)
     // Removes the closing sentence, which addresses the governor and not the Department. In a reworded report, that
     // sentence need not be the last block.
     const results = content.document.blocks.filter((block) => block.kind !== 'text' || !block.text.startsWith('จึงเรียน'))
     const wasSentByEarlierVersion = row.sentOn !== null && row.conclusion !== null
     const {document, wording} = shippedBody({
-      kind: letterKind,
+      kind: assessmentLetterKind,
       unitId: row.unitId,
-      shipped,
+      shipped: defaultWording,
       required: {ผลการประเมิน: wasSentByEarlierVersion ? results : removeUnstatedVerdict(results, row)},
       optional: {หน่วยตรวจสอบ: names.unit, ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
     })
     const day = row.sentOn ?? deps.clock.today()
-    const sheet = memo({...content, document, day, to: department, from: names.office, letter: row.sentLetter})
-    const signerName = await holderName(deps, db, 'governor', row.unitId, day)
+    const sheet = buildMemorandumModel({...content, document, day, to: department, from: names.office, letter: row.sentLetter})
+    const signerName = await findOfficeHolderName(deps, db, 'governor', row.unitId, day)
     const model = {
       ...sheet,
       date: row.sentOn && sheet.date,
-      refers: await readReference(db, row, names.office),
+      refers: await readPreviousLetterReference(db, row, names.office),
       signerName,
-      signer: postOf('governor', names),
+      signer: formatOfficePosition('governor', names),
       responsibleUnit: names.unit,
       back: assessmentPath(id),
     }
@@ -68,17 +68,17 @@ export const assessmentLetter: DocumentTemplate = {
     const record = {subject: assessmentSubject, subjectId: id, unitId}
     return {record, href: `${assessmentPath(id)}/letter`, stage: sentOn === null ? 'draft' : 'frozen'}
   },
-  unkept: unarchivedIn(letterKind, 'qualityAssessment', 'sentOn'),
+  unkept: unarchivedDocumentsQuery(assessmentLetterKind, 'qualityAssessment', 'sentOn'),
 }
 
 /**
  * Returns the report as it was submitted, or else as it would be submitted today. Returns null until the assessment is
  * completed.
  */
-export async function contentNow(db: Reader, row: QualityAssessmentTable | undefined) {
+export async function readAssessmentReportContent(db: Reader, row: QualityAssessmentTable | undefined) {
   if (!row || !isCompleted(row)) return null
   const proposed = row.document ? readDocumentBody(row.document) : null
-  const body = proposed ? {document: proposed} : assessmentBody(await reportedOf(db, row))
+  const body = proposed ? {document: proposed} : assessmentBody(await readAssessmentReportData(db, row))
   return {unitId: row.unitId, title: assessmentTitle(row), ...body}
 }
 
@@ -87,7 +87,7 @@ export async function contentNow(db: Reader, row: QualityAssessmentTable | undef
  * made after submission do not affect the printed plan.
  */
 export async function readPlanWarnings(db: Reader, id: string): Promise<Message[]> {
-  const content = await contentNow(db, await assessmentById(db, id))
+  const content = await readAssessmentReportContent(db, await assessmentById(db, id))
   const count = content ? countUnplannedRows(content.document) : 0
   return count === 0 ? [] : [{key: 'assessment.report.unplanned', values: {count}}]
 }

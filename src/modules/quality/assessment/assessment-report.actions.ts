@@ -1,28 +1,28 @@
 import {isDeepStrictEqual} from 'node:util'
-import type {Deps, Reasoned, Tx} from '#core'
+import type {Deps, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {inOfficeWording} from '#modules/audit'
-import {contentOf, decisionsOf, type Ended, propose, type Routing, withdrawReturned} from '#services/approvals'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
-import type {Sending} from './assessment.fields.ts'
+import {applyOfficeWording} from '#modules/audit'
+import {parseDecisionContent, listRecordDecisions, type ApprovalResult, submitForApproval, type ApprovalRouting, withdrawReturnedRequest} from '#services/approvals'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import type {AssessmentSendingInput} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
 import {assessmentMatter, assessmentSubject, isBeforeReport, isBeingAmended} from './assessment.ts'
-import {assessmentBody, findingsIn} from './assessment-document.ts'
+import {assessmentBody, extractComparableResults} from './assessment-document.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
-import {reportedOf} from './read-report.ts'
+import {readAssessmentReportData} from './read-report.ts'
 import {statedVerdict} from './verdict.ts'
 
 /**
  * Freezes the report and submits it to the governor.
  * @throws Refusal conflict when the assessment is not concluded
  */
-export async function proposeAssessment(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
+export async function proposeAssessment(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
   const row = await assessments.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
-  const document = await inOfficeWording(tx.db, assessmentBody(await reportedOf(tx.db, row)), id)
+  const document = await applyOfficeWording(tx.db, assessmentBody(await readAssessmentReportData(tx.db, row)), id)
   await assessments.update(tx, row, {state: 'proposed', document: JSON.stringify(document)})
-  const decisionId = await propose(tx, deps, {matter: assessmentMatter, subjectId: id, ...input})
+  const decisionId = await submitForApproval(tx, deps, {matter: assessmentMatter, subjectId: id, ...input})
   assessments.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId
 }
@@ -31,7 +31,7 @@ export async function proposeAssessment(tx: Tx, deps: Deps, id: string, input: R
  * Applies the outcome of the report's approval request. A noted report makes the assessment `reported`. A returned or
  * recalled report makes it `concluded` again, so that it can be reopened.
  */
-export async function assessmentEnded(tx: Tx, id: string, {state, on, decisionId}: Ended): Promise<void> {
+export async function applyAssessmentDecision(tx: Tx, id: string, {state, on, decisionId}: ApprovalResult): Promise<void> {
   const row = await assessments.locked(tx, id, null)
   // An amended report needs a new cover letter, so the earlier letter's number and date are cleared.
   const noted = isBeingAmended(row) ? {sentOn: null, sentLetter: null} : {reportedOn: on}
@@ -44,11 +44,11 @@ export async function assessmentEnded(tx: Tx, id: string, {state, on, decisionId
  * Undoes `applyAssessmentDecision` for a report that the governor noted.
  * @throws Refusal conflict: the report has already been sent to the Department
  */
-export async function reopenReport(tx: Tx, id: string): Promise<void> {
+export async function reopenAssessmentReport(tx: Tx, id: string): Promise<void> {
   const row = await assessments.locked(tx, id, null)
   if (row.state !== 'reported' || row.document === null || row.sentOn !== null)
     throw conflict('decision.problem.tookEffect')
-  const [, ...earlier] = await decisionsOf(tx.db, assessmentSubject, id)
+  const [, ...earlier] = await listRecordDecisions(tx.db, assessmentSubject, id)
   const reportedOn = earlier.some(({state}) => state === 'noted') ? row.reportedOn : null
   await assessments.change(tx, row, {state: 'proposed', reportedOn}, 'proposed')
 }
@@ -61,7 +61,7 @@ export async function sendAssessment(
   tx: Tx,
   deps: Deps,
   id: string,
-  {sentOn, sentLetter, version, ...original}: Sending & OriginalInput,
+  {sentOn, sentLetter, version, ...original}: AssessmentSendingInput & OriginalInput,
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   if (row.reportedOn === null || isBeingAmended(row)) throw conflict('assessment.problem.notReported')
@@ -70,9 +70,9 @@ export async function sendAssessment(
   // A new letter drops the verdict that an earlier version calculated.
   const isUnstated = row.sentOn === null && statedVerdict(row, await scoresOfAssessments(tx.db, [id])) === null
   await assessments.change(tx, row, {sentOn, sentLetter, ...(isUnstated && {conclusion: null})}, 'sent')
-  await archiveIssued(tx, deps, assessmentLetter, id, {on: sentOn})
+  await archiveIssuedDocument(tx, deps, assessmentLetter, id, {on: sentOn})
   const record = {subject: assessmentSubject, subjectId: id, unitId: row.unitId}
-  await attachOriginal(tx, deps, {kind: assessmentLetter.name, subjectId: id, record}, original)
+  await attachSignedOriginal(tx, deps, {kind: assessmentLetter.name, subjectId: id, record}, original)
 }
 
 /**
@@ -81,14 +81,14 @@ export async function sendAssessment(
  */
 export const amendmentWithdrawal = assessments.withdrawal({
   action: 'propose',
-  async apply(tx, row, {reason}: Reasoned) {
-    const noted = (await decisionsOf(tx.db, assessmentSubject, row.id)).find(({state}) => state === 'noted')
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
+    const noted = (await listRecordDecisions(tx.db, assessmentSubject, row.id)).find(({state}) => state === 'noted')
     if (!noted || !isBeforeReport(row)) throw conflict('assessment.problem.state')
-    const reported = await reportedOf(tx.db, row)
-    const document = await inOfficeWording(tx.db, assessmentBody(reported, contentOf(noted)), row.id, noted.id)
-    if (!isDeepStrictEqual(findingsIn(document, row), findingsIn(contentOf(noted), row)))
+    const reported = await readAssessmentReportData(tx.db, row)
+    const document = await applyOfficeWording(tx.db, assessmentBody(reported, parseDecisionContent(noted)), row.id, noted.id)
+    if (!isDeepStrictEqual(extractComparableResults(document, row), extractComparableResults(parseDecisionContent(noted), row)))
       throw conflict('assessment.problem.differsFromNoted')
-    await withdrawReturned(tx, assessmentSubject, row.id)
+    await withdrawReturnedRequest(tx, assessmentSubject, row.id)
     const restored = {state: 'reported', document: noted.content, decisionId: noted.id} as const
     await assessments.change(tx, row, restored, 'revision-dropped', {reason})
   },

@@ -2,21 +2,21 @@
 
 import type {Translate} from '#core'
 import type {Lang} from '#thai'
-import type {Scale} from '../standard/standard.ts'
-import {assessmentsPath, isSelf} from './assessment.ts'
-import {externalKind} from './external-kind.ts'
-import {isLow, notApplicable} from './practice-score.ts'
+import type {ScoringScale} from '../standard/standard.ts'
+import {assessmentsPath, isSelfAssessment} from './assessment.ts'
+import {findExternalAssessmentKind} from './external-kind.ts'
+import {isLowScore, notApplicable} from './practice-score.ts'
 import type {AssessmentState, QualityAssessmentTable} from './tables.ts'
 
-export const kindText = ({kind}: Pick<QualityAssessmentTable, 'kind'>, lang: Lang, t: Translate): string =>
-  isSelf({kind}) ? t('assessment.self') : (externalKind(kind)?.name[lang] ?? kind)
+export const assessmentKindLabel = ({kind}: Pick<QualityAssessmentTable, 'kind'>, lang: Lang, t: Translate): string =>
+  isSelfAssessment({kind}) ? t('assessment.self') : (findExternalAssessmentKind(kind)?.name[lang] ?? kind)
 
 export const assessmentName = (
   row: Pick<QualityAssessmentTable, 'kind' | 'fiscalYear'>,
   lang: Lang,
   t: Translate,
 ): string =>
-  t(isSelf(row) ? 'assessment.name' : 'assessment.nameBy', {kind: kindText(row, lang, t), year: row.fiscalYear})
+  t(isSelfAssessment(row) ? 'assessment.name' : 'assessment.nameBy', {kind: assessmentKindLabel(row, lang, t), year: row.fiscalYear})
 
 const tones = {
   preparing: 'info',
@@ -34,24 +34,24 @@ export const assessmentBadge = ({state}: Pick<QualityAssessmentTable, 'state'>, 
 })
 
 /** Builds a score badge for long lists, showing only the number. */
-export const shortBadge = (score: string | null, scale: Scale, lang: Lang, t: Translate) => {
+export const shortScoreBadge = (score: string | null, scale: ScoringScale, lang: Lang, t: Translate) => {
   const badge = scoreBadge(score, scale, lang, t)
   return score === null || score === notApplicable ? badge : {...badge, label: score}
 }
 
 /** Builds a score badge with the number and the name of its level. */
-export function scoreBadge(score: string | null, scale: Scale, lang: Lang, t: Translate) {
+export function scoreBadge(score: string | null, scale: ScoringScale, lang: Lang, t: Translate) {
   if (score === null) return {tone: 'neutral', label: t('assessment.score.open')}
   if (score === notApplicable) return {tone: 'neutral', label: t('assessment.score.na')}
   const level = scale.levels.find((each) => String(each.score) === score)
   const highest = Math.max(...scale.levels.map((each) => each.score))
-  const tone = isLow(score, scale) ? 'attention' : Number(score) === highest ? 'good' : 'neutral'
+  const tone = isLowScore(score, scale) ? 'attention' : Number(score) === highest ? 'good' : 'neutral'
   return {tone, label: `${score} ${level?.[lang] ?? ''}`.trim()}
 }
 
-export const scoreOptions = (scale: Scale, lang: Lang, t: Translate) => [
+export const scoreOptions = (scale: ScoringScale, lang: Lang, t: Translate) => [
   ...scale.levels.map((level) => ({value: String(level.score), label: `${level.score} ${level[lang]}`})),
   ...(scale.notApplicable ? [{value: notApplicable, label: t('assessment.score.na')}] : []),
 ]
 
-export const aboveAssessments = (t: Translate) => [{label: t('assessment.many'), href: assessmentsPath}]
+export const assessmentListCrumbs = (t: Translate) => [{label: t('assessment.many'), href: assessmentsPath}]

@@ -1,25 +1,25 @@
 import {type Action, can, type Deps, type EventExtras, insertOrRefuse, type NewRow, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
-import {renewAbilities} from '#services/accounts'
-import {withdrawReturned} from '#services/approvals'
+import {invalidateAllAbilities} from '#services/accounts'
+import {withdrawReturnedRequest} from '#services/approvals'
 import {noteLateEntry, type PaperAct} from '#services/from-paper'
 import {fiscalYearOf, type Lang} from '#thai'
-import {forgetAssessors} from '../assessor/selection.actions.ts'
-import {deleteStepsOf, steps} from '../cycle/cycle.store.ts'
-import {stepsOf} from '../cycle/cycle.ts'
-import {actionsOfAssessment} from '../improvement/improvement.store.ts'
-import {findLastPlanDate, isPlanned, isStanding} from '../improvement/improvement.ts'
+import {removeAssessorsAndSample} from '../assessor/selection.actions.ts'
+import {deleteCycleSteps, cycleSteps} from '../cycle/cycle.store.ts'
+import {buildPreparationSteps} from '../cycle/cycle.ts'
+import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
+import {findLastPlanDate, isImprovementPlanned, isImprovementActive} from '../improvement/improvement.ts'
 import {
   removeRecommendations,
   saveListedRecommendations,
   saveScoredRecommendations,
 } from '../improvement/recommendation.actions.ts'
 import {readEditionInUse} from '../standard/edition-choice.store.ts'
-import {edition} from '../standard/standard.ts'
+import {requireStandardsEdition} from '../standard/standard.ts'
 import {
   type ConclusionDates,
-  type ConclusionText,
-  type GivenUp,
+  type AssessmentConclusionInput,
+  type DiscardAssessmentInput,
   type NewExternalAssessment,
   validateConclusionDates,
 } from './assessment.fields.ts'
@@ -30,19 +30,19 @@ import {
   isBeforeReport,
   isBeingAmended,
   isCompleted,
-  isFromReport,
-  isHeard,
-  isOfPast,
-  isOpen,
-  isSelf,
-  mayAmend,
-  mayReopen,
-  selfKind,
-  takesOverall,
+  isFromReceivedReport,
+  hasUnitBeenHeard,
+  isPastPaperAssessment,
+  isOpenForScoring,
+  isSelfAssessment,
+  canAmendAssessment,
+  canReopenAssessment,
+  selfAssessmentKind,
+  acceptsOverallVerdict,
 } from './assessment.ts'
-import {externalKind} from './external-kind.ts'
-import {deleteScores, scores, scoresOfAssessments} from './practice-score.store.ts'
-import {concluded, lackOf, practicesOf} from './practice-score.ts'
+import {findExternalAssessmentKind} from './external-kind.ts'
+import {deleteScores, practiceScores, scoresOfAssessments} from './practice-score.store.ts'
+import {calculateAssessmentResult, findMissingPracticePart, listEditionPractices} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {findNamedVerdict} from './verdict.ts'
 
@@ -76,7 +76,7 @@ export async function beginSelfAssessment(tx: Tx, unitId: string, year: number, 
   const by = await readStartingEdition(tx, unitId, startsOn)
   const row = {
     unitId,
-    kind: selfKind,
+    kind: selfAssessmentKind,
     fiscalYear: year,
     edition: by,
     onPaper: 0,
@@ -102,7 +102,7 @@ export async function prepareExternalAssessment(
   tx.require('edit', 'QualityAssessment', {unitId})
   const over = year < fiscalYearOf(tx.today)
   if (dueOn >= tx.today && over) throw invalidField('dueOn', 'assessment.problem.yearOver')
-  const known = externalKind(kind)
+  const known = findExternalAssessmentKind(kind)
   const startsOn = over ? dueOn : tx.today
   const row = {
     unitId,
@@ -117,7 +117,7 @@ export async function prepareExternalAssessment(
   } as const
   const id = await addAssessment(tx, 'edit', row, 'prepared', {after: {kind: known?.name.th}})
   if (over) await addPractices(tx, {...row, id})
-  else await steps.insertAll(tx, stepsOf({...row, id}, dueOn, stepsLang))
+  else await cycleSteps.insertAll(tx, buildPreparationSteps({...row, id}, dueOn, stepsLang))
   return id
 }
 
@@ -130,12 +130,12 @@ async function addPractices(
   {id, unitId, edition: by}: Pick<QualityAssessmentTable, 'id' | 'unitId' | 'edition'>,
   known = new Map<string, PracticeScoreTable>(),
 ) {
-  const rows = practicesOf(edition(by)).map(({standard, practice}) => {
+  const rows = listEditionPractices(requireStandardsEdition(by)).map(({standard, practice}) => {
     const {reason = null, evidence = null, gap = null, remedy = null} = known.get(practice.code) ?? {}
     const of = {assessmentId: id, unitId, standard: standard.code, practice: practice.code}
     return {...of, reason, evidence, gap, remedy}
   })
-  await scores.insertAll(tx, rows)
+  await practiceScores.insertAll(tx, rows)
 }
 
 /**
@@ -147,12 +147,12 @@ export async function startAssessment(tx: Tx, id: string, startsOn = tx.today): 
   const row = await assessments.lockForUpdate(tx, id, 'edit', null)
   if (row.state !== 'preparing') throw conflict('assessment.problem.state')
   const started = {edition: await readStartingEdition(tx, row.unitId, startsOn), startsOn, state: 'scoring' as const}
-  const own = row.form === 'validated-self-assessment' ? await ownScores(tx, row, started.edition) : undefined
+  const own = row.form === 'validated-self-assessment' ? await loadSelfAssessmentScores(tx, row, started.edition) : undefined
   await addPractices(tx, {...row, ...started}, own)
   await assessments.change(tx, row, started, 'started')
 }
 
-async function ownScores(tx: Tx, {unitId}: QualityAssessmentTable, by: string) {
+async function loadSelfAssessmentScores(tx: Tx, {unitId}: QualityAssessmentTable, by: string) {
   const latest = await latestSelfAssessment(tx.db, unitId, by)
   if (!latest)
     throw conflict('assessment.problem.nothingToValidate', {remedy: {label: 'assessment.many', href: assessmentsPath}})
@@ -167,9 +167,9 @@ async function ownScores(tx: Tx, {unitId}: QualityAssessmentTable, by: string) {
 export async function adoptEdition(tx: Tx, id: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   const next = await readEditionInUse(tx.db, row.unitId, tx.today)
-  if (!isOpen(row) || isCompleted(row) || next.edition === row.edition) throw conflict('assessment.problem.state')
+  if (!isOpenForScoring(row) || isCompleted(row) || next.edition === row.edition) throw conflict('assessment.problem.state')
   const rows = await scoresOfAssessments(tx.db, [id])
-  const there = new Set(practicesOf(next).map(({practice}) => practice.code))
+  const there = new Set(listEditionPractices(next).map(({practice}) => practice.code))
   const gone = rows.filter(({practice}) => !there.has(practice))
   const known = new Map(rows.map((each) => [each.practice, each]))
   await deleteScores(tx.db, id)
@@ -182,17 +182,17 @@ export async function adoptEdition(tx: Tx, id: string, version: number): Promise
  * Deletes an assessment that was begun by mistake or called off; the reason stays in the trail. @throws Refusal
  * conflict when it is concluded or reported
  */
-export async function giveUpAssessment(tx: Tx, id: string, {reason, version}: GivenUp): Promise<void> {
+export async function discardAssessment(tx: Tx, id: string, {reason, version}: DiscardAssessmentInput): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   if (!isBeforeReport(row) || isCompleted(row)) throw conflict('assessment.problem.reported')
-  await removeRecommendations(tx, await actionsOfAssessment(tx.db, id), reason)
-  await forgetAssessors(tx, row, reason)
+  await removeRecommendations(tx, await listAssessmentImprovements(tx.db, id), reason)
+  await removeAssessorsAndSample(tx, row, reason)
   await deleteScores(tx.db, id)
-  await deleteStepsOf(tx.db, id)
+  await deleteCycleSteps(tx.db, id)
   await assessments.remove(tx, row, 'given-up', {reason})
 }
 
-export const assessmentCompleted: PaperAct = {label: 'assessment.completedAct', subject: assessmentSubject}
+export const assessmentCompletionAct: PaperAct = {label: 'assessment.completedAct', subject: assessmentSubject}
 
 /**
  * Concludes an assessment with the stated verdict, and turns its gaps into the improvement plan.
@@ -203,21 +203,21 @@ export async function concludeAssessment(
   tx: Tx,
   deps: Deps,
   id: string,
-  {overall, verdict: typedVerdict, summary, recommendations, version, ...dates}: ConclusionText,
+  {overall, verdict: typedVerdict, summary, recommendations, version, ...dates}: AssessmentConclusionInput,
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'conclude', version)
-  if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
-  if (!isHeard(row)) throw conflict('assessment.problem.notHeard')
-  if (dates.reportedOn !== null && !isOfPast(row, tx.today))
+  if (!isOpenForScoring(row)) throw conflict('assessment.problem.notScoring')
+  if (!hasUnitBeenHeard(row)) throw conflict('assessment.problem.notHeard')
+  if (dates.reportedOn !== null && !isPastPaperAssessment(row, tx.today))
     throw invalidField('reportedOn', 'assessment.problem.toPropose')
   const rows = await scoresOfAssessments(tx.db, [id])
-  const isOverall = (typedVerdict ?? overall) !== null && takesOverall(row, rows, tx.today)
+  const isOverall = (typedVerdict ?? overall) !== null && acceptsOverallVerdict(row, rows, tx.today)
   const verdict = typedVerdict ?? (isOverall ? findNamedVerdict(row.edition, overall) : null)
   if (isOverall && verdict === null) throw invalidField('overall', 'form.choiceUnknown')
   if (!isOverall) requireCompleteScores(row, rows)
   await saveScoredRecommendations(tx, row, rows)
   await saveListedRecommendations(tx, row, recommendations)
-  const verdictByName = verdict && !isSelf(row) && row.onPaper === 0 ? tx.actor.name : null
+  const verdictByName = verdict && !isSelfAssessment(row) && row.onPaper === 0 ? tx.actor.name : null
   await completeAssessment(tx, deps, row, {
     result: {verdict, verdictByName, summary},
     dates,
@@ -226,9 +226,9 @@ export async function concludeAssessment(
 }
 
 function requireCompleteScores(row: QualityAssessmentTable, rows: readonly PracticeScoreTable[]): void {
-  const {scale} = edition(row.edition)
-  if (rows.some((each) => lackOf(each, scale, row.onPaper === 0))) throw conflict('assessment.problem.incomplete')
-  if (!concluded(rows, scale)) throw conflict('assessment.problem.nothingCounts')
+  const {scale} = requireStandardsEdition(row.edition)
+  if (rows.some((each) => findMissingPracticePart(each, scale, row.onPaper === 0))) throw conflict('assessment.problem.incomplete')
+  if (!calculateAssessmentResult(rows, scale)) throw conflict('assessment.problem.nothingCounts')
 }
 
 type Completion = {
@@ -250,13 +250,13 @@ export async function completeAssessment(
   const problems = validateConclusionDates(dates, tx.today)
   if (problems.length > 0) throw invalid(problems)
   const {completedOn, reportedOn} = dates
-  const actions = await actionsOfAssessment(tx.db, row.id)
-  const isPlanComplete = listsAllRecommendations && actions.filter(isStanding).every(isPlanned)
+  const actions = await listAssessmentImprovements(tx.db, row.id)
+  const isPlanComplete = listsAllRecommendations && actions.filter(isImprovementActive).every(isImprovementPlanned)
   // If nothing is left to plan, the plan is complete with the assessment. A second conclusion keeps the plan's date.
   const plannedOn = actions.length > 0 ? (row.improvementPlanOn ?? findLastPlanDate(actions)) : null
   const improvementPlanOn = dates.improvementPlanOn ?? (isPlanComplete ? (plannedOn ?? completedOn) : null)
   // A report that was noted on paper replaces a proposal that was recalled or returned.
-  if (reportedOn) await withdrawReturned(tx, assessmentSubject, row.id)
+  if (reportedOn) await withdrawReturnedRequest(tx, assessmentSubject, row.id)
   const noted = reportedOn ? ({state: 'reported', decisionId: null} as const) : {}
   await assessments.change(
     tx,
@@ -266,7 +266,7 @@ export async function completeAssessment(
     event,
   )
   // The assessors of a later assessment may now read this one.
-  if (!isSelf(row)) await renewAbilities(tx)
+  if (!isSelfAssessment(row)) await invalidateAllAbilities(tx)
   if (completedOn && completedOn !== row.completedOn)
     await noteLateEntry(tx, deps, 'quality-assessment-completed', {subjectId: row.id, unitId: row.unitId}, completedOn)
 }
@@ -277,8 +277,8 @@ export async function completeAssessment(
  */
 export async function reopenAssessment(tx: Tx, id: string): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'conclude', null)
-  if (!mayReopen(row)) throw conflict('assessment.problem.state')
-  const state = isSelf(row) || row.onPaper === 1 ? 'scoring' : 'finalising'
+  if (!canReopenAssessment(row)) throw conflict('assessment.problem.state')
+  const state = isSelfAssessment(row) || row.onPaper === 1 ? 'scoring' : 'finalising'
   const open = {state, conclusion: null, completedOn: null, reportedOn: null} as const
   await assessments.change(tx, row, isBeingAmended(row) ? {state} : open, 'reopened')
 }
@@ -290,7 +290,7 @@ export async function reopenAssessment(tx: Tx, id: string): Promise<void> {
  */
 export async function amendAssessment(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'propose', version)
-  if (!mayAmend(row)) throw conflict('assessment.problem.state')
-  const state = !isFromReport(row) && can(tx.ability, 'conclude', assessmentSubject, row) ? 'scoring' : 'concluded'
+  if (!canAmendAssessment(row)) throw conflict('assessment.problem.state')
+  const state = !isFromReceivedReport(row) && can(tx.ability, 'conclude', assessmentSubject, row) ? 'scoring' : 'concluded'
   await assessments.change(tx, row, {state, document: null}, 'revised', {reason})
 }

@@ -1,28 +1,28 @@
 // The form fields for an assessment and for scoring a single practice.
 import type {Translate} from '#core'
-import {wrongScans} from '#services/from-paper'
-import {correctionReason, field, type Input, type Option, type Versioned} from '#web'
+import {wrongScansField} from '#services/from-paper'
+import {correctionReason, field, type Input, type Option, type VersionedInput} from '#web'
 import {choice, optionalChoice, optionalText, problemAt, wholeNumber} from '#web/fields'
 import {recommendationRows} from '../improvement/recommendation.fields.ts'
-import type {Scale} from '../standard/standard.ts'
-import {forms} from './assessment.ts'
-import {externalKinds} from './external-kind.ts'
-import {isLow, scoresOf} from './practice-score.ts'
+import type {ScoringScale} from '../standard/standard.ts'
+import {externalAssessmentForms} from './assessment.ts'
+import {externalAssessmentKinds} from './external-kind.ts'
+import {isLowScore, listAllowedScores} from './practice-score.ts'
 
 export const yearField = field.custom({kind: 'select', label: 'audit.fiscalYear', blank: null}, wholeNumber(2550, 2650))
 
 const formOptions = (t: Translate) =>
-  forms.map((value) => ({value, label: t(`assessment.form.${value}`), help: t(`assessment.formHelp.${value}`)}))
+  externalAssessmentForms.map((value) => ({value, label: t(`assessment.form.${value}`), help: t(`assessment.formHelp.${value}`)}))
 
-export const externalFields = {
-  kind: field.custom({kind: 'radios', label: 'assessment.kind'}, choice(externalKinds.map(({kind}) => kind))),
-  form: field.custom({kind: 'radios', label: 'assessment.form.title', options: formOptions}, choice(forms)),
+export const externalAssessmentFields = {
+  kind: field.custom({kind: 'radios', label: 'assessment.kind'}, choice(externalAssessmentKinds.map(({kind}) => kind))),
+  form: field.custom({kind: 'radios', label: 'assessment.form.title', options: formOptions}, choice(externalAssessmentForms)),
   year: yearField,
   dueOn: field.date({label: 'assessment.dueOn', help: 'assessment.dueOnHelp'}),
 }
-export type NewExternalAssessment = Input<typeof externalFields>
+export type NewExternalAssessment = Input<typeof externalAssessmentFields>
 
-const dayOnPaper = (name: string) =>
+const paperDateField = (name: string) =>
   field.date({label: `assessment.onPaperDay.${name}`, help: `assessment.onPaperDay.${name}Help`, optional: true})
 
 /**
@@ -35,13 +35,13 @@ export const conclusionFields = {
   verdict: field.text(240, {help: true, optional: true}),
   summary: field.textarea(8000, {label: 'assessment.summary', rows: 8}),
   completedOn: field.omissible(field.date({label: 'assessment.fact.completedOn'})),
-  improvementPlanOn: dayOnPaper('improvementPlanOn'),
-  reportedOn: dayOnPaper('reportedOn'),
+  improvementPlanOn: paperDateField('improvementPlanOn'),
+  reportedOn: paperDateField('reportedOn'),
   recommendations: recommendationRows([]),
 }
-export type ConclusionText = Versioned<typeof conclusionFields>
+export type AssessmentConclusionInput = VersionedInput<typeof conclusionFields>
 
-export type ConclusionDates = Pick<ConclusionText, 'completedOn' | 'improvementPlanOn' | 'reportedOn'>
+export type ConclusionDates = Pick<AssessmentConclusionInput, 'completedOn' | 'improvementPlanOn' | 'reportedOn'>
 
 const checkConclusion = ({completedOn, ...after}: Partial<ConclusionDates>) =>
   (['improvementPlanOn', 'reportedOn'] as const).flatMap((name) => {
@@ -56,8 +56,8 @@ export const startsOnField = field.actDay({
 })
 
 export const receivedReportFields = {
-  kind: externalFields.kind,
-  form: externalFields.form,
+  kind: externalAssessmentFields.kind,
+  form: externalAssessmentFields.form,
   assessorNames: field.textarea(2000, {help: true, rows: 3}),
   completedOn: field.date({label: 'assessment.fact.completedOn', help: true}),
   year: field.integer(2550, 2650, {label: 'audit.fiscalYear', help: true, optional: true}),
@@ -71,7 +71,7 @@ export const receivedReportFields = {
   coversAllStandards: field.checkbox(),
   assessorsConfirmed: field.checkbox(),
   files: field.files(),
-  wrongScans,
+  wrongScans: wrongScansField,
   improvementPlanOn: conclusionFields.improvementPlanOn,
   reportedOn: conclusionFields.reportedOn,
   reason: field.omissible(correctionReason),
@@ -88,25 +88,25 @@ export const validateConclusionDates = (dates: Partial<ConclusionDates>, today: 
 ]
 
 /** The fields for correcting an assessment's dates. A date that is left empty is not changed. */
-export const datesFields = {
+export const assessmentDatesFields = {
   completedOn: field.actDay({label: 'assessment.fact.completedOn'}),
   improvementPlanOn: field.actDay({label: 'assessment.fact.improvementPlanOn', optional: true}),
   reportedOn: field.actDay({label: 'assessment.fact.reportedOn', optional: true}),
   reason: correctionReason,
 }
-export type CorrectedDates = Input<typeof datesFields>
+export type CorrectedDates = Input<typeof assessmentDatesFields>
 
-export const sendingFields = {
+export const assessmentSendingFields = {
   sentLetter: field.text(255, {label: 'assessment.sentLetter'}),
   sentOn: field.actDay({label: 'assessment.fact.sentOn'}),
 }
-export type Sending = Versioned<typeof sendingFields>
+export type AssessmentSendingInput = VersionedInput<typeof assessmentSendingFields>
 
-export const givingUpFields = {reason: field.textarea(2000, {label: 'audit.discard.reason'})}
-export type GivenUp = Versioned<typeof givingUpFields>
+export const discardAssessmentFields = {reason: field.textarea(2000, {label: 'audit.discard.reason'})}
+export type DiscardAssessmentInput = VersionedInput<typeof discardAssessmentFields>
 
 /** Returns the schema for an optional score on `scale`. */
-export const scoreOn = (scale: Scale) => optionalChoice(scoresOf(scale))
+export const practiceScoreSchema = (scale: ScoringScale) => optionalChoice(listAllowedScores(scale))
 
 const keepReason = field.checkbox({label: 'assessment.keepReason'})
 
@@ -125,22 +125,22 @@ export const practiceFields = {
   gap: field.textarea(8000, {help: 'assessment.lowHelp', optional: true}),
   remedy: field.textarea(8000, {help: 'assessment.lowHelp', optional: true}),
 }
-export type PracticeText = Omit<Versioned<typeof practiceFields>, 'keepReason'>
+export type PracticeScoreInput = Omit<VersionedInput<typeof practiceFields>, 'keepReason'>
 
 /** Validates that a gap and its remedy are entered together, and that a low score has both. */
-export const checkGap = ({score = null, gap, remedy}: Partial<PracticeText>, scale: Scale) => [
-  ...(gap === null && (remedy || isLow(score, scale)) ? [problemAt('gap', 'assessment.problem.gap')] : []),
-  ...(remedy === null && (gap || isLow(score, scale)) ? [problemAt('remedy', 'assessment.problem.remedy')] : []),
+export const validateGapAndRemedy = ({score = null, gap, remedy}: Partial<PracticeScoreInput>, scale: ScoringScale) => [
+  ...(gap === null && (remedy || isLowScore(score, scale)) ? [problemAt('gap', 'assessment.problem.gap')] : []),
+  ...(remedy === null && (gap || isLowScore(score, scale)) ? [problemAt('remedy', 'assessment.problem.remedy')] : []),
 ]
 
 /** The rows of the score table. `seen` identifies the score and reason that were shown. */
-export const scoreRows = (codes: readonly string[], scale?: Scale, options: Option[] = []) =>
+export const scoreRows = (codes: readonly string[], scale?: ScoringScale, options: Option[] = []) =>
   field.rows({
     keys: codes,
     fieldsOf: (code) => ({
       score: field.custom(
         {kind: 'select', label: 'assessment.score.of', values: {code}, options, blank: 'assessment.score.open'},
-        scale ? scoreOn(scale) : optionalText(60),
+        scale ? practiceScoreSchema(scale) : optionalText(60),
       ),
       reason: field.parsedBy(field.text(8000, {label: 'assessment.reasonOf', values: {code}}), optionalText(8000)),
       keepReason,

@@ -1,41 +1,41 @@
 import {type Action, can} from '#core'
 import type {ApprovalRef} from '#modules/audit'
-import {stateBadge as decisionBadge} from '#services/approvals'
-import type {ShownFile} from '#services/files'
-import {type History, historyModel} from '#services/history'
+import {decisionStateBadge} from '#services/approvals'
+import type {FileView} from '#services/files'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
-import {linesOf} from '../assessor/assessor.ts'
-import {stepRows} from '../cycle/cycle.page.ts'
-import {taskOf} from '../cycle/step-work.ts'
+import {splitTrimmedLines} from '../assessor/assessor.ts'
+import {cycleStepRows} from '../cycle/cycle.page.ts'
+import {findCycleStepTask} from '../cycle/step-work.ts'
 import type {CycleStepTable} from '../cycle/tables.ts'
-import {isPlanned, isStanding} from '../improvement/improvement.ts'
-import {actionRows} from '../improvement/improvement-rows.page.ts'
+import {isImprovementPlanned, isImprovementActive} from '../improvement/improvement.ts'
+import {improvementRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from '../improvement/tables.ts'
 import {notesPath} from '../note/assessor-note.ts'
 import {samplePath} from '../sample/engagement-sample.ts'
-import type {Edition} from '../standard/standard.ts'
+import type {StandardsEdition} from '../standard/standard.ts'
 import {
   assessmentPath,
   assessmentsPath,
-  awaitsSteps,
+  canHavePendingSteps,
   isAssessorsTurn,
   isBeforeReport,
   isBeingAmended,
   isCompleted,
-  isFromReport,
-  isHeard,
-  isOpen,
-  isSelf,
-  mayAmend,
-  mayReopen,
+  isFromReceivedReport,
+  hasUnitBeenHeard,
+  isOpenForScoring,
+  isSelfAssessment,
+  canAmendAssessment,
+  canReopenAssessment,
   mayWithdrawReport,
   receivedReportPath,
-  takesReport,
+  acceptsReceivedReport,
 } from './assessment.ts'
-import {aboveAssessments, assessmentBadge, assessmentName} from './assessment-text.page.ts'
-import {lacksOf, practiceGroups, remarksOf} from './practice-rows.page.ts'
-import {concluded, lackForDraft} from './practice-score.ts'
+import {assessmentListCrumbs, assessmentBadge, assessmentName} from './assessment-text.page.ts'
+import {incompletePracticesCallout, practiceGroups, draftRemarksCallout} from './practice-rows.page.ts'
+import {calculateAssessmentResult, findMissingDraftPart} from './practice-score.ts'
 import type {PreviousLetter} from './previous-letter.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {statedVerdict} from './verdict.ts'
@@ -43,8 +43,8 @@ import {statedVerdict} from './verdict.ts'
 /**
  * Builds the getting-started links for an external assessor. The audit unit's staff see the preparation steps instead.
  */
-function guideOf({row, steps}: {row: QualityAssessmentTable; steps: readonly unknown[] | null}, {t}: PageReader) {
-  if (steps !== null || isSelf(row) || !isAssessorsTurn(row.state)) return []
+function buildAssessorGuide({row, steps}: {row: QualityAssessmentTable; steps: readonly unknown[] | null}, {t}: PageReader) {
+  if (steps !== null || isSelfAssessment(row) || !isAssessorsTurn(row.state)) return []
   const link = (key: string, href: string) => ({
     label: t(`assessment.guide.${key}`),
     note: t(`assessment.guide.${key}Note`),
@@ -60,9 +60,9 @@ function guideOf({row, steps}: {row: QualityAssessmentTable; steps: readonly unk
   ]
 }
 
-export type AssessmentRead = {
+export type AssessmentPageData = {
   row: QualityAssessmentTable
-  by: Edition
+  by: StandardsEdition
   scores: readonly PracticeScoreTable[]
   /** Whether the office has checked the scale's result levels against the assessors' official form. */
   isScaleChecked: boolean
@@ -74,49 +74,49 @@ export type AssessmentRead = {
   /** The follow-ups to show inline. Null for users who can open each improvement action's own page. */
   followUps: readonly ImprovementFollowUpTable[] | null
   /** The edition of the standards that applies to the unit today. */
-  inUse: Edition
+  inUse: StandardsEdition
   previousLetter: PreviousLetter | null
-  files: ShownFile[]
+  files: FileView[]
   /** Improvements that earlier plans left open. */
   earlier: readonly ImprovementActionTable[]
   papers: ApprovalRef[]
   panels: Panel[]
-  history: History
+  history: RecordTimeline
 }
 
 /** Builds the page `/audit/quality/assessments/:id`. */
-export function assessmentPage(read: AssessmentRead, reader: PageReader) {
+export function assessmentPage(read: AssessmentPageData, reader: PageReader) {
   const {row, by, scores, steps, ofUnit, actions, earlier, papers, panels, history} = read
   const {ability, lang, t} = reader
   const path = assessmentPath(row.id)
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   const name = assessmentName(row, lang, t)
-  const lead = t(`assessment.lead.${leadOf(read, reader)}`)
+  const lead = t(`assessment.lead.${chooseLeadKey(read, reader)}`)
   return {
-    ...pageHead(name, ...aboveAssessments(t)),
+    ...pageHead(name, ...assessmentListCrumbs(t)),
     badge: assessmentBadge(row, t),
     lead: isBeingAmended(row) ? `${t('assessment.lead.amendment')} ${lead}` : lead,
-    guide: guideOf(read, reader),
-    ...deeds(read, reader),
-    replaced: replaced(read, reader),
+    guide: buildAssessorGuide(read, reader),
+    ...buildPageActions(read, reader),
+    replaced: buildNewEditionNotice(read, reader),
     files: read.files,
-    lacks: may('score') && (!isCompleted(row) || isBeingAmended(row)) ? lacksOf(read, t) : null,
-    remarks: remarksOf(read, may('answer'), t),
-    result: resultOf(read, reader),
-    facts: factsOf(read, reader),
+    lacks: may('score') && (!isCompleted(row) || isBeingAmended(row)) ? incompletePracticesCallout(read, t) : null,
+    remarks: draftRemarksCallout(read, may('answer'), t),
+    result: buildResultSummary(read, reader),
+    facts: buildFactList(read, reader),
     groups: practiceGroups({row, by, scores}, {lang, t}),
     steps:
       steps &&
-      stepRows(
-        steps.filter(({doneOn}) => doneOn !== null || awaitsSteps(row)),
+      cycleStepRows(
+        steps.filter(({doneOn}) => doneOn !== null || canHavePendingSteps(row)),
         ofUnit,
-        may('prepare') ? (step) => taskOf(step, {kind: row.kind, rows: ofUnit}, lang, t) : null,
+        may('prepare') ? (step) => findCycleStepTask(step, {kind: row.kind, rows: ofUnit}, lang, t) : null,
         reader,
       ),
     addStep: steps && may('prepare') && !isCompleted(row) ? `${path}/steps/new` : null,
-    actions: actions && actionRows(actions, reader, read.followUps),
-    earlier: actionRows(earlier, reader),
-    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionBadge(approvalRequest.state, t)})),
+    actions: actions && improvementRows(actions, reader, read.followUps),
+    earlier: improvementRows(earlier, reader),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)})),
     panels,
     ...historyModel(history),
   }
@@ -126,34 +126,34 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
  * Chooses the message key of the page's introduction: the user's next step if there is one, otherwise the assessment's
  * status.
  */
-function leadOf(read: AssessmentRead, {ability, t}: PageReader) {
+function chooseLeadKey(read: AssessmentPageData, {ability, t}: PageReader) {
   const {row, steps, actions} = read
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   if (row.state === 'preparing') return steps === null ? 'invited' : row.state
   if (row.state === 'reported') {
-    const planned = (actions ?? []).every((each) => !isStanding(each) || isPlanned(each))
+    const planned = (actions ?? []).every((each) => !isImprovementActive(each) || isImprovementPlanned(each))
     return planned || !actions?.some((each) => can(ability, 'plan', 'ImprovementAction', each)) ? row.state : 'toPlan'
   }
-  if (!isOpen(row)) return row.state
-  if (!may('score')) return row.state === 'scoring' && !isSelf(row) ? 'watched' : row.state
-  if (lacksOf(read, t)) return row.state
+  if (!isOpenForScoring(row)) return row.state
+  if (!may('score')) return row.state === 'scoring' && !isSelfAssessment(row) ? 'watched' : row.state
+  if (incompletePracticesCallout(read, t)) return row.state
   if (!may('conclude')) return 'scored'
-  return isHeard(row) ? 'toConclude' : 'toHear'
+  return hasUnitBeenHeard(row) ? 'toConclude' : 'toHear'
 }
 
 /**
  * Builds a link or button for each of the page's actions, the main action first. An action that the user may not take
  * is null.
  */
-function deeds(read: AssessmentRead, {ability, t}: PageReader) {
+function buildPageActions(read: AssessmentPageData, {ability, t}: PageReader) {
   const {row, scores} = read
   const pagePath = assessmentPath(row.id)
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
-  const open = isOpen(row)
+  const open = isOpenForScoring(row)
   const {version} = row
-  const scored = !scores.some((each) => lackForDraft(each, read.by.scale))
-  const complete = lacksOf(read, t) === null
-  const isSendable = row.state === 'reported' && !isSelf(row)
+  const scored = !scores.some((each) => findMissingDraftPart(each, read.by.scale))
+  const complete = incompletePracticesCallout(read, t) === null
+  const isSendable = row.state === 'reported' && !isSelfAssessment(row)
   const item = (key: string, icon: string, path: string) => ({label: t(key), icon, href: `${pagePath}/${path}`})
   const confirm = (verb: string, path: string, danger?: true) =>
     confirmButton(
@@ -170,21 +170,21 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
     start: row.state === 'preparing' && may('edit') ? confirm('start', 'start') : null,
     score: open && may('score') ? `${pagePath}/scores` : null,
     complete,
-    record: takesReport(row) && !isCompleted(row) && may('edit') ? receivedReportPath(row.id) : null,
-    conclude: open && isHeard(row) && may('conclude') ? `${pagePath}/conclusion` : null,
+    record: acceptsReceivedReport(row) && !isCompleted(row) && may('edit') ? receivedReportPath(row.id) : null,
+    conclude: open && hasUnitBeenHeard(row) && may('conclude') ? `${pagePath}/conclusion` : null,
     sendDraft:
-      row.state === 'scoring' && !isSelf(row) && row.onPaper === 0 && scored && may('conclude')
+      row.state === 'scoring' && !isSelfAssessment(row) && row.onPaper === 0 && scored && may('conclude')
         ? confirm('sendDraft', 'draft')
         : null,
     returnAnswers: row.state === 'answering' && may('answer') ? confirm('returnAnswers', 'answers') : null,
     propose: row.state === 'concluded' && may('propose') ? `${pagePath}/proposal` : null,
-    reopen: mayReopen(row) && may('conclude') ? confirm('reopen', 'reopening') : null,
+    reopen: canReopenAssessment(row) && may('conclude') ? confirm('reopen', 'reopening') : null,
     print: isCompleted(row) ? `${pagePath}/print` : null,
     menu: [
       ...(may('edit') ? recordingLinks(row).map(([key, path]) => item(key, 'pencil', path)) : []),
       ...(isSendable ? [item('assessment.report.letter', 'mail', 'letter')] : []),
       ...(isSendable && may('edit') ? [item('assessment.sendingForm.title', 'pencil', 'sending')] : []),
-      ...(mayAmend(row) && may('propose') ? [item('assessment.amend.title', 'pencil', 'revision')] : []),
+      ...(canAmendAssessment(row) && may('propose') ? [item('assessment.amend.title', 'pencil', 'revision')] : []),
       ...(isCompleted(row) && may('edit') ? [item('assessment.dates.title', 'pencil', 'dates')] : []),
       ...(isBeingAmended(row) && isBeforeReport(row) && may('propose')
         ? [item('assessment.dropAmendment.title', 'history', 'revision/removal')]
@@ -200,7 +200,7 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
 function recordingLinks(row: QualityAssessmentTable) {
   const links = [
     ['assessment.startForm.title', 'start', row.state === 'preparing'],
-    ['assessment.receivedReport.correct', 'received-report', isFromReport(row) && takesReport(row)],
+    ['assessment.receivedReport.correct', 'received-report', isFromReceivedReport(row) && acceptsReceivedReport(row)],
     ['assessment.withdrawReport.title', 'received-report/withdrawal', mayWithdrawReport(row)],
   ] as const
   return links.filter(([, , isOffered]) => isOffered)
@@ -210,8 +210,8 @@ function recordingLinks(row: QualityAssessmentTable) {
  * Builds the notice that a newer edition of the standards has come into force, with a button to adopt it. Adopting the
  * edition is optional.
  */
-function replaced({row, by, inUse: next}: AssessmentRead, {ability, lang, t}: PageReader) {
-  if (!isOpen(row) || isCompleted(row) || next.edition === row.edition) return null
+function buildNewEditionNotice({row, by, inUse: next}: AssessmentPageData, {ability, lang, t}: PageReader) {
+  if (!isOpenForScoring(row) || isCompleted(row) || next.edition === row.edition) return null
   const names = {old: by.name[lang], now: next.name[lang]}
   return {
     callout: callout('attention', t('assessment.replaced.title', names), t('assessment.replaced.text', names)),
@@ -230,13 +230,13 @@ function replaced({row, by, inUse: next}: AssessmentRead, {ability, lang, t}: Pa
 }
 
 /** The stated verdict, and the percentage that the scores amount to. */
-function resultOf({row, by, scores, isScaleChecked}: AssessmentRead, {t}: PageReader) {
-  const result = concluded(scores, by.scale)
+function buildResultSummary({row, by, scores, isScaleChecked}: AssessmentPageData, {t}: PageReader) {
+  const result = calculateAssessmentResult(scores, by.scale)
   const band = statedVerdict(row, scores)
   if (!result && band)
     return {
       band,
-      text: isFromReport(row) ? band : t('assessment.overall.result', {band}),
+      text: isFromReceivedReport(row) ? band : t('assessment.overall.result', {band}),
       percent: null,
       certainty: null,
       summary: row.summary,
@@ -253,16 +253,16 @@ function resultOf({row, by, scores, isScaleChecked}: AssessmentRead, {t}: PageRe
   }
 }
 
-function factsOf({row, by, scores, previousLetter: previous}: AssessmentRead, {lang, t}: PageReader) {
+function buildFactList({row, by, scores, previousLetter: previous}: AssessmentPageData, {lang, t}: PageReader) {
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   return [
     fact(t('assessment.fact.edition'), by.name[lang]),
-    ...linesOf(row.assessorNames).map((name) => fact(t('assessment.field.assessorNames'), name)),
+    ...splitTrimmedLines(row.assessorNames).map((name) => fact(t('assessment.field.assessorNames'), name)),
     ...(row.statedScore ? [fact(t('assessment.field.statedScore'), row.statedScore)] : []),
     ...(row.verdictByName && isCompleted(row) ? [fact(t('assessment.field.verdictByName'), row.verdictByName)] : []),
     ...(row.form ? [fact(t('assessment.fact.form'), t(`assessment.form.${row.form}`))] : []),
     ...(row.dueOn ? [fact(t('assessment.fact.dueOn'), day(row.dueOn))] : []),
-    ...(row.state === 'preparing' || isFromReport(row) ? [] : [fact(t('assessment.fact.startsOn'), day(row.startsOn))]),
+    ...(row.state === 'preparing' || isFromReceivedReport(row) ? [] : [fact(t('assessment.fact.startsOn'), day(row.startsOn))]),
     fact(t('assessment.fact.completedOn'), day(row.completedOn)),
     ...(scores.length > 0
       ? [
@@ -272,7 +272,7 @@ function factsOf({row, by, scores, previousLetter: previous}: AssessmentRead, {l
           ),
         ]
       : []),
-    ...(row.onPaper || isFromReport(row) ? [fact(t('assessment.fact.onPaper'), t('assessment.onPaper'))] : []),
+    ...(row.onPaper || isFromReceivedReport(row) ? [fact(t('assessment.fact.onPaper'), t('assessment.onPaper'))] : []),
     ...(isCompleted(row)
       ? [
           fact(t('assessment.fact.improvementPlanOn'), day(row.improvementPlanOn)),

@@ -1,8 +1,8 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {idsOf, notFound, orNotFound} from '#lib'
-import {approvalRefs, ownAuditUnits} from '#modules/audit'
-import {filesFor} from '#services/files'
-import {timelineFor} from '#services/history'
+import {pluckIds, notFound, orNotFound} from '#lib'
+import {listApprovalRefs, listOwnAuditUnits} from '#modules/audit'
+import {listFileViews} from '#services/files'
+import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, formatDay} from '#thai'
 import {
@@ -10,37 +10,37 @@ import {
   formGroup,
   idParam,
   type PageReader,
-  panelsOf,
-  queryOf,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   translatorFor,
 } from '#web'
 import {cyclePanel} from '../cycle/cycle.page.ts'
 import {stepsOfAssessment} from '../cycle/cycle.store.ts'
-import type {Cycle} from '../cycle/cycle.ts'
-import {unitCycle} from '../cycle/unit-cycle.ts'
+import type {AssessmentCycle} from '../cycle/cycle.ts'
+import {loadAssessmentCycle} from '../cycle/unit-cycle.ts'
 import {
-  actionsOfAssessment,
-  readEarlierActions,
+  listAssessmentImprovements,
+  readEarlierImprovements,
   readFollowUps,
-  withoutLeavers,
+  clearDepartedOwners,
 } from '../improvement/improvement.store.ts'
 import {qualityTabs} from '../quality-tabs.ts'
 import {readEditionInUse} from '../standard/edition-choice.store.ts'
-import {edition} from '../standard/standard.ts'
+import {requireStandardsEdition} from '../standard/standard.ts'
 import {beginSelfAssessment, prepareExternalAssessment} from './assessment.actions.ts'
-import {externalFields, startsOnField, yearField} from './assessment.fields.ts'
+import {externalAssessmentFields, startsOnField, yearField} from './assessment.fields.ts'
 import {assessmentPage} from './assessment.page.ts'
-import {assessments, assessmentsOf, visibleAssessments} from './assessment.store.ts'
-import {assessmentPath, assessmentsPath, externalPath, isCompleted, isFromReport, isSelf} from './assessment.ts'
+import {assessments, listUnitAssessments, visibleAssessments} from './assessment.store.ts'
+import {assessmentPath, assessmentsPath, externalAssessmentsPath, isCompleted, isFromReceivedReport, isSelfAssessment} from './assessment.ts'
 import {loadAuditUnit} from './assessment-forms.ts'
-import {aboveAssessments, assessmentBadge, assessmentName} from './assessment-text.page.ts'
-import {type Comparison, compared, comparisonPage, comparisons} from './comparison.page.ts'
-import {externalKinds} from './external-kind.ts'
+import {assessmentListCrumbs, assessmentBadge, assessmentName} from './assessment-text.page.ts'
+import {type AssessmentComparisonFilter, pickAssessmentsToCompare, comparisonPage, assessmentComparisonFilters} from './comparison.page.ts'
+import {externalAssessmentKinds} from './external-kind.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
-import {concluded} from './practice-score.ts'
+import {calculateAssessmentResult} from './practice-score.ts'
 import {findPreviousLetter} from './previous-letter.ts'
 import {isScaleChecked} from './scale-caveat.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -53,20 +53,20 @@ type AssessmentsPageData = {
    * The unit's external assessment cycle. Null for users who may see an assessment but not the unit's quality
    * programme.
    */
-  cycle: Cycle | null
+  cycle: AssessmentCycle | null
 }
 
 /** Builds the list page `/audit/quality/assessments`. */
 function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, lang, today, t}: PageReader) {
   const byAssessment = Map.groupBy(scores, ({assessmentId}) => assessmentId)
   const percentOf = (row: QualityAssessmentTable) =>
-    concluded(byAssessment.get(row.id) ?? [], edition(row.edition).scale)?.percent ?? null
+    calculateAssessmentResult(byAssessment.get(row.id) ?? [], requireStandardsEdition(row.edition).scale)?.percent ?? null
   return {
     title: t('assessment.many'),
     ...qualityTabs('assessments', ability, t),
     begin: canSome(ability, 'prepare', 'QualityAssessment') ? `${assessmentsPath}/new` : null,
-    prepare: canSome(ability, 'edit', 'QualityAssessment') ? `${externalPath}/new` : null,
-    record: canSome(ability, 'edit', 'QualityAssessment') ? `${externalPath}/received-report` : null,
+    prepare: canSome(ability, 'edit', 'QualityAssessment') ? `${externalAssessmentsPath}/new` : null,
+    record: canSome(ability, 'edit', 'QualityAssessment') ? `${externalAssessmentsPath}/received-report` : null,
     comparison:
       canSome(ability, 'read', 'ImprovementAction') && rows.filter(({completedOn}) => completedOn !== null).length > 1
         ? `${assessmentsPath}/comparison`
@@ -104,7 +104,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
  * Loads the assessment named in the URL, if the user may see it.
  * @throws Refusal not-found
  */
-export async function assessmentOf(ctx: Ctx, deps: Deps): Promise<QualityAssessmentTable> {
+export async function requireVisibleAssessment(ctx: Ctx, deps: Deps): Promise<QualityAssessmentTable> {
   return orNotFound(await assessments.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
@@ -112,10 +112,10 @@ async function loadAssessments(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'QualityAssessment')) throw notFound()
   const rows = await visibleAssessments(deps.db, ability)
-  const scores = await scoresOfAssessments(deps.db, idsOf(rows.filter(isCompleted)))
-  const [unit] = await ownAuditUnits(deps.db, ability, 'read', 'ImprovementAction')
-  const cycle = unit ? await unitCycle(deps, unit.id) : null
-  return assessmentsPage({rows, scores, cycle}, readerOf(ctx, deps))
+  const scores = await scoresOfAssessments(deps.db, pluckIds(rows.filter(isCompleted)))
+  const [unit] = await listOwnAuditUnits(deps.db, ability, 'read', 'ImprovementAction')
+  const cycle = unit ? await loadAssessmentCycle(deps, unit.id) : null
+  return assessmentsPage({rows, scores, cycle}, getPageReader(ctx, deps))
 }
 
 /**
@@ -132,12 +132,12 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'assessment',
     keyOf: (name) => `assessment.${name}`,
-    above: (_, t) => aboveAssessments(t),
+    above: (_, t) => assessmentListCrumbs(t),
   })
   const thisYear = () => fiscalYearOf(deps.clock.today())
   /** Returns the year that a compliance result's link passes in the query string, or else the current fiscal year. */
   const linkedYear = (ctx: Ctx) =>
-    Math.min(yearField.schema.safeParse(queryOf(ctx).year).data ?? thisYear(), thisYear())
+    Math.min(yearField.schema.safeParse(parseQueryParams(ctx).year).data ?? thisYear(), thisYear())
   form('newSelf', {
     path: `${assessmentsPath}/new`,
     postTo: assessmentsPath,
@@ -145,7 +145,7 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
     fields: {year: yearField, startsOn: startsOnField},
     suggest: (_, ctx) => ({year: String(linkedYear(ctx))}),
     async widgets(_, t, ctx) {
-      const own = (await visibleAssessments(deps.db, ctx.state.caller.ability)).filter(isSelf)
+      const own = (await visibleAssessments(deps.db, ctx.state.caller.ability)).filter(isSelfAssessment)
       const years = [...new Set([...[0, 1, 2].map((ago) => thisYear() - ago), linkedYear(ctx)])].filter(
         (year) => !own.some((row) => row.fiscalYear === year),
       )
@@ -157,19 +157,19 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   form('newExternal', {
-    path: `${externalPath}/new`,
-    postTo: externalPath,
+    path: `${externalAssessmentsPath}/new`,
+    postTo: externalAssessmentsPath,
     load: loadAuditUnit(deps, 'edit'),
-    fields: externalFields,
+    fields: externalAssessmentFields,
     widgets(_, t, {state}) {
       const years = Array.from({length: 2 * yearsAround + 1}, (_, at) => thisYear() + yearsAround - at)
-      const options = externalKinds.map(({kind, name}) => ({value: kind, label: name[state.lang]}))
+      const options = externalAssessmentKinds.map(({kind, name}) => ({value: kind, label: name[state.lang]}))
       return {kind: {options}, ...yearChoice(years, t)}
     },
     async values(unit) {
-      const {dueOn} = await unitCycle(deps, unit.id)
+      const {dueOn} = await loadAssessmentCycle(deps, unit.id)
       const ahead = dueOn !== null && dueOn > deps.clock.today() ? dueOn : null
-      return {kind: externalKinds[0]?.kind, form: 'full', year: ahead ? fiscalYearOf(ahead) : thisYear(), dueOn: ahead}
+      return {kind: externalAssessmentKinds[0]?.kind, form: 'full', year: ahead ? fiscalYearOf(ahead) : thisYear(), dueOn: ahead}
     },
     run: (tx, unit, input) => prepareExternalAssessment(tx, unit.id, input),
     redirect: assessmentPath,
@@ -181,43 +181,43 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
 async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ImprovementAction')) throw notFound()
-  const requested = queryOf(ctx).which
-  const which: Comparison = comparisons.find((each) => each === requested) ?? 'all'
-  const rows = compared(await visibleAssessments(deps.db, ability), which)
-  const scores = await scoresOfAssessments(deps.db, idsOf(rows))
-  show(ctx, deps, 'quality/assessment/comparison', comparisonPage({rows, scores, which}, readerOf(ctx, deps)))
+  const requested = parseQueryParams(ctx).which
+  const which: AssessmentComparisonFilter = assessmentComparisonFilters.find((each) => each === requested) ?? 'all'
+  const rows = pickAssessmentsToCompare(await visibleAssessments(deps.db, ability), which)
+  const scores = await scoresOfAssessments(deps.db, pluckIds(rows))
+  show(ctx, deps, 'quality/assessment/comparison', comparisonPage({rows, scores, which}, getPageReader(ctx, deps)))
 }
 
 async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const {db} = deps
-  const row = await assessmentOf(ctx, deps)
+  const row = await requireVisibleAssessment(ctx, deps)
   const {id, unitId} = row
   // an external assessor sees the assessment and its improvements, but not the unit's preparation
   const unitSide = can(caller.ability, 'read', 'ImprovementAction', {unitId})
-  const actions = isCompleted(row) ? await actionsOfAssessment(db, id) : null
+  const actions = isCompleted(row) ? await listAssessmentImprovements(db, id) : null
   const today = deps.clock.today()
-  const prepared = unitSide && !isSelf(row)
+  const prepared = unitSide && !isSelfAssessment(row)
   const inUse = await readEditionInUse(db, unitId, today)
   const details = {
     row,
     // The edition is only fixed when the assessors begin.
-    by: row.state === 'preparing' ? inUse : edition(row.edition),
+    by: row.state === 'preparing' ? inUse : requireStandardsEdition(row.edition),
     scores: await scoresOfAssessments(db, [id]),
     isScaleChecked: await isScaleChecked(db),
     steps: prepared ? await stepsOfAssessment(db, id) : null,
-    ofUnit: prepared ? await assessmentsOf(db, unitId) : [],
-    actions: actions && (await withoutLeavers(db, actions, today)),
-    followUps: unitSide ? null : await readFollowUps(db, idsOf(actions ?? [])),
+    ofUnit: prepared ? await listUnitAssessments(db, unitId) : [],
+    actions: actions && (await clearDepartedOwners(db, actions, today)),
+    followUps: unitSide ? null : await readFollowUps(db, pluckIds(actions ?? [])),
     earlier: unitSide
-      ? await withoutLeavers(db, await readEarlierActions(db, row, row.completedOn ?? today), today)
+      ? await clearDepartedOwners(db, await readEarlierImprovements(db, row, row.completedOn ?? today), today)
       : [],
     inUse,
     previousLetter: prepared ? await findPreviousLetter(db, row) : null,
-    files: isFromReport(row) ? await filesFor(deps, 'QualityAssessment', id, translatorFor(ctx)) : [],
-    papers: unitSide ? await approvalRefs(db, 'QualityAssessment', id) : [],
-    panels: await panelsOf(deps, caller, {subject: 'QualityAssessment', id}, lang),
-    history: await timelineFor(deps, caller, 'QualityAssessment', id, lang),
+    files: isFromReceivedReport(row) ? await listFileViews(deps, 'QualityAssessment', id, translatorFor(ctx)) : [],
+    papers: unitSide ? await listApprovalRefs(db, 'QualityAssessment', id) : [],
+    panels: await loadRecordPanels(deps, caller, {subject: 'QualityAssessment', id}, lang),
+    history: await loadTimeline(deps, caller, 'QualityAssessment', id, lang),
   }
-  show(ctx, deps, 'quality/assessment/show', assessmentPage(details, readerOf(ctx, deps)))
+  show(ctx, deps, 'quality/assessment/show', assessmentPage(details, getPageReader(ctx, deps)))
 }

@@ -1,6 +1,6 @@
 import {
   type Ability,
-  type Batch,
+  type RecordBatch,
   cachedQuery,
   entity,
   type Reader,
@@ -9,14 +9,14 @@ import {
   type SqlCondition,
   visible,
 } from '#core'
-import {assessmentPath, assessmentSubject, selfKind} from './assessment.ts'
+import {assessmentPath, assessmentSubject, selfAssessmentKind} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 /** The audit trail subject and event prefix for an assessment and its child rows. */
-export const eventOptions = {subject: assessmentSubject, event: 'quality.assessment'} as const
+export const assessmentEventOptions = {subject: assessmentSubject, event: 'quality.assessment'} as const
 
 export const assessments = entity('qualityAssessment', {
-  ...eventOptions,
+  ...assessmentEventOptions,
   // The history requires `inspect`, so that external assessors see only their own notes in the audit trail.
   historyReadBy: 'inspect',
   name: 'fiscalYear',
@@ -41,13 +41,13 @@ export const assessments = entity('qualityAssessment', {
   unlogged: ['kind', 'onPaper', 'state', 'document', 'conclusion'],
 })
 
-const latestFirst = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const visibleAssessmentsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db.selectFrom('qualityAssessment').selectAll().where(rows).orderBy('fiscalYear', 'desc').orderBy('id', 'desc'),
 )
 
 /** Lists the assessments that the user may read, latest year first. */
 export const visibleAssessments = (db: Reader, ability: Ability): Promise<QualityAssessmentTable[]> =>
-  latestFirst(db, {rows: visible(ability, 'read', assessmentSubject, 'qualityAssessment')})
+  visibleAssessmentsQuery(db, {rows: visible(ability, 'read', assessmentSubject, 'qualityAssessment')})
 
 /** Loads an assessment without a permission check, for building its report. */
 export const assessmentById = (db: Reader, id: string): Promise<QualityAssessmentTable | undefined> =>
@@ -63,7 +63,7 @@ const assessmentsOfUnit = cachedQuery((db: Reader, {unitId}: {unitId: string}) =
 )
 
 /** Lists all assessments of an audit unit without a permission check, latest year first. */
-export const assessmentsOf = (db: Reader, unitId: string): Promise<QualityAssessmentTable[]> =>
+export const listUnitAssessments = (db: Reader, unitId: string): Promise<QualityAssessmentTable[]> =>
   assessmentsOfUnit(db, {unitId})
 
 /** The latest self-assessment that the unit completed by this edition. */
@@ -76,14 +76,14 @@ export const latestSelfAssessment = (
     .selectFrom('qualityAssessment')
     .selectAll()
     .where('unitId', '=', unitId)
-    .where('kind', '=', selfKind)
+    .where('kind', '=', selfAssessmentKind)
     .where('edition', '=', edition)
     .where('completedOn', 'is not', null)
     .orderBy('fiscalYear', 'desc')
     .limit(1)
     .executeTakeFirst()
 
-const answering = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) =>
+const answeringCountQuery = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) =>
   db
     .selectFrom('qualityAssessment')
     .select(['id', 'kind', 'fiscalYear'])
@@ -94,16 +94,16 @@ const answering = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[
 
 /** Lists the drafts of assessors that wait for an answer from these units. */
 export const listDraftsToAnswer = async (db: Reader, unitIds: readonly string[]) =>
-  unitIds.length === 0 ? [] : answering(db, {unitIds})
+  unitIds.length === 0 ? [] : answeringCountQuery(db, {unitIds})
 
-const forHead = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) => {
+const awaitingHeadQuery = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) => {
   const unscored = db.selectFrom('practiceScore').select('assessmentId').where('score', 'is', null)
   return db
     .selectFrom('qualityAssessment')
     .select(['id', 'state', 'kind', 'fiscalYear'])
     .where('unitId', 'in', unitIds)
     .where((is) =>
-      is.or([is.and({kind: selfKind, state: 'scoring'}).and('id', 'not in', unscored), is('state', '=', 'concluded')]),
+      is.or([is.and({kind: selfAssessmentKind, state: 'scoring'}).and('id', 'not in', unscored), is('state', '=', 'concluded')]),
     )
     .orderBy('state', 'desc')
 })
@@ -112,14 +112,14 @@ const forHead = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}
  * Lists the assessments that await the heads of these units: fully scored self-assessments to conclude, and concluded
  * assessments to report.
  */
-export const awaitingHead = async (
+export const listAssessmentsAwaitingHead = async (
   db: Reader,
   unitIds: readonly string[],
 ): Promise<Pick<QualityAssessmentTable, 'id' | 'state' | 'kind' | 'fiscalYear'>[]> =>
-  unitIds.length === 0 ? [] : forHead(db, {unitIds})
+  unitIds.length === 0 ? [] : awaitingHeadQuery(db, {unitIds})
 
 /** The assessed unit of each assessment, by the assessment's id. */
-export async function unitsAssessed(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
+export async function mapAssessedUnitIds(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()
   const rows = await db
     .selectFrom('qualityAssessment')
@@ -138,21 +138,21 @@ export const readPreviousAssessments = async (db: Reader, ids: readonly string[]
         .innerJoin('qualityAssessment as earlier', 'earlier.unitId', 'later.unitId')
         .select(['later.id as laterId', 'earlier.id'])
         .where('later.id', 'in', ids)
-        .where('earlier.kind', '<>', selfKind)
+        .where('earlier.kind', '<>', selfAssessmentKind)
         .where('earlier.completedOn', 'is not', null)
         .whereRef('earlier.fiscalYear', '<', 'later.fiscalYear')
         .execute()
 
 /** Loads a batch of external assessments for the compliance rules. */
-export async function externalAssessments(db: Reader, which: Batch): Promise<QualityAssessmentTable[]> {
+export async function externalAssessments(db: Reader, which: RecordBatch): Promise<QualityAssessmentTable[]> {
   if ('ids' in which && which.ids.length === 0) return []
-  return readBatch(db.selectFrom('qualityAssessment').selectAll().where('kind', '<>', selfKind), 'id', which)
+  return readBatch(db.selectFrom('qualityAssessment').selectAll().where('kind', '<>', selfAssessmentKind), 'id', which)
 }
 
 /**
  * For each assessment, the number of standards all of whose practices have a score or were marked as not applicable.
  */
-export async function standardsRated(db: Reader, assessmentIds: readonly string[]): Promise<Map<string, number>> {
+export async function countRatedStandards(db: Reader, assessmentIds: readonly string[]): Promise<Map<string, number>> {
   if (assessmentIds.length === 0) return new Map()
   const rows = await db
     .selectFrom('practiceScore')

@@ -7,16 +7,16 @@ export const assessmentMatter = 'quality-assessment'
 export const assessmentSubject = 'QualityAssessment'
 export const assessmentsPath = '/audit/quality/assessments'
 export const assessmentPath = (id: string): string => `${assessmentsPath}/${id}`
-export const externalPath = '/audit/quality/external-assessments'
+export const externalAssessmentsPath = '/audit/quality/external-assessments'
 
-export const selfKind = 'self'
+export const selfAssessmentKind = 'self'
 
 type Row = Pick<QualityAssessmentTable, 'kind' | 'onPaper' | 'state'>
 
-export const isSelf = ({kind}: Pick<QualityAssessmentTable, 'kind'>): boolean => kind === selfKind
+export const isSelfAssessment = ({kind}: Pick<QualityAssessmentTable, 'kind'>): boolean => kind === selfAssessmentKind
 
 /** Whether scores may be written. */
-export const isOpen = ({state}: Pick<Row, 'state'>): boolean => state === 'scoring' || state === 'finalising'
+export const isOpenForScoring = ({state}: Pick<Row, 'state'>): boolean => state === 'scoring' || state === 'finalising'
 
 /** Whether it is the assessors' turn: to prepare themselves, to score or to conclude. */
 export const isAssessorsTurn = (state: AssessmentState): boolean =>
@@ -26,7 +26,7 @@ export const isAssessorsTurn = (state: AssessmentState): boolean =>
  * Whether the audit unit has had its chance to answer the draft, which the conclusion requires. Always true for a
  * self-assessment, and for an assessment on paper, where the unit answers outside Mukda.
  */
-export const isHeard = (row: Row): boolean => isSelf(row) || row.onPaper === 1 || row.state === 'finalising'
+export const hasUnitBeenHeard = (row: Row): boolean => isSelfAssessment(row) || row.onPaper === 1 || row.state === 'finalising'
 
 /**
  * Whether the report has not yet been submitted to the governor, so that the assessment may still be discarded or
@@ -38,28 +38,28 @@ export const isBeforeReport = ({state}: Pick<Row, 'state'>): boolean => state !=
  * Whether the assessment was made on paper in a past fiscal year. The governor may then have seen its report on paper
  * too.
  */
-export const isOfPast = ({onPaper, fiscalYear}: Pick<QualityAssessmentTable, 'onPaper' | 'fiscalYear'>, today: Day) =>
+export const isPastPaperAssessment = ({onPaper, fiscalYear}: Pick<QualityAssessmentTable, 'onPaper' | 'fiscalYear'>, today: Day) =>
   onPaper === 1 && fiscalYear < fiscalYearOf(today)
 
 /**
  * Whether an overall verdict may be entered without scores. For a past assessment, often only the result is available.
  * Once any practice is scored, all scores are required.
  */
-export const takesOverall = (row: QualityAssessmentTable, scores: readonly PracticeScoreTable[], today: Day): boolean =>
-  isOfPast(row, today) && scores.every(({score}) => score === null)
+export const acceptsOverallVerdict = (row: QualityAssessmentTable, scores: readonly PracticeScoreTable[], today: Day): boolean =>
+  isPastPaperAssessment(row, today) && scores.every(({score}) => score === null)
 
 /**
  * Whether a concluded assessment, or an assessment reported on paper, can be reopened for correction. A report that the
  * governor has seen in Mukda must be amended instead.
  */
-export const mayReopen = (row: QualityAssessmentTable): boolean =>
-  !isFromReport(row) && (row.state === 'concluded' || isReportedOnPaper(row))
+export const canReopenAssessment = (row: QualityAssessmentTable): boolean =>
+  !isFromReceivedReport(row) && (row.state === 'concluded' || isReportedOnPaper(row))
 
 /** Whether a report that the governor has already seen is being amended. The dates of the first report remain valid. */
 export const isBeingAmended = ({state, reportedOn}: Pick<QualityAssessmentTable, 'state' | 'reportedOn'>): boolean =>
   reportedOn !== null && state !== 'reported'
 
-export const mayAmend = (row: QualityAssessmentTable): boolean => row.state === 'reported' && !isReportedOnPaper(row)
+export const canAmendAssessment = (row: QualityAssessmentTable): boolean => row.state === 'reported' && !isReportedOnPaper(row)
 
 export const isCompleted = ({completedOn}: Pick<QualityAssessmentTable, 'completedOn'>): boolean => completedOn !== null
 
@@ -67,10 +67,10 @@ export const isCompleted = ({completedOn}: Pick<QualityAssessmentTable, 'complet
  * Whether preparation steps can still be pending. They end when the assessment is completed, except for an assessment
  * on paper, whose certificate arrives later.
  */
-export const awaitsSteps = (row: Pick<QualityAssessmentTable, 'completedOn' | 'onPaper'>): boolean =>
+export const canHavePendingSteps = (row: Pick<QualityAssessmentTable, 'completedOn' | 'onPaper'>): boolean =>
   !isCompleted(row) || row.onPaper === 1
 
-export const forms = ['full', 'validated-self-assessment'] as const
+export const externalAssessmentForms = ['full', 'validated-self-assessment'] as const
 
 /**
  * Whether the governor saw the report on paper, so that `reportedOn` was entered with the conclusion and does not come
@@ -83,7 +83,7 @@ export const isReportedOnPaper = (row: Pick<QualityAssessmentTable, 'state' | 'd
  * Returns the date of a report and the fiscal year for which it counts. That is the assessment's year, unless the
  * report is dated in an earlier year.
  */
-export const reportAct = ({
+export const toAssessmentReportAct = ({
   id,
   fiscalYear,
   reportedOn,
@@ -96,17 +96,17 @@ export const reportAct = ({
 export const receivedReportPath = (id: string): string => `${assessmentPath(id)}/received-report`
 
 /** Whether the result was recorded from the assessors' own report, so that no score in Mukda counts. */
-export const isFromReport = ({assessorNames}: Pick<QualityAssessmentTable, 'assessorNames'>): boolean =>
+export const isFromReceivedReport = ({assessorNames}: Pick<QualityAssessmentTable, 'assessorNames'>): boolean =>
   assessorNames !== null
 
 /**
  * Whether a report received from the assessors can be recorded. Such a report never replaces a verdict that assessors
  * signed in Mukda, or a verdict submitted to the governor.
  */
-export const takesReport = (row: QualityAssessmentTable): boolean =>
-  !isSelf(row) &&
+export const acceptsReceivedReport = (row: QualityAssessmentTable): boolean =>
+  !isSelfAssessment(row) &&
   (isBeforeReport(row) || isReportedOnPaper(row)) &&
-  (!isCompleted(row) || isFromReport(row) || row.onPaper === 1)
+  (!isCompleted(row) || isFromReceivedReport(row) || row.onPaper === 1)
 
 export const mayWithdrawReport = (row: QualityAssessmentTable): boolean =>
-  isFromReport(row) && takesReport(row) && !isBeingAmended(row) && row.sentOn === null
+  isFromReceivedReport(row) && acceptsReceivedReport(row) && !isBeingAmended(row) && row.sentOn === null

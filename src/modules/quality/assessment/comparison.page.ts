@@ -1,35 +1,35 @@
 // The page that compares each standard's average score across the latest assessments.
 
 import {isDeepStrictEqual} from 'node:util'
-import {sum} from '#lib'
+import {sumCounts} from '#lib'
 import {type PageReader, pageHead} from '#web'
-import {type Edition, edition} from '../standard/standard.ts'
-import {assessmentPath, assessmentsPath, isSelf} from './assessment.ts'
-import {aboveAssessments, assessmentName} from './assessment-text.page.ts'
-import {concluded, highestOf, type Standing, standingsOf} from './practice-score.ts'
+import {type StandardsEdition, requireStandardsEdition} from '../standard/standard.ts'
+import {assessmentPath, assessmentsPath, isSelfAssessment} from './assessment.ts'
+import {assessmentListCrumbs, assessmentName} from './assessment-text.page.ts'
+import {calculateAssessmentResult, highestScaleScore, type StandardAverage, averageScoresByStandard} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {statedVerdict} from './verdict.ts'
 
 /** How many assessments fit side by side. */
-const mostCompared = 5
+const maxCompared = 5
 
-export const comparisons = ['all', 'external', 'self'] as const
-export type Comparison = (typeof comparisons)[number]
+export const assessmentComparisonFilters = ['all', 'external', 'self'] as const
+export type AssessmentComparisonFilter = (typeof assessmentComparisonFilters)[number]
 
 /** The latest completed assessments of the chosen kind, oldest first. */
-export const compared = (rows: readonly QualityAssessmentTable[], which: Comparison) =>
+export const pickAssessmentsToCompare = (rows: readonly QualityAssessmentTable[], which: AssessmentComparisonFilter) =>
   rows
     .filter(({completedOn}) => completedOn !== null)
-    .filter((row) => which === 'all' || isSelf(row) === (which === 'self'))
+    .filter((row) => which === 'all' || isSelfAssessment(row) === (which === 'self'))
     .toSorted((a, b) => a.fiscalYear - b.fiscalYear || ((a.completedOn ?? '') < (b.completedOn ?? '') ? -1 : 1))
-    .slice(-mostCompared)
+    .slice(-maxCompared)
 
 /**
  * Returns the average score for standard `code` of edition `by` in an assessment that used edition `theirs`. Between
  * different editions, the corresponding standards from the crosswalk are averaged. Returns null when nothing was
  * scored.
  */
-function standingIn(standings: Map<string, Standing>, code: string, by: Edition, theirs: Edition): number | null {
+function findComparableAverage(standings: Map<string, StandardAverage>, code: string, by: StandardsEdition, theirs: StandardsEdition): number | null {
   if (theirs.edition === by.edition) return standings.get(code)?.average ?? null
   const gapCodes =
     by.comparedWith === theirs.edition ? (by.standards.find((each) => each.code === code)?.crosswalk ?? []) : []
@@ -38,31 +38,31 @@ function standingIn(standings: Map<string, Standing>, code: string, by: Edition,
   const codes = [...gapCodes, ...same.map((each) => each.code)]
   const found = (codes.length > 0 ? codes : [code]).map((each) => standings.get(each)?.average ?? null)
   const some = found.filter((each) => each !== null)
-  return some.length === 0 ? null : sum(some) / some.length
+  return some.length === 0 ? null : sumCounts(some) / some.length
 }
 
 type ComparisonPageData = {
   rows: readonly QualityAssessmentTable[]
   scores: readonly PracticeScoreTable[]
-  which: Comparison
+  which: AssessmentComparisonFilter
 }
 
 /** Builds the page `/audit/quality/assessments/comparison`. */
 export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang, t}: PageReader) {
   const latest = rows.at(-1)
-  const by = latest ? edition(latest.edition) : null
+  const by = latest ? requireStandardsEdition(latest.edition) : null
   const columns = rows.map((row) => {
     const own = scores.filter(({assessmentId}) => assessmentId === row.id)
-    const theirs = edition(row.edition)
-    return {row, theirs, standings: standingsOf(own), result: concluded(own, theirs.scale)}
+    const theirs = requireStandardsEdition(row.edition)
+    return {row, theirs, standings: averageScoresByStandard(own), result: calculateAssessmentResult(own, theirs.scale)}
   })
   const haveSameScale = (one: number, other: number) =>
     isDeepStrictEqual(columns[one]?.theirs.scale.levels, columns[other]?.theirs.scale.levels)
   return {
-    ...pageHead(t('assessment.comparison.title'), ...aboveAssessments(t)),
+    ...pageHead(t('assessment.comparison.title'), ...assessmentListCrumbs(t)),
     lead: t('assessment.comparison.lead'),
     tabsLabel: t('assessment.comparison.title'),
-    tabs: comparisons.map((each) => ({
+    tabs: assessmentComparisonFilters.map((each) => ({
       label: t(`assessment.comparison.${each}`),
       href: `${assessmentsPath}/comparison?which=${each}`,
       current: each === which,
@@ -71,12 +71,12 @@ export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang,
       name: assessmentName(row, lang, t),
       href: assessmentPath(row.id),
       conclusion: statedVerdict(row, scores),
-      scale: result ? t('assessment.comparison.scale', {highest: highestOf(theirs.scale)}) : row.statedScore,
+      scale: result ? t('assessment.comparison.scale', {highest: highestScaleScore(theirs.scale)}) : row.statedScore,
       percent: result?.percent.toFixed(1) ?? null,
     })),
     items: (by?.standards ?? []).map((standard) => {
       const averages = columns.map(({standings, theirs}) =>
-        by ? standingIn(standings, standard.code, by, theirs) : null,
+        by ? findComparableAverage(standings, standard.code, by, theirs) : null,
       )
       return {
         code: standard.code,

@@ -1,13 +1,13 @@
 import {translator} from '#core'
-import type {Facts, RuleSubject, Subject, Term} from '#core/rules'
-import {assessorsById, tieRecords} from '../assessor/assessor.store.ts'
-import {selectionsOf} from '../assessor/selection.store.ts'
-import {type Chosen, listAuthors, teamFacts} from '../assessor/selection.ts'
-import {tiesOf} from '../assessor/tie.ts'
+import type {Facts, RuleSubject, Subject, RuleTerm} from '#core/rules'
+import {assessorsById, loadAssessorConflictRecords} from '../assessor/assessor.store.ts'
+import {listAssessmentSelections} from '../assessor/selection.store.ts'
+import {type SelectedAssessor, listAssessmentAuthors, teamFacts} from '../assessor/selection.ts'
+import {findAssessorConflicts} from '../assessor/tie.ts'
 import {externalAssessmentForm} from '../resolving-forms.ts'
-import {edition} from '../standard/standard.ts'
-import {externalAssessments, standardsRated} from './assessment.store.ts'
-import {assessmentSubject, isFromReport} from './assessment.ts'
+import {requireStandardsEdition} from '../standard/standard.ts'
+import {externalAssessments, countRatedStandards} from './assessment.store.ts'
+import {assessmentSubject, isFromReceivedReport} from './assessment.ts'
 import {assessmentName} from './assessment-text.page.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
@@ -15,7 +15,7 @@ import type {QualityAssessmentTable} from './tables.ts'
  * A rule term that returns an office-defined parameter unchanged, so that a rule can test the parameter itself. 0 means
  * that there is no requirement.
  */
-const requiredNumberTerm: Term = {
+const requiredNumberTerm: RuleTerm = {
   gives: 'int',
   params: {number: {from: 'parameter', type: 'int'}},
   compute: ({number}) => number as number,
@@ -58,13 +58,13 @@ export const externalAssessmentRuleSubject: RuleSubject = {
     const day = on ?? clock.today()
     const rows = await externalAssessments(db, which)
     const ids = rows.map(({id}) => id)
-    const rated = await standardsRated(db, ids)
+    const rated = await countRatedStandards(db, ids)
     const completed = new Map(rows.map(({id, completedOn}) => [id, completedOn]))
-    const selections = await selectionsOf(db, ids)
+    const selections = await listAssessmentSelections(db, ids)
     const assessors = await assessorsById(db, [...new Set(selections.map(({assessorId}) => assessorId))])
-    const teams = new Map<string, Chosen[]>()
+    const teams = new Map<string, SelectedAssessor[]>()
     for (const [unitId, own] of Map.groupBy(assessors, (each) => each.unitId)) {
-      const records = await tieRecords(db, unitId, own, day)
+      const records = await loadAssessorConflictRecords(db, unitId, own, day)
       for (const part of selections) {
         const assessor = own.find(({id}) => id === part.assessorId)
         if (!assessor) continue
@@ -73,7 +73,7 @@ export const externalAssessmentRuleSubject: RuleSubject = {
         const chosen = {
           part,
           assessor,
-          ties: tiesOf({...assessor, declaredOn: part.declaredOn}, records, on < day ? on : day),
+          ties: findAssessorConflicts({...assessor, declaredOn: part.declaredOn}, records, on < day ? on : day),
         }
         teams.set(part.assessmentId, [...(teams.get(part.assessmentId) ?? []), chosen])
       }
@@ -85,8 +85,8 @@ export const externalAssessmentRuleSubject: RuleSubject = {
       facts: {
         completedOn: row.completedOn,
         ...(row.assessorsConfirmed ? {assessorsIndependent: true, assessorsQualified: true} : {}),
-        ...teamFacts(row.kind, listAuthors(row, teams.get(row.id) ?? [])),
-        standardsInForce: edition(row.edition).standards.length,
+        ...teamFacts(row.kind, listAssessmentAuthors(row, teams.get(row.id) ?? [])),
+        standardsInForce: requireStandardsEdition(row.edition).standards.length,
         ...resultFacts(row, rated.get(row.id)),
       },
     }))
@@ -95,7 +95,7 @@ export const externalAssessmentRuleSubject: RuleSubject = {
   touchedBy: {
     // A change to these records can affect whether an assessor is independent and qualified.
     hears: ['Assessor', 'Official', 'Auditor', 'AuditorKin'],
-    ids: async (db) => (await externalAssessments(db, {after: null, limit: maxCached})).map(({id}) => id),
+    ids: async (db) => (await externalAssessments(db, {after: null, limit: maxRechecked})).map(({id}) => id),
   },
 }
 
@@ -105,10 +105,10 @@ export const externalAssessmentRuleSubject: RuleSubject = {
  */
 function resultFacts(row: QualityAssessmentTable, rated: number | undefined): Facts {
   const {improvementPlanOn} = row
-  if (isFromReport(row))
+  if (isFromReceivedReport(row))
     return {
       improvementPlanOn,
-      ...(row.coversAllStandards ? {standardsRated: edition(row.edition).standards.length} : {}),
+      ...(row.coversAllStandards ? {standardsRated: requireStandardsEdition(row.edition).standards.length} : {}),
     }
   if (row.completedOn !== null && rated === undefined) return improvementPlanOn ? {improvementPlanOn} : {}
   return {standardsRated: rated ?? 0, improvementPlanOn}
@@ -118,6 +118,6 @@ function resultFacts(row: QualityAssessmentTable, rated: number | undefined): Fa
  * The maximum number of external assessments that are rechecked after a change. With one assessment every five years,
  * an office never reaches this limit.
  */
-const maxCached = 200
+const maxRechecked = 200
 
 const th = translator('th')

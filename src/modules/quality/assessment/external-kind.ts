@@ -19,7 +19,7 @@ type KindStep = {
  * A type of external assessment. `onPaper`: the assessors use their own forms, outside Mukda. `assessors`: the
  * qualifications that each assessor needs, and whether at least one must be a Certified Internal Auditor (CIA).
  */
-export type ExternalKind = {
+export type ExternalAssessmentKind = {
   kind: string
   name: Record<Lang, string>
   forms: string[]
@@ -29,9 +29,9 @@ export type ExternalKind = {
   citation: {instrument: string; facts: string[]; certainty: string}
 }
 
-export const externalKinds: readonly ExternalKind[] = table.kinds
+export const externalAssessmentKinds: readonly ExternalAssessmentKind[] = table.kinds
 
 /** How many months before an external assessment is due the unit and the governor are warned. */
-export const warnMonths: number = table.warnMonths
+export const assessmentWarningMonths: number = table.warnMonths
 
-export const externalKind = (kind: string): ExternalKind | undefined => externalKinds.find((each) => each.kind === kind)
+export const findExternalAssessmentKind = (kind: string): ExternalAssessmentKind | undefined => externalAssessmentKinds.find((each) => each.kind === kind)

@@ -1,23 +1,23 @@
 // The practices of an assessment, grouped by standard, for the assessment's page.
 
 import type {Translate} from '#core'
-import {sum} from '#lib'
+import {sumCounts} from '#lib'
 import type {Lang} from '#thai'
-import type {Edition} from '../standard/standard.ts'
-import {assessmentPath, isHeard, isOpen, isSelf} from './assessment.ts'
-import {shortBadge} from './assessment-text.page.ts'
-import {highestOf, isLow, type Lack, lackForDraft, lackOf, practicesOf, standingsOf} from './practice-score.ts'
+import type {StandardsEdition} from '../standard/standard.ts'
+import {assessmentPath, hasUnitBeenHeard, isOpenForScoring, isSelfAssessment} from './assessment.ts'
+import {shortScoreBadge} from './assessment-text.page.ts'
+import {highestScaleScore, isLowScore, type MissingPracticePart, findMissingDraftPart, findMissingPracticePart, listEditionPractices, averageScoresByStandard} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 export const practicePath = (id: string, code: string): string => `${assessmentPath(id)}/practices/${code}`
 
-type PracticeRowsPageData = {row: QualityAssessmentTable; by: Edition; scores: readonly PracticeScoreTable[]}
+type PracticeRowsPageData = {row: QualityAssessmentTable; by: StandardsEdition; scores: readonly PracticeScoreTable[]}
 type Locale = {lang: Lang; t: Translate}
 
 export function practiceGroups({row, by, scores}: PracticeRowsPageData, {lang, t}: Locale) {
   const found = new Map(scores.map((each) => [each.practice, each]))
-  const standings = standingsOf(scores)
-  const practices = Map.groupBy(practicesOf(by), ({standard}) => standard.group)
+  const standings = averageScoresByStandard(scores)
+  const practices = Map.groupBy(listEditionPractices(by), ({standard}) => standard.group)
   return by.groups.flatMap((group) => {
     const items = (practices.get(group.code) ?? []).flatMap(({standard, practice}) => {
       const score = found.get(practice.code)
@@ -28,7 +28,7 @@ export function practiceGroups({row, by, scores}: PracticeRowsPageData, {lang, t
           name: practice[lang],
           standard: standard[lang],
           href: practicePath(row.id, practice.code),
-          badge: shortBadge(score.score, by.scale, lang, t),
+          badge: shortScoreBadge(score.score, by.scale, lang, t),
           score: score.score,
           note: score.gap,
         },
@@ -39,38 +39,38 @@ export function practiceGroups({row, by, scores}: PracticeRowsPageData, {lang, t
       .filter((standard) => standard.group === group.code)
       .map(({code}) => standings.get(code)?.average ?? null)
       .filter((each) => each !== null)
-    const average = averages.length === 0 ? null : sum(averages) / averages.length
-    const width = average === null ? 0 : Math.round((average * 100) / highestOf(by.scale))
+    const average = averages.length === 0 ? null : sumCounts(averages) / averages.length
+    const width = average === null ? 0 : Math.round((average * 100) / highestScaleScore(by.scale))
     return [{code: group.code, name: group[lang], average: average?.toFixed(1) ?? null, width, items}]
   })
 }
 
 /** The maximum number of incomplete practices that the callout lists. */
-const most = 10
+const maxListed = 10
 
 /**
  * Builds a callout with links to the incomplete practices that prevent sending the draft or concluding the assessment.
  * Returns null if there are none.
  */
-export function lacksOf({row, by, scores}: PracticeRowsPageData, t: Translate) {
-  if (!isOpen(row)) return null
-  const lacking = (of: (score: PracticeScoreTable) => Lack | null) =>
-    practicesOf(by).flatMap(({practice}) => {
+export function incompletePracticesCallout({row, by, scores}: PracticeRowsPageData, t: Translate) {
+  if (!isOpenForScoring(row)) return null
+  const lacking = (of: (score: PracticeScoreTable) => MissingPracticePart | null) =>
+    listEditionPractices(by).flatMap(({practice}) => {
       const score = scores.find((each) => each.practice === practice.code)
       const lack = score ? of(score) : null
       return lack ? [{practice: practice.code, lack}] : []
     })
-  const forDraft = isHeard(row) ? [] : lacking((score) => lackForDraft(score, by.scale))
-  const lacks = forDraft.length > 0 ? forDraft : lacking((score) => lackOf(score, by.scale, row.onPaper === 0))
+  const forDraft = hasUnitBeenHeard(row) ? [] : lacking((score) => findMissingDraftPart(score, by.scale))
+  const lacks = forDraft.length > 0 ? forDraft : lacking((score) => findMissingPracticePart(score, by.scale, row.onPaper === 0))
   if (lacks.length === 0) return null
-  const textOf = (lack: Lack, code: string) =>
-    t(`assessment.lack.${lack === 'remedy' && !isSelf(row) ? 'gap' : lack}`, {code})
+  const textOf = (lack: MissingPracticePart, code: string) =>
+    t(`assessment.lack.${lack === 'remedy' && !isSelfAssessment(row) ? 'gap' : lack}`, {code})
   return {
     tone: 'info',
     title: t(forDraft.length > 0 ? 'assessment.lacksForDraft' : 'assessment.lacks', {count: lacks.length}),
-    text: lacks.length > most ? t('assessment.lacksFirst', {count: most}) : null,
+    text: lacks.length > maxListed ? t('assessment.lacksFirst', {count: maxListed}) : null,
     items: lacks
-      .slice(0, most)
+      .slice(0, maxListed)
       .map(({practice, lack}) => ({text: textOf(lack, practice), href: `${practicePath(row.id, practice)}/edit`})),
   }
 }
@@ -79,13 +79,13 @@ export function lacksOf({row, by, scores}: PracticeRowsPageData, t: Translate) {
  * Builds a callout of the assessors' gaps while the audit unit is answering the draft, and of the unit's answers
  * afterwards.
  */
-export function remarksOf({row, by, scores}: PracticeRowsPageData, mayAnswer: boolean, t: Translate) {
+export function draftRemarksCallout({row, by, scores}: PracticeRowsPageData, mayAnswer: boolean, t: Translate) {
   if (row.state !== 'answering' && row.state !== 'finalising') return null
   const message = row.state === 'answering' ? 'gap' : 'answer'
-  const items = practicesOf(by).flatMap(({practice: {code}}) => {
+  const items = listEditionPractices(by).flatMap(({practice: {code}}) => {
     const score = scores.find(({practice}) => practice === code)
     // Older Mukda versions allowed a draft to be sent with a low score but no description of the gap.
-    const low = score && message === 'gap' && isLow(score.score, by.scale)
+    const low = score && message === 'gap' && isLowScore(score.score, by.scale)
     const text = score?.[message] ?? (low ? t('assessment.remark.low', {score: score.score ?? ''}) : null)
     if (!score || !text) return []
     const answered = message === 'gap' && score.answer !== null

@@ -1,40 +1,40 @@
-import {assertUnchanged, differs, type Tx} from '#core'
+import {assertUnchanged, hasChangedFields, type Tx} from '#core'
 import {conflict, invalid, notFound, orNotFound, type Problem, Refusal} from '#lib'
-import {edition} from '../standard/standard.ts'
-import type {PracticeText} from './assessment.fields.ts'
+import {requireStandardsEdition} from '../standard/standard.ts'
+import type {PracticeScoreInput} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
-import {isOpen} from './assessment.ts'
-import {saveDraftScores, scores, scoresOfAssessments} from './practice-score.store.ts'
-import {lackForDraft, practicesOf, seenOf} from './practice-score.ts'
+import {isOpenForScoring} from './assessment.ts'
+import {saveDraftScores, practiceScores, scoresOfAssessments} from './practice-score.store.ts'
+import {findMissingDraftPart, listEditionPractices, scoreFingerprint} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 /**
  * Locks an assessment that is being scored. @throws Refusal not-found; forbidden; conflict when nothing is being scored
  */
-async function scoring(tx: Tx, id: string): Promise<QualityAssessmentTable> {
+async function lockForScoring(tx: Tx, id: string): Promise<QualityAssessmentTable> {
   const row = await assessments.lockForUpdate(tx, id, 'score', null)
-  if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
+  if (!isOpenForScoring(row)) throw conflict('assessment.problem.notScoring')
   return row
 }
 
-const by = ({now, actor}: Tx) => ({recordedAt: now, recordedByName: actor.name})
+const recordedByColumns = ({now, actor}: Tx) => ({recordedAt: now, recordedByName: actor.name})
 
 /**
  * Loads the score row of a practice and checks its version. The assessment must already be locked.
  * @throws Refusal not-found; conflict
  */
-async function found(tx: Tx, id: string, practice: string, version: number): Promise<PracticeScoreTable> {
+async function requireScoreRow(tx: Tx, id: string, practice: string, version: number): Promise<PracticeScoreTable> {
   const row = (await scoresOfAssessments(tx.db, [id])).find((each) => each.practice === practice)
   if (!row) throw notFound()
   assertUnchanged(row, version)
   return row
 }
 
-export async function writePractice(tx: Tx, id: string, practice: string, text: PracticeText): Promise<void> {
-  await scoring(tx, id)
+export async function savePracticeScore(tx: Tx, id: string, practice: string, text: PracticeScoreInput): Promise<void> {
+  await lockForScoring(tx, id)
   const {version, ...input} = text
-  const row = await found(tx, id, practice, version)
-  await scores.change(tx, row, {...input, ...by(tx)}, 'scored')
+  const row = await requireScoreRow(tx, id, practice, version)
+  await practiceScores.change(tx, row, {...input, ...recordedByColumns(tx)}, 'scored')
 }
 
 /**
@@ -50,8 +50,8 @@ const formatScoreEntry = ({practice, score, reason}: Omit<ScoreEntry, 'seen'>) =
  * Writes many scores at once, but only those that were changed. @throws Refusal invalid at each line that somebody else
  * changed meanwhile
  */
-export async function writeScores(tx: Tx, id: string, items: readonly ScoreEntry[]): Promise<void> {
-  const assessment = await scoring(tx, id)
+export async function savePracticeScores(tx: Tx, id: string, items: readonly ScoreEntry[]): Promise<void> {
+  const assessment = await lockForScoring(tx, id)
   const rows = new Map((await scoresOfAssessments(tx.db, [id])).map((row) => [row.practice, row]))
   const problems: Problem[] = []
   const before: string[] = []
@@ -59,13 +59,13 @@ export async function writeScores(tx: Tx, id: string, items: readonly ScoreEntry
   for (const {practice, seen, ...input} of items) {
     const row = rows.get(practice)
     const version = Number.parseInt(seen, 10)
-    if (!row || !differs(row, input) || seenOf({...input, version}) === seen) continue
+    if (!row || !hasChangedFields(row, input) || scoreFingerprint({...input, version}) === seen) continue
     if (row.version !== version) {
       const values = {score: row.score ?? '-', name: row.recordedByName}
       problems.push({field: `score-${practice}`, message: {key: 'assessment.problem.scoredMeanwhile', values}})
       continue
     }
-    await scores.update(tx, row, {...input, ...by(tx)})
+    await practiceScores.update(tx, row, {...input, ...recordedByColumns(tx)})
     before.push(formatScoreEntry(row))
     after.push(formatScoreEntry({practice, ...input}))
   }
@@ -77,20 +77,20 @@ export async function writeScores(tx: Tx, id: string, items: readonly ScoreEntry
  * Sends the draft to the audit unit for its answers.
  * @throws Refusal conflict when a score is missing, or a low score has no gap or remedy
  */
-export async function sendDraft(tx: Tx, id: string, version: number): Promise<void> {
+export async function sendAssessmentDraft(tx: Tx, id: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'conclude', version)
   if (row.state !== 'scoring' || row.kind === 'self') throw conflict('assessment.problem.state')
   const rows = await scoresOfAssessments(tx.db, [id])
   if (rows.some(({score}) => score === null)) throw conflict('assessment.problem.incomplete')
-  const {scale} = edition(row.edition)
-  const codes = rows.filter((each) => lackForDraft(each, scale)).map(({practice}) => practice)
+  const {scale} = requireStandardsEdition(row.edition)
+  const codes = rows.filter((each) => findMissingDraftPart(each, scale)).map(({practice}) => practice)
   if (codes.length > 0)
     throw new Refusal('conflict', {key: 'assessment.problem.lowWithoutGap', values: {codes: codes.sort().join(', ')}})
   await saveDraftScores(tx.db, id)
   await assessments.change(tx, row, {state: 'answering'}, 'draft-sent')
 }
 
-async function answering(tx: Tx, id: string): Promise<QualityAssessmentTable> {
+async function lockForAnswering(tx: Tx, id: string): Promise<QualityAssessmentTable> {
   const row = await assessments.lockForUpdate(tx, id, 'answer', null)
   if (row.state !== 'answering') throw conflict('assessment.problem.notAnswering')
   return row
@@ -102,14 +102,14 @@ export async function answerPractice(
   practice: string,
   {answer, version}: {answer: string | null; version: number},
 ): Promise<void> {
-  await answering(tx, id)
-  const row = await found(tx, id, practice, version)
-  await scores.change(tx, row, {answer, answeredByName: answer && tx.actor.name}, 'answered')
+  await lockForAnswering(tx, id)
+  const row = await requireScoreRow(tx, id, practice, version)
+  await practiceScores.change(tx, row, {answer, answeredByName: answer && tx.actor.name}, 'answered')
 }
 
 /** Returns the draft to the assessors. Whatever was not answered counts as accepted. */
 export async function returnAnswers(tx: Tx, id: string): Promise<void> {
-  const row = await answering(tx, id)
+  const row = await lockForAnswering(tx, id)
   await assessments.change(tx, row, {state: 'finalising'}, 'answers-returned')
 }
 
@@ -117,6 +117,6 @@ export async function returnAnswers(tx: Tx, id: string): Promise<void> {
  * Finds a practice by its code in the assessment's edition of the standards.
  * @throws Refusal not-found
  */
-export function practiceOf({edition: id}: QualityAssessmentTable, code: string) {
-  return orNotFound(practicesOf(edition(id)).find(({practice}) => practice.code === code))
+export function requirePractice({edition: id}: QualityAssessmentTable, code: string) {
+  return orNotFound(listEditionPractices(requireStandardsEdition(id)).find(({practice}) => practice.code === code))
 }

@@ -1,77 +1,77 @@
 import {type Action, can, type Translate} from '#core'
 import type {Lang} from '#thai'
 import {callout, type PageReader, type Panel, pageHead, rowField, type ShownForm} from '#web'
-import {actionRows} from '../improvement/improvement-rows.page.ts'
+import {improvementRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
 import {percentText} from '../readiness/readiness.page.ts'
-import {percentOf, type Readiness} from '../readiness/readiness.ts'
-import {type ShownRead, shownEvidence} from '../readiness/shown-evidence.page.ts'
-import type {Edition} from '../standard/standard.ts'
-import {assessmentPath, isOpen, isSelf} from './assessment.ts'
-import {aboveAssessments, assessmentName, scoreBadge, shortBadge} from './assessment-text.page.ts'
+import {standardReadinessPercent, type Readiness} from '../readiness/readiness.ts'
+import {type EvidencePanelData, buildEvidencePanel} from '../readiness/shown-evidence.page.ts'
+import type {StandardsEdition} from '../standard/standard.ts'
+import {assessmentPath, isOpenForScoring, isSelfAssessment} from './assessment.ts'
+import {assessmentListCrumbs, assessmentName, scoreBadge, shortScoreBadge} from './assessment-text.page.ts'
 import {practicePath} from './practice-rows.page.ts'
-import {type Practised, practicesOf, seenOf} from './practice-score.ts'
+import {type StandardPractice, listEditionPractices, scoreFingerprint} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 const texts = ['reason', 'evidence', 'gap', 'remedy'] as const
 
-export type PracticeRead = {
+export type PracticePageData = {
   row: QualityAssessmentTable
-  by: Edition
-  of: Practised
+  by: StandardsEdition
+  of: StandardPractice
   score: PracticeScoreTable
   /** The same practice in earlier assessments, latest first. */
   before: readonly {row: QualityAssessmentTable; score: PracticeScoreTable}[]
   earlier: readonly ImprovementActionTable[]
   /** The evidence in Mukda's records for the practice's standard, as of the scoring date and as of today. */
-  shown: ShownRead
+  shown: EvidencePanelData
   panels: readonly Panel[]
 }
 
-export const partLabel = (row: QualityAssessmentTable, part: string) =>
-  `assessment.part.${isSelf(row) ? 'self' : 'external'}.${part}`
+export const practicePartLabelKey = (row: QualityAssessmentTable, part: string) =>
+  `assessment.part.${isSelfAssessment(row) ? 'self' : 'external'}.${part}`
 
-export const aboveAssessment = (row: QualityAssessmentTable, lang: Lang, t: Translate) => [
-  ...aboveAssessments(t),
+export const crumbsToAssessment = (row: QualityAssessmentTable, lang: Lang, t: Translate) => [
+  ...assessmentListCrumbs(t),
   {label: assessmentName(row, lang, t), href: assessmentPath(row.id)},
 ]
 
 /** Links to the practices before and after this one, in the edition's order. */
-function neighbours(row: QualityAssessmentTable, by: Edition, code: string) {
-  const codes = practicesOf(by).map(({practice}) => practice.code)
+function neighbours(row: QualityAssessmentTable, by: StandardsEdition, code: string) {
+  const codes = listEditionPractices(by).map(({practice}) => practice.code)
   const at = codes.indexOf(code)
   const link = (other: string | undefined) => (other ? practicePath(row.id, other) : null)
   return {previous: link(at > 0 ? codes[at - 1] : undefined), next: link(codes[at + 1])}
 }
 
 /** Builds the page `/audit/quality/assessments/:id/practices/:practice`. */
-export function practicePage({row, by, of, score, before, earlier, shown, panels}: PracticeRead, reader: PageReader) {
+export function practicePage({row, by, of, score, before, earlier, shown, panels}: PracticePageData, reader: PageReader) {
   const {ability, lang, t} = reader
   const {standard, practice} = of
   const path = practicePath(row.id, practice.code)
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   return {
     title: `${practice.code} ${practice[lang]}`,
-    crumbs: [...aboveAssessment(row, lang, t), {label: practice.code, href: null}],
+    crumbs: [...crumbsToAssessment(row, lang, t), {label: practice.code, href: null}],
     lead: t('assessment.ofStandard', {code: standard.code, name: standard[lang]}),
     badge: scoreBadge(score.score, by.scale, lang, t),
     draft:
       score.draftScore !== null && score.draftScore !== score.score
         ? t('assessment.draftWas', {score: scoreBadge(score.draftScore, by.scale, lang, t).label})
         : null,
-    edit: isOpen(row) && may('score') ? `${path}/edit` : null,
+    edit: isOpenForScoring(row) && may('score') ? `${path}/edit` : null,
     answer: row.state === 'answering' && may('answer') ? `${path}/answer` : null,
     parts: [
-      ...texts.map((part) => ({id: part, label: t(partLabel(row, part)), text: score[part]})),
-      ...(isSelf(row) ? [] : [{id: 'answer', label: t('assessment.part.answer'), text: score.answer}]),
+      ...texts.map((part) => ({id: part, label: t(practicePartLabelKey(row, part)), text: score[part]})),
+      ...(isSelfAssessment(row) ? [] : [{id: 'answer', label: t('assessment.part.answer'), text: score.answer}]),
     ],
     before: before.map((each) => ({
       name: assessmentName(each.row, lang, t),
       href: practicePath(each.row.id, practice.code),
       badge: scoreBadge(each.score.score, by.scale, lang, t),
     })),
-    earlier: actionRows(earlier, reader),
-    evidence: shownEvidence(standard, shown, reader),
+    earlier: improvementRows(earlier, reader),
+    evidence: buildEvidencePanel(standard, shown, reader),
     panels,
     ...neighbours(row, by, practice.code),
   }
@@ -80,7 +80,7 @@ export function practicePage({row, by, of, score, before, earlier, shown, panels
 /** The data for the score table, where all practices of an assessment are scored on one page. */
 type ScoreTablePageData = {
   row: QualityAssessmentTable
-  by: Edition
+  by: StandardsEdition
   scores: readonly PracticeScoreTable[]
   /** Today's readiness for each standard, calculated from Mukda's records. */
   shown: Readiness
@@ -94,10 +94,10 @@ export function scoreTablePage(
   {lang, t}: PageReader,
 ) {
   const found = new Map(scores.map((each) => [each.practice, each]))
-  const items = practicesOf(by).filter(({practice}) => found.has(practice.code))
+  const items = listEditionPractices(by).filter(({practice}) => found.has(practice.code))
   const path = assessmentPath(row.id)
   return {
-    ...pageHead(t('assessment.scoreTable.title'), ...aboveAssessment(row, lang, t)),
+    ...pageHead(t('assessment.scoreTable.title'), ...crumbsToAssessment(row, lang, t)),
     lead: t('assessment.scoreTable.lead'),
     refused: formState.refused && callout('attention', t(formState.refused.key, formState.refused.values)),
     form,
@@ -110,9 +110,9 @@ export function scoreTablePage(
     }),
   }
 
-  function rowOf({standard, practice}: Practised) {
+  function rowOf({standard, practice}: StandardPractice) {
     const stored = found.get(practice.code)
-    const percent = percentOf(readiness, standard)
+    const percent = standardReadinessPercent(readiness, standard)
     const last = before.find((each) => each.practice === practice.code)?.score ?? null
     return {
       code: practice.code,
@@ -121,12 +121,12 @@ export function scoreTablePage(
         ...(percent === null ? [] : [t('assessment.scoreTable.shown', {percent: percentText(percent, t)})]),
         ...(last === null
           ? []
-          : [t('assessment.scoreTable.before', {score: shortBadge(last, by.scale, lang, t).label})]),
+          : [t('assessment.scoreTable.before', {score: shortScoreBadge(last, by.scale, lang, t).label})]),
       ].join(' · '),
       href: `${practicePath(row.id, practice.code)}/edit`,
       // After a conflict, the error shows what the other user saved. `seen` is refreshed, so that submitting again
       // deliberately overwrites that score.
-      seen: {name: rowField('seen', practice.code), value: stored ? seenOf(stored) : ''},
+      seen: {name: rowField('seen', practice.code), value: stored ? scoreFingerprint(stored) : ''},
       score: form.fields[rowField('score', practice.code)],
       keepReason: form.fields[rowField('keepReason', practice.code)] ?? null,
       reason: form.fields[rowField('reason', practice.code)],

@@ -1,10 +1,10 @@
 import {type Reader, type Writer, withEvents} from '#core'
-import {assessmentsOf, eventOptions} from './assessment.store.ts'
-import {isSelf} from './assessment.ts'
+import {listUnitAssessments, assessmentEventOptions} from './assessment.store.ts'
+import {isSelfAssessment} from './assessment.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
-export const scores = withEvents('practiceScore', {
-  ...eventOptions,
+export const practiceScores = withEvents('practiceScore', {
+  ...assessmentEventOptions,
   of: 'assessmentId',
   known: ['practice'],
   unlogged: ['answeredByName'],
@@ -25,10 +25,10 @@ export const scoresOfAssessments = async (db: Reader, ids: readonly string[]): P
  * Suggests the previous self-assessment's reasons for the practices that have no reason yet. The reasons are not
  * copied, so that an unconfirmed reason is never printed or counted.
  */
-export async function offeredReasons(db: Reader, row: QualityAssessmentTable, own: readonly PracticeScoreTable[]) {
+export async function suggestPreviousReasons(db: Reader, row: QualityAssessmentTable, own: readonly PracticeScoreTable[]) {
   const offers = new Map<string, {year: number; reason: string}>()
-  const previous = (isSelf(row) ? await assessmentsOf(db, row.unitId) : []).find(
-    (each) => isSelf(each) && each.edition === row.edition && each.fiscalYear < row.fiscalYear,
+  const previous = (isSelfAssessment(row) ? await listUnitAssessments(db, row.unitId) : []).find(
+    (each) => isSelfAssessment(each) && each.edition === row.edition && each.fiscalYear < row.fiscalYear,
   )
   if (!previous) return offers
   for (const {practice, reason} of await scoresOfAssessments(db, [previous.id]))

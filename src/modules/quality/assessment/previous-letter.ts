@@ -1,11 +1,11 @@
 // The letter that sent a report to the Department before the report was amended.
 import type {Reader} from '#core'
-import {editionOf, editionsOf, lastModel, originalOf, readArchivedLetter} from '#services/documents'
+import {loadDocumentEdition, listDocumentEditions, loadLastEditionModel, findSignedOriginal, readArchivedLetter} from '#services/documents'
 import {formatDay} from '#thai'
 import {assessmentPath} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
-export const letterKind = 'quality-assessment-letter'
+export const assessmentLetterKind = 'quality-assessment-letter'
 
 export type PreviousLetter = {number: string | null; day: string; href: string; isLatest: boolean}
 
@@ -13,11 +13,11 @@ export type PreviousLetter = {number: string | null; day: string; href: string; 
 export async function findPreviousLetter(db: Reader, row: QualityAssessmentTable): Promise<PreviousLetter | null> {
   const {id, decisionId, state, sentOn} = row
   if (decisionId === null || (state !== 'reported' && sentOn !== null)) return null
-  const editions = await editionsOf(db, letterKind, id)
+  const editions = await listDocumentEditions(db, assessmentLetterKind, id)
   const previous = editions.findLast((each) => each.id < decisionId)
   if (!previous) return null
-  const {model} = await editionOf(db, letterKind, id, previous.edition)
-  const original = await originalOf(db, previous.id)
+  const {model} = await loadDocumentEdition(db, assessmentLetterKind, id, previous.edition)
+  const original = await findSignedOriginal(db, previous.id)
   return {
     number: original?.letter ?? readArchivedLetter(model).letter ?? null,
     day: original?.signedOn ?? previous.issuedOn,
@@ -30,10 +30,10 @@ export async function findPreviousLetter(db: Reader, row: QualityAssessmentTable
  * Returns the letter's reference line (อ้างถึง), which cites the previous letter. Once a letter has been sent, its
  * reference line no longer changes, even if it is empty.
  */
-export async function readReference(db: Reader, row: QualityAssessmentTable, office: string): Promise<string | null> {
+export async function readPreviousLetterReference(db: Reader, row: QualityAssessmentTable, office: string): Promise<string | null> {
   const previous = await findPreviousLetter(db, row)
   if (!previous) return null
-  if (!previous.isLatest) return (await lastModel<{refers?: string | null}>(db, letterKind, row.id))?.refers ?? null
+  if (!previous.isLatest) return (await loadLastEditionModel<{refers?: string | null}>(db, assessmentLetterKind, row.id))?.refers ?? null
   const number = previous.number ? ` ที่ ${previous.number}` : ''
   return `หนังสือ${office}${number} ลงวันที่ ${formatDay(previous.day, 'th', 'long')}`
 }

@@ -1,29 +1,29 @@
 // Reads everything that the report of an assessment contains.
 import type {Reader} from '#core'
 import {assessorsById} from '../assessor/assessor.store.ts'
-import {selectionsOf} from '../assessor/selection.store.ts'
-import {isAuthor} from '../assessor/selection.ts'
-import {actionsOfAssessment, readEarlierActions, withoutLeavers} from '../improvement/improvement.store.ts'
-import {edition} from '../standard/standard.ts'
-import type {Reported} from './assessment-document.ts'
+import {listAssessmentSelections} from '../assessor/selection.store.ts'
+import {isAssessmentAuthor} from '../assessor/selection.ts'
+import {listAssessmentImprovements, readEarlierImprovements, clearDepartedOwners} from '../improvement/improvement.store.ts'
+import {requireStandardsEdition} from '../standard/standard.ts'
+import type {AssessmentReportData} from './assessment-document.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
-export const reportedOf = async (db: Reader, row: QualityAssessmentTable): Promise<Reported> => ({
+export const readAssessmentReportData = async (db: Reader, row: QualityAssessmentTable): Promise<AssessmentReportData> => ({
   row,
-  by: edition(row.edition),
+  by: requireStandardsEdition(row.edition),
   scores: await scoresOfAssessments(db, [row.id]),
-  actions: await withoutLeavers(db, await actionsOfAssessment(db, row.id), row.completedOn),
-  earlier: await withoutLeavers(
+  actions: await clearDepartedOwners(db, await listAssessmentImprovements(db, row.id), row.completedOn),
+  earlier: await clearDepartedOwners(
     db,
-    await readEarlierActions(db, row, row.completedOn ?? row.startsOn),
+    await readEarlierImprovements(db, row, row.completedOn ?? row.startsOn),
     row.completedOn,
   ),
-  team: await readAuthors(db, row),
+  team: await readAssessmentAuthors(db, row),
 })
 
-export async function readAuthors(db: Reader, {id, completedOn}: QualityAssessmentTable): Promise<Reported['team']> {
-  const selections = (await selectionsOf(db, [id])).filter((part) => isAuthor(part, completedOn))
+export async function readAssessmentAuthors(db: Reader, {id, completedOn}: QualityAssessmentTable): Promise<AssessmentReportData['team']> {
+  const selections = (await listAssessmentSelections(db, [id])).filter((part) => isAssessmentAuthor(part, completedOn))
   const chosen = await assessorsById(
     db,
     selections.map(({assessorId}) => assessorId),

@@ -1,23 +1,23 @@
 // Records an external assessment from the report that its assessors sent.
-import type {Deps, Reasoned, Tx} from '#core'
-import {conflict, idsOf, invalid, invalidField, type Problem} from '#lib'
-import {renewAbilities} from '#services/accounts'
-import {withdrawReturned} from '#services/approvals'
-import {attachAll, filesOfRecord} from '#services/files'
+import type {Deps, ReasonOnlyInput, Tx} from '#core'
+import {conflict, pluckIds, invalid, invalidField, type Problem} from '#lib'
+import {invalidateAllAbilities} from '#services/accounts'
+import {withdrawReturnedRequest} from '#services/approvals'
+import {attachUploads, filesOfRecord} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import {problemAt} from '#web/fields'
-import {actionsOfAssessment} from '../improvement/improvement.store.ts'
+import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
 import {removeRecommendations, saveListedRecommendations} from '../improvement/recommendation.actions.ts'
 import {validateRecommendations} from '../improvement/recommendation.fields.ts'
 import {readEditionInUse} from '../standard/edition-choice.store.ts'
-import {findEdition} from '../standard/standard.ts'
-import {addAssessment, completeAssessment, giveUpAssessment} from './assessment.actions.ts'
+import {findStandardsEdition} from '../standard/standard.ts'
+import {addAssessment, completeAssessment, discardAssessment} from './assessment.actions.ts'
 import {type ReceivedReport, validateConclusionDates} from './assessment.fields.ts'
-import {assessments, assessmentsOf} from './assessment.store.ts'
-import {assessmentSubject, isCompleted, mayWithdrawReport, takesReport} from './assessment.ts'
+import {assessments, listUnitAssessments} from './assessment.store.ts'
+import {assessmentSubject, isCompleted, mayWithdrawReport, acceptsReceivedReport} from './assessment.ts'
 import {validateNotAfter} from './assessment-dates.actions.ts'
-import {externalKind} from './external-kind.ts'
+import {findExternalAssessmentKind} from './external-kind.ts'
 import {hasScoreSheet} from './practice-score.store.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
@@ -25,20 +25,20 @@ export function validateReceivedReport(input: Partial<ReceivedReport>, today: Da
   const {edition} = input
   return [
     ...validateConclusionDates(input, today),
-    ...(edition && !findEdition(edition) ? [problemAt('edition', 'form.choiceUnknown')] : []),
+    ...(edition && !findStandardsEdition(edition) ? [problemAt('edition', 'form.choiceUnknown')] : []),
     ...validateRecommendations(input.recommendations),
   ]
 }
 
-export function requireTakesReport(row: QualityAssessmentTable): void {
-  if (!takesReport(row)) throw conflict('assessment.problem.state')
+export function assertAcceptsReceivedReport(row: QualityAssessmentTable): void {
+  if (!acceptsReceivedReport(row)) throw conflict('assessment.problem.state')
 }
 
 /** Completes the unfinished assessment of the report's kind and year, or else adds an assessment. Returns its id. */
 export async function addReceivedReport(tx: Tx, deps: Deps, unitId: string, input: ReceivedReport): Promise<string> {
   const {kind, form, completedOn} = input
   const fiscalYear = input.year ?? fiscalYearOf(completedOn)
-  const begun = (await assessmentsOf(tx.db, unitId)).find(
+  const begun = (await listUnitAssessments(tx.db, unitId)).find(
     (row) => row.kind === kind && row.fiscalYear === fiscalYear && !isCompleted(row),
   )
   const {edition} = await readEditionInUse(tx.db, unitId, completedOn)
@@ -56,10 +56,10 @@ export async function saveReceivedReport(
   input: ReceivedReport,
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
-  requireTakesReport(row)
+  assertAcceptsReceivedReport(row)
   const {kind, form, assessorNames, verdict, statedScore, summary, completedOn, reason} = input
   const fiscalYear = input.year ?? fiscalYearOf(completedOn)
-  const others = (await assessmentsOf(tx.db, row.unitId)).filter((each) => each.id !== id)
+  const others = (await listUnitAssessments(tx.db, row.unitId)).filter((each) => each.id !== id)
   if (others.some((each) => each.kind === kind && each.fiscalYear === fiscalYear))
     throw invalidField('year', 'assessment.problem.there', {year: fiscalYear})
   if (row.sentOn && row.state === 'reported' && !input.reportedOn) throw invalidField('reportedOn', 'form.required')
@@ -79,10 +79,10 @@ export async function saveReceivedReport(
     assessorsConfirmed: Number(input.assessorsConfirmed),
   }
   await saveListedRecommendations(tx, {...row, ...result}, input.recommendations)
-  const event = {after: {kind: externalKind(kind)?.name.th}, ...(reason && {reason})}
+  const event = {after: {kind: findExternalAssessmentKind(kind)?.name.th}, ...(reason && {reason})}
   await completeAssessment(tx, deps, row, {result, dates: input, listsAllRecommendations: true, event})
   await removeScans(tx, assessmentSubject, id, input)
-  await attachAll(tx, input.files, {subject: assessmentSubject, subjectId: id, unitId: row.unitId})
+  await attachUploads(tx, input.files, {subject: assessmentSubject, subjectId: id, unitId: row.unitId})
 }
 
 /**
@@ -114,21 +114,21 @@ export const receivedReportWithdrawal = assessments.withdrawal({
   guard(_db, row) {
     if (!mayWithdrawReport(row)) throw conflict('assessment.problem.state')
   },
-  async apply(tx, row, {reason}: Reasoned) {
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
     const {id} = row
     await removeRecommendations(
       tx,
-      (await actionsOfAssessment(tx.db, id)).filter(({isListed}) => isListed),
+      (await listAssessmentImprovements(tx.db, id)).filter(({isListed}) => isListed),
       reason,
     )
     await removeScans(tx, assessmentSubject, id, {
-      wrongScans: idsOf(await filesOfRecord(tx.db, assessmentSubject, id)),
+      wrongScans: pluckIds(await filesOfRecord(tx.db, assessmentSubject, id)),
       reason,
     })
-    await withdrawReturned(tx, assessmentSubject, id)
+    await withdrawReturnedRequest(tx, assessmentSubject, id)
     const state = (await hasScoreSheet(tx.db, id)) ? 'scoring' : 'preparing'
     await assessments.change(tx, row, {...noResult, state}, 'report-withdrawn', {reason})
-    await renewAbilities(tx)
-    if (row.dueOn === null) await giveUpAssessment(tx, id, {reason, version: row.version + 1})
+    await invalidateAllAbilities(tx)
+    if (row.dueOn === null) await discardAssessment(tx, id, {reason, version: row.version + 1})
   },
 })

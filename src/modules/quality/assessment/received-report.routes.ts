@@ -1,41 +1,41 @@
 import type {Deps} from '#core'
-import {filesFor} from '#services/files'
-import {scanChoice} from '#services/from-paper'
+import {listFileViews} from '#services/files'
+import {buildScanOptions} from '#services/from-paper'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes, type ShownForm, withdrawalForm} from '#web'
 import {optionalText} from '#web/fields'
-import {actionsOfAssessment} from '../improvement/improvement.store.ts'
+import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
 import {
   groupRecommendationFields,
   recommendationRows,
   recommendationValues,
 } from '../improvement/recommendation.fields.ts'
-import {editions} from '../standard/standard.ts'
+import {listStandardsEditions} from '../standard/standard.ts'
 import {receivedReportFields} from './assessment.fields.ts'
 import {
   assessmentPath,
   assessmentSubject,
   assessmentsPath,
-  externalPath,
+  externalAssessmentsPath,
   isBeingAmended,
   isCompleted,
   receivedReportPath,
 } from './assessment.ts'
 import {assessmentCrumbs, loadAssessment, loadAuditUnit} from './assessment-forms.ts'
-import {aboveAssessments} from './assessment-text.page.ts'
-import {externalKinds} from './external-kind.ts'
-import {readAuthors} from './read-report.ts'
+import {assessmentListCrumbs} from './assessment-text.page.ts'
+import {externalAssessmentKinds} from './external-kind.ts'
+import {readAssessmentAuthors} from './read-report.ts'
 import {
   addReceivedReport,
   receivedReportWithdrawal,
-  requireTakesReport,
+  assertAcceptsReceivedReport,
   saveReceivedReport,
   validateReceivedReport,
 } from './received-report.actions.ts'
 
 const listChoices = ({state: {lang}}: Ctx) => ({
-  kind: {options: externalKinds.map(({kind, name}) => ({value: kind, label: name[lang]}))},
-  edition: {options: editions().map(({edition, name}) => ({value: edition, label: name[lang]}))},
+  kind: {options: externalAssessmentKinds.map(({kind, name}) => ({value: kind, label: name[lang]}))},
+  edition: {options: listStandardsEditions().map(({edition, name}) => ({value: edition, label: name[lang]}))},
 })
 
 const reportForm = {
@@ -52,13 +52,13 @@ const reportForm = {
 export function receivedReportRoutes(router: Routes, deps: Deps): void {
   const group = {messages: 'assessment', keyOf: (name: string) => `assessment.${name}`}
   const loadUnit = loadAuditUnit(deps, 'edit')
-  formGroup(router, deps, {...group, above: (_, t) => aboveAssessments(t)})('receivedReport', {
-    path: `${externalPath}/received-report`,
+  formGroup(router, deps, {...group, above: (_, t) => assessmentListCrumbs(t)})('receivedReport', {
+    path: `${externalAssessmentsPath}/received-report`,
     load: loadUnit,
     ...reportForm,
     adapt: () => ({reason: null}),
     widgets: (_unit, _t, ctx) => ({...listChoices(ctx), wrongScans: null}),
-    suggest: () => ({kind: externalKinds[0]?.kind, form: 'full'}),
+    suggest: () => ({kind: externalAssessmentKinds[0]?.kind, form: 'full'}),
     check: (input) => validateReceivedReport(input, deps.clock.today()),
     run: (tx, unit, input) => addReceivedReport(tx, deps, unit.id, input),
     redirect: assessmentPath,
@@ -67,10 +67,10 @@ export function receivedReportRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {...group, load: loadAssessment(deps, 'edit'), above: assessmentCrumbs})
   form('receivedReport', {
     path: receivedReportPath(':id'),
-    requireOpen: requireTakesReport,
+    requireOpen: assertAcceptsReceivedReport,
     ...reportForm,
     adapt: async (row, ctx) => ({
-      recommendations: recommendationRows(await actionsOfAssessment(deps.db, row.id), ctx),
+      recommendations: recommendationRows(await listAssessmentImprovements(deps.db, row.id), ctx),
       ...(!isCompleted(row) && {reason: null}),
       ...(isBeingAmended(row) && {
         improvementPlanOn: null,
@@ -80,11 +80,11 @@ export function receivedReportRoutes(router: Routes, deps: Deps): void {
     }),
     widgets: async ({id}, t, ctx) => ({
       ...listChoices(ctx),
-      wrongScans: scanChoice(await filesFor(deps, assessmentSubject, id, t)),
+      wrongScans: buildScanOptions(await listFileViews(deps, assessmentSubject, id, t)),
     }),
     async values(row) {
-      const actions = await actionsOfAssessment(deps.db, row.id)
-      const authors = (await readAuthors(deps.db, row)).map(({name, office}) => `${name} ${office}`)
+      const actions = await listAssessmentImprovements(deps.db, row.id)
+      const authors = (await readAssessmentAuthors(deps.db, row)).map(({name, office}) => `${name} ${office}`)
       // Values that were derived from the report's date are left empty, so that they are derived again if that date is
       // corrected.
       const hasOwnPlanDate = actions.length > 0 || row.improvementPlanOn !== row.completedOn

@@ -1,10 +1,10 @@
 // Warns signers if the result levels of the scoring scale have not been checked against the assessors' official form.
 import type {Reader, Translate} from '#core'
 import {isSourceConfirmed} from '#services/settings'
-import {edition} from '../standard/standard.ts'
+import {requireStandardsEdition} from '../standard/standard.ts'
 import {assessmentById} from './assessment.store.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
-import {concluded} from './practice-score.ts'
+import {calculateAssessmentResult} from './practice-score.ts'
 
 export const isScaleChecked = (db: Reader): Promise<boolean> => isSourceConfirmed(db, 'audit.qualityLevelsChecked')
 
@@ -12,7 +12,7 @@ export const isScaleChecked = (db: Reader): Promise<boolean> => isSourceConfirme
 export async function scaleCaveat(db: Reader, id: string, t: Translate): Promise<string | undefined> {
   const row = await assessmentById(db, id)
   if (!row) return undefined
-  const {scale} = edition(row.edition)
+  const {scale} = requireStandardsEdition(row.edition)
   if (scale.certainty === 'confirmed' || (await isScaleChecked(db))) return undefined
-  return concluded(await scoresOfAssessments(db, [id]), scale) ? t('assessment.scaleNote') : undefined
+  return calculateAssessmentResult(await scoresOfAssessments(db, [id]), scale) ? t('assessment.scaleNote') : undefined
 }

@@ -5,7 +5,7 @@ declare module '#core' {
   }
 }
 
-export type Recorded = {recordedAt: string; recordedByName: string}
+export type RecordedByColumns = {recordedAt: string; recordedByName: string}
 
 /**
  * `preparing`: the assessors have not begun; `answering`: the audit unit has the draft; `finalising`: it has answered;
@@ -26,7 +26,7 @@ export type AssessmentState =
  * `rules/standards`. `onPaper`: the audit unit enters what the assessors wrote. `conclusion`: the name of a band, which
  * only earlier versions stored. `document`: the report as JSON, from the day it is proposed.
  */
-export type QualityAssessmentTable = Recorded & {
+export type QualityAssessmentTable = RecordedByColumns & {
   id: string
   unitId: string
   kind: string
@@ -61,7 +61,7 @@ export type QualityAssessmentTable = Recorded & {
  * What was found about one practice. `score`: a number of the scale, 'na' when the practice does not apply, null while
  * it is open. `draftScore`: the score that the unit was asked to answer.
  */
-export type PracticeScoreTable = Recorded & {
+export type PracticeScoreTable = RecordedByColumns & {
   id: string
   assessmentId: string
   unitId: string

@@ -1,5 +1,5 @@
 // The verdict of an assessment is what a person stated. It is never calculated.
-import {edition} from '../standard/standard.ts'
+import {requireStandardsEdition} from '../standard/standard.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 /**
@@ -21,7 +21,7 @@ const formerChoices = new Map(
 )
 
 export const findNamedVerdict = (editionId: string, name: string | null): string | null =>
-  edition(editionId).scale.conclusion.bands.find((band) => band.name === name)?.th ??
+  requireStandardsEdition(editionId).scale.conclusion.bands.find((band) => band.name === name)?.th ??
   formerChoices.get(name ?? '') ??
   null
 

@@ -3,11 +3,11 @@
 import {can, type Translate} from '#core'
 import type {PageReader} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
-import {assessorPath, assessorSubject, assessorsPath, qualificationsOf, type SelectionState} from './assessor.ts'
+import {assessorPath, assessorSubject, assessorsPath, parseAssessorQualifications, type SelectionState} from './assessor.ts'
 import type {AssessorTable} from './tables.ts'
-import type {Tie} from './tie.ts'
+import type {AssessorConflict} from './tie.ts'
 
-export const standingBadge = (ties: readonly Tie[], t: Translate) =>
+export const assessorIndependenceBadge = (ties: readonly AssessorConflict[], t: Translate) =>
   ties.length === 0
     ? {tone: 'good', label: t('assessor.standing.independent')}
     : {tone: 'attention', label: t('assessor.standing.tied', {count: ties.length})}
@@ -23,10 +23,10 @@ export const selectionBadge = (state: SelectionState, t: Translate) => ({
 })
 
 export const qualificationLabels = (row: Pick<AssessorTable, 'qualifications'>, t: Translate): string[] =>
-  qualificationsOf(row).map((word) => t(`assessor.qualifications.${word}`))
+  parseAssessorQualifications(row).map((word) => t(`assessor.qualifications.${word}`))
 
 /** Lists an assessor's conflicts of interest, each with a link to resolve it if the user may edit the assessor. */
-export const tieItems = (row: AssessorTable, ties: readonly Tie[], {ability, t}: PageReader) =>
+export const assessorConflictItems = (row: AssessorTable, ties: readonly AssessorConflict[], {ability, t}: PageReader) =>
   ties.map(({kind, officialId, message}) => ({
     text: t(message.key, message.values),
     href: !can(ability, 'edit', assessorSubject, row)
@@ -36,7 +36,7 @@ export const tieItems = (row: AssessorTable, ties: readonly Tie[], {ability, t}:
         : `${assessorPath(row.id)}/edit`,
   }))
 
-export const aboveAssessors = (t: Translate) => [
+export const assessorListCrumbs = (t: Translate) => [
   {label: t('quality.nav'), href: assessmentsPath},
   {label: t('assessor.many'), href: assessorsPath},
 ]

@@ -1,5 +1,5 @@
 import type {DefineAbilities} from '#core'
-import {reachOf} from './reach.ts'
+import {parseAssessmentScope} from './reach.ts'
 
 const matters = ['audit-charter', 'annual-audit-plan', 'long-term-audit-plan', 'annual-audit-report']
 
@@ -26,7 +26,7 @@ export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) =
     allow(['grant', 'revoke'], 'RoleGrant', {...headed, role: 'external-assessor', scopeKind: 'quality-assessment'})
   }
   if (!has('external-assessor')) return
-  const {assessments, engagements, previous, units: assessed} = reachOf(units('external-assessor'))
+  const {assessments, engagements, previous, units: assessed} = parseAssessmentScope(units('external-assessor'))
   const unit = {unitId: {$in: assessed}}
   allow('inspect', 'StandardEvidence', unit)
   if (assessed.length > 0) {

@@ -1,31 +1,31 @@
 // Panels on the page of an external assessment: the assessors, the sample, and an assessor's own notes.
 import {can, canSome, translator} from '#core'
-import {fact, type PanelsFor} from '#web'
+import {fact, type PanelLoader} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
-import {assessmentSubject, isFromReport, selfKind} from '../assessment/assessment.ts'
+import {assessmentSubject, isFromReceivedReport, selfAssessmentKind} from '../assessment/assessment.ts'
 import {noteSubject, notesPath} from '../note/assessor-note.ts'
-import {sampledFor} from '../sample/engagement-sample.store.ts'
+import {mapSampledEngagementIds} from '../sample/engagement-sample.store.ts'
 import {samplePath} from '../sample/engagement-sample.ts'
-import {assessorSubject, linesOf, teamPath} from './assessor.ts'
-import {seesFieldwork} from './reach.ts'
-import {readTeam} from './read-team.ts'
-import {listAuthors} from './selection.ts'
+import {assessorSubject, splitTrimmedLines, assessorTeamPath} from './assessor.ts'
+import {canSeeAssessmentFieldwork} from './reach.ts'
+import {readAssessorTeam} from './read-team.ts'
+import {listAssessmentAuthors} from './selection.ts'
 
-export const assessorPanels: PanelsFor = async ({db, clock}, {ability, actor}, {subject, id}, lang) => {
+export const assessorPanels: PanelLoader = async ({db, clock}, {ability, actor}, {subject, id}, lang) => {
   if (subject !== assessmentSubject) return []
   const assessment = await assessments.one(db, ability, id)
-  if (!assessment || assessment.kind === selfKind || !seesFieldwork(ability, assessment)) return []
-  if (isFromReport(assessment) && assessment.dueOn === null) return []
+  if (!assessment || assessment.kind === selfAssessmentKind || !canSeeAssessmentFieldwork(ability, assessment)) return []
+  if (isFromReceivedReport(assessment) && assessment.dueOn === null) return []
   const t = translator(lang)
   const today = clock.today()
   const knowsTeam = canSome(ability, 'read', assessorSubject)
-  const team = knowsTeam ? listAuthors(assessment, await readTeam(db, assessment, today)) : []
-  const count = isFromReport(assessment) ? linesOf(assessment.assessorNames).length : team.length
-  const sampled = (await sampledFor(db, [id])).get(id)?.length ?? 0
+  const team = knowsTeam ? listAssessmentAuthors(assessment, await readAssessorTeam(db, assessment, today)) : []
+  const count = isFromReceivedReport(assessment) ? splitTrimmedLines(assessment.assessorNames).length : team.length
+  const sampled = (await mapSampledEngagementIds(db, [id])).get(id)?.length ?? 0
   const linkFact = (key: string, href: string, note: string | null) =>
     fact(t(`assessor.panel.${key}`), note ?? t('assessor.panel.open'), {href})
   const facts = [
-    ...(knowsTeam ? [linkFact('team', teamPath(id), t('assessor.panel.teamNote', {count}))] : []),
+    ...(knowsTeam ? [linkFact('team', assessorTeamPath(id), t('assessor.panel.teamNote', {count}))] : []),
     linkFact('sample', samplePath(id), t('assessor.panel.sampleNote', {count: sampled})),
     ...(can(ability, 'write', noteSubject, {assessmentId: id, accountId: actor.accountId})
       ? [linkFact('notes', notesPath(id), null)]

@@ -1,8 +1,8 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {ownAuditUnit} from '#modules/audit'
-import {officialsCalled, provinceOfUnit} from '#modules/personnel'
-import {type History, historyModel, timelineFor} from '#services/history'
+import {requireOwnAuditUnit} from '#modules/audit'
+import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
+import {type RecordTimeline, historyModel, loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, formatDay} from '#thai'
 import {
@@ -14,7 +14,7 @@ import {
   type PageReader,
   pageHead,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   withdrawalForm,
 } from '#web'
@@ -27,17 +27,17 @@ import {
   assessorWithdrawal,
   changeAssessor,
   registerAssessor,
-  settleNamesake,
+  resolveAssessorNamesake,
 } from './assessor.actions.ts'
-import {assessors, tiesOn, visibleAssessors} from './assessor.store.ts'
-import {assessorPath, assessorSubject, assessorsPath, qualificationsOf, stateOf, teamPath} from './assessor.ts'
-import {aboveAssessors, qualificationLabels, selectionBadge, standingBadge, tieItems} from './assessor-text.page.ts'
+import {assessors, loadAssessorConflicts, visibleAssessors} from './assessor.store.ts'
+import {assessorPath, assessorSubject, assessorsPath, parseAssessorQualifications, assessorSelectionState, assessorTeamPath} from './assessor.ts'
+import {assessorListCrumbs, qualificationLabels, selectionBadge, assessorIndependenceBadge, assessorConflictItems} from './assessor-text.page.ts'
 import {selectionsOfAssessor} from './selection.store.ts'
 import {isOmittedFromReport} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
-import type {Tie} from './tie.ts'
+import type {AssessorConflict} from './tie.ts'
 
-type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): readonly Tie[]}
+type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): readonly AssessorConflict[]}
 
 /** Builds the list page `/audit/quality/assessors`. */
 function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader) {
@@ -55,7 +55,7 @@ function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader) {
       office: row.office,
       post: row.post,
       qualifications: qualificationLabels(row, t),
-      badge: standingBadge(tiesOf(row), t),
+      badge: assessorIndependenceBadge(tiesOf(row), t),
     })),
     next: null,
     total: rows.length,
@@ -69,10 +69,10 @@ function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader) {
 
 type AssessorPageData = {
   row: AssessorTable
-  ties: readonly Tie[]
+  ties: readonly AssessorConflict[]
   parts: readonly AssessmentAssessorTable[]
   assessments: readonly QualityAssessmentTable[]
-  history: History
+  history: RecordTimeline
 }
 
 /** Builds the page `/audit/quality/assessors/:id`. */
@@ -80,9 +80,9 @@ function assessorPage({row, ties, parts, assessments, history}: AssessorPageData
   const {ability, lang, today, t} = reader
   const day = (value: Day | null) => value && formatDay(value, lang, 'long')
   return {
-    ...pageHead(row.name, ...aboveAssessors(t)),
+    ...pageHead(row.name, ...assessorListCrumbs(t)),
     lead: [row.post, row.office].filter((part) => part !== null).join(' · '),
-    badge: standingBadge(ties, t),
+    badge: assessorIndependenceBadge(ties, t),
     edit: can(ability, 'edit', assessorSubject, row) ? `${assessorPath(row.id)}/edit` : null,
     remove: can(ability, 'edit', assessorSubject, row) && parts.length === 0 ? `${assessorPath(row.id)}/removal` : null,
     ties:
@@ -92,7 +92,7 @@ function assessorPage({row, ties, parts, assessments, history}: AssessorPageData
             tone: 'attention',
             title: t('assessor.tiesTitle'),
             text: t('assessor.tiesTodo'),
-            items: tieItems(row, ties, reader),
+            items: assessorConflictItems(row, ties, reader),
           },
     facts: [
       fact(t('assessor.field.office'), row.office),
@@ -107,19 +107,19 @@ function assessorPage({row, ties, parts, assessments, history}: AssessorPageData
       const assessment = assessments.find(({id}) => id === part.assessmentId)
       if (!assessment) return []
       return {
-        href: teamPath(part.assessmentId),
+        href: assessorTeamPath(part.assessmentId),
         assessment: assessmentName(assessment, lang, t),
         role: t(isOmittedFromReport(assessment, row) ? 'assessor.notInReport' : `assessor.role.${part.role}`),
         fromDay: part.fromDay,
         toDay: part.toDay,
-        badge: selectionBadge(stateOf(part, today), t),
+        badge: selectionBadge(assessorSelectionState(part, today), t),
       }
     }),
     ...historyModel(history),
   }
 }
 
-const one = `${assessorsPath}/:id`
+const assessorRoute = `${assessorsPath}/:id`
 
 /** The pages of the register of external assessors. */
 export function assessorRoutes(router: Routes, deps: Deps): void {
@@ -128,7 +128,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
     view: 'quality/assessor/index',
     page: (ctx) => loadAssessors(ctx, deps),
   })
-  formGroup(router, deps, {messages: 'assessor', above: (_, t) => aboveAssessors(t)})('new', {
+  formGroup(router, deps, {messages: 'assessor', above: (_, t) => assessorListCrumbs(t)})('new', {
     path: `${assessorsPath}/new`,
     postTo: assessorsPath,
     // Without the permission to edit, users who can read the register get 'forbidden' and everyone else gets 'not
@@ -138,40 +138,40 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
       if (!canSome(ability, 'edit', assessorSubject))
         throw canSome(ability, 'read', assessorSubject) ? forbidden() : notFound()
     },
-    requireOpen: (_, {state}) => ownAuditUnit(deps.db, state.caller.ability, 'edit', assessorSubject),
+    requireOpen: (_, {state}) => requireOwnAuditUnit(deps.db, state.caller.ability, 'edit', assessorSubject),
     fields: assessorFields,
     run: (tx, _, input, {version}) => registerAssessor(tx, {...input, version}),
     redirect: assessorPath,
     flash: 'assessor.said.registered',
     created: true,
   })
-  router.get(one, (ctx) => showAssessor(ctx, deps))
+  router.get(assessorRoute, (ctx) => showAssessor(ctx, deps))
   const editable = loadById(deps, assessors, 'edit')
   const form = formGroup(router, deps, {
     messages: 'assessor',
     load: editable,
-    above: (row, t) => [...aboveAssessors(t), {label: row.name, href: assessorPath(row.id)}],
+    above: (row, t) => [...assessorListCrumbs(t), {label: row.name, href: assessorPath(row.id)}],
   })
   form('edit', {
-    path: `${one}/edit`,
+    path: `${assessorRoute}/edit`,
     fields: assessorFields,
     merges: true,
-    values: (row) => ({...row, qualifications: qualificationsOf(row)}),
+    values: (row) => ({...row, qualifications: parseAssessorQualifications(row)}),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => changeAssessor(tx, id, {...input, version}),
     flash: 'assessor.said.changed',
   })
   form('remove', {
-    path: `${one}/removal`,
+    path: `${assessorRoute}/removal`,
     ...withdrawalForm(deps, assessorWithdrawal),
     redirect: () => assessorsPath,
   })
   // Asks whether an official of the same name is the assessor himself.
   form('namesake', {
-    path: `${one}/namesakes/:official`,
+    path: `${assessorRoute}/namesakes/:official`,
     async load(ctx: Ctx) {
       const row = await editable(ctx)
-      return {...row, official: await namesakeOf(ctx, deps, row)}
+      return {...row, official: await requireNamesake(ctx, deps, row)}
     },
     fields: {
       isHe: field.radios(['yes', 'no'], 'assessor.isHe'),
@@ -182,37 +182,37 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
       name,
       official: [official.name, official.positionTitle].filter((part) => part !== null).join(' '),
     }),
-    run: (tx, {id, official}, input, {version}) => settleNamesake(tx, id, official.id, {...input, version}),
+    run: (tx, {id, official}, input, {version}) => resolveAssessorNamesake(tx, id, official.id, {...input, version}),
     flash: 'assessor.said.settled',
   })
 }
 
 async function loadAssessors(ctx: Ctx, deps: Deps) {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   if (!canSome(reader.ability, 'read', assessorSubject)) throw notFound()
   const rows = await visibleAssessors(deps.db, reader.ability)
-  const ties = new Map<string, Awaited<ReturnType<typeof tiesOn>>>()
+  const ties = new Map<string, Awaited<ReturnType<typeof loadAssessorConflicts>>>()
   for (const [unitId, own] of Map.groupBy(rows, (row) => row.unitId))
-    ties.set(unitId, await tiesOn(deps.db, unitId, own, reader.today))
+    ties.set(unitId, await loadAssessorConflicts(deps.db, unitId, own, reader.today))
   const tiesOf = ({id, unitId}: AssessorTable) => ties.get(unitId)?.get(id) ?? []
   return assessorsPage({rows, tiesOf}, reader)
 }
 
 async function showAssessor(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await loadById(deps, assessors, 'read')(ctx)
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const details = {
     row,
-    ties: (await tiesOn(deps.db, row.unitId, [row], reader.today)).get(row.id) ?? [],
+    ties: (await loadAssessorConflicts(deps.db, row.unitId, [row], reader.today)).get(row.id) ?? [],
     parts: await selectionsOfAssessor(deps.db, row.id),
     assessments: await visibleAssessments(deps.db, reader.ability),
-    history: await timelineFor(deps, ctx.state.caller, assessorSubject, row.id, reader.lang),
+    history: await loadTimeline(deps, ctx.state.caller, assessorSubject, row.id, reader.lang),
   }
   show(ctx, deps, 'quality/assessor/show', assessorPage(details, reader))
 }
 
 /** Loads the official named in the URL, who must have the same name as the assessor. */
-async function namesakeOf(ctx: Ctx, deps: Deps, {unitId, name}: AssessorTable) {
-  const called = await officialsCalled(deps.db, await provinceOfUnit(deps.db, unitId), [name])
+async function requireNamesake(ctx: Ctx, deps: Deps, {unitId, name}: AssessorTable) {
+  const called = await findOfficialsByName(deps.db, await provinceOfUnit(deps.db, unitId), [name])
   return orNotFound(called.get(name)?.find(({id}) => id === ctx.params.official))
 }

@@ -1,11 +1,11 @@
 import {type Ability, awaitAll, entity, type Reader} from '#core'
-import {kinOfUnit} from '#modules/audit'
-import {officialsCalled, postedOn, provinceOfUnit, relativesOf, tenureOf} from '#modules/personnel'
+import {listAuditUnitKin} from '#modules/audit'
+import {findOfficialsByName, listUnitStaffOnDate, provinceOfUnit, listOfficialRelatives, loadOfficialTenures} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {assessorPath, assessorSubject} from './assessor.ts'
 import type {AssessorTable} from './tables.ts'
-import {officeKey, type Tie, type TieRecords, tiesOf} from './tie.ts'
+import {officeKey, type AssessorConflict, type AssessorConflictRecords, findAssessorConflicts} from './tie.ts'
 
 export const assessors = entity('assessor', {
   subject: assessorSubject,
@@ -28,46 +28,46 @@ export const assessorsById = async (db: Reader, ids: readonly string[]): Promise
 
 
 /** Finds the conflicts of interest of a unit's assessors on a date, keyed by assessor ID. */
-export async function tiesOn(
+export async function loadAssessorConflicts(
   db: Reader,
   unitId: string,
   assessors: readonly AssessorTable[],
   day: Day,
-): Promise<Map<string, Tie[]>> {
+): Promise<Map<string, AssessorConflict[]>> {
   if (assessors.length === 0) return new Map()
-  const records = await tieRecords(db, unitId, assessors, day)
-  return new Map(assessors.map((assessor) => [assessor.id, tiesOf(assessor, records, day)]))
+  const records = await loadAssessorConflictRecords(db, unitId, assessors, day)
+  return new Map(assessors.map((assessor) => [assessor.id, findAssessorConflicts(assessor, records, day)]))
 }
 
 /**
  * Loads the records needed to check assessors' independence, in a constant number of queries. `findAssessorConflicts`
  * decides which records count on a given date.
  */
-export async function tieRecords(
+export async function loadAssessorConflictRecords(
   db: Reader,
   unitId: string,
   assessors: readonly AssessorTable[],
   day: Day,
-): Promise<TieRecords> {
+): Promise<AssessorConflictRecords> {
   const names = assessors.map(({name}) => name)
-  const called = provinceOfUnit(db, unitId).then((province) => officialsCalled(db, province, names))
+  const called = provinceOfUnit(db, unitId).then((province) => findOfficialsByName(db, province, names))
   const officials = called.then((found) => [
     ...[...found.values()].flat().map(({id}) => id),
     ...assessors.flatMap(({officialId}) => officialId ?? []),
   ])
-  const auditors = postedOn(db, [unitId], day).then((rows) => rows.map(({id}) => id))
+  const auditors = listUnitStaffOnDate(db, [unitId], day).then((rows) => rows.map(({id}) => id))
   const {relatives, kin, ...records} = await awaitAll({
     called,
-    tenure: officials.then((ids) => tenureOf(db, [...new Set(ids)])),
-    relatives: auditors.then((ids) => relativesOf(db, ids, day)),
-    kin: kinOfUnit(db, unitId, day),
-    assessedByUs: assessedByUs(db, unitId),
+    tenure: officials.then((ids) => loadOfficialTenures(db, [...new Set(ids)])),
+    relatives: auditors.then((ids) => listOfficialRelatives(db, ids, day)),
+    kin: listAuditUnitKin(db, unitId, day),
+    assessedByUs: loadReciprocalAssessmentDates(db, unitId),
     years: readSetting(db, 'quality.independenceYears', day),
   })
   return {...records, auditKin: [...relatives, ...kin].map(({name}) => name)}
 }
 
-async function assessedByUs(db: Reader, unitId: string): Promise<Map<string, Day>> {
+async function loadReciprocalAssessmentDates(db: Reader, unitId: string): Promise<Map<string, Day>> {
   const rows = await db
     .selectFrom('assessor')
     .select(['office', 'assessedByUsOn'])

@@ -1,10 +1,10 @@
 import {canSome} from '#core'
 import {countTask, type ReadTasks} from '#services/tasks'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
-import {assessmentPath, assessmentSubject, isAssessorsTurn, isCompleted, selfKind} from '../assessment/assessment.ts'
-import {stateOf, teamPath} from './assessor.ts'
-import {seesFieldwork} from './reach.ts'
-import {readTeam} from './read-team.ts'
+import {assessmentPath, assessmentSubject, isAssessorsTurn, isCompleted, selfAssessmentKind} from '../assessment/assessment.ts'
+import {assessorSelectionState, assessorTeamPath} from './assessor.ts'
+import {canSeeAssessmentFieldwork} from './reach.ts'
+import {readAssessorTeam} from './read-team.ts'
 
 /**
  * Lists the tasks concerning assessors. The head of the audit unit is warned of assessors with a conflict of interest,
@@ -14,21 +14,21 @@ export const assessorTasks: ReadTasks = async ({db, clock}, {ability, actor}) =>
   const today = clock.today()
   if (actor.grants.some(({role, scopeKind}) => role === 'external-assessor' && scopeKind === 'quality-assessment'))
     return (await visibleAssessments(db, ability))
-      .filter((row) => row.kind !== selfKind && seesFieldwork(ability, row))
+      .filter((row) => row.kind !== selfAssessmentKind && canSeeAssessmentFieldwork(ability, row))
       .map(({id, state}) => {
-        const his = isAssessorsTurn(state)
+        const awaitsAssessor = isAssessorsTurn(state)
         return {
-          label: {key: `assessor.tile.${his ? state : 'invited'}`},
+          label: {key: `assessor.tile.${awaitsAssessor ? state : 'invited'}`},
           href: assessmentPath(id),
-          tone: his ? ('due' as const) : ('info' as const),
+          tone: awaitsAssessor ? ('due' as const) : ('info' as const),
           icon: 'clipboard',
         }
       })
   if (!canSome(ability, 'edit', assessmentSubject)) return []
-  const open = (await visibleAssessments(db, ability)).filter((row) => row.kind !== selfKind && !isCompleted(row))
-  const teams = await Promise.all(open.map((assessment) => readTeam(db, assessment, today)))
+  const open = (await visibleAssessments(db, ability)).filter((row) => row.kind !== selfAssessmentKind && !isCompleted(row))
+  const teams = await Promise.all(open.map((assessment) => readAssessorTeam(db, assessment, today)))
   return teams.flatMap((team, at) => {
-    const tied = team.filter(({part, ties}) => ties.length > 0 && stateOf(part, today) !== 'ended')
-    return countTask('assessor.tile.tied', tied.length, teamPath(open[at]?.id ?? ''))
+    const tied = team.filter(({part, ties}) => ties.length > 0 && assessorSelectionState(part, today) !== 'ended')
+    return countTask('assessor.tile.tied', tied.length, assessorTeamPath(open[at]?.id ?? ''))
   })
 }

@@ -9,26 +9,26 @@ export const assessorSubject = 'Assessor'
 export const assessorsPath = '/audit/quality/assessors'
 export const assessorPath = (id: string): string => `${assessorsPath}/${id}`
 /** The page of an assessment that shows its assessors. */
-export const teamPath = (assessmentId: string): string => `${assessmentPath(assessmentId)}/assessors`
+export const assessorTeamPath = (assessmentId: string): string => `${assessmentPath(assessmentId)}/assessors`
 
 /**
  * The qualifications that an assessor can have. Each type of assessment lists those it requires. Their labels are the
  * messages `assessor.qualifications.<name>`.
  */
-export const qualifications = ['internal-audit', 'assessment-training', 'cgia', 'cia'] as const
-export type Qualification = (typeof qualifications)[number]
+export const assessorQualifications = ['internal-audit', 'assessment-training', 'cgia', 'cia'] as const
+export type Qualification = (typeof assessorQualifications)[number]
 
 export const assessorRoles = ['member', 'lead'] as const
 
 /** For how many months, at most, an account may see an assessment. */
-export const mostMonths = 12
+export const maxAssessorAccessMonths = 12
 
-export const qualificationsOf = ({qualifications: stored}: Pick<AssessorTable, 'qualifications'>): Qualification[] =>
+export const parseAssessorQualifications = ({qualifications: stored}: Pick<AssessorTable, 'qualifications'>): Qualification[] =>
   readJson<Qualification[]>(stored)
 
-export const namesakesOf = ({namesakes}: Pick<AssessorTable, 'namesakes'>): string[] => readJson(namesakes)
+export const parseNamesakeIds = ({namesakes}: Pick<AssessorTable, 'namesakes'>): string[] => readJson(namesakes)
 
-export const linesOf = (text: string | null): string[] =>
+export const splitTrimmedLines = (text: string | null): string[] =>
   (text ?? '')
     .split('\n')
     .map((line) => line.trim())
@@ -40,7 +40,7 @@ export type SelectionState = 'to-come' | 'on' | 'over' | 'ended'
  * Returns the status of an assessor's selection on a date. `over`: the access period has expired; `ended`: the
  * selection was ended early.
  */
-export function stateOf(
+export function assessorSelectionState(
   {fromDay, toDay, endedOn}: Pick<AssessmentAssessorTable, 'fromDay' | 'toDay' | 'endedOn'>,
   day: Day,
 ): SelectionState {

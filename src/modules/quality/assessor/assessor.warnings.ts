@@ -1,10 +1,10 @@
 import {canSome, type Module, translator} from '#core'
-import {knownDecision, openDecision} from '#services/approvals'
+import {findVisibleDecision, findOpenDecision} from '#services/approvals'
 import {assessmentById} from '../assessment/assessment.store.ts'
-import {assessmentSubject, selfKind} from '../assessment/assessment.ts'
+import {assessmentSubject, selfAssessmentKind} from '../assessment/assessment.ts'
 import {assessorSubject} from './assessor.ts'
-import {readTeam} from './read-team.ts'
-import {listAuthors} from './selection.ts'
+import {readAssessorTeam} from './read-team.ts'
+import {listAssessmentAuthors} from './selection.ts'
 
 /**
  * Warns the signer of a report that an assessor is not independent. The warning names neither the assessor nor the
@@ -17,12 +17,12 @@ export const assessorWarnings: NonNullable<Module['recordWarnings']> = async (
   {lang},
 ) => {
   const assessment = record.subject === assessmentSubject && (await assessmentById(db, record.id))
-  if (!assessment || assessment.kind === selfKind) return []
-  const request = await openDecision(db, assessmentSubject, record.id)
-  const readsRequest = request && (await knownDecision(db, ability, request.id))?.readable
+  if (!assessment || assessment.kind === selfAssessmentKind) return []
+  const request = await findOpenDecision(db, assessmentSubject, record.id)
+  const readsRequest = request && (await findVisibleDecision(db, ability, request.id))?.readable
   if (!readsRequest && !canSome(ability, 'read', assessorSubject)) return []
   const today = clock.today()
-  const team = await readTeam(db, assessment, today)
-  const isTied = listAuthors(assessment, team).some(({ties}) => ties.length > 0)
+  const team = await readAssessorTeam(db, assessment, today)
+  const isTied = listAssessmentAuthors(assessment, team).some(({ties}) => ties.length > 0)
   return isTied ? [{text: translator(lang)('assessor.panel.tied'), isSecret: false}] : []
 }

@@ -1,20 +1,20 @@
 // The scope of a role that is limited to one assessment: the assessment, its sampled engagements, and the unit's
 // evidence.
 import {type Ability, can, type ResolveScope} from '#core'
-import {readPreviousAssessments, unitsAssessed} from '../assessment/assessment.store.ts'
-import {sampledFor} from '../sample/engagement-sample.store.ts'
+import {readPreviousAssessments, mapAssessedUnitIds} from '../assessment/assessment.store.ts'
+import {mapSampledEngagementIds} from '../sample/engagement-sample.store.ts'
 
 /** Prefixes the ID of an engagement that the assessor may read, to distinguish it from the other IDs in the scope. */
-const sampled = (engagementId: string): string => `sampled ${engagementId}`
+const tagSampledEngagement = (engagementId: string): string => `sampled ${engagementId}`
 /**
  * Prefixes the ID of the unit whose evidence the assessor may read, to distinguish it from the other IDs in the scope.
  */
-const assessed = (unitId: string): string => `assessed ${unitId}`
+const tagAssessedUnit = (unitId: string): string => `assessed ${unitId}`
 
 export const assessmentScope: ResolveScope = async (db, grants) => {
   const ids = grants.flatMap(({scopeId}) => scopeId ?? [])
-  const engagements = await sampledFor(db, ids)
-  const units = await unitsAssessed(db, ids)
+  const engagements = await mapSampledEngagementIds(db, ids)
+  const units = await mapAssessedUnitIds(db, ids)
   const previous = await readPreviousAssessments(db, ids)
   return new Map(
     grants.map(({id, scopeId}) => [
@@ -23,8 +23,8 @@ export const assessmentScope: ResolveScope = async (db, grants) => {
         ? []
         : [
             scopeId,
-            ...(engagements.get(scopeId) ?? []).map(sampled),
-            ...[units.get(scopeId) ?? []].flat().map(assessed),
+            ...(engagements.get(scopeId) ?? []).map(tagSampledEngagement),
+            ...[units.get(scopeId) ?? []].flat().map(tagAssessedUnit),
             ...previous.filter(({laterId}) => laterId === scopeId).map((each) => `previous ${each.id}`),
           ],
     ]),
@@ -35,7 +35,7 @@ export const assessmentScope: ResolveScope = async (db, grants) => {
  * Splits the prefixed IDs from `assessmentScope` into assessments, engagements, units and previous external
  * assessments.
  */
-export function reachOf(ids: readonly string[]): {
+export function parseAssessmentScope(ids: readonly string[]): {
   assessments: string[]
   engagements: string[]
   units: string[]
@@ -54,5 +54,5 @@ export function reachOf(ids: readonly string[]): {
  * Whether the user may see an assessment's fieldwork, as the office and the assessment's own team may. Assessors of a
  * later assessment see only the result.
  */
-export const seesFieldwork = (ability: Ability, assessment: {id: string; unitId: string}): boolean =>
+export const canSeeAssessmentFieldwork = (ability: Ability, assessment: {id: string; unitId: string}): boolean =>
   can(ability, 'inspect', 'QualityAssessment', assessment) || can(ability, 'sample', 'QualityAssessment', assessment)

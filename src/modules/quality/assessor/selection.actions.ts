@@ -1,19 +1,19 @@
 // Selects the assessors of an assessment, and grants their accounts access to that assessment for a limited period.
 
-import type {Reasoned, Tx} from '#core'
+import type {ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
-import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
+import {findOpenAccountId, endGrantsOverRecord, grantRoleOverRecord} from '#services/accounts'
 import {addMonths, addYears} from '#thai'
 import {problemAt} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
-import {isBeforeReport, isCompleted, isSelf} from '../assessment/assessment.ts'
+import {isBeforeReport, isCompleted, isSelfAssessment} from '../assessment/assessment.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {deleteSample} from '../sample/engagement-sample.store.ts'
-import type {Selection} from './assessor.actions.ts'
-import {assessors, assessorsById, tiesOn} from './assessor.store.ts'
-import {mostMonths, stateOf} from './assessor.ts'
-import {accountOfAssessor, deleteSelections, selections, selectionsOf, selectionsOfAssessor} from './selection.store.ts'
-import {isAuthor, isOmittedFromReport, obstaclesOf} from './selection.ts'
+import type {AssessorSelectionInput} from './assessor.actions.ts'
+import {assessors, assessorsById, loadAssessorConflicts} from './assessor.store.ts'
+import {maxAssessorAccessMonths, assessorSelectionState} from './assessor.ts'
+import {accountOfAssessor, deleteSelections, assessorSelections, listAssessmentSelections, selectionsOfAssessor} from './selection.store.ts'
+import {isAssessmentAuthor, isOmittedFromReport, listAssessorObstacles} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 
 /** The role that lets an account see one assessment. */
@@ -24,9 +24,9 @@ const assessorGrant = (assessmentId: string) =>
  * An external assessment whose assessors the actor may choose. @throws Refusal not-found; forbidden; conflict for a
  * self-assessment
  */
-async function assessmentToStaff(tx: Tx, id: string): Promise<QualityAssessmentTable> {
+async function lockExternalAssessment(tx: Tx, id: string): Promise<QualityAssessmentTable> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', null)
-  if (isSelf(row)) throw conflict('assessor.problem.selfAssessment')
+  if (isSelfAssessment(row)) throw conflict('assessor.problem.selfAssessment')
   return row
 }
 
@@ -39,52 +39,52 @@ async function assessmentToStaff(tx: Tx, id: string): Promise<QualityAssessmentT
 export async function selectAssessor(
   tx: Tx,
   id: string,
-  input: Selection,
+  input: AssessorSelectionInput,
   {mayReuseDeclaration = false} = {},
 ): Promise<void> {
-  const assessment = await assessmentToStaff(tx, id)
+  const assessment = await lockExternalAssessment(tx, id)
   if (isCompleted(assessment)) throw conflict('assessor.problem.completed')
   const assessor = await assessors.one(tx.db, tx.ability, input.assessorId)
   if (!assessor || assessor.unitId !== assessment.unitId) throw invalidField('assessorId', 'form.choiceUnknown')
-  const account = await accountFor(tx, assessment, input)
+  const account = await findAssessorAccount(tx, assessment, input)
   const declaredOn = input.declaredOn ?? assessor.declaredOn
   const problems = [
-    ...(await problemsWith(tx, assessment, {...assessor, declaredOn}, input)),
+    ...(await validateSelection(tx, assessment, {...assessor, declaredOn}, input)),
     ...(await validateDeclaration(tx, {...input, assessmentId: id, declaredOn}, mayReuseDeclaration)),
     ...account.problems,
   ]
   if (problems.length > 0) throw invalid(problems)
   const {accountName: _, fromDay, toDay, role, reason} = input
   if (account.id !== null)
-    await grantOverRecord(tx, account.id, {...assessorGrant(id), fromDay, toDay, reason}, assessment.unitId)
+    await grantRoleOverRecord(tx, account.id, {...assessorGrant(id), fromDay, toDay, reason}, assessment.unitId)
   const {id: assessorId, unitId, name, office} = assessor
   const part = {assessmentId: id, assessorId, unitId, role, reason, accountId: account.id, fromDay, toDay, declaredOn}
-  await selections.add(tx, part, 'assessor-selected', {after: {assessor: name, office}, reason})
+  await assessorSelections.add(tx, part, 'assessor-selected', {after: {assessor: name, office}, reason})
 }
 
-async function problemsWith(
+async function validateSelection(
   tx: Tx,
   assessment: QualityAssessmentTable,
   assessor: AssessorTable,
-  {fromDay, toDay, role}: Selection,
+  {fromDay, toDay, role}: AssessorSelectionInput,
 ): Promise<Problem[]> {
   const wrong = (field: string, key: string, values?: Record<string, string | number>): Problem => ({
     field,
     message: {key: `assessor.problem.${key}`, ...(values ? {values} : {})},
   })
-  const ties = (await tiesOn(tx.db, assessment.unitId, [assessor], tx.today)).get(assessor.id) ?? []
-  const problems: Problem[] = obstaclesOf(assessment.kind, assessor, ties).map((message) => ({
+  const ties = (await loadAssessorConflicts(tx.db, assessment.unitId, [assessor], tx.today)).get(assessor.id) ?? []
+  const problems: Problem[] = listAssessorObstacles(assessment.kind, assessor, ties).map((message) => ({
     field: 'assessorId',
     message,
   }))
-  const there = (await selectionsOf(tx.db, [assessment.id])).filter((part) =>
-    ['on', 'to-come'].includes(stateOf(part, tx.today)),
+  const activeSelections = (await listAssessmentSelections(tx.db, [assessment.id])).filter((part) =>
+    ['on', 'to-come'].includes(assessorSelectionState(part, tx.today)),
   )
-  if (there.some(({assessorId}) => assessorId === assessor.id)) problems.push(wrong('assessorId', 'there'))
-  if (role === 'lead' && there.some((part) => part.role === 'lead')) problems.push(wrong('role', 'leadThere'))
+  if (activeSelections.some(({assessorId}) => assessorId === assessor.id)) problems.push(wrong('assessorId', 'there'))
+  if (role === 'lead' && activeSelections.some((part) => part.role === 'lead')) problems.push(wrong('role', 'leadThere'))
   if (toDay < fromDay) problems.push({field: 'toDay', message: {key: 'audit.problem.endsBeforeItBegins'}})
   else if (toDay < tx.today && assessment.onPaper === 0) problems.push(wrong('toDay', 'overAlready'))
-  else if (toDay > addMonths(fromDay, mostMonths)) problems.push(wrong('toDay', 'tooLong', {months: mostMonths}))
+  else if (toDay > addMonths(fromDay, maxAssessorAccessMonths)) problems.push(wrong('toDay', 'tooLong', {months: maxAssessorAccessMonths}))
   return problems
 }
 
@@ -92,22 +92,22 @@ async function problemsWith(
  * Finds and validates the account that the administrator created for the assessor. An account that belongs to an
  * official is rejected.
  */
-async function accountFor(
+async function findAssessorAccount(
   tx: Tx,
   assessment: QualityAssessmentTable,
-  {accountName}: Selection,
+  {accountName}: AssessorSelectionInput,
 ): Promise<{id: string | null; problems: Problem[]}> {
   const refused = (key: string) => ({
     id: null,
     problems: [{field: 'accountName', message: {key: `assessor.problem.${key}`}}],
   })
   if (accountName === null) return assessment.onPaper === 1 ? {id: null, problems: []} : refused('accountNeeded')
-  const id = await accountIdOf(tx.db, accountName.toLowerCase())
+  const id = await findOpenAccountId(tx.db, accountName.toLowerCase())
   const account = id === null ? undefined : await accountOfAssessor(tx.db, id)
   if (!account) return refused('noAccount')
   if (account.officialId !== null || account.id === tx.actor.accountId) return refused('accountFromHere')
-  const others = (await selectionsOf(tx.db, [assessment.id])).filter(({accountId}) => accountId === account.id)
-  if (others.some((part) => ['on', 'to-come'].includes(stateOf(part, tx.today)))) return refused('accountTaken')
+  const others = (await listAssessmentSelections(tx.db, [assessment.id])).filter(({accountId}) => accountId === account.id)
+  if (others.some((part) => ['on', 'to-come'].includes(assessorSelectionState(part, tx.today)))) return refused('accountTaken')
   return {id: account.id, problems: []}
 }
 
@@ -115,21 +115,21 @@ async function accountFor(
  * Ends an assessor's participation and revokes their access. Everything that the assessor wrote is kept.
  * @throws Refusal conflict
  */
-export async function endSelection(
+export async function endAssessorSelection(
   tx: Tx,
   id: string,
   partId: string,
   {reason, endedOn, version}: {reason: string; endedOn: string; version: number},
 ): Promise<void> {
-  const {completedOn} = await assessmentToStaff(tx, id)
-  const part = await selections.locked(tx, partId, version, {assessmentId: id})
+  const {completedOn} = await lockExternalAssessment(tx, id)
+  const part = await assessorSelections.locked(tx, partId, version, {assessmentId: id})
   if (part.endedOn !== null) throw conflict('refusal.changed')
   if (endedOn > tx.today) throw invalidField('endedOn', 'assessor.problem.notYet')
   const staysAuthor = completedOn !== null && endedOn >= completedOn ? 1 : part.staysAuthor
-  await closeAccount(tx, part, reason)
+  await revokeAccess(tx, part, reason)
   const [assessor] = await assessorsById(tx.db, [part.assessorId])
   const after = {assessor: assessor?.name, office: assessor?.office}
-  await selections.change(tx, part, {endedOn, staysAuthor, endReason: reason}, 'assessor-ended', {after, reason})
+  await assessorSelections.change(tx, part, {endedOn, staysAuthor, endReason: reason}, 'assessor-ended', {after, reason})
 }
 
 /**
@@ -157,13 +157,13 @@ async function validateDeclaration(
 }
 
 /** Records or corrects the date of an assessor's declaration for one assessment. */
-export const declarationCorrection = selections.correction({
-  parent: assessmentToStaff,
+export const declarationCorrection = assessorSelections.correction({
+  parent: lockExternalAssessment,
   async apply(tx, part, {declaredOn}: {declaredOn: string}) {
     const problems = await validateDeclaration(tx, {...part, declaredOn})
     if (problems.length > 0) throw invalid(problems)
     const [assessor] = await assessorsById(tx.db, [part.assessorId])
-    await selections.change(tx, part, {declaredOn}, 'assessor-declared', {after: {assessor: assessor?.name}})
+    await assessorSelections.change(tx, part, {declaredOn}, 'assessor-declared', {after: {assessor: assessor?.name}})
   },
 })
 
@@ -171,19 +171,19 @@ export const declarationCorrection = selections.correction({
  * Restores or extends the access of an assessor who is an author of the report, for example for an amendment.
  * @throws Refusal conflict; invalid
  */
-export const accessRenewal = selections.correction({
-  parent: assessmentToStaff,
-  async apply(tx, part, {toDay, reason}: Reasoned & {toDay: string}, {parent: assessment}) {
-    if (part.accountId === null || !isAuthor(part, assessment.completedOn)) throw conflict('assessment.problem.state')
+export const assessorAccessRenewal = assessorSelections.correction({
+  parent: lockExternalAssessment,
+  async apply(tx, part, {toDay, reason}: ReasonOnlyInput & {toDay: string}, {parent: assessment}) {
+    if (part.accountId === null || !isAssessmentAuthor(part, assessment.completedOn)) throw conflict('assessment.problem.state')
     const fromDay = part.fromDay > tx.today ? part.fromDay : tx.today
     if (toDay < fromDay) throw invalidField('toDay', 'audit.problem.endsBeforeItBegins')
-    if (toDay > addMonths(fromDay, mostMonths))
-      throw invalidField('toDay', 'assessor.problem.tooLong', {months: mostMonths})
+    if (toDay > addMonths(fromDay, maxAssessorAccessMonths))
+      throw invalidField('toDay', 'assessor.problem.tooLong', {months: maxAssessorAccessMonths})
     if ((await accountOfAssessor(tx.db, part.accountId))?.officialId) throw conflict('assessor.problem.accountFromHere')
-    await closeAccount(tx, part, reason)
-    await grantOverRecord(tx, part.accountId, {...assessorGrant(assessment.id), fromDay, toDay, reason}, part.unitId)
+    await revokeAccess(tx, part, reason)
+    await grantRoleOverRecord(tx, part.accountId, {...assessorGrant(assessment.id), fromDay, toDay, reason}, part.unitId)
     const [assessor] = await assessorsById(tx.db, [part.assessorId])
-    await selections.change(tx, part, {toDay, endedOn: null, endReason: null}, 'access-renewed', {
+    await assessorSelections.change(tx, part, {toDay, endedOn: null, endReason: null}, 'access-renewed', {
       after: {assessor: assessor?.name},
       reason,
     })
@@ -194,29 +194,29 @@ export const accessRenewal = selections.correction({
  * Removes a selection that was entered by mistake.
  * @throws Refusal conflict: a submitted report names the assessor
  */
-export const selectionWithdrawal = selections.withdrawal({
-  parent: assessmentToStaff,
-  async apply(tx, part, {reason}: Reasoned, {parent: assessment}) {
+export const selectionWithdrawal = assessorSelections.withdrawal({
+  parent: lockExternalAssessment,
+  async apply(tx, part, {reason}: ReasonOnlyInput, {parent: assessment}) {
     const [assessor] = await assessorsById(tx.db, [part.assessorId])
     const isOmitted = assessor && isOmittedFromReport(assessment, assessor)
-    if (!isBeforeReport(assessment) && !isOmitted && isAuthor(part, assessment.completedOn))
+    if (!isBeforeReport(assessment) && !isOmitted && isAssessmentAuthor(part, assessment.completedOn))
       throw conflict('assessor.problem.inReport')
     // Access is revoked only for a current or future selection. After a past selection, the account's access may belong
     // to a later one.
-    if (['on', 'to-come'].includes(stateOf(part, tx.today))) await closeAccount(tx, part, reason)
+    if (['on', 'to-come'].includes(assessorSelectionState(part, tx.today))) await revokeAccess(tx, part, reason)
     const before = {assessor: assessor?.name, office: assessor?.office}
-    await selections.remove(tx, part, 'assessor-withdrawn', {before, reason})
+    await assessorSelections.remove(tx, part, 'assessor-withdrawn', {before, reason})
   },
 })
 
 /** Removes the assessors and the sample of a discarded assessment. */
-export async function forgetAssessors(tx: Tx, {id}: QualityAssessmentTable, reason: string): Promise<void> {
-  for (const part of await selectionsOf(tx.db, [id])) if (part.endedOn === null) await closeAccount(tx, part, reason)
+export async function removeAssessorsAndSample(tx: Tx, {id}: QualityAssessmentTable, reason: string): Promise<void> {
+  for (const part of await listAssessmentSelections(tx.db, [id])) if (part.endedOn === null) await revokeAccess(tx, part, reason)
   await deleteSelections(tx.db, id)
   await deleteSample(tx.db, id)
 }
 
-async function closeAccount(
+async function revokeAccess(
   tx: Tx,
   {accountId, assessmentId, unitId}: AssessmentAssessorTable,
   reason: string,

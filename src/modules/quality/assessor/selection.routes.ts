@@ -8,7 +8,7 @@ import {
   type PageReader,
   pageHead,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   withdrawalForm,
   withQuery,
@@ -16,39 +16,39 @@ import {
 import {assessmentSubject, assessmentsPath, isCompleted} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
-import {aboveAssessment} from '../assessment/practice-score.page.ts'
+import {crumbsToAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {selectionFields} from './assessor.actions.ts'
-import {tiesOn, visibleAssessors} from './assessor.store.ts'
-import {assessorPath, assessorSubject, assessorsPath, linesOf, stateOf, teamPath} from './assessor.ts'
-import {qualificationLabels, selectionBadge, standingBadge} from './assessor-text.page.ts'
-import {viewSubject} from './assessor-viewing.ts'
-import {externalAssessmentOf, requireUncompleted} from './external-assessment-of.ts'
-import {readTeam} from './read-team.ts'
+import {assessorSelectionFields} from './assessor.actions.ts'
+import {loadAssessorConflicts, visibleAssessors} from './assessor.store.ts'
+import {assessorPath, assessorSubject, assessorsPath, splitTrimmedLines, assessorSelectionState, assessorTeamPath} from './assessor.ts'
+import {qualificationLabels, selectionBadge, assessorIndependenceBadge} from './assessor-text.page.ts'
+import {assessorViewSubject} from './assessor-viewing.ts'
+import {loadExternalAssessment, assertAssessmentNotCompleted} from './external-assessment-of.ts'
+import {readAssessorTeam} from './read-team.ts'
 import {
-  accessRenewal,
+  assessorAccessRenewal,
   declarationCorrection,
-  endSelection,
+  endAssessorSelection,
   selectAssessor,
   selectionWithdrawal,
 } from './selection.actions.ts'
-import {type Chosen, isAuthor, isOmittedFromReport, listAuthors, obstaclesOf} from './selection.ts'
+import {type SelectedAssessor, isAssessmentAuthor, isOmittedFromReport, listAssessmentAuthors, listAssessorObstacles} from './selection.ts'
 
-type SelectionPageData = {assessment: QualityAssessmentTable; chosen: readonly Chosen[]}
+type SelectionPageData = {assessment: QualityAssessmentTable; chosen: readonly SelectedAssessor[]}
 
 /** Builds the page `/audit/quality/assessments/:id/assessors`. */
 function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
   const {ability, lang, today, t} = reader
-  const path = teamPath(assessment.id)
+  const path = assessorTeamPath(assessment.id)
   const canEdit = can(ability, 'edit', assessmentSubject, assessment)
   return {
-    ...pageHead(t('assessor.team'), ...aboveAssessment(assessment, lang, t)),
+    ...pageHead(t('assessor.team'), ...crumbsToAssessment(assessment, lang, t)),
     lead: t('assessor.teamLead', {assessment: assessmentName(assessment, lang, t)}),
     add: canEdit && !isCompleted(assessment) ? `${path}/new` : null,
-    notices: tiedInMidCourse({assessment, chosen}, canEdit, reader),
-    namesInReport: linesOf(assessment.assessorNames),
+    notices: buildConflictNotices({assessment, chosen}, canEdit, reader),
+    namesInReport: splitTrimmedLines(assessment.assessorNames),
     members: chosen.map(({part, assessor, ties}) => {
-      const state = stateOf(part, today)
+      const state = assessorSelectionState(part, today)
       return {
         id: part.id,
         href: assessorPath(assessor.id),
@@ -60,68 +60,68 @@ function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
         fromDay: part.fromDay,
         toDay: part.toDay,
         badge: selectionBadge(state, t),
-        standing: state === 'ended' ? null : standingBadge(ties, t),
+        standing: state === 'ended' ? null : assessorIndependenceBadge(ties, t),
         account: part.accountId === null ? t('assessor.onPaper') : null,
         endReason: part.endReason,
         end: canEdit && state !== 'ended' ? `${path}/${part.id}/end` : null,
         declaredOn: part.declaredOn,
         declare: canEdit ? `${path}/${part.id}/declaration` : null,
-        renew: canEdit && part.accountId && isAuthor(part, assessment.completedOn) ? `${path}/${part.id}/access` : null,
+        renew: canEdit && part.accountId && isAssessmentAuthor(part, assessment.completedOn) ? `${path}/${part.id}/access` : null,
         withdraw: canEdit ? `${path}/${part.id}/withdrawal` : null,
       }
     }),
     register: assessorsPath,
     views: chosen.some(({part}) => part.accountId !== null)
-      ? withQuery('/trail', {subject: viewSubject, id: assessment.id})
+      ? withQuery('/trail', {subject: assessorViewSubject, id: assessment.id})
       : null,
   }
 }
 
 /** Builds a warning, with links to resolve it, for each assessor whose conflict of interest emerged after selection. */
-function tiedInMidCourse({assessment, chosen}: SelectionPageData, canEdit: boolean, {today, t}: PageReader) {
-  return listAuthors(assessment, chosen)
-    .filter(({part, ties}) => ties.length > 0 && stateOf(part, today) !== 'ended')
+function buildConflictNotices({assessment, chosen}: SelectionPageData, canEdit: boolean, {today, t}: PageReader) {
+  return listAssessmentAuthors(assessment, chosen)
+    .filter(({part, ties}) => ties.length > 0 && assessorSelectionState(part, today) !== 'ended')
     .map(({part, assessor, ties}) => ({
       tone: 'attention',
       title: t('assessor.tiedNow', {name: assessor.name}),
       text: [...ties.map(({message}) => t(message.key, message.values)), t('assessor.tiedTodo')].join(' '),
       items: canEdit
         ? [
-            {text: t('assessor.form.end.title'), href: `${teamPath(assessment.id)}/${part.id}/end`},
+            {text: t('assessor.form.end.title'), href: `${assessorTeamPath(assessment.id)}/${part.id}/end`},
             {text: t('assessor.tiedCheck'), href: assessorPath(assessor.id)},
           ]
         : [],
     }))
 }
 
-const team = `${assessmentsPath}/:id/assessors`
+const teamRoute = `${assessmentsPath}/:id/assessors`
 
 /** Registers the pages on which the head of the audit unit selects assessors and ends their participation. */
 export function selectionRoutes(router: Routes, deps: Deps): void {
-  router.get(team, (ctx) => showTeam(ctx, deps))
+  router.get(teamRoute, (ctx) => showTeam(ctx, deps))
   const {db, clock} = deps
   const form = formGroup(router, deps, {
     messages: 'assessor',
-    load: (ctx: Ctx) => teamOf(ctx, deps, 'edit'),
-    above: (row, t) => [...assessmentCrumbs(row, t), {label: t('assessor.team'), href: teamPath(row.id)}],
+    load: (ctx: Ctx) => loadAssessmentForTeam(ctx, deps, 'edit'),
+    above: (row, t) => [...assessmentCrumbs(row, t), {label: t('assessor.team'), href: assessorTeamPath(row.id)}],
   })
   const registered = async (ctx: Ctx, unitId: string) =>
     (await visibleAssessors(db, ctx.state.caller.ability)).filter((row) => row.unitId === unitId)
   form('select', {
-    path: `${team}/new`,
-    postTo: team,
+    path: `${teamRoute}/new`,
+    postTo: teamRoute,
     async requireOpen(row, ctx) {
-      requireUncompleted(row)
+      assertAssessmentNotCompleted(row)
       const remedy = {label: 'assessor.many', href: assessorsPath}
       if ((await registered(ctx, row.unitId)).length === 0) throw conflict('assessor.form.select.nobody', {remedy})
     },
-    fields: selectionFields,
+    fields: assessorSelectionFields,
     // Shows what prevents each assessor in the register from assessing, before one is chosen.
     async widgets({unitId, kind, onPaper}, t, ctx) {
       const rows = await registered(ctx, unitId)
-      const ties = await tiesOn(db, unitId, rows, clock.today())
+      const ties = await loadAssessorConflicts(db, unitId, rows, clock.today())
       const options = rows.map((row) => {
-        const obstacles = obstaclesOf(kind, row, ties.get(row.id) ?? []).map(({key, values}) => t(key, values))
+        const obstacles = listAssessorObstacles(kind, row, ties.get(row.id) ?? []).map(({key, values}) => t(key, values))
         return {
           value: row.id,
           label: `${row.name} · ${row.office}`,
@@ -138,16 +138,16 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
     flash: 'assessor.said.selected',
   })
   async function loadPart(ctx: Ctx) {
-    const assessment = await teamOf(ctx, deps, 'edit')
-    const chosen = (await readTeam(db, assessment, clock.today())).find(({part}) => part.id === ctx.params.part)
+    const assessment = await loadAssessmentForTeam(ctx, deps, 'edit')
+    const chosen = (await readAssessorTeam(db, assessment, clock.today())).find(({part}) => part.id === ctx.params.part)
     if (!chosen) throw notFound()
     return {...assessment, entry: chosen.part, assessor: chosen.assessor}
   }
   form('end', {
-    path: `${team}/:part/end`,
+    path: `${teamRoute}/:part/end`,
     load: loadPart,
     requireOpen({entry}) {
-      if (stateOf(entry, clock.today()) === 'ended') throw conflict('refusal.changed')
+      if (assessorSelectionState(entry, clock.today()) === 'ended') throw conflict('refusal.changed')
     },
     fields: {
       reason: field.textarea(4000, {rows: 3}),
@@ -156,26 +156,26 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
     version: ({entry}) => entry.version,
     lead: ({assessor}) => ({name: assessor.name}),
     run: (tx, {id, entry}, {reason, endedOn}, {version}) =>
-      endSelection(tx, id, entry.id, {reason, endedOn: endedOn ?? tx.today, version}),
+      endAssessorSelection(tx, id, entry.id, {reason, endedOn: endedOn ?? tx.today, version}),
     flash: 'assessor.said.ended',
   })
   form('declaration', {
-    path: `${team}/:part/declaration`,
+    path: `${teamRoute}/:part/declaration`,
     load: loadPart,
     ...correctionForm(deps, declarationCorrection),
     fields: {declaredOn: field.actDay()},
     lead: ({assessor}) => ({name: assessor.name}),
   })
   form('access', {
-    path: `${team}/:part/access`,
+    path: `${teamRoute}/:part/access`,
     load: loadPart,
-    ...correctionForm(deps, accessRenewal),
-    fields: {toDay: selectionFields.toDay, reason: field.textarea(2000, {rows: 2})},
+    ...correctionForm(deps, assessorAccessRenewal),
+    fields: {toDay: assessorSelectionFields.toDay, reason: field.textarea(2000, {rows: 2})},
     values: () => ({}),
     lead: ({assessor}) => ({name: assessor.name}),
   })
   form('withdraw', {
-    path: `${team}/:part/withdrawal`,
+    path: `${teamRoute}/:part/withdrawal`,
     load: loadPart,
     ...withdrawalForm(deps, selectionWithdrawal),
     lead: ({assessor}) => ({name: assessor.name}),
@@ -183,14 +183,14 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Loads the assessment for a user who may read the register of assessors. External assessors themselves may not. */
-async function teamOf(ctx: Ctx, deps: Deps, action?: Action<'QualityAssessment'>) {
+async function loadAssessmentForTeam(ctx: Ctx, deps: Deps, action?: Action<'QualityAssessment'>) {
   if (!canSome(ctx.state.caller.ability, 'read', assessorSubject)) throw notFound()
-  return externalAssessmentOf(ctx, deps, action)
+  return loadExternalAssessment(ctx, deps, action)
 }
 
 async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
-  const assessment = await teamOf(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  const chosen = await readTeam(deps.db, assessment, reader.today)
+  const assessment = await loadAssessmentForTeam(ctx, deps)
+  const reader = getPageReader(ctx, deps)
+  const chosen = await readAssessorTeam(deps.db, assessment, reader.today)
   show(ctx, deps, 'quality/assessor/team', teamPage({assessment, chosen}, reader))
 }

@@ -1,10 +1,10 @@
 // Stores which assessors are selected for each assessment.
 import {type Reader, type Writer, withEvents} from '#core'
-import {eventOptions} from '../assessment/assessment.store.ts'
+import {assessmentEventOptions} from '../assessment/assessment.store.ts'
 import type {AssessmentAssessorTable} from './tables.ts'
 
-export const selections = withEvents('assessmentAssessor', {
-  ...eventOptions,
+export const assessorSelections = withEvents('assessmentAssessor', {
+  ...assessmentEventOptions,
   of: 'assessmentId',
   as: {role: 'teamRole', endedOn: 'day'},
   // The events already contain the assessor's name and the reason, and the account has its own events.
@@ -12,7 +12,7 @@ export const selections = withEvents('assessmentAssessor', {
 })
 
 /** Lists the current and former assessor selections of these assessments, by start date. */
-export const selectionsOf = async (db: Reader, assessmentIds: readonly string[]): Promise<AssessmentAssessorTable[]> =>
+export const listAssessmentSelections = async (db: Reader, assessmentIds: readonly string[]): Promise<AssessmentAssessorTable[]> =>
   assessmentIds.length === 0
     ? []
     : db
@@ -34,7 +34,7 @@ export const selectionsOfAssessor = (db: Reader, assessorId: string): Promise<As
     .execute()
 
 /** Finds an account's latest selection as an assessor in any assessment. */
-export const lastPartOf = (db: Reader, accountId: string): Promise<AssessmentAssessorTable | undefined> =>
+export const findLatestSelection = (db: Reader, accountId: string): Promise<AssessmentAssessorTable | undefined> =>
   db
     .selectFrom('assessmentAssessor')
     .selectAll()
@@ -59,7 +59,7 @@ export async function deleteSelections(db: Writer, assessmentId: string): Promis
 }
 
 /** The unfinished assessments in which an account is an assessor on a day or later. */
-export const assessedBy = (db: Reader, accountId: string, day: string) =>
+export const listAssignedAssessments = (db: Reader, accountId: string, day: string) =>
   db
     .selectFrom('qualityAssessment')
     .innerJoin('assessmentAssessor as part', 'part.assessmentId', 'qualityAssessment.id')

@@ -2,23 +2,23 @@
 // the office.
 
 import type {Message} from '#lib'
-import {externalKind} from '../assessment/external-kind.ts'
+import {findExternalAssessmentKind} from '../assessment/external-kind.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {type Qualification, qualificationsOf} from './assessor.ts'
+import {type Qualification, parseAssessorQualifications} from './assessor.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
-import type {Tie} from './tie.ts'
+import type {AssessorConflict} from './tie.ts'
 
 /** The qualifications that this kind of assessment needs and the assessor lacks. */
 function qualificationsMissing(kind: string, assessor: Pick<AssessorTable, 'qualifications'>): Qualification[] {
-  const has: readonly string[] = qualificationsOf(assessor)
-  return (externalKind(kind)?.assessors.needs ?? []).filter((each): each is Qualification => !has.includes(each))
+  const has: readonly string[] = parseAssessorQualifications(assessor)
+  return (findExternalAssessmentKind(kind)?.assessors.needs ?? []).filter((each): each is Qualification => !has.includes(each))
 }
 
 /**
  * Lists the reasons why the assessor is ineligible for this type of assessment. The list is empty for an eligible
  * assessor.
  */
-export const obstaclesOf = (kind: string, assessor: AssessorTable, ties: readonly Tie[]): Message[] => [
+export const listAssessorObstacles = (kind: string, assessor: AssessorTable, ties: readonly AssessorConflict[]): Message[] => [
   ...ties.map(({message}) => message),
   ...qualificationsMissing(kind, assessor).map((word) => ({
     key: 'assessor.problem.qualificationMissing',
@@ -26,13 +26,13 @@ export const obstaclesOf = (kind: string, assessor: AssessorTable, ties: readonl
   })),
 ]
 
-export type Chosen = {part: AssessmentAssessorTable; assessor: AssessorTable; ties: readonly Tie[]}
+export type SelectedAssessor = {part: AssessmentAssessorTable; assessor: AssessorTable; ties: readonly AssessorConflict[]}
 
 /**
  * Whether the report names an assessor as an author. Every assessor is an author, except those who left before the
  * conclusion.
  */
-export const isAuthor = ({endedOn, staysAuthor}: AssessmentAssessorTable, completedOn: string | null): boolean =>
+export const isAssessmentAuthor = ({endedOn, staysAuthor}: AssessmentAssessorTable, completedOn: string | null): boolean =>
   endedOn === null || staysAuthor === 1 || (completedOn !== null && endedOn > completedOn)
 
 /** Whether a received report completed the assessment without naming this assessor. Titles and spaces are ignored. */
@@ -44,23 +44,23 @@ export function isOmittedFromReport(
   return assessorNames !== null && !assessorNames.replace(/\s/g, '').includes(bareName)
 }
 
-export const listAuthors = (assessment: QualityAssessmentTable, team: readonly Chosen[]): Chosen[] =>
+export const listAssessmentAuthors = (assessment: QualityAssessmentTable, team: readonly SelectedAssessor[]): SelectedAssessor[] =>
   team.filter(
-    ({part, assessor}) => isAuthor(part, assessment.completedOn) && !isOmittedFromReport(assessment, assessor),
+    ({part, assessor}) => isAssessmentAuthor(part, assessment.completedOn) && !isOmittedFromReport(assessment, assessor),
   )
 
 /**
  * Returns the facts about the team's independence and qualifications for the compliance rules. There are no facts until
  * an assessor is selected.
  */
-export function teamFacts(kind: string, team: readonly Chosen[]) {
+export function teamFacts(kind: string, team: readonly SelectedAssessor[]) {
   if (team.length === 0) return {}
-  const holdsCia = team.some(({assessor}) => qualificationsOf(assessor).includes('cia'))
+  const holdsCia = team.some(({assessor}) => parseAssessorQualifications(assessor).includes('cia'))
   return {
     assessorsIndependent: team.every(({ties}) => ties.length === 0),
     assessorsQualified:
       team.every(({assessor}) => qualificationsMissing(kind, assessor).length === 0) &&
-      (holdsCia || externalKind(kind)?.assessors.cia !== true),
+      (holdsCia || findExternalAssessmentKind(kind)?.assessors.cia !== true),
     teamHoldsCia: holdsCia,
   }
 }

@@ -1,5 +1,5 @@
 import type {Json} from '#lib'
-import type {Recorded} from '../assessment/tables.ts'
+import type {RecordedByColumns} from '../assessment/tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -14,7 +14,7 @@ declare module '#core' {
  * declared connections to this office. `officialId` is the official in the personnel register who is the same person;
  * `namesakes` lists officials who only share the name.
  */
-export type AssessorTable = Recorded & {
+export type AssessorTable = RecordedByColumns & {
   id: string
   unitId: string
   name: string
@@ -35,7 +35,7 @@ export type AssessorTable = Recorded & {
  * An assessor's selection for one assessment, with the reason and the account's access period. `endedOn` and
  * `endReason` are set if the assessor left early. Assessors who work on paper have no account.
  */
-export type AssessmentAssessorTable = Recorded & {
+export type AssessmentAssessorTable = RecordedByColumns & {
   id: string
   assessmentId: string
   assessorId: string

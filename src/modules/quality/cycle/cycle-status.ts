@@ -1,11 +1,11 @@
 import type {Module} from '#core'
-import {deadlines} from '#modules/compliance'
-import {isSelf} from '../assessment/assessment.ts'
-import {readActionsOpenOn, readLinkedActions} from '../improvement/improvement.store.ts'
+import {loadRuleDeadlines} from '#modules/compliance'
+import {isSelfAssessment} from '../assessment/assessment.ts'
+import {readImprovementsOpenOn, readLinkedImprovements} from '../improvement/improvement.store.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
-import {assessmentsBy, unitsWithProgramme} from '../programme/quality-programme.store.ts'
-import {lawNumbers} from '../readiness/params.ts'
-import {cycleOf} from './cycle.ts'
+import {listAssessmentsCompletedBy, unitsWithProgramme} from '../programme/quality-programme.store.ts'
+import {readinessRuleParameters} from '../readiness/params.ts'
+import {calculateAssessmentCycle} from './cycle.ts'
 
 type Recommendation = Pick<ImprovementActionTable, 'id' | 'assessmentId' | 'sameAsId'>
 
@@ -23,13 +23,13 @@ function countExternal(open: readonly Recommendation[], linked: readonly Recomme
 export const describeCycle: NonNullable<Module['unitStatus']> = async (deps, db, {unitId, day, t}) => {
   const unit = (await unitsWithProgramme(db)).find(({id}) => id === unitId)
   if (!unit) return []
-  const completed = await assessmentsBy(db, [unitId], day)
-  const external = completed.filter((row) => !isSelf(row))
-  const law = await deadlines(deps, db, {}, {years: lawNumbers.externalYears})
+  const completed = await listAssessmentsCompletedBy(db, [unitId], day)
+  const external = completed.filter((row) => !isSelfAssessment(row))
+  const law = await loadRuleDeadlines(deps, db, {}, {years: readinessRuleParameters.externalYears})
   const lastOn = external.at(-1)?.completedOn ?? null
-  const {dueOn} = cycleOf(lastOn, unit.openedOn, law.number('years', day))
-  const open = await readActionsOpenOn(db, unitId, day)
-  const fromOutside = countExternal(open, await readLinkedActions(db, unitId), new Set(external.map(({id}) => id)))
+  const {dueOn} = calculateAssessmentCycle(lastOn, unit.openedOn, law.number('years', day))
+  const open = await readImprovementsOpenOn(db, unitId, day)
+  const fromOutside = countExternal(open, await readLinkedImprovements(db, unitId), new Set(external.map(({id}) => id)))
   const sentences = [
     lastOn ? t('cycle.status.last', {day: lastOn}) : t('cycle.status.none'),
     dueOn && t(dueOn < day ? 'cycle.status.overdue' : 'cycle.status.due', {day: dueOn}),

@@ -2,16 +2,16 @@ import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, confirmButton, formGroup, type Routes, translatorFor, withdrawalButton} from '#web'
 import {problemAt} from '#web/fields'
-import {assessmentsOf} from '../assessment/assessment.store.ts'
-import {assessmentsPath, isSelf} from '../assessment/assessment.ts'
+import {listUnitAssessments} from '../assessment/assessment.store.ts'
+import {assessmentsPath, isSelfAssessment} from '../assessment/assessment.ts'
 import {assessmentCrumbs, loadAssessment} from '../assessment/assessment-forms.ts'
 import {colleagueOptions} from '../colleagues.ts'
-import {stepPath} from './cycle.page.ts'
+import {cycleStepPath} from './cycle.page.ts'
 import {stepById} from './cycle.store.ts'
-import {addStep, changeStep, stepFields, stepWithdrawal} from './cycle-step.actions.ts'
-import {taskOf} from './step-work.ts'
+import {addCycleStep, changeCycleStep, cycleStepFields, cycleStepWithdrawal} from './cycle-step.actions.ts'
+import {findCycleStepTask} from './step-work.ts'
 
-const steps = `${assessmentsPath}/:id/steps`
+const stepsRoute = `${assessmentsPath}/:id/steps`
 
 export function cycleStepRoutes(router: Routes, deps: Deps): void {
   const preparable = loadAssessment(deps, 'prepare')
@@ -26,22 +26,22 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
     if (step === undefined) throw notFound()
     const task =
       step &&
-      taskOf(step, {kind: row.kind, rows: await assessmentsOf(deps.db, row.unitId)}, row.lang, translatorFor(ctx))
+      findCycleStepTask(step, {kind: row.kind, rows: await listUnitAssessments(deps.db, row.unitId)}, row.lang, translatorFor(ctx))
     return {...row, step, work: task, finishedOn: step?.doneOn ? null : task?.doneOn}
   }
 
   for (const [name, flash, paths] of [
-    ['new', 'added', {path: `${steps}/new`, postTo: steps}],
-    ['edit', 'changed', {path: `${steps}/:step`}],
+    ['new', 'added', {path: `${stepsRoute}/new`, postTo: stepsRoute}],
+    ['edit', 'changed', {path: `${stepsRoute}/:step`}],
   ] as const)
     form(name, {
       ...paths,
       load,
-      fields: stepFields,
+      fields: cycleStepFields,
       async widgets(row) {
         // This check is not in `load`, because a submission for a self-assessment must reach the action, which rejects
         // it as a conflict.
-        if (isSelf(row)) throw notFound()
+        if (isSelfAssessment(row)) throw notFound()
         const options = await colleagueOptions(deps.db, row.unitId)
         const {ownerId, ownerName} = row.step ?? {}
         if (ownerId && !options.some(({value}) => value === ownerId))
@@ -64,17 +64,17 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
         return {
           ...(await page()),
           work: work && {label: work.label, href: work.href},
-          removal: step?.doneOn === null ? confirmButton({action: `${stepPath(step)}/removal`, ...button}, t) : null,
+          removal: step?.doneOn === null ? confirmButton({action: `${cycleStepPath(step)}/removal`, ...button}, t) : null,
         }
       },
       check: ({doneOn}) => (doneOn && doneOn > deps.clock.today() ? [problemAt('doneOn', 'cycle.problem.future')] : []),
       run: (tx, {id, step}, input, {version}) =>
-        step ? changeStep(tx, id, step.id, {...input, version}) : addStep(tx, id, {...input, version}),
+        step ? changeCycleStep(tx, id, step.id, {...input, version}) : addCycleStep(tx, id, {...input, version}),
       flash: `cycle.said.${flash}`,
     })
   form('removal', {
-    postTo: `${steps}/:step/removal`,
-    ...withdrawalButton(deps, stepWithdrawal, 'step'),
+    postTo: `${stepsRoute}/:step/removal`,
+    ...withdrawalButton(deps, cycleStepWithdrawal, 'step'),
     flash: 'cycle.said.removed',
   })
 }

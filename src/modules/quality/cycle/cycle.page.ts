@@ -1,26 +1,26 @@
 import {type Day, daysBetween, formatDay, yearOf} from '#thai'
 import type {PageReader} from '#web'
-import {assessmentPath, isSelf} from '../assessment/assessment.ts'
-import {kindText} from '../assessment/assessment-text.page.ts'
+import {assessmentPath, isSelfAssessment} from '../assessment/assessment.ts'
+import {assessmentKindLabel} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {type Cycle, standingOf} from './cycle.ts'
+import {type AssessmentCycle, cycleStepStatus} from './cycle.ts'
 import {isStepDone, type StepTask} from './step-work.ts'
 import type {CycleStepTable} from './tables.ts'
 
 type Reader = Pick<PageReader, 'lang' | 'today' | 't'>
 type Mark = {id: string; day: Day; what: string; href: string | null; tone: string}
-type CycleRead = {
-  cycle: Cycle
+type CyclePanelData = {
+  cycle: AssessmentCycle
   rows: readonly QualityAssessmentTable[]
   /** The open steps towards the next assessment. */
   steps?: readonly CycleStepTable[]
 }
 
 /** The years between two external assessments as a timeline: what has been done, today, and what is due. */
-export function cyclePanel({cycle, rows, steps = []}: CycleRead, reader: Reader) {
+export function cyclePanel({cycle, rows, steps = []}: CyclePanelData, reader: Reader) {
   const {lang, today, t} = reader
   const {from, dueOn} = cycle
-  const summary = {...state(cycle, rows, reader), steps: nextSteps(steps, reader)}
+  const summary = {...summariseCycle(cycle, rows, reader), steps: nextSteps(steps, reader)}
   if (from === null || dueOn === null) return {...summary, title: t('cycle.title'), marks: []}
   const mark = (id: string, day: Day, what: string, tone: string, href: string | null = null): Mark => ({
     id,
@@ -31,7 +31,7 @@ export function cyclePanel({cycle, rows, steps = []}: CycleRead, reader: Reader)
   })
   const done = rows.flatMap((row) =>
     row.completedOn !== null && row.completedOn >= from
-      ? [mark(row.id, row.completedOn, kindText(row, lang, t), 'good', assessmentPath(row.id))]
+      ? [mark(row.id, row.completedOn, assessmentKindLabel(row, lang, t), 'good', assessmentPath(row.id))]
       : [],
   )
   const marks = [
@@ -48,7 +48,7 @@ const stepsShown = 3
 
 const nextSteps = (steps: readonly CycleStepTable[], {today, t}: Reader) =>
   steps.slice(0, stepsShown).map((step) => {
-    const standing = standingOf(step, today)
+    const status = cycleStepStatus(step, today)
     return {
       label: step.name,
       note: t(step.ownerName === null ? 'cycle.nextStep' : 'cycle.nextStepOf', {
@@ -56,27 +56,27 @@ const nextSteps = (steps: readonly CycleStepTable[], {today, t}: Reader) =>
         name: step.ownerName ?? '',
       }),
       href: assessmentPath(step.assessmentId),
-      tone: standing === 'late' ? 'danger' : tones[standing],
+      tone: status === 'late' ? 'danger' : tones[status],
     }
   })
 
 /** Summarises when the next external assessment is due, and links to the assessment in preparation, if any. */
-function state(
-  {from, counts, dueOn, warnOn}: Cycle,
+function summariseCycle(
+  {from, counts, dueOn, warnOn}: AssessmentCycle,
   rows: readonly QualityAssessmentTable[],
   {lang, today, t}: Reader,
 ) {
   if (from === null || dueOn === null || warnOn === null)
     return {tone: 'attention', text: t('cycle.unknown'), dueOn: null, underWay: null}
   const values = {from: formatDay(from, lang, 'long'), day: formatDay(dueOn, lang, 'long')}
-  const coming = rows.find((row) => !isSelf(row) && row.completedOn === null)
+  const coming = rows.find((row) => !isSelfAssessment(row) && row.completedOn === null)
   const key = dueOn < today ? 'over' : warnOn <= today ? 'near' : 'far'
   return {
     tone: {over: 'danger', near: 'attention', far: 'good'}[key],
     text: `${t(`cycle.since.${counts}`, values)} ${t(`cycle.${key}`, {...values, days: Math.abs(daysBetween(today, dueOn))})}`,
     dueOn,
     underWay: coming
-      ? {href: assessmentPath(coming.id), label: t('cycle.underWay', {kind: kindText(coming, lang, t)})}
+      ? {href: assessmentPath(coming.id), label: t('cycle.underWay', {kind: assessmentKindLabel(coming, lang, t)})}
       : null,
   }
 }
@@ -84,14 +84,14 @@ function state(
 const tones = {done: 'good', late: 'attention', soon: 'info', ahead: 'neutral'} as const
 
 /** The steps on an assessment's own page. `taskOf` is null for readers who may not change them. */
-export const stepRows = (
+export const cycleStepRows = (
   steps: readonly CycleStepTable[],
   ofUnit: readonly QualityAssessmentTable[],
   taskOf: ((step: CycleStepTable) => StepTask | null) | null,
   {lang, today, t}: Reader,
 ) =>
   steps.map((step) => {
-    const standing = isStepDone(step, ofUnit) ? 'done' : standingOf(step, today)
+    const status = isStepDone(step, ofUnit) ? 'done' : cycleStepStatus(step, today)
     const task = taskOf?.(step) ?? null
     return {
       id: step.id,
@@ -102,12 +102,12 @@ export const stepRows = (
       doneOn: step.doneOn === null ? null : formatDay(step.doneOn, lang, 'short'),
       reference: step.reference,
       note: step.note,
-      badge: {tone: tones[standing], label: t(`cycle.step.${standing}`)},
-      href: taskOf ? stepPath(step) : null,
+      badge: {tone: tones[status], label: t(`cycle.step.${status}`)},
+      href: taskOf ? cycleStepPath(step) : null,
       work: task && {label: task.label, href: task.href},
       tick: step.doneOn === null && task?.doneOn ? t('cycle.work.tick', {day: task.doneOn}) : null,
     }
   })
 
-export const stepPath = ({assessmentId, id}: Pick<CycleStepTable, 'assessmentId' | 'id'>): string =>
+export const cycleStepPath = ({assessmentId, id}: Pick<CycleStepTable, 'assessmentId' | 'id'>): string =>
   `${assessmentPath(assessmentId)}/steps/${id}`

@@ -1,7 +1,7 @@
 import {cachedQuery, type Reader, type Writer, withEvents} from '#core'
 import type {Day} from '#thai'
-import {assessmentsOf, eventOptions} from '../assessment/assessment.store.ts'
-import {selfKind} from '../assessment/assessment.ts'
+import {listUnitAssessments, assessmentEventOptions} from '../assessment/assessment.store.ts'
+import {selfAssessmentKind} from '../assessment/assessment.ts'
 import {isStepDone} from './step-work.ts'
 import type {CycleStepTable} from './tables.ts'
 
@@ -14,14 +14,14 @@ const daysOfUnit = cachedQuery((db: Reader, {unitId}: {unitId: string}) =>
         .selectFrom('qualityAssessment')
         .select(({fn}) => fn.max('completedOn').as('day'))
         .where('unitId', '=', unitId)
-        .where('kind', '<>', selfKind)
+        .where('kind', '<>', selfAssessmentKind)
         .as('completedOn'),
     )
     .where('id', '=', unitId),
 )
 
 /** When the unit was last assessed by others (null: never), and when it was established (null: not known). */
-export async function cycleDays(
+export async function readCycleDates(
   db: Reader,
   unitId: string,
 ): Promise<{lastCompletedOn: Day | null; establishedOn: Day | null}> {
@@ -29,8 +29,8 @@ export async function cycleDays(
   return {lastCompletedOn: days?.completedOn ?? null, establishedOn: days?.openedOn ?? null}
 }
 
-export const steps = withEvents('cycleStep', {
-  ...eventOptions,
+export const cycleSteps = withEvents('cycleStep', {
+  ...assessmentEventOptions,
   of: 'assessmentId',
   known: ['name'],
   unlogged: ['place', 'ownerId'],
@@ -68,23 +68,23 @@ const openSteps = cachedQuery((db: Reader, {unitIds, by}: {unitIds: readonly str
 )
 
 /** Open steps of these units that are due by a day, as long as their assessment still needs them. */
-export async function stepsDue(db: Reader, unitIds: readonly string[], by: Day): Promise<CycleStepTable[]> {
+export async function listDueCycleSteps(db: Reader, unitIds: readonly string[], by: Day): Promise<CycleStepTable[]> {
   const unticked = unitIds.length === 0 ? [] : await openSteps(db, {unitIds, by})
   const units = [...new Set(unticked.map(({unitId}) => unitId))]
-  const assessments = await Promise.all(units.map((unitId) => assessmentsOf(db, unitId)))
+  const assessments = await Promise.all(units.map((unitId) => listUnitAssessments(db, unitId)))
   return unticked.filter((step) => !isStepDone(step, assessments[units.indexOf(step.unitId)] ?? []))
 }
 
-export async function openStepsOf(db: Reader, ownerId: string): Promise<CycleStepTable[]> {
+export async function listOwnersOpenSteps(db: Reader, ownerId: string): Promise<CycleStepTable[]> {
   const own = await db
     .selectFrom('cycleStep')
     .select(['unitId', 'dueOn'])
     .where('ownerId', '=', ownerId)
     .orderBy('dueOn', 'desc')
     .execute()
-  const due = await stepsDue(db, [...new Set(own.map(({unitId}) => unitId))], own[0]?.dueOn ?? '')
+  const due = await listDueCycleSteps(db, [...new Set(own.map(({unitId}) => unitId))], own[0]?.dueOn ?? '')
   return due.filter((step) => step.ownerId === ownerId)
 }
 
-export const deleteStepsOf = (db: Writer, assessmentId: string) =>
+export const deleteCycleSteps = (db: Writer, assessmentId: string) =>
   db.deleteFrom('cycleStep').where('assessmentId', '=', assessmentId).execute()

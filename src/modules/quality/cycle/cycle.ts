@@ -1,6 +1,6 @@
 // The five years between two external assessments: when the next one is due, and the steps that prepare it.
 import {addMonths, addYears, type Day, type Lang} from '#thai'
-import {externalKind, warnMonths} from '../assessment/external-kind.ts'
+import {findExternalAssessmentKind, assessmentWarningMonths} from '../assessment/external-kind.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {CycleStepTable} from './tables.ts'
 
@@ -8,7 +8,7 @@ import type {CycleStepTable} from './tables.ts'
  * The period until the next external assessment. `from` is the date from which the years are counted. All fields are
  * null if that date or the number of years is unknown.
  */
-export type Cycle = {
+export type AssessmentCycle = {
   from: Day | null
   counts: 'assessment' | 'establishment' | null
   dueOn: Day | null
@@ -19,7 +19,7 @@ export type Cycle = {
  * Calculates when the next external assessment is due, counting from the last one, or else from the unit's
  * establishment. `years` is null when no rule sets the interval.
  */
-export function cycleOf(lastCompletedOn: Day | null, establishedOn: Day | null, years: number | null): Cycle {
+export function calculateAssessmentCycle(lastCompletedOn: Day | null, establishedOn: Day | null, years: number | null): AssessmentCycle {
   const from = lastCompletedOn ?? establishedOn
   if (from === null || years === null) return {from: null, counts: null, dueOn: null, warnOn: null}
   const dueOn = addYears(from, years)
@@ -27,7 +27,7 @@ export function cycleOf(lastCompletedOn: Day | null, establishedOn: Day | null, 
     from,
     counts: lastCompletedOn ? 'assessment' : 'establishment',
     dueOn,
-    warnOn: addMonths(dueOn, -warnMonths),
+    warnOn: addMonths(dueOn, -assessmentWarningMonths),
   }
 }
 
@@ -37,8 +37,8 @@ type Assessment = Pick<QualityAssessmentTable, 'id' | 'unitId' | 'kind'>
  * The steps of this kind of assessment, counted back from the day it is due. Their names are official, so they are in
  * Thai.
  */
-export const stepsOf = ({id, unitId, kind}: Assessment, dueOn: Day, lang: Lang = 'th') =>
-  (externalKind(kind)?.steps ?? []).map(({name, documents, monthsBefore}, at) => ({
+export const buildPreparationSteps = ({id, unitId, kind}: Assessment, dueOn: Day, lang: Lang = 'th') =>
+  (findExternalAssessmentKind(kind)?.steps ?? []).map(({name, documents, monthsBefore}, at) => ({
     assessmentId: id,
     unitId,
     place: at + 1,
@@ -48,7 +48,7 @@ export const stepsOf = ({id, unitId, kind}: Assessment, dueOn: Day, lang: Lang =
   }))
 
 /** Returns a preparation step's status on a date. `soon` means due within a month. */
-export function standingOf({doneOn, dueOn}: Pick<CycleStepTable, 'doneOn' | 'dueOn'>, today: Day) {
+export function cycleStepStatus({doneOn, dueOn}: Pick<CycleStepTable, 'doneOn' | 'dueOn'>, today: Day) {
   if (doneOn !== null) return 'done'
   if (dueOn < today) return 'late'
   return dueOn <= addMonths(today, 1) ? 'soon' : 'ahead'

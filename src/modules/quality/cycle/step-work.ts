@@ -3,9 +3,9 @@
 
 import type {Translate} from '#core'
 import {addMonths, type Day, type Lang} from '#thai'
-import {assessmentPath, assessmentsPath, isSelf} from '../assessment/assessment.ts'
+import {assessmentPath, assessmentsPath, isSelfAssessment} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
-import {externalKind} from '../assessment/external-kind.ts'
+import {findExternalAssessmentKind} from '../assessment/external-kind.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {qualityPath} from '../quality-tabs.ts'
 import type {CycleStepTable} from './tables.ts'
@@ -22,26 +22,26 @@ type StepTaskValues = {
  * How many months before a step's due date a self-assessment may have been concluded and still count. The unit assesses
  * itself yearly, so an older one belongs to an earlier year.
  */
-const monthsThatCount = 12
+const selfAssessmentValidMonths = 12
 
 /**
  * Finds the earliest self-assessment that counts for a step, so that the following year's self-assessment does not make
  * the step look late.
  */
-const concludedFor = (dueOn: Day, rows: StepTaskValues['rows']) =>
-  rows.findLast((row) => isSelf(row) && (row.completedOn ?? '') > addMonths(dueOn, -monthsThatCount))
+const findSelfAssessmentForStep = (dueOn: Day, rows: StepTaskValues['rows']) =>
+  rows.findLast((row) => isSelfAssessment(row) && (row.completedOn ?? '') > addMonths(dueOn, -selfAssessmentValidMonths))
 
-const course = ['answering', 'finalising', 'concluded', 'proposed', 'reported']
+const stateOrder = ['answering', 'finalising', 'concluded', 'proposed', 'reported']
 
 /** Whether a step is ticked, or the unit's assessments show that it was done. */
 export function isStepDone({assessmentId, name, dueOn, doneOn}: CycleStepTable, rows: StepTaskValues['rows']): boolean {
   if (doneOn !== null) return true
   const assessment = rows.find(({id}) => id === assessmentId)
-  const known = externalKind(assessment?.kind ?? '')?.steps ?? []
+  const known = findExternalAssessmentKind(assessment?.kind ?? '')?.steps ?? []
   const at = known.findIndex((step) => Object.values(step.name).includes(name))
   if (!assessment || at < 0) return false
-  if (known[at]?.work === 'self-assessment' && concludedFor(dueOn, rows)) return true
-  const reached = course.slice(0, course.indexOf(assessment.state) + 1)
+  if (known[at]?.work === 'self-assessment' && findSelfAssessmentForStep(dueOn, rows)) return true
+  const reached = stateOrder.slice(0, stateOrder.indexOf(assessment.state) + 1)
   return known.slice(at).some(({leadsTo = ''}) => reached.includes(leadsTo))
 }
 
@@ -49,16 +49,16 @@ export function isStepDone({assessmentId, name, dueOn, doneOn}: CycleStepTable, 
  * Returns the link to the page where a step is carried out. Returns null for steps without such a page, including steps
  * that the unit added or renamed.
  */
-export function taskOf(
+export function findCycleStepTask(
   {name, dueOn}: Pick<CycleStepTable, 'name' | 'dueOn'>,
   {kind, rows}: StepTaskValues,
   lang: Lang,
   t: Translate,
 ): StepTask | null {
-  const known = externalKind(kind)?.steps.find((step) => Object.values(step.name).includes(name))
+  const known = findExternalAssessmentKind(kind)?.steps.find((step) => Object.values(step.name).includes(name))
   if (known?.work === 'readiness') return {label: t('cycle.work.readiness'), href: qualityPath, doneOn: null}
   if (known?.work !== 'self-assessment') return null
-  const found = concludedFor(dueOn, rows) ?? rows.find((row) => isSelf(row) && row.completedOn === null)
+  const found = findSelfAssessmentForStep(dueOn, rows) ?? rows.find((row) => isSelfAssessment(row) && row.completedOn === null)
   if (!found) return {label: t('cycle.work.begin'), href: `${assessmentsPath}/new`, doneOn: null}
   return {label: assessmentName(found, lang, t), href: assessmentPath(found.id), doneOn: found.completedOn}
 }

@@ -1,4 +1,4 @@
-import type {Recorded} from '../assessment/tables.ts'
+import type {RecordedByColumns} from '../assessment/tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -7,7 +7,7 @@ declare module '#core' {
 }
 
 /** One step in preparing an external assessment. `documents`: what has to be ready, one item a line. */
-export type CycleStepTable = Recorded & {
+export type CycleStepTable = RecordedByColumns & {
   id: string
   assessmentId: string
   unitId: string

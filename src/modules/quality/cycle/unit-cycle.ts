@@ -1,18 +1,18 @@
 // Loads an audit unit's current external assessment cycle, with the next due date.
 
 import type {Deps} from '#core'
-import {deadlines} from '#modules/compliance'
-import {lawNumbers} from '../readiness/params.ts'
-import {cycleDays} from './cycle.store.ts'
-import {type Cycle, cycleOf} from './cycle.ts'
+import {loadRuleDeadlines} from '#modules/compliance'
+import {readinessRuleParameters} from '../readiness/params.ts'
+import {readCycleDates} from './cycle.store.ts'
+import {type AssessmentCycle, calculateAssessmentCycle} from './cycle.ts'
 
-export async function unitCycle(
+export async function loadAssessmentCycle(
   deps: Pick<Deps, 'clock' | 'db' | 'modules' | 'officeLaw'>,
   unitId: string,
-): Promise<Cycle> {
+): Promise<AssessmentCycle> {
   const [{lastCompletedOn, establishedOn}, law] = await Promise.all([
-    cycleDays(deps.db, unitId),
-    deadlines(deps, deps.db, {}, {years: lawNumbers.externalYears}),
+    readCycleDates(deps.db, unitId),
+    loadRuleDeadlines(deps, deps.db, {}, {years: readinessRuleParameters.externalYears}),
   ])
-  return cycleOf(lastCompletedOn, establishedOn, law.number('years', deps.clock.today()))
+  return calculateAssessmentCycle(lastCompletedOn, establishedOn, law.number('years', deps.clock.today()))
 }

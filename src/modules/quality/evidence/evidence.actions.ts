@@ -1,8 +1,8 @@
-import {assertUnchanged, type Reasoned, type Tx} from '#core'
+import {assertUnchanged, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {type Attached, attachAll} from '#services/files'
+import {type AttachResult, attachUploads} from '#services/files'
 import {field, type Input, type Upload} from '#web'
-import {evidence} from './evidence.store.ts'
+import {standardEvidence} from './evidence.store.ts'
 import {evidenceSubject} from './evidence.ts'
 
 export const evidenceFields = {
@@ -13,7 +13,7 @@ export const evidenceFields = {
 }
 type NewEvidence = Input<typeof evidenceFields>
 
-type Of = {unitId: string; edition: string; standard: string}
+type EvidenceTarget = {unitId: string; edition: string; standard: string}
 
 /**
  * Adds evidence for a standard, with its attachments.
@@ -21,24 +21,24 @@ type Of = {unitId: string; edition: string; standard: string}
  */
 export async function addEvidence(
   tx: Tx,
-  of: Of,
+  of: EvidenceTarget,
   {conforms, ...input}: NewEvidence,
   uploads: readonly Upload[],
-): Promise<Attached> {
+): Promise<AttachResult> {
   tx.require('add', evidenceSubject, of)
   if (input.fromDay > tx.today) throw invalidField('fromDay', 'audit.problem.notYet')
   const row = {...of, ...input, conforms: conforms === 'yes' ? 1 : 0}
-  const id = await evidence.add(tx, 'add', row, 'added', {after: {conforms}})
-  return attachAll(tx, uploads, {subject: evidenceSubject, subjectId: id, unitId: of.unitId})
+  const id = await standardEvidence.add(tx, 'add', row, 'added', {after: {conforms}})
+  return attachUploads(tx, uploads, {subject: evidenceSubject, subjectId: id, unitId: of.unitId})
 }
 
 /**
  * Withdraws evidence, so that it stops counting from the stated date, or else from today.
  * @throws Refusal not-found; forbidden; conflict when it was withdrawn or changed meanwhile
  */
-export const evidenceWithdrawal = evidence.withdrawal({
+export const evidenceWithdrawal = standardEvidence.withdrawal({
   async lock(tx, id, version) {
-    const row = await evidence.lockForUpdate(tx, id, 'add', null)
+    const row = await standardEvidence.lockForUpdate(tx, id, 'add', null)
     // The version is not checked for withdrawn evidence, because the guard's 'already withdrawn' error is more helpful
     // than 'changed meanwhile'.
     if (row.withdrawnOn === null && version !== null) assertUnchanged(row, version)
@@ -47,9 +47,9 @@ export const evidenceWithdrawal = evidence.withdrawal({
   guard(_, {withdrawnOn}) {
     if (withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
   },
-  async apply(tx, row, {reason, withdrawnOn}: Reasoned & {withdrawnOn?: string | null}) {
+  async apply(tx, row, {reason, withdrawnOn}: ReasonOnlyInput & {withdrawnOn?: string | null}) {
     if (withdrawnOn && withdrawnOn > tx.today) throw invalidField('withdrawnOn', 'audit.problem.notYet')
     const how = {withdrawnOn: withdrawnOn ?? tx.today, withdrawnReason: reason, withdrawnByName: tx.actor.name}
-    await evidence.change(tx, row, how, 'withdrawn', {reason})
+    await standardEvidence.change(tx, row, how, 'withdrawn', {reason})
   },
 })

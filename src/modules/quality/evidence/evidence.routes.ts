@@ -1,17 +1,17 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
-import {ownAuditUnit} from '#modules/audit'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {requireOwnAuditUnit} from '#modules/audit'
 import {attachedFlash} from '#services/files'
 import {type Ctx, field, formGroup, type Routes, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
 import {qualityPath} from '../quality-tabs.ts'
-import {collectedEdition, speakFor} from '../readiness/collectors.ts'
-import {asksOf} from '../readiness/readiness.page.ts'
-import {edition, standardPath} from '../standard/standard.ts'
+import {collectedEdition, collectorsByStandard} from '../readiness/collectors.ts'
+import {requiredEvidenceText} from '../readiness/readiness.page.ts'
+import {requireStandardsEdition, standardPath} from '../standard/standard.ts'
 import {addEvidence, evidenceFields, evidenceWithdrawal} from './evidence.actions.ts'
-import {evidence} from './evidence.store.ts'
-import {evidenceSubject, newEvidencePath, withdrawalPath} from './evidence.ts'
+import {standardEvidence} from './evidence.store.ts'
+import {evidenceSubject, newEvidencePath, evidenceWithdrawalPath} from './evidence.ts'
 
 export function evidenceRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<{standard: string}>(router, deps, {
@@ -23,13 +23,13 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
   })
   form('new', {
     path: newEvidencePath(':code'),
-    load: (ctx: Ctx) => standardOf(ctx, deps),
-    fields: {...evidenceFields, files: field.files({label: 'readiness.evidence.files', accept: acceptedFiles()})},
+    load: (ctx: Ctx) => loadStandard(ctx, deps),
+    fields: {...evidenceFields, files: field.files({label: 'readiness.evidence.files', accept: buildAcceptAttribute()})},
     values: () => ({conforms: 'yes', fromDay: deps.clock.today()}),
     // The title says what has to be shown, because the standard's code alone says little.
     page: ({standard: code, name}, t) => ({
       title: t('readiness.evidence.new', {code, name}),
-      lead: speakFor[code] ? t('readiness.evidence.lead') : asksOf(code, t),
+      lead: collectorsByStandard[code] ? t('readiness.evidence.lead') : requiredEvidenceText(code, t),
       verb: t('readiness.addEvidence'),
     }),
     check: ({fromDay, toDay}) =>
@@ -40,8 +40,8 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   form('withdrawal', {
-    path: withdrawalPath(':id'),
-    load: (ctx: Ctx) => evidence.require(deps.db, ctx.state.caller.ability, String(ctx.params.id), 'add'),
+    path: evidenceWithdrawalPath(':id'),
+    load: (ctx: Ctx) => standardEvidence.require(deps.db, ctx.state.caller.ability, String(ctx.params.id), 'add'),
     ...withdrawalForm(deps, evidenceWithdrawal),
     fields: {
       reason: field.textarea(1000, {label: 'readiness.evidence.reason'}),
@@ -60,10 +60,10 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
  * Loads the standard named in the URL. Evidence is always stored under `collectedEdition`; other editions reach it
  * through their crosswalk.
  */
-async function standardOf(ctx: Ctx, deps: Deps) {
-  const standard = edition(collectedEdition).standards.find(({code}) => code === ctx.params.code)
+async function loadStandard(ctx: Ctx, deps: Deps) {
+  const standard = requireStandardsEdition(collectedEdition).standards.find(({code}) => code === ctx.params.code)
   const {ability} = ctx.state.caller
-  const unit = await ownAuditUnit(deps.db, ability, 'read', evidenceSubject)
+  const unit = await requireOwnAuditUnit(deps.db, ability, 'read', evidenceSubject)
   if (!standard) throw notFound()
   if (!can(ability, 'add', evidenceSubject, {unitId: unit.id})) throw forbidden()
   return {standard: standard.code, name: standard[ctx.state.lang], unitId: unit.id}

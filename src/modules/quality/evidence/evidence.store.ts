@@ -3,7 +3,7 @@ import {evidenceSubject} from './evidence.ts'
 import type {StandardEvidenceTable} from './tables.ts'
 
 /** The entity for manually added evidence. The audit unit and its assessors can read its attachments and history. */
-export const evidence = entity('standardEvidence', {
+export const standardEvidence = entity('standardEvidence', {
   subject: evidenceSubject,
   event: 'quality.evidence',
   historyReadBy: 'inspect',
@@ -15,5 +15,5 @@ export const evidence = entity('standardEvidence', {
 })
 
 /** The evidence of an audit unit, newest first. */
-export const evidenceOf = (db: Reader, unitId: string): Promise<StandardEvidenceTable[]> =>
+export const listStandardEvidence = (db: Reader, unitId: string): Promise<StandardEvidenceTable[]> =>
   db.selectFrom('standardEvidence').selectAll().where('unitId', '=', unitId).orderBy('id', 'desc').execute()

@@ -5,10 +5,10 @@ import type {StandardEvidenceTable} from './tables.ts'
 
 export const evidenceSubject = 'StandardEvidence'
 export const newEvidencePath = (code: string): string => `${standardPath(code)}/evidence/new`
-export const withdrawalPath = (id: string): string => `/audit/quality/evidence/${id}/withdrawal`
+export const evidenceWithdrawalPath = (id: string): string => `/audit/quality/evidence/${id}/withdrawal`
 
 /** Whether the evidence counts on a day. */
-export const countsOn = (
+export const isEvidenceValidOn = (
   {fromDay, toDay, withdrawnOn}: Pick<StandardEvidenceTable, 'fromDay' | 'toDay' | 'withdrawnOn'>,
   day: Day,
 ): boolean => fromDay <= day && (toDay === null || day <= toDay) && (withdrawnOn === null || day < withdrawnOn)

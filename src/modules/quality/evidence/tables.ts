@@ -1,4 +1,4 @@
-import type {Recorded} from '../assessment/tables.ts'
+import type {RecordedByColumns} from '../assessment/tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -11,7 +11,7 @@ declare module '#core' {
  * `fromDay` through `toDay`. `edition` and `standard`: as in `rules/standards`. Withdrawn evidence no longer counts
  * from that day on, but can still be read.
  */
-export type StandardEvidenceTable = Recorded & {
+export type StandardEvidenceTable = RecordedByColumns & {
   id: string
   unitId: string
   edition: string

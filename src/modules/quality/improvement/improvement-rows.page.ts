@@ -1,15 +1,15 @@
 import {formatDay} from '#thai'
 import type {PageReader} from '#web'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
-import {improvementPath, isLate, isPlanned} from './improvement.ts'
-import type {EarlierAction, ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
+import {improvementPath, isImprovementOverdue, isImprovementPlanned} from './improvement.ts'
+import type {EarlierImprovement, ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 const tones = {open: 'info', done: 'attention', closed: 'good', carried: 'neutral'} as const
 
-export const actionBadge = (row: ImprovementActionTable, {today, t}: Pick<PageReader, 'today' | 't'>) =>
-  isLate(row, today)
+export const improvementBadge = (row: ImprovementActionTable, {today, t}: Pick<PageReader, 'today' | 't'>) =>
+  isImprovementOverdue(row, today)
     ? {tone: 'attention', label: t('improvement.state.late')}
-    : row.state === 'open' && !isPlanned(row)
+    : row.state === 'open' && !isImprovementPlanned(row)
       ? {tone: 'attention', label: t('improvement.state.unplanned')}
       : {
           tone: tones[row.state],
@@ -20,8 +20,8 @@ export const actionBadge = (row: ImprovementActionTable, {today, t}: Pick<PageRe
  * Builds the table rows for improvement actions. `followUps` are shown inline for an external assessor, who cannot open
  * an improvement's own page.
  */
-export const actionRows = (
-  rows: readonly (ImprovementActionTable | EarlierAction)[],
+export const improvementRows = (
+  rows: readonly (ImprovementActionTable | EarlierImprovement)[],
   reader: Pick<PageReader, 'lang' | 'today' | 't'>,
   followUps: readonly ImprovementFollowUpTable[] | null = null,
 ) =>
@@ -42,5 +42,5 @@ export const actionRows = (
     source: 'kind' in row ? assessmentName(row, reader.lang, reader.t) : null,
     owner: row.ownerName,
     dueOn: row.dueOn === null ? null : formatDay(row.dueOn, reader.lang, 'short'),
-    badge: actionBadge(row, reader),
+    badge: improvementBadge(row, reader),
   }))

@@ -1,14 +1,14 @@
-import {type Action, assertUnchanged, type Reasoned, type Tx} from '#core'
+import {type Action, assertUnchanged, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {attachAll} from '#services/files'
-import {field, type Upload, type Versioned} from '#web'
+import {attachUploads} from '#services/files'
+import {field, type Upload, type VersionedInput} from '#web'
 import {assessmentById, assessments} from '../assessment/assessment.store.ts'
-import {isHisOwn, ownerNameOf} from '../colleagues.ts'
-import {actionsOfAssessment, followUps, followUpsOf, improvements} from './improvement.store.ts'
-import {findLastPlanDate, isLink, isPlanned, isStanding} from './improvement.ts'
+import {isSelfVerificationBarred, requireTaskOwnerName} from '../colleagues.ts'
+import {listAssessmentImprovements, improvementFollowUps, listImprovementFollowUps, improvements} from './improvement.store.ts'
+import {findLastPlanDate, isLinkingFollowUp, isImprovementPlanned, isImprovementActive} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
-export const planFields = {
+export const improvementPlanFields = {
   remedy: field.textarea(8000, {label: 'improvement.remedy'}),
   ownerId: field.reference({label: 'improvement.fact.owner'}),
   dueOn: field.plannedDay({label: 'improvement.fact.dueOn'}),
@@ -18,7 +18,7 @@ export const planFields = {
     optional: true,
   }),
 }
-type PlanText = Versioned<typeof planFields>
+type PlanInput = VersionedInput<typeof improvementPlanFields>
 
 const outcomeFields = <const V extends string>(outcomes: readonly V[]) => ({
   outcome: field.radios(outcomes, 'improvement.followed', {label: 'improvement.outcome'}),
@@ -27,23 +27,23 @@ const outcomeFields = <const V extends string>(outcomes: readonly V[]) => ({
 })
 
 export const followUpFields = outcomeFields(['progress', 'done'])
-type FollowUpText = Versioned<typeof followUpFields>
+type FollowUpInput = VersionedInput<typeof followUpFields>
 
 export const verificationFields = outcomeFields(['closed', 'not-done'])
-type VerificationText = Versioned<typeof verificationFields>
+type VerificationInput = VersionedInput<typeof verificationFields>
 
 /**
  * Locks an open improvement for a change. @throws Refusal not-found; forbidden; conflict when it is over or was changed
  * meanwhile
  */
-async function standing(
+async function lockActiveImprovement(
   tx: Tx,
   id: string,
   action: Action<'ImprovementAction'>,
   version: number,
 ): Promise<ImprovementActionTable> {
   const row = await improvements.lockForUpdate(tx, id, action, null)
-  if (!isStanding(row)) throw conflict('improvement.problem.over')
+  if (!isImprovementActive(row)) throw conflict('improvement.problem.over')
   assertUnchanged(row, version)
   return row
 }
@@ -52,38 +52,38 @@ async function standing(
  * Sets an improvement's remedy, owner and due date. The improvement plan is complete once every improvement has an
  * owner and a due date.
  */
-export async function planAction(
+export async function planImprovement(
   tx: Tx,
   id: string,
-  {remedy, ownerId, dueOn, plannedOn, version}: PlanText,
+  {remedy, ownerId, dueOn, plannedOn, version}: PlanInput,
 ): Promise<void> {
-  const row = await standing(tx, id, 'plan', version)
-  const ownerName = await ownerNameOf(tx, row.unitId, ownerId, dueOn)
+  const row = await lockActiveImprovement(tx, id, 'plan', version)
+  const ownerName = await requireTaskOwnerName(tx, row.unitId, ownerId, dueOn)
   if (plannedOn && plannedOn > tx.today) throw invalidField('plannedOn', 'improvement.problem.future')
-  const firstPlannedOn = plannedOn ?? (isPlanned(row) ? row.plannedOn : tx.today)
+  const firstPlannedOn = plannedOn ?? (isImprovementPlanned(row) ? row.plannedOn : tx.today)
   await improvements.change(tx, row, {remedy, ownerId, ownerName, dueOn, plannedOn: firstPlannedOn}, 'planned')
-  await settlePlan(tx, row.assessmentId, plannedOn ?? tx.today)
+  await recordPlanDateIfComplete(tx, row.assessmentId, plannedOn ?? tx.today)
 }
 
-export async function passAction(tx: Tx, id: string, ownerId: string): Promise<void> {
+export async function reassignImprovement(tx: Tx, id: string, ownerId: string): Promise<void> {
   const row = await improvements.lockForUpdate(tx, id, 'plan', null)
-  await planAction(tx, id, {...row, ownerId, dueOn: row.dueOn ?? tx.today, plannedOn: null})
+  await planImprovement(tx, id, {...row, ownerId, dueOn: row.dueOn ?? tx.today, plannedOn: null})
 }
 
 /** Records the date of the assessment's improvement plan once every active improvement has an owner and a due date. */
-async function settlePlan(tx: Tx, assessmentId: string, plannedOn: string, dateField = 'plannedOn'): Promise<void> {
+async function recordPlanDateIfComplete(tx: Tx, assessmentId: string, plannedOn: string, dateField = 'plannedOn'): Promise<void> {
   const assessment = await assessmentById(tx.db, assessmentId)
   if (!assessment || assessment.improvementPlanOn !== null) return
   if (assessment.completedOn && plannedOn < assessment.completedOn)
     throw invalidField(dateField, 'assessment.problem.beforeCompleted')
-  const actions = await actionsOfAssessment(tx.db, assessmentId)
-  if (!actions.filter(isStanding).every(isPlanned)) return
+  const actions = await listAssessmentImprovements(tx.db, assessmentId)
+  if (!actions.filter(isImprovementActive).every(isImprovementPlanned)) return
   const lastPlannedOn = findLastPlanDate(actions) ?? plannedOn
   const improvementPlanOn = lastPlannedOn > plannedOn ? lastPlannedOn : plannedOn
   await assessments.change(tx, assessment, {improvementPlanOn}, 'improvement-planned')
 }
 
-async function follow(
+async function addFollowUp(
   tx: Tx,
   row: ImprovementActionTable,
   {kind, onDay, words: text}: Pick<ImprovementFollowUpTable, 'kind' | 'onDay' | 'words'>,
@@ -91,42 +91,42 @@ async function follow(
 ): Promise<void> {
   if (onDay > tx.today) throw invalidField('onDay', 'improvement.problem.future')
   // A backdated follow-up does not override the status set by a follow-up with a later date.
-  const [latest] = await followUpsOf(tx.db, row.id)
+  const [latest] = await listImprovementFollowUps(tx.db, row.id)
   const isOverruled = kind !== 'same' && kind !== 'closed' && latest && latest.onDay > onDay
-  const {payload} = await followUps.insert(tx, {actionId: row.id, unitId: row.unitId, kind, onDay, words: text})
+  const {payload} = await improvementFollowUps.insert(tx, {actionId: row.id, unitId: row.unitId, kind, onDay, words: text})
   await improvements.change(tx, row, isOverruled ? {} : changes, kind, payload)
 }
 
 /** Records progress, with its evidence. */
-export async function followUpAction(
+export async function followUpImprovement(
   tx: Tx,
   id: string,
-  {outcome, onDay, words: text, version}: FollowUpText,
+  {outcome, onDay, words: text, version}: FollowUpInput,
   uploads: readonly Upload[],
 ): Promise<void> {
-  const row = await standing(tx, id, 'improve', version)
+  const row = await lockActiveImprovement(tx, id, 'improve', version)
   const changes = outcome === 'done' ? {state: 'done' as const, doneOn: onDay} : {state: 'open' as const, doneOn: null}
-  await follow(tx, row, {kind: outcome, onDay, words: text}, changes)
-  await attachAll(tx, uploads, {subject: 'ImprovementAction', subjectId: id, unitId: row.unitId})
+  await addFollowUp(tx, row, {kind: outcome, onDay, words: text}, changes)
+  await attachUploads(tx, uploads, {subject: 'ImprovementAction', subjectId: id, unitId: row.unitId})
 }
 
 /**
  * Records whether the improvement is really done. Its owner may not decide this, unless the unit has nobody else.
  * @throws Refusal conflict when nobody has reported it as done; forbidden when it is the actor's own
  */
-export async function verifyAction(
+export async function verifyImprovement(
   tx: Tx,
   id: string,
-  {outcome, onDay, words: text, version}: VerificationText,
+  {outcome, onDay, words: text, version}: VerificationInput,
 ): Promise<void> {
-  const row = await standing(tx, id, 'verify', version)
+  const row = await lockActiveImprovement(tx, id, 'verify', version)
   if (row.state !== 'done') throw conflict('improvement.problem.notDone')
-  if (await isHisOwn(tx.db, row, tx.actor.officialId, tx.today)) throw forbidden('improvement.problem.own')
+  if (await isSelfVerificationBarred(tx.db, row, tx.actor.officialId, tx.today)) throw forbidden('improvement.problem.own')
   if (outcome === 'closed' && row.doneOn && onDay < row.doneOn)
     throw invalidField('onDay', 'improvement.problem.beforeDone', {day: row.doneOn})
   const changes =
     outcome === 'closed' ? {state: 'closed' as const, closedOn: onDay} : {state: 'open' as const, doneOn: null}
-  await follow(tx, row, {kind: outcome, onDay, words: text}, changes)
+  await addFollowUp(tx, row, {kind: outcome, onDay, words: text}, changes)
 }
 
 /**
@@ -135,17 +135,17 @@ export async function verifyAction(
  * @throws Refusal conflict: the improvement was carried into a later plan, or its verification depends on this
  * follow-up; forbidden: the follow-up verifies the actor's own work
  */
-export const followUpWithdrawal = followUps.withdrawal({
+export const followUpWithdrawal = improvementFollowUps.withdrawal({
   parent: (tx, id, version) => improvements.lockForUpdate(tx, id, 'improve', version),
   version: 'parent',
-  async apply(tx, step, {reason}: Reasoned, {parent: row}) {
-    if (row.sameAsId && isLink(step)) return unlink(tx, row, step, reason)
+  async apply(tx, step, {reason}: ReasonOnlyInput, {parent: row}) {
+    if (row.sameAsId && isLinkingFollowUp(step)) return unlink(tx, row, step, reason)
     if (row.state === 'carried') throw conflict('improvement.problem.over')
     if (step.kind === 'closed' || step.kind === 'not-done') {
       tx.require('verify', 'ImprovementAction', row)
-      if (await isHisOwn(tx.db, row, tx.actor.officialId, tx.today)) throw forbidden('improvement.problem.own')
+      if (await isSelfVerificationBarred(tx.db, row, tx.actor.officialId, tx.today)) throw forbidden('improvement.problem.own')
     }
-    const others = (await followUpsOf(tx.db, row.id)).filter((each) => each.id !== step.id)
+    const others = (await listImprovementFollowUps(tx.db, row.id)).filter((each) => each.id !== step.id)
     const last = others.find(({kind}) => kind !== 'closed')
     const copied = row.carriedFromId && !last ? await improvements.locked(tx, row.carriedFromId, null) : null
     const inherited = copied?.assessmentId === row.assessmentId ? copied.doneOn : null
@@ -153,11 +153,11 @@ export const followUpWithdrawal = followUps.withdrawal({
     const closedOn = step.kind === 'closed' ? null : row.closedOn
     if (closedOn && !doneOn) throw conflict('auditPaper.problem.notLast')
     await improvements.update(tx, row, {doneOn, closedOn, state: closedOn ? 'closed' : doneOn ? 'done' : 'open'})
-    await followUps.remove(tx, step, 'follow-up-withdrawn', {reason})
+    await improvementFollowUps.remove(tx, step, 'follow-up-withdrawn', {reason})
   },
 })
 
-export const samenessFields = {
+export const duplicateImprovementFields = {
   sameAsId: field.reference({kind: 'radios', label: 'improvement.fact.sameAs'}),
   onDay: followUpFields.onDay,
   words: followUpFields.words,
@@ -167,29 +167,29 @@ export const samenessFields = {
  * Marks a recommendation as a duplicate of another, under which it is then followed up. Withdrawing the resulting
  * follow-up entry undoes this.
  */
-export async function markAsSame(
+export async function markImprovementAsDuplicate(
   tx: Tx,
   id: string,
-  {sameAsId, onDay, words: text, version}: Versioned<typeof samenessFields>,
+  {sameAsId, onDay, words: text, version}: VersionedInput<typeof duplicateImprovementFields>,
 ): Promise<void> {
-  const row = await standing(tx, id, 'plan', version)
+  const row = await lockActiveImprovement(tx, id, 'plan', version)
   const found = await improvements.one(tx.db, tx.ability, sameAsId)
   const other = found && (await improvements.locked(tx, found.id, null))
   if (!other || other.id === id || other.unitId !== row.unitId || other.state === 'carried')
     throw invalidField('sameAsId', 'form.choiceUnknown')
   if (other.closedOn && other.closedOn < onDay)
     throw invalidField('sameAsId', 'improvement.problem.closedBefore', {day: other.closedOn})
-  await follow(tx, row, {kind: 'same', onDay, words: text}, {state: 'carried', sameAsId})
+  await addFollowUp(tx, row, {kind: 'same', onDay, words: text}, {state: 'carried', sameAsId})
   improvements.tell(tx, other, 'duplicate-linked', {after: {recommendation: row.recommendation}})
-  await settlePlan(tx, row.assessmentId, onDay, 'onDay')
+  await recordPlanDateIfComplete(tx, row.assessmentId, onDay, 'onDay')
 }
 
 async function unlink(tx: Tx, row: ImprovementActionTable, link: ImprovementFollowUpTable, reason: string) {
   tx.require('plan', 'ImprovementAction', row)
   await improvements.update(tx, row, {sameAsId: null, state: row.doneOn ? 'done' : 'open'})
-  await followUps.remove(tx, link, 'follow-up-withdrawn', {reason})
+  await improvementFollowUps.remove(tx, link, 'follow-up-withdrawn', {reason})
   // A plan that was complete only because of the link is incomplete again.
   const assessment = await assessments.locked(tx, row.assessmentId, null)
-  if (!isPlanned(row) && assessment.improvementPlanOn && assessment.improvementPlanOn >= link.onDay)
+  if (!isImprovementPlanned(row) && assessment.improvementPlanOn && assessment.improvementPlanOn >= link.onDay)
     await assessments.change(tx, assessment, {improvementPlanOn: null}, 'dates-corrected', {reason})
 }

@@ -1,8 +1,8 @@
 import {type Action, can, canSome, type Deps} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {requireAuditors} from '#modules/audit'
-import {type filesFor, filesForMany} from '#services/files'
-import {type History, historyModel, timelineFor} from '#services/history'
+import {type listFileViews, listFileViewsByRecord} from '#services/files'
+import {type RecordTimeline, historyModel, loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
@@ -14,9 +14,9 @@ import {
   loadEntry,
   type PageReader,
   pageHead,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   translatorFor,
   withdrawalForm,
@@ -25,30 +25,30 @@ import {assessmentById, visibleAssessments} from '../assessment/assessment.store
 import {assessmentPath} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {colleagueOptions, isHisOwn} from '../colleagues.ts'
+import {colleagueOptions, isSelfVerificationBarred} from '../colleagues.ts'
 import {qualityTabs} from '../quality-tabs.ts'
 import {
-  followUpAction,
+  followUpImprovement,
   followUpFields,
   followUpWithdrawal,
-  markAsSame,
-  planAction,
-  planFields,
-  samenessFields,
+  markImprovementAsDuplicate,
+  planImprovement,
+  improvementPlanFields,
+  duplicateImprovementFields,
   verificationFields,
-  verifyAction,
+  verifyImprovement,
 } from './improvement.actions.ts'
 import {
-  actionsOfAssessment,
-  followUpsOf,
+  listAssessmentImprovements,
+  listImprovementFollowUps,
   improvements,
-  lineageOf,
-  readDuplicates,
-  visibleActions,
-  withoutLeavers,
+  listImprovementLineageIds,
+  readDuplicateImprovements,
+  listVisibleImprovements,
+  clearDepartedOwners,
 } from './improvement.store.ts'
-import {improvementPath, improvementsPath, isLate, isLink, isStanding} from './improvement.ts'
-import {actionBadge, actionRows} from './improvement-rows.page.ts'
+import {improvementPath, improvementsPath, isImprovementOverdue, isLinkingFollowUp, isImprovementActive} from './improvement.ts'
+import {improvementBadge, improvementRows} from './improvement-rows.page.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 type ShownList = 'standing' | 'closed'
@@ -61,7 +61,7 @@ function improvementsPage(
   reader: PageReader,
 ) {
   const {ability, today, t} = reader
-  const late = rows.filter((row) => isLate(row, today)).length
+  const late = rows.filter((row) => isImprovementOverdue(row, today)).length
   return {
     title: t('improvement.many'),
     ...qualityTabs('improvements', ability, t),
@@ -70,7 +70,7 @@ function improvementsPage(
       which === 'standing'
         ? {label: t('improvement.list.closed'), href: `${improvementsPath}?show=closed`}
         : {label: t('improvement.list.standing'), href: improvementsPath},
-    items: actionRows(rows, reader).map((item, index) => ({
+    items: improvementRows(rows, reader).map((item, index) => ({
       ...item,
       notes: [sources.get(rows[index]?.assessmentId ?? '') ?? ''],
     })),
@@ -80,15 +80,15 @@ function improvementsPage(
   }
 }
 
-type ImprovementRead = {
+type ImprovementPageData = {
   row: ImprovementActionTable
   assessment: QualityAssessmentTable
   /** Whether the user owns this completed improvement, so that someone else has to verify it. */
   own: boolean
   duplicates: readonly ImprovementActionTable[]
   followUps: readonly ImprovementFollowUpTable[]
-  files: Awaited<ReturnType<typeof filesFor>>
-  history: History
+  files: Awaited<ReturnType<typeof listFileViews>>
+  history: RecordTimeline
 }
 
 const tones = {
@@ -100,25 +100,25 @@ const tones = {
   same: 'neutral',
 } as const
 
-const nameOf = ({practice}: ImprovementActionTable, {t}: Pick<PageReader, 't'>) =>
+const improvementName = ({practice}: ImprovementActionTable, {t}: Pick<PageReader, 't'>) =>
   practice ? t('improvement.name', {practice}) : t('improvement.one')
 
 /** Builds the page `/audit/quality/improvements/:id`. */
 function improvementPage(
-  {row, assessment, own, duplicates, followUps, files, history}: ImprovementRead,
+  {row, assessment, own, duplicates, followUps, files, history}: ImprovementPageData,
   reader: PageReader,
 ) {
   const {ability, lang, t} = reader
   const path = improvementPath(row.id)
-  const may = (action: Action<'ImprovementAction'>) => isStanding(row) && can(ability, action, 'ImprovementAction', row)
+  const may = (action: Action<'ImprovementAction'>) => isImprovementActive(row) && can(ability, action, 'ImprovementAction', row)
   const mayWithdraw = (entry: ImprovementFollowUpTable) =>
     row.state === 'carried'
-      ? row.sameAsId !== null && isLink(entry) && can(ability, 'plan', 'ImprovementAction', row)
+      ? row.sameAsId !== null && isLinkingFollowUp(entry) && can(ability, 'plan', 'ImprovementAction', row)
       : can(ability, 'improve', 'ImprovementAction', row)
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   return {
-    ...pageHead(nameOf(row, reader), {label: t('improvement.many'), href: improvementsPath}),
-    badge: actionBadge(row, reader),
+    ...pageHead(improvementName(row, reader), {label: t('improvement.many'), href: improvementsPath}),
+    badge: improvementBadge(row, reader),
     plan: may('plan') ? `${path}/plan` : null,
     same: may('plan') ? `${path}/sameness` : null,
     follow: may('improve') ? `${path}/follow-ups/new` : null,
@@ -166,7 +166,7 @@ function improvementPage(
   }
 }
 
-const one = `${improvementsPath}/:id`
+const improvementRoute = `${improvementsPath}/:id`
 
 export function improvementRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
@@ -174,23 +174,23 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     view: 'quality/improvement/index',
     page: (ctx) => loadList(ctx, deps),
   })
-  router.get(one, (ctx) => showOne(ctx, deps))
+  router.get(improvementRoute, (ctx) => showImprovement(ctx, deps))
   const form = formGroup<ImprovementActionTable>(router, deps, {
     messages: 'improvement',
     keyOf: (name) => `improvement.${name}`,
     above: (row, t) => [
       {label: t('improvement.many'), href: improvementsPath},
-      {label: nameOf(row, {t}), href: improvementPath(row.id)},
+      {label: improvementName(row, {t}), href: improvementPath(row.id)},
     ],
   })
   form('planForm', {
-    path: `${one}/plan`,
+    path: `${improvementRoute}/plan`,
     load: loadById(deps, improvements, 'plan'),
     requireOpen(row, ctx) {
-      requireStanding(row)
+      assertActive(row)
       return requireAuditors(deps)(row, ctx)
     },
-    fields: planFields,
+    fields: improvementPlanFields,
     adapt: async ({assessmentId}) =>
       (await assessmentById(deps.db, assessmentId))?.improvementPlanOn ? {plannedOn: null} : {},
     widgets: async ({unitId}) => ({ownerId: {options: await colleagueOptions(deps.db, unitId)}}),
@@ -198,7 +198,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     values: (row) => row,
     version: (row) => row.version,
     page: (row) => ({lead: row.gap || row.remedy}),
-    run: (tx, {id}, input, {version}) => planAction(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => planImprovement(tx, id, {...input, version}),
     flash: 'improvement.said.planned',
   })
   const ofOutcome = {
@@ -207,30 +207,30 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     page: (row: ImprovementActionTable) => ({lead: row.remedy}),
   }
   form('followUpForm', {
-    path: `${one}/follow-ups/new`,
-    postTo: `${one}/follow-ups`,
+    path: `${improvementRoute}/follow-ups/new`,
+    postTo: `${improvementRoute}/follow-ups`,
     load: loadById(deps, improvements, 'improve'),
-    requireOpen: requireStanding,
+    requireOpen: assertActive,
     fields: {...followUpFields, files: field.files({label: 'improvement.files'})},
     ...ofOutcome,
-    run: (tx, {id}, {files, ...input}, {version}) => followUpAction(tx, id, {...input, version}, files),
+    run: (tx, {id}, {files, ...input}, {version}) => followUpImprovement(tx, id, {...input, version}, files),
     flash: 'improvement.said.followed',
   })
   form('sameForm', {
-    path: `${one}/sameness`,
+    path: `${improvementRoute}/sameness`,
     load: loadById(deps, improvements, 'plan'),
-    requireOpen: requireStanding,
-    fields: samenessFields,
-    widgets: async (row, _, ctx) => ({sameAsId: {options: await readSamenessOptions(ctx, deps, row)}}),
+    requireOpen: assertActive,
+    fields: duplicateImprovementFields,
+    widgets: async (row, _, ctx) => ({sameAsId: {options: await readDuplicateOptions(ctx, deps, row)}}),
     ...ofOutcome,
     page: ({remedy}, t) => ({lead: t('improvement.sameForm.lead', {remedy})}),
-    run: (tx, {id}, input, {version}) => markAsSame(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => markImprovementAsDuplicate(tx, id, {...input, version}),
     flash: 'improvement.said.followed',
   })
   const improvable = loadById(deps, improvements, 'improve')
-  const loadFollowUp = loadEntry(deps, improvable, followUpsOf, 'step')
+  const loadFollowUp = loadEntry(deps, improvable, listImprovementFollowUps, 'step')
   form('withdrawal', {
-    path: `${one}/follow-ups/:step/mistake`,
+    path: `${improvementRoute}/follow-ups/:step/mistake`,
     load: loadFollowUp,
     ...withdrawalForm(deps, followUpWithdrawal),
     wording: 'auditCorrection.withdrawal',
@@ -238,7 +238,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
       what: t('auditCorrection.dated', {what: t(`improvement.followed.${entry.kind}`), day: entry.onDay}),
     }),
     async follows(db, {id, assessmentId}, t) {
-      const row = (await actionsOfAssessment(db, assessmentId)).find((each) => each.id === id)
+      const row = (await listAssessmentImprovements(db, assessmentId)).find((each) => each.id === id)
       return (['doneOn', 'closedOn'] as const).map((name) => ({
         label: t(`improvement.fact.${name}`),
         value: row?.[name] ? t('auditCorrection.day', {day: row[name]}) : null,
@@ -246,24 +246,24 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     },
   })
   form('verificationForm', {
-    path: `${one}/verification`,
+    path: `${improvementRoute}/verification`,
     load: loadById(deps, improvements, 'verify'),
     requireOpen(row) {
-      requireStanding(row)
+      assertActive(row)
       if (row.state !== 'done') throw conflict('improvement.problem.notDone')
     },
     fields: verificationFields,
     ...ofOutcome,
-    run: (tx, {id}, input, {version}) => verifyAction(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => verifyImprovement(tx, id, {...input, version}),
     flash: 'improvement.said.verified',
   })
 }
 
-function requireStanding(row: ImprovementActionTable): void {
-  if (!isStanding(row)) throw conflict('improvement.problem.over')
+function assertActive(row: ImprovementActionTable): void {
+  if (!isImprovementActive(row)) throw conflict('improvement.problem.over')
 }
 
-const statesOf = {standing: ['open', 'done'], closed: ['closed']} as const satisfies Record<
+const statesByList = {standing: ['open', 'done'], closed: ['closed']} as const satisfies Record<
   ShownList,
   ImprovementActionTable['state'][]
 >
@@ -274,44 +274,44 @@ async function readSourceNames(ctx: Ctx, {db}: Deps) {
   return new Map(rows.map((row) => [row.id, assessmentName(row, ctx.state.lang, translatorFor(ctx))]))
 }
 
-async function readSamenessOptions(ctx: Ctx, deps: Deps, {id, unitId}: ImprovementActionTable) {
+async function readDuplicateOptions(ctx: Ctx, deps: Deps, {id, unitId}: ImprovementActionTable) {
   const sources = await readSourceNames(ctx, deps)
-  const rows = await visibleActions(deps.db, ctx.state.caller.ability, ['open', 'done', 'closed'])
+  const rows = await listVisibleImprovements(deps.db, ctx.state.caller.ability, ['open', 'done', 'closed'])
   return rows
     .filter((row) => row.id !== id && row.unitId === unitId)
-    .sort((a, b) => Number(isStanding(b)) - Number(isStanding(a)))
+    .sort((a, b) => Number(isImprovementActive(b)) - Number(isImprovementActive(a)))
     .map((row) => ({
       value: row.id,
       label: `${row.practice} ${row.remedy}`.trim(),
-      help: `${sources.get(row.assessmentId)} · ${actionBadge(row, readerOf(ctx, deps)).label}`,
+      help: `${sources.get(row.assessmentId)} · ${improvementBadge(row, getPageReader(ctx, deps)).label}`,
     }))
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ImprovementAction')) throw notFound()
-  const which: ShownList = queryOf(ctx).show === 'closed' ? 'closed' : 'standing'
-  const rows = await withoutLeavers(
+  const which: ShownList = parseQueryParams(ctx).show === 'closed' ? 'closed' : 'standing'
+  const rows = await clearDepartedOwners(
     deps.db,
-    await visibleActions(deps.db, ability, statesOf[which]),
+    await listVisibleImprovements(deps.db, ability, statesByList[which]),
     deps.clock.today(),
   )
-  return improvementsPage(rows, await readSourceNames(ctx, deps), which, readerOf(ctx, deps))
+  return improvementsPage(rows, await readSourceNames(ctx, deps), which, getPageReader(ctx, deps))
 }
 
-async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
+async function showImprovement(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await loadById(deps, improvements, 'read')(ctx)
   const assessment = orNotFound(await assessmentById(deps.db, row.assessmentId))
   const {actor} = ctx.state.caller
-  const files = await filesForMany(deps, 'ImprovementAction', await lineageOf(deps.db, row), translatorFor(ctx))
+  const files = await listFileViewsByRecord(deps, 'ImprovementAction', await listImprovementLineageIds(deps.db, row), translatorFor(ctx))
   const details = {
     row,
     assessment,
-    own: row.state === 'done' && (await isHisOwn(deps.db, row, actor.officialId, deps.clock.today())),
-    duplicates: await readDuplicates(deps.db, row.id),
-    followUps: await followUpsOf(deps.db, row.id),
+    own: row.state === 'done' && (await isSelfVerificationBarred(deps.db, row, actor.officialId, deps.clock.today())),
+    duplicates: await readDuplicateImprovements(deps.db, row.id),
+    followUps: await listImprovementFollowUps(deps.db, row.id),
     files: [...files.values()].flat(),
-    history: await timelineFor(deps, ctx.state.caller, 'ImprovementAction', row.id, ctx.state.lang),
+    history: await loadTimeline(deps, ctx.state.caller, 'ImprovementAction', row.id, ctx.state.lang),
   }
-  show(ctx, deps, 'quality/improvement/show', improvementPage(details, readerOf(ctx, deps)))
+  show(ctx, deps, 'quality/improvement/show', improvementPage(details, getPageReader(ctx, deps)))
 }

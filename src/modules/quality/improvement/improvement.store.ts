@@ -1,6 +1,6 @@
 import {type Ability, cachedQuery, entity, type Reader, withEvents} from '#core'
 import {presentAuditorIds} from '#modules/audit'
-import {isGoneOn, lastDays} from '#modules/personnel'
+import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import type {Day} from '#thai'
 import {improvementPath, improvementSubject} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
@@ -15,7 +15,7 @@ export const improvements = entity('improvementAction', {
   unlogged: ['ownerId', 'state', 'doneOn', 'closedOn', 'assessmentId', 'sameAsId'],
 })
 
-export const followUps = withEvents('improvementFollowUp', {
+export const improvementFollowUps = withEvents('improvementFollowUp', {
   ...eventOptions,
   of: 'actionId',
   own: ['recordedAt', 'recordedByName'],
@@ -24,7 +24,7 @@ export const followUps = withEvents('improvementFollowUp', {
 })
 
 /** Lists the improvements in these states that the user may read, by due date. Those without a due date come first. */
-export const visibleActions = (
+export const listVisibleImprovements = (
   db: Reader,
   ability: Ability,
   states: readonly ImprovementActionTable['state'][],
@@ -37,7 +37,7 @@ export const visibleActions = (
     .execute()
 
 /** Lists the recommendations of an assessment, without the rows that an earlier version replaced by copies. */
-export const actionsOfAssessment = (db: Reader, assessmentId: string): Promise<ImprovementActionTable[]> =>
+export const listAssessmentImprovements = (db: Reader, assessmentId: string): Promise<ImprovementActionTable[]> =>
   db
     .selectFrom('improvementAction')
     .selectAll()
@@ -47,7 +47,7 @@ export const actionsOfAssessment = (db: Reader, assessmentId: string): Promise<I
     .execute()
 
 /** Improvements of a unit that are neither closed nor carried into a later plan. */
-export const standingActions = (db: Reader, unitId: string): Promise<ImprovementActionTable[]> =>
+export const listActiveImprovements = (db: Reader, unitId: string): Promise<ImprovementActionTable[]> =>
   db
     .selectFrom('improvementAction')
     .selectAll()
@@ -70,7 +70,7 @@ const lateActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: readonl
  * Counts these units' overdue improvements and returns the earliest due date. `id` and `remedy` are meaningful only
  * when the count is one.
  */
-export async function countLateActions(db: Reader, unitIds: readonly string[], today: Day) {
+export async function countLateImprovements(db: Reader, unitIds: readonly string[], today: Day) {
   const [late] = unitIds.length === 0 ? [] : await lateActions(db, {unitIds, today})
   return {count: Number(late?.count ?? 0), dueOn: late?.dueOn ?? null, id: late?.id ?? '', remedy: late?.remedy ?? ''}
 }
@@ -98,7 +98,7 @@ export const listUnplannedActions = async (db: Reader, unitIds: readonly string[
 /**
  * Returns the ID of an improvement and the IDs of its predecessors, from which it was carried over from earlier plans.
  */
-export async function lineageOf(db: Reader, row: ImprovementActionTable): Promise<string[]> {
+export async function listImprovementLineageIds(db: Reader, row: ImprovementActionTable): Promise<string[]> {
   const ids = [row.id]
   for (let id = row.carriedFromId; id !== null; ) {
     ids.push(id)
@@ -124,14 +124,14 @@ export const readFollowUps = async (db: Reader, actionIds: readonly string[]): P
         .orderBy('id', 'desc')
         .execute()
 
-export const followUpsOf = (db: Reader, actionId: string) => readFollowUps(db, [actionId])
+export const listImprovementFollowUps = (db: Reader, actionId: string) => readFollowUps(db, [actionId])
 
 /** Lists the improvements that a person has declared to be the same as this one. */
-export const readDuplicates = (db: Reader, id: string) =>
+export const readDuplicateImprovements = (db: Reader, id: string) =>
   db.selectFrom('improvementAction').selectAll().where('sameAsId', '=', id).orderBy('id').execute()
 
 /** Lists a unit's improvements that are followed up under another one. */
-export const readLinkedActions = (db: Reader, unitId: string) =>
+export const readLinkedImprovements = (db: Reader, unitId: string) =>
   db
     .selectFrom('improvementAction')
     .select(['id', 'assessmentId', 'sameAsId'])
@@ -140,7 +140,7 @@ export const readLinkedActions = (db: Reader, unitId: string) =>
     .execute()
 
 /** Lists a unit's improvements that were open at the end of a day, by the dates of the events. */
-export function readActionsOpenOn(db: Reader, unitId: string, day: Day) {
+export function readImprovementsOpenOn(db: Reader, unitId: string, day: Day) {
   const linkedLater = db
     .selectFrom('improvementFollowUp')
     .select('actionId')
@@ -166,16 +166,16 @@ export function readActionsOpenOn(db: Reader, unitId: string, day: Day) {
 }
 
 /** Lists the improvements from earlier assessments that were still open on a date. */
-export const readEarlierActions = async (
+export const readEarlierImprovements = async (
   db: Reader,
   assessment: {id: string; unitId: string; fiscalYear: number},
   day: Day,
 ) =>
-  (await readActionsOpenOn(db, assessment.unitId, day)).filter(
+  (await readImprovementsOpenOn(db, assessment.unitId, day)).filter(
     ({assessmentId, fiscalYear}) => assessmentId !== assessment.id && fiscalYear <= assessment.fiscalYear,
   )
 
-export const openActionsOf = (db: Reader, ownerId: string) =>
+export const listOwnersOpenImprovements = (db: Reader, ownerId: string) =>
   db.selectFrom('improvementAction').selectAll().where('ownerId', '=', ownerId).where('state', '=', 'open').execute()
 
 type Owned = Pick<ImprovementActionTable, 'unitId' | 'state' | 'ownerId' | 'ownerName' | 'dueOn'>
@@ -184,13 +184,13 @@ type Owned = Pick<ImprovementActionTable, 'unitId' | 'state' | 'ownerId' | 'owne
  * Returns the rows with the owner cleared from each open improvement whose owner has left the unit by `day` or by the
  * due date.
  */
-export async function withoutLeavers<R extends Owned>(db: Reader, rows: readonly R[], day: Day | null): Promise<R[]> {
-  const lastDayOf = await lastDays(
+export async function clearDepartedOwners<R extends Owned>(db: Reader, rows: readonly R[], day: Day | null): Promise<R[]> {
+  const lastDayOf = await loadLastServiceDayLookup(
     db,
     rows.map(({ownerId}) => ownerId),
   )
   return rows.map((row) => {
-    const isGone = [day, row.dueOn].some((on) => on && isGoneOn(lastDayOf(row.ownerId, row.unitId), on))
+    const isGone = [day, row.dueOn].some((on) => on && isAfterLastServiceDay(lastDayOf(row.ownerId, row.unitId), on))
     return row.state === 'open' && isGone ? {...row, ownerId: null, ownerName: null} : row
   })
 }

@@ -8,14 +8,14 @@ export const improvementsPath = '/audit/quality/improvements'
 export const improvementPath = (id: string): string => `${improvementsPath}/${id}`
 
 /** Whether an improvement is neither closed nor followed up under another improvement. */
-export const isStanding = ({state}: Pick<ImprovementActionTable, 'state'>): boolean =>
+export const isImprovementActive = ({state}: Pick<ImprovementActionTable, 'state'>): boolean =>
   state === 'open' || state === 'done'
 
-export const isLate = ({state, dueOn}: Pick<ImprovementActionTable, 'state' | 'dueOn'>, today: Day): boolean =>
+export const isImprovementOverdue = ({state, dueOn}: Pick<ImprovementActionTable, 'state' | 'dueOn'>, today: Day): boolean =>
   state === 'open' && dueOn !== null && dueOn < today
 
 /** Whether an improvement has both an owner and a due date. */
-export const isPlanned = ({ownerId, dueOn}: Pick<ImprovementActionTable, 'ownerId' | 'dueOn'>): boolean =>
+export const isImprovementPlanned = ({ownerId, dueOn}: Pick<ImprovementActionTable, 'ownerId' | 'dueOn'>): boolean =>
   ownerId !== null && dueOn !== null
 
 export const findLastPlanDate = (rows: readonly ImprovementActionTable[]): Day | null =>
@@ -25,4 +25,4 @@ export const findLastPlanDate = (rows: readonly ImprovementActionTable[]): Day |
     .at(-1) ?? null
 
 /** Whether a follow-up says that its improvement continues under another one. */
-export const isLink = ({kind}: Pick<ImprovementFollowUpTable, 'kind'>): boolean => kind === 'same' || kind === 'carried'
+export const isLinkingFollowUp = ({kind}: Pick<ImprovementFollowUpTable, 'kind'>): boolean => kind === 'same' || kind === 'carried'

@@ -1,13 +1,13 @@
 // Stores the recommendations of one locked assessment. Those of other assessments are never touched.
-import {differs, type Tx} from '#core'
+import {hasChangedFields, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
 import {rowField} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
-import {practicesOf} from '../assessment/practice-score.ts'
+import {listEditionPractices} from '../assessment/practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
-import {edition} from '../standard/standard.ts'
-import {actionsOfAssessment, followUpsOf, improvements, readDuplicates} from './improvement.store.ts'
+import {requireStandardsEdition} from '../standard/standard.ts'
+import {listAssessmentImprovements, listImprovementFollowUps, improvements, readDuplicateImprovements} from './improvement.store.ts'
 import {improvementSubject} from './improvement.ts'
 import type {RecommendationRow} from './recommendation.fields.ts'
 import type {ImprovementActionTable} from './tables.ts'
@@ -26,7 +26,7 @@ async function saveRecommendation(
     const row = {...wording, remedy, unitId, assessmentId: id, state: 'open'} as const
     const added = await improvements.insert(tx, row)
     improvements.tell(tx, {...row, id: added.id}, 'recommended', added.payload)
-  } else if (differs(stored, wording))
+  } else if (hasChangedFields(stored, wording))
     await improvements.change(
       tx,
       await improvements.locked(tx, stored.id, stored.version),
@@ -36,7 +36,7 @@ async function saveRecommendation(
 }
 
 const isFollowedUp = async ({db}: Tx, {id, carriedFromId}: ImprovementActionTable): Promise<boolean> =>
-  carriedFromId !== null || (await followUpsOf(db, id)).length > 0 || (await readDuplicates(db, id)).length > 0
+  carriedFromId !== null || (await listImprovementFollowUps(db, id)).length > 0 || (await readDuplicateImprovements(db, id)).length > 0
 
 /** Deletes recommendations that were recorded by mistake. @throws Refusal conflict: one of them has been followed up */
 export async function removeRecommendations(tx: Tx, rows: readonly ImprovementActionTable[], reason?: string) {
@@ -63,7 +63,7 @@ export async function saveScoredRecommendations(
   assessment: QualityAssessmentTable,
   scores: readonly PracticeScoreTable[],
 ) {
-  const unmatched = new Set((await actionsOfAssessment(tx.db, assessment.id)).filter(({isListed}) => !isListed))
+  const unmatched = new Set((await listAssessmentImprovements(tx.db, assessment.id)).filter(({isListed}) => !isListed))
   for (const {standard, practice, gap, remedy} of scores) {
     if (!gap || !remedy) continue
     const stored = [...unmatched].find((each) => each.practice === practice)
@@ -80,9 +80,9 @@ export async function saveListedRecommendations(
   assessment: QualityAssessmentTable,
   rows: readonly RecommendationRow[],
 ) {
-  const actions = await actionsOfAssessment(tx.db, assessment.id)
+  const actions = await listAssessmentImprovements(tx.db, assessment.id)
   const standards = new Map(
-    practicesOf(edition(assessment.edition)).map((each) => [each.practice.code, each.standard.code]),
+    listEditionPractices(requireStandardsEdition(assessment.edition)).map((each) => [each.practice.code, each.standard.code]),
   )
   for (const {key, recommendation, ...input} of rows) {
     const stored = actions.find(({id}) => id === key)

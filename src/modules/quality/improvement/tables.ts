@@ -1,4 +1,4 @@
-import type {Recorded} from '../assessment/tables.ts'
+import type {RecordedByColumns} from '../assessment/tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -12,7 +12,7 @@ declare module '#core' {
  * `carried` when the recommendation is followed up under the improvement `sameAsId`. Older Mukda versions also replaced
  * a row with a copy, whose `carriedFromId` refers to the original.
  */
-export type ImprovementActionTable = Recorded & {
+export type ImprovementActionTable = RecordedByColumns & {
   id: string
   unitId: string
   assessmentId: string
@@ -44,7 +44,7 @@ export type ImprovementActionTable = Recorded & {
  * One follow-up entry of an improvement. `words` is the comment, except for the kind `carried`, where it is the fiscal
  * year of the later plan.
  */
-export type ImprovementFollowUpTable = Recorded & {
+export type ImprovementFollowUpTable = RecordedByColumns & {
   id: string
   actionId: string
   unitId: string
@@ -54,4 +54,4 @@ export type ImprovementFollowUpTable = Recorded & {
 }
 
 /** An improvement with the kind and year of the assessment that recommended it. */
-export type EarlierAction = ImprovementActionTable & {kind: string; fiscalYear: number}
+export type EarlierImprovement = ImprovementActionTable & {kind: string; fiscalYear: number}

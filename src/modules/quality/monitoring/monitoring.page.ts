@@ -1,17 +1,17 @@
 import type {Translate} from '#core'
-import {ageOf, ages, recordLinks} from '#modules/audit'
+import {findingAgeBand, findingAgeBands, conductRecordLinks} from '#modules/audit'
 import {type Day, daysBetween} from '#thai'
 import type {PageReader} from '#web'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
-import type {Grounds, Sight} from '../readiness/collector.ts'
-import {linksTo} from '../readiness/sight.page.ts'
-import {type Measure, measureNames, measures, monitoringPath, quarterPath, trainingIn} from './monitoring.ts'
+import type {CollectorInput, CollectorResult} from '../readiness/collector.ts'
+import {linkCollectedRecords} from '../readiness/sight.page.ts'
+import {type MonitoringMeasure, measureNames, monitoringMeasures, monitoringPath, quarterPath, trainingMinutesByAuditor} from './monitoring.ts'
 import type {Quarter} from './quarter.ts'
 
-export type QuarterRead = {quarter: Quarter; grounds: Grounds}
+export type MonitoredQuarter = {quarter: Quarter; grounds: CollectorInput}
 
 /** Builds the page `/audit/quality/monitoring`, with the earliest quarter first. */
-export function monitoringPage(read: readonly QuarterRead[], {ability, t, today}: PageReader) {
+export function monitoringPage(read: readonly MonitoredQuarter[], {ability, t, today}: PageReader) {
   const latest = read.at(-1)
   return {
     title: t('monitoring.title'),
@@ -22,8 +22,8 @@ export function monitoringPage(read: readonly QuarterRead[], {ability, t, today}
         id: measure,
         title: t(`monitoring.chart.${measure}`),
         key: {done: t(`monitoring.done.${measure}`), rest: t(`monitoring.rest.${measure}`)},
-        columns: columnsOf(measure, read, t, ({grounds}) => {
-          const {shows, against} = measures[measure](grounds)
+        columns: buildChartColumns(measure, read, t, ({grounds}) => {
+          const {shows, against} = monitoringMeasures[measure](grounds)
           const done = shows.length
           const all = shows.length + against.length
           return {done, all, value: all === 0 ? null : t('monitoring.share', {count: done, of: all})}
@@ -33,9 +33,9 @@ export function monitoringPage(read: readonly QuarterRead[], {ability, t, today}
         id: 'training',
         title: t('monitoring.chart.training'),
         key: null,
-        columns: columnsOf('training', read, t, ({quarter, grounds}) => {
-          const minutes = trainingIn(grounds, quarter).reduce((sum, each) => sum + each.minutes, 0)
-          return {done: minutes, all: minutes, value: minutes === 0 ? null : hoursOf(minutes)}
+        columns: buildChartColumns('training', read, t, ({quarter, grounds}) => {
+          const minutes = trainingMinutesByAuditor(grounds, quarter).reduce((sum, each) => sum + each.minutes, 0)
+          return {done: minutes, all: minutes, value: minutes === 0 ? null : formatHours(minutes)}
         }),
       },
     ],
@@ -43,23 +43,23 @@ export function monitoringPage(read: readonly QuarterRead[], {ability, t, today}
   }
 }
 
-const hoursOf = (minutes: number): string => String(Math.round(minutes / 6) / 10)
+const formatHours = (minutes: number): string => String(Math.round(minutes / 6) / 10)
 
-const nameOf = ({quarter, fiscalYear: year}: Quarter, t: Translate) => t('monitoring.quarter', {quarter, year})
+const quarterName = ({quarter, fiscalYear: year}: Quarter, t: Translate) => t('monitoring.quarter', {quarter, year})
 
 type Amount = {done: number; all: number; value: string | null}
 
 /** Builds one chart column for each quarter. Heights are percentages of the tallest column. */
-function columnsOf(id: string, read: readonly QuarterRead[], t: Translate, amountOf: (of: QuarterRead) => Amount) {
+function buildChartColumns(id: string, read: readonly MonitoredQuarter[], t: Translate, amountOf: (of: MonitoredQuarter) => Amount) {
   const amounts = read.map(amountOf)
-  const most = Math.max(1, ...amounts.map(({all}) => all))
-  const height = (amount: number) => String(Math.round((amount * 100) / most))
+  const maxValue = Math.max(1, ...amounts.map(({all}) => all))
+  const height = (amount: number) => String(Math.round((amount * 100) / maxValue))
   return read.map(({quarter}, at) => {
     const {done, all, value} = amounts[at] ?? {done: 0, all: 0, value: null}
     const begins = at === 0 || quarter.quarter === 1
     return {
       href: `${quarterPath(quarter)}#${id}`,
-      name: nameOf(quarter, t),
+      name: quarterName(quarter, t),
       quarter: String(quarter.quarter),
       year: begins ? String(quarter.fiscalYear) : null,
       value,
@@ -70,15 +70,15 @@ function columnsOf(id: string, read: readonly QuarterRead[], t: Translate, amoun
 }
 
 /** Open findings by age. Widths are relative to the longest bar. */
-function ageBars({conduct: {open}}: Grounds, today: Day, t: Translate) {
-  const aged = Map.groupBy(open, ({issuedOn}) => ageOf(daysBetween(issuedOn ?? today, today)))
-  const counts = ages.map((age) => ({age, count: aged.get(age)?.length ?? 0}))
-  const most = Math.max(1, ...counts.map(({count}) => count))
+function ageBars({conduct: {open}}: CollectorInput, today: Day, t: Translate) {
+  const aged = Map.groupBy(open, ({issuedOn}) => findingAgeBand(daysBetween(issuedOn ?? today, today)))
+  const counts = findingAgeBands.map((age) => ({age, count: aged.get(age)?.length ?? 0}))
+  const maxValue = Math.max(1, ...counts.map(({count}) => count))
   return counts.map(({age, count}) => ({
     label: t(`annualReport.age.${age}`),
     href: null,
     value: t('monitoring.findings', {count}),
-    width: String(Math.round((count * 100) / most)),
+    width: String(Math.round((count * 100) / maxValue)),
   }))
 }
 
@@ -87,9 +87,9 @@ function ageBars({conduct: {open}}: Grounds, today: Day, t: Translate) {
  * Builds the page `/audit/quality/monitoring/:quarter`, which lists the records behind one quarter's figures. `others`
  * are the quarters shown in the charts.
  */
-export function quarterPage({quarter, grounds}: QuarterRead, others: readonly Quarter[], {t}: PageReader) {
-  const name = nameOf(quarter, t)
-  const trained = trainingIn(grounds, quarter)
+export function quarterPage({quarter, grounds}: MonitoredQuarter, others: readonly Quarter[], {t}: PageReader) {
+  const name = quarterName(quarter, t)
+  const trained = trainingMinutesByAuditor(grounds, quarter)
   const minutes = trained.reduce((sum, each) => sum + each.minutes, 0)
   return {
     title: t('monitoring.ofQuarter', {quarter: name}),
@@ -106,36 +106,36 @@ export function quarterPage({quarter, grounds}: QuarterRead, others: readonly Qu
     })),
     measures: measureNames.map((measure) => measurePage(measure, grounds, t)),
     training: {
-      value: minutes === 0 ? t('monitoring.none') : t('monitoring.hours', {hours: hoursOf(minutes)}),
+      value: minutes === 0 ? t('monitoring.none') : t('monitoring.hours', {hours: formatHours(minutes)}),
       people: trained.map((each) => ({
-        ...recordLinks.auditor(each, t),
-        note: t('monitoring.hours', {hours: hoursOf(each.minutes)}),
+        ...conductRecordLinks.auditor(each, t),
+        note: t('monitoring.hours', {hours: formatHours(each.minutes)}),
       })),
     },
   }
 }
 
-function measurePage(measure: Measure, grounds: Grounds, t: Translate) {
-  const sight = measures[measure](grounds)
+function measurePage(measure: MonitoringMeasure, grounds: CollectorInput, t: Translate) {
+  const sight = monitoringMeasures[measure](grounds)
   const {shows, against} = sight
   const of = shows.length + against.length
-  const noteOf = measure === 'implemented' ? ageIn(grounds, t) : undefined
+  const noteOf = measure === 'implemented' ? describeFindingAge(grounds, t) : undefined
   return {
     id: measure,
     title: t(`monitoring.chart.${measure}`),
     value: of === 0 ? t('monitoring.none') : t('monitoring.of', {count: shows.length, of}),
     groups: [
-      {name: t(`monitoring.rest.${measure}`), tone: 'attention', ...linksTo(sight, against, t, noteOf)},
-      {name: t(`monitoring.done.${measure}`), tone: 'good', ...linksTo(sight, shows, t, noteOf)},
+      {name: t(`monitoring.rest.${measure}`), tone: 'attention', ...linkCollectedRecords(sight, against, t, noteOf)},
+      {name: t(`monitoring.done.${measure}`), tone: 'good', ...linkCollectedRecords(sight, shows, t, noteOf)},
     ].filter(({items}) => items.length > 0),
   }
 }
 
 /** How long each finding has been open, or took to be closed. */
-const ageIn =
-  ({conduct: {day}}: Grounds, t: Translate) =>
-  (row: Sight['shows'][number]): string | null => {
-    const {issuedOn, endedOn} = row as Grounds['conduct']['open'][number]
+const describeFindingAge =
+  ({conduct: {day}}: CollectorInput, t: Translate) =>
+  (row: CollectorResult['shows'][number]): string | null => {
+    const {issuedOn, endedOn} = row as CollectorInput['conduct']['open'][number]
     if (issuedOn === null) return null
     return t(endedOn === null ? 'monitoring.openFor' : 'monitoring.took', {days: daysBetween(issuedOn, endedOn ?? day)})
   }

@@ -1,12 +1,12 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type AuditUnit, ownAuditUnit, sayingGap} from '#modules/audit'
-import {type Ctx, type Routes, readerOf, show} from '#web'
+import {type AuditUnit, requireOwnAuditUnit, addDestroyedDataNotice} from '#modules/audit'
+import {type Ctx, type Routes, getPageReader, show} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
-import {readGrounds} from '../readiness/read-readiness.ts'
-import {monitoringPage, type QuarterRead, quarterPage} from './monitoring.page.ts'
+import {readCollectorInputs} from '../readiness/read-readiness.ts'
+import {monitoringPage, type MonitoredQuarter, quarterPage} from './monitoring.page.ts'
 import {monitoringPath} from './monitoring.ts'
-import {type Quarter, quarterNamed, quartersUntil} from './quarter.ts'
+import {type Quarter, parseQuarterId, quartersUntil} from './quarter.ts'
 
 /** How many quarters the charts show: two fiscal years. */
 const quartersShown = 8
@@ -17,24 +17,24 @@ export function monitoringRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showMonitoring(ctx: Ctx, deps: Deps): Promise<void> {
-  const unit = await unitFor(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  const read = await quartersRead(deps, unit.id, quartersUntil(reader.today, quartersShown))
+  const unit = await requireAuditUnit(ctx, deps)
+  const reader = getPageReader(ctx, deps)
+  const read = await loadQuarters(deps, unit.id, quartersUntil(reader.today, quartersShown))
   show(ctx, deps, 'quality/monitoring/index', monitoringPage(read, reader))
 }
 
 async function showQuarter(ctx: Ctx, deps: Deps): Promise<void> {
-  const unit = await unitFor(ctx, deps)
-  const reader = readerOf(ctx, deps)
-  const quarter = quarterNamed(String(ctx.params.quarter), reader.today)
-  const [read] = quarter ? await quartersRead(deps, unit.id, [quarter]) : []
+  const unit = await requireAuditUnit(ctx, deps)
+  const reader = getPageReader(ctx, deps)
+  const quarter = parseQuarterId(String(ctx.params.quarter), reader.today)
+  const [read] = quarter ? await loadQuarters(deps, unit.id, [quarter]) : []
   if (!read) throw notFound()
   const page = quarterPage(read, quartersUntil(reader.today, quartersShown), reader)
   show(
     ctx,
     deps,
     'quality/monitoring/quarter',
-    await sayingGap(page, deps.db, {unitId: unit.id, from: read.quarter.from}, reader.t),
+    await addDestroyedDataNotice(page, deps.db, {unitId: unit.id, from: read.quarter.from}, reader.t),
   )
 }
 
@@ -42,16 +42,16 @@ async function showQuarter(ctx: Ctx, deps: Deps): Promise<void> {
  * Loads the user's audit unit.
  * @throws Refusal not-found when the user may not read the unit's quality evidence
  */
-async function unitFor(ctx: Ctx, {db}: Deps): Promise<AuditUnit> {
+async function requireAuditUnit(ctx: Ctx, {db}: Deps): Promise<AuditUnit> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', evidenceSubject)) throw notFound()
-  return ownAuditUnit(db, ability, 'read', evidenceSubject)
+  return requireOwnAuditUnit(db, ability, 'read', evidenceSubject)
 }
 
 /** Loads the records of each quarter. The current quarter is read up to today. */
-async function quartersRead(deps: Deps, unitId: string, quarters: readonly Quarter[]): Promise<QuarterRead[]> {
+async function loadQuarters(deps: Deps, unitId: string, quarters: readonly Quarter[]): Promise<MonitoredQuarter[]> {
   const today = deps.clock.today()
   const spans = quarters.map(({from, to}) => ({from, to: to < today ? to : today}))
-  const grounds = await readGrounds(deps, unitId, spans)
+  const grounds = await readCollectorInputs(deps, unitId, spans)
   return quarters.flatMap((quarter, at) => (grounds[at] ? [{quarter, grounds: grounds[at]}] : []))
 }

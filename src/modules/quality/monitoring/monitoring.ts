@@ -1,7 +1,7 @@
 // Ongoing monitoring: quality indicators calculated from the audit unit's work in each quarter.
 import {fiscalYearOf} from '#thai'
-import {type Collector, type Grounds, sort} from '../readiness/collector.ts'
-import {collectors} from '../readiness/collectors.ts'
+import {type ConformanceCollector, type CollectorInput, classifyConformance} from '../readiness/collector.ts'
+import {conformanceCollectors} from '../readiness/collectors.ts'
 import {type Quarter, quarterId} from './quarter.ts'
 
 export const monitoringPath = '/audit/quality/monitoring'
@@ -11,26 +11,26 @@ export const quarterPath = (quarter: Quarter): string => `${monitoringPath}/${qu
  * The quality indicators, each calculated from one quarter's records. Their labels are the messages
  * `monitoring.chart.<measure>`.
  */
-export const measures = {
-  reportInTime: collectors.reportInTime,
-  papersReviewed: collectors.papersReviewed,
-  fiveParts: collectors.fiveParts,
+export const monitoringMeasures = {
+  reportInTime: conformanceCollectors.reportInTime,
+  papersReviewed: conformanceCollectors.papersReviewed,
+  fiveParts: conformanceCollectors.fiveParts,
   implemented: ({conduct: {ended, open}}) =>
-    sort('finding', [...open, ...ended], ({endedOn, verified}) => endedOn !== null && verified),
+    classifyConformance('finding', [...open, ...ended], ({endedOn, verified}) => endedOn !== null && verified),
   // the plan of the quarter's fiscal year, as far as it had been carried out by the end of the quarter
   planCarriedOut: ({conduct: {planItems, carriedOut, day}}) => {
     const own = planItems.filter(({fiscalYear}) => fiscalYear === fiscalYearOf(day))
-    return sort('planItem', own, ({lineageId}) => carriedOut.has(lineageId))
+    return classifyConformance('planItem', own, ({lineageId}) => carriedOut.has(lineageId))
   },
-} as const satisfies Record<string, Collector>
+} as const satisfies Record<string, ConformanceCollector>
 
-export type Measure = keyof typeof measures
+export type MonitoringMeasure = keyof typeof monitoringMeasures
 
-export const measureNames = Object.keys(measures) as Measure[]
+export const measureNames = Object.keys(monitoringMeasures) as MonitoringMeasure[]
 
 /** Minutes of training of each auditor within the quarter. */
-export const trainingIn = (
-  {conduct: {auditors, auditorRecords}}: Grounds,
+export const trainingMinutesByAuditor = (
+  {conduct: {auditors, auditorRecords}}: CollectorInput,
   {from, to}: Pick<Quarter, 'from' | 'to'>,
 ): {id: string; name: string; minutes: number}[] => {
   const trainings = auditorRecords.trainings.filter(({heldOn}) => from <= heldOn && heldOn <= to)

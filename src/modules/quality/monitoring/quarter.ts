@@ -3,7 +3,7 @@ import {
   addDays,
   addMonths,
   type Day,
-  dayFrom,
+  dayFromParts,
   fiscalQuarterOf,
   fiscalYearOf,
   fiscalYearStart,
@@ -17,7 +17,7 @@ export type Quarter = {from: Day; to: Day; quarter: 1 | 2 | 3 | 4; fiscalYear: n
 export const quarterId = ({fiscalYear, quarter}: Quarter): string => `${fiscalYear}-${quarter}`
 
 /** Parses a quarter ID from a URL. Returns null if the ID is invalid or the quarter has not begun. */
-export function quarterNamed(id: string, today: Day): Quarter | null {
+export function parseQuarterId(id: string, today: Day): Quarter | null {
   const [, year, quarter] = /^(2[45]\d\d)-([1-4])$/.exec(id) ?? []
   if (!year || !quarter) return null
   const from = addMonths(fiscalYearStart(Number(year)), (Number(quarter) - 1) * 3)
@@ -26,7 +26,7 @@ export function quarterNamed(id: string, today: Day): Quarter | null {
 
 /** The quarter of a day and the ones before it, earliest first. */
 export function quartersUntil(day: Day, count: number): Quarter[] {
-  const first = dayFrom(yearOf(day), monthOf(day) - ((monthOf(day) - 1) % 3), 1)
+  const first = dayFromParts(yearOf(day), monthOf(day) - ((monthOf(day) - 1) % 3), 1)
   return Array.from({length: count}, (_, at) => {
     const from = addMonths(first, (at + 1 - count) * 3)
     return {from, to: addDays(addMonths(from, 3), -1), quarter: fiscalQuarterOf(from), fiscalYear: fiscalYearOf(from)}

@@ -8,16 +8,16 @@ import {
   type PageReader,
   pageHead,
   type Routes,
-  readerOf,
+  getPageReader,
   withdrawalButton,
 } from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
-import {aboveAssessment} from '../assessment/practice-score.page.ts'
+import {crumbsToAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {externalAssessmentOf} from '../assessor/external-assessment-of.ts'
+import {loadExternalAssessment} from '../assessor/external-assessment-of.ts'
 import type {AssessorNoteTable} from '../assessor/tables.ts'
-import {changeNote, noteFields, noteWithdrawal, writeNote} from './assessor-note.actions.ts'
+import {changeAssessorNote, assessorNoteFields, assessorNoteWithdrawal, addAssessorNote} from './assessor-note.actions.ts'
 import {visibleNotes} from './assessor-note.store.ts'
 import {noteSubject, notesPath} from './assessor-note.ts'
 
@@ -25,7 +25,7 @@ import {noteSubject, notesPath} from './assessor-note.ts'
 function notesPage(assessment: QualityAssessmentTable, rows: readonly AssessorNoteTable[], {lang, t}: PageReader) {
   const path = notesPath(assessment.id)
   return {
-    ...pageHead(t('assessor.note.title'), ...aboveAssessment(assessment, lang, t)),
+    ...pageHead(t('assessor.note.title'), ...crumbsToAssessment(assessment, lang, t)),
     lead: t('assessor.note.lead'),
     add: `${path}/new`,
     items: rows.map(({id, about, words: text, writtenAt, version}) => ({
@@ -53,55 +53,55 @@ function notesPage(assessment: QualityAssessmentTable, rows: readonly AssessorNo
   }
 }
 
-const notes = `${assessmentsPath}/:id/notes`
+const notesRoute = `${assessmentsPath}/:id/notes`
 
 /** Registers the pages for an assessor's private notes. The audit unit's staff get 'not found'. */
 export function noteRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: notes, view: 'quality/note/index', page: (ctx) => loadNotes(ctx, deps)})
+  listRoutes(router, deps, {path: notesRoute, view: 'quality/note/index', page: (ctx) => loadNotes(ctx, deps)})
   const form = formGroup(router, deps, {
     messages: 'assessor.note',
     flashOf: () => 'assessor.note.said.written',
-    load: (ctx: Ctx) => assessmentNoted(ctx, deps),
+    load: (ctx: Ctx) => loadAssessmentForNotes(ctx, deps),
     above: (row, t) => [...assessmentCrumbs(row, t), {label: t('assessor.note.title'), href: notesPath(row.id)}],
   })
   form('new', {
-    path: `${notes}/new`,
-    postTo: notes,
-    fields: noteFields,
+    path: `${notesRoute}/new`,
+    postTo: notesRoute,
+    fields: assessorNoteFields,
     page: (_, t) => ({lead: t('assessor.note.lead')}),
-    run: (tx, {id}, input) => writeNote(tx, id, input),
+    run: (tx, {id}, input) => addAssessorNote(tx, id, input),
   })
   form('edit', {
-    path: `${notes}/:note/edit`,
+    path: `${notesRoute}/:note/edit`,
     async load(ctx: Ctx) {
-      const assessment = await assessmentNoted(ctx, deps)
+      const assessment = await loadAssessmentForNotes(ctx, deps)
       const rows = await visibleNotes(deps.db, ctx.state.caller.ability, assessment.id)
       const note = orNotFound(rows.find(({id}) => id === ctx.params.note))
       return {...assessment, note}
     },
-    fields: noteFields,
+    fields: assessorNoteFields,
     merges: true,
     values: ({note}) => note,
     version: ({note}) => note.version,
     page: (_, t) => ({lead: t('assessor.note.lead')}),
-    run: (tx, {id, note}, input, {version}) => changeNote(tx, id, note.id, {...input, version}),
+    run: (tx, {id, note}, input, {version}) => changeAssessorNote(tx, id, note.id, {...input, version}),
   })
   form('removal', {
-    postTo: `${notes}/:note/removal`,
-    ...withdrawalButton(deps, noteWithdrawal, 'note'),
+    postTo: `${notesRoute}/:note/removal`,
+    ...withdrawalButton(deps, assessorNoteWithdrawal, 'note'),
     flash: 'assessor.note.said.removed',
   })
 }
 
-async function assessmentNoted(ctx: Ctx, deps: Deps) {
-  const assessment = await externalAssessmentOf(ctx, deps)
+async function loadAssessmentForNotes(ctx: Ctx, deps: Deps) {
+  const assessment = await loadExternalAssessment(ctx, deps)
   const {ability, actor} = ctx.state.caller
   if (!can(ability, 'write', noteSubject, {assessmentId: assessment.id, accountId: actor.accountId})) throw notFound()
   return assessment
 }
 
 async function loadNotes(ctx: Ctx, deps: Deps) {
-  const assessment = await assessmentNoted(ctx, deps)
+  const assessment = await loadAssessmentForNotes(ctx, deps)
   const rows = await visibleNotes(deps.db, ctx.state.caller.ability, assessment.id)
-  return notesPage(assessment, rows, readerOf(ctx, deps))
+  return notesPage(assessment, rows, getPageReader(ctx, deps))
 }

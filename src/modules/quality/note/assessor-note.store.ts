@@ -2,7 +2,7 @@ import {type Ability, entity, type Reader} from '#core'
 import type {AssessorNoteTable} from '../assessor/tables.ts'
 import {noteSubject} from './assessor-note.ts'
 
-export const notes = entity('assessorNote', {
+export const assessorNotes = entity('assessorNote', {
   subject: noteSubject,
   event: 'quality.note',
   name: 'about',
@@ -14,4 +14,4 @@ export const notes = entity('assessorNote', {
 
 /** The reader's own notes about an assessment, latest first. */
 export const visibleNotes = (db: Reader, ability: Ability, assessmentId: string): Promise<AssessorNoteTable[]> =>
-  notes.all(db, ability).where('assessmentId', '=', assessmentId).orderBy('id', 'desc').execute()
+  assessorNotes.all(db, ability).where('assessmentId', '=', assessmentId).orderBy('id', 'desc').execute()

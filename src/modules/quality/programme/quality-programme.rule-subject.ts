@@ -1,13 +1,13 @@
 import {canSome, type RecordKind} from '#core'
 import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {auditUnitNames} from '#modules/audit'
-import {beginningOfRecords, lawNumbers} from '#modules/compliance'
+import {loadRecordStartDates, lawNumbers} from '#modules/compliance'
 import type {Day} from '#thai'
-import {assessmentsPath, selfKind} from '../assessment/assessment.ts'
+import {assessmentsPath, selfAssessmentKind} from '../assessment/assessment.ts'
 import {externalCycleForm} from '../resolving-forms.ts'
 import {externalCycles} from './external-cycles.ts'
-import {assessmentsBy, unitsWithProgramme, visibleProgrammeIds} from './quality-programme.store.ts'
+import {listAssessmentsCompletedBy, unitsWithProgramme, visibleProgrammeIds} from './quality-programme.store.ts'
 
 /** The forms of external assessment that count: a full one, or a self-assessment validated by somebody independent. */
 const countedTypes = ['full', 'validated-self-assessment'] as const
@@ -56,21 +56,21 @@ const qualityProgramme: Subject = {
 const programmeSubject = 'QualityProgramme'
 const cycleRule = 'comptroller-general/external-assessment-every-five-years'
 
-type Done = Awaited<ReturnType<typeof assessmentsBy>>[number]
+type CompletedAssessment = Awaited<ReturnType<typeof listAssessmentsCompletedBy>>[number]
 
 /**
  * What is on record of a unit: the last assessment of each kind, and the last day on which results went to the
  * governor.
  */
-function programmeFacts(openedOn: Day | null, done: readonly Done[]) {
-  const external = done.findLast(({kind}) => kind !== selfKind)
+function programmeFacts(openedOn: Day | null, done: readonly CompletedAssessment[]) {
+  const external = done.findLast(({kind}) => kind !== selfAssessmentKind)
   const reported = done.flatMap(({reportedOn}) => reportedOn ?? []).sort()
   return {
     lastExternalAssessmentOn: external?.completedOn ?? null,
     externalAssessmentType: external?.form ?? null,
     // for a unit older than the register, nobody recorded the day it was established
     ...(openedOn === null ? {} : {auditUnitEstablishedOn: openedOn}),
-    lastInternalAssessmentOn: done.findLast(({kind}) => kind === selfKind)?.completedOn ?? null,
+    lastInternalAssessmentOn: done.findLast(({kind}) => kind === selfAssessmentKind)?.completedOn ?? null,
     lastReportedToGovernorOn: reported.at(-1) ?? null,
   }
 }
@@ -90,14 +90,14 @@ export const programmeRuleSubject: RuleSubject = {
       'ids' in which
         ? all.filter(({id}) => which.ids.includes(id))
         : all.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
-    const done = Map.groupBy(await assessmentsBy(db, idsOf(units), today), ({unitId}) => unitId)
+    const done = Map.groupBy(await listAssessmentsCompletedBy(db, pluckIds(units), today), ({unitId}) => unitId)
     const law = await lawNumbers(deps, cycleRule)
-    const {named} = await beginningOfRecords(deps, qualityProgramme.name, on)
+    const {named} = await loadRecordStartDates(deps, qualityProgramme.name, on)
     const cyclesOf = (id: string, establishedOn: Day | null) =>
       externalCycles({
         establishedOn,
         assessedOn: (done.get(id) ?? []).flatMap(({kind, completedOn}) =>
-          kind === selfKind ? [] : (completedOn ?? []),
+          kind === selfAssessmentKind ? [] : (completedOn ?? []),
         ),
         inForceFrom: law.periods[0]?.from ?? today,
         recordsBeginOn: named,

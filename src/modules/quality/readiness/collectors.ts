@@ -1,101 +1,101 @@
 // Maps each standard to the collectors that check conformance from the records. For a standard without a collector, a
 // person has to add evidence.
 
-import type {Conduct} from '#modules/audit'
+import type {AuditUnitConduct} from '#modules/audit'
 import {addMonths, addYears, type Day} from '#thai'
-import {selfKind} from '../assessment/assessment.ts'
-import {type Collector, type Grounds, needed, type Sight, sort} from './collector.ts'
+import {selfAssessmentKind} from '../assessment/assessment.ts'
+import {type ConformanceCollector, type CollectorInput, classifyRequiredRecords, type CollectorResult, classifyConformance} from './collector.ts'
 import {findingCollectors} from './finding-collectors.ts'
 import {planCollectors, unitCollectors} from './unit-collectors.ts'
 
 
-type Begun = Conduct['begun'][number]
-type Reported = Conduct['reported'][number]
+type StartedEngagement = AuditUnitConduct['begun'][number]
+type ReportedEngagement = AuditUnitConduct['reported'][number]
 
-const begun =
-  (holds: (row: Begun) => boolean | null): Collector =>
-  ({conduct}): Sight =>
-    sort('engagement', conduct.begun, holds)
+const checkStartedEngagements =
+  (holds: (row: StartedEngagement) => boolean | null): ConformanceCollector =>
+  ({conduct}): CollectorResult =>
+    classifyConformance('engagement', conduct.begun, holds)
 
-const reported =
-  (holds: (row: Reported, grounds: Grounds) => boolean | null): Collector =>
-  (grounds): Sight =>
-    sort('engagement', grounds.conduct.reported, (row) => holds(row, grounds))
+const checkReportedEngagements =
+  (holds: (row: ReportedEngagement, grounds: CollectorInput) => boolean | null): ConformanceCollector =>
+  (grounds): CollectorResult =>
+    classifyConformance('engagement', grounds.conduct.reported, (row) => holds(row, grounds))
 
 /** Whether the date `one` is set, and is not later than `other`. */
 const notAfter = (one: Day | null, other: Day | null): boolean => one !== null && (other === null || one <= other)
 
 const engagementCollectors = {
-  noticeFirst: begun(({notifiedOn, startedOn}) => notAfter(notifiedOn, startedOn)),
-  openingMeeting: reported(({openedOn, reportSubmittedOn}) => notAfter(openedOn, reportSubmittedOn)),
-  exitMeeting: reported(({exitOn, reportSubmittedOn}) => notAfter(exitOn, reportSubmittedOn)),
-  risksConsidered: begun(({risks}) => risks === 1),
-  criteriaSet: begun(({criteria}) => criteria === 1),
-  programmeFirst: begun(({programmeApprovedOn, startedOn}) => notAfter(programmeApprovedOn, startedOn)),
-  ledFromStart: begun(({ledSince, startedOn}) => notAfter(ledSince, startedOn)),
-  objectivesAndScope: reported(({report}) => report.hasObjectives && report.hasScope),
-  noLookBack: reported(({report}) => report.auditorsWithinLookBack === 0),
-  impairmentsDisclosed: reported(({report}) => report.impairmentsUndisclosed === 0),
-  papersKept: reported(({papers}) => Number(papers) > 0),
-  proceduresDocumented: reported(({proceduresWithoutPaper}) => Number(proceduresWithoutPaper) === 0),
-  papersReviewed: reported(
+  noticeFirst: checkStartedEngagements(({notifiedOn, startedOn}) => notAfter(notifiedOn, startedOn)),
+  openingMeeting: checkReportedEngagements(({openedOn, reportSubmittedOn}) => notAfter(openedOn, reportSubmittedOn)),
+  exitMeeting: checkReportedEngagements(({exitOn, reportSubmittedOn}) => notAfter(exitOn, reportSubmittedOn)),
+  risksConsidered: checkStartedEngagements(({risks}) => risks === 1),
+  criteriaSet: checkStartedEngagements(({criteria}) => criteria === 1),
+  programmeFirst: checkStartedEngagements(({programmeApprovedOn, startedOn}) => notAfter(programmeApprovedOn, startedOn)),
+  ledFromStart: checkStartedEngagements(({ledSince, startedOn}) => notAfter(ledSince, startedOn)),
+  objectivesAndScope: checkReportedEngagements(({report}) => report.hasObjectives && report.hasScope),
+  noLookBack: checkReportedEngagements(({report}) => report.auditorsWithinLookBack === 0),
+  impairmentsDisclosed: checkReportedEngagements(({report}) => report.impairmentsUndisclosed === 0),
+  papersKept: checkReportedEngagements(({papers}) => Number(papers) > 0),
+  proceduresDocumented: checkReportedEngagements(({proceduresWithoutPaper}) => Number(proceduresWithoutPaper) === 0),
+  papersReviewed: checkReportedEngagements(
     ({report, papers}) =>
       Number(papers) > 0 && report.workingPapersUnreviewed === 0 && report.workingPapersSelfReviewed === 0,
   ),
-  concluded: reported(({report, objectivesOpen}) => report.hasConclusion && Number(objectivesOpen) === 0),
-  reportComplete: reported(({report}) => report.hasObjectives && report.hasScope && report.hasConclusion),
+  concluded: checkReportedEngagements(({report, objectivesOpen}) => report.hasConclusion && Number(objectivesOpen) === 0),
+  reportComplete: checkReportedEngagements(({report}) => report.hasObjectives && report.hasScope && report.hasConclusion),
   // a report that has not been submitted counts as late from the day after its deadline
   reportInTime: ({conduct: {reported, unreported, day}, dueOn}) =>
-    sort('engagement', [...unreported, ...reported], ({fieldworkEndedOn, reportSubmittedOn}) => {
+    classifyConformance('engagement', [...unreported, ...reported], ({fieldworkEndedOn, reportSubmittedOn}) => {
       const last = dueOn('report', {fieldworkEndedOn, reportSubmittedOn})
       if (last === null) return null
       if (reportSubmittedOn !== null && reportSubmittedOn <= day) return reportSubmittedOn <= last
       return day <= last ? null : false
     }),
   // A report that still awaits the governor's decision is not counted.
-  reportDecided: reported(({reportDecidedOn}, {conduct}) => ((reportDecidedOn ?? '9') <= conduct.day ? true : null)),
-  reportSent: reported(({reportDecidedOn, reportSentOn}, {conduct}) =>
+  reportDecided: checkReportedEngagements(({reportDecidedOn}, {conduct}) => ((reportDecidedOn ?? '9') <= conduct.day ? true : null)),
+  reportSent: checkReportedEngagements(({reportDecidedOn, reportSentOn}, {conduct}) =>
     (reportDecidedOn ?? '9') <= conduct.day ? (reportSentOn ?? '9') <= conduct.day : null,
   ),
-} as const satisfies Record<string, Collector>
+} as const satisfies Record<string, ConformanceCollector>
 
 
 /** The last self-assessment, or the last external one, that was completed by the day. */
-function lastOf({assessments, conduct: {day}}: Grounds, self: boolean) {
-  const done = assessments.filter(({kind, completedOn}) => (kind === selfKind) === self && (completedOn ?? '9') <= day)
+function findLastAssessment({assessments, conduct: {day}}: CollectorInput, self: boolean) {
+  const done = assessments.filter(({kind, completedOn}) => (kind === selfAssessmentKind) === self && (completedOn ?? '9') <= day)
   return done.toSorted((one, other) => ((one.completedOn ?? '') < (other.completedOn ?? '') ? -1 : 1)).slice(-1)
 }
 
-const until = (grounds: Grounds, on: Day | null, months: number | null): boolean | null =>
+const isWithinMonths = (grounds: CollectorInput, on: Day | null, months: number | null): boolean | null =>
   months === null ? null : (on ?? '9') <= grounds.conduct.day && grounds.conduct.day <= addMonths(on ?? '', months)
 
 const assessmentCollectors = {
-  selfAssessed: (grounds): Sight =>
-    needed('assessment', lastOf(grounds, true), ({completedOn}) =>
-      until(grounds, completedOn, grounds.numbers.selfAssessmentMonths),
+  selfAssessed: (grounds): CollectorResult =>
+    classifyRequiredRecords('assessment', findLastAssessment(grounds, true), ({completedOn}) =>
+      isWithinMonths(grounds, completedOn, grounds.numbers.selfAssessmentMonths),
     ),
-  assessmentReported: (grounds): Sight =>
-    needed('assessment', lastOf(grounds, true), ({reportedOn}) =>
-      until(grounds, reportedOn, grounds.numbers.reportedMonths),
+  assessmentReported: (grounds): CollectorResult =>
+    classifyRequiredRecords('assessment', findLastAssessment(grounds, true), ({reportedOn}) =>
+      isWithinMonths(grounds, reportedOn, grounds.numbers.reportedMonths),
     ),
-  externallyAssessed: (grounds): Sight =>
-    needed('assessment', lastOf(grounds, false), ({completedOn}) =>
+  externallyAssessed: (grounds): CollectorResult =>
+    classifyRequiredRecords('assessment', findLastAssessment(grounds, false), ({completedOn}) =>
       grounds.numbers.externalYears === null
         ? null
         : grounds.conduct.day <= addYears(completedOn ?? '', grounds.numbers.externalYears),
     ),
-} as const satisfies Record<string, Collector>
+} as const satisfies Record<string, ConformanceCollector>
 
 /** All conformance collectors by name. Their labels are the messages `readiness.collector.<name>`. */
-export const collectors = {
+export const conformanceCollectors = {
   ...unitCollectors,
   ...planCollectors,
   ...engagementCollectors,
   ...findingCollectors,
   ...assessmentCollectors,
-} as const satisfies Record<string, Collector>
+} as const satisfies Record<string, ConformanceCollector>
 
-export type CollectorName = keyof typeof collectors
+export type CollectorName = keyof typeof conformanceCollectors
 
 /**
  * The edition of the standards to which the collectors are mapped. Other editions use the collectors through their
@@ -103,7 +103,7 @@ export type CollectorName = keyof typeof collectors
  */
 export const collectedEdition = 'global-2024'
 
-export const speakFor: Readonly<Record<string, readonly CollectorName[]>> = {
+export const collectorsByStandard: Readonly<Record<string, readonly CollectorName[]>> = {
   '1.1': ['seriousAtOnce', 'disagreementReported'],
   '1.2': ['ethicsAcknowledged'],
   '2.1': ['noLookBack'],

@@ -1,24 +1,24 @@
 // Collectors that check findings and their follow-up for conformance to the standards.
-import type {Conduct} from '#modules/audit'
-import {type Collector, type Grounds, type Sight, sort} from './collector.ts'
+import type {AuditUnitConduct} from '#modules/audit'
+import {type ConformanceCollector, type CollectorInput, type CollectorResult, classifyConformance} from './collector.ts'
 
-type Finding = Conduct['issued'][number]
+type Finding = AuditUnitConduct['issued'][number]
 
-const issued =
-  (holds: (row: Finding, grounds: Grounds) => boolean | null): Collector =>
-  (grounds): Sight =>
-    sort('finding', grounds.conduct.issued, (row) => holds(row, grounds))
+const checkIssuedFindings =
+  (holds: (row: Finding, grounds: CollectorInput) => boolean | null): ConformanceCollector =>
+  (grounds): CollectorResult =>
+    classifyConformance('finding', grounds.conduct.issued, (row) => holds(row, grounds))
 
 export const findingCollectors = {
-  conditionAgainstCriteria: issued(({criteria, conditionFound, cause}) => criteria + conditionFound + cause === 3),
-  effectStated: issued(({effect}) => effect === 1),
-  actionAgreed: issued(({recommendation, owner, dueOn}) => recommendation + owner === 2 && dueOn !== null),
-  fiveParts: issued(
+  conditionAgainstCriteria: checkIssuedFindings(({criteria, conditionFound, cause}) => criteria + conditionFound + cause === 3),
+  effectStated: checkIssuedFindings(({effect}) => effect === 1),
+  actionAgreed: checkIssuedFindings(({recommendation, owner, dueOn}) => recommendation + owner === 2 && dueOn !== null),
+  fiveParts: checkIssuedFindings(
     ({criteria, conditionFound, cause, effect, recommendation}) =>
       criteria + conditionFound + cause + effect + recommendation === 5,
   ),
   seriousAtOnce: ({conduct, dueOn}) =>
-    sort('finding', conduct.serious, ({seriousNotedOn, seriousReportedOn}) => {
+    classifyConformance('finding', conduct.serious, ({seriousNotedOn, seriousReportedOn}) => {
       const last = dueOn('serious', {
         seriousFindingNotedOn: seriousNotedOn,
         seriousFindingReportedOn: seriousReportedOn,
@@ -30,7 +30,7 @@ export const findingCollectors = {
   // An objection that arrived after the report was submitted does not count as omitted from the report.
   disagreementReported: ({conduct}) => {
     const reported = new Map(conduct.reported.map((row) => [row.id, row]))
-    return sort('finding', conduct.issued, ({stance, engagementId, answeredOn, answerReportedOn}) => {
+    return classifyConformance('finding', conduct.issued, ({stance, engagementId, answeredOn, answerReportedOn}) => {
       const engagement = reported.get(engagementId ?? '')
       if (stance === null || stance === 'agree' || !engagement) return null
       if (answerReportedOn !== null) return true
@@ -39,11 +39,11 @@ export const findingCollectors = {
   },
   // The deadline counts from an open finding's last follow-up, or from its issue date if it has none.
   followedUp: ({conduct, dueOn}) =>
-    sort('finding', conduct.open, ({lookedOn, issuedOn}) => {
+    classifyConformance('finding', conduct.open, ({lookedOn, issuedOn}) => {
       const last = issuedOn && dueOn('followUp', {countsFrom: lookedOn ?? issuedOn})
       if (!last) return null
       return conduct.day <= last ? (lookedOn === null ? null : true) : false
     }),
-  closureVerified: ({conduct}) => sort('finding', conduct.ended, ({verified}) => verified),
-  othersRegistered: ({conduct}) => sort('finding', conduct.others, () => true),
-} as const satisfies Record<string, Collector>
+  closureVerified: ({conduct}) => classifyConformance('finding', conduct.ended, ({verified}) => verified),
+  othersRegistered: ({conduct}) => classifyConformance('finding', conduct.others, () => true),
+} as const satisfies Record<string, ConformanceCollector>

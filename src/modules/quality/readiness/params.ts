@@ -3,40 +3,40 @@
 import type {Message} from '#lib'
 import {type Day, isDay, readThaiDate} from '#thai'
 import {withQuery} from '#web'
-import {type Edition, findEdition, standardsOn} from '../standard/standard.ts'
+import {type StandardsEdition, findStandardsEdition, findStandardsInForce} from '../standard/standard.ts'
 
 /**
  * The look-back periods on offer, in years. One year shows current practice; external assessors look back five years.
  */
-export const yearChoices = [1, 2, 5, 10] as const
+export const readinessYearChoices = [1, 2, 5, 10] as const
 
 export type ReadinessParams = {
   day: Day
   typed: string
   problem: Message | null
   years: number
-  edition: Edition
+  edition: StandardsEdition
   /** The edition by which the unit is assessed on that day. */
-  inUse: Edition
+  inUse: StandardsEdition
 }
 
 /**
  * Parses the readiness parameters from a query string. If the date is invalid or in the future, today is used and
  * `problem` is set.
  */
-export function parseQuery(
+export function parseReadinessQuery(
   query: Record<string, string | undefined>,
   today: Day,
-  choices: Parameters<typeof standardsOn>[1],
+  choices: Parameters<typeof findStandardsInForce>[1],
 ): ReadinessParams {
   const typed = (query.on ?? '').trim().slice(0, 60)
-  const years = yearChoices.find((each) => String(each) === query.years) ?? 1
+  const years = readinessYearChoices.find((each) => String(each) === query.years) ?? 1
   const read = typed === '' || isDay(typed) ? null : readThaiDate(typed)
   const day = typed === '' ? today : read === null ? typed : read.ok ? read.day : today
   const wrong = read !== null && !read.ok ? read.problem : day > today ? {key: 'audit.problem.notYet'} : null
   const shown = wrong ? today : day
-  const inUse = standardsOn(shown, choices)
-  return {day: shown, typed, problem: wrong, years, edition: findEdition(query.edition ?? '') ?? inUse, inUse}
+  const inUse = findStandardsInForce(shown, choices)
+  return {day: shown, typed, problem: wrong, years, edition: findStandardsEdition(query.edition ?? '') ?? inUse, inUse}
 }
 
 /** Builds a URL with the current readiness parameters, overridden by `other`. Default values are omitted. */
@@ -59,7 +59,7 @@ export function readinessPath(
  * The legal parameters used to calculate readiness. Their values come from the rules, unless the office has set its
  * own.
  */
-export const lawNumbers = {
+export const readinessRuleParameters = {
   charterMonths: {rule: 'comptroller-general/charter-reviewed-yearly', name: 'months'},
   ethicsMonths: {rule: 'comptroller-general/code-of-ethics-acknowledged', name: 'months'},
   planRiskMonths: {rule: 'comptroller-general/annual-plan-from-risk-assessment', name: 'months'},
@@ -77,4 +77,4 @@ export const deadlineRules = {
   serious: 'comptroller-general/serious-finding-reported-at-once',
 }
 
-export type LawNumber = keyof typeof lawNumbers
+export type ReadinessRuleParameter = keyof typeof readinessRuleParameters

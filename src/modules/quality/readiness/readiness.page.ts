@@ -3,15 +3,15 @@ import type {Day, Lang} from '#thai'
 import type {PageReader} from '#web'
 import {assessmentPath, assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
-import {concluded} from '../assessment/practice-score.ts'
+import {calculateAssessmentResult} from '../assessment/practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
 import {statedVerdict} from '../assessment/verdict.ts'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
-import {edition, editions, type Standard, standardPath} from '../standard/standard.ts'
-import {type ReadinessParams, readinessPath, yearChoices} from './params.ts'
-import {codesBehind, percentOf, percentOfAll, type Readiness, type Seen, type StandardReadiness} from './readiness.ts'
+import {requireStandardsEdition, listStandardsEditions, type Standard, standardPath} from '../standard/standard.ts'
+import {type ReadinessParams, readinessPath, readinessYearChoices} from './params.ts'
+import {mapToCollectedCodes, standardReadinessPercent, meanReadinessPercent, type Readiness, type ScoredCollectorResult, type StandardReadiness} from './readiness.ts'
 
-type ReadinessRead = {
+type ReadinessPageData = {
   asked: ReadinessParams
   readiness: Readiness
   before: {day: Day; readiness: Readiness}
@@ -21,18 +21,18 @@ type ReadinessRead = {
 export const percentText = (percent: number | null, t: Translate): string =>
   percent === null ? '–' : t('readiness.percent', {percent: Math.floor(percent)})
 
-const widthOf = (percent: number | null): string => String(Math.floor(percent ?? 0))
+const barWidth = (percent: number | null): string => String(Math.floor(percent ?? 0))
 
 /** Builds the readiness page `/audit/quality`. */
 export function readinessPage(
-  {asked: params, readiness, before}: ReadinessRead,
+  {asked: params, readiness, before}: ReadinessPageData,
   {ability, lang, t, today}: PageReader,
 ) {
   const {edition, day, years} = params
   const {standards} = edition
   const of = (some: readonly Standard[]) =>
-    measured(percentOfAll(readiness, [...some]), percentOfAll(before.readiness, [...some]), t)
-  const rows = standards.map((standard) => rowOf(standard, {asked: params, readiness, before, today, lang, t}))
+    buildPercentBar(meanReadinessPercent(readiness, [...some]), meanReadinessPercent(before.readiness, [...some]), t)
+  const rows = standards.map((standard) => buildStandardRow(standard, {asked: params, readiness, before, today, lang, t}))
   const all = of(standards)
   const count = (holds: (row: (typeof rows)[number]) => boolean) => String(rows.filter(holds).length)
   const since = t('readiness.since', {day: before.day})
@@ -47,12 +47,12 @@ export function readinessPage(
       keep: hiddenFields(params),
       past: day === today ? null : {on: day, back: readinessPath(qualityPath, {...params, day: today}, today)},
     },
-    periods: yearChoices.map((choice) => ({
+    periods: readinessYearChoices.map((choice) => ({
       label: choice === 1 ? t('readiness.oneYear') : t('readiness.years', {years: choice}),
       href: readinessPath(qualityPath, params, today, {years: choice}),
       current: choice === years,
     })),
-    arranged: editions()
+    arranged: listStandardsEditions()
       .filter(({from, to}) => from <= day && (to === null || day <= to))
       .map((other) => ({
         label: other.name[lang],
@@ -96,13 +96,13 @@ const hiddenFields = ({years, edition}: ReadinessParams) => [
 ]
 
 /** A percentage with its bar, and the change since `earlier`. */
-function measured(percent: number | null, earlier: number | null, t: Translate) {
+function buildPercentBar(percent: number | null, earlier: number | null, t: Translate) {
   const points = Math.floor(percent ?? 0) - Math.floor(earlier ?? 0)
   const direction = percent === null || earlier === null || points === 0 ? 'same' : points > 0 ? 'up' : 'down'
   return {
     percent,
     text: percentText(percent, t),
-    width: widthOf(percent),
+    width: barWidth(percent),
     change: {
       label: t(`readiness.${direction}`, {points: Math.abs(points)}),
       way: direction,
@@ -111,102 +111,102 @@ function measured(percent: number | null, earlier: number | null, t: Translate) 
   }
 }
 
-type Around = ReadinessRead & {today: Day; lang: Lang; t: Translate}
+type RowContext = ReadinessPageData & {today: Day; lang: Lang; t: Translate}
 
-function rowOf(standard: Standard, {asked: params, readiness, before, today, lang, t}: Around) {
-  const behind = standardsBehind(readiness, standard)
+function buildStandardRow(standard: Standard, {asked: params, readiness, before, today, lang, t}: RowContext) {
+  const behind = listMappedReadiness(readiness, standard)
   const asks = behind.length > 0 && behind.every((each) => each.asks)
-  const percent = percentOf(readiness, standard)
-  const lacking = lackingIn(behind, t)
+  const percent = standardReadinessPercent(readiness, standard)
+  const lacking = listUnmetChecks(behind, t)
   return {
     code: standard.code,
     group: standard.group,
     name: standard[lang],
     href: readinessPath(standardPath(standard.code), params, today),
-    ...measured(percent, percentOf(before.readiness, standard), t),
+    ...buildPercentBar(percent, standardReadinessPercent(before.readiness, standard), t),
     asks,
     lacking: percent === null ? t('readiness.nothingYet') : (lacking[0] ?? null),
     others: lacking.length > 1 ? t('readiness.others', {count: lacking.length - 1}) : null,
   }
 }
 
-export const standardsBehind = (readiness: Readiness, standard: Standard): StandardReadiness[] =>
-  codesBehind(standard).flatMap((code) => readiness.get(code) ?? [])
+export const listMappedReadiness = (readiness: Readiness, standard: Standard): StandardReadiness[] =>
+  mapToCollectedCodes(standard).flatMap((code) => readiness.get(code) ?? [])
 
 /** Lists the labels of the checks that are not fully met and of the evidence that is still required. */
-function lackingIn(behind: readonly StandardReadiness[], t: Translate): string[] {
+function listUnmetChecks(behind: readonly StandardReadiness[], t: Translate): string[] {
   const collected = behind.flatMap(({seen}) => seen.filter(({percent}) => percent !== null && percent < 100))
   const names = new Set(collected.map(({collector}) => t(`readiness.collector.${collector}`)))
-  const questions = behind.filter(({asks}) => asks).map(({code}) => asksOf(code, t))
+  const questions = behind.filter(({asks}) => asks).map(({code}) => requiredEvidenceText(code, t))
   return [...names, ...questions]
 }
 
-export const asksOf = (code: string, t: Translate): string => t(`readiness.asks.${code.replace('.', '-')}`)
+export const requiredEvidenceText = (code: string, t: Translate): string => t(`readiness.asks.${code.replace('.', '-')}`)
 
 
 type ToDoParams = {asked: ReadinessParams; readiness: Readiness; today: Day}
-type Thing = {label: string; href: string; tone: string; lacks: string | null; standards: Set<string>}
+type ToDoItem = {label: string; href: string; tone: string; lacks: string | null; standards: Set<string>}
 
 /**
  * Lists what would improve the unit's readiness. Each item appears once, and items that affect the most standards come
  * first.
  */
-export function toDo(standards: readonly Standard[], {asked: params, readiness, today}: ToDoParams, t: Translate) {
-  const things = new Map<string, Thing>()
-  const add = (key: string, standard: string, thing: () => Omit<Thing, 'standards'>) => {
-    const known = things.get(key) ?? {...thing(), standards: new Set<string>()}
-    things.set(key, known)
+export function listReadinessToDos(standards: readonly Standard[], {asked: params, readiness, today}: ToDoParams, t: Translate) {
+  const items = new Map<string, ToDoItem>()
+  const add = (key: string, standard: string, item: () => Omit<ToDoItem, 'standards'>) => {
+    const known = items.get(key) ?? {...item(), standards: new Set<string>()}
+    items.set(key, known)
     known.standards.add(standard)
   }
   for (const standard of standards)
-    for (const {code, seen, asks} of standardsBehind(readiness, standard)) {
+    for (const {code, seen, asks} of listMappedReadiness(readiness, standard)) {
       // Links use the standard codes of the edition that the user chose, not those of `collectedEdition`.
       const href = readinessPath(standardPath(standard.code), params, today)
-      if (asks) add(code, standard.code, () => ({label: asksOf(code, t), href, tone: 'neutral', lacks: null}))
+      if (asks) add(code, standard.code, () => ({label: requiredEvidenceText(code, t), href, tone: 'neutral', lacks: null}))
       for (const each of seen.filter(({percent}) => percent !== null && percent < 100))
         add(each.collector, standard.code, () => ({
           label: t(`readiness.collector.${each.collector}`),
           href,
           tone: 'attention',
-          lacks: lacksOf(each, t),
+          lacks: describeShortfall(each, t),
         }))
     }
-  return [...things.values()]
+  return [...items.values()]
     .sort((one, other) => other.standards.size - one.standards.size)
-    .map(({standards: asking, lacks, ...thing}) => {
+    .map(({standards: asking, lacks, ...item}) => {
       const concerns = t('readiness.concerns', {count: asking.size})
-      return {...thing, note: lacks ? `${lacks} · ${concerns}` : concerns}
+      return {...item, note: lacks ? `${lacks} · ${concerns}` : concerns}
     })
 }
 
-const lacksOf = ({sight: {shows, against}}: Seen, t: Translate): string =>
+const describeShortfall = ({sight: {shows, against}}: ScoredCollectorResult, t: Translate): string =>
   against.length === 0
     ? t('readiness.missing')
     : t('readiness.lacks', {count: against.length, of: shows.length + against.length})
 
 /** How many of the largest differences between readiness and the self-assessment are listed. */
-const mostGaps = 3
+const maxGaps = 3
 
 /**
  * Compares readiness with `self`, the last self-assessment concluded by the date shown. The percentages differ because
  * readiness counts evidence, while a self-assessment is a judgement.
  */
-export function againstSelf(
-  {asked: params, readiness}: ReadinessRead,
+export function compareWithSelfAssessment(
+  {asked: params, readiness}: ReadinessPageData,
   self: QualityAssessmentTable | undefined,
   scores: readonly PracticeScoreTable[],
   {lang, t, today}: PageReader,
 ) {
-  const ready = percentText(percentOfAll(readiness, params.edition.standards), t)
+  const ready = percentText(meanReadinessPercent(readiness, params.edition.standards), t)
   if (!self)
     return {ready, result: t('readiness.self.none'), href: assessmentsPath, name: t('assessment.many'), gaps: []}
-  const by = edition(self.edition)
+  const by = requireStandardsEdition(self.edition)
   const byStandard = Map.groupBy(scores, ({standard}) => standard)
   const gaps = by.standards.flatMap((standard) => {
-    const scored = concluded(byStandard.get(standard.code) ?? [], by.scale)?.percent ?? null
-    const shown = percentOf(readiness, standard)
+    const scored = calculateAssessmentResult(byStandard.get(standard.code) ?? [], by.scale)?.percent ?? null
+    const shown = standardReadinessPercent(readiness, standard)
     if (scored === null || shown === null || Math.floor(scored) === Math.floor(shown)) return []
-    const [lacking = t('readiness.evidence.title')] = lackingIn(standardsBehind(readiness, standard), t)
+    const [lacking = t('readiness.evidence.title')] = listUnmetChecks(listMappedReadiness(readiness, standard), t)
     return {
       label: `${standard.code} ${standard[lang]}`,
       href: readinessPath(standardPath(standard.code), params, today),
@@ -217,12 +217,12 @@ export function againstSelf(
     }
   })
   // An assessment entered from paper may have a verdict but no scores.
-  const overall = concluded(scores, by.scale)
+  const overall = calculateAssessmentResult(scores, by.scale)
   return {
     ready,
     result: [overall && percentText(overall.percent, t), statedVerdict(self, scores)].filter(Boolean).join(' · '),
     href: assessmentPath(self.id),
     name: t('readiness.self.concluded', {name: assessmentName(self, lang, t), day: self.completedOn ?? ''}),
-    gaps: gaps.sort((one, other) => other.points - one.points).slice(0, mostGaps),
+    gaps: gaps.sort((one, other) => other.points - one.points).slice(0, maxGaps),
   }
 }

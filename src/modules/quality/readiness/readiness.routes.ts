@@ -1,25 +1,25 @@
 import {canSome, type Deps} from '#core'
-import {idsOf, notFound} from '#lib'
-import {ownAuditUnit, sayingGap} from '#modules/audit'
-import {filesForMany} from '#services/files'
+import {pluckIds, notFound} from '#lib'
+import {requireOwnAuditUnit, addDestroyedDataNotice} from '#modules/audit'
+import {listFileViewsByRecord} from '#services/files'
 import {addMonths, addYears} from '#thai'
-import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
-import {assessmentsOf} from '../assessment/assessment.store.ts'
-import {assessmentsPath, isSelf} from '../assessment/assessment.ts'
+import {type Ctx, parseQueryParams, type Routes, getPageReader, show} from '#web'
+import {listUnitAssessments} from '../assessment/assessment.store.ts'
+import {assessmentsPath, isSelfAssessment} from '../assessment/assessment.ts'
 import {scoresOfAssessments} from '../assessment/practice-score.store.ts'
 import {cycleCard, readinessCard} from '../cards.ts'
 import {cyclePanel} from '../cycle/cycle.page.ts'
-import {stepsDue} from '../cycle/cycle.store.ts'
-import {unitCycle} from '../cycle/unit-cycle.ts'
-import {evidenceOf} from '../evidence/evidence.store.ts'
+import {listDueCycleSteps} from '../cycle/cycle.store.ts'
+import {loadAssessmentCycle} from '../cycle/unit-cycle.ts'
+import {listStandardEvidence} from '../evidence/evidence.store.ts'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {quarterEnds} from '../monitoring/quarter.ts'
 import {qualityPath} from '../quality-tabs.ts'
 import {readEditionChoices} from '../standard/edition-choice.store.ts'
-import {editions, standardPath} from '../standard/standard.ts'
-import {parseQuery} from './params.ts'
+import {listStandardsEditions, standardPath} from '../standard/standard.ts'
+import {parseReadinessQuery} from './params.ts'
 import {readReadiness} from './read-readiness.ts'
-import {againstSelf, readinessPage, standardsBehind, toDo} from './readiness.page.ts'
+import {compareWithSelfAssessment, readinessPage, listMappedReadiness, listReadinessToDos} from './readiness.page.ts'
 import {standardPage} from './standard-readiness.page.ts'
 
 export function readinessRoutes(router: Routes, deps: Deps): void {
@@ -40,8 +40,8 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
     ctx.status = 303
     return ctx.redirect(assessmentsPath)
   }
-  const unit = await ownAuditUnit(deps.db, ability, 'read', evidenceSubject)
-  const params = parseQuery(queryOf(ctx), deps.clock.today(), await readEditionChoices(deps.db, unit.id))
+  const unit = await requireOwnAuditUnit(deps.db, ability, 'read', evidenceSubject)
+  const params = parseReadinessQuery(parseQueryParams(ctx), deps.clock.today(), await readEditionChoices(deps.db, unit.id))
   const before = addMonths(params.day, -monthsCompared)
   const found = await readReadiness(deps, {unitId: unit.id, days: [before, params.day], years: params.years})
   const read = {
@@ -49,42 +49,42 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
     readiness: found.get(params.day) ?? new Map(),
     before: {day: before, readiness: found.get(before) ?? new Map()},
   }
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const since = {unitId: unit.id, from: addYears(before, -params.years)}
-  const cycle = await unitCycle(deps, unit.id)
-  const rows = await assessmentsOf(deps.db, unit.id)
-  const steps = await stepsDue(deps.db, [unit.id], cycle.dueOn ?? reader.today)
-  const self = rows.find((row) => isSelf(row) && row.completedOn !== null && row.completedOn <= params.day)
+  const cycle = await loadAssessmentCycle(deps, unit.id)
+  const rows = await listUnitAssessments(deps.db, unit.id)
+  const steps = await listDueCycleSteps(deps.db, [unit.id], cycle.dueOn ?? reader.today)
+  const self = rows.find((row) => isSelfAssessment(row) && row.completedOn !== null && row.completedOn <= params.day)
   const scores = await scoresOfAssessments(deps.db, self ? [self.id] : [])
   const page = readinessPage(read, reader)
   show(ctx, deps, 'quality/readiness/index', {
-    ...(await sayingGap(page, deps.db, since, reader.t)),
+    ...(await addDestroyedDataNotice(page, deps.db, since, reader.t)),
     cards: [cycleCard(cycle, rows, reader), readinessCard(page, reader.t)],
-    againstSelf: againstSelf(read, self, scores, reader),
+    againstSelf: compareWithSelfAssessment(read, self, scores, reader),
     // The first tile is omitted, because overall readiness has its own card.
     otherTiles: page.tiles.slice(1),
-    todo: toDo(params.edition.standards, {...read, today: reader.today}, reader.t),
+    todo: listReadinessToDos(params.edition.standards, {...read, today: reader.today}, reader.t),
     cycle: cyclePanel({cycle, rows, steps}, reader),
   })
 }
 
 async function showStandard(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   if (!canSome(reader.ability, 'read', evidenceSubject)) throw notFound()
-  const unit = await ownAuditUnit(deps.db, reader.ability, 'read', evidenceSubject)
-  const params = parseQuery(queryOf(ctx), deps.clock.today(), await readEditionChoices(deps.db, unit.id))
+  const unit = await requireOwnAuditUnit(deps.db, reader.ability, 'read', evidenceSubject)
+  const params = parseReadinessQuery(parseQueryParams(ctx), deps.clock.today(), await readEditionChoices(deps.db, unit.id))
   // the code is looked up in the chosen edition first, then in all others
-  const edition = [params.edition, ...editions()].find(({standards}) =>
+  const edition = [params.edition, ...listStandardsEditions()].find(({standards}) =>
     standards.some(({code}) => code === ctx.params.code),
   )
   const standard = edition?.standards.find(({code}) => code === ctx.params.code)
   if (!edition || !standard) throw notFound()
   const days = [...quarterEnds(params.day, quartersShown), params.day]
   const past = [...(await readReadiness(deps, {unitId: unit.id, days, years: params.years}))]
-  const behind = standardsBehind(past.at(-1)?.[1] ?? new Map(), standard).map(({code}) => code)
-  const evidence = (await evidenceOf(deps.db, unit.id)).filter((row) => behind.includes(row.standard))
-  const files = await filesForMany(deps, evidenceSubject, idsOf(evidence), reader.t)
+  const behind = listMappedReadiness(past.at(-1)?.[1] ?? new Map(), standard).map(({code}) => code)
+  const evidence = (await listStandardEvidence(deps.db, unit.id)).filter((row) => behind.includes(row.standard))
+  const files = await listFileViewsByRecord(deps, evidenceSubject, pluckIds(evidence), reader.t)
   const read = {asked: params, edition, standard, past, unitId: unit.id, evidence, files}
   const since = {unitId: unit.id, from: addYears(days[0] ?? params.day, -params.years)}
-  show(ctx, deps, 'quality/readiness/standard', await sayingGap(standardPage(read, reader), deps.db, since, reader.t))
+  show(ctx, deps, 'quality/readiness/standard', await addDestroyedDataNotice(standardPage(read, reader), deps.db, since, reader.t))
 }

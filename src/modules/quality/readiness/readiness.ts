@@ -1,13 +1,13 @@
 // How ready the audit unit is to be assessed, for each standard of any edition, by what its records show on a day.
 
-import {sum} from '#lib'
-import {countsOn} from '../evidence/evidence.ts'
+import {sumCounts} from '#lib'
+import {isEvidenceValidOn} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
-import {type Edition, edition, type Standard} from '../standard/standard.ts'
-import type {Grounds, Sight} from './collector.ts'
-import {type CollectorName, collectedEdition, collectors, speakFor} from './collectors.ts'
+import {type StandardsEdition, requireStandardsEdition, type Standard} from '../standard/standard.ts'
+import type {CollectorInput, CollectorResult} from './collector.ts'
+import {type CollectorName, collectedEdition, conformanceCollectors, collectorsByStandard} from './collectors.ts'
 
-export type Seen = {collector: CollectorName; sight: Sight; percent: number | null}
+export type ScoredCollectorResult = {collector: CollectorName; sight: CollectorResult; percent: number | null}
 
 /**
  * The readiness for one standard. `percent` is the share of conforming records, averaged over the collectors; it is
@@ -16,14 +16,14 @@ export type Seen = {collector: CollectorName; sight: Sight; percent: number | nu
 export type StandardReadiness = {
   code: string
   percent: number | null
-  seen: readonly Seen[]
+  seen: readonly ScoredCollectorResult[]
   added: readonly StandardEvidenceTable[]
   asks: boolean
 }
 
 export type Readiness = ReadonlyMap<string, StandardReadiness>
 
-const shareOf = ({shows, against, missing}: Sight): number | null => {
+const conformingPercent = ({shows, against, missing}: CollectorResult): number | null => {
   const all = shows.length + against.length
   return all === 0 ? (missing ? 0 : null) : (shows.length * 100) / all
 }
@@ -31,30 +31,30 @@ const shareOf = ({shows, against, missing}: Sight): number | null => {
 /** The mean of the known percentages; null when none is known. */
 function meanOf(percents: readonly (number | null)[]): number | null {
   const known = percents.filter((percent) => percent !== null)
-  return known.length === 0 ? null : sum(known) / known.length
+  return known.length === 0 ? null : sumCounts(known) / known.length
 }
 
 /**
  * Calculates the readiness for each standard of `collectedEdition`. Each collector runs once, even if it serves several
  * standards.
  */
-export function readinessOn(grounds: Grounds, evidence: readonly StandardEvidenceTable[]): Readiness {
-  const looked = new Map<CollectorName, Seen>()
-  const look = (collector: CollectorName): Seen => {
-    const known = looked.get(collector)
+export function calculateReadiness(grounds: CollectorInput, evidence: readonly StandardEvidenceTable[]): Readiness {
+  const resultCache = new Map<CollectorName, ScoredCollectorResult>()
+  const runCollector = (collector: CollectorName): ScoredCollectorResult => {
+    const known = resultCache.get(collector)
     if (known) return known
-    const sight = collectors[collector](grounds)
-    const seen = {collector, sight, percent: shareOf(sight)}
-    looked.set(collector, seen)
+    const sight = conformanceCollectors[collector](grounds)
+    const seen = {collector, sight, percent: conformingPercent(sight)}
+    resultCache.set(collector, seen)
     return seen
   }
   const byStandard = Map.groupBy(
-    evidence.filter((each) => countsOn(each, grounds.conduct.day)),
+    evidence.filter((each) => isEvidenceValidOn(each, grounds.conduct.day)),
     ({standard}) => standard,
   )
   return new Map(
-    edition(collectedEdition).standards.map(({code}) => {
-      const seen = (speakFor[code] ?? []).map(look)
+    requireStandardsEdition(collectedEdition).standards.map(({code}) => {
+      const seen = (collectorsByStandard[code] ?? []).map(runCollector)
       const added = byStandard.get(code) ?? []
       const byPersons = meanOf(added.map(({conforms}) => (conforms === 1 ? 100 : 0)))
       const asks = seen.length === 0 && added.length === 0
@@ -65,12 +65,12 @@ export function readinessOn(grounds: Grounds, evidence: readonly StandardEvidenc
 }
 
 /** The standards of the collectors' edition that correspond to a standard of any edition. */
-export const codesBehind = ({edition, code, crosswalk}: Standard): readonly string[] =>
+export const mapToCollectedCodes = ({edition, code, crosswalk}: Standard): readonly string[] =>
   edition === collectedEdition ? [code] : crosswalk
 
-export const percentOf = (readiness: Readiness, standard: Standard): number | null =>
-  meanOf(codesBehind(standard).map((code) => readiness.get(code)?.percent ?? null))
+export const standardReadinessPercent = (readiness: Readiness, standard: Standard): number | null =>
+  meanOf(mapToCollectedCodes(standard).map((code) => readiness.get(code)?.percent ?? null))
 
 /** Returns the mean readiness percentage of the given standards. */
-export const percentOfAll = (readiness: Readiness, standards: Edition['standards']): number | null =>
-  meanOf(standards.map((standard) => percentOf(readiness, standard)))
+export const meanReadinessPercent = (readiness: Readiness, standards: StandardsEdition['standards']): number | null =>
+  meanOf(standards.map((standard) => standardReadinessPercent(readiness, standard)))

@@ -1,40 +1,40 @@
 // How ready the unit is by one standard, with all records that show conformance or the contrary.
 
 import {can, type Translate} from '#core'
-import type {ShownFile} from '#services/files'
+import type {FileView} from '#services/files'
 import type {Day} from '#thai'
 import type {PageReader} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
-import {newEvidencePath, withdrawalPath} from '../evidence/evidence.ts'
+import {newEvidencePath, evidenceWithdrawalPath} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {qualityPath} from '../quality-tabs.ts'
-import {type Edition, edition, type Standard, standardPath} from '../standard/standard.ts'
-import type {Records} from './collector.ts'
+import {type StandardsEdition, requireStandardsEdition, type Standard, standardPath} from '../standard/standard.ts'
+import type {ConformanceRecords} from './collector.ts'
 import {collectedEdition} from './collectors.ts'
 import {type ReadinessParams, readinessPath} from './params.ts'
-import {asksOf, percentText, standardsBehind} from './readiness.page.ts'
-import {percentOf, type Readiness, type Seen, type StandardReadiness} from './readiness.ts'
-import {linksTo} from './sight.page.ts'
+import {requiredEvidenceText, percentText, listMappedReadiness} from './readiness.page.ts'
+import {standardReadinessPercent, type Readiness, type ScoredCollectorResult, type StandardReadiness} from './readiness.ts'
+import {linkCollectedRecords} from './sight.page.ts'
 
-export type StandardRead = {
+export type StandardPageData = {
   asked: ReadinessParams
-  edition: Edition
+  edition: StandardsEdition
   standard: Standard
   /** The readiness on several dates, earliest first. The last entry is for the requested date. */
   past: [Day, Readiness][]
   unitId: string
   /** The evidence for the standards shown, including what was withdrawn. */
   evidence: StandardEvidenceTable[]
-  files: Map<string, ShownFile[]>
+  files: Map<string, FileView[]>
 }
 
 /** Builds the page `/audit/quality/standards/:code`. */
-export function standardPage(read: StandardRead, reader: PageReader) {
+export function standardPage(read: StandardPageData, reader: PageReader) {
   const {asked: params, standard, past} = read
   const {lang, t, today} = reader
   const readiness = past.at(-1)?.[1] ?? new Map()
-  const percent = percentOf(readiness, standard)
-  const compared = read.edition.comparedWith === null ? null : edition(read.edition.comparedWith)
+  const percent = standardReadinessPercent(readiness, standard)
+  const compared = read.edition.comparedWith === null ? null : requireStandardsEdition(read.edition.comparedWith)
   return {
     title: `${standard.code} ${standard[lang]}`,
     crumbs: [
@@ -45,12 +45,12 @@ export function standardPage(read: StandardRead, reader: PageReader) {
       percent === null
         ? t('readiness.standardNothing', {day: params.day})
         : t('readiness.standardLead', {day: params.day, percent: Math.floor(percent)}),
-    standards: standardsBehind(readiness, standard).map((each) => shownBy(each, read, reader)),
+    standards: listMappedReadiness(readiness, standard).map((each) => buildStandardSection(each, read, reader)),
     history: past.map(([day, of]) => ({
       label: t('readiness.shortDay', {day}),
       href: null,
-      value: percentText(percentOf(of, standard), t),
-      width: String(Math.floor(percentOf(of, standard) ?? 0)),
+      value: percentText(standardReadinessPercent(of, standard), t),
+      width: String(Math.floor(standardReadinessPercent(of, standard) ?? 0)),
     })),
     practices: standard.practices.filter(({code}) => code !== standard.code).map((each) => ({text: each[lang]})),
     crosswalk: compared && {
@@ -65,15 +65,15 @@ export function standardPage(read: StandardRead, reader: PageReader) {
   }
 }
 
-function shownBy({code, seen, percent, asks}: StandardReadiness, read: StandardRead, {ability, lang, t}: PageReader) {
-  const own = edition(collectedEdition).standards.find((each) => each.code === code)
+function buildStandardSection({code, seen, percent, asks}: StandardReadiness, read: StandardPageData, {ability, lang, t}: PageReader) {
+  const own = requireStandardsEdition(collectedEdition).standards.find((each) => each.code === code)
   const mayAdd = can(ability, 'add', 'StandardEvidence', {unitId: read.unitId})
   return {
     code,
     name: own ? own[lang] : code,
     percent: percentText(percent, t),
-    asks: asks ? asksOf(code, t) : null,
-    sights: seen.map((each) => sightPage(each, t)),
+    asks: asks ? requiredEvidenceText(code, t) : null,
+    sights: seen.map((each) => buildCollectorSection(each, t)),
     add: mayAdd ? newEvidencePath(code) : null,
     evidence: read.evidence
       .filter(({standard}) => standard === code)
@@ -81,7 +81,7 @@ function shownBy({code, seen, percent, asks}: StandardReadiness, read: StandardR
   }
 }
 
-function sightPage({collector, sight, percent}: Seen, t: Translate) {
+function buildCollectorSection({collector, sight, percent}: ScoredCollectorResult, t: Translate) {
   const all = sight.shows.length + sight.against.length
   return {
     name: t(`readiness.collector.${collector}`),
@@ -90,14 +90,14 @@ function sightPage({collector, sight, percent}: Seen, t: Translate) {
       all > 0
         ? t('readiness.counted', {count: sight.shows.length, of: all})
         : t(sight.missing ? 'readiness.missing' : 'readiness.nothingYet'),
-    place: sight.missing ? places[sight.kind] : null,
-    against: linksTo(sight, sight.against, t),
-    shows: linksTo(sight, sight.shows, t),
+    place: sight.missing ? creationPaths[sight.kind] : null,
+    against: linkCollectedRecords(sight, sight.against, t),
+    shows: linkCollectedRecords(sight, sight.shows, t),
   }
 }
 
 /** Where to create a record that is missing. */
-const places: Record<keyof Records, string> = {
+const creationPaths: Record<keyof ConformanceRecords, string> = {
   engagement: '/audit/engagements',
   finding: '/audit/findings',
   auditor: '/audit/auditors',
@@ -112,7 +112,7 @@ const places: Record<keyof Records, string> = {
   assessment: assessmentsPath,
 }
 
-function evidenceRow(row: StandardEvidenceTable, files: ShownFile[], mayWithdraw: boolean, t: Translate) {
+function evidenceRow(row: StandardEvidenceTable, files: FileView[], mayWithdraw: boolean, t: Translate) {
   const {id, conforms, words: text, fromDay: from, toDay: to, withdrawnOn} = row
   return {
     badge: {
@@ -129,6 +129,6 @@ function evidenceRow(row: StandardEvidenceTable, files: ShownFile[], mayWithdraw
           reason: row.withdrawnReason ?? '',
         })
       : null,
-    withdraw: mayWithdraw && !withdrawnOn ? withdrawalPath(id) : null,
+    withdraw: mayWithdraw && !withdrawnOn ? evidenceWithdrawalPath(id) : null,
   }
 }

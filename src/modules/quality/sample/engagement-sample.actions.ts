@@ -1,44 +1,44 @@
 import type {Tx} from '#core'
-import {conflict, idsOf, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {conflict, pluckIds, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {completedEngagements, engagementsById} from '#modules/audit'
-import {renewAbilities} from '#services/accounts'
-import {field, type Versioned} from '#web'
+import {invalidateAllAbilities} from '#services/accounts'
+import {field, type VersionedInput} from '#web'
 import {optionalText} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
-import {assessmentSubject, isCompleted, isSelf} from '../assessment/assessment.ts'
+import {assessmentSubject, isCompleted, isSelfAssessment} from '../assessment/assessment.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {deleteSampled, sampled, sampledOf, sampleOf, samples} from './engagement-sample.store.ts'
+import {deleteSampledEngagements, sampledEngagements, listSampledEngagements, findEngagementSample, engagementSamples} from './engagement-sample.store.ts'
 import {
   drawEngagements,
-  type Member,
-  nextOf,
+  type PopulationMember,
+  drawNextEngagement,
   populationHash,
-  populationOf,
+  buildEngagementPopulation,
   readSamplePopulation,
   strataKinds,
 } from './engagement-sample.ts'
 import type {SampledEngagementTable} from './tables.ts'
 
-const mostSampled = 200
+const maxSampleSize = 200
 
-export const drawFields = {
+export const engagementSampleFields = {
   fromDay: field.date(),
   toDay: field.date(),
   strata: field.radios(strataKinds, 'assessor.sample.strata'),
-  size: field.integer(1, mostSampled),
+  size: field.integer(1, maxSampleSize),
   seed: field.text(60, {help: 'assessor.sample.seedHelp', optional: true, autocomplete: 'off'}),
   // Shown, and then required by the action, only when the sample is drawn again.
   reason: field.parsedBy(field.textarea(2000, {help: 'assessor.sample.againHelp', rows: 3}), optionalText(2000)),
 }
-type SampleParams = Versioned<typeof drawFields>
+type SampleParams = VersionedInput<typeof engagementSampleFields>
 
 /**
  * Locks an assessment whose sample may be changed. @throws Refusal not-found; forbidden; conflict for a
  * self-assessment, or when it is completed
  */
-async function assessmentToSample(tx: Tx, id: string): Promise<QualityAssessmentTable> {
+async function lockForSampling(tx: Tx, id: string): Promise<QualityAssessmentTable> {
   const row = await assessments.lockForUpdate(tx, id, 'sample', null)
-  if (isSelf(row)) throw conflict('assessor.problem.selfAssessment')
+  if (isSelfAssessment(row)) throw conflict('assessor.problem.selfAssessment')
   if (isCompleted(row)) throw conflict('assessor.problem.completed')
   return row
 }
@@ -48,16 +48,16 @@ async function assessmentToSample(tx: Tx, id: string): Promise<QualityAssessment
  * with its seed and the reason. @throws Refusal conflict; invalid when no engagement was completed in these days, or
  * the reason to draw again is missing
  */
-export async function drawForAssessment(tx: Tx, id: string, input: SampleParams): Promise<void> {
-  const assessment = await assessmentToSample(tx, id)
-  const before = await sampleOf(tx.db, id)
+export async function drawAssessmentSample(tx: Tx, id: string, input: SampleParams): Promise<void> {
+  const assessment = await lockForSampling(tx, id)
+  const before = await findEngagementSample(tx.db, id)
   const {fromDay, toDay, strata, size, reason, version} = input
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   const problems: Problem[] = []
   if (toDay < fromDay) problems.push({field: 'toDay', message: {key: 'audit.problem.endsBeforeItBegins'}})
   if (before && reason === null) problems.push({field: 'reason', message: {key: 'form.required'}})
   if (problems.length > 0) throw invalid(problems)
-  const population = populationOf(await completedEngagements(tx.db, assessment.unitId, fromDay, toDay), strata)
+  const population = buildEngagementPopulation(await completedEngagements(tx.db, assessment.unitId, fromDay, toDay), strata)
   if (population.length === 0) throw invalidField('toDay', 'assessor.problem.nothingCompleted')
   const seed = input.seed ?? newId()
   const drawn = drawEngagements(population, size, seed)
@@ -79,34 +79,34 @@ export async function drawForAssessment(tx: Tx, id: string, input: SampleParams)
     after: {sampled: drawn.length, population: population.length},
     ...(before && reason ? {reason} : {}),
   }
-  await deleteSampled(tx.db, id)
-  await sampled.insertAll(
+  await deleteSampledEngagements(tx.db, id)
+  await sampledEngagements.insertAll(
     tx,
     drawn.map((member) => ({assessmentId: id, engagementId: member.id, stratum: member.stratum, dropped: 0})),
   )
-  if (before) await samples.change(tx, before, row, 'sample-drawn', payload)
-  else await samples.add(tx, row, 'sample-drawn', payload)
-  await renewAbilities(tx)
+  if (before) await engagementSamples.change(tx, before, row, 'sample-drawn', payload)
+  else await engagementSamples.add(tx, row, 'sample-drawn', payload)
+  await invalidateAllAbilities(tx)
 }
 
 /** Replaces an engagement that cannot be looked into by the next one that the same seed draws from its stratum. */
-export async function replaceSampled(tx: Tx, id: string, sampledId: string, {reason}: {reason: string}) {
-  const assessment = await assessmentToSample(tx, id)
-  const sample = await sampleOf(tx.db, id)
-  const all = await sampledOf(tx.db, id)
+export async function replaceSampledEngagement(tx: Tx, id: string, sampledId: string, {reason}: {reason: string}) {
+  const assessment = await lockForSampling(tx, id)
+  const sample = await findEngagementSample(tx.db, id)
+  const all = await listSampledEngagements(tx.db, id)
   const input = all.find((each) => each.id === sampledId)
   if (!sample || !input) throw notFound()
   if (input.dropped === 1) throw conflict('refusal.changed')
   const next = input.stratum === null ? null : await nextInStratum(tx, sample, input.stratum, all)
   if (input.stratum !== null && next === null) throw conflict('assessor.problem.stratumEmpty')
-  if (next) await sampled.insert(tx, {assessmentId: id, engagementId: next.id, stratum: next.stratum, dropped: 0})
-  await sampled.change(tx, input, {dropped: 1, reason}, 'sample-replaced', {
+  if (next) await sampledEngagements.insert(tx, {assessmentId: id, engagementId: next.id, stratum: next.stratum, dropped: 0})
+  await sampledEngagements.change(tx, input, {dropped: 1, reason}, 'sample-replaced', {
     unitId: assessment.unitId,
     before: {engagementId: input.engagementId},
     after: {engagementId: next?.id ?? null},
     reason,
   })
-  await renewAbilities(tx)
+  await invalidateAllAbilities(tx)
 }
 
 /**
@@ -118,25 +118,25 @@ async function nextInStratum(
   {population, seed}: {population: string; seed: string},
   stratum: string,
   all: readonly SampledEngagementTable[],
-): Promise<Member | null> {
+): Promise<PopulationMember | null> {
   const members = readSamplePopulation(population)
-  const now = await engagementsById(tx.db, idsOf(members))
+  const now = await engagementsById(tx.db, pluckIds(members))
   const gone = members
     .filter(({id}) => now.get(id)?.state === 'cancelled' || now.get(id)?.destroyedOn)
     .map(({id}) => id)
-  return nextOf(members, stratum, new Set([...all.map(({engagementId}) => engagementId), ...gone]), seed)
+  return drawNextEngagement(members, stratum, new Set([...all.map(({engagementId}) => engagementId), ...gone]), seed)
 }
 
 /**
  * Adds an engagement that an assessor asks for. @throws Refusal invalid when it was cancelled, is not completed, or is
  * in the sample already
  */
-export async function addSampled(
+export async function addSampledEngagement(
   tx: Tx,
   id: string,
   {engagementId, reason}: {engagementId: string; reason: string},
 ): Promise<void> {
-  const assessment = await assessmentToSample(tx, id)
+  const assessment = await lockForSampling(tx, id)
   tx.require('edit', assessmentSubject, assessment)
   const engagement = (await engagementsById(tx.db, [engagementId])).get(engagementId)
   const refused = (key: string) => invalidField('engagementId', `assessor.problem.${key}`)
@@ -144,8 +144,8 @@ export async function addSampled(
     throw invalidField('engagementId', 'form.choiceUnknown')
   if (engagement.state === 'cancelled') throw refused('cancelled')
   if (engagement.completedOn === null) throw refused('notCompleted')
-  if ((await sampledOf(tx.db, id)).some((each) => each.engagementId === engagementId)) throw refused('sampledAlready')
+  if ((await listSampledEngagements(tx.db, id)).some((each) => each.engagementId === engagementId)) throw refused('sampledAlready')
   const row = {assessmentId: id, engagementId, reason, dropped: 0}
-  await sampled.add(tx, row, 'sample-added', {unitId: assessment.unitId, reason})
-  await renewAbilities(tx)
+  await sampledEngagements.add(tx, row, 'sample-added', {unitId: assessment.unitId, reason})
+  await invalidateAllAbilities(tx)
 }

@@ -2,15 +2,15 @@ import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {type CompletedEngagement, completedEngagements, engagementPath, engagementsById} from '#modules/audit'
 import {addYears, bangkokDay, fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, fact, field, formGroup, type PageReader, pageHead, type Routes, readerOf, show} from '#web'
+import {type Ctx, fact, field, formGroup, type PageReader, pageHead, type Routes, getPageReader, show} from '#web'
 import {assessmentSubject, assessmentsPath, isCompleted} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
-import {aboveAssessment} from '../assessment/practice-score.page.ts'
+import {crumbsToAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {externalAssessmentOf, requireUncompleted} from '../assessor/external-assessment-of.ts'
-import {addSampled, drawFields, drawForAssessment, replaceSampled} from './engagement-sample.actions.ts'
-import {sampledOf, sampleOf} from './engagement-sample.store.ts'
+import {loadExternalAssessment, assertAssessmentNotCompleted} from '../assessor/external-assessment-of.ts'
+import {addSampledEngagement, engagementSampleFields, drawAssessmentSample, replaceSampledEngagement} from './engagement-sample.actions.ts'
+import {listSampledEngagements, findEngagementSample} from './engagement-sample.store.ts'
 import {readSamplePopulation, samplePath} from './engagement-sample.ts'
 import type {EngagementSampleTable, SampledEngagementTable} from './tables.ts'
 
@@ -37,7 +37,7 @@ function samplePage({assessment, sample, rows, engagements}: EngagementSamplePag
   const current = shown.filter(({row}) => row.dropped === 0)
   const cancelled = current.filter(({engagement}) => engagement.state === 'cancelled')
   return {
-    ...pageHead(t('assessor.sample.title'), ...aboveAssessment(assessment, lang, t)),
+    ...pageHead(t('assessor.sample.title'), ...crumbsToAssessment(assessment, lang, t)),
     lead: t('assessor.sample.lead', {count: current.length, assessment: assessmentName(assessment, lang, t)}),
     draw,
     drawAgain: sample !== null,
@@ -71,8 +71,8 @@ function samplePage({assessment, sample, rows, engagements}: EngagementSamplePag
     dropped: shown
       .filter(({row}) => row.dropped === 1)
       .map(({row, engagement}) => ({title: engagement.title, reason: row.reason})),
-    facts: sample === null ? [] : factsOf(sample, lang, t),
-    strata: sample === null ? [] : strataOf(sample, rows, t),
+    facts: sample === null ? [] : describeSampleParameters(sample, lang, t),
+    strata: sample === null ? [] : summariseStrata(sample, rows, t),
     empty: {
       why: t('assessor.sample.none'),
       todo: draw === null ? null : t('assessor.sample.noneTodo'),
@@ -82,7 +82,7 @@ function samplePage({assessment, sample, rows, engagements}: EngagementSamplePag
 }
 
 /** Everything that is needed to draw the same sample again. */
-function factsOf(sample: EngagementSampleTable, lang: PageReader['lang'], t: Translate) {
+function describeSampleParameters(sample: EngagementSampleTable, lang: PageReader['lang'], t: Translate) {
   const day = (value: string) => formatDay(value, lang, 'short')
   return [
     fact(
@@ -100,7 +100,7 @@ function factsOf(sample: EngagementSampleTable, lang: PageReader['lang'], t: Tra
   ]
 }
 
-function strataOf(sample: EngagementSampleTable, rows: readonly SampledEngagementTable[], t: Translate) {
+function summariseStrata(sample: EngagementSampleTable, rows: readonly SampledEngagementTable[], t: Translate) {
   const strata = Map.groupBy(readSamplePopulation(sample.population), ({stratum}) => stratum)
   return [...strata]
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -111,7 +111,7 @@ function strataOf(sample: EngagementSampleTable, rows: readonly SampledEngagemen
     }))
 }
 
-const sample = `${assessmentsPath}/:id/sample`
+const sampleRoute = `${assessmentsPath}/:id/sample`
 const cycleYears = 5
 const reason = field.textarea(2000, {rows: 3})
 
@@ -123,22 +123,22 @@ const formLabels = (name: string, t: Translate) => ({
 
 /** The pages about the engagements that assessors look into. */
 export function sampleRoutes(router: Routes, deps: Deps): void {
-  router.get(sample, (ctx) => showSample(ctx, deps))
+  router.get(sampleRoute, (ctx) => showSample(ctx, deps))
   const {db, clock} = deps
   const form = formGroup(router, deps, {
     messages: 'assessor.sample',
-    load: (ctx: Ctx) => externalAssessmentOf(ctx, deps, 'sample'),
+    load: (ctx: Ctx) => loadExternalAssessment(ctx, deps, 'sample'),
     above: (row, t) => [...assessmentCrumbs(row, t), {label: t('assessor.sample.title'), href: samplePath(row.id)}],
   })
   form('draw', {
-    path: `${sample}/new`,
-    postTo: sample,
+    path: `${sampleRoute}/new`,
+    postTo: sampleRoute,
     async load(ctx: Ctx) {
-      const assessment = await externalAssessmentOf(ctx, deps, 'sample')
-      return {...assessment, before: await sampleOf(db, assessment.id)}
+      const assessment = await loadExternalAssessment(ctx, deps, 'sample')
+      return {...assessment, before: await findEngagementSample(db, assessment.id)}
     },
-    requireOpen: requireUncompleted,
-    fields: drawFields,
+    requireOpen: assertAssessmentNotCompleted,
+    fields: engagementSampleFields,
     widgets: ({before}) => (before ? {} : {reason: null}),
     // Proposes the last three full fiscal years, or what was asked for when the sample was drawn before.
     values({before}) {
@@ -148,54 +148,54 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
     },
     version: ({before}) => before?.version ?? 0,
     page: ({before}, t) => (before ? formLabels('again', t) : {}),
-    run: (tx, {id}, input, {version}) => drawForAssessment(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => drawAssessmentSample(tx, id, {...input, version}),
     flash: 'assessor.sample.said.drawn',
   })
   form('add', {
-    path: `${sample}/engagements/new`,
-    postTo: `${sample}/engagements`,
+    path: `${sampleRoute}/engagements/new`,
+    postTo: `${sampleRoute}/engagements`,
     // Only the unit itself may see the engagements that are not in the sample.
-    load: (ctx: Ctx) => externalAssessmentOf(ctx, deps, 'edit'),
-    requireOpen: requireUncompleted,
+    load: (ctx: Ctx) => loadExternalAssessment(ctx, deps, 'edit'),
+    requireOpen: assertAssessmentNotCompleted,
     fields: {engagementId: field.reference(), reason},
     async widgets({id, unitId}) {
-      const sampled = new Set((await sampledOf(db, id)).map(({engagementId}) => engagementId))
+      const sampled = new Set((await listSampledEngagements(db, id)).map(({engagementId}) => engagementId))
       const completed = await completedEngagements(db, unitId, addYears(clock.today(), -cycleYears), clock.today())
       const open = completed.filter((each) => !sampled.has(each.id))
       return {
         engagementId: {options: open.map((each) => ({value: each.id, label: `${each.title} · ${each.agencyName}`}))},
       }
     },
-    run: (tx, {id}, input) => addSampled(tx, id, input),
+    run: (tx, {id}, input) => addSampledEngagement(tx, id, input),
     flash: 'assessor.sample.said.added',
   })
   form('replace', {
-    path: `${sample}/engagements/:sampled/replacement`,
-    requireOpen: requireUncompleted,
+    path: `${sampleRoute}/engagements/:sampled/replacement`,
+    requireOpen: assertAssessmentNotCompleted,
     fields: {reason},
     async page(assessment, t, {params}) {
-      const row = (await sampledOf(db, assessment.id)).find(({id}) => id === params.sampled)
+      const row = (await listSampledEngagements(db, assessment.id)).find(({id}) => id === params.sampled)
       const engagement = row && (await engagementsById(db, [row.engagementId])).get(row.engagementId)
       if (!row || !engagement) throw notFound()
       const labels = formLabels(row.stratum === null ? 'drop' : 'replace', t)
       return {...labels, lead: `${engagement.title} ${labels.lead}`}
     },
-    run: (tx, {id}, input, {param}) => replaceSampled(tx, id, param('sampled'), input),
+    run: (tx, {id}, input, {param}) => replaceSampledEngagement(tx, id, param('sampled'), input),
     flash: 'assessor.sample.said.replaced',
   })
 }
 
 async function showSample(ctx: Ctx, deps: Deps): Promise<void> {
-  const assessment = await externalAssessmentOf(ctx, deps)
-  const rows = await sampledOf(deps.db, assessment.id)
+  const assessment = await loadExternalAssessment(ctx, deps)
+  const rows = await listSampledEngagements(deps.db, assessment.id)
   const details = {
     assessment,
-    sample: (await sampleOf(deps.db, assessment.id)) ?? null,
+    sample: (await findEngagementSample(deps.db, assessment.id)) ?? null,
     rows,
     engagements: await engagementsById(
       deps.db,
       rows.map(({engagementId}) => engagementId),
     ),
   }
-  show(ctx, deps, 'quality/sample/show', samplePage(details, readerOf(ctx, deps)))
+  show(ctx, deps, 'quality/sample/show', samplePage(details, getPageReader(ctx, deps)))
 }

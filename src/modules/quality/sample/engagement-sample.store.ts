@@ -1,24 +1,24 @@
 import {type Reader, type Writer, withEvents} from '#core'
-import {eventOptions} from '../assessment/assessment.store.ts'
+import {assessmentEventOptions} from '../assessment/assessment.store.ts'
 import type {EngagementSampleTable, SampledEngagementTable} from './tables.ts'
 
-export const samples = withEvents('engagementSample', {
-  ...eventOptions,
+export const engagementSamples = withEvents('engagementSample', {
+  ...assessmentEventOptions,
   of: 'assessmentId',
   as: {size: 'sampled'},
   // The event already records the reason and the size of the population.
   unlogged: ['population', 'populationHash', 'reason'],
 })
 
-export const sampled = withEvents('sampledEngagement', {
-  ...eventOptions,
+export const sampledEngagements = withEvents('sampledEngagement', {
+  ...assessmentEventOptions,
   of: 'assessmentId',
   own: ['recordedAt', 'recordedByName'],
   unlogged: ['stratum', 'dropped', 'reason'],
 })
 
 /** The ids of the engagements that assessors look into, by assessment. */
-export async function sampledFor(db: Reader, assessmentIds: readonly string[]): Promise<Map<string, string[]>> {
+export async function mapSampledEngagementIds(db: Reader, assessmentIds: readonly string[]): Promise<Map<string, string[]>> {
   if (assessmentIds.length === 0) return new Map()
   const rows = await db
     .selectFrom('sampledEngagement')
@@ -31,17 +31,17 @@ export async function sampledFor(db: Reader, assessmentIds: readonly string[]): 
   return new Map([...found].map(([id, own]) => [id, own.map(({engagementId}) => engagementId)]))
 }
 
-export const sampleOf = (db: Reader, assessmentId: string): Promise<EngagementSampleTable | undefined> =>
+export const findEngagementSample = (db: Reader, assessmentId: string): Promise<EngagementSampleTable | undefined> =>
   db.selectFrom('engagementSample').selectAll().where('assessmentId', '=', assessmentId).executeTakeFirst()
 
-export const sampledOf = (db: Reader, assessmentId: string): Promise<SampledEngagementTable[]> =>
+export const listSampledEngagements = (db: Reader, assessmentId: string): Promise<SampledEngagementTable[]> =>
   db.selectFrom('sampledEngagement').selectAll().where('assessmentId', '=', assessmentId).orderBy('id').execute()
 
 /** Deletes an assessment's sampled engagements, both those drawn and those added on request. */
-export const deleteSampled = (db: Writer, assessmentId: string) =>
+export const deleteSampledEngagements = (db: Writer, assessmentId: string) =>
   db.deleteFrom('sampledEngagement').where('assessmentId', '=', assessmentId).execute()
 
 export async function deleteSample(db: Writer, assessmentId: string): Promise<void> {
-  await deleteSampled(db, assessmentId)
+  await deleteSampledEngagements(db, assessmentId)
   await db.deleteFrom('engagementSample').where('assessmentId', '=', assessmentId).execute()
 }

@@ -13,23 +13,23 @@ export const strataKinds = ['kind', 'year'] as const
 export type Strata = (typeof strataKinds)[number]
 
 const memberSchema = z.object({id: z.string(), stratum: z.string()})
-export type Member = z.infer<typeof memberSchema>
+export type PopulationMember = z.infer<typeof memberSchema>
 export const readSamplePopulation = frozenJsonReader('sample population', z.array(memberSchema))
 
 /** The population as it is stored, ordered by id. */
-export const populationOf = (completed: readonly CompletedEngagement[], strata: Strata): Member[] =>
+export const buildEngagementPopulation = (completed: readonly CompletedEngagement[], strata: Strata): PopulationMember[] =>
   completed
     .map(({id, kind, fiscalYear}) => ({id, stratum: strata === 'kind' ? kind : String(fiscalYear)}))
     .sort((a, b) => (a.id < b.id ? -1 : 1))
 
-export const populationHash = (population: readonly Member[]): string =>
+export const populationHash = (population: readonly PopulationMember[]): string =>
   hashOfLines(population.map(({id, stratum}) => `${stratum} ${id}`))
 
 /**
  * How many engagements to draw from each stratum: in proportion to its size, with the rest going to the largest
  * remainders, and at least one from each if the sample is large enough for that.
  */
-export function sharesOf(counts: ReadonlyMap<string, number>, size: number): Map<string, number> {
+export function allocateSampleToStrata(counts: ReadonlyMap<string, number>, size: number): Map<string, number> {
   const strata = [...counts].sort(([a], [b]) => (a < b ? -1 : 1))
   const total = strata.reduce((sum, [, count]) => sum + count, 0)
   const wanted = Math.min(size, total)
@@ -52,13 +52,13 @@ export function sharesOf(counts: ReadonlyMap<string, number>, size: number): Map
 }
 
 /** The engagements drawn, by stratum. */
-export function drawEngagements(population: readonly Member[], size: number, seed: string): Member[] {
+export function drawEngagements(population: readonly PopulationMember[], size: number, seed: string): PopulationMember[] {
   const strata = Map.groupBy(population, ({stratum}) => stratum)
-  const shares = sharesOf(new Map([...strata].map(([name, members]) => [name, members.length])), size)
-  return [...shares].flatMap(([stratum, share]) => drawnFrom(strata.get(stratum) ?? [], stratum, share, seed))
+  const shares = allocateSampleToStrata(new Map([...strata].map(([name, members]) => [name, members.length])), size)
+  return [...shares].flatMap(([stratum, share]) => drawFromStratum(strata.get(stratum) ?? [], stratum, share, seed))
 }
 
-const drawnFrom = (members: readonly Member[], stratum: string, size: number, seed: string): Member[] =>
+const drawFromStratum = (members: readonly PopulationMember[], stratum: string, size: number, seed: string): PopulationMember[] =>
   size === 0
     ? []
     : drawSample({count: members.length, size, method: 'random', seed: `${seed}:${stratum}`}).flatMap(
@@ -69,15 +69,15 @@ const drawnFrom = (members: readonly Member[], stratum: string, size: number, se
  * The next engagement that the same seed draws from a stratum, leaving out those in `taken`; null when there is none
  * left.
  */
-export function nextOf(
-  population: readonly Member[],
+export function drawNextEngagement(
+  population: readonly PopulationMember[],
   stratum: string,
   taken: ReadonlySet<string>,
   seed: string,
-): Member | null {
+): PopulationMember | null {
   const members = population.filter((each) => each.stratum === stratum)
   for (let size = 1; size <= members.length; size++) {
-    const next = drawnFrom(members, stratum, size, seed).find(({id}) => !taken.has(id))
+    const next = drawFromStratum(members, stratum, size, seed).find(({id}) => !taken.has(id))
     if (next) return next
   }
   return null

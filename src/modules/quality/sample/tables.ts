@@ -1,6 +1,6 @@
 import type {Json} from '#lib'
-import type {Recorded} from '../assessment/tables.ts'
-import type {Member, Strata} from './engagement-sample.ts'
+import type {RecordedByColumns} from '../assessment/tables.ts'
+import type {PopulationMember, Strata} from './engagement-sample.ts'
 
 declare module '#core' {
   interface Database {
@@ -12,7 +12,7 @@ declare module '#core' {
 /**
  * How the engagements of an assessment were drawn. With these values anybody can draw the same ones (docs/reference/sampling.md).
  */
-export type EngagementSampleTable = Recorded & {
+export type EngagementSampleTable = RecordedByColumns & {
   id: string
   assessmentId: string
   unitId: string
@@ -21,7 +21,7 @@ export type EngagementSampleTable = Recorded & {
   strata: Strata
   fromDay: string
   toDay: string
-  population: Json<Member[]>
+  population: Json<PopulationMember[]>
   populationHash: string
   /** Why the sample was drawn again; null for the first one. */
   reason: string | null
@@ -32,7 +32,7 @@ export type EngagementSampleTable = Recorded & {
  * One engagement in an assessment's sample. `stratum` is null if an assessor requested the engagement instead of
  * drawing it. `dropped` is 1 if it was removed or replaced.
  */
-export type SampledEngagementTable = Recorded & {
+export type SampledEngagementTable = RecordedByColumns & {
   id: string
   assessmentId: string
   engagementId: string

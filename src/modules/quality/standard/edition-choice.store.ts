@@ -1,13 +1,13 @@
 // What an audit unit has decided about an edition of the standards: from when it is used, and its score bands.
 import {type Reader, withEvents} from '#core'
 import type {Day} from '#thai'
-import type {Recorded} from '../assessment/tables.ts'
+import type {RecordedByColumns} from '../assessment/tables.ts'
 import {parseBands} from './bands.ts'
-import {type Edition, standardsOn} from './standard.ts'
+import {type StandardsEdition, findStandardsInForce} from './standard.ts'
 
 declare module '#core' {
   interface Database {
-    editionChoice: Recorded & {
+    editionChoice: RecordedByColumns & {
       id: string
       unitId: string
       edition: string
@@ -31,10 +31,10 @@ export const readEditionChoices = (db: Reader, unitId: string) =>
 export const readEditionChoice = async (db: Reader, unitId: string, edition: string) =>
   (await readEditionChoices(db, unitId)).find((each) => each.edition === edition)
 
-export const readEditionInUse = async (db: Reader, unitId: string, day: Day): Promise<Edition> =>
-  standardsOn(day, await readEditionChoices(db, unitId))
+export const readEditionInUse = async (db: Reader, unitId: string, day: Day): Promise<StandardsEdition> =>
+  findStandardsInForce(day, await readEditionChoices(db, unitId))
 
 /** Reads the bands that the unit entered, or else those of the edition's file. The shipped files have none. */
-export async function readBands(db: Reader, unitId: string, {edition, scale}: Edition) {
+export async function readBands(db: Reader, unitId: string, {edition, scale}: StandardsEdition) {
   return parseBands((await readEditionChoice(db, unitId, edition))?.bands ?? '') ?? scale.conclusion.bands
 }

@@ -3,26 +3,26 @@ import {readdirSync, readFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {z} from 'zod'
 import {
-  authorities,
+  ruleAuthorities,
   CatalogueError,
   type CatalogueProblem,
-  certainties,
-  nearest,
-  type Report,
-  reportOn,
-  shapeProblems,
+  ruleCertainties,
+  findClosestName,
+  type ReportCatalogueProblem,
+  createProblemReporter,
+  reportSchemaIssues,
 } from '#core/rules'
 import {addDays, isDay} from '#thai'
 
 
 const text = z.string().trim().min(1, 'rules.load.empty')
 const labels = z.strictObject({th: text, en: text})
-const named = labels.extend({code: text})
+const codeWithLabels = labels.extend({code: text})
 const list = <T extends z.ZodType>(of: T) => z.array(of).min(1, 'rules.load.emptyList')
 const day = z.string().refine(isDay, 'rules.load.day')
 
 const scale = z.strictObject({
-  certainty: z.enum(certainties),
+  certainty: z.enum(ruleCertainties),
   notApplicable: z.boolean(),
   levels: list(labels.extend({score: z.int().min(0)})),
   /**
@@ -42,20 +42,20 @@ const scale = z.strictObject({
 const editionSchema = z.strictObject({
   edition: text,
   name: labels,
-  authority: z.enum(authorities),
+  authority: z.enum(ruleAuthorities),
   use: z.enum(['assessment', 'crosswalk']),
   from: day,
   to: day.nullable(),
-  citation: z.strictObject({instrument: text, facts: list(text), certainty: z.enum(certainties)}),
+  citation: z.strictObject({instrument: text, facts: list(text), certainty: z.enum(ruleCertainties)}),
   note: labels,
   scale,
-  parts: list(named),
-  groups: list(named.extend({part: text})),
+  parts: list(codeWithLabels),
+  groups: list(codeWithLabels.extend({part: text})),
   crosswalkTo: text.nullable(),
   standards: list(
-    named.extend({
+    codeWithLabels.extend({
       group: text,
-      practices: list(named.extend({certainty: z.enum(certainties)})).optional(),
+      practices: list(codeWithLabels.extend({certainty: z.enum(ruleCertainties)})).optional(),
       crosswalk: list(text).optional(),
     }),
   ),
@@ -64,14 +64,14 @@ const editionSchema = z.strictObject({
 type EditionFile = z.infer<typeof editionSchema>
 
 export type EditionText = {path: string; text: string}
-type EditionContext = {file: EditionFile; report: Report}
+type EditionContext = {file: EditionFile; report: ReportCatalogueProblem}
 
 /**
  * Reads and validates all edition files in a directory.
  * @throws CatalogueError naming every wrong file and property
  */
-export const loadEditions = (dir: string) =>
-  readEditions(
+export const loadStandardsEditions = (dir: string) =>
+  parseStandardsEditions(
     readdirSync(dir)
       .filter((name) => name.endsWith('.json'))
       .sort()
@@ -82,19 +82,19 @@ export const loadEditions = (dir: string) =>
  * Parses and validates the contents of edition files.
  * @throws CatalogueError
  */
-export function readEditions(texts: readonly EditionText[]) {
+export function parseStandardsEditions(texts: readonly EditionText[]) {
   const problems: CatalogueProblem[] = []
-  const read = texts.flatMap(({path, text}) => readFile(path, text, reportOn(path, problems)) ?? [])
+  const read = texts.flatMap(({path, text}) => readFile(path, text, createProblemReporter(path, problems)) ?? [])
   for (const one of read) {
     checkCodes(one)
     checkCrosswalk(one, read)
     checkPeriod(one, read)
   }
   if (problems.length > 0) throw new CatalogueError(problems)
-  return read.map(({file}) => editionOf(file, read))
+  return read.map(({file}) => buildEdition(file, read))
 }
 
-function readFile(path: string, text: string, report: Report): EditionContext | null {
+function readFile(path: string, text: string, report: ReportCatalogueProblem): EditionContext | null {
   let raw: unknown
   try {
     raw = JSON.parse(text)
@@ -104,7 +104,7 @@ function readFile(path: string, text: string, report: Report): EditionContext | 
   }
   const parsed = editionSchema.safeParse(raw, {reportInput: true})
   if (!parsed.success) {
-    shapeProblems(parsed.error, report)
+    reportSchemaIssues(parsed.error, report)
     return null
   }
   const {edition} = parsed.data
@@ -114,15 +114,15 @@ function readFile(path: string, text: string, report: Report): EditionContext | 
 
 /** Checks that codes are unique, and that every group and part that is named exists. */
 function checkCodes({file, report}: EditionContext): void {
-  once(file.parts, 'parts', report)
-  once(file.groups, 'groups', report)
-  once(file.standards, 'standards', report)
+  checkUniqueCodes(file.parts, 'parts', report)
+  checkUniqueCodes(file.groups, 'groups', report)
+  checkUniqueCodes(file.standards, 'standards', report)
   const parts = codesOf(file.parts)
   const groups = codesOf(file.groups)
-  for (const [at, {part}] of file.groups.entries()) known(part, parts, `groups[${at}].part`, report)
+  for (const [at, {part}] of file.groups.entries()) checkCodeExists(part, parts, `groups[${at}].part`, report)
   for (const [at, standard] of file.standards.entries()) {
-    known(standard.group, groups, `standards[${at}].group`, report)
-    once(standard.practices ?? [], `standards[${at}].practices`, report)
+    checkCodeExists(standard.group, groups, `standards[${at}].group`, report)
+    checkUniqueCodes(standard.practices ?? [], `standards[${at}].practices`, report)
   }
   const scores = file.scale.levels.map(({score}) => score)
   for (const [at, score] of scores.entries())
@@ -134,7 +134,7 @@ function checkCodes({file, report}: EditionContext): void {
 function checkCrosswalk({file, report}: EditionContext, all: readonly EditionContext[]): void {
   const other = all.find((each) => each.file.edition === file.crosswalkTo)?.file
   if (file.crosswalkTo !== null && !other)
-    known(
+    checkCodeExists(
       file.crosswalkTo,
       all.map((each) => each.file.edition),
       'crosswalkTo',
@@ -143,7 +143,7 @@ function checkCrosswalk({file, report}: EditionContext, all: readonly EditionCon
   const codes = other ? codesOf(other.standards) : []
   for (const [at, {crosswalk = []}] of file.standards.entries())
     for (const [place, code] of crosswalk.entries())
-      if (other || file.crosswalkTo === null) known(code, codes, `standards[${at}].crosswalk[${place}]`, report)
+      if (other || file.crosswalkTo === null) checkCodeExists(code, codes, `standards[${at}].crosswalk[${place}]`, report)
 }
 
 /** Checks that the office is assessed by only one edition on any day. */
@@ -157,15 +157,15 @@ function checkPeriod({file, report}: EditionContext, all: readonly EditionContex
 
 const codesOf = (list: readonly {code: string}[]): string[] => list.map(({code}) => code)
 
-function once(list: readonly {code: string}[], property: string, report: Report): void {
+function checkUniqueCodes(list: readonly {code: string}[], property: string, report: ReportCatalogueProblem): void {
   const codes = codesOf(list)
   for (const [at, code] of codes.entries())
     if (codes.indexOf(code) !== at) report(`${property}[${at}].code`, 'sameCode', {code})
 }
 
-function known(code: string, codes: readonly string[], property: string, report: Report): void {
+function checkCodeExists(code: string, codes: readonly string[], property: string, report: ReportCatalogueProblem): void {
   if (codes.includes(code)) return
-  const meant = nearest(code, codes)
+  const meant = findClosestName(code, codes)
   report(property, meant ? 'unknownCodeNear' : 'unknownCode', meant ? {code, meant} : {code})
 }
 
@@ -175,7 +175,7 @@ function known(code: string, codes: readonly string[], property: string, report:
  * `groups` are principles, or standards numbered in the same hundred; `parts` are domains or series. A code is unique
  * only within its edition.
  */
-function editionOf({crosswalkTo, standards, ...file}: EditionFile, all: readonly EditionContext[]) {
+function buildEdition({crosswalkTo, standards, ...file}: EditionFile, all: readonly EditionContext[]) {
   const pointing = all.map((each) => each.file).find((each) => each.crosswalkTo === file.edition)
   return {
     ...file,

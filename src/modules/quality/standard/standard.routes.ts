@@ -1,34 +1,34 @@
-import {canSome, citationIn, type Deps} from '#core'
+import {canSome, translateCitation, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {ownAuditUnit, ownAuditUnits} from '#modules/audit'
+import {requireOwnAuditUnit, listOwnAuditUnits} from '#modules/audit'
 import {formatDay} from '#thai'
-import {type Ctx, fact, field, formGroup, type PageReader, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, fact, field, formGroup, type PageReader, parseQueryParams, type Routes, getPageReader, show} from '#web'
 import {problemAt} from '#web/fields'
 import {qualityTabs} from '../quality-tabs.ts'
 import {parseBands} from './bands.ts'
 import {saveEditionChoice} from './edition-choice.actions.ts'
 import {readBands, readEditionChoice, readEditionInUse} from './edition-choice.store.ts'
-import {type Edition, editions, findEdition, standardPath, standardsPath} from './standard.ts'
+import {type StandardsEdition, listStandardsEditions, findStandardsEdition, standardPath, standardsPath} from './standard.ts'
 
 const choicePath = (edition: string) => `/audit/quality/editions/${edition}`
 
 type UnitUse = {isInUse: boolean; usedFrom: string | null; bands: Awaited<ReturnType<typeof readBands>>}
 
 /** Builds the page `/audit/quality/standards`. */
-function standardsPage(edition: Edition, {isInUse, usedFrom, bands}: UnitUse, {ability, lang, t}: PageReader) {
+function standardsPage(edition: StandardsEdition, {isInUse, usedFrom, bands}: UnitUse, {ability, lang, t}: PageReader) {
   const {from, to, scale, citation} = edition
   return {
     title: edition.name[lang],
     lead: to === null ? t('standard.inForce', {from}) : t('standard.ended', {from, to}),
     ...qualityTabs('standards', ability, t),
-    editions: editions().map((other) => ({
+    editions: listStandardsEditions().map((other) => ({
       label: other.name[lang],
       href: `${standardsPath}?edition=${other.edition}`,
       current: other === edition,
     })),
     choose: canSome(ability, 'correct', 'QualityProgramme') ? choicePath(edition.edition) : null,
     about: [
-      fact(t('standard.instrument'), citationIn(lang, citation.instrument), {
+      fact(t('standard.instrument'), translateCitation(lang, citation.instrument), {
         note: lang === 'en' ? citation.instrument : null,
       }),
       fact(t('standard.use'), t(isInUse ? 'standard.assessment' : 'standard.crosswalkOnly')),
@@ -74,7 +74,7 @@ function standardsPage(edition: Edition, {isInUse, usedFrom, bands}: UnitUse, {a
 
 export function standardRoutes(router: Routes, deps: Deps): void {
   // The editions are loaded before any page is shown, so that an invalid file is reported with its name and property.
-  editions()
+  listStandardsEditions()
   router.get(standardsPath, (ctx) => showStandards(ctx, deps))
   formGroup(router, deps, {messages: 'standard', above: (_, t) => [{label: t('standard.title'), href: standardsPath}]})(
     'choice',
@@ -84,8 +84,8 @@ export function standardRoutes(router: Routes, deps: Deps): void {
         const {ability} = ctx.state.caller
         if (!canSome(ability, 'correct', 'QualityProgramme'))
           throw canSome(ability, 'read', 'QualityProgramme') ? forbidden() : notFound()
-        const unit = await ownAuditUnit(deps.db, ability, 'correct', 'QualityProgramme')
-        const {edition, name} = orNotFound(findEdition(String(ctx.params.edition)))
+        const unit = await requireOwnAuditUnit(deps.db, ability, 'correct', 'QualityProgramme')
+        const {edition, name} = orNotFound(findStandardsEdition(String(ctx.params.edition)))
         return {
           unitId: unit.id,
           edition,
@@ -109,12 +109,12 @@ export function standardRoutes(router: Routes, deps: Deps): void {
 
 /** Shows an edition of the standards to any user who may read quality assessments. */
 async function showStandards(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   if (!canSome(reader.ability, 'read', 'QualityAssessment')) throw notFound()
-  const [unit] = await ownAuditUnits(deps.db, reader.ability, 'inspect', 'StandardEvidence')
+  const [unit] = await listOwnAuditUnits(deps.db, reader.ability, 'inspect', 'StandardEvidence')
   const unitId = unit?.id ?? ''
   const inUse = await readEditionInUse(deps.db, unitId, reader.today)
-  const edition = findEdition(queryOf(ctx).edition ?? '') ?? inUse
+  const edition = findStandardsEdition(parseQueryParams(ctx).edition ?? '') ?? inUse
   const use = {
     isInUse: edition === inUse,
     usedFrom: (await readEditionChoice(deps.db, unitId, edition.edition))?.usedFrom ?? null,

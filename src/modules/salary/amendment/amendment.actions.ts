@@ -1,26 +1,26 @@
 // Corrects salary results through amending orders, including the results of later rounds that built on them. A line
 // stays in force until its amendment is issued.
-import {can, type Deps, type Recorded, type Tx, transact, translator} from '#core'
-import {conflict, forbidden, idsOf, invalid, invalidField} from '#lib'
-import {discardIncrease, isOwnFile, type OrderTable, orderTerms} from '#modules/personnel'
-import {type JobRunner, planJob} from '#services/jobs'
-import {lawOf} from '../law.ts'
+import {can, type Deps, type RecordedEvent, type Tx, transact, translator} from '#core'
+import {conflict, forbidden, pluckIds, invalid, invalidField} from '#lib'
+import {discardSalaryIncreaseOrder, isOwnFile, type OrderTable, parseIncreaseTerms} from '#modules/personnel'
+import {type JobRunner, scheduleJob} from '#services/jobs'
+import {loadSalaryLaw} from '../law.ts'
 import {answerChanges} from '../line/line.actions.ts'
-import {changeLines, editionsOf, figuresIn, lines, linesInOrders} from '../line/line.store.ts'
-import {type Answers, answersOf, reasonsOf} from '../line/line.ts'
+import {updateSalaryLines, listLineEditions, loadLineFigures, salaryLines, linesInOrders} from '../line/line.store.ts'
+import {type SalaryLineAnswers, parseLineAnswers, parseLineReasons} from '../line/line.ts'
 import {recordTypedScore} from '../line/typed-score.actions.ts'
 import {orderDrafter} from '../order/draft.actions.ts'
-import {isIssued} from '../order/order.ts'
-import {orderedLines, salariesBeingAmended} from '../order/pay.store.ts'
-import {arrearsDay} from '../order/pay-plan.ts'
-import {arrearsOf} from '../order/rework.ts'
-import {termsOf, totalsOf} from '../pool/pool.ts'
-import {ordersOfRound, pools, rounds} from '../round/round.store.ts'
+import {isSalaryOrderIssued} from '../order/order.ts'
+import {listSalaryOrderEntries, salariesBeingAmended} from '../order/pay.store.ts'
+import {arrearsCutoffDate} from '../order/pay-plan.ts'
+import {loadArrearsCalculator} from '../order/rework.ts'
+import {parsePoolTerms, calculatePoolTotals} from '../pool/pool.ts'
+import {ordersOfRound, salaryPools, salaryRoundEntity} from '../round/round.store.ts'
 import {amendmentsPath, recheckJob} from '../round/round.ts'
 import type {SalaryLineTable} from '../tables.ts'
-import {mayChangeResults, officialsOf, orderedRounds, outdatedLines, setFlags} from './amendment.store.ts'
-import {changedResults, isReady, needsAmending, type Ruling, resultsToAmend, type ToAmend} from './amendment.ts'
-import {followNewcomers} from './newcomers.actions.ts'
+import {mayChangeResults, findOfficialsToRecheck, listRoundsWithOrders, outdatedLines, setAmendmentFlags} from './amendment.store.ts'
+import {changedResults, isReadyToAmend, needsAmending, type SalaryRuling, resultsToAmend, type ResultToAmend} from './amendment.ts'
+import {syncSalaryNewcomers} from './newcomers.actions.ts'
 
 const t = translator('th')
 
@@ -28,19 +28,19 @@ const t = translator('th')
  * The justification of an amendment. `funding` states the source of any money beyond the budget; an amendment over
  * budget is rejected without it.
  */
-type Grounds = {remark: string; funding: string | null}
+type AmendmentGrounds = {remark: string; funding: string | null}
 
 /**
  * Locks the rounds that have been ordered and that the caller may edit.
  * @returns their ids
  */
 async function lockOrderedRounds(tx: Tx): Promise<string[]> {
-  const own = idsOf((await orderedRounds(tx.db)).filter((round) => can(tx.ability, 'edit', 'SalaryRound', round)))
-  for (const id of own) await rounds.lockForUpdate(tx, id, 'edit', null)
+  const own = pluckIds((await listRoundsWithOrders(tx.db)).filter((round) => can(tx.ability, 'edit', 'SalaryRound', round)))
+  for (const id of own) await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
   return own
 }
 
-async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings: Ruling[] = []) {
+async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings: SalaryRuling[] = []) {
   const own = await lockOrderedRounds(tx)
   return (await resultsToAmend(deps, tx.db, {officialIds, rulings})).filter(({round}) => own.includes(round.id))
 }
@@ -49,38 +49,38 @@ async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings:
  * Calculates a pool's budget and spending with the amended results. A pool needs no extra funding if it is over budget
  * only because a lower salary reduced the budget.
  */
-async function budgetWith(tx: Tx, deps: Deps, results: ToAmend[]) {
-  const [{round, line}] = results as [ToAmend]
-  const pool = await pools.locked(tx, line.poolId, null)
-  const law = await lawOf(deps, tx.db, round)
+async function calculateAmendedBudget(tx: Tx, deps: Deps, results: ResultToAmend[]) {
+  const [{round, line}] = results as [ResultToAmend]
+  const pool = await salaryPools.locked(tx, line.poolId, null)
+  const law = await loadSalaryLaw(deps, tx.db, round)
   const amended = new Map(results.map((each) => [each.was.id, {...each.line, ...each.increase}]))
-  const all = await figuresIn(tx.db, 'poolId', pool.id)
-  const {budget, used} = totalsOf(
+  const all = await loadLineFigures(tx.db, 'poolId', pool.id)
+  const {budget, used} = calculatePoolTotals(
     all.map((each) => amended.get(each.id) ?? each),
-    termsOf(pool),
+    parsePoolTerms(pool),
     law,
   )
-  return {results, pool, budget, used, needsFunding: used > budget && used > totalsOf(all, termsOf(pool), law).used}
+  return {results, pool, budget, used, needsFunding: used > budget && used > calculatePoolTotals(all, parsePoolTerms(pool), law).used}
 }
 
-type OfPool = Awaited<ReturnType<typeof budgetWith>>
+type AmendedPool = Awaited<ReturnType<typeof calculateAmendedBudget>>
 
-async function addEdition(tx: Tx, {was, line, increase}: ToAmend, orderId: string): Promise<void> {
+async function addLineVersion(tx: Tx, {was, line, increase}: ResultToAmend, orderId: string): Promise<void> {
   const {title, firstName, surname, nationalIdSealed, ...columns} = line
-  const edition = (await editionsOf(tx.db, line)).length + 1
+  const edition = (await listLineEditions(tx.db, line)).length + 1
   const row = {...columns, ...increase, edition, orderId, state: 'drafted' as const, letterSentOn: null, toAmend: null}
-  await lines.add(tx, null, row, 'added', answerChanges(answersOf(was), answersOf(line)))
+  await salaryLines.add(tx, null, row, 'added', answerChanges(parseLineAnswers(was), parseLineAnswers(line)))
 }
 
 /** Drafts the amending orders for one pool's results: one for each original order that is amended. */
-async function draftForPool(tx: Tx, {results: all, pool, budget, used}: OfPool, funding: string | null) {
-  const [{round}] = all as [ToAmend]
-  const until = arrearsDay(tx.today)
+async function draftForPool(tx: Tx, {results: all, pool, budget, used}: AmendedPool, funding: string | null) {
+  const [{round}] = all as [ResultToAmend]
+  const until = arrearsCutoffDate(tx.today)
   const terms = {budget, used, funding, arrearsUntil: until, screening: t('salaryRound.paper.notScreened')}
-  const issued = (await ordersOfRound(tx.db, round.id)).filter((order) => isIssued(order) && order.kind === 'salary')
-  const ofPool = issued.find((order) => orderTerms(order)?.poolId === pool.id) ?? issued[0]
+  const issued = (await ordersOfRound(tx.db, round.id)).filter((order) => isSalaryOrderIssued(order) && order.kind === 'salary')
+  const ofPool = issued.find((order) => parseIncreaseTerms(order)?.poolId === pool.id) ?? issued[0]
   const draft = await orderDrafter(tx, round)
-  const owed = await arrearsOf(tx.db, round, all)
+  const owed = await loadArrearsCalculator(tx.db, round, all)
   const planned = await salariesBeingAmended(tx.db)
   const ids: string[] = []
   for (const group of Map.groupBy(all, ({was, line}) => `${was.orderId} ${line.retires}`).values()) {
@@ -91,7 +91,7 @@ async function draftForPool(tx: Tx, {results: all, pool, budget, used}: OfPool, 
     const results = group.map((each) => ({...each, more: owed.salary(each, until)}))
     const orderId = await draft({...common, kind: 'salary', correctsOrderId: id, terms: {...terms, waitsFor}, results})
     ids.push(orderId)
-    for (const each of group) await addEdition(tx, each, orderId)
+    for (const each of group) await addLineVersion(tx, each, orderId)
     const specials = group
       .filter(({increase, special}) => increase.specialPay !== (special?.specialPay ?? 0))
       .map((each) => ({...each, more: owed.special(each, until, each.special?.specialPay ?? 0)}))
@@ -106,10 +106,10 @@ async function draftForPool(tx: Tx, {results: all, pool, budget, used}: OfPool, 
  * Drafts amending orders for the results that are ready.
  * @returns the ids of the drafts, those of the earliest round first
  */
-async function draftAmendments(tx: Tx, deps: Deps, found: ToAmend[], {remark, funding}: Grounds): Promise<string[]> {
-  const ready = found.filter(isReady).map((each) => (each.isRuled ? each : {...each, line: {...each.line, remark}}))
+async function draftAmendments(tx: Tx, deps: Deps, found: ResultToAmend[], {remark, funding}: AmendmentGrounds): Promise<string[]> {
+  const ready = found.filter(isReadyToAmend).map((each) => (each.isRuled ? each : {...each, line: {...each.line, remark}}))
   const byPool = await Array.fromAsync(Map.groupBy(ready, ({line}) => line.poolId).values(), (own) =>
-    budgetWith(tx, deps, own),
+    calculateAmendedBudget(tx, deps, own),
   )
   const over = byPool.flatMap(({pool, budget, used, needsFunding}) =>
     needsFunding ? t('salaryLine.overBy', {pool: pool.name, over: used - budget}) : [],
@@ -118,7 +118,7 @@ async function draftAmendments(tx: Tx, deps: Deps, found: ToAmend[], {remark, fu
     throw invalidField('funding', 'salaryLine.problem.overBudget', {pools: over.join(', ')})
   const ids: string[] = []
   for (const each of byPool) ids.push(...(await draftForPool(tx, each, each.needsFunding ? funding : null)))
-  await setFlags(
+  await setAmendmentFlags(
     tx.db,
     ready.map(({was}) => was.id),
     1,
@@ -131,25 +131,25 @@ async function draftAmendments(tx: Tx, deps: Deps, found: ToAmend[], {remark, fu
  * result may be included.
  * @returns the id of the first draft
  */
-export async function amendResults(tx: Tx, deps: Deps, officialIds: string[], grounds: Grounds): Promise<string> {
+export async function amendSalaryResults(tx: Tx, deps: Deps, officialIds: string[], grounds: AmendmentGrounds): Promise<string> {
   const [first] = await draftAmendments(tx, deps, await lockedResults(tx, deps, officialIds), grounds)
   if (!first) throw invalidField('people', 'salaryLine.problem.nothingToAmend')
   return first
 }
 
-type Amendment = Grounds & {answers: Answers; ownPercent: number | null}
+type Amendment = AmendmentGrounds & {answers: SalaryLineAnswers; ownPercent: number | null}
 
 /**
  * Drafts the amendment of one result with new answers or a new percentage, for example after a grievance.
  * @returns the id of the first draft
  */
-export async function amendLine(tx: Tx, deps: Deps, shown: SalaryLineTable, input: Amendment) {
+export async function amendSalaryLine(tx: Tx, deps: Deps, shown: SalaryLineTable, input: Amendment) {
   const {id, roundId, officialId} = shown
   const {ownPercent, remark} = input
   await lockOrderedRounds(tx)
-  const line = await lines.lockForUpdate(tx, id, 'edit', null)
+  const line = await salaryLines.lockForUpdate(tx, id, 'edit', null)
   if (await isOwnFile(tx, officialId)) throw forbidden('salaryLine.problem.own')
-  const round = await rounds.lockForUpdate(tx, roundId, 'edit', null)
+  const round = await salaryRoundEntity.lockForUpdate(tx, roundId, 'edit', null)
   if (line.state !== 'ordered' && (line.state !== 'open' || round.state !== 'ordered'))
     throw conflict('salaryLine.problem.notOrdered')
   const {answers} = await recordTypedScore(tx, deps, {...shown, round}, input.answers)
@@ -158,7 +158,7 @@ export async function amendLine(tx: Tx, deps: Deps, shown: SalaryLineTable, inpu
   if (!result) throw invalidField('', 'salaryLine.problem.same')
   if (result.waitsFor) throw conflict('salaryLine.problem.beingAmended')
   if (result.line.verdict === 'unanswered')
-    throw invalid(reasonsOf(result.line).map((reason) => ({field: '', message: {key: `salaryLine.asks.${reason}`}})))
+    throw invalid(parseLineReasons(result.line).map((reason) => ({field: '', message: {key: `salaryLine.asks.${reason}`}})))
   if (result.lacksRate) throw invalidField('ownPercent', 'salaryLine.problem.noRate')
   return (await draftAmendments(tx, deps, found, input))[0] ?? ''
 }
@@ -168,10 +168,10 @@ export async function amendLine(tx: Tx, deps: Deps, shown: SalaryLineTable, inpu
  * memorandum states this.
  */
 export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly OrderTable[]) {
-  const editions = await linesInOrders(tx.db, idsOf(drafts))
-  const officialIds = (await orderedLines(tx.db, drafts)).map(({officialId}) => officialId)
-  for (const {id} of drafts) await discardIncrease(tx, id, t('salaryRound.form.changes.title'))
-  await changeLines(
+  const editions = await linesInOrders(tx.db, pluckIds(drafts))
+  const officialIds = (await listSalaryOrderEntries(tx.db, drafts)).map(({officialId}) => officialId)
+  for (const {id} of drafts) await discardSalaryIncreaseOrder(tx, id, t('salaryRound.form.changes.title'))
+  await updateSalaryLines(
     tx.db,
     editions.map((line) => [line, {state: 'dropped'}]),
   )
@@ -182,7 +182,7 @@ export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly Ord
     ownPercent,
     remark,
   }))
-  const funding = drafts.map((order) => orderTerms(order)?.funding).find(Boolean) ?? ''
+  const funding = drafts.map((order) => parseIncreaseTerms(order)?.funding).find(Boolean) ?? ''
   const grounds = {remark: editions[0]?.remark ?? t('salaryLine.toAmend.remark'), funding}
   const orderIds = await draftAmendments(tx, deps, await lockedResults(tx, deps, officialIds, rulings), grounds)
   return {orderIds, href: orderIds.length === 0 ? amendmentsPath : null}
@@ -194,19 +194,19 @@ export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly Ord
  * The maximum number of events for which only the affected officials are rechecked. Above this, one pass over everyone
  * is faster.
  */
-const maxSingly = 30
+const maxTargetedRechecks = 30
 
-export async function planRecheck({db}: Tx, all: readonly Recorded[]): Promise<void> {
+export async function scheduleSalaryRecheck({db}: Tx, all: readonly RecordedEvent[]): Promise<void> {
   const events = all.filter(mayChangeResults)
-  if (events.length === 0 || (await orderedRounds(db)).length === 0) return
-  const officialIds = events.length > maxSingly ? null : await officialsOf(db, events)
-  if (officialIds === null) await planJob(db, {kind: recheckJob, slot: recheckJob})
-  else if (officialIds.length > 0) await planJob(db, {kind: recheckJob, payload: {officialIds}})
+  if (events.length === 0 || (await listRoundsWithOrders(db)).length === 0) return
+  const officialIds = events.length > maxTargetedRechecks ? null : await findOfficialsToRecheck(db, events)
+  if (officialIds === null) await scheduleJob(db, {kind: recheckJob, slot: recheckJob})
+  else if (officialIds.length > 0) await scheduleJob(db, {kind: recheckJob, payload: {officialIds}})
 }
 
-export const recheck: JobRunner = async (deps, {caller, payload}) => {
+export const recheckSalaryResults: JobRunner = async (deps, {caller, payload}) => {
   const officialIds = (payload.officialIds as string[] | undefined) ?? null
-  await followNewcomers(deps, caller, officialIds)
+  await syncSalaryNewcomers(deps, caller, officialIds)
   const found = await changedResults(deps, deps.db, {officialIds})
   const flagged = await outdatedLines(deps.db)
     .select(['id', 'roundId', 'toAmend'])
@@ -220,9 +220,9 @@ export const recheck: JobRunner = async (deps, {caller, payload}) => {
   if (changed.length > 0)
     await transact(deps, caller, async (tx) => {
       for (const id of new Set(changed.map(({roundId}) => roundId)))
-        rounds.tell(tx, await rounds.locked(tx, id, null), 'rechecked')
-      for (const [flag, ids] of Map.groupBy(idsOf(changed), (id) => flags.get(id) ?? null))
-        await setFlags(tx.db, ids, flag)
+        salaryRoundEntity.tell(tx, await salaryRoundEntity.locked(tx, id, null), 'rechecked')
+      for (const [flag, ids] of Map.groupBy(pluckIds(changed), (id) => flags.get(id) ?? null))
+        await setAmendmentFlags(tx.db, ids, flag)
     })
   return {}
 }

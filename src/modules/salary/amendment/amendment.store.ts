@@ -1,10 +1,10 @@
-import {inBatches, type Reader, type Recorded, type Writer} from '#core'
-import {idsOf} from '#lib'
-import {leaveEventSubjects, officialsOfLeaveEvents} from '#modules/personnel'
-import {daysOf} from '../round/round.ts'
+import {inBatches, type Reader, type RecordedEvent, type Writer} from '#core'
+import {pluckIds} from '#lib'
+import {leaveEventSubjects, listOfficialsWithLeaveChanges} from '#modules/personnel'
+import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 
-export const orderedRounds = (db: Reader) =>
+export const listRoundsWithOrders = (db: Reader) =>
   db
     .selectFrom('salaryRound')
     .selectAll()
@@ -17,14 +17,14 @@ export const orderedRounds = (db: Reader) =>
  * Selects the lines that the last recheck flagged for amendment. The Today page uses these flags, because recalculating
  * everyone takes seconds.
  */
-export const flaggedLines = (db: Reader) =>
+export const selectLinesToAmend = (db: Reader) =>
   db.selectFrom('salaryLine').where('toAmend', '=', 1).where('state', 'in', ['ordered', 'open'])
 
 /** The lines whose records have changed since their order, whether or not the result has to be amended. */
 export const outdatedLines = (db: Reader) =>
   db.selectFrom('salaryLine').where('toAmend', 'in', [0, 1]).where('state', 'in', ['ordered', 'open'])
 
-export const setFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | null) =>
+export const setAmendmentFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | null) =>
   inBatches(ids, (batch) => db.updateTable('salaryLine').set({toAmend}).where('id', 'in', batch).execute())
 
 /**
@@ -32,7 +32,7 @@ export const setFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | null) =>
  * added after the round is left out: it comes from a late import, and its salary usually includes the increase.
  */
 export async function possibleNewcomers(db: Reader, round: SalaryRoundTable, officialIds: string[] | null) {
-  const {from} = daysOf(round)
+  const {from} = salaryRoundDates(round)
   const dated = (table: 'officialStatus' | 'officialPosting') =>
     db
       .selectFrom(table as 'officialStatus')
@@ -53,7 +53,7 @@ export async function possibleNewcomers(db: Reader, round: SalaryRoundTable, off
       ]),
     )
     .execute()
-  return idsOf(rows)
+  return pluckIds(rows)
 }
 
 /** The lines of an ordered round that wait for their first order, and have no amendment. */
@@ -72,7 +72,7 @@ export function linesNeverOrdered(db: Reader, roundId: string, officialIds: stri
  * The record types whose events trigger a recheck of salary results. Changes to positions, units and rules are found by
  * the nightly recheck.
  */
-export const sourceSubjects = [...leaveEventSubjects, 'OfficialEntry', 'Appraisal', 'AppraisalRound', 'SalaryTable']
+export const salarySourceSubjects = [...leaveEventSubjects, 'OfficialEntry', 'Appraisal', 'AppraisalRound', 'SalaryTable']
 
 /**
  * The event types that can change a result, for record types where only some events can. Applying an order is omitted,
@@ -85,10 +85,10 @@ const relevantTypes: Record<string, RegExp> = {
   OfficialLeave: /(?<!\.asked)$/,
 }
 
-export const mayChangeResults = ({subject, type}: Recorded): boolean => relevantTypes[subject]?.test(type) ?? true
+export const mayChangeResults = ({subject, type}: RecordedEvent): boolean => relevantTypes[subject]?.test(type) ?? true
 
 /** Returns the IDs of the officials whom these events may affect, or null if anyone may be affected. */
-export async function officialsOf(db: Reader, events: readonly Recorded[]): Promise<string[] | null> {
+export async function findOfficialsToRecheck(db: Reader, events: readonly RecordedEvent[]): Promise<string[] | null> {
   if (events.some(({subject}) => ['AppraisalRound', 'SalaryTable', 'Order'].includes(subject))) return null
   const about = (name: string) => ['', ...events.flatMap(({subject, subjectId}) => (subject === name ? subjectId : []))]
   const rows = await db
@@ -97,5 +97,5 @@ export async function officialsOf(db: Reader, events: readonly Recorded[]): Prom
     .where('entryId', 'in', about('OfficialEntry'))
     .union(db.selectFrom('appraisal').select('officialId').where('id', 'in', about('Appraisal')))
     .execute()
-  return (await officialsOfLeaveEvents(db, events))?.concat(rows.map(({officialId}) => officialId)) ?? null
+  return (await listOfficialsWithLeaveChanges(db, events))?.concat(rows.map(({officialId}) => officialId)) ?? null
 }

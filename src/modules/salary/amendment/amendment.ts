@@ -3,33 +3,33 @@
 import type {Deps, Reader} from '#core'
 import type {OrderTable} from '#modules/personnel'
 import {linesOfPeople, linesOfRound} from '../line/line.store.ts'
-import {givesSpecialPay, type Issued, issuedResults} from '../order/issued.ts'
-import {isGivenUp, isIssued, isOrderedHere} from '../order/order.ts'
-import {orderedLines, type Planned, salariesBeingAmended} from '../order/pay.store.ts'
-import {type Reworked, rework} from '../order/rework.ts'
+import {givesSpecialPay, type IssuedSalaryResult, issuedResults} from '../order/issued.ts'
+import {isOrderAbandoned, isSalaryOrderIssued, isOrderedByProvince} from '../order/order.ts'
+import {listSalaryOrderEntries, type PlannedSalaries, salariesBeingAmended} from '../order/pay.store.ts'
+import {type RecalculatedResult, recalculateSalaryLines} from '../order/rework.ts'
 import {ordersOfRound} from '../round/round.store.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {orderedRounds} from './amendment.store.ts'
+import {listRoundsWithOrders} from './amendment.store.ts'
 
 /** HR's revised decision about one official in one round. */
-export type Ruling = Pick<SalaryLineTable, 'roundId' | 'officialId' | 'answers' | 'ownPercent' | 'remark'>
+export type SalaryRuling = Pick<SalaryLineTable, 'roundId' | 'officialId' | 'answers' | 'ownPercent' | 'remark'>
 
 /**
  * A recalculated result that may need an amendment. `waitsFor` is a pending order for the same official and round,
  * which is neither applied nor abandoned.
  */
-export type ToAmend = Reworked & {
+export type ResultToAmend = RecalculatedResult & {
   round: SalaryRoundTable
-  special: Issued['special']
+  special: IssuedSalaryResult['special']
   waitsFor: OrderTable | undefined
   isRuled: boolean
 }
 
-export const isReady = ({line, lacksRate, waitsFor}: ToAmend): boolean =>
+export const isReadyToAmend = ({line, lacksRate, waitsFor}: ResultToAmend): boolean =>
   line.verdict !== 'unanswered' && !lacksRate && !waitsFor
 
-export function needsAmending({was, line, increase, steps, special, waitsFor, isRuled}: ToAmend): boolean {
-  if (was.state === 'open') return isOrderedHere(line) || line.verdict === 'unanswered'
+export function needsAmending({was, line, increase, steps, special, waitsFor, isRuled}: ResultToAmend): boolean {
+  if (was.state === 'open') return isOrderedByProvince(line) || line.verdict === 'unanswered'
   if (line.verdict !== was.verdict || line.salary !== was.salary || increase.raised !== was.raised) return true
   if (increase.specialPay !== was.specialPay) return true
   if (waitsFor) return waitsFor.correctsOrderId !== null && waitsFor.kind === 'salary'
@@ -37,26 +37,26 @@ export function needsAmending({was, line, increase, steps, special, waitsFor, is
   return isRuled && (line.recorded !== was.recorded || line.grade !== was.grade)
 }
 
-type Query = {officialIds: string[] | null; rulings?: readonly Ruling[]}
+type Query = {officialIds: string[] | null; rulings?: readonly SalaryRuling[]}
 
-async function ofRound(deps: Deps, db: Reader, round: SalaryRoundTable, query: Query, planned: Planned) {
+async function findChangedInRound(deps: Deps, db: Reader, round: SalaryRoundTable, query: Query, planned: PlannedSalaries) {
   const {officialIds, rulings = []} = query
   const all = await (officialIds ? linesOfPeople(db, round.id, officialIds) : linesOfRound(db, round.id))
-  const standing = all.filter(({state}) => state === 'ordered' || (state === 'open' && round.state === 'ordered'))
-  if (standing.length === 0) return []
+  const currentLines = all.filter(({state}) => state === 'ordered' || (state === 'open' && round.state === 'ordered'))
+  if (currentLines.length === 0) return []
   const ruled = new Map(rulings.flatMap((each) => (each.roundId === round.id ? [[each.officialId, each]] : [])))
   const orders = await ordersOfRound(db, round.id)
   const issued = await issuedResults(db, orders.filter(givesSpecialPay))
   const waiting = orders.filter(
-    (order) => !isGivenUp(order) && (order.kind === 'salary' ? order.state !== 'applied' : !isIssued(order)),
+    (order) => !isOrderAbandoned(order) && (order.kind === 'salary' ? order.state !== 'applied' : !isSalaryOrderIssued(order)),
   )
-  const waitsFor = new Map((await orderedLines(db, waiting)).reverse().map((line) => [line.officialId, line.orderId]))
-  const lines = standing.map((line) => ({...line, ...ruled.get(line.officialId)}))
-  return (await rework(deps, db, round, lines, planned))
+  const waitsFor = new Map((await listSalaryOrderEntries(db, waiting)).reverse().map((line) => [line.officialId, line.orderId]))
+  const lines = currentLines.map((line) => ({...line, ...ruled.get(line.officialId)}))
+  return (await recalculateSalaryLines(deps, db, round, lines, planned))
     .map(
-      (each, at): ToAmend => ({
+      (each, at): ResultToAmend => ({
         ...each,
-        was: standing[at] ?? each.was,
+        was: currentLines[at] ?? each.was,
         round,
         special: issued(each.line.officialId).special,
         waitsFor: waiting.find(({id}) => id === waitsFor.get(each.line.officialId)),
@@ -67,18 +67,18 @@ async function ofRound(deps: Deps, db: Reader, round: SalaryRoundTable, query: Q
 }
 
 /** Lists the results whose records have changed or that must be amended, earliest round first. `officialIds`: null for everybody. */
-export async function changedResults(deps: Deps, db: Reader, query: Query): Promise<ToAmend[]> {
+export async function changedResults(deps: Deps, db: Reader, query: Query): Promise<ResultToAmend[]> {
   const planned = await salariesBeingAmended(db)
-  const found: ToAmend[] = []
-  for (const round of await orderedRounds(db))
-    for (const each of await ofRound(deps, db, round, query, planned)) {
+  const found: ResultToAmend[] = []
+  for (const round of await listRoundsWithOrders(db))
+    for (const each of await findChangedInRound(deps, db, round, query, planned)) {
       found.push(each)
       if (!needsAmending(each)) continue
-      const salaries = isReady(each) ? each.steps.map(({validFrom, due}) => ({validFrom, salary: due})) : []
+      const salaries = isReadyToAmend(each) ? each.steps.map(({validFrom, due}) => ({validFrom, salary: due})) : []
       planned.getOrInsert(each.line.officialId, []).push(...salaries)
     }
   return found
 }
 
-export const resultsToAmend = async (deps: Deps, db: Reader, query: Query): Promise<ToAmend[]> =>
+export const resultsToAmend = async (deps: Deps, db: Reader, query: Query): Promise<ResultToAmend[]> =>
   (await changedResults(deps, db, query)).filter(needsAmending)

@@ -1,21 +1,21 @@
 // A transfer that is recorded late can bring an official into a round whose orders are already issued. The official
 // gets a line, which is then ordered by an amendment.
 import {type Caller, type Deps, type Reader, transact} from '#core'
-import {idsOf} from '#lib'
-import {dropLines} from '../line/line.store.ts'
-import {readRecords} from '../line/read-records.ts'
-import {changesOf} from '../round/changes.ts'
-import {addLines} from '../round/round.actions.ts'
-import {rounds} from '../round/round.store.ts'
+import {pluckIds} from '#lib'
+import {deleteSalaryLines} from '../line/line.store.ts'
+import {readRoundRecords} from '../line/read-records.ts'
+import {findRoundChanges} from '../round/changes.ts'
+import {addSalaryLines} from '../round/round.actions.ts'
+import {salaryRoundEntity} from '../round/round.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {linesNeverOrdered, orderedRounds, possibleNewcomers} from './amendment.store.ts'
+import {linesNeverOrdered, listRoundsWithOrders, possibleNewcomers} from './amendment.store.ts'
 
 /** Finds who belongs in a round and has no line, and the lines of newcomers whose move was corrected or cancelled. */
 async function findNewcomers(db: Reader, round: SalaryRoundTable, officialIds: string[] | null) {
   const candidates = await possibleNewcomers(db, round, officialIds)
   const waiting = await linesNeverOrdered(db, round.id, officialIds)
   const ids = [...candidates, ...waiting.map(({officialId}) => officialId)]
-  const people = ids.length > 0 ? (await readRecords(db, round, ids)).people : []
+  const people = ids.length > 0 ? (await readRoundRecords(db, round, ids)).people : []
   const belonging = new Set(people.map(({officialId}) => officialId))
   return {
     missing: new Set(candidates.filter((id) => belonging.has(id))),
@@ -27,20 +27,20 @@ async function findNewcomers(db: Reader, round: SalaryRoundTable, officialIds: s
  * Adds and removes lines in every ordered round to match the personnel register. Pass null as `officialIds` to check
  * everyone.
  */
-export async function followNewcomers(deps: Deps, caller: Caller, officialIds: string[] | null): Promise<void> {
-  for (const each of await orderedRounds(deps.db)) {
+export async function syncSalaryNewcomers(deps: Deps, caller: Caller, officialIds: string[] | null): Promise<void> {
+  for (const each of await listRoundsWithOrders(deps.db)) {
     if (each.state !== 'ordered') continue
     const found = await findNewcomers(deps.db, each, officialIds)
     if (found.missing.size + found.mistaken.length === 0) continue
     await transact(deps, caller, async (tx) => {
-      const round = await rounds.locked(tx, each.id, null)
+      const round = await salaryRoundEntity.locked(tx, each.id, null)
       if (round.state !== 'ordered') return
       const {missing, mistaken} = await findNewcomers(tx.db, round, officialIds)
       // Everyone's records are read, because a newcomer's pool may be derived from the pool of their colleagues.
-      const added = (await changesOf(deps, tx.db, round)).added.filter(({line}) => missing.has(line.officialId))
-      await addLines(tx, round.id, added)
-      await dropLines(tx.db, idsOf(mistaken))
-      rounds.tell(tx, round, 'records-taken', {after: {count: added.length + mistaken.length}})
+      const added = (await findRoundChanges(deps, tx.db, round)).added.filter(({line}) => missing.has(line.officialId))
+      await addSalaryLines(tx, round.id, added)
+      await deleteSalaryLines(tx.db, pluckIds(mistaken))
+      salaryRoundEntity.tell(tx, round, 'records-taken', {after: {count: added.length + mistaken.length}})
     })
   }
 }

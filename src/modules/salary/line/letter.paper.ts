@@ -1,19 +1,19 @@
 // The letter that notifies an official of their salary result. Each letter has its own page, to be folded and sealed.
 
 import {type Deps, type Reader, translator} from '#core'
-import {postName, unitDirectory, writtenOrder} from '#modules/personnel'
-import {cell, type DocumentBlock, figure, holderOn, penHolders, text} from '#services/approvals'
-import {type EditableDocument, rewordedBody, shippedBody, shownDocument} from '#services/documents'
+import {formatPositionName, unitDirectory, formatOrderNumber} from '#modules/personnel'
+import {documentCell, type DocumentBlock, numericCell, findOfficeHolderOn, listEligibleSigners, textBlock} from '#services/approvals'
+import {type EditableDocument, rewordedBody, shippedBody, toDocumentView} from '#services/documents'
 import {type Day, formatDay, fullName, isSameName} from '#thai'
 import {grievanceDays} from '../law.ts'
-import {arrearsTexts, type Issued, issuedResults, owedByOrders} from '../order/issued.ts'
+import {arrearsTexts, type IssuedSalaryResult, issuedResults, loadOrderArrears} from '../order/issued.ts'
 import {orderedIncrease} from '../pool/pool.ts'
-import {ordersOfRound, roundById, rounds} from '../round/round.store.ts'
-import {daysOf, isOfEmployees, roundName, roundPath} from '../round/round.ts'
+import {ordersOfRound, roundById, salaryRoundEntity} from '../round/round.store.ts'
+import {salaryRoundDates, isEmployeeRound, roundName, roundPath} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {allEditions, type NamedLine} from './line.store.ts'
-import {recordedOf} from './line.ts'
-import {workingOf} from './working.ts'
+import {listRoundLineEditions, type NamedSalaryLine} from './line.store.ts'
+import {parseLineRecords} from './line.ts'
+import {describeIncreaseCalculation} from './working.ts'
 
 const t = translator('th')
 
@@ -21,13 +21,13 @@ const t = translator('th')
  * Returns the letter's sentence about special pay. Special pay has its own order, so the letter does not promise it
  * until that order is issued.
  */
-function specialPayText(line: NamedLine, round: SalaryRoundTable, {special}: Issued): string[] {
+function specialPayText(line: NamedSalaryLine, round: SalaryRoundTable, {special}: IssuedSalaryResult): string[] {
   if ((line.specialPay ?? 0) !== (special?.specialPay ?? 0)) return [t('salaryRound.paper.specialWaits')]
   if (!special?.specialPay) return []
-  return [t('salaryRound.paper.special', {number: writtenOrder(special.order) ?? '', day: daysOf(round).paidUntil})]
+  return [t('salaryRound.paper.special', {number: formatOrderNumber(special.order) ?? '', day: salaryRoundDates(round).paidUntil})]
 }
 
-const shipped = `
+const defaultWording = `
   {คำสั่งที่อ้าง} ลงวันที่ {วันที่ของคำสั่ง} ผลของท่านตั้งแต่วันที่ {วันที่มีผล} เป็นดังนี้
   {ผลการเลื่อน}
   หากเห็นว่าผลนี้ไม่ถูกต้อง ท่านมีสิทธิร้องทุกข์{กำหนดเวลาร้องทุกข์}ได้ที่กลุ่มงานบริหารทรัพยากรบุคคล`
@@ -36,7 +36,7 @@ type Result = {
   opening: string
   orderedOn: Day | null
   effectiveOn: Day | null
-  steps: ReturnType<typeof workingOf>
+  steps: ReturnType<typeof describeIncreaseCalculation>
   notes: string[]
   remark: string | null
 }
@@ -46,43 +46,43 @@ const longDay = (day: Day | null): string => (day ? formatDay(day, 'th', 'long')
 function letterBody(unitId: string, {opening, orderedOn, effectiveOn, steps, notes, remark}: Result, days: unknown) {
   const table: DocumentBlock = {
     kind: 'table',
-    head: [cell('รายการ'), figure('ผล'), cell('ที่มา')],
+    head: [documentCell('รายการ'), numericCell('ผล'), documentCell('ที่มา')],
     rows: steps
       .filter(({value}) => value !== t('salaryLine.notRecorded'))
-      .map(({label, value, note}) => [cell(label), figure(String(value ?? '')), cell(note ?? '')]),
+      .map(({label, value, note}) => [documentCell(label), numericCell(String(value ?? '')), documentCell(note ?? '')]),
   }
   return shippedBody({
     kind: 'salary-letter',
     unitId,
-    shipped,
+    shipped: defaultWording,
     required: {
       คำสั่งที่อ้าง: opening,
       วันที่ของคำสั่ง: longDay(orderedOn),
       วันที่มีผล: longDay(effectiveOn),
-      ผลการเลื่อน: [table, ...notes.map(text), ...(remark ? [text(`หมายเหตุ ${remark}`)] : [])],
+      ผลการเลื่อน: [table, ...notes.map(textBlock), ...(remark ? [textBlock(`หมายเหตุ ${remark}`)] : [])],
       กำหนดเวลาร้องทุกข์: days ? `ภายใน ${days} วันนับแต่วันที่ทราบผลนี้ โดยสอบถามวิธี` : ' โดยสอบถามวิธีและกำหนดเวลา',
     },
   })
 }
 
 /** Warns the signer of each letter whose result no longer agrees with the records. */
-export const amendmentWarnings = (lines: readonly NamedLine[]) =>
+export const amendmentWarnings = (lines: readonly NamedSalaryLine[]) =>
   lines
     .filter(({toAmend}) => toAmend)
     .map((line) => ({key: 'salaryLine.toAmend.named', values: {name: fullName(line)}}))
 
 const hasSentLetters = async (db: Reader, roundId: string): Promise<boolean> =>
-  (await allEditions(db, roundId)).some(({letterSentOn}) => letterSentOn !== null)
+  (await listRoundLineEditions(db, roundId)).some(({letterSentOn}) => letterSentOn !== null)
 
 /**
  * The editable wording of a round's letters. All letters share one wording, so the editor shows placeholders instead of
  * a person's result.
  */
-export const editableLetters: EditableDocument = {
+export const editableSalaryLetters: EditableDocument = {
   name: 'salary-letter',
   isNeverArchived: true,
   async requireAuthor(_, db, {ability}, id) {
-    const {unitId, orderedOn} = await rounds.require(db, ability, id, 'edit')
+    const {unitId, orderedOn} = await salaryRoundEntity.require(db, ability, id, 'edit')
     return {
       record: {subject: 'SalaryRound', subjectId: id, unitId},
       href: orderedOn ? `${roundPath(id)}/letters/print` : roundPath(id),
@@ -107,25 +107,25 @@ export const editableLetters: EditableDocument = {
  * Returns the governor as the letter's signer if the order's signer has left office by the letter's date. Otherwise
  * returns null, and the order's signer also signs the letter.
  */
-async function successorOf(deps: Deps, unitId: string, signerName: string | null, orderedOn: Day | null, day: Day) {
+async function findReplacementSigner(deps: Deps, unitId: string, signerName: string | null, orderedOn: Day | null, day: Day) {
   const step = {office: 'governor', unitId, matter: 'personnel-order', amount: null, proposedBy: null} as const
   const maySign = async (on: Day) =>
-    (await penHolders(deps, deps.db, {...step, concernedUnits: 'any'}, on)).some(({name}) =>
+    (await listEligibleSigners(deps, deps.db, {...step, concernedUnits: 'any'}, on)).some(({name}) =>
       isSameName(name, signerName ?? ''),
     )
   if ((await maySign(day)) || !(await maySign(orderedOn ?? day))) return null
   return {
-    signerName: (await holderOn(deps, deps.db, 'governor', unitId, day))?.name ?? null,
+    signerName: (await findOfficeHolderOn(deps, deps.db, 'governor', unitId, day))?.name ?? null,
     signerPost: `ผู้ว่าราชการ${(await unitDirectory(deps.db)).get(unitId)?.name ?? ''}`,
   }
 }
 
-export async function lettersOf(deps: Deps, round: SalaryRoundTable, lines: readonly NamedLine[]) {
+export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, lines: readonly NamedSalaryLine[]) {
   const {db, clock} = deps
   const orders = await ordersOfRound(db, round.id)
   const issuedTo = await issuedResults(db, orders, lines.length === 1 ? lines[0]?.officialId : undefined)
   const amended = lines.flatMap(({edition, officialId}) => (edition > 1 ? officialId : []))
-  const {owed} = await owedByOrders(db, round, amended)
+  const {owed} = await loadOrderArrears(db, round, amended)
   const units = await unitDirectory(db)
   const results = lines.map((line, at) => {
     const order = orders.find(({id}) => id === line.orderId)
@@ -137,19 +137,19 @@ export async function lettersOf(deps: Deps, round: SalaryRoundTable, lines: read
       isFirst: at === 0,
       datedOn: line.letterSentOn ?? clock.today(),
       name: fullName(line),
-      post: postName(recordedOf(line)),
+      post: formatPositionName(parseLineRecords(line)),
       unit: units.get(line.unitId)?.label ?? '',
       opening: t(line.edition > 1 && hadResult ? 'salaryRound.paper.amended' : 'salaryRound.paper.ordered', {
         issuer: order?.issuer ?? '',
-        number: (order && writtenOrder(order)) ?? '',
+        number: (order && formatOrderNumber(order)) ?? '',
       }),
       orderedOn: order?.orderedOn ?? null,
       effectiveOn: order?.effectiveOn ?? null,
-      steps: workingOf(line, round, orderedIncrease(line), t),
+      steps: describeIncreaseCalculation(line, round, orderedIncrease(line), t),
       notes: [
         ...issued.ever
           .filter((each) => !issued.lines.includes(each))
-          .map((each) => t('salaryRound.paper.cancelled', {number: writtenOrder(each.order) ?? ''})),
+          .map((each) => t('salaryRound.paper.cancelled', {number: formatOrderNumber(each.order) ?? ''})),
         ...specialPayText(line, round, issued),
         ...amendments.flatMap(arrearsTexts),
       ],
@@ -159,28 +159,28 @@ export async function lettersOf(deps: Deps, round: SalaryRoundTable, lines: read
     }
   })
   // The time limit for a grievance applies only to civil servants.
-  const days = isOfEmployees(round) ? null : await grievanceDays(deps, db)
+  const days = isEmployeeRound(round) ? null : await grievanceDays(deps, db)
   // Letters are not archived, so a default wording that is saved after the round's first order must not change them.
   const moment = {firstEditionId: orders.map(({id}) => id).sort()[0]}
-  const successors = new Map<string, Awaited<ReturnType<typeof successorOf>>>()
+  const successors = new Map<string, Awaited<ReturnType<typeof findReplacementSigner>>>()
   const letters = []
   for (const result of results) {
     const {signerName, orderedOn, datedOn} = result
     const key = `${signerName} ${orderedOn} ${datedOn}`
-    if (!successors.has(key)) successors.set(key, await successorOf(deps, round.unitId, signerName, orderedOn, datedOn))
+    if (!successors.has(key)) successors.set(key, await findReplacementSigner(deps, round.unitId, signerName, orderedOn, datedOn))
     const {document, wording} = letterBody(round.unitId, result, days)
     const body = (await rewordedBody(db, wording, round.id, moment)) ?? document
     letters.push({
       ...result,
       ...successors.get(key),
       date: longDay(datedOn).replace('พ.ศ. ', ''),
-      document: shownDocument(body),
+      document: toDocumentView(body),
     })
   }
   return {
     title: t('salaryRound.paper.letters', {round: roundName(round, t)}),
     crumbs: [],
-    pay: isOfEmployees(round) ? 'ค่าตอบแทน' : 'เงินเดือน',
+    pay: isEmployeeRound(round) ? 'ค่าตอบแทน' : 'เงินเดือน',
     grievanceDays: days,
     letters,
   }

@@ -2,47 +2,47 @@
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {isOwnFile} from '#modules/personnel'
-import {otherHolder} from '#services/accounts'
-import {noteSignature, typedOn} from '#services/from-paper'
+import {hasOtherRoleHolder} from '#services/accounts'
+import {noteSignature, getFormEntryDate} from '#services/from-paper'
 import type {Day} from '#thai'
-import {judgingOf} from '../round/changes.ts'
-import {openRound} from '../round/round.actions.ts'
-import {poolsOf} from '../round/round.store.ts'
+import {loadEligibilityContext} from '../round/changes.ts'
+import {lockOpenSalaryRound} from '../round/round.actions.ts'
+import {listRoundPools} from '../round/round.store.ts'
 import type {SalaryLineTable} from '../tables.ts'
-import {lines} from './line.store.ts'
-import {type Answers, answersOf, judged} from './line.ts'
+import {salaryLines} from './line.store.ts'
+import {type SalaryLineAnswers, parseLineAnswers, deriveLineColumns} from './line.ts'
 import {recordTypedScore} from './typed-score.actions.ts'
 
 // No one may answer the questions about their own increase, unless they are the only person in HR. Without this
 // exception, such an office could never order a round.
 
-type Asker = Pick<Caller, 'actor' | 'ability'> & {db: Reader; today: Day}
+type CallerContext = Pick<Caller, 'actor' | 'ability'> & {db: Reader; today: Day}
 
-export const answersOwnLine = async (asker: Asker, {officialId, unitId}: SalaryLineTable): Promise<boolean> =>
+export const mustAnswerOwnLine = async (asker: CallerContext, {officialId, unitId}: SalaryLineTable): Promise<boolean> =>
   can(asker.ability, 'edit', 'SalaryLine', {unitId}) &&
   (await isOwnFile(asker, officialId)) &&
-  !(await otherHolder(asker.db, ['hr-head', 'hr-officer'], [asker.actor.accountId], asker.today))
+  !(await hasOtherRoleHolder(asker.db, ['hr-head', 'hr-officer'], [asker.actor.accountId], asker.today))
 
 /**
  * Makes the form wait until a second person has checked an HR officer's answers about their own increase against the
  * documents.
  */
-async function compareOwnAnswers(tx: Tx, deps: Deps, {id, unitId}: SalaryLineTable, changed: object) {
+async function requireSecondPersonCheck(tx: Tx, deps: Deps, {id, unitId}: SalaryLineTable, changed: object) {
   const facts = Object.entries(changed).map(([name, value]) => ({
     label: `salaryLine.field.${name}`,
     value: typeof value === 'boolean' ? {key: value ? 'layout.yes' : 'layout.no'} : String(value ?? '-'),
   }))
   const power = {holders: async () => [], isOwnMatter: true, facts}
-  const paper = {doneOn: typedOn(tx), signer: null, paperNumber: null}
+  const paper = {doneOn: getFormEntryDate(tx), signer: null, paperNumber: null}
   await noteSignature(tx, deps, 'own-increase-answered', {subjectId: id, unitId}, paper, {power})
 }
 
-type Which = {id: string; roundId: string; version: number}
+type LineRef = {id: string; roundId: string; version: number}
 
 /** What changed in the answers, for the history. */
-export function answerChanges(before: Answers, after: Answers) {
-  const names = Object.keys(after) as (keyof Answers)[]
-  const of = (answers: Answers) =>
+export function answerChanges(before: SalaryLineAnswers, after: SalaryLineAnswers) {
+  const names = Object.keys(after) as (keyof SalaryLineAnswers)[]
+  const of = (answers: SalaryLineAnswers) =>
     Object.fromEntries(
       names
         .filter((name) => (before[name] ?? null) !== after[name])
@@ -58,27 +58,27 @@ export function answerChanges(before: Answers, after: Answers) {
  * Saves the answers for a line and reassesses its eligibility. An answer is never rejected because of the budget; the
  * pool is then shown as over budget and cannot be ordered.
  */
-export async function answerLine(
+export async function saveLineAnswers(
   tx: Tx,
   deps: Deps,
-  {id, roundId, version}: Which,
-  {answers, poolId, remark}: {answers: Answers; poolId: string; remark: string | null},
+  {id, roundId, version}: LineRef,
+  {answers, poolId, remark}: {answers: SalaryLineAnswers; poolId: string; remark: string | null},
 ): Promise<void> {
-  const round = await openRound(tx, roundId)
-  const line = await lines.lockForUpdate(tx, id, 'read', version)
+  const round = await lockOpenSalaryRound(tx, roundId)
+  const line = await salaryLines.lockForUpdate(tx, id, 'read', version)
   if (line.state !== 'open') throw conflict('salaryRound.problem.settled')
-  const isOwn = await answersOwnLine(tx, line)
+  const isOwn = await mustAnswerOwnLine(tx, line)
   if (!isOwn && (await isOwnFile(tx, line.officialId))) throw forbidden('salaryLine.problem.own')
   tx.require('edit', 'SalaryLine', {unitId: line.unitId})
-  const pool = (await poolsOf(tx.db, roundId)).find((each) => each.id === poolId)
+  const pool = (await listRoundPools(tx.db, roundId)).find((each) => each.id === poolId)
   if (!pool) throw invalidField('poolId', 'form.choiceUnknown')
   // No one may record their own appraisal result, so the actor's own score is stored only as an answer.
   const next = isOwn
     ? {answers: JSON.stringify(answers), recorded: line.recorded}
     : await recordTypedScore(tx, deps, {...line, round}, answers)
-  const {before, after} = answerChanges(answersOf(line), answers)
-  const changes = {...next, poolId, remark, ...judged(next, await judgingOf(deps, tx.db, round))}
+  const {before, after} = answerChanges(parseLineAnswers(line), answers)
+  const changes = {...next, poolId, remark, ...deriveLineColumns(next, await loadEligibilityContext(deps, tx.db, round))}
   const changed = {...after, ...(poolId !== line.poolId && {poolId: pool.name})}
-  await lines.change(tx, line, changes, 'changed', {before, after: changed})
-  if (isOwn) await compareOwnAnswers(tx, deps, line, changed)
+  await salaryLines.change(tx, line, changes, 'changed', {before, after: changed})
+  if (isOwn) await requireSecondPersonCheck(tx, deps, line, changed)
 }

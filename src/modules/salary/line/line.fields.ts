@@ -1,12 +1,12 @@
 // The form fields with which HR supplies the facts that the records lack about one official.
 import {z} from 'zod'
 import {field, type Input} from '#web'
-import {hundredths} from '../hundredths-field.ts'
-import {hundredthsText, wholePercent} from '../increase.ts'
-import {isOfEmployees} from '../round/round.ts'
+import {hundredthsField} from '../hundredths-field.ts'
+import {hundredthsText, hundredPercent} from '../increase.ts'
+import {isEmployeeRound} from '../round/round.ts'
 import {payGroups} from '../table/salary-table.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {type Answers, answersOf, answersOverRecord, recordedOf} from './line.ts'
+import {type SalaryLineAnswers, parseLineAnswers, listAnswersAboveRecord, parseLineRecords} from './line.ts'
 
 const optional = {optional: true} as const
 
@@ -18,44 +18,44 @@ function yesOrNo(labels: string) {
   return field.custom(widget, schema.pipe(z.transform((answer) => (answer === null ? null : answer === 'yes'))))
 }
 
-function upTo(most: number) {
-  const {widget, schema} = hundredths(most * 100)
+function decimalFieldUpTo(max: number) {
+  const {widget, schema} = hundredthsField(max * 100)
   return field.custom(widget, schema.pipe(z.transform((typed) => (typed === null ? null : typed / 100))))
 }
 
 export const answerFields = {
   isHere: yesOrNo('isHere'),
-  firstScore: hundredths(wholePercent),
-  score: hundredths(wholePercent, {help: true}),
-  monthsServed: upTo(12),
-  monthsSuspended: upTo(12),
-  leaveDays: upTo(366),
+  firstScore: hundredthsField(hundredPercent),
+  score: hundredthsField(hundredPercent, {help: true}),
+  monthsServed: decimalFieldUpTo(12),
+  monthsSuspended: decimalFieldUpTo(12),
+  leaveDays: decimalFieldUpTo(366),
   leaveTimes: field.integer(0, 366, {...optional, width: 'short'}),
   lateTimes: field.integer(0, 366, {...optional, width: 'short'}),
-  unexcusedAbsenceDays: upTo(366),
+  unexcusedAbsenceDays: decimalFieldUpTo(366),
   penaltyAboveProbation: yesOrNo('has'),
   criminalSentence: yesOrNo('has'),
   payGroup: field.select(payGroups, 'salaryTable.group', optional),
 }
 
-const names = Object.keys(answerFields) as (keyof Answers)[]
-const ofEmployees: readonly string[] = ['firstScore', 'payGroup']
-const ofAll: readonly string[] = ['isHere', 'score', 'monthsServed']
+const names = Object.keys(answerFields) as (keyof SalaryLineAnswers)[]
+const employeeOnlyFields: readonly string[] = ['firstScore', 'payGroup']
+const commonFields: readonly string[] = ['isHere', 'score', 'monthsServed']
 
-export function fieldsLeftOut(line: SalaryLineTable, round: SalaryRoundTable, canCorrectScore: boolean) {
-  const recorded = recordedOf(line)
-  const isAsked = (name: keyof Answers) => {
+export function omittedAnswerFields(line: SalaryLineTable, round: SalaryRoundTable, canCorrectScore: boolean) {
+  const recorded = parseLineRecords(line)
+  const isAsked = (name: keyof SalaryLineAnswers) => {
     if (name === 'isHere') return recorded.isHere !== false
     if (recorded.leaveContradictions?.some(({figure}) => figure === name)) return false
-    if (answersOverRecord(recorded, answersOf(line)).includes(name)) return true
-    const concerns = ofAll.includes(name) || ofEmployees.includes(name) === isOfEmployees(round)
+    if (listAnswersAboveRecord(recorded, parseLineAnswers(line)).includes(name)) return true
+    const concerns = commonFields.includes(name) || employeeOnlyFields.includes(name) === isEmployeeRound(round)
     if (name === 'firstScore' || name === 'score') return concerns && (recorded.score === null || canCorrectScore)
     return concerns && recorded[name] === null
   }
   return Object.fromEntries(names.filter((name) => !isAsked(name)).map((name) => [name, null]))
 }
 
-export const answersIn = (input: Input<typeof answerFields>): Answers =>
+export const pickLineAnswers = (input: Input<typeof answerFields>): SalaryLineAnswers =>
   Object.fromEntries(names.map((name) => [name, input[name] ?? null]))
 
 export function answerValues(line: SalaryLineTable) {
@@ -64,7 +64,7 @@ export function answerValues(line: SalaryLineTable) {
     return [name, /score/i.test(name) && typeof value === 'number' ? hundredthsText(value) : value]
   }
   // A score that was answered before the appraisal had a result must not be sent back as a correction of that result.
-  const answers = {...answersOf(line), ...(recordedOf(line).score !== null && {firstScore: null, score: null})}
+  const answers = {...parseLineAnswers(line), ...(parseLineRecords(line).score !== null && {firstScore: null, score: null})}
   return {...Object.fromEntries(Object.entries(answers).map(shown)), poolId: line.poolId}
 }
 

@@ -1,44 +1,44 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {leaveTotalOfPath, officialPath, orderPath, postName, unitDirectory, writtenOrder} from '#modules/personnel'
+import {officialLeaveTotalPath, officialPath, orderPath, formatPositionName, unitDirectory, formatOrderNumber} from '#modules/personnel'
 import {showDocument, signerNote} from '#services/documents'
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import {fullName} from '#thai'
-import {type Ctx, fact, field, formGroup, type PageReader, pageHead, panelsOf, type Routes, readerOf, show} from '#web'
-import {amendLine} from '../amendment/amendment.actions.ts'
-import {hundredths} from '../hundredths-field.ts'
-import {hundredthsText, type Increase, wholePercent} from '../increase.ts'
-import {lawOf} from '../law.ts'
-import {isOrderedHere} from '../order/order.ts'
-import {rework} from '../order/rework.ts'
-import {increaseOfLine, termsOf} from '../pool/pool.ts'
-import {assertOpen} from '../round/round.actions.ts'
-import {ordersOfRound, poolsOf, roundById} from '../round/round.store.ts'
+import {type Ctx, fact, field, formGroup, type PageReader, pageHead, loadRecordPanels, type Routes, getPageReader, show} from '#web'
+import {amendSalaryLine} from '../amendment/amendment.actions.ts'
+import {hundredthsField} from '../hundredths-field.ts'
+import {hundredthsText, type Increase, hundredPercent} from '../increase.ts'
+import {loadSalaryLaw} from '../law.ts'
+import {isOrderedByProvince} from '../order/order.ts'
+import {recalculateSalaryLines} from '../order/rework.ts'
+import {increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
+import {assertSalaryRoundOpen} from '../round/round.actions.ts'
+import {ordersOfRound, listRoundPools, roundById} from '../round/round.store.ts'
 import {
   amendmentsPath,
-  daysOf,
-  isOfEmployees,
-  linePath,
+  salaryRoundDates,
+  isEmployeeRound,
+  salaryLinePath,
   poolPath,
   publicationPath,
   roundCrumbs,
   roundName,
 } from '../round/round.ts'
 import type {SalaryLineTable, SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
-import {amendmentWarnings, lettersOf} from './letter.paper.ts'
-import {answerLine, answersOwnLine} from './line.actions.ts'
-import {amendmentFields, answerFields, answersIn, answerValues, fieldsLeftOut} from './line.fields.ts'
-import {editionsOf, type NamedLine, namedLine} from './line.store.ts'
-import {answersOf, reasonsOf, recordedOf, standingOf} from './line.ts'
+import {amendmentWarnings, buildSalaryLetters} from './letter.paper.ts'
+import {saveLineAnswers, mustAnswerOwnLine} from './line.actions.ts'
+import {amendmentFields, answerFields, pickLineAnswers, answerValues, omittedAnswerFields} from './line.fields.ts'
+import {listLineEditions, type NamedSalaryLine, findNamedSalaryLine} from './line.store.ts'
+import {parseLineAnswers, parseLineReasons, parseLineRecords, resolveLineFacts} from './line.ts'
 import {hasCorrectableScore, scoreQuestions} from './typed-score.actions.ts'
-import {reasonTexts, verdictBadge, workingOf} from './working.ts'
+import {reasonTexts, verdictBadge, describeIncreaseCalculation} from './working.ts'
 
-type LineRead = NamedLine & {round: SalaryRoundTable; pool: SalaryPoolTable}
+type LoadedLine = NamedSalaryLine & {round: SalaryRoundTable; pool: SalaryPoolTable}
 
-const lineCrumbs = (line: LineRead, t: Translate) => [
+const lineCrumbs = (line: LoadedLine, t: Translate) => [
   ...roundCrumbs(line.round, t),
   {label: line.pool.name, href: poolPath(line.roundId, line.poolId)},
-  {label: fullName(line), href: linePath(line.id)},
+  {label: fullName(line), href: salaryLinePath(line.id)},
 ]
 
 const conditions = [
@@ -46,11 +46,11 @@ const conditions = [
   ...(['penaltyAboveProbation', 'criminalSentence'] as const),
 ]
 
-function conditionsOf(line: LineRead, t: Translate) {
-  const now = standingOf(line, line.round)
-  const recorded = recordedOf(line)
-  const answers: Record<string, unknown> = answersOf(line)
-  return conditions.slice(0, isOfEmployees(line.round) ? 1 : undefined).map((name) => {
+function describeConditions(line: LoadedLine, t: Translate) {
+  const now = resolveLineFacts(line, line.round)
+  const recorded = parseLineRecords(line)
+  const answers: Record<string, unknown> = parseLineAnswers(line)
+  return conditions.slice(0, isEmployeeRound(line.round) ? 1 : undefined).map((name) => {
     const value = now[name]
     const text = typeof value === 'boolean' ? t(`salaryLine.has.${value ? 'yes' : 'no'}`) : value?.toString()
     const source = (answers[name] ?? null) === null ? 'declared' : 'answered'
@@ -60,17 +60,17 @@ function conditionsOf(line: LineRead, t: Translate) {
   })
 }
 
-type More = {
+type LinePageDetails = {
   increase: Increase
   unit: string
   orders: Awaited<ReturnType<typeof ordersOfRound>>
   editions: SalaryLineTable[]
 }
 
-function linePage(line: LineRead, {increase, unit, orders, editions}: More, {ability, t}: PageReader) {
+function linePage(line: LoadedLine, {increase, unit, orders, editions}: LinePageDetails, {ability, t}: PageReader) {
   const {round, id} = line
   const title = fullName(line)
-  const recorded = recordedOf(line)
+  const recorded = parseLineRecords(line)
   const canEdit = can(ability, 'edit', 'SalaryLine', line)
   const order = orders.find((each) => each.id === line.orderId)
   const others = editions.filter((each) => each.id !== id && can(ability, 'read', 'SalaryLine', each))
@@ -92,42 +92,42 @@ function linePage(line: LineRead, {increase, unit, orders, editions}: More, {abi
         ? lineCrumbs(line, t).slice(0, -1)
         : [{label: t('personnel.nav.own'), href: officialPath(line.officialId)}]),
     ),
-    lead: [roundName(round, t), postName(recorded), unit].filter(Boolean).join(' · '),
+    lead: [roundName(round, t), formatPositionName(recorded), unit].filter(Boolean).join(' · '),
     badge: verdictBadge(line, t),
     state: line.state,
     verdict: line.verdict,
     increase,
     notice: {
       tone: line.verdict === 'unanswered' ? 'attention' : 'info',
-      title: t(`salaryLine.state.${line.state}`, {number: (order && writtenOrder(order)) ?? ''}),
+      title: t(`salaryLine.state.${line.state}`, {number: (order && formatOrderNumber(order)) ?? ''}),
       text: null,
       items: [
         ...notes.map((text) => ({text, href: null})),
         ...(canEdit && isCurrent && line.toAmend ? [{text: t('salaryLine.toAmend.one'), href: amendmentsPath}] : []),
         ...(recorded.leaveContradictions ?? []).map((each) => ({
-          text: t('leaveTotal.contradiction', {...daysOf(round), ...each}),
-          href: canEdit ? leaveTotalOfPath(daysOf(round).from, line.officialId) : null,
+          text: t('leaveTotal.contradiction', {...salaryRoundDates(round), ...each}),
+          href: canEdit ? officialLeaveTotalPath(salaryRoundDates(round).from, line.officialId) : null,
         })),
-        ...(reasonsOf(line).includes('leaveLater') ? (recorded.laterLeave ?? []) : []).map((each) => ({
+        ...(parseLineReasons(line).includes('leaveLater') ? (recorded.laterLeave ?? []) : []).map((each) => ({
           text: t('leaveTotal.later.question', each),
-          href: canEdit ? leaveTotalOfPath(daysOf(round).from, line.officialId) : null,
+          href: canEdit ? officialLeaveTotalPath(salaryRoundDates(round).from, line.officialId) : null,
         })),
-        ...others.map((each) => ({text: t(`salaryLine.edition.${each.state}`), href: linePath(each.id)})),
+        ...others.map((each) => ({text: t(`salaryLine.edition.${each.state}`), href: salaryLinePath(each.id)})),
       ],
     },
-    working: workingOf(line, round, increase, t),
-    conditions: line.verdict === 'elsewhere' ? [] : conditionsOf(line, t),
-    answer: canEdit && isOpen ? `${linePath(id)}/answers` : null,
+    working: describeIncreaseCalculation(line, round, increase, t),
+    conditions: line.verdict === 'elsewhere' ? [] : describeConditions(line, t),
+    answer: canEdit && isOpen ? `${salaryLinePath(id)}/answers` : null,
     letter:
-      line.state === 'ordered' && isOrderedHere(line) && can(ability, 'read', 'SalaryLine', line)
-        ? `${linePath(id)}/print`
+      line.state === 'ordered' && isOrderedByProvince(line) && can(ability, 'read', 'SalaryLine', line)
+        ? `${salaryLinePath(id)}/print`
         : null,
     more: [
       canEdit && isOpen && line.verdict === 'eligible'
         ? {label: t('salaryPool.own'), href: `${poolPath(round.id, line.poolId)}?person=${id}`, icon: 'pencil'}
         : [],
       canEdit && isCurrent
-        ? {label: t('salaryLine.form.amend.title'), href: `${linePath(id)}/amendment`, icon: 'pencil'}
+        ? {label: t('salaryLine.form.amend.title'), href: `${salaryLinePath(id)}/amendment`, icon: 'pencil'}
         : [],
       order && can(ability, 'read', 'Order', order)
         ? {label: t('order.one'), href: orderPath(order.id), icon: 'printer'}
@@ -138,25 +138,25 @@ function linePage(line: LineRead, {increase, unit, orders, editions}: More, {abi
   }
 }
 
-const one = linePath(':id')
+const lineRoute = salaryLinePath(':id')
 
 /** Loads the salary line named in the URL. Only the line's official and users who may read its round have access. */
-async function lineOf(ctx: Ctx, {db}: Deps): Promise<LineRead> {
+async function loadLine(ctx: Ctx, {db}: Deps): Promise<LoadedLine> {
   const {ability} = ctx.state.caller
-  const line = await namedLine(db, String(ctx.params.id))
+  const line = await findNamedSalaryLine(db, String(ctx.params.id))
   const round = line && (await roundById(db, line.roundId))
-  const pool = line && (await poolsOf(db, line.roundId)).find(({id}) => id === line.poolId)
+  const pool = line && (await listRoundPools(db, line.roundId)).find(({id}) => id === line.poolId)
   if (!line || !round || !pool) throw notFound()
   const isOwn = line.officialId === ctx.state.caller.actor.officialId && can(ability, 'read', 'SalaryLine', line)
   if (!isOwn && !can(ability, 'read', 'SalaryRound', round)) throw notFound()
   return {...line, round, pool}
 }
 
-const isOwnToAnswer = ({state}: Ctx, {db, clock}: Deps, line: LineRead) =>
-  answersOwnLine({...state.caller, db, today: clock.today()}, line)
+const isOwnToAnswer = ({state}: Ctx, {db, clock}: Deps, line: LoadedLine) =>
+  mustAnswerOwnLine({...state.caller, db, today: clock.today()}, line)
 
-async function editableLine(ctx: Ctx, deps: Deps, {orOwn = false} = {}): Promise<LineRead> {
-  const line = await lineOf(ctx, deps)
+async function editableLine(ctx: Ctx, deps: Deps, {orOwn = false} = {}): Promise<LoadedLine> {
+  const line = await loadLine(ctx, deps)
   const {ability} = ctx.state.caller
   if (!can(ability, 'edit', 'SalaryRound', line.round)) throw forbidden()
   if (can(ability, 'edit', 'SalaryLine', line) || (orOwn && (await isOwnToAnswer(ctx, deps, line)))) return line
@@ -164,48 +164,48 @@ async function editableLine(ctx: Ctx, deps: Deps, {orOwn = false} = {}): Promise
 }
 
 export function salaryLineRoutes(router: Routes, deps: Deps): void {
-  router.get(one, (ctx) => showLine(ctx, deps))
-  router.get(`${one}/print`, async (ctx) => {
-    const line = await lineOf(ctx, deps)
+  router.get(lineRoute, (ctx) => showLine(ctx, deps))
+  router.get(`${lineRoute}/print`, async (ctx) => {
+    const line = await loadLine(ctx, deps)
     if (line.state !== 'ordered') throw notFound()
-    const {ability, t} = readerOf(ctx, deps)
+    const {ability, t} = getPageReader(ctx, deps)
     const warnings = can(ability, 'edit', 'SalaryRound', line.round) ? amendmentWarnings([line]) : []
     const notes = warnings.map((warning) => signerNote(t, warning))
-    const model = {...(await lettersOf(deps, line.round, [line])), back: linePath(line.id)}
+    const model = {...(await buildSalaryLetters(deps, line.round, [line])), back: salaryLinePath(line.id)}
     await showDocument(ctx, deps, 'salary/letters', model, notes)
   })
-  const form = formGroup<LineRead>(router, deps, {
+  const form = formGroup<LoadedLine>(router, deps, {
     messages: 'salaryLine',
     load: (ctx) => editableLine(ctx, deps),
     above: lineCrumbs,
   })
-  const leftOut = async (line: LineRead, {state}: Ctx) =>
-    fieldsLeftOut(line, line.round, await hasCorrectableScore(deps.db, state.caller.ability, line))
+  const leftOut = async (line: LoadedLine, {state}: Ctx) =>
+    omittedAnswerFields(line, line.round, await hasCorrectableScore(deps.db, state.caller.ability, line))
   form('answer', {
-    path: `${one}/answers`,
+    path: `${lineRoute}/answers`,
     load: (ctx: Ctx) => editableLine(ctx, deps, {orOwn: true}),
-    requireOpen: ({round}) => assertOpen(round),
+    requireOpen: ({round}) => assertSalaryRoundOpen(round),
     fields: {
       ...answerFields,
       poolId: field.reference({blank: null}),
       remark: field.textarea(500, {optional: true, rows: 2, help: true}),
     },
     adapt: leftOut,
-    questions: (line, input, {state}) => scoreQuestions(deps.db, state.caller.ability, line, answersIn(input)),
+    questions: (line, input, {state}) => scoreQuestions(deps.db, state.caller.ability, line, pickLineAnswers(input)),
     widgets: async ({roundId}) => ({
-      poolId: {options: (await poolsOf(deps.db, roundId)).map(({id, name}) => ({value: id, label: name}))},
+      poolId: {options: (await listRoundPools(deps.db, roundId)).map(({id, name}) => ({value: id, label: name}))},
     }),
     values: (line) => ({...answerValues(line), remark: line.remark}),
     version: ({version}) => version,
     run: (tx, {id, roundId}, {poolId, remark, ...input}, {version}) =>
-      answerLine(tx, deps, {id, roundId, version}, {answers: answersIn(input), poolId, remark}),
+      saveLineAnswers(tx, deps, {id, roundId, version}, {answers: pickLineAnswers(input), poolId, remark}),
   })
   form('amend', {
-    path: `${one}/amendment`,
+    path: `${lineRoute}/amendment`,
     // The records are read again, so that the form asks for the facts that are missing now.
     async load(ctx: Ctx) {
       const line = await editableLine(ctx, deps)
-      const [now] = await rework(deps, deps.db, line.round, [line])
+      const [now] = await recalculateSalaryLines(deps, deps.db, line.round, [line])
       return {...line, recorded: now?.line.recorded ?? line.recorded}
     },
     requireOpen({round}) {
@@ -213,20 +213,20 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
     },
     fields: {
       ...answerFields,
-      ownPercent: hundredths(wholePercent, {help: true}),
+      ownPercent: hundredthsField(hundredPercent, {help: true}),
       ...amendmentFields,
     },
-    questions: (line, input, {state}) => scoreQuestions(deps.db, state.caller.ability, line, answersIn(input)),
+    questions: (line, input, {state}) => scoreQuestions(deps.db, state.caller.ability, line, pickLineAnswers(input)),
     adapt: async (line, ctx) => ({
       ...(await leftOut(line, ctx)),
-      ownPercent: hundredths((await lawOf(deps, deps.db, line.round)).most, {help: true}),
+      ownPercent: hundredthsField((await loadSalaryLaw(deps, deps.db, line.round)).most, {help: true}),
     }),
     values: (line) => ({
       ...answerValues(line),
       ownPercent: line.ownPercent === null ? '' : hundredthsText(line.ownPercent),
     }),
     run: (tx, line, {ownPercent, remark, funding, ...input}) =>
-      amendLine(tx, deps, line, {answers: answersIn(input), ownPercent, remark, funding}),
+      amendSalaryLine(tx, deps, line, {answers: pickLineAnswers(input), ownPercent, remark, funding}),
     redirect: orderPath,
   })
 }
@@ -234,19 +234,19 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
 async function showLine(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {caller, lang} = ctx.state
-  const line = await lineOf(ctx, deps)
+  const line = await loadLine(ctx, deps)
   const more = {
-    increase: increaseOfLine(line, termsOf(line.pool).rates, await lawOf(deps, db, line.round)),
+    increase: increaseOfLine(line, parsePoolTerms(line.pool).rates, await loadSalaryLaw(deps, db, line.round)),
     unit: (await unitDirectory(db)).get(line.unitId)?.label ?? '',
     orders: await ordersOfRound(db, line.roundId),
-    editions: await editionsOf(db, line),
+    editions: await listLineEditions(db, line),
   }
   const answersOwn = line.round.state === 'open' && (await isOwnToAnswer(ctx, deps, line))
-  const keeps = answersOwn || can(caller.ability, 'edit', 'SalaryLine', line)
+  const canEdit = answersOwn || can(caller.ability, 'edit', 'SalaryLine', line)
   show(ctx, deps, 'salary/line', {
-    ...linePage(line, more, readerOf(ctx, deps)),
-    ...(answersOwn && {answer: `${linePath(line.id)}/answers`}),
-    panels: keeps ? await panelsOf(deps, caller, {subject: 'SalaryLine', id: line.id}, lang) : [],
-    history: keeps ? (await timelineFor(deps, caller, 'SalaryLine', line.id, lang)).events : [],
+    ...linePage(line, more, getPageReader(ctx, deps)),
+    ...(answersOwn && {answer: `${salaryLinePath(line.id)}/answers`}),
+    panels: canEdit ? await loadRecordPanels(deps, caller, {subject: 'SalaryLine', id: line.id}, lang) : [],
+    history: canEdit ? (await loadTimeline(deps, caller, 'SalaryLine', line.id, lang)).events : [],
   })
 }

@@ -1,7 +1,7 @@
 import {
   type Ability,
   changeMany,
-  contains,
+  columnContains,
   entity,
   inBatches,
   type Reader,
@@ -11,25 +11,25 @@ import {
 } from '#core'
 import {fullName} from '#thai'
 import {hundredthsText} from '../increase.ts'
-import {linePath} from '../round/round.ts'
-import type {SalaryLineTable, Verdict} from '../tables.ts'
+import {salaryLinePath} from '../round/round.ts'
+import type {SalaryLineTable, EligibilityVerdict} from '../tables.ts'
 
-export const namedLines = (db: Reader) =>
+export const selectLinesWithNames = (db: Reader) =>
   db
     .selectFrom('salaryLine')
     .innerJoin('official', 'official.id', 'salaryLine.officialId')
     .selectAll('salaryLine')
     .select(['official.title', 'official.firstName', 'official.surname', 'official.nationalIdSealed'])
 
-export type NamedLine = Awaited<ReturnType<ReturnType<typeof namedLines>['executeTakeFirstOrThrow']>>
+export type NamedSalaryLine = Awaited<ReturnType<ReturnType<typeof selectLinesWithNames>['executeTakeFirstOrThrow']>>
 
-export const lines = entity('salaryLine', {
+export const salaryLines = entity('salaryLine', {
   subject: 'SalaryLine',
   event: 'salary.salaryLine',
   own: ['version'],
   name: async (db, ids) =>
-    new Map((await namedLines(db).where('salaryLine.id', 'in', ids).execute()).map((row) => [row.id, fullName(row)])),
-  page: {label: 'salaryLine.one', messages: 'salaryLine', href: linePath},
+    new Map((await selectLinesWithNames(db).where('salaryLine.id', 'in', ids).execute()).map((row) => [row.id, fullName(row)])),
+  page: {label: 'salaryLine.one', messages: 'salaryLine', href: salaryLinePath},
   say: {ownPercent: hundredthsText},
   unlogged: [
     ...(['roundId', 'poolId', 'officialId', 'edition', 'state', 'recorded', 'reasons', 'payroll', 'salary'] as const),
@@ -38,25 +38,25 @@ export const lines = entity('salaryLine', {
   ],
 })
 
-export const namedLine = (db: Reader, id: string) => namedLines(db).where('salaryLine.id', '=', id).executeTakeFirst()
+export const findNamedSalaryLine = (db: Reader, id: string) => selectLinesWithNames(db).where('salaryLine.id', '=', id).executeTakeFirst()
 
-const counting = ['open', 'drafted', 'ordered'] as const
+const activeStates = ['open', 'drafted', 'ordered'] as const
 
 /** Lists a round's lines by pool and name, excluding replaced and dropped lines. */
-export const linesOfRound = (db: Reader, roundId: string): Promise<NamedLine[]> =>
-  namedLines(db)
+export const linesOfRound = (db: Reader, roundId: string): Promise<NamedSalaryLine[]> =>
+  selectLinesWithNames(db)
     .innerJoin('salaryPool', 'salaryPool.id', 'salaryLine.poolId')
     .where('salaryLine.roundId', '=', roundId)
-    .where('salaryLine.state', 'in', counting)
+    .where('salaryLine.state', 'in', activeStates)
     .orderBy('salaryPool.name')
     .orderBy('official.sortKey')
     .orderBy('salaryLine.id')
     .execute()
 
 /** Lists these officials' lines in a round, oldest edition first, excluding replaced and dropped lines. */
-export async function linesOfPeople(db: Reader, roundId: string, officialIds: string[]): Promise<NamedLine[]> {
-  const ofRound = namedLines(db).where('salaryLine.roundId', '=', roundId).where('salaryLine.state', 'in', counting)
-  const rows: NamedLine[] = await readInBatches(new Set(officialIds), (batch) =>
+export async function linesOfPeople(db: Reader, roundId: string, officialIds: string[]): Promise<NamedSalaryLine[]> {
+  const ofRound = selectLinesWithNames(db).where('salaryLine.roundId', '=', roundId).where('salaryLine.state', 'in', activeStates)
+  const rows: NamedSalaryLine[] = await readInBatches(new Set(officialIds), (batch) =>
     ofRound.where('salaryLine.officialId', 'in', batch),
   )
   return rows.sort((one, other) => one.edition - other.edition)
@@ -67,7 +67,7 @@ export const linesInOrders = (db: Reader, orderIds: string[]) =>
 
 /** Returns the results of an issued order that no amendment has replaced, in the order of their names. */
 export const currentLinesOfOrder = (db: Reader, orderId: string) =>
-  namedLines(db)
+  selectLinesWithNames(db)
     .innerJoin('salaryPool', 'salaryPool.id', 'salaryLine.poolId')
     .select('salaryPool.name as poolName')
     .where('salaryLine.orderId', '=', orderId)
@@ -79,18 +79,18 @@ export const currentLinesOfOrder = (db: Reader, orderId: string) =>
  * Loads the lines of a round or pool with only the columns needed to calculate increases, because a whole pool is
  * recalculated for each percentage that is typed.
  */
-export const figuresIn = (db: Reader, column: 'roundId' | 'poolId', id: string) =>
+export const loadLineFigures = (db: Reader, column: 'roundId' | 'poolId', id: string) =>
   db
     .selectFrom('salaryLine')
     .select(['id', 'poolId', 'officialId', 'edition', 'verdict', 'payroll', 'salary', 'positionType', 'grade'])
     .select(['base', 'ceiling', 'retires', 'ownPercent', 'percent', 'calculated', 'raised', 'specialPay'])
     .where(column, '=', id)
-    .where('state', 'in', counting)
+    .where('state', 'in', activeStates)
     .execute()
 
-export type LineFigures = Awaited<ReturnType<typeof figuresIn>>[number]
+export type LineFigures = Awaited<ReturnType<typeof loadLineFigures>>[number]
 
-export type LinesQuery = {text: string; verdict: Verdict | null; offset: number; limit: number}
+export type LinesQuery = {text: string; verdict: EligibilityVerdict | null; offset: number; limit: number}
 
 /**
  * Loads one page of a pool's lines. The IDs are paged first, because sorting a large pool's full rows takes as long as
@@ -102,15 +102,15 @@ export async function linesOfPool(db: Reader, poolId: string, {text, verdict, of
     .innerJoin('official', 'official.id', 'salaryLine.officialId')
     .select('salaryLine.id')
     .where('poolId', '=', poolId)
-    .where('salaryLine.state', 'in', counting)
+    .where('salaryLine.state', 'in', activeStates)
     .$if(verdict !== null, (query) => query.where('verdict', '=', verdict ?? 'eligible'))
-    .$if(text !== '', (query) => query.where(({ref}) => contains(ref('official.searchText'), text)))
+    .$if(text !== '', (query) => query.where(({ref}) => columnContains(ref('official.searchText'), text)))
     .orderBy('official.sortKey')
     .orderBy('salaryLine.id')
     .limit(limit)
     .offset(offset)
     .execute()
-  return namedLines(db)
+  return selectLinesWithNames(db)
     .where('salaryLine.id', 'in', ['', ...page.map(({id}) => id)])
     .orderBy('official.sortKey')
     .orderBy('salaryLine.id')
@@ -118,17 +118,17 @@ export async function linesOfPool(db: Reader, poolId: string, {text, verdict, of
 }
 
 /** How many people have each set of open questions. */
-export const questionsOf = (db: Reader, roundId: string) =>
+export const countUnansweredByReasons = (db: Reader, roundId: string) =>
   db
     .selectFrom('salaryLine')
     .select(({fn}) => ['reasons', fn.countAll<number>().as('count')])
     .where('roundId', '=', roundId)
     .where('verdict', '=', 'unanswered')
-    .where('state', 'in', counting)
+    .where('state', 'in', activeStates)
     .groupBy('reasons')
     .execute()
 
-export const editionsOf = (db: Reader, {roundId, officialId}: Pick<SalaryLineTable, 'roundId' | 'officialId'>) =>
+export const listLineEditions = (db: Reader, {roundId, officialId}: Pick<SalaryLineTable, 'roundId' | 'officialId'>) =>
   db
     .selectFrom('salaryLine')
     .selectAll()
@@ -137,7 +137,7 @@ export const editionsOf = (db: Reader, {roundId, officialId}: Pick<SalaryLineTab
     .execute()
 
 /** Updates many lines without recording an event for each. The caller records one event on the round. */
-export async function changeLines(db: Writer, changes: readonly [SalaryLineTable, Partial<SalaryLineTable>][]) {
+export async function updateSalaryLines(db: Writer, changes: readonly [SalaryLineTable, Partial<SalaryLineTable>][]) {
   const columns = [...new Set(changes.flatMap(([, change]) => Object.keys(change)))] as (keyof SalaryLineTable)[]
   const some = (line: SalaryLineTable, version: number) =>
     ({id: line.id, ...Object.fromEntries(columns.map((name) => [name, line[name]])), version}) as SalaryLineTable
@@ -151,13 +151,13 @@ export async function changeLines(db: Writer, changes: readonly [SalaryLineTable
   )
 }
 
-export const dropLines = (db: Writer, ids: string[]) =>
+export const deleteSalaryLines = (db: Writer, ids: string[]) =>
   inBatches(ids, (batch) => db.deleteFrom('salaryLine').where('id', 'in', batch).execute())
 
-export const allEditions = (db: Reader, roundId: string) =>
+export const listRoundLineEditions = (db: Reader, roundId: string) =>
   db.selectFrom('salaryLine').selectAll().where('roundId', '=', roundId).orderBy('edition').execute()
 
-export async function lettersUnsent(db: Reader, roundId: string): Promise<number> {
+export async function countUnsentLetters(db: Reader, roundId: string): Promise<number> {
   const {count} = await db
     .selectFrom('salaryLine')
     .select(({fn}) => fn.countAll().as('count'))
@@ -182,10 +182,10 @@ export const issuedLetters = (db: Reader, roundId: string) =>
 export type IssuedLetter = Awaited<ReturnType<typeof issuedLetters>>[number]
 
 /** Returns the distinct dates of the letters' orders, earliest first. */
-export const orderDatesOf = (letters: readonly IssuedLetter[]): string[] =>
+export const distinctOrderDates = (letters: readonly IssuedLetter[]): string[] =>
   [...new Set(letters.flatMap(({orderedOn}) => orderedOn ?? []))].sort()
 
-export const resultsOf = (db: Reader, ability: Ability, officialId: string) =>
+export const listOfficialSalaryResults = (db: Reader, ability: Ability, officialId: string) =>
   db
     .selectFrom('salaryLine')
     .innerJoin('salaryRound', 'salaryRound.id', 'salaryLine.roundId')

@@ -4,12 +4,12 @@
 import type {Evaluation, Facts} from '#core/rules'
 import {readJson} from '#lib'
 import type {HalfYearLeave} from '#modules/personnel'
-import {type Band, daysOf, gradesOf, isOfEmployees} from '../round/round.ts'
-import {type Bases, baseOf} from '../table/salary-table.ts'
-import type {SalaryLineTable, SalaryRoundTable, Verdict} from '../tables.ts'
+import {type Band, salaryRoundDates, parseRoundGrades, isEmployeeRound} from '../round/round.ts'
+import {type SalaryBases, findSalaryBase} from '../table/salary-table.ts'
+import type {SalaryLineTable, SalaryRoundTable, EligibilityVerdict} from '../tables.ts'
 
 /** The facts that the eligibility conditions need. Null means 'not recorded'. The score is in hundredths. */
-type Standing = {
+type EligibilityFacts = {
   /** Whether this province's governor has the authority to order the official's increase. */
   isHere: boolean | null
   score: number | null
@@ -28,7 +28,7 @@ type Standing = {
  * The facts about an official from the records. The position and `salary` are as of the day before the increase;
  * `payroll` is the salary on the date the payroll was frozen.
  */
-export type Recorded = Standing & {
+export type RecordedLineFacts = EligibilityFacts & {
   unitId: string
   positionNumber: string | null
   positionTitle: string | null
@@ -53,21 +53,21 @@ export type Recorded = Standing & {
  * HR's answers for facts that the records lack. For a government employee (พนักงานราชการ), `firstScore` is the score of
  * the first half-year and `score` that of the second.
  */
-export type Answers = Partial<Standing & {firstScore: number | null}>
+export type SalaryLineAnswers = Partial<EligibilityFacts & {firstScore: number | null}>
 
-type Stored = Pick<SalaryLineTable, 'recorded' | 'answers'>
+type StoredFacts = Pick<SalaryLineTable, 'recorded' | 'answers'>
 
-export const recordedOf = ({recorded}: Stored): Recorded => readJson<Recorded>(recorded)
-export const answersOf = ({answers}: Stored): Answers => readJson<Answers>(answers)
-export const reasonsOf = ({reasons}: Pick<SalaryLineTable, 'reasons'>): string[] => readJson(reasons)
+export const parseLineRecords = ({recorded}: StoredFacts): RecordedLineFacts => readJson<RecordedLineFacts>(recorded)
+export const parseLineAnswers = ({answers}: StoredFacts): SalaryLineAnswers => readJson<SalaryLineAnswers>(answers)
+export const parseLineReasons = ({reasons}: Pick<SalaryLineTable, 'reasons'>): string[] => readJson(reasons)
 
-const gradeOf = (score: number | null, bands: readonly Band[]) =>
+const findGrade = (score: number | null, bands: readonly Band[]) =>
   score === null ? null : (bands.find(({from}) => score >= from)?.grade ?? null)
 
-const halvesOf = ({firstScore = null, score = null}: Answers) => [firstScore, score].filter((each) => each !== null)
+const halfYearScores = ({firstScore = null, score = null}: SalaryLineAnswers) => [firstScore, score].filter((each) => each !== null)
 
-export function meanScore(answers: Answers): number | null {
-  const halves = halvesOf(answers)
+export function meanScore(answers: SalaryLineAnswers): number | null {
+  const halves = halfYearScores(answers)
   return halves.length === 0 ? null : Math.floor(halves.reduce((sum, each) => sum + each) / halves.length)
 }
 
@@ -75,7 +75,7 @@ export function meanScore(answers: Answers): number | null {
  * Lists the leave and absence figures for which HR's answer exceeds the record. One late leave form, or a statement
  * that the record is complete, must not silently replace HR's higher figure.
  */
-export const answersOverRecord = (recorded: Recorded, answers: Answers): (keyof Answers)[] =>
+export const listAnswersAboveRecord = (recorded: RecordedLineFacts, answers: SalaryLineAnswers): (keyof SalaryLineAnswers)[] =>
   (['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedAbsenceDays'] as const).filter(
     (name) => (answers[name] ?? 0) > (recorded[name] ?? Infinity),
   )
@@ -84,19 +84,19 @@ export const answersOverRecord = (recorded: Recorded, answers: Answers): (keyof 
  * Merges the facts of a line. A record takes precedence over HR's answer, and an answer over HR's declaration for the
  * whole round. The exception is an answer of `isHere: false`, which always applies.
  */
-export function standingOf(line: Stored, round: SalaryRoundTable): Recorded & {halfYearsScored: number | null} {
-  const recorded = recordedOf(line)
-  const answers = answersOf(line)
-  const known = <Name extends keyof Standing>(name: Name) => recorded[name] ?? answers[name] ?? null
+export function resolveLineFacts(line: StoredFacts, round: SalaryRoundTable): RecordedLineFacts & {halfYearsScored: number | null} {
+  const recorded = parseLineRecords(line)
+  const answers = parseLineAnswers(line)
+  const known = <Name extends keyof EligibilityFacts>(name: Name) => recorded[name] ?? answers[name] ?? null
   const score = recorded.score ?? meanScore(answers)
   const declared = round.conductDeclared ? false : null
   return {
     ...recorded,
     isHere: answers.isHere === false ? false : (known('isHere') ?? (round.postsDeclared ? true : null)),
     score,
-    grade: recorded.grade ?? gradeOf(score, gradesOf(round)),
+    grade: recorded.grade ?? findGrade(score, parseRoundGrades(round)),
     // A government employee's appraisal covers the whole year, so a recorded score counts for both half-years.
-    halfYearsScored: recorded.score === null ? halvesOf(answers).length || null : 2,
+    halfYearsScored: recorded.score === null ? halfYearScores(answers).length || null : 2,
     monthsServed: known('monthsServed'),
     monthsSuspended: known('monthsSuspended'),
     leaveDays: known('leaveDays'),
@@ -116,9 +116,9 @@ const withoutUnknown = (facts: Record<string, string | number | boolean | null>)
 const noLimit = 999
 
 /** Converts a line's facts to the names and units that the eligibility rules use. */
-export function conditionFacts(now: ReturnType<typeof standingOf>, round: SalaryRoundTable): Facts {
+export function conditionFacts(now: ReturnType<typeof resolveLineFacts>, round: SalaryRoundTable): Facts {
   const score = now.score === null ? null : now.score / 100
-  if (isOfEmployees(round))
+  if (isEmployeeRound(round))
     return withoutUnknown({
       halfYearsScored: now.halfYearsScored,
       meanScore: score,
@@ -135,15 +135,15 @@ export function conditionFacts(now: ReturnType<typeof standingOf>, round: Salary
     leaveTimesLimit: round.leaveTimesLimit ?? noLimit,
     lateTimesLimit: round.lateTimesLimit ?? noLimit,
     limitsWrittenOn: round.limitsWrittenOn,
-    halfYearStartsOn: daysOf(round).from,
+    halfYearStartsOn: salaryRoundDates(round).from,
   }
 }
 
-export type Judging = {round: SalaryRoundTable; bases: Bases; judge(facts: Facts): Evaluation[]}
+export type EligibilityContext = {round: SalaryRoundTable; bases: SalaryBases; judge(facts: Facts): Evaluation[]}
 
-function payOf(now: Recorded, {round, bases}: Judging) {
+function findBaseAndCeiling(now: RecordedLineFacts, {round, bases}: EligibilityContext) {
   if (now.salary === null) return null
-  if (!isOfEmployees(round)) return baseOf(bases, now, now.salary)
+  if (!isEmployeeRound(round)) return findSalaryBase(bases, now, now.salary)
   const ceiling = bases.groupMaxima[now.payGroup ?? '']
   return ceiling === undefined ? null : {base: now.salary, ceiling}
 }
@@ -152,7 +152,7 @@ function payOf(now: Recorded, {round, bases}: Judging) {
  * Evaluates the eligibility rules for a hypothetical increase. Returns the conditions that fail and those whose facts
  * are missing.
  */
-function conditionsOf(now: ReturnType<typeof standingOf>, {round, judge}: Judging) {
+function evaluateConditions(now: ReturnType<typeof resolveLineFacts>, {round, judge}: EligibilityContext) {
   const reasons = judge({...conditionFacts(now, round), percent: 1})
     .filter(({outcome}) => outcome !== 'not-applicable')
     .flatMap((each) => each.reasons)
@@ -182,7 +182,7 @@ export const daysInAMonth = 365 / 12
  * Returns the worst-case facts, assuming that the agency's leave total includes none of the leave forms recorded after
  * that total.
  */
-function withLaterLeave(now: ReturnType<typeof standingOf>) {
+function withLaterLeave(now: ReturnType<typeof resolveLineFacts>) {
   const worst = {...now}
   for (const {figure, sent, recorded} of now.laterLeave ?? [])
     if (figure !== 'daysAway') worst[figure] = sent + recorded
@@ -190,33 +190,33 @@ function withLaterLeave(now: ReturnType<typeof standingOf>) {
   return worst
 }
 
-function verdictOf(now: ReturnType<typeof standingOf>, judging: Judging, line: Stored): [Verdict, string[]] {
+function decideVerdict(now: ReturnType<typeof resolveLineFacts>, judging: EligibilityContext, line: StoredFacts): [EligibilityVerdict, string[]] {
   if (now.isHere === false) return ['elsewhere', []]
   const gaps = [...(now.isHere ? [] : ['isHere']), ...(now.salary === null || now.payroll === null ? ['salary'] : [])]
   if (gaps.length === 0 && now.ends === 'left') return ['left', []]
   if (now.leaveContradictions) return ['unanswered', [...gaps, 'leaveDiffers']]
-  if (answersOverRecord(now, answersOf(line)).length > 0) gaps.push('leaveAnswered')
-  const {failed, missing} = conditionsOf(now, judging)
+  if (listAnswersAboveRecord(now, parseLineAnswers(line)).length > 0) gaps.push('leaveAnswered')
+  const {failed, missing} = evaluateConditions(now, judging)
   if (failed.length > 0) return gaps.length > 0 ? ['unanswered', gaps] : ['not-eligible', failed]
-  if (now.laterLeave && conditionsOf(withLaterLeave(now), judging).failed.length > 0) gaps.push('leaveLater')
-  const pay = payOf(now, judging)
-  if (now.salary !== null && !pay) gaps.push(isOfEmployees(judging.round) ? 'groupMaximum' : 'level')
+  if (now.laterLeave && evaluateConditions(withLaterLeave(now), judging).failed.length > 0) gaps.push('leaveLater')
+  const pay = findBaseAndCeiling(now, judging)
+  if (now.salary !== null && !pay) gaps.push(isEmployeeRound(judging.round) ? 'groupMaximum' : 'level')
   if (pay && (now.salary ?? 0) > pay.ceiling) gaps.push('overCeiling')
   return gaps.length + missing.length > 0 ? ['unanswered', [...gaps, ...missing]] : ['eligible', []]
 }
 
 /** Calculates a line's derived columns, such as verdict, base and ceiling, from its records and answers. */
-export function judged(line: Stored, judging: Judging) {
-  const now = standingOf(line, judging.round)
-  const [verdict, reasons] = verdictOf(now, judging, line)
-  const pay = payOf(now, judging)
+export function deriveLineColumns(line: StoredFacts, judging: EligibilityContext) {
+  const now = resolveLineFacts(line, judging.round)
+  const [verdict, reasons] = decideVerdict(now, judging, line)
+  const pay = findBaseAndCeiling(now, judging)
   return {
     unitId: now.unitId,
     verdict,
     reasons: JSON.stringify(reasons),
     payroll: now.isHere ? (now.payroll ?? 0) : 0,
     salary: now.salary,
-    positionType: isOfEmployees(judging.round) ? judging.round.staffKind : (now.positionType ?? ''),
+    positionType: isEmployeeRound(judging.round) ? judging.round.staffKind : (now.positionType ?? ''),
     grade: now.grade,
     base: pay?.base ?? null,
     ceiling: pay?.ceiling ?? null,

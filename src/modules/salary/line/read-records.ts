@@ -1,24 +1,24 @@
 // Reads the current facts about a round's officials from personnel files, leave records and appraisals.
 import type {Reader} from '#core'
-import {idsOf} from '#lib'
-import {appraisalsEndingOn, scoresForPay} from '#modules/performance'
+import {pluckIds} from '#lib'
+import {loadAppraisalRoundsEndingOn, loadScoresForSalaryIncrease} from '#modules/performance'
 import {
   atWork,
-  departmentsOf,
+  mapUnitsToDepartments,
   governorPower,
   type HalfYearLeave,
   isGroup,
-  leaveInHalfYear,
+  loadHalfYearLeave,
   leftService,
   servesElsewhere,
   suspended,
 } from '#modules/personnel'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
-import type {Planned} from '../order/pay.store.ts'
-import {holdingOn as on} from '../order/pay-plan.ts'
-import {daysOf, isOfEmployees, type RoundKey} from '../round/round.ts'
-import {daysInAMonth, type Recorded} from './line.ts'
-import {maxListed, type Register, readRegister} from './register.store.ts'
+import type {PlannedSalaries} from '../order/pay.store.ts'
+import {findRowValidOn} from '../order/pay-plan.ts'
+import {salaryRoundDates, isEmployeeRound, type RoundKey} from '../round/round.ts'
+import {daysInAMonth, type RecordedLineFacts} from './line.ts'
+import {maxIdsInFilter, type SalaryRegister, readSalaryRegister} from './register.store.ts'
 
 type Period = {from: Day; to: Day}
 type Status = {validFrom: Day | null; status: string}
@@ -54,19 +54,19 @@ export function monthsByStatus(statuses: readonly Status[], atFirst: string, per
 }
 
 type Round = RoundKey & {unitId: string}
-type Person = Register['people'][number]
+type Person = SalaryRegister['people'][number]
 
-const isInService = ({id, enteredOn, retiresOn}: Person, {statuses}: Register, day: Day) =>
-  enteredOn <= day && (retiresOn === null || retiresOn > day) && on(statuses.get(id), day)?.status !== leftService
+const isInService = ({id, enteredOn, retiresOn}: Person, {statuses}: SalaryRegister, day: Day) =>
+  enteredOn <= day && (retiresOn === null || retiresOn > day) && findRowValidOn(statuses.get(id), day)?.status !== leftService
 
 /**
  * Returns an official's posting, department, administration and paying office on a date. An entry in the personnel file
  * takes precedence over the position's data.
  */
-function belongingOf({id}: Person, {postings, entries, posts}: Register, day: Day) {
-  const posting = on(postings.get(id), day) ?? postings.get(id)?.[0]
+function findAffiliation({id}: Person, {postings, entries, posts}: SalaryRegister, day: Day) {
+  const posting = findRowValidOn(postings.get(id), day) ?? postings.get(id)?.[0]
   const post = posts.get(posting?.positionId ?? '')
-  const own = on(
+  const own = findRowValidOn(
     entries.get(id)?.filter(({kind}) => kind === 'belonging'),
     day,
   )?.details
@@ -79,10 +79,10 @@ function belongingOf({id}: Person, {postings, entries, posts}: Register, day: Da
 }
 
 /** Reads the facts and the pool name of everyone who was in service in the province on the payroll date. */
-export async function readRecords(db: Reader, round: Round, officialIds: string[] | null = null, planned?: Planned) {
+export async function readRoundRecords(db: Reader, round: Round, officialIds: string[] | null = null, planned?: PlannedSalaries) {
   const {unitId: provinceId, staffKind, effectiveOn} = round
-  const days = daysOf(round)
-  const register = await readRegister(db, {provinceId, staffKind, officialIds, until: effectiveOn})
+  const days = salaryRoundDates(round)
+  const register = await readSalaryRegister(db, {provinceId, staffKind, officialIds, until: effectiveOn})
   for (const [officialId, more] of planned ?? []) {
     const salaries = [...(register.salaries.get(officialId) ?? []), ...more.map((each) => ({...each, officialId}))]
     register.salaries.set(
@@ -90,20 +90,20 @@ export async function readRecords(db: Reader, round: Round, officialIds: string[
       salaries.sort((one, other) => (one.validFrom ?? '').localeCompare(other.validFrom ?? '')),
     )
   }
-  const departments = departmentsOf(register.units)
+  const departments = mapUnitsToDepartments(register.units)
   // The office that employed an official on the payroll date funds the increase, wherever the official serves when it
   // takes effect.
   const elsewhere = new Set(
-    idsOf(register.people).filter((id) => on(register.statuses.get(id), days.frozenOn)?.status === servesElsewhere),
+    pluckIds(register.people).filter((id) => findRowValidOn(register.statuses.get(id), days.frozenOn)?.status === servesElsewhere),
   )
   const people = register.people.flatMap((person) => {
-    const {posting, department} = belongingOf(person, register, days.frozenOn)
+    const {posting, department} = findAffiliation(person, register, days.frozenOn)
     const isIn = posting && departments.has(posting.unitId) && isInService(person, register, days.frozenOn)
     return isIn && !elsewhere.has(person.id) ? {...person, unitId: posting.unitId, department} : []
   })
-  const appraisals = await appraisalsEndingOn(db, provinceId, staffKind, days.to)
-  const scores = await scoresForPay(db, appraisals.ids, people.length <= maxListed ? idsOf(people) : null)
-  const leave = isOfEmployees(round) ? new Map<string, HalfYearLeave>() : await leaveInHalfYear(db, people, days)
+  const appraisals = await loadAppraisalRoundsEndingOn(db, provinceId, staffKind, days.to)
+  const scores = await loadScoresForSalaryIncrease(db, appraisals.ids, people.length <= maxIdsInFilter ? pluckIds(people) : null)
+  const leave = isEmployeeRound(round) ? new Map<string, HalfYearLeave>() : await loadHalfYearLeave(db, people, days)
   // An official with no recorded department joins the pool of their colleagues, or else a pool named after their
   // office.
   const names = new Map<string | undefined, string>()
@@ -113,9 +113,9 @@ export async function readRecords(db: Reader, round: Round, officialIds: string[
     elsewhere,
     people: people.map((person) => {
       const {score = null, grade = null} = scores.get(person.id) ?? {}
-      const recorded: Recorded = {
+      const recorded: RecordedLineFacts = {
         ...postAndPay(person, register, round),
-        ...service(person, register, round, leave.get(person.id)),
+        ...calculateServiceFacts(person, register, round, leave.get(person.id)),
         score,
         grade,
       }
@@ -125,20 +125,20 @@ export async function readRecords(db: Reader, round: Round, officialIds: string[
   }
 }
 
-function postAndPay(person: Person & {unitId: string}, register: Register, round: Round) {
-  const {frozenOn, to} = daysOf(round)
+function postAndPay(person: Person & {unitId: string}, register: SalaryRegister, round: Round) {
+  const {frozenOn, to} = salaryRoundDates(round)
   const retires = person.retiresOn === round.effectiveOn && isInService(person, register, to)
   // A retiring official's increase takes effect on their last day, so that day's salary may already include it.
-  const eve = retires ? addDays(to, -1) : to
-  const {posting, administration, payer} = belongingOf(person, register, to)
+  const salaryDate = retires ? addDays(to, -1) : to
+  const {posting, administration, payer} = findAffiliation(person, register, to)
   const {positionNumber = null, positionTitle = null, positionType = null, positionLevel = null} = posting ?? {}
-  const payroll = on(register.salaries.get(person.id), frozenOn)?.salary ?? null
-  const salary = on(register.salaries.get(person.id), eve)?.salary ?? null
+  const payroll = findRowValidOn(register.salaries.get(person.id), frozenOn)?.salary ?? null
+  const salary = findRowValidOn(register.salaries.get(person.id), salaryDate)?.salary ?? null
   const post = {kind: round.staffKind, positionType, level: positionLevel}
   // The governor does not order the increase of an agency head, whichever administration the position belongs to.
   const power = governorPower({...post, administration: administration ?? 'provincial'})?.salary
   const isElsewhere = power === 'told' || power === 'opinion'
-  const frozen = belongingOf(person, register, frozenOn).posting
+  const frozen = findAffiliation(person, register, frozenOn).posting
   const contracts = register.entries.get(person.id)?.filter(({kind}) => kind === 'contract')
   const stays = isInService(person, register, round.effectiveOn)
   return {
@@ -150,16 +150,16 @@ function postAndPay(person: Person & {unitId: string}, register: Register, round
     payer,
     payroll,
     salary,
-    payGroup: on(contracts, to)?.details.payGroup ?? null,
+    payGroup: findRowValidOn(contracts, to)?.details.payGroup ?? null,
     isHere: isElsewhere ? false : administration === null ? null : true,
     hasMoved: salary !== payroll || posting?.unitId !== frozen?.unitId || positionLevel !== frozen?.positionLevel,
     ends: retires ? ('retires' as const) : stays ? null : ('left' as const),
   }
 }
 
-function service(person: Person, register: Register, round: Round, leave: HalfYearLeave | undefined) {
+function calculateServiceFacts(person: Person, register: SalaryRegister, round: Round, leave: HalfYearLeave | undefined) {
   const {id, enteredOn, absentSince, absenceExcused} = person
-  const {from, to} = daysOf(round)
+  const {from, to} = salaryRoundDates(round)
   const months = monthsByStatus(register.statuses.get(id) ?? [], atWork, {
     from: enteredOn > from ? enteredOn : from,
     to,
@@ -172,7 +172,7 @@ function service(person: Person, register: Register, round: Round, leave: HalfYe
     .get(id)
     ?.some(({kind, validFrom, details}) => kind === 'penalty' && isWithin(validFrom) && details.penalty !== 'ภาคทัณฑ์')
   // An imported workbook can show a suspension or study leave without its start date.
-  const atFirst = on(register.statuses.get(id), from)
+  const atFirst = findRowValidOn(register.statuses.get(id), from)
   const isUndated = atFirst?.validFrom === null && [suspended, 'ลาศึกษาต่อ'].includes(atFirst.status)
   const unexcused = leave?.unexcusedDays ?? null
   // one day is 0.03 of a month, so two decimals never move a case over a limit

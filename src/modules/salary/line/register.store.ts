@@ -2,27 +2,27 @@
 
 import type {Reader} from '#core'
 import {readJson} from '#lib'
-import {orderedExits, statusOf} from '#modules/personnel'
+import {listPendingOrderedDepartures, resolveOfficialStatus} from '#modules/personnel'
 import type {Day} from '#thai'
 
 /**
  * Selects the personnel files to read. If `officialIds` is set, these officials are read whatever their current staff
  * category.
  */
-type Which = {provinceId: string; staffKind: string; officialIds: string[] | null; until: Day}
+type RegisterQuery = {provinceId: string; staffKind: string; officialIds: string[] | null; until: Day}
 
 /** The maximum number of IDs in a query's filter. For more officials, all files are read. */
-export const maxListed = 500
+export const maxIdsInFilter = 500
 
 const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
 
 /** Reads the personnel data for a salary round. Rows and entries are in date order, with undated ones first. */
-export async function readRegister(db: Reader, {provinceId, staffKind, officialIds, until}: Which) {
+export async function readSalaryRegister(db: Reader, {provinceId, staffKind, officialIds, until}: RegisterQuery) {
   const units = await db.selectFrom('unit').selectAll().where('provinceId', '=', provinceId).orderBy('id').execute()
   const people = db
     .selectFrom('official')
     .$if(officialIds === null, (query) => query.where('personnelType', '=', staffKind))
-    .$if(officialIds !== null && officialIds.length <= maxListed, (query) => query.where('id', 'in', officialIds ?? []))
+    .$if(officialIds !== null && officialIds.length <= maxIdsInFilter, (query) => query.where('id', 'in', officialIds ?? []))
   const dated = <Table extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(
     table: Table,
   ) =>
@@ -53,7 +53,7 @@ export async function readRegister(db: Reader, {provinceId, staffKind, officialI
     postings: byOfficial(postings),
     salaries: byOfficial(await dated('officialSalary').select(['officialId', 'validFrom', 'salary']).execute()),
     statuses: byOfficial(
-      [...statuses.map((row) => ({...row, status: statusOf(row)})), ...(await orderedExits(db, until))].sort(
+      [...statuses.map((row) => ({...row, status: resolveOfficialStatus(row)})), ...(await listPendingOrderedDepartures(db, until))].sort(
         (one, other) => (one.validFrom ?? '').localeCompare(other.validFrom ?? ''),
       ),
     ),
@@ -62,4 +62,4 @@ export async function readRegister(db: Reader, {provinceId, staffKind, officialI
   }
 }
 
-export type Register = Awaited<ReturnType<typeof readRegister>>
+export type SalaryRegister = Awaited<ReturnType<typeof readSalaryRegister>>

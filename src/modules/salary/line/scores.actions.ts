@@ -2,31 +2,31 @@
 // line only if no appraisal round accepts it.
 import {type Caller, can, type Deps, type Tx} from '#core'
 import {invalidField, type Message} from '#lib'
-import type {Table} from '#lib/tables'
-import {appraisalsEndingOn, openForScores, scaleRemarks, scoresForPay} from '#modules/performance'
-import {namedOfficials, nameInRow, officialFinder} from '#modules/personnel'
+import type {ParsedTable} from '#lib/tables'
+import {loadAppraisalRoundsEndingOn, prepareRoundsForScoreImport, listScoreScaleWarnings, loadScoresForSalaryIncrease} from '#modules/performance'
+import {listOfficialIdsAndNames, nameInRow, officialFinder} from '#modules/personnel'
 import {isSamePerson} from '#services/from-paper'
-import {type About, type Checked, countNoted, type Intake, noteRow, wholeTable} from '#services/imports'
+import {type ImportParameters, type RowCheckResult, countRowNotes, type ImportHandler, addRowNote, readAllRowsOrReject} from '#services/imports'
 import type {Day} from '#thai'
 import {parseFields} from '#web'
 import {hundredthsText} from '../increase.ts'
-import {judgingOf} from '../round/changes.ts'
-import {assertOpen, openRound} from '../round/round.actions.ts'
-import {rounds} from '../round/round.store.ts'
-import {daysOf, gradesOf, roundPath} from '../round/round.ts'
+import {loadEligibilityContext} from '../round/changes.ts'
+import {assertSalaryRoundOpen, lockOpenSalaryRound} from '../round/round.actions.ts'
+import {salaryRoundEntity} from '../round/round.store.ts'
+import {salaryRoundDates, parseRoundGrades, roundPath} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {answerChanges} from './line.actions.ts'
 import {answerFields} from './line.fields.ts'
-import {allEditions, changeLines, lines} from './line.store.ts'
-import {type Answers, answersOf, judged, meanScore, recordedOf, standingOf} from './line.ts'
+import {listRoundLineEditions, updateSalaryLines, salaryLines} from './line.store.ts'
+import {type SalaryLineAnswers, parseLineAnswers, deriveLineColumns, meanScore, parseLineRecords, resolveLineFacts} from './line.ts'
 import {scoresForm} from './scores.ts'
-import {isWholeScore, replacesFormMessage} from './typed-score.actions.ts'
+import {isCompleteScore, replacesFormMessage} from './typed-score.actions.ts'
 
 const scoreFields = {firstScore: answerFields.firstScore, score: answerFields.score}
 
-export async function scoresIntake(deps: Deps, {ability}: Caller, {id = '', doneOn}: About): Promise<Intake> {
-  const round = await rounds.require(deps.db, ability, id, 'edit')
-  assertOpen(round)
+export async function scoresIntake(deps: Deps, {ability}: Caller, {id = '', doneOn}: ImportParameters): Promise<ImportHandler> {
+  const round = await salaryRoundEntity.require(deps.db, ability, id, 'edit')
+  assertSalaryRoundOpen(round)
   return {
     office: {area: 'personnel', unitId: round.unitId},
     from: {label: 'salaryRound.form.scores.title', href: `${roundPath(id)}/scores`},
@@ -43,29 +43,29 @@ export async function scoresIntake(deps: Deps, {ability}: Caller, {id = '', done
 }
 
 /** One imported row. `result` is the score to record in the appraisal round. */
-type Row = {line: SalaryLineTable; answers: Answers; result?: number}
+type Row = {line: SalaryLineTable; answers: SalaryLineAnswers; result?: number}
 
 /**
  * Imports a table of scores. The uploader is usually in the table too, so that row is skipped for a colleague to enter,
  * instead of being rejected.
  */
-async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn: Day | null) {
-  const round = await openRound(tx, id)
-  const byOfficial = new Map((await allEditions(tx.db, id)).map((line) => [line.officialId, line]))
+async function importScores(tx: Tx, deps: Deps, id: string, table: ParsedTable, toldOn: Day | null) {
+  const round = await lockOpenSalaryRound(tx, id)
+  const byOfficial = new Map((await listRoundLineEditions(tx.db, id)).map((line) => [line.officialId, line]))
   const find = await officialFinder(tx.db, deps.keys, table.rows, {
     provinceId: round.unitId,
     includes: (officialId) => byOfficial.has(officialId),
     unknown: 'salaryRound.problem.notInRound',
   })
-  const {ids} = await appraisalsEndingOn(tx.db, round.unitId, round.staffKind, daysOf(round).to)
-  const appraisal = await openForScores(tx, deps, ids)
-  const released = await scoresForPay(tx.db, ids)
-  const own = (await namedOfficials(tx.db, [...byOfficial.keys()])).filter((each) => isSamePerson(each, tx.actor))
+  const {ids} = await loadAppraisalRoundsEndingOn(tx.db, round.unitId, round.staffKind, salaryRoundDates(round).to)
+  const appraisal = await prepareRoundsForScoreImport(tx, deps, ids)
+  const released = await loadScoresForSalaryIncrease(tx.db, ids)
+  const own = (await listOfficialIdsAndNames(tx.db, [...byOfficial.keys()])).filter((each) => isSamePerson(each, tx.actor))
   const seen = new Set<string>()
   let hasOwn = false
-  const rows = await wholeTable<Row>(table, scoresForm(round).columns, async (values, {place}) => {
+  const rows = await readAllRowsOrReject<Row>(table, scoresForm(round).columns, async (values, {place}) => {
     const skip = (key: string) => {
-      noteRow(table.reading, 'skipped', {place, name: nameInRow(values), message: {key}})
+      addRowNote(table.reading, 'skipped', {place, name: nameInRow(values), message: {key}})
       return {}
     }
     const who = await find(values)
@@ -76,33 +76,33 @@ async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn
     if (line.state !== 'open') return skip('salaryRound.problem.settled')
     const scores = parseFields(scoreFields, values)
     const score = meanScore(scores)
-    if (score === null && standingOf(line, round).score === null) return skip('salaryRound.form.scores.empty')
-    const isResult = score !== null && isWholeScore(scores, round) && appraisal.takes(who, score)
+    if (score === null && resolveLineFacts(line, round).score === null) return skip('salaryRound.form.scores.empty')
+    const isResult = score !== null && isCompleteScore(scores, round) && appraisal.takes(who, score)
     const checked = checkRow(line, scores, released.get(who)?.score ?? null, isResult)
     const isOwn = !can(tx.ability, 'edit', 'SalaryLine', line) || own.some(({officialId}) => officialId === who)
     if (checked.known) return checked
     hasOwn ||= isOwn
     if (isOwn) return skip('paperScores.problem.own')
-    const skipped = score !== null && appraisal.gradeProblem(who, gradesOf(round), score, values.grade)
+    const skipped = score !== null && appraisal.gradeProblem(who, parseRoundGrades(round), score, values.grade)
     if (skipped) return {skipped}
     const onForm = released.has(who) ? null : appraisal.scoreOnForm(who)
     const replaced = score === null || onForm === null ? [] : [replacesFormMessage(onForm, score)]
-    const remarks = checked.data?.result === undefined ? whyOnlyHere(appraisal, who, score) : replaced
-    return {...checked, noted: [scaleRemarks(scores.firstScore, scores.score), checked.noted ?? [], remarks].flat()}
+    const remarks = checked.data?.result === undefined ? explainUnrecordedScore(appraisal, who, score) : replaced
+    return {...checked, noted: [listScoreScaleWarnings(scores.firstScore, scores.score), checked.noted ?? [], remarks].flat()}
   })
   await appraisal.record(
     rows.flatMap(({line: {officialId}, result}) => (result === undefined ? [] : {officialId, score: result})),
     toldOn,
   )
-  await updateLines(tx, deps, round, rows, await scoresForPay(tx.db, ids))
-  const people = rows.length - countNoted(table.reading, 'known')
-  rounds.tell(tx, round, 'scores-imported', {after: {count: people}})
+  await updateLines(tx, deps, round, rows, await loadScoresForSalaryIncrease(tx.db, ids))
+  const people = rows.length - countRowNotes(table.reading, 'known')
+  salaryRoundEntity.tell(tx, round, 'scores-imported', {after: {count: people}})
   return {people, hasOwn}
 }
 
 /** Why a score does not become the appraisal's result. */
-function whyOnlyHere(
-  appraisal: Awaited<ReturnType<typeof openForScores>>,
+function explainUnrecordedScore(
+  appraisal: Awaited<ReturnType<typeof prepareRoundsForScoreImport>>,
   who: string,
   score: number | null,
 ): Message[] {
@@ -117,8 +117,8 @@ function whyOnlyHere(
   return appraisal.exists ? [{key: 'salaryRound.form.scores.outside'}] : []
 }
 
-function checkRow(line: SalaryLineTable, scores: Answers, released: number | null, isResult: boolean): Checked<Row> {
-  const answers = answersOf(line)
+function checkRow(line: SalaryLineTable, scores: SalaryLineAnswers, released: number | null, isResult: boolean): RowCheckResult<Row> {
+  const answers = parseLineAnswers(line)
   const score = meanScore(scores)
   if (released !== null && (score ?? released) === released) return {known: true, data: {line, answers}}
   const before = released ?? meanScore(answers)
@@ -132,24 +132,24 @@ function checkRow(line: SalaryLineTable, scores: Answers, released: number | nul
   return {...replaces, known, data: {line, answers: {...answers, ...scores}}}
 }
 
-type Released = Awaited<ReturnType<typeof scoresForPay>>
+type ReleasedScores = Awaited<ReturnType<typeof loadScoresForSalaryIncrease>>
 
 /** Copies only the scores to the lines. Other changes in the records are left for HR to review. */
-async function updateLines(tx: Tx, deps: Deps, round: SalaryRoundTable, rows: Row[], released: Released) {
-  const judging = await judgingOf(deps, tx.db, round)
+async function updateLines(tx: Tx, deps: Deps, round: SalaryRoundTable, rows: Row[], released: ReleasedScores) {
+  const judging = await loadEligibilityContext(deps, tx.db, round)
   const changed = rows.flatMap(({line, answers}) => {
-    const was = recordedOf(line)
+    const was = parseLineRecords(line)
     const {score = null, grade = null} = released.get(line.officialId) ?? {}
     const change = answerChanges(
-      {...answersOf(line), ...(was.score !== null && {score: was.score})},
+      {...parseLineAnswers(line), ...(was.score !== null && {score: was.score})},
       {...answers, score: score ?? answers.score ?? null},
     )
     if (Object.keys(change.after).length === 0 && was.score === score) return []
-    lines.tell(tx, line, 'changed', change)
+    salaryLines.tell(tx, line, 'changed', change)
     return {line, next: {recorded: JSON.stringify({...was, score, grade}), answers: JSON.stringify(answers)}}
   })
-  await changeLines(
+  await updateSalaryLines(
     tx.db,
-    changed.map(({line, next}) => [line, {...next, ...judged(next, judging)}]),
+    changed.map(({line, next}) => [line, {...next, ...deriveLineColumns(next, judging)}]),
   )
 }

@@ -1,10 +1,10 @@
 // The scores of a round as a workbook, for an office that appraises on paper or in another system.
-import {type Column, type TableForm, targetOfDays} from '#lib/tables'
+import {type Column, type TableForm, buildPeriodImportTarget} from '#lib/tables'
 import {gradeColumn, scoreColumn} from '#modules/performance'
 import {personColumns} from '#modules/personnel'
-import {daysOf, isOfEmployees, type RoundKey} from '../round/round.ts'
+import {salaryRoundDates, isEmployeeRound, type RoundKey} from '../round/round.ts'
 
-export const mostScores = 10_000
+export const maxSalaryScoreRows = 10_000
 
 const halfYears: Column[] = [
   {
@@ -28,9 +28,9 @@ const halfYears: Column[] = [
 ]
 
 export const scoresForm = (round: RoundKey): TableForm => ({
-  name: isOfEmployees(round) ? 'wage-scores' : 'salary-scores',
-  target: targetOfDays(daysOf(round).from, daysOf(round).to),
+  name: isEmployeeRound(round) ? 'wage-scores' : 'salary-scores',
+  target: buildPeriodImportTarget(salaryRoundDates(round).from, salaryRoundDates(round).to),
   people: true,
-  mostRows: mostScores,
-  columns: [...personColumns, ...(isOfEmployees(round) ? halfYears : [scoreColumn]), gradeColumn],
+  mostRows: maxSalaryScoreRows,
+  columns: [...personColumns, ...(isEmployeeRound(round) ? halfYears : [scoreColumn]), gradeColumn],
 })

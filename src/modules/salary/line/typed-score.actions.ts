@@ -1,32 +1,32 @@
 // A score that is typed for one person becomes the result of the appraisal round, as a score from a workbook does.
 import type {Ability, Deps, Reader, Tx} from '#core'
 import {invalidField, type Message} from '#lib'
-import {appraisalsEndingOn, openForScores, replaceableScore, scoresForPay} from '#modules/performance'
+import {loadAppraisalRoundsEndingOn, prepareRoundsForScoreImport, findReplaceableScore, loadScoresForSalaryIncrease} from '#modules/performance'
 import {hundredthsText} from '../increase.ts'
-import {daysOf, isOfEmployees} from '../round/round.ts'
+import {salaryRoundDates, isEmployeeRound} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {type Answers, answersOf, meanScore, recordedOf} from './line.ts'
+import {type SalaryLineAnswers, parseLineAnswers, meanScore, parseLineRecords} from './line.ts'
 
 const appraisalIdsOf = async (db: Reader, round: SalaryRoundTable) =>
-  (await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)).ids
+  (await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)).ids
 
 /** Whether the answers contain a complete score. A government employee needs the scores of both half-years. */
-export const isWholeScore = ({firstScore = null, score = null}: Answers, round: SalaryRoundTable): boolean =>
-  score !== null && (firstScore !== null || !isOfEmployees(round))
+export const isCompleteScore = ({firstScore = null, score = null}: SalaryLineAnswers, round: SalaryRoundTable): boolean =>
+  score !== null && (firstScore !== null || !isEmployeeRound(round))
 
 /** Returns the typed score, unless it only repeats the answers that the line already has. */
-function newScore(line: SalaryLineTable, typed: Answers): number | null {
-  const stored = answersOf(line)
+function newScore(line: SalaryLineTable, typed: SalaryLineAnswers): number | null {
+  const stored = parseLineAnswers(line)
   const isRepeated = (['firstScore', 'score'] as const).every(
     (name) => (stored[name] ?? null) === (typed[name] ?? null),
   )
-  return isRepeated && recordedOf(line).score === null ? null : meanScore(typed)
+  return isRepeated && parseLineRecords(line).score === null ? null : meanScore(typed)
 }
 
 type LineInRound = SalaryLineTable & {round: SalaryRoundTable}
 
 const scoreToReplace = async (db: Reader, ability: Ability, {round, officialId}: LineInRound) =>
-  replaceableScore(db, ability, await appraisalIdsOf(db, round), officialId)
+  findReplaceableScore(db, ability, await appraisalIdsOf(db, round), officialId)
 
 /**
  * Whether the line's score is a total entered from a signed paper form, which HR can correct by entering another score.
@@ -39,7 +39,7 @@ export async function scoreQuestions(
   db: Reader,
   ability: Ability,
   line: LineInRound,
-  typed: Answers,
+  typed: SalaryLineAnswers,
 ): Promise<Message[]> {
   const score = newScore(line, typed)
   const onForm = score === null ? null : await scoreToReplace(db, ability, line)
@@ -57,24 +57,24 @@ export const replacesFormMessage = (onForm: number, score: number): Message => (
  * @returns the line's `answers` and `recorded` afterwards
  * @throws Refusal invalid: the appraisal has another result, which the typist has not seen or cannot replace
  */
-export async function recordTypedScore(tx: Tx, deps: Deps, line: LineInRound, typed: Answers) {
+export async function recordTypedScore(tx: Tx, deps: Deps, line: LineInRound, typed: SalaryLineAnswers) {
   const {round, officialId} = line
   const unchanged = {answers: JSON.stringify(typed), recorded: line.recorded}
   const score = newScore(line, typed)
   if (score === null) return unchanged
   const ids = await appraisalIdsOf(tx.db, round)
-  const appraisal = await openForScores(tx, deps, ids)
-  const result = async () => (await scoresForPay(tx.db, ids, [officialId])).get(officialId)
+  const appraisal = await prepareRoundsForScoreImport(tx, deps, ids)
+  const result = async () => (await loadScoresForSalaryIncrease(tx.db, ids, [officialId])).get(officialId)
   const before = (await result())?.score ?? null
   if (before !== score) {
-    const isTaken = isWholeScore(typed, round) && appraisal.takes(officialId, score)
-    if (before !== null && (!isTaken || before !== recordedOf(line).score))
+    const isTaken = isCompleteScore(typed, round) && appraisal.takes(officialId, score)
+    if (before !== null && (!isTaken || before !== parseLineRecords(line).score))
       throw invalidField('score', 'salaryLine.problem.otherScore', {score: hundredthsText(before)})
     if (!isTaken) return unchanged
     await appraisal.record([{officialId, score}], null)
   }
   return {
     answers: JSON.stringify({...typed, firstScore: null, score: null}),
-    recorded: JSON.stringify({...recordedOf(line), score, grade: (await result())?.grade ?? null}),
+    recorded: JSON.stringify({...parseLineRecords(line), score, grade: (await result())?.grade ?? null}),
   }
 }

@@ -4,9 +4,9 @@ import type {Translate} from '#core'
 import {formatBaht} from '#thai'
 import {fact} from '#web'
 import {hundredthsText, type Increase} from '../increase.ts'
-import {isOfEmployees} from '../round/round.ts'
+import {isEmployeeRound} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {reasonsOf, standingOf} from './line.ts'
+import {parseLineReasons, resolveLineFacts} from './line.ts'
 
 const tones = {eligible: 'good', 'not-eligible': 'neutral', unanswered: 'attention', elsewhere: 'info', left: 'neutral'}
 
@@ -16,18 +16,18 @@ export const verdictBadge = ({verdict}: Pick<SalaryLineTable, 'verdict'>, t: Tra
 })
 
 export const reasonTexts = (line: SalaryLineTable, t: Translate): string[] =>
-  reasonsOf(line).map((reason) => t(`salaryLine.${line.verdict === 'unanswered' ? 'asks' : 'fails'}.${reason}`))
+  parseLineReasons(line).map((reason) => t(`salaryLine.${line.verdict === 'unanswered' ? 'asks' : 'fails'}.${reason}`))
 
-export function workingOf(line: SalaryLineTable, round: SalaryRoundTable, increase: Increase, t: Translate) {
+export function describeIncreaseCalculation(line: SalaryLineTable, round: SalaryRoundTable, increase: Increase, t: Translate) {
   const {salary, base, ceiling, grade} = line
   const {percent, calculated, raised, specialPay} = increase
-  const {score} = standingOf(line, round)
+  const {score} = resolveLineFacts(line, round)
   const step = (name: string, value: string | null, note: string | null = null) =>
     fact(t(`salaryLine.column.${name}`), value ?? t('salaryLine.notRecorded'), {note})
   const baht = (satang: number | null) => (satang === null ? null : t('salaryLine.baht', {amount: formatBaht(satang)}))
   const isCapped = salary !== null && salary + raised === ceiling
   const arithmetic = [
-    step('base', baht(base), t(isOfEmployees(round) ? 'salaryLine.how.ownWage' : 'salaryLine.how.base')),
+    step('base', baht(base), t(isEmployeeRound(round) ? 'salaryLine.how.ownWage' : 'salaryLine.how.base')),
     step('percent', hundredthsText(percent)),
     step(
       'calculated',

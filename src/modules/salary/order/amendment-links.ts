@@ -2,18 +2,18 @@
 import {type Ability, can, type Reader} from '#core'
 import {fullName} from '#thai'
 import {currentLinesOfOrder} from '../line/line.store.ts'
-import {rounds} from '../round/round.store.ts'
-import {linePath, poolPath} from '../round/round.ts'
+import {salaryRoundEntity} from '../round/round.store.ts'
+import {salaryLinePath, poolPath} from '../round/round.ts'
 
 const maxListedPeople = 20
 
 /** Returns a link to each person's amendment form. A longer order links to its pools, whose lists can be searched. */
 export async function amendmentLinks(db: Reader, ability: Ability, orderId: string) {
   const lines = await currentLinesOfOrder(db, orderId)
-  const round = lines[0] && (await rounds.one(db, ability, lines[0].roundId))
+  const round = lines[0] && (await salaryRoundEntity.one(db, ability, lines[0].roundId))
   if (!round || !can(ability, 'edit', 'SalaryRound', round)) return []
   if (lines.length <= maxListedPeople)
-    return lines.map((line) => ({text: fullName(line), href: `${linePath(line.id)}/amendment`}))
+    return lines.map((line) => ({text: fullName(line), href: `${salaryLinePath(line.id)}/amendment`}))
   const pools = new Map(lines.map(({poolId, poolName}) => [poolId, poolName]))
   return [...pools].map(([id, text]) => ({text, href: poolPath(round.id, id)}))
 }

@@ -1,18 +1,18 @@
 // Drafts salary orders. Each department gets its own order, so that no department learns another's pay.
 import {type Tx, translator} from '#core'
 import {invalid} from '#lib'
-import {directoryOn, draftIncrease, type IncreaseFigures, type IncreaseOrder} from '#modules/personnel'
+import {loadUnitDirectoryOnDate, draftSalaryIncreaseOrder, type IncreaseFigures, type IncreaseOrder} from '#modules/personnel'
 import {formatDay, fullName} from '#thai'
-import {recordedOf} from '../line/line.ts'
-import {isOfEmployees} from '../round/round.ts'
+import {parseLineRecords} from '../line/line.ts'
+import {isEmployeeRound} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
-import {figuresOfResult, firstDayOf, type Result} from './order.ts'
+import {figuresOfResult, increaseEffectiveDate, type SalaryResult} from './order.ts'
 
 const t = translator('th')
 
 const maxNamed = 20
 
-export type Heading = Pick<
+export type SalaryOrderHeading = Pick<
   IncreaseOrder,
   'preamble' | 'cites' | 'secret' | 'delegationCited' | 'resolutionId' | 'resolutionCited'
 >
@@ -20,11 +20,11 @@ export type Heading = Pick<
 type Draft = {
   kind: IncreaseOrder['kind']
   pool: SalaryPoolTable
-  heading: Heading
+  heading: SalaryOrderHeading
   correctsOrderId: string | null
   terms: Omit<IncreaseOrder['terms'], 'poolId' | 'department' | 'roundOn' | 'pay'>
   /** The results in the order. Either all of these officials are retiring, or none is. */
-  results: readonly (Result & {more?: Partial<IncreaseFigures>})[]
+  results: readonly (SalaryResult & {more?: Partial<IncreaseFigures>})[]
 }
 
 /**
@@ -32,25 +32,25 @@ type Draft = {
  * function throws a refusal that names the officials concerned.
  */
 export async function orderDrafter(tx: Tx, round: SalaryRoundTable) {
-  const units = await directoryOn(tx.db)
-  const agencyOf = ({line}: Result) => units.get(units.get(line.unitId)?.officeId ?? '')?.name ?? ''
+  const units = await loadUnitDirectoryOnDate(tx.db)
+  const agencyOf = ({line}: SalaryResult) => units.get(units.get(line.unitId)?.officeId ?? '')?.name ?? ''
   return async ({kind, pool, heading, correctsOrderId, terms, results}: Draft): Promise<string> => {
-    const {line: first} = results[0] as Result
+    const {line: first} = results[0] as SalaryResult
     const isSpecial = kind === 'special-pay'
-    const effectiveOn = firstDayOf(round, first)
-    const purpose = isSpecial ? 'special' : isOfEmployees(round) ? 'employees' : first.retires ? 'retiring' : 'increase'
+    const effectiveOn = increaseEffectiveDate(round, first)
+    const purpose = isSpecial ? 'special' : isEmployeeRound(round) ? 'employees' : first.retires ? 'retiring' : 'increase'
     const what = t(`salaryRound.order.${purpose}`, {day: formatDay(effectiveOn, 'th', 'long')})
     const lines = [...Map.groupBy(results, agencyOf).values()].flat().map((result) => ({
       officialId: result.line.officialId,
-      eve: recordedOf(result.line),
+      eve: parseLineRecords(result.line),
       figures: {
         ...figuresOfResult(round, isSpecial ? {...result, steps: [], nextOn: null} : result),
         agency: agencyOf(result),
         ...result.more,
       },
     }))
-    const pay = isOfEmployees(round) ? 'ค่าตอบแทน' : 'เงินเดือน'
-    const {id, problems} = await draftIncrease(tx, {
+    const pay = isEmployeeRound(round) ? 'ค่าตอบแทน' : 'เงินเดือน'
+    const {id, problems} = await draftSalaryIncreaseOrder(tx, {
       ...heading,
       ...{kind, effectiveOn, correctsOrderId, lines, unitId: round.unitId, salaryRoundId: round.id},
       issuer: units.get(round.unitId)?.name ?? '',

@@ -4,19 +4,19 @@ import {type Reader, translator} from '#core'
 import {
   arrearsText,
   type MonthAmount,
-  monthsText,
+  formatMonthlyArrears,
   type OrderTable,
-  orderTerms,
-  sumOf,
-  writtenOrder,
+  parseIncreaseTerms,
+  sumMonthlyAmounts,
+  formatOrderNumber,
 } from '#modules/personnel'
 import type {Day} from '#thai'
-import {daysOf} from '../round/round.ts'
+import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {isIssued} from './order.ts'
-import {orderedLines, paidDays, payRowsOf} from './pay.store.ts'
-import {arrearsDay, byMonth, changeBy} from './pay-plan.ts'
-import {type News, sentPapers} from './payer-news.ts'
+import {isSalaryOrderIssued} from './order.ts'
+import {listSalaryOrderEntries, loadPayrollStatus, loadPayRows} from './pay.store.ts'
+import {arrearsCutoffDate, prorateByMonth, payChangeByOrderLine} from './pay-plan.ts'
+import {type PayerUpdate, parseSentOrderIds} from './payer-news.ts'
 
 const t = translator('th')
 
@@ -29,16 +29,16 @@ export const givesSpecialPay = ({kind, correctsOrderId, terms}: OrderTable): boo
 
 export async function issuedResults(db: Reader, orders: readonly OrderTable[], officialId?: string) {
   const issued = new Map(
-    orders.filter((order) => isIssued(order) || order.state === 'cancelled').map((order) => [order.id, order]),
+    orders.filter((order) => isSalaryOrderIssued(order) || order.state === 'cancelled').map((order) => [order.id, order]),
   )
-  const lines = (await orderedLines(db, [...issued.values()], officialId)).map((line) => ({
+  const lines = (await listSalaryOrderEntries(db, [...issued.values()], officialId)).map((line) => ({
     ...line,
     order: issued.get(line.orderId) as OrderTable,
   }))
   const byOfficial = Map.groupBy(lines, (line) => line.officialId)
   return (id: string) => {
     const ever = byOfficial.get(id) ?? []
-    const own = ever.filter(({order}) => isIssued(order))
+    const own = ever.filter(({order}) => isSalaryOrderIssued(order))
     return {
       increase: own.findLast(({order}) => order.kind === 'salary'),
       special: own.findLast(({order}) => givesSpecialPay(order)),
@@ -48,12 +48,12 @@ export async function issuedResults(db: Reader, orders: readonly OrderTable[], o
   }
 }
 
-export type Issued = ReturnType<Awaited<ReturnType<typeof issuedResults>>>
-type IssuedLine = Issued['lines'][number]
+export type IssuedSalaryResult = ReturnType<Awaited<ReturnType<typeof issuedResults>>>
+type IssuedLine = IssuedSalaryResult['lines'][number]
 
 function lastDayOwed(order: OrderTable): Day {
-  const dated = arrearsDay(order.orderedOn ?? order.effectiveOn)
-  const inAnnex = orderTerms(order)?.arrearsUntil ?? ''
+  const dated = arrearsCutoffDate(order.orderedOn ?? order.effectiveOn)
+  const inAnnex = parseIncreaseTerms(order)?.arrearsUntil ?? ''
   return inAnnex > dated ? inAnnex : dated
 }
 
@@ -62,21 +62,21 @@ function lastDayOwed(order: OrderTable): Day {
  * The order's annex counts only up to the month in which it was drafted. `isAmendment` is false for a round's original
  * orders, which also owe back pay because they are issued after their effective date.
  */
-export async function owedByOrders(db: Reader, round: SalaryRoundTable, officialIds: string[]) {
-  const {isPaid, exitOf} = await paidDays(db, officialIds)
-  const {to, paidUntil} = daysOf(round)
-  const rows = await payRowsOf(db, officialIds, to)
-  const sent = sentPapers(round)
+export async function loadOrderArrears(db: Reader, round: SalaryRoundTable, officialIds: string[]) {
+  const {isPaid, exitOf} = await loadPayrollStatus(db, officialIds)
+  const {to, paidUntil} = salaryRoundDates(round)
+  const rows = await loadPayRows(db, officialIds, to)
+  const sent = parseSentOrderIds(round)
   function monthsOf(line: IssuedLine, earlier: IssuedLine[], until: Day, isUndone = false) {
     const {id, officialId, order, specialPay} = line
     const before = earlier.findLast((each) => each.id < id && givesSpecialPay(each.order))?.specialPay ?? 0
     const special = givesSpecialPay(order) ? specialPay - before : 0
-    const salaryOn = changeBy(rows.get(officialId) ?? [], id, isUndone)
-    return byMonth(round.effectiveOn, until, (day) =>
+    const salaryOn = payChangeByOrderLine(rows.get(officialId) ?? [], id, isUndone)
+    return prorateByMonth(round.effectiveOn, until, (day) =>
       isPaid(officialId, day) ? (isUndone ? -1 : 1) * (salaryOn(day) + (day <= paidUntil ? special : 0)) : 0,
     )
   }
-  const owed = ({lines}: Issued) =>
+  const owed = ({lines}: IssuedSalaryResult) =>
     lines.map((line) => {
       const {order, arrears, arrearsBefore = []} = line
       const months = monthsOf(line, lines, lastDayOwed(order))
@@ -86,7 +86,7 @@ export async function owedByOrders(db: Reader, round: SalaryRoundTable, official
    * Returns the amounts not yet sent to the paying office. A cancelled order that was already sent goes on being paid
    * until this list arrives, and so must be refunded.
    */
-  function unsent(issued: Issued, news: readonly News[]) {
+  function unsent(issued: IssuedSalaryResult, news: readonly PayerUpdate[]) {
     const fresh = owed(issued).filter(({order}) => !sent.includes(order.id))
     const undone = issued.ever.flatMap((line) => {
       const paper = news.find(({order, paper}) => order === line.order && paper !== order)?.paper
@@ -98,7 +98,7 @@ export async function owedByOrders(db: Reader, round: SalaryRoundTable, official
         .sort()
         .at(-1) ?? to
     const paid = issued.ever.filter(
-      (line) => isIssued(line.order) || undone.some((each) => each.line === line && each.wasSent),
+      (line) => isSalaryOrderIssued(line.order) || undone.some((each) => each.line === line && each.wasSent),
     )
     const refunds = undone.map(({line, order, wasSent}) => ({
       order,
@@ -106,7 +106,7 @@ export async function owedByOrders(db: Reader, round: SalaryRoundTable, official
       arrearsBefore: [],
       isAmendment: true,
       note: t(wasSent ? 'salaryLine.cancelled' : 'salaryLine.cancelledUnsent', {
-        number: writtenOrder(line.order) ?? '',
+        number: formatOrderNumber(line.order) ?? '',
       }),
     }))
     return {amounts: [...refunds, ...fresh], cancellations: refunds.map(({note}) => note)}
@@ -114,12 +114,12 @@ export async function owedByOrders(db: Reader, round: SalaryRoundTable, official
   return {owed, unsent, exitOf, rows}
 }
 
-type Owed = {order: OrderTable; months: MonthAmount[]; arrearsBefore: MonthAmount[]}
+type OrderArrears = {order: OrderTable; months: MonthAmount[]; arrearsBefore: MonthAmount[]}
 
-export function arrearsTexts({order, months, arrearsBefore}: Owed): string[] {
-  const values = {number: writtenOrder(order) ?? '', total: arrearsText(sumOf(months)), months: monthsText(months)}
+export function arrearsTexts({order, months, arrearsBefore}: OrderArrears): string[] {
+  const values = {number: formatOrderNumber(order) ?? '', total: arrearsText(sumMonthlyAmounts(months)), months: formatMonthlyArrears(months)}
   return [
     ...(months.length > 0 ? [t('salaryRound.paper.arrears', values)] : []),
-    ...(arrearsBefore.length > 0 ? [t('salaryRound.paper.arrearsBefore', {months: monthsText(arrearsBefore)})] : []),
+    ...(arrearsBefore.length > 0 ? [t('salaryRound.paper.arrearsBefore', {months: formatMonthlyArrears(arrearsBefore)})] : []),
   ]
 }

@@ -3,70 +3,70 @@
 
 import {type Deps, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
-import {levelName, readableNationalId, sumOf, writtenOrder} from '#modules/personnel'
+import {formatPositionLevel, readableNationalId, sumMonthlyAmounts, formatOrderNumber} from '#modules/personnel'
 import type {Sheet} from '#services/lists'
 import {addDays, fullName} from '#thai'
 import type {Increase} from '../increase.ts'
-import {lawOf} from '../law.ts'
+import {loadSalaryLaw} from '../law.ts'
 import {linesOfRound} from '../line/line.store.ts'
-import {standingOf} from '../line/line.ts'
-import {increaseAt, increaseOfLine, termsOf} from '../pool/pool.ts'
-import {ordersOfRound, poolsOf} from '../round/round.store.ts'
-import {daysOf, roundName} from '../round/round.ts'
+import {resolveLineFacts} from '../line/line.ts'
+import {increaseAtPercent, increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
+import {ordersOfRound, listRoundPools} from '../round/round.store.ts'
+import {salaryRoundDates, roundName} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
-import {arrearsTexts, issuedResults, owedByOrders} from './issued.ts'
-import {isOrderedHere, remarkOf} from './order.ts'
-import {nextPay} from './pay-plan.ts'
-import {payerNews, sentPapers} from './payer-news.ts'
+import {arrearsTexts, issuedResults, loadOrderArrears} from './issued.ts'
+import {isOrderedByProvince, formatLineRemark} from './order.ts'
+import {findNextSalary} from './pay-plan.ts'
+import {listPayerUpdates, parseSentOrderIds} from './payer-news.ts'
 
 /** The workbooks are in Thai for every user, because other offices and programs read them. */
 const t = translator('th')
 
 const movementCodes: Record<string, string> = {พอใช้: '21315', ดี: '21325', ดีมาก: '21335', ดีเด่น: '21345'}
 
-function movementOf({raised, specialPay}: Increase, grade: string | null): string | null {
+function findMovementCode({raised, specialPay}: Increase, grade: string | null): string | null {
   if (raised > 0) return movementCodes[grade ?? ''] ?? null
   return specialPay > 0 ? '21415' : '21375'
 }
 
 const decimal = (hundredths: number | null) => (hundredths === null ? null : hundredths / 100)
 
-async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | undefined, forPayer: boolean) {
-  const law = await lawOf(deps, deps.db, round)
-  const pools = new Map((await poolsOf(deps.db, round.id)).map((pool) => [pool.id, {...pool, ...termsOf(pool)}]))
+async function loadExportRows(deps: Deps, round: SalaryRoundTable, poolId: string | undefined, forPayer: boolean) {
+  const law = await loadSalaryLaw(deps, deps.db, round)
+  const pools = new Map((await listRoundPools(deps.db, round.id)).map((pool) => [pool.id, {...pool, ...parsePoolTerms(pool)}]))
   const orders = new Map((await ordersOfRound(deps.db, round.id)).map((order) => [order.id, order]))
   const issuedTo = await issuedResults(deps.db, [...orders.values()])
   const all = (await linesOfRound(deps.db, round.id)).filter((line) => !poolId || line.poolId === poolId)
   // Once any order has been issued, only issued results are exported.
   const isOut = forPayer || round.orderedOn !== null
   const shown = all.filter((line) =>
-    isOut ? line.state === 'ordered' || (forPayer && issuedTo(line.officialId).ever.length > 0) : isOrderedHere(line),
+    isOut ? line.state === 'ordered' || (forPayer && issuedTo(line.officialId).ever.length > 0) : isOrderedByProvince(line),
   )
-  const {unsent, exitOf, rows} = await owedByOrders(
+  const {unsent, exitOf, rows} = await loadOrderArrears(
     deps.db,
     round,
     shown.map(({officialId}) => officialId),
   )
-  const news = await payerNews(deps.db, [...orders.values()])
-  const sentIds = new Set(sentPapers(round))
+  const news = await listPayerUpdates(deps.db, [...orders.values()])
+  const sentIds = new Set(parseSentOrderIds(round))
   return shown.map((line) => {
     const pool = pools.get(line.poolId)
     const issued = issuedTo(line.officialId)
     const {amounts, cancellations} = unsent(issued, news)
     const isCancelled = isOut && line.state !== 'ordered'
-    const increase = isCancelled ? increaseAt(line, 0, law) : increaseOfLine(line, pool?.rates ?? {}, law)
+    const increase = isCancelled ? increaseAtPercent(line, 0, law) : increaseOfLine(line, pool?.rates ?? {}, law)
     const order = isCancelled ? amounts[0]?.order : orders.get(line.orderId ?? '')
     const specialPay = isOut ? (issued.special?.specialPay ?? 0) : increase.specialPay
     const exit = exitOf(line.officialId)
-    const signed = issued.increase?.remark ?? remarkOf(line)
+    const signed = issued.increase?.remark ?? formatLineRemark(line)
     const salary = (line.salary ?? 0) + increase.raised
-    const next = forPayer ? nextPay(rows.get(line.officialId) ?? [], round.effectiveOn, salary) : undefined
+    const next = forPayer ? findNextSalary(rows.get(line.officialId) ?? [], round.effectiveOn, salary) : undefined
     const ends = next?.validFrom && t('salaryLine.later.ends', {day: addDays(next.validFrom, -1)})
     // Arrears stop with a move or an exit, but an earlier list may have made the payer pay beyond that day.
-    const isWithdrawn = forPayer && exit && !isOrderedHere(line) && amounts.length > 0
+    const isWithdrawn = forPayer && exit && !isOrderedByProvince(line) && amounts.length > 0
     const sent = isWithdrawn ? issued.lines.findLast((each) => each.raised > 0 && sentIds.has(each.orderId)) : undefined
     const warnings = [
-      sent && t('salaryLine.stopPaying', {amount: sent.raised, number: writtenOrder(sent.order) ?? ''}),
+      sent && t('salaryLine.stopPaying', {amount: sent.raised, number: formatOrderNumber(sent.order) ?? ''}),
       forPayer && round.sentToPayerOn && t('salaryLine.alreadySent', {day: round.sentToPayerOn}),
       ...cancellations,
       ends && !signed.includes(ends) && ends,
@@ -91,22 +91,22 @@ async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | unde
       unsent: amounts,
       cancellations,
       round,
-      now: standingOf(line, round),
+      now: resolveLineFacts(line, round),
       pool: pool?.name ?? '',
       order,
     }
   })
 }
 
-type Row = Awaited<ReturnType<typeof rowsOf>>[number]
+type Row = Awaited<ReturnType<typeof loadExportRows>>[number]
 
-const columnsOf = ({keys}: Deps) =>
+const buildColumns = ({keys}: Deps) =>
   ({
     nationalId: ({line}) => readableNationalId(keys, line),
     name: ({line}) => fullName(line),
     positionNumber: ({now}) => now.positionNumber,
     post: ({now}) => now.positionTitle,
-    level: ({now}) => levelName(now.positionType, now.positionLevel),
+    level: ({now}) => formatPositionLevel(now.positionType, now.positionLevel),
     salary: ({line}) => decimal(line.salary),
     ceiling: ({line}) => decimal(line.ceiling),
     base: ({line}) => decimal(line.base),
@@ -119,36 +119,36 @@ const columnsOf = ({keys}: Deps) =>
     salaryAfter: ({line, raised}) => decimal((line.salary ?? 0) + raised),
     grade: ({line}) => line.grade,
     remark: ({remark}) => remark || null,
-    movement: (row) => movementOf(row, row.line.grade),
+    movement: (row) => findMovementCode(row, row.line.grade),
     pool: ({pool}) => pool,
     payer: ({now}) => now.payer ?? t('salaryLine.notRecorded'),
-    order: ({order}) => (order && writtenOrder(order)) ?? t('salaryRound.draft'),
+    order: ({order}) => (order && formatOrderNumber(order)) ?? t('salaryRound.draft'),
     effectiveOn: ({order}) => (order ? {date: order.effectiveOn} : null),
     agency: ({issued}) => issued.increase?.agency ?? null,
     specialOrder: ({line, issued: {special}, specialPay}) =>
       line.state === 'ordered' && line.specialPay !== specialPay
         ? t('salaryRound.draft')
         : special
-          ? writtenOrder(special.order)
+          ? formatOrderNumber(special.order)
           : null,
-    specialUntil: ({round, specialPay}) => (specialPay > 0 ? {date: daysOf(round).paidUntil} : null),
-    backPay: ({unsent}) => decimal(sumOf(unsent.flatMap(({isAmendment, months}) => (isAmendment ? [] : months)))),
-    arrears: ({unsent}) => decimal(sumOf(unsent.flatMap(({isAmendment, months}) => (isAmendment ? months : [])))),
+    specialUntil: ({round, specialPay}) => (specialPay > 0 ? {date: salaryRoundDates(round).paidUntil} : null),
+    backPay: ({unsent}) => decimal(sumMonthlyAmounts(unsent.flatMap(({isAmendment, months}) => (isAmendment ? [] : months)))),
+    arrears: ({unsent}) => decimal(sumMonthlyAmounts(unsent.flatMap(({isAmendment, months}) => (isAmendment ? months : [])))),
     arrearsByMonth: ({unsent}) => unsent.flatMap(arrearsTexts).join(' ') || null,
   }) satisfies Record<string, (row: Row) => WrittenCell>
 
-type Column = keyof ReturnType<typeof columnsOf>
+type Column = keyof ReturnType<typeof buildColumns>
 
-const ofPayer: Column[] = ['payer', 'pool', 'nationalId', 'name', 'salary', 'raised', 'salaryAfter', 'specialPay']
+const payerColumns: Column[] = ['payer', 'pool', 'nationalId', 'name', 'salary', 'raised', 'salaryAfter', 'specialPay']
 
-const moreForPayer: Column[] = ['agency', 'specialOrder', 'specialUntil', 'backPay', 'arrears', 'arrearsByMonth']
-const summed: Column[] = ['salary', 'raised', 'salaryAfter', 'specialPay', 'backPay', 'arrears']
-const wide: Column[] = ['name', 'post', 'pool', 'payer', 'remark', 'agency', 'arrearsByMonth']
+const extraPayerColumns: Column[] = ['agency', 'specialOrder', 'specialUntil', 'backPay', 'arrears', 'arrearsByMonth']
+const summedColumns: Column[] = ['salary', 'raised', 'salaryAfter', 'specialPay', 'backPay', 'arrears']
+const wideColumns: Column[] = ['name', 'post', 'pool', 'payer', 'remark', 'agency', 'arrearsByMonth']
 
 function totalsRow(names: Column[], rows: WrittenCell[][]): WrittenCell[] {
   const total = (at: number) => decimal(rows.reduce((sum, row) => sum + Math.round(Number(row[at]) * 100), 0))
   const label = t('salaryRound.list.total', {count: rows.length})
-  return names.map((name, at) => (summed.includes(name) ? total(at) : name === 'name' ? label : null))
+  return names.map((name, at) => (summedColumns.includes(name) ? total(at) : name === 'name' ? label : null))
 }
 
 /**
@@ -163,12 +163,12 @@ export async function roundSheet(
   pool?: SalaryPoolTable,
   everybody = false,
 ): Promise<Sheet> {
-  const columns = columnsOf(deps)
+  const columns = buildColumns(deps)
   const names: Column[] =
     list === 'payer'
-      ? [...ofPayer, 'order', 'effectiveOn', ...moreForPayer, 'remark']
-      : (Object.keys(columns) as Column[]).filter((name) => name !== 'payer' && !moreForPayer.includes(name))
-  const all = await rowsOf(deps, round, pool?.id, list === 'payer')
+      ? [...payerColumns, 'order', 'effectiveOn', ...extraPayerColumns, 'remark']
+      : (Object.keys(columns) as Column[]).filter((name) => name !== 'payer' && !extraPayerColumns.includes(name))
+  const all = await loadExportRows(deps, round, pool?.id, list === 'payer')
   // Retiring officials are omitted, because another office pays them from then on. An amendment is listed even if it
   // removes an increase.
   const isPaid = ({line, raised, specialPay, cancellations, unsent}: Row) =>
@@ -183,7 +183,7 @@ export async function roundSheet(
     name: [sheet, pool?.name, roundName(round, t)].filter(Boolean).join(' '),
     sheet,
     headings: names.map((name) => t(`salaryLine.column.${name}`)),
-    widths: names.map((name) => (wide.includes(name) ? 32 : 16)),
+    widths: names.map((name) => (wideColumns.includes(name) ? 32 : 16)),
     rows: pool && list === 'payer' ? [...cells, totalsRow(names, cells)] : cells,
     count: rows.length,
     eventOf: (count) => ({

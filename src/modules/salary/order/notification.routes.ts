@@ -1,32 +1,32 @@
 // One form for the steps after the orders are issued: publication, letters and the payer's list. It shows only the open
 // steps, and each may be left for later.
 import type {Deps} from '#core'
-import {appraisalsEndingOn, publishHonours} from '#modules/performance'
+import {loadAppraisalRoundsEndingOn, publishHonours} from '#modules/performance'
 import {draftCallout, originalFields} from '#services/documents'
 import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
 import {problemAt} from '#web/fields'
-import {lettersUnsent} from '../line/line.store.ts'
-import {rounds} from '../round/round.store.ts'
-import {daysOf, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
+import {countUnsentLetters} from '../line/line.store.ts'
+import {salaryRoundEntity} from '../round/round.store.ts'
+import {salaryRoundDates, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {publication} from './publication.paper.ts'
-import {assertOrdered, publishRates, recordLetters, recordSentToPayer} from './telling.actions.ts'
+import {salaryPublication} from './publication.paper.ts'
+import {assertRoundOrdered, publishRates, recordSalaryLettersSent, recordSentToPayer} from './telling.actions.ts'
 
 const optional = {optional: true} as const
 const dateFields = ['publishedOn', 'letterSentOn', 'sentToPayerOn'] as const
 
 async function load(ctx: Ctx, deps: Deps) {
-  const round = await loadById(deps, rounds, 'edit')(ctx)
-  const {main} = await appraisalsEndingOn(deps.db, round.unitId, round.staffKind, daysOf(round).to)
+  const round = await loadById(deps, salaryRoundEntity, 'edit')(ctx)
+  const {main} = await loadAppraisalRoundsEndingOn(deps.db, round.unitId, round.staffKind, salaryRoundDates(round).to)
   const hasNames = main?.toldOn && !main.destroyedOn && !main.namesPublishedOn && round.publishedOn === null
-  return {...round, namesRoundId: hasNames ? main.id : null, unsent: await lettersUnsent(deps.db, round.id)}
+  return {...round, namesRoundId: hasNames ? main.id : null, unsent: await countUnsentLetters(deps.db, round.id)}
 }
 
 export function notificationRoutes(router: Routes, deps: Deps): void {
   formGroup<SalaryRoundTable>(router, deps, {messages: 'salaryRound', above: roundCrumbs})('notify', {
     path: `${roundPath(':id')}/notification`,
     load: (ctx: Ctx) => load(ctx, deps),
-    requireOpen: assertOrdered,
+    requireOpen: assertRoundOrdered,
     fields: {
       publishedOn: field.actDay(optional),
       ...originalFields,
@@ -45,7 +45,7 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
       ...(sentToPayerOn ? {sentToPayerOn: null} : {}),
     }),
     page: ({id, publishedOn}, t) => ({
-      callout: publishedOn ? null : draftCallout(t, publication.name, id, publicationPath(id)),
+      callout: publishedOn ? null : draftCallout(t, salaryPublication.name, id, publicationPath(id)),
     }),
     check: (input, {orderedOn}) => [
       ...(dateFields.every((name) => input[name] === null) ? [problemAt('', 'salaryRound.problem.noDate')] : []),
@@ -64,7 +64,7 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
       if (publishedOn) await publishRates(tx, deps, id, publishedOn, original)
       if (publishedOn && number && namesRoundId)
         await publishHonours(tx, deps, namesRoundId, {publishedOn, number, percents: [], version: 0})
-      if (letterSentOn) await recordLetters(tx, id, letterSentOn)
+      if (letterSentOn) await recordSalaryLettersSent(tx, id, letterSentOn)
       if (sentToPayerOn) await recordSentToPayer(tx, id, sentToPayerOn)
     },
   })

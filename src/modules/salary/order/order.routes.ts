@@ -1,35 +1,35 @@
 // Routes for drafting a round's orders and for the later steps, such as publication, letters and exports.
 
-import {can, type Deps, recordSeen} from '#core'
+import {can, type Deps, recordReadAccess} from '#core'
 import {notFound} from '#lib'
-import {draftCallout, originalFields, showIssued, showWithSignedCopies, signerNote} from '#services/documents'
+import {draftCallout, originalFields, showIssuedDocument, showWithSignedCopies, signerNote} from '#services/documents'
 import {sendSheet} from '#services/lists'
-import {type Ctx, field, formGroup, loadById, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, field, formGroup, loadById, parseQueryParams, type Routes, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {amendmentWarnings, editableLetters, lettersOf} from '../line/letter.paper.ts'
+import {amendmentWarnings, editableSalaryLetters, buildSalaryLetters} from '../line/letter.paper.ts'
 import {amendmentFields} from '../line/line.fields.ts'
-import {issuedLetters, linesOfRound, orderDatesOf} from '../line/line.store.ts'
+import {issuedLetters, linesOfRound, distinctOrderDates} from '../line/line.store.ts'
 import {hasChangedSinceScreening} from '../round/read-round.ts'
-import {assertOpen, recordScreening} from '../round/round.actions.ts'
-import {poolsOf, roundById, rounds} from '../round/round.store.ts'
-import {isOfEmployees, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
+import {assertSalaryRoundOpen, recordScreening} from '../round/round.actions.ts'
+import {listRoundPools, roundById, salaryRoundEntity} from '../round/round.store.ts'
+import {isEmployeeRound, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {roundSheet} from './lists.ts'
 import {notificationRoutes} from './notification.routes.ts'
-import {publication} from './publication.paper.ts'
+import {salaryPublication} from './publication.paper.ts'
 import {salaryRounds} from './salary-rounds.ts'
 import {reopenRound, settleRound} from './settle.actions.ts'
-import {assertListed, assertOrdered, publishRates, recordLetters, recordSentToPayer} from './telling.actions.ts'
+import {assertPayerListAvailable, assertRoundOrdered, publishRates, recordSalaryLettersSent, recordSentToPayer} from './telling.actions.ts'
 
-const one = roundPath(':id')
+const roundRoute = roundPath(':id')
 
 export function salaryOrderRoutes(router: Routes, deps: Deps): void {
-  const editable = loadById(deps, rounds, 'edit')
+  const editable = loadById(deps, salaryRoundEntity, 'edit')
   const form = formGroup<SalaryRoundTable>(router, deps, {messages: 'salaryRound', load: editable, above: roundCrumbs})
   const today = () => deps.clock.today()
   form('settle', {
-    path: `${one}/orders`,
-    requireOpen: assertOpen,
+    path: `${roundRoute}/orders`,
+    requireOpen: assertSalaryRoundOpen,
     fields: {
       screenedOn: field.actDay({optional: true}),
       screening: field.textarea(4000, {optional: true, help: 'salaryRound.help.screeningWithOrders', rows: 3}),
@@ -46,7 +46,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
       ...(screening && screenedOn === null ? [problemAt('screenedOn', 'form.required')] : []),
       ...(screenedOn && screening === null ? [problemAt('screening', 'form.required')] : []),
     ],
-    suggest: (round) => ({cites: isOfEmployees(round) ? '' : 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552'}),
+    suggest: (round) => ({cites: isEmployeeRound(round) ? '' : 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552'}),
     questions: async (round, {screenedOn}) => [
       ...(!screenedOn && (await hasChangedSinceScreening(deps, round))
         ? [{key: 'salaryRound.changedSinceScreening'}]
@@ -59,66 +59,66 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
     },
   })
   form('reopen', {
-    path: `${one}/reopening`,
+    path: `${roundRoute}/reopening`,
     fields: {reason: field.textarea(2000, {rows: 2})},
     run: (tx, {id}, {reason}) => reopenRound(tx, deps, id, reason),
   })
   notificationRoutes(router, deps)
   form('publish', {
-    path: `${one}/publication`,
-    requireOpen: assertOrdered,
+    path: `${roundRoute}/publication`,
+    requireOpen: assertRoundOrdered,
     fields: {publishedOn: field.actDay(), ...originalFields},
     page: ({id, publishedOn}, t) => ({
-      callout: publishedOn ? null : draftCallout(t, publication.name, id, publicationPath(id)),
+      callout: publishedOn ? null : draftCallout(t, salaryPublication.name, id, publicationPath(id)),
     }),
     values: ({publishedOn}) => ({publishedOn: publishedOn ?? today()}),
     run: (tx, {id}, {publishedOn, ...original}) => publishRates(tx, deps, id, publishedOn, original),
   })
   form('letters', {
-    path: `${one}/letters`,
-    requireOpen: assertOrdered,
+    path: `${roundRoute}/letters`,
+    requireOpen: assertRoundOrdered,
     fields: {
       letterSentOn: field.actDay(),
       ordersOf: field.text(10, {kind: 'select', optional: true, blank: 'salaryRound.allOrders'}),
     },
     async widgets({id}, t) {
-      const days = orderDatesOf(await issuedLetters(deps.db, id))
+      const days = distinctOrderDates(await issuedLetters(deps.db, id))
       const options = days.map((day) => ({value: day, label: t('salaryRound.ordersOfDay', {day})}))
       return {ordersOf: options.length > 1 ? {options} : null}
     },
-    suggest: (_, ctx) => ({letterSentOn: today(), ordersOf: queryOf(ctx).ordersOf}),
-    run: (tx, {id}, {letterSentOn, ordersOf}) => recordLetters(tx, id, letterSentOn, ordersOf),
+    suggest: (_, ctx) => ({letterSentOn: today(), ordersOf: parseQueryParams(ctx).ordersOf}),
+    run: (tx, {id}, {letterSentOn, ordersOf}) => recordSalaryLettersSent(tx, id, letterSentOn, ordersOf),
   })
   form('payer', {
-    path: `${one}/payer`,
-    requireOpen: assertListed,
+    path: `${roundRoute}/payer`,
+    requireOpen: assertPayerListAvailable,
     fields: {sentToPayerOn: field.actDay()},
     values: ({sentToPayerOn}) => ({sentToPayerOn: sentToPayerOn ?? today()}),
     run: (tx, {id}, {sentToPayerOn}) => recordSentToPayer(tx, id, sentToPayerOn),
   })
   for (const list of ['dpis', 'payer'] as const)
-    router.get(`${one}/${list}.xlsx`, async (ctx) => {
+    router.get(`${roundRoute}/${list}.xlsx`, async (ctx) => {
       const round = await editable(ctx)
-      if (list === 'payer') assertListed(round)
-      const pool = (await poolsOf(deps.db, round.id)).find(({id}) => id === queryOf(ctx).pool)
-      if (queryOf(ctx).pool && !pool) throw notFound()
-      await sendSheet(ctx, deps, await roundSheet(deps, round, list, pool, queryOf(ctx).everybody === 'yes'))
+      if (list === 'payer') assertPayerListAvailable(round)
+      const pool = (await listRoundPools(deps.db, round.id)).find(({id}) => id === parseQueryParams(ctx).pool)
+      if (parseQueryParams(ctx).pool && !pool) throw notFound()
+      await sendSheet(ctx, deps, await roundSheet(deps, round, list, pool, parseQueryParams(ctx).everybody === 'yes'))
     })
-  router.get(`${one}/letters/print`, async (ctx) => printLetters(ctx, deps, await editable(ctx)))
+  router.get(`${roundRoute}/letters/print`, async (ctx) => printLetters(ctx, deps, await editable(ctx)))
   router.get(publicationPath(':id'), (ctx) => printPublication(ctx, deps))
 }
 
 async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Promise<void> {
-  assertOrdered(round)
+  assertRoundOrdered(round)
   const {caller} = ctx.state
-  const {pool, unsent} = queryOf(ctx)
+  const {pool, unsent} = parseQueryParams(ctx)
   const ordered = (await linesOfRound(deps.db, round.id)).filter(
     ({state, poolId, letterSentOn}) => state === 'ordered' && (!pool || poolId === pool) && !(unsent && letterSentOn),
   )
-  await recordSeen(deps, caller, async (tx) => rounds.tell(tx, round, 'printed', {after: {count: ordered.length}}))
-  const model = {...(await lettersOf(deps, round, ordered)), back: roundPath(round.id)}
+  await recordReadAccess(deps, caller, async (tx) => salaryRoundEntity.tell(tx, round, 'printed', {after: {count: ordered.length}}))
+  const model = {...(await buildSalaryLetters(deps, round, ordered)), back: roundPath(round.id)}
   const notes = amendmentWarnings(ordered).map((warning) => signerNote(translatorFor(ctx), warning))
-  await showWithSignedCopies(ctx, deps, editableLetters, round.id, {view: 'salary/letters', model, notes})
+  await showWithSignedCopies(ctx, deps, editableSalaryLetters, round.id, {view: 'salary/letters', model, notes})
 }
 
 /**
@@ -130,7 +130,7 @@ async function printPublication(ctx: Ctx, deps: Deps): Promise<void> {
   const round = await roundById(deps.db, String(ctx.params.id))
   const reads = round !== undefined && can(ability, 'read', 'SalaryRound', round)
   if (!round || !(reads || (round.publishedOn !== null && actor.officialId !== null))) throw notFound()
-  await showIssued(ctx, deps, publication, round.id, {
+  await showIssuedDocument(ctx, deps, salaryPublication, round.id, {
     drafting: round.publishedOn === null,
     ...(reads && {back: roundPath(round.id)}),
   })

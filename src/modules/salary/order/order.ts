@@ -4,16 +4,16 @@ import {translator} from '#core'
 import type {IncreaseFigures} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
 import type {Increase} from '../increase.ts'
-import type {NamedLine} from '../line/line.store.ts'
-import {reasonsOf, recordedOf, standingOf} from '../line/line.ts'
-import {daysOf} from '../round/round.ts'
+import type {NamedSalaryLine} from '../line/line.store.ts'
+import {parseLineReasons, parseLineRecords, resolveLineFacts} from '../line/line.ts'
+import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {isRetiringDay, type PayPlan, type PayRow} from './pay-plan.ts'
 
 /** Official papers are in Thai for every reader. */
 const t = translator('th')
 
-export type Result = PayPlan & {line: NamedLine; increase: Increase; rows: readonly PayRow[]}
+export type SalaryResult = PayPlan & {line: NamedSalaryLine; increase: Increase; rows: readonly PayRow[]}
 
 /**
  * Returns the message key that explains why the province does not order an official's increase, or an empty list if it
@@ -22,12 +22,12 @@ export type Result = PayPlan & {line: NamedLine; increase: Increase; rows: reado
 export function exclusionKeys(line: SalaryLineTable): string[] {
   if (line.verdict === 'left') return ['salaryLine.leftBefore']
   if (line.verdict !== 'elsewhere') return []
-  return [recordedOf(line).servedElsewhere ? 'salaryLine.servedElsewhere' : 'salaryLine.verdict.elsewhere']
+  return [parseLineRecords(line).servedElsewhere ? 'salaryLine.servedElsewhere' : 'salaryLine.verdict.elsewhere']
 }
 
-export const remarkOf = (line: SalaryLineTable): string =>
+export const formatLineRemark = (line: SalaryLineTable): string =>
   [
-    ...(line.verdict === 'not-eligible' ? reasonsOf(line).map((reason) => t(`salaryLine.fails.${reason}`)) : []),
+    ...(line.verdict === 'not-eligible' ? parseLineReasons(line).map((reason) => t(`salaryLine.fails.${reason}`)) : []),
     ...exclusionKeys(line).map((key) => t(key)),
     ...(line.remark === null ? [] : [line.remark]),
   ].join(' ')
@@ -36,7 +36,7 @@ export const remarkOf = (line: SalaryLineTable): string =>
  * Describes the later salaries in an official's file that an increase affects. A lower salary may be a confidential
  * penalty, so its amount is omitted from signed documents (`isSigned`).
  */
-export function laterPayTexts({line, increase, steps}: Result, isSigned = false): string[] {
+export function laterPayTexts({line, increase, steps}: SalaryResult, isSigned = false): string[] {
   const salary = (line.salary ?? 0) + increase.raised
   return steps.flatMap(({validFrom: day, filed: paid, due, other}, at) => {
     if (other !== 'decides')
@@ -47,7 +47,7 @@ export function laterPayTexts({line, increase, steps}: Result, isSigned = false)
   })
 }
 
-export function figuresOfResult(round: SalaryRoundTable, result: Result): IncreaseFigures {
+export function figuresOfResult(round: SalaryRoundTable, result: SalaryResult): IncreaseFigures {
   const {line, increase, steps, nextOn} = result
   const salary = (line.salary ?? 0) + increase.raised
   const restated = steps
@@ -58,12 +58,12 @@ export function figuresOfResult(round: SalaryRoundTable, result: Result): Increa
   return {
     ceiling: line.ceiling,
     base: line.base,
-    score: standingOf(line, round).score,
+    score: resolveLineFacts(line, round).score,
     grade: line.grade,
     ...increase,
     remark: [
       none,
-      remarkOf(line),
+      formatLineRemark(line),
       ...laterPayTexts(result, true),
       ends,
       line.retires && increase.raised > 0 && t('salaryLine.forPension'),
@@ -78,15 +78,15 @@ export function figuresOfResult(round: SalaryRoundTable, result: Result): Increa
  * Returns the date on which a line's increase takes effect. An official who retires on 30 September gets the increase
  * on that date, for the pension (SR-14).
  */
-export const firstDayOf = (round: SalaryRoundTable, {retires}: SalaryLineTable): Day =>
-  retires ? daysOf(round).to : round.effectiveOn
+export const increaseEffectiveDate = (round: SalaryRoundTable, {retires}: SalaryLineTable): Day =>
+  retires ? salaryRoundDates(round).to : round.effectiveOn
 
 export const screeningText = ({screenedOn, screening}: SalaryRoundTable): string =>
   t('salaryRound.paper.screened', {day: screenedOn ?? '', opinion: (screening ?? '').replace(/\s+/g, ' ')})
 
-export const isOrderedHere = ({verdict}: Pick<SalaryLineTable, 'verdict'>): boolean =>
+export const isOrderedByProvince = ({verdict}: Pick<SalaryLineTable, 'verdict'>): boolean =>
   verdict === 'eligible' || verdict === 'not-eligible'
 
-export const isIssued = ({state}: {state: string}): boolean => state === 'in-force' || state === 'applied'
+export const isSalaryOrderIssued = ({state}: {state: string}): boolean => state === 'in-force' || state === 'applied'
 
-export const isGivenUp = ({state}: {state: string}): boolean => ['discarded', 'rejected', 'cancelled'].includes(state)
+export const isOrderAbandoned = ({state}: {state: string}): boolean => ['discarded', 'rejected', 'cancelled'].includes(state)

@@ -1,5 +1,5 @@
 // Calculates how an increase affects the later salaries in a personnel file, and the arrears for past months.
-import {appoints, type MonthAmount} from '#modules/personnel'
+import {appointmentOrderActions, type MonthAmount} from '#modules/personnel'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
 
 /**
@@ -17,7 +17,7 @@ export type PayRow = {
   salaryRoundId: string | null
 }
 
-export const holdingOn = <Row extends {validFrom: Day | null}>(rows: readonly Row[] | undefined, day: Day) =>
+export const findRowValidOn = <Row extends {validFrom: Day | null}>(rows: readonly Row[] | undefined, day: Day) =>
   rows?.findLast(({validFrom}) => validFrom === null || validFrom <= day)
 
 const isIncrease = ({salaryRoundId, lineId}: PayRow) => salaryRoundId !== null && !lineId
@@ -26,8 +26,8 @@ const isIncrease = ({salaryRoundId, lineId}: PayRow) => salaryRoundId !== null &
  * Whether an appointment's row merely repeats an earlier salary. An appointment states the salary known to its author,
  * so it determines pay only if that salary is new.
  */
-function onlyRepeats(row: PayRow, all: readonly PayRow[]): boolean {
-  if (!appoints.some((action) => action === row.action)) return false
+function repeatsEarlierSalary(row: PayRow, all: readonly PayRow[]): boolean {
+  if (!appointmentOrderActions.some((action) => action === row.action)) return false
   const isBefore = (other: PayRow) =>
     (other.validFrom ?? '') < (row.validFrom ?? '') || (other.validFrom === row.validFrom && isIncrease(other))
   // An appointment that is cancelled and issued again for a later day gives its salary anew.
@@ -42,7 +42,7 @@ export const isRetiringDay = (day: Day | null): boolean => day?.endsWith('-09-30
 
 /** Filters the salary rows to those that the paying office actually pays. */
 const paidRows = (all: readonly PayRow[]) =>
-  all.filter((row) => !onlyRepeats(row, all) && !(isIncrease(row) && isRetiringDay(row.validFrom)))
+  all.filter((row) => !repeatsEarlierSalary(row, all) && !(isIncrease(row) && isRetiringDay(row.validFrom)))
 
 const isValid = ({supersededAt}: PayRow) => supersededAt === null
 
@@ -53,7 +53,7 @@ const isValid = ({supersededAt}: PayRow) => supersededAt === null
 type PayStep = {validFrom: Day; filed: number; paid: number; due: number; other: 'decides' | 'repeats' | null}
 
 /** The salaries from the day of an increase until `nextOn`, when that of a later round takes over. */
-export function payPlan(all: readonly PayRow[], roundId: string, from: Day, salary: number) {
+export function buildPayPlan(all: readonly PayRow[], roundId: string, from: Day, salary: number) {
   const rows = all.filter(isValid)
   const paid = paidRows(all).filter(isValid)
   const later = rows.filter(({validFrom}) => (validFrom ?? '') > from)
@@ -65,7 +65,7 @@ export function payPlan(all: readonly PayRow[], roundId: string, from: Day, sala
     // a promotion never lowers pay
     const decides = other && paid.includes(other) && (other.action !== 'promote' || (other.salary ?? 0) >= due)
     if (decides) due = other.salary ?? 0
-    const salaryIn = (some: PayRow[]) => holdingOn(some, validFrom)?.salary ?? 0
+    const salaryIn = (some: PayRow[]) => findRowValidOn(some, validFrom)?.salary ?? 0
     return {
       validFrom,
       filed: salaryIn(rows),
@@ -77,10 +77,10 @@ export function payPlan(all: readonly PayRow[], roundId: string, from: Day, sala
   return {steps, nextOn}
 }
 
-export type PayPlan = ReturnType<typeof payPlan>
+export type PayPlan = ReturnType<typeof buildPayPlan>
 
 /** Sums a difference in monthly pay for each month, prorated by day. Months with no difference are omitted. */
-export function byMonth(from: Day, until: Day, differenceOn: (day: Day) => number): MonthAmount[] {
+export function prorateByMonth(from: Day, until: Day, differenceOn: (day: Day) => number): MonthAmount[] {
   const months: MonthAmount[] = []
   for (let month = `${from.slice(0, 8)}01`; month <= until; month = addMonths(month, 1)) {
     const next = addMonths(month, 1)
@@ -97,7 +97,7 @@ export function byMonth(from: Day, until: Day, differenceOn: (day: Day) => numbe
  * Calculates the arrears for the time before `from`, caused by salaries that were entered or cancelled after the
  * round's result. The correction of a copying error is ignored, because it changed no pay.
  */
-export function arrearsBefore(all: readonly PayRow[], roundId: string, from: Day): MonthAmount[] {
+export function calculateEarlierArrears(all: readonly PayRow[], roundId: string, from: Day): MonthAmount[] {
   const rows = paidRows(all).filter(isValid)
   const result = all.filter(isValid).findLast((row) => isIncrease(row) && row.salaryRoundId === roundId)
   const since = rows.findLast((row) => isIncrease(row) && (row.validFrom ?? '') < from)?.validFrom ?? ''
@@ -116,8 +116,8 @@ export function arrearsBefore(all: readonly PayRow[], roundId: string, from: Day
     !rows.some((other) => other.validFrom === validFrom)
   const known = paidRows(all).filter((row) => (isValid(row) ? !isLate(row) : isCancelled(row)))
   const first = paidRows(all).find((row) => rows.includes(row) !== known.includes(row))
-  const salaryOn = (some: readonly PayRow[], day: Day) => holdingOn(some, day)?.salary
-  return byMonth(first?.validFrom ?? from, addDays(from, -1), (day) => {
+  const salaryOn = (some: readonly PayRow[], day: Day) => findRowValidOn(some, day)?.salary
+  return prorateByMonth(first?.validFrom ?? from, addDays(from, -1), (day) => {
     const now = salaryOn(rows, day) ?? 0
     return now - (salaryOn(known, day) ?? now)
   })
@@ -127,7 +127,7 @@ export function arrearsBefore(all: readonly PayRow[], roundId: string, from: Day
  * Returns a function that gives, for any date, how much an order entry changed the monthly pay. It uses the rows known
  * when the entry was applied or, with `atEnd`, when it was cancelled.
  */
-export function changeBy(all: readonly PayRow[], lineId: string, atEnd = false): (day: Day) => number {
+export function payChangeByOrderLine(all: readonly PayRow[], lineId: string, atEnd = false): (day: Day) => number {
   const at = all.find(({id}) => id === lineId)?.[atEnd ? 'supersededAt' : 'recordedAt'] ?? ''
   const isOwn = (row: PayRow) => (row.lineId ?? row.id) === lineId
   const wasKnown = ({id, lineId: of, recordedAt = '', supersededAt}: PayRow) =>
@@ -135,18 +135,18 @@ export function changeBy(all: readonly PayRow[], lineId: string, atEnd = false):
   const after = paidRows(all).filter((row) => isOwn(row) || wasKnown(row))
   const before = after.filter((row) => !isOwn(row))
   return (day) => {
-    const salary = holdingOn(after, day)?.salary ?? 0
-    return salary - (holdingOn(before, day)?.salary ?? salary)
+    const salary = findRowValidOn(after, day)?.salary ?? 0
+    return salary - (findRowValidOn(before, day)?.salary ?? salary)
   }
 }
 
 /** Finds the first salary row after `from` that replaces a round's salary with a different amount. */
-export const nextPay = (all: readonly PayRow[], from: Day, salary: number) =>
+export const findNextSalary = (all: readonly PayRow[], from: Day, salary: number) =>
   paidRows(all).find(
     (row) =>
       isValid(row) &&
       (row.validFrom ?? '') > from &&
-      holdingOn(all.filter(isValid), row.validFrom ?? '') === row &&
+      findRowValidOn(all.filter(isValid), row.validFrom ?? '') === row &&
       row.salary !== salary,
   )
 
@@ -154,4 +154,4 @@ export const nextPay = (all: readonly PayRow[], from: Day, salary: number) =>
  * Returns the date up to which arrears are counted: the end of the current month, because a month's payroll closes
  * before an order can reach it.
  */
-export const arrearsDay = (today: Day): Day => addDays(addMonths(`${today.slice(0, 8)}01`, 1), -1)
+export const arrearsCutoffDate = (today: Day): Day => addDays(addMonths(`${today.slice(0, 8)}01`, 1), -1)

@@ -1,9 +1,9 @@
 // What files and orders say about the pay of a round's people.
 import {type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
-import {figuresOf, type IncreaseFigures, leftService, salariesWithSource, suspended} from '#modules/personnel'
+import {parseIncreaseFigures, type IncreaseFigures, leftService, salariesWithSource, suspended} from '#modules/personnel'
 import type {Day} from '#thai'
-import {holdingOn} from './pay-plan.ts'
+import {findRowValidOn} from './pay-plan.ts'
 
 const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
 
@@ -11,7 +11,7 @@ const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupB
  * Loads the salary history of the officials who have a salary row dated `from` or later. The others are omitted,
  * because no later salary follows their increase.
  */
-export async function payRowsOf(db: Reader, ids: string[], from: Day) {
+export async function loadPayRows(db: Reader, ids: string[], from: Day) {
   const later = await readInBatches(ids, (batch) =>
     db
       .selectFrom('officialSalary')
@@ -27,7 +27,7 @@ export async function payRowsOf(db: Reader, ids: string[], from: Day) {
  * Returns `isPaid`, which says whether an official is paid by this province on a date, and `exitOf`, which describes
  * when the official left.
  */
-export async function paidDays(db: Reader, ids: string[]) {
+export async function loadPayrollStatus(db: Reader, ids: string[]) {
   const rows = await readInBatches(ids, (batch) =>
     db
       .selectFrom('officialStatus as dated')
@@ -40,7 +40,7 @@ export async function paidDays(db: Reader, ids: string[]) {
   )
   const statuses = byOfficial(rows)
   function isPaid(officialId: string, day: Day): boolean {
-    const {status, retiresOn = null} = holdingOn(statuses.get(officialId), day) ?? {}
+    const {status, retiresOn = null} = findRowValidOn(statuses.get(officialId), day) ?? {}
     return status !== leftService && status !== suspended && (retiresOn === null || day < retiresOn)
   }
   function exitOf(officialId: string): Message | null {
@@ -52,7 +52,7 @@ export async function paidDays(db: Reader, ids: string[]) {
 }
 
 /** Lists the entries of these orders, earliest first. `officialId` limits the list to one official. */
-export async function orderedLines(db: Reader, orders: readonly {id: string}[], officialId?: string) {
+export async function listSalaryOrderEntries(db: Reader, orders: readonly {id: string}[], officialId?: string) {
   const rows = await db
     .selectFrom('personnelOrderLine')
     .select(['id', 'orderId', 'officialId', 'toSalary', 'details'])
@@ -60,13 +60,13 @@ export async function orderedLines(db: Reader, orders: readonly {id: string}[], 
     .$if(officialId !== undefined, (query) => query.where('officialId', '=', officialId ?? ''))
     .orderBy('id')
     .execute()
-  return rows.map(({details, ...row}) => ({...row, ...(figuresOf({details}) as IncreaseFigures)}))
+  return rows.map(({details, ...row}) => ({...row, ...(parseIncreaseFigures({details}) as IncreaseFigures)}))
 }
 
 /** Salaries that are not in the files yet, by official. Later results are worked out as if they were. */
-export type Planned = Map<string, {validFrom: Day; salary: number; orderId?: string}[]>
+export type PlannedSalaries = Map<string, {validFrom: Day; salary: number; orderId?: string}[]>
 
-export async function salariesBeingAmended(db: Reader): Promise<Planned> {
+export async function salariesBeingAmended(db: Reader): Promise<PlannedSalaries> {
   const orders = await db
     .selectFrom('personnelOrder')
     .select(['id', 'effectiveOn'])
@@ -75,8 +75,8 @@ export async function salariesBeingAmended(db: Reader): Promise<Planned> {
     .where('correctsOrderId', 'is not', null)
     .where('state', 'in', ['draft', 'proposed', 'approved', 'in-force'])
     .execute()
-  const planned: Planned = new Map()
-  for (const {orderId, officialId, toSalary, restated = []} of await orderedLines(db, orders)) {
+  const planned: PlannedSalaries = new Map()
+  for (const {orderId, officialId, toSalary, restated = []} of await listSalaryOrderEntries(db, orders)) {
     const validFrom = orders.find(({id}) => id === orderId)?.effectiveOn ?? ''
     planned.getOrInsert(officialId, []).push({validFrom, salary: toSalary ?? 0, orderId}, ...restated)
   }

@@ -1,21 +1,21 @@
 // What the payer has to be told of: each order that was issued, and each that was cancelled afterwards.
 import type {Reader} from '#core'
-import {idsOf, readJson} from '#lib'
+import {pluckIds, readJson} from '#lib'
 import type {OrderTable} from '#modules/personnel'
-import {cancellationsOf} from '../round/round.store.ts'
+import {listCancellingOrders} from '../round/round.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {isIssued} from './order.ts'
+import {isSalaryOrderIssued} from './order.ts'
 
 /**
  * An issue or cancellation to report to the paying office. `paper` is the order itself, or the order that cancels it.
  */
-export type News = {order: OrderTable; paper: OrderTable}
+export type PayerUpdate = {order: OrderTable; paper: OrderTable}
 
-export async function payerNews(db: Reader, orders: readonly OrderTable[]): Promise<News[]> {
+export async function listPayerUpdates(db: Reader, orders: readonly OrderTable[]): Promise<PayerUpdate[]> {
   const cancelled = orders.filter(({state}) => state === 'cancelled')
-  const papers = cancelled.length > 0 ? await cancellationsOf(db, idsOf(cancelled)) : []
+  const papers = cancelled.length > 0 ? await listCancellingOrders(db, pluckIds(cancelled)) : []
   return [
-    ...[...orders.filter(isIssued), ...cancelled].map((order) => ({order, paper: order})),
+    ...[...orders.filter(isSalaryOrderIssued), ...cancelled].map((order) => ({order, paper: order})),
     ...cancelled.flatMap((order) =>
       papers.filter((paper) => paper.correctsOrderId === order.id).map((paper) => ({order, paper})),
     ),
@@ -23,4 +23,4 @@ export async function payerNews(db: Reader, orders: readonly OrderTable[]): Prom
 }
 
 /** Returns the IDs of the orders that were included in an earlier list for the paying office. */
-export const sentPapers = ({sentOrders}: SalaryRoundTable): string[] => readJson(sentOrders ?? '[]')
+export const parseSentOrderIds = ({sentOrders}: SalaryRoundTable): string[] => readJson(sentOrders ?? '[]')

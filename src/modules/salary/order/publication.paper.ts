@@ -1,17 +1,17 @@
 // The public announcement of a round's percentages. It contains no amounts, and names only the top-rated officials whom
 // no appraisal round announces.
 import {type Reader, translator} from '#core'
-import {appraisalsEndingOn, appraisedIn, publishedGrades} from '#modules/performance'
-import {directoryOn} from '#modules/personnel'
-import {cell, type DocumentBlock, figure, holderOn, text} from '#services/approvals'
-import {type DocumentTemplate, shippedBody, shownDocument, unarchivedIn} from '#services/documents'
+import {loadAppraisalRoundsEndingOn, listAppraisedOfficialIds, publishedGrades} from '#modules/performance'
+import {loadUnitDirectoryOnDate} from '#modules/personnel'
+import {documentCell, type DocumentBlock, numericCell, findOfficeHolderOn, textBlock} from '#services/approvals'
+import {type DocumentTemplate, shippedBody, toDocumentView, unarchivedDocumentsQuery} from '#services/documents'
 import {formatDay, fullName} from '#thai'
 import {hundredthsText} from '../increase.ts'
 import {linesOfRound} from '../line/line.store.ts'
-import {recordedOf} from '../line/line.ts'
-import {termsOf} from '../pool/pool.ts'
-import {poolsOf, roundById, rounds} from '../round/round.store.ts'
-import {daysOf, gradesOf, isOfEmployees, publicationPath} from '../round/round.ts'
+import {parseLineRecords} from '../line/line.ts'
+import {parsePoolTerms} from '../pool/pool.ts'
+import {listRoundPools, roundById, salaryRoundEntity} from '../round/round.store.ts'
+import {salaryRoundDates, parseRoundGrades, isEmployeeRound, publicationPath} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 
 /**
@@ -19,43 +19,43 @@ import type {SalaryRoundTable} from '../tables.ts'
  * round (SR-10).
  */
 async function topNames(db: Reader, round: SalaryRoundTable) {
-  const {ids} = await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)
-  const appraised = await appraisedIn(db, ids)
+  const {ids} = await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)
+  const appraised = await listAppraisedOfficialIds(db, ids)
   const ordered = (await linesOfRound(db, round.id)).filter((line) => line.state === 'ordered' || line.edition === 1)
   return publishedGrades.flatMap((grade) =>
     ordered
-      .filter((line) => line.grade === grade && recordedOf(line).score === null && !appraised.has(line.officialId))
-      .map((line) => ({grade, name: fullName(line), post: recordedOf(line).positionTitle})),
+      .filter((line) => line.grade === grade && parseLineRecords(line).score === null && !appraised.has(line.officialId))
+      .map((line) => ({grade, name: fullName(line), post: parseLineRecords(line).positionTitle})),
   )
 }
 
 const t = translator('th')
 
-const shipped = `
+const defaultWording = `
   {จังหวัด}ประกาศร้อยละของฐานในการคำนวณที่ใช้ใน{รอบ} จำแนกตามส่วนราชการ ประเภทตำแหน่ง และระดับผลการประเมิน ดังนี้
   {ตารางร้อยละ}
   {รายชื่อผู้มีผลดีเด่นและดีมาก}
   จึงประกาศให้ทราบโดยทั่วกัน`
 
 const namesBlocks = (names: Awaited<ReturnType<typeof topNames>>): DocumentBlock[] => [
-  text('และประกาศรายชื่อผู้มีผลการประเมินระดับดีเด่นและดีมาก ดังนี้'),
+  textBlock('และประกาศรายชื่อผู้มีผลการประเมินระดับดีเด่นและดีมาก ดังนี้'),
   {
     kind: 'table',
-    head: ['ระดับผลการประเมิน', 'ชื่อ-สกุล', 'ตำแหน่ง'].map(cell),
-    rows: names.map(({grade, name, post}) => [grade, name, post ?? ''].map(cell)),
+    head: ['ระดับผลการประเมิน', 'ชื่อ-สกุล', 'ตำแหน่ง'].map(documentCell),
+    rows: names.map(({grade, name, post}) => [grade, name, post ?? ''].map(documentCell)),
   },
 ]
 
-export const publication: DocumentTemplate = {
+export const salaryPublication: DocumentTemplate = {
   name: 'salary-percentages',
   view: 'salary/publication',
   async draw(deps, db, id, on) {
     const round = await roundById(db, id)
     if (!round) return null
-    const province = (await directoryOn(db, on)).get(round.unitId)?.name ?? ''
-    const tables = (await poolsOf(db, id)).map((pool) => ({pool: pool.name, rates: termsOf(pool).rates}))
+    const province = (await loadUnitDirectoryOnDate(db, on)).get(round.unitId)?.name ?? ''
+    const tables = (await listRoundPools(db, id)).map((pool) => ({pool: pool.name, rates: parsePoolTerms(pool).rates}))
     const cells = tables.flatMap(({rates}) => Object.keys(rates))
-    const grades = gradesOf(round)
+    const grades = parseRoundGrades(round)
       .map(({grade}) => grade)
       .filter((grade) => cells.some((cell) => cell.endsWith(` ${grade}`)))
     const rows = tables.flatMap(({pool, rates}) =>
@@ -67,32 +67,32 @@ export const publication: DocumentTemplate = {
           .map((it) => (it === undefined ? '-' : hundredthsText(it))),
       })),
     )
-    const pay = isOfEmployees(round) ? 'ค่าตอบแทนพนักงานราชการ' : 'เงินเดือนข้าราชการ'
+    const pay = isEmployeeRound(round) ? 'ค่าตอบแทนพนักงานราชการ' : 'เงินเดือนข้าราชการ'
     const roundName = `การเลื่อน${pay} ณ วันที่ ${formatDay(round.effectiveOn, 'th', 'long')}`
     const title = t('salaryRound.paper.publication', {round: roundName})
-    const governor = await holderOn(deps, db, 'governor', round.unitId, round.publishedOn ?? deps.clock.today())
+    const governor = await findOfficeHolderOn(deps, db, 'governor', round.unitId, round.publishedOn ?? deps.clock.today())
     const signerName = governor?.name ?? null
     const model = {title, crumbs: [], back: '/', province, grades, rows, signerName, publishedOn: round.publishedOn}
     const names = await topNames(db, round)
     const table: DocumentBlock = {
       kind: 'table',
-      head: [cell('ส่วนราชการ'), cell('ประเภท'), ...grades.map(figure)],
-      rows: rows.map(({pool, type = '', percents}) => [cell(pool), cell(type), ...percents.map(figure)]),
+      head: [documentCell('ส่วนราชการ'), documentCell('ประเภท'), ...grades.map(numericCell)],
+      rows: rows.map(({pool, type = '', percents}) => [documentCell(pool), documentCell(type), ...percents.map(numericCell)]),
     }
     const {document, wording} = shippedBody({
       kind: 'salary-percentages',
       unitId: round.unitId,
-      shipped,
+      shipped: defaultWording,
       required: {ตารางร้อยละ: [table], รายชื่อผู้มีผลดีเด่นและดีมาก: names.length > 0 ? namesBlocks(names) : []},
       optional: {จังหวัด: province, รอบ: roundName},
     })
-    const whole = {...model, names, document: shownDocument(document)}
+    const whole = {...model, names, document: toDocumentView(document)}
     return {model: whole, wording, named: [{kind: 'Unit', id: round.unitId, name: province}]}
   },
   async requireAuthor(_, db, {ability}, id) {
-    const {unitId, publishedOn} = await rounds.require(db, ability, id, 'edit')
+    const {unitId, publishedOn} = await salaryRoundEntity.require(db, ability, id, 'edit')
     const record = {subject: 'SalaryRound', subjectId: id, unitId}
     return {record, href: publicationPath(id), stage: publishedOn === null ? 'draft' : 'frozen'}
   },
-  unkept: unarchivedIn('salary-percentages', 'salaryRound', 'publishedOn'),
+  unkept: unarchivedDocumentsQuery('salary-percentages', 'salaryRound', 'publishedOn'),
 }

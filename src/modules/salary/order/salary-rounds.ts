@@ -1,30 +1,30 @@
 // The salary round operations that the personnel module calls for its orders, such as detecting and redrafting outdated
 // orders.
 import {type Deps, type Reader, translator} from '#core'
-import {cacheFor, idsOf, type Message} from '#lib'
+import {createObjectCache, pluckIds, type Message} from '#lib'
 import {
   type IncreaseFigures,
-  monthsText,
+  formatMonthlyArrears,
   type OrderTable,
-  orderedExits,
-  orderTerms,
-  postName,
+  listPendingOrderedDepartures,
+  parseIncreaseTerms,
+  formatPositionName,
   type SalaryRounds,
 } from '#modules/personnel'
 import {fullName} from '#thai'
 import {redraftAmendments} from '../amendment/amendment.actions.ts'
-import {flaggedLines} from '../amendment/amendment.store.ts'
+import {selectLinesToAmend} from '../amendment/amendment.store.ts'
 import {bahtOrNull, hundredthsText} from '../increase.ts'
 import {linesOfPeople} from '../line/line.store.ts'
-import {recordedOf} from '../line/line.ts'
-import {changedValues, differences} from '../round/changes.page.ts'
-import {changesSinceBegun, earlierRound, ordersOfRound, roundById, statesOfOrders} from '../round/round.store.ts'
-import {daysOf, roundName} from '../round/round.ts'
+import {parseLineRecords} from '../line/line.ts'
+import {formatChangedLineValues, describeLineDifferences} from '../round/changes.page.ts'
+import {countEventsSinceRoundBegan, earlierRound, ordersOfRound, roundById, statesOfOrders} from '../round/round.store.ts'
+import {salaryRoundDates, roundName} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {amendmentLinks} from './amendment-links.ts'
-import {figuresOfResult, isGivenUp, isIssued, screeningText} from './order.ts'
-import {orderedLines, salariesBeingAmended} from './pay.store.ts'
-import {arrearsOf, rework} from './rework.ts'
+import {figuresOfResult, isOrderAbandoned, isSalaryOrderIssued, screeningText} from './order.ts'
+import {listSalaryOrderEntries, salariesBeingAmended} from './pay.store.ts'
+import {loadArrearsCalculator, recalculateSalaryLines} from './rework.ts'
 import {redraftOrders} from './settle.actions.ts'
 
 
@@ -34,11 +34,11 @@ const t = translator('th')
  * Returns the values of a line that an order prints or applies to the personnel file. Other changes, such as a day of
  * leave within the limit, do not make the order outdated.
  */
-function printed(line: SalaryLineTable, figures: IncreaseFigures, {kind}: OrderTable) {
-  const {positionNumber, ...post} = recordedOf(line)
+function printedValues(line: SalaryLineTable, figures: IncreaseFigures, {kind}: OrderTable) {
+  const {positionNumber, ...post} = parseLineRecords(line)
   const {base, ceiling, score, grade, percent, raised, specialPay, remark, arrears = []} = figures
   return {
-    'column.post': postName(post),
+    'column.post': formatPositionName(post),
     'column.positionNumber': positionNumber,
     'column.score': score === null ? null : hundredthsText(score),
     'column.grade': grade,
@@ -50,14 +50,14 @@ function printed(line: SalaryLineTable, figures: IncreaseFigures, {kind}: OrderT
     'column.specialPay': bahtOrNull(specialPay),
     'field.verdict': t(`salaryLine.verdict.${line.verdict}`),
     'field.retires': t(line.retires ? 'salaryLine.has.yes' : 'salaryLine.has.no'),
-    ...(kind === 'salary' && {'column.remark': remark || '-', 'column.arrears': monthsText(arrears) || '-'}),
+    ...(kind === 'salary' && {'column.remark': remark || '-', 'column.arrears': formatMonthlyArrears(arrears) || '-'}),
   }
 }
 
-type Outdated = {orderId: string; message: Message}
+type OutdatedOrderNote = {orderId: string; message: Message}
 
 async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, orders: OrderTable[]) {
-  const named = await orderedLines(db, orders)
+  const named = await listSalaryOrderEntries(db, orders)
   const editions = await linesOfPeople(
     db,
     round.id,
@@ -65,11 +65,11 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
   )
   const latest = [...new Map(editions.map((line) => [line.officialId, line])).values()]
   const amending = latest.some(({edition}) => edition > 1)
-  const reworked = await rework(deps, db, round, latest, amending ? await salariesBeingAmended(db) : undefined)
+  const reworked = await recalculateSalaryLines(deps, db, round, latest, amending ? await salariesBeingAmended(db) : undefined)
   const results = new Map(reworked.map((each) => [each.line.officialId, each]))
-  const owed = await arrearsOf(db, round, amending ? reworked : [])
-  const byId = new Map(orders.map((order) => [order.id, {order, until: orderTerms(order)?.arrearsUntil}]))
-  return named.flatMap((frozen): Outdated[] => {
+  const owed = await loadArrearsCalculator(db, round, amending ? reworked : [])
+  const byId = new Map(orders.map((order) => [order.id, {order, until: parseIncreaseTerms(order)?.arrearsUntil}]))
+  return named.flatMap((frozen): OutdatedOrderNote[] => {
     const {order, until} = byId.get(frozen.orderId) ?? {}
     const result = results.get(frozen.officialId)
     if (!order || !result) return []
@@ -77,9 +77,9 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
     const isPlain = steps.length === 1 && !steps[0]?.other && !nextOn && !frozen.remark && !until
     if (isPlain && was.recorded === line.recorded && result.stays && frozen.specialPay === was.specialPay) return []
     const figures = {...figuresOfResult(round, result), ...(until && owed.salary(result, until))}
-    const changed = changedValues(printed(was, frozen, order), printed(line, figures, order), t)
+    const changed = formatChangedLineValues(printedValues(was, frozen, order), printedValues(line, figures, order), t)
     if (changed.length === 0 && was.unitId === line.unitId) return []
-    const causes = was.recorded === line.recorded ? [] : differences(was, line, t)
+    const causes = was.recorded === line.recorded ? [] : describeLineDifferences(was, line, t)
     const what = [...new Set([...causes, ...changed])].join(' · ')
     return [{orderId: order.id, message: {key: 'salaryRound.outdated.line', values: {name: fullName(line), what}}}]
   })
@@ -89,27 +89,27 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
  * Caches the outdated lines, because the page, form, printout and signature each need them and a large round takes half
  * a second. Entries are keyed by a change stamp, so that the cache also works inside the signing transaction.
  */
-const byStamp = cacheFor<Reader, {lines?: Outdated[]}>(4)
+const outdatedLinesCache = createObjectCache<Reader, {lines?: OutdatedOrderNote[]}>(4)
 
 async function cachedOutdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, orders: OrderTable[]) {
   // The cache is bypassed once a round is ordered, because results then also depend on pending amendments.
   if (round.orderedOn) return outdatedLines(deps, db, round, orders)
-  const exits = JSON.stringify(await orderedExits(db, round.effectiveOn))
-  const stamp = `${deps.clock.today()} ${await changesSinceBegun(db, round)} ${exits}`
-  const known = byStamp(deps.db, `${idsOf(orders)} ${stamp}`, () => ({}))
+  const exits = JSON.stringify(await listPendingOrderedDepartures(db, round.effectiveOn))
+  const stamp = `${deps.clock.today()} ${await countEventsSinceRoundBegan(db, round)} ${exits}`
+  const known = outdatedLinesCache(deps.db, `${pluckIds(orders)} ${stamp}`, () => ({}))
   known.lines ??= await outdatedLines(deps, db, round, orders)
   return known.lines
 }
 
-async function outdatedOrders(deps: Deps, db: Reader, all: readonly OrderTable[]): Promise<Outdated[]> {
-  const found: Outdated[] = []
+async function outdatedOrders(deps: Deps, db: Reader, all: readonly OrderTable[]): Promise<OutdatedOrderNote[]> {
+  const found: OutdatedOrderNote[] = []
   for (const [id, orders] of Map.groupBy(all, ({salaryRoundId}) => salaryRoundId ?? '')) {
     const round = (await roundById(db, id)) as SalaryRoundTable
     for (const order of orders) {
-      const terms = orderTerms(order)
+      const terms = parseIncreaseTerms(order)
       if (terms && !terms.arrearsUntil && !terms.screening.startsWith(screeningText(round)))
         found.push({orderId: order.id, message: {key: 'salaryRound.outdated.screening'}})
-      if (terms?.waitsFor.length && (await statesOfOrders(db, terms.waitsFor)).some(isGivenUp))
+      if (terms?.waitsFor.length && (await statesOfOrders(db, terms.waitsFor)).some(isOrderAbandoned))
         found.push({
           orderId: order.id,
           message: {key: 'salaryRound.outdated.givenUp', values: {subject: order.subject}},
@@ -134,11 +134,11 @@ export const salaryRounds: SalaryRounds = {
   },
 
   async redraft(tx, deps, drafts) {
-    if (drafts.some((order) => order.correctsOrderId || orderTerms(order)?.arrearsUntil))
+    if (drafts.some((order) => order.correctsOrderId || parseIncreaseTerms(order)?.arrearsUntil))
       return redraftAmendments(tx, deps, drafts)
     const found = await outdatedOrders(deps, tx.db, drafts)
     const outdated = drafts.filter(({id}) => found.some(({orderId}) => orderId === id))
-    return outdated.length > 0 ? redraftOrders(tx, deps, drafts, outdated) : {orderIds: idsOf(drafts), href: null}
+    return outdated.length > 0 ? redraftOrders(tx, deps, drafts, outdated) : {orderIds: pluckIds(drafts), href: null}
   },
 
   /**
@@ -149,12 +149,12 @@ export const salaryRounds: SalaryRounds = {
     const round = await roundById(db, roundId)
     const earlier = round && (await earlierRound(db, round))
     if (!earlier) return []
-    const {from} = daysOf(round)
-    const waits = (await ordersOfRound(db, earlier.id)).some((order) => !isIssued(order) && !isGivenUp(order))
+    const {from} = salaryRoundDates(round)
+    const waits = (await ordersOfRound(db, earlier.id)).some((order) => !isSalaryOrderIssued(order) && !isOrderAbandoned(order))
     const name = roundName({...round, effectiveOn: from}, translator('th'))
     if (earlier.effectiveOn !== from || earlier.state !== 'ordered' || waits)
       return [{key: 'salaryRound.earlierNotIssued', values: {name}}]
-    const flagged = await flaggedLines(db).select('id').where('roundId', '=', earlier.id).limit(1).execute()
+    const flagged = await selectLinesToAmend(db).select('id').where('roundId', '=', earlier.id).limit(1).execute()
     return flagged.length > 0 ? [{key: 'salaryRound.earlierToAmend', values: {name}}] : []
   },
 }

@@ -3,29 +3,29 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import type {Day} from '#thai'
-import {allEditions, changeLines, issuedLetters} from '../line/line.store.ts'
-import {assertBetween} from '../round/round.actions.ts'
-import {ordersOfRound, rounds} from '../round/round.store.ts'
-import {daysOf} from '../round/round.ts'
+import {listRoundLineEditions, updateSalaryLines, issuedLetters} from '../line/line.store.ts'
+import {assertDateUpToToday} from '../round/round.actions.ts'
+import {ordersOfRound, salaryRoundEntity} from '../round/round.store.ts'
+import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {payerNews, sentPapers} from './payer-news.ts'
-import {publication} from './publication.paper.ts'
+import {listPayerUpdates, parseSentOrderIds} from './payer-news.ts'
+import {salaryPublication} from './publication.paper.ts'
 
 /**
  * Asserts that a round has an issued order.
  * @returns the date of its first order.
  * @throws Refusal conflict
  */
-export function assertOrdered({orderedOn}: SalaryRoundTable): Day {
+export function assertRoundOrdered({orderedOn}: SalaryRoundTable): Day {
   if (orderedOn === null) throw conflict('salaryRound.problem.notOrdered')
   return orderedOn
 }
 
-async function orderedRound(tx: Tx, id: string, field: string, day: Day) {
-  const round = await rounds.lockForUpdate(tx, id, 'edit', null)
-  assertBetween(tx, field, day, assertOrdered(round))
+async function lockOrderedRound(tx: Tx, id: string, field: string, day: Day) {
+  const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
+  assertDateUpToToday(tx, field, day, assertRoundOrdered(round))
   return round
 }
 
@@ -36,35 +36,35 @@ export async function publishRates(
   publishedOn: Day,
   original: OriginalInput = {},
 ): Promise<void> {
-  const round = await orderedRound(tx, id, 'publishedOn', publishedOn)
-  await rounds.change(tx, round, {publishedOn}, 'published')
-  await archiveIssued(tx, deps, publication, id, {on: publishedOn})
+  const round = await lockOrderedRound(tx, id, 'publishedOn', publishedOn)
+  await salaryRoundEntity.change(tx, round, {publishedOn}, 'published')
+  await archiveIssuedDocument(tx, deps, salaryPublication, id, {on: publishedOn})
   const record = {subject: 'SalaryRound', subjectId: id, unitId: round.unitId}
-  await attachOriginal(tx, deps, {kind: publication.name, subjectId: id, record}, original)
+  await attachSignedOriginal(tx, deps, {kind: salaryPublication.name, subjectId: id, record}, original)
 }
 
 /**
  * Records the date of the letters that have not gone out. If all have, corrects the date of the latest letters.
  * `ordersOf` limits both to the orders of that date.
  */
-export async function recordLetters(tx: Tx, id: string, letterSentOn: Day, ordersOf: Day | null = null): Promise<void> {
-  const round = await orderedRound(tx, id, 'letterSentOn', letterSentOn)
+export async function recordSalaryLettersSent(tx: Tx, id: string, letterSentOn: Day, ordersOf: Day | null = null): Promise<void> {
+  const round = await lockOrderedRound(tx, id, 'letterSentOn', letterSentOn)
   const orderDates = new Map((await issuedLetters(tx.db, id)).map((letter) => [letter.id, letter.orderedOn]))
-  const all = await allEditions(tx.db, id)
+  const all = await listRoundLineEditions(tx.db, id)
   const ordered = all.filter((line) => (ordersOf ? orderDates.get(line.id) === ordersOf : line.state === 'ordered'))
   if (ordersOf && ordered.length === 0) throw invalidField('ordersOf', 'form.choiceUnknown')
-  if (ordersOf) assertBetween(tx, 'letterSentOn', letterSentOn, ordersOf)
+  if (ordersOf) assertDateUpToToday(tx, 'letterSentOn', letterSentOn, ordersOf)
   const days = ordered.map((line) => line.letterSentOn)
   const which = days.includes(null) ? null : days.sort().at(-1)
   const batch = ordered.filter((line) => line.letterSentOn === which)
   // The letters of an order that was issued after this date did not go out with the earlier letters.
   const earlier = batch.filter((line) => (orderDates.get(line.id) ?? '') <= letterSentOn)
   const those = earlier.length > 0 ? earlier : batch
-  await changeLines(
+  await updateSalaryLines(
     tx.db,
     those.map((line) => [line, {letterSentOn}]),
   )
-  rounds.tell(tx, round, 'letters-sent', {after: {letterSentOn, count: those.length}})
+  salaryRoundEntity.tell(tx, round, 'letters-sent', {after: {letterSentOn, count: those.length}})
 }
 
 /**
@@ -72,20 +72,20 @@ export async function recordLetters(tx: Tx, id: string, letterSentOn: Day, order
  * even if all have since been cancelled. Returns the list's earliest allowed date.
  * @throws Refusal conflict
  */
-export const assertListed = (round: SalaryRoundTable): Day =>
-  sentPapers(round).length > 0 ? daysOf(round).to : assertOrdered(round)
+export const assertPayerListAvailable = (round: SalaryRoundTable): Day =>
+  parseSentOrderIds(round).length > 0 ? salaryRoundDates(round).to : assertRoundOrdered(round)
 
 /**
  * Records the date on which the list was sent to the paying office. The list covers only orders up to that date, so the
  * step stays open if there are later orders.
  */
 export async function recordSentToPayer(tx: Tx, id: string, sentToPayerOn: Day): Promise<void> {
-  const round = await rounds.lockForUpdate(tx, id, 'edit', null)
-  assertBetween(tx, 'sentToPayerOn', sentToPayerOn, assertListed(round))
-  const news = await payerNews(tx.db, await ordersOfRound(tx.db, id))
+  const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
+  assertDateUpToToday(tx, 'sentToPayerOn', sentToPayerOn, assertPayerListAvailable(round))
+  const news = await listPayerUpdates(tx.db, await ordersOfRound(tx.db, id))
   const sent = news.flatMap(({paper}) => ((paper.orderedOn ?? '') <= sentToPayerOn ? paper.id : []))
-  await rounds.change(tx, round, {sentToPayerOn})
+  await salaryRoundEntity.change(tx, round, {sentToPayerOn})
   if (sent.length === news.length) return
-  const sentOrders = JSON.stringify([...new Set([...sentPapers(round), ...sent])])
-  await rounds.change(tx, await rounds.locked(tx, id, null), {sentToPayerOn: null, sentOrders}, 'followed')
+  const sentOrders = JSON.stringify([...new Set([...parseSentOrderIds(round), ...sent])])
+  await salaryRoundEntity.change(tx, await salaryRoundEntity.locked(tx, id, null), {sentToPayerOn: null, sentOrders}, 'followed')
 }

@@ -1,50 +1,50 @@
 // The page on which a pool's percentages are tried out.
 import {can, type Translate} from '#core'
 import type {Message} from '#lib'
-import {postName} from '#modules/personnel'
+import {formatPositionName} from '#modules/personnel'
 import {formatBaht, fullName} from '#thai'
-import {type FormModel, type PageReader, pageHead, pagerOf, withQuery} from '#web'
+import {type FormModel, type PageReader, pageHead, buildPager, withQuery} from '#web'
 import {bahtOrNull, hundredthsText} from '../increase.ts'
-import type {Law} from '../law.ts'
-import type {LineFigures, NamedLine} from '../line/line.store.ts'
-import {recordedOf} from '../line/line.ts'
+import type {SalaryLaw} from '../law.ts'
+import type {LineFigures, NamedSalaryLine} from '../line/line.store.ts'
+import {parseLineRecords} from '../line/line.ts'
 import {reasonTexts, verdictBadge} from '../line/working.ts'
-import {gradesOf, linePath, poolPath, roundCrumbs, roundPath} from '../round/round.ts'
-import {type SalaryPoolTable, type SalaryRoundTable, type Verdict, verdicts} from '../tables.ts'
-import {type OwnPercent, withOwn} from './pool.actions.ts'
-import {cellOf, increaseOfLine, isAboveCeiling, type Terms, type Totals, termsOf, totalsOf} from './pool.ts'
+import {parseRoundGrades, salaryLinePath, poolPath, roundCrumbs, roundPath} from '../round/round.ts'
+import {type SalaryPoolTable, type SalaryRoundTable, type EligibilityVerdict, eligibilityVerdicts} from '../tables.ts'
+import {type OwnPercent, applyOwnPercent} from './pool.actions.ts'
+import {rateCellKey, increaseOfLine, isAboveCeiling, type PoolTerms, type PoolTotals, parsePoolTerms, calculatePoolTotals} from './pool.ts'
 
-export const peopleShown = 50
+export const poolPageSize = 50
 
-export type Cell = {positionType: string; grade: string}
+export type RateCell = {positionType: string; grade: string}
 
-export type PoolRead = SalaryPoolTable & {
+export type PoolPageData = SalaryPoolTable & {
   round: SalaryRoundTable
-  law: Law
+  law: SalaryLaw
   figures: LineFigures[]
-  cells: Cell[]
+  cells: RateCell[]
   /** The line of the official whose individual percentage is being previewed. */
-  person: NamedLine | null
+  person: NamedSalaryLine | null
 }
 
 /**
  * Lists the combinations of position type and rating that apply to eligible or undecided officials, by type and with
  * the highest rating first.
  */
-export function cellsOf(round: SalaryRoundTable, figures: readonly LineFigures[]): Cell[] {
+export function listRateCells(round: SalaryRoundTable, figures: readonly LineFigures[]): RateCell[] {
   const here = figures.filter(
     ({verdict, grade}) => grade !== null && (verdict === 'eligible' || verdict === 'unanswered'),
   )
-  const used = new Set(here.map(cellOf))
+  const used = new Set(here.map(rateCellKey))
   return [...new Set(here.map(({positionType}) => positionType))]
     .sort()
-    .flatMap((positionType) => gradesOf(round).map(({grade}) => ({positionType, grade})))
-    .filter((cell) => used.has(cellOf(cell)))
+    .flatMap((positionType) => parseRoundGrades(round).map(({grade}) => ({positionType, grade})))
+    .filter((cell) => used.has(rateCellKey(cell)))
 }
 
-export const rateName = (cell: string): string => `rate-${cell.replaceAll(' ', '-')}`
+export const rateFieldName = (cell: string): string => `rate-${cell.replaceAll(' ', '-')}`
 
-export function budgetTiles({payroll, budget, used, remainder}: Omit<Totals, 'cells'>, law: Law, t: Translate) {
+export function budgetTiles({payroll, budget, used, remainder}: Omit<PoolTotals, 'cells'>, law: SalaryLaw, t: Translate) {
   const tile = (name: string, amount: number, note: string | null, tone = 'neutral') => ({
     label: t(`salaryPool.${name}`),
     value: formatBaht(amount),
@@ -61,10 +61,10 @@ export function budgetTiles({payroll, budget, used, remainder}: Omit<Totals, 'ce
   ]
 }
 
-export type Trial = {terms: Terms; own: OwnPercent | null; state: 'saved' | 'tried' | 'unreadable'}
-export type Shown = {q: string; verdict: Verdict | null; from: number; rows: NamedLine[]}
+export type RateTrial = {terms: PoolTerms; own: OwnPercent | null; state: 'saved' | 'tried' | 'unreadable'}
+export type PoolLinesPage = {q: string; verdict: EligibilityVerdict | null; from: number; rows: NamedSalaryLine[]}
 
-function ceilingRemarks({figures}: PoolRead): Message[] {
+function ceilingRemarks({figures}: PoolPageData): Message[] {
   const amounts = figures.filter(isAboveCeiling).map(({payroll}) => formatBaht(payroll))
   return amounts.length > 0 ? [{key: 'salaryPool.aboveCeiling', values: {amounts: amounts.join(' · ')}}] : []
 }
@@ -73,12 +73,12 @@ function ceilingRemarks({figures}: PoolRead): Message[] {
  * Lists the warnings to confirm before percentages are saved. Unchanged percentages were confirmed earlier, and are
  * skipped.
  */
-export function rateQuestions(pool: PoolRead, {terms, own}: Trial): Message[] {
+export function rateQuestions(pool: PoolPageData, {terms, own}: RateTrial): Message[] {
   const {cells, person, round} = pool
-  const saved = termsOf(pool).rates
-  const fromOf = (grade: string | null) => gradesOf(round).find((each) => each.grade === grade)?.from ?? 0
+  const saved = parsePoolTerms(pool).rates
+  const fromOf = (grade: string | null) => parseRoundGrades(round).find((each) => each.grade === grade)?.from ?? 0
   const typed = cells.flatMap((cell) => {
-    const name = cellOf(cell)
+    const name = rateCellKey(cell)
     const percent = terms.rates[name]
     return percent === undefined ? [] : {name, from: fromOf(cell.grade), percent, isNew: percent !== saved[name]}
   })
@@ -96,25 +96,25 @@ export function rateQuestions(pool: PoolRead, {terms, own}: Trial): Message[] {
   return [...questions, ...ceilingRemarks(pool)]
 }
 
-export function poolPage(pool: PoolRead, trial: Trial, shown: Shown, form: FormModel, {ability, t}: PageReader) {
+export function poolPage(pool: PoolPageData, trial: RateTrial, shown: PoolLinesPage, form: FormModel, {ability, t}: PageReader) {
   const {round, law, person, cells: levels} = pool
   const {terms, own} = trial
-  const {cells, ...totals} = totalsOf(withOwn(pool.figures, own), terms, law)
+  const {cells, ...totals} = calculatePoolTotals(applyOwnPercent(pool.figures, own), terms, law)
   const path = poolPath(round.id, pool.id)
   const canEdit = round.state === 'open' && can(ability, 'edit', 'SalaryRound', round)
   const {q, verdict, from, rows} = shown
   const at = (more: object) => withQuery(path, {q, verdict, ...more})
-  const rowOf = (line: NamedLine) => {
+  const rowOf = (line: NamedSalaryLine) => {
     const tried = own?.id === line.id ? {...line, ownPercent: own.ownPercent} : line
     const {percent, raised, specialPay} = increaseOfLine(tried, terms.rates, law)
     const isEligible = line.verdict === 'eligible'
-    const recorded = recordedOf(line)
+    const recorded = parseLineRecords(line)
     return {
       id: line.id,
-      href: linePath(line.id),
+      href: salaryLinePath(line.id),
       name: fullName(line),
       under: [
-        postName(recorded),
+        formatPositionName(recorded),
         recorded.hasMoved ? t('salaryLine.movedShort') : '',
         line.retires ? t('salaryLine.retiringShort') : '',
         line.edition > 1 ? t('salaryLine.amendedShort') : '',
@@ -137,7 +137,7 @@ export function poolPage(pool: PoolRead, trial: Trial, shown: Shown, form: FormM
           : null,
     }
   }
-  const next = rows.length > peopleShown ? at({from: from + peopleShown}) : null
+  const next = rows.length > poolPageSize ? at({from: from + poolPageSize}) : null
   const find = t('order.line.find')
   return {
     ...pageHead(pool.name, ...roundCrumbs(round, t)),
@@ -168,26 +168,26 @@ export function poolPage(pool: PoolRead, trial: Trial, shown: Shown, form: FormM
     types: [...Map.groupBy(levels, ({positionType}) => positionType)].map(([name, own], id) => ({
       id,
       name,
-      fields: own.map((cell) => form.fields[rateName(cellOf(cell))]),
+      fields: own.map((cell) => form.fields[rateFieldName(rateCellKey(cell))]),
     })),
     spread: levels.map((cell) => {
-      const rate = terms.rates[cellOf(cell)]
+      const rate = terms.rates[rateCellKey(cell)]
       return {
         label: `${cell.positionType} · ${cell.grade}`,
-        ...(cells.get(cellOf(cell)) ?? {people: 0, cost: 0}),
+        ...(cells.get(rateCellKey(cell)) ?? {people: 0, cost: 0}),
         percent: rate === undefined ? '–' : hundredthsText(rate),
       }
     }),
     person: person && {...rowOf(person), fields: [form.fields.ownPercent, form.fields.remark]},
     search: {action: path, q, label: find, placeholder: find, keep: verdict ? [{name: 'verdict', value: verdict}] : []},
-    tabs: [null, ...verdicts.filter((each) => totals.people[each] > 0)].map((each) => ({
+    tabs: [null, ...eligibilityVerdicts.filter((each) => totals.people[each] > 0)].map((each) => ({
       label: each ? `${t(`salaryLine.verdict.${each}`)} ${totals.people[each]}` : t('salaryPool.everybody'),
       href: `${withQuery(path, {verdict: each})}#people`,
       current: each === verdict,
     })),
-    items: rows.slice(0, peopleShown).map(rowOf),
+    items: rows.slice(0, poolPageSize).map(rowOf),
     next,
-    pager: pagerOf(from > 0 ? at({}) : null, next),
+    pager: buildPager(from > 0 ? at({}) : null, next),
     letters:
       round.state === 'ordered' && can(ability, 'edit', 'SalaryRound', round)
         ? withQuery(`${roundPath(round.id)}/letters/print`, {pool: pool.id})

@@ -2,34 +2,34 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {searchText} from '#thai'
-import {type Ctx, field, formGroup, type Input, parseFields, queryOf, type Routes, readerOf, rowsBefore} from '#web'
+import {type Ctx, field, formGroup, type Input, parseFields, parseQueryParams, type Routes, getPageReader, readPageOffset} from '#web'
 import {problemAt} from '#web/fields'
-import {hundredths} from '../hundredths-field.ts'
-import {hundredthsText, wholePercent} from '../increase.ts'
-import {lawOf} from '../law.ts'
-import {figuresIn, linesOfPool, namedLine} from '../line/line.store.ts'
-import {poolsOf, rounds} from '../round/round.store.ts'
-import {gradesOf, poolPath} from '../round/round.ts'
-import {verdicts} from '../tables.ts'
-import {setRates, withOwn} from './pool.actions.ts'
+import {hundredthsField} from '../hundredths-field.ts'
+import {hundredthsText, hundredPercent} from '../increase.ts'
+import {loadSalaryLaw} from '../law.ts'
+import {loadLineFigures, linesOfPool, findNamedSalaryLine} from '../line/line.store.ts'
+import {listRoundPools, salaryRoundEntity} from '../round/round.store.ts'
+import {parseRoundGrades, poolPath} from '../round/round.ts'
+import {eligibilityVerdicts} from '../tables.ts'
+import {setPoolRates, applyOwnPercent} from './pool.actions.ts'
 import {
-  type Cell,
-  cellsOf,
-  type PoolRead,
-  peopleShown,
+  type RateCell,
+  listRateCells,
+  type PoolPageData,
+  poolPageSize,
   poolPage,
-  rateName,
+  rateFieldName,
   rateQuestions,
-  type Trial,
+  type RateTrial,
 } from './pool.page.ts'
-import {cellOf, proposeRates, termsOf} from './pool.ts'
+import {rateCellKey, proposeRates, parsePoolTerms} from './pool.ts'
 
-const rateRows = (cells: readonly Cell[], most: number) =>
+const rateRows = (cells: readonly RateCell[], max: number) =>
   field.rows({
-    keys: cells.map(cellOf),
-    nameOf: (_, key) => rateName(key),
+    keys: cells.map(rateCellKey),
+    nameOf: (_, key) => rateFieldName(key),
     fieldsOf: (key) => ({
-      percent: hundredths(most, {
+      percent: hundredthsField(max, {
         width: 'figure',
         label: 'salaryPool.rate',
         values: {grade: key.slice(key.indexOf(' ') + 1)},
@@ -38,19 +38,19 @@ const rateRows = (cells: readonly Cell[], most: number) =>
   })
 
 const fields = {
-  rates: rateRows([], wholePercent),
-  reservePercent: hundredths(wholePercent, {help: true}),
-  ownPercent: hundredths(wholePercent, {help: true}),
+  rates: rateRows([], hundredPercent),
+  reservePercent: hundredthsField(hundredPercent, {help: true}),
+  ownPercent: hundredthsField(hundredPercent, {help: true}),
   remark: field.text(500, {optional: true, neededWhen: 'salaryPool.needed.remark'}),
 }
 
-const adapted = (pool: PoolRead) => ({
+const adaptFieldsToPool = (pool: PoolPageData) => ({
   rates: rateRows(pool.cells, pool.law.most),
-  reservePercent: hundredths(pool.law.budget, {help: true}),
-  ...(pool.person ? {ownPercent: hundredths(pool.law.most, {help: true})} : {ownPercent: null, remark: null}),
+  reservePercent: hundredthsField(pool.law.budget, {help: true}),
+  ...(pool.person ? {ownPercent: hundredthsField(pool.law.most, {help: true})} : {ownPercent: null, remark: null}),
 })
 
-function triedOf({person}: PoolRead, input: Input<typeof fields>): Trial {
+function inputToTrial({person}: PoolPageData, input: Input<typeof fields>): RateTrial {
   const rates = Object.fromEntries(input.rates.flatMap(({key, percent}) => (percent === null ? [] : [[key, percent]])))
   const own = person && {id: person.id, ownPercent: input.ownPercent, remark: input.remark}
   return {terms: {rates, reservePercent: input.reservePercent ?? 0}, own, state: 'tried'}
@@ -60,15 +60,15 @@ function triedOf({person}: PoolRead, input: Input<typeof fields>): Trial {
  * Returns the percentages to preview: the typed values, the highest values within budget if `try` is 'propose', or else
  * the saved values.
  */
-function trialOf(pool: PoolRead, typed: Record<string, unknown> | null): Trial {
-  const saved: Trial = {terms: termsOf(pool), own: null, state: 'saved'}
+function resolveTrial(pool: PoolPageData, typed: Record<string, unknown> | null): RateTrial {
+  const saved: RateTrial = {terms: parsePoolTerms(pool), own: null, state: 'saved'}
   if (typed === null || pool.round.state !== 'open') return saved
   try {
-    const present = Object.entries({...fields, ...adapted(pool)}).filter(([, each]) => each !== null)
-    const tried = triedOf(pool, parseFields(Object.fromEntries(present) as typeof fields, typed as never))
+    const present = Object.entries({...fields, ...adaptFieldsToPool(pool)}).filter(([, each]) => each !== null)
+    const tried = inputToTrial(pool, parseFields(Object.fromEntries(present) as typeof fields, typed as never))
     if (typed.try !== 'propose') return tried
     const {figures, round, law} = pool
-    const rates = proposeRates({...tried.terms, lines: withOwn(figures, tried.own), grades: gradesOf(round), law})
+    const rates = proposeRates({...tried.terms, lines: applyOwnPercent(figures, tried.own), grades: parseRoundGrades(round), law})
     return {...tried, terms: {...tried.terms, rates}}
   } catch (error) {
     if (error instanceof Refusal) return {...saved, state: 'unreadable'}
@@ -76,47 +76,47 @@ function trialOf(pool: PoolRead, typed: Record<string, unknown> | null): Trial {
   }
 }
 
-const typedRates = (pool: PoolRead, {rates}: Trial['terms']) =>
+const typedRates = (pool: PoolPageData, {rates}: RateTrial['terms']) =>
   Object.fromEntries(
     pool.cells
-      .map(cellOf)
-      .map((cell) => [rateName(cell), rates[cell] === undefined ? '' : hundredthsText(rates[cell])]),
+      .map(rateCellKey)
+      .map((cell) => [rateFieldName(cell), rates[cell] === undefined ? '' : hundredthsText(rates[cell])]),
   )
 
-type Loaded = PoolRead & {trial: Trial; typed: Record<string, string | undefined> | null}
+type LoadedPool = PoolPageData & {trial: RateTrial; typed: Record<string, string | undefined> | null}
 
-async function poolOf(ctx: Ctx, deps: Deps): Promise<Loaded> {
+async function loadPool(ctx: Ctx, deps: Deps): Promise<LoadedPool> {
   const {db} = deps
   const {ability} = ctx.state.caller
-  const round = await rounds.require(db, ability, String(ctx.params.id), 'read')
-  const pool = orNotFound((await poolsOf(db, round.id)).find(({id}) => id === ctx.params.pool))
+  const round = await salaryRoundEntity.require(db, ability, String(ctx.params.id), 'read')
+  const pool = orNotFound((await listRoundPools(db, round.id)).find(({id}) => id === ctx.params.pool))
   const canEdit = can(ability, 'edit', 'SalaryRound', round)
   if (ctx.method === 'POST' && !canEdit) throw forbidden()
-  const query = queryOf(ctx)
-  const person = (canEdit && query.person && (await namedLine(db, query.person))) || null
+  const query = parseQueryParams(ctx)
+  const person = (canEdit && query.person && (await findNamedSalaryLine(db, query.person))) || null
   if (person && person.poolId !== pool.id) throw notFound()
   if (person && !can(ability, 'edit', 'SalaryLine', person)) throw forbidden('salaryLine.problem.own')
-  const figures = await figuresIn(db, 'poolId', pool.id)
+  const figures = await loadLineFigures(db, 'poolId', pool.id)
   const read = {
     ...pool,
     round,
-    law: await lawOf(deps, db, round),
+    law: await loadSalaryLaw(deps, db, round),
     figures,
-    cells: cellsOf(round, figures),
+    cells: listRateCells(round, figures),
     person,
   }
   const typed = canEdit && query.try ? query : null
-  return {...read, typed, trial: trialOf(read, ctx.method === 'POST' ? ctx.state.body : typed)}
+  return {...read, typed, trial: resolveTrial(read, ctx.method === 'POST' ? ctx.state.body : typed)}
 }
 
 export function poolRoutes(router: Routes, deps: Deps): void {
-  formGroup<Loaded>(router, deps, {messages: 'salaryPool', back: ({roundId, id}) => poolPath(roundId, id)})('rates', {
+  formGroup<LoadedPool>(router, deps, {messages: 'salaryPool', back: ({roundId, id}) => poolPath(roundId, id)})('rates', {
     path: poolPath(':id', ':pool'),
-    load: (ctx: Ctx) => poolOf(ctx, deps),
+    load: (ctx: Ctx) => loadPool(ctx, deps),
     fields,
-    adapt: adapted,
+    adapt: adaptFieldsToPool,
     values: (pool) => ({
-      ...typedRates(pool, termsOf(pool)),
+      ...typedRates(pool, parsePoolTerms(pool)),
       reservePercent: hundredthsText(pool.reservePercent),
       ownPercent: typeof pool.person?.ownPercent === 'number' ? hundredthsText(pool.person.ownPercent) : '',
       remark: pool.person?.remark,
@@ -131,25 +131,25 @@ export function poolRoutes(router: Routes, deps: Deps): void {
     requireVersion: true,
     check: ({ownPercent, remark}) =>
       typeof ownPercent === 'number' && remark === null ? [problemAt('remark', 'salaryPool.problem.why')] : [],
-    questions: (pool, input) => rateQuestions(pool, triedOf(pool, input)),
+    questions: (pool, input) => rateQuestions(pool, inputToTrial(pool, input)),
     view: 'salary/pool',
     async model(pool, {page}, ctx) {
-      const {q: text = '', verdict: wanted} = queryOf(ctx)
+      const {q: text = '', verdict: wanted} = parseQueryParams(ctx)
       const q = text.trim().slice(0, 100)
-      const verdict = verdicts.find((each) => each === wanted) ?? null
-      const from = rowsBefore(ctx)
+      const verdict = eligibilityVerdicts.find((each) => each === wanted) ?? null
+      const from = readPageOffset(ctx)
       const rows = await linesOfPool(deps.db, pool.id, {
         text: searchText(q),
         verdict,
         offset: from,
-        limit: peopleShown + 1,
+        limit: poolPageSize + 1,
       })
       const {form, refused} = await page()
-      return {...poolPage(pool, pool.trial, {q, verdict, from, rows}, form, readerOf(ctx, deps)), refused}
+      return {...poolPage(pool, pool.trial, {q, verdict, from, rows}, form, getPageReader(ctx, deps)), refused}
     },
     run(tx, pool, input, {version}) {
-      const {terms, own} = triedOf(pool, input)
-      return setRates(tx, deps, {roundId: pool.roundId, id: pool.id, version}, terms, own)
+      const {terms, own} = inputToTrial(pool, input)
+      return setPoolRates(tx, deps, {roundId: pool.roundId, id: pool.id, version}, terms, own)
     },
   })
 }

@@ -1,8 +1,8 @@
 // Calculates each official's increase from a pool's percentages, totals the cost, and proposes percentages.
 
 import {readJson} from '#lib'
-import {type Increase, increaseOf, noIncrease, shareOf} from '../increase.ts'
-import type {Law} from '../law.ts'
+import {type Increase, calculateIncrease, noIncrease, percentOfAmount} from '../increase.ts'
+import type {SalaryLaw} from '../law.ts'
 import type {LineFigures} from '../line/line.store.ts'
 import type {Band} from '../round/round.ts'
 import type {SalaryPoolTable} from '../tables.ts'
@@ -12,21 +12,21 @@ import type {SalaryPoolTable} from '../tables.ts'
  */
 type Rates = Readonly<Record<string, number>>
 
-export type Terms = {rates: Rates; reservePercent: number}
+export type PoolTerms = {rates: Rates; reservePercent: number}
 
-export const termsOf = ({rates, reservePercent}: SalaryPoolTable): Terms => ({rates: readJson(rates), reservePercent})
+export const parsePoolTerms = ({rates, reservePercent}: SalaryPoolTable): PoolTerms => ({rates: readJson(rates), reservePercent})
 
 /** Returns the key of a line's percentage. Percentages are set by position type and rating (SR-09). */
-export const cellOf = ({positionType, grade}: Pick<LineFigures, 'positionType' | 'grade'>): string =>
+export const rateCellKey = ({positionType, grade}: Pick<LineFigures, 'positionType' | 'grade'>): string =>
   `${positionType} ${grade}`
 
 /** Whether a line's payroll salary exceeds its ceiling. Such a salary is probably mistyped, and inflates the budget. */
 export const isAboveCeiling = ({payroll, ceiling}: LineFigures): boolean => ceiling !== null && payroll > ceiling
 
-export function increaseAt(line: LineFigures, percent: number, law: Law): Increase {
+export function increaseAtPercent(line: LineFigures, percent: number, law: SalaryLaw): Increase {
   const {verdict, salary, base, ceiling} = line
   if (verdict !== 'eligible' || salary === null || base === null || ceiling === null) return noIncrease
-  const increase = increaseOf({salary, base, ceiling}, percent, law.step)
+  const increase = calculateIncrease({salary, base, ceiling}, percent, law.step)
   // Retiring officials get no special pay, because it is paid for the coming months.
   return law.hasSpecialPay && line.retires === 0 ? increase : {...increase, specialPay: 0}
 }
@@ -42,34 +42,34 @@ export const orderedIncrease = ({percent, calculated, raised, specialPay}: LineF
  * Returns a line's increase. Once the line is in an order, the stored figures are used regardless of the current
  * percentages.
  */
-export const increaseOfLine = (line: LineFigures, rates: Rates, law: Law): Increase =>
-  line.percent === null ? increaseAt(line, line.ownPercent ?? rates[cellOf(line)] ?? 0, law) : orderedIncrease(line)
+export const increaseOfLine = (line: LineFigures, rates: Rates, law: SalaryLaw): Increase =>
+  line.percent === null ? increaseAtPercent(line, line.ownPercent ?? rates[rateCellKey(line)] ?? 0, law) : orderedIncrease(line)
 
-const costOf = ({raised, specialPay}: Increase, law: Law): number => raised + (law.specialPayCounts ? specialPay : 0)
+const budgetCost = ({raised, specialPay}: Increase, law: SalaryLaw): number => raised + (law.specialPayCounts ? specialPay : 0)
 
 /**
  * Keeps one line per official. While an amendment is pending, the more expensive edition counts, because either may end
  * up in force.
  */
-function oneEach(lines: readonly LineFigures[], cost: (line: LineFigures) => number): readonly LineFigures[] {
+function pickCostliestEditions(lines: readonly LineFigures[], cost: (line: LineFigures) => number): readonly LineFigures[] {
   if (lines.every(({edition}) => edition === 1)) return lines
   return [...Map.groupBy(lines, ({officialId}) => officialId).values()].map((editions) =>
     editions.reduce((one, other) => (cost(other) > cost(one) ? other : one)),
   )
 }
 
-export function totalsOf(all: readonly LineFigures[], {rates, reservePercent}: Terms, law: Law) {
-  const cost = (line: LineFigures) => costOf(increaseOfLine(line, rates, law), law)
+export function calculatePoolTotals(all: readonly LineFigures[], {rates, reservePercent}: PoolTerms, law: SalaryLaw) {
+  const cost = (line: LineFigures) => budgetCost(increaseOfLine(line, rates, law), law)
   const cells = new Map<string, {people: number; cost: number}>()
   const people = {eligible: 0, 'not-eligible': 0, unanswered: 0, elsewhere: 0, left: 0}
   let payroll = 0
   let used = 0
   let withoutRate = 0
-  for (const line of oneEach(all, cost)) {
+  for (const line of pickCostliestEditions(all, cost)) {
     payroll += line.payroll
     people[line.verdict] += 1
     if (line.verdict !== 'eligible') continue
-    const key = cellOf(line)
+    const key = rateCellKey(line)
     const cell = cells.getOrInsertComputed(key, () => ({people: 0, cost: 0}))
     const own = cost(line)
     cell.people += 1
@@ -77,15 +77,15 @@ export function totalsOf(all: readonly LineFigures[], {rates, reservePercent}: T
     used += own
     if ((line.percent ?? line.ownPercent ?? rates[key]) === undefined) withoutRate += 1
   }
-  const budget = shareOf(payroll, law.budget)
-  const reserve = shareOf(payroll, reservePercent)
+  const budget = percentOfAmount(payroll, law.budget)
+  const reserve = percentOfAmount(payroll, reservePercent)
   return {payroll, budget, reserve, used, remainder: budget - used, people, withoutRate, cells}
 }
 
-export type Totals = ReturnType<typeof totalsOf>
+export type PoolTotals = ReturnType<typeof calculatePoolTotals>
 
 
-type Pool = {lines: readonly LineFigures[]; reservePercent: number; grades: readonly Band[]; law: Law}
+type Pool = {lines: readonly LineFigures[]; reservePercent: number; grades: readonly Band[]; law: SalaryLaw}
 
 /**
  * Whether a line's share of the budget is excluded from a proposal. An official with open questions may still need that
@@ -101,12 +101,12 @@ const isHeldBack = (line: LineFigures) => line.verdict === 'unanswered' || isAbo
  */
 export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates {
   const counted = lines.filter((line) => !isHeldBack(line))
-  const {budget, reserve} = totalsOf(counted, {rates: {}, reservePercent}, law)
+  const {budget, reserve} = calculatePoolTotals(counted, {rates: {}, reservePercent}, law)
   const eligible = lines.filter(({verdict}) => verdict === 'eligible')
   const levels = grades
     .map(({grade, from}) => ({from, lines: eligible.filter((line) => line.grade === grade)}))
     .filter((level) => level.lines.length > 0)
-  const costAt = (line: LineFigures, percent: number) => costOf(increaseAt(line, percent, law), law)
+  const costAt = (line: LineFigures, percent: number) => budgetCost(increaseAtPercent(line, percent, law), law)
 
   /**
    * Whether these percentages fit the budget. The reserve pays only for individual percentages above the rating's
@@ -127,25 +127,25 @@ export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates 
 
   const highest = Math.max(1, ...levels.map(({from}) => from))
   const scaled = (top: number) => levels.map(({from}) => Math.floor((top * from) / highest))
-  let percents = scaled(highestThat(0, law.most, (top) => fits(scaled(top))))
+  let percents = scaled(findHighestMatching(0, law.most, (top) => fits(scaled(top))))
   for (const [at, {from}] of levels.entries()) {
     if (from === 0 || percents[0] === law.most) continue
     const below = at === 0 ? law.most : (percents[at - 1] ?? 0) - 1
     const fixed = percents
     percents = fixed.with(
       at,
-      highestThat(fixed[at] ?? 0, below, (percent) => fits(fixed.with(at, percent))),
+      findHighestMatching(fixed[at] ?? 0, below, (percent) => fits(fixed.with(at, percent))),
     )
   }
-  return Object.fromEntries(levels.flatMap((level, at) => level.lines.map((line) => [cellOf(line), percents[at] ?? 0])))
+  return Object.fromEntries(levels.flatMap((level, at) => level.lines.map((line) => [rateCellKey(line), percents[at] ?? 0])))
 }
 
 /**
  * Finds the highest number for which `holds` is true by binary search, or `low` if there is none. If `holds` is true
  * for a number, it must be true for all lower numbers.
  */
-function highestThat(low: number, high: number, holds: (value: number) => boolean): number {
+function findHighestMatching(low: number, high: number, holds: (value: number) => boolean): number {
   if (low >= high) return low
   const middle = Math.ceil((low + high) / 2)
-  return holds(middle) ? highestThat(middle, high, holds) : highestThat(low, middle - 1, holds)
+  return holds(middle) ? findHighestMatching(middle, high, holds) : findHighestMatching(low, middle - 1, holds)
 }

@@ -1,21 +1,21 @@
 import type {Translate} from '#core'
-import {postName} from '#modules/personnel'
+import {formatPositionName} from '#modules/personnel'
 import {fullName} from '#thai'
 import {bahtOrNull, hundredthsText} from '../increase.ts'
-import {recordedOf} from '../line/line.ts'
+import {parseLineRecords} from '../line/line.ts'
 import type {SalaryLineTable} from '../tables.ts'
-import type {Changes} from './changes.ts'
-import {linePath} from './round.ts'
+import type {RoundChanges} from './changes.ts'
+import {salaryLinePath} from './round.ts'
 
-const mostShown = 100
+const maxShown = 100
 
 type Compared = Pick<SalaryLineTable, 'recorded' | 'answers' | 'verdict' | 'base' | 'ceiling'>
 
-function valuesOf(line: Compared, t: Translate): Record<string, string | number | null> {
+function comparableValues(line: Compared, t: Translate): Record<string, string | number | null> {
   const {score, salary, leaveDays, leaveTimes, lateTimes, unexcusedAbsenceDays, monthsServed, ...more} =
-    recordedOf(line)
+    parseLineRecords(line)
   return {
-    'column.post': postName(more),
+    'column.post': formatPositionName(more),
     movedShort: more.hasMoved ? t('salaryLine.has.yes') : t('salaryLine.has.no'),
     'column.score': score === null ? null : hundredthsText(score),
     'column.salary': bahtOrNull(salary),
@@ -35,26 +35,26 @@ type Values = Record<string, string | number | null>
 /**
  * Formats each changed value as 'label: before → after'. The keys of the values are message keys under `salaryLine`.
  */
-export function changedValues(before: Values, after: Values, t: Translate): string[] {
+export function formatChangedLineValues(before: Values, after: Values, t: Translate): string[] {
   const shown = (value: string | number | null | undefined) => value ?? t('salaryLine.notRecorded')
   return Object.entries(after)
     .filter(([name, value]) => value !== before[name])
     .map(([name, value]) => `${t(`salaryLine.${name}`)}${t('layout.colon')}${shown(before[name])} → ${shown(value)}`)
 }
 
-export function differences(before: Compared, after: Compared, t: Translate): string[] {
-  const found = changedValues(valuesOf(before, t), valuesOf(after, t), t)
+export function describeLineDifferences(before: Compared, after: Compared, t: Translate): string[] {
+  const found = formatChangedLineValues(comparableValues(before, t), comparableValues(after, t), t)
   return found.length > 0 ? found : [t('salaryRound.change.other')]
 }
 
-export const changesPage = ({added, changed, gone, count}: Changes, t: Translate) => ({
+export const changesPage = ({added, changed, gone, count}: RoundChanges, t: Translate) => ({
   count,
   added: added.length,
   items: [
     ...gone.map((line) => ({line, what: [t('salaryRound.change.gone')]})),
-    ...changed.slice(0, mostShown).map(({line, next}) => ({line, what: differences(line, {...line, ...next}, t)})),
+    ...changed.slice(0, maxShown).map(({line, next}) => ({line, what: describeLineDifferences(line, {...line, ...next}, t)})),
   ]
-    .slice(0, mostShown)
-    .map(({line, what}) => ({name: fullName(line), href: linePath(line.id), what})),
-  more: Math.max(0, changed.length + gone.length - mostShown),
+    .slice(0, maxShown)
+    .map(({line, what}) => ({name: fullName(line), href: salaryLinePath(line.id), what})),
+  more: Math.max(0, changed.length + gone.length - maxShown),
 })

@@ -1,31 +1,31 @@
 // How the lines of a round differ from what the records, the table and the rules say now.
-import {type Deps, differs, type Reader} from '#core'
+import {type Deps, hasChangedFields, type Reader} from '#core'
 import {conflict, readJson} from '#lib'
-import {deadlines} from '#modules/compliance'
-import {appraisalsEndingOn, ownBands} from '#modules/performance'
-import {conditionsOf} from '../law.ts'
-import {linesOfRound, type NamedLine} from '../line/line.store.ts'
-import {type Judging, judged} from '../line/line.ts'
-import {readRecords} from '../line/read-records.ts'
-import {tableOn} from '../table/salary-table.store.ts'
-import {basesOf} from '../table/salary-table.ts'
+import {loadRuleDeadlines} from '#modules/compliance'
+import {loadAppraisalRoundsEndingOn, loadOfficeRatingBands} from '#modules/performance'
+import {loadEligibilityEvaluator} from '../law.ts'
+import {linesOfRound, type NamedSalaryLine} from '../line/line.store.ts'
+import {type EligibilityContext, deriveLineColumns} from '../line/line.ts'
+import {readRoundRecords} from '../line/read-records.ts'
+import {findSalaryTableOn} from '../table/salary-table.store.ts'
+import {parseSalaryBases} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {hasRoundOf} from './round.store.ts'
-import {daysOf, type RoundKey} from './round.ts'
+import {hasRoundForStaffKind} from './round.store.ts'
+import {salaryRoundDates, type RoundKey} from './round.ts'
 
 /**
  * Returns the rating bands as JSON: those announced for the appraisal round, or else the office's setting. Once orders
  * are drafted, a changed setting no longer applies.
  */
-async function gradesNow(
+async function readCurrentGrades(
   {clock}: Deps,
   db: Reader,
   round: RoundKey & Pick<SalaryRoundTable, 'unitId' | 'state' | 'grades'>,
 ): Promise<string> {
-  const {main, grades} = await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)
+  const {main, grades} = await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)
   if (main?.announcedOn) return JSON.stringify(grades)
   if (round.state !== 'open') return round.grades
-  return (await ownBands(db, clock.today()))[round.staffKind] ?? JSON.stringify(grades)
+  return (await loadOfficeRatingBands(db, clock.today()))[round.staffKind] ?? JSON.stringify(grades)
 }
 
 /**
@@ -33,12 +33,12 @@ async function gradesNow(
  * employees. These values have not been checked against a legal text.
  */
 export async function firstRoundQuestions(deps: Deps, round: RoundKey & {unitId: string}) {
-  if (await hasRoundOf(deps.db, round)) return []
+  if (await hasRoundForStaffKind(deps.db, round)) return []
   const grades = readJson<{grade: string; from: number}[]>(
-    await gradesNow(deps, deps.db, {...round, state: 'open', grades: ''}),
+    await readCurrentGrades(deps, deps.db, {...round, state: 'open', grades: ''}),
   )
   const bands = grades.map(({grade, from}) => `${grade} ${from / 100}`).join(', ')
-  const {number} = await deadlines(
+  const {number} = await loadRuleDeadlines(
     deps,
     deps.db,
     {},
@@ -51,32 +51,32 @@ export async function firstRoundQuestions(deps: Deps, round: RoundKey & {unitId:
  * Loads the salary table and the rules needed to decide eligibility in a round.
  * @throws Refusal conflict: HR has confirmed no table for the round's effective date
  */
-export async function judgingOf(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<Judging> {
-  const table = await tableOn(db, round.unitId, round.effectiveOn)
+export async function loadEligibilityContext(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<EligibilityContext> {
+  const table = await findSalaryTableOn(db, round.unitId, round.effectiveOn)
   if (!table) throw conflict('salaryRound.problem.noTable')
-  return {round, bases: basesOf(table), judge: await conditionsOf(deps, db, round)}
+  return {round, bases: parseSalaryBases(table), judge: await loadEligibilityEvaluator(deps, db, round)}
 }
 
-export async function changesOf(deps: Deps, db: Reader, round: SalaryRoundTable) {
-  const {people} = await readRecords(db, round)
-  const grades = await gradesNow(deps, db, round)
-  const judging = await judgingOf(deps, db, {...round, grades})
-  const standing = (await linesOfRound(db, round.id)).filter(({edition, state}) => edition === 1 || state !== 'drafted')
-  const stored = new Map(standing.map((line) => [line.officialId, line]))
+export async function findRoundChanges(deps: Deps, db: Reader, round: SalaryRoundTable) {
+  const {people} = await readRoundRecords(db, round)
+  const grades = await readCurrentGrades(deps, db, round)
+  const judging = await loadEligibilityContext(deps, db, {...round, grades})
+  const currentLines = (await linesOfRound(db, round.id)).filter(({edition, state}) => edition === 1 || state !== 'drafted')
+  const stored = new Map(currentLines.map((line) => [line.officialId, line]))
   // In a reopened round, lines that are already in an order are not updated here; they need an amendment.
-  const counts = (line: NamedLine) => round.state !== 'open' || line.state === 'open'
+  const counts = (line: NamedSalaryLine) => round.state !== 'open' || line.state === 'open'
   const added = []
-  const changed: {line: NamedLine; next: ReturnType<typeof judged> & {recorded: string}}[] = []
+  const changed: {line: NamedSalaryLine; next: ReturnType<typeof deriveLineColumns> & {recorded: string}}[] = []
   for (const {officialId, pool, recorded} of people) {
     const line = stored.get(officialId)
     const answers = line?.answers ?? '{}'
-    const next = {recorded, ...judged({recorded, answers}, judging)}
+    const next = {recorded, ...deriveLineColumns({recorded, answers}, judging)}
     if (!line) added.push({pool, line: {officialId, answers, ...next}})
-    else if (counts(line) && differs(line, next)) changed.push({line, next})
+    else if (counts(line) && hasChangedFields(line, next)) changed.push({line, next})
     stored.delete(officialId)
   }
   const gone = [...stored.values()].filter(counts)
   return {grades, added, changed, gone, count: added.length + changed.length + gone.length}
 }
 
-export type Changes = Awaited<ReturnType<typeof changesOf>>
+export type RoundChanges = Awaited<ReturnType<typeof findRoundChanges>>

@@ -1,35 +1,35 @@
 import {can, type Translate} from '#core'
-import {isUnsure} from '#core/rules'
-import {leaveTotalsPath, orderBadge, orderPath, writtenOrder} from '#modules/personnel'
+import {isUnconfirmedCertainty} from '#core/rules'
+import {leaveTotalsPath, orderStatusBadge, orderPath, formatOrderNumber} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {fact, type PageReader, pageHead, stagesOf, withQuery} from '#web'
-import {reasonsOf} from '../line/line.ts'
-import {isGivenUp, isIssued} from '../order/order.ts'
+import {fact, type PageReader, pageHead, buildStageProgress, withQuery} from '#web'
+import {parseLineReasons} from '../line/line.ts'
+import {isOrderAbandoned, isSalaryOrderIssued} from '../order/order.ts'
 import {budgetTiles} from '../pool/pool.page.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import type {RoundRead} from './read-round.ts'
+import type {SalaryRoundDetails} from './read-round.ts'
 import {
   amendmentsPath,
-  daysOf,
-  isOfEmployees,
+  salaryRoundDates,
+  isEmployeeRound,
   poolPath,
   publicationPath,
   roundBadge,
   roundName,
   roundPath,
   roundsCrumb,
-  tablesPath,
+  salaryTablesPath,
 } from './round.ts'
 
 const stages = ['facts', 'rates', 'screening', 'orders', 'telling', 'done'] as const
 
-function stageOf({round, totals, orders, unsent, isScreeningStale}: RoundRead): (typeof stages)[number] {
+function currentStage({round, totals, orders, unsent, isScreeningStale}: SalaryRoundDetails): (typeof stages)[number] {
   if (round.state === 'open') {
     if (totals.people.unanswered > 0) return 'facts'
     if (totals.withoutRate > 0 || totals.isOver) return 'rates'
     return round.screenedOn === null || isScreeningStale ? 'screening' : 'orders'
   }
-  if (round.state === 'settled' || orders.some((order) => !isIssued(order))) return 'orders'
+  if (round.state === 'settled' || orders.some((order) => !isSalaryOrderIssued(order))) return 'orders'
   return round.publishedOn === null || unsent > 0 || round.sentToPayerOn === null ? 'telling' : 'done'
 }
 
@@ -37,19 +37,19 @@ function stageOf({round, totals, orders, unsent, isScreeningStale}: RoundRead): 
  * Returns the path of the page where an open question can be answered for many officials at once, or null if there is
  * none.
  */
-function placeOfAnswer(reason: string, {round, appraisal}: RoundRead): string | null {
+function bulkAnswerPath(reason: string, {round, appraisal}: SalaryRoundDetails): string | null {
   if (['isHere', 'penaltyAboveProbation', 'criminalSentence'].includes(reason))
     return `${roundPath(round.id)}/conditions`
   if (reason === 'score') return appraisal?.href ?? `${roundPath(round.id)}/scores`
-  if (['level', 'overCeiling', 'groupMaximum'].includes(reason)) return tablesPath
-  return ['salary', 'monthsServed', 'monthsSuspended'].includes(reason) ? null : leaveTotalsPath(daysOf(round).from)
+  if (['level', 'overCeiling', 'groupMaximum'].includes(reason)) return salaryTablesPath
+  return ['salary', 'monthsServed', 'monthsSuspended'].includes(reason) ? null : leaveTotalsPath(salaryRoundDates(round).from)
 }
 
 /**
  * Builds the links to submit and issue a round's orders. One link for each step is enough, because an order's form also
  * handles the other orders in its folder.
  */
-function orderLinks({orders}: RoundRead, t: Translate) {
+function orderLinks({orders}: SalaryRoundDetails, t: Translate) {
   const step = (state: string, label: string, end: string) => {
     const order = orders.find((each) => each.state === state)
     return order ? [{label: t(label), href: `${orderPath(order.id)}/${end}`}] : []
@@ -57,14 +57,14 @@ function orderLinks({orders}: RoundRead, t: Translate) {
   return [...step('draft', 'order.propose.submit', 'proposal'), ...step('approved', 'order.issue.title', 'issue')]
 }
 
-function nextOf(read: RoundRead, t: Translate) {
+function buildNextStep(read: SalaryRoundDetails, t: Translate) {
   const {round, questions, appraisal, unsent} = read
-  const stage = stageOf(read)
+  const stage = currentStage(read)
   const path = roundPath(round.id)
   const link = (name: string, end: string) => ({label: t(`salaryRound.form.${name}.title`), href: `${path}/${end}`})
   const countByReason = new Map<string, number>()
   for (const each of questions)
-    for (const reason of reasonsOf(each))
+    for (const reason of parseLineReasons(each))
       countByReason.set(reason, (countByReason.get(reason) ?? 0) + Number(each.count))
   const links = {
     facts: [...(countByReason.has('score') ? [link('scores', 'scores')] : []), link('changes', 'changes')],
@@ -76,7 +76,7 @@ function nextOf(read: RoundRead, t: Translate) {
     orders:
       round.state === 'open'
         ? [link('settle', 'orders')]
-        : [...orderLinks(read, t), ...(read.orders.some(isGivenUp) ? [link('reopen', 'reopening')] : [])],
+        : [...orderLinks(read, t), ...(read.orders.some(isOrderAbandoned) ? [link('reopen', 'reopening')] : [])],
     telling: [
       link('notify', 'notification'),
       ...(round.publishedOn && appraisal?.announcedOn && !appraisal.namesPublishedOn
@@ -96,13 +96,13 @@ function nextOf(read: RoundRead, t: Translate) {
         : t(`salaryRound.next.${stage}.${stage === 'orders' && round.state !== 'open' ? 'drafted' : 'text'}`),
     blocks: [...countByReason].map(([reason, count]) => ({
       text: t('salaryRound.asked', {what: t(`salaryLine.asks.${reason}`), count}),
-      href: placeOfAnswer(reason, read),
+      href: bulkAnswerPath(reason, read),
     })),
     links,
   }
 }
 
-function menuOf(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
+function buildMenu(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
   const path = roundPath(round.id)
   const item = (label: string, end: string, icon: string) => ({
     label: t(`salaryRound.${label}`),
@@ -134,8 +134,8 @@ function menuOf(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
   ]
 }
 
-function factsOf({round, table, unsent, numbers}: RoundRead, {t, lang}: PageReader, canEdit: boolean) {
-  const {from, to, frozenOn} = daysOf(round)
+function buildFactList({round, table, unsent, numbers}: SalaryRoundDetails, {t, lang}: PageReader, canEdit: boolean) {
+  const {from, to, frozenOn} = salaryRoundDates(round)
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
   const roundFact = (name: string, value: string | null, href: string | null = null, note: string | null = null) =>
     fact(t(`salaryRound.${name}`), value ?? t('salaryRound.notYet'), {href, note})
@@ -154,22 +154,22 @@ function factsOf({round, table, unsent, numbers}: RoundRead, {t, lang}: PageRead
   return [
     roundFact('period', `${day(from)} – ${day(to)}`),
     roundFact('frozenOn', day(frozenOn)),
-    roundFact('table', table?.source ?? null, table && canEdit ? `${tablesPath}/${table.id}` : null),
+    roundFact('table', table?.source ?? null, table && canEdit ? `${salaryTablesPath}/${table.id}` : null),
     ...numbers.map(({name, value, certainty, href}) =>
       roundFact(
         `law.${name}`,
         value,
         canEdit ? href : null,
-        t(`salaryRound.certainty.${isUnsure(certainty) ? 'unsure' : 'sure'}`),
+        t(`salaryRound.certainty.${isUnconfirmedCertainty(certainty) ? 'unsure' : 'sure'}`),
       ),
     ),
-    ...(isOfEmployees(round) ? [] : [roundFact('timesLimits', limits)]),
+    ...(isEmployeeRound(round) ? [] : [roundFact('timesLimits', limits)]),
     roundFact('field.screenedOn', day(round.screenedOn), null, round.screening),
     ...(round.state === 'ordered' ? afterOrder : []),
   ]
 }
 
-export function roundPage(read: RoundRead, reader: PageReader) {
+export function roundPage(read: SalaryRoundDetails, reader: PageReader) {
   const {round, law, pools, totals, orders} = read
   const {ability, t} = reader
   const canEdit = can(ability, 'edit', 'SalaryRound', round)
@@ -178,9 +178,9 @@ export function roundPage(read: RoundRead, reader: PageReader) {
     state: round.state,
     badge: roundBadge(round, t),
     lead: t('salaryRound.summary', {...totals.people, notEligible: totals.people['not-eligible'] + totals.people.left}),
-    stages: stagesOf(stages, stageOf(read), (name) => ({label: t(`salaryRound.stage.${name}`), on: null})),
-    next: canEdit ? nextOf(read, t) : null,
-    menu: canEdit ? menuOf(round, read.hasOrders, t) : [],
+    stages: buildStageProgress(stages, currentStage(read), (name) => ({label: t(`salaryRound.stage.${name}`), on: null})),
+    next: canEdit ? buildNextStep(read, t) : null,
+    menu: canEdit ? buildMenu(round, read.hasOrders, t) : [],
     changes: canEdit ? `${roundPath(round.id)}/changes` : null,
     toAmend: canEdit && read.toAmend > 0 ? {count: read.toAmend, href: amendmentsPath} : null,
     totals,
@@ -211,9 +211,9 @@ export function roundPage(read: RoundRead, reader: PageReader) {
     orders: orders.map((order) => ({
       href: can(ability, 'read', 'Order', order) ? orderPath(order.id) : null,
       subject: order.subject,
-      number: writtenOrder(order),
-      badge: orderBadge(order.state, t),
+      number: formatOrderNumber(order),
+      badge: orderStatusBadge(order.state, t),
     })),
-    facts: factsOf(read, reader, canEdit),
+    facts: buildFactList(read, reader, canEdit),
   }
 }

@@ -1,9 +1,9 @@
 import {canSome, type Deps} from '#core'
 import {invalidField} from '#lib'
 import {screeningCommittees} from '#modules/performance'
-import {namedOfficials} from '#modules/personnel'
-import {timelineFor} from '#services/history'
-import {receiving, sendExample, tableUpload} from '#services/imports'
+import {listOfficialIdsAndNames} from '#modules/personnel'
+import {loadTimeline} from '#services/history'
+import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {listRoutes, plainList} from '#services/lists'
 import {endOfTime} from '#thai'
 import {
@@ -11,49 +11,49 @@ import {
   field,
   formGroup,
   loadById,
-  panelsOf,
-  queryOf,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   translatorFor,
   withdrawalForm,
 } from '#web'
 import {problemAt} from '#web/fields'
-import {hundredths} from '../hundredths-field.ts'
-import {wholePercent} from '../increase.ts'
-import {lawOf} from '../law.ts'
-import {mostScores, scoresForm} from '../line/scores.ts'
-import {proposeForAll} from '../pool/pool.actions.ts'
-import {tableOn} from '../table/salary-table.store.ts'
+import {hundredthsField} from '../hundredths-field.ts'
+import {hundredPercent} from '../increase.ts'
+import {loadSalaryLaw} from '../law.ts'
+import {maxSalaryScoreRows, scoresForm} from '../line/scores.ts'
+import {proposeRatesForAllPools} from '../pool/pool.actions.ts'
+import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {changesPage} from './changes.page.ts'
-import {changesOf, firstRoundQuestions} from './changes.ts'
-import {readRound} from './read-round.ts'
+import {findRoundChanges, firstRoundQuestions} from './changes.ts'
+import {readSalaryRound} from './read-round.ts'
 import {
-  assertOpen,
-  beginRound,
+  assertSalaryRoundOpen,
+  beginSalaryRound,
   recordScreening,
   roundWithdrawal,
-  setConditions,
-  takeOverChanges,
+  setRoundConditions,
+  refreshLinesFromRecords,
 } from './round.actions.ts'
 import {roundPage} from './round.page.ts'
-import {ownProvince, rounds} from './round.store.ts'
+import {requireSalaryProvince, salaryRoundEntity} from './round.store.ts'
 import {
-  isOfEmployees,
+  isEmployeeRound,
   roundBadge,
-  roundChoiceOf,
+  roundOptionValue,
   roundCrumbs,
   roundName,
   roundPath,
   roundsCrumb,
   roundsPath,
   roundsThatCanBegin,
-  tablesPath,
+  salaryTablesPath,
 } from './round.ts'
 
-const one = roundPath(':id')
+const roundRoute = roundPath(':id')
 const optional = {optional: true} as const
 
 const statementFields = {
@@ -62,71 +62,71 @@ const statementFields = {
 }
 
 export function roundListRoutes(router: Routes, deps: Deps): void {
-  const keeps = (ability: Ctx['state']['caller']['ability']) => canSome(ability, 'edit', 'SalaryRound')
+  const canEditRounds = (ability: Ctx['state']['caller']['ability']) => canSome(ability, 'edit', 'SalaryRound')
   const list = plainList(deps, {
     path: roundsPath,
     messages: 'salaryRound',
     lead: 'salaryRound.lead',
     allows: (ability) => canSome(ability, 'read', 'SalaryRound'),
     async items({ability, t}) {
-      const rows = await rounds.all(deps.db, ability).orderBy('effectiveOn', 'desc').orderBy('staffKind').execute()
+      const rows = await salaryRoundEntity.all(deps.db, ability).orderBy('effectiveOn', 'desc').orderBy('staffKind').execute()
       return rows.map((row) => ({href: roundPath(row.id), name: roundName(row, t), badge: roundBadge(row, t)}))
     },
     columns: [{label: 'salaryRound.field.state', of: ({badge}) => badge}],
-    add: {path: roundPath('new'), label: 'salaryRound.form.begin.title', allows: keeps},
-    place: ({ability, t}) => ({otherAdd: keeps(ability) ? {label: t('salaryTable.many'), href: tablesPath} : null}),
+    add: {path: roundPath('new'), label: 'salaryRound.form.begin.title', allows: canEditRounds},
+    place: ({ability, t}) => ({otherAdd: canEditRounds(ability) ? {label: t('salaryTable.many'), href: salaryTablesPath} : null}),
   })
   listRoutes(router, deps, list)
   formGroup(router, deps, {messages: 'salaryRound', above: (_, t) => [roundsCrumb(t)]})('begin', {
     path: roundPath('new'),
-    load: (ctx: Ctx) => ownProvince(deps.db, ctx.state.caller.ability),
+    load: (ctx: Ctx) => requireSalaryProvince(deps.db, ctx.state.caller.ability),
     elsewhere: async ({id}) =>
-      (await tableOn(deps.db, id, endOfTime))
+      (await findSalaryTableOn(deps.db, id, endOfTime))
         ? null
-        : {location: `${tablesPath}/new`, flash: {key: 'salaryTable.first'}},
+        : {location: `${salaryTablesPath}/new`, flash: {key: 'salaryTable.first'}},
     fields: {round: field.text(40, {kind: 'radios'}), ...statementFields},
-    values: (_, ctx) => ({round: queryOf(ctx).round}),
+    values: (_, ctx) => ({round: parseQueryParams(ctx).round}),
     widgets: (_, t) => ({
       round: {
         options: roundsThatCanBegin(deps.clock.today()).map((it) => ({
-          value: roundChoiceOf(it),
+          value: roundOptionValue(it),
           label: roundName(it, t),
         })),
       },
     }),
     async questions({id}, {round}) {
-      const key = roundsThatCanBegin(deps.clock.today()).find((each) => roundChoiceOf(each) === round)
-      return key && isOfEmployees(key) ? firstRoundQuestions(deps, {...key, unitId: id}) : []
+      const key = roundsThatCanBegin(deps.clock.today()).find((each) => roundOptionValue(each) === round)
+      return key && isEmployeeRound(key) ? firstRoundQuestions(deps, {...key, unitId: id}) : []
     },
     async run(tx, {id}, {round, postsDeclared, conductDeclared}) {
-      const key = roundsThatCanBegin(tx.today).find((each) => roundChoiceOf(each) === round)
+      const key = roundsThatCanBegin(tx.today).find((each) => roundOptionValue(each) === round)
       if (!key) throw invalidField('round', 'form.choiceUnknown')
-      return beginRound(tx, deps, id, key, {postsDeclared, conductDeclared: conductDeclared && !isOfEmployees(key)})
+      return beginSalaryRound(tx, deps, id, key, {postsDeclared, conductDeclared: conductDeclared && !isEmployeeRound(key)})
     },
     redirect: roundPath,
     created: true,
   })
 }
 
-const ofOfficials = {limitsWrittenOn: null, leaveTimesLimit: null, lateTimesLimit: null, conductDeclared: null}
+const civilServantOnlyFields = {limitsWrittenOn: null, leaveTimesLimit: null, lateTimesLimit: null, conductDeclared: null}
 
 export function roundRoutes(router: Routes, deps: Deps): void {
-  router.get(one, async (ctx) => {
+  router.get(roundRoute, async (ctx) => {
     const {caller, lang} = ctx.state
-    const round = await loadById(deps, rounds, 'read')(ctx)
-    const {events, all} = await timelineFor(deps, caller, 'SalaryRound', round.id, lang)
+    const round = await loadById(deps, salaryRoundEntity, 'read')(ctx)
+    const {events, all} = await loadTimeline(deps, caller, 'SalaryRound', round.id, lang)
     show(ctx, deps, 'salary/round', {
-      ...roundPage(await readRound(deps, round), readerOf(ctx, deps)),
-      panels: await panelsOf(deps, caller, {subject: 'SalaryRound', id: round.id}, lang),
+      ...roundPage(await readSalaryRound(deps, round), getPageReader(ctx, deps)),
+      panels: await loadRecordPanels(deps, caller, {subject: 'SalaryRound', id: round.id}, lang),
       history: events,
       allHistory: all,
     })
   })
-  const load = loadById(deps, rounds, 'edit')
+  const load = loadById(deps, salaryRoundEntity, 'edit')
   const form = formGroup<SalaryRoundTable>(router, deps, {messages: 'salaryRound', load, above: roundCrumbs})
   form('conditions', {
-    path: `${one}/conditions`,
-    requireOpen: assertOpen,
+    path: `${roundRoute}/conditions`,
+    requireOpen: assertSalaryRoundOpen,
     fields: {
       ...statementFields,
       limitsWrittenOn: field.date({...optional, help: true}),
@@ -134,7 +134,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
       lateTimesLimit: field.integer(0, 366, {...optional, width: 'short'}),
       committeeId: field.reference({...optional, help: true}),
     },
-    adapt: (round) => (isOfEmployees(round) ? ofOfficials : {}),
+    adapt: (round) => (isEmployeeRound(round) ? civilServantOnlyFields : {}),
     widgets: async (_round, _t, {state}) => ({
       committeeId: {
         options: (await screeningCommittees(deps.db, state.caller.ability)).map(({id, name}) => ({
@@ -151,34 +151,34 @@ export function roundRoutes(router: Routes, deps: Deps): void {
         : [],
     run(tx, {id}, input, {version}) {
       const declared = {postsDeclared: input.postsDeclared ? 1 : 0, conductDeclared: input.conductDeclared ? 1 : 0}
-      return setConditions(tx, deps, id, {...input, ...declared}, version)
+      return setRoundConditions(tx, deps, id, {...input, ...declared}, version)
     },
   })
   form('scores', {
-    path: `${one}/scores`,
-    requireOpen: assertOpen,
+    path: `${roundRoute}/scores`,
+    requireOpen: assertSalaryRoundOpen,
     fields: {
-      file: tableUpload('salaryRound.field.file', mostScores),
+      file: tableUploadField('salaryRound.field.file', maxSalaryScoreRows),
       doneOn: field.actDay({...optional, label: 'paperScores.field.toldOn', help: 'paperScores.field.toldOnHelp'}),
     },
     view: 'table-upload',
-    ...receiving(deps, 'salary-scores', ({id}: SalaryRoundTable, {doneOn}: {doneOn: string | null}) => ({
+    ...buildImportFormOptions(deps, 'salary-scores', ({id}: SalaryRoundTable, {doneOn}: {doneOn: string | null}) => ({
       id,
       doneOn: doneOn ?? '',
     })),
   })
-  router.get(`${one}/scores/example.xlsx`, async (ctx) => {
+  router.get(`${roundRoute}/scores/example.xlsx`, async (ctx) => {
     const {columns, target} = scoresForm(await load(ctx))
     const shown = columns.filter(({field}) => field !== 'surname')
-    await sendExample(ctx, 'salaryRound.field.file', shown, undefined, target)
+    await sendExampleWorkbook(ctx, 'salaryRound.field.file', shown, undefined, target)
   })
   form('changes', {
-    path: `${one}/changes`,
+    path: `${roundRoute}/changes`,
     view: 'salary/changes',
     page: (round, t) => (round.state === 'open' ? {} : {lead: t(`salaryRound.change.${round.state}`)}),
     async model(round, {page}, ctx) {
-      const changes = await changesOf(deps, deps.db, round)
-      const added = await namedOfficials(
+      const changes = await findRoundChanges(deps, deps.db, round)
+      const added = await listOfficialIdsAndNames(
         deps.db,
         changes.added.slice(0, 100).map(({line}) => line.officialId),
       )
@@ -190,27 +190,27 @@ export function roundRoutes(router: Routes, deps: Deps): void {
         isOpen: round.state === 'open',
       }
     },
-    run: (tx, {id}) => takeOverChanges(tx, deps, id),
+    run: (tx, {id}) => refreshLinesFromRecords(tx, deps, id),
     flash: (count) => ({key: 'salaryRound.form.changes.said', values: {count}}),
   })
   form('propose', {
-    path: `${one}/proposal`,
-    requireOpen: assertOpen,
+    path: `${roundRoute}/proposal`,
+    requireOpen: assertSalaryRoundOpen,
     messages: 'salaryPool',
-    fields: {reservePercent: hundredths(wholePercent), anew: field.checkbox(optional)},
-    adapt: async (round) => ({reservePercent: hundredths((await lawOf(deps, deps.db, round)).budget, {help: true})}),
-    run: (tx, {id}, {reservePercent, anew}) => proposeForAll(tx, deps, id, {reservePercent: reservePercent ?? 0, anew}),
+    fields: {reservePercent: hundredthsField(hundredPercent), anew: field.checkbox(optional)},
+    adapt: async (round) => ({reservePercent: hundredthsField((await loadSalaryLaw(deps, deps.db, round)).budget, {help: true})}),
+    run: (tx, {id}, {reservePercent, anew}) => proposeRatesForAllPools(tx, deps, id, {reservePercent: reservePercent ?? 0, anew}),
     flash: (count) => ({key: 'salaryRound.form.propose.said', values: {count}}),
   })
   form('screening', {
-    path: `${one}/screening`,
+    path: `${roundRoute}/screening`,
     fields: {screenedOn: field.actDay(), screening: field.textarea(4000, {help: true, rows: 3})},
     values: (round) => round,
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => recordScreening(tx, deps, id, input, version),
   })
   form('remove', {
-    path: `${one}/removal`,
+    path: `${roundRoute}/removal`,
     ...withdrawalForm(deps, roundWithdrawal),
     fields: {reason: field.textarea(2000, {rows: 2})},
     page: () => ({grave: true}),

@@ -2,7 +2,7 @@ import {
   type Ability,
   can,
   entity,
-  namesFrom,
+  buildNameLookup,
   type Reader,
   readInBatches,
   rowById,
@@ -14,22 +14,22 @@ import {
 import {forbidden, readJson} from '#lib'
 import {hundredthsText} from '../increase.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {gradesOf, roundName, roundPath} from './round.ts'
+import {parseRoundGrades, roundName, roundPath} from './round.ts'
 
-export const rounds = entity('salaryRound', {
+export const salaryRoundEntity = entity('salaryRound', {
   subject: 'SalaryRound',
   event: 'salary.round',
-  name: namesFrom('salaryRound', (row) => roundName(row, translator('th'))),
+  name: buildNameLookup('salaryRound', (row) => roundName(row, translator('th'))),
   page: {label: 'salaryRound.one', messages: 'salaryRound', table: 'salary_round', href: roundPath},
   say: {
-    grades: (_, row) => gradesOf(row).map(({grade}) => grade),
+    grades: (_, row) => parseRoundGrades(row).map(({grade}) => grade),
     postsDeclared: Boolean,
     conductDeclared: Boolean,
   },
   unlogged: ['screenedFigures', 'sentOrders'],
 })
 
-export const pools = withEvents('salaryPool', {
+export const salaryPools = withEvents('salaryPool', {
   subject: 'SalaryRound',
   of: 'roundId',
   event: 'salary.round',
@@ -45,7 +45,7 @@ export const pools = withEvents('salaryPool', {
   },
 })
 
-export const poolsOf = (db: Reader, roundId: string) =>
+export const listRoundPools = (db: Reader, roundId: string) =>
   db.selectFrom('salaryPool').selectAll().where('roundId', '=', roundId).orderBy('name').execute()
 
 export const roundById = (db: Reader, id: string) => rowById(db, 'salaryRound', id)
@@ -53,7 +53,7 @@ export const roundById = (db: Reader, id: string) => rowById(db, 'salaryRound', 
 export const ordersOfRound = (db: Reader, roundId: string) =>
   db.selectFrom('personnelOrder').selectAll().where('salaryRoundId', '=', roundId).orderBy('id').execute()
 
-export const cancellationsOf = (db: Reader, orderIds: string[]) =>
+export const listCancellingOrders = (db: Reader, orderIds: string[]) =>
   db
     .selectFrom('personnelOrder')
     .selectAll()
@@ -66,7 +66,7 @@ export const cancellationsOf = (db: Reader, orderIds: string[]) =>
  * Returns the province whose salary rounds the user may edit.
  * @throws Refusal forbidden
  */
-export async function ownProvince(db: Reader, ability: Ability) {
+export async function requireSalaryProvince(db: Reader, ability: Ability) {
   const provinces = await db.selectFrom('unit').select(['id', 'name']).where('parentId', 'is', null).execute()
   const own = provinces.find(({id}) => can(ability, 'edit', 'SalaryRound', {unitId: id}))
   if (!own) throw forbidden()
@@ -134,7 +134,7 @@ export const firstUnissuedOrders = (db: Reader, roundId: string) =>
  * approval requests and orders are ignored, because these change no record until an order is applied, which records
  * events on the personnel files.
  */
-export async function changesSinceBegun(db: Reader, {id}: SalaryRoundTable): Promise<number> {
+export async function countEventsSinceRoundBegan(db: Reader, {id}: SalaryRoundTable): Promise<number> {
   const {count} = await db
     .selectFrom('event')
     .select(({fn}) => fn.countAll().as('count'))
@@ -144,7 +144,7 @@ export async function changesSinceBegun(db: Reader, {id}: SalaryRoundTable): Pro
   return Number(count)
 }
 
-export const hasRoundOf = async (db: Reader, {unitId, staffKind}: Pick<SalaryRoundTable, 'unitId' | 'staffKind'>) =>
+export const hasRoundForStaffKind = async (db: Reader, {unitId, staffKind}: Pick<SalaryRoundTable, 'unitId' | 'staffKind'>) =>
   (await db
     .selectFrom('salaryRound')
     .select('id')

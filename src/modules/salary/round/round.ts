@@ -7,29 +7,29 @@ import type {RoundState, SalaryRoundTable} from '../tables.ts'
 export const roundsPath = '/personnel/salary-rounds'
 export const roundPath = (id: string): string => `${roundsPath}/${id}`
 export const poolPath = (roundId: string, id: string): string => `${roundPath(roundId)}/pools/${id}`
-export const linePath = (id: string): string => `${roundsPath}/results/${id}`
+export const salaryLinePath = (id: string): string => `${roundsPath}/results/${id}`
 export const publicationPath = (id: string): string => `${roundPath(id)}/publication/print`
 export const amendmentsPath = `${roundsPath}/amendments`
 export const recheckJob = 'salary.recheck'
-export const tablesPath = `${roundsPath}/tables`
+export const salaryTablesPath = `${roundsPath}/tables`
 
-export const officials = 'ข้าราชการ'
-export const employees = 'พนักงานราชการ'
+export const civilServantStaffKind = 'ข้าราชการ'
+export const employeeStaffKind = 'พนักงานราชการ'
 
 export type RoundKey = Pick<SalaryRoundTable, 'staffKind' | 'effectiveOn'>
 
-export const isOfEmployees = ({staffKind}: RoundKey): boolean => staffKind === employees
+export const isEmployeeRound = ({staffKind}: RoundKey): boolean => staffKind === employeeStaffKind
 
 /** Returns a round's option value in the form that begins a round. */
-export const roundChoiceOf = (round: RoundKey): string =>
-  `${round.effectiveOn}-${isOfEmployees(round) ? 'employees' : 'officials'}`
+export const roundOptionValue = (round: RoundKey): string =>
+  `${round.effectiveOn}-${isEmployeeRound(round) ? 'employees' : 'officials'}`
 
 /**
  * Returns a round's key dates. `from` and `to` bound the assessed period. `frozenOn` is the date of the payroll from
  * which the budget is calculated.
  */
-export const daysOf = (round: RoundKey) => ({
-  from: addMonths(round.effectiveOn, isOfEmployees(round) ? -12 : -6),
+export const salaryRoundDates = (round: RoundKey) => ({
+  from: addMonths(round.effectiveOn, isEmployeeRound(round) ? -12 : -6),
   to: addDays(round.effectiveOn, -1),
   frozenOn: addMonths(round.effectiveOn, -1),
   /** The last day of special pay (SR-04). */
@@ -41,19 +41,19 @@ export function roundsThatCanBegin(today: Day): RoundKey[] {
   const year = yearOf(today)
   return [year, year - 1, year - 2]
     .flatMap((each) => [
-      {staffKind: officials, effectiveOn: `${each}-10-01`},
-      {staffKind: employees, effectiveOn: `${each}-10-01`},
-      {staffKind: officials, effectiveOn: `${each}-04-01`},
+      {staffKind: civilServantStaffKind, effectiveOn: `${each}-10-01`},
+      {staffKind: employeeStaffKind, effectiveOn: `${each}-10-01`},
+      {staffKind: civilServantStaffKind, effectiveOn: `${each}-04-01`},
     ])
-    .filter((round) => daysOf(round).frozenOn <= today && round.effectiveOn > addMonths(today, -24))
+    .filter((round) => salaryRoundDates(round).frozenOn <= today && round.effectiveOn > addMonths(today, -24))
 }
 
 export const roundName = (round: RoundKey, t: Translate): string =>
-  t(isOfEmployees(round) ? 'salaryRound.nameOfEmployees' : 'salaryRound.name', {day: round.effectiveOn})
+  t(isEmployeeRound(round) ? 'salaryRound.nameOfEmployees' : 'salaryRound.name', {day: round.effectiveOn})
 
 export type Band = {grade: string; from: number}
 
-export const gradesOf = ({grades}: Pick<SalaryRoundTable, 'grades'>): Band[] => readJson<Band[]>(grades)
+export const parseRoundGrades = ({grades}: Pick<SalaryRoundTable, 'grades'>): Band[] => readJson<Band[]>(grades)
 
 const tones = {open: 'info', settled: 'attention', ordered: 'good'} as const satisfies Record<RoundState, string>
 

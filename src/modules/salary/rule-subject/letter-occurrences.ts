@@ -2,7 +2,7 @@
 import {translator} from '#core'
 import type {Occurrence} from '#core/rules'
 import type {Day} from '#thai'
-import {type IssuedLetter, orderDatesOf} from '../line/line.store.ts'
+import {type IssuedLetter, distinctOrderDates} from '../line/line.store.ts'
 
 export const notificationRule = 'civil-service/pay-rise-results-told'
 
@@ -16,7 +16,7 @@ export function letterOccurrences(letters: readonly IssuedLetter[], on: Day | nu
     nextLetter.set(officialId, sentOn)
     sendingDates.getOrInsert(orderedOn, []).push(sentOn)
   }
-  return orderDatesOf(letters).map((orderedOn, index) => {
+  return distinctOrderDates(letters).map((orderedOn, index) => {
     const all = sendingDates.get(orderedOn) ?? []
     const sent = all.filter((day) => day !== null && (on === null || day <= on)).sort()
     const isLaterOrder = index > 0

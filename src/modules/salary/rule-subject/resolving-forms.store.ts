@@ -1,21 +1,21 @@
 // Finds the forms that resolve the results of the salary rules.
 
 import {can} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
-import {appraisalsEndingOn} from '#modules/performance'
-import {findIssuingForm, orderPath} from '#modules/personnel'
-import {lawOf} from '../law.ts'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import {loadAppraisalRoundsEndingOn} from '#modules/performance'
+import {findNextOrderIssuingForm, orderPath} from '#modules/personnel'
+import {loadSalaryLaw} from '../law.ts'
 import {poolsWithTotals} from '../round/read-round.ts'
 import {roundById} from '../round/round.store.ts'
-import {daysOf, linePath, poolPath, type RoundKey, roundChoiceOf, roundPath, tablesPath} from '../round/round.ts'
-import {tableOn} from '../table/salary-table.store.ts'
+import {salaryRoundDates, salaryLinePath, poolPath, type RoundKey, roundOptionValue, roundPath, salaryTablesPath} from '../round/round.ts'
+import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 
 /**
  * Finds the form that resolves a salary line's compliance result: the amendment form or, if an order is already
  * drafted, the page that updates or issues that order.
  */
-export async function lineForm(id: string, _fact: string, context: MendContext): Promise<ResolvingForm> {
+export async function salaryLineResolvingForm(id: string, _fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, caller} = context
   const line = await deps.db
     .selectFrom('salaryLine as line')
@@ -31,10 +31,10 @@ export async function lineForm(id: string, _fact: string, context: MendContext):
     .executeTakeFirst()
   if (!line) return null
   const {orderId} = line
-  if (orderId && line.state !== 'drafted') return findIssuingForm(orderId, context)
+  if (orderId && line.state !== 'drafted') return findNextOrderIssuingForm(orderId, context)
   const {ability} = caller
   return {
-    href: orderId ? `${orderPath(orderId)}#differences` : `${linePath(id)}/amendment`,
+    href: orderId ? `${orderPath(orderId)}#differences` : `${salaryLinePath(id)}/amendment`,
     isAllowed:
       can(ability, 'edit', 'SalaryLine', line) && can(ability, 'edit', 'SalaryRound', {unitId: line.provinceId}),
   }
@@ -45,9 +45,9 @@ export async function lineForm(id: string, _fact: string, context: MendContext):
  * spends the largest share of its payroll. Only an amendment or addition can exceed the budget, so that order is
  * usually the cause.
  */
-async function budgetForm(round: SalaryRoundTable, fact: string, context: MendContext): Promise<ResolvingForm> {
+async function budgetForm(round: SalaryRoundTable, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps} = context
-  const pools = await poolsWithTotals(deps.db, round.id, await lawOf(deps, deps.db, round))
+  const pools = await poolsWithTotals(deps.db, round.id, await loadSalaryLaw(deps, deps.db, round))
   const [pool] = pools
     .filter(({totals}) => totals.payroll > 0)
     .sort((one, other) => other.totals.used / other.totals.payroll - one.totals.used / one.totals.payroll)
@@ -61,11 +61,11 @@ async function budgetForm(round: SalaryRoundTable, fact: string, context: MendCo
     .orderBy('percent', 'desc')
     .orderBy('id')
     .executeTakeFirst()
-  if (line) return lineForm(line.id, fact, context)
+  if (line) return salaryLineResolvingForm(line.id, fact, context)
   return pool && round.state === 'open' ? poolPath(round.id, pool.id) : `${roundPath(round.id)}/reopening`
 }
 
-export async function roundForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+export async function salaryRoundResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, occurrence} = context
   const path = roundPath(id)
   const round = await roundById(deps.db, id)
@@ -75,7 +75,7 @@ export async function roundForm(id: string, fact: string, context: MendContext):
   const letters = `${path}/letters?ordersOf=${occurrence || round.orderedOn}`
   if (occurrence || fact !== 'resultsPublishedOn') return letters
   if (round.publishedOn === null) return `${path}/publication`
-  const {main} = await appraisalsEndingOn(deps.db, round.unitId, round.staffKind, daysOf(round).to)
+  const {main} = await loadAppraisalRoundsEndingOn(deps.db, round.unitId, round.staffKind, salaryRoundDates(round).to)
   const appraisal = main?.toldOn && !main.destroyedOn ? main : undefined
   if (appraisal && !appraisal.namesPublishedOn) return `${appraisal.href}/honours`
   // The publication was late. Either letters are still owed, or only the later of its two dates can be corrected.
@@ -86,7 +86,7 @@ export async function roundForm(id: string, fact: string, context: MendContext):
 }
 
 /** Returns the next step towards the first order of a round. No form changes the date of an issued order. */
-export async function orderingForm({staffKind, effectiveOn}: RoundKey, context: MendContext): Promise<ResolvingForm> {
+export async function orderingForm({staffKind, effectiveOn}: RoundKey, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, unitId} = context
   const rows = await deps.db
     .selectFrom('salaryRound as round')
@@ -100,11 +100,11 @@ export async function orderingForm({staffKind, effectiveOn}: RoundKey, context: 
     .orderBy('personnelOrder.id')
     .execute()
   const [round] = rows
-  const beginning = `${roundPath('new')}?round=${roundChoiceOf({staffKind, effectiveOn})}`
-  if (!round) return (await tableOn(deps.db, unitId ?? '', effectiveOn)) ? beginning : `${tablesPath}/new`
+  const beginning = `${roundPath('new')}?round=${roundOptionValue({staffKind, effectiveOn})}`
+  if (!round) return (await findSalaryTableOn(deps.db, unitId ?? '', effectiveOn)) ? beginning : `${salaryTablesPath}/new`
   for (const state of orderStates) {
     const orderId = rows.find(({orderState}) => orderState === state)?.orderId
-    if (orderId) return findIssuingForm(orderId, context)
+    if (orderId) return findNextOrderIssuingForm(orderId, context)
   }
   if (round.state !== 'open') return `${roundPath(round.id)}/reopening`
   // Before the screening, the round's page lists the open questions with their forms.

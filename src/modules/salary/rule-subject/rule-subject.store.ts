@@ -1,18 +1,18 @@
-import {type Batch, type Deps, type Reader, type Recorded, readInBatches, translator, withoutIndex} from '#core'
+import {type RecordBatch, type Deps, type Reader, type RecordedEvent, readInBatches, translator, withoutIndex} from '#core'
 import type {Facts, RuleRecord} from '#core/rules'
-import {appraisalsEndingOn} from '#modules/performance'
+import {loadAppraisalRoundsEndingOn} from '#modules/performance'
 import {type Day, fullName} from '#thai'
-import {mayChangeResults, officialsOf} from '../amendment/amendment.store.ts'
-import {lawOf} from '../law.ts'
-import {issuedLetters, lettersUnsent, type NamedLine, namedLines} from '../line/line.store.ts'
-import {conditionFacts, standingOf} from '../line/line.ts'
-import {isOrderedHere} from '../order/order.ts'
+import {mayChangeResults, findOfficialsToRecheck} from '../amendment/amendment.store.ts'
+import {loadSalaryLaw} from '../law.ts'
+import {issuedLetters, countUnsentLetters, type NamedSalaryLine, selectLinesWithNames} from '../line/line.store.ts'
+import {conditionFacts, resolveLineFacts} from '../line/line.ts'
+import {isOrderedByProvince} from '../order/order.ts'
 import {readCurrentRecords} from '../order/rework.ts'
 import {orderedIncrease} from '../pool/pool.ts'
 import {poolsWithTotals} from '../round/read-round.ts'
-import {daysOf, isOfEmployees, roundName} from '../round/round.ts'
-import {tableOn} from '../table/salary-table.store.ts'
-import {type Bases, baseOf, basesOf} from '../table/salary-table.ts'
+import {salaryRoundDates, isEmployeeRound, roundName} from '../round/round.ts'
+import {findSalaryTableOn} from '../table/salary-table.store.ts'
+import {type SalaryBases, findSalaryBase, parseSalaryBases} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {letterOccurrences, notificationRule} from './letter-occurrences.ts'
 
@@ -30,8 +30,8 @@ const inBaht = (amounts: Record<string, number | null | undefined>): Facts =>
     Object.entries(amounts).flatMap(([name, satang]) => (satang == null ? [] : [[name, satang / 100]])),
   )
 
-function lineFacts(line: NamedLine, round: SalaryRoundTable, bases: Bases | undefined): Facts {
-  const now = standingOf(line, round)
+function lineFacts(line: NamedSalaryLine, round: SalaryRoundTable, bases: SalaryBases | undefined): Facts {
+  const now = resolveLineFacts(line, round)
   // An agency's total cannot be less than the approved forms, so the forms count where the two disagree.
   for (const {figure, recorded} of now.leaveContradictions ?? []) if (figure !== 'daysAway') now[figure] = recorded
   const {base, ceiling} = line
@@ -40,9 +40,9 @@ function lineFacts(line: NamedLine, round: SalaryRoundTable, bases: Bases | unde
   const {percent, raised, specialPay} = orderedIncrease(line)
   const after = line.salary === null ? null : line.salary + raised
   const conditions = {...conditionFacts(now, round), ...inBaht({percent, raised}), effectiveOn: round.effectiveOn}
-  if (isOfEmployees(round))
+  if (isEmployeeRound(round))
     return {...conditions, ...inBaht({wageBefore: salary, groupMaximum: ceiling, wageAfter: after})}
-  const inTable = bases && salary !== null ? baseOf(bases, now, salary) : null
+  const inTable = bases && salary !== null ? findSalaryBase(bases, now, salary) : null
   return {
     ...conditions,
     ...inBaht({base, ceiling, specialPay, salaryBefore: salary, salaryAfter: after}),
@@ -55,7 +55,7 @@ function lineFacts(line: NamedLine, round: SalaryRoundTable, bases: Bases | unde
  * Replaces the records that were frozen for the order with the current records. A pass over all lines rereads only
  * drafts and the lines that the job `salary.recheck` has flagged, because that job has compared all the others.
  */
-async function refreshRecords(db: Reader, round: SalaryRoundTable, lines: NamedLine[], which: Batch): Promise<void> {
+async function refreshRecords(db: Reader, round: SalaryRoundTable, lines: NamedSalaryLine[], which: RecordBatch): Promise<void> {
   const stale = lines.filter(
     ({roundId, state, toAmend}) => roundId === round.id && ('ids' in which || state === 'drafted' || toAmend !== null),
   )
@@ -64,17 +64,17 @@ async function refreshRecords(db: Reader, round: SalaryRoundTable, lines: NamedL
   for (const line of stale) line.recorded = currentRecord(line)
 }
 
-export async function lineRecords({db}: Deps, staffKind: string, which: Batch): Promise<RuleRecord[]> {
+export async function loadLineRuleRecords({db}: Deps, staffKind: string, which: RecordBatch): Promise<RuleRecord[]> {
   const rounds = await settledRounds(db).where('staffKind', '=', staffKind).execute()
   if (rounds.length === 0) return []
   const idsOfRounds = rounds.map(({id}) => id)
-  const query = namedLines(db)
+  const query = selectLinesWithNames(db)
     // The index on `roundId` is avoided, because with it every batch would read and sort all lines of the rounds.
     .where(({eb, and}) =>
       withoutIndex(and([eb('roundId', 'in', idsOfRounds), eb('salaryLine.state', 'in', ['drafted', 'ordered'])])),
     )
     .orderBy('salaryLine.id')
-  const lines: NamedLine[] =
+  const lines: NamedSalaryLine[] =
     'ids' in which
       ? await readInBatches(which.ids, (batch) => query.where('salaryLine.id', 'in', batch))
       : await query
@@ -82,23 +82,23 @@ export async function lineRecords({db}: Deps, staffKind: string, which: Batch): 
           .limit(which.limit)
           .execute()
   for (const round of rounds) await refreshRecords(db, round, lines, which)
-  const tables = new Map<string, Bases | undefined>()
+  const tables = new Map<string, SalaryBases | undefined>()
   for (const {id, unitId, effectiveOn} of rounds.filter((round) => lines.some(({roundId}) => roundId === round.id))) {
-    const table = await tableOn(db, unitId, effectiveOn)
-    tables.set(id, table && basesOf(table))
+    const table = await findSalaryTableOn(db, unitId, effectiveOn)
+    tables.set(id, table && parseSalaryBases(table))
   }
   return lines.flatMap((line) => {
     const round = rounds.find(({id}) => id === line.roundId)
     if (!round) return []
     // an amendment may take somebody out of the round
-    const facts = isOrderedHere(line) ? lineFacts(line, round, tables.get(round.id)) : {percent: 0}
+    const facts = isOrderedByProvince(line) ? lineFacts(line, round, tables.get(round.id)) : {percent: 0}
     // The province is responsible for ordering the increase, wherever the official works.
     const owedBy = {unitId: round.unitId}
     return {id: line.id, unitId: line.unitId, owedBy, label: `${fullName(line)} ${roundName(round, t)}`, facts}
   })
 }
 
-export async function roundRecords(deps: Deps, which: Batch, on: Day | null = null): Promise<RuleRecord[]> {
+export async function loadRoundRuleRecords(deps: Deps, which: RecordBatch, on: Day | null = null): Promise<RuleRecord[]> {
   const {db} = deps
   const all = await settledRounds(db).execute()
   const rounds =
@@ -107,10 +107,10 @@ export async function roundRecords(deps: Deps, which: Batch, on: Day | null = nu
       : all.filter(({id}) => id > (which.after ?? '')).slice(0, which.limit)
   const records: RuleRecord[] = []
   for (const round of rounds) {
-    const pools = await poolsWithTotals(db, round.id, await lawOf(deps, db, round))
+    const pools = await poolsWithTotals(db, round.id, await loadSalaryLaw(deps, db, round))
     // each pool has a budget of its own, so the round is judged by the one that uses most
     const used = pools.map(({totals: {used, payroll}}) => (payroll === 0 ? 0 : Math.ceil((used * 1e6) / payroll) / 1e4))
-    const {main} = await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)
+    const {main} = await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)
     const {publishedOn} = round
     // Without appraisal results, the names are published with the percentages. A destroyed appraisal has lost its date.
     const namesOn = main?.toldOn && !main.destroyedOn ? main.namesPublishedOn : publishedOn
@@ -120,22 +120,22 @@ export async function roundRecords(deps: Deps, which: Batch, on: Day | null = nu
       budgetPercentUsed: Math.max(0, ...used),
       orderedOn: round.orderedOn,
       resultsPublishedOn: publishedOn && namesOn && (publishedOn > namesOn ? publishedOn : namesOn),
-      lettersUnsent: await lettersUnsent(db, round.id),
+      lettersUnsent: await countUnsentLetters(db, round.id),
     }
-    const letters = isOfEmployees(round) ? [] : await issuedLetters(db, round.id)
+    const letters = isEmployeeRound(round) ? [] : await issuedLetters(db, round.id)
     const occurrences = {[notificationRule]: letterOccurrences(letters, on)}
     records.push({id: round.id, unitId: round.unitId, label: roundName(round, t), facts, occurrences})
   }
   return records
 }
 
-const idsOf = (events: readonly Recorded[], types: readonly string[]) =>
+const subjectIdsOfEvents = (events: readonly RecordedEvent[], types: readonly string[]) =>
   events.filter(({type}) => types.some((each) => type === `salary.${each}`)).map(({subjectId}) => subjectId)
 
 /** Finds the lines whose orders or source records these events may have changed. */
-export async function linesTouched(db: Reader, staffKind: string, events: readonly Recorded[]): Promise<string[]> {
-  const reordered = idsOf(events, ['round.settled', 'round.reopened', 'round.followed'])
-  const rechecked = idsOf(events, ['round.rechecked'])
+export async function findAffectedLineIds(db: Reader, staffKind: string, events: readonly RecordedEvent[]): Promise<string[]> {
+  const reordered = subjectIdsOfEvents(events, ['round.settled', 'round.reopened', 'round.followed'])
+  const rechecked = subjectIdsOfEvents(events, ['round.rechecked'])
   const corrections = events.filter((event) => event.subject !== 'SalaryRound' && mayChangeResults(event))
   if (reordered.length + rechecked.length + corrections.length === 0) return []
   const rounds = await db.selectFrom('salaryRound').select('id').where('staffKind', '=', staffKind).execute()
@@ -149,7 +149,7 @@ export async function linesTouched(db: Reader, staffKind: string, events: readon
       rounds.map(({id}) => id),
     )
   const judged = lines.where('state', 'in', ['drafted', 'ordered'])
-  const officialIds = corrections.length > 0 ? await officialsOf(db, corrections) : []
+  const officialIds = corrections.length > 0 ? await findOfficialsToRecheck(db, corrections) : []
   const rows = [
     await readInBatches(reordered, (batch) => lines.where('roundId', 'in', batch)),
     await readInBatches(rechecked, (batch) => judged.where('roundId', 'in', batch).where('toAmend', 'in', [0, 1])),
@@ -160,7 +160,7 @@ export async function linesTouched(db: Reader, staffKind: string, events: readon
   return rows.flat().map(({id}) => id)
 }
 
-export async function roundsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+export async function findAffectedRoundIds(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
   const own = events.filter(({subject}) => subject === 'SalaryRound').map(({subjectId}) => subjectId)
   const isNamed = events.some(({type}) => type.endsWith('.names-published'))
   return [...own, ...(isNamed ? await settledRounds(db).execute() : []).map(({id}) => id)]

@@ -1,13 +1,13 @@
 // The salary facts for the compliance rules. A result is checked once it is in a draft order; before that, the round's
 // own page shows any problems.
 import {can} from '#core'
-import type {Fact, RuleSubject, Subject, Term} from '#core/rules'
+import type {Fact, RuleSubject, Subject, RuleTerm} from '#core/rules'
 import {personnelTypeFact} from '#modules/personnel'
-import {sourceSubjects} from '../amendment/amendment.store.ts'
-import {type Increase, increaseOf} from '../increase.ts'
-import {employees, officials} from '../round/round.ts'
-import {lineForm, roundForm} from './resolving-forms.store.ts'
-import {lineRecords, linesTouched, roundRecords, roundsTouched} from './rule-subject.store.ts'
+import {salarySourceSubjects} from '../amendment/amendment.store.ts'
+import {type Increase, calculateIncrease} from '../increase.ts'
+import {employeeStaffKind, civilServantStaffKind} from '../round/round.ts'
+import {salaryLineResolvingForm, salaryRoundResolvingForm} from './resolving-forms.store.ts'
+import {loadLineRuleRecords, findAffectedLineIds, loadRoundRuleRecords, findAffectedRoundIds} from './rule-subject.store.ts'
 
 const number = (th: string, en: string): Fact => ({type: 'number', label: {th, en}})
 const count = (th: string, en: string): Fact => ({type: 'int', label: {th, en}})
@@ -20,14 +20,14 @@ const fact = {from: 'fact', type: 'number'} as const
  * Builds a rule term that calculates one part of an increase. The rules use baht, so amounts are converted to and from
  * satang.
  */
-const partOfIncrease = (part: keyof Increase, words: Term['words'] & object): Term => ({
+const partOfIncrease = (part: keyof Increase, words: RuleTerm['words'] & object): RuleTerm => ({
   gives: 'number',
   params: {base: fact, percent: fact, salary: fact, ceiling: fact, step: {from: 'parameter', type: 'int'}},
   words,
   compute({base, percent, salary, ceiling, step}) {
     const pay = {base: hundredths(base), salary: hundredths(salary), ceiling: hundredths(ceiling)}
     // 2.05 * 100 is just under 205, which would round half a satang down
-    return increaseOf(pay, Number((Number(percent) * 100).toFixed(6)), hundredths(step))[part] / 100
+    return calculateIncrease(pay, Number((Number(percent) * 100).toFixed(6)), hundredths(step))[part] / 100
   },
 })
 
@@ -127,26 +127,26 @@ const employeeRise: Subject = {
   terms,
 }
 
-const ofLines = (subject: Subject, staffKind: string): RuleSubject => ({
+const buildLineRuleSubject = (subject: Subject, staffKind: string): RuleSubject => ({
   subject,
   record: 'SalaryLine',
   keeper: 'hr-head',
-  facts: (deps, which) => lineRecords(deps, staffKind, which),
-  mend: lineForm,
+  facts: (deps, which) => loadLineRuleRecords(deps, staffKind, which),
+  mend: salaryLineResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', 'SalaryLine', record),
-  touchedBy: {hears: ['SalaryRound', ...sourceSubjects], ids: (db, events) => linesTouched(db, staffKind, events)},
+  touchedBy: {hears: ['SalaryRound', ...salarySourceSubjects], ids: (db, events) => findAffectedLineIds(db, staffKind, events)},
 })
 
 export const ruleSubjects: RuleSubject[] = [
-  ofLines(payRise, officials),
-  ofLines(employeeRise, employees),
+  buildLineRuleSubject(payRise, civilServantStaffKind),
+  buildLineRuleSubject(employeeRise, employeeStaffKind),
   {
     subject: payRiseRound,
     record: 'SalaryRound',
     keeper: 'hr-head',
-    facts: roundRecords,
-    mend: roundForm,
+    facts: loadRoundRuleRecords,
+    mend: salaryRoundResolvingForm,
     mayMend: (ability, record) => can(ability, 'edit', 'SalaryRound', record),
-    touchedBy: {hears: ['SalaryRound', 'AppraisalRound'], ids: roundsTouched},
+    touchedBy: {hears: ['SalaryRound', 'AppraisalRound'], ids: findAffectedRoundIds},
   },
 ]

@@ -1,22 +1,22 @@
 import {canSome, type Deps, type Tx} from '#core'
 import {invalidField, type Message, type Problem} from '#lib'
-import {implausibleSalary, lockProvince} from '#modules/personnel'
+import {checkSalaryPlausibility, lockProvince} from '#modules/personnel'
 import {listRoutes, plainList} from '#services/lists'
 import {endOfTime, formatDay} from '#thai'
 import {type Ctx, field, formGroup, type Input, loadById, type Routes, rowField, type ShownForm, wantsJson} from '#web'
 import {problemAt} from '#web/fields'
-import {ownProvince} from '../round/round.store.ts'
-import {roundPath, roundsCrumb, tablesPath} from '../round/round.ts'
+import {requireSalaryProvince} from '../round/round.store.ts'
+import {roundPath, roundsCrumb, salaryTablesPath} from '../round/round.ts'
 import type {SalaryTableTable} from '../tables.ts'
-import {salaryTables, tableOn} from './salary-table.store.ts'
-import {type Bases, basesOf, payGroups, shippedBases} from './salary-table.ts'
+import {salaryTables, findSalaryTableOn} from './salary-table.store.ts'
+import {type SalaryBases, parseSalaryBases, payGroups, shippedBases} from './salary-table.ts'
 
 const amounts = ['split', 'lowerBase', 'upperBase', 'ceiling'] as const
 
 /**
  * Builds the fields for one level's row. Each label names the level, because the error summary shows only the label.
  */
-function cellsOf(key: string) {
+function buildLevelFields(key: string) {
   const row = shippedBases.levels[Number(key)]
   const about = (part: string) => ({label: `salaryTable.cell.${part}`, values: {level: `${row?.type} ${row?.level}`}})
   return {
@@ -34,7 +34,7 @@ function cellsOf(key: string) {
 const tableFields = {
   validFrom: field.date({help: true}),
   source: field.text(240, {help: true}),
-  levels: field.rows({keys: shippedBases.levels.map((_, at) => String(at)), fieldsOf: cellsOf}),
+  levels: field.rows({keys: shippedBases.levels.map((_, at) => String(at)), fieldsOf: buildLevelFields}),
   groups: field.rows({
     keys: payGroups,
     fieldsOf: (group) => ({
@@ -57,10 +57,10 @@ const checkTable = ({levels = []}: Partial<TableInput>): Problem[] =>
  * Asks the user to confirm implausible amounts, because a mistyped base would change the increase of everyone at its
  * level.
  */
-function tableQuestions(input: TableInput, before: Bases): Message[] {
-  const {levels, groupMaxima} = basesOf(storedTable(input))
+function tableQuestions(input: TableInput, before: SalaryBases): Message[] {
+  const {levels, groupMaxima} = parseSalaryBases(storedTable(input))
   const ask = (label: string, level: string, amount: number | null, old?: number | null) => {
-    const doubt = implausibleSalary(amount, old)
+    const doubt = checkSalaryPlausibility(amount, old)
     return doubt ? {key: 'salaryTable.doubt', values: {...doubt.values, label, level, doubt: doubt.key}} : []
   }
   return [
@@ -84,19 +84,19 @@ const storedTable = ({validFrom, source, levels, groups}: TableInput) => ({
   ),
 })
 
-const tableValues = ({levels, groupMaxima}: Bases) =>
+const tableValues = ({levels, groupMaxima}: SalaryBases) =>
   Object.fromEntries([
     ...levels.flatMap((row, at) => Object.entries(row).map(([part, value]) => [rowField(part, String(at)), value])),
     ...Object.entries(groupMaxima).map(([group, most]) => [rowField('maximum', group), most]),
   ])
 
-async function assertOnlyOfDay(tx: Tx, provinceId: string, validFrom: string, id: string | null) {
+async function assertUniqueStartDate(tx: Tx, provinceId: string, validFrom: string, id: string | null) {
   await lockProvince(tx.db, provinceId)
-  const other = await tableOn(tx.db, provinceId, validFrom)
+  const other = await findSalaryTableOn(tx.db, provinceId, validFrom)
   if (other?.validFrom === validFrom && other.id !== id) throw invalidField('validFrom', 'salaryTable.problem.sameDay')
 }
 
-async function gridOf(_: object, {page}: ShownForm) {
+async function buildGridModel(_: object, {page}: ShownForm) {
   const shown = await page()
   const {fields} = shown.form
   return {
@@ -113,7 +113,7 @@ async function gridOf(_: object, {page}: ShownForm) {
 
 export function salaryTableRoutes(router: Routes, deps: Deps): void {
   const list = plainList(deps, {
-    path: tablesPath,
+    path: salaryTablesPath,
     messages: 'salaryTable',
     lead: 'salaryTable.lead',
     todo: 'salaryTable.todo',
@@ -122,7 +122,7 @@ export function salaryTableRoutes(router: Routes, deps: Deps): void {
     async items({ability, lang}) {
       const rows = await salaryTables.all(deps.db, ability).orderBy('validFrom', 'desc').execute()
       return rows.map(({id, validFrom, source, recordedByName}) => ({
-        href: `${tablesPath}/${id}`,
+        href: `${salaryTablesPath}/${id}`,
         name: formatDay(validFrom, lang, 'long'),
         source,
         recordedByName,
@@ -133,43 +133,43 @@ export function salaryTableRoutes(router: Routes, deps: Deps): void {
       {label: 'salaryTable.field.source', of: ({source}) => source},
       {label: 'salaryTable.confirmedBy', of: ({recordedByName}) => recordedByName},
     ],
-    add: {path: `${tablesPath}/new`, label: 'salaryTable.form.add.title', allows: () => true},
+    add: {path: `${salaryTablesPath}/new`, label: 'salaryTable.form.add.title', allows: () => true},
   })
   listRoutes(router, deps, list)
   const form = formGroup(router, deps, {
     messages: 'salaryTable',
-    above: (_, t) => [roundsCrumb(t), {label: t('salaryTable.many'), href: tablesPath}],
+    above: (_, t) => [roundsCrumb(t), {label: t('salaryTable.many'), href: salaryTablesPath}],
   })
   async function basesOn(provinceId: string, day: string) {
-    const table = await tableOn(deps.db, provinceId, day)
-    return table ? basesOf(table) : shippedBases
+    const table = await findSalaryTableOn(deps.db, provinceId, day)
+    return table ? parseSalaryBases(table) : shippedBases
   }
-  const grid = {fields: tableFields, check: checkTable, view: 'salary/table', model: gridOf}
+  const grid = {fields: tableFields, check: checkTable, view: 'salary/table', model: buildGridModel}
   form('add', {
-    path: `${tablesPath}/new`,
-    load: (ctx: Ctx) => ownProvince(deps.db, ctx.state.caller.ability),
+    path: `${salaryTablesPath}/new`,
+    load: (ctx: Ctx) => requireSalaryProvince(deps.db, ctx.state.caller.ability),
     ...grid,
     suggest: async ({id}) => tableValues(await basesOn(id, endOfTime)),
     questions: async ({id}, input) => tableQuestions(input, await basesOn(id, input.validFrom)),
     async run(tx, {id: unitId}, input) {
-      await assertOnlyOfDay(tx, unitId, input.validFrom, null)
-      const isFirst = !(await tableOn(tx.db, unitId, endOfTime))
+      await assertUniqueStartDate(tx, unitId, input.validFrom, null)
+      const isFirst = !(await findSalaryTableOn(tx.db, unitId, endOfTime))
       await salaryTables.add(tx, 'edit', {unitId, ...storedTable(input)})
       return isFirst
     },
     // After saving the first table, the user returns to starting the first round, which is what led here.
-    redirect: (isFirst, _, ctx) => (isFirst && !wantsJson(ctx) ? roundPath('new') : tablesPath),
+    redirect: (isFirst, _, ctx) => (isFirst && !wantsJson(ctx) ? roundPath('new') : salaryTablesPath),
     created: true,
   })
   form<SalaryTableTable, typeof tableFields>('edit', {
-    path: `${tablesPath}/:id`,
+    path: `${salaryTablesPath}/:id`,
     load: loadById(deps, salaryTables, 'edit'),
     ...grid,
-    values: (table) => ({...table, ...tableValues(basesOf(table))}),
-    questions: (table, input) => tableQuestions(input, basesOf(table)),
+    values: (table) => ({...table, ...tableValues(parseSalaryBases(table))}),
+    questions: (table, input) => tableQuestions(input, parseSalaryBases(table)),
     version: ({version}) => version,
     async run(tx, {id, unitId}, input, {version}) {
-      await assertOnlyOfDay(tx, unitId, input.validFrom, id)
+      await assertUniqueStartDate(tx, unitId, input.validFrom, id)
       const table = await salaryTables.lockForUpdate(tx, id, 'edit', version)
       await salaryTables.put(tx, table, {unitId, ...storedTable(input)}, 'changed')
     },

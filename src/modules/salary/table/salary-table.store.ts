@@ -1,24 +1,24 @@
 import {entity, type Reader} from '#core'
 import {type Day, formatBaht} from '#thai'
-import {tablesPath} from '../round/round.ts'
-import {basesOf} from './salary-table.ts'
+import {salaryTablesPath} from '../round/round.ts'
+import {parseSalaryBases} from './salary-table.ts'
 
 export const salaryTables = entity('salaryTable', {
   subject: 'SalaryTable',
   event: 'salary.salaryTable',
   name: 'source',
-  page: {label: 'salaryTable.one', messages: 'salaryTable', href: (id) => `${tablesPath}/${id}`},
+  page: {label: 'salaryTable.one', messages: 'salaryTable', href: (id) => `${salaryTablesPath}/${id}`},
   say: {
     levels: (_, row) =>
-      basesOf(row).levels.map(({type, level, titles, split, lowerBase, upperBase, ceiling}) =>
+      parseSalaryBases(row).levels.map(({type, level, titles, split, lowerBase, upperBase, ceiling}) =>
         [type, level, titles ?? [], [split, lowerBase, upperBase, ceiling].map(formatBaht)].flat().join(' '),
       ),
     groupMaxima: (_, row) =>
-      Object.entries(basesOf(row).groupMaxima).map(([group, most]) => `${group} ${formatBaht(most)}`),
+      Object.entries(parseSalaryBases(row).groupMaxima).map(([group, most]) => `${group} ${formatBaht(most)}`),
   },
 })
 
-export const tableOn = (db: Reader, provinceId: string, day: Day) =>
+export const findSalaryTableOn = (db: Reader, provinceId: string, day: Day) =>
   db
     .selectFrom('salaryTable')
     .selectAll()

@@ -21,17 +21,17 @@ type LevelRow = {
   titles: string | null
 }
 
-export type Bases = {levels: LevelRow[]; groupMaxima: Record<string, number>}
+export type SalaryBases = {levels: LevelRow[]; groupMaxima: Record<string, number>}
 
 export const payGroups = ['services', 'technical', 'administration', 'professional', 'specialist', 'expert'] as const
 
-export const basesOf = ({levels, groupMaxima}: Pick<SalaryTableTable, 'levels' | 'groupMaxima'>): Bases => ({
+export const parseSalaryBases = ({levels, groupMaxima}: Pick<SalaryTableTable, 'levels' | 'groupMaxima'>): SalaryBases => ({
   levels: readJson<LevelRow[]>(levels),
   groupMaxima: readJson(groupMaxima),
 })
 
 /** The salary table supplied with Mukda. It only prefills the form: no round uses it until HR has confirmed it. */
-export const shippedBases: Bases = {
+export const shippedBases: SalaryBases = {
   levels: shipped.levels.map(({type, level, split, lowerBase, upperBase, ceiling, below}) => ({
     type,
     level,
@@ -50,7 +50,7 @@ type Post = {positionType: string | null; positionLevel: string | null; position
 /**
  * Whether a position title is in a list of titles. Prefixes match, because registers may append the level to a title.
  */
-const isAmong = (title: string | null, titles: string | null): boolean =>
+const matchesAnyTitle = (title: string | null, titles: string | null): boolean =>
   (titles?.split(/[,\n]/) ?? [])
     .map((each) => searchText(each))
     .some((each) => each !== '' && searchText(title ?? '').startsWith(each))
@@ -58,10 +58,10 @@ const isAmong = (title: string | null, titles: string | null): boolean =>
 /**
  * Looks up the calculation base and the ceiling for a position and salary. Returns null if the table lacks the level.
  */
-export function baseOf({levels}: Bases, post: Post, salary: number): {base: number; ceiling: number} | null {
+export function findSalaryBase({levels}: SalaryBases, post: Post, salary: number): {base: number; ceiling: number} | null {
   const ofLevel = levels.filter(({type, level}) => type === post.positionType && level === post.positionLevel)
   const row =
-    ofLevel.find(({below, titles}) => below !== null && salary < below && isAmong(post.positionTitle, titles)) ??
+    ofLevel.find(({below, titles}) => below !== null && salary < below && matchesAnyTitle(post.positionTitle, titles)) ??
     ofLevel.find(({below}) => below === null)
   return row ? {base: salary < row.split ? row.lowerBase : row.upperBase, ceiling: row.ceiling} : null
 }

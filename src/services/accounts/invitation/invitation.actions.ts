@@ -2,62 +2,62 @@ import {type Deps, hasRole, type Role, type Tx, translator} from '#core'
 import {conflict, isMailAddress} from '#lib'
 import {mailLink, queueMail} from '#services/mail'
 import {writeAccount} from '../account.actions.ts'
-import {type MadeLink, writeLink} from '../account-link.actions.ts'
-import {linkEnd} from '../account-link.ts'
+import {type CreatedPasswordLink, writePasswordLink} from '../account-link.actions.ts'
+import {passwordLinkExpiry} from '../account-link.ts'
 import {grantRole} from '../role-grant.actions.ts'
-import {standingGrants} from '../role-grant.store.ts'
-import {grantState, orderKeepers, roleNames} from '../role-grant.ts'
-import {takenAccountNames} from './invitation.store.ts'
-import {freeAccountName, type Invitee, invitationDays, mostInvited} from './invitation.ts'
+import {lockUnrevokedGrants} from '../role-grant.store.ts'
+import {grantState, provincialHrRoles, toRoleMessages} from '../role-grant.ts'
+import {loadTakenAccountNames} from './invitation.store.ts'
+import {generateAccountName, type Invitee, invitationDays, maxInvitees} from './invitation.ts'
 
 /** An official selected for invitation, with the roles to grant over that official's own office. */
-export type Chosen = {person: Invitee; roles: readonly Role[]}
+export type SelectedInvitee = {person: Invitee; roles: readonly Role[]}
 
 /** The result of inviting one official. `link` is null if the account is already in use and only received roles. */
-export type Invited = Chosen & {accountName: string; link: MadeLink | null; mailed: boolean; waitingRoles: number}
+export type InvitationResult = SelectedInvitee & {accountName: string; link: CreatedPasswordLink | null; mailed: boolean; waitingRoles: number}
 
-type Terms = {byMail: boolean; reason: string | null}
+type InvitationOptions = {byMail: boolean; reason: string | null}
 
 /**
  * Invites officials: creates missing accounts, issues a password setup link to everyone who has never signed in, and
  * grants the selected roles.
  * @throws Refusal conflict if the selection is empty or too large; forbidden
  */
-export async function invite(tx: Tx, deps: Deps, chosen: readonly Chosen[], terms: Terms): Promise<Invited[]> {
+export async function inviteOfficials(tx: Tx, deps: Deps, chosen: readonly SelectedInvitee[], terms: InvitationOptions): Promise<InvitationResult[]> {
   if (chosen.length === 0) throw conflict('invitation.problem.nobody')
-  if (chosen.length > mostInvited)
-    throw conflict('invitation.problem.tooMany', {count: chosen.length, most: mostInvited})
-  const taken = await takenAccountNames(tx.db)
-  const invited: Invited[] = []
+  if (chosen.length > maxInvitees)
+    throw conflict('invitation.problem.tooMany', {count: chosen.length, most: maxInvitees})
+  const taken = await loadTakenAccountNames(tx.db)
+  const invited: InvitationResult[] = []
   for (const {person, roles} of chosen) {
     tx.require('make', 'Invitation', person)
-    const accountName = person.accountName ?? freeAccountName(person.email, taken)
+    const accountName = person.accountName ?? generateAccountName(person.email, taken)
     taken.add(accountName)
     const account = {accountName, name: person.name, officialId: person.id, lang: 'th' as const}
     const accountId = person.accountId ?? (await writeAccount(tx, account))
-    const link = person.state === 'used' ? null : await writeLink(tx, accountId, linkEnd(tx.now, invitationDays))
-    const waitingRoles = await grantMissing(tx, accountId, {person, roles}, terms.reason)
+    const link = person.state === 'used' ? null : await writePasswordLink(tx, accountId, passwordLinkExpiry(tx.now, invitationDays))
+    const waitingRoles = await grantMissingRoles(tx, accountId, {person, roles}, terms.reason)
     // HR can change the email address in a personnel file, so the link for an account with a role is never emailed.
     const mayMail = terms.byMail && person.isPlain && roles.length === 0
-    const mailed = mayMail && link !== null && (await mail(tx, deps, person, {accountId, accountName}, link))
+    const mailed = mayMail && link !== null && (await queueInvitationMail(tx, deps, person, {accountId, accountName}, link))
     invited.push({person, roles, accountName, link, mailed, waitingRoles})
   }
   // Invitations by HR raise no alert, because HR can already read these personnel files and cannot grant roles.
-  if (!hasRole(tx.actor, ...orderKeepers) || hasRole(tx.actor, 'administrator')) alertInvited(tx, invited)
+  if (!hasRole(tx.actor, ...provincialHrRoles) || hasRole(tx.actor, 'administrator')) raiseInvitationAlert(tx, invited)
   return invited
 }
 
-const maxNamed = 20
+const maxNamesInAlert = 20
 
 /**
  * Raises one alert for the whole batch, because anyone who holds the printed invitations can open these officials'
  * personnel files.
  */
-function alertInvited(tx: Tx, invited: readonly Invited[]): void {
-  const names = invited.slice(0, maxNamed).map(({person}) => person.name)
-  if (invited.length > maxNamed) names.push('…')
+function raiseInvitationAlert(tx: Tx, invited: readonly InvitationResult[]): void {
+  const names = invited.slice(0, maxNamesInAlert).map(({person}) => person.name)
+  if (invited.length > maxNamesInAlert) names.push('…')
   const offices = [...new Set(invited.map(({person}) => person.office.name))]
-  const roles = roleNames(invited.flatMap((each) => each.roles))
+  const roles = toRoleMessages(invited.flatMap((each) => each.roles))
   const values = {count: invited.length, names, offices, roles: roles.length > 0 ? roles : '-'}
   const alert = {key: 'identity.alert.invited', values}
   tx.record({type: 'identity.account.invited-others', subject: 'Account', subjectId: tx.actor.accountId ?? '', alert})
@@ -67,11 +67,11 @@ function alertInvited(tx: Tx, invited: readonly Invited[]): void {
  * Grants the selected roles that the account does not yet have over its office.
  * @returns how many of the selected roles await a second person's confirmation
  */
-async function grantMissing(tx: Tx, accountId: string, {person, roles}: Chosen, reason: string | null) {
+async function grantMissingRoles(tx: Tx, accountId: string, {person, roles}: SelectedInvitee, reason: string | null) {
   if (roles.length === 0) return 0
   const scopeId = person.office.id
   const loadGrants = async () =>
-    (await standingGrants(tx.db, accountId)).filter(
+    (await lockUnrevokedGrants(tx.db, accountId)).filter(
       (grant) => roles.includes(grant.role) && grant.scopeId === scopeId && grantState(grant, tx.today) !== 'ended',
     )
   const before = await loadGrants()
@@ -85,12 +85,12 @@ async function grantMissing(tx: Tx, accountId: string, {person, roles}: Chosen, 
   return (await loadGrants()).filter((grant) => grantState(grant, tx.today) === 'waiting').length
 }
 
-async function mail(
+async function queueInvitationMail(
   tx: Tx,
   deps: Deps,
   {name, email}: Invitee,
   {accountId, accountName}: {accountId: string; accountName: string},
-  {token, expiresAt}: MadeLink,
+  {token, expiresAt}: CreatedPasswordLink,
 ): Promise<boolean> {
   if (email === null || !isMailAddress(email)) return false
   const t = translator('th')

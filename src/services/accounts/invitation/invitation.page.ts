@@ -1,18 +1,18 @@
 import {type Deps, signOnProvider, translator} from '#core'
 import {qrPicture} from '#lib'
-import {type Ctx, pageHead, rowField, rowsBefore, type ShownForm, tickPage, translatorFor} from '#web'
+import {type Ctx, pageHead, rowField, readPageOffset, type ShownForm, tickPage, translatorFor} from '#web'
 import {publicUrl} from '../account-link.page.ts'
-import type {Invited} from './invitation.actions.ts'
-import {type Invitee, invitationsPath, type Office, type Staff} from './invitation.ts'
+import type {InvitationResult} from './invitation.actions.ts'
+import {type Invitee, invitationsPath, type InvitationOffice, type OfficeInviteeCounts} from './invitation.ts'
 
 /**
  * Builds `GET /accounts/from-register`, with one row per office. Users who may grant roles also get fields for each
  * office's head and contact.
  */
-export async function officesPage(ctx: Ctx, deps: Deps, offices: Staff[], shown: ShownForm) {
+export async function invitationOfficesPage(ctx: Ctx, deps: Deps, offices: OfficeInviteeCounts[], shown: ShownForm) {
   const t = translatorFor(ctx)
   const page = await shown.page()
-  const fieldOf = (part: string, {id}: Office) => page.form.fields[rowField(part, id)] ?? null
+  const fieldOf = (part: string, {id}: InvitationOffice) => page.form.fields[rowField(part, id)] ?? null
   const items = offices.map(({office, all, needingLink}) => ({
     name: office.name,
     href: `${invitationsPath}/${office.id}`,
@@ -35,9 +35,9 @@ export async function officesPage(ctx: Ctx, deps: Deps, offices: Staff[], shown:
  * Builds `GET /accounts/from-register/:id`, a paged list of one office's officials. Those who have never signed in can
  * be selected for invitation.
  */
-export function peoplePage(ctx: Ctx, {office, unused}: Staff, people: Invitee[], shown: ShownForm) {
+export function inviteesPage(ctx: Ctx, {office, unused}: OfficeInviteeCounts, people: Invitee[], shown: ShownForm) {
   const t = translatorFor(ctx)
-  const before = rowsBefore(ctx)
+  const before = readPageOffset(ctx)
   const rows = people.map(({id, name, post, accountName, state}) => ({
     id: state === 'used' ? null : id,
     name,
@@ -61,7 +61,7 @@ export function peoplePage(ctx: Ctx, {office, unused}: Staff, people: Invitee[],
  * Builds the printable invitation slips, which are shown only once. They are always in Thai, and each office starts on
  * a new sheet.
  */
-export function slipsPage(ctx: Ctx, deps: Deps, invited: readonly Invited[]) {
+export function invitationSlipsPage(ctx: Ctx, deps: Deps, invited: readonly InvitationResult[]) {
   const t = translatorFor(ctx)
   const thai = translator('th')
   const slips = invited.flatMap(({person, roles, accountName, link, mailed}) => {

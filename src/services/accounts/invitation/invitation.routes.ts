@@ -1,30 +1,30 @@
 import {can, canSome, type Deps, type Role} from '#core'
-import {forbidden, idsOf, invalid, orNotFound, type Problem} from '#lib'
-import {hasMail} from '#services/mail'
+import {forbidden, pluckIds, invalid, orNotFound, type Problem} from '#lib'
+import {isMailEnabled} from '#services/mail'
 import {
   type Ctx,
-  checkTicks,
+  validateRowSelection,
   field,
   formGroup,
   type Routes,
   rowField,
-  rowsBefore,
+  readPageOffset,
   show,
-  tickedAmong,
+  requireSelectedRows,
   tickFields,
-  ticksOf,
-  ticksShown,
+  toRowSelection,
+  tickPageSize,
   wantsJson,
 } from '#web'
 import {optionalChoice, problemAt} from '#web/fields'
 import {accountsCrumb} from '../account.page.ts'
-import {type Called, officialsCalled} from '../called.store.ts'
-import {type Chosen, type Invited, invite} from './invitation.actions.ts'
-import {officesPage, peoplePage, slipsPage} from './invitation.page.ts'
-import {allOffices, countStaff, type Inviter, invitees, suggestedHeads} from './invitation.store.ts'
-import {contactRoles, deliveries, hasUnitHead, invitationsPath, needsLink, type Staff} from './invitation.ts'
+import {type OfficialNameMatch, findOfficialsByName} from '../called.store.ts'
+import {type SelectedInvitee, type InvitationResult, inviteOfficials} from './invitation.actions.ts'
+import {invitationOfficesPage, inviteesPage, invitationSlipsPage} from './invitation.page.ts'
+import {listInvitationOffices, countInviteesByOffice, type Inviter, listInvitees, suggestOfficeHeads} from './invitation.store.ts'
+import {contactRoles, invitationDeliveryMethods, hasUnitHead, invitationsPath, needsInvitationLink, type OfficeInviteeCounts} from './invitation.ts'
 
-const grantsRoles = (ctx: Ctx): boolean => can(ctx.state.caller.ability, 'grant', 'RoleGrant', {})
+const canGrantRoles = (ctx: Ctx): boolean => can(ctx.state.caller.ability, 'grant', 'RoleGrant', {})
 
 /**
  * Builds the field for the name or id of an office's head or contact. If `isOffered` is false, the field is hidden and
@@ -35,7 +35,7 @@ const personField = (part: string, isOffered: boolean) =>
     ? field.text(240, {label: `invitation.field.${part}`, help: 'invitation.help.person', optional: true})
     : field.hidden<string | null>(optionalChoice([]))
 
-const officeRows = (offices: readonly Staff[], withRoles: boolean) =>
+const officeRows = (offices: readonly OfficeInviteeCounts[], withRoles: boolean) =>
   field.rows({
     keys: offices.map(({office}) => office.id),
     fieldsOf(key) {
@@ -52,10 +52,10 @@ const officeRows = (offices: readonly Staff[], withRoles: boolean) =>
  * Lists each office's officials as options for its head and contact fields. API clients choose one of these ids,
  * whereas browser users type a name.
  */
-async function personOptions(inviter: Inviter, offices: readonly Staff[]) {
+async function personOptions(inviter: Inviter, offices: readonly OfficeInviteeCounts[]) {
   const widgets = []
   for (const {office} of offices) {
-    const people = await invitees(inviter, office)
+    const people = await listInvitees(inviter, office)
     const options = people.map(({id, name, post}) => ({value: id, label: post ? `${name} · ${post}` : name}))
     for (const part of hasUnitHead(office) ? ['head', 'contact'] : ['contact'])
       widgets.push([rowField(part, office.id), {options}] as const)
@@ -63,7 +63,7 @@ async function personOptions(inviter: Inviter, offices: readonly Staff[]) {
   return Object.fromEntries(widgets)
 }
 
-const delivery = field.omissible(field.radios(deliveries, 'invitation.delivery', {help: true}))
+const delivery = field.omissible(field.radios(invitationDeliveryMethods, 'invitation.delivery', {help: true}))
 
 const officeFields = {
   rows: officeRows([], false),
@@ -76,30 +76,30 @@ const officeFields = {
 type Row = {key: string; take: boolean; head: string | null; contact: string | null}
 type Choice = {rows: Row[]; all: boolean; contactRoles: readonly Role[] | null}
 
-const takenRows = ({rows = [], all}: Partial<Choice>) => rows.filter(({take}) => all || take)
+const selectedRows = ({rows = [], all}: Partial<Choice>) => rows.filter(({take}) => all || take)
 
-function choiceProblems(choice: Partial<Choice>): Problem[] {
-  const rows = takenRows(choice)
+function validateOfficeChoice(choice: Partial<Choice>): Problem[] {
+  const rows = selectedRows(choice)
   if (rows.length === 0) return [{field: 'all', message: {key: 'invitation.problem.noOffice'}}]
   const lacksRole = rows.some(({contact}) => contact) && !choice.contactRoles?.length
   return lacksRole ? [{field: 'contactRoles', message: {key: 'invitation.problem.noContactRole'}}] : []
 }
 
-const withPost = ({name, positionNumber}: Pick<Called, 'name' | 'positionNumber'>) =>
+const formatNameWithPosition = ({name, positionNumber}: Pick<OfficialNameMatch, 'name' | 'positionNumber'>) =>
   positionNumber ? `${name} (${positionNumber})` : name
 
 /**
  * Resolves the heads and contacts entered for the selected offices. Returns their official ids by field name, and
  * errors for unknown or ambiguous names.
  */
-async function findNamed(inviter: Inviter, offices: readonly Staff[], choice: Partial<Choice>) {
-  const typed = takenRows(choice).flatMap((row) =>
+async function resolveHeadsAndContacts(inviter: Inviter, offices: readonly OfficeInviteeCounts[], choice: Partial<Choice>) {
+  const typed = selectedRows(choice).flatMap((row) =>
     (['head', 'contact'] as const).flatMap((part) => {
       const name = row[part]
-      return name ? [{at: rowField(part, row.key), name, office: staffOf(offices, row.key).office}] : []
+      return name ? [{at: rowField(part, row.key), name, office: requireOfficeCounts(offices, row.key).office}] : []
     }),
   )
-  const called = await officialsCalled(
+  const called = await findOfficialsByName(
     inviter.db,
     null,
     typed.map(({name}) => name),
@@ -108,12 +108,12 @@ async function findNamed(inviter: Inviter, offices: readonly Staff[], choice: Pa
   const problems: Problem[] = []
   for (const {at, name, office} of typed) {
     const namesakes = called.get(name) ?? []
-    const found = idsOf(
-      await invitees(inviter, office, {ids: [...idsOf(namesakes), /^\w{26}$/.test(name) ? name : '']}),
+    const found = pluckIds(
+      await listInvitees(inviter, office, {ids: [...pluckIds(namesakes), /^\w{26}$/.test(name) ? name : '']}),
     )
     const posts = namesakes
       .filter(({id}) => found.includes(id))
-      .map(withPost)
+      .map(formatNameWithPosition)
       .join(', ')
     if (found.length > 1) problems.push(problemAt(at, 'invitation.problem.severalCalled', {name, posts}))
     else if (found[0]) ids.set(at, found[0])
@@ -122,22 +122,22 @@ async function findNamed(inviter: Inviter, offices: readonly Staff[], choice: Pa
   return {ids, problems}
 }
 
-async function chosenIn(inviter: Inviter, offices: readonly Staff[], choice: Choice): Promise<Chosen[]> {
-  const {ids, problems} = await findNamed(inviter, offices, choice)
+async function listSelectedInvitees(inviter: Inviter, offices: readonly OfficeInviteeCounts[], choice: Choice): Promise<SelectedInvitee[]> {
+  const {ids, problems} = await resolveHeadsAndContacts(inviter, offices, choice)
   if (problems.length > 0) throw invalid(problems)
-  const chosen: Chosen[] = []
-  for (const {key} of takenRows(choice))
-    for (const person of await invitees(inviter, staffOf(offices, key).office)) {
+  const chosen: SelectedInvitee[] = []
+  for (const {key} of selectedRows(choice))
+    for (const person of await listInvitees(inviter, requireOfficeCounts(offices, key).office)) {
       const roles = [
         ...(person.id === ids.get(rowField('head', key)) ? ['unit-head' as const] : []),
         ...(person.id === ids.get(rowField('contact', key)) ? (choice.contactRoles ?? []) : []),
       ]
-      if (needsLink(person) || roles.length > 0) chosen.push({person, roles})
+      if (needsInvitationLink(person) || roles.length > 0) chosen.push({person, roles})
     }
   return chosen
 }
 
-function staffOf(offices: readonly Staff[], id: string | undefined): Staff {
+function requireOfficeCounts(offices: readonly OfficeInviteeCounts[], id: string | undefined): OfficeInviteeCounts {
   return orNotFound(offices.find(({office}) => office.id === id))
 }
 
@@ -149,61 +149,61 @@ export function invitationRoutes(router: Routes, deps: Deps): void {
   const inviter = (ctx: Ctx): Inviter => ({db: deps.db, caller: ctx.state.caller, now: deps.clock.now()})
   async function load(ctx: Ctx) {
     if (!canSome(ctx.state.caller.ability, 'make', 'Invitation')) throw forbidden()
-    const offices = (await allOffices(deps.db)).filter(({id}) => !ctx.params.id || id === ctx.params.id)
-    return countStaff(inviter(ctx), offices)
+    const offices = (await listInvitationOffices(deps.db)).filter(({id}) => !ctx.params.id || id === ctx.params.id)
+    return countInviteesByOffice(inviter(ctx), offices)
   }
   const form = formGroup(router, deps, {messages: 'invitation', back: () => invitationsPath})
-  const byMail = () => (hasMail(deps) ? {} : {delivery: null})
-  const respond = (invited: Invited[], _: unknown, ctx: Ctx) =>
-    show(ctx, deps, 'accounts/invitation/slips', slipsPage(ctx, deps, invited), 201)
+  const byMail = () => (isMailEnabled(deps) ? {} : {delivery: null})
+  const respond = (invited: InvitationResult[], _: unknown, ctx: Ctx) =>
+    show(ctx, deps, 'accounts/invitation/slips', invitationSlipsPage(ctx, deps, invited), 201)
   form('offices', {
     path: invitationsPath,
     load,
     fields: officeFields,
     adapt: (offices, ctx) => ({
-      rows: officeRows(offices, grantsRoles(ctx)),
+      rows: officeRows(offices, canGrantRoles(ctx)),
       ...byMail(),
-      ...(grantsRoles(ctx) ? {} : {contactRoles: null, reason: null}),
+      ...(canGrantRoles(ctx) ? {} : {contactRoles: null, reason: null}),
     }),
-    widgets: (offices, _, ctx) => (wantsJson(ctx) && grantsRoles(ctx) ? personOptions(inviter(ctx), offices) : {}),
+    widgets: (offices, _, ctx) => (wantsJson(ctx) && canGrantRoles(ctx) ? personOptions(inviter(ctx), offices) : {}),
     async suggest(offices, ctx) {
-      const headed = grantsRoles(ctx) ? offices.map(({office}) => office).filter(hasUnitHead) : []
-      const heads = (await suggestedHeads(inviter(ctx), headed)).map((head) => [
+      const headed = canGrantRoles(ctx) ? offices.map(({office}) => office).filter(hasUnitHead) : []
+      const heads = (await suggestOfficeHeads(inviter(ctx), headed)).map((head) => [
         rowField('head', head.unitId),
-        withPost(head),
+        formatNameWithPosition(head),
       ])
       return {...Object.fromEntries(heads), contactRoles, delivery: 'slips'}
     },
-    page: (_, t, ctx) => (grantsRoles(ctx) ? {above: [accountsCrumb(t)]} : {lead: t('invitation.leadForHr')}),
+    page: (_, t, ctx) => (canGrantRoles(ctx) ? {above: [accountsCrumb(t)]} : {lead: t('invitation.leadForHr')}),
     view: 'accounts/invitation/offices',
-    model: (offices, shown, ctx) => officesPage(ctx, deps, offices, shown),
+    model: (offices, shown, ctx) => invitationOfficesPage(ctx, deps, offices, shown),
     check: async (input, offices, ctx) => [
-      ...(await findNamed(inviter(ctx), offices, input)).problems,
-      ...choiceProblems(input),
+      ...(await resolveHeadsAndContacts(inviter(ctx), offices, input)).problems,
+      ...validateOfficeChoice(input),
     ],
     async run(tx, offices, input) {
-      const chosen = await chosenIn(tx, offices, input)
-      return invite(tx, deps, chosen, {byMail: input.delivery === 'mail', reason: input.reason})
+      const chosen = await listSelectedInvitees(tx, offices, input)
+      return inviteOfficials(tx, deps, chosen, {byMail: input.delivery === 'mail', reason: input.reason})
     },
     respond,
   })
   form('people', {
     path: `${invitationsPath}/:id`,
-    load: async (ctx) => staffOf(await load(ctx), ctx.params.id),
+    load: async (ctx) => requireOfficeCounts(await load(ctx), ctx.params.id),
     fields: {...tickFields, delivery},
     adapt: byMail,
     suggest: () => ({delivery: 'slips'}),
     view: 'ticks',
     async model(staff, shown, ctx) {
-      const page = {offset: rowsBefore(ctx), limit: ticksShown + 1}
-      return peoplePage(ctx, staff, await invitees(inviter(ctx), staff.office, {page}), shown)
+      const page = {offset: readPageOffset(ctx), limit: tickPageSize + 1}
+      return inviteesPage(ctx, staff, await listInvitees(inviter(ctx), staff.office, {page}), shown)
     },
-    check: checkTicks,
+    check: validateRowSelection,
     async run(tx, {office}, input) {
-      const people = await invitees(tx, office)
+      const people = await listInvitees(tx, office)
       const unused = people.filter(({state}) => state !== 'used')
-      const chosen = tickedAmong(unused, ticksOf(input)).map((person) => ({person, roles: []}))
-      return invite(tx, deps, chosen, {byMail: input.delivery === 'mail', reason: null})
+      const chosen = requireSelectedRows(unused, toRowSelection(input)).map((person) => ({person, roles: []}))
+      return inviteOfficials(tx, deps, chosen, {byMail: input.delivery === 'mail', reason: null})
     },
     respond,
   })

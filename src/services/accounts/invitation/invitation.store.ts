@@ -2,13 +2,13 @@
 // and units.
 import {sql} from 'kysely'
 import {type Caller, cachedRows, type Reader, visible} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {fullName, inThaiOrder} from '#thai'
-import {type Invitee, needsLink, type Office, type Staff} from './invitation.ts'
+import {type Invitee, needsInvitationLink, type InvitationOffice, type OfficeInviteeCounts} from './invitation.ts'
 
-const directing = ['บริหาร', 'อำนวยการ']
+const managerialPositionTypes = ['บริหาร', 'อำนวยการ']
 
-const inService = (db: Reader) =>
+const selectServingOfficials = (db: Reader) =>
   db
     .selectFrom('official')
     .leftJoin('account', 'account.officialId', 'official.id')
@@ -16,16 +16,16 @@ const inService = (db: Reader) =>
     .where('official.status', '<>', 'พ้นจากราชการ')
 
 /** Finds the serving official with this national ID, provided that the official has no account, open or closed. */
-export const officialWithoutAccount = (db: Reader, nationalIdIndex: string) =>
-  inService(db).where('nationalIdIndex', '=', nationalIdIndex).where('account.id', 'is', null).executeTakeFirst()
+export const findOfficialWithoutAccount = (db: Reader, nationalIdIndex: string) =>
+  selectServingOfficials(db).where('nationalIdIndex', '=', nationalIdIndex).where('account.id', 'is', null).executeTakeFirst()
 
-export async function takenAccountNames(db: Reader): Promise<Set<string>> {
+export async function loadTakenAccountNames(db: Reader): Promise<Set<string>> {
   const rows = await db.selectFrom('account').select('accountName').execute()
   return new Set(rows.map(({accountName}) => accountName))
 }
 
 /** Lists all offices in Thai alphabetical order, each with the ids of its own unit and its groups. */
-export async function allOffices(db: Reader): Promise<Office[]> {
+export async function listInvitationOffices(db: Reader): Promise<InvitationOffice[]> {
   const units = await db.selectFrom('unit').select(['id', 'name', 'kind', 'parentId']).execute()
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   function officeOf(unit: (typeof units)[number]): typeof unit {
@@ -33,17 +33,17 @@ export async function allOffices(db: Reader): Promise<Office[]> {
     return above ? officeOf(above) : unit
   }
   return [...Map.groupBy(units, officeOf)]
-    .map(([{id, name, kind}, own]) => ({id, name, kind, unitIds: idsOf(own)}))
+    .map(([{id, name, kind}, own]) => ({id, name, kind, unitIds: pluckIds(own)}))
     .sort((a, b) => inThaiOrder(a.name, b.name))
 }
 
 export type Inviter = {db: Reader; caller: Caller; now: string}
 
 /** Builds a query for the officials of these units whom the caller may invite, excluding the caller. */
-const invitable = (inviter: Inviter, unitIds: string[]) =>
-  withinReach(inviter, unitIds).where('id', '<>', inviter.caller.actor.officialId ?? '')
+const selectInvitable = (inviter: Inviter, unitIds: string[]) =>
+  selectOfficialsInScope(inviter, unitIds).where('id', '<>', inviter.caller.actor.officialId ?? '')
 
-function withinReach({db, caller: {ability}, now}: Inviter, unitIds: string[]) {
+function selectOfficialsInScope({db, caller: {ability}, now}: Inviter, unitIds: string[]) {
   const empowered = db.selectFrom('roleGrant').select('accountId').union(db.selectFrom('mandate').select('accountId'))
   const invited = db
     .selectFrom('accountLink')
@@ -51,7 +51,7 @@ function withinReach({db, caller: {ability}, now}: Inviter, unitIds: string[]) {
     .where('usedAt', 'is', null)
     .where('endedAt', 'is', null)
     .where('expiresAt', '>', now)
-  const people = inService(db)
+  const people = selectServingOfficials(db)
     .select([
       'unitId',
       'sortKey',
@@ -62,7 +62,7 @@ function withinReach({db, caller: {ability}, now}: Inviter, unitIds: string[]) {
       'accountName',
     ])
     .select([
-      sql<number>`case when position_type in (${sql.join(directing)}) then 0 when account.id is null then 1
+      sql<number>`case when position_type in (${sql.join(managerialPositionTypes)}) then 0 when account.id is null then 1
         when account.id in ${empowered} then 0 else 1 end`.as('isPlain'),
       sql<Invitee['state']>`case when account.id is null then 'none' when last_sign_in_at is not null then 'used'
         when account.id in ${invited} then 'invited' else 'lapsed' end`.as('state'),
@@ -76,7 +76,7 @@ function withinReach({db, caller: {ability}, now}: Inviter, unitIds: string[]) {
  * Returns the inviter with `now` set back to the latest expiry of a password setup link. Queries give the same results
  * as with the current time, but can be cached until the next link expires.
  */
-async function atLastExpiry({db, caller, now}: Inviter): Promise<Inviter> {
+async function rewindToLastLinkExpiry({db, caller, now}: Inviter): Promise<Inviter> {
   const expired = await db
     .selectFrom('accountLink')
     .select(({fn}) => fn.max('expiresAt').as('at'))
@@ -86,11 +86,11 @@ async function atLastExpiry({db, caller, now}: Inviter): Promise<Inviter> {
 }
 
 /** Counts the officials whom the caller may invite in each office. Offices without any are omitted. */
-export async function countStaff(inviter: Inviter, offices: Office[]): Promise<Staff[]> {
+export async function countInviteesByOffice(inviter: Inviter, offices: InvitationOffice[]): Promise<OfficeInviteeCounts[]> {
   const {db, caller} = inviter
   // The cached counts include the caller, so that users can share them. The caller's own row is subtracted afterwards.
-  const counts = withinReach(
-    await atLastExpiry(inviter),
+  const counts = selectOfficialsInScope(
+    await rewindToLastLinkExpiry(inviter),
     offices.flatMap(({unitIds}) => unitIds),
   )
     .select([
@@ -101,12 +101,12 @@ export async function countStaff(inviter: Inviter, offices: Office[]): Promise<S
     ])
     .groupBy('unitId')
   const everybody = await cachedRows(db, counts)
-  const himself = await counts.where('id', '=', caller.actor.officialId ?? '').execute()
+  const callerCounts = await counts.where('id', '=', caller.actor.officialId ?? '').execute()
   return offices.flatMap((office) => {
-    type Count = Exclude<keyof Staff, 'office'>
-    const among = (rows: typeof himself, count: Count) =>
+    type Count = Exclude<keyof OfficeInviteeCounts, 'office'>
+    const among = (rows: typeof callerCounts, count: Count) =>
       rows.reduce((total, row) => total + (office.unitIds.includes(row.unitId) ? Number(row[count]) : 0), 0)
-    const sum = (count: Count) => among(everybody, count) - among(himself, count)
+    const sum = (count: Count) => among(everybody, count) - among(callerCounts, count)
     return sum('all') > 0 ? [{office, all: sum('all'), unused: sum('unused'), needingLink: sum('needingLink')}] : []
   })
 }
@@ -115,12 +115,12 @@ export async function countStaff(inviter: Inviter, offices: Office[]): Promise<S
  * Lists the officials of an office whom the caller may invite, sorted by name, optionally limited to one page or to
  * given ids.
  */
-export async function invitees(
+export async function listInvitees(
   inviter: Inviter,
-  office: Office,
+  office: InvitationOffice,
   {page, ids}: {page?: {offset: number; limit: number}; ids?: string[]} = {},
 ): Promise<Invitee[]> {
-  let query = invitable(inviter, office.unitIds).selectAll().orderBy('sortKey').orderBy('id')
+  let query = selectInvitable(inviter, office.unitIds).selectAll().orderBy('sortKey').orderBy('id')
   if (page) query = query.limit(page.limit).offset(page.offset)
   if (ids) query = query.where('id', 'in', ids)
   return (await query.execute()).map((row) => {
@@ -134,10 +134,10 @@ export async function invitees(
  * Suggests a head for each office that has exactly one executive or managerial official who is not a deputy. Only
  * officials who still need a link are suggested, so that inviting again does not invalidate the slips already printed.
  */
-export async function suggestedHeads(inviter: Inviter, offices: Office[]) {
-  const soleHeads = invitable(await atLastExpiry(inviter), idsOf(offices))
+export async function suggestOfficeHeads(inviter: Inviter, offices: InvitationOffice[]) {
+  const soleHeads = selectInvitable(await rewindToLastLinkExpiry(inviter), pluckIds(offices))
     .select(({fn}) => fn.min<string>('id').as('id'))
-    .where('positionType', 'in', directing)
+    .where('positionType', 'in', managerialPositionTypes)
     .where((where) =>
       where.and(
         ['รอง%', 'ผู้ช่วย%'].map((deputy) => where(sql<string>`coalesce(position_title, '')`, 'not like', deputy)),
@@ -147,6 +147,6 @@ export async function suggestedHeads(inviter: Inviter, offices: Office[]) {
     .having(sql<number>`count(*)`, '=', 1)
   const heads = await cachedRows(inviter.db, soleHeads)
   if (heads.length === 0) return []
-  const rows = await invitable(inviter, idsOf(offices)).selectAll().where('id', 'in', idsOf(heads)).execute()
-  return rows.filter(needsLink).map((row) => ({...row, name: fullName(row)}))
+  const rows = await selectInvitable(inviter, pluckIds(offices)).selectAll().where('id', 'in', pluckIds(heads)).execute()
+  return rows.filter(needsInvitationLink).map((row) => ({...row, name: fullName(row)}))
 }

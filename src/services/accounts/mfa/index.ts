@@ -2,11 +2,11 @@
 
 import type {Module} from '#core'
 import {formRoute} from '#web'
-import {paths} from './mfa.ts'
+import {mfaPaths} from './mfa.ts'
 
 export {resetFactor} from './reset.actions.ts'
 
-const steps = async () => (await import('./step.routes.ts')).steps
+const steps = async () => (await import('./step.routes.ts')).mfaStepHandlers
 
 export const mfa: Module = {
   name: 'factor',
@@ -14,7 +14,7 @@ export const mfa: Module = {
   publicRoutes(router, deps) {
     for (const step of ['proof', 'app', 'passkey'] as const)
       formRoute(router, {
-        path: paths[step],
+        path: mfaPaths[step],
         show: async (ctx, formState) => (await steps())[step].show(ctx, deps, formState),
         submit: async (ctx) => (await steps())[step].submit(ctx, deps),
       })

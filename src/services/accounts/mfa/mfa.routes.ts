@@ -5,25 +5,25 @@ import {conflict, forbidden, invalidField} from '#lib'
 import {type Ctx, confirmButton, field, formGroup, idParam, pageHead, type Routes, show, translatorFor} from '#web'
 import {reasonField} from '../account.fields.ts'
 import {accountCrumbs} from '../account.page.ts'
-import {accountOf} from '../account.routes.ts'
+import {loadRequestedAccount} from '../account.routes.ts'
 import {accountNames} from '../account.store.ts'
-import {linkState} from '../account-link.ts'
-import {nameOf} from '../role-grant.page.ts'
-import {removeFactor, renewCodes} from './mfa.actions.ts'
-import {isDemanded} from './mfa.store.ts'
-import {devicesIn, mostPasskeys, paths, resetPath} from './mfa.ts'
-import {confirmReset, refuseReset, resetFactor} from './reset.actions.ts'
-import {resetNotices} from './reset.page.ts'
-import {loadReset} from './reset.store.ts'
-import {proofFor, requireRecentProof, showCodes, visitOf} from './visit.ts'
+import {passwordLinkState} from '../account-link.ts'
+import {formatActorName} from '../role-grant.page.ts'
+import {removeFactor, renewRecoveryCodes} from './mfa.actions.ts'
+import {isSecondFactorRequired} from './mfa.store.ts'
+import {excludeRecoveryCodes, maxPasskeys, mfaPaths, factorResetPath} from './mfa.ts'
+import {confirmFactorReset, rejectFactorReset, resetFactor} from './reset.actions.ts'
+import {buildFactorResetNotices} from './reset.page.ts'
+import {loadFactorReset} from './reset.store.ts'
+import {reauthenticationPath, requireRecentAuthentication, showRecoveryCodes, loadMfaContext} from './visit.ts'
 
-const {own} = paths
+const {own} = mfaPaths
 
 export function mfaRoutes(router: Routes, deps: Deps): void {
-  router.get(own, (ctx) => showOwn(ctx, deps))
+  router.get(own, (ctx) => showOwnFactors(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'factor',
-    load: (ctx) => requireRecentProof(ctx, deps),
+    load: (ctx) => requireRecentAuthentication(ctx, deps),
     back: () => own,
   })
   form('codes', {
@@ -31,13 +31,13 @@ export function mfaRoutes(router: Routes, deps: Deps): void {
     async handle({caller, session}) {
       let codes: string[] = []
       await transact(deps, caller, async (tx) => {
-        codes = await renewCodes(tx, session)
+        codes = await renewRecoveryCodes(tx, session)
         return own
       })
       return codes
     },
     respond(codes, visit, ctx) {
-      showCodes(ctx, deps, visit, codes)
+      showRecoveryCodes(ctx, deps, visit, codes)
     },
   })
   form('remove', {
@@ -49,31 +49,31 @@ export function mfaRoutes(router: Routes, deps: Deps): void {
   resetRoutes(router, deps)
 }
 
-async function showOwn(ctx: Ctx, deps: Deps): Promise<void> {
-  const visit = await visitOf(ctx, deps)
-  if (!visit.isFresh) return ctx.redirect(proofFor(visit))
+async function showOwnFactors(ctx: Ctx, deps: Deps): Promise<void> {
+  const visit = await loadMfaContext(ctx, deps)
+  if (!visit.isFresh) return ctx.redirect(reauthenticationPath(visit))
   const t = translatorFor(ctx)
   const {owner, factors, asking} = visit
-  const devices = devicesIn(factors)
+  const devices = excludeRecoveryCodes(factors)
   const passkeys = devices.filter(({kind}) => kind === 'passkey').length
-  const demanded = await isDemanded(deps.db, owner.id, deps.clock.today())
+  const demanded = await isSecondFactorRequired(deps.db, owner.id, deps.clock.today())
   const isLast = devices.length === 1
   const renewal = {action: `${own}/codes`, label: t('factor.codes.renew'), what: t('factor.codes.renewWhat')}
   show(ctx, deps, 'mfa/own', {
     ...pageHead(t('factor.one'), {label: t('layout.account'), href: '/account'}),
     demanded,
-    notices: await resetNotices(deps, owner.id, t, t('factor.reset.advice')),
+    notices: await buildFactorResetNotices(deps, owner.id, t, t('factor.reset.advice')),
     items: devices.map(({id, kind, name, createdAt, usedAt}) => {
       const label = [t(`factor.kind.${kind}`), ...(name ? [name] : [])].join(' · ')
-      return {id, kind, label, createdAt, usedAt, removal: isLast && demanded ? null : removal(id, label, isLast, t)}
+      return {id, kind, label, createdAt, usedAt, removal: isLast && demanded ? null : buildRemovalButton(id, label, isLast, t)}
     }),
-    app: {href: paths.app, label: t(devices.length > passkeys ? 'factor.app.replace' : 'factor.app.title')},
-    passkey: asking && passkeys < mostPasskeys ? paths.passkey : null,
+    app: {href: mfaPaths.app, label: t(devices.length > passkeys ? 'factor.app.replace' : 'factor.app.title')},
+    passkey: asking && passkeys < maxPasskeys ? mfaPaths.passkey : null,
     codes: devices.length > 0 ? {left: factors.length - devices.length, renewal: confirmButton(renewal, t)} : null,
   })
 }
 
-const removal = (id: string, name: string, isLast: boolean, t: Translate) =>
+const buildRemovalButton = (id: string, name: string, isLast: boolean, t: Translate) =>
   confirmButton(
     {
       action: `${own}/${id}/removal`,
@@ -86,7 +86,7 @@ const removal = (id: string, name: string, isLast: boolean, t: Translate) =>
   )
 
 
-const confirmations = '/accounts/confirmations'
+const confirmationsPath = '/accounts/confirmations'
 
 /**
  * Registers the forms with which an administrator requests a second-factor reset and a second person decides it.
@@ -96,11 +96,11 @@ const confirmations = '/accounts/confirmations'
 function resetRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {
     messages: 'factor.reset',
-    above: (_, t) => [{label: t('identity.confirmation.many'), href: confirmations}],
+    above: (_, t) => [{label: t('identity.confirmation.many'), href: confirmationsPath}],
   })('decide', {
-    path: resetPath(':id'),
+    path: factorResetPath(':id'),
     async load(ctx) {
-      return loadReset(deps.db, ctx.state.caller.ability, idParam(ctx), deps.clock.today())
+      return loadFactorReset(deps.db, ctx.state.caller.ability, idParam(ctx), deps.clock.today())
     },
     fields: {
       answer: field.radios(['confirmed', 'refused'], 'factor.reset.answer', {
@@ -110,19 +110,19 @@ function resetRoutes(router: Routes, deps: Deps): void {
       reason: field.textarea(2000, {label: 'factor.reset.whyNot', rows: 3, optional: true}),
     },
     async page(reset, t, ctx) {
-      if (linkState(reset, deps.clock.now()) !== 'waiting') throw conflict('factor.problem.notWaiting')
+      if (passwordLinkState(reset, deps.clock.now()) !== 'waiting') throw conflict('factor.problem.notWaiting')
       if (!can(ctx.state.caller.ability, 'confirm', 'AccountLink', reset)) throw forbidden()
       const {accountId, createdBy, createdAt: at, reason} = reset
       const names = await accountNames(deps.db, [accountId, createdBy])
       return {
-        title: t('factor.reset.sentence', {name: nameOf(names, accountId, t)}),
-        lead: t('factor.reset.asked', {name: nameOf(names, createdBy, t), at, reason}),
+        title: t('factor.reset.sentence', {name: formatActorName(names, accountId, t)}),
+        lead: t('factor.reset.asked', {name: formatActorName(names, createdBy, t), at, reason}),
         verb: t('factor.reset.decide'),
       }
     },
     async run(tx, {id}, {answer, reason}) {
-      if (answer === 'confirmed') await confirmReset(deps, tx, id)
-      else if (reason) await refuseReset(tx, id, reason)
+      if (answer === 'confirmed') await confirmFactorReset(deps, tx, id)
+      else if (reason) await rejectFactorReset(tx, id, reason)
       else throw invalidField('reason', 'form.required')
       return answer
     },
@@ -130,7 +130,7 @@ function resetRoutes(router: Routes, deps: Deps): void {
   })
   formGroup(router, deps, {messages: 'factor.reset', keyOf: () => 'factor.reset', above: accountCrumbs})('ask', {
     path: '/accounts/:id/factor-reset',
-    load: (ctx) => accountOf(ctx, deps),
+    load: (ctx) => loadRequestedAccount(ctx, deps),
     fields: {reason: reasonField},
     widgets: () => ({reason: {help: 'factor.reset.reasonHelp'}}),
     lead: ({name}) => ({name}),

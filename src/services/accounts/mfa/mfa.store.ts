@@ -4,20 +4,20 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {grantsInForce} from '../role-grant.store.ts'
 import type {SessionTable} from '../tables.ts'
-import {resetsToShow} from './reset.store.ts'
-import type {Factor} from './tables.ts'
+import {listRecentFactorResets} from './reset.store.ts'
+import type {AccountFactor} from './tables.ts'
 
-export const factorsOf = (db: Reader, accountId: string): Promise<Factor[]> =>
+export const listAccountFactors = (db: Reader, accountId: string): Promise<AccountFactor[]> =>
   db.selectFrom('accountFactor').selectAll().where('accountId', '=', accountId).orderBy('id').execute()
 
 /** Locks the account and returns its second factors, so that concurrent verifications and changes run one at a time. */
-export async function lockFactorsOf(db: Writer, accountId: string): Promise<Factor[]> {
+export async function lockAccountFactors(db: Writer, accountId: string): Promise<AccountFactor[]> {
   await lockRow(db, db.selectFrom('account').select('id').where('id', '=', accountId)).execute()
-  return factorsOf(db, accountId)
+  return listAccountFactors(db, accountId)
 }
 
 /** Whether the office's settings require a second factor for any role that the account holds on `day`. */
-export async function isDemanded(db: Reader, accountId: string, day: Day): Promise<boolean> {
+export async function isSecondFactorRequired(db: Reader, accountId: string, day: Day): Promise<boolean> {
   const demanded = await readSetting(db, 'factor.roles', day)
   return demanded.length > 0 && (await grantsInForce(db, accountId, day)).some(({role}) => demanded.includes(role))
 }
@@ -26,24 +26,24 @@ export async function isDemanded(db: Reader, accountId: string, day: Day): Promi
  * Whether the account requires a second factor but has none. A session opened before the requirement stays valid, but
  * must not create anything that outlives the session.
  */
-export const lacksDemandedFactor = async (db: Reader, accountId: string, day: Day): Promise<boolean> =>
-  (await isDemanded(db, accountId, day)) && (await factorsOf(db, accountId)).length === 0
+export const lacksRequiredFactor = async (db: Reader, accountId: string, day: Day): Promise<boolean> =>
+  (await isSecondFactorRequired(db, accountId, day)) && (await listAccountFactors(db, accountId)).length === 0
 
 /**
  * Whether a new session must pass the second-factor page, to verify a factor, set one up, or see the notice of a reset.
  */
-export const stopsAtGate = async (db: Reader, accountId: string, {now, today}: {now: string; today: Day}) =>
-  (await factorsOf(db, accountId)).length > 0 ||
-  (await isDemanded(db, accountId, today)) ||
-  (await resetsToShow(db, accountId, now)).some(({seenAt}) => seenAt === null)
+export const needsSecondFactorStep = async (db: Reader, accountId: string, {now, today}: {now: string; today: Day}) =>
+  (await listAccountFactors(db, accountId)).length > 0 ||
+  (await isSecondFactorRequired(db, accountId, today)) ||
+  (await listRecentFactorResets(db, accountId, now)).some(({seenAt}) => seenAt === null)
 
-export const insertFactors = (db: Writer, rows: Factor[]) => db.insertInto('accountFactor').values(rows).execute()
+export const insertFactors = (db: Writer, rows: AccountFactor[]) => db.insertInto('accountFactor').values(rows).execute()
 
-export const changeFactor = (db: Writer, id: string, changes: Partial<Factor>) =>
+export const changeFactor = (db: Writer, id: string, changes: Partial<AccountFactor>) =>
   db.updateTable('accountFactor').set(changes).where('id', '=', id).execute()
 
 /** Removes the account's factors that match `which`; by default all of them. */
-export const removeFactors = (db: Writer, accountId: string, which: {id?: string; kind?: Factor['kind']} = {}) =>
+export const removeFactors = (db: Writer, accountId: string, which: {id?: string; kind?: AccountFactor['kind']} = {}) =>
   db
     .deleteFrom('accountFactor')
     .where((where) => where.and({...which, accountId}))
@@ -56,7 +56,7 @@ export const sessionById = (db: Reader, id: string) =>
     .where('id', '=', id)
     .executeTakeFirst()
 
-export type Session = NonNullable<Awaited<ReturnType<typeof sessionById>>>
+export type MfaSession = NonNullable<Awaited<ReturnType<typeof sessionById>>>
 
 export const changeSession = (db: Writer, id: string, changes: Partial<SessionTable>) =>
   db.updateTable('session').set(changes).where('id', '=', id).execute()

@@ -2,18 +2,18 @@
 
 import type {Deps, Translate} from '#core'
 import {accountNames} from '../account.store.ts'
-import {nameOf} from '../role-grant.page.ts'
-import {factorsOf, isDemanded} from './mfa.store.ts'
-import {devicesIn} from './mfa.ts'
-import {resetsToShow, waitingResetOf} from './reset.store.ts'
+import {formatActorName} from '../role-grant.page.ts'
+import {listAccountFactors, isSecondFactorRequired} from './mfa.store.ts'
+import {excludeRecoveryCodes} from './mfa.ts'
+import {listRecentFactorResets, findPendingFactorReset} from './reset.store.ts'
 
 /**
  * Builds a callout for each pending or recent second-factor reset, showing who requested it, when, why, and who
  * confirmed it.
  */
-export async function resetNotices({db, clock}: Deps, accountId: string, t: Translate, advice: string | null) {
-  const waiting = await waitingResetOf(db, accountId, clock.now())
-  const resets = [...(waiting ? [waiting] : []), ...(await resetsToShow(db, accountId, clock.now()))]
+export async function buildFactorResetNotices({db, clock}: Deps, accountId: string, t: Translate, advice: string | null) {
+  const waiting = await findPendingFactorReset(db, accountId, clock.now())
+  const resets = [...(waiting ? [waiting] : []), ...(await listRecentFactorResets(db, accountId, clock.now()))]
   const names = await accountNames(
     db,
     resets.flatMap(({createdBy, confirmedBy}) => [createdBy, confirmedBy]),
@@ -23,8 +23,8 @@ export async function resetNotices({db, clock}: Deps, accountId: string, t: Tran
     title: t(usedAt ? 'factor.reset.done' : 'factor.reset.waits', {at: usedAt ?? createdAt}),
     text: advice,
     items: [
-      t('factor.reset.by', {name: nameOf(names, createdBy, t), reason}),
-      ...(confirmedBy ? [t('factor.reset.confirmedBy', {name: nameOf(names, confirmedBy, t)})] : []),
+      t('factor.reset.by', {name: formatActorName(names, createdBy, t), reason}),
+      ...(confirmedBy ? [t('factor.reset.confirmedBy', {name: formatActorName(names, confirmedBy, t)})] : []),
       ...(waived ? [t(`identity.waived.${waived}`)] : []),
     ].map((text) => ({text, href: null})),
   }))
@@ -36,11 +36,11 @@ export async function resetNotices({db, clock}: Deps, accountId: string, t: Tran
  */
 export async function mfaCard(deps: Deps, accountId: string, mayReset: boolean, t: Translate) {
   const {db, clock} = deps
-  const kinds = new Set(devicesIn(await factorsOf(db, accountId)).map(({kind}) => t(`factor.kind.${kind}`)))
-  const notices = await resetNotices(deps, accountId, t, null)
-  const demanded = await isDemanded(db, accountId, clock.today())
+  const kinds = new Set(excludeRecoveryCodes(await listAccountFactors(db, accountId)).map(({kind}) => t(`factor.kind.${kind}`)))
+  const notices = await buildFactorResetNotices(deps, accountId, t, null)
+  const demanded = await isSecondFactorRequired(db, accountId, clock.today())
   if (kinds.size === 0 && notices.length === 0 && !demanded) return null
-  const offered = mayReset && kinds.size > 0 && !(await waitingResetOf(db, accountId, clock.now()))
+  const offered = mayReset && kinds.size > 0 && !(await findPendingFactorReset(db, accountId, clock.now()))
   return {
     state: [...kinds].join(', ') || t(demanded ? 'factor.card.due' : 'factor.own.none'),
     notices,

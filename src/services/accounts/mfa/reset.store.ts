@@ -1,8 +1,8 @@
 // All queries on `account_factor_reset`.
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer, whoHas} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer, createRowPrecheck} from '#core'
 import {addMs, type Clock, dayMs} from '#lib'
-import {recoveriesInScope, requireRecoveryInScope} from '../peer-scope.store.ts'
-import type {Reset} from './tables.ts'
+import {filterRecoveriesInScope, requireRecoveryInScope} from '../peer-scope.store.ts'
+import type {FactorReset} from './tables.ts'
 
 /**
  * The number of days for which a reset notice is still shown after the first sign-in, because that sign-in may not have
@@ -12,21 +12,21 @@ const shownDays = 30
 
 const resets = (db: Reader) => db.selectFrom('accountFactorReset').selectAll('accountFactorReset')
 
-const waiting = (db: Reader, now: string) =>
+const selectPendingResets = (db: Reader, now: string) =>
   resets(db).where('usedAt', 'is', null).where('endedAt', 'is', null).where('expiresAt', '>', now)
 
-export const waitingResetOf = (db: Reader, accountId: string, now: string) =>
-  waiting(db, now).where('accountId', '=', accountId).executeTakeFirst()
+export const findPendingFactorReset = (db: Reader, accountId: string, now: string) =>
+  selectPendingResets(db, now).where('accountId', '=', accountId).executeTakeFirst()
 
 const unconfirmed = cachedQuery((db: Reader, {rows, now}: {rows: SqlCondition; now: string}) =>
-  waiting(db, now)
+  selectPendingResets(db, now)
     .innerJoin('account', 'account.id', 'accountFactorReset.accountId')
     .where('account.closedAt', 'is', null)
     .where(rows)
     .orderBy('accountFactorReset.id'),
 )
 
-const hasUnconfirmed = whoHas((db, day) =>
+const hasUnconfirmed = createRowPrecheck((db, day) =>
   db
     .selectFrom('accountFactorReset')
     .select('confirmRole')
@@ -35,18 +35,18 @@ const hasUnconfirmed = whoHas((db, day) =>
 )
 
 /** Lists the pending second-factor resets that the user may confirm, oldest first. */
-export async function resetsToConfirm(db: Reader, ability: Ability, clock: Clock) {
+export async function listFactorResetsToConfirm(db: Reader, ability: Ability, clock: Clock) {
   const now = clock.now()
   if (!(await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))) return []
   const rows = await unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountFactorReset'), now})
-  return recoveriesInScope(db, ability, rows, clock.today())
+  return filterRecoveriesInScope(db, ability, rows, clock.today())
 }
 
 /**
  * Loads a second-factor reset for the user who is to confirm it.
  * @throws Refusal as `requireRecoveryInScope` does
  */
-export async function loadReset(db: Reader, ability: Ability, id: string, today: string) {
+export async function loadFactorReset(db: Reader, ability: Ability, id: string, today: string) {
   const reset = await resets(db)
     .where('id', '=', id)
     .where(visible(ability, 'read', 'AccountLink', 'accountFactorReset'))
@@ -55,7 +55,7 @@ export async function loadReset(db: Reader, ability: Ability, id: string, today:
 }
 
 /** Resets that the owner has not seen yet, or first saw within `shownDays`. */
-export function resetsToShow(db: Reader, accountId: string, now: string): Promise<Reset[]> {
+export function listRecentFactorResets(db: Reader, accountId: string, now: string): Promise<FactorReset[]> {
   const since = addMs(now, -shownDays * dayMs)
   return resets(db)
     .where('accountId', '=', accountId)
@@ -65,10 +65,10 @@ export function resetsToShow(db: Reader, accountId: string, now: string): Promis
     .execute()
 }
 
-export const insertReset = (db: Writer, reset: Reset) => db.insertInto('accountFactorReset').values(reset).execute()
+export const insertFactorReset = (db: Writer, reset: FactorReset) => db.insertInto('accountFactorReset').values(reset).execute()
 
 /** Decides a pending reset; false when somebody else has decided it. */
-export async function settleReset(db: Writer, id: string, changes: Partial<Reset>): Promise<boolean> {
+export async function updatePendingFactorReset(db: Writer, id: string, changes: Partial<FactorReset>): Promise<boolean> {
   const {numUpdatedRows} = await db
     .updateTable('accountFactorReset')
     .set((row) => ({...changes, version: row('version', '+', 1)}))
@@ -78,8 +78,8 @@ export async function settleReset(db: Writer, id: string, changes: Partial<Reset
 }
 
 /** Marks the account's second-factor resets as seen by its owner. Returns false if there were no unseen resets. */
-export async function seeResets(db: Writer, accountId: string, now: string): Promise<boolean> {
-  const unseen = (await resetsToShow(db, accountId, now)).flatMap(({id, seenAt}) => (seenAt ? [] : [id]))
+export async function markFactorResetsSeen(db: Writer, accountId: string, now: string): Promise<boolean> {
+  const unseen = (await listRecentFactorResets(db, accountId, now)).flatMap(({id, seenAt}) => (seenAt ? [] : [id]))
   if (unseen.length === 0) return false
   await db.updateTable('accountFactorReset').set({seenAt: now}).where('id', 'in', unseen).execute()
   return true

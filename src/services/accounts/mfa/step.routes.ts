@@ -5,7 +5,7 @@ import {type Deps, type Tx, transact} from '#core'
 import {conflict, newId} from '#lib'
 import {
   type Ctx,
-  type Done,
+  type FormResult,
   type FieldDefinition,
   type FormState,
   field,
@@ -15,25 +15,25 @@ import {
   translatorFor,
 } from '#web'
 import {requiredText} from '#web/fields'
-import {deviceOf} from '../device.ts'
-import {refusedNotice, sent} from '../form-page.ts'
-import {giveToken} from '../session-cookie.ts'
+import {describeDevice} from '../device.ts'
+import {buildRefusalNotice, readSubmittedText} from '../form-page.ts'
+import {setSessionCookie} from '../session-cookie.ts'
 import {withRetryAfter} from '../sign-in.routes.ts'
 import {signInFields, signInWidgets} from '../sign-in.ts'
-import {appUrl, inFours, offeredKey, plainCode} from './codes.ts'
-import {type Added, addApp, addPasskey} from './mfa.actions.ts'
-import {isDemanded} from './mfa.store.ts'
-import {leadingTo, paths} from './mfa.ts'
-import {optionsToAdd, optionsToProve} from './passkey.ts'
-import {goOnWithout, type Proven, proveByCode, proveByPasskey, proveByPassword} from './proof.actions.ts'
-import {resetNotices} from './reset.page.ts'
-import {proofFor, requireRecentProof, showCodes, type Visit, visitOf} from './visit.ts'
+import {buildTotpUrl, formatInGroupsOfFour, deriveTotpKey, normaliseFactorCode} from './codes.ts'
+import {type AddFactorResult, addAuthenticatorApp, addPasskey} from './mfa.actions.ts'
+import {isSecondFactorRequired} from './mfa.store.ts'
+import {appendReturnPath, mfaPaths} from './mfa.ts'
+import {buildPasskeyRegistrationOptions, buildPasskeySignInOptions} from './passkey.ts'
+import {completeSignInWithoutFactor, type SessionVerification, authenticateWithCode, authenticateWithPasskey, reauthenticateWithPassword} from './proof.actions.ts'
+import {buildFactorResetNotices} from './reset.page.ts'
+import {reauthenticationPath, requireRecentAuthentication, showRecoveryCodes, type MfaContext, loadMfaContext} from './visit.ts'
 
-const codeFields = {code: field.custom({kind: 'text'}, requiredText(60).transform(plainCode))}
+const codeFields = {code: field.custom({kind: 'text'}, requiredText(60).transform(normaliseFactorCode))}
 const code = {name: 'code', autocomplete: 'one-time-code', max: 60} as const
 
 /** The view model shared by all steps. A typed code is never echoed back. */
-function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: FieldDefinition[], formState: FormState) {
+function stepPage(ctx: Ctx, visit: MfaContext, step: keyof typeof mfaStepHandlers, fields: FieldDefinition[], formState: FormState) {
   const t = translatorFor(ctx)
   const {atGate, to} = visit
   const submission = step === 'proof' ? null : newId()
@@ -42,22 +42,22 @@ function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: Fiel
     crumbs: [],
     atGate,
     to,
-    action: leadingTo(paths[step], to),
-    back: atGate ? proofFor(visit) : paths.own,
-    form: formModel({fields, submission}, {name: sent(ctx, 'name')}, formState.problems, t),
-    refused: refusedNotice(formState, t),
+    action: appendReturnPath(mfaPaths[step], to),
+    back: atGate ? reauthenticationPath(visit) : mfaPaths.own,
+    form: formModel({fields, submission}, {name: readSubmittedText(ctx, 'name')}, formState.problems, t),
+    refused: buildRefusalNotice(formState, t),
   }
 }
 
 async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const visit = await visitOf(ctx, deps)
+  const visit = await loadMfaContext(ctx, deps)
   const {atGate, owner, factors, asking, to} = visit
   if (!atGate && visit.isFresh && formState.status === 200) return ctx.redirect(to)
   const t = translatorFor(ctx)
-  const notices = atGate ? await resetNotices(deps, owner.id, t, t('factor.reset.advice')) : []
+  const notices = atGate ? await buildFactorResetNotices(deps, owner.id, t, t('factor.reset.advice')) : []
   if (atGate && factors.length === 0) {
-    const demanded = await isDemanded(deps.db, owner.id, deps.clock.today())
-    const links = {app: leadingTo(paths.app, to), passkey: asking && leadingTo(paths.passkey, to)}
+    const demanded = await isSecondFactorRequired(deps.db, owner.id, deps.clock.today())
+    const links = {app: appendReturnPath(mfaPaths.app, to), passkey: asking && appendReturnPath(mfaPaths.passkey, to)}
     const page = {
       ...stepPage(ctx, visit, 'proof', [], formState),
       title: t('factor.first.title'),
@@ -80,38 +80,38 @@ async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Promise<vo
     lead: t(`factor.proof.${atGate ? 'lead' : fields.length > 0 ? 'again' : 'signInAgain'}`, {name: owner.name}),
     notices,
     typed: fields.length > 0,
-    passkey: asking && has('passkey') ? JSON.stringify(await optionsToProve(asking, factors)) : null,
+    passkey: asking && has('passkey') ? JSON.stringify(await buildPasskeySignInOptions(asking, factors)) : null,
   }
   show(ctx, deps, 'mfa/proof', page, formState.status)
 }
 
-function prove(ctx: Ctx, deps: Deps, {session, factors, asking, atGate, caller: by}: Visit): Promise<Proven> {
+function authenticateFromForm(ctx: Ctx, deps: Deps, {session, factors, asking, atGate, caller: by}: MfaContext): Promise<SessionVerification> {
   const {body} = ctx.state
   const caller = {...by, submission: null}
-  if (sent(ctx, 'answer'))
-    return transact(deps, caller, (tx) => proveByPasskey(tx, session, sent(ctx, 'answer'), asking))
-  if (factors.length > 0) return proveByCode(deps, caller, session, parseFields(codeFields, body).code)
-  if (atGate) return transact(deps, caller, (tx) => goOnWithout(tx, session))
-  return proveByPassword(deps, caller, session, parseFields({password: signInFields.password}, body).password)
+  if (readSubmittedText(ctx, 'answer'))
+    return transact(deps, caller, (tx) => authenticateWithPasskey(tx, session, readSubmittedText(ctx, 'answer'), asking))
+  if (factors.length > 0) return authenticateWithCode(deps, caller, session, parseFields(codeFields, body).code)
+  if (atGate) return transact(deps, caller, (tx) => completeSignInWithoutFactor(tx, session))
+  return reauthenticateWithPassword(deps, caller, session, parseFields({password: signInFields.password}, body).password)
 }
 
-async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
-  const visit = await visitOf(ctx, deps)
+async function submitProof(ctx: Ctx, deps: Deps): Promise<FormResult> {
+  const visit = await loadMfaContext(ctx, deps)
   // The session has already been verified in another browser tab.
   if (!visit.atGate && visit.isFresh) return {location: visit.to}
-  const {token, flash} = await withRetryAfter(ctx, () => prove(ctx, deps, visit))
-  if (token) giveToken(ctx, deps.config, token)
+  const {token, flash} = await withRetryAfter(ctx, () => authenticateFromForm(ctx, deps, visit))
+  if (token) setSessionCookie(ctx, deps.config, token)
   return {location: visit.to, ...(flash && {flash})}
 }
 
 async function showApp(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const visit = await visitOf(ctx, deps)
-  if (!visit.isFresh) return ctx.redirect(proofFor(visit))
-  const key = offeredKey(deps.keys, visit.session)
-  const path = appUrl(key, visit.owner.accountName)
+  const visit = await loadMfaContext(ctx, deps)
+  if (!visit.isFresh) return ctx.redirect(reauthenticationPath(visit))
+  const key = deriveTotpKey(deps.keys, visit.session)
+  const path = buildTotpUrl(key, visit.owner.accountName)
   const page = {
     ...stepPage(ctx, visit, 'app', [{...code, kind: 'number', label: 'factor.app.code'}], formState),
-    key: inFours(key, ' '),
+    key: formatInGroupsOfFour(key, ' '),
     address: path,
     qr: `data:image/gif;base64,${Buffer.from(encodeQR(path, 'gif', {border: 4, scale: 4})).toString('base64')}`,
     replaces: visit.factors.some(({kind}) => kind === 'app'),
@@ -119,50 +119,50 @@ async function showApp(ctx: Ctx, deps: Deps, formState: FormState): Promise<void
   show(ctx, deps, 'mfa/app', page, formState.status)
 }
 
-async function submitApp(ctx: Ctx, deps: Deps): Promise<Done | null> {
-  const visit = await requireRecentProof(ctx, deps)
+async function submitApp(ctx: Ctx, deps: Deps): Promise<FormResult | null> {
+  const visit = await requireRecentAuthentication(ctx, deps)
   const input = parseFields(codeFields, ctx.state.body)
-  return add(ctx, deps, visit, (tx) => addApp(tx, deps.keys, visit.session, input.code))
+  return addFactorAndRespond(ctx, deps, visit, (tx) => addAuthenticatorApp(tx, deps.keys, visit.session, input.code))
 }
 
 async function showPasskey(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const visit = await visitOf(ctx, deps)
+  const visit = await loadMfaContext(ctx, deps)
   const {asking, owner, factors} = visit
-  if (!visit.isFresh) return ctx.redirect(proofFor(visit))
+  if (!visit.isFresh) return ctx.redirect(reauthenticationPath(visit))
   if (!asking) throw conflict('factor.problem.noPasskeys')
   const name = {name: 'name', kind: 'text', label: 'factor.passkey.name', help: 'factor.passkey.nameHelp'} as const
   const page = {
     ...stepPage(ctx, visit, 'passkey', [{...name, optional: true, max: 60}], formState),
-    passkey: JSON.stringify(await optionsToAdd(asking, owner, factors)),
+    passkey: JSON.stringify(await buildPasskeyRegistrationOptions(asking, owner, factors)),
   }
   show(ctx, deps, 'mfa/passkey', page, formState.status)
 }
 
-async function submitPasskey(ctx: Ctx, deps: Deps): Promise<Done | null> {
-  const visit = await requireRecentProof(ctx, deps)
+async function submitPasskey(ctx: Ctx, deps: Deps): Promise<FormResult | null> {
+  const visit = await requireRecentAuthentication(ctx, deps)
   const {asking, session} = visit
   if (!asking) throw conflict('factor.problem.noPasskeys')
-  const {key, values} = deviceOf(ctx.get('User-Agent'))
+  const {key, values} = describeDevice(ctx.get('User-Agent'))
   const name =
     parseFields({name: field.text(60, {optional: true})}, ctx.state.body).name ?? translatorFor(ctx)(key, values)
-  return add(ctx, deps, visit, (tx) => addPasskey(tx, session, {answer: sent(ctx, 'answer'), name}, asking))
+  return addFactorAndRespond(ctx, deps, visit, (tx) => addPasskey(tx, session, {answer: readSubmittedText(ctx, 'answer'), name}, asking))
 }
 
 /**
  * Adds a second factor and shows any recovery codes created with it. A repeated submission redirects to the user's list
  * of factors.
  */
-async function add(ctx: Ctx, deps: Deps, visit: Visit, act: (tx: Tx) => Promise<Added>): Promise<Done | null> {
-  const added: Added = {token: null, codes: null}
+async function addFactorAndRespond(ctx: Ctx, deps: Deps, visit: MfaContext, act: (tx: Tx) => Promise<AddFactorResult>): Promise<FormResult | null> {
+  const added: AddFactorResult = {token: null, codes: null}
   const location = await transact(deps, visit.caller, async (tx) => {
     Object.assign(added, await act(tx))
-    return paths.own
+    return mfaPaths.own
   })
-  if (added.token) giveToken(ctx, deps.config, added.token)
-  return added.codes ? showCodes(ctx, deps, visit, added.codes) : {location, flash: {key: 'factor.said.added'}}
+  if (added.token) setSessionCookie(ctx, deps.config, added.token)
+  return added.codes ? showRecoveryCodes(ctx, deps, visit, added.codes) : {location, flash: {key: 'factor.said.added'}}
 }
 
-export const steps = {
+export const mfaStepHandlers = {
   proof: {show: showProof, submit: submitProof},
   app: {show: showApp, submit: submitApp},
   passkey: {show: showPasskey, submit: submitPasskey},

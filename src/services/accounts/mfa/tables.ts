@@ -2,12 +2,12 @@ import type {AccountLinkTable} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
-    accountFactor: Factor
-    accountFactorReset: Reset
+    accountFactor: AccountFactor
+    accountFactorReset: FactorReset
   }
 }
 
-export type Factor = {
+export type AccountFactor = {
   id: string
   accountId: string
   /** A `recovery` code is removed when it is used. */
@@ -28,4 +28,4 @@ export type Factor = {
  * A second-factor reset. It has the columns of a password setup link, because both are confirmed under the same rules.
  * `usedAt` is when the reset took effect, and `seenAt` is when the owner next signed in.
  */
-export type Reset = Omit<AccountLinkTable, 'tokenHash'> & {reason: string; seenAt: string | null}
+export type FactorReset = Omit<AccountLinkTable, 'tokenHash'> & {reason: string; seenAt: string | null}

@@ -1,7 +1,7 @@
 // Single sign-on through an OpenID Connect provider. The client library is loaded on first use.
 import {canSome, type Module, signOnProvider} from '#core'
 import {formRoute} from '#web'
-import {endLinksOfEmpowered, endLinksOfHandedOver} from './sign-on.actions.ts'
+import {unlinkUnprovenRoleHolders, unlinkIdentitiesOnOwnerChange} from './sign-on.actions.ts'
 
 const routes = () => import('./sign-on.routes.ts')
 const ownLink = () => import('./own-link.routes.ts')
@@ -9,21 +9,21 @@ const ownLink = () => import('./own-link.routes.ts')
 export const signOn: Module = {
   name: 'sign-on',
   publicRoutes(router, deps) {
-    router.get('/sign-on', async (ctx) => (await routes()).leave(ctx, deps))
-    router.get('/sign-on/return', async (ctx) => (await routes()).comeBack(ctx, deps))
+    router.get('/sign-on', async (ctx) => (await routes()).startSignOn(ctx, deps))
+    router.get('/sign-on/return', async (ctx) => (await routes()).handleSignOnCallback(ctx, deps))
     formRoute(router, {
       path: '/sign-on/proof',
-      show: async (ctx, formState) => (await routes()).showProof(ctx, deps, formState),
-      submit: async (ctx) => (await routes()).submitProof(ctx, deps),
+      show: async (ctx, formState) => (await routes()).showSignOnPasswordForm(ctx, deps, formState),
+      submit: async (ctx) => (await routes()).submitSignOnPassword(ctx, deps),
     })
   },
   pages: {
     under: ['sign-on', 'account'],
     async read() {
-      const [{trialRoutes}, {ownLinkRoutes}] = await Promise.all([import('./trial.routes.ts'), ownLink()])
+      const [{signOnTrialRoutes}, {linkedIdentityRoutes}] = await Promise.all([import('./trial.routes.ts'), ownLink()])
       return (router, deps) => {
-        trialRoutes(router, deps)
-        ownLinkRoutes(router, deps)
+        signOnTrialRoutes(router, deps)
+        linkedIdentityRoutes(router, deps)
       }
     },
   },
@@ -39,12 +39,12 @@ export const signOn: Module = {
   async panels(deps, {actor}, {subject, id}, lang) {
     const provider = signOnProvider(deps.config)
     if (!provider || subject !== 'Account' || id !== actor.accountId) return []
-    return [await (await ownLink()).ownLinkCard(deps, provider, id, lang)]
+    return [await (await ownLink()).linkedIdentityCard(deps, provider, id, lang)]
   },
   listeners: [
-    {hears: ['Account'], listen: endLinksOfHandedOver},
+    {hears: ['Account'], listen: unlinkIdentitiesOnOwnerChange},
     // This listener runs even if no provider is configured, because a console command may run without the server's
     // environment variables.
-    {hears: ['RoleGrant', 'Mandate'], listen: endLinksOfEmpowered},
+    {hears: ['RoleGrant', 'Mandate'], listen: unlinkUnprovenRoleHolders},
   ],
 }

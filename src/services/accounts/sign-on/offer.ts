@@ -3,10 +3,10 @@
 import {type Deps, type Reader, signOnProvider} from '#core'
 import {Refusal} from '#lib'
 import {readSetting} from '#services/settings'
-import {holdersOf} from '../role-grant.store.ts'
-import {issuerHashOf, linkOfAccount} from './sign-on.store.ts'
+import {listRoleHolderIds} from '../role-grant.store.ts'
+import {hashProviderIssuer, findSignOnLinkByAccount} from './sign-on.store.ts'
 
-export const passwordsAreOff = async (db: Reader, today: string): Promise<boolean> =>
+export const isPasswordSignInDisabled = async (db: Reader, today: string): Promise<boolean> =>
   (await readSetting(db, 'signOn.passwords', today)) === 'off'
 
 export const signOnPath = (to: string): string => (to === '/' ? '/sign-on' : `/sign-on?to=${encodeURIComponent(to)}`)
@@ -15,9 +15,9 @@ export const signOnPath = (to: string): string => (to === '/' ? '/sign-on' : `/s
  * Builds the sign-in page's link to the identity provider, if one is configured. It is not a form, because the content
  * security policy forbids forms that lead to another host.
  */
-export async function signOnOffer({config, db, clock}: Deps, to: string) {
+export async function buildSignOnButton({config, db, clock}: Deps, to: string) {
   const provider = signOnProvider(config)
-  return provider && {name: provider.name, href: signOnPath(to), only: await passwordsAreOff(db, clock.today())}
+  return provider && {name: provider.name, href: signOnPath(to), only: await isPasswordSignInDisabled(db, clock.today())}
 }
 
 /**
@@ -25,11 +25,11 @@ export async function signOnOffer({config, db, clock}: Deps, to: string) {
  * have no personnel file and were never linked to the provider.
  * @throws Refusal conflict
  */
-export async function admitPassword(deps: Deps, db: Reader, account: {id: string; officialId: string | null}) {
+export async function assertPasswordSignInAllowed(deps: Deps, db: Reader, account: {id: string; officialId: string | null}) {
   const provider = signOnProvider(deps.config)
   const today = deps.clock.today()
-  if (!provider || !(await passwordsAreOff(db, today))) return
-  if ((await holdersOf(db, 'administrator', today)).includes(account.id)) return
-  if (account.officialId === null && !(await linkOfAccount(db, account.id, issuerHashOf(deps.keys, provider)))) return
+  if (!provider || !(await isPasswordSignInDisabled(db, today))) return
+  if ((await listRoleHolderIds(db, 'administrator', today)).includes(account.id)) return
+  if (account.officialId === null && !(await findSignOnLinkByAccount(db, account.id, hashProviderIssuer(deps.keys, provider)))) return
   throw new Refusal('conflict', {key: 'signOn.passwordsOff', values: {name: provider.name}})
 }

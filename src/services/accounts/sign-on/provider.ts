@@ -1,12 +1,12 @@
 // The OpenID Connect client: builds the authorisation URL and verifies the provider's response.
 import * as oidc from 'openid-client'
-import type {Provider} from '#core'
+import type {IdentityProvider} from '#core'
 import {readNationalId} from '#thai'
 
-export const steps = ['discovery', 'return', 'token', 'check', 'claims'] as const
-export type Step = (typeof steps)[number]
+export const signOnSteps = ['discovery', 'return', 'token', 'check', 'claims'] as const
+export type SignOnStep = (typeof signOnSteps)[number]
 
-type Why =
+type FaultReason =
   | 'down'
   | 'denied'
   | 'client'
@@ -23,11 +23,11 @@ type Why =
  * no secret or national ID.
  */
 export class ProviderFault extends Error {
-  readonly step: Step
-  readonly why: Why
+  readonly step: SignOnStep
+  readonly why: FaultReason
   readonly detail: string
 
-  constructor(step: Step, why: Why, detail: string) {
+  constructor(step: SignOnStep, why: FaultReason, detail: string) {
     super(`sign-on failed at ${step}: ${why} ${detail}`)
     this.step = step
     this.why = why
@@ -36,39 +36,39 @@ export class ProviderFault extends Error {
 }
 
 /** The state, nonce and PKCE verifier that bind the provider's response to the browser that started the sign-on. */
-export type Checks = {state: string; nonce: string; verifier: string}
+export type OidcChecks = {state: string; nonce: string; verifier: string}
 
 /** A user as identified by the provider. `email` is null unless the provider has verified the address. */
-export type Person = {subject: string; nationalId: string | null; email: string | null}
+export type ProviderIdentity = {subject: string; nationalId: string | null; email: string | null}
 
 /** Called after each successful step, with its results. */
-export type Watch = (step: Step, values: Record<string, string | number>) => void
+export type SignOnStepListener = (step: SignOnStep, values: Record<string, string | number>) => void
 
 /** Seconds by which the provider's clock may differ from ours. */
-const tolerance = 300
+const clockToleranceSeconds = 300
 
 /**
  * Authenticates this client at the provider's token endpoint. In Basic credentials, `-`, `_` and `.` are left
  * unencoded, because some providers do not decode them.
  */
 const authenticate =
-  ({clientId, clientSecret}: Provider): oidc.ClientAuth =>
+  ({clientId, clientSecret}: IdentityProvider): oidc.ClientAuth =>
   (server, client, body, headers) => {
     if (server.token_endpoint_auth_methods_supported?.includes('client_secret_basic') === false)
       return oidc.ClientSecretPost(clientSecret)(server, client, body, headers)
     headers.set('authorization', `Basic ${btoa([clientId, clientSecret].map(encodeURIComponent).join(':'))}`)
   }
 
-const inFlight = new WeakMap<Provider, Promise<oidc.Configuration>>()
+const inFlight = new WeakMap<IdentityProvider, Promise<oidc.Configuration>>()
 
 /**
  * Fetches the provider's OpenID configuration. The result is not cached, so that no one is redirected to a provider
  * that is down, but concurrent callers share one request.
  */
-function discover(provider: Provider): Promise<oidc.Configuration> {
+function discover(provider: IdentityProvider): Promise<oidc.Configuration> {
   const {issuer, clientId, patience} = provider
   const execute = [oidc.enableNonRepudiationChecks, ...(issuer.startsWith('http:') ? [oidc.allowInsecureRequests] : [])]
-  const client = {[oidc.clockTolerance]: tolerance}
+  const client = {[oidc.clockTolerance]: clockToleranceSeconds}
   const discovery =
     inFlight.get(provider) ??
     oidc
@@ -83,9 +83,9 @@ function discover(provider: Provider): Promise<oidc.Configuration> {
  * @throws ProviderFault
  */
 export async function authorizationUrl(
-  provider: Provider,
+  provider: IdentityProvider,
   back: string,
-  {state, nonce, verifier}: Checks,
+  {state, nonce, verifier}: OidcChecks,
 ): Promise<string> {
   try {
     return oidc.buildAuthorizationUrl(await discover(provider), {
@@ -98,13 +98,13 @@ export async function authorizationUrl(
       code_challenge_method: 'S256',
     }).href
   } catch (error) {
-    throw faultOf(provider, 'discovery', error)
+    throw toProviderFault(provider, 'discovery', error)
   }
 }
 
 /** Verifies the callback URL `at` and returns the person who signed in. @throws ProviderFault */
-export async function whoCame(provider: Provider, at: URL, checks: Checks, watch: Watch = () => {}): Promise<Person> {
-  let step: Step = 'discovery'
+export async function verifyProviderCallback(provider: IdentityProvider, at: URL, checks: OidcChecks, watch: SignOnStepListener = () => {}): Promise<ProviderIdentity> {
+  let step: SignOnStep = 'discovery'
   try {
     const known = await discover(provider)
     const {issuer, userinfo_endpoint} = known.serverMetadata()
@@ -117,20 +117,20 @@ export async function whoCame(provider: Provider, at: URL, checks: Checks, watch
     })
     const token = tokens.claims() as oidc.IDToken
     const seconds = Math.round(Math.abs(token.iat - Date.now() / 1000))
-    if (seconds > tolerance) throw new ProviderFault('check', 'clock', `iat ${seconds} s`)
+    if (seconds > clockToleranceSeconds) throw new ProviderFault('check', 'clock', `iat ${seconds} s`)
     watch('check', {seconds})
     step = 'claims'
     const wantsMail = provider.scopes.split(' ').includes('email')
     const lacks = [provider.nationalIdClaim, wantsMail && 'email'].some((name) => name && token[name] === undefined)
     const more = lacks && userinfo_endpoint ? await oidc.fetchUserInfo(known, tokens.access_token, token.sub) : {}
-    watch('claims', {names: harmless(provider, Object.keys({...token, ...more}).join(', '))})
-    return personIn(provider, token, more)
+    watch('claims', {names: redactSecrets(provider, Object.keys({...token, ...more}).join(', '))})
+    return readIdentityFromClaims(provider, token, more)
   } catch (error) {
-    throw error instanceof ProviderFault ? error : faultOf(provider, step, error)
+    throw error instanceof ProviderFault ? error : toProviderFault(provider, step, error)
   }
 }
 
-function personIn({nationalIdClaim: claim}: Provider, token: oidc.IDToken, more: Record<string, unknown>): Person {
+function readIdentityFromClaims({nationalIdClaim: claim}: IdentityProvider, token: oidc.IDToken, more: Record<string, unknown>): ProviderIdentity {
   const id = readNationalId(claim === null ? '' : String(token[claim] ?? more[claim] ?? ''))
   // The email address and its flag must come from the same response.
   const {email, email_verified, xms_edov} = token.email === undefined ? more : token
@@ -144,7 +144,7 @@ function personIn({nationalIdClaim: claim}: Provider, token: oidc.IDToken, more:
   }
 }
 
-const harmless = ({clientSecret}: Provider, text: string): string =>
+const redactSecrets = ({clientSecret}: IdentityProvider, text: string): string =>
   text
     .replaceAll(clientSecret, '…')
     .replace(/\d[\d -]{5,}\d/g, '…')
@@ -153,13 +153,13 @@ const harmless = ({clientSecret}: Provider, text: string): string =>
 /**
  * One entry in an error's chain of causes: an error of the OpenID library, or the provider's response that caused it.
  */
-type Link = {message?: string; code?: unknown; error?: unknown; status?: number; cause?: unknown}
+type ErrorCause = {message?: string; code?: unknown; error?: unknown; status?: number; cause?: unknown}
 
-const causesOf = (error: unknown): Link[] =>
-  typeof error === 'object' && error !== null ? [error, ...causesOf((error as Link).cause)].slice(0, 6) : []
+const listErrorCauses = (error: unknown): ErrorCause[] =>
+  typeof error === 'object' && error !== null ? [error, ...listErrorCauses((error as ErrorCause).cause)].slice(0, 6) : []
 
 /** Classifies an error by its text; the first match wins. */
-const reasons: [Why, RegExp][] = [
+const reasons: [FaultReason, RegExp][] = [
   ['down', /fetch failed|terminated|timed out|TIMEOUT|HTTP 5\d\d|HTTP 429|server_error|temporarily_unavailable/],
   ['denied', /access_denied|user_denied/],
   ['client', /invalid_client|unauthorized_client|invalid_scope|HTTP 401/],
@@ -171,14 +171,14 @@ const reasons: [Why, RegExp][] = [
   ['signature', /signature|"alg"|JWS|verification key/],
 ]
 
-const ofToken: Why[] = ['clock', 'nonce', 'audience', 'issuer', 'signature']
+const tokenFaultReasons: FaultReason[] = ['clock', 'nonce', 'audience', 'issuer', 'signature']
 
-function faultOf(provider: Provider, step: Step, error: unknown): ProviderFault {
-  const causes = causesOf(error)
+function toProviderFault(provider: IdentityProvider, step: SignOnStep, error: unknown): ProviderFault {
+  const causes = listErrorCauses(error)
   const codes = causes.flatMap(({error, code, status}) => [error ?? code, status && `HTTP ${status}`])
   const distinctCodes = [...new Set(codes.filter((code) => typeof code === 'string'))]
   const all = [...causes.map(({message}) => message), ...distinctCodes].join(' ')
   const why = reasons.find(([, labels]) => labels.test(all))?.[0] ?? 'unreadable'
-  const at = step === 'token' && ofToken.includes(why) ? 'check' : step
-  return new ProviderFault(at, why, harmless(provider, distinctCodes.join(', ')))
+  const at = step === 'token' && tokenFaultReasons.includes(why) ? 'check' : step
+  return new ProviderFault(at, why, redactSecrets(provider, distinctCodes.join(', ')))
 }

@@ -4,10 +4,10 @@
 import {
   type Caller,
   type Deps,
-  isDuplicate,
-  type Provider,
+  isDuplicateKeyError,
+  type IdentityProvider,
   type Reader,
-  type Recorded,
+  type RecordedEvent,
   type Tx,
   transact,
   translator,
@@ -16,47 +16,47 @@ import {blindIndex, conflict, invalidField, newId} from '#lib'
 import {accountOfConfirmedAddress, queueMail} from '#services/mail'
 import {fullName, nationalIdPurpose} from '#thai'
 import {writeAccount} from '../account.actions.ts'
-import {officialWithoutAccount, takenAccountNames} from '../invitation/invitation.store.ts'
-import {freeAccountName} from '../invitation/invitation.ts'
-import {endSessions} from '../session.store.ts'
-import {asOwner, type Browser, type SignedIn, signIn, startSession} from '../sign-in.actions.ts'
-import type {Person} from './provider.ts'
+import {findOfficialWithoutAccount, loadTakenAccountNames} from '../invitation/invitation.store.ts'
+import {generateAccountName} from '../invitation/invitation.ts'
+import {endAccountSessions} from '../session.store.ts'
+import {buildOwnerCaller, type BrowserInfo, type SignInResult, signIn, startSession} from '../sign-in.actions.ts'
+import type {ProviderIdentity} from './provider.ts'
 import {
-  accountOfNationalId,
-  empoweredUnproven,
-  endLinksOf,
-  type FoundBy,
-  issuerHashOf,
-  linkOfAccount,
-  linkOfSubject,
-  openAccount,
-  putLink,
-  subjectHashOf,
-  wasEmpowered,
+  findAccountIdByNationalId,
+  listRoleHoldersWithUnprovenLink,
+  endSignOnLinks,
+  type IdentityMatchMethod,
+  hashProviderIssuer,
+  findSignOnLinkByAccount,
+  findSignOnLinkBySubject,
+  findOpenAccount,
+  replaceSignOnLink,
+  hashProviderSubject,
+  everHadRoleOrMandate,
 } from './sign-on.store.ts'
 
 /**
- * The account that matches a provider identity. `next` is `enter` if they are already linked, `link` if they can be
- * linked now, and `prove` if the account's password is required first.
+ * The account that matches a provider identity. `next` is `signInWithProvider` if they are already linked, `link` if they can be
+ * linked now, and `linkIdentityWithPassword` if the account's password is required first.
  */
-export type Match = {accountId: string; subjectHash: string; foundBy: FoundBy; next: 'enter' | 'link' | 'prove'}
+export type SignOnMatch = {accountId: string; subjectHash: string; foundBy: IdentityMatchMethod; next: 'enter' | 'link' | 'prove'}
 
 /**
  * Finds the open account for a provider identity. Returns null if there is none, or if the national ID and the email
  * address match different accounts.
  */
-export async function matchOf(deps: Deps, provider: Provider, person: Person): Promise<Match | null> {
+export async function matchIdentityToAccount(deps: Deps, provider: IdentityProvider, person: ProviderIdentity): Promise<SignOnMatch | null> {
   const {db, keys} = deps
-  const subjectHash = subjectHashOf(keys, provider, person.subject)
-  const link = await linkOfSubject(db, subjectHash)
-  const found = link ?? (await firstFound(deps, person))
-  if (!found || !(await openAccount(db, found.accountId))) return null
+  const subjectHash = hashProviderSubject(keys, provider, person.subject)
+  const link = await findSignOnLinkBySubject(db, subjectHash)
+  const found = link ?? (await findByNationalIdOrEmail(deps, person))
+  if (!found || !(await findOpenAccount(db, found.accountId))) return null
   const {accountId, foundBy} = found
   const match = {accountId, subjectHash, foundBy}
   if (link?.proven) return {...match, next: 'enter'}
-  if (await wasEmpowered(db, accountId)) return {...match, next: 'prove'}
+  if (await everHadRoleOrMandate(db, accountId)) return {...match, next: 'prove'}
   if (link) return {...match, next: 'enter'}
-  return {...match, next: (await linkOfAccount(db, accountId, issuerHashOf(keys, provider))) ? 'prove' : 'link'}
+  return {...match, next: (await findSignOnLinkByAccount(db, accountId, hashProviderIssuer(keys, provider))) ? 'prove' : 'link'}
 }
 
 /**
@@ -64,15 +64,15 @@ export async function matchOf(deps: Deps, provider: Provider, person: Person): P
  * session may have been left unattended or opened by a national ID alone.
  * @throws Refusal conflict if the identity belongs to another account
  */
-export async function ownMatch(deps: Deps, provider: Provider, person: Person, accountId: string): Promise<Match> {
-  const subjectHash = subjectHashOf(deps.keys, provider, person.subject)
-  const found = (await linkOfSubject(deps.db, subjectHash)) ?? (await firstFound(deps, person))
+export async function matchIdentityToOwnAccount(deps: Deps, provider: IdentityProvider, person: ProviderIdentity, accountId: string): Promise<SignOnMatch> {
+  const subjectHash = hashProviderSubject(deps.keys, provider, person.subject)
+  const found = (await findSignOnLinkBySubject(deps.db, subjectHash)) ?? (await findByNationalIdOrEmail(deps, person))
   if (found && found.accountId !== accountId) throw conflict('signOn.own.taken')
   return {accountId, subjectHash, foundBy: 'owner', next: 'prove'}
 }
 
-async function firstFound({db, keys}: Deps, {nationalId, email}: Person) {
-  const byId = nationalId === null ? null : await accountOfNationalId(db, keys, nationalId)
+async function findByNationalIdOrEmail({db, keys}: Deps, {nationalId, email}: ProviderIdentity) {
+  const byId = nationalId === null ? null : await findAccountIdByNationalId(db, keys, nationalId)
   const byMail = email === null ? null : await accountOfConfirmedAddress(db, email)
   if (byId && byMail && byId !== byMail) return null
   if (byId) return {accountId: byId, foundBy: 'nationalId' as const}
@@ -80,38 +80,38 @@ async function firstFound({db, keys}: Deps, {nationalId, email}: Person) {
 }
 
 /** The official in service who has this person's national id and no account yet. */
-export const newcomerOf = async ({db, keys}: Deps, {nationalId}: Person) =>
-  nationalId === null ? undefined : officialWithoutAccount(db, blindIndex(keys, nationalIdPurpose, nationalId))
+export const findOfficialToProvision = async ({db, keys}: Deps, {nationalId}: ProviderIdentity) =>
+  nationalId === null ? undefined : findOfficialWithoutAccount(db, blindIndex(keys, nationalIdPurpose, nationalId))
 
 /**
  * Creates an account without roles for an official in the personnel register who signs on without an invitation, and
  * returns the match. Returns null for anyone else.
  */
-export async function admitNewcomer(deps: Deps, caller: Caller, provider: Provider, person: Person) {
+export async function provisionAccountOnSignOn(deps: Deps, caller: Caller, provider: IdentityProvider, person: ProviderIdentity) {
   // An identity linked to a closed account gets no new account, whichever national ID the provider now reports.
-  if (await linkOfSubject(deps.db, subjectHashOf(deps.keys, provider, person.subject))) return null
-  const official = await newcomerOf(deps, person)
+  if (await findSignOnLinkBySubject(deps.db, hashProviderSubject(deps.keys, provider, person.subject))) return null
+  const official = await findOfficialToProvision(deps, person)
   if (!official) return null
   const id = newId()
   const owner = {name: fullName(official), officialId: official.id}
-  await transact(deps, asOwner(caller, {id, ...owner}), async (tx) => {
-    const accountName = freeAccountName(official.email, await takenAccountNames(tx.db))
+  await transact(deps, buildOwnerCaller(caller, {id, ...owner}), async (tx) => {
+    const accountName = generateAccountName(official.email, await loadTakenAccountNames(tx.db))
     await writeAccount(tx, {...owner, accountName, lang: 'th'}, id)
   })
-  return matchOf(deps, provider, person)
+  return matchIdentityToAccount(deps, provider, person)
 }
 
-async function ownerOf(db: Reader, accountId: string) {
-  const account = await openAccount(db, accountId)
+async function requireOpenAccount(db: Reader, accountId: string) {
+  const account = await findOpenAccount(db, accountId)
   if (!account) throw conflict('signOn.fault.stale')
   return account
 }
 
 /** Signs in a user whom the provider has authenticated, and links the identity to the account on first use. */
-export async function enter(deps: Deps, caller: Caller, provider: Provider, match: Match, browser: Browser) {
-  return transact(deps, asOwner(caller, await ownerOf(deps.db, match.accountId)), async (tx) => {
-    const owner = await ownerOf(tx.db, match.accountId)
-    if (match.next === 'link') await link(deps, tx, provider, match)
+export async function signInWithProvider(deps: Deps, caller: Caller, provider: IdentityProvider, match: SignOnMatch, browser: BrowserInfo) {
+  return transact(deps, buildOwnerCaller(caller, await requireOpenAccount(deps.db, match.accountId)), async (tx) => {
+    const owner = await requireOpenAccount(tx.db, match.accountId)
+    if (match.next === 'link') await linkIdentity(deps, tx, provider, match)
     tx.record({type: 'identity.sign-in.vouched', subject: 'SignIn', subjectId: owner.id})
     return startSession(deps, tx, owner, browser)
   })
@@ -121,24 +121,24 @@ export async function enter(deps: Deps, caller: Caller, provider: Provider, matc
  * Verifies the account's password, then links the provider identity and signs in. Wrong passwords are rate-limited as
  * on the sign-in page.
  */
-export const prove = (
+export const linkIdentityWithPassword = (
   deps: Deps,
   caller: Caller,
-  provider: Provider,
-  match: Match,
+  provider: IdentityProvider,
+  match: SignOnMatch,
   typed: {accountName: string; password: string},
-  browser: Browser,
-): Promise<SignedIn> =>
+  browser: BrowserInfo,
+): Promise<SignInResult> =>
   signIn(deps, caller, typed, browser, async (tx, {id}) => {
     if (id !== match.accountId) throw invalidField('accountName', 'signOn.proof.other')
-    await link(deps, tx, provider, match)
+    await linkIdentity(deps, tx, provider, match)
   })
 
-async function link(deps: Deps, tx: Tx, provider: Provider, {next, ...match}: Match): Promise<void> {
+async function linkIdentity(deps: Deps, tx: Tx, provider: IdentityProvider, {next, ...match}: SignOnMatch): Promise<void> {
   const proven = next === 'prove'
-  const issuerHash = issuerHashOf(deps.keys, provider)
-  await putLink(tx.db, {...match, id: newId(), issuerHash, proven: Number(proven), linkedAt: tx.now}).catch((error) => {
-    throw isDuplicate(error) ? conflict('signOn.fault.stale') : error
+  const issuerHash = hashProviderIssuer(deps.keys, provider)
+  await replaceSignOnLink(tx.db, {...match, id: newId(), issuerHash, proven: Number(proven), linkedAt: tx.now}).catch((error) => {
+    throw isDuplicateKeyError(error) ? conflict('signOn.fault.stale') : error
   })
   const {accountId, foundBy} = match
   const {name} = provider
@@ -146,7 +146,7 @@ async function link(deps: Deps, tx: Tx, provider: Provider, {next, ...match}: Ma
   // password setup link.
   const type = proven ? 'identity.account.sign-on-proven' : 'identity.account.sign-on-linked'
   tx.record({type, subject: 'Account', subjectId: accountId, after: {provider: name, foundBy}})
-  const t = translator((await ownerOf(tx.db, accountId)).lang)
+  const t = translator((await requireOpenAccount(tx.db, accountId)).lang)
   const subject = t('signOn.mail.subject', {name})
   const text = t('signOn.mail.text', {name, at: tx.now})
   await queueMail(tx, deps, {to: {accountId}, subject, text})
@@ -155,8 +155,8 @@ async function link(deps: Deps, tx: Tx, provider: Provider, {next, ...match}: Ma
 /**
  * Unlinks the account from the identity provider and records the event. Returns false if the account was not linked.
  */
-export async function endLink(tx: Tx, accountId: string): Promise<boolean> {
-  if (!(await endLinksOf(tx.db, accountId))) return false
+export async function unlinkIdentity(tx: Tx, accountId: string): Promise<boolean> {
+  if (!(await endSignOnLinks(tx.db, accountId))) return false
   tx.record({type: 'identity.account.sign-on-ended', subject: 'Account', subjectId: accountId})
   return true
 }
@@ -165,11 +165,11 @@ export async function endLink(tx: Tx, accountId: string): Promise<boolean> {
  * Unlinks the provider identity of accounts whose password was reset or that were linked to another personnel file,
  * because they may now have a different owner.
  */
-export async function endLinksOfHandedOver(tx: Tx, events: readonly Recorded[]): Promise<void> {
+export async function unlinkIdentitiesOnOwnerChange(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   for (const {type, subjectId} of events) {
-    if (!/^identity\.account\.(link-used|tied)$/.test(type) || !(await endLink(tx, subjectId))) continue
+    if (!/^identity\.account\.(link-used|tied)$/.test(type) || !(await unlinkIdentity(tx, subjectId))) continue
     // Using a one-time link has already ended the old sessions and opened the owner's new one.
-    if (type.endsWith('tied')) await endSessions(tx.db, subjectId)
+    if (type.endsWith('tied')) await endAccountSessions(tx.db, subjectId)
     await tx.flush()
   }
 }
@@ -178,10 +178,10 @@ export async function endLinksOfHandedOver(tx: Tx, events: readonly Recorded[]):
  * Unlinks and signs out the accounts that were linked to the provider without their password and have now received a
  * role or mandate.
  */
-export async function endLinksOfEmpowered(tx: Tx): Promise<void> {
-  for (const {accountId} of await empoweredUnproven(tx.db)) {
-    await endLink(tx, accountId)
-    await endSessions(tx.db, accountId)
+export async function unlinkUnprovenRoleHolders(tx: Tx): Promise<void> {
+  for (const {accountId} of await listRoleHoldersWithUnprovenLink(tx.db)) {
+    await unlinkIdentity(tx, accountId)
+    await endAccountSessions(tx.db, accountId)
   }
   await tx.flush()
 }

@@ -1,91 +1,91 @@
 // The handlers of single sign-on: the redirect to the provider, its callback, and the one-time password check that some
 // accounts require.
 
-import {type Deps, type Provider, signOnProvider, transact} from '#core'
-import {conflict, forbidden, orNotFound, Refusal, statusOf} from '#lib'
-import {type Ctx, type Done, done, type FormState, formModel, parseFields, show, translatorFor, wantsJson} from '#web'
-import {refusedNotice} from '../form-page.ts'
-import {browserOf, giveSession} from '../session-cookie.ts'
+import {type Deps, type IdentityProvider, signOnProvider, transact} from '#core'
+import {conflict, forbidden, orNotFound, Refusal, refusalHttpStatus} from '#lib'
+import {type Ctx, type FormResult, redirectAfterChange, type FormState, formModel, parseFields, show, translatorFor, wantsJson} from '#web'
+import {buildRefusalNotice} from '../form-page.ts'
+import {readBrowserInfo, setSignInCookies} from '../session-cookie.ts'
 import {withRetryAfter} from '../sign-in.routes.ts'
-import {localPath, signInFields, signInWidgets} from '../sign-in.ts'
-import {passwordsAreOff, signOnPath} from './offer.ts'
-import {ProviderFault, whoCame} from './provider.ts'
-import {admitNewcomer, enter, matchOf, ownMatch, prove} from './sign-on.actions.ts'
-import {endTrial} from './trial.routes.ts'
-import {beginVisit, cameAt, setVisitCookie, type Visit, visitOf} from './visit.ts'
+import {toSafeRedirectPath, signInFields, signInWidgets} from '../sign-in.ts'
+import {isPasswordSignInDisabled, signOnPath} from './offer.ts'
+import {ProviderFault, verifyProviderCallback} from './provider.ts'
+import {provisionAccountOnSignOn, signInWithProvider, matchIdentityToAccount, matchIdentityToOwnAccount, linkIdentityWithPassword} from './sign-on.actions.ts'
+import {finishSignOnTrial} from './trial.routes.ts'
+import {redirectToProvider, readCallbackUrl, setSignOnCookie, type SignOnAttempt, readSignOnAttempt} from './visit.ts'
 
-function providerOf({config}: Deps): Provider {
+function requireProvider({config}: Deps): IdentityProvider {
   return orNotFound(signOnProvider(config))
 }
 
-const stale = () => conflict('signOn.fault.stale')
+const staleSignOnRefusal = () => conflict('signOn.fault.stale')
 
-export async function leave(ctx: Ctx, deps: Deps): Promise<void> {
+export async function startSignOn(ctx: Ctx, deps: Deps): Promise<void> {
   const provider = signOnProvider(deps.config)
-  const to = localPath(ctx.query.to)
+  const to = toSafeRedirectPath(ctx.query.to)
   if (!provider || ctx.state.account) return ctx.redirect(ctx.state.account ? to : '/sign-in')
-  await explaining(ctx, deps, to, () => beginVisit(ctx, deps, provider, {to}))
+  await withFaultPage(ctx, deps, to, () => redirectToProvider(ctx, deps, provider, {to}))
 }
 
-export async function comeBack(ctx: Ctx, deps: Deps): Promise<void> {
-  const stored = visitOf(ctx, deps)
+export async function handleSignOnCallback(ctx: Ctx, deps: Deps): Promise<void> {
+  const stored = readSignOnAttempt(ctx, deps)
   // A callback with another `state` must not clear the sign-on that this browser has in progress.
-  const visit = stored && !stored.match && stored.state === ctx.query.state ? stored : null
-  if (visit) setVisitCookie(ctx, deps, null)
-  if (visit?.trialOf) return endTrial(ctx, deps, visit)
-  if (visit?.linkTo) return endLinking(ctx, deps, visit).catch(refuseLinking(ctx, deps))
-  if (!signOnProvider(deps.config) || (!visit && ctx.state.account))
+  const attempt = stored && !stored.match && stored.state === ctx.query.state ? stored : null
+  if (attempt) setSignOnCookie(ctx, deps, null)
+  if (attempt?.trialOf) return finishSignOnTrial(ctx, deps, attempt)
+  if (attempt?.linkTo) return handleLinkingCallback(ctx, deps, attempt).catch(createLinkingErrorHandler(ctx, deps))
+  if (!signOnProvider(deps.config) || (!attempt && ctx.state.account))
     return ctx.redirect(ctx.state.account ? '/' : '/sign-in')
-  await explaining(ctx, deps, stored?.to ?? '/', async () => {
-    if (!visit) throw stale()
-    await letIn(ctx, deps, visit)
+  await withFaultPage(ctx, deps, stored?.to ?? '/', async () => {
+    if (!attempt) throw staleSignOnRefusal()
+    await completeSignOn(ctx, deps, attempt)
   })
 }
 
-async function letIn(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
-  const provider = providerOf(deps)
+async function completeSignOn(ctx: Ctx, deps: Deps, attempt: SignOnAttempt): Promise<void> {
+  const provider = requireProvider(deps)
   const {caller} = ctx.state
-  const person = await whoCame(provider, cameAt(ctx, deps), visit)
+  const person = await verifyProviderCallback(provider, readCallbackUrl(ctx, deps), attempt)
   // The attempt's id is used as a submission id, so that the callback succeeds only once even if the provider accepts a
   // code twice.
-  await transact(deps, {...caller, submission: visit.id}, async () => {}).catch((error) => {
-    throw error instanceof Refusal && error.kind === 'conflict' ? stale() : error
+  await transact(deps, {...caller, submission: attempt.id}, async () => {}).catch((error) => {
+    throw error instanceof Refusal && error.kind === 'conflict' ? staleSignOnRefusal() : error
   })
-  const match = (await matchOf(deps, provider, person)) ?? (await admitNewcomer(deps, caller, provider, person))
+  const match = (await matchIdentityToAccount(deps, provider, person)) ?? (await provisionAccountOnSignOn(deps, caller, provider, person))
   if (!match) throw forbidden('signOn.fault.unknown', {name: provider.name})
   if (match.next === 'prove') {
-    setVisitCookie(ctx, deps, {...visit, match})
-    return done(ctx, '/sign-on/proof')
+    setSignOnCookie(ctx, deps, {...attempt, match})
+    return redirectAfterChange(ctx, '/sign-on/proof')
   }
-  giveSession(ctx, deps.config, await enter(deps, caller, provider, match, browserOf(ctx)))
-  await done(ctx, visit.to, match.next === 'link' ? linked(provider) : undefined)
+  setSignInCookies(ctx, deps.config, await signInWithProvider(deps, caller, provider, match, readBrowserInfo(ctx)))
+  await redirectAfterChange(ctx, attempt.to, match.next === 'link' ? linkedMessage(provider) : undefined)
 }
 
-async function endLinking(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
-  const provider = providerOf(deps)
+async function handleLinkingCallback(ctx: Ctx, deps: Deps, attempt: SignOnAttempt): Promise<void> {
+  const provider = requireProvider(deps)
   const {account} = ctx.state
-  if (!account || account.id !== visit.linkTo) throw stale()
-  const person = await whoCame(provider, cameAt(ctx, deps), visit)
-  setVisitCookie(ctx, deps, {...visit, match: await ownMatch(deps, provider, person, account.id)})
-  await done(ctx, '/sign-on/proof')
+  if (!account || account.id !== attempt.linkTo) throw staleSignOnRefusal()
+  const person = await verifyProviderCallback(provider, readCallbackUrl(ctx, deps), attempt)
+  setSignOnCookie(ctx, deps, {...attempt, match: await matchIdentityToOwnAccount(deps, provider, person, account.id)})
+  await redirectAfterChange(ctx, '/sign-on/proof')
 }
 
 /**
  * Creates the error handler for a signed-in user's attempt to link an identity. The error page links back to the
  * account instead of offering other ways to sign in.
  */
-export const refuseLinking = (ctx: Ctx, deps: Deps) => (error: unknown) => {
-  const {kind, reason} = refusalOf(ctx, deps, error)
+export const createLinkingErrorHandler = (ctx: Ctx, deps: Deps) => (error: unknown) => {
+  const {kind, reason} = toRefusal(ctx, deps, error)
   throw new Refusal(kind, reason, [], {remedy: {label: 'layout.account', href: '/account'}})
 }
 
-const linked = ({name}: Provider) => ({key: 'signOn.linked', values: {name}})
+const linkedMessage = ({name}: IdentityProvider) => ({key: 'signOn.linked', values: {name}})
 
 /**
  * The user-facing message for each provider fault. Users need to know only whether to retry; the exact reason appears
  * in the log and in the administrator's connection test.
  */
-const sentences: Partial<Record<ProviderFault['why'], string>> = {
+const faultMessageKeys: Partial<Record<ProviderFault['why'], string>> = {
   down: 'down',
   denied: 'denied',
   code: 'stale',
@@ -96,41 +96,41 @@ const sentences: Partial<Record<ProviderFault['why'], string>> = {
  * Converts a provider fault to a `Refusal` and logs it. A `Refusal` is returned unchanged.
  * @throws any other error
  */
-function refusalOf(ctx: Ctx, deps: Deps, error: unknown): Refusal {
+function toRefusal(ctx: Ctx, deps: Deps, error: unknown): Refusal {
   if (error instanceof Refusal) return error
   if (!(error instanceof ProviderFault)) throw error
   deps.log.warn({id: ctx.state.requestId}, error.message)
-  const {name} = providerOf(deps)
-  return new Refusal('conflict', {key: `signOn.fault.${sentences[error.why] ?? 'untrusted'}`, values: {name}})
+  const {name} = requireProvider(deps)
+  return new Refusal('conflict', {key: `signOn.fault.${faultMessageKeys[error.why] ?? 'untrusted'}`, values: {name}})
 }
 
 /** Runs `act`, and on failure shows what happened and the other ways to sign in. */
-async function explaining(ctx: Ctx, deps: Deps, to: string, act: () => Promise<void>): Promise<void> {
-  const {name} = providerOf(deps)
+async function withFaultPage(ctx: Ctx, deps: Deps, to: string, act: () => Promise<void>): Promise<void> {
+  const {name} = requireProvider(deps)
   try {
     await act()
   } catch (error) {
-    const refusal = refusalOf(ctx, deps, error)
+    const refusal = toRefusal(ctx, deps, error)
     if (wantsJson(ctx)) throw refusal
     const t = translatorFor(ctx)
     const page = {
       title: t('signOn.fault.title'),
       crumbs: [],
-      refused: refusedNotice({refused: refusal.reason}, t),
+      refused: buildRefusalNotice({refused: refusal.reason}, t),
       name,
       again: signOnPath(to),
       password: `/sign-in?to=${encodeURIComponent(to)}`,
-      only: await passwordsAreOff(deps.db, deps.clock.today()),
+      only: await isPasswordSignInDisabled(deps.db, deps.clock.today()),
     }
-    show(ctx, deps, 'sign-on/fault', page, statusOf[refusal.kind])
+    show(ctx, deps, 'sign-on/fault', page, refusalHttpStatus[refusal.kind])
   }
 }
 
-export async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
+export async function showSignOnPasswordForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const provider = signOnProvider(deps.config)
-  if (!provider || !visitOf(ctx, deps)?.match) {
+  if (!provider || !readSignOnAttempt(ctx, deps)?.match) {
     if (!provider || formState.values === null) return ctx.redirect('/sign-in')
-    return explaining(ctx, deps, '/', () => Promise.reject(stale()))
+    return withFaultPage(ctx, deps, '/', () => Promise.reject(staleSignOnRefusal()))
   }
   const t = translatorFor(ctx)
   const typed = {accountName: formState.values?.accountName ?? ''}
@@ -139,18 +139,18 @@ export async function showProof(ctx: Ctx, deps: Deps, formState: FormState): Pro
     crumbs: [],
     name: provider.name,
     form: formModel({fields: signInWidgets(t), submission: null}, typed, formState.problems, t),
-    refused: refusedNotice(formState, t),
+    refused: buildRefusalNotice(formState, t),
   }
   show(ctx, deps, 'sign-on/proof', page, formState.status)
 }
 
-export async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
-  const provider = providerOf(deps)
-  const {match, to} = visitOf(ctx, deps) ?? {}
-  if (!match || !to) throw stale()
+export async function submitSignOnPassword(ctx: Ctx, deps: Deps): Promise<FormResult> {
+  const provider = requireProvider(deps)
+  const {match, to} = readSignOnAttempt(ctx, deps) ?? {}
+  if (!match || !to) throw staleSignOnRefusal()
   const typed = parseFields(signInFields, ctx.state.body)
-  const signed = await withRetryAfter(ctx, () => prove(deps, ctx.state.caller, provider, match, typed, browserOf(ctx)))
-  setVisitCookie(ctx, deps, null)
-  giveSession(ctx, deps.config, signed)
-  return {location: to, flash: linked(provider)}
+  const signed = await withRetryAfter(ctx, () => linkIdentityWithPassword(deps, ctx.state.caller, provider, match, typed, readBrowserInfo(ctx)))
+  setSignOnCookie(ctx, deps, null)
+  setSignInCookies(ctx, deps.config, signed)
+  return {location: to, flash: linkedMessage(provider)}
 }

@@ -1,10 +1,10 @@
 // Queries on the links between accounts and identities at the identity provider.
 import {sql} from 'kysely'
-import type {Provider, Reader, Writer} from '#core'
+import type {IdentityProvider, Reader, Writer} from '#core'
 import {blindIndex, type Keys} from '#lib'
 import {nationalIdPurpose} from '#thai'
 
-export type FoundBy = 'nationalId' | 'email' | 'owner'
+export type IdentityMatchMethod = 'nationalId' | 'email' | 'owner'
 
 export type SignOnLink = {
   id: string
@@ -12,7 +12,7 @@ export type SignOnLink = {
   issuerHash: string
   /** A keyed hash of the provider's subject id, which for ThaiD is the national ID. Null once the link has ended. */
   subjectHash: string | null
-  foundBy: FoundBy
+  foundBy: IdentityMatchMethod
   /** 1 when the account's password was entered to make the link. */
   proven: number
   linkedAt: string
@@ -24,16 +24,16 @@ declare module '#core' {
   }
 }
 
-export const issuerHashOf = (keys: Keys, {issuer}: Provider): string => blindIndex(keys, 'sign-on.issuer', issuer)
+export const hashProviderIssuer = (keys: Keys, {issuer}: IdentityProvider): string => blindIndex(keys, 'sign-on.issuer', issuer)
 
-export const subjectHashOf = (keys: Keys, {issuer}: Provider, subject: string): string =>
+export const hashProviderSubject = (keys: Keys, {issuer}: IdentityProvider, subject: string): string =>
   blindIndex(keys, 'sign-on.subject', `${issuer} ${subject}`)
 
-export const linkOfSubject = (db: Reader, subjectHash: string) =>
+export const findSignOnLinkBySubject = (db: Reader, subjectHash: string) =>
   db.selectFrom('signOnLink').selectAll().where('subjectHash', '=', subjectHash).executeTakeFirst()
 
 /** Finds the account's link to a provider, even if the link has ended. */
-export const linkOfAccount = (db: Reader, accountId: string, issuerHash: string) =>
+export const findSignOnLinkByAccount = (db: Reader, accountId: string, issuerHash: string) =>
   db
     .selectFrom('signOnLink')
     .selectAll()
@@ -51,24 +51,24 @@ export const hasUnprovenLink = async (db: Reader, accountId: string): Promise<bo
     .executeTakeFirst()) !== undefined
 
 /** Replaces the account's link at this provider. */
-export async function putLink(db: Writer, link: SignOnLink): Promise<void> {
+export async function replaceSignOnLink(db: Writer, link: SignOnLink): Promise<void> {
   const {accountId, issuerHash} = link
   await db.deleteFrom('signOnLink').where('accountId', '=', accountId).where('issuerHash', '=', issuerHash).execute()
   await db.insertInto('signOnLink').values(link).execute()
 }
 
 /** Ends the account's links; false when it had none. */
-export async function endLinksOf(db: Writer, accountId: string): Promise<boolean> {
-  const standing = db.selectFrom('signOnLink').select('id').where('accountId', '=', accountId)
-  if (!(await standing.where('subjectHash', 'is not', null).executeTakeFirst())) return false
+export async function endSignOnLinks(db: Writer, accountId: string): Promise<boolean> {
+  const accountLinks = db.selectFrom('signOnLink').select('id').where('accountId', '=', accountId)
+  if (!(await accountLinks.where('subjectHash', 'is not', null).executeTakeFirst())) return false
   await db.updateTable('signOnLink').set({subjectHash: null}).where('accountId', '=', accountId).execute()
   return true
 }
 
-export const openAccount = (db: Reader, id: string) =>
+export const findOpenAccount = (db: Reader, id: string) =>
   db.selectFrom('account').selectAll().where('id', '=', id).where('closedAt', 'is', null).executeTakeFirst()
 
-export async function accountOfNationalId(db: Reader, keys: Keys, nationalId: string): Promise<string | null> {
+export async function findAccountIdByNationalId(db: Reader, keys: Keys, nationalId: string): Promise<string | null> {
   const found = await db
     .selectFrom('official')
     .innerJoin('account', 'account.officialId', 'official.id')
@@ -79,14 +79,14 @@ export async function accountOfNationalId(db: Reader, keys: Keys, nationalId: st
 }
 
 /** Whether the account was ever given a role or a mandate, in force or not. */
-export async function wasEmpowered(db: Reader, accountId: string): Promise<boolean> {
+export async function everHadRoleOrMandate(db: Reader, accountId: string): Promise<boolean> {
   const anyIn = (table: 'roleGrant' | 'mandate') =>
     db.selectFrom(table).select('id').where('accountId', '=', accountId).limit(sql.lit(1)).executeTakeFirst()
   return Boolean((await anyIn('roleGrant')) ?? (await anyIn('mandate')))
 }
 
 /** Accounts that were ever given a role or mandate and have a link made without the password. */
-export const empoweredUnproven = (db: Reader) =>
+export const listRoleHoldersWithUnprovenLink = (db: Reader) =>
   db
     .selectFrom('signOnLink')
     .select('accountId')
@@ -101,7 +101,7 @@ export const empoweredUnproven = (db: Reader) =>
     .execute()
 
 /** How many accounts are open, and how many of them are linked. */
-export async function countLinked(db: Reader, issuerHash: string): Promise<{accounts: number; linked: number}> {
+export async function countLinkedAccounts(db: Reader, issuerHash: string): Promise<{accounts: number; linked: number}> {
   const {accounts, linked} = await db
     .selectFrom('account')
     .leftJoin('signOnLink', (join) => join.onRef('accountId', '=', 'account.id').on('issuerHash', '=', issuerHash))

@@ -1,16 +1,16 @@
 // The administrator's page about the identity provider, and a connection test that runs the whole sign-on flow without
 // signing anyone in.
-import {canSome, type Deps, type Provider, type Translate} from '#core'
+import {canSome, type Deps, type IdentityProvider, type Translate} from '#core'
 import {notFound} from '#lib'
 import {maskNationalId} from '#thai'
-import {type Ctx, done, fact, pageHead, type Routes, show, translatorFor} from '#web'
-import {passwordsAreOff} from './offer.ts'
-import {type Person, ProviderFault, type Step, steps, type Watch, whoCame} from './provider.ts'
-import {matchOf, newcomerOf} from './sign-on.actions.ts'
-import {countLinked, issuerHashOf, openAccount} from './sign-on.store.ts'
-import {beginVisit, cameAt, returnPath, type Visit} from './visit.ts'
+import {type Ctx, redirectAfterChange, fact, pageHead, type Routes, show, translatorFor} from '#web'
+import {isPasswordSignInDisabled} from './offer.ts'
+import {type ProviderIdentity, ProviderFault, type SignOnStep, signOnSteps, type SignOnStepListener, verifyProviderCallback} from './provider.ts'
+import {matchIdentityToAccount, findOfficialToProvision} from './sign-on.actions.ts'
+import {countLinkedAccounts, hashProviderIssuer, findOpenAccount} from './sign-on.store.ts'
+import {redirectToProvider, readCallbackUrl, signOnRedirectUri, type SignOnAttempt} from './visit.ts'
 
-export const variables = {
+export const oidcEnvVariables = {
   issuer: 'OIDC_ISSUER',
   client: 'OIDC_CLIENT_ID',
   secret: 'OIDC_CLIENT_SECRET',
@@ -20,79 +20,79 @@ export const variables = {
 const path = '/sign-on/provider'
 
 /** Requires the permission to change settings. @returns the caller's account id */
-function administrator(ctx: Ctx): string {
+function requireAdministrator(ctx: Ctx): string {
   if (!ctx.state.account || !canSome(ctx.state.caller.ability, 'change', 'Setting')) throw notFound()
   return ctx.state.account.id
 }
 
-export function trialRoutes(router: Routes, deps: Deps): void {
+export function signOnTrialRoutes(router: Routes, deps: Deps): void {
   router.get(path, async (ctx) => {
-    administrator(ctx)
+    requireAdministrator(ctx)
     await showProvider(ctx, deps, [])
   })
   router.get('/sign-on/trial', (ctx) => beginTrial(ctx, deps))
 }
 
 async function beginTrial(ctx: Ctx, deps: Deps): Promise<void> {
-  const trialOf = administrator(ctx)
+  const trialOf = requireAdministrator(ctx)
   const {provider} = deps.config
-  if (!provider) return done(ctx, path)
+  if (!provider) return redirectAfterChange(ctx, path)
   try {
-    await beginVisit(ctx, deps, provider, {to: path, trialOf})
+    await redirectToProvider(ctx, deps, provider, {to: path, trialOf})
   } catch (error) {
-    await showProvider(ctx, deps, untilFault(error, new Map(), translatorFor(ctx)))
+    await showProvider(ctx, deps, buildFailedTrialRows(error, new Map(), translatorFor(ctx)))
   }
 }
 
-export async function endTrial(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
+export async function finishSignOnTrial(ctx: Ctx, deps: Deps, visit: SignOnAttempt): Promise<void> {
   const {provider} = deps.config
-  if (administrator(ctx) !== visit.trialOf || !provider) throw notFound()
+  if (requireAdministrator(ctx) !== visit.trialOf || !provider) throw notFound()
   const t = translatorFor(ctx)
-  const seen: Seen = new Map()
-  const rows = await whoCame(provider, cameAt(ctx, deps), visit, (step, values) => seen.set(step, values)).then(
-    async (person) => [...steps.map((step) => passed(step, seen, t)), await matchRow(deps, provider, person, t)],
-    (error) => untilFault(error, seen, t),
+  const seen: StepResults = new Map()
+  const rows = await verifyProviderCallback(provider, readCallbackUrl(ctx, deps), visit, (step, values) => seen.set(step, values)).then(
+    async (person) => [...signOnSteps.map((step) => buildPassedRow(step, seen, t)), await matchRow(deps, provider, person, t)],
+    (error) => buildFailedTrialRows(error, seen, t),
   )
   await showProvider(ctx, deps, rows)
 }
 
-type Seen = Map<Step, Parameters<Watch>[1]>
-type TrialRow = ReturnType<typeof rowOf>
+type StepResults = Map<SignOnStep, Parameters<SignOnStepListener>[1]>
+type TrialRow = ReturnType<typeof buildTrialRow>
 
 const tones = {passed: 'good', failed: 'attention', skipped: 'neutral'}
 
-const rowOf = (step: Step | 'account', state: keyof typeof tones, messages: string[], t: Translate) => ({
+const buildTrialRow = (step: SignOnStep | 'account', state: keyof typeof tones, messages: string[], t: Translate) => ({
   step,
   label: t(`signOn.step.${step}`),
   state: {label: t(`signOn.state.${state}`), tone: tones[state]},
   said: messages,
 })
 
-const passed = (step: Step, seen: Seen, t: Translate) =>
-  rowOf(step, 'passed', [t(`signOn.passed.${step}`, seen.get(step))], t)
+const buildPassedRow = (step: SignOnStep, seen: StepResults, t: Translate) =>
+  buildTrialRow(step, 'passed', [t(`signOn.passed.${step}`, seen.get(step))], t)
 
-function untilFault(fault: unknown, seen: Seen, t: Translate): TrialRow[] {
+function buildFailedTrialRows(fault: unknown, seen: StepResults, t: Translate): TrialRow[] {
   if (!(fault instanceof ProviderFault)) throw fault
   const {step, why, detail} = fault
-  const at = steps.indexOf(step)
+  const at = signOnSteps.indexOf(step)
   return [
-    ...steps.slice(0, at).map((each) => passed(each, seen, t)),
-    rowOf(
+    ...signOnSteps.slice(0, at).map((each) => buildPassedRow(each, seen, t)),
+    buildTrialRow(
       step,
       'failed',
-      [t(`signOn.why.${why}`, variables), ...(detail ? [t('signOn.trial.detail', {detail})] : [])],
+      [t(`signOn.why.${why}`, oidcEnvVariables), ...(detail ? [t('signOn.trial.detail', {detail})] : [])],
       t,
     ),
-    ...[...steps.slice(at + 1), 'account' as const].map((each) => rowOf(each, 'skipped', [], t)),
+    ...[...signOnSteps.slice(at + 1), 'account' as const].map((each) => buildTrialRow(each, 'skipped', [], t)),
   ]
 }
 
-async function matchRow(deps: Deps, provider: Provider, person: Person, t: Translate): Promise<TrialRow> {
+async function matchRow(deps: Deps, provider: IdentityProvider, person: ProviderIdentity, t: Translate): Promise<TrialRow> {
   const {nationalId, email} = person
   const claim = provider.nationalIdClaim
-  const match = await matchOf(deps, provider, person)
-  const account = match && (await openAccount(deps.db, match.accountId))
-  const isNewcomer = !match && (await newcomerOf(deps, person)) !== undefined
+  const match = await matchIdentityToAccount(deps, provider, person)
+  const account = match && (await findOpenAccount(deps.db, match.accountId))
+  const isNewcomer = !match && (await findOfficialToProvision(deps, person)) !== undefined
   const unmatched = t(isNewcomer ? 'signOn.found.newcomer' : 'signOn.found.nobody')
   const messages = [
     nationalId ? t('signOn.found.id', {id: maskNationalId(nationalId)}) : t('signOn.found.noId'),
@@ -101,13 +101,13 @@ async function matchRow(deps: Deps, provider: Provider, person: Person, t: Trans
     email ? t('signOn.found.email', {email: email.replace(/\d{7,}/g, '…')}) : t('signOn.found.noEmail'),
     match && account ? t(`signOn.found.${match.next}`, {account: account.accountName}) : unmatched,
   ]
-  return rowOf('account', match || isNewcomer ? 'passed' : 'failed', messages, t)
+  return buildTrialRow('account', match || isNewcomer ? 'passed' : 'failed', messages, t)
 }
 
 async function showProvider(ctx: Ctx, deps: Deps, rows: TrialRow[]): Promise<void> {
   const t = translatorFor(ctx)
   const {provider} = deps.config
-  const isOff = await passwordsAreOff(deps.db, deps.clock.today())
+  const isOff = await isPasswordSignInDisabled(deps.db, deps.clock.today())
   const facts = provider && [
     fact(t('signOn.fact.name'), provider.name),
     fact(t('signOn.fact.issuer'), provider.issuer),
@@ -116,15 +116,15 @@ async function showProvider(ctx: Ctx, deps: Deps, rows: TrialRow[]): Promise<voi
     fact(t('signOn.fact.claim'), provider.nationalIdClaim),
     fact(
       t('signOn.fact.linked'),
-      t('signOn.fact.count', await countLinked(deps.db, issuerHashOf(deps.keys, provider))),
+      t('signOn.fact.count', await countLinkedAccounts(deps.db, hashProviderIssuer(deps.keys, provider))),
     ),
     fact(t('signOn.fact.passwords'), t(`setting.switch.${isOff ? 'off' : 'on'}`), {href: '/settings/signOn.passwords'}),
   ]
   show(ctx, deps, 'sign-on/provider', {
     ...pageHead(t('signOn.title')),
-    lead: t(`signOn.trial.${provider ? (provider.trialOnly ? 'only' : 'lead') : 'none'}`, variables),
+    lead: t(`signOn.trial.${provider ? (provider.trialOnly ? 'only' : 'lead') : 'none'}`, oidcEnvVariables),
     can: {try: provider !== null},
-    facts: [...(facts ?? []), fact(t('signOn.fact.back'), returnPath(ctx, deps))],
+    facts: [...(facts ?? []), fact(t('signOn.fact.back'), signOnRedirectUri(ctx, deps))],
     steps: rows,
   })
 }

@@ -1,29 +1,29 @@
 import type {Tx} from '#core'
 import {invalid, invalidField} from '#lib'
-import {cleanUploads, fileProblems, setCategory, storeFile} from '#services/files'
+import {cleanUploads, validateUploads, setFileCategory, storeFile} from '#services/files'
 import type {Upload} from '#web'
-import {emblemRecord, emblemsInUse, inUse} from './emblem.store.ts'
+import {emblemRecord, emblemsInUse, activeEmblemCategory} from './emblem.store.ts'
 import {measurePicture} from './picture.ts'
 
 export const emblemKinds = ['png', 'jpg'] as const
 
 /** Every print page and Word file contains the picture, so it must be small. */
-export const maxKilobytes = 300
+export const maxEmblemKilobytes = 300
 
 /** The emblem's maximum aspect ratio. A wider image would overlap a memorandum's title. */
 const maxAspectRatio = 2
 
 async function storeEmblem(tx: Tx, upload: Upload): Promise<string> {
-  const problems = await fileProblems([upload], Number.POSITIVE_INFINITY, emblemKinds)
+  const problems = await validateUploads([upload], Number.POSITIVE_INFINITY, emblemKinds)
   if (problems.length > 0) throw invalid(problems)
   const [cleaned] = await cleanUploads([upload])
   const picture = cleaned?.isClean ? measurePicture(cleaned.bytes) : null
   if (!cleaned || !picture?.width || !picture.height) throw invalidField('picture', 'emblem.problem.damaged')
   const {bytes} = cleaned
-  if (bytes.length > maxKilobytes * 1024) throw invalidField('picture', 'emblem.problem.tooLarge', {maxKilobytes})
+  if (bytes.length > maxEmblemKilobytes * 1024) throw invalidField('picture', 'emblem.problem.tooLarge', {maxKilobytes: maxEmblemKilobytes})
   const {width, height} = picture
   if (Math.max(width / height, height / width) > maxAspectRatio) throw invalidField('picture', 'emblem.problem.shape')
-  return storeFile(tx, {...emblemRecord, ...upload, bytes, category: inUse})
+  return storeFile(tx, {...emblemRecord, ...upload, bytes, category: activeEmblemCategory})
 }
 
 /** Sets the emblem of new documents. Null leaves the gap for printed stationery. @throws Refusal forbidden, invalid */
@@ -31,7 +31,7 @@ export async function changeEmblem(tx: Tx, upload: Upload | null): Promise<void>
   tx.require('change', 'Setting', {})
   const earlier = await emblemsInUse(tx.db)
   const fileId = upload && (await storeEmblem(tx, upload))
-  for (const {id} of earlier) await setCategory(tx.db, id, null)
+  for (const {id} of earlier) await setFileCategory(tx.db, id, null)
   const before = {fileId: earlier.at(-1)?.id ?? null}
   tx.record({type: 'documents.emblem.changed', ...emblemRecord, before, after: {fileId}})
 }

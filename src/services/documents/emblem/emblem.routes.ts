@@ -1,10 +1,10 @@
 import {can, type Deps} from '#core'
 import {forbidden} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
+import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, formGroup, type Routes} from '#web'
 import {emblemPath} from '../paths.ts'
-import {changeEmblem, emblemKinds, maxKilobytes} from './emblem.actions.ts'
-import {currentEmblemId, emblemSource} from './emblem.store.ts'
+import {changeEmblem, emblemKinds, maxEmblemKilobytes} from './emblem.actions.ts'
+import {currentEmblemId, loadEmblemDataUrl} from './emblem.store.ts'
 
 export function emblemRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<{emblemId: string | null}>(router, deps, {
@@ -18,15 +18,15 @@ export function emblemRoutes(router: Routes, deps: Deps): void {
   form('change', {
     path: emblemPath,
     fields: {
-      picture: field.file({accept: acceptedFiles(emblemKinds), optional: true, limits: {mb: maxKilobytes / 1000}}),
+      picture: field.file({accept: buildAcceptAttribute(emblemKinds), optional: true, limits: {mb: maxEmblemKilobytes / 1000}}),
       keepGap: field.checkbox(),
     },
     widgets: ({emblemId}) => (emblemId ? {} : {keepGap: null}),
-    lead: () => ({maxKilobytes}),
+    lead: () => ({maxKilobytes: maxEmblemKilobytes}),
     view: 'documents/emblem',
     model: async ({emblemId}, shown) => ({
       ...(await shown.page()),
-      emblem: emblemId && (await emblemSource(deps, emblemId)),
+      emblem: emblemId && (await loadEmblemDataUrl(deps, emblemId)),
     }),
     check: ({picture, keepGap}) =>
       Boolean(picture) === Boolean(keepGap)

@@ -1,25 +1,25 @@
 // Adds and removes the mark that distinguishes a draft from the copy for signing.
-import {type DocumentElement, elementsIn, hasClass, holdsClass, newElement, textOf} from '../elements.ts'
+import {type DocumentElement, childElements, hasClass, containsClass, newElement, getNodeText} from '../elements.ts'
 
 /** Whether an element is a draft mark that the template itself prints in the document's head. */
 const isOwnMark = (node: DocumentElement): boolean =>
-  ['p', 'h2'].includes(node.tag) && /^(\(ร่าง( .*)?\)|ฉบับร่าง( .*)?)$/.test(textOf(node).trim())
+  ['p', 'h2'].includes(node.tag) && /^(\(ร่าง( .*)?\)|ฉบับร่าง( .*)?)$/.test(getNodeText(node).trim())
 
 /** Whether an element can hold a draft mark. The body is excluded, because typed text could look like that mark. */
 const mayHoldMark = (node: DocumentElement): boolean => node.tag === 'header' || hasClass(node, 'sheet-wide')
 
 const hasOwnMark = (node: DocumentElement): boolean =>
-  elementsIn(node).some((child) => isOwnMark(child) || (mayHoldMark(child) && hasOwnMark(child)))
+  childElements(node).some((child) => isOwnMark(child) || (mayHoldMark(child) && hasOwnMark(child)))
 
-export const hasSignature = (main: DocumentElement): boolean => holdsClass(main, 'sign-line')
+export const hasSignatureLine = (main: DocumentElement): boolean => containsClass(main, 'sign-line')
 
 export const withDraftMark = (main: DocumentElement): DocumentElement =>
-  hasOwnMark(main) ? main : withMark(main, newElement('p', 'draft-mark', '(ร่าง)'))
+  hasOwnMark(main) ? main : insertPageMark(main, newElement('p', 'draft-mark', '(ร่าง)'))
 
 /** Inserts a mark on the document's first page, and at the start of every further letter in the document. */
-export function withMark(main: DocumentElement, mark: DocumentElement): DocumentElement {
-  const first = elementsIn(main).find((part) => part.tag !== 'h1' && !hasClass(part, 'secrecy'))
-  const children = elementsIn(main).flatMap((part) => {
+export function insertPageMark(main: DocumentElement, mark: DocumentElement): DocumentElement {
+  const first = childElements(main).find((part) => part.tag !== 'h1' && !hasClass(part, 'secrecy'))
+  const children = childElements(main).flatMap((part) => {
     if (part !== first && !hasClass(part, 'garuda-room')) return [part]
     // The mark goes inside a landscape part. Placed before it, the mark would get a portrait page to itself.
     return hasClass(part, 'sheet-wide') ? [{...part, children: [mark, ...part.children]}] : [mark, part]
@@ -30,7 +30,7 @@ export function withMark(main: DocumentElement, mark: DocumentElement): Document
 /** Removes the mark that a template prints itself. */
 export const withoutDraftMark = (node: DocumentElement): DocumentElement => ({
   ...node,
-  children: elementsIn(node)
+  children: childElements(node)
     .filter((child) => !isOwnMark(child))
     .map((child) => (mayHoldMark(child) ? withoutDraftMark(child) : child)),
 })

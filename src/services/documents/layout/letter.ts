@@ -1,5 +1,5 @@
 // Writes the foot and the cited dates of a freshly rendered letter as the regulation on correspondence does.
-import {type DocumentElement, type DocumentNode, hasClass, holdsClass, replaceElements} from '../elements.ts'
+import {type DocumentElement, type DocumentNode, hasClass, containsClass, replaceElements} from '../elements.ts'
 
 /** Removes the era (พ.ศ.) from the dates of documents that a letter cites: ลงวันที่ 15 มกราคม 2570. */
 export const withShortCitedDates = (text: string): string =>
@@ -18,7 +18,7 @@ const footLines = (text: string): DocumentNode[] =>
 
 /** Gives office, unit and telephone a line each at a letter's foot, and shortens the dates that the letter cites. */
 export function completeLetter(main: DocumentElement): DocumentElement {
-  if (!holdsClass(main, 'letter-date')) return main
+  if (!containsClass(main, 'letter-date')) return main
   return replaceElements(main, (node) => {
     const children = node.children.flatMap((child): DocumentNode[] => {
       if (typeof child !== 'string') return [child]

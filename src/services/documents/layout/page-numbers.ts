@@ -1,5 +1,5 @@
 // One sheet can hold several letters and the signer's notes. Each of these documents counts its own pages.
-import {type DocumentElement, elementsIn, hasClass, newElement} from '../elements.ts'
+import {type DocumentElement, childElements, hasClass, newElement} from '../elements.ts'
 
 /**
  * The CSS classes that identify a separate document. An annex has none of them, so it continues its document's page
@@ -14,9 +14,9 @@ const isOwnDocument = (parts: readonly DocumentElement[]): boolean =>
 /** Returns the parts of each document in a sheet. A page break between two documents ends the first of them. */
 export function splitDocuments(main: DocumentElement): DocumentElement[][] {
   // Documents printed together as a folder have no page numbers, so they are not split.
-  if (hasClass(main, 'together')) return [elementsIn(main)]
+  if (hasClass(main, 'together')) return [childElements(main)]
   const pages: DocumentElement[][] = [[]]
-  for (const part of elementsIn(main)) {
+  for (const part of childElements(main)) {
     pages.at(-1)?.push(part)
     if (hasClass(part, 'page-break') || hasClass(part, 'sheet-wide')) pages.push([])
   }

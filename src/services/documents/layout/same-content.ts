@@ -1,28 +1,28 @@
 // Decides whether a document says the same as its archived copy, which an earlier release may have laid out differently.
 import {cleanText} from '#thai'
-import {type DocumentElement, type DocumentNode, elementsIn, hasClass} from '../elements.ts'
-import {headDate, isHeadDate} from './head.ts'
+import {type DocumentElement, type DocumentNode, childElements, hasClass} from '../elements.ts'
+import {formatHeadDate, isHeadDate} from './head.ts'
 import {withShortCitedDates} from './letter.ts'
 
 /** The CSS classes of the office's contact details, which are ignored when content is compared. */
 const stationery = ['sign-foot', 'memo-phone']
 
-function contentOf(node: DocumentNode): string {
+function extractContent(node: DocumentNode): string {
   if (typeof node === 'string') return withShortCitedDates(node)
   if (stationery.some((name) => hasClass(node, name))) return ''
   if (node.tag === 'ol' || (node.tag === 'ul' && !hasClass(node, 'paper-list')))
-    return elementsIn(node)
-      .map((item, at) => `\n${node.tag === 'ol' ? `${at + 1}.` : '-'} ${contentOf(item).trim()}\n`)
+    return childElements(node)
+      .map((item, at) => `\n${node.tag === 'ol' ? `${at + 1}.` : '-'} ${extractContent(item).trim()}\n`)
       .join('')
   // Earlier releases wrote line ends around elements.
   const parts = node.children.map((child) => (typeof child === 'string' ? child.replace(/^\n+|\n+$/g, '') : child))
-  const whole = parts.map(contentOf).join('')
-  const text = isHeadDate(node) ? headDate(whole) : whole
+  const whole = parts.map(extractContent).join('')
+  const text = isHeadDate(node) ? formatHeadDate(whole) : whole
   if (['span', 'strong'].includes(node.tag)) return ` ${text} `
   // An empty cell counts, because it decides the column of the next cell.
   return ['td', 'th'].includes(node.tag) ? `\n|\n${text}` : `\n${text}\n`
 }
 
-const linesOf = (main: DocumentElement): string => contentOf(main).split('\n').map(cleanText).filter(Boolean).join('\n')
+const toComparableText = (main: DocumentElement): string => extractContent(main).split('\n').map(cleanText).filter(Boolean).join('\n')
 
-export const hasSameContent = (one: DocumentElement, other: DocumentElement): boolean => linesOf(one) === linesOf(other)
+export const hasSameContent = (one: DocumentElement, other: DocumentElement): boolean => toComparableText(one) === toComparableText(other)

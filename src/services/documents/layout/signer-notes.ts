@@ -2,10 +2,10 @@
 
 import {type Translate, translator} from '#core'
 import type {Message} from '#lib'
-import {type DocumentElement, elementsIn, hasClass, holdsClass, newElement, pageBreak} from '../elements.ts'
+import {type DocumentElement, childElements, hasClass, containsClass, newElement, pageBreak} from '../elements.ts'
 
 /** A note shown beside a document. It is never archived or emailed. */
-export type Note = {
+export type DocumentNote = {
   text: string
   href: string | null
   /** The note in Thai, if it is also printed for the signer. */
@@ -13,7 +13,7 @@ export type Note = {
 }
 
 /** Makes a note that is shown in the reader's language and printed in Thai. */
-export const signerNote = (t: Translate, {key, values}: Message, href: string | null = null): Note => ({
+export const signerNote = (t: Translate, {key, values}: Message, href: string | null = null): DocumentNote => ({
   text: t(key, values),
   href,
   forSigner: translator('th')(key, values),
@@ -21,7 +21,7 @@ export const signerNote = (t: Translate, {key, values}: Message, href: string | 
 
 /** Leaves out the pages that follow the last signature, where a signer would not look for a warning. */
 function withoutAnnexes(parts: DocumentElement[]): DocumentElement[] {
-  const signed = parts.findLastIndex((part) => holdsClass(part, 'sign-line'))
+  const signed = parts.findLastIndex((part) => containsClass(part, 'sign-line'))
   const annex = parts.findIndex(
     (part, at) => at > signed && (hasClass(part, 'sheet-wide') || hasClass(part, 'page-break')),
   )
@@ -32,10 +32,10 @@ function withoutAnnexes(parts: DocumentElement[]): DocumentElement[] {
  * Adds the notes for the signer below the signature. They go on a separate, detachable page for a letter, order or
  * announcement, which leaves the office, and for an archived document, which must not change.
  */
-export function withSignerNotes(main: DocumentElement, notes: readonly Note[], isArchived = false): DocumentElement {
+export function withSignerNotes(main: DocumentElement, notes: readonly DocumentNote[], isArchived = false): DocumentElement {
   const texts = new Set(notes.flatMap(({forSigner}) => forSigner ?? []))
   if (texts.size === 0) return main
-  const hasOwnPage = isArchived || holdsClass(main, 'garuda-room') || holdsClass(main, 'letter-date')
+  const hasOwnPage = isArchived || containsClass(main, 'garuda-room') || containsClass(main, 'letter-date')
   const section = newElement(
     'section',
     'signer-notes',
@@ -43,9 +43,9 @@ export function withSignerNotes(main: DocumentElement, notes: readonly Note[], i
     ...(hasOwnPage ? [newElement('p', 'sign-sample', 'ใบนี้ไม่ใช่ส่วนหนึ่งของเอกสาร โปรดแยกออกก่อนส่งหรือเผยแพร่')] : []),
     ...[...texts].map((text) => newElement('p', 'paper-text', text)),
   )
-  const parts = elementsIn(main).filter((part) => !hasClass(part, 'secrecy'))
+  const parts = childElements(main).filter((part) => !hasClass(part, 'secrecy'))
   const last = (hasOwnPage ? parts : withoutAnnexes(parts)).at(-1)
-  const children = elementsIn(main).flatMap((part) => {
+  const children = childElements(main).flatMap((part) => {
     if (part !== last) return [part]
     if (!hasClass(part, 'sheet-wide')) return hasOwnPage ? [part, pageBreak, section] : [part, section]
     // A landscape part ends its page by itself.

@@ -4,10 +4,10 @@ import {readSetting} from '#services/settings'
 import {type Day, printableText} from '#thai'
 import type {DocumentBody} from '../body.ts'
 import {withThaiDigits} from '../digits.ts'
-import {type DocumentElement, elementsIn, hasClass, replaceElements} from '../elements.ts'
-import {currentEmblemId, emblemSource} from '../emblem/emblem.store.ts'
-import {readSheet} from '../sheet-html.ts'
-import {completeHead} from './head.ts'
+import {type DocumentElement, childElements, hasClass, replaceElements} from '../elements.ts'
+import {currentEmblemId, loadEmblemDataUrl} from '../emblem/emblem.store.ts'
+import {parseSheet} from '../sheet-html.ts'
+import {completeDocumentHead} from './head.ts'
 import {completeLetter} from './letter.ts'
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
@@ -48,16 +48,16 @@ export async function defaultsToThaiDigits(db: Reader, main: DocumentElement, da
 export function renderSheet({render}: Pick<Deps, 'render'>, view: string, model: object, stationery: Stationery) {
   const page = render(view, {...model, ...emptyLayout, sheet: {...emptyLayout.sheet, ...stationery}}, 'th')
   const urgency = (model as {document?: Partial<DocumentBody> | null}).document?.urgency
-  return completeHead(completeLetter(readSheet(page)), {...stationery, urgency})
+  return completeDocumentHead(completeLetter(parseSheet(page)), {...stationery, urgency})
 }
 
-const emblemIdIn = (node: DocumentElement): string | undefined =>
-  node.attributes['data-file'] ?? elementsIn(node).map(emblemIdIn).find(Boolean)
+const findEmblemId = (node: DocumentElement): string | undefined =>
+  node.attributes['data-file'] ?? childElements(node).map(findEmblemId).find(Boolean)
 
 /** Prepares a rendered or archived document for output: loads its emblem, repairs pasted glyphs and sets the digits. */
 export async function printableSheet(deps: Deps, main: DocumentElement, thaiDigits: boolean): Promise<DocumentElement> {
-  const emblemId = emblemIdIn(main)
-  const src = emblemId && (await emblemSource(deps, emblemId))
+  const emblemId = findEmblemId(main)
+  const src = emblemId && (await loadEmblemDataUrl(deps, emblemId))
   const {'data-digits': _, ...attributes} = main.attributes
   const printable = replaceElements({...main, attributes}, (node) => {
     if (hasClass(node, 'emblem')) return src ? [{...node, attributes: {...node.attributes, src}}] : []

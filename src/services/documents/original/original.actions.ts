@@ -2,17 +2,17 @@ import type {Caller, Deps, Reader, Tx} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {Day} from '#thai'
-import {editionOf, editionsOf} from '../issued.store.ts'
-import {readSheet} from '../sheet-html.ts'
+import {loadDocumentEdition, listDocumentEditions} from '../issued.store.ts'
+import {parseSheet} from '../sheet-html.ts'
 import type {ClosingBalance} from '../tables.ts'
 import {type Authorship, documentTemplates} from '../template.ts'
 import {type OriginalInput, scanKinds} from './original.fields.ts'
-import {insertOriginal, originalOf, replaceScan, updateOriginal} from './original.store.ts'
-import {hasBlankNumber, mayOpenScan} from './original.ts'
+import {insertOriginal, findSignedOriginal, replaceScan, updateOriginal} from './original.store.ts'
+import {hasBlankNumber, canOpenEditionScan} from './original.ts'
 
-type Numbered = {letter: string | null; signedOn: Day | null}
+type RegistryNumber = {letter: string | null; signedOn: Day | null}
 type Changes = OriginalInput & {
-  numbered?: Numbered
+  numbered?: RegistryNumber
   balance?: ClosingBalance | undefined
   removeScan?: boolean
   reason?: string | null
@@ -22,9 +22,9 @@ type Changes = OriginalInput & {
  * Creates or updates the details of a signed original and records the audit event. A replaced or removed scan is no
  * longer shown, but stays stored until its record is destroyed.
  */
-export async function saveOriginal(tx: Tx, {keys}: Deps, id: string, record: Authorship['record'], changes: Changes) {
+export async function saveSignedOriginal(tx: Tx, {keys}: Deps, id: string, record: Authorship['record'], changes: Changes) {
   const {scan, signerChanges = null, numbered, balance, removeScan, reason} = changes
-  const before = await originalOf(tx.db, id)
+  const before = await findSignedOriginal(tx.db, id)
   const place = {subject: 'IssuedPaper', subjectId: id, unitId: record.unitId}
   const newFileId = scan && (await storeFile(tx, {...scan, ...place, kinds: scanKinds, sealWith: keys}))
   const fileId = newFileId ?? (removeScan ? null : (before?.fileId ?? null))
@@ -53,17 +53,17 @@ export async function saveOriginal(tx: Tx, {keys}: Deps, id: string, record: Aut
  * after checking the permission. Pass `numbered` if the record does not store the number itself. An empty field keeps
  * the stored scan or changes.
  */
-export async function attachOriginal(
+export async function attachSignedOriginal(
   tx: Tx,
   deps: Deps,
   {kind, subjectId, record}: {kind: string; subjectId: string; record: Authorship['record']},
-  {scan, signerChanges, numbered}: OriginalInput & {numbered?: Numbered},
+  {scan, signerChanges, numbered}: OriginalInput & {numbered?: RegistryNumber},
 ): Promise<void> {
   if (!scan && !signerChanges && !numbered?.letter) return
-  const {id} = orNotFound((await editionsOf(tx.db, kind, subjectId)).at(-1))
-  const stored = (await originalOf(tx.db, id))?.signerChanges
+  const {id} = orNotFound((await listDocumentEditions(tx.db, kind, subjectId)).at(-1))
+  const stored = (await findSignedOriginal(tx.db, id))?.signerChanges
   if (!scan && !numbered?.letter && signerChanges === stored) return
-  await saveOriginal(tx, deps, id, record, {
+  await saveSignedOriginal(tx, deps, id, record, {
     scan,
     signerChanges: signerChanges ?? stored,
     ...(numbered?.letter && {numbered}),
@@ -71,43 +71,43 @@ export async function attachOriginal(
 }
 
 export type EditionAddress = {kind: string; subjectId: string; edition: number}
-export type ArchivedEdition = Awaited<ReturnType<typeof loadEdition>>
+export type ArchivedEdition = Awaited<ReturnType<typeof loadEditionForAuthor>>
 
 /**
  * Loads an archived edition with its signed original, for an author of the document.
  * @throws Refusal not-found, forbidden
  */
-export async function loadEdition(deps: Deps, db: Reader, caller: Caller, address: EditionAddress) {
+export async function loadEditionForAuthor(deps: Deps, db: Reader, caller: Caller, address: EditionAddress) {
   const {kind, subjectId, edition} = address
   const template = (await documentTemplates(deps)).find(({name}) => name === kind)
   if (!template?.requireAuthor) throw notFound()
   const author = await template.requireAuthor(deps, db, caller, subjectId)
-  const editions = await editionsOf(db, kind, subjectId)
+  const editions = await listDocumentEditions(db, kind, subjectId)
   if (!editions.some((each) => each.edition === edition)) throw notFound()
-  const row = await editionOf(db, kind, subjectId, edition)
-  if (!mayOpenScan(template, row, author)) throw notFound()
+  const row = await loadDocumentEdition(db, kind, subjectId, edition)
+  if (!canOpenEditionScan(template, row, author)) throw notFound()
   const isLast = editions.at(-1)?.edition === edition
-  const isNumberOpen = template.hasReplaceableNumber || hasBlankNumber(readSheet(row.sheet))
+  const isNumberOpen = template.hasReplaceableNumber || hasBlankNumber(parseSheet(row.sheet))
   const takesNumber = isNumberOpen && (isLast || !template.recordNumber)
-  return {...address, ...author, template, row, takesNumber, original: await originalOf(db, row.id)}
+  return {...address, ...author, template, row, takesNumber, original: await findSignedOriginal(db, row.id)}
 }
 
 /** Records or corrects the signed original of an archived edition. @throws Refusal not-found, forbidden, conflict */
-export async function recordOriginal(
+export async function recordSignedOriginal(
   tx: Tx,
   deps: Deps,
   address: EditionAddress,
-  {letter, signedOn, version, ...changes}: Changes & Numbered & {version: number},
+  {letter, signedOn, version, ...changes}: Changes & RegistryNumber & {version: number},
 ): Promise<void> {
-  const {template, row, record, original, takesNumber} = await loadEdition(deps, tx.db, tx.caller, address)
+  const {template, row, record, original, takesNumber} = await loadEditionForAuthor(deps, tx.db, tx.caller, address)
   if (version !== (original?.version ?? 0)) throw conflict('refusal.changed')
   const forRecord = takesNumber && template.recordNumber && letter && signedOn ? {letter, signedOn} : null
   const saved = forRecord
     ? {...changes, signerChanges: changes.signerChanges ?? original?.signerChanges}
     : {...changes, numbered: {letter, signedOn: letter && signedOn}}
-  if (!forRecord || original || saved.scan || saved.signerChanges) await saveOriginal(tx, deps, row.id, record, saved)
+  if (!forRecord || original || saved.scan || saved.signerChanges) await saveSignedOriginal(tx, deps, row.id, record, saved)
   if (original?.fileId && (changes.scan || changes.removeScan))
-    await replaceScan(tx.db, original.fileId, (await originalOf(tx.db, row.id))?.fileId ?? null)
+    await replaceScan(tx.db, original.fileId, (await findSignedOriginal(tx.db, row.id))?.fileId ?? null)
   // The number comes last, so that both the edition that was signed and the numbered edition have the original.
   if (forRecord) await template.recordNumber?.(tx, deps, address.subjectId, forRecord)
 }

@@ -1,4 +1,4 @@
-import {acceptedFiles} from '#lib/file-kinds'
+import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, type Upload} from '#web'
 
 export const scanKinds = ['pdf', 'png', 'jpg'] as const
@@ -8,7 +8,7 @@ export const scanKinds = ['pdf', 'png', 'jpg'] as const
  * number and date.
  */
 export const originalFields = {
-  scan: field.file({label: 'original.field.scan', accept: acceptedFiles(scanKinds), optional: true}),
+  scan: field.file({label: 'original.field.scan', accept: buildAcceptAttribute(scanKinds), optional: true}),
   signerChanges: field.textarea(2000, {
     label: 'original.field.signerChanges',
     help: 'original.help.signerChanges',

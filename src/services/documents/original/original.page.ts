@@ -2,14 +2,14 @@
 import {extname} from 'node:path'
 import type {Ability, Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {fileById, fileName, sendFile} from '#services/files'
+import {fileById, readFileName, sendFile} from '#services/files'
 import {type Ctx, translatorFor} from '#web'
-import {type Edition, editionOf} from '../issued.store.ts'
-import {type Note, pathWith} from '../show-document.ts'
+import {type EditionSummary, loadDocumentEdition} from '../issued.store.ts'
+import {type DocumentNote, currentPathWithQuery} from '../show-document.ts'
 import type {IssuedDocumentTable} from '../tables.ts'
 import type {Authorship, DocumentTemplate} from '../template.ts'
-import {originalOf} from './original.store.ts'
-import {mayOpenScan} from './original.ts'
+import {findSignedOriginal} from './original.store.ts'
+import {canOpenEditionScan} from './original.ts'
 
 declare module '#core' {
   interface Module {
@@ -28,22 +28,22 @@ type ShownEdition = {template: DocumentTemplate; row: IssuedDocumentTable; autho
  * edition.
  * @throws Refusal not-found
  */
-export async function sendScan(ctx: Ctx, deps: Deps, {template, row, author}: ShownEdition): Promise<void> {
-  const fileId = (await originalOf(deps.db, row.id))?.fileId
-  if (!fileId || author?.scanRefusal || !mayOpenScan(template, row, author)) throw notFound()
+export async function sendEditionScan(ctx: Ctx, deps: Deps, {template, row, author}: ShownEdition): Promise<void> {
+  const fileId = (await findSignedOriginal(deps.db, row.id))?.fileId
+  if (!fileId || author?.scanRefusal || !canOpenEditionScan(template, row, author)) throw notFound()
   await sendScanFile(ctx, deps, fileId)
 }
 
 /** Sends a scan under a name that reveals nothing of its document. The caller has checked the permission. */
 export async function sendScanFile(ctx: Ctx, deps: Deps, fileId: string): Promise<void> {
   const file = orNotFound(await fileById(deps.db, fileId))
-  await sendFile(ctx, deps, file, true, {name: `ต้นฉบับ${extname(fileName(deps, file))}`})
+  await sendFile(ctx, deps, file, true, {name: `ต้นฉบับ${extname(readFileName(deps, file))}`})
 }
 
 /** Describes the original of the shown edition. A scan in the archive takes the place of scans that are stored elsewhere. */
-export async function originalNotes(ctx: Ctx, deps: Deps, shown: ShownEdition, editions: Edition[]): Promise<Note[]> {
+export async function buildSignedOriginalNotes(ctx: Ctx, deps: Deps, shown: ShownEdition, editions: EditionSummary[]): Promise<DocumentNote[]> {
   const notes = await archivedNotes(ctx, deps, shown, editions)
-  if ((await originalOf(deps.db, shown.row.id))?.fileId) return notes
+  if ((await findSignedOriginal(deps.db, shown.row.id))?.fileId) return notes
   const {ability} = ctx.state.caller
   const scans = (
     await Promise.all(deps.modules.map((each) => each.signedScans?.(deps, ability, shown.row) ?? []))
@@ -59,15 +59,15 @@ export async function originalNotes(ctx: Ctx, deps: Deps, shown: ShownEdition, e
  * Builds the notes on an edition's archived scan and signer's changes. A corrected edition without its own original
  * refers to the latest earlier edition that has one.
  */
-async function archivedNotes(ctx: Ctx, {db}: Deps, shown: ShownEdition, editions: Edition[]): Promise<Note[]> {
+async function archivedNotes(ctx: Ctx, {db}: Deps, shown: ShownEdition, editions: EditionSummary[]): Promise<DocumentNote[]> {
   const t = translatorFor(ctx)
   const {template, row, author} = shown
   for (const {id, edition} of editions.filter((each) => each.edition <= row.edition).reverse()) {
-    const {fileId, signerChanges} = (await originalOf(db, id)) ?? {}
+    const {fileId, signerChanges} = (await findSignedOriginal(db, id)) ?? {}
     if (!fileId && !signerChanges) continue
-    const mayOpen = mayOpenScan(template, await editionOf(db, row.kind, row.subjectId, edition), author)
+    const mayOpen = canOpenEditionScan(template, await loadDocumentEdition(db, row.kind, row.subjectId, edition), author)
     const refusal = mayOpen ? author?.scanRefusal : 'original.note.scanWithheld'
-    const href = refusal ? null : pathWith(ctx, {edition: String(edition), as: 'scan'})
+    const href = refusal ? null : currentPathWithQuery(ctx, {edition: String(edition), as: 'scan'})
     const scan = {text: t(refusal ?? 'original.note.scan'), href}
     const changes = refusal ? t(mayOpen ? refusal : 'print.withheld') : (signerChanges ?? '')
     const notes = [

@@ -2,9 +2,9 @@ import type {Deps} from '#core'
 import type {Problem} from '#lib'
 import {field, formGroup, type Routes} from '#web'
 import {originalPath} from '../paths.ts'
-import {type ArchivedEdition, loadEdition, recordOriginal} from './original.actions.ts'
+import {type ArchivedEdition, loadEditionForAuthor, recordSignedOriginal} from './original.actions.ts'
 import {originalFields} from './original.fields.ts'
-import {dateQuestions, duplicateNumberQuestions, printedDayOf} from './original.ts'
+import {unusualDateQuestions, duplicateNumberQuestions, readPrintedDate} from './original.ts'
 
 const problemIf = (condition: unknown, field: string, key: string): Problem[] =>
   condition ? [{field, message: {key}}] : []
@@ -13,7 +13,7 @@ export function originalRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<ArchivedEdition>(router, deps, {
     messages: 'original',
     load: ({state, params: {kind = '', id = '', edition}}) =>
-      loadEdition(deps, deps.db, state.caller, {kind, subjectId: id, edition: Number(edition)}),
+      loadEditionForAuthor(deps, deps.db, state.caller, {kind, subjectId: id, edition: Number(edition)}),
     above: ({href}, t) => [{label: t('original.document'), href}],
   })
   form('record', {
@@ -36,7 +36,7 @@ export function originalRoutes(router: Routes, deps: Deps): void {
     values: ({original, row, scanRefusal}) => ({
       ...original,
       ...(scanRefusal ? {signerChanges: null} : {}),
-      signedOn: original?.signedOn ?? printedDayOf(row),
+      signedOn: original?.signedOn ?? readPrintedDate(row),
     }),
     version: ({original}) => original?.version ?? 0,
     check: ({letter, signedOn, scan, signerChanges}, {original, checkText}) => [
@@ -47,14 +47,14 @@ export function originalRoutes(router: Routes, deps: Deps): void {
     ],
     questions: async (edition, {letter, signedOn}) => [
       ...(await duplicateNumberQuestions(deps.db, letter, signedOn, edition)),
-      ...dateQuestions(edition.row, signedOn),
+      ...unusualDateQuestions(edition.row, signedOn),
     ],
     run(tx, {kind, subjectId, edition, original, scanRefusal}, input, {version, ctx}) {
       // The stored signer's changes are kept if the field was not submitted. The form omits that field if the changes
       // were withheld when it was opened, even if the user may read them now.
       const isLeftOut = scanRefusal === null && ctx.state.body.signerChanges === undefined
       const signerChanges = input.signerChanges ?? (scanRefusal || isLeftOut ? original?.signerChanges : null)
-      return recordOriginal(tx, deps, {kind, subjectId, edition}, {...input, signerChanges, version})
+      return recordSignedOriginal(tx, deps, {kind, subjectId, edition}, {...input, signerChanges, version})
     },
   })
 }

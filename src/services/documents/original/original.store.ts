@@ -3,7 +3,7 @@ import {type Reader, rowById, type Writer} from '#core'
 import type {Day} from '#thai'
 import type {ClosingBalance, SignedOriginalTable} from '../tables.ts'
 
-export const originalOf = (
+export const findSignedOriginal = (
   db: Reader,
   editionId: string,
 ): Promise<(SignedOriginalTable & ClosingBalance) | undefined> => rowById(db, 'signedOriginal', editionId)
@@ -16,7 +16,7 @@ export const updateOriginal = (db: Writer, {id, ...row}: SignedOriginalTable) =>
 
 /** Gives a further edition the scan and the signer's changes of an earlier one. Both editions refer to one file. */
 export async function copyOriginal(db: Writer, fromId: string, id: string): Promise<void> {
-  const {fileId = null, signerChanges = null} = (await originalOf(db, fromId)) ?? {}
+  const {fileId = null, signerChanges = null} = (await findSignedOriginal(db, fromId)) ?? {}
   if (fileId || signerChanges)
     await insertOriginal(db, {id, letter: null, signedOn: null, signerChanges, fileId, version: 1})
 }

@@ -6,35 +6,35 @@ import {arabicDigits, type Day, daysBetween, formatDay, readThaiDate} from '#tha
 import {
   type DocumentElement,
   type DocumentNode,
-  elementsIn,
+  childElements,
   hasClass,
-  isMarked,
+  hasSecrecyMark,
   newElement,
-  textOf,
+  getNodeText,
 } from '../elements.ts'
 import {readArchivedModel} from '../frozen-content.ts'
-import {issuedById} from '../issued.store.ts'
-import {withMark} from '../layout/draft-mark.ts'
-import {headDate} from '../layout/head.ts'
-import {readSheet} from '../sheet-html.ts'
+import {issuedDocumentById} from '../issued.store.ts'
+import {insertPageMark} from '../layout/draft-mark.ts'
+import {formatHeadDate} from '../layout/head.ts'
+import {parseSheet} from '../sheet-html.ts'
 import type {IssuedDocumentTable, SignedOriginalTable} from '../tables.ts'
 import type {Authorship, DocumentTemplate} from '../template.ts'
-import {passagesIn} from '../withheld.ts'
-import {letterNumbersOfYear, originalOf} from './original.store.ts'
+import {listWithheldPassages} from '../withheld.ts'
+import {letterNumbersOfYear, findSignedOriginal} from './original.store.ts'
 
 /**
  * Extracts the registry numbers that follow ที่ ('No.') in the head of a letter, memorandum or order. Numbers left
  * blank for handwriting are skipped.
  */
-export function numbersIn(node: DocumentElement): string[] {
+export function extractRegistryNumbers(node: DocumentElement): string[] {
   if (!['letter-line', 'memo-line', 'sign-sample'].some((name) => hasClass(node, name)))
-    return elementsIn(node).flatMap(numbersIn)
-  return /^ที่ (.*[\d๐-๙].*)/.exec(textOf(elementsIn(node)[0] ?? node))?.slice(1) ?? []
+    return childElements(node).flatMap(extractRegistryNumbers)
+  return /^ที่ (.*[\d๐-๙].*)/.exec(getNodeText(childElements(node)[0] ?? node))?.slice(1) ?? []
 }
 
 /** Whether the head of a letter or memorandum has a blank in place of its number. */
 export const hasBlankNumber = (node: DocumentElement): boolean =>
-  hasClass(node, 'memo-blank') || elementsIn(node).some(hasBlankNumber)
+  hasClass(node, 'memo-blank') || childElements(node).some(hasBlankNumber)
 
 /**
  * Writes the registry's number and date into the first head that was archived with a blank. The archived sheet itself
@@ -43,17 +43,17 @@ export const hasBlankNumber = (node: DocumentElement): boolean =>
 function withRegistryNumber(main: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
   const {letter, signedOn} = original ?? {}
   if (!letter) return main
-  const date = signedOn && headDate(formatDay(signedOn, 'th', 'long'))
+  const date = signedOn && formatHeadDate(formatDay(signedOn, 'th', 'long'))
   const fill = (node: DocumentNode): DocumentNode => {
     if (typeof node === 'string') return node
     if (hasClass(node, 'memo-blank')) return letter
     if (date && hasClass(node, 'letter-date')) return {...node, children: [date]}
-    const [label] = elementsIn(node)
-    if (date && label && hasClass(label, 'memo-label') && textOf(label) === 'วันที่')
+    const [label] = childElements(node)
+    if (date && label && hasClass(label, 'memo-label') && getNodeText(label) === 'วันที่')
       return {...node, children: [label, ` ${date}`]}
     return {...node, children: node.children.map(fill)}
   }
-  const head = elementsIn(main).find(hasBlankNumber)
+  const head = childElements(main).find(hasBlankNumber)
   return {...main, children: main.children.map((node) => (node === head ? fill(node) : node))}
 }
 
@@ -71,11 +71,11 @@ export function modelWithRegistryNumber<Model extends object>(
 export function withOriginalFacts(sheet: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
   const main = withRegistryNumber(sheet, original)
   const remark = newElement('p', 'sign-sample', '(ผู้ลงนามได้แก้ไขถ้อยคำในต้นฉบับ สำเนานี้ไม่มีการแก้ไขนั้น ให้ถือตามต้นฉบับ)')
-  return original?.signerChanges ? withMark(main, remark) : main
+  return original?.signerChanges ? insertPageMark(main, remark) : main
 }
 
 /** Returns the date in an edition's head. A memorandum is dated when it is proposed, and archived when it is decided. */
-export function printedDayOf({model, issuedOn}: IssuedDocumentTable): Day {
+export function readPrintedDate({model, issuedOn}: IssuedDocumentTable): Day {
   const printed = readThaiDate(String(readArchivedModel(model).date ?? ''))
   return printed.ok ? printed.day : issuedOn
 }
@@ -86,8 +86,8 @@ const maxUsualDelay = 30
 /**
  * Returns a confirmation question for a form if the entered date is far from the date printed in the edition's head.
  */
-export function dateQuestions(row: IssuedDocumentTable, signedOn: Day | null): Message[] {
-  const day = printedDayOf(row)
+export function unusualDateQuestions(row: IssuedDocumentTable, signedOn: Day | null): Message[] {
+  const day = readPrintedDate(row)
   const isFar = signedOn && Math.abs(daysBetween(day, signedOn)) > maxUsualDelay
   return isFar ? [{key: 'original.question.farFromPrinted', values: {day}}] : []
 }
@@ -95,13 +95,13 @@ export function dateQuestions(row: IssuedDocumentTable, signedOn: Day | null): M
 /** Whether a document's wording can still be changed. A number or a scan shows that an archived document was signed. */
 export async function isRewordable(db: Reader, stage: Authorship['stage'], lastEdition?: {id: string}) {
   if (stage !== 'unsigned' || !lastEdition) return stage !== 'frozen'
-  const original = await originalOf(db, lastEdition.id)
+  const original = await findSignedOriginal(db, lastEdition.id)
   if (original?.letter || original?.fileId) return false
-  const row = await issuedById(db, lastEdition.id)
-  return row !== undefined && numbersIn(readSheet(row.sheet)).length === 0
+  const row = await issuedDocumentById(db, lastEdition.id)
+  return row !== undefined && extractRegistryNumbers(parseSheet(row.sheet)).length === 0
 }
 
-const comparable = (number: string): string => arabicDigits(number).replace(/^ที่|\s/g, '')
+const normaliseNumber = (number: string): string => arabicDigits(number).replace(/^ที่|\s/g, '')
 
 /**
  * Returns a confirmation question for a form if another letter of the same year has this number. The number is not
@@ -114,10 +114,10 @@ export async function duplicateNumberQuestions(
   day: Day | null | undefined,
   own?: {kind: string; subjectId: string},
 ): Promise<Message[]> {
-  if (!letter || !day || !/\d/.test(comparable(letter))) return []
+  if (!letter || !day || !/\d/.test(normaliseNumber(letter))) return []
   const isTaken = (await letterNumbersOfYear(db, day)).some(
     ({kind, subjectId, number}) =>
-      comparable(number) === comparable(letter) && (kind !== own?.kind || subjectId !== own.subjectId),
+      normaliseNumber(number) === normaliseNumber(letter) && (kind !== own?.kind || subjectId !== own.subjectId),
   )
   return isTaken ? [{key: 'original.question.duplicate', values: {letter}}] : []
 }
@@ -126,8 +126,8 @@ export async function duplicateNumberQuestions(
  * Whether a reader of an edition may also open its scan and read the signer's changes. A scan cannot be redacted, so
  * for a confidential or partly withheld document it is limited to authors who may read everything.
  */
-export function mayOpenScan(template: DocumentTemplate, {sheet}: IssuedDocumentTable, author: Authorship | null) {
-  const passages = passagesIn(sheet)
-  if (!author) return passages.length === 0 && !template.hasPrivateScan && !isMarked(readSheet(sheet))
+export function canOpenEditionScan(template: DocumentTemplate, {sheet}: IssuedDocumentTable, author: Authorship | null) {
+  const passages = listWithheldPassages(sheet)
+  if (!author) return passages.length === 0 && !template.hasPrivateScan && !hasSecrecyMark(parseSheet(sheet))
   return passages.every(({name}) => author.may?.(name) || author.fill?.[name] !== undefined)
 }

@@ -1,26 +1,26 @@
 // The number and the signer's changes of a document whose scan is stored elsewhere, such as with its approval request.
 import type {Deps, Reader, Tx} from '#core'
-import {elementsIn, hasClass} from '../elements.ts'
-import {editionOf, editionsOf} from '../issued.store.ts'
+import {childElements, hasClass} from '../elements.ts'
+import {loadDocumentEdition, listDocumentEditions} from '../issued.store.ts'
 import {emptyLayout} from '../layout/stationery.ts'
-import {readSheet} from '../sheet-html.ts'
+import {parseSheet} from '../sheet-html.ts'
 import type {Authorship, DocumentTemplate} from '../template.ts'
-import {saveOriginal} from './original.actions.ts'
-import {originalOf} from './original.store.ts'
+import {saveSignedOriginal} from './original.actions.ts'
+import {findSignedOriginal} from './original.store.ts'
 import {hasBlankNumber} from './original.ts'
 
 /** Whether a document that is not archived yet can take the registry's number together with its signature. */
 export async function takesRegistryNumber(deps: Deps, db: Reader, template: DocumentTemplate, subjectId: string) {
   if (template.hasReplaceableNumber) return true
   const drawn = template.recordNumber ? null : await template.draw(deps, db, subjectId)
-  return drawn !== null && hasBlankNumber(readSheet(deps.render(template.view, {...drawn.model, ...emptyLayout}, 'th')))
+  return drawn !== null && hasBlankNumber(parseSheet(deps.render(template.view, {...drawn.model, ...emptyLayout}, 'th')))
 }
 
 /**
  * A signed document's registry number and the signer's changes. Null removes a stored value, and omitting
  * `signerChanges` keeps the stored changes.
  */
-export type Registration = {letter: string | null; signerChanges?: string | null}
+export type OriginalRegistration = {letter: string | null; signerChanges?: string | null}
 
 /**
  * Stores a number and the signer's changes with the last edition of a document. The number is ignored unless the
@@ -30,25 +30,25 @@ export async function registerOriginal(
   tx: Tx,
   deps: Deps,
   {template, subjectId, record}: {template: DocumentTemplate; subjectId: string; record: Authorship['record']},
-  registration: Registration,
+  registration: OriginalRegistration,
 ): Promise<void> {
-  const last = (await editionsOf(tx.db, template.name, subjectId)).at(-1)
+  const last = (await listDocumentEditions(tx.db, template.name, subjectId)).at(-1)
   if (!last) return
-  const {sheet} = await editionOf(tx.db, template.name, subjectId, last.edition)
-  const before = (await originalOf(tx.db, last.id)) ?? {letter: null, signedOn: null, signerChanges: null}
-  const letter = !template.recordNumber && hasBlankNumber(readSheet(sheet)) ? registration.letter : null
+  const {sheet} = await loadDocumentEdition(tx.db, template.name, subjectId, last.edition)
+  const before = (await findSignedOriginal(tx.db, last.id)) ?? {letter: null, signedOn: null, signerChanges: null}
+  const letter = !template.recordNumber && hasBlankNumber(parseSheet(sheet)) ? registration.letter : null
   const {signerChanges = before.signerChanges} = registration
   if (letter === before.letter && signerChanges === before.signerChanges) return
-  await saveOriginal(tx, deps, last.id, record, {
+  await saveSignedOriginal(tx, deps, last.id, record, {
     signerChanges,
     numbered: {letter, signedOn: letter && before.signedOn},
   })
 }
 
 /** Returns the number that the archive stores for a document's last edition, or null if there is none. */
-export async function registryNumberOf(db: Reader, kind: string, subjectId: string) {
-  const last = (await editionsOf(db, kind, subjectId)).at(-1)
-  const original = last && (await originalOf(db, last.id))
+export async function findRegistryNumber(db: Reader, kind: string, subjectId: string) {
+  const last = (await listDocumentEditions(db, kind, subjectId)).at(-1)
+  const original = last && (await findSignedOriginal(db, last.id))
   return original?.letter ? {letter: original.letter} : null
 }
 
@@ -62,14 +62,14 @@ export async function archivedMemorandumId(
   subjectId: string,
   beforeId?: string,
 ) {
-  const last = (await editionsOf(db, template.name, subjectId)).findLast(({id}) => !beforeId || id < beforeId)
+  const last = (await listDocumentEditions(db, template.name, subjectId)).findLast(({id}) => !beforeId || id < beforeId)
   if (!last || template.recordNumber) return null
-  const main = readSheet((await editionOf(db, template.name, subjectId, last.edition)).sheet)
-  return elementsIn(main).some((node) => hasClass(node, 'memo') && hasBlankNumber(node)) ? last.id : null
+  const main = parseSheet((await loadDocumentEdition(db, template.name, subjectId, last.edition)).sheet)
+  return childElements(main).some((node) => hasClass(node, 'memo') && hasBlankNumber(node)) ? last.id : null
 }
 
 /** Returns what the signer changed in a document's last edition. The caller has checked that the reader is an author. */
-export async function signerChangesOf(db: Reader, kind: string, subjectId: string): Promise<string | null> {
-  const last = (await editionsOf(db, kind, subjectId)).at(-1)
-  return (last && (await originalOf(db, last.id)))?.signerChanges ?? null
+export async function findSignerChanges(db: Reader, kind: string, subjectId: string): Promise<string | null> {
+  const last = (await listDocumentEditions(db, kind, subjectId)).at(-1)
+  return (last && (await findSignedOriginal(db, last.id)))?.signerChanges ?? null
 }

@@ -2,11 +2,11 @@ import type {Caller, Deps, Reader, Tx} from '#core'
 import {conflict, newId, notFound, orNotFound} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import type {Upload} from '#web'
-import {saveOriginal} from '../original/original.actions.ts'
+import {saveSignedOriginal} from '../original/original.actions.ts'
 import type {ClosingBalance} from '../tables.ts'
 import {editableDocuments} from '../wording/editable.ts'
-import {insertWording, ownWording} from '../wording/wording.store.ts'
-import {insertSignedCopy, signedCopiesOf} from './signed-copy.store.ts'
+import {insertWording, findCustomWording} from '../wording/wording.store.ts'
+import {insertSignedCopy, listSignedCopies} from './signed-copy.store.ts'
 
 type DocumentAddress = {name: string; subjectId: string}
 type CopyAddress = DocumentAddress & {edition: number}
@@ -24,7 +24,7 @@ export async function loadSignedCopies(deps: Deps, db: Reader, caller: Caller, {
   if (!document?.isNeverArchived) throw notFound()
   const {record, href} = await document.requireAuthor(deps, db, caller, subjectId)
   const {recurringKind, template} = document
-  return {name, subjectId, record, href, recurringKind, template, copies: await signedCopiesOf(db, name, subjectId)}
+  return {name, subjectId, record, href, recurringKind, template, copies: await listSignedCopies(db, name, subjectId)}
 }
 
 /**
@@ -46,8 +46,8 @@ export async function addSignedCopy(
   const {name, subjectId, record, recurringKind} = await loadSignedCopies(deps, tx.db, tx.caller, address)
   const {letter, signedOn, scan, signerChanges, balance} = input
   const id = await insertSignedCopy(tx, name, subjectId, input)
-  await saveOriginal(tx, deps, id, record, {scan, signerChanges, balance, numbered: {letter, signedOn}})
-  const own = recurringKind && (await ownWording(tx.db, recurringKind, subjectId))
+  await saveSignedOriginal(tx, deps, id, record, {scan, signerChanges, balance, numbered: {letter, signedOn}})
+  const own = recurringKind && (await findCustomWording(tx.db, recurringKind, subjectId))
   // The custom wording is kept if it was saved after this copy was signed, because it is then meant for the next copy.
   if (!own || signedOn < bangkokDay(own.recordedAt)) return
   const ended = {wording: null, urgency: null, recordedAt: tx.now, recordedByName: tx.actor.name}
@@ -68,5 +68,5 @@ export async function correctSignedCopy(
   const changes = input.withdraw
     ? {removeScan: true, numbered: {letter: null, signedOn: null}}
     : {scan, signerChanges, balance, numbered: {letter, signedOn}}
-  await saveOriginal(tx, deps, id, record, {...changes, reason})
+  await saveSignedOriginal(tx, deps, id, record, {...changes, reason})
 }

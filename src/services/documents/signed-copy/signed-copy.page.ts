@@ -4,26 +4,26 @@ import type {Deps, Translate} from '#core'
 import {bangkokDay} from '#thai'
 import {type Ctx, translatorFor, withQuery} from '#web'
 import {signedCopiesPath, wordingPath} from '../paths.ts'
-import {type Period, periodQuery} from '../period.ts'
-import {type Note, type Sheet, sendDocument} from '../show-document.ts'
+import {type DocumentPeriod, periodQuery} from '../period.ts'
+import {type DocumentNote, type DocumentSheet, sendDocument} from '../show-document.ts'
 import {type DocumentTemplate, nullIfRefused} from '../template.ts'
-import {ownWording} from '../wording/wording.store.ts'
-import {type SignedCopy, signedCopiesOf} from './signed-copy.store.ts'
+import {findCustomWording} from '../wording/wording.store.ts'
+import {type SignedCopy, listSignedCopies} from './signed-copy.store.ts'
 
 export function signedCopyLabel({letter, signedOn: day, period}: SignedCopy, t: Translate): string {
   const label = letter ? t('original.copy.numbered', {letter, day}) : t('original.copy.unnumbered', {day})
   return period ? `${period}: ${label}` : label
 }
 
-type ShownSheet = Sheet & {
-  notes?: Note[]
+type ShownSheet = DocumentSheet & {
+  notes?: DocumentNote[]
   isDraft?: boolean
   /** The year or the days that this print covers. The form for a signed copy proposes it. */
   period?: string | undefined
   /** The id under which this print is reworded, if each period has a wording of its own. */
   wordingId?: string
   /** The days whose facts the wording editor shows. */
-  wordingPeriod?: Period | undefined
+  wordingPeriod?: DocumentPeriod | undefined
 }
 
 /**
@@ -41,7 +41,7 @@ export async function showWithSignedCopies(
   const t = translatorFor(ctx)
   const author = await requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)
   const copiesPath = signedCopiesPath(name, subjectId)
-  const copies = (await signedCopiesOf(deps.db, name, subjectId)).flatMap((copy) => {
+  const copies = (await listSignedCopies(deps.db, name, subjectId)).flatMap((copy) => {
     const text = signedCopyLabel(copy, t)
     const entry = {text, href: author && copy.fileId ? `${copiesPath}/${copy.edition}/scan` : null}
     if (!copy.signerChanges) return [entry]
@@ -49,7 +49,7 @@ export async function showWithSignedCopies(
     return [entry, {text: t('original.copy.changed', {day: copy.signedOn, changes}), href: null}]
   })
   const caveat = copies.length > 0 ? [{text: t('original.copy.drawnToday'), href: null}] : []
-  const own = recurringKind && (await ownWording(deps.db, recurringKind, subjectId))
+  const own = recurringKind && (await findCustomWording(deps.db, recurringKind, subjectId))
   const reworded = own ? [{text: t('original.copy.reworded', {day: bangkokDay(own.recordedAt)}), href: null}] : []
   const editor = withQuery(wordingPath(name, wordingId), periodQuery(wordingPeriod))
   const actions = [

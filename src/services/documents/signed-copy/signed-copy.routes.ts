@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {orNotFound, type Problem} from '#lib'
 import {type Day, isDay} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes} from '#web'
+import {type Ctx, field, formGroup, parseQueryParams, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {originalFields} from '../original/original.fields.ts'
 import {sendScanFile} from '../original/original.page.ts'
@@ -42,7 +42,7 @@ const validateBalance = (input: Partial<ClosingBalance>): Problem[] =>
 const readSentBalance = ({closingOn, closingCount, closingAmount}: ClosingBalance, {state}: Ctx) =>
   state.body.closingOn === undefined ? undefined : {closingOn, closingCount, closingAmount}
 
-const addressOf = ({params: {kind = '', id = '', edition}}: Ctx) => ({
+const readCopyAddress = ({params: {kind = '', id = '', edition}}: Ctx) => ({
   name: kind,
   subjectId: id,
   edition: Number(edition),
@@ -50,12 +50,12 @@ const addressOf = ({params: {kind = '', id = '', edition}}: Ctx) => ({
 
 export function signedCopyRoutes(router: Routes, deps: Deps): void {
   const path = signedCopiesPath(':kind', ':id')
-  const loadCopy = (ctx: Ctx) => loadSignedCopy(deps, deps.db, ctx.state.caller, addressOf(ctx))
+  const loadCopy = (ctx: Ctx) => loadSignedCopy(deps, deps.db, ctx.state.caller, readCopyAddress(ctx))
   const dateProblems = (signedOn: Day | undefined): Problem[] =>
     signedOn && signedOn > deps.clock.today() ? [problemAt('signedOn', 'original.problem.future')] : []
   const form = formGroup<SignedDocument>(router, deps, {
     messages: 'original',
-    load: (ctx) => loadSignedCopies(deps, deps.db, ctx.state.caller, addressOf(ctx)),
+    load: (ctx) => loadSignedCopies(deps, deps.db, ctx.state.caller, readCopyAddress(ctx)),
     above: ({href}, t) => [{label: t('original.document'), href}],
   })
   form('addCopy', {
@@ -63,7 +63,7 @@ export function signedCopyRoutes(router: Routes, deps: Deps): void {
     fields: {...copyFields, period: field.text(120, {optional: true})},
     adapt: adaptBalanceFields,
     async suggest({template, subjectId}, ctx) {
-      const {period, periodTo = ''} = queryOf(ctx)
+      const {period, periodTo = ''} = parseQueryParams(ctx)
       if (!isDay(periodTo)) return {period}
       const today = deps.clock.today()
       return {

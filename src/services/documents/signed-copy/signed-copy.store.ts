@@ -4,17 +4,17 @@ import {hash} from 'node:crypto'
 import type {Reader, Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import {editionsOf, insertIssued} from '../issued.store.ts'
+import {listDocumentEditions, insertIssuedDocument} from '../issued.store.ts'
 
 /** The copies have a kind of their own in the archive, so that they do not count as editions of the document. */
 const archiveKind = (name: string): string => `signed-${name}`
 
 const emptySheet = '<main></main>'
 
-export type SignedCopy = Awaited<ReturnType<typeof signedCopiesOf>>[number]
+export type SignedCopy = Awaited<ReturnType<typeof listSignedCopies>>[number]
 
 /** Returns the copies that have not been withdrawn, the latest first. A withdrawn copy has no date. */
-export const signedCopiesOf = (db: Reader, name: string, subjectId: string) =>
+export const listSignedCopies = (db: Reader, name: string, subjectId: string) =>
   db
     .selectFrom('issuedPaper')
     .innerJoin('signedOriginal', 'signedOriginal.id', 'issuedPaper.id')
@@ -49,11 +49,11 @@ export async function insertSignedCopy(
 ): Promise<string> {
   const id = newId()
   const kind = archiveKind(name)
-  await insertIssued(tx.db, {
+  await insertIssuedDocument(tx.db, {
     id,
     kind,
     subjectId,
-    edition: (await editionsOf(tx.db, kind, subjectId)).length + 1,
+    edition: (await listDocumentEditions(tx.db, kind, subjectId)).length + 1,
     issuedOn: signedOn,
     reason: period,
     afterwards: 0,

@@ -10,27 +10,27 @@ import {
   TextRun,
 } from 'docx'
 import {textWidth} from '../column-widths.ts'
-import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
-import {cm, firstLine, garuda, size as sizes, smallGaruda} from '../page-setup.ts'
-import {type Block, clinging, narrowGap, onOnePage} from './word-flow.ts'
-import {apart, emblemOf, linesOf, type Manner} from './word-runs.ts'
-import {besideEachOther, letterOf, tableOf} from './word-table.ts'
+import {type DocumentElement, childElements, hasClass, getNodeText} from '../elements.ts'
+import {cm, firstLineIndent, letterEmblemHeight, fontSizes, memoEmblemHeight} from '../page-setup.ts'
+import {type WordBlock, keepWithPrevious, narrowGap, keepOnOnePage} from './word-flow.ts'
+import {toTabSeparatedRuns, buildEmblemImageRun, toWordLines, type RunStyle} from './word-runs.ts'
+import {layOutSideBySide, estimateLetterWidth, toWordTable} from './word-table.ts'
 
 /** The layout context of a block: its available width, text style and paragraph format. */
-export type Place = {width: number; manner: Manner; format?: IParagraphOptions}
+export type BlockLayout = {width: number; manner: RunStyle; format?: IParagraphOptions}
 
 const gap = 120
 const dotted = {style: BorderStyle.DOTTED, size: 4, space: 1}
-const together = {keepLines: true, keepNext: true}
+const keepTogether = {keepLines: true, keepNext: true}
 
-const rowOf = (paragraph: IParagraphOptions): Block => ({paragraph})
+const paragraphBlock = (paragraph: IParagraphOptions): WordBlock => ({paragraph})
 
 /**
  * Converts document elements to Word blocks.
  * @throws Error if an element is not allowed at its position
  */
-export const blocksOf = (nodes: readonly DocumentElement[], place: Place): Block[] =>
-  nodes.flatMap((node, at) => (isClosing(node, nodes[at + 1]) ? clinging(blockOf(node, place)) : blockOf(node, place)))
+export const toWordBlocks = (nodes: readonly DocumentElement[], place: BlockLayout): WordBlock[] =>
+  nodes.flatMap((node, at) => (isClosing(node, nodes[at + 1]) ? keepWithPrevious(convertElement(node, place)) : convertElement(node, place)))
 
 /**
  * Whether an element is a signature or belongs under one, and so must not start a page. `sheet.css` lists the same
@@ -40,8 +40,8 @@ const isClosing = (node: DocumentElement, next: DocumentElement | undefined): bo
   ['sign-line', 'sign-lines', 'sign-foot', 'slip-reference'].some((name) => hasClass(node, name)) ||
   (hasClass(node, 'sign-sample') && (!next || hasClass(next, 'page-break')))
 
-function blockOf(node: DocumentElement, place: Place): Block[] {
-  const inner = (more: Partial<Place> = {}) => blocksOf(elementsIn(node), {...place, ...more})
+function convertElement(node: DocumentElement, place: BlockLayout): WordBlock[] {
+  const inner = (more: Partial<BlockLayout> = {}) => toWordBlocks(childElements(node), {...place, ...more})
   switch (node.tag) {
     // The h1 is only for screen readers; a document has a head of its own.
     case 'h1':
@@ -51,51 +51,51 @@ function blockOf(node: DocumentElement, place: Place): Block[] {
     case 'article':
       return inner()
     case 'section':
-      return hasClass(node, 'slip') ? onOnePage([rule(), ...inner()]) : inner()
+      return hasClass(node, 'slip') ? keepOnOnePage([horizontalRule(), ...inner()]) : inner()
     case 'div':
-      return divisionOf(node, place)
+      return convertDiv(node, place)
     case 'h2':
-      return headingOf(node, hasClass(node, 'slip-name'))
+      return convertHeading(node, hasClass(node, 'slip-name'))
     case 'h3':
-      return paragraphs(node, {size: sizes.text, bold: true}, {heading: HeadingLevel.HEADING_3, ...together})
+      return paragraphs(node, {size: fontSizes.text, bold: true}, {heading: HeadingLevel.HEADING_3, ...keepTogether})
     case 'p':
-      return paragraphOf(node, place)
+      return convertParagraph(node, place)
     case 'ul':
     case 'ol':
-      return hasClass(node, 'paper-list') ? typedListOf(node) : listOf(node)
+      return hasClass(node, 'paper-list') ? convertManualList(node) : convertList(node)
     case 'dl':
-      return factsOf(node, place)
+      return convertDefinitionList(node, place)
     case 'table':
-      return tableOf(node, place.width, blocksOf)
+      return toWordTable(node, place.width, toWordBlocks)
     default:
       throw new Error(`A paper cannot hold <${node.tag}> there`)
   }
 }
 
-function divisionOf(node: DocumentElement, place: Place): Block[] {
+function convertDiv(node: DocumentElement, place: BlockLayout): WordBlock[] {
   const [name] = node.classes
-  const inner = (more: Partial<Place> = {}) => blocksOf(elementsIn(node), {...place, ...more})
-  if (name === 'page-break') return [rowOf({pageBreakBefore: true, spacing: {after: 0}})]
-  if (name === 'garuda-room') return [garudaRoom(node)]
+  const inner = (more: Partial<BlockLayout> = {}) => toWordBlocks(childElements(node), {...place, ...more})
+  if (name === 'page-break') return [paragraphBlock({pageBreakBefore: true, spacing: {after: 0}})]
+  if (name === 'garuda-room') return [emblemBlock(node)]
   if (name === 'sign-line') return signature(node, place)
-  if (name === 'sign-lines') return besideEachOther(elementsIn(node), 2, place.width, signatureInCell)
+  if (name === 'sign-lines') return layOutSideBySide(childElements(node), 2, place.width, signatureInCell)
   if (name === 'slip-reference')
-    return [rowOf({...narrowGap, ...together}), ...besideEachOther(elementsIn(node), 2, place.width, inCell, [cm(3.4)])]
+    return [paragraphBlock({...narrowGap, ...keepTogether}), ...layOutSideBySide(childElements(node), 2, place.width, convertCellContent, [cm(3.4)])]
   return inner()
 }
 
 /** The emblem, or a gap of its height for printed stationery. */
-function garudaRoom(node: DocumentElement): Block {
-  const [emblem] = elementsIn(node)
-  if (!emblem) return rowOf({spacing: {line: garuda, lineRule: LineRuleType.EXACT}})
-  return rowOf({children: [emblemOf(emblem, garuda)], alignment: AlignmentType.CENTER})
+function emblemBlock(node: DocumentElement): WordBlock {
+  const [emblem] = childElements(node)
+  if (!emblem) return paragraphBlock({spacing: {line: letterEmblemHeight, lineRule: LineRuleType.EXACT}})
+  return paragraphBlock({children: [buildEmblemImageRun(emblem, letterEmblemHeight)], alignment: AlignmentType.CENTER})
 }
 
 /** Builds a memorandum's title line: the title centred, and the emblem at the left margin. */
-function nameWithEmblem(name: string, emblem: DocumentElement, width: number): Block {
-  const runs = linesOf([name], {size: sizes.name, bold: true}).flat()
-  return rowOf({
-    children: [emblemOf(emblem, smallGaruda), new TextRun({children: [new Tab()]}), ...runs],
+function nameWithEmblem(name: string, emblem: DocumentElement, width: number): WordBlock {
+  const runs = toWordLines([name], {size: fontSizes.name, bold: true}).flat()
+  return paragraphBlock({
+    children: [buildEmblemImageRun(emblem, memoEmblemHeight), new TextRun({children: [new Tab()]}), ...runs],
     heading: HeadingLevel.TITLE,
     alignment: AlignmentType.LEFT,
     tabStops: [{type: TabStopType.CENTER, position: Math.round(width / 2)}],
@@ -103,24 +103,24 @@ function nameWithEmblem(name: string, emblem: DocumentElement, width: number): B
   })
 }
 
-const inCell = (node: DocumentElement, width: number): Block[] =>
+const convertCellContent = (node: DocumentElement, width: number): WordBlock[] =>
   node.tag === 'img'
-    ? paragraphs({...node, children: [node]}, {size: sizes.text}, {})
-    : blocksOf([node], {width, manner: {size: sizes.table}})
+    ? paragraphs({...node, children: [node]}, {size: fontSizes.text}, {})
+    : toWordBlocks([node], {width, manner: {size: fontSizes.table}})
 
 const signatureInCell = (node: DocumentElement, width: number) =>
-  signature(node, {width, manner: {size: sizes.text}}, 0)
+  signature(node, {width, manner: {size: fontSizes.text}}, 0)
 
 /** A signature, centred in the right half of the page. A page break never splits it. */
-function signature(node: DocumentElement, {width}: Place, left = Math.round(width * 0.44)): Block[] {
-  const rows = elementsIn(node).map(withoutLastBreak)
+function signature(node: DocumentElement, {width}: BlockLayout, left = Math.round(width * 0.44)): WordBlock[] {
+  const rows = childElements(node).map(withoutLastBreak)
   // No extra space is added if an empty line already leaves room to sign. Side-by-side signatures always get the space,
   // so that they stay level.
-  const hasRoom = left > 0 && rows[0]?.children.length === 1 && textOf(rows[0]) === ''
+  const hasRoom = left > 0 && rows[0]?.children.length === 1 && getNodeText(rows[0]) === ''
   return rows.flatMap((each, at) =>
     paragraphs(
       each,
-      {size: sizes.text, white: 'all'},
+      {size: fontSizes.text, white: 'all'},
       {
         alignment: AlignmentType.CENTER,
         indent: {left},
@@ -139,9 +139,9 @@ function withoutLastBreak(node: DocumentElement): DocumentElement {
 }
 
 /** A line across the page. */
-const rule = () => rowOf({border: {bottom: {style: BorderStyle.SINGLE, size: 8, space: 1}}, keepNext: true})
+const horizontalRule = () => paragraphBlock({border: {bottom: {style: BorderStyle.SINGLE, size: 8, space: 1}}, keepNext: true})
 
-function headingOf(node: DocumentElement, isName: boolean): Block[] {
+function convertHeading(node: DocumentElement, isName: boolean): WordBlock[] {
   const format: IParagraphOptions = isName
     ? {
         heading: HeadingLevel.HEADING_1,
@@ -149,13 +149,13 @@ function headingOf(node: DocumentElement, isName: boolean): Block[] {
         spacing: {before: gap, after: gap},
       }
     : {heading: HeadingLevel.HEADING_2, spacing: {before: gap * 2}}
-  return paragraphs(node, {size: isName ? sizes.title : sizes.text, bold: true}, {...format, ...together})
+  return paragraphs(node, {size: isName ? fontSizes.title : fontSizes.text, bold: true}, {...format, ...keepTogether})
 }
 
-function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place): Block[] {
+function convertParagraph(node: DocumentElement, {width, manner, format = {}}: BlockLayout): WordBlock[] {
   const [name] = node.classes
-  const emblem = elementsIn(node).find((child) => hasClass(child, 'emblem'))
-  if (emblem) return [nameWithEmblem(textOf(node), emblem, width)]
+  const emblem = childElements(node).find((child) => hasClass(child, 'emblem'))
+  if (emblem) return [nameWithEmblem(getNodeText(node), emblem, width)]
   switch (name) {
     case undefined:
     case 'quiet':
@@ -164,26 +164,26 @@ function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place)
       return paragraphs(node, manner, {...format, spacing: {after: format.alignment ? 0 : gap / 2}})
     case 'sign-foot':
       // The lines make one paragraph, so that a page break cannot part them.
-      return [rowOf({children: apart([node], {...manner, size: sizes.table}), keepLines: true})]
+      return [paragraphBlock({children: toTabSeparatedRuns([node], {...manner, size: fontSizes.table}), keepLines: true})]
     case 'urgency':
-      return paragraphs(node, {size: sizes.urgency, bold: true}, {style: 'Urgency', ...together})
+      return paragraphs(node, {size: fontSizes.urgency, bold: true}, {style: 'Urgency', ...keepTogether})
     case 'draft-mark':
-      return paragraphs(node, {size: sizes.title, bold: true}, {alignment: AlignmentType.CENTER, ...together})
+      return paragraphs(node, {size: fontSizes.title, bold: true}, {alignment: AlignmentType.CENTER, ...keepTogether})
     case 'slip-choices':
-      return paragraphs(node, manner, {...together, spacing: {after: gap / 2}})
+      return paragraphs(node, manner, {...keepTogether, spacing: {after: gap / 2}})
     case 'paper-text':
       return bodyText(node, manner)
     case 'memo-name':
       return paragraphs(
         node,
-        {...manner, size: format.alignment ? sizes.title : sizes.name, bold: true},
+        {...manner, size: format.alignment ? fontSizes.title : fontSizes.name, bold: true},
         {heading: HeadingLevel.TITLE, alignment: AlignmentType.CENTER, spacing: {after: gap}},
       )
     case 'memo-line':
     case 'letter-line': {
       const middle = Math.round(width / 2)
       const stops = name === 'letter-line' ? letterStops(node, middle) : memoStops(middle)
-      return [rowOf({children: apart(node.children, manner), ...stops, spacing: {after: gap / 2}})]
+      return [paragraphBlock({children: toTabSeparatedRuns(node.children, manner), ...stops, spacing: {after: gap / 2}})]
     }
     case 'letter-date':
     case 'sign-sample':
@@ -193,7 +193,7 @@ function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place)
     case 'slip-blank':
       // The `between` border is needed, because Word otherwise merges adjacent paragraphs with equal borders into one
       // box.
-      return [rowOf({border: {bottom: dotted, between: dotted}, spacing: {before: gap}})]
+      return [paragraphBlock({border: {bottom: dotted, between: dotted}, spacing: {before: gap}})]
     default:
       throw new Error(`A paper cannot hold <p class="${name}"> there`)
   }
@@ -211,42 +211,42 @@ const memoStops = (middle: number) => ({tabStops: [leftAt(middle - cm(0.3)), lef
  * Returns the indent and tab stops of a letter's head line, so that the sender's name wraps to the right of the emblem.
  */
 function letterStops(node: DocumentElement, middle: number) {
-  const hasBlank = elementsIn(node).some(({children}) => children.some((each) => hasClass(each, 'memo-blank')))
+  const hasBlank = childElements(node).some(({children}) => children.some((each) => hasClass(each, 'memo-blank')))
   const left = middle + cm(1.5)
   return {indent: {left, hanging: left}, tabStops: [...(hasBlank ? [leftAt(cm(4.5))] : []), leftAt(left)]}
 }
 
 /** Converts body text to one paragraph per line, dropping trailing empty lines. Only the first line is indented. */
-function bodyText(node: DocumentElement, manner: Manner): Block[] {
-  const lines = linesOf(node.children, {...manner, white: 'lines'})
+function bodyText(node: DocumentElement, manner: RunStyle): WordBlock[] {
+  const lines = toWordLines(node.children, {...manner, white: 'lines'})
   while (lines.at(-1)?.length === 0) lines.pop()
   return lines.map((children, at) =>
-    rowOf({
+    paragraphBlock({
       children,
       alignment: AlignmentType.THAI_DISTRIBUTE,
-      indent: {firstLine: at === 0 ? firstLine : 0},
+      indent: {firstLine: at === 0 ? firstLineIndent : 0},
       spacing: {after: at === lines.length - 1 ? gap : 0},
       ...(hasClass(node, 'paper-label') && {keepNext: true, spacing: {after: 0}}),
     }),
   )
 }
 
-const paragraphs = (node: DocumentElement, manner: Manner, format: IParagraphOptions): Block[] =>
-  linesOf(node.children, manner).map((children) => rowOf({...format, children}))
+const paragraphs = (node: DocumentElement, manner: RunStyle, format: IParagraphOptions): WordBlock[] =>
+  toWordLines(node.children, manner).map((children) => paragraphBlock({...format, children}))
 
 /** Labels with their values, which are aligned beside the longest label. */
-function factsOf(list: DocumentElement, {width}: Place): Block[] {
-  const rows = elementsIn(list).map((row) => {
-    const [label, value] = elementsIn(row)
+function convertDefinitionList(list: DocumentElement, {width}: BlockLayout): WordBlock[] {
+  const rows = childElements(list).map((row) => {
+    const [label, value] = childElements(row)
     if (row.tag !== 'div' || label?.tag !== 'dt' || value?.tag !== 'dd')
       throw new Error('A fact is a label and its value')
     return {label, value}
   })
-  const longest = Math.max(...rows.map(({label}) => textWidth(textOf(label))))
-  const left = Math.round(Math.min(width * 0.75, Math.max(cm(4), longest * letterOf(sizes.text) + cm(0.5))))
+  const longest = Math.max(...rows.map(({label}) => textWidth(getNodeText(label))))
+  const left = Math.round(Math.min(width * 0.75, Math.max(cm(4), longest * estimateLetterWidth(fontSizes.text) + cm(0.5))))
   return rows.map(({label, value}, at) =>
-    rowOf({
-      children: apart([{...label, children: [{...label, tag: 'strong'}]}, value], {size: sizes.text}),
+    paragraphBlock({
+      children: toTabSeparatedRuns([{...label, children: [{...label, tag: 'strong'}]}, value], {size: fontSizes.text}),
       indent: {left, hanging: left},
       tabStops: [{type: TabStopType.LEFT, position: left}],
       spacing: {after: at === rows.length - 1 ? gap : 0},
@@ -255,10 +255,10 @@ function factsOf(list: DocumentElement, {width}: Place): Block[] {
 }
 
 /** Converts a list to Word paragraphs with automatic numbers or bullets. Numbering restarts in every list. */
-function listOf(list: DocumentElement): Block[] {
-  return elementsIn(list).flatMap((item, at) => {
+function convertList(list: DocumentElement): WordBlock[] {
+  return childElements(list).flatMap((item, at) => {
     const numbering = {reference: list.tag, level: 0, restart: at === 0, custom: true}
-    return paragraphs(item, {size: sizes.text}, {numbering})
+    return paragraphs(item, {size: fontSizes.text}, {numbering})
   })
 }
 
@@ -266,14 +266,14 @@ function listOf(list: DocumentElement): Block[] {
  * Converts a list whose items contain their own markers. Word's automatic numbering is not used, so that the markers
  * stay as entered.
  */
-function typedListOf(list: DocumentElement): Block[] {
+function convertManualList(list: DocumentElement): WordBlock[] {
   const step = cm(0.8)
-  return elementsIn(list).map((item, at, {length}) => {
+  return childElements(list).map((item, at, {length}) => {
     const depth = Number(item.classes[0]?.replace('depth-', ''))
-    const hanging = Math.max(step, Math.round((textWidth(textOf(item.children[0] ?? '')) + 0.5) * letterOf(sizes.text)))
-    const left = firstLine + depth * step + hanging
-    return rowOf({
-      children: apart(item.children, {size: sizes.text}),
+    const hanging = Math.max(step, Math.round((textWidth(getNodeText(item.children[0] ?? '')) + 0.5) * estimateLetterWidth(fontSizes.text)))
+    const left = firstLineIndent + depth * step + hanging
+    return paragraphBlock({
+      children: toTabSeparatedRuns(item.children, {size: fontSizes.text}),
       indent: {left, hanging},
       tabStops: [leftAt(left)],
       spacing: {after: at === length - 1 ? gap : 0},

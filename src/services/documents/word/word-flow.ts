@@ -15,7 +15,7 @@ import {
 /**
  * A table row. `splits` allows a very long row to continue on the next page, because Word would otherwise cut it off.
  */
-type Row = {cells: Block[][]; head?: boolean; splits?: boolean}
+type Row = {cells: WordBlock[][]; head?: boolean; splits?: boolean}
 
 type Grid = {widths: number[]; rows: Row[]; lined: boolean}
 
@@ -23,12 +23,12 @@ type Grid = {widths: number[]; rows: Row[]; lined: boolean}
  * A paragraph or table. With `clings`, the block (such as a signature) never starts a page alone: the end of the
  * preceding text moves with it.
  */
-export type Block = ({paragraph: IParagraphOptions} | {grid: Grid}) & {clings?: boolean}
+export type WordBlock = ({paragraph: IParagraphOptions} | {grid: Grid}) & {clings?: boolean}
 
-export const clinging = ([first, ...rest]: Block[]): Block[] => (first ? [{...first, clings: true}, ...rest] : [])
+export const keepWithPrevious = ([first, ...rest]: WordBlock[]): WordBlock[] => (first ? [{...first, clings: true}, ...rest] : [])
 
 /** Keeps each paragraph with the next block, so that all the blocks move to a new page together. */
-export const onOnePage = (blocks: Block[]): Block[] =>
+export const keepOnOnePage = (blocks: WordBlock[]): WordBlock[] =>
   blocks.map((block, at) =>
     'paragraph' in block && at < blocks.length - 1
       ? {...block, paragraph: {...block.paragraph, keepLines: true, keepNext: true}}
@@ -39,7 +39,7 @@ export const onOnePage = (blocks: Block[]): Block[] =>
  * The number of paragraphs or rows that move to a new page together with a signature: the closing sentence and the one
  * before it.
  */
-const takenAlong = 2
+const linesKeptWithSignature = 2
 
 export const cellPadding = 80
 
@@ -56,7 +56,7 @@ const noGap = {spacing: {after: 0, line: 20, lineRule: LineRuleType.EXACT}, run:
  * Converts a block marked `clings` to extra rows of the preceding borderless table. Returns no rows if the block does
  * not fit that table.
  */
-function asFurtherRows(block: Block, {lined, widths}: Grid): Row[] {
+function asFurtherRows(block: WordBlock, {lined, widths}: Grid): Row[] {
   if (!block.clings || lined) return []
   if ('paragraph' in block) return [{cells: [[block]]}]
   return block.grid.widths.length === 1 || block.grid.widths.join() === widths.join() ? block.grid.rows : []
@@ -66,8 +66,8 @@ function asFurtherRows(block: Block, {lined, widths}: Grid): Row[] {
  * Merges a footer or further signatures into the preceding borderless table, because LibreOffice cannot keep a one-row
  * table with what follows.
  */
-function withClingingRows(blocks: readonly Block[]): Block[] {
-  const joined: Block[] = []
+function withClingingRows(blocks: readonly WordBlock[]): WordBlock[] {
+  const joined: WordBlock[] = []
   for (const block of blocks) {
     const last = joined.at(-1)
     const grid = last && 'grid' in last ? last.grid : null
@@ -79,7 +79,7 @@ function withClingingRows(blocks: readonly Block[]): Block[] {
 }
 
 /** Counts a block's paragraphs or rows towards the text that is kept with a signature. An empty line counts as zero. */
-function linesIn(block: Block): number {
+function countLines(block: WordBlock): number {
   if ('grid' in block) return block.grid.rows.length
   return block.paragraph.children?.length === 0 ? 0 : 1
 }
@@ -88,7 +88,7 @@ function linesIn(block: Block): number {
  * Converts blocks to Word paragraphs and tables. The last `keepWithNext` paragraphs or rows stay on the same page as
  * whatever follows.
  */
-export function flowOf(blocks: readonly Block[], keepWithNext = 0): (Paragraph | Table)[] {
+export function layOutWordBlocks(blocks: readonly WordBlock[], keepWithNext = 0): (Paragraph | Table)[] {
   const made: (Paragraph | Table)[] = []
   let left = keepWithNext
   for (const block of withClingingRows(blocks).toReversed()) {
@@ -98,16 +98,16 @@ export function flowOf(blocks: readonly Block[], keepWithNext = 0): (Paragraph |
       // The table's last row is kept with the spacer paragraph, which alone would create a blank page. That row is
       // often a total, so the row before it is kept with it too.
       const rows = block.clings ? block.grid.rows.length : Math.max(block.grid.lined ? 2 : 1, left)
-      made.push(new Paragraph({...(made.length > 0 ? narrowGap : noGap), ...keep}), tableOf(block.grid, rows))
+      made.push(new Paragraph({...(made.length > 0 ? narrowGap : noGap), ...keep}), buildTable(block.grid, rows))
     }
-    left = block.clings ? takenAlong : left - linesIn(block)
+    left = block.clings ? linesKeptWithSignature : left - countLines(block)
     // The line before a table is its caption, so it stays on the same page.
     if ('grid' in block && block.grid.lined) left = Math.max(1, left)
   }
   return made.reverse()
 }
 
-function tableOf({widths, rows, lined}: Grid, keepWithNext: number): Table {
+function buildTable({widths, rows, lined}: Grid, keepWithNext: number): Table {
   const width = {size: widths.reduce((sum, each) => sum + each, 0), type: WidthType.DXA}
   const across = {width, columnSpan: widths.length}
   const rowOf = ({cells, head = false, splits = false}: Row, at: number) =>
@@ -119,7 +119,7 @@ function tableOf({widths, rows, lined}: Grid, keepWithNext: number): Table {
           new TableCell({
             ...(cells.length === 1 && !lined ? across : {width: {size: widths[column] ?? 0, type: WidthType.DXA}}),
             ...(lined && {borders}),
-            children: flowOf(blocks, head || (at >= rows.length - keepWithNext && !splits) ? blocks.length : 0),
+            children: layOutWordBlocks(blocks, head || (at >= rows.length - keepWithNext && !splits) ? blocks.length : 0),
           }),
       ),
     })

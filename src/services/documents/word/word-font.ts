@@ -1,13 +1,13 @@
 // The typeface of a Word file, which every run of its text names.
 import {AsyncLocalStorage} from 'node:async_hooks'
-import {written} from '../sheet-html.ts'
+import {escapeSheetText} from '../sheet-html.ts'
 
 export const governmentTypeface = 'TH SarabunPSK'
 
 /** The typeface of the file that is being written, so that no block has to hand it down to its runs. */
 export const typefaceInUse = new AsyncLocalStorage<string>()
 
-export function font() {
+export function currentWordFont() {
   const name = typefaceInUse.getStore() ?? governmentTypeface
   return {ascii: name, hAnsi: name, eastAsia: name, cs: name}
 }
@@ -19,6 +19,6 @@ export function font() {
 export const fontTable = (name: string) => ({
   path: 'word/fontTable.xml',
   data: `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>
-<w:fonts xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:font w:name="${written(name)}">\
+<w:fonts xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:font w:name="${escapeSheetText(name)}">\
 <w:altName w:val="${name === governmentTypeface ? 'TH Sarabun New' : governmentTypeface}"/></w:font></w:fonts>`,
 })

@@ -2,13 +2,13 @@
 import {type IFloating, ImageRun, OnOffElement, type ParagraphChild, Tab, TextRun, UnderlineType} from 'docx'
 import {type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
 import {measurePicture} from '../emblem/picture.ts'
-import {size as sizes} from '../page-setup.ts'
-import {font} from './word-font.ts'
+import {fontSizes} from '../page-setup.ts'
+import {currentWordFont} from './word-font.ts'
 
 /** How white space in a template is treated: `lines` keeps the line ends a person typed, `all` keeps the spaces too. */
-type White = 'collapsed' | 'lines' | 'all'
+type WhiteSpaceMode = 'collapsed' | 'lines' | 'all'
 
-export type Manner = {size: number; bold?: boolean; white?: White}
+export type RunStyle = {size: number; bold?: boolean; white?: WhiteSpaceMode}
 
 /** Text in one style, a gap filled by a tab, or a picture. */
 type Piece = {text: string; bold: boolean; size: number} | {tab: 'plain' | 'dotted'; size: number} | {picture: string}
@@ -23,13 +23,13 @@ const number = /([(“]?[\d๐-๙](?:[\d๐-๙,./:–-]*[\d๐-๙])?[)”%]?)
  */
 class ThaiRun extends TextRun {
   constructor(options: {text: string; bold: boolean; size: number}, isNumber: boolean) {
-    super({...options, sizeComplexScript: options.size, font: font(), ...(isNumber && {language: notThai})})
+    super({...options, sizeComplexScript: options.size, font: currentWordFont(), ...(isNumber && {language: notThai})})
     this.properties.push(new OnOffElement('w:cs'))
   }
 }
 
 /** The lines of an element's content. Empty lines at its edges come from the template and are dropped. */
-export function linesOf(nodes: readonly DocumentNode[], manner: Manner): ParagraphChild[][] {
+export function toWordLines(nodes: readonly DocumentNode[], manner: RunStyle): ParagraphChild[][] {
   const lines: Piece[][] = [[]]
   for (const piece of pieces(nodes, manner)) {
     if (!('text' in piece)) {
@@ -41,14 +41,14 @@ export function linesOf(nodes: readonly DocumentNode[], manner: Manner): Paragra
       lines.at(-1)?.push({...piece, text})
     }
   }
-  return lines.map((line) => trimmed(line, manner).flatMap(runsOf))
+  return lines.map((line) => trimLine(line, manner).flatMap(pieceToRuns))
 }
 
-function pieces(nodes: readonly DocumentNode[], manner: Manner): Piece[] {
+function pieces(nodes: readonly DocumentNode[], manner: RunStyle): Piece[] {
   return nodes.flatMap((node) =>
     typeof node === 'string'
-      ? [{text: spaced(node, manner), bold: manner.bold === true, size: manner.size}]
-      : within(node, manner),
+      ? [{text: normaliseWhiteSpace(node, manner), bold: manner.bold === true, size: manner.size}]
+      : elementToPieces(node, manner),
   )
 }
 
@@ -58,14 +58,14 @@ const unwritable = /[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu
 /** Matches an overlong blank for a handwritten name. It is shortened so that it fits half a page in any typeface. */
 const longBlank = / {33,}/g
 
-function spaced(typed: string, {white = 'collapsed'}: Manner): string {
+function normaliseWhiteSpace(typed: string, {white = 'collapsed'}: RunStyle): string {
   const text = typed.replace(unwritable, '').toWellFormed()
   if (white === 'all') return text.replace(longBlank, ' '.repeat(32))
   return white === 'lines' ? text.replace(/[ \t]+/g, ' ') : text.replace(/[ \t\r\n]+/g, ' ')
 }
 
-function within(node: DocumentElement, manner: Manner): Piece[] {
-  const inner = (more: Partial<Manner> = {}) => pieces(node.children, {...manner, ...more})
+function elementToPieces(node: DocumentElement, manner: RunStyle): Piece[] {
+  const inner = (more: Partial<RunStyle> = {}) => pieces(node.children, {...manner, ...more})
   const textPiece = (text: string): Piece => ({text, bold: manner.bold === true, size: manner.size})
   switch (node.tag) {
     case 'br':
@@ -73,7 +73,7 @@ function within(node: DocumentElement, manner: Manner): Piece[] {
     case 'img':
       return [{picture: node.attributes.src ?? ''}]
     case 'strong':
-      return inner({bold: true, ...(hasClass(node, 'memo-label') ? {size: sizes.label} : {})})
+      return inner({bold: true, ...(hasClass(node, 'memo-label') ? {size: fontSizes.label} : {})})
     case 'span':
       if (hasClass(node, 'memo-blank')) return [{tab: 'dotted', size: manner.size}]
       if (hasClass(node, 'under')) return [textPiece('\n'), ...inner({bold: false})]
@@ -84,15 +84,15 @@ function within(node: DocumentElement, manner: Manner): Piece[] {
 }
 
 /** Converts elements to Word runs on one line, separated by tabs. */
-export const apart = (nodes: readonly DocumentNode[], manner: Manner): ParagraphChild[] =>
+export const toTabSeparatedRuns = (nodes: readonly DocumentNode[], manner: RunStyle): ParagraphChild[] =>
   nodes
     .filter((node) => typeof node !== 'string')
     .flatMap((node, at) => [
-      ...(at > 0 ? runsOf({tab: 'plain', size: manner.size}) : []),
-      ...linesOf(node.children, manner).flatMap((line, row) => (row > 0 ? [new TextRun({break: 1}), ...line] : line)),
+      ...(at > 0 ? pieceToRuns({tab: 'plain', size: manner.size}) : []),
+      ...toWordLines(node.children, manner).flatMap((line, row) => (row > 0 ? [new TextRun({break: 1}), ...line] : line)),
     ])
 
-function trimmed(line: Piece[], {white}: Manner): Piece[] {
+function trimLine(line: Piece[], {white}: RunStyle): Piece[] {
   if (white === 'all') return line
   const shown = line.filter((piece) => !('text' in piece) || piece.text !== '')
   const first = shown[0]
@@ -104,20 +104,20 @@ function trimmed(line: Piece[], {white}: Manner): Piece[] {
 
 const thai = /[\u0e01-\u0e5b]/
 
-function runsOf(piece: Piece): ParagraphChild[] {
-  if ('picture' in piece) return [pictureOf(piece.picture)]
+function pieceToRuns(piece: Piece): ParagraphChild[] {
+  if ('picture' in piece) return [buildQrImageRun(piece.picture)]
   if ('tab' in piece) {
     const dotted = piece.tab === 'dotted' && {underline: {type: UnderlineType.DOTTED}}
-    return [new TextRun({children: [new Tab()], size: piece.size, font: font(), ...dotted})]
+    return [new TextRun({children: [new Tab()], size: piece.size, font: currentWordFont(), ...dotted})]
   }
-  if (!thai.test(piece.text)) return [new TextRun({...piece, sizeComplexScript: piece.size, font: font()})]
+  if (!thai.test(piece.text)) return [new TextRun({...piece, sizeComplexScript: piece.size, font: currentWordFont()})]
   return piece.text.split(number).flatMap((text, at) => (text ? [new ThaiRun({...piece, text}, at % 2 === 1)] : []))
 }
 
 /** The side length of a QR code in pixels: 28 mm at 96 dpi. */
 const qrSide = 106
 
-export function pictureOf(source: string, side = qrSide, floating?: IFloating): ParagraphChild {
+export function buildQrImageRun(source: string, side = qrSide, floating?: IFloating): ParagraphChild {
   const data = /^data:image\/gif;base64,(.+)$/.exec(source)?.[1]
   if (data === undefined) throw new Error('A paper holds pictures as data, GIF only')
   return new ImageRun({
@@ -133,7 +133,7 @@ export function pictureOf(source: string, side = qrSide, floating?: IFloating): 
 const pixel = 15
 
 /** The office's emblem in its own proportions. `height` is in twentieths of a point. */
-export function emblemOf({attributes: {src = '', alt = ''}}: DocumentElement, height: number): ParagraphChild {
+export function buildEmblemImageRun({attributes: {src = '', alt = ''}}: DocumentElement, height: number): ParagraphChild {
   const data = Buffer.from(src.slice(src.indexOf(',') + 1), 'base64')
   const picture = measurePicture(data)
   if (!picture) throw new Error('An emblem must be a PNG or JPEG picture, given as data')

@@ -15,18 +15,18 @@ import {
   TextRun,
   TextWrappingType,
 } from 'docx'
-import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
+import {type DocumentElement, childElements, hasClass, getNodeText} from '../elements.ts'
 import type {Imprint} from '../imprint.ts'
 import {splitDocuments} from '../layout/page-numbers.ts'
-import {a4, cm, lying, lyingWidth, size, size as sizes, upright, uprightWidth} from '../page-setup.ts'
-import {blocksOf} from './word-blocks.ts'
-import {flowOf, narrowGap} from './word-flow.ts'
-import {font, fontTable, governmentTypeface, typefaceInUse} from './word-font.ts'
-import {linesOf, pictureOf} from './word-runs.ts'
+import {a4, cm, landscapeMargins, landscapeTextWidth, fontSizes, fontSizes as sizes, portraitMargins, portraitTextWidth} from '../page-setup.ts'
+import {toWordBlocks} from './word-blocks.ts'
+import {layOutWordBlocks, narrowGap} from './word-flow.ts'
+import {currentWordFont, fontTable, governmentTypeface, typefaceInUse} from './word-font.ts'
+import {toWordLines, buildQrImageRun} from './word-runs.ts'
 
 
 /** The side length of the imprint's QR code in pixels: 20 mm at 96 dpi. */
-const side = 76
+const qrSide = 76
 
 /** Positions an image relative to the page edge, converting twentieths of a point to EMUs (635 each). */
 const fromEdge = (length: number) => ({relative: 'page', offset: length * 635}) as const
@@ -35,16 +35,16 @@ const fromEdge = (length: number) => ({relative: 'page', offset: length * 635}) 
  * Builds the imprint for the page footer, with the QR code floating in the lower left corner. It stays in the margin,
  * so that it does not shift the text.
  */
-function imprinted({lines, check}: Imprint, wide: boolean): Paragraph[] {
+function buildImprintParagraphs({lines, check}: Imprint, wide: boolean): Paragraph[] {
   const floating = {
     horizontalPosition: fromEdge(cm(0.7)),
     verticalPosition: fromEdge((wide ? a4.width : a4.height) - cm(2.6)),
     wrap: {type: TextWrappingType.NONE},
   }
-  return linesOf([lines.join('\n')], {size: size.imprint, white: 'lines'}).map(
+  return toWordLines([lines.join('\n')], {size: fontSizes.imprint, white: 'lines'}).map(
     (runs, at) =>
       new Paragraph({
-        children: check && at === 0 ? [pictureOf(check.qr, side, floating), ...runs] : runs,
+        children: check && at === 0 ? [buildQrImageRun(check.qr, qrSide, floating), ...runs] : runs,
         indent: {left: wide ? cm(1.75) : 0},
         spacing: {line: 220, lineRule: LineRuleType.EXACT},
       }),
@@ -55,20 +55,20 @@ function imprinted({lines, check}: Imprint, wide: boolean): Paragraph[] {
  * Converts a document to a Word file.
  * @throws Error if the document contains an element that is not allowed at its position
  */
-export async function wordFile(
+export async function buildWordFile(
   main: DocumentElement,
   title: string,
   typeface = governmentTypeface,
   imprint: Imprint | null = null,
 ): Promise<Buffer> {
-  const file = typefaceInUse.run(typeface, () => documentOf(main, title, imprint))
+  const file = typefaceInUse.run(typeface, () => buildDocument(main, title, imprint))
   return Packer.toBuffer(file, false, [fontTable(typeface)])
 }
 
-function documentOf(main: DocumentElement, title: string, imprint: Imprint | null): Document {
+function buildDocument(main: DocumentElement, title: string, imprint: Imprint | null): Document {
   const thai = hasClass(main, 'thai-digits')
-  const mark = elementsIn(main).find(isMark)
-  const margins = {thai, secrecy: mark && textOf(mark), numbered: !hasClass(main, 'together'), imprint}
+  const mark = childElements(main).find(isSecrecyMark)
+  const margins = {thai, secrecy: mark && getNodeText(mark), numbered: !hasClass(main, 'together'), imprint}
   return new Document({
     title,
     creator: 'Mukda',
@@ -82,19 +82,19 @@ function documentOf(main: DocumentElement, title: string, imprint: Imprint | nul
       ],
     },
     sections: splitDocuments(main)
-      .flatMap(sectionsOf)
-      .map((section, at, all) => sectionOf(section, all[at - 1], at === all.length - 1, margins)),
+      .flatMap(splitIntoSections)
+      .map((section, at, all) => buildSection(section, all[at - 1], at === all.length - 1, margins)),
   })
 }
 
-const run = () => ({font: font(), size: sizes.text, sizeComplexScript: sizes.text})
+const run = () => ({font: currentWordFont(), size: sizes.text, sizeComplexScript: sizes.text})
 
 const stamp = {id: 'Secrecy', name: 'Secrecy', run: {color: 'B1241C'}, paragraph: {alignment: AlignmentType.CENTER}}
 
 const urgency = {id: 'Urgency', name: 'Urgency', run: stamp.run}
 
-const stamped = (secrecy: string) =>
-  linesOf([secrecy], {size: sizes.title, bold: true}).map((children) => new Paragraph({style: stamp.id, children}))
+const buildSecrecyParagraphs = (secrecy: string) =>
+  toWordLines([secrecy], {size: sizes.title, bold: true}).map((children) => new Paragraph({style: stamp.id, children}))
 
 function styles() {
   const heading = {run: {...run(), bold: true, color: '000000'}}
@@ -114,14 +114,14 @@ const level = (format: (typeof LevelFormat)[keyof typeof LevelFormat], text: str
   level: 0,
   format,
   text,
-  style: {run: {font: font(), size: sizes.text}, paragraph: {indent: {left: cm(3.3), hanging: cm(0.8)}}},
+  style: {run: {font: currentWordFont(), size: sizes.text}, paragraph: {indent: {left: cm(3.3), hanging: cm(0.8)}}},
 })
 
 /**
  * Whether an element is the confidentiality marking, which is moved from the text to the header and footer of every
  * page.
  */
-const isMark = (part: DocumentElement) => hasClass(part, 'secrecy')
+const isSecrecyMark = (part: DocumentElement) => hasClass(part, 'secrecy')
 
 type Margins = {thai: boolean; secrecy: string | undefined; numbered: boolean; imprint: Imprint | null}
 
@@ -129,8 +129,8 @@ type Margins = {thai: boolean; secrecy: string | undefined; numbered: boolean; i
 type Section = {wide: boolean; first: boolean; parts: DocumentElement[]}
 
 /** Splits the document into sections: landscape parts get pages of their own. */
-function sectionsOf(document: readonly DocumentElement[]): Section[] {
-  const parts = document.filter((each) => each.tag !== 'h1' && !isMark(each))
+function splitIntoSections(document: readonly DocumentElement[]): Section[] {
+  const parts = document.filter((each) => each.tag !== 'h1' && !isSecrecyMark(each))
   // A trailing page break is dropped, because the next section starts a new page anyway.
   if (hasClass(parts.at(-1) ?? '', 'page-break')) parts.pop()
   const sections: Section[] = []
@@ -143,19 +143,19 @@ function sectionsOf(document: readonly DocumentElement[]): Section[] {
   return sections
 }
 
-function sectionOf(
+function buildSection(
   {wide, first, parts}: Section,
   previous: Section | undefined,
   last: boolean,
   margins: Margins,
 ): ISectionOptions {
   const {thai, secrecy, numbered} = margins
-  const marked = () => (secrecy ? stamped(secrecy) : [])
+  const marked = () => (secrecy ? buildSecrecyParagraphs(secrecy) : [])
   // Landscape margins are too narrow for the imprint. A landscape annex omits it, and a document that starts in
   // landscape gets a larger bottom margin.
   const imprint = first || !wide ? margins.imprint : null
   const footer = () => {
-    const children = [...(imprint ? imprinted(imprint, wide) : []), ...marked()]
+    const children = [...(imprint ? buildImprintParagraphs(imprint, wide) : []), ...marked()]
     return new Footer({children: children.length > 0 ? children : [new Paragraph(narrowGap)]})
   }
   const number = new TextRun({...run(), children: ['- ', PageNumber.CURRENT, ' -']})
@@ -167,8 +167,8 @@ function sectionOf(
       page: {
         size: {...a4, orientation: wide ? PageOrientation.LANDSCAPE : PageOrientation.PORTRAIT},
         margin: wide
-          ? {...lying, ...(imprint && {bottom: cm(2.7)})}
-          : {...upright, ...(secrecy && {header: cm(0.7), footer: cm(0.7)})},
+          ? {...landscapeMargins, ...(imprint && {bottom: cm(2.7)})}
+          : {...portraitMargins, ...(secrecy && {header: cm(0.7), footer: cm(0.7)})},
         pageNumbers: {formatType: thai ? NumberFormat.THAI_NUMBERS : NumberFormat.DECIMAL, ...(first && {start: 1})},
       },
     },
@@ -183,8 +183,8 @@ function sectionOf(
     ...(!inherits && (secrecy || margins.imprint) && {footers: {default: footer(), first: footer()}}),
     // Every section except the last ends with an empty paragraph. The last line is kept with that paragraph to avoid a
     // blank page.
-    children: flowOf(
-      blocksOf(parts, {width: wide ? lyingWidth : uprightWidth, manner: {size: sizes.text}}),
+    children: layOutWordBlocks(
+      toWordBlocks(parts, {width: wide ? landscapeTextWidth : portraitTextWidth, manner: {size: sizes.text}}),
       last ? 0 : 1,
     ),
   }

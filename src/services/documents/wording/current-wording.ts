@@ -11,14 +11,14 @@ import {fillWording, normaliseWording, validateWording, type Wording} from './wo
  * The cut-off after which wording versions are ignored. It is given as the ids of other records, because ids increase
  * over time.
  */
-export type WordingMoment = {
+export type WordingCutoff = {
   /** The approval request that froze the document. No later version counts. */
   requestId?: string | null | undefined
   /** The document's first archived edition. No later default counts. */
   firstEditionId?: string | undefined
 }
 
-export function chooseWording(versions: WordingTable[], wording: Wording, {requestId, firstEditionId}: WordingMoment) {
+export function chooseWording(versions: WordingTable[], wording: Wording, {requestId, firstEditionId}: WordingCutoff) {
   const counted = versions.filter(({id}) => !requestId || id < requestId)
   const own = counted.find(({subjectId}) => subjectId !== null)
   const until = wording.followsDefault ? undefined : firstEditionId
@@ -35,7 +35,7 @@ export async function rewordedBody(
   db: Reader,
   wording: Wording,
   subjectId: string,
-  moment: WordingMoment = {},
+  moment: WordingCutoff = {},
 ): Promise<DocumentBody | null> {
   const {text, saved, urgency} = chooseWording(await wordingVersions(db, wording, subjectId), wording, moment)
   if (saved === null && urgency === null) return null

@@ -1,9 +1,9 @@
 // Finds and loads the document that a URL of the wording editor refers to.
 import type {Caller, Deps, Reader} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {editionsOf} from '../issued.store.ts'
+import {listDocumentEditions} from '../issued.store.ts'
 import {isRewordable} from '../original/original.ts'
-import type {Period} from '../period.ts'
+import type {DocumentPeriod} from '../period.ts'
 import {type DocumentTemplate, documentTemplates, type RequireAuthor} from '../template.ts'
 import {chooseWording} from './current-wording.ts'
 import {wordingVersions} from './wording.store.ts'
@@ -56,19 +56,19 @@ export async function editableDocuments(deps: Pick<Deps, 'modules'>): Promise<Ed
   return [...(await documentTemplates(deps)).flatMap(fromTemplate), ...others.flat()]
 }
 
-export type EditedDocument = Awaited<ReturnType<typeof loadForEditing>>
+export type EditedDocument = Awaited<ReturnType<typeof loadDocumentForEditing>>
 
 /**
  * Loads a document with its wording versions and the caller's rights as an author, for the wording editor.
  * @throws Refusal not-found, forbidden
  */
-export async function loadForEditing(
+export async function loadDocumentForEditing(
   deps: Deps,
   db: Reader,
   caller: Caller,
   name: string,
   subjectId: string,
-  period?: Period,
+  period?: DocumentPeriod,
 ) {
   const listed = orNotFound((await editableDocuments(deps)).find((each) => each.name === name))
   const ofPeriod = period && listed.template?.forPeriod?.(period, caller)
@@ -77,7 +77,7 @@ export async function loadForEditing(
   const draft = await editable.draft(deps, db, subjectId)
   if (!draft?.wording) throw notFound()
   const {wording} = draft
-  const editions = await editionsOf(db, name, subjectId)
+  const editions = await listDocumentEditions(db, name, subjectId)
   const versions = await wordingVersions(db, wording, subjectId)
   return {
     ...draft,

@@ -1,29 +1,29 @@
 // Finds the facts of a case that somebody has typed into a wording in place of their placeholders.
 import {arabicDigits} from '#thai'
 import {linesOfBlock} from '../body.ts'
-import {type Fill, passagesIn, readBy, withheld} from '../withheld.ts'
-import {factsOf, type Wording} from './wording.ts'
+import {type PassageValues, listWithheldPassages, redactPassages, markWithheld} from '../withheld.ts'
+import {getPlaceholderValues, type Wording} from './wording.ts'
 
 type MayRead = (passage: string) => boolean
 
-const comparable = (text: string): string => arabicDigits(text).replace(/[\s,]|พ\.ศ\./g, '')
+const normaliseForSearch = (text: string): string => arabicDigits(text).replace(/[\s,]|พ\.ศ\./g, '')
 
-const fixedText = (wording: string): string => comparable(wording.replace(/\{[^{}]*\}/g, '|'))
+const fixedText = (wording: string): string => normaliseForSearch(wording.replace(/\{[^{}]*\}/g, '|'))
 
-const textsOf = (wording: Wording): string[] =>
-  [...factsOf(wording).values()].flatMap((fact) => (typeof fact === 'string' ? fact : fact.flatMap(linesOfBlock)))
+const listFactTexts = (wording: Wording): string[] =>
+  [...getPlaceholderValues(wording).values()].flatMap((fact) => (typeof fact === 'string' ? fact : fact.flatMap(linesOfBlock)))
 
-const privateTextsOf = (wording: Wording): string[] => [...(wording.privateAmounts ?? []), ...textsOf(wording)]
+const listPrivateTexts = (wording: Wording): string[] => [...(wording.privateAmounts ?? []), ...listFactTexts(wording)]
 
 /** The minimum length of a value to search for. Shorter values would match by chance. */
 const minLength = 4
 
 /** Returns the values that appear literally in `text` but not in the wording shipped with Mukda. */
-export function typedAmong(values: string[], text: string, {shipped}: Wording): string[] {
+export function findLiteralValues(values: string[], text: string, {shipped}: Wording): string[] {
   const typed = fixedText(text)
   const proposed = fixedText(shipped)
   return [...new Set(values)].filter((value) => {
-    const sought = comparable(value)
+    const sought = normaliseForSearch(value)
     return sought.length >= minLength && typed.includes(sought) && !proposed.includes(sought)
   })
 }
@@ -32,10 +32,10 @@ export function typedAmong(values: string[], text: string, {shipped}: Wording): 
  * Returns the withheld values that a text spells out, which every reader of the document would then see. Only values
  * that the writer may read are compared, because a refusal would confirm a guess.
  */
-export function typedWithheldValues(text: string, wording: Wording, may: MayRead, fill: Fill): string[] {
-  const passages = privateTextsOf(wording).flatMap(passagesIn)
+export function findLiteralWithheldValues(text: string, wording: Wording, may: MayRead, fill: PassageValues): string[] {
+  const passages = listPrivateTexts(wording).flatMap(listWithheldPassages)
   const readable = passages.flatMap(({name, text: value}) => fill[name] ?? (may(name) ? value : []))
-  return typedAmong(readable, text, wording)
+  return findLiteralValues(readable, text, wording)
 }
 
 /**
@@ -43,16 +43,16 @@ export function typedWithheldValues(text: string, wording: Wording, may: MayRead
  * amounts were recorded, when validation could not yet reject them.
  */
 export const withholdTypedAmounts = (text: string, wording: Wording): string =>
-  amountWithholder(privateTextsOf(wording))(text)
+  createAmountWithholder(listPrivateTexts(wording))(text)
 
 /** Returns a function that withholds, in Arabic or Thai digits, every amount that is withheld in the sources. */
-export function amountWithholder(sources: readonly string[]): (text: string) => string {
-  const passages = sources.flatMap(passagesIn)
-  const names = new Map(passages.map(({name, text: value}) => [comparable(value), name]))
+export function createAmountWithholder(sources: readonly string[]): (text: string) => string {
+  const passages = sources.flatMap(listWithheldPassages)
+  const names = new Map(passages.map(({name, text: value}) => [normaliseForSearch(value), name]))
   return (text) =>
     text.replace(/[\d๐-๙][\d๐-๙,]{2,}[\d๐-๙](\.[\d๐-๙]+)?/g, (amount) => {
-      const name = names.get(comparable(amount).replace(/\.0+$/, ''))
-      return name === undefined ? amount : withheld(name, amount)
+      const name = names.get(normaliseForSearch(amount).replace(/\.0+$/, ''))
+      return name === undefined ? amount : markWithheld(name, amount)
     })
 }
 
@@ -68,10 +68,10 @@ const isDistinctive = (phrase: string): boolean => phrase.length >= 12 || /\d/.t
  * Returns the case-specific values that a wording contains literally instead of as placeholders. `names` are the people
  * and units that the document names.
  */
-export function typedCaseValues(text: string, wording: Wording, names: string[], may: MayRead): string[] {
-  const phrases = [...factsOf(wording).values()].flatMap((fact) => (typeof fact === 'string' ? readBy(fact, may) : []))
-  const allText = readBy(textsOf(wording).join('\n'), may)
+export function findLiteralCaseValues(text: string, wording: Wording, names: string[], may: MayRead): string[] {
+  const phrases = [...getPlaceholderValues(wording).values()].flatMap((fact) => (typeof fact === 'string' ? redactPassages(fact, may) : []))
+  const allText = redactPassages(listFactTexts(wording).join('\n'), may)
   const nameParts = names.filter((name) => allText.includes(name)).flatMap((name) => name.split(' '))
   const values = [...phrases.filter(isDistinctive), ...(allText.match(datesAndFigures) ?? []), ...nameParts]
-  return typedAmong(values, text, wording)
+  return findLiteralValues(values, text, wording)
 }

@@ -2,26 +2,26 @@ import {hash} from 'node:crypto'
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalid, type Message, newId, type Problem} from '#lib'
 import type {Urgency} from '../body.ts'
-import {archiveIssued} from '../issued.ts'
-import type {Period} from '../period.ts'
+import {archiveIssuedDocument} from '../issued.ts'
+import type {DocumentPeriod} from '../period.ts'
 import type {Authorship} from '../template.ts'
-import {type EditedDocument, loadForEditing} from './editable.ts'
-import {typedAmong, typedCaseValues, typedWithheldValues} from './typed-facts.ts'
+import {type EditedDocument, loadDocumentForEditing} from './editable.ts'
+import {findLiteralValues, findLiteralCaseValues, findLiteralWithheldValues} from './typed-facts.ts'
 import {insertWording, wordingVersions} from './wording.store.ts'
 import {normaliseWording, validateWording, type Wording} from './wording.ts'
 
-export function wordingProblems(document: EditedDocument, text: string, asDefault: boolean) {
+export function validateEditedWording(document: EditedDocument, text: string, asDefault: boolean) {
   const {wording, names, may, fill, secretCase} = document
   const caseValues = () =>
     new Set([
-      ...typedCaseValues(text, wording, names, may),
-      ...typedAmong(secretCase?.privateValues(text) ?? [], text, wording),
+      ...findLiteralCaseValues(text, wording, names, may),
+      ...findLiteralValues(secretCase?.privateValues(text) ?? [], text, wording),
     ])
   const problem = (key: string, values: string[]): Message[] =>
     values.length === 0 ? [] : [{key, values: {values: values.slice(0, 5).join(', ')}}]
   return [
     ...validateWording(text, wording),
-    ...problem('wording.problem.withheld', typedWithheldValues(text, wording, may, fill)),
+    ...problem('wording.problem.withheld', findLiteralWithheldValues(text, wording, may, fill)),
     ...problem('wording.problem.ofCase', asDefault ? [...caseValues()] : []),
     ...(document.checkText?.(text, asDefault) ?? []),
   ].map((message): Problem => ({field: 'wording', message}))
@@ -33,7 +33,7 @@ type WordingInput = {
   urgency: Urgency | null
   asDefault: boolean
   version: number
-  period?: Period | undefined
+  period?: DocumentPeriod | undefined
 }
 
 /**
@@ -41,11 +41,11 @@ type WordingInput = {
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
 export async function saveWording(tx: Tx, deps: Deps, name: string, subjectId: string, input: WordingInput) {
-  const document = await loadForEditing(deps, tx.db, tx.caller, name, subjectId, input.period)
+  const document = await loadDocumentForEditing(deps, tx.db, tx.caller, name, subjectId, input.period)
   if (!document.isOpen) throw conflict('wording.problem.frozen')
   if (input.version !== document.versions.length) throw conflict('refusal.changed')
   const text = normaliseWording(input.wording)
-  const problems = wordingProblems(document, text, input.asDefault)
+  const problems = validateEditedWording(document, text, input.asDefault)
   if (problems.length > 0) throw invalid(problems)
 
   const {kind, unitId, shipped} = document.wording
@@ -74,7 +74,7 @@ export async function saveWording(tx: Tx, deps: Deps, name: string, subjectId: s
   await document.afterRewording?.(tx)
   const {stage, template, lastEdition} = document
   if (stage === 'unsigned' && template && lastEdition)
-    await archiveIssued(tx, deps, template, subjectId, {
+    await archiveIssuedDocument(tx, deps, template, subjectId, {
       on: lastEdition.issuedOn,
       reason: thai('wording.editionReason'),
     })

@@ -1,22 +1,22 @@
 // The view model of the wording editor: the preview, the placeholders with their values, and the earlier versions.
 import type {Translate} from '#core'
 import {withQuery} from '#web'
-import {linesOfBlock, shownDocument} from '../body.ts'
+import {linesOfBlock, toDocumentView} from '../body.ts'
 import {wordingPath} from '../paths.ts'
 import {periodQuery} from '../period.ts'
-import {filledIn, modelReadBy} from '../withheld.ts'
+import {fillModelPassages, redactModelPassages} from '../withheld.ts'
 import type {EditedDocument} from './editable.ts'
-import {factsOf, fillWording, maxWordingLength, normaliseWording, validateWording} from './wording.ts'
+import {getPlaceholderValues, fillWording, maxWordingLength, normaliseWording, validateWording} from './wording.ts'
 
 const maxShownValue = 120
 const maxShownVersions = 30
 
 /** Returns a part of a view model without the passages that are withheld from this author. */
-export const seenByAuthor = <Model extends object>(model: Model, {fill, may}: EditedDocument): Model =>
-  modelReadBy(filledIn(model, fill), may)
+export const redactForAuthor = <Model extends object>(model: Model, {fill, may}: EditedDocument): Model =>
+  redactModelPassages(fillModelPassages(model, fill), may)
 
 /** The text with which the editor opens. `from` is 'shipped' or the id of an earlier version. */
-export function startingText({versions, wording, current}: EditedDocument, from: string | undefined): string {
+export function initialEditorText({versions, wording, current}: EditedDocument, from: string | undefined): string {
   const version = versions.find(({id}) => id === from)
   if (version || from === 'shipped') return version?.wording ?? normaliseWording(wording.shipped)
   return current.saved ?? current.text
@@ -26,16 +26,16 @@ export function startingText({versions, wording, current}: EditedDocument, from:
  * Returns the wording editor's URL, keeping the period that it was opened for. `from` is 'shipped' or the id of an
  * earlier version.
  */
-export const editorPath = ({name, subjectId, period}: EditedDocument, from?: string): string =>
+export const wordingEditorPath = ({name, subjectId, period}: EditedDocument, from?: string): string =>
   withQuery(wordingPath(name, subjectId), {from, ...periodQuery(period)})
 
-export function editorModel(document: EditedDocument, text: string, t: Translate) {
-  const wording = seenByAuthor(document.wording, document)
+export function buildWordingEditorModel(document: EditedDocument, text: string, t: Translate) {
+  const wording = redactForAuthor(document.wording, document)
   const isValid = text.length <= maxWordingLength && validateWording(text, wording).length === 0
   const restorable = document.versions.filter((version) => version.subjectId === null || version.wording !== null)
   return {
-    preview: isValid ? shownDocument(fillWording(text, wording)) : null,
-    placeholders: [...factsOf(wording)].map(([name, fact]) => {
+    preview: isValid ? toDocumentView(fillWording(text, wording)) : null,
+    placeholders: [...getPlaceholderValues(wording)].map(([name, fact]) => {
       const value = typeof fact === 'string' ? fact : fact.flatMap(linesOfBlock).join(' ')
       return {
         name: `{${name}}`,
@@ -43,10 +43,10 @@ export function editorModel(document: EditedDocument, text: string, t: Translate
         isRequired: Object.hasOwn(wording.required, name),
       }
     }),
-    shippedHref: editorPath(document, 'shipped'),
+    shippedHref: wordingEditorPath(document, 'shipped'),
     versions: restorable.slice(0, maxShownVersions).map(({id, subjectId, recordedAt, recordedByName}) => ({
       label: t(subjectId === null ? 'wording.version.office' : 'wording.version.document'),
-      href: editorPath(document, id),
+      href: wordingEditorPath(document, id),
       at: recordedAt,
       by: recordedByName,
     })),

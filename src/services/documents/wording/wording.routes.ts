@@ -1,20 +1,20 @@
 import type {Deps} from '#core'
 import {conflict, notFound, Refusal} from '#lib'
-import {type Ctx, field, formGroup, parseFields, queryOf, type Routes, translatorFor} from '#web'
-import {flag} from '#web/fields'
+import {type Ctx, field, formGroup, parseFields, parseQueryParams, type Routes, translatorFor} from '#web'
+import {checkboxFlag} from '#web/fields'
 import {urgencies} from '../body.ts'
 import {wordingPath} from '../paths.ts'
-import type {Period} from '../period.ts'
-import {type EditedDocument, loadForEditing} from './editable.ts'
-import {saveWording, wordingProblems} from './wording.actions.ts'
-import {editorModel, editorPath, seenByAuthor, startingText} from './wording.page.ts'
+import type {DocumentPeriod} from '../period.ts'
+import {type EditedDocument, loadDocumentForEditing} from './editable.ts'
+import {saveWording, validateEditedWording} from './wording.actions.ts'
+import {buildWordingEditorModel, wordingEditorPath, redactForAuthor, initialEditorText} from './wording.page.ts'
 import {maxWordingLength} from './wording.ts'
 
 const periodFields = {from: field.date(), to: field.date()}
 
 /** Reads the period that a report's print page passes to the editor. @throws Refusal not-found if the days are invalid */
-function requestedPeriod(ctx: Ctx): Period | undefined {
-  const {periodFrom: from, periodTo: to} = queryOf(ctx)
+function requestedPeriod(ctx: Ctx): DocumentPeriod | undefined {
+  const {periodFrom: from, periodTo: to} = parseQueryParams(ctx)
   if (!from && !to) return undefined
   try {
     const period = parseFields(periodFields, {from, to})
@@ -29,7 +29,7 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EditedDocument>(router, deps, {
     messages: 'wording',
     load: (ctx) =>
-      loadForEditing(
+      loadDocumentForEditing(
         deps,
         deps.db,
         ctx.state.caller,
@@ -37,7 +37,7 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
         String(ctx.params.id),
         requestedPeriod(ctx),
       ),
-    above: (document) => [seenByAuthor({label: document.title, href: document.href}, document)],
+    above: (document) => [redactForAuthor({label: document.title, href: document.href}, document)],
   })
   form('edit', {
     path: wordingPath(':kind', ':id'),
@@ -48,16 +48,16 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
       wording: field.textarea(maxWordingLength, {rows: 14, help: true}),
       urgency: field.select(urgencies, 'wording.urgency', {optional: true}),
       asDefault: field.checkbox({help: true}),
-      preview: field.hidden(flag()),
+      preview: field.hidden(checkboxFlag()),
     },
     adapt: ({takesUrgency}) => (takesUrgency ? {} : {urgency: null}),
     values: (document, ctx) => ({
-      wording: startingText(document, queryOf(ctx).from),
+      wording: initialEditorText(document, parseQueryParams(ctx).from),
       urgency: document.current.urgency,
     }),
     version: ({versions}) => versions.length,
     page: (document, t) => ({
-      action: editorPath(document),
+      action: wordingEditorPath(document),
       callout: document.current.isOutdated
         ? {tone: 'attention', title: t('wording.outdated'), text: null, items: []}
         : null,
@@ -65,10 +65,10 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
     view: 'documents/wording',
     async model(document, {page, state}, ctx) {
       await document.secretCase?.recordView()
-      const text = String(state.values?.wording ?? startingText(document, queryOf(ctx).from))
-      return {...(await page()), ...editorModel(document, text, translatorFor(ctx))}
+      const text = String(state.values?.wording ?? initialEditorText(document, parseQueryParams(ctx).from))
+      return {...(await page()), ...buildWordingEditorModel(document, text, translatorFor(ctx))}
     },
-    check: ({wording, asDefault = false}, document) => (wording ? wordingProblems(document, wording, asDefault) : []),
+    check: ({wording, asDefault = false}, document) => (wording ? validateEditedWording(document, wording, asDefault) : []),
     previewIf: 'preview',
     run: (tx, {name, subjectId, period}, input, {version}) =>
       saveWording(tx, deps, name, subjectId, {...input, version, period}),

@@ -6,7 +6,7 @@ import type {DocumentBlock, DocumentBody} from '../body.ts'
  * The value of a placeholder: either a phrase within a sentence, or blocks such as a table, whose placeholder needs a
  * line of its own.
  */
-export type Fact = string | readonly DocumentBlock[]
+export type PlaceholderValue = string | readonly DocumentBlock[]
 
 /** What a module provides so that the office can reword one document. */
 export type Wording = {
@@ -20,9 +20,9 @@ export type Wording = {
    */
   shipped: string
   /** The facts that Mukda applies or relies on, by placeholder. A wording must use all of them, also the empty ones. */
-  required: Readonly<Record<string, Fact>>
+  required: Readonly<Record<string, PlaceholderValue>>
   /** The facts that a wording may leave out. */
-  optional?: Readonly<Record<string, Fact>>
+  optional?: Readonly<Record<string, PlaceholderValue>>
   /**
    * Amounts, each wrapped with `markWithheld`, that a wording must not reveal even though no placeholder prints them.
    */
@@ -42,22 +42,22 @@ const maxPlaceholders = 200
 const placeholder = /\{([^{}\n]*)\}/g
 const headingMark = /^#\s+/
 
-export const factsOf = ({required, optional = {}}: Wording): Map<string, Fact> =>
+export const getPlaceholderValues = ({required, optional = {}}: Wording): Map<string, PlaceholderValue> =>
   new Map([...Object.entries(required), ...Object.entries(optional)])
 
-const linesIn = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || [])
+const nonEmptyLines = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || [])
 
 /** Removes indentation and empty lines, which have no effect on the document. */
-export const normaliseWording = (text: string): string => linesIn(text).join('\n')
+export const normaliseWording = (text: string): string => nonEmptyLines(text).join('\n')
 
-const placeholdersIn = (text: string): string[] => [...text.matchAll(placeholder)].map(([, name = '']) => name)
+const listPlaceholders = (text: string): string[] => [...text.matchAll(placeholder)].map(([, name = '']) => name)
 
 /** Returns everything that is wrong with a text as the wording of this kind of document. */
 export function validateWording(text: string, wording: Wording): Message[] {
-  const facts = factsOf(wording)
-  const used = placeholdersIn(text)
+  const facts = getPlaceholderValues(wording)
+  const used = listPlaceholders(text)
   if (used.length > maxPlaceholders) return [{key: 'wording.problem.tooMany', values: {max: maxPlaceholders}}]
-  const lines = linesIn(text)
+  const lines = nonEmptyLines(text)
   const isMisplaced = (name: string) =>
     Array.isArray(facts.get(name)) && (!lines.includes(`{${name}}`) || used.indexOf(name) !== used.lastIndexOf(name))
   const problem = (key: string, names: string[]): Message[] =>
@@ -73,7 +73,7 @@ export function validateWording(text: string, wording: Wording): Message[] {
 }
 
 /** Fills in the phrases of one line. An empty phrase between two spaces leaves one space. */
-const fillLine = (line: string, facts: Map<string, Fact>): string =>
+const fillLine = (line: string, facts: Map<string, PlaceholderValue>): string =>
   line
     .replace(/ \{([^{}]*)\}(?= |$)/g, (whole, name: string) => (facts.get(name) === '' ? '' : whole))
     .replace(placeholder, (_, name: string) => String(facts.get(name)))
@@ -81,9 +81,9 @@ const fillLine = (line: string, facts: Map<string, Fact>): string =>
 
 /** Makes a document's body from a valid text. A line that has only empty facts is left out. */
 export function fillWording(text: string, wording: Wording): DocumentBody {
-  const facts = factsOf(wording)
-  const parts = linesIn(text).flatMap((line): (string | DocumentBlock)[] => {
-    const fact = facts.get(placeholdersIn(line)[0] ?? '')
+  const facts = getPlaceholderValues(wording)
+  const parts = nonEmptyLines(text).flatMap((line): (string | DocumentBlock)[] => {
+    const fact = facts.get(listPlaceholders(line)[0] ?? '')
     if (typeof fact === 'object') return [...fact]
     const filled = fillLine(line.replace(headingMark, ''), facts)
     if (filled === '') return []

@@ -4,33 +4,33 @@ import type {Tx} from '#core'
 import {invalid, type Problem} from '#lib'
 import {detectFileKind, type FileKind} from '#lib/file-kinds'
 import type {Upload} from '#web'
-import {attachAll} from '../attachments.ts'
-import type {Cleaned, Cleaner} from './cleaned.ts'
-import {cleanOffice} from './office.ts'
+import {attachUploads} from '../attachments.ts'
+import type {CleanedFile, MetadataCleaner} from './cleaned.ts'
+import {cleanOfficeFile} from './office.ts'
 import {cleanPdf} from './pdf.ts'
 import {cleanJpeg, cleanPng, cleanWebp} from './pictures.ts'
 import {cleanMp3, cleanMp4, cleanWav} from './recordings.ts'
 
-const asItIs: Cleaner = (bytes) => ({bytes, isClean: true})
+const leaveUnchanged: MetadataCleaner = (bytes) => ({bytes, isClean: true})
 
-const all = (extensions: string, cleaner: Cleaner) => extensions.split(' ').map((each) => [each, cleaner] as const)
+const forExtensions = (extensions: string, cleaner: MetadataCleaner) => extensions.split(' ').map((each) => [each, cleaner] as const)
 
 /** Cleaners by extension, which was already checked against the content. */
 const cleaners = new Map([
-  ...all('jpg jpeg', cleanJpeg),
-  ...all('png', cleanPng),
-  ...all('webp', cleanWebp),
-  ...all('pdf', cleanPdf),
-  ...all('docx xlsx pptx odt ods', cleanOffice),
-  ...all('mp4 m4a mov 3gp', cleanMp4),
-  ...all('mp3 aac', cleanMp3),
-  ...all('wav', cleanWav),
+  ...forExtensions('jpg jpeg', cleanJpeg),
+  ...forExtensions('png', cleanPng),
+  ...forExtensions('webp', cleanWebp),
+  ...forExtensions('pdf', cleanPdf),
+  ...forExtensions('docx xlsx pptx odt ods', cleanOfficeFile),
+  ...forExtensions('mp4 m4a mov 3gp', cleanMp4),
+  ...forExtensions('mp3 aac', cleanMp3),
+  ...forExtensions('wav', cleanWav),
   // These formats have no metadata.
-  ...all('txt csv amr', asItIs),
+  ...forExtensions('txt csv amr', leaveUnchanged),
 ])
 
 /** Removes a file's metadata. A damaged file or an unsupported format is returned with `isClean` false. */
-export async function cleanFile(extension: string, bytes: Buffer): Promise<Cleaned> {
+export async function cleanFile(extension: string, bytes: Buffer): Promise<CleanedFile> {
   try {
     return (await cleaners.get(extension)?.(bytes)) ?? {bytes, isClean: false}
   } catch {
@@ -38,10 +38,10 @@ export async function cleanFile(extension: string, bytes: Buffer): Promise<Clean
   }
 }
 
-export type CleanedUpload = Upload & Cleaned
+export type CleanedUpload = Upload & CleanedFile
 
 /** Validates the size and type of uploaded files, and returns the errors by form field. */
-export async function fileProblems(
+export async function validateUploads(
   uploads: readonly Upload[],
   megabytes: number,
   kinds?: readonly FileKind[],
@@ -78,12 +78,12 @@ export const hasNeutralName = ({name}: Pick<Upload, 'name'>): boolean => /^à¹„à¸
  * Quarantines the files that may still contain metadata, by attaching them to a record that no one may read.
  * @returns the clean files, which officers may see
  */
-export async function setUncleanAside(
+export async function quarantineUncleanFiles(
   tx: Tx,
   files: readonly CleanedUpload[],
-  owner: Omit<Parameters<typeof attachAll>[2], 'unitId'>,
+  owner: Omit<Parameters<typeof attachUploads>[2], 'unitId'>,
 ): Promise<CleanedUpload[]> {
   const unclean = files.filter(({isClean}) => !isClean)
-  await attachAll(tx, unclean, {...owner, unitId: null})
+  await attachUploads(tx, unclean, {...owner, unitId: null})
   return files.filter(({isClean}) => isClean)
 }

@@ -2,57 +2,57 @@
 import {buffer} from 'node:stream/consumers'
 import {fromBufferPromise} from 'yauzl'
 import {ZipFile} from 'yazl'
-import {assertWithin, type Cleaned} from './cleaned.ts'
+import {assertChunkInBounds, type CleanedFile} from './cleaned.ts'
 import {cleanJpeg, cleanPng} from './pictures.ts'
 
-const mostInflated = 64 * 1024 * 1024
-const mostText = 8 * 1024 * 1024
-const mostParts = 2000
+const maxInflatedBytes = 64 * 1024 * 1024
+const maxXmlBytes = 8 * 1024 * 1024
+const maxParts = 2000
 
 /** Metadata parts, of which only the root element stays. */
-const emptied = /^(docProps\/(core|app|custom)|word\/people|meta|settings)\.xml$/
+const metadataParts = /^(docProps\/(core|app|custom)|word\/people|meta|settings)\.xml$/
 
 /** Parts that hold names within their text, or reveal where the file has been. */
-const telling =
+const identifyingParts =
   /^(xl|ppt)\/.*(comment|author|person|revision|connection|external|pivotCache)|^(customXml\/item\d|_xmlsignatures)/i
 
 /** Matches the empty bibliography that Word writes into most documents, which is harmless. */
-const noSources = /<b:Sources\b[^<>]*(\/>|><\/b:Sources>)/
+const emptyBibliography = /<b:Sources\b[^<>]*(\/>|><\/b:Sources>)/
 
-const names = /(\s(?:\w{1,9}:)?(?:author|initials|userName|lastModifiedBy|refreshedBy))="[^"<]*"/g
-const days = /\s(?:w:date|w16\w{1,9}:dateUtc)="[^"<]*"/g
-const named = /(<(dc:creator|meta:creator-initials|loext:sender-initials|text:sender-initials|author)>)[^<]*/g
+const authorAttributes = /(\s(?:\w{1,9}:)?(?:author|initials|userName|lastModifiedBy|refreshedBy))="[^"<]*"/g
+const dateAttributes = /\s(?:w:date|w16\w{1,9}:dateUtc)="[^"<]*"/g
+const authorElements = /(<(dc:creator|meta:creator-initials|loext:sender-initials|text:sender-initials|author)>)[^<]*/g
 const folder = /(<x15ac:absPath\s[^<>]{0,200}?url=)"[^"<]*"/g
 
 /** Matches a path on someone's computer or in their cloud account. */
-const ownPlace = /file:\/|\b[a-z]:\\|sharepoint\.com|docs\.live\.net/i
+const personalLocation = /file:\/|\b[a-z]:\\|sharepoint\.com|docs\.live\.net/i
 
-function cleanPart(name: string, bytes: Buffer): Cleaned {
+function cleanPart(name: string, bytes: Buffer): CleanedFile {
   if (/\.jpe?g$/i.test(name)) return cleanJpeg(bytes)
   if (/\.png$/i.test(name)) return cleanPng(bytes)
   if (/printerSettings\d*\.bin$/.test(name)) return {bytes: Buffer.alloc(0), isClean: true}
   if (name === 'mimetype' || bytes.length === 0) return {bytes, isClean: true}
-  const isText = /\.(xml|rels|rdf|vml)$/.test(name) && bytes.length <= mostText && !bytes.includes(0)
+  const isText = /\.(xml|rels|rdf|vml)$/.test(name) && bytes.length <= maxXmlBytes && !bytes.includes(0)
   if (!isText) return {bytes, isClean: false}
   const xml = bytes.toString()
-  const root = emptied.test(name) && /<[a-z][^<>]*?(?=\/?>)/i.exec(xml.slice(0, 4000))?.[0]
+  const root = metadataParts.test(name) && /<[a-z][^<>]*?(?=\/?>)/i.exec(xml.slice(0, 4000))?.[0]
   if (root) return {bytes: Buffer.from(`<?xml version="1.0" encoding="UTF-8"?>\n${root}/>`), isClean: true}
-  const rest = xml.replace(names, '$1=""').replace(days, '').replace(named, '$1').replace(folder, '$1""')
-  const tells = emptied.test(name) || (telling.test(name) && !noSources.test(rest.slice(0, 4000)))
-  return {bytes: Buffer.from(rest), isClean: !tells && !ownPlace.test(rest)}
+  const rest = xml.replace(authorAttributes, '$1=""').replace(dateAttributes, '').replace(authorElements, '$1').replace(folder, '$1""')
+  const mayIdentify = metadataParts.test(name) || (identifyingParts.test(name) && !emptyBibliography.test(rest.slice(0, 4000)))
+  return {bytes: Buffer.from(rest), isClean: !mayIdentify && !personalLocation.test(rest)}
 }
 
-export async function cleanOffice(input: Buffer): Promise<Cleaned> {
+export async function cleanOfficeFile(input: Buffer): Promise<CleanedFile> {
   const zip = await fromBufferPromise(input, {lazyEntries: true})
-  if (zip.entryCount > mostParts) return {bytes: input, isClean: false}
-  const parts: (Cleaned & {name: string})[] = []
+  if (zip.entryCount > maxParts) return {bytes: input, isClean: false}
+  const parts: (CleanedFile & {name: string})[] = []
   // Limits the unpacked size, against zip bombs.
-  const byteBudget = Math.min(mostInflated, 30 * input.length + 1024 * 1024)
+  const byteBudget = Math.min(maxInflatedBytes, 30 * input.length + 1024 * 1024)
   let inflated = 0
   for await (const entry of zip.eachEntry()) {
     // The declared size can be trusted, because the reader stops at a part that exceeds it.
     inflated += entry.uncompressedSize
-    assertWithin(inflated, byteBudget, parts.length)
+    assertChunkInBounds(inflated, byteBudget, parts.length)
     const name = entry.fileName
     if (!name.endsWith('/'))
       parts.push({name, ...cleanPart(name, await buffer(await zip.openReadStreamPromise(entry)))})

@@ -1,5 +1,5 @@
 // Pictures are rebuilt from only the segments needed to display them.
-import {assertWithin, type Cleaned, riffWith} from './cleaned.ts'
+import {assertChunkInBounds, type CleanedFile, filterRiffChunks} from './cleaned.ts'
 
 const exif = 0xe1
 const adobe = 0xee
@@ -11,15 +11,15 @@ const ending = 0xd9
  * Removes a JPEG's metadata, except its orientation. Data after the end marker is removed too, because phones append
  * further images and videos there.
  */
-export function cleanJpeg(bytes: Buffer): Cleaned {
+export function cleanJpeg(bytes: Buffer): CleanedFile {
   const segments = [bytes.subarray(0, 2)]
   for (let at = 2, count = 0; bytes.readUInt8(at + 1) !== ending; count++) {
     const marker = bytes.readUInt8(at + 1)
     if (bytes[at] !== 0xff) throw new RangeError('damaged')
     const head = marker === 0xff ? at + 1 : at + 2 + bytes.readUInt16BE(at + 2)
     const end = marker === scan ? endOfScan(bytes, head) : head
-    assertWithin(end, bytes.length, count)
-    if (marker === exif) segments.push(...turnOf(bytes.subarray(at + 4, end)))
+    assertChunkInBounds(end, bytes.length, count)
+    if (marker === exif) segments.push(...buildOrientationSegment(bytes.subarray(at + 4, end)))
     else if (marker < 0xe0 || (marker === adobe && end - at === 16)) segments.push(bytes.subarray(at, end))
     else if (marker > 0xef && marker < comment) throw new RangeError('unknown')
     at = end
@@ -36,7 +36,7 @@ function endOfScan(bytes: Buffer, from: number): number {
 }
 
 /** Builds an Exif segment that holds only the original's orientation, without which the image could appear rotated. */
-function turnOf(segment: Buffer): Buffer[] {
+function buildOrientationSegment(segment: Buffer): Buffer[] {
   if (segment.length < 16 || segment.toString('latin1', 0, 4) !== 'Exif') return []
   const tiff = new DataView(segment.buffer, segment.byteOffset + 6, segment.length - 6)
   const isLittle = segment[6] === 0x49
@@ -50,15 +50,15 @@ function turnOf(segment: Buffer): Buffer[] {
   return []
 }
 
-const drawing = ['IHDR', 'PLTE', 'tRNS', 'gAMA', 'cHRM', 'sRGB', 'IDAT', 'IEND']
+const displayChunks = ['IHDR', 'PLTE', 'tRNS', 'gAMA', 'cHRM', 'sRGB', 'IDAT', 'IEND']
 
-export function cleanPng(bytes: Buffer): Cleaned {
+export function cleanPng(bytes: Buffer): CleanedFile {
   const chunks = [bytes.subarray(0, 8)]
   for (let at = 8, count = 0, name = ''; name !== 'IEND'; count++) {
     const end = at + 12 + bytes.readUInt32BE(at)
-    assertWithin(end, bytes.length, count)
+    assertChunkInBounds(end, bytes.length, count)
     name = bytes.toString('latin1', at + 4, at + 8)
-    if (drawing.includes(name)) chunks.push(bytes.subarray(at, end))
+    if (displayChunks.includes(name)) chunks.push(bytes.subarray(at, end))
     at = end
   }
   return {bytes: Buffer.concat(chunks), isClean: true}
@@ -68,10 +68,10 @@ export function cleanPng(bytes: Buffer): Cleaned {
  * The WebP header flags to keep: transparency and animation. The other flags announce metadata chunks, which are
  * removed.
  */
-const drawingFlags = 0x12
+const displayFlags = 0x12
 
-export function cleanWebp(input: Buffer): Cleaned {
-  const bytes = riffWith(input, ['VP8X', 'VP8 ', 'VP8L', 'ALPH', 'ANIM', 'ANMF'])
-  if (bytes.toString('latin1', 12, 16) === 'VP8X') bytes.writeUInt8(bytes.readUInt8(20) & drawingFlags, 20)
+export function cleanWebp(input: Buffer): CleanedFile {
+  const bytes = filterRiffChunks(input, ['VP8X', 'VP8 ', 'VP8L', 'ALPH', 'ANIM', 'ANMF'])
+  if (bytes.toString('latin1', 12, 16) === 'VP8X') bytes.writeUInt8(bytes.readUInt8(20) & displayFlags, 20)
   return {bytes, isClean: true}
 }

@@ -1,17 +1,17 @@
 // Strips the tags from audio and video files.
-import {assertWithin, type Cleaned, riffWith} from './cleaned.ts'
+import {assertChunkInBounds, type CleanedFile, filterRiffChunks} from './cleaned.ts'
 
-export const cleanWav = (bytes: Buffer): Cleaned => ({bytes: riffWith(bytes, ['fmt ', 'fact', 'data']), isClean: true})
+export const cleanWav = (bytes: Buffer): CleanedFile => ({bytes: filterRiffChunks(bytes, ['fmt ', 'fact', 'data']), isClean: true})
 
 /**
  * Removes the ID3 tags before and after the audio. Rarer tag formats are not removed, but mark the file as not clean.
  */
-export function cleanMp3(input: Buffer): Cleaned {
+export function cleanMp3(input: Buffer): CleanedFile {
   let bytes = input
   for (let count = 0; bytes.toString('latin1', 0, 3) === 'ID3'; count++) {
     const size = bytes.subarray(6, 10).reduce((sum, byte) => sum * 128 + (byte & 0x7f), 0)
     const end = 10 + size + (bytes.readUInt8(5) & 0x10 ? 10 : 0)
-    assertWithin(end, bytes.length, count)
+    assertChunkInBounds(end, bytes.length, count)
     bytes = bytes.subarray(end)
   }
   if (bytes.length > 128 && bytes.subarray(-128, -125).toString('latin1') === 'TAG') bytes = bytes.subarray(0, -128)
@@ -20,9 +20,9 @@ export function cleanMp3(input: Buffer): Cleaned {
   return {bytes, isClean: bytes[0] === 0xff && !hasOthers}
 }
 
-const holders = new Set(['moov', 'trak', 'mdia', 'minf', 'moof', 'traf'])
-const dated = new Set(['mvhd', 'tkhd', 'mdhd'])
-const playing = new Set(
+const containerBoxes = new Set(['moov', 'trak', 'mdia', 'minf', 'moof', 'traf'])
+const timestampedBoxes = new Set(['mvhd', 'tkhd', 'mdhd'])
+const playbackBoxes = new Set(
   'ftyp mdat edts tref tapt vmhd smhd nmhd gmhd dinf stbl mvex mfhd tfhd tfdt trun sbgp sgpd sdtp sidx mfra'.split(' '),
 )
 
@@ -30,15 +30,15 @@ const playing = new Set(
  * Removes an MP4 file's metadata. Boxes not needed for playback become free space of the same size, because the format
  * uses byte offsets. A track that is neither audio nor video may hold location data, so it marks the file as not clean.
  */
-export function cleanMp4(bytes: Buffer): Cleaned {
+export function cleanMp4(bytes: Buffer): CleanedFile {
   const tracks: string[] = []
   let count = 0
   function blank(name: string, at: number, body: Buffer, holder: string) {
-    if (dated.has(name)) body.fill(0, 4, body[0] === 1 ? 20 : 12)
+    if (timestampedBoxes.has(name)) body.fill(0, 4, body[0] === 1 ? 20 : 12)
     else if (name === 'hdlr') {
       if (holder === 'mdia') tracks.push(body.toString('latin1', 8, 12))
       body.fill(0, 12)
-    } else if (!playing.has(name)) {
+    } else if (!playbackBoxes.has(name)) {
       bytes.write('free', at + 4, 'latin1')
       body.fill(0)
     }
@@ -47,8 +47,8 @@ export function cleanMp4(bytes: Buffer): Cleaned {
     let at = from
     while (at + 8 <= to) {
       const {name, begin, end} = boxAt(bytes, at, to)
-      assertWithin(end, to, count++)
-      if (holders.has(name)) walk(begin, end, name)
+      assertChunkInBounds(end, to, count++)
+      if (containerBoxes.has(name)) walk(begin, end, name)
       else blank(name, at, bytes.subarray(begin, end), holder)
       at = end
     }

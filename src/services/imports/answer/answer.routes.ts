@@ -1,28 +1,28 @@
 // Pages to view, change and delete an office's saved choices about what imported values and column headings mean.
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField, orNotFound, readJson} from '#lib'
-import {type Choice, methodChoices} from '#lib/tables'
+import {type ImportAnswerChoice, methodChoices} from '#lib/tables'
 import {listRoutes, plainList} from '#services/lists'
 import {inThaiOrder} from '#thai'
 import {field, formGroup, type Routes} from '#web'
 import {requiredText} from '#web/fields'
-import {type AnswerTable, answerPath, answersPath, meaningOf, optionsOf, tableAnswers} from './answer.ts'
+import {type ImportAnswerTable, importAnswerPath, importAnswersPath, formatImportAnswer, translateImportChoices, tableAnswers} from './answer.ts'
 
 const forget = 'forget'
-const choicesOf = ({choices}: AnswerTable): Choice[] => [...methodChoices(forget), ...readJson(choices)]
+const choicesOf = ({choices}: ImportAnswerTable): ImportAnswerChoice[] => [...methodChoices(forget), ...readJson(choices)]
 
-export function answerRoutes(router: Routes, deps: Deps): void {
+export function importAnswerRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, answerList(deps))
   formGroup(router, deps, {
     messages: 'table',
-    above: (_, t) => [{label: t('table.answer.many'), href: answersPath}],
+    above: (_, t) => [{label: t('table.answer.many'), href: importAnswersPath}],
   })('answer', {
-    path: answerPath(':id'),
+    path: importAnswerPath(':id'),
     async load(ctx) {
       return orNotFound(await tableAnswers.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
     },
     fields: {answer: field.custom({kind: 'select', blank: null}, requiredText(255))},
-    widgets: (row, t) => ({answer: {options: optionsOf(choicesOf(row), t)}}),
+    widgets: (row, t) => ({answer: {options: translateImportChoices(choicesOf(row), t)}}),
     values: (row) => row,
     version: (row) => row.version,
     page: (row, t) => ({title: row.written, lead: t('table.answer.changeLead'), verb: t('table.answer.save')}),
@@ -39,7 +39,7 @@ export function answerRoutes(router: Routes, deps: Deps): void {
 
 const answerList = (deps: Deps) =>
   plainList(deps, {
-    path: answersPath,
+    path: importAnswersPath,
     messages: 'table.answer',
     lead: 'table.answer.lead',
     todo: 'table.answer.noneTodo',
@@ -55,10 +55,10 @@ const answerList = (deps: Deps) =>
       return rows
         .sort((one, other) => inThaiOrder(one.written, other.written))
         .map((row) => ({
-          href: answerPath(row.id),
+          href: importAnswerPath(row.id),
           name: row.written,
           under: row.heading ?? t('table.answer.isHeading'),
-          means: meaningOf(row, t),
+          means: formatImportAnswer(row, t),
           office: offices?.get(row.unitId ?? '') ?? null,
           by: row.recordedByName,
         }))

@@ -1,44 +1,44 @@
 // An office's saved answer about the meaning of a value or heading in an imported table, so that the question is not
 // asked again.
 import {createHash} from 'node:crypto'
-import {entity, isDuplicate, type Reader, type Translate, type Tx, translator} from '#core'
+import {entity, isDuplicateKeyError, type Reader, type Translate, type Tx, translator} from '#core'
 import {conflict, type Json, readJson} from '#lib'
-import type {Answers, Choice, Question} from '#lib/tables'
+import type {ImportAnswers, ImportAnswerChoice, ImportQuestion} from '#lib/tables'
 
 declare module '#core' {
   interface Database {
-    tableAnswer: AnswerTable
+    tableAnswer: ImportAnswerTable
   }
 }
 
 /** The scope of saved answers. `area` is a module, because a word may mean one thing to auditors and another to HR. */
-export type Office = {area: string; unitId: string | null}
+export type ImportScope = {area: string; unitId: string | null}
 
 /**
  * A saved import answer. `written` is a cell value in the column `heading`, or a column heading if `heading` is null.
  * `choices` is JSON.
  */
-export type AnswerTable = Office & {
+export type ImportAnswerTable = ImportScope & {
   id: string
   mark: string
   question: string
   heading: string | null
   written: string
   answer: string
-  choices: Json<Choice[]>
+  choices: Json<ImportAnswerChoice[]>
   recordedAt: string
   recordedByName: string
   version: number
 }
 
-export const answersPath = '/settings/words'
-export const answerPath = (id: string): string => `${answersPath}/${id}`
+export const importAnswersPath = '/settings/words'
+export const importAnswerPath = (id: string): string => `${importAnswersPath}/${id}`
 
-export const optionsOf = (choices: readonly Choice[], t: Translate) =>
+export const translateImportChoices = (choices: readonly ImportAnswerChoice[], t: Translate) =>
   choices.map(({value, label}) => ({value, label: typeof label === 'string' ? label : t(label.key, label.values)}))
 
-export const meaningOf = ({answer, choices}: AnswerTable, t: Translate): string =>
-  optionsOf(readJson(choices), t).find(({value}) => value === answer)?.label ?? answer
+export const formatImportAnswer = ({answer, choices}: ImportAnswerTable, t: Translate): string =>
+  translateImportChoices(readJson(choices), t).find(({value}) => value === answer)?.label ?? answer
 
 /** The entity of saved import answers. Each module grants `read` and `edit` for its own area. */
 export const tableAnswers = entity('tableAnswer', {
@@ -46,13 +46,13 @@ export const tableAnswers = entity('tableAnswer', {
   event: 'table.answer',
   name: 'written',
   known: ['written'],
-  say: {answer: (_, row) => meaningOf(row, translator('th'))},
+  say: {answer: (_, row) => formatImportAnswer(row, translator('th'))},
   // These columns are not logged, because they are derived from the imported value and the user who answered.
   unlogged: ['area', 'mark', 'question', 'choices'],
-  page: {label: 'table.answer.one', messages: 'table', href: answerPath},
+  page: {label: 'table.answer.one', messages: 'table', href: importAnswerPath},
 })
 
-export async function answersOf(db: Reader, {area, unitId}: Office): Promise<Answers> {
+export async function loadSavedImportAnswers(db: Reader, {area, unitId}: ImportScope): Promise<ImportAnswers> {
   const rows = await db
     .selectFrom('tableAnswer')
     .select(['question', 'answer'])
@@ -62,27 +62,27 @@ export async function answersOf(db: Reader, {area, unitId}: Office): Promise<Ans
   return Object.fromEntries(rows.map(({question, answer}) => [question, answer]))
 }
 
-export const markOf = (text: string): string => createHash('sha256').update(text).digest('hex')
+export const hashQuestionKey = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 /** Whether an answer is saved for later files. Skipping a column with a known heading applies to one file only. */
-export const isLasting = ({lasting, answer, column, choices}: Question): boolean =>
+export const isReusableAnswer = ({lasting, answer, column, choices}: ImportQuestion): boolean =>
   lasting === true && !(answer === 'unread' && choices.some(({label}) => label === column))
 
 /**
  * Saves the answers that also apply to later files.
  * @throws Refusal conflict if a colleague answered at the same time
  */
-export async function remember(tx: Tx, {area, unitId}: Office, answered: readonly Question[]): Promise<void> {
-  for (const {id, column = '', value, answer, choices} of answered.filter(isLasting)) {
+export async function saveImportAnswers(tx: Tx, {area, unitId}: ImportScope, answered: readonly ImportQuestion[]): Promise<void> {
+  for (const {id, column = '', value, answer, choices} of answered.filter(isReusableAnswer)) {
     if (answer === null) continue
-    const mark = markOf(`${area} ${unitId} ${id}`)
-    const there = await tx.db.selectFrom('tableAnswer').selectAll().where('mark', '=', mark).executeTakeFirst()
+    const mark = hashQuestionKey(`${area} ${unitId} ${id}`)
+    const existing = await tx.db.selectFrom('tableAnswer').selectAll().where('mark', '=', mark).executeTakeFirst()
     const isPlain = value === undefined && choices.some((each) => each.value === answer && each.label === column)
-    if (there ? there.answer === answer : isPlain) continue
+    if (existing ? existing.answer === answer : isPlain) continue
     const about = {question: id, heading: value === undefined ? null : column, written: value ?? column}
     const row = {area, unitId, mark, ...about, answer, choices: JSON.stringify(choices)}
-    await tableAnswers.put(tx, there, row, there ? 'changed' : 'added').catch((error) => {
-      throw isDuplicate(error) ? conflict('refusal.changed') : error
+    await tableAnswers.put(tx, existing, row, existing ? 'changed' : 'added').catch((error) => {
+      throw isDuplicateKeyError(error) ? conflict('refusal.changed') : error
     })
   }
 }

@@ -2,20 +2,20 @@
 
 import type {Caller, Deps, Tx} from '#core'
 import type {Message} from '#lib'
-import type {Table, TableForm} from '#lib/tables'
-import type {Office} from '../answer/answer.ts'
-import type {About} from './sent.ts'
+import type {ParsedTable, TableForm} from '#lib/tables'
+import type {ImportScope} from '../answer/answer.ts'
+import type {ImportParameters} from './sent.ts'
 
 /**
  * Identifies the upload being imported. `id` is also the preview's id. `again` is true if the table was processed
  * before and its preview must be replaced.
  */
-export type Taken = {id: string; name: string; again: boolean}
+export type UploadReference = {id: string; name: string; again: boolean}
 
-export type Destination = {location: string; flash?: Message}
+export type ImportRedirect = {location: string; flash?: Message}
 
-export type Intake<F extends string = string> = {
-  office: Office
+export type ImportHandler<F extends string = string> = {
+  office: ImportScope
   /** The link to the upload page. `label` is a message key. */
   from: {label: string; href: string}
   /**
@@ -37,11 +37,11 @@ export type Intake<F extends string = string> = {
        * Imports the parsed table or stores its preview.
        * @throws Refusal conflict if it is too late to process the file again
        */
-      take(tx: Tx, taken: Taken, table: Table<F>): Promise<Destination>
+      take(tx: Tx, taken: UploadReference, table: ParsedTable<F>): Promise<ImportRedirect>
     }
   | {
       /** Schedules a background job that parses the file and calls `saveImportReading`. */
-      later(tx: Tx, taken: Taken): Promise<Destination>
+      later(tx: Tx, taken: UploadReference): Promise<ImportRedirect>
     }
 )
 
@@ -51,6 +51,6 @@ declare module '#core' {
      * The module's import handlers, by import type.
      * @throws Refusal if the caller may not upload that type of table now
      */
-    imports?: Record<string, (deps: Deps, caller: Caller, about: About) => Promise<Intake>>
+    imports?: Record<string, (deps: Deps, caller: Caller, about: ImportParameters) => Promise<ImportHandler>>
   }
 }

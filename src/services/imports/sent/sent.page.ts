@@ -3,30 +3,30 @@
 
 import {can, type Translate} from '#core'
 import {type Message, newId, readJson} from '#lib'
-import {acceptedSheets, limitsMessage} from '#lib/sheets'
-import {isOfExtraColumn, message, openQuestions, type Question, type Reading} from '#lib/tables'
+import {acceptedSheetExtensions, sheetLimitsMessage} from '#lib/sheets'
+import {isExtraColumnRemark, tableMessage, openQuestions, type ImportQuestion, type TableReadReport} from '#lib/tables'
 import {type Ctx, type FieldDefinition, type FormState, field, formModel, translatorFor} from '#web'
-import {markOf, optionsOf} from '../answer/answer.ts'
-import {noteViews, unreadColumns} from '../row-notes.ts'
-import {type Sent, sentPath} from './sent.ts'
+import {hashQuestionKey, translateImportChoices} from '../answer/answer.ts'
+import {buildRowNoteViews, listUnreadColumns} from '../row-notes.ts'
+import {type UploadedTable, uploadedTablePath} from './sent.ts'
 
 /** Defines the `file` field of a table upload form. The value is null if no file was chosen. */
-export function tableUpload(label: string, mostRows?: number) {
-  const {key: help, values = {}} = limitsMessage(mostRows)
+export function tableUploadField(label: string, maxRows?: number) {
+  const {key: help, values = {}} = sheetLimitsMessage(maxRows)
   const limits = {mb: Number(values.mb), binaryMb: Number(values.binaryMb)}
   const {schema} = field.file({optional: true})
-  return field.custom({kind: 'file', label, help, values, limits, accept: acceptedSheets}, schema)
+  return field.custom({kind: 'file', label, help, values, limits, accept: acceptedSheetExtensions}, schema)
 }
 
-export const fieldName = ({id}: Question): string => `a-${markOf(id).slice(0, 12)}`
+export const questionFieldName = ({id}: ImportQuestion): string => `a-${hashQuestionKey(id).slice(0, 12)}`
 
-const fewChoices = 4
+const maxRadioChoices = 4
 
-function fieldOf(question: Question, t: Translate): FieldDefinition {
+function buildQuestionField(question: ImportQuestion, t: Translate): FieldDefinition {
   const {asks, choices, answer, samples} = question
-  const kind = choices.length <= fewChoices && !samples ? 'radios' : 'select'
-  const field = {name: fieldName(question), kind, label: asks.key, values: asks.values ?? {}} as const
-  return {...field, options: optionsOf(choices, t), ...(answer !== null && {blank: null})}
+  const kind = choices.length <= maxRadioChoices && !samples ? 'radios' : 'select'
+  const field = {name: questionFieldName(question), kind, label: asks.key, values: asks.values ?? {}} as const
+  return {...field, options: translateImportChoices(choices, t), ...(answer !== null && {blank: null})}
 }
 
 const callout = (tone: string, title: string, lines: readonly (Message | null)[][], t: Translate) => {
@@ -37,16 +37,16 @@ const callout = (tone: string, title: string, lines: readonly (Message | null)[]
 }
 
 /** Builds the callout with the import's remarks. All ignored columns are listed in a single sentence. */
-function remarksCallout(remarks: Reading['remarks'], t: Translate) {
+function remarksCallout(remarks: TableReadReport['remarks'], t: Translate) {
   const names = remarks
-    .filter(isOfExtraColumn)
+    .filter(isExtraColumnRemark)
     .map(({column}) => column)
     .join(', ')
-  const others = remarks.filter((each) => !isOfExtraColumn(each)).map(({problem}) => [problem])
+  const others = remarks.filter((each) => !isExtraColumnRemark(each)).map(({problem}) => [problem])
   return callout(
     names ? 'attention' : 'info',
     'table.remarks',
-    names ? [...others, [message('remark.extraColumns', {names})]] : others,
+    names ? [...others, [tableMessage('remark.extraColumns', {names})]] : others,
     t,
   )
 }
@@ -55,15 +55,15 @@ function remarksCallout(remarks: Reading['remarks'], t: Translate) {
  * Builds the panel with an import's column mapping, questions and notes. `open` means that the import is not applied
  * yet, so the answers can still be changed.
  */
-export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formState?: FormState) {
+export function buildImportPanel(ctx: Ctx, sent: UploadedTable | null, open: boolean, formState?: FormState) {
   if (!sent?.reading?.questions.length) return null
   const t = translatorFor(ctx)
   const {questions, remarks, problems, trial} = sent.reading
   const may = open && can(ctx.state.caller.ability, 'read', 'SentTable', sent)
   const forOffice = can(ctx.state.caller.ability, 'edit', 'TableAnswer', sent)
-  const answers = Object.fromEntries(questions.map((each) => [fieldName(each), each.answer]))
+  const answers = Object.fromEntries(questions.map((each) => [questionFieldName(each), each.answer]))
   const draft = may && sent.draft !== null ? readJson(sent.draft) : {}
-  const fields = questions.map((each) => fieldOf(each, t))
+  const fields = questions.map((each) => buildQuestionField(each, t))
   const definition = {fields, submission: newId(), version: sent.version}
   const values = {...answers, ...draft, ...(formState?.refused ? {} : formState?.values)}
   const {list, fields: _, ...form} = formModel(definition, values, formState?.problems ?? [], t)
@@ -86,7 +86,7 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formSta
     ...(trial?.problems ?? []).map((each) => [each]),
   ]
   return {
-    action: sentPath(sent.id),
+    action: uploadedTablePath(sent.id),
     can: {answer: may},
     form,
     unsent: Object.keys(draft).length > 0,
@@ -102,8 +102,8 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formSta
     submit: t(sent.location === null && !trial?.problems.length ? 'table.goOn' : 'table.readAgain'),
     remarks: remarksCallout(remarks, t),
     problems: callout('attention', trial?.problems.length ? 'table.trial.refused' : 'table.unread', wrong, t),
-    unreadColumns: unreadColumns(sent.reading),
-    notes: noteViews(sent.reading, t),
+    unreadColumns: listUnreadColumns(sent.reading),
+    notes: buildRowNoteViews(sent.reading, t),
     taken: trial?.taken ?? null,
   }
 }

@@ -1,9 +1,9 @@
 // An uploaded table. Its file is kept for some days, so that it can be parsed again with the uploader's answers.
 import {entity, type Reader, rowById} from '#core'
 import {type Json, type Keys, readJson, seal, unseal} from '#lib'
-import type {Answers, Reading} from '#lib/tables'
+import type {ImportAnswers, TableReadReport} from '#lib/tables'
 import type {FormValues} from '#web'
-import type {Office} from '../answer/answer.ts'
+import type {ImportScope} from '../answer/answer.ts'
 
 declare module '#core' {
   interface Database {
@@ -15,7 +15,7 @@ declare module '#core' {
  * The database row of an uploaded table. The row has the id of its file and is deleted with the file. `location` is the
  * result page. `draft` holds the answers not yet submitted, as JSON.
  */
-export type SentTable = Office & {
+export type SentTable = ImportScope & {
   id: string
   kind: string
   accountId: string | null
@@ -26,39 +26,39 @@ export type SentTable = Office & {
 }
 
 /** Values from the upload form that say what the table is for, such as a year or an order. */
-export type About = Readonly<Record<string, string>>
+export type ImportParameters = Readonly<Record<string, string>>
 
 /** The encrypted part of an upload's row. `answers` apply to this file only. */
-export type Content = {name: string; about: About; answers: Answers; reading: Reading | null}
+export type UploadContent = {name: string; about: ImportParameters; answers: ImportAnswers; reading: TableReadReport | null}
 
-export type Sent = SentTable & Content
+export type UploadedTable = SentTable & UploadContent
 
-export const sentTablesPath = '/tables'
-export const sentPath = (id: string): string => `${sentTablesPath}/${id}`
+export const uploadedTablesPath = '/tables'
+export const uploadedTablePath = (id: string): string => `${uploadedTablesPath}/${id}`
 
 /**
  * The entity of uploaded tables. Each module lets users `read` their own uploads in its area, for as long as they may
  * upload such tables.
  */
-export const sentTables = entity('sentTable', {
+export const uploadedTables = entity('sentTable', {
   subject: 'SentTable',
   event: 'table.sent',
   own: ['version'],
   name: null,
   // Nothing is logged, because the row holds names and values from the file.
   unlogged: 'all',
-  page: {label: 'table.sent.one', href: sentPath, confidential: true},
+  page: {label: 'table.sent.one', href: uploadedTablePath, confidential: true},
 })
 
 const purpose = 'sent_table.content'
 
-export const sealContent = (keys: Keys, {name, about, answers, reading}: Content): string =>
+export const encryptUploadContent = (keys: Keys, {name, about, answers, reading}: UploadContent): string =>
   seal(keys, purpose, JSON.stringify({name, about, answers, reading}))
 
 /** Decrypts an upload's row. Returns null if the encryption key is lost. */
-export function opened(keys: Keys, row: SentTable): Sent | null {
+export function decryptUpload(keys: Keys, row: SentTable): UploadedTable | null {
   try {
-    return {...row, ...readJson<Content>(unseal(keys, purpose, row.contentSealed))}
+    return {...row, ...readJson<UploadContent>(unseal(keys, purpose, row.contentSealed))}
   } catch {
     return null
   }
@@ -68,7 +68,7 @@ export function opened(keys: Keys, row: SentTable): Sent | null {
  * Loads and decrypts an upload. Returns null if the file is deleted, or was uploaded before Mukda stored answers. The
  * caller must check the permission.
  */
-export async function sentOf({db, keys}: {db: Reader; keys: Keys}, id: string | null): Promise<Sent | null> {
+export async function findUploadedTable({db, keys}: {db: Reader; keys: Keys}, id: string | null): Promise<UploadedTable | null> {
   const row = id === null ? null : await rowById(db, 'sentTable', id)
-  return row ? opened(keys, row) : null
+  return row ? decryptUpload(keys, row) : null
 }

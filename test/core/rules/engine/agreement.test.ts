@@ -1,19 +1,19 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {Outcome, Rule} from '#core/rules'
-import {type Catalogue, evaluateByClosures, loadCatalogue, periodsOf, readFacts} from '#core/rules/engine'
+import {type Catalogue, evaluateByClosures, loadCatalogue, listRulePeriods, parseSubjectFacts} from '#core/rules/engine'
 import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
-import {subjects} from '../../../support/compliance/subjects.ts'
-import {middle, someFacts, someVersion, wholeFacts} from './arbitrary.ts'
-import {calendar, catalogueOf, type Json, matter, plainSentences} from './matter.ts'
+import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
+import {midpointDate, arbitraryPartialFacts, arbitraryRuleVersion, arbitraryCompleteFacts} from './arbitrary.ts'
+import {songkranCalendar, buildVersionedCatalogue, type Json, testMatterSubject, plainSentences} from './matter.ts'
 
-const shipped = loadCatalogue('rules', subjects)
+const shipped = loadCatalogue('rules', allRuleSubjects)
 
 const both = async (rule: Rule, input: Json) => {
-  const read = readFacts(rule.subject, input, middle)
+  const read = parseSubjectFacts(rule.subject, input, midpointDate)
   if (!read.ok) throw new Error(JSON.stringify(read.problems))
-  const standing = {asOf: middle, calendar, facts: read.facts}
-  const periods = periodsOf(rule, [])
+  const standing = {asOf: midpointDate, calendar: songkranCalendar, facts: read.facts}
+  const periods = listRulePeriods(rule, [])
   return {
     closures: evaluateByClosures(rule, periods, standing),
     engine: await evaluateByEngine(rule, periods, standing),
@@ -28,18 +28,18 @@ const onlyRule = (catalogue: Catalogue): Rule => [...catalogue.rules.values()][0
  */
 const someRule = fc
   .oneof(
-    someVersion(matter).map((version) => [version]),
-    fc.tuple(someVersion(matter), someVersion(matter)).map(([old, recent]) => [
-      {...old, to: middle},
+    arbitraryRuleVersion(testMatterSubject).map((version) => [version]),
+    fc.tuple(arbitraryRuleVersion(testMatterSubject), arbitraryRuleVersion(testMatterSubject)).map(([old, recent]) => [
+      {...old, to: midpointDate},
       {...recent, from: '2027-06-16'},
     ]),
   )
-  .map((versions) => onlyRule(catalogueOf(versions, plainSentences)))
+  .map((versions) => onlyRule(buildVersionedCatalogue(versions, plainSentences)))
 
 for (const rule of shipped.rules.values())
   test(`the compiled closures and the rule engine give the same result for ${rule.id}`, async (t) => {
     await fc.assert(
-      fc.asyncProperty(someFacts(rule.subject), async (facts) => {
+      fc.asyncProperty(arbitraryPartialFacts(rule.subject), async (facts) => {
         const {closures, engine} = await both(rule, facts)
         t.deepEqual(closures, engine)
       }),
@@ -49,7 +49,7 @@ for (const rule of shipped.rules.values())
 test('the compiled closures and the rule engine give the same result for any rule and any facts', async (t) => {
   const seen = new Set<Outcome>()
   await fc.assert(
-    fc.asyncProperty(someRule, fc.array(someFacts(matter), {minLength: 5, maxLength: 10}), async (rule, subjects) => {
+    fc.asyncProperty(someRule, fc.array(arbitraryPartialFacts(testMatterSubject), {minLength: 5, maxLength: 10}), async (rule, subjects) => {
       for (const facts of subjects) {
         const {closures, engine} = await both(rule, facts)
         t.deepEqual(closures, engine)
@@ -63,7 +63,7 @@ test('the compiled closures and the rule engine give the same result for any rul
 
 test('adding missing facts never changes an outcome that was already decided', async (t) => {
   await fc.assert(
-    fc.asyncProperty(someRule, someFacts(matter), wholeFacts(matter), async (rule, facts, whole) => {
+    fc.asyncProperty(someRule, arbitraryPartialFacts(testMatterSubject), arbitraryCompleteFacts(testMatterSubject), async (rule, facts, whole) => {
       const before = (await both(rule, facts)).engine
       if (before.outcome === 'undecided') return
       const after = (await both(rule, {...whole, ...withDefault(facts)})).engine

@@ -7,13 +7,13 @@ import type {Json} from './matter.ts'
  * The midpoint of the generated dates. The test calendar covers only 2027, so some generated dates fall in years
  * without a holiday table.
  */
-export const middle = '2027-06-15'
+export const midpointDate = '2027-06-15'
 
-const someDay = fc.integer({min: -300, max: 300}).map((days) => addDays(middle, days))
+const someDay = fc.integer({min: -300, max: 300}).map((days) => addDays(midpointDate, days))
 
 const someInstant = fc
   .integer({min: -400, max: 400})
-  .map((hours) => new Date(Date.parse(middle) + hours * 3_600_000).toISOString())
+  .map((hours) => new Date(Date.parse(midpointDate) + hours * 3_600_000).toISOString())
 
 /** Generates any valid value for a fact. */
 function anyValue(fact: Fact): fc.Arbitrary<unknown> {
@@ -28,7 +28,7 @@ function anyValue(fact: Fact): fc.Arbitrary<unknown> {
 }
 
 /** Generates a subject's facts, with none missing. */
-export const wholeFacts = (subject: Subject): fc.Arbitrary<Json> =>
+export const arbitraryCompleteFacts = (subject: Subject): fc.Arbitrary<Json> =>
   fc
     .record(Object.fromEntries(Object.entries(subject.facts).map(([name, fact]) => [name, anyValue(fact)])))
     .map((facts) => withinWhole(subject, facts))
@@ -44,9 +44,9 @@ const withinWhole = (subject: Subject, facts: Json): Json =>
   )
 
 /** Generates a subject's facts, of which any may be missing. */
-export const someFacts = (subject: Subject): fc.Arbitrary<Json> =>
+export const arbitraryPartialFacts = (subject: Subject): fc.Arbitrary<Json> =>
   fc
-    .tuple(wholeFacts(subject), fc.subarray(Object.keys(subject.facts)))
+    .tuple(arbitraryCompleteFacts(subject), fc.subarray(Object.keys(subject.facts)))
     .map(([whole, left]) => Object.fromEntries(Object.entries(whole).filter(([name]) => !left.includes(name))))
 
 const operators: Record<FactType, string[]> = {
@@ -107,7 +107,7 @@ function someCondition(subject: Subject): fc.Arbitrary<unknown> {
  * Generates any version of a rule. Its deadline always uses the `count` parameter, because an unused parameter is
  * invalid.
  */
-export const someVersion = (subject: Subject): fc.Arbitrary<Json> =>
+export const arbitraryRuleVersion = (subject: Subject): fc.Arbitrary<Json> =>
   fc.record({
     onDay: fc.constantFrom(undefined, 'endsOn'),
     parameters: fc.record({count: fc.integer({min: 0, max: 40})}),

@@ -2,18 +2,18 @@ import {mkdirSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
 import {CatalogueError} from '#core/rules'
-import {problemLines} from '#core/rules/catalogue-problem.ts'
+import {formatCatalogueProblems} from '#core/rules/catalogue-problem.ts'
 import {loadCatalogue} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {tempFolder} from '../../../support/folder.ts'
-import {type Json, matter, problemsOf, soundCases, soundRule, soundVersion, textsOf} from './matter.ts'
+import {type Json, testMatterSubject, listCatalogueErrors, validRuleCases, validRule, validRuleVersion, buildTestRuleFiles} from './matter.ts'
 
 const file = 'interior/answered.json'
 
-const withRule = (changes: Json): string[] => problemsOf(textsOf({...soundRule(), ...changes}))
-const withVersion = (changes: Json): string[] => withRule({versions: [{...soundVersion(), ...changes}]})
+const withRule = (changes: Json): string[] => listCatalogueErrors(buildTestRuleFiles({...validRule(), ...changes}))
+const withVersion = (changes: Json): string[] => withRule({versions: [{...validRuleVersion(), ...changes}]})
 const withBreached = (changes: Json): string[] => {
-  const sentences = soundRule().sentences as Json
+  const sentences = validRule().sentences as Json
   return withRule({sentences: {...sentences, breached: {...(sentences.breached as Json), ...changes}}})
 }
 const refused = test.macro({
@@ -21,16 +21,16 @@ const refused = test.macro({
   title: (input) => `refused: ${input}`,
 })
 
-test('a valid rule loads without errors', (t) => t.deepEqual(problemsOf(textsOf(soundRule())), []))
+test('a valid rule loads without errors', (t) => t.deepEqual(listCatalogueErrors(buildTestRuleFiles(validRule())), []))
 
 test('the errors of all rule files are reported together', (t) => {
-  const bad = {...soundRule(), severity: 'grave', versions: [{...soundVersion(), onDay: 'recievedOn'}]}
-  t.deepEqual(problemsOf([...textsOf(bad, null), {path: 'interior/broken.json', text: '{'}]).length, 4)
+  const bad = {...validRule(), severity: 'grave', versions: [{...validRuleVersion(), onDay: 'recievedOn'}]}
+  t.deepEqual(listCatalogueErrors([...buildTestRuleFiles(bad, null), {path: 'interior/broken.json', text: '{'}]).length, 4)
 })
 
 test('rule file errors can be reported in Thai', (t) => {
-  const error = t.throws(() => readCatalogue(textsOf(soundRule(), null), [matter]), {instanceOf: CatalogueError})
-  t.deepEqual(problemLines(error!.problems, 'th'), [
+  const error = t.throws(() => readCatalogue(buildTestRuleFiles(validRule(), null), [testMatterSubject]), {instanceOf: CatalogueError})
+  t.deepEqual(formatCatalogueProblems(error!.problems, 'th'), [
     'interior/answered.cases.json: ไม่มีไฟล์กรณีตัวอย่างของเกณฑ์นี้ โปรดเขียนอย่างน้อยสี่กรณี',
   ])
 })
@@ -38,19 +38,19 @@ test('rule file errors can be reported in Thai', (t) => {
 test('rules are loaded from their folders, and the parameters and standards folders are ignored', (t) => {
   const dir = tempFolder(t)
   for (const folder of ['interior', 'parameters', 'standards']) mkdirSync(join(dir, folder))
-  for (const {path, text} of textsOf(soundRule())) writeFileSync(join(dir, path), text)
+  for (const {path, text} of buildTestRuleFiles(validRule())) writeFileSync(join(dir, path), text)
   writeFileSync(join(dir, 'parameters/holidays.json'), '{"years": []}')
   writeFileSync(join(dir, 'standards/global-2024.json'), '{"edition": "global-2024"}')
-  t.deepEqual([...loadCatalogue(dir, [matter]).rules.keys()], ['interior/answered'])
+  t.deepEqual([...loadCatalogue(dir, [testMatterSubject]).rules.keys()], ['interior/answered'])
   writeFileSync(join(dir, 'interior/other.json'), '{"id"')
-  const error = t.throws(() => loadCatalogue(dir, [matter]), {instanceOf: CatalogueError})
+  const error = t.throws(() => loadCatalogue(dir, [testMatterSubject]), {instanceOf: CatalogueError})
   t.regex(error!.message, /^interior\/other\.json: This file is not valid JSON: /)
 })
 
 test('a version’s fingerprint ignores its end date and note, and changes with its parameters, deadline or start date', (t) => {
   const fingerprint = (changes: Json) => {
-    const versions = [{...soundVersion(), ...changes}]
-    const {rules} = readCatalogue(textsOf({...soundRule(), versions}), [matter])
+    const versions = [{...validRuleVersion(), ...changes}]
+    const {rules} = readCatalogue(buildTestRuleFiles({...validRule(), versions}), [testMatterSubject])
     return rules.get('interior/answered')!.versions[0]!.fingerprint
   }
   const original = fingerprint({})
@@ -64,19 +64,19 @@ test('a version’s fingerprint ignores its end date and note, and changes with 
 test(
   'a rule file whose path does not match its ID',
   refused,
-  () => problemsOf(textsOf(soundRule(), soundCases(), 'interior/answers')),
+  () => listCatalogueErrors(buildTestRuleFiles(validRule(), validRuleCases(), 'interior/answers')),
   'interior/answers.json: id: The file’s location does not match its id, interior/answered. Move it to interior/answered.json, or correct the id.',
 )
 test(
   'a rule ID with an unknown authority',
   refused,
-  () => problemsOf(textsOf({...soundRule(), id: 'palace/answered'}, soundCases(), 'palace/answered')),
+  () => listCatalogueErrors(buildTestRuleFiles({...validRule(), id: 'palace/answered'}, validRuleCases(), 'palace/answered')),
   'palace/answered.json: id: Unknown authority: palace. Use one of: comptroller-general, interior, civil-service, administrative-procedure, prime-minister, public-sector-development, data-protection, internal-auditors, anti-corruption, state-audit, consumer-protection.',
 )
 test(
   'a rule ID with capital letters',
   refused,
-  () => problemsOf(textsOf({...soundRule(), id: 'interior/Answered'}, soundCases(), 'interior/Answered')),
+  () => listCatalogueErrors(buildTestRuleFiles({...validRule(), id: 'interior/Answered'}, validRuleCases(), 'interior/Answered')),
   'interior/Answered.json: id: The name interior/Answered must contain only lower-case letters and digits, with hyphens between words, for example civil-service/retirement-date.',
 )
 test(
@@ -94,13 +94,13 @@ test(
 test(
   'a citation without the ID of its legal fact',
   refused,
-  () => withRule({citation: {...(soundRule().citation as Json), fact: undefined}}),
+  () => withRule({citation: {...(validRule().citation as Json), fact: undefined}}),
   `${file}: citation.fact: A value is required.`,
 )
 test(
   'a citation with an unknown certainty level',
   refused,
-  () => withRule({citation: {...(soundRule().citation as Json), certainty: 'sure'}}),
+  () => withRule({citation: {...(validRule().citation as Json), certainty: 'sure'}}),
   `${file}: citation.certainty: The value must be one of the following: confirmed, confirmed-office, confirmed-sister, recalled, doubtful, practice.`,
 )
 test(
@@ -124,42 +124,42 @@ test(
 test(
   'a rule without test cases',
   refused,
-  () => problemsOf(textsOf(soundRule(), null)),
+  () => listCatalogueErrors(buildTestRuleFiles(validRule(), null)),
   'interior/answered.cases.json: This rule has no test cases. Add at least four.',
 )
 test(
   'a rule with fewer than four test cases',
   refused,
-  () => problemsOf(textsOf(soundRule(), soundCases().slice(1))),
+  () => listCatalogueErrors(buildTestRuleFiles(validRule(), validRuleCases().slice(1))),
   'interior/answered.cases.json: There are fewer than four test cases. Add cases on both sides of every date and number threshold.',
 )
 test(
   'two test cases with the same name',
   refused,
-  () => problemsOf(textsOf(soundRule(), [...soundCases(), soundCases()[0]])),
+  () => listCatalogueErrors(buildTestRuleFiles(validRule(), [...validRuleCases(), validRuleCases()[0]])),
   'interior/answered.cases.json: [4].name: More than one test case is named one. Give each one a unique name.',
 )
 test(
   'a test case that expects an unknown outcome',
   refused,
-  () => problemsOf(textsOf(soundRule(), [...soundCases(), {name: 'x', asOf: '2027-01-15', facts: {}, expect: 'ok'}])),
+  () => listCatalogueErrors(buildTestRuleFiles(validRule(), [...validRuleCases(), {name: 'x', asOf: '2027-01-15', facts: {}, expect: 'ok'}])),
   'interior/answered.cases.json: [4].expect: The value must be one of the following: met, due, breached, undecided, not-applicable.',
 )
 test(
   'a test case file without a rule file',
   refused,
-  () => problemsOf([{path: 'interior/gone.cases.json', text: '[]'}]),
+  () => listCatalogueErrors([{path: 'interior/gone.cases.json', text: '[]'}]),
   'interior/gone.cases.json: These test cases have no matching rule. Add the rule file or remove this file.',
 )
 test(
   'rule versions whose periods overlap',
   refused,
-  () => withRule({versions: [soundVersion(), {...soundVersion(), from: '2026-10-01'}]}),
+  () => withRule({versions: [validRuleVersion(), {...validRuleVersion(), from: '2026-10-01'}]}),
   `${file}: versions[1].from: This version starts on 2026-10-01, but versions[0] is in force until null. Set versions[0].to to 2026-09-30 or earlier.`,
 )
 test('rule versions with a gap between their periods are accepted', (t) => {
-  const closed = {...soundVersion(), to: '2025-09-30'}
-  t.deepEqual(withRule({versions: [closed, {...soundVersion(), from: '2026-10-01'}]}), [])
+  const closed = {...validRuleVersion(), to: '2025-09-30'}
+  t.deepEqual(withRule({versions: [closed, {...validRuleVersion(), from: '2026-10-01'}]}), [])
 })
 test(
   'a version that ends before it begins',
@@ -184,8 +184,8 @@ test(
   refused,
   () =>
     withRule({
-      citation: {...(soundRule().citation as Json), certainty: 'recalled'},
-      versions: [{...soundVersion(), settings: []}],
+      citation: {...(validRule().citation as Json), certainty: 'recalled'},
+      versions: [{...validRuleVersion(), settings: []}],
     }),
   `${file}: versions[0].settings: The source of the number days is marked recalled, so the office must be able to change the value. Add its name to settings.`,
 )
@@ -210,13 +210,13 @@ test(
 test(
   'a rule with a deadline but no sentence for the due outcome',
   refused,
-  () => withRule({sentences: {...(soundRule().sentences as Json), due: undefined}}),
+  () => withRule({sentences: {...(validRule().sentences as Json), due: undefined}}),
   `${file}: sentences.due: This rule has a deadline (dueOn), so it needs a sentence for the "due" outcome.`,
 )
 test(
   'a result sentence with an unknown placeholder',
   refused,
-  () => withRule({sentences: {...(soundRule().sentences as Json), met: {th: '{{answeredBy}}', en: 'Answered.'}}}),
+  () => withRule({sentences: {...(validRule().sentences as Json), met: {th: '{{answeredBy}}', en: 'Answered.'}}}),
   `${file}: sentences.met.th: The sentence uses answeredBy, which is not available for this type of result. Use a fact from the conditions, a parameter, or dueOn.`,
 )
 test(
@@ -250,9 +250,9 @@ test(
     const early = {fact: 'receivedOn', operator: 'before', value: {fact: 'endsOn'}}
     const byToday = {fact: 'endsOn', operator: 'onOrBefore', value: {fact: 'dayBefore', params: {day: 'asOf'}}}
     return withRule({
-      versions: [{...soundVersion(), requires: {all: [today, early, byToday]}}],
+      versions: [{...validRuleVersion(), requires: {all: [today, early, byToday]}}],
       sentences: {
-        ...(soundRule().sentences as Json),
+        ...(validRule().sentences as Json),
         met: {th: '-', en: '{{late.receivedOn}}'},
         breached: {th: '{{late.asOf}} {{late.endsOn}}', en: '{{late.receivedOn}}'},
       },
@@ -268,14 +268,14 @@ test(
   refused,
   () =>
     withRule({
-      versions: [{...soundVersion(), applies: {all: [{fact: 'secret', operator: 'equal', value: 'x'}]}}],
-      sentences: {...(soundRule().sentences as Json), 'not-applicable': {th: '{{secret}}', en: '-'}},
+      versions: [{...validRuleVersion(), applies: {all: [{fact: 'secret', operator: 'equal', value: 'x'}]}}],
+      sentences: {...(validRule().sentences as Json), 'not-applicable': {th: '{{secret}}', en: '-'}},
     }).filter((line) => line.includes('not-applicable')),
   `${file}: sentences.not-applicable.th: The sentence reveals the confidential fact secret. Remove this fact from the sentence.`,
 )
 test(
   'a fact with a reserved name',
   refused,
-  () => problemsOf([], [{...matter, facts: {asOf: {type: 'date', label: matter.label}}}]),
+  () => listCatalogueErrors([], [{...testMatterSubject, facts: {asOf: {type: 'date', label: testMatterSubject.label}}}]),
   'subject matter: asOf: The name asOf is already in use. Give this fact another name.',
 )

@@ -1,11 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {evaluateMany} from '#core/rules/engine'
-import {evaluate} from '#core/rules/engine/evaluate.ts'
-import {middle, someFacts} from './arbitrary.ts'
-import {calendar, catalogueOf, catalogueWith, matter, plainSentences} from './matter.ts'
+import {evaluateSubjects} from '#core/rules/engine'
+import {evaluateRule} from '#core/rules/engine/evaluate.ts'
+import {midpointDate, arbitraryPartialFacts} from './arbitrary.ts'
+import {songkranCalendar, buildVersionedCatalogue, buildTestCatalogue, testMatterSubject, plainSentences} from './matter.ts'
 
-const catalogue = catalogueWith({})
+const catalogue = buildTestCatalogue({})
 const asOf = '2027-02-01'
 
 test('every subject gets a result with reasons, even when the rule is met', async (t) => {
@@ -15,7 +15,7 @@ test('every subject gets a result with reasons, even when the rule is met', asyn
     {id: 'none', facts: {receivedOn: null}},
     {id: 'open', facts: {receivedOn: '2027-01-01'}},
   ]
-  const {evaluations, refused} = await evaluateMany(catalogue, 'matter', subjects, {asOf, calendar})
+  const {evaluations, refused} = await evaluateSubjects(catalogue, 'matter', subjects, {asOf, calendar: songkranCalendar})
   t.deepEqual(refused, [])
   t.deepEqual(
     evaluations.map(({id, outcome, reasons}) => [id, outcome, reasons.length]),
@@ -30,9 +30,9 @@ test('every subject gets a result with reasons, even when the rule is met', asyn
 
 test('batch evaluation gives the same result as evaluating one subject', async (t) => {
   await fc.assert(
-    fc.asyncProperty(someFacts(matter), async (facts) => {
-      const {evaluations} = await evaluateMany(catalogue, 'matter', [{id: '1', facts}], {asOf: middle, calendar})
-      const alone = await evaluate(catalogue, 'interior/answered', {asOf: middle, facts, calendar})
+    fc.asyncProperty(arbitraryPartialFacts(testMatterSubject), async (facts) => {
+      const {evaluations} = await evaluateSubjects(catalogue, 'matter', [{id: '1', facts}], {asOf: midpointDate, calendar: songkranCalendar})
+      const alone = await evaluateRule(catalogue, 'interior/answered', {asOf: midpointDate, facts, calendar: songkranCalendar})
       t.deepEqual(JSON.parse(JSON.stringify(evaluations[0])), JSON.parse(JSON.stringify({id: '1', ...alone})))
     }),
   )
@@ -43,7 +43,7 @@ test('a subject with invalid facts is reported by its ID, and the other subjects
     {id: 'wrong', facts: {receivedOn: '2027-02-30'}},
     {id: 'right', facts: {receivedOn: null}},
   ]
-  const {evaluations, refused} = await evaluateMany(catalogue, 'matter', subjects, {asOf, calendar})
+  const {evaluations, refused} = await evaluateSubjects(catalogue, 'matter', subjects, {asOf, calendar: songkranCalendar})
   t.deepEqual(
     evaluations.map(({id}) => id),
     ['right'],
@@ -56,7 +56,7 @@ test('a subject with invalid facts is reported by its ID, and the other subjects
 })
 
 test('batch results, which are stored, omit the values of confidential facts', async (t) => {
-  const secretive = catalogueWith(
+  const secretive = buildTestCatalogue(
     {
       requires: {all: [{fact: 'secret', operator: 'validNationalId', value: true}]},
       applies: undefined,
@@ -67,29 +67,29 @@ test('batch results, which are stored, omit the values of confidential facts', a
     plainSentences,
   )
   const subjects = ['1234567890121', '1234567890122'].map((secret) => ({id: secret.slice(-1), facts: {secret}}))
-  const {evaluations} = await evaluateMany(secretive, 'matter', subjects, {asOf, calendar})
+  const {evaluations} = await evaluateSubjects(secretive, 'matter', subjects, {asOf, calendar: songkranCalendar})
   t.deepEqual(
     evaluations.map(({outcome}) => outcome),
     ['met', 'breached'],
   )
   t.false(JSON.stringify(evaluations).includes('123456789012'))
-  const alone = await evaluate(secretive, 'interior/answered', {asOf, calendar, facts: subjects[0]!.facts})
+  const alone = await evaluateRule(secretive, 'interior/answered', {asOf, calendar: songkranCalendar, facts: subjects[0]!.facts})
   t.is(alone.reasons[0]!.actual, '1234567890121')
 })
 
 test('only the requested rules are evaluated, and office-defined values apply', async (t) => {
   const subjects = [{id: '1', facts: {receivedOn: '2027-01-01', answeredOn: null}}]
-  const none = await evaluateMany(catalogue, 'matter', subjects, {asOf, calendar, rules: ['interior/other']})
+  const none = await evaluateSubjects(catalogue, 'matter', subjects, {asOf, calendar: songkranCalendar, rules: ['interior/other']})
   t.deepEqual(none.evaluations, [])
   const own = {rule: 'interior/answered', name: 'days', value: 40, from: '2026-01-01', to: null, who: 'x', why: 'y'}
-  const {evaluations} = await evaluateMany(catalogue, 'matter', subjects, {asOf, calendar, officeParameters: [own]})
+  const {evaluations} = await evaluateSubjects(catalogue, 'matter', subjects, {asOf, calendar: songkranCalendar, officeParameters: [own]})
   t.like(evaluations[0], {outcome: 'due', dueOn: '2027-02-10', parameters: {days: 40}})
 })
 
 test('the outcome is not applicable when no version of the rule is in force', async (t) => {
-  const past = catalogueOf([{onDay: 'receivedOn', to: '2020-12-31'}])
+  const past = buildVersionedCatalogue([{onDay: 'receivedOn', to: '2020-12-31'}])
   const subjects = [{id: '1', facts: {receivedOn: '2027-01-01', answeredOn: null}}]
-  const {evaluations} = await evaluateMany(past, 'matter', subjects, {asOf, calendar})
+  const {evaluations} = await evaluateSubjects(past, 'matter', subjects, {asOf, calendar: songkranCalendar})
   t.like(evaluations[0], {id: '1', outcome: 'not-applicable', version: null, fingerprint: null})
 })
 
@@ -106,9 +106,9 @@ test('a long evaluation yields to the event loop and reports its progress', asyn
   }
   setImmediate(turn)
   const told: number[] = []
-  const {evaluations} = await evaluateMany(catalogue, 'matter', subjects, {
+  const {evaluations} = await evaluateSubjects(catalogue, 'matter', subjects, {
     asOf,
-    calendar,
+    calendar: songkranCalendar,
     onProgress: (done, of) => told.push(done / of),
   })
   running = false

@@ -1,13 +1,13 @@
 import test from 'ava'
 import type {Outcome} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
-import {evaluate} from '#core/rules/engine/evaluate.ts'
-import {calendar, catalogueWith, type Json, plainSentences} from './matter.ts'
+import {evaluateRule} from '#core/rules/engine/evaluate.ts'
+import {songkranCalendar, buildTestCatalogue, type Json, plainSentences} from './matter.ts'
 
-const sound = catalogueWith({})
+const sound = buildTestCatalogue({})
 
 const judged = (facts: Json, asOf: string, catalogue: Catalogue = sound) =>
-  evaluate(catalogue, 'interior/answered', {asOf, facts, calendar})
+  evaluateRule(catalogue, 'interior/answered', {asOf, facts, calendar: songkranCalendar})
 
 const outcomeOf = async (facts: Json, asOf: string, catalogue: Catalogue = sound) =>
   (await judged(facts, asOf, catalogue)).outcome
@@ -52,7 +52,7 @@ test('an event dated after the check date is treated as not having happened', as
 })
 
 test('a fact declared as a planned date is used even when it is in the future', async (t) => {
-  const catalogue = catalogueWith(
+  const catalogue = buildTestCatalogue(
     {
       parameters: {},
       settings: [],
@@ -94,7 +94,7 @@ test('the result includes the rule’s version, fingerprint and parameters', asy
 
 /** Builds a catalogue whose only rule always applies and has these `requires` conditions. */
 const requiring = (requires: Json, parameters: Json = {}) =>
-  catalogueWith({requires, parameters, settings: [], applies: undefined, dueOn: undefined}, plainSentences)
+  buildTestCatalogue({requires, parameters, settings: [], applies: undefined, dueOn: undefined}, plainSentences)
 
 const yes = {urgent: true}
 const no = {urgent: false}

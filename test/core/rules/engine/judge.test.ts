@@ -1,10 +1,10 @@
 import test from 'ava'
 import type {Catalogue} from '#core/rules/engine'
-import {evaluate} from '#core/rules/engine/evaluate.ts'
-import {calendar, catalogueWith, type Json, plainSentences} from './matter.ts'
+import {evaluateRule} from '#core/rules/engine/evaluate.ts'
+import {songkranCalendar, buildTestCatalogue, type Json, plainSentences} from './matter.ts'
 
 const judged = (facts: Json, asOf: string, catalogue: Catalogue) =>
-  evaluate(catalogue, 'interior/answered', {asOf, facts, calendar})
+  evaluateRule(catalogue, 'interior/answered', {asOf, facts, calendar: songkranCalendar})
 
 const outcomeOf = async (facts: Json, asOf: string, catalogue: Catalogue) =>
   (await judged(facts, asOf, catalogue)).outcome
@@ -13,7 +13,7 @@ const yes = {urgent: true}
 const no = {urgent: false}
 const urgent = {fact: 'urgent', operator: 'equal', value: true}
 
-const workingDay = catalogueWith(
+const workingDay = buildTestCatalogue(
   {
     parameters: {workingDays: 1},
     settings: [],
@@ -40,14 +40,14 @@ test('a working-day deadline in a year without a holiday table is undecided, and
 
 test('a period counted from an event that has not happened gives no deadline, and comparisons with it fail', async (t) => {
   const known = {all: [{fact: 'answeredOn', operator: 'known', value: true}]}
-  const deadline = catalogueWith({applies: undefined, requires: known}, plainSentences)
+  const deadline = buildTestCatalogue({applies: undefined, requires: known}, plainSentences)
   t.like(await judged({receivedOn: null, answeredOn: null}, '2027-01-15', deadline), {outcome: 'breached', dueOn: null})
-  const comparison = catalogueWith({applies: undefined, dueOn: undefined}, plainSentences)
+  const comparison = buildTestCatalogue({applies: undefined, dueOn: undefined}, plainSentences)
   t.is(await outcomeOf({receivedOn: null, answeredOn: '2027-01-02'}, '2027-01-15', comparison), 'breached')
 })
 
 test('a deadline in months falls on the same day of the month, or on the last day of a shorter month', async (t) => {
-  const catalogue = catalogueWith(
+  const catalogue = buildTestCatalogue(
     {
       parameters: {months: 1},
       settings: [],
@@ -61,7 +61,7 @@ test('a deadline in months falls on the same day of the month, or on the last da
 
 test('with a `dayBefore` deadline, acting on the reference date itself is too late', async (t) => {
   const eve = {fact: 'dayBefore', params: {day: 'endsOn'}}
-  const catalogue = catalogueWith(
+  const catalogue = buildTestCatalogue(
     {
       parameters: {},
       settings: [],
@@ -86,7 +86,7 @@ test('with a `dayBefore` deadline, acting on the reference date itself is too la
   })
 })
 
-const staged = catalogueWith(
+const staged = buildTestCatalogue(
   {
     parameters: {days: 15, more: 30},
     settings: [],
@@ -119,7 +119,7 @@ test('a rule is breached before its deadline once its `tooLateWhen` condition ho
 
 test('a yearly duty is met until its next due date, and breached after it', async (t) => {
   const until = {fact: 'later', params: {than: 'answeredOn', years: 'years'}}
-  const catalogue = catalogueWith(
+  const catalogue = buildTestCatalogue(
     {
       parameters: {years: 1},
       settings: [],

@@ -1,12 +1,12 @@
 import {CatalogueError, type Subject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {type RuleText, readCatalogue} from '#core/rules/engine/catalogue.ts'
-import {calendarOf} from '#thai'
+import {buildHolidayCalendar} from '#thai'
 
 const label = {th: 'ข้อมูล', en: 'fact'}
 
 /** A rule subject for tests, with at least one fact of each common type. */
-export const matter: Subject = {
+export const testMatterSubject: Subject = {
   name: 'matter',
   label: {th: 'เรื่อง', en: 'matter'},
   facts: {
@@ -26,7 +26,7 @@ export const matter: Subject = {
 }
 
 /** A holiday calendar that covers only 2027 and contains only Songkran. */
-export const calendar = calendarOf(
+export const songkranCalendar = buildHolidayCalendar(
   ['2027-04-13', '2027-04-14', '2027-04-15'].map((day) => ({day, name: 'สงกรานต์'})),
   [2027],
 )
@@ -34,7 +34,7 @@ export const calendar = calendarOf(
 export type Json = Record<string, unknown>
 
 /** A valid version of a rule: a matter must be answered within 15 days of receipt. */
-export const soundVersion = (): Json => ({
+export const validRuleVersion = (): Json => ({
   from: '2020-01-01',
   to: null,
   parameters: {days: 15},
@@ -54,13 +54,13 @@ export const soundVersion = (): Json => ({
 
 const words = (en: string) => ({th: `ไทย ${en}`, en})
 
-export const soundRule = (): Json => ({
+export const validRule = (): Json => ({
   id: 'interior/answered',
   subject: 'matter',
   title: words('Answered in time'),
   severity: 'high',
   citation: {instrument: 'ระเบียบทดสอบ', clause: null, certainty: 'confirmed', fact: 'XX-01', reviewBy: '2027-09-30'},
-  versions: [soundVersion()],
+  versions: [validRuleVersion()],
   remedy: words('Answer.'),
   sentences: {
     met: words('Answered on {{answeredOn}}.'),
@@ -70,7 +70,7 @@ export const soundRule = (): Json => ({
   },
 })
 
-export const soundCases = (): Json[] =>
+export const validRuleCases = (): Json[] =>
   ['one', 'two', 'three', 'four'].map((name) => ({
     name,
     asOf: '2027-01-15',
@@ -79,25 +79,25 @@ export const soundCases = (): Json[] =>
   }))
 
 /** Builds the rule file and the test case file of one rule. Pass null as `cases` to omit the test case file. */
-export function textsOf(rule: Json | string, cases: unknown = soundCases(), place = 'interior/answered'): RuleText[] {
+export function buildTestRuleFiles(rule: Json | string, cases: unknown = validRuleCases(), place = 'interior/answered'): RuleText[] {
   const text = typeof rule === 'string' ? rule : JSON.stringify(rule)
   const own = {path: `${place}.json`, text}
   return cases === null ? [own] : [own, {path: `${place}.cases.json`, text: JSON.stringify(cases)}]
 }
 
 /** Builds a catalogue with one rule. Each element of `versions` overrides parts of `validRuleVersion`. */
-export const catalogueOf = (versions: Json[], ruleChanges: Json = {}): Catalogue =>
+export const buildVersionedCatalogue = (versions: Json[], ruleChanges: Json = {}): Catalogue =>
   readCatalogue(
-    textsOf({
-      ...soundRule(),
+    buildTestRuleFiles({
+      ...validRule(),
       ...ruleChanges,
-      versions: versions.map((version) => ({...soundVersion(), ...version})),
+      versions: versions.map((version) => ({...validRuleVersion(), ...version})),
     }),
-    [matter],
+    [testMatterSubject],
   )
 
 /** A catalogue with one rule whose only version has these changes. */
-export const catalogueWith = (changes: Json, ruleChanges: Json = {}): Catalogue => catalogueOf([changes], ruleChanges)
+export const buildTestCatalogue = (changes: Json, ruleChanges: Json = {}): Catalogue => buildVersionedCatalogue([changes], ruleChanges)
 
 /** Result sentences without placeholders, which are valid for any conditions. */
 export const plainSentences = {
@@ -107,7 +107,7 @@ export const plainSentences = {
 /**
  * Loads rule files and returns their validation errors, one per line. Returns an empty array if the files are valid.
  */
-export function problemsOf(texts: RuleText[], subjects: Subject[] = [matter]): string[] {
+export function listCatalogueErrors(texts: RuleText[], subjects: Subject[] = [testMatterSubject]): string[] {
   try {
     readCatalogue(texts, subjects)
     return []

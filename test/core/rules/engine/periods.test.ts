@@ -1,17 +1,17 @@
 import test from 'ava'
 import type {Catalogue, OfficeParameter} from '#core/rules/engine'
-import {evaluate} from '#core/rules/engine/evaluate.ts'
-import {calendar, catalogueOf, catalogueWith, type Json, plainSentences} from './matter.ts'
+import {evaluateRule} from '#core/rules/engine/evaluate.ts'
+import {songkranCalendar, buildVersionedCatalogue, buildTestCatalogue, type Json, plainSentences} from './matter.ts'
 
 const judged = (catalogue: Catalogue, facts: Json, asOf: string, officeParameters: OfficeParameter[] = []) =>
-  evaluate(catalogue, 'interior/answered', {asOf, facts, calendar, officeParameters})
+  evaluateRule(catalogue, 'interior/answered', {asOf, facts, calendar: songkranCalendar, officeParameters})
 
 const old = {from: '2020-01-01', to: '2026-12-31', parameters: {days: 30}}
 const recent = {from: '2027-01-01', parameters: {days: 10}}
 
 test('a record is evaluated under the rule version in force on its `onDay` date, not today’s version', async (t) => {
   const onDay = {onDay: 'receivedOn'}
-  const catalogue = catalogueOf([
+  const catalogue = buildVersionedCatalogue([
     {...recent, ...onDay},
     {...old, ...onDay},
   ])
@@ -29,7 +29,7 @@ test('a record is evaluated under the rule version in force on its `onDay` date,
 
 test('until the `onDay` event has happened, the version in force at the deadline applies', async (t) => {
   const onDay = {onDay: 'answeredOn'}
-  const catalogue = catalogueOf([
+  const catalogue = buildVersionedCatalogue([
     {...old, ...onDay},
     {...recent, ...onDay},
   ])
@@ -39,7 +39,7 @@ test('until the `onDay` event has happened, the version in force at the deadline
 })
 
 test('a new, shorter deadline does not apply if it would fall before its version came into force', async (t) => {
-  const catalogue = catalogueOf([old, recent])
+  const catalogue = buildVersionedCatalogue([old, recent])
   t.like(await judged(catalogue, {receivedOn: '2026-12-15', answeredOn: null}, '2027-01-05'), {
     version: '2020-01-01',
     outcome: 'due',
@@ -49,7 +49,7 @@ test('a new, shorter deadline does not apply if it would fall before its version
 
 test('a rule is not applicable before its first version or in a gap between versions', async (t) => {
   const onDay = {onDay: 'receivedOn'}
-  const catalogue = catalogueOf([
+  const catalogue = buildVersionedCatalogue([
     {...old, ...onDay, to: '2025-12-31'},
     {...recent, ...onDay},
   ])
@@ -65,7 +65,7 @@ test('when the `onDay` date is unrecorded, the outcome is decided only if all ve
   const params = {onDay: 'endsOn', applies: {all: [{fact: 'urgent', operator: 'equal', value: true}]}}
   const requires = {all: [{fact: 'meetings', operator: 'greaterThanInclusive', value: {parameter: 'meetings'}}]}
   const version = {...params, requires, settings: [], dueOn: undefined}
-  const catalogue = catalogueOf(
+  const catalogue = buildVersionedCatalogue(
     [
       {...version, to: '2026-12-31', parameters: {meetings: 2}},
       {...version, from: '2027-01-01', parameters: {meetings: 4}},
@@ -94,7 +94,7 @@ const own = (changes: Partial<OfficeParameter>): OfficeParameter => ({
 })
 
 test('an office-defined value applies from its start date and appears in the result', async (t) => {
-  const catalogue = catalogueWith({onDay: 'receivedOn'})
+  const catalogue = buildTestCatalogue({onDay: 'receivedOn'})
   const facts = (receivedOn: string) => ({receivedOn, answeredOn: null})
   const before = await judged(catalogue, facts('2026-12-31'), '2027-06-01', [own({})])
   const after = await judged(catalogue, facts('2027-01-01'), '2027-06-01', [own({})])
@@ -104,7 +104,7 @@ test('an office-defined value applies from its start date and appears in the res
 })
 
 test('an office-defined value applies up to and including its end date', async (t) => {
-  const catalogue = catalogueWith({onDay: 'receivedOn'})
+  const catalogue = buildTestCatalogue({onDay: 'receivedOn'})
   const limited = [own({to: '2027-01-31'})]
   const days = async (receivedOn: string) =>
     (await judged(catalogue, {receivedOn, answeredOn: null}, '2027-06-01', limited)).parameters
@@ -112,7 +112,7 @@ test('an office-defined value applies up to and including its end date', async (
 })
 
 test('of two overlapping office-defined values, the one with the later start date applies', async (t) => {
-  const catalogue = catalogueWith({onDay: 'receivedOn'})
+  const catalogue = buildTestCatalogue({onDay: 'receivedOn'})
   const both = [own({from: '2027-02-01', value: 5}), own({})]
   const days = async (receivedOn: string) =>
     (await judged(catalogue, {receivedOn, answeredOn: null}, '2027-06-01', both)).parameters
@@ -120,14 +120,14 @@ test('of two overlapping office-defined values, the one with the later start dat
 })
 
 test('the office cannot override a parameter that is not listed in `settings`', async (t) => {
-  const catalogue = catalogueWith({onDay: 'receivedOn', settings: []})
+  const catalogue = buildTestCatalogue({onDay: 'receivedOn', settings: []})
   const {parameters} = await judged(catalogue, {receivedOn: '2027-01-05', answeredOn: null}, '2027-06-01', [own({})])
   t.deepEqual(parameters, {days: 15})
 })
 
 test('an office-defined value applies on its start date, even if that is the last day of a rule version', async (t) => {
   const onDay = {onDay: 'receivedOn', settings: ['days']}
-  const catalogue = catalogueOf([
+  const catalogue = buildVersionedCatalogue([
     {...old, ...onDay},
     {...recent, ...onDay},
   ])

@@ -1,10 +1,10 @@
 import test from 'ava'
-import {type Json, problemsOf, soundRule, soundVersion, textsOf} from './matter.ts'
+import {type Json, listCatalogueErrors, validRule, validRuleVersion, buildTestRuleFiles} from './matter.ts'
 
 const file = 'interior/answered.json'
 
 const withVersion = (changes: Json): string[] =>
-  problemsOf(textsOf({...soundRule(), versions: [{...soundVersion(), ...changes}]}))
+  listCatalogueErrors(buildTestRuleFiles({...validRule(), versions: [{...validRuleVersion(), ...changes}]}))
 const requiring = (...conditions: Json[]): string[] =>
   withVersion({requires: {all: conditions}, parameters: {}, settings: [], dueOn: undefined}).filter(
     (line) => !line.includes('sentences'),

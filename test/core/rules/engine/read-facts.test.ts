@@ -1,15 +1,15 @@
 import test from 'ava'
-import {readFacts} from '#core/rules/engine'
-import {evaluate} from '#core/rules/engine/evaluate.ts'
+import {parseSubjectFacts} from '#core/rules/engine'
+import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {Refusal} from '#lib'
 import {meetingFacts} from '#modules/committee/meeting/meeting.rule-subject.ts'
-import {calendar, catalogueWith, type Json} from './matter.ts'
+import {songkranCalendar, buildTestCatalogue, type Json} from './matter.ts'
 
-const sound = catalogueWith({})
+const sound = buildTestCatalogue({})
 
 const refusalOf = async (facts: unknown, asOf: unknown = '2027-01-15') => {
   try {
-    await evaluate(sound, 'interior/answered', {asOf: asOf as string, facts, calendar})
+    await evaluateRule(sound, 'interior/answered', {asOf: asOf as string, facts, calendar: songkranCalendar})
     return []
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
@@ -61,7 +61,7 @@ test('id, label and unitId are accepted alongside a subject’s facts', async (t
 })
 
 test('an unknown rule ID is rejected with the closest match as a suggestion', async (t) => {
-  const error = await t.throwsAsync(evaluate(sound, 'interior/answerd', {asOf: '2027-01-15', facts: {}, calendar}), {
+  const error = await t.throwsAsync(evaluateRule(sound, 'interior/answerd', {asOf: '2027-01-15', facts: {}, calendar: songkranCalendar}), {
     instanceOf: Refusal,
   })
   t.deepEqual(error!.reason, {
@@ -71,7 +71,7 @@ test('an unknown rule ID is rejected with the closest match as a suggestion', as
 })
 
 test('a count above its total is rejected, such as five members present out of four', (t) => {
-  const read = (members: number) => readFacts(meetingFacts, {members, present: 5}, '2027-01-15')
+  const read = (members: number) => parseSubjectFacts(meetingFacts, {members, present: 5}, '2027-01-15')
   t.true(read(5).ok)
   const refused = read(4)
   t.deepEqual(refused.ok ? [] : refused.problems.map(({field, message}) => `${field}: ${message.key}`), [

@@ -3,10 +3,10 @@ import {translator} from '#core'
 import {evalRule, evalRules, listRules, loadCatalogue, testRules} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import type {Message} from '#lib'
-import {subjects} from '../../../support/compliance/subjects.ts'
-import {matter, soundCases, soundRule, textsOf} from './matter.ts'
+import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
+import {testMatterSubject, validRuleCases, validRule, buildTestRuleFiles} from './matter.ts'
 
-const shipped = loadCatalogue('rules', subjects)
+const shipped = loadCatalogue('rules', allRuleSubjects)
 const say = ({key, values}: Message) => translator('en')(key, values)
 
 const breached = {
@@ -33,7 +33,7 @@ test('every test case of every shipped rule passes', async (t) => {
 
 test('`rules test` reports cases with an unexpected result and cases with invalid facts', async (t) => {
   const cases = [
-    ...soundCases(),
+    ...validRuleCases(),
     {name: 'other outcome', asOf: '2027-01-15', facts: {receivedOn: null}, expect: 'met'},
     {
       name: 'other day',
@@ -51,7 +51,7 @@ test('`rules test` reports cases with an unexpected result and cases with invali
     },
     {name: 'cannot be', asOf: '2027-01-15', facts: {recievedOn: null}, expect: 'met'},
   ]
-  const {output, status} = await testRules(readCatalogue(textsOf(soundRule(), cases), [matter]))
+  const {output, status} = await testRules(readCatalogue(buildTestRuleFiles(validRule(), cases), [testMatterSubject]))
   t.is(status, 1)
   t.is(output.cases, 8)
   t.like(output.failed, [

@@ -1,15 +1,15 @@
 import test from 'ava'
-import {sentenceOf} from '#core/rules'
+import {formatResultSentence} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
-import {evaluate} from '#core/rules/engine/evaluate.ts'
-import {calendar, catalogueOf, catalogueWith, type Json, plainSentences} from './matter.ts'
+import {evaluateRule} from '#core/rules/engine/evaluate.ts'
+import {songkranCalendar, buildVersionedCatalogue, buildTestCatalogue, type Json, plainSentences} from './matter.ts'
 
-const sound = catalogueWith({})
+const sound = buildTestCatalogue({})
 
 async function sentences(facts: Json, asOf: string, catalogue: Catalogue = sound) {
   const rule = catalogue.rules.get('interior/answered')!
-  const evaluation = await evaluate(catalogue, rule.id, {asOf, facts, calendar})
-  return [sentenceOf(rule, evaluation, 'th'), sentenceOf(rule, evaluation, 'en')]
+  const evaluation = await evaluateRule(catalogue, rule.id, {asOf, facts, calendar: songkranCalendar})
+  return [formatResultSentence(rule, evaluation, 'th'), formatResultSentence(rule, evaluation, 'en')]
 }
 
 test('a result sentence fills in its dates, using the Buddhist Era in Thai', async (t) => {
@@ -32,7 +32,7 @@ test('an undecided result lists the unrecorded facts by their translated labels'
 })
 
 test('an undecided result names the years without a holiday table', async (t) => {
-  const catalogue = catalogueWith(
+  const catalogue = buildTestCatalogue(
     {
       parameters: {workingDays: 1},
       settings: [],
@@ -48,7 +48,7 @@ test('an undecided result names the years without a holiday table', async (t) =>
 })
 
 test('the result sentence says when no version of the rule was in force', async (t) => {
-  const catalogue = catalogueOf([{onDay: 'receivedOn', to: '2026-01-01'}])
+  const catalogue = buildVersionedCatalogue([{onDay: 'receivedOn', to: '2026-01-01'}])
   const [, english] = await sentences({receivedOn: '2027-01-01', answeredOn: null}, '2027-02-05', catalogue)
   t.is(english, 'No version of this rule was in force on the relevant date.')
 })
@@ -63,7 +63,7 @@ test('booleans, numbers and lists are formatted for reading in a result sentence
       {fact: 'kind', operator: 'equal', value: 'praise'},
     ],
   }
-  const catalogue = catalogueWith(
+  const catalogue = buildTestCatalogue(
     {requires, parameters: {least: 12500.5}, settings: [], applies: undefined, dueOn: undefined},
     {
       sentences: {
@@ -80,7 +80,7 @@ test('booleans, numbers and lists are formatted for reading in a result sentence
 })
 
 const breachedSaying = (breached: Json) =>
-  catalogueWith({}, {sentences: {...plainSentences.sentences, breached}} as Json)
+  buildTestCatalogue({}, {sentences: {...plainSentences.sentences, breached}} as Json)
 
 test('a result sentence can show the number of days late, counting a leap day correctly', async (t) => {
   const catalogue = breachedSaying({th: 'ช้า {{late.answeredOn}} วัน', en: 'Days late: {{late.answeredOn}}.'})
@@ -124,7 +124,7 @@ test('a comparison with an unrecorded fact does not select an alternative senten
     th: 'อื่น',
     en: String(holds),
   }))
-  const catalogue = catalogueWith(
+  const catalogue = buildTestCatalogue(
     {requires, parameters: {}, settings: [], dueOn: undefined},
     {sentences: {...plainSentences.sentences, breached: {th: 'ปกติ', en: 'plain', instead}}},
   )

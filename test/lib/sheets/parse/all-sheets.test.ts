@@ -1,10 +1,10 @@
 import test from 'ava'
 import {translator} from '#core'
-import {limits, limitsMessage} from '#lib/sheets'
+import {sheetLimits, sheetLimitsMessage} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
-import {type RawWorkbook, rawWorkbook} from './raw-workbook.ts'
+import {type RawWorkbook, buildRawWorkbook} from './raw-workbook.ts'
 
-const parse = async (raw: RawWorkbook, most = {}) => parseSheets(await rawWorkbook(raw), {...limits, ...most})
+const parse = async (raw: RawWorkbook, most = {}) => parseSheets(await buildRawWorkbook(raw), {...sheetLimits, ...most})
 const rows = '<row><c><v>1</v></c></row>'
 
 test('sheets are returned in order, with merge and hidden properties only where they apply', async (t) => {
@@ -52,7 +52,7 @@ test('a percentage is not rounded, and a date within floating-point error of mid
 test('too many sheets are rejected, and so is a row number beyond Excel’s maximum', async (t) => {
   await t.throwsAsync(parse({sheets: [{rows}, {rows}]}, {sheets: 1}), {message: /tooManySheets/})
   await t.throwsAsync(parse({sheets: [{rows: '<row r="1048577"><c><v>1</v></c></row>'}]}), {message: /corrupt/})
-  const {key, values} = limitsMessage(5000)
+  const {key, values} = sheetLimitsMessage(5000)
   t.regex(translator('en')(key, values), /64 MB.*8 MB.*5,000 rows.*200 columns.*200 sheets/)
 })
 
@@ -61,10 +61,10 @@ test('the row limit of a large file is checked before any cell is read, and igno
   const filled = `<row><c><v>1</v></c><c t="str"><v>${long}</v></c></row>`.repeat(2500)
   const empty = '<row><c s="1"/><c t="s"><v>0</v></c><c t="str"><f>A1</f><v></v></c></row>'.repeat(500)
   const before = '<dimension ref="A1:XFD1048576"/>'
-  const workbook = await rawWorkbook({sheets: [{before, rows: filled + empty}], strings: '<si><t/></si>'})
+  const workbook = await buildRawWorkbook({sheets: [{before, rows: filled + empty}], strings: '<si><t/></si>'})
   for (const file of [workbook, Buffer.from(`${`1,${long}\n`.repeat(2499)}1,"a\nb"\n${',\n'.repeat(500)}`)]) {
     // If cells were read first, the column limit would fail at the second cell instead.
-    await t.throwsAsync(parseSheets(file, {...limits, rows: 2499, columns: 1}), {message: /tooManyRows/})
-    t.is((await parseSheets(file, {...limits, rows: 2500}))[0]?.rows.length, 2500)
+    await t.throwsAsync(parseSheets(file, {...sheetLimits, rows: 2499, columns: 1}), {message: /tooManyRows/})
+    t.is((await parseSheets(file, {...sheetLimits, rows: 2500}))[0]?.rows.length, 2500)
   }
 })

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {limits} from '#lib/sheets'
-import {csvSheets} from '#lib/sheets/parse'
+import {sheetLimits} from '#lib/sheets'
+import {parseCsvSheets} from '#lib/sheets/parse'
 
 test('a large CSV file is parsed correctly even when a chunk ends inside a character, a line break or quotes', (t) => {
   const cell = fc.string({unit: fc.constantFrom('ก', 'a', '"', ',', '\n'), maxLength: 30}).map((text) => `ข\n${text}ค`)
@@ -9,7 +9,7 @@ test('a large CSV file is parsed correctly even when a chunk ends inside a chara
   const property = fc.property(cell, encoding, fc.constantFrom('\n', '\r\n'), (text, encoding, lineEnd) => {
     const rows = Array.from({length: 4000}, (_, at) => [`r${at}`, text.repeat(12)])
     const lines = rows.map(([name, value = '']) => `${name},"${value.replaceAll('"', '""')}"`)
-    const [sheet] = csvSheets(Buffer.from(`\ufeff${lines.join(lineEnd)}`, encoding), limits)
+    const [sheet] = parseCsvSheets(Buffer.from(`\ufeff${lines.join(lineEnd)}`, encoding), sheetLimits)
     return JSON.stringify(sheet?.rows.map(({cells}) => cells)) === JSON.stringify(rows)
   })
   t.notThrows(() => fc.assert(property, {numRuns: 8}))

@@ -1,11 +1,11 @@
 import test from 'ava'
 import * as fc from 'fast-check'
-import {limits} from '#lib/sheets'
-import {csvSheets} from '#lib/sheets/parse'
+import {sheetLimits} from '#lib/sheets'
+import {parseCsvSheets} from '#lib/sheets/parse'
 import {writeCsv} from '#lib/sheets/write-csv.ts'
-import {windows874} from './written-as.ts'
+import {encodeWindows874} from './written-as.ts'
 
-const parse = (bytes: Uint8Array | string, most = {}) => csvSheets(Buffer.from(bytes), {...limits, ...most})[0]!
+const parse = (bytes: Uint8Array | string, most = {}) => parseCsvSheets(Buffer.from(bytes), {...sheetLimits, ...most})[0]!
 
 test('the CSV separator is detected as the character that splits the first lines consistently', (t) => {
   for (const separator of [',', ';', '\t']) {
@@ -20,7 +20,7 @@ test('UTF-8 is read with or without a BOM, and other bytes are read as Windows-8
   const expected = ['น้ำฝน', 'ใจดี']
   t.deepEqual(parse(text).rows[1]?.cells, expected)
   t.deepEqual(parse(`\ufeff${text}`).rows, parse(text).rows)
-  t.deepEqual(parse(windows874(text)).rows, parse(text).rows)
+  t.deepEqual(parse(encodeWindows874(text)).rows, parse(text).rows)
 })
 
 test('a row has the number a spreadsheet shows: empty lines count, line breaks in quotes do not', (t) => {
@@ -80,7 +80,7 @@ test('a table is parsed identically with any separator, encoding and title lines
   const titles = fc.subarray(['บัญชีรายชื่อ', 'ณ 1 ต.ค., 2569', 'รวม 1,250 คน'])
   const encoding = fc.constantFrom<(text: string) => Uint8Array>(
     (text) => Buffer.from(text),
-    windows874,
+    encodeWindows874,
     (text) => Buffer.from(text, 'utf16le'),
     (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
     (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),

@@ -1,22 +1,22 @@
 import {utils, write} from '@e965/xlsx'
 import test from 'ava'
-import {sheetKind} from '#lib/sheets'
-import {rawWorkbook} from './raw-workbook.ts'
+import {detectSheetKind} from '#lib/sheets'
+import {buildRawWorkbook} from './raw-workbook.ts'
 
 const oldMark = Buffer.from('d0cf11e0a1b11ae1', 'hex')
 
 const refusal = async (bytes: Uint8Array) => {
   try {
-    return await sheetKind(bytes)
+    return await detectSheetKind(bytes)
   } catch (error) {
     return (error as Error).message
   }
 }
 
 test('XLSX and CSV files are detected by their content', async (t) => {
-  t.is(await sheetKind(await rawWorkbook({sheets: []})), 'xlsx')
-  t.is(await sheetKind(Buffer.from('ชื่อ,นามสกุล\n')), 'csv')
-  t.is(await sheetKind(Buffer.from([0xaa, 0xd7, 0xe8, 0xcd, 0x2c, 0x0a])), 'csv')
+  t.is(await detectSheetKind(await buildRawWorkbook({sheets: []})), 'xlsx')
+  t.is(await detectSheetKind(Buffer.from('ชื่อ,นามสกุล\n')), 'csv')
+  t.is(await detectSheetKind(Buffer.from([0xaa, 0xd7, 0xe8, 0xcd, 0x2c, 0x0a])), 'csv')
 })
 
 test('a file that is not a spreadsheet is rejected with a specific reason', async (t) => {

@@ -3,28 +3,28 @@
 import {buffer} from 'node:stream/consumers'
 import {utils, write} from '@e965/xlsx'
 import test from 'ava'
-import {openParts} from '#lib/sheets/parse/zip-parts.ts'
+import {openZipParts} from '#lib/sheets/parse/zip-parts.ts'
 import {readTable} from '#lib/tables'
-import {nameParts} from '#modules/personnel/workbook/name-parts.ts'
+import {splitNameCell} from '#modules/personnel/workbook/name-parts.ts'
 import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
-import {titleAndLevel} from '#modules/personnel/workbook/position-words.ts'
+import {splitTitleAndLevel} from '#modules/personnel/workbook/position-words.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {zipOf} from '../../../support/formats/zip.ts'
-import {rawWorkbook} from './raw-workbook.ts'
-import {xml2003} from './written-as.ts'
+import {buildTestZip} from '../../../support/formats/zip.ts'
+import {buildRawWorkbook} from './raw-workbook.ts'
+import {buildXml2003Workbook} from './written-as.ts'
 
 const run = (piece: string) => piece.repeat(2_000_000 / piece.length)
 const rows = '<row><c s="1"><v>7</v></c></row>'
 const today = '2027-01-15'
 
 const files = {
-  'the name of a sheet': () => rawWorkbook({sheets: [{name: run('a'), rows}]}),
-  'a number format': () => rawWorkbook({formats: [run('[')], sheets: [{rows}]}),
-  'an attribute': () => rawWorkbook({sheets: [{before: `<a b="c${run('>')}" />`, rows}]}),
+  'the name of a sheet': () => buildRawWorkbook({sheets: [{name: run('a'), rows}]}),
+  'a number format': () => buildRawWorkbook({formats: [run('[')], sheets: [{rows}]}),
+  'an attribute': () => buildRawWorkbook({sheets: [{before: `<a b="c${run('>')}" />`, rows}]}),
   'the tag of a web page’s row': () =>
     Buffer.from(`<table><td></td><tr ${run('line-')}><td>7${run('<td>      ')}</table>`),
   'the tag of an XML row': () =>
-    xml2003(`<Worksheet><Row ${run(' ss:S')}><Cell><Data>7</Data></Cell>${run('<Cell/>   ')}</Row></Worksheet>`),
+    buildXml2003Workbook(`<Worksheet><Row ${run(' ss:S')}><Cell><Data>7</Data></Cell>${run('<Cell/>   ')}</Row></Worksheet>`),
 }
 
 for (const [place, file] of Object.entries(files))
@@ -40,9 +40,9 @@ test('a cell longer than 32,767 characters is marked as bad', async (t) => {
 })
 
 test('a name with a huge number of lines or commas is split without hanging', (t) => {
-  t.is(nameParts(`มุก ${'a '.repeat(99_000)}${'\nb'.repeat(99_000)}`, '').firstName, 'มุก')
-  t.is(titleAndLevel(`นักวิชาการ${run('-')}ก ชำนาญการ`), null)
-  t.is(nameParts(`1234567890121 มุก a${run(',')}b`, '').firstName, 'มุก')
+  t.is(splitNameCell(`มุก ${'a '.repeat(99_000)}${'\nb'.repeat(99_000)}`, '').firstName, 'มุก')
+  t.is(splitTitleAndLevel(`นักวิชาการ${run('-')}ก ชำนาญการ`), null)
+  t.is(splitNameCell(`1234567890121 มุก a${run(',')}b`, '').firstName, 'มุก')
 })
 
 test('a cell of more than 1,000 characters is not split into fields', (t) => {
@@ -67,11 +67,11 @@ test('a very long sheet title is not searched for a unit name', (t) => {
 
 test('an .xlsb cell in column four billion is rejected without iterating over the columns', async (t) => {
   const book = utils.book_new(utils.aoa_to_sheet([[Math.PI]]))
-  const zip = await openParts(write(book, {type: 'buffer', bookType: 'xlsb'}), 1e6)
+  const zip = await openZipParts(write(book, {type: 'buffer', bookType: 'xlsb'}), 1e6)
   const parts: Record<string, Buffer> = {}
   for (const name of zip.names) parts[name] = await buffer(zip.read(name))
   const sheet = parts['xl/worksheets/sheet1.bin']!
   // The column and the style occupy the eight bytes before the value.
   sheet.writeUInt32LE(4e9, sheet.indexOf(Buffer.from(Float64Array.of(Math.PI).buffer)) - 8)
-  await t.throwsAsync(parseSheet(await zipOf(parts)), {message: 'too-large: sheet.tooManyColumns'})
+  await t.throwsAsync(parseSheet(await buildTestZip(parts)), {message: 'too-large: sheet.tooManyColumns'})
 })

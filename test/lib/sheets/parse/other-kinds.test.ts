@@ -2,10 +2,10 @@ import {type BookType, CFB, utils, type WorkSheet, write} from '@e965/xlsx'
 import test from 'ava'
 import * as fc from 'fast-check'
 import {Refusal} from '#lib'
-import {limits, mediaTypes, readSheets, sheetKind} from '#lib/sheets'
+import {sheetLimits, sheetMediaTypes, readSheets, detectSheetKind} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {slow} from '../../../support/marks.ts'
-import {ods, windows874, xml2003} from './written-as.ts'
+import {buildOdsFile, encodeWindows874, buildXml2003Workbook} from './written-as.ts'
 
 const written = (sheet: WorkSheet, bookType: BookType): Buffer =>
   write(
@@ -33,7 +33,7 @@ for (const kind of ['xls', 'xlsb'] as const) {
       '!rows': [{hidden: kind === 'xlsb'}],
     })
     const file = written(sheet(), kind)
-    t.is(await sheetKind(file), kind)
+    t.is(await detectSheetKind(file), kind)
     const sheets = await readSheets(file)
     t.deepEqual(sheets, await parseSheets(written(sheet(), 'xlsx')))
     t.deepEqual(sheets[0]?.rows[1]?.cells, [day, day, '0011', '40%'])
@@ -54,10 +54,10 @@ for (const kind of ['xls', 'xlsb'] as const) {
 slow(test)('a binary workbook that is too large, too slow or cut off is refused', async (t) => {
   const sheet = utils.aoa_to_sheet(Array.from({length: 500}, (_, at) => [at]))
   const file = written(sheet, 'xls')
-  await t.throwsAsync(parseSheets(file, {...limits, binaryBytes: 100}), {message: /binaryTooLarge/})
-  await t.throwsAsync(parseSheets(file, {...limits, binaryMs: 1}), {message: /binaryUnread/})
+  await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryBytes: 100}), {message: /binaryTooLarge/})
+  await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryMs: 1}), {message: /binaryUnread/})
   await t.throwsAsync(parseSheets(file.subarray(0, -3000)), {message: /binaryUnread/})
-  await t.throwsAsync(parseSheets(written(sheet, 'xlsb'), {...limits, inflatedBytes: 100}), {message: /binaryUnread/})
+  await t.throwsAsync(parseSheets(written(sheet, 'xlsb'), {...sheetLimits, inflatedBytes: 100}), {message: /binaryUnread/})
 })
 
 const cell = (attributes: string, text: string) =>
@@ -91,7 +91,7 @@ test('an .ods file is read with its dates, number formats and errors, and its me
     {row: 1, cells: ['ก  ข']},
     {row: 4, cells, hidden: true, struck: true},
   ]
-  t.deepEqual(await parseSheets(await ods(tables, styles)), [
+  t.deepEqual(await parseSheets(await buildOdsFile(tables, styles)), [
     {name: 'ก', rows, from1904: false, merges, hiddenColumns: [1]},
     hiddenSheet,
   ])
@@ -99,7 +99,7 @@ test('an .ods file is read with its dates, number formats and errors, and its me
 
 test('repeated rows and columns in an .ods file count against the limits, and an encrypted file is reported as such', async (t) => {
   const parse = async (rows: string, manifest = '') =>
-    parseSheets(await ods(`<table:table>${rows}</table:table>`, '', manifest))
+    parseSheets(await buildOdsFile(`<table:table>${rows}</table:table>`, '', manifest))
   await t.throwsAsync(parse(row(cell('', 'x'), 'table:number-rows-repeated="1048576"')), {message: /tooManyRows/})
   await t.throwsAsync(parse(row(cell('table:number-columns-repeated="16384"', 'x'))), {message: /tooManyColumns/})
   await t.throwsAsync(parse('', '<manifest:encryption-data/>'), {message: /encrypted/})
@@ -108,7 +108,7 @@ test('repeated rows and columns in an .ods file count against the limits, and an
 test('an XML Spreadsheet 2003 file is read with its types and formatting, and is rejected if truncated', async (t) => {
   const data = (type: string, value: string, attributes = '') =>
     `<Cell ${attributes}><Data ss:Type="${type}">${value}</Data><Comment><ss:Data>note</ss:Data></Comment></Cell>`
-  const file = xml2003(`<Style ss:ID="a"><NumberFormat ss:Format="Standard"/><Font ss:StrikeThrough="1"/></Style>
+  const file = buildXml2003Workbook(`<Style ss:ID="a"><NumberFormat ss:Format="Standard"/><Font ss:StrikeThrough="1"/></Style>
     <Style ss:ID="b"><NumberFormat ss:Format="Percent"/></Style>
     <Worksheet ss:Name="ก"><Table><Column ss:Index="2" ss:Hidden="1" ss:StyleID="b"/>
     <Row>${data('String', '0011', 'ss:MergeAcross="1" ss:MergeDown="1"')}${data('Error', '#N/A')}</Row>
@@ -133,9 +133,9 @@ test('an HTML table is read as literal text in UTF-8 or Windows-874, and is neve
     {row: 3, cells: ['ก &lt; ข', null, '1 < 2'], struck: true},
     {row: 4, cells: ['รวม']},
   ]
-  for (const file of [Buffer.from(page), windows874(page)]) {
+  for (const file of [Buffer.from(page), encodeWindows874(page)]) {
     t.deepEqual(await parseSheets(file), [{name: '', rows, from1904: false, merges}])
-    t.is(mediaTypes[await sheetKind(file)], 'application/vnd.ms-excel')
+    t.is(sheetMediaTypes[await detectSheetKind(file)], 'application/vnd.ms-excel')
   }
   await t.throwsAsync(parseSheets(Buffer.from('<table><tr><td>25,4')), {message: /corrupt/})
 })
@@ -178,7 +178,7 @@ test('table tags in any order are either parsed or rejected, without a crash', a
     ),
     async (tags) => {
       const inside = tags.join('')
-      for (const file of [await ods(inside), xml2003(inside), Buffer.from(`<html>${inside}</html>`)])
+      for (const file of [await buildOdsFile(inside), buildXml2003Workbook(inside), Buffer.from(`<html>${inside}</html>`)])
         t.true(await parseSheets(file).then(Array.isArray, (error) => error instanceof Refusal))
     },
   )

@@ -1,15 +1,15 @@
 import {utils, write} from '@e965/xlsx'
 import test from 'ava'
 import * as fc from 'fast-check'
-import {type Cell, type Limits, limits} from '#lib/sheets'
+import {type Cell, type SheetLimits, sheetLimits} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
-import {zipOf} from '../../../support/formats/zip.ts'
+import {buildTestZip} from '../../../support/formats/zip.ts'
 import {slow} from '../../../support/marks.ts'
-import {type RawWorkbook, rawWorkbook} from './raw-workbook.ts'
+import {type RawWorkbook, buildRawWorkbook} from './raw-workbook.ts'
 
-const parseWorkbook = async (bytes: Uint8Array, most: Limits) =>
+const parseWorkbook = async (bytes: Uint8Array, most: SheetLimits) =>
   (await parseSheets(bytes, most)).find(({hidden}) => !hidden)!
-const parse = async (raw: RawWorkbook) => parseWorkbook(await rawWorkbook(raw), limits)
+const parse = async (raw: RawWorkbook) => parseWorkbook(await buildRawWorkbook(raw), sheetLimits)
 
 async function cellsOf(rows: string, raw: Omit<RawWorkbook, 'sheets'> = {}): Promise<readonly Cell[]> {
   const {rows: read} = await parse({...raw, sheets: [{rows: `<row r="1">${rows}</row>`}]})
@@ -154,7 +154,7 @@ test('a workbook written by another library is read with the same values', async
     fc.asyncProperty(table, fc.boolean(), async (rows, bookSST) => {
       const sheet = utils.aoa_to_sheet(rows)
       const bytes = write({SheetNames: ['a'], Sheets: {a: sheet}}, {type: 'buffer', bookType: 'xlsx', bookSST})
-      const read = await parseWorkbook(bytes, limits)
+      const read = await parseWorkbook(bytes, sheetLimits)
       const expected = rows.flatMap((cells, at) => {
         const values = cells.map((value) =>
           typeof value === 'string' ? value.replaceAll('\r\n', '\n').replaceAll('\r', '\n') : value,
@@ -169,46 +169,46 @@ test('a workbook written by another library is read with the same values', async
 })
 
 test('a ZIP bomb is rejected during decompression, whatever size it declares', async (t) => {
-  const bomb = await rawWorkbook({sheets: [{rows: `<row r="1"><c r="A1"><v>1</v></c></row>${' '.repeat(3_000_000)}`}]})
+  const bomb = await buildRawWorkbook({sheets: [{rows: `<row r="1"><c r="A1"><v>1</v></c></row>${' '.repeat(3_000_000)}`}]})
   t.true(bomb.length < 20_000)
-  const error = await t.throwsAsync(parseWorkbook(bomb, {...limits, inflatedBytes: 1_000_000}))
+  const error = await t.throwsAsync(parseWorkbook(bomb, {...sheetLimits, inflatedBytes: 1_000_000}))
   t.is(error?.message, 'too-large: sheet.inflatesTooFar')
   const lying = Buffer.from(bomb)
   const entry = lying.indexOf('xl/worksheets/sheet1.xml', lying.length - 400) - 46
   t.is(lying.readUInt32LE(entry), 0x02014b50)
   lying.writeUInt32LE(10, entry + 24)
-  const told = await t.throwsAsync(parseWorkbook(lying, {...limits, inflatedBytes: 1_000_000}))
+  const told = await t.throwsAsync(parseWorkbook(lying, {...sheetLimits, inflatedBytes: 1_000_000}))
   t.is(told?.message, 'too-large: sheet.inflatesTooFar')
 })
 
 slow(test)('an extremely long string is rejected before it exhausts the memory', async (t) => {
-  const endless = await rawWorkbook({
+  const endless = await buildRawWorkbook({
     sheets: [{rows: `<row r="1"><c r="A1" t="inlineStr"><is><t>${'ก'.repeat(9_000_000)}</t></is></c></row>`}],
   })
-  const error = await t.throwsAsync(parseWorkbook(endless, limits))
+  const error = await t.throwsAsync(parseWorkbook(endless, sheetLimits))
   t.is(error?.message, 'invalid: sheet.corrupt')
 })
 
 test('more rows or columns than the limit are refused, empty ones are not counted', async (t) => {
   const row = (number: number, column = 'A') => `<row r="${number}"><c r="${column}${number}"><v>1</v></c></row>`
-  const most = {...limits, rows: 2, columns: 3}
-  const read = async (rows: string) => parseWorkbook(await rawWorkbook({sheets: [{rows}]}), most)
+  const most = {...sheetLimits, rows: 2, columns: 3}
+  const read = async (rows: string) => parseWorkbook(await buildRawWorkbook({sheets: [{rows}]}), most)
   t.is((await read(`${row(1)}${row(1048576, 'C')}<row r="7"><c r="XFD7" s="1"/></row>`)).rows.length, 2)
   t.is((await t.throwsAsync(read(row(1) + row(2) + row(3))))?.message, 'too-large: sheet.tooManyRows')
   t.is((await t.throwsAsync(read(row(1, 'D'))))?.message, 'too-large: sheet.tooManyColumns')
 })
 
 test('a damaged workbook is refused, not half read', async (t) => {
-  const whole = await rawWorkbook({sheets: [{rows: '<row r="1"><c r="A1"><v>1</v></c></row>'.repeat(1000)}]})
-  const refusedOf = async (bytes: Uint8Array) => (await t.throwsAsync(parseWorkbook(bytes, limits)))?.message
+  const whole = await buildRawWorkbook({sheets: [{rows: '<row r="1"><c r="A1"><v>1</v></c></row>'.repeat(1000)}]})
+  const refusedOf = async (bytes: Uint8Array) => (await t.throwsAsync(parseWorkbook(bytes, sheetLimits)))?.message
   t.is(await refusedOf(whole.subarray(0, whole.length - 100)), 'invalid: sheet.corrupt')
   const changed = Buffer.from(whole)
   const at = changed.indexOf('xl/worksheets/sheet1.xml') + 40
   changed[at] = changed[at]! ^ 0xff
   t.is(await refusedOf(changed), 'invalid: sheet.corrupt')
-  const cut = await rawWorkbook({sheets: [{rows: '<row r="1"><c r="A1" t="s"><v>9</v></c></row>'}]})
+  const cut = await buildRawWorkbook({sheets: [{rows: '<row r="1"><c r="A1" t="s"><v>9</v></c></row>'}]})
   t.is(await refusedOf(cut), 'invalid: sheet.corrupt')
-  const entity = await rawWorkbook({
+  const entity = await buildRawWorkbook({
     sheets: [],
     parts: {'xl/workbook.xml': '<!DOCTYPE x [<!ENTITY a "b">]><workbook/>'},
   })
@@ -216,13 +216,13 @@ test('a damaged workbook is refused, not half read', async (t) => {
 })
 
 test('a workbook with any one byte corrupted is either read or rejected, without a crash', async (t) => {
-  const whole = await rawWorkbook({sheets: [{rows: '<row r="1"><c r="A1" t="inlineStr"><is><t>ก</t></is></c></row>'}]})
+  const whole = await buildRawWorkbook({sheets: [{rows: '<row r="1"><c r="A1" t="inlineStr"><is><t>ก</t></is></c></row>'}]})
   await fc.assert(
     fc.asyncProperty(fc.nat(whole.length - 1), fc.nat(255), async (at, byte) => {
       const bytes = new Uint8Array(whole)
       bytes[at] = byte
       try {
-        await parseWorkbook(bytes, limits)
+        await parseWorkbook(bytes, sheetLimits)
       } catch (error) {
         t.regex((error as Error).message, /^(invalid|too-large): sheet\./)
       }
@@ -232,8 +232,8 @@ test('a workbook with any one byte corrupted is either read or rejected, without
 })
 
 test('a ZIP file that is not a workbook is rejected with a specific reason', async (t) => {
-  const document = await zipOf({'word/document.xml': '<document/>'})
-  t.is((await t.throwsAsync(parseWorkbook(document, limits)))?.message, 'invalid: sheet.otherZip')
-  const binary = await zipOf({'xl/workbook.bin': 'x'})
-  t.is((await t.throwsAsync(parseWorkbook(binary, limits)))?.message, 'invalid: sheet.binaryUnread')
+  const document = await buildTestZip({'word/document.xml': '<document/>'})
+  t.is((await t.throwsAsync(parseWorkbook(document, sheetLimits)))?.message, 'invalid: sheet.otherZip')
+  const binary = await buildTestZip({'xl/workbook.bin': 'x'})
+  t.is((await t.throwsAsync(parseWorkbook(binary, sheetLimits)))?.message, 'invalid: sheet.binaryUnread')
 })

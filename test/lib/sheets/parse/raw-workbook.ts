@@ -1,5 +1,5 @@
 // Builds workbooks from raw parts, to test content that no library would write.
-import {zipOf} from '../../../support/formats/zip.ts'
+import {buildTestZip} from '../../../support/formats/zip.ts'
 
 const main = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main'
 const office = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships'
@@ -15,7 +15,7 @@ export type RawWorkbook = {
   parts?: Record<string, string>
 }
 
-export function rawWorkbook(raw: RawWorkbook): Promise<Uint8Array> {
+export function buildRawWorkbook(raw: RawWorkbook): Promise<Uint8Array> {
   const sheets = raw.sheets ?? []
   const parts: Record<string, string> = {
     '_rels/.rels': relations([['officeDocument', '/xl/workbook.xml']]),
@@ -40,7 +40,7 @@ export function rawWorkbook(raw: RawWorkbook): Promise<Uint8Array> {
     ),
     ...raw.parts,
   }
-  return zipOf(parts)
+  return buildTestZip(parts)
 }
 
 const relations = (targets: [string, string][]) =>

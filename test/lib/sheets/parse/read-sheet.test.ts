@@ -1,11 +1,11 @@
 import test from 'ava'
-import {inWorker, readSheets} from '#lib/sheets'
+import {runInWorker, readSheets} from '#lib/sheets'
 import {slow} from '../../../support/marks.ts'
-import {rawWorkbook} from './raw-workbook.ts'
+import {buildRawWorkbook} from './raw-workbook.ts'
 
 test('a sheet parsed in the worker thread is returned complete and in order', async (t) => {
   const rows = Array.from({length: 2500}, (_, at) => `<row r="${at + 1}"><c r="B${at + 1}"><v>${at}</v></c></row>`)
-  const [sheet] = await readSheets(await rawWorkbook({sheets: [{rows: rows.join(''), name: 'ก'}]}))
+  const [sheet] = await readSheets(await buildRawWorkbook({sheets: [{rows: rows.join(''), name: 'ก'}]}))
   t.is(sheet?.name, 'ก')
   t.is(sheet?.rows.length, 2500)
   t.deepEqual(sheet?.rows[2499], {row: 2500, cells: [null, 2499]})
@@ -13,7 +13,7 @@ test('a sheet parsed in the worker thread is returned complete and in order', as
 
 test('a custom row limit applies to the total of all visible sheets', async (t) => {
   const rows = '<row><c><v>1</v></c></row>'.repeat(2)
-  const bytes = await rawWorkbook({sheets: [{rows}, {rows, hidden: true}, {rows}]})
+  const bytes = await buildRawWorkbook({sheets: [{rows}, {rows, hidden: true}, {rows}]})
   t.deepEqual(
     (await readSheets(bytes, {rows: 4})).map((sheet) => sheet.rows.length),
     [2, 0, 2],
@@ -34,7 +34,7 @@ test('a file over 64 MB is refused before it is copied anywhere', async (t) => {
 slow(test)('a worker task that exceeds the memory limit is rejected, and the next task still runs', async (t) => {
   const greedy = 'const kept = []; for (;;) kept.push(new Array(1e6).fill(0))'
   const module = new URL(`data:text/javascript,${encodeURIComponent(greedy)}`)
-  const error = await t.throwsAsync(inWorker(module, null))
+  const error = await t.throwsAsync(runInWorker(module, null))
   t.like(error, {kind: 'too-large', reason: {key: 'sheet.memory'}})
   t.is((await readSheets(Buffer.from('a,b\n'))).length, 1)
 })

@@ -1,7 +1,7 @@
 import {read} from '@e965/xlsx'
 import test from 'ava'
 import * as fc from 'fast-check'
-import {columnName, workbookPieces, writeWorkbook} from '#lib/sheets'
+import {columnName, streamWorkbook, writeWorkbook} from '#lib/sheets'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 
 test('strings, numbers and dates written to a workbook read back unchanged', async (t) => {
@@ -70,7 +70,7 @@ test('a workbook is streamed in small chunks before all of its rows have been pr
   }
   const pieces: {size: number; asked: number}[] = []
   const bytes: Uint8Array[] = []
-  for await (const piece of workbookPieces({sheet: 'ก', headings: ['a', 'b'], rows: rows()})) {
+  for await (const piece of streamWorkbook({sheet: 'ก', headings: ['a', 'b'], rows: rows()})) {
     pieces.push({size: piece.length, asked})
     bytes.push(piece)
   }
@@ -91,7 +91,7 @@ test('an error in the row source fails the workbook, and abandoning the stream c
   }
   await t.throwsAsync(writeWorkbook({sheet: 'a', headings: ['ก'], rows: rows(0)}), {message: 'no further'})
   await t.throwsAsync(writeWorkbook({sheet: 'a', headings: ['ก'], rows: rows(5000)}), {message: 'no further'})
-  for await (const piece of workbookPieces({sheet: 'a', headings: ['ก'], rows: rows(1e9)}))
+  for await (const piece of streamWorkbook({sheet: 'a', headings: ['ก'], rows: rows(1e9)}))
     if (piece.length > 4000) break
   await new Promise((resolve) => setImmediate(resolve))
   t.is(ended, 3)

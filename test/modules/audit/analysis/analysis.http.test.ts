@@ -1,13 +1,13 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {testLedger} from '#modules/audit/analytics/analysis/analysis.actions.ts'
-import {resultsOf} from '#modules/audit/analytics/analysis/result.store.ts'
+import {listLedgerResults} from '#modules/audit/analytics/analysis/result.store.ts'
 import {ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
 import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
 import type {Staff} from '../../../support/audit/audit-office.ts'
-import {ledgerOf} from '../../../support/audit/ledgers.ts'
-import {comeTo, engagementAt, peer} from '../../../support/audit/working-papers.ts'
+import {insertTestLedger} from '../../../support/audit/ledgers.ts'
+import {forceEngagementState, createEngagementInState, createExternalPeer} from '../../../support/audit/working-papers.ts'
 
 const payments = [
   {number: 'PV-1', day: '2026-03-02', party: '=ร้าน <b>หนึ่ง</b>', amount: 1_200_50},
@@ -56,10 +56,10 @@ test('one click runs all tests that the ledger’s columns allow, shows progress
 test('a cancelled ledger test run stores no results, and a failed run is reported and can be restarted', async (t) => {
   const {deps, auditor, address: path, ledger, read} = await ledgerInFieldwork(t, 'payments', payments)
   await auditor.client.post(`${path}/tests`)
-  const ids = (await resultsOf(deps.db, ledger.id)).map(({id}) => id)
+  const ids = (await listLedgerResults(deps.db, ledger.id)).map(({id}) => id)
   const run = {id: '', payload: {ledgerId: ledger.id, ids}, caller: auditor.caller, signal: AbortSignal.abort()}
   t.is(await testLedger(deps, {...run, progress() {}, conclude: async () => t.fail()}), null)
-  t.true((await resultsOf(deps.db, ledger.id)).every(({hitCount}) => hitCount === null))
+  t.true((await listLedgerResults(deps.db, ledger.id)).every(({hitCount}) => hitCount === null))
   await deps.db.updateTable('job').set({state: 'failed'}).execute()
   t.like(await read(auditor, `${path}/tests`), {running: null, failed: {tone: 'attention'}})
   t.is((await auditor.client.get(`${path}/results/${ids[0]}`)).status, 200)
@@ -204,14 +204,14 @@ test('anyone who can read a ledger can read its results; only the team can run t
     (await client.post(`${at}/samples`, {kind: 'random', size: '1'})).status,
     (await client.post(`${at}/results/paper`, {paperId: 'new', results: idOf(result)})).status,
   ]
-  for (const reader of [governor, await peer(deps, engagementId, auditor.client)]) {
+  for (const reader of [governor, await createExternalPeer(deps, engagementId, auditor.client)]) {
     t.like(await read(reader, result), {toPaper: null, again: null, hits: [{finding: null}]})
     t.is((await sheetAt(reader, `${result}/hits.xlsx`)).length, 4)
     t.deepEqual(await changes(reader), [403, 403, 403, 403])
     t.is((await reader.client.post(`${result}/findings`, {hit: '1'})).status, 403)
   }
-  const otherId = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
-  const other = ledgerPath(await ledgerOf(deps, {id: otherId, unitId: unit}, 'payments', payments))
+  const otherId = await createEngagementInState(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const other = ledgerPath(await insertTestLedger(deps, {id: otherId, unitId: unit}, 'payments', payments))
   t.deepEqual(await changes(auditor, other), [403, 403, 403, 403])
   t.deepEqual(await changes(office.chief, other), [303, 303, 303, 422])
   t.is((await auditor.client.get(`${other}/results/${idOf(result)}`)).status, 404)
@@ -222,7 +222,7 @@ test('anyone who can read a ledger can read its results; only the team can run t
   t.is((await auditor.client.post(`/audit/engagements/${engagementId}/team/impairments`, declared)).status, 303)
   t.deepEqual(await changes(auditor), [403, 403, 403, 403])
   t.is((await auditor.client.post(`${result}/findings`, {hit: '1'})).status, 403)
-  await comeTo(deps, engagementId, 'final-report')
+  await forceEngagementState(deps, engagementId, 'final-report')
   t.deepEqual(await changes(office.chief), [409, 409, 409, 409])
 })
 
@@ -250,7 +250,7 @@ test('each kind of ledger has its own tests, and every result can be read in bot
     ],
   ] as const
   for (const [kind, rows, expected] of books) {
-    const tests = `${ledgerPath(await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows))}/tests`
+    const tests = `${ledgerPath(await insertTestLedger(deps, {id: engagementId, unitId: unit}, kind, rows))}/tests`
     await auditor.client.post(tests)
     await runJobs(deps)
     const lines: (Line & {href: string})[] = (await read(auditor, tests)).groups.flatMap(

@@ -1,7 +1,7 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {textOf} from '../../../support/answers.ts'
+import {fetchPageText} from '../../../support/answers.ts'
 import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
 
 /** Forty contracts as e-GP exports them. Only the first three have a date, and those dates are working days. */
@@ -36,7 +36,7 @@ test('a ledger test reports how many rows it tested and why it skipped the other
     t.like(lines[kind], {state: {tone: 'good'}, coverage: {tested: 40, untested: {length: 0}}}, kind)
   t.like(lines.unusual, {state: {tone: 'neutral'}, coverage: {tested: 0, untested: [{reason: 'fewOfParty'}]}})
   t.like(lines.firstDigits, {state: {tone: 'neutral'}, coverage: {tested: 0, untested: [{reason: 'tooFew'}]}})
-  const page = await textOf(office.auditor, `${office.address}/tests`)
+  const page = await fetchPageText(office.auditor, `${office.address}/tests`)
   t.regex(page, threeOfForty)
   t.notRegex(page, /ครบทั้ง|ทั้งชุดข้อมูล/)
   const history = JSON.stringify((await office.read(office.auditor, office.address)).history)
@@ -73,7 +73,7 @@ test('the result page, Excel export, working paper and finding all state the sam
   const clean = await run('doubles')
   const hit = await run('weekends')
   for (const result of [clean, hit]) {
-    t.regex(await textOf(auditor, result), threeOfForty)
+    t.regex(await fetchPageText(auditor, result), threeOfForty)
     const answer = await fetch(`${auditor.client.url}${result}/hits.xlsx`, {headers: {cookie: auditor.cookie}})
     const book = readBook(Buffer.from(await answer.arrayBuffer()))
     t.regex(utils.sheet_to_csv(Object.values(book.Sheets)[0] ?? {}), threeOfForty)
@@ -81,7 +81,7 @@ test('the result page, Excel export, working paper and finding all state the sam
   const paper = (await auditor.client.post(`${path}/results/paper`, {paperId: 'new', results: clean.slice(-26)}))
     .location
   t.regex((await read(auditor, paper ?? '')).results[0].counts, threeOfForty)
-  t.regex(await textOf(auditor, `${paper}/print`), threeOfForty)
+  t.regex(await fetchPageText(auditor, `${paper}/print`), threeOfForty)
   const written = await deps.db.selectFrom('workingPaper').selectAll().executeTakeFirstOrThrow()
   t.regex(written.result ?? '', threeOfForty)
   t.notRegex(`${written.title} ${written.purpose}`, /ทั้งชุดข้อมูล/)
@@ -104,7 +104,7 @@ test('a monetary unit sample reports the rows that could not be selected', async
   t.notRegex(monetary.lead, /4 แถว/)
   t.is((await draw('random')).coverage.text, 'แถวที่มีโอกาสถูกสุ่ม 4 จาก 4 แถว')
   t.regex((await draw('strata')).remarks.join(), /มี 1 แถวที่ไม่ทราบจำนวนเงิน/)
-  t.regex(await textOf(auditor, `${path}/samples`), /แถวที่มีโอกาสถูกสุ่ม 2 จาก 4 แถว/)
+  t.regex(await fetchPageText(auditor, `${path}/samples`), /แถวที่มีโอกาสถูกสุ่ม 2 จาก 4 แถว/)
 })
 
 test('a result with unknown row coverage is not shown as green', async (t) => {

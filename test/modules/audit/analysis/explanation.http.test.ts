@@ -2,16 +2,16 @@ import {read as readBook, utils} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {transact} from '#core'
-import {saveResult} from '#modules/audit/analytics/analysis/analysis.actions.ts'
+import {saveLedgerResult} from '#modules/audit/analytics/analysis/analysis.actions.ts'
 import type {AnalysisQuery} from '#modules/audit/analytics/analysis/analysis.ts'
-import {outcomesOf} from '#modules/audit/analytics/analysis/outcome.ts'
-import {hitPacker, unpackedHits} from '#modules/audit/analytics/analysis/packed-hits.ts'
+import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
+import {createHitPacker, unpackHitLines} from '#modules/audit/analytics/analysis/packed-hits.ts'
 import {type LedgerKind, ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
-import {textOf} from '../../../support/answers.ts'
+import {fetchPageText} from '../../../support/answers.ts'
 import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
-import {ledgerOf, type PlainRow} from '../../../support/audit/ledgers.ts'
-import {comeTo} from '../../../support/audit/working-papers.ts'
+import {insertTestLedger, type TestLedgerRow} from '../../../support/audit/ledgers.ts'
+import {forceEngagementState} from '../../../support/audit/working-papers.ts'
 import {quick} from '../../../support/marks.ts'
 import {printedText} from '../../../support/services/wording.ts'
 
@@ -26,7 +26,7 @@ const payments = [
 ]
 const reason = '=มีคำสั่ง <b>แล้ว</b> {{by}} $t(hit.explain)'
 
-async function officeWith(t: ExecutionContext, rows: PlainRow[] = payments, kind: LedgerKind = 'payments') {
+async function officeWith(t: ExecutionContext, rows: TestLedgerRow[] = payments, kind: LedgerKind = 'payments') {
   const office = await ledgerInFieldwork(t, kind, rows)
   const {deps, auditor, address, read} = office
   const offered = async (href: string): Promise<string[]> =>
@@ -55,7 +55,7 @@ async function officeWith(t: ExecutionContext, rows: PlainRow[] = payments, kind
 test('rows are ranked by the number of unexplained flags and then by amount, and a row’s finding includes all of its flags', async (t) => {
   const {deps, auditor, address, page, run, explain, ranked, sheetOf} = await officeWith(t)
   const ranking = `${address}/ranking`
-  t.regex(await textOf(auditor, ranking), /ยังไม่มีผลการทดสอบ/)
+  t.regex(await fetchPageText(auditor, ranking), /ยังไม่มีผลการทดสอบ/)
   t.is((await page(await run('firstDigits', {least: '10'}))).counts, 'ข้อมูลน้อยเกินกว่าจะสรุป')
   await run('weekends')
   await run('gaps', {longest: '9'})
@@ -65,7 +65,7 @@ test('rows are ranked by the number of unexplained flags and then by amount, and
   t.is(await ranked(), '3:3 1:2 2:2 5:1 6:1 4:1')
   await explain((await page(ranking)).items[1].explain)
   t.is(await ranked(), '3:2 5:1 2:1 6:1 4:1')
-  t.regex(await textOf(auditor, `${ranking}?after=x`), /รายการที่ยังไม่มีผล.*ไม่นับรายการที่อธิบายแล้ว 2 รายการ/)
+  t.regex(await fetchPageText(auditor, `${ranking}?after=x`), /รายการที่ยังไม่มีผล.*ไม่นับรายการที่อธิบายแล้ว 2 รายการ/)
   t.like(await sheetOf(ranking), {length: 5, 0: {เลขที่เอกสาร: 'PV-3', จำนวนการทดสอบที่พบข้อบ่งชี้: 2, จำนวนเงินเป็นเลขกลม: 1}})
   const statuses = await Array.fromAsync(
     ['3', '3', '1', '99', 'x'],
@@ -104,7 +104,7 @@ test('counts, the Excel export and findings treat a flagged item as explained un
   const shown = await page(result)
   t.like(shown, {counts, hits: [{place: 3}, {place: 1, finding: null}]})
   t.true(shown.hits[1].said[1].includes(`“${reason}” โดย ${auditor.caller.actor.name} เมื่อ`), shown.hits[1].said[1])
-  t.true((await textOf(auditor, `${address}/tests`)).includes(counts))
+  t.true((await fetchPageText(auditor, `${address}/tests`)).includes(counts))
   t.like(await sheetOf(result), [{สถานะ: 'ควรตรวจต่อ'}, {คำอธิบาย: reason, ผู้อธิบาย: auditor.caller.actor.name}])
   t.is((await auditor.client.post(`${result}/findings`, {hit: '1'})).status, 409)
   await auditor.client.post(`${result}/findings`, {hit: 'all'})
@@ -136,7 +136,7 @@ test('a signed working paper keeps its snapshot of the explanations until the pa
   const printed = await printedText(auditor.client, `${paper}/print`)
   t.notRegex(JSON.stringify(await page(`${paper}/print`)), /อธิบาย/)
   t.regex(printed, /ข้อควรทราบสำหรับผู้ลงนาม.*คำอธิบายเปลี่ยนไป/s)
-  t.regex(await textOf(auditor, paper), /คำอธิบายเปลี่ยนไป/)
+  t.regex(await fetchPageText(auditor, paper), /คำอธิบายเปลี่ยนไป/)
   t.is((await put(paper.slice(-26))).status, 303)
   t.is((await put(paper.slice(-26))).status, 422)
   t.is((await stored()).state, 'draft')
@@ -144,7 +144,7 @@ test('a signed working paper keeps its snapshot of the explanations until the pa
   t.like((await page(paper)).results, {length: 1, 0: {stale: null}})
   await sign(auditor, paper)
   await auditor.client.post((await page(result)).hits[2].revoke, {reason: 'ผิดแถว'})
-  t.regex(await textOf(auditor, `${paper}/print`), /มีคำสั่ง/)
+  t.regex(await fetchPageText(auditor, `${paper}/print`), /มีคำสั่ง/)
   t.is((await auditor.client.get(`${paper}/print?as=word`)).status, 200)
   t.is((await review(chief, paper)).status, 303)
 })
@@ -156,7 +156,7 @@ test('only the team can explain flagged items, only unexplained ones of this led
   const [hit = '', second = ''] = await offered(all)
   const send = async (path: string, hits: string, {client} = auditor) =>
     (await client.post(path, {reason, hits})).status
-  const other = ledgerPath(await ledgerOf(deps, {id: engagementId, unitId: unit}, 'payments', payments))
+  const other = ledgerPath(await insertTestLedger(deps, {id: engagementId, unitId: unit}, 'payments', payments))
   t.is((await auditor.client.get(`${action}?tick=x&result=ก`)).location, `${address}/ranking`)
   t.regex((await auditor.client.post(all, {})).text, /href="#f-reason".*href="#f-hits/s)
   t.is(await send(all, hit, governor), 403)
@@ -165,7 +165,7 @@ test('only the team can explain flagged items, only unexplained ones of this led
   const {revoke} = (await page(result)).hits[2]
   t.deepEqual([await send(revoke, '', governor), await send(revoke.replace(address, other), '')], [403, 404])
   t.like(await read(governor, `${address}/ranking`), {ticks: null, items: [{draft: null, explain: null}]})
-  await comeTo(deps, engagementId, 'final-report')
+  await forceEngagementState(deps, engagementId, 'final-report')
   t.deepEqual([await send(all, second), await send(revoke, '')], [409, 409])
 })
 
@@ -193,16 +193,16 @@ test('a flagged item beyond the result page’s limit can still be ranked, expla
 test('a long result from an earlier release is exported with its original items, or with a note that the export is incomplete', async (t) => {
   const {deps, auditor, ledger, address, page, sheetOf} = await officeWith(t, many.slice(0, 2600))
   async function earlier(query: AnalysisQuery, changes = {}) {
-    const [outcome] = await outcomesOf(deps.db, ledger, [{...query, isEarlier: true}])
+    const [outcome] = await runLedgerAnalyses(deps.db, ledger, [{...query, isEarlier: true}])
     const id = await transact(deps, auditor.caller, (tx) =>
-      saveResult(tx, ledger, query, {...outcome!, packedHits: null, ...changes}),
+      saveLedgerResult(tx, ledger, query, {...outcome!, packedHits: null, ...changes}),
     )
     return `${address}/results/${id}`
   }
   t.is((await sheetOf(await earlier({kind: 'gaps', parameters: {longest: 100}}))).length, 2 * 2598)
   const query = {kind: 'firstDigits', parameters: {least: 10_00}} as const
   const digits = await earlier(query)
-  t.notRegex(await textOf(auditor, digits), /สองหลักแรก/)
+  t.notRegex(await fetchPageText(auditor, digits), /สองหลักแรก/)
   t.is((await sheetOf(digits)).length, 2600)
   t.regex((await page(`${address}/ranking`)).basis, /รุ่นก่อน/)
   const changed = await sheetOf(await earlier(query, {rowCount: 2599}))
@@ -214,9 +214,9 @@ quick(test)('the row numbers of flagged items are unchanged after packing and un
   const holds = fc.asyncProperty(
     fc.array(fc.array(fc.integer({min: 1, max: 500_000}), {minLength: 1})),
     async (hits) => {
-      const packer = hitPacker()
+      const packer = createHitPacker()
       for (const lines of hits) packer.add(lines)
-      t.deepEqual([...unpackedHits(await packer.packed())], hits)
+      t.deepEqual([...unpackHitLines(await packer.packed())], hits)
     },
   )
   await fc.assert(holds, {numRuns: 30, seed: 46})

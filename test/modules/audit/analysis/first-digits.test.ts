@@ -1,7 +1,7 @@
 import test from 'ava'
-import type {Terms} from '#modules/audit/analytics/analysis/analysis.ts'
-import {emptyBook} from '#modules/audit/analytics/analysis/book.ts'
-import {firstDigits} from '#modules/audit/analytics/analysis/first-digits.ts'
+import type {AnalysisParameters} from '#modules/audit/analytics/analysis/analysis.ts'
+import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
+import {benfordTest} from '#modules/audit/analytics/analysis/first-digits.ts'
 
 /** Generates random amounts that follow Benford's law. */
 function lawful(count: number, seed = 1): number[] {
@@ -13,9 +13,9 @@ function lawful(count: number, seed = 1): number[] {
 }
 
 async function foundIn(amounts: number[]) {
-  const book = emptyBook(amounts.length, ['amount'])
+  const book = allocateNumericLedger(amounts.length, ['amount'])
   book.amount.set(amounts, 1)
-  const found = await firstDigits.find(book, {least: 10_00, perPair: 20} as Terms)
+  const found = await benfordTest.find(book, {least: 10_00, perPair: 20} as AnalysisParameters)
   return {hits: [...found.hits], remarks: found.said?.map(({key}) => key.split('.').at(-1))}
 }
 

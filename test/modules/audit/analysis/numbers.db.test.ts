@@ -1,21 +1,21 @@
 import test from 'ava'
 import fc from 'fast-check'
-import type {Terms, TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
-import {emptyBook} from '#modules/audit/analytics/analysis/book.ts'
-import {seriesReader, wordsOf} from '#modules/audit/analytics/analysis/document-number.ts'
-import {gaps} from '#modules/audit/analytics/analysis/numbers.ts'
-import {outcomesOf} from '#modules/audit/analytics/analysis/outcome.ts'
+import type {AnalysisParameters, TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
+import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
+import {createSeriesParser, tokeniseDocumentNumber} from '#modules/audit/analytics/analysis/document-number.ts'
+import {numberGapsTest} from '#modules/audit/analytics/analysis/numbers.ts'
+import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
 import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
-import type {PlainRow} from '../../../support/audit/ledgers.ts'
+import type {TestLedgerRow} from '../../../support/audit/ledgers.ts'
 import {quick} from '../../../support/marks.ts'
 
 async function missingIn(numbers: string[]) {
-  const book = emptyBook(numbers.length, ['series', 'serial'])
-  seriesReader()(numbers.map(wordsOf), (index, series, serial) => {
+  const book = allocateNumericLedger(numbers.length, ['series', 'serial'])
+  createSeriesParser()(numbers.map(tokeniseDocumentNumber), (index, series, serial) => {
     book.series[index + 1] = series
     book.serial[index + 1] = serial
   })
-  return Array.from((await gaps.find(book, {longest: 100} as Terms)).hits, ({note}) => note?.count)
+  return Array.from((await numberGapsTest.find(book, {longest: 100} as AnalysisParameters)).hits, ({note}) => note?.count)
 }
 const upTo = (last: number) => Array.from({length: last}, (_, at) => at + 1)
 
@@ -56,13 +56,13 @@ quick(test)('document numbers of different years, months and books are separate 
   }
 })
 
-async function hitsIn(t: Parameters<typeof ledgerInFieldwork>[0], rows: PlainRow[], ...kinds: TestKind[]) {
+async function hitsIn(t: Parameters<typeof ledgerInFieldwork>[0], rows: TestLedgerRow[], ...kinds: TestKind[]) {
   const {deps, ledger} = await ledgerInFieldwork(
     t,
     'payments',
     rows.map((row) => ({day: '2026-03-02', party: 'ร้าน', ...row})),
   )
-  const outcomes = await outcomesOf(
+  const outcomes = await runLedgerAnalyses(
     deps.db,
     ledger,
     kinds.map((kind) => ({kind, parameters: {percent: 1}})),

@@ -2,14 +2,14 @@
 
 import test from 'ava'
 import fc from 'fast-check'
-import type {AnalysisQuery, Terms, TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
-import {emptyBook} from '#modules/audit/analytics/analysis/book.ts'
-import {hashOf, seriesReader, wordsOf} from '#modules/audit/analytics/analysis/document-number.ts'
-import {outcomesOf} from '#modules/audit/analytics/analysis/outcome.ts'
+import type {AnalysisQuery, AnalysisParameters, TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
+import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
+import {hashNumberTokens, createSeriesParser, tokeniseDocumentNumber} from '#modules/audit/analytics/analysis/document-number.ts'
+import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
 import type {LedgerKind} from '#modules/audit/analytics/ledger/ledger.ts'
 import {addDays} from '#thai'
-import {ledgerOf, type PlainRow} from '../../../support/audit/ledgers.ts'
-import {fieldwork} from '../../../support/audit/working-papers.ts'
+import {insertTestLedger, type TestLedgerRow} from '../../../support/audit/ledgers.ts'
+import {workingPaperOffice} from '../../../support/audit/working-papers.ts'
 import {quick} from '../../../support/marks.ts'
 
 const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, {freq: 12})
@@ -34,7 +34,7 @@ type Row = (typeof anyRow extends fc.Arbitrary<infer R> ? R : never) & {line: nu
 const terms = {
   ...{days: 3, percent: 5, times: 2, longest: 3, limit: 1000_00, least: 100_00, unit: 100_00},
   ...{from: '2025-12-24', to: '2026-01-05', asOf: '2026-01-03', holidays: {'2026-01-01': 'วันขึ้นปีใหม่'}, years: [2026]},
-} satisfies Partial<Terms>
+} satisfies Partial<AnalysisParameters>
 
 const time = (day: string | null) => (day === null ? Number.NaN : Date.parse(day) / 86_400_000)
 const baht = ({amount}: Row) => amount ?? Number.NaN
@@ -118,10 +118,10 @@ function plainly(rows: Row[]): Partial<Record<TestKind, Row[][]>> {
 
 const written = (hits: number[][]) => hits.map((lines) => lines.toSorted((a, b) => a - b).join()).sort()
 
-async function reader(t: Parameters<typeof fieldwork>[0]) {
-  const {deps, engagementId, unit} = await fieldwork(t)
-  return async (kind: LedgerKind, rows: readonly PlainRow[], asked: readonly AnalysisQuery[]) =>
-    outcomesOf(deps.db, await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows), asked)
+async function reader(t: Parameters<typeof workingPaperOffice>[0]) {
+  const {deps, engagementId, unit} = await workingPaperOffice(t)
+  return async (kind: LedgerKind, rows: readonly TestLedgerRow[], asked: readonly AnalysisQuery[]) =>
+    runLedgerAnalyses(deps.db, await insertTestLedger(deps, {id: engagementId, unitId: unit}, kind, rows), asked)
 }
 
 test('every ledger test flags the same rows as its reference implementation, and counts each row once in its total', async (t) => {
@@ -153,7 +153,7 @@ test('every ledger test flags the same rows as its reference implementation, and
 quick(test)('ledger rows are sorted stably by keys of any size and sign', async (t) => {
   const key = fc.option(fc.oneof(fc.integer({min: -3, max: 3}), fc.integer({min: -1e14, max: 1e14})), {nil: Number.NaN})
   const sorts = fc.asyncProperty(fc.array(fc.tuple(key, key), {size: 'medium'}), async (rows) => {
-    const book = emptyBook(rows.length, ['amount', 'net'])
+    const book = allocateNumericLedger(rows.length, ['amount', 'net'])
     for (const [at, [amount, net]] of rows.entries()) [book.amount[at + 1], book.net[at + 1]] = [amount, net]
     const whole = rows.map(([a, b], at) => ({a, b, line: at + 1})).filter(({a, b}) => !Number.isNaN(a + b))
     const expected = whole.sort((x, y) => x.a - y.a || x.b - y.b).map(({line}) => line)
@@ -166,7 +166,7 @@ test('two different references with the same hash are not flagged as duplicates'
   const seen = new Map<number, string>()
   const twins: string[] = []
   for (let n = 1; twins.length === 0; n++) {
-    const hash = hashOf(wordsOf(`IV${n}`))
+    const hash = hashNumberTokens(tokeniseDocumentNumber(`IV${n}`))
     if (seen.has(hash)) twins.push(seen.get(hash) ?? '', `IV${n}`)
     seen.set(hash, `IV${n}`)
   }
@@ -185,7 +185,7 @@ test('two different references with the same hash are not flagged as duplicates'
 quick(test)('the serial part of a document number is found in any position', (t) => {
   const read = (...numbers: string[]) => {
     const found: string[] = []
-    seriesReader()(numbers.map(wordsOf), (_, series, serial) => found.push(`${series}:${serial}`))
+    createSeriesParser()(numbers.map(tokeniseDocumentNumber), (_, series, serial) => found.push(`${series}:${serial}`))
     return found.join(' ')
   }
   t.is(read('12/2569', '๑๓/๒๕๖๙', '1/2570'), '0:12 0:13 1:1')

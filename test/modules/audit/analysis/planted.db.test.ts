@@ -1,6 +1,6 @@
 import test from 'ava'
-import {resultsById, resultsOf} from '#modules/audit/analytics/analysis/result.store.ts'
-import {hitsOf} from '#modules/audit/analytics/analysis/result.ts'
+import {ledgerResultsByIds, listLedgerResults} from '#modules/audit/analytics/analysis/result.store.ts'
+import {parseStoredHits} from '#modules/audit/analytics/analysis/result.ts'
 import {runJobs} from '#services/jobs'
 import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
 import {plantedLedger} from '../../../support/audit/planted-ledger.ts'
@@ -10,8 +10,8 @@ test('among 20,000 payments with 21 kinds of planted error, every ledger test fi
   const {deps, auditor, address: path, ledger, read} = await ledgerInFieldwork(t, 'payments', rows)
   t.is((await auditor.client.post(`${path}/tests`)).status, 303)
   await runJobs(deps)
-  const ids = (await resultsOf(deps.db, ledger.id)).map(({id}) => id)
-  const results = await resultsById(deps.db, ids)
+  const ids = (await listLedgerResults(deps.db, ledger.id)).map(({id}) => id)
+  const results = await ledgerResultsByIds(deps.db, ids)
   t.deepEqual(results.map(({kind}) => kind).sort(), Object.keys(planted).sort())
   t.is(results.length, 21)
   const ascending = (lines: number[]) => lines.toSorted((a, b) => a - b)
@@ -19,7 +19,7 @@ test('among 20,000 payments with 21 kinds of planted error, every ledger test fi
   for (const result of results) {
     const own = planted[result.kind as keyof typeof planted] ?? []
     t.deepEqual(
-      inOrder(hitsOf(result).map(({lines}) => lines)),
+      inOrder(parseStoredHits(result).map(({lines}) => lines)),
       inOrder(own.map((lines) => lines.slice(0, 500))),
       result.kind,
     )

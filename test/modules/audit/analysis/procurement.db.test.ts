@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import type {TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
-import {outcomesOf} from '#modules/audit/analytics/analysis/outcome.ts'
-import {ledgerOf, type PlainRow} from '../../../support/audit/ledgers.ts'
-import {fieldwork} from '../../../support/audit/working-papers.ts'
+import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
+import {insertTestLedger, type TestLedgerRow} from '../../../support/audit/ledgers.ts'
+import {workingPaperOffice} from '../../../support/audit/working-papers.ts'
 
 const parameters = {limit: 500, least: 50, days: 7, share: 30, percent: 1, longest: 100, asOf: '2026-09-30'}
 
 async function tester(t: ExecutionContext) {
-  const {deps, engagementId, unit} = await fieldwork(t)
-  return async (kind: TestKind, rows: PlainRow[], isEarlier = false) => {
-    const ledger = await ledgerOf(deps, {id: engagementId, unitId: unit}, 'contracts', rows)
-    const {hits, coverage, summary} = (await outcomesOf(deps.db, ledger, [{kind, parameters, isEarlier}]))[0]!
+  const {deps, engagementId, unit} = await workingPaperOffice(t)
+  return async (kind: TestKind, rows: TestLedgerRow[], isEarlier = false) => {
+    const ledger = await insertTestLedger(deps, {id: engagementId, unitId: unit}, 'contracts', rows)
+    const {hits, coverage, summary} = (await runLedgerAnalyses(deps.db, ledger, [{kind, parameters, isEarlier}]))[0]!
     const lines = hits
       .map((hit) => hit.lines.toSorted((a, b) => a - b).join('+'))
       .sort()
@@ -26,7 +26,7 @@ test('a project is compared with its reference price or budget using the total o
     ['aboveReference', 'referencePrice'],
     ['aboveBudget', 'budget'],
   ] as const) {
-    const row = (amount: number, more: PlainRow = {}) => ({[field]: 100, amount, ...more})
+    const row = (amount: number, more: TestLedgerRow = {}) => ({[field]: 100, amount, ...more})
     const rows = [
       [row(100), row(101), row(60, {reference: '681'}), row(70, {reference: '681'}), row(10, {projectPrice: 101})],
       [row(100, {reference: '682'}), row(100, {reference: '682'}), row(900, {status: 'ยกเลิกสัญญา'})],

@@ -3,14 +3,14 @@ import {createHash} from 'node:crypto'
 import test from 'ava'
 import fc from 'fast-check'
 import {drawSample} from '#modules/audit'
-import type {SampleKind, Terms} from '#modules/audit/analytics/analysis/analysis.ts'
-import {emptyBook} from '#modules/audit/analytics/analysis/book.ts'
-import {drawFrom} from '#modules/audit/analytics/analysis/samples.ts'
+import type {SampleKind, AnalysisParameters} from '#modules/audit/analytics/analysis/analysis.ts'
+import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
+import {drawLedgerSample} from '#modules/audit/analytics/analysis/samples.ts'
 
-function drawn(amounts: number[], kind: SampleKind, terms: Partial<Terms>) {
-  const book = emptyBook(amounts.length, ['amount'])
+function drawn(amounts: number[], kind: SampleKind, terms: Partial<AnalysisParameters>) {
+  const book = allocateNumericLedger(amounts.length, ['amount'])
   book.amount.set(amounts, 1)
-  const {hits, parts = []} = drawFrom(book, kind, terms as Terms)
+  const {hits, parts = []} = drawLedgerSample(book, kind, terms as AnalysisParameters)
   return {hits: [...hits].map(({lines, note}) => ({line: lines[0] ?? 0, ...note})), parts}
 }
 

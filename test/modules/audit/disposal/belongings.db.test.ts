@@ -1,26 +1,26 @@
 import test from 'ava'
-import {tablesOf, translator} from '#core'
-import {belongings} from '#modules/audit/disposal/belongings.store.ts'
-import {auditResults} from '#modules/audit/follow-up/annual-report/live.ts'
+import {readSchemaLines, translator} from '#core'
+import {engagementDependentTables} from '#modules/audit/disposal/belongings.store.ts'
+import {auditResultsLivePage} from '#modules/audit/follow-up/annual-report/live.ts'
 import {readTrackRecords} from '#modules/audit/planning/universe/track-record.store.ts'
-import {planJob, runJobs} from '#services/jobs'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {serve, testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
-import {pageFaults} from '../../../support/page-faults.ts'
-import {signedIn} from '../../../support/people.ts'
-import {at, disposalsIn} from '../../../support/privacy/disposals.ts'
-import {everyRow} from '../../../support/privacy/remains.ts'
+import {listBrokenPages} from '../../../support/page-faults.ts'
+import {signedInClient} from '../../../support/people.ts'
+import {privacyRootPath, disposalListActions} from '../../../support/privacy/disposals.ts'
+import {dumpRowsByTable} from '../../../support/privacy/remains.ts'
 
 const inSql = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
-const going = belongings.map(({table}) => inSql(table))
+const going = engagementDependentTables.map(({table}) => inSql(table))
 
 onceOf(test)('every table that references an engagement’s records is either destroyed with the engagement or listed as kept', async (t) => {
   const {db} = await testDeps(t)
   const short = ['paper', 'procedure', 'case', 'row', 'result', 'response', 'step', 'objective']
   const points = new RegExp(`(^|_)(${['engagement', ...going, ...short].join('|')})_id$`)
-  const staying = (await tablesOf(db))
+  const staying = (await readSchemaLines(db))
     .map((line) => line.split(' '))
     .filter(([table = '']) => !going.includes(table))
     .flatMap(([table, ...columns]) => columns.filter((name) => points.test(name)).map((name) => `${table}.${name}`))
@@ -37,11 +37,11 @@ test('the example’s engagements can be destroyed singly and then all together,
   const deps = await seeded(t, exampleProvince)
   const {db} = deps
   const nobody = await serve(t, deps)
-  const as = (account: string) => signedIn(deps, nobody, account)
+  const as = (account: string) => signedInClient(deps, nobody, account)
   const auditor = await as('chief-auditor')
   const chief = await as('head-of-office')
   const governor = await as('governor')
-  const {listed, offered, hold} = disposalsIn(t, deps, {chief, governor})
+  const {listed, offered, hold} = disposalListActions(t, deps, {chief, governor})
   const ended = '2027-01-15'
   await db
     .updateTable('engagement')
@@ -71,7 +71,7 @@ test('the example’s engagements can be destroyed singly and then all together,
     t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']))
   }
   const audited = await lastAudited()
-  const first = await everyRow(deps)
+  const first = await dumpRowsByTable(deps)
   const findings = await db.selectFrom('finding').selectAll().where('engagementId', 'is not', null).execute()
 
   const {engagementId} = await db.selectFrom('ledger').select('engagementId').executeTakeFirstOrThrow()
@@ -95,7 +95,7 @@ test('the example’s engagements can be destroyed singly and then all together,
   ]
   const ofNeighbour = (rows: typeof first) => kept.flatMap((table) => rows.get(table)?.filter(isOwn) ?? [])
   await destroy()
-  const second = new Set(ofNeighbour(await everyRow(deps)))
+  const second = new Set(ofNeighbour(await dumpRowsByTable(deps)))
   t.true(second.size > 100)
   t.deepEqual(
     ofNeighbour(first).filter((row) => !second.has(row)),
@@ -104,9 +104,9 @@ test('the example’s engagements can be destroyed singly and then all together,
 
   await held.release()
   while ((await offered(auditor, 'audit')).length > 0) await destroy()
-  for (const kind of ['compliance.check', 'search.index']) await planJob(db, {kind})
+  for (const kind of ['compliance.check', 'search.index']) await scheduleJob(db, {kind})
   await runJobs(deps)
-  const last = await everyRow(deps)
+  const last = await dumpRowsByTable(deps)
   const tablesWhere = (holds: (row: string) => unknown) =>
     [...last].flatMap(([name, rows]) => (rows.some(holds) ? name : [])).sort()
   const left = new Set(going.flatMap((table) => last.get(table) ?? []))
@@ -139,7 +139,7 @@ test('the example’s engagements can be destroyed singly and then all together,
   t.true(audited.some(Boolean))
   t.deepEqual(await lastAudited(), audited)
   t.deepEqual((await verifyTrail(deps, {modules: deps.modules})).problems, [])
-  const told = await auditResults({deps, db, provinceId, fiscalYear: 2569, on: ended, t: translator('th')})
+  const told = await auditResultsLivePage({deps, db, provinceId, fiscalYear: 2569, on: ended, t: translator('th')})
   t.regex(JSON.stringify(told), /ถูกทำลายแล้ว/)
 
   const external = await db.selectFrom('qualityAssessment').select('id').where('kind', '<>', 'self').execute()
@@ -155,7 +155,7 @@ test('the example’s engagements can be destroyed singly and then all together,
       '/audits',
       '/audit/findings',
       '/audit/torts',
-      `${at}/disposals`,
+      `${privacyRootPath}/disposals`,
     ],
     ...['engagements', 'schedule', 'universe', 'risk'].map((page) => `/audit/${page}?year=2570`),
     ...(await under('meeting', '/meetings/:id')),
@@ -163,5 +163,5 @@ test('the example’s engagements can be destroyed singly and then all together,
     ...(await under('annualAuditReport', '/audit/annual-reports/:id')),
     ...external.map(({id}) => `/audit/quality/assessments/${id}/sample`),
   ]
-  t.deepEqual(await pageFaults([auditor, governor, await as('secretary'), await as('unit-contact')], pages), [])
+  t.deepEqual(await listBrokenPages([auditor, governor, await as('secretary'), await as('unit-contact')], pages), [])
 })

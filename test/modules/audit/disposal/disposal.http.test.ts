@@ -1,25 +1,25 @@
 import test from 'ava'
 import {transact} from '#core'
 import {newId} from '#lib'
-import {conductOn, conductRows} from '#modules/audit'
-import {distribute} from '#modules/audit/fieldwork/report/distribution.actions.ts'
-import {planJob, runJobs} from '#services/jobs'
+import {buildAuditUnitConduct, loadConductRows} from '#modules/audit'
+import {recordDistribution} from '#modules/audit/fieldwork/report/distribution.actions.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
-import {routesOf} from '#web'
-import {sentFile} from '../../../support/answers.ts'
-import {listsOf, runOut} from '../../../support/audit/audit-disposals.ts'
-import {idIn, read, send} from '../../../support/audit/audit-plans.ts'
-import {engagementOffice, fill, stages, today} from '../../../support/audit/engagement-walk.ts'
-import {audited, past} from '../../../support/audit/findings.ts'
+import {loadModuleRoutes} from '#web'
+import {buildTextUpload} from '../../../support/answers.ts'
+import {setUpAuditDisposals, auditRetentionExpiredOn} from '../../../support/audit/audit-disposals.ts'
+import {idFromPath, readPageJson, postAccepted} from '../../../support/audit/audit-plans.ts'
+import {engagementOffice, submitLinkedForm, engagementWalkStages, today} from '../../../support/audit/engagement-walk.ts'
+import {setUpAuditInFieldwork, writeFixture} from '../../../support/audit/findings.ts'
 import {auditedAgency} from '../../../support/audit/follow-up.ts'
-import {ledgerOf} from '../../../support/audit/ledgers.ts'
-import {engagementAt, written} from '../../../support/audit/working-papers.ts'
+import {insertTestLedger} from '../../../support/audit/ledgers.ts'
+import {createEngagementInState, workingPaperInput} from '../../../support/audit/working-papers.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {step} from '../../../support/others.ts'
-import {at} from '../../../support/privacy/disposals.ts'
-import {everyRow, tablesWith} from '../../../support/privacy/remains.ts'
-import {draw, invited} from '../../../support/quality/assessors.ts'
-import {fileIn} from '../../../support/services/sent-tables.ts'
+import {submitTortStep} from '../../../support/others.ts'
+import {privacyRootPath} from '../../../support/privacy/disposals.ts'
+import {dumpRowsByTable, findTablesContaining} from '../../../support/privacy/remains.ts'
+import {engagementSampleInput, unitWithAppointedAssessor} from '../../../support/quality/assessors.ts'
+import {workbookWithLayouts} from '../../../support/services/sent-tables.ts'
 
 const word = 'ควายเผือก'
 const closed = {state: 'closed', closedOn: '2027-01-15'} as const
@@ -45,15 +45,15 @@ test('destroying an audit removes all of its text, including manually deleted re
   const office = await engagementOffice(t)
   const {deps, people, engagement, made} = office
   const {chief, auditor, contact, peer, hr} = people
-  for (const {state, come} of stages) {
+  for (const {state, come} of engagementWalkStages) {
     await come(t, office)
     if (state !== 'fieldwork') continue
-    await fill(t, auditor, `${engagement}/team/impairments/new`, {what: word, declaredOn: '1/1/2570'})
+    await submitLinkedForm(t, auditor, `${engagement}/team/impairments/new`, {what: word, declaredOn: '1/1/2570'})
     const {id} = await deps.db.selectFrom('impairment').select('id').executeTakeFirstOrThrow()
-    await fill(t, auditor, `${engagement}/team/impairments/${id}/end`, {endedOn: '2/1/2570', endReason: word})
-    const paper = await send(t, auditor, `${engagement}/papers`, {...written, title: word, reference: 'Z-1'})
-    await send(t, auditor, `${paper}/removal`, {})
-    const bytes = fileIn({
+    await submitLinkedForm(t, auditor, `${engagement}/team/impairments/${id}/end`, {endedOn: '2/1/2570', endReason: word})
+    const paper = await postAccepted(t, auditor, `${engagement}/papers`, {...workingPaperInput, title: word, reference: 'Z-1'})
+    await postAccepted(t, auditor, `${paper}/removal`, {})
+    const bytes = workbookWithLayouts({
       headings: ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'จำนวนเงิน'],
       rows: [['ฎ.1', {date: '2026-10-05'}, word, 1]],
     })
@@ -61,25 +61,25 @@ test('destroying an audit removes all of its text, including manually deleted re
     const upload = () => auditor.client.upload(`${engagement}/ledgers/new`, {kind: 'payments', title: word}, file)
     const [, mistaken] = [await upload(), await upload()]
     await runJobs(deps)
-    await send(t, auditor, `${mistaken.location}/removal`, {})
+    await postAccepted(t, auditor, `${mistaken.location}/removal`, {})
   }
   await runJobs(deps)
-  for (const each of [word, ...typed]) t.notDeepEqual(await tablesWith(deps, each), [], each)
+  for (const each of [word, ...typed]) t.notDeepEqual(await findTablesContaining(deps, each), [], each)
   for (const table of ['signOff', 'followUp'] as const)
     await t.throwsAsync(deps.db.deleteFrom(table).execute(), {message: /append-only/})
-  const {on, offered, destroyed} = await listsOf(t, office)
+  const {on, offered, destroyed} = await setUpAuditDisposals(t, office)
   on('2037-01-15')
   t.deepEqual(await offered(), [])
-  on(runOut)
+  on(auditRetentionExpiredOn)
   t.deepEqual(await destroyed(), ['destroyed'])
 
-  for (const each of [word, ...typed]) t.deepEqual(await tablesWith(deps, each), [], each)
+  for (const each of [word, ...typed]) t.deepEqual(await findTablesContaining(deps, each), [], each)
   for (const table of ['file', 'fileChunk', 'sentTable', 'ledgerRow', 'searchEntry'] as const)
     t.deepEqual(await deps.db.selectFrom(table).selectAll().execute(), [], table)
   t.deepEqual((await verifyTrail(deps)).problems, [])
   t.deepEqual(await offered(), [])
 
-  const notice = `/audits/${idIn(engagement)}`
+  const notice = `/audits/${idFromPath(engagement)}`
   for (const [who, path] of [
     [auditor, engagement],
     [contact, notice],
@@ -92,25 +92,25 @@ test('destroying an audit removes all of its text, including manually deleted re
   for (const who of [contact, peer, hr]) t.is((await who.client.get(engagement)).status, 404)
   t.is((await hr.client.get(notice)).status, 404)
 
-  const before = (await everyRow(deps)).get('event')
-  const below = (await routesOf(deps)).stack.filter(({path}) =>
+  const before = (await dumpRowsByTable(deps)).get('event')
+  const below = (await loadModuleRoutes(deps)).stack.filter(({path}) =>
     /^\/audit\/(engagements\/:id\/|findings\/:id)/.test(String(path)),
   )
   t.true(below.length > 150)
   for (const {path, methods} of below) {
-    const id = String(path).includes('engagements') ? idIn(engagement) : (made.finding ?? '')
+    const id = String(path).includes('engagements') ? idFromPath(engagement) : (made.finding ?? '')
     const pagePath = String(path).replace(':paper/', 'report/').replace(/:\w+/g, id)
     const {status} = await (methods.includes('GET') ? chief.client.get(pagePath) : chief.client.post(pagePath, {}))
     t.true([404, 409, 422].includes(status), `${methods} ${path} ${status}`)
   }
-  const sent = {recipients: [], others: word, letter: 'ก', sentOn: runOut, way: 'letter'} as never
+  const sent = {recipients: [], others: word, letter: 'ก', sentOn: auditRetentionExpiredOn, way: 'letter'} as never
   await t.throwsAsync(
-    transact(deps, chief.caller, (tx) => distribute(tx, deps, idIn(engagement), 'follow-up-report', sent)),
+    transact(deps, chief.caller, (tx) => recordDistribution(tx, deps, idFromPath(engagement), 'follow-up-report', sent)),
     {message: /distribution.problem.over/},
   )
-  t.deepEqual((await everyRow(deps)).get('event'), before)
+  t.deepEqual((await dumpRowsByTable(deps)).get('event'), before)
 
-  const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})
+  const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   const period = `/audit/findings/report?from=${today}&to=${today}`
   const past = [
     '/audit/schedule?year=2570',
@@ -122,20 +122,20 @@ test('destroying an audit removes all of its text, including manually deleted re
     t.regex((await chief.client.get(page)).text, /ถูกทำลายแล้ว ตัวเลขนี้จึงไม่รวม/, page)
   t.notRegex((await chief.client.get('/audit/quality')).text, /ตัวเลขนี้จึงไม่รวม/)
   const measured = async (quarter: string, name: string) =>
-    (await read(chief, `/audit/quality/monitoring/${quarter}`)).measures.find(({id}: {id: string}) => id === name)
+    (await readPageJson(chief, `/audit/quality/monitoring/${quarter}`)).measures.find(({id}: {id: string}) => id === name)
       .groups
   t.like(await measured('2571-1', 'planCarriedOut'), [{tone: 'good'}])
   t.deepEqual(await measured('2570-2', 'papersReviewed'), [])
-  const {begun} = conductOn(await conductRows(deps.db, office.unit, '2027-01-01', runOut), '2027-01-01', runOut)
+  const {begun} = buildAuditUnitConduct(await loadConductRows(deps.db, office.unit, '2027-01-01', auditRetentionExpiredOn), '2027-01-01', auditRetentionExpiredOn)
   t.deepEqual(begun, [])
-  for (const kind of ['compliance.check', 'search.index']) await planJob(deps.db, {kind})
+  for (const kind of ['compliance.check', 'search.index']) await scheduleJob(deps.db, {kind})
   await runJobs(deps)
   for (const table of ['ruleResult', 'ruleResultPast'] as const)
     t.deepEqual(
       await deps.db
         .selectFrom(table)
         .select('id')
-        .where('subjectId', 'in', [idIn(engagement), made.finding ?? ''])
+        .where('subjectId', 'in', [idFromPath(engagement), made.finding ?? ''])
         .execute(),
       [],
     )
@@ -144,37 +144,37 @@ test('destroying an audit removes all of its text, including manually deleted re
 test('a cancelled audit’s retention period starts when its last finding or tort case ends', async (t) => {
   const office = await auditedAgency(t)
   const {deps, chief, engagementId, issued, bring} = office
-  const {on, offered, approved} = await listsOf(t, office)
+  const {on, offered, approved} = await setUpAuditDisposals(t, office)
   const id = await issued({damage: '100'})
   const finding = `/audit/findings/${id}`
   await bring({state: 'cancelled', cancelledOn: '2027-01-15'})
-  const end = (changes: object) => past(deps, (db) => db.updateTable('finding').set(changes).execute())
+  const end = (changes: object) => writeFixture(deps, (db) => db.updateTable('finding').set(changes).execute())
   on('2047-01-01')
   t.deepEqual(await offered(), [], 'its finding is open')
-  await step(t, chief, finding, 'reported', {onDay: '15/1/2570', amount: '100', occurredOn: '1/3/2569'})
+  await submitTortStep(t, chief, finding, 'reported', {onDay: '15/1/2570', amount: '100', occurredOn: '1/3/2569'})
   await end({state: 'closed', closedOn: '2028-01-15'})
   t.deepEqual(await offered(), [], 'its tort case is open')
   on('2029-01-15')
-  await step(t, chief, finding, 'closed', {onDay: '15/1/2572', words: word})
+  await submitTortStep(t, chief, finding, 'closed', {onDay: '15/1/2572', words: word})
   on('2039-01-15')
   t.deepEqual(await offered(), [])
   on('2039-01-16')
   t.deepEqual(await offered(), [engagementId])
   const list = await approved()
-  await fill(t, chief, `${finding}/tort/withdrawal`, {reason: 'บันทึกผิด'})
+  await submitLinkedForm(t, chief, `${finding}/tort/withdrawal`, {reason: 'บันทึกผิด'})
   t.deepEqual(await list.destroy(), ['changed'])
   t.is((await chief.client.get(finding)).status, 200)
 })
 
 test('a legal hold protects an audit by its number, its record type, or any person who is named in it or worked on it', async (t) => {
-  const office = await audited(t)
+  const office = await setUpAuditInFieldwork(t)
   const {deps, chief, auditor, staff, unit, engagementId, add, bring} = office
-  const {on, offered, hold} = await listsOf(t, office)
+  const {on, offered, hold} = await setUpAuditDisposals(t, office)
   const dpo = await staff('privacy-officer', 'ผู้คุ้มครองข้อมูล')
   await add({owner: 'นายบุญมา ดีงาม'})
-  await ledgerOf(deps, {id: engagementId, unitId: unit}, 'payments', [{party: 'นางบัว ริมโขง', amount: 1}])
+  await insertTestLedger(deps, {id: engagementId, unitId: unit}, 'payments', [{party: 'นางบัว ริมโขง', amount: 1}])
   await bring({state: 'cancelled', cancelledOn: '2027-01-15'})
-  on(runOut)
+  on(auditRetentionExpiredOn)
   const {firstName, surname} = await deps.db
     .selectFrom('official')
     .selectAll()
@@ -193,18 +193,18 @@ test('a legal hold protects an audit by its number, its record type, or any pers
   }
   await hold(dpo.client, 'person', {person: 'คนอื่น ไม่เกี่ยว'})
   t.deepEqual(await offered(), [engagementId])
-  for (const who of [auditor, dpo]) t.is((await who.client.get(`${at}/retention/audit/list`)).status, 404)
+  for (const who of [auditor, dpo]) t.is((await who.client.get(`${privacyRootPath}/retention/audit/list`)).status, 404)
   const asked = (reference: string) =>
-    dpo.client.postJson(`${at}/holds/new/record`, {kind: 'audit', reference, reason: 'ก'})
+    dpo.client.postJson(`${privacyRootPath}/holds/new/record`, {kind: 'audit', reference, reason: 'ก'})
   t.deepEqual((await asked('1/2570')).text, (await asked('9/2570')).text)
 })
 
 test('the Chief of the Provincial Office, as an auditee, cannot see or sign the disposal lists and legal holds of audits', async (t) => {
-  const office = await audited(t)
+  const office = await setUpAuditInFieldwork(t)
   const {chief, governor, bring} = office
-  const {on, listed, hold, head} = await listsOf(t, office)
+  const {on, listed, hold, head} = await setUpAuditDisposals(t, office)
   await bring({state: 'cancelled', cancelledOn: '2027-01-15'})
-  on(runOut)
+  on(auditRetentionExpiredOn)
   const list = await listed()
   const held = await hold(chief.client, 'record', {kind: 'audit', reference: '1/2570'})
   for (const {address: path} of [list, held])
@@ -215,29 +215,29 @@ test('the Chief of the Provincial Office, as an auditee, cannot see or sign the 
 test('an audit cannot be destroyed while another audit uses one of its attachments as evidence', async (t) => {
   const office = await auditedAgency(t)
   const {deps, unit, agency, chief, contact, address: path, engagementId, bring} = office
-  const {on, offered, destroyed} = await listsOf(t, office)
-  await send(t, chief, `${path}/requests`, {what: 'สัญญา', letter: 'ก', askedOn: today, dueOn: '30/1/2570'})
-  const [asked] = (await read(contact, '/audits')).requests
-  await contact.client.upload(`${asked.href}/delivery`, {note: ''}, sentFile('สัญญา.txt'))
-  const later = await engagementAt(deps, unit, agency, 'fieldwork')
-  const paper = await send(t, chief, `/audit/engagements/${later}/papers`, {...written, reference: 'A-1'})
+  const {on, offered, destroyed} = await setUpAuditDisposals(t, office)
+  await postAccepted(t, chief, `${path}/requests`, {what: 'สัญญา', letter: 'ก', askedOn: today, dueOn: '30/1/2570'})
+  const [asked] = (await readPageJson(contact, '/audits')).requests
+  await contact.client.upload(`${asked.href}/delivery`, {note: ''}, buildTextUpload('สัญญา.txt'))
+  const later = await createEngagementInState(deps, unit, agency, 'fieldwork')
+  const paper = await postAccepted(t, chief, `/audit/engagements/${later}/papers`, {...workingPaperInput, reference: 'A-1'})
   const files = async () => (await deps.db.selectFrom('file').select('id').execute()).map(({id}) => id)
-  await send(t, chief, `${paper}/evidence/sent`, {sent: await files()})
+  await postAccepted(t, chief, `${paper}/evidence/sent`, {sent: await files()})
   await bring(closed)
-  await past(deps, (db) => db.updateTable('engagement').set(closed).execute())
-  on(runOut)
+  await writeFixture(deps, (db) => db.updateTable('engagement').set(closed).execute())
+  on(auditRetentionExpiredOn)
   t.deepEqual([await offered(), await destroyed(), (await files()).length], [[later], ['destroyed'], 1])
   t.deepEqual([await offered(), await destroyed(), await files()], [[engagementId], ['destroyed'], []])
 })
 
 test('a consulting engagement cannot be destroyed while it affects the independence of an audit in progress', async (t) => {
-  const office = await audited(t, {kind: 'consulting', ...closed})
+  const office = await setUpAuditInFieldwork(t, {kind: 'consulting', ...closed})
   const {deps, unit, agency, engagementId} = office
-  const {on, offered} = await listsOf(t, office)
-  const audit = await engagementAt(deps, unit, agency, 'fieldwork')
+  const {on, offered} = await setUpAuditDisposals(t, office)
+  const audit = await createEngagementInState(deps, unit, agency, 'fieldwork')
   const begun = (startedOn: string) =>
-    past(deps, (db) => db.updateTable('engagement').set({startedOn}).where('id', '=', audit).execute())
-  on(runOut)
+    writeFixture(deps, (db) => db.updateTable('engagement').set({startedOn}).where('id', '=', audit).execute())
+  on(auditRetentionExpiredOn)
   await begun('2028-01-15')
   t.deepEqual(await offered(), [])
   await begun('2028-01-16')
@@ -245,37 +245,37 @@ test('a consulting engagement cannot be destroyed while it affects the independe
 })
 
 test('a deleted working paper whose audit is unknown is purged with the last audit that it could have belonged to', async (t) => {
-  const office = await audited(t, closed)
+  const office = await setUpAuditInFieldwork(t, closed)
   const {deps, unit, agency, chief} = office
-  const {on, destroyed} = await listsOf(t, office)
-  await engagementAt(deps, unit, agency, 'fieldwork')
+  const {on, destroyed} = await setUpAuditDisposals(t, office)
+  await createEngagementInState(deps, unit, agency, 'fieldwork')
   const removed = {type: 'audit.working-paper.removed', subject: 'WorkingPaper', subjectId: newId(), unitId: unit}
   await transact(deps, chief.caller, async (tx) => tx.record({...removed, before: {paperTitle: word}}))
-  on(runOut)
+  on(auditRetentionExpiredOn)
   await destroyed()
-  t.deepEqual(await tablesWith(deps, word), ['event_payload'])
-  await past(deps, (db) => db.updateTable('engagement').set(closed).execute())
+  t.deepEqual(await findTablesContaining(deps, word), ['event_payload'])
+  await writeFixture(deps, (db) => db.updateTable('engagement').set(closed).execute())
   await destroyed()
-  t.deepEqual(await tablesWith(deps, word), [])
+  t.deepEqual(await findTablesContaining(deps, word), [])
 })
 
 test('engagements sampled by an open quality assessment cannot be destroyed, and destroyed engagements cannot be sampled', async (t) => {
-  const office = await invited(t)
+  const office = await unitWithAppointedAssessor(t)
   const {deps, chief, assessment, sampled, others} = office
-  const {on, offered, destroyed} = await listsOf(t, office)
-  await past(deps, async (db, tx) => {
+  const {on, offered, destroyed} = await setUpAuditDisposals(t, office)
+  await writeFixture(deps, async (db, tx) => {
     await db.updateTable('engagement').set(closed).execute()
     for (const subjectId of others) tx.record({type: 'audit.engagement.closed', subject: 'Engagement', subjectId})
   })
-  on(runOut)
+  on(auditRetentionExpiredOn)
   t.deepEqual((await offered()).sort(), others.toSorted())
   await destroyed()
   const sample = `${assessment}/sample`
   t.is((await chief.client.post(`${sample}/engagements`, {engagementId: others[0] ?? '', reason: 'ก'})).status, 422)
-  for (const {replace} of (await read(chief, sample)).items)
+  for (const {replace} of (await readPageJson(chief, sample)).items)
     t.is((await chief.client.post(replace, {reason: 'ก'})).status, 409)
-  await send(t, chief, sample, draw({size: '7', reason: 'ก', version: '1'}))
-  t.is((await read(chief, sample)).items.length, sampled.length)
-  await past(deps, (db) => db.updateTable('qualityAssessment').set({completedOn: runOut}).execute())
+  await postAccepted(t, chief, sample, engagementSampleInput({size: '7', reason: 'ก', version: '1'}))
+  t.is((await readPageJson(chief, sample)).items.length, sampled.length)
+  await writeFixture(deps, (db) => db.updateTable('qualityAssessment').set({completedOn: auditRetentionExpiredOn}).execute())
   t.deepEqual((await offered()).sort(), sampled.toSorted())
 })

@@ -1,10 +1,10 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
 import {transact} from '#core'
-import {planJob, runJobs} from '#services/jobs'
-import {listsOf, runOut} from '../../../support/audit/audit-disposals.ts'
-import {idIn} from '../../../support/audit/audit-plans.ts'
-import {engagementOffice, stages} from '../../../support/audit/engagement-walk.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
+import {setUpAuditDisposals, auditRetentionExpiredOn} from '../../../support/audit/audit-disposals.ts'
+import {idFromPath} from '../../../support/audit/audit-plans.ts'
+import {engagementOffice, engagementWalkStages} from '../../../support/audit/engagement-walk.ts'
 import {onServer} from '../../../support/database.ts'
 import {withMail} from '../../../support/services/smtp.ts'
 
@@ -14,10 +14,10 @@ onServer(test)(
     t.timeout(60_000)
     const office = await engagementOffice(t)
     const {deps, people, made} = office
-    for (const {come} of stages) await come(t, office)
+    for (const {come} of engagementWalkStages) await come(t, office)
     await withMail(t, deps)
     const send = (paper: string) =>
-      people.chief.client.post(`/dispatch/Engagement/${idIn(office.engagement)}/${paper}`, {
+      people.chief.client.post(`/dispatch/Engagement/${idFromPath(office.engagement)}/${paper}`, {
         addresses: 'a@example.go.th',
       })
     const read = {type: 'files.file.downloaded', subject: 'Finding', subjectId: made.finding ?? ''}
@@ -32,11 +32,11 @@ onServer(test)(
         await pause(1000)
       },
     })
-    const {on, destroyed} = await listsOf(t, office)
-    on(runOut)
+    const {on, destroyed} = await setUpAuditDisposals(t, office)
+    on(auditRetentionExpiredOn)
     t.deepEqual(await destroyed(), ['destroyed'])
     const [sent] = (await meanwhile) ?? []
-    await planJob(deps.db, {kind: 'search.index'})
+    await scheduleJob(deps.db, {kind: 'search.index'})
     await runJobs(deps)
     const left = []
     for (const table of ['dispatch', 'mail', 'mailPiece', 'searchEntry'] as const)

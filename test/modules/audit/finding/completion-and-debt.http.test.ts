@@ -1,44 +1,44 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
-import {mistakeLinks, resend} from '../../../support/audit/audit-corrections.ts'
-import {auditFigures, pageText} from '../../../support/audit/audit-figures.ts'
-import {idIn, read, send} from '../../../support/audit/audit-plans.ts'
-import {past} from '../../../support/audit/findings.ts'
-import {answered} from '../../../support/audit/reports.ts'
-import {step, upload, versionAt} from '../../../support/others.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {listWithdrawalLinks, resubmitForm} from '../../../support/audit/audit-corrections.ts'
+import {readAuditFigures, pageText} from '../../../support/audit/audit-figures.ts'
+import {idFromPath, readPageJson, postAccepted} from '../../../support/audit/audit-plans.ts'
+import {writeFixture} from '../../../support/audit/findings.ts'
+import {engagementReadyForReport} from '../../../support/audit/reports.ts'
+import {submitTortStep, submitWithTextFile, readFormVersion} from '../../../support/others.ts'
 import {alertTexts} from '../../../support/services/alerts.ts'
 
 /** Sets up a finding with a response, a due date of 31 March, and 100,000 baht of damage to repay. */
 async function owing(t: ExecutionContext) {
-  const office = await answered(t)
+  const office = await engagementReadyForReport(t)
   const {deps, chief, governor, finding} = office
   const facts = {toReturn: 100_000_00, damage: 100_000_00, respondedOn: '2027-01-06'}
-  await past(deps, (db) => db.updateTable('finding').set(facts).execute())
+  await writeFixture(deps, (db) => db.updateTable('finding').set(facts).execute())
   const head = await office.staff('unit-head', 'หัวหน้าหน่วยรับตรวจ', {unitId: office.agency})
-  const ofAgency = `/audits/findings/${idIn(finding)}`
+  const ofAgency = `/audits/findings/${idFromPath(finding)}`
   return {
     ...office,
     agencyText: () => pageText(head.client, ofAgency),
-    reportDone: () => send(t, head, `${ofAgency}/progress`, {words: 'เสร็จแล้ว', percent: '100'}),
+    reportDone: () => postAccepted(t, head, `${ofAgency}/progress`, {words: 'เสร็จแล้ว', percent: '100'}),
     turnTo: (day: string) => Object.assign(deps.clock, {today: () => day}),
     repay: (returned: string, onDay = '15/1/2570') =>
-      resend(t, chief, `${finding}/follow-ups`, {words: 'ใบเสร็จ', returned, onDay}),
-    take: (kind: string, form = {}) => step(t, chief, finding, kind, {onDay: '15/1/2570', ...form}),
-    close: (unreturnedReason = '') => resend(t, chief, `${finding}/closure`, {words: 'ยุติ', unreturnedReason}),
+      resubmitForm(t, chief, `${finding}/follow-ups`, {words: 'ใบเสร็จ', returned, onDay}),
+    take: (kind: string, form = {}) => submitTortStep(t, chief, finding, kind, {onDay: '15/1/2570', ...form}),
+    close: (unreturnedReason = '') => resubmitForm(t, chief, `${finding}/closure`, {words: 'ยุติ', unreturnedReason}),
     period: (from: string, to: string) => pageText(chief.client, `/audit/findings/report?from=${from}&to=${to}`),
     annual: async () =>
-      pageText(chief.client, `${await send(t, chief, '/audit/annual-reports', {year: '2570'})}/print`),
+      pageText(chief.client, `${await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})}/print`),
     figure: async (name: string) => [
-      ...new Set(Object.values((await auditFigures(chief.client, governor.client, deps.clock.today()))[name] ?? {})),
+      ...new Set(Object.values((await readAuditFigures(chief.client, governor.client, deps.clock.today()))[name] ?? {})),
     ],
     async verify(onDay: string, outcome = 'verified', status = 303) {
       const path = `${finding}/verification`
-      const verdict = {outcome, onDay, words: 'ตรวจแล้ว', version: await versionAt(chief, path)}
-      t.is((await upload(chief, path, verdict, 'หลักฐาน.txt')).status, status)
+      const verdict = {outcome, onDay, words: 'ตรวจแล้ว', version: await readFormVersion(chief, path)}
+      t.is((await submitWithTextFile(chief, path, verdict, 'หลักฐาน.txt')).status, status)
     },
     async judged(outcome: string) {
-      await checkAll(deps, {full: true})
-      const {items} = await read(
+      await runComplianceCheck(deps, {full: true})
+      const {items} = await readPageJson(
         chief,
         `/compliance/results?rule=internal-auditors/agreed-action-on-time&outcome=${outcome}`,
       )
@@ -66,7 +66,7 @@ test('a finding whose completion awaits verification is not counted as overdue, 
   turnTo('2027-04-20')
   await reportDone()
   t.deepEqual(await figure('overdueFindings'), [0])
-  t.like((await read(chief, '/audit/findings')).items, [{late: false}])
+  t.like((await readPageJson(chief, '/audit/findings')).items, [{late: false}])
   await judged('undecided')
   await verify('19/4/2570')
   await judged('met')
@@ -114,11 +114,11 @@ test('a debt that arises after the closure is explained and raises an alert', as
   await repay('70,000')
   await close()
   turnTo('2027-10-12')
-  await resend(t, chief, (await mistakeLinks(chief, finding, 'follow-ups'))[0])
+  await resubmitForm(t, chief, (await listWithdrawalLinks(chief, finding, 'follow-ups'))[0])
   t.regex(await annual(), /เพิ่มขึ้น 40,000 บาท เพราะถอน/)
   const paid = await deps.db.selectFrom('tortStep').select('id').where('kind', '=', 'payment').executeTakeFirst()
-  await resend(t, chief, `${finding}/tort/steps/${paid?.id}`, {amount: '25,000'})
-  await resend(t, chief, `${finding}/tort/withdrawal`, {reason: 'เช็คของนาย ก'})
+  await resubmitForm(t, chief, `${finding}/tort/steps/${paid?.id}`, {amount: '25,000'})
+  await resubmitForm(t, chief, `${finding}/tort/withdrawal`, {reason: 'เช็คของนาย ก'})
   await repay('29,000')
   await repay('35,000')
   const amounts = (await alertTexts(governor.client)).join().match(/(?<=เพิ่มขึ้น )\S+/g)
@@ -127,9 +127,9 @@ test('a debt that arises after the closure is explained and raises an alert', as
 })
 
 test('the annual report tracks an ordered due date separately from the two-month limit, and a cancellation raises an alert', async (t) => {
-  const {deps, chief, governor, address, bring} = await answered(t, {specialDueOn: '2027-01-31'})
+  const {deps, chief, governor, address, bring} = await engagementReadyForReport(t, {specialDueOn: '2027-01-31'})
   deps.clock.today = () => '2027-10-12'
-  const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})
+  const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   const paper = () => pageText(chief.client, `${report}/print`)
   t.regex(await paper(), /เสร็จ 0 จาก 1 .*ตามคำสั่ง 0 จาก 1 .*ครบกำหนดเมื่อ 31 ม.ค./)
   await bring({reportSubmittedOn: '2027-01-31'})
@@ -138,6 +138,6 @@ test('the annual report tracks an ordered due date separately from the two-month
   t.regex(await paper(), /เสร็จ 1 จาก 1 .*ตามคำสั่ง 0 จาก 1 .*ภายใน 31 ม.ค.*ช้ากว่ากำหนด/)
   await bring({reportSubmittedOn: null, startedOn: null, fieldworkEndedOn: null})
   t.regex(await paper(), /เปิดตรวจ 0 .*เสร็จ 0 จาก 0 .*ยังไม่ได้เสนอรายงาน 1 ฉบับ.*ยังไม่ได้เริ่มตรวจ/)
-  await resend(t, chief, `${address}/cancellation`)
+  await resubmitForm(t, chief, `${address}/cancellation`)
   t.regex((await alertTexts(governor.client)).join(), /ยกเลิกงานตรวจสอบ.*งานที่ 1\/2570/)
 })

@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
-import {marksOf, scan, unitWithPast} from '../../../support/audit/audit-paper.ts'
-import {findingHeadings, tableOf} from '../../../support/moving-in/audit.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {readPaperActs, scan, auditUnitWithDraftPlan} from '../../../support/audit/audit-paper.ts'
+import {findingHeadings, buildCsvUploads} from '../../../support/moving-in/audit.ts'
 import {alertTexts} from '../../../support/services/alerts.ts'
 
 const signer = 'คลังจังหวัด'
 
 /** An answered finding whose corrective action was due on 31 August 2026. */
 async function overdueFinding(t: ExecutionContext) {
-  const office = await unitWithPast(t)
+  const office = await auditUnitWithDraftPlan(t)
   const {deps, chief, record} = office
   const imported = 'สำนักงานคลังจังหวัดมุกดาหาร,เรื่อง,ยส 1/2,15/6/2569,ขาดใบเสร็จ,จัดหา,สูง,31/8/2569,,,'
-  await record('/audit/findings/import', {}, tableOf([findingHeadings, imported]))
+  await record('/audit/findings/import', {}, buildCsvUploads([findingHeadings, imported]))
   const row = () => deps.db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
   const path = `/audit/findings/${(await row()).id}`
   await record(`${path}/answer-letter`, {doneOn: '1/7/2569', signer, stance: 'disagree', reasons: 'มีครบ'})
@@ -23,7 +23,7 @@ async function overdueFinding(t: ExecutionContext) {
     verify: (outcome: string, onDay: string) =>
       record(`${path}/verification`, {outcome, onDay, words: 'ตรวจแล้ว'}, [{...scan, field: 'files'}]),
     async result() {
-      await checkAll(deps, {full: true})
+      await runComplianceCheck(deps, {full: true})
       const results = await chief.client.getJson('/compliance/results?rule=internal-auditors/agreed-action-on-time')
       return results.json().items[0]
     },
@@ -47,7 +47,7 @@ test('a timely completion letter that is entered after the verification meets th
   t.false(await offersLetter())
   t.regex(await refused(letterPath, letterOf('1/9/2569')), /ยืนยันผลการแก้ไขแล้ว/)
 
-  await record((await marksOf(chief.client, path)).at(-1)?.withdraw ?? '', {reason: 'ผิด'}, [])
+  await record((await readPaperActs(chief.client, path)).at(-1)?.withdraw ?? '', {reason: 'ผิด'}, [])
   t.like(await row(), {doneReportedOn: null, verifiedOn: '2026-10-01'})
   t.like(await result(), {outcome: 'breached', isLate: true})
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {audited, finding} from '../../../support/audit/findings.ts'
+import {setUpAuditInFieldwork, findingInput} from '../../../support/audit/findings.ts'
 
 /**
  * Form fields that are excluded, because they are not columns of the finding or their changes are recorded separately.
@@ -9,13 +9,13 @@ const apart = ['papers', 'agencyId']
 const amounts = {damage: '9,999', wronglyPaid: '8,888', toReturn: '7,777', returned: '6,666'}
 
 test('every changed field of a finding appears in its history with the previous value', async (t) => {
-  const {deps, auditor, agency, add} = await audited(t)
+  const {deps, auditor, agency, add} = await setUpAuditInFieldwork(t)
   const path = await add()
   const {list} = (await auditor.client.getJson(`${path}/edit`)).json().form
   const typed: string[] = list.map(({name}: {name: string}) => name).filter((name: string) => !apart.includes(name))
   const input: Record<string, string> = {severity: 'ต่ำ', seriousNotedOn: '', dueOn: '30/4/2570', ...amounts}
   const changed = Object.fromEntries(typed.map((name) => [name, input[name] ?? `${name} ใหม่`]))
-  t.is((await auditor.client.post(path, finding(agency, {...changed, version: '1'}))).status, 303)
+  t.is((await auditor.client.post(path, findingInput(agency, {...changed, version: '1'}))).status, 303)
   const {body} = await deps.db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {lawParts} from '#modules/audit/follow-up/annual-report/annual-report.ts'
-import {formAt} from '../../../duties/linked-form.ts'
+import {requiredAnnualReportParts} from '#modules/audit/follow-up/annual-report/annual-report.ts'
+import {createLinkedForm} from '../../../duties/linked-form.ts'
 import {setToday} from '../../../duties/scenarios.ts'
 import {pageText} from '../../../support/audit/audit-figures.ts'
 import {auditOffice} from '../../../support/audit/audit-office.ts'
-import {send} from '../../../support/audit/audit-plans.ts'
-import {evidence, treasury, verifiedOn} from '../../../support/audit/duties.ts'
-import {letter} from '../../../support/others.ts'
+import {postAccepted} from '../../../support/audit/audit-plans.ts'
+import {evidenceUploads, treasury, verificationInput} from '../../../support/audit/duties.ts'
+import {externalFindingInput} from '../../../support/others.ts'
 
 const nextPeriod = '/audit/findings/report?from=1/10/2570&to=20/10/2570'
 
@@ -16,29 +16,29 @@ const nextPeriod = '/audit/findings/report?from=1/10/2570&to=20/10/2570'
  */
 async function reportedYear(t: ExecutionContext, sentOn = '2027-10-01') {
   const {deps, chief, id} = await auditOffice(t)
-  const form = (path: string) => formAt(t, chief.client, path)
+  const form = (path: string) => createLinkedForm(t, chief.client, path)
   const add = (title: string, more = {}) =>
-    send(
+    postAccepted(
       t,
       chief,
       '/audit/findings/others',
-      letter(id(treasury), {title, damage: '', receivedOn: '', replyDueOn: '', dueOn: '31/12/2570', ...more}),
+      externalFindingInput(id(treasury), {title, damage: '', receivedOn: '', replyDueOn: '', dueOn: '31/12/2570', ...more}),
     )
   async function close(finding: string) {
-    await form(`${finding}/verification`).send(verifiedOn(deps.clock.today()), evidence)
+    await form(`${finding}/verification`).send(verificationInput(deps.clock.today()), evidenceUploads)
     await form(`${finding}/closure`).send({words: 'ยุติ'})
   }
   const findings = {owing: await add('เบิกซ้ำ', {toReturn: '1,000'}), open: await add('ทะเบียน'), closed: await add('พัสดุ')}
   await close(findings.closed)
   setToday(deps, sentOn)
-  const annual = await send(t, chief, '/audit/annual-reports', {year: '2570'})
-  await form(`${annual}/edit`).send(Object.fromEntries(lawParts.map((part) => [part, 'ไม่มี'])))
-  await send(t, chief, `${annual}/proposal`, {route: 'governor', note: ''})
+  const annual = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  await form(`${annual}/edit`).send(Object.fromEntries(requiredAnnualReportParts.map((part) => [part, 'ไม่มี'])))
+  await postAccepted(t, chief, `${annual}/proposal`, {route: 'governor', note: ''})
   const {text} = await chief.client.get('/audit/findings/report?from=1/10/2569&to=30/9/2570')
   const [, copies = '', periodTo] = /(\/documents\/[\w/-]+\/signed-copies)[^"]*(\d{4}-\d\d-\d\d)"/.exec(text) ?? []
   await form(`${copies}?periodTo=${periodTo}`).send({letter: 'มห 901', signedOn: sentOn})
   setToday(deps, '2027-10-20')
-  const next = await send(t, chief, '/audit/annual-reports', {year: '2571'})
+  const next = await postAccepted(t, chief, '/audit/annual-reports', {year: '2571'})
   const readNext = () => Promise.all([nextPeriod, next, `${next}/print`].map((path) => pageText(chief.client, path)))
   return {...findings, client: chief.client, annual, copies, form, add, close, readNext}
 }

@@ -1,15 +1,15 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type Cell, type Merge, unpack} from '#lib/sheets'
-import {type Answers, openQuestions} from '#lib/tables'
-import {awardsIn, contractsIn} from '#modules/audit/analytics/ledger/joint-cells.ts'
+import {type Cell, type MergedRange, unpackRows} from '#lib/sheets'
+import {type ImportAnswers, openQuestions} from '#lib/tables'
+import {parseAwardCell, parseContractCell} from '#modules/audit/analytics/ledger/joint-cells.ts'
 import type {LedgerKind} from '#modules/audit/analytics/ledger/ledger.ts'
-import {type RowRead, readRows} from '#modules/audit/analytics/ledger/read-rows.ts'
+import {type ParsedLedgerRow, parseLedgerRows} from '#modules/audit/analytics/ledger/read-rows.ts'
 import {addDays, formatBaht, formatDay, thaiDigits} from '#thai'
-import {egp2568, egp2569, egpRow} from '../../../support/audit/procurement.ts'
+import {egpHeadings2568, egpHeadings2569, egpRow} from '../../../support/audit/procurement.ts'
 
 type Line = string | Cell[]
-type Options = {kind?: LedgerKind; merges?: Merge[]; answers?: Answers; more?: Line[][]}
+type Options = {kind?: LedgerKind; merges?: MergedRange[]; answers?: ImportAnswers; more?: Line[][]}
 
 function read(lines: Line[], {kind = 'contracts', merges = [], answers = {}, more = []}: Options = {}) {
   const cellsOf = (line: Line) => (typeof line === 'string' ? line.split('|').map((cell) => cell || null) : line)
@@ -19,8 +19,8 @@ function read(lines: Line[], {kind = 'contracts', merges = [], answers = {}, mor
     merges,
     rows: own.map((line, at) => ({row: at + 1, cells: cellsOf(line)})),
   }))
-  const all = readRows(sheets, {kind, answers, today: '2027-01-15'})
-  const rows = all.pieces.flatMap((piece) => unpack<RowRead>(piece))
+  const all = parseLedgerRows(sheets, {kind, answers, today: '2027-01-15'})
+  const rows = all.pieces.flatMap((piece) => unpackRows<ParsedLedgerRow>(piece))
   const open = openQuestions(all.reading)
   const brief = rows.map(({number, day, party, amount, unread}) =>
     [number, day, party, amount, ...(unread ? [unread] : [])].join('|'),
@@ -33,11 +33,11 @@ const contract = egpRow({name: 'ซื้อโต๊ะ', seller: 'ร้าน
 
 test('the e-GP layouts of 2568 and 2569 are imported without questions, even when cells are shifted from their headings', (t) => {
   const files = [
-    [egp2569, contract],
-    [egp2568, contract],
-    [egp2568.filter((heading) => !heading.includes('Eng')), contract],
-    [egp2568, contract.flatMap((cell, at) => (at >= 14 && at <= 16 ? [cell, 'Don Tan'] : cell))],
-    [egp2569, contract.with(7, null)],
+    [egpHeadings2569, contract],
+    [egpHeadings2568, contract],
+    [egpHeadings2568.filter((heading) => !heading.includes('Eng')), contract],
+    [egpHeadings2568, contract.flatMap((cell, at) => (at >= 14 && at <= 16 ? [cell, 'Don Tan'] : cell))],
+    [egpHeadings2569, contract.with(7, null)],
   ]
   for (const [at, lines] of files.entries()) {
     const {brief, rows, remarks} = read(lines)
@@ -49,7 +49,7 @@ test('the e-GP layouts of 2568 and 2569 are imported without questions, even whe
 })
 
 test('a known procurement layout that is uploaded as payments is read as contracts, with a warning', (t) => {
-  const {kind, remarks} = read([egp2569, contract], {kind: 'payments'})
+  const {kind, remarks} = read([egpHeadings2569, contract], {kind: 'payments'})
   t.is(kind, 'contracts')
   t.regex(remarks, /egp2569.*asContracts/)
 })
@@ -194,12 +194,12 @@ test('a winning bidder and a price in one cell are split, whatever separates the
     digits,
     (party, joint, size, times, unit, write) => {
       const amount = size * times
-      t.deepEqual(awardsIn(party + joint + write(formatBaht(amount)) + unit, amount), [{party, amount}])
+      t.deepEqual(parseAwardCell(party + joint + write(formatBaht(amount)) + unit, amount), [{party, amount}])
     },
   )
   fc.assert(parts, {seed: 2569, numRuns: 400})
-  t.deepEqual(awardsIn('ร้าน ก 1, 480.00 บาท', null), [{party: 'ร้าน ก', amount: 1480_00}])
-  t.deepEqual(awardsIn('ร้าน ก 1,480\nร้าน ข 300', null), [{party: 'ร้าน ก', amount: null}])
+  t.deepEqual(parseAwardCell('ร้าน ก 1, 480.00 บาท', null), [{party: 'ร้าน ก', amount: 1480_00}])
+  t.deepEqual(parseAwardCell('ร้าน ก 1,480\nร้าน ข 300', null), [{party: 'ร้าน ก', amount: null}])
 })
 
 test('a contract number and a date in one cell are split, whatever separates them', (t) => {
@@ -216,25 +216,25 @@ test('a contract number and a date in one cell are split, whatever separates the
     (number, joint, step, form, isShort, write) => {
       const day = addDays('2020-01-01', step)
       const text = formatDay(day, 'th', form).replace(/25(?=\d\d$)/, isShort ? '' : '25')
-      t.deepEqual(contractsIn(write(number + joint + text)), [{number, day}])
+      t.deepEqual(parseContractCell(write(number + joint + text)), [{number, day}])
     },
   )
   fc.assert(parts, {seed: 2569, numRuns: 400})
-  t.deepEqual(contractsIn('วันที่ 3/11/25 เลขที่ 7/2569'), [{number: '7/2569', day: '2025-11-03'}])
-  t.deepEqual(contractsIn('1/11/68 ลว. 3/11/68'), [{number: '1/11/68', day: '2025-11-03'}])
+  t.deepEqual(parseContractCell('วันที่ 3/11/25 เลขที่ 7/2569'), [{number: '7/2569', day: '2025-11-03'}])
+  t.deepEqual(parseContractCell('1/11/68 ลว. 3/11/68'), [{number: '1/11/68', day: '2025-11-03'}])
 })
 
 test('a combined cell of more than 2,000 characters is not parsed', (t) => {
   const award = 'ร้าน ก 1,480.00 บาท'
-  t.deepEqual(awardsIn(award.padEnd(2000), null), [{party: 'ร้าน ก', amount: 1480_00}])
-  t.deepEqual(awardsIn(award.padEnd(2001), null), [{party: null, amount: null}])
+  t.deepEqual(parseAwardCell(award.padEnd(2000), null), [{party: 'ร้าน ก', amount: 1480_00}])
+  t.deepEqual(parseAwardCell(award.padEnd(2001), null), [{party: null, amount: null}])
   const contract = '12/2569 ลงวันที่ 2 มี.ค. 2569'
-  t.deepEqual(contractsIn(contract.padEnd(2000)), [{number: '12/2569', day: '2026-03-02'}])
-  t.deepEqual(contractsIn(contract.padEnd(2001)), [{number: null, day: null}])
+  t.deepEqual(parseContractCell(contract.padEnd(2000)), [{number: '12/2569', day: '2026-03-02'}])
+  t.deepEqual(parseContractCell(contract.padEnd(2001)), [{number: null, day: null}])
 })
 
 test('saved column choices from other imports do not override a known layout', (t) => {
   const answers = {'column:ledger:contracts:วันที่ประกาศ': 'day', 'column:ledger:contracts:ลำดับ': 'number'}
-  t.deepEqual(read([egp2568, contract], {answers}).brief, ['1/2569|2025-11-03|ร้าน ก|30000'])
+  t.deepEqual(read([egpHeadings2568, contract], {answers}).brief, ['1/2569|2025-11-03|ร้าน ก|30000'])
   t.deepEqual(read(['ลำดับ|วันที่ประกาศ|ผู้ขาย|จำนวนเงิน', '9|5/10/2569|ก|7'], {answers}).brief, ['9|2026-10-05|ก|700'])
 })

@@ -1,12 +1,12 @@
 import {hash} from 'node:crypto'
 import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
-import {egp2569, egpRow} from '../../../support/audit/procurement.ts'
-import {comeTo, engagementAt, fieldwork, peer} from '../../../support/audit/working-papers.ts'
+import {egpHeadings2569, egpRow} from '../../../support/audit/procurement.ts'
+import {forceEngagementState, createEngagementInState, workingPaperOffice, createExternalPeer} from '../../../support/audit/working-papers.ts'
 import {onceOf} from '../../../support/database.ts'
-import {answerAt} from '../../../support/formats/table-answers.ts'
+import {answerImportQuestions} from '../../../support/formats/table-answers.ts'
 import type {CleanTable} from '../../../support/formats/table-forms.ts'
-import {fileIn, reworded} from '../../../support/services/sent-tables.ts'
+import {workbookWithLayouts, replaceTableTexts} from '../../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
 
@@ -17,7 +17,7 @@ const payments = (count: number): CleanTable => ({
 })
 
 async function desk(t: ExecutionContext) {
-  const office = await fieldwork(t)
+  const office = await workingPaperOffice(t)
   const {deps, auditor, engagementId} = office
   const ledgers = `/audit/engagements/${engagementId}/ledgers`
   const {client} = auditor
@@ -43,7 +43,7 @@ async function desk(t: ExecutionContext) {
 
 test.serial('an uploaded workbook becomes a ledger, which can no longer change once it is reconciled with its control total', async (t) => {
   const {deps, client, page, send, tie, ledgers} = await desk(t)
-  const bytes = fileIn(payments(2100), 'title', 'repeated', 'total')
+  const bytes = workbookWithLayouts(payments(2100), 'title', 'repeated', 'total')
   const path = await send(bytes)
   const read = await page(path)
   t.like(read, {state: 'read', rowCount: 2100, total: 220_605_000, tests: null, hashes: {file: hash('sha256', bytes)}})
@@ -70,10 +70,10 @@ test.serial('an uploaded workbook becomes a ledger, which can no longer change o
 
 test.serial('a ledger import waits for answers about unknown columns, is reread with them, and can be deleted completely', async (t) => {
   const {deps, client, page, send, stored} = await desk(t)
-  const path = await send(fileIn(reworded(payments(3), {จำนวนเงิน: 'ที่จ่ายไป'})))
+  const path = await send(workbookWithLayouts(replaceTableTexts(payments(3), {จำนวนเงิน: 'ที่จ่ายไป'})))
   t.like(await page(path), {state: 'reading', tie: null, progress: null})
   t.is(await stored(), 0)
-  t.is((await answerAt(client, path, {ที่จ่ายไป: 'amount'})).location, path)
+  t.is((await answerImportQuestions(client, path, {ที่จ่ายไป: 'amount'})).location, path)
   t.is((await client.post(`${path}/removal`, {})).status, 409)
   await runJobs(deps)
   t.like(await page(path), {state: 'read', total: 600})
@@ -83,7 +83,7 @@ test.serial('a ledger import waits for answers about unknown columns, is reread 
   await client.post(`${action}/draft`, {version: String(form.version), [columns[2].field.name]: 'description'})
   const early = await client.post(`${path}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
   t.regex(early.text, /แต่ระบบยังไม่ได้อ่านไฟล์ใหม่/)
-  await answerAt(client, path, {ผู้รับเงิน: 'description'})
+  await answerImportQuestions(client, path, {ผู้รับเงิน: 'description'})
   await runJobs(deps)
   t.is(await stored(), 3)
   const late = await client.post(`${path}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
@@ -97,7 +97,7 @@ test.serial('a ledger import waits for answers about unknown columns, is reread 
 once('a ledger that differs from its control total can be confirmed with a reason, and shows the difference', async (t) => {
   const {page, send, tie} = await desk(t)
   const {headings, rows} = payments(3)
-  const path = await send(fileIn({headings, rows: [...rows, ['ฎ.4', 'ต.ค.', 'ร้าน', 4]]}))
+  const path = await send(workbookWithLayouts({headings, rows: [...rows, ['ฎ.4', 'ต.ค.', 'ร้าน', 4]]}))
   await tie(path, {controlTotal: '12', controlSource: 'งบทดลอง', differenceReason: 'รายการปรับปรุงอยู่นอกไฟล์'})
   const {badge, facts, rows: unread} = await page(`${path}?unread=yes`)
   t.is(badge.tone, 'attention')
@@ -111,24 +111,24 @@ once('a missing, corrupt, empty or non-spreadsheet ledger file is rejected with 
   t.is(nothing.status, 422)
   for (const field of ['kind', 'title', 'file']) t.regex(nothing.text, new RegExp(`id="[^"]*${field}-error"`))
   t.is((await upload(Buffer.from('%PDF-1.7 ...'))).status, 422)
-  t.regex((await page(await send(fileIn(payments(3)).subarray(0, 900)))).failed.text, /เสียหาย/)
-  t.regex((await page(await send(fileIn(payments(0))))).failed.text, /ไม่มี/)
+  t.regex((await page(await send(workbookWithLayouts(payments(3)).subarray(0, 900)))).failed.text, /เสียหาย/)
+  t.regex((await page(await send(workbookWithLayouts(payments(0))))).failed.text, /ไม่มี/)
 })
 
 once('a peer reviewer reads only the assigned engagement’s ledgers, and no ledger can be uploaded in the follow-up stage', async (t) => {
   const {deps, unit, id, engagementId, client, send, upload} = await desk(t)
-  const path = await send(fileIn(payments(3)))
+  const path = await send(workbookWithLayouts(payments(3)))
   const file = `/files/${path.split('/').at(-1)}`
-  const other = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const other = await createEngagementInState(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   const statuses = async (of: string) => {
-    const {client: his} = await peer(deps, of, client)
+    const {client: his} = await createExternalPeer(deps, of, client)
     return [await his.get(path), await his.get(file), await his.post(`${path}/removal`, {})].map((it) => it.status)
   }
   t.deepEqual(await statuses(engagementId), [200, 200, 403])
   t.deepEqual(await statuses(other), [404, 404, 404])
   t.is((await client.get(path.replace(engagementId, other))).status, 404)
-  await comeTo(deps, engagementId, 'follow-up')
-  t.is((await upload(fileIn(payments(3)))).status, 409)
+  await forceEngagementState(deps, engagementId, 'follow-up')
+  t.is((await upload(workbookWithLayouts(payments(3)))).status, 409)
 })
 
 once('each e-GP row uses its best available date column, regardless of saved choices for another file', async (t) => {
@@ -142,11 +142,11 @@ once('each e-GP row uses its best available date column, regardless of saved cho
     row(3).with(entered, '-').with(signed, '-'),
     row(4).with(signed, '31 พ.ย. 68'),
   ]
-  const file = Buffer.from([egp2569, ...rows].join('\n'))
+  const file = Buffer.from([egpHeadings2569, ...rows].join('\n'))
   const daysOf = async (path: string) =>
     (await page(path)).rows.items.map(({cells}: {cells: {text: string}[]}) => cells[2]?.text)
   const first = await send(file)
-  await answerAt(client, first, {วันที่ประกาศจัดซื้อจัดจ้าง: 'day', วันที่ลงนามในสัญญา: 'unread'})
+  await answerImportQuestions(client, first, {วันที่ประกาศจัดซื้อจัดจ้าง: 'day', วันที่ลงนามในสัญญา: 'unread'})
   await runJobs(deps)
   t.is((await daysOf(first))[4], '1 ต.ค. 2568', 'an answer holds for its own file')
   const path = await send(file)

@@ -1,13 +1,13 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type Cell, type Merge, unpack} from '#lib/sheets'
+import {type Cell, type MergedRange, unpackRows} from '#lib/sheets'
 import {openQuestions} from '#lib/tables'
-import {sideOf} from '#modules/audit/analytics/analysis/balances.ts'
-import {filledFields} from '#modules/audit/analytics/analysis/cells.ts'
-import {tally} from '#modules/audit/analytics/ledger/ledger.job.ts'
+import {getNormalBalanceSide} from '#modules/audit/analytics/analysis/balances.ts'
+import {listExpectedLedgerFields} from '#modules/audit/analytics/analysis/cells.ts'
+import {createLedgerAccumulator} from '#modules/audit/analytics/ledger/ledger.job.ts'
 import type {LedgerKind} from '#modules/audit/analytics/ledger/ledger.ts'
-import {type RowRead, readRows} from '#modules/audit/analytics/ledger/read-rows.ts'
-import {formatBaht, readBookAmount, thaiDigits} from '#thai'
+import {type ParsedLedgerRow, parseLedgerRows} from '#modules/audit/analytics/ledger/read-rows.ts'
+import {formatBaht, readLedgerAmount, thaiDigits} from '#thai'
 
 const read = (kind: LedgerKind, ...lines: Cell[][]) => readMerged(kind, [], lines)
 
@@ -22,11 +22,11 @@ function readGrouped(kind: LedgerKind, left: number, ...lines: Cell[][]) {
   return readMerged(kind, merges, lines)
 }
 
-function readMerged(kind: LedgerKind, merges: Merge[], lines: Cell[][]) {
+function readMerged(kind: LedgerKind, merges: MergedRange[], lines: Cell[][]) {
   const sheet = {name: 'ก', from1904: false, merges, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
-  const all = readRows([sheet], {kind, answers: {}, today: '2027-01-15'})
-  const tallied = tally('', all)
-  const rows = all.pieces.flatMap((piece) => unpack<RowRead>(piece)).map(tallied.add)
+  const all = parseLedgerRows([sheet], {kind, answers: {}, today: '2027-01-15'})
+  const tallied = createLedgerAccumulator('', all)
+  const rows = all.pieces.flatMap((piece) => unpackRows<ParsedLedgerRow>(piece)).map(tallied.add)
   const remarks = tallied.remarks().map(({problem}) => problem.key)
   const carried = all.reading.remarks.find(({problem}) => problem.key === 'ledger.remark.carried')?.problem.values
   return {rows, remarks, carried, asked: openQuestions(all.reading), ...tallied.figures()}
@@ -37,14 +37,14 @@ test('an amount is parsed identically in all accounting notations', (t) => {
     fc.property(fc.integer({min: 1, max: 99_999_999_999_999}), (satang) => {
       const text = formatBaht(satang)
       for (const written of [satang / 100, text, thaiDigits(text), `${text} บาท`, `${text} Dr`])
-        t.is(readBookAmount(written), satang)
+        t.is(readLedgerAmount(written), satang)
       for (const written of [-satang / 100, `-${text}`, `(${text})`, `${text}-`, `${text} Cr`, `−${text}`])
-        t.is(readBookAmount(written), -satang)
+        t.is(readLedgerAmount(written), -satang)
     }),
     {seed: 2570, numRuns: 200},
   )
-  t.deepEqual(['1,250.-', 0.1 + 0.2, 1.005, '33.333333', '(0.00)'].map(readBookAmount), [125_000, 30, 101, 3333, 0])
-  for (const written of ['1.250', '12,34', 'ห้าร้อย', '--5', '(5', '()', 1e12]) t.is(readBookAmount(written), null)
+  t.deepEqual(['1,250.-', 0.1 + 0.2, 1.005, '33.333333', '(0.00)'].map(readLedgerAmount), [125_000, 30, 101, 3333, 0])
+  for (const written of ['1.250', '12,34', 'ห้าร้อย', '--5', '(5', '()', 1e12]) t.is(readLedgerAmount(written), null)
 })
 
 test('a trial balance with bracketed credits is read without its title and total rows', (t) => {
@@ -218,10 +218,10 @@ test('a fuel slip’s number combines its book number and its slip number', (t) 
 })
 
 test('an account is treated as accumulated depreciation wherever the abbreviation appears in its name', (t) => {
-  for (const name of ['คสส-ครุภัณฑ์', 'อาคารพักอาศัย-คสส.', 'คตส-โปรแกรมคอมพิวเตอร์']) t.is(sideOf('1205010103', name), -1)
-  t.is(sideOf('1205010101', 'อาคารพักอาศัย'), 1)
+  for (const name of ['คสส-ครุภัณฑ์', 'อาคารพักอาศัย-คสส.', 'คตส-โปรแกรมคอมพิวเตอร์']) t.is(getNormalBalanceSide('1205010103', name), -1)
+  t.is(getNormalBalanceSide('1205010101', 'อาคารพักอาศัย'), 1)
 })
 
 test('the outstanding amount is not required in an advances ledger, because a repaid advance has none', (t) => {
-  t.deepEqual(filledFields({kind: 'advances', fields: ['day', 'party', 'amount']}), ['day', 'party'])
+  t.deepEqual(listExpectedLedgerFields({kind: 'advances', fields: ['day', 'party', 'amount']}), ['day', 'party'])
 })

@@ -1,11 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {evaluate, obstacleOf} from '#modules/audit/analytics/sampling/evaluation.ts'
+import {evaluateSample, findEvaluationObstacle} from '#modules/audit/analytics/sampling/evaluation.ts'
 import {readDecimal} from '#modules/audit/analytics/sampling/plan.fields.ts'
-import {sampleSize, upperItems, upperRates} from '#modules/audit/analytics/sampling/statistics.ts'
-import type {DrawnSample, Examination, Item, Mark, TickSheet} from '#modules/audit/analytics/sampling/tick-sheet.ts'
+import {sampleSize, upperErrorCount, upperErrorRates} from '#modules/audit/analytics/sampling/statistics.ts'
+import type {DrawnSample, SampleExamination, TickSheetItem, TickMark, TickSheet} from '#modules/audit/analytics/sampling/tick-sheet.ts'
 
-type Row = Partial<Item> & {error?: number; mark?: Mark | null}
+type Row = Partial<TickSheetItem> & {error?: number; mark?: TickMark | null}
 
 /** Builds a tested sample with its test sheet. By default each row has a book value of 1,000 and no error. */
 function examined(
@@ -17,7 +17,7 @@ function examined(
   const items = rows.map((row, at) => ({number: at, book: 1000, stratum: 0, draws: 1, ...row}))
   const ticks = items.map(({book, error = 0, mark = 'pass'}) => ({marks: [mark], audited: Number(book) - error}))
   const sheet = {checks: ['ก'], measure: 'monetary', confidence: 95, tolerable: 5, bookValue: null, ticks, ...more}
-  return {sample: {kind, strata, items}, sheet} as unknown as Examination
+  return {sample: {kind, strata, items}, sheet} as unknown as SampleExamination
 }
 
 const times = (count: number, row: Row = {}): Row[] => Array(count).fill(row)
@@ -33,12 +33,12 @@ test('a sample of the planned size with the expected deviations is accepted', (t
     (confidence, tolerable, expected, population) => {
       const n = sampleSize('attribute', {confidence, tolerable, expected})!
       const isEnough = (size: number) =>
-        upperRates.binomial(confidence, size, Math.ceil((size * expected) / 100)) <= tolerable / 100
+        upperErrorRates.binomial(confidence, size, Math.ceil((size * expected) / 100)) <= tolerable / 100
       t.is(Array.from({length: n}, (_, at) => at + 1).find(isEnough), n)
       const few = sampleSize('attribute', {confidence, tolerable, expected, population})!
       t.true(
         few === population ||
-          upperItems(confidence, few, Math.ceil((few * expected) / 100), population) * 100 < tolerable * population,
+          upperErrorCount(confidence, few, Math.ceil((few * expected) / 100), population) * 100 < tolerable * population,
       )
     },
   )
@@ -55,32 +55,32 @@ test('a decimal number is parsed exactly, and any other text gives NaN', (t) => 
 })
 
 test('as deviations increase, the verdict goes from accepted to inconclusive to material, and only tested items count', (t) => {
-  const among60 = (count: number, mark: Mark | null) =>
+  const among60 = (count: number, mark: TickMark | null) =>
     examined('random', million, [...times(count, {mark}), ...times(60 - count)], {measure: 'attribute'})
   t.deepEqual(
-    [0, 1, 3, 4].map((count) => evaluate(among60(count, 'fail'))?.verdict),
+    [0, 1, 3, 4].map((count) => evaluateSample(among60(count, 'fail'))?.verdict),
     ['accept', 'inconclusive', 'inconclusive', 'material'],
   )
-  t.is(evaluate(among60(1, null)), null)
-  t.like(evaluate(among60(30, 'na')), {total: 500, verdict: 'inconclusive'})
-  t.is(obstacleOf(among60(60, 'na')), 'noneApplies')
+  t.is(evaluateSample(among60(1, null)), null)
+  t.like(evaluateSample(among60(30, 'na')), {total: 500, verdict: 'inconclusive'})
+  t.is(findEvaluationObstacle(among60(60, 'na')), 'noneApplies')
 })
 
 test('errors in items selected with certainty are not extrapolated, and understatements do not offset overstatements', (t) => {
   const rows = [{book: 500_000, error: 7000, stratum: null}, {error: 250}, {error: -500}, ...times(48)]
-  const [none = 0, one = 0] = [0, 1].map((k) => upperRates.binomial(95, 50, k))
-  t.like(evaluate(examined('monetary', million, rows)), {
+  const [none = 0, one = 0] = [0, 1].map((k) => upperErrorRates.binomial(95, 50, k))
+  t.like(evaluateSample(examined('monetary', million, rows)), {
     found: 7250,
     projected: 9500,
     upper: Math.ceil(7000 + 500_000 * (none + (one - none) / 4)),
     understated: {found: 500, projected: 5000},
   })
-  t.is(evaluate(examined('monetary', million, times(100, {error: -100})))?.verdict, 'understated')
+  t.is(evaluateSample(examined('monetary', million, times(100, {error: -100})))?.verdict, 'understated')
 })
 
 test('an item that was drawn three times counts three times', (t) => {
   t.is(
-    evaluate(examined('monetary', million, [{book: 300_000, error: 150_000, draws: 3}, ...times(7)]))?.projected,
+    evaluateSample(examined('monetary', million, [{book: 300_000, error: 150_000, draws: 3}, ...times(7)]))?.projected,
     150_000,
   )
 })
@@ -88,25 +88,25 @@ test('an item that was drawn three times counts three times', (t) => {
 test('each stratum’s error is projected separately, and a stratum sampled with a single item gives no upper limit', (t) => {
   const strata = [...million, {count: 10, amount: 10_000}, {count: 1, amount: 1000}]
   const rows = [{error: 10}, {}, {stratum: 1, error: 100}, {stratum: 2, error: 7}]
-  t.is(evaluate(examined('strata', strata, [...rows, {stratum: 1}]))?.projected, 5507)
-  t.like(evaluate(examined('strata', strata, rows)), {upper: null, verdict: 'unbounded'})
+  t.is(evaluateSample(examined('strata', strata, [...rows, {stratum: 1}]))?.projected, 5507)
+  t.like(evaluateSample(examined('strata', strata, rows)), {upper: null, verdict: 'unbounded'})
 })
 
 test('a small error-free sample is inconclusive, but an error-free test of the whole population is accepted', (t) => {
-  t.is(evaluate(examined('random', million, times(5)))?.verdict, 'inconclusive')
-  t.like(evaluate(examined('random', [{count: 5, amount: 5000}], times(5))), {upper: 0, verdict: 'accept'})
-  t.is(obstacleOf(examined('random', [{count: 9, amount: null}], times(5), {bookValue: 4999})), 'bookValue')
+  t.is(evaluateSample(examined('random', million, times(5)))?.verdict, 'inconclusive')
+  t.like(evaluateSample(examined('random', [{count: 5, amount: 5000}], times(5))), {upper: 0, verdict: 'accept'})
+  t.is(findEvaluationObstacle(examined('random', [{count: 9, amount: null}], times(5), {bookValue: 4999})), 'bookValue')
 })
 
 test('an error-free random sample sized for a small population is also accepted in a monetary evaluation', (t) => {
   const n = sampleSize('attribute', {confidence: 95, tolerable: 5, expected: 0, population: 200})!
-  t.is(evaluate(examined('random', [{count: 200, amount: 200_000}], times(n)))?.verdict, 'accept')
+  t.is(evaluateSample(examined('random', [{count: 200, amount: 200_000}], times(n)))?.verdict, 'accept')
 })
 
 test('the upper error limit is at least the projected error, which is at least the error found', (t) => {
   const errors = fc.array(fc.record({error: fc.integer({min: -1000, max: 1000})}), {minLength: 2, maxLength: 40})
   const holds = fc.property(fc.constantFrom('random', 'monetary'), errors, (kind, rows) => {
-    const {found, projected, upper} = evaluate(examined(kind, million, rows))!
+    const {found, projected, upper} = evaluateSample(examined(kind, million, rows))!
     t.true(Number.isInteger(upper) && found <= projected && projected <= upper!)
   })
   fc.assert(holds, {numRuns: 60, seed: 46})

@@ -1,14 +1,14 @@
 import test from 'ava'
-import {sampleBlocks} from '#modules/audit/fieldwork/report/report-document.ts'
+import {reportSampleBlocks} from '#modules/audit/fieldwork/report/report-document.ts'
 import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
-import {payments, setup, tickSheet} from '../../../support/audit/tick-sheets.ts'
-import {comeTo, fieldwork, peer, written} from '../../../support/audit/working-papers.ts'
+import {samplePayments, tickSheetSetupInput, paperWithTickSheet} from '../../../support/audit/tick-sheets.ts'
+import {forceEngagementState, workingPaperOffice, createExternalPeer, workingPaperInput} from '../../../support/audit/working-papers.ts'
 
 const ok = {rest: 'yes'}
 const failed = {...ok, check2: 'fail', note: 'ไม่มี  ใบเสร็จ $&'}
 
 test('without a size, the sample size is calculated from the confidence level, tolerable rate and population', async (t) => {
-  const {auditor, paper, read} = await fieldwork(t)
+  const {auditor, paper, read} = await workingPaperOffice(t)
   const path = await paper()
   const fields = {population: 'numbers', count: '500', method: 'random', version: '1'}
   const draw = (more = {}) => auditor.client.post(`${path}/sample`, {...fields, ...more})
@@ -20,7 +20,7 @@ test('without a size, the sample size is calculated from the confidence level, t
 })
 
 test('negative amounts are sampled separately, but an earlier sample’s seed still selects the same rows', async (t) => {
-  const {auditor, address, read} = await ledgerInFieldwork(t, 'payments', payments)
+  const {auditor, address, read} = await ledgerInFieldwork(t, 'payments', samplePayments)
   const draw = async (fields: Record<string, string>) => {
     const sent = await auditor.client.post(`${address}/samples`, {
       kind: 'monetary',
@@ -48,7 +48,7 @@ test('negative amounts are sampled separately, but an earlier sample’s seed st
 
 for (const source of ['paper', 'ledger'] as const)
   test(`a sample drawn in a ${source} is evaluated once all items are tested, and its conclusion goes into the working paper and a finding`, async (t) => {
-    const {auditor, paper, path, send, sheet, tick, read, sign} = await tickSheet(t, source)
+    const {auditor, paper, path, send, sheet, tick, read, sign} = await paperWithTickSheet(t, source)
     await tick(failed, ok, ok, ok, {check1: 'pass'})
     t.is((await sheet()).evaluation, null)
     t.is((await send(`${path}/conclusion`)).status, 409)
@@ -70,7 +70,7 @@ for (const source of ['paper', 'ledger'] as const)
   })
 
 test('changing a sample item’s result invalidates the sign-off, and blocks signing until the conclusion is updated', async (t) => {
-  const {auditor, paper, path, send, tick, read, sign} = await tickSheet(t, 'paper')
+  const {auditor, paper, path, send, tick, read, sign} = await paperWithTickSheet(t, 'paper')
   await tick(failed, ok, ok, ok, ok)
   await send(`${path}/conclusion`)
   await sign(auditor, paper)
@@ -86,7 +86,7 @@ test('changing a sample item’s result invalidates the sign-off, and blocks sig
 })
 
 test('a sample of paper vouchers is evaluated in money from manually entered amounts', async (t) => {
-  const {path, send, sheet, tick} = await tickSheet(t, 'paper', {measure: 'monetary', bookValue: '200,000'})
+  const {path, send, sheet, tick} = await paperWithTickSheet(t, 'paper', {measure: 'monetary', bookValue: '200,000'})
   const wrong = await tick({book: 'พัน', check1: 'x'}, {audited: '-5'})
   t.is(wrong.text.match(/class="field-error"/g)?.length, 3)
   t.regex(wrong.text, /value="พัน"/)
@@ -94,14 +94,14 @@ test('a sample of paper vouchers is evaluated in money from manually entered amo
   t.is((await sheet()).evaluation, null)
   await tick({book: '1,000', audited: '0'}, ...Array(4).fill({...ok, book: '1,000'}))
   t.like((await sheet()).evaluation, {found: 1000_00, projected: 40_000_00})
-  t.regex((await send(`${path}/setup`, {...setup, measure: 'monetary'})).text, /href="#f-bookValue"/)
+  t.regex((await send(`${path}/setup`, {...tickSheetSetupInput, measure: 'monetary'})).text, /href="#f-bookValue"/)
 })
 
 test('recorded results stay with their attribute when attributes are reordered or reworded, and a new attribute starts empty', async (t) => {
-  const {path, send, sheet, tick} = await tickSheet(t, 'paper', {checks: 'ก\nข'})
+  const {path, send, sheet, tick} = await paperWithTickSheet(t, 'paper', {checks: 'ก\nข'})
   await tick(failed)
   const marksAfter = async (checks: string, changedChecks = '') => {
-    const {status} = await send(`${path}/setup`, {...setup, checks: [...checks].join('\n'), changedChecks})
+    const {status} = await send(`${path}/setup`, {...tickSheetSetupInput, checks: [...checks].join('\n'), changedChecks})
     return status === 303 ? (await sheet()).items[0].marks.map(({mark}: {mark: string}) => mark) : status
   }
   t.deepEqual(await marksAfter('ขคก'), ['fail', null, 'pass'])
@@ -113,7 +113,7 @@ test('recorded results stay with their attribute when attributes are reordered o
 })
 
 test('a tested sample can be enlarged, but can be redrawn only after its test sheet is discarded with a reason', async (t) => {
-  const {auditor, paper, path, send, draw, sheet, tick, read} = await tickSheet(t, 'paper')
+  const {auditor, paper, path, send, draw, sheet, tick, read} = await paperWithTickSheet(t, 'paper')
   await tick(failed, ok, ok, ok, ok)
   await send(`${path}/conclusion`)
   t.is((await draw({seed: '2'})).status, 409)
@@ -124,37 +124,37 @@ test('a tested sample can be enlarged, but can be redrawn only after its test sh
   t.is((await send(`${path}/removal`)).status, 422)
   await send(`${path}/removal`, {reason: 'ประชากรผิดปี'})
   const {texts, history} = await read(auditor, paper)
-  t.is(texts[4].text, written.conclusion)
+  t.is(texts[4].text, workingPaperInput.conclusion)
   t.regex(JSON.stringify(history[0]), /ประชากรผิดปี/)
   t.is((await draw({seed: '2'})).status, 303)
 })
 
 test('a larger sample of the same ledger inherits the results recorded for the first sample', async (t) => {
-  const {auditor, paper, path, send, draw, tick, read} = await tickSheet(t, 'ledger')
+  const {auditor, paper, path, send, draw, tick, read} = await paperWithTickSheet(t, 'ledger')
   await tick(failed)
   t.is((await send(`${paper}/results/${path.slice(-26)}/removal`)).status, 409)
   await draw({size: '9'})
-  const {location} = await send((await read(auditor, paper)).tickSheets[1].href, setup)
+  const {location} = await send((await read(auditor, paper)).tickSheets[1].href, tickSheetSetupInput)
   t.regex((await read(auditor, location ?? '')).lead, /ตรวจแล้ว 1 จาก 9/)
 })
 
 test('no conclusion can be recorded for a sample of a withdrawn ledger', async (t) => {
-  const {address, path, send, tick} = await tickSheet(t, 'ledger')
+  const {address, path, send, tick} = await paperWithTickSheet(t, 'ledger')
   await tick(failed, ok, ok, ok, ok)
   t.is((await send(`${address}/withdrawal`, {reason: 'ส่งผิดไฟล์'})).status, 303)
   t.is((await send(`${path}/conclusion`)).status, 409)
 })
 
 test('once its ledger is withdrawn, a concluded sample cannot produce a finding and is left out of the report', async (t) => {
-  const {deps, engagementId, address, path, send, tick} = await tickSheet(t, 'ledger')
+  const {deps, engagementId, address, path, send, tick} = await paperWithTickSheet(t, 'ledger')
   await tick(failed, ok, ok, ok, ok)
   t.is((await send(`${path}/conclusion`)).status, 303)
-  t.notDeepEqual(await sampleBlocks(deps.db, engagementId), [])
+  t.notDeepEqual(await reportSampleBlocks(deps.db, engagementId), [])
   await send(`${address}/withdrawal`, {reason: 'ส่งผิดไฟล์'})
   const refused = await send(`${path}/finding`)
   t.is(refused.status, 409)
   t.regex(refused.text, /ชุดข้อมูลนี้ถูกถอนแล้ว/)
-  t.deepEqual(await sampleBlocks(deps.db, engagementId), [])
+  t.deepEqual(await reportSampleBlocks(deps.db, engagementId), [])
 })
 
 for (const [source, population] of [
@@ -162,8 +162,8 @@ for (const [source, population] of [
   ['ledger', /"199"/],
 ] as const)
   test(`the report shows the population of a sample from a ${source}, and its conclusion as long as that is up to date`, async (t) => {
-    const {deps, engagementId, path, send, tick} = await tickSheet(t, source)
-    const reported = async () => JSON.stringify(await sampleBlocks(deps.db, engagementId))
+    const {deps, engagementId, path, send, tick} = await paperWithTickSheet(t, source)
+    const reported = async () => JSON.stringify(await reportSampleBlocks(deps.db, engagementId))
     await tick(failed, ok, ok, ok, ok)
     t.regex(await reported(), population)
     t.notRegex(await reported(), /ข้อสรุป/)
@@ -174,12 +174,12 @@ for (const [source, population] of [
   })
 
 test('the test sheet is read-only for a peer reviewer, and rejects results from a stale page or after the report', async (t) => {
-  const {deps, auditor, engagementId, path, send, tick, read} = await tickSheet(t, 'ledger')
-  const reviewer = await peer(deps, engagementId, auditor.client)
+  const {deps, auditor, engagementId, path, send, tick, read} = await paperWithTickSheet(t, 'ledger')
+  const reviewer = await createExternalPeer(deps, engagementId, auditor.client)
   t.like(await read(reviewer, path), {tick: null, upload: null})
   for (const form of ['setup', 'items', 'import', 'conclusion', 'finding', 'removal'])
-    t.is((await reviewer.client.post(`${path}/${form}`, {...setup, reason: 'ก'})).status, 403, form)
+    t.is((await reviewer.client.post(`${path}/${form}`, {...tickSheetSetupInput, reason: 'ก'})).status, 403, form)
   t.is((await send(`${path}/items`, {'rest-1': 'yes', version: '1'})).status, 409)
-  await comeTo(deps, engagementId, 'final-report')
+  await forceEngagementState(deps, engagementId, 'final-report')
   t.is((await tick(ok)).status, 409)
 })

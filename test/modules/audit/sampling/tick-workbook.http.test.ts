@@ -1,13 +1,13 @@
 import {read as readBook, utils, write} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
-import {setup, tickSheet} from '../../../support/audit/tick-sheets.ts'
+import {tickSheetSetupInput, paperWithTickSheet} from '../../../support/audit/tick-sheets.ts'
 
 type Row = Record<string, string | number>
 const first = 'ข้อ 1 อนุมัติโดยผู้มีอำนาจ'
 const second = 'ข้อ 2 มีใบเสร็จรับเงิน'
 
 async function exported(t: ExecutionContext, source: 'paper' | 'ledger', more = {}) {
-  const office = await tickSheet(t, source, more)
+  const office = await paperWithTickSheet(t, source, more)
   const {client, cookie} = office.auditor
   const response = await fetch(`${client.url}${office.path}/sheet.xlsx`, {headers: {cookie}})
   const [sheet = {}] = Object.values(readBook(Buffer.from(await response.arrayBuffer())).Sheets)
@@ -44,7 +44,7 @@ test('a test sheet import saves nothing if it has an unknown mark, a duplicate r
   const filled = rows.map((row, at) => ({...row, [first]: at ? 'ผ่าน' : 'อาจจะ', [second]: 'ผ่าน'}))
   const {text} = await upload([...filled, filled[1]!])
   for (const part of [/โปรดพิมพ์ ผ่าน/, /แถวนี้ซ้ำ/]) t.regex(text, part)
-  await send(`${path}/setup`, {...setup, checks: `${setup.checks}\nจ่ายทันเวลา`})
+  await send(`${path}/setup`, {...tickSheetSetupInput, checks: `${tickSheetSetupInput.checks}\nจ่ายทันเวลา`})
   t.regex((await upload(filled.slice(1))).text, /ไฟล์นี้ไม่ได้ส่งออกจากตารางนี้/)
   t.regex((await sheet()).lead, /ตรวจแล้ว 0 จาก 5/)
 })

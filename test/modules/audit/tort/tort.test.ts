@@ -1,10 +1,10 @@
 import test from 'ava'
 import fc from 'fast-check'
-import type {StepKind} from '#modules/audit/follow-up/tort/tables.ts'
-import {type Limits, moneyOf, possibleSteps, type Step, stages, standingOf} from '#modules/audit/follow-up/tort/tort.ts'
+import type {TortStepKind} from '#modules/audit/follow-up/tort/tables.ts'
+import {type TortTimeLimits, calculateTortAmounts, listAllowedTortSteps, type TortStepSummary, tortStages, calculateTortStatus} from '#modules/audit/follow-up/tort/tort.ts'
 import {addDays} from '#thai'
 
-const limits: Limits = {
+const limits: TortTimeLimits = {
   reportDays: 1,
   committeeDays: 2,
   inquiryDays: 3,
@@ -18,11 +18,11 @@ const limits: Limits = {
   occurredYears: 10,
 }
 const finding = {damage: 1000, issuedOn: '2024-01-01', receivedOn: '2024-01-05'}
-const at = (kind: StepKind, onDay: string, more: Partial<Step> = {}): Step => ({
+const at = (kind: TortStepKind, onDay: string, more: Partial<TortStepSummary> = {}): TortStepSummary => ({
   ...{kind, onDay, outcome: null, amount: null, occurredOn: null, nextDueOn: null},
   ...more,
 })
-const standing = (...steps: Step[]) => standingOf(finding, steps, limits)
+const standing = (...steps: TortStepSummary[]) => calculateTortStatus(finding, steps, limits)
 const inquired = [
   at('reported', '2024-01-10', {amount: 900}),
   at('committee', '2024-01-20'),
@@ -90,13 +90,13 @@ test('after any sequence of steps, the next step can be recorded and the amounts
   const choices = fc.array(fc.tuple(fc.nat(), fc.integer({min: 1, max: 2000})), {maxLength: 16})
   fc.assert(
     fc.property(choices, (chosen) => {
-      const steps: Step[] = []
+      const steps: TortStepSummary[] = []
       let paid = 0
       for (const [pick, sum] of chosen) {
-        const possible = possibleSteps(finding, steps).filter((kind, place) => kind !== 'closed' || place === 0)
+        const possible = listAllowedTortSteps(finding, steps).filter((kind, place) => kind !== 'closed' || place === 0)
         const kind = possible[pick % possible.length]
         if (!kind) break
-        const most = kind === 'payment' ? moneyOf(finding, steps).outstanding : sum
+        const most = kind === 'payment' ? calculateTortAmounts(finding, steps).outstanding : sum
         const amount = ['reported', 'ruling', 'opinion', 'order', 'payment'].includes(kind) ? Math.min(sum, most) : null
         if (kind === 'payment') paid += amount ?? 0
         steps.push(at(kind, addDays('2024-02-01', steps.length), {amount}))
@@ -104,7 +104,7 @@ test('after any sequence of steps, the next step can be recorded and the amounts
         t.deepEqual([now.recovered, now.outstanding], [paid, Math.max(0, now.amount - paid)])
         t.is(now.next === null, kind === 'closed')
         t.is(now.due === null, now.next === null || now.next === 'closing')
-        if (now.next) t.is<StepKind | undefined, StepKind>(possibleSteps(finding, steps)[0], stages[now.next][0])
+        if (now.next) t.is<TortStepKind | undefined, TortStepKind>(listAllowedTortSteps(finding, steps)[0], tortStages[now.next][0])
       }
     }),
     {seed: 51, numRuns: 150},

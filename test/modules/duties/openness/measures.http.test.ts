@@ -1,20 +1,20 @@
 import test from 'ava'
 import {dutyOffice} from '../../../support/duties/duties.ts'
 import {addMeasure} from '../../../support/duties/openness.ts'
-import {linesOf} from '../../../support/services/live.ts'
+import {readLivePageLines} from '../../../support/services/live.ts'
 
 const done = {result: 'อบรมแล้ว 84 คน', spent: '40,500.50', doneOn: '10/1/2570'}
 
 test('measures generate the anti-corruption plan page, and their results generate its report page', async (t) => {
   const office = await dutyOffice(t)
   const {hr, head} = office
-  t.is(await linesOf(office, 'anti-corruption-plan', 2570), null)
+  t.is(await readLivePageLines(office, 'anti-corruption-plan', 2570), null)
   t.is((await addMeasure(head)).status, 404)
   const [row] = (await addMeasure(hr)).json().plans[0].rows
   await addMeasure(hr, {title: 'ประกาศเจตนารมณ์', budget: '', dueOn: '30/9/2570'})
-  t.is((await linesOf(office, 'anti-corruption-plan', 2570))?.[0], 'รวม 2 รายการ งบประมาณ 45,000 บาท')
-  t.is(await linesOf(office, 'anti-corruption-report', 2570), null)
-  t.is(await linesOf(office, 'integrity-measures', 2570), null)
+  t.is((await readLivePageLines(office, 'anti-corruption-plan', 2570))?.[0], 'รวม 2 รายการ งบประมาณ 45,000 บาท')
+  t.is(await readLivePageLines(office, 'anti-corruption-report', 2570), null)
+  t.is(await readLivePageLines(office, 'integrity-measures', 2570), null)
   const waits = async () => (await hr.get('/')).text.includes(row.href)
   t.true(await waits())
   const change = {...row, dueOn: '20/1/2570', budget: '45000', ...done}
@@ -22,7 +22,7 @@ test('measures generate the anti-corruption plan page, and their results generat
   t.is((await hr.postJson(row.href, change)).status, 200)
   t.is((await hr.postJson(row.href, change)).status, 409)
   t.false(await waits())
-  const report = (await linesOf(office, 'anti-corruption-report', 2570)) ?? []
+  const report = (await readLivePageLines(office, 'anti-corruption-report', 2570)) ?? []
   t.is(report[0], 'แล้วเสร็จ 1 จาก 2 รายการ ใช้จ่าย 40,500.50 บาท จากงบประมาณ 45,000 บาท')
   t.regex(report[2] ?? '', /ประกาศเจตนารมณ์.*ยังไม่มีรายงานผล/)
   t.is((await hr.postJson(`${row.href}/remove`, {version: 1})).status, 409)
@@ -50,8 +50,8 @@ test('the integrity measures page shows last year’s ITA result before the meas
   await send({analysis: 'ต่ำที่สุดด้านการใช้ทรัพย์สิน'})
   t.is((await send({})).status, 409, 'a second tab')
   await addMeasure(office.hr, {plan: 'integrity', ...done})
-  t.regex(String(await linesOf(office, 'integrity-measures', 2570)), /2569.*88\.10.*90\.43.*การใช้ทรัพย์สิน.*อบรม 80 คน/)
-  t.regex(String(await linesOf(office, 'integrity-measures-report', 2570)), /อบรมแล้ว 84 คน/)
+  t.regex(String(await readLivePageLines(office, 'integrity-measures', 2570)), /2569.*88\.10.*90\.43.*การใช้ทรัพย์สิน.*อบรม 80 คน/)
+  t.regex(String(await readLivePageLines(office, 'integrity-measures-report', 2570)), /อบรมแล้ว 84 คน/)
 })
 
 test('a year that has not begun has no ITA result', async (t) => {

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {opennessFacts} from '#modules/duties/openness/index.ts'
-import {type Answer, serve} from '../../../support/app.ts'
+import {type TestResponse, serve} from '../../../support/app.ts'
 import {dutyOffice} from '../../../support/duties/duties.ts'
-import {addMeasure, publishLinkOf, publishReady, readyAtOnce} from '../../../support/duties/openness.ts'
+import {addMeasure, postDisclosureLink, publishReadyDisclosures, initiallyReadyItemCodes} from '../../../support/duties/openness.ts'
 import {quick} from '../../../support/marks.ts'
 import {countQueries} from '../../../support/queries.ts'
 
-const refusedAt = (answer: Answer) => Object.keys(answer.json().error?.fields ?? {})
+const refusedAt = (answer: TestResponse) => Object.keys(answer.json().error?.fields ?? {})
 
 async function opened(t: ExecutionContext, items?: object[]) {
   const office = await dutyOffice(t)
@@ -37,11 +37,11 @@ test('all ready items are published in one step, and anyone can read them', asyn
   t.is((await hr.postJson(`${open.address}/publication`, {items: ['O1', 'O23']})).status, 409, 'there is no plan yet')
   t.is((await nobody.get('/open/2570/O1')).status, 404, 'all or none')
   t.regex((await hr.get(`${open.address}/publication`)).text, /ดูตัวอย่าง: O17/)
-  await publishReady(hr, open.address, readyAtOnce)
+  await publishReadyDisclosures(hr, open.address, initiallyReadyItemCodes)
   t.is((await hr.postJson(`${open.address}/publication`, {items: ['O1']})).status, 409, 'a second tab')
   t.deepEqual(
     (await nobody.getJson('/open')).json().items.map(({href}: {href: string}) => href),
-    readyAtOnce.map((code) => `/open/2570/${code}`),
+    initiallyReadyItemCodes.map((code) => `/open/2570/${code}`),
   )
   t.regex((await nobody.get('/open/2570/O17')).text, /ฉบับที่ 1 เผยแพร่เมื่อ 15 ม.ค. 2570.*พ.ศ. 2570/s)
   t.regex((await nobody.get('/sign-in')).text, /href="\/open"/)
@@ -70,7 +70,7 @@ test('the public sees a stored snapshot until a new version replaces it at the s
 test('publishing gets a conflict if the content has changed since the preview', async (t) => {
   const {hr, nobody, open} = await opened(t)
   const {address: path, version} = await open.item('O23')
-  const seenIn = ({text}: Answer) => /name="seen" value="([^"]+)"/.exec(text)?.[1] ?? ''
+  const seenIn = ({text}: TestResponse) => /name="seen" value="([^"]+)"/.exec(text)?.[1] ?? ''
   await addMeasure(hr)
   const forms = [`${path}/disclosure/pages`, `${open.address}/publication`]
   const send = (form: string, seen: string, items = ['O1', 'O23']) =>
@@ -92,8 +92,8 @@ test('publishing gets a conflict if the content has changed since the preview', 
 test('a withdrawn item leaves the public page at once, even in a closed year, and earlier years stay public', async (t) => {
   const items = ['A', 'B'].map((code) => ({code, title: 'ช่องทาง', due: '04-30', page: 'complaint-channel'}))
   const {hr, head, nobody, open, publish, withdrawal, facts, year} = await opened(t, items)
-  await publishReady(hr, (await year('openness', 2569)).address, ['O17'])
-  await publishReady(hr, open.address)
+  await publishReadyDisclosures(hr, (await year('openness', 2569)).address, ['O17'])
+  await publishReadyDisclosures(hr, open.address)
   const path = await withdrawal('A')
   t.is((await head.postJson(path, {reason: 'ผิด'})).status, 403)
   t.deepEqual(refusedAt(await hr.postJson(path)), ['reason'])
@@ -114,7 +114,7 @@ test('publishing a link requires a screenshot, which is not made public', async 
   const {address: path, version} = await open.item('O3')
   t.deepEqual(refusedAt(await hr.postJson(`${path}/disclosure/link`, {version, url: 'javascript:x'})), ['url', 'files'])
   t.is((await hr.get(`${path}/disclosure/pages`)).status, 404)
-  t.is(await publishLinkOf(hr, path), 200)
+  t.is(await postDisclosureLink(hr, path), 200)
   const {state, evidence} = (await hr.getJson(path)).json()
   t.deepEqual([state, evidence.length, evidence[0].files.length], ['done', 1, 1])
   const page = (await nobody.get('/open/2570/O3')).text
@@ -129,7 +129,7 @@ test('publishing a link requires a screenshot, which is not made public', async 
 
 test('the gift report counts as published until its item is withdrawn', async (t) => {
   const {hr, open, facts, withdrawal, deps, province} = await opened(t)
-  await publishLinkOf(hr, (await open.item('O20')).address)
+  await postDisclosureLink(hr, (await open.item('O20')).address)
   t.like(await facts(), {giftReportPublishedOn: '2027-01-15'})
   await hr.postJson(await withdrawal('O20'), {reason: 'ผิดฉบับ'})
   t.like(await facts(), {giftReportPublishedOn: null})
@@ -138,7 +138,7 @@ test('the gift report counts as published until its item is withdrawn', async (t
 
 quick(test)("the assessor's score is explained and made final, and the public sees none of it", async (t) => {
   const {hr, nobody, open} = await opened(t)
-  await publishReady(hr, open.address, ['O1', 'O16'])
+  await publishReadyDisclosures(hr, open.address, ['O1', 'O16'])
   const score = async (code: string, fields: object) =>
     hr.postJson(`${(await open.item(code)).address}/disclosure/score`, fields)
   t.deepEqual(refusedAt(await score('O1', {score: '101', finalScore: 'x'})), ['score', 'finalScore'])
@@ -162,9 +162,9 @@ test('the query count does not grow with the number of published items', async (
     for (const path of [open.address, `${open.address}/disclosures`, '/open']) await client.get(path)
     return queries.count()
   }
-  await publishReady(hr, open.address, ['O1'])
+  await publishReadyDisclosures(hr, open.address, ['O1'])
   const few = await asked()
-  await publishReady(hr, open.address)
+  await publishReadyDisclosures(hr, open.address)
   t.is(await asked(), few)
 })
 
@@ -181,7 +181,7 @@ test('a published version keeps its title when the checklist reassigns its code'
     (await nobody.getJson('/open/2570/O1')).json().title,
   ]
   t.deepEqual(await titles(), ['โครงสร้าง', 'O1 โครงสร้าง'])
-  await publishLinkOf(hr, (await open.item('O1')).address)
+  await postDisclosureLink(hr, (await open.item('O1')).address)
   t.deepEqual(await titles(), ['แผนบุคลากร', 'O1 แผนบุคลากร'])
 })
 

@@ -1,11 +1,11 @@
 import test from 'ava'
-import {livePagesOf} from '#services/live-pages'
+import {collectLivePages} from '#services/live-pages'
 import type {Client} from '../../../support/app.ts'
 import {dutyOffice} from '../../../support/duties/duties.ts'
-import {publishReady} from '../../../support/duties/openness.ts'
+import {publishReadyDisclosures} from '../../../support/duties/openness.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
-import {linesOf, recordsBegin} from '../../../support/services/live.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {readLivePageLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
 async function readPublication(hr: Client, yearPath: string) {
   const {ready, lacks, incomplete} = (await hr.getJson(`${yearPath}/publication`)).json()
@@ -15,7 +15,7 @@ async function readPublication(hr: Client, yearPath: string) {
 test('of all generated pages, an office without records can publish only those that need no records', async (t) => {
   const office = await dutyOffice(t)
   const {deps, hr, list, year} = office
-  const pages = [...livePagesOf(deps).keys()]
+  const pages = [...collectLivePages(deps).keys()]
   list(
     'openness',
     2570,
@@ -28,10 +28,10 @@ test('of all generated pages, an office without records can publish only those t
     'complaint-procedure',
     'structure',
   ])
-  t.notRegex(String(await linesOf(office, 'structure', 2570)), /\| 0/, 'an empty register is not a staff of zero')
+  t.notRegex(String(await readLivePageLines(office, 'structure', 2570)), /\| 0/, 'an empty register is not a staff of zero')
   const publishGifts = () => hr.postJson(`${address}/publication`, {items: [`${pages.indexOf('gift-report')}`]})
   t.is((await publishGifts()).status, 409)
-  await recordsBegin(deps, 'records.gifts', '2025-10-01')
+  await setRecordsBeginDate(deps, 'records.gifts', '2025-10-01')
   t.is((await publishGifts()).status, 200)
 })
 
@@ -42,7 +42,7 @@ test('an additional generated page without records is omitted from its item, and
   ])
   const {address} = await year('openness')
   t.regex((await readPublication(hr, address)).incomplete.items[0].text, /O1 รายงานการรับของขวัญ.*วันที่เริ่มบันทึกครบถ้วน/)
-  await publishReady(hr, address)
+  await publishReadyDisclosures(hr, address)
   t.is((await nobody.getJson('/open/2570/O1')).json().parts.length, 1)
 })
 
@@ -57,7 +57,7 @@ test('statistics of two complaints cannot be published, and four complaints are 
   t.regex((await officer.get(href)).text, /ระบุตัวบุคคลได้.*disclosure\/file/s)
   for (const receivedOn of ['2026-03-02', '2026-06-02'])
     await (await docket({receivedOn}, [])).put('screened', {end: 'closed', proposedOn: receivedOn}, receivedOn)
-  await publishReady(officer, address, ['O18'])
+  await publishReadyDisclosures(officer, address, ['O18'])
   const {blocks} = (await officer.getJson('/open/2570/O18')).json().parts[0]
   t.deepEqual(
     blocks[0].table.rows.flat().map(({text}: {text: string}) => text),
@@ -69,9 +69,9 @@ test('statistics of two complaints cannot be published, and four complaints are 
 test('an edition that an earlier release published without figures is flagged on its item and its year', async (t) => {
   const {deps, hr, list, year} = await dutyOffice(t)
   list('openness', 2570, [{code: 'O18', title: 'สถิติ', due: '04-30', page: 'complaint-statistics', yearsBack: 1}])
-  await recordsBegin(deps, 'records.complaints', '2025-10-01')
+  await setRecordsBeginDate(deps, 'records.complaints', '2025-10-01')
   const duty = await year('openness')
-  await publishReady(hr, duty.address)
+  await publishReadyDisclosures(hr, duty.address)
   const paths = [duty.address, (await duty.item('O18')).address]
   async function readFlags(block: object, fiscalYear = 2569) {
     const content = JSON.stringify([{name: 'complaint-statistics', title: 'สถิติ', fiscalYear, blocks: [block]}])
@@ -93,13 +93,13 @@ test('the staff balance explains an opening figure that differs from the publish
     {...item, code: 'O1', title: 'ปีก่อน', yearsBack: 1},
     {...item, code: 'O2', title: 'ปีนี้'},
   ])
-  await recordsBegin(deps, 'records.personnel', '2025-10-01')
-  await officialIn(deps, province)
+  await setRecordsBeginDate(deps, 'records.personnel', '2025-10-01')
+  await insertTestOfficial(deps, province)
   const duty = await year('openness')
-  await publishReady(hr, duty.address, ['O1'])
+  await publishReadyDisclosures(hr, duty.address, ['O1'])
   const readPreview = async () => (await hr.get(`${(await duty.item('O2')).address}/disclosure/pages`)).text
   t.notRegex(await readPreview(), /ที่เผยแพร่ไว้ระบุ/)
-  await officialIn(deps, province)
+  await insertTestOfficial(deps, province)
   t.regex(await readPreview(), /ที่เผยแพร่ไว้ระบุยอดคงเหลือยกไป 1 คน.*นับได้ 2 คน/)
   const [part] = JSON.parse(
     (await deps.db.selectFrom('disclosure').select('content').executeTakeFirstOrThrow()).content,

@@ -3,12 +3,12 @@ import {newId} from '#lib'
 import {readSheets} from '#lib/sheets'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
-import {send} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {scored, screeningCommittee} from '../../../support/integrity/screening.ts'
+import {scoreAndReviewAppraisal, screeningCommittee} from '../../../support/integrity/screening.ts'
 import {person} from '../../../support/people.ts'
-import {appraisalOffice, doJobs, formOf, openRound, sendNow} from '../../../support/performance/appraisals.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
+import {appraisalOffice, runJobsOrFail, loadOfficialAppraisal, openRound, postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {countQueries} from '../../../support/queries.ts'
 
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
@@ -43,7 +43,7 @@ test('HR sees each office’s overdue appraisal steps and can remind the people 
   t.is((await clerk.post(`${round}/reminders/agree`)).status, 403)
   t.is((await hr.post(`${round}/reminders/acknowledge`)).status, 409)
   t.is((await hr.post(`${round}/reminders/tell`)).status, 404)
-  await send(t, hr, `${round}/reminders/agree`)
+  await postAcceptedForm(t, hr, `${round}/reminders/agree`)
   t.regex((await head.client.get('/')).text, /ตามที่ฝ่ายบุคคลแจ้งเตือน/)
   t.notRegex((await official.client.get('/')).text, /ตามที่ฝ่ายบุคคลแจ้งเตือน/)
   t.regex((await hr.get('/appraisal/progress')).text, /เตือนครั้งล่าสุด/)
@@ -54,11 +54,11 @@ test('a result that the screening committee disputes is released only after the 
   const {deps, hr, head, official, colleague, governor} = office
   const round = await openRound(t, office)
   const {committeeId, meetingId, secretary, member, name} = await screeningCommittee(t, office)
-  const path = await scored(t, office, official.id, '4')
-  await scored(t, office, colleague.id, '5')
+  const path = await scoreAndReviewAppraisal(t, office, official.id, '4')
+  await scoreAndReviewAppraisal(t, office, colleague.id, '5')
   const query = `?round=${idOf(round)}`
   t.is((await member.get(`/appraisal/scores${query}`)).status, 404, 'before the round was given to it')
-  await send(t, hr, `${round}/screening`, {committeeId, version: '0'})
+  await postAcceptedForm(t, hr, `${round}/screening`, {committeeId, version: '0'})
   t.regex((await hr.get(`/appraisal/calibration${query}`)).text, new RegExp(name))
 
   const {items} = (await member.getJson(`/appraisal/scores${query}`)).json()
@@ -73,26 +73,26 @@ test('a result that the screening committee disputes is released only after the 
   const about = {meetingId, form: idOf(path)}
   t.is((await member.post(opinions, {...about, agrees: 'yes'})).status, 403)
   t.is((await secretary.post(opinions, {...about, agrees: 'no'})).status, 422, 'who differs says why')
-  await send(t, secretary, opinions, {...about, agrees: 'no', opinion: 'ผลงานโครงการเร่งด่วนควรได้มากกว่านี้'})
+  await postAcceptedForm(t, secretary, opinions, {...about, agrees: 'no', opinion: 'ผลงานโครงการเร่งด่วนควรได้มากกว่านี้'})
   t.is((await secretary.post(opinions, {...about, agrees: 'yes'})).status, 409, 'said once in a meeting')
 
-  await send(t, hr, `${round}/results`)
-  t.is((await formOf(deps, official.id)).form.state, 'reviewed')
-  t.is((await formOf(deps, colleague.id)).form.state, 'told')
+  await postAcceptedForm(t, hr, `${round}/results`)
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.state, 'reviewed')
+  t.is((await loadOfficialAppraisal(deps, colleague.id)).form.state, 'told')
 
   const {screening} = (await hr.getJson(`/appraisal/calibration${query}`)).json()
   const answer = screening.opinions[0].answer
   const decided = {answer: 'reconsidered', answeredOn: '5/4/2570', answerReason: 'ผู้ว่าราชการจังหวัดให้ทบทวน'}
-  await sendNow(t, hr, answer, decided)
-  const {form, share} = await formOf(deps, official.id)
+  await postWithCurrentVersion(t, hr, answer, decided)
+  const {form, share} = await loadOfficialAppraisal(deps, official.id)
   t.like(form, {state: 'under-way', score: null, grade: null})
   const sent = (await head.client.getJson(`${share()}/scores`)).json().form
   const again = Object.fromEntries(sent.list.map((field: {name: string; value: string}) => [field.name, field.value]))
   t.is(again.result1, '4', 'what was given stays to be looked at again')
-  await sendNow(t, head.client, `${share()}/scores`, {...again, result1: '5', finished: 'yes'})
-  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
-  await send(t, hr, `${round}/results`)
-  t.like((await formOf(deps, official.id)).form, {state: 'told', score: 8840})
+  await postWithCurrentVersion(t, head.client, `${share()}/scores`, {...again, result1: '5', finished: 'yes'})
+  await postWithCurrentVersion(t, governor, `${path}/review`, {agrees: 'yes'})
+  await postAcceptedForm(t, hr, `${round}/results`)
+  t.like((await loadOfficialAppraisal(deps, official.id)).form, {state: 'told', score: 8840})
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
@@ -100,11 +100,11 @@ test('released results appear in personnel files, and the names with top ratings
   const office = await appraisalOffice(t)
   const {hr, official, colleague, otherHead, head} = office
   const round = await openRound(t, office)
-  await scored(t, office, official.id, '4')
-  await scored(t, office, colleague.id, '3')
+  await scoreAndReviewAppraisal(t, office, official.id, '4')
+  await scoreAndReviewAppraisal(t, office, colleague.id, '3')
   const honours = `/appraisal/honours?round=${idOf(round)}`
   t.is((await hr.get(`${round}/honours`)).status, 409, 'before anybody is told')
-  await send(t, hr, `${round}/results`)
+  await postAcceptedForm(t, hr, `${round}/results`)
   const file = (await official.client.getJson(`/personnel/officials/${official.id}/entries/appraisal`)).json()
   t.like(file.items[0], {from: '2027-03-31', what: 'ข้าราชการ รอบที่ 1 ปีงบประมาณ พ.ศ. 2570'})
   t.regex(file.items[0].beside, /ดีมาก.*80\.00/)
@@ -115,7 +115,7 @@ test('released results appear in personnel files, and the names with top ratings
   t.is(wrong.status, 422)
   t.is((wrong.text.match(/class="field-error/g) ?? []).length, 1)
   const published = {publishedOn: '5/4/2570', number: '21/2570', percent0: '3.5', percent1: '3', version: '0'}
-  await send(t, hr, `${round}/honours`, published)
+  await postAcceptedForm(t, hr, `${round}/honours`, published)
   const seen = (await otherHead.client.getJson(`${honours}&grade=ดีมาก`)).json()
   t.deepEqual(
     seen.items.map(({name}: {name: string}) => name.replace(/^(นาย|นางสาว|นาง)/, '')),
@@ -130,18 +130,18 @@ test('top ratings are published without percentages, but percentages sent throug
   const office = await appraisalOffice(t)
   const {hr, official} = office
   const round = await openRound(t, office)
-  await scored(t, office, official.id, '4')
-  await send(t, hr, `${round}/results`)
+  await scoreAndReviewAppraisal(t, office, official.id, '4')
+  await postAcceptedForm(t, hr, `${round}/results`)
   const form = `${round}/honours`
   const percents = async () => (await hr.getJson(`/appraisal/honours?round=${idOf(round)}`)).json().percents
   t.notRegex((await hr.get(form)).text, /name="percent/)
   t.regex((await hr.getJson(form)).text, /percent0/)
   const published = {publishedOn: '5/4/2570', number: '21/2570'}
-  await send(t, hr, form, {...published, version: '0'})
+  await postAcceptedForm(t, hr, form, {...published, version: '0'})
   await hr.postJson(form, {...published, percent0: '3.5', percent1: '3', version: '1'})
   t.like(await percents(), [{value: 'ร้อยละ 3.5'}, {value: 'ร้อยละ 3'}])
   t.regex((await hr.get(form)).text, /name="percent0"[^>]*value="3.5"/)
-  await send(t, hr, form, {...published, percent0: '', percent1: '', version: '2'})
+  await postAcceptedForm(t, hr, form, {...published, percent0: '', percent1: '', version: '2'})
   t.deepEqual(await percents(), [])
 })
 
@@ -149,7 +149,7 @@ test('a round’s overview pages enforce permissions, are valid HTML and run a c
   const office = await appraisalOffice(t)
   const {deps, hr, governor, admin, official, head, clerk, somebody} = office
   const round = await openRound(t, office)
-  await scored(t, office, official.id, '4')
+  await scoreAndReviewAppraisal(t, office, official.id, '4')
   const query = `round=${idOf(round)}`
   const pages = ['progress', 'waiting', 'calibration', 'calibration?by=assessor', 'scores', 'honours'].map(
     (page) => `/appraisal/${page}${page.includes('?') ? '&' : '?'}${query}`,
@@ -171,8 +171,8 @@ test('a round’s overview pages enforce permissions, are valid HTML and run a c
   await costs()
   const before = await costs()
   for (let at = 0; at < 5; at++) await somebody('สำนักงานคลังจังหวัดมุกดาหาร', {firstName: `คน${at}`})
-  await send(t, hr, `${round}/forms`)
-  await doJobs(t, deps)
+  await postAcceptedForm(t, hr, `${round}/forms`)
+  await runJobsOrFail(t, deps)
   await costs()
   t.deepEqual(await costs(), before)
   for (const page of pages)
@@ -214,13 +214,13 @@ test('the announcement of top ratings cannot use a number issued to another docu
   const office = await appraisalOffice(t)
   const {hr, official} = office
   const round = await openRound(t, office)
-  await scored(t, office, official.id, '4')
-  await send(t, hr, `${round}/results`)
+  await scoreAndReviewAppraisal(t, office, official.id, '4')
+  await postAcceptedForm(t, hr, `${round}/results`)
   await hr.postJson('/registers', {})
   const {items} = (await hr.getJson('/registers')).json()
   const register = items.find(({name}: {name: string}) => name === 'ประกาศจังหวัด')
   for (const takenOn of ['4/1/2570', '5/4/2570'])
-    await send(t, hr, `${register.href}/entries`, {label: 'ประกาศ', takenOn})
+    await postAcceptedForm(t, hr, `${register.href}/entries`, {label: 'ประกาศ', takenOn})
   const published = {publishedOn: '5/4/2570', percent0: '3.5', percent1: '3', version: '0'}
   const publish = (number: string) => hr.postJson(`${round}/honours`, {...published, number})
   t.deepEqual(Object.keys((await publish('1/2570')).json().error?.fields ?? {}), ['number'])
@@ -234,7 +234,7 @@ test('each list of a round is exported by a job', async (t) => {
   const {deps, hr} = office
   const list = `round=${idOf(await openRound(t, office))}`
   for (const name of ['waiting', 'calibration', 'scores']) {
-    const job = await send(t, hr, `/appraisal/${name}/export`, {form: 'xlsx', list})
+    const job = await postAcceptedForm(t, hr, `/appraisal/${name}/export`, {form: 'xlsx', list})
     await runJobs(deps)
     t.regex((await hr.get(job)).text, /href="\/files\//, name)
   }
@@ -245,21 +245,21 @@ test('an HR officer reads the committee’s reasons on their own appraisal only 
   const {deps, hr, official} = office
   const round = await openRound(t, office)
   const {committeeId, meetingId, secretary} = await screeningCommittee(t, office)
-  const officialId = await officialIn(deps, office.id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'บุคคล'})
+  const officialId = await insertTestOfficial(deps, office.id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'บุคคล'})
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: office.id('จังหวัดมุกดาหาร'), officialId})
   const appraised = office.nobody.as(cookie)
-  const form = idOf(await scored(t, office, official.id, '4'))
+  const form = idOf(await scoreAndReviewAppraisal(t, office, official.id, '4'))
   await deps.db.updateTable('appraisal').set({officialId}).where('id', '=', form).execute()
-  await send(t, hr, `${round}/screening`, {committeeId, version: '0'})
+  await postAcceptedForm(t, hr, `${round}/screening`, {committeeId, version: '0'})
   const opinion = 'คะแนนแปดสิบสูงเกินไป'
-  await send(t, secretary, `${round}/opinions`, {meetingId, form, agrees: 'no', opinion})
+  await postAcceptedForm(t, secretary, `${round}/opinions`, {meetingId, form, agrees: 'no', opinion})
   const page = `/appraisal/calibration?round=${idOf(round)}`
   const {answer} = (await hr.getJson(page)).json().screening.opinions[0]
   for (const address of [page, answer]) {
     t.true((await hr.get(address)).text.includes(opinion), address)
     t.false((await appraised.get(address)).text.includes(opinion), address)
   }
-  await sendNow(t, hr, answer, {answer: 'kept', answeredOn: '5/4/2570', answerReason: 'ยืนยันคะแนนเดิม'})
-  await send(t, hr, `${round}/results`)
+  await postWithCurrentVersion(t, hr, answer, {answer: 'kept', answeredOn: '5/4/2570', answerReason: 'ยืนยันคะแนนเดิม'})
+  await postAcceptedForm(t, hr, `${round}/results`)
   t.true((await appraised.get(page)).text.includes(opinion))
 })

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {anyTable, type Deps} from '#core'
 import {newId} from '#lib'
-import {references} from '#modules/personnel/duplicate/references.ts'
-import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
-import {breaksInFile} from '#modules/personnel/official/tenure/index.ts'
+import {officialReferences} from '#modules/personnel/duplicate/references.ts'
+import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
+import {listServiceBreaksFromFile} from '#modules/personnel/official/tenure/index.ts'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
 import {serve} from '../../../support/app.ts'
@@ -11,11 +11,11 @@ import {onceOf} from '../../../support/database.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
-import {person, signedIn} from '../../../support/people.ts'
-import {appraisalOffice, formOf, openRound} from '../../../support/performance/appraisals.ts'
+import {person, signedInClient} from '../../../support/people.ts'
+import {appraisalOffice, loadOfficialAppraisal, openRound} from '../../../support/performance/appraisals.ts'
 import {hrDesk} from '../../../support/personnel/hr-desk.ts'
-import {correct, filledForm, officialIn} from '../../../support/personnel/official-form.ts'
-import {officialIn as namedOfficial} from '../../../support/personnel/officials.ts'
+import {postOfficialCorrection, newOfficialInput, insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 const officials = '/personnel/officials'
 const merger = (kept: string, other: string) => `${officials}/${kept}/merger/${other}`
@@ -31,7 +31,7 @@ async function confirm(hr: Client, path: string) {
 /** Lists the columns, as `table.column`, that still reference the official. */
 async function naming({db}: Deps, id: string): Promise<string[]> {
   const found = []
-  for (const {table, column} of references) {
+  for (const {table, column} of officialReferences) {
     const rows = anyTable(db).selectFrom(table as 'any')
     if (await rows.select(column).where(column, 'like', `%${id}%`).executeTakeFirst()) found.push(`${table}.${column}`)
   }
@@ -40,8 +40,8 @@ async function naming({db}: Deps, id: string): Promise<string[]> {
 
 test('merging two personnel files moves history, orders, documents and the account, and redirects the old URL', async (t) => {
   const {deps, hr, as, treasury, official, page, inForce, file} = await hrDesk(t)
-  await correct(hr, official.id, {phone: ''})
-  const other = await officialIn(deps, 2, treasury, {phone: '042-222-222', positionSince: '1/10/2560'})
+  await postOfficialCorrection(hr, official.id, {phone: ''})
+  const other = await insertOfficialFromForm(deps, 2, treasury, {phone: '042-222-222', positionSince: '1/10/2560'})
   const order = await inForce({}, {officialId: other.id, toSalary: '26,000'})
   t.is((await hr.upload(`${officials}/${other.id}/documents`, {}, scan)).status, 303)
   const himself = await as({officialId: other.id})
@@ -63,7 +63,7 @@ test('merging two personnel files moves history, orders, documents and the accou
   t.like(await file(), {salary: 2_600_000, phone: '042-222-222', nationalIdIndex: official.nationalIdIndex})
   t.is(await file(other.id), undefined)
   t.deepEqual(await naming(deps, other.id), [])
-  const {posting} = await datedRowsOf(deps.db, official.id)
+  const {posting} = await loadOfficialDatedRows(deps.db, official.id)
   t.like(posting, [
     {validFrom: '2022-04-01', supersededAt: null},
     {validFrom: '2017-10-01', supersededAt: null},
@@ -77,7 +77,7 @@ test('merging two personnel files moves history, orders, documents and the accou
   t.deepEqual((await trail()).slice(0, before.length), before)
   t.like(await verifyTrail(deps), {problems: []})
 
-  const third = await officialIn(deps, 3, treasury)
+  const third = await insertOfficialFromForm(deps, 3, treasury)
   await confirm(hr, merger(third.id, official.id))
   t.is((await hr.get(`${officials}/${other.id}`)).location, `${officials}/${third.id}`)
 })
@@ -85,24 +85,24 @@ test('merging two personnel files moves history, orders, documents and the accou
 test('merging the two files of a returning official gives two periods of service, whichever file survives', async (t) => {
   const {deps, hr, treasury, file} = await hrDesk(t)
   for (const number of [2, 4]) {
-    const old = await officialIn(deps, number, treasury, {positionSince: '1/10/2555', salary: '18,000'})
-    await correct(hr, old.id, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/10/2560'})
-    const again = await officialIn(deps, number + 1, treasury, {enteredOn: '1/4/2565'})
+    const old = await insertOfficialFromForm(deps, number, treasury, {positionSince: '1/10/2555', salary: '18,000'})
+    await postOfficialCorrection(hr, old.id, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/10/2560'})
+    const again = await insertOfficialFromForm(deps, number + 1, treasury, {enteredOn: '1/4/2565'})
     const [kept, other] = number === 2 ? [old.id, again.id] : [again.id, old.id]
     t.is((await confirm(hr, merger(kept, other))).status, 303)
     const present = {status: 'ปฏิบัติราชการ', salary: 2_547_000, positionNumber: again.positionNumber}
     t.like(await file(kept), {enteredOn: '2012-10-01', ...present})
-    const {status} = await datedRowsOf(deps.db, kept)
-    t.deepEqual(breaksInFile('2012-10-01', status), [{from: '2017-10-01', backOn: '2022-04-01'}])
+    const {status} = await loadOfficialDatedRows(deps.db, kept)
+    t.deepEqual(listServiceBreaksFromFile('2012-10-01', status), [{from: '2017-10-01', backOn: '2022-04-01'}])
   }
 })
 
 test('a merger of incompatible files is rejected with advice on what to do', async (t) => {
   const {deps, hr, as, treasury, official, page, file} = await hrDesk(t)
   await as({officialId: official.id})
-  const withAccount = await officialIn(deps, 2, treasury)
+  const withAccount = await insertOfficialFromForm(deps, 2, treasury)
   await as({officialId: withAccount.id})
-  const auditor = await officialIn(deps, 6, treasury)
+  const auditor = await insertOfficialFromForm(deps, 6, treasury)
   const recorded = {recordedAt: deps.clock.now(), recordedByName: 'ก', acknowledgedOn: '2026-10-01'}
   await deps.db
     .insertInto('auditorAcknowledgement')
@@ -110,9 +110,9 @@ test('a merger of incompatible files is rejected with advice on what to do', asy
     .execute()
   for (const [{id}, why] of [
     [withAccount, /บัญชีผู้ใช้: ทั้งสองแฟ้มมีรายการนี้/],
-    [await officialIn(deps, 3, treasury, {firstName: 'อื่น', birthDate: '6/3/2531'}), /ชื่อและวันเกิดไม่ตรงกัน/],
-    [await officialIn(deps, 4, treasury, {status: 'พ้นจากราชการ'}), /แฟ้มหนึ่งระบุว่าผู้นี้ย้ายออกหรือพ้นจากราชการแล้ว/],
-    [await officialIn(deps, 5, treasury, {personnelType: 'พนักงานราชการ'}), /ประเภทบุคลากรของสองแฟ้มต่างกัน/],
+    [await insertOfficialFromForm(deps, 3, treasury, {firstName: 'อื่น', birthDate: '6/3/2531'}), /ชื่อและวันเกิดไม่ตรงกัน/],
+    [await insertOfficialFromForm(deps, 4, treasury, {status: 'พ้นจากราชการ'}), /แฟ้มหนึ่งระบุว่าผู้นี้ย้ายออกหรือพ้นจากราชการแล้ว/],
+    [await insertOfficialFromForm(deps, 5, treasury, {personnelType: 'พนักงานราชการ'}), /ประเภทบุคลากรของสองแฟ้มต่างกัน/],
     [auditor, /โปรดเลือกคงแฟ้มนั้นไว้แทน/],
   ] as const) {
     t.false((await page(merger(official.id, id))).isPossible)
@@ -127,7 +127,7 @@ test('a merger of incompatible files is rejected with advice on what to do', asy
 
 test('only the head of HR can merge or void files, but not their own file or a file changed since the preview', async (t) => {
   const {deps, hr, as, named, treasury, official, page, file} = await hrDesk(t)
-  const other = await officialIn(deps, 2, treasury)
+  const other = await insertOfficialFromForm(deps, 2, treasury)
   const paths = [merger(official.id, other.id), merger(other.id, official.id), voiding(other.id)]
   for (const [who, status] of [
     [await as({roles: ['hr-officer']}), 403],
@@ -138,7 +138,7 @@ test('only the head of HR can merge or void files, but not their own file or a f
   for (const path of paths) t.is((await himself.post(path, {reason, version: '2'})).status, 403)
   for (const path of [merger(other.id, official.id), voiding(official.id)]) {
     const {version} = (await page(path)).form
-    await correct(hr, official.id, {education: `ปริญญาโท ${path.length}`})
+    await postOfficialCorrection(hr, official.id, {education: `ปริญญาโท ${path.length}`})
     const {status, text} = await hr.post(path, {reason, version})
     t.is(status, 409)
     t.true(text.includes(reason), 'what was typed is kept')
@@ -148,7 +148,7 @@ test('only the head of HR can merge or void files, but not their own file or a f
 
 test('when both files appear in one order, the surviving file’s entry is kept, and the preview says so', async (t) => {
   const {deps, hr, treasury, official, page, draft, enforce, file} = await hrDesk(t)
-  const other = await officialIn(deps, 2, treasury)
+  const other = await insertOfficialFromForm(deps, 2, treasury)
   const order = await draft({}, {toSalary: '26,000'})
   await hr.post(`${order}/lines`, {officialId: other.id, toSalary: '27,000'})
   await enforce(order)
@@ -160,7 +160,7 @@ test('when both files appear in one order, the surviving file’s entry is kept,
 
 test('an order issued before a merger still shows its salary to HR', async (t) => {
   const {deps, hr, as, treasury, official, page} = await hrDesk(t)
-  const other = await officialIn(deps, 2, treasury)
+  const other = await insertOfficialFromForm(deps, 2, treasury)
   const order = (await hr.post('/personnel/orders', {kind: 'salary', subject: 'เลื่อน', effectiveOn: '10/1/2570'}))
     .location
   await hr.post(`${order}/lines`, {officialId: other.id, toSalary: '26,000'})
@@ -183,15 +183,15 @@ test('a merger drops an unscored appraisal in favour of the other file’s, and 
     .selectAll()
     .where('id', '=', official.id)
     .executeTakeFirstOrThrow()
-  const other = await namedOfficial(deps, unitId, {firstName: 'วีระ', surname: 'ขยันยิ่ง'})
+  const other = await insertTestOfficial(deps, unitId, {firstName: 'วีระ', surname: 'ขยันยิ่ง'})
   const round = await openRound(t, office)
-  const {form} = await formOf(deps, other)
-  const own = (await formOf(deps, official.id)).form
+  const {form} = await loadOfficialAppraisal(deps, other)
+  const own = (await loadOfficialAppraisal(deps, official.id)).form
   await deps.db.updateTable('appraisal').set({state: 'told', toldOn: '2027-04-05'}).execute()
   t.is((await confirm(hr, merger(official.id, other))).status, 409)
   await deps.db.updateTable('appraisal').set({state: 'under-way', toldOn: null}).where('id', '=', own.id).execute()
   t.is((await confirm(hr, merger(official.id, other))).status, 303)
-  const after = await formOf(deps, official.id)
+  const after = await loadOfficialAppraisal(deps, official.id)
   t.is(after.form.id, form.id)
   t.like(after.shares, [{officialId: official.id}])
   t.is((await deps.db.selectFrom('appraisalRound').select('state').executeTakeFirst())?.state, 'told')
@@ -200,7 +200,7 @@ test('a merger drops an unscored appraisal in favour of the other file’s, and 
 
 test('a merger updates a docket without revealing that it exists, and the newly accused case officer loses access', async (t) => {
   const {deps, treasury, head, officer, docket} = await docketOffice(t)
-  const other = await namedOfficial(deps, treasury, {firstName: 'อุทัย', surname: 'รับเรื่อง'})
+  const other = await insertTestOfficial(deps, treasury, {firstName: 'อุทัย', surname: 'รับเรื่อง'})
   const path = merger(officer.officialId, other)
   const seen = () =>
     Promise.all(
@@ -224,8 +224,8 @@ test('a merger updates a docket without revealing that it exists, and the newly 
 
 test('a case officer loses access to a docket immediately when a merger shows the accused to be their relative', async (t) => {
   const {deps, treasury, head, officer, docket} = await docketOffice(t)
-  const kept = await namedOfficial(deps, treasury, {firstName: 'น้อง', surname: 'ต่างสกุล'})
-  const other = await namedOfficial(deps, treasury, {firstName: 'น้อง', surname: 'ต่างสกุล'})
+  const kept = await insertTestOfficial(deps, treasury, {firstName: 'น้อง', surname: 'ต่างสกุล'})
+  const other = await insertTestOfficial(deps, treasury, {firstName: 'น้อง', surname: 'ต่างสกุล'})
   const kin = {kinship: 'sibling', relative: officer.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
   t.is((await head.post(`${officials}/${kept}/entries/family`, kin)).status, 303)
   const {address} = await docket({}, [{officialId: other}])
@@ -249,7 +249,7 @@ test('voiding a file deletes it with its documents, frees its national ID, and r
   t.true((await hr.get(former)).text.includes(reason))
   const governor = await as({roles: ['governor']})
   for (const path of [former, `${officials}/${official.id}`]) t.is((await governor.get(path)).status, 404)
-  t.is((await hr.post(officials, filledForm(1, treasury))).status, 303)
+  t.is((await hr.post(officials, newOfficialInput(1, treasury))).status, 303)
 })
 
 test('a file that an order or an account references cannot be voided', async (t) => {
@@ -264,7 +264,7 @@ test('a file that an order or an account references cannot be voided', async (t)
 
 test('a docket does not prevent voiding the accused’s file, and keeps the accused’s name', async (t) => {
   const {deps, treasury, head, officer, docket} = await docketOffice(t)
-  const id = await namedOfficial(deps, treasury, {firstName: 'ไม่มี', surname: 'ตัวตน'})
+  const id = await insertTestOfficial(deps, treasury, {firstName: 'ไม่มี', surname: 'ตัวตน'})
   const {address} = await docket({}, [{officialId: id}])
   t.is((await confirm(head, voiding(id))).status, 303)
   t.deepEqual(await naming(deps, id), [])
@@ -275,7 +275,7 @@ onceOf(test)(
   'officials of the example province who have an account, a committee seat or a docket can be merged into a new file',
   async (t) => {
     const deps = await seeded(t, exampleProvince)
-    const hr = await signedIn(deps, await serve(t, deps), 'hr-head')
+    const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
     const {db} = deps
     const barred = db.selectFrom('auditorAcknowledgement').select('officialId')
     const own = db.selectFrom('account').select('officialId').where('accountName', '=', 'hr-head')
@@ -294,7 +294,7 @@ onceOf(test)(
       .execute()
     t.true(rows.length > 10)
     for (const {id, unitId, firstName, surname, status, personnelType, enteredOn, birthDate, retiresOn} of rows) {
-      const kept = await namedOfficial(deps, unitId, {
+      const kept = await insertTestOfficial(deps, unitId, {
         firstName,
         surname,
         status,

@@ -1,24 +1,24 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {importOfficials} from '#modules/personnel'
-import {keyingOfOrder, keyingPath} from '#modules/personnel/liaison/liaison.ts'
+import {orderExternalEntryPath, externalEntryPath} from '#modules/personnel/liaison/liaison.ts'
 import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {bytesAt} from '../../../support/formats/pdf.ts'
+import {downloadBytes} from '../../../support/formats/pdf.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {hrDesk} from '../../../support/personnel/hr-desk.ts'
-import {asShown, correct, filledForm, officialIn} from '../../../support/personnel/official-form.ts'
-import {fileOf, person} from '../../../support/personnel/personnel-file.ts'
+import {prefilledValues, postOfficialCorrection, newOfficialInput, insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/personnel/personnel-file.ts'
 
 const officials = '/personnel/officials'
 const left = {status: 'พ้นจากราชการ', firstName: 'กลับมา'}
 
-const fromPage = (...args: Parameters<typeof filledForm>) => ({...filledForm(...args), submission: newId()})
+const fromPage = (...args: Parameters<typeof newOfficialInput>) => ({...newOfficialInput(...args), submission: newId()})
 
 test('an API client can add an official with an existing name and birth date without confirmation', async (t) => {
   const {hr, treasury} = await hrDesk(t)
-  t.is((await hr.post(officials, filledForm(2, treasury))).status, 303)
+  t.is((await hr.post(officials, newOfficialInput(2, treasury))).status, 303)
 })
 
 test('an existing name and birth date under another national ID needs one confirmation, which links to the existing file', async (t) => {
@@ -31,7 +31,7 @@ test('an existing name and birth date under another national ID needs one confir
   t.deepEqual(await htmlProblems(asked.text), [])
   t.is((await hr.post(officials, fromPage(2, treasury, {unusualConfirmed: 'yes'}))).status, 303)
   t.is(
-    (await correct(hr, official.id, {phone: '042-111-111', submission: newId()})).status,
+    (await postOfficialCorrection(hr, official.id, {phone: '042-111-111', submission: newId()})).status,
     303,
     'what stays is not asked again',
   )
@@ -39,14 +39,14 @@ test('an existing name and birth date under another national ID needs one confir
   const other = await hr.post(officials, fromPage(3, treasury, {birthDate: '6/3/2531'}))
   t.is(other.status, 303)
   t.is(
-    (await correct(hr, other.location?.split('/').at(-1) ?? '', {birthDate: '5/3/2531', submission: newId()})).status,
+    (await postOfficialCorrection(hr, other.location?.split('/').at(-1) ?? '', {birthDate: '5/3/2531', submission: newId()})).status,
     422,
   )
 })
 
 test('a clerk is warned of a duplicate in another agency without seeing any details of that file', async (t) => {
   const {deps, as, named, treasury} = await hrDesk(t)
-  const {id} = await officialIn(deps, 2, named('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร').id, left)
+  const {id} = await insertOfficialFromForm(deps, 2, named('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร').id, left)
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
   for (const number of [2, 3]) {
     const {status, text} = await clerk.post(officials, fromPage(number, treasury, {firstName: left.firstName}))
@@ -58,7 +58,7 @@ test('a clerk is warned of a duplicate in another agency without seeing any deta
 
 test('adding a former official offers their old file and a reinstatement order (บรรจุกลับ), which returns them to service', async (t) => {
   const {deps, hr, treasury, page, inForce, file} = await hrDesk(t)
-  const {id} = await officialIn(deps, 2, treasury, left)
+  const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
   const start = `/personnel/orders/new?kind=instate&official=${id}`
   for (const number of [2, 3]) {
     const {status, text} = await hr.post(officials, fromPage(number, treasury, {firstName: left.firstName}))
@@ -68,9 +68,9 @@ test('adding a former official offers their old file and a reinstatement order (
   }
   const offers = async (id: string) => JSON.stringify((await page(`${officials}/${id}`)).menu).includes('kind=instate')
   t.true(await offers(id))
-  t.false(await offers((await officialIn(deps, 4, treasury, {...left, birthDate: '5/3/2500'})).id), 'he has retired')
+  t.false(await offers((await insertOfficialFromForm(deps, 4, treasury, {...left, birthDate: '5/3/2500'})).id), 'he has retired')
 
-  const shown = asShown((await page(start)).form)
+  const shown = prefilledValues((await page(start)).form)
   t.is(shown.subject, 'บรรจุกลับเข้ารับราชการ นายกลับมา ใจดี')
   const lines = (await hr.post('/personnel/orders', {...shown, official: id, effectiveOn: '10/1/2570'})).location ?? ''
   const order = lines.replace(/\/lines.*/, '')
@@ -83,18 +83,18 @@ test('adding a former official offers their old file and a reinstatement order (
 
 test('an order for a returning official is labelled as a reinstatement (บรรจุกลับ) on its page, in lists and in the personnel file', async (t) => {
   const {deps, hr, treasury, page, inForce} = await hrDesk(t)
-  const {id} = await officialIn(deps, 2, treasury, left)
+  const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
   const order = await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury})
   const {lead, lines} = await page(order)
-  const lists = ['/personnel/orders', keyingPath, keyingOfOrder(order.split('/').at(-1) ?? ''), `${officials}/${id}`]
-  const shown = [lead, lines, await parseSheet(await bytesAt(hr, '/personnel/orders/export.xlsx'))]
+  const lists = ['/personnel/orders', externalEntryPath, orderExternalEntryPath(order.split('/').at(-1) ?? ''), `${officials}/${id}`]
+  const shown = [lead, lines, await parseSheet(await downloadBytes(hr, '/personnel/orders/export.xlsx'))]
   for (const path of lists) shown.push(await page(path))
   for (const each of shown) t.regex(JSON.stringify(each), /บรรจุกลับเข้ารับราชการ/)
 })
 
 test('an order’s memorandum says reinstatement (บรรจุกลับ) for returning officials, unless it was submitted with older wording', async (t) => {
   const {deps, hr, treasury, official, draft} = await hrDesk(t)
-  const {id} = await officialIn(deps, 2, treasury, left)
+  const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
   const order = await draft({kind: 'instate'}, {officialId: id, toUnitId: treasury})
   const memo = (frozen?: Record<string, string>) => orderApproval.draw(deps.db, order.split('/').at(-1) ?? '', frozen)
   const kindsIn = (paper: {document: object} | null) => JSON.stringify(paper?.document).match(/บรรจุ(กลับ|และแต่งตั้ง)/g)
@@ -111,14 +111,14 @@ test('an order’s memorandum says reinstatement (บรรจุกลับ) f
 
 test('an import warns of a namesake in the register or in the workbook, and of a return to service without an order', async (t) => {
   const {deps, treasury} = await hrDesk(t)
-  await officialIn(deps, 2, treasury, left)
+  await insertOfficialFromForm(deps, 2, treasury, left)
   const twin = {firstName: 'ฝาแฝด', surname: 'ใจดี'}
-  const bytes = await fileOf([
-    person(2, {firstName: left.firstName, surname: 'ใจดี'}),
-    person(3, {firstName: 'สมชาย', surname: 'ใจดี'}),
-    person(4, twin),
-    person(5, twin),
-    person(6, {...twin, birthDate: '6 มี.ค. 2531'}),
+  const bytes = await buildPersonnelWorkbook([
+    personnelWorkbookRow(2, {firstName: left.firstName, surname: 'ใจดี'}),
+    personnelWorkbookRow(3, {firstName: 'สมชาย', surname: 'ใจดี'}),
+    personnelWorkbookRow(4, twin),
+    personnelWorkbookRow(5, twin),
+    personnelWorkbookRow(6, {...twin, birthDate: '6 มี.ค. 2531'}),
   ])
   const report = await importOfficials(deps, await consoleCaller(deps), bytes, {dryRun: true, lang: 'en'})
   const said = report.warnings.map((warning) => JSON.stringify(warning))

@@ -1,19 +1,19 @@
 import test from 'ava'
 import {type Kysely, sql} from 'kysely'
-import {type Database, tablesOf} from '#core'
-import {housekeeping} from '#core/transaction.ts'
-import {references, unchanged} from '#modules/personnel/duplicate/references.ts'
+import {type Database, readSchemaLines} from '#core'
+import {housekeepingTables} from '#core/transaction.ts'
+import {officialReferences, unchangedOfficialReferences} from '#modules/personnel/duplicate/references.ts'
 import {freshDatabase, onceOf} from '../../../support/database.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
 
 const once = onceOf(test)
 const camel = (name: string) => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())
 const nameOf = ({table, column = 'officialId'}: {table: string; column?: string}) => `${camel(table)}.${camel(column)}`
-const listed = new Set([...references, ...unchanged].map(nameOf))
+const listed = new Set([...officialReferences, ...unchangedOfficialReferences].map(nameOf))
 const advice = 'add them to src/modules/personnel/duplicate/references.ts'
 
 const columnsOf = async (db: Kysely<Database>) =>
-  (await tablesOf(db)).flatMap((line) => {
+  (await readSchemaLines(db)).flatMap((line) => {
     const [table = '', ...columns] = line.split(' ')
     return columns.map((column) => ({table, column}))
   })
@@ -33,7 +33,7 @@ once('every column that is named after an official, or refers to one, is listed 
   const missing = [...new Set([...named, ...referring])].filter((name) => !listed.has(name))
   t.deepEqual(missing, [], advice)
   t.deepEqual([...listed.difference(new Set(all.map(nameOf)))], [], 'these are not in the schema')
-  const stuck = [...references.filter(({group}) => group === 'uncleared'), ...unchanged].map(nameOf)
+  const stuck = [...officialReferences.filter(({group}) => group === 'uncleared'), ...unchangedOfficialReferences].map(nameOf)
   t.deepEqual([...new Set(stuck).intersection(new Set(referring))], [], 'their foreign key would stop a merger')
 })
 
@@ -41,8 +41,8 @@ once('every table with a unique index on an official declares `onePer`, so that 
   const {rows} = await sql<{table: string; columns: string}>`select t.name as "table", group_concat(c.name) as columns
     from sqlite_schema t, pragma_index_list(t.name) i, pragma_index_info(i.name) c
     where t.type = 'table' and i."unique" group by t.name, i.name`.execute(await freshDatabase(t))
-  t.true(references.some(({table, onePer}) => onePer && rows.some((row) => camel(row.table) === table)))
-  const wrong = references.flatMap(({table, column, onePer}) =>
+  t.true(officialReferences.some(({table, onePer}) => onePer && rows.some((row) => camel(row.table) === table)))
+  const wrong = officialReferences.flatMap(({table, column, onePer}) =>
     rows
       .map((row) => (camel(row.table) === table ? row.columns.split(',').map(camel) : []))
       .filter((columns) => columns.includes(column))
@@ -57,7 +57,7 @@ once('every column that contains an official’s id in the example province is l
   const ids = new Set((await db.selectFrom('official').select('id').execute()).map(({id}) => id))
   const holding = []
   for (const {table, column} of await columnsOf(db)) {
-    if (table === 'official' || housekeeping.has(table)) continue
+    if (table === 'official' || housekeepingTables.has(table)) continue
     const {rows} = await sql<{value: string}>`select distinct ${sql.ref(column)} as value from ${sql.table(table)}
       where typeof(${sql.ref(column)}) = 'text' and length(${sql.ref(column)}) >= 26`.execute(db)
     if (rows.some(({value}) => value.match(/[0-9A-Z]{26}/g)?.some((id) => ids.has(id))))

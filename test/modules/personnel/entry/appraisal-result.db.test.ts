@@ -4,16 +4,16 @@ import {recordAppraisalResults} from '#modules/personnel'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {person} from '../../../support/people.ts'
-import {officialIn} from '../../../support/personnel/official-form.ts'
-import {office} from '../../../support/personnel/personnel-file.ts'
-import {province} from '../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 test('a round’s results are recorded in personnel files only once, and a result changed by a grievance corrects the entry', async (t) => {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
-  const unitId = id(office)
-  const one = await officialIn(deps, 1, unitId)
-  const other = await officialIn(deps, 2, unitId)
+  const {id} = await insertExampleUnits(deps)
+  const unitId = id(treasuryOfficeName)
+  const one = await insertOfficialFromForm(deps, 1, unitId)
+  const other = await insertOfficialFromForm(deps, 2, unitId)
   const result = (officialId: string, grade: string, score: string) => ({
     officialId,
     unitId,

@@ -1,22 +1,22 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {transact} from '#core'
-import {clockOn, invalid, Refusal} from '#lib'
+import {fixedDateClock, invalid, Refusal} from '#lib'
 import {correctEntry, endEntry, recordEntry, removeEntry} from '#modules/personnel/entry/entry.actions.ts'
-import {fieldsOfKind} from '#modules/personnel/entry/entry.fields.ts'
-import {entriesOf} from '#modules/personnel/entry/entry.store.ts'
-import {endOfDay, entriesOn} from '#modules/personnel/entry/entry.ts'
-import {checkEntry, entryInput} from '#modules/personnel/entry/entry-input.ts'
-import {type EntryKind, entryKind} from '#modules/personnel/entry/entry-kind.ts'
+import {buildEntryKindFields} from '#modules/personnel/entry/entry.fields.ts'
+import {listOfficialEntries} from '#modules/personnel/entry/entry.store.ts'
+import {endOfDay, listEntriesAsOf} from '#modules/personnel/entry/entry.ts'
+import {validateFileEntry, toEntryInput} from '#modules/personnel/entry/entry-input.ts'
+import {type EntryKind, findEntryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {addDays, type Day} from '#thai'
 import {field, parseFields} from '#web'
 import {testDay, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {runs} from '../../../support/database.ts'
+import {propertyRunCount} from '../../../support/database.ts'
 import {quick} from '../../../support/marks.ts'
-import {officialIn} from '../../../support/personnel/official-form.ts'
-import {office} from '../../../support/personnel/personnel-file.ts'
-import {province} from '../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 type Deed =
   | {do: 'add'; kind: 'training' | 'licence' | 'belonging'; from: number; to: number | null; word: number}
@@ -75,7 +75,7 @@ const plainly = (ledger: EntryPayload[], kind: KindName, asOf: Day, knownOn: Day
 
 test('after any sequence of adding, correcting, ending and removing entries, as-of and known-on queries match a reference model', async (t) => {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)
   let number = 0
   await fc.assert(
@@ -85,10 +85,10 @@ test('after any sequence of adding, correcting, ending and removing entries, as-
       // The clock starts at noon in Thailand and advances one second for each action.
       let second = 0
       const setClock = () => {
-        deps.clock = {...clockOn(now), now: () => `${now}T05:00:${String(second++ % 60).padStart(2, '0')}.000Z`}
+        deps.clock = {...fixedDateClock(now), now: () => `${now}T05:00:${String(second++ % 60).padStart(2, '0')}.000Z`}
       }
       setClock()
-      const {id: officialId} = await officialIn(deps, number, id(office), {enteredOn: '1/10/2555'})
+      const {id: officialId} = await insertOfficialFromForm(deps, number, id(treasuryOfficeName), {enteredOn: '1/10/2555'})
       const ledger: EntryPayload[] = []
       for (const each of deeds) {
         setClock()
@@ -101,13 +101,13 @@ test('after any sequence of adding, correcting, ending and removing entries, as-
       for (const knownOn of [testDay, addDays(testDay, 5), now])
         for (const asOf of [day(-45), day(-20), testDay, now])
           for (const kind of Object.keys(fieldOf) as KindName[]) {
-            const rows = await entriesOf(deps.db, officialId, [kind])
-            const shown = entriesOn(rows, entryKind(kind) as EntryKind, {asOf, knownOn})
+            const rows = await listOfficialEntries(deps.db, officialId, [kind])
+            const shown = listEntriesAsOf(rows, findEntryKind(kind) as EntryKind, {asOf, knownOn})
             const told = shown.map(({entry}) => `${entry.entryId} ${entry.validFrom} ${entry.details[fieldOf[kind]]}`)
             t.deepEqual(told.sort(), plainly(ledger, kind, asOf, knownOn), `${kind} ${asOf} ${knownOn}`)
           }
     }),
-    {numRuns: runs(40)},
+    {numRuns: propertyRunCount(40)},
   )
 })
 
@@ -127,19 +127,19 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
   const target = each.do === 'add' ? undefined : holding[each.which % Math.max(holding.length, 1)]
   const kind = each.do === 'add' ? each.kind : target?.kind
   if (!kind) return
-  const place = {officialId, kind: entryKind(kind) as EntryKind}
+  const place = {officialId, kind: findEntryKind(kind) as EntryKind}
   const from = day(each.from)
   const to = each.to === null || kind === 'belonging' ? null : day(each.to)
   function sent(body: Record<string, string>) {
-    const {validFrom, validTo, details} = fieldsOfKind(place.kind)
+    const {validFrom, validTo, details} = buildEntryKindFields(place.kind)
     const typed = parseFields({details, validFrom: validFrom ?? unasked, validTo: validTo ?? unasked}, body)
-    const problems = checkEntry(place.kind, typed, {birthDate: '1900-01-01', today: now()})
+    const problems = validateFileEntry(place.kind, typed, {birthDate: '1900-01-01', today: now()})
     if (problems.length > 0) throw invalid(problems)
-    return {input: entryInput(place.kind, typed), uploads: [], keys: deps.keys}
+    return {input: toEntryInput(place.kind, typed), uploads: [], keys: deps.keys}
   }
   const version = async (entryId: string) =>
     Number(
-      (await entriesOf(deps.db, officialId, [kind])).find((row) => row.entryId === entryId && !row.supersededAt)
+      (await listOfficialEntries(deps.db, officialId, [kind])).find((row) => row.entryId === entryId && !row.supersededAt)
         ?.version,
     )
   try {

@@ -4,16 +4,16 @@ import {entryKinds} from '#modules/personnel/entry/entry-kind.ts'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {person} from '../../../support/people.ts'
-import {officialIn} from '../../../support/personnel/official-form.ts'
-import {office} from '../../../support/personnel/personnel-file.ts'
-import {province} from '../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
-  const unitId = id(office)
+  const {id, units} = await insertExampleUnits(deps)
+  const unitId = id(treasuryOfficeName)
   const provinceId = units[0]?.id ?? ''
-  const official = await officialIn(deps, 1, unitId)
+  const official = await insertOfficialFromForm(deps, 1, unitId)
   const client = await serve(t, deps)
   const as = async (role: Role | null, officialId: string | null = null): Promise<Client> =>
     client.as((await person(deps, {roles: role ? [role] : [], unitId: role ? provinceId : null, officialId})).cookie)
@@ -82,7 +82,7 @@ test('contracts are for government employees, follow one another and never overl
   const hr = await as('hr-head')
   const contract = {contractNumber: '1/2568', validFrom: '1/10/2567', validTo: '30/9/2571'}
   t.is((await hr.post(`${base}/entries/contract`, contract)).status, 409)
-  const employee = await officialIn(deps, 2, unitId, {
+  const employee = await insertOfficialFromForm(deps, 2, unitId, {
     personnelType: 'พนักงานราชการ',
     positionType: '',
     positionLevel: '',
@@ -167,7 +167,7 @@ test('each role can read only its permitted entry types, with family and salary 
 test('the officials list as of a date filters by that date, keeps the date in its links, and offers a link back to today', async (t) => {
   const {as, deps, official, unitId} = await register(t)
   const hr = await as('hr-head')
-  await officialIn(deps, 2, unitId, {enteredOn: '1/10/2566', positionSince: '1/10/2566'})
+  await insertOfficialFromForm(deps, 2, unitId, {enteredOn: '1/10/2566', positionSince: '1/10/2566'})
   const list = async (query: string) => (await hr.getJson(`/personnel/officials?${query}`)).json()
   t.is((await list('asOf=1/5/2565')).items.length, 1, 'who had not entered is not there')
   t.is((await list('asOf=1/11/2566')).items.length, 2)

@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
-import {historyOf, translator} from '#core'
-import {membersOn} from '#modules/committee/committee/member.store.ts'
-import {grantsHeldOn} from '#services/accounts'
-import {planJob, runJobs} from '#services/jobs'
+import {loadRecordEvents, translator} from '#core'
+import {listCommitteeMembersOn} from '#modules/committee/committee/member.store.ts'
+import {listGrantsHeldOn} from '#services/accounts'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {auditOffice, type Staff} from '../../../support/audit/audit-office.ts'
-import {idIn, read, send} from '../../../support/audit/audit-plans.ts'
+import {idFromPath, readPageJson, postAccepted} from '../../../support/audit/audit-plans.ts'
 import {handoverOffice} from '../../../support/personnel/handover.ts'
-import {ordered} from '../../../support/personnel/leaving.ts'
-import {asShown} from '../../../support/personnel/official-form.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
+import {recordAndEnforceOrder} from '../../../support/personnel/leaving.ts'
+import {prefilledValues} from '../../../support/personnel/official-form.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 async function choices(who: Pick<Staff, 'client'>, path: string, outcome: string): Promise<Record<string, string>> {
-  const names = Object.keys((await read(who, `${path}/return`)).form.fields)
+  const names = Object.keys((await readPageJson(who, `${path}/return`)).form.fields)
   return Object.fromEntries(names.filter((name) => name.startsWith('outcome')).map((name) => [name, outcome]))
 }
 
@@ -22,21 +22,21 @@ async function choices(who: Pick<Staff, 'client'>, path: string, outcome: string
 async function cancelled(t: ExecutionContext) {
   const {deps, id, staff, governor} = await auditOffice(t, {today: '2027-01-15'})
   const home = id('สำนักงานจังหวัดมุกดาหาร')
-  const officialId = await officialIn(deps, home, {firstName: 'มาลี'})
+  const officialId = await insertTestOfficial(deps, home, {firstName: 'มาลี'})
   const secretary = await staff('committee-secretary', 'มาลี', {officialId})
   await deps.db
     .updateTable('roleGrant')
     .set({toDay: '2027-12-31'})
     .where('accountId', '=', secretary.accountId)
     .execute()
-  await staff(null, 'มานะ', {officialId: await officialIn(deps, home, {firstName: 'มานะ'})})
+  await staff(null, 'มานะ', {officialId: await insertTestOfficial(deps, home, {firstName: 'มานะ'})})
   const admin = await staff('administrator', 'ผู้ดูแล')
   const hr = await staff('hr-head', 'ฝ่ายบุคคล')
   const fromDay = '5/1/2570'
   const head = {kind: 'screening', name: 'คณะกลั่นกรอง', letter: '1/2569', establishedOn: fromDay}
-  const committee = await send(t, secretary, '/committees', {...head, unitId: id('จังหวัดมุกดาหาร')})
-  await send(t, secretary, `${committee}/members`, {way: 'official', capacity: 'secretary', officialId, fromDay})
-  const order = await ordered(
+  const committee = await postAccepted(t, secretary, '/committees', {...head, unitId: id('จังหวัดมุกดาหาร')})
+  await postAccepted(t, secretary, `${committee}/members`, {way: 'official', capacity: 'secretary', officialId, fromDay})
+  const order = await recordAndEnforceOrder(
     t,
     deps,
     hr.client,
@@ -45,14 +45,14 @@ async function cancelled(t: ExecutionContext) {
   )
   const path = `/personnel/officials/${officialId}/handover`
   for (const who of [admin, secretary])
-    await send(t, who, path, {...asShown((await read(who, path)).form), successor: 'มานะ ใจดี'})
+    await postAccepted(t, who, path, {...prefilledValues((await readPageJson(who, path)).form), successor: 'มานะ ใจดี'})
   async function confirm() {
     const grants = deps.db.selectFrom('roleGrant').select('id').where('awaitsSecond', '=', 1)
     const grant = await grants.orderBy('id', 'desc').executeTakeFirstOrThrow()
-    await send(t, governor, `/accounts/grants/${grant.id}/confirmation`, {version: '1'})
+    await postAccepted(t, governor, `/accounts/grants/${grant.id}/confirmation`, {version: '1'})
   }
   await confirm()
-  await ordered(t, deps, hr.client, {kind: 'cancel', number: '78', correctsOrderId: idIn(order)})
+  await recordAndEnforceOrder(t, deps, hr.client, {kind: 'cancel', number: '78', correctsOrderId: idFromPath(order)})
   return {deps, secretary, admin, hr, officialId, committee, path, confirm}
 }
 
@@ -60,27 +60,27 @@ for (const today of ['2027-01-15', '2027-03-01', '2027-06-01'])
   test(`after a cancelled transfer, a task remains until authorised users return the handed-over role and seat, on ${today}`, async (t) => {
     const {deps, secretary, admin, hr, officialId, committee, path, confirm} = await cancelled(t)
     deps.clock.today = () => today
-    await planJob(deps.db, {kind: 'personnel.hand-over'})
+    await scheduleJob(deps.db, {kind: 'personnel.hand-over'})
     await runJobs(deps)
     const hasTask = async ({client}: Staff) =>
       (await client.get('/')).text.includes(translator('th')('succession.task.undone'))
     const holders = async () =>
-      (await grantsHeldOn(deps.db, 'committee-secretary', '2027-06-01')).map(({name, toDay}) => `${name} ${toDay}`)
+      (await listGrantsHeldOn(deps.db, 'committee-secretary', '2027-06-01')).map(({name, toDay}) => `${name} ${toDay}`)
     for (const who of [secretary, admin, hr]) t.true(await hasTask(who))
     t.true((await admin.client.get(path)).text.includes(`${path}/return`))
     t.is((await admin.client.get(`${path}/return`)).status, 200)
     const role = await choices(admin, path, 'back')
     await secretary.client.post(`${path}/return`, role)
     t.deepEqual(await holders(), ['มานะ 2027-12-31'])
-    await send(t, admin, `${path}/return`, role)
+    await postAccepted(t, admin, `${path}/return`, role)
     t.deepEqual(await holders(), [])
     await confirm()
     t.deepEqual(await holders(), ['มาลี 2027-12-31'])
     t.true(await hasTask(hr))
-    await send(t, secretary, `${path}/return`, asShown((await read(secretary, `${path}/return`)).form))
-    t.is((await historyOf(deps.db, 'Succession', officialId))[0]?.type, 'personnel.succession.returned')
+    await postAccepted(t, secretary, `${path}/return`, prefilledValues((await readPageJson(secretary, `${path}/return`)).form))
+    t.is((await loadRecordEvents(deps.db, 'Succession', officialId))[0]?.type, 'personnel.succession.returned')
     t.deepEqual(
-      (await membersOn(deps.db, [idIn(committee)], '2027-06-01')).map((each) => each.officialId),
+      (await listCommitteeMembersOn(deps.db, [idFromPath(committee)], '2027-06-01')).map((each) => each.officialId),
       [officialId],
     )
     for (const who of [secretary, admin, hr]) t.false(await hasTask(who))
@@ -91,7 +91,7 @@ for (const outcome of ['keep', 'returned'])
     const o = await handoverOffice(t, {team: {dated: true}})
     const at = await o.order({kind: 'resign'})
     await o.send(o.chief, {successor: 'มานะ ใจดี'})
-    await o.order({kind: 'cancel', number: '78', effectiveOn: '10/1/2570', correctsOrderId: idIn(at)}, null)
+    await o.order({kind: 'cancel', number: '78', effectiveOn: '10/1/2570', correctsOrderId: idFromPath(at)}, null)
     await o.night('2027-06-01')
     t.is(await o.step(o.chief), 'undone')
     const settle = async (way: string) =>
@@ -105,14 +105,14 @@ for (const outcome of ['keep', 'returned'])
     if (outcome === 'returned') await thing.set({location: `team ${o.desk.official.id}`}).execute()
     t.is((await settle(outcome)).status, 303)
     t.is(await o.step(o.hr), undefined)
-    const history = await historyOf(o.deps.db, 'Succession', o.desk.official.id)
+    const history = await loadRecordEvents(o.deps.db, 'Succession', o.desk.official.id)
     t.is(history[0]?.type === 'personnel.succession.upheld', outcome === 'keep')
   })
 
 test('the start date of an ex officio seat is labelled as belonging to the position, not to its holder', async (t) => {
   const {secretary, committee} = await cancelled(t)
   t.notRegex((await secretary.client.get(committee)).text, /เป็นกรรมการโดยตำแหน่ง/)
-  await send(t, secretary, `${committee}/members`, {
+  await postAccepted(t, secretary, `${committee}/members`, {
     way: 'post',
     capacity: 'chair',
     positionId: 'governor',

@@ -1,11 +1,11 @@
 import test from 'ava'
-import {historyOf, translator} from '#core'
+import {loadRecordEvents, translator} from '#core'
 import {conflict} from '#lib'
 import type {ResponsibilityKind} from '#services/handover'
 import {rowField} from '#web'
 import {endRoles} from '../../../support/people.ts'
 import {handoverOffice} from '../../../support/personnel/handover.ts'
-import {asShown, officialIn} from '../../../support/personnel/official-form.ts'
+import {prefilledValues, insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 
 const th = translator('th')
 const successor = 'มานะ ใจดี'
@@ -77,8 +77,8 @@ test('handover errors are all shown at their rows and nothing is saved, for both
 
 test('the successor must match exactly one other official, who is in service on the handover date', async (t) => {
   const o = await handoverOffice(t)
-  await officialIn(o.deps, 3, o.desk.treasury, {firstName: 'มานะ'})
-  await officialIn(o.deps, 4, o.desk.treasury, {firstName: 'ปิติ', status: 'พ้นจากราชการ'})
+  await insertOfficialFromForm(o.deps, 3, o.desk.treasury, {firstName: 'มานะ'})
+  await insertOfficialFromForm(o.deps, 4, o.desk.treasury, {firstName: 'ปิติ', status: 'พ้นจากราชการ'})
   for (const [name, problem] of Object.entries({
     '': 'unnamed',
     'สมชาย ใจดี': 'himself',
@@ -97,7 +97,7 @@ test('the successor must match exactly one other official, who is in service on 
 test('a departing official can hand over to a successor who joins the unit only on the handover date', async (t) => {
   const o = await handoverOffice(t, {task: {}, team: {dated: true}})
   const leaver = await o.as('chief-auditor', o.desk.official.id)
-  const {id} = await officialIn(o.deps, 3, o.elsewhere, {firstName: 'ปิติ'})
+  const {id} = await insertOfficialFromForm(o.deps, 3, o.elsewhere, {firstName: 'ปิติ'})
   await o.order(resigns)
   t.true((await o.send(leaver, {successor: 'ปิติ ใจดี'})).text.includes(th('succession.problem.unfit')))
   await o.order({kind: 'relocate', number: '78'}, {officialId: id, toUnitId: o.desk.treasury})
@@ -127,7 +127,7 @@ for (const problem of ['improvement.problem.over', 'succession.problem.powerless
 test('a confirmed handover can be withdrawn only by a user who may confirm it, and not from a stale form', async (t) => {
   const o = await handoverOffice(t)
   const leave = {[`way-${(await o.rows(o.hr))[0]?.key}`]: 'leave'}
-  const stale = asShown((await o.page(o.chief)).form)
+  const stale = prefilledValues((await o.page(o.chief)).form)
   await o.send(o.chief, {successor, fromDay: '1/3/2570'})
   await o.send(o.hr, leave)
   t.is((await o.chief.post(o.path, {...stale, ...leave})).status, 409)
@@ -154,7 +154,7 @@ test('handing over a confidential item changes nothing on the pages of users who
   const seen = async () => {
     const {form, ...page} = await o.page(o.hr)
     const others = [`${o.path}/print`, '/trail'].map(async (path) => (await o.hr.getJson(path)).text)
-    return [page, asShown(form), await o.step(o.hr), ...(await Promise.all(others))]
+    return [page, prefilledValues(form), await o.step(o.hr), ...(await Promise.all(others))]
   }
   const before = await seen()
   t.deepEqual([await o.rows(o.hr), await o.step(o.hr), await o.step(o.chief)], [[], undefined, 'arrange'])
@@ -170,7 +170,7 @@ test('handing over a confidential item changes nothing on the pages of users who
 
 test('the handover task for a retirement appears 60 days ahead, and stays while any item remains', async (t) => {
   const o = await handoverOffice(t)
-  await o.give('task', (await officialIn(o.deps, 3, o.desk.treasury, {birthDate: '5/3/2510'})).id)
+  await o.give('task', (await insertOfficialFromForm(o.deps, 3, o.desk.treasury, {birthDate: '5/3/2510'})).id)
   for (const [day, step] of [['2027-08-01'], ['2027-08-02', 'arrange'], ['2028-06-01', 'arrange']]) {
     await o.night(String(day))
     t.is(await o.step(o.hr), step)
@@ -205,7 +205,7 @@ test('an official who leaves the province keeps no items, cannot be a successor 
     {toUnitId: o.elsewhere, toPositionNumber: '55'},
   )
   const path = `/personnel/officials/${o.heir.id}/handover`
-  const form = {...asShown((await o.hr.getJson(path)).json().form), successor: 'สมชาย ใจดี'}
+  const form = {...prefilledValues((await o.hr.getJson(path)).json().form), successor: 'สมชาย ใจดี'}
   t.is((await o.hr.post(path, {...form, fromDay: '31/3/2570'})).status, 422)
   await o.give('task')
   await o.night('2027-04-01')
@@ -228,7 +228,7 @@ test('neither a draft order nor a secret order creates a handover task before it
 
 test('an official past retirement age can be a successor only once a later departure date is recorded', async (t) => {
   const o = await handoverOffice(t)
-  const {id} = await officialIn(o.deps, 3, o.desk.treasury, {firstName: 'ปิติ', birthDate: '5/3/2509'})
+  const {id} = await insertOfficialFromForm(o.deps, 3, o.desk.treasury, {firstName: 'ปิติ', birthDate: '5/3/2509'})
   t.is((await o.send(o.chief, {successor: 'ปิติ ใจดี'})).status, 422)
   await o.order({kind: 'retire', effectiveOn: '1/10/2570'}, {officialId: id})
   t.is((await o.send(o.chief, {successor: 'ปิติ ใจดี'})).status, 303)
@@ -272,7 +272,7 @@ test('the reason for a failed handover is cleared after a year, with no visible 
   await o.night('2028-03-01')
   t.like(await o.deps.db.selectFrom('succession').selectAll().execute(), [{problem: null}, {problem: null}])
   t.true((await o.chief.get(o.path)).text.includes(th('succession.problem.failedLongAgo')))
-  const history = await historyOf(o.deps.db, 'Succession', o.desk.official.id)
+  const history = await loadRecordEvents(o.deps.db, 'Succession', o.desk.official.id)
   t.is(history.filter(({type}) => type.endsWith('label-cleared')).length, 1)
 })
 

@@ -2,7 +2,7 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {snakeCase} from '#core/db/camel-case.ts'
-import {references} from '#modules/personnel/duplicate/references.ts'
+import {officialReferences} from '#modules/personnel/duplicate/references.ts'
 
 /** Maps each reason why no handover is needed to the columns that it covers. `*` matches any table or any column. */
 const reasons: Record<string, string> = {
@@ -61,7 +61,7 @@ const excused = Object.values(reasons).flatMap((list) => list.split(' '))
 
 test('every column that may name a responsible person is handed over, or has a reason why not', async (t) => {
   const listed = new Set([...excused, ...(await declared()).flatMap(([, kind]) => kind.columns)])
-  const ofOfficials = references.map(({table, column}) => `${snakeCase(table)}.${snakeCase(column)}`)
+  const ofOfficials = officialReferences.map(({table, column}) => `${snakeCase(table)}.${snakeCase(column)}`)
   const naming = columns.filter(({name, whole}) => personal.test(name) || ofOfficials.includes(whole))
   t.true(naming.length > 100)
   t.deepEqual(

@@ -1,47 +1,47 @@
 // Tests which leave in a half-year counts against the salary increase.
 import test from 'ava'
 import fc from 'fast-check'
-import {fromRecords, halfYearLeave} from '#modules/personnel/leave/half-year.store.ts'
+import {countHalfYearLeave, calculateHalfYearLeave} from '#modules/personnel/leave/half-year.store.ts'
 import type {LeaveTable, LeaveTotalTable} from '#modules/personnel/leave/tables.ts'
 import {addDays} from '#thai'
-import {calendar, leave, total} from '../../../support/personnel/leave-rows.ts'
+import {weekdayCalendar, buildTestLeaveRow, buildLeaveTotalRow} from '../../../support/personnel/leave-rows.ts'
 
 const half = {from: '2026-10-01', to: '2027-03-31'}
-const counted = (...leaves: LeaveTable[]) => fromRecords(leaves, calendar, half)
+const counted = (...leaves: LeaveTable[]) => countHalfYearLeave(leaves, weekdayCalendar, half)
 
 test('sick and personal leave count only within the half-year, and adjoining leave counts as one occasion', (t) => {
   const figures = counted(
-    leave('study', '2026-09-01', '2026-10-10'),
-    leave('sick', '2027-03-04', '2027-03-05'),
-    leave('personal', '2027-03-08', '2027-03-08', {endsAtNoon: 1}),
-    leave('vacation', '2027-03-15', '2027-03-19'),
-    leave('sick', '2027-03-31', '2027-04-02'),
+    buildTestLeaveRow('study', '2026-09-01', '2026-10-10'),
+    buildTestLeaveRow('sick', '2027-03-04', '2027-03-05'),
+    buildTestLeaveRow('personal', '2027-03-08', '2027-03-08', {endsAtNoon: 1}),
+    buildTestLeaveRow('vacation', '2027-03-15', '2027-03-19'),
+    buildTestLeaveRow('sick', '2027-03-31', '2027-04-02'),
   )
   t.deepEqual(figures, {isCountable: true, days: 3.5, times: 2, away: 10})
 })
 
 test('long-illness leave counts only beyond 60 working days, summed over all its leave forms', (t) => {
-  const tenWeeks = leave('long-illness', '2026-10-05', '2026-12-11')
-  t.is(counted(tenWeeks, leave('long-illness', '2027-03-01', '2027-03-12')).days, 0)
+  const tenWeeks = buildTestLeaveRow('long-illness', '2026-10-05', '2026-12-11')
+  t.is(counted(tenWeeks, buildTestLeaveRow('long-illness', '2027-03-01', '2027-03-12')).days, 0)
   t.is(
     counted(
       tenWeeks,
-      leave('long-illness', '2027-03-01', '2027-03-15'),
-      leave('long-illness', '2027-03-22', '2027-03-23'),
+      buildTestLeaveRow('long-illness', '2027-03-01', '2027-03-15'),
+      buildTestLeaveRow('long-illness', '2027-03-22', '2027-03-23'),
     ).days,
     3,
   )
 })
 
 test('ordination counts only from its first unpaid day', (t) => {
-  t.is(counted(leave('ordination', '2027-03-01', '2027-03-20')).days, 0)
-  t.is(counted(leave('ordination', '2027-03-01', '2027-03-20', {unpaidFrom: '2027-03-11'})).days, 10)
+  t.is(counted(buildTestLeaveRow('ordination', '2027-03-01', '2027-03-20')).days, 0)
+  t.is(counted(buildTestLeaveRow('ordination', '2027-03-01', '2027-03-20', {unpaidFrom: '2027-03-11'})).days, 10)
 })
 
 test('maternity leave counts beyond 90 days of one birth, wherever it is split into two forms', (t) => {
   const days = (first: number, last: number) =>
-    leave('maternity', addDays('2026-08-31', first), addDays('2026-08-31', last))
-  const earlierBirth = leave('maternity', '2025-03-01', '2025-05-29')
+    buildTestLeaveRow('maternity', addDays('2026-08-31', first), addDays('2026-08-31', last))
+  const earlierBirth = buildTestLeaveRow('maternity', '2025-03-01', '2025-05-29')
   t.deepEqual(
     [90, 91].map((last) => counted(days(1, last)).days),
     [0, 1],
@@ -55,15 +55,15 @@ test('maternity leave counts beyond 90 days of one birth, wherever it is split i
 })
 
 test('a half-year without leave forms counts as zero leave only if the agency has declared its records complete', (t) => {
-  const figures = (isComplete: boolean) => halfYearLeave({leaves: [], total: undefined, isComplete}, calendar, half)
+  const figures = (isComplete: boolean) => calculateHalfYearLeave({leaves: [], total: undefined, isComplete}, weekdayCalendar, half)
   t.deepEqual(figures(false), {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDays: null, daysAway: 0})
   t.deepEqual(figures(true), {leaveDays: 0, leaveTimes: 0, lateTimes: 0, unexcusedDays: 0, daysAway: 0})
 })
 
 test('an agency’s half-year total may exceed the leave forms, but is flagged if it is lower than or predates them', (t) => {
-  const leaves = [leave('sick', '2027-03-01', '2027-03-03')]
+  const leaves = [buildTestLeaveRow('sick', '2027-03-01', '2027-03-03')]
   const figures = (sent: Partial<LeaveTotalTable>) =>
-    halfYearLeave({leaves, total: total(half.from, sent), isComplete: false}, calendar, half)
+    calculateHalfYearLeave({leaves, total: buildLeaveTotalRow(half.from, sent), isComplete: false}, weekdayCalendar, half)
   t.like(figures({leaveHalves: 6}), {leaveDays: 3, leaveTimes: 1, contradictions: undefined, laterForms: undefined})
   t.like(figures({leaveHalves: 7}), {leaveDays: 3.5, leaveTimes: null})
   t.like(figures({leaveHalves: 5}), {leaveDays: null, contradictions: [{figure: 'leaveDays', sent: 2.5, recorded: 3}]})

@@ -1,8 +1,8 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {daysCounted, daysInARow, overlaps} from '#modules/personnel/leave/days.ts'
+import {countLeaveDays, countLeaveCalendarDays, leaveSpansOverlap} from '#modules/personnel/leave/days.ts'
 import {leaveKinds} from '#modules/personnel/leave/leave.ts'
-import {calendarOf} from '#thai'
+import {buildHolidayCalendar} from '#thai'
 
 // The helpers below count days independently of the code under test: they iterate with `Date`, then subtract the half
 // days.
@@ -44,15 +44,15 @@ test('`daysCounted` and `daysInARow` match a day-by-day count, and the parts of 
   fc.assert(
     fc.property(...drawn, (span, kind, holidays, cut) => {
       const days = holidays.map((offset) => ({day: dayAt(offset), name: 'วันหยุด'}))
-      const calendar = calendarOf(days, [2026, 2027, 2028])
+      const calendar = buildHolidayCalendar(days, [2026, 2027, 2028])
       const counts = (at: number) =>
         byCalendar.includes(kind) || (dateAt(at).getUTCDay() % 6 > 0 && !holidays.includes(at))
       const leave = {...stored(span), kind}
-      const early = daysCounted(leave, calendar, {from: dayAt(0), to: dayAt(cut)})
-      const late = daysCounted(leave, calendar, {from: dayAt(cut + 1), to: dayAt(800)})
+      const early = countLeaveDays(leave, calendar, {from: dayAt(0), to: dayAt(cut)})
+      const late = countLeaveDays(leave, calendar, {from: dayAt(cut + 1), to: dayAt(800)})
       return (
-        daysCounted(leave, calendar) === walked(span, counts) &&
-        daysInARow(leave) === walked(span, () => true) &&
+        countLeaveDays(leave, calendar) === walked(span, counts) &&
+        countLeaveCalendarDays(leave) === walked(span, () => true) &&
         early === walked(span, (at) => at <= cut && counts(at)) &&
         early + late === walked(span, counts)
       )
@@ -69,7 +69,7 @@ test('two spans overlap if they share a morning or an afternoon', (t) => {
     return new Set(all.slice(late ? 1 : 0, early ? -1 : undefined))
   }
   fc.assert(
-    fc.property(near, near, (a, b) => overlaps(stored(a), stored(b)) === !halves(a).isDisjointFrom(halves(b))),
+    fc.property(near, near, (a, b) => leaveSpansOverlap(stored(a), stored(b)) === !halves(a).isDisjointFrom(halves(b))),
     {numRuns: 300},
   )
   t.pass()

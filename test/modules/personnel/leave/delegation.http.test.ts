@@ -1,10 +1,10 @@
 import test from 'ava'
-import {leaveOfPath, leavePath} from '#modules/personnel/leave/leave.ts'
-import {send} from '../../../support/committee/meetings.ts'
-import {outcomesOn, storedResult} from '../../../support/compliance/rule-outcome.ts'
+import {officialLeavePath, leavePath} from '#modules/personnel/leave/leave.ts'
+import {postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/compliance/rule-outcome.ts'
 import {person} from '../../../support/people.ts'
-import {errorAt} from '../../../support/personnel/hr-papers.ts'
-import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
+import {extractFieldError} from '../../../support/personnel/hr-papers.ts'
+import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
 
 const rule = 'interior/leave-within-delegation'
 
@@ -12,25 +12,25 @@ test('leave that a unit head approved beyond their delegated authority remains a
   const {deps, id, clerk} = await leaveOffice(t)
   const leave = {kind: 'personal', from: '2/11/2569', to: '4/12/2569'}
   const signed = {decidedOn: '30/10/2569', decidedByName: 'นางคลัง จังหวัด', signedAs: 'head'}
-  await send(t, clerk, `${leaveOfPath(id)}/paper`, {...leave, ...signed})
-  const {outcome, mend} = await storedResult(deps, clerk, rule)
+  await postAcceptedForm(t, clerk, `${officialLeavePath(id)}/paper`, {...leave, ...signed})
+  const {outcome, mend} = await readStoredRuleResult(deps, clerk, rule)
   t.is(outcome, 'breached')
-  await send(t, clerk, mend, {...leave, why: 'ไม่ได้ส่งฐานะมา', version: '1'})
-  t.deepEqual(await outcomesOn(deps, rule, '2026-10-29', '2027-06-01'), ['not-applicable', 'breached'])
+  await postAcceptedForm(t, clerk, mend, {...leave, why: 'ไม่ได้ส่งฐานะมา', version: '1'})
+  t.deepEqual(await evaluateRuleOnDays(deps, rule, '2026-10-29', '2027-06-01'), ['not-applicable', 'breached'])
   const higher = {...leave, signedAs: 'governor', why: 'ปฏิบัติราชการแทน', version: '2'}
-  t.regex(errorAt(await clerk.post(mend, higher), 'signedAs'), /อำนาจ/, 'nothing shows that she had that power')
+  t.regex(extractFieldError(await clerk.post(mend, higher), 'signedAs'), /อำนาจ/, 'nothing shows that she had that power')
   const {provinceId} = await deps.db.selectFrom('unit').select('provinceId').executeTakeFirstOrThrow()
   await person(deps, {roles: ['deputy-governor'], unitId: provinceId, name: signed.decidedByName})
-  await send(t, clerk, mend, higher)
-  t.deepEqual(await outcomesOn(deps, rule, '2026-11-02', '2027-06-01'), ['met'])
+  await postAcceptedForm(t, clerk, mend, higher)
+  t.deepEqual(await evaluateRuleOnDays(deps, rule, '2026-11-02', '2027-06-01'), ['met'])
 })
 
 test('the delegation rule is undecided if the signer’s capacity is not recorded, and an on-screen approval records the capacity', async (t) => {
   const {deps, id, clerk, head} = await leaveOffice(t)
-  const path = leavePath(await leaveIn(deps, id, ['personal', '2027-02-01', '2027-02-01'], {decidedOn: '2027-01-10'}))
-  t.like(await storedResult(deps, clerk, rule), {outcome: 'undecided', mend: `${path}/correction`})
-  await send(t, clerk, `${path}/mistake`, {wrong: 'decision', why: 'ยังไม่ได้ลงนาม', version: '1'})
-  await send(t, head, `${path}/decision`, {outcome: 'approve', signedAs: 'department', version: '2'})
-  t.like(await storedResult(deps, clerk, rule), {outcome: 'met'})
+  const path = leavePath(await insertTestLeave(deps, id, ['personal', '2027-02-01', '2027-02-01'], {decidedOn: '2027-01-10'}))
+  t.like(await readStoredRuleResult(deps, clerk, rule), {outcome: 'undecided', mend: `${path}/correction`})
+  await postAcceptedForm(t, clerk, `${path}/mistake`, {wrong: 'decision', why: 'ยังไม่ได้ลงนาม', version: '1'})
+  await postAcceptedForm(t, head, `${path}/decision`, {outcome: 'approve', signedAs: 'department', version: '2'})
+  t.like(await readStoredRuleResult(deps, clerk, rule), {outcome: 'met'})
   t.deepEqual(await deps.db.selectFrom('officialLeave').select('signedAs').execute(), [{signedAs: 'head'}])
 })

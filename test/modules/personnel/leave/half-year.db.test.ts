@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {leaveInHalfYear} from '#modules/personnel'
-import {recorded} from '../../../support/compliance/rule-subjects.ts'
-import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
+import {loadHalfYearLeave} from '#modules/personnel'
+import {recordedColumns} from '../../../support/compliance/rule-subjects.ts'
+import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 const winter = {from: '2026-10-01', to: '2027-03-31'}
 const summer = {from: '2027-04-01', to: '2027-09-30'}
@@ -12,8 +12,8 @@ const unknown = {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDa
 async function office(t: ExecutionContext) {
   const {deps, id, treasury, named} = await leaveOffice(t)
   const held = async (half = winter, who = {id, unitId: treasury}) =>
-    (await leaveInHalfYear(deps.db, [who], half)).get(who.id)
-  const took = (...more: [Parameters<typeof leaveIn>[2], Parameters<typeof leaveIn>[3]?]) => leaveIn(deps, id, ...more)
+    (await loadHalfYearLeave(deps.db, [who], half)).get(who.id)
+  const took = (...more: [Parameters<typeof insertTestLeave>[2], Parameters<typeof insertTestLeave>[3]?]) => insertTestLeave(deps, id, ...more)
   return {deps, id, named, held, took}
 }
 
@@ -70,9 +70,9 @@ test('leave separated only by a weekend counts as one occasion, and study leave 
 test('leave figures are unknown until the agency sends totals or declares its records complete, and a higher total overrides the leave forms', async (t) => {
   const {deps, id, named, held, took} = await office(t)
   const unitId = named('กลุ่มงานอำนวยการ').id
-  const other = {id: await officialIn(deps, unitId), unitId}
+  const other = {id: await insertTestOfficial(deps, unitId), unitId}
   t.deepEqual([await held(), await held(winter, other)], [unknown, unknown])
-  const row = {id: newId(), halfYearFrom: winter.from, ...recorded, version: 1}
+  const row = {id: newId(), halfYearFrom: winter.from, ...recordedColumns, version: 1}
   await deps.db
     .insertInto('leaveStatement')
     .values({...row, unitId: named('สำนักงานจังหวัดมุกดาหาร').id})

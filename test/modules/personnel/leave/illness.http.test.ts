@@ -1,8 +1,8 @@
 import test from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import type {Client} from '../../../support/app.ts'
-import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
-import {samples} from '../../../support/services/files.ts'
+import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const flu = {kind: 'sick', from: '11/1/2570', to: '12/1/2570', reason: 'ไข้เลือดออก', contact: 'หอผู้ป่วยใน'}
 
@@ -30,7 +30,7 @@ test('the reason for sick leave is visible to the head who decided it, but not t
 test('the head who signed sick leave on paper sees its reason, and a later head sees only the reason for cancelling it', async (t) => {
   const {deps, as, id, head} = await leaveOffice(t)
   const more = {reason: flu.reason, decidedByName: 'นางคลัง จังหวัด', cancelFrom: '2027-01-12', remark: 'กลับมาก่อน'}
-  const at = `/personnel/leave/${await leaveIn(deps, id, ['sick', '2027-01-11', '2027-01-12'], more)}`
+  const at = `/personnel/leave/${await insertTestLeave(deps, id, ['sick', '2027-01-11', '2027-01-12'], more)}`
   const next = await as({roles: ['unit-head']})
   t.deepEqual([await learns(head, at), await learns(next, at)], [true, false])
   t.regex((await next.get(at)).text, /กลับมาก่อน/)
@@ -38,12 +38,12 @@ test('the head who signed sick leave on paper sees its reason, and a later head 
 
 test('a medical certificate that is attached to the result of a rule is withheld from a head', async (t) => {
   const {deps, id, head, clerk} = await leaveOffice(t)
-  const leaveId = await leaveIn(deps, id, ['sick', '2027-01-04', '2027-02-02'])
-  await checkAll(deps)
+  const leaveId = await insertTestLeave(deps, id, ['sick', '2027-01-04', '2027-02-02'])
+  await runComplianceCheck(deps)
   const results = deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', leaveId)
   const result = await results.where('ruleId', '=', 'prime-minister/sick-leave-certificate').executeTakeFirstOrThrow()
   const path = `/compliance/results/${result.id}`
-  const certificate = {field: 'files', name: 'ไข้เลือดออก.pdf', bytes: samples.pdf}
+  const certificate = {field: 'files', name: 'ไข้เลือดออก.pdf', bytes: sampleFileBytes.pdf}
   t.is((await clerk.upload(`${path}/explanation`, {explanation: 'ส่งภายหลัง'}, certificate)).status, 303)
   const [{href}] = (await clerk.getJson(path)).json().followUp.files
   t.deepEqual([(await clerk.get(href)).status, (await head.get(href)).status], [200, 404])

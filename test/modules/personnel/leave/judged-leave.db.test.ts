@@ -1,9 +1,9 @@
 import test from 'ava'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {leaveRuleSubject} from '#modules/personnel/leave/rule-subject.ts'
 import {addDays} from '#thai'
-import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
+import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 test('scanning finished leave in batches returns the same records as loading rule facts for every leave by id', async (t) => {
   const {deps, treasury} = await leaveOffice(t)
@@ -15,18 +15,18 @@ test('scanning finished leave in batches returns the same records as loading rul
         [4, 4],
         [5, 14],
       ] as const) {
-        const official = await officialIn(deps, treasury, {personnelType, enteredOn: '2025-10-01'})
+        const official = await insertTestOfficial(deps, treasury, {personnelType, enteredOn: '2025-10-01'})
         for (let index = 0; index < 16; index += 1) {
           const from = addDays('2026-03-23', index * every)
-          ids.push(await leaveIn(deps, official, [kind, from, addDays(from, days - 1)]))
+          ids.push(await insertTestLeave(deps, official, [kind, from, addDays(from, days - 1)]))
         }
       }
-  const expected = idsOf(await leaveRuleSubject.facts(deps, {ids}))
+  const expected = pluckIds(await leaveRuleSubject.facts(deps, {ids}))
   t.true(expected.length > 50 && expected.length < ids.length)
   const found: string[] = []
   for (let size = 20; size === 20; ) {
     const batch = await leaveRuleSubject.facts(deps, {after: found.at(-1) ?? null, limit: 20})
-    found.push(...idsOf(batch))
+    found.push(...pluckIds(batch))
     size = batch.length
   }
   t.deepEqual(found, expected)

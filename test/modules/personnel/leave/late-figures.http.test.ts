@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
-import {leaveOfPath, leavePath, leaveTotalOfPath, leaveTotalsPath} from '#modules/personnel/leave/leave.ts'
-import {send} from '../../../support/committee/meetings.ts'
-import {moved} from '../../../support/performance/appraisals.ts'
-import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
-import {energy, model, salaryOffice, typeOver} from '../../../support/salary/salary.ts'
-import {previewOf} from '../../../support/services/sent-tables.ts'
+import {officialLeavePath, leavePath, officialLeaveTotalPath, leaveTotalsPath} from '#modules/personnel/leave/leave.ts'
+import {postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {moveOfficialToUnit} from '../../../support/performance/appraisals.ts'
+import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {energyOfficeName, readPageModel, salaryOffice, submitWithOverrides} from '../../../support/salary/salary.ts'
+import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
 
 const winter = '2026-10-01'
 const lastSummer = '2026-04-01'
@@ -15,41 +15,41 @@ const statementOf = (half = winter) => `${leaveTotalsPath(half)}/statement`
 async function office(t: ExecutionContext) {
   const all = await leaveOffice(t, {enteredOn: '2020-10-01'})
   const {id, clerk} = all
-  const year = () => model(clerk, leaveOfPath(id))
+  const year = () => readPageModel(clerk, officialLeavePath(id))
   const signed = {decidedOn: '30/10/2569', decidedByName: 'นางคลัง จังหวัด'}
   return {
     ...all,
     year,
     figures: async () => (await year()).halfYears[0].figures,
     total: async (typed: Record<string, string>, half = winter) =>
-      t.is((await typeOver(clerk, leaveTotalOfPath(half, id), typed)).status, 303),
-    paper: (kind: string, from: string) => send(t, clerk, `${leaveOfPath(id)}/paper`, {kind, from, ...signed}),
+      t.is((await submitWithOverrides(clerk, officialLeaveTotalPath(half, id), typed)).status, 303),
+    paper: (kind: string, from: string) => postAcceptedForm(t, clerk, `${officialLeavePath(id)}/paper`, {kind, from, ...signed}),
   }
 }
 
 test('a declaration that leave records are complete covers its author only when a second person also makes it', async (t) => {
   const {deps, as, clerk, treasury: unitId} = await office(t)
-  const id = await officialIn(deps, unitId, {firstName: 'อารี'})
-  const figures = async () => (await model(clerk, leaveOfPath(id))).halfYears[0].figures
+  const id = await insertTestOfficial(deps, unitId, {firstName: 'อารี'})
+  const figures = async () => (await readPageModel(clerk, officialLeavePath(id))).halfYears[0].figures
   for (const who of [{officialId: id}, {name: 'นายอารี ใจดี'}]) {
     const maker = await as({roles: ['agency-hr-clerk'], ...who})
-    await send(t, maker, statementOf(), {unitId})
+    await postAcceptedForm(t, maker, statementOf(), {unitId})
     t.is((await maker.post(statementOf(), {unitId})).status, 422)
     t.like(await figures(), {leaveDays: null, unexcusedDays: null})
-    t.regex((await model(maker, leaveTotalsPath(winter))).complete, /ยกเว้น.*อารี/)
-    await send(t, clerk, statementOf(), {unitId})
+    t.regex((await readPageModel(maker, leaveTotalsPath(winter))).complete, /ยกเว้น.*อารี/)
+    await postAcceptedForm(t, clerk, statementOf(), {unitId})
     t.like(await figures(), {leaveDays: 0, unexcusedDays: 0})
-    await send(t, clerk, statementOf(), {unitId, withdraw: 'yes'})
+    await postAcceptedForm(t, clerk, statementOf(), {unitId, withdraw: 'yes'})
   }
 })
 
 test('the salary line of the clerk who declared the leave records complete still requires their leave days', async (t) => {
   const {as, id, answered, save} = await salaryOffice(t)
-  const unitId = id(energy)
+  const unitId = id(energyOfficeName)
   const maker = await as({roles: ['agency-hr-clerk'], unitId, name: 'เอก ทดสอบ'})
   const {row} = await answered(async () => {
-    await send(t, maker, statementOf(), {unitId, withdraw: 'yes'})
-    await send(t, maker, statementOf(), {unitId})
+    await postAcceptedForm(t, maker, statementOf(), {unitId, withdraw: 'yes'})
+    await postAcceptedForm(t, maker, statementOf(), {unitId})
   })
   t.like([await row('เอก'), await row('โท')], [{verdict: 'unanswered'}, {verdict: 'eligible'}])
   await save(`${(await row('เอก')).href}/answers`, {leaveDays: '30'})
@@ -59,7 +59,7 @@ test('the salary line of the clerk who declared the leave records complete still
 test('an empty cell keeps the stored figure, and the preview shows what is replaced', async (t) => {
   const {clerk, total, figures} = await office(t)
   await total({leaveDays: '26', lateTimes: '1'})
-  const preview = await previewOf(clerk, importOf(), ['ชื่อ-สกุล,ลาป่วย,ลากิจ,มาสาย', 'สมชาย ใจดี,,,2'])
+  const preview = await uploadAndPreview(clerk, importOf(), ['ชื่อ-สกุล,ลาป่วย,ลากิจ,มาสาย', 'สมชาย ใจดี,,,2'])
   await preview.confirm()
   t.like(await figures(), {leaveDays: 26, lateTimes: 2})
   t.regex(preview.html, /มาสาย 1 → 2/)
@@ -69,7 +69,7 @@ test('the totals preview states the half-year, the effect on omitted officials, 
   const {clerk, paper} = await office(t)
   await paper('sick', '2/11/2569')
   const html = async (days: number) =>
-    (await previewOf(clerk, importOf(), ['ชื่อ-สกุล,ลาป่วยและลากิจ', `สมชาย ใจดี,${days}`])).html
+    (await uploadAndPreview(clerk, importOf(), ['ชื่อ-สกุล,ลาป่วยและลากิจ', `สมชาย ใจดี,${days}`])).html
   t.regex(await html(1), /1 ต.ค. 2569 – 31 มี.ค. 2570.*จะมียอดเป็น 0/)
   t.notRegex(await html(1), /แต่ใบลารวมได้|มากกว่าวันทำการ/)
   t.regex(await html(0), /ส่งยอด 0 แต่ใบลารวมได้ 1/)
@@ -79,28 +79,28 @@ test('the totals preview states the half-year, the effect on omitted officials, 
 test('later leave forms that could exceed the limit block the salary line until the total is saved again', async (t) => {
   const {deps, hr, people, answered, save} = await salaryOffice(t)
   const {id} = people.เอก
-  const total = leaveTotalOfPath(winter, id)
-  await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-06'])
+  const total = officialLeaveTotalPath(winter, id)
+  await insertTestLeave(deps, id, ['sick', '2026-11-02', '2026-11-06'])
   const {round, row} = await answered(() => save(total, {leaveDays: '20'}))
   async function verdict() {
-    await typeOver(hr, `${round}/changes`)
+    await submitWithOverrides(hr, `${round}/changes`)
     return (await row('เอก')).verdict
   }
-  await leaveIn(deps, id, ['sick', '2026-11-09', '2026-11-11'])
+  await insertTestLeave(deps, id, ['sick', '2026-11-09', '2026-11-11'])
   t.is(await verdict(), 'eligible')
-  await leaveIn(deps, id, ['sick', '2026-11-16', '2026-11-16'])
-  await (await previewOf(hr, importOf(), ['ชื่อ-สกุล,มาสาย', 'เอก ทดสอบ,1'])).confirm()
+  await insertTestLeave(deps, id, ['sick', '2026-11-16', '2026-11-16'])
+  await (await uploadAndPreview(hr, importOf(), ['ชื่อ-สกุล,มาสาย', 'เอก ทดสอบ,1'])).confirm()
   t.is(await verdict(), 'unanswered')
   for (const path of [total, (await row('เอก')).href])
     t.regex((await hr.get(path)).text, /ยอด 20 แล้ว มียอดตามใบลาเพิ่มอีก 4/)
-  t.regex((await previewOf(hr, importOf(), ['ชื่อ-สกุล,ลาป่วยและลากิจ', 'เอก ทดสอบ,20'])).html, /บันทึกภายหลัง \(4\)/)
+  t.regex((await uploadAndPreview(hr, importOf(), ['ชื่อ-สกุล,ลาป่วยและลากิจ', 'เอก ทดสอบ,20'])).html, /บันทึกภายหลัง \(4\)/)
   await save(total)
   t.is(await verdict(), 'eligible')
 })
 
 test('a total with only days or only occasions leaves the other figure unknown, even if the records are declared complete', async (t) => {
   const {clerk, treasury, total, figures} = await office(t)
-  await send(t, clerk, statementOf(), {unitId: treasury})
+  await postAcceptedForm(t, clerk, statementOf(), {unitId: treasury})
   await total({leaveDays: '0'})
   t.like(await figures(), {leaveTimes: 0})
   await total({leaveDays: '12'})
@@ -111,13 +111,13 @@ test('a total with only days or only occasions leaves the other figure unknown, 
 
 test('vacation days in a total reduce the carry-over, and a total that omits vacation makes the carry-over unknown', async (t) => {
   const {clerk, treasury, total, year} = await office(t)
-  for (const half of ['2025-10-01', lastSummer]) await send(t, clerk, statementOf(half), {unitId: treasury})
+  for (const half of ['2025-10-01', lastSummer]) await postAcceptedForm(t, clerk, statementOf(half), {unitId: treasury})
   await total({vacationLeft: '0'}, '2025-04-01')
   await total({leaveDays: '0'}, lastSummer)
   t.like(await year(), {carried: 10})
   await total({leaveDays: '2'}, lastSummer)
   t.like(await year(), {carried: null})
-  await (await previewOf(clerk, importOf(lastSummer), ['ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาพักผ่อน', 'สมชาย ใจดี,0,0,7'])).confirm()
+  await (await uploadAndPreview(clerk, importOf(lastSummer), ['ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาพักผ่อน', 'สมชาย ใจดี,0,0,7'])).confirm()
   t.like(await year(), {carried: 3})
   await total({vacationDays: '4'})
   t.like((await year()).balances[0], {used: 4, left: 9})
@@ -125,11 +125,11 @@ test('vacation days in a total reduce the carry-over, and a total that omits vac
 
 test('a decided leave form still prints as signed after earlier leave and the carry-over are recorded', async (t) => {
   const {deps, id, clerk, head, paper, total} = await office(t)
-  const sick = leavePath(await leaveIn(deps, id, ['sick', '2026-12-02', '2026-12-02'], {state: 'waiting'}))
-  await send(t, head, `${sick}/decision`, {outcome: 'approve', version: '1'})
-  const ofEarlierRelease = await leaveIn(deps, id, ['sick', '2026-12-15', '2026-12-15'], {decidedOn: '2026-10-30'})
+  const sick = leavePath(await insertTestLeave(deps, id, ['sick', '2026-12-02', '2026-12-02'], {state: 'waiting'}))
+  await postAcceptedForm(t, head, `${sick}/decision`, {outcome: 'approve', version: '1'})
+  const ofEarlierRelease = await insertTestLeave(deps, id, ['sick', '2026-12-15', '2026-12-15'], {decidedOn: '2026-10-30'})
   const forms = [sick, await paper('vacation', '1/12/2569'), leavePath(ofEarlierRelease)]
-  const prints = () => Array.fromAsync(forms, (at) => model(clerk, `${at}/print`))
+  const prints = () => Array.fromAsync(forms, (at) => readPageModel(clerk, `${at}/print`))
   const before = await prints()
   await paper('sick', '2/11/2569')
   await paper('vacation', '3/11/2569')
@@ -140,9 +140,9 @@ test('a decided leave form still prints as signed after earlier leave and the ca
     .where('toDay', '<', '2026-12-01')
     .execute()
   t.deepEqual(await prints(), before)
-  await typeOver(clerk, `${sick}/correction`, {to: '3/12/2569', why: 'พิมพ์ผิด'})
+  await submitWithOverrides(clerk, `${sick}/correction`, {to: '3/12/2569', why: 'พิมพ์ผิด'})
   t.like((await prints())[0].rows[0], {was: 0, now: 2})
-  t.like(await model(clerk, `${await paper('vacation', '8/12/2569')}/print`), {
+  t.like(await readPageModel(clerk, `${await paper('vacation', '8/12/2569')}/print`), {
     vacation: {carried: '5'},
     rows: [{was: 2}],
   })
@@ -151,9 +151,9 @@ test('a decided leave form still prints as signed after earlier leave and the ca
 test('an agency can send totals for an official who has since moved, but only for a half-year spent in that agency', async (t) => {
   const {deps, id, clerk, named} = await office(t)
   const other = named('กลุ่มงานปกครอง').id
-  await officialIn(deps, other, {firstName: 'อารี'})
-  await moved(deps, id, other, '2026-10-05')
+  await insertTestOfficial(deps, other, {firstName: 'อารี'})
+  await moveOfficialToUnit(deps, id, other, '2026-10-05')
   const lines = ['ชื่อ-สกุล,มาสาย', 'สมชาย ใจดี,2', 'อารี ใจดี,2']
-  t.like(await previewOf(clerk, importOf(lastSummer), lines), {taken: 1, rows: {unmatched: [3]}})
-  t.like(await previewOf(clerk, importOf(), lines), {taken: 0})
+  t.like(await uploadAndPreview(clerk, importOf(lastSummer), lines), {taken: 1, rows: {unmatched: [3]}})
+  t.like(await uploadAndPreview(clerk, importOf(), lines), {taken: 0})
 })

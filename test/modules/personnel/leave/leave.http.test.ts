@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
+import {runComplianceCheck} from '#modules/compliance'
 import type {Client} from '../../../support/app.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {documentOf} from '../../../support/formats/word.ts'
-import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
+import {readWordXml} from '../../../support/formats/word.ts'
+import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {printedText} from '../../../support/services/wording.ts'
 
 const base = '/personnel/leave'
@@ -81,7 +81,7 @@ test('with 14 days carried over, vacation is 20 days after 6 years of service, 2
     [{enteredOn: '2025-10-02', personnelType: 'พนักงานราชการ'}, 10],
     [{enteredOn: '2026-04-01'}, 10],
   ] as const) {
-    const id = await officialIn(deps, treasury, own)
+    const id = await insertTestOfficial(deps, treasury, own)
     t.is((await post(clerk, `${base}/totals/2026-04-01/officials/${id}`, left('14'))).status, 200)
     t.like(await balance(clerk, id, 'vacation'), {days, isWhole: true}, JSON.stringify(own))
   }
@@ -145,7 +145,7 @@ test('an invalid leave request is rejected at the relevant field, and the form k
     await refused(t, post(self, `${base}/new`, fields), field, words)
   const page = await self.post(`${base}/new`, {...flu, to: '1/1/2570', contact: 'บ้านเลขที่ 9'})
   t.regex(page.text, /ไข้เลือดออก.*บ้านเลขที่ 9/s)
-  const gone = await as({officialId: await officialIn(deps, treasury, {status: 'พ้นจากราชการ'})})
+  const gone = await as({officialId: await insertTestOfficial(deps, treasury, {status: 'พ้นจากราชการ'})})
   t.true([401, 409].includes((await post(gone, `${base}/new`, flu)).status))
 })
 
@@ -161,7 +161,7 @@ test('the first unpaid day of leave depends on the child’s birth date, the yea
     [employee, ordination, '2027-03-01'],
     [employee, {kind: 'maternity', from: '11/1/2570', to: '10/4/2570'}, '2027-02-25'],
   ] as const) {
-    const id = await officialIn(deps, treasury, own)
+    const id = await insertTestOfficial(deps, treasury, own)
     await ask(t, clerk, {...fields, ...signed}, `${base}/officials/${id}/paper`)
     const rows = await deps.db.selectFrom('officialLeave').select('unpaidFrom').where('officialId', '=', id).execute()
     t.deepEqual(rows, [{unpaidFrom: day}])
@@ -191,7 +191,7 @@ test('a unit head approves leave up to a limit of consecutive days, the governor
   await refused(t, send(clerk, beyond, 'decision', approve), 'decidedOn', /./)
   await refused(t, send(clerk, beyond, 'decision', {...approve, ...signed, decidedOn: '16/1/2570'}), 'decidedOn', /./)
   t.regex((await send(clerk, beyond, 'decision', {...approve, ...signed})).text, /นายลงนาม ด้วยปากกา/)
-  const ownId = await officialIn(deps, treasury)
+  const ownId = await insertTestOfficial(deps, treasury)
   const both = await as({roles: ['unit-head', 'agency-hr-clerk'], officialId: ownId})
   const own = await ask(t, both, songkran)
   t.deepEqual(await waiting(governor), [own])
@@ -202,7 +202,7 @@ test('a unit head approves leave up to a limit of consecutive days, the governor
 test('the head of a district-level office has a lower approval limit, which the office can configure', async (t) => {
   const {deps, as, named, treasury, province} = await leaveOffice(t)
   const office = named('ที่ทำการปกครองอำเภอดอนตาล').id
-  const id = await officialIn(deps, office)
+  const id = await insertTestOfficial(deps, office)
   const hr = await as({roles: ['hr-head'], unitId: province})
   const approver = async (to: string) =>
     (await read(hr, `${base}/count?kind=personal&from=2027-02-01&to=${to}&official=${id}`)).count.items.at(-1).text
@@ -224,7 +224,7 @@ test('a leave’s reason is visible only to the official, the approver and HR, a
   const {deps, as, named, province} = await leaveOffice(t)
   const group = named('กลุ่มงานปกครอง').id
   const agency = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
-  const id = await officialIn(deps, group)
+  const id = await insertTestOfficial(deps, group)
   const self = await as({officialId: id})
   const at = await ask(t, self, flu)
   const knowing = [
@@ -245,7 +245,7 @@ test('a leave’s reason is visible only to the official, the approver and HR, a
   for (const who of [
     {roles: ['unit-head' as const]},
     {roles: ['agency-hr-clerk' as const]},
-    {officialId: await officialIn(deps, group)},
+    {officialId: await insertTestOfficial(deps, group)},
   ]) {
     const client = await as(who)
     for (const path of [at, `${base}/officials/${id}`]) t.is((await client.get(path)).status, 404)
@@ -313,7 +313,7 @@ test('the clerk records a paper form, corrects it, and undoes a mistake', async 
 
 test('the sick-leave and vacation forms print with the days already taken, also as Word documents', async (t) => {
   const {deps, self, clerk, id} = await leaveOffice(t)
-  await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-04'])
+  await insertTestLeave(deps, id, ['sick', '2026-11-02', '2026-11-04'])
   const sick = await ask(t, self, flu)
   const text = textOf((await self.get(`${sick}/print`)).text)
   t.regex(
@@ -324,17 +324,17 @@ test('the sick-leave and vacation forms print with the days already taken, also 
   t.regex(textOf((await self.get(`${vacation}/print`)).text), /สะสม \.{10} วันทำการ/)
   await post(clerk, `${base}/totals/2026-04-01/officials/${id}`, left('14'))
   const word = await fetch(`${self.url}${vacation}/print?as=word`, {headers: {cookie: self.cookie ?? ''}})
-  t.regex((await documentOf(await word.bytes())).replace(/<[^>]+>|\u200b/g, ''), /สะสม 14 วันทำการ.*รวมเป็น 24/)
+  t.regex((await readWordXml(await word.bytes())).replace(/<[^>]+>|\u200b/g, ''), /สะสม 14 วันทำการ.*รวมเป็น 24/)
   t.is((await self.get(`${await ask(t, self, {kind: 'study', from: '1/6/2570'})}/print`)).status, 404)
 })
 
 test('the yearly leave table counts only approved days, and distinguishes zero from not recorded', async (t) => {
   const {deps, head, id, treasury, named} = await leaveOffice(t)
-  await officialIn(deps, treasury, {firstName: 'อารี'})
-  await officialIn(deps, named('กลุ่มงานปกครอง').id)
-  await leaveIn(deps, id, ['sick', '2026-09-30', '2026-10-02'])
-  await leaveIn(deps, id, ['study', '2027-01-01', '2027-01-10'])
-  await leaveIn(deps, id, ['personal', '2027-02-01', '2027-02-01'], {state: 'waiting'})
+  await insertTestOfficial(deps, treasury, {firstName: 'อารี'})
+  await insertTestOfficial(deps, named('กลุ่มงานปกครอง').id)
+  await insertTestLeave(deps, id, ['sick', '2026-09-30', '2026-10-02'])
+  await insertTestLeave(deps, id, ['study', '2027-01-01', '2027-01-10'])
+  await insertTestLeave(deps, id, ['personal', '2027-02-01', '2027-02-01'], {state: 'waiting'})
   const {items} = await read(head, `${base}/officials`)
   t.like(items, [{figures: {sick: 2, personal: null, other: 10, left: null}}, {figures: {sick: null}}])
   t.is(items.length, 2)
@@ -345,10 +345,10 @@ test('the yearly leave table counts only approved days, and distinguishes zero f
 
 test('compliance checks store results for finished leave only if it breaches a rule', async (t) => {
   const {deps, id} = await leaveOffice(t)
-  const lawful = await leaveIn(deps, id, ['personal', '2026-12-01', '2026-12-01'])
-  const finished = await leaveIn(deps, id, ['sick', '2026-10-01', '2026-11-23'])
-  const long = await leaveIn(deps, id, ['sick', '2027-01-04', '2027-02-02'])
-  await checkAll(deps)
+  const lawful = await insertTestLeave(deps, id, ['personal', '2026-12-01', '2026-12-01'])
+  const finished = await insertTestLeave(deps, id, ['sick', '2026-10-01', '2026-11-23'])
+  const long = await insertTestLeave(deps, id, ['sick', '2027-01-04', '2027-02-02'])
+  await runComplianceCheck(deps)
   const results = deps.db.selectFrom('ruleResult').select(['subjectId', 'ruleId']).where('subject', '=', 'leave')
   t.deepEqual(await results.where('subjectId', '=', lawful).execute(), [])
   t.deepEqual(await results.where('outcome', '=', 'breached').orderBy('subjectId').execute(), [
@@ -359,7 +359,7 @@ test('compliance checks store results for finished leave only if it breaches a r
 
 test('a decided form keeps its addressee when the head’s post falls vacant', async (t) => {
   const {deps, treasury, self, head} = await leaveOffice(t)
-  const director = await officialIn(deps, treasury, {
+  const director = await insertTestOfficial(deps, treasury, {
     positionTitle: 'ผู้อำนวยการ',
     positionType: 'อำนวยการ',
     positionLevel: 'สูง',
@@ -373,7 +373,7 @@ test('a decided form keeps its addressee when the head’s post falls vacant', a
 test('the printed form of a pending request includes the warnings from its page and the approver’s position', async (t) => {
   const {deps, self, id, as, province} = await leaveOffice(t)
   await as({roles: ['governor'], unitId: province})
-  await leaveIn(deps, id, ['sick', '2026-10-01', '2027-01-08'])
+  await insertTestLeave(deps, id, ['sick', '2026-10-01', '2027-01-08'])
   const request = await ask(t, self, flu)
   const {notices, law} = (await self.getJson(request)).json()
   const warnings = [...notices, ...law].filter(({isMet}) => !isMet).map(({text, sentence}) => text ?? sentence)

@@ -1,23 +1,23 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {newId} from '#lib'
-import {leaveInHalfYear} from '#modules/personnel'
+import {loadHalfYearLeave} from '#modules/personnel'
 import {
-  leaveOfPath,
+  officialLeavePath,
   leavePath,
   leavesPath,
-  leaveTotalOfPath,
+  officialLeaveTotalPath,
   leaveTotalsPath,
   leaveYearPath,
 } from '#modules/personnel/leave/leave.ts'
-import {send} from '../../../support/committee/meetings.ts'
-import {recorded} from '../../../support/compliance/rule-subjects.ts'
+import {postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {recordedColumns} from '../../../support/compliance/rule-subjects.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {person} from '../../../support/people.ts'
-import {doJobs, moved} from '../../../support/performance/appraisals.ts'
-import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
-import {model, salaryOffice, typeOver} from '../../../support/salary/salary.ts'
+import {runJobsOrFail, moveOfficialToUnit} from '../../../support/performance/appraisals.ts'
+import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {readPageModel, salaryOffice, submitWithOverrides} from '../../../support/salary/salary.ts'
 
 const winter = '2026-10-01'
 const lastSummer = '2026-04-01'
@@ -33,12 +33,12 @@ async function office(t: ExecutionContext, own?: Parameters<typeof leaveOffice>[
     ...all,
     hr,
     paper: (kind: string, from: string, to: string, more = {}, who = id) =>
-      hr.post(`${leaveOfPath(who)}/paper`, {kind, from, to, ...signed, ...more}),
+      hr.post(`${officialLeavePath(who)}/paper`, {kind, from, to, ...signed, ...more}),
     total: async (half: string, figures: Record<string, string>, who = id) =>
-      t.is((await typeOver(hr, leaveTotalOfPath(half, who), figures)).status, 303),
-    year: (year = 2570, who = id) => model(hr, `${leaveOfPath(who)}?year=${year}`),
+      t.is((await submitWithOverrides(hr, officialLeaveTotalPath(half, who), figures)).status, 303),
+    year: (year = 2570, who = id) => readPageModel(hr, `${officialLeavePath(who)}?year=${year}`),
     merge: (kept: string, other: string) =>
-      typeOver(hr, `/personnel/officials/${kept}/merger/${other}`, {reason: 'แฟ้มซ้ำ'}),
+      submitWithOverrides(hr, `/personnel/officials/${kept}/merger/${other}`, {reason: 'แฟ้มซ้ำ'}),
     typing: async (query: string) => (await hr.get(`${leavesPath}/count?official=${id}&kind=${query}`)).text,
   }
 }
@@ -46,20 +46,20 @@ async function office(t: ExecutionContext, own?: Parameters<typeof leaveOffice>[
 test('leave forms that exceed the half-year total block the salary line until the total is corrected', async (t) => {
   const {deps, hr, people, answered, save} = await salaryOffice(t)
   const {id} = people.เอก
-  const total = leaveTotalOfPath(winter, id)
+  const total = officialLeaveTotalPath(winter, id)
   const {round, row} = await answered(() => save(total, {leaveDays: '5'}))
   t.like(await row('เอก'), {verdict: 'eligible'})
-  await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-30'])
+  await insertTestLeave(deps, id, ['sick', '2026-11-02', '2026-11-30'])
   await save(`${round}/changes`)
   const {verdict, href} = await row('เอก')
   t.is(verdict, 'unanswered')
-  for (const path of [href, leaveOfPath(id), total]) {
+  for (const path of [href, officialLeavePath(id), total]) {
     const {text} = await hr.get(path)
     t.regex(text, /วันลาที่นับ 1 ต.ค.[^<]*ส่งยอด 5 แต่ใบลารวมได้ 21/)
     t.deepEqual(await htmlProblems(text), [])
   }
-  t.like((await model(hr, leaveTotalsPath(winter))).notice.items, [{href: total}])
-  await typeOver(hr, `${href}/answers`, {leaveDays: '5'})
+  t.like((await readPageModel(hr, leaveTotalsPath(winter))).notice.items, [{href: total}])
+  await submitWithOverrides(hr, `${href}/answers`, {leaveDays: '5'})
   t.like(await row('เอก'), {verdict: 'unanswered'})
   await save(total, {leaveDays: '26'})
   await save(`${round}/changes`)
@@ -71,7 +71,7 @@ test('a leave form recorded later does not silently replace the 30 days that HR 
   const {round, row} = await answered(() => deps.db.deleteFrom('leaveStatement').execute())
   const answers = `${(await row('เอก')).href}/answers`
   await save(answers, {leaveDays: '30', unexcusedAbsenceDays: '0'})
-  await leaveIn(deps, people.เอก.id, ['sick', '2026-11-02', '2026-11-02'])
+  await insertTestLeave(deps, people.เอก.id, ['sick', '2026-11-02', '2026-11-02'])
   await save(`${round}/changes`)
   t.like(await row('เอก'), {verdict: 'unanswered'})
   await save(answers, {leaveDays: ''})
@@ -80,11 +80,11 @@ test('a leave form recorded later does not silently replace the 30 days that HR 
 
 test('merging personnel files counts identical leave once, keeps all totals, and is rejected while their leave data conflict', async (t) => {
   const {deps, treasury, id, hr, paper, total, year, merge} = await office(t)
-  const other = await officialIn(deps, treasury)
+  const other = await insertTestOfficial(deps, treasury)
   await paper('sick', '2/11/2569', '18/11/2569')
   const {location} = await paper('sick', '2/11/2569', '19/11/2569', {}, other)
   t.regex((await merge(id, other)).text, /ซ้อนกับใบลาในอีกแฟ้ม/)
-  await typeOver(hr, `${location}/correction`, {to: '18/11/2569', why: 'พิมพ์ผิด'})
+  await submitWithOverrides(hr, `${location}/correction`, {to: '18/11/2569', why: 'พิมพ์ผิด'})
   await total(lastSummer, {lateTimes: '1'})
   await total(lastSummer, {lateTimes: '2', vacationLeft: '7'}, other)
   t.is((await merge(id, other)).status, 409)
@@ -97,24 +97,24 @@ test('merging personnel files counts identical leave once, keeps all totals, and
 test('a vacation form leaves sick days as not recorded, and a total without leave forms is shown separately', async (t) => {
   const {hr, paper, year, total, typing} = await office(t)
   await paper('vacation', '2/11/2569', '3/11/2569')
-  t.like((await model(hr, leaveYearPath)).items[0].figures, {vacation: 2, sick: null})
-  t.like((await model(hr, leaveTotalsPath(winter))).items[0].figures, {leaveDays: null})
+  t.like((await readPageModel(hr, leaveYearPath)).items[0].figures, {vacation: 2, sick: null})
+  t.like((await readPageModel(hr, leaveTotalsPath(winter))).items[0].figures, {leaveDays: null})
   t.regex((await year()).tiles[1].note, /ยังไม่บันทึก/)
   await total(winter, {leaveDays: '58'})
-  t.like((await model(hr, leaveYearPath)).items[0].figures, {withoutForms: 58})
+  t.like((await readPageModel(hr, leaveYearPath)).items[0].figures, {withoutForms: 58})
   t.regex(await typing('sick&from=2027-06-07'), /อีก 58 วัน/)
   const {location} = await paper('sick', '7/6/2570', '11/6/2570')
-  t.like((await model(hr, location ?? '')).law[0], {outcome: 'undecided'})
+  t.like((await readPageModel(hr, location ?? '')).law[0], {outcome: 'undecided'})
 })
 
 test('a year without leave carries over its vacation once both half-years are declared complete, even after a transfer', async (t) => {
   const {deps, id, named, hr, treasury, year} = await office(t, {enteredOn: '2020-10-01'})
-  const senior = await officialIn(deps, treasury)
+  const senior = await insertTestOfficial(deps, treasury)
   for (const half of ['2025-10-01', lastSummer]) {
     t.like(await year(), {carried: null})
-    await send(t, hr, `${leaveTotalsPath(half)}/statement`, {unitId: treasury})
+    await postAcceptedForm(t, hr, `${leaveTotalsPath(half)}/statement`, {unitId: treasury})
   }
-  await moved(deps, id, named('กลุ่มงานปกครอง').id, '2027-01-04')
+  await moveOfficialToUnit(deps, id, named('กลุ่มงานปกครอง').id, '2027-01-04')
   t.like(await year(), {carried: 10})
   t.like((await year(2570, senior)).balances[0], {days: 20, isWhole: false})
 })
@@ -125,7 +125,7 @@ test('using vacation days that next year’s leave relies on needs confirmation,
   await paper('vacation', '2/11/2569', '2/11/2569')
   const next = (await paper('vacation', '1/11/2570', '25/11/2570')).location ?? ''
   async function breaches() {
-    await doJobs(t, deps)
+    await runJobsOrFail(t, deps)
     const rows = await deps.db
       .selectFrom('ruleResult')
       .select('subjectId')
@@ -140,7 +140,7 @@ test('using vacation days that next year’s leave relies on needs confirmation,
   const {location} = await paper('vacation', '1/2/2570', '11/2/2570')
   t.deepEqual(await breaches(), [next])
   t.regex((await hr.get(next)).text, /เกินสิทธิ 10.*<details class="law-folded">.*law-met/s)
-  await send(t, hr, `${location}/mistake`, {wrong: 'leave', why: 'ผิดคน', version: '1'})
+  await postAcceptedForm(t, hr, `${location}/mistake`, {wrong: 'leave', why: 'ผิดคน', version: '1'})
   t.deepEqual(await breaches(), [])
 })
 
@@ -168,7 +168,7 @@ test('maternity and paternity limits apply per birth, however many leave forms c
 test('leave after leaving the service or retiring is neither recorded nor approved', async (t) => {
   const {deps, id, head, paper} = await office(t, {birthDate: '1967-05-01'})
   t.regex((await paper('sick', '30/9/2570', '1/10/2570')).text, /พ้นจากราชการตั้งแต่ 1 ต.ค./)
-  const waiting = leavePath(await leaveIn(deps, id, ['vacation', '2027-03-01', '2027-03-02'], {state: 'waiting'}))
+  const waiting = leavePath(await insertTestLeave(deps, id, ['vacation', '2027-03-01', '2027-03-02'], {state: 'waiting'}))
   const left = {officialId: id, status: 'พ้นจากราชการ', validFrom: '2027-02-02', pending: 1} as const
   await deps.db
     .insertInto('officialStatus')
@@ -177,29 +177,29 @@ test('leave after leaving the service or retiring is neither recorded nor approv
   t.is((await paper('sick', '1/2/2570', '2/2/2570')).status, 422)
   t.is((await paper('sick', '1/2/2570', '1/2/2570')).status, 303)
   t.is((await head.post(`${waiting}/decision`, approve)).status, 422)
-  await send(t, head, `${waiting}/decision`, {...approve, outcome: 'refuse', remark: 'ลาออกแล้ว'})
+  await postAcceptedForm(t, head, `${waiting}/decision`, {...approve, outcome: 'refuse', remark: 'ลาออกแล้ว'})
 })
 
 test('after a transfer, a leave form still prints as signed, and earlier leave signed by the former head can be recorded', async (t) => {
   const {deps, id, hr, named, paper} = await office(t)
   const {location} = await paper('vacation', '1/12/2569', '2/12/2569')
-  const before = await model(hr, `${location}/print`)
+  const before = await readPageModel(hr, `${location}/print`)
   t.deepEqual(before.deciderPost, [before.to])
-  await moved(deps, id, named('กลุ่มงานปกครอง').id, '2027-01-04')
-  t.deepEqual(await model(hr, `${location}/print`), before)
+  await moveOfficialToUnit(deps, id, named('กลุ่มงานปกครอง').id, '2027-01-04')
+  t.deepEqual(await readPageModel(hr, `${location}/print`), before)
   t.is((await paper('sick', '28/10/2569', '29/10/2569')).status, 303)
 })
 
 test('an official acting for the head in all matters can decide leave, only within that office and the acting period', async (t) => {
   const {deps, self, treasury, province, named} = await office(t)
-  const at = await send(t, self, ask, {kind: 'vacation', from: '1/2/2570'})
+  const at = await postAcceptedForm(t, self, ask, {kind: 'vacation', from: '1/2/2570'})
   async function acting(unitId: string, more = {}) {
     const {cookie, accountId} = await person(deps, {})
     const order = {orderNumber: '1/2570', orderedOn: '2027-01-04', fromDay: '2027-01-04', position: 'นักวิชาการคลัง'}
     const place = {accountId, unitId, agencies: JSON.stringify([unitId]), awaitsSecond: 0, version: 1}
     await deps.db
       .insertInto('mandate')
-      .values({id: newId(), kind: 'acting-for', office: 'unit-head', ...order, ...place, ...recorded, ...more})
+      .values({id: newId(), kind: 'acting-for', office: 'unit-head', ...order, ...place, ...recordedColumns, ...more})
       .execute()
     return self.as(cookie)
   }
@@ -212,14 +212,14 @@ test('an official acting for the head in all matters can decide leave, only with
     t.is((await other.post(`${at}/decision`, approve)).status, 404)
   const client = await acting(treasury)
   t.regex((await client.get('/')).text, /พิจารณาใบลาหรือบันทึกผลการพิจารณา/)
-  await send(t, client, `${at}/decision`, approve)
+  await postAcceptedForm(t, client, `${at}/decision`, approve)
   t.regex((await self.get(`${at}/print`)).text, /นักวิชาการคลัง รักษาราชการแทน<br>หัวหน้า/)
 })
 
 test('a rejected leave request stays on the official’s Today page until they open it', async (t) => {
   const {self, head} = await office(t)
-  const at = await send(t, self, ask, {kind: 'vacation', from: '1/2/2570'})
-  await send(t, head, `${at}/decision`, {...approve, outcome: 'refuse', remark: 'งานเร่ง'})
+  const at = await postAcceptedForm(t, self, ask, {kind: 'vacation', from: '1/2/2570'})
+  await postAcceptedForm(t, head, `${at}/decision`, {...approve, outcome: 'refuse', remark: 'งานเร่ง'})
   await head.get(at)
   t.regex((await self.get('/')).text, /ใบลาของท่านไม่ได้รับอนุญาต/)
   t.regex((await self.get(at)).text, /งานเร่ง/)
@@ -232,13 +232,13 @@ test('approved sick leave splits a vacation, and withdrawing the sick leave rest
   const used = async () => (await year()).balances[0].used
   const days = {from: '14/1/2570', startsAtNoon: 'yes', to: '18/1/2570', reason: 'ไข้'}
   t.is((await self.post(ask, {kind: 'personal', ...days})).status, 422)
-  const sick = await send(t, self, ask, {kind: 'sick', ...days})
+  const sick = await postAcceptedForm(t, self, ask, {kind: 'sick', ...days})
   t.is(await used(), 10)
-  await send(t, head, `${sick}/decision`, approve)
+  await postAcceptedForm(t, head, `${sick}/decision`, approve)
   t.is(await used(), 7.5)
-  t.regex((await model(self, vacation)).lead, /11 ม.ค. 2570 – เช้า 14 ม.ค. 2570, 19 ม.ค. 2570 – 22 .* 7.5 วัน/)
-  t.like((await model(head, leavesPath)).others.away, [{href: sick}])
-  await send(t, hr, `${sick}/mistake`, {wrong: 'leave', why: 'ผิดคน', version: '2'})
+  t.regex((await readPageModel(self, vacation)).lead, /11 ม.ค. 2570 – เช้า 14 ม.ค. 2570, 19 ม.ค. 2570 – 22 .* 7.5 วัน/)
+  t.like((await readPageModel(head, leavesPath)).others.away, [{href: sick}])
+  await postAcceptedForm(t, hr, `${sick}/mistake`, {wrong: 'leave', why: 'ผิดคน', version: '2'})
   t.is(await used(), 10)
 })
 
@@ -259,8 +259,8 @@ test('balances and carry-over do not depend on the order of recording, or on whe
     files: fc.array(fc.subarray([0, 1], {minLength: 1}), {minLength: 4, maxLength: 4}),
   })
   const property = fc.asyncProperty(cases, async ({vacation, sick, sent, left, order, files}) => {
-    const id = await officialIn(deps, treasury)
-    let other = await officialIn(deps, treasury)
+    const id = await insertTestOfficial(deps, treasury)
+    let other = await insertTestOfficial(deps, treasury)
     const form =
       (kind: string, {from, to}: typeof sick) =>
       (who: string) =>
@@ -285,7 +285,7 @@ test('balances and carry-over do not depend on the order of recording, or on whe
     const page = await year(2570, id)
     t.like(page, {balances: [{days, used}, {used: ill}], halfYears: [{figures: {leaveDays: sent < ill ? null : sent}}]})
     t.is((await year(2571, id)).carried, Math.min(days - used, 20))
-    const forRound = await leaveInHalfYear(deps.db, [{id, unitId: treasury}], {from: winter, to: '2027-03-31'})
+    const forRound = await loadHalfYearLeave(deps.db, [{id, unitId: treasury}], {from: winter, to: '2027-03-31'})
     t.deepEqual(forRound.get(id), page.halfYears[0].figures)
   })
   await fc.assert(property, {seed: 2570, numRuns: 12, endOnFailure: true})

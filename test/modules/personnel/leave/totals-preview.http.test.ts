@@ -3,8 +3,8 @@ import {leaveTotalsPath} from '#modules/personnel'
 import type {Client} from '../../../support/app.ts'
 import {person} from '../../../support/people.ts'
 import {leaveOffice} from '../../../support/personnel/leave.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
-import {previewAfter, previewOf, sendOnForm} from '../../../support/services/sent-tables.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {followToImportPreview, uploadAndPreview, uploadCsvLines} from '../../../support/services/sent-tables.ts'
 
 const winter = leaveTotalsPath('2026-10-01')
 const path = `${winter}/import`
@@ -12,25 +12,25 @@ const figures = async (client: Client) => (await client.getJson(winter)).json().
 
 test('the totals preview lists ignored columns, unmatched people and unchanged rows, and saves nothing', async (t) => {
   const {deps, clerk, treasury} = await leaveOffice(t)
-  for (const _ of [1, 2]) await officialIn(deps, treasury, {firstName: 'อารี'})
+  for (const _ of [1, 2]) await insertTestOfficial(deps, treasury, {firstName: 'อารี'})
   const lines = ['ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาบวช', 'นาย สมชาย  ใจดี,20 วัน,6½,3', 'นายไม่มี ตัวตน,1,1,0', 'อารี ใจดี,1,1,0']
-  const preview = await previewOf(clerk, path, lines)
+  const preview = await uploadAndPreview(clerk, path, lines)
   t.like(preview, {unreadColumns: ['ลาบวช'], rows: {unmatched: [3, 4]}, taken: 1})
   t.regex(preview.html, /แถว 3 นายไม่มี ตัวตน: ไม่พบผู้นี้/)
   t.like(await figures(clerk), {leaveDays: null})
   t.is((await preview.confirm()).location?.split('?')[0], winter)
   t.like(await figures(clerk), {leaveDays: 26.5})
-  t.like(await previewOf(clerk, path, lines), {rows: {known: [2]}, taken: 0})
+  t.like(await uploadAndPreview(clerk, path, lines), {rows: {known: [2]}, taken: 0})
 })
 
 test('a preview is shown again when an answer or the records have changed it', async (t) => {
   const {clerk, id} = await leaveOffice(t)
-  const first = await previewOf(clerk, path, ['ชื่อ-สกุล,หยุดไป', 'สมชาย ใจดี,4'])
+  const first = await uploadAndPreview(clerk, path, ['ชื่อ-สกุล,หยุดไป', 'สมชาย ใจดี,4'])
   t.like(first, {confirms: false, taken: null})
-  const second = await previewAfter(clerk, await first.confirm({[first.columns[1].field.name]: 'leaveDays'}))
+  const second = await followToImportPreview(clerk, await first.confirm({[first.columns[1].field.name]: 'leaveDays'}))
   t.like(second, {confirms: true, taken: 1})
   await clerk.post(`${winter}/officials/${id}`, {leaveDays: '9', version: '0'})
-  const third = await previewAfter(clerk, await second.confirm())
+  const third = await followToImportPreview(clerk, await second.confirm())
   t.deepEqual(third.rows, {noted: [2]})
   t.like(await figures(clerk), {leaveDays: 9})
   await third.confirm()
@@ -43,11 +43,11 @@ test('the occasions and days of sick and personal leave are summed, and a table 
     [7, 'ชื่อ-สกุล,ลาป่วย,,ลากิจ,', ',ครั้ง,วัน,ครั้ง,วัน', 'สมชาย ใจดี,2,5,1,2'],
     [8, 'ชื่อ-สกุล,ลาป่วย (ครั้ง),ลาป่วย (วัน),ลากิจส่วนตัว (ครั้ง),ลากิจส่วนตัว (วัน)', 'สมชาย ใจดี,3 ครั้ง,8,-,-'],
   ] as const) {
-    await (await previewOf(clerk, path, lines)).confirm()
+    await (await uploadAndPreview(clerk, path, lines)).confirm()
     t.like(await figures(clerk), {leaveDays, leaveTimes: 3})
   }
-  t.regex((await sendOnForm(clerk, path, ['ชื่อ-สกุล,ลาป่วย', 'สมชาย ใจดี,2'])).text, /วันลากิจ: [^<]*เพิ่มคอลัมน์นี้/)
-  const withSum = (sum: number) => sendOnForm(clerk, path, ['ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาป่วยและลากิจ', `สมชาย ใจดี,2,1,${sum}`])
+  t.regex((await uploadCsvLines(clerk, path, ['ชื่อ-สกุล,ลาป่วย', 'สมชาย ใจดี,2'])).text, /วันลากิจ: [^<]*เพิ่มคอลัมน์นี้/)
+  const withSum = (sum: number) => uploadCsvLines(clerk, path, ['ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาป่วยและลากิจ', `สมชาย ใจดี,2,1,${sum}`])
   t.regex((await withSum(4)).text, /รวมได้ 3/)
   t.is((await withSum(3)).status, 303)
 })

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {leaveTotalsPath} from '#modules/personnel'
 import type {Client} from '../../../support/app.ts'
-import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
-import {idOf} from '../../../support/personnel/personnel-file.ts'
+import {insertTestLeave, leaveOffice} from '../../../support/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
 
 const winter = leaveTotalsPath('2026-10-01')
 const unknown = {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDays: null, daysAway: 0}
@@ -15,9 +15,9 @@ const upload = (client: Client, ...rows: string[]) =>
 const headings = 'เลขประจำตัวประชาชน,ชื่อ-สกุล,วันลาป่วยและลากิจ,จำนวนครั้งที่ลา,มาสาย,ขาดราชการ'
 
 test('uploaded totals are matched by national ID or name, and a later upload keeps the figures of columns that it omits', async (t) => {
-  const {deps, clerk, head, treasury} = await leaveOffice(t, {nationalId: idOf(7)})
-  await officialIn(deps, treasury, {firstName: 'อารี'})
-  const sent = await upload(clerk, headings, `${idOf(7)},,23.5,4,0,0`, ',นายอารี ใจดี,0,0,,1')
+  const {deps, clerk, head, treasury} = await leaveOffice(t, {nationalId: fakeNationalId(7)})
+  await insertTestOfficial(deps, treasury, {firstName: 'อารี'})
+  const sent = await upload(clerk, headings, `${fakeNationalId(7)},,23.5,4,0,0`, ',นายอารี ใจดี,0,0,,1')
   t.is(sent.location?.split('?')[0], winter)
   t.deepEqual(await figures(head), [
     {leaveDays: 23.5, leaveTimes: 4, lateTimes: 0, unexcusedDays: 0, daysAway: 0},
@@ -25,29 +25,29 @@ test('uploaded totals are matched by national ID or name, and a later upload kee
   ])
   await upload(clerk, 'ชื่อ-สกุล,มาสาย', 'สมชาย ใจดี,3')
   t.like((await figures(head))[0], {leaveDays: 23.5, lateTimes: 3})
-  t.is((await upload(head, headings, `${idOf(7)},,1,1,0,0`)).status, 403)
+  t.is((await upload(head, headings, `${fakeNationalId(7)},,1,1,0,0`)).status, 403)
   t.is((await clerk.get(`${winter}/import/example.xlsx`)).status, 200)
 })
 
 test('a workbook with wrong rows records nothing, and names each of them', async (t) => {
-  const {deps, as, treasury, named} = await leaveOffice(t, {nationalId: idOf(7)})
-  await officialIn(deps, named('กลุ่มงานปกครอง').id, {nationalId: idOf(8)})
-  await officialIn(deps, treasury, {nationalId: idOf(9)})
+  const {deps, as, treasury, named} = await leaveOffice(t, {nationalId: fakeNationalId(7)})
+  await insertTestOfficial(deps, named('กลุ่มงานปกครอง').id, {nationalId: fakeNationalId(8)})
+  await insertTestOfficial(deps, treasury, {nationalId: fakeNationalId(9)})
   const clerk = await as({
     roles: ['agency-hr-clerk'],
-    officialId: await officialIn(deps, treasury, {nationalId: idOf(10), firstName: 'อารี'}),
+    officialId: await insertTestOfficial(deps, treasury, {nationalId: fakeNationalId(10), firstName: 'อารี'}),
   })
   const wrong = [
-    [`${idOf(7)},,1,1,0,0`, 'มากกว่าหนึ่งแถว'],
-    [`${idOf(8)},,1,1,0,0`, 'ไม่พบผู้นี้'],
-    [`${idOf(11)},,1,1,0,0`, 'ไม่พบผู้นี้'],
-    [`${idOf(9)},นางสมหญิง อื่นไกล,1,1,0,0`, 'ชื่อไม่ตรง'],
+    [`${fakeNationalId(7)},,1,1,0,0`, 'มากกว่าหนึ่งแถว'],
+    [`${fakeNationalId(8)},,1,1,0,0`, 'ไม่พบผู้นี้'],
+    [`${fakeNationalId(11)},,1,1,0,0`, 'ไม่พบผู้นี้'],
+    [`${fakeNationalId(9)},นางสมหญิง อื่นไกล,1,1,0,0`, 'ชื่อไม่ตรง'],
     [',นายสมชาย ใจดี,1,1,0,0', 'หลายคน'],
-    [`${idOf(10)},,1,1,0,0`, 'ของตนเองไม่ได้'],
-    [`${idOf(9)},,1.3,1,0,0`, 'ครึ่งวัน'],
-    [`${idOf(9)},,184,1,0,0`, 'มากกว่าจำนวนวัน'],
+    [`${fakeNationalId(10)},,1,1,0,0`, 'ของตนเองไม่ได้'],
+    [`${fakeNationalId(9)},,1.3,1,0,0`, 'ครึ่งวัน'],
+    [`${fakeNationalId(9)},,184,1,0,0`, 'มากกว่าจำนวนวัน'],
   ] as const
-  const {status, text} = await upload(clerk, headings, `${idOf(7)},,2,1,0,0`, ...wrong.map(([row]) => row))
+  const {status, text} = await upload(clerk, headings, `${fakeNationalId(7)},,2,1,0,0`, ...wrong.map(([row]) => row))
   t.is(status, 422)
   for (const [at, [, why]] of wrong.entries()) t.regex(text, new RegExp(`แถว ${at + 3} [^<]*${why}`))
   t.deepEqual(await figures(clerk), [unknown, unknown, unknown])
@@ -55,7 +55,7 @@ test('a workbook with wrong rows records nothing, and names each of them', async
 
 test('totals can be entered manually and cleared, and a stale form is rejected', async (t) => {
   const {deps, as, clerk, head, id, named} = await leaveOffice(t)
-  await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-03'])
+  await insertTestLeave(deps, id, ['sick', '2026-11-02', '2026-11-03'])
   const path = `${winter}/officials/${id}`
   t.is((await clerk.post(path, {leaveDays: '๔.๕', lateTimes: '2', version: '0'})).status, 303)
   t.like((await figures(clerk))[0], {leaveDays: 4.5, leaveTimes: null, lateTimes: 2})
@@ -73,7 +73,7 @@ test('totals can be entered manually and cleared, and a stale form is rejected',
 test('an agency can declare its leave records complete once no request is pending, and can withdraw the declaration', async (t) => {
   const {deps, clerk, head, id, treasury, province} = await leaveOffice(t)
   const state = (fields = {}, path = winter) => clerk.post(`${path}/statement`, {unitId: treasury, ...fields})
-  const waiting = await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-03'], {state: 'waiting'})
+  const waiting = await insertTestLeave(deps, id, ['sick', '2026-11-02', '2026-11-03'], {state: 'waiting'})
   t.regex((await state()).text, /รอพิจารณา 1 ใบ/)
   await head.post(`/personnel/leave/${waiting}/decision`, {outcome: 'approve', version: '1'})
   t.is((await state({unitId: province})).status, 422)

@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
 import {onceOf} from '../../../support/database.ts'
 import {hrDesk} from '../../../support/personnel/hr-desk.ts'
-import {correct, officialIn} from '../../../support/personnel/official-form.ts'
-import {idOf, office} from '../../../support/personnel/personnel-file.ts'
-import {retype} from '../../../support/retype.ts'
+import {postOfficialCorrection, insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {fakeNationalId, treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
+import {submitWithReason} from '../../../support/retype.ts'
 
 const comparisons = '/personnel/liaison/comparisons'
 const toKey = '/personnel/liaison/keying/differences'
 
 /** A row of a DPIS export that matches the official created by `hrDesk`. */
 const same = {
-  per_cardno: idOf(1),
+  per_cardno: fakeNationalId(1),
   prename_th: 'นาย',
   per_name: 'สมชาย',
   per_surname: 'ใจดี',
@@ -20,7 +20,7 @@ const same = {
   pertype_name: 'ข้าราชการพลเรือนสามัญ',
   levelname_th: 'ระดับชำนาญการ',
   pl_name: 'นักวิชาการเงินและบัญชี',
-  org_name: office,
+  org_name: treasuryOfficeName,
   per_salary: '25470',
 }
 type Row = Record<string, string>
@@ -44,11 +44,11 @@ async function desk(t: ExecutionContext) {
 test('a DPIS export is compared with the register field by field, and people found in only one of them are listed', async (t) => {
   const {deps, treasury, province, compare, shown, page, file} = await desk(t)
   t.deepEqual(await shown(await compare([same])), [])
-  await officialIn(deps, 2, treasury)
-  await officialIn(deps, 3, province)
+  await insertOfficialFromForm(deps, 2, treasury)
+  await insertOfficialFromForm(deps, 3, province)
   const rows = [
     {...same, per_surname: 'ใจงาม', levelname_th: 'ชำนาญการพิเศษ', per_salary: '26000'},
-    {...same, per_cardno: idOf(9)},
+    {...same, per_cardno: fakeNationalId(9)},
   ]
   const at = await compare(rows)
   t.deepEqual(await shown(at), [
@@ -61,7 +61,7 @@ test('a DPIS export is compared with the register field by field, and people fou
   t.deepEqual((await page(at)).reading.questions, [])
   t.is((await shown(`${await compare(rows, {covers: 'all'})}?about=onlyHere`)).length, 2)
   t.like(await file(), {surname: 'ใจดี', version: 1})
-  t.false(JSON.stringify(await deps.db.selectFrom('difference').selectAll().execute()).includes(idOf(9)))
+  t.false(JSON.stringify(await deps.db.selectFrom('difference').selectAll().execute()).includes(fakeNationalId(9)))
 })
 
 test('a cell that cannot be read is named, and the rest of its row is compared', async (t) => {
@@ -118,13 +118,13 @@ test('keeping the register’s value queues the difference for entry in DPIS, an
 
 test('nothing is corrected if any selected difference is invalid or its file has changed since the comparison', async (t) => {
   const {deps, hr, treasury, compare, decide, file, official} = await desk(t)
-  const other = await officialIn(deps, 2, treasury)
+  const other = await insertOfficialFromForm(deps, 2, treasury)
   const at = await compare([
     {...same, per_surname: 'ใจงาม'},
-    {...same, per_cardno: idOf(2), per_surname: 'ใจเย็น'},
-    {...same, per_cardno: idOf(9)},
+    {...same, per_cardno: fakeNationalId(2), per_surname: 'ใจเย็น'},
+    {...same, per_cardno: fakeNationalId(9)},
   ])
-  await correct(hr, other.id, {surname: 'ใจกล้า'})
+  await postOfficialCorrection(hr, other.id, {surname: 'ใจกล้า'})
   const {status, text} = await decide(at, {right: 'theirs'})
   t.is(status, 422)
   t.regex(text, /ใจดี: ข้อมูลในทะเบียนเปลี่ยนไปหลังการเทียบ/)
@@ -134,7 +134,7 @@ test('nothing is corrected if any selected difference is invalid or its file has
 
 test('accepting DPIS adds people who are only in the export, and ends the service of those only in the register on the given date', async (t) => {
   const {deps, compare, decide, file} = await desk(t)
-  const at = await compare([{...same, per_cardno: idOf(9), per_name: 'สมศักดิ์', pos_no: '77'}], {covers: 'all'})
+  const at = await compare([{...same, per_cardno: fakeNationalId(9), per_name: 'สมศักดิ์', pos_no: '77'}], {covers: 'all'})
   t.is((await decide(at, {right: 'theirs'})).status, 422)
   t.is((await decide(at, {right: 'theirs', since: '1/1/2570'})).status, 303)
   t.is((await file())?.status, 'พ้นจากราชการ')
@@ -147,7 +147,7 @@ test('a comparison reveals nothing about other offices to a clerk, and no one ca
   const at = await compare([{...same, per_salary: '26000'}])
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: named('สำนักงานจังหวัดมุกดาหาร').id})
   t.is((await clerk.get(at)).status, 404)
-  const own = await compare([{per_cardno: idOf(1), per_salary: '26000'}], {by: clerk})
+  const own = await compare([{per_cardno: fakeNationalId(1), per_salary: '26000'}], {by: clerk})
   t.notRegex((await clerk.get(own)).text, /25,470|ใจดี/)
   const himself = await as({roles: ['hr-officer'], officialId: official.id})
   t.like(await items(at, himself), [{id: null}])
@@ -168,6 +168,6 @@ test('withdrawing a comparison also removes its differences that await entry in 
   const {hr, compare, shown, decide} = await desk(t)
   const at = await compare([{...same, per_surname: 'ใจงาม'}])
   await decide(at, {right: 'ours'})
-  t.is(await retype(hr, `${at}/withdrawal`), 303)
+  t.is(await submitWithReason(hr, `${at}/withdrawal`), 303)
   t.deepEqual(await shown(toKey), [])
 })

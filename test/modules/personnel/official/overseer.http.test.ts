@@ -2,17 +2,17 @@ import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {mergerPath} from '#modules/personnel/duplicate/former-file.ts'
-import {holdersOf} from '#services/accounts'
+import {listRoleHolderIds} from '#services/accounts'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
-import {person, signedIn} from '../../../support/people.ts'
+import {person, signedInClient} from '../../../support/people.ts'
 import {hrDesk} from '../../../support/personnel/hr-desk.ts'
-import {correct, filledForm, officialIn} from '../../../support/personnel/official-form.ts'
-import {fileOf, person as rowOf} from '../../../support/personnel/personnel-file.ts'
+import {postOfficialCorrection, newOfficialInput, insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/personnel/personnel-file.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
 import {seededUnits} from '../../../support/personnel/units.ts'
-import {alertTexts, openAlerts} from '../../../support/services/alerts.ts'
+import {alertTexts, readOpenAlerts} from '../../../support/services/alerts.ts'
 
 const left = {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '15/1/2570'}
 const provincialOffice = 'สำนักงานจังหวัดมุกดาหาร'
@@ -22,7 +22,7 @@ async function office(t: ExecutionContext) {
   const desk = await hrDesk(t)
   await desk.as({roles: ['head-of-office'], officialId: desk.official.id})
   const auditor = await desk.as({roles: ['chief-auditor']})
-  const chiefs = async () => (await holdersOf(desk.deps.db, 'head-of-office', desk.deps.clock.today())).length
+  const chiefs = async () => (await listRoleHolderIds(desk.deps.db, 'head-of-office', desk.deps.clock.today())).length
   return {...desk, chiefs, alerts: () => alertTexts(auditor), top: desk.named(provincialOffice).id}
 }
 
@@ -38,13 +38,13 @@ async function withdrawLatest({db}: Deps, hr: Client, table: 'officialStatus' | 
 for (const table of ['officialStatus', 'officialPosting'] as const)
   test(`an ${table} change that ends the role of the Chief of the Provincial Office needs an order number and raises an alert, and withdrawing it restores the role`, async (t) => {
     const {deps, hr, official, top, chiefs, alerts} = await office(t)
-    t.is((await correct(hr, official.id, {phone: '042-611-111', orderNumber: ''})).status, 303)
+    t.is((await postOfficialCorrection(hr, official.id, {phone: '042-611-111', orderNumber: ''})).status, 303)
     t.deepEqual(await alerts(), [])
     const change = table === 'officialStatus' ? left : {unitId: top, postingManner: 'change', postingSince: '15/1/2570'}
-    const refused = await correct(hr, official.id, {...change, orderNumber: ''})
+    const refused = await postOfficialCorrection(hr, official.id, {...change, orderNumber: ''})
     t.regex(refused.text, /รายการนี้มีผลต่อผู้ทำหน้าที่หัวหน้าสำนักงานจังหวัด[\s\S]*name="orderNumber"/)
     t.is(await chiefs(), 1)
-    await correct(hr, official.id, {...change, orderNumber: '9/2570'})
+    await postOfficialCorrection(hr, official.id, {...change, orderNumber: '9/2570'})
     t.is(await chiefs(), 0)
     t.regex((await alerts()).join(), /สมชาย ใจดี.*9\/2570/)
     t.is(await withdrawLatest(deps, hr, table), 303)
@@ -58,11 +58,11 @@ test('an order that removes the Chief of the Provincial Office raises an alert t
   await enforce(at)
   t.is(await chiefs(), 0)
   t.like(
-    (await openAlerts(hr)).find(({name}) => name.includes('77/2570')),
+    (await readOpenAlerts(hr)).find(({name}) => name.includes('77/2570')),
     {id: null},
   )
   t.like(
-    (await openAlerts(hr)).find(({name}) => name.includes('ผู้ทดสอบ')),
+    (await readOpenAlerts(hr)).find(({name}) => name.includes('ผู้ทดสอบ')),
     {id: null},
     'nor that of his ended role',
   )
@@ -80,24 +80,24 @@ test('withdrawing a departure does not restore a role that the administrator rev
     .executeTakeFirstOrThrow()
   const admin = await as({roles: ['administrator']})
   await admin.post(`/accounts/grants/${id}/revocation`, {version: '1', reason: left.status, orderNumber: '9/2570'})
-  await correct(hr, official.id, left)
+  await postOfficialCorrection(hr, official.id, left)
   t.is(await withdrawLatest(deps, hr, 'officialStatus'), 303)
   t.is(await chiefs(), 0)
 })
 
 test('adding or removing a governor who has no account raises an alert, whichever form is used', async (t) => {
   const {deps, hr, top, alerts, send} = await office(t)
-  const {id} = await officialIn(deps, 2, top)
-  await officialIn(deps, 3, top)
+  const {id} = await insertOfficialFromForm(deps, 2, top)
+  await insertOfficialFromForm(deps, 3, top)
   const promoted = {positionTitle: governor, postingManner: 'correction'}
-  t.is((await correct(hr, id, {...promoted, orderNumber: ''})).status, 422)
+  t.is((await postOfficialCorrection(hr, id, {...promoted, orderNumber: ''})).status, 422)
   const post = Object.entries(positionInput(top, {number: '1003'})).filter(([, value]) => value)
   const {location} = await hr.postJson('/personnel/positions', Object.fromEntries(post))
   const ways = [
-    () => correct(hr, id, promoted),
-    () => correct(hr, id, {...left, statusSince: '1/3/2570'}),
+    () => postOfficialCorrection(hr, id, promoted),
+    () => postOfficialCorrection(hr, id, {...left, statusSince: '1/3/2570'}),
     () => send(`/personnel/officials/${id}/voiding`, {reason: 'ผิดคน'}),
-    () => hr.post('/personnel/officials', filledForm(4, top, {positionTitle: governor})),
+    () => hr.post('/personnel/officials', newOfficialInput(4, top, {positionTitle: governor})),
     () => send(`${location}/change`, {title: governor, manner: 'correction', reason: 'พิมพ์ผิด'}),
   ]
   for (const [at, way] of ways.entries()) {
@@ -108,8 +108,8 @@ test('adding or removing a governor who has no account raises an alert, whicheve
 
 test('a merger of personnel files is rejected if it would remove an oversight officer', async (t) => {
   const {deps, hr, official, treasury, chiefs, send} = await office(t)
-  const twin = await officialIn(deps, 2, treasury, {positionNumber: '1001'})
-  await correct(hr, twin.id, left)
+  const twin = await insertOfficialFromForm(deps, 2, treasury, {positionNumber: '1001'})
+  await postOfficialCorrection(hr, twin.id, left)
   const merge = () => send(mergerPath(twin.id, official.id), {reason: 'แฟ้มซ้ำ'})
   t.regex((await merge()).text, /จะทำให้ผู้กำกับดูแลพ้นหน้าที่/)
   await withdrawLatest(deps, hr, 'officialStatus')
@@ -120,12 +120,12 @@ test('the first import raises no alert, while a later import cannot remove a gov
   const deps = await testDeps(t)
   const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
   const auditor = (await serve(t, deps)).as((await person(deps, {roles: ['chief-auditor'], unitId})).cookie)
-  const send = async (...rows: ReturnType<typeof rowOf>[]) =>
-    importOfficials(deps, await consoleCaller(deps), await fileOf(rows), {})
+  const send = async (...rows: ReturnType<typeof personnelWorkbookRow>[]) =>
+    importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook(rows), {})
   const top = {unit: provincialOffice, positionTitle: governor}
-  await send(rowOf(1, top), rowOf(2))
+  await send(personnelWorkbookRow(1, top), personnelWorkbookRow(2))
   t.deepEqual(await alertTexts(auditor), [])
-  await send(rowOf(1, {...top, status: left.status}), rowOf(2, {status: left.status}), rowOf(3, top))
+  await send(personnelWorkbookRow(1, {...top, status: left.status}), personnelWorkbookRow(2, {status: left.status}), personnelWorkbookRow(3, top))
   const gone = await deps.db
     .selectFrom('official')
     .select('positionTitle')
@@ -142,11 +142,11 @@ test('a case against the head of HR returns to the Chief of the Provincial Offic
   const {deps, docket, head, chief, nobody} = await docketOffice(t)
   const {address} = await docket({}, [head])
   const desk = async () => (await deps.db.selectFrom('docket').select('desk').executeTakeFirstOrThrow()).desk
-  await correct(head, chief.officialId, left)
+  await postOfficialCorrection(head, chief.officialId, left)
   t.is(await desk(), 'governor')
   await withdrawLatest(deps, head, 'officialStatus')
   t.is(await desk(), 'head-of-office')
-  t.is((await (await signedIn(deps, nobody, chief.accountId.toLowerCase())).get(address)).status, 200)
+  t.is((await (await signedInClient(deps, nobody, chief.accountId.toLowerCase())).get(address)).status, 200)
 })
 
 test('an account with no linked official cannot change a personnel file that has the account holder’s name', async (t) => {

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {postName} from '#modules/personnel'
+import {formatPositionName} from '#modules/personnel'
 
 test('the level is appended directly to an occupational title, but after a space to the title of a head', (t) => {
   const named = (positionTitle: string, positionType: string | null, positionLevel: string | null) =>
-    postName({positionTitle, positionType, positionLevel})
+    formatPositionName({positionTitle, positionType, positionLevel})
   t.is(named('เจ้าพนักงานธุรการ', 'ทั่วไป', 'ชำนาญงาน'), 'เจ้าพนักงานธุรการชำนาญงาน')
   t.is(named('นิติกรชำนาญการ', 'วิชาการ', 'ชำนาญการ'), 'นิติกรชำนาญการ')
   t.is(named('คลังจังหวัด', 'อำนวยการ', 'สูง'), 'คลังจังหวัด อำนวยการระดับสูง')

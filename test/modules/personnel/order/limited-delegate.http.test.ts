@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
-import {officialIn} from '../../../support/personnel/official-form.ts'
-import {lastLines, paperOffice, read, recordPen, sign} from '../../../support/services/paper-office.ts'
+import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {loadLastSignatureLines, approvalOffice, readApprovalPage, postPaperSignature, signRequestOnScreen} from '../../../support/services/paper-office.ts'
 
 const name = 'นายวีระ รับมอบ'
 type Line = Record<string, string>
 
 /** Sets up a delegate to whom the governor has delegated the personnel orders of the Provincial Office. */
 async function withDelegate(t: ExecutionContext) {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {deps, home} = office
   const hr = await office.staff('hr-head', 'หัวหน้ากลุ่มงานบุคคล')
   const delegate = await office.staff(null, name)
@@ -17,7 +17,7 @@ async function withDelegate(t: ExecutionContext) {
   let count = 0
   const line = async (unitId: string, change: Line = {toSalary: '31000'}) => {
     count += 1
-    return {officialId: (await officialIn(deps, count, unitId)).id, ...change}
+    return {officialId: (await insertOfficialFromForm(deps, count, unitId)).id, ...change}
   }
   const cases: [why: string, kind: string, lines: Line[], isCovered: boolean][] = [
     ['pay in a group', 'salary', [await line(group.id)], true],
@@ -43,10 +43,10 @@ test('a delegate for an agency signs on paper only the orders that stay within t
     t.is((await hr.client.get(`${paper}/paper`)).text.includes(delegate.accountId), isCovered, why)
     const print = await hr.client.get(`${paper}/print?part=document&signer=${delegate.accountId}`)
     t.is(print.text.includes(name), isCovered, why)
-    t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 404, why)
-    const penned = await recordPen(office, hr, paper, {outcome: 'approve', signer: delegate, signedOn: '15/1/2570'})
+    t.is((await signRequestOnScreen(office, delegate, paper, {outcome: 'approve'})).status, 404, why)
+    const penned = await postPaperSignature(office, hr, paper, {outcome: 'approve', signer: delegate, signedOn: '15/1/2570'})
     t.is(penned.status, isCovered ? 303 : 422, why)
-    if (isCovered) t.is((await lastLines(office, paper))[1], 'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน')
+    if (isCovered) t.is((await loadLastSignatureLines(office, paper))[1], 'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน')
     for (const path of [`${order}`, `${paper}/print`]) t.is((await delegate.client.get(path)).status, 404, why)
     t.notRegex((await delegate.client.get(paper)).text, /31,000/, why)
   }
@@ -82,6 +82,6 @@ test('a recorded order that a delegate signed comes into force only within the d
 
 test('an empty mandate list does not claim that no orders exist when the reader may not see them', async (t) => {
   const {hr, delegate} = await withDelegate(t)
-  t.like(await read(hr, '/mandates'), {total: 0, empty: {why: 'ไม่มีคำสั่งที่ท่านมีสิทธิ์ดูในหน้านี้'}})
-  t.is((await read(delegate, '/mandates')).total, 1)
+  t.like(await readApprovalPage(hr, '/mandates'), {total: 0, empty: {why: 'ไม่มีคำสั่งที่ท่านมีสิทธิ์ดูในหน้านี้'}})
+  t.is((await readApprovalPage(delegate, '/mandates')).total, 1)
 })

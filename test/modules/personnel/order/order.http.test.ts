@@ -6,18 +6,18 @@ import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {quick} from '../../../support/marks.ts'
 import {person} from '../../../support/people.ts'
-import {officialIn} from '../../../support/personnel/official-form.ts'
-import {office} from '../../../support/personnel/personnel-file.ts'
-import {province} from '../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const nobody = await serve(t, deps)
   const as = async (role: Role) => nobody.as((await person(deps, {roles: [role], unitId: provinceId})).cookie)
   const hr = await as('hr-head')
-  const official = await officialIn(deps, 1, id(office))
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   return {deps, hr, governor: await as('governor'), deputy: await as('deputy-governor'), official, as, id}
 }
 
@@ -53,7 +53,7 @@ test('a new salary below the current one shows a warning at its line, but the or
 test('the search for officials to add to an order excludes the HR officer’s own record', async (t) => {
   const {deps, hr, official, id} = await house(t)
   const {location: order} = await hr.post('/personnel/orders', draft)
-  const own = await officialIn(deps, 2, id(office), {firstName: 'สมชายชาญ'})
+  const own = await insertOfficialFromForm(deps, 2, id(treasuryOfficeName), {firstName: 'สมชายชาญ'})
   const provinceId = id('จังหวัดมุกดาหาร')
   const {cookie} = await person(deps, {roles: ['hr-officer'], unitId: provinceId, officialId: own.id})
   const found = (await hr.as(cookie).getJson(`${order}/lines/new?q=สมชาย`)).json().form.fields.officialId.options

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as fc from 'fast-check'
 import type {Cell} from '#lib/sheets'
-import {goodOfficial, goodRow, readSheetOf, refusedOf, sheetOf} from './one-row.ts'
+import {goodOfficial, goodRow, readTestRows, buildRejectedRowsSheet, buildTestSheet} from './one-row.ts'
 
 /** For each column heading, equivalent ways to write the cell of one official. */
 const styles: Record<string, Cell[]> = {
@@ -43,7 +43,7 @@ test('every combination of equivalent cell formats is read as the same official'
   )
   fc.assert(
     fc.property(written, (cells) => {
-      const {rows, problems} = readSheetOf(cells)
+      const {rows, problems} = readTestRows(cells)
       t.deepEqual(problems, [])
       t.deepEqual(rows[0]?.official, goodOfficial)
     }),
@@ -83,7 +83,7 @@ test('for arbitrary cell contents, each row is either read as an official or rej
   const row = fc.dictionary(fc.constantFrom(...Object.keys(goodRow)), anyCell, {minKeys: 1})
   fc.assert(
     fc.property(fc.array(row, {minLength: 1, maxLength: 4}), (changes) => {
-      const {read, rows, refused, problems, table} = readSheetOf(...changes)
+      const {read, rows, refused, problems, table} = readTestRows(...changes)
       t.is(read, rows.length + refused.length)
       t.true(refused.every((each) => each.problems.length > 0))
       t.deepEqual(
@@ -104,7 +104,7 @@ test('for arbitrary text in cells, the workbook of rejected rows reproduces that
   const row = fc.dictionary(fc.constantFrom('ชื่อ', 'นามสกุล', 'ตำแหน่ง', 'วุฒิการศึกษา'), anyText, {minKeys: 1})
   await fc.assert(
     fc.asyncProperty(row, async (changes) => {
-      const {rows} = await refusedOf(sheetOf({...changes, เงินเดือน: 'ตามวุฒิ'}))
+      const {rows} = await buildRejectedRowsSheet(buildTestSheet({...changes, เงินเดือน: 'ตามวุฒิ'}))
       for (const [heading, sent] of Object.entries(changes))
         t.is(rows[1]!.cells[rows[0]!.cells.indexOf(heading)] ?? '', sent.toWellFormed())
     }),

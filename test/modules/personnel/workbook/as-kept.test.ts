@@ -2,22 +2,22 @@
 import assert from 'node:assert/strict'
 import test from 'ava'
 import * as fc from 'fast-check'
-import {type Cell, isDateCell, type Merge, type Sheet} from '#lib/sheets'
+import {type Cell, isDateCell, type MergedRange, type Sheet} from '#lib/sheets'
 import {openQuestions} from '#lib/tables'
-import {readOfficials} from '#modules/personnel/workbook/read-officials.ts'
+import {parseOfficialSheets} from '#modules/personnel/workbook/read-officials.ts'
 import type {WorkbookReading} from '#modules/personnel/workbook/reading.ts'
 import {daysBetween, formatDay} from '#thai'
 import {exampleUnits} from '../../../../bench/officials-generator.ts'
-import {type CleanTable, cleanTable, formFile, laidOut, layouts} from '../../../support/formats/table-forms.ts'
-import {idOf} from '../../../support/personnel/personnel-file.ts'
-import {officialOf, read, readSheetOf, sheetOf, today, units} from './one-row.ts'
+import {type CleanTable, readCleanTable, formFile, applyTableLayouts, tableLayouts} from '../../../support/formats/table-forms.ts'
+import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
+import {readTestOfficial, readTestSheets, readTestRows, buildTestSheet, today, workbookTestUnits} from './one-row.ts'
 
 const asked = ({table}: WorkbookReading) => openQuestions(table).map(({id}) => id)
 const remarked = ({table}: WorkbookReading) => table.remarks.map(({problem}) => problem.key.replace('table.', ''))
 const unitsOf = ({rows}: WorkbookReading) => rows.map(({official}) => official.unitId)
 const births = ({rows}: WorkbookReading) => rows.map(({official}) => official.birthDate)
 
-const sheet = (rows: Cell[][], name = 'Sheet1', merges: Merge[] = []): Sheet => ({
+const sheet = (rows: Cell[][], name = 'Sheet1', merges: MergedRange[] = []): Sheet => ({
   name,
   from1904: false,
   merges,
@@ -27,7 +27,7 @@ const head = ['ที่', 'ชื่อ-สกุล', '1. เลขประ�
 const one = (number: number, ...more: Cell[]) => [
   number,
   'นายสมชาย ณ นคร',
-  idOf(number),
+  fakeNationalId(number),
   '5/3/2531',
   '1/10/2555',
   ...more,
@@ -40,12 +40,12 @@ test('an office named only in the title or sheet name applies to all rows, and r
     'หน่วยงาน: สนง.คลัง จ.มุกดาหาร',
     'ทะเบียนบุคลากร สำนักงานคลังจังหวัด',
   ])
-    t.deepEqual(unitsOf(read(sheet([[title], head, one(1)]))), ['treasury'], title)
-  t.deepEqual(unitsOf(read([sheet([head, one(1)], 'สสจ.'), sheet([head, one(2)], 'คลังจังหวัด')])), ['health', 'treasury'])
+    t.deepEqual(unitsOf(readTestSheets(sheet([[title], head, one(1)]))), ['treasury'], title)
+  t.deepEqual(unitsOf(readTestSheets([sheet([head, one(1)], 'สสจ.'), sheet([head, one(2)], 'คลังจังหวัด')])), ['health', 'treasury'])
   const unsure = sheet([[treasury], head, one(1)], 'สสจ.')
-  t.is(asked(read(unsure)).length, 1)
-  t.like(read(unsure), {read: 0, problems: [{column: 'หน่วยงาน', row: 2}]})
-  t.deepEqual(unitsOf(read(unsure, {[asked(read(unsure))[0]!]: treasury})), ['treasury'])
+  t.is(asked(readTestSheets(unsure)).length, 1)
+  t.like(readTestSheets(unsure), {read: 0, problems: [{column: 'หน่วยงาน', row: 2}]})
+  t.deepEqual(unitsOf(readTestSheets(unsure, {[asked(readTestSheets(unsure))[0]!]: treasury})), ['treasury'])
 })
 
 test('section rows set the office, group and staff category, and rows under an unknown section do not inherit the previous office', (t) => {
@@ -59,7 +59,7 @@ test('section rows set the office, group and staff category, and rows under an u
     one(3),
   ]
   for (const unknown of [['ด่านศุลกากร'], [null, 'ด่านศุลกากร']]) {
-    const reading = read(sheet([head, ...lines, unknown, one(4), one(5)]))
+    const reading = readTestSheets(sheet([head, ...lines, unknown, one(4), one(5)]))
     t.deepEqual(unitsOf(reading), ['office', 'hr', 'treasury'])
     t.like(reading.rows[2]?.official, {personnelType: 'พนักงานราชการ', surname: 'ณ นคร'})
     t.like(openQuestions(reading.table), [{value: 'ด่านศุลกากร', rows: 2}])
@@ -67,7 +67,7 @@ test('section rows set the office, group and staff category, and rows under an u
 })
 
 test('a staff category from a section row does not carry over to the next office', (t) => {
-  const {rows} = read(sheet([head, [treasury], ['พนักงานราชการ'], one(1), ['สำนักงานจังหวัด'], one(2)]))
+  const {rows} = readTestSheets(sheet([head, [treasury], ['พนักงานราชการ'], one(1), ['สำนักงานจังหวัด'], one(2)]))
   t.deepEqual(
     rows.map(({present}) => present.includes('personnelType')),
     [true, false],
@@ -79,7 +79,7 @@ test('a signature block between printed pages is not read as an office', (t) => 
     [null, null, null, 'ลงชื่อ ........'],
     [null, null, null, 'หัวหน้าสำนักงานจังหวัดมุกดาหาร'],
   ]
-  t.deepEqual(unitsOf(read(sheet([[treasury], head, one(1), ...foot, [treasury], head, one(2)]))), [
+  t.deepEqual(unitsOf(readTestSheets(sheet([[treasury], head, one(1), ...foot, [treasury], head, one(2)]))), [
     'treasury',
     'treasury',
   ])
@@ -96,7 +96,7 @@ test('vacancy, subtotal and signature rows are skipped with a remark, but a name
     [null, 'ลงชื่อ', null, 'ผู้จัดทำ'],
     [null, 'นางวันเพ็ญ ทองดี'],
   ]
-  const reading = read(sheet([[treasury], [...head, 'ตำแหน่ง'], ...rows]))
+  const reading = readTestSheets(sheet([[treasury], [...head, 'ตำแหน่ง'], ...rows]))
   t.like(reading, {read: 2, refused: {length: 0}})
   t.deepEqual(
     reading.table.remarks
@@ -104,11 +104,11 @@ test('vacancy, subtotal and signature rows are skipped with a remark, but a name
       .map(({problem}) => problem.values?.rows),
     ['4, 5, 6', '8', '9, 10'],
   )
-  t.is(readSheetOf({เลขประจำตัวประชาชน: null, คำนำหน้า: null, ชื่อ: 'รวมพร'}).refused.length, 1)
+  t.is(readTestRows({เลขประจำตัวประชาชน: null, คำนำหน้า: null, ชื่อ: 'รวมพร'}).refused.length, 1)
 })
 
 test('a second table on the sheet has its own order of columns and its own title', (t) => {
-  const reading = read(
+  const reading = readTestSheets(
     sheet([[treasury], head, one(1), ['สำนักงานจังหวัดมุกดาหาร'], head.toReversed(), one(2).toReversed()]),
   )
   t.deepEqual(
@@ -124,7 +124,7 @@ test('names and dates split across several columns are joined, with or without m
   const rows = [
     ['เลขบัตรประชาชน', 'ชื่อ - สกุล', null, null, 'วันเกิด', null, null, 'วันบรรจุ', 'สังกัด'],
     [null, null, null, null, 'วัน', 'เดือน', 'ปี'],
-    [idOf(1), 'นาย', 'สมชาย', 'ใจดี', 5, 'มี.ค.', 2531, '1/10/2555', treasury],
+    [fakeNationalId(1), 'นาย', 'สมชาย', 'ใจดี', 5, 'มี.ค.', 2531, '1/10/2555', treasury],
   ]
   for (const merges of [
     [],
@@ -133,7 +133,7 @@ test('names and dates split across several columns are joined, with or without m
       {top: 1, bottom: 1, left: 4, right: 6},
     ],
   ])
-    t.like(read(sheet(rows, '', merges)).rows[0]?.official, {
+    t.like(readTestSheets(sheet(rows, '', merges)).rows[0]?.official, {
       title: 'นาย',
       firstName: 'สมชาย',
       surname: 'ใจดี',
@@ -146,29 +146,29 @@ test('an unknown heading is inferred from its values if required, raises a quest
     ['ที่', 'บุคคล', 'รหัส', 'วันเกิด', 'วันบรรจุ', 'อยู่ที่', 'ติดต่อ', 'โทรศัพท์ (คู่สมรส)'],
     one(1, treasury, '0812345671', '0812345672'),
   ])
-  const reading = read(table)
-  t.like(reading.rows[0]?.official, {nationalId: idOf(1), firstName: 'สมชาย', unitId: 'treasury', phone: null})
+  const reading = readTestSheets(table)
+  t.like(reading.rows[0]?.official, {nationalId: fakeNationalId(1), firstName: 'สมชาย', unitId: 'treasury', phone: null})
   t.deepEqual(asked(reading), ['column:officials:ติดต่อ'])
-  t.is(read(table, {'column:officials:ติดต่อ': 'phone'}).rows[0]?.official.phone, '0812345671')
-  t.false(JSON.stringify(reading.table).includes(idOf(1)), 'the page shows no whole id')
+  t.is(readTestSheets(table, {'column:officials:ติดต่อ': 'phone'}).rows[0]?.official.phone, '0812345671')
+  t.false(JSON.stringify(reading.table).includes(fakeNationalId(1)), 'the page shows no whole id')
 })
 
 test('an ambiguous heading is resolved by its cell values, and ignored if they fit no meaning', (t) => {
-  t.is(officialOf({ประเภทบุคลากร: undefined, ประเภท: 'ลูกจ้างประจำ'}).personnelType, 'ลูกจ้างประจำ')
-  t.is(officialOf({ประเภทตำแหน่ง: undefined, ระดับ: 'สูง', ประเภท: 'อำนวยการ'}).positionType, 'อำนวยการ')
-  t.is(officialOf({สถานะ: undefined, สถานภาพ: 'โสด'}).status, 'ปฏิบัติราชการ')
+  t.is(readTestOfficial({ประเภทบุคลากร: undefined, ประเภท: 'ลูกจ้างประจำ'}).personnelType, 'ลูกจ้างประจำ')
+  t.is(readTestOfficial({ประเภทตำแหน่ง: undefined, ระดับ: 'สูง', ประเภท: 'อำนวยการ'}).positionType, 'อำนวยการ')
+  t.is(readTestOfficial({สถานะ: undefined, สถานภาพ: 'โสด'}).status, 'ปฏิบัติราชการ')
 })
 
 test('all rows of a table without headings are read once its date columns are identified', (t) => {
   const table = sheet([one(1, treasury), one(2, treasury)])
-  t.deepEqual(asked(read(table)), ['column:officials:@D', 'column:officials:@E'])
-  t.is(read(table, {'column:officials:@D': 'birthDate', 'column:officials:@E': 'enteredOn'}).rows.length, 2)
+  t.deepEqual(asked(readTestSheets(table)), ['column:officials:@D', 'column:officials:@E'])
+  t.is(readTestSheets(table, {'column:officials:@D': 'birthDate', 'column:officials:@E': 'enteredOn'}).rows.length, 2)
 })
 
 test('empty cells below an office name raise one question about repeating the value above', (t) => {
   const table = sheet([[...head, 'สังกัด'], one(1, treasury), one(2), one(3)])
-  t.like(openQuestions(read(table).table), [{id: 'above:unit', rows: 2}])
-  t.is(read(table, {'above:unit': 'asAbove'}).rows.length, 3)
+  t.like(openQuestions(readTestSheets(table).table), [{id: 'above:unit', rows: 2}])
+  t.is(readTestSheets(table, {'above:unit': 'asAbove'}).rows.length, 3)
 })
 
 test('incomplete and hidden sheets are reported as not read, and the user can skip a sheet', (t) => {
@@ -180,33 +180,33 @@ test('incomplete and hidden sheets are reported as not read, and the user can sk
     ],
     'ย่อ',
   )
-  const reading = read([lacking, whole('2569'), whole('2570'), {...sheet([], 'ลับ'), hidden: true}], {
+  const reading = readTestSheets([lacking, whole('2569'), whole('2570'), {...sheet([], 'ลับ'), hidden: true}], {
     'sheet:2569': 'unread',
   })
   t.like(reading, {read: 1, table: {sheets: ['2570']}})
   t.deepEqual(remarked(reading).slice(1), ['remark.lackingTable', 'remark.unreadSheet', 'remark.hiddenSheet'])
 })
 
-const born = (...cells: Cell[]) => sheetOf(...cells.map((วันเกิด) => ({วันเกิด, วันที่ดำรงตำแหน่งปัจจุบัน: undefined})))
+const born = (...cells: Cell[]) => buildTestSheet(...cells.map((วันเกิด) => ({วันเกิด, วันที่ดำรงตำแหน่งปัจจุบัน: undefined})))
 
 test('a column with both day-first and month-first dates raises a question instead of mixing the formats', (t) => {
   const table = born('25/7/1984', '7/25/1984', '3/5/1990')
-  t.deepEqual([births(read(table)), asked(read(table))], [[], ['order:birthDate']])
-  t.deepEqual(births(read(table, {'order:birthDate': 'monthFirst'})), ['1984-07-25', '1990-03-05'])
+  t.deepEqual([births(readTestSheets(table)), asked(readTestSheets(table))], [[], ['order:birthDate']])
+  t.deepEqual(births(readTestSheets(table, {'order:birthDate': 'monthFirst'})), ['1984-07-25', '1990-03-05'])
 })
 
 test('a single month-first Buddhist-era date raises a question instead of switching other columns to month-first', (t) => {
-  t.deepEqual(asked(read(born('5/13/2531'))), [])
-  t.deepEqual(asked(readSheetOf({วันเกิด: '5/13/2531'})), ['order:positionSince'])
+  t.deepEqual(asked(readTestSheets(born('5/13/2531'))), [])
+  t.deepEqual(asked(readTestRows({วันเกิด: '5/13/2531'})), ['order:positionSince'])
 })
 
 test('dates that a spreadsheet with US settings may have misread need an answer before they are imported', (t) => {
   const swapped = born('25/7/1984', {date: '1990-05-03'}, {date: '1975-06-12'})
-  t.deepEqual(births(read(swapped)), ['1984-07-25'])
-  t.deepEqual(births(read(swapped, {'swapped:birthDate': 'swapped'})), ['1984-07-25', '1990-03-05', '1975-12-06'])
+  t.deepEqual(births(readTestSheets(swapped)), ['1984-07-25'])
+  t.deepEqual(births(readTestSheets(swapped, {'swapped:birthDate': 'swapped'})), ['1984-07-25', '1990-03-05', '1975-12-06'])
   const early = born({date: '1930-01-01'}, {date: '2018-12-26'})
-  t.deepEqual(births(read(early)), [])
-  t.deepEqual(births(read(early, {'typedBuddhist:birthDate': 'typedBuddhist'})), ['1987-01-01', '1975-12-26'])
+  t.deepEqual(births(readTestSheets(early)), [])
+  t.deepEqual(births(readTestSheets(early, {'typedBuddhist:birthDate': 'typedBuddhist'})), ['1987-01-01', '1975-12-26'])
 })
 
 test('error values, dates and corrupt text are rejected as position titles, even when stored as plain text', (t) => {
@@ -219,7 +219,7 @@ test('error values, dates and corrupt text are rejected as position titles, even
     '"',
     {bad: 'bytes', text: 'นิติ\ufffdร'} as const,
   ])
-    t.like(readSheetOf({ตำแหน่ง}).problems, [{column: 'ตำแหน่ง'}])
+    t.like(readTestRows({ตำแหน่ง}).problems, [{column: 'ตำแหน่ง'}])
 })
 
 test('a level is split off the end of a position title only if it really is a level', (t) => {
@@ -231,21 +231,21 @@ test('a level is split off the end of a position title only if it really is a le
     'นิติกร (ระดับชำนาญการพิเศษ)',
     'นิติกร\nชำนาญการพิเศษ',
   ])
-    t.like(officialOf({...lacking, ตำแหน่ง}), {positionTitle: 'นิติกร', positionLevel: 'ชำนาญการพิเศษ'}, ตำแหน่ง)
-  t.is(officialOf({...lacking, ตำแหน่ง: 'เจ้าหน้าที่ห้องปฏิบัติการ'}).positionLevel, null)
-  t.is(officialOf({ประเภทบุคลากร: 'พนักงานราชการ', ตำแหน่ง: 'พนักงานปฏิบัติงาน'}).positionTitle, 'พนักงานปฏิบัติงาน')
-  t.like(readSheetOf({ตำแหน่ง: 'นิติกรปฏิบัติการ'}).warnings, [{problem: {key: 'workbook.positionTitle.otherLevel'}}])
+    t.like(readTestOfficial({...lacking, ตำแหน่ง}), {positionTitle: 'นิติกร', positionLevel: 'ชำนาญการพิเศษ'}, ตำแหน่ง)
+  t.is(readTestOfficial({...lacking, ตำแหน่ง: 'เจ้าหน้าที่ห้องปฏิบัติการ'}).positionLevel, null)
+  t.is(readTestOfficial({ประเภทบุคลากร: 'พนักงานราชการ', ตำแหน่ง: 'พนักงานปฏิบัติงาน'}).positionTitle, 'พนักงานปฏิบัติงาน')
+  t.like(readTestRows({ตำแหน่ง: 'นิติกรปฏิบัติการ'}).warnings, [{problem: {key: 'workbook.positionTitle.otherLevel'}}])
 })
 
 test('an office outside the uploader’s scope is reported as out of scope rather than unknown, and raises no question', (t) => {
-  const own = units.map((unit) => (unit.id === 'treasury' ? unit : {...unit, barred: 'outOfReach' as const}))
-  const reading = readOfficials([sheetOf({})], {units: own, today})
+  const own = workbookTestUnits.map((unit) => (unit.id === 'treasury' ? unit : {...unit, barred: 'outOfReach' as const}))
+  const reading = parseOfficialSheets([buildTestSheet({})], {units: own, today})
   t.deepEqual([reading.problems.map(({problem}) => problem.key), asked(reading)], [['listed.unit.outOfReach'], []])
 })
 
 test('a repeated unknown value raises one question with the closest match first, and questions are capped at 50', (t) => {
   const questions = (length: number, office: (at: number) => string) =>
-    openQuestions(read(sheet([[...head, 'สังกัด'], ...Array.from({length}, (_, at) => one(at, office(at)))])).table)
+    openQuestions(readTestSheets(sheet([[...head, 'สังกัด'], ...Array.from({length}, (_, at) => one(at, office(at)))])).table)
   for (const rows of [10, 3000]) {
     const all = questions(rows, (at) => (at % 2 ? 'สสจ.' : 'ส ส จ'))
     t.like(all, {length: 1, 0: {rows, choices: [{value: 'health'}]}})
@@ -256,11 +256,11 @@ test('a repeated unknown value raises one question with the closest match first,
 test('swapped day and month in one column, or month-first dates in an ignored column, raise questions about the other date columns', (t) => {
   const entered = {วันบรรจุ: {date: '2012-01-10'}, วันที่ดำรงตำแหน่งปัจจุบัน: undefined}
   const cells: Cell[] = ['25/7/1984', {date: '1990-05-03'}, {date: '1975-06-12'}]
-  t.deepEqual(asked(readSheetOf(...cells.map((วันเกิด) => ({...entered, วันเกิด})))), [
+  t.deepEqual(asked(readTestRows(...cells.map((วันเกิด) => ({...entered, วันเกิด})))), [
     'swapped:birthDate',
     'swapped:enteredOn',
   ])
-  t.deepEqual(asked(readSheetOf({...entered, วันเกิด: '11/9/1986', Timestamp: '12/25/2026 10:00:00'})), [
+  t.deepEqual(asked(readTestRows({...entered, วันเกิด: '11/9/1986', Timestamp: '12/25/2026 10:00:00'})), [
     'order:birthDate',
   ])
 })
@@ -273,13 +273,13 @@ test('a position title that continues in the next row is not silently truncated'
     [null, null, null, null, null, 'พิเศษ'],
     one(2, 'นิติกร'),
   ])
-  t.like(read(table), {read: 2, refused: [{row: 3}]})
-  const level = (continued: string) => read(table, {continued}).rows[0]?.official.positionLevel
+  t.like(readTestSheets(table), {read: 2, refused: [{row: 3}]})
+  const level = (continued: string) => readTestSheets(table, {continued}).rows[0]?.official.positionLevel
   t.deepEqual(['joined', 'apart'].map(level), ['ชำนาญการพิเศษ', 'ชำนาญการ'])
 })
 
 test('a position or note after a name is not included in the surname', (t) => {
-  const named = (ชื่อ: string) => readSheetOf({คำนำหน้า: undefined, นามสกุล: undefined, ตำแหน่ง: undefined, ชื่อ})
+  const named = (ชื่อ: string) => readTestRows({คำนำหน้า: undefined, นามสกุล: undefined, ตำแหน่ง: undefined, ชื่อ})
   t.like(named('นายสมชาย ใจดี\nนิติกร').rows[0]?.official, {surname: 'ใจดี', positionTitle: 'นิติกร'})
   t.is(named('นายสมชาย\nใจดี\nณ นคร').rows[0]?.official.surname, 'ใจดี ณ นคร')
   for (const note of ['(ช่วยราชการ)', '\nลาคลอด', ' *'])
@@ -287,7 +287,7 @@ test('a position or note after a name is not included in the surname', (t) => {
 })
 
 test('a section row names an office even with markers or a headcount, but a footnote or prepared-by line does not', (t) => {
-  const under = (line: Cell[]) => unitsOf(read(sheet([head, ['สำนักงานจังหวัด'], one(1), line, one(2)])))[1]
+  const under = (line: Cell[]) => unitsOf(readTestSheets(sheet([head, ['สำนักงานจังหวัด'], one(1), line, one(2)])))[1]
   for (const line of [
     [`* ${treasury}`],
     [`(${treasury})`],
@@ -296,16 +296,16 @@ test('a section row names an office even with markers or a headcount, but a foot
   ])
     t.is(under(line), 'treasury', String(line))
   t.is(under([`* ไปช่วยราชการที่${treasury}`]), 'office')
-  t.is(read(sheet([[`จัดทำโดย ${treasury}`], head, one(1)])).read, 0)
+  t.is(readTestSheets(sheet([[`จัดทำโดย ${treasury}`], head, one(1)])).read, 0)
 })
 
 test('a plain heading takes precedence over a heading with a qualifier in brackets', (t) => {
   const seconded = {หน่วยงาน: undefined, กลุ่มงาน: undefined, 'หน่วยงาน (ที่ไปช่วยราชการ)': 'สำนักงานจังหวัด', สังกัด: treasury}
-  t.is(officialOf(seconded).unitId, 'treasury')
+  t.is(readTestOfficial(seconded).unitId, 'treasury')
 })
 
 test('the staff category, and a currency unit other than baht, are recognised from the sheet’s title rows', (t) => {
-  const reading = read(sheet([[`รายชื่อพนักงานราชการ ${treasury}`], ['หน่วย : พันบาท'], [...head, 'เงินเดือน'], one(1, 18.5)]))
+  const reading = readTestSheets(sheet([[`รายชื่อพนักงานราชการ ${treasury}`], ['หน่วย : พันบาท'], [...head, 'เงินเดือน'], one(1, 18.5)]))
   t.like(reading.rows[0]?.official, {personnelType: 'พนักงานราชการ', salary: null})
   t.true(remarked(reading).includes('remark.notBaht'))
 })
@@ -365,31 +365,31 @@ const days: Record<string, (day: string) => Cell> = {
 }
 
 test('any combination of layouts and cell formats gives the same officials as the clean table, after any date questions are answered', async (t) => {
-  const clean = await cleanTable(formFile('00-base.xlsx'))
+  const clean = await readCleanTable(formFile('00-base.xlsx'))
   const options = {units: exampleUnits(), today}
   const officials = ({rows}: WorkbookReading) => rows.map(({official}) => official)
-  const right = officials(readOfficials(laidOut(clean, []), options))
+  const right = officials(parseOfficialSheets(applyTableLayouts(clean, []), options))
   t.is(right.length, 8)
   const mixture = [
-    fc.subarray([...layouts]),
+    fc.subarray([...tableLayouts]),
     fc.subarray(Object.keys(writings)),
     fc.constantFrom(...Object.keys(days)),
   ] as const
   fc.assert(
     fc.property(...mixture, (layout, written, day) => {
       const dated = clean.rows.map((cells) => cells.map((cell) => (isDateCell(cell) ? days[day]!(cell.date) : cell)))
-      const sheets = laidOut(
+      const sheets = applyTableLayouts(
         written.reduce((table, name) => writings[name]!(table), {...clean, rows: dated}),
         layout,
       )
-      const first = readOfficials(sheets, options)
+      const first = parseOfficialSheets(sheets, options)
       // The only permitted question is about date order, for a sheet whose dates do not show whether day or month comes
       // first.
       assert.deepEqual(
         asked(first).filter((id) => day !== 'monthFirst' || !id.startsWith('order:')),
         [],
       )
-      const reading = readOfficials(sheets, {
+      const reading = parseOfficialSheets(sheets, {
         ...options,
         answers: Object.fromEntries(asked(first).map((id) => [id, day])),
       })

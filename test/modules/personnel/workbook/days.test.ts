@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Cell} from '#lib/sheets'
-import {hintsOf, officialOf, read, refusalsOf, sheetOf} from './one-row.ts'
+import {listTestRowHints, readTestOfficial, readTestSheets, listTestRowErrors, buildTestSheet} from './one-row.ts'
 
 test('a date is parsed from every supported format, with the day before the month in numeric dates', (t) => {
   const written: Cell[] = [
@@ -26,7 +26,7 @@ test('a date is parsed from every supported format, with the day before the mont
     '5 มีนาคม 2531 เวลา 14.30 น.',
     {date: '1988-03-05'},
   ]
-  for (const each of written) t.is(officialOf({วันเกิด: each}).birthDate, '1988-03-05', String(each))
+  for (const each of written) t.is(readTestOfficial({วันเกิด: each}).birthDate, '1988-03-05', String(each))
 })
 
 test('ambiguous and invalid dates are rejected', (t) => {
@@ -42,32 +42,32 @@ test('ambiguous and invalid dates are rejected', (t) => {
     ไม่ทราบ: 'date.unreadable',
   }
   for (const [written, problem] of Object.entries(refused))
-    t.deepEqual(refusalsOf({วันเกิด: written}), [['วันเกิด', problem]], written)
-  t.deepEqual(refusalsOf({วันเกิด: null}), [['วันเกิด', 'workbook.cell.missing']])
+    t.deepEqual(listTestRowErrors({วันเกิด: written}), [['วันเกิด', problem]], written)
+  t.deepEqual(listTestRowErrors({วันเกิด: null}), [['วันเกิด', 'workbook.cell.missing']])
 })
 
 test('a number that is implausible as a date serial is rejected, with a hint showing the date that it would mean', (t) => {
-  t.deepEqual(refusalsOf({วันเกิด: 45000}), [['วันเกิด', 'workbook.day.number']])
-  t.true(hintsOf({วันเกิด: 45000})[0]?.includes('15 มีนาคม พ.ศ. 2566'))
-  t.false(hintsOf({วันเกิด: 19880305})[0]?.includes('พ.ศ.'))
-  t.is(read({...sheetOf({วันเกิด: 30745}), from1904: true}).rows[0]?.official.birthDate, '1988-03-05')
+  t.deepEqual(listTestRowErrors({วันเกิด: 45000}), [['วันเกิด', 'workbook.day.number']])
+  t.true(listTestRowHints({วันเกิด: 45000})[0]?.includes('15 มีนาคม พ.ศ. 2566'))
+  t.false(listTestRowHints({วันเกิด: 19880305})[0]?.includes('พ.ศ.'))
+  t.is(readTestSheets({...buildTestSheet({วันเกิด: 30745}), from1904: true}).rows[0]?.official.birthDate, '1988-03-05')
 })
 
 test('a birth date in the future or more than 100 years ago is rejected', (t) => {
-  t.deepEqual(refusalsOf({วันเกิด: '16/1/2570'})[0], ['วันเกิด', 'workbook.day.birthAhead'])
-  t.deepEqual(refusalsOf({วันเกิด: '14/1/2470'}), [['วันเกิด', 'workbook.day.birthTooLong']])
-  t.is(officialOf({วันเกิด: '15/1/2470'}).birthDate, '1927-01-15')
+  t.deepEqual(listTestRowErrors({วันเกิด: '16/1/2570'})[0], ['วันเกิด', 'workbook.day.birthAhead'])
+  t.deepEqual(listTestRowErrors({วันเกิด: '14/1/2470'}), [['วันเกิด', 'workbook.day.birthTooLong']])
+  t.is(readTestOfficial({วันเกิด: '15/1/2470'}).birthDate, '1927-01-15')
 })
 
 test('a first appointment before the 15th birthday, or more than one year in the future, is rejected', (t) => {
   const born = {วันเกิด: '5/3/2531'}
-  t.is(officialOf({...born, วันบรรจุ: '5/3/2546'}).enteredOn, '2003-03-05')
-  t.deepEqual(refusalsOf({...born, วันบรรจุ: '4/3/2546'}), [['วันบรรจุ', 'workbook.day.entryTooYoung']])
-  t.is(officialOf({วันบรรจุ: '15/1/2571'}).enteredOn, '2028-01-15')
-  t.deepEqual(refusalsOf({วันบรรจุ: '16/1/2571'}), [['วันบรรจุ', 'workbook.day.entryAhead']])
+  t.is(readTestOfficial({...born, วันบรรจุ: '5/3/2546'}).enteredOn, '2003-03-05')
+  t.deepEqual(listTestRowErrors({...born, วันบรรจุ: '4/3/2546'}), [['วันบรรจุ', 'workbook.day.entryTooYoung']])
+  t.is(readTestOfficial({วันบรรจุ: '15/1/2571'}).enteredOn, '2028-01-15')
+  t.deepEqual(listTestRowErrors({วันบรรจุ: '16/1/2571'}), [['วันบรรจุ', 'workbook.day.entryAhead']])
 })
 
 test('an invalid date in an optional column also rejects the row', (t) => {
-  t.deepEqual(refusalsOf({วันที่ดำรงตำแหน่งปัจจุบัน: '31/6/2568'})[0]?.[0], 'วันที่ดำรงตำแหน่งปัจจุบัน')
-  t.deepEqual(refusalsOf({วันที่ดำรงตำแหน่งปัจจุบัน: 2565}), [['วันที่ดำรงตำแหน่งปัจจุบัน', 'workbook.day.number']])
+  t.deepEqual(listTestRowErrors({วันที่ดำรงตำแหน่งปัจจุบัน: '31/6/2568'})[0]?.[0], 'วันที่ดำรงตำแหน่งปัจจุบัน')
+  t.deepEqual(listTestRowErrors({วันที่ดำรงตำแหน่งปัจจุบัน: 2565}), [['วันที่ดำรงตำแหน่งปัจจุบัน', 'workbook.day.number']])
 })

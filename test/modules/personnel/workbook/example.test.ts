@@ -1,7 +1,7 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {writeCsv} from '#lib/sheets/write-csv.ts'
-import {cellsOfRows} from '#modules/personnel/workbook/cells-of-rows.ts'
+import {readWorkbookRowCells} from '#modules/personnel/workbook/cells-of-rows.ts'
 import {readOfficialsFile} from '#modules/personnel/workbook/read-officials-file.ts'
 import {
   exampleUnits,
@@ -76,7 +76,7 @@ test('a CSV file gives the same officials as the equivalent workbook', async (t)
 })
 
 test('the original cells of selected rows can be read again from the file', async (t) => {
-  const {cells, headings} = await cellsOfRows({...options, bytes: file(), rows: [2, 91]})
+  const {cells, headings} = await readWorkbookRowCells({...options, bytes: file(), rows: [2, 91]})
   t.deepEqual([...cells.keys()], [2, 91])
   t.is(cells.get(91)?.[headings.indexOf('วันเกิด')], '25 เม.ย. 2510')
 })

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {goodRow, read, readSheetOf, sheetOf} from './one-row.ts'
+import {goodRow, readTestSheets, readTestRows, buildTestSheet} from './one-row.ts'
 
 const withHeadings = (headings: (string | null)[], ...rows: {row: number; cells: (string | null)[]}[]) =>
-  read({name: '', rows: [{row: 1, cells: headings}, ...rows], from1904: false})
+  readTestSheets({name: '', rows: [{row: 1, cells: headings}, ...rows], from1904: false})
 
 test('the columns may appear in any order', (t) => {
   const headings = Object.keys(goodRow).toReversed()
@@ -22,7 +22,7 @@ test('spaces, line breaks, stars and brackets in a heading are ignored', (t) => 
 })
 
 test('extra headings are reported in a warning rather than guessed, and a column without a heading is named by its letter', (t) => {
-  const {rows, table} = readSheetOf({'ชื่อ-สกุล': 'x', ลำดับ: 1, ' ': 'ไม่มีหัว'})
+  const {rows, table} = readTestRows({'ชื่อ-สกุล': 'x', ลำดับ: 1, ' ': 'ไม่มีหัว'})
   t.is(rows.length, 1)
   t.deepEqual(
     table.remarks.map(({row, column, problem}) => [row, column, problem.key]),
@@ -35,7 +35,7 @@ test('extra headings are reported in a warning rather than guessed, and a column
 })
 
 test('a missing required heading rejects the whole file before any row is read', (t) => {
-  const reading = readSheetOf({วันเกิด: undefined}, {วันเกิด: undefined, เงินเดือน: 'x'})
+  const reading = readTestRows({วันเกิด: undefined}, {วันเกิด: undefined, เงินเดือน: 'x'})
   t.is(reading.read, 0)
   t.deepEqual(reading.rows, [])
   t.deepEqual(reading.refused, [])
@@ -44,15 +44,15 @@ test('a missing required heading rejects the whole file before any row is read',
 })
 
 test('a duplicate recognised heading rejects the whole file', (t) => {
-  const reading = readSheetOf({'ชื่อ *': 'ก'})
+  const reading = readTestRows({'ชื่อ *': 'ก'})
   t.is(reading.read, 0)
   t.like(reading.problems, [{row: 1, column: 'ชื่อ', value: 'ชื่อ *', problem: {key: 'workbook.heading.twice'}}])
   t.is(reading.problems.length, 1)
 })
 
 test('an unrecognised heading may appear twice', (t) => {
-  const sheet = sheetOf({หมายเหตุ: 'ก', 'หมายเหตุ ': 'ข'})
-  t.is(read(sheet).rows.length, 1)
+  const sheet = buildTestSheet({หมายเหตุ: 'ก', 'หมายเหตุ ': 'ข'})
+  t.is(readTestSheets(sheet).rows.length, 1)
 })
 
 test('every missing required heading is reported', (t) => {
@@ -60,5 +60,5 @@ test('every missing required heading is reported', (t) => {
     withHeadings(['บัญชีรายชื่อข้าราชการ']).problems.map(({column}) => column),
     ['เลขประจำตัวประชาชน', 'คำนำหน้า', 'ชื่อ', 'นามสกุล', 'วันเกิด', 'วันบรรจุ', 'หน่วยงาน'],
   )
-  t.is(read({name: '', rows: [], from1904: false}).problems.length, 7)
+  t.is(readTestSheets({name: '', rows: [], from1904: false}).problems.length, 7)
 })

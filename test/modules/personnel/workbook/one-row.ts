@@ -4,17 +4,17 @@ import {langs, translator} from '#core'
 import type {Message} from '#lib'
 import type {Cell, Sheet} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
-import type {Answers} from '#lib/tables'
-import {columns} from '#modules/personnel/workbook/columns.ts'
-import {officialsTable, readOfficials} from '#modules/personnel/workbook/read-officials.ts'
-import type {OfficialRead, WorkbookReading} from '#modules/personnel/workbook/reading.ts'
-import type {Unit} from '#modules/personnel/workbook/unit-lookup.ts'
-import {refusedWorkbook} from '#services/imports'
+import type {ImportAnswers} from '#lib/tables'
+import {personnelWorkbookColumns} from '#modules/personnel/workbook/columns.ts'
+import {officialsTable, parseOfficialSheets} from '#modules/personnel/workbook/read-officials.ts'
+import type {ParsedOfficial, WorkbookReading} from '#modules/personnel/workbook/reading.ts'
+import type {ImportUnit} from '#modules/personnel/workbook/unit-lookup.ts'
+import {buildRejectedRowsWorkbook} from '#services/imports'
 import type {Lang} from '#thai'
 
 export const today = '2027-01-15'
 
-const unit = (id: string, name: string, abbreviation: string | null, parentId: string | null, kind: string): Unit => ({
+const unit = (id: string, name: string, abbreviation: string | null, parentId: string | null, kind: string): ImportUnit => ({
   id,
   name,
   abbreviation,
@@ -22,7 +22,7 @@ const unit = (id: string, name: string, abbreviation: string | null, parentId: s
   kind,
 })
 
-export const units: Unit[] = [
+export const workbookTestUnits: ImportUnit[] = [
   unit('province', 'จังหวัดมุกดาหาร', 'จ.มห', null, 'province'),
   unit('office', 'สำนักงานจังหวัดมุกดาหาร', 'สนจ.มห', 'province', 'provincial-office'),
   unit('hr', 'กลุ่มงานบริหารทรัพยากรบุคคล', 'กบค.มห', 'office', 'group'),
@@ -57,7 +57,7 @@ export const goodRow: Record<string, Cell> = {
   สถานะ: 'ปฏิบัติราชการ',
 }
 
-export const goodOfficial: OfficialRead = {
+export const goodOfficial: ParsedOfficial = {
   nationalId: '9490211126489',
   title: 'นาย',
   firstName: 'สมชาย',
@@ -79,24 +79,24 @@ export const goodOfficial: OfficialRead = {
 }
 
 /** Five national IDs with valid check digits. */
-export const ids = ['9490211126489', '9490311205674', '9490411284860', '9490613106237', '9490513581375']
+export const validNationalIds = ['9490211126489', '9490311205674', '9490411284860', '9490613106237', '9490513581375']
 
-export type Changes = Record<string, Cell | undefined>
+export type CellOverrides = Record<string, Cell | undefined>
 
 /**
  * A sheet with one row for each set of changes to the valid row. An undefined value removes the column from all rows.
  */
-export function sheetOf(...changes: Changes[]): Sheet {
+export function buildTestSheet(...changes: CellOverrides[]): Sheet {
   const left = new Set(
     changes.flatMap((change) => Object.keys(change).filter((heading) => change[heading] === undefined)),
   )
-  const known = columns.map(({heading}) => heading)
+  const known = personnelWorkbookColumns.map(({heading}) => heading)
   const others = changes.flatMap((change) => Object.keys(change)).filter((heading) => !known.includes(heading))
   const headings = [...known, ...new Set(others)].filter((heading) => !left.has(heading))
   const rows = changes.map((change, at) => {
     const row: Record<string, Cell | undefined> = {
       ...goodRow,
-      เลขประจำตัวประชาชน: ids[at] ?? null,
+      เลขประจำตัวประชาชน: validNationalIds[at] ?? null,
       เลขที่ตำแหน่ง: String(at + 11),
       ...change,
     }
@@ -105,10 +105,10 @@ export function sheetOf(...changes: Changes[]): Sheet {
   return {name: '', rows: [{row: 1, cells: headings}, ...rows], from1904: false}
 }
 
-export const readSheetOf = (...changes: Changes[]): WorkbookReading => read(sheetOf(...changes))
+export const readTestRows = (...changes: CellOverrides[]): WorkbookReading => readTestSheets(buildTestSheet(...changes))
 
-export function read(sheets: Sheet | Sheet[], answers: Answers = {}): WorkbookReading {
-  const reading = readOfficials([sheets].flat(), {units, today, answers})
+export function readTestSheets(sheets: Sheet | Sheet[], answers: ImportAnswers = {}): WorkbookReading {
+  const reading = parseOfficialSheets([sheets].flat(), {units: workbookTestUnits, today, answers})
   for (const {problem, hint} of reading.problems) for (const each of [problem, hint]) if (each) sayIn(each)
   for (const {problem} of [...reading.warnings, ...reading.table.remarks]) sayIn(problem)
   for (const {asks} of reading.table.questions) sayIn(asks)
@@ -116,10 +116,10 @@ export function read(sheets: Sheet | Sheet[], answers: Answers = {}): WorkbookRe
 }
 
 /** Builds the downloadable workbook of a sheet's rejected rows, and parses it back into a sheet. */
-export async function refusedOf(sheet: Sheet, lang: Lang = 'th'): Promise<Sheet> {
-  const {refused} = read(sheet)
-  const table = officialsTable([sheet], {units, today}).plain(refused.map(({row}) => row))
-  return (await parseSheets(await refusedWorkbook(table, refused, lang)))[0]!
+export async function buildRejectedRowsSheet(sheet: Sheet, lang: Lang = 'th'): Promise<Sheet> {
+  const {refused} = readTestSheets(sheet)
+  const table = officialsTable([sheet], {units: workbookTestUnits, today}).plain(refused.map(({row}) => row))
+  return (await parseSheets(await buildRejectedRowsWorkbook(table, refused, lang)))[0]!
 }
 
 /** Fails the test if a message is missing in one of the two languages. */
@@ -128,16 +128,16 @@ function sayIn(message: Message): void {
 }
 
 /** Applies `changes` to the valid row and returns the official read from it. Throws if the row is rejected. */
-export function officialOf(changes: Changes): OfficialRead {
-  const {rows, problems} = readSheetOf(changes)
+export function readTestOfficial(changes: CellOverrides): ParsedOfficial {
+  const {rows, problems} = readTestRows(changes)
   if (!rows[0]) throw new Error(`refused: ${JSON.stringify(problems)}`)
   return rows[0].official
 }
 
 /** Applies `changes` to the valid row and returns `[column, problem key]` for each invalid cell. */
-export const refusalsOf = (changes: Changes): [string, string][] =>
-  readSheetOf(changes).problems.map(({column, problem}) => [column, problem.key])
+export const listTestRowErrors = (changes: CellOverrides): [string, string][] =>
+  readTestRows(changes).problems.map(({column, problem}) => [column, problem.key])
 
 /** Applies `changes` to the valid row and returns the Thai hint for each invalid cell. */
-export const hintsOf = (changes: Changes): string[] =>
-  readSheetOf(changes).problems.map(({hint}) => (hint ? translator('th')(hint.key, hint.values) : ''))
+export const listTestRowHints = (changes: CellOverrides): string[] =>
+  readTestRows(changes).problems.map(({hint}) => (hint ? translator('th')(hint.key, hint.values) : ''))

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {hintsOf, officialOf, readSheetOf, refusalsOf} from './one-row.ts'
+import {listTestRowHints, readTestOfficial, readTestRows, listTestRowErrors} from './one-row.ts'
 
 test('the codes O1–O4 and K1–K5 give the position type and level, ignoring letter case and spaces', (t) => {
   const levels: Record<string, [string, string]> = {
@@ -14,45 +14,45 @@ test('the codes O1–O4 and K1–K5 give the position type and level, ignoring l
     K5: ['วิชาการ', 'ทรงคุณวุฒิ'],
   }
   for (const [code, [positionType, positionLevel]] of Object.entries(levels)) {
-    t.like(officialOf({ประเภทตำแหน่ง: null, ระดับ: code}), {positionType, positionLevel})
-    t.like(officialOf({ประเภทตำแหน่ง: positionType, ระดับ: code}), {positionType, positionLevel})
-    t.like(officialOf({ประเภทตำแหน่ง: undefined, ระดับ: code}), {positionType, positionLevel})
+    t.like(readTestOfficial({ประเภทตำแหน่ง: null, ระดับ: code}), {positionType, positionLevel})
+    t.like(readTestOfficial({ประเภทตำแหน่ง: positionType, ระดับ: code}), {positionType, positionLevel})
+    t.like(readTestOfficial({ประเภทตำแหน่ง: undefined, ระดับ: code}), {positionType, positionLevel})
   }
 })
 
 test('the prefixes ประเภท (type) and ระดับ (level) are removed from cell values', (t) => {
-  t.like(officialOf({ประเภทตำแหน่ง: 'ประเภทวิชาการ', ระดับ: 'ระดับ ชำนาญการพิเศษ'}), {
+  t.like(readTestOfficial({ประเภทตำแหน่ง: 'ประเภทวิชาการ', ระดับ: 'ระดับ ชำนาญการพิเศษ'}), {
     positionType: 'วิชาการ',
     positionLevel: 'ชำนาญการพิเศษ',
   })
-  t.like(officialOf({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: 'ระดับต้น'}), {positionType: 'อำนวยการ', positionLevel: 'ต้น'})
+  t.like(readTestOfficial({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: 'ระดับต้น'}), {positionType: 'อำนวยการ', positionLevel: 'ต้น'})
 })
 
 test('the ambiguous level codes M, S and D are rejected, with a hint listing the possible meanings', (t) => {
   for (const code of ['M1', 's 2', 'D1', 'M', 'ระดับ S1']) {
-    t.deepEqual(refusalsOf({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: code}), [['ระดับ', 'workbook.positionLevel.ambiguous']])
-    const [hint = ''] = hintsOf({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: code})
+    t.deepEqual(listTestRowErrors({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: code}), [['ระดับ', 'workbook.positionLevel.ambiguous']])
+    const [hint = ''] = listTestRowHints({ประเภทตำแหน่ง: 'อำนวยการ', ระดับ: code})
     t.true(hint.includes('อำนวยการ') && hint.includes('บริหาร'))
   }
-  t.true(hintsOf({ระดับ: 'M1'})[0]?.includes('ต้น'))
-  t.false(hintsOf({ระดับ: 'M1'})[0]?.includes('สูง'))
+  t.true(listTestRowHints({ระดับ: 'M1'})[0]?.includes('ต้น'))
+  t.false(listTestRowHints({ระดับ: 'M1'})[0]?.includes('สูง'))
 })
 
 test('a level from another position type is rejected, with a hint listing the valid levels', (t) => {
-  t.deepEqual(refusalsOf({ประเภทตำแหน่ง: 'ทั่วไป', ระดับ: 'ชำนาญการ'}), [['ระดับ', 'workbook.positionLevel.otherType']])
-  t.true(hintsOf({ประเภทตำแหน่ง: 'ทั่วไป', ระดับ: 'ชำนาญการ'})[0]?.includes('ปฏิบัติงาน, ชำนาญงาน, อาวุโส, ทักษะพิเศษ'))
-  t.deepEqual(refusalsOf({ประเภทตำแหน่ง: 'วิชาการ', ระดับ: 'O1'}), [['ระดับ', 'workbook.positionLevel.otherType']])
-  t.deepEqual(refusalsOf({ประเภทตำแหน่ง: 'วิชาการ', ระดับ: 'ชำนาญการชั้นเอก'}), [
+  t.deepEqual(listTestRowErrors({ประเภทตำแหน่ง: 'ทั่วไป', ระดับ: 'ชำนาญการ'}), [['ระดับ', 'workbook.positionLevel.otherType']])
+  t.true(listTestRowHints({ประเภทตำแหน่ง: 'ทั่วไป', ระดับ: 'ชำนาญการ'})[0]?.includes('ปฏิบัติงาน, ชำนาญงาน, อาวุโส, ทักษะพิเศษ'))
+  t.deepEqual(listTestRowErrors({ประเภทตำแหน่ง: 'วิชาการ', ระดับ: 'O1'}), [['ระดับ', 'workbook.positionLevel.otherType']])
+  t.deepEqual(listTestRowErrors({ประเภทตำแหน่ง: 'วิชาการ', ระดับ: 'ชำนาญการชั้นเอก'}), [
     ['ระดับ', 'workbook.positionLevel.unknownInType'],
   ])
-  t.deepEqual(refusalsOf({ประเภทตำแหน่ง: 'วิชาชีพ', ระดับ: 'K6'}), [
+  t.deepEqual(listTestRowErrors({ประเภทตำแหน่ง: 'วิชาชีพ', ระดับ: 'K6'}), [
     ['ประเภทตำแหน่ง', 'workbook.positionType.unknown'],
     ['ระดับ', 'workbook.positionLevel.unknown'],
   ])
 })
 
 test('position type and level are ignored with a warning for staff who are not civil servants', (t) => {
-  const {rows, warnings} = readSheetOf({ประเภทบุคลากร: 'พนักงานราชการ', ระดับ: 'M1'})
+  const {rows, warnings} = readTestRows({ประเภทบุคลากร: 'พนักงานราชการ', ระดับ: 'M1'})
   t.like(rows[0]?.official, {
     personnelType: 'พนักงานราชการ',
     positionType: null,
@@ -66,7 +66,7 @@ test('position type and level are ignored with a warning for staff who are not c
       [2, 'ระดับ', 'workbook.position.ignored'],
     ],
   )
-  t.deepEqual(readSheetOf({ประเภทบุคลากร: 'ลูกจ้างประจำ', ประเภทตำแหน่ง: null, ระดับ: '-'}).warnings, [])
+  t.deepEqual(readTestRows({ประเภทบุคลากร: 'ลูกจ้างประจำ', ประเภทตำแหน่ง: null, ระดับ: '-'}).warnings, [])
 })
 
 test('alternative names of staff categories are accepted, and an empty cell means civil servant', (t) => {
@@ -78,33 +78,33 @@ test('alternative names of staff categories are accepted, and an empty cell mean
     ลูกจ้างประจำ: 'ลูกจ้างประจำ',
   }
   for (const [written, type] of Object.entries(names))
-    t.is(officialOf({ประเภทบุคลากร: written}).personnelType, type as 'ข้าราชการ')
-  t.deepEqual(refusalsOf({ประเภทบุคลากร: 'อาสาสมัคร'}), [['ประเภทบุคลากร', 'workbook.personnelType.unknown']])
+    t.is(readTestOfficial({ประเภทบุคลากร: written}).personnelType, type as 'ข้าราชการ')
+  t.deepEqual(listTestRowErrors({ประเภทบุคลากร: 'อาสาสมัคร'}), [['ประเภทบุคลากร', 'workbook.personnelType.unknown']])
 })
 
 test('a civil servant needs post number, position, type and level', (t) => {
   for (const heading of ['เลขที่ตำแหน่ง', 'ตำแหน่ง', 'ประเภทตำแหน่ง', 'ระดับ'])
-    t.deepEqual(refusalsOf({[heading]: null}), [[heading, 'workbook.cell.missing']])
-  t.true(hintsOf({ประเภทตำแหน่ง: null})[0]?.includes('วิชาการ'))
+    t.deepEqual(listTestRowErrors({[heading]: null}), [[heading, 'workbook.cell.missing']])
+  t.true(listTestRowHints({ประเภทตำแหน่ง: null})[0]?.includes('วิชาการ'))
   t.deepEqual(
-    refusalsOf({ประเภทบุคลากร: 'พนักงานราชการ', เลขที่ตำแหน่ง: null, ตำแหน่ง: null, ประเภทตำแหน่ง: null, ระดับ: null}),
+    listTestRowErrors({ประเภทบุคลากร: 'พนักงานราชการ', เลขที่ตำแหน่ง: null, ตำแหน่ง: null, ประเภทตำแหน่ง: null, ระดับ: null}),
     [],
   )
 })
 
 test('without a staff category column, missing position fields are listed as unfilled instead of rejecting the row', (t) => {
-  const {rows} = readSheetOf({ประเภทบุคลากร: undefined, ตำแหน่ง: undefined, ระดับ: null})
+  const {rows} = readTestRows({ประเภทบุคลากร: undefined, ตำแหน่ง: undefined, ระดับ: null})
   t.deepEqual(rows[0]?.unfilled, ['positionTitle', 'positionLevel'])
   t.false(rows[0]?.present.includes('personnelType'))
-  t.deepEqual(readSheetOf({เลขที่ตำแหน่ง: undefined}).rows[0]?.unfilled, ['positionNumber'])
-  t.deepEqual(readSheetOf({}).rows[0]?.unfilled, [])
+  t.deepEqual(readTestRows({เลขที่ตำแหน่ง: undefined}).rows[0]?.unfilled, ['positionNumber'])
+  t.deepEqual(readTestRows({}).rows[0]?.unfilled, [])
 })
 
 test('without a position type column, the type is inferred from a level that only one type has', (t) => {
-  const {rows} = readSheetOf({ประเภทตำแหน่ง: undefined})
+  const {rows} = readTestRows({ประเภทตำแหน่ง: undefined})
   t.is(rows[0]?.official.positionType, 'วิชาการ')
   t.true(rows[0]?.present.includes('positionType'))
-  const director = readSheetOf({ประเภทตำแหน่ง: undefined, ระดับ: 'สูง'}).rows[0]
+  const director = readTestRows({ประเภทตำแหน่ง: undefined, ระดับ: 'สูง'}).rows[0]
   t.is(director?.official.positionType, null)
   t.false(director?.present.includes('positionType'))
   t.deepEqual(director?.unfilled, ['positionType'])
@@ -121,7 +121,7 @@ test('salaries in various baht formats are converted to satang', (t) => {
     [25470.25, 2_547_025],
     ['-', null],
   ]
-  for (const [written, satang] of pay) t.is(officialOf({เงินเดือน: written}).salary, satang, String(written))
+  for (const [written, satang] of pay) t.is(readTestOfficial({เงินเดือน: written}).salary, satang, String(written))
 })
 
 test('a malformed, zero or negative salary is rejected', (t) => {
@@ -135,22 +135,22 @@ test('a malformed, zero or negative salary is rejected', (t) => {
     ['ตามวุฒิ', 'money.unreadable'],
     ['25 470', 'money.unreadable'],
   ]
-  for (const [written, key] of refused) t.deepEqual(refusalsOf({เงินเดือน: written}), [['เงินเดือน', key]], String(written))
-  t.is(refusalsOf({เงินเดือน: {bad: 'error', text: '#REF!'}})[0]?.[1], 'workbook.cell.error')
+  for (const [written, key] of refused) t.deepEqual(listTestRowErrors({เงินเดือน: written}), [['เงินเดือน', key]], String(written))
+  t.is(listTestRowErrors({เงินเดือน: {bad: 'error', text: '#REF!'}})[0]?.[1], 'workbook.cell.error')
 })
 
 test('a salary above the level’s ceiling is accepted with a warning, and one at the ceiling without a warning', (t) => {
-  t.deepEqual(readSheetOf({เงินเดือน: '58,390'}).warnings, [])
-  const {rows, warnings} = readSheetOf({เงินเดือน: '58,390.01'})
+  t.deepEqual(readTestRows({เงินเดือน: '58,390'}).warnings, [])
+  const {rows, warnings} = readTestRows({เงินเดือน: '58,390.01'})
   t.is(rows.length, 1)
   t.like(warnings, [{row: 2, column: 'เงินเดือน', problem: {key: 'workbook.salary.aboveCeiling'}}])
-  t.deepEqual(readSheetOf({ประเภทบุคลากร: 'ลูกจ้างประจำ', ประเภทตำแหน่ง: null, ระดับ: null, เงินเดือน: '99,999'}).warnings, [])
+  t.deepEqual(readTestRows({ประเภทบุคลากร: 'ลูกจ้างประจำ', ประเภทตำแหน่ง: null, ระดับ: null, เงินเดือน: '99,999'}).warnings, [])
 })
 
 test('known statuses are accepted, an unknown status is rejected, and a missing status defaults to at work', (t) => {
   for (const status of ['ปฏิบัติราชการ', 'ช่วยราชการ', 'ลาศึกษาต่อ', 'พักราชการ', 'พ้นจากราชการ'] as const)
-    t.is(officialOf({สถานะ: status}).status, status)
-  t.is(officialOf({สถานะ: null}).status, 'ปฏิบัติราชการ')
-  t.is(officialOf({สถานะ: undefined}).status, 'ปฏิบัติราชการ')
-  t.deepEqual(refusalsOf({สถานะ: 'รอคำสั่ง'}), [['สถานะ', 'workbook.status.unknown']])
+    t.is(readTestOfficial({สถานะ: status}).status, status)
+  t.is(readTestOfficial({สถานะ: null}).status, 'ปฏิบัติราชการ')
+  t.is(readTestOfficial({สถานะ: undefined}).status, 'ปฏิบัติราชการ')
+  t.deepEqual(listTestRowErrors({สถานะ: 'รอคำสั่ง'}), [['สถานะ', 'workbook.status.unknown']])
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Cell, Sheet} from '#lib/sheets'
-import {goodOfficial, ids, read, readSheetOf, refusedOf, sheetOf} from './one-row.ts'
+import {goodOfficial, validNationalIds, readTestSheets, readTestRows, buildRejectedRowsSheet, buildTestSheet} from './one-row.ts'
 
 const bad = {เงินเดือน: 'ตามวุฒิ', วันเกิด: '13/2/45', ชื่อ: '<b>=1+1</b>', โทรศัพท์: '=1+1', หมายเหตุ: 'ของเดิม'}
 
@@ -18,7 +18,7 @@ function mended({rows, ...sheet}: Sheet, row: number, changes: Record<string, Ce
 }
 
 test('the rejected-rows workbook keeps the original headings and adds a reason column beside each invalid cell', async (t) => {
-  const {rows} = await refusedOf(sheetOf({}, bad))
+  const {rows} = await buildRejectedRowsSheet(buildTestSheet({}, bad))
   const headings = rows[0]!.cells.map(String)
   t.is(headings[headings.indexOf('วันเกิด') + 1], 'เหตุผล – วันเกิด')
   t.is(headings[headings.indexOf('เงินเดือน') + 1], 'เหตุผล – เงินเดือน')
@@ -34,23 +34,23 @@ test('the rejected-rows workbook keeps the original headings and adds a reason c
 })
 
 test('an unchanged rejected-rows workbook is rejected for the same reasons, and a corrected one is accepted', async (t) => {
-  const reading = readSheetOf({}, bad)
-  const sheet = await refusedOf(sheetOf({}, bad))
-  const again = read(sheet)
+  const reading = readTestRows({}, bad)
+  const sheet = await buildRejectedRowsSheet(buildTestSheet({}, bad))
+  const again = readTestSheets(sheet)
   t.deepEqual(
     again.problems.map(({column, value, problem}) => ({column, value, problem})),
     reading.problems.map(({column, value, problem}) => ({column, value, problem})),
   )
-  const corrected = read(
+  const corrected = readTestSheets(
     mended(sheet, 2, {เงินเดือน: '25470', วันเกิด: '5/3/2531', ชื่อ: 'สมชาย', เลขที่ตำแหน่ง: '11', โทรศัพท์: '042-000-001'}),
   )
-  t.deepEqual(corrected.rows[0]?.official, {...goodOfficial, nationalId: ids[1]!})
+  t.deepEqual(corrected.rows[0]?.official, {...goodOfficial, nationalId: validNationalIds[1]!})
   t.true(corrected.table.remarks.every(({problem}) => problem.key === 'workbook.heading.extra'))
 })
 
 test('a second rejection replaces the earlier reason columns, even when the language changes', async (t) => {
-  const first = await refusedOf(sheetOf(bad))
-  const second = await refusedOf(first, 'en')
+  const first = await buildRejectedRowsSheet(buildTestSheet(bad))
+  const second = await buildRejectedRowsSheet(first, 'en')
   const headings = second.rows[0]!.cells.map(String)
   t.false(headings.some((heading) => heading.startsWith('เหตุผล')))
   t.is(headings.filter((heading) => heading.startsWith('Reason – ')).length, 3)
@@ -58,24 +58,24 @@ test('a second rejection replaces the earlier reason columns, even when the lang
 })
 
 test('dates and numbers keep their values through the rejected-rows workbook', async (t) => {
-  const sent = sheetOf({วันเกิด: {date: '1988-03-05'}, เลขที่ตำแหน่ง: 1109, เงินเดือน: 'x'})
-  const sheet = await refusedOf(sent)
-  const corrected = read(mended(sheet, 2, {เงินเดือน: '25,470'}))
+  const sent = buildTestSheet({วันเกิด: {date: '1988-03-05'}, เลขที่ตำแหน่ง: 1109, เงินเดือน: 'x'})
+  const sheet = await buildRejectedRowsSheet(sent)
+  const corrected = readTestSheets(mended(sheet, 2, {เงินเดือน: '25,470'}))
   t.like(corrected.rows[0]?.official, {birthDate: '1988-03-05', positionNumber: '1109'})
 })
 
 test('with two of five rows invalid, the other three are read and only the two go into the rejected-rows workbook', async (t) => {
   const changes = Array.from({length: 5}, (_, at) => (at % 5 < 2 ? {เงินเดือน: 'x'} : {}))
-  const reading = readSheetOf(...changes)
+  const reading = readTestRows(...changes)
   t.deepEqual([reading.read, reading.rows.length, reading.refused.length], [5, 3, 2])
-  const {rows} = await refusedOf(sheetOf(...changes))
+  const {rows} = await buildRejectedRowsSheet(buildTestSheet(...changes))
   t.is(rows.length, 3)
-  t.is(sheetOf(...changes).rows.length, 6)
+  t.is(buildTestSheet(...changes).rows.length, 6)
 })
 
 test('a rejected row keeps the date format and the office that were inferred from the rest of the file', async (t) => {
   const lacking = {หน่วยงาน: undefined, วันที่ดำรงตำแหน่งปัจจุบัน: undefined}
-  const sheet = sheetOf({...lacking, วันเกิด: '3/5/1988', เงินเดือน: 'x'}, {วันเกิด: '7/25/1984'})
-  const back = await refusedOf({...sheet, name: 'สนจ.'})
-  t.like(read(mended(back, 2, {เงินเดือน: 25470})).rows[0]?.official, {birthDate: '1988-03-05', unitId: 'hr'})
+  const sheet = buildTestSheet({...lacking, วันเกิด: '3/5/1988', เงินเดือน: 'x'}, {วันเกิด: '7/25/1984'})
+  const back = await buildRejectedRowsSheet({...sheet, name: 'สนจ.'})
+  t.like(readTestSheets(mended(back, 2, {เงินเดือน: 25470})).rows[0]?.official, {birthDate: '1988-03-05', unitId: 'hr'})
 })

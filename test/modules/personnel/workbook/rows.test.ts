@@ -1,19 +1,19 @@
 import test from 'ava'
 import type {Cell} from '#lib/sheets'
-import {goodOfficial, officialOf, read, readSheetOf, refusalsOf, sheetOf} from './one-row.ts'
+import {goodOfficial, readTestOfficial, readTestSheets, readTestRows, listTestRowErrors, buildTestSheet} from './one-row.ts'
 
 test('a valid row is read as the expected official, without errors or warnings', (t) => {
-  const {read, rows, refused, problems, warnings} = readSheetOf({})
+  const {read, rows, refused, problems, warnings} = readTestRows({})
   t.is(read, 1)
   t.deepEqual(rows[0]?.official, goodOfficial)
   t.deepEqual([refused, problems, warnings], [[], [], []])
 })
 
 test('blank rows are ignored, and a total row is skipped with a warning', (t) => {
-  const sheet = sheetOf({})
+  const sheet = buildTestSheet({})
   const width = sheet.rows[0]!.cells.length
   const blank = (changes: Record<number, Cell>) => Array.from({length: width}, (_, at) => changes[at] ?? null)
-  const reading = read({
+  const reading = readTestSheets({
     ...sheet,
     rows: [
       ...sheet.rows,
@@ -31,7 +31,7 @@ test('blank rows are ignored, and a total row is skipped with a warning', (t) =>
 })
 
 test('every invalid cell of a row gets its own error, with the cell’s value', (t) => {
-  const {problems, refused} = readSheetOf({เงินเดือน: 'ตามวุฒิ', วันเกิด: '31 เม.ย. 2518', นามสกุล: null, อีเมล: 'ไม่มี'})
+  const {problems, refused} = readTestRows({เงินเดือน: 'ตามวุฒิ', วันเกิด: '31 เม.ย. 2518', นามสกุล: null, อีเมล: 'ไม่มี'})
   t.deepEqual(
     problems.map(({row, column, value}) => [row, column, value]),
     [
@@ -46,13 +46,13 @@ test('every invalid cell of a row gets its own error, with the cell’s value', 
 })
 
 test('an invalid cell rejects only its row, not the file', (t) => {
-  const {read, rows, refused} = readSheetOf({}, {เงินเดือน: '-5'}, {})
+  const {read, rows, refused} = readTestRows({}, {เงินเดือน: '-5'}, {})
   t.deepEqual([read, rows.length, refused.length], [3, 2, 1])
   t.is(refused[0]?.row, 3)
 })
 
 test('all rows with the same national ID are rejected, in any notation and even if one has other errors', (t) => {
-  const {rows, problems} = readSheetOf(
+  const {rows, problems} = readTestRows(
     {},
     {เลขประจำตัวประชาชน: '9-4902-11126-48-9', เงินเดือน: 'x'},
     {},
@@ -93,14 +93,14 @@ test('a cell with an error value, an uncalculated formula or an invalid date is 
     'อีเมล',
     'สถานะ',
   ])
-    for (const [cell, key] of cells) t.deepEqual(refusalsOf({[heading]: cell}), [[heading, key]])
-  t.is(readSheetOf({โทรศัพท์: {bad: 'formula', text: '=A1'}}).problems[0]?.hint?.key, 'workbook.cell.saveFirst')
+    for (const [cell, key] of cells) t.deepEqual(listTestRowErrors({[heading]: cell}), [[heading, key]])
+  t.is(readTestRows({โทรศัพท์: {bad: 'formula', text: '=A1'}}).problems[0]?.hint?.key, 'workbook.cell.saveFirst')
 })
 
 test('an optional cell may be empty, or hold a lone dash', (t) => {
   const optional = ['กลุ่มงาน', 'เงินเดือน', 'วันที่ดำรงตำแหน่งปัจจุบัน', 'วุฒิการศึกษา', 'โทรศัพท์', 'อีเมล', 'สถานะ', 'ประเภทบุคลากร']
   for (const empty of [null, ' ', '-', '–']) {
-    const official = officialOf(Object.fromEntries(optional.map((heading) => [heading, empty])))
+    const official = readTestOfficial(Object.fromEntries(optional.map((heading) => [heading, empty])))
     t.deepEqual(official, {
       ...goodOfficial,
       unitId: 'office',
@@ -114,7 +114,7 @@ test('an optional cell may be empty, or hold a lone dash', (t) => {
 })
 
 test('a missing column keeps the stored value, and an empty cell clears it', (t) => {
-  const {rows} = readSheetOf({โทรศัพท์: undefined, วุฒิการศึกษา: null})
+  const {rows} = readTestRows({โทรศัพท์: undefined, วุฒิการศึกษา: null})
   t.false(rows[0]?.present.includes('phone'))
   t.true(rows[0]?.present.includes('education'))
   t.true(rows[0]?.present.includes('unitId'))
@@ -122,29 +122,29 @@ test('a missing column keeps the stored value, and an empty cell clears it', (t)
 })
 
 test('without a group column, an official keeps their current group within the office', (t) => {
-  t.true(readSheetOf({กลุ่มงาน: undefined}).rows[0]?.groupOpen)
-  t.false(readSheetOf({กลุ่มงาน: null}).rows[0]?.groupOpen)
-  t.false(readSheetOf({กลุ่มงาน: undefined, หน่วยงาน: 'หน่วยงานตรวจสอบภายใน'}).rows[0]?.groupOpen)
+  t.true(readTestRows({กลุ่มงาน: undefined}).rows[0]?.groupOpen)
+  t.false(readTestRows({กลุ่มงาน: null}).rows[0]?.groupOpen)
+  t.false(readTestRows({กลุ่มงาน: undefined, หน่วยงาน: 'หน่วยงานตรวจสอบภายใน'}).rows[0]?.groupOpen)
 })
 
 test('in a text column, numbers are read as text and dates are rejected', (t) => {
-  t.like(officialOf({เลขที่ตำแหน่ง: 1109, โทรศัพท์: 42000001, ตำแหน่ง: 1e21}), {
+  t.like(readTestOfficial({เลขที่ตำแหน่ง: 1109, โทรศัพท์: 42000001, ตำแหน่ง: 1e21}), {
     positionNumber: '1109',
     phone: '042000001',
     positionTitle: '1000000000000000000000',
   })
-  t.deepEqual(refusalsOf({เลขที่ตำแหน่ง: {date: '2026-03-12'}}), [['เลขที่ตำแหน่ง', 'workbook.cell.dateAsText']])
+  t.deepEqual(listTestRowErrors({เลขที่ตำแหน่ง: {date: '2026-03-12'}}), [['เลขที่ตำแหน่ง', 'workbook.cell.dateAsText']])
 })
 
 test('a text longer than 255 characters is refused, one of 255 is not', (t) => {
-  t.is(officialOf({ตำแหน่ง: 'ก'.repeat(255)}).positionTitle?.length, 255)
-  t.deepEqual(refusalsOf({ตำแหน่ง: 'ก'.repeat(256)}), [['ตำแหน่ง', 'workbook.cell.tooLong']])
+  t.is(readTestOfficial({ตำแหน่ง: 'ก'.repeat(255)}).positionTitle?.length, 255)
+  t.deepEqual(listTestRowErrors({ตำแหน่ง: 'ก'.repeat(256)}), [['ตำแหน่ง', 'workbook.cell.tooLong']])
 })
 
 test('a malformed email address rejects the row, and telephone numbers are kept as text', (t) => {
-  t.is(officialOf({อีเมล: ' a.b@c.example '}).email, 'a.b@c.example')
-  t.is(officialOf({อีเมล: 'สมชาย ใจดี <a.b@c.example>'}).email, 'a.b@c.example')
+  t.is(readTestOfficial({อีเมล: ' a.b@c.example '}).email, 'a.b@c.example')
+  t.is(readTestOfficial({อีเมล: 'สมชาย ใจดี <a.b@c.example>'}).email, 'a.b@c.example')
   for (const bad of ['ไม่มี', 'a.b.example', '@c', 'a@', 'a@b, c@d'])
-    t.deepEqual(refusalsOf({อีเมล: bad}), [['อีเมล', 'workbook.email.unreadable']])
-  t.is(officialOf({โทรศัพท์: '042 000 001 ต่อ 12'}).phone, '042 000 001 ต่อ 12')
+    t.deepEqual(listTestRowErrors({อีเมล: bad}), [['อีเมล', 'workbook.email.unreadable']])
+  t.is(readTestOfficial({โทรศัพท์: '042 000 001 ต่อ 12'}).phone, '042 000 001 ต่อ 12')
 })

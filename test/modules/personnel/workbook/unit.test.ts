@@ -1,7 +1,7 @@
 import test from 'ava'
-import {hintsOf, officialOf, readSheetOf, refusalsOf} from './one-row.ts'
+import {listTestRowHints, readTestOfficial, readTestRows, listTestRowErrors} from './one-row.ts'
 
-const unitOf = (unit: string, group: string | null = null) => officialOf({หน่วยงาน: unit, กลุ่มงาน: group}).unitId
+const unitOf = (unit: string, group: string | null = null) => readTestOfficial({หน่วยงาน: unit, กลุ่มงาน: group}).unitId
 
 test('a unit is found by name, abbreviation and everyday abbreviations, whatever the spaces', (t) => {
   for (const written of [
@@ -22,11 +22,11 @@ test('a unit is found by name, abbreviation and everyday abbreviations, whatever
 
 test('a mistyped or incomplete unit name is rejected, with the closest names as a hint', (t) => {
   for (const written of ['สำนักงานคลังจังหวัดมุกดาหร', 'สำนักงานคลัง', 'สำนักงานคลังมุกดาหาร']) {
-    t.deepEqual(refusalsOf({หน่วยงาน: written, กลุ่มงาน: null}), [['หน่วยงาน', 'workbook.unit.unknown']])
-    t.true(hintsOf({หน่วยงาน: written, กลุ่มงาน: null})[0]?.startsWith('ชื่อที่ใกล้เคียง: สำนักงานคลังจังหวัดมุกดาหาร'))
+    t.deepEqual(listTestRowErrors({หน่วยงาน: written, กลุ่มงาน: null}), [['หน่วยงาน', 'workbook.unit.unknown']])
+    t.true(listTestRowHints({หน่วยงาน: written, กลุ่มงาน: null})[0]?.startsWith('ชื่อที่ใกล้เคียง: สำนักงานคลังจังหวัดมุกดาหาร'))
   }
-  t.is(readSheetOf({หน่วยงาน: 'กองบิน'}).problems[0]?.hint?.key, 'workbook.unit.noneAlike')
-  t.deepEqual(refusalsOf({หน่วยงาน: null}), [['หน่วยงาน', 'workbook.cell.missing']])
+  t.is(readTestRows({หน่วยงาน: 'กองบิน'}).problems[0]?.hint?.key, 'workbook.unit.noneAlike')
+  t.deepEqual(listTestRowErrors({หน่วยงาน: null}), [['หน่วยงาน', 'workbook.cell.missing']])
 })
 
 test('a group is found by name or abbreviation within the row’s office', (t) => {
@@ -39,30 +39,30 @@ test('a group is found by name or abbreviation within the row’s office', (t) =
 test('a group with a unique name may be entered in the office column', (t) => {
   t.is(unitOf('กลุ่มงานบริหารทรัพยากรบุคคล'), 'hr')
   t.is(unitOf('กลุ่มงานบริหารทรัพยากรบุคคล', 'กลุ่มงานบริหารทรัพยากรบุคคล'), 'hr')
-  t.deepEqual(refusalsOf({หน่วยงาน: 'กลุ่มงานบริหารทรัพยากรบุคคล', กลุ่มงาน: 'หน่วยงานตรวจสอบภายใน'}), [
+  t.deepEqual(listTestRowErrors({หน่วยงาน: 'กลุ่มงานบริหารทรัพยากรบุคคล', กลุ่มงาน: 'หน่วยงานตรวจสอบภายใน'}), [
     ['กลุ่มงาน', 'workbook.group.elsewhere'],
   ])
 })
 
 test('a unit name that matches several units is rejected, and the error lists their offices', (t) => {
-  t.deepEqual(refusalsOf({หน่วยงาน: 'ฝ่ายบริหารทั่วไป', กลุ่มงาน: null}), [['หน่วยงาน', 'workbook.unit.several']])
-  const {problem} = readSheetOf({หน่วยงาน: 'ฝ่ายบริหารทั่วไป', กลุ่มงาน: null}).problems[0]!
+  t.deepEqual(listTestRowErrors({หน่วยงาน: 'ฝ่ายบริหารทั่วไป', กลุ่มงาน: null}), [['หน่วยงาน', 'workbook.unit.several']])
+  const {problem} = readTestRows({หน่วยงาน: 'ฝ่ายบริหารทั่วไป', กลุ่มงาน: null}).problems[0]!
   t.is(problem.values?.offices, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร, สำนักงานเกษตรจังหวัดมุกดาหาร')
 })
 
 test('a group of another office is rejected at the group column, and the error names that office', (t) => {
   const changes = {หน่วยงาน: 'สำนักงานคลังจังหวัดมุกดาหาร', กลุ่มงาน: 'กลุ่มงานบริหารทรัพยากรบุคคล'}
-  t.deepEqual(refusalsOf(changes), [['กลุ่มงาน', 'workbook.group.elsewhere']])
-  t.is(readSheetOf(changes).problems[0]?.problem.values?.offices, 'สำนักงานจังหวัดมุกดาหาร')
+  t.deepEqual(listTestRowErrors(changes), [['กลุ่มงาน', 'workbook.group.elsewhere']])
+  t.is(readTestRows(changes).problems[0]?.problem.values?.offices, 'สำนักงานจังหวัดมุกดาหาร')
 })
 
 test('an unknown group rejects the row, with the office’s closest group names as a hint', (t) => {
   const changes = {กลุ่มงาน: 'กลุ่มงานบริหารทรัพยากร'}
-  t.deepEqual(refusalsOf(changes), [['กลุ่มงาน', 'workbook.group.unknown']])
-  t.true(hintsOf(changes)[0]?.includes('กลุ่มงานบริหารทรัพยากรบุคคล'))
-  t.deepEqual(refusalsOf({กลุ่มงาน: 'สำนักงานคลังจังหวัดมุกดาหาร'}), [['กลุ่มงาน', 'workbook.group.unknown']])
+  t.deepEqual(listTestRowErrors(changes), [['กลุ่มงาน', 'workbook.group.unknown']])
+  t.true(listTestRowHints(changes)[0]?.includes('กลุ่มงานบริหารทรัพยากรบุคคล'))
+  t.deepEqual(listTestRowErrors({กลุ่มงาน: 'สำนักงานคลังจังหวัดมุกดาหาร'}), [['กลุ่มงาน', 'workbook.group.unknown']])
 })
 
 test('the group is not validated when the office is unknown', (t) => {
-  t.deepEqual(refusalsOf({หน่วยงาน: 'ไม่มี', กลุ่มงาน: 'ไม่มี'}), [['หน่วยงาน', 'workbook.unit.unknown']])
+  t.deepEqual(listTestRowErrors({หน่วยงาน: 'ไม่มี', กลุ่มงาน: 'ไม่มี'}), [['หน่วยงาน', 'workbook.unit.unknown']])
 })

@@ -1,44 +1,44 @@
 import {randomBytes} from 'node:crypto'
 import test from 'ava'
 import {newId} from '#lib'
-import {stepOf} from '#services/accounts/mfa/codes.ts'
-import {askingAt} from '#services/accounts/mfa/passkey.ts'
+import {findTotpStep} from '#services/accounts/mfa/codes.ts'
+import {buildPasskeyChallenge} from '#services/accounts/mfa/passkey.ts'
 import {thaiDigits} from '#thai'
-import {routesOf} from '#web'
+import {loadModuleRoutes} from '#web'
 import {onceOf} from '../../../support/database.ts'
 import {quick} from '../../../support/marks.ts'
 import {countQueries} from '../../../support/queries.ts'
-import {codeOf, factorOffice, holding, isIn, password, withPassword} from '../../../support/services/mfa.ts'
+import {generateTotpCode, factorOffice, withSessionFromResponse, hasValidSession, password, personWithPassword} from '../../../support/services/mfa.ts'
 
 const once = onceOf(test)
 
 quick(once)('authenticator codes match the test vectors of RFC 6238', (t) => {
   const key = 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ'
-  t.is(stepOf(key, '287082', '1970-01-01T00:00:59Z'), 1)
-  t.is(stepOf(key, '005924', '2009-02-13T23:31:30Z'), 0x273ef07)
+  t.is(findTotpStep(key, '287082', '1970-01-01T00:00:59Z'), 1)
+  t.is(findTotpStep(key, '005924', '2009-02-13T23:31:30Z'), 0x273ef07)
 })
 
 test('an authenticator app is activated by its first correct code, after which a password alone leads only to the second-factor prompt', async (t) => {
   const {deps, signIn, addApp, wait} = await factorOffice(t)
-  const who = await withPassword(deps)
+  const who = await personWithPassword(deps)
   const client = await signIn(who)
   const {key} = (await client.getJson('/sign-in/factor/app')).json()
-  t.is((await client.post('/sign-in/factor/app', {code: codeOf(key, deps.clock.now(), 600)})).status, 422)
+  t.is((await client.post('/sign-in/factor/app', {code: generateTotpCode(key, deps.clock.now(), 600)})).status, 422)
   const other = await signIn(who)
-  t.true(await isIn(other))
+  t.true(await hasValidSession(other))
   const app = await addApp(client)
   t.is(app.key, key)
   t.is(new Set(app.codes).size, 10)
-  t.deepEqual([await isIn(client), await isIn(other)], [true, false])
+  t.deepEqual([await hasValidSession(client), await hasValidSession(other)], [true, false])
 
   wait(30)
   const atGate = await signIn(who)
   const wanted = (await atGate.get('/account/sessions?x=1')).location ?? ''
   const gate = (await atGate.get(wanted)).location ?? ''
   t.is(gate, '/sign-in/factor?to=%2Faccount%2Fsessions%3Fx%3D1')
-  const passed = await atGate.post(gate, {code: thaiDigits(codeOf(key, deps.clock.now()).replace(/^.../, '$& '))})
+  const passed = await atGate.post(gate, {code: thaiDigits(generateTotpCode(key, deps.clock.now()).replace(/^.../, '$& '))})
   t.is(passed.location, '/account/sessions?x=1')
-  t.deepEqual([await isIn(holding(atGate, passed)), await isIn(atGate)], [true, false])
+  t.deepEqual([await hasValidSession(withSessionFromResponse(atGate, passed)), await hasValidSession(atGate)], [true, false])
 
   const tables = ['accountFactor', 'session', 'eventPayload'] as const
   const stored = JSON.stringify(await Promise.all(tables.map((it) => deps.db.selectFrom(it).selectAll().execute())))
@@ -50,7 +50,7 @@ once('a session awaiting the second factor cannot open pages or change factors, 
   const who = await owner(['administrator', 'governor'])
   const atGate = await signIn(who)
   t.is((await atGate.getJson('/sign-in/factor')).status, 200, 'it is a session, and not nobody')
-  for (const {path, methods} of (await routesOf(deps)).stack.filter((it) => it.path !== '/health')) {
+  for (const {path, methods} of (await loadModuleRoutes(deps)).stack.filter((it) => it.path !== '/health')) {
     const pagePath = String(path).replace(/:\w+/g, newId())
     t.is((await (methods.includes('GET') ? atGate.getJson(pagePath) : atGate.postJson(pagePath))).status, 401, pagePath)
   }
@@ -70,7 +70,7 @@ once('a session awaiting the second factor cannot open pages or change factors, 
 test('a code works only once, even if sent twice concurrently, and 30 seconds of clock drift are tolerated', async (t) => {
   const {deps, owner, pass, signIn, wait} = await factorOffice(t)
   const who = await owner()
-  const code = (seconds: number) => codeOf(who.key, deps.clock.now(), seconds)
+  const code = (seconds: number) => generateTotpCode(who.key, deps.clock.now(), seconds)
   t.regex((await pass(who, code(0))).text, /รหัสนี้ใช้ไปแล้ว/)
   wait(120)
   const statuses = []
@@ -85,18 +85,18 @@ test('a code works only once, even if sent twice concurrently, and 30 seconds of
 test('wrong codes trigger a delay that survives a new sign-in but does not block recovery codes', async (t) => {
   const {deps, owner, pass, wait} = await factorOffice(t)
   const who = await owner()
-  const code = (seconds: number) => codeOf(who.key, deps.clock.now(), seconds)
+  const code = (seconds: number) => generateTotpCode(who.key, deps.clock.now(), seconds)
   for (let turn = 0; turn < 5; turn++) t.is((await pass(who, code(600))).status, 422)
   const early = await pass(who, code(30))
   t.deepEqual([early.status, early.headers.get('retry-after')], [429, '5'])
-  t.true(await isIn((await pass(who, who.codes[0]?.toLowerCase() ?? '')).client))
+  t.true(await hasValidSession((await pass(who, who.codes[0]?.toLowerCase() ?? '')).client))
   wait(5)
-  t.true(await isIn((await pass(who, code(30))).client))
+  t.true(await hasValidSession((await pass(who, code(30))).client))
 })
 
 test('changing second factors needs recent reauthentication: by password for the first factor, and by a factor afterwards', async (t) => {
   const {deps, nobody, addApp, pass, signIn, wait} = await factorOffice(t)
-  const who = await withPassword(deps)
+  const who = await personWithPassword(deps)
   const client = nobody.as(who.cookie)
   const proof = '/sign-in/factor?to=%2Faccount%2Ffactor'
   wait(600)
@@ -110,35 +110,35 @@ test('changing second factors needs recent reauthentication: by password for the
   for (const action of [`${id}/removal`, 'codes'])
     t.is((await client.post(`/account/factor/${action}`)).location, proof)
   t.is((await client.post(proof, {password})).status, 422)
-  await client.post(proof, {code: codeOf(first.key, deps.clock.now())})
+  await client.post(proof, {code: generateTotpCode(first.key, deps.clock.now())})
 
   const second = await addApp(client)
   const {codes} = (await client.postJson('/account/factor/codes')).json()
-  t.is((await pass(who, codeOf(first.key, deps.clock.now(), 30))).status, 422)
+  t.is((await pass(who, generateTotpCode(first.key, deps.clock.now(), 30))).status, 422)
   t.is((await pass(who, first.codes[0] ?? '')).status, 422)
-  t.is((await pass(who, codeOf(second.key, deps.clock.now(), 30))).status, 303)
+  t.is((await pass(who, generateTotpCode(second.key, deps.clock.now(), 30))).status, 303)
   t.is((await pass(who, codes.split('\n')[0])).status, 303)
 
   const [{removal}] = (await client.getJson('/account/factor')).json().items
-  t.is((await (await signIn(await withPassword(deps))).post(removal.action)).status, 404)
+  t.is((await (await signIn(await personWithPassword(deps))).post(removal.action)).status, 404)
   await client.post(removal.action)
-  t.true(await isIn(await signIn(who)))
+  t.true(await hasValidSession(await signIn(who)))
 })
 
 test('an office can require a second factor by role, starting from the next sign-in', async (t) => {
   const {deps, nobody, asAdmin, demand, signIn, addApp} = await factorOffice(t)
-  const auditor = await withPassword(deps, ['auditor'])
-  const clerk = await withPassword(deps, ['front-office'])
+  const auditor = await personWithPassword(deps, ['auditor'])
+  const clerk = await personWithPassword(deps, ['front-office'])
   t.is((await demand(['nobody' as never])).status, 422)
   await demand(['auditor', 'governor'])
   const setting = (await asAdmin.get('/settings/factor.roles')).text
   t.deepEqual(setting.match(/(?<=value=")[a-z-]+(?=" checked)/g), ['governor', 'auditor'])
-  t.deepEqual([await isIn(nobody.as(auditor.cookie)), await isIn(await signIn(clerk))], [true, true])
+  t.deepEqual([await hasValidSession(nobody.as(auditor.cookie)), await hasValidSession(await signIn(clerk))], [true, true])
 
   const atGate = await signIn(auditor)
   t.regex((await atGate.get('/sign-in/factor')).text, /สำนักงานกำหนดให้บทบาทของท่าน/)
   t.is((await atGate.post('/sign-in/factor')).status, 409)
-  t.false(await isIn(atGate))
+  t.false(await hasValidSession(atGate))
   const {client} = await addApp(atGate)
   const [{id, removal}] = (await client.getJson('/account/factor')).json().items
   t.is(removal, null)
@@ -151,14 +151,14 @@ test('signing in by password link still requires the second factor, but demo sig
   const {nobody, asAdmin, owner} = await factorOffice(t, {demo: true})
   const who = await owner()
   const {pathname} = new URL((await asAdmin.postJson(`/accounts/${who.accountId}/links`)).json().link)
-  const linked = holding(nobody, await nobody.post(pathname, {password, passwordAgain: password}))
+  const linked = withSessionFromResponse(nobody, await nobody.post(pathname, {password, passwordAgain: password}))
   t.is((await linked.get('/sign-in')).location, '/sign-in/factor')
-  t.true(await isIn(holding(nobody, await nobody.post('/demo/sign-in', {account: who.accountName}))))
+  t.true(await hasValidSession(withSessionFromResponse(nobody, await nobody.post('/demo/sign-in', {account: who.accountName}))))
 })
 
 once('a page runs no extra queries for a user who has a second factor', async (t) => {
   const {deps, owner, signIn} = await factorOffice(t)
-  const clients = [(await owner()).client, await signIn(await withPassword(deps))]
+  const clients = [(await owner()).client, await signIn(await personWithPassword(deps))]
   const queries = countQueries(deps)
   const counts = []
   for (const client of clients) {
@@ -174,7 +174,7 @@ test('recovery codes still work after the installation’s keys are replaced', a
   const {deps, owner, pass} = await factorOffice(t)
   const who = await owner()
   Object.assign(deps.keys, {field: randomBytes(32), index: randomBytes(32)})
-  t.is((await pass(who, codeOf(who.key, deps.clock.now(), 30))).status, 422)
+  t.is((await pass(who, generateTotpCode(who.key, deps.clock.now(), 30))).status, 422)
   t.is((await pass(who, who.codes[0] ?? '')).status, 303)
 })
 
@@ -183,7 +183,7 @@ quick(once)(
   (t) => {
     const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
     const session = {id: 'a', accountId: 'b', createdAt: '', awaitsSecond: 0, provenAt: null, appVersion: null}
-    const at = (address: string, changes = {}) => askingAt(address, keys, {...session, ...changes})
+    const at = (address: string, changes = {}) => buildPasskeyChallenge(address, keys, {...session, ...changes})
     for (const address of ['http://mukda.go.th', 'https://10.0.0.5', 'https://[::1]', 'http://'])
       t.is(at(address), null)
     const url = 'https://mukda.go.th:8443'

@@ -4,8 +4,8 @@ import {resetFactor} from '#services/accounts'
 import {tokensPath} from '#services/api/token.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {person} from '../../../support/people.ts'
-import {factorOffice, holding, isIn} from '../../../support/services/mfa.ts'
-import {giveAddress, withMail} from '../../../support/services/smtp.ts'
+import {factorOffice, withSessionFromResponse, hasValidSession} from '../../../support/services/mfa.ts'
+import {setConfirmedEmail, withMail} from '../../../support/services/smtp.ts'
 
 const reason = 'โทรศัพท์ตกน้ำ'
 
@@ -13,7 +13,7 @@ test('the administrator resets a second factor, and the owner is notified by ema
   const {deps, nobody, admin, asAdmin, owner, signIn} = await factorOffice(t)
   const smtp = await withMail(t, deps)
   const who = await owner()
-  await giveAddress(deps, who.accountId, 'owner@example.go.th')
+  await setConfirmedEmail(deps, who.accountId, 'owner@example.go.th')
   const path = `/accounts/${who.accountId}/factor-reset`
   t.true((await asAdmin.get(`/accounts/${who.accountId}`)).text.includes(path))
   t.is((await nobody.as((await person(deps, {roles: ['governor']})).cookie).post(path, {reason})).status, 404)
@@ -21,12 +21,12 @@ test('the administrator resets a second factor, and the owner is notified by ema
   t.is((await asAdmin.post(path)).status, 422)
   t.is((await asAdmin.post(path, {reason})).status, 303)
   t.is((await asAdmin.post(path, {reason})).status, 409)
-  t.false(await isIn(who.client))
+  t.false(await hasValidSession(who.client))
   t.regex((await smtp.deliver())[0]?.subject ?? '', /ถูกล้างเมื่อ/)
 
   const atGate = await signIn(who)
   t.true((await atGate.get('/sign-in/factor')).text.includes(`โดย ${admin.caller.actor.name} เหตุผล: ${reason}`))
-  t.true(await isIn(holding(atGate, await atGate.post('/sign-in/factor'))))
+  t.true(await hasValidSession(withSessionFromResponse(atGate, await atGate.post('/sign-in/factor'))))
   t.true((await (await signIn(who)).get('/account/factor')).text.includes(reason))
 })
 
@@ -75,8 +75,8 @@ test('the command line resets an administrator’s second factor immediately, bu
   const caller = await consoleCaller(deps)
   const reset = (id: string) => transact(deps, caller, (tx) => resetFactor(deps, tx, id, reason))
   t.deepEqual([await reset(admin.accountId), await reset(auditor.accountId)], [{waits: false}, {waits: true}])
-  t.true(await isIn((await addApp(await signIn(admin))).client))
-  t.true(await isIn(auditor.client))
+  t.true(await hasValidSession((await addApp(await signIn(admin))).client))
+  t.true(await hasValidSession(auditor.client))
 })
 
 test('an API token or calendar feed cannot be created until a required second factor is set up, and a reset revokes the token', async (t) => {

@@ -1,24 +1,24 @@
 import test from 'ava'
 import {transact} from '#core'
-import {grantRole, linkFor} from '#services/accounts'
-import {tieAccount} from '#services/accounts/account.actions.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
-import {idOf} from '../../../support/personnel/personnel-file.ts'
-import {codeOf} from '../../../support/services/mfa.ts'
-import {giveAddress, minutesLater} from '../../../support/services/smtp.ts'
-import {programOf} from '../../../support/services/tokens.ts'
-import {office, owner, password} from './office.ts'
+import {grantRole, createPasswordLink} from '#services/accounts'
+import {linkAccountToOfficial} from '#services/accounts/account.actions.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
+import {generateTotpCode} from '../../../support/services/mfa.ts'
+import {setConfirmedEmail, advanceClockMinutes} from '../../../support/services/smtp.ts'
+import {createApiClient} from '../../../support/services/tokens.ts'
+import {setUpSignOnOffice, createSignOnAccount, password} from './office.ts'
 
 const proof = '/sign-on/proof'
 const nobodyFound = /ไม่พบบัญชีที่ใช้งานอยู่/
 
 test('the first sign-on finds the account by national ID and later ones by OIDC subject, and neither is stored in plain text', async (t) => {
-  const {deps, provider, pid, browser, links} = await office(t)
+  const {deps, provider, pid, browser, links} = await setUpSignOnOffice(t)
   const first = await browser().signOn(pid, '/sign-on?to=/account')
   t.is(first.at.pathname, '/account')
   t.regex(first.text, /ผู้ใช้ somchai/)
   t.regex(first.text, /เชื่อมบัญชีด้วยเลขประจำตัวประชาชน/)
-  provider.people[pid] = {pid: idOf(2)}
+  provider.people[pid] = {pid: fakeNationalId(2)}
   const again = await browser().signOn(pid, '/sign-on?to=//elsewhere.invalid')
   t.is(again.at.pathname, '/')
   t.regex(again.text, /ผู้ใช้ somchai/)
@@ -28,8 +28,8 @@ test('the first sign-on finds the account by national ID and later ones by OIDC 
 })
 
 test('an email address matches an account only if both Mukda and the provider have verified it, and a name never matches', async (t) => {
-  const {deps, provider, unitId, browser, pid, links} = await office(t)
-  await giveAddress(deps, (await owner(deps, unitId, 'malee', null)).accountId, 'malee@office.example')
+  const {deps, provider, unitId, browser, pid, links} = await setUpSignOnOffice(t)
+  await setConfirmedEmail(deps, (await createSignOnAccount(deps, unitId, 'malee', null)).accountId, 'malee@office.example')
   const email = 'Malee@office.example'
   provider.people = {
     unverified: {email, email_verified: false},
@@ -50,7 +50,7 @@ test('an email address matches an account only if both Mukda and the provider ha
 })
 
 test('the first sign-on to the governor’s account by national ID also requires that account’s password', async (t) => {
-  const {pid, browser, links} = await office(t, ['governor'])
+  const {pid, browser, links} = await setUpSignOnOffice(t, ['governor'])
   const his = browser()
   t.is((await his.signOn(pid, '/sign-on?to=/account')).at.pathname, proof)
   t.is((await his.go(proof, {accountName: 'somchai', password: 'ไม่ใช่รหัสผ่านนี้'})).status, 422)
@@ -62,10 +62,10 @@ test('the first sign-on to the governor’s account by national ID also requires
 })
 
 test('an identity linked without the password loses its link, sessions and tokens when the account gets a role', async (t) => {
-  const {deps, client, provider, pid, unitId, browser, somchai, admin} = await office(t)
+  const {deps, client, provider, pid, unitId, browser, somchai, admin} = await setUpSignOnOffice(t)
   const his = browser()
   await his.signOn(pid)
-  const program = await programOf(client.as(his.cookies()))
+  const program = await createApiClient(client.as(his.cookies()))
   const grant = {
     role: 'auditor',
     scopeKind: 'unit',
@@ -84,24 +84,24 @@ test('an identity linked without the password loses its link, sessions and token
 })
 
 test('a session opened through a personnel file’s national ID ends when the account is unlinked from that file', async (t) => {
-  const {deps, pid, browser, somchai, admin} = await office(t)
+  const {deps, pid, browser, somchai, admin} = await setUpSignOnOffice(t)
   const his = browser()
   await his.signOn(pid)
-  await transact(deps, admin.caller, (tx) => tieAccount(tx, somchai.accountId, {officialId: null}))
+  await transact(deps, admin.caller, (tx) => linkAccountToOfficial(tx, somchai.accountId, {officialId: null}))
   t.is((await his.go('/account')).at.pathname, '/sign-in')
 })
 
 test('signing on through the provider still requires the second factor, the first time and afterwards', async (t) => {
-  const {deps, client, pid, browser, somchai} = await office(t, ['hr-head'])
+  const {deps, client, pid, browser, somchai} = await setUpSignOnOffice(t, ['hr-head'])
   const own = client.as(somchai.cookie)
   const gate = '/sign-in/factor'
   const {key} = (await own.getJson(`${gate}/app`)).json()
-  const {codes} = (await own.postJson(`${gate}/app`, {code: codeOf(key, deps.clock.now())})).json()
+  const {codes} = (await own.postJson(`${gate}/app`, {code: generateTotpCode(key, deps.clock.now())})).json()
   const first = browser()
   const again = browser()
   await first.signOn(pid, '/sign-on?to=/account')
   const arrived = [
-    [first, await first.go(proof, {accountName: 'somchai', password}), codeOf(key, deps.clock.now(), 30)],
+    [first, await first.go(proof, {accountName: 'somchai', password}), generateTotpCode(key, deps.clock.now(), 30)],
     [again, await again.signOn(pid, '/sign-on?to=/account'), codes.split('\n')[0]],
   ] as const
   for (const [his, {at}, code] of arrived) {
@@ -111,7 +111,7 @@ test('signing on through the provider still requires the second factor, the firs
 })
 
 test('the password is required for a second identity with a linked account’s national ID, and for relinking after unlinking', async (t) => {
-  const {deps, provider, pid, browser} = await office(t)
+  const {deps, provider, pid, browser} = await setUpSignOnOffice(t)
   const here = browser()
   const there = browser()
   const late = browser()
@@ -126,15 +126,15 @@ test('the password is required for a second identity with a linked account’s n
   t.is((await here.go('/account/sign-on/removal', {})).status, 409)
   t.is((await there.go('/account')).at.pathname, '/sign-in')
   t.is((await late.signOn(pid)).at.pathname, proof)
-  minutesLater(deps, 16)
+  advanceClockMinutes(deps, 16)
   t.regex((await late.go(proof, {accountName: 'somchai', password})).text, /การยืนยันตัวตนครั้งนี้หมดอายุ/)
   t.false(late.isIn())
 })
 
 test('a password reset removes the linked identity, and a closed account cannot sign on', async (t) => {
-  const {deps, client, pid, browser, somchai, admin} = await office(t)
+  const {deps, client, pid, browser, somchai, admin} = await setUpSignOnOffice(t)
   await browser().signOn(pid)
-  const {token} = await transact(deps, admin.caller, (tx) => linkFor(tx, somchai.accountId))
+  const {token} = await transact(deps, admin.caller, (tx) => createPasswordLink(tx, somchai.accountId))
   await browser().go(`/links/${token}`, {password, passwordAgain: password})
   const his = browser()
   t.is((await his.signOn(pid)).at.pathname, proof)
@@ -144,8 +144,8 @@ test('a password reset removes the linked identity, and a closed account cannot 
 })
 
 test('with password sign-in switched off, only administrators and external users can use passwords, until it is switched on again', async (t) => {
-  const {deps, client, unitId, admin, provider} = await office(t)
-  await owner(deps, unitId, 'outsider', null, ['external-assessor'])
+  const {deps, client, unitId, admin, provider} = await setUpSignOnOffice(t)
+  await createSignOnAccount(deps, unitId, 'outsider', null, ['external-assessor'])
   const set = (value: string, version: string) =>
     client.as(admin.cookie).post('/settings/signOn.passwords', {value, version, reason: 'มติ'})
   const status = async (accountName: string) => (await client.post('/sign-in', {accountName, password})).status
@@ -161,10 +161,10 @@ test('with password sign-in switched off, only administrators and external users
 })
 
 test('an official in the register gets an account at first sign-on, unless they have left service or their account was closed', async (t) => {
-  const {deps, provider, unitId, browser, pid, somchai} = await office(t)
-  const [serving, left] = [idOf(7001), idOf(7002)]
-  const officialId = await officialIn(deps, unitId, {nationalId: serving, firstName: 'มาใหม่'})
-  await officialIn(deps, unitId, {nationalId: left, status: 'พ้นจากราชการ'})
+  const {deps, provider, unitId, browser, pid, somchai} = await setUpSignOnOffice(t)
+  const [serving, left] = [fakeNationalId(7001), fakeNationalId(7002)]
+  const officialId = await insertTestOfficial(deps, unitId, {nationalId: serving, firstName: 'มาใหม่'})
+  await insertTestOfficial(deps, unitId, {nationalId: left, status: 'พ้นจากราชการ'})
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', somchai.accountId).execute()
   for (const id of [serving, left]) provider.people[id] = {pid: id}
   for (const id of [left, pid]) t.is((await browser().signOn(id)).status, 403)
@@ -174,9 +174,9 @@ test('an official in the register gets an account at first sign-on, unless they 
 })
 
 test('Microsoft Entra’s `xms_edov` claim verifies an email address, but never overrides `email_verified`', async (t) => {
-  const {deps, provider, somchai, admin, browser} = await office(t)
+  const {deps, provider, somchai, admin, browser} = await setUpSignOnOffice(t)
   const email = 'somchai@office.example'
-  await giveAddress(deps, somchai.accountId, email)
+  await setConfirmedEmail(deps, somchai.accountId, email)
   const finds = async (claims: object) => {
     provider.lie = {email, ...claims}
     return (await browser(admin.cookie).signOn('him', '/sign-on/trial')).text.includes('จะเชื่อมบุคคลนี้กับบัญชี somchai')
@@ -191,7 +191,7 @@ test('Microsoft Entra’s `xms_edov` claim verifies an email address, but never 
 const linking = '/account/sign-on'
 
 test('a user whose provider sends no identifying claims can link the identity manually with their password', async (t) => {
-  const {somchai, browser, links} = await office(t, ['hr-head'])
+  const {somchai, browser, links} = await setUpSignOnOffice(t, ['hr-head'])
   t.is((await browser().signOn('him')).status, 403)
   const his = browser(somchai.cookie)
   t.true((await his.go('/account')).text.includes(`href="${linking}"`))
@@ -205,7 +205,7 @@ test('a user whose provider sends no identifying claims can link the identity ma
 })
 
 test('an identity cannot be linked if it belongs to another account, or after the user has signed out', async (t) => {
-  const {deps, pid, somchai, admin, browser, links} = await office(t)
+  const {deps, pid, somchai, admin, browser, links} = await setUpSignOnOffice(t)
   const refusal = async (subject: string) => {
     const {status, text} = await browser(admin.cookie).signOn(subject, linking)
     t.deepEqual([status, text.includes('ยังเข้าสู่ระบบไม่ได้')], [409, false])

@@ -4,10 +4,10 @@ import {once} from '#lib'
 import {hashPassword} from '#services/accounts/password.ts'
 import {serve, testDeps} from '../../../support/app.ts'
 import {person} from '../../../support/people.ts'
-import {officialIn} from '../../../support/personnel/officials.ts'
-import {idOf} from '../../../support/personnel/personnel-file.ts'
+import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
 import {seededUnits} from '../../../support/personnel/units.ts'
-import {visitor, withProvider} from '../../../support/services/provider.ts'
+import {createCookieBrowser, withProvider} from '../../../support/services/provider.ts'
 
 export const password = 'ข้าวเหนียวริมโขง 2570'
 const passwordHash = once(() => hashPassword(password))
@@ -16,8 +16,8 @@ const passwordHash = once(() => hashPassword(password))
  * Creates an account with a password. Unless `pid` is null, the account is linked to a new personnel file with that
  * national ID.
  */
-export async function owner(deps: Deps, unitId: string, accountName: string, pid: string | null, roles: Role[] = []) {
-  const officialId = pid === null ? null : await officialIn(deps, unitId, {nationalId: pid})
+export async function createSignOnAccount(deps: Deps, unitId: string, accountName: string, pid: string | null, roles: Role[] = []) {
+  const officialId = pid === null ? null : await insertTestOfficial(deps, unitId, {nationalId: pid})
   const made = await person(deps, {officialId, roles, unitId, name: `ผู้ใช้ ${accountName}`})
   const known = {accountName, passwordHash: await passwordHash()}
   await deps.db.updateTable('account').set(known).where('id', '=', made.accountId).execute()
@@ -28,16 +28,16 @@ export async function owner(deps: Deps, unitId: string, accountName: string, pid
  * Sets up an office with a test identity provider. The OIDC subject of the user `somchai` is the national ID, as it is
  * at ThaiD.
  */
-export async function office(t: ExecutionContext, roles: Role[] = []) {
+export async function setUpSignOnOffice(t: ExecutionContext, roles: Role[] = []) {
   const deps = await testDeps(t)
   const client = await serve(t, deps)
   const provider = await withProvider(t, deps, client.url)
   const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
-  const pid = idOf(1)
+  const pid = fakeNationalId(1)
   provider.people[pid] = {pid}
-  const somchai = await owner(deps, unitId, 'somchai', pid, roles)
-  const admin = await owner(deps, unitId, 'admin', idOf(2), ['administrator'])
-  const browser = (cookie?: string) => visitor(client.url, cookie)
+  const somchai = await createSignOnAccount(deps, unitId, 'somchai', pid, roles)
+  const admin = await createSignOnAccount(deps, unitId, 'admin', fakeNationalId(2), ['administrator'])
+  const browser = (cookie?: string) => createCookieBrowser(client.url, cookie)
   const links = () => deps.db.selectFrom('signOnLink').selectAll().execute()
   return {deps, client, provider, unitId, pid, somchai, admin, browser, links}
 }

@@ -1,19 +1,19 @@
 import test from 'ava'
 import {ConfigError, readConfig, translator} from '#core'
-import {variables} from '#services/accounts/sign-on/trial.routes.ts'
+import {oidcEnvVariables} from '#services/accounts/sign-on/trial.routes.ts'
 import {onceOf} from '../../../support/database.ts'
 import {quick} from '../../../support/marks.ts'
 import {clientSecret, type TestProvider} from '../../../support/services/provider.ts'
-import {office} from './office.ts'
+import {setUpSignOnOffice} from './office.ts'
 
 const once = onceOf(test)
-const textOf = (key: string) => translator('th')(`signOn.${key}`, {name: 'ThaiD', ...variables})
+const textOf = (key: string) => translator('th')(`signOn.${key}`, {name: 'ThaiD', ...oidcEnvVariables})
 const minutes = (count: number) => Math.floor(Date.now() / 1000) + count * 60
 
 type Fault = [how: Partial<TestProvider>, told: string, why: string]
 
 once('an invalid or failed provider response signs no one in, and users see advice while the administrator sees the cause', async (t) => {
-  const {provider, pid, browser, admin, links} = await office(t)
+  const {provider, pid, browser, admin, links} = await setUpSignOnOffice(t)
   const faults: Fault[] = [
     [{lie: 'forged'}, 'untrusted', 'signature'],
     [{lie: 'unsigned'}, 'untrusted', 'signature'],
@@ -44,7 +44,7 @@ once('an invalid or failed provider response signs no one in, and users see advi
 })
 
 once('a request to an unresponsive provider times out, and the sign-in page never contacts the provider', async (t) => {
-  const {client, provider, browser} = await office(t)
+  const {client, provider, browser} = await setUpSignOnOffice(t)
   provider.trouble = {at: '/', how: 'hangs'}
   provider.config.patience = 1
   t.regex((await client.get('/sign-in')).text, /เข้าสู่ระบบด้วย ThaiD/)
@@ -53,7 +53,7 @@ once('a request to an unresponsive provider times out, and the sign-in page neve
 })
 
 test('a provider callback works once and only in the browser that started it, even if the provider accepts the code twice', async (t) => {
-  const {client, provider, pid, browser} = await office(t)
+  const {client, provider, pid, browser} = await setUpSignOnOffice(t)
   const his = browser()
   const other = browser()
   const {at} = await his.signOn(pid, '/sign-on', '/sign-on/return')
@@ -73,7 +73,7 @@ test('a provider callback works once and only in the browser that started it, ev
 })
 
 test('the trial sign-on shows each step, signs no one in, and reveals neither the client secret nor the national ID', async (t) => {
-  const {deps, provider, pid, browser, admin, somchai, links} = await office(t)
+  const {deps, provider, pid, browser, admin, somchai, links} = await setUpSignOnOffice(t)
   const his = browser(admin.cookie)
   const {text} = await his.signOn(pid, '/sign-on/trial')
   t.is(text.match(/>ผ่าน</g)?.length, 6)
@@ -107,7 +107,7 @@ quick(once)('ThaiD is recognised by name or issuer URL, and configuration errors
 })
 
 once('after sign-out, the provider asks the next user of the browser to authenticate, unless the prompt is switched off', async (t) => {
-  const {provider, pid, browser} = await office(t)
+  const {provider, pid, browser} = await setUpSignOnOffice(t)
   const shared = browser()
   await shared.signOn(pid)
   await shared.go('/sign-out', {})
@@ -129,6 +129,6 @@ quick(once)('the prompt defaults to `select_account` for Google, and an invalid 
 })
 
 once('when no national ID is received, the trial sign-on explains that it must be granted at registration with the provider', async (t) => {
-  const {browser, admin} = await office(t)
+  const {browser, admin} = await setUpSignOnOffice(t)
   t.regex((await browser(admin.cookie).signOn('him', '/sign-on/trial')).text, /pid .*ลงทะเบียน/)
 })

@@ -1,7 +1,7 @@
-import type {RowTexts} from '#modules/audit/fieldwork/matrix/tables.ts'
+import type {MatrixRowContent} from '#modules/audit/fieldwork/matrix/tables.ts'
 
 /** The English wording that replaces the Thai starter entries of the risk and control library, by entry ID. */
-const startingRows: Record<string, Partial<RowTexts>> = {
+const startingRows: Record<string, Partial<MatrixRowContent>> = {
   'procurement-1': {
     subject: 'Procurement',
     objective: 'Procurement uses the correct method and is open to fair competition',
@@ -176,7 +176,7 @@ const startingRows: Record<string, Partial<RowTexts>> = {
 }
 
 export const matrix = {
-  rewordStartingRow: (id: string): Partial<RowTexts> => startingRows[id] ?? {},
+  rewordStartingRow: (id: string): Partial<MatrixRowContent> => startingRows[id] ?? {},
   omitReferenceToFinding: (result: string) => result.replace(/[.;,] [^.;,]*\bfindings?\b[^.;,]*\.?$/, ''),
   untested: 'No contract reached the end of its defects liability period during the period audited',
 }

@@ -1,51 +1,51 @@
 // Ledger tests that examine the amounts of rows.
-import {type Book, isRare, type LedgerTest, purchases, rowsWhere, runs, transactions} from './book.ts'
-import {isPaid, unpaid} from './doubles.ts'
+import {type NumericLedger, createRareKeyPredicate, type LedgerTest, purchaseLedgerKinds, flagRowsWhere, groupAdjacentLines, transactionLedgerKinds} from './book.ts'
+import {hasPositiveAmount, skipNonPositiveAmounts} from './doubles.ts'
 
-const amountsWhere = (book: Book, is: (amount: number) => boolean) => ({
-  hits: rowsWhere(book, (line) => is(book.amount[line]!)),
+const amountsWhere = (book: NumericLedger, is: (amount: number) => boolean) => ({
+  hits: flagRowsWhere(book, (line) => is(book.amount[line]!)),
 })
 
-export const roundSums: LedgerTest = {
-  kinds: transactions,
+export const roundSumsTest: LedgerTest = {
+  kinds: transactionLedgerKinds,
   reads: ['amount'],
   defaults: () => ({unit: 10_000_00}),
   find: (book, {unit}) => amountsWhere(book, (amount) => amount > 0 && amount % unit === 0),
 }
 
 /** Flags amounts just under the procurement limit, including amounts equal to the limit. */
-export const underLimit: LedgerTest = {
-  kinds: purchases,
+export const underLimitTest: LedgerTest = {
+  kinds: purchaseLedgerKinds,
   reads: ['amount'],
   defaults: ({limit}) => ({limit, percent: 5}),
   find: (book, {limit, percent}) =>
     amountsWhere(book, (amount) => amount <= limit && (limit - amount) * 100 <= limit * percent),
 }
 
-export const notPositive: LedgerTest = {
+export const nonPositiveAmountTest: LedgerTest = {
   // Voucher ledgers are excluded, because half of their rows are credits.
-  kinds: transactions.filter((kind) => kind !== 'vouchers'),
+  kinds: transactionLedgerKinds.filter((kind) => kind !== 'vouchers'),
   reads: ['amount'],
   find: (book) => amountsWhere(book, (amount) => amount <= 0),
 }
 
 /** The minimum number of payments to a party needed to establish a typical amount. */
-const fewestForUsual = 5
+const minPaymentsPerParty = 5
 
-export const unusual: LedgerTest = {
-  kinds: transactions,
+export const unusualAmountTest: LedgerTest = {
+  kinds: transactionLedgerKinds,
   reads: ['party', 'amount'],
   defaults: () => ({times: 10}),
   skips: (book) => [
-    ...unpaid(book),
-    {reason: 'fewOfParty', applies: isRare(book, book.party, fewestForUsual, isPaid(book))},
+    ...skipNonPositiveAmounts(book),
+    {reason: 'fewOfParty', applies: createRareKeyPredicate(book, book.party, minPaymentsPerParty, hasPositiveAmount(book))},
   ],
   async find(book, {times}) {
     const {party, amount} = book
-    const parties = runs(
-      await book.sorted([party, amount], isPaid(book)),
+    const parties = groupAdjacentLines(
+      await book.sorted([party, amount], hasPositiveAmount(book)),
       (a, b) => party[a] === party[b],
-      fewestForUsual,
+      minPaymentsPerParty,
     )
     return {
       hits: parties.flatMap(function* (lines) {
@@ -56,13 +56,13 @@ export const unusual: LedgerTest = {
   },
 }
 
-export const oneTime: LedgerTest = {
-  kinds: purchases,
+export const oneTimePayeeTest: LedgerTest = {
+  kinds: purchaseLedgerKinds,
   reads: ['party', 'amount'],
   defaults: () => ({least: 100_000_00}),
   async find(book, {least}) {
     const {party, amount} = book
-    const parties = runs(await book.sorted([party], isPaid(book)), (a, b) => party[a] === party[b], 1)
+    const parties = groupAdjacentLines(await book.sorted([party], hasPositiveAmount(book)), (a, b) => party[a] === party[b], 1)
     const once = parties.filter((lines) => lines.length === 1 && amount[lines[0]!]! >= least)
     return {hits: once.map((lines) => ({lines}))}
   },

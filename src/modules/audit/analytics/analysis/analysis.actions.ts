@@ -1,9 +1,9 @@
 import {type Caller, type Deps, type Tx, transact, translator} from '#core'
-import {conflict, idsOf, newId, orNotFound} from '#lib'
-import {type JobRunner, planJob} from '#services/jobs'
+import {conflict, pluckIds, newId, orNotFound} from '#lib'
+import {type JobRunner, scheduleJob} from '#services/jobs'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
-import {writtenEngagement} from '../../fieldwork/paper/working-paper.actions.ts'
-import {requireTeam} from '../../fieldwork/team/team.ts'
+import {lockEngagementForPapers} from '../../fieldwork/paper/working-paper.actions.ts'
+import {requireTeamMember} from '../../fieldwork/team/team.ts'
 import {requireUnimpaired} from '../../fieldwork/team/unimpaired.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {whyUntestable} from '../ledger/ledger.ts'
@@ -17,11 +17,11 @@ import {
   testLedgerJob,
   testsPath,
 } from './analysis.ts'
-import {shapeOf} from './book.store.ts'
-import {ledgerTests, offeredTests} from './ledger-tests.ts'
-import {type Outcome, outcomesOf} from './outcome.ts'
-import {progressOf, results, resultsById, resultsOf, usualFor} from './result.store.ts'
-import {analysisQueryOf, nameOf, outcomeText, sentenceOf, storedOutcome} from './result.ts'
+import {getLedgerShape} from './book.store.ts'
+import {ledgerTests, listAvailableLedgerTests} from './ledger-tests.ts'
+import {type AnalysisOutcome, runLedgerAnalyses} from './outcome.ts'
+import {loadResultProgress, ledgerResultRows, ledgerResultsByIds, listLedgerResults, loadLedgerTestDefaults} from './result.store.ts'
+import {parseAnalysisQuery, formatAnalysisName, describeAnalysisOutcome, describeAnalysis, serialiseAnalysisOutcome} from './result.ts'
 
 const th = translator('th')
 
@@ -30,17 +30,17 @@ const th = translator('th')
  * has no impairment, and working papers can still be written.
  * @throws Refusal not-found, forbidden; conflict if it is too early or too late to test
  */
-export async function testedEngagement(tx: Tx, ledger: LedgerTable): Promise<EngagementTable> {
-  const engagement = await writtenEngagement(tx, ledger.engagementId, 'work')
+export async function lockTestableEngagement(tx: Tx, ledger: LedgerTable): Promise<EngagementTable> {
+  const engagement = await lockEngagementForPapers(tx, ledger.engagementId, 'work')
   tx.require('work', 'Ledger', ledger)
-  await requireTeam(tx, engagement)
+  await requireTeamMember(tx, engagement)
   await requireUnimpaired(tx, engagement)
   const why = whyUntestable(await ledgers.locked(tx, ledger.id, null))
   if (why) throw conflict(why)
   return engagement
 }
 
-const rowOf = ({id, unitId}: LedgerTable, {kind, parameters}: AnalysisQuery) => ({
+const buildResultRow = ({id, unitId}: LedgerTable, {kind, parameters}: AnalysisQuery) => ({
   ledgerId: id,
   unitId,
   kind,
@@ -48,19 +48,19 @@ const rowOf = ({id, unitId}: LedgerTable, {kind, parameters}: AnalysisQuery) => 
 })
 
 /** Records the tests with their parameters, and has a job run them. @returns the ids of their results */
-export async function askTests(
+export async function queueLedgerTests(
   tx: Tx,
   ledger: LedgerTable,
   queries: readonly AnalysisQuery<TestKind>[],
 ): Promise<string[]> {
-  await testedEngagement(tx, ledger)
+  await lockTestableEngagement(tx, ledger)
   const runs = queries.map((each) => ({...each, id: newId()}))
-  const ids = idsOf(runs)
+  const ids = pluckIds(runs)
   const payload = {ledgerId: ledger.id, ids}
-  const jobId = await planJob(tx.db, {kind: testLedgerJob, payload, accountId: tx.actor.accountId})
-  for (const run of runs) await results.insert(tx, {...rowOf(ledger, run), jobId}, run.id)
-  const analysis = queries.map((each) => (queries.length > 1 ? nameOf(each.kind, th) : sentenceOf(ledger, each, th)))
-  results.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'asked', {after: {analysis}})
+  const jobId = await scheduleJob(tx.db, {kind: testLedgerJob, payload, accountId: tx.actor.accountId})
+  for (const run of runs) await ledgerResultRows.insert(tx, {...buildResultRow(ledger, run), jobId}, run.id)
+  const analysis = queries.map((each) => (queries.length > 1 ? formatAnalysisName(each.kind, th) : describeAnalysis(ledger, each, th)))
+  ledgerResultRows.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'asked', {after: {analysis}})
   return ids
 }
 
@@ -68,24 +68,24 @@ export async function askTests(
  * Queues every test that applies to the ledger, with default parameters.
  * @throws Refusal conflict if tests are already running
  */
-export async function askAllTests(tx: Tx, ledger: LedgerTable): Promise<string[]> {
-  await testedEngagement(tx, ledger)
-  const waiting = (await resultsOf(tx.db, ledger.id)).find(({hitCount}) => hitCount === null)
-  const progress = await progressOf(tx.db, waiting)
+export async function queueAllLedgerTests(tx: Tx, ledger: LedgerTable): Promise<string[]> {
+  await lockTestableEngagement(tx, ledger)
+  const waiting = (await listLedgerResults(tx.db, ledger.id)).find(({hitCount}) => hitCount === null)
+  const progress = await loadResultProgress(tx.db, waiting)
   if (progress && progress.state !== 'failed') throw conflict('analysis.problem.running')
-  const usual = await usualFor(tx.db, ledger, tx.today)
-  const all = offeredTests(shapeOf(ledger)).map((kind) => ({
+  const usual = await loadLedgerTestDefaults(tx.db, ledger, tx.today)
+  const all = listAvailableLedgerTests(getLedgerShape(ledger)).map((kind) => ({
     kind,
     parameters: ledgerTests[kind].defaults?.(usual) ?? {},
   }))
-  return askTests(tx, ledger, all)
+  return queueLedgerTests(tx, ledger, all)
 }
 
 /** The job that runs a batch of queued ledger tests. All results are stored in one transaction. */
 export const testLedger: JobRunner = async (deps, {payload, caller, progress, conclude, signal}) => {
   const ledger = orNotFound(await ledgers.one(deps.db, caller.ability, String(payload.ledgerId)))
-  const rows = await resultsById(deps.db, payload.ids as string[])
-  const outcomes = await outcomesOf(deps.db, ledger, rows.map(analysisQueryOf), (share) => {
+  const rows = await ledgerResultsByIds(deps.db, payload.ids as string[])
+  const outcomes = await runLedgerAnalyses(deps.db, ledger, rows.map(parseAnalysisQuery), (share) => {
     signal.throwIfAborted()
     progress(share)
   }).catch((error) => {
@@ -93,14 +93,14 @@ export const testLedger: JobRunner = async (deps, {payload, caller, progress, co
   })
   if (!outcomes) return null
   return transact(deps, caller, async (tx) => {
-    const done = rows.map((row, at) => ({row, outcome: outcomes[at] as Outcome}))
-    for (const {row, outcome} of done) await results.update(tx, row, storedOutcome(outcome))
+    const done = rows.map((row, at) => ({row, outcome: outcomes[at] as AnalysisOutcome}))
+    for (const {row, outcome} of done) await ledgerResultRows.update(tx, row, serialiseAnalysisOutcome(outcome))
     const notable = done.filter(({outcome}) => outcome.hitCount > 0 || outcome.coverage.untested.length > 0)
     const lines = notable.map(
-      ({row: {kind}, outcome}) => `${nameOf(kind, th)} ${outcomeText(ledger, {kind, ...storedOutcome(outcome)}, th)}`,
+      ({row: {kind}, outcome}) => `${formatAnalysisName(kind, th)} ${describeAnalysisOutcome(ledger, {kind, ...serialiseAnalysisOutcome(outcome)}, th)}`,
     )
     const after = {analysisFound: lines.length > 0 ? lines : th('analysis.found.none')}
-    results.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'ended', {after})
+    ledgerResultRows.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, 'ended', {after})
     const result = {location: testsPath(ledger), said: {key: 'analysis.said.ended'}}
     await conclude(tx, result)
     return result
@@ -118,8 +118,8 @@ export async function sampleLedger(
   ledger: LedgerTable,
   params: AnalysisQuery<SampleKind>,
 ): Promise<string> {
-  const [outcome] = (await outcomesOf(deps.db, ledger, [params])) as [Outcome]
-  return transact(deps, caller, async (tx) => resultPath(ledger, await saveResult(tx, ledger, params, outcome)))
+  const [outcome] = (await runLedgerAnalyses(deps.db, ledger, [params])) as [AnalysisOutcome]
+  return transact(deps, caller, async (tx) => resultPath(ledger, await saveLedgerResult(tx, ledger, params, outcome)))
 }
 
 /**
@@ -127,14 +127,14 @@ export async function sampleLedger(
  * @returns the result's id
  * @throws Refusal as `lockTestableEngagement` does
  */
-export async function saveResult(
+export async function saveLedgerResult(
   tx: Tx,
   ledger: LedgerTable,
   params: AnalysisQuery,
-  outcome: Outcome,
+  outcome: AnalysisOutcome,
 ): Promise<string> {
-  await testedEngagement(tx, ledger)
-  const row = {...rowOf(ledger, params), ...storedOutcome(outcome)}
-  const after = {analysis: sentenceOf(ledger, params, th), analysisFound: outcomeText(ledger, row, th)}
-  return results.add(tx, row, isSample(params.kind) ? 'sampled' : 'ended', {after})
+  await lockTestableEngagement(tx, ledger)
+  const row = {...buildResultRow(ledger, params), ...serialiseAnalysisOutcome(outcome)}
+  const after = {analysis: describeAnalysis(ledger, params, th), analysisFound: describeAnalysisOutcome(ledger, row, th)}
+  return ledgerResultRows.add(tx, row, isSample(params.kind) ? 'sampled' : 'ended', {after})
 }

@@ -4,9 +4,9 @@ import type {Problem} from '#lib'
 import {readBaht} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
-import {checkPlan, planFields} from '../sampling/plan.fields.ts'
+import {validateSamplingPlan, samplingPlanFields} from '../sampling/plan.fields.ts'
 import {sampleKinds} from './analysis.ts'
-import {nameOf} from './result.ts'
+import {formatAnalysisName} from './result.ts'
 
 const day = field.omissible(field.date())
 const money = field.omissible(field.money({}))
@@ -15,7 +15,7 @@ const whole = (min: number, max: number) => field.omissible(field.integer(min, m
 /**
  * The fields for all ledger test parameters. A test's form shows only the parameters for which the test has a default.
  */
-export const termFields = {
+export const testParameterFields = {
   from: day,
   to: day,
   asOf: day,
@@ -30,17 +30,17 @@ export const termFields = {
   perPair: field.integer(1, 500, {optional: true}),
 }
 
-export const checkTerms = ({from, to, least, limit}: Partial<Input<typeof termFields>>): Problem[] => [
+export const validateTestParameters = ({from, to, least, limit}: Partial<Input<typeof testParameterFields>>): Problem[] => [
   ...(from && to && to < from ? [problemAt('to', 'setting.problem.endsBeforeBegin')] : []),
   ...(least && limit && least > limit ? [problemAt('least', 'analysis.problem.leastAboveLimit')] : []),
 ]
 
 const kindOptions = (t: Translate) =>
-  sampleKinds.map((value) => ({value, label: nameOf(value, t), help: t(`analysis.kind.${value}.means`)}))
+  sampleKinds.map((value) => ({value, label: formatAnalysisName(value, t), help: t(`analysis.kind.${value}.means`)}))
 
 export const sampleFields = {
   kind: field.radios(sampleKinds, 'analysis.kind', {label: 'paper.sample.methodLabel', options: kindOptions}),
-  ...planFields,
+  ...samplingPlanFields,
   side: field.select(['positive', 'negative', 'all'], 'sampling.side', {
     label: 'sampling.field.side',
     help: 'sampling.help.side',
@@ -57,23 +57,23 @@ export const sampleFields = {
 }
 export type SampleInput = Input<typeof sampleFields>
 
-const mostBounds = 9
+const maxBounds = 9
 
 /**
  * Parses stratum boundaries, one amount per line, and sorts them in ascending order. Returns null if a line is not an
  * amount, or if there are none or too many.
  */
-export function boundsIn(text: string | null): number[] | null {
+export function parseStratumBounds(text: string | null): number[] | null {
   const amounts = (text ?? '').split('\n').map((line) => readBaht(line))
   const bounds = [...new Set(amounts.flatMap((each) => (each.ok ? (each.satang ?? []) : [])))].sort((a, b) => a - b)
-  return amounts.every(({ok}) => ok) && bounds.length > 0 && bounds.length <= mostBounds ? bounds : null
+  return amounts.every(({ok}) => ok) && bounds.length > 0 && bounds.length <= maxBounds ? bounds : null
 }
 
 /** Validates the sample form. `count` is the number of rows in the ledger. */
-export const checkSample = ({kind, bounds = null, ...plan}: Partial<SampleInput>, count: number): Problem[] => [
-  ...checkPlan(plan),
+export const validateLedgerSample = ({kind, bounds = null, ...plan}: Partial<SampleInput>, count: number): Problem[] => [
+  ...validateSamplingPlan(plan),
   ...((plan.size ?? 0) > count ? [problemAt('size', 'paper.problem.sampleTooLarge', {count})] : []),
-  ...(kind === 'strata' && !boundsIn(bounds)
-    ? [problemAt('bounds', 'analysis.problem.bounds', {most: mostBounds})]
+  ...(kind === 'strata' && !parseStratumBounds(bounds)
+    ? [problemAt('bounds', 'analysis.problem.bounds', {most: maxBounds})]
     : []),
 ]

@@ -28,7 +28,7 @@ export type ResultKind = TestKind | SampleKind
 export const isSample = (kind: ResultKind): kind is SampleKind => sampleKinds.some((each) => each === kind)
 
 /** All parameters of ledger tests and samples; each test or sample uses only some of them. Money is in satang. */
-export type Terms = {
+export type AnalysisParameters = {
   days: number
   percent: number
   share: number
@@ -58,31 +58,31 @@ export type Terms = {
  * A test or sample with its parameters. `isEarlier` reproduces earlier releases, which ignored line suffixes in
  * document numbers and a test's `consults` columns.
  */
-export type AnalysisQuery<Kind = ResultKind> = {kind: Kind; parameters: Partial<Terms>; isEarlier?: boolean}
+export type AnalysisQuery<Kind = ResultKind> = {kind: Kind; parameters: Partial<AnalysisParameters>; isEarlier?: boolean}
 
 /**
  * A row or group of rows flagged by a test, identified by line numbers. `note` holds the values for the message
  * `analysis.kind.<kind>.note`. Hits with a lower `grade` are listed first, regardless of amount.
  */
-export type Hit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullable<Message['values']>; grade?: number}
+export type LedgerHit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullable<Message['values']>; grade?: number}
 
 /** One row of a result's breakdown table: the totals for a first digit, an age band or a stratum. */
-export type Part = {count: number; amount: number; drawn?: number}
+export type BreakdownRow = {count: number; amount: number; drawn?: number}
 
-export type Summary = {
+export type AnalysisSummary = {
   said?: Message[]
   /** The total amount in question over all hits, including hits that are not stored. */
   atIssue?: number
-  parts?: Part[]
+  parts?: BreakdownRow[]
   /** How many amounts begin with 10, 11 and so on. */
   pairs?: number[]
-  population?: Part
+  population?: BreakdownRow
   /** The amount at or above which the sample includes every row. */
   fullFrom?: number
 }
 
 /** Why a test skipped a row: the name of a missing field, or a message key under `analysis.coverage.reason`. */
-export type Reason =
+export type RowSkipReason =
   | LedgerField
   | 'unread'
   | 'noClass'
@@ -98,22 +98,22 @@ export type Reason =
   | 'aloneInSeries'
 
 /** The number of rows that a test examined or a sample could draw from, and the number of skipped rows by reason. */
-export type Coverage = {tested: number; untested: {reason: Reason; rows: number}[]}
+export type AnalysisCoverage = {tested: number; untested: {reason: RowSkipReason; rows: number}[]}
 
 /** The output of a ledger test. `hits` is lazy, so that the hits need not all be held in memory. */
-export type Found = Summary & {hits: Iterable<Hit>}
+export type LedgerTestOutput = AnalysisSummary & {hits: Iterable<LedgerHit>}
 
 /** A stored hit. `count` and `amount` cover all its rows, while `lines` may be truncated. */
-export type StoredHit = Pick<Hit, 'note' | 'grade'> & {lines: number[]; count: number; amount: number}
+export type StoredHit = Pick<LedgerHit, 'note' | 'grade'> & {lines: number[]; count: number; amount: number}
 
-type OfLedger = {engagementId: string; id: string}
-export const testsPath = (ledger: OfLedger): string => `${ledgerPath(ledger)}/tests`
-export const rankingPath = (ledger: OfLedger): string => `${ledgerPath(ledger)}/ranking`
-export const explanationPath = (ledger: OfLedger, id: string): string => `${ledgerPath(ledger)}/explanations/${id}`
-export const samplesPath = (ledger: OfLedger): string => `${ledgerPath(ledger)}/samples`
-export const resultPath = (ledger: OfLedger, id: string): string => `${ledgerPath(ledger)}/results/${id}`
+type LedgerRef = {engagementId: string; id: string}
+export const testsPath = (ledger: LedgerRef): string => `${ledgerPath(ledger)}/tests`
+export const rankingPath = (ledger: LedgerRef): string => `${ledgerPath(ledger)}/ranking`
+export const explanationPath = (ledger: LedgerRef, id: string): string => `${ledgerPath(ledger)}/explanations/${id}`
+export const samplesPath = (ledger: LedgerRef): string => `${ledgerPath(ledger)}/samples`
+export const resultPath = (ledger: LedgerRef, id: string): string => `${ledgerPath(ledger)}/results/${id}`
 
-export const toPaperPath = (ledger: OfLedger): string => resultPath(ledger, 'paper')
+export const resultsToPaperPath = (ledger: LedgerRef): string => resultPath(ledger, 'paper')
 
 export const testLedgerJob = 'audit.test-ledger'
 export const exportRankingJob = 'audit.export-ranking'

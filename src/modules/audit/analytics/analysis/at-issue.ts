@@ -6,7 +6,7 @@ import type {ResultKind, StoredHit} from './analysis.ts'
  * How each test measures the amount in question, labelled by `analysis.atIssue.<measure>`. For tests not listed, the
  * rows' full amounts are in question.
  */
-export const measures: Partial<Record<ResultKind, 'reference' | 'budget' | 'limit' | 'repeated' | 'difference'>> = {
+export const atIssueMeasures: Partial<Record<ResultKind, 'reference' | 'budget' | 'limit' | 'repeated' | 'difference'>> = {
   aboveReference: 'reference',
   aboveBudget: 'budget',
   methodLimit: 'limit',
@@ -24,4 +24,4 @@ export const measures: Partial<Record<ResultKind, 'reference' | 'budget' | 'limi
  * one was owed.
  */
 export const amountAtIssue = (kind: ResultKind, {note, amount, count}: Omit<StoredHit, 'lines'>): number =>
-  measures[kind] === 'repeated' ? amount - amount / count : Math.abs(Number(note?.over ?? note?.difference ?? 0))
+  atIssueMeasures[kind] === 'repeated' ? amount - amount / count : Math.abs(Number(note?.over ?? note?.difference ?? 0))

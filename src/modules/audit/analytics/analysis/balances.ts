@@ -1,6 +1,6 @@
 // Tests of balances, and of debits against credits.
 import {arabicDigits} from '#thai'
-import {countWhere, type LedgerTest, remarkOn, rowsWhere, runs} from './book.ts'
+import {countLedgerRowsWhere, type LedgerTest, buildSkippedRowsRemark, flagRowsWhere, groupAdjacentLines} from './book.ts'
 
 /**
  * The normal balance side by account class: 1 (debit) for assets and expenses, and -1 (credit) for liabilities, equity
@@ -15,32 +15,32 @@ const contra = /ค่าเผื่อ|(ค่าเสื่อม|ค่า�
  * Returns an account's normal balance side (1 for debit, -1 for credit) from the first digit of its code, or NaN if the
  * digit is not an account class.
  */
-export function sideOf(account: string, name: string): number {
+export function getNormalBalanceSide(account: string, name: string): number {
   const kind = arabicDigits(account).charAt(0)
   return kind === '1' && contra.test(name) ? -1 : (sides[kind] ?? Number.NaN)
 }
 
-export const abnormalBalances: LedgerTest = {
+export const abnormalBalancesTest: LedgerTest = {
   kinds: ['trialBalance'],
   reads: ['side', 'amount'],
   find(book) {
-    const rows = countWhere(book, (line) => Number.isNaN(book.side[line]))
+    const rows = countLedgerRowsWhere(book, (line) => Number.isNaN(book.side[line]))
     return {
-      hits: rowsWhere(
+      hits: flagRowsWhere(
         book,
         (line) => book.side[line]! * book.amount[line]! < 0,
         (line) => ({side: book.side[line]! > 0 ? 'debit' : 'credit'}),
       ),
-      said: remarkOn('noClass', rows),
+      said: buildSkippedRowsRemark('noClass', rows),
     }
   },
 }
 
-export const unfooted: LedgerTest = {
+export const balanceFootingTest: LedgerTest = {
   kinds: ['trialBalance'],
   reads: ['difference'],
   find: (book) => ({
-    hits: rowsWhere(
+    hits: flagRowsWhere(
       book,
       (line) => Math.abs(book.difference[line]!) > 0,
       (line) => ({difference: book.difference[line]!}),
@@ -48,11 +48,11 @@ export const unfooted: LedgerTest = {
   }),
 }
 
-export const unbalanced: LedgerTest = {
+export const unbalancedVouchersTest: LedgerTest = {
   kinds: ['vouchers'],
   reads: ['number', 'net'],
   find: async (book) => ({
-    hits: runs(await book.sorted([book.number]), (a, b) => book.number[a] === book.number[b], 1)
+    hits: groupAdjacentLines(await book.sorted([book.number]), (a, b) => book.number[a] === book.number[b], 1)
       .map((lines) => ({lines, note: {difference: lines.reduce((sum, line) => sum + (book.net[line] || 0), 0)}}))
       .filter(({note}) => note.difference !== 0),
   }),

@@ -1,10 +1,10 @@
 // Encodes a ledger's procurement columns (buying office, project, subject, method and status) as numbers.
 import {wordKey} from '#lib/tables'
-import {methodOf, namesProject, statusOf, subjectOf} from '../ledger/procurement.ts'
-import {type Book, runsOfBuyer} from './book.ts'
+import {parseProcurementMethod, isProjectNumber, parseContractStatus, extractPurchaseSubject} from '../ledger/procurement.ts'
+import {type NumericLedger, groupAdjacentLinesByBuyer} from './book.ts'
 
 /** Hashes a text to 48 bits. Collisions are very unlikely among 500,000 texts, so the texts need not stay in memory. */
-function keyOf(text: string): number {
+function hashText(text: string): number {
   let high = 0x811c9dc5
   let low = 0x9e3779b9
   for (let place = 0; place < text.length; place++) {
@@ -29,22 +29,22 @@ function cached(read: (text: string) => number) {
   }
 }
 
-export function buyerReaders() {
+export function createProcurementEncoders() {
   const offices = new Map<number, number>()
-  const office = cached((text) => offices.getOrInsert(keyOf(wordKey(text)), offices.size))
+  const office = cached((text) => offices.getOrInsert(hashText(wordKey(text)), offices.size))
   const subject = cached((text) => {
-    const topic = subjectOf(text)
-    return topic === '' ? Number.NaN : keyOf(topic)
+    const topic = extractPurchaseSubject(text)
+    return topic === '' ? Number.NaN : hashText(topic)
   })
-  const method = cached(methodOf)
-  const status = cached(statusOf)
+  const method = cached(parseProcurementMethod)
+  const status = cached(parseContractStatus)
   return {
     office: (row: Row) => office(row.office),
     subject: (row: Row) => subject(row.description),
     method: (row: Row) => method(row.method),
     status: (row: Row) => status(row.status),
     // Without a project number, use the row's position in the file, which all winning bidders from one cell share.
-    project: ({project, place}: Row) => (namesProject(String(project)) ? keyOf(String(project)) : Number(place)),
+    project: ({project, place}: Row) => (isProjectNumber(String(project)) ? hashText(String(project)) : Number(place)),
   }
 }
 
@@ -52,7 +52,7 @@ export function buyerReaders() {
  * Gives each office its own document number series, unless the numbers are more consecutive when all offices are
  * combined. Agencies number their documents separately, while the divisions of one agency share a register.
  */
-export async function partSeries(book: Book): Promise<void> {
+export async function splitSeriesByOffice(book: NumericLedger): Promise<void> {
   const {office, series, serial} = book
   if (series.length === 0 || !office.some((each) => each > 0)) return
   const follows = (a: number, b: number) => series[a] === series[b] && serial[b] === serial[a]! + 1
@@ -62,7 +62,7 @@ export async function partSeries(book: Book): Promise<void> {
   const lines = await book.sorted([office, series, serial])
   if (together > pairs(lines, (a, b) => office[a] === office[b] && follows(a, b))) return
   let next = 0
-  for (const run of runsOfBuyer(book, lines, (a, b) => series[a] === series[b], 1)) {
+  for (const run of groupAdjacentLinesByBuyer(book, lines, (a, b) => series[a] === series[b], 1)) {
     for (const line of run) series[line] = next
     next += 1
   }

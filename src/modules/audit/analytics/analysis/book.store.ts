@@ -1,28 +1,28 @@
 // Loads a ledger into numeric column arrays, in one batched pass that keeps no row objects.
 import {type Reader, rawQuery, yieldToEventLoop} from '#core'
 import {dayNumber} from '#thai'
-import {fieldsIn, priceFields} from '../ledger/ledger.ts'
+import {parseLedgerFields, priceFields} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {sideOf} from './balances.ts'
+import {getNormalBalanceSide} from './balances.ts'
 import {
   amountField,
-  type Book,
-  type Column,
-  emptyBook,
+  type NumericLedger,
+  type NumericLedgerColumn,
+  allocateNumericLedger,
   procurementColumns,
-  runs,
-  type Shape,
-  sinceField,
+  groupAdjacentLines,
+  type LedgerShape,
+  ageingStartField,
 } from './book.ts'
-import {buyerReaders, partSeries} from './book-buyers.ts'
-import {filledFields} from './cells.ts'
-import {hashOf, seriesReader, wordsOf} from './document-number.ts'
+import {createProcurementEncoders, splitSeriesByOffice} from './book-buyers.ts'
+import {listExpectedLedgerFields} from './cells.ts'
+import {hashNumberTokens, createSeriesParser, tokeniseDocumentNumber} from './document-number.ts'
 
-const linesATime = 2000
+const rowBatchSize = 2000
 
-export const shapeOf = (ledger: Pick<LedgerTable, 'kind' | 'fields'>): Shape => ({
+export const getLedgerShape = (ledger: Pick<LedgerTable, 'kind' | 'fields'>): LedgerShape => ({
   kind: ledger.kind,
-  fields: fieldsIn(ledger),
+  fields: parseLedgerFields(ledger),
 })
 
 const net = 'coalesce(debit, 0) - coalesce(credit, 0)'
@@ -30,11 +30,11 @@ const isRead = (field: string) => `coalesce(unread, '') not like '%"${field}":%'
 const isEmpty = (field: string) => `(${field} is null and ${isRead(field)})`
 
 /** Returns the SQL select expression for each column. */
-const selections = (shape: Shape): Record<Column, string> => ({
+const selections = (shape: LedgerShape): Record<NumericLedgerColumn, string> => ({
   amount: `${amountField(shape)} as amount`,
   day: 'day',
   dueOn: 'due_on as dueOn',
-  since: `${sinceField(shape) === 'day' ? 'day' : 'due_on'} as since`,
+  since: `${ageingStartField(shape) === 'day' ? 'day' : 'due_on'} as since`,
   party: 'party_no as party',
   number: 'number',
   reference: 'reference',
@@ -43,7 +43,7 @@ const selections = (shape: Shape): Record<Column, string> => ({
   side: 'account, description',
   difference: `case when unread is null then coalesce(amount, 0) - coalesce(opening, 0) - (${net}) end as difference`,
   net: `case when ${['debit', 'credit'].map(isRead).join(' and ')} then ${net} end as net`,
-  empty: `case when ${[...filledFields(shape).map(isEmpty), '1 = 0'].join(' or ')} then 1 end as \`empty\``,
+  empty: `case when ${[...listExpectedLedgerFields(shape).map(isEmpty), '1 = 0'].join(' or ')} then 1 end as \`empty\``,
   unread: 'case when unread is not null then 1 end as unread',
   office: 'office',
   project: 'place, reference as project',
@@ -56,61 +56,61 @@ const selections = (shape: Shape): Record<Column, string> => ({
   projectPrice: 'project_price as projectPrice',
 })
 
-const hasColumn = ({kind, fields}: Shape, column: Column): boolean =>
+const hasColumn = ({kind, fields}: LedgerShape, column: NumericLedgerColumn): boolean =>
   column === 'office'
     ? fields.includes(column)
     : kind === 'contracts' || !procurementColumns.some((it) => it === column)
 
-type Row = Record<Column | 'account' | 'description' | 'place', string | number | null>
+type Row = Record<NumericLedgerColumn | 'account' | 'description' | 'place', string | number | null>
 
 /**
  * Loads the requested columns of a ledger as numeric arrays. `onProgress` receives the fraction read so far, and may
  * throw to cancel.
  */
-export async function readBook(
+export async function loadNumericLedger(
   db: Reader,
   ledger: LedgerTable,
-  wanted: readonly Column[],
-  step: (share: number) => void = () => {},
+  wanted: readonly NumericLedgerColumn[],
+  onProgress: (share: number) => void = () => {},
   knowsLines = true,
-): Promise<Book> {
-  const reads = wanted.filter((column) => hasColumn(shapeOf(ledger), column))
-  const book = emptyBook(ledger.rowCount ?? 0, reads)
+): Promise<NumericLedger> {
+  const reads = wanted.filter((column) => hasColumn(getLedgerShape(ledger), column))
+  const book = allocateNumericLedger(ledger.rowCount ?? 0, reads)
   if (reads.length === 0) return book
-  const all = selections(shapeOf(ledger))
+  const all = selections(getLedgerShape(ledger))
   const selected = [...new Set(reads.map((column) => all[column]))].sort().join(', ')
   const text = `select ${selected} from ledger_row where ledger_id = ? and line >= ? and line < ? order by line`
-  const addRows = keeper(book, reads, knowsLines)
-  for (let first = 1; first <= book.count; first += linesATime) {
-    addRows(await rawQuery<Row>(db, text, [ledger.id, first, first + linesATime]), first)
-    step(first / book.count)
+  const addRows = createRowEncoder(book, reads, knowsLines)
+  for (let first = 1; first <= book.count; first += rowBatchSize) {
+    addRows(await rawQuery<Row>(db, text, [ledger.id, first, first + rowBatchSize]), first)
+    onProgress(first / book.count)
     await yieldToEventLoop()
   }
   for (const column of ['number', 'reference'] as const)
-    if (reads.includes(column)) await confirm(db, ledger.id, book, column)
-  await partSeries(book)
+    if (reads.includes(column)) await resolveHashCollisions(db, ledger.id, book, column)
+  await splitSeriesByOffice(book)
   return book
 }
 
 /** Creates a function that encodes a batch of rows into the column arrays, starting at line `first`. */
-function keeper(book: Book, reads: readonly Column[], knowsLines: boolean) {
-  const readSeries = seriesReader(knowsLines)
-  const readers = buyerReaders()
+function createRowEncoder(book: NumericLedger, reads: readonly NumericLedgerColumn[], knowsLines: boolean) {
+  const readSeries = createSeriesParser(knowsLines)
+  const readers = createProcurementEncoders()
   return (rows: readonly Row[], first: number): void => {
-    const fill = (column: Column, read: (row: Row, index: number) => number) => {
+    const fill = (column: NumericLedgerColumn, read: (row: Row, index: number) => number) => {
       const numbers = book[column]
       if (reads.includes(column)) numbers.set(rows.map(read), first)
     }
-    const hashed = (words: readonly string[] = []) => (words.length > 0 ? hashOf(words) : Number.NaN)
+    const hashed = (words: readonly string[] = []) => (words.length > 0 ? hashNumberTokens(words) : Number.NaN)
     for (const column of ['amount', 'party', 'difference', 'net', 'empty', 'unread', ...priceFields] as const)
       fill(column, (row) => Number(row[column] ?? Number.NaN))
     for (const column of ['day', 'dueOn', 'since'] as const)
       fill(column, (row) => (row[column] === null ? Number.NaN : dayNumber(String(row[column]))))
     for (const column of ['office', 'project', 'subject', 'method', 'status'] as const) fill(column, readers[column])
-    fill('side', ({account, description}) => sideOf(String(account ?? ''), String(description ?? '')))
-    fill('reference', ({reference}) => hashed(wordsOf(String(reference ?? ''))))
+    fill('side', ({account, description}) => getNormalBalanceSide(String(account ?? ''), String(description ?? '')))
+    fill('reference', ({reference}) => hashed(tokeniseDocumentNumber(String(reference ?? ''))))
     if (!reads.includes('number') && !reads.includes('series')) return
-    const numbers = rows.map(({number}) => wordsOf(String(number ?? '')))
+    const numbers = rows.map(({number}) => tokeniseDocumentNumber(String(number ?? '')))
     fill('number', (_, index) => hashed(numbers[index]))
     if (reads.includes('series'))
       readSeries(numbers, (index, series, serial) => {
@@ -120,23 +120,23 @@ function keeper(book: Book, reads: readonly Column[], knowsLines: boolean) {
   }
 }
 
-const textsATime = 500
+const textBatchSize = 500
 
 /**
  * Resolves hash collisions by replacing each hash with the number of the first line that has an equivalent text. Only
  * rows that share a hash are read again.
  */
-async function confirm(db: Reader, ledgerId: string, book: Book, column: 'number' | 'reference'): Promise<void> {
+async function resolveHashCollisions(db: Reader, ledgerId: string, book: NumericLedger, column: 'number' | 'reference'): Promise<void> {
   const hashes = book[column]
   const firsts = new Map<string, number>()
   let waiting: number[] = []
   let hash = Number.NaN
   const settle = async () => {
-    const texts = await textsAt(db, ledgerId, column, waiting)
+    const texts = await loadCellTexts(db, ledgerId, column, waiting)
     for (const line of waiting) {
       if (hashes[line]! !== hash) firsts.clear()
       hash = hashes[line]!
-      const text = wordsOf(texts.get(line) ?? '').join(' ')
+      const text = tokeniseDocumentNumber(texts.get(line) ?? '').join(' ')
       if (!firsts.has(text)) firsts.set(text, line)
       hashes[line] = firsts.get(text) ?? line
     }
@@ -145,10 +145,10 @@ async function confirm(db: Reader, ledgerId: string, book: Book, column: 'number
   }
   const lines = await book.sorted([hashes])
   const shared = new Uint8Array(book.count + 1)
-  for (const run of runs(lines, (a, b) => hashes[a] === hashes[b])) for (const line of run) shared[line] = 1
+  for (const run of groupAdjacentLines(lines, (a, b) => hashes[a] === hashes[b])) for (const line of run) shared[line] = 1
   for (const line of lines) {
     if (!shared[line]) hashes[line] = line
-    else if (waiting.push(line) === textsATime) await settle()
+    else if (waiting.push(line) === textBatchSize) await settle()
   }
   if (waiting.length > 0) await settle()
 }
@@ -157,9 +157,9 @@ async function confirm(db: Reader, ledgerId: string, book: Book, column: 'number
  * Loads one column's text for the given lines. The list of lines is padded to a fixed length, so that the SQL statement
  * is always the same.
  */
-async function textsAt(db: Reader, ledgerId: string, column: 'number' | 'reference', lines: readonly number[]) {
-  const text = `select line, ${column} as cell from ledger_row where ledger_id = ? and line in (?${', ?'.repeat(textsATime - 1)})`
-  const filled = Array.from({length: textsATime}, (_, place) => lines[place] ?? 0)
+async function loadCellTexts(db: Reader, ledgerId: string, column: 'number' | 'reference', lines: readonly number[]) {
+  const text = `select line, ${column} as cell from ledger_row where ledger_id = ? and line in (?${', ?'.repeat(textBatchSize - 1)})`
+  const filled = Array.from({length: textBatchSize}, (_, place) => lines[place] ?? 0)
   const rows = await rawQuery<{line: number; cell: string}>(db, text, [ledgerId, ...filled])
   return new Map(rows.map(({line, cell}) => [line, cell]))
 }

@@ -1,10 +1,10 @@
 // A ledger held in memory as numeric column arrays (a 'book'), which needs only a few bytes per row.
 
 import type {Message} from '#lib'
-import {release} from '#lib'
+import {releaseBuffer} from '#lib'
 import {type LedgerField, type LedgerKind, priceFields} from '../ledger/ledger.ts'
-import type {Found, Hit, Reason, Terms} from './analysis.ts'
-import {type Numbers, type Sorted, sorter} from './sorter.ts'
+import type {LedgerTestOutput, LedgerHit, RowSkipReason, AnalysisParameters} from './analysis.ts'
+import {type NumericColumnValues, type LineSorter, createLineSorter} from './sorter.ts'
 
 /**
  * The columns that only contract ledgers have. `project` and `subject` are keys that are equal for the same project or
@@ -38,55 +38,55 @@ const columns = [
   'office',
   ...procurementColumns,
 ] as const
-export type Column = (typeof columns)[number]
+export type NumericLedgerColumn = (typeof columns)[number]
 
 /** A ledger as numeric arrays indexed by line number. Columns that were not requested are empty. */
-export type Book = Record<Column, Numbers> & {count: number; sorted: Sorted}
+export type NumericLedger = Record<NumericLedgerColumn, NumericColumnValues> & {count: number; sorted: LineSorter}
 
-export type Shape = {kind: LedgerKind; fields: readonly LedgerField[]}
+export type LedgerShape = {kind: LedgerKind; fields: readonly LedgerField[]}
 
 /**
  * The values from which default test parameters are taken: the office's procurement limit and holidays, and the
  * ledger's fiscal year and date.
  */
-export type Usual = Pick<Terms, 'limit' | 'from' | 'to' | 'asOf' | 'holidays' | 'years'>
+export type LedgerTestDefaults = Pick<AnalysisParameters, 'limit' | 'from' | 'to' | 'asOf' | 'holidays' | 'years'>
 
-export type Skip = {reason: Reason; applies(line: number): boolean}
+export type RowSkipRule = {reason: RowSkipReason; applies(line: number): boolean}
 
 export type LedgerTest = {
   /** The ledger types to which the test applies. */
   kinds: readonly LedgerKind[]
-  reads: readonly Column[]
+  reads: readonly NumericLedgerColumn[]
   /**
    * Optional columns that refine the test if the file has them. They are left empty when an earlier release's result is
    * reproduced.
    */
-  consults?: readonly Column[]
-  defaults?(usual: Usual): Partial<Terms>
+  consults?: readonly NumericLedgerColumn[]
+  defaults?(usual: LedgerTestDefaults): Partial<AnalysisParameters>
   /** Set if the flagged rows only locate a problem, so that summing their amounts would be meaningless. */
   unsummed?: true
   /** Returns rules for rows that the test cannot evaluate although they have all required columns. */
-  skips?(book: Book, terms: Terms): Skip[]
-  find(book: Book, terms: Terms): Promise<Found> | Found
+  skips?(book: NumericLedger, terms: AnalysisParameters): RowSkipRule[]
+  find(book: NumericLedger, terms: AnalysisParameters): Promise<LedgerTestOutput> | LedgerTestOutput
 }
 
-export const purchases = ['payments', 'contracts', 'vouchers'] as const
-export const transactions = [...purchases, 'fuel', 'advances'] as const
+export const purchaseLedgerKinds = ['payments', 'contracts', 'vouchers'] as const
+export const transactionLedgerKinds = [...purchaseLedgerKinds, 'fuel', 'advances'] as const
 
 /**
  * Returns the field that tests and samples use as a row's amount. Vouchers use the debit only, so that money on both
  * sides is counted once.
  */
-export const amountField = ({kind, fields}: Shape): 'amount' | 'debit' =>
+export const amountField = ({kind, fields}: LedgerShape): 'amount' | 'debit' =>
   kind === 'vouchers' && fields.includes('debit') ? 'debit' : 'amount'
 
-export const sinceField = ({kind, fields}: Shape): 'day' | 'dueOn' =>
+export const ageingStartField = ({kind, fields}: LedgerShape): 'day' | 'dueOn' =>
   kind === 'advances' && !fields.includes('dueOn') ? 'day' : 'dueOn'
 
 /** The fields from which a column is made. */
-export function fieldsFor(column: Column, shape: Shape): LedgerField[] {
+export function listColumnSourceFields(column: NumericLedgerColumn, shape: LedgerShape): LedgerField[] {
   if (column === 'amount') return [amountField(shape)]
-  if (column === 'since') return [sinceField(shape)]
+  if (column === 'since') return [ageingStartField(shape)]
   if (column === 'series' || column === 'serial') return ['number']
   if (column === 'subject') return ['description']
   if (column === 'project') return ['reference']
@@ -100,37 +100,37 @@ export function fieldsFor(column: Column, shape: Shape): LedgerField[] {
  * The columns stored as 64-bit floats. 32-bit floats hold integers exactly only up to 16 million, which is too little
  * for money and serial numbers.
  */
-const wide: readonly Column[] = ['amount', 'serial', 'difference', 'net', 'project', 'subject', ...priceFields]
+const float64Columns: readonly NumericLedgerColumn[] = ['amount', 'serial', 'difference', 'net', 'project', 'subject', ...priceFields]
 
-export function emptyBook(count: number, reads: readonly Column[]): Book {
+export function allocateNumericLedger(count: number, reads: readonly NumericLedgerColumn[]): NumericLedger {
   // One block with room for every column: what is never written takes no memory, and so large a block goes back to the
   // system when it is released.
   const columnBytes = (count + 1) * Float64Array.BYTES_PER_ELEMENT
   const block = new ArrayBuffer(columns.length * columnBytes)
-  function made(column: Column): Numbers {
+  function made(column: NumericLedgerColumn): NumericColumnValues {
     const place = [block, columns.indexOf(column) * columnBytes, reads.includes(column) ? count + 1 : 0] as const
-    return (wide.includes(column) ? new Float64Array(...place) : new Float32Array(...place)).fill(Number.NaN)
+    return (float64Columns.includes(column) ? new Float64Array(...place) : new Float32Array(...place)).fill(Number.NaN)
   }
-  const numbers = Object.fromEntries(columns.map((column) => [column, made(column)])) as Record<Column, Numbers>
-  return {...numbers, count, sorted: sorter(count)}
+  const numbers = Object.fromEntries(columns.map((column) => [column, made(column)])) as Record<NumericLedgerColumn, NumericColumnValues>
+  return {...numbers, count, sorted: createLineSorter(count)}
 }
 
 /** Frees a numeric ledger's memory immediately, so that it is not still allocated when the next ledger is loaded. */
-export function releaseBook(book: Book): void {
-  release(new Uint8Array(book.amount.buffer))
+export function releaseNumericLedger(book: NumericLedger): void {
+  releaseBuffer(new Uint8Array(book.amount.buffer))
 }
 
 /** A row's amount without its sign; 0 if it has none. */
-export const sizeOf = ({amount}: Book, line: number): number => Math.abs(amount[line]!) || 0
+export const absoluteRowAmount = ({amount}: NumericLedger, line: number): number => Math.abs(amount[line]!) || 0
 
 /**
  * Splits sorted lines into runs in which `together` is true for each adjacent pair, and yields the runs with at least
  * `minLength` lines.
  */
-export function* runs(lines: Int32Array, together: (before: number, line: number) => boolean, fewest = 2) {
+export function* groupAdjacentLines(lines: Int32Array, together: (before: number, line: number) => boolean, minLength = 2) {
   for (let start = 0, end = 1; end <= lines.length; end++) {
     if (end < lines.length && together(lines[end - 1]!, lines[end]!)) continue
-    if (end - start >= fewest) yield lines.subarray(start, end)
+    if (end - start >= minLength) yield lines.subarray(start, end)
     start = end
   }
 }
@@ -139,28 +139,28 @@ export function* runs(lines: Int32Array, together: (before: number, line: number
  * Like `groupAdjacentLines`, but never groups rows of different offices, which are separate buyers. The lines must be
  * sorted by office first.
  */
-export const runsOfBuyer = (
-  {office}: Book,
+export const groupAdjacentLinesByBuyer = (
+  {office}: NumericLedger,
   lines: Int32Array,
   together: (before: number, line: number) => boolean,
-  fewest = 2,
-) => runs(lines, (a, b) => office[a] === office[b] && together(a, b), fewest)
+  minLength = 2,
+) => groupAdjacentLines(lines, (a, b) => office[a] === office[b] && together(a, b), minLength)
 
 /** Converts each group of lines to a hit. */
-export const groups = (found: IteratorObject<Int32Array>): Found => ({hits: found.map((lines) => ({lines}))})
+export const lineGroupsToHits = (found: IteratorObject<Int32Array>): LedgerTestOutput => ({hits: found.map((lines) => ({lines}))})
 
 /** Returns whether the rows have at least two different values in a column, ignoring missing values. */
-export function differ(lines: Int32Array, key: Numbers): boolean {
+export function haveDifferentValues(lines: Int32Array, key: NumericColumnValues): boolean {
   const first = key[lines.find((line) => !Number.isNaN(key[line])) ?? 0]!
   return lines.some((line) => Math.abs(key[line]! - first) > 0)
 }
 
 /** Returns whether all rows have the same value in a column, with none missing. */
-export const agree = (lines: Int32Array, key: Numbers): boolean =>
+export const haveSameValue = (lines: Int32Array, key: NumericColumnValues): boolean =>
   lines.every((line) => key[line]! - key[lines[0]!]! === 0)
 
 /** Whether two of the rows have the same value. NaN is no value. */
-export const repeats = (lines: Int32Array, of: (line: number) => number): boolean =>
+export const haveDuplicateValue = (lines: Int32Array, of: (line: number) => number): boolean =>
   lines.length === 2
     ? of(lines[0]!) - of(lines[1]!) === 0
     : new Float64Array(lines)
@@ -169,16 +169,16 @@ export const repeats = (lines: Int32Array, of: (line: number) => number): boolea
         .some((value, at, all) => value === all[at + 1])
 
 /** Yields one hit for each row that satisfies the predicate. */
-export function* rowsWhere(
-  {count}: Book,
+export function* flagRowsWhere(
+  {count}: NumericLedger,
   is: (line: number) => boolean,
-  noteOf?: (line: number) => NonNullable<Hit['note']>,
-): Generator<Hit> {
+  noteOf?: (line: number) => NonNullable<LedgerHit['note']>,
+): Generator<LedgerHit> {
   for (let line = 1; line <= count; line++)
     if (is(line)) yield noteOf ? {lines: [line], note: noteOf(line)} : {lines: [line]}
 }
 
-export function countWhere({count}: Book, is: (line: number) => boolean): number {
+export function countLedgerRowsWhere({count}: NumericLedger, is: (line: number) => boolean): number {
   let found = 0
   for (let line = 1; line <= count; line++) if (is(line)) found += 1
   return found
@@ -188,27 +188,27 @@ export function countWhere({count}: Book, is: (line: number) => boolean): number
  * Creates a predicate for rows whose key occurs in fewer than `minLength` of the `counted` rows. Keys must be small
  * integers.
  */
-export function isRare(book: Book, key: Numbers, fewest: number, counted: (line: number) => boolean = () => true) {
+export function createRareKeyPredicate(book: NumericLedger, key: NumericColumnValues, minLength: number, counted: (line: number) => boolean = () => true) {
   const counts = new Int32Array(book.count + 1)
   for (let line = 1; line <= book.count; line++) if (key[line]! >= 0 && counted(line)) counts[key[line]!]! += 1
-  return (line: number): boolean => counts[key[line]!]! < fewest
+  return (line: number): boolean => counts[key[line]!]! < minLength
 }
 
 /** Builds a result's remark about rows that the test could not evaluate, or no remark if `rows` is 0. */
-export const remarkOn = (name: string, rows: number): Message[] =>
+export const buildSkippedRowsRemark = (name: string, rows: number): Message[] =>
   rows > 0 ? [{key: `analysis.remark.${name}`, values: {rows}}] : []
 
 /**
  * Counts and sums the rows in each of `count` categories. `partOf` returns a row's category index, or -1 to exclude the
  * row.
  */
-export function partsOf(book: Book, count: number, partOf: (line: number) => number) {
+export function buildLedgerBreakdown(book: NumericLedger, count: number, partOf: (line: number) => number) {
   const parts = Array.from({length: count}, () => ({count: 0, amount: 0}))
   for (let line = 1; line <= book.count; line++) {
     const part = parts[partOf(line)]
     if (!part) continue
     part.count += 1
-    part.amount += sizeOf(book, line)
+    part.amount += absoluteRowAmount(book, line)
   }
   return parts
 }

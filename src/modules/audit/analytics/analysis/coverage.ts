@@ -1,12 +1,12 @@
 // Counts the rows that a test examined or a sample could draw from, and why the other rows were skipped.
-import {type AnalysisQuery, type Coverage, isSample, type Reason, type Terms} from './analysis.ts'
-import {type Book, type Column, fieldsFor, type Shape, type Skip} from './book.ts'
+import {type AnalysisQuery, type AnalysisCoverage, isSample, type RowSkipReason, type AnalysisParameters} from './analysis.ts'
+import {type NumericLedger, type NumericLedgerColumn, listColumnSourceFields, type LedgerShape, type RowSkipRule} from './book.ts'
 import {ledgerTests} from './ledger-tests.ts'
-import {isApart} from './samples.ts'
+import {hasOppositeSign} from './samples.ts'
 
 /** Counts the tested and skipped rows. A skipped row is counted under the first reason that applies. */
-export function coverageIn(book: Book, shape: Shape, params: AnalysisQuery): Coverage {
-  const skips = skipsOf(book, shape, params)
+export function calculateAnalysisCoverage(book: NumericLedger, shape: LedgerShape, params: AnalysisQuery): AnalysisCoverage {
+  const skips = listSkipRules(book, shape, params)
   const counts = new Map(skips.map(({reason}) => [reason, 0]))
   let tested = 0
   for (let line = 1; line <= book.count; line++) {
@@ -17,15 +17,15 @@ export function coverageIn(book: Book, shape: Shape, params: AnalysisQuery): Cov
   return {tested, untested: [...counts].flatMap(([reason, rows]) => (rows > 0 ? {reason, rows} : []))}
 }
 
-function skipsOf(book: Book, shape: Shape, {kind, parameters}: AnalysisQuery): Skip[] {
-  const lacking = (column: Column): Skip => ({
-    reason: reasonFor(column, shape),
+function listSkipRules(book: NumericLedger, shape: LedgerShape, {kind, parameters}: AnalysisQuery): RowSkipRule[] {
+  const lacking = (column: NumericLedgerColumn): RowSkipRule => ({
+    reason: getMissingValueReason(column, shape),
     applies: (line) => Number.isNaN(book[column][line]),
   })
   const {side} = parameters
-  const apart: Skip = {
+  const apart: RowSkipRule = {
     reason: side === 'negative' ? 'notNegative' : 'negative',
-    applies: (line) => isApart(book, side, line),
+    applies: (line) => hasOppositeSign(book, side, line),
   }
   if (kind === 'monetary')
     return [lacking('amount'), {reason: 'zero', applies: (line) => book.amount[line] === 0}, apart]
@@ -33,10 +33,10 @@ function skipsOf(book: Book, shape: Shape, {kind, parameters}: AnalysisQuery): S
   const {reads, skips} = ledgerTests[kind]
   // The `empty` and `unread` columns are flags, so a row without a value in them still counts as tested.
   const needed = reads.filter((column) => column !== 'empty' && column !== 'unread')
-  return [...needed.map(lacking), ...(skips?.(book, parameters as Terms) ?? [])]
+  return [...needed.map(lacking), ...(skips?.(book, parameters as AnalysisParameters) ?? [])]
 }
 
-function reasonFor(column: Column, shape: Shape): Reason {
+function getMissingValueReason(column: NumericLedgerColumn, shape: LedgerShape): RowSkipReason {
   if (column === 'side') return 'noClass'
-  return column === 'difference' || column === 'net' ? 'unread' : fieldsFor(column, shape)[0]!
+  return column === 'difference' || column === 'net' ? 'unread' : listColumnSourceFields(column, shape)[0]!
 }

@@ -1,41 +1,41 @@
 // Parses a ledger's document numbers, to find equivalent numbers and to identify their serial part.
 import {arabicDigits} from '#thai'
 
-const isDigits = (word: string): boolean => word.charCodeAt(0) <= 57
+const isDigits = (token: string): boolean => token.charCodeAt(0) <= 57
 
 /**
  * Splits a document number into groups of letters and digits, ignoring case, punctuation and leading zeros. Returns no
  * tokens if the text has no digit.
  */
-export function wordsOf(text: string): string[] {
-  const words = arabicDigits(text)
+export function tokeniseDocumentNumber(text: string): string[] {
+  const tokens = arabicDigits(text)
     .toUpperCase()
     .match(/[1-9]\d*|0(?!\d)|[\p{L}\p{M}]+/gu)
-  return words?.some(isDigits) ? words : []
+  return tokens?.some(isDigits) ? tokens : []
 }
 
 /**
  * Hashes tokens to 24 bits with FNV-1a. Hashes can collide, so equal hashes must be confirmed by comparing the texts.
  */
-export function hashOf(words: readonly string[]): number {
+export function hashNumberTokens(tokens: readonly string[]): number {
   let hash = 0x811c9dc5
-  for (const word of words)
-    for (let place = 0; place <= word.length; place++)
-      hash = Math.imul(hash ^ (word.charCodeAt(place) || 32), 0x01000193)
+  for (const token of tokens)
+    for (let place = 0; place <= token.length; place++)
+      hash = Math.imul(hash ^ (token.charCodeAt(place) || 32), 0x01000193)
   return (hash ^ (hash >>> 24)) & 0xffffff
 }
 
 /** The maximum number of series. A ledger with more uses random codes instead of serial numbers. */
-const mostSeries = 20_000
+const maxSeries = 20_000
 /**
  * The maximum digits of a serial number, which is what a double holds exactly. Any further leading digits count as part
  * of the series.
  */
-const mostDigits = 15
+const maxSerialDigits = 15
 
-const patternOf = (words: readonly string[]): string => {
+const patternOf = (tokens: readonly string[]): string => {
   let pattern = ''
-  for (const word of words) pattern += isDigits(word) ? '#' : word
+  for (const token of tokens) pattern += isDigits(token) ? '#' : token
   return pattern
 }
 
@@ -43,16 +43,16 @@ const patternOf = (words: readonly string[]): string => {
  * Returns the index of the serial token among document numbers of one pattern. It is the token with the most distinct
  * values, so 12 in both `12/2569` and `2569/12`. Ties go to the last token that is not a Buddhist year.
  */
-function runningPlace(numbers: readonly (readonly string[])[]): number {
-  const scores = (numbers[0] ?? []).map((word, place) =>
-    isDigits(word) ? new Set(numbers.map((words) => words[place])).size - (/^25\d\d$/.test(word) ? 0.5 : 0) : 0,
+function findSerialIndex(numbers: readonly (readonly string[])[]): number {
+  const scores = (numbers[0] ?? []).map((token, place) =>
+    isDigits(token) ? new Set(numbers.map((tokens) => tokens[place])).size - (/^25\d\d$/.test(token) ? 0.5 : 0) : 0,
   )
   return scores.lastIndexOf(Math.max(...scores))
 }
 
-type Words = readonly string[]
+type Tokens = readonly string[]
 
-const most = <T>(all: readonly T[], is: (each: T) => boolean): boolean => all.filter(is).length * 2 > all.length
+const isTrueForMajority = <T>(all: readonly T[], is: (each: T) => boolean): boolean => all.filter(is).length * 2 > all.length
 
 /** A document's line numbers start at 0, 1 or 10, which distinguishes them from years. */
 const highestFirstLine = 10
@@ -68,21 +68,21 @@ const yearOrDay = /^(25\d\d|2[05]\d\d(0[1-9]|1[0-2])([0-3]\d)?)$/
  * Returns the index of the serial token if the last token is only a line number within a document, as in `60084053 -
  * 1`, and otherwise null. `bare` holds the numbers with the same pattern but no line number.
  */
-function placeBeforeLine(numbers: readonly Words[], bare: readonly Words[]): number | null {
-  const heads = numbers.map((words) => words.slice(0, -1))
+function findSerialIndexBeforeLine(numbers: readonly Tokens[], bare: readonly Tokens[]): number | null {
+  const heads = numbers.map((tokens) => tokens.slice(0, -1))
   if (!heads[0]?.some(isDigits)) return null
   const names = heads.map(String)
-  const lines = numbers.map((words) => Number(words.at(-1)))
+  const lines = numbers.map((tokens) => Number(tokens.at(-1)))
   const documents = [...Map.groupBy(lines, (_, index) => names[index]).values()]
-  if (!most(documents, (own) => Math.min(...own) <= highestFirstLine)) return null
-  const place = runningPlace([...heads, ...bare])
+  if (!isTrueForMajority(documents, (own) => Math.min(...own) <= highestFirstLine)) return null
+  const place = findSerialIndex([...heads, ...bare])
   const bareNames = new Set(bare.map(String))
-  const followsBare = (head: Words) => bareNames.has(String(head.with(place, String(Number(head[place]) - 1))))
-  if (bare.length > numbers.length && most(heads, followsBare)) return place
-  const runsBefore = runningPlace(numbers) === place
+  const followsBare = (head: Tokens) => bareNames.has(String(head.with(place, String(Number(head[place]) - 1))))
+  if (bare.length > numbers.length && isTrueForMajority(heads, followsBare)) return place
+  const runsBefore = findSerialIndex(numbers) === place
   if (!runsBefore && heads.every((head) => yearOrDay.test(head[place]!))) return null
-  if (most(heads, (head) => head[place]!.length >= systemDigits)) {
-    const areShort = lines.includes(0) || most(documents, ({length}) => length <= usualLines)
+  if (isTrueForMajority(heads, (head) => head[place]!.length >= systemDigits)) {
+    const areShort = lines.includes(0) || isTrueForMajority(documents, ({length}) => length <= usualLines)
     return runsBefore || (documents.length > 1 && areShort) ? place : null
   }
   // The lines of one document are adjacent in the ledger, whereas number 7 of book 2 is far from number 7 of book 1.
@@ -94,27 +94,27 @@ function placeBeforeLine(numbers: readonly Words[], bare: readonly Words[]): num
  * Creates a parser that splits batches of document numbers into series and serial number. Each pattern's layout is
  * inferred from the first batch in which it occurs.
  */
-export function seriesReader(knowsLines = true) {
+export function createSeriesParser(knowsLines = true) {
   const readings = new Map<string, {place: number; hasLine: boolean}>()
   const known = new Map<string, number>()
   return (numbers: readonly string[][], found: (index: number, series: number, serial: number) => void): void => {
     const patterns = numbers.map(patternOf)
     const alike = Map.groupBy(numbers, (_, index) => patterns[index] ?? '')
     for (const [pattern, its] of alike) {
-      if (pattern === '' || readings.has(pattern) || readings.size >= mostSeries) continue
-      const place = knowsLines ? placeBeforeLine(its, alike.get(pattern.slice(0, -1)) ?? []) : null
-      readings.set(pattern, {place: place ?? runningPlace(its), hasLine: place !== null})
+      if (pattern === '' || readings.has(pattern) || readings.size >= maxSeries) continue
+      const place = knowsLines ? findSerialIndexBeforeLine(its, alike.get(pattern.slice(0, -1)) ?? []) : null
+      readings.set(pattern, {place: place ?? findSerialIndex(its), hasLine: place !== null})
     }
-    for (const [index, words] of numbers.entries()) {
+    for (const [index, tokens] of numbers.entries()) {
       const reading = readings.get(patterns[index] ?? '')
       if (!reading) continue
-      const digits = words[reading.place] ?? ''
-      const parts = words.with(reading.place, `${digits.slice(0, -mostDigits)}#`)
+      const digits = tokens[reading.place] ?? ''
+      const parts = tokens.with(reading.place, `${digits.slice(0, -maxSerialDigits)}#`)
       if (reading.hasLine) parts.pop()
       const name = parts.join(' ')
-      if (!known.has(name) && known.size < mostSeries) known.set(name, known.size)
+      if (!known.has(name) && known.size < maxSeries) known.set(name, known.size)
       const series = known.get(name)
-      if (series !== undefined) found(index, series, Number(digits.slice(-mostDigits)))
+      if (series !== undefined) found(index, series, Number(digits.slice(-maxSerialDigits)))
     }
   }
 }

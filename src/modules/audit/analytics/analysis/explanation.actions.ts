@@ -1,18 +1,18 @@
 import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {testedEngagement} from './analysis.actions.ts'
+import {lockTestableEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
-import {describedExplanations, type Explained, hitId} from './explanation.page.ts'
-import {explanations, lastRevision, recordedWith} from './explanation.store.ts'
-import {allReviewed, openHits} from './explanation.ts'
-import {resultsById, resultsOf} from './result.store.ts'
+import {describeExplainedHits, type ExplainedHit, hitId} from './explanation.page.ts'
+import {hitExplanations, lastExplanationRevision, listExplanationBatch} from './explanation.store.ts'
+import {applyExplanationsToResults, unexplainedHitLines} from './explanation.ts'
+import {ledgerResultsByIds, listLedgerResults} from './result.store.ts'
 
-async function record(tx: Tx, ledger: LedgerTable, verb: string, hits: readonly Explained[], reason: string) {
-  const analysis = (await describedExplanations(tx.db, ledger, hits, {lang: 'th', t: translator('th')})).map(
+async function recordExplanationEvent(tx: Tx, ledger: LedgerTable, verb: string, hits: readonly ExplainedHit[], reason: string) {
+  const analysis = (await describeExplainedHits(tx.db, ledger, hits, {lang: 'th', t: translator('th')})).map(
     ({label}) => label,
   )
-  explanations.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, verb, {after: {analysis}, reason})
+  hitExplanations.tell(tx, {ledgerId: ledger.id, unitId: ledger.unitId}, verb, {after: {analysis}, reason})
 }
 
 /**
@@ -20,13 +20,13 @@ async function record(tx: Tx, ledger: LedgerTable, verb: string, hits: readonly 
  * @throws Refusal as `lockTestableEngagement` does; conflict if an id is not an unexplained hit of this ledger
  */
 export async function explainHits(tx: Tx, ledger: LedgerTable, ids: readonly string[], reason: string): Promise<void> {
-  await testedEngagement(tx, ledger)
-  const named = (await resultsOf(tx.db, ledger.id)).flatMap(({id, kind}) =>
+  await lockTestableEngagement(tx, ledger)
+  const named = (await listLedgerResults(tx.db, ledger.id)).flatMap(({id, kind}) =>
     !isSample(kind) && ids.some((each) => each.startsWith(id)) ? id : [],
   )
   const wanted = new Set(ids)
-  const hits = (await allReviewed(tx.db, ledger, await resultsById(tx.db, named))).flatMap((result) =>
-    openHits(result)
+  const hits = (await applyExplanationsToResults(tx.db, ledger, await ledgerResultsByIds(tx.db, named))).flatMap((result) =>
+    unexplainedHitLines(result)
       .filter((lines) => wanted.has(hitId(result, {lines})))
       .map((lines) => ({kind: result.kind, hitLines: JSON.stringify(lines)}))
       .toArray(),
@@ -36,13 +36,13 @@ export async function explainHits(tx: Tx, ledger: LedgerTable, ids: readonly str
     ledgerId: ledger.id,
     unitId: ledger.unitId,
     reason,
-    revision: (await lastRevision(tx.db, ledger.id)) + 1,
+    revision: (await lastExplanationRevision(tx.db, ledger.id)) + 1,
   }
-  await explanations.insertAll(
+  await hitExplanations.insertAll(
     tx,
     hits.map((hit) => ({...common, ...hit})),
   )
-  await record(tx, ledger, 'explained', hits, reason)
+  await recordExplanationEvent(tx, ledger, 'explained', hits, reason)
 }
 
 type Revocation = {reason: string; together: boolean | null}
@@ -52,12 +52,12 @@ type Revocation = {reason: string; together: boolean | null}
  * @throws Refusal as `lockTestableEngagement` does; conflict if already revoked
  */
 export async function revokeExplanation(tx: Tx, ledger: LedgerTable, id: string, {reason, together}: Revocation) {
-  await testedEngagement(tx, ledger)
-  const rows = (await recordedWith(tx.db, ledger.id, id)).filter(
+  await lockTestableEngagement(tx, ledger)
+  const rows = (await listExplanationBatch(tx.db, ledger.id, id)).filter(
     (row) => row.revokedIn === null && (together || row.id === id),
   )
   if (!rows.some((row) => row.id === id)) throw conflict('hit.problem.revoked')
-  const revokedIn = (await lastRevision(tx.db, ledger.id)) + 1
-  for (const row of rows) await explanations.update(tx, row, {revokedIn})
-  await record(tx, ledger, 'reopened', rows, reason)
+  const revokedIn = (await lastExplanationRevision(tx.db, ledger.id)) + 1
+  for (const row of rows) await hitExplanations.update(tx, row, {revokedIn})
+  await recordExplanationEvent(tx, ledger, 'reopened', rows, reason)
 }

@@ -2,33 +2,33 @@
 import type {Reader} from '#core'
 import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
-import type {Hit, ResultKind} from './analysis.ts'
-import {explanationText, type Locale, numberedHits, type ResultRead, rowsByLine, shownColumns} from './hits.page.ts'
-import {hitKey, nameOf} from './result.ts'
+import type {LedgerHit, ResultKind} from './analysis.ts'
+import {explanationText, type Locale, numberedHits, type LedgerWithResult, loadLedgerRowsByLine, listHitColumns} from './hits.page.ts'
+import {hitKey, formatAnalysisName} from './result.ts'
 import type {HitExplanationTable} from './tables.ts'
 
-export type Explained = Pick<HitExplanationTable, 'kind' | 'hitLines'>
+export type ExplainedHit = Pick<HitExplanationTable, 'kind' | 'hitLines'>
 type FoundHit = {kind: ResultKind; lines: number[]; count?: number}
 
-export const hitId = ({id}: {id: string}, hit: Hit): string => `${id}-${hitKey(hit)}`
+export const hitId = ({id}: {id: string}, hit: LedgerHit): string => `${id}-${hitKey(hit)}`
 
-const rowsNamed = 5
+const maxNamedRows = 5
 
 /**
  * Describes hits for display. `label` names the test and the rows' positions in the file, and `help` shows the cells of
  * the first row.
  */
-export async function describedHits(db: Reader, ledger: LedgerTable, hits: readonly FoundHit[], locale: Locale) {
+export async function describeLedgerHits(db: Reader, ledger: LedgerTable, hits: readonly FoundHit[], locale: Locale) {
   const {t} = locale
-  const [place, ...columns] = shownColumns(ledger, [], locale)
-  const rows = await rowsByLine(
+  const [place, ...columns] = listHitColumns(ledger, [], locale)
+  const rows = await loadLedgerRowsByLine(
     db,
     ledger.id,
-    hits.flatMap(({lines}) => lines.slice(0, rowsNamed)),
+    hits.flatMap(({lines}) => lines.slice(0, maxNamedRows)),
   )
   return hits.map(({kind, lines, count = lines.length}) => {
-    const own = lines.slice(0, rowsNamed).map((line) => rows.get(line)!)
-    const values = {name: nameOf(kind, t), places: own.map(place!.of).join(', '), more: count - own.length}
+    const own = lines.slice(0, maxNamedRows).map((line) => rows.get(line)!)
+    const values = {name: formatAnalysisName(kind, t), places: own.map(place!.of).join(', '), more: count - own.length}
     return {
       label: t(values.more > 0 ? 'hit.namedInPart' : 'hit.named', values),
       help: columns.flatMap(({of}) => of(own[0]!) || []).join(' · '),
@@ -40,18 +40,18 @@ export async function describedHits(db: Reader, ledger: LedgerTable, hits: reado
  * Lists the explanations made on the ranking page for hits beyond the result's stored hits, so that those explanations
  * can be revoked too.
  */
-export async function explainedBeyond(db: Reader, {ledger, result}: ResultRead, locale: Locale) {
+export async function listUnstoredHitExplanations(db: Reader, {ledger, result}: LedgerWithResult, locale: Locale) {
   const beyond = new Set(result.review?.explained.values())
   for (const {explanation} of numberedHits(result)) if (explanation) beyond.delete(explanation)
-  const described = await describedExplanations(db, ledger, [...beyond], locale)
+  const described = await describeExplainedHits(db, ledger, [...beyond], locale)
   return [...beyond].map((each, at) => ({
     id: each.id,
     text: `${described[at]?.label} · ${explanationText('explained', each, locale.t)}`,
   }))
 }
 
-export const describedExplanations = (db: Reader, ledger: LedgerTable, all: readonly Explained[], locale: Locale) =>
-  describedHits(
+export const describeExplainedHits = (db: Reader, ledger: LedgerTable, all: readonly ExplainedHit[], locale: Locale) =>
+  describeLedgerHits(
     db,
     ledger,
     all.map((each) => ({kind: each.kind, lines: readJson(each.hitLines)})),

@@ -2,7 +2,7 @@
 import {type Reader, withEvents} from '#core'
 import type {ResultKind} from './analysis.ts'
 
-export const explanations = withEvents('hitExplanation', {
+export const hitExplanations = withEvents('hitExplanation', {
   subject: 'Ledger',
   of: 'ledgerId',
   event: 'audit.analysis',
@@ -14,7 +14,7 @@ export const explanations = withEvents('hitExplanation', {
 const ofLedger = (db: Reader, ledgerId: string) => db.selectFrom('hitExplanation').where('ledgerId', '=', ledgerId)
 
 /** Lists a test's explanations that were valid at revision `at` (by default now), newest first. */
-export async function explanationsOf(db: Reader, ledgerId: string, kind: ResultKind, at = Number.POSITIVE_INFINITY) {
+export async function listHitExplanations(db: Reader, ledgerId: string, kind: ResultKind, at = Number.POSITIVE_INFINITY) {
   const all = await ofLedger(db, ledgerId)
     .selectAll()
     .where('kind', '=', kind)
@@ -25,14 +25,14 @@ export async function explanationsOf(db: Reader, ledgerId: string, kind: ResultK
 }
 
 /** Lists an explanation and all others recorded in the same action. */
-export const recordedWith = (db: Reader, ledgerId: string, id: string) =>
+export const listExplanationBatch = (db: Reader, ledgerId: string, id: string) =>
   ofLedger(db, ledgerId)
     .selectAll()
     .where('revision', '=', ofLedger(db, ledgerId).select('revision').where('id', '=', id))
     .orderBy('id')
     .execute()
 
-export async function lastRevision(db: Reader, ledgerId: string): Promise<number> {
+export async function lastExplanationRevision(db: Reader, ledgerId: string): Promise<number> {
   const {added, revoked} = await ofLedger(db, ledgerId)
     .select(({fn}) => [fn.max('revision').as('added'), fn.max('revokedIn').as('revoked')])
     .executeTakeFirstOrThrow()

@@ -3,17 +3,17 @@
 import type {Reader} from '#core'
 import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {explanationsOf} from './explanation.store.ts'
-import {type ListedResult, resultsById} from './result.store.ts'
-import {hitKey, linesOfHits, type Reviewed} from './result.ts'
-import {rowSizes} from './row-sizes.ts'
+import {listHitExplanations} from './explanation.store.ts'
+import {type ListedResult, ledgerResultsByIds} from './result.store.ts'
+import {hitKey, linesOfHits, type ReviewedResult} from './result.ts'
+import {loadRowAmounts} from './row-sizes.ts'
 import type {HitExplanationTable} from './tables.ts'
 
 /**
  * Builds arrays that map each line to the index of its explanation, or -1. Explanations that share a line go into
  * separate arrays (layers).
  */
-function layersOf(all: readonly HitExplanationTable[], rows: number): Int32Array[] {
+function buildExplanationLayers(all: readonly HitExplanationTable[], rows: number): Int32Array[] {
   const layers: Int32Array[] = []
   for (const [index, explanation] of all.entries()) {
     const lines = readJson(explanation.hitLines)
@@ -29,18 +29,18 @@ function layersOf(all: readonly HitExplanationTable[], rows: number): Int32Array
  * Adds to a result the explanations valid now or at `revision`. A hit counts as explained only if one explanation
  * covers all its rows, because a group enlarged by other parameters contains rows that no one has reviewed.
  */
-export async function reviewed<Result extends ListedResult>(
+export async function applyHitExplanations<Result extends ListedResult>(
   db: Reader,
   ledger: LedgerTable,
   result: Result,
   revision?: number,
-): Promise<Reviewed<Result>> {
-  const all = result.hitCount ? await explanationsOf(db, ledger.id, result.kind, revision) : []
-  const [stored] = await resultsById(db, all.length > 0 ? [result.id] : [])
+): Promise<ReviewedResult<Result>> {
+  const all = result.hitCount ? await listHitExplanations(db, ledger.id, result.kind, revision) : []
+  const [stored] = await ledgerResultsByIds(db, all.length > 0 ? [result.id] : [])
   const hits = stored && linesOfHits(stored)
   if (!hits) return result
-  const {sizes} = await rowSizes(db, ledger)
-  const layers = layersOf(all, ledger.rowCount ?? 0)
+  const {sizes} = await loadRowAmounts(db, ledger)
+  const layers = buildExplanationLayers(all, ledger.rowCount ?? 0)
   const explained = new Map<string, HitExplanationTable>()
   const grown = new Map<string, HitExplanationTable>()
   const seen = new Uint8Array(sizes.length)
@@ -68,11 +68,11 @@ export async function reviewed<Result extends ListedResult>(
 }
 
 /** Adds explanations to several results sequentially, so that only one result's lines are in memory at a time. */
-export const allReviewed = <Result extends ListedResult>(db: Reader, ledger: LedgerTable, results: readonly Result[]) =>
-  Array.fromAsync(results, (result) => reviewed(db, ledger, result))
+export const applyExplanationsToResults = <Result extends ListedResult>(db: Reader, ledger: LedgerTable, results: readonly Result[]) =>
+  Array.fromAsync(results, (result) => applyHitExplanations(db, ledger, result))
 
 /** The lines of the hits that are not explained. */
-export function openHits(result: Reviewed): IteratorObject<number[]> {
+export function unexplainedHitLines(result: ReviewedResult): IteratorObject<number[]> {
   const hits: IteratorObject<number[]> = linesOfHits(result) ?? [].values()
   const {review} = result
   return review ? hits.filter((lines) => !review.explained.has(hitKey({lines}))) : hits

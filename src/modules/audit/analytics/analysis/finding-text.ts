@@ -1,22 +1,22 @@
 // Drafts a finding's text from ledger test hits. The table is tab-separated text, like a pasted table, so that the
 // auditor can edit it.
 import {type Reader, translator} from '#core'
-import {shown} from '#lib/tables'
-import {rowColumns, withSatang} from '../ledger/ledger.page.ts'
+import {truncateAndMaskIds} from '#lib/tables'
+import {ledgerDisplayColumns, formatBahtWithSatang} from '../ledger/ledger.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
 import {isSample, type ResultKind, testGroups} from './analysis.ts'
-import {amountAtIssue, measures} from './at-issue.ts'
-import {firstHits, type NumberedHit, numberedHits, type ResultRead, rowsByLine, shownColumns} from './hits.page.ts'
+import {amountAtIssue, atIssueMeasures} from './at-issue.ts'
+import {takeFirstHits, type NumberedHit, numberedHits, type LedgerWithResult, loadLedgerRowsByLine, listHitColumns} from './hits.page.ts'
 import {
-  analysisQueryOf,
-  countsOf,
-  coverageOf,
-  nameOf,
-  noteOf,
-  type Reviewed,
-  sentenceOf,
-  summaryOf,
-  unsummed,
+  parseAnalysisQuery,
+  formatHitCounts,
+  describeResultCoverage,
+  formatAnalysisName,
+  formatHitNote,
+  type ReviewedResult,
+  describeAnalysis,
+  parseResultSummary,
+  withoutTotalAmount,
 } from './result.ts'
 
 const t = translator('th')
@@ -27,15 +27,15 @@ const maxLength = 6000
 
 const inBaht = (label: string) => t('analysis.finding.inBaht', {label})
 
-export const tabbed = (rows: readonly string[][]): string => rows.map((cells) => cells.join('\t')).join('\n')
+export const toTabSeparatedText = (rows: readonly string[][]): string => rows.map((cells) => cells.join('\t')).join('\n')
 
 /**
  * Chooses the columns of a finding's table so that it fits A4: the row's identifier, its other values combined in one
  * cell, and its amount.
  */
-export function findingColumns(ledger: LedgerTable, kinds: readonly ResultKind[]) {
-  const [place, ...columns] = shownColumns(ledger, kinds, {lang: 'th', t})
-  const project = ledger.kind === 'contracts' && rowColumns(ledger, 'th', t).find(({field}) => field === 'reference')
+export function ledgerFindingColumns(ledger: LedgerTable, kinds: readonly ResultKind[]) {
+  const [place, ...columns] = listHitColumns(ledger, kinds, {lang: 'th', t})
+  const project = ledger.kind === 'contracts' && ledgerDisplayColumns(ledger, 'th', t).find(({field}) => field === 'reference')
   const key = project || columns.find(({field}) => field === 'number' || field === 'account') || place!
   const money = columns.filter(({isNumber}) => isNumber).slice(-1)
   const others = columns.filter((it) => it.field !== key.field && !money.includes(it))
@@ -52,8 +52,8 @@ export function findingColumns(ledger: LedgerTable, kinds: readonly ResultKind[]
       ...money.map(({label}) => inBaht(label)),
     ],
     cellsOf: (row: LedgerRowTable) => [
-      shown(key.of(row), 40) || `${place!.label} ${place!.of(row)}`,
-      texts.map(({of}) => shown(of(row), 60) || '-').join(' / '),
+      truncateAndMaskIds(key.of(row), 40) || `${place!.label} ${place!.of(row)}`,
+      texts.map(({of}) => truncateAndMaskIds(of(row), 60) || '-').join(' / '),
       ...money.map(({of}) => of(row) || '-'),
     ],
   }
@@ -66,8 +66,8 @@ const sumAtIssue = (kind: ResultKind, hits: readonly NumberedHit[]): number =>
  * Returns the amount in question over all unexplained hits when not all hits are stored, or null if it cannot be
  * determined.
  */
-function openAtIssue(result: Reviewed): number | null {
-  const {atIssue} = summaryOf(result)
+function openAtIssue(result: ReviewedResult): number | null {
+  const {atIssue} = parseResultSummary(result)
   const explained = numberedHits(result).filter(({explanation}) => explanation)
   const isKnown = atIssue !== undefined && explained.length === (result.review?.explained.size ?? 0)
   return isKnown ? atIssue - sumAtIssue(result.kind, explained) : null
@@ -77,35 +77,35 @@ function openAtIssue(result: Reviewed): number | null {
  * Drafts a finding's title and condition. `hits` is either one unexplained hit or, with `isAll`, all stored unexplained
  * hits.
  */
-export async function findingTexts(db: Reader, read: ResultRead, hits: readonly NumberedHit[], isAll: boolean) {
+export async function draftLedgerFindingTexts(db: Reader, read: LedgerWithResult, hits: readonly NumberedHit[], isAll: boolean) {
   const {ledger, result} = read
   const {kind, review} = result
-  const what = measures[kind] && t(`analysis.atIssue.${measures[kind]}`)
+  const what = atIssueMeasures[kind] && t(`analysis.atIssue.${atIssueMeasures[kind]}`)
   const count = isAll ? ((review?.open ?? result).hitCount ?? 0) : 1
   const total = count === hits.length ? sumAtIssue(kind, hits) : openAtIssue(result)
-  const {head, listed, sumRow} = await tableOf(db, read, hits)
+  const {head, listed, sumRow} = await buildHitTable(db, read, hits)
   const rest = count - listed.length
-  const restAtIssue = what && total !== null ? withSatang(total - sumAtIssue(kind, listed)) : ''
+  const restAtIssue = what && total !== null ? formatBahtWithSatang(total - sumAtIssue(kind, listed)) : ''
   const table = [
     [...head, what ? inBaht(what) : ''],
     ...listed.flatMap(({rows}) => rows),
     ...(rest > 0 ? [[...sumRow(t('analysis.finding.more', {rest})), restAtIssue]] : []),
-    ...(what && total !== null && count > 1 ? [[...sumRow(t('analysis.finding.total')), withSatang(total)]] : []),
+    ...(what && total !== null && count > 1 ? [[...sumRow(t('analysis.finding.total')), formatBahtWithSatang(total)]] : []),
   ]
   const opening = [
     t('analysis.finding.opening', {
       title: ledger.title,
-      coverage: coverageOf(ledger, result, t).text,
-      does: sentenceOf(ledger, analysisQueryOf(result), t),
+      coverage: describeResultCoverage(ledger, result, t).text,
+      does: describeAnalysis(ledger, parseAnalysisQuery(result), t),
     }),
-    isAll ? countsOf(what ? unsummed(result) : result, t) : t('analysis.finding.these'),
+    isAll ? formatHitCounts(what ? withoutTotalAmount(result) : result, t) : t('analysis.finding.these'),
     what &&
       t(`analysis.atIssue.${total === null ? 'atLeast' : 'total'}`, {what, amount: total ?? sumAtIssue(kind, hits)}),
   ]
-  const name = isSample(kind) ? t('analysis.finding.sampled') : nameOf(kind, t)
+  const name = isSample(kind) ? t('analysis.finding.sampled') : formatAnalysisName(kind, t)
   return {
     title: `${name} (${(!isAll && table[1]?.[1]) || ledger.title})`.slice(0, 240),
-    conditionFound: `${opening.filter(Boolean).join(' ')}\n${tabbed(table)}`,
+    conditionFound: `${opening.filter(Boolean).join(' ')}\n${toTabSeparatedText(table)}`,
   }
 }
 
@@ -113,8 +113,8 @@ export async function findingTexts(db: Reader, read: ResultRead, hits: readonly 
  * Builds the table of the most significant hits, as many as fit. A project above its reference price or budget takes a
  * single row of figures.
  */
-async function tableOf(db: Reader, {ledger, result: {kind, amount}}: ResultRead, hits: readonly NumberedHit[]) {
-  const columns = findingColumns(ledger, hits.some(({note}) => note?.likeness) ? [kind, 'sameReference'] : [kind])
+async function buildHitTable(db: Reader, {ledger, result: {kind, amount}}: LedgerWithResult, hits: readonly NumberedHit[]) {
+  const columns = ledgerFindingColumns(ledger, hits.some(({note}) => note?.likeness) ? [kind, 'sameReference'] : [kind])
   const ceiling = kind === 'aboveReference' ? 'referencePrice' : kind === 'aboveBudget' && 'budget'
   const prices = ceiling && [ceiling, 'projectPrice'].map((field) => inBaht(t(`ledger.column.${field}`)))
   const head = [t('analysis.hit.number'), ...(prices ? [columns.head[0]!, ...prices] : columns.head)]
@@ -122,8 +122,8 @@ async function tableOf(db: Reader, {ledger, result: {kind, amount}}: ResultRead,
   const sorted = hits.toSorted(
     (a, b) => (a.grade ?? 0) - (b.grade ?? 0) || amountAtIssue(kind, b) - amountAtIssue(kind, a),
   )
-  const first = firstHits(sorted, maxRows, ceiling ? 1 : maxRowsPerHit)
-  const byLine = await rowsByLine(
+  const first = takeFirstHits(sorted, maxRows, ceiling ? 1 : maxRowsPerHit)
+  const byLine = await loadLedgerRowsByLine(
     db,
     ledger.id,
     first.flatMap(({lines}) => lines),
@@ -132,18 +132,18 @@ async function tableOf(db: Reader, {ledger, result: {kind, amount}}: ResultRead,
     const {lines, count, note} = hit
     const rows = lines.map((line, at) => [at === 0 ? number : '', ...columns.cellsOf(byLine.get(line)!)])
     const price = Number(note?.price ?? hit.amount)
-    if (ceiling) return [[...rows[0]!.slice(0, 2), ...[price - amountAtIssue(kind, hit), price].map(withSatang)]]
+    if (ceiling) return [[...rows[0]!.slice(0, 2), ...[price - amountAtIssue(kind, hit), price].map(formatBahtWithSatang)]]
     if (count > lines.length) rows.push(sumRow(t('analysis.hit.more', {rows: count - lines.length})))
     const label = note?.price ? t('ledger.column.projectPrice') : t('analysis.finding.sum', {rows: count})
-    if (amount !== null && (count > 1 || price !== hit.amount)) rows.push(sumRow(`${label} ${withSatang(price)}`))
-    if (note && (note.likeness || !measures[kind])) rows.at(-1)![2] += ` (${noteOf(kind, hit, t)})`
+    if (amount !== null && (count > 1 || price !== hit.amount)) rows.push(sumRow(`${label} ${formatBahtWithSatang(price)}`))
+    if (note && (note.likeness || !atIssueMeasures[kind])) rows.at(-1)![2] += ` (${formatHitNote(kind, hit, t)})`
     return rows
   }
   let length = 0
   const listed = first.flatMap((hit, place) => {
     const rows = rowsOf(hit, String(place + 1))
-    for (const row of rows) row.push(row === rows.at(-1) && measures[kind] ? withSatang(amountAtIssue(kind, hit)) : '')
-    length += tabbed(rows).length
+    for (const row of rows) row.push(row === rows.at(-1) && atIssueMeasures[kind] ? formatBahtWithSatang(amountAtIssue(kind, hit)) : '')
+    length += toTabSeparatedText(rows).length
     return place === 0 || length <= maxLength ? {...hit, rows} : []
   })
   return {head, listed, sumRow}

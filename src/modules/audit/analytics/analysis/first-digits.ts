@@ -1,23 +1,23 @@
 // Compares the first digits of amounts with Benford's law.
 import type {Message} from '#lib'
-import type {Hit, Part} from './analysis.ts'
-import {type Book, countWhere, type LedgerTest, partsOf, transactions} from './book.ts'
+import type {LedgerHit, BreakdownRow} from './analysis.ts'
+import {type NumericLedger, countLedgerRowsWhere, type LedgerTest, buildLedgerBreakdown, transactionLedgerKinds} from './book.ts'
 
 /** The minimum number of amounts for the Benford test. With fewer, chance alone makes a ledger look irregular. */
-const fewestForDigits = 1000
+const minRowsForDigits = 1000
 /**
  * The minimum number of amounts for rating the first-two-digits test. With fewer, chance alone pushes the deviation of
  * the 90 digit pairs past the first threshold.
  */
-const fewestForPairVerdict = 5000
-const mostPairs = 5
-export const firstPair = 10
+const minRowsForPairVerdict = 5000
+const maxPairs = 5
+export const lowestDigitPair = 10
 
 /** Returns the proportion of amounts that Benford's law expects to start with these digits. */
-export const expectedShare = (digit: number): number => Math.log10(1 + 1 / digit)
+export const benfordExpectedShare = (digit: number): number => Math.log10(1 + 1 / digit)
 
 /** The share of each digit from 1 to 9. */
-export function sharesOf(parts: readonly Part[]): number[] {
+export function calculateDigitShares(parts: readonly BreakdownRow[]): number[] {
   const all = parts.reduce((sum, {count}) => sum + count, 0)
   return parts.map(({count}) => count / (all || 1))
 }
@@ -30,11 +30,11 @@ const verdicts = ['close', 'acceptable', 'marginal']
  */
 function conformity(shares: readonly number[], first: number, bounds: readonly number[]) {
   const deviation =
-    shares.reduce((sum, share, at) => sum + Math.abs(share - expectedShare(first + at)), 0) / shares.length
+    shares.reduce((sum, share, at) => sum + Math.abs(share - benfordExpectedShare(first + at)), 0) / shares.length
   return {deviation: deviation.toFixed(4), verdict: verdicts[bounds.findIndex((most) => deviation <= most)] ?? 'none'}
 }
 
-function pairOf(amount: number): number {
+function firstTwoDigits(amount: number): number {
   let pair = amount < 10 ? amount * 10 : amount
   while (pair >= 100) pair = Math.floor(pair / 10)
   return pair
@@ -45,7 +45,7 @@ function pairOf(amount: number): number {
  * enough to matter in a large ledger (one percentage point).
  */
 function isTooOften(share: number, digit: number, rows: number): boolean {
-  const expected = expectedShare(digit)
+  const expected = benfordExpectedShare(digit)
   return share - expected > Math.max(0.01, 3 * Math.sqrt((expected * (1 - expected)) / rows))
 }
 
@@ -60,11 +60,11 @@ const pairExcess = 1.25
  * Lists the digit pairs that occur too often, most significant first. The square root transform keeps the standard
  * error accurate for the small counts of rare pairs.
  */
-const oftenPairs = (pairs: readonly number[], rows: number) =>
+const findExcessPairs = (pairs: readonly number[], rows: number) =>
   pairs
     .map((found, at) => {
-      const expected = rows * expectedShare(firstPair + at)
-      return {pair: firstPair + at, found, expected, errors: 2 * (Math.sqrt(found) - Math.sqrt(expected))}
+      const expected = rows * benfordExpectedShare(lowestDigitPair + at)
+      return {pair: lowestDigitPair + at, found, expected, errors: 2 * (Math.sqrt(found) - Math.sqrt(expected))}
     })
     .filter(({found, expected, errors}) => errors > pairErrors && found > expected * pairExcess)
     .sort((a, b) => b.errors - a.errors)
@@ -83,7 +83,7 @@ function commonest(values: Float64Array) {
  * Returns the main cluster among a digit pair's rows: one exact amount if at least a quarter of the rows have it, and
  * otherwise the most common order of magnitude.
  */
-function crowded({amount}: Book, lines: Int32Array): Int32Array {
+function findLargestCluster({amount}: NumericLedger, lines: Int32Array): Int32Array {
   const amounts = new Float64Array(lines).map((line) => amount[line]!)
   const same = commonest(amounts)
   if (same.count * 4 >= lines.length) return lines.filter((line) => amount[line] === same.value)
@@ -97,20 +97,20 @@ const remark = (name: string, values: NonNullable<Message['values']>): Message =
 function pairRemarks(pairs: readonly number[], rows: number, often: readonly number[]): Message[] {
   const shares = pairs.map((count) => count / rows)
   return [
-    rows < fewestForPairVerdict
-      ? remark('noVerdict', {rows, fewest: fewestForPairVerdict})
-      : remark('deviation', conformity(shares, firstPair, [0.0012, 0.0018, 0.0022])),
+    rows < minRowsForPairVerdict
+      ? remark('noVerdict', {rows, fewest: minRowsForPairVerdict})
+      : remark('deviation', conformity(shares, lowestDigitPair, [0.0012, 0.0018, 0.0022])),
     remark(often.length > 0 ? 'oftenPairs' : 'noPairs', {digits: often.join(', ')}),
-    ...(often.length > mostPairs ? [remark('mostPairs', {most: mostPairs})] : []),
+    ...(often.length > maxPairs ? [remark('mostPairs', {most: maxPairs})] : []),
   ]
 }
 
-export const firstDigits: LedgerTest = {
-  kinds: transactions,
+export const benfordTest: LedgerTest = {
+  kinds: transactionLedgerKinds,
   reads: ['amount'],
   defaults: () => ({least: 10_00, perPair: 20}),
   skips(book, {least}) {
-    const isTooFew = countWhere(book, (line) => book.amount[line]! >= least) < fewestForDigits
+    const isTooFew = countLedgerRowsWhere(book, (line) => book.amount[line]! >= least) < minRowsForDigits
     return [
       {reason: 'belowLeast', applies: (line) => book.amount[line]! < least},
       {reason: 'tooFew', applies: () => isTooFew},
@@ -118,27 +118,27 @@ export const firstDigits: LedgerTest = {
   },
   find(book, {least, perPair}) {
     const pairAt = new Uint8Array(book.count + 1).map((_, line) =>
-      book.amount[line]! >= least ? pairOf(book.amount[line]!) : 0,
+      book.amount[line]! >= least ? firstTwoDigits(book.amount[line]!) : 0,
     )
     const digitOf = (line: number) => Math.floor(pairAt[line]! / 10)
-    const parts = partsOf(book, 9, (line) => digitOf(line) - 1)
+    const parts = buildLedgerBreakdown(book, 9, (line) => digitOf(line) - 1)
     const rows = parts.reduce((sum, {count}) => sum + count, 0)
-    if (rows < fewestForDigits)
-      return {hits: [], parts, said: [{key: 'analysis.remark.tooFew', values: {rows, fewest: fewestForDigits}}]}
-    const shares = sharesOf(parts)
+    if (rows < minRowsForDigits)
+      return {hits: [], parts, said: [{key: 'analysis.remark.tooFew', values: {rows, fewest: minRowsForDigits}}]}
+    const shares = calculateDigitShares(parts)
     const digits = shares.flatMap((share, place) => (isTooOften(share, place + 1, rows) ? place + 1 : []))
-    const wholeDigit = (digit: number): Hit => ({
+    const wholeDigit = (digit: number): LedgerHit => ({
       lines: linesWhere(book, parts[digit - 1]?.count ?? 0, (line) => digitOf(line) === digit),
-      note: {digit, expected: Math.round(rows * expectedShare(digit))},
+      note: {digit, expected: Math.round(rows * benfordExpectedShare(digit))},
     })
     // Earlier releases had no `perPair` parameter and flagged all rows of a digit. Exports of their results must
     // reproduce that.
     if (!perPair) return {hits: digits.values().map(wholeDigit), parts}
-    const pairs = partsOf(book, 90, (line) => pairAt[line]! - firstPair).map(({count}) => count)
-    const often = oftenPairs(pairs, rows)
+    const pairs = buildLedgerBreakdown(book, 90, (line) => pairAt[line]! - lowestDigitPair).map(({count}) => count)
+    const often = findExcessPairs(pairs, rows)
     return {
-      hits: often.slice(0, mostPairs).map(({pair, found, expected}, grade) => ({
-        lines: crowded(
+      hits: often.slice(0, maxPairs).map(({pair, found, expected}, grade) => ({
+        lines: findLargestCluster(
           book,
           linesWhere(book, found, (line) => pairAt[line] === pair),
         ).slice(0, perPair),
@@ -160,7 +160,7 @@ export const firstDigits: LedgerTest = {
   },
 }
 
-function linesWhere(book: Book, count: number, is: (line: number) => boolean): Int32Array {
+function linesWhere(book: NumericLedger, count: number, is: (line: number) => boolean): Int32Array {
   const lines = new Int32Array(count)
   for (let line = 1, size = 0; line <= book.count; line++) if (is(line)) lines[size++] = line
   return lines

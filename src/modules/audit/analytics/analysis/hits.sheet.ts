@@ -2,40 +2,40 @@
 import {type Reader, translator, yieldToEventLoop} from '#core'
 import {notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import type {Sheet, SheetOf} from '#services/lists'
+import type {Sheet, SheetLoader} from '#services/lists'
 import {formatInstant} from '#thai'
-import {type RowColumn, rowColumns} from '../ledger/ledger.page.ts'
+import {type LedgerDisplayColumn, ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {LedgerRowTable} from '../ledger/tables.ts'
-import {type Hit, isSample} from './analysis.ts'
-import {reviewed} from './explanation.ts'
-import {type Locale, numberedHits, type ResultRead, rowsByLine, sourceFacts} from './hits.page.ts'
-import {bookFor, counted, findIn, isWhole} from './outcome.ts'
-import {resultsById} from './result.store.ts'
-import {analysisQueryOf, countsOf, coverageOf, hitKey, nameOf, noteOf, sentenceOf} from './result.ts'
+import {type LedgerHit, isSample} from './analysis.ts'
+import {applyHitExplanations} from './explanation.ts'
+import {type Locale, numberedHits, type LedgerWithResult, loadLedgerRowsByLine, resultSourceFacts} from './hits.page.ts'
+import {loadColumnsForAnalyses, summariseHits, runAnalysisQuery, areAllHitsStored} from './outcome.ts'
+import {ledgerResultsByIds} from './result.store.ts'
+import {parseAnalysisQuery, formatHitCounts, describeResultCoverage, hitKey, formatAnalysisName, formatHitNote, describeAnalysis} from './result.ts'
 
 /** Loads the sheet of a result's hits for the background export job. */
-export const hitsSheetOf: SheetOf = async ({db}, {ability}, {query, lang}) => {
-  const [result] = await resultsById(db, [query.resultId ?? ''])
+export const loadHitsSheet: SheetLoader = async ({db}, {ability}, {query, lang}) => {
+  const [result] = await ledgerResultsByIds(db, [query.resultId ?? ''])
   const ledger = result && (await ledgers.one(db, ability, result.ledgerId))
   if (!result || !ledger) throw notFound()
-  return hitsSheet(db, {ledger, result: await reviewed(db, ledger, result)}, {lang, t: translator(lang)})
+  return hitsSheet(db, {ledger, result: await applyHitExplanations(db, ledger, result)}, {lang, t: translator(lang)})
 }
 
-export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
+export function hitsSheet(db: Reader, read: LedgerWithResult, locale: Locale): Sheet {
   const {ledger, result} = read
   const {lang, t} = locale
-  const columns = rowColumns(ledger, lang, t)
+  const columns = ledgerDisplayColumns(ledger, lang, t)
   const source = [
-    sentenceOf(ledger, analysisQueryOf(result), t),
-    coverageOf(ledger, result, t).text,
-    ...(result.review ? [countsOf(result, t)] : []),
-    ...sourceFacts(read, locale).map(({label, value}) => `${label}${t('layout.colon')}${value}`),
+    describeAnalysis(ledger, parseAnalysisQuery(result), t),
+    describeResultCoverage(ledger, result, t).text,
+    ...(result.review ? [formatHitCounts(result, t)] : []),
+    ...resultSourceFacts(read, locale).map(({label, value}) => `${label}${t('layout.colon')}${value}`),
   ]
   const blank = isSample(result.kind) ? [t('paper.sample.heading.outcome')] : []
   const explained = result.review?.explained
   const reviewHeadings = explained?.size ? ['state', 'reason', 'by', 'at'].map((name) => t(`hit.sheet.${name}`)) : []
-  const reviewCells = (hit: Hit) => {
+  const reviewCells = (hit: LedgerHit) => {
     if (!explained?.size) return []
     const it = explained.get(hitKey(hit))
     return it
@@ -47,10 +47,10 @@ export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
     let text: string | null = [...(hits ? [] : [t('hit.sheet.storedOnly')]), ...source].join(' · ')
     for (const some of hitLines(hits ?? numberedHits(result))) {
       const lines = some.map(({line}) => line)
-      const found = await rowsByLine(db, ledger.id, lines)
+      const found = await loadLedgerRowsByLine(db, ledger.id, lines)
       for (const {number, line, hit} of some) {
-        const cells = columns.map((column) => cellOf(column, found.get(line) as LedgerRowTable))
-        yield [number, ...cells, noteOf(result.kind, hit, t), ...reviewCells(hit), ...blank.map(() => null), text]
+        const cells = columns.map((column) => toLedgerSheetCell(column, found.get(line) as LedgerRowTable))
+        yield [number, ...cells, formatHitNote(result.kind, hit, t), ...reviewCells(hit), ...blank.map(() => null), text]
         text = null
       }
       await yieldToEventLoop()
@@ -60,7 +60,7 @@ export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
     if (text !== null) yield [null, ...columns.map(() => null), t('analysis.found.none'), text]
   }
   return {
-    name: `${nameOf(result.kind, t)} ${ledger.title}`.replaceAll('/', '-'),
+    name: `${formatAnalysisName(result.kind, t)} ${ledger.title}`.replaceAll('/', '-'),
     sheet: t('analysis.hit.sheet'),
     headings: [
       t('analysis.hit.number'),
@@ -83,26 +83,26 @@ export function hitsSheet(db: Reader, read: ResultRead, locale: Locale): Sheet {
       subject: 'Ledger',
       subjectId: ledger.id,
       unitId: ledger.unitId,
-      after: {analysis: nameOf(result.kind, translator('th')), analysisRows: count},
+      after: {analysis: formatAnalysisName(result.kind, translator('th')), analysisRows: count},
     }),
   }
 }
 
-export function cellOf({field, of}: RowColumn, row: LedgerRowTable): WrittenCell {
+export function toLedgerSheetCell({field, of}: LedgerDisplayColumn, row: LedgerRowTable): WrittenCell {
   const value = field === 'place' ? null : row[field]
   if (typeof value === 'number') return value / 100
   return value !== null && (field === 'day' || field === 'dueOn') ? {date: value} : of(row)
 }
 
-const linesATime = 500
+const rowBatchSize = 500
 
-type SheetHits = Iterable<Hit & {number: number}>
+type SheetHits = Iterable<LedgerHit & {number: number}>
 
 function* hitLines(hits: SheetHits) {
-  let some: {number: number; line: number; hit: Hit}[] = []
+  let some: {number: number; line: number; hit: LedgerHit}[] = []
   for (const hit of hits)
     for (const line of hit.lines) {
-      if (some.push({number: hit.number, line, hit}) < linesATime) continue
+      if (some.push({number: hit.number, line, hit}) < rowBatchSize) continue
       yield some
       some = []
     }
@@ -113,14 +113,14 @@ function* hitLines(hits: SheetHits) {
  * Returns all hits of a result, rerunning the test if there were too many to store. Stored hits keep their numbers.
  * Returns null if the test now gives a different result, because a signed working paper may rely on the original.
  */
-async function allHits(db: Reader, {ledger, result}: ResultRead): Promise<SheetHits | null> {
+async function allHits(db: Reader, {ledger, result}: LedgerWithResult): Promise<SheetHits | null> {
   const stored = numberedHits(result)
-  if (isWhole(result, stored)) return stored
-  const params = {...analysisQueryOf(result), isEarlier: result.packedHits === null}
-  const book = await bookFor(db, ledger, [params])
-  const again = await counted(book, result.kind, await findIn(book, params))
+  if (areAllHitsStored(result, stored)) return stored
+  const params = {...parseAnalysisQuery(result), isEarlier: result.packedHits === null}
+  const book = await loadColumnsForAnalyses(db, ledger, [params])
+  const again = await summariseHits(book, result.kind, await runAnalysisQuery(book, params))
   if ((['hitCount', 'rowCount', 'amount'] as const).some((name) => again[name] !== result[name])) return null
-  const {hits} = await findIn(book, params)
+  const {hits} = await runAnalysisQuery(book, params)
   const numbers = new Map(stored.map(({lines, number}) => [lines[0], number]))
   let last = stored.length
   return Iterator.from(hits).map((hit) => ({...hit, number: numbers.get(hit.lines[0]) ?? ++last}))

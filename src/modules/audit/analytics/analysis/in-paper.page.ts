@@ -1,34 +1,34 @@
 // Displays the ledger results attached to a working paper, on screen and in print.
 import {type Ability, type Reader, translator} from '#core'
 import {newId} from '#lib'
-import {cell, type DocumentBlock, figure, heading, text} from '#services/approvals'
+import {documentCell, type DocumentBlock, numericCell, headingBlock, textBlock} from '#services/approvals'
 import {confirmButton} from '#web'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
-import {paperPath, resultsIn} from '../../fieldwork/paper/working-paper.ts'
+import {workingPaperPath, parseAttachedResults} from '../../fieldwork/paper/working-paper.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
-import {sheetOf} from '../sampling/tick-sheet.ts'
-import {isSample, resultPath, toPaperPath} from './analysis.ts'
-import {reviewed} from './explanation.ts'
+import {findTickSheet} from '../sampling/tick-sheet.ts'
+import {isSample, resultPath, resultsToPaperPath} from './analysis.ts'
+import {applyHitExplanations} from './explanation.ts'
 import {
-  firstHits,
-  hitOfPage,
+  takeFirstHits,
+  toHitViewModel,
   hitTable,
   type Locale,
   numberedHits,
-  partsTable,
-  type ResultRead,
-  sourceFacts,
+  buildBreakdownTable,
+  type LedgerWithResult,
+  resultSourceFacts,
 } from './hits.page.ts'
-import {resultsById} from './result.store.ts'
+import {ledgerResultsByIds} from './result.store.ts'
 import {
-  analysisQueryOf,
-  countsOf,
-  coverageOf,
+  parseAnalysisQuery,
+  formatHitCounts,
+  describeResultCoverage,
   hashOfResult,
-  nameOf,
-  outcomeText,
-  remarksOf,
-  sentenceOf,
+  formatAnalysisName,
+  describeAnalysisOutcome,
+  formatResultRemarks,
+  describeAnalysis,
 } from './result.ts'
 
 /** Loads the results attached to a working paper, in attachment order, each with its first rows. */
@@ -36,37 +36,37 @@ async function attachedResults(
   db: Reader,
   ability: Ability,
   paper: WorkingPaperTable,
-  rowsOf: (read: ResultRead) => number,
+  rowsOf: (read: LedgerWithResult) => number,
   locale: Locale,
 ) {
-  const ids = resultsIn(paper).map(({id}) => id)
+  const ids = parseAttachedResults(paper).map(({id}) => id)
   if (ids.length === 0) return []
-  const results = await resultsById(db, ids)
+  const results = await ledgerResultsByIds(db, ids)
   const sources = await ledgers.all(db, ability).where('engagementId', '=', paper.engagementId).execute()
   const attached = []
   for (const stored of ids.flatMap((id) => results.filter((each) => each.id === id))) {
     const ledger = sources.find(({id}) => id === stored.ledgerId)
     if (!ledger) continue
-    const {revision = 0} = resultsIn(paper).find(({id}) => id === stored.id) ?? {}
-    const result = await reviewed(db, ledger, stored, revision)
-    const present = await reviewed(db, ledger, stored)
+    const {revision = 0} = parseAttachedResults(paper).find(({id}) => id === stored.id) ?? {}
+    const result = await applyHitExplanations(db, ledger, stored, revision)
+    const present = await applyHitExplanations(db, ledger, stored)
     const isStale = hashOfResult(ledger, present) !== hashOfResult(ledger, result)
     const read = {ledger, result}
-    const table = await hitTable(db, read, firstHits(numberedHits(result), rowsOf(read), 10), locale)
+    const table = await hitTable(db, read, takeFirstHits(numberedHits(result), rowsOf(read), 10), locale)
     const isCut = table.hits.length < (result.hitCount ?? 0) || table.hits.some(({more}) => more > 0)
     attached.push({
       id: result.id,
       href: resultPath(ledger, result.id),
       isSample: isSample(result.kind),
-      name: nameOf(result.kind, locale.t),
-      does: sentenceOf(ledger, analysisQueryOf(result), locale.t),
-      counts: [outcomeText(ledger, result, locale.t), ...remarksOf(result, locale.t)].join(' '),
-      coverage: coverageOf(ledger, result, locale.t),
+      name: formatAnalysisName(result.kind, locale.t),
+      does: describeAnalysis(ledger, parseAnalysisQuery(result), locale.t),
+      counts: [describeAnalysisOutcome(ledger, result, locale.t), ...formatResultRemarks(result, locale.t)].join(' '),
+      coverage: describeResultCoverage(ledger, result, locale.t),
       stale: isStale
-        ? {text: locale.t('hit.stale', {counts: countsOf(present, locale.t)}), action: toPaperPath(ledger)}
+        ? {text: locale.t('hit.stale', {counts: formatHitCounts(present, locale.t)}), action: resultsToPaperPath(ledger)}
         : null,
-      facts: sourceFacts(read, locale),
-      parts: partsTable(result, locale.t),
+      facts: resultSourceFacts(read, locale),
+      parts: buildBreakdownTable(result, locale.t),
       cut: isCut ? locale.t('analysis.paper.cut', {shown: table.hits.length, all: result.hitCount ?? 0}) : null,
       ...table,
     })
@@ -76,17 +76,17 @@ async function attachedResults(
 
 type Shown = {paper: WorkingPaperTable; writes: boolean}
 
-export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: Locale & {ability: Ability}) {
+export async function buildAttachedResultViews(db: Reader, {paper, writes}: Shown, reader: Locale & {ability: Ability}) {
   const {t} = reader
   return (await attachedResults(db, reader.ability, paper, () => 10, reader)).map((result) => ({
     ...result,
-    hits: result.hits.map((hit) => ({...hitOfPage(hit), all: null, finding: null})),
+    hits: result.hits.map((hit) => ({...toHitViewModel(hit), all: null, finding: null})),
     refresh: writes && result.stale ? {paperId: paper.id, submission: newId()} : null,
     removal:
-      writes && !sheetOf(paper, result.id)
+      writes && !findTickSheet(paper, result.id)
         ? confirmButton(
             {
-              action: `${paperPath(paper)}/results/${result.id}/removal`,
+              action: `${workingPaperPath(paper)}/results/${result.id}/removal`,
               label: t('analysis.paper.remove'),
               what: t('analysis.paper.removeWhat', {name: result.name}),
             },
@@ -96,34 +96,34 @@ export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: 
   }))
 }
 
-const rowsOnPaper = 200
+const maxPrintedRows = 200
 
 /**
  * Builds the print blocks for a working paper's ledger results. A sample is printed in full, with a blank column for
  * the outcome of each item.
  */
-export async function resultsInPrint(db: Reader, ability: Ability, paper: WorkingPaperTable): Promise<DocumentBlock[]> {
+export async function buildAttachedResultBlocks(db: Reader, ability: Ability, paper: WorkingPaperTable): Promise<DocumentBlock[]> {
   const t = translator('th')
-  const rowsOf = ({result}: ResultRead) => (isSample(result.kind) ? (result.rowCount ?? 0) : rowsOnPaper)
+  const rowsOf = ({result}: LedgerWithResult) => (isSample(result.kind) ? (result.rowCount ?? 0) : maxPrintedRows)
   const all = await attachedResults(db, ability, paper, rowsOf, {lang: 'th', t})
   return all.flatMap((result, at): DocumentBlock[] => {
-    const blank = result.isSample ? [cell('')] : []
+    const blank = result.isSample ? [documentCell('')] : []
     const hasNotes = result.hits.some(({said}) => said.length > 0)
-    const noted = (text: string) => (hasNotes ? [cell(text)] : [])
+    const noted = (text: string) => (hasNotes ? [documentCell(text)] : [])
     // Omit the rows of a sample that has a test sheet, because the sheet lists the items itself.
-    const rows = (sheetOf(paper, result.id) ? [] : result.hits).flatMap(({place, said, rows}) =>
+    const rows = (findTickSheet(paper, result.id) ? [] : result.hits).flatMap(({place, said, rows}) =>
       rows.map((cells, row) => [
-        figure(row === 0 ? String(place) : ''),
+        numericCell(row === 0 ? String(place) : ''),
         ...cells,
         ...noted(row === 0 ? said.join(' ') : ''),
         ...blank,
       ]),
     )
     const head = [
-      figure(t('analysis.hit.number')),
+      numericCell(t('analysis.hit.number')),
       ...result.head,
       ...noted(t('analysis.hit.note')),
-      ...blank.map(() => cell(t('paper.sample.heading.outcome'))),
+      ...blank.map(() => documentCell(t('paper.sample.heading.outcome'))),
     ]
     const same = all.findIndex(({facts}) => JSON.stringify(facts) === JSON.stringify(result.facts))
     const source =
@@ -131,7 +131,7 @@ export async function resultsInPrint(db: Reader, ability: Ability, paper: Workin
         ? [{label: t('analysis.source.title'), value: t('analysis.paper.sameSource', {number: same + 1})}]
         : result.facts
     return [
-      heading(t('analysis.paper.table', {number: at + 1, name: result.name})),
+      headingBlock(t('analysis.paper.table', {number: at + 1, name: result.name})),
       {
         kind: 'facts',
         rows: [
@@ -142,10 +142,10 @@ export async function resultsInPrint(db: Reader, ability: Ability, paper: Workin
       },
       ...(result.parts ? [{kind: 'table' as const, ...result.parts}] : []),
       ...(result.parts && rows.length > 0
-        ? [text(t(result.isSample ? 'paper.sample.one' : 'analysis.hit.sheet'))]
+        ? [textBlock(t(result.isSample ? 'paper.sample.one' : 'analysis.hit.sheet'))]
         : []),
       ...(rows.length > 0 ? [{kind: 'table' as const, head, rows}] : []),
-      ...(result.cut ? [text(result.cut)] : []),
+      ...(result.cut ? [textBlock(result.cut)] : []),
     ]
   })
 }

@@ -1,26 +1,26 @@
 // Ledger tests that examine document numbers.
-import type {Hit} from './analysis.ts'
+import type {LedgerHit} from './analysis.ts'
 import {
-  agree,
-  type Book,
-  differ,
-  groups,
-  isRare,
+  haveSameValue,
+  type NumericLedger,
+  haveDifferentValues,
+  lineGroupsToHits,
+  createRareKeyPredicate,
   type LedgerTest,
-  remarkOn,
-  repeats,
-  runsOfBuyer,
-  transactions,
+  buildSkippedRowsRemark,
+  haveDuplicateValue,
+  groupAdjacentLinesByBuyer,
+  transactionLedgerKinds,
 } from './book.ts'
 
 /** Groups the rows that share a document number within one office. */
-async function repeated(book: Book) {
+async function groupRepeatedNumbers(book: NumericLedger) {
   const {office, number} = book
-  return runsOfBuyer(book, await book.sorted([office, number]), (a, b) => number[a] === number[b])
+  return groupAdjacentLinesByBuyer(book, await book.sorted([office, number]), (a, b) => number[a] === number[b])
 }
 
 /** Yields a hit for each pair of consecutive rows in a number series for which `by` returns more than zero. */
-function* neighbours({series}: Book, lines: Int32Array, by: (before: number, line: number) => number): Generator<Hit> {
+function* flagConsecutivePairs({series}: NumericLedger, lines: Int32Array, by: (before: number, line: number) => number): Generator<LedgerHit> {
   for (let place = 1; place < lines.length; place++) {
     const before = lines[place - 1]!
     const line = lines[place]!
@@ -29,12 +29,12 @@ function* neighbours({series}: Book, lines: Int32Array, by: (before: number, lin
   }
 }
 
-export const gaps: LedgerTest = {
-  kinds: transactions,
+export const numberGapsTest: LedgerTest = {
+  kinds: transactionLedgerKinds,
   reads: ['series', 'serial'],
   consults: ['office'],
   defaults: () => ({longest: 100}),
-  skips: (book) => [{reason: 'aloneInSeries', applies: isRare(book, book.series, 2)}],
+  skips: (book) => [{reason: 'aloneInSeries', applies: createRareKeyPredicate(book, book.series, 2)}],
   unsummed: true,
   async find(book, {longest}) {
     const {series, serial} = book
@@ -48,28 +48,28 @@ export const gaps: LedgerTest = {
       else if (between > 0) counts.missing += between
     }
     return {
-      hits: neighbours(book, lines, (a, b) => (missing(a, b) > longest ? 0 : missing(a, b))),
+      hits: flagConsecutivePairs(book, lines, (a, b) => (missing(a, b) > longest ? 0 : missing(a, b))),
       said: [
         {key: 'analysis.remark.missing', values: {missing: counts.missing, series: counts.series}},
-        ...remarkOn('jumps', counts.jumps),
-        ...remarkOn('noSeries', book.count - lines.length),
+        ...buildSkippedRowsRemark('jumps', counts.jumps),
+        ...buildSkippedRowsRemark('noSeries', book.count - lines.length),
       ],
     }
   },
 }
 
-export const repeatedNumbers: LedgerTest = {
-  kinds: transactions.filter((kind) => kind !== 'vouchers'),
+export const repeatedNumbersTest: LedgerTest = {
+  kinds: transactionLedgerKinds.filter((kind) => kind !== 'vouchers'),
   reads: ['number'],
   consults: ['party', 'day', 'amount', 'office'],
   async find(book) {
     const {party, day, amount} = book
     const areItems = (lines: Int32Array) =>
-      agree(lines, party) && agree(lines, day) && !repeats(lines, (line) => amount[line]!)
-    const documents = (await repeated(book)).reduce((count, lines) => count + Number(areItems(lines)), 0)
+      haveSameValue(lines, party) && haveSameValue(lines, day) && !haveDuplicateValue(lines, (line) => amount[line]!)
+    const documents = (await groupRepeatedNumbers(book)).reduce((count, lines) => count + Number(areItems(lines)), 0)
     return {
-      ...groups((await repeated(book)).filter((lines) => !areItems(lines))),
-      said: remarkOn('itemised', documents),
+      ...lineGroupsToHits((await groupRepeatedNumbers(book)).filter((lines) => !areItems(lines))),
+      said: buildSkippedRowsRemark('itemised', documents),
     }
   },
 }
@@ -78,25 +78,25 @@ export const repeatedNumbers: LedgerTest = {
  * Flags voucher numbers used on more than one date. A repeat on the same date is normal, because a voucher has one row
  * per account.
  */
-export const reusedNumbers: LedgerTest = {
+export const reusedNumbersTest: LedgerTest = {
   kinds: ['vouchers'],
   reads: ['number', 'day'],
   consults: ['office'],
-  find: async (book) => groups((await repeated(book)).filter((lines) => differ(lines, book.day))),
+  find: async (book) => lineGroupsToHits((await groupRepeatedNumbers(book)).filter((lines) => haveDifferentValues(lines, book.day))),
 }
 
-export const outOfOrder: LedgerTest = {
-  kinds: transactions,
+export const outOfOrderTest: LedgerTest = {
+  kinds: transactionLedgerKinds,
   reads: ['series', 'serial', 'day'],
   consults: ['office'],
   defaults: () => ({days: 7}),
   skips: (book) => [
-    {reason: 'aloneInSeries', applies: isRare(book, book.series, 2, (line) => !Number.isNaN(book.day[line]))},
+    {reason: 'aloneInSeries', applies: createRareKeyPredicate(book, book.series, 2, (line) => !Number.isNaN(book.day[line]))},
   ],
   unsummed: true,
   async find(book, {days}) {
     const {series, serial, day} = book
     const earlier = (a: number, b: number) => (day[a]! - day[b]! > days ? day[a]! - day[b]! : 0)
-    return {hits: neighbours(book, await book.sorted([series, serial, day]), earlier)}
+    return {hits: flagConsecutivePairs(book, await book.sorted([series, serial, day]), earlier)}
   },
 }

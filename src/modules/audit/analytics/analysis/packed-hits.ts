@@ -2,14 +2,14 @@
 // compressed with deflate.
 import {promisify} from 'node:util'
 import {deflate, inflateSync} from 'node:zlib'
-import type {Hit} from './analysis.ts'
+import type {LedgerHit} from './analysis.ts'
 
-export function hitPacker() {
+export function createHitPacker() {
   let numbers = new Int32Array(0)
   let size = 0
   let last = 0
   return {
-    add(lines: Hit['lines']): void {
+    add(lines: LedgerHit['lines']): void {
       const needed = size + lines.length + 1
       if (needed > numbers.length)
         numbers = new Int32Array(numbers.buffer.transfer(2 * needed * numbers.BYTES_PER_ELEMENT))
@@ -23,7 +23,7 @@ export function hitPacker() {
   }
 }
 
-export function* unpackedHits(packed: string): Generator<number[]> {
+export function* unpackHitLines(packed: string): Generator<number[]> {
   const bytes = inflateSync(Buffer.from(packed, 'base64'))
   for (let at = 0, last = 0; at < bytes.length; at += 4) {
     const lines = new Array<number>(bytes.readInt32LE(at))

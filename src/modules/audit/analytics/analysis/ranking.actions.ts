@@ -1,14 +1,14 @@
 import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
-import {rowsAt} from '../ledger/ledger.store.ts'
+import {selectLedgerRows} from '../ledger/ledger.store.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {testedEngagement} from './analysis.actions.ts'
-import {describedHits} from './explanation.page.ts'
-import {findingColumns, tabbed} from './finding-text.ts'
-import {draftFinding} from './in-paper.actions.ts'
-import {rankingOf} from './ranking.ts'
+import {lockTestableEngagement} from './analysis.actions.ts'
+import {describeLedgerHits} from './explanation.page.ts'
+import {ledgerFindingColumns, toTabSeparatedText} from './finding-text.ts'
+import {draftFindingFromResults} from './in-paper.actions.ts'
+import {rankLedgerRows} from './ranking.ts'
 import {findingsOfLedger} from './result.store.ts'
-import {analysisQueryOf, coverageOf, nameOf, noteOf, sentenceOf} from './result.ts'
+import {parseAnalysisQuery, describeResultCoverage, formatAnalysisName, formatHitNote, describeAnalysis} from './result.ts'
 
 const t = translator('th')
 const locale = {lang: 'th', t} as const
@@ -19,32 +19,32 @@ const locale = {lang: 'th', t} as const
  * @throws Refusal as `lockTestableEngagement` and `addFinding` do; conflict if the row fails no test or already has a
  * finding
  */
-export async function findingFromRow(tx: Tx, ledger: LedgerTable, line: number): Promise<string> {
-  const engagement = await testedEngagement(tx, ledger)
-  const failures = (await rankingOf(tx.db, ledger)).failuresOf(line)
-  const [row] = await rowsAt(tx.db, ledger.id, [line])
+export async function draftFindingFromRow(tx: Tx, ledger: LedgerTable, line: number): Promise<string> {
+  const engagement = await lockTestableEngagement(tx, ledger)
+  const failures = (await rankLedgerRows(tx.db, ledger)).failuresOf(line)
+  const [row] = await selectLedgerRows(tx.db, ledger.id, [line])
   if (!row || failures.length === 0) throw conflict('hit.problem.notOpen')
   if ((await findingsOfLedger(tx.db, ledger.id)).some((finding) => finding.line === line))
     throw conflict('hit.problem.findingAlready')
   const kinds = failures.map(({result}) => result.kind)
-  const columns = findingColumns(ledger, kinds)
+  const columns = ledgerFindingColumns(ledger, kinds)
   const cells = columns.cellsOf(row)
-  const described = await describedHits(
+  const described = await describeLedgerHits(
     tx.db,
     ledger,
     failures.map(({result, hit}) => ({kind: result.kind, lines: [line], ...hit})),
     locale,
   )
   const items = failures.map(({result, hit}, at) => {
-    const how = `(${sentenceOf(ledger, analysisQueryOf(result), t)} ${coverageOf(ledger, result, t).text})`
-    return ['-', described[at]?.label, hit && noteOf(result.kind, hit, t), how].filter(Boolean).join(' ')
+    const how = `(${describeAnalysis(ledger, parseAnalysisQuery(result), t)} ${describeResultCoverage(ledger, result, t).text})`
+    return ['-', described[at]?.label, hit && formatHitNote(result.kind, hit, t), how].filter(Boolean).join(' ')
   })
   const opening = t('hit.ranking.opening', {title: ledger.title, row: cells[0]!, tests: kinds.length})
   const texts = {
-    title: `${kinds.map((kind) => nameOf(kind, t)).join(', ')} (${cells[0]})`.slice(0, 240),
-    conditionFound: [opening, tabbed([columns.head, cells]), ...items].join('\n').slice(0, 7800),
+    title: `${kinds.map((kind) => formatAnalysisName(kind, t)).join(', ')} (${cells[0]})`.slice(0, 240),
+    conditionFound: [opening, toTabSeparatedText([columns.head, cells]), ...items].join('\n').slice(0, 7800),
   }
-  return draftFinding(
+  return draftFindingFromResults(
     tx,
     engagement,
     ledger,

@@ -1,40 +1,40 @@
 // The whole ranking as a workbook, with a column for each test to filter by.
 import {type Reader, translator, yieldToEventLoop} from '#core'
 import {orNotFound} from '#lib'
-import type {Sheet, SheetOf} from '#services/lists'
-import {rowColumns} from '../ledger/ledger.page.ts'
+import type {Sheet, SheetLoader} from '#services/lists'
+import {ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {type Locale, rowsByLine} from './hits.page.ts'
-import {cellOf} from './hits.sheet.ts'
-import {basisOf} from './ranking.page.ts'
-import {rankingOf} from './ranking.ts'
-import {analysisQueryOf, nameOf, sentenceOf} from './result.ts'
+import {type Locale, loadLedgerRowsByLine} from './hits.page.ts'
+import {toLedgerSheetCell} from './hits.sheet.ts'
+import {describeRankingBasis} from './ranking.page.ts'
+import {rankLedgerRows} from './ranking.ts'
+import {parseAnalysisQuery, formatAnalysisName, describeAnalysis} from './result.ts'
 
-const linesATime = 500
+const rowBatchSize = 500
 
 /** Loads the ranking sheet for the background export job. */
-export const rankingSheetOf: SheetOf = async ({db}, {ability}, {query, lang}) => {
+export const loadRankingSheet: SheetLoader = async ({db}, {ability}, {query, lang}) => {
   const ledger = orNotFound(await ledgers.one(db, ability, query.ledgerId ?? ''))
   return rankingSheet(db, ledger, {lang, t: translator(lang)})
 }
 
 export async function rankingSheet(db: Reader, ledger: LedgerTable, {lang, t}: Locale): Promise<Sheet> {
-  const ranking = await rankingOf(db, ledger)
+  const ranking = await rankLedgerRows(db, ledger)
   const tests = ranking.results.filter(({hitCount}) => hitCount)
-  const columns = rowColumns(ledger, lang, t)
+  const columns = ledgerDisplayColumns(ledger, lang, t)
   const source = [
     ledger.fileName,
-    ...basisOf(ledger, ranking, t),
-    ...tests.map((result) => sentenceOf(ledger, analysisQueryOf(result), t)),
+    ...describeRankingBasis(ledger, ranking, t),
+    ...tests.map((result) => describeAnalysis(ledger, parseAnalysisQuery(result), t)),
   ].join(' · ')
   async function* rows() {
-    for (let from = 0; from < ranking.lines.length; from += linesATime) {
-      const lines = [...ranking.lines.subarray(from, from + linesATime)]
-      const found = await rowsByLine(db, ledger.id, lines)
+    for (let from = 0; from < ranking.lines.length; from += rowBatchSize) {
+      const lines = [...ranking.lines.subarray(from, from + rowBatchSize)]
+      const found = await loadLedgerRowsByLine(db, ledger.id, lines)
       for (const [at, line] of lines.entries()) {
         const failed = ranking.failuresOf(line).map(({result}) => result)
-        const cells = columns.map((column) => cellOf(column, found.get(line)!))
+        const cells = columns.map((column) => toLedgerSheetCell(column, found.get(line)!))
         const marks = tests.map((result) => (failed.includes(result) ? 1 : null))
         yield [from + at + 1, failed.length, ...cells, ...marks, from + at === 0 ? source : null]
       }
@@ -51,7 +51,7 @@ export async function rankingSheet(db: Reader, ledger: LedgerTable, {lang, t}: L
       t('analysis.hit.number'),
       t('hit.ranking.score'),
       ...columns.map(({label}) => label),
-      ...tests.map(({kind}) => nameOf(kind, t)),
+      ...tests.map(({kind}) => formatAnalysisName(kind, t)),
       t('analysis.source.title'),
     ],
     widths: [

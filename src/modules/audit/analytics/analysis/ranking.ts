@@ -1,40 +1,40 @@
 // Ranks the rows of a ledger by how many tests they fail in the latest run of each. Explained hits do not count.
 import {type Reader, yieldToEventLoop} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {allReviewed, openHits} from './explanation.ts'
+import {applyExplanationsToResults, unexplainedHitLines} from './explanation.ts'
 import {type NumberedHit, numberedHits} from './hits.page.ts'
-import {resultsById, resultsOf} from './result.store.ts'
-import {latestTests, type Reviewed} from './result.ts'
-import {rowSizes} from './row-sizes.ts'
+import {ledgerResultsByIds, listLedgerResults} from './result.store.ts'
+import {latestTestResults, type ReviewedResult} from './result.ts'
+import {loadRowAmounts} from './row-sizes.ts'
 
 /**
  * Returns whether a test counts in the ranking. The number gaps test does not, because it flags only the rows on either
  * side of a gap.
  */
-export const isRanked = ({kind}: {kind: string}): boolean => kind !== 'gaps'
+export const isRankedTest = ({kind}: {kind: string}): boolean => kind !== 'gaps'
 
-export async function rankedResults(db: Reader, ledger: LedgerTable): Promise<Reviewed[]> {
-  const ids = latestTests(await resultsOf(db, ledger.id))
-    .filter(isRanked)
+export async function loadRankedResults(db: Reader, ledger: LedgerTable): Promise<ReviewedResult[]> {
+  const ids = latestTestResults(await listLedgerResults(db, ledger.id))
+    .filter(isRankedTest)
     .map(({id}) => id)
-  return allReviewed(db, ledger, latestTests(await resultsById(db, ids)))
+  return applyExplanationsToResults(db, ledger, latestTestResults(await ledgerResultsByIds(db, ids)))
 }
 
-export type Ranking = Awaited<ReturnType<typeof rankingOf>>
+export type LedgerRowRanking = Awaited<ReturnType<typeof rankLedgerRows>>
 
 /**
  * Ranks a ledger's rows. `lines` is ordered by the number of failed tests and then by amount, both descending.
  * `counts[n]` is the number of rows that fail n tests.
  */
-export async function rankingOf(db: Reader, ledger: LedgerTable) {
-  const results = await rankedResults(db, ledger)
+export async function rankLedgerRows(db: Reader, ledger: LedgerTable) {
+  const results = await loadRankedResults(db, ledger)
   const scores = new Uint8Array((ledger.rowCount ?? 0) + 1)
-  const tests: ReturnType<typeof scored>[] = []
+  const tests: ReturnType<typeof addResultScores>[] = []
   for (const result of results.filter(({hitCount}) => hitCount)) {
-    tests.push(scored(result, scores))
+    tests.push(addResultScores(result, scores))
     await yieldToEventLoop()
   }
-  const order = tests.length > 0 ? (await rowSizes(db, ledger)).largestFirst : []
+  const order = tests.length > 0 ? (await loadRowAmounts(db, ledger)).largestFirst : []
   const counts = new Array<number>(tests.length + 1).fill(0)
   for (const line of order) counts[scores[line]!]! += 1
   const starts = counts.map((_, score) => counts.slice(score + 1).reduce((sum, count) => sum + count, 0))
@@ -49,10 +49,10 @@ export async function rankingOf(db: Reader, ledger: LedgerTable) {
  * Adds one to the score of each row in a result's unexplained hits, and returns lookups by line. `fails` covers all
  * hits, and `hitOf` only the stored hits.
  */
-function scored(result: Reviewed, scores: Uint8Array) {
+function addResultScores(result: ReviewedResult, scores: Uint8Array) {
   const bits = new Uint8Array((scores.length >> 3) + 1)
   const fails = (line: number) => (bits[line >> 3]! & (1 << (line & 7))) !== 0
-  for (const lines of openHits(result))
+  for (const lines of unexplainedHitLines(result))
     for (const line of lines) {
       if (!fails(line)) scores[line]! += 1
       bits[line >> 3]! |= 1 << (line & 7)

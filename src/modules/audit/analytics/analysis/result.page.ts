@@ -1,59 +1,59 @@
 // The page of one ledger test or sample result: its parameters, hits, Benford charts and follow-up actions.
 import type {Translate} from '#core'
 import {newId} from '#lib'
-import {cell, figure} from '#services/approvals'
+import {documentCell, numericCell} from '#services/approvals'
 import type {JobProgress} from '#services/jobs'
-import {grouped} from '#thai'
-import {pageHead, pagerOf, withQuery} from '#web'
+import {formatWithCommas} from '#thai'
+import {pageHead, buildPager, withQuery} from '#web'
 import {isConsulting} from '../../fieldwork/engagement/engagement.ts'
-import {paperPath} from '../../fieldwork/paper/working-paper.ts'
-import {findingPath, takesDrafts} from '../../follow-up/finding/finding.ts'
-import {explanationPath, isSample, resultPath, samplesPath, testsPath, toPaperPath} from './analysis.ts'
-import {expectedShare, firstPair, sharesOf} from './first-digits.ts'
+import {workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
+import {findingPath, acceptsDraftFindings} from '../../follow-up/finding/finding.ts'
+import {explanationPath, isSample, resultPath, samplesPath, testsPath, resultsToPaperPath} from './analysis.ts'
+import {benfordExpectedShare, lowestDigitPair, calculateDigitShares} from './first-digits.ts'
 import {
-  firstHits,
+  takeFirstHits,
   type HitTable,
-  hitOfPage,
+  toHitViewModel,
   type Locale,
   type NumberedHit,
   numberedHits,
-  partsTable,
-  sourceFacts,
+  buildBreakdownTable,
+  resultSourceFacts,
 } from './hits.page.ts'
-import {isWhole} from './outcome.ts'
-import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
-import type {findingsOfLedger, ListedResult, papersWith} from './result.store.ts'
+import {areAllHitsStored} from './outcome.ts'
+import {crumbsToLedger, type LedgerContext} from './read-ledger.ts'
+import type {findingsOfLedger, ListedResult, listPapersWithResult} from './result.store.ts'
 import {
-  analysisQueryOf,
-  countsOf,
-  coverageOf,
-  hitsOf,
+  parseAnalysisQuery,
+  formatHitCounts,
+  describeResultCoverage,
+  parseStoredHits,
   linesOfHits,
-  nameOf,
-  outcomeText,
-  type Reviewed,
-  remarksOf,
-  sentenceOf,
-  summaryOf,
+  formatAnalysisName,
+  describeAnalysisOutcome,
+  type ReviewedResult,
+  formatResultRemarks,
+  describeAnalysis,
+  parseResultSummary,
 } from './result.ts'
 import type {LedgerResultTable} from './tables.ts'
-import {jobOfPage, stateOf} from './tests.page.ts'
+import {buildAnalysisJobView, buildTestStatusBadge} from './tests.page.ts'
 
 const plot = {left: 10, step: 46, bar: 30, top: 22, floor: 182}
 
 /**
  * Builds the first-digit chart: a bar for each digit's share, and a line through the shares that Benford's law expects.
  */
-function chartOf(result: LedgerResultTable) {
-  const {parts} = summaryOf(result)
+function buildFirstDigitChart(result: LedgerResultTable) {
+  const {parts} = parseResultSummary(result)
   if (result.kind !== 'firstDigits' || !parts) return null
-  const shares = sharesOf(parts)
+  const shares = calculateDigitShares(parts)
   const yOf = (share: number) =>
-    Math.round(plot.floor - (share / Math.max(expectedShare(1), ...shares)) * (plot.floor - plot.top))
+    Math.round(plot.floor - (share / Math.max(benfordExpectedShare(1), ...shares)) * (plot.floor - plot.top))
   const bars = shares.map((share, at) => {
     const x = plot.left + at * plot.step
     const y = yOf(share)
-    const expectedY = yOf(expectedShare(at + 1))
+    const expectedY = yOf(benfordExpectedShare(at + 1))
     const labelY = Math.min(y, expectedY) - 8
     return {
       digit: at + 1,
@@ -73,20 +73,20 @@ function chartOf(result: LedgerResultTable) {
  * Builds the Benford chart for the first two digits. Horizontal positions are percentages, so that the labels keep
  * their size on a phone.
  */
-function pairChartOf(result: LedgerResultTable, t: Translate) {
-  const {pairs} = summaryOf(result)
+function buildDigitPairChart(result: LedgerResultTable, t: Translate) {
+  const {pairs} = parseResultSummary(result)
   if (!pairs) return null
   const rows = pairs.reduce((sum, count) => sum + count, 0)
-  const named = hitsOf(result).map(({note}) => Number(note?.pair))
-  const expected = (at: number) => rows * expectedShare(firstPair + at)
+  const named = parseStoredHits(result).map(({note}) => Number(note?.pair))
+  const expected = (at: number) => rows * benfordExpectedShare(lowestDigitPair + at)
   const highest = Math.max(expected(0), ...pairs)
   const yOf = (count: number) => Math.round(plot.floor - (count / highest) * (plot.floor - plot.top))
   const xOf = (at: number) => `${(3 + at * 1.04).toFixed(2)}%`
   const bars = pairs.map((count, at) => {
-    const pair = firstPair + at
+    const pair = lowestDigitPair + at
     const rank = named.indexOf(pair)
     const isClose = (other: number) =>
-      Math.abs(other - pair) < 5 && Math.abs(yOf(pairs[other - firstPair]!) - yOf(count)) < 13
+      Math.abs(other - pair) < 5 && Math.abs(yOf(pairs[other - lowestDigitPair]!) - yOf(count)) < 13
     return {
       pair,
       x: xOf(at),
@@ -100,37 +100,37 @@ function pairChartOf(result: LedgerResultTable, t: Translate) {
     }
   })
   const table = {
-    head: [cell(t('hit.digits.pair')), figure(t('analysis.part.rows')), figure(t('hit.digits.expected'))],
+    head: [documentCell(t('hit.digits.pair')), numericCell(t('analysis.part.rows')), numericCell(t('hit.digits.expected'))],
     rows: pairs.map((count, at) => [
-      cell(String(firstPair + at)),
-      figure(grouped(count)),
-      figure(grouped(Math.round(expected(at)))),
+      documentCell(String(lowestDigitPair + at)),
+      numericCell(formatWithCommas(count)),
+      numericCell(formatWithCommas(Math.round(expected(at)))),
     ]),
   }
   return {bars, table}
 }
 
 const hitsOnPage = 50
-const rowsOfHit = 10
+const maxRowsPerHit = 10
 
 /** Returns the page of hits that starts at `query.after`, or the single hit numbered `query.hit` with all its rows. */
 export function requestedHits(hits: readonly NumberedHit[], query: Record<string, string>): NumberedHit[] {
   const one = hits.filter(({number}) => String(number) === query.hit)
   const after = /^\d{1,6}$/.test(query.after ?? '') && Number(query.after) < hits.length ? Number(query.after) : 0
-  return one.length > 0 ? one : firstHits(hits.slice(after, after + hitsOnPage), hitsOnPage * rowsOfHit, rowsOfHit)
+  return one.length > 0 ? one : takeFirstHits(hits.slice(after, after + hitsOnPage), hitsOnPage * maxRowsPerHit, maxRowsPerHit)
 }
 
-type ResultPageRead = LedgerRead & {
-  result: Reviewed
+type ResultPageData = LedgerContext & {
+  result: ReviewedResult
   table: HitTable
   beyond: {id: string; text: string}[]
   progress: JobProgress | null
   others: readonly ListedResult[]
-  papers: Awaited<ReturnType<typeof papersWith>>
+  papers: Awaited<ReturnType<typeof listPapersWithResult>>
   findings: Awaited<ReturnType<typeof findingsOfLedger>>
 }
 
-export function resultPage(read: ResultPageRead, locale: Locale) {
+export function resultPage(read: ResultPageData, locale: Locale) {
   const {ledger, result, writes} = read
   const {t} = locale
   const {kind} = result
@@ -139,29 +139,29 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
   const above = isSample(kind) ? samplesPath(ledger) : testsPath(ledger)
   const hits = numberedHits(result)
   const isEnded = result.hitCount !== null
-  const isStored = isWhole(result, hits)
+  const isStored = areAllHitsStored(result, hits)
   const first = hits.findIndex(({number}) => number === read.table.hits[0]?.place) + 1
   const last = Math.max(first - 1, 0) + read.table.hits.length
   const open = hits.filter(({explanation}) => !explanation).length
   const isEarlier = isEnded && !linesOfHits(result)
   const explain = writes && !isSample(kind) && !isEarlier ? explanationPath(ledger, 'new') : null
-  const coverage = coverageOf(ledger, result, t)
-  const counts = coverage.tested === 0 && !result.hitCount ? stateOf(ledger, result, t).label : countsOf(result, t)
+  const coverage = describeResultCoverage(ledger, result, t)
+  const counts = coverage.tested === 0 && !result.hitCount ? buildTestStatusBadge(ledger, result, t).label : formatHitCounts(result, t)
   const origin = {result: result.id}
   const revocationOf = (id: string | null) =>
     writes && id ? withQuery(`${explanationPath(ledger, id)}/revocation`, origin) : null
   const findingOf = findingButtons(read, t)
   return {
-    ...pageHead(nameOf(kind, t), ...crumbsToLedger(read, t), {label: t(`analysis.${list}.title`), href: above}),
-    badge: isEnded && !isSample(kind) ? stateOf(ledger, result, t) : null,
-    lead: sentenceOf(ledger, analysisQueryOf(result), t),
+    ...pageHead(formatAnalysisName(kind, t), ...crumbsToLedger(read, t), {label: t(`analysis.${list}.title`), href: above}),
+    badge: isEnded && !isSample(kind) ? buildTestStatusBadge(ledger, result, t) : null,
+    lead: describeAnalysis(ledger, parseAnalysisQuery(result), t),
     means: t(`analysis.kind.${kind}.means`),
-    ...jobOfPage(read.progress, path, t),
-    parameters: analysisQueryOf(result).parameters,
+    ...buildAnalysisJobView(read.progress, path, t),
+    parameters: parseAnalysisQuery(result).parameters,
     counts: isEnded ? counts : null,
     coverage: isEnded ? coverage : null,
     remarks: [
-      ...remarksOf(result, t),
+      ...formatResultRemarks(result, t),
       ...(isSample(kind) && writes ? [t('sampling.nextStep')] : []),
       ...(isEnded && hits.length < (result.hitCount ?? 0) ? [t('analysis.remark.largest', {kept: hits.length})] : []),
       ...(isEarlier && writes ? [t('hit.earlier')] : []),
@@ -169,13 +169,13 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
     explained: result.review?.explained.size ?? 0,
     toExplained: open < hits.length && open >= last ? `${withQuery(path, {after: open})}#hits` : null,
     ticks: explain && open > 1 ? {action: explain, ...origin, all: withQuery(explain, {...origin, all: 'yes'})} : null,
-    pairChart: pairChartOf(result, t),
-    chart: chartOf(result),
-    parts: partsTable(result, t),
+    pairChart: buildDigitPairChart(result, t),
+    chart: buildFirstDigitChart(result),
+    parts: buildBreakdownTable(result, t),
     head: read.table.head,
     hits: read.table.hits.map((hit, at) => ({
-      ...hitOfPage(hit),
-      all: hit.more > 0 && hit.rows.length <= rowsOfHit ? `${path}?hit=${hit.place}` : null,
+      ...toHitViewModel(hit),
+      all: hit.more > 0 && hit.rows.length <= maxRowsPerHit ? `${path}?hit=${hit.place}` : null,
       finding: findingOf(hit.place, !hit.explanationId),
       explain:
         explain && !hit.explanationId ? {href: withQuery(explain, {...origin, tick: hit.place}), tick: open > 1} : null,
@@ -185,19 +185,19 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
       revoke: revocationOf(hit.explanationId),
     })),
     beyond: read.beyond.map(({id, text}) => ({text, revoke: revocationOf(id)})),
-    pager: pagerOf(first > 1 ? path : null, last < hits.length ? withQuery(path, {after: last}) : null),
+    pager: buildPager(first > 1 ? path : null, last < hits.length ? withQuery(path, {after: last}) : null),
     workbook: hits.length > 0 ? {href: `${path}/hits.xlsx`, byJob: !isStored, submission: newId()} : null,
     findingOfAll: hits.length > 1 && !isSample(kind) ? findingOf(null, open > 0) : null,
-    toPaper: writes && isEnded ? `${toPaperPath(ledger)}?result=${result.id}` : null,
+    toPaper: writes && isEnded ? `${resultsToPaperPath(ledger)}?result=${result.id}` : null,
     again: writes
       ? {href: `${above}/${isSample(kind) ? 'new' : kind}?like=${result.id}`, label: t(`analysis.${list}.again`)}
       : null,
-    facts: sourceFacts(read, locale),
-    papers: read.papers.map((paper) => ({href: paperPath(paper), label: `${paper.reference} ${paper.title}`})),
+    facts: resultSourceFacts(read, locale),
+    papers: read.papers.map((paper) => ({href: workingPaperPath(paper), label: `${paper.reference} ${paper.title}`})),
     others: read.others.map((other) => ({
       href: resultPath(ledger, other.id),
       at: other.recordedAt,
-      said: `${sentenceOf(ledger, analysisQueryOf(other), t)} · ${outcomeText(ledger, other, t)}`,
+      said: `${describeAnalysis(ledger, parseAnalysisQuery(other), t)} · ${describeAnalysisOutcome(ledger, other, t)}`,
     })),
   }
 }
@@ -206,8 +206,8 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
  * Creates a function that returns, for one hit or for all hits, a link to the existing finding or a button to draft
  * one, or null if neither applies.
  */
-function findingButtons({engagement, ledger, result, writes, findings}: ResultPageRead, t: Translate) {
-  const drafts = writes && takesDrafts(engagement) && !isConsulting(engagement)
+function findingButtons({engagement, ledger, result, writes, findings}: ResultPageData, t: Translate) {
+  const drafts = writes && acceptsDraftFindings(engagement) && !isConsulting(engagement)
   const action = `${resultPath(ledger, result.id)}/findings`
   return (hit: number | null, isOpen: boolean) => {
     const made = findings.find(

@@ -1,35 +1,35 @@
 import type {Deps, Translate} from '#core'
-import {conflict, idPattern, idsOf, notFound, orNotFound} from '#lib'
-import {planJob} from '#services/jobs'
+import {conflict, idPattern, pluckIds, notFound, orNotFound} from '#lib'
+import {scheduleJob} from '#services/jobs'
 import {listRoutes, sendSheet} from '#services/lists'
-import {type Ctx, field, formGroup, queryOf, type Routes, readerOf} from '#web'
-import {ticked} from '#web/fields'
+import {type Ctx, field, formGroup, parseQueryParams, type Routes, getPageReader} from '#web'
+import {requiredTickedIds} from '#web/fields'
 import {paperRoute} from '../../fieldwork/paper/paper-route.ts'
-import {paperFileOf, paperOf} from '../../fieldwork/paper/read-paper.ts'
-import {paperPath} from '../../fieldwork/paper/working-paper.ts'
+import {loadEngagementForPapers, loadWorkingPaper} from '../../fieldwork/paper/read-paper.ts'
+import {workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {exportHitsJob, isSample, rankingPath, resultPath, testsPath} from './analysis.ts'
 import {explainHits, revokeExplanation} from './explanation.actions.ts'
-import {describedExplanations, describedHits, explainedBeyond, hitId} from './explanation.page.ts'
-import {recordedWith} from './explanation.store.ts'
-import {allReviewed, openHits, reviewed} from './explanation.ts'
+import {describeExplainedHits, describeLedgerHits, listUnstoredHitExplanations, hitId} from './explanation.page.ts'
+import {listExplanationBatch} from './explanation.store.ts'
+import {applyExplanationsToResults, unexplainedHitLines, applyHitExplanations} from './explanation.ts'
 import {explanationText, hitTable, numberedHits} from './hits.page.ts'
 import {hitsSheet} from './hits.sheet.ts'
-import {findingFromHit, putInPaper, takeFromPaper} from './in-paper.actions.ts'
-import {isWhole, maxStoredRows} from './outcome.ts'
-import {rankedResults} from './ranking.ts'
+import {draftFindingFromHit, attachResultsToPaper, detachResultFromPaper} from './in-paper.actions.ts'
+import {areAllHitsStored, maxStoredRows} from './outcome.ts'
+import {loadRankedResults} from './ranking.ts'
 import {
   crumbsToLedger,
   ledgerForms,
   ledgerRoute,
-  loadForTester,
-  readLedger,
-  requireTestable,
-  resultOf,
+  loadLedgerForTester,
+  loadLedgerContext,
+  assertLedgerTestable,
+  loadRequestedResult,
 } from './read-ledger.ts'
 import {requestedHits, resultPage} from './result.page.ts'
-import {findingsOfLedger, paperChoices, papersWith, progressOf, resultsById, resultsOf} from './result.store.ts'
-import {hitsOf, latestTests, nameOf, outcomeText} from './result.ts'
+import {findingsOfLedger, paperChoices, listPapersWithResult, loadResultProgress, ledgerResultsByIds, listLedgerResults} from './result.store.ts'
+import {parseStoredHits, latestTestResults, formatAnalysisName, describeAnalysisOutcome} from './result.ts'
 
 const resultRoute = `${ledgerRoute}/results/:resultId`
 
@@ -39,11 +39,11 @@ const resultRoute = `${ledgerRoute}/results/:resultId`
 export function resultRoutes(router: Routes, deps: Deps): void {
   ledgerForms(router, deps)('toPaper', {
     path: `${ledgerRoute}/results/paper`,
-    load: (ctx: Ctx) => loadOffered(ctx, deps),
-    requireOpen: requireTestable,
+    load: (ctx: Ctx) => loadAttachableResults(ctx, deps),
+    requireOpen: assertLedgerTestable,
     fields: {
       paperId: field.reference({label: 'paper.one', help: 'analysis.paper.signedHelp', blank: null}),
-      results: field.custom({kind: 'checkboxes', label: 'analysis.paper.results'}, ticked()),
+      results: field.custom({kind: 'checkboxes', label: 'analysis.paper.results'}, requiredTickedIds()),
     },
     async widgets({ledger, offered}, t) {
       const papers = (await paperChoices(deps.db, ledger.engagementId)).map(({id, reference, title, state}) => ({
@@ -52,15 +52,15 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       }))
       const options = offered.map((row) => ({
         value: row.id,
-        label: nameOf(row.kind, t),
-        help: outcomeText(ledger, row, t),
+        label: formatAnalysisName(row.kind, t),
+        help: describeAnalysisOutcome(ledger, row, t),
       }))
       return {paperId: {options: [{value: 'new', label: t('analysis.paper.new')}, ...papers]}, results: {options}}
     },
-    values: ({offered}) => ({paperId: 'new', results: idsOf(offered)}),
+    values: ({offered}) => ({paperId: 'new', results: pluckIds(offered)}),
     page({named, ...data}, t) {
       const back = named ? resultPath(data.ledger, named.id) : testsPath(data.ledger)
-      const label = named ? nameOf(named.kind, t) : t('analysis.tests.title')
+      const label = named ? formatAnalysisName(named.kind, t) : t('analysis.tests.title')
       return {
         title: t('analysis.paper.put'),
         lead: t('analysis.paper.lead'),
@@ -70,8 +70,8 @@ export function resultRoutes(router: Routes, deps: Deps): void {
         hidden: named ? [{name: 'result', value: named.id}] : [],
       }
     },
-    run: (tx, {ledger}, {paperId, results}) => putInPaper(tx, ledger, results, paperId === 'new' ? null : paperId),
-    redirect: (id, {ledger}) => paperPath({engagementId: ledger.engagementId, id}),
+    run: (tx, {ledger}, {paperId, results}) => attachResultsToPaper(tx, ledger, results, paperId === 'new' ? null : paperId),
+    redirect: (id, {ledger}) => workingPaperPath({engagementId: ledger.engagementId, id}),
     flash: 'analysis.said.inPaper',
   })
   listRoutes(router, deps, {path: resultRoute, view: 'audit/analysis/result', page: (ctx) => loadResult(ctx, deps)})
@@ -79,10 +79,10 @@ export function resultRoutes(router: Routes, deps: Deps): void {
   const button = formGroup(router, deps, {messages: 'analysis'})
   button('export', {
     postTo: `${resultRoute}/hits.xlsx`,
-    load: (ctx: Ctx) => endedResult(ctx, deps),
+    load: (ctx: Ctx) => loadCompletedResult(ctx, deps),
     run({db, actor}, {result}, _, {ctx}) {
       const payload = {query: {resultId: result.id}, form: 'xlsx', lang: ctx.state.lang}
-      return planJob(db, {kind: exportHitsJob, payload, accountId: actor.accountId})
+      return scheduleJob(db, {kind: exportHitsJob, payload, accountId: actor.accountId})
     },
     redirect: (id) => `/jobs/${id}`,
     flash: 'export.planned',
@@ -90,19 +90,19 @@ export function resultRoutes(router: Routes, deps: Deps): void {
   })
   button('finding', {
     postTo: `${resultRoute}/findings`,
-    load: (ctx: Ctx) => endedResult(ctx, deps),
+    load: (ctx: Ctx) => loadCompletedResult(ctx, deps),
     fields: {hit: field.omissible(field.integer(1, maxStoredRows))},
     adapt: (_, {state}) => (state.body.hit === 'all' ? {hit: null} : {}),
-    run: (tx, data, {hit}) => findingFromHit(tx, data, hit),
+    run: (tx, data, {hit}) => draftFindingFromHit(tx, data, hit),
     redirect: findingPath,
     flash: 'analysis.said.finding',
     created: true,
   })
   button('removal', {
     postTo: `${paperRoute}/results/:resultId/removal`,
-    load: async (ctx: Ctx) => paperOf(ctx, deps, (await paperFileOf(ctx, deps)).engagement.id),
-    run: (tx, {engagementId, id}, _, {param}) => takeFromPaper(tx, engagementId, id, param('resultId')),
-    redirect: (_, paper) => paperPath(paper),
+    load: async (ctx: Ctx) => loadWorkingPaper(ctx, deps, (await loadEngagementForPapers(ctx, deps)).engagement.id),
+    run: (tx, {engagementId, id}, _, {param}) => detachResultFromPaper(tx, engagementId, id, param('resultId')),
+    redirect: (_, paper) => workingPaperPath(paper),
     flash: 'analysis.said.removed',
   })
 }
@@ -111,32 +111,32 @@ export function resultRoutes(router: Routes, deps: Deps): void {
  * Loads the results that can be attached to a working paper: the result named in the request, or else the latest result
  * of each test.
  */
-async function loadOffered(ctx: Ctx, deps: Deps) {
-  const data = await loadForTester(ctx, deps)
-  const ended = (await resultsOf(deps.db, data.ledger.id)).filter(({hitCount}) => hitCount !== null)
-  const {result} = ctx.method === 'POST' ? ctx.state.body : queryOf(ctx)
+async function loadAttachableResults(ctx: Ctx, deps: Deps) {
+  const data = await loadLedgerForTester(ctx, deps)
+  const ended = (await listLedgerResults(deps.db, data.ledger.id)).filter(({hitCount}) => hitCount !== null)
+  const {result} = ctx.method === 'POST' ? ctx.state.body : parseQueryParams(ctx)
   const named = ended.find(({id}) => id === result)
-  return {...data, named, offered: await allReviewed(deps.db, data.ledger, named ? [named] : latestTests(ended))}
+  return {...data, named, offered: await applyExplanationsToResults(deps.db, data.ledger, named ? [named] : latestTestResults(ended))}
 }
 
 async function loadResult(ctx: Ctx, deps: Deps) {
   const {db} = deps
-  const reader = readerOf(ctx, deps)
-  const data = await readLedger(ctx, deps)
+  const reader = getPageReader(ctx, deps)
+  const data = await loadLedgerContext(ctx, deps)
   const {ledger} = data
-  const result = await resultOf(ctx, deps, data)
-  const all = isSample(result.kind) ? [] : await resultsOf(db, ledger.id)
+  const result = await loadRequestedResult(ctx, deps, data)
+  const all = isSample(result.kind) ? [] : await listLedgerResults(db, ledger.id)
   const more = {
     result,
-    table: await hitTable(db, {ledger, result}, requestedHits(numberedHits(result), queryOf(ctx)), reader),
-    beyond: await explainedBeyond(db, {ledger, result}, reader),
-    progress: await progressOf(db, result),
-    others: await allReviewed(
+    table: await hitTable(db, {ledger, result}, requestedHits(numberedHits(result), parseQueryParams(ctx)), reader),
+    beyond: await listUnstoredHitExplanations(db, {ledger, result}, reader),
+    progress: await loadResultProgress(db, result),
+    others: await applyExplanationsToResults(
       db,
       ledger,
       all.filter(({id, kind, hitCount}) => kind === result.kind && id !== result.id && hitCount !== null),
     ),
-    papers: await papersWith(db, ledger.engagementId, result.id),
+    papers: await listPapersWithResult(db, ledger.engagementId, result.id),
     findings: await findingsOfLedger(db, ledger.id),
   }
   return resultPage({...data, ...more}, reader)
@@ -146,25 +146,25 @@ async function loadResult(ctx: Ctx, deps: Deps) {
  * Loads the completed result named in the URL.
  * @throws Refusal not-found, including while the result's job is still running
  */
-async function endedResult(ctx: Ctx, deps: Deps) {
-  const data = await readLedger(ctx, deps)
-  const result = await resultOf(ctx, deps, data)
+async function loadCompletedResult(ctx: Ctx, deps: Deps) {
+  const data = await loadLedgerContext(ctx, deps)
+  const result = await loadRequestedResult(ctx, deps, data)
   if (result.hitCount === null) throw notFound()
   return {ledger: data.ledger, result}
 }
 
 async function sendHits(ctx: Ctx, deps: Deps): Promise<void> {
-  const data = await endedResult(ctx, deps)
-  if (!isWhole(data.result, hitsOf(data.result))) throw conflict('analysis.problem.tooLong')
-  const sheet = hitsSheet(deps.db, data, readerOf(ctx, deps))
+  const data = await loadCompletedResult(ctx, deps)
+  if (!areAllHitsStored(data.result, parseStoredHits(data.result))) throw conflict('analysis.problem.tooLong')
+  const sheet = hitsSheet(deps.db, data, getPageReader(ctx, deps))
   await sendSheet(ctx, deps, sheet)
 }
 
-const maxAtOnce = 500
+const maxHitsPerExplanation = 500
 
 type Origin = Awaited<ReturnType<typeof loadOrigin>>
 
-const backOf = ({ledger, result}: Origin) => (result ? resultPath(ledger, result.id) : rankingPath(ledger))
+const originPath = ({ledger, result}: Origin) => (result ? resultPath(ledger, result.id) : rankingPath(ledger))
 
 /**
  * Keeps the query string in the form's action, because it selects the hits and is needed to redisplay a rejected form.
@@ -176,24 +176,24 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
     messages: 'hit',
     above: (data, t) => [
       ...crumbsToLedger(data, t),
-      {label: data.result ? nameOf(data.result.kind, t) : t('analysis.ranking.title'), href: backOf(data)},
+      {label: data.result ? formatAnalysisName(data.result.kind, t) : t('analysis.ranking.title'), href: originPath(data)},
     ],
   })
   form('explain', {
     path: `${ledgerRoute}/explanations/new`,
-    load: (ctx: Ctx) => loadTicked(ctx, deps),
-    elsewhere: (data) => (data.hits.length > 0 ? null : {location: backOf(data), flash: {key: 'hit.problem.tickSome'}}),
-    requireOpen: requireTestable,
+    load: (ctx: Ctx) => loadSelectedHits(ctx, deps),
+    elsewhere: (data) => (data.hits.length > 0 ? null : {location: originPath(data), flash: {key: 'hit.problem.tickSome'}}),
+    requireOpen: assertLedgerTestable,
     fields: {
       reason: field.textarea(1000, {help: true, rows: 3}),
-      hits: field.custom({kind: 'checkboxes'}, ticked()),
+      hits: field.custom({kind: 'checkboxes'}, requiredTickedIds()),
     },
     async widgets({ledger, hits, isCut}, _, ctx) {
-      const described = await describedHits(deps.db, ledger, hits, readerOf(ctx, deps))
+      const described = await describeLedgerHits(deps.db, ledger, hits, getPageReader(ctx, deps))
       const options = hits.map(({id}, at) => ({value: id, ...described[at]!}))
-      return {hits: {options, help: isCut ? 'hit.help.firstHits' : 'hit.help.hits', values: {most: maxAtOnce}}}
+      return {hits: {options, help: isCut ? 'hit.help.firstHits' : 'hit.help.hits', values: {most: maxHitsPerExplanation}}}
     },
-    values: ({hits}) => ({hits: idsOf(hits)}),
+    values: ({hits}) => ({hits: pluckIds(hits)}),
     page,
     run: (tx, {ledger}, {hits, reason}) => explainHits(tx, ledger, hits, reason),
     created: true,
@@ -202,13 +202,13 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
     path: `${ledgerRoute}/explanations/:explanationId/revocation`,
     load: (ctx: Ctx) => loadExplanation(ctx, deps),
     requireOpen(data) {
-      requireTestable(data)
+      assertLedgerTestable(data)
       if (data.explanation.revokedIn !== null) throw conflict('hit.problem.revoked')
     },
     fields: {reason: field.textarea(1000, {label: 'hit.field.revocation', rows: 2}), together: field.checkbox()},
     widgets: ({others}) => ({together: others > 0 ? {values: {others}} : null}),
     async lead({ledger, explanation}, t, ctx) {
-      const [described] = await describedExplanations(deps.db, ledger, [explanation], readerOf(ctx, deps))
+      const [described] = await describeExplainedHits(deps.db, ledger, [explanation], getPageReader(ctx, deps))
       return {hit: described?.label ?? '', explanation: explanationText('explained', explanation, t)}
     },
     page,
@@ -220,9 +220,9 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
  * Loads the ledger and the result whose page the user came from. `result` is null if the user came from the ranking.
  */
 async function loadOrigin(ctx: Ctx, deps: Deps) {
-  const data = await loadForTester(ctx, deps)
-  const id = queryOf(ctx).result ?? ''
-  const [result] = await resultsById(deps.db, idPattern.test(id) ? [id] : [])
+  const data = await loadLedgerForTester(ctx, deps)
+  const id = parseQueryParams(ctx).result ?? ''
+  const [result] = await ledgerResultsByIds(deps.db, idPattern.test(id) ? [id] : [])
   return {...data, result: result?.ledgerId === data.ledger.id && !isSample(result.kind) ? result : null}
 }
 
@@ -230,22 +230,22 @@ async function loadOrigin(ctx: Ctx, deps: Deps) {
  * Loads the unexplained hits that the user selected on a result's page, or the hits of the rows selected in the
  * ranking.
  */
-async function loadTicked(ctx: Ctx, deps: Deps) {
+async function loadSelectedHits(ctx: Ctx, deps: Deps) {
   const data = await loadOrigin(ctx, deps)
   const {ledger, result} = data
   const query = new URLSearchParams(ctx.querystring)
   const ticks = new Set(query.getAll('tick').map(Number))
   const hits = result
-    ? numberedHits(await reviewed(deps.db, ledger, result))
+    ? numberedHits(await applyHitExplanations(deps.db, ledger, result))
         .filter(({number, explanation}) => !explanation && (query.has('all') || ticks.has(number)))
         .map((hit) => ({...hit, kind: result.kind, id: hitId(result, hit)}))
-    : (await rankedResults(deps.db, ledger)).flatMap((each) =>
-        openHits(each)
+    : (await loadRankedResults(deps.db, ledger)).flatMap((each) =>
+        unexplainedHitLines(each)
           .filter((lines) => lines.some((line) => ticks.has(line)))
           .map((lines) => ({lines, kind: each.kind, id: hitId(each, {lines})}))
           .toArray(),
       )
-  return {...data, hits: hits.slice(0, maxAtOnce), isCut: hits.length > maxAtOnce}
+  return {...data, hits: hits.slice(0, maxHitsPerExplanation), isCut: hits.length > maxHitsPerExplanation}
 }
 
 /**
@@ -255,7 +255,7 @@ async function loadTicked(ctx: Ctx, deps: Deps) {
 async function loadExplanation(ctx: Ctx, deps: Deps) {
   const data = await loadOrigin(ctx, deps)
   const id = String(ctx.params.explanationId)
-  const rows = idPattern.test(id) ? await recordedWith(deps.db, data.ledger.id, id) : []
+  const rows = idPattern.test(id) ? await listExplanationBatch(deps.db, data.ledger.id, id) : []
   const explanation = orNotFound(rows.find((row) => row.id === id))
   return {...data, explanation, others: rows.filter((row) => row.id !== id && row.revokedIn === null).length}
 }

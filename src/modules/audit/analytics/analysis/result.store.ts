@@ -1,15 +1,15 @@
 // Stores ledger test results and loads the default test parameters. Anyone who may read a ledger may read its results.
 import {sql} from 'kysely'
-import {contains, type Reader, type Writer, withEvents} from '#core'
+import {columnContains, type Reader, type Writer, withEvents} from '#core'
 import {type JobProgress, jobProgress} from '#services/jobs'
 import {holidayCalendar, readSetting} from '#services/settings'
-import {addDays, type Day, dayFrom, fiscalYearEnd, fiscalYearOf, fiscalYearStart, yearOf} from '#thai'
-import {rowsAt} from '../ledger/ledger.store.ts'
+import {addDays, type Day, dayFromParts, fiscalYearEnd, fiscalYearOf, fiscalYearStart, yearOf} from '#thai'
+import {selectLedgerRows} from '../ledger/ledger.store.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import type {Usual} from './book.ts'
+import type {LedgerTestDefaults} from './book.ts'
 import type {LedgerFindingTable, LedgerResultTable} from './tables.ts'
 
-export const results = withEvents('ledgerResult', {
+export const ledgerResultRows = withEvents('ledgerResult', {
   subject: 'Ledger',
   of: 'ledgerId',
   event: 'audit.analysis',
@@ -21,7 +21,7 @@ export const results = withEvents('ledgerResult', {
 export type ListedResult = Omit<LedgerResultTable, 'hits' | 'packedHits'>
 
 /** Lists a ledger's results without their hits, newest first. */
-export const resultsOf = (db: Reader, ledgerId: string): Promise<ListedResult[]> =>
+export const listLedgerResults = (db: Reader, ledgerId: string): Promise<ListedResult[]> =>
   db
     .selectFrom('ledgerResult')
     .select(['id', 'ledgerId', 'unitId', 'kind', 'parameters', 'jobId', 'hitCount', 'rowCount', 'amount', 'summary'])
@@ -30,10 +30,10 @@ export const resultsOf = (db: Reader, ledgerId: string): Promise<ListedResult[]>
     .orderBy('id', 'desc')
     .execute()
 
-export const resultsById = async (db: Reader, ids: readonly string[]): Promise<LedgerResultTable[]> =>
+export const ledgerResultsByIds = async (db: Reader, ids: readonly string[]): Promise<LedgerResultTable[]> =>
   ids.length === 0 ? [] : db.selectFrom('ledgerResult').selectAll().where('id', 'in', ids).execute()
 
-export const uncountedResults = (db: Reader) =>
+export const listResultsWithoutCoverage = (db: Reader) =>
   db
     .selectFrom('ledgerResult')
     .select(['id', 'ledgerId', 'kind', 'parameters'])
@@ -42,19 +42,19 @@ export const uncountedResults = (db: Reader) =>
     .execute()
 
 /** Returns the progress of a pending result's job, or null once the result is complete. */
-export async function progressOf(db: Reader, result: ListedResult | undefined): Promise<JobProgress | null> {
+export async function loadResultProgress(db: Reader, result: ListedResult | undefined): Promise<JobProgress | null> {
   if (!result || result.hitCount !== null) return null
   // Old jobs are deleted, so a missing job counts as failed.
   return (await jobProgress(db, result.jobId ?? '')) ?? {state: 'failed', percent: 0, said: null, error: null}
 }
 
 /** Lists the working papers to which a result is attached, ordered by reference. */
-export const papersWith = (db: Reader, engagementId: string, resultId: string) =>
+export const listPapersWithResult = (db: Reader, engagementId: string, resultId: string) =>
   db
     .selectFrom('workingPaper')
     .select(['id', 'engagementId', 'reference', 'title'])
     .where('engagementId', '=', engagementId)
-    .where(contains(sql.ref('ledgerResults'), resultId))
+    .where(columnContains(sql.ref('ledgerResults'), resultId))
     .orderBy('referenceKey')
     .execute()
 
@@ -66,7 +66,7 @@ export const paperChoices = (db: Reader, engagementId: string) =>
     .orderBy('referenceKey')
     .execute()
 
-const standingFindings = (db: Reader) =>
+const selectActiveFindings = (db: Reader) =>
   db
     .selectFrom('ledgerFinding')
     .innerJoin('finding', 'finding.id', 'ledgerFinding.findingId')
@@ -75,12 +75,12 @@ const standingFindings = (db: Reader) =>
     .orderBy('finding.number')
 
 /** The findings that were drafted from a result and not withdrawn. */
-export const findingsFrom = (db: Reader, resultId: string) =>
-  standingFindings(db).where('resultId', '=', resultId).where('ledgerFinding.line', 'is', null).execute()
+export const listResultFindings = (db: Reader, resultId: string) =>
+  selectActiveFindings(db).where('resultId', '=', resultId).where('ledgerFinding.line', 'is', null).execute()
 
 /** Lists the findings drafted from any of a ledger's results or from its ranking, except withdrawn findings. */
 export const findingsOfLedger = (db: Reader, ledgerId: string) =>
-  standingFindings(db)
+  selectActiveFindings(db)
     .innerJoin('ledgerResult', 'ledgerResult.id', 'ledgerFinding.resultId')
     .where('ledgerResult.ledgerId', '=', ledgerId)
     .select('resultId')
@@ -90,8 +90,8 @@ export const insertLedgerFinding = (db: Writer, row: LedgerFindingTable) =>
   db.insertInto('ledgerFinding').values(row).execute()
 
 /** Loads the values from which a ledger's default test parameters are taken. */
-export async function usualFor(db: Reader, ledger: LedgerTable, today: Day): Promise<Usual> {
-  const year = fiscalYearOf((await middleDay(db, ledger)) ?? today)
+export async function loadLedgerTestDefaults(db: Reader, ledger: LedgerTable, today: Day): Promise<LedgerTestDefaults> {
+  const year = fiscalYearOf((await findMedianDate(db, ledger)) ?? today)
   return {
     limit: (await readSetting(db, 'audit.procurementLimit', today)) * 100,
     from: fiscalYearStart(year),
@@ -101,22 +101,22 @@ export async function usualFor(db: Reader, ledger: LedgerTable, today: Day): Pro
   }
 }
 
-const probes = 51
+const dateSampleSize = 51
 
 /** Returns the median date of rows sampled evenly across the ledger. A few mistyped dates do not affect the median. */
-async function middleDay(db: Reader, {id, rowCount}: LedgerTable): Promise<Day | undefined> {
-  const lines = Array.from({length: probes}, (_, step) => Math.floor((step * (rowCount ?? 0)) / probes) + 1)
-  const days = (await rowsAt(db, id, lines)).flatMap(({day}) => day ?? []).sort()
+async function findMedianDate(db: Reader, {id, rowCount}: LedgerTable): Promise<Day | undefined> {
+  const lines = Array.from({length: dateSampleSize}, (_, step) => Math.floor((step * (rowCount ?? 0)) / dateSampleSize) + 1)
+  const days = (await selectLedgerRows(db, id, lines)).flatMap(({day}) => day ?? []).sort()
   return days[days.length >> 1]
 }
 
-async function holidaysWithin(db: Reader, first: Day, last: Day): Promise<Pick<Usual, 'holidays' | 'years'>> {
+async function holidaysWithin(db: Reader, first: Day, last: Day): Promise<Pick<LedgerTestDefaults, 'holidays' | 'years'>> {
   const calendar = await holidayCalendar(db)
   const all = Array.from({length: yearOf(last) - yearOf(first) + 1}, (_, step) => yearOf(first) + step)
-  const years = all.filter((year) => calendar.covers(dayFrom(year, 1, 1)))
-  const holidays: Usual['holidays'] = {}
+  const years = all.filter((year) => calendar.covers(dayFromParts(year, 1, 1)))
+  const holidays: LedgerTestDefaults['holidays'] = {}
   for (const year of years)
-    for (let day = dayFrom(year, 1, 1); yearOf(day) === year; day = addDays(day, 1)) {
+    for (let day = dayFromParts(year, 1, 1); yearOf(day) === year; day = addDays(day, 1)) {
       const name = calendar.holiday(day)
       if (name !== null) holidays[day] = name
     }

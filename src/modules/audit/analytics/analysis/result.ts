@@ -4,38 +4,38 @@ import {createHash} from 'node:crypto'
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import {formatBaht} from '#thai'
-import {fieldLabel} from '../ledger/ledger.page.ts'
+import {ledgerFieldLabel} from '../ledger/ledger.page.ts'
 import {ledgerFields} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
   type AnalysisQuery,
-  type Hit,
+  type LedgerHit,
   isSample,
-  type Reason,
+  type RowSkipReason,
   type ResultKind,
   type StoredHit,
-  type Summary,
-  type Terms,
+  type AnalysisSummary,
+  type AnalysisParameters,
   testKinds,
 } from './analysis.ts'
-import {measures} from './at-issue.ts'
-import {shapeOf} from './book.store.ts'
-import {sinceField} from './book.ts'
-import {filledFields} from './cells.ts'
+import {atIssueMeasures} from './at-issue.ts'
+import {getLedgerShape} from './book.store.ts'
+import {ageingStartField} from './book.ts'
+import {listExpectedLedgerFields} from './cells.ts'
 import {ledgerTests} from './ledger-tests.ts'
-import {isWhole, type Outcome} from './outcome.ts'
-import {unpackedHits} from './packed-hits.ts'
+import {areAllHitsStored, type AnalysisOutcome} from './outcome.ts'
+import {unpackHitLines} from './packed-hits.ts'
 import type {HitExplanationTable, LedgerResultTable} from './tables.ts'
 
-export const analysisQueryOf = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'parameters'>): AnalysisQuery => ({
+export const parseAnalysisQuery = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'parameters'>): AnalysisQuery => ({
   kind,
-  parameters: readJson<Partial<Terms>>(parameters),
+  parameters: readJson<Partial<AnalysisParameters>>(parameters),
 })
 
-export const hitsOf = ({hits}: Pick<LedgerResultTable, 'hits'>): StoredHit[] => readJson(hits ?? '[]')
-export const summaryOf = ({summary}: Pick<LedgerResultTable, 'summary'>): Summary => readJson(summary ?? '{}')
+export const parseStoredHits = ({hits}: Pick<LedgerResultTable, 'hits'>): StoredHit[] => readJson(hits ?? '[]')
+export const parseResultSummary = ({summary}: Pick<LedgerResultTable, 'summary'>): AnalysisSummary => readJson(summary ?? '{}')
 
-export const storedOutcome = ({summary, hits, coverage, ...counts}: Outcome) => ({
+export const serialiseAnalysisOutcome = ({summary, hits, coverage, ...counts}: AnalysisOutcome) => ({
   ...counts,
   summary: JSON.stringify(summary),
   hits: JSON.stringify(hits),
@@ -51,30 +51,30 @@ type Review = {
   grown: ReadonlyMap<string, HitExplanationTable>
   open: Pick<LedgerResultTable, 'hitCount' | 'rowCount' | 'amount'>
 }
-export type Reviewed<Result = LedgerResultTable> = Result & {review?: Review}
+export type ReviewedResult<Result = LedgerResultTable> = Result & {review?: Review}
 
 /** Returns a key that identifies a hit within its result, even if the hit's `lines` are truncated. */
-export const hitKey = ({lines, count}: Hit & {count?: number}): string => `${lines[0]}-${count ?? lines.length}`
+export const hitKey = ({lines, count}: LedgerHit & {count?: number}): string => `${lines[0]}-${count ?? lines.length}`
 
 /**
  * Returns the line numbers of every hit. Returns null for a large result from an earlier release, which did not store
  * them all.
  */
 export function linesOfHits(result: LedgerResultTable): IteratorObject<number[]> | null {
-  if (result.packedHits) return unpackedHits(result.packedHits)
-  const hits = hitsOf(result)
-  return isWhole(result, hits) ? hits.values().map(({lines}) => lines) : null
+  if (result.packedHits) return unpackHitLines(result.packedHits)
+  const hits = parseStoredHits(result)
+  return areAllHitsStored(result, hits) ? hits.values().map(({lines}) => lines) : null
 }
 
 /** Returns the latest completed result of each test. `results` must be ordered newest first. */
-export const latestTests = <Result extends Counted>(results: readonly Result[]): Result[] =>
+export const latestTestResults = <Result extends ResultCounts>(results: readonly Result[]): Result[] =>
   testKinds.flatMap((kind) => results.find((each) => each.kind === kind && each.hitCount !== null) ?? [])
 
 /**
  * Hashes a result with its explanations and its ledger's hashes. A working paper's sign-off covers the result through
  * this hash.
  */
-export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: Reviewed): string {
+export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: ReviewedResult): string {
   const {kind, parameters, hitCount, rowCount, amount, summary, hits, recordedAt, recordedByName} = result
   const all = [
     fileHash,
@@ -93,41 +93,41 @@ export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: Reviewed
   return createHash('sha256').update(JSON.stringify(all)).digest('hex')
 }
 
-export const nameOf = (kind: ResultKind, t: Translate): string => t(`analysis.kind.${kind}.name`)
+export const formatAnalysisName = (kind: ResultKind, t: Translate): string => t(`analysis.kind.${kind}.name`)
 
 /**
  * Describes what a test looks for or how a sample is drawn, with all parameters and this ledger type's field labels.
  */
-export function sentenceOf(ledger: LedgerTable, {kind, parameters}: AnalysisQuery, t: Translate): string {
+export function describeAnalysis(ledger: LedgerTable, {kind, parameters}: AnalysisQuery, t: Translate): string {
   const {holidays: _, years: __, bounds = [], ...plain} = parameters
-  const shape = shapeOf(ledger)
+  const shape = getLedgerShape(ledger)
   return t(plain.perPair ? 'hit.digits.does' : `analysis.kind.${kind}.does`, {
     ...plain,
     bounds: bounds.map(formatBaht).join(' / '),
     rows: ledger.rowCount ?? 0,
-    party: fieldLabel(ledger, 'party', t),
-    since: fieldLabel(ledger, sinceField(shape), t),
-    fields: filledFields(shape)
-      .map((field) => fieldLabel(ledger, field, t))
+    party: ledgerFieldLabel(ledger, 'party', t),
+    since: ledgerFieldLabel(ledger, ageingStartField(shape), t),
+    fields: listExpectedLedgerFields(shape)
+      .map((field) => ledgerFieldLabel(ledger, field, t))
       .join(', '),
   })
 }
 
-type Counted = Reviewed<Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amount'>>
+type ResultCounts = ReviewedResult<Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amount'>>
 
 /**
  * Returns the result without its total amount, for places where the total could be mistaken for the amount in question.
  */
-export const unsummed = ({review, ...result}: Counted): Counted => ({
+export const withoutTotalAmount = ({review, ...result}: ResultCounts): ResultCounts => ({
   ...result,
   amount: null,
   ...(review && {review: {...review, open: {...review.open, amount: null}}}),
 })
 
 /** Formats the number of hits, the number of rows if that differs, and their total amount. */
-export function countsOf({kind, hitCount, rowCount, amount, review}: Counted, t: Translate): string {
+export function formatHitCounts({kind, hitCount, rowCount, amount, review}: ResultCounts, t: Translate): string {
   if (review?.explained.size) {
-    const values = {open: countsOf({kind, ...review.open}, t), explained: review.explained.size}
+    const values = {open: formatHitCounts({kind, ...review.open}, t), explained: review.explained.size}
     return t(review.open.hitCount ? 'hit.someExplained' : 'hit.allExplained', values)
   }
   if (!hitCount) return t('analysis.found.none')
@@ -144,20 +144,20 @@ export function countsOf({kind, hitCount, rowCount, amount, review}: Counted, t:
   )
 }
 
-type Covered = Pick<LedgerResultTable, 'kind' | 'coverage'>
+type ResultCoverage = Pick<LedgerResultTable, 'kind' | 'coverage'>
 
 /**
  * Describes how many of the ledger's rows were tested and why the others were skipped. `tested` is null until the
  * coverage of an earlier release's result is backfilled.
  */
-export function coverageOf(ledger: LedgerTable, {kind, coverage}: Covered, t: Translate) {
+export function describeResultCoverage(ledger: LedgerTable, {kind, coverage}: ResultCoverage, t: Translate) {
   const rows = ledger.rowCount ?? 0
   if (coverage === null) return {tested: null, rows, untested: [], text: t('analysis.coverage.unknown', {rows})}
   const {tested, untested} = readJson(coverage)
-  const why = (reason: Reason) => {
+  const why = (reason: RowSkipReason) => {
     const field = ledgerFields.find((each) => each === reason)
     return field
-      ? t('analysis.coverage.lacks', {field: fieldLabel(ledger, field, t)})
+      ? t('analysis.coverage.lacks', {field: ledgerFieldLabel(ledger, field, t)})
       : t(`analysis.coverage.reason.${reason}`)
   }
   const reasons = untested
@@ -170,20 +170,20 @@ export function coverageOf(ledger: LedgerTable, {kind, coverage}: Covered, t: Tr
 }
 
 /** Describes what a test found, always together with how many rows it covered. */
-export function outcomeText(ledger: LedgerTable, result: Counted & Covered, t: Translate): string {
-  const {tested, text} = coverageOf(ledger, result, t)
-  return `${tested === 0 && !result.hitCount ? t('analysis.state.noRows') : countsOf(result, t)} · ${text}`
+export function describeAnalysisOutcome(ledger: LedgerTable, result: ResultCounts & ResultCoverage, t: Translate): string {
+  const {tested, text} = describeResultCoverage(ledger, result, t)
+  return `${tested === 0 && !result.hitCount ? t('analysis.state.noRows') : formatHitCounts(result, t)} · ${text}`
 }
 
-export const noteOf = (kind: ResultKind, {note}: Pick<StoredHit, 'note'>, t: Translate): string | null =>
+export const formatHitNote = (kind: ResultKind, {note}: Pick<StoredHit, 'note'>, t: Translate): string | null =>
   note ? t(note.pair ? 'hit.digits.note' : `analysis.kind.${kind}.note`, note) : null
 
 const repeatsCoverage = /\.(?:noSeries|noHolidays|noClass)$/
 
-export function remarksOf(result: Pick<LedgerResultTable, 'kind' | 'summary' | 'coverage'>, t: Translate): string[] {
-  const {said = [], atIssue: amount} = summaryOf(result)
+export function formatResultRemarks(result: Pick<LedgerResultTable, 'kind' | 'summary' | 'coverage'>, t: Translate): string[] {
+  const {said = [], atIssue: amount} = parseResultSummary(result)
   return [
-    ...(amount ? [t('analysis.atIssue.ofAll', {what: t(`analysis.atIssue.${measures[result.kind]}`), amount})] : []),
+    ...(amount ? [t('analysis.atIssue.ofAll', {what: t(`analysis.atIssue.${atIssueMeasures[result.kind]}`), amount})] : []),
     ...said
       .filter(({key}) => result.coverage === null || !repeatsCoverage.test(key))
       .map(({key, values}) => t(key, values)),

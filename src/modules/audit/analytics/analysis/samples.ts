@@ -2,18 +2,18 @@
 // from being reproduced. Samples without a `side` must still be drawn from all rows, regardless of sign.
 import {invalidField} from '#lib'
 import {drawSample} from '../../fieldwork/paper/sample.ts'
-import type {Found, Hit, Part, SampleKind, Terms} from './analysis.ts'
-import {type Book, countWhere, partsOf, remarkOn, sizeOf} from './book.ts'
+import type {LedgerTestOutput, LedgerHit, BreakdownRow, SampleKind, AnalysisParameters} from './analysis.ts'
+import {type NumericLedger, countLedgerRowsWhere, buildLedgerBreakdown, buildSkippedRowsRemark, absoluteRowAmount} from './book.ts'
 
 /** Returns whether a row is outside the sampled population because its amount has the opposite sign. */
-export const isApart = (book: Book, side: Terms['side'], line: number): boolean =>
+export const hasOppositeSign = (book: NumericLedger, side: AnalysisParameters['side'], line: number): boolean =>
   side !== undefined && book.amount[line]! < 0 !== (side === 'negative')
 
 /**
  * Counts and sums the rows of one sign whose absolute amount is `least` or more. The loop makes no function calls,
  * because it runs several times per sample.
  */
-function rowsFrom({amount: amounts}: Book, side: Terms['side'], least: number): Part {
+function totalRowsFromAmount({amount: amounts}: NumericLedger, side: AnalysisParameters['side'], least: number): BreakdownRow {
   const sign = side === 'negative' ? -1 : 1
   const part = {count: 0, amount: 0}
   for (let line = 1; line < amounts.length; line++) {
@@ -29,9 +29,9 @@ function rowsFrom({amount: amounts}: Book, side: Terms['side'], least: number): 
  * Returns the row count and amount of the population. Rows with a zero or missing amount count as positive, except in
  * monetary unit sampling, which cannot draw them.
  */
-function populationOf(book: Book, kind: SampleKind, side: Terms['side'], negative: Part): Part {
+function measurePopulation(book: NumericLedger, kind: SampleKind, side: AnalysisParameters['side'], negative: BreakdownRow): BreakdownRow {
   if (side === 'negative') return negative
-  const {count, amount} = rowsFrom(book, 'positive', 1)
+  const {count, amount} = totalRowsFromAmount(book, 'positive', 1)
   if (!side) return {count: book.count, amount: amount + negative.amount}
   return {count: kind === 'monetary' ? count : book.count - negative.count, amount}
 }
@@ -40,54 +40,54 @@ function populationOf(book: Book, kind: SampleKind, side: Terms['side'], negativ
  * Draws a random, stratified or monetary unit sample from a ledger.
  * @throws Refusal invalid if the ledger does not allow such a sample
  */
-export function drawFrom(book: Book, kind: SampleKind, terms: Terms): Found {
+export function drawLedgerSample(book: NumericLedger, kind: SampleKind, terms: AnalysisParameters): LedgerTestOutput {
   const {size, side} = terms
-  const negative = rowsFrom(book, 'negative', 1)
-  const population = populationOf(book, kind, side, negative)
+  const negative = totalRowsFromAmount(book, 'negative', 1)
+  const population = measurePopulation(book, kind, side, negative)
   const {count} = population
   if (count === 0 && side === 'negative') throw invalidField('side', 'sampling.problem.noRows')
   if (count === 0) throw invalidField('kind', 'sampling.problem.noRows')
   if (size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
-  const found = {random: atRandom, strata: byStrata, monetary: byMoney}[kind](book, terms, population)
+  const found = {random: drawRandomSample, strata: drawStratifiedSample, monetary: drawMonetaryUnitSample}[kind](book, terms, population)
   const remark = {key: `sampling.remark.${side ?? 'all'}`, values: {rows: negative.count, amount: negative.amount}}
   return {...found, population, said: [...(found.said ?? []), ...(negative.count > 0 ? [remark] : [])]}
 }
 
-function atRandom(book: Book, {size, seed, side}: Terms, {count}: Part): Found {
+function drawRandomSample(book: NumericLedger, {size, seed, side}: AnalysisParameters, {count}: BreakdownRow): LedgerTestOutput {
   const places = drawSample({count, size, seed, method: 'random'})
-  const hits: Hit[] = []
+  const hits: LedgerHit[] = []
   for (let line = 1, passed = 0; hits.length < size; line++)
-    if (!isApart(book, side, line) && ++passed === places[hits.length]) hits.push({lines: [line]})
+    if (!hasOppositeSign(book, side, line) && ++passed === places[hits.length]) hits.push({lines: [line]})
   return {hits}
 }
 
-function byStrata(book: Book, {size, seed, bounds, side}: Terms): Found {
+function drawStratifiedSample(book: NumericLedger, {size, seed, bounds, side}: AnalysisParameters): LedgerTestOutput {
   const stratumOf = (line: number) =>
-    isApart(book, side, line) ? -1 : bounds.findLastIndex((bound) => sizeOf(book, line) > bound) + 1
-  const parts = shared(partsOf(book, bounds.length + 1, stratumOf), size, side ? 2 : 1)
+    hasOppositeSign(book, side, line) ? -1 : bounds.findLastIndex((bound) => absoluteRowAmount(book, line) > bound) + 1
+  const parts = allocateToStrata(buildLedgerBreakdown(book, bounds.length + 1, stratumOf), size, side ? 2 : 1)
   const strata = parts.map(({count, drawn}, place) => ({
     places: new Set(drawSample({count, size: drawn, seed: `${seed}/${place + 1}`, method: 'random'})),
     passed: 0,
   }))
-  const hits: Hit[] = []
+  const hits: LedgerHit[] = []
   for (let line = 1; line <= book.count; line++) {
     const place = stratumOf(line)
     const stratum = strata[place]
     if (stratum?.places.has(++stratum.passed)) hits.push({lines: [line], note: {stratum: place + 1}})
   }
-  const unknown = side === 'negative' ? 0 : countWhere(book, (line) => Number.isNaN(book.amount[line]))
-  return {hits, parts, said: remarkOn('noAmount', unknown)}
+  const unknown = side === 'negative' ? 0 : countLedgerRowsWhere(book, (line) => Number.isNaN(book.amount[line]))
+  return {hits, parts, said: buildSkippedRowsRemark('noAmount', unknown)}
 }
 
 /**
  * Allocates the sample size to strata: first `least` items each, then one at a time to the stratum that would have the
  * most money per item drawn.
  */
-function shared(strata: readonly Part[], size: number, least: number): Required<Part>[] {
+function allocateToStrata(strata: readonly BreakdownRow[], size: number, least: number): Required<BreakdownRow>[] {
   const parts = strata.map((part) => ({...part, drawn: Math.min(part.count, least)}))
   const fewest = parts.reduce((sum, {drawn}) => sum + drawn, 0)
   if (size < fewest) throw invalidField('size', 'analysis.problem.fewerThanStrata', {fewest})
-  const weight = (one: Required<Part>, other: Required<Part>) => BigInt(one.amount) * BigInt(other.drawn + 1)
+  const weight = (one: Required<BreakdownRow>, other: Required<BreakdownRow>) => BigInt(one.amount) * BigInt(other.drawn + 1)
   for (let left = size - fewest; left > 0; left--) {
     const open = parts.filter(({count, drawn}) => drawn < count)
     open.reduce((best, part) => (weight(part, best) >= weight(best, part) ? part : best)).drawn += 1
@@ -99,11 +99,11 @@ function shared(strata: readonly Part[], size: number, least: number): Required<
  * Finds the rows at or above the sampling interval, which are all examined. Removing them shortens the interval, so
  * this repeats until no further row qualifies.
  */
-function examinedInFull(book: Book, side: Terms['side'], total: number, size: number) {
+function findHighValueRows(book: NumericLedger, side: AnalysisParameters['side'], total: number, size: number) {
   let full = {count: 0, amount: 0, from: 0}
   while (full.count < size) {
     const from = Math.ceil((total - full.amount) / (size - full.count))
-    const {count, amount} = rowsFrom(book, side, from)
+    const {count, amount} = totalRowsFromAmount(book, side, from)
     if (count === full.count) return {count, amount, from}
     full = {count, amount, from}
   }
@@ -111,14 +111,14 @@ function examinedInFull(book: Book, side: Terms['side'], total: number, size: nu
 }
 
 /** Draws a monetary unit sample: each satang is a sampling unit, and a row is selected if any of its units is drawn. */
-function byMoney(book: Book, {size, seed, side}: Terms, {amount: total}: Part): Found {
+function drawMonetaryUnitSample(book: NumericLedger, {size, seed, side}: AnalysisParameters, {amount: total}: BreakdownRow): LedgerTestOutput {
   if (total < size || !Number.isSafeInteger(total)) throw invalidField('kind', 'analysis.problem.noMoney')
-  const full = side ? examinedInFull(book, side, total, size) : {count: 0, amount: 0, from: Number.POSITIVE_INFINITY}
+  const full = side ? findHighValueRows(book, side, total, size) : {count: 0, amount: 0, from: Number.POSITIVE_INFINITY}
   const left = size - full.count
   const drawn = left > 0 ? drawSample({count: total - full.amount, size: left, seed, method: 'interval'}) : []
-  const hits: Hit[] = []
+  const hits: LedgerHit[] = []
   for (let line = 1, sum = 0, next = 0; line <= book.count; line++) {
-    const amount = isApart(book, side, line) ? 0 : sizeOf(book, line)
+    const amount = hasOppositeSign(book, side, line) ? 0 : absoluteRowAmount(book, line)
     const first = next
     if (amount >= full.from) hits.push({lines: [line]})
     else sum += amount

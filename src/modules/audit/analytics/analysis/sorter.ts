@@ -2,31 +2,31 @@
 import {yieldToEventLoop} from '#core'
 
 /** A whole number for each line, or NaN where the row has none. Lines count from 1. */
-export type Numbers = Float32Array | Float64Array
+export type NumericColumnValues = Float32Array | Float64Array
 
 /**
  * Returns the line numbers that pass `wanted` and have a value in every key column, sorted by those keys and then by
  * line. The next call overwrites the returned array. Columns that were not loaded are ignored.
  */
-export type Sorted = (keys: readonly Numbers[], wanted?: (line: number) => boolean) => Promise<Int32Array>
+export type LineSorter = (keys: readonly NumericColumnValues[], wanted?: (line: number) => boolean) => Promise<Int32Array>
 
 const radix = 2 ** 16
 
-export function sorter(count: number): Sorted {
+export function createLineSorter(count: number): LineSorter {
   const lists = [new Int32Array(count), new Int32Array(count)] as const
   const digits = new Uint16Array(count + 1)
   const starts = new Int32Array(radix + 1)
   return async (columns, wanted = () => true) => {
     const keys = columns.filter(({length}) => length > 0)
-    const size = listed(lists[0], keys, wanted)
+    const size = collectSortableLines(lists[0], keys, wanted)
     let from = lists[0].subarray(0, size)
     let to = lists[1].subarray(0, size)
     for (const key of keys.toReversed()) {
-      const [least, most] = spanOf(key)
+      const [least, most] = findValueRange(key)
       for (let unit = 1; unit <= most - least; unit *= radix) {
         await yieldToEventLoop()
         takeDigits(digits, key, least, unit)
-        spread(from, to, digits, starts.fill(0))
+        distributeByDigit(from, to, digits, starts.fill(0))
         ;[from, to] = [to, from]
       }
     }
@@ -35,7 +35,7 @@ export function sorter(count: number): Sorted {
   }
 }
 
-function listed(list: Int32Array, keys: readonly Numbers[], wanted: (line: number) => boolean): number {
+function collectSortableLines(list: Int32Array, keys: readonly NumericColumnValues[], wanted: (line: number) => boolean): number {
   let size = 0
   for (let line = 1; line <= list.length; line++) {
     let sum = 0
@@ -45,7 +45,7 @@ function listed(list: Int32Array, keys: readonly Numbers[], wanted: (line: numbe
   return size
 }
 
-function spanOf(key: Numbers): [least: number, most: number] {
+function findValueRange(key: NumericColumnValues): [least: number, most: number] {
   let least = Number.POSITIVE_INFINITY
   let most = Number.NEGATIVE_INFINITY
   for (let line = 1; line < key.length; line++) {
@@ -59,11 +59,11 @@ function spanOf(key: Numbers): [least: number, most: number] {
  * Extracts one 16-bit radix digit of every line's key. Reading in line order is much faster than random access during
  * the sort.
  */
-function takeDigits(digits: Uint16Array, key: Numbers, least: number, unit: number): void {
+function takeDigits(digits: Uint16Array, key: NumericColumnValues, least: number, unit: number): void {
   for (let line = 1; line < key.length; line++) digits[line] = (key[line]! - least) / unit
 }
 
-function spread(from: Int32Array, to: Int32Array, digits: Uint16Array, starts: Int32Array): void {
+function distributeByDigit(from: Int32Array, to: Int32Array, digits: Uint16Array, starts: Int32Array): void {
   for (let place = 0; place < from.length; place++) starts[digits[from[place]!]! + 1]!++
   for (let digit = 1; digit < radix; digit++) starts[digit]! += starts[digit - 1]!
   for (let place = 0; place < from.length; place++) to[starts[digits[from[place]!]!]!++] = from[place]!

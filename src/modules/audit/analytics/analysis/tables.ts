@@ -1,8 +1,8 @@
 // The database tables for ledger test results, their explanations and the findings drafted from them.
 
 import type {Json} from '#lib'
-import type {Recorded} from '../../paper-columns.ts'
-import type {Coverage, ResultKind, StoredHit, Summary} from './analysis.ts'
+import type {AuditRecordedColumns} from '../../paper-columns.ts'
+import type {AnalysisCoverage, ResultKind, StoredHit, AnalysisSummary} from './analysis.ts'
 
 declare module '#core' {
   interface Database {
@@ -17,7 +17,7 @@ declare module '#core' {
  * `rowCount` and `amount` are those of all rows hit, while `hits` may hold only the largest. `parameters`, `summary`,
  * `hits` and `coverage` are JSON. The results of earlier versions get their `coverage` from a job after the upgrade.
  */
-export type LedgerResultTable = Recorded & {
+export type LedgerResultTable = AuditRecordedColumns & {
   id: string
   ledgerId: string
   unitId: string
@@ -27,11 +27,11 @@ export type LedgerResultTable = Recorded & {
   hitCount: number | null
   rowCount: number | null
   amount: number | null
-  summary: Json<Summary> | null
+  summary: Json<AnalysisSummary> | null
   hits: Json<StoredHit[]> | null
   /** The packed line numbers of all hits, set if `hits` is truncated. Earlier releases did not store them. */
   packedHits: string | null
-  coverage: Json<Coverage> | null
+  coverage: Json<AnalysisCoverage> | null
 }
 
 /**
@@ -45,7 +45,7 @@ export type LedgerFindingTable = {findingId: string; resultId: string; hit: numb
  * explanation or revocation increments the ledger's `revision`, so that a working paper can show the explanations valid
  * at an earlier time.
  */
-export type HitExplanationTable = Recorded & {
+export type HitExplanationTable = AuditRecordedColumns & {
   id: string
   ledgerId: string
   unitId: string

@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
 import {callout, pageHead} from '#web'
-import {fieldLabel} from '../ledger/ledger.page.ts'
+import {ledgerFieldLabel} from '../ledger/ledger.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
   isSample,
@@ -13,29 +13,29 @@ import {
   type TestKind,
   testGroups,
   testsPath,
-  toPaperPath,
+  resultsToPaperPath,
 } from './analysis.ts'
-import {measures} from './at-issue.ts'
-import {shapeOf} from './book.store.ts'
-import type {Usual} from './book.ts'
-import {ledgerTests, testsFor} from './ledger-tests.ts'
-import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
+import {atIssueMeasures} from './at-issue.ts'
+import {getLedgerShape} from './book.store.ts'
+import type {LedgerTestDefaults} from './book.ts'
+import {ledgerTests, listTestsWithMissingFields} from './ledger-tests.ts'
+import {crumbsToLedger, type LedgerContext} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
 import {
-  analysisQueryOf,
-  countsOf,
-  coverageOf,
-  nameOf,
-  type Reviewed,
-  sentenceOf,
-  summaryOf,
-  unsummed,
+  parseAnalysisQuery,
+  formatHitCounts,
+  describeResultCoverage,
+  formatAnalysisName,
+  type ReviewedResult,
+  describeAnalysis,
+  parseResultSummary,
+  withoutTotalAmount,
 } from './result.ts'
 
 const listPaths = {tests: testsPath, samples: samplesPath, ranking: rankingPath}
 
 /** Builds the heading and tabs shared by a ledger's tests, ranking and samples pages. */
-export function listHead(read: LedgerRead, which: keyof typeof listPaths, t: Translate) {
+export function buildAnalysisPageHead(read: LedgerContext, which: keyof typeof listPaths, t: Translate) {
   const {ledger, why} = read
   return {
     ...pageHead(t(`analysis.${which}.title`), ...crumbsToLedger(read, t)),
@@ -50,7 +50,7 @@ export function listHead(read: LedgerRead, which: keyof typeof listPaths, t: Tra
 }
 
 /** Builds the progress bar of a running test job, or the error callout of a failed job. */
-export function jobOfPage(progress: JobProgress | null, href: string, t: Translate) {
+export function buildAnalysisJobView(progress: JobProgress | null, href: string, t: Translate) {
   const failed = progress?.state === 'failed'
   const why = progress?.error ? t(progress.error.key, progress.error.values) : null
   return {
@@ -62,37 +62,37 @@ export function jobOfPage(progress: JobProgress | null, href: string, t: Transla
   }
 }
 
-type TestsRead = {ended: readonly Reviewed<ListedResult>[]; usual: Usual; progress: JobProgress | null}
+type TestsPageData = {ended: readonly ReviewedResult<ListedResult>[]; usual: LedgerTestDefaults; progress: JobProgress | null}
 
-export function testsPage(read: LedgerRead, {ended, usual, progress}: TestsRead, t: Translate) {
+export function testsPage(read: LedgerContext, {ended, usual, progress}: TestsPageData, t: Translate) {
   const {ledger, writes} = read
   const path = testsPath(ledger)
-  const tests = ledger.confirmedOn ? testsFor(shapeOf(ledger)) : []
+  const tests = ledger.confirmedOn ? listTestsWithMissingFields(getLedgerShape(ledger)) : []
   const rowOf = (kind: TestKind) => {
     const last = ended.find((result) => result.kind === kind)
     const open = last?.review?.open ?? last
-    const params = last ? analysisQueryOf(last) : {kind, parameters: ledgerTests[kind].defaults?.(usual) ?? {}}
+    const params = last ? parseAnalysisQuery(last) : {kind, parameters: ledgerTests[kind].defaults?.(usual) ?? {}}
     return {
       kind,
-      name: nameOf(kind, t),
-      does: sentenceOf(ledger, params, t),
+      name: formatAnalysisName(kind, t),
+      does: describeAnalysis(ledger, params, t),
       href: last ? resultPath(ledger, last.id) : writes ? `${path}/${kind}` : null,
       explained: last?.review?.explained.size ?? 0,
       hits: open?.hitCount ?? null,
       rows: open?.rowCount ?? null,
       amount: open?.amount ?? null,
-      state: stateOf(ledger, last, t),
-      coverage: last ? coverageOf(ledger, last, t) : null,
+      state: buildTestStatusBadge(ledger, last, t),
+      coverage: last ? describeResultCoverage(ledger, last, t) : null,
       counts: last?.hitCount ? foundText(last, t) : null,
     }
   }
   const offered = (kind: TestKind) => tests.some((test) => test.kind === kind && test.lacks.length === 0)
-  const job = jobOfPage(progress, path, t)
+  const job = buildAnalysisJobView(progress, path, t)
   return {
-    ...listHead(read, 'tests', t),
+    ...buildAnalysisPageHead(read, 'tests', t),
     ...job,
     runAll: writes && !job.running ? {action: path, submission: newId(), again: ended.length > 0} : null,
-    toPaper: writes && ended.length > 0 ? toPaperPath(ledger) : null,
+    toPaper: writes && ended.length > 0 ? resultsToPaperPath(ledger) : null,
     groups: Object.entries(testGroups)
       .map(([group, kinds]) => ({name: t(`analysis.group.${group}`), tests: kinds.filter(offered).map(rowOf)}))
       .filter((group) => group.tests.length > 0),
@@ -101,50 +101,50 @@ export function testsPage(read: LedgerRead, {ended, usual, progress}: TestsRead,
       .map(({kind, lacks}) => ({
         kind,
         text: t('analysis.tests.lacks', {
-          name: nameOf(kind, t),
-          fields: lacks.map((field) => fieldLabel(ledger, field, t)).join(', '),
+          name: formatAnalysisName(kind, t),
+          fields: lacks.map((field) => ledgerFieldLabel(ledger, field, t)).join(', '),
         }),
       })),
   }
 }
 
-function foundText(result: Reviewed<ListedResult>, t: Translate): string {
-  const {atIssue: amount} = summaryOf(result)
-  if (!amount) return countsOf(result, t)
+function foundText(result: ReviewedResult<ListedResult>, t: Translate): string {
+  const {atIssue: amount} = parseResultSummary(result)
+  if (!amount) return formatHitCounts(result, t)
   const key = result.review?.explained.size ? 'analysis.atIssue.ofAll' : 'analysis.atIssue.total'
-  return `${countsOf(unsummed(result), t)} ${t(key, {what: t(`analysis.atIssue.${measures[result.kind]}`), amount})}`
+  return `${formatHitCounts(withoutTotalAmount(result), t)} ${t(key, {what: t(`analysis.atIssue.${atIssueMeasures[result.kind]}`), amount})}`
 }
 
 /** Builds the status badge of a test result. The badge is green only if every row was tested and none was flagged. */
-export function stateOf(ledger: LedgerTable, result: Reviewed<ListedResult> | undefined, t: Translate) {
+export function buildTestStatusBadge(ledger: LedgerTable, result: ReviewedResult<ListedResult> | undefined, t: Translate) {
   if (result?.hitCount == null) return {tone: 'neutral', label: t('analysis.state.notRun')}
   if (result.review?.open.hitCount === 0) return {tone: 'info', label: t('hit.state.allExplained')}
   if (result.hitCount > 0) return {tone: 'attention', label: t('analysis.state.found')}
-  const remarks = summaryOf(result).said ?? []
+  const remarks = parseResultSummary(result).said ?? []
   if (remarks.some(({key, values}) => key === 'hit.digits.often' || values?.verdict === 'none'))
     return {tone: 'attention', label: t('hit.state.deviates')}
   if (remarks.some(({key}) => key === 'analysis.remark.tooFew'))
     return {tone: 'neutral', label: t('analysis.state.tooFew')}
-  const {tested, rows} = coverageOf(ledger, result, t)
+  const {tested, rows} = describeResultCoverage(ledger, result, t)
   if (tested === rows) return {tone: 'good', label: t('analysis.found.none')}
   return {tone: 'neutral', label: t(tested === 0 ? 'analysis.state.noRows' : 'analysis.state.someRows')}
 }
 
 /** Builds the page that lists a ledger's samples. */
-export function samplesPage(read: LedgerRead, results: readonly ListedResult[], t: Translate) {
+export function samplesPage(read: LedgerContext, results: readonly ListedResult[], t: Translate) {
   const {ledger, writes} = read
   return {
-    ...listHead(read, 'samples', t),
+    ...buildAnalysisPageHead(read, 'samples', t),
     draw: writes ? `${samplesPath(ledger)}/new` : null,
     items: results
       .filter(({kind}) => isSample(kind))
       .map((result) => ({
         href: resultPath(ledger, result.id),
-        name: nameOf(result.kind, t),
+        name: formatAnalysisName(result.kind, t),
         rows: result.rowCount,
         amount: result.amount,
-        coverage: coverageOf(ledger, result, t),
-        seed: analysisQueryOf(result).parameters.seed ?? '',
+        coverage: describeResultCoverage(ledger, result, t),
+        seed: parseAnalysisQuery(result).parameters.seed ?? '',
         by: result.recordedByName,
         at: result.recordedAt,
       })),

@@ -1,12 +1,12 @@
 // Splits the cells of the monthly procurement summary (form สขร.1) that hold two values: winner and price, or contract
 // number and date.
 import {cleanCell} from '#lib/tables'
-import {arabicDigits, type Day, readBookAmount, readThaiDate} from '#thai'
+import {arabicDigits, type Day, readLedgerAmount, readThaiDate} from '#thai'
 
 /** Limits a cell's length, because the regular expressions below are slow on long input. No genuine cell is longer. */
-const longest = 2000
+const maxCellLength = 2000
 
-const linesOf = (text: string): string =>
+const cleanLines = (text: string): string =>
   text
     .split(/[\r\n]+/)
     .map(cleanCell)
@@ -18,7 +18,7 @@ const trimmed = (text: string): string => text.replace(/\s+/g, ' ').replace(/^[ 
 /**
  * Finds the matches of `pattern` after converting Thai digits to Arabic, each with the original text that precedes it.
  */
-function piecesOf(text: string, pattern: RegExp) {
+function splitAtMatches(text: string, pattern: RegExp) {
   let from = 0
   const pieces = [...arabicDigits(text).matchAll(pattern)].map(({0: all, 1: value = '', index}) => {
     const before = trimmed(text.slice(from, index))
@@ -47,13 +47,13 @@ type Award = {party: string | null; amount: number | null}
  * Parses a cell into one award per winning bidder. If the prices are ambiguous, returns a single award without an
  * amount.
  */
-export function awardsIn(cell: string, budget: number | null): Award[] {
-  if (cell.length > longest) return [{party: null, amount: null}]
-  const text = linesOf(cell).replace(brokenThousands, ',')
-  const marked = piecesOf(text, price)
+export function parseAwardCell(cell: string, budget: number | null): Award[] {
+  if (cell.length > maxCellLength) return [{party: null, amount: null}]
+  const text = cleanLines(cell).replace(brokenThousands, ',')
+  const marked = splitAtMatches(text, price)
   const isLikely = ({value}: {value: string}) =>
     budget ? Number(value) * 200 >= budget && Number(value) * 50 <= budget : value.length > 2
-  const pieces = marked.pieces.length > 0 ? marked.pieces : piecesOf(text, barePrice).pieces.filter(isLikely)
+  const pieces = marked.pieces.length > 0 ? marked.pieces : splitAtMatches(text, barePrice).pieces.filter(isLikely)
   const nameIn = (phrase: string) => trimmed(phrase.replace(ordinal, '').replace(priceWords, '')) || null
   const isWinner = (phrase: string) => ordinal.test(phrase) || seller.test(phrase)
   const [first, ...others] = pieces
@@ -61,7 +61,7 @@ export function awardsIn(cell: string, budget: number | null): Award[] {
   // A second price without a second winner is ambiguous: it may be a tax, a unit rate or a negotiated price.
   if (!first || lacksPrice || !others.every(({before}) => isWinner(before)))
     return [{party: nameIn(first?.before ?? trimmed(text)), amount: null}]
-  return pieces.map(({before, value}) => ({party: nameIn(before || marked.rest), amount: readBookAmount(value)}))
+  return pieces.map(({before, value}) => ({party: nameIn(before || marked.rest), amount: readLedgerAmount(value)}))
 }
 
 const month = String.raw`(?:(?:ม|ก|มี|เม|พ|มิ|ส|ต|ธ)\.? ?[คพย]\.?|[ก-๎]{2,7}(?:คม|ยน|พันธ์))`
@@ -76,9 +76,9 @@ const dayWords = /(?:(?:ลง|เมื่อ)? ?วันที่|ล\.?ว\.
 /** A contract's number and date. `day` is undefined if the cell has no date, and null if the date cannot be parsed. */
 type Contract = {number: string | null; day: Day | null | undefined}
 
-export function contractsIn(cell: string): Contract[] {
-  if (cell.length > longest) return [{number: null, day: null}]
-  const {pieces, rest} = piecesOf(linesOf(cell), day)
+export function parseContractCell(cell: string): Contract[] {
+  if (cell.length > maxCellLength) return [{number: null, day: null}]
+  const {pieces, rest} = splitAtMatches(cleanLines(cell), day)
   // The document type stays in the number, because purchase orders and hire orders are numbered separately.
   const numberIn = (phrase: string) =>
     trimmed(
@@ -87,11 +87,11 @@ export function contractsIn(cell: string): Contract[] {
         .replace(/เลขที่|^ที่ /, ' '),
     ) || null
   if (pieces.length === 0) return [{number: numberIn(rest), day: dayWords.test(rest) ? null : undefined}]
-  return pieces.map(({before, value}) => ({number: numberIn(before) ?? numberIn(rest), day: dayOf(value)}))
+  return pieces.map(({before, value}) => ({number: numberIn(before) ?? numberIn(rest), day: parseContractDate(value)}))
 }
 
 /** Parses a date, reading a two-digit year in whichever era, Buddhist or Christian, puts it in this century. */
-function dayOf(text: string): Day | null {
+function parseContractDate(text: string): Day | null {
   const readings = (['buddhist', 'christian'] as const).values().map((era) => readThaiDate(text, {era}))
   return readings.flatMap((read) => (read.ok ? [read.day] : [])).find((each) => each >= '2000') ?? null
 }

@@ -1,14 +1,14 @@
 // The import columns of each ledger type, with the headings used by New GFMIS Thai (government accounting), e-GP
 // (government procurement) and manual registers.
 import type {Column, KnownLayout, TableForm} from '#lib/tables'
-import {type LedgerField, type LedgerKind, mostLedgerRows} from './ledger.ts'
+import {type LedgerField, type LedgerKind, maxLedgerRows} from './ledger.ts'
 
 /**
  * The columns that a ledger file can have. A balance may be split into debit and credit columns, and a document number
  * may have a separate `book` number. e-GP has two columns each for office and method. In form สขร.1, `award` holds
  * winner and price, and `contract` holds number and date.
  */
-export type FormField =
+export type LedgerImportField =
   | LedgerField
   | 'book'
   | 'subOffice'
@@ -21,7 +21,7 @@ export type FormField =
 
 type Names = [heading: string, ...also: (string | RegExp)[]]
 
-const column = (field: FormField, kind: Column['kind'], [heading, ...also]: Names, more = {}): Column<FormField> => ({
+const column = (field: LedgerImportField, kind: Column['kind'], [heading, ...also]: Names, more = {}): Column<LedgerImportField> => ({
   field,
   kind,
   heading,
@@ -47,15 +47,15 @@ const day = (...names: Names) =>
 
 const party = (...names: Names) => column('party', 'text', names, {key: true})
 
-const sums = ['จำนวนเงินรวม', 'รวมเป็นเงิน', 'เป็นเงิน', 'ยอดเงิน', 'ยอดรวม', 'Amount']
+const amountHeadings = ['จำนวนเงินรวม', 'รวมเป็นเงิน', 'เป็นเงิน', 'ยอดเงิน', 'ยอดรวม', 'Amount']
 /**
  * Matches other headings that could be the amount column: any money heading except a tax, rate, balance, budget or
  * project total.
  */
-const otherSums =
+const otherAmountPattern =
   /^(?!.*(?:^(?:จำนวนเงิน|ยอด|มูลค่า)(?:ภาษี|หัก)|^(?:vat|tax)|ต่อหน่วย|ลิตร|คงเหลือ|ยกมา|ยกไป|สะสม|ราคากลาง|ที่เสนอ|ที่จะ|โครงการ|งบประมาณ(?!.*สัญญา)))(?:จำนวนเงิน|ยอด|มูลค่า|วงเงิน|ราคา|รวม|.*(?:สุทธิ|amount|total))/
 const amount = (...names: Names) =>
-  column('amount', 'money', [...names, 'จำนวนเงิน', ...sums], {needed: true, rivals: otherSums})
+  column('amount', 'money', [...names, 'จำนวนเงิน', ...amountHeadings], {needed: true, rivals: otherAmountPattern})
 
 const payee = party(
   'ผู้รับเงิน',
@@ -84,9 +84,9 @@ const office = column('office', 'text', [
 const sides = {debit: '(?:เดบิต|เดบิท|debit|dr)', credit: '(?:เครดิต|เครดิท|credit|cr)'}
 const opening = '(?:(?:ยอด|คงเหลือ)*ยกมา|(?:ยอด|คงเหลือ)*ต้นงวด|opening(?:balance)?)'
 const closing = '(?:(?:ยอด|คงเหลือ)*ยกไป|(?:ยอด|คงเหลือ)*ปลายงวด|(?:ยอด)?คงเหลือ|closing(?:balance)?|balance)'
-const whole = (...patterns: string[]) => new RegExp(`^${patterns.join('')}$`)
-const debit = column('debit', 'money', ['เดบิต', whole(sides.debit)])
-const credit = column('credit', 'money', ['เครดิต', whole(sides.credit)])
+const anchoredPattern = (...patterns: string[]) => new RegExp(`^${patterns.join('')}$`)
+const debit = column('debit', 'money', ['เดบิต', anchoredPattern(sides.debit)])
+const credit = column('credit', 'money', ['เครดิต', anchoredPattern(sides.credit)])
 
 const buying = '(?:ใน|การ|จัด|ซื้อ|จ้าง|หรือ|และ)*'
 const winner = '(?:ราย)?(?:ชื่อ)?ผู้(?:ที่)?(?:ชนะ(?:การเสนอราคา)?|ได้รับ(?:การ)?คัดเลือก|ประกอบการ)'
@@ -94,29 +94,29 @@ const award = `${winner}(?:และ)?ราคา(?:ที่)?(?:ตกลง)
 const contract = `เลขที่(?:สัญญา)?(?:และ)?วันที่(?:ของ|สัญญา|หรือ|ข้อตกลง|ใบสั่ง)*${buying}`
 const work = `(?:ชื่อ)?(?:รายการ(?:ของงาน|พัสดุ)?|งาน)(?:ที่)?(?:จะ)?(?=.)${buying}`
 
-const contracts: readonly Column<FormField>[] = [
+const contracts: readonly Column<LedgerImportField>[] = [
   {...number('เลขที่สัญญา', /^เลขที่(?:ของ)?(?:สัญญา|ใบสั่ง)(?!.*วันที่)/), fallback: [/^เลขคุมสัญญา/]},
   {
     ...day('วันที่', /^วัน(?:ที่)?(?:ลงนาม(?:ใน)?|ทำ|ของ)?(?:สัญญา|ใบสั่ง)/, 'ลงวันที่'),
     fallback: [/^วัน(?:ที่)?เริ่ม(?:ต้น)?สัญญา$/],
   },
   column('enteredOn', 'day', ['วันที่เกิดรายการ']),
-  column('announcedOn', 'day', ['วันที่ประกาศ', whole('วันที่ประกาศ', buying)]),
-  column('contract', 'any', ['เลขที่และวันที่ของสัญญา', whole(contract)], {gives: ['number', 'day'], key: true}),
+  column('announcedOn', 'day', ['วันที่ประกาศ', anchoredPattern('วันที่ประกาศ', buying)]),
+  column('contract', 'any', ['เลขที่และวันที่ของสัญญา', anchoredPattern(contract)], {gives: ['number', 'day'], key: true}),
   column('dueOn', 'day', ['วันสิ้นสุดสัญญา', /^วัน(?:ที่)?(?:สิ้นสุด|ครบกำหนด)/]),
   party('คู่สัญญา', new RegExp(`^(?!${award})${winner}|^${award}(?:รายชื่อ|ชื่อ|ผู้)`), ...(payee.also ?? []), 'Contractor'),
-  column('award', 'money', ['ผู้ได้รับการคัดเลือกและราคา', whole(award)], {gives: ['party', 'amount'], key: true}),
+  column('award', 'money', ['ผู้ได้รับการคัดเลือกและราคา', anchoredPattern(award)], {gives: ['party', 'amount'], key: true}),
   column('reference', 'code', ['เลขที่อ้างอิง', /^(?:เลขที่|รหัส)โครงการ/]),
-  description(/^ชื่อโครงการ/, whole(work)),
+  description(/^ชื่อโครงการ/, anchoredPattern(work)),
   office,
   column('subOffice', 'text', ['หน่วยงานย่อย', 'ชื่อหน่วยงานย่อย']),
-  column('method', 'term', ['วิธีจัดซื้อจัดจ้าง', whole('(?:ชื่อ)?วิธี', buying, '(?:หา)?'), 'Method']),
-  column('methodGroup', 'term', ['กลุ่มวิธีจัดซื้อจัดจ้าง', whole('(?:ชื่อ)?กลุ่มวิธี', buying)]),
-  column('status', 'term', ['สถานะสัญญา', whole('สถานะ', buying), 'Status'], {fallback: ['สถานะโครงการ']}),
+  column('method', 'term', ['วิธีจัดซื้อจัดจ้าง', anchoredPattern('(?:ชื่อ)?วิธี', buying, '(?:หา)?'), 'Method']),
+  column('methodGroup', 'term', ['กลุ่มวิธีจัดซื้อจัดจ้าง', anchoredPattern('(?:ชื่อ)?กลุ่มวิธี', buying)]),
+  column('status', 'term', ['สถานะสัญญา', anchoredPattern('สถานะ', buying), 'Status'], {fallback: ['สถานะโครงการ']}),
   column('budget', 'money', [
     'วงเงินงบประมาณ',
     /^(?:วงเงิน)?งบประมาณ(?:ที่ได้รับ(?:การ)?(?:จัดสรร)?|โครงการ)?$/,
-    whole('วงเงิน(?:ที่จะ|ที่|จะ|จัด)', buying),
+    anchoredPattern('วงเงิน(?:ที่จะ|ที่|จะ|จัด)', buying),
     'Budget',
   ]),
   column('referencePrice', 'money', ['ราคากลาง', 'Reference price']),
@@ -127,11 +127,11 @@ const contracts: readonly Column<FormField>[] = [
     /^(?:วงเงิน(?:งบประมาณ)?|มูลค่า|งบ)(?:ตาม|ใน)?สัญญา$/,
     /^ราคา(?:ที่)?ตกลง(?!.*ทุกสัญญา)/,
     new RegExp(`^${award}(?:ราคา|จำนวนเงิน)`),
-    whole('จำนวนเงินรวมที่', buying),
+    anchoredPattern('จำนวนเงินรวมที่', buying),
   ),
 ]
 
-const layout = (name: string, marks: RegExp[], more: Partial<KnownLayout<FormField>> = {}) => ({
+const layout = (name: string, marks: RegExp[], more: Partial<KnownLayout<LedgerImportField>> = {}) => ({
   name,
   remark: {key: `ledger.layout.${name}`},
   marks,
@@ -145,7 +145,7 @@ const procurementLayouts = [
   layout('monthly', [/ผู้เสนอราคา|เหตุผล/, /ได้รับ(?:การ)?คัดเลือก/, /วิธี/], {wraps: true}),
 ]
 
-const columns: Record<LedgerKind, readonly Column<FormField>[]> = {
+const columns: Record<LedgerKind, readonly Column<LedgerImportField>[]> = {
   payments: [
     number('เลขที่เอกสาร', /^เลขที่(?:เอกสาร)?(?:ขอเบิก|ขบ|ฎีกา|ใบสำคัญ(?:จ่าย)?|จ่าย)$/),
     day('วันที่', /^วัน(?:ที่)?(?:สั่ง)?จ่าย(?:เงิน)?$/, 'วันที่ผ่านรายการ', 'วันผ่านรายการ', 'วันที่เบิก', /^pa(?:id|yment)date$/),
@@ -188,27 +188,27 @@ const columns: Record<LedgerKind, readonly Column<FormField>[]> = {
     office,
     column('amount', 'money', ['ยอดคงค้าง', /^(?:ยอด|จำนวนเงิน)?(?:คงค้าง|คงเหลือ|ค้างชำระ)$/], {
       needed: true,
-      fallback: ['จำนวนเงินยืม', 'จำนวนเงิน', ...sums],
+      fallback: ['จำนวนเงินยืม', 'จำนวนเงิน', ...amountHeadings],
     }),
   ],
   trialBalance: [
     column('account', 'code', [...accountNames, 'เลขที่บัญชี', 'รหัส'], {needed: true, key: true}),
     column('description', 'text', ['ชื่อบัญชี', 'ชื่อบัญชีแยกประเภท', 'รายการ', 'Account name'], {key: true}),
     office,
-    column('opening', 'money', ['ยอดยกมา', whole(opening)]),
-    column('openingDebit', 'money', ['ยอดยกมา เดบิต', whole(opening, sides.debit)]),
-    column('openingCredit', 'money', ['ยอดยกมา เครดิต', whole(opening, sides.credit)]),
+    column('opening', 'money', ['ยอดยกมา', anchoredPattern(opening)]),
+    column('openingDebit', 'money', ['ยอดยกมา เดบิต', anchoredPattern(opening, sides.debit)]),
+    column('openingCredit', 'money', ['ยอดยกมา เครดิต', anchoredPattern(opening, sides.credit)]),
     debit,
     credit,
-    column('amount', 'money', ['ยอดยกไป', whole(closing)]),
-    column('closingDebit', 'money', ['ยอดยกไป เดบิต', whole(closing, sides.debit)]),
-    column('closingCredit', 'money', ['ยอดยกไป เครดิต', whole(closing, sides.credit)]),
+    column('amount', 'money', ['ยอดยกไป', anchoredPattern(closing)]),
+    column('closingDebit', 'money', ['ยอดยกไป เดบิต', anchoredPattern(closing, sides.debit)]),
+    column('closingCredit', 'money', ['ยอดยกไป เครดิต', anchoredPattern(closing, sides.credit)]),
   ],
 }
 
-export const ledgerForm = (kind: LedgerKind): TableForm<FormField> => ({
+export const ledgerImportForm = (kind: LedgerKind): TableForm<LedgerImportField> => ({
   name: `ledger:${kind}`,
-  mostRows: mostLedgerRows,
+  mostRows: maxLedgerRows,
   entries: true,
   columns: columns[kind],
   layouts: kind === 'contracts' ? procurementLayouts : [],

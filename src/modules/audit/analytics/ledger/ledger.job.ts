@@ -1,23 +1,23 @@
 // The job that parses a ledger's file and stores its rows. A rerun replaces the rows stored before.
 import {createHash, hash} from 'node:crypto'
 import {type Deps, transact} from '#core'
-import {orNotFound, Refusal, releasableBytes, release} from '#lib'
-import {inWorker, unpack} from '#lib/sheets'
-import {type CellProblem, openQuestions, type Remark, targetOfAudit} from '#lib/tables'
+import {orNotFound, Refusal, releasableBytes, releaseBuffer} from '#lib'
+import {runInWorker, unpackRows} from '#lib/sheets'
+import {type CellProblem, openQuestions, type ImportRemark, buildAuditImportTarget} from '#lib/tables'
 import {agencyTarget} from '#modules/personnel'
-import {saveImportReading, storedTable} from '#services/imports'
+import {saveImportReading, loadUploadedFile} from '#services/imports'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {engagementById} from '../../fieldwork/engagement/engagement.store.ts'
-import {deleteSomeRows, insertRows, ledgers} from './ledger.store.ts'
+import {deleteLedgerRowBatch, insertLedgerRows, ledgers} from './ledger.store.ts'
 import {ledgerFields, ledgerPath, moneyFields, totalField} from './ledger.ts'
-import type {RowRead, RowsParams, RowsRead} from './read-rows.ts'
+import type {ParsedLedgerRow, LedgerParseOptions, ParsedLedger} from './read-rows.ts'
 import type {LedgerTable, NewLedgerRow} from './tables.ts'
 
 /**
  * Creates an accumulator that numbers and completes a ledger's rows in file order, and calculates the totals and hash
  * used to reconcile and identify the ledger.
  */
-export function tally(ledgerId: string, {fields: present, turned}: Pick<RowsRead, 'fields' | 'turned'>) {
+export function createLedgerAccumulator(ledgerId: string, {fields: present, turned}: Pick<ParsedLedger, 'fields' | 'turned'>) {
   const hasSides = present.includes('debit') || present.includes('credit')
   const isDerived = hasSides && !present.includes('amount')
   const fields = ledgerFields.filter((field) => present.includes(field) || (isDerived && field === 'amount'))
@@ -33,7 +33,7 @@ export function tally(ledgerId: string, {fields: present, turned}: Pick<RowsRead
      * Completes one row and adds it to the totals.
      * @throws Refusal invalid if the totals exceed the safe integer range
      */
-    add(read: RowRead): NewLedgerRow {
+    add(read: ParsedLedgerRow): NewLedgerRow {
       const row = {ledgerId, line: ++rowCount, ...read}
       for (const field of turned) row[field] &&= -row[field]
       if (isDerived && !/"(?:opening|debit|credit)":/.test(row.unread ?? ''))
@@ -60,7 +60,7 @@ export function tally(ledgerId: string, {fields: present, turned}: Pick<RowsRead
       lastDay: lastDay ?? null,
     }),
 
-    remarks(): Remark[] {
+    remarks(): ImportRemark[] {
       const {debit, credit} = sums
       const isUneven = fields.includes('debit') && fields.includes('credit') && debit !== credit
       return [
@@ -75,30 +75,30 @@ export function tally(ledgerId: string, {fields: present, turned}: Pick<RowsRead
 const worker = new URL('./read-rows.worker.ts', import.meta.url)
 /** The worker's memory limit. A lower limit makes the thread collect garbage sooner. */
 const workerMb = 256
-const piecesAtOnce = 4
+const chunksPerTransaction = 4
 /** The share of the progress bar for reading the file. */
-const reading = 0.6
+const parsingProgressShare = 0.6
 
-export const readLedger: JobRunner = async (deps, run) => {
+export const importLedgerFile: JobRunner = async (deps, run) => {
   const {caller, progress, signal} = run
   const ledger = orNotFound(await ledgers.one(deps.db, caller.ability, String(run.payload.ledgerId)))
   progress(0.05, {key: 'ledger.doing.reading'})
-  while (await transact(deps, caller, (tx) => deleteSomeRows(tx.db, ledger.id)));
+  while (await transact(deps, caller, (tx) => deleteLedgerRowBatch(tx.db, ledger.id)));
   const {fileHash, ...read} = await readFile(deps, ledger)
   if (read.reading.questions.length === 0) throw new Refusal('invalid', {key: 'table.problem.empty'})
-  const problems = problemsOf(read)
+  const problems = validateParsedLedger(read)
   const isWhole = problems.length === 0 && openQuestions(read.reading).length === 0
-  const tallied = tally(ledger.id, read)
-  for (let at = 0; isWhole && at < read.pieces.length; at += piecesAtOnce) {
+  const tallied = createLedgerAccumulator(ledger.id, read)
+  for (let at = 0; isWhole && at < read.pieces.length; at += chunksPerTransaction) {
     if (signal.aborted) return null
-    progress(reading + ((1 - reading) * at) / read.pieces.length, {key: 'ledger.doing.storing'})
+    progress(parsingProgressShare + ((1 - parsingProgressShare) * at) / read.pieces.length, {key: 'ledger.doing.storing'})
     const rows = read.pieces
-      .slice(at, at + piecesAtOnce)
-      .flatMap((piece) => unpack<RowRead>(piece))
+      .slice(at, at + chunksPerTransaction)
+      .flatMap((piece) => unpackRows<ParsedLedgerRow>(piece))
       .map(tallied.add)
-    await transact(deps, caller, (tx) => insertRows(tx.db, rows))
+    await transact(deps, caller, (tx) => insertLedgerRows(tx.db, rows))
   }
-  if (read.pieces[0]) release(new Uint8Array(read.pieces[0].buffer))
+  if (read.pieces[0]) releaseBuffer(new Uint8Array(read.pieces[0].buffer))
   const remarks = [...read.reading.remarks, ...(isWhole ? tallied.remarks() : [])]
   const figures = {
     ...tallied.figures(),
@@ -112,20 +112,20 @@ export const readLedger: JobRunner = async (deps, run) => {
 
 async function readFile(deps: Deps, {id, kind, title, engagementId}: LedgerTable) {
   const {agencyId, fiscalYear} = orNotFound(await engagementById(deps.db, engagementId))
-  const target = {...targetOfAudit(fiscalYear, title), agency: await agencyTarget(deps.db, agencyId)}
-  const {bytes, answers} = await storedTable(deps, id, releasableBytes)
+  const target = {...buildAuditImportTarget(fiscalYear, title), agency: await agencyTarget(deps.db, agencyId)}
+  const {bytes, answers} = await loadUploadedFile(deps, id, releasableBytes)
   const fileHash = hash('sha256', bytes)
   const task = {bytes, kind, target, answers, today: deps.clock.today()}
   return {
     fileHash,
-    ...(await inWorker<RowsParams, never, RowsRead>(worker, task, undefined, {
+    ...(await runInWorker<LedgerParseOptions, never, ParsedLedger>(worker, task, undefined, {
       handed: [bytes.buffer],
       mostMb: workerMb,
     })),
   }
 }
 
-function problemsOf({reading, fields, pieces}: RowsRead): CellProblem[] {
+function validateParsedLedger({reading, fields, pieces}: ParsedLedger): CellProblem[] {
   // The table's columns are unknown while a question about its title is unanswered.
   const isWaiting = reading.sheets.length === 0 && openQuestions(reading).length > 0
   if (reading.problems.length > 0 || isWaiting) return reading.problems
@@ -140,7 +140,7 @@ async function conclude(
   run: JobRun,
   ledger: LedgerTable,
   figures: Partial<LedgerTable> | null,
-  how: RowsRead['reading'],
+  how: ParsedLedger['reading'],
 ) {
   const result = {location: ledgerPath(ledger)}
   await transact(deps, run.caller, async (tx) => {

@@ -1,21 +1,21 @@
 // The ledger pages: an engagement's list of ledgers, and each ledger's column mapping, totals and rows.
 import type {Translate} from '#core'
 import {type Message, readJson} from '#lib'
-import {rowsNamed} from '#lib/tables'
-import type {ShownFile} from '#services/files'
-import {type History, historyModel} from '#services/history'
-import type {readingPanel} from '#services/imports'
-import {isUnderWay, type JobProgress} from '#services/jobs'
-import {formatBaht, formatDay, grouped, type Lang} from '#thai'
-import {callout, confirmButton, listPage, optionalFact, type PageReader, pageHead, pagerOf} from '#web'
+import {formatRowPositions} from '#lib/tables'
+import type {FileView} from '#services/files'
+import {type RecordTimeline, historyModel} from '#services/history'
+import type {buildImportPanel} from '#services/imports'
+import {isJobActive, type JobProgress} from '#services/jobs'
+import {formatBaht, formatDay, formatWithCommas, type Lang} from '#thai'
+import {callout, confirmButton, listPage, optionalFact, type PageReader, pageHead, buildPager} from '#web'
 import {engagementPath, engagementsPath} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
-import {paperPath, whyNotWritten} from '../../fieldwork/paper/working-paper.ts'
+import {workingPaperPath, papersReadOnlyReason} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import type {restingOn} from './ledger.store.ts'
+import type {listLedgerDependants} from './ledger.store.ts'
 import {
-  fieldsIn,
-  isTied,
+  parseLedgerFields,
+  isLedgerReconciled,
   type LedgerField,
   ledgerPath,
   ledgersPath,
@@ -25,13 +25,13 @@ import {
 } from './ledger.ts'
 import type {LedgerRowTable, LedgerTable} from './tables.ts'
 
-export const rowsShown = 50
+export const ledgerRowsPerPage = 50
 
 /** The fields whose table cells do not wrap. */
-const whole = ['number', 'day', 'dueOn']
-const long = ['party', 'description', 'office']
+const noWrapFields = ['number', 'day', 'dueOn']
+const longTextFields = ['party', 'description', 'office']
 
-type Resting = Awaited<ReturnType<typeof restingOn>>
+type LedgerDependants = Awaited<ReturnType<typeof listLedgerDependants>>
 
 type LedgerPageData = {
   engagement: {id: string; title: string}
@@ -41,12 +41,12 @@ type LedgerPageData = {
   isOpen: boolean
   writes: boolean
   /** The working papers and findings that depend on the ledger. Null unless the ledger was withdrawn. */
-  resting: Resting | null
+  resting: LedgerDependants | null
   asked: {after: number; unread: boolean}
   rows: LedgerRowTable[]
-  reading: ReturnType<typeof readingPanel>
-  files: ShownFile[]
-  history: History
+  reading: ReturnType<typeof buildImportPanel>
+  files: FileView[]
+  history: RecordTimeline
 }
 
 export function ledgerPage(read: LedgerPageData, reader: PageReader) {
@@ -61,12 +61,12 @@ export function ledgerPage(read: LedgerPageData, reader: PageReader) {
     ...pageHead(ledger.title, ...crumbsToLedgers(engagement, t)),
     href,
     state: ledger.state,
-    badge: badgeOf(ledger, t),
-    lead: isRead ? sumOf(ledger, t) : t(isUnderWay(job) ? 'ledger.mayLeave' : 'ledger.waits'),
+    badge: buildLedgerBadge(ledger, t),
+    lead: isRead ? formatLedgerTotals(ledger, t) : t(isJobActive(job) ? 'ledger.mayLeave' : 'ledger.waits'),
     rowCount: ledger.rowCount,
     total: ledger.total,
     progress:
-      job && isUnderWay(job)
+      job && isJobActive(job)
         ? {
             id: 'progress',
             label: t('ledger.doing.label'),
@@ -82,31 +82,31 @@ export function ledgerPage(read: LedgerPageData, reader: PageReader) {
     removal: isOpen ? confirmButton({...removal, danger: true}, t) : null,
     withdrawal: read.writes && ledger.state === 'confirmed' ? `${href}/withdrawal` : null,
     withdrawn: read.resting && withdrawnNotice(ledger, read.resting, t),
-    unread: unreadOf(read, reader),
-    rows: isRead ? rowsOf(read, reader) : null,
-    facts: factsOf(ledger, reader),
+    unread: buildUnreadRowsNotice(read, reader),
+    rows: isRead ? buildRowsTable(read, reader) : null,
+    facts: buildLedgerFacts(ledger, reader),
     hashes: ledger.rowsHash && {file: ledger.fileHash, rows: ledger.rowsHash},
     files,
     ...historyModel(history),
   }
 }
 
-export const linksTo = ({papers, findings}: Resting, t: Translate) => [
-  ...papers.map((paper) => ({text: `${paper.reference} ${paper.title}`, href: paperPath(paper)})),
+export const buildLedgerDependantLinks = ({papers, findings}: LedgerDependants, t: Translate) => [
+  ...papers.map((paper) => ({text: `${paper.reference} ${paper.title}`, href: workingPaperPath(paper)})),
   ...findings.map(({id, number}) => ({text: t('analysis.finding.made', {number}), href: findingPath(id)})),
 ]
 
-function withdrawnNotice(ledger: LedgerTable, resting: Resting, t: Translate) {
-  const items = linksTo(resting, t)
+function withdrawnNotice(ledger: LedgerTable, resting: LedgerDependants, t: Translate) {
+  const items = buildLedgerDependantLinks(resting, t)
   return {
     tone: 'attention',
-    title: withdrawalText(ledger, t),
+    title: describeLedgerWithdrawal(ledger, t),
     text: items.length > 0 ? t('ledger.resting') : null,
     items,
   }
 }
 
-function unreadOf({ledger, asked: params}: LedgerPageData, {t}: PageReader) {
+function buildUnreadRowsNotice({ledger, asked: params}: LedgerPageData, {t}: PageReader) {
   if (!ledger.unreadCount) return null
   const href = ledgerPath(ledger)
   const other = params.unread
@@ -116,29 +116,29 @@ function unreadOf({ledger, asked: params}: LedgerPageData, {t}: PageReader) {
   return {tone: 'attention', title, text: t('ledger.unreadText'), items: [other]}
 }
 
-function rowsOf({ledger, rows, asked: params}: LedgerPageData, {lang, t}: PageReader) {
-  const columns = rowColumns(ledger, lang, t)
+function buildRowsTable({ledger, rows, asked: params}: LedgerPageData, {lang, t}: PageReader) {
+  const columns = ledgerDisplayColumns(ledger, lang, t)
   const from = (after: number) => `${ledgerPath(ledger)}?${params.unread ? 'unread=yes&' : ''}after=${after}#rows`
-  const next = rows.length > rowsShown ? from(rows[rowsShown - 1]!.line) : null
+  const next = rows.length > ledgerRowsPerPage ? from(rows[ledgerRowsPerPage - 1]!.line) : null
   const first = params.after > 0 ? from(0) : null
   return {
     title: t(params.unread ? 'ledger.unreadRows' : 'ledger.rows'),
     columns: columns.map(({label, isNumber}) => ({label, isNumber})),
-    items: rows.slice(0, rowsShown).map((row) => ({
+    items: rows.slice(0, ledgerRowsPerPage).map((row) => ({
       line: row.line,
       cells: columns.map(({field, label, isNumber, of}) => ({
         label,
         isNumber,
-        isWhole: whole.includes(field),
-        isLong: long.includes(field),
+        isWhole: noWrapFields.includes(field),
+        isLong: longTextFields.includes(field),
         text: of(row),
       })),
     })),
-    pager: pagerOf(first, next),
+    pager: buildPager(first, next),
   }
 }
 
-function factsOf(ledger: LedgerTable, {lang, t}: PageReader) {
+function buildLedgerFacts(ledger: LedgerTable, {lang, t}: PageReader) {
   const {total, controlTotal, controlCount, firstDay, lastDay, confirmedOn} = ledger
   const baht = (satang: number) => `${formatBaht(satang)} ${t('form.moneyUnit')}`
   const day = (on: string) => formatDay(on, lang, 'short')
@@ -150,7 +150,7 @@ function factsOf(ledger: LedgerTable, {lang, t}: PageReader) {
       note: ledger.controlSource,
     }),
     optionalFact(t('ledger.difference'), total === null || controlTotal === null ? null : baht(total - controlTotal)),
-    optionalFact(t('ledger.field.controlCount'), controlCount === null ? null : grouped(controlCount)),
+    optionalFact(t('ledger.field.controlCount'), controlCount === null ? null : formatWithCommas(controlCount)),
     optionalFact(t('ledger.field.differenceReason'), ledger.differenceReason),
     optionalFact(t('ledger.confirmedBy'), ledger.confirmedByName, {note: confirmedOn && day(confirmedOn)}),
   ].flat()
@@ -165,22 +165,22 @@ export const crumbsToLedgers = ({id, title}: Pick<Engagement, 'id' | 'title'>, t
   {label: t('ledger.many'), href: ledgersPath(id)},
 ]
 
-function badgeOf(ledger: LedgerTable, t: Translate) {
+function buildLedgerBadge(ledger: LedgerTable, t: Translate) {
   if (ledger.state !== 'confirmed') return {tone: 'neutral', label: t(`ledger.state.${ledger.state}`)}
-  return isTied(ledger, ledger)
+  return isLedgerReconciled(ledger, ledger)
     ? {tone: 'good', label: t('ledger.tied')}
     : {tone: 'attention', label: t('ledger.notTied')}
 }
 
-export const withdrawalText = ({withdrawnOn, withdrawalReason}: LedgerTable, t: Translate): string | null =>
+export const describeLedgerWithdrawal = ({withdrawnOn, withdrawalReason}: LedgerTable, t: Translate): string | null =>
   withdrawnOn && t('ledger.withdrawn', {on: withdrawnOn, reason: withdrawalReason ?? ''})
 
 /** Formats a ledger's row count and total amount. */
-export const sumOf = (ledger: LedgerTable, t: Translate): string =>
+export const formatLedgerTotals = (ledger: LedgerTable, t: Translate): string =>
   t('ledger.sum', {
     count: ledger.rowCount ?? 0,
     total: ledger.total ?? 0,
-    column: fieldLabel(ledger, totalField(fieldsIn(ledger)), t),
+    column: ledgerFieldLabel(ledger, totalField(parseLedgerFields(ledger)), t),
   })
 
 export function ledgersPage(
@@ -188,7 +188,7 @@ export function ledgersPage(
   rows: readonly LedgerTable[],
   t: Translate,
 ) {
-  const why = whyNotWritten(engagement)
+  const why = papersReadOnlyReason(engagement)
   const place = {
     ...pageHead(t('ledger.many'), ...crumbsToLedgers(engagement, t).slice(0, -1)),
     lead: t('ledger.lead'),
@@ -202,14 +202,14 @@ export function ledgersPage(
     under: `${t(`ledger.kind.${row.kind}`)} · ${row.fileName}`,
     count: row.rowCount,
     total: row.total,
-    state: badgeOf(row, t),
+    state: buildLedgerBadge(row, t),
   }))
   return listPage(
     place,
     'ledger.one',
     items,
     [
-      {label: 'ledger.field.rowCount', of: ({count}) => (count === null ? null : grouped(count)), as: 'number'},
+      {label: 'ledger.field.rowCount', of: ({count}) => (count === null ? null : formatWithCommas(count)), as: 'number'},
       {label: 'ledger.totalInBaht', of: ({total}) => (total === null ? null : formatBaht(total)), as: 'number'},
       {label: 'ledger.stateLabel', of: ({state}) => state, as: 'nowrap'},
     ],
@@ -218,9 +218,9 @@ export function ledgersPage(
 }
 
 /** The ledger properties needed to display its rows on screen, in print and in a workbook. */
-type Shown = Pick<LedgerTable, 'kind' | 'fields' | 'sheets'>
+type LedgerLayout = Pick<LedgerTable, 'kind' | 'fields' | 'sheets'>
 
-export type RowColumn = {
+export type LedgerDisplayColumn = {
   field: LedgerField | 'place'
   label: string
   isNumber: boolean
@@ -228,10 +228,10 @@ export type RowColumn = {
 }
 
 /** Returns a field's label for this type of ledger. */
-export const fieldLabel = ({kind}: Pick<Shown, 'kind'>, field: LedgerField, t: Translate): string =>
+export const ledgerFieldLabel = ({kind}: Pick<LedgerLayout, 'kind'>, field: LedgerField, t: Translate): string =>
   t(ownLabels[kind].includes(field) ? `ledger.columnOf.${kind}.${field}` : `ledger.column.${field}`)
 
-const ownLabels: Record<Shown['kind'], readonly LedgerField[]> = {
+const ownLabels: Record<LedgerLayout['kind'], readonly LedgerField[]> = {
   payments: [],
   contracts: ['number', 'party', 'dueOn'],
   vouchers: [],
@@ -240,13 +240,13 @@ const ownLabels: Record<Shown['kind'], readonly LedgerField[]> = {
   trialBalance: ['description', 'amount'],
 }
 
-export const withSatang = (amount: number): string => formatBaht(amount) + (amount % 100 === 0 ? '.00' : '')
+export const formatBahtWithSatang = (amount: number): string => formatBaht(amount) + (amount % 100 === 0 ? '.00' : '')
 
 /**
  * Returns a ledger's display columns: the row's position in the file, then each field that the file has. A cell that
  * could not be parsed shows its original text.
  */
-export function rowColumns(ledger: Shown, lang: Lang, t: Translate): RowColumn[] {
+export function ledgerDisplayColumns(ledger: LedgerLayout, lang: Lang, t: Translate): LedgerDisplayColumn[] {
   const sheets = readJson(ledger.sheets ?? '[]')
   const cellOf = (field: LedgerField, row: LedgerRowTable) => {
     const value = row[field]
@@ -254,14 +254,14 @@ export function rowColumns(ledger: Shown, lang: Lang, t: Translate): RowColumn[]
       const text = row.unread && readJson(row.unread)[field]
       return typeof text === 'string' ? t('ledger.unreadCell', {text}) : ''
     }
-    if (typeof value === 'number') return withSatang(value)
+    if (typeof value === 'number') return formatBahtWithSatang(value)
     return field === 'day' || field === 'dueOn' ? formatDay(value, lang, 'short') : value
   }
   return [
-    {field: 'place', label: t('ledger.column.place'), isNumber: true, of: ({place}) => rowsNamed([place], sheets)},
-    ...fieldsIn(ledger).map((field) => ({
+    {field: 'place', label: t('ledger.column.place'), isNumber: true, of: ({place}) => formatRowPositions([place], sheets)},
+    ...parseLedgerFields(ledger).map((field) => ({
       field,
-      label: fieldLabel(ledger, field, t),
+      label: ledgerFieldLabel(ledger, field, t),
       isNumber: [...moneyFields, ...priceFields].some((each) => each === field),
       of: (row: LedgerRowTable) => cellOf(field, row),
     })),

@@ -1,16 +1,16 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
-import {filesFor} from '#services/files'
-import {timelineFor} from '#services/history'
-import {readingPanel, receiving, sentOf} from '#services/imports'
-import {isUnderWay, jobProgress} from '#services/jobs'
+import {listFileViews} from '#services/files'
+import {loadTimeline} from '#services/history'
+import {buildImportPanel, buildImportFormOptions, findUploadedTable} from '#services/imports'
+import {isJobActive, jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
   formGroup,
   type Input,
   type Routes,
-  readerOf,
+  getPageReader,
   translatorFor,
   withdrawalButton,
   withdrawalForm,
@@ -18,46 +18,46 @@ import {
 import {problemAt} from '#web/fields'
 import type {EngagementRow} from '../../fieldwork/engagement/engagement.store.ts'
 import {engagementsPath} from '../../fieldwork/engagement/engagement.ts'
-import {paperFileHeadOf, paperFileOf} from '../../fieldwork/paper/read-paper.ts'
-import {whyNotWritten} from '../../fieldwork/paper/working-paper.ts'
-import {confirmLedger, ledgerWithdrawal, requireWithdrawable, unconfirmedLedgerWithdrawal} from './ledger.actions.ts'
-import {checkTie, tieFields, uploadFields} from './ledger.fields.ts'
-import {crumbsToLedgers, ledgerPage, ledgersPage, linksTo, rowsShown, sumOf} from './ledger.page.ts'
-import {ledgers, restingOn, rowsAfter} from './ledger.store.ts'
+import {loadEngagementHeaderForPapers, loadEngagementForPapers} from '../../fieldwork/paper/read-paper.ts'
+import {papersReadOnlyReason} from '../../fieldwork/paper/working-paper.ts'
+import {confirmLedger, ledgerWithdrawal, assertLedgerWithdrawable, unconfirmedLedgerWithdrawal} from './ledger.actions.ts'
+import {validateLedgerReconciliation, ledgerReconciliationFields, ledgerUploadFields} from './ledger.fields.ts'
+import {crumbsToLedgers, ledgerPage, ledgersPage, buildLedgerDependantLinks, ledgerRowsPerPage, formatLedgerTotals} from './ledger.page.ts'
+import {ledgers, listLedgerDependants, listLedgerRowsAfter} from './ledger.store.ts'
 import {ledgerPath} from './ledger.ts'
 import type {LedgerTable} from './tables.ts'
 
 const ledgersRoute = `${engagementsPath}/:id/ledgers`
 const ledgerRoute = `${ledgersRoute}/:ledgerId`
 
-function requireWritten(engagement: EngagementRow): void {
-  const why = whyNotWritten(engagement)
+function assertPapersWritable(engagement: EngagementRow): void {
+  const why = papersReadOnlyReason(engagement)
   if (why) throw new Refusal('conflict', why)
 }
 
 export function ledgerRoutes(router: Routes, deps: Deps): void {
   async function load(ctx: Ctx) {
-    const {engagement, writes} = await paperFileOf(ctx, deps)
+    const {engagement, writes} = await loadEngagementForPapers(ctx, deps)
     if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
-    if (!writes && !whyNotWritten(engagement)) throw forbidden('team.problem.notMember')
+    if (!writes && !papersReadOnlyReason(engagement)) throw forbidden('team.problem.notMember')
     return engagement
   }
-  const withLedger = async (ctx: Ctx) => ({...(await load(ctx)), entry: await ledgerAt(ctx, deps)})
+  const withLedger = async (ctx: Ctx) => ({...(await load(ctx)), entry: await loadRequestedLedger(ctx, deps)})
   const form = formGroup<EngagementRow>(router, deps, {messages: 'ledger', load, above: crumbsToLedgers})
   router.get('/audit/ledgers/:ledgerId', async (ctx) => {
     ctx.status = 303
-    ctx.redirect(ledgerPath(await ledgerAt(ctx, deps)))
+    ctx.redirect(ledgerPath(await loadRequestedLedger(ctx, deps)))
   })
   listRoutes(router, deps, {path: ledgersRoute, page: (ctx) => loadList(ctx, deps)})
   form('new', {
     path: `${ledgersRoute}/new`,
-    requireOpen: requireWritten,
-    fields: uploadFields,
+    requireOpen: assertPapersWritable,
+    fields: ledgerUploadFields,
     values: () => ({kind: 'payments'}),
     page: (_, t) => ({title: t('ledger.add'), lead: t('table.asItIs'), verb: t('ledger.send')}),
     check: ({file}) => (file ? [] : [problemAt('file', 'table.problem.noFile')]),
-    ...receiving(deps, 'ledger', (engagement: EngagementRow, {kind, title}: Input<typeof uploadFields>) => {
-      requireWritten(engagement)
+    ...buildImportFormOptions(deps, 'ledger', (engagement: EngagementRow, {kind, title}: Input<typeof ledgerUploadFields>) => {
+      assertPapersWritable(engagement)
       return {kind, title, engagementId: engagement.id}
     }),
   })
@@ -66,23 +66,23 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     path: `${ledgerRoute}/confirmation`,
     async load(ctx: Ctx) {
       const row = await withLedger(ctx)
-      return {...row, hasUnreadChoices: ((await sentOf(deps, row.entry.id))?.draft ?? '{}') !== '{}'}
+      return {...row, hasUnreadChoices: ((await findUploadedTable(deps, row.entry.id))?.draft ?? '{}') !== '{}'}
     },
     requireOpen(row) {
-      requireWritten(row)
+      assertPapersWritable(row)
       if (row.entry.confirmedOn !== null) throw conflict('ledger.problem.confirmed')
       if (row.entry.state !== 'read') throw conflict('ledger.problem.notRead')
     },
-    fields: tieFields,
+    fields: ledgerReconciliationFields,
     version: ({entry: ledger}) => ledger.version,
     page: ({entry: ledger, ...engagement}, t) => ({
       title: t('ledger.tie'),
-      lead: `${sumOf(ledger, t)} ${t('ledger.tieLead')}`,
+      lead: `${formatLedgerTotals(ledger, t)} ${t('ledger.tieLead')}`,
       verb: t('ledger.confirm'),
       above: [...crumbsToLedgers(engagement, t), {label: ledger.title, href: ledgerPath(ledger)}],
       back: ledgerPath(ledger),
     }),
-    check: (input, {entry: ledger}) => checkTie(input, ledger),
+    check: (input, {entry: ledger}) => validateLedgerReconciliation(input, ledger),
     run(tx, {entry: ledger, hasUnreadChoices}, input, {version}) {
       // Confirmation cannot be undone, so any import choices that the user drafted must have been applied first.
       if (hasUnreadChoices) throw conflict('ledger.problem.chosenNotRead')
@@ -96,11 +96,11 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     load: withLedger,
     ...withdrawalForm(deps, ledgerWithdrawal),
     requireOpen(row) {
-      requireWritten(row)
-      requireWithdrawable(row.entry)
+      assertPapersWritable(row)
+      assertLedgerWithdrawable(row.entry)
     },
     async lead({entry: ledger}, t) {
-      const names = linksTo(await restingOn(deps.db, ledger), t).map(({text}) => text)
+      const names = buildLedgerDependantLinks(await listLedgerDependants(deps.db, ledger), t).map(({text}) => text)
       return {title: ledger.title, resting: names.length > 0 ? `${t('ledger.resting')} ${names.join(', ')}` : ''}
     },
     page: ({entry: ledger, ...engagement}, t) => ({
@@ -118,7 +118,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Loads the ledger named in the URL. If the URL also names an engagement, the ledger must belong to it. */
-async function ledgerAt(ctx: Ctx, {db}: Deps): Promise<LedgerTable> {
+async function loadRequestedLedger(ctx: Ctx, {db}: Deps): Promise<LedgerTable> {
   const {id, ledgerId = ''} = ctx.params
   const ledger = idPattern.test(ledgerId) ? await ledgers.one(db, ctx.state.caller.ability, ledgerId) : undefined
   if (!ledger || (id ?? ledger.engagementId) !== ledger.engagementId) throw notFound()
@@ -126,32 +126,32 @@ async function ledgerAt(ctx: Ctx, {db}: Deps): Promise<LedgerTable> {
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
-  const file = await paperFileHeadOf(ctx, deps)
+  const file = await loadEngagementHeaderForPapers(ctx, deps)
   const all = ledgers.all(deps.db, ctx.state.caller.ability).where('engagementId', '=', file.engagement.id)
   return ledgersPage(file, await all.orderBy('id').execute(), translatorFor(ctx))
 }
 
 async function loadLedger(ctx: Ctx, deps: Deps) {
   const {db} = deps
-  const {engagement, writes} = await paperFileHeadOf(ctx, deps)
-  const ledger = await ledgerAt(ctx, deps)
-  const reader = readerOf(ctx, deps)
+  const {engagement, writes} = await loadEngagementHeaderForPapers(ctx, deps)
+  const ledger = await loadRequestedLedger(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const job = ledger.state === 'reading' ? await jobProgress(db, ledger.jobId ?? '') : null
   const after = /^\d{1,7}$/.test(String(ctx.query.after)) ? Number(ctx.query.after) : 0
   const params = {after, unread: ctx.query.unread === 'yes'}
-  const isOpen = writes && ledger.confirmedOn === null && !isUnderWay(job)
+  const isOpen = writes && ledger.confirmedOn === null && !isJobActive(job)
   const data = {
     engagement,
     ledger,
     job,
     isOpen,
     writes,
-    resting: ledger.state === 'withdrawn' ? await restingOn(db, ledger) : null,
+    resting: ledger.state === 'withdrawn' ? await listLedgerDependants(db, ledger) : null,
     asked: params,
-    rows: ledger.state === 'reading' ? [] : await rowsAfter(db, ledger.id, params, rowsShown + 1),
-    reading: isUnderWay(job) ? null : readingPanel(ctx, await sentOf(deps, ledger.id), isOpen),
-    files: await filesFor(deps, 'Ledger', ledger.id, reader.t),
-    history: await timelineFor(deps, ctx.state.caller, 'Ledger', ledger.id, reader.lang),
+    rows: ledger.state === 'reading' ? [] : await listLedgerRowsAfter(db, ledger.id, params, ledgerRowsPerPage + 1),
+    reading: isJobActive(job) ? null : buildImportPanel(ctx, await findUploadedTable(deps, ledger.id), isOpen),
+    files: await listFileViews(deps, 'Ledger', ledger.id, reader.t),
+    history: await loadTimeline(deps, ctx.state.caller, 'Ledger', ledger.id, reader.lang),
   }
   return ledgerPage(data, reader)
 }

@@ -34,7 +34,7 @@ export const ledgers = entity('ledger', {
 })
 
 /** Loads ledger rows by line number, in file order. Pass at most a few hundred lines per call. */
-export const rowsAt = async (db: Reader, ledgerId: string, lines: readonly number[]): Promise<LedgerRowTable[]> =>
+export const selectLedgerRows = async (db: Reader, ledgerId: string, lines: readonly number[]): Promise<LedgerRowTable[]> =>
   lines.length === 0
     ? []
     : db
@@ -45,18 +45,18 @@ export const rowsAt = async (db: Reader, ledgerId: string, lines: readonly numbe
         .orderBy('line')
         .execute()
 
-export function rowsAfter(db: Reader, ledgerId: string, query: {after: number; unread: boolean}, most: number) {
+export function listLedgerRowsAfter(db: Reader, ledgerId: string, query: {after: number; unread: boolean}, limit: number) {
   const rows = db.selectFrom('ledgerRow').selectAll().where('ledgerId', '=', ledgerId).where('line', '>', query.after)
-  return (query.unread ? rows.where('unread', 'is not', null) : rows).orderBy('line').limit(sql.lit(most)).execute()
+  return (query.unread ? rows.where('unread', 'is not', null) : rows).orderBy('line').limit(sql.lit(limit)).execute()
 }
 
-export const insertRows = (db: Writer, rows: readonly NewLedgerRow[]) => insertMany(db, 'ledgerRow', rows)
+export const insertLedgerRows = (db: Writer, rows: readonly NewLedgerRow[]) => insertMany(db, 'ledgerRow', rows)
 
 /**
  * Lists the working papers that contain one of the ledger's results, and the findings drafted from its results that are
  * not withdrawn.
  */
-export async function restingOn(db: Reader, {id, engagementId}: {id: string; engagementId: string}) {
+export async function listLedgerDependants(db: Reader, {id, engagementId}: {id: string; engagementId: string}) {
   const results = db.selectFrom('ledgerResult').select('id').where('ledgerId', '=', id)
   const ids = await results.execute()
   const papers = await db
@@ -76,19 +76,19 @@ export async function restingOn(db: Reader, {id, engagementId}: {id: string; eng
   return {papers: papers.filter(({ledgerResults}) => ids.some((each) => ledgerResults?.includes(each.id))), findings}
 }
 
-const deletedAtOnce = 5000
+const deleteBatchSize = 5000
 
 /**
  * Deletes one batch of a ledger's rows.
  * @returns whether any rows were deleted
  */
-export async function deleteSomeRows(db: Writer, ledgerId: string): Promise<boolean> {
-  const [first] = await rowsAfter(db, ledgerId, {after: 0, unread: false}, 1)
+export async function deleteLedgerRowBatch(db: Writer, ledgerId: string): Promise<boolean> {
+  const [first] = await listLedgerRowsAfter(db, ledgerId, {after: 0, unread: false}, 1)
   if (!first) return false
   await db
     .deleteFrom('ledgerRow')
     .where('ledgerId', '=', ledgerId)
-    .where('line', '<', first.line + deletedAtOnce)
+    .where('line', '<', first.line + deleteBatchSize)
     .execute()
   return true
 }

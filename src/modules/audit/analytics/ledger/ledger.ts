@@ -31,7 +31,7 @@ export type LedgerField = (typeof ledgerFields)[number]
 
 export const moneyFields = ['opening', 'debit', 'credit', 'amount'] as const satisfies readonly LedgerField[]
 
-export const mostLedgerRows = 500_000
+export const maxLedgerRows = 500_000
 export const readLedgerJob = 'audit.read-ledger'
 
 export const ledgersPath = (engagementId: string): string => `${engagementPath(engagementId)}/ledgers`
@@ -39,7 +39,7 @@ export const ledgerPath = ({engagementId, id}: {engagementId: string; id: string
   `${ledgersPath(engagementId)}/${id}`
 
 /** Returns the fields present in a ledger's file. */
-export const fieldsIn = ({fields}: {fields: string | null}): LedgerField[] => readJson<LedgerField[]>(fields ?? '[]')
+export const parseLedgerFields = ({fields}: {fields: string | null}): LedgerField[] => readJson<LedgerField[]>(fields ?? '[]')
 
 /**
  * Returns the field summed for reconciliation. A ledger with debits uses them, because debits and credits would cancel
@@ -53,8 +53,8 @@ export function whyUntestable({state}: {state: string}): string | null {
   return state === 'withdrawn' ? 'ledger.problem.withdrawn' : 'analysis.problem.notConfirmed'
 }
 
-export type Figures = {total: number | null; rowCount: number | null}
+export type LedgerTotals = {total: number | null; rowCount: number | null}
 type Control = {controlTotal: number | null; controlCount: number | null}
 
-export const isTied = ({total, rowCount}: Figures, {controlTotal, controlCount}: Control): boolean =>
+export const isLedgerReconciled = ({total, rowCount}: LedgerTotals, {controlTotal, controlCount}: Control): boolean =>
   controlTotal !== null && controlTotal === total && (controlCount ?? rowCount) === rowCount

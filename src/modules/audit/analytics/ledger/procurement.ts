@@ -5,15 +5,15 @@ import {arabicDigits} from '#thai'
 const direct = /เจาะจง|ตกลงราคา|specific|direct/i
 const competitive = /ประกวด|คัดเลือก|สอบราคา|เชิญชวน|ตลาดอิเล็ก|bidding|market|auction|selecti/i
 
-export const methods = {competitive: 0, direct: 1}
+export const procurementMethods = {competitive: 0, direct: 1}
 
 /**
  * Classifies a procurement method as direct or competitive. Returns NaN for unknown text, and for the e-GP group that
  * names all methods together.
  */
-export function methodOf(text: string): number {
+export function parseProcurementMethod(text: string): number {
   if (direct.test(text) === competitive.test(text)) return Number.NaN
-  return direct.test(text) ? methods.direct : methods.competitive
+  return direct.test(text) ? procurementMethods.direct : procurementMethods.competitive
 }
 
 const methodInName = /(?:โดย|ด้วย) ?วิธี(.*)$/
@@ -22,29 +22,29 @@ const methodInName = /(?:โดย|ด้วย) ?วิธี(.*)$/
  * Picks the text that states the procurement method. In e-GP it can be in either of two columns, or at the end of the
  * project's name.
  */
-export function methodAmong(method = '', group = '', name = ''): string {
+export function pickProcurementMethodText(method = '', group = '', name = ''): string {
   const named = methodInName.exec(name)?.[1]?.trim() ?? ''
-  return [method, group, named].find((text) => !Number.isNaN(methodOf(text))) ?? (method || group)
+  return [method, group, named].find((text) => !Number.isNaN(parseProcurementMethod(text))) ?? (method || group)
 }
 
-export const statuses = {open: 0, ended: 1, cancelled: 2}
+export const contractStatusCodes = {open: 0, ended: 1, cancelled: 2}
 
 /**
  * Classifies a contract as open, ended or cancelled, or returns NaN for unknown text. The e-GP status
  * `ส่งงานล่าช้ากว่ากำหนด` (delivered late) counts as ended.
  */
-export function statusOf(text: string): number {
-  if (/ยัง|ไม่|ระหว่าง|บางส่วน|^รอ|จัดทำสัญญา|active|open/i.test(text)) return statuses.open
-  if (/ยกเลิก|บอกเลิก|cancel/i.test(text)) return statuses.cancelled
+export function parseContractStatus(text: string): number {
+  if (/ยัง|ไม่|ระหว่าง|บางส่วน|^รอ|จัดทำสัญญา|active|open/i.test(text)) return contractStatusCodes.open
+  if (/ยกเลิก|บอกเลิก|cancel/i.test(text)) return contractStatusCodes.cancelled
   const isEnded = /สิ้นสุด|เสร็จ|^ส่งงาน|(?:ส่งมอบ|ตรวจรับ|จ่าย).*(?:แล้ว|ครบ)|^ปิด|^(?:ended|completed|closed)/i.test(text)
-  return isEnded ? statuses.ended : Number.NaN
+  return isEnded ? contractStatusCodes.ended : Number.NaN
 }
 
 /**
  * Returns whether a reference is a real project number. The list for the integrity assessment (ITA) may instead explain
  * why there is none, citing a circular such as ว 322.
  */
-export const namesProject = (reference: string): boolean =>
+export const isProjectNumber = (reference: string): boolean =>
   /[1-9]/.test(reference) && !/ไม่|ยกเว้น|ต่ำกว่า|ว\.? ?\d+\)?$/.test(reference)
 
 const asides =
@@ -56,5 +56,5 @@ const verbs = /^(?:โครงการ|ประกวดราคา|กา�
  * Places and models are kept. For example, `จัดซื้อวัสดุสำนักงาน (กองคลัง) จำนวน ๕ รายการ ครั้งที่ 2
  * โดยวิธีเฉพาะเจาะจง` becomes `วัสดุสำนักงาน` (office supplies).
  */
-export const subjectOf = (description: string): string =>
+export const extractPurchaseSubject = (description: string): string =>
   wordKey(arabicDigits(description).replace(methodInName, '').replace(asides, '')).replace(verbs, '')

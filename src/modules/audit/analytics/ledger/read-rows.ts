@@ -2,36 +2,36 @@
 // and its text is kept separately.
 
 import {readJson} from '#lib'
-import {pack, packedAtOnce, type Sheet, textOf, tooManyRows} from '#lib/sheets'
+import {packRows, rowsPerPackedBlock, type Sheet, formatCellAsText, tooManyRows} from '#lib/sheets'
 import {
-  type Answers,
+  type ImportAnswers,
   cleanCell,
   hasKnownLayout,
-  isNothing,
-  type Reading,
+  isBlankOrDash,
+  type TableReadReport,
   readLargeTable,
   type TableRow,
-  type Target,
+  type ImportTarget,
   wordKey,
 } from '#lib/tables'
-import {type Day, readBookAmount} from '#thai'
-import {awardsIn, contractsIn} from './joint-cells.ts'
-import {type LedgerField, type LedgerKind, ledgerFields, mostLedgerRows} from './ledger.ts'
-import {type FormField, ledgerForm} from './ledger-form.ts'
-import {methodAmong} from './procurement.ts'
+import {type Day, readLedgerAmount} from '#thai'
+import {parseAwardCell, parseContractCell} from './joint-cells.ts'
+import {type LedgerField, type LedgerKind, ledgerFields, maxLedgerRows} from './ledger.ts'
+import {type LedgerImportField, ledgerImportForm} from './ledger-form.ts'
+import {pickProcurementMethodText} from './procurement.ts'
 import type {NewLedgerRow} from './tables.ts'
 
-export type RowRead = Omit<NewLedgerRow, 'ledgerId' | 'line'>
+export type ParsedLedgerRow = Omit<NewLedgerRow, 'ledgerId' | 'line'>
 
-export type RowsParams = {kind: LedgerKind; target?: Target; answers: Answers; today: Day}
+export type LedgerParseOptions = {kind: LedgerKind; target?: ImportTarget; answers: ImportAnswers; today: Day}
 
 /**
  * A parsed ledger file. `pieces` are packed chunks of `ParsedLedgerRow`. `turned` lists the columns written as negative
  * throughout, whose signs the caller must still reverse.
  */
-export type RowsRead = {
+export type ParsedLedger = {
   kind: LedgerKind
-  reading: Reading
+  reading: TableReadReport
   fields: LedgerField[]
   turned: ('credit' | 'amount')[]
   pieces: Uint8Array[]
@@ -41,42 +41,42 @@ export type RowsRead = {
  * Parses a workbook's sheets into ledger rows.
  * @throws Refusal too-large
  */
-export function readRows(sheets: readonly Sheet[], {kind: chosen, target = {}, answers, today}: RowsParams): RowsRead {
+export function parseLedgerRows(sheets: readonly Sheet[], {kind: chosen, target = {}, answers, today}: LedgerParseOptions): ParsedLedger {
   // The upload form defaults to `payments`, so a recognised procurement layout overrides that choice.
-  const kind = chosen === 'payments' && hasKnownLayout(sheets, ledgerForm('contracts')) ? 'contracts' : chosen
-  const form = {...ledgerForm(kind), target}
+  const kind = chosen === 'payments' && hasKnownLayout(sheets, ledgerImportForm('contracts')) ? 'contracts' : chosen
+  const form = {...ledgerImportForm(kind), target}
   const rowOf = rowMaker(kind, new Map(form.columns.map(({heading, field}) => [heading, field])))
   const pieces: Uint8Array[] = []
   const stow = sharedBuffer()
   const signs = {credit: new Set<number>(), amount: new Set<number>()}
-  let rows: RowRead[] = []
-  let above: RowRead | undefined
+  let rows: ParsedLedgerRow[] = []
+  let above: ParsedLedgerRow | undefined
   let carried = 0
   let parted = 0
   let otherDays = 0
   const partyNo = partyNumbers()
-  function add(row: RowRead): void {
-    if (pieces.length * packedAtOnce + rows.length >= mostLedgerRows) throw tooManyRows(mostLedgerRows)
+  function add(row: ParsedLedgerRow): void {
+    if (pieces.length * rowsPerPackedBlock + rows.length >= maxLedgerRows) throw tooManyRows(maxLedgerRows)
     if (row.party !== null) row.partyNo = partyNo(row.party)
-    if (kind === 'vouchers' && above && goesOn(row)) {
+    if (kind === 'vouchers' && above && isContinuationRow(row)) {
       Object.assign(row, {number: above.number, day: above.day})
       carried += 1
     }
     above = row
     if (row.credit) signs.credit.add(Math.sign(row.credit))
     if (row.amount) signs.amount.add(Math.sign(row.amount))
-    if (rows.push(row) < packedAtOnce) return
-    pieces.push(stow(pack(rows)))
+    if (rows.push(row) < rowsPerPackedBlock) return
+    pieces.push(stow(packRows(rows)))
     rows = []
   }
   const reading = readLargeTable(sheets, form, {answers, today}, (read) => {
     if (dayField(read) !== 'day') otherDays += 1
     if (!read.values.award && !read.values.contract) return add(rowOf(read))
-    const awarded = takenApart(rowOf(read), read)
+    const awarded = splitRowByWinner(rowOf(read), read)
     if (awarded.length > 1) parted += 1
     awarded.forEach(add)
   })
-  if (rows.length > 0) pieces.push(stow(pack(rows)))
+  if (rows.length > 0) pieces.push(stow(packRows(rows)))
   const input = new Set(reading.questions.flatMap(({samples, answer}) => (samples && answer ? fieldsOf(answer) : [])))
   const mayTurn = kind === 'trialBalance' ? (['credit'] as const) : (['credit', 'amount'] as const)
   const remark = (name: string, applies: boolean, rows = 0) =>
@@ -113,7 +113,7 @@ function sharedBuffer() {
 }
 
 /** Returns whether a row continues the voucher above it. Only a voucher's first line has the number and date. */
-const goesOn = ({number, day, unread}: RowRead): boolean =>
+const isContinuationRow = ({number, day, unread}: ParsedLedgerRow): boolean =>
   number === null && day === null && !/"(?:number|day)":/.test(unread ?? '')
 
 const contributions: Record<string, LedgerField[]> = {
@@ -128,7 +128,7 @@ const contributions: Record<string, LedgerField[]> = {
   openingCredit: ['opening'],
   closingDebit: ['amount'],
   closingCredit: ['amount'],
-} satisfies Record<Exclude<FormField, LedgerField>, LedgerField[]>
+} satisfies Record<Exclude<LedgerImportField, LedgerField>, LedgerField[]>
 
 /** The fields of a row to which a column contributes. */
 const fieldsOf = (field: string): string[] => contributions[field] ?? [field]
@@ -137,33 +137,33 @@ const fieldsOf = (field: string): string[] => contributions[field] ?? [field]
  * The date columns in order of preference. In e-GP, many rows have no signing date, and a direct purchase has no
  * announcement date.
  */
-const dayFields: readonly FormField[] = ['day', 'enteredOn', 'announcedOn']
+const dayFields: readonly LedgerImportField[] = ['day', 'enteredOn', 'announcedOn']
 
 /** Returns the first of `dayFields` that is filled in this row, even if its value cannot be parsed. */
-const dayField = ({values, written}: Pick<TableRow<FormField>, 'values' | 'written'>): FormField =>
-  (!values.contract && dayFields.find((field) => values[field] || !isNothing(cleanCell(written[field])))) || 'day'
+const dayField = ({values, written}: Pick<TableRow<LedgerImportField>, 'values' | 'written'>): LedgerImportField =>
+  (!values.contract && dayFields.find((field) => values[field] || !isBlankOrDash(cleanCell(written[field])))) || 'day'
 
-const longest = 255
-const cut = (text: string): string => (text.length > longest ? `${text.slice(0, longest - 1).toWellFormed()}…` : text)
+const maxTextLength = 255
+const truncate = (text: string): string => (text.length > maxTextLength ? `${text.slice(0, maxTextLength - 1).toWellFormed()}…` : text)
 
 /** Matches a long number in scientific notation, of which the spreadsheet kept only the first digits. */
-const rounded = /^\d(?:[.,]\d+)?E\+\d+$/i
+const scientificNotation = /^\d(?:[.,]\d+)?E\+\d+$/i
 
-function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, FormField>): (row: TableRow<FormField>) => RowRead {
+function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, LedgerImportField>): (row: TableRow<LedgerImportField>) => ParsedLedgerRow {
   return ({place, values, written, problems}) => {
     let unread: Record<string, string> | null = null
-    const leave = (field: FormField) => {
-      for (const each of fieldsOf(field)) unread = {...unread, [each]: cut(cleanCell(written[field]))}
+    const leave = (field: LedgerImportField) => {
+      for (const each of fieldsOf(field)) unread = {...unread, [each]: truncate(cleanCell(written[field]))}
       return null
     }
     const dated = dayField({values, written})
     for (const field of problems.map(({column}) => fieldOf.get(column)!))
       if (field === dated || !dayFields.includes(field)) leave(field)
-    const text = (field: FormField) => cut(values[field] ?? '') || null
-    const code = (field: FormField) => (rounded.test(values[field] ?? '') ? leave(field) : text(field))
-    const money = (field: FormField) => {
+    const text = (field: LedgerImportField) => truncate(values[field] ?? '') || null
+    const code = (field: LedgerImportField) => (scientificNotation.test(values[field] ?? '') ? leave(field) : text(field))
+    const money = (field: LedgerImportField) => {
       const cell = written[field]
-      return values[field] ? (readBookAmount(typeof cell === 'number' ? cell : textOf(cell)) ?? leave(field)) : null
+      return values[field] ? (readLedgerAmount(typeof cell === 'number' ? cell : formatCellAsText(cell)) ?? leave(field)) : null
     }
     const balance = (field: 'opening' | 'amount', side: 'opening' | 'closing') => {
       if (field in values || !(`${side}Debit` in values || `${side}Credit` in values)) return money(field)
@@ -173,7 +173,7 @@ function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, FormField>): (r
     const number = code('number')
     return {
       place,
-      number: number && values.book ? cut(`${values.book}/${number}`) : number,
+      number: number && values.book ? truncate(`${values.book}/${number}`) : number,
       day: text(dated),
       dueOn: text('dueOn'),
       party: text('party'),
@@ -181,7 +181,7 @@ function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, FormField>): (r
       reference: code('reference'),
       account: code('account'),
       description: text('description'),
-      office: values.subOffice ? buyerOf(values.subOffice, values.office) : text('office'),
+      office: values.subOffice ? formatBuyerName(values.subOffice, values.office) : text('office'),
       amount: balance('amount', 'closing'),
       opening: balance('opening', 'opening'),
       debit: money('debit'),
@@ -189,7 +189,7 @@ function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, FormField>): (r
       ...(kind === 'contracts' && {
         method:
           values.method || values.methodGroup
-            ? cut(methodAmong(values.method, values.methodGroup, values.description))
+            ? truncate(pickProcurementMethodText(values.method, values.methodGroup, values.description))
             : null,
         status: text('status'),
         budget: money('budget'),
@@ -205,30 +205,30 @@ function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, FormField>): (r
  * Combines a sub-office and its office into the buyer's name. Each sub-office buys separately, but names such as
  * `กองคลัง` (finance division) occur in many municipalities.
  */
-const buyerOf = (subOffice: string, office = ''): string =>
-  cut(subOffice.includes(office) ? subOffice : `${subOffice} ${office}`)
+const formatBuyerName = (subOffice: string, office = ''): string =>
+  truncate(subOffice.includes(office) ? subOffice : `${subOffice} ${office}`)
 
 /**
  * Splits a row with combined cells into one row per winning bidder. A value in its own column takes precedence over a
  * value from a combined cell.
  */
-function takenApart(row: RowRead, {values, written}: TableRow<FormField>): RowRead[] {
-  const awards = values.award ? awardsIn(textOf(written.award), row.referencePrice || row.budget || null) : [undefined]
-  const contracts = values.contract ? contractsIn(textOf(written.contract)) : []
+function splitRowByWinner(row: ParsedLedgerRow, {values, written}: TableRow<LedgerImportField>): ParsedLedgerRow[] {
+  const awards = values.award ? parseAwardCell(formatCellAsText(written.award), row.referencePrice || row.budget || null) : [undefined]
+  const contracts = values.contract ? parseContractCell(formatCellAsText(written.contract)) : []
   return (row.amount === null ? awards : awards.slice(0, 1)).map((award, at) => {
     const contract = contracts[contracts.length > 1 ? at : 0]
     const amount = row.amount ?? award?.amount ?? null
     const day = row.day ?? contract?.day
     const unread = JSON.stringify({
       ...readJson(row.unread ?? '{}'),
-      ...(award && amount === null && {amount: cut(cleanCell(written.award))}),
-      ...(day === null && {day: cut(cleanCell(written.contract))}),
+      ...(award && amount === null && {amount: truncate(cleanCell(written.award))}),
+      ...(day === null && {day: truncate(cleanCell(written.contract))}),
     })
     return {
       ...row,
-      number: row.number ?? (cut(contract?.number ?? '') || null),
+      number: row.number ?? (truncate(contract?.number ?? '') || null),
       day: day ?? null,
-      party: row.party ?? (cut(award?.party ?? '') || null),
+      party: row.party ?? (truncate(award?.party ?? '') || null),
       amount,
       unread: unread === '{}' ? null : unread,
     }

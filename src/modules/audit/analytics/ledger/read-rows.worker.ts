@@ -1,19 +1,19 @@
 // The thread in which the file of a ledger is read.
-import {Refusal, release} from '#lib'
-import {answer, limits, rowsBeside, tooManyRows} from '#lib/sheets'
+import {Refusal, releaseBuffer} from '#lib'
+import {serveWorkerTasks, sheetLimits, extraRowAllowance, tooManyRows} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
-import {mostLedgerRows} from './ledger.ts'
-import {type RowsParams, type RowsRead, readRows} from './read-rows.ts'
+import {maxLedgerRows} from './ledger.ts'
+import {type LedgerParseOptions, type ParsedLedger, parseLedgerRows} from './read-rows.ts'
 
-const most = {...limits, rows: mostLedgerRows + rowsBeside, unpackedRows: 1000}
+const ledgerLimits = {...sheetLimits, rows: maxLedgerRows + extraRowAllowance, unpackedRows: 1000}
 
-await answer<RowsParams & {bytes: Uint8Array}, never, RowsRead>(
+await serveWorkerTasks<LedgerParseOptions & {bytes: Uint8Array}, never, ParsedLedger>(
   async ({bytes, ...params}) => {
-    const sheets = await parseSheets(bytes, most).catch((error) => {
-      throw error instanceof Refusal && error.reason.key === 'sheet.tooManyRows' ? tooManyRows(mostLedgerRows) : error
+    const sheets = await parseSheets(bytes, ledgerLimits).catch((error) => {
+      throw error instanceof Refusal && error.reason.key === 'sheet.tooManyRows' ? tooManyRows(maxLedgerRows) : error
     })
-    release(bytes)
-    return readRows(sheets, params)
+    releaseBuffer(bytes)
+    return parseLedgerRows(sheets, params)
   },
   ({pieces}) => pieces.slice(0, 1).map(({buffer}) => buffer as ArrayBuffer),
 )

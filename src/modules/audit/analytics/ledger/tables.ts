@@ -1,7 +1,7 @@
 // The tables of ledgers: whole books of an agency, read from a workbook to be tested.
 
 import type {Json} from '#lib'
-import type {Recorded} from '../../paper-columns.ts'
+import type {AuditRecordedColumns} from '../../paper-columns.ts'
 import type {LedgerField, LedgerKind, priceFields} from './ledger.ts'
 
 declare module '#core' {
@@ -17,7 +17,7 @@ declare module '#core' {
  * and testable, and `withdrawn` (read-only) if it was confirmed by mistake. `fields` (those in the file) and `sheets`
  * are JSON lists. `total` is the sum of `totalField`. Money is in satang.
  */
-export type LedgerTable = Recorded & {
+export type LedgerTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   unitId: string
@@ -47,7 +47,7 @@ export type LedgerTable = Recorded & {
 }
 
 /**
- * `line` counts from 1 without gaps, in the order of the file; `place` is the row in the file (`rowAt`). `party` is the
+ * `line` counts from 1 without gaps, in the order of the file; `place` is the row in the file (`decodeRowPosition`). `party` is the
  * payee, contractor, borrower or vehicle, and `partyNo` is the same for all writings of its name. In a trial balance
  * `amount` is the closing balance; it and `opening` are negative on the credit side, while `debit` and `credit` are as
  * posted, without that sign. A cell that could not be read is null, and `unread` has its text by field, as JSON.
@@ -78,10 +78,10 @@ export type LedgerRowTable = {
   unread: Json<Record<string, string>> | null
 }
 
-type OfProcurement = 'method' | 'status' | (typeof priceFields)[number]
+type ProcurementField = 'method' | 'status' | (typeof priceFields)[number]
 
 /**
  * A ledger row to insert. The procurement fields are set only for contracts, because they would slow down inserts for
  * other ledger types.
  */
-export type NewLedgerRow = Omit<LedgerRowTable, OfProcurement> & Partial<Pick<LedgerRowTable, OfProcurement>>
+export type NewLedgerRow = Omit<LedgerRowTable, ProcurementField> & Partial<Pick<LedgerRowTable, ProcurementField>>

@@ -1,6 +1,6 @@
 // The calculators for sample size and upper error limit, with their form fields and explained results.
 import {canSome, type Deps, type Translate} from '#core'
-import {forbidden, invalidField, type Problem, Refusal, sum} from '#lib'
+import {forbidden, invalidField, type Problem, Refusal, sumCounts} from '#lib'
 import {
   type Ctx,
   type Fields,
@@ -8,18 +8,18 @@ import {
   formModel,
   type Input,
   parseFields,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   wantsJson,
-  widgetsOf,
+  buildFormWidgets,
 } from '#web'
 import {optionalText, problemAt} from '#web/fields'
-import {workTabs} from '../../fieldwork/engagement/work-tabs.ts'
-import {mostInSample} from '../../fieldwork/paper/sample.ts'
-import {checkExpected, criteriaFields, planFields, readDecimal, usualPlan} from './plan.fields.ts'
-import {boundText, maxSize, measures, sampleSize, stringerRate, upperItems, upperRates} from './statistics.ts'
+import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
+import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
+import {validateExpectedError, samplingCriteriaFields, samplingPlanFields, readDecimal, defaultSamplingPlan} from './plan.fields.ts'
+import {formatUpperBound, maxSampleSize, samplingMeasures, sampleSize, stringerRate, upperErrorCount, upperErrorRates} from './statistics.ts'
 
 type Calculator<F extends Fields> = {
   fields: F
@@ -32,24 +32,24 @@ type Calculator<F extends Fields> = {
 }
 
 const optional = {optional: true, help: true} as const
-const method = field.radios(measures, 'sampling.measure')
+const method = field.radios(samplingMeasures, 'sampling.measure')
 const population = field.integer(1, 1_000_000_000, optional)
 
 const sizeFields = {
   method,
-  ...criteriaFields,
-  expected: planFields.expected,
-  expectedDeviations: field.integer(0, maxSize, optional),
+  ...samplingCriteriaFields,
+  expected: samplingPlanFields.expected,
+  expectedDeviations: field.integer(0, maxSampleSize, optional),
   population,
 }
 
 const sizeCalculator: Calculator<typeof sizeFields> = {
   fields: sizeFields,
-  check: checkExpected,
+  check: validateExpectedError,
   calculate(input, t) {
     const {method, confidence, tolerable, population} = input
     const n = sampleSize(method, {...input, expected: input.expected ?? 0})
-    if (n === null) throw invalidField('tolerable', 'sampling.problem.tooMany', {most: maxSize})
+    if (n === null) throw invalidField('tolerable', 'sampling.problem.tooMany', {most: maxSampleSize})
     const basis = method === 'monetary' ? 'gamma' : population ? 'hypergeometric' : 'binomial'
     const lines =
       n === population
@@ -61,14 +61,14 @@ const sizeCalculator: Calculator<typeof sizeFields> = {
 
 const taints = optionalText(12_000)
   .transform((text) => (text?.match(/[^\s,;]+/g) ?? []).map(readDecimal))
-  .refine((all) => all.length <= mostInSample && all.every((taint) => taint <= 1), {
+  .refine((all) => all.length <= maxSampleItems && all.every((taint) => taint <= 1), {
     message: 'sampling.problem.taints',
-    params: {most: mostInSample},
+    params: {most: maxSampleItems},
   })
 
 const boundFields = {
   method,
-  confidence: criteriaFields.confidence,
+  confidence: samplingCriteriaFields.confidence,
   n: field.integer(1, 100_000),
   deviations: field.integer(0, 100_000, optional),
   population,
@@ -90,8 +90,8 @@ const boundCalculator: Calculator<typeof boundFields> = {
     ]
   },
   calculate(input, t) {
-    const {projected, upper, items, basis} = boundOf(input)
-    const values = {confidence: input.confidence, upper: boundText(upper), projected: (projected * 100).toFixed(2)}
+    const {projected, upper, items, basis} = calculateUpperLimit(input)
+    const values = {confidence: input.confidence, upper: formatUpperBound(upper), projected: (projected * 100).toFixed(2)}
     const lines = [
       t(`sampling.bound.${input.method}`, values),
       ...(items === null ? [] : [t('sampling.bound.items', {items})]),
@@ -103,30 +103,30 @@ const boundCalculator: Calculator<typeof boundFields> = {
   },
 }
 
-function boundOf({method, confidence, n, deviations, population, taints, distribution}: Input<typeof boundFields>) {
+function calculateUpperLimit({method, confidence, n, deviations, population, taints, distribution}: Input<typeof boundFields>) {
   if (method === 'monetary') {
-    const upper = Math.min(1, stringerRate(confidence, n, taints, upperRates[distribution ?? 'binomial']))
-    return {projected: sum(taints.filter((taint) => taint > 0)) / n, upper, items: null, basis: 'stringer'}
+    const upper = Math.min(1, stringerRate(confidence, n, taints, upperErrorRates[distribution ?? 'binomial']))
+    return {projected: sumCounts(taints.filter((taint) => taint > 0)) / n, upper, items: null, basis: 'stringer'}
   }
   const k = deviations ?? 0
   if (!population)
-    return {projected: k / n, upper: upperRates.binomial(confidence, n, k), items: null, basis: 'binomial'}
-  const items = upperItems(confidence, n, k, population)
+    return {projected: k / n, upper: upperErrorRates.binomial(confidence, n, k), items: null, basis: 'binomial'}
+  const items = upperErrorCount(confidence, n, k, population)
   return {projected: k / n, upper: items / population, items, basis: 'hypergeometric'}
 }
 
 const path = '/audit/sampling'
 
-const firstValues = {
+const defaultValues = {
   method: 'attribute',
   distribution: 'binomial',
-  ...Object.fromEntries(Object.entries(usualPlan).map(([name, value]) => [name, String(value)])),
+  ...Object.fromEntries(Object.entries(defaultSamplingPlan).map(([name, value]) => [name, String(value)])),
 }
 
 /**
  * Registers the sampling calculators. They store nothing, so their forms use GET and a result can be shared as a link.
  */
-export function calculatorRoutes(router: Routes, deps: Deps): void {
+export function samplingCalculatorRoutes(router: Routes, deps: Deps): void {
   router.get(`${path}/size`, (ctx) => showCalculator(ctx, deps, 'size', sizeCalculator))
   router.get(`${path}/bound`, (ctx) => showCalculator(ctx, deps, 'bound', boundCalculator))
 }
@@ -137,9 +137,9 @@ function showCalculator<F extends Fields>(
   name: string,
   {fields, check, calculate}: Calculator<F>,
 ) {
-  const {ability, t} = readerOf(ctx, deps)
+  const {ability, t} = getPageReader(ctx, deps)
   if (!canSome(ability, 'read', 'AuditUnit')) throw forbidden()
-  const query = queryOf(ctx)
+  const query = parseQueryParams(ctx)
   const isSent = Object.keys(fields).some((field) => field in query)
   let result: object = {answer: null}
   let problems: Problem[] = []
@@ -150,14 +150,14 @@ function showCalculator<F extends Fields>(
     problems = error.problems
   }
   const other = name === 'size' ? 'bound' : 'size'
-  const definition = {fields: widgetsOf(fields, 'sampling', t).visible, submission: null}
+  const definition = {fields: buildFormWidgets(fields, 'sampling', t).visible, submission: null}
   const model = {
     title: t(`sampling.${name}.title`),
     lead: t(`sampling.${name}.lead`),
-    ...workTabs('sampling', ability, t),
+    ...fieldworkTabs('sampling', ability, t),
     action: `${path}/${name}`,
     other: {label: t(`sampling.${other}.title`), href: `${path}/${other}`},
-    form: formModel(definition, isSent ? query : firstValues, problems, t),
+    form: formModel(definition, isSent ? query : defaultValues, problems, t),
     ...result,
   }
   show(ctx, deps, 'audit/sampling/calculator', model, problems.length > 0 ? 422 : 200)

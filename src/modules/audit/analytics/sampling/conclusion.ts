@@ -1,36 +1,36 @@
 // Describes the results of a sample test sheet, in texts shared by its page, the working paper and findings.
 import type {Translate} from '#core'
-import {type Evaluation, inItems} from './evaluation.ts'
-import {boundText} from './statistics.ts'
+import {type SampleEvaluation, projectItemFailures} from './evaluation.ts'
+import {formatUpperBound} from './statistics.ts'
 import {
-  bookOf,
+  getItemBookValue,
   type DrawnSample,
-  type Examination,
-  errorOf,
-  fails,
-  type Item,
-  isExamined,
-  tickOf,
+  type SampleExamination,
+  calculateItemError,
+  hasFailedCheck,
+  type TickSheetItem,
+  isItemExamined,
+  getItemTick,
 } from './tick-sheet.ts'
 
-export const progressText = ({sample: {items}, sheet}: Examination, t: Translate): string =>
-  t('sampling.progress', {done: items.filter((item) => isExamined(sheet, item)).length, all: items.length})
+export const formatExaminationProgress = ({sample: {items}, sheet}: SampleExamination, t: Translate): string =>
+  t('sampling.progress', {done: items.filter((item) => isItemExamined(sheet, item)).length, all: items.length})
 
-export const itemFacts = ({headings}: DrawnSample, {cells}: Item) =>
+export const sampleItemFacts = ({headings}: DrawnSample, {cells}: TickSheetItem) =>
   cells.flatMap((value, at) => (value ? {label: headings[at] ?? '', value} : []))
 
-export const itemText = (sample: DrawnSample, item: Item): string =>
-  itemFacts(sample, item)
+export const formatSampleItem = (sample: DrawnSample, item: TickSheetItem): string =>
+  sampleItemFacts(sample, item)
     .map(({label, value}) => `${label} ${value}`)
     .join(' · ')
 
 /** Describes a sampled item's exceptions: failed checks, a difference in amount, and the auditor's note. */
-export function exceptionText({sheet}: Examination, item: Item, t: Translate): string {
-  const {marks, audited, note} = tickOf(sheet, item)
+export function describeItemExceptions({sheet}: SampleExamination, item: TickSheetItem, t: Translate): string {
+  const {marks, audited, note} = getItemTick(sheet, item)
   return [
     ...sheet.checks.filter((_, at) => marks[at] === 'fail').map((check) => t('sampling.text.failed', {check})),
-    ...(errorOf(sheet, item)
-      ? [t('sampling.text.amounts', {book: bookOf(sheet, item) ?? 0, audited: audited ?? 0})]
+    ...(calculateItemError(sheet, item)
+      ? [t('sampling.text.amounts', {book: getItemBookValue(sheet, item) ?? 0, audited: audited ?? 0})]
       : []),
     ...(note ? [`(${note})`] : []),
   ].join(' ')
@@ -40,22 +40,22 @@ export function exceptionText({sheet}: Examination, item: Item, t: Translate): s
  * Summarises the results of each check. A check completed for all items of a random sample also gets its own upper
  * error limit.
  */
-export function checkLines(examination: Examination, t: Translate): string[] {
+export function describeSampleChecks(examination: SampleExamination, t: Translate): string[] {
   const {sample, sheet} = examination
   return sheet.checks.map((check, at) => {
-    const count = (mark: string | null) => sample.items.filter((item) => tickOf(sheet, item).marks[at] === mark).length
+    const count = (mark: string | null) => sample.items.filter((item) => getItemTick(sheet, item).marks[at] === mark).length
     const n = count('pass') + count('fail')
-    const bound = sample.kind === 'random' && n > 0 && count(null) === 0 && inItems(examination, n, count('fail'))
+    const bound = sample.kind === 'random' && n > 0 && count(null) === 0 && projectItemFailures(examination, n, count('fail'))
     const counts = ['pass', 'fail', 'na', null]
       .filter((mark) => count(mark) > 0)
       .map((mark) => `${t(`sampling.mark.${mark ?? 'open'}`)} ${count(mark)}`)
-    const upper = bound ? ` ${t('sampling.text.checkBound', {upper: boundText(bound.upper / bound.total)})}` : ''
+    const upper = bound ? ` ${t('sampling.text.checkBound', {upper: formatUpperBound(bound.upper / bound.total)})}` : ''
     return `${t('sampling.check', {number: at + 1})} ${check}: ${counts.join(' · ')}${upper}`
   })
 }
 
 /** Returns the placeholder values for messages about a sample's evaluation. */
-export const figuresOf = ({sample, sheet}: Examination, {total, found, projected, upper}: Evaluation) => ({
+export const evaluationMessageValues = ({sample, sheet}: SampleExamination, {total, found, projected, upper}: SampleEvaluation) => ({
   n: sample.items.length,
   confidence: sheet.confidence,
   total: Math.round(total),
@@ -64,18 +64,18 @@ export const figuresOf = ({sample, sheet}: Examination, {total, found, projected
   upper: Math.ceil(upper ?? 0),
   tolerable: Math.floor((total * sheet.tolerable) / 100 + 1e-9),
   projectedPercent: ((projected / total) * 100).toFixed(2),
-  upperPercent: boundText((upper ?? 0) / total),
+  upperPercent: formatUpperBound((upper ?? 0) / total),
   tolerablePercent: sheet.tolerable,
 })
 
-export function conclusionLines(examination: Examination, evaluation: Evaluation, t: Translate): string[] {
+export function describeSampleConclusion(examination: SampleExamination, evaluation: SampleEvaluation, t: Translate): string[] {
   const {sample, sheet} = examination
   const {unit, basis, found, upper, understated, verdict} = evaluation
-  const values = figuresOf(examination, evaluation)
+  const values = evaluationMessageValues(examination, evaluation)
   const sentence = (name: string) => t(`sampling.text.${unit}.${name}`, values)
   const isCensus = basis === 'census'
-  const failed = sample.items.filter((item) => fails(sheet, item)).length
-  const irrelevant = sample.items.filter((item) => tickOf(sheet, item).marks.every((mark) => mark === 'na')).length
+  const failed = sample.items.filter((item) => hasFailedCheck(sheet, item)).length
+  const irrelevant = sample.items.filter((item) => getItemTick(sheet, item).marks.every((mark) => mark === 'na')).length
   return [
     found === 0 ? sentence('none') : `${sentence('found')} ${sentence(isCensus ? 'share' : 'projected')}`,
     unit === 'items' && irrelevant > 0 && t('sampling.text.irrelevant', {irrelevant}),
@@ -87,7 +87,7 @@ export function conclusionLines(examination: Examination, evaluation: Evaluation
   ].filter((line) => typeof line === 'string')
 }
 
-export function methodLines({sample, sheet}: Examination, evaluation: Evaluation | null, t: Translate): string[] {
+export function describeSamplingMethod({sample, sheet}: SampleExamination, evaluation: SampleEvaluation | null, t: Translate): string[] {
   const {confidence, tolerable} = sheet
   const {plan} = sample
   const isChanged = plan && (plan.confidence !== confidence || plan.tolerable !== tolerable)

@@ -1,24 +1,24 @@
 // Converts a working paper's samples to a common format, whether they were drawn in the working paper or from a ledger.
 import type {Ability, Reader, Translate} from '#core'
-import {sampleText} from '../../fieldwork/paper/paper-signature.page.ts'
-import {type Sample, sampleOf} from '../../fieldwork/paper/sample.ts'
+import {formatSampleSummary} from '../../fieldwork/paper/paper-signature.page.ts'
+import {type Sample, parseStoredSample} from '../../fieldwork/paper/sample.ts'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
-import {resultsIn} from '../../fieldwork/paper/working-paper.ts'
+import {parseAttachedResults} from '../../fieldwork/paper/working-paper.ts'
 import {isSample, type SampleKind} from '../analysis/analysis.ts'
-import {shapeOf} from '../analysis/book.store.ts'
+import {getLedgerShape} from '../analysis/book.store.ts'
 import {amountField} from '../analysis/book.ts'
-import {type Locale, type ResultRead, rowsByLine} from '../analysis/hits.page.ts'
-import {resultsById} from '../analysis/result.store.ts'
-import {analysisQueryOf, coverageOf, hitsOf, nameOf, remarksOf, sentenceOf, summaryOf} from '../analysis/result.ts'
-import {rowColumns} from '../ledger/ledger.page.ts'
+import {type Locale, type LedgerWithResult, loadLedgerRowsByLine} from '../analysis/hits.page.ts'
+import {ledgerResultsByIds} from '../analysis/result.store.ts'
+import {parseAnalysisQuery, describeResultCoverage, parseStoredHits, formatAnalysisName, formatResultRemarks, describeAnalysis, parseResultSummary} from '../analysis/result.ts'
+import {ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
-import {type DrawnSample, ownSample} from './tick-sheet.ts'
+import {type DrawnSample, ownSampleKey} from './tick-sheet.ts'
 
-export async function samplesIn(db: Reader, ability: Ability, paper: WorkingPaperTable, locale: Locale) {
-  const own = sampleOf(paper.sample)
+export async function loadPaperSamples(db: Reader, ability: Ability, paper: WorkingPaperTable, locale: Locale) {
+  const own = parseStoredSample(paper.sample)
   const samples = own ? [fromPaper(own, locale.t)] : []
-  const ids = resultsIn(paper).map(({id}) => id)
-  const results = await resultsById(db, ids)
+  const ids = parseAttachedResults(paper).map(({id}) => id)
+  const results = await ledgerResultsByIds(db, ids)
   for (const result of results.sort((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id))) {
     const {kind} = result
     if (!isSample(kind)) continue
@@ -29,11 +29,11 @@ export async function samplesIn(db: Reader, ability: Ability, paper: WorkingPape
 }
 
 const fromPaper = (sample: Sample, t: Translate): DrawnSample => ({
-  key: ownSample,
-  title: sampleText(sample, t),
+  key: ownSampleKey,
+  title: formatSampleSummary(sample, t),
   ledgerId: null,
   kind: 'random',
-  description: [sampleText(sample, t), ...(sample.source ? [t('paper.sample.from', {source: sample.source})] : [])],
+  description: [formatSampleSummary(sample, t), ...(sample.source ? [t('paper.sample.from', {source: sample.source})] : [])],
   omitted: 0,
   plan: sample.plan,
   headings: [t('paper.sample.number'), ...(sample.lines ? [t('paper.sample.item')] : [])],
@@ -48,29 +48,29 @@ const fromPaper = (sample: Sample, t: Translate): DrawnSample => ({
   strata: [{count: sample.count, amount: null}],
 })
 
-async function fromLedger(db: Reader, read: ResultRead, kind: SampleKind, {lang, t}: Locale): Promise<DrawnSample> {
+async function fromLedger(db: Reader, read: LedgerWithResult, kind: SampleKind, {lang, t}: Locale): Promise<DrawnSample> {
   const {ledger, result} = read
-  const query = analysisQueryOf(result)
+  const query = parseAnalysisQuery(result)
   const {confidence, tolerable, expected = 0} = query.parameters
-  const hits = hitsOf(result)
-  const rows = await rowsByLine(
+  const hits = parseStoredHits(result)
+  const rows = await loadLedgerRowsByLine(
     db,
     ledger.id,
     hits.flatMap(({lines}) => lines),
   )
-  const columns = rowColumns(ledger, lang, t)
-  const amountName = amountField(shapeOf(ledger))
-  const {parts, population, fullFrom, said: remarks} = summaryOf(result)
-  const coverage = coverageOf(ledger, result, t)
+  const columns = ledgerDisplayColumns(ledger, lang, t)
+  const amountName = amountField(getLedgerShape(ledger))
+  const {parts, population, fullFrom, said: remarks} = parseResultSummary(result)
+  const coverage = describeResultCoverage(ledger, result, t)
   // Samples from earlier releases have no `population`. Their monetary unit samples state the total in a remark.
   const total = population?.amount ?? Number(remarks?.[0]?.values?.total)
   const count = coverage.tested ?? coverage.rows
   return {
     key: result.id,
-    title: `${nameOf(kind, t)} · ${ledger.title}`,
+    title: `${formatAnalysisName(kind, t)} · ${ledger.title}`,
     ledgerId: ledger.id,
     kind,
-    description: [`${ledger.title}: ${sentenceOf(ledger, query, t)}`, coverage.text, ...remarksOf(result, t)],
+    description: [`${ledger.title}: ${describeAnalysis(ledger, query, t)}`, coverage.text, ...formatResultRemarks(result, t)],
     omitted: coverage.rows - count,
     plan: confidence && tolerable ? {confidence, tolerable, expected} : undefined,
     headings: columns.map(({label}) => label),

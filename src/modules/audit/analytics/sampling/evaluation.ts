@@ -1,24 +1,24 @@
 // Evaluates a sample test sheet: the projected error, the upper error limit and the conclusion about the population
 // (docs/reference/sampling.md).
 
-import {sum} from '#lib'
-import {precisionOf, stringerRate, upperItems, upperRates} from './statistics.ts'
+import {sumCounts} from '#lib'
+import {calculateSamplingPrecision, stringerRate, upperErrorCount, upperErrorRates} from './statistics.ts'
 import {
-  bookOf,
+  getItemBookValue,
   type DrawnSample,
-  type Examination,
-  errorOf,
-  fails,
-  type Item,
-  isExamined,
-  tickOf,
+  type SampleExamination,
+  calculateItemError,
+  hasFailedCheck,
+  type TickSheetItem,
+  isItemExamined,
+  getItemTick,
 } from './tick-sheet.ts'
 
 /**
  * The statistical evaluation of a sample. `total`, `found`, `projected` and `upper` are item counts if `unit` is
  * 'items', and otherwise amounts in satang.
  */
-export type Evaluation = {
+export type SampleEvaluation = {
   unit: 'items' | 'failedValue' | 'overstatement'
   basis: 'census' | 'hypergeometric' | 'binomial' | 'stringer' | 'meanPerUnit'
   total: number
@@ -28,41 +28,41 @@ export type Evaluation = {
   understated: {found: number; projected: number} | null
   verdict: 'accept' | 'inconclusive' | 'material' | 'unbounded' | 'understated'
 }
-type Figures = Omit<Evaluation, 'verdict'>
+type Figures = Omit<SampleEvaluation, 'verdict'>
 
-const applies = ({sheet}: Examination, item: Item) => tickOf(sheet, item).marks.some((mark) => mark !== 'na')
+const applies = ({sheet}: SampleExamination, item: TickSheetItem) => getItemTick(sheet, item).marks.some((mark) => mark !== 'na')
 
 /**
  * Returns whether the sample is evaluated by item count. A sample that favours large amounts supports conclusions only
  * about the share of money, not the share of items.
  */
-const countsItems = ({sample, sheet}: Examination) => sheet.measure === 'attribute' && sample.kind === 'random'
+const countsItems = ({sample, sheet}: SampleExamination) => sheet.measure === 'attribute' && sample.kind === 'random'
 
-const bookValueOf = ({sample, sheet}: Examination) =>
-  sum(sample.strata.map(({amount}) => amount ?? sheet.bookValue ?? 0))
+const bookValueOf = ({sample, sheet}: SampleExamination) =>
+  sumCounts(sample.strata.map(({amount}) => amount ?? sheet.bookValue ?? 0))
 
 /** Returns why the sample cannot be evaluated yet, or null. The labels are the messages `sampling.obstacle.<name>`. */
-export function obstacleOf(examination: Examination) {
+export function findEvaluationObstacle(examination: SampleExamination) {
   const {sample, sheet} = examination
-  if (!sample.items.every((item) => isExamined(sheet, item))) return 'unexamined'
+  if (!sample.items.every((item) => isItemExamined(sheet, item))) return 'unexamined'
   if (sheet.measure === 'attribute' && !sample.items.some((item) => applies(examination, item))) return 'noneApplies'
   if (countsItems(examination)) return null
-  const typed = sheet.bookValue === null ? 0 : sum(sample.items.map((item) => bookOf(sheet, item) ?? 0))
+  const typed = sheet.bookValue === null ? 0 : sumCounts(sample.items.map((item) => getItemBookValue(sheet, item) ?? 0))
   return bookValueOf(examination) < Math.max(typed, 1) ? 'bookValue' : null
 }
 
 /** Evaluates an examined sample. Returns null while `findEvaluationObstacle` reports an obstacle. */
-export function evaluate(examination: Examination): Evaluation | null {
-  if (obstacleOf(examination)) return null
+export function evaluateSample(examination: SampleExamination): SampleEvaluation | null {
+  if (findEvaluationObstacle(examination)) return null
   const {sample, sheet} = examination
   const relevant = sample.items.filter((item) => applies(examination, item))
   const figures = countsItems(examination)
-    ? inItems(examination, relevant.length, relevant.filter((item) => fails(sheet, item)).length)
-    : inMoney(examination)
-  return {...figures, verdict: verdictOf(figures, sheet.tolerable)}
+    ? projectItemFailures(examination, relevant.length, relevant.filter((item) => hasFailedCheck(sheet, item)).length)
+    : projectMonetaryError(examination)
+  return {...figures, verdict: determineVerdict(figures, sheet.tolerable)}
 }
 
-function verdictOf({total, projected, upper, understated}: Figures, tolerable: number): Evaluation['verdict'] {
+function determineVerdict({total, projected, upper, understated}: Figures, tolerable: number): SampleEvaluation['verdict'] {
   const exceeds = (error: number) => error / total > tolerable / 100 + 1e-15
   if (exceeds(projected)) return 'material'
   if (exceeds(understated?.projected ?? 0)) return 'understated'
@@ -74,26 +74,26 @@ function verdictOf({total, projected, upper, understated}: Figures, tolerable: n
  * Calculates the projected and upper number of failing items, from `found` failures among the `n` applicable items of a
  * random sample.
  */
-export function inItems({sample: {items, strata}, sheet: {confidence}}: Examination, n: number, found: number) {
-  const count = sum(strata.map((stratum) => stratum.count))
+export function projectItemFailures({sample: {items, strata}, sheet: {confidence}}: SampleExamination, n: number, found: number) {
+  const count = sumCounts(strata.map((stratum) => stratum.count))
   const total = (count * n) / items.length
   const figures = {unit: 'items', total, found, projected: (total * found) / n, understated: null} as const
   if (items.length === count) return {...figures, basis: 'census', upper: found} as const
   // If the checks do not apply to some items, the size of the applicable population is only an estimate, so the
   // binomial limit is used.
   return n < items.length
-    ? ({...figures, basis: 'binomial', upper: total * upperRates.binomial(confidence, n, found)} as const)
-    : ({...figures, basis: 'hypergeometric', upper: upperItems(confidence, n, found, count)} as const)
+    ? ({...figures, basis: 'binomial', upper: total * upperErrorRates.binomial(confidence, n, found)} as const)
+    : ({...figures, basis: 'hypergeometric', upper: upperErrorCount(confidence, n, found, count)} as const)
 }
 
-function inMoney(examination: Examination): Figures {
+function projectMonetaryError(examination: SampleExamination): Figures {
   const {sheet} = examination
   if (sheet.measure === 'attribute') {
-    const failed = project(examination, (item) => (fails(sheet, item) ? (item.book ?? 0) : 0))
+    const failed = project(examination, (item) => (hasFailedCheck(sheet, item) ? (item.book ?? 0) : 0))
     return {unit: 'failedValue', ...failed, understated: null}
   }
-  const over = project(examination, (item) => Math.max(errorOf(sheet, item) ?? 0, 0))
-  const {found, projected} = project(examination, (item) => Math.max(-(errorOf(sheet, item) ?? 0), 0))
+  const over = project(examination, (item) => Math.max(calculateItemError(sheet, item) ?? 0, 0))
+  const {found, projected} = project(examination, (item) => Math.max(-(calculateItemError(sheet, item) ?? 0), 0))
   return {unit: 'overstatement', ...over, understated: found > 0 ? {found, projected} : null}
 }
 
@@ -101,17 +101,17 @@ function inMoney(examination: Examination): Figures {
  * Selects the function for the upper error rate. A random sample's size is corrected for a finite population, so its
  * upper limit must be too.
  */
-const rateOf = ({kind, strata: [all]}: DrawnSample): typeof upperRates.binomial =>
+const selectUpperRate = ({kind, strata: [all]}: DrawnSample): typeof upperErrorRates.binomial =>
   kind === 'random' && all
-    ? (confidence, n, k) => upperItems(confidence, n, k, all.count) / all.count
-    : upperRates.binomial
+    ? (confidence, n, k) => upperErrorCount(confidence, n, k, all.count) / all.count
+    : upperErrorRates.binomial
 
-function project(examination: Examination, errorIn: (item: Item) => number): Omit<Figures, 'unit' | 'understated'> {
+function project(examination: SampleExamination, errorIn: (item: TickSheetItem) => number): Omit<Figures, 'unit' | 'understated'> {
   const {sample, sheet} = examination
   const total = bookValueOf(examination)
-  const found = sum(sample.items.map(errorIn))
-  const worth = (items: readonly Item[]) =>
-    sum(items.map((item) => (sheet.bookValue === null ? item.book : bookOf(sheet, item)) ?? 0))
+  const found = sumCounts(sample.items.map(errorIn))
+  const worth = (items: readonly TickSheetItem[]) =>
+    sumCounts(items.map((item) => (sheet.bookValue === null ? item.book : getItemBookValue(sheet, item)) ?? 0))
   const strata = sample.strata
     .map(({count}, at) => ({count, items: sample.items.filter(({stratum}) => stratum === at)}))
     .filter(({count, items}) => items.length > 0 && items.length < count)
@@ -119,7 +119,7 @@ function project(examination: Examination, errorIn: (item: Item) => number): Omi
   const drawn = new Set(strata.flatMap(({items}) => items))
   const inFull = sample.items.filter((item) => !drawn.has(item))
   const rest = total - worth(inFull)
-  const n = sum([...drawn].map(({draws}) => draws))
+  const n = sumCounts([...drawn].map(({draws}) => draws))
   const byMoney = sample.kind === 'monetary'
   // Each draw's contribution to the projected error.
   const shares = strata.flatMap(({count, items}) =>
@@ -128,12 +128,12 @@ function project(examination: Examination, errorIn: (item: Item) => number): Omi
       return Array<number>(item.draws).fill(errorIn(item) * weight)
     }),
   )
-  const known = sum(inFull.map(errorIn))
-  const projected = known + sum(shares)
+  const known = sumCounts(inFull.map(errorIn))
+  const projected = known + sumCounts(shares)
   const taints = rest > 0 ? shares.map((share) => (share * n) / rest) : []
-  const stringer = known + rest * stringerRate(sheet.confidence, n, taints, rateOf(sample))
+  const stringer = known + rest * stringerRate(sheet.confidence, n, taints, selectUpperRate(sample))
   const errors = strata.map(({count, items}) => ({count, errors: items.map(errorIn)}))
-  const precision = byMoney ? 0 : precisionOf(sheet.confidence, errors)
+  const precision = byMoney ? 0 : calculateSamplingPrecision(sheet.confidence, errors)
   const figures = {basis: byMoney ? 'stringer' : 'meanPerUnit', total, found, projected: Math.round(projected)} as const
   if (precision === null) return {...figures, upper: null}
   // Use at least the Stringer bound, because a sample without errors has no variance and its precision alone would

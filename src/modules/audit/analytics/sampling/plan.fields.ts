@@ -5,8 +5,8 @@ import {invalidField, type Problem} from '#lib'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'
 import {optionalText, problemAt} from '#web/fields'
-import {mostInSample} from '../../fieldwork/paper/sample.ts'
-import {type Measure, type Plan, sampleSize} from './statistics.ts'
+import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
+import {type SamplingMeasure, type SamplingPlan, sampleSize} from './statistics.ts'
 
 /** Parses a decimal number in Thai or Arabic digits. Returns NaN for any other text. */
 export function readDecimal(text: string): number {
@@ -31,39 +31,39 @@ const percent = (name: string, min: number, max: number) =>
 const required = ({widget, schema}: ReturnType<typeof percent>) =>
   field.custom({...widget, optional: false}, schema.pipe(z.number('form.required')))
 
-export const planFields = {
+export const samplingPlanFields = {
   confidence: percent('confidence', 50, 99.99),
   tolerable: percent('tolerable', 0.01, 99),
   expected: percent('expected', 0, 99),
-  size: field.integer(1, mostInSample, {label: 'paper.sample.size', help: 'sampling.help.size', optional: true}),
+  size: field.integer(1, maxSampleItems, {label: 'paper.sample.size', help: 'sampling.help.size', optional: true}),
 }
-type PlanInput = Input<typeof planFields>
+type PlanInput = Input<typeof samplingPlanFields>
 
-export const criteriaFields = {confidence: required(planFields.confidence), tolerable: required(planFields.tolerable)}
+export const samplingCriteriaFields = {confidence: required(samplingPlanFields.confidence), tolerable: required(samplingPlanFields.tolerable)}
 
 /** The default values of the sampling forms, in per cent. No regulation prescribes them. */
-export const usualPlan: Plan = {confidence: 95, tolerable: 5, expected: 0}
+export const defaultSamplingPlan: SamplingPlan = {confidence: 95, tolerable: 5, expected: 0}
 
-export const checkExpected = ({tolerable, expected}: Partial<PlanInput>): Problem[] =>
+export const validateExpectedError = ({tolerable, expected}: Partial<PlanInput>): Problem[] =>
   tolerable && expected && expected >= tolerable ? [problemAt('expected', 'sampling.problem.expected')] : []
 
-export const checkPlan = (input: Partial<PlanInput>): Problem[] => [
-  ...checkExpected(input),
+export const validateSamplingPlan = (input: Partial<PlanInput>): Problem[] => [
+  ...validateExpectedError(input),
   ...(input.size === null && (input.confidence === null || input.tolerable === null)
     ? [problemAt('size', 'sampling.problem.sizeOrPlan')]
     : []),
 ]
 
-export const planOf = ({confidence, tolerable, expected}: PlanInput): Plan | undefined =>
+export const toSamplingPlan = ({confidence, tolerable, expected}: PlanInput): SamplingPlan | undefined =>
   confidence && tolerable ? {confidence, tolerable, expected: expected ?? 0} : undefined
 
 /**
  * Calculates the sample size that a sampling plan requires.
  * @throws Refusal invalid at `tolerable` if the size exceeds the maximum
  */
-export function plannedSize(measure: Measure, plan: Plan | undefined, population: number): number {
+export function calculatePlannedSampleSize(measure: SamplingMeasure, plan: SamplingPlan | undefined, population: number): number {
   const size = plan ? sampleSize(measure, {...plan, population}) : null
-  if (size === null || size > mostInSample)
-    throw invalidField('tolerable', 'sampling.problem.tooMany', {most: mostInSample})
+  if (size === null || size > maxSampleItems)
+    throw invalidField('tolerable', 'sampling.problem.tooMany', {most: maxSampleItems})
   return size
 }

@@ -1,6 +1,6 @@
 // Sample sizes and one-sided upper bounds (docs/reference/sampling.md). Confidence and planned rates are in per cent.
 import {createRequire} from 'node:module'
-import {once, sum} from '#lib'
+import {once, sumCounts} from '#lib'
 
 /** The jStat functions that this file uses. The library has no type definitions of its own. */
 type Distributions = {
@@ -14,37 +14,37 @@ type Distributions = {
 const require = createRequire(import.meta.url)
 const jstat = once((): Distributions => require('jstat'))
 
-export const measures = ['attribute', 'monetary'] as const
-export type Measure = (typeof measures)[number]
+export const samplingMeasures = ['attribute', 'monetary'] as const
+export type SamplingMeasure = (typeof samplingMeasures)[number]
 
-export type Plan = {confidence: number; tolerable: number; expected: number}
-type SizeParams = Plan & {population?: number | null; expectedDeviations?: number | null}
+export type SamplingPlan = {confidence: number; tolerable: number; expected: number}
+type SizeParams = SamplingPlan & {population?: number | null; expectedDeviations?: number | null}
 
-export const maxSize = 10_000
+export const maxSampleSize = 10_000
 
 /**
  * The tolerance for comparing a probability with the sampling risk, so that rounding errors cannot make equal values
  * differ.
  */
-const tie = 1e-12
+const epsilon = 1e-12
 
 /**
  * Calculates a percentage of a count, rounded up. Uses integers, because in floating point 3.5% of 400 is slightly more
  * than 14.
  */
-const percentOf = (count: number, percent: number): number =>
+const percentRoundedUp = (count: number, percent: number): number =>
   Number((BigInt(count) * BigInt(Math.round(percent * 1e6)) + 99_999_999n) / 100_000_000n)
 
 /**
  * Finds by binary search the smallest integer from 1 to `last` for which `predicate` is true. Returns `last + 1` if
  * there is none.
  */
-function bisect(last: number, holds: (value: number) => boolean): number {
+function bisect(last: number, predicate: (value: number) => boolean): number {
   let low = 1
   let high = last + 1
   while (low < high) {
     const middle = Math.floor((low + high) / 2)
-    if (holds(middle)) high = middle
+    if (predicate(middle)) high = middle
     else low = middle + 1
   }
   return low
@@ -54,11 +54,11 @@ function bisect(last: number, holds: (value: number) => boolean): number {
  * Calculates the required sample size, which is the whole population if no smaller sample is enough. Returns null if
  * the size exceeds `maxSampleSize`.
  */
-export function sampleSize(measure: Measure, params: SizeParams): number | null {
+export function sampleSize(measure: SamplingMeasure, params: SizeParams): number | null {
   const population = params.population ?? Number.POSITIVE_INFINITY
   const sizeUpTo = measure === 'attribute' ? attributeSize : monetarySize
-  const size = Math.min(sizeUpTo(Math.min(population, maxSize), params), population)
-  return size > maxSize ? null : size
+  const size = Math.min(sizeUpTo(Math.min(population, maxSampleSize), params), population)
+  return size > maxSampleSize ? null : size
 }
 
 /**
@@ -69,11 +69,11 @@ function attributeSize(last: number, {confidence, tolerable, expected, populatio
   const risk = 1 - confidence / 100
   const isEnough = (n: number, k: number) =>
     population
-      ? jstat().hypgeom.cdf(k, population, percentOf(population, tolerable), n) < risk - tie
-      : jstat().binomial.cdf(k, n, tolerable / 100) <= risk + tie
+      ? jstat().hypgeom.cdf(k, population, percentRoundedUp(population, tolerable), n) < risk - epsilon
+      : jstat().binomial.cdf(k, n, tolerable / 100) <= risk + epsilon
   let n = 1
   while (n <= last) {
-    const k = expectedDeviations ?? percentOf(n, expected)
+    const k = expectedDeviations ?? percentRoundedUp(n, expected)
     if (isEnough(n, k)) break
     // Skip the next 16 sizes if even the largest of them is too small for the current number of expected deviations.
     const ahead = Math.min(n + 16, last)
@@ -92,7 +92,7 @@ const monetarySize = (last: number, {confidence, tolerable, expected, expectedDe
  * Upper confidence limits, by distribution, for the error rate of a large population when `k` of `n` sampled items were
  * wrong.
  */
-export const upperRates = {
+export const upperErrorRates = {
   binomial: (confidence: number, n: number, k: number) =>
     k >= n ? 1 : jstat().beta.inv(confidence / 100, k + 1, n - k),
   poisson: (confidence: number, n: number, k: number) => jstat().gamma.inv(confidence / 100, k + 1, 1) / n,
@@ -102,14 +102,14 @@ export const upperRates = {
  * Calculates the upper confidence limit for the number of wrong items in a population of known size, when `k` of `n`
  * sampled items were wrong.
  */
-export const upperItems = (confidence: number, n: number, k: number, population: number): number =>
-  bisect(population, (bad) => jstat().hypgeom.cdf(k, population, bad, n) <= 1 - confidence / 100 + tie) - 1
+export const upperErrorCount = (confidence: number, n: number, k: number, population: number): number =>
+  bisect(population, (bad) => jstat().hypgeom.cdf(k, population, bad, n) <= 1 - confidence / 100 + epsilon) - 1
 
 /** The Stringer bound, as a share of the book value. Understatements do not lower it. */
-export function stringerRate(confidence: number, n: number, taints: readonly number[], rateOf = upperRates.binomial) {
+export function stringerRate(confidence: number, n: number, taints: readonly number[], rateOf = upperErrorRates.binomial) {
   const largestFirst = [1, ...taints.filter((taint) => taint > 0).sort((a, b) => b - a)]
   const rates = largestFirst.map((_, k) => rateOf(confidence, n, k))
-  return sum(largestFirst.map((taint, k) => taint * (rates[k]! - (rates[k - 1] ?? 0))))
+  return sumCounts(largestFirst.map((taint, k) => taint * (rates[k]! - (rates[k - 1] ?? 0))))
 }
 
 /**
@@ -117,16 +117,16 @@ export function stringerRate(confidence: number, n: number, taints: readonly num
  * has an entry for every sampled item, 0 for a correct item. Returns null if a stratum has fewer than two sampled
  * items, and so no standard deviation.
  */
-export function precisionOf(confidence: number, strata: readonly {count: number; errors: readonly number[]}[]) {
+export function calculateSamplingPrecision(confidence: number, strata: readonly {count: number; errors: readonly number[]}[]) {
   if (strata.some(({errors}) => errors.length < 2)) return null
   const variances = strata.map(({count, errors}) => {
     const n = errors.length
-    const mean = sum(errors) / n
-    return (count ** 2 * sum(errors.map((error) => (error - mean) ** 2))) / (n - 1) / n
+    const mean = sumCounts(errors) / n
+    return (count ** 2 * sumCounts(errors.map((error) => (error - mean) ** 2))) / (n - 1) / n
   })
-  const degrees = sum(strata.map(({errors}) => errors.length - 1))
-  return jstat().studentt.inv(confidence / 100, degrees) * Math.sqrt(sum(variances))
+  const degrees = sumCounts(strata.map(({errors}) => errors.length - 1))
+  return jstat().studentt.inv(confidence / 100, degrees) * Math.sqrt(sumCounts(variances))
 }
 
 /** Formats an upper error limit as a percentage, rounded up so that the limit is never understated. */
-export const boundText = (rate: number): string => Math.max(0, Math.ceil(rate * 10_000 - 1e-7) / 100).toFixed(2)
+export const formatUpperBound = (rate: number): string => Math.max(0, Math.ceil(rate * 10_000 - 1e-7) / 100).toFixed(2)

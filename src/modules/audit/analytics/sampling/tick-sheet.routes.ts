@@ -1,80 +1,80 @@
-import {type Deps, recordSeen, type Translate, translator} from '#core'
+import {type Deps, recordReadAccess, type Translate, translator} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {type About, receiving, tableUpload} from '#services/imports'
-import {type Ctx, field, formGroup, queryOf, type Routes, rowField, sendWorkbook, show, translatorFor} from '#web'
+import {type ImportParameters, buildImportFormOptions, tableUploadField} from '#services/imports'
+import {type Ctx, field, formGroup, parseQueryParams, type Routes, rowField, sendWorkbook, show, translatorFor} from '#web'
 import {crumbsToPaper, paperRoute} from '../../fieldwork/paper/paper-route.ts'
-import {paperInFile, requireWrites} from '../../fieldwork/paper/read-paper.ts'
-import {mostInSample} from '../../fieldwork/paper/sample.ts'
-import {papers} from '../../fieldwork/paper/working-paper.store.ts'
-import {paperPath, ticksPath} from '../../fieldwork/paper/working-paper.ts'
+import {loadPaperWithEngagement, assertCanEditPapers} from '../../fieldwork/paper/read-paper.ts'
+import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
+import {workingPapers} from '../../fieldwork/paper/working-paper.store.ts'
+import {workingPaperPath, tickSheetPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import {progressText} from './conclusion.ts'
-import {samplesIn} from './drawn-sample.ts'
-import {usualPlan} from './plan.fields.ts'
+import {formatExaminationProgress} from './conclusion.ts'
+import {loadPaperSamples} from './drawn-sample.ts'
+import {defaultSamplingPlan} from './plan.fields.ts'
 import {
-  concludeSheet,
-  findingFromSheet,
-  findingOf,
-  lockSheet,
-  removeSheet,
+  concludeTickSheet,
+  draftFindingFromTickSheet,
+  loadTickSheetFinding,
+  lockTickSheet,
+  removeTickSheet,
   saveTicks,
-  setUpSheet,
-  startingSheet,
+  setUpTickSheet,
+  findStartingTickSheet,
 } from './tick-sheet.actions.ts'
-import {checkSetup, itemRows, lacksBookValue, onlySent, setupFields, valuesOf} from './tick-sheet.fields.ts'
-import {itemGroups, sheetPage} from './tick-sheet.page.ts'
-import {isExamined, sheetOf} from './tick-sheet.ts'
-import {tickWorkbook} from './tick-workbook.ts'
+import {validateTickSheetSetup, tickItemRows, lacksBookValue, pickSubmittedValues, tickSheetSetupFields, tickFormValues} from './tick-sheet.fields.ts'
+import {groupTickFieldsByItem, tickSheetPage} from './tick-sheet.page.ts'
+import {isItemExamined, findTickSheet} from './tick-sheet.ts'
+import {writeTickSheetWorkbook} from './tick-workbook.ts'
 
 const sheetRoute = `${paperRoute}/ticks/:sampleId`
 const itemsOnPage = 10
 
-type SampleRead = Awaited<ReturnType<typeof loadSample>>
+type LoadedSample = Awaited<ReturnType<typeof loadSample>>
 
-const above = (read: SampleRead, t: Translate) => [
+const above = (read: LoadedSample, t: Translate) => [
   ...crumbsToPaper(read, t),
   ...(read.sheet ? [{label: t('sampling.sheet'), href: read.path}] : []),
 ]
 
 /** The options shared by all forms that change a tick sheet. */
-const writing = (name: string) => ({
+const editFormOptions = (name: string) => ({
   path: `${sheetRoute}/${name}`,
-  requireOpen: requireWrites,
-  version: ({paper}: SampleRead) => paper.version,
-  lead: ({paper}: SampleRead, t: Translate) => ({signed: paper.state === 'draft' ? '' : t('sampling.signed')}),
+  requireOpen: assertCanEditPapers,
+  version: ({paper}: LoadedSample) => paper.version,
+  lead: ({paper}: LoadedSample, t: Translate) => ({signed: paper.state === 'draft' ? '' : t('sampling.signed')}),
 })
 
 /** The tick sheet of each sample in a working paper. */
 export function tickSheetRoutes(router: Routes, deps: Deps): void {
-  const form = formGroup<SampleRead>(router, deps, {messages: 'sampling', load: (ctx) => loadSheet(ctx, deps), above})
+  const form = formGroup<LoadedSample>(router, deps, {messages: 'sampling', load: (ctx) => loadSheet(ctx, deps), above})
   router.get(sheetRoute, (ctx) => showSheet(ctx, deps))
   router.get(`${sheetRoute}/sheet.xlsx`, (ctx) => sendSheet(ctx, deps))
   form('setup', {
-    ...writing('setup'),
+    ...editFormOptions('setup'),
     load: (ctx: Ctx) => loadSample(ctx, deps),
-    fields: setupFields,
+    fields: tickSheetSetupFields,
     adapt: ({sample, sheet}) => ({
       ...(!lacksBookValue(sample) && {bookValue: null}),
       ...(!sheet && {changedChecks: null}),
     }),
     values(read) {
-      const {kind, plan = usualPlan} = read.sample
-      const {checks = [], measure = kind === 'random' ? 'attribute' : 'monetary'} = startingSheet(read) ?? {}
+      const {kind, plan = defaultSamplingPlan} = read.sample
+      const {checks = [], measure = kind === 'random' ? 'attribute' : 'monetary'} = findStartingTickSheet(read) ?? {}
       return {...plan, ...read.sheet, measure, checks: checks.join('\n')}
     },
-    check: (input, {sample, sheet}) => checkSetup(input, sample, sheet),
-    run: (tx, {ref}, input, {version}) => setUpSheet(tx, ref, input, version),
+    check: (input, {sample, sheet}) => validateTickSheetSetup(input, sample, sheet),
+    run: (tx, {ref}, input, {version}) => setUpTickSheet(tx, ref, input, version),
     redirect: (_, {path}) => path,
   })
   form('items', {
-    ...writing('items'),
+    ...editFormOptions('items'),
     load: (ctx: Ctx) => loadItems(ctx, deps),
-    fields: {items: itemRows()},
-    adapt: ({sheet, items}) => ({items: itemRows(sheet, items)}),
+    fields: {items: tickItemRows()},
+    adapt: ({sheet, items}) => ({items: tickItemRows(sheet, items)}),
     values: ({sheet, items}) =>
       Object.fromEntries(
         items.flatMap((item) =>
-          Object.entries(valuesOf(sheet, item)).map(([name, value]) => [rowField(name, item.number), value]),
+          Object.entries(tickFormValues(sheet, item)).map(([name, value]) => [rowField(name, item.number), value]),
         ),
       ),
     page: ({next}, t) => (next ? {verb: t('sampling.form.items.next')} : {}),
@@ -83,53 +83,53 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
       const t = translatorFor(ctx)
       const page = await shown.page()
       const hasAmounts = read.sheet.measure === 'monetary'
-      return {...page, hasAmounts, progress: progressText(read, t), items: itemGroups(read, read.items, page.form, t)}
+      return {...page, hasAmounts, progress: formatExaminationProgress(read, t), items: groupTickFieldsByItem(read, read.items, page.form, t)}
     },
     run: async (tx, {ref}, {items}, {version, ctx}) =>
-      saveTicks(tx, await lockSheet(tx, ref, version), onlySent(items, ctx.state.body)),
+      saveTicks(tx, await lockTickSheet(tx, ref, version), pickSubmittedValues(items, ctx.state.body)),
     redirect: (_, {path, next}) => (next ? `${path}/items?from=${next.place}` : path),
     flash: (changed) => ({key: 'sampling.saved', values: {changed}}),
   })
   form('import', {
-    ...writing('import'),
-    fields: {file: tableUpload('paper.sample.file', mostInSample)},
+    ...editFormOptions('import'),
+    fields: {file: tableUploadField('paper.sample.file', maxSampleItems)},
     check(_, read, ctx) {
       // Check the permission here, because the workbook is stored for its preview before any action checks the sender.
-      requireWrites(read, ctx)
+      assertCanEditPapers(read, ctx)
       return []
     },
-    ...receiving(deps, 'ticks', ({ref}: {ref: About}) => ref),
+    ...buildImportFormOptions(deps, 'ticks', ({ref}: {ref: ImportParameters}) => ref),
   })
   form('conclusion', {
     postTo: `${sheetRoute}/conclusion`,
-    run: (tx, {ref}, _, {version}) => concludeSheet(tx, ref, version),
+    run: (tx, {ref}, _, {version}) => concludeTickSheet(tx, ref, version),
     flash: ({hasRemnants}) => (hasRemnants ? 'sampling.remnants' : 'sampling.form.conclusion.said'),
   })
   form('finding', {
     postTo: `${sheetRoute}/finding`,
-    run: (tx, {ref}) => findingFromSheet(tx, ref),
+    run: (tx, {ref}) => draftFindingFromTickSheet(tx, ref),
     redirect: findingPath,
     flash: 'analysis.said.finding',
     created: true,
   })
   form('removal', {
-    ...writing('removal'),
+    ...editFormOptions('removal'),
     fields: {reason: field.textarea(1000)},
     page: () => ({grave: true}),
-    run: (tx, {ref}, {reason}, {version}) => removeSheet(tx, ref, reason, version),
-    redirect: (_, {paper}) => paperPath(paper),
+    run: (tx, {ref}, {reason}, {version}) => removeTickSheet(tx, ref, reason, version),
+    redirect: (_, {paper}) => workingPaperPath(paper),
     flash: ({hasRemnants}) => (hasRemnants ? 'sampling.remnants' : 'sampling.form.removal.said'),
   })
 }
 
 async function loadSample(ctx: Ctx, deps: Deps, lang = ctx.state.lang) {
-  const file = await paperInFile(ctx, deps)
+  const file = await loadPaperWithEngagement(ctx, deps)
   const {paper} = file
   const key = String(ctx.params.sampleId)
-  const samples = await samplesIn(deps.db, ctx.state.caller.ability, paper, {lang, t: translator(lang)})
+  const samples = await loadPaperSamples(deps.db, ctx.state.caller.ability, paper, {lang, t: translator(lang)})
   const sample = orNotFound(samples.find((each) => each.key === key))
   const ref = {engagementId: paper.engagementId, paperId: paper.id, key}
-  return {...file, samples, sample, sheet: sheetOf(paper, key), ref, path: ticksPath(paper, key)}
+  return {...file, samples, sample, sheet: findTickSheet(paper, key), ref, path: tickSheetPath(paper, key)}
 }
 
 async function loadSheet(ctx: Ctx, deps: Deps, lang = ctx.state.lang) {
@@ -145,20 +145,20 @@ async function loadSheet(ctx: Ctx, deps: Deps, lang = ctx.state.lang) {
 async function loadItems(ctx: Ctx, deps: Deps) {
   const read = await loadSheet(ctx, deps)
   const all = read.sample.items
-  const {from} = queryOf(ctx)
+  const {from} = parseQueryParams(ctx)
   const start = Math.max(
     0,
     all.findIndex(({place}) => String(place) === from),
   )
   const sent = ctx.method === 'POST' && new Set(Object.keys(ctx.state.body).map((name) => Number(name.split('-')[1])))
   const items = sent ? all.filter(({number}) => sent.has(number)) : all.slice(start, start + itemsOnPage)
-  return {...read, items, next: all.slice(items.at(-1)?.place).find((item) => !isExamined(read.sheet, item))}
+  return {...read, items, next: all.slice(items.at(-1)?.place).find((item) => !isItemExamined(read.sheet, item))}
 }
 
 async function showSheet(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translatorFor(ctx)
   const read = await loadSheet(ctx, deps)
-  const page = sheetPage(read, await findingOf(deps.db, ctx.state.caller.ability, read.sheet), t)
+  const page = tickSheetPage(read, await loadTickSheetFinding(deps.db, ctx.state.caller.ability, read.sheet), t)
   show(ctx, deps, 'audit/sampling/sheet', {
     ...page,
     crumbs: [...crumbsToPaper(read, t), {label: page.title, href: null}],
@@ -168,9 +168,9 @@ async function showSheet(ctx: Ctx, deps: Deps): Promise<void> {
 async function sendSheet(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await loadSheet(ctx, deps, 'th')
   const {paper, sheet} = read
-  const bytes = await tickWorkbook(paper.id, read)
-  await recordSeen(deps, ctx.state.caller, async (tx) =>
-    papers.tell(tx, paper, 'exported', {after: {tickSheet: sheet.title}}),
+  const bytes = await writeTickSheetWorkbook(paper.id, read)
+  await recordReadAccess(deps, ctx.state.caller, async (tx) =>
+    workingPapers.tell(tx, paper, 'exported', {after: {tickSheet: sheet.title}}),
   )
   sendWorkbook(ctx, `${paper.reference} ${translatorFor(ctx)('sampling.sheet')}`, bytes)
 }

@@ -3,23 +3,23 @@
 import {hash} from 'node:crypto'
 import {readJson} from '#lib'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
-import type {Measure, Plan} from './statistics.ts'
+import type {SamplingMeasure, SamplingPlan} from './statistics.ts'
 
-export const marks = ['pass', 'fail', 'na'] as const
-export type Mark = (typeof marks)[number]
+export const tickMarks = ['pass', 'fail', 'na'] as const
+export type TickMark = (typeof tickMarks)[number]
 
 /**
  * The test results for one sampled item. `marks` follow the order of the sheet's checks. `book` is the book value,
  * entered only if the sample has no amount. Amounts are unsigned satang.
  */
-export type Tick = {marks: (Mark | null)[]; book: number | null; audited: number | null; note: string | null}
+export type Tick = {marks: (TickMark | null)[]; book: number | null; audited: number | null; note: string | null}
 
 export type TickSheet = {
   /** Identifies the sample: `ownSampleKey`, or the id of the ledger test result that drew the sample. */
   key: string
   title: string
   checks: string[]
-  measure: Measure
+  measure: SamplingMeasure
   confidence: number
   tolerable: number
   /** The book value of the population, entered by the auditor if the sample has no amounts. */
@@ -32,9 +32,9 @@ export type TickSheet = {
 }
 
 /** The key of a sample that was drawn in the working paper itself, not from a ledger. */
-export const ownSample = 'own'
+export const ownSampleKey = 'own'
 
-export type Item = {
+export type TickSheetItem = {
   /** The item's position in the sample, starting at 1. */
   place: number
   /** The item's position in the population, starting at 1. */
@@ -60,26 +60,26 @@ export type DrawnSample = {
   description: string[]
   /** The number of ledger rows that the sample does not represent. */
   omitted: number
-  plan: Plan | undefined
+  plan: SamplingPlan | undefined
   headings: string[]
-  items: Item[]
+  items: TickSheetItem[]
   /** The size and value of each stratum of the population. An unstratified sample has a single entry. */
   strata: {count: number; amount: number | null}[]
 }
 
-export type Examination = {sample: DrawnSample; sheet: TickSheet}
+export type SampleExamination = {sample: DrawnSample; sheet: TickSheet}
 
 type WithSheets = Pick<WorkingPaperTable, 'tickSheets'>
 
-export const sheetsIn = ({tickSheets}: WithSheets): TickSheet[] => readJson<TickSheet[]>(tickSheets ?? '[]')
+export const parseTickSheets = ({tickSheets}: WithSheets): TickSheet[] => readJson<TickSheet[]>(tickSheets ?? '[]')
 
-export const sheetOf = (paper: WithSheets, key: string) => sheetsIn(paper).find((sheet) => sheet.key === key)
+export const findTickSheet = (paper: WithSheets, key: string) => parseTickSheets(paper).find((sheet) => sheet.key === key)
 
 /**
  * Returns the working paper's `tickSheets` column with the sheet under `key` replaced, or removed if `sheet` is null.
  */
-export function withSheet(paper: WithSheets, key: string, sheet: TickSheet | null): WithSheets {
-  const sheets = [...sheetsIn(paper).filter((each) => each.key !== key), ...(sheet ? [sheet] : [])]
+export function replaceTickSheet(paper: WithSheets, key: string, sheet: TickSheet | null): WithSheets {
+  const sheets = [...parseTickSheets(paper).filter((each) => each.key !== key), ...(sheet ? [sheet] : [])]
   return {tickSheets: sheets.length > 0 ? JSON.stringify(sheets.sort((a, b) => (a.key < b.key ? -1 : 1))) : null}
 }
 
@@ -87,33 +87,33 @@ export function withSheet(paper: WithSheets, key: string, sheet: TickSheet | nul
  * Hashes all the data that a tick sheet's conclusion depends on. The hash also represents the sheet in the content that
  * a sign-off covers.
  */
-export const hashOfSheet = ({title, checks, measure, confidence, tolerable, bookValue, ticks}: TickSheet): string =>
+export const hashTickSheet = ({title, checks, measure, confidence, tolerable, bookValue, ticks}: TickSheet): string =>
   hash('sha256', JSON.stringify([title, checks, measure, confidence, tolerable, bookValue, ticks]))
 
-export const isConcluded = (sheet: TickSheet): boolean => sheet.concluded?.sha256 === hashOfSheet(sheet)
+export const isTickSheetConcluded = (sheet: TickSheet): boolean => sheet.concluded?.sha256 === hashTickSheet(sheet)
 
 /** Whether the tick sheet has changed since its conclusion was written into the working paper. */
-export const isOutdated = (sheet: TickSheet): boolean => sheet.concluded !== null && !isConcluded(sheet)
+export const isSheetConclusionOutdated = (sheet: TickSheet): boolean => sheet.concluded !== null && !isTickSheetConcluded(sheet)
 
-export const tickOf = ({ticks, checks}: TickSheet, {number}: Item): Tick =>
+export const getItemTick = ({ticks, checks}: TickSheet, {number}: TickSheetItem): Tick =>
   ticks[number] ?? {marks: checks.map(() => null), book: null, audited: null, note: null}
 
-export const bookOf = (sheet: TickSheet, item: Item): number | null => item.book ?? tickOf(sheet, item).book
+export const getItemBookValue = (sheet: TickSheet, item: TickSheetItem): number | null => item.book ?? getItemTick(sheet, item).book
 
 /**
  * Calculates an item's error: the book amount minus the audited amount. Returns null while either amount is missing.
  */
-export function errorOf(sheet: TickSheet, item: Item): number | null {
+export function calculateItemError(sheet: TickSheet, item: TickSheetItem): number | null {
   if (sheet.measure === 'attribute') return 0
-  const book = bookOf(sheet, item)
-  const {audited} = tickOf(sheet, item)
+  const book = getItemBookValue(sheet, item)
+  const {audited} = getItemTick(sheet, item)
   return book === null || audited === null ? null : book - audited
 }
 
-export const isExamined = (sheet: TickSheet, item: Item): boolean =>
-  !tickOf(sheet, item).marks.includes(null) && errorOf(sheet, item) !== null
+export const isItemExamined = (sheet: TickSheet, item: TickSheetItem): boolean =>
+  !getItemTick(sheet, item).marks.includes(null) && calculateItemError(sheet, item) !== null
 
-export const fails = (sheet: TickSheet, item: Item): boolean => tickOf(sheet, item).marks.includes('fail')
+export const hasFailedCheck = (sheet: TickSheet, item: TickSheetItem): boolean => getItemTick(sheet, item).marks.includes('fail')
 
-export const isException = (sheet: TickSheet, item: Item): boolean =>
-  fails(sheet, item) || Boolean(errorOf(sheet, item))
+export const isSampleException = (sheet: TickSheet, item: TickSheetItem): boolean =>
+  hasFailedCheck(sheet, item) || Boolean(calculateItemError(sheet, item))

@@ -5,19 +5,19 @@ import {type Caller, can, type Deps, translator} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import type {Column, TableRow} from '#lib/tables'
-import {type About, type Intake, wholeTable} from '#services/imports'
+import {type ImportParameters, type ImportHandler, readAllRowsOrReject} from '#services/imports'
 import {field, parseFields} from '#web'
 import {optionalText} from '#web/fields'
-import {mostInSample} from '../../fieldwork/paper/sample.ts'
-import {visiblePaper} from '../../fieldwork/paper/working-paper.store.ts'
-import {ticksPath} from '../../fieldwork/paper/working-paper.ts'
-import {lockSheet, saveTicks} from './tick-sheet.actions.ts'
-import {checkName, itemFields, valuesOf} from './tick-sheet.fields.ts'
-import {bookOf, type Examination, type Item, type Mark, marks, sheetOf, type TickSheet, tickOf} from './tick-sheet.ts'
+import {maxSampleItems} from '../../fieldwork/paper/sample.ts'
+import {visibleWorkingPaper} from '../../fieldwork/paper/working-paper.store.ts'
+import {tickSheetPath} from '../../fieldwork/paper/working-paper.ts'
+import {lockTickSheet, saveTicks} from './tick-sheet.actions.ts'
+import {checkFieldName, tickItemFields, tickFormValues} from './tick-sheet.fields.ts'
+import {getItemBookValue, type SampleExamination, type TickSheetItem, type TickMark, tickMarks, findTickSheet, type TickSheet, getItemTick} from './tick-sheet.ts'
 
 const t = translator('th')
 
-const spellings: Record<Mark, RegExp> = {
+const spellings: Record<TickMark, RegExp> = {
   pass: /^(ผ่าน|ถูก|ถูกต้อง|ใช่|[✓✔√/]|pass|yes|y|ok)$/i,
   fail: /^(ไม่ ?(ผ่าน|ถูก|ถูกต้อง|ใช่)|ผิด|[✗✘×x]|fail|no|n)$/i,
   na: /^(ไม่ ?เกี่ยวข้อง|n\/?a)$/i,
@@ -25,7 +25,7 @@ const spellings: Record<Mark, RegExp> = {
 
 const markInCell = field.hidden(
   optionalText(500)
-    .transform((text) => text && marks.find((mark) => spellings[mark].test(text)))
+    .transform((text) => text && tickMarks.find((mark) => spellings[mark].test(text)))
     .refine((mark) => mark !== undefined, 'sampling.problem.mark'),
 )
 
@@ -38,7 +38,7 @@ const column = (name: string, kind: Column['kind']): Column => ({
 const inputColumns = ({checks, measure}: TickSheet): Column[] => [
   ...checks.map((check, at): Column => {
     const heading = `${t('sampling.check', {number: at + 1})} ${check}`
-    return {field: checkName(at), heading, kind: 'any'}
+    return {field: checkFieldName(at), heading, kind: 'any'}
   }),
   ...(measure === 'monetary' ? [column('book', 'money'), column('audited', 'money')] : []),
   column('note', 'any'),
@@ -52,18 +52,18 @@ const digest = (value: unknown) => hash('sha256', JSON.stringify(value)).slice(0
  * Builds the code that identifies an item's workbook row. The code depends on the working paper and the checks, so rows
  * may be reordered and another sheet's file is rejected.
  */
-const itemCode = (paperId: string, {key, checks}: TickSheet, {number, cells}: Item) =>
+const itemCode = (paperId: string, {key, checks}: TickSheet, {number, cells}: TickSheetItem) =>
   `R${number}x${digest([paperId, key, checks, cells])}`
 
-const filledIn = (values: object) =>
+const omitEmptyValues = (values: object) =>
   Object.fromEntries(Object.entries(values).filter(([, value]) => value !== null && value !== false))
 
 /** Writes a tick sheet as a workbook. The sample must have been loaded in Thai. */
-export function tickWorkbook(paperId: string, {sample, sheet}: Examination): Promise<Uint8Array> {
+export function writeTickSheetWorkbook(paperId: string, {sample, sheet}: SampleExamination): Promise<Uint8Array> {
   const inputs = inputColumns(sheet).map(({heading}) => heading)
   const rows = sample.items.map((item) => {
-    const tick = tickOf(sheet, item)
-    const amounts = sheet.measure === 'monetary' ? [bookOf(sheet, item), tick.audited] : []
+    const tick = getItemTick(sheet, item)
+    const amounts = sheet.measure === 'monetary' ? [getItemBookValue(sheet, item), tick.audited] : []
     return [
       item.place,
       ...item.cells,
@@ -94,9 +94,9 @@ export function tickWorkbook(paperId: string, {sample, sheet}: Examination): Pro
  * Parses the non-empty cells of a workbook row as values of the item's fields.
  * @throws Refusal invalid
  */
-function readRow(sheet: TickSheet, item: Item, values: TableRow['values']) {
-  const checks = Object.fromEntries(sheet.checks.map((_, at) => [checkName(at), markInCell]))
-  return filledIn(parseFields({...itemFields(sheet, item), ...checks}, values))
+function readRow(sheet: TickSheet, item: TickSheetItem, values: TableRow['values']) {
+  const checks = Object.fromEntries(sheet.checks.map((_, at) => [checkFieldName(at), markInCell]))
+  return omitEmptyValues(parseFields({...tickItemFields(sheet, item), ...checks}, values))
 }
 
 /**
@@ -104,40 +104,40 @@ function readRow(sheet: TickSheet, item: Item, values: TableRow['values']) {
  * the stored value.
  * @throws Refusal not-found, forbidden
  */
-export async function ticksIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
+export async function tickSheetIntake({db}: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
   const {engagementId = '', paperId = '', key = ''} = about
-  const paper = await visiblePaper(db, ability, engagementId, paperId)
-  const current = paper && sheetOf(paper, key)
+  const paper = await visibleWorkingPaper(db, ability, engagementId, paperId)
+  const current = paper && findTickSheet(paper, key)
   if (!paper || !current) throw notFound()
   if (!can(ability, 'work', 'WorkingPaper', paper)) throw forbidden()
   const columns = [codeColumn, ...inputColumns(current)]
   return {
     office: {area: 'audit', unitId: paper.unitId},
-    from: {label: 'sampling.form.import.title', href: `${ticksPath(paper, key)}/import`},
-    form: {name: `ticks:${digest(current.checks)}`, columns, mostRows: mostInSample},
+    from: {label: 'sampling.form.import.title', href: `${tickSheetPath(paper, key)}/import`},
+    form: {name: `ticks:${digest(current.checks)}`, columns, mostRows: maxSampleItems},
     atOnce: true,
     async take(tx, _, table) {
-      const locked = await lockSheet(tx, {engagementId, paperId, key}, null)
+      const locked = await lockTickSheet(tx, {engagementId, paperId, key}, null)
       const {sample, sheet} = locked
       const unseen = new Map(sample.items.map((item) => [itemCode(paperId, sheet, item), item]))
       if (!table.rows.some(({values}) => unseen.has(values.code?.split('v')[0] ?? '')))
         throw invalidField('file', 'sampling.problem.otherFile')
-      const rows = await wholeTable(table, columns, (values) => {
+      const rows = await readAllRowsOrReject(table, columns, (values) => {
         const [code = '', exported] = (values.code ?? '').split('v')
         const item = unseen.get(code)
         if (!item) throw invalidField('code', 'sampling.problem.otherRow')
         unseen.delete(code)
         const input = readRow(sheet, item, values)
-        const stored = filledIn(valuesOf(sheet, item))
+        const stored = omitEmptyValues(tickFormValues(sheet, item))
         const overwrites = Object.keys(input).find((name) => name in stored && stored[name] !== input[name])
         // An old file must not overwrite results that were recorded after it was exported.
-        if (overwrites && exported !== digest(tickOf(sheet, item)))
+        if (overwrites && exported !== digest(getItemTick(sheet, item)))
           throw invalidField(overwrites, 'sampling.problem.changedSince')
         if (Object.keys(input).every((name) => stored[name] === input[name])) return {known: true}
         return {data: {...input, key: String(item.number)}}
       })
       const changed = await saveTicks(tx, locked, rows)
-      return {location: ticksPath(paper, key), flash: {key: 'sampling.saved', values: {changed}}}
+      return {location: tickSheetPath(paper, key), flash: {key: 'sampling.saved', values: {changed}}}
     },
   }
 }

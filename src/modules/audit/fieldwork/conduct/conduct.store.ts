@@ -2,15 +2,15 @@
 // of years covered.
 import {type ExpressionBuilder, expressionBuilder, sql} from 'kysely'
 import {awaitAll, type Database, type Reader} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {type Day, fiscalYearOf, fullName} from '#thai'
-import {latestAnswer} from '../../follow-up/finding/answer/answer.store.ts'
-import {notWithdrawn} from '../../follow-up/finding/follow-up/follow-up.store.ts'
-import {auditorsToJudgeOn, auditUnits, recordsOf} from '../../planning/auditor/auditor.store.ts'
-import {type AtReport, isReportedOnPaper, readFactsAtReport} from '../engagement/at-report.ts'
+import {latestResponseSubquery} from '../../follow-up/finding/answer/answer.store.ts'
+import {followUpNotWithdrawn} from '../../follow-up/finding/follow-up/follow-up.store.ts'
+import {loadAuditorBatchAsOf, auditUnits, loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
+import {type FactsAtReport, isReportedOnPaper, readFactsAtReport} from '../engagement/at-report.ts'
 
 /** Loads all charters that were ever approved, and the dates of their reviews. */
-function chartersConducted(db: Reader, unitId: string) {
+function loadChartersAndReviews(db: Reader, unitId: string) {
   return awaitAll({
     charters: db
       .selectFrom('auditCharter')
@@ -32,7 +32,7 @@ function chartersConducted(db: Reader, unitId: string) {
  * Loads the unit's plans, risk assessments, annual reports and procedure templates. Yearly records start one fiscal
  * year before that of `since`.
  */
-function plansConducted(db: Reader, unitId: string, since: Day) {
+function loadPlanningRecords(db: Reader, unitId: string, since: Day) {
   const year = fiscalYearOf(since) - 1
   return awaitAll({
     plans: db
@@ -86,27 +86,27 @@ function plansConducted(db: Reader, unitId: string, since: Day) {
   })
 }
 
-export type ConductRows = Awaited<ReturnType<typeof conductRows>>
-export type EngagementRow = Awaited<ReturnType<typeof engagementsSince>>[number]
-export type FindingRow = Awaited<ReturnType<typeof findingsSince>>[number]
+export type ConductRows = Awaited<ReturnType<typeof loadConductRows>>
+export type ConductEngagementRow = Awaited<ReturnType<typeof engagementsSince>>[number]
+export type ConductFindingRow = Awaited<ReturnType<typeof findingsSince>>[number]
 
-const mostAuditors = 200
+const maxAuditors = 200
 
 /** Loads an audit unit's work records from the date `since`, and the auditors who serve on `day`. */
-export async function conductRows(db: Reader, unitId: string, since: Day, day: Day) {
+export async function loadConductRows(db: Reader, unitId: string, since: Day, day: Day) {
   const {charters, plans, looks, units, ...rows} = await awaitAll({
-    ...auditorsConducting(db, unitId, day),
+    ...loadAuditorsAndRecords(db, unitId, day),
     units: auditUnits(db),
     confirmations: db
       .selectFrom('independenceConfirmation')
       .select(['id', 'confirmedOn'])
       .where('unitId', '=', unitId)
       .execute(),
-    charters: chartersConducted(db, unitId),
-    plans: plansConducted(db, unitId, since),
+    charters: loadChartersAndReviews(db, unitId),
+    plans: loadPlanningRecords(db, unitId, since),
     engagements: engagementsSince(db, unitId, since),
     findings: findingsSince(db, unitId, since),
-    looks: looksAt(db, unitId, since),
+    looks: listFollowUpsSince(db, unitId, since),
   })
   return {
     ...rows,
@@ -117,22 +117,22 @@ export async function conductRows(db: Reader, unitId: string, since: Day, day: D
   }
 }
 
-function auditorsConducting(db: Reader, unitId: string, day: Day) {
-  const auditors = auditorsToJudgeOn(db, {after: null, limit: mostAuditors}, day).then((rows) =>
+function loadAuditorsAndRecords(db: Reader, unitId: string, day: Day) {
+  const auditors = loadAuditorBatchAsOf(db, {after: null, limit: maxAuditors}, day).then((rows) =>
     rows.filter((row) => row.unitId === unitId).map((row) => ({id: row.id, name: fullName(row)})),
   )
-  const auditorRecords = auditors.then((all) => recordsOf(db, idsOf(all)))
+  const auditorRecords = auditors.then((all) => loadAuditorRecords(db, pluckIds(all)))
   return {auditors, auditorRecords}
 }
 
-const written = (column: string) => sql<number>`case when coalesce(${sql.ref(column)}, '') = '' then 0 else 1 end`
+const isFilledFlag = (column: string) => sql<number>`case when coalesce(${sql.ref(column)}, '') = '' then 0 else 1 end`
 
 /** An SQL flag: 1 if the engagement's risks are stated, either in its risk and control matrix or as text. */
 const risksStated = sql<number>`case when exists (select 1 from matrix_row where matrix_row.engagement_id = engagement.id)
-  then 1 else ${written('engagement.risks')} end`
+  then 1 else ${isFilledFlag('engagement.risks')} end`
 
 /** Subqueries for the counts and earliest dates of an engagement's related records. Each subquery uses an index. */
-const around = (select: ExpressionBuilder<Database, 'engagement'>) => {
+const relatedRecordColumns = (select: ExpressionBuilder<Database, 'engagement'>) => {
   const objectives = () =>
     select.selectFrom('engagementObjective').whereRef('engagementObjective.engagementId', '=', 'engagement.id')
   const meeting = (kind: 'opening' | 'closing') =>
@@ -189,27 +189,27 @@ async function engagementsSince(db: Reader, unitId: string, since: Day) {
     .selectFrom('engagement')
     .select(['id', 'title', 'kind', 'fiscalYear', 'planItemId', 'cancelledOn', 'notifiedOn', 'programmeApprovedOn'])
     .select(['startedOn', 'fieldworkEndedOn', 'reportSubmittedOn', 'reportDecidedOn', 'closedOn', 'atReport'])
-    .select(['destroyedOn', written('engagement.criteria').as('criteria'), risksStated.as('risks')])
-    .select((select) => [...around(select)])
+    .select(['destroyedOn', isFilledFlag('engagement.criteria').as('criteria'), risksStated.as('risks')])
+    .select((select) => [...relatedRecordColumns(select)])
     .where('unitId', '=', unitId)
     // Include the previous fiscal year, because a report may be up to a year late.
     .where('fiscalYear', '>=', fiscalYearOf(since) - 1)
     .orderBy('id')
     .execute()
-  return rows.map(({atReport, ...row}) => ({...row, report: frozen(atReport)}))
+  return rows.map(({atReport, ...row}) => ({...row, report: parseReportSnapshot(atReport)}))
 }
 
 /** A cache of parsed `atReport` snapshots, keyed by their JSON. Most reports have identical snapshots. */
-const readings = new Map<string, AtReport>()
+const snapshotCache = new Map<string, FactsAtReport>()
 
-function frozen(text: string | null): AtReport | null {
+function parseReportSnapshot(text: string | null): FactsAtReport | null {
   if (text === null) return null
-  const known = readings.get(text)
+  const known = snapshotCache.get(text)
   if (known) return known
   // A report recorded from paper has no data on how the audit work was done.
   if (isReportedOnPaper({atReport: text})) return null
-  const report = readFactsAtReport(text) as AtReport
-  if (readings.size < 1000) readings.set(text, report)
+  const report = readFactsAtReport(text) as FactsAtReport
+  if (snapshotCache.size < 1000) snapshotCache.set(text, report)
   return report
 }
 
@@ -247,13 +247,13 @@ const findingsSince = (db: Reader, unitId: string, since: Day) =>
     .select(['lastFollowedUpOn', 'closedOn', 'closureVerified', 'seriousNotedOn', 'seriousReportedOn'])
     .select(
       (['criteria', 'conditionFound', 'cause', 'effect', 'recommendation', 'owner'] as const).map((part) =>
-        written(`finding.${part}`).as(part),
+        isFilledFlag(`finding.${part}`).as(part),
       ),
     )
     .select((select) => [
-      latestAnswer(select).select('stance').as('stance'),
-      latestAnswer(select).select('confirmedOn').as('answeredOn'),
-      latestAnswer(select).select('reportedOn').as('answerReportedOn'),
+      latestResponseSubquery(select).select('stance').as('stance'),
+      latestResponseSubquery(select).select('confirmedOn').as('answeredOn'),
+      latestResponseSubquery(select).select('reportedOn').as('answerReportedOn'),
     ])
     .where(openSince(unitId, since))
     .where((where) => where.or([where('issuedOn', 'is not', null), where('seriousNotedOn', 'is not', null)]))
@@ -262,12 +262,12 @@ const findingsSince = (db: Reader, unitId: string, since: Day) =>
     .execute()
 
 /** Lists the follow-up entries that changed the status of the unit's findings, oldest first. */
-const looksAt = (db: Reader, unitId: string, since: Day) =>
+const listFollowUpsSince = (db: Reader, unitId: string, since: Day) =>
   db
     .selectFrom('followUp')
     .innerJoin('finding', 'finding.id', 'followUp.findingId')
     .select(['followUp.findingId', 'followUp.kind', 'followUp.onDay', 'followUp.newDueOn', 'followUp.wasDueOn'])
-    .where(notWithdrawn)
+    .where(followUpNotWithdrawn)
     .where(openSince(unitId, since))
     .where('finding.state', 'in', ['issued', 'responded', 'in-progress', 'closed'])
     .where('followUp.kind', 'not in', [

@@ -1,13 +1,13 @@
 // Reconstructs from an audit unit's records how the unit worked as of a given date. Quality assessments use the result.
 import type {Day} from '#thai'
-import {standingThen} from '../../follow-up/finding/rule-subject/rule-subject.store.ts'
-import type {AtReport} from '../engagement/at-report.ts'
-import type {ConductRows, EngagementRow, FindingRow} from './conduct.store.ts'
+import {findingStatusOnDate} from '../../follow-up/finding/rule-subject/rule-subject.store.ts'
+import type {FactsAtReport} from '../engagement/at-report.ts'
+import type {ConductRows, ConductEngagementRow, ConductFindingRow} from './conduct.store.ts'
 
 /** An engagement with the compliance facts that were frozen when its report was submitted. */
-type EngagementDone = EngagementRow & {report: AtReport}
+type ReportedEngagement = ConductEngagementRow & {report: FactsAtReport}
 
-type FindingStanding = FindingRow & {
+type FindingWithStatus = ConductFindingRow & {
   dueThen: Day | null
   /** The latest date on which an auditor followed up the finding. */
   lookedOn: Day | null
@@ -20,43 +20,43 @@ type FindingStanding = FindingRow & {
  * was submitted in the period, `begun` those whose fieldwork began, and `issued` the unit's own findings sent to
  * agencies. `open` lists its findings of any age that were still open on `day`.
  */
-export type Conduct = Omit<ConductRows, 'engagements' | 'findings' | 'looks'> & {
+export type AuditUnitConduct = Omit<ConductRows, 'engagements' | 'findings' | 'looks'> & {
   day: Day
   from: Day
-  reported: EngagementDone[]
-  begun: EngagementRow[]
+  reported: ReportedEngagement[]
+  begun: ConductEngagementRow[]
   /** Assurance engagements whose fieldwork had ended by `day`, but whose report had not been submitted. */
-  unreported: EngagementRow[]
+  unreported: ConductEngagementRow[]
   /** The ids of the plan items whose report had been submitted by `day`, even before the period. */
   carriedOut: ReadonlySet<string>
-  issued: FindingStanding[]
-  open: FindingStanding[]
+  issued: FindingWithStatus[]
+  open: FindingWithStatus[]
   /** The unit's own findings that were closed in the period. */
-  ended: FindingStanding[]
+  ended: FindingWithStatus[]
   /** Findings that were noted as serious in the period, whether issued or not. */
-  serious: FindingRow[]
+  serious: ConductFindingRow[]
   /** Findings of other bodies: the State Audit Office, the ministry. */
-  others: FindingStanding[]
+  others: FindingWithStatus[]
 }
 
 export type {ConductRows}
 
 const consulting = 'consulting'
 
-export function conductOn({engagements, findings, looks, ...rows}: ConductRows, from: Day, day: Day): Conduct {
+export function buildAuditUnitConduct({engagements, findings, looks, ...rows}: ConductRows, from: Day, day: Day): AuditUnitConduct {
   const within = (on: Day | null): on is Day => on !== null && from <= on && on <= day
   const alive = engagements.filter(
     ({kind, cancelledOn}) => kind !== consulting && (cancelledOn === null || cancelledOn > day),
   )
   const reported = findings
     .filter(({issuedOn}) => issuedOn !== null && issuedOn <= day)
-    .map((finding) => standing(finding, looks.get(finding.id) ?? [], day))
+    .map((finding) => withStatusOn(finding, looks.get(finding.id) ?? [], day))
   const own = reported.filter(({source}) => source === 'own')
   return {
     ...rows,
     day,
     from,
-    reported: alive.filter((row): row is EngagementDone => within(row.reportSubmittedOn) && row.report !== null),
+    reported: alive.filter((row): row is ReportedEngagement => within(row.reportSubmittedOn) && row.report !== null),
     carriedOut: new Set(
       alive.flatMap(({id, planItemId, reportSubmittedOn}) =>
         reportSubmittedOn !== null && reportSubmittedOn <= day ? (planItemId ?? id) : [],
@@ -74,8 +74,8 @@ export function conductOn({engagements, findings, looks, ...rows}: ConductRows, 
   }
 }
 
-function standing(finding: FindingRow, followUps: Parameters<typeof standingThen>[1], day: Day): FindingStanding {
-  const then = standingThen(finding, followUps, day)
+function withStatusOn(finding: ConductFindingRow, followUps: Parameters<typeof findingStatusOnDate>[1], day: Day): FindingWithStatus {
+  const then = findingStatusOnDate(finding, followUps, day)
   return {
     ...finding,
     dueThen: then.dueOn ?? null,

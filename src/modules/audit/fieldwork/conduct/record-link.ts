@@ -8,7 +8,7 @@ import {longTermPlanPath} from '../../planning/long-term-plan/long-term-audit-pl
 import {planPath} from '../../planning/plan/annual-audit-plan.ts'
 import {riskPath} from '../../planning/risk/risk-assessment.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import {libraryPath} from '../programme/procedure-template.ts'
+import {procedureLibraryPath} from '../programme/procedure-template.ts'
 
 type Titled = {id: string; title: string}
 type Named = {id: string; name: string}
@@ -31,7 +31,7 @@ export type ConductRecords = {
 
 export type RecordLink = {label: string; href: string}
 
-export const recordLinks: {[K in keyof ConductRecords]: (row: ConductRecords[K], t: Translate) => RecordLink} = {
+export const conductRecordLinks: {[K in keyof ConductRecords]: (row: ConductRecords[K], t: Translate) => RecordLink} = {
   engagement: ({id, title}) => ({label: title, href: engagementPath(id)}),
   finding: ({id, title}) => ({label: title, href: findingPath(id)}),
   auditor: ({id, name}) => ({label: name, href: auditorPath(id)}),
@@ -48,5 +48,5 @@ export const recordLinks: {[K in keyof ConductRecords]: (row: ConductRecords[K],
     label: t('conduct.longTermPlan', {from, to}),
     href: longTermPlanPath(id),
   }),
-  procedure: ({subject}) => ({label: subject, href: libraryPath}),
+  procedure: ({subject}) => ({label: subject, href: procedureLibraryPath}),
 }

@@ -4,8 +4,8 @@ import {exportHitsJob, exportRankingJob} from '../../analytics/analysis/analysis
 import {exportFindingsJob} from '../../follow-up/finding/board/board.ts'
 
 /** The roles of an audited agency: its head confirms what its contact prepares. */
-const agencySide = ['unit-head', 'head-of-office', 'auditee-contact'] as const
-export const agencyHeads = ['unit-head', 'head-of-office'] as const
+const auditeeRoles = ['unit-head', 'head-of-office', 'auditee-contact'] as const
+export const agencyHeadRoles = ['unit-head', 'head-of-office'] as const
 
 const matters = ['engagement-report', 'annual-audit-report', 'finding-edition']
 
@@ -52,14 +52,14 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
     allow(['read', 'review'], 'WorkingPaper', {engagementId: {$in: reviewedIds}})
     allow('read', 'Ledger', {engagementId: {$in: reviewedIds}})
   }
-  if (has(...agencySide)) {
-    const agency = {agencyId: {$in: units(...agencySide)}}
+  if (has(...auditeeRoles)) {
+    const agency = {agencyId: {$in: units(...auditeeRoles)}}
     const issued = {...agency, issuedOn: {$ne: null}}
     allow('read', 'AuditNotice', {...agency, notifiedOn: {$ne: null}})
     allow(['read', 'deliver'], 'DocumentRequest', agency)
     allow(['read', 'answer'], 'Finding', issued)
-    if (has(...agencyHeads))
-      allow('confirm', 'Finding', {agencyId: {$in: units(...agencyHeads)}, issuedOn: {$ne: null}})
+    if (has(...agencyHeadRoles))
+      allow('confirm', 'Finding', {agencyId: {$in: units(...agencyHeadRoles)}, issuedOn: {$ne: null}})
   }
   forbid('review', 'WorkingPaper', {preparerId: actor.accountId})
   forbid('review', 'WorkingPaper', {editedById: actor.accountId})

@@ -4,7 +4,7 @@
 import {z} from 'zod'
 import {frozenJsonReader} from '#lib'
 import type {Day} from '#thai'
-import {auditorsWithinLookBack, type Impairment, impairmentsUndisclosed} from '../team/impairment.ts'
+import {countAuditorsWithinLookBack, type Impairment, countUndisclosedImpairments} from '../team/impairment.ts'
 import type {EngagementTable, WorkingPaperTable} from './tables.ts'
 
 const atReportSchema = z.object({
@@ -16,7 +16,7 @@ const atReportSchema = z.object({
   hasScope: z.boolean(),
   hasConclusion: z.boolean(),
 })
-export type AtReport = z.infer<typeof atReportSchema>
+export type FactsAtReport = z.infer<typeof atReportSchema>
 
 /** A report that was recorded from paper has only some of the facts. */
 export const readFactsAtReport = frozenJsonReader(
@@ -24,7 +24,7 @@ export const readFactsAtReport = frozenJsonReader(
   atReportSchema.partial().extend({onPaper: z.boolean().optional()}),
 )
 
-export type Counted = {
+export type FactsAtReportInput = {
   engagement: Pick<EngagementTable, 'scope' | 'conclusion' | 'answer'>
   objectives: number
   papers: readonly Pick<WorkingPaperTable, 'state' | 'preparerId' | 'reviewerId'>[]
@@ -41,27 +41,27 @@ export type Counted = {
  * Calculates an engagement's compliance facts from its current records. Only impairments that bar an auditor need
  * disclosure. In a consulting engagement, the advice counts as the conclusion.
  */
-export const atReportOf = ({engagement, objectives, papers, impairments, disclosed}: Counted): AtReport => ({
+export const calculateFactsAtReport = ({engagement, objectives, papers, impairments, disclosed}: FactsAtReportInput): FactsAtReport => ({
   workingPapersUnreviewed: papers.filter(({state}) => state !== 'reviewed').length,
   workingPapersSelfReviewed: disclosed ? 0 : papers.filter(isSelfReviewed).length,
-  auditorsWithinLookBack: auditorsWithinLookBack({impairments}),
-  impairmentsUndisclosed: impairmentsUndisclosed({impairments}),
+  auditorsWithinLookBack: countAuditorsWithinLookBack({impairments}),
+  impairmentsUndisclosed: countUndisclosedImpairments({impairments}),
   hasObjectives: objectives > 0,
   hasScope: (engagement.scope ?? '') !== '',
   hasConclusion: (engagement.conclusion ?? engagement.answer ?? '') !== '',
 })
 
-export const isSelfReviewed = ({preparerId, reviewerId}: Counted['papers'][number]): boolean =>
+export const isSelfReviewed = ({preparerId, reviewerId}: FactsAtReportInput['papers'][number]): boolean =>
   reviewerId !== null && reviewerId === preparerId
 
 /**
  * Calculates the compliance facts for a report recorded from paper. Only facts about the team, and about any working
  * papers entered in Mukda, are known.
  */
-export const atPaperReportOf = ({papers, impairments}: Pick<Counted, 'papers' | 'impairments'>) => ({
+export const calculatePaperReportFacts = ({papers, impairments}: Pick<FactsAtReportInput, 'papers' | 'impairments'>) => ({
   onPaper: true,
-  auditorsWithinLookBack: auditorsWithinLookBack({impairments}),
-  impairmentsUndisclosed: impairmentsUndisclosed({impairments}),
+  auditorsWithinLookBack: countAuditorsWithinLookBack({impairments}),
+  impairmentsUndisclosed: countUndisclosedImpairments({impairments}),
   ...(papers.length > 0 && {workingPapersUnreviewed: papers.filter(({state}) => state !== 'reviewed').length}),
 })
 
@@ -72,7 +72,7 @@ export const isReportedOnPaper = ({atReport}: Pick<EngagementTable, 'atReport'>)
 export function readAtReport(
   {reportSubmittedOn, atReport}: Pick<EngagementTable, 'reportSubmittedOn' | 'atReport'>,
   day: Day,
-): Partial<AtReport> | null {
+): Partial<FactsAtReport> | null {
   if (atReport === null || reportSubmittedOn === null || reportSubmittedOn > day) return null
   const {onPaper: _, ...facts} = readFactsAtReport(atReport)
   return facts

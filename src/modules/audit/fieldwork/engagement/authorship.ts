@@ -1,7 +1,7 @@
 // Who writes the letters and memoranda of an engagement.
 import {type Action, type Caller, can, type Deps, type Reader} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {isMember} from '../team/team.store.ts'
+import {isTeamMember} from '../team/team.store.ts'
 import {visibleEngagement} from './engagement.store.ts'
 
 /** Names the engagement as the record whose history shows changes to one of its documents. */
@@ -25,6 +25,6 @@ export async function requireEngagementAuthor(
   const engagement = orNotFound(await visibleEngagement(db, ability, id))
   if (!can(ability, action, 'Engagement', engagement)) throw forbidden()
   const leads = can(ability, 'lead', 'Engagement', engagement)
-  if (!leads && !(await isMember(db, id, actor.officialId, clock.today()))) throw forbidden()
+  if (!leads && !(await isTeamMember(db, id, actor.officialId, clock.today()))) throw forbidden()
   return engagement
 }

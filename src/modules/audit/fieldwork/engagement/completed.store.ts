@@ -41,7 +41,7 @@ const withAgencies = (db: Reader) =>
 
 type Row = Awaited<ReturnType<ReturnType<typeof withAgencies>['executeTakeFirstOrThrow']>>
 
-const completedOf = (row: Row): CompletedEngagement => {
+const toCompletedEngagement = (row: Row): CompletedEngagement => {
   const {reportDecidedOn, closedOn, agencyClosedOn: _, ...rest} = withAgency(row)
   return {...rest, completedOn: reportDecidedOn ?? closedOn}
 }
@@ -66,7 +66,7 @@ export async function completedEngagements(
     .orderBy('engagement.id')
     .execute()
   return rows
-    .map(completedOf)
+    .map(toCompletedEngagement)
     .filter(({completedOn}) => completedOn !== null && from <= completedOn && completedOn <= to)
 }
 
@@ -74,5 +74,5 @@ export async function completedEngagements(
 export async function engagementsById(db: Reader, ids: readonly string[]): Promise<Map<string, CompletedEngagement>> {
   if (ids.length === 0) return new Map()
   const rows = await withAgencies(db).where('engagement.id', 'in', ids).execute()
-  return new Map(rows.map((row) => [row.id, completedOf(row)]))
+  return new Map(rows.map((row) => [row.id, toCompletedEngagement(row)]))
 }

@@ -2,29 +2,29 @@
 // hold copies of them.
 
 import type {Reader, Tx} from '#core'
-import {differs} from '#core'
+import {hasChangedFields} from '#core'
 import type {Problem} from '#lib'
 import {conflict, invalid} from '#lib'
-import {archiveIssued} from '#services/documents'
-import {paperEntriesOf} from '#services/from-paper'
+import {archiveIssuedDocument} from '#services/documents'
+import {listPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {problemAt} from '#web/fields'
-import {editionsIssuedIn} from '../../follow-up/finding/edition/edition.store.ts'
-import {findings, findingsOf} from '../../follow-up/finding/finding.store.ts'
+import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
+import {findings, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
-import {noteProgrammeApproval} from '../../from-paper/signer.actions.ts'
+import {recordProgrammeSigner} from '../../from-paper/signer.actions.ts'
 import {insertSignOff} from '../paper/sign-off.store.ts'
-import {sentWithStep} from '../report/distribution.ts'
+import {findStepDistribution} from '../report/distribution.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
-import {distributions, distributionsOf} from '../report/report.store.ts'
-import {members, membersOf} from '../team/team.store.ts'
-import {dayOfState} from './correction.ts'
-import {recordStep} from './engagement.actions.ts'
-import type {Correctable} from './engagement.fields.ts'
-import {correctableFields} from './engagement.fields.ts'
+import {distributions, listDistributions} from '../report/report.store.ts'
+import {engagementMembers, listTeamMemberships} from '../team/team.store.ts'
+import {dateColumnByState} from './correction.ts'
+import {recordEngagementStep} from './engagement.actions.ts'
+import type {EngagementCorrectionInput} from './engagement.fields.ts'
+import {engagementCorrectionFields} from './engagement.fields.ts'
 import {engagements} from './engagement.store.ts'
-import {notifiedDays} from './new-days.paper.ts'
-import {noticeLetter} from './notice.page.ts'
+import {compareNotifiedDates} from './new-days.paper.ts'
+import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
@@ -32,12 +32,12 @@ import type {EngagementState, EngagementTable} from './tables.ts'
  * Loads the values for an engagement's correction form, the names of the fields that apply, and the sign-off and
  * distribution rows that store some of the values.
  */
-export async function typedOf(db: Reader, row: EngagementTable, today: Day) {
+export async function loadEngagementCorrectionValues(db: Reader, row: EngagementTable, today: Day) {
   const {signOffs} = await readEngagementFile(db, row, today)
   const approval = signOffs.findLast(({way, signedOn}) => way === 'paper' && signedOn === row.programmeApprovedOn)
-  const sent = await distributionsOf(db, row.id)
-  const marks = await paperEntriesOf(db, {subject: 'Engagement', id: row.id})
-  const all: Correctable = {
+  const sent = await listDistributions(db, row.id)
+  const marks = await listPaperEntries(db, {subject: 'Engagement', id: row.id})
+  const all: EngagementCorrectionInput = {
     ...row,
     personDays: row.planId === null ? row.personDays : null,
     // Only an approval recorded from paper can be corrected. An on-screen signature already has the correct date.
@@ -45,9 +45,9 @@ export async function typedOf(db: Reader, row: EngagementTable, today: Day) {
     signer: approval?.name ?? null,
     // A start date recorded from paper is corrected in its paper entry instead, because that entry shows the date too.
     startedOn: marks.some(({act}) => act === 'fieldwork-begun') ? null : row.startedOn,
-    draftLetter: sentWithStep(sent, 'draft-report')?.letter ?? null,
+    draftLetter: findStepDistribution(sent, 'draft-report')?.letter ?? null,
   }
-  const names = (Object.keys(correctableFields) as (keyof Correctable)[]).filter(
+  const names = (Object.keys(engagementCorrectionFields) as (keyof EngagementCorrectionInput)[]).filter(
     (name) => all[name.startsWith('special') ? 'specialReason' : name] !== null,
   )
   return {values: all, names, approval, sent}
@@ -57,10 +57,10 @@ export async function typedOf(db: Reader, row: EngagementTable, today: Day) {
  * The step dates that must be in chronological order. The programme's approval date is exempt, because the compliance
  * rules judge an approval that is out of order.
  */
-const orderedDays = Object.values(dayOfState).filter((name) => name !== 'programmeApprovedOn')
+const orderedDays = Object.values(dateColumnByState).filter((name) => name !== 'programmeApprovedOn')
 
-function dayProblems(row: EngagementTable, next: EngagementTable, today: Day): Problem[] {
-  return Object.values(dayOfState).flatMap((name) => {
+function validateStepDates(row: EngagementTable, next: EngagementTable, today: Day): Problem[] {
+  return Object.values(dateColumnByState).flatMap((name) => {
     const day = next[name]
     if (day === null || day === row[name]) return []
     if (day > today) return problemAt(name, 'audit.problem.notYet')
@@ -74,7 +74,7 @@ function dayProblems(row: EngagementTable, next: EngagementTable, today: Day): P
   })
 }
 
-function answerProblems(row: EngagementTable, next: EngagementTable, issued: FindingTable[], today: Day): Problem[] {
+function validateResponseDates(row: EngagementTable, next: EngagementTable, issued: FindingTable[], today: Day): Problem[] {
   const {draftIssuedOn, responseDueOn} = next
   if (draftIssuedOn === null || responseDueOn === null) return []
   const problems: Problem[] = []
@@ -92,7 +92,7 @@ function answerProblems(row: EngagementTable, next: EngagementTable, issued: Fin
   return problems
 }
 
-type Correction = Correctable & {reason: string}
+type Correction = EngagementCorrectionInput & {reason: string}
 
 /**
  * Corrects an engagement's details and the dates of its steps.
@@ -102,14 +102,14 @@ export const engagementCorrection = engagements.correction({
   action: 'lead',
   async apply(tx, row, typed: Correction, {deps}) {
     const input = {...typed, reportSubmittedOn: typed.reportSubmittedOn ?? row.reportSubmittedOn}
-    const {values, names, approval, sent} = await typedOf(tx.db, row, tx.today)
+    const {values, names, approval, sent} = await loadEngagementCorrectionValues(tx.db, row, tx.today)
     const changed = names.filter((name) => input[name] !== values[name])
     if (changed.length === 0) throw conflict('followUp.problem.nothingCorrected')
-    const changedOf = (all: Correctable) => Object.fromEntries(changed.map((name) => [name, all[name]]))
+    const changedOf = (all: EngagementCorrectionInput) => Object.fromEntries(changed.map((name) => [name, all[name]]))
     const {signer, draftLetter: _, ...changes} = changedOf(input)
     const next: EngagementTable = {...row, ...changes}
-    const issued = (await findingsOf(tx.db, row.id)).filter(({issuedOn}) => issuedOn !== null)
-    const problems = [...dayProblems(row, next, tx.today), ...answerProblems(row, next, issued, tx.today)]
+    const issued = (await listEngagementFindings(tx.db, row.id)).filter(({issuedOn}) => issuedOn !== null)
+    const problems = [...validateStepDates(row, next, tx.today), ...validateResponseDates(row, next, issued, tx.today)]
     if (problems.length > 0) throw invalid(problems)
     const {reason} = input
     await engagements.update(tx, row, changes)
@@ -119,46 +119,46 @@ export const engagementCorrection = engagements.correction({
       alert: {key: 'auditPaper.alert.putOff', values: {number: `${row.number}/${row.fiscalYear}`, day}},
     }
     engagements.tell(tx, row, 'corrected', {before: changedOf(values), after: changedOf(input), reason, ...alerted})
-    await moveCopiedDays(tx, row, next, issued, reason)
+    await updateDependentDates(tx, row, next, issued, reason)
     if (approval && (signer || changes.programmeApprovedOn)) {
       const signed = {name: input.signer ?? approval.name, signedOn: next.programmeApprovedOn ?? approval.signedOn}
       await insertSignOff(tx, {...approval, note: reason}, signed)
-      await noteProgrammeApproval(tx, deps, row, signed.name, signed.signedOn)
+      await recordProgrammeSigner(tx, deps, row, signed.name, signed.signedOn)
     }
     // A letter is generated from the current records, so archive a new version only if those records have not otherwise
     // changed since it was sent.
-    const isDraftCurrent = row.state === 'response' && (await editionsIssuedIn(tx.db, row.id)).length === 0
-    const isNoticeCurrent = row.startedOn === null && !(await notifiedDays(tx.db, row))?.isMoved
+    const isDraftCurrent = row.state === 'response' && (await listIssuedFindingEditions(tx.db, row.id)).length === 0
+    const isNoticeCurrent = row.startedOn === null && !(await compareNotifiedDates(tx.db, row))?.isMoved
     for (const [paper, letter, sentOn, template] of [
-      ['notice', next.noticeLetter, next.notifiedOn, isNoticeCurrent && noticeLetter],
+      ['notice', next.noticeLetter, next.notifiedOn, isNoticeCurrent && auditNoticeLetter],
       ['draft-report', input.draftLetter, next.draftIssuedOn, isDraftCurrent && draftReportLetter],
     ] as const) {
-      const entry = sentWithStep(sent, paper)
+      const entry = findStepDistribution(sent, paper)
       if (!entry || !letter || !sentOn) continue
-      const isChanged = differs(entry, {letter, sentOn})
+      const isChanged = hasChangedFields(entry, {letter, sentOn})
       if (isChanged) await distributions.update(tx, entry, {letter, sentOn})
       if (template && (isChanged || changes.title || changes.responseDueOn))
-        await archiveIssued(tx, deps, template, row.id, {on: tx.today, reason, isSamePaper: true})
+        await archiveIssuedDocument(tx, deps, template, row.id, {on: tx.today, reason, isSamePaper: true})
     }
   },
 })
 
-async function moveCopiedDays(
+async function updateDependentDates(
   tx: Tx,
   row: EngagementTable,
   next: EngagementTable,
   issued: FindingTable[],
   reason: string,
 ) {
-  for (const [state, name] of Object.entries(dayOfState))
+  for (const [state, name] of Object.entries(dateColumnByState))
     if (next[name] && next[name] !== row[name])
-      await recordStep(tx, row.id, state as EngagementState, next[name], reason)
+      await recordEngagementStep(tx, row.id, state as EngagementState, next[name], reason)
   // The notice names the team as of its date, so backdate the team's start along with the notice.
   if (next.notifiedOn && next.notifiedOn < (row.notifiedOn ?? '')) {
-    const team = await membersOf(tx.db, row.id)
+    const team = await listTeamMemberships(tx.db, row.id)
     if (team.every(({fromDay}) => fromDay >= (row.notifiedOn ?? '')))
       for (const member of team.filter(({fromDay}) => fromDay === row.notifiedOn))
-        await members.update(tx, member, {fromDay: next.notifiedOn})
+        await engagementMembers.update(tx, member, {fromDay: next.notifiedOn})
   }
   if (next.draftIssuedOn === row.draftIssuedOn) return
   for (const {id} of issued)

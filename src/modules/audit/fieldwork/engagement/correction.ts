@@ -2,11 +2,11 @@
 // withdrawn.
 
 import type {Translate} from '#core'
-import {engagementPath, pathOf} from './engagement.ts'
+import {engagementPath, engagementStateSequence} from './engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /** Maps each engagement status, in workflow order, to the column with the date on which the status was reached. */
-export const dayOfState = {
+export const dateColumnByState = {
   notified: 'notifiedOn',
   'programme-approved': 'programmeApprovedOn',
   fieldwork: 'startedOn',
@@ -18,22 +18,22 @@ export const dayOfState = {
 } as const
 
 /** Derives an engagement's status from the step dates that are filled in. */
-export const stateByDays = (row: EngagementTable): EngagementState =>
-  pathOf(row).findLast((state) => state !== 'planned' && state !== 'cancelled' && row[dayOfState[state]]) ?? 'planned'
+export const deriveStateFromDates = (row: EngagementTable): EngagementState =>
+  engagementStateSequence(row).findLast((state) => state !== 'planned' && state !== 'cancelled' && row[dateColumnByState[state]]) ?? 'planned'
 
 /**
  * The columns cleared when the notice is withdrawn. A signed work programme takes effect with the notice, so its
  * approval is cleared too.
  */
-const unnotified = {notifiedOn: null, noticeLetter: null, programmeApprovedOn: null}
+const clearedNoticeColumns = {notifiedOn: null, noticeLetter: null, programmeApprovedOn: null}
 
 /**
  * For each status, the columns that are cleared when the last step is withdrawn. A submitted report has no entry,
  * because it is recalled instead.
  */
-export const clearedFrom: Partial<Record<EngagementState, Partial<EngagementTable>>> = {
-  notified: unnotified,
-  'programme-approved': unnotified,
+export const columnsClearedOnWithdrawal: Partial<Record<EngagementState, Partial<EngagementTable>>> = {
+  notified: clearedNoticeColumns,
+  'programme-approved': clearedNoticeColumns,
   fieldwork: {startedOn: null},
   'draft-report': {fieldworkEndedOn: null},
   response: {draftIssuedOn: null, responseDueOn: null},
@@ -41,8 +41,8 @@ export const clearedFrom: Partial<Record<EngagementState, Partial<EngagementTabl
   cancelled: {cancelledOn: null, cancelReason: null},
 }
 
-export const correctionMenu = ({id, state}: EngagementTable, t: Translate) =>
-  ['correction', ...(state in clearedFrom ? ['mistake'] : [])].map((name) => ({
+export const engagementCorrectionMenu = ({id, state}: EngagementTable, t: Translate) =>
+  ['correction', ...(state in columnsClearedOnWithdrawal ? ['mistake'] : [])].map((name) => ({
     label: t(`auditCorrection.engagement.${name}.title`),
     href: `${engagementPath(id)}/${name}`,
     icon: 'pencil',

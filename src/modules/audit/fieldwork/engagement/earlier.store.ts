@@ -3,10 +3,10 @@ import {type ExpressionBuilder, sql} from 'kysely'
 import {type Ability, type Database, type Reader, visible} from '#core'
 import type {EngagementTable} from './tables.ts'
 
-export type Earlier = Pick<EngagementTable, 'id' | 'title' | 'fiscalYear' | 'number'>
+export type EarlierEngagement = Pick<EngagementTable, 'id' | 'title' | 'fiscalYear' | 'number'>
 
 /** The table in which the earlier engagement must have rows to copy. */
-type Having = 'auditProcedure' | 'matrixRow'
+type CopyableTable = 'auditProcedure' | 'matrixRow'
 
 /** The unit's earlier engagements that were not cancelled, the latest first. */
 const earlierThan = (db: Reader, {unitId, fiscalYear, number}: EngagementTable) =>
@@ -27,7 +27,7 @@ const earlierThan = (db: Reader, {unitId, fiscalYear, number}: EngagementTable) 
  * Builds a query for the unit's latest earlier engagement that has rows in the table `having`. Callers can add
  * conditions.
  */
-export const earlierWith = (db: Reader, engagement: EngagementTable, having: Having) =>
+export const earlierEngagementQuery = (db: Reader, engagement: EngagementTable, having: CopyableTable) =>
   earlierThan(db, engagement)
     .select(['engagement.id', 'engagement.title', 'engagement.fiscalYear', 'engagement.number'])
     .where(sql<boolean>`exists (select 1 from ${sql.table(having)} it where it.engagement_id = engagement.id)`)
@@ -38,7 +38,7 @@ export const earlierWith = (db: Reader, engagement: EngagementTable, having: Hav
  * area (copied from another year or entered again), or have the same title and agency.
  */
 export function hasSameSubject(db: Reader, {unitId, planItemId, agencyId, title}: EngagementTable) {
-  const things = db
+  const auditableAreas = db
     .selectFrom('planItem')
     .innerJoin('auditable as own', 'own.id', 'planItem.auditableId')
     .innerJoin('auditable as same', (join) => join.on('same.unitId', '=', unitId))
@@ -46,18 +46,18 @@ export function hasSameSubject(db: Reader, {unitId, planItemId, agencyId, title}
     .where('planItem.lineageId', '=', planItemId ?? '')
     .where(sql<boolean>`(coalesce(same.origin_id, same.id) = coalesce(own.origin_id, own.id)
       or (same.agency_id = own.agency_id and same.name = own.name))`)
-  const planned = db.selectFrom('planItem').select('lineageId').where('auditableId', 'in', things)
-  const tied = db.selectFrom('auditTie').select('engagementId').where('auditableId', 'in', things)
+  const planned = db.selectFrom('planItem').select('lineageId').where('auditableId', 'in', auditableAreas)
+  const linked = db.selectFrom('auditTie').select('engagementId').where('auditableId', 'in', auditableAreas)
   return (where: ExpressionBuilder<Database, 'engagement'>) =>
     where.or([
       where('engagement.planItemId', 'in', planned),
-      where('engagement.id', 'in', tied),
+      where('engagement.id', 'in', linked),
       where.and({'engagement.agencyId': agencyId, 'engagement.title': title}),
     ])
 }
 
-export const ofSameThing = (db: Reader, engagement: EngagementTable, having: Having) =>
-  earlierWith(db, engagement, having).where(hasSameSubject(db, engagement)).executeTakeFirst()
+export const findEarlierAuditOfSubject = (db: Reader, engagement: EngagementTable, having: CopyableTable) =>
+  earlierEngagementQuery(db, engagement, having).where(hasSameSubject(db, engagement)).executeTakeFirst()
 
 /** The reported audits of the same subject that the reader may read, the latest first. */
 export const auditsOfSameSubject = (db: Reader, ability: Ability, engagement: EngagementTable) =>

@@ -2,15 +2,15 @@
 // those for the impairments of each team whose report is not yet submitted.
 
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
-import {type Batch, type Database, type Reader, type Recorded, readInBatches} from '#core'
-import {idsOf} from '#lib'
-import {isGoneOn} from '#modules/personnel'
+import {type RecordBatch, type Database, type Reader, type RecordedEvent, readInBatches} from '#core'
+import {pluckIds} from '#lib'
+import {isAfterLastServiceDay} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
-import {referralsOf} from '../../follow-up/referral/referral.store.ts'
+import {listEngagementReferrals} from '../../follow-up/referral/referral.store.ts'
 import type {Referral} from '../../follow-up/referral/referral.ts'
-import {lastDaysOf} from '../team/departure.store.ts'
-import {impairmentsOf} from '../team/impairment.store.ts'
-import {type AtReport, atReportOf, readAtReport} from './at-report.ts'
+import {loadAuditorsLastDays} from '../team/departure.store.ts'
+import {listImpairments} from '../team/impairment.store.ts'
+import {type FactsAtReport, calculateFactsAtReport, readAtReport} from './at-report.ts'
 import type {SeriousFinding} from './serious-finding.ts'
 import type {EngagementTable} from './tables.ts'
 
@@ -22,28 +22,28 @@ export type EngagementFacts = {
   serious: SeriousFinding[]
   referrals: Referral[]
   /** The facts frozen when the report was submitted, or the current facts if it has not been submitted. */
-  atReport: Partial<AtReport> | undefined
+  atReport: Partial<FactsAtReport> | undefined
 }
 
 type EngagementRow = EngagementTable & {agencyName: string}
-type At = {day: Day; past: boolean}
+type AsOf = {day: Day; past: boolean}
 
 /**
  * Loads the compliance facts of a batch of engagements as of a date. For a past date (`at.past`), the facts are
  * reconstructed as far as the records allow.
  */
-export async function engagementFacts(db: Reader, which: Batch, at: At): Promise<EngagementFacts[]> {
+export async function loadEngagementFacts(db: Reader, which: RecordBatch, at: AsOf): Promise<EngagementFacts[]> {
   const rows = await engagementsToJudge(db, which, at)
   if (rows.length === 0) return []
-  const inPlan = await itemsInForce(db, rows)
-  const ids = idsOf(rows)
+  const inPlan = await loadApprovedPlanCheck(db, rows)
+  const ids = pluckIds(rows)
   const serious = await seriousFindings(db, ids)
-  const referrals = Map.groupBy(await referralsOf(db, ids), ({engagementId}) => engagementId)
+  const referrals = Map.groupBy(await listEngagementReferrals(db, ids), ({engagementId}) => engagementId)
   const counts = new Map(rows.map((row) => [row.id, readAtReport(row, at.day) ?? undefined]))
   const notReported = rows.filter(({id}) => !counts.get(id))
   // A cancelled engagement keeps the team that it had when it was cancelled.
   for (const [day, group] of Map.groupBy(notReported, (row) => cancellationBy(row, at.day) ?? at.day)) {
-    const live = await liveCounts(db, group, day)
+    const live = await calculateCurrentFacts(db, group, day)
     for (const row of group) counts.set(row.id, live(row))
   }
   return rows.map((row) => {
@@ -65,14 +65,14 @@ export async function engagementFacts(db: Reader, which: Batch, at: At): Promise
 const cancellationBy = ({cancelledOn}: EngagementRow, day: Day) =>
   cancelledOn && cancelledOn <= day ? cancelledOn : null
 
-async function engagementsToJudge(db: Reader, which: Batch, at: At): Promise<EngagementRow[]> {
+async function engagementsToJudge(db: Reader, which: RecordBatch, at: AsOf): Promise<EngagementRow[]> {
   const engagements = db
     .selectFrom('engagement')
     .innerJoin('unit', 'unit.id', 'engagement.agencyId')
     .selectAll('engagement')
     .select('unit.name as agencyName')
     .where('engagement.destroyedOn', 'is', null)
-    .where(stood(at))
+    .where(isSubjectToChecks(at))
     .orderBy('engagement.id')
   if ('ids' in which) return readInBatches(which.ids, (ids) => engagements.where('engagement.id', 'in', ids))
   const some = engagements.limit(sql.lit(which.limit))
@@ -83,8 +83,8 @@ async function engagementsToJudge(db: Reader, which: Batch, at: At): Promise<Eng
  * Builds the SQL condition for engagements that compliance rules check. A cancelled engagement is checked only if its
  * fieldwork had started or it has a referral to the governor. For a past date, engagements opened later are excluded.
  */
-const stood =
-  ({day, past}: At) =>
+const isSubjectToChecks =
+  ({day, past}: AsOf) =>
   (where: ExpressionBuilder<Database, 'engagement'>): Expression<SqlBool> => {
     const hasDuties = where.or([
       where('engagement.state', '<>', 'cancelled'),
@@ -104,7 +104,7 @@ const stood =
  * Returns a function that tests whether an engagement was in the approved plan on its start date or, if it has not
  * started, on the given date.
  */
-async function itemsInForce(db: Reader, rows: readonly EngagementRow[]) {
+async function loadApprovedPlanCheck(db: Reader, rows: readonly EngagementRow[]) {
   const unitIds = [...new Set(rows.flatMap(({planId, unitId}) => (planId ? unitId : [])))]
   if (unitIds.length === 0) return () => false
   const editions = await db
@@ -145,32 +145,32 @@ async function seriousFindings(db: Reader, ids: readonly string[]): Promise<Map<
 }
 
 /** Calculates the compliance facts from the current records, for engagements whose report has not been submitted. */
-async function liveCounts(
+async function calculateCurrentFacts(
   db: Reader,
   rows: readonly EngagementRow[],
   day: Day,
-): Promise<(row: EngagementRow) => AtReport | undefined> {
-  const ids = idsOf(rows)
+): Promise<(row: EngagementRow) => FactsAtReport | undefined> {
+  const ids = pluckIds(rows)
   if (ids.length === 0) return () => undefined
   const of = <T extends {engagementId: string}>(found: readonly T[]) =>
     Map.groupBy(found, ({engagementId}) => engagementId)
-  const papers = of(await papersIn(db, ids))
+  const papers = of(await listWorkingPaperStates(db, ids))
   const objectives = of(await objectivesIn(db, ids))
   const disclosures = of(await disclosuresIn(db, ids))
   const team = of(await membersOn(db, ids, day))
-  const counts = new Map<string, AtReport>()
+  const counts = new Map<string, FactsAtReport>()
   for (const engagement of rows) {
     const {id} = engagement
     const neverStarted = engagement.startedOn === null && cancellationBy(engagement, day) !== null
     const officials = neverStarted ? [] : (team.get(id) ?? []).map(({officialId}) => officialId)
-    const impairments = await impairmentsOf(db, engagement, officials, day)
+    const impairments = await listImpairments(db, engagement, officials, day)
     const counted = {engagement, impairments, papers: papers.get(id) ?? [], objectives: objectives.get(id)?.length ?? 0}
-    counts.set(id, atReportOf({...counted, disclosed: disclosures.has(id)}))
+    counts.set(id, calculateFactsAtReport({...counted, disclosed: disclosures.has(id)}))
   }
   return ({id}) => counts.get(id)
 }
 
-export const papersIn = (db: Reader, ids: readonly string[]) =>
+export const listWorkingPaperStates = (db: Reader, ids: readonly string[]) =>
   db
     .selectFrom('workingPaper')
     .select(['id', 'engagementId', 'state', 'preparerId', 'reviewerId'])
@@ -197,32 +197,32 @@ async function membersOn(db: Reader, ids: readonly string[], day: Day) {
     .where('fromDay', '<=', day)
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
     .execute()
-  const lastDayOf = await lastDaysOf(db, rows)
-  return rows.filter(({officialId, unitId}) => !isGoneOn(lastDayOf(officialId, unitId), day))
+  const lastDayOf = await loadAuditorsLastDays(db, rows)
+  return rows.filter(({officialId, unitId}) => !isAfterLastServiceDay(lastDayOf(officialId, unitId), day))
 }
 
 /**
  * Lists the engagements whose compliance facts may be changed by events on other records: working papers, findings, the
  * plan and, until the report is submitted, team members. Runs one query for each type of event that occurred.
  */
-export async function engagementsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+export async function listAffectedEngagementIds(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
   const of = (...subjects: string[]) => [
     ...new Set(events.filter(({subject}) => subjects.includes(subject)).map(({subjectId}) => subjectId)),
   ]
   const found = await Promise.all([
-    ofPapers(db, of('WorkingPaper')),
-    ofFindings(db, of('Finding')),
-    ofImpairments(db, of('Impairment')),
-    ofPlans(db, of('AnnualAuditPlan')),
-    ofOfficials(db, of('Official', 'Auditor')),
+    engagementIdsOfPapers(db, of('WorkingPaper')),
+    engagementIdsOfFindings(db, of('Finding')),
+    engagementIdsOfImpairments(db, of('Impairment')),
+    engagementIdsOfPlans(db, of('AnnualAuditPlan')),
+    engagementIdsOfOfficials(db, of('Official', 'Auditor')),
     // Events about an auditor's relative or a unit do not name the affected engagements, so all ongoing engagements are
     // checked.
-    of('AuditorKin', 'Unit').length > 0 ? underWay(db) : [],
+    of('AuditorKin', 'Unit').length > 0 ? ongoingEngagementIds(db) : [],
   ])
   return [...new Set(found.flat())]
 }
 
-async function ofPapers(db: Reader, ids: string[]): Promise<string[]> {
+async function engagementIdsOfPapers(db: Reader, ids: string[]): Promise<string[]> {
   if (ids.length === 0) return []
   const rows = await db.selectFrom('workingPaper').select('engagementId').where('id', 'in', ids).execute()
   return rows.map(({engagementId}) => engagementId)
@@ -232,25 +232,25 @@ async function ofPapers(db: Reader, ids: string[]): Promise<string[]> {
  * Returns the engagement ids of the given findings. The rules check only serious findings, but all are included,
  * because a finding may just have stopped being serious.
  */
-async function ofFindings(db: Reader, ids: string[]): Promise<string[]> {
+async function engagementIdsOfFindings(db: Reader, ids: string[]): Promise<string[]> {
   if (ids.length === 0) return []
   const rows = await db.selectFrom('finding').select('engagementId').where('id', 'in', ids).execute()
   return rows.flatMap(({engagementId}) => engagementId ?? [])
 }
 
-async function ofImpairments(db: Reader, ids: string[]): Promise<string[]> {
+async function engagementIdsOfImpairments(db: Reader, ids: string[]): Promise<string[]> {
   if (ids.length === 0) return []
   const rows = await db.selectFrom('impairment').select('engagementId').where('id', 'in', ids).execute()
   return rows.map(({engagementId}) => engagementId)
 }
 
-async function ofPlans(db: Reader, ids: string[]): Promise<string[]> {
+async function engagementIdsOfPlans(db: Reader, ids: string[]): Promise<string[]> {
   if (ids.length === 0) return []
   const rows = await db.selectFrom('engagement').select('id').where('planId', 'in', ids).execute()
   return rows.map(({id}) => id)
 }
 
-async function ofOfficials(db: Reader, ids: string[]): Promise<string[]> {
+async function engagementIdsOfOfficials(db: Reader, ids: string[]): Promise<string[]> {
   if (ids.length === 0) return []
   const rows = await db
     .selectFrom('engagementMember')
@@ -264,7 +264,7 @@ async function ofOfficials(db: Reader, ids: string[]): Promise<string[]> {
   return rows.map(({id}) => id)
 }
 
-async function underWay(db: Reader): Promise<string[]> {
+async function ongoingEngagementIds(db: Reader): Promise<string[]> {
   const rows = await db
     .selectFrom('engagement')
     .select('id')

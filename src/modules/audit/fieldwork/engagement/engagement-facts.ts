@@ -1,6 +1,6 @@
 import type {Subject} from '#core/rules'
 
-export const engagement: Subject = {
+export const engagementFactsSubject: Subject = {
   name: 'engagement',
   label: {th: 'งานตรวจสอบ', en: 'audit engagement'},
   facts: {

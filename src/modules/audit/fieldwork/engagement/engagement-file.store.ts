@@ -4,8 +4,8 @@ import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {formerOfficialNames} from '#modules/personnel'
 import {fullName} from '#thai'
-import {heardColumns} from '../../follow-up/finding/answer/answer.store.ts'
-import type {Heard} from '../../follow-up/finding/answer/answer.ts'
+import {responseSummaryColumns} from '../../follow-up/finding/answer/answer.store.ts'
+import type {FindingResponseSummary} from '../../follow-up/finding/answer/answer.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import type {AuditProcedureTable, SignOffTable, WorkingPaperTable} from './tables.ts'
 
@@ -15,7 +15,7 @@ export type WorkingPaperInFile = Pick<
 > & {openNotes: number}
 
 /** Lists an engagement's working papers in order of reference, each with its number of open review notes. */
-export async function papersInFile(db: Reader, engagementId: string): Promise<WorkingPaperInFile[]> {
+export async function selectEngagementPapers(db: Reader, engagementId: string): Promise<WorkingPaperInFile[]> {
   const rows = await db
     .selectFrom('workingPaper')
     .select(['id', 'reference', 'title', 'state', 'procedureId', 'preparerId', 'reviewerId', 'version'])
@@ -33,7 +33,7 @@ export async function papersInFile(db: Reader, engagementId: string): Promise<Wo
   return rows.map((row) => ({...row, openNotes: Number(row.openNotes ?? 0)}))
 }
 
-export const proceduresInFile = (db: Reader, engagementId: string): Promise<AuditProcedureTable[]> =>
+export const selectEngagementProcedures = (db: Reader, engagementId: string): Promise<AuditProcedureTable[]> =>
   db
     .selectFrom('auditProcedure')
     .selectAll()
@@ -43,21 +43,21 @@ export const proceduresInFile = (db: Reader, engagementId: string): Promise<Audi
     .execute()
 
 /** Lists an engagement's sign-offs, oldest first. */
-export const signOffsInFile = (db: Reader, engagementId: string): Promise<SignOffTable[]> =>
+export const selectEngagementSignOffs = (db: Reader, engagementId: string): Promise<SignOffTable[]> =>
   db.selectFrom('signOff').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
 /** Lists an engagement's findings in order of number, each with the agency's response and any proposed amendment. */
-export const findingsInFile = (db: Reader, engagementId: string): Promise<(FindingTable & Heard)[]> =>
+export const selectEngagementFindings = (db: Reader, engagementId: string): Promise<(FindingTable & FindingResponseSummary)[]> =>
   db
     .selectFrom('finding')
     .selectAll()
-    .select(heardColumns)
+    .select(responseSummaryColumns)
     .where('engagementId', '=', engagementId)
     .orderBy('number')
     .orderBy('id')
     .execute()
 
-export type SmallKind =
+export type EngagementDetailKind =
   | 'objective'
   | 'member'
   | 'slot'
@@ -74,8 +74,8 @@ export type SmallKind =
  * A row from one of an engagement's small child tables, in a shape common to all of them. `kind` determines what the
  * columns mean, and unused columns are null.
  */
-export type SmallRecord = {
-  kind: SmallKind
+export type EngagementDetailRow = {
+  kind: EngagementDetailKind
   id: string
   /**
    * The row's main text. Depending on `kind`: the objective, requested document, minutes, recipient, new status or
@@ -101,10 +101,10 @@ export type SmallRecord = {
  * Loads an engagement's objectives, team, schedule, peer reviewers, steps, document requests, meetings, distribution
  * list, hours, reports and approval requests in one query. Officials appear under the names they had on `doneOn`.
  */
-export async function smallRecords(db: Reader, engagementId: string, doneOn: string | null): Promise<SmallRecord[]> {
-  const {rows} = await sql<SmallRecord & Record<'title' | 'firstName' | 'surname' | 'renamedId', string | null>>`
+export async function selectEngagementDetails(db: Reader, engagementId: string, doneOn: string | null): Promise<EngagementDetailRow[]> {
+  const {rows} = await sql<EngagementDetailRow & Record<'title' | 'firstName' | 'surname' | 'renamedId', string | null>>`
     ${sql.join(
-      arms.map(({kind, from, columns}) => {
+      unionBranches.map(({kind, from, columns}) => {
         const of = (name: ColumnName) => sql.raw(columns[name] ?? 'null')
         return sql`select ${sql.lit(kind)} as kind, it.id as id, ${sql.join(
           columnNames.map((name) => sql`${of(name)} as ${sql.ref(name)}`),
@@ -140,7 +140,7 @@ const columnNames = [
 ] as const
 type ColumnName = (typeof columnNames)[number]
 
-const person = {
+const officialColumns = {
   who: 'it.official_id',
   title: 'o.title',
   first_name: 'o.first_name',
@@ -149,7 +149,7 @@ const person = {
 }
 const withOfficial = (table: string) => `${table} it join official o on o.id = it.official_id`
 
-const arms: {kind: SmallKind; from: string; columns: Partial<Record<ColumnName, string>>}[] = [
+const unionBranches: {kind: EngagementDetailKind; from: string; columns: Partial<Record<ColumnName, string>>}[] = [
   {
     kind: 'objective',
     from: 'engagement_objective it',
@@ -159,7 +159,7 @@ const arms: {kind: SmallKind; from: string; columns: Partial<Record<ColumnName, 
     kind: 'member',
     from: withOfficial('engagement_member'),
     columns: {
-      ...person,
+      ...officialColumns,
       words: 'it.reason',
       more: 'it.role',
       from_day: 'it.from_day',
@@ -171,7 +171,7 @@ const arms: {kind: SmallKind; from: string; columns: Partial<Record<ColumnName, 
     kind: 'slot',
     from: withOfficial('engagement_slot'),
     columns: {
-      ...person,
+      ...officialColumns,
       from_day: 'it.from_day',
       to_day: 'it.to_day',
       amount: 'it.person_days',
@@ -220,7 +220,7 @@ const arms: {kind: SmallKind; from: string; columns: Partial<Record<ColumnName, 
   {
     kind: 'hours',
     from: withOfficial('work_hours'),
-    columns: {...person, words: 'it.what', from_day: 'it.worked_on', amount: 'it.minutes'},
+    columns: {...officialColumns, words: 'it.what', from_day: 'it.worked_on', amount: 'it.minutes'},
   },
   {
     kind: 'report',

@@ -4,8 +4,8 @@ import type {ListSource} from '#services/lists'
 import type {PageReader} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {engagementBadge} from './engagement.page.ts'
-import {carriedInto, type EngagementFilter, type ListedEngagement, listEngagements} from './engagement-list.store.ts'
-import {pageSize, states} from './engagements.page.ts'
+import {listCarriedOverEngagements, type EngagementFilter, type ListedEngagement, listEngagements} from './engagement-list.store.ts'
+import {engagementsPageSize, engagementStates} from './engagements.page.ts'
 
 type Row = ListedEngagement & {carriedFrom?: number}
 
@@ -38,16 +38,16 @@ export async function engagementsSource(
         label: t('audit.state.title'),
         value: (row) => row.state,
         valueLabel(value) {
-          const state = states.find((each) => each === value)
+          const state = engagementStates.find((each) => each === value)
           return state ? engagementBadge({state}, t).label : value
         },
-        order: states,
+        order: engagementStates,
       },
       {name: 'steppedOn', label: t('engagement.latest'), kind: 'day', value: (row) => row.steppedOn, sortOnly: true},
     ],
     async readAll() {
-      const rows: Row[] = [...(await carriedInto(db, ability, filter))]
-      const limit = pageSize + 1
+      const rows: Row[] = [...(await listCarriedOverEngagements(db, ability, filter))]
+      const limit = engagementsPageSize + 1
       for (let before: string | null = null; ; ) {
         const batch: Row[] = await listEngagements(db, ability, unitIds, filter, {before, limit, planning: null})
         rows.push(...batch)

@@ -3,21 +3,21 @@
 import {sql} from 'kysely'
 import {
   type Ability,
-  askTexts,
-  branches,
-  byIndex,
-  cachedTextsQuery,
-  isServer,
+  runConcatenatedQuery,
+  listPermissionBranches,
+  forceIndexHint,
+  cachedConcatenatedQuery,
+  isDatabaseServer,
   type Reader,
   rawQuery,
-  textsQuery,
+  buildConcatenatedQuery,
   visible,
 } from '#core'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 import {maxOpenItems} from '#web'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import type {PlanItemTable} from '../../tables.ts'
-import {assurancePath} from './engagement.ts'
+import {assuranceStates} from './engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
 /** The date columns of an engagement's steps with their SQL names, last step first. */
@@ -33,18 +33,18 @@ const steps = {
 } as const
 
 export type EngagementStep = keyof typeof steps
-export const engagementSteps = Object.keys(steps) as EngagementStep[]
+export const engagementStepColumns = Object.keys(steps) as EngagementStep[]
 
-const whens = engagementSteps.map((step) => `when ${steps[step]} is not null then '${step}'`)
+const stepCaseBranches = engagementStepColumns.map((step) => `when ${steps[step]} is not null then '${step}'`)
 
-const shown = {
+const listColumns = {
   id: 'id',
   title: 'title',
   number: 'number',
   kind: 'kind',
   state: 'state',
   agencyId: 'agency_id',
-  step: `case ${whens.join(' ')} end`,
+  step: `case ${stepCaseBranches.join(' ')} end`,
   steppedOn: `coalesce(${Object.values(steps).join(', ')})`,
 } as const
 
@@ -61,30 +61,30 @@ type Condition = readonly [text: string, ...values: (string | number)[]]
  * The SQL condition for the engagements that a user may read. `index` is an index hint, set if they all belong to one
  * unit.
  */
-type Reached = {condition: Condition; index: string}
+type AccessCondition = {condition: Condition; index: string}
 
-const marks = (values: readonly string[]) => values.map(() => '?').join(', ')
+const placeholders = (values: readonly string[]) => values.map(() => '?').join(', ')
 
-const cachedReach = cacheFor<Ability, Reached>(20)
+const accessConditionCache = createObjectCache<Ability, AccessCondition>(20)
 
-const reachedBy = (db: Reader, ability: Ability, units: readonly string[]): Reached =>
-  cachedReach(ability, `${isServer(db)} ${units.join()}`, () => readReach(db, ability, units))
+const getAccessCondition = (db: Reader, ability: Ability, units: readonly string[]): AccessCondition =>
+  accessConditionCache(ability, `${isDatabaseServer(db)} ${units.join()}`, () => buildAccessCondition(db, ability, units))
 
 /**
  * Builds the SQL condition for the engagements of the user's units and those that the user reviews as a peer.
  * @throws Error if the user's permissions depend on anything but unit ids and engagement ids
  */
-function readReach(db: Reader, ability: Ability, units: readonly string[]): Reached {
-  const found = branches(ability, 'read', 'Engagement')
+function buildAccessCondition(db: Reader, ability: Ability, units: readonly string[]): AccessCondition {
+  const found = listPermissionBranches(ability, 'read', 'Engagement')
   const other = found?.find(({field}) => field !== 'unitId' && field !== 'id')
   if (!found || other) throw new Error(`Engagement cannot be listed by ${other?.field ?? 'rules of another form'}`)
   const ids = found.flatMap(({field, values}) => (field === 'id' ? values : []))
   const [unit, ...more] = units
   if (unit !== undefined && more.length === 0 && ids.length === 0)
-    return {condition: ['unit_id = ?', unit], index: byIndex(db, 'engagement_in_year')}
+    return {condition: ['unit_id = ?', unit], index: forceIndexHint(db, 'engagement_in_year')}
   const either: Condition[] = [
-    ...(units.length > 0 ? [[`unit_id in (${marks(units)})`, ...units] as const] : []),
-    ...(ids.length > 0 ? [[`id in (${marks(ids)})`, ...ids] as const] : []),
+    ...(units.length > 0 ? [[`unit_id in (${placeholders(units)})`, ...units] as const] : []),
+    ...(ids.length > 0 ? [[`id in (${placeholders(ids)})`, ...ids] as const] : []),
   ]
   const text = either.map(([each]) => each).join(' or ')
   return {condition: [text === '' ? '1 = 0' : `(${text})`, ...either.flatMap(([, ...values]) => values)], index: ''}
@@ -97,7 +97,7 @@ const onTeam = `exists (select engagement_member.id from engagement_member
  * Builds recursive SQL that lists a unit's fiscal years by jumping through the index. The embedded database would
  * otherwise read every engagement, while the database server skips by itself.
  */
-const stepsThrough = (index: string) => `select year from (
+const yearsSkipScanSql = (index: string) => `select year from (
   with recursive years (year) as (
     select max(fiscal_year) from engagement${index} where unit_id = ?
     union all
@@ -106,8 +106,8 @@ const stepsThrough = (index: string) => `select year from (
   ) select year from years) where year is not null`
 
 /** The statement that lists the years of the reader's engagements, with its values. */
-function yearsOf(db: Reader, {condition: [where, ...values], index}: Reached): Condition {
-  if (index !== '' && !isServer(db)) return [stepsThrough(index), ...values, ...values]
+function buildYearsQuery(db: Reader, {condition: [where, ...values], index}: AccessCondition): Condition {
+  if (index !== '' && !isDatabaseServer(db)) return [yearsSkipScanSql(index), ...values, ...values]
   return [`select distinct fiscal_year as year from engagement${index} where ${where}`, ...values]
 }
 
@@ -128,9 +128,9 @@ const unopenedWhere = `annual_audit_plan.unit_id = ? and annual_audit_plan.fisca
     where plan_drop.lineage_id = plan_item.lineage_id and its.state = 'approved')`
 
 /** Page-level values repeated in every row of the list, to save round trips to the database server. */
-type Beside = {years: string; unopened: number}
+type PageSummaryColumns = {years: string; unopened: number}
 
-type Stretch = {before: string | null; limit: number}
+type PageCursor = {before: string | null; limit: number}
 
 /**
  * Lists one page of a year's engagements that the user may read, latest first, after the cursor `before`. `units` are
@@ -142,33 +142,33 @@ export async function listEngagements(
   ability: Ability,
   units: readonly string[],
   {year, state, officialId}: EngagementFilter,
-  {before, limit, planning}: Stretch & {planning: string | null},
-): Promise<(ListedEngagement & Beside)[]> {
-  const reached = reachedBy(db, ability, units)
+  {before, limit, planning}: PageCursor & {planning: string | null},
+): Promise<(ListedEngagement & PageSummaryColumns)[]> {
+  const reached = getAccessCondition(db, ability, units)
   const {condition, index} = reached
   const conditions: Condition[] = [condition, ['fiscal_year = ?', year]]
   if (state !== undefined) conditions.push(['state = ?', state])
   if (officialId !== undefined) conditions.push([onTeam, officialId])
   if (before !== null) conditions.push(['id < ?', before])
   const where = conditions.map(([text]) => text).join(' and ')
-  const [years, ...ofYears] = yearsOf(db, reached)
-  const query = cachedTextsQuery(`engagements|${isServer(db)}|${limit}|${index}|${where}`, () => {
+  const [years, ...ofYears] = buildYearsQuery(db, reached)
+  const query = cachedConcatenatedQuery(`engagements|${isDatabaseServer(db)}|${limit}|${index}|${where}`, () => {
     const columns = {
-      ...shown,
+      ...listColumns,
       years: `(select group_concat(year) from (${years}) as every)`,
       unopened: `(select count(*) from ${unopenedFrom} where ${unopenedWhere})`,
     }
-    return textsQuery<ListedEngagement & Beside>(
+    return buildConcatenatedQuery<ListedEngagement & PageSummaryColumns>(
       db,
       {columns, order: ['id'], numbers: ['number', 'unopened']},
       (selected) => `select ${selected} from engagement${index} where ${where} order by id desc limit ${limit}`,
     )
   })
   const bindings = conditions.flatMap(([, ...values]) => values)
-  return askTexts(db, query, [...ofYears, planning ?? '', year, ...bindings])
+  return runConcatenatedQuery(db, query, [...ofYears, planning ?? '', year, ...bindings])
 }
 
-export const countByState = (db: Reader, ability: Ability, year: number) =>
+export const countEngagementsByState = (db: Reader, ability: Ability, year: number) =>
   db
     .selectFrom('engagement')
     .select(({fn}) => ['state', fn.countAll<number | string>().as('count')])
@@ -211,10 +211,10 @@ function engagementsBefore(
  * Lists earlier engagements carried over into the year's plan, which count as that year's work. A cancelled engagement
  * of a plan item is excluded, because the item counts as unopened again.
  */
-export const carriedInto = (db: Reader, ability: Ability, filter: EngagementFilter) =>
+export const listCarriedOverEngagements = (db: Reader, ability: Ability, filter: EngagementFilter) =>
   engagementsBefore(db, ability, filter, true)
     .select(['id', 'title', 'number', 'kind', 'state', 'agencyId', 'reportSubmittedOn', 'fiscalYear as carriedFrom'])
-    .select([sql.raw(shown.step).as('step'), sql.raw(shown.steppedOn).as('steppedOn')])
+    .select([sql.raw(listColumns.step).as('step'), sql.raw(listColumns.steppedOn).as('steppedOn')])
     .where((where) => where('state', '<>', 'cancelled').or('planItemId', 'is', null))
     .orderBy('id', 'desc')
     .$castTo<ListedEngagement & Pick<EngagementTable, 'reportSubmittedOn'> & {carriedFrom: number}>()
@@ -223,8 +223,8 @@ export const carriedInto = (db: Reader, ability: Ability, filter: EngagementFilt
 /**
  * Lists the unfinished engagements of earlier years that were not carried over into the filter's year, oldest first.
  */
-export async function openBefore(db: Reader, ability: Ability, filter: EngagementFilter) {
-  const states = assurancePath.filter((each) => each !== 'closed')
+export async function listEarlierOpenEngagements(db: Reader, ability: Ability, filter: EngagementFilter) {
+  const states = assuranceStates.filter((each) => each !== 'closed')
   const rows = await engagementsBefore(db, ability, filter, false)
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
@@ -242,12 +242,12 @@ const latestFirst = (years: number[]) => years.sort((a, b) => b - a)
 
 /** The fiscal years that have engagements the reader may read, the latest first. */
 export async function engagementYears(db: Reader, ability: Ability, units: readonly string[]): Promise<number[]> {
-  const [text, ...values] = yearsOf(db, reachedBy(db, ability, units))
+  const [text, ...values] = buildYearsQuery(db, getAccessCondition(db, ability, units))
   return latestFirst((await rawQuery<{year: number}>(db, text, values)).map(({year}) => year))
 }
 
 /** Parses the fiscal years that have engagements from a row of `listEngagements`, latest first. */
-export const yearsBeside = ({years}: Beside): number[] => latestFirst(years.split(',').map(Number))
+export const parseEngagementYears = ({years}: PageSummaryColumns): number[] => latestFirst(years.split(',').map(Number))
 
 type PlannedItem = Pick<PlanItemTable, 'lineageId' | 'what' | 'kind' | 'months' | 'personDays'>
 type JoinedAgency = {unitName: string; unitKind: string; agencyClosedOn: string | null; aboveName: string | null}
@@ -260,7 +260,7 @@ const unopened = `select plan_item.lineage_id as lineageId, plan_item.what, plan
   where ${unopenedWhere} order by plan_item.position, plan_item.id`
 
 /** Items of a year's plan in force for which no engagement has been opened, in the order of the plan. */
-export const unopenedItems = async (db: Reader, unitId: string, fiscalYear: number) =>
+export const listUnopenedPlanItems = async (db: Reader, unitId: string, fiscalYear: number) =>
   (await rawQuery<PlannedItem & JoinedAgency>(db, unopened, [unitId, fiscalYear])).map(withAgency)
 
-export type UnopenedItem = Awaited<ReturnType<typeof unopenedItems>>[number]
+export type UnopenedPlanItem = Awaited<ReturnType<typeof listUnopenedPlanItems>>[number]

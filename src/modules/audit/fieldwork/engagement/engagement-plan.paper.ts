@@ -2,29 +2,29 @@
 // Thai.
 
 import {type Deps, translator} from '#core'
-import {cell, type DocumentBlock, figure, heading, officeNames, shownBlocks} from '#services/approvals'
+import {documentCell, type DocumentBlock, numericCell, headingBlock, loadOfficeNames, toBlockViews} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {withAgencyNameOn} from '../../agency.store.ts'
 import {auditorNames} from '../../planning/auditor/auditor.store.ts'
 import {matrixBlocks} from '../matrix/matrix.paper.ts'
 import {matrixPath} from '../matrix/matrix.ts'
 import {programmePath} from '../programme/procedure.ts'
-import {programmeApproval} from '../programme/programme.ts'
-import type {FileRead} from '../programme/programme-reading.ts'
-import {programmeSignOffs, submissionOf} from '../programme/programme-review.ts'
+import {findProgrammeApproval} from '../programme/programme.ts'
+import type {EngagementWithFile} from '../programme/programme-reading.ts'
+import {programmeSignOffs, findProgrammeSubmission} from '../programme/programme-review.ts'
 import {engagementPath} from './engagement.ts'
-import {type EngagementFile, leadFirst, placesUntil} from './read-engagement.ts'
+import {type EngagementFile, compareLeadFirst, listMembershipsBegunBy} from './read-engagement.ts'
 import type {AuditProcedureTable, SignOffTable} from './tables.ts'
 
 const t = translator('th')
-const long = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
-const short = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'short'))
+const longDate = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
+const shortDate = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'short'))
 const text = (text: string | null): DocumentBlock => ({kind: 'text', text: text ?? '-'})
 
 type Signer = {name: string; post: string; when: string | null; how: string | null}
 
 /** A printable A4 document of the audit unit: its heading, content and signature blocks. */
-export type Sheet = {
+export type AuditPrintSheet = {
   title: string
   crumbs: []
   office: string
@@ -33,20 +33,20 @@ export type Sheet = {
   blocks: DocumentBlock[]
   signers: Signer[]
   /** An annex printed after the signatures, in landscape orientation. */
-  annex: {title: string; blocks: ReturnType<typeof shownBlocks>} | null
+  annex: {title: string; blocks: ReturnType<typeof toBlockViews>} | null
 }
 
 /**
  * Whether the engagement plan, work programme and matrix still await approval. Consulting engagements and audits
  * recorded from paper proceed without sign-offs.
  */
-export function isPlanDraft(file: EngagementFile): boolean {
-  if (programmeSignOffs(file).length > 0) return !programmeApproval(file)
+export function isEngagementPlanDraft(file: EngagementFile): boolean {
+  if (programmeSignOffs(file).length > 0) return !findProgrammeApproval(file)
   return !file.engagement.programmeApprovedOn && !file.engagement.startedOn
 }
 
 /** Builds the printable work programme (แนวการตรวจสอบ). */
-export async function programmeSheet(deps: Deps, read: FileRead): Promise<Sheet> {
+export async function programmeSheet(deps: Deps, read: EngagementWithFile): Promise<AuditPrintSheet> {
   const {engagement, file, office} = await withNamesAtApproval(deps, read)
   return {
     title: 'แนวการตรวจสอบ',
@@ -54,14 +54,14 @@ export async function programmeSheet(deps: Deps, read: FileRead): Promise<Sheet>
     office,
     under: engagement.title,
     back: programmePath(engagement.id),
-    blocks: [factsOf(engagement.agencyName, file), ...programmeBlocks(file)],
-    signers: signersOf(file),
-    annex: annexOf('แนวการตรวจสอบ', file),
+    blocks: [buildFactsBlock(engagement.agencyName, file), ...programmeBlocks(file)],
+    signers: buildSignatureBlocks(file),
+    annex: buildMatrixAnnex('แนวการตรวจสอบ', file),
   }
 }
 
 /** Builds the printable engagement plan (แผนการปฏิบัติงานตรวจสอบ). */
-export async function planSheet(deps: Deps, read: FileRead): Promise<Sheet> {
+export async function engagementPlanSheet(deps: Deps, read: EngagementWithFile): Promise<AuditPrintSheet> {
   const {engagement, file, office} = await withNamesAtApproval(deps, read)
   const {small} = file
   return {
@@ -71,22 +71,22 @@ export async function planSheet(deps: Deps, read: FileRead): Promise<Sheet> {
     under: engagement.title,
     back: engagementPath(engagement.id),
     blocks: [
-      factsOf(engagement.agencyName, file),
-      heading('วัตถุประสงค์'),
+      buildFactsBlock(engagement.agencyName, file),
+      headingBlock('วัตถุประสงค์'),
       ...numbered(small.objective.map(({words: objective}) => objective ?? '')),
-      heading('ขอบเขตการตรวจสอบ'),
+      headingBlock('ขอบเขตการตรวจสอบ'),
       text(engagement.scope),
-      heading('เกณฑ์ที่ใช้ในการตรวจสอบ'),
+      headingBlock('เกณฑ์ที่ใช้ในการตรวจสอบ'),
       text(engagement.criteria),
-      heading('ความเสี่ยงและการควบคุมที่สำคัญ'),
+      headingBlock('ความเสี่ยงและการควบคุมที่สำคัญ'),
       ...risksBlocks(file),
-      heading('ผู้ตรวจสอบและระยะเวลา'),
+      headingBlock('ผู้ตรวจสอบและระยะเวลา'),
       ...teamBlocks(file),
-      heading('แนวการตรวจสอบ'),
+      headingBlock('แนวการตรวจสอบ'),
       ...programmeBlocks(file),
     ],
-    signers: signersOf(file),
-    annex: annexOf('แผนการปฏิบัติงานตรวจสอบ', file),
+    signers: buildSignatureBlocks(file),
+    annex: buildMatrixAnnex('แผนการปฏิบัติงานตรวจสอบ', file),
   }
 }
 
@@ -101,32 +101,32 @@ function risksBlocks({engagement: {risks}, matrix}: EngagementFile): DocumentBlo
  * Builds the annex with the risk and control matrix. Test results are left out, because the signatures do not cover
  * them.
  */
-const annexOf = (documentName: string, file: EngagementFile): Sheet['annex'] =>
+const buildMatrixAnnex = (documentName: string, file: EngagementFile): AuditPrintSheet['annex'] =>
   file.matrix.length === 0
     ? null
-    : {title: `${matrixName} แนบท้าย${documentName}`, blocks: shownBlocks(matrixBlocks(file, null))}
+    : {title: `${matrixName} แนบท้าย${documentName}`, blocks: toBlockViews(matrixBlocks(file, null))}
 
 /**
  * Builds the printable risk and control matrix with its test results. `withFindings` is true if the user may see the
  * findings.
  */
-export async function matrixSheet(deps: Deps, read: FileRead, withFindings: boolean) {
+export async function matrixSheet(deps: Deps, read: EngagementWithFile, withFindings: boolean) {
   const {engagement, file, office} = await withNamesAtApproval(deps, read)
   return {
     title: matrixName,
-    isDraft: isPlanDraft(read.file),
+    isDraft: isEngagementPlanDraft(read.file),
     crumbs: [],
     office,
     under: `${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}`,
     back: matrixPath(engagement.id),
-    blocks: shownBlocks(matrixBlocks(file, {findings: withFindings ? file.findings : []})),
+    blocks: toBlockViews(matrixBlocks(file, {findings: withFindings ? file.findings : []})),
   }
 }
 
 /** Gives the audit unit, the agency and the team the names that they bore when the programme was approved. */
-async function withNamesAtApproval(deps: Deps, {engagement, file}: FileRead) {
-  const day = programmeApproval(file)?.signedOn ?? engagement.programmeApprovedOn
-  const {unit, office} = await officeNames(deps, deps.db, engagement.unitId, day)
+async function withNamesAtApproval(deps: Deps, {engagement, file}: EngagementWithFile) {
+  const day = findProgrammeApproval(file)?.signedOn ?? engagement.programmeApprovedOn
+  const {unit, office} = await loadOfficeNames(deps, deps.db, engagement.unitId, day)
   const ids = file.small.member.flatMap(({who}) => who ?? [])
   const names = day && ids.length > 0 ? await auditorNames(deps.db, ids, day) : null
   const member = file.small.member.map((each) => ({...each, whoName: names?.get(each.who ?? '') ?? each.whoName}))
@@ -140,7 +140,7 @@ async function withNamesAtApproval(deps: Deps, {engagement, file}: FileRead) {
 const numbered = (some: readonly string[]): DocumentBlock[] =>
   some.length === 0 ? [text(null)] : some.map((each, at) => text(`${at + 1}. ${each}`))
 
-const factsOf = (agency: string, {engagement}: EngagementFile): DocumentBlock => ({
+const buildFactsBlock = (agency: string, {engagement}: EngagementFile): DocumentBlock => ({
   kind: 'facts',
   rows: [
     {label: 'หน่วยรับตรวจ', value: agency},
@@ -155,7 +155,7 @@ const factsOf = (agency: string, {engagement}: EngagementFile): DocumentBlock =>
  * joined after the report are omitted, because they did none of the work.
  */
 function teamBlocks({engagement: {startedOn, reportSubmittedOn}, small}: EngagementFile): DocumentBlock[] {
-  const places = placesUntil(small, reportSubmittedOn)
+  const places = listMembershipsBegunBy(small, reportSubmittedOn)
   const people = [...new Map(places.map((place) => [place.who, place])).values()]
     .filter(
       ({who, toDay}) =>
@@ -163,20 +163,20 @@ function teamBlocks({engagement: {startedOn, reportSubmittedOn}, small}: Engagem
         (startedOn && startedOn <= toDay) ||
         small.slot.some((slot) => slot.who === who && slot.fromDay! <= toDay),
     )
-    .sort(leadFirst)
+    .sort(compareLeadFirst)
   if (people.length === 0) return [text(null)]
   const rows = people.map(({who, whoName, more, toDay: until}) => {
     const own = small.slot.filter((slot) => slot.who === who)
     return [
-      cell(
-        `${whoName ?? ''}${until && (!reportSubmittedOn || until < reportSubmittedOn) ? ` (ถึง ${short(until)})` : ''}`,
+      documentCell(
+        `${whoName ?? ''}${until && (!reportSubmittedOn || until < reportSubmittedOn) ? ` (ถึง ${shortDate(until)})` : ''}`,
       ),
-      cell(more === 'lead' ? 'หัวหน้าคณะตรวจสอบ' : 'ผู้ตรวจสอบ'),
-      cell(own.map(({fromDay, toDay}) => `${short(fromDay)} ถึง ${short(toDay)}`).join(', ') || '-'),
-      figure(String(own.reduce((sum, {amount}) => sum + Number(amount ?? 0), 0) || '-')),
+      documentCell(more === 'lead' ? 'หัวหน้าคณะตรวจสอบ' : 'ผู้ตรวจสอบ'),
+      documentCell(own.map(({fromDay, toDay}) => `${shortDate(fromDay)} ถึง ${shortDate(toDay)}`).join(', ') || '-'),
+      numericCell(String(own.reduce((sum, {amount}) => sum + Number(amount ?? 0), 0) || '-')),
     ]
   })
-  return [{kind: 'table', head: [cell('ชื่อ'), cell('หน้าที่'), cell('ระยะเวลา'), figure('คนวัน')], rows}]
+  return [{kind: 'table', head: [documentCell('ชื่อ'), documentCell('หน้าที่'), documentCell('ระยะเวลา'), numericCell('คนวัน')], rows}]
 }
 
 function programmeBlocks({engagement, procedures, small, papers}: EngagementFile): DocumentBlock[] {
@@ -188,33 +188,33 @@ function programmeBlocks({engagement, procedures, small, papers}: EngagementFile
   function assigneeOf({id, officialId, dueOn}: AuditProcedureTable) {
     const {whoName, toDay} = small.member.findLast(({who}) => who === officialId) ?? {}
     const workEnds = engagement.fieldworkEndedOn ?? dueOn
-    const isHis = !toDay || (workEnds && workEnds <= toDay) || papers.some(({procedureId}) => procedureId === id)
-    return (isHis && whoName) || '-'
+    const isStillAssigned = !toDay || (workEnds && workEnds <= toDay) || papers.some(({procedureId}) => procedureId === id)
+    return (isStillAssigned && whoName) || '-'
   }
   return [
     {
       kind: 'table',
       head: [
-        figure('ที่'),
-        cell('เรื่องและวัตถุประสงค์'),
-        cell('วิธีการตรวจสอบ'),
-        cell('ประชากรและตัวอย่าง'),
-        cell('ผู้ตรวจสอบ'),
-        cell('กำหนดเสร็จ'),
-        cell('กระดาษทำการ'),
+        numericCell('ที่'),
+        documentCell('เรื่องและวัตถุประสงค์'),
+        documentCell('วิธีการตรวจสอบ'),
+        documentCell('ประชากรและตัวอย่าง'),
+        documentCell('ผู้ตรวจสอบ'),
+        documentCell('กำหนดเสร็จ'),
+        documentCell('กระดาษทำการ'),
       ],
       rows: procedures.map((row, at) => [
-        figure(String(at + 1)),
-        cell(`${row.subject}\n${row.purpose}`),
-        cell(row.notDoneReason === null ? row.what : `${row.what} (ไม่ได้ดำเนินการ: ${row.notDoneReason})`),
-        cell(
+        numericCell(String(at + 1)),
+        documentCell(`${row.subject}\n${row.purpose}`),
+        documentCell(row.notDoneReason === null ? row.what : `${row.what} (ไม่ได้ดำเนินการ: ${row.notDoneReason})`),
+        documentCell(
           [row.population && `ประชากร: ${row.population}`, row.sample && `ตัวอย่าง: ${row.sample}`]
             .filter(Boolean)
             .join('\n') || '-',
         ),
-        cell(assigneeOf(row)),
-        cell(short(row.dueOn)),
-        cell(
+        documentCell(assigneeOf(row)),
+        documentCell(shortDate(row.dueOn)),
+        documentCell(
           papers
             .filter(({procedureId}) => procedureId === row.id)
             .map(({reference}) => reference)
@@ -229,9 +229,9 @@ function programmeBlocks({engagement, procedures, small, papers}: EngagementFile
  * Builds the signature blocks. Each shows a signature only if it is valid for the printed text, and otherwise a blank
  * line to sign on.
  */
-const signersOf = (file: EngagementFile): Signer[] => [
-  signer('ผู้จัดทำ', submissionOf(file)),
-  signer('ผู้สอบทานและอนุมัติ', programmeApproval(file)),
+const buildSignatureBlocks = (file: EngagementFile): Signer[] => [
+  signer('ผู้จัดทำ', findProgrammeSubmission(file)),
+  signer('ผู้สอบทานและอนุมัติ', findProgrammeApproval(file)),
 ]
 
 const signer = (post: string, signed: SignOffTable | undefined): Signer =>
@@ -239,7 +239,7 @@ const signer = (post: string, signed: SignOffTable | undefined): Signer =>
     ? {
         name: signed.name,
         post,
-        when: long(signed.signedOn),
+        when: longDate(signed.signedOn),
         how: signed.way === 'own' ? 'ลงนามในระบบ' : t(`reviewWay.way.${signed.way}`),
       }
     : {name: '                                              ', post, when: null, how: null}

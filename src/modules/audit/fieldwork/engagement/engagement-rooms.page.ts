@@ -2,20 +2,20 @@
 
 import {can} from '#core'
 import type {PageReader} from '#web'
-import {gapsOf, standingOf} from '../matrix/matrix.ts'
-import {programmeApproval} from '../programme/programme.ts'
-import {inspects} from '../team/inspected.ts'
+import {listControlGaps, matrixControlStatus} from '../matrix/matrix.ts'
+import {findProgrammeApproval} from '../programme/programme.ts'
+import {canInspectFindings} from '../team/inspected.ts'
 import {isReportedOnPaper} from './at-report.ts'
-import {engagementPath, hasReached, isConsulting} from './engagement.ts'
-import {isIncomplete, isOpen} from './gates.ts'
-import {type EngagementFile, teamOf} from './read-engagement.ts'
+import {engagementPath, hasReachedState, isConsulting} from './engagement.ts'
+import {isFindingIncomplete, isFindingOpenOrDraft} from './gates.ts'
+import {type EngagementFile, listTeamOnDate} from './read-engagement.ts'
 
 type SectionLink = {label: string; note: string; href: string; tone: 'neutral' | 'good' | 'attention'}
 
 /** Builds one section link. `key` is the last part of both its message key and its URL. */
 type LinkBuilder = (key: string, note: string, tone?: SectionLink['tone']) => SectionLink
 
-export function sectionLinksOf(file: EngagementFile, reader: PageReader): SectionLink[] {
+export function buildEngagementSectionLinks(file: EngagementFile, reader: PageReader): SectionLink[] {
   const {engagement} = file
   const {ability, t} = reader
   const rowOf: LinkBuilder = (key, note, tone = 'neutral') => ({
@@ -33,7 +33,7 @@ export function sectionLinksOf(file: EngagementFile, reader: PageReader): Sectio
     ? [rowOf('ledgers', t('engagement.room.ledgersNote'))]
     : []
   // A peer reviewer sees only the sections needed for the review.
-  if (!inspects(ability, engagement)) return [...programme, papers, ...ledgers, team]
+  if (!canInspectFindings(ability, engagement)) return [...programme, papers, ...ledgers, team]
   return [
     team,
     ...programme,
@@ -46,7 +46,7 @@ export function sectionLinksOf(file: EngagementFile, reader: PageReader): Sectio
 }
 
 function teamLink({small, impairments}: EngagementFile, {today, t}: PageReader, rowOf: LinkBuilder): SectionLink {
-  const team = teamOf(small, today)
+  const team = listTeamOnDate(small, today)
   const barred = impairments.filter(({bars}) => bars).length
   if (barred > 0) return rowOf('team', t('engagement.room.teamImpaired', {count: barred}), 'attention')
   if (team.length === 0) return rowOf('team', t('engagement.room.teamNone'), 'attention')
@@ -56,9 +56,9 @@ function teamLink({small, impairments}: EngagementFile, {today, t}: PageReader, 
 function matrixLink({engagement, matrix}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
   const count = matrix.length
   if (count === 0) return rowOf('matrix', t('matrix.room.none'))
-  if (!hasReached(engagement, 'fieldwork')) return rowOf('matrix', t('matrix.room.planned', {count}))
-  const open = matrix.filter((row) => standingOf(row) === 'open').length
-  const gaps = gapsOf(matrix).length - open
+  if (!hasReachedState(engagement, 'fieldwork')) return rowOf('matrix', t('matrix.room.planned', {count}))
+  const open = matrix.filter((row) => matrixControlStatus(row) === 'open').length
+  const gaps = listControlGaps(matrix).length - open
   return rowOf('matrix', t('matrix.room.tested', {count, gaps, open}), open === 0 ? 'good' : 'neutral')
 }
 
@@ -66,7 +66,7 @@ const programmeLink = (file: EngagementFile, {t}: PageReader, rowOf: LinkBuilder
   rowOf(
     'programme',
     t('engagement.room.programmeNote', {count: file.procedures.length}),
-    programmeApproval(file) ? 'good' : 'neutral',
+    findProgrammeApproval(file) ? 'good' : 'neutral',
   )
 
 function papersLink({papers}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
@@ -81,10 +81,10 @@ function papersLink({papers}: EngagementFile, {t}: PageReader, rowOf: LinkBuilde
 function findingsLink({engagement, findings}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
   if (isReportedOnPaper(engagement)) return rowOf('findings', t('auditPaper.inScan'))
   const count = findings.filter(({state}) => state !== 'withdrawn').length
-  const incomplete = findings.filter(isIncomplete).length
+  const incomplete = findings.filter(isFindingIncomplete).length
   return incomplete > 0
     ? rowOf('findings', t('engagement.room.findingsIncomplete', {count, incomplete}), 'attention')
-    : rowOf('findings', t('engagement.room.findingsNote', {count, open: findings.filter(isOpen).length}))
+    : rowOf('findings', t('engagement.room.findingsNote', {count, open: findings.filter(isFindingOpenOrDraft).length}))
 }
 
 function reportLink({engagement, small}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {

@@ -1,6 +1,6 @@
 // The tabs of an engagement. Three are panels of its own page; the others are pages, which show the same bar.
 import type {PageReader} from '#web'
-import {inspects} from '../team/inspected.ts'
+import {canInspectFindings} from '../team/inspected.ts'
 import {engagementPath, isConsulting} from './engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
@@ -21,7 +21,7 @@ export function engagementTabs(
 ) {
   const path = engagementPath(engagement.id)
   const isAudit = !isConsulting(engagement)
-  const seesResults = isAudit && inspects(ability, engagement)
+  const seesResults = isAudit && canInspectFindings(ability, engagement)
   const offered: Partial<Record<Tab, boolean>> = {programme: isAudit, findings: seesResults, report: seesResults}
   return tabs
     .filter((tab) => tab === current || (offered[tab] ?? true))

@@ -1,14 +1,14 @@
 import {type Action, assertUnchanged, can, type NewRow, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
-import {agencies} from '../../agencies.ts'
+import {listAuditableAgencies} from '../../agencies.ts'
 import {auditUnits} from '../../planning/auditor/auditor.store.ts'
-import {approvedItem} from '../../planning/plan/annual-audit-plan.store.ts'
-import {engagementsOfLineages, isDropped} from '../../planning/plan/carry-over.store.ts'
-import {requireTeam} from '../team/team.ts'
-import type {Agreement, Planned, SpecialEngagement} from './engagement.fields.ts'
-import {engagementSteps, engagements, nextNumber, objectives, objectivesOf} from './engagement.store.ts'
-import {isOver} from './engagement.ts'
+import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
+import {listEngagementsByLineage, isAuditDropped} from '../../planning/plan/carry-over.store.ts'
+import {requireTeamMember} from '../team/team.ts'
+import type {ConsultingAgreementInput, EngagementPlanInput, SpecialEngagement} from './engagement.fields.ts'
+import {engagementSteps, engagements, nextEngagementNumber, engagementObjectives, listEngagementObjectives} from './engagement.store.ts'
+import {isEngagementOver} from './engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /**
@@ -16,14 +16,14 @@ import type {EngagementState, EngagementTable} from './tables.ts'
  * replace fields of the engagement itself.
  * @throws Refusal not-found, forbidden; conflict: the engagement has changed meanwhile, or is closed or cancelled
  */
-export async function engagementFor(
+export async function lockOpenEngagement(
   tx: Tx,
   id: string,
   action: Action<'Engagement'>,
   version: number | null,
 ): Promise<EngagementTable> {
   const row = await engagements.lockForUpdate(tx, id, action, null)
-  if (isOver(row)) throw conflict('engagement.problem.over')
+  if (isEngagementOver(row)) throw conflict('engagement.problem.over')
   if (version !== null) assertUnchanged(row, version)
   return row
 }
@@ -32,49 +32,49 @@ export async function engagementFor(
  * Locks an open engagement for work by a team member or the chief audit executive.
  * @throws Refusal forbidden: the actor is neither
  */
-export async function engagementOfTeam(tx: Tx, id: string, version: number | null = null): Promise<EngagementTable> {
-  const row = await engagementFor(tx, id, 'work', version)
-  await requireTeam(tx, row)
+export async function lockEngagementForTeam(tx: Tx, id: string, version: number | null = null): Promise<EngagementTable> {
+  const row = await lockOpenEngagement(tx, id, 'work', version)
+  await requireTeamMember(tx, row)
   return row
 }
 
-async function open(tx: Tx, opened: Omit<NewRow<'engagement'>, 'number' | 'state'>): Promise<string> {
+async function createEngagement(tx: Tx, opened: Omit<NewRow<'engagement'>, 'number' | 'state'>): Promise<string> {
   const {unitId, fiscalYear, specialReason: reason} = opened
-  const number = await nextNumber(tx.db, unitId, fiscalYear)
+  const number = await nextEngagementNumber(tx.db, unitId, fiscalYear)
   const row = {...opened, number, state: 'planned'} as const
   const id = await engagements.add(tx, 'lead', row, 'opened', reason ? {reason} : {})
-  await recordStep(tx, id, 'planned', tx.today, null)
+  await recordEngagementStep(tx, id, 'planned', tx.today, null)
   return id
 }
 
-export const recordStep = (tx: Tx, engagementId: string, state: EngagementState, onDay: Day, note: string | null) =>
+export const recordEngagementStep = (tx: Tx, engagementId: string, state: EngagementState, onDay: Day, note: string | null) =>
   engagementSteps.insert(tx, {engagementId, state, onDay, note, accountId: tx.actor.accountId})
 
 /**
  * @throws Refusal conflict: the plan item already has an engagement in any year, or the governor has dropped the item
  */
-export async function requireUnopened({db}: Tx, unitId: string, lineageId: string): Promise<void> {
-  if ((await engagementsOfLineages(db, unitId, [lineageId])).some(({state}) => state !== 'cancelled'))
+export async function assertPlanItemUnopened({db}: Tx, unitId: string, lineageId: string): Promise<void> {
+  if ((await listEngagementsByLineage(db, unitId, [lineageId])).some(({state}) => state !== 'cancelled'))
     throw conflict('engagement.problem.openedAlready')
-  if (await isDropped(db, lineageId)) throw conflict('carryOver.problem.dropped')
+  if (await isAuditDropped(db, lineageId)) throw conflict('carryOver.problem.dropped')
 }
 
 /**
  * Opens an engagement for an item of the approved plan.
  * @throws Refusal not-found, forbidden; conflict: the item already has an engagement
  */
-export async function openPlanned(tx: Tx, lineageId: string): Promise<string> {
-  const found = await approvedItem(tx.db, lineageId)
+export async function openPlannedEngagement(tx: Tx, lineageId: string): Promise<string> {
+  const found = await findApprovedPlanItem(tx.db, lineageId)
   if (!found || !can(tx.ability, 'read', 'Engagement', found.plan)) throw notFound()
   const {plan, item} = found
   tx.require('lead', 'Engagement', plan)
-  await requireUnopened(tx, plan.unitId, lineageId)
+  await assertPlanItemUnopened(tx, plan.unitId, lineageId)
   if (await engagements.one(tx.db, tx.ability, lineageId)) throw conflict('carryOver.problem.cancelled')
   const {unitId, provinceId, fiscalYear} = plan
   const {what: title, kind, agencyId, personDays, objective} = item
   const planned = {title, agencyId, kind, personDays, fiscalYear, unitId, provinceId}
-  const engagementId = await open(tx, {...planned, planId: plan.id, planItemId: lineageId})
-  await objectives.insert(tx, {engagementId, position: 1, objective})
+  const engagementId = await createEngagement(tx, {...planned, planId: plan.id, planItemId: lineageId})
+  await engagementObjectives.insert(tx, {engagementId, position: 1, objective})
   return engagementId
 }
 
@@ -82,32 +82,32 @@ export async function openPlanned(tx: Tx, lineageId: string): Promise<string> {
  * Opens an engagement outside the plan, with the person who ordered it and the reason.
  * @throws Refusal invalid at `agencyId`
  */
-export async function openSpecial(tx: Tx, unitId: string, input: SpecialEngagement): Promise<string> {
+export async function openSpecialEngagement(tx: Tx, unitId: string, input: SpecialEngagement): Promise<string> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit) throw notFound()
   tx.require('lead', 'Engagement', {unitId})
-  const agency = (await agencies(tx.db)).find(({id}) => id === input.agencyId)
+  const agency = (await listAuditableAgencies(tx.db)).find(({id}) => id === input.agencyId)
   const problems: Problem[] = []
   if (!agency) problems.push({field: 'agencyId', message: {key: 'form.choiceUnknown'}})
   else if (agency.closedOn !== null) problems.push({field: 'agencyId', message: {key: 'audit.problem.agencyClosed'}})
   if (problems.length > 0) throw invalid(problems)
-  return open(tx, {...input, fiscalYear: fiscalYearOf(tx.today), unitId, provinceId: unit.provinceId})
+  return createEngagement(tx, {...input, fiscalYear: fiscalYearOf(tx.today), unitId, provinceId: unit.provinceId})
 }
 
-export async function planEngagement(tx: Tx, id: string, {version, ...input}: Planned): Promise<void> {
-  const row = await engagementOfTeam(tx, id, version)
+export async function planEngagement(tx: Tx, id: string, {version, ...input}: EngagementPlanInput): Promise<void> {
+  const row = await lockEngagementForTeam(tx, id, version)
   await engagements.change(tx, row, input, 'planned')
 }
 
 /** Records who requested a consulting engagement, and the agreed scope. */
-export async function agreeAdvice(tx: Tx, id: string, {version, ...input}: Agreement): Promise<void> {
-  const row = await engagementOfTeam(tx, id, version)
+export async function recordConsultingAgreement(tx: Tx, id: string, {version, ...input}: ConsultingAgreementInput): Promise<void> {
+  const row = await lockEngagementForTeam(tx, id, version)
   if (input.askedOn > tx.today) throw invalid([{field: 'askedOn', message: {key: 'audit.problem.notYet'}}])
   await engagements.change(tx, row, input, 'advice-agreed')
 }
 
-export async function giveAdvice(tx: Tx, id: string, {version, answer}: {answer: string; version: number}) {
-  const row = await engagementOfTeam(tx, id, version)
+export async function recordConsultingAdvice(tx: Tx, id: string, {version, answer}: {answer: string; version: number}) {
+  const row = await lockEngagementForTeam(tx, id, version)
   await engagements.change(tx, row, {answer}, 'advice-given')
 }
 
@@ -117,15 +117,15 @@ export async function concludeEngagement(
   id: string,
   {version, conclusion}: {conclusion: string; version: number},
 ): Promise<void> {
-  const row = await engagementOfTeam(tx, id, version)
+  const row = await lockEngagementForTeam(tx, id, version)
   await engagements.change(tx, row, {conclusion}, 'concluded')
 }
 
 export async function addObjective(tx: Tx, id: string, {objective}: {objective: string}): Promise<void> {
-  const row = await engagementOfTeam(tx, id)
-  const last = (await objectivesOf(tx.db, id)).at(-1)?.position ?? 0
+  const row = await lockEngagementForTeam(tx, id)
+  const last = (await listEngagementObjectives(tx.db, id)).at(-1)?.position ?? 0
   const {unitId} = row
-  await objectives.add(tx, {engagementId: id, position: last + 1, objective}, 'objective-added', {unitId})
+  await engagementObjectives.add(tx, {engagementId: id, position: last + 1, objective}, 'objective-added', {unitId})
 }
 
 /** Changes an objective or its conclusion. @throws Refusal conflict: changed meanwhile */
@@ -135,13 +135,13 @@ export async function changeObjective(
   objectiveId: string,
   {version, ...input}: {objective?: string; conclusion?: string; version: number},
 ): Promise<void> {
-  const row = await engagementOfTeam(tx, id)
-  const before = await objectives.locked(tx, objectiveId, version, {engagementId: id})
-  await objectives.change(tx, before, input, 'objective-changed', {unitId: row.unitId})
+  const row = await lockEngagementForTeam(tx, id)
+  const before = await engagementObjectives.locked(tx, objectiveId, version, {engagementId: id})
+  await engagementObjectives.change(tx, before, input, 'objective-changed', {unitId: row.unitId})
 }
 
-export const objectiveWithdrawal = objectives.withdrawal({
-  parent: engagementOfTeam,
+export const objectiveWithdrawal = engagementObjectives.withdrawal({
+  parent: lockEngagementForTeam,
   version: 'none',
-  apply: (tx, objective, _, {parent: {unitId}}) => objectives.remove(tx, objective, 'objective-removed', {unitId}),
+  apply: (tx, objective, _, {parent: {unitId}}) => engagementObjectives.remove(tx, objective, 'objective-removed', {unitId}),
 })

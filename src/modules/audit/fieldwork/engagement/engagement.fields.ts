@@ -1,8 +1,8 @@
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {auditKinds} from '../../audit-kind.ts'
 
 /** The fields for opening an engagement outside the annual plan, including who ordered it and why. */
-export const specialFields = {
+export const specialEngagementFields = {
   title: field.text(240, {label: 'engagement.form.special.name'}),
   agencyId: field.reference({label: 'engagement.fact.agency'}),
   kind: field.select(auditKinds, 'audit.kind', {label: 'audit.planForm.item.kind'}),
@@ -15,7 +15,7 @@ export const specialFields = {
   specialDueOn: field.plannedDay({label: 'engagement.fact.specialDueOn', optional: true}),
   personDays: field.integer(1, 2000, {label: 'audit.planForm.item.personDays'}),
 }
-export type SpecialEngagement = Omit<Input<typeof specialFields>, 'specialDueOn'> & {specialDueOn?: string | null}
+export type SpecialEngagement = Omit<Input<typeof specialEngagementFields>, 'specialDueOn'> & {specialDueOn?: string | null}
 
 const planPart = (name: string, extras: {neededWhen?: string} = {}) =>
   field.textarea(8000, {
@@ -27,20 +27,20 @@ const planPart = (name: string, extras: {neededWhen?: string} = {}) =>
   })
 
 /** The fields of the engagement plan: scope, criteria and risks. */
-export const planFields = {
+export const engagementPlanFields = {
   scope: planPart('scope', {neededWhen: 'stage.needed.notice'}),
   criteria: planPart('criteria'),
   risks: planPart('risks'),
 }
-export type Planned = Versioned<typeof planFields>
+export type EngagementPlanInput = VersionedInput<typeof engagementPlanFields>
 
 /** The fields that record who requested a consulting engagement, and the agreed scope. */
-export const agreementFields = {
+export const consultingAgreementFields = {
   askedBy: field.text(200, {label: 'engagement.advice.askedBy'}),
   askedOn: field.actDay({label: 'engagement.advice.askedOn'}),
   scope: field.textarea(8000, {label: 'engagement.plan.scope', rows: 5}),
 }
-export type Agreement = Versioned<typeof agreementFields>
+export type ConsultingAgreementInput = VersionedInput<typeof consultingAgreementFields>
 
 const stepDay = (name: string) => field.omissible(field.actDay({label: `engagement.fact.${name}`}))
 const letter = (label: string) => field.omissible(field.text(120, {label, width: 'medium'}))
@@ -49,12 +49,12 @@ const letter = (label: string) => field.omissible(field.text(120, {label, width:
  * All fields of an engagement that can be corrected. The form shows only the fields that were entered for the
  * engagement.
  */
-export const correctableFields = {
-  title: specialFields.title,
-  personDays: field.omissible(specialFields.personDays),
-  specialReason: field.omissible(specialFields.specialReason),
-  specialLetter: specialFields.specialLetter,
-  specialDueOn: specialFields.specialDueOn,
+export const engagementCorrectionFields = {
+  title: specialEngagementFields.title,
+  personDays: field.omissible(specialEngagementFields.personDays),
+  specialReason: field.omissible(specialEngagementFields.specialReason),
+  specialLetter: specialEngagementFields.specialLetter,
+  specialDueOn: specialEngagementFields.specialDueOn,
   notifiedOn: stepDay('notifiedOn'),
   noticeLetter: letter('auditPaper.field.noticeLetter'),
   programmeApprovedOn: stepDay('programmeApprovedOn'),
@@ -67,4 +67,4 @@ export const correctableFields = {
   reportSubmittedOn: field.actDay({label: 'engagement.fact.reportSubmittedOn', optional: true}),
   closedOn: stepDay('closedOn'),
 }
-export type Correctable = Input<typeof correctableFields>
+export type EngagementCorrectionInput = Input<typeof engagementCorrectionFields>

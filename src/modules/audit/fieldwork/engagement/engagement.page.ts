@@ -1,17 +1,17 @@
 import {type Action, can, type Translate} from '#core'
-import {stateBadge} from '#services/approvals'
-import {type History, historyModel} from '#services/history'
+import {decisionStateBadge} from '#services/approvals'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import {callout, confirmButton, fact, type Panel, type PersonalReader} from '#web'
 import type {ApprovalRef} from '../../paper-refs.ts'
-import {nextStep} from '../stage/next-step.page.ts'
+import {suggestNextEngagementStep} from '../stage/next-step.page.ts'
 import {isReportedOnPaper} from './at-report.ts'
-import {correctionMenu} from './correction.ts'
+import {engagementCorrectionMenu} from './correction.ts'
 import type {EngagementRow} from './engagement.store.ts'
-import {engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
-import {sectionLinksOf} from './engagement-rooms.page.ts'
+import {engagementPath, engagementsPath, isConsulting, isEngagementOver, nextEngagementState, engagementStateSequence} from './engagement.ts'
+import {buildEngagementSectionLinks} from './engagement-rooms.page.ts'
 import {engagementTabs} from './engagement-tabs.page.ts'
-import {blocksBefore, mayReportFromPaper} from './gates.ts'
+import {listEngagementBlockers, mayReportFromPaper} from './gates.ts'
 import type {EngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
@@ -43,11 +43,11 @@ export const engagementBadge = ({state}: Pick<EngagementTable, 'state'>, t: Tran
   label: t(`engagement.state.${state}`),
 })
 
-export const nameOf = ({number, fiscalYear}: Pick<EngagementTable, 'number' | 'fiscalYear'>, t: Translate): string =>
+export const formatEngagementNumber = ({number, fiscalYear}: Pick<EngagementTable, 'number' | 'fiscalYear'>, t: Translate): string =>
   t('engagement.numbered', {number, year: fiscalYear})
 
 /** For each status, the path suffix of the form that moves an engagement into that status. */
-const forms: Partial<Record<EngagementState, string>> = {
+const formPathByState: Partial<Record<EngagementState, string>> = {
   notified: '/notice',
   'programme-approved': '/programme',
   fieldwork: '/start',
@@ -62,7 +62,7 @@ const forms: Partial<Record<EngagementState, string>> = {
  * The statuses that any team member can move an engagement into, on the programme and report pages. Only the chief
  * audit executive takes the other steps.
  */
-const byTheTeam = new Set<EngagementState>(['programme-approved', 'final-report', 'follow-up'])
+const teamSteps = new Set<EngagementState>(['programme-approved', 'final-report', 'follow-up'])
 
 const isFollowedUp = (row: EngagementTable) => ['follow-up', 'closed'].includes(row.state) && !isReportedOnPaper(row)
 
@@ -71,17 +71,17 @@ type EngagementPageData = {
   file: EngagementFile
   panels: Panel[]
   papers: ApprovalRef[]
-  history: History
+  history: RecordTimeline
 }
 
 export function engagementPage(read: EngagementPageData, reader: PersonalReader) {
   const {engagement, file, panels, papers, history} = read
   const {ability, lang, today, t} = reader
   const path = engagementPath(engagement.id)
-  const may = (action: Action<'Engagement'>) => !isOver(engagement) && can(ability, action, 'Engagement', engagement)
+  const may = (action: Action<'Engagement'>) => !isEngagementOver(engagement) && can(ability, action, 'Engagement', engagement)
   const works = may('work')
   const prints = [
-    ...(nextState(engagement) === 'notified'
+    ...(nextEngagementState(engagement) === 'notified'
       ? [{label: t('engagement.print.noticeDraft'), href: `${path}/notice/print`, icon: 'printer'}]
       : []),
     ...(engagement.noticeLetter === null
@@ -92,21 +92,21 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
       ? [{label: t('engagement.print.followUp'), href: `${path}/follow-up/print`, icon: 'printer'}]
       : []),
   ]
-  const gate = gateOf(engagement, file, (to) => may(byTheTeam.has(to) ? 'work' : 'lead'), today, t)
+  const gate = buildNextStepPanel(engagement, file, (to) => may(teamSteps.has(to) ? 'work' : 'lead'), today, t)
   const cancel = may('lead') && engagement.reportSubmittedOn === null ? `${path}/cancellation` : null
   return {
     title: engagement.title,
     crumbs: [
       {label: t('engagement.many'), href: engagementsPath},
-      {label: nameOf(engagement, t), href: null},
+      {label: formatEngagementNumber(engagement, t), href: null},
     ],
     badge: engagementBadge(engagement, t),
-    lead: [nameOf(engagement, t), t(`audit.kind.${engagement.kind}`), engagement.agencyName].join(' · '),
-    notices: noticesOf(read, t),
-    path: stepsOf(engagement, file, lang, t),
+    lead: [formatEngagementNumber(engagement, t), t(`audit.kind.${engagement.kind}`), engagement.agencyName].join(' · '),
+    notices: buildNotices(read, t),
+    path: buildProgressSteps(engagement, file, lang, t),
     gate,
-    next: nextStep(file, Boolean(gate?.go), reader),
-    objectives: objectivesOf(file, path, works, t),
+    next: suggestNextEngagementStep(file, Boolean(gate?.go), reader),
+    objectives: buildObjectiveRows(file, path, works, t),
     addObjective: works ? `${path}/objectives/new` : null,
     plan: (['scope', 'criteria', 'risks'] as const).map((part) => ({
       label: t(`engagement.plan.${part}`),
@@ -115,21 +115,21 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
     editPlan: works ? `${path}/plan` : null,
     conclusion: engagement.conclusion,
     conclude: works && !isConsulting(engagement) ? `${path}/conclusion` : null,
-    advice: isConsulting(engagement) ? adviceOf(engagement, path, works, lang, t) : null,
+    advice: isConsulting(engagement) ? buildAdvicePanel(engagement, path, works, lang, t) : null,
     tabs: engagementTabs(engagement, reader, null, {
       papers: file.papers.length,
       findings: file.findings.filter(({state}) => state !== 'withdrawn').length,
     }),
-    rooms: sectionLinksOf(file, reader),
-    facts: factsOf(engagement, file, lang, t),
-    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
+    rooms: buildEngagementSectionLinks(file, reader),
+    facts: buildFactRows(engagement, file, lang, t),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)})),
     prints,
     cancel,
     menu: [
       ...prints,
       {label: t('auditReferral.many'), href: `${path}/referrals`, icon: 'flag'},
       ...(may('lead') ? fromPaperMenu(file, t) : []),
-      ...(can(ability, 'lead', 'Engagement', engagement) ? correctionMenu(engagement, t) : []),
+      ...(can(ability, 'lead', 'Engagement', engagement) ? engagementCorrectionMenu(engagement, t) : []),
       ...(cancel ? [{label: t('engagement.form.cancellation.title'), href: cancel, icon: 'close'}] : []),
     ],
     panels,
@@ -137,7 +137,7 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
   }
 }
 
-function noticesOf({engagement}: EngagementPageData, t: Translate) {
+function buildNotices({engagement}: EngagementPageData, t: Translate) {
   const notice = (tone: string, key: string, values: Record<string, string>, text: string | null) =>
     callout(tone, t(`engagement.notice.${key}`, values), text)
   const {cancelReason, specialReason, specialLetter, agencyClosedOn, agencyName, planYear} = engagement
@@ -152,8 +152,8 @@ function noticesOf({engagement}: EngagementPageData, t: Translate) {
 }
 
 /** The states of the engagement, each with the day it was reached. */
-function stepsOf(engagement: EngagementRow, {small}: EngagementFile, lang: Lang, t: Translate) {
-  const path = pathOf(engagement)
+function buildProgressSteps(engagement: EngagementRow, {small}: EngagementFile, lang: Lang, t: Translate) {
+  const path = engagementStateSequence(engagement)
   const reached = engagement.state === 'cancelled' ? -1 : path.indexOf(engagement.state)
   return path.map((state, at) => {
     const taken = small.step.findLast(({words: text}) => text === state)?.fromDay ?? null
@@ -171,16 +171,16 @@ function stepsOf(engagement: EngagementRow, {small}: EngagementFile, lang: Lang,
 }
 
 /** Builds the panel that shows the engagement's next step and what still blocks it. */
-function gateOf(
+function buildNextStepPanel(
   engagement: EngagementRow,
   file: EngagementFile,
   may: (to: EngagementState) => boolean,
   today: string,
   t: Translate,
 ) {
-  const to = nextState(engagement)
+  const to = nextEngagementState(engagement)
   if (to === null) return null
-  const blocks = blocksBefore(to, file, today)
+  const blocks = listEngagementBlockers(to, file, today)
   return {
     title: t('engagement.gate.title', {step: t(`engagement.go.${to}`)}),
     sentence:
@@ -191,12 +191,12 @@ function gateOf(
     blocks: blocks.map(({message, href}) => ({text: t(message.key, message.values), href})),
     go:
       may(to) && blocks.length === 0
-        ? {href: `${engagementPath(engagement.id)}${forms[to]}`, label: t(`engagement.go.${to}`)}
+        ? {href: `${engagementPath(engagement.id)}${formPathByState[to]}`, label: t(`engagement.go.${to}`)}
         : null,
   }
 }
 
-function objectivesOf({small}: EngagementFile, path: string, works: boolean, t: Translate) {
+function buildObjectiveRows({small}: EngagementFile, path: string, works: boolean, t: Translate) {
   return [...small.objective]
     .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
     .map(({id, words: text, more}) => ({
@@ -218,7 +218,7 @@ function objectivesOf({small}: EngagementFile, path: string, works: boolean, t: 
     }))
 }
 
-const adviceOf = (engagement: EngagementRow, path: string, works: boolean, lang: Lang, t: Translate) => ({
+const buildAdvicePanel = (engagement: EngagementRow, path: string, works: boolean, lang: Lang, t: Translate) => ({
   facts: [
     fact(t('engagement.advice.askedBy'), engagement.askedBy),
     fact(t('engagement.advice.askedOn'), engagement.askedOn && formatDay(engagement.askedOn, lang, 'long')),
@@ -228,7 +228,7 @@ const adviceOf = (engagement: EngagementRow, path: string, works: boolean, lang:
   reply: works ? `${path}/answer` : null,
 })
 
-function factsOf(engagement: EngagementRow, {small}: EngagementFile, lang: Lang, t: Translate) {
+function buildFactRows(engagement: EngagementRow, {small}: EngagementFile, lang: Lang, t: Translate) {
   const dayFact = (key: string, day: string | null, note: string | null = null) =>
     day === null ? [] : [fact(t(`engagement.fact.${key}`), formatDay(day, lang, 'long'), {note})]
   const hours = small.hours.reduce((sum, {amount}) => sum + (amount ?? 0), 0) / 60

@@ -1,6 +1,6 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import {arrangeList, listRoutes} from '#services/lists'
 import {
   type Ctx,
@@ -8,55 +8,55 @@ import {
   formGroup,
   idParam,
   linksToOpenWork,
-  panelsOf,
-  queryOf,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {agencies, agenciesById, agencyOptions, auditUnitIds} from '../../agencies.ts'
+import {listAuditableAgencies, agenciesById, agencyOptions, auditUnitIds} from '../../agencies.ts'
 import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
-import {loadOwnUnit} from '../../load-own-unit.ts'
-import {ownAuditUnits} from '../../own-unit.ts'
+import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
+import {listOwnAuditUnits} from '../../own-unit.ts'
 import {visibleAuditors} from '../../planning/auditor/auditor.store.ts'
-import {engagementOf} from '../programme/programme-reading.ts'
+import {loadRequestedEngagement} from '../programme/programme-reading.ts'
 import {
   addObjective,
-  agreeAdvice,
+  recordConsultingAgreement,
   changeObjective,
   concludeEngagement,
-  giveAdvice,
+  recordConsultingAdvice,
   objectiveWithdrawal,
-  openPlanned,
-  openSpecial,
+  openPlannedEngagement,
+  openSpecialEngagement,
   planEngagement,
 } from './engagement.actions.ts'
-import {agreementFields, planFields, specialFields} from './engagement.fields.ts'
+import {consultingAgreementFields, engagementPlanFields, specialEngagementFields} from './engagement.fields.ts'
 import {engagementPage} from './engagement.page.ts'
-import {type EngagementRow, objectivesOf, visibleOrDestroyed} from './engagement.store.ts'
+import {type EngagementRow, listEngagementObjectives, findEngagementIncludingDestroyed} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
 import {engagementsSource} from './engagement-list.source.ts'
-import {carriedInto, engagementYears, listEngagements, unopenedItems, yearsBeside} from './engagement-list.store.ts'
-import {engagementFilters, engagementsPage, pageSize, readEngagementFilter} from './engagements.page.ts'
-import {lastAuditPanels, lastScope} from './last-audit.panel.ts'
-import {isLetterDue, newDaysPath} from './new-days.paper.ts'
-import {approvalRequestsIn, readEngagementFile} from './read-engagement.ts'
-import {earlierAudits} from './still-open.ts'
+import {listCarriedOverEngagements, engagementYears, listEngagements, listUnopenedPlanItems, parseEngagementYears} from './engagement-list.store.ts'
+import {engagementFilters, engagementsPage, engagementsPageSize, readEngagementFilter} from './engagements.page.ts'
+import {lastAuditPanels, suggestScopeFromLastAudit} from './last-audit.panel.ts'
+import {isRescheduleLetterDue, rescheduleLetterPath} from './new-days.paper.ts'
+import {listEngagementApprovalRequests, readEngagementFile} from './read-engagement.ts'
+import {listUnfinishedEarlierAudits} from './still-open.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
 
 /**
  * Reads the list's filter from the request. For a peer reviewer, the year defaults to the latest year with an
  * engagement to review.
  */
-async function requestedEngagements(ctx: Ctx, deps: Deps) {
+async function readListRequest(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Engagement')) throw notFound()
-  const [unit] = await ownAuditUnits(db, ability, 'read', 'Engagement')
+  const [unit] = await listOwnAuditUnits(db, ability, 'read', 'Engagement')
   const unitIds = (await auditUnitIds(db)).filter((unitId) => can(ability, 'read', 'Engagement', {unitId}))
-  const {filter, before} = readEngagementFilter(queryOf(ctx), deps.clock.today())
+  const {filter, before} = readEngagementFilter(parseQueryParams(ctx), deps.clock.today())
   if (!unit && ctx.query.year === undefined)
     filter.year = (await engagementYears(db, ability, unitIds))[0] ?? filter.year
   return {unit, unitIds, filter, before}
@@ -65,26 +65,26 @@ async function requestedEngagements(ctx: Ctx, deps: Deps) {
 async function loadPage(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability, actor} = ctx.state.caller
-  const {unit, unitIds, filter, before} = await requestedEngagements(ctx, deps)
+  const {unit, unitIds, filter, before} = await readListRequest(ctx, deps)
   const planning = unit?.id ?? null
-  const rows = await listEngagements(db, ability, unitIds, filter, {before, limit: pageSize + 1, planning})
+  const rows = await listEngagements(db, ability, unitIds, filter, {before, limit: engagementsPageSize + 1, planning})
   const [first] = rows
-  const reader = readerOf(ctx, deps)
-  const list = await arrangeList(ctx, await engagementsSource(db, reader, unitIds, filter), {pageSize})
+  const reader = getPageReader(ctx, deps)
+  const list = await arrangeList(ctx, await engagementsSource(db, reader, unitIds, filter), {pageSize: engagementsPageSize})
   const read = {
     filter,
     before,
     rows: list.rows ?? rows,
-    carried: before === null && !list.rows ? await carriedInto(db, ability, filter) : [],
+    carried: before === null && !list.rows ? await listCarriedOverEngagements(db, ability, filter) : [],
     agencies: await agenciesById(db),
-    years: first ? yearsBeside(first) : await engagementYears(db, ability, unitIds),
+    years: first ? parseEngagementYears(first) : await engagementYears(db, ability, unitIds),
     outside: !unit,
-    unopened: unit && first?.unopened !== 0 ? await unopenedItems(db, unit.id, filter.year) : [],
+    unopened: unit && first?.unopened !== 0 ? await listUnopenedPlanItems(db, unit.id, filter.year) : [],
     leads: unit !== undefined && can(ability, 'lead', 'Engagement', unit),
     auditors: unit && filter.officialId !== undefined ? await visibleAuditors(db, ability) : [],
     ownId: actor.officialId,
   }
-  const earlier = before === null && !list.rows ? await earlierAudits(db, planning, filter, reader) : null
+  const earlier = before === null && !list.rows ? await listUnfinishedEarlierAudits(db, planning, filter, reader) : null
   const page = engagementsPage(read, reader)
   // The cards for unopened plan items and earlier years' work are below the list, so these links make them visible
   // without scrolling.
@@ -97,13 +97,13 @@ async function loadPage(ctx: Ctx, deps: Deps) {
 
 async function loadFilters(ctx: Ctx, deps: Deps) {
   const {ability, actor} = ctx.state.caller
-  const {unit, filter} = await requestedEngagements(ctx, deps)
+  const {unit, filter} = await readListRequest(ctx, deps)
   const auditors = unit ? await visibleAuditors(deps.db, ability) : []
   const read = {filter, auditors, ownId: actor.officialId}
   return engagementFilters(read, translatorFor(ctx))
 }
 
-const one = `${engagementsPath}/:id`
+const engagementRoute = `${engagementsPath}/:id`
 
 const listCrumb = (t: Translate) => ({label: t('engagement.many'), href: engagementsPath})
 
@@ -114,7 +114,7 @@ export const engagementCrumbs = ({id, title}: EngagementRow, t: Translate) => [
 
 /** Creates a form's `load` function, which loads the engagement and requires the permission for `action`. */
 export const loadEngagement = (deps: Deps, action: Action<'Engagement'>) => async (ctx: Ctx) => {
-  const engagement = await engagementOf(ctx, deps)
+  const engagement = await loadRequestedEngagement(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
   return engagement
 }
@@ -127,7 +127,7 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
     filters: (ctx) => loadFilters(ctx, deps),
   })
   openingRoutes(router, deps)
-  router.get(one, (ctx) => showEngagement(ctx, deps))
+  router.get(engagementRoute, (ctx) => showEngagement(ctx, deps))
   const load = loadEngagement(deps, 'work')
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'engagement',
@@ -137,39 +137,39 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
   })
   const ofEngagement = {values: (row: EngagementRow) => row, version: (row: EngagementRow) => row.version}
   form('plan', {
-    path: `${one}/plan`,
+    path: `${engagementRoute}/plan`,
     ...ofEngagement,
-    fields: planFields,
-    suggest: (row, {state}) => lastScope(deps.db, state.caller.ability, row),
+    fields: engagementPlanFields,
+    suggest: (row, {state}) => suggestScopeFromLastAudit(deps.db, state.caller.ability, row),
     widgets: async (row, _, {state}) =>
-      (await lastScope(deps.db, state.caller.ability, row)) ? {scope: {help: 'engagement.last.scope'}} : {},
+      (await suggestScopeFromLastAudit(deps.db, state.caller.ability, row)) ? {scope: {help: 'engagement.last.scope'}} : {},
     run: (tx, {id}, input, {version}) => planEngagement(tx, id, {...input, version}),
   })
   form('conclusion', {
-    path: `${one}/conclusion`,
+    path: `${engagementRoute}/conclusion`,
     ...ofEngagement,
     fields: {conclusion: field.prose(8000, {label: 'engagement.conclusion', rows: 5})},
     run: (tx, {id}, input, {version}) => concludeEngagement(tx, id, {...input, version}),
   })
   form('agreement', {
-    path: `${one}/agreement`,
+    path: `${engagementRoute}/agreement`,
     ...ofEngagement,
-    fields: agreementFields,
-    run: (tx, {id}, input, {version}) => agreeAdvice(tx, id, {...input, version}),
+    fields: consultingAgreementFields,
+    run: (tx, {id}, input, {version}) => recordConsultingAgreement(tx, id, {...input, version}),
   })
   form('answer', {
-    path: `${one}/answer`,
+    path: `${engagementRoute}/answer`,
     ...ofEngagement,
     // API clients may send a longer text than the page's input allows.
     fields: {answer: field.prose(20_000, {label: 'engagement.advice.answer', max: 8000, rows: 10})},
-    run: (tx, {id}, input, {version}) => giveAdvice(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => recordConsultingAdvice(tx, id, {...input, version}),
   })
 
   const objectiveFields = {objective: field.textarea(2000, {label: 'engagement.objective.one', rows: 3})}
   const ofObjective = {
     async load(ctx: Ctx) {
       const engagement = await load(ctx)
-      const objective = (await objectivesOf(deps.db, engagement.id)).find(({id}) => id === ctx.params.objective)
+      const objective = (await listEngagementObjectives(deps.db, engagement.id)).find(({id}) => id === ctx.params.objective)
       if (!objective) throw notFound()
       return {...engagement, objective}
     },
@@ -177,27 +177,27 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
     version: ({objective}: {objective: EngagementObjectiveTable}) => objective.version,
   }
   form('objective', {
-    path: `${one}/objectives/new`,
-    postTo: `${one}/objectives`,
+    path: `${engagementRoute}/objectives/new`,
+    postTo: `${engagementRoute}/objectives`,
     fields: objectiveFields,
     version: () => 0,
     run: (tx, {id}, input) => addObjective(tx, id, input),
     flash: 'engagement.said.objectiveAdded',
   })
   form('objectiveEdit', {
-    path: `${one}/objectives/:objective/edit`,
+    path: `${engagementRoute}/objectives/:objective/edit`,
     ...ofObjective,
     fields: objectiveFields,
     run: (tx, {id, objective}, input, {version}) => changeObjective(tx, id, objective.id, {...input, version}),
   })
   form('objectiveConclusion', {
-    path: `${one}/objectives/:objective/conclusion`,
+    path: `${engagementRoute}/objectives/:objective/conclusion`,
     ...ofObjective,
     fields: {conclusion: field.textarea(4000, {label: 'engagement.objective.conclusion', rows: 5})},
     run: (tx, {id, objective}, input, {version}) => changeObjective(tx, id, objective.id, {...input, version}),
   })
   form('objectiveRemoval', {
-    postTo: `${one}/objectives/:objective/removal`,
+    postTo: `${engagementRoute}/objectives/:objective/removal`,
     ...withdrawalButton(deps, objectiveWithdrawal, 'objective'),
     flash: 'engagement.said.objectiveRemoved',
   })
@@ -212,19 +212,19 @@ function openingRoutes(router: Routes, deps: Deps): void {
   form('special', {
     path: `${engagementsPath}/new`,
     postTo: engagementsPath,
-    load: loadOwnUnit(deps, 'lead', 'Engagement'),
-    fields: specialFields,
+    load: loadOwnAuditUnitId(deps, 'lead', 'Engagement'),
+    fields: specialEngagementFields,
     widgets: async () => ({
-      agencyId: {options: agencyOptions(await agencies(deps.db))},
+      agencyId: {options: agencyOptions(await listAuditableAgencies(deps.db))},
     }),
-    run: (tx, unitId, input) => openSpecial(tx, unitId, input),
+    run: (tx, unitId, input) => openSpecialEngagement(tx, unitId, input),
     redirect: engagementPath,
     created: true,
   })
   form('planned', {
     postTo: `${engagementsPath}/planned/:item`,
     load: (ctx: Ctx) => idParam(ctx, 'item'),
-    run: (tx, item) => openPlanned(tx, item),
+    run: (tx, item) => openPlannedEngagement(tx, item),
     redirect: engagementPath,
     created: true,
   })
@@ -233,23 +233,23 @@ function openingRoutes(router: Routes, deps: Deps): void {
 async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const id = idParam(ctx)
-  const engagement = orNotFound(await visibleOrDestroyed(deps.db, caller.ability, id))
-  const reader = readerOf(ctx, deps)
+  const engagement = orNotFound(await findEngagementIncludingDestroyed(deps.db, caller.ability, id))
+  const reader = getPageReader(ctx, deps)
   if (engagement.destroyedOn) {
     const above = {label: reader.t('engagement.nav'), href: `${engagementsPath}?year=${engagement.fiscalYear}`}
     return showDestroyedEngagement(ctx, deps, engagement, engagement.destroyedOn, above)
   }
   const [file, panels, history] = await Promise.all([
     readEngagementFile(deps.db, engagement, reader.today),
-    panelsOf(deps, caller, {subject: 'Engagement', id: engagement.id}, lang),
+    loadRecordPanels(deps, caller, {subject: 'Engagement', id: engagement.id}, lang),
     // An audit has a long history, so the page shows the latest events and links to the rest.
-    timelineFor(deps, caller, 'Engagement', engagement.id, lang, 8),
+    loadTimeline(deps, caller, 'Engagement', engagement.id, lang, 8),
   ])
   const beside = [...(await lastAuditPanels(deps.db, file, reader)), ...panels]
-  const data = {engagement, file, panels: beside, papers: approvalRequestsIn(file), history}
+  const data = {engagement, file, panels: beside, papers: listEngagementApprovalRequests(file), history}
   const page = engagementPage(data, reader)
-  const items = [{text: reader.t('engagement.form.newDays.title'), href: newDaysPath(id)}]
-  const isDue = can(caller.ability, 'lead', 'Engagement', engagement) && (await isLetterDue(deps.db, engagement))
+  const items = [{text: reader.t('engagement.form.newDays.title'), href: rescheduleLetterPath(id)}]
+  const isDue = can(caller.ability, 'lead', 'Engagement', engagement) && (await isRescheduleLetterDue(deps.db, engagement))
   const moved = isDue ? [{tone: 'attention', title: reader.t('engagement.newDays.due'), text: null, items}] : []
   show(ctx, deps, 'audit/engagement/show', {...page, notices: [...page.notices, ...moved]})
 }

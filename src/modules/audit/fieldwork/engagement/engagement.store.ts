@@ -1,6 +1,6 @@
-import {type Ability, cachedQuery, entity, type Reader, reaches, visible, type Writer, withEvents} from '#core'
+import {type Ability, cachedQuery, entity, type Reader, canOnMatchingRows, visible, type Writer, withEvents} from '#core'
 import {engagementAgencyColumns, withAgency} from '../../agency.store.ts'
-import {engagementPath, stepDays} from './engagement.ts'
+import {engagementPath, stepDateColumns} from './engagement.ts'
 import type {EngagementObjectiveTable, EngagementTable} from './tables.ts'
 
 export const engagements = entity('engagement', {
@@ -17,7 +17,7 @@ export const engagements = entity('engagement', {
   // Left out of the audit trail's changes: dates and reasons, which the event itself records, the link to the plan, and
   // the frozen report facts.
   unlogged: [
-    ...stepDays,
+    ...stepDateColumns,
     'closedOn',
     'cancelledOn',
     'specialReason',
@@ -39,7 +39,7 @@ export const engagementSteps = withEvents('engagementStep', {
   own: ['recordedAt', 'recordedByName'],
 })
 
-export const objectives = withEvents('engagementObjective', {
+export const engagementObjectives = withEvents('engagementObjective', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.engagement',
@@ -82,7 +82,7 @@ export async function isDroppedFromPlan(db: Reader, id: string): Promise<boolean
   return row !== undefined && row.planItemId !== null && row.planYear === null
 }
 
-export async function visibleOrDestroyed(db: Reader, ability: Ability, id: string) {
+export async function findEngagementIncludingDestroyed(db: Reader, ability: Ability, id: string) {
   const row = await withPlanYear(db, id)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .executeTakeFirst()
@@ -94,7 +94,7 @@ export async function visibleOrDestroyed(db: Reader, ability: Ability, id: strin
  * subpages can be opened.
  */
 export async function visibleEngagement(db: Reader, ability: Ability, id: string) {
-  const row = await visibleOrDestroyed(db, ability, id)
+  const row = await findEngagementIncludingDestroyed(db, ability, id)
   return row?.destroyedOn ? undefined : row
 }
 
@@ -111,23 +111,23 @@ const headColumns = [
 ] as const
 
 /** The engagement columns that all its subpages display and that its permissions depend on. */
-export type EngagementHead = Pick<EngagementTable, (typeof headColumns)[number]>
+export type EngagementHeader = Pick<EngagementTable, (typeof headColumns)[number]>
 
 /**
  * Loads only the header columns of an engagement that the user may read, without the long texts or the agency's name.
  */
-export async function visibleEngagementHead(
+export async function visibleEngagementHeader(
   db: Reader,
   ability: Ability,
   id: string,
-): Promise<EngagementHead | undefined> {
+): Promise<EngagementHeader | undefined> {
   const row = await db
     .selectFrom('engagement')
     .select(headColumns)
     .where('id', '=', id)
     .where('destroyedOn', 'is', null)
     .executeTakeFirst()
-  return row && reaches(ability, 'read', 'Engagement', {id, unitId: row.unitId}) ? row : undefined
+  return row && canOnMatchingRows(ability, 'read', 'Engagement', {id, unitId: row.unitId}) ? row : undefined
 }
 
 /** Loads an engagement without a permission check, for generating documents. */
@@ -137,7 +137,7 @@ export async function engagementById(db: Reader, id: string): Promise<Engagement
 }
 
 /** Lists the engagements opened for a plan's items, except cancelled engagements. */
-export const engagementsOfItems = (db: Reader, planId: string) =>
+export const listPlanEngagements = (db: Reader, planId: string) =>
   db
     .selectFrom('engagement')
     .select(['id', 'planItemId', 'number', 'state', 'title'])
@@ -145,7 +145,7 @@ export const engagementsOfItems = (db: Reader, planId: string) =>
     .where('state', '<>', 'cancelled')
     .execute()
 
-export async function nextNumber(db: Writer, unitId: string, fiscalYear: number): Promise<number> {
+export async function nextEngagementNumber(db: Writer, unitId: string, fiscalYear: number): Promise<number> {
   const {last} = await db
     .selectFrom('engagement')
     .select(({fn}) => fn.max('number').as('last'))
@@ -155,7 +155,7 @@ export async function nextNumber(db: Writer, unitId: string, fiscalYear: number)
   return (last ?? 0) + 1
 }
 
-export const objectivesOf = (db: Reader, engagementId: string): Promise<EngagementObjectiveTable[]> =>
+export const listEngagementObjectives = (db: Reader, engagementId: string): Promise<EngagementObjectiveTable[]> =>
   db
     .selectFrom('engagementObjective')
     .selectAll()
@@ -171,5 +171,5 @@ const starts = cachedQuery((db: Reader, {ids}: {ids: string[]}) =>
 )
 
 /** Loads the type and start date of the given engagements, without a permission check. */
-export const engagementStarts = async (db: Reader, ids: string[]): Promise<EngagementStart[]> =>
+export const listEngagementStarts = async (db: Reader, ids: string[]): Promise<EngagementStart[]> =>
   ids.length === 0 ? [] : starts(db, {ids})

@@ -6,7 +6,7 @@ export const engagementsPath = '/audit/engagements'
 export const engagementPath = (id: string): string => `${engagementsPath}/${id}`
 
 /** The statuses of an assurance engagement, in order. Their labels have the message keys `engagement.state.<state>`. */
-export const assurancePath = [
+export const assuranceStates = [
   'planned',
   'notified',
   'programme-approved',
@@ -22,7 +22,7 @@ export const assurancePath = [
  * The statuses of a consulting engagement, in order. It has no work programme and no findings, so it skips those
  * stages.
  */
-const consultingPath = [
+const consultingStates = [
   'planned',
   'notified',
   'fieldwork',
@@ -36,20 +36,20 @@ export const isConsulting = ({kind}: Pick<EngagementTable, 'kind'>): boolean => 
  * Returns the id that identifies an engagement's audit across plans: its plan item's lineage id, or its own id if it
  * was opened outside the plan.
  */
-export const planLineageOf = ({id, planItemId}: Pick<EngagementTable, 'id' | 'planItemId'>): string => planItemId ?? id
+export const engagementLineageId = ({id, planItemId}: Pick<EngagementTable, 'id' | 'planItemId'>): string => planItemId ?? id
 
-export const pathOf = (engagement: Pick<EngagementTable, 'kind'>): readonly EngagementState[] =>
-  isConsulting(engagement) ? consultingPath : assurancePath
+export const engagementStateSequence = (engagement: Pick<EngagementTable, 'kind'>): readonly EngagementState[] =>
+  isConsulting(engagement) ? consultingStates : assuranceStates
 
 /** The next state, or null at the end. */
-export function nextState(engagement: Pick<EngagementTable, 'kind' | 'state'>): EngagementState | null {
-  const path = pathOf(engagement)
+export function nextEngagementState(engagement: Pick<EngagementTable, 'kind' | 'state'>): EngagementState | null {
+  const path = engagementStateSequence(engagement)
   const at = path.indexOf(engagement.state)
   return at < 0 ? null : (path[at + 1] ?? null)
 }
 
 /** The columns with the dates of an engagement's steps, in workflow order. */
-export const stepDays = [
+export const stepDateColumns = [
   'notifiedOn',
   'programmeApprovedOn',
   'startedOn',
@@ -60,17 +60,17 @@ export const stepDays = [
 ] as const satisfies readonly (keyof EngagementTable)[]
 
 /** Whether the engagement is closed or cancelled. After that, only the follow-up of its open findings can change. */
-export const isOver = ({state}: Pick<EngagementTable, 'state'>): boolean => state === 'closed' || state === 'cancelled'
+export const isEngagementOver = ({state}: Pick<EngagementTable, 'state'>): boolean => state === 'closed' || state === 'cancelled'
 
 /** Whether the engagement is in the given status or a later status. */
-export function hasReached(engagement: Pick<EngagementTable, 'kind' | 'state'>, state: EngagementState): boolean {
-  const path = pathOf(engagement)
+export function hasReachedState(engagement: Pick<EngagementTable, 'kind' | 'state'>, state: EngagementState): boolean {
+  const path = engagementStateSequence(engagement)
   return path.indexOf(engagement.state) >= path.indexOf(state) && path.includes(engagement.state)
 }
 
 /** An unmet condition that blocks an engagement's next step, with a link to the page where it can be resolved. */
-export type Block = {message: Message; href: string}
+export type EngagementBlocker = {message: Message; href: string}
 
 /** Names the work of an engagement within a Thai sentence. Most titles already begin with the verb, which is not repeated. */
-export const workPhrase = (title: string, verb = 'ตรวจสอบ'): string =>
+export const formatAuditWorkPhrase = (title: string, verb = 'ตรวจสอบ'): string =>
   title.startsWith(verb) ? title : `${verb}เรื่อง ${title}`

@@ -1,27 +1,27 @@
 import {type Ability, canSome, type Translate} from '#core'
-import {cacheFor, idPattern, readJson} from '#lib'
+import {createObjectCache, idPattern, readJson} from '#lib'
 import {type Day, fiscalYearOf, formatDay, fullName} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton, pagerOf, withQuery} from '#web'
+import {confirmButton, buildPager, withQuery} from '#web'
 import type {Agency} from '../../agencies.ts'
 import {auditKinds} from '../../audit-kind.ts'
 import type {AuditorRow} from '../../planning/auditor/auditor.store.ts'
 import {yearLinks} from '../../planning/universe/universe.page.ts'
-import {engagementBadge, nameOf} from './engagement.page.ts'
-import {assurancePath, engagementPath, engagementsPath} from './engagement.ts'
+import {engagementBadge, formatEngagementNumber} from './engagement.page.ts'
+import {assuranceStates, engagementPath, engagementsPath} from './engagement.ts'
 import {
   type EngagementFilter,
-  engagementSteps,
+  engagementStepColumns,
   type ListedEngagement,
-  type UnopenedItem,
+  type UnopenedPlanItem,
 } from './engagement-list.store.ts'
-import {workTabs} from './work-tabs.ts'
+import {fieldworkTabs} from './work-tabs.ts'
 
-export const pageSize = 50
+export const engagementsPageSize = 50
 
 const filtersPath = `${engagementsPath}/filters`
 
-export const states = [...assurancePath, 'cancelled'] as const
+export const engagementStates = [...assuranceStates, 'cancelled'] as const
 
 export function readEngagementFilter(
   query: Record<string, string>,
@@ -31,12 +31,12 @@ export function readEngagementFilter(
   const filter: EngagementFilter = {
     year: Number.isInteger(year) && year > 2400 && year < 2700 ? year : fiscalYearOf(today),
   }
-  if (states.some((each) => each === query.state)) filter.state = query.state as string
+  if (engagementStates.some((each) => each === query.state)) filter.state = query.state as string
   if (idPattern.test(query.auditor ?? '')) filter.officialId = query.auditor as string
   return {filter, before: idPattern.test(query.before ?? '') ? (query.before as string) : null}
 }
 
-const fieldsOf = ({year, state, officialId}: EngagementFilter, without = ''): [string, string][] => {
+const filterQueryFields = ({year, state, officialId}: EngagementFilter, without = ''): [string, string][] => {
   const all: [string, string | undefined][] = [
     ['year', String(year)],
     ['state', state],
@@ -46,9 +46,9 @@ const fieldsOf = ({year, state, officialId}: EngagementFilter, without = ''): [s
 }
 
 /** The list's filter with the data needed to label it. `auditors` includes the auditor that the list is filtered by. */
-type Named = {filter: EngagementFilter; auditors: readonly AuditorRow[]; ownId: string | null}
+type FilterContext = {filter: EngagementFilter; auditors: readonly AuditorRow[]; ownId: string | null}
 
-type EngagementsPageData = Named & {
+type EngagementsPageData = FilterContext & {
   before: string | null
   rows: ListedEngagement[]
   carried: (ListedEngagement & {carriedFrom: number})[]
@@ -56,7 +56,7 @@ type EngagementsPageData = Named & {
   years: number[]
   /** The reader is a peer from outside the unit. */
   outside: boolean
-  unopened: UnopenedItem[]
+  unopened: UnopenedPlanItem[]
   leads: boolean
 }
 
@@ -64,21 +64,21 @@ type EngagementsPageData = Named & {
  * Caches the page's filter controls and year links, which are identical for users with the same permissions. The cache
  * is keyed by `Ability`, which is rebuilt when units change.
  */
-const cachedFrame = cacheFor<Ability, Frame>(100)
+const cachedFrame = createObjectCache<Ability, Frame>(100)
 
 type Frame = ReturnType<typeof makeFrame>
 
-function frameOf(read: EngagementsPageData, reader: PageReader): Frame {
+function getFrame(read: EngagementsPageData, reader: PageReader): Frame {
   const {filter, years, outside, leads, unopened} = read
   // A page filtered by auditor is not cached, because the auditor's name can change.
   if (filter.officialId !== undefined) return makeFrame(read, reader)
-  const key = `${reader.lang} ${reader.today} ${fieldsOf(filter).join()} ${years.join()} ${outside} ${leads} ${unopened.length}`
+  const key = `${reader.lang} ${reader.today} ${filterQueryFields(filter).join()} ${years.join()} ${outside} ${leads} ${unopened.length}`
   return cachedFrame(reader.ability, key, () => makeFrame(read, reader))
 }
 
 function makeFrame(read: EngagementsPageData, {ability, today, t}: PageReader) {
   const {filter, unopened, leads} = read
-  const fields = fieldsOf(filter)
+  const fields = filterQueryFields(filter)
   const narrowed = fields.length > 1
   const years = [...new Set([fiscalYearOf(today), ...read.years])].sort((a, b) => b - a)
   return {
@@ -86,12 +86,12 @@ function makeFrame(read: EngagementsPageData, {ability, today, t}: PageReader) {
     lead: read.outside
       ? t(canSome(ability, 'review', 'Engagement') ? 'team.peerList' : 'team.openedList')
       : t('engagement.lead', {year: filter.year, unopened: unopened.length}),
-    ...workTabs('engagements', ability, t),
+    ...fieldworkTabs('engagements', ability, t),
     years: yearLinks(engagementsPath, filter.year, years),
     add: leads ? `${engagementsPath}/new` : null,
     filters: {href: withQuery(filtersPath, fields), count: fields.length - 1},
-    chips: chipsOf(read, t),
-    clear: withQuery(engagementsPath, fieldsOf({year: filter.year})),
+    chips: buildFilterChips(read, t),
+    clear: withQuery(engagementsPath, filterQueryFields({year: filter.year})),
     address: withQuery(engagementsPath, fields),
     empty: {
       why: t(narrowed ? 'engagement.noneFound' : 'engagement.none', {year: filter.year}),
@@ -104,20 +104,20 @@ function makeFrame(read: EngagementsPageData, {ability, today, t}: PageReader) {
 /** The engagements of a year, and the items of its plan that have not begun. */
 export function engagementsPage(read: EngagementsPageData, reader: PageReader) {
   const {before, rows, unopened, leads} = read
-  const {address, ...frame} = frameOf(read, reader)
-  const shown = rows.length > pageSize ? rows.slice(0, pageSize) : rows
-  const next = rows.length > pageSize ? `${address}&before=${shown.at(-1)?.id}` : null
+  const {address, ...frame} = getFrame(read, reader)
+  const shown = rows.length > engagementsPageSize ? rows.slice(0, engagementsPageSize) : rows
+  const next = rows.length > engagementsPageSize ? `${address}&before=${shown.at(-1)?.id}` : null
   return {
     ...frame,
-    unopened: unopened.map((item) => unopenedOf(item, leads, reader.t)),
-    items: itemsOf([...read.carried, ...shown], read, reader),
+    unopened: unopened.map((item) => buildUnopenedRow(item, leads, reader.t)),
+    items: buildRows([...read.carried, ...shown], read, reader),
     next,
     total: null,
-    pager: pagerOf(before === null ? null : address, next),
+    pager: buildPager(before === null ? null : address, next),
   }
 }
 
-function itemsOf(
+function buildRows(
   rows: (ListedEngagement & {carriedFrom?: number})[],
   {agencies, filter}: EngagementsPageData,
   {lang, t}: PageReader,
@@ -127,7 +127,7 @@ function itemsOf(
     id: row.id,
     href: engagementPath(row.id),
     title: row.title,
-    numbered: nameOf({number: row.number, fiscalYear: row.carriedFrom ?? filter.year}, t),
+    numbered: formatEngagementNumber({number: row.number, fiscalYear: row.carriedFrom ?? filter.year}, t),
     carried: row.carriedFrom ? t('carryOver.from', {year: row.carriedFrom}) : null,
     kind: kinds[row.kind],
     agency: agencies.get(row.agencyId)?.name ?? '',
@@ -136,17 +136,17 @@ function itemsOf(
   }))
 }
 
-const cachedLabels = cacheFor<Translate, ReturnType<typeof makeLabels>>(1)
+const cachedLabels = createObjectCache<Translate, ReturnType<typeof makeLabels>>(1)
 const rowLabels = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
 
 /** Translates once the labels that every row needs. */
 const makeLabels = (t: Translate) => ({
-  badges: Object.fromEntries(states.map((state) => [state, engagementBadge({state}, t)])),
+  badges: Object.fromEntries(engagementStates.map((state) => [state, engagementBadge({state}, t)])),
   kinds: Object.fromEntries(auditKinds.map((kind) => [kind, t(`audit.kind.${kind}`)])),
-  steps: Object.fromEntries(engagementSteps.map((step) => [step, t(`engagement.fact.${step}`)])),
+  steps: Object.fromEntries(engagementStepColumns.map((step) => [step, t(`engagement.fact.${step}`)])),
 })
 
-const unopenedOf = (item: UnopenedItem, leads: boolean, t: Translate) => ({
+const buildUnopenedRow = (item: UnopenedPlanItem, leads: boolean, t: Translate) => ({
   what: item.what,
   agency: item.agencyName,
   kind: t(`audit.kind.${item.kind}`),
@@ -166,29 +166,29 @@ const unopenedOf = (item: UnopenedItem, leads: boolean, t: Translate) => ({
     : null,
 })
 
-const auditorLabel = ({auditors, ownId}: Named, id: string, t: Translate): string => {
+const auditorLabel = ({auditors, ownId}: FilterContext, id: string, t: Translate): string => {
   const row = auditors.find((each) => each.id === id)
   if (!row) return t('audit.plan.formerAuditor')
   return id === ownId ? t('engagement.filter.mine', {name: fullName(row)}) : fullName(row)
 }
 
-function chipsOf(read: Named, t: Translate) {
+function buildFilterChips(read: FilterContext, t: Translate) {
   const {state, officialId} = read.filter
-  const without = (name: string) => withQuery(engagementsPath, fieldsOf(read.filter, name))
+  const without = (name: string) => withQuery(engagementsPath, filterQueryFields(read.filter, name))
   return [
     ...(state ? [{label: t(`engagement.state.${state}`), href: without('state')}] : []),
     ...(officialId ? [{label: auditorLabel(read, officialId, t), href: without('auditor')}] : []),
   ]
 }
 
-export function engagementFilters(read: Named, t: Translate) {
+export function engagementFilters(read: FilterContext, t: Translate) {
   const {filter, auditors} = read
   const {year, state = '', officialId = ''} = filter
   const place = {
     list: t('engagement.many'),
-    back: withQuery(engagementsPath, fieldsOf(filter)),
+    back: withQuery(engagementsPath, filterQueryFields(filter)),
     chosen: {state, auditor: officialId},
-    count: fieldsOf(filter).length - 1,
+    count: filterQueryFields(filter).length - 1,
     keep: [{name: 'year', value: String(year)}],
   }
   const filters = [
@@ -196,7 +196,7 @@ export function engagementFilters(read: Named, t: Translate) {
       name: 'state',
       label: 'engagement.filter.state',
       blank: 'engagement.filter.allStates',
-      options: states.map((value) => ({value, label: t(`engagement.state.${value}`)})),
+      options: engagementStates.map((value) => ({value, label: t(`engagement.state.${value}`)})),
     },
     {
       name: 'auditor',

@@ -1,13 +1,13 @@
 import {type Ability, can, type Reader} from '#core'
 import type {PageReader, Panel} from '#web'
-import {inspectedFindingsOf} from '../../follow-up/finding/finding.store.ts'
+import {listInspectableFindings} from '../../follow-up/finding/finding.store.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import {isFollowedUp} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {programmePath} from '../programme/procedure.ts'
-import {reportPath} from '../report/report.ts'
+import {engagementReportPath} from '../report/report.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {auditsOfSameSubject} from './earlier.store.ts'
-import {engagementPath, isOver} from './engagement.ts'
+import {engagementPath, isEngagementOver} from './engagement.ts'
 import type {EngagementFile} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
@@ -17,11 +17,11 @@ import type {EngagementTable} from './tables.ts'
  */
 export async function lastAuditPanels(db: Reader, file: EngagementFile, {ability, t}: PageReader): Promise<Panel[]> {
   const {engagement, procedures} = file
-  if (engagement.reportSubmittedOn !== null || isOver(engagement)) return []
+  if (engagement.reportSubmittedOn !== null || isEngagementOver(engagement)) return []
   const earlier = await auditsOfSameSubject(db, ability, engagement)
   const [last] = earlier
   if (!last) return []
-  const findings = await Promise.all(earlier.map(({id}) => inspectedFindingsOf(db, ability, id)))
+  const findings = await Promise.all(earlier.map(({id}) => listInspectableFindings(db, ability, id)))
   const isOnPaper = isReportedOnPaper(last)
   const copies = procedures.length === 0 && can(ability, 'work', 'Engagement', engagement)
   const model = {
@@ -30,11 +30,11 @@ export async function lastAuditPanels(db: Reader, file: EngagementFile, {ability
       year: last.fiscalYear,
       day: last.reportSubmittedOn ?? '',
     }),
-    href: isOnPaper ? engagementPath(last.id) : reportPath(last.id),
+    href: isOnPaper ? engagementPath(last.id) : engagementReportPath(last.id),
     conclusion: last.conclusion,
     findings: findings
       .flat()
-      .filter(isFollowedUp)
+      .filter(isFindingInFollowUp)
       .map(({id, title}) => ({title, href: findingPath(id)})),
     none: t(isOnPaper ? 'engagement.last.onPaper' : 'engagement.last.none'),
     programme: copies ? programmePath(engagement.id) : null,
@@ -46,7 +46,7 @@ export async function lastAuditPanels(db: Reader, file: EngagementFile, {ability
  * Returns the previous audit's scope, criteria and risks as suggested form values, if this engagement has none of them
  * yet.
  */
-export async function lastScope(db: Reader, ability: Ability, engagement: EngagementTable) {
+export async function suggestScopeFromLastAudit(db: Reader, ability: Ability, engagement: EngagementTable) {
   if (engagement.scope ?? engagement.criteria ?? engagement.risks) return null
   const [last] = await auditsOfSameSubject(db, ability, engagement)
   return last ? {scope: last.scope, criteria: last.criteria, risks: last.risks} : null

@@ -2,30 +2,30 @@
 
 import {type Deps, type Reader, translator} from '#core'
 import type {Message} from '#lib'
-import {heading, holderName, letterheadOf, officeNames, postOf, shownDocument, text} from '#services/approvals'
-import {type DocumentTemplate, type Named, shippedBody, unarchivedIn} from '#services/documents'
+import {headingBlock, findOfficeHolderName, loadLetterhead, loadOfficeNames, formatOfficePosition, toDocumentView, textBlock} from '#services/approvals'
+import {type DocumentTemplate, type NamedEntity, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
 import {bangkokDay, type Day, formatDay} from '#thai'
-import {staffedSlotsOf} from '../../planning/schedule/slot.store.ts'
+import {listStaffedEngagementSlots} from '../../planning/schedule/slot.store.ts'
 import {engagementRecord, requireEngagementAuthor} from './authorship.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
-import {engagementPath, workPhrase} from './engagement.ts'
+import {engagementPath, formatAuditWorkPhrase} from './engagement.ts'
 import {type EngagementFile, readEngagementFile, visitingTeam} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
 /** Official letters are in Thai, whatever the reader's language. */
 const t = translator('th')
 
-type Names = Awaited<ReturnType<typeof officeNames>>
+type Names = Awaited<ReturnType<typeof loadOfficeNames>>
 
 /**
  * Formats the audit period for letters, in Thai. Leaves out scheduled days that had already passed unused when the
  * audit was notified or rescheduled.
  */
-export async function periodOf(
+export async function formatAuditPeriod(
   db: Reader,
   {id, unitId, notifiedOn, startedOn}: EngagementTable,
 ): Promise<string | null> {
-  const slots = (await staffedSlotsOf(db, {id, unitId})).map((slot) => ({
+  const slots = (await listStaffedEngagementSlots(db, {id, unitId})).map((slot) => ({
     ...slot,
     placedOn: bangkokDay(slot.recordedAt),
   }))
@@ -37,7 +37,7 @@ export async function periodOf(
   return days[0] ? `ระหว่างวันที่ ${formatDay(days[0], 'th', 'long')} ถึงวันที่ ${formatDay(days.at(-1)!, 'th', 'long')}` : null
 }
 
-const shipped = `
+const defaultWording = `
   ด้วย{หน่วยตรวจสอบ} จะเข้า{เรื่องที่ตรวจสอบ} ประเภท{ประเภทการตรวจสอบ} ปีงบประมาณ พ.ศ. {ปีงบประมาณ} {ช่วงวันที่เข้าตรวจสอบ} โดยมีวัตถุประสงค์ ดังนี้
   {วัตถุประสงค์}
   {ขอบเขต}
@@ -46,7 +46,7 @@ const shipped = `
   จึงเรียนมาเพื่อโปรดทราบ และขอความอนุเคราะห์จัดเตรียมเอกสารและผู้ประสานงานต่อไป`
 
 const section = (title: string, paragraphs: string[]) =>
-  paragraphs.length === 0 ? [] : [heading(title), ...paragraphs.map(text)]
+  paragraphs.length === 0 ? [] : [headingBlock(title), ...paragraphs.map(textBlock)]
 
 /** Builds the parts of the notice that API clients also receive as separate fields. */
 const noticeParts = (engagement: EngagementRow, {small}: EngagementFile, day: Day, period: string | null) => ({
@@ -68,9 +68,9 @@ const noticeBody = (
   shippedBody({
     kind: 'audit-notice',
     unitId,
-    shipped,
+    shipped: defaultWording,
     required: {
-      เรื่องที่ตรวจสอบ: workPhrase(title),
+      เรื่องที่ตรวจสอบ: formatAuditWorkPhrase(title),
       ช่วงวันที่เข้าตรวจสอบ: parts.period ?? '',
       คณะผู้ตรวจสอบ: section('คณะผู้ตรวจสอบ', parts.team),
       เอกสารที่ขอให้จัดเตรียม: section('เอกสารที่ขอให้จัดเตรียม', parts.requests),
@@ -79,7 +79,7 @@ const noticeBody = (
       หน่วยตรวจสอบ: names.unit,
       ประเภทการตรวจสอบ: t(`audit.kind.${kind}`),
       ปีงบประมาณ: String(fiscalYear),
-      วัตถุประสงค์: parts.objectives.map(text),
+      วัตถุประสงค์: parts.objectives.map(textBlock),
       ขอบเขต: section('ขอบเขต', parts.scope ? [parts.scope] : []),
     },
   })
@@ -95,7 +95,7 @@ export function noticeQuestions(slots: readonly {fromDay: Day | null; toDay?: Da
   return day < onDay ? [{key: 'stage.question.pastDays', values: {day}}] : []
 }
 
-export const noticeLetter: DocumentTemplate = {
+export const auditNoticeLetter: DocumentTemplate = {
   name: 'audit-notice',
   view: 'audit/engagement/letter',
   async draw(deps, db, id) {
@@ -104,8 +104,8 @@ export const noticeLetter: DocumentTemplate = {
     const {unitId, notifiedOn} = engagement
     const day = notifiedOn ?? deps.clock.today()
     const file = await readEngagementFile(db, engagement, deps.clock.today())
-    const names = await officeNames(deps, db, unitId)
-    const parts = noticeParts(engagement, file, day, await periodOf(db, {...engagement, notifiedOn: day}))
+    const names = await loadOfficeNames(deps, db, unitId)
+    const parts = noticeParts(engagement, file, day, await formatAuditPeriod(db, {...engagement, notifiedOn: day}))
     const {document, wording} = noticeBody(engagement, names, parts)
     const model = {
       title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,
@@ -116,16 +116,16 @@ export const noticeLetter: DocumentTemplate = {
       office: names.office,
       date: notifiedOn && formatDay(notifiedOn, 'th', 'long'),
       subject: 'แจ้งการเข้าตรวจสอบ',
-      to: await addresseeOf(deps, db, engagement),
+      to: await loadAuditeeAddressee(deps, db, engagement),
       ...parts,
       opening: document.opening,
       closing: document.closing,
-      document: shownDocument(document),
+      document: toDocumentView(document),
       responsibleUnit: names.unit,
-      signer: postOf('governor', names),
-      signerName: await holderName(deps, db, 'governor', unitId, day),
+      signer: formatOfficePosition('governor', names),
+      signerName: await findOfficeHolderName(deps, db, 'governor', unitId, day),
     }
-    return {model, wording, named: await partiesOf(deps, db, engagement)}
+    return {model, wording, named: await loadAuditLetterParties(deps, db, engagement)}
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
@@ -136,17 +136,17 @@ export const noticeLetter: DocumentTemplate = {
       stage: isDraft ? 'draft' : 'frozen',
     }
   },
-  unkept: unarchivedIn('audit-notice', 'engagement', 'notifiedOn'),
+  unkept: unarchivedDocumentsQuery('audit-notice', 'engagement', 'notifiedOn'),
 }
 
 /** Returns the position title of the audited agency's head, to whom letters are addressed. */
-export const addresseeOf = async (deps: Deps, db: Reader, {agencyId}: Pick<EngagementRow, 'agencyId'>) =>
-  postOf('unit-head', await officeNames(deps, db, agencyId))
+export const loadAuditeeAddressee = async (deps: Deps, db: Reader, {agencyId}: Pick<EngagementRow, 'agencyId'>) =>
+  formatOfficePosition('unit-head', await loadOfficeNames(deps, db, agencyId))
 
 /** Returns the letterhead names of the audit unit and the audited agency. */
-export const partiesOf = (
+export const loadAuditLetterParties = (
   deps: Pick<Deps, 'modules'>,
   db: Reader,
   {unitId, agencyId}: Pick<EngagementRow, 'unitId' | 'agencyId'>,
-): Promise<Named[]> =>
-  Promise.all([unitId, agencyId].map(async (id) => ({kind: 'Unit', id, name: await letterheadOf(deps, db, id)})))
+): Promise<NamedEntity[]> =>
+  Promise.all([unitId, agencyId].map(async (id) => ({kind: 'Unit', id, name: await loadLetterhead(deps, db, id)})))

@@ -4,7 +4,7 @@ import {numberedOccurrence} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {EngagementFacts} from './engagement-facts.store.ts'
 
-export const reportRule = 'comptroller-general/audit-report-within-two-months'
+export const reportDeadlineRule = 'comptroller-general/audit-report-within-two-months'
 export const seriousFindingRule = 'comptroller-general/serious-finding-reported-at-once'
 
 /** For each kind of referral, its rule and the names of its two dates in that rule. */
@@ -55,7 +55,7 @@ export function engagementOccurrences(
   // A cancellation ends the duty to report, but a report that was already overdue stays a breach.
   if (cancelledOn && fieldworkEndedOn) {
     const wasOverdue = (reportDeadline(fieldworkEndedOn) ?? cancelledOn) < cancelledOn
-    occurrences[reportRule] = [{key: '', name: '', facts: wasOverdue ? {} : {fieldworkEndedOn: null}, hasLapsed}]
+    occurrences[reportDeadlineRule] = [{key: '', name: '', facts: wasOverdue ? {} : {fieldworkEndedOn: null}, hasLapsed}]
   }
   return occurrences
 }

@@ -1,26 +1,26 @@
 // Loads all the data of one engagement that its page, its step preconditions and its documents need.
 
 import type {Reader} from '#core'
-import {lastDays} from '#modules/personnel'
+import {loadLastServiceDayLookup} from '#modules/personnel'
 import {decisionPath} from '#services/approvals'
 import {type Day, fiscalYearStart} from '#thai'
-import type {Heard} from '../../follow-up/finding/answer/answer.ts'
+import type {FindingResponseSummary} from '../../follow-up/finding/answer/answer.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
-import {matrixOf} from '../matrix/matrix.store.ts'
+import {loadEngagementMatrix} from '../matrix/matrix.store.ts'
 import type {MatrixRow} from '../matrix/matrix.ts'
-import {staffedSlots} from '../team/departure.store.ts'
-import {type Impairment, impairmentsOf} from '../team/impairment.store.ts'
-import {isOnFrom} from '../team/team.ts'
+import {trimSlotsAtDeparture} from '../team/departure.store.ts'
+import {type Impairment, listImpairments} from '../team/impairment.store.ts'
+import {isActiveOnOrAfter} from '../team/team.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {
-  findingsInFile,
-  papersInFile,
-  proceduresInFile,
-  type SmallKind,
-  type SmallRecord,
-  signOffsInFile,
-  smallRecords,
+  selectEngagementFindings,
+  selectEngagementPapers,
+  selectEngagementProcedures,
+  type EngagementDetailKind,
+  type EngagementDetailRow,
+  selectEngagementSignOffs,
+  selectEngagementDetails,
   type WorkingPaperInFile,
 } from './engagement-file.store.ts'
 import type {AuditProcedureTable, EngagementTable, SignOffTable} from './tables.ts'
@@ -31,19 +31,19 @@ export type EngagementFile = {
    * The rows of the engagement's small child tables, by kind. Memberships and schedule slots are cut off at the
    * auditor's last day in the unit.
    */
-  small: Record<SmallKind, SmallRecord[]>
+  small: Record<EngagementDetailKind, EngagementDetailRow[]>
   /** The schedule slots as stored, including days after an auditor has left the unit. */
-  storedSlots?: SmallRecord[]
+  storedSlots?: EngagementDetailRow[]
   procedures: AuditProcedureTable[]
   matrix: MatrixRow[]
   papers: WorkingPaperInFile[]
-  findings: (FindingTable & Heard)[]
+  findings: (FindingTable & FindingResponseSummary)[]
   signOffs: SignOffTable[]
   /** The impairments of those who are on the team today or will join it. */
   impairments: Impairment[]
 }
 
-const kinds: SmallKind[] = [
+const kinds: EngagementDetailKind[] = [
   'objective',
   'member',
   'slot',
@@ -64,25 +64,25 @@ export async function readEngagementFile(
   today: Day,
 ): Promise<EngagementFile> {
   const {id} = engagement
-  const all = await smallRecords(db, id, engagement.reportDecidedOn ?? engagement.closedOn)
+  const all = await selectEngagementDetails(db, id, engagement.reportDecidedOn ?? engagement.closedOn)
   const small = Object.fromEntries(kinds.map((kind) => [kind, all.filter((each) => each.kind === kind)])) as Record<
-    SmallKind,
-    SmallRecord[]
+    EngagementDetailKind,
+    EngagementDetailRow[]
   >
   const storedSlots = small.slot
-  Object.assign(small, await untilDeparture(db, engagement, small, today))
-  const team = [...new Set(small.member.filter((each) => isOnFrom(each, today)).map(({who}) => who ?? ''))]
-  const [procedures, matrix] = await Promise.all([proceduresInFile(db, id), matrixOf(db, id)])
+  Object.assign(small, await truncateAtDeparture(db, engagement, small, today))
+  const team = [...new Set(small.member.filter((each) => isActiveOnOrAfter(each, today)).map(({who}) => who ?? ''))]
+  const [procedures, matrix] = await Promise.all([selectEngagementProcedures(db, id), loadEngagementMatrix(db, id)])
   return {
     engagement,
     small,
     storedSlots,
     procedures,
     matrix,
-    papers: await papersInFile(db, id),
-    findings: await findingsInFile(db, id),
-    signOffs: await signOffsInFile(db, id),
-    impairments: await impairmentsOf(db, engagement, team, today),
+    papers: await selectEngagementPapers(db, id),
+    findings: await selectEngagementFindings(db, id),
+    signOffs: await selectEngagementSignOffs(db, id),
+    impairments: await listImpairments(db, engagement, team, today),
   }
 }
 
@@ -90,9 +90,9 @@ export async function readEngagementFile(
  * Cuts off team memberships and schedule slots at each auditor's last day in the unit. Everyone has a retirement date,
  * so a membership is cut only if that day is before the work ends.
  */
-async function untilDeparture(db: Reader, engagement: EngagementTable, small: EngagementFile['small'], today: Day) {
+async function truncateAtDeparture(db: Reader, engagement: EngagementTable, small: EngagementFile['small'], today: Day) {
   const {unitId, fiscalYear, closedOn, cancelledOn} = engagement
-  const lastDayOf = await lastDays(
+  const lastDayOf = await loadLastServiceDayLookup(
     db,
     small.member.map(({who}) => who),
   )
@@ -110,7 +110,7 @@ async function untilDeparture(db: Reader, engagement: EngagementTable, small: En
       const toDay = lastDayOf(it.who, unitId)
       return toDay && toDay < (it.toDay ?? end) ? {...it, toDay} : it
     }),
-    slot: (await staffedSlots(db, unitId, slots, lastDayOf)).map(({it, toDay, personDays}) => ({
+    slot: (await trimSlotsAtDeparture(db, unitId, slots, lastDayOf)).map(({it, toDay, personDays}) => ({
       ...it,
       toDay,
       amount: personDays,
@@ -119,7 +119,7 @@ async function untilDeparture(db: Reader, engagement: EngagementTable, small: En
 }
 
 /** Lists an engagement's approval requests, newest first. */
-export const approvalRequestsIn = ({small}: Pick<EngagementFile, 'small'>): ApprovalRef[] =>
+export const listEngagementApprovalRequests = ({small}: Pick<EngagementFile, 'small'>): ApprovalRef[] =>
   [...small.decision].reverse().map(({id, words: text, more, fromDay, toDay}) => ({
     href: decisionPath(id),
     title: text ?? '',
@@ -128,11 +128,11 @@ export const approvalRequestsIn = ({small}: Pick<EngagementFile, 'small'>): Appr
     closedOn: toDay,
   }))
 
-export const leadFirst = (a: SmallRecord, b: SmallRecord) => Number(b.more === 'lead') - Number(a.more === 'lead')
+export const compareLeadFirst = (a: EngagementDetailRow, b: EngagementDetailRow) => Number(b.more === 'lead') - Number(a.more === 'lead')
 
 /** The members of the team on a day, the lead first. */
-export const teamOf = ({member}: Pick<EngagementFile['small'], 'member'>, day: Day): SmallRecord[] =>
-  member.filter(({fromDay, toDay}) => (fromDay ?? '') <= day && (toDay === null || day <= toDay)).sort(leadFirst)
+export const listTeamOnDate = ({member}: Pick<EngagementFile['small'], 'member'>, day: Day): EngagementDetailRow[] =>
+  member.filter(({fromDay, toDay}) => (fromDay ?? '') <= day && (toDay === null || day <= toDay)).sort(compareLeadFirst)
 
 /**
  * Lists the auditors that a notice dated `day` announces, lead first: the team on the audit's first day, and members
@@ -141,15 +141,15 @@ export const teamOf = ({member}: Pick<EngagementFile['small'], 'member'>, day: D
 export function visitingTeam(
   {engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>,
   day: Day,
-): SmallRecord[] {
+): EngagementDetailRow[] {
   const days = small.slot.flatMap(({fromDay, toDay}) => [fromDay!, toDay!]).sort()
   const first = days[0] ?? engagement.startedOn
   const atFirst = first
-    ? teamOf(small, first > day ? first : day)
-    : small.member.filter(({toDay}) => toDay === null).sort(leadFirst)
+    ? listTeamOnDate(small, first > day ? first : day)
+    : small.member.filter(({toDay}) => toDay === null).sort(compareLeadFirst)
   const later = small.slot
     .filter(({toDay}) => toDay! >= day)
-    .flatMap(({who, toDay}) => teamOf(small, toDay!).filter((it) => it.who === who))
+    .flatMap(({who, toDay}) => listTeamOnDate(small, toDay!).filter((it) => it.who === who))
   return [...Map.groupBy([...atFirst, ...later], ({who}) => who)].map(([who, [place]]) => {
     const toDay = small.member.findLast((it) => it.who === who)?.toDay
     return {...place!, toDay: toDay && toDay < (days.at(-1) ?? '') ? toDay : null}
@@ -160,7 +160,7 @@ export function visitingTeam(
  * Lists the team memberships that had begun by `day`. Returns all memberships if the team was entered only later, as
  * for a report recorded from paper.
  */
-export function placesUntil({member}: EngagementFile['small'], day: Day | null): SmallRecord[] {
+export function listMembershipsBegunBy({member}: EngagementFile['small'], day: Day | null): EngagementDetailRow[] {
   const begun = member.filter(({fromDay}) => day === null || fromDay! <= day)
   return begun.length > 0 ? begun : member
 }

@@ -1,21 +1,21 @@
 // Finds the form in which an engagement's compliance result can be resolved. The chief audit executive may submit all
 // of these forms.
 import {can} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import {referralsOf} from '../../follow-up/referral/referral.store.ts'
+import {listEngagementReferrals} from '../../follow-up/referral/referral.store.ts'
 import {referralsPath} from '../../follow-up/referral/referral.ts'
-import {paperEntryForm} from '../../paper-entry-form.ts'
-import {paperPath} from '../paper/working-paper.ts'
-import {impairmentsOf} from '../team/impairment.store.ts'
-import {keyOf} from '../team/impairment.ts'
-import {membersOf} from '../team/team.store.ts'
-import {isOn, teamPath} from '../team/team.ts'
+import {findPaperEntryFormPath} from '../../paper-entry-form.ts'
+import {workingPaperPath} from '../paper/working-paper.ts'
+import {listImpairments} from '../team/impairment.store.ts'
+import {impairmentKey} from '../team/impairment.ts'
+import {listTeamMemberships} from '../team/team.store.ts'
+import {isMembershipActiveOn, teamPath} from '../team/team.ts'
 import {isSelfReviewed} from './at-report.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
-import {engagementPath, isOver} from './engagement.ts'
-import {papersIn} from './engagement-facts.store.ts'
-import {referralDuties, reportRule, seriousFindingRule} from './occurrences.ts'
+import {engagementPath, isEngagementOver} from './engagement.ts'
+import {listWorkingPaperStates} from './engagement-facts.store.ts'
+import {referralDuties, reportDeadlineRule, seriousFindingRule} from './occurrences.ts'
 
 /** For each compliance fact, the section of the engagement's page where it is entered until the report is submitted. */
 const sections: Record<string, string> = {
@@ -24,40 +24,40 @@ const sections: Record<string, string> = {
   hasConclusion: '#conclusion',
 }
 
-export async function engagementResolvingForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+export async function engagementResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, caller, unitId} = context
   const isAllowed = can(caller.ability, 'lead', 'Engagement', {id, unitId})
   const engagement = await engagementById(deps.db, id)
   if (!engagement) return null
-  const isFrozen = engagement.reportSubmittedOn !== null || isOver(engagement)
+  const isFrozen = engagement.reportSubmittedOn !== null || isEngagementOver(engagement)
   const href =
     (await formPath(engagement, context)) ?? (isFrozen ? null : await findFactForm(engagement, fact, context))
   return href ? {href, isAllowed, role: 'chief-auditor'} : null
 }
 
 /** Finds the form for a fact that the report has not frozen yet. */
-async function findFactForm(engagement: EngagementRow, fact: string, context: MendContext): Promise<string | null> {
+async function findFactForm(engagement: EngagementRow, fact: string, context: ResolvingFormContext): Promise<string | null> {
   if (fact === 'auditorsWithinLookBack' || fact === 'impairmentsUndisclosed') return teamForm(engagement, fact, context)
   if (sections[fact]) return `${engagementPath(engagement.id)}${sections[fact]}`
   if (fact !== 'workingPapersUnreviewed' && fact !== 'workingPapersSelfReviewed') return null
-  const paper = (await papersIn(context.deps.db, [engagement.id])).find((each) =>
+  const paper = (await listWorkingPaperStates(context.deps.db, [engagement.id])).find((each) =>
     fact === 'workingPapersUnreviewed' ? each.state !== 'reviewed' : isSelfReviewed(each),
   )
   // This section has the button to sign or to review, or else says who can review.
-  return paper ? `${paperPath(paper)}#signatures` : null
+  return paper ? `${workingPaperPath(paper)}#signatures` : null
 }
 
 /**
  * Returns the path of the referral form for a compliance result. A result stored by an earlier release names no
  * referral, so the first unsettled referral is used.
  */
-async function findReferralForm(id: string, kind: string, {deps, occurrence}: MendContext): Promise<string> {
-  const all = occurrence ? [] : (await referralsOf(deps.db, [id])).filter((each) => each.kind === kind)
+async function findReferralForm(id: string, kind: string, {deps, occurrence}: ResolvingFormContext): Promise<string> {
+  const all = occurrence ? [] : (await listEngagementReferrals(deps.db, [id])).filter((each) => each.kind === kind)
   const referralId = occurrence || (all.find(({settledOn}) => settledOn === null) ?? all.at(-1))?.id
   return `${referralsPath(id)}/${referralId ? `${referralId}/edit` : 'new'}`
 }
 
-async function formPath(engagement: EngagementRow, context: MendContext): Promise<string | null> {
+async function formPath(engagement: EngagementRow, context: ResolvingFormContext): Promise<string | null> {
   const {deps, ruleId, occurrence} = context
   const {id, state, startedOn} = engagement
   const path = engagementPath(id)
@@ -66,15 +66,15 @@ async function formPath(engagement: EngagementRow, context: MendContext): Promis
   if (referralDuty) return findReferralForm(id, referralDuty.kind, context)
   switch (ruleId) {
     case seriousFindingRule:
-      return occurrence && !isOver(engagement) ? `${findingPath(occurrence)}/urgent-report` : null
-    case reportRule:
+      return occurrence && !isEngagementOver(engagement) ? `${findingPath(occurrence)}/urgent-report` : null
+    case reportDeadlineRule:
       if (state === 'draft-report') return `${path}/draft-report`
       return state === 'response' ? `${path}/reporting` : correction
     case 'internal-auditors/work-programme-approved-first':
       return correction
     case 'comptroller-general/engagement-in-approved-plan':
-      if (startedOn === null) return isOver(engagement) ? null : `${path}/cancellation`
-      return (await paperEntryForm(deps.db, {subject: 'Engagement', id}, 'fieldwork-begun')) ?? correction
+      if (startedOn === null) return isEngagementOver(engagement) ? null : `${path}/cancellation`
+      return (await findPaperEntryFormPath(deps.db, {subject: 'Engagement', id}, 'fieldwork-begun')) ?? correction
     default:
       return null
   }
@@ -84,18 +84,18 @@ async function formPath(engagement: EngagementRow, context: MendContext): Promis
  * Returns the path of the form that resolves an impairment, normally by removing the auditor from the team. The chief
  * audit executive's own impairment is disclosed instead, unless it concerns the one-year cooling-off period.
  */
-async function teamForm(engagement: EngagementRow, fact: string, {deps: {db, clock}, caller}: MendContext) {
+async function teamForm(engagement: EngagementRow, fact: string, {deps: {db, clock}, caller}: ResolvingFormContext) {
   const today = clock.today()
-  const team = (await membersOf(db, engagement.id)).filter((member) => isOn(member, today))
+  const team = (await listTeamMemberships(db, engagement.id)).filter((member) => isMembershipActiveOn(member, today))
   const isLookBack = fact === 'auditorsWithinLookBack'
   const officialIds = team.map(({officialId}) => officialId)
-  const impairment = (await impairmentsOf(db, engagement, officialIds, today)).find(({kind, bars, disclosed}) =>
+  const impairment = (await listImpairments(db, engagement, officialIds, today)).find(({kind, bars, disclosed}) =>
     isLookBack ? kind === 'look-back' : bars && !disclosed,
   )
   const member = team.find(({officialId}) => officialId === impairment?.officialId)
   if (!impairment || !member) return null
   const path = teamPath(engagement.id)
   if (!isLookBack && member.officialId === caller.actor.officialId)
-    return `${path}/impairments/${keyOf(impairment)}/disclosure`
+    return `${path}/impairments/${impairmentKey(impairment)}/disclosure`
   return `${path}/members/${member.id}/${member.toDay === null ? 'removal' : 'correction'}`
 }

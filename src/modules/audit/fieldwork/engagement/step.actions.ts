@@ -1,26 +1,26 @@
 // Moves an engagement to its next status. A step cannot skip a status, bypass a precondition, or be dated before the
 // previous step.
 
-import type {Deps, NewEvent, Reasoned, Tx} from '#core'
+import type {Deps, NewEvent, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
-import {withdrawMarks} from '#services/from-paper'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {withdrawPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
-import {agencies} from '../../agencies.ts'
+import {listAuditableAgencies} from '../../agencies.ts'
 import {issueFindings, unissueFindings} from '../../follow-up/finding/draft/draft.actions.ts'
-import {dropEditionsIn} from '../../follow-up/finding/edition/edition.actions.ts'
-import {dropsOf, engagementsOfLineages} from '../../planning/plan/carry-over.store.ts'
+import {dropPendingFindingEditions} from '../../follow-up/finding/edition/edition.actions.ts'
+import {listDroppedAudits, listEngagementsByLineage} from '../../planning/plan/carry-over.store.ts'
 import type {PlanEditionTable} from '../../planning/plan/tables.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
-import {distributions, distributionsOf} from '../report/report.store.ts'
+import {distributions, listDistributions} from '../report/report.store.ts'
 import {engagementRecord} from './authorship.ts'
-import {clearedFrom, stateByDays} from './correction.ts'
-import {engagementFor, recordStep, requireUnopened} from './engagement.actions.ts'
+import {columnsClearedOnWithdrawal, deriveStateFromDates} from './correction.ts'
+import {lockOpenEngagement, recordEngagementStep, assertPlanItemUnopened} from './engagement.actions.ts'
 import {engagements} from './engagement.store.ts'
-import {type Block, nextState, pathOf, planLineageOf, stepDays} from './engagement.ts'
-import {blocksBefore} from './gates.ts'
-import {newDaysKind, newDaysLetter, notifiedDays} from './new-days.paper.ts'
-import {noticeLetter} from './notice.page.ts'
+import {type EngagementBlocker, nextEngagementState, engagementStateSequence, engagementLineageId, stepDateColumns} from './engagement.ts'
+import {listEngagementBlockers} from './gates.ts'
+import {rescheduleLetterKind, rescheduleLetter, compareNotifiedDates} from './new-days.paper.ts'
+import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
@@ -28,7 +28,7 @@ import type {EngagementState, EngagementTable} from './tables.ts'
  * Builds the refusal for a blocked step. It names only the first unmet condition, and the engagement's page lists them
  * all.
  */
-export const blocked = (blocks: Block[]): Refusal => {
+export const stepBlockedRefusal = (blocks: EngagementBlocker[]): Refusal => {
   const [first] = blocks
   return new Refusal('conflict', {
     key: 'engagement.problem.blocked',
@@ -41,7 +41,7 @@ export const blocked = (blocks: Block[]): Refusal => {
  * @throws Refusal invalid at `onDay`: in the future, or before the last step; conflict: `to` is not the next status, or
  * a precondition is unmet
  */
-export async function comeInto(
+export async function advanceEngagement(
   tx: Tx,
   engagement: EngagementTable,
   to: EngagementState,
@@ -49,7 +49,7 @@ export async function comeInto(
   changes: Partial<EngagementTable> = {},
   more: {letter?: string} = {},
 ): Promise<void> {
-  if (nextState(engagement) !== to) throw conflict('engagement.problem.notNext')
+  if (nextEngagementState(engagement) !== to) throw conflict('engagement.problem.notNext')
   if (onDay > tx.today) throw invalidField('onDay', 'audit.problem.notYet')
   // Independence is checked as of the start date, which this step may be setting.
   const starting = {...engagement, startedOn: changes.startedOn ?? engagement.startedOn}
@@ -58,9 +58,9 @@ export async function comeInto(
   // afterwards.
   const last = lastStepDay(engagement)
   if (last !== null && onDay < last) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day: last})
-  const blocks = blocksBefore(to, file, tx.today)
-  if (blocks.length > 0) throw blocked(blocks)
-  await recordStep(tx, engagement.id, to, onDay, null)
+  const blocks = listEngagementBlockers(to, file, tx.today)
+  if (blocks.length > 0) throw stepBlockedRefusal(blocks)
+  await recordEngagementStep(tx, engagement.id, to, onDay, null)
   await engagements.change(tx, engagement, {...changes, state: to}, to, {after: {day: onDay, ...more}})
 }
 
@@ -68,17 +68,17 @@ export async function comeInto(
  * Returns an engagement to its previous status and clears its frozen facts, when its report is returned without a
  * decision. The status history records the reason.
  */
-export async function comeBack(tx: Tx, engagement: EngagementTable, onDay: Day, text: string | null): Promise<void> {
+export async function revertReportSubmission(tx: Tx, engagement: EngagementTable, onDay: Day, text: string | null): Promise<void> {
   if (engagement.state !== 'final-report') throw conflict('engagement.problem.notNext')
-  const to = pathOf(engagement)[pathOf(engagement).indexOf('final-report') - 1] ?? engagement.state
-  await recordStep(tx, engagement.id, to, onDay, text)
+  const to = engagementStateSequence(engagement)[engagementStateSequence(engagement).indexOf('final-report') - 1] ?? engagement.state
+  await recordEngagementStep(tx, engagement.id, to, onDay, text)
   const changes = {state: to, reportSubmittedOn: null, atReport: null}
   await engagements.change(tx, engagement, changes, 'report-returned', text === null ? {} : {reason: text})
 }
 
 /** Returns the date of the engagement's latest step, or null if no step has been taken. */
 export const lastStepDay = (of: EngagementTable): Day | null =>
-  stepDays
+  stepDateColumns
     .map((name) => of[name])
     .filter((day) => day !== null)
     .sort()
@@ -93,10 +93,10 @@ export async function cancelEngagement(
   id: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const row = await engagementFor(tx, id, 'lead', version)
+  const row = await lockOpenEngagement(tx, id, 'lead', version)
   if (row.reportSubmittedOn !== null) throw conflict('engagement.problem.reported')
-  await dropEditionsIn(tx, row, reason)
-  await recordStep(tx, id, 'cancelled', tx.today, reason)
+  await dropPendingFindingEditions(tx, row, reason)
+  await recordEngagementStep(tx, id, 'cancelled', tx.today, reason)
   const changes = {state: 'cancelled', cancelledOn: tx.today, cancelReason: reason} as const
   const alert: NonNullable<NewEvent['alert']> =
     row.planId === null
@@ -109,14 +109,14 @@ export async function cancelEngagement(
  * Cancels the engagements that a newly approved plan version drops. An engagement whose fieldwork has ended in the
  * meantime stays open, because its report is still required.
  */
-export async function cancelDropped(tx: Tx, edition: PlanEditionTable): Promise<void> {
-  for (const {lineageId, reason} of await dropsOf(tx.db, edition.id)) {
-    const [found] = await engagementsOfLineages(tx.db, edition.unitId, [lineageId])
+export async function cancelDroppedEngagements(tx: Tx, edition: PlanEditionTable): Promise<void> {
+  for (const {lineageId, reason} of await listDroppedAudits(tx.db, edition.id)) {
+    const [found] = await listEngagementsByLineage(tx.db, edition.unitId, [lineageId])
     const row = found && (await engagements.locked(tx, found.id, null))
     if (!row || row.cancelledOn || row.fieldworkEndedOn || row.reportSubmittedOn) continue
-    const days = [edition.approvedOn ?? tx.today, ...stepDays.flatMap((step) => row[step] ?? [])]
+    const days = [edition.approvedOn ?? tx.today, ...stepDateColumns.flatMap((step) => row[step] ?? [])]
     const day = days.reduce((a, b) => (a > b ? a : b))
-    await recordStep(tx, row.id, 'cancelled', day, reason)
+    await recordEngagementStep(tx, row.id, 'cancelled', day, reason)
     const changes = {state: 'cancelled', cancelledOn: day, cancelReason: reason} as const
     await engagements.change(tx, row, changes, 'cancelled', {after: {day}, reason})
   }
@@ -130,28 +130,28 @@ export async function cancelDropped(tx: Tx, edition: PlanEditionTable): Promise<
 export const lastStepWithdrawal = engagements.withdrawal({
   action: 'lead',
   guard(_, {state}) {
-    if (!(state in clearedFrom)) throw conflict('auditCorrection.problem.noStep')
+    if (!(state in columnsClearedOnWithdrawal)) throw conflict('auditCorrection.problem.noStep')
   },
-  async apply(tx, row, {reason}: Reasoned) {
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
     const {id} = row
-    const cleared = clearedFrom[row.state]!
-    if (row.state === 'cancelled') await requireUnopened(tx, row.unitId, planLineageOf(row))
+    const cleared = columnsClearedOnWithdrawal[row.state]!
+    if (row.state === 'cancelled') await assertPlanItemUnopened(tx, row.unitId, engagementLineageId(row))
     const {papers, findings, small} = await readEngagementFile(tx.db, row, tx.today)
     if ('startedOn' in cleared) {
       if (papers.length > 0 || findings.some(({state}) => state !== 'withdrawn'))
         throw conflict('auditCorrection.problem.worked')
-      await withdrawMarks(tx, {subject: 'Engagement', id}, reason)
+      await withdrawPaperEntries(tx, {subject: 'Engagement', id}, reason)
     }
     if ('notifiedOn' in cleared) {
       if (small.request.some(({more: withdrawnReason}) => withdrawnReason === null))
         throw conflict('auditCorrection.problem.requested')
-      for (const entry of await distributionsOf(tx.db, id))
+      for (const entry of await listDistributions(tx.db, id))
         await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
     }
-    const changes = {...cleared, state: stateByDays({...row, ...cleared})}
+    const changes = {...cleared, state: deriveStateFromDates({...row, ...cleared})}
     if ('draftIssuedOn' in cleared) {
       await unissueFindings(tx, id, reason)
-      for (const entry of await distributionsOf(tx.db, id))
+      for (const entry of await listDistributions(tx.db, id))
         if (entry.paper === 'draft-report')
           await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
       changes.draftWithdrawnOn = tx.today
@@ -169,73 +169,73 @@ export async function issueNotice(
   id: string,
   {onDay, letter, version, ...original}: Step & OriginalInput & {letter: string},
 ): Promise<void> {
-  const row = await engagementFor(tx, id, 'lead', version)
-  await comeInto(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
-  await recordSent(tx, row, 'notice', letter, onDay)
-  await archiveIssued(tx, deps, noticeLetter, id, {on: onDay})
-  await attachOriginal(tx, deps, {kind: noticeLetter.name, subjectId: id, record: engagementRecord(row)}, original)
+  const row = await lockOpenEngagement(tx, id, 'lead', version)
+  await advanceEngagement(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
+  await recordLetterToAuditee(tx, row, 'notice', letter, onDay)
+  await archiveIssuedDocument(tx, deps, auditNoticeLetter, id, {on: onDay})
+  await attachSignedOriginal(tx, deps, {kind: auditNoticeLetter.name, subjectId: id, record: engagementRecord(row)}, original)
 }
 
 /**
  * Records the letter that notifies the agency of the rescheduled audit dates.
  * @throws Refusal conflict: the agency has already been notified of these dates
  */
-export async function notifyNewDays(
+export async function notifyRescheduledDates(
   tx: Tx,
   deps: Deps,
   id: string,
   {onDay, letter, ...original}: OriginalInput & {onDay: Day; letter: string},
 ) {
-  const row = await engagementFor(tx, id, 'lead', null)
-  const days = await notifiedDays(tx.db, row)
+  const row = await lockOpenEngagement(tx, id, 'lead', null)
+  const days = await compareNotifiedDates(tx.db, row)
   if (!days?.differs) throw conflict('engagement.newDays.same')
   const day = days.last?.sentOn ?? row.notifiedOn ?? onDay
   if (onDay > tx.today) throw invalidField('onDay', 'audit.problem.notYet')
   if (onDay < day) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day})
-  await recordSent(tx, row, 'notice', letter, onDay)
-  const entry = (await distributionsOf(tx.db, id)).at(-1)!
+  await recordLetterToAuditee(tx, row, 'notice', letter, onDay)
+  const entry = (await listDistributions(tx.db, id)).at(-1)!
   const after = {issuedPaper: 'notice', recipients: [entry.recipient], sentOn: onDay, sendingWay: entry.way, letter}
   engagements.tell(tx, row, 'distributed', {after})
-  await archiveIssued(tx, deps, newDaysLetter(entry), id, {on: onDay, isAnew: true})
-  await attachOriginal(tx, deps, {kind: newDaysKind, subjectId: id, record: engagementRecord(row)}, original)
+  await archiveIssuedDocument(tx, deps, rescheduleLetter(entry), id, {on: onDay, isAnew: true})
+  await attachSignedOriginal(tx, deps, {kind: rescheduleLetterKind, subjectId: id, record: engagementRecord(row)}, original)
 }
 
 export async function startFieldwork(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {
-  const row = await engagementFor(tx, id, 'lead', version)
-  await comeInto(tx, row, 'fieldwork', onDay, {startedOn: onDay})
+  const row = await lockOpenEngagement(tx, id, 'lead', version)
+  await advanceEngagement(tx, row, 'fieldwork', onDay, {startedOn: onDay})
 }
 
 /** Ends fieldwork. The report is now due within two months (internal audit rule of the Ministry of Finance). */
 export async function endFieldwork(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {
-  const row = await engagementFor(tx, id, 'lead', version)
-  await comeInto(tx, row, 'draft-report', onDay, {fieldworkEndedOn: onDay})
+  const row = await lockOpenEngagement(tx, id, 'lead', version)
+  await advanceEngagement(tx, row, 'draft-report', onDay, {fieldworkEndedOn: onDay})
 }
 
 /**
  * Sends the draft report to the agency, which can see the findings from now on.
  * @throws Refusal invalid at `responseDueOn`
  */
-export async function issueDraft(
+export async function issueDraftReport(
   tx: Tx,
   deps: Deps,
   id: string,
   {onDay, letter, responseDueOn, version, ...original}: Step & OriginalInput & {letter: string; responseDueOn: Day},
 ): Promise<void> {
-  const row = await engagementFor(tx, id, 'lead', version)
+  const row = await lockOpenEngagement(tx, id, 'lead', version)
   if (responseDueOn < onDay) throw invalidField('responseDueOn', 'engagement.problem.dueBeforeIssue')
-  await comeInto(tx, row, 'response', onDay, {draftIssuedOn: onDay, responseDueOn}, {letter})
+  await advanceEngagement(tx, row, 'response', onDay, {draftIssuedOn: onDay, responseDueOn}, {letter})
   await issueFindings(tx, row, onDay)
-  await recordSent(tx, row, 'draft-report', letter, onDay)
-  await archiveIssued(tx, deps, draftReportLetter, id, {on: onDay})
-  await attachOriginal(tx, deps, {kind: draftReportLetter.name, subjectId: id, record: engagementRecord(row)}, original)
+  await recordLetterToAuditee(tx, row, 'draft-report', letter, onDay)
+  await archiveIssuedDocument(tx, deps, draftReportLetter, id, {on: onDay})
+  await attachSignedOriginal(tx, deps, {kind: draftReportLetter.name, subjectId: id, record: engagementRecord(row)}, original)
 }
 
 export async function closeEngagement(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {
-  const row = await engagementFor(tx, id, 'lead', version)
-  await comeInto(tx, row, 'closed', onDay, {closedOn: onDay})
+  const row = await lockOpenEngagement(tx, id, 'lead', version)
+  await advanceEngagement(tx, row, 'closed', onDay, {closedOn: onDay})
 }
 
-export const recordSent = async (
+export const recordLetterToAuditee = async (
   tx: Tx,
   {id, agencyId}: EngagementTable,
   documentKind: string,
@@ -245,7 +245,7 @@ export const recordSent = async (
   distributions.insert(tx, {
     engagementId: id,
     paper: documentKind,
-    recipient: (await agencies(tx.db)).find((each) => each.id === agencyId)?.name ?? '',
+    recipient: (await listAuditableAgencies(tx.db)).find((each) => each.id === agencyId)?.name ?? '',
     letter,
     sentOn,
     way: 'letter',

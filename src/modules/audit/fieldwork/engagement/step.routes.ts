@@ -2,8 +2,8 @@
 // and closure. Also the forms that correct and withdraw these steps.
 import type {Deps} from '#core'
 import {conflict} from '#lib'
-import {deadlines} from '#modules/compliance'
-import {draftCallout, duplicateNumberQuestions, originalFields, showIssued, signerNote} from '#services/documents'
+import {loadRuleDeadlines} from '#modules/compliance'
+import {draftCallout, duplicateNumberQuestions, originalFields, showIssuedDocument, signerNote} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {
   type Ctx,
@@ -15,44 +15,44 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {staffedSlotsOf} from '../../planning/schedule/slot.store.ts'
-import {hullOf} from '../../planning/schedule/working-time.ts'
-import {recordNotes} from '../../signer-notes.ts'
-import {engagementOf} from '../programme/programme-reading.ts'
-import {approveWhereFree} from '../programme/programme-review.actions.ts'
+import {listStaffedEngagementSlots} from '../../planning/schedule/slot.store.ts'
+import {enclosingSpan} from '../../planning/schedule/working-time.ts'
+import {loadRecordWarningNotes} from '../../signer-notes.ts'
+import {loadRequestedEngagement} from '../programme/programme-reading.ts'
+import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
 import {draftLetterPath, draftReportLetter, isDraftLetterOpen} from '../report/draft-letter.page.ts'
-import {engagementCorrection, typedOf} from './correction.actions.ts'
-import {clearedFrom, stateByDays} from './correction.ts'
-import {correctableFields} from './engagement.fields.ts'
+import {engagementCorrection, loadEngagementCorrectionValues} from './correction.actions.ts'
+import {columnsClearedOnWithdrawal, deriveStateFromDates} from './correction.ts'
+import {engagementCorrectionFields} from './engagement.fields.ts'
 import {engagementCrumbs, loadEngagement} from './engagement.routes.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementsPath, isConsulting} from './engagement.ts'
-import {newDaysKind, newDaysLetter, newDaysPath, notifiedDays} from './new-days.paper.ts'
-import {noticeLetter, noticeQuestions} from './notice.page.ts'
+import {rescheduleLetterKind, rescheduleLetter, rescheduleLetterPath, compareNotifiedDates} from './new-days.paper.ts'
+import {auditNoticeLetter, noticeQuestions} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
 import {
   cancelEngagement,
   closeEngagement,
   endFieldwork,
-  issueDraft,
+  issueDraftReport,
   issueNotice,
   lastStepWithdrawal,
-  notifyNewDays,
+  notifyRescheduledDates,
   startFieldwork,
 } from './step.actions.ts'
 
-const one = `${engagementsPath}/:id`
+const engagementRoute = `${engagementsPath}/:id`
 
-const answer = 'comptroller-general/finding-responded'
-const law = (deps: Deps) => deadlines(deps, deps.db, {answer}, {days: {rule: answer, name: 'days'}})
+const responseRule = 'comptroller-general/finding-responded'
+const loadResponseDeadline = (deps: Deps) => loadRuleDeadlines(deps, deps.db, {answer: responseRule}, {days: {rule: responseRule, name: 'days'}})
 
 /** Returns the default due date for the agency's response to a draft report issued today. */
-export const usualResponseDay = async (deps: Deps) => (await law(deps)).dueOn('answer', {issuedOn: deps.clock.today()})
+export const defaultResponseDueDate = async (deps: Deps) => (await loadResponseDeadline(deps)).dueOn('answer', {issuedOn: deps.clock.today()})
 
-const dayOf = (step: string) => field.actDay({label: `engagement.form.${step}.day`})
+const stepDateField = (step: string) => field.actDay({label: `engagement.form.${step}.day`})
 const letter = field.text(120, {label: 'engagement.form.letter'})
 
-export function stepRoutes(router: Routes, deps: Deps): void {
+export function engagementStepRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'engagement',
     load: loadEngagement(deps, 'lead'),
@@ -61,45 +61,45 @@ export function stepRoutes(router: Routes, deps: Deps): void {
   const today = () => deps.clock.today()
   const step = {values: () => ({onDay: today()}), version: (row: EngagementRow) => row.version}
   form('notice', {
-    path: `${one}/notice`,
+    path: `${engagementRoute}/notice`,
     ...step,
-    fields: {onDay: dayOf('notice'), letter, ...originalFields},
+    fields: {onDay: stepDateField('notice'), letter, ...originalFields},
     page: ({id, state}, t) => ({
       callout:
-        state === 'planned' ? draftCallout(t, noticeLetter.name, id, `${engagementsPath}/${id}/notice/print`) : null,
+        state === 'planned' ? draftCallout(t, auditNoticeLetter.name, id, `${engagementsPath}/${id}/notice/print`) : null,
     }),
     questions: async (row, {onDay, letter}) => [
       ...noticeQuestions((await readEngagementFile(deps.db, row, today())).small.slot, onDay),
-      ...(await duplicateNumberQuestions(deps.db, letter, onDay, {kind: noticeLetter.name, subjectId: row.id})),
+      ...(await duplicateNumberQuestions(deps.db, letter, onDay, {kind: auditNoticeLetter.name, subjectId: row.id})),
     ],
     async run(tx, {id}, input, {version}) {
       await issueNotice(tx, deps, id, {...input, version})
       // A work programme that was signed before the notice takes effect with the notice.
-      await approveWhereFree(tx, {id})
+      await activateProgrammeIfReady(tx, {id})
     },
     flash: 'engagement.said.notified',
   })
   form('newDays', {
-    path: newDaysPath(':id'),
+    path: rescheduleLetterPath(':id'),
     async requireOpen(row) {
-      if (!(await notifiedDays(deps.db, row))?.differs) throw conflict('engagement.newDays.same')
+      if (!(await compareNotifiedDates(deps.db, row))?.differs) throw conflict('engagement.newDays.same')
     },
     values: step.values,
-    fields: {onDay: dayOf('notice'), letter, ...originalFields},
+    fields: {onDay: stepDateField('notice'), letter, ...originalFields},
     async model({id, unitId}, {page}, ctx) {
       const t = translatorFor(ctx)
       const shown = await page()
-      const days = hullOf(await staffedSlotsOf(deps.db, {id, unitId}))
-      const {items} = draftCallout(t, newDaysKind, id, `${newDaysPath(id)}/print`)
+      const days = enclosingSpan(await listStaffedEngagementSlots(deps.db, {id, unitId}))
+      const {items} = draftCallout(t, rescheduleLetterKind, id, `${rescheduleLetterPath(id)}/print`)
       const notice = days && {tone: 'info', title: t('engagement.newDays.days', days), text: null, items}
       return {...shown, refused: shown.refused ?? notice}
     },
     questions: async ({id, unitId}, {onDay, letter}) => [
-      ...noticeQuestions(await staffedSlotsOf(deps.db, {id, unitId}), onDay),
-      ...(await duplicateNumberQuestions(deps.db, letter, onDay, {kind: newDaysKind, subjectId: id})),
+      ...noticeQuestions(await listStaffedEngagementSlots(deps.db, {id, unitId}), onDay),
+      ...(await duplicateNumberQuestions(deps.db, letter, onDay, {kind: rescheduleLetterKind, subjectId: id})),
     ],
-    run: (tx, {id}, input) => notifyNewDays(tx, deps, id, input),
-    redirect: (_, {id}) => `${newDaysPath(id)}/print`,
+    run: (tx, {id}, input) => notifyRescheduledDates(tx, deps, id, input),
+    redirect: (_, {id}) => `${rescheduleLetterPath(id)}/print`,
   })
   for (const [name, path, action, flash] of [
     ['start', 'start', startFieldwork, 'engagement.said.started'],
@@ -107,17 +107,17 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     ['closure', 'closure', closeEngagement, 'engagement.said.closed'],
   ] as const)
     form(name, {
-      path: `${one}/${path}`,
+      path: `${engagementRoute}/${path}`,
       ...step,
-      fields: {onDay: dayOf(name)},
+      fields: {onDay: stepDateField(name)},
       run: (tx, {id}, {onDay}, {version}) => action(tx, id, {onDay, version}),
       flash,
     })
   form('draftReport', {
-    path: `${one}/draft-report`,
+    path: `${engagementRoute}/draft-report`,
     ...step,
     fields: {
-      onDay: dayOf('draftReport'),
+      onDay: stepDateField('draftReport'),
       letter,
       responseDueOn: field.plannedDay({
         label: 'engagement.form.draftReport.due',
@@ -130,66 +130,66 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     }),
     questions: ({id}, {onDay, letter}) =>
       duplicateNumberQuestions(deps.db, letter, onDay, {kind: draftReportLetter.name, subjectId: id}),
-    widgets: async () => ({responseDueOn: {values: {days: (await law(deps)).number('days', today())}}}),
-    values: async () => ({onDay: today(), responseDueOn: await usualResponseDay(deps)}),
-    run: (tx, {id}, input, {version}) => issueDraft(tx, deps, id, {...input, version}),
+    widgets: async () => ({responseDueOn: {values: {days: (await loadResponseDeadline(deps)).number('days', today())}}}),
+    values: async () => ({onDay: today(), responseDueOn: await defaultResponseDueDate(deps)}),
+    run: (tx, {id}, input, {version}) => issueDraftReport(tx, deps, id, {...input, version}),
     flash: 'engagement.said.draftIssued',
   })
   form('cancellation', {
-    path: `${one}/cancellation`,
+    path: `${engagementRoute}/cancellation`,
     ...step,
     fields: {reason: field.textarea(4000, {label: 'engagement.form.cancellation.reason'})},
     run: (tx, {id}, {reason}, {version}) => cancelEngagement(tx, id, {reason, version}),
     flash: 'engagement.said.cancelled',
   })
-  router.get(`${one}/notice/print`, (ctx) => showNotice(ctx, deps))
-  router.get(`${newDaysPath(':id')}/print`, (ctx) => showNewDays(ctx, deps))
+  router.get(`${engagementRoute}/notice/print`, (ctx) => showNotice(ctx, deps))
+  router.get(`${rescheduleLetterPath(':id')}/print`, (ctx) => showRescheduleLetter(ctx, deps))
 }
 
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await engagementOf(ctx, deps)
-  const {last, edition} = (await notifiedDays(deps.db, row)) ?? {}
+  const row = await loadRequestedEngagement(ctx, deps)
+  const {last, edition} = (await compareNotifiedDates(deps.db, row)) ?? {}
   const text = last && translatorFor(ctx)('engagement.newDays.sent', {letter: last.letter, day: last.sentOn})
-  const since = text ? [{text, href: `${newDaysPath(row.id)}/print?edition=${edition}`}] : []
+  const since = text ? [{text, href: `${rescheduleLetterPath(row.id)}/print?edition=${edition}`}] : []
   const drafting = row.state === 'planned' && !row.notifiedOn
-  const warnings = drafting ? await recordNotes(ctx, deps, 'Engagement', row.id) : []
+  const warnings = drafting ? await loadRecordWarningNotes(ctx, deps, 'Engagement', row.id) : []
   const questions =
-    drafting && !isConsulting(row) ? noticeQuestions(await staffedSlotsOf(deps.db, row), deps.clock.today()) : []
+    drafting && !isConsulting(row) ? noticeQuestions(await listStaffedEngagementSlots(deps.db, row), deps.clock.today()) : []
   warnings.push(...questions.map((message) => signerNote(translatorFor(ctx), message)))
-  await showIssued(ctx, deps, noticeLetter, row.id, {since: [...since, ...warnings], drafting})
+  await showIssuedDocument(ctx, deps, auditNoticeLetter, row.id, {since: [...since, ...warnings], drafting})
 }
 
-async function showNewDays(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await engagementOf(ctx, deps)
-  const days = await notifiedDays(deps.db, row)
+async function showRescheduleLetter(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await loadRequestedEngagement(ctx, deps)
+  const days = await compareNotifiedDates(deps.db, row)
   const drafting = !days?.last || days.differs
-  const since = drafting ? await recordNotes(ctx, deps, 'Engagement', row.id) : []
-  await showIssued(ctx, deps, newDaysLetter(), row.id, {drafting, since})
+  const since = drafting ? await loadRecordWarningNotes(ctx, deps, 'Engagement', row.id) : []
+  await showIssuedDocument(ctx, deps, rescheduleLetter(), row.id, {drafting, since})
 }
 
-export function correctionRoutes(router: Routes, deps: Deps): void {
+export function engagementCorrectionRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'auditCorrection',
     keyOf: (name) => `auditCorrection.engagement.${name}`,
     load: loadEngagement(deps, 'lead'),
     above: engagementCrumbs,
   })
-  const typed = (row: EngagementRow) => typedOf(deps.db, row, deps.clock.today())
+  const typed = (row: EngagementRow) => loadEngagementCorrectionValues(deps.db, row, deps.clock.today())
   form('correction', {
-    path: `${one}/correction`,
+    path: `${engagementRoute}/correction`,
     ...correctionForm(deps, engagementCorrection),
-    fields: {...correctableFields, reason: correctionReason},
+    fields: {...engagementCorrectionFields, reason: correctionReason},
     async adapt(row) {
       const names: string[] = (await typed(row)).names
       return Object.fromEntries(
-        Object.keys(correctableFields).flatMap((name) => (names.includes(name) ? [] : [[name, null]])),
+        Object.keys(engagementCorrectionFields).flatMap((name) => (names.includes(name) ? [] : [[name, null]])),
       )
     },
     widgets: offerSigners(deps, 'engagement-programme-approved', 'programmeApprovedOn'),
     values: async (row) => (await typed(row)).values,
     async follows(db, {id}, t) {
       const {fieldworkEndedOn = null, draftIssuedOn = null} = (await engagementById(db, id)) ?? {}
-      const law = await deadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
+      const law = await loadRuleDeadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
       const days = {reportDueOn: fieldworkEndedOn && law.dueOn('report', {fieldworkEndedOn}), issuedOn: draftIssuedOn}
       return Object.entries(days).map(([name, day]) => ({
         label: t(`auditCorrection.follows.${name}`),
@@ -198,11 +198,11 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     },
   })
   form('mistake', {
-    path: `${one}/mistake`,
+    path: `${engagementRoute}/mistake`,
     ...withdrawalForm(deps, lastStepWithdrawal),
     lead: (row, t) => ({
       from: t(`engagement.state.${row.state}`),
-      to: t(`engagement.state.${stateByDays({...row, ...clearedFrom[row.state]})}`),
+      to: t(`engagement.state.${deriveStateFromDates({...row, ...columnsClearedOnWithdrawal[row.state]})}`),
     }),
     page: ({state}, t) => (state === 'response' ? {lead: t('auditCorrection.draft.lead')} : {}),
   })

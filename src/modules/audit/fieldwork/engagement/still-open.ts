@@ -1,25 +1,25 @@
 // Lists the unfinished audits of earlier years, for the engagement list, the schedule and the overviews.
 import type {Reader} from '#core'
-import {earlierWork, type PageReader} from '#web'
-import {nameOf} from './engagement.page.ts'
+import {loadEarlierWorkCard, type PageReader} from '#web'
+import {formatEngagementNumber} from './engagement.page.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
-import {type EngagementFilter, openBefore, unopenedItems} from './engagement-list.store.ts'
+import {type EngagementFilter, listEarlierOpenEngagements, listUnopenedPlanItems} from './engagement-list.store.ts'
 
 /**
  * Lists the unfinished engagements of earlier years. With a `unitId`, also lists the items of that unit's previous
  * annual plan that were never opened.
  */
-export const earlierAudits = (db: Reader, unitId: string | null, filter: EngagementFilter, reader: PageReader) =>
-  earlierWork(filter.year, reader, async () => {
+export const listUnfinishedEarlierAudits = (db: Reader, unitId: string | null, filter: EngagementFilter, reader: PageReader) =>
+  loadEarlierWorkCard(filter.year, reader, async () => {
     const {ability, t} = reader
     const year = filter.year - 1
     const [open, unopened] = await Promise.all([
-      openBefore(db, ability, filter),
-      unitId && !filter.state && !filter.officialId ? unopenedItems(db, unitId, year) : [],
+      listEarlierOpenEngagements(db, ability, filter),
+      unitId && !filter.state && !filter.officialId ? listUnopenedPlanItems(db, unitId, year) : [],
     ])
     const itemOf = (row: (typeof open)[number]) => ({
       label: row.title,
-      note: `${nameOf(row, t)} · ${row.agencyName} · ${t(`engagement.state.${row.state}`)}`,
+      note: `${formatEngagementNumber(row, t)} · ${row.agencyName} · ${t(`engagement.state.${row.state}`)}`,
       href: engagementPath(row.id),
     })
     return [

@@ -1,7 +1,7 @@
 // The tables of engagements: who audits what and when, the progress, and what impairs an auditor's objectivity.
 
 import type {Json} from '#lib'
-import type {Recorded} from '../../paper-columns.ts'
+import type {AuditRecordedColumns} from '../../paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -38,7 +38,7 @@ export type EngagementState =
  * holds the compliance facts as JSON, frozen when the report was submitted. `askedBy`, `askedOn` and `answer` are for
  * consulting.
  */
-export type EngagementTable = Recorded & {
+export type EngagementTable = AuditRecordedColumns & {
   id: string
   unitId: string
   provinceId: string
@@ -87,7 +87,7 @@ export type EngagementTable = Recorded & {
 }
 
 /** Each state an engagement has entered. Rows are only added. */
-type EngagementStepTable = Recorded & {
+type EngagementStepTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   state: EngagementState
@@ -107,7 +107,7 @@ export type EngagementObjectiveTable = {
 }
 
 /** An auditor's membership of an engagement team, both dates inclusive. `reason` is why the auditor left the team. */
-export type EngagementMemberTable = Recorded & {
+export type EngagementMemberTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   officialId: string
@@ -124,7 +124,7 @@ export type EngagementMemberTable = Recorded & {
  * A peer reviewer: an auditor of another province or of the ministry who reviews only this engagement. `reason` is why
  * the assignment was ended.
  */
-export type EngagementPeerTable = Recorded & {
+export type EngagementPeerTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   accountId: string
@@ -140,7 +140,7 @@ export type EngagementPeerTable = Recorded & {
  * A period in which an auditor is scheduled for the engagement, both dates inclusive. `reason` explains why it was
  * scheduled despite a warning.
  */
-export type EngagementSlotTable = Recorded & {
+export type EngagementSlotTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   officialId: string
@@ -161,7 +161,7 @@ export type ImpairmentKind = 'declared' | 'look-back' | 'duty' | 'kin' | 'consul
  * An impairment of an auditor's objectivity in one engagement. Either the auditor declared it, or Mukda detected it in
  * the record named by `reference`. The row also holds the disclosure to the governor and the safeguard.
  */
-export type ImpairmentTable = Recorded & {
+export type ImpairmentTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   officialId: string
@@ -180,7 +180,7 @@ export type ImpairmentTable = Recorded & {
 }
 
 /** Days on which an auditor is absent (leave, training, other work), both inclusive. */
-export type AuditorLeaveTable = Recorded & {
+export type AuditorLeaveTable = AuditRecordedColumns & {
   id: string
   officialId: string
   kind: string
@@ -191,7 +191,7 @@ export type AuditorLeaveTable = Recorded & {
 }
 
 /** An auditor's relative who works at an agency. Kept only for auditors, because their independence depends on it. */
-export type AuditorKinTable = Recorded & {
+export type AuditorKinTable = AuditRecordedColumns & {
   id: string
   officialId: string
   relation: string
@@ -226,7 +226,7 @@ export type AuditProcedureTable = {
 }
 
 /** A procedure in the library, to be used in later programmes. */
-export type ProcedureTemplateTable = Recorded & {
+export type ProcedureTemplateTable = AuditRecordedColumns & {
   id: string
   unitId: string
   sortKey: string
@@ -240,7 +240,7 @@ export type ProcedureTemplateTable = Recorded & {
 }
 
 /** An entry of the distribution list: who received an issued document, by which letter, when and how. */
-export type DistributionTable = Recorded & {
+export type DistributionTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   paper: string

@@ -2,7 +2,7 @@
 import {type Ability, canSome, type Translate} from '#core'
 import {engagementsPath} from './engagement.ts'
 
-const places = [
+const tabDefinitions = [
   {tab: 'engagements', href: engagementsPath, needs: 'Engagement'},
   {tab: 'schedule', href: '/audit/schedule', needs: 'AuditUnit'},
   {tab: 'findings', href: '/audit/findings', needs: 'Finding'},
@@ -12,16 +12,16 @@ const places = [
   {tab: 'annualReports', href: '/audit/annual-reports', needs: 'AnnualAuditReport'},
 ] as const
 
-export type WorkTab = (typeof places)[number]['tab']
+export type FieldworkTab = (typeof tabDefinitions)[number]['tab']
 
 /** The tabs this reader may open, and which of them is current. */
-export const workTabs = (current: WorkTab, ability: Ability, t: Translate) => ({
+export const fieldworkTabs = (current: FieldworkTab, ability: Ability, t: Translate) => ({
   crumbs: [
     {label: t('engagement.nav'), href: current === 'engagements' ? null : engagementsPath},
     ...(current === 'engagements' ? [] : [{label: t(`engagement.tab.${current}`), href: null}]),
   ],
   tabsLabel: t('engagement.nav'),
-  tabs: places
+  tabs: tabDefinitions
     .filter(({needs}) => canSome(ability, 'read', needs))
     .map(({tab, href}) => ({label: t(`engagement.tab.${tab}`), href, current: tab === current})),
 })

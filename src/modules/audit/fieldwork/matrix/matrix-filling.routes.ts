@@ -1,41 +1,41 @@
 // The forms that fill a risk and control matrix with rows from the library or from earlier engagements (view
 // `audit/matrix/taking`).
 import type {Deps, Translate} from '#core'
-import {type Ctx, field, queryOf, type Routes, translatorFor} from '#web'
-import {ticked} from '#web/fields'
-import type {Earlier} from '../engagement/earlier.store.ts'
-import {type EngagementFile, teamOf} from '../engagement/read-engagement.ts'
-import {periodText} from '../programme/library.page.ts'
-import {periodLeft} from '../programme/procedure.store.ts'
+import {type Ctx, field, parseQueryParams, type Routes, translatorFor} from '#web'
+import {requiredTickedIds} from '#web/fields'
+import type {EarlierEngagement} from '../engagement/earlier.store.ts'
+import {type EngagementFile, listTeamOnDate} from '../engagement/read-engagement.ts'
+import {formatDuePeriodNote} from '../programme/library.page.ts'
+import {loadRemainingWorkPeriod} from '../programme/procedure.store.ts'
 import {programmePath} from '../programme/procedure.ts'
-import {type FileRead, memberOptions} from '../programme/programme-reading.ts'
-import {libraryOf} from './library/library.store.ts'
-import type {LibraryRow} from './library/library.ts'
-import {copyEarlier, makeProcedures, takeFromLibrary} from './matrix.actions.ts'
-import {type EarlierMatrix, latestWithMatrix, matricesToCopy} from './matrix.store.ts'
-import {lacksProcedure, matrixPath, sameRisk, withSubject} from './matrix.ts'
-import {matrixForms, matrixToWorkOn, requireMatrixOpen} from './matrix-reading.ts'
-import {rowLink, standingBadge} from './matrix-text.ts'
-import type {RowTexts} from './tables.ts'
+import {type EngagementWithFile, teamMemberOptions} from '../programme/programme-reading.ts'
+import {loadMatrixLibrary} from './library/library.store.ts'
+import type {MatrixLibraryEntry} from './library/library.ts'
+import {copyEarlierMatrixRows, createProceduresFromMatrix, copyMatrixRowsFromLibrary} from './matrix.actions.ts'
+import {type EarlierMatrix, listEngagementsWithMatrix, matricesToCopy} from './matrix.store.ts'
+import {lacksProcedure, matrixPath, isSameRisk, withSubjectQuery} from './matrix.ts'
+import {matrixForms, loadMatrixForEditing, requireMatrixOpen} from './matrix-reading.ts'
+import {matrixRowLink, controlStatusBadge} from './matrix-text.ts'
+import type {MatrixRowContent} from './tables.ts'
 
 const isNewTo =
   ({matrix}: EngagementFile) =>
-  (row: RowTexts): boolean =>
-    !matrix.some((there) => sameRisk(there, row))
+  (row: MatrixRowContent): boolean =>
+    !matrix.some((there) => isSameRisk(there, row))
 
-const controlOf = ({control}: RowTexts, t: Translate): string =>
+const formatControl = ({control}: MatrixRowContent, t: Translate): string =>
   control === null ? t('matrix.standing.no-control') : t('matrix.controlIs', {control})
 
 /**
  * Builds the choices for copying from the library: the list of subjects, and the selected subject's entries, all
  * preselected.
  */
-function libraryOffer(file: EngagementFile, library: readonly LibraryRow[], subject: string | undefined, t: Translate) {
-  const pathOf = (name: string) => withSubject(`${matrixPath(file.engagement.id)}/library`, name)
+function libraryOffer(file: EngagementFile, library: readonly MatrixLibraryEntry[], subject: string | undefined, t: Translate) {
+  const pathOf = (name: string) => withSubjectQuery(`${matrixPath(file.engagement.id)}/library`, name)
   const free = library.filter(isNewTo(file))
   const offered = free.filter((row) => row.subject === subject)
   return {
-    options: offered.map((row) => ({value: row.id, label: row.risk, help: controlOf(row, t)})),
+    options: offered.map((row) => ({value: row.id, label: row.risk, help: formatControl(row, t)})),
     ids: offered.map(({id}) => id),
     page: {
       action: pathOf(subject ?? ''),
@@ -59,15 +59,15 @@ function libraryOffer(file: EngagementFile, library: readonly LibraryRow[], subj
 function earlierOffer(
   file: EngagementFile,
   earlier: readonly EarlierMatrix[],
-  others: readonly Earlier[],
+  others: readonly EarlierEngagement[],
   t: Translate,
 ) {
   const path = `${matrixPath(file.engagement.id)}/earlier`
   const chosen = earlier.find(({same}) => same === 'chosen')
   const offered = earlier.flatMap(({matrix, same, title, fiscalYear: year}) =>
     matrix.filter(isNewTo(file)).map((row) => {
-      const from = t(`matrix.earlier.${same}`, {title, year, result: standingBadge(row, t).label})
-      return {row, value: row.id, label: `${row.subject}: ${row.risk}`, help: `${controlOf(row, t)} · ${from}`}
+      const from = t(`matrix.earlier.${same}`, {title, year, result: controlStatusBadge(row, t).label})
+      return {row, value: row.id, label: `${row.subject}: ${row.risk}`, help: `${formatControl(row, t)} · ${from}`}
     }),
   )
   return {
@@ -91,7 +91,7 @@ function earlierOffer(
 const base = matrixPath(':id')
 
 /** The checkbox list of rows to copy, sized so that every row can be read in full without an inner scrollbar. */
-const ids = field.custom({kind: 'checkboxes', width: 'medium'}, ticked())
+const ids = field.custom({kind: 'checkboxes', width: 'medium'}, requiredTickedIds())
 
 /**
  * Routes that fill a matrix from the library or earlier engagements, and create work programme procedures from the
@@ -99,8 +99,8 @@ const ids = field.custom({kind: 'checkboxes', width: 'medium'}, ticked())
  */
 export function matrixFillingRoutes(router: Routes, deps: Deps): void {
   const form = matrixForms(router, deps)
-  const daysLeft = async ({engagement}: FileRead, t: Translate) =>
-    periodText(await periodLeft(deps.db, engagement, deps.clock.today()), t)
+  const daysLeft = async ({engagement}: EngagementWithFile, t: Translate) =>
+    formatDuePeriodNote(await loadRemainingWorkPeriod(deps.db, engagement, deps.clock.today()), t)
   form('library', {
     path: `${base}/library`,
     load: (ctx) => withLibraryOffer(ctx, deps),
@@ -110,7 +110,7 @@ export function matrixFillingRoutes(router: Routes, deps: Deps): void {
     values: ({offer}) => ({ids: offer.ids}),
     view: 'audit/matrix/taking',
     model: async ({offer}, {page}) => ({...(await page()), ...offer.page}),
-    run: (tx, {engagement}, input) => takeFromLibrary(tx, engagement.id, input.ids),
+    run: (tx, {engagement}, input) => copyMatrixRowsFromLibrary(tx, engagement.id, input.ids),
     flash: 'matrix.said.taken',
   })
   form('earlier', {
@@ -125,7 +125,7 @@ export function matrixFillingRoutes(router: Routes, deps: Deps): void {
     values: ({offer}) => ({ids: offer.ids, withProcedures: true}),
     view: 'audit/matrix/taking',
     model: async ({offer}, {page}) => ({...(await page()), ...offer.page}),
-    run: (tx, {engagement}, input, {ctx}) => copyEarlier(tx, engagement.id, {...input, from: queryOf(ctx).from}),
+    run: (tx, {engagement}, input, {ctx}) => copyEarlierMatrixRows(tx, engagement.id, {...input, from: parseQueryParams(ctx).from}),
     flash: 'matrix.said.copied',
   })
   form('tests', {
@@ -143,30 +143,30 @@ export function matrixFillingRoutes(router: Routes, deps: Deps): void {
       ids: {
         options: file.matrix
           .filter(lacksProcedure)
-          .map((row) => ({value: row.id, label: rowLink(row, t).label, help: row.test ?? ''})),
+          .map((row) => ({value: row.id, label: matrixRowLink(row, t).label, help: row.test ?? ''})),
       },
-      officialId: {options: memberOptions(teamOf(file.small, deps.clock.today()))},
+      officialId: {options: teamMemberOptions(listTeamOnDate(file.small, deps.clock.today()))},
     }),
     values: ({file}, ctx) => ({
       ids: file.matrix.filter(lacksProcedure).map(({id}) => id),
       officialId: ctx.state.caller.actor.officialId,
     }),
     page: async (read, t) => ({lead: `${t('matrix.form.tests.lead')} ${await daysLeft(read, t)}`}),
-    run: (tx, {engagement}, input) => makeProcedures(tx, engagement.id, input),
+    run: (tx, {engagement}, input) => createProceduresFromMatrix(tx, engagement.id, input),
     redirect: (_, {engagement}) => programmePath(engagement.id),
     flash: 'matrix.said.made',
   })
 }
 
 async function withLibraryOffer(ctx: Ctx, deps: Deps) {
-  const read = await matrixToWorkOn(ctx, deps)
-  const {inUse} = await libraryOf(deps.db, ctx.state.caller.ability, read.engagement.unitId)
-  return {...read, offer: libraryOffer(read.file, inUse, queryOf(ctx).subject, translatorFor(ctx))}
+  const read = await loadMatrixForEditing(ctx, deps)
+  const {inUse} = await loadMatrixLibrary(deps.db, ctx.state.caller.ability, read.engagement.unitId)
+  return {...read, offer: libraryOffer(read.file, inUse, parseQueryParams(ctx).subject, translatorFor(ctx))}
 }
 
 async function withEarlierOffer(ctx: Ctx, deps: Deps) {
-  const read = await matrixToWorkOn(ctx, deps)
-  const earlier = await matricesToCopy(deps.db, read.engagement, queryOf(ctx).from)
-  const others = await latestWithMatrix(deps.db, read.engagement)
+  const read = await loadMatrixForEditing(ctx, deps)
+  const earlier = await matricesToCopy(deps.db, read.engagement, parseQueryParams(ctx).from)
+  const others = await listEngagementsWithMatrix(deps.db, read.engagement)
   return {...read, offer: earlierOffer(read.file, earlier, others, translatorFor(ctx))}
 }

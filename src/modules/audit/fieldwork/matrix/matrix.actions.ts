@@ -1,39 +1,39 @@
 // Actions on a risk and control matrix: adding, copying and changing rows, linking procedures and findings, and
 // recording test results.
-import {differs, type Tx} from '#core'
+import {hasChangedFields, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {addFinding} from '../../follow-up/finding/draft/draft.actions.ts'
-import {engagementOfTeam} from '../engagement/engagement.actions.ts'
-import {hasReached, isConsulting} from '../engagement/engagement.ts'
-import {findingsInFile, proceduresInFile} from '../engagement/engagement-file.store.ts'
+import {lockEngagementForTeam} from '../engagement/engagement.actions.ts'
+import {hasReachedState, isConsulting} from '../engagement/engagement.ts'
+import {selectEngagementFindings, selectEngagementProcedures} from '../engagement/engagement-file.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
-import {appendProcedures, type Brought} from '../programme/procedure.actions.ts'
-import {sameProcedure} from '../programme/procedure.ts'
-import {approveWhereFree} from '../programme/programme-review.actions.ts'
+import {appendProcedures, type CopiedProcedure} from '../programme/procedure.actions.ts'
+import {isSameProcedure} from '../programme/procedure.ts'
+import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
-import {libraryOf} from './library/library.store.ts'
-import {links, linksWhere, matricesToCopy, matrixOf, rows} from './matrix.store.ts'
+import {loadMatrixLibrary} from './library/library.store.ts'
+import {matrixLinks, listMatrixLinks, matricesToCopy, loadEngagementMatrix, matrixRows} from './matrix.store.ts'
 import {
-  clashes,
-  handsOf,
-  isRetracted,
-  labelsOf,
+  matrixRowsConflict,
+  matrixRowAuthorIds,
+  isFindingRetracted,
+  pickMatrixRowContent,
   lacksProcedure,
   type MatrixRow,
-  mostRows,
-  type RowInput,
-  sameRisk,
+  maxMatrixRows,
+  type MatrixRowInput,
+  isSameRisk,
 } from './matrix.ts'
-import type {MatrixRowTable, RowTexts, TestResult} from './tables.ts'
+import type {MatrixRowTable, MatrixRowContent, TestResult} from './tables.ts'
 
 /**
  * Locks an engagement so that a team member can change its matrix.
  * @throws Refusal not-found: it is a consulting engagement; conflict: the report has been submitted
  */
-export async function matrixFor(tx: Tx, id: string): Promise<EngagementTable> {
-  const engagement = await engagementOfTeam(tx, id)
+export async function lockMatrixEngagement(tx: Tx, id: string): Promise<EngagementTable> {
+  const engagement = await lockEngagementForTeam(tx, id)
   if (isConsulting(engagement)) throw notFound()
-  if (hasReached(engagement, 'final-report')) throw conflict('matrix.problem.reported')
+  if (hasReachedState(engagement, 'final-report')) throw conflict('matrix.problem.reported')
   return engagement
 }
 
@@ -41,14 +41,14 @@ export async function matrixFor(tx: Tx, id: string): Promise<EngagementTable> {
  * Checks that a row conflicts with no other row and links only to this engagement's procedures.
  * @throws Refusal invalid, listing all invalid fields together
  */
-async function assertFits(tx: Tx, engagementId: string, input: RowInput, own: string | null): Promise<void> {
+async function assertValidRow(tx: Tx, engagementId: string, input: MatrixRowInput, own: string | null): Promise<void> {
   const problems: Problem[] = []
-  const other = (await matrixOf(tx.db, engagementId)).find((row) => row.id !== own && clashes(row, input))
+  const other = (await loadEngagementMatrix(tx.db, engagementId)).find((row) => row.id !== own && matrixRowsConflict(row, input))
   if (other) {
     const key = other.control === input.control ? 'twice' : other.control === null ? 'saidNone' : 'hasControl'
     problems.push({field: 'control', message: {key: `matrix.problem.${key}`, values: {number: other.number}}})
   }
-  const known = new Set((await proceduresInFile(tx.db, engagementId)).map(({id}) => id))
+  const known = new Set((await selectEngagementProcedures(tx.db, engagementId)).map(({id}) => id))
   if (input.procedures.some((id) => !known.has(id)))
     problems.push({field: 'procedures', message: {key: 'form.choiceUnknown'}})
   if (problems.length > 0) throw invalid(problems)
@@ -59,63 +59,63 @@ async function assertFits(tx: Tx, engagementId: string, input: RowInput, own: st
  * @returns the ids of the new rows
  * @throws Refusal invalid: the matrix would exceed `maxMatrixRows`
  */
-async function appendRows(tx: Tx, engagement: EngagementTable, some: readonly RowTexts[]) {
-  const existing = await matrixOf(tx.db, engagement.id)
-  if (existing.length + some.length > mostRows) throw invalidField('', 'matrix.problem.full', {most: mostRows})
+async function appendRows(tx: Tx, engagement: EngagementTable, some: readonly MatrixRowContent[]) {
+  const existing = await loadEngagementMatrix(tx.db, engagement.id)
+  if (existing.length + some.length > maxMatrixRows) throw invalidField('', 'matrix.problem.full', {most: maxMatrixRows})
   const next = Math.max(0, ...existing.map(({position}) => position)) + 1
-  const own = {engagementId: engagement.id, hands: withHand(tx, {hands: '[]'}), ...afterDraft(tx, engagement, true)}
-  const newRows = some.map((each, at) => ({...labelsOf(each), ...own, position: next + at}))
-  return rows.addAll(tx, newRows, 'row-added', {unitId: engagement.unitId})
+  const own = {engagementId: engagement.id, hands: addAuthor(tx, {hands: '[]'}), ...markChangedAfterDraft(tx, engagement, true)}
+  const newRows = some.map((each, at) => ({...pickMatrixRowContent(each), ...own, position: next + at}))
+  return matrixRows.addAll(tx, newRows, 'row-added', {unitId: engagement.unitId})
 }
 
 /**
  * Marks a row that changes after the draft report was issued. The agency has seen only the draft's control gaps, so the
  * final report points out such rows.
  */
-const afterDraft = ({today}: Tx, {draftIssuedOn}: EngagementTable, changed: boolean) =>
+const markChangedAfterDraft = ({today}: Tx, {draftIssuedOn}: EngagementTable, changed: boolean) =>
   changed && draftIssuedOn !== null ? {afterDraftOn: today} : {}
 
 /**
  * Returns a row's list of authors, as JSON, with the actor added. An author of the matrix cannot approve the work
  * programme.
  */
-const withHand = ({actor}: Tx, row: Pick<MatrixRowTable, 'hands'>): string =>
-  JSON.stringify([...new Set([...handsOf(row), ...(actor.accountId === null ? [] : [actor.accountId])])])
+const addAuthor = ({actor}: Tx, row: Pick<MatrixRowTable, 'hands'>): string =>
+  JSON.stringify([...new Set([...matrixRowAuthorIds(row), ...(actor.accountId === null ? [] : [actor.accountId])])])
 
 /**
  * Replaces the set of procedures linked to a row.
  * @returns whether any link changed
  */
-async function setProcedures(tx: Tx, {id, unitId}: EngagementTable, row: Hung, wanted: readonly string[]) {
-  const existing = (await linksWhere(tx.db, {rowId: row.id})).filter(({procedureId}) => procedureId !== null)
+async function setProcedures(tx: Tx, {id, unitId}: EngagementTable, row: RowRef, wanted: readonly string[]) {
+  const existing = (await listMatrixLinks(tx.db, {rowId: row.id})).filter(({procedureId}) => procedureId !== null)
   let changed = false
-  for (const {id: procedureId, subject} of await proceduresInFile(tx.db, id)) {
+  for (const {id: procedureId, subject} of await selectEngagementProcedures(tx.db, id)) {
     const link = existing.find((each) => each.procedureId === procedureId)
     if (wanted.includes(procedureId) === (link !== undefined)) continue
     const payload = {matrixRisk: row.risk, auditSubject: subject}
-    if (link) await links.remove(tx, link, 'procedure-unlinked', {unitId, before: payload})
+    if (link) await matrixLinks.remove(tx, link, 'procedure-unlinked', {unitId, before: payload})
     else
-      await links.add(tx, {engagementId: id, rowId: row.id, procedureId}, 'procedure-linked', {unitId, after: payload})
+      await matrixLinks.add(tx, {engagementId: id, rowId: row.id, procedureId}, 'procedure-linked', {unitId, after: payload})
     changed = true
   }
   return changed
 }
 
-type Hung = Pick<MatrixRowTable, 'id' | 'risk'>
+type RowRef = Pick<MatrixRowTable, 'id' | 'risk'>
 
 /**
  * Links more procedures to a row. Also updates the row's version, so that an edit form that is already open reports a
  * conflict.
  */
-async function hangProcedures(tx: Tx, engagement: EngagementTable, row: MatrixRow, ids: readonly string[]) {
+async function linkProcedures(tx: Tx, engagement: EngagementTable, row: MatrixRow, ids: readonly string[]) {
   if (await setProcedures(tx, engagement, row, [...row.procedureIds, ...ids]))
-    await rows.update(tx, row, {hands: withHand(tx, row)})
+    await matrixRows.update(tx, row, {hands: addAuthor(tx, row)})
 }
 
 /** @returns the id of the new row */
-export async function addRow(tx: Tx, engagementId: string, input: RowInput): Promise<string> {
-  const engagement = await matrixFor(tx, engagementId)
-  await assertFits(tx, engagementId, input, null)
+export async function addMatrixRow(tx: Tx, engagementId: string, input: MatrixRowInput): Promise<string> {
+  const engagement = await lockMatrixEngagement(tx, engagementId)
+  await assertValidRow(tx, engagementId, input, null)
   const [id = ''] = await appendRows(tx, engagement, [input])
   await setProcedures(tx, engagement, {id, risk: input.risk}, input.procedures)
   return id
@@ -128,19 +128,19 @@ const noResult = {result: null, resultOn: null, resultByName: null}
  * @returns whether the result was cleared
  * @throws Refusal invalid; conflict: the row has changed meanwhile
  */
-export async function changeRow(tx: Tx, engagementId: string, id: string, input: RowInput): Promise<boolean> {
-  const engagement = await matrixFor(tx, engagementId)
-  const before = await rows.locked(tx, id, input.version, {engagementId})
-  await assertFits(tx, engagementId, input, id)
-  const labels = labelsOf(input)
+export async function changeMatrixRow(tx: Tx, engagementId: string, id: string, input: MatrixRowInput): Promise<boolean> {
+  const engagement = await lockMatrixEngagement(tx, engagementId)
+  const before = await matrixRows.locked(tx, id, input.version, {engagementId})
+  await assertValidRow(tx, engagementId, input, id)
+  const labels = pickMatrixRowContent(input)
   const relinked = await setProcedures(tx, engagement, {id, risk: input.risk}, input.procedures)
   const untested = before.result !== null && before.control !== input.control
-  const hands = relinked || differs(before, labels) ? withHand(tx, before) : before.hands
+  const hands = relinked || hasChangedFields(before, labels) ? addAuthor(tx, before) : before.hands
   const {risk, control, likelihood, impact} = labels
-  const late = afterDraft(tx, engagement, differs(before, {risk, control, likelihood, impact}))
+  const late = markChangedAfterDraft(tx, engagement, hasChangedFields(before, {risk, control, likelihood, impact}))
   const changes = {...labels, hands, ...late, ...(untested && noResult)}
-  await rows.change(tx, before, changes, 'row-changed', {unitId: engagement.unitId})
-  await approveWhereFree(tx, engagement)
+  await matrixRows.change(tx, before, changes, 'row-changed', {unitId: engagement.unitId})
+  await activateProgrammeIfReady(tx, engagement)
   return untested
 }
 
@@ -148,14 +148,14 @@ export async function changeRow(tx: Tx, engagementId: string, id: string, input:
  * Removes a matrix row. Its procedures stay in the work programme.
  * @throws Refusal conflict: the row has a test result or linked findings
  */
-export const rowWithdrawal = rows.withdrawal({
-  parent: matrixFor,
+export const matrixRowWithdrawal = matrixRows.withdrawal({
+  parent: lockMatrixEngagement,
   version: 'none',
   async apply(tx, row, _, {parent: engagement}) {
-    const hung = await linksWhere(tx.db, {rowId: row.id})
-    if (row.result !== null || hung.some(({findingId}) => findingId !== null)) throw conflict('matrix.problem.inUse')
+    const rowLinks = await listMatrixLinks(tx.db, {rowId: row.id})
+    if (row.result !== null || rowLinks.some(({findingId}) => findingId !== null)) throw conflict('matrix.problem.inUse')
     await setProcedures(tx, engagement, row, [])
-    await rows.remove(tx, row, 'row-removed', {unitId: engagement.unitId})
+    await matrixRows.remove(tx, row, 'row-removed', {unitId: engagement.unitId})
   },
 })
 
@@ -167,20 +167,20 @@ type Result = {result: TestResult; resultNote: string; version: number}
  * @throws Refusal forbidden: the auditor's independence is impaired; conflict: fieldwork has not started, the row has
  * no control, or it has changed meanwhile
  */
-export async function recordResult(tx: Tx, engagementId: string, id: string, {version, ...input}: Result) {
-  const engagement = await matrixFor(tx, engagementId)
+export async function recordControlTestResult(tx: Tx, engagementId: string, id: string, {version, ...input}: Result) {
+  const engagement = await lockMatrixEngagement(tx, engagementId)
   await requireUnimpaired(tx, engagement)
-  if (!hasReached(engagement, 'fieldwork')) throw conflict('matrix.problem.notBegun')
-  const row = await rows.locked(tx, id, version, {engagementId})
+  if (!hasReachedState(engagement, 'fieldwork')) throw conflict('matrix.problem.notBegun')
+  const row = await matrixRows.locked(tx, id, version, {engagementId})
   if (row.control === null) throw conflict('matrix.problem.nothingToTest')
   const {unitId} = engagement
-  const late = afterDraft(tx, engagement, differs(row, input))
+  const late = markChangedAfterDraft(tx, engagement, hasChangedFields(row, input))
   const changes = {...input, ...late, resultOn: tx.today, resultByName: tx.actor.name}
-  await rows.change(tx, row, changes, 'result-recorded', {unitId})
-  const findings = await findingsInFile(tx.db, engagementId)
-  for (const link of await linksWhere(tx.db, {rowId: id}))
-    if (findings.some((each) => each.id === link.findingId && isRetracted(each)))
-      await links.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
+  await matrixRows.change(tx, row, changes, 'result-recorded', {unitId})
+  const findings = await selectEngagementFindings(tx.db, engagementId)
+  for (const link of await listMatrixLinks(tx.db, {rowId: id}))
+    if (findings.some((each) => each.id === link.findingId && isFindingRetracted(each)))
+      await matrixLinks.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
 }
 
 
@@ -190,23 +190,23 @@ type Link = {rowId: string; findingId: string}
  * Links a finding to a matrix row.
  * @throws Refusal invalid: the row or finding is not in this engagement, or the finding is withdrawn or already linked
  */
-export async function linkFinding(tx: Tx, engagementId: string, {rowId, findingId}: Link): Promise<void> {
-  const {unitId} = await matrixFor(tx, engagementId)
-  const row = (await matrixOf(tx.db, engagementId)).find(({id}) => id === rowId)
-  const findings = await findingsInFile(tx.db, engagementId)
+export async function linkFindingToMatrixRow(tx: Tx, engagementId: string, {rowId, findingId}: Link): Promise<void> {
+  const {unitId} = await lockMatrixEngagement(tx, engagementId)
+  const row = (await loadEngagementMatrix(tx.db, engagementId)).find(({id}) => id === rowId)
+  const findings = await selectEngagementFindings(tx.db, engagementId)
   const known = findings.some(({id, state}) => id === findingId && state !== 'withdrawn')
   const unknown = [...(row ? [] : ['rowId']), ...(known ? [] : ['findingId'])]
   if (!row || !known) throw invalid(unknown.map((field) => ({field, message: {key: 'form.choiceUnknown'}})))
   if (row.findingIds.includes(findingId)) throw invalidField('findingId', 'matrix.problem.linkedAlready')
-  await links.add(tx, {engagementId, rowId, findingId}, 'finding-linked', {unitId, after: {matrixRisk: row.risk}})
+  await matrixLinks.add(tx, {engagementId, rowId, findingId}, 'finding-linked', {unitId, after: {matrixRisk: row.risk}})
 }
 
-export async function unlinkFinding(tx: Tx, engagementId: string, {rowId, findingId}: Link): Promise<void> {
-  const {unitId} = await matrixFor(tx, engagementId)
-  const row = await rows.locked(tx, rowId, null, {engagementId})
-  const link = (await linksWhere(tx.db, {rowId})).find((each) => each.findingId === findingId)
+export async function unlinkFindingFromMatrixRow(tx: Tx, engagementId: string, {rowId, findingId}: Link): Promise<void> {
+  const {unitId} = await lockMatrixEngagement(tx, engagementId)
+  const row = await matrixRows.locked(tx, rowId, null, {engagementId})
+  const link = (await listMatrixLinks(tx.db, {rowId})).find((each) => each.findingId === findingId)
   if (!link) throw notFound()
-  await links.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
+  await matrixLinks.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
 }
 
 /**
@@ -215,14 +215,14 @@ export async function unlinkFinding(tx: Tx, engagementId: string, {rowId, findin
  * @returns the finding's id
  * @throws Refusal as `addFinding`
  */
-export async function draftFromRow(
+export async function draftFindingFromMatrixRow(
   tx: Tx,
   engagementId: string,
   rowId: string,
   input: {title: string; severity: string},
 ): Promise<string> {
-  const {agencyId} = await matrixFor(tx, engagementId)
-  const row = await rows.locked(tx, rowId, null, {engagementId})
+  const {agencyId} = await lockMatrixEngagement(tx, engagementId)
+  const row = await matrixRows.locked(tx, rowId, null, {engagementId})
   const findingId = await addFinding(tx, engagementId, {
     ...input,
     agencyId,
@@ -235,7 +235,7 @@ export async function draftFromRow(
     papers: [],
     version: 0,
   })
-  await linkFinding(tx, engagementId, {rowId, findingId})
+  await linkFindingToMatrixRow(tx, engagementId, {rowId, findingId})
   return findingId
 }
 
@@ -244,7 +244,7 @@ export async function draftFromRow(
  * Returns the offered items that the user selected.
  * @throws Refusal invalid at `ids`: an id is not among the offered items
  */
-function chosen<T extends {id: string}>(offered: readonly T[], ids: readonly string[]): T[] {
+function requireSelected<T extends {id: string}>(offered: readonly T[], ids: readonly string[]): T[] {
   const some = offered.filter(({id}) => ids.includes(id))
   if (some.length < ids.length) throw invalidField('ids', 'form.choiceUnknown')
   return some
@@ -254,11 +254,11 @@ function chosen<T extends {id: string}>(offered: readonly T[], ids: readonly str
  * Copies the rows whose risk is not yet in the matrix.
  * @returns each copied source row with the id of its copy
  */
-async function take<T extends RowTexts>(tx: Tx, engagement: EngagementTable, some: readonly T[]) {
-  const existing = await matrixOf(tx.db, engagement.id)
+async function copyMissingRows<T extends MatrixRowContent>(tx: Tx, engagement: EngagementTable, some: readonly T[]) {
+  const existing = await loadEngagementMatrix(tx.db, engagement.id)
   const missing: T[] = []
   for (const each of some)
-    if (!existing.some((there) => sameRisk(there, each)) && !missing.some((other) => clashes(other, each)))
+    if (!existing.some((there) => isSameRisk(there, each)) && !missing.some((other) => matrixRowsConflict(other, each)))
       missing.push(each)
   if (missing.length === 0) throw conflict('matrix.problem.allThere')
   const ids = await appendRows(tx, engagement, missing)
@@ -269,11 +269,11 @@ async function take<T extends RowTexts>(tx: Tx, engagement: EngagementTable, som
  * Copies library entries into the matrix.
  * @throws Refusal invalid at `ids`; conflict: the matrix already has all the selected risks
  */
-export async function takeFromLibrary(tx: Tx, engagementId: string, ids: readonly string[]): Promise<void> {
-  const engagement = await matrixFor(tx, engagementId)
-  const {inUse} = await libraryOf(tx.db, tx.ability, engagement.unitId)
-  const taken = await take(tx, engagement, chosen(inUse, ids))
-  rows.tell(tx, {engagementId, unitId: engagement.unitId}, 'taken-from-library', {after: {count: taken.length}})
+export async function copyMatrixRowsFromLibrary(tx: Tx, engagementId: string, ids: readonly string[]): Promise<void> {
+  const engagement = await lockMatrixEngagement(tx, engagementId)
+  const {inUse} = await loadMatrixLibrary(tx.db, tx.ability, engagement.unitId)
+  const taken = await copyMissingRows(tx, engagement, requireSelected(inUse, ids))
+  matrixRows.tell(tx, {engagementId, unitId: engagement.unitId}, 'taken-from-library', {after: {count: taken.length}})
 }
 
 type Copy = {ids: readonly string[]; withProcedures: boolean; from: string | undefined}
@@ -282,22 +282,22 @@ type Copy = {ids: readonly string[]; withProcedures: boolean; from: string | und
  * Copies matrix rows from earlier engagements, without their test results and findings.
  * @throws as `copyMatrixRowsFromLibrary`
  */
-export async function copyEarlier(tx: Tx, engagementId: string, {ids, withProcedures, from}: Copy): Promise<void> {
-  const engagement = await matrixFor(tx, engagementId)
+export async function copyEarlierMatrixRows(tx: Tx, engagementId: string, {ids, withProcedures, from}: Copy): Promise<void> {
+  const engagement = await lockMatrixEngagement(tx, engagementId)
   const earlier = await matricesToCopy(tx.db, engagement, from)
   const offered = earlier.flatMap(({matrix}) => matrix)
-  const taken = await take(tx, engagement, chosen(offered, ids))
+  const taken = await copyMissingRows(tx, engagement, requireSelected(offered, ids))
   for (const {id, title, fiscalYear, number} of earlier) {
     const its = taken.filter(({source}) => source.engagementId === id)
     if (its.length === 0) continue
     const after = {title, fiscalYear, number, count: its.length}
-    rows.tell(tx, {engagementId, unitId: engagement.unitId}, 'copied', {after})
+    matrixRows.tell(tx, {engagementId, unitId: engagement.unitId}, 'copied', {after})
     if (!withProcedures) continue
-    const wanted = (await proceduresInFile(tx.db, id)).map((each) => ({
+    const wanted = (await selectEngagementProcedures(tx.db, id)).map((each) => ({
       procedure: {...each, population: null},
       rowIds: its.filter(({source}) => source.procedureIds.includes(each.id)).map((copy) => copy.id),
     }))
-    await bring(tx, engagement, wanted, null)
+    await addAndLinkProcedures(tx, engagement, wanted, null)
   }
 }
 
@@ -305,32 +305,32 @@ export async function copyEarlier(tx: Tx, engagementId: string, {ids, withProced
  * Creates a work programme procedure from the test described in each selected row.
  * @throws Refusal invalid at `ids` or `officialId`
  */
-export async function makeProcedures(
+export async function createProceduresFromMatrix(
   tx: Tx,
   engagementId: string,
   {ids, officialId}: {ids: readonly string[]; officialId: string | null},
 ): Promise<void> {
-  const engagement = await matrixFor(tx, engagementId)
-  const some = chosen((await matrixOf(tx.db, engagementId)).filter(lacksProcedure), ids)
+  const engagement = await lockMatrixEngagement(tx, engagementId)
+  const some = requireSelected((await loadEngagementMatrix(tx.db, engagementId)).filter(lacksProcedure), ids)
   const wanted = some.map(({id, subject, objective, test}) => ({
     procedure: {subject, purpose: objective, what: test ?? '', population: null, sample: null},
     rowIds: [id],
   }))
-  await bring(tx, engagement, wanted, officialId)
+  await addAndLinkProcedures(tx, engagement, wanted, officialId)
 }
 
-type Wanted = {procedure: Brought; rowIds: string[]}
+type ProcedureWithRows = {procedure: CopiedProcedure; rowIds: string[]}
 
 /** Adds the procedures that the work programme lacks, then links each procedure to its matrix rows. */
-async function bring(tx: Tx, engagement: EngagementTable, all: readonly Wanted[], officialId: string | null) {
+async function addAndLinkProcedures(tx: Tx, engagement: EngagementTable, all: readonly ProcedureWithRows[], officialId: string | null) {
   const wanted = all.filter(({rowIds}) => rowIds.length > 0)
   const procedures = wanted.map(({procedure}) => procedure)
-  const distinct = procedures.filter((each, at) => procedures.findIndex((it) => sameProcedure(it, each)) === at)
+  const distinct = procedures.filter((each, at) => procedures.findIndex((it) => isSameProcedure(it, each)) === at)
   await appendProcedures(tx, engagement, distinct, officialId)
-  const existing = await proceduresInFile(tx.db, engagement.id)
-  for (const row of await matrixOf(tx.db, engagement.id)) {
+  const existing = await selectEngagementProcedures(tx.db, engagement.id)
+  for (const row of await loadEngagementMatrix(tx.db, engagement.id)) {
     const its = wanted.filter(({rowIds}) => rowIds.includes(row.id))
-    const ids = its.flatMap(({procedure}) => existing.find((there) => sameProcedure(there, procedure))?.id ?? [])
-    if (ids.length > 0) await hangProcedures(tx, engagement, row, ids)
+    const ids = its.flatMap(({procedure}) => existing.find((there) => isSameProcedure(there, procedure))?.id ?? [])
+    if (ids.length > 0) await linkProcedures(tx, engagement, row, ids)
   }
 }

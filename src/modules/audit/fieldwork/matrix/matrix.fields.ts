@@ -2,19 +2,19 @@
 
 import {z} from 'zod'
 import {field} from '#web'
-import {anyTicked, choice, problemAt} from '#web/fields'
-import {controlKinds, frequencies, scores} from './matrix.ts'
-import type {RowTexts} from './tables.ts'
+import {optionalTickedValues, choice, problemAt} from '#web/fields'
+import {controlKinds, controlFrequencies, matrixScores} from './matrix.ts'
+import type {MatrixRowContent} from './tables.ts'
 
 /**
  * Parses a score from 1 to 5. Accepts numbers as well as strings, because the starter entries store their scores as
  * numbers.
  */
-const scoreSchema = z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(scores)).transform(Number)
-const score = (name: string) => field.parsedBy(field.radios(scores, `matrix.${name}`), scoreSchema)
-const ofControl = {optional: true, blank: 'matrix.notStated'} as const
+const scoreSchema = z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(matrixScores)).transform(Number)
+const score = (name: string) => field.parsedBy(field.radios(matrixScores, `matrix.${name}`), scoreSchema)
+const controlSelectOptions = {optional: true, blank: 'matrix.notStated'} as const
 
-export const templateFields = {
+export const matrixTemplateFields = {
   subject: field.text(240, {help: true}),
   objective: field.text(2000, {help: true}),
   risk: field.textarea(2000, {help: true, rows: 2}),
@@ -22,17 +22,17 @@ export const templateFields = {
   impact: score('impact'),
   control: field.textarea(2000, {help: true, optional: true, rows: 3}),
   controlOwner: field.text(240, {help: true, optional: true}),
-  frequency: field.select(frequencies, 'matrix.frequency', ofControl),
-  controlKind: field.select(controlKinds, 'matrix.controlKind', {...ofControl, help: true}),
+  frequency: field.select(controlFrequencies, 'matrix.frequency', controlSelectOptions),
+  controlKind: field.select(controlKinds, 'matrix.controlKind', {...controlSelectOptions, help: true}),
   test: field.textarea(4000, {help: true, optional: true, rows: 3}),
 }
 
-export const rowFields = {
-  ...templateFields,
-  procedures: field.custom({kind: 'checkboxes', optional: true}, anyTicked()),
+export const matrixRowFields = {
+  ...matrixTemplateFields,
+  procedures: field.custom({kind: 'checkboxes', optional: true}, optionalTickedValues()),
 }
 
-export const checkControl = ({control, controlOwner, frequency, controlKind}: Partial<RowTexts>) =>
+export const validateControlDetails = ({control, controlOwner, frequency, controlKind}: Partial<MatrixRowContent>) =>
   control === null && (controlOwner || frequency || controlKind)
     ? [problemAt('control', 'matrix.problem.noControl')]
     : []

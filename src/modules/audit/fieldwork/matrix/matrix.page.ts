@@ -2,45 +2,45 @@
 
 import {can} from '#core'
 import {confirmButton, type PersonalReader, pageHead} from '#web'
-import {stateBadge, takesDrafts} from '../../follow-up/finding/finding.ts'
-import {engagementPath, hasReached} from '../engagement/engagement.ts'
+import {findingStateBadge, acceptsDraftFindings} from '../../follow-up/finding/finding.ts'
+import {engagementPath, hasReachedState} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {programmePath} from '../programme/procedure.ts'
-import {stateBadgeOf} from '../programme/programme.page.ts'
-import {above, type FileRead, mayWork} from '../programme/programme-reading.ts'
+import {programmeStateBadge} from '../programme/programme.page.ts'
+import {crumbsToEngagement, type EngagementWithFile, canWorkOnEngagement} from '../programme/programme-reading.ts'
 import {programmeState} from '../programme/programme-review.ts'
-import {inspects} from '../team/inspected.ts'
-import {libraryPath} from './library/library.ts'
+import {canInspectFindings} from '../team/inspected.ts'
+import {matrixLibraryPath} from './library/library.ts'
 import type {EarlierMatrix} from './matrix.store.ts'
-import {isWeak, lacksProcedure, levelsFrom, type MatrixRow, matrixPath, rowPath, sameRisk} from './matrix.ts'
+import {isControlWeak, lacksProcedure, matrixRiskThresholds, type MatrixRow, matrixPath, matrixRowPath, isSameRisk} from './matrix.ts'
 import {matrixCrumbs} from './matrix-reading.ts'
-import {findingLink, findingsOn, noteOf, rowLink, standingBadge, textsShown} from './matrix-text.ts'
+import {findingLink, listMatrixRowFindings, currentResultNote, matrixRowLink, controlStatusBadge, formatMatrixRowTexts} from './matrix-text.ts'
 
 /**
  * The data for the matrix pages. `earlier` is empty for users who may see only this engagement. `barred` is true if the
  * user's objectivity is impaired.
  */
-export type MatrixRead = FileRead & {earlier: EarlierMatrix[]; barred: boolean}
+export type MatrixPageInput = EngagementWithFile & {earlier: EarlierMatrix[]; barred: boolean}
 
-function mayOf({engagement, file, barred}: MatrixRead, reader: PersonalReader) {
-  const edits = mayWork(file, reader) && !hasReached(engagement, 'final-report')
-  const judges = edits && !barred && hasReached(engagement, 'fieldwork')
-  return {edits, judges, sees: inspects(reader.ability, engagement)}
+function matrixPermissions({engagement, file, barred}: MatrixPageInput, reader: PersonalReader) {
+  const edits = canWorkOnEngagement(file, reader) && !hasReachedState(engagement, 'final-report')
+  const judges = edits && !barred && hasReachedState(engagement, 'fieldwork')
+  return {edits, judges, sees: canInspectFindings(reader.ability, engagement)}
 }
 
 /** Builds the matrix page. `copies` is true if there is an earlier matrix to copy from. */
-export function matrixPage(read: MatrixRead & {copies: boolean}, reader: PersonalReader) {
+export function matrixPage(read: MatrixPageInput & {copies: boolean}, reader: PersonalReader) {
   const {engagement, file, copies} = read
   const {ability, t} = reader
   const {matrix} = file
-  const {edits, sees} = mayOf(read, reader)
+  const {edits, sees} = matrixPermissions(read, reader)
   const base = matrixPath(engagement.id)
   const state = programmeState(file)
   const item = (key: string, href: string, icon: string) => ({label: t(key), href, icon})
   return {
-    ...pageHead(t('matrix.title'), ...above(engagement, t)),
+    ...pageHead(t('matrix.title'), ...crumbsToEngagement(engagement, t)),
     lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
-    state: matrix.length > 0 && state !== 'empty' ? stateBadgeOf(state, t) : null,
+    state: matrix.length > 0 && state !== 'empty' ? programmeStateBadge(state, t) : null,
     add: edits ? `${base}/rows/new` : null,
     library: edits ? `${base}/library` : null,
     copy: edits && copies ? `${base}/earlier` : null,
@@ -49,26 +49,26 @@ export function matrixPage(read: MatrixRead & {copies: boolean}, reader: Persona
       ...(matrix.length > 0 ? [item('matrix.print', `${base}/print`, 'printer')] : []),
       item('programme.planPrint', `${engagementPath(engagement.id)}/plan/print`, 'printer'),
       ...(can(ability, 'read', 'MatrixTemplate', engagement)
-        ? [item('matrix.library.title', libraryPath, 'sheet')]
+        ? [item('matrix.library.title', matrixLibraryPath, 'sheet')]
         : []),
     ],
-    notices: edits ? noticesOf(file, sees, reader) : [],
+    notices: edits ? buildNotices(file, sees, reader) : [],
     subjects: [...Map.groupBy(matrix, ({subject}) => subject)].map(([subject, some]) => ({
       subject,
-      rows: some.map((row) => rowShown(row, read, reader)),
+      rows: some.map((row) => buildRowView(row, read, reader)),
     })),
     total: matrix.length,
-    levels: t('matrix.levels', levelsFrom),
+    levels: t('matrix.levels', matrixRiskThresholds),
     risks: engagement.risks,
     empty: {why: t('matrix.none'), todo: edits ? t('matrix.noneTodo') : null, action: null},
   }
 }
 
 /** Builds the notices about remaining work on the matrix. Only a missing sign-off blocks the engagement. */
-function noticesOf(file: EngagementFile, sees: boolean, {t}: PersonalReader) {
+function buildNotices(file: EngagementFile, sees: boolean, {t}: PersonalReader) {
   const {engagement, matrix, findings} = file
   const lacking = matrix.filter(lacksProcedure).length
-  const silent = sees && hasReached(engagement, 'fieldwork') ? matrix.filter((row) => isUnsaid(row, findings)) : []
+  const silent = sees && hasReachedState(engagement, 'fieldwork') ? matrix.filter((row) => isWeakWithoutFinding(row, findings)) : []
   const notice = (tone: string, key: string, items: {text: string; href: string}[], count = items.length) => ({
     tone,
     title: t(`matrix.notice.${key}`, {count}),
@@ -77,7 +77,7 @@ function noticesOf(file: EngagementFile, sees: boolean, {t}: PersonalReader) {
   })
   const sign = {text: t('matrix.notice.sign'), href: programmePath(engagement.id)}
   const make = {text: t('matrix.form.tests.title'), href: `${matrixPath(engagement.id)}/tests`}
-  const named = silent.map((row) => rowLink(row, t)).map(({label, href}) => ({text: label, href}))
+  const named = silent.map((row) => matrixRowLink(row, t)).map(({label, href}) => ({text: label, href}))
   return [
     ...(programmeState(file) === 'changed' ? [notice('attention', 'changed', [sign])] : []),
     ...(lacking > 0 ? [notice('info', 'lacking', [make], lacking)] : []),
@@ -85,25 +85,25 @@ function noticesOf(file: EngagementFile, sees: boolean, {t}: PersonalReader) {
   ]
 }
 
-const isUnsaid = (row: MatrixRow, findings: EngagementFile['findings']): boolean =>
-  isWeak(row) && findingsOn(row, findings).length === 0
+const isWeakWithoutFinding = (row: MatrixRow, findings: EngagementFile['findings']): boolean =>
+  isControlWeak(row) && listMatrixRowFindings(row, findings).length === 0
 
-function rowShown(row: MatrixRow, read: MatrixRead, reader: PersonalReader) {
+function buildRowView(row: MatrixRow, read: MatrixPageInput, reader: PersonalReader) {
   const {engagement, file, earlier} = read
   const {t} = reader
-  const {judges, sees} = mayOf(read, reader)
-  const path = rowPath(row)
+  const {judges, sees} = matrixPermissions(read, reader)
+  const path = matrixRowPath(row)
   const before = earlier
     .flatMap(({fiscalYear, matrix}) => matrix.map((each) => ({...each, fiscalYear})))
-    .find((each) => sameRisk(each, row) && each.control === row.control && each.result !== null)
+    .find((each) => isSameRisk(each, row) && each.control === row.control && each.result !== null)
   return {
     id: row.id,
     number: row.number,
     href: path,
-    ...textsShown(row, t),
-    standing: standingBadge(row, t),
-    note: noteOf(row),
-    before: before ? t('matrix.before', {year: before.fiscalYear, result: standingBadge(before, t).label}) : null,
+    ...formatMatrixRowTexts(row, t),
+    standing: controlStatusBadge(row, t),
+    note: currentResultNote(row),
+    before: before ? t('matrix.before', {year: before.fiscalYear, result: controlStatusBadge(before, t).label}) : null,
     procedures: file.procedures.flatMap(({id, subject}, at) =>
       row.procedureIds.includes(id)
         ? {
@@ -113,19 +113,19 @@ function rowShown(row: MatrixRow, read: MatrixRead, reader: PersonalReader) {
           }
         : [],
     ),
-    findings: sees ? findingsOn(row, file.findings).map((each) => findingLink(each, t)) : [],
+    findings: sees ? listMatrixRowFindings(row, file.findings).map((each) => findingLink(each, t)) : [],
     record: judges && row.control !== null ? `${path}/result` : null,
   }
 }
 
-export function rowPage(row: MatrixRow, read: MatrixRead, reader: PersonalReader) {
+export function matrixRowPage(row: MatrixRow, read: MatrixPageInput, reader: PersonalReader) {
   const {engagement, file} = read
   const {ability, t} = reader
-  const {edits, sees} = mayOf(read, reader)
+  const {edits, sees} = matrixPermissions(read, reader)
   const base = matrixPath(engagement.id)
-  const path = rowPath(row)
+  const path = matrixRowPath(row)
   const title = t('matrix.rowTitle', {number: row.number})
-  const shown = rowShown(row, read, reader)
+  const shown = buildRowView(row, read, reader)
   const button = (key: string, action: string, more: {danger?: true} = {}) =>
     confirmButton({action, label: t(`matrix.${key}.label`), what: t(`matrix.${key}.what`), ...more}, t)
   const free = file.findings.some(({id, state}) => state !== 'withdrawn' && !row.findingIds.includes(id))
@@ -153,12 +153,12 @@ export function rowPage(row: MatrixRow, read: MatrixRead, reader: PersonalReader
       .filter(({id}) => sees && row.findingIds.includes(id))
       .map((each) => ({
         ...findingLink(each, t),
-        state: stateBadge(each, t),
+        state: findingStateBadge(each, t),
         removal: edits ? button('unlink', `${path}/findings/${each.id}/removal`) : null,
       })),
     edit: edits ? `${path}/edit` : null,
     another: edits && row.control !== null ? `${base}/rows/new?like=${row.id}` : null,
-    draft: edits && takesDrafts(engagement) ? `${path}/findings/new` : null,
+    draft: edits && acceptsDraftFindings(engagement) ? `${path}/findings/new` : null,
     link: edits && free ? `${base}/findings?rowId=${row.id}` : null,
     keep: edits && can(ability, 'edit', 'MatrixTemplate', engagement) ? button('keep', `${path}/library`) : null,
     removal: edits && unused ? button('removal', `${path}/removal`, {danger: true}) : null,

@@ -1,25 +1,25 @@
 // Builds the printed risk and control matrix and the report's section about it, always in Thai.
 
 import {translator} from '#core'
-import {cell, type DocumentBlock, figure, heading, text} from '#services/approvals'
+import {documentCell, type DocumentBlock, numericCell, headingBlock, textBlock} from '#services/approvals'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {gapsOf, levelOf, levelsFrom, type MatrixRow, type Standing, standingOf} from './matrix.ts'
-import {caveatsOf, controlText, findingsOn, levelBadge, noteOf} from './matrix-text.ts'
+import {listControlGaps, calculateMatrixRiskLevel, matrixRiskThresholds, type MatrixRow, type MatrixControlStatus, matrixControlStatus} from './matrix.ts'
+import {listGapCaveats, formatControlDetails, listMatrixRowFindings, matrixRiskBadge, currentResultNote} from './matrix-text.ts'
 
 const t = translator('th')
 
 type MatrixPageData = Pick<EngagementFile, 'matrix'> & {findings: readonly FindingTable[]}
 
-const stacked = (...lines: (string | null | false)[]) => cell(lines.filter(Boolean).join('\n') || '-')
+const multilineCell = (...lines: (string | null | false)[]) => documentCell(lines.filter(Boolean).join('\n') || '-')
 /** Puts text in parentheses, because Thai has no full stop to separate the parts of a cell. */
-const beside = (text: string | null) => text && `(${text})`
-const listed = (label: string, numbers: readonly number[]) => numbers.length > 0 && `(${label} ${numbers.join(', ')})`
+const parenthesise = (text: string | null) => text && `(${text})`
+const formatNumberList = (label: string, numbers: readonly number[]) => numbers.length > 0 && `(${label} ${numbers.join(', ')})`
 
-function resultCell(row: MatrixRow, standing: Standing | 'unrecorded', findings: MatrixPageData['findings']) {
-  const numbers = findingsOn(row, findings).map(({number}) => number)
-  const text = [t(`matrix.standing.${standing}`), noteOf(row)].filter(Boolean).join(': ')
-  return stacked(text, listed('ข้อตรวจพบที่', numbers), ...caveatsOf(row, findings, t).map(beside))
+function resultCell(row: MatrixRow, status: MatrixControlStatus | 'unrecorded', findings: MatrixPageData['findings']) {
+  const numbers = listMatrixRowFindings(row, findings).map(({number}) => number)
+  const text = [t(`matrix.standing.${status}`), currentResultNote(row)].filter(Boolean).join(': ')
+  return multilineCell(text, formatNumberList('ข้อตรวจพบที่', numbers), ...listGapCaveats(row, findings, t).map(parenthesise))
 }
 
 /**
@@ -33,24 +33,24 @@ export function matrixBlocks(
   const numbers = (row: MatrixRow) => procedures.flatMap(({id}, at) => (row.procedureIds.includes(id) ? at + 1 : []))
   const head = ['เรื่องและวัตถุประสงค์', 'ความเสี่ยง', 'ระดับ', 'การควบคุม', 'วิธีทดสอบ', ...(results ? ['ผลการทดสอบ'] : [])]
   const rows = matrix.map((row) => [
-    figure(String(row.number)),
-    stacked(row.subject, `วัตถุประสงค์: ${row.objective}`),
-    stacked(row.risk),
-    stacked(levelBadge(row, t).label, `${row.likelihood}×${row.impact}`),
-    stacked(row.control ?? t('matrix.standing.no-control'), beside(controlText(row, t))),
-    stacked(row.test, listed('แนวการตรวจสอบข้อ', numbers(row))),
-    ...(results ? [resultCell(row, standingOf(row), results.findings)] : []),
+    numericCell(String(row.number)),
+    multilineCell(row.subject, `วัตถุประสงค์: ${row.objective}`),
+    multilineCell(row.risk),
+    multilineCell(matrixRiskBadge(row, t).label, `${row.likelihood}×${row.impact}`),
+    multilineCell(row.control ?? t('matrix.standing.no-control'), parenthesise(formatControlDetails(row, t))),
+    multilineCell(row.test, formatNumberList('แนวการตรวจสอบข้อ', numbers(row))),
+    ...(results ? [resultCell(row, matrixControlStatus(row), results.findings)] : []),
   ])
-  return [{kind: 'table', head: [figure('ที่'), ...head.map(cell)], rows}, text(t('matrix.levels', levelsFrom))]
+  return [{kind: 'table', head: [numericCell('ที่'), ...head.map(documentCell)], rows}, textBlock(t('matrix.levels', matrixRiskThresholds))]
 }
 
 /**
  * Returns a row's status as the report states it. A control without a result is 'unrecorded' instead of 'open', because
  * no result will follow and it is unknown whether the control was tested.
  */
-export function reportedStanding(row: MatrixRow) {
-  const standing = standingOf(row)
-  return standing === 'open' ? 'unrecorded' : standing
+export function reportedControlStatus(row: MatrixRow) {
+  const status = matrixControlStatus(row)
+  return status === 'open' ? 'unrecorded' : status
 }
 
 /** Counts the risks. A risk with several controls has several rows, and counts once. */
@@ -61,14 +61,14 @@ export const countRisks = (matrix: readonly MatrixRow[]): number =>
  * Summarises in Thai how many risks and controls there are, with their test results. Also names the rows recorded as
  * effective after the draft report, so that no gap disappears unexplained.
  */
-export function summaryOf(matrix: readonly MatrixRow[]): string {
-  const count = (standing: Standing | 'unrecorded') => matrix.filter((row) => reportedStanding(row) === standing).length
+export function formatMatrixSummary(matrix: readonly MatrixRow[]): string {
+  const count = (status: MatrixControlStatus | 'unrecorded') => matrix.filter((row) => reportedControlStatus(row) === status).length
   const risks = countRisks(matrix)
   const bare = count('no-control')
   const controls = matrix.length - count('no-control')
   const fared = (['effective', 'in-part', 'failed', 'not-tested', 'unrecorded'] as const)
-    .filter((standing) => count(standing) > 0)
-    .map((standing) => `${t(`matrix.standing.${standing}`)} ${count(standing)} รายการ`)
+    .filter((status) => count(status) > 0)
+    .map((status) => `${t(`matrix.standing.${status}`)} ${count(status)} รายการ`)
   const cleared = matrix.filter(({result, afterDraftOn}) => result === 'effective' && afterDraftOn !== null)
   return [
     `ได้ประเมินความเสี่ยง ${risks} ข้อ`,
@@ -85,13 +85,13 @@ export function summaryOf(matrix: readonly MatrixRow[]): string {
  * Builds the report's section on the matrix: the counts, and the control gaps with their risk levels. The agency and
  * other readers see nothing else of the matrix. Empty if the engagement has no matrix.
  */
-export function gapBlocks({matrix, findings}: MatrixPageData): DocumentBlock[] {
+export function controlGapBlocks({matrix, findings}: MatrixPageData): DocumentBlock[] {
   if (matrix.length === 0) return []
-  const rows = gapsOf(matrix).map((row) => [
-    stacked(row.risk, `(ความเสี่ยง${t(`matrix.levelName.${levelOf(row).level}`)})`),
-    stacked(row.control),
-    resultCell(row, reportedStanding(row), findings),
+  const rows = listControlGaps(matrix).map((row) => [
+    multilineCell(row.risk, `(ความเสี่ยง${t(`matrix.levelName.${calculateMatrixRiskLevel(row).level}`)})`),
+    multilineCell(row.control),
+    resultCell(row, reportedControlStatus(row), findings),
   ])
-  const table: DocumentBlock = {kind: 'table', head: ['ความเสี่ยง', 'การควบคุม', 'ช่องว่างที่พบ'].map(cell), rows}
-  return [heading('ผลการประเมินความเสี่ยงและการควบคุม'), text(summaryOf(matrix)), ...(rows.length > 0 ? [table] : [])]
+  const table: DocumentBlock = {kind: 'table', head: ['ความเสี่ยง', 'การควบคุม', 'ช่องว่างที่พบ'].map(documentCell), rows}
+  return [headingBlock('ผลการประเมินความเสี่ยงและการควบคุม'), textBlock(formatMatrixSummary(matrix)), ...(rows.length > 0 ? [table] : [])]
 }

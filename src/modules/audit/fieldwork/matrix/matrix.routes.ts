@@ -1,37 +1,37 @@
 import {can, type Deps, type Translate} from '#core'
-import {conflict, idsOf} from '#lib'
+import {conflict, pluckIds} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show, withdrawalButton} from '#web'
-import {severityField, titleField, wordOptions} from '../../follow-up/finding/finding.fields.ts'
-import {findingPath, takesDrafts} from '../../follow-up/finding/finding.ts'
-import {severitiesOn} from '../../follow-up/finding/severity.ts'
-import {hasReached} from '../engagement/engagement.ts'
+import {type Ctx, field, formGroup, parseQueryParams, type Routes, getPageReader, show, withdrawalButton} from '#web'
+import {severityField, findingTitleField, officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
+import {findingPath, acceptsDraftFindings} from '../../follow-up/finding/finding.ts'
+import {loadSeverityLevels} from '../../follow-up/finding/severity.ts'
+import {hasReachedState} from '../engagement/engagement.ts'
 import {matrixSheet} from '../engagement/engagement-plan.paper.ts'
-import {engagementOf, type FileRead} from '../programme/programme-reading.ts'
-import {inspects} from '../team/inspected.ts'
-import {isBarred} from '../team/unimpaired.ts'
-import {saveToLibrary} from './library/library.actions.ts'
-import {libraryOf} from './library/library.store.ts'
+import {loadRequestedEngagement, type EngagementWithFile} from '../programme/programme-reading.ts'
+import {canInspectFindings} from '../team/inspected.ts'
+import {isBarredByImpairment} from '../team/unimpaired.ts'
+import {saveMatrixRowToLibrary} from './library/library.actions.ts'
+import {loadMatrixLibrary} from './library/library.store.ts'
 import {
-  addRow,
-  changeRow,
-  draftFromRow,
-  linkFinding,
-  recordResult,
-  rowWithdrawal,
-  unlinkFinding,
+  addMatrixRow,
+  changeMatrixRow,
+  draftFindingFromMatrixRow,
+  linkFindingToMatrixRow,
+  recordControlTestResult,
+  matrixRowWithdrawal,
+  unlinkFindingFromMatrixRow,
 } from './matrix.actions.ts'
-import {checkControl, rowFields} from './matrix.fields.ts'
-import {type MatrixRead, matrixPage, rowPage} from './matrix.page.ts'
-import {earlierMatrices, latestWithMatrix} from './matrix.store.ts'
-import {type MatrixRow, matrixPath, results, rowPath} from './matrix.ts'
-import {matrixCrumbs, matrixFileOf, matrixForms, matrixToWorkOn, requireMatrixOpen, rowIn} from './matrix-reading.ts'
-import {findingLink, rowLink} from './matrix-text.ts'
+import {validateControlDetails, matrixRowFields} from './matrix.fields.ts'
+import {type MatrixPageInput, matrixPage, matrixRowPage} from './matrix.page.ts'
+import {earlierMatrices, listEngagementsWithMatrix} from './matrix.store.ts'
+import {type MatrixRow, matrixPath, controlTestResults, matrixRowPath} from './matrix.ts'
+import {matrixCrumbs, loadMatrixFile, matrixForms, loadMatrixForEditing, requireMatrixOpen, requireMatrixRow} from './matrix-reading.ts'
+import {findingLink, matrixRowLink} from './matrix-text.ts'
 
 const base = matrixPath(':id')
-const one = `${base}/rows/:row`
+const rowRoute = `${base}/rows/:row`
 
-type RowRead = FileRead & {row: MatrixRow}
+type RowRead = EngagementWithFile & {row: MatrixRow}
 
 /** The matrix of an engagement: its rows, their results and their findings. */
 export function matrixRoutes(router: Routes, deps: Deps): void {
@@ -41,19 +41,19 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
   const form = matrixForms(router, deps)
   const rowForm = {
     requireOpen: requireMatrixOpen,
-    fields: rowFields,
-    widgets: (read: FileRead, t: Translate, ctx: Ctx) => rowWidgets(ctx, deps, read, t),
-    check: checkControl,
+    fields: matrixRowFields,
+    widgets: (read: EngagementWithFile, t: Translate, ctx: Ctx) => rowWidgets(ctx, deps, read, t),
+    check: validateControlDetails,
   }
   const ofRow = {
     async load(ctx: Ctx): Promise<RowRead> {
-      const read = await matrixToWorkOn(ctx, deps)
-      return {...read, row: rowIn(ctx, read)}
+      const read = await loadMatrixForEditing(ctx, deps)
+      return {...read, row: requireMatrixRow(ctx, read)}
     },
     version: ({row}: RowRead) => row.version,
     page: ({engagement, row}: RowRead, t: Translate) => ({
-      above: [...matrixCrumbs(engagement, t), {label: t('matrix.rowTitle', {number: row.number}), href: rowPath(row)}],
-      back: rowPath(row),
+      above: [...matrixCrumbs(engagement, t), {label: t('matrix.rowTitle', {number: row.number}), href: matrixRowPath(row)}],
+      back: matrixRowPath(row),
     }),
   }
   form('new', {
@@ -63,55 +63,55 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     values({file}, ctx) {
       // The `like` parameter is the id of a row whose risk is copied, so that another control can be added for that
       // risk.
-      const like = file.matrix.find(({id}) => id === queryOf(ctx).like)
+      const like = file.matrix.find(({id}) => id === parseQueryParams(ctx).like)
       const {subject, objective, risk, likelihood, impact} = like ?? {subject: file.matrix.at(-1)?.subject}
       return {subject, objective, risk, likelihood, impact}
     },
-    run: (tx, {engagement}, input, {version}) => addRow(tx, engagement.id, {...input, version}),
+    run: (tx, {engagement}, input, {version}) => addMatrixRow(tx, engagement.id, {...input, version}),
     flash: 'matrix.said.added',
   })
   form('edit', {
-    path: `${one}/edit`,
+    path: `${rowRoute}/edit`,
     ...ofRow,
     ...rowForm,
     values: ({file, row}) => ({
       ...row,
-      procedures: idsOf(file.procedures).filter((id) => row.procedureIds.includes(id)),
+      procedures: pluckIds(file.procedures).filter((id) => row.procedureIds.includes(id)),
     }),
     page: (read, t) => ({
       ...ofRow.page(read, t),
       ...(read.row.result !== null && {lead: t('matrix.form.edit.leadTested')}),
     }),
-    run: (tx, {row}, input, {version}) => changeRow(tx, row.engagementId, row.id, {...input, version}),
-    redirect: (_, {row}) => rowPath(row),
+    run: (tx, {row}, input, {version}) => changeMatrixRow(tx, row.engagementId, row.id, {...input, version}),
+    redirect: (_, {row}) => matrixRowPath(row),
     flash: (untested) => (untested ? 'matrix.said.untested' : 'matrix.said.changed'),
   })
   form('result', {
-    path: `${one}/result`,
+    path: `${rowRoute}/result`,
     ...ofRow,
     requireOpen(read) {
       requireMatrixOpen(read)
-      if (!hasReached(read.engagement, 'fieldwork')) throw conflict('matrix.problem.notBegun')
+      if (!hasReachedState(read.engagement, 'fieldwork')) throw conflict('matrix.problem.notBegun')
       if (read.row.control === null) throw conflict('matrix.problem.nothingToTest')
     },
-    fields: {result: field.radios(results, 'matrix.standing'), resultNote: field.textarea(2000, {help: true})},
+    fields: {result: field.radios(controlTestResults, 'matrix.standing'), resultNote: field.textarea(2000, {help: true})},
     values: ({row}) => row,
     lead: ({row}) => ({control: row.control ?? '', risk: row.risk}),
-    run: (tx, {row}, input, {version}) => recordResult(tx, row.engagementId, row.id, {...input, version}),
+    run: (tx, {row}, input, {version}) => recordControlTestResult(tx, row.engagementId, row.id, {...input, version}),
     flash: 'matrix.said.recorded',
   })
   form('draft', {
-    path: `${one}/findings/new`,
-    postTo: `${one}/findings`,
+    path: `${rowRoute}/findings/new`,
+    postTo: `${rowRoute}/findings`,
     ...ofRow,
     requireOpen(read) {
       requireMatrixOpen(read)
-      if (!takesDrafts(read.engagement)) throw conflict('finding.problem.notNow')
+      if (!acceptsDraftFindings(read.engagement)) throw conflict('finding.problem.notNow')
     },
-    fields: {title: titleField, severity: severityField},
-    widgets: async () => ({severity: {options: wordOptions(await severitiesOn(deps.db, deps.clock.today()))}}),
+    fields: {title: findingTitleField, severity: severityField},
+    widgets: async () => ({severity: {options: officeValueOptions(await loadSeverityLevels(deps.db, deps.clock.today()))}}),
     values: ({row}) => ({title: row.risk.length <= 240 ? row.risk : ''}),
-    run: (tx, {row}, input) => draftFromRow(tx, row.engagementId, row.id, input),
+    run: (tx, {row}, input) => draftFindingFromMatrixRow(tx, row.engagementId, row.id, input),
     redirect: findingPath,
     flash: 'matrix.said.drafted',
   })
@@ -121,45 +121,45 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     fields: {findingId: field.reference(), rowId: field.reference()},
     widgets({file}, t) {
       const standing = file.findings.filter(({state}) => state !== 'withdrawn')
-      const labelOf = (row: MatrixRow) => [rowLink(row, t).label, row.control].filter(Boolean).join(' – ')
+      const labelOf = (row: MatrixRow) => [matrixRowLink(row, t).label, row.control].filter(Boolean).join(' – ')
       return {
         findingId: {options: standing.map((finding) => ({value: finding.id, label: findingLink(finding, t).label}))},
         rowId: {options: file.matrix.map((row) => ({value: row.id, label: labelOf(row)}))},
       }
     },
-    values: (_, ctx) => queryOf(ctx),
+    values: (_, ctx) => parseQueryParams(ctx),
     async run(tx, {engagement}, input) {
-      await linkFinding(tx, engagement.id, input)
+      await linkFindingToMatrixRow(tx, engagement.id, input)
       return {engagementId: engagement.id, id: input.rowId}
     },
-    redirect: rowPath,
+    redirect: matrixRowPath,
     flash: 'matrix.said.linked',
   })
 
   const button = formGroup(router, deps, {
     messages: 'matrix',
     flashOf: (name) => `matrix.said.${name}`,
-    load: async (ctx) => ({engagementId: (await engagementOf(ctx, deps)).id, id: String(ctx.params.row)}),
-    back: rowPath,
+    load: async (ctx) => ({engagementId: (await loadRequestedEngagement(ctx, deps)).id, id: String(ctx.params.row)}),
+    back: matrixRowPath,
   })
   button('removed', {
-    postTo: `${one}/removal`,
-    ...withdrawalButton(deps, rowWithdrawal, 'row'),
+    postTo: `${rowRoute}/removal`,
+    ...withdrawalButton(deps, matrixRowWithdrawal, 'row'),
     redirect: (_, {engagementId}) => matrixPath(engagementId),
   })
-  button('kept', {postTo: `${one}/library`, run: (tx, {engagementId, id}) => saveToLibrary(tx, engagementId, id)})
+  button('kept', {postTo: `${rowRoute}/library`, run: (tx, {engagementId, id}) => saveMatrixRowToLibrary(tx, engagementId, id)})
   button('unlinked', {
-    postTo: `${one}/findings/:finding/removal`,
+    postTo: `${rowRoute}/findings/:finding/removal`,
     run: (tx, {engagementId, id}, _, {param}) =>
-      unlinkFinding(tx, engagementId, {rowId: id, findingId: param('finding')}),
+      unlinkFindingFromMatrixRow(tx, engagementId, {rowId: id, findingId: param('finding')}),
   })
 
   router.get(`${base}/rows/:row`, (ctx) => showRow(ctx, deps))
 }
 
-async function rowWidgets(ctx: Ctx, {db}: Deps, {engagement, file}: FileRead, t: Translate) {
+async function rowWidgets(ctx: Ctx, {db}: Deps, {engagement, file}: EngagementWithFile, t: Translate) {
   const {matrix, small, procedures} = file
-  const {inUse} = await libraryOf(db, ctx.state.caller.ability, engagement.unitId)
+  const {inUse} = await loadMatrixLibrary(db, ctx.state.caller.ability, engagement.unitId)
   const objectives = [...small.objective.map(({words}) => words ?? ''), ...matrix.map(({objective}) => objective)]
   const options = procedures.map(({id, subject, what}, at) => ({
     value: id,
@@ -173,8 +173,8 @@ async function rowWidgets(ctx: Ctx, {db}: Deps, {engagement, file}: FileRead, t:
   }
 }
 
-async function readMatrix(ctx: Ctx, deps: Deps): Promise<MatrixRead> {
-  const read = await matrixFileOf(ctx, deps)
+async function readMatrix(ctx: Ctx, deps: Deps): Promise<MatrixPageInput> {
+  const read = await loadMatrixFile(ctx, deps)
   const {engagement} = read
   const {ability, actor} = ctx.state.caller
   // Peer reviewers and external assessors may read only this engagement, not earlier engagements.
@@ -182,23 +182,23 @@ async function readMatrix(ctx: Ctx, deps: Deps): Promise<MatrixRead> {
   return {
     ...read,
     earlier: readsAll ? await earlierMatrices(deps.db, engagement) : [],
-    barred: await isBarred(deps.db, engagement, actor.officialId, deps.clock.today()),
+    barred: await isBarredByImpairment(deps.db, engagement, actor.officialId, deps.clock.today()),
   }
 }
 
 async function showMatrix(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readMatrix(ctx, deps)
-  const copies = (await latestWithMatrix(deps.db, read.engagement)).length > 0
-  show(ctx, deps, 'audit/matrix/show', matrixPage({...read, copies}, readerOf(ctx, deps)))
+  const copies = (await listEngagementsWithMatrix(deps.db, read.engagement)).length > 0
+  show(ctx, deps, 'audit/matrix/show', matrixPage({...read, copies}, getPageReader(ctx, deps)))
 }
 
 async function showRow(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readMatrix(ctx, deps)
-  show(ctx, deps, 'audit/matrix/row', rowPage(rowIn(ctx, read), read, readerOf(ctx, deps)))
+  show(ctx, deps, 'audit/matrix/row', matrixRowPage(requireMatrixRow(ctx, read), read, getPageReader(ctx, deps)))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await matrixFileOf(ctx, deps)
-  const sheet = await matrixSheet(deps, read, inspects(ctx.state.caller.ability, read.engagement))
+  const read = await loadMatrixFile(ctx, deps)
+  const sheet = await matrixSheet(deps, read, canInspectFindings(ctx.state.caller.ability, read.engagement))
   await showDocument(ctx, deps, 'audit/matrix/print', sheet)
 }

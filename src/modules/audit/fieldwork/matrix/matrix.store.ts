@@ -1,13 +1,13 @@
 import {sql} from 'kysely'
 import {cachedQuery, type Reader, type Tx, withEvents} from '#core'
-import {type Earlier, earlierWith, ofSameThing} from '../engagement/earlier.store.ts'
+import {type EarlierEngagement, earlierEngagementQuery, findEarlierAuditOfSubject} from '../engagement/earlier.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import type {MatrixRow} from './matrix.ts'
 import type {MatrixLinkTable} from './tables.ts'
 
 const history = {subject: 'Engagement', of: 'engagementId', event: 'audit.matrix'} as const
 
-export const rows = withEvents('matrixRow', {
+export const matrixRows = withEvents('matrixRow', {
   ...history,
   own: ['version'],
   as: {subject: 'auditSubject', risk: 'matrixRisk', result: 'testResult'},
@@ -20,9 +20,9 @@ export const rows = withEvents('matrixRow', {
  * The links from matrix rows to procedures and findings. Events store a finding's id, so that the history shows its
  * title only to users who may read it.
  */
-export const links = withEvents('matrixLink', {...history, own: [], unlogged: ['rowId', 'procedureId']})
+export const matrixLinks = withEvents('matrixLink', {...history, own: [], unlogged: ['rowId', 'procedureId']})
 
-export const linksWhere = (
+export const listMatrixLinks = (
   db: Reader,
   where: Partial<Pick<MatrixLinkTable, 'rowId' | 'procedureId' | 'findingId'>>,
 ): Promise<MatrixLinkTable[]> =>
@@ -44,28 +44,28 @@ const linksIn = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
 /**
  * Loads the matrices of the given engagements, keyed by engagement id. Rows are grouped by subject and then by risk.
  */
-export async function matricesOf(db: Reader, ids: readonly string[]): Promise<Map<string, MatrixRow[]>> {
+export async function loadMatrices(db: Reader, ids: readonly string[]): Promise<Map<string, MatrixRow[]>> {
   if (ids.length === 0) return new Map()
-  const [found, hung] = await Promise.all([rowsIn(db, {ids}), linksIn(db, {ids})])
-  const byRow = Map.groupBy(hung, ({rowId}) => rowId)
-  const hungOn = (id: string, what: 'procedureId' | 'findingId') =>
+  const [found, allLinks] = await Promise.all([rowsIn(db, {ids}), linksIn(db, {ids})])
+  const byRow = Map.groupBy(allLinks, ({rowId}) => rowId)
+  const linkedIds = (id: string, what: 'procedureId' | 'findingId') =>
     (byRow.get(id) ?? []).flatMap((it) => it[what] ?? [])
   const numbered = (own: typeof found): MatrixRow[] =>
-    together(own, 'subject')
-      .flatMap((some) => together(some, 'risk').flat())
+    groupByKey(own, 'subject')
+      .flatMap((some) => groupByKey(some, 'risk').flat())
       .map((row, at) => ({
         ...row,
         number: at + 1,
-        procedureIds: hungOn(row.id, 'procedureId'),
-        findingIds: hungOn(row.id, 'findingId'),
+        procedureIds: linkedIds(row.id, 'procedureId'),
+        findingIds: linkedIds(row.id, 'findingId'),
       }))
   return new Map([...Map.groupBy(found, ({engagementId}) => engagementId)].map(([id, own]) => [id, numbered(own)]))
 }
 
-const together = <T>(some: readonly T[], by: keyof T): T[][] => [...Map.groupBy(some, (each) => each[by]).values()]
+const groupByKey = <T>(some: readonly T[], by: keyof T): T[][] => [...Map.groupBy(some, (each) => each[by]).values()]
 
-export const matrixOf = async (db: Reader, engagementId: string): Promise<MatrixRow[]> =>
-  (await matricesOf(db, [engagementId])).get(engagementId) ?? []
+export const loadEngagementMatrix = async (db: Reader, engagementId: string): Promise<MatrixRow[]> =>
+  (await loadMatrices(db, [engagementId])).get(engagementId) ?? []
 
 /** Unlinks a procedure that is about to be removed from all its matrix rows. */
 export async function unlinkProcedure(
@@ -73,9 +73,9 @@ export async function unlinkProcedure(
   {unitId}: Pick<EngagementTable, 'unitId'>,
   {id, subject}: {id: string; subject: string},
 ): Promise<void> {
-  for (const link of await linksWhere(tx.db, {procedureId: id})) {
-    const {risk} = await rows.locked(tx, link.rowId, null)
-    await links.remove(tx, link, 'procedure-unlinked', {unitId, before: {matrixRisk: risk, auditSubject: subject}})
+  for (const link of await listMatrixLinks(tx.db, {procedureId: id})) {
+    const {risk} = await matrixRows.locked(tx, link.rowId, null)
+    await matrixLinks.remove(tx, link, 'procedure-unlinked', {unitId, before: {matrixRisk: risk, auditSubject: subject}})
   }
 }
 
@@ -83,22 +83,22 @@ export async function unlinkProcedure(
  * An earlier engagement with its matrix. `same` is what it shares with the current engagement ('thing' means the
  * auditable area), labelled by the message `matrix.earlier.<same>`.
  */
-export type EarlierMatrix = Earlier & {same: 'thing' | 'title' | 'agency' | 'chosen'; matrix: MatrixRow[]}
+export type EarlierMatrix = EarlierEngagement & {same: 'thing' | 'title' | 'agency' | 'chosen'; matrix: MatrixRow[]}
 
 /**
  * Loads up to three earlier matrices: the latest for the same auditable area, the latest with the same title, and the
  * latest at the same agency.
  */
 export async function earlierMatrices(db: Reader, engagement: EngagementTable): Promise<EarlierMatrix[]> {
-  const latest = earlierWith(db, engagement, 'matrixRow')
+  const latest = earlierEngagementQuery(db, engagement, 'matrixRow')
   const all = [
-    {same: 'thing', found: await ofSameThing(db, engagement, 'matrixRow')},
+    {same: 'thing', found: await findEarlierAuditOfSubject(db, engagement, 'matrixRow')},
     {same: 'title', found: await latest.where('engagement.title', '=', engagement.title).executeTakeFirst()},
     {same: 'agency', found: await latest.where('engagement.agencyId', '=', engagement.agencyId).executeTakeFirst()},
   ] as const
   const known = all.flatMap(({same, found}) => (found ? [{...found, same}] : []))
   const ids = known.map(({id}) => id)
-  const matrices = await matricesOf(db, ids)
+  const matrices = await loadMatrices(db, ids)
   return known.filter(({id}, at) => ids.indexOf(id) === at).map((it) => ({...it, matrix: matrices.get(it.id) ?? []}))
 }
 
@@ -106,15 +106,15 @@ export async function earlierMatrices(db: Reader, engagement: EngagementTable): 
  * Lists the latest earlier engagements that have a matrix. The auditor chooses among them, because the same subject can
  * have different titles.
  */
-export const latestWithMatrix = (db: Reader, engagement: EngagementTable): Promise<Earlier[]> =>
-  earlierWith(db, engagement, 'matrixRow').limit(sql.lit(60)).execute()
+export const listEngagementsWithMatrix = (db: Reader, engagement: EngagementTable): Promise<EarlierEngagement[]> =>
+  earlierEngagementQuery(db, engagement, 'matrixRow').limit(sql.lit(60)).execute()
 
 /**
  * Loads the matrices offered for copying: that of the earlier engagement `from` if given, or else those of the most
  * closely related engagements.
  */
 export async function matricesToCopy(db: Reader, engagement: EngagementTable, from: string | undefined) {
-  const chosen = from && (await latestWithMatrix(db, engagement)).find(({id}) => id === from)
+  const chosen = from && (await listEngagementsWithMatrix(db, engagement)).find(({id}) => id === from)
   if (!chosen) return earlierMatrices(db, engagement)
-  return [{...chosen, same: 'chosen', matrix: await matrixOf(db, chosen.id)} satisfies EarlierMatrix]
+  return [{...chosen, same: 'chosen', matrix: await loadEngagementMatrix(db, chosen.id)} satisfies EarlierMatrix]
 }

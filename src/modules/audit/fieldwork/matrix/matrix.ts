@@ -4,29 +4,29 @@
 import {readJson} from '#lib'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import type {MatrixRowTable, RowTexts, TestResult} from './tables.ts'
+import type {MatrixRowTable, MatrixRowContent, TestResult} from './tables.ts'
 
 export const matrixPath = (engagementId: string): string => `${engagementPath(engagementId)}/matrix`
-export const rowPath = ({engagementId, id}: Pick<MatrixRowTable, 'engagementId' | 'id'>): string =>
+export const matrixRowPath = ({engagementId, id}: Pick<MatrixRowTable, 'engagementId' | 'id'>): string =>
   `${matrixPath(engagementId)}/rows/${id}`
 
 /** A matrix row with its display number and the ids of its linked procedures and findings. */
 export type MatrixRow = MatrixRowTable & {number: number; procedureIds: string[]; findingIds: string[]}
 
-export const mostRows = 200
+export const maxMatrixRows = 200
 
 /**
  * The scores for likelihood and impact. These and the following choices have the message keys
  * `matrix.<column>.<value>`.
  */
-export const scores = ['1', '2', '3', '4', '5'] as const
-export const frequencies = ['each-time', 'daily', 'weekly', 'monthly', 'quarterly', 'yearly', 'occasional'] as const
+export const matrixScores = ['1', '2', '3', '4', '5'] as const
+export const controlFrequencies = ['each-time', 'daily', 'weekly', 'monthly', 'quarterly', 'yearly', 'occasional'] as const
 export const controlKinds = ['preventive', 'detective', 'corrective', 'directive'] as const
-export const results = ['effective', 'in-part', 'failed', 'not-tested'] as const satisfies readonly TestResult[]
+export const controlTestResults = ['effective', 'in-part', 'failed', 'not-tested'] as const satisfies readonly TestResult[]
 
-export type RowInput = RowTexts & {procedures: string[]; version: number}
+export type MatrixRowInput = MatrixRowContent & {procedures: string[]; version: number}
 
-const wordNames = [
+const contentColumns = [
   'subject',
   'objective',
   'risk',
@@ -39,28 +39,28 @@ const wordNames = [
   'test',
 ] as const
 
-export const labelsOf = (row: RowTexts): RowTexts =>
-  Object.fromEntries(wordNames.map((name) => [name, row[name]])) as RowTexts
+export const pickMatrixRowContent = (row: MatrixRowContent): MatrixRowContent =>
+  Object.fromEntries(contentColumns.map((name) => [name, row[name]])) as MatrixRowContent
 
-export const sameRisk = (one: RowTexts, other: RowTexts): boolean =>
+export const isSameRisk = (one: MatrixRowContent, other: MatrixRowContent): boolean =>
   one.subject === other.subject && one.risk === other.risk
 
 /**
  * Whether two rows duplicate or contradict each other. A risk has either one row for each of its controls, or a single
  * row without a control.
  */
-export const clashes = (one: RowTexts, other: RowTexts): boolean =>
-  sameRisk(one, other) && (one.control === other.control || one.control === null || other.control === null)
+export const matrixRowsConflict = (one: MatrixRowContent, other: MatrixRowContent): boolean =>
+  isSameRisk(one, other) && (one.control === other.control || one.control === null || other.control === null)
 
 /**
  * The lowest scores of a medium and a high risk. They are Mukda's own convention, so they are stated wherever risk
  * levels are shown.
  */
-export const levelsFrom = {medium: 5, high: 10}
+export const matrixRiskThresholds = {medium: 5, high: 10}
 
-export function levelOf({likelihood, impact}: Pick<RowTexts, 'likelihood' | 'impact'>) {
+export function calculateMatrixRiskLevel({likelihood, impact}: Pick<MatrixRowContent, 'likelihood' | 'impact'>) {
   const score = likelihood * impact
-  const level = score >= levelsFrom.high ? 'high' : score >= levelsFrom.medium ? 'medium' : 'low'
+  const level = score >= matrixRiskThresholds.high ? 'high' : score >= matrixRiskThresholds.medium ? 'medium' : 'low'
   return {score, level} as const
 }
 
@@ -68,30 +68,30 @@ export function levelOf({likelihood, impact}: Pick<RowTexts, 'likelihood' | 'imp
  * The status of a row's control, labelled by the message `matrix.standing.<status>`. 'open' means that the control has
  * no test result yet.
  */
-export type Standing = TestResult | 'no-control' | 'open'
+export type MatrixControlStatus = TestResult | 'no-control' | 'open'
 
-export const standingOf = ({control, result}: Pick<MatrixRowTable, 'control' | 'result'>): Standing =>
+export const matrixControlStatus = ({control, result}: Pick<MatrixRowTable, 'control' | 'result'>): MatrixControlStatus =>
   control === null ? 'no-control' : (result ?? 'open')
 
 /** Lists the control gaps, highest risk first: risks without a control, and controls that were not found effective. */
-export const gapsOf = (matrix: readonly MatrixRow[]): MatrixRow[] =>
-  matrix.filter((row) => standingOf(row) !== 'effective').sort((a, b) => levelOf(b).score - levelOf(a).score)
+export const listControlGaps = (matrix: readonly MatrixRow[]): MatrixRow[] =>
+  matrix.filter((row) => matrixControlStatus(row) !== 'effective').sort((a, b) => calculateMatrixRiskLevel(b).score - calculateMatrixRiskLevel(a).score)
 
 /** Whether a row's control is missing, partly effective or ineffective, so that a finding is expected. */
-export const isWeak = (row: MatrixRow): boolean => ['no-control', 'in-part', 'failed'].includes(standingOf(row))
+export const isControlWeak = (row: MatrixRow): boolean => ['no-control', 'in-part', 'failed'].includes(matrixControlStatus(row))
 
 /** Whether a finding was withdrawn after it had been issued to the agency. */
-export const isRetracted = ({state, issuedOn}: FindingTable): boolean => state === 'withdrawn' && issuedOn !== null
+export const isFindingRetracted = ({state, issuedOn}: FindingTable): boolean => state === 'withdrawn' && issuedOn !== null
 
-export const retractedOn = ({findingIds}: MatrixRow, findings: readonly FindingTable[]): FindingTable[] =>
-  findings.filter((each) => findingIds.includes(each.id) && isRetracted(each))
+export const listRetractedRowFindings = ({findingIds}: MatrixRow, findings: readonly FindingTable[]): FindingTable[] =>
+  findings.filter((each) => findingIds.includes(each.id) && isFindingRetracted(each))
 
 /**
  * Whether a row's adverse test result may rely on a retracted finding. Such a result must be recorded again before the
  * report is submitted.
  */
-export const isInDoubt = (row: MatrixRow, findings: readonly FindingTable[]): boolean =>
-  (row.result === 'failed' || row.result === 'in-part') && retractedOn(row, findings).length > 0
+export const isTestResultInDoubt = (row: MatrixRow, findings: readonly FindingTable[]): boolean =>
+  (row.result === 'failed' || row.result === 'in-part') && listRetractedRowFindings(row, findings).length > 0
 
 /** Whether a row describes a test but is linked to no procedure of the work programme. */
 export const lacksProcedure = ({test, procedureIds}: MatrixRow): boolean => test !== null && procedureIds.length === 0
@@ -100,10 +100,10 @@ export const lacksProcedure = ({test, procedureIds}: MatrixRow): boolean => test
  * Returns the matrix content that the work programme's sign-offs cover. Test results and findings are added later, and
  * are excluded.
  */
-export const plannedOf = (matrix: readonly MatrixRow[]) =>
-  matrix.map((row) => ({id: row.id, ...labelsOf(row), procedures: row.procedureIds.toSorted()}))
+export const signedMatrixContent = (matrix: readonly MatrixRow[]) =>
+  matrix.map((row) => ({id: row.id, ...pickMatrixRowContent(row), procedures: row.procedureIds.toSorted()}))
 
-export const handsOf = ({hands}: Pick<MatrixRowTable, 'hands'>): string[] => readJson(hands)
+export const matrixRowAuthorIds = ({hands}: Pick<MatrixRowTable, 'hands'>): string[] => readJson(hands)
 
 /** Appends the `subject` query parameter to a path. Unlike `withQuery`, it keeps the parameter when it is empty. */
-export const withSubject = (path: string, subject: string): string => `${path}?${new URLSearchParams({subject})}`
+export const withSubjectQuery = (path: string, subject: string): string => `${path}?${new URLSearchParams({subject})}`

@@ -1,7 +1,7 @@
 // The tables of the risk and control matrix.
 
 import type {Json} from '#lib'
-import type {Recorded} from '../../paper-columns.ts'
+import type {AuditRecordedColumns} from '../../paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -12,7 +12,7 @@ declare module '#core' {
 }
 
 /** A risk with one control and its test, in a matrix as well as in the library. `control` is null where there is none. */
-export type RowTexts = {
+export type MatrixRowContent = {
   subject: string
   objective: string
   risk: string
@@ -31,7 +31,7 @@ export type TestResult = 'effective' | 'in-part' | 'failed' | 'not-tested'
  * A row of an engagement's matrix. `hands` lists its authors' account ids as JSON. `resultNote` is kept when the result
  * is cleared, for the auditor who records the next result.
  */
-export type MatrixRowTable = RowTexts & {
+export type MatrixRowTable = MatrixRowContent & {
   id: string
   engagementId: string
   position: number
@@ -55,4 +55,4 @@ export type MatrixLinkTable = {
 }
 
 /** A row that the unit has added to the library. */
-export type MatrixTemplateTable = Recorded & RowTexts & {id: string; unitId: string; withdrawn: number; version: number}
+export type MatrixTemplateTable = AuditRecordedColumns & MatrixRowContent & {id: string; unitId: string; withdrawn: number; version: number}

@@ -1,4 +1,4 @@
-import {field, type Versioned} from '#web'
+import {field, type VersionedInput} from '#web'
 
 export const meetingFields = {
   kind: field.radios(['opening', 'closing'], 'programme.meeting.kind'),
@@ -7,4 +7,4 @@ export const meetingFields = {
   attendees: field.textarea(8000, {help: 'programme.meeting.field.attendeesHelp', rows: 5}),
   minutes: field.textarea(20_000, {rows: 12}),
 }
-export type MeetingInput = Versioned<typeof meetingFields>
+export type MeetingInput = VersionedInput<typeof meetingFields>

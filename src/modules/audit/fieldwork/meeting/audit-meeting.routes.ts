@@ -1,7 +1,7 @@
 // The meetings that open and close an audit at the agency, with their minutes.
 import {can, type Deps} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {heading, officeNames, text} from '#services/approvals'
+import {headingBlock, loadOfficeNames, textBlock} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
@@ -12,19 +12,19 @@ import {
   type PersonalReader,
   pageHead,
   type Routes,
-  readerOf,
+  getPageReader,
   withdrawalButton,
 } from '#web'
 import {withAgencyNameOn} from '../../agency.store.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
-import type {Sheet} from '../engagement/engagement-plan.paper.ts'
+import type {AuditPrintSheet} from '../engagement/engagement-plan.paper.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditMeetingTable} from '../engagement/tables.ts'
-import {above, assertWorks, engagementOf, type FileRead, fileOf, mayWork} from '../programme/programme-reading.ts'
-import {changeMeeting, meetingWithdrawal, recordMeeting} from './audit-meeting.actions.ts'
+import {crumbsToEngagement, assertCanWorkOnEngagement, loadRequestedEngagement, type EngagementWithFile, loadEngagementWithFile, canWorkOnEngagement} from '../programme/programme-reading.ts'
+import {changeAuditMeeting, auditMeetingWithdrawal, recordAuditMeeting} from './audit-meeting.actions.ts'
 import {meetingFields} from './audit-meeting.fields.ts'
-import {meetingOf, meetingsOf} from './audit-meeting.store.ts'
+import {findAuditMeeting, listAuditMeetings} from './audit-meeting.store.ts'
 
 const meetingsPath = (engagementId: string): string => `${engagementPath(engagementId)}/meetings`
 const meetingPath = (engagementId: string, id: string): string => `${meetingsPath(engagementId)}/${id}`
@@ -35,8 +35,8 @@ const titles = {opening: 'รายงานการประชุมเปิ
  * Builds the printable minutes of an opening or closing meeting, with the headings of the Regulation on Correspondence
  * (SB-02).
  */
-async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMeetingTable): Promise<Sheet> {
-  const {unit, office} = await officeNames(deps, deps.db, engagement.unitId, row.heldOn)
+async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMeetingTable): Promise<AuditPrintSheet> {
+  const {unit, office} = await loadOfficeNames(deps, deps.db, engagement.unitId, row.heldOn)
   const {agencyName} = await withAgencyNameOn(deps.db, engagement, row.heldOn)
   const place = row.place === null ? '' : ` ณ ${row.place}`
   return {
@@ -46,7 +46,7 @@ async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMee
     office: [...new Set([unit, office])].filter(Boolean).join(' '),
     under: `เรื่อง ${engagement.title} หน่วยรับตรวจ ${agencyName} เมื่อวันที่ ${formatDay(row.heldOn, 'th', 'long')}${place}`,
     back: meetingsPath(engagement.id),
-    blocks: [heading('ผู้มาประชุม'), text(row.attendees), heading('เรื่องที่ประชุม'), text(row.minutes)],
+    blocks: [headingBlock('ผู้มาประชุม'), textBlock(row.attendees), headingBlock('เรื่องที่ประชุม'), textBlock(row.minutes)],
     signers: [
       {name: blank, post: 'ผู้จดรายงานการประชุม', when: null, how: null},
       {name: blank, post: 'ผู้ตรวจรายงานการประชุม', when: null, how: null},
@@ -56,12 +56,12 @@ async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMee
 
 const blank = '                                              '
 
-function meetingsPage({engagement, file}: FileRead, rows: readonly AuditMeetingTable[], reader: PersonalReader) {
+function meetingsPage({engagement, file}: EngagementWithFile, rows: readonly AuditMeetingTable[], reader: PersonalReader) {
   const {t} = reader
-  const works = mayWork(file, reader)
+  const works = canWorkOnEngagement(file, reader)
   const base = meetingsPath(engagement.id)
   return {
-    ...pageHead(t('programme.meeting.many'), ...above(engagement, t)),
+    ...pageHead(t('programme.meeting.many'), ...crumbsToEngagement(engagement, t)),
     lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
     add: works ? `${base}/new` : null,
     items: rows.map((row) => ({
@@ -96,26 +96,26 @@ function meetingsPage({engagement, file}: FileRead, rows: readonly AuditMeetingT
 }
 
 const base = `${engagementsPath}/:id/meetings`
-const one = `${base}/:meeting`
+const meetingRoute = `${base}/:meeting`
 
 /** Opening and closing meetings of an engagement, with their minutes. */
 export function meetingRoutes(router: Routes, deps: Deps): void {
   async function load(ctx: Ctx) {
-    const engagement = await engagementOf(ctx, deps)
+    const engagement = await loadRequestedEngagement(ctx, deps)
     if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
     return engagement
   }
   /** Loads the engagement file, and checks that the user is on the team and the engagement is still open. */
   async function fileOfTeam(engagement: EngagementRow, ctx: Ctx) {
     const file = await readEngagementFile(deps.db, engagement, deps.clock.today())
-    assertWorks({engagement, file}, readerOf(ctx, deps))
+    assertCanWorkOnEngagement({engagement, file}, getPageReader(ctx, deps))
     return file
   }
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'programme.meeting',
     keyOf: (name) => `programme.meeting.${name}`,
     load,
-    above: (row, t) => [...above(row, t), {label: t('programme.meeting.many'), href: meetingsPath(row.id)}],
+    above: (row, t) => [...crumbsToEngagement(row, t), {label: t('programme.meeting.many'), href: meetingsPath(row.id)}],
   })
   listRoutes(router, deps, {path: base, view: 'audit/meeting/index', page: (ctx) => loadMeetings(ctx, deps)})
   form('new', {
@@ -129,14 +129,14 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     },
     version: () => 0,
     page: (_, t) => ({lead: t('programme.meeting.lead')}),
-    run: (tx, {id}, input, {version}) => recordMeeting(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => recordAuditMeeting(tx, id, {...input, version}),
     flash: 'programme.meeting.said.recorded',
   })
   form('edit', {
-    path: `${one}/edit`,
+    path: `${meetingRoute}/edit`,
     async load(ctx: Ctx) {
       const engagement = await load(ctx)
-      const meeting = orNotFound(await meetingOf(deps.db, engagement.id, String(ctx.params.meeting)))
+      const meeting = orNotFound(await findAuditMeeting(deps.db, engagement.id, String(ctx.params.meeting)))
       return {...engagement, meeting}
     },
     fields: meetingFields,
@@ -147,25 +147,25 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     },
     version: ({meeting}) => meeting.version,
     page: (_, t) => ({lead: t('programme.meeting.lead')}),
-    run: (tx, {id, meeting}, input, {version}) => changeMeeting(tx, id, meeting.id, {...input, version}),
+    run: (tx, {id, meeting}, input, {version}) => changeAuditMeeting(tx, id, meeting.id, {...input, version}),
     flash: 'programme.meeting.said.changed',
   })
-  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
+  router.get(`${meetingRoute}/print`, (ctx) => showPrint(ctx, deps))
   form('remove', {
-    postTo: `${one}/removal`,
-    ...withdrawalButton(deps, meetingWithdrawal, 'meeting'),
+    postTo: `${meetingRoute}/removal`,
+    ...withdrawalButton(deps, auditMeetingWithdrawal, 'meeting'),
     flash: 'programme.meeting.said.removed',
   })
 }
 
 async function loadMeetings(ctx: Ctx, deps: Deps) {
-  const data = await fileOf(ctx, deps)
-  const rows = await meetingsOf(deps.db, data.engagement.id)
-  return meetingsPage(data, rows, readerOf(ctx, deps))
+  const data = await loadEngagementWithFile(ctx, deps)
+  const rows = await listAuditMeetings(deps.db, data.engagement.id)
+  return meetingsPage(data, rows, getPageReader(ctx, deps))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const engagement = await engagementOf(ctx, deps)
-  const row = orNotFound(await meetingOf(deps.db, engagement.id, String(ctx.params.meeting)))
+  const engagement = await loadRequestedEngagement(ctx, deps)
+  const row = orNotFound(await findAuditMeeting(deps.db, engagement.id, String(ctx.params.meeting)))
   await showDocument(ctx, deps, 'audit/programme/print', await meetingSheet(deps, engagement, row))
 }

@@ -1,7 +1,7 @@
 import {type Reader, withEvents} from '#core'
 import type {AuditMeetingTable} from '../engagement/tables.ts'
 
-export const meetings = withEvents('auditMeeting', {
+export const auditMeetings = withEvents('auditMeeting', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.meeting',
@@ -13,8 +13,8 @@ const meetingsIn = (db: Reader, engagementId: string) =>
   db.selectFrom('auditMeeting').selectAll().where('engagementId', '=', engagementId)
 
 /** Lists an engagement's meetings in the order they were held. */
-export const meetingsOf = (db: Reader, engagementId: string): Promise<AuditMeetingTable[]> =>
+export const listAuditMeetings = (db: Reader, engagementId: string): Promise<AuditMeetingTable[]> =>
   meetingsIn(db, engagementId).orderBy('heldOn').orderBy('id').execute()
 
-export const meetingOf = (db: Reader, engagementId: string, id: string): Promise<AuditMeetingTable | undefined> =>
+export const findAuditMeeting = (db: Reader, engagementId: string, id: string): Promise<AuditMeetingTable | undefined> =>
   meetingsIn(db, engagementId).where('id', '=', id).executeTakeFirst()

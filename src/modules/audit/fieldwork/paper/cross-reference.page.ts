@@ -3,7 +3,7 @@ import {confirmButton} from '#web'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {CrossReferenceTable} from '../engagement/tables.ts'
 import type {ReferenceEnd} from './cross-reference.store.ts'
-import {paperPath} from './working-paper.ts'
+import {workingPaperPath} from './working-paper.ts'
 
 type CrossReferencePageData = {references: readonly CrossReferenceTable[]; ends: ReadonlyMap<string, ReferenceEnd>}
 
@@ -12,15 +12,15 @@ export const referencesPath = (engagementId: string, fromId: string): string =>
   `${engagementPath(engagementId)}/references/${fromId}`
 
 /** Returns the path of the page that shows a cross-referenced working paper, finding or piece of evidence. */
-export const hrefOf = (end: ReferenceEnd, engagementId: string): string =>
+export const referenceEndPath = (end: ReferenceEnd, engagementId: string): string =>
   end.kind === 'finding'
     ? `/audit/findings/${end.id}`
-    : `${paperPath({engagementId, id: end.paperId ?? end.id})}${end.kind === 'evidence' ? '#evidence' : ''}`
+    : `${workingPaperPath({engagementId, id: end.paperId ?? end.id})}${end.kind === 'evidence' ? '#evidence' : ''}`
 
-export const endText = ({kind, label, title}: ReferenceEnd, t: Translate): string =>
+export const formatReferenceEnd = ({kind, label, title}: ReferenceEnd, t: Translate): string =>
   t(`paper.link.${kind}`, {label, title})
 
-type Of = {
+type CurrentRecord = {
   /** The id of the working paper or finding whose page is shown. */
   id: string
   writes: boolean
@@ -30,7 +30,7 @@ type Of = {
  * Builds the list of records cross-referenced with a working paper or finding, or with the paper's evidence. In the
  * last case, `through` names that piece of evidence.
  */
-export function referenceItems({references, ends}: CrossReferencePageData, {id, writes}: Of, t: Translate) {
+export function buildCrossReferenceItems({references, ends}: CrossReferencePageData, {id, writes}: CurrentRecord, t: Translate) {
   return references.flatMap(({engagementId, fromId, toId}) => {
     const own = fromId === id || toId === id ? id : ends.get(fromId)?.paperId === id ? fromId : toId
     const other = ends.get(own === fromId ? toId : fromId)
@@ -38,8 +38,8 @@ export function referenceItems({references, ends}: CrossReferencePageData, {id, 
     if (!other) return []
     return {
       id: other.id,
-      label: endText(other, t),
-      href: hrefOf(other, engagementId),
+      label: formatReferenceEnd(other, t),
+      href: referenceEndPath(other, engagementId),
       through: through ? through.title : null,
       replaced: other.replaced || through?.replaced ? t('paper.link.replaced') : null,
       removal:
@@ -48,7 +48,7 @@ export function referenceItems({references, ends}: CrossReferencePageData, {id, 
               {
                 action: `${referencesPath(engagementId, id)}/${other.id}/removal`,
                 label: t('paper.link.remove'),
-                what: t('paper.link.removeWhat', {what: endText(other, t)}),
+                what: t('paper.link.removeWhat', {what: formatReferenceEnd(other, t)}),
               },
               t,
             )

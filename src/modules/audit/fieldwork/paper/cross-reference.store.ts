@@ -21,7 +21,7 @@ export type ReferenceEnd = {
  * Lists an engagement's working papers, findings and evidence that the user may see and cross-reference. `only` limits
  * the list to the given ids.
  */
-export async function referenceEnds(
+export async function listReferenceEnds(
   db: Reader,
   ability: Ability,
   engagementId: string,
@@ -73,7 +73,7 @@ export async function referenceEnds(
 }
 
 /** Lists the cross-references from or to any of the given records. */
-export const referencesAt = (
+export const listCrossReferences = (
   db: Reader,
   engagementId: string,
   ids: readonly string[],

@@ -1,15 +1,15 @@
 // Files sent by an agency and used as evidence: the limit on selecting them, and the description of their origin.
 import {translator} from '#core'
 import type {Lang} from '#thai'
-import type {SentFile} from './evidence.store.ts'
+import type {AgencySentFile} from './evidence.store.ts'
 
 /** The maximum number of agency files that the evidence form offers, and accepts in one submission. */
-export const mostSent = 300
+export const maxAgencyFiles = 300
 
 /**
  * Describes the origin of an agency's file: who sent it, when, and with which response, delivery or progress report.
  */
-export function originOf(file: SentFile, engagementId: string, lang: Lang): string {
+export function formatEvidenceOrigin(file: AgencySentFile, engagementId: string, lang: Lang): string {
   const t = translator(lang)
   const {origin, about, storedByName, storedAt, engagementTitle} = file
   const text = t(`answer.evidence.origin.${origin}`, {about, name: storedByName, at: storedAt})

@@ -1,23 +1,23 @@
 import {createHash} from 'node:crypto'
 import type {Tx} from '#core'
 import {conflict, idPattern, invalidField} from '#lib'
-import {tidyName} from '#lib/file-kinds'
+import {sanitiseFileName} from '#lib/file-kinds'
 import {removeFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
 import type {EvidenceTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {deleteReferencesTo} from './cross-reference.store.ts'
-import {evidence, sameContent, sentFiles, setReplacedBy} from './evidence.store.ts'
-import {mostSent, originOf} from './evidence-sent.ts'
-import {lockPaperForWriting, writeInPaper} from './working-paper.actions.ts'
-import {signaturesOf} from './working-paper.store.ts'
-import {restsOn} from './working-paper.ts'
+import {evidence, findEvidenceByHash, listAgencySentFiles, setReplacedBy} from './evidence.store.ts'
+import {maxAgencyFiles, formatEvidenceOrigin} from './evidence-sent.ts'
+import {lockPaperForWriting, updatePaperAsDraft} from './working-paper.actions.ts'
+import {listWorkingPaperSignOffs} from './working-paper.store.ts'
+import {signatureCoversEvidence} from './working-paper.ts'
 
 /**
  * Rejects a file whose content is already evidence in the engagement.
  * @throws Refusal invalid at `field`
  */
-async function assertNew(tx: Tx, {engagementId}: WorkingPaperTable, sha256: string, field: string): Promise<void> {
-  const there = await sameContent(tx.db, engagementId, sha256)
+async function assertNotDuplicate(tx: Tx, {engagementId}: WorkingPaperTable, sha256: string, field: string): Promise<void> {
+  const there = await findEvidenceByHash(tx.db, engagementId, sha256)
   if (there) throw invalidField(field, 'paper.problem.sameContent', there)
 }
 
@@ -32,14 +32,14 @@ async function saveEvidence(
   replaced: EvidenceTable | null,
 ): Promise<void> {
   const sha256 = createHash('sha256').update(bytes).digest('hex')
-  await assertNew(tx, paper, sha256, 'file')
+  await assertNotDuplicate(tx, paper, sha256, 'file')
   const subject = {subject: 'WorkingPaper', subjectId: paper.id, unitId: paper.unitId}
   const row = {
     engagementId: paper.engagementId,
     unitId: paper.unitId,
     paperId: paper.id,
     fileId: await storeFile(tx, {name, bytes, ...subject}),
-    name: tidyName(name),
+    name: sanitiseFileName(name),
     edition: (replaced?.edition ?? 0) + 1,
     replacesId: replaced?.id ?? null,
     sha256,
@@ -48,7 +48,7 @@ async function saveEvidence(
     const before = {file: replaced.name, sha256: replaced.sha256, edition: replaced.edition}
     await setReplacedBy(tx.db, replaced.id, await evidence.add(tx, row, 'evidence-replaced', {before}))
   } else await evidence.add(tx, row, 'evidence-added')
-  await writeInPaper(tx, paper)
+  await updatePaperAsDraft(tx, paper)
 }
 
 /** @throws Refusal invalid at `file`: not an accepted type, too large, or already in the engagement */
@@ -65,17 +65,17 @@ export async function addEvidence(tx: Tx, engagementId: string, paperId: string,
 export async function useAsEvidence(tx: Tx, engagementId: string, paperId: string, ids: string[]): Promise<void> {
   const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   if (ids.length === 0) throw invalidField('sent', 'form.choiceRequired')
-  const known = ids.length <= mostSent && ids.every((id) => idPattern.test(id))
-  const files = known ? await sentFiles(tx.db, engagement, {ids}) : []
+  const known = ids.length <= maxAgencyFiles && ids.every((id) => idPattern.test(id))
+  const files = known ? await listAgencySentFiles(tx.db, engagement, {ids}) : []
   if (files.length !== ids.length) throw invalidField('sent', 'form.choiceUnknown')
   const distinct = new Map(files.map((file) => [file.sha256, file]))
   for (const file of [...distinct.values()].reverse()) {
     const {id: fileId, name, sha256, origin} = file
-    await assertNew(tx, paper, sha256, 'sent')
+    await assertNotDuplicate(tx, paper, sha256, 'sent')
     const row = {engagementId, unitId: paper.unitId, paperId, fileId, name, edition: 1, sha256, origin}
-    await evidence.add(tx, {...row, originWords: originOf(file, engagementId, 'th')}, 'evidence-added')
+    await evidence.add(tx, {...row, originWords: formatEvidenceOrigin(file, engagementId, 'th')}, 'evidence-added')
   }
-  await writeInPaper(tx, paper)
+  await updatePaperAsDraft(tx, paper)
 }
 
 /** Replaces an evidence file with a new version. The old version and its cross-references are kept. */
@@ -100,11 +100,11 @@ export async function removeEvidence(tx: Tx, engagementId: string, paperId: stri
   const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
   const row = await evidence.locked(tx, evidenceId, null, {paperId})
   if (row.replacedById !== null) throw conflict('paper.problem.replacedAlready')
-  if ((await signaturesOf(tx.db, paperId)).some((signature) => restsOn(signature, row.id)))
+  if ((await listWorkingPaperSignOffs(tx.db, paperId)).some((signature) => signatureCoversEvidence(signature, row.id)))
     throw conflict('paper.problem.signatureRests')
   await deleteReferencesTo(tx.db, engagementId, row.id)
   if (row.replacesId !== null) await setReplacedBy(tx.db, row.replacesId, null)
   await evidence.remove(tx, row, 'evidence-removed')
   if (row.origin === null) await removeFile(tx, row.fileId)
-  await writeInPaper(tx, paper)
+  await updatePaperAsDraft(tx, paper)
 }

@@ -1,10 +1,10 @@
 import {sql} from 'kysely'
 import {type Reader, type Writer, withEvents} from '#core'
 import {invalidField} from '#lib'
-import {answerFiles} from '../../follow-up/finding/answer/answer.ts'
-import {agencyFiles} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {responseFilesSubject} from '../../follow-up/finding/answer/answer.ts'
+import {progressFilesSubject} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {EngagementTable, EvidenceTable} from '../engagement/tables.ts'
-import {requestSubject} from '../request/document-request.ts'
+import {documentRequestSubject} from '../request/document-request.ts'
 
 export const evidence = withEvents('evidence', {
   subject: 'WorkingPaper',
@@ -20,7 +20,7 @@ export const setReplacedBy = (db: Writer, id: string, replacedById: string | nul
   db.updateTable('evidence').set({replacedById}).where('id', '=', id).execute()
 
 /** Finds evidence in the engagement with the same content hash, together with its working paper. */
-export const sameContent = (db: Reader, engagementId: string, sha256: string) =>
+export const findEvidenceByHash = (db: Reader, engagementId: string, sha256: string) =>
   db
     .selectFrom('evidence')
     .innerJoin('workingPaper', 'workingPaper.id', 'evidence.paperId')
@@ -40,7 +40,7 @@ export async function assertNotEvidence(db: Reader, fileIds: readonly string[]):
 }
 
 /** A file that an agency sent to the audit unit. Working papers can use it as evidence without copying it. */
-export type SentFile = {
+export type AgencySentFile = {
   id: string
   name: string
   sha256: string
@@ -53,13 +53,13 @@ export type SentFile = {
   engagementTitle: string | null
 }
 
-type Of = Pick<EngagementTable, 'id' | 'unitId' | 'agencyId'>
+type EngagementScope = Pick<EngagementTable, 'id' | 'unitId' | 'agencyId'>
 
 /**
  * Lists the files that the agency sent in this engagement and in the unit's other engagements, because a follow-up
  * audit relies on progress reported after an earlier audit. This engagement's files come first, then the newest.
  */
-export async function sentFiles(db: Reader, of: Of, which: {ids: string[]} | {most: number}): Promise<SentFile[]> {
+export async function listAgencySentFiles(db: Reader, of: EngagementScope, which: {ids: string[]} | {most: number}): Promise<AgencySentFile[]> {
   const files = db
     .selectFrom('file')
     .select(['file.id', 'file.name', 'file.sha256', 'file.storedAt', 'file.storedByName'])
@@ -69,24 +69,24 @@ export async function sentFiles(db: Reader, of: Of, which: {ids: string[]} | {mo
     return sql<boolean>`${column('unitId')} = ${of.unitId}
       and (${column('engagementId')} = ${of.id} or ${column('agencyId')} = ${of.agencyId})`
   }
-  const originIs = (origin: SentFile['origin']) => sql.lit(origin).$castTo<SentFile['origin']>().as('origin')
+  const originIs = (origin: AgencySentFile['origin']) => sql.lit(origin).$castTo<AgencySentFile['origin']>().as('origin')
   const answered = files
     .innerJoin('findingResponse', 'findingResponse.id', 'file.subjectId')
     .innerJoin('finding', 'finding.id', 'findingResponse.findingId')
     .select([originIs('answer'), 'finding.title as about', 'finding.engagementId'])
-    .where('file.subject', '=', answerFiles)
+    .where('file.subject', '=', responseFilesSubject)
     .where('findingResponse.confirmedOn', 'is not', null)
     .where(within('finding'))
   const reported = files
     .innerJoin('followUp', 'followUp.id', 'file.subjectId')
     .innerJoin('finding', 'finding.id', 'followUp.findingId')
     .select([originIs('progress'), 'finding.title as about', 'finding.engagementId'])
-    .where('file.subject', '=', agencyFiles)
+    .where('file.subject', '=', progressFilesSubject)
     .where(within('finding'))
   const delivered = files
     .innerJoin('documentRequest', 'documentRequest.id', 'file.subjectId')
     .select([originIs('delivery'), 'documentRequest.what as about', 'documentRequest.engagementId'])
-    .where('file.subject', '=', requestSubject)
+    .where('file.subject', '=', documentRequestSubject)
     .where(within('documentRequest'))
   return db
     .selectFrom(answered.unionAll(reported).unionAll(delivered).as('sent'))

@@ -1,19 +1,19 @@
 import type {Translate} from '#core'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 import type {PageReader} from '#web'
-import {formModel, pagerOf, withQuery} from '#web'
-import type {EngagementHead} from '../engagement/engagement.store.ts'
+import {formModel, buildPager, withQuery} from '#web'
+import type {EngagementHeader} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {type ListedWorkingPaper, papersPageSize} from './paper-list.store.ts'
-import {paperPath, paperStates, papersPath, whyNotWritten} from './working-paper.ts'
+import {workingPaperPath, workingPaperStates, workingPapersPath, papersReadOnlyReason} from './working-paper.ts'
 
 /** The filter of the working paper list, as it appears in the query string. `notes` and `mine` are `yes` or absent. */
 export type PaperFilter = {state?: WorkingPaperTable['state']; notes?: 'yes'; mine?: 'yes'; procedure?: string}
 
 type IndexRead = {
-  engagement: EngagementHead
+  engagement: EngagementHeader
   writes: boolean
   rows: ListedWorkingPaper[]
   counts: Record<WorkingPaperTable['state'], number>
@@ -23,44 +23,44 @@ type IndexRead = {
 
 const tones = {draft: 'neutral', prepared: 'attention', reviewed: 'good'} as const
 
-export const stateBadge = (state: WorkingPaperTable['state'], t: Translate) => ({
+export const workingPaperBadge = (state: WorkingPaperTable['state'], t: Translate) => ({
   label: t(`paper.state.${state}`),
   tone: tones[state],
 })
 
 /** The breadcrumbs above every page about an engagement's papers. */
-export const crumbsTo = ({id, title}: Pick<EngagementTable, 'id' | 'title'>, t: Translate) => [
+export const workingPaperListCrumbs = ({id, title}: Pick<EngagementTable, 'id' | 'title'>, t: Translate) => [
   {label: t('paper.engagements'), href: engagementsPath},
   {label: title, href: engagementPath(id)},
-  {label: t('paper.title'), href: papersPath(id)},
+  {label: t('paper.title'), href: workingPapersPath(id)},
 ]
 
 /** The working papers of an engagement, ordered by reference. */
-export function papersPage({engagement, writes, rows, counts, filter, onFirst}: IndexRead, reader: PageReader) {
+export function workingPapersPage({engagement, writes, rows, counts, filter, onFirst}: IndexRead, reader: PageReader) {
   const {t} = reader
-  const path = papersPath(engagement.id)
+  const path = workingPapersPath(engagement.id)
   const fields = Object.entries(filter)
   const shown = rows.slice(0, papersPageSize)
   const last = shown.at(-1)
   const next = rows.length > papersPageSize && last ? withQuery(path, {...filter, after: last.referenceKey}) : null
-  const why = whyNotWritten(engagement)
-  const total = paperStates.reduce((sum, state) => sum + counts[state], 0)
+  const why = papersReadOnlyReason(engagement)
+  const total = workingPaperStates.reduce((sum, state) => sum + counts[state], 0)
   return {
     title: t('paper.title'),
     tabs: engagementTabs(engagement, reader, 'papers'),
-    crumbs: crumbsTo(engagement, t).map((crumb, at) => (at === 2 ? {...crumb, href: null} : crumb)),
+    crumbs: workingPaperListCrumbs(engagement, t).map((crumb, at) => (at === 2 ? {...crumb, href: null} : crumb)),
     lead: t('paper.lead', {total, ...counts}),
     why: why ? t(why.key) : null,
-    filters: filtersOf(path, filter, t),
+    filters: buildFilters(path, filter, t),
     chips: fields.map(([name, value]) => ({
       label: name === 'state' ? t(`paper.state.${value}`) : t(`paper.filter.${name}`),
       href: `${path}?${new URLSearchParams(fields.filter(([each]) => each !== name))}`,
     })),
     clear: path,
-    items: itemsOf(shown, t),
+    items: buildRows(shown, t),
     next,
     total: fields.length === 0 ? total : null,
-    pager: pagerOf(onFirst ? null : withQuery(path, filter), next),
+    pager: buildPager(onFirst ? null : withQuery(path, filter), next),
     add: writes ? `${path}/new` : null,
     print: total > 0 ? `${path}/print` : null,
     empty: {
@@ -77,9 +77,9 @@ export function papersPage({engagement, writes, rows, counts, filter, onFirst}: 
 }
 
 /** Caches the filter form's fields, which have few variants and are identical for all users. */
-const cachedFields = cacheFor<Translate, ReturnType<typeof makeFields>>(50)
+const cachedFields = createObjectCache<Translate, ReturnType<typeof makeFields>>(50)
 
-function filtersOf(action: string, filter: PaperFilter, t: Translate) {
+function buildFilters(action: string, filter: PaperFilter, t: Translate) {
   const {procedure, ...chosen} = filter
   const hiddenFields = procedure ? [{name: 'procedure', value: procedure}] : []
   const fields = cachedFields(t, Object.entries(chosen).join(), () => makeFields(chosen, t))
@@ -97,7 +97,7 @@ const makeFields = (chosen: Omit<PaperFilter, 'procedure'>, t: Translate) =>
           label: 'paper.stateLabel',
           optional: true,
           blank: 'list.all',
-          options: paperStates.map((state) => ({value: state, label: t(`paper.state.${state}`)})),
+          options: workingPaperStates.map((state) => ({value: state, label: t(`paper.state.${state}`)})),
         },
         {name: 'notes', kind: 'checkbox', label: 'paper.filter.notes', optional: true},
         {name: 'mine', kind: 'checkbox', label: 'paper.filter.mine', optional: true},
@@ -108,11 +108,11 @@ const makeFields = (chosen: Omit<PaperFilter, 'procedure'>, t: Translate) =>
     t,
   ).list
 
-function itemsOf(rows: ListedWorkingPaper[], t: Translate) {
+function buildRows(rows: ListedWorkingPaper[], t: Translate) {
   const badges = rowBadges(t)
   return rows.map((row) => ({
     id: row.id,
-    href: paperPath(row),
+    href: workingPaperPath(row),
     reference: row.reference,
     title: row.title,
     state: badges[row.state],
@@ -124,13 +124,13 @@ function itemsOf(rows: ListedWorkingPaper[], t: Translate) {
   }))
 }
 
-type Badges = Record<WorkingPaperTable['state'], ReturnType<typeof stateBadge>>
+type Badges = Record<WorkingPaperTable['state'], ReturnType<typeof workingPaperBadge>>
 
-const cachedBadges = cacheFor<Translate, Badges>(1)
+const cachedBadges = createObjectCache<Translate, Badges>(1)
 
 const rowBadges = (t: Translate): Badges =>
   cachedBadges(t, '', () => ({
-    draft: stateBadge('draft', t),
-    prepared: stateBadge('prepared', t),
-    reviewed: stateBadge('reviewed', t),
+    draft: workingPaperBadge('draft', t),
+    prepared: workingPaperBadge('prepared', t),
+    reviewed: workingPaperBadge('reviewed', t),
   }))

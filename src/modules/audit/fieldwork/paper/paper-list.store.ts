@@ -1,10 +1,10 @@
 // Lists of an engagement's working papers, ordered by reference and without their long texts.
-import {type Ability, askTexts, cachedTextsQuery, isServer, type Reader, rawQuery, reaches, textsQuery} from '#core'
+import {type Ability, runConcatenatedQuery, cachedConcatenatedQuery, isDatabaseServer, type Reader, rawQuery, canOnMatchingRows, buildConcatenatedQuery} from '#core'
 import type {AuditProcedureTable, WorkingPaperTable} from '../engagement/tables.ts'
 
-const notes = '(select count(*) from review_note where paper_id = working_paper.id and cleared_at is null)'
+const openNoteCountSql = '(select count(*) from review_note where paper_id = working_paper.id and cleared_at is null)'
 
-const shown = {
+const listColumns = {
   id: 'working_paper.id',
   engagementId: 'working_paper.engagement_id',
   reference: 'reference',
@@ -15,7 +15,7 @@ const shown = {
   preparerName: 'preparer.name',
   reviewerName: 'reviewer.name',
   procedurePosition: 'audit_procedure.position',
-  openNotes: notes,
+  openNotes: openNoteCountSql,
 } as const
 
 /** A row of the working paper list, with the names of the preparer and reviewer and the number of open review notes. */
@@ -45,7 +45,7 @@ export type PapersQuery = {
 
 type Condition = readonly [text: string, ...values: string[]]
 
-function conditionsOf({engagementId, state, mine, procedure, notes: open, after}: Omit<PapersQuery, 'unitId'>) {
+function buildConditions({engagementId, state, mine, procedure, notes: open, after}: Omit<PapersQuery, 'unitId'>) {
   const ifPresent = (text: string, value: string | undefined): Condition[] =>
     value === undefined ? [] : [[text, value]]
   const all: Condition[] = [
@@ -53,17 +53,17 @@ function conditionsOf({engagementId, state, mine, procedure, notes: open, after}
     ...ifPresent('state = ?', state),
     ...ifPresent('preparer_id = ?', mine),
     ...ifPresent('procedure_id = ?', procedure),
-    ...(open === undefined ? [] : [[`${notes} > 0`] as const]),
+    ...(open === undefined ? [] : [[`${openNoteCountSql} > 0`] as const]),
     ...ifPresent('reference_key > ?', after),
   ]
   return {where: all.map(([text]) => text).join(' and '), values: all.flatMap(([, ...values]) => values)}
 }
 
-const queryOf = (db: Reader, where: string, limit: number) =>
-  cachedTextsQuery(`papers|${isServer(db)}|${limit}|${where}`, () =>
-    textsQuery<ListedWorkingPaper>(
+const buildListQuery = (db: Reader, where: string, limit: number) =>
+  cachedConcatenatedQuery(`papers|${isDatabaseServer(db)}|${limit}|${where}`, () =>
+    buildConcatenatedQuery<ListedWorkingPaper>(
       db,
-      {columns: shown, order: ['referenceKey'], numbers: ['procedurePosition', 'openNotes']},
+      {columns: listColumns, order: ['referenceKey'], numbers: ['procedurePosition', 'openNotes']},
       (selected) => `select ${selected} from working_paper
         left join account as preparer on preparer.id = preparer_id
         left join account as reviewer on reviewer.id = reviewer_id
@@ -75,33 +75,33 @@ const queryOf = (db: Reader, where: string, limit: number) =>
 export const papersPageSize = 50
 
 /** Lists one page of working papers after the sort key `query.after`, plus one extra row if there is a next page. */
-export async function listPapers(db: Reader, ability: Ability, query: PapersQuery): Promise<ListedWorkingPaper[]> {
-  if (!reaches(ability, 'read', 'WorkingPaper', query)) return []
-  const {where, values} = conditionsOf(query)
-  return askTexts(db, queryOf(db, where, papersPageSize + 1), values)
+export async function listWorkingPapers(db: Reader, ability: Ability, query: PapersQuery): Promise<ListedWorkingPaper[]> {
+  if (!canOnMatchingRows(ability, 'read', 'WorkingPaper', query)) return []
+  const {where, values} = buildConditions(query)
+  return runConcatenatedQuery(db, buildListQuery(db, where, papersPageSize + 1), values)
 }
 
-type PapersOf = Pick<PapersQuery, 'engagementId' | 'unitId'>
+type EngagementScope = Pick<PapersQuery, 'engagementId' | 'unitId'>
 
 /** Lists all working papers of an engagement, for the printed index. */
-export async function allPapers(db: Reader, ability: Ability, of: PapersOf): Promise<ListedWorkingPaper[]> {
+export async function listAllWorkingPapers(db: Reader, ability: Ability, of: EngagementScope): Promise<ListedWorkingPaper[]> {
   const all: ListedWorkingPaper[] = []
-  if (!reaches(ability, 'read', 'WorkingPaper', of)) return all
+  if (!canOnMatchingRows(ability, 'read', 'WorkingPaper', of)) return all
   for (let after: string | undefined; ; ) {
-    const {where, values} = conditionsOf({...of, after})
-    const some = await askTexts(db, queryOf(db, where, stretch), values)
+    const {where, values} = buildConditions({...of, after})
+    const some = await runConcatenatedQuery(db, buildListQuery(db, where, batchSize), values)
     all.push(...some)
-    if (some.length < stretch) return all
+    if (some.length < batchSize) return all
     after = some.at(-1)?.referenceKey
   }
 }
 
-const stretch = 500
+const batchSize = 500
 
 export type WorkingPaperCounts = Record<WorkingPaperTable['state'], number>
 
 /** How many papers of the engagement are in each state. */
-export async function papersByState(db: Reader, engagementId: string): Promise<WorkingPaperCounts> {
+export async function selectWorkingPaperCounts(db: Reader, engagementId: string): Promise<WorkingPaperCounts> {
   const text = 'select state, count(*) as count from working_paper where engagement_id = ? group by state'
   const counts: WorkingPaperCounts = {draft: 0, prepared: 0, reviewed: 0}
   for (const {state, count} of await rawQuery<{state: keyof WorkingPaperCounts; count: number}>(db, text, [
@@ -112,7 +112,7 @@ export async function papersByState(db: Reader, engagementId: string): Promise<W
 }
 
 /** Counts already loaded working papers by status. */
-export function countByState(rows: readonly Pick<ListedWorkingPaper, 'state'>[]): WorkingPaperCounts {
+export function countWorkingPapersByState(rows: readonly Pick<ListedWorkingPaper, 'state'>[]): WorkingPaperCounts {
   const counts: WorkingPaperCounts = {draft: 0, prepared: 0, reviewed: 0}
   for (const {state} of rows) counts[state] += 1
   return counts

@@ -2,49 +2,49 @@
 // and how.
 
 import {translator} from '#core'
-import {cell, type DocumentBlock, figure, heading, shownBlocks, shownDocument, text} from '#services/approvals'
+import {documentCell, type DocumentBlock, numericCell, headingBlock, toBlockViews, toDocumentView, textBlock} from '#services/approvals'
 import {formatDay, typedBlocks} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {ListedWorkingPaper} from './paper-list.store.ts'
-import {sampleText, shortHash} from './paper-signature.page.ts'
-import type {PaperRead} from './read-paper.ts'
-import {type Sample, sampleOf} from './sample.ts'
-import {longTexts, paperContent, paperPath, papersPath, resultsIn, shownAddenda} from './working-paper.ts'
+import {formatSampleSummary, shortHash} from './paper-signature.page.ts'
+import type {WorkingPaperDetails} from './read-paper.ts'
+import {type Sample, parseStoredSample} from './sample.ts'
+import {workingPaperTextFields, serialiseSignedPaperContent, workingPaperPath, workingPapersPath, parseAttachedResults, formatAddenda} from './working-paper.ts'
 
 const t = translator('th')
 const day = (on: string | null) => (on === null ? '' : formatDay(on, 'th', 'long'))
 
-const headOf = ({title, agencyName, fiscalYear, number}: EngagementRow, unitName: string) => ({
+const buildHeader = ({title, agencyName, fiscalYear, number}: EngagementRow, unitName: string) => ({
   unit: unitName,
   engagement: `${number}/${fiscalYear} ${title}`,
   agency: agencyName,
 })
 
 /** Builds the printed working paper. `annex` holds the tables of its ledger test results and tick sheets. */
-export function paperPrint(read: PaperRead, unitName: string, annex: readonly DocumentBlock[]) {
+export function buildWorkingPaperPrint(read: WorkingPaperDetails, unitName: string, annex: readonly DocumentBlock[]) {
   const {engagement, paper} = read
-  const addenda = shownAddenda(paper, t).flatMap((each) => [
-    heading(t('auditCorrection.addendum.one')),
+  const addenda = formatAddenda(paper, t).flatMap((each) => [
+    headingBlock(t('auditCorrection.addendum.one')),
     ...typedBlocks(each.text),
-    text(each.origin),
+    textBlock(each.origin),
   ])
   return {
     title: `${t('paper.one')} ${paper.reference}`,
     crumbs: [],
-    back: paperPath(paper),
-    head: headOf(engagement, unitName),
+    back: workingPaperPath(paper),
+    head: buildHeader(engagement, unitName),
     name: t('paper.one'),
     reference: paper.reference,
     subject: paper.title,
     signatures: signatureLines(read),
-    annex: shownBlocks([...addenda, ...annex]),
-    document: shownDocument({opening: '', blocks: blocksOf(read), closing: ''}),
+    annex: toBlockViews([...addenda, ...annex]),
+    document: toDocumentView({opening: '', blocks: buildBodyBlocks(read), closing: ''}),
   }
 }
 
 /** The two signatures that are valid now, or blank lines to sign by hand. */
-function signatureLines({paper, evidence, signatures}: PaperRead) {
-  const now = paperContent(paper, evidence)
+function signatureLines({paper, evidence, signatures}: WorkingPaperDetails) {
+  const now = serialiseSignedPaperContent(paper, evidence)
   return (['preparer', 'reviewer'] as const).map((role) => {
     const reached = role === 'preparer' ? paper.state !== 'draft' : paper.state === 'reviewed'
     const found = reached ? signatures.findLast((each) => each.role === role && each.content === now) : undefined
@@ -57,110 +57,110 @@ function signatureLines({paper, evidence, signatures}: PaperRead) {
   })
 }
 
-function blocksOf({paper, procedure, evidence, references, ends, notes}: PaperRead): DocumentBlock[] {
-  const sample = sampleOf(paper.sample)
+function buildBodyBlocks({paper, procedure, evidence, references, ends, notes}: WorkingPaperDetails): DocumentBlock[] {
+  const sample = parseStoredSample(paper.sample)
   const current = evidence.filter(({replacedById}) => replacedById === null)
   const others = references.flatMap(({fromId, toId}) => ends.get(fromId === paper.id ? toId : fromId) ?? [])
-  const results = resultsIn(paper).map(({title}, at) => text(t('analysis.paper.table', {number: at + 1, name: title})))
-  const parts = longTexts.flatMap((part) => [
-    heading(t(`paper.${part}`)),
+  const results = parseAttachedResults(paper).map(({title}, at) => textBlock(t('analysis.paper.table', {number: at + 1, name: title})))
+  const parts = workingPaperTextFields.flatMap((part) => [
+    headingBlock(t(`paper.${part}`)),
     ...typedBlocks(paper[part] ?? '-'),
-    ...(part === 'source' && sample ? [heading(t('paper.sample.one')), ...sampleBlocks(sample)] : []),
+    ...(part === 'source' && sample ? [headingBlock(t('paper.sample.one')), ...sampleBlocks(sample)] : []),
   ])
   return [
-    ...(procedure ? [heading(t('paper.procedure')), text(`${procedure.position}. ${procedure.what}`)] : []),
+    ...(procedure ? [headingBlock(t('paper.procedure')), textBlock(`${procedure.position}. ${procedure.what}`)] : []),
     ...parts,
-    ...(results.length > 0 ? [heading(t('analysis.paper.annexed')), ...results] : []),
-    ...(current.length > 0 ? [heading(t('paper.evidence.title')), evidenceTable(current)] : []),
+    ...(results.length > 0 ? [headingBlock(t('analysis.paper.annexed')), ...results] : []),
+    ...(current.length > 0 ? [headingBlock(t('paper.evidence.title')), evidenceTable(current)] : []),
     ...(others.length > 0
       ? [
-          heading(t('paper.link.title')),
-          ...others.map(({kind, label, title}) => text(t(`paper.link.${kind}`, {label, title}))),
+          headingBlock(t('paper.link.title')),
+          ...others.map(({kind, label, title}) => textBlock(t(`paper.link.${kind}`, {label, title}))),
         ]
       : []),
-    ...(notes.length > 0 ? [heading(t('paper.note.title')), noteTable(notes)] : []),
+    ...(notes.length > 0 ? [headingBlock(t('paper.note.title')), noteTable(notes)] : []),
   ]
 }
 
 const sampleBlocks = (sample: Sample): DocumentBlock[] => [
-  text(sampleText(sample, t)),
-  ...(sample.source ? [text(t('paper.sample.from', {source: sample.source}))] : []),
-  text(sample.drawn.map(({number, text: line}) => (line === null ? String(number) : `${number}. ${line}`)).join(', ')),
+  textBlock(formatSampleSummary(sample, t)),
+  ...(sample.source ? [textBlock(t('paper.sample.from', {source: sample.source}))] : []),
+  textBlock(sample.drawn.map(({number, text: line}) => (line === null ? String(number) : `${number}. ${line}`)).join(', ')),
 ]
 
-const evidenceTable = (evidence: PaperRead['evidence']): DocumentBlock => ({
+const evidenceTable = (evidence: WorkingPaperDetails['evidence']): DocumentBlock => ({
   kind: 'table',
-  head: [figure('ที่'), cell('หลักฐาน'), figure('ฉบับที่'), cell('รหัสตรวจสอบเนื้อหา')],
+  head: [numericCell('ที่'), documentCell('หลักฐาน'), numericCell('ฉบับที่'), documentCell('รหัสตรวจสอบเนื้อหา')],
   rows: evidence.map(({name, edition, sha256, originWords: originText}, at) => [
-    figure(String(at + 1)),
-    cell(originText === null ? name : `${name} (${originText})`),
-    figure(String(edition)),
-    cell(shortHash(sha256)),
+    numericCell(String(at + 1)),
+    documentCell(originText === null ? name : `${name} (${originText})`),
+    numericCell(String(edition)),
+    documentCell(shortHash(sha256)),
   ]),
 })
 
-const noteTable = (notes: PaperRead['notes']): DocumentBlock => ({
+const noteTable = (notes: WorkingPaperDetails['notes']): DocumentBlock => ({
   kind: 'table',
-  head: [cell('ข้อสังเกตจากการสอบทาน'), cell('คำตอบ'), cell('ผล')],
+  head: [documentCell('ข้อสังเกตจากการสอบทาน'), documentCell('คำตอบ'), documentCell('ผล')],
   rows: notes.map(({note, notedByName, answer, answeredByName, clearedByName}) => [
-    cell(`${note} (${notedByName})`),
-    cell(answer === null ? '-' : `${answer} (${answeredByName ?? ''})`),
-    cell(clearedByName === null ? t('paper.note.open') : `${t('paper.note.cleared')} (${clearedByName})`),
+    documentCell(`${note} (${notedByName})`),
+    documentCell(answer === null ? '-' : `${answer} (${answeredByName ?? ''})`),
+    documentCell(clearedByName === null ? t('paper.note.open') : `${t('paper.note.cleared')} (${clearedByName})`),
   ]),
 })
 
-export function indexPrint(engagement: EngagementRow, rows: readonly ListedWorkingPaper[], unitName: string) {
+export function buildPaperIndexPrint(engagement: EngagementRow, rows: readonly ListedWorkingPaper[], unitName: string) {
   return {
     title: t('paper.index'),
     crumbs: [],
-    back: papersPath(engagement.id),
-    head: headOf(engagement, unitName),
+    back: workingPapersPath(engagement.id),
+    head: buildHeader(engagement, unitName),
     name: t('paper.index'),
     reference: null,
     subject: null,
     annex: [],
     signatures: [],
-    document: shownDocument({opening: '', blocks: [indexTable(rows)], closing: ''}),
+    document: toDocumentView({opening: '', blocks: [indexTable(rows)], closing: ''}),
   }
 }
 
 const indexTable = (rows: readonly ListedWorkingPaper[]): DocumentBlock => ({
   kind: 'table',
-  head: [cell('อ้างอิง'), cell('กระดาษทำการ'), cell('ผู้จัดทำ'), cell('ผู้สอบทาน'), cell('สถานะ')],
+  head: [documentCell('อ้างอิง'), documentCell('กระดาษทำการ'), documentCell('ผู้จัดทำ'), documentCell('ผู้สอบทาน'), documentCell('สถานะ')],
   rows: rows.map(({reference, title, preparerName, reviewerName, state}) => [
-    cell(reference),
-    cell(title),
-    cell(preparerName ?? '-'),
-    cell(reviewerName ?? '-'),
-    cell(t(`paper.state.${state}`)),
+    documentCell(reference),
+    documentCell(title),
+    documentCell(preparerName ?? '-'),
+    documentCell(reviewerName ?? '-'),
+    documentCell(t(`paper.state.${state}`)),
   ]),
 })
 
 /** The sample as a table, to be used on site. */
-export function samplePrint({engagement, paper}: PaperRead, sample: Sample, unitName: string) {
+export function buildSamplePrint({engagement, paper}: WorkingPaperDetails, sample: Sample, unitName: string) {
   return {
     title: `${t('paper.sample.one')} ${paper.reference}`,
     crumbs: [],
-    back: paperPath(paper),
-    head: headOf(engagement, unitName),
+    back: workingPaperPath(paper),
+    head: buildHeader(engagement, unitName),
     name: t('paper.sample.one'),
     reference: paper.reference,
     subject: paper.title,
     signatures: [],
     annex: [],
-    document: shownDocument({
-      opening: sampleText(sample, t),
+    document: toDocumentView({
+      opening: formatSampleSummary(sample, t),
       blocks: [
-        ...(sample.source ? [text(t('paper.sample.from', {source: sample.source}))] : []),
-        text(t('paper.sample.drawnBy', {name: sample.drawnByName, day: sample.drawnOn})),
+        ...(sample.source ? [textBlock(t('paper.sample.from', {source: sample.source}))] : []),
+        textBlock(t('paper.sample.drawnBy', {name: sample.drawnByName, day: sample.drawnOn})),
         {
           kind: 'table' as const,
-          head: [figure('ที่'), figure('ลำดับในประชากร'), cell('รายการ'), cell('ผลการตรวจ')],
+          head: [numericCell('ที่'), numericCell('ลำดับในประชากร'), documentCell('รายการ'), documentCell('ผลการตรวจ')],
           rows: sample.drawn.map(({number, text: line}, at) => [
-            figure(String(at + 1)),
-            figure(String(number)),
-            cell(line ?? ''),
-            cell(''),
+            numericCell(String(at + 1)),
+            numericCell(String(number)),
+            documentCell(line ?? ''),
+            documentCell(''),
           ]),
         },
       ],

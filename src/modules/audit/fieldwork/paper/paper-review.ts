@@ -4,33 +4,33 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import type {ReviewParams} from '../programme/review-method.ts'
-import {impairmentsOf} from '../team/impairment.store.ts'
-import {officialsOf, peersOn, staffOf} from './signer.store.ts'
-import {handsOf} from './working-paper.ts'
+import {listImpairments} from '../team/impairment.store.ts'
+import {listLinkedOfficialIds, listActivePeerReviewers, listAuditUnitSigners} from './signer.store.ts'
+import {workingPaperAuthorIds} from './working-paper.ts'
 
 /**
  * Loads the data that decides who may review a working paper, with a constant number of queries. Auditors whose
  * objectivity is impaired in this engagement are left out.
  */
-export async function requestedPaperReview(
+export async function loadPaperReviewParams(
   db: Reader,
   engagement: EngagementTable,
   paper: WorkingPaperTable,
   today: Day,
 ): Promise<ReviewParams> {
-  const hands = [...new Set([...handsOf(paper), ...[paper.preparerId, paper.editedById].filter((id) => id !== null)])]
-  const preparerIds = [...hands, ...(await officialsOf(db, hands))]
-  const {signers: all, withoutAccount} = await staffOf(db, engagement.unitId, today)
+  const authorIds = [...new Set([...workingPaperAuthorIds(paper), ...[paper.preparerId, paper.editedById].filter((id) => id !== null)])]
+  const preparerIds = [...authorIds, ...(await listLinkedOfficialIds(db, authorIds))]
+  const {signers: all, withoutAccount} = await listAuditUnitSigners(db, engagement.unitId, today)
   const others = all.flatMap(({accountId, officialId}) =>
-    officialId === null || hands.includes(accountId) ? [] : officialId,
+    officialId === null || authorIds.includes(accountId) ? [] : officialId,
   )
-  const bearing = await impairmentsOf(db, engagement, others, today)
-  const barred = new Set(bearing.filter(({bars}) => bars).map(({officialId}) => officialId))
+  const impairments = await listImpairments(db, engagement, others, today)
+  const barred = new Set(impairments.filter(({bars}) => bars).map(({officialId}) => officialId))
   const auditors = all.filter(({officialId}) => officialId === null || !barred.has(officialId))
   return {
     auditors,
     preparerIds,
-    peers: await peersOn(db, engagement.id, today),
+    peers: await listActivePeerReviewers(db, engagement.id, today),
     preparedOn: paper.state === 'draft' ? null : paper.preparedOn,
     today,
     secondLookDays: await readSetting(db, 'audit.secondLookDays', today),

@@ -1,36 +1,36 @@
 // Paths, breadcrumbs and form setup shared by the routes under a working paper's URL.
 
 import type {Deps, Translate} from '#core'
-import {officeNames} from '#services/approvals'
+import {loadOfficeNames} from '#services/approvals'
 import {formGroup, type Routes} from '#web'
 import {withAgencyNameOn} from '../../agency.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
-import {crumbsTo} from './paper-index.page.ts'
-import {type PaperRead, paperInFile} from './read-paper.ts'
-import {paperPath} from './working-paper.ts'
+import {workingPaperListCrumbs} from './paper-index.page.ts'
+import {type WorkingPaperDetails, loadPaperWithEngagement} from './read-paper.ts'
+import {workingPaperPath} from './working-paper.ts'
 
 export const papersRoute = `${engagementsPath}/:id/papers`
 export const paperRoute = `${papersRoute}/:paperId`
 
 /** Gives the audit unit and the agency the names that they bore when the preparer signed the working paper. */
-export async function withNamesAtSigning(deps: Deps, read: PaperRead) {
+export async function withNamesAtSigning(deps: Deps, read: WorkingPaperDetails) {
   const day = read.paper.state === 'draft' ? null : read.paper.preparedOn
-  const {unit: unitName} = await officeNames(deps, deps.db, read.engagement.unitId, day)
+  const {unit: unitName} = await loadOfficeNames(deps, deps.db, read.engagement.unitId, day)
   return {read: {...read, engagement: await withAgencyNameOn(deps.db, read.engagement, day)}, unitName}
 }
 
-export const crumbsToPaper = ({engagement, paper}: Awaited<ReturnType<typeof paperInFile>>, t: Translate) => [
-  ...crumbsTo(engagement, t),
-  {label: `${paper.reference} ${paper.title}`, href: paperPath(paper)},
+export const crumbsToPaper = ({engagement, paper}: Awaited<ReturnType<typeof loadPaperWithEngagement>>, t: Translate) => [
+  ...workingPaperListCrumbs(engagement, t),
+  {label: `${paper.reference} ${paper.title}`, href: workingPaperPath(paper)},
 ]
 
 /**
  * Creates the form group for a working paper's forms. A form's name selects its success message, `paper.said.<name>`.
  */
-export const paperForms = (router: Routes, deps: Deps) =>
+export const workingPaperForms = (router: Routes, deps: Deps) =>
   formGroup(router, deps, {
     messages: 'paper',
     flashOf: (name) => `paper.said.${name}`,
-    load: (ctx) => paperInFile(ctx, deps),
+    load: (ctx) => loadPaperWithEngagement(ctx, deps),
     above: crumbsToPaper,
   })

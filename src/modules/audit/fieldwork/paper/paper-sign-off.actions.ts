@@ -1,20 +1,20 @@
 // Signing and reviewing a working paper, and the reviewers' notes on it.
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, forbidden, invalidField, Refusal} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
+import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, type Input} from '#web'
-import {isOutdated, sheetsIn} from '../../analytics/sampling/tick-sheet.ts'
+import {isSheetConclusionOutdated, parseTickSheets} from '../../analytics/sampling/tick-sheet.ts'
 import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
-import {isReviewer, reviewMethodOf} from '../programme/review-method.ts'
-import {compose} from '../stage/compose.ts'
-import {requirePerson, signTick} from '../stage/sign-tick.ts'
+import {isReviewer, findAvailableReviewMethod} from '../programme/review-method.ts'
+import {composeActions} from '../stage/compose.ts'
+import {assertNotApiToken, signCheckbox} from '../stage/sign-tick.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import {addEvidence} from './evidence.actions.ts'
-import {requestedPaperReview} from './paper-review.ts'
-import {insertSignOff, notes} from './sign-off.store.ts'
-import {lockPaper, lockPaperForWriting, writtenEngagement} from './working-paper.actions.ts'
-import {evidenceOf, notesOf, papers, signaturesOf} from './working-paper.store.ts'
-import {handsOf, mayClear, missingParts, paperContent, secondLookChecklist} from './working-paper.ts'
+import {loadPaperReviewParams} from './paper-review.ts'
+import {insertSignOff, reviewNotes} from './sign-off.store.ts'
+import {lockWorkingPaper, lockPaperForWriting, lockEngagementForPapers} from './working-paper.actions.ts'
+import {listWorkingPaperEvidence, listReviewNotes, workingPapers, listWorkingPaperSignOffs} from './working-paper.store.ts'
+import {workingPaperAuthorIds, canClearReviewNote, missingWorkingPaperParts, serialiseSignedPaperContent, paperSelfCheckItems} from './working-paper.ts'
 
 type Signing = Pick<SignOffTable, 'role' | 'way'> & Partial<Pick<SignOffTable, 'checklist' | 'note'>>
 
@@ -29,7 +29,7 @@ async function saveSignature(tx: Tx, paper: WorkingPaperTable, signing: Signing)
     subject: 'paper',
     subjectId: id,
     signedVersion: version,
-    content: paperContent(paper, await evidenceOf(tx.db, id)),
+    content: serialiseSignedPaperContent(paper, await listWorkingPaperEvidence(tx.db, id)),
   })
 }
 
@@ -38,7 +38,7 @@ async function saveSignature(tx: Tx, paper: WorkingPaperTable, signing: Signing)
  * @throws Refusal forbidden: the actor wrote none of the paper, or may not audit the agency; conflict: the paper has
  * changed meanwhile, is already signed, or is incomplete
  */
-export async function signPaper(
+export async function signWorkingPaper(
   tx: Tx,
   engagementId: string,
   paperId: string,
@@ -46,14 +46,14 @@ export async function signPaper(
 ): Promise<void> {
   const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
   await requireUnimpaired(tx, engagement)
-  if (!handsOf(paper).includes(tx.actor.accountId ?? '')) throw forbidden('paper.problem.notPreparer')
+  if (!workingPaperAuthorIds(paper).includes(tx.actor.accountId ?? '')) throw forbidden('paper.problem.notPreparer')
   if (paper.state !== 'draft') throw conflict('paper.problem.signedAlready')
-  if (missingParts(paper).length > 0) throw conflict('paper.problem.incomplete')
-  if (sheetsIn(paper).some(isOutdated)) throw conflict('sampling.problem.outdated')
+  if (missingWorkingPaperParts(paper).length > 0) throw conflict('paper.problem.incomplete')
+  if (parseTickSheets(paper).some(isSheetConclusionOutdated)) throw conflict('sampling.problem.outdated')
   await saveSignature(tx, paper, {role: 'preparer', way: 'own'})
   const prepared = {state: 'prepared', preparerId: tx.actor.accountId, preparedOn: tx.today} as const
   const after = {reference: paper.reference, signedVersion: paper.version}
-  await papers.change(tx, paper, prepared, 'signed', {after})
+  await workingPapers.change(tx, paper, prepared, 'signed', {after})
 }
 
 type Review = {version: number; note: string | null; checklist: readonly string[]}
@@ -64,26 +64,26 @@ type Review = {version: number; note: string | null; checklist: readonly string[
  * self-check requires every item; conflict: the paper has changed meanwhile, is unsigned, is already reviewed, or has
  * open notes
  */
-export async function reviewPaper(
+export async function reviewWorkingPaper(
   tx: Tx,
   engagementId: string,
   paperId: string,
   {version, note, checklist}: Review,
 ): Promise<void> {
-  const engagement = await writtenEngagement(tx, engagementId, 'review')
-  const paper = await lockPaper(tx, engagement, paperId, version)
+  const engagement = await lockEngagementForPapers(tx, engagementId, 'review')
+  const paper = await lockWorkingPaper(tx, engagement, paperId, version)
   await requireUnimpaired(tx, engagement)
   if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
   if (paper.state === 'reviewed') throw conflict('paper.problem.reviewedAlready')
-  const method = reviewMethodOf(await requestedPaperReview(tx.db, engagement, paper, tx.today), tx.actor.accountId)
+  const method = findAvailableReviewMethod(await loadPaperReviewParams(tx.db, engagement, paper, tx.today), tx.actor.accountId)
   if (method === null) throw forbidden('paper.problem.noWay')
   // The 'review' permission excludes the paper's preparers, so a self-check requires the 'work' permission instead.
   tx.require(method === 'second-look' ? 'work' : 'review', 'WorkingPaper', paper)
-  if (method === 'second-look' && secondLookChecklist.some((key) => !checklist.includes(key)))
+  if (method === 'second-look' && paperSelfCheckItems.some((key) => !checklist.includes(key)))
     throw invalidField('checklist', 'paper.problem.checklist')
-  const open = (await notesOf(tx.db, paperId)).filter(({clearedAt}) => clearedAt === null).length
+  const open = (await listReviewNotes(tx.db, paperId)).filter(({clearedAt}) => clearedAt === null).length
   if (open > 0) throw new Refusal('conflict', {key: 'paper.problem.notesOpen', values: {count: open}})
-  await assertStands(tx, paper)
+  await assertSignatureCurrent(tx, paper)
   await saveSignature(tx, paper, {
     role: 'reviewer',
     way: method,
@@ -91,13 +91,13 @@ export async function reviewPaper(
     checklist: method === 'second-look' ? JSON.stringify(checklist) : null,
   })
   const after = {reference: paper.reference, signedVersion: paper.version, reviewWay: method}
-  await papers.change(tx, paper, {state: 'reviewed', reviewerId: tx.actor.accountId}, 'reviewed', {after})
+  await workingPapers.change(tx, paper, {state: 'reviewed', reviewerId: tx.actor.accountId}, 'reviewed', {after})
 }
 
 /** Throws a conflict unless the preparer's signature covers the working paper's current content. */
-async function assertStands(tx: Tx, paper: WorkingPaperTable): Promise<void> {
-  const content = paperContent(paper, await evidenceOf(tx.db, paper.id))
-  const signed = (await signaturesOf(tx.db, paper.id)).findLast(({role}) => role === 'preparer')
+async function assertSignatureCurrent(tx: Tx, paper: WorkingPaperTable): Promise<void> {
+  const content = serialiseSignedPaperContent(paper, await listWorkingPaperEvidence(tx.db, paper.id))
+  const signed = (await listWorkingPaperSignOffs(tx.db, paper.id)).findLast(({role}) => role === 'preparer')
   if (signed?.content !== content) throw conflict('paper.problem.notSigned')
 }
 
@@ -105,13 +105,13 @@ async function assertStands(tx: Tx, paper: WorkingPaperTable): Promise<void> {
  * The fields of the working paper form that are processed after its text is saved: evidence to attach, and whether to
  * sign.
  */
-export const finishFields = {
-  files: field.files({label: 'stage.field.evidence', accept: acceptedFiles()}),
-  sign: signTick('paper'),
+export const attachAndSignFields = {
+  files: field.files({label: 'stage.field.evidence', accept: buildAcceptAttribute()}),
+  sign: signCheckbox('paper'),
 }
 
-export async function finishPaper(tx: Tx, engagementId: string, id: string, {files, sign}: Input<typeof finishFields>) {
-  await compose(async (attempt) => {
+export async function attachEvidenceAndSign(tx: Tx, engagementId: string, id: string, {files, sign}: Input<typeof attachAndSignFields>) {
+  await composeActions(async (attempt) => {
     for (const file of files)
       await attempt(
         () => addEvidence(tx, engagementId, id, file),
@@ -119,19 +119,19 @@ export async function finishPaper(tx: Tx, engagementId: string, id: string, {fil
       )
   })
   if (!sign) return
-  requirePerson(tx)
-  await signPaper(tx, engagementId, id, await papers.locked(tx, id, null))
+  assertNotApiToken(tx)
+  await signWorkingPaper(tx, engagementId, id, await workingPapers.locked(tx, id, null))
 }
 
 /**
  * Locks a working paper for review. The returned `reviewer` is true if the actor may review the paper and had no part
  * in preparing it.
  */
-async function paperToReview(tx: Tx, engagementId: string, paperId: string) {
-  const engagement = await writtenEngagement(tx, engagementId, 'review')
-  const paper = await lockPaper(tx, engagement, paperId, null)
+async function lockPaperForReview(tx: Tx, engagementId: string, paperId: string) {
+  const engagement = await lockEngagementForPapers(tx, engagementId, 'review')
+  const paper = await lockWorkingPaper(tx, engagement, paperId, null)
   tx.require('review', 'WorkingPaper', paper)
-  const params = await requestedPaperReview(tx.db, engagement, paper, tx.today)
+  const params = await loadPaperReviewParams(tx.db, engagement, paper, tx.today)
   return {paper, reviewer: isReviewer(params, tx.actor.accountId)}
 }
 
@@ -139,24 +139,24 @@ async function paperToReview(tx: Tx, engagementId: string, paperId: string) {
  * Adds a review note to a working paper.
  * @throws Refusal forbidden: the actor helped to prepare the paper; conflict: the paper is already reviewed
  */
-export async function addNote(tx: Tx, engagementId: string, paperId: string, {note}: {note: string}) {
-  const {paper, reviewer} = await paperToReview(tx, engagementId, paperId)
+export async function addReviewNote(tx: Tx, engagementId: string, paperId: string, {note}: {note: string}) {
+  const {paper, reviewer} = await lockPaperForReview(tx, engagementId, paperId)
   if (!reviewer) throw forbidden('paper.problem.noWay')
   if (paper.state === 'reviewed') throw conflict('paper.problem.reviewedAlready')
   const {accountId, name} = tx.actor
   const noted = {notedBy: accountId, notedByName: name, notedAt: tx.now}
-  await notes.add(tx, {engagementId, unitId: paper.unitId, paperId, note, ...noted}, 'noted')
+  await reviewNotes.add(tx, {engagementId, unitId: paper.unitId, paperId, note, ...noted}, 'noted')
 }
 
-async function openNote(tx: Tx, paper: WorkingPaperTable, noteId: string, version: number) {
-  const row = await notes.locked(tx, noteId, null, {paperId: paper.id})
+async function lockOpenNote(tx: Tx, paper: WorkingPaperTable, noteId: string, version: number) {
+  const row = await reviewNotes.locked(tx, noteId, null, {paperId: paper.id})
   if (row.clearedAt !== null) throw conflict('paper.problem.clearedAlready')
   assertUnchanged(row, version)
   return row
 }
 
 /** Answers a note. The answer can be changed until the note is cleared. */
-export async function answerNote(
+export async function answerReviewNote(
   tx: Tx,
   engagementId: string,
   paperId: string,
@@ -164,40 +164,40 @@ export async function answerNote(
   {answer, version}: {answer: string; version: number},
 ): Promise<void> {
   const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
-  const row = await openNote(tx, paper, noteId, version)
+  const row = await lockOpenNote(tx, paper, noteId, version)
   if (row.notedBy === tx.actor.accountId) throw forbidden('paper.problem.ownNote')
-  await notes.change(tx, row, {answer, answeredByName: tx.actor.name, answeredAt: tx.now}, 'answered')
+  await reviewNotes.change(tx, row, {answer, answeredByName: tx.actor.name, answeredAt: tx.now}, 'answered')
 }
 
 /** Clears a note whose answer suffices: done by whoever wrote the note or by another reviewer, never by a preparer. */
-export async function clearNote(
+export async function clearReviewNote(
   tx: Tx,
   engagementId: string,
   paperId: string,
   noteId: string,
   {version}: {version: number},
 ): Promise<void> {
-  const {paper, reviewer} = await paperToReview(tx, engagementId, paperId)
-  const row = await openNote(tx, paper, noteId, version)
-  if (!mayClear(row, reviewer, tx.actor.accountId)) throw forbidden('paper.problem.noWay')
+  const {paper, reviewer} = await lockPaperForReview(tx, engagementId, paperId)
+  const row = await lockOpenNote(tx, paper, noteId, version)
+  if (!canClearReviewNote(row, reviewer, tx.actor.accountId)) throw forbidden('paper.problem.noWay')
   if (row.answer === null) throw conflict('paper.problem.notAnswered')
   const cleared = {clearedByName: tx.actor.name, clearedAt: tx.now}
-  await notes.change(tx, row, cleared, 'cleared', {after: {answer: row.answer}})
+  await reviewNotes.change(tx, row, cleared, 'cleared', {after: {answer: row.answer}})
 }
 
 /**
  * Withdraws a review note.
  * @throws Refusal forbidden: someone else wrote the note; conflict: the note is cleared, so a review may rely on it
  */
-export async function withdrawNote(
+export async function withdrawReviewNote(
   tx: Tx,
   engagementId: string,
   paperId: string,
   noteId: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const {paper} = await paperToReview(tx, engagementId, paperId)
-  const row = await openNote(tx, paper, noteId, version)
+  const {paper} = await lockPaperForReview(tx, engagementId, paperId)
+  const row = await lockOpenNote(tx, paper, noteId, version)
   if (row.notedBy !== tx.actor.accountId) throw forbidden()
-  await notes.remove(tx, row, 'note-withdrawn', {reason})
+  await reviewNotes.remove(tx, row, 'note-withdrawn', {reason})
 }

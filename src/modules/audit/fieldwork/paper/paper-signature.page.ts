@@ -1,10 +1,10 @@
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {SignOffTable} from '../engagement/tables.ts'
-import {reviewMethodOf, reviewMethods} from '../programme/review-method.ts'
-import type {PaperRead} from './read-paper.ts'
+import {findAvailableReviewMethod, listReviewMethodStatuses} from '../programme/review-method.ts'
+import type {WorkingPaperDetails} from './read-paper.ts'
 import type {Sample} from './sample.ts'
-import {contentOfSignature, longTexts, paperContent, type SignedContent} from './working-paper.ts'
+import {parseSignedContent, workingPaperTextFields, serialiseSignedPaperContent, type SignedContent} from './working-paper.ts'
 
 /** Returns the first 12 characters of a hash, enough to compare by eye. The page also includes the full hash. */
 export const shortHash = (sha256: string): string => sha256.slice(0, 12)
@@ -13,13 +13,13 @@ export const shortHash = (sha256: string): string => sha256.slice(0, 12)
  * Builds the list of a working paper's signatures, each with its method. A signature on an earlier version also shows
  * that version's content.
  */
-export function signaturesOfPage(
-  {paper, evidence, signatures}: Pick<PaperRead, 'paper' | 'evidence' | 'signatures'>,
+export function buildPaperSignatureRows(
+  {paper, evidence, signatures}: Pick<WorkingPaperDetails, 'paper' | 'evidence' | 'signatures'>,
   t: Translate,
 ) {
-  const now = paperContent(paper, evidence)
+  const now = serialiseSignedPaperContent(paper, evidence)
   return signatures.toReversed().map((signature) => {
-    const holds = signature.content === now && paper.state !== 'draft'
+    const isValid = signature.content === now && paper.state !== 'draft'
     return {
       id: signature.id,
       role: t(`paper.role.${signature.role}`),
@@ -27,12 +27,12 @@ export function signaturesOfPage(
       name: signature.name,
       on: signature.signedOn,
       version: signature.signedVersion,
-      state: holds
+      state: isValid
         ? {label: t('paper.signature.holds'), tone: 'good'}
         : {label: t('paper.signature.asOf', {version: signature.signedVersion}), tone: 'neutral'},
       checklist: checklistOf(signature, t),
       note: signature.note,
-      content: holds ? null : contentView(contentOfSignature(signature), t),
+      content: isValid ? null : contentView(parseSignedContent(signature), t),
     }
   })
 }
@@ -48,27 +48,27 @@ function contentView(content: SignedContent, t: Translate) {
   }))
   return {
     title: `${content.reference} ${content.title}`,
-    texts: longTexts.map((part) => ({label: t(`paper.${part}`), text: content[part] ?? ''})),
-    sample: sample && sampleText(sample, t),
+    texts: workingPaperTextFields.map((part) => ({label: t(`paper.${part}`), text: content[part] ?? ''})),
+    sample: sample && formatSampleSummary(sample, t),
     results: [...(content.results ?? []), ...sheets].map(({title, sha256}) => ({title, hash: shortHash(sha256)})),
     evidence: content.evidence.map(({name, edition, sha256}) => ({name, edition, hash: shortHash(sha256), sha256})),
   }
 }
 
-export const sampleText = ({count, size, method, seed}: Sample, t: Translate): string =>
+export const formatSampleSummary = ({count, size, method, seed}: Sample, t: Translate): string =>
   t('paper.sample.line', {count, size, seed, method: t(`paper.sample.method.${method}`)})
 
 /**
  * Lists the review methods for a working paper: whether each is available and why, and which method this user can use.
  */
 export function reviewMethodRows(
-  {asked: params, paper}: Pick<PaperRead, 'asked' | 'paper'>,
+  {asked: params, paper}: Pick<WorkingPaperDetails, 'asked' | 'paper'>,
   accountId: string | null,
   t: Translate,
 ) {
   if (paper.state === 'reviewed') return null
-  const mine = reviewMethodOf(params, accountId)
-  return reviewMethods(params).map(({way, open, reason}) => ({
+  const mine = findAvailableReviewMethod(params, accountId)
+  return listReviewMethodStatuses(params).map(({way, open, reason}) => ({
     way: t(`reviewWay.way.${way}`),
     reason: t(reason.key, reason.values),
     mine: way === mine ? t('paper.review.yourWay') : null,

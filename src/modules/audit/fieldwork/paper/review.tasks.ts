@@ -1,15 +1,15 @@
-import {asText} from '#services/briefing'
+import {literalMessage} from '#services/briefing'
 import type {ReadTasks, Task} from '#services/tasks'
 import {programmePath} from '../programme/procedure.ts'
-import {preparersOf, programmeState} from '../programme/programme-review.ts'
-import {papersToReview, programmesSigned} from './to-review.store.ts'
-import {handsOf, paperPath, papersPath} from './working-paper.ts'
+import {programmePreparerIds, programmeState} from '../programme/programme-review.ts'
+import {papersToReview, listProgrammesWithSignOffs} from './to-review.store.ts'
+import {workingPaperAuthorIds, workingPaperPath, workingPapersPath} from './working-paper.ts'
 
 export const reviewTasks: ReadTasks = async ({db}, {actor, ability}) => {
   const {accountId} = actor
-  const [signed, prepared] = await Promise.all([programmesSigned(db, ability), papersToReview(db, ability)])
+  const [signed, prepared] = await Promise.all([listProgrammesWithSignOffs(db, ability), papersToReview(db, ability)])
   const programmes = signed.filter(
-    (each) => programmeState(each) === 'submitted' && !preparersOf(each).includes(accountId),
+    (each) => programmeState(each) === 'submitted' && !programmePreparerIds(each).includes(accountId),
   )
   const returned = signed.filter(
     (each) =>
@@ -22,7 +22,7 @@ export const reviewTasks: ReadTasks = async ({db}, {actor, ability}) => {
     href: programmePath(id),
     notice,
   })
-  const papers = prepared.filter((paper) => !handsOf(paper).includes(accountId))
+  const papers = prepared.filter((paper) => !workingPaperAuthorIds(paper).includes(accountId))
   return [
     ...programmes.map((each) => programmeTask(each, 'review', 'decide')),
     ...returned.map((each) => programmeTask(each, 'returned', 'returned')),
@@ -33,10 +33,10 @@ export const reviewTasks: ReadTasks = async ({db}, {actor, ability}) => {
       about: {key: 'myWork.within', values: {title: some[0]?.title ?? ''}},
       count: some.length,
       items: some.map((paper) => ({
-        about: asText(`${paper.reference} ${paper.paperTitle} · ${paper.title}`),
-        form: paperPath(paper),
+        about: literalMessage(`${paper.reference} ${paper.paperTitle} · ${paper.title}`),
+        form: workingPaperPath(paper),
       })),
-      href: `${papersPath(id)}?state=prepared`,
+      href: `${workingPapersPath(id)}?state=prepared`,
       notice: 'decide' as const,
     })),
   ]

@@ -1,22 +1,22 @@
 // Parses a sample's population from the form or from an uploaded workbook.
 
 import {invalidField} from '#lib'
-import {cleanCell, rowsNamed, type Table, type TableForm, wordKey} from '#lib/tables'
+import {cleanCell, formatRowPositions, type ParsedTable, type TableForm, wordKey} from '#lib/tables'
 import type {SampleInput} from './sample.fields.ts'
-import {mostLines, type Sample} from './sample.ts'
+import {maxPopulationLines, type Sample} from './sample.ts'
 
-export type Population = Pick<Sample, 'count' | 'population' | 'source' | 'lines'>
+export type SamplePopulation = Pick<Sample, 'count' | 'population' | 'source' | 'lines'>
 
 /** A population that was typed into the form. */
-export const typedPopulation = ({population, count, lines}: SampleInput): Population =>
+export const populationFromForm = ({population, count, lines}: SampleInput): SamplePopulation =>
   population === 'numbers'
     ? {population, count: count ?? 0, source: null, lines: null}
-    : counted({population, source: null, lines}, 'lines')
+    : withValidatedCount({population, source: null, lines}, 'lines')
 
-function counted(population: Omit<Population, 'count'> & {lines: string[]}, field: string): Population {
+function withValidatedCount(population: Omit<SamplePopulation, 'count'> & {lines: string[]}, field: string): SamplePopulation {
   const count = population.lines.length
   if (count === 0) throw invalidField(field, 'paper.problem.noLines')
-  if (count > mostLines) throw invalidField(field, 'paper.problem.tooManyLines', {count: mostLines})
+  if (count > maxPopulationLines) throw invalidField(field, 'paper.problem.tooManyLines', {count: maxPopulationLines})
   return {...population, count}
 }
 
@@ -26,7 +26,7 @@ function counted(population: Omit<Population, 'count'> & {lines: string[]}, fiel
  */
 export const populationForm = (heading: string): TableForm => ({
   name: `population:${wordKey(heading)}`,
-  mostRows: mostLines,
+  mostRows: maxPopulationLines,
   columns: [{field: 'item', heading: heading || 'รายการที่ใช้สุ่ม', kind: 'any', needed: true, key: true, first: !heading}],
 })
 
@@ -34,12 +34,12 @@ export const populationForm = (heading: string): TableForm => ({
  * Extracts the population from an imported table.
  * @throws Refusal invalid at `file`: a row is unreadable, and skipping it would change the population
  */
-export function populationIn({rows, reading}: Table, fileName: string): Population {
+export function populationFromTable({rows, reading}: ParsedTable, fileName: string): SamplePopulation {
   const unread = rows.filter(({problems}) => problems.length > 0).map(({place}) => place)
   if (unread.length > 0)
-    throw invalidField('file', 'paper.problem.unreadItems', {rows: rowsNamed(unread, reading.sheets)})
+    throw invalidField('file', 'paper.problem.unreadItems', {rows: formatRowPositions(unread, reading.sheets)})
   const headings = reading.questions.filter(({answer}) => answer === 'item').map(({column}) => column)
   // Use each cell as written, so that a row with a dash in place of a number still counts as an item.
   const lines = rows.map(({written}) => cleanCell(written.item))
-  return counted({population: 'workbook', source: `${fileName} · ${headings.join(', ')}`, lines}, 'file')
+  return withValidatedCount({population: 'workbook', source: `${fileName} · ${headings.join(', ')}`, lines}, 'file')
 }

@@ -1,54 +1,54 @@
 import {type Caller, can, type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalidField, orNotFound, readJson} from '#lib'
-import {targetOfAudit} from '#lib/tables'
+import {buildAuditImportTarget} from '#lib/tables'
 import {agencyTarget} from '#modules/personnel'
-import type {About, Intake} from '#services/imports'
-import {plannedSize} from '../../analytics/sampling/plan.fields.ts'
-import {ownSample, sheetOf, withSheet} from '../../analytics/sampling/tick-sheet.ts'
+import type {ImportParameters, ImportHandler} from '#services/imports'
+import {calculatePlannedSampleSize} from '../../analytics/sampling/plan.fields.ts'
+import {ownSampleKey, findTickSheet, replaceTickSheet} from '../../analytics/sampling/tick-sheet.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {sampleText} from './paper-signature.page.ts'
-import {drawSample, hashOfLines, type Sample, sampleOf} from './sample.ts'
-import {type Population, populationForm, populationIn} from './sample-params.ts'
+import {formatSampleSummary} from './paper-signature.page.ts'
+import {drawSample, hashOfLines, type Sample, parseStoredSample} from './sample.ts'
+import {type SamplePopulation, populationForm, populationFromTable} from './sample-params.ts'
 import type {WorkingPaperTable} from './tables.ts'
-import {lockPaperForWriting, writeInPaper} from './working-paper.actions.ts'
-import {papers, visiblePaper} from './working-paper.store.ts'
-import {paperPath} from './working-paper.ts'
+import {lockPaperForWriting, updatePaperAsDraft} from './working-paper.actions.ts'
+import {workingPapers, visibleWorkingPaper} from './working-paper.store.ts'
+import {workingPaperPath} from './working-paper.ts'
 
 /** The options for drawing a sample. If `size` is null, it is calculated from the sampling plan. */
-type Drawing = Pick<Sample, 'method' | 'seed' | 'plan'> & {size: number | null; version: number}
-type SampleParams = Population & Drawing
+type DrawOptions = Pick<Sample, 'method' | 'seed' | 'plan'> & {size: number | null; version: number}
+type SampleParams = SamplePopulation & DrawOptions
 
 /**
  * Defines the import that draws a sample from a population in an uploaded file. `about.drawing` holds the form's other
  * values as JSON.
  * @throws Refusal not-found, forbidden
  */
-export async function populationIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
+export async function populationIntake({db}: Deps, {ability}: Caller, about: ImportParameters): Promise<ImportHandler> {
   const {id = '', paperId = '', column = '', drawing = ''} = about
-  const paper = orNotFound(await visiblePaper(db, ability, id, paperId))
+  const paper = orNotFound(await visibleWorkingPaper(db, ability, id, paperId))
   if (!can(ability, 'work', 'WorkingPaper', paper)) throw forbidden()
   const {agencyId, fiscalYear} = orNotFound(await engagementById(db, id))
   return {
     office: {area: 'audit', unitId: paper.unitId},
-    from: {label: 'paper.sample.draw', href: `${paperPath(paper)}/sample`},
-    form: {...populationForm(column), target: {...targetOfAudit(fiscalYear), agency: await agencyTarget(db, agencyId)}},
+    from: {label: 'paper.sample.draw', href: `${workingPaperPath(paper)}/sample`},
+    form: {...populationForm(column), target: {...buildAuditImportTarget(fiscalYear), agency: await agencyTarget(db, agencyId)}},
     atOnce: true,
     async take(tx, {name}, table) {
-      await samplePaper(tx, id, paperId, {...populationIn(table, name), ...readJson<Drawing>(drawing)})
-      return {location: paperPath(paper), flash: {key: 'paper.said.sampled'}}
+      await drawWorkingPaperSample(tx, id, paperId, {...populationFromTable(table, name), ...readJson<DrawOptions>(drawing)})
+      return {location: workingPaperPath(paper), flash: {key: 'paper.said.sampled'}}
     },
   }
 }
 
 /** Draws the sample and stores it with its seed. An earlier sample remains in the trail. */
-export async function samplePaper(
+export async function drawWorkingPaperSample(
   tx: Tx,
   engagementId: string,
   paperId: string,
   {version, ...params}: SampleParams,
 ): Promise<void> {
   const {lines, count} = params
-  const size = params.size ?? plannedSize('attribute', params.plan, count)
+  const size = params.size ?? calculatePlannedSampleSize('attribute', params.plan, count)
   if (size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
   const {paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
   const sample: Sample = {
@@ -59,10 +59,10 @@ export async function samplePaper(
     drawnOn: tx.today,
     drawnByName: tx.actor.name,
   }
-  await writeInPaper(tx, paper, {sample: JSON.stringify(sample), ...extendedSheet(paper, sample)})
-  papers.tell(tx, paper, 'sampled', {
-    ...(paper.sample === null ? {} : {before: payloadOf(readJson(paper.sample))}),
-    after: payloadOf(sample),
+  await updatePaperAsDraft(tx, paper, {sample: JSON.stringify(sample), ...extendedSheet(paper, sample)})
+  workingPapers.tell(tx, paper, 'sampled', {
+    ...(paper.sample === null ? {} : {before: sampleEventPayload(readJson(paper.sample))}),
+    after: sampleEventPayload(sample),
   })
 }
 
@@ -71,17 +71,17 @@ export async function samplePaper(
  * @throws Refusal conflict: the new sample lacks an item of the old sample
  */
 function extendedSheet(paper: WorkingPaperTable, sample: Sample) {
-  const sheet = sheetOf(paper, ownSample)
-  const before = sampleOf(paper.sample)
+  const sheet = findTickSheet(paper, ownSampleKey)
+  const before = parseStoredSample(paper.sample)
   if (!sheet || !before) return {}
   const numbers = new Set(sample.drawn.map(({number}) => number))
   const isSamePopulation = before.count === sample.count && before.populationHash === sample.populationHash
   if (!isSamePopulation || !before.drawn.every(({number}) => numbers.has(number)))
     throw conflict('sampling.problem.redraw')
-  return withSheet(paper, ownSample, {...sheet, title: sampleText(sample, translator('th'))})
+  return replaceTickSheet(paper, ownSampleKey, {...sheet, title: formatSampleSummary(sample, translator('th'))})
 }
 
-const payloadOf = ({count, size, method, seed}: Sample) => ({
+const sampleEventPayload = ({count, size, method, seed}: Sample) => ({
   population: count,
   sampleSize: size,
   sampleMethod: method,

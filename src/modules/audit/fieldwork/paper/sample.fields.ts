@@ -1,12 +1,12 @@
 // The fields for drawing a sample: the population (a count, a list or a workbook), the size, the method and the seed.
 import {z} from 'zod'
 import type {Problem} from '#lib'
-import {tableUpload} from '#services/imports'
+import {tableUploadField} from '#services/imports'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
-import {planFields} from '../../analytics/sampling/plan.fields.ts'
-import {mostInPopulation, mostLines, sampleMethods} from './sample.ts'
+import {samplingPlanFields} from '../../analytics/sampling/plan.fields.ts'
+import {maxPopulationSize, maxPopulationLines, sampleMethods} from './sample.ts'
 
 const texts = (name: string) => ({label: `paper.sample.${name}`, help: `paper.sample.${name}Help`})
 
@@ -21,13 +21,13 @@ const lines = z
       .filter(Boolean),
   )
 
-const upload = tableUpload('paper.sample.file', mostLines)
+const upload = tableUploadField('paper.sample.file', maxPopulationLines)
 
 export const sampleFields = {
   population: field.radios(['numbers', 'list', 'workbook'], 'paper.sample.populations', {
     label: 'paper.sample.population',
   }),
-  count: field.integer(1, mostInPopulation, {...texts('count'), optional: true}),
+  count: field.integer(1, maxPopulationSize, {...texts('count'), optional: true}),
   lines: field.custom({kind: 'textarea', ...texts('lines'), optional: true, rows: 6}, lines),
   file: field.custom({...upload.widget, optional: true}, upload.schema),
   column: field.text(120, {...texts('column'), optional: true}),
@@ -40,7 +40,7 @@ export const sampleFields = {
         help: t(`paper.sample.methodHelp.${value}`),
       })),
   }),
-  ...planFields,
+  ...samplingPlanFields,
   seed: field.text(60, {...texts('seed'), optional: true, width: 'medium'}),
 }
 export type SampleInput = Input<typeof sampleFields>

@@ -1,27 +1,27 @@
-import {type Deps, recordSeen, transact} from '#core'
+import {type Deps, recordReadAccess, transact} from '#core'
 import {invalidField, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
-import {previewing, receiveTable} from '#services/imports'
-import {type Ctx, callerOf, type Done, type Routes, sendWorkbook, translatorFor} from '#web'
-import {checkPlan, planOf, usualPlan} from '../../analytics/sampling/plan.fields.ts'
-import {samplePrint} from './paper-print.page.ts'
-import {paperForms, paperRoute, withNamesAtSigning} from './paper-route.ts'
-import {paperInFile, readPaper, requireWrites} from './read-paper.ts'
-import {samplePaper} from './sample.actions.ts'
+import {importPreviewOptions, receiveTable} from '#services/imports'
+import {type Ctx, callerWithSubmission, type FormResult, type Routes, sendWorkbook, translatorFor} from '#web'
+import {validateSamplingPlan, toSamplingPlan, defaultSamplingPlan} from '../../analytics/sampling/plan.fields.ts'
+import {buildSamplePrint} from './paper-print.page.ts'
+import {workingPaperForms, paperRoute, withNamesAtSigning} from './paper-route.ts'
+import {loadPaperWithEngagement, loadWorkingPaperDetails, assertCanEditPapers} from './read-paper.ts'
+import {drawWorkingPaperSample} from './sample.actions.ts'
 import {checkPopulation, type SampleInput, sampleFields} from './sample.fields.ts'
-import {madeSeed, sampleOf} from './sample.ts'
-import {typedPopulation} from './sample-params.ts'
-import {papers, type WorkingPaperRow} from './working-paper.store.ts'
-import {paperPath} from './working-paper.ts'
+import {generateSampleSeed, parseStoredSample} from './sample.ts'
+import {populationFromForm} from './sample-params.ts'
+import {workingPapers, type WorkingPaperRow} from './working-paper.store.ts'
+import {workingPaperPath} from './working-paper.ts'
 
 /** The sample of a working paper: drawing, printing and exporting it. */
 export function sampleRoutes(router: Routes, deps: Deps): void {
-  paperForms(router, deps)('sampled', {
+  workingPaperForms(router, deps)('sampled', {
     path: `${paperRoute}/sample`,
-    requireOpen: requireWrites,
+    requireOpen: assertCanEditPapers,
     fields: sampleFields,
-    values: () => ({population: 'numbers', method: 'random', ...usualPlan}),
+    values: () => ({population: 'numbers', method: 'random', ...defaultSamplingPlan}),
     version: ({paper}) => paper.version,
     page: ({paper}, t) => ({
       title: t('paper.sample.draw'),
@@ -32,11 +32,11 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
     check(input, file, ctx) {
       // Check the permission here, because the workbook may be stored for import questions before any action checks the
       // sender.
-      requireWrites(file, ctx)
-      return [...checkPopulation(input), ...checkPlan(input)]
+      assertCanEditPapers(file, ctx)
+      return [...checkPopulation(input), ...validateSamplingPlan(input)]
     },
     handle: ({paper}, input, {version, ctx}) => draw(ctx, deps, paper, {...input, version}),
-    ...previewing,
+    ...importPreviewOptions,
   })
   router.get(`${paperRoute}/sample/print`, (ctx) => printSample(ctx, deps))
   router.get(`${paperRoute}/sample.xlsx`, (ctx) => sendSample(ctx, deps))
@@ -47,14 +47,14 @@ async function draw(
   deps: Deps,
   paper: WorkingPaperRow,
   input: SampleInput & {version: number},
-): Promise<Done> {
+): Promise<FormResult> {
   const {size, method, version, column} = input
-  const drawing = {size, method, seed: input.seed ?? madeSeed(), plan: planOf(input), version}
+  const drawing = {size, method, seed: input.seed ?? generateSampleSeed(), plan: toSamplingPlan(input), version}
   if (input.population !== 'workbook') {
-    const params = {...typedPopulation(input), ...drawing}
-    const location = await transact(deps, callerOf(ctx), async (tx) => {
-      await samplePaper(tx, paper.engagementId, paper.id, params)
-      return paperPath(paper)
+    const params = {...populationFromForm(input), ...drawing}
+    const location = await transact(deps, callerWithSubmission(ctx), async (tx) => {
+      await drawWorkingPaperSample(tx, paper.engagementId, paper.id, params)
+      return workingPaperPath(paper)
     })
     return {location, flash: {key: 'paper.said.sampled'}}
   }
@@ -68,15 +68,15 @@ async function draw(
 }
 
 async function printSample(ctx: Ctx, deps: Deps): Promise<void> {
-  const {read, unitName} = await withNamesAtSigning(deps, await readPaper(ctx, deps))
-  const sample = sampleOf(read.paper.sample)
+  const {read, unitName} = await withNamesAtSigning(deps, await loadWorkingPaperDetails(ctx, deps))
+  const sample = parseStoredSample(read.paper.sample)
   if (!sample) throw notFound()
-  await showDocument(ctx, deps, 'audit/paper/print', samplePrint(read, sample, unitName))
+  await showDocument(ctx, deps, 'audit/paper/print', buildSamplePrint(read, sample, unitName))
 }
 
 async function sendSample(ctx: Ctx, deps: Deps): Promise<void> {
-  const {paper} = await paperInFile(ctx, deps)
-  const sample = sampleOf(paper.sample)
+  const {paper} = await loadPaperWithEngagement(ctx, deps)
+  const sample = parseStoredSample(paper.sample)
   if (!sample) throw notFound()
   const t = translatorFor(ctx)
   const {count, size, method, seed} = sample
@@ -86,6 +86,6 @@ async function sendSample(ctx: Ctx, deps: Deps): Promise<void> {
     rows: sample.drawn.map(({number, text}, at) => [at + 1, number, text, null, at === 0 ? seed : null]),
   })
   const after = {population: count, sampleSize: size, sampleMethod: method}
-  await recordSeen(deps, ctx.state.caller, async (tx) => papers.tell(tx, paper, 'exported', {after}))
+  await recordReadAccess(deps, ctx.state.caller, async (tx) => workingPapers.tell(tx, paper, 'exported', {after}))
   sendWorkbook(ctx, `${paper.reference} ${t('paper.sample.one')}`, bytes)
 }

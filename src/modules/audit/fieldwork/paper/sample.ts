@@ -2,46 +2,46 @@
 // (docs/reference/sampling.md).
 import {createHash, randomInt} from 'node:crypto'
 import {readJson} from '#lib'
-import type {Plan} from '../../analytics/sampling/statistics.ts'
+import type {SamplingPlan} from '../../analytics/sampling/statistics.ts'
 
 export const sampleMethods = ['random', 'interval'] as const
 type SampleMethod = (typeof sampleMethods)[number]
 
-export const mostInPopulation = 1_000_000
-export const mostInSample = 2000
+export const maxPopulationSize = 1_000_000
+export const maxSampleItems = 2000
 /**
  * The maximum number of items in a population given as a list or workbook. Such a population is stored with the working
  * paper.
  */
-export const mostLines = 50_000
+export const maxPopulationLines = 50_000
 
-export type Draw = {count: number; size: number; method: SampleMethod; seed: string}
+export type SampleDrawParams = {count: number; size: number; method: SampleMethod; seed: string}
 
 /** The sample as a working paper stores it. `lines` is the population, if it was given line by line. */
-export type Sample = Draw & {
+export type Sample = SampleDrawParams & {
   population: 'numbers' | 'list' | 'workbook'
   /** The file and column the population was read from. */
   source: string | null
   lines: string[] | null
   /** The SHA-256 hash of the population, written one item per line. */
   populationHash: string | null
-  plan?: Plan
+  plan?: SamplingPlan
   drawn: {number: number; text: string | null}[]
   drawnOn: string
   drawnByName: string
 }
 
 /** Generates a random seed of ten digits, which is easy to read aloud and to enter again. */
-export const madeSeed = (): string => String(randomInt(1_000_000_000, 10_000_000_000))
+export const generateSampleSeed = (): string => String(randomInt(1_000_000_000, 10_000_000_000))
 
 /** Draws distinct numbers from 1 to `count`, in ascending order. */
-export function drawSample({count, size, method, seed}: Draw): number[] {
-  const below = numbersOf(seed)
-  return method === 'random' ? atRandom(count, size, below) : byInterval(count, size, below(count))
+export function drawSample({count, size, method, seed}: SampleDrawParams): number[] {
+  const below = createSeededGenerator(seed)
+  return method === 'random' ? drawRandom(count, size, below) : drawByInterval(count, size, below(count))
 }
 
 /** Draws a simple random sample by a partial Fisher-Yates shuffle. Only the swapped positions are stored. */
-function atRandom(count: number, size: number, below: (limit: number) => number): number[] {
+function drawRandom(count: number, size: number, below: (limit: number) => number): number[] {
   const moved = new Map<number, number>()
   const drawn: number[] = []
   for (let place = 0; place < size; place++) {
@@ -53,14 +53,14 @@ function atRandom(count: number, size: number, below: (limit: number) => number)
 }
 
 /** Every `count / size`-th item, starting within the first interval. Uses whole numbers only, so nothing is rounded. */
-const byInterval = (count: number, size: number, begin: number): number[] =>
+const drawByInterval = (count: number, size: number, begin: number): number[] =>
   Array.from({length: size}, (_, step) => Number((BigInt(begin) + BigInt(step) * BigInt(count)) / BigInt(size)) + 1)
 
 /**
  * Creates a seeded generator of uniformly distributed integers below a limit. It reads 32-bit words from the SHA-256
  * hashes of `seed:0`, `seed:1` and so on. A limit above 2^32, such as a sum in satang, uses two words.
  */
-function numbersOf(seed: string): (limit: number) => number {
+function createSeededGenerator(seed: string): (limit: number) => number {
   let block = Buffer.alloc(0)
   let blocks = 0
   let at = 0
@@ -86,4 +86,4 @@ function numbersOf(seed: string): (limit: number) => number {
 export const hashOfLines = (lines: readonly string[]): string =>
   createHash('sha256').update(lines.join('\n')).digest('hex')
 
-export const sampleOf = (json: string | null): Sample | null => (json === null ? null : readJson<Sample>(json))
+export const parseStoredSample = (json: string | null): Sample | null => (json === null ? null : readJson<Sample>(json))

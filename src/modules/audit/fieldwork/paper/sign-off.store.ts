@@ -12,7 +12,7 @@ type Signed = Omit<SignOffTable, 'id' | 'accountId' | 'officialId' | 'name' | 's
 export const insertSignOff = (
   {db, actor, today, now}: Tx,
   signed: Signed,
-  pen?: Pick<SignOffTable, 'name' | 'signedOn'>,
+  paperSignature?: Pick<SignOffTable, 'name' | 'signedOn'>,
 ) =>
   db
     .insertInto('signOff')
@@ -24,11 +24,11 @@ export const insertSignOff = (
       name: actor.name,
       signedOn: today,
       recordedAt: now,
-      ...(pen && {...pen, accountId: null, officialId: null}),
+      ...(paperSignature && {...paperSignature, accountId: null, officialId: null}),
     })
     .execute()
 
-export const notes = withEvents('reviewNote', {
+export const reviewNotes = withEvents('reviewNote', {
   subject: 'WorkingPaper',
   of: 'paperId',
   event: 'audit.working-paper',

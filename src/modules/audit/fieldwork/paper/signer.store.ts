@@ -1,5 +1,5 @@
 import type {Reader} from '#core'
-import {holders} from '#services/accounts'
+import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import {postedAuditors} from '../../planning/auditor/auditor.store.ts'
 import type {Signer} from '../programme/review-method.ts'
@@ -10,13 +10,13 @@ type Role = 'chief-auditor' | 'auditor'
  * Lists the auditors that the personnel register posts to a unit. `signers` have an account with one of `roles` on
  * `day`, and `withoutAccount` holds the official ids of the rest.
  */
-export async function staffOf(db: Reader, unitId: string, day: Day, roles: Role[] = ['chief-auditor', 'auditor']) {
+export async function listAuditUnitSigners(db: Reader, unitId: string, day: Day, roles: Role[] = ['chief-auditor', 'auditor']) {
   const rows = await postedAuditors(db)
     .leftJoin('account', (join) =>
       join
         .onRef('account.officialId', '=', 'official.id')
         .on('account.closedAt', 'is', null)
-        .on('account.id', 'in', holders(db, roles, day)),
+        .on('account.id', 'in', selectRoleHolders(db, roles, day)),
     )
     .select(['account.id as accountId', 'official.id as officialId'])
     .where('official.unitId', '=', unitId)
@@ -29,7 +29,7 @@ export async function staffOf(db: Reader, unitId: string, day: Day, roles: Role[
 }
 
 /** The peer reviewers of an engagement on a day. */
-export const peersOn = (db: Reader, engagementId: string, day: Day): Promise<{accountId: string}[]> =>
+export const listActivePeerReviewers = (db: Reader, engagementId: string, day: Day): Promise<{accountId: string}[]> =>
   db
     .selectFrom('engagementPeer')
     .innerJoin('account', 'account.id', 'engagementPeer.accountId')
@@ -46,7 +46,7 @@ export const peersOn = (db: Reader, engagementId: string, day: Day): Promise<{ac
 /**
  * Returns the ids of the officials linked to the given accounts. Needed because one person may have had two accounts.
  */
-export async function officialsOf(db: Reader, accountIds: readonly string[]): Promise<string[]> {
+export async function listLinkedOfficialIds(db: Reader, accountIds: readonly string[]): Promise<string[]> {
   if (accountIds.length === 0) return []
   const rows = await db.selectFrom('account').select('officialId').where('id', 'in', accountIds).execute()
   return rows.flatMap(({officialId}) => officialId ?? [])

@@ -1,7 +1,7 @@
 // The tables of fieldwork: working papers with evidence, notes and signatures, hours, requests to the agency, meetings.
 
 import type {Json} from '#lib'
-import type {Recorded} from '../../paper-columns.ts'
+import type {AuditRecordedColumns} from '../../paper-columns.ts'
 import type {Sample} from './sample.ts'
 
 declare module '#core' {
@@ -23,7 +23,7 @@ declare module '#core' {
  * account ids, and `hands` lists all authors' account ids as JSON. `preparedOn` is the date of the preparer's valid
  * signature. A change after signing returns the paper to draft, and the signature is kept with the signed text.
  */
-export type WorkingPaperTable = Recorded & {
+export type WorkingPaperTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   unitId: string
@@ -57,7 +57,7 @@ export type WorkingPaperTable = Recorded & {
  * agency sent the file, which stays attached to the agency's record, and `originWords` describes who sent it, when and
  * in what context.
  */
-export type EvidenceTable = Recorded & {
+export type EvidenceTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   unitId: string
@@ -123,7 +123,7 @@ export type SignOffTable = {
  * A cross-reference from a working paper or finding to a working paper, finding or piece of evidence of the same
  * engagement.
  */
-export type CrossReferenceTable = Recorded & {
+export type CrossReferenceTable = AuditRecordedColumns & {
   engagementId: string
   unitId: string
   fromKind: 'paper' | 'finding'
@@ -132,7 +132,7 @@ export type CrossReferenceTable = Recorded & {
   toId: string
 }
 
-type WorkHoursTable = Recorded & {
+type WorkHoursTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   unitId: string
@@ -143,7 +143,7 @@ type WorkHoursTable = Recorded & {
 }
 
 /** A document requested from the agency. It is late from `dueOn` until `deliveredOn`. */
-export type DocumentRequestTable = Recorded & {
+export type DocumentRequestTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   unitId: string
@@ -160,7 +160,7 @@ export type DocumentRequestTable = Recorded & {
   version: number
 }
 
-export type AuditMeetingTable = Recorded & {
+export type AuditMeetingTable = AuditRecordedColumns & {
   id: string
   engagementId: string
   unitId: string

@@ -2,7 +2,7 @@
 
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {AuditProcedureTable, EngagementTable, SignOffTable} from '../engagement/tables.ts'
-import {matricesOf} from '../matrix/matrix.store.ts'
+import {loadMatrices} from '../matrix/matrix.store.ts'
 import type {MatrixRow} from '../matrix/matrix.ts'
 import type {WorkingPaperTable} from './tables.ts'
 
@@ -25,13 +25,13 @@ const preparedPapers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 export const papersToReview = (db: Reader, ability: Ability): Promise<WorkingPaperToReview[]> =>
   preparedPapers(db, {rows: visible(ability, 'review', 'WorkingPaper', 'workingPaper')})
 
-export type ProgrammeSigned = Pick<EngagementTable, 'id' | 'title'> & {
+export type ProgrammeWithSignOffs = Pick<EngagementTable, 'id' | 'title'> & {
   procedures: AuditProcedureTable[]
   matrix: MatrixRow[]
   signOffs: SignOffTable[]
 }
 
-const underWay = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const ongoingEngagements = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('engagement')
     .select(['id', 'title'])
@@ -57,14 +57,14 @@ const proceduresIn = cachedQuery((db: Reader, {ids}: {ids: string[]}) =>
  * Loads the work programmes and their sign-offs, for the ongoing engagements that the user may review and whose report
  * is not yet submitted.
  */
-export async function programmesSigned(db: Reader, ability: Ability): Promise<ProgrammeSigned[]> {
-  const engagements = await underWay(db, {rows: visible(ability, 'review', 'Engagement', 'engagement')})
+export async function listProgrammesWithSignOffs(db: Reader, ability: Ability): Promise<ProgrammeWithSignOffs[]> {
+  const engagements = await ongoingEngagements(db, {rows: visible(ability, 'review', 'Engagement', 'engagement')})
   const ids = engagements.map(({id}) => id)
   if (ids.length === 0) return []
   const [signOffs, procedures, matrices] = await Promise.all([
     signOffsIn(db, {ids}),
     proceduresIn(db, {ids}),
-    matricesOf(db, ids),
+    loadMatrices(db, ids),
   ])
   return engagements.map((each) => ({
     ...each,

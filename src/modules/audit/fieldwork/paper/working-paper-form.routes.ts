@@ -1,7 +1,7 @@
 // The forms that create, edit, sign, review and delete a working paper, and the forms for its evidence.
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
+import {buildAcceptAttribute} from '#lib/file-kinds'
 import {fileById, sendFile} from '#services/files'
 import {
   type Ctx,
@@ -14,30 +14,30 @@ import {
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {anyTicked, problemAt} from '#web/fields'
-import {reviewMethodOf} from '../programme/review-method.ts'
+import {optionalTickedValues, problemAt} from '#web/fields'
+import {findAvailableReviewMethod} from '../programme/review-method.ts'
 import {addEvidence, removeEvidence, replaceEvidence, useAsEvidence} from './evidence.actions.ts'
-import {sentFiles} from './evidence.store.ts'
-import {mostSent, originOf} from './evidence-sent.ts'
-import {crumbsTo} from './paper-index.page.ts'
-import {requestedPaperReview} from './paper-review.ts'
-import {paperForms, paperRoute, papersRoute} from './paper-route.ts'
-import {finishFields, finishPaper, reviewPaper, signPaper} from './paper-sign-off.actions.ts'
-import {type PaperFile, paperFileHeadOf, paperFileOf, paperInFile, paperOf, requireWrites} from './read-paper.ts'
-import {addAddendum, editPaper, openPaper, paperWithdrawal} from './working-paper.actions.ts'
-import {paperFields} from './working-paper.fields.ts'
-import {evidenceOf, lastReference, procedureChoices, type WorkingPaperRow} from './working-paper.store.ts'
-import {longTexts, nextReference, paperPath, papersPath, secondLookChecklist} from './working-paper.ts'
+import {listAgencySentFiles} from './evidence.store.ts'
+import {maxAgencyFiles, formatEvidenceOrigin} from './evidence-sent.ts'
+import {workingPaperListCrumbs} from './paper-index.page.ts'
+import {loadPaperReviewParams} from './paper-review.ts'
+import {workingPaperForms, paperRoute, papersRoute} from './paper-route.ts'
+import {attachAndSignFields, attachEvidenceAndSign, reviewWorkingPaper, signWorkingPaper} from './paper-sign-off.actions.ts'
+import {type EngagementPaperAccess, loadEngagementHeaderForPapers, loadEngagementForPapers, loadPaperWithEngagement, loadWorkingPaper, assertCanEditPapers} from './read-paper.ts'
+import {addAddendum, editWorkingPaper, createWorkingPaper, workingPaperWithdrawal} from './working-paper.actions.ts'
+import {workingPaperFields} from './working-paper.fields.ts'
+import {listWorkingPaperEvidence, lastWorkingPaperReference, procedureChoices, type WorkingPaperRow} from './working-paper.store.ts'
+import {workingPaperTextFields, nextWorkingPaperReference, workingPaperPath, workingPapersPath, paperSelfCheckItems} from './working-paper.ts'
 
-const fields = {...paperFields, ...finishFields}
+const fields = {...workingPaperFields, ...attachAndSignFields}
 
 export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
   const paperForm = {
-    requireOpen: requireWrites,
+    requireOpen: assertCanEditPapers,
     fields,
     check: (input: Partial<Input<typeof fields>>) =>
-      longTexts.filter((part) => input.sign && input[part] === null).map((part) => problemAt(part, 'form.required')),
-    async widgets({engagement}: PaperFile) {
+      workingPaperTextFields.filter((part) => input.sign && input[part] === null).map((part) => problemAt(part, 'form.required')),
+    async widgets({engagement}: EngagementPaperAccess) {
       const procedures = await procedureChoices(deps.db, engagement.id)
       return {
         procedureId: {options: procedures.map(({id, position, what}) => ({value: id, label: `${position}. ${what}`}))},
@@ -48,9 +48,9 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
   const fileForm = formGroup(router, deps, {
     messages: 'paper',
     flashOf: (name) => `paper.said.${name}`,
-    load: (ctx) => paperFileOf(ctx, deps),
-    above: ({engagement}, t) => crumbsTo(engagement, t),
-    back: ({engagement}) => papersPath(engagement.id),
+    load: (ctx) => loadEngagementForPapers(ctx, deps),
+    above: ({engagement}, t) => workingPaperListCrumbs(engagement, t),
+    back: ({engagement}) => workingPapersPath(engagement.id),
   })
   fileForm('opened', {
     path: `${papersRoute}/new`,
@@ -58,7 +58,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
     ...paperForm,
     async values({engagement}, ctx) {
       const from = (await procedureChoices(deps.db, engagement.id)).find(({id}) => id === ctx.query.procedure)
-      const reference = nextReference(await lastReference(deps.db, engagement.id))
+      const reference = nextWorkingPaperReference(await lastWorkingPaperReference(deps.db, engagement.id))
       return {reference, procedureId: from?.id, title: from?.subject, purpose: from?.purpose}
     },
     // The Today page links directly to this form, so the form names its engagement.
@@ -69,20 +69,20 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
     }),
     model: async (_, {page}) => ({...(await page()), theirs: []}),
     async run(tx, {engagement}, {files, sign, ...input}, {version}) {
-      const id = await openPaper(tx, engagement.id, {...input, version})
-      await finishPaper(tx, engagement.id, id, {files, sign})
+      const id = await createWorkingPaper(tx, engagement.id, {...input, version})
+      await attachEvidenceAndSign(tx, engagement.id, id, {files, sign})
       return {id, sign}
     },
     flash: ({sign}) => (sign ? 'paper.said.signed' : 'paper.said.opened'),
-    redirect: ({id}, {engagement}) => paperPath({engagementId: engagement.id, id}),
+    redirect: ({id}, {engagement}) => workingPaperPath({engagementId: engagement.id, id}),
     created: true,
   })
   fileForm('removed', {
     postTo: `${paperRoute}/removal`,
-    ...withdrawalButton(deps, paperWithdrawal, 'paperId'),
+    ...withdrawalButton(deps, workingPaperWithdrawal, 'paperId'),
   })
 
-  const form = paperForms(router, deps)
+  const form = workingPaperForms(router, deps)
   form('saved', {
     path: `${paperRoute}/edit`,
     ...paperForm,
@@ -98,11 +98,11 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
     },
     model: async ({paper}, {page, state}, ctx) => ({
       ...(await page()),
-      theirs: theirsOf(paper, state, translatorFor(ctx)),
+      theirs: listConflictingTexts(paper, state, translatorFor(ctx)),
     }),
     async run(tx, {engagement, paper}, {files, sign, ...input}, {version}) {
-      await editPaper(tx, engagement.id, paper.id, {...input, version})
-      await finishPaper(tx, engagement.id, paper.id, {files, sign})
+      await editWorkingPaper(tx, engagement.id, paper.id, {...input, version})
+      await attachEvidenceAndSign(tx, engagement.id, paper.id, {files, sign})
       return sign
     },
     flash: (isSigned) => (isSigned ? 'paper.said.signed' : 'paper.said.saved'),
@@ -110,7 +110,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
   form('addendum', {
     path: `${paperRoute}/addendum`,
     async load(ctx) {
-      const file = await paperInFile(ctx, deps)
+      const file = await loadPaperWithEngagement(ctx, deps)
       if (!can(ctx.state.caller.ability, 'lead', 'Engagement', file.engagement)) throw forbidden()
       return file
     },
@@ -126,19 +126,19 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
   })
   form('signed', {
     postTo: `${paperRoute}/signature`,
-    run: (tx, {engagement, paper}, _, {version}) => signPaper(tx, engagement.id, paper.id, {version}),
+    run: (tx, {engagement, paper}, _, {version}) => signWorkingPaper(tx, engagement.id, paper.id, {version}),
   })
   form('reviewed', {
     path: `${paperRoute}/review`,
     async load(ctx) {
       const {ability, actor} = ctx.state.caller
-      const file = await paperInFile(ctx, deps)
+      const file = await loadPaperWithEngagement(ctx, deps)
       if (!can(ability, 'review', 'Engagement', file.engagement)) throw forbidden()
-      const params = await requestedPaperReview(deps.db, file.engagement, file.paper, deps.clock.today())
-      return {...file, reviewWay: reviewMethodOf(params, actor.accountId)}
+      const params = await loadPaperReviewParams(deps.db, file.engagement, file.paper, deps.clock.today())
+      return {...file, reviewWay: findAvailableReviewMethod(params, actor.accountId)}
     },
     fields: {
-      checklist: field.checkboxes(secondLookChecklist, 'paper.check', {
+      checklist: field.checkboxes(paperSelfCheckItems, 'paper.check', {
         label: 'paper.checklist',
         help: 'paper.checklistHelp',
       }),
@@ -155,7 +155,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
         verb: t('paper.review.sign'),
       }
     },
-    run: (tx, {engagement, paper}, input, {version}) => reviewPaper(tx, engagement.id, paper.id, {...input, version}),
+    run: (tx, {engagement, paper}, input, {version}) => reviewWorkingPaper(tx, engagement.id, paper.id, {...input, version}),
   })
 }
 
@@ -163,10 +163,10 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
  * After an edit conflict, lists the text that the other user saved, for each field where it differs from the submitted
  * text.
  */
-function theirsOf(paper: WorkingPaperRow, {refused, values, merge}: FormState, t: Translate) {
+function listConflictingTexts(paper: WorkingPaperRow, {refused, values, merge}: FormState, t: Translate) {
   if (refused?.key !== 'refusal.changed') return []
   const typed = (name: string) => String(values?.[name] ?? '').replaceAll('\r\n', '\n')
-  return (['reference', 'title', ...longTexts] as const)
+  return (['reference', 'title', ...workingPaperTextFields] as const)
     .filter((name) => (merge ? merge.conflicts.includes(name) : (paper[name] ?? '') !== typed(name).trim()))
     .map((name) => ({
       label: t(name === 'title' ? 'paper.titleField' : `paper.${name}`),
@@ -175,17 +175,17 @@ function theirsOf(paper: WorkingPaperRow, {refused, values, merge}: FormState, t
     }))
 }
 
-const one = `${paperRoute}/evidence/:evidenceId`
+const evidenceRoute = `${paperRoute}/evidence/:evidenceId`
 
-const file = field.file({label: 'paper.evidence.file', help: 'paper.evidence.fileHelp', accept: acceptedFiles()})
+const file = field.file({label: 'paper.evidence.file', help: 'paper.evidence.fileHelp', accept: buildAcceptAttribute()})
 
 /** Routes that attach, replace, remove and download a working paper's evidence. */
 export function evidenceRoutes(router: Routes, deps: Deps): void {
-  const form = paperForms(router, deps)
+  const form = workingPaperForms(router, deps)
   form('attached', {
     path: `${paperRoute}/evidence/new`,
     postTo: `${paperRoute}/evidence`,
-    requireOpen: requireWrites,
+    requireOpen: assertCanEditPapers,
     fields: {file},
     page: (_, t) => ({
       title: t('paper.evidence.add'),
@@ -196,13 +196,13 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
   })
   form('attached', {
     path: `${paperRoute}/evidence/sent`,
-    requireOpen: requireWrites,
-    fields: {sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, anyTicked())},
+    requireOpen: assertCanEditPapers,
+    fields: {sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, optionalTickedValues())},
     async widgets({engagement}, _, ctx) {
-      const options = (await sentFiles(deps.db, engagement, {most: mostSent})).map((each) => ({
+      const options = (await listAgencySentFiles(deps.db, engagement, {most: maxAgencyFiles})).map((each) => ({
         value: each.id,
         label: each.name,
-        help: originOf(each, engagement.id, ctx.state.lang),
+        help: formatEvidenceOrigin(each, engagement.id, ctx.state.lang),
       }))
       return {sent: {options}}
     },
@@ -215,22 +215,22 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
       const action = {label: t('answer.evidence.back'), href: page.back}
       return {
         ...page,
-        lead: t(count < mostSent ? 'answer.evidence.lead' : 'answer.evidence.leadMost', {count: mostSent}),
+        lead: t(count < maxAgencyFiles ? 'answer.evidence.lead' : 'answer.evidence.leadMost', {count: maxAgencyFiles}),
         empty: count === 0 && shown.state.values === null ? {why: t('answer.evidence.none'), todo: null, action} : null,
       }
     },
     run: (tx, {engagement, paper}, {sent}) => useAsEvidence(tx, engagement.id, paper.id, sent),
   })
-  router.get(`${one}/file`, (ctx) => download(ctx, deps))
+  router.get(`${evidenceRoute}/file`, (ctx) => download(ctx, deps))
   form('replaced', {
-    path: `${one}/replacement`,
+    path: `${evidenceRoute}/replacement`,
     async load(ctx) {
-      const found = await paperInFile(ctx, deps)
-      const old = (await evidenceOf(deps.db, found.paper.id)).find(({id}) => id === ctx.params.evidenceId)
+      const found = await loadPaperWithEngagement(ctx, deps)
+      const old = (await listWorkingPaperEvidence(deps.db, found.paper.id)).find(({id}) => id === ctx.params.evidenceId)
       if (!old) throw notFound()
       return {...found, old}
     },
-    requireOpen: requireWrites,
+    requireOpen: assertCanEditPapers,
     fields: {file},
     page: ({old}, t) => ({
       title: t('paper.evidence.replace'),
@@ -240,7 +240,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     run: (tx, {engagement, paper, old}, input) => replaceEvidence(tx, engagement.id, paper.id, old.id, input.file),
   })
   form('evidenceRemoved', {
-    postTo: `${one}/removal`,
+    postTo: `${evidenceRoute}/removal`,
     run: (tx, {engagement, paper}, _, {param}) => removeEvidence(tx, engagement.id, paper.id, param('evidenceId')),
   })
 }
@@ -250,8 +250,8 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
  * the file is attached to another record.
  */
 async function download(ctx: Ctx, deps: Deps): Promise<void> {
-  const paper = await paperOf(ctx, deps, (await paperFileHeadOf(ctx, deps)).engagement.id)
-  const row = (await evidenceOf(deps.db, paper.id)).find(({id}) => id === ctx.params.evidenceId)
+  const paper = await loadWorkingPaper(ctx, deps, (await loadEngagementHeaderForPapers(ctx, deps)).engagement.id)
+  const row = (await listWorkingPaperEvidence(deps.db, paper.id)).find(({id}) => id === ctx.params.evidenceId)
   const stored = row && (await fileById(deps.db, row.fileId))
   if (!stored) throw notFound()
   await sendFile(ctx, deps, stored, true)

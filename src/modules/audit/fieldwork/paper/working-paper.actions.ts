@@ -2,25 +2,25 @@ import {type Action, assertUnchanged, can, type EventExtras, type Tx} from '#cor
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {engagements} from '../engagement/engagement.store.ts'
 import type {CrossReferenceTable, EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
-import {requireTeam} from '../team/team.ts'
+import {requireTeamMember} from '../team/team.ts'
 import {
   deleteReference,
   deleteReferencesTo,
   insertReference,
-  referenceEnds,
-  referencesAt,
+  listReferenceEnds,
+  listCrossReferences,
 } from './cross-reference.store.ts'
 import type {WorkingPaperInput} from './working-paper.fields.ts'
-import {evidenceOf, notesOf, papers, procedureChoices, signaturesOf, unlessTaken} from './working-paper.store.ts'
-import {addendaOf, handsOf, referenceKey, takesAddenda, whyNotWritten} from './working-paper.ts'
+import {listWorkingPaperEvidence, listReviewNotes, workingPapers, procedureChoices, listWorkingPaperSignOffs, rejectDuplicateReference} from './working-paper.store.ts'
+import {parseAddenda, workingPaperAuthorIds, referenceSortKey, acceptsAddenda, papersReadOnlyReason} from './working-paper.ts'
 
 /**
  * Locks an engagement and checks that its working papers can currently be edited.
  * @throws Refusal not-found, forbidden; conflict: the engagement's status does not allow editing
  */
-export async function writtenEngagement(tx: Tx, id: string, action: Action<'Engagement'>): Promise<EngagementTable> {
+export async function lockEngagementForPapers(tx: Tx, id: string, action: Action<'Engagement'>): Promise<EngagementTable> {
   const row = await engagements.lockForUpdate(tx, id, action, null)
-  const why = whyNotWritten(row)
+  const why = papersReadOnlyReason(row)
   if (why) throw new Refusal('conflict', why)
   return row
 }
@@ -30,13 +30,13 @@ type LockedWorkingPaper = {engagement: EngagementTable; paper: WorkingPaperTable
 /**
  * Locks a working paper. `version` is the version that the user saw, or null to skip the check for concurrent changes.
  */
-export async function lockPaper(
+export async function lockWorkingPaper(
   tx: Tx,
   engagement: EngagementTable,
   paperId: string,
   version: number | null,
 ): Promise<WorkingPaperTable> {
-  const paper = await papers.locked(tx, paperId, null, {engagementId: engagement.id})
+  const paper = await workingPapers.locked(tx, paperId, null, {engagementId: engagement.id})
   if (!can(tx.ability, 'read', 'WorkingPaper', paper)) throw notFound()
   if (version !== null) assertUnchanged(paper, version)
   return paper
@@ -52,10 +52,10 @@ export async function lockPaperForWriting(
   paperId: string,
   version: number | null,
 ): Promise<LockedWorkingPaper> {
-  const engagement = await writtenEngagement(tx, engagementId, 'work')
-  const paper = await lockPaper(tx, engagement, paperId, version)
+  const engagement = await lockEngagementForPapers(tx, engagementId, 'work')
+  const paper = await lockWorkingPaper(tx, engagement, paperId, version)
   tx.require('work', 'WorkingPaper', paper)
-  await requireTeam(tx, engagement)
+  await requireTeamMember(tx, engagement)
   return {engagement, paper}
 }
 
@@ -63,22 +63,22 @@ export async function lockPaperForWriting(
  * Updates a working paper, returns it to draft and adds the actor to its authors. The caller must record the audit
  * trail event.
  */
-export async function writeInPaper(
+export async function updatePaperAsDraft(
   tx: Tx,
   paper: WorkingPaperTable,
   changes: Partial<WorkingPaperTable> = {},
 ): Promise<EventExtras> {
   const me = tx.actor.accountId
-  const hands = [...new Set([...handsOf(paper), ...(me === null ? [] : [me])])]
+  const authorIds = [...new Set([...workingPaperAuthorIds(paper), ...(me === null ? [] : [me])])]
   const drafted = {state: 'draft', reviewerId: null, preparedOn: null, editedById: me} as const
-  return unlessTaken(() => papers.update(tx, paper, {...changes, ...drafted, hands: JSON.stringify(hands)}))
+  return rejectDuplicateReference(() => workingPapers.update(tx, paper, {...changes, ...drafted, hands: JSON.stringify(authorIds)}))
 }
 
 /**
  * Returns the subject of a working paper's procedure, for the audit trail event.
  * @throws Refusal invalid at `procedureId`
  */
-async function procedureNamed(tx: Tx, engagementId: string, procedureId: string | null) {
+async function procedureEventPayload(tx: Tx, engagementId: string, procedureId: string | null) {
   if (procedureId === null) return {procedure: null}
   const found = (await procedureChoices(tx.db, engagementId)).find(({id}) => id === procedureId)
   if (!found) throw invalidField('procedureId', 'form.choiceUnknown')
@@ -89,41 +89,41 @@ async function procedureNamed(tx: Tx, engagementId: string, procedureId: string 
  * Creates a working paper.
  * @throws Refusal invalid at `reference` or `procedureId`
  */
-export async function openPaper(
+export async function createWorkingPaper(
   tx: Tx,
   engagementId: string,
   {version: _version, ...input}: WorkingPaperInput,
 ): Promise<string> {
-  const engagement = await writtenEngagement(tx, engagementId, 'work')
-  await requireTeam(tx, engagement)
-  const after = await procedureNamed(tx, engagementId, input.procedureId)
+  const engagement = await lockEngagementForPapers(tx, engagementId, 'work')
+  await requireTeamMember(tx, engagement)
+  const after = await procedureEventPayload(tx, engagementId, input.procedureId)
   const {accountId} = tx.actor
   const row = {
     engagementId,
     unitId: engagement.unitId,
     ...input,
-    referenceKey: referenceKey(input.reference),
+    referenceKey: referenceSortKey(input.reference),
     state: 'draft',
     preparerId: accountId,
     editedById: accountId,
     hands: JSON.stringify(accountId === null ? [] : [accountId]),
   } as const
-  return unlessTaken(() => papers.add(tx, 'work', row, 'opened', {after}))
+  return rejectDuplicateReference(() => workingPapers.add(tx, 'work', row, 'opened', {after}))
 }
 
 /** @throws Refusal conflict: changed meanwhile; invalid at `reference` or `procedureId` */
-export async function editPaper(
+export async function editWorkingPaper(
   tx: Tx,
   engagementId: string,
   paperId: string,
   {version, ...input}: WorkingPaperInput,
 ): Promise<void> {
   const {paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
-  const is = await procedureNamed(tx, engagementId, input.procedureId)
-  const was = await procedureNamed(tx, engagementId, paper.procedureId)
-  const payload = await writeInPaper(tx, paper, {...input, referenceKey: referenceKey(input.reference)})
+  const is = await procedureEventPayload(tx, engagementId, input.procedureId)
+  const was = await procedureEventPayload(tx, engagementId, paper.procedureId)
+  const payload = await updatePaperAsDraft(tx, paper, {...input, referenceKey: referenceSortKey(input.reference)})
   const moved = input.procedureId !== paper.procedureId
-  papers.tell(
+  workingPapers.tell(
     tx,
     paper,
     'edited',
@@ -135,16 +135,16 @@ export async function editPaper(
  * Deletes a working paper that was created by mistake.
  * @throws Refusal conflict: the paper has ever been signed, or has evidence, review notes or tick sheets
  */
-export const paperWithdrawal = papers.withdrawal({
+export const workingPaperWithdrawal = workingPapers.withdrawal({
   lockEntry: async (tx, engagementId, id) => (await lockPaperForWriting(tx, engagementId, id, null)).paper,
   version: 'none',
   async apply(tx, paper) {
-    if ((await signaturesOf(tx.db, paper.id)).length > 0) throw conflict('paper.problem.signedOnce')
-    const belongings = [...(await evidenceOf(tx.db, paper.id)), ...(await notesOf(tx.db, paper.id))]
+    if ((await listWorkingPaperSignOffs(tx.db, paper.id)).length > 0) throw conflict('paper.problem.signedOnce')
+    const belongings = [...(await listWorkingPaperEvidence(tx.db, paper.id)), ...(await listReviewNotes(tx.db, paper.id))]
     if (belongings.length > 0) throw conflict('paper.problem.holdsSomething')
     if (paper.tickSheets) throw conflict('sampling.problem.hasSheet')
     await deleteReferencesTo(tx.db, paper.engagementId, paper.id)
-    await papers.remove(tx, paper)
+    await workingPapers.remove(tx, paper)
     // This event links the deleted paper's history to the engagement, so that the history is found when the engagement
     // is destroyed.
     engagements.tell(tx, {id: paper.engagementId, unitId: paper.unitId}, 'paper-removed')
@@ -162,13 +162,13 @@ export async function addAddendum(
   {text, reason, version}: {text: string; reason: string; version: number},
 ): Promise<void> {
   const engagement = await engagements.lockForUpdate(tx, engagementId, 'lead', null)
-  if (!takesAddenda(engagement)) throw conflict('auditCorrection.problem.notReported')
-  const paper = await lockPaper(tx, engagement, paperId, version)
-  const addenda = JSON.stringify([...addendaOf(paper), {text, reason, name: tx.actor.name, day: tx.today}])
-  await papers.change(tx, paper, {addenda}, 'addendum-added', {after: {addendum: text}, reason})
+  if (!acceptsAddenda(engagement)) throw conflict('auditCorrection.problem.notReported')
+  const paper = await lockWorkingPaper(tx, engagement, paperId, version)
+  const addenda = JSON.stringify([...parseAddenda(paper), {text, reason, name: tx.actor.name, day: tx.today}])
+  await workingPapers.change(tx, paper, {addenda}, 'addendum-added', {after: {addendum: text}, reason})
 }
 
-const eventOf = (verb: string, {fromKind, fromId, unitId}: CrossReferenceTable) => ({
+const crossReferenceEvent = (verb: string, {fromKind, fromId, unitId}: CrossReferenceTable) => ({
   type: `audit.working-paper.${verb}`,
   subject: fromKind === 'paper' ? 'WorkingPaper' : 'Finding',
   subjectId: fromId,
@@ -180,15 +180,15 @@ const eventOf = (verb: string, {fromKind, fromId, unitId}: CrossReferenceTable) 
  * engagement.
  * @throws Refusal invalid at `toId`: the target is unknown, is the source itself, or is already referenced
  */
-export async function addReference(tx: Tx, engagementId: string, fromId: string, toId: string): Promise<void> {
-  const engagement = await writtenEngagement(tx, engagementId, 'work')
-  await requireTeam(tx, engagement)
-  const ends = await referenceEnds(tx.db, tx.ability, engagementId, [fromId, toId])
+export async function addCrossReference(tx: Tx, engagementId: string, fromId: string, toId: string): Promise<void> {
+  const engagement = await lockEngagementForPapers(tx, engagementId, 'work')
+  await requireTeamMember(tx, engagement)
+  const ends = await listReferenceEnds(tx.db, tx.ability, engagementId, [fromId, toId])
   const from = ends.find(({id, kind}) => id === fromId && kind !== 'evidence')
   const to = ends.find(({id}) => id === toId)
   if (!from || from.kind === 'evidence') throw notFound()
   if (!to || to.id === from.id || to.replaced) throw invalidField('toId', 'form.choiceUnknown')
-  const there = await referencesAt(tx.db, engagementId, [fromId])
+  const there = await listCrossReferences(tx.db, engagementId, [fromId])
   if (there.some((row) => row.fromId === toId || row.toId === toId))
     throw invalidField('toId', 'paper.problem.referencedAlready')
   const row: CrossReferenceTable = {
@@ -202,18 +202,18 @@ export async function addReference(tx: Tx, engagementId: string, fromId: string,
     recordedByName: tx.actor.name,
   }
   await insertReference(tx.db, row)
-  tx.record({...eventOf('linked', row), after: {linkedTo: `${to.label} ${to.title}`}})
+  tx.record({...crossReferenceEvent('linked', row), after: {linkedTo: `${to.label} ${to.title}`}})
 }
 
 /** Removes the cross-reference between two records, in either direction. */
-export async function removeReference(tx: Tx, engagementId: string, oneId: string, otherId: string): Promise<void> {
-  const engagement = await writtenEngagement(tx, engagementId, 'work')
-  await requireTeam(tx, engagement)
-  const row = (await referencesAt(tx.db, engagementId, [oneId])).find(
+export async function removeCrossReference(tx: Tx, engagementId: string, oneId: string, otherId: string): Promise<void> {
+  const engagement = await lockEngagementForPapers(tx, engagementId, 'work')
+  await requireTeamMember(tx, engagement)
+  const row = (await listCrossReferences(tx.db, engagementId, [oneId])).find(
     ({fromId, toId}) => fromId === otherId || toId === otherId,
   )
   if (!row) throw conflict('paper.problem.notReferenced')
-  const [other] = await referenceEnds(tx.db, tx.ability, engagementId, [otherId])
+  const [other] = await listReferenceEnds(tx.db, tx.ability, engagementId, [otherId])
   await deleteReference(tx.db, row)
-  tx.record({...eventOf('unlinked', row), before: {linkedTo: other ? `${other.label} ${other.title}` : otherId}})
+  tx.record({...crossReferenceEvent('unlinked', row), before: {linkedTo: other ? `${other.label} ${other.title}` : otherId}})
 }

@@ -1,14 +1,14 @@
 // The fields of a working paper.
-import {field, type Versioned} from '#web'
-import {reference} from './working-paper.ts'
+import {field, type VersionedInput} from '#web'
+import {workingPaperReferenceSchema} from './working-paper.ts'
 
 const longText = (part: string, max: number, rows: number) =>
   field.prose(max, {label: `paper.${part}`, help: true, optional: true, neededWhen: 'stage.needed.signature', rows})
 
-export const paperFields = {
+export const workingPaperFields = {
   reference: field.custom(
     {kind: 'text', label: 'paper.reference', help: 'paper.referenceHelp', max: 12, width: 'short'},
-    reference,
+    workingPaperReferenceSchema,
   ),
   title: field.text(240, {label: 'paper.titleField'}),
   procedureId: field.reference({
@@ -23,4 +23,4 @@ export const paperFields = {
   result: longText('result', 40_000, 10),
   conclusion: longText('conclusion', 8000, 4),
 }
-export type WorkingPaperInput = Versioned<typeof paperFields>
+export type WorkingPaperInput = VersionedInput<typeof workingPaperFields>

@@ -1,54 +1,54 @@
 import {can, type Translate} from '#core'
-import {type History, historyModel} from '#services/history'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {callout, confirmButton, fact, type PageReader, pageHead} from '#web'
-import {isReviewer, reviewMethodOf} from '../programme/review-method.ts'
-import {referenceItems, referencesPath} from './cross-reference.page.ts'
-import {crumbsTo, stateBadge} from './paper-index.page.ts'
-import {reviewMethodRows, sampleText, shortHash, signaturesOfPage} from './paper-signature.page.ts'
-import type {PaperRead} from './read-paper.ts'
-import {sampleOf} from './sample.ts'
+import {isReviewer, findAvailableReviewMethod} from '../programme/review-method.ts'
+import {buildCrossReferenceItems, referencesPath} from './cross-reference.page.ts'
+import {workingPaperListCrumbs, workingPaperBadge} from './paper-index.page.ts'
+import {reviewMethodRows, formatSampleSummary, shortHash, buildPaperSignatureRows} from './paper-signature.page.ts'
+import type {WorkingPaperDetails} from './read-paper.ts'
+import {parseStoredSample} from './sample.ts'
 import {
-  longTexts,
-  mayClear,
-  missingParts,
-  paperPath,
-  restsOn,
-  shownAddenda,
-  takesAddenda,
-  whyNotWritten,
+  workingPaperTextFields,
+  canClearReviewNote,
+  missingWorkingPaperParts,
+  workingPaperPath,
+  signatureCoversEvidence,
+  formatAddenda,
+  acceptsAddenda,
+  papersReadOnlyReason,
 } from './working-paper.ts'
 
 type Reader = PageReader & {accountId: string | null}
 
 /** One working paper with everything that belongs to it, and what this reader can do next. */
-export function paperPage(read: PaperRead, history: History, {ability, accountId, t}: Reader) {
+export function workingPaperPage(read: WorkingPaperDetails, history: RecordTimeline, {ability, accountId, t}: Reader) {
   const {engagement, paper, writes, asked: params, notes} = read
-  const path = paperPath(paper)
-  const written = whyNotWritten(engagement)
-  const missing = missingParts(paper)
+  const path = workingPaperPath(paper)
+  const written = papersReadOnlyReason(engagement)
+  const missing = missingWorkingPaperParts(paper)
   const open = notes.filter(({clearedAt}) => clearedAt === null).length
-  const method = written === null && paper.state === 'prepared' ? reviewMethodOf(params, accountId) : null
+  const method = written === null && paper.state === 'prepared' ? findAvailableReviewMethod(params, accountId) : null
   const reviewer = written === null && can(ability, 'review', 'WorkingPaper', paper)
   return {
-    ...pageHead(`${paper.reference} ${paper.title}`, ...crumbsTo(engagement, t)),
-    badge: stateBadge(paper.state, t),
+    ...pageHead(`${paper.reference} ${paper.title}`, ...workingPaperListCrumbs(engagement, t)),
+    badge: workingPaperBadge(paper.state, t),
     lead: [engagement.agencyName, t('paper.version', {version: paper.version})].join(' · '),
     why: written ? t(written.key) : null,
-    waits: waits(read, {missing, open, writes}, t),
-    facts: factsOf(read, t),
-    texts: longTexts.map((part) => ({part, label: t(`paper.${part}`), text: paper[part]})),
-    addenda: shownAddenda(paper, t),
-    addAddendum: takesAddenda(engagement) && can(ability, 'lead', 'Engagement', engagement) ? `${path}/addendum` : null,
-    sample: sampleOfPage(read, path, t),
+    waits: buildBlockerNotice(read, {missing, open, writes}, t),
+    facts: buildFactRows(read, t),
+    texts: workingPaperTextFields.map((part) => ({part, label: t(`paper.${part}`), text: paper[part]})),
+    addenda: formatAddenda(paper, t),
+    addAddendum: acceptsAddenda(engagement) && can(ability, 'lead', 'Engagement', engagement) ? `${path}/addendum` : null,
+    sample: buildSampleView(read, path, t),
     drawSample: writes ? `${path}/sample` : null,
     evidence: evidenceRows(read, path, t),
     addEvidence: writes ? `${path}/evidence/new` : null,
     useSent: writes ? `${path}/evidence/sent` : null,
     notes: noteItems(read, {accountId, reviews: reviewer, t}),
     addNote: reviewer && paper.state !== 'reviewed' && isReviewer(params, accountId) ? `${path}/notes/new` : null,
-    references: referenceItems(read, {id: paper.id, writes}, t),
+    references: buildCrossReferenceItems(read, {id: paper.id, writes}, t),
     addReference: writes ? `${referencesPath(engagement.id, paper.id)}/new` : null,
-    signatures: signaturesOfPage(read, t),
+    signatures: buildPaperSignatureRows(read, t),
     ways: reviewMethodRows(read, accountId, t),
     edit: writes ? `${path}/edit` : null,
     sign: writes && missing.length === 0 ? signButton(read, t) : null,
@@ -64,11 +64,11 @@ export function paperPage(read: PaperRead, history: History, {ability, accountId
 /**
  * Builds the preparer's sign button. Returns null if the working paper is already signed or the user may not sign it.
  */
-const signButton = ({paper, unsigned}: PaperRead, t: Translate) =>
+const signButton = ({paper, unsigned}: WorkingPaperDetails, t: Translate) =>
   paper.state === 'draft' && unsigned === null
     ? confirmButton(
         {
-          action: `${paperPath(paper)}/signature`,
+          action: `${workingPaperPath(paper)}/signature`,
           label: t('paper.sign'),
           what: t('paper.signWhat', {reference: paper.reference}),
           follows: [t('paper.signFollows')],
@@ -79,11 +79,11 @@ const signButton = ({paper, unsigned}: PaperRead, t: Translate) =>
     : null
 
 /** A paper can be deleted only while it has no signatures, evidence, notes or tick sheets. */
-const removalButton = ({paper, writes, signatures, evidence, notes}: PaperRead, t: Translate) =>
+const removalButton = ({paper, writes, signatures, evidence, notes}: WorkingPaperDetails, t: Translate) =>
   writes && signatures.length === 0 && evidence.length === 0 && notes.length === 0 && !paper.tickSheets
     ? confirmButton(
         {
-          action: `${paperPath(paper)}/removal`,
+          action: `${workingPaperPath(paper)}/removal`,
           label: t('paper.remove'),
           what: t('paper.removeWhat', {reference: paper.reference}),
           danger: true,
@@ -95,20 +95,20 @@ const removalButton = ({paper, writes, signatures, evidence, notes}: PaperRead, 
 type Waiting = {missing: readonly string[]; open: number; writes: boolean}
 
 /** Builds the notice that explains what blocks the working paper's next signature, or returns null. */
-function waits({paper, unsigned}: PaperRead, {missing, open, writes}: Waiting, t: Translate) {
+function buildBlockerNotice({paper, unsigned}: WorkingPaperDetails, {missing, open, writes}: Waiting, t: Translate) {
   if (paper.state === 'draft' && missing.length > 0 && writes)
     return {
       tone: 'info',
       title: t('paper.unsignable'),
       text: null,
-      items: missing.map((part) => ({text: t(`paper.${part}`), href: `${paperPath(paper)}/edit#f-${part}`})),
+      items: missing.map((part) => ({text: t(`paper.${part}`), href: `${workingPaperPath(paper)}/edit#f-${part}`})),
     }
   if (unsigned) return callout('info', t(unsigned.key, unsigned.values))
   if (paper.state === 'prepared' && open > 0) return callout('attention', t('paper.problem.notesOpen', {count: open}))
   return null
 }
 
-function factsOf({paper, procedure}: PaperRead, t: Translate) {
+function buildFactRows({paper, procedure}: WorkingPaperDetails, t: Translate) {
   const paperFact = (label: string, value: string | null, href: string | null = null) =>
     fact(t(label), value ?? t('layout.none'), {href})
   return [
@@ -123,33 +123,33 @@ function factsOf({paper, procedure}: PaperRead, t: Translate) {
   ]
 }
 
-function sampleOfPage({paper}: PaperRead, path: string, t: Translate) {
-  const sample = sampleOf(paper.sample)
+function buildSampleView({paper}: WorkingPaperDetails, path: string, t: Translate) {
+  const sample = parseStoredSample(paper.sample)
   if (!sample) return null
   return {
-    line: sampleText(sample, t),
+    line: formatSampleSummary(sample, t),
     seed: sample.seed,
     source: sample.source,
     hash: sample.populationHash && shortHash(sample.populationHash),
     drawnOn: sample.drawnOn,
     by: sample.drawnByName,
-    drawn: sample.drawn.slice(0, shownOfSample),
+    drawn: sample.drawn.slice(0, maxShownSampleItems),
     numbers:
       sample.lines === null
         ? sample.drawn
-            .slice(0, shownOfSample)
+            .slice(0, maxShownSampleItems)
             .map(({number}) => number)
             .join(', ')
         : null,
-    more: sample.drawn.length > shownOfSample ? t('paper.sample.more', {count: sample.drawn.length}) : null,
+    more: sample.drawn.length > maxShownSampleItems ? t('paper.sample.more', {count: sample.drawn.length}) : null,
     print: `${path}/sample/print`,
     export: `${path}/sample.xlsx`,
   }
 }
 
-const shownOfSample = 25
+const maxShownSampleItems = 25
 
-function evidenceRows({evidence, signatures, writes}: PaperRead, path: string, t: Translate) {
+function evidenceRows({evidence, signatures, writes}: WorkingPaperDetails, path: string, t: Translate) {
   const byId = new Map(evidence.map((row) => [row.id, row]))
   const rowOf = (row: (typeof evidence)[number]) => ({
     id: row.id,
@@ -177,7 +177,7 @@ function evidenceRows({evidence, signatures, writes}: PaperRead, path: string, t
       earlier: earlier(row),
       replace: writes ? `${path}/evidence/${row.id}/replacement` : null,
       removal:
-        writes && !signatures.some((signature) => restsOn(signature, row.id))
+        writes && !signatures.some((signature) => signatureCoversEvidence(signature, row.id))
           ? confirmButton(
               {
                 action: `${path}/evidence/${row.id}/removal`,
@@ -192,19 +192,19 @@ function evidenceRows({evidence, signatures, writes}: PaperRead, path: string, t
 }
 
 
-type Note = PaperRead['notes'][number]
+type Note = WorkingPaperDetails['notes'][number]
 type NoteReader = {accountId: string | null; reviews: boolean; t: Translate}
 
 /**
  * Builds the list of review notes with their actions. `reviews` is true if the user may review this working paper and
  * the engagement's papers can still be changed.
  */
-function noteItems({paper, notes, writes, asked: params}: PaperRead, {accountId, reviews, t}: NoteReader) {
+function noteItems({paper, notes, writes, asked: params}: WorkingPaperDetails, {accountId, reviews, t}: NoteReader) {
   const reviewer = isReviewer(params, accountId)
   return notes.map((note) => {
-    const path = `${paperPath(paper)}/notes/${note.id}`
+    const path = `${workingPaperPath(paper)}/notes/${note.id}`
     const open = note.clearedAt === null
-    const clears = reviews && open && note.answer !== null && mayClear(note, reviewer, accountId)
+    const clears = reviews && open && note.answer !== null && canClearReviewNote(note, reviewer, accountId)
     return {
       id: note.id,
       note: note.note,

@@ -1,58 +1,58 @@
 import {z} from 'zod'
 import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound, orNotFound} from '#lib'
-import {officeNames} from '#services/approvals'
-import {showDocument, showDraft} from '#services/documents'
-import {timelineFor} from '#services/history'
+import {loadOfficeNames} from '#services/approvals'
+import {showDocument, showDraftDocument} from '#services/documents'
+import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, readerOf, show} from '#web'
-import {resultsInPrint, resultsOfPage} from '../../analytics/analysis/in-paper.page.ts'
-import {sheetsInPrint, sheetsOfPage} from '../../analytics/sampling/tick-sheet.page.ts'
+import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, getPageReader, show} from '#web'
+import {buildAttachedResultBlocks, buildAttachedResultViews} from '../../analytics/analysis/in-paper.page.ts'
+import {buildTickSheetPrintBlocks, loadTickSheetSummaries} from '../../analytics/sampling/tick-sheet.page.ts'
 import {tickSheetRoutes} from '../../analytics/sampling/tick-sheet.routes.ts'
 import {notesForSigner} from '../../signer-notes.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
-import {endText, hrefOf} from './cross-reference.page.ts'
-import {type ReferenceEnd, referenceEnds} from './cross-reference.store.ts'
-import {crumbsTo, type PaperFilter, papersPage} from './paper-index.page.ts'
-import {allPapers, countByState, listPapers, papersByState, papersPageSize} from './paper-list.store.ts'
-import {indexPrint, paperPrint} from './paper-print.page.ts'
-import {paperForms, paperRoute, papersRoute, withNamesAtSigning} from './paper-route.ts'
-import {addNote, answerNote, clearNote, withdrawNote} from './paper-sign-off.actions.ts'
-import {paperFileHeadOf, paperFileOf, paperInFile, readPaper, requireWrites} from './read-paper.ts'
+import {formatReferenceEnd, referenceEndPath} from './cross-reference.page.ts'
+import {type ReferenceEnd, listReferenceEnds} from './cross-reference.store.ts'
+import {workingPaperListCrumbs, type PaperFilter, workingPapersPage} from './paper-index.page.ts'
+import {listAllWorkingPapers, countWorkingPapersByState, listWorkingPapers, selectWorkingPaperCounts, papersPageSize} from './paper-list.store.ts'
+import {buildPaperIndexPrint, buildWorkingPaperPrint} from './paper-print.page.ts'
+import {workingPaperForms, paperRoute, papersRoute, withNamesAtSigning} from './paper-route.ts'
+import {addReviewNote, answerReviewNote, clearReviewNote, withdrawReviewNote} from './paper-sign-off.actions.ts'
+import {loadEngagementHeaderForPapers, loadEngagementForPapers, loadPaperWithEngagement, loadWorkingPaperDetails, assertCanEditPapers} from './read-paper.ts'
 import {sampleRoutes} from './sample.routes.ts'
-import {addReference, removeReference} from './working-paper.actions.ts'
-import {paperPage} from './working-paper.page.ts'
-import {notesOf, visiblePaperById} from './working-paper.store.ts'
-import {paperPath, paperStates} from './working-paper.ts'
+import {addCrossReference, removeCrossReference} from './working-paper.actions.ts'
+import {workingPaperPage} from './working-paper.page.ts'
+import {listReviewNotes, visiblePaperById} from './working-paper.store.ts'
+import {workingPaperPath, workingPaperStates} from './working-paper.ts'
 import {evidenceRoutes, workingPaperFormRoutes} from './working-paper-form.routes.ts'
 
 const noteRoute = `${paperRoute}/notes/:noteId`
 
 /** The notes that reviewers write on a working paper. */
 function reviewNoteRoutes(router: Routes, deps: Deps): void {
-  const form = paperForms(router, deps)
+  const form = workingPaperForms(router, deps)
   form('noted', {
     path: `${paperRoute}/notes/new`,
     postTo: `${paperRoute}/notes`,
     async load(ctx) {
-      const file = await paperInFile(ctx, deps)
+      const file = await loadPaperWithEngagement(ctx, deps)
       if (!can(ctx.state.caller.ability, 'review', 'WorkingPaper', file.paper)) throw forbidden('paper.problem.noWay')
       return file
     },
     fields: {note: field.textarea(4000, {label: 'paper.note.one', rows: 5})},
     page: (_, t) => ({title: t('paper.note.add'), lead: t('paper.note.lead'), verb: t('paper.note.send')}),
-    run: (tx, {engagement, paper}, input) => addNote(tx, engagement.id, paper.id, input),
+    run: (tx, {engagement, paper}, input) => addReviewNote(tx, engagement.id, paper.id, input),
   })
   async function loadNote(ctx: Ctx) {
-    const file = await paperInFile(ctx, deps)
-    const note = (await notesOf(deps.db, file.paper.id)).find(({id}) => id === ctx.params.noteId)
+    const file = await loadPaperWithEngagement(ctx, deps)
+    const note = (await listReviewNotes(deps.db, file.paper.id)).find(({id}) => id === ctx.params.noteId)
     if (!note) throw notFound()
     return {...file, note}
   }
   form('answered', {
     path: `${noteRoute}/answer`,
     load: loadNote,
-    requireOpen: requireWrites,
+    requireOpen: assertCanEditPapers,
     fields: {answer: field.textarea(4000, {label: 'paper.note.answer', rows: 5})},
     values: ({note}) => note,
     version: ({note}) => note.version,
@@ -62,7 +62,7 @@ function reviewNoteRoutes(router: Routes, deps: Deps): void {
       verb: t('paper.note.sendAnswer'),
     }),
     run: (tx, {engagement, paper, note}, {answer}, {version}) =>
-      answerNote(tx, engagement.id, paper.id, note.id, {answer, version}),
+      answerReviewNote(tx, engagement.id, paper.id, note.id, {answer, version}),
   })
   form('withdrawal', {
     path: `${noteRoute}/mistake`,
@@ -76,12 +76,12 @@ function reviewNoteRoutes(router: Routes, deps: Deps): void {
     lead: ({note}) => ({what: note.note}),
     version: ({note}) => note.version,
     run: (tx, {engagement, paper, note}, {reason}, {version}) =>
-      withdrawNote(tx, engagement.id, paper.id, note.id, {reason, version}),
+      withdrawReviewNote(tx, engagement.id, paper.id, note.id, {reason, version}),
   })
   form('cleared', {
     postTo: `${noteRoute}/clearing`,
     run: (tx, {engagement, paper}, _, {param, version}) =>
-      clearNote(tx, engagement.id, paper.id, param('noteId'), {version}),
+      clearReviewNote(tx, engagement.id, paper.id, param('noteId'), {version}),
   })
 }
 
@@ -104,11 +104,11 @@ export function workingPaperRoutes(router: Routes, deps: Deps): void {
 async function redirectToPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const row = orNotFound(await visiblePaperById(deps.db, ctx.state.caller.ability, idParam(ctx, 'paperId')))
   ctx.status = 303
-  ctx.redirect(paperPath(row))
+  ctx.redirect(workingPaperPath(row))
 }
 
-function filterOf({state, notes, mine, procedure}: Ctx['query']): PaperFilter {
-  const known = paperStates.find((each) => each === state)
+function parseFilter({state, notes, mine, procedure}: Ctx['query']): PaperFilter {
+  const known = workingPaperStates.find((each) => each === state)
   return {
     ...(known ? {state: known} : {}),
     ...(notes ? {notes: 'yes' as const} : {}),
@@ -121,51 +121,51 @@ const cursor = /^[A-Z]{1,4}-\d{4}\.\d{3}$/
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const {ability, actor} = ctx.state.caller
-  const {engagement, writes} = await paperFileHeadOf(ctx, deps)
-  const filter = filterOf(ctx.query)
+  const {engagement, writes} = await loadEngagementHeaderForPapers(ctx, deps)
+  const filter = parseFilter(ctx.query)
   const wanted = String(ctx.query.after ?? '')
   const after = cursor.test(wanted) ? wanted : undefined
   const mine = filter.mine ? (actor.accountId ?? '') : undefined
   const scope = {engagementId: engagement.id, unitId: engagement.unitId}
-  const rows = await listPapers(deps.db, ability, {...filter, ...scope, mine, after})
+  const rows = await listWorkingPapers(deps.db, ability, {...filter, ...scope, mine, after})
   const hasAll = after === undefined && rows.length <= papersPageSize && Object.keys(filter).length === 0
-  const counts = hasAll ? countByState(rows) : await papersByState(deps.db, engagement.id)
+  const counts = hasAll ? countWorkingPapersByState(rows) : await selectWorkingPaperCounts(deps.db, engagement.id)
   const read = {engagement, writes, rows, counts, filter, onFirst: after === undefined}
-  return papersPage(read, readerOf(ctx, deps))
+  return workingPapersPage(read, getPageReader(ctx, deps))
 }
 
 async function printIndex(ctx: Ctx, deps: Deps): Promise<void> {
-  const {engagement} = await paperFileOf(ctx, deps)
+  const {engagement} = await loadEngagementForPapers(ctx, deps)
   const {ability} = ctx.state.caller
-  const rows = await allPapers(deps.db, ability, {engagementId: engagement.id, unitId: engagement.unitId})
-  const {unit} = await officeNames(deps, deps.db, engagement.unitId, engagement.reportDecidedOn)
-  await showDocument(ctx, deps, 'audit/paper/print', indexPrint(engagement, rows, unit))
+  const rows = await listAllWorkingPapers(deps.db, ability, {engagementId: engagement.id, unitId: engagement.unitId})
+  const {unit} = await loadOfficeNames(deps, deps.db, engagement.unitId, engagement.reportDecidedOn)
+  await showDocument(ctx, deps, 'audit/paper/print', buildPaperIndexPrint(engagement, rows, unit))
 }
 
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const read = await readPaper(ctx, deps)
-  const history = await timelineFor(deps, caller, 'WorkingPaper', read.paper.id, lang)
-  const reader = {...readerOf(ctx, deps), accountId: caller.actor.accountId}
-  const results = await resultsOfPage(deps.db, read, reader)
-  const tickSheets = await sheetsOfPage(deps.db, read, reader)
-  show(ctx, deps, 'audit/paper/show', {...paperPage(read, history, reader), results, tickSheets})
+  const read = await loadWorkingPaperDetails(ctx, deps)
+  const history = await loadTimeline(deps, caller, 'WorkingPaper', read.paper.id, lang)
+  const reader = {...getPageReader(ctx, deps), accountId: caller.actor.accountId}
+  const results = await buildAttachedResultViews(deps.db, read, reader)
+  const tickSheets = await loadTickSheetSummaries(deps.db, read, reader)
+  show(ctx, deps, 'audit/paper/show', {...workingPaperPage(read, history, reader), results, tickSheets})
 }
 
 async function printPaper(ctx: Ctx, deps: Deps): Promise<void> {
-  const {read, unitName} = await withNamesAtSigning(deps, await readPaper(ctx, deps))
-  const annex = await resultsInPrint(deps.db, ctx.state.caller.ability, read.paper)
-  annex.push(...(await sheetsInPrint(deps.db, ctx.state.caller.ability, read.paper)))
-  const model = paperPrint(read, unitName, annex)
+  const {read, unitName} = await withNamesAtSigning(deps, await loadWorkingPaperDetails(ctx, deps))
+  const annex = await buildAttachedResultBlocks(deps.db, ctx.state.caller.ability, read.paper)
+  annex.push(...(await buildTickSheetPrintBlocks(deps.db, ctx.state.caller.ability, read.paper)))
+  const model = buildWorkingPaperPrint(read, unitName, annex)
   if (read.paper.state === 'reviewed') return showDocument(ctx, deps, 'audit/paper/print', model)
   const notes = await notesForSigner(ctx, async (t, lang) => {
-    const results = await resultsOfPage(deps.db, read, {ability: ctx.state.caller.ability, lang, t})
+    const results = await buildAttachedResultViews(deps.db, read, {ability: ctx.state.caller.ability, lang, t})
     return results.flatMap(({name, stale}) => (stale ? `${name}: ${stale.text}` : []))
   })
-  await showDraft(ctx, deps, 'audit/paper/print', model, notes)
+  await showDraftDocument(ctx, deps, 'audit/paper/print', model, notes)
 }
 
-const all = `${engagementsPath}/:id/references/:fromId`
+const referencesRoute = `${engagementsPath}/:id/references/:fromId`
 
 /** Accepts any text as the target id, because `addCrossReference` rejects unknown and empty ids. */
 const anyText = z.unknown().transform((sent) => String(sent ?? ''))
@@ -176,37 +176,37 @@ function crossReferenceRoutes(router: Routes, deps: Deps): void {
     messages: 'paper',
     flashOf: (name) => `paper.said.${name}`,
     async load(ctx) {
-      const file = await paperFileOf(ctx, deps)
-      return {...file, end: await endOf(ctx, deps, file.engagement.id)}
+      const file = await loadEngagementForPapers(ctx, deps)
+      return {...file, end: await loadReferenceSource(ctx, deps, file.engagement.id)}
     },
     above: ({engagement, end}, t) => [
-      ...crumbsTo(engagement, t),
-      {label: endText(end, t), href: hrefOf(end, engagement.id)},
+      ...workingPaperListCrumbs(engagement, t),
+      {label: formatReferenceEnd(end, t), href: referenceEndPath(end, engagement.id)},
     ],
   })
   form('linked', {
-    path: `${all}/new`,
-    postTo: all,
-    requireOpen: requireWrites,
+    path: `${referencesRoute}/new`,
+    postTo: referencesRoute,
+    requireOpen: assertCanEditPapers,
     fields: {toId: field.custom({kind: 'select', label: 'paper.link.to'}, anyText)},
     async widgets({engagement, end}, t, ctx) {
-      const ends = await referenceEnds(deps.db, ctx.state.caller.ability, engagement.id)
+      const ends = await listReferenceEnds(deps.db, ctx.state.caller.ability, engagement.id)
       const others = ends.filter(({id, replaced}) => id !== end.id && !replaced)
-      return {toId: {options: others.map((each) => ({value: each.id, label: endText(each, t)}))}}
+      return {toId: {options: others.map((each) => ({value: each.id, label: formatReferenceEnd(each, t)}))}}
     },
     page: (_, t) => ({title: t('paper.link.add'), lead: t('paper.link.lead'), verb: t('paper.link.add')}),
-    run: (tx, {engagement, end}, {toId}) => addReference(tx, engagement.id, end.id, toId),
+    run: (tx, {engagement, end}, {toId}) => addCrossReference(tx, engagement.id, end.id, toId),
   })
   form('unlinked', {
-    postTo: `${all}/:toId/removal`,
-    run: (tx, {engagement, end}, _, {param}) => removeReference(tx, engagement.id, end.id, param('toId')),
+    postTo: `${referencesRoute}/:toId/removal`,
+    run: (tx, {engagement, end}, _, {param}) => removeCrossReference(tx, engagement.id, end.id, param('toId')),
   })
 }
 
 /** Loads the working paper or finding named in the URL, as the source of a cross-reference. */
-async function endOf(ctx: Ctx, deps: Deps, engagementId: string): Promise<ReferenceEnd> {
+async function loadReferenceSource(ctx: Ctx, deps: Deps, engagementId: string): Promise<ReferenceEnd> {
   const id = String(ctx.params.fromId)
-  const found = idPattern.test(id) ? await referenceEnds(deps.db, ctx.state.caller.ability, engagementId, [id]) : []
+  const found = idPattern.test(id) ? await listReferenceEnds(deps.db, ctx.state.caller.ability, engagementId, [id]) : []
   const [end] = found
   if (!end || end.kind === 'evidence') throw notFound()
   return end

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, entity, insertOrRefuse, namesFrom, type Reader, visible} from '#core'
+import {type Ability, entity, insertOrRefuse, buildNameLookup, type Reader, visible} from '#core'
 import {invalidField} from '#lib'
 import type {EvidenceTable, ReviewNoteTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 
@@ -7,10 +7,10 @@ import type {EvidenceTable, ReviewNoteTable, SignOffTable, WorkingPaperTable} fr
  * The working paper entity. Anyone who may read a working paper may also read its history and download its files. Each
  * download is recorded.
  */
-export const papers = entity('workingPaper', {
+export const workingPapers = entity('workingPaper', {
   subject: 'WorkingPaper',
   event: 'audit.working-paper',
-  name: namesFrom('workingPaper', ({reference, title}) => `${reference} ${title}`),
+  name: buildNameLookup('workingPaper', ({reference, title}) => `${reference} ${title}`),
   page: {label: 'paper.one', table: 'working_paper', href: (id) => `/audit/papers/${id}`, confidential: true},
   as: {title: 'paperTitle'},
   // Left out of the audit trail's changes: ids and the sort key, values that events record by name or as a summary, and
@@ -34,7 +34,7 @@ export const papers = entity('workingPaper', {
 
 export type WorkingPaperRow = WorkingPaperTable & {preparerName: string | null; reviewerName: string | null}
 
-export const visiblePaper = (
+export const visibleWorkingPaper = (
   db: Reader,
   ability: Ability,
   engagementId: string,
@@ -55,11 +55,11 @@ export const visiblePaper = (
  * Runs an insert or update of a working paper, and turns a duplicate reference into a form error.
  * @throws Refusal invalid at `reference`
  */
-export const unlessTaken = <R>(execute: () => Promise<R>): Promise<R> =>
+export const rejectDuplicateReference = <R>(execute: () => Promise<R>): Promise<R> =>
   insertOrRefuse({execute}, () => invalidField('reference', 'paper.problem.referenceTaken'))
 
 /** Returns the highest working paper reference in an engagement, or null if it has no working papers. */
-export async function lastReference(db: Reader, engagementId: string): Promise<string | null> {
+export async function lastWorkingPaperReference(db: Reader, engagementId: string): Promise<string | null> {
   const row = await db
     .selectFrom('workingPaper')
     .select('reference')
@@ -71,7 +71,7 @@ export async function lastReference(db: Reader, engagementId: string): Promise<s
 }
 
 /** The signatures of a paper, the oldest first. */
-export const signaturesOf = (db: Reader, paperId: string): Promise<SignOffTable[]> =>
+export const listWorkingPaperSignOffs = (db: Reader, paperId: string): Promise<SignOffTable[]> =>
   db
     .selectFrom('signOff')
     .selectAll()
@@ -81,10 +81,10 @@ export const signaturesOf = (db: Reader, paperId: string): Promise<SignOffTable[
     .execute()
 
 /** Lists all versions of a working paper's evidence files, in the order they were added. */
-export const evidenceOf = (db: Reader, paperId: string): Promise<EvidenceTable[]> =>
+export const listWorkingPaperEvidence = (db: Reader, paperId: string): Promise<EvidenceTable[]> =>
   db.selectFrom('evidence').selectAll().where('paperId', '=', paperId).orderBy('id').execute()
 
-export const notesOf = (db: Reader, paperId: string): Promise<ReviewNoteTable[]> =>
+export const listReviewNotes = (db: Reader, paperId: string): Promise<ReviewNoteTable[]> =>
   db.selectFrom('reviewNote').selectAll().where('paperId', '=', paperId).orderBy('id').execute()
 
 /** The procedures of the programme, to choose from in the form of a paper. */

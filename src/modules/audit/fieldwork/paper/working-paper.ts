@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {type AcceptedBy, frozenJsonReader, type Message, readJson} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {requiredText} from '#web/fields'
-import {hashOfSheet, sheetsIn} from '../../analytics/sampling/tick-sheet.ts'
+import {hashTickSheet, parseTickSheets} from '../../analytics/sampling/tick-sheet.ts'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
 import type {
   EngagementTable,
@@ -13,22 +13,22 @@ import type {
   SignOffTable,
   WorkingPaperTable,
 } from '../engagement/tables.ts'
-import {sampleOf} from './sample.ts'
+import {parseStoredSample} from './sample.ts'
 import {signedContentSchema} from './signed-content.schema.ts'
 
-export const papersPath = (engagementId: string): string => `${engagementPath(engagementId)}/papers`
-export const paperPath = ({engagementId, id}: Pick<WorkingPaperTable, 'engagementId' | 'id'>): string =>
-  `${papersPath(engagementId)}/${id}`
-export const ticksPath = (paper: Pick<WorkingPaperTable, 'engagementId' | 'id'>, key: string): string =>
-  `${paperPath(paper)}/ticks/${key}`
+export const workingPapersPath = (engagementId: string): string => `${engagementPath(engagementId)}/papers`
+export const workingPaperPath = ({engagementId, id}: Pick<WorkingPaperTable, 'engagementId' | 'id'>): string =>
+  `${workingPapersPath(engagementId)}/${id}`
+export const tickSheetPath = (paper: Pick<WorkingPaperTable, 'engagementId' | 'id'>, key: string): string =>
+  `${workingPaperPath(paper)}/ticks/${key}`
 
-export const paperStates = ['draft', 'prepared', 'reviewed'] as const satisfies readonly WorkingPaperTable['state'][]
+export const workingPaperStates = ['draft', 'prepared', 'reviewed'] as const satisfies readonly WorkingPaperTable['state'][]
 
 /**
  * Returns the reason why an engagement's working papers cannot be edited now. Returns null from the start of fieldwork
  * until the final report.
  */
-export function whyNotWritten({kind, state}: Pick<EngagementTable, 'kind' | 'state'>): Message | null {
+export function papersReadOnlyReason({kind, state}: Pick<EngagementTable, 'kind' | 'state'>): Message | null {
   if (state === 'closed' || state === 'cancelled') return {key: 'paper.problem.over'}
   const written = isConsulting({kind}) ? ['fieldwork'] : ['fieldwork', 'draft-report', 'response']
   if (written.includes(state)) return null
@@ -36,44 +36,44 @@ export function whyNotWritten({kind, state}: Pick<EngagementTable, 'kind' | 'sta
   return {key: before ? 'paper.problem.notYet' : 'paper.problem.final'}
 }
 
-const form = /^([A-Z]{1,4})-?(\d{1,4})(?:[./](\d{1,3}))?$/
+const referencePattern = /^([A-Z]{1,4})-?(\d{1,4})(?:[./](\d{1,3}))?$/
 
 /**
  * Normalises a working paper reference: `a 01.2` becomes `A-1.2`. Returns null if the text is not a valid reference.
  */
 function readReference(text: string): string | null {
-  const [, letters, number, part] = form.exec(arabicDigits(text).replaceAll(/\s/g, '').toUpperCase()) ?? []
+  const [, letters, number, part] = referencePattern.exec(arabicDigits(text).replaceAll(/\s/g, '').toUpperCase()) ?? []
   if (!letters || Number(number) === 0) return null
   return `${letters}-${Number(number)}${part === undefined ? '' : `.${Number(part)}`}`
 }
 
 /** Builds the sort key of a working paper reference, so that `A-2` sorts before `A-10`, and `A-9` before `AA-1`. */
-export function referenceKey(reference: string): string {
-  const [, letters = '', number = '', part = ''] = form.exec(reference) ?? []
+export function referenceSortKey(reference: string): string {
+  const [, letters = '', number = '', part = ''] = referencePattern.exec(reference) ?? []
   return `${letters}-${number.padStart(4, '0')}.${part.padStart(3, '0')}`
 }
 
 /** Suggests the working paper reference that follows `last`, such as `A-3` after `A-2`. */
-export function nextReference(last: string | null): string {
-  const [, letters = 'A', number = '0'] = form.exec(last ?? '') ?? []
+export function nextWorkingPaperReference(last: string | null): string {
+  const [, letters = 'A', number = '0'] = referencePattern.exec(last ?? '') ?? []
   return Number(number) < 9999 ? `${letters}-${Number(number) + 1}` : ''
 }
 
-export const reference = requiredText(12).transform((text, context) => {
+export const workingPaperReferenceSchema = requiredText(12).transform((text, context) => {
   const usual = readReference(text)
   if (usual !== null) return usual
   context.addIssue({code: 'custom', message: 'paper.problem.reference'})
   return z.NEVER
 })
 
-export const longTexts = ['purpose', 'source', 'workDone', 'result', 'conclusion'] as const
+export const workingPaperTextFields = ['purpose', 'source', 'workDone', 'result', 'conclusion'] as const
 
 /**
  * Lists the required text fields of a working paper that are still empty. All must be filled in before the preparer
  * signs.
  */
-export const missingParts = (paper: Pick<WorkingPaperTable, (typeof longTexts)[number]>) =>
-  longTexts.filter((part) => paper[part] === null)
+export const missingWorkingPaperParts = (paper: Pick<WorkingPaperTable, (typeof workingPaperTextFields)[number]>) =>
+  workingPaperTextFields.filter((part) => paper[part] === null)
 
 /**
  * A ledger test result or ledger sample attached to a working paper. The hash covers the ledger's rows, the test's
@@ -90,12 +90,12 @@ export type AttachedResult = {
   revision?: number
 }
 
-export const resultsIn = ({ledgerResults}: Pick<WorkingPaperTable, 'ledgerResults'>): AttachedResult[] =>
+export const parseAttachedResults = ({ledgerResults}: Pick<WorkingPaperTable, 'ledgerResults'>): AttachedResult[] =>
   readJson<AttachedResult[]>(ledgerResults ?? '[]')
 
 export type SignedContent = Pick<
   WorkingPaperTable,
-  'reference' | 'title' | 'procedureId' | (typeof longTexts)[number]
+  'reference' | 'title' | 'procedureId' | (typeof workingPaperTextFields)[number]
 > & {
   sample: object | null
   results?: AttachedResult[]
@@ -109,9 +109,9 @@ export const readSignedContent = frozenJsonReader<AcceptedBy<typeof signedConten
 )
 
 /** What a signature covers, as JSON: the whole text, the sample as drawn, and hashes of results, ticks and evidence. */
-export function paperContent(paper: WorkingPaperTable, evidence: readonly EvidenceTable[]): string {
+export function serialiseSignedPaperContent(paper: WorkingPaperTable, evidence: readonly EvidenceTable[]): string {
   const {reference, title, procedureId, purpose, source, workDone, result, conclusion} = paper
-  const sample = sampleOf(paper.sample)
+  const sample = parseStoredSample(paper.sample)
   const content: SignedContent = {
     reference,
     title,
@@ -120,9 +120,9 @@ export function paperContent(paper: WorkingPaperTable, evidence: readonly Eviden
     source,
     // The population's lines are omitted, because `populationHash` represents them.
     sample: sample && {...sample, lines: null},
-    ...(paper.ledgerResults && {results: resultsIn(paper)}),
+    ...(paper.ledgerResults && {results: parseAttachedResults(paper)}),
     ...(paper.tickSheets && {
-      tickSheets: sheetsIn(paper).map((sheet) => ({title: sheet.title, sha256: hashOfSheet(sheet)})),
+      tickSheets: parseTickSheets(paper).map((sheet) => ({title: sheet.title, sha256: hashTickSheet(sheet)})),
     }),
     workDone,
     result,
@@ -134,24 +134,24 @@ export function paperContent(paper: WorkingPaperTable, evidence: readonly Eviden
   return JSON.stringify(content)
 }
 
-export const contentOfSignature = ({content}: Pick<SignOffTable, 'content'>): SignedContent =>
+export const parseSignedContent = ({content}: Pick<SignOffTable, 'content'>): SignedContent =>
   readSignedContent(content)
 
 /** Whether the signature covered this file. */
-export const restsOn = (signature: Pick<SignOffTable, 'content'>, evidenceId: string): boolean =>
-  contentOfSignature(signature).evidence.some(({id}) => id === evidenceId)
+export const signatureCoversEvidence = (signature: Pick<SignOffTable, 'content'>, evidenceId: string): boolean =>
+  parseSignedContent(signature).evidence.some(({id}) => id === evidenceId)
 
-export const handsOf = ({hands}: Pick<WorkingPaperTable, 'hands'>): string[] => readJson(hands)
+export const workingPaperAuthorIds = ({hands}: Pick<WorkingPaperTable, 'hands'>): string[] => readJson(hands)
 
 /**
  * The checklist for a self-check, in which an auditor reviews their own working paper. The labels have the message keys
  * `paper.check.<key>`.
  */
-export const secondLookChecklist = ['purpose', 'source', 'sample', 'evidence', 'figures', 'conclusion'] as const
+export const paperSelfCheckItems = ['purpose', 'source', 'sample', 'evidence', 'figures', 'conclusion'] as const
 
 
 /** Whether a user may clear a review note: only its author or another reviewer may. */
-export const mayClear = ({notedBy}: ReviewNoteTable, reviewer: boolean, accountId: string | null): boolean =>
+export const canClearReviewNote = ({notedBy}: ReviewNoteTable, reviewer: boolean, accountId: string | null): boolean =>
   reviewer || (notedBy !== null && notedBy === accountId)
 
 /**
@@ -160,9 +160,9 @@ export const mayClear = ({notedBy}: ReviewNoteTable, reviewer: boolean, accountI
  */
 type Addendum = {text: string; reason: string; name: string; day: Day}
 
-export const takesAddenda = ({reportSubmittedOn}: EngagementTable): boolean => reportSubmittedOn !== null
+export const acceptsAddenda = ({reportSubmittedOn}: EngagementTable): boolean => reportSubmittedOn !== null
 
-export const addendaOf = ({addenda}: WorkingPaperTable): Addendum[] => readJson<Addendum[]>(addenda ?? '[]')
+export const parseAddenda = ({addenda}: WorkingPaperTable): Addendum[] => readJson<Addendum[]>(addenda ?? '[]')
 
-export const shownAddenda = (paper: WorkingPaperTable, t: Translate) =>
-  addendaOf(paper).map(({text, ...origin}) => ({text, origin: t('auditCorrection.addendum.origin', origin)}))
+export const formatAddenda = (paper: WorkingPaperTable, t: Translate) =>
+  parseAddenda(paper).map(({text, ...origin}) => ({text, origin: t('auditCorrection.addendum.origin', origin)}))

@@ -1,24 +1,24 @@
 // Calculates due dates for procedures copied into a work programme, spread over the engagement's remaining working
 // days.
 import {addDays, type Calendar, type Day, isWorkingDay} from '#thai'
-import type {Span} from '../../planning/schedule/working-time.ts'
+import type {DateSpan} from '../../planning/schedule/working-time.ts'
 
 /** An engagement's scheduled periods, planned months and person-days. `auditors` is the size of its team. */
-export type Timing = {slots: readonly Span[]; months: readonly Span[]; personDays: number; auditors: number}
+export type EngagementTiming = {slots: readonly DateSpan[]; months: readonly DateSpan[]; personDays: number; auditors: number}
 
 /** An engagement's remaining working days, sorted and never empty. `basis` is what they were derived from. */
-export type Period = {basis: 'slots' | 'months' | 'person-days'; days: Day[]}
+export type RemainingWorkPeriod = {basis: 'slots' | 'months' | 'person-days'; days: Day[]}
 
 /**
  * Calculates an engagement's remaining working days from its schedule. If no scheduled days remain, uses its months in
  * the annual plan. If those have passed too, uses as many working days from today as the team needs for the
  * person-days.
  */
-export function periodOf(timing: Timing, today: Day, calendar: Calendar): Period {
+export function calculateRemainingWorkPeriod(timing: EngagementTiming, today: Day, calendar: Calendar): RemainingWorkPeriod {
   // In years without a holiday table, every weekday counts as a working day.
   const isOpen = (day: Day) => isWorkingDay(day, calendar) !== false
   for (const basis of ['slots', 'months'] as const) {
-    const days = [...new Set(timing[basis].flatMap(daysOf))].filter((day) => day >= today && isOpen(day)).sort()
+    const days = [...new Set(timing[basis].flatMap(listDaysInSpan))].filter((day) => day >= today && isOpen(day)).sort()
     if (days.length > 0) return {basis, days}
   }
   const count = Math.max(1, Math.ceil(timing.personDays / Math.max(1, timing.auditors)))
@@ -27,7 +27,7 @@ export function periodOf(timing: Timing, today: Day, calendar: Calendar): Period
   return {basis: 'person-days', days}
 }
 
-function daysOf({fromDay, toDay}: Span): Day[] {
+function listDaysInSpan({fromDay, toDay}: DateSpan): Day[] {
   const days: Day[] = []
   for (let day = fromDay; day <= toDay; day = addDays(day, 1)) days.push(day)
   return days
@@ -38,7 +38,7 @@ function daysOf({fromDay, toDay}: Span): Day[] {
  * original due date. The original order is kept, procedures with the same date stay together, and undated procedures
  * follow one by one.
  */
-export function dueDays(before: readonly (Day | null)[], {days}: Pick<Period, 'days'>): (Day | null)[] {
+export function spreadDueDates(before: readonly (Day | null)[], {days}: Pick<RemainingWorkPeriod, 'days'>): (Day | null)[] {
   const dated = [...new Set(before.filter((day) => day !== null))].sort()
   let last = dated.length
   const turns = before.map((day) => (day === null ? ++last : dated.indexOf(day) + 1))

@@ -1,24 +1,24 @@
 // View models for the procedure library's page, and for the page that copies library procedures into a work programme.
 
 import {can, canSome, type Translate} from '#core'
-import {callout, confirmButton, formModel, type PageReader, pageHead, pagerOf, type ShownForm, withQuery} from '#web'
-import {cursorOf} from '../../planning/universe/auditable.ts'
+import {callout, confirmButton, formModel, type PageReader, pageHead, buildPager, type ShownForm, withQuery} from '#web'
+import {encodeUniverseCursor} from '../../planning/universe/auditable.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
-import type {Period} from './due-days.ts'
-import {type ProcedureTexts, programmePath, sameProcedure} from './procedure.ts'
-import {pageSize} from './procedure-template.store.ts'
-import {filterFields, type LibraryFilter, libraryPath, templatePath} from './procedure-template.ts'
+import type {RemainingWorkPeriod} from './due-days.ts'
+import {type ProcedureTexts, programmePath, isSameProcedure} from './procedure.ts'
+import {procedureLibraryPageSize} from './procedure-template.store.ts'
+import {libraryFilterParams, type LibraryFilter, procedureLibraryPath, procedureTemplatePath} from './procedure-template.ts'
 import {programmeCrumbs} from './programme-reading.ts'
 
-type Found = {filter: LibraryFilter; rows: ProcedureTemplateTable[]; subjects: string[]; total: number}
+type LibrarySearchResult = {filter: LibraryFilter; rows: ProcedureTemplateTable[]; subjects: string[]; total: number}
 
 /** Builds the search box and subject filter shared by the library page and the copy page. */
-function tools(action: string, {filter, subjects}: Found, withState: boolean, t: Translate) {
+function buildSearchAndFilters(action: string, {filter, subjects}: LibrarySearchResult, withState: boolean, t: Translate) {
   const {text, subject, withdrawn} = filter
   const hiddenFields = (without: string) =>
-    filterFields(filter)
+    libraryFilterParams(filter)
       .filter(([name]) => name !== without)
       .map(([name, value]) => ({name, value}))
   const form = formModel(
@@ -55,7 +55,7 @@ function tools(action: string, {filter, subjects}: Found, withState: boolean, t:
   const without = (name: string) =>
     withQuery(
       action,
-      filterFields(filter).filter(([each]) => each !== name),
+      libraryFilterParams(filter).filter(([each]) => each !== name),
     )
   return {
     search: {action, q: text ?? '', label: sought, placeholder: sought, keep: hiddenFields('q')},
@@ -73,39 +73,39 @@ function tools(action: string, {filter, subjects}: Found, withState: boolean, t:
   }
 }
 
-export function libraryPage(found: Found & {onFirst: boolean}, {ability, t}: PageReader) {
+export function procedureLibraryPage(found: LibrarySearchResult & {onFirst: boolean}, {ability, t}: PageReader) {
   const {filter, rows, total, onFirst} = found
-  const shown = rows.slice(0, pageSize)
+  const shown = rows.slice(0, procedureLibraryPageSize)
   const last = shown.at(-1)
-  const fields = filterFields(filter)
-  const next = rows.length > pageSize && last ? withQuery(libraryPath, [...fields, ['after', cursorOf(last)]]) : null
+  const fields = libraryFilterParams(filter)
+  const next = rows.length > procedureLibraryPageSize && last ? withQuery(procedureLibraryPath, [...fields, ['after', encodeUniverseCursor(last)]]) : null
   const narrowed = fields.length > 0
-  const add = canSome(ability, 'edit', 'ProcedureTemplate') ? `${libraryPath}/new` : null
+  const add = canSome(ability, 'edit', 'ProcedureTemplate') ? `${procedureLibraryPath}/new` : null
   return {
     ...pageHead(t('programme.library.title'), {label: t('programme.engagements'), href: engagementsPath}),
     sentence: t(filter.withdrawn ? 'programme.library.countWithdrawn' : 'programme.library.count', {count: total}),
-    ...tools(libraryPath, found, true, t),
+    ...buildSearchAndFilters(procedureLibraryPath, found, true, t),
     items: shown.map((row) => {
       const canEdit = can(ability, 'edit', 'ProcedureTemplate', row)
       return {
-        ...shownOf(row),
-        edit: canEdit ? `${templatePath(row.id)}/edit` : null,
-        turn: canEdit ? turn(row, t) : null,
+        ...pickDisplayFields(row),
+        edit: canEdit ? `${procedureTemplatePath(row.id)}/edit` : null,
+        turn: canEdit ? withdrawOrRestoreButton(row, t) : null,
       }
     }),
     next,
     total,
-    pager: pagerOf(onFirst ? null : withQuery(libraryPath, fields), next),
+    pager: buildPager(onFirst ? null : withQuery(procedureLibraryPath, fields), next),
     add,
     empty: {
       why: t(narrowed ? 'programme.library.noneFound' : 'programme.library.none'),
       todo: t(narrowed ? 'programme.library.searchOtherwise' : 'programme.library.noneTodo'),
-      action: narrowed ? {label: t('list.clear'), href: libraryPath} : null,
+      action: narrowed ? {label: t('list.clear'), href: procedureLibraryPath} : null,
     },
   }
 }
 
-const shownOf = ({id, subject, purpose, what, population, sample}: ProcedureTemplateTable) => ({
+const pickDisplayFields = ({id, subject, purpose, what, population, sample}: ProcedureTemplateTable) => ({
   id,
   subject,
   purpose,
@@ -114,11 +114,11 @@ const shownOf = ({id, subject, purpose, what, population, sample}: ProcedureTemp
   sample,
 })
 
-function turn({id, subject, withdrawn}: ProcedureTemplateTable, t: Translate) {
+function withdrawOrRestoreButton({id, subject, withdrawn}: ProcedureTemplateTable, t: Translate) {
   const verb = withdrawn === 1 ? 'restoration' : 'withdrawal'
   return confirmButton(
     {
-      action: `${templatePath(id)}/${verb}`,
+      action: `${procedureTemplatePath(id)}/${verb}`,
       label: t(`programme.${verb}.label`),
       what: t(`programme.${verb}.what`, {subject}),
       ...(withdrawn === 1 ? {} : {danger: true as const}),
@@ -131,32 +131,32 @@ function turn({id, subject, withdrawn}: ProcedureTemplateTable, t: Translate) {
  * The maximum number of library procedures offered on the copy page. Users search or filter by subject to find the
  * rest.
  */
-export const mostOffered = 100
+export const maxOfferedProcedures = 100
 
 /** Formats the note that tells the user in which period copied procedures will fall due. */
-export const periodText = (period: Period | null, t: Translate): string =>
+export const formatDuePeriodNote = (period: RemainingWorkPeriod | null, t: Translate): string =>
   period
     ? t(`programme.period.${period.basis}`, {from: period.days[0] ?? '', to: period.days.at(-1) ?? ''})
     : t('programme.period.over')
 
 /** Builds checkbox options for the library procedures that the work programme does not have yet. */
-export const takingOptions = (rows: readonly ProcedureTemplateTable[], procedures: readonly ProcedureTexts[]) =>
+export const libraryProcedureOptions = (rows: readonly ProcedureTemplateTable[], procedures: readonly ProcedureTexts[]) =>
   rows
-    .filter((row) => !procedures.some((there) => sameProcedure(there, row)))
+    .filter((row) => !procedures.some((there) => isSameProcedure(there, row)))
     .map((row) => ({value: row.id, label: `${row.subject} – ${row.purpose}`, help: row.what}))
 
-type Taking = Found & {engagement: EngagementRow; period: Period | null; procedures: readonly ProcedureTexts[]}
+type CopyPageData = LibrarySearchResult & {engagement: EngagementRow; period: RemainingWorkPeriod | null; procedures: readonly ProcedureTexts[]}
 
-export function takingPage(found: Taking, {form, state}: ShownForm, t: Translate) {
+export function copyProceduresPage(found: CopyPageData, {form, state}: ShownForm, t: Translate) {
   const {engagement, rows, procedures, total} = found
   const back = programmePath(engagement.id)
   const action = `${back}/library`
-  const free = takingOptions(rows, procedures)
+  const free = libraryProcedureOptions(rows, procedures)
   return {
     ...pageHead(t('programme.form.library.title'), ...programmeCrumbs(engagement, t)),
-    lead: `${t('programme.form.library.lead', {title: engagement.title})} ${periodText(found.period, t)}`,
+    lead: `${t('programme.form.library.lead', {title: engagement.title})} ${formatDuePeriodNote(found.period, t)}`,
     verb: t('programme.form.library.submit'),
-    ...tools(action, found, false, t),
+    ...buildSearchAndFilters(action, found, false, t),
     action,
     back,
     more: total > rows.length ? t('programme.library.more', {count: total - rows.length}) : null,

@@ -1,58 +1,58 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, loadById, type Routes, readerOf} from '#web'
-import {loadOwnUnit} from '../../load-own-unit.ts'
-import {ownAuditUnit} from '../../own-unit.ts'
-import {readUniversePlace} from '../../planning/universe/auditable.ts'
-import {libraryPage} from './library.page.ts'
-import {templateFields} from './procedure.fields.ts'
-import {addTemplate, changeTemplate, withdrawTemplate} from './procedure-template.actions.ts'
-import {countTemplates, library, listTemplates, pageSize, templateSubjects} from './procedure-template.store.ts'
-import {libraryPath, readLibraryFilter} from './procedure-template.ts'
+import {type Ctx, formGroup, loadById, type Routes, getPageReader} from '#web'
+import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
+import {requireOwnAuditUnit} from '../../own-unit.ts'
+import {parseUniverseCursor} from '../../planning/universe/auditable.ts'
+import {procedureLibraryPage} from './library.page.ts'
+import {procedureTemplateFields} from './procedure.fields.ts'
+import {addProcedureTemplate, changeProcedureTemplate, setProcedureTemplateWithdrawn} from './procedure-template.actions.ts'
+import {countProcedureTemplates, procedureTemplates, listProcedureTemplates, procedureLibraryPageSize, listProcedureTemplateSubjects} from './procedure-template.store.ts'
+import {procedureLibraryPath, readLibraryFilter} from './procedure-template.ts'
 
-const one = `${libraryPath}/:id`
+const templateRoute = `${procedureLibraryPath}/:id`
 
 /** The library of procedures, ordered by subject. */
-export function libraryRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: libraryPath, view: 'audit/procedure/index', page: (ctx) => loadLibrary(ctx, deps)})
+export function procedureLibraryRoutes(router: Routes, deps: Deps): void {
+  listRoutes(router, deps, {path: procedureLibraryPath, view: 'audit/procedure/index', page: (ctx) => loadLibrary(ctx, deps)})
   const form = formGroup(router, deps, {
     messages: 'programme',
-    above: (_, t) => [{label: t('programme.library.title'), href: libraryPath}],
+    above: (_, t) => [{label: t('programme.library.title'), href: procedureLibraryPath}],
   })
-  const load = loadById(deps, library, 'edit')
+  const load = loadById(deps, procedureTemplates, 'edit')
   form('newTemplate', {
-    path: `${libraryPath}/new`,
-    postTo: libraryPath,
-    load: loadOwnUnit(deps, 'edit', 'ProcedureTemplate'),
-    fields: templateFields,
+    path: `${procedureLibraryPath}/new`,
+    postTo: procedureLibraryPath,
+    load: loadOwnAuditUnitId(deps, 'edit', 'ProcedureTemplate'),
+    fields: procedureTemplateFields,
     version: () => 0,
     run: async (tx, _, input) =>
-      addTemplate(tx, (await ownAuditUnit(tx.db, tx.ability, 'edit', 'ProcedureTemplate')).id, input),
+      addProcedureTemplate(tx, (await requireOwnAuditUnit(tx.db, tx.ability, 'edit', 'ProcedureTemplate')).id, input),
     flash: 'programme.said.templateAdded',
     created: true,
   })
   form('editTemplate', {
-    path: `${one}/edit`,
-    postTo: one,
+    path: `${templateRoute}/edit`,
+    postTo: templateRoute,
     load,
-    fields: templateFields,
+    fields: procedureTemplateFields,
     merges: true,
     values: (row) => row,
     version: (row) => row.version,
-    run: (tx, {id}, input, {version}) => changeTemplate(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => changeProcedureTemplate(tx, id, {...input, version}),
     flash: 'programme.said.templateChanged',
   })
   form('withdraw', {
-    postTo: `${one}/withdrawal`,
+    postTo: `${templateRoute}/withdrawal`,
     load,
-    run: (tx, {id}) => withdrawTemplate(tx, id, true),
+    run: (tx, {id}) => setProcedureTemplateWithdrawn(tx, id, true),
     flash: 'programme.said.withdrawn',
   })
   form('restore', {
-    postTo: `${one}/restoration`,
+    postTo: `${templateRoute}/restoration`,
     load,
-    run: (tx, {id}) => withdrawTemplate(tx, id, false),
+    run: (tx, {id}) => setProcedureTemplateWithdrawn(tx, id, false),
     flash: 'programme.said.restored',
   })
 }
@@ -61,15 +61,15 @@ async function loadLibrary(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ProcedureTemplate')) throw notFound()
   const filter = readLibraryFilter(ctx.query)
-  const after = readUniversePlace(ctx.query)
-  return libraryPage(
+  const after = parseUniverseCursor(ctx.query)
+  return procedureLibraryPage(
     {
       filter,
       onFirst: after === null,
-      rows: await listTemplates(deps.db, ability, filter, {after, limit: pageSize + 1}),
-      subjects: await templateSubjects(deps.db, ability, filter.withdrawn),
-      total: await countTemplates(deps.db, ability, filter),
+      rows: await listProcedureTemplates(deps.db, ability, filter, {after, limit: procedureLibraryPageSize + 1}),
+      subjects: await listProcedureTemplateSubjects(deps.db, ability, filter.withdrawn),
+      total: await countProcedureTemplates(deps.db, ability, filter),
     },
-    readerOf(ctx, deps),
+    getPageReader(ctx, deps),
   )
 }

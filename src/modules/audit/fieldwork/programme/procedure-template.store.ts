@@ -1,51 +1,51 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, entity, matches, type Reader, visible} from '#core'
+import {type Ability, entity, columnMatchesSearch, type Reader, visible} from '#core'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
 import type {ProcedureTexts} from './procedure.ts'
-import {type LibraryFilter, libraryPath} from './procedure-template.ts'
+import {type LibraryFilter, procedureLibraryPath} from './procedure-template.ts'
 
 /** The entity for library procedures. Anyone who may read the library may also read their history. */
-export const library = entity('procedureTemplate', {
+export const procedureTemplates = entity('procedureTemplate', {
   subject: 'ProcedureTemplate',
   event: 'audit.procedure-template',
   name: 'subject',
-  page: {label: 'programme.library.one', href: () => libraryPath},
+  page: {label: 'programme.library.one', href: () => procedureLibraryPath},
   as: {subject: 'auditSubject', what: 'procedure'},
   known: ['subject'],
   // Left out of the audit trail: `sortKey` only sorts the rows, and the event's type already shows a withdrawal.
   unlogged: ['sortKey', 'withdrawn'],
 })
 
-export const pageSize = 50
+export const procedureLibraryPageSize = 50
 
 const templates = (db: Reader, ability: Ability) =>
   db.selectFrom('procedureTemplate').where(visible(ability, 'read', 'ProcedureTemplate', 'procedureTemplate'))
 
-const filtered = ({text, subject, withdrawn}: LibraryFilter): Expression<SqlBool>[] => [
+const filterConditions = ({text, subject, withdrawn}: LibraryFilter): Expression<SqlBool>[] => [
   sql<SqlBool>`${sql.ref('procedureTemplate.withdrawn')} = ${withdrawn ? 1 : 0}`,
   ...(subject ? [sql<SqlBool>`${sql.ref('procedureTemplate.subject')} = ${subject}`] : []),
   ...(text
     ? [
-        sql<SqlBool>`(${matches(sql.ref('procedureTemplate.subject'), text)} or ${matches(
+        sql<SqlBool>`(${columnMatchesSearch(sql.ref('procedureTemplate.subject'), text)} or ${columnMatchesSearch(
           sql.ref('procedureTemplate.purpose'),
           text,
-        )} or ${matches(sql.ref('procedureTemplate.what'), text)})`,
+        )} or ${columnMatchesSearch(sql.ref('procedureTemplate.what'), text)})`,
       ]
     : []),
 ]
 
-export type TemplatePlace = Pick<ProcedureTemplateTable, 'sortKey' | 'id'>
+export type ProcedureTemplateCursor = Pick<ProcedureTemplateTable, 'sortKey' | 'id'>
 
 /** Lists one page of library procedures, ordered by subject, starting after the cursor `after`. */
-export const listTemplates = (
+export const listProcedureTemplates = (
   db: Reader,
   ability: Ability,
   filter: LibraryFilter,
-  {after, limit}: {after: TemplatePlace | null; limit: number},
+  {after, limit}: {after: ProcedureTemplateCursor | null; limit: number},
 ): Promise<ProcedureTemplateTable[]> =>
-  library
+  procedureTemplates
     .all(db, ability)
-    .where((where) => where.and(filtered(filter)))
+    .where((where) => where.and(filterConditions(filter)))
     .$if(after !== null, (query) =>
       query.where((where) =>
         where.and([
@@ -59,16 +59,16 @@ export const listTemplates = (
     .limit(sql.lit(limit))
     .execute()
 
-export async function countTemplates(db: Reader, ability: Ability, filter: LibraryFilter): Promise<number> {
+export async function countProcedureTemplates(db: Reader, ability: Ability, filter: LibraryFilter): Promise<number> {
   const {count} = await templates(db, ability)
     .select(({fn}) => fn.countAll<number>().as('count'))
-    .where((where) => where.and(filtered(filter)))
+    .where((where) => where.and(filterConditions(filter)))
     .executeTakeFirstOrThrow()
   return Number(count)
 }
 
 /** Lists the distinct subjects in the procedure library, sorted. */
-export async function templateSubjects(db: Reader, ability: Ability, withdrawn: boolean): Promise<string[]> {
+export async function listProcedureTemplateSubjects(db: Reader, ability: Ability, withdrawn: boolean): Promise<string[]> {
   const rows = await templates(db, ability)
     .select(['subject', 'sortKey'])
     .distinct()
@@ -80,15 +80,15 @@ export async function templateSubjects(db: Reader, ability: Ability, withdrawn: 
   return [...new Set(rows.map(({subject}) => subject))]
 }
 
-export const visibleTemplates = (
+export const visibleProcedureTemplates = (
   db: Reader,
   ability: Ability,
   ids: readonly string[],
 ): Promise<ProcedureTemplateTable[]> =>
-  library.all(db, ability).where('id', 'in', ids).where('withdrawn', '=', 0).orderBy('sortKey').orderBy('id').execute()
+  procedureTemplates.all(db, ability).where('id', 'in', ids).where('withdrawn', '=', 0).orderBy('sortKey').orderBy('id').execute()
 
 /** Finds an active library procedure with the same subject and description. */
-export const sameTemplate = (db: Reader, unitId: string, {subject, what}: ProcedureTexts) =>
+export const findDuplicateProcedureTemplate = (db: Reader, unitId: string, {subject, what}: ProcedureTexts) =>
   db
     .selectFrom('procedureTemplate')
     .select('id')

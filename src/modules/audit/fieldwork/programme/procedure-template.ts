@@ -1,6 +1,6 @@
 // The library of procedures by subject: programmes take procedures from it, and add new ones.
-export const libraryPath = '/audit/procedures'
-export const templatePath = (id: string): string => `${libraryPath}/${id}`
+export const procedureLibraryPath = '/audit/procedures'
+export const procedureTemplatePath = (id: string): string => `${procedureLibraryPath}/${id}`
 
 export type LibraryFilter = {text?: string; subject?: string; withdrawn: boolean}
 
@@ -12,7 +12,7 @@ export function readLibraryFilter({q, subject, state}: Record<string, unknown>):
 }
 
 /** Converts the library filter to query parameters. */
-export const filterFields = ({text, subject, withdrawn}: LibraryFilter): [string, string][] => [
+export const libraryFilterParams = ({text, subject, withdrawn}: LibraryFilter): [string, string][] => [
   ...(text ? ([['q', text]] as [string, string][]) : []),
   ...(subject ? ([['subject', subject]] as [string, string][]) : []),
   ...(withdrawn ? ([['state', 'withdrawn']] as [string, string][]) : []),

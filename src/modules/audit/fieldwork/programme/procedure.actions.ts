@@ -2,34 +2,34 @@
 
 import type {Tx} from '#core'
 import {conflict, invalidField, notFound, orNotFound} from '#lib'
-import {requireStaying} from '#modules/personnel'
+import {assertOfficialStays} from '#modules/personnel'
 import {auditorNames} from '../../planning/auditor/auditor.store.ts'
-import {teamFrom} from '../../planning/schedule/slot.store.ts'
-import {engagementOfTeam} from '../engagement/engagement.actions.ts'
-import {hasReached} from '../engagement/engagement.ts'
-import {proceduresInFile} from '../engagement/engagement-file.store.ts'
+import {listTeamMembersFrom} from '../../planning/schedule/slot.store.ts'
+import {lockEngagementForTeam} from '../engagement/engagement.actions.ts'
+import {hasReachedState} from '../engagement/engagement.ts'
+import {selectEngagementProcedures} from '../engagement/engagement-file.store.ts'
 import type {AuditProcedureTable, EngagementTable} from '../engagement/tables.ts'
 import {unlinkProcedure} from '../matrix/matrix.store.ts'
-import {dueDays} from './due-days.ts'
+import {spreadDueDates} from './due-days.ts'
 import type {ProcedureInput} from './procedure.fields.ts'
 import {
-  earlierProgramme,
-  papersOfProcedure,
-  periodLeft,
-  placeProcedure,
-  procedures,
+  findEarlierProgramme,
+  countProcedurePapers,
+  loadRemainingWorkPeriod,
+  updateProcedurePosition,
+  auditProcedures,
   recordProgrammeEvent,
 } from './procedure.store.ts'
-import {draftersOf, labelsOf, type ProcedureTexts, sameProcedure} from './procedure.ts'
-import {approveWhereFree} from './programme-review.actions.ts'
+import {procedureAuthorIds, pickProcedureTexts, type ProcedureTexts, isSameProcedure} from './procedure.ts'
+import {activateProgrammeIfReady} from './programme-review.actions.ts'
 
 /**
  * Locks an engagement so that a team member can change its work programme.
  * @throws Refusal conflict: the report has been submitted
  */
-export async function programmeFor(tx: Tx, id: string): Promise<EngagementTable> {
-  const engagement = await engagementOfTeam(tx, id)
-  if (hasReached(engagement, 'final-report')) throw conflict('programme.problem.reported')
+export async function lockProgrammeEngagement(tx: Tx, id: string): Promise<EngagementTable> {
+  const engagement = await lockEngagementForTeam(tx, id)
+  if (hasReachedState(engagement, 'final-report')) throw conflict('programme.problem.reported')
   return engagement
 }
 
@@ -45,10 +45,10 @@ async function assertOnTeam(
   before: string | null,
 ) {
   if (officialId === null || officialId === before) return
-  if (!(await teamFrom(tx.db, engagement.id, tx.today)).some((member) => member.officialId === officialId))
+  if (!(await listTeamMembersFrom(tx.db, engagement.id, tx.today)).some((member) => member.officialId === officialId))
     throw invalidField('officialId', 'programme.problem.notOnTeam')
   const name = (await auditorNames(tx.db, [officialId])).get(officialId) ?? ''
-  await requireStaying(tx.db, 'officialId', {officialId, unitId: engagement.unitId, name}, tx.today, dueOn)
+  await assertOfficialStays(tx.db, 'officialId', {officialId, unitId: engagement.unitId, name}, tx.today, dueOn)
 }
 
 /** @returns the id of the new procedure, which comes last */
@@ -57,11 +57,11 @@ export async function addProcedure(
   engagementId: string,
   {version: _, ...input}: ProcedureInput,
 ): Promise<string> {
-  const engagement = await programmeFor(tx, engagementId)
+  const engagement = await lockProgrammeEngagement(tx, engagementId)
   await assertOnTeam(tx, engagement, input, null)
-  const position = ((await proceduresInFile(tx.db, engagementId)).at(-1)?.position ?? 0) + 1
+  const position = ((await selectEngagementProcedures(tx.db, engagementId)).at(-1)?.position ?? 0) + 1
   const row = {...input, engagementId, position, draftedBy: tx.actor.accountId}
-  return procedures.add(tx, row, 'procedure-added', {unitId: engagement.unitId})
+  return auditProcedures.add(tx, row, 'procedure-added', {unitId: engagement.unitId})
 }
 
 /**
@@ -74,22 +74,22 @@ export async function changeProcedure(
   id: string,
   {version, ...input}: ProcedureInput,
 ): Promise<void> {
-  const engagement = await programmeFor(tx, engagementId)
-  const before = await procedures.locked(tx, id, version, {engagementId})
+  const engagement = await lockProgrammeEngagement(tx, engagementId)
+  const before = await auditProcedures.locked(tx, id, version, {engagementId})
   await assertOnTeam(tx, engagement, input, before.officialId)
-  const changes = {...input, ...redrafted(tx, before, input)}
-  await procedures.change(tx, before, changes, 'procedure-changed', {unitId: engagement.unitId})
-  await approveWhereFree(tx, engagement)
+  const changes = {...input, ...authorChanges(tx, before, input)}
+  await auditProcedures.change(tx, before, changes, 'procedure-changed', {unitId: engagement.unitId})
+  await activateProgrammeIfReady(tx, engagement)
 }
 
 /**
  * Returns the change that adds the actor to a procedure's authors, if its text has changed. A new assignee or due date
  * does not count.
  */
-function redrafted(tx: Tx, before: AuditProcedureTable, input: ProcedureTexts): Partial<AuditProcedureTable> {
+function authorChanges(tx: Tx, before: AuditProcedureTable, input: ProcedureTexts): Partial<AuditProcedureTable> {
   const {accountId} = tx.actor
-  if (JSON.stringify(labelsOf(before)) === JSON.stringify(labelsOf(input))) return {}
-  const drafters = draftersOf(before)
+  if (JSON.stringify(pickProcedureTexts(before)) === JSON.stringify(pickProcedureTexts(input))) return {}
+  const drafters = procedureAuthorIds(before)
   if (accountId === null || drafters.includes(accountId)) return {}
   const later = drafters.filter((each) => each !== before.draftedBy)
   return {redraftedBy: JSON.stringify([...later, accountId])}
@@ -102,15 +102,15 @@ export async function moveProcedure(
   id: string,
   {to}: {to: 'up' | 'down'},
 ): Promise<void> {
-  const engagement = await programmeFor(tx, engagementId)
-  const rows = await proceduresInFile(tx.db, engagement.id)
+  const engagement = await lockProgrammeEngagement(tx, engagementId)
+  const rows = await selectEngagementProcedures(tx.db, engagement.id)
   const at = rows.findIndex((row) => row.id === id)
   const row = rows[at]
   const other = rows[to === 'up' ? at - 1 : at + 1]
   if (!row) throw notFound()
   if (!other) throw conflict('programme.problem.atTheEnd')
-  await placeProcedure(tx.db, row.id, other.position)
-  await placeProcedure(tx.db, other.id, row.position)
+  await updateProcedurePosition(tx.db, row.id, other.position)
+  await updateProcedurePosition(tx.db, other.id, row.position)
   const after = {auditSubject: row.subject, direction: to}
   recordProgrammeEvent(tx, engagement, 'procedure-moved', {after})
 }
@@ -119,32 +119,32 @@ export async function moveProcedure(
  * Removes a procedure from the work programme.
  * @throws Refusal conflict: the procedure has working papers
  */
-export const procedureWithdrawal = procedures.withdrawal({
-  parent: programmeFor,
+export const procedureWithdrawal = auditProcedures.withdrawal({
+  parent: lockProgrammeEngagement,
   version: 'none',
   async apply(tx, row, _, {parent: engagement}) {
-    if ((await papersOfProcedure(tx.db, row.id)) > 0) throw conflict('programme.problem.papersRest')
+    if ((await countProcedurePapers(tx.db, row.id)) > 0) throw conflict('programme.problem.papersRest')
     await unlinkProcedure(tx, engagement, row)
-    await procedures.remove(tx, row, 'procedure-removed', {unitId: engagement.unitId})
+    await auditProcedures.remove(tx, row, 'procedure-removed', {unitId: engagement.unitId})
   },
 })
 
 /** Marks a procedure as not performed, with the reason. A null reason reinstates the procedure. */
-export async function leaveUndone(
+export async function setProcedureNotDone(
   tx: Tx,
   engagementId: string,
   id: string,
   {reason, version}: {reason: string | null; version: number},
 ): Promise<void> {
-  const engagement = await programmeFor(tx, engagementId)
-  const row = await procedures.locked(tx, id, version, {engagementId})
+  const engagement = await lockProgrammeEngagement(tx, engagementId)
+  const row = await auditProcedures.locked(tx, id, version, {engagementId})
   const verb = reason === null ? 'procedure-resumed' : 'procedure-left-undone'
   const {unitId} = engagement
-  await procedures.change(tx, row, {notDoneReason: reason}, verb, {unitId, ...(reason === null ? {} : {reason})})
+  await auditProcedures.change(tx, row, {notDoneReason: reason}, verb, {unitId, ...(reason === null ? {} : {reason})})
 }
 
 /** A procedure to be copied into a work programme, with its original due date if it had any. */
-export type Brought = ProcedureTexts & Partial<Pick<AuditProcedureTable, 'dueOn'>>
+export type CopiedProcedure = ProcedureTexts & Partial<Pick<AuditProcedureTable, 'dueOn'>>
 
 /**
  * Appends the procedures that the work programme does not have yet, with due dates in the engagement's remaining
@@ -154,20 +154,20 @@ export type Brought = ProcedureTexts & Partial<Pick<AuditProcedureTable, 'dueOn'
 export async function appendProcedures(
   tx: Tx,
   engagement: EngagementTable,
-  some: readonly Brought[],
+  some: readonly CopiedProcedure[],
   officialId: string | null = null,
 ): Promise<number> {
   await assertOnTeam(tx, engagement, {officialId}, null)
-  const present = await proceduresInFile(tx.db, engagement.id)
-  const missing = some.filter((each) => !present.some((there) => sameProcedure(there, each)))
+  const present = await selectEngagementProcedures(tx.db, engagement.id)
+  const missing = some.filter((each) => !present.some((there) => isSameProcedure(there, each)))
   if (missing.length === 0) return 0
-  const period = await periodLeft(tx.db, engagement, tx.today)
+  const period = await loadRemainingWorkPeriod(tx.db, engagement, tx.today)
   const before = missing.map(({dueOn}) => dueOn ?? null)
-  const days = period ? dueDays(before, period) : []
+  const days = period ? spreadDueDates(before, period) : []
   const next = (present.at(-1)?.position ?? 0) + 1
   const own = {engagementId: engagement.id, draftedBy: tx.actor.accountId, officialId}
-  const rows = missing.map((each, at) => ({...labelsOf(each), ...own, position: next + at, dueOn: days[at] ?? null}))
-  await procedures.addAll(tx, rows, 'procedure-added', {unitId: engagement.unitId})
+  const rows = missing.map((each, at) => ({...pickProcedureTexts(each), ...own, position: next + at, dueOn: days[at] ?? null}))
+  await auditProcedures.addAll(tx, rows, 'procedure-added', {unitId: engagement.unitId})
   return missing.length
 }
 
@@ -175,10 +175,10 @@ export async function appendProcedures(
  * Appends the procedures that the work programme lacks, and records their source in the audit trail.
  * @throws Refusal conflict: the programme already has them all
  */
-export async function appendMissing(
+export async function appendProceduresFromSource(
   tx: Tx,
   engagement: EngagementTable,
-  some: readonly Brought[],
+  some: readonly CopiedProcedure[],
   verb: string,
   from: Record<string, string | number>,
 ): Promise<void> {
@@ -192,9 +192,9 @@ export async function appendMissing(
  * @throws Refusal not-found: there is no previous engagement
  */
 export async function copyEarlierProgramme(tx: Tx, engagementId: string): Promise<void> {
-  const engagement = await programmeFor(tx, engagementId)
-  const earlier = orNotFound(await earlierProgramme(tx.db, engagement))
+  const engagement = await lockProgrammeEngagement(tx, engagementId)
+  const earlier = orNotFound(await findEarlierProgramme(tx.db, engagement))
   const from = {title: earlier.title, fiscalYear: earlier.fiscalYear, number: earlier.number}
-  const some = (await proceduresInFile(tx.db, earlier.id)).map((each) => ({...each, population: null}))
-  await appendMissing(tx, engagement, some, 'copied', from)
+  const some = (await selectEngagementProcedures(tx.db, earlier.id)).map((each) => ({...each, population: null}))
+  await appendProceduresFromSource(tx, engagement, some, 'copied', from)
 }

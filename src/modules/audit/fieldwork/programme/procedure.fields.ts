@@ -1,5 +1,5 @@
 // The fields of a procedure, in a programme as well as in the library.
-import {field, type Versioned} from '#web'
+import {field, type VersionedInput} from '#web'
 
 const textFields = (populationHelp: string) => ({
   subject: field.text(240, {help: 'programme.field.subjectHelp'}),
@@ -9,8 +9,8 @@ const textFields = (populationHelp: string) => ({
   sample: field.textarea(2000, {help: 'programme.field.sampleHelp', optional: true, rows: 2}),
 })
 
-export const templateFields = textFields('programme.field.populationKindHelp')
-export type TemplateInput = Versioned<typeof templateFields>
+export const procedureTemplateFields = textFields('programme.field.populationKindHelp')
+export type ProcedureTemplateInput = VersionedInput<typeof procedureTemplateFields>
 
 export const procedureFields = {
   ...textFields('programme.field.populationHelp'),
@@ -22,4 +22,4 @@ export const procedureFields = {
   }),
   dueOn: field.plannedDay({optional: true}),
 }
-export type ProcedureInput = Versioned<typeof procedureFields>
+export type ProcedureInput = VersionedInput<typeof procedureFields>

@@ -2,14 +2,14 @@ import {type EventExtras, type Reader, type Tx, type Writer, withEvents} from '#
 import {readJson} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
-import {approvedItem} from '../../planning/plan/annual-audit-plan.store.ts'
-import {monthsOfYear} from '../../planning/schedule/working-time.ts'
-import {type Earlier, earlierWith, hasSameSubject} from '../engagement/earlier.store.ts'
+import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
+import {listFiscalYearMonths} from '../../planning/schedule/working-time.ts'
+import {type EarlierEngagement, earlierEngagementQuery, hasSameSubject} from '../engagement/earlier.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
-import {isOnFrom} from '../team/team.ts'
-import {type Period, periodOf} from './due-days.ts'
+import {isActiveOnOrAfter} from '../team/team.ts'
+import {type RemainingWorkPeriod, calculateRemainingWorkPeriod} from './due-days.ts'
 
-export const procedures = withEvents('auditProcedure', {
+export const auditProcedures = withEvents('auditProcedure', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.programme',
@@ -23,15 +23,15 @@ export const procedures = withEvents('auditProcedure', {
 
 /** Records an audit trail event about the work programme as a whole. */
 export const recordProgrammeEvent = (tx: Tx, {id, unitId}: EngagementTable, verb: string, more: EventExtras) =>
-  procedures.tell(tx, {engagementId: id, unitId}, verb, more)
+  auditProcedures.tell(tx, {engagementId: id, unitId}, verb, more)
 
 /**
  * Sets a procedure's position without increasing its version, so that a user who is editing its text can still save.
  */
-export const placeProcedure = (db: Writer, id: string, position: number) =>
+export const updateProcedurePosition = (db: Writer, id: string, position: number) =>
   db.updateTable('auditProcedure').set({position}).where('id', '=', id).execute()
 
-export async function papersOfProcedure(db: Reader, procedureId: string): Promise<number> {
+export async function countProcedurePapers(db: Reader, procedureId: string): Promise<number> {
   const {count} = await db
     .selectFrom('workingPaper')
     .select(({fn}) => fn.countAll<number>().as('count'))
@@ -44,10 +44,10 @@ export async function papersOfProcedure(db: Reader, procedureId: string): Promis
  * The latest earlier engagement that has a programme: for the same item of the audit universe, or else for the same
  * agency and kind of audit.
  */
-export function earlierProgramme(db: Reader, engagement: EngagementTable): Promise<Earlier | undefined> {
+export function findEarlierProgramme(db: Reader, engagement: EngagementTable): Promise<EarlierEngagement | undefined> {
   const {agencyId, kind} = engagement
   const isSame = hasSameSubject(db, engagement)
-  return earlierWith(db, engagement, 'auditProcedure')
+  return earlierEngagementQuery(db, engagement, 'auditProcedure')
     .where((where) => where.or([isSame(where), where.and({agencyId, kind})]))
     .clearOrderBy()
     .orderBy((order) => order.case().when(isSame(order)).then(0).else(1).end())
@@ -57,7 +57,7 @@ export function earlierProgramme(db: Reader, engagement: EngagementTable): Promi
 }
 
 /** The working days that an engagement has left. Null once its fieldwork has ended. */
-export async function periodLeft(db: Reader, engagement: EngagementTable, today: Day): Promise<Period | null> {
+export async function loadRemainingWorkPeriod(db: Reader, engagement: EngagementTable, today: Day): Promise<RemainingWorkPeriod | null> {
   const {id, fiscalYear, planItemId, personDays, fieldworkEndedOn} = engagement
   if (fieldworkEndedOn !== null) return null
   const slots = await db
@@ -66,9 +66,9 @@ export async function periodLeft(db: Reader, engagement: EngagementTable, today:
     .where('engagementId', '=', id)
     .execute()
   const members = await db.selectFrom('engagementMember').select('toDay').where('engagementId', '=', id).execute()
-  const planned = await approvedItem(db, planItemId ?? id)
+  const planned = await findApprovedPlanItem(db, planItemId ?? id)
   const chosen = readJson(planned?.item.months ?? '[]')
-  const months = monthsOfYear(planned?.plan.fiscalYear ?? fiscalYear).filter(({month}) => chosen.includes(month))
-  const auditors = members.filter((each) => isOnFrom(each, today)).length
-  return periodOf({slots, months, personDays, auditors}, today, await holidayCalendar(db))
+  const months = listFiscalYearMonths(planned?.plan.fiscalYear ?? fiscalYear).filter(({month}) => chosen.includes(month))
+  const auditors = members.filter((each) => isActiveOnOrAfter(each, today)).length
+  return calculateRemainingWorkPeriod({slots, months, personDays, auditors}, today, await holidayCalendar(db))
 }

@@ -13,7 +13,7 @@ export const procedurePath = (engagementId: string, id: string): string =>
 
 export type ProcedureTexts = Pick<AuditProcedureTable, 'subject' | 'purpose' | 'what' | 'population' | 'sample'>
 
-export const labelsOf = ({subject, purpose, what, population, sample}: ProcedureTexts): ProcedureTexts => ({
+export const pickProcedureTexts = ({subject, purpose, what, population, sample}: ProcedureTexts): ProcedureTexts => ({
   subject,
   purpose,
   what,
@@ -22,15 +22,15 @@ export const labelsOf = ({subject, purpose, what, population, sample}: Procedure
 })
 
 /** Returns default form values for a work programme's first procedure: the engagement's title and first objective. */
-export const firstProcedure = ({engagement, small, procedures}: EngagementFile) =>
+export const firstProcedureDefaults = ({engagement, small, procedures}: EngagementFile) =>
   procedures.length === 0 ? {subject: engagement.title, purpose: small.objective[0]?.words} : {}
 
 /** Whether two procedures have the same subject and description. */
-export const sameProcedure = (one: ProcedureTexts, other: ProcedureTexts): boolean =>
+export const isSameProcedure = (one: ProcedureTexts, other: ProcedureTexts): boolean =>
   one.subject === other.subject && one.what === other.what
 
 /** Returns the ids of the accounts that wrote or edited a procedure's text. */
-export const draftersOf = ({
+export const procedureAuthorIds = ({
   draftedBy,
   redraftedBy,
 }: Pick<AuditProcedureTable, 'draftedBy' | 'redraftedBy'>): string[] => [
@@ -41,13 +41,13 @@ export const draftersOf = ({
  * A procedure's progress. 'done': all its working papers are reviewed. 'not-done': it was skipped with a reason.
  * 'late': it is overdue and has no working paper.
  */
-export type Progress = 'done' | 'under-way' | 'not-done' | 'late' | 'to-do'
+export type ProcedureProgress = 'done' | 'under-way' | 'not-done' | 'late' | 'to-do'
 
-export function progressOf(
+export function calculateProcedureProgress(
   {id, notDoneReason, dueOn}: Pick<AuditProcedureTable, 'id' | 'notDoneReason' | 'dueOn'>,
   papers: readonly Pick<WorkingPaperInFile, 'procedureId' | 'state'>[],
   today: Day,
-): Progress {
+): ProcedureProgress {
   const own = papers.filter(({procedureId}) => procedureId === id)
   if (own.length > 0) return own.every(({state}) => state === 'reviewed') ? 'done' : 'under-way'
   if (notDoneReason !== null) return 'not-done'

@@ -3,26 +3,26 @@
 import {createHash} from 'node:crypto'
 import {conflict, forbidden, Refusal} from '#lib'
 import type {SignOffTable} from '../engagement/tables.ts'
-import {handsOf} from '../matrix/matrix.ts'
-import {draftersOf} from './procedure.ts'
-import {contentOf, programmeApproval, type Signed} from './programme.ts'
-import {type ReviewMethod, type ReviewParams, reviewMethodOf, reviewMethods} from './review-method.ts'
+import {matrixRowAuthorIds} from '../matrix/matrix.ts'
+import {procedureAuthorIds} from './procedure.ts'
+import {currentProgrammeContent, findProgrammeApproval, type SignableProgramme} from './programme.ts'
+import {type ReviewMethod, type ReviewParams, findAvailableReviewMethod, listReviewMethodStatuses} from './review-method.ts'
 
 /**
  * The checklist for a self-check, in which an auditor reviews their own work programme. The labels have the message
  * keys `programme.check.<item>`.
  */
-export const checklist = ['objectives', 'risks', 'criteria', 'sample', 'evidence', 'time'] as const
+export const programmeSelfCheckItems = ['objectives', 'risks', 'criteria', 'sample', 'evidence', 'time'] as const
 
-export const programmeSignOffs = ({signOffs}: Signed): SignOffTable[] =>
+export const programmeSignOffs = ({signOffs}: SignableProgramme): SignOffTable[] =>
   signOffs.filter(({subject}) => subject === 'programme')
 
 /**
  * Finds the preparer's signature on the work programme's current content. Returns undefined if the programme has since
  * been returned.
  */
-export function submissionOf(signed: Signed): SignOffTable | undefined {
-  const content = contentOf(signed)
+export function findProgrammeSubmission(signed: SignableProgramme): SignOffTable | undefined {
+  const content = currentProgrammeContent(signed)
   const last = programmeSignOffs(signed).findLast((each) => each.role !== 'reviewer' && each.content === content)
   return last?.role === 'preparer' ? last : undefined
 }
@@ -31,15 +31,15 @@ export function submissionOf(signed: Signed): SignOffTable | undefined {
  * Finds the sign-off that returned the work programme, with the reason. Returns undefined once a later version has been
  * signed.
  */
-export function returnOf(signed: Signed): SignOffTable | undefined {
+export function findProgrammeReturn(signed: SignableProgramme): SignOffTable | undefined {
   const last = programmeSignOffs(signed).at(-1)
   return last?.role === 'returner' ? last : undefined
 }
 
 /** Lists the accounts that wrote part of the work programme or its matrix, or signed it as preparer. */
-export function preparersOf(signed: Signed): string[] {
-  const submitted = submissionOf(signed)
-  const drafters = [...signed.procedures.flatMap(draftersOf), ...(signed.matrix ?? []).flatMap(handsOf)]
+export function programmePreparerIds(signed: SignableProgramme): string[] {
+  const submitted = findProgrammeSubmission(signed)
+  const drafters = [...signed.procedures.flatMap(procedureAuthorIds), ...(signed.matrix ?? []).flatMap(matrixRowAuthorIds)]
   return [...new Set([...drafters, ...(submitted?.accountId ? [submitted.accountId] : [])])]
 }
 
@@ -49,39 +49,39 @@ export function preparersOf(signed: Signed): string[] {
  */
 export type ProgrammeState = 'empty' | 'draft' | 'submitted' | 'returned' | 'approved' | 'changed'
 
-export function programmeState(signed: Signed): ProgrammeState {
+export function programmeState(signed: SignableProgramme): ProgrammeState {
   if (signed.procedures.length === 0) return 'empty'
-  if (programmeApproval(signed)) return 'approved'
-  if (submissionOf(signed)) return 'submitted'
-  if (returnOf(signed)?.content === contentOf(signed)) return 'returned'
+  if (findProgrammeApproval(signed)) return 'approved'
+  if (findProgrammeSubmission(signed)) return 'submitted'
+  if (findProgrammeReturn(signed)?.content === currentProgrammeContent(signed)) return 'returned'
   return programmeSignOffs(signed).length > 0 ? 'changed' : 'draft'
 }
 
 /**
  * Returns the work programme's version number: the count of distinct signed versions, including the current content.
  */
-export function editionOf(signed: Signed): number {
+export function programmeVersionNumber(signed: SignableProgramme): number {
   const contents = programmeSignOffs(signed).map(({content}) => content)
-  return new Set([...contents, contentOf(signed)]).size
+  return new Set([...contents, currentProgrammeContent(signed)]).size
 }
 
 /** Hashes the work programme's content, to detect changes made after a form was shown. */
-export const fingerprint = (signed: Omit<Signed, 'signOffs'>): string =>
-  createHash('sha256').update(contentOf(signed)).digest('hex')
+export const programmeFingerprint = (signed: Omit<SignableProgramme, 'signOffs'>): string =>
+  createHash('sha256').update(currentProgrammeContent(signed)).digest('hex')
 
 /**
  * Returns the review method by which this account may approve the work programme.
  * @throws Refusal conflict: the programme is not submitted or is already signed, or it is too early for a self-check;
  * forbidden: the user is an author or is not a reviewer
  */
-export function requireReviewMethod(signed: Signed, params: ReviewParams, accountId: string | null): ReviewMethod {
+export function requireReviewMethod(signed: SignableProgramme, params: ReviewParams, accountId: string | null): ReviewMethod {
   const state = programmeState(signed)
   if (state === 'approved') throw conflict('programme.problem.signedAlready')
   if (state !== 'submitted') throw conflict('programme.problem.notSubmitted')
-  const method = reviewMethodOf(params, accountId)
+  const method = findAvailableReviewMethod(params, accountId)
   if (method) return method
   if (accountId === null || !params.preparerIds.includes(accountId)) throw forbidden('programme.problem.notReviewer')
-  const second = reviewMethods(params).find((found) => found.way === 'second-look')
+  const second = listReviewMethodStatuses(params).find((found) => found.way === 'second-look')
   // An author who only has to wait for a self-check is given the date. Other authors may never approve their own
   // programme.
   if (second?.reason.key === 'reviewWay.closed.tooEarly') throw new Refusal('conflict', second.reason)

@@ -2,27 +2,27 @@
 import {can, canSome, type Translate} from '#core'
 import {newId, readJson} from '#lib'
 import {callout, confirmButton, formModel, type PersonalReader, pageHead} from '#web'
-import type {Earlier} from '../engagement/earlier.store.ts'
-import {engagementPath, hasReached, isConsulting, isOver, nextState} from '../engagement/engagement.ts'
+import type {EarlierEngagement} from '../engagement/earlier.store.ts'
+import {engagementPath, hasReachedState, isConsulting, isEngagementOver, nextEngagementState} from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
-import {blocksBefore} from '../engagement/gates.ts'
+import {listEngagementBlockers} from '../engagement/gates.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
 import {matrixPath} from '../matrix/matrix.ts'
-import {rowLink} from '../matrix/matrix-text.ts'
-import {papersPath, whyNotWritten} from '../paper/working-paper.ts'
-import type {Period} from './due-days.ts'
-import {periodText} from './library.page.ts'
-import {type Progress, procedurePath, programmePath, progressOf, sameProcedure} from './procedure.ts'
-import {libraryPath} from './procedure-template.ts'
-import {contentOf} from './programme.ts'
-import {above, type FileRead, mayWork} from './programme-reading.ts'
-import {type ProgrammeState, preparersOf, programmeSignOffs, programmeState, returnOf} from './programme-review.ts'
-import {type ReviewParams, reviewMethodOf, reviewMethods} from './review-method.ts'
+import {matrixRowLink} from '../matrix/matrix-text.ts'
+import {workingPapersPath, papersReadOnlyReason} from '../paper/working-paper.ts'
+import type {RemainingWorkPeriod} from './due-days.ts'
+import {formatDuePeriodNote} from './library.page.ts'
+import {type ProcedureProgress, procedurePath, programmePath, calculateProcedureProgress, isSameProcedure} from './procedure.ts'
+import {procedureLibraryPath} from './procedure-template.ts'
+import {currentProgrammeContent} from './programme.ts'
+import {crumbsToEngagement, type EngagementWithFile, canWorkOnEngagement} from './programme-reading.ts'
+import {type ProgrammeState, programmePreparerIds, programmeSignOffs, programmeState, findProgrammeReturn} from './programme-review.ts'
+import {type ReviewParams, findAvailableReviewMethod, listReviewMethodStatuses} from './review-method.ts'
 
 /** Lists the work programme's signatures, latest first, each marked with whether it is valid for the current text. */
-function signaturesOf(file: EngagementFile, t: Translate) {
-  const content = contentOf(file)
+function buildSignatureRows(file: EngagementFile, t: Translate) {
+  const content = currentProgrammeContent(file)
   return programmeSignOffs(file)
     .map((each) => ({
       role: t(`programme.signature.${each.role}`),
@@ -46,7 +46,7 @@ const stateTones: Record<ProgrammeState, string> = {
   changed: 'attention',
 }
 
-const progressTones: Record<Progress, string> = {
+const progressTones: Record<ProcedureProgress, string> = {
   done: 'good',
   'under-way': 'info',
   'not-done': 'neutral',
@@ -54,14 +54,14 @@ const progressTones: Record<Progress, string> = {
   'to-do': 'neutral',
 }
 
-export const stateBadgeOf = (state: ProgrammeState, t: Translate) => ({
+export const programmeStateBadge = (state: ProgrammeState, t: Translate) => ({
   label: t(`programme.state.${state}`),
   tone: stateTones[state],
 })
 
-type ProgrammePageData = FileRead & {
+type ProgrammePageData = EngagementWithFile & {
   asked: ReviewParams
-  earlier: (Earlier & {procedures: AuditProcedureTable[]; period: Period | null}) | null
+  earlier: (EarlierEngagement & {procedures: AuditProcedureTable[]; period: RemainingWorkPeriod | null}) | null
 }
 
 export function programmePage({engagement, file, asked: params, earlier}: ProgrammePageData, reader: PersonalReader) {
@@ -69,46 +69,46 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
   const {id} = engagement
   const base = programmePath(id)
   const state = programmeState(file)
-  const works = mayWork(file, reader)
-  const edits = works && !hasReached(engagement, 'final-report')
-  const missing = earlier?.procedures.filter((each) => !file.procedures.some((there) => sameProcedure(there, each)))
+  const works = canWorkOnEngagement(file, reader)
+  const edits = works && !hasReachedState(engagement, 'final-report')
+  const missing = earlier?.procedures.filter((each) => !file.procedures.some((there) => isSameProcedure(there, each)))
   const button = (key: string, action: string, values: Record<string, string | number> = {}) =>
     confirmButton({action, label: t(`programme.${key}.label`), what: t(`programme.${key}.what`, values)}, t)
   const reviews =
     state === 'submitted' &&
-    !isOver(engagement) &&
+    !isEngagementOver(engagement) &&
     can(ability, 'review', 'Engagement', engagement) &&
-    reviewMethodOf(params, actor.accountId) !== null
-  const writes = works && whyNotWritten(engagement) === null
+    findAvailableReviewMethod(params, actor.accountId) !== null
+  const writes = works && papersReadOnlyReason(engagement) === null
   const canEditTemplates = edits && can(ability, 'edit', 'ProcedureTemplate', engagement)
   return {
-    ...pageHead(t('programme.title'), ...above(engagement, t)),
+    ...pageHead(t('programme.title'), ...crumbsToEngagement(engagement, t)),
     tabs: engagementTabs(engagement, reader, 'programme'),
     lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
-    state: stateBadgeOf(state, t),
+    state: programmeStateBadge(state, t),
     add: edits ? `${base}/procedures/new` : null,
     library: edits ? `${base}/library` : null,
     copy:
       edits && earlier && missing && missing.length > 0
         ? {
             ...button('copy', `${base}/copy`, {title: earlier.title, year: earlier.fiscalYear, count: missing.length}),
-            follows: [periodText(earlier.period, t)],
+            follows: [formatDuePeriodNote(earlier.period, t)],
           }
         : null,
     submit: edits && (state === 'draft' || state === 'changed') ? button('submit', `${base}/submission`) : null,
     review: reviews ? `${base}/review` : null,
     sendBack: reviews ? `${base}/return` : null,
-    effect: works && takesEffect(file, reader) ? button('effect', `${base}/effect`) : null,
+    effect: works && canTakeEffect(file, reader) ? button('effect', `${base}/effect`) : null,
     print: file.procedures.length > 0 ? `${base}/print` : null,
-    all: canSome(ability, 'read', 'ProcedureTemplate') ? libraryPath : null,
+    all: canSome(ability, 'read', 'ProcedureTemplate') ? procedureLibraryPath : null,
     planPrint: `${engagementPath(id)}/plan/print`,
     matrix: isConsulting(engagement) ? null : {href: matrixPath(id), count: file.matrix.length},
     notice: programmeNotice(file, reader),
-    ways: state === 'submitted' ? reviewMethods(params).map((found) => methodRow(found, t)) : [],
-    own: state === 'submitted' && !reviews && preparersOf(file).includes(actor.accountId ?? ''),
-    signatures: signaturesOf(file, t),
+    ways: state === 'submitted' ? listReviewMethodStatuses(params).map((found) => methodRow(found, t)) : [],
+    own: state === 'submitted' && !reviews && programmePreparerIds(file).includes(actor.accountId ?? ''),
+    signatures: buildSignatureRows(file, t),
     items: file.procedures.map((row, at) =>
-      procedureOf(row, at, {file, edits, keeps: canEditTemplates, writes}, reader),
+      buildProcedureRow(row, at, {file, edits, keeps: canEditTemplates, writes}, reader),
     ),
     next: null,
     total: file.procedures.length,
@@ -120,7 +120,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
   }
 }
 
-const methodRow = ({way, open, reason}: ReturnType<typeof reviewMethods>[number], t: Translate) => ({
+const methodRow = ({way, open, reason}: ReturnType<typeof listReviewMethodStatuses>[number], t: Translate) => ({
   label: t(`reviewWay.way.${way}`),
   badge: {label: t(`reviewWay.state.${open ? 'open' : 'closed'}`), tone: open ? 'good' : 'neutral'},
   reason: t(reason.key, reason.values),
@@ -130,22 +130,22 @@ const methodRow = ({way, open, reason}: ReturnType<typeof reviewMethods>[number]
  * Whether an approved work programme can now be put into effect. The last unmet precondition may have been resolved on
  * another page.
  */
-const takesEffect = (file: EngagementFile, {today}: PersonalReader): boolean =>
-  nextState(file.engagement) === 'programme-approved' && blocksBefore('programme-approved', file, today).length === 0
+const canTakeEffect = (file: EngagementFile, {today}: PersonalReader): boolean =>
+  nextEngagementState(file.engagement) === 'programme-approved' && listEngagementBlockers('programme-approved', file, today).length === 0
 
 /**
  * A notice about the approval: returned with a reason, changed since it was signed, or signed but not yet in effect.
  */
 export function programmeNotice(file: EngagementFile, {today, t}: Pick<PersonalReader, 'today' | 't'>) {
   const state = programmeState(file)
-  const sentBack = state === 'approved' ? undefined : returnOf(file)
+  const sentBack = state === 'approved' ? undefined : findProgrammeReturn(file)
   if (sentBack) {
     const title = t('programme.sentBack', {name: sentBack.name, day: sentBack.signedOn})
     return callout('attention', title, sentBack.note)
   }
   if (state === 'changed') return callout('attention', t('programme.changedSince'), t('programme.changedSinceText'))
-  if (state !== 'approved' || nextState(file.engagement) !== 'programme-approved') return null
-  const blocks = blocksBefore('programme-approved', file, today)
+  if (state !== 'approved' || nextEngagementState(file.engagement) !== 'programme-approved') return null
+  const blocks = listEngagementBlockers('programme-approved', file, today)
   if (blocks.length === 0) return null
   const items = blocks.map(({message, href}) => ({text: t(message.key, message.values), href}))
   return {tone: 'attention', title: t('programme.blocked'), text: null, items}
@@ -155,17 +155,17 @@ export function programmeNotice(file: EngagementFile, {today, t}: Pick<PersonalR
  * The engagement file and the user's permissions for a procedure's row: to edit it (`edits`), save it to the library
  * (`keeps`) and create working papers (`writes`).
  */
-type Around = {file: EngagementFile; edits: boolean; keeps: boolean; writes: boolean}
+type ProcedureRowContext = {file: EngagementFile; edits: boolean; keeps: boolean; writes: boolean}
 
-function procedureOf(
+function buildProcedureRow(
   row: AuditProcedureTable,
   at: number,
-  {file, edits, keeps, writes}: Around,
+  {file, edits, keeps, writes}: ProcedureRowContext,
   {today, t}: PersonalReader,
 ) {
   const {engagement, small, papers, procedures} = file
   const path = procedurePath(engagement.id, row.id)
-  const progress = progressOf(row, papers, today)
+  const progress = calculateProcedureProgress(row, papers, today)
   const own = papers.filter(({procedureId}) => procedureId === row.id)
   const move = (to: 'up' | 'down', possible: boolean) =>
     edits && possible
@@ -189,14 +189,14 @@ function procedureOf(
     dueOn: row.dueOn,
     progress: {label: t(`programme.progress.${progress}`), tone: progressTones[progress]},
     notDoneReason: row.notDoneReason,
-    risks: file.matrix.filter(({procedureIds}) => procedureIds.includes(row.id)).map((each) => rowLink(each, t)),
+    risks: file.matrix.filter(({procedureIds}) => procedureIds.includes(row.id)).map((each) => matrixRowLink(each, t)),
     papers: own.map(({id, reference, title}) => ({
       label: `${reference} ${title}`,
       href: `${engagementPath(engagement.id)}/papers/${id}`,
     })),
     newPaper:
       writes && own.length === 0 && row.notDoneReason === null
-        ? `${papersPath(engagement.id)}/new?procedure=${row.id}`
+        ? `${workingPapersPath(engagement.id)}/new?procedure=${row.id}`
         : null,
     edit: edits ? `${path}/edit` : null,
     up: move('up', at > 0),

@@ -1,44 +1,44 @@
 import {z} from 'zod'
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, orNotFound} from '#lib'
-import {shownBlocks} from '#services/approvals'
-import {showDocument, showDraft} from '#services/documents'
-import {signerNotes} from '#services/from-paper'
+import {toBlockViews} from '#services/approvals'
+import {showDocument, showDraftDocument} from '#services/documents'
+import {loadSignerNotes} from '#services/from-paper'
 import {cleanText} from '#thai'
-import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor, withdrawalButton} from '#web'
+import {type Ctx, field, formGroup, type Routes, getPageReader, show, translatorFor, withdrawalButton} from '#web'
 import {choice, problemAt} from '#web/fields'
-import {calloutLines, notesForSigner, recordNotes} from '../../signer-notes.ts'
+import {calloutLines, notesForSigner, loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {engagementPath, engagementsPath, hasReached} from '../engagement/engagement.ts'
-import {proceduresInFile} from '../engagement/engagement-file.store.ts'
-import {isPlanDraft, planSheet, programmeSheet} from '../engagement/engagement-plan.paper.ts'
-import {teamOf} from '../engagement/read-engagement.ts'
-import {requirePerson, signTick} from '../stage/sign-tick.ts'
-import {affirmIndependence, independenceTick, unaffirmedMember} from '../team/team.actions.ts'
-import {mostOffered, takingOptions, takingPage} from './library.page.ts'
+import {engagementPath, engagementsPath, hasReachedState} from '../engagement/engagement.ts'
+import {selectEngagementProcedures} from '../engagement/engagement-file.store.ts'
+import {isEngagementPlanDraft, engagementPlanSheet, programmeSheet} from '../engagement/engagement-plan.paper.ts'
+import {listTeamOnDate} from '../engagement/read-engagement.ts'
+import {assertNotApiToken, signCheckbox} from '../stage/sign-tick.ts'
+import {affirmIndependence, independenceCheckbox, findUnaffirmedMembership} from '../team/team.actions.ts'
+import {maxOfferedProcedures, libraryProcedureOptions, copyProceduresPage} from './library.page.ts'
 import * as act from './procedure.actions.ts'
 import {procedureFields} from './procedure.fields.ts'
-import {earlierProgramme, periodLeft} from './procedure.store.ts'
-import {firstProcedure, programmePath} from './procedure.ts'
-import {saveToLibrary, takeFromLibrary} from './procedure-template.actions.ts'
-import {countTemplates, listTemplates, templateSubjects} from './procedure-template.store.ts'
+import {findEarlierProgramme, loadRemainingWorkPeriod} from './procedure.store.ts'
+import {firstProcedureDefaults, programmePath} from './procedure.ts'
+import {saveProcedureToLibrary, copyProceduresFromLibrary} from './procedure-template.actions.ts'
+import {countProcedureTemplates, listProcedureTemplates, listProcedureTemplateSubjects} from './procedure-template.store.ts'
 import {readLibraryFilter} from './procedure-template.ts'
 import {programmeNotice, programmePage} from './programme.page.ts'
 import {
-  assertNotOver,
+  assertEngagementOpen,
   assertOnTeam,
-  engagementOf,
-  type FileRead,
-  fileOf,
-  memberOptions,
+  loadRequestedEngagement,
+  type EngagementWithFile,
+  loadEngagementWithFile,
+  teamMemberOptions,
   programmeCrumbs,
 } from './programme-reading.ts'
-import {effectProgramme, returnProgramme, reviewProgramme, submitProgramme} from './programme-review.actions.ts'
-import {checklist, editionOf, fingerprint, requireReviewMethod} from './programme-review.ts'
-import {requestedProgrammeReview} from './review-people.ts'
+import {activateProgramme, returnProgramme, reviewProgramme, submitProgramme} from './programme-review.actions.ts'
+import {programmeSelfCheckItems, programmeVersionNumber, programmeFingerprint, requireReviewMethod} from './programme-review.ts'
+import {loadProgrammeReviewParams} from './review-people.ts'
 
 const base = programmePath(':id')
-const one = `${base}/procedures/:procedure`
+const procedureRoute = `${base}/procedures/:procedure`
 
 const templateIds = z
   .union([z.string(), z.array(z.string())])
@@ -54,9 +54,9 @@ const content = field.hidden(
     .transform((text) => cleanText(text ?? '')),
 )
 
-function requireOpen({engagement}: FileRead): void {
-  assertNotOver(engagement)
-  if (hasReached(engagement, 'final-report')) throw conflict('programme.problem.reported')
+function requireOpen({engagement}: EngagementWithFile): void {
+  assertEngagementOpen(engagement)
+  if (hasReachedState(engagement, 'final-report')) throw conflict('programme.problem.reported')
 }
 
 /**
@@ -66,9 +66,9 @@ function requireOpen({engagement}: FileRead): void {
 export function programmeRoutes(router: Routes, deps: Deps): void {
   router.get(base, (ctx) => showProgramme(ctx, deps))
   router.get(`${base}/print`, (ctx) => showPrint(ctx, deps, programmeSheet))
-  router.get(`${engagementsPath}/:id/plan/print`, (ctx) => showPrint(ctx, deps, planSheet))
+  router.get(`${engagementsPath}/:id/plan/print`, (ctx) => showPrint(ctx, deps, engagementPlanSheet))
 
-  const workedOn = async (ctx: Ctx) => assertOnTeam(ctx, deps, await fileOf(ctx, deps))
+  const workedOn = async (ctx: Ctx) => assertOnTeam(ctx, deps, await loadEngagementWithFile(ctx, deps))
   async function withProcedure(ctx: Ctx) {
     const read = await workedOn(ctx)
     const row = orNotFound(read.file.procedures.find(({id}) => id === ctx.params.procedure))
@@ -77,14 +77,14 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
   /**
    * Builds the assignee options: the current team, plus the procedure's current assignee even after leaving the team.
    */
-  function assignees({file}: FileRead, officialId?: string | null) {
-    const team = teamOf(file.small, deps.clock.today())
+  function assignees({file}: EngagementWithFile, officialId?: string | null) {
+    const team = listTeamOnDate(file.small, deps.clock.today())
     const before = file.small.member.find(({who}) => who === officialId)
     const people = before && !team.some(({who}) => who === before.who) ? [...team, before] : team
-    return {officialId: {options: memberOptions(people)}}
+    return {officialId: {options: teamMemberOptions(people)}}
   }
-  const affirmation = async ({engagement}: FileRead, {state}: Ctx) => ({
-    affirm: (await unaffirmedMember(deps.db, engagement, state.caller.actor, deps.clock.today())) && {},
+  const affirmation = async ({engagement}: EngagementWithFile, {state}: Ctx) => ({
+    affirm: (await findUnaffirmedMembership(deps.db, engagement, state.caller.actor, deps.clock.today())) && {},
   })
   const form = formGroup(router, deps, {
     messages: 'programme',
@@ -95,13 +95,13 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     path: `${base}/procedures/new`,
     postTo: `${base}/procedures`,
     requireOpen,
-    fields: {...procedureFields, affirm: independenceTick, sign: signTick('programme')},
+    fields: {...procedureFields, affirm: independenceCheckbox, sign: signCheckbox('programme')},
     widgets: async (read, _, ctx) => ({...assignees(read), ...(await affirmation(read, ctx))}),
-    suggest: ({file}, {state}) => ({...firstProcedure(file), officialId: state.caller.actor.officialId}),
+    suggest: ({file}, {state}) => ({...firstProcedureDefaults(file), officialId: state.caller.actor.officialId}),
     version: () => 0,
     check: ({sign, officialId}) => (sign && officialId === null ? [problemAt('officialId', 'form.required')] : []),
     async run(tx, {engagement: {id}}, {affirm, sign, ...input}, {version}) {
-      if (sign) requirePerson(tx)
+      if (sign) assertNotApiToken(tx)
       if (affirm) await affirmIndependence(tx, id)
       await act.addProcedure(tx, id, {...input, version})
       if (sign) await submitProgramme(tx, id)
@@ -111,7 +111,7 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     flash: (isSigned) => (isSigned ? 'programme.said.submitted' : 'programme.said.added'),
   })
   form('edit', {
-    path: `${one}/edit`,
+    path: `${procedureRoute}/edit`,
     load: withProcedure,
     requireOpen,
     fields: procedureFields,
@@ -124,14 +124,14 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     flash: 'programme.said.changed',
   })
   form('notDone', {
-    path: `${one}/not-done`,
+    path: `${procedureRoute}/not-done`,
     load: withProcedure,
     requireOpen,
     fields: {reason: field.textarea(2000)},
     values: ({row}) => ({reason: row.notDoneReason}),
     version: ({row}) => row.version,
     lead: ({row}) => ({subject: row.subject}),
-    run: (tx, {engagement, row}, {reason}, {version}) => act.leaveUndone(tx, engagement.id, row.id, {reason, version}),
+    run: (tx, {engagement, row}, {reason}, {version}) => act.setProcedureNotDone(tx, engagement.id, row.id, {reason, version}),
     flash: 'programme.said.leftUndone',
   })
   form('library', {
@@ -139,35 +139,35 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     requireOpen,
     fields: {ids: field.custom({kind: 'checkboxes'}, templateIds)},
     widgets: async ({file}, _, ctx) => ({
-      ids: {options: takingOptions((await offered(ctx, deps)).rows, file.procedures)},
+      ids: {options: libraryProcedureOptions((await loadOfferedTemplates(ctx, deps)).rows, file.procedures)},
     }),
     view: 'audit/programme/library',
     async model({engagement, file}, shown, ctx) {
       const {ability} = ctx.state.caller
-      const {filter, rows} = await offered(ctx, deps)
-      const subjects = await templateSubjects(deps.db, ability, false)
-      const total = await countTemplates(deps.db, ability, filter)
-      const period = await periodLeft(deps.db, engagement, deps.clock.today())
+      const {filter, rows} = await loadOfferedTemplates(ctx, deps)
+      const subjects = await listProcedureTemplateSubjects(deps.db, ability, false)
+      const total = await countProcedureTemplates(deps.db, ability, filter)
+      const period = await loadRemainingWorkPeriod(deps.db, engagement, deps.clock.today())
       const found = {filter, rows, subjects, total, engagement, period, procedures: file.procedures}
-      return takingPage(found, shown, translatorFor(ctx))
+      return copyProceduresPage(found, shown, translatorFor(ctx))
     },
-    run: (tx, {engagement}, {ids}) => takeFromLibrary(tx, engagement.id, ids),
+    run: (tx, {engagement}, {ids}) => copyProceduresFromLibrary(tx, engagement.id, ids),
     flash: 'programme.said.taken',
   })
   form('review', {
     path: `${base}/review`,
-    load: (ctx) => toReview(ctx, deps),
+    load: (ctx) => loadForReview(ctx, deps),
     fields: {
-      checks: field.checkboxes(checklist, 'programme.check'),
+      checks: field.checkboxes(programmeSelfCheckItems, 'programme.check'),
       note: field.textarea(2000, {optional: true}),
-      affirm: independenceTick,
+      affirm: independenceCheckbox,
       content,
     },
     widgets: async (read, _, ctx) => ({
       checks: read.reviewWay() === 'second-look' ? {} : null,
       ...(await affirmation(read, ctx)),
     }),
-    page: (read, t) => ({lead: reviewLead(read, t), hidden: [{name: 'content', value: fingerprint(read.file)}]}),
+    page: (read, t) => ({lead: reviewLead(read, t), hidden: [{name: 'content', value: programmeFingerprint(read.file)}]}),
     async run(tx, {engagement}, {affirm, ...input}) {
       if (affirm) await affirmIndependence(tx, engagement.id)
       await reviewProgramme(tx, engagement.id, input)
@@ -176,15 +176,15 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
   })
   form('return', {
     path: `${base}/return`,
-    load: (ctx) => toReview(ctx, deps),
+    load: (ctx) => loadForReview(ctx, deps),
     fields: {
       note: field.textarea(2000, {label: 'programme.field.returnNote', help: 'programme.field.returnHelp'}),
       content,
     },
-    lead: ({engagement, file}) => ({title: engagement.title, edition: editionOf(file)}),
+    lead: ({engagement, file}) => ({title: engagement.title, edition: programmeVersionNumber(file)}),
     page({file, reviewWay}) {
       reviewWay()
-      return {hidden: [{name: 'content', value: fingerprint(file)}]}
+      return {hidden: [{name: 'content', value: programmeFingerprint(file)}]}
     },
     run: (tx, {engagement}, input) => returnProgramme(tx, engagement.id, input),
     flash: 'programme.said.returned',
@@ -193,84 +193,84 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
   const button = formGroup<EngagementRow>(router, deps, {
     messages: 'programme',
     flashOf: (name) => `programme.said.${name}`,
-    load: (ctx) => engagementOf(ctx, deps),
+    load: (ctx) => loadRequestedEngagement(ctx, deps),
     back: ({id}) => programmePath(id),
   })
   button('resumed', {
-    postTo: `${one}/not-done/removal`,
-    run: (tx, {id}, _, {param, version}) => act.leaveUndone(tx, id, param('procedure'), {reason: null, version}),
+    postTo: `${procedureRoute}/not-done/removal`,
+    run: (tx, {id}, _, {param, version}) => act.setProcedureNotDone(tx, id, param('procedure'), {reason: null, version}),
   })
   button('moved', {
-    postTo: `${one}/position`,
+    postTo: `${procedureRoute}/position`,
     fields: {to: field.hidden(choice(['up', 'down']))},
     run: (tx, {id}, input, {param}) => act.moveProcedure(tx, id, param('procedure'), input),
   })
   button('removed', {
-    postTo: `${one}/removal`,
+    postTo: `${procedureRoute}/removal`,
     ...withdrawalButton(deps, act.procedureWithdrawal, 'procedure'),
   })
-  button('kept', {postTo: `${one}/library`, run: (tx, {id}, _, {param}) => saveToLibrary(tx, id, param('procedure'))})
+  button('kept', {postTo: `${procedureRoute}/library`, run: (tx, {id}, _, {param}) => saveProcedureToLibrary(tx, id, param('procedure'))})
   button('copied', {postTo: `${base}/copy`, run: (tx, {id}) => act.copyEarlierProgramme(tx, id)})
   button('submitted', {postTo: `${base}/submission`, run: (tx, {id}) => submitProgramme(tx, id)})
-  button('effected', {postTo: `${base}/effect`, run: (tx, {id}) => effectProgramme(tx, id)})
+  button('effected', {postTo: `${base}/effect`, run: (tx, {id}) => activateProgramme(tx, id)})
 }
 
-async function offered(ctx: Ctx, {db}: Deps) {
+async function loadOfferedTemplates(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ProcedureTemplate')) throw forbidden()
   const filter = {...readLibraryFilter(ctx.query), withdrawn: false}
-  return {filter, rows: await listTemplates(db, ability, filter, {after: null, limit: mostOffered})}
+  return {filter, rows: await listProcedureTemplates(db, ability, filter, {after: null, limit: maxOfferedProcedures})}
 }
 
 /**
  * Loads the work programme for the review forms. The returned `reviewWay` throws if no review method is available to
  * the user, so that the form is never shown.
  */
-async function toReview(ctx: Ctx, deps: Deps) {
-  const {engagement, file} = await fileOf(ctx, deps)
+async function loadForReview(ctx: Ctx, deps: Deps) {
+  const {engagement, file} = await loadEngagementWithFile(ctx, deps)
   const {ability, actor} = ctx.state.caller
   if (!can(ability, 'review', 'Engagement', engagement)) throw forbidden('programme.problem.notReviewer')
-  const params = await requestedProgrammeReview(deps.db, file, deps.clock.today())
+  const params = await loadProgrammeReviewParams(deps.db, file, deps.clock.today())
   return {engagement, file, reviewWay: () => requireReviewMethod(file, params, actor.accountId)}
 }
 
-function reviewLead({engagement, file, reviewWay}: Awaited<ReturnType<typeof toReview>>, t: Translate): string {
-  const values = {title: engagement.title, edition: editionOf(file), count: file.procedures.length}
+function reviewLead({engagement, file, reviewWay}: Awaited<ReturnType<typeof loadForReview>>, t: Translate): string {
+  const values = {title: engagement.title, edition: programmeVersionNumber(file), count: file.procedures.length}
   const lead = t(`programme.form.review.lead.${reviewWay()}`, values)
   return file.matrix.length > 0 ? `${lead} ${t('matrix.signedWith', {count: file.matrix.length})}` : lead
 }
 
 async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {
   const {db, clock} = deps
-  const read = await fileOf(ctx, deps)
-  const earlier = await earlierProgramme(db, read.engagement)
+  const read = await loadEngagementWithFile(ctx, deps)
+  const earlier = await findEarlierProgramme(db, read.engagement)
   const page = programmePage(
     {
       ...read,
-      asked: await requestedProgrammeReview(db, read.file, clock.today()),
+      asked: await loadProgrammeReviewParams(db, read.file, clock.today()),
       earlier: earlier
         ? {
             ...earlier,
-            procedures: await proceduresInFile(db, earlier.id),
-            period: await periodLeft(db, read.engagement, clock.today()),
+            procedures: await selectEngagementProcedures(db, earlier.id),
+            period: await loadRemainingWorkPeriod(db, read.engagement, clock.today()),
           }
         : null,
     },
-    readerOf(ctx, deps),
+    getPageReader(ctx, deps),
   )
-  const noteOf = await signerNotes(db, page.signatures.length > 0 ? [read.engagement.id] : [], translatorFor(ctx))
+  const noteOf = await loadSignerNotes(db, page.signatures.length > 0 ? [read.engagement.id] : [], translatorFor(ctx))
   const signatures = page.signatures.map((each) => ({...each, signerNote: noteOf(each.name, each.signedOn)}))
   show(ctx, deps, 'audit/programme/show', {...page, signatures})
 }
 
-async function showPrint(ctx: Ctx, deps: Deps, draw: typeof planSheet): Promise<void> {
-  const read = await fileOf(ctx, deps)
+async function showPrint(ctx: Ctx, deps: Deps, draw: typeof engagementPlanSheet): Promise<void> {
+  const read = await loadEngagementWithFile(ctx, deps)
   const sheet = await draw(deps, read)
-  const model = {...sheet, blocks: shownBlocks(sheet.blocks)}
-  if (!isPlanDraft(read.file)) return showDocument(ctx, deps, 'audit/programme/print', model)
+  const model = {...sheet, blocks: toBlockViews(sheet.blocks)}
+  if (!isEngagementPlanDraft(read.file)) return showDocument(ctx, deps, 'audit/programme/print', model)
   const notes = [
     ...(await notesForSigner(ctx, (t) => calloutLines(programmeNotice(read.file, {today: deps.clock.today(), t})))),
-    ...(await recordNotes(ctx, deps, 'Engagement', read.engagement.id)),
+    ...(await loadRecordWarningNotes(ctx, deps, 'Engagement', read.engagement.id)),
   ]
-  await showDraft(ctx, deps, 'audit/programme/print', model, notes)
+  await showDraftDocument(ctx, deps, 'audit/programme/print', model, notes)
 }

@@ -4,7 +4,7 @@ import {z} from 'zod'
 import {frozenJsonReader} from '#lib'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable, SignOffTable} from '../engagement/tables.ts'
-import {type MatrixRow, plannedOf} from '../matrix/matrix.ts'
+import {type MatrixRow, signedMatrixContent} from '../matrix/matrix.ts'
 
 /**
  * Serialises the content that a work programme's signature covers: the procedures and the matrix. Assignees and due
@@ -20,7 +20,7 @@ export function programmeContent(all: readonly AuditProcedureTable[], matrix: re
     population,
     sample,
   }))
-  return JSON.stringify(matrix.length === 0 ? procedures : {procedures, matrix: plannedOf(matrix)})
+  return JSON.stringify(matrix.length === 0 ? procedures : {procedures, matrix: signedMatrixContent(matrix)})
 }
 
 const signedRowsSchema = z.array(z.looseObject({id: z.string()}))
@@ -31,28 +31,28 @@ export const readSignedProgramme = frozenJsonReader(
   z.union([signedRowsSchema, z.object({procedures: signedRowsSchema, matrix: signedRowsSchema})]),
 )
 
-export type Signed = Pick<EngagementFile, 'procedures' | 'signOffs'> & Partial<Pick<EngagementFile, 'matrix'>>
+export type SignableProgramme = Pick<EngagementFile, 'procedures' | 'signOffs'> & Partial<Pick<EngagementFile, 'matrix'>>
 
-export const contentOf = ({procedures, matrix}: Omit<Signed, 'signOffs'>): string =>
+export const currentProgrammeContent = ({procedures, matrix}: Omit<SignableProgramme, 'signOffs'>): string =>
   programmeContent(procedures, matrix)
 
-const approvalsOf = ({signOffs}: Signed): SignOffTable[] =>
+const listApprovals = ({signOffs}: SignableProgramme): SignOffTable[] =>
   signOffs.filter(({subject, role}) => subject === 'programme' && role === 'reviewer')
 
 /** The valid approval. Undefined if the programme was never approved, or changed since. */
-export function programmeApproval(signed: Signed): SignOffTable | undefined {
-  const now = contentOf(signed)
-  return approvalsOf(signed).findLast(({content}) => content === now)
+export function findProgrammeApproval(signed: SignableProgramme): SignOffTable | undefined {
+  const now = currentProgrammeContent(signed)
+  return listApprovals(signed).findLast(({content}) => content === now)
 }
 
-export const isProgrammeApproved = (signed: Signed): boolean => programmeApproval(signed) !== undefined
+export const isProgrammeApproved = (signed: SignableProgramme): boolean => findProgrammeApproval(signed) !== undefined
 
 /**
  * Whether the matrix is unchanged since the work programme was last approved. Also true if the engagement never had a
  * matrix.
  */
-export function isMatrixApproved(signed: Signed): boolean {
-  const approved = readSignedProgramme(approvalsOf(signed).at(-1)?.content ?? '[]')
+export function isMatrixApproved(signed: SignableProgramme): boolean {
+  const approved = readSignedProgramme(listApprovals(signed).at(-1)?.content ?? '[]')
   const matrix = Array.isArray(approved) ? [] : approved.matrix
-  return isProgrammeApproved(signed) || JSON.stringify(matrix) === JSON.stringify(plannedOf(signed.matrix ?? []))
+  return isProgrammeApproved(signed) || JSON.stringify(matrix) === JSON.stringify(signedMatrixContent(signed.matrix ?? []))
 }

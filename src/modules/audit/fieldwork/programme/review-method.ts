@@ -28,48 +28,48 @@ export type ReviewParams = {
 }
 
 /** Whether a review method is available. `reason` explains who can review by this method, or why no one can. */
-export type MethodStatus = {way: ReviewMethod; open: boolean; reason: Message}
+export type ReviewMethodStatus = {way: ReviewMethod; open: boolean; reason: Message}
 
 /**
  * Lists every review method, with whether it is available and why. A self-check is available only if all auditors in
  * service helped to prepare the work (as in a one-auditor unit) and there is no peer. A review is therefore always
  * possible, if necessary by waiting or appointing a peer.
  */
-export function reviewMethods(params: ReviewParams): MethodStatus[] {
-  if (params.preparedOn === null) return methods.map((method) => closed(method, 'notPrepared'))
-  return [colleague(params), peer(params), secondLook(params, params.preparedOn)]
+export function listReviewMethodStatuses(params: ReviewParams): ReviewMethodStatus[] {
+  if (params.preparedOn === null) return methods.map((method) => unavailableMethod(method, 'notPrepared'))
+  return [colleagueReviewStatus(params), peerReviewStatus(params), selfCheckStatus(params, params.preparedOn)]
 }
 
 const methods: readonly ReviewMethod[] = ['colleague', 'peer', 'second-look']
 
-function colleague(params: ReviewParams): MethodStatus {
-  const count = colleagues(params).length
-  if (count > 0) return opened('colleague', 'colleague', {count})
-  if (params.withoutAccount) return closed('colleague', 'withoutAccount', {count: params.withoutAccount})
-  if (params.barred) return closed('colleague', 'barred', {count: params.barred})
-  return closed('colleague', params.auditors.length > 1 ? 'allPrepared' : 'singleAuditor')
+function colleagueReviewStatus(params: ReviewParams): ReviewMethodStatus {
+  const count = eligibleColleagues(params).length
+  if (count > 0) return availableMethod('colleague', 'colleague', {count})
+  if (params.withoutAccount) return unavailableMethod('colleague', 'withoutAccount', {count: params.withoutAccount})
+  if (params.barred) return unavailableMethod('colleague', 'barred', {count: params.barred})
+  return unavailableMethod('colleague', params.auditors.length > 1 ? 'allPrepared' : 'singleAuditor')
 }
 
-function peer(params: ReviewParams): MethodStatus {
-  const count = outsiders(params).length
-  return count > 0 ? opened('peer', 'peer', {count}) : closed('peer', 'noPeer')
+function peerReviewStatus(params: ReviewParams): ReviewMethodStatus {
+  const count = eligiblePeers(params).length
+  return count > 0 ? availableMethod('peer', 'peer', {count}) : unavailableMethod('peer', 'noPeer')
 }
 
-function secondLook(params: ReviewParams, preparedOn: Day): MethodStatus {
+function selfCheckStatus(params: ReviewParams, preparedOn: Day): ReviewMethodStatus {
   const method = 'second-look'
-  if (colleagues(params).length > 0) return closed(method, 'colleagueThere')
-  if (outsiders(params).length > 0) return closed(method, 'peerThere')
+  if (eligibleColleagues(params).length > 0) return unavailableMethod(method, 'colleagueThere')
+  if (eligiblePeers(params).length > 0) return unavailableMethod(method, 'peerThere')
   const from = addDays(preparedOn, params.secondLookDays)
   const values = {day: from, days: params.secondLookDays}
-  return params.today < from ? closed(method, 'tooEarly', values) : opened(method, 'secondLook', values)
+  return params.today < from ? unavailableMethod(method, 'tooEarly', values) : availableMethod(method, 'secondLook', values)
 }
 
 /** Returns the review method available to this account, or null if there is none. */
-export function reviewMethodOf(params: ReviewParams, accountId: string | null): ReviewMethod | null {
-  const open = (method: ReviewMethod) => reviewMethods(params).some((found) => found.way === method && found.open)
+export function findAvailableReviewMethod(params: ReviewParams, accountId: string | null): ReviewMethod | null {
+  const open = (method: ReviewMethod) => listReviewMethodStatuses(params).some((found) => found.way === method && found.open)
   const among = (some: readonly {accountId: string}[]) => some.some((each) => each.accountId === accountId)
-  if (among(colleagues(params)) && open('colleague')) return 'colleague'
-  if (among(outsiders(params)) && open('peer')) return 'peer'
+  if (among(eligibleColleagues(params)) && open('colleague')) return 'colleague'
+  if (among(eligiblePeers(params)) && open('peer')) return 'peer'
   return among(params.auditors) && open('second-look') ? 'second-look' : null
 }
 
@@ -78,26 +78,26 @@ export function reviewMethodOf(params: ReviewParams, accountId: string | null): 
  * work.
  */
 export const isReviewer = (params: ReviewParams, accountId: string | null): boolean =>
-  [...colleagues(params), ...outsiders(params)].some((each) => each.accountId === accountId)
+  [...eligibleColleagues(params), ...eligiblePeers(params)].some((each) => each.accountId === accountId)
 
-const colleagues = ({auditors, preparerIds}: ReviewParams): Signer[] =>
+const eligibleColleagues = ({auditors, preparerIds}: ReviewParams): Signer[] =>
   auditors.filter(
     ({accountId, officialId}) =>
       !preparerIds.includes(accountId) && (officialId === null || !preparerIds.includes(officialId)),
   )
 
-const outsiders = ({peers, auditors, preparerIds}: ReviewParams) =>
+const eligiblePeers = ({peers, auditors, preparerIds}: ReviewParams) =>
   peers.filter(
     ({accountId}) => !preparerIds.includes(accountId) && !auditors.some((each) => each.accountId === accountId),
   )
 
-const opened = (method: ReviewMethod, key: string, values: Message['values'] = {}): MethodStatus => ({
+const availableMethod = (method: ReviewMethod, key: string, values: Message['values'] = {}): ReviewMethodStatus => ({
   way: method,
   open: true,
   reason: {key: `reviewWay.open.${key}`, values},
 })
 
-const closed = (method: ReviewMethod, key: string, values: Message['values'] = {}): MethodStatus => ({
+const unavailableMethod = (method: ReviewMethod, key: string, values: Message['values'] = {}): ReviewMethodStatus => ({
   way: method,
   open: false,
   reason: {key: `reviewWay.closed.${key}`, values},

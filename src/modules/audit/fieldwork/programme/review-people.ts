@@ -3,31 +3,31 @@ import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {officialsOf, peersOn, staffOf} from '../paper/signer.store.ts'
-import {impairmentsOf} from '../team/impairment.store.ts'
-import {preparersOf, submissionOf} from './programme-review.ts'
+import {listLinkedOfficialIds, listActivePeerReviewers, listAuditUnitSigners} from '../paper/signer.store.ts'
+import {listImpairments} from '../team/impairment.store.ts'
+import {programmePreparerIds, findProgrammeSubmission} from './programme-review.ts'
 import type {ReviewParams} from './review-method.ts'
 
 /**
  * Loads the data that decides who may review a work programme, with a constant number of queries. Auditors whose
  * objectivity is impaired in this engagement are left out.
  */
-export async function requestedProgrammeReview(db: Reader, file: EngagementFile, today: Day): Promise<ReviewParams> {
+export async function loadProgrammeReviewParams(db: Reader, file: EngagementFile, today: Day): Promise<ReviewParams> {
   const {engagement} = file
-  const hands = preparersOf(file)
-  const {signers: all, withoutAccount} = await staffOf(db, engagement.unitId, today)
+  const authorIds = programmePreparerIds(file)
+  const {signers: all, withoutAccount} = await listAuditUnitSigners(db, engagement.unitId, today)
   const others = all.flatMap(({accountId, officialId}) =>
-    officialId === null || hands.includes(accountId) ? [] : officialId,
+    officialId === null || authorIds.includes(accountId) ? [] : officialId,
   )
-  const found = await impairmentsOf(db, engagement, others, today)
+  const found = await listImpairments(db, engagement, others, today)
   const barred = new Set(found.filter(({bars}) => bars).map(({officialId}) => officialId))
   const auditors = all.filter(({officialId}) => officialId === null || !barred.has(officialId))
   return {
     auditors,
     // Include the official ids, because one person may have had two accounts.
-    preparerIds: [...hands, ...(await officialsOf(db, hands))],
-    peers: await peersOn(db, engagement.id, today),
-    preparedOn: submissionOf(file)?.signedOn ?? null,
+    preparerIds: [...authorIds, ...(await listLinkedOfficialIds(db, authorIds))],
+    peers: await listActivePeerReviewers(db, engagement.id, today),
+    preparedOn: findProgrammeSubmission(file)?.signedOn ?? null,
     today,
     secondLookDays: await readSetting(db, 'audit.secondLookDays', today),
     barred: all.length - auditors.length,

@@ -1,31 +1,31 @@
 // The letter that sends the agencies the report, with what the governor has ordered.
 import type {Deps, Reader} from '#core'
-import {decisionsOf, holderName, labelled, memo, officeNames, penHolders, postOf, stepsOf} from '#services/approvals'
-import {type DocumentTemplate, lastModel, readSignatureLines, shippedBody} from '#services/documents'
+import {listRecordDecisions, findOfficeHolderName, labelledBlocks, buildMemorandumModel, loadOfficeNames, listEligibleSigners, formatOfficePosition, listDecisionSteps} from '#services/approvals'
+import {type DocumentTemplate, loadLastEditionModel, readSignatureLines, shippedBody} from '#services/documents'
 import {type Day, isSameName} from '#thai'
 import {longDay} from '../../follow-up/finding/finding.paper.ts'
-import {findingsOf} from '../../follow-up/finding/finding.store.ts'
+import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {engagementRecord, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
-import {isConsulting, workPhrase} from '../engagement/engagement.ts'
-import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
-import {distributionsOf, type OrderRow, ordersOf, reportsOf} from './report.store.ts'
-import {isDecided, reportPath} from './report.ts'
-import {orderBlocks} from './report-document.ts'
+import {isConsulting, formatAuditWorkPhrase} from '../engagement/engagement.ts'
+import {loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
+import {listDistributions, type ReportOrderRow, listReportOrders, listEngagementReports} from './report.store.ts'
+import {isReportDecided, engagementReportPath} from './report.ts'
+import {reportOrderBlocks} from './report-document.ts'
 
 /**
  * Finds the distribution entry for sending the report's current version to the audited agency. That entry gives the
  * covering letter its number and date.
  */
-export async function sendingToAgency(db: Reader, id: string) {
+export async function findReportSentToAgency(db: Reader, id: string) {
   const engagement = await engagementById(db, id)
-  const decisionId = (await reportsOf(db, id)).find(isDecided)?.decisionId
+  const decisionId = (await listEngagementReports(db, id)).find(isReportDecided)?.decisionId
   if (!engagement || !decisionId) return undefined
   // Also match the recipient in the archived letter, because the agency may have been renamed since.
-  const archived = await lastModel<{sentTo: string}>(db, coveringLetter.name, id)
+  const archived = await loadLastEditionModel<{sentTo: string}>(db, coveringLetter.name, id)
   // Ids increase with time, so an entry with an id below the decision's belongs to an earlier version. Emails without a
   // letter number are recorded as '-'.
-  return (await distributionsOf(db, id)).find(
+  return (await listDistributions(db, id)).find(
     (entry) =>
       entry.paper === 'report' &&
       entry.id > decisionId &&
@@ -34,15 +34,15 @@ export async function sendingToAgency(db: Reader, id: string) {
   )
 }
 
-export const coveringLetterPath = (id: string): string => `${reportPath(id)}/letter`
+export const coveringLetterPath = (id: string): string => `${engagementReportPath(id)}/letter`
 
-const shippedWithOrders = `
+const defaultWordingWithOrders = `
   ตามที่{หน่วยตรวจสอบ}ได้{งานที่ปฏิบัติ} ของ{หน่วยรับตรวจ} นั้น
   {ผู้พิจารณารายงาน}ได้รับทราบรายงานตามสิ่งที่ส่งมาด้วยแล้ว เมื่อวันที่ {วันที่พิจารณา} และสั่งการให้ดำเนินการ ดังนี้
   {ผลการพิจารณา}
   จึงเรียนมาเพื่อทราบและดำเนินการ แล้วรายงานผลพร้อมหลักฐานให้{หน่วยตรวจสอบ}ทราบด้วย`
 
-const shippedWithoutOrders = `
+const defaultWordingWithoutOrders = `
   ตามที่{หน่วยตรวจสอบ}ได้{งานที่ปฏิบัติ} ของ{หน่วยรับตรวจ} นั้น
   {ผู้พิจารณารายงาน}ได้รับทราบรายงานตามสิ่งที่ส่งมาด้วยแล้ว เมื่อวันที่ {วันที่พิจารณา}
   {ผลการพิจารณา}
@@ -53,38 +53,38 @@ export const coveringLetter: DocumentTemplate = {
   view: 'audit/report/letter',
   async draw(deps, db, id) {
     const engagement = await engagementById(db, id)
-    const report = (await reportsOf(db, id)).find(isDecided)
-    const decision = (await decisionsOf(db, 'Engagement', id)).find((each) => each.id === report?.decisionId)
+    const report = (await listEngagementReports(db, id)).find(isReportDecided)
+    const decision = (await listRecordDecisions(db, 'Engagement', id)).find((each) => each.id === report?.decisionId)
     if (!engagement || !report || !decision) return null
-    const names = await officeNames(deps, db, engagement.unitId)
-    const signer = postOf('governor', names)
-    const orders = report.state === 'ordered' ? await ordersOf(db, report.id) : []
-    const sending = await sendingToAgency(db, id)
+    const names = await loadOfficeNames(deps, db, engagement.unitId)
+    const signer = formatOfficePosition('governor', names)
+    const orders = report.state === 'ordered' ? await listReportOrders(db, report.id) : []
+    const sending = await findReportSentToAgency(db, id)
     const work = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
     const day = sending?.sentOn ?? deps.clock.today()
     const hasOrders = orders.length > 0
     const {document, wording} = shippedBody({
       kind: hasOrders ? 'report-letter-orders' : 'report-letter',
       unitId: engagement.unitId,
-      shipped: hasOrders ? shippedWithOrders : shippedWithoutOrders,
+      shipped: hasOrders ? defaultWordingWithOrders : defaultWordingWithoutOrders,
       required: {
         ผลการพิจารณา: [
-          ...(await orderBlocks(db, engagement, orders, await findingsOf(db, id))),
-          ...labelled(hasOrders ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น', report.governorWords),
+          ...(await reportOrderBlocks(db, engagement, orders, await listEngagementFindings(db, id))),
+          ...labelledBlocks(hasOrders ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น', report.governorWords),
         ],
       },
       optional: {
         หน่วยตรวจสอบ: names.unit,
         ลักษณะงาน: work,
-        งานที่ปฏิบัติ: workPhrase(engagement.title, work),
+        งานที่ปฏิบัติ: formatAuditWorkPhrase(engagement.title, work),
         เรื่อง: engagement.title,
         หน่วยรับตรวจ: engagement.agencyName,
         ผู้พิจารณารายงาน: signer,
         วันที่พิจารณา: longDay(decision.closedOn),
       },
     })
-    const sheet = memo({
-      title: `แจ้งผลการ${workPhrase(engagement.title, work)}`,
+    const sheet = buildMemorandumModel({
+      title: `แจ้งผลการ${formatAuditWorkPhrase(engagement.title, work)}`,
       to: await addressees(deps, db, engagement, orders),
       from: names.office,
       letter: sending?.letter ?? null,
@@ -100,16 +100,16 @@ export const coveringLetter: DocumentTemplate = {
       sentTo,
       enclosed,
       signer,
-      signerName: await holderName(deps, db, 'governor', engagement.unitId, day),
+      signerName: await findOfficeHolderName(deps, db, 'governor', engagement.unitId, day),
       signature: await deciderSignature(deps, db, decision.id, day),
       responsibleUnit: names.unit,
-      back: reportPath(id),
+      back: engagementReportPath(id),
     }
-    return {model, wording, named: await partiesOf(deps, db, engagement)}
+    return {model, wording, named: await loadAuditLetterParties(deps, db, engagement)}
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'work')
-    const isDraft = !(await sendingToAgency(db, id))
+    const isDraft = !(await findReportSentToAgency(db, id))
     return {record: engagementRecord(engagement), href: coveringLetterPath(id), stage: isDraft ? 'draft' : 'frozen'}
   },
   // Nothing is left to archive: reports sent before this template existed had a letter that the office wrote itself.
@@ -118,9 +118,9 @@ export const coveringLetter: DocumentTemplate = {
 
 /** Returns the signature lines of whoever decided on the report, or none if that person can no longer sign on the day. */
 async function deciderSignature(deps: Deps, db: Reader, decisionId: string, day: Day): Promise<string[]> {
-  const step = (await stepsOf(db, decisionId)).findLast(({state}) => state === 'done')
+  const step = (await listDecisionSteps(db, decisionId)).findLast(({state}) => state === 'done')
   if (!step) return []
-  const holdersOn = (on: Day) => penHolders(deps, db, step, on)
+  const holdersOn = (on: Day) => listEligibleSigners(deps, db, step, on)
   const decider = (await holdersOn(step.signedOn ?? day)).find(({name}) => isSameName(name, step.signedByName ?? ''))
   const hasLeft = decider && !(await holdersOn(day)).some(({id}) => id === decider.id)
   return hasLeft ? [] : readSignatureLines(step.signature ?? '[]')
@@ -130,7 +130,7 @@ async function deciderSignature(deps: Deps, db: Reader, decisionId: string, day:
  * Returns the letter's addressees: the head of the audited agency, and the head of every other agency that receives an
  * order.
  */
-async function addressees(deps: Deps, db: Reader, engagement: EngagementRow, orders: readonly OrderRow[]) {
+async function addressees(deps: Deps, db: Reader, engagement: EngagementRow, orders: readonly ReportOrderRow[]) {
   const ids = new Set([engagement, ...orders].map(({agencyId}) => agencyId))
-  return (await Promise.all([...ids].map((agencyId) => addresseeOf(deps, db, {agencyId})))).join(', ')
+  return (await Promise.all([...ids].map((agencyId) => loadAuditeeAddressee(deps, db, {agencyId})))).join(', ')
 }

@@ -1,23 +1,23 @@
-import type {Deps, Reasoned, Tx} from '#core'
+import type {Deps, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {engagementRecord} from '../engagement/authorship.ts'
 import {engagements} from '../engagement/engagement.store.ts'
-import {isOver} from '../engagement/engagement.ts'
-import {requireTeam} from '../team/team.ts'
-import {coveringLetter, sendingToAgency} from './covering-letter.paper.ts'
-import {allRecipients, type IssuedDocumentKind, issuedSince, sentWithStep} from './distribution.ts'
+import {isEngagementOver} from '../engagement/engagement.ts'
+import {requireTeamMember} from '../team/team.ts'
+import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
+import {allRecipients, type IssuedDocumentKind, documentIssueDate, findStepDistribution} from './distribution.ts'
 import type {NewDistribution} from './report.fields.ts'
-import {distributions, distributionsOf} from './report.store.ts'
+import {distributions, listDistributions} from './report.store.ts'
 
-const longest = 240
+const maxRecipientLength = 240
 
 /**
  * Records that an issued document was sent to one or more recipients.
  * @throws Refusal not-found, forbidden; conflict: the document is not issued yet, or the engagement has ended; invalid:
  * there is no recipient, or the date is before the issue date
  */
-export async function distribute(
+export async function recordDistribution(
   tx: Tx,
   deps: Deps,
   id: string,
@@ -25,31 +25,31 @@ export async function distribute(
   input: NewDistribution & OriginalInput,
 ): Promise<void> {
   const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
-  await requireTeam(tx, engagement)
+  await requireTeamMember(tx, engagement)
   // Follow-up reports can still be sent after the engagement is closed.
   if (
     engagement.state === 'cancelled' ||
     engagement.destroyedOn ||
-    (isOver(engagement) && documentKind !== 'follow-up-report')
+    (isEngagementOver(engagement) && documentKind !== 'follow-up-report')
   )
     throw conflict('distribution.problem.over')
-  const since = issuedSince(engagement, documentKind)
+  const since = documentIssueDate(engagement, documentKind)
   if (since === null) throw conflict('distribution.problem.notIssued')
   const recipients = allRecipients(input)
   const problems: Problem[] = []
   if (recipients.length === 0) problems.push({field: 'others', message: {key: 'distribution.problem.nobody'}})
-  const long = recipients.find((name) => name.length > longest)
+  const long = recipients.find((name) => name.length > maxRecipientLength)
   if (long)
     problems.push({
       field: 'others',
-      message: {key: 'form.lineTooLong', values: {line: long.slice(0, 30), max: longest}},
+      message: {key: 'form.lineTooLong', values: {line: long.slice(0, 30), max: maxRecipientLength}},
     })
   if (input.sentOn > tx.today) problems.push({field: 'sentOn', message: {key: 'audit.problem.notYet'}})
   else if (input.sentOn < since)
     problems.push({field: 'sentOn', message: {key: 'distribution.problem.beforeIssue', values: {day: since}}})
   if (problems.length > 0) throw invalid(problems)
   const {letter, sentOn, way} = input
-  const before = await sendingToAgency(tx.db, id)
+  const before = await findReportSentToAgency(tx.db, id)
   await distributions.insertAll(
     tx,
     recipients.map((recipient) => ({engagementId: id, paper: documentKind, recipient, letter, sentOn, way})),
@@ -59,8 +59,8 @@ export async function distribute(
   })
   await archiveLetter(tx, deps, id, before?.id)
   if (!input.scan && !input.signerChanges) return
-  if (before || !(await sendingToAgency(tx.db, id))) throw invalidField('scan', 'coveringLetter.scanNeedsAgency')
-  await attachOriginal(
+  if (before || !(await findReportSentToAgency(tx.db, id))) throw invalidField('scan', 'coveringLetter.scanNeedsAgency')
+  await attachSignedOriginal(
     tx,
     deps,
     {kind: coveringLetter.name, subjectId: id, record: engagementRecord(engagement)},
@@ -75,14 +75,14 @@ export async function distribute(
 export const distributionWithdrawal = distributions.withdrawal({
   async parent(tx, id) {
     const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
-    await requireTeam(tx, engagement)
+    await requireTeamMember(tx, engagement)
     return engagement
   },
   version: 'none',
-  async apply(tx, entry, {reason}: Reasoned, {deps, parent}) {
-    if (sentWithStep(await distributionsOf(tx.db, parent.id), entry.paper)?.id === entry.id)
+  async apply(tx, entry, {reason}: ReasonOnlyInput, {deps, parent}) {
+    if (findStepDistribution(await listDistributions(tx.db, parent.id), entry.paper)?.id === entry.id)
       throw conflict('auditCorrection.problem.ofStep')
-    const before = await sendingToAgency(tx.db, parent.id)
+    const before = await findReportSentToAgency(tx.db, parent.id)
     await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: parent.unitId, reason})
     await archiveLetter(tx, deps, parent.id, before?.id)
   },
@@ -93,6 +93,6 @@ export const distributionWithdrawal = distributions.withdrawal({
  * recipients does not affect the letter.
  */
 async function archiveLetter(tx: Tx, deps: Deps, id: string, entryBefore: string | undefined): Promise<void> {
-  const entry = await sendingToAgency(tx.db, id)
-  if (entry && entry.id !== entryBefore) await archiveIssued(tx, deps, coveringLetter, id, {on: entry.sentOn})
+  const entry = await findReportSentToAgency(tx.db, id)
+  if (entry && entry.id !== entryBefore) await archiveIssuedDocument(tx, deps, coveringLetter, id, {on: entry.sentOn})
 }

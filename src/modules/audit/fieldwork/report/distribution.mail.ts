@@ -1,16 +1,16 @@
 // Sends an engagement's issued documents by email. Each email that the mail server accepts is added to the distribution
 // list.
 import {can, canSome, type Deps, translator} from '#core'
-import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
-import {issuedEnclosure, lastEdition} from '#services/documents'
+import {type DispatchSource, listRecipientsByRole, type OutgoingDocument} from '#services/dispatch'
+import {loadIssuedEnclosure, findLastEditionNumber} from '#services/documents'
 import {noticesPath} from '../../follow-up/auditee/notice.ts'
 import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import {isMember} from '../team/team.store.ts'
-import {coveringLetter, sendingToAgency} from './covering-letter.paper.ts'
-import {issuedSince} from './distribution.ts'
-import {distributions, distributionsOf} from './report.store.ts'
-import {reportMatter} from './report.ts'
+import {isTeamMember} from '../team/team.store.ts'
+import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
+import {documentIssueDate} from './distribution.ts'
+import {distributions, listDistributions} from './report.store.ts'
+import {engagementReportMatter} from './report.ts'
 
 const thai = translator('th')
 
@@ -18,37 +18,37 @@ const thai = translator('th')
 const archivedDocuments = [
   ['notice', 'audit-notice'],
   ['draft-report', 'draft-report'],
-  ['report', reportMatter],
+  ['report', engagementReportMatter],
 ] as const
 
 /** Returns the covering letter as an enclosure, once the letter has a number and has been archived. */
 const numberedLetter = async (deps: Deps, id: string) =>
-  (await sendingToAgency(deps.db, id)) && (await lastEdition(deps.db, coveringLetter.name, id)) > 0
-    ? [await issuedEnclosure(deps, coveringLetter.name, id)]
+  (await findReportSentToAgency(deps.db, id)) && (await findLastEditionNumber(deps.db, coveringLetter.name, id)) > 0
+    ? [await loadIssuedEnclosure(deps, coveringLetter.name, id)]
     : []
 
-export const auditMail: Dispatching = {
+export const auditMail: DispatchSource = {
   async papers(deps, {ability, actor}, id) {
     const {db, clock} = deps
     const row = canSome(ability, 'work', 'Engagement') ? await visibleEngagement(db, ability, id) : undefined
     if (!row || row.state === 'cancelled' || !can(ability, 'work', 'Engagement', row)) return []
-    if (!can(ability, 'lead', 'Engagement', row) && !(await isMember(db, id, actor.officialId, clock.today())))
+    if (!can(ability, 'lead', 'Engagement', row) && !(await isTeamMember(db, id, actor.officialId, clock.today())))
       return []
-    const issued = archivedDocuments.filter(([name]) => issuedSince(row, name) !== null)
-    const documents = issued.map(async ([name, kind]): Promise<Outgoing> => {
+    const issued = archivedDocuments.filter(([name]) => documentIssueDate(row, name) !== null)
+    const documents = issued.map(async ([name, kind]): Promise<OutgoingDocument> => {
       const label = thai(`distribution.paper.${name}`)
       return {
         name,
         label,
-        edition: await lastEdition(db, kind, id),
+        edition: await findLastEditionNumber(db, kind, id),
         unitId: row.unitId,
         back: engagementPath(id),
-        recipients: () => holdersOver(deps, ['unit-head', 'head-of-office', 'auditee-contact'], row.agencyId),
+        recipients: () => listRecipientsByRole(deps, ['unit-head', 'head-of-office', 'auditee-contact'], row.agencyId),
         contentFor: async () => ({
           subject: `${label} ${row.agencyName}`,
           enclosures: [
             ...(name === 'report' ? await numberedLetter(deps, id) : []),
-            await issuedEnclosure(deps, kind, id, {withSeal: name === 'report'}),
+            await loadIssuedEnclosure(deps, kind, id, {withSeal: name === 'report'}),
           ],
           href: noticesPath,
         }),
@@ -61,7 +61,7 @@ export const auditMail: Dispatching = {
 
   async taken(tx, {id, paper, recipients, on: sentOn}) {
     const engagement = await engagements.locked(tx, id, null)
-    const letter = (await distributionsOf(tx.db, id)).find((row) => row.paper === paper)?.letter ?? '-'
+    const letter = (await listDistributions(tx.db, id)).find((row) => row.paper === paper)?.letter ?? '-'
     const channel = 'e-mail'
     await distributions.insertAll(
       tx,

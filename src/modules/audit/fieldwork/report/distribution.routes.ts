@@ -1,60 +1,60 @@
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {cell, type DocumentBody, shownDocument} from '#services/approvals'
+import {documentCell, type DocumentBody, toDocumentView} from '#services/approvals'
 import {draftCallout, duplicateNumberQuestions, originalFields, showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
-import {type Ctx, formGroup, loadEntry, type PageReader, pageHead, type Routes, readerOf, withdrawalForm} from '#web'
-import {wordOptions} from '../../follow-up/finding/finding.fields.ts'
+import {type Ctx, formGroup, loadEntry, type PageReader, pageHead, type Routes, getPageReader, withdrawalForm} from '#web'
+import {officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {engagementsPath, isOver} from '../engagement/engagement.ts'
+import {engagementsPath, isEngagementOver} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
-import {inspectedEngagement} from '../team/inspected.ts'
-import {coveringLetter, coveringLetterPath, sendingToAgency} from './covering-letter.paper.ts'
-import {distribute, distributionWithdrawal} from './distribution.actions.ts'
+import {loadInspectableEngagement} from '../team/inspected.ts'
+import {coveringLetter, coveringLetterPath, findReportSentToAgency} from './covering-letter.paper.ts'
+import {recordDistribution, distributionWithdrawal} from './distribution.actions.ts'
 import {
   distributionPath,
   type IssuedDocumentKind,
   isIssuedDocumentKind,
   issuedDocumentKinds,
-  issuedSince,
-  sentWithStep,
-  theAgency,
-  usualRecipients,
+  documentIssueDate,
+  findStepDistribution,
+  auditeePlaceholder,
+  usualRecipientsSettingKey,
 } from './distribution.ts'
 import {distributionFields} from './report.fields.ts'
-import {crumbsTo} from './report.page.ts'
-import {distributionsOf} from './report.store.ts'
+import {reportParentCrumbs} from './report.page.ts'
+import {listDistributions} from './report.store.ts'
 
-const one = `${engagementsPath}/:id/distribution`
+const distributionRoute = `${engagementsPath}/:id/distribution`
 
 export function distributionRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: one, view: 'audit/distribution/index', page: (ctx) => loadList(ctx, deps)})
-  router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
+  listRoutes(router, deps, {path: distributionRoute, view: 'audit/distribution/index', page: (ctx) => loadList(ctx, deps)})
+  router.get(`${distributionRoute}/print`, (ctx) => showPrint(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'distribution',
     keyOf: () => 'distribution.form',
     load: (ctx) => documentToSend(ctx, deps),
     above: ({engagement}, t) => [
-      ...crumbsTo(engagement, t),
+      ...reportParentCrumbs(engagement, t),
       {label: t('distribution.title'), href: distributionPath(engagement.id)},
     ],
   })
-  const loadDistribution = loadEntry(deps, (ctx) => documentToSend(ctx, deps), distributionsOf, 'entry')
+  const loadDistribution = loadEntry(deps, (ctx) => documentToSend(ctx, deps), listDistributions, 'entry')
   form('withdrawal', {
-    path: `${one}/:paper/:entry/mistake`,
+    path: `${distributionRoute}/:paper/:entry/mistake`,
     load: loadDistribution,
     ...withdrawalForm(deps, distributionWithdrawal),
     wording: 'auditCorrection.withdrawal',
     lead: ({entry}) => ({what: `${entry.recipient} · ${entry.letter}`}),
   })
   form('record', {
-    path: `${one}/:paper/new`,
-    postTo: `${one}/:paper`,
+    path: `${distributionRoute}/:paper/new`,
+    postTo: `${distributionRoute}/:paper`,
     requireOpen({engagement, paper}) {
-      if (issuedSince(engagement, paper) === null) throw conflict('distribution.problem.notIssued')
+      if (documentIssueDate(engagement, paper) === null) throw conflict('distribution.problem.notIssued')
     },
     fields: {...distributionFields, ...originalFields},
     adapt: ({numbersLetter}) => (numbersLetter ? {} : {scan: null, signerChanges: null}),
@@ -62,9 +62,9 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       numbersLetter
         ? duplicateNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id})
         : [],
-    widgets: ({usual}) => ({recipients: usual.length > 0 ? {options: wordOptions(usual)} : null}),
+    widgets: ({usual}) => ({recipients: usual.length > 0 ? {options: officeValueOptions(usual)} : null}),
     async values({engagement, paper, usual}) {
-      const sent = (await distributionsOf(deps.db, engagement.id)).filter((row) => row.paper === paper)
+      const sent = (await listDistributions(deps.db, engagement.id)).filter((row) => row.paper === paper)
       const received = sent.map(({recipient}) => recipient)
       return {recipients: notYetReceived(usual, received), way: 'letter'}
     },
@@ -73,36 +73,36 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       lead: engagement.title,
       callout: numbersLetter ? draftCallout(t, coveringLetter.name, id, coveringLetterPath(id)) : null,
     }),
-    run: (tx, {engagement, paper}, input) => distribute(tx, deps, engagement.id, paper, input),
+    run: (tx, {engagement, paper}, input) => recordDistribution(tx, deps, engagement.id, paper, input),
     flash: 'distribution.said.recorded',
   })
 }
 
 async function documentToSend(ctx: Ctx, deps: Deps) {
-  const engagement = await inspectedEngagement(ctx, deps)
+  const engagement = await loadInspectableEngagement(ctx, deps)
   const documentKind = String(ctx.params.paper)
   if (!isIssuedDocumentKind(documentKind)) throw notFound()
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
-  const usual = await readSetting(deps.db, usualRecipients(documentKind), deps.clock.today())
+  const usual = await readSetting(deps.db, usualRecipientsSettingKey(documentKind), deps.clock.today())
   const numbersLetter =
-    documentKind === 'report' && !isReportedOnPaper(engagement) && !(await sendingToAgency(deps.db, engagement.id))
-  return {id: engagement.id, engagement, numbersLetter, paper: documentKind, usual: namedRecipients(usual, engagement)}
+    documentKind === 'report' && !isReportedOnPaper(engagement) && !(await findReportSentToAgency(deps.db, engagement.id))
+  return {id: engagement.id, engagement, numbersLetter, paper: documentKind, usual: resolveUsualRecipients(usual, engagement)}
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
-  const engagement = await inspectedEngagement(ctx, deps)
+  const engagement = await loadInspectableEngagement(ctx, deps)
   const today = deps.clock.today()
   const usual = new Map<IssuedDocumentKind, string[]>()
   for (const documentKind of issuedDocumentKinds)
-    usual.set(documentKind, await readSetting(deps.db, usualRecipients(documentKind), today))
-  const rows = await distributionsOf(deps.db, engagement.id)
-  return distributionPage({engagement, rows, usual}, readerOf(ctx, deps))
+    usual.set(documentKind, await readSetting(deps.db, usualRecipientsSettingKey(documentKind), today))
+  const rows = await listDistributions(deps.db, engagement.id)
+  return distributionPage({engagement, rows, usual}, getPageReader(ctx, deps))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const engagement = await inspectedEngagement(ctx, deps)
-  const rows = await distributionsOf(deps.db, engagement.id)
-  const document = shownDocument(distributionSheet({engagement, rows}))
+  const engagement = await loadInspectableEngagement(ctx, deps)
+  const rows = await listDistributions(deps.db, engagement.id)
+  const document = toDocumentView(distributionSheet({engagement, rows}))
   const back = distributionPath(engagement.id)
   await showDocument(ctx, deps, 'audit/finding/sheet', {
     title: 'บัญชีการแจกจ่ายเอกสาร',
@@ -120,8 +120,8 @@ type DistributionPageData = {
 }
 
 /** Returns the usual recipients, with the placeholder for the audited agency replaced by the agency's name. */
-export const namedRecipients = (usual: readonly string[], {agencyName}: Pick<EngagementRow, 'agencyName'>): string[] =>
-  usual.map((name) => (name === theAgency ? agencyName : name))
+export const resolveUsualRecipients = (usual: readonly string[], {agencyName}: Pick<EngagementRow, 'agencyName'>): string[] =>
+  usual.map((name) => (name === auditeePlaceholder ? agencyName : name))
 
 /**
  * Returns the usual recipients who have not received a document yet. Matches by prefix, because their names omit the
@@ -135,11 +135,11 @@ function distributionPage({engagement, rows, usual}: DistributionPageData, {abil
   const path = distributionPath(engagement.id)
   const works = can(ability, 'work', 'Engagement', engagement) && engagement.state !== 'cancelled'
   const documents = issuedDocumentKinds.map((documentKind) => {
-    const since = issuedSince(engagement, documentKind)
+    const since = documentIssueDate(engagement, documentKind)
     const sent = rows.filter((row) => row.paper === documentKind)
-    const open = since !== null && works && (!isOver(engagement) || documentKind === 'follow-up-report')
+    const open = since !== null && works && (!isEngagementOver(engagement) || documentKind === 'follow-up-report')
     const waiting = notYetReceived(
-      namedRecipients(usual.get(documentKind) ?? [], engagement),
+      resolveUsualRecipients(usual.get(documentKind) ?? [], engagement),
       sent.map(({recipient}) => recipient),
     )
     return {
@@ -150,7 +150,7 @@ function distributionPage({engagement, rows, usual}: DistributionPageData, {abil
       issuedOn: since === null || documentKind === 'follow-up-report' ? null : formatDay(since, lang, 'long'),
       rows: sent.map((row) => ({
         recipient: row.recipient,
-        mistake: works && row !== sentWithStep(rows, documentKind) ? `${path}/${documentKind}/${row.id}/mistake` : null,
+        mistake: works && row !== findStepDistribution(rows, documentKind) ? `${path}/${documentKind}/${row.id}/mistake` : null,
         letter: row.letter,
         sentOn: formatDay(row.sentOn, lang, 'short'),
         way: t(`distribution.way.${row.way}`),
@@ -160,7 +160,7 @@ function distributionPage({engagement, rows, usual}: DistributionPageData, {abil
     }
   })
   return {
-    ...pageHead(t('distribution.title'), ...crumbsTo(engagement, t)),
+    ...pageHead(t('distribution.title'), ...reportParentCrumbs(engagement, t)),
     lead: t('distribution.lead', {count: rows.length}),
     papers: documents,
     items: rows.map(({paper, recipient, letter, sentOn, way}) => ({paper, recipient, letter, sentOn, way})),
@@ -173,17 +173,17 @@ function distributionPage({engagement, rows, usual}: DistributionPageData, {abil
 /** The printed list, always in Thai. */
 function distributionSheet({engagement, rows}: Pick<DistributionPageData, 'engagement' | 'rows'>): DocumentBody {
   const t = translator('th')
-  const head = [cell('ผู้รับ'), cell('หนังสือที่'), cell('วันที่ส่ง'), cell('วิธีส่ง')]
+  const head = [documentCell('ผู้รับ'), documentCell('หนังสือที่'), documentCell('วันที่ส่ง'), documentCell('วิธีส่ง')]
   return {
     opening: `งานตรวจสอบ: ${engagement.title} หน่วยรับตรวจ: ${engagement.agencyName}`,
     blocks: issuedDocumentKinds.flatMap((documentKind) => {
       const some = rows.filter((row) => row.paper === documentKind)
       if (some.length === 0) return []
       const tableRows = some.map((row) => [
-        cell(row.recipient),
-        cell(row.letter),
-        cell(formatDay(row.sentOn, 'th', 'long')),
-        cell(t(`distribution.way.${row.way}`)),
+        documentCell(row.recipient),
+        documentCell(row.letter),
+        documentCell(formatDay(row.sentOn, 'th', 'long')),
+        documentCell(t(`distribution.way.${row.way}`)),
       ])
       return [
         {kind: 'heading' as const, text: t(`distribution.paper.${documentKind}`)},

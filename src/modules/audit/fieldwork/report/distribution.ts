@@ -11,20 +11,20 @@ export const issuedDocumentKinds = ['notice', 'draft-report', 'report', 'follow-
 export type IssuedDocumentKind = (typeof issuedDocumentKinds)[number]
 
 /** The channels by which a document can be sent. Their labels have the message keys `distribution.way.<channel>`. */
-export const channels = ['letter', 'circular', 'e-document', 'e-mail', 'by-hand'] as const
+export const distributionChannels = ['letter', 'circular', 'e-document', 'e-mail', 'by-hand'] as const
 
 export const isIssuedDocumentKind = (word: string): word is IssuedDocumentKind =>
   (issuedDocumentKinds as readonly string[]).includes(word)
 
-export const usualRecipients = (
+export const usualRecipientsSettingKey = (
   documentKind: IssuedDocumentKind,
 ): `audit.distribution.${IssuedDocumentKind}` & SettingKey => `audit.distribution.${documentKind}`
 
 /** The placeholder for the audited agency in a list of usual recipients. */
-export const theAgency = 'หน่วยรับตรวจ'
+export const auditeePlaceholder = 'หน่วยรับตรวจ'
 
 /** Returns the date from which a document can be sent, or null if it has not been issued yet. */
-export const issuedSince = (engagement: EngagementTable, documentKind: IssuedDocumentKind): string | null =>
+export const documentIssueDate = (engagement: EngagementTable, documentKind: IssuedDocumentKind): string | null =>
   ({
     notice: engagement.notifiedOn,
     'draft-report': engagement.draftIssuedOn,
@@ -41,5 +41,5 @@ export const allRecipients = ({recipients, others}: {recipients: string[]; other
  * Finds the distribution entry that was created by issuing the notice or the draft report. That entry is corrected
  * through the engagement's step, not separately.
  */
-export const sentWithStep = (rows: readonly DistributionTable[], paper: string): DistributionTable | undefined =>
+export const findStepDistribution = (rows: readonly DistributionTable[], paper: string): DistributionTable | undefined =>
   paper === 'notice' || paper === 'draft-report' ? rows.find((row) => row.paper === paper) : undefined

@@ -1,22 +1,22 @@
 // The letter that sends the agency the draft report.
 
-import {type DocumentBlock, letterheadOf, memo, officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
+import {type DocumentBlock, loadLetterhead, buildMemorandumModel, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
 import {formatDay} from '#thai'
 import {chiefAuditorName} from '../../chief-auditor.store.ts'
 import {findingBlocks} from '../../follow-up/finding/finding.paper.ts'
-import {type FindingRow, findingsOf} from '../../follow-up/finding/finding.store.ts'
-import {missingParts} from '../../follow-up/finding/finding.ts'
+import {type FindingRow, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
+import {missingFindingParts} from '../../follow-up/finding/finding.ts'
 import {engagementRecord, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
-import {isConsulting, workPhrase} from '../engagement/engagement.ts'
-import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
-import {gapBlocks} from '../matrix/matrix.paper.ts'
-import {matrixOf} from '../matrix/matrix.store.ts'
-import {distributionsOf} from './report.store.ts'
-import {reportPath} from './report.ts'
+import {isConsulting, formatAuditWorkPhrase} from '../engagement/engagement.ts'
+import {loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
+import {controlGapBlocks} from '../matrix/matrix.paper.ts'
+import {loadEngagementMatrix} from '../matrix/matrix.store.ts'
+import {listDistributions} from './report.store.ts'
+import {engagementReportPath} from './report.ts'
 
-export const draftLetterPath = (id: string): string => `${reportPath(id)}/draft-letter`
+export const draftLetterPath = (id: string): string => `${engagementReportPath(id)}/draft-letter`
 
 /**
  * Whether the letter for the draft report can be drafted. This is already possible during fieldwork, because one form
@@ -33,35 +33,35 @@ export const draftReportLetter: DocumentTemplate = {
     if (!engagement || (!engagement.draftIssuedOn && !isDraftLetterOpen(engagement))) return null
     const {draftIssuedOn} = engagement
     const day = draftIssuedOn ?? deps.clock.today()
-    const findings = (await findingsOf(db, id)).filter(
-      (row) => row.issuedOn !== null || (!draftIssuedOn && missingParts(row).length === 0),
+    const findings = (await listEngagementFindings(db, id)).filter(
+      (row) => row.issuedOn !== null || (!draftIssuedOn && missingFindingParts(row).length === 0),
     )
-    const names = await officeNames(deps, db, engagement.unitId)
-    const from = await letterheadOf(deps, db, engagement.unitId)
-    const letter = (await distributionsOf(db, id)).find(({paper}) => paper === 'draft-report')?.letter ?? null
-    const to = await addresseeOf(deps, db, engagement)
-    const gaps = gapBlocks({matrix: await matrixOf(db, id), findings})
+    const names = await loadOfficeNames(deps, db, engagement.unitId)
+    const from = await loadLetterhead(deps, db, engagement.unitId)
+    const letter = (await listDistributions(db, id)).find(({paper}) => paper === 'draft-report')?.letter ?? null
+    const to = await loadAuditeeAddressee(deps, db, engagement)
+    const gaps = controlGapBlocks({matrix: await loadEngagementMatrix(db, id), findings})
     const {document, wording} = letterBody(engagement, findings, names.unit, gaps)
-    const sheet = memo({title: `ร่างรายงานผลการ${workPhrase(engagement.title)}`, document, to, letter, day, from})
+    const sheet = buildMemorandumModel({title: `ร่างรายงานผลการ${formatAuditWorkPhrase(engagement.title)}`, document, to, letter, day, from})
     const model = {
       ...sheet,
       date: draftIssuedOn && sheet.date,
       signerName: await chiefAuditorName(db, engagement.unitId, day),
-      signer: postOf('unit-head', names),
+      signer: formatOfficePosition('unit-head', names),
       responsibleUnit: names.unit,
-      back: reportPath(id),
+      back: engagementReportPath(id),
     }
-    return {model, wording, named: await partiesOf(deps, db, engagement)}
+    return {model, wording, named: await loadAuditLetterParties(deps, db, engagement)}
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
     const isDraft = isDraftLetterOpen(engagement)
     return {record: engagementRecord(engagement), href: draftLetterPath(id), stage: isDraft ? 'draft' : 'frozen'}
   },
-  unkept: unarchivedIn('draft-report', 'engagement', 'draftIssuedOn'),
+  unkept: unarchivedDocumentsQuery('draft-report', 'engagement', 'draftIssuedOn'),
 }
 
-const shipped = `
+const defaultWording = `
   ตามที่{หน่วยตรวจสอบ}ได้{งานที่ปฏิบัติ} นั้น บัดนี้การปฏิบัติงานเสร็จสิ้นแล้ว ขอส่งร่างรายงานผลการตรวจสอบ ซึ่ง{จำนวนข้อตรวจพบ} มาเพื่อโปรดพิจารณา
   {ข้อตรวจพบ}
   {ผลการประเมินการควบคุม}
@@ -82,7 +82,7 @@ function letterBody(
   return shippedBody({
     kind: 'draft-report',
     unitId: engagement.unitId,
-    shipped,
+    shipped: defaultWording,
     required: {
       ข้อตรวจพบ: findings.flatMap(findingBlocks),
       ผลการประเมินการควบคุม: gaps,
@@ -91,7 +91,7 @@ function letterBody(
     optional: {
       หน่วยตรวจสอบ: unitName,
       เรื่องที่ตรวจสอบ: engagement.title,
-      งานที่ปฏิบัติ: workPhrase(engagement.title),
+      งานที่ปฏิบัติ: formatAuditWorkPhrase(engagement.title),
       จำนวนข้อตรวจพบ: findings.length > 0 ? `มีข้อตรวจพบ ${findings.length} ข้อ` : 'ไม่มีข้อตรวจพบ',
       สิ่งที่ขอให้ชี้แจง: findings.length > 0 ? requestedResponse : '',
     },

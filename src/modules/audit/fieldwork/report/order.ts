@@ -2,28 +2,28 @@
 // covering letter all use this calculation.
 import {type Reader, translator} from '#core'
 import type {Day} from '#thai'
-import {balanceOf} from '../../follow-up/finding/balance.ts'
+import {calculateFindingBalance} from '../../follow-up/finding/balance.ts'
 import type {FindingRow} from '../../follow-up/finding/finding.store.ts'
-import {standingSteps} from '../../follow-up/finding/follow-up/follow-up.store.ts'
-import {isFollowedUp, isOrderStep, settersOf} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {listEffectiveFollowUps} from '../../follow-up/finding/follow-up/follow-up.store.ts'
+import {isFindingInFollowUp, isOrderStep, findLatestSettingSteps} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {FindingTable, ReportOrderTable} from '../../follow-up/finding/tables.ts'
-import type {OrderRow} from './report.store.ts'
-import {isAbout} from './report.ts'
+import type {ReportOrderRow} from './report.store.ts'
+import {isOrderAboutFinding} from './report.ts'
 
-export const orderedDay = ({writtenDay, byWhen}: ReportOrderTable): Day | null => writtenDay ?? byWhen
+export const effectiveOrderDueDate = ({writtenDay, byWhen}: ReportOrderTable): Day | null => writtenDay ?? byWhen
 
 /**
  * Calculates how signing these orders on `onDay` changes a finding's due date. Returns null if the orders do not affect
  * the finding. `onDay` is null for a draft report.
  */
-export async function effectOf(db: Reader, finding: FindingTable, orders: readonly OrderRow[], onDay: Day | null) {
-  const own = orders.filter((order) => isAbout(order, finding))
-  const steps = await standingSteps(db, finding.id)
-  if (!isFollowedUp(finding) || (own.length === 0 && steps.findLast(isOrderStep)?.kind !== 'ordered')) return null
-  const setter = settersOf(steps).dueOn
+export async function calculateOrderEffectOnFinding(db: Reader, finding: FindingTable, orders: readonly ReportOrderRow[], onDay: Day | null) {
+  const own = orders.filter((order) => isOrderAboutFinding(order, finding))
+  const steps = await listEffectiveFollowUps(db, finding.id)
+  if (!isFindingInFollowUp(finding) || (own.length === 0 && steps.findLast(isOrderStep)?.kind !== 'ordered')) return null
+  const setter = findLatestSettingSteps(steps).dueOn
   const earlier = steps.filter((step) => isOrderStep(step) && step.newDueOn !== null)
-  const unordered = settersOf(steps.filter((step) => !isOrderStep(step))).dueOn?.newDueOn ?? earlier[0]?.wasDueOn
-  const days = own.flatMap((order) => orderedDay(order) ?? []).sort()
+  const unordered = findLatestSettingSteps(steps.filter((step) => !isOrderStep(step))).dueOn?.newDueOn ?? earlier[0]?.wasDueOn
+  const days = own.flatMap((order) => effectiveOrderDueDate(order) ?? []).sort()
   const day = days.at(-1) ?? (setter && isOrderStep(setter) ? unordered : null) ?? null
   // Ignore a due date that had already passed when the order was signed.
   const hasPassed = days.length > 0 && days.every((each) => each < (onDay ?? ''))
@@ -43,7 +43,7 @@ export async function effectOf(db: Reader, finding: FindingTable, orders: readon
  */
 export function ordersWithFindings(
   db: Reader,
-  orders: readonly OrderRow[],
+  orders: readonly ReportOrderRow[],
   findings: FindingRow[],
   t = translator('th'),
 ) {
@@ -51,21 +51,21 @@ export function ordersWithFindings(
     const named = findings.filter(({id}) => order.findings.includes(id))
     const own = await Array.fromAsync(named, async (finding) => {
       const {id, number, dueOn, closedOn} = finding
-      const steps = await standingSteps(db, id)
+      const steps = await listEffectiveFollowUps(db, id)
       const isExtended = steps.some((step) => step.kind === 'extension-granted' && step.newDueOn === dueOn)
-      const amount = balanceOf(finding).outstanding
-      const day = closedOn ?? (dueOn === orderedDay(order) ? null : dueOn)
+      const amount = calculateFindingBalance(finding).outstanding
+      const day = closedOn ?? (dueOn === effectiveOrderDueDate(order) ? null : dueOn)
       const key = closedOn ? 'report.finding.closed' : isExtended ? 'report.finding.extended' : 'report.finding.due'
       const state = day && t(key, {day})
       const owed = closedOn && amount && t('report.finding.owes', {amount})
       return {
         text: [t('report.finding.one', {number}), state, owed].filter(Boolean).join(' '),
-        isMoved: !closedOn && !orders.some((each) => isAbout(each, finding) && orderedDay(each) === dueOn),
+        isMoved: !closedOn && !orders.some((each) => isOrderAboutFinding(each, finding) && effectiveOrderDueDate(each) === dueOn),
         isDone: closedOn && steps.some(({kind, words}) => kind === 'ordered' && words.includes(order.what)),
       }
     })
     const all = (has: (it: (typeof own)[0]) => unknown) => own.length > 0 && own.every(has)
-    const day = all((it) => it.isMoved || it.isDone) ? null : orderedDay(order)
+    const day = all((it) => it.isMoved || it.isDone) ? null : effectiveOrderDueDate(order)
     return {...order, number: at + 1, day, about: own.map(({text}) => text).join(', '), isDone: all((it) => it.isDone)}
   })
 }

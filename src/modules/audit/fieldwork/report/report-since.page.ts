@@ -2,37 +2,37 @@
 // which itself never changes.
 
 import {canSome, type Module, type Reader, type Translate, translator} from '#core'
-import {knownDecision, openDecision} from '#services/approvals'
-import {shownAnswer} from '../../follow-up/finding/answer/answer.page.ts'
-import {answersIn} from '../../follow-up/finding/answer/answer.store.ts'
-import {editionsIssuedIn} from '../../follow-up/finding/edition/edition.store.ts'
+import {findVisibleDecision, findOpenDecision} from '#services/approvals'
+import {buildResponseView} from '../../follow-up/finding/answer/answer.page.ts'
+import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
+import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
 import {editionNote} from '../../follow-up/finding/edition/edition.text.ts'
-import {findingsOf} from '../../follow-up/finding/finding.store.ts'
+import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {EngagementTable} from '../../tables.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {ordersWithFindings} from './order.ts'
-import {ordersOf, reportsOf} from './report.store.ts'
-import {reportPath} from './report.ts'
+import {listReportOrders, listEngagementReports} from './report.store.ts'
+import {engagementReportPath} from './report.ts'
 
-type Reported = Pick<EngagementTable, 'id' | 'reportSubmittedOn'>
+type SubmittedEngagement = Pick<EngagementTable, 'id' | 'reportSubmittedOn'>
 
 /** Lists the findings whose latest agency response is not included in the submitted report. */
-async function answersSince(db: Reader, {id, reportSubmittedOn}: Reported) {
+async function listLateResponses(db: Reader, {id, reportSubmittedOn}: SubmittedEngagement) {
   if (reportSubmittedOn === null) return []
-  const latest = new Map((await answersIn(db, id)).map((answer) => [answer.findingId, answer]))
+  const latest = new Map((await listConfirmedResponses(db, id)).map((answer) => [answer.findingId, answer]))
   const missing = [...latest.values()].filter(({reportedOn}) => reportedOn === null)
-  return (missing.length === 0 ? [] : await findingsOf(db, id)).flatMap((finding) =>
+  return (missing.length === 0 ? [] : await listEngagementFindings(db, id)).flatMap((finding) =>
     missing.filter(({findingId}) => findingId === finding.id).map((answer) => ({finding, answer})),
   )
 }
 
-const lateAnswerText = ({finding, answer}: Awaited<ReturnType<typeof answersSince>>[number], t: Translate): string =>
+const lateAnswerText = ({finding, answer}: Awaited<ReturnType<typeof listLateResponses>>[number], t: Translate): string =>
   t('answer.since', {number: finding.number, stance: answer.stance, day: answer.confirmedOn ?? ''})
 
 /** Lists the amendments and withdrawals of findings that the governor approved after deciding on the report. */
-export const editionsSince = async (db: Reader, engagementId: string, t: Translate) =>
-  (await editionsIssuedIn(db, engagementId))
+export const listAmendmentsAfterReport = async (db: Reader, engagementId: string, t: Translate) =>
+  (await listIssuedFindingEditions(db, engagementId))
     .filter(({way}) => way === 'governor')
     .map((each) => ({...editionNote(each, t), findingId: each.findingId}))
 
@@ -40,50 +40,50 @@ export const editionsSince = async (db: Reader, engagementId: string, t: Transla
  * Lists notes on changes since the decision on the report: amended findings, and orders whose due date differs from the
  * proposal. Adds a reminder if the governor's comment may contain a due date that has not been recorded.
  */
-export async function sinceDecision(db: Reader, id: string, t: Translate) {
-  const [report] = await reportsOf(db, id)
-  const orders = report?.state === 'ordered' ? await ordersOf(db, report.id) : []
-  const texts = (await ordersWithFindings(db, orders, await findingsOf(db, id), t))
+export async function listChangesSinceDecision(db: Reader, id: string, t: Translate) {
+  const [report] = await listEngagementReports(db, id)
+  const orders = report?.state === 'ordered' ? await listReportOrders(db, report.id) : []
+  const texts = (await ordersWithFindings(db, orders, await listEngagementFindings(db, id), t))
     .filter(({day, byWhen, isDone}) => day !== byWhen && !isDone)
     .map(({number, day, about}) =>
       t(day ? 'report.writtenDay.note' : 'report.order.moved', {number, day: day ?? '', about}),
     )
   const namesTime = /\p{Nd}|ภายใน|วัน|เดือน/u.test(report?.governorWords ?? '')
   if (namesTime && orders.length > 0 && !orders.some((it) => it.writtenDay)) texts.push(t('report.writtenDay.reminder'))
-  return [...(await editionsSince(db, id, t)), ...texts.map((text) => ({text, href: `${reportPath(id)}#orders`}))]
+  return [...(await listAmendmentsAfterReport(db, id, t)), ...texts.map((text) => ({text, href: `${engagementReportPath(id)}#orders`}))]
 }
 
 /** Lists notes on the agency responses, amendments and changed due dates that the submitted report does not include. */
-export async function sinceReport(db: Reader, engagement: Reported, t: Translate) {
+export async function listChangesSinceReport(db: Reader, engagement: SubmittedEngagement, t: Translate) {
   if (engagement.reportSubmittedOn === null) return []
-  const answers = (await answersSince(db, engagement)).map((late) => ({
+  const answers = (await listLateResponses(db, engagement)).map((late) => ({
     text: lateAnswerText(late, t),
     href: findingPath(late.finding.id),
   }))
-  return [...answers, ...(await sinceDecision(db, engagement.id, t))]
+  return [...answers, ...(await listChangesSinceDecision(db, engagement.id, t))]
 }
 
 /**
  * Describes the agency responses that the report lacks, with their reasons, for a signer who sees only the printed
  * report.
  */
-export const lateAnswerWarnings = async (db: Reader, engagement: Reported, t: Translate): Promise<string[]> =>
-  (await answersSince(db, engagement)).map((late) =>
+export const lateAnswerWarnings = async (db: Reader, engagement: SubmittedEngagement, t: Translate): Promise<string[]> =>
+  (await listLateResponses(db, engagement)).map((late) =>
     [lateAnswerText(late, t), late.answer.reasons, late.answer.action].filter(Boolean).join(' '),
   )
 
 /** Builds the panel that shows approvers the agency responses missing from a report that awaits their decision. */
 export const lateAnswerPanels: NonNullable<Module['panels']> = async ({db}, {ability}, {subject, id}, lang) => {
   if (subject !== 'Engagement' || !canSome(ability, 'decide', 'DecisionStep')) return []
-  const approvalRequest = await openDecision(db, subject, id)
+  const approvalRequest = await findOpenDecision(db, subject, id)
   const engagement =
     approvalRequest &&
-    (await knownDecision(db, ability, approvalRequest.id))?.readable &&
+    (await findVisibleDecision(db, ability, approvalRequest.id))?.readable &&
     (await engagementById(db, id))
   const t = translator(lang)
-  const items = (engagement ? await answersSince(db, engagement) : []).map(({finding, answer}) => ({
+  const items = (engagement ? await listLateResponses(db, engagement) : []).map(({finding, answer}) => ({
     name: t('finding.numbered', {number: finding.number, title: finding.title}),
-    response: shownAnswer(answer, {finding, files: new Map()}, t),
+    response: buildResponseView(answer, {finding, files: new Map()}, t),
   }))
   return items.length === 0 ? [] : [{view: 'audit/report/_late', model: {items}}]
 }

@@ -2,21 +2,21 @@
 import type {Reader, Translate} from '#core'
 import {formatBaht} from '#thai'
 import {type Fact, fact, optionalFact} from '#web'
-import {answersIn} from '../../follow-up/finding/answer/answer.store.ts'
-import {type FindingRow, findingsOf} from '../../follow-up/finding/finding.store.ts'
-import {moneyParts} from '../../follow-up/finding/finding.ts'
+import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
+import {type FindingRow, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
+import {findingMoneyParts} from '../../follow-up/finding/finding.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {ordersOf, reportsOf} from './report.store.ts'
+import {listReportOrders, listEngagementReports} from './report.store.ts'
 
 /** Summarises the submitted version. Answers that arrived after submission are left to `lateAnswerPanels`. */
 export async function summariseReport(db: Reader, engagementId: string, t: Translate): Promise<Fact[]> {
   const engagement = await engagementById(db, engagementId)
-  const [report] = await reportsOf(db, engagementId)
+  const [report] = await listEngagementReports(db, engagementId)
   if (!engagement || report?.state !== 'proposed') return []
-  const findings = await findingsOf(db, engagementId)
-  const answers = (await answersIn(db, engagementId)).filter(({reportedOn}) => reportedOn !== null)
+  const findings = await listEngagementFindings(db, engagementId)
+  const answers = (await listConfirmedResponses(db, engagementId)).filter(({reportedOn}) => reportedOn !== null)
   const stances = new Map(answers.map(({findingId, stance}) => [findingId, stance]))
-  const orders = await ordersOf(db, report.id)
+  const orders = await listReportOrders(db, report.id)
   return [
     fact(t('audit.agency'), engagement.agencyName),
     fact(t('report.summary'), report.summary),
@@ -31,7 +31,7 @@ export async function summariseReport(db: Reader, engagementId: string, t: Trans
 }
 
 function describeFinding(finding: FindingRow, stance: string | undefined, t: Translate): Fact {
-  const amounts = moneyParts.flatMap((part) => {
+  const amounts = findingMoneyParts.flatMap((part) => {
     const amount = finding[part]
     return amount ? `${t(`finding.field.${part}`)}: ${t('audit.baht', {amount: formatBaht(amount)})}` : []
   })

@@ -1,29 +1,29 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
-import {conflict, idsOf, invalidField, notFound} from '#lib'
-import {decisionsOf, type Ended, propose, type Routing} from '#services/approvals'
+import {conflict, pluckIds, invalidField, notFound} from '#lib'
+import {listRecordDecisions, type ApprovalResult, submitForApproval, type ApprovalRouting} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import {agencies} from '../../agencies.ts'
-import {answersReported} from '../../follow-up/finding/answer/answer.actions.ts'
-import {editionsOf} from '../../follow-up/finding/edition/edition.store.ts'
-import {findings, findingsOf, lockedFindingsOf} from '../../follow-up/finding/finding.store.ts'
-import {beginRemedies} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
-import {inOfficeWording} from '../../memorandum.ts'
+import {listAuditableAgencies} from '../../agencies.ts'
+import {markResponsesReported} from '../../follow-up/finding/answer/answer.actions.ts'
+import {listFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
+import {findings, listEngagementFindings, lockEngagementFindings} from '../../follow-up/finding/finding.store.ts'
+import {startCorrectiveActions} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
+import {applyOfficeWording} from '../../memorandum.ts'
 import type {EngagementReportTable} from '../../tables.ts'
-import {atReportOf, isReportedOnPaper} from '../engagement/at-report.ts'
-import {engagementFor, recordStep} from '../engagement/engagement.actions.ts'
+import {calculateFactsAtReport, isReportedOnPaper} from '../engagement/at-report.ts'
+import {lockOpenEngagement, recordEngagementStep} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
-import {isConsulting, isOver} from '../engagement/engagement.ts'
-import {blocksBefore} from '../engagement/gates.ts'
+import {isConsulting, isEngagementOver} from '../engagement/engagement.ts'
+import {listEngagementBlockers} from '../engagement/gates.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
-import {blocked, comeBack, comeInto, lastStepDay} from '../engagement/step.actions.ts'
+import {stepBlockedRefusal, revertReportSubmission, advanceEngagement, lastStepDay} from '../engagement/step.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
-import {requireTeam} from '../team/team.ts'
-import {applyOrders, withdrawOrders} from './order.actions.ts'
+import {requireTeamMember} from '../team/team.ts'
+import {applyOrdersToFindings, revertOrdersOnFindings} from './order.actions.ts'
 import type {ReportOrder, ReportText} from './report.fields.ts'
-import {orders, ordersOf, reports, reportsOf, reportsSent} from './report.store.ts'
-import {disclosureOf, isAbout, isDecided, reportMatter} from './report.ts'
-import {reportBody} from './report-document.ts'
+import {reportOrders, listReportOrders, engagementReports, listEngagementReports, listReportDistributions} from './report.store.ts'
+import {buildReviewDisclosure, isOrderAboutFinding, isReportDecided, engagementReportMatter} from './report.ts'
+import {buildEngagementReportBody} from './report-document.ts'
 
 const undecided = {state: 'draft', governorWords: null, decisionId: null} as const
 
@@ -31,114 +31,114 @@ const undecided = {state: 'draft', governorWords: null, decisionId: null} as con
  * Locks the engagement and its draft report. `report` is undefined if no report has been written yet.
  * @throws Refusal; conflict: the report has been submitted or decided
  */
-async function draftOf(tx: Tx, engagementId: string, action: 'work' | 'propose') {
-  const engagement = await engagementFor(tx, engagementId, action, null)
-  await requireTeam(tx, engagement)
-  const [latest] = await reportsOf(tx.db, engagementId)
+async function lockDraftReport(tx: Tx, engagementId: string, action: 'work' | 'propose') {
+  const engagement = await lockOpenEngagement(tx, engagementId, action, null)
+  await requireTeamMember(tx, engagement)
+  const [latest] = await listEngagementReports(tx.db, engagementId)
   if (isReportedOnPaper(engagement) || (latest && latest.state !== 'draft')) throw conflict('report.problem.notADraft')
-  return {engagement, report: latest && (await reports.locked(tx, latest.id, null))}
+  return {engagement, report: latest && (await engagementReports.locked(tx, latest.id, null))}
 }
 
 /** Saves the text of the report. The first time, this creates its first edition. */
-export async function writeReport(tx: Tx, engagementId: string, input: ReportText): Promise<void> {
-  const {engagement, report} = await draftOf(tx, engagementId, 'work')
+export async function saveEngagementReport(tx: Tx, engagementId: string, input: ReportText): Promise<void> {
+  const {engagement, report} = await lockDraftReport(tx, engagementId, 'work')
   const {summary, rating, version} = input
   const ratings = await readSetting(tx.db, 'audit.ratings', tx.today)
   if (rating !== null && !ratings.includes(rating) && rating !== report?.rating)
     throw invalidField('rating', 'form.choiceUnknown')
   if (report) {
     assertUnchanged(report, version)
-    return reports.change(tx, report, {summary, rating}, 'report-written')
+    return engagementReports.change(tx, report, {summary, rating}, 'report-written')
   }
   const first = {engagementId, unitId: engagement.unitId, edition: 1, summary, rating, state: 'draft'} as const
-  await reports.add(tx, first, 'report-written')
+  await engagementReports.add(tx, first, 'report-written')
 }
 
 /**
  * Locks the engagement and its existing draft report, for changing the proposed orders.
  * @throws Refusal conflict: no report has been written yet
  */
-async function writtenDraft(tx: Tx, engagementId: string) {
-  const {engagement, report} = await draftOf(tx, engagementId, 'work')
+async function requireDraftReport(tx: Tx, engagementId: string) {
+  const {engagement, report} = await lockDraftReport(tx, engagementId, 'work')
   if (!report) throw conflict('report.problem.notWritten')
   return {engagement, report}
 }
 
-export async function putOrder(
+export async function saveReportOrder(
   tx: Tx,
   engagementId: string,
   {findings, ...input}: ReportOrder,
   orderId: string | null,
 ) {
-  const {engagement, report} = await writtenDraft(tx, engagementId)
-  const agency = (await agencies(tx.db)).find(({id}) => id === input.agencyId)
+  const {engagement, report} = await requireDraftReport(tx, engagementId)
+  const agency = (await listAuditableAgencies(tx.db)).find(({id}) => id === input.agencyId)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
-  const found = await findingsOf(tx.db, engagementId)
+  const found = await listEngagementFindings(tx.db, engagementId)
   // A closed agency is accepted if it has findings: they stay with it after a merger, and its successor is responsible
   // for both finding and order.
   if (agency.closedOn !== null && !found.some(({agencyId}) => agencyId === agency.id))
     throw invalidField('agencyId', 'audit.problem.agencyClosed')
   const {id: reportId} = report
-  const before = orderId === null ? null : await orders.locked(tx, orderId, null, {reportId})
+  const before = orderId === null ? null : await reportOrders.locked(tx, orderId, null, {reportId})
   // Rewording an overdue order must not force a new due date.
   const isKept = engagement.reportDecidedOn !== null && input.byWhen === before?.byWhen
   if (input.byWhen !== null && input.byWhen < tx.today && !isKept) throw invalidField('byWhen', 'report.problem.past')
   const ticked = {...input, findingIds: findings.length > 0 ? JSON.stringify(findings) : null}
-  const about = found.filter((finding) => isAbout(ticked, finding))
+  const about = found.filter((finding) => isOrderAboutFinding(ticked, finding))
   if (about.length < findings.length) throw invalidField('findings', 'report.problem.otherAgency')
-  const order = {...input, findingIds: JSON.stringify(idsOf(about))}
+  const order = {...input, findingIds: JSON.stringify(pluckIds(about))}
   const after = {orderedFindings: about.map(({number}) => number).join(', ') || null}
   const its = {subjectId: engagementId, unitId: engagement.unitId, after}
-  if (before) return orders.change(tx, before, order, 'order-changed', its)
-  const position = ((await ordersOf(tx.db, reportId)).at(-1)?.position ?? 0) + 1
-  await orders.add(tx, {reportId, position, ...order}, 'order-added', its)
+  if (before) return reportOrders.change(tx, before, order, 'order-changed', its)
+  const position = ((await listReportOrders(tx.db, reportId)).at(-1)?.position ?? 0) + 1
+  await reportOrders.add(tx, {reportId, position, ...order}, 'order-added', its)
 }
 
-export async function removeOrder(tx: Tx, engagementId: string, orderId: string): Promise<void> {
-  const {engagement, report} = await writtenDraft(tx, engagementId)
-  const order = await orders.locked(tx, orderId, null, {reportId: report.id})
-  await orders.remove(tx, order, 'order-removed', {subjectId: engagementId, unitId: engagement.unitId})
+export async function removeReportOrder(tx: Tx, engagementId: string, orderId: string): Promise<void> {
+  const {engagement, report} = await requireDraftReport(tx, engagementId)
+  const order = await reportOrders.locked(tx, orderId, null, {reportId: report.id})
+  await reportOrders.remove(tx, order, 'order-removed', {subjectId: engagementId, unitId: engagement.unitId})
 }
 
 /**
  * Submits the report to the governor, moves the engagement to 'final-report' and freezes its compliance facts.
  * @throws Refusal conflict: no report is written, fieldwork has not ended, or a precondition is unmet
  */
-export async function proposeReport(
+export async function proposeEngagementReport(
   tx: Tx,
   deps: Deps,
   engagementId: string,
-  {submittedOn, ...input}: Routing & {submittedOn?: Day | null},
+  {submittedOn, ...input}: ApprovalRouting & {submittedOn?: Day | null},
 ): Promise<string> {
-  const {engagement, report} = await draftOf(tx, engagementId, 'propose')
+  const {engagement, report} = await lockDraftReport(tx, engagementId, 'propose')
   if (!report) throw conflict('report.problem.notWritten')
   const ended = isConsulting(engagement) ? engagement.startedOn : engagement.fieldworkEndedOn
   if (ended === null || tx.today < ended) throw conflict('report.problem.beforeFieldworkEnded')
   const day = submittedOn ?? tx.today
   if (day > tx.today) throw invalidField('submittedOn', 'audit.problem.notYet')
   const file = await readEngagementFile(tx.db, engagement, tx.today)
-  const disclosure = disclosureOf(file)
-  await answersReported(tx, engagement)
-  const body = await reportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, day)
-  const document = await inOfficeWording(tx.db, body, engagementId)
-  await reports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
+  const disclosure = buildReviewDisclosure(file)
+  await markResponsesReported(tx, engagement)
+  const body = await buildEngagementReportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, day)
+  const document = await applyOfficeWording(tx.db, body, engagementId)
+  await engagementReports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
   // An amended report must meet the same preconditions, but the compliance rules keep the dates and facts of the first
   // report.
   if (engagement.reportDecidedOn !== null) {
-    const blocks = blocksBefore('final-report', file, tx.today)
-    if (blocks.length > 0) throw blocked(blocks)
+    const blocks = listEngagementBlockers('final-report', file, tx.today)
+    if (blocks.length > 0) throw stepBlockedRefusal(blocks)
   } else {
     const previous = lastStepDay(engagement) ?? day
     if (day < previous) throw invalidField('submittedOn', 'engagement.problem.beforeLastStep', {day: previous})
-    await comeInto(tx, engagement, 'final-report', day, {
+    await advanceEngagement(tx, engagement, 'final-report', day, {
       reportSubmittedOn: day,
       atReport: JSON.stringify(
-        atReportOf({...file, objectives: file.small.objective.length, disclosed: disclosure !== null}),
+        calculateFactsAtReport({...file, objectives: file.small.objective.length, disclosed: disclosure !== null}),
       ),
     })
   }
-  const decisionId = await propose(tx, deps, {
-    matter: reportMatter,
+  const decisionId = await submitForApproval(tx, deps, {
+    matter: engagementReportMatter,
     subjectId: engagementId,
     ...input,
     proposedOn: day,
@@ -152,56 +152,56 @@ export async function proposeReport(
  * Updates the report and its engagement when the approval request ends: the report is noted, ordered, returned or
  * recalled.
  */
-export async function reportEnded(tx: Tx, engagementId: string, ended: Ended): Promise<void> {
+export async function applyEngagementReportOutcome(tx: Tx, engagementId: string, ended: ApprovalResult): Promise<void> {
   const engagement = await engagements.locked(tx, engagementId, null)
-  const [latest, ...earlier] = await reportsOf(tx.db, engagementId)
-  const amended = earlier.find(isDecided)
+  const [latest, ...earlier] = await listEngagementReports(tx.db, engagementId)
+  const amended = earlier.find(isReportDecided)
   if (latest?.state !== 'proposed') throw notFound()
-  const report = await reports.locked(tx, latest.id, null)
+  const report = await engagementReports.locked(tx, latest.id, null)
   const {state, decisionId} = ended
   if (state === 'noted' || state === 'ordered') {
-    await reports.update(tx, report, {state, governorWords: ended.words, decisionId})
-    if (amended) await reports.update(tx, amended, {state: 'superseded'})
-    else await decided(tx, engagement, ended)
-    await applyOrders(tx, engagementId, ended.on)
+    await engagementReports.update(tx, report, {state, governorWords: ended.words, decisionId})
+    if (amended) await engagementReports.update(tx, amended, {state: 'superseded'})
+    else await recordDecision(tx, engagement, ended)
+    await applyOrdersToFindings(tx, engagementId, ended.on)
   } else {
-    if (!amended) await comeBack(tx, engagement, ended.on, ended.words)
-    if (state === 'recalled') await reports.update(tx, report, {...undecided, disclosure: null, document: null})
-    else await nextEdition(tx, report, ended)
+    if (!amended) await revertReportSubmission(tx, engagement, ended.on, ended.words)
+    if (state === 'recalled') await engagementReports.update(tx, report, {...undecided, disclosure: null, document: null})
+    else await supersedeWithNewDraft(tx, report, ended)
   }
   engagements.tell(tx, engagement, `report-${state}`, {after: {edition: report.edition, day: ended.on}})
 }
 
 /** Corrects the day of submission. An amended report keeps the day of the first report. @throws Refusal invalid at `proposedOn` */
-export async function redateSubmission(tx: Tx, id: string, reportSubmittedOn: Day): Promise<void> {
+export async function correctReportSubmissionDate(tx: Tx, id: string, reportSubmittedOn: Day): Promise<void> {
   const engagement = await engagements.locked(tx, id, null)
   if (engagement.reportDecidedOn !== null) return
   const day = lastStepDay({...engagement, reportSubmittedOn: null})
   if (day && reportSubmittedOn < day) throw invalidField('proposedOn', 'engagement.problem.beforeLastStep', {day})
-  await recordStep(tx, id, 'final-report', reportSubmittedOn, null)
+  await recordEngagementStep(tx, id, 'final-report', reportSubmittedOn, null)
   await engagements.change(tx, engagement, {reportSubmittedOn}, 'corrected')
 }
 
-async function decided(tx: Tx, engagement: EngagementTable, {on}: Ended): Promise<void> {
+async function recordDecision(tx: Tx, engagement: EngagementTable, {on}: ApprovalResult): Promise<void> {
   await engagements.update(tx, engagement, {reportDecidedOn: on})
   if (isConsulting(engagement)) return
   const now = {...engagement, reportDecidedOn: on, version: engagement.version + 1}
-  await comeInto(tx, now, 'follow-up', on)
-  await beginRemedies(tx, engagement.id)
+  await advanceEngagement(tx, now, 'follow-up', on)
+  await startCorrectiveActions(tx, engagement.id)
 }
 
 /** Marks a returned report as superseded, and creates the next version as a draft with the same text and orders. */
-async function nextEdition(tx: Tx, report: EngagementReportTable, {decisionId}: Ended): Promise<void> {
-  await reports.update(tx, report, {state: 'superseded', decisionId})
+async function supersedeWithNewDraft(tx: Tx, report: EngagementReportTable, {decisionId}: ApprovalResult): Promise<void> {
+  await engagementReports.update(tx, report, {state: 'superseded', decisionId})
   await copyAsDraft(tx, report)
 }
 
 async function copyAsDraft(tx: Tx, report: EngagementReportTable): Promise<void> {
   const {engagementId, unitId, edition, summary, rating} = report
   const next = {engagementId, unitId, edition: edition + 1, summary, rating, state: 'draft'} as const
-  const {id: reportId} = await reports.insert(tx, next)
-  const currentOrders = await ordersOf(tx.db, report.id)
-  await orders.insertAll(
+  const {id: reportId} = await engagementReports.insert(tx, next)
+  const currentOrders = await listReportOrders(tx.db, report.id)
+  await reportOrders.insertAll(
     tx,
     currentOrders.map(({position, agencyId, what, byWhen, writtenDay, findingIds}) => ({
       reportId,
@@ -218,10 +218,10 @@ async function copyAsDraft(tx: Tx, report: EngagementReportTable): Promise<void>
  * Creates a draft amendment of a decided report. The decided version stays in force until the amendment is decided.
  * @throws Refusal conflict
  */
-export async function reviseReport(tx: Tx, engagementId: string, reason: string): Promise<void> {
-  const engagement = await engagementFor(tx, engagementId, 'propose', null)
-  const [latest] = await reportsOf(tx.db, engagementId)
-  if (!latest || !isDecided(latest)) throw conflict('auditCorrection.problem.notNoted')
+export async function reviseEngagementReport(tx: Tx, engagementId: string, reason: string): Promise<void> {
+  const engagement = await lockOpenEngagement(tx, engagementId, 'propose', null)
+  const [latest] = await listEngagementReports(tx.db, engagementId)
+  if (!latest || !isReportDecided(latest)) throw conflict('auditCorrection.problem.notNoted')
   await copyAsDraft(tx, latest)
   engagements.tell(tx, engagement, 'report-revised', {after: {edition: latest.edition + 1}, reason})
 }
@@ -230,15 +230,15 @@ export async function reviseReport(tx: Tx, engagementId: string, reason: string)
  * Discards the draft amendment of a report. Versions that the governor returned remain in the approval history.
  * @throws Refusal conflict
  */
-export async function dropRevision(tx: Tx, engagementId: string, reason: string): Promise<void> {
-  const {engagement} = await draftOf(tx, engagementId, 'propose')
-  const all = await reportsOf(tx.db, engagementId)
-  if (!all.some(isDecided)) throw conflict('auditCorrection.problem.notNoted')
+export async function discardReportRevision(tx: Tx, engagementId: string, reason: string): Promise<void> {
+  const {engagement} = await lockDraftReport(tx, engagementId, 'propose')
+  const all = await listEngagementReports(tx.db, engagementId)
+  if (!all.some(isReportDecided)) throw conflict('auditCorrection.problem.notNoted')
   const event = {subjectId: engagementId, unitId: engagement.unitId, reason}
-  for (const report of all.slice(0, all.findIndex(isDecided))) {
-    for (const {id} of await ordersOf(tx.db, report.id))
-      await orders.remove(tx, await orders.locked(tx, id, null), 'order-removed', event)
-    await reports.remove(tx, report, 'revision-dropped', event)
+  for (const report of all.slice(0, all.findIndex(isReportDecided))) {
+    for (const {id} of await listReportOrders(tx.db, report.id))
+      await reportOrders.remove(tx, await reportOrders.locked(tx, id, null), 'order-removed', event)
+    await engagementReports.remove(tx, report, 'revision-dropped', event)
   }
 }
 
@@ -247,34 +247,34 @@ export async function dropRevision(tx: Tx, engagementId: string, reason: string)
  * Undoes the governor's decision on a report, when the signature was wrongly recorded from paper.
  * @throws Refusal conflict: the report was returned, or later records depend on the decision
  */
-export async function reopenReport(tx: Tx, id: string): Promise<void> {
+export async function reopenEngagementReport(tx: Tx, id: string): Promise<void> {
   const engagement = await engagements.locked(tx, id, null)
-  const [latest, ...earlier] = await reportsOf(tx.db, id)
-  const [decision, ...decisions] = await decisionsOf(tx.db, 'Engagement', id)
-  if (!latest || !isDecided(latest) || latest.decisionId !== decision?.id) throw conflict('decision.problem.tookEffect')
-  if (isOver(engagement) || (await isUsedSince(tx, id, decision.closedAt ?? '')))
+  const [latest, ...earlier] = await listEngagementReports(tx.db, id)
+  const [decision, ...decisions] = await listRecordDecisions(tx.db, 'Engagement', id)
+  if (!latest || !isReportDecided(latest) || latest.decisionId !== decision?.id) throw conflict('decision.problem.tookEffect')
+  if (isEngagementOver(engagement) || (await isUsedSince(tx, id, decision.closedAt ?? '')))
     throw conflict('auditPaper.problem.notLast')
-  await reports.update(tx, latest, {state: 'proposed', governorWords: null, decisionId: null})
-  await withdrawOrders(tx, await findingsOf(tx.db, id), decision.id)
-  for (const order of (await ordersOf(tx.db, latest.id)).filter(({writtenDay}) => writtenDay))
-    await orders.change(tx, order, {writtenDay: null}, 'order-changed', {subjectId: id, unitId: engagement.unitId})
+  await engagementReports.update(tx, latest, {state: 'proposed', governorWords: null, decisionId: null})
+  await revertOrdersOnFindings(tx, await listEngagementFindings(tx.db, id), decision.id)
+  for (const order of (await listReportOrders(tx.db, latest.id)).filter(({writtenDay}) => writtenDay))
+    await reportOrders.change(tx, order, {writtenDay: null}, 'order-changed', {subjectId: id, unitId: engagement.unitId})
   // If this report amended an earlier version, that version is in force again, and the engagement keeps its dates.
   for (const report of earlier) {
     const state = decisions.find((each) => each.id === report.decisionId)?.state
     if (state !== 'noted' && state !== 'ordered') continue
-    await reports.update(tx, report, {state})
+    await engagementReports.update(tx, report, {state})
     return engagements.tell(tx, engagement, 'decision-undone', {after: {edition: latest.edition}})
   }
   await engagements.change(tx, engagement, {state: 'final-report', reportDecidedOn: null}, 'decision-undone')
-  for (const row of await lockedFindingsOf(tx.db, id, 'in-progress'))
+  for (const row of await lockEngagementFindings(tx.db, id, 'in-progress'))
     if (row.percent === null && row.lastFollowedUpOn === null)
       await findings.change(tx, row, {state: 'responded'}, 'decision-undone')
 }
 
 /** Whether the report was sent out, or one of its findings amended, since that instant. */
 async function isUsedSince({db}: Tx, id: string, since: string): Promise<boolean> {
-  const uses: {recordedAt: string}[] = await reportsSent(db, id)
-  for (const finding of await findingsOf(db, id))
-    uses.push(...(await editionsOf(db, finding.id)).filter(({state}) => state !== 'dropped'))
+  const uses: {recordedAt: string}[] = await listReportDistributions(db, id)
+  for (const finding of await listEngagementFindings(db, id))
+    uses.push(...(await listFindingEditions(db, finding.id)).filter(({state}) => state !== 'dropped'))
   return uses.some(({recordedAt}) => recordedAt >= since)
 }

@@ -1,53 +1,53 @@
 import {type Action, can, type Translate} from '#core'
-import {stateBadge as decisionBadge, decisionPath, isIssuedState} from '#services/approvals'
+import {decisionStateBadge, decisionPath, isIssuedState} from '#services/approvals'
 import {formatDay} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
-import {findingsOfPath, findingsPath, shownParts} from '../../follow-up/finding/finding.ts'
-import {findingsOfEngagement} from '../../follow-up/finding/finding-list.page.ts'
+import {engagementFindingsPath, findingsPath, displayedFindingParts} from '../../follow-up/finding/finding.ts'
+import {buildEngagementFindingRows} from '../../follow-up/finding/finding-list.page.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {type Block, engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
+import {type EngagementBlocker, engagementPath, engagementsPath, isConsulting, isEngagementOver} from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {gapsShown} from '../matrix/matrix-panels.page.ts'
-import {orderedDay} from './order.ts'
-import type {OrderRow} from './report.store.ts'
-import {disclosureOf, isDecided, reportPath} from './report.ts'
+import {buildControlGapsView} from '../matrix/matrix-panels.page.ts'
+import {effectiveOrderDueDate} from './order.ts'
+import type {ReportOrderRow} from './report.store.ts'
+import {buildReviewDisclosure, isReportDecided, engagementReportPath} from './report.ts'
 
-export type ReportRead = {
+export type EngagementReportPageData = {
   engagement: EngagementRow
   file: EngagementFile
   reports: EngagementReportTable[]
-  orders: OrderRow[]
+  orders: ReportOrderRow[]
   names: ReadonlyMap<string, {name: string}>
   severities: readonly string[]
-  blocks: Block[]
+  blocks: EngagementBlocker[]
   papers: ApprovalRef[]
   since: {text: string; href: string}[]
 }
 
-export const crumbsTo = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
+export const reportParentCrumbs = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
   {label: t('finding.engagements'), href: engagementsPath},
   {label: title, href: engagementPath(id)},
 ]
 
 /** Builds the page of an engagement's report (`/audit/engagements/:id/report`). */
-export function reportPage(read: ReportRead, reader: PageReader) {
+export function engagementReportPage(read: EngagementReportPageData, reader: PageReader) {
   const {ability, lang, t} = reader
   const {engagement, file, reports, orders} = read
   const [report] = reports
-  const path = reportPath(engagement.id)
-  const may = (action: Action<'Engagement'>) => can(ability, action, 'Engagement', engagement) && !isOver(engagement)
+  const path = engagementReportPath(engagement.id)
+  const may = (action: Action<'Engagement'>) => can(ability, action, 'Engagement', engagement) && !isEngagementOver(engagement)
   const draft = report === undefined || report.state === 'draft'
-  const edits = draft && may('work') && !isOver(engagement)
+  const edits = draft && may('work') && !isEngagementOver(engagement)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   const proposes = report?.state === 'draft' && may('propose') && read.blocks.length === 0
   return {
     title: t(isConsulting(engagement) ? 'report.advice' : 'report.one'),
     tabs: engagementTabs(engagement, reader, 'report'),
-    crumbs: [...crumbsTo(engagement, t), {label: t('report.one'), href: null}],
+    crumbs: [...reportParentCrumbs(engagement, t), {label: t('report.one'), href: null}],
     badge: report ? {tone: reportTones[report.state], label: t(`report.state.${report.state}`)} : null,
     summary: report?.summary ?? null,
     answer: isConsulting(engagement) ? engagement.answer : null,
@@ -56,7 +56,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
     objectives: [...file.small.objective]
       .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
       .map(({words: text, more}) => ({objective: text ?? '', conclusion: more})),
-    disclosure: report?.disclosure ?? (draft ? disclosureOf(file) : null),
+    disclosure: report?.disclosure ?? (draft ? buildReviewDisclosure(file) : null),
     facts: [
       fact(t('report.rating'), report?.rating ?? null),
       fact(t('report.edition'), report ? String(report.edition) : null),
@@ -64,7 +64,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
       fact(t('report.submittedOn'), day(engagement.reportSubmittedOn)),
       fact(t('report.decidedOn'), day(engagement.reportDecidedOn)),
     ],
-    findings: findingsOfEngagement(
+    findings: buildEngagementFindingRows(
       file.findings.filter(({state}) => state !== 'withdrawn'),
       read,
       reader,
@@ -73,19 +73,19 @@ export function reportPage(read: ReportRead, reader: PageReader) {
       .filter(({state}) => state !== 'withdrawn')
       .map((row) => ({
         name: t('finding.numbered', {number: row.number, title: row.title}),
-        parts: shownParts
+        parts: displayedFindingParts
           .filter((part) => row[part])
           .map((part) => ({label: t(`finding.field.${part}`), text: row[part]})),
       })),
-    gaps: gapsShown(file, t, lang),
-    allFindings: findingsOfPath(engagement.id),
+    gaps: buildControlGapsView(file, t, lang),
+    allFindings: engagementFindingsPath(engagement.id),
     governorWords: report?.governorWords ?? null,
-    ordersTitle: t(`report.orders.${ordersStand(report)}`),
+    ordersTitle: t(`report.orders.${ordersStatus(report)}`),
     orders: orders.map((order, at) => ({
       number: at + 1,
       agency: order.agencyName,
       what: order.what,
-      byWhen: day(orderedDay(order)),
+      byWhen: day(effectiveOrderDueDate(order)),
       recordDay: report?.state === 'ordered' && may('propose') ? `${path}/orders/${order.id}/day` : null,
       about: order.findingNumbers
         ? t('report.order.about', {numbers: order.findingNumbers})
@@ -113,10 +113,10 @@ export function reportPage(read: ReportRead, reader: PageReader) {
     write: edits ? `${path}/edit` : null,
     addOrder: edits && report ? `${path}/orders/new` : null,
     propose: proposes ? `${path}/proposal` : null,
-    revise: report && isDecided(report) && may('propose') ? `${path}/revision` : null,
-    dropRevision: draft && reports.some(isDecided) && may('propose') ? `${path}/revision/removal` : null,
+    revise: report && isReportDecided(report) && may('propose') ? `${path}/revision` : null,
+    dropRevision: draft && reports.some(isReportDecided) && may('propose') ? `${path}/revision/removal` : null,
     print: report ? `${path}/print` : null,
-    coveringLetter: reports.some(isDecided) ? `${path}/letter` : null,
+    coveringLetter: reports.some(isReportDecided) ? `${path}/letter` : null,
     letter: engagement.draftIssuedOn === null ? null : `${path}/draft-letter`,
     editions: reports.map((each) => ({
       label: t('report.editionNumber', {number: each.edition}),
@@ -129,21 +129,21 @@ export function reportPage(read: ReportRead, reader: PageReader) {
     })),
     papers: read.papers.map((approvalRequest) => ({
       ...approvalRequest,
-      badge: decisionBadge(approvalRequest.state, t),
+      badge: decisionStateBadge(approvalRequest.state, t),
     })),
   }
 }
 
 /** Builds the report page for a report recorded from paper. It shows only the paper entry and its scan. */
 export const paperReportPage = (engagement: EngagementRow, panels: Panel[], reader: PageReader) => ({
-  ...pageHead(reader.t('report.one'), ...crumbsTo(engagement, reader.t)),
+  ...pageHead(reader.t('report.one'), ...reportParentCrumbs(engagement, reader.t)),
   tabs: engagementTabs(engagement, reader, 'report'),
   panels: panels.filter(({view}) => view === 'from-paper/_panel'),
   importFindings: can(reader.ability, 'lead', 'Engagement', engagement) ? `${findingsPath}/import` : null,
 })
 
 /** Returns whether the report's orders are still proposed, were given by the governor, or were not given. */
-const ordersStand = (report: EngagementReportTable | undefined) =>
+const ordersStatus = (report: EngagementReportTable | undefined) =>
   report?.state === 'ordered' ? 'given' : report?.state === 'noted' ? 'notGiven' : 'proposed'
 
 const isAmended = ({state, decisionId}: EngagementReportTable, papers: ApprovalRef[]): boolean =>

@@ -1,61 +1,61 @@
 // The engagement report as a memorandum to the governor, and its approval type.
 
 import type {Reader} from '#core'
-import {type ApprovalKind, type ApprovalRequest, decisionsOf, missingLines, ownDuty} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, listRecordDecisions, findMissingLines, dutyReliefStake} from '#services/approvals'
 import {readDocumentBody} from '#services/documents'
 import {bangkokDay} from '#thai'
-import {throughDeputy, toGovernor} from '../../approval.ts'
-import {memorandum} from '../../memorandum.ts'
+import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
+import {defineAuditMemorandum} from '../../memorandum.ts'
 import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
-import {proposeReport, redateSubmission, reopenReport, reportEnded} from './report.actions.ts'
-import {ordersOf, reportsOf} from './report.store.ts'
-import {disclosureOf, isDecided, reportMatter, reportPath} from './report.ts'
-import {correctableBlocks, originBlocks, reportBody} from './report-document.ts'
-import {sinceDecision} from './report-since.page.ts'
+import {proposeEngagementReport, correctReportSubmissionDate, reopenEngagementReport, applyEngagementReportOutcome} from './report.actions.ts'
+import {listReportOrders, listEngagementReports} from './report.store.ts'
+import {buildReviewDisclosure, isReportDecided, engagementReportMatter, engagementReportPath} from './report.ts'
+import {correctableReportBlocks, auditOriginBlocks, buildEngagementReportBody} from './report-document.ts'
+import {listChangesSinceDecision} from './report-since.page.ts'
 import {summariseReport} from './report-summary.page.ts'
 
-export const reportSheet = memorandum({
-  matter: reportMatter,
+export const engagementReportMemo = defineAuditMemorandum({
+  matter: engagementReportMatter,
   subject: 'Engagement',
   namesProposer: true,
-  back: reportPath,
+  back: engagementReportPath,
   draw: (db, id) => drawReport(db, id),
   async requireProposer(db, caller, id, deps) {
     const {unitId} = await requireEngagementAuthor(deps, db, caller, id, 'propose')
-    const [latest] = await reportsOf(db, id)
+    const [latest] = await listEngagementReports(db, id)
     return {unitId, isDraft: latest?.state === 'draft'}
   },
 })
 
-export const reportApproval: ApprovalKind = {
+export const engagementReportApproval: ApprovalKind = {
   isFromUnitHead: true,
   label: 'report.one',
   subject: 'Engagement',
-  routes: [toGovernor, throughDeputy],
-  href: reportPath,
+  routes: [governorApprovalRoute, deputyApprovalRoute],
+  href: engagementReportPath,
   draw: drawReport,
   async drifted(_deps, db, {subjectId, document}, on) {
     const engagement = await engagementById(db, subjectId)
     if (!engagement) return []
     // Consulting reports, and reports submitted by earlier releases, have no paragraph on the audit's origin.
     const hasOrigin = document.blocks.some((block) => block.kind === 'labelled' && block.label === 'ที่มา')
-    const origin = hasOrigin ? await originBlocks(db, engagement) : []
-    return missingLines(document, [...origin, ...correctableBlocks(await readEngagementFile(db, engagement, on))])
+    const origin = hasOrigin ? await auditOriginBlocks(db, engagement) : []
+    return findMissingLines(document, [...origin, ...correctableReportBlocks(await readEngagementFile(db, engagement, on))])
   },
   summarise: summariseReport,
-  printed: reportSheet,
-  requireAuthor: reportSheet.requireAuthor,
-  since: sinceDecision,
-  stake: async (typing, id) => ((await reportsOf(typing.db, id)).slice(1).some(isDecided) ? ownDuty(typing) : {}),
-  redate: redateSubmission,
-  propose: proposeReport,
-  ended: reportEnded,
-  reopen: reopenReport,
+  printed: engagementReportMemo,
+  requireAuthor: engagementReportMemo.requireAuthor,
+  since: listChangesSinceDecision,
+  stake: async (typing, id) => ((await listEngagementReports(typing.db, id)).slice(1).some(isReportDecided) ? dutyReliefStake(typing) : {}),
+  redate: correctReportSubmissionDate,
+  propose: proposeEngagementReport,
+  ended: applyEngagementReportOutcome,
+  reopen: reopenEngagementReport,
 }
 
 /**
@@ -64,7 +64,7 @@ export const reportApproval: ApprovalKind = {
  */
 async function drawReport(db: Reader, engagementId: string): Promise<ApprovalRequest | null> {
   const engagement = await engagementById(db, engagementId)
-  const [report] = await reportsOf(db, engagementId)
+  const [report] = await listEngagementReports(db, engagementId)
   if (!engagement || !report || isReportedOnPaper(engagement)) return null
   const unitName = (await auditUnitNames(db, [engagement.unitId])).get(engagement.unitId) ?? ''
   const more = report.edition > 1 ? ` ฉบับที่ ${report.edition}` : ''
@@ -73,7 +73,7 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
     unitName,
     title: `${await reportTitle(db, engagement)}${more}`,
     amount: null,
-    asks: (await ordersOf(db, report.id)).length > 0 ? 'orders' : 'information',
+    asks: (await listReportOrders(db, report.id)).length > 0 ? 'orders' : 'information',
     ...(report.document ? {document: readDocumentBody(report.document)} : await liveBody(db, engagement, report)),
   }
 }
@@ -86,12 +86,12 @@ async function reportTitle(db: Reader, engagement: EngagementRow): Promise<strin
   const {id, title} = engagement
   const verb = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
   const fullTitle = `รายงานผลการ${verb}: ${title}`
-  const requests = await decisionsOf(db, 'Engagement', id)
+  const requests = await listRecordDecisions(db, 'Engagement', id)
   const isFrozen = requests.some((each) => each.title.startsWith(`รายงานผลการ${verb}: ${verb}`))
   return isFrozen || !title.startsWith(verb) ? fullTitle : `รายงานผลการ${title}`
 }
 
-async function liveBody(db: Reader, engagement: EngagementRow, report: Awaited<ReturnType<typeof reportsOf>>[0]) {
+async function liveBody(db: Reader, engagement: EngagementRow, report: Awaited<ReturnType<typeof listEngagementReports>>[0]) {
   const file = await readEngagementFile(db, engagement, engagement.startedOn ?? bangkokDay(engagement.recordedAt))
-  return reportBody(db, file, {...report, disclosure: disclosureOf(file)}, null)
+  return buildEngagementReportBody(db, file, {...report, disclosure: buildReviewDisclosure(file)}, null)
 }

@@ -5,7 +5,7 @@ import {sampleKinds} from '../../analytics/analysis/analysis.ts'
 import type {EngagementReportTable, ReportOrderTable} from '../../tables.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
 
-export const reports = withEvents('engagementReport', {
+export const engagementReports = withEvents('engagementReport', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.engagement',
@@ -16,7 +16,7 @@ export const reports = withEvents('engagementReport', {
   unlogged: ['state', 'disclosure', 'document', 'governorWords', 'decisionId'],
 })
 
-export const orders = withEvents('reportOrder', {
+export const reportOrders = withEvents('reportOrder', {
   subject: 'Engagement',
   of: 'reportId',
   event: 'audit.engagement',
@@ -27,7 +27,7 @@ export const orders = withEvents('reportOrder', {
 })
 
 /** Lists all versions of an engagement's report, latest first. */
-export const reportsOf = (db: Reader, engagementId: string): Promise<EngagementReportTable[]> =>
+export const listEngagementReports = (db: Reader, engagementId: string): Promise<EngagementReportTable[]> =>
   db
     .selectFrom('engagementReport')
     .selectAll()
@@ -35,7 +35,7 @@ export const reportsOf = (db: Reader, engagementId: string): Promise<EngagementR
     .orderBy('edition', 'desc')
     .execute()
 
-export const paperSamplesOf = (db: Reader, engagementId: string) =>
+export const listWorkingPaperSamples = (db: Reader, engagementId: string) =>
   db
     .selectFrom('workingPaper')
     .select(['reference', 'title', 'sample', 'ledgerResults', 'tickSheets'])
@@ -43,7 +43,7 @@ export const paperSamplesOf = (db: Reader, engagementId: string) =>
     .orderBy('referenceKey')
     .execute()
 
-export const ledgerSamplesOf = (db: Reader, engagementId: string) =>
+export const listLedgerSamples = (db: Reader, engagementId: string) =>
   db
     .selectFrom('ledgerResult')
     .innerJoin('ledger', 'ledger.id', 'ledgerResult.ledgerId')
@@ -55,10 +55,10 @@ export const ledgerSamplesOf = (db: Reader, engagementId: string) =>
     .orderBy('ledgerResult.id')
     .execute()
 
-export type OrderRow = ReportOrderTable & {agencyName: string; findings: string[]; findingNumbers: string | null}
+export type ReportOrderRow = ReportOrderTable & {agencyName: string; findings: string[]; findingNumbers: string | null}
 
 /** The orders proposed to the governor, in order. */
-export async function ordersOf(db: Reader, reportId: string): Promise<OrderRow[]> {
+export async function listReportOrders(db: Reader, reportId: string): Promise<ReportOrderRow[]> {
   const rows = await db
     .selectFrom('reportOrder')
     .innerJoin('unit as agency', 'agency.id', 'reportOrder.agencyId')
@@ -88,9 +88,9 @@ export const distributions = withEvents('distribution', {
 })
 
 /** Lists an engagement's distribution entries in the order they were recorded. */
-export const distributionsOf = (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
+export const listDistributions = (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
   db.selectFrom('distribution').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
 /** Lists the distribution entries of the report and the follow-up reports, which depend on the governor's decision. */
-export const reportsSent = async (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
-  (await distributionsOf(db, engagementId)).filter(({paper}) => paper === 'report' || paper === 'follow-up-report')
+export const listReportDistributions = async (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
+  (await listDistributions(db, engagementId)).filter(({paper}) => paper === 'report' || paper === 'follow-up-report')

@@ -7,15 +7,15 @@ import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {SignOffTable} from '../engagement/tables.ts'
 
-export const reportMatter = 'engagement-report'
+export const engagementReportMatter = 'engagement-report'
 
-export const reportPath = (engagementId: string): string => `${engagementPath(engagementId)}/report`
+export const engagementReportPath = (engagementId: string): string => `${engagementPath(engagementId)}/report`
 
 /**
  * Drafts an order in Thai from a finding's recommendation. The responsible person comes from the agency's response, if
  * it names anyone. The due date is the finding's or, if that has passed, the response's.
  */
-export function draftedOrder(finding: FindingTable, response: FindingResponseTable | null, today: Day) {
+export function draftOrderFromFinding(finding: FindingTable, response: FindingResponseTable | null, today: Day) {
   return {
     agencyId: finding.agencyId,
     findings: [finding.id],
@@ -28,7 +28,7 @@ export function draftedOrder(finding: FindingTable, response: FindingResponseTab
  * Whether an order concerns a finding. An order that names no findings concerns the findings whose recommendation it
  * quotes.
  */
-export const isAbout = (
+export const isOrderAboutFinding = (
   {agencyId, what, findingIds}: Pick<ReportOrderTable, 'agencyId' | 'what' | 'findingIds'>,
   finding: FindingTable,
 ): boolean =>
@@ -46,24 +46,24 @@ const latestReviews = (signOffs: readonly SignOffTable[]): SignOffTable[] => {
  * Builds the report's Thai disclosure of work that was reviewed by an outside peer or by the preparer's self-check.
  * Returns null if other auditors of the unit reviewed everything.
  */
-export function disclosureOf({signOffs}: Pick<EngagementFile, 'signOffs'>): string | null {
+export function buildReviewDisclosure({signOffs}: Pick<EngagementFile, 'signOffs'>): string | null {
   const reviews = latestReviews(signOffs)
   const sentences = (['peer', 'second-look'] as const).flatMap((method) => {
     const some = reviews.filter((each) => each.way === method)
     if (some.length === 0) return []
     const papers = some.filter(({subject}) => subject === 'paper').length
-    const things = [
+    const reviewedWork = [
       ...(some.length > papers ? ['แนวการตรวจสอบ'] : []),
       ...(papers > 0 ? [`กระดาษทำการ ${papers} ฉบับ`] : []),
     ].join('และ')
     const names = [...new Set(some.map(({name}) => name))].join(', ')
     return [
       method === 'peer'
-        ? `${things}สอบทานโดยผู้ตรวจสอบภายในจากหน่วยงานอื่น (${names})`
-        : `${things}สอบทานโดยผู้จัดทำทบทวนซ้ำด้วยตนเองตามแบบตรวจรายการหลังเว้นระยะเวลา (${names}) เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้`,
+        ? `${reviewedWork}สอบทานโดยผู้ตรวจสอบภายในจากหน่วยงานอื่น (${names})`
+        : `${reviewedWork}สอบทานโดยผู้จัดทำทบทวนซ้ำด้วยตนเองตามแบบตรวจรายการหลังเว้นระยะเวลา (${names}) เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้`,
     ]
   })
   return sentences.length > 0 ? `การเปิดเผยวิธีสอบทาน: ${sentences.join(' และ')}` : null
 }
 
-export const isDecided = ({state}: EngagementReportTable): boolean => state === 'noted' || state === 'ordered'
+export const isReportDecided = ({state}: EngagementReportTable): boolean => state === 'noted' || state === 'ordered'

@@ -1,29 +1,29 @@
 import type {Problem} from '#lib'
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {problemAt, requiredText} from '#web/fields'
-import {linesOf} from './document-request.ts'
+import {splitRequestLines} from './document-request.ts'
 
 /** How many documents can be requested at once. */
-const mostLines = 50
-const longestLine = 1000
+const maxLines = 50
+const maxLineLength = 1000
 
-export const requestFields = {
+export const documentRequestFields = {
   what: field.custom(
     {kind: 'textarea', label: 'auditee.askForm.what', help: 'auditee.askForm.whatHelp', rows: 8},
-    requiredText(mostLines * longestLine),
+    requiredText(maxLines * maxLineLength),
   ),
   letter: field.text(120, {label: 'auditee.askForm.letter', optional: true}),
   askedOn: field.actDay({label: 'auditee.askForm.askedOn'}),
   dueOn: field.plannedDay({label: 'auditee.askForm.dueOn'}),
 }
-export type RequestsInput = Input<typeof requestFields>
+export type DocumentRequestsInput = Input<typeof documentRequestFields>
 
-export function checkRequests({what, askedOn, dueOn}: Partial<RequestsInput>): Problem[] {
-  const lines = linesOf(what ?? '')
-  const isTooLong = lines.some(({length}) => length > longestLine)
+export function validateDocumentRequests({what, askedOn, dueOn}: Partial<DocumentRequestsInput>): Problem[] {
+  const lines = splitRequestLines(what ?? '')
+  const isTooLong = lines.some(({length}) => length > maxLineLength)
   return [
-    ...(lines.length > mostLines ? [problemAt('what', 'auditee.problem.tooManyLines', {max: mostLines})] : []),
-    ...(isTooLong ? [problemAt('what', 'auditee.problem.lineTooLong', {max: longestLine})] : []),
+    ...(lines.length > maxLines ? [problemAt('what', 'auditee.problem.tooManyLines', {max: maxLines})] : []),
+    ...(isTooLong ? [problemAt('what', 'auditee.problem.lineTooLong', {max: maxLineLength})] : []),
     ...(askedOn && dueOn && dueOn < askedOn ? [problemAt('dueOn', 'auditee.problem.dueBeforeAsked')] : []),
   ]
 }
@@ -34,4 +34,4 @@ export const handDeliveryFields = {
   deliveredByName: field.text(240, {label: 'auditee.handForm.by'}),
   note: field.textarea(4000, {label: 'auditee.handForm.note', optional: true}),
 }
-export type ByHand = Versioned<typeof handDeliveryFields>
+export type HandDeliveryInput = VersionedInput<typeof handDeliveryFields>

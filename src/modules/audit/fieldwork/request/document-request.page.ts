@@ -1,22 +1,22 @@
 import type {Translate} from '#core'
-import type {ShownFile} from '#services/files'
-import {linePath} from '#services/notifications'
+import type {FileView} from '#services/files'
+import {lineMessagePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
 import {type PageReader, pageHead} from '#web'
 import {agencyRequestPath} from '../../follow-up/auditee/notice.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
-import {requestsPath, requestTones, standingOf} from './document-request.ts'
+import {documentRequestsPath, requestTones, documentRequestStatus} from './document-request.ts'
 
 /** Builds the status badge of a document request. */
-export function requestBadge(row: DocumentRequestTable, today: Day, t: Translate) {
-  const {state, days} = standingOf(row, today)
+export function documentRequestBadge(row: DocumentRequestTable, today: Day, t: Translate) {
+  const {state, days} = documentRequestStatus(row, today)
   const key = days === 0 && state !== 'withdrawn' ? `${state}Now` : state
   return {tone: requestTones[state], label: t(`auditee.request.standing.${key}`, {days})}
 }
 
-export const crumbsOf = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
+export const documentRequestCrumbs = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
   {label: t('auditee.request.engagements'), href: engagementsPath},
   {label: title, href: engagementPath(id)},
 ]
@@ -24,7 +24,7 @@ export const crumbsOf = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Tr
 type ListRead = {
   engagement: EngagementRow
   rows: DocumentRequestTable[]
-  files: ReadonlyMap<string, ShownFile[]>
+  files: ReadonlyMap<string, FileView[]>
   /**
    * `ask` is true if the user may request documents. `notNotified` is true if requests are blocked because the agency
    * has not been notified of the audit.
@@ -33,8 +33,8 @@ type ListRead = {
 }
 
 /** All requests to an agency in one engagement, those still waiting first. */
-export function requestsPage({engagement, rows, files, may}: ListRead, {lang, today, t}: PageReader) {
-  const path = requestsPath(engagement.id)
+export function documentRequestsPage({engagement, rows, files, may}: ListRead, {lang, today, t}: PageReader) {
+  const path = documentRequestsPath(engagement.id)
   const items = rows.map((row) => {
     const open = row.deliveredOn === null && row.withdrawnReason === null
     return {
@@ -43,7 +43,7 @@ export function requestsPage({engagement, rows, files, may}: ListRead, {lang, to
       letter: row.letter,
       askedOn: row.askedOn,
       dueOn: row.dueOn,
-      badge: requestBadge(row, today, t),
+      badge: documentRequestBadge(row, today, t),
       delivered: row.deliveredOn
         ? t('auditee.request.deliveredBy', {
             day: formatDay(row.deliveredOn, lang, 'short'),
@@ -54,18 +54,18 @@ export function requestsPage({engagement, rows, files, may}: ListRead, {lang, to
       withdrawnReason: row.withdrawnReason,
       files: files.get(row.id) ?? [],
       delivery: open && may.ask ? `${path}/${row.id}/delivery` : null,
-      line: open && may.ask ? linePath('request', agencyRequestPath(row.id), row.dueOn) : null,
+      line: open && may.ask ? lineMessagePath('request', agencyRequestPath(row.id), row.dueOn) : null,
       withdrawal: open && may.ask ? `${path}/${row.id}/withdrawal` : null,
       wrongFiles: files.get(row.id)?.length && may.ask ? `${path}/${row.id}/files/removal` : null,
       mistake: row.deliveredOn && may.ask ? `${path}/${row.id}/delivery/mistake` : null,
     }
   })
   const rank = {late: 0, due: 1, delivered: 2, withdrawn: 3}
-  const place = (id: string) => rank[standingOf(rows.find((row) => row.id === id) as DocumentRequestTable, today).state]
+  const place = (id: string) => rank[documentRequestStatus(rows.find((row) => row.id === id) as DocumentRequestTable, today).state]
   const open = rows.filter(({deliveredOn, withdrawnReason}) => deliveredOn === null && withdrawnReason === null)
-  const late = open.filter((row) => standingOf(row, today).state === 'late').length
+  const late = open.filter((row) => documentRequestStatus(row, today).state === 'late').length
   return {
-    ...pageHead(t('auditee.request.title'), ...crumbsOf(engagement, t)),
+    ...pageHead(t('auditee.request.title'), ...documentRequestCrumbs(engagement, t)),
     lead: t('auditee.request.lead', {agency: engagement.agencyName, count: rows.length, open: open.length, late}),
     notNotified: may.notNotified ? t('auditee.problem.notNotified') : null,
     ask: may.ask ? `${path}/new` : null,

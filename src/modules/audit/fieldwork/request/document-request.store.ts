@@ -1,4 +1,4 @@
-import {type Ability, type Action, cachedQuery, entity, namesFrom, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, type Action, cachedQuery, entity, buildNameLookup, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
@@ -7,10 +7,10 @@ import type {DocumentRequestTable} from '../engagement/tables.ts'
  * The document request entity. Both the audit unit and the agency can read a request and its delivery. Every file
  * download is recorded.
  */
-export const requests = entity('documentRequest', {
+export const documentRequests = entity('documentRequest', {
   subject: 'DocumentRequest',
   event: 'audit.request',
-  name: namesFrom('documentRequest', ({what}) => (what.length > 120 ? `${what.slice(0, 120)}…` : what)),
+  name: buildNameLookup('documentRequest', ({what}) => (what.length > 120 ? `${what.slice(0, 120)}…` : what)),
   page: {label: 'auditee.request.one', table: 'document_request', confidential: true},
   as: {deliveryNote: 'note'},
   known: ['what'],
@@ -19,10 +19,10 @@ export const requests = entity('documentRequest', {
 })
 
 /** The requests of one engagement, in the order they were made. */
-export const requestsOf = (db: Reader, ability: Ability, engagementId: string): Promise<DocumentRequestTable[]> =>
-  requests.all(db, ability).where('engagementId', '=', engagementId).orderBy('id').execute()
+export const listDocumentRequests = (db: Reader, ability: Ability, engagementId: string): Promise<DocumentRequestTable[]> =>
+  documentRequests.all(db, ability).where('engagementId', '=', engagementId).orderBy('id').execute()
 
-export type RequestRow = DocumentRequestTable & {
+export type DocumentRequestRow = DocumentRequestTable & {
   engagementTitle: string
   engagementState: string
   agencyName: string
@@ -39,12 +39,12 @@ const withEngagements = (db: Reader) =>
     .select(['engagement.title as engagementTitle', 'engagement.state as engagementState'])
     .select(agencyColumns)
 
-export async function visibleRequest(
+export async function visibleDocumentRequest(
   db: Reader,
   ability: Ability,
   id: string,
   action: Action<'DocumentRequest'> = 'read',
-): Promise<RequestRow | undefined> {
+): Promise<DocumentRequestRow | undefined> {
   const row = await withEngagements(db)
     .where('documentRequest.id', '=', id)
     .where(visible(ability, action, 'DocumentRequest', 'documentRequest'))
@@ -52,7 +52,7 @@ export async function visibleRequest(
   return row && withAgency(row)
 }
 
-const firstOwed = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; limit: number}) =>
+const undeliveredQuery = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; limit: number}) =>
   withEngagements(db)
     .where(rows)
     .where('documentRequest.deliveredOn', 'is', null)
@@ -64,12 +64,12 @@ const firstOwed = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; l
 )
 
 /** Lists the document requests that the user's agency has not delivered yet, earliest due date first. */
-export const owedRequests = async (db: Reader, ability: Ability, limit: number): Promise<RequestRow[]> =>
-  (await firstOwed(db, {rows: visible(ability, 'deliver', 'DocumentRequest', 'documentRequest'), limit})).map(
+export const listUndeliveredRequests = async (db: Reader, ability: Ability, limit: number): Promise<DocumentRequestRow[]> =>
+  (await undeliveredQuery(db, {rows: visible(ability, 'deliver', 'DocumentRequest', 'documentRequest'), limit})).map(
     withAgency,
   )
 
-const owedCounts = cachedQuery((db: Reader, {rows, before}: {rows: SqlCondition; before: Day | undefined}) =>
+const undeliveredCountsQuery = cachedQuery((db: Reader, {rows, before}: {rows: SqlCondition; before: Day | undefined}) =>
   db
     .selectFrom('documentRequest')
     .innerJoin('engagement', 'engagement.id', 'documentRequest.engagementId')
@@ -92,7 +92,7 @@ const owedCounts = cachedQuery((db: Reader, {rows, before}: {rows: SqlCondition;
  * Counts the undelivered document requests on which the user may perform `action`, in total and by engagement. With
  * `before`, counts only requests due before that date.
  */
-export async function countOwed(db: Reader, ability: Ability, action: Action<'DocumentRequest'>, before?: Day) {
-  const rows = await owedCounts(db, {rows: visible(ability, action, 'DocumentRequest', 'documentRequest'), before})
+export async function countUndeliveredRequests(db: Reader, ability: Ability, action: Action<'DocumentRequest'>, before?: Day) {
+  const rows = await undeliveredCountsQuery(db, {rows: visible(ability, action, 'DocumentRequest', 'documentRequest'), before})
   return {count: rows.reduce((sum, {count}) => sum + Number(count), 0), byEngagement: rows}
 }

@@ -3,28 +3,28 @@ import {type Day, daysBetween} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 
-export const requestsPath = (engagementId: string): string => `${engagementPath(engagementId)}/requests`
+export const documentRequestsPath = (engagementId: string): string => `${engagementPath(engagementId)}/requests`
 
-export const requestSubject = 'DocumentRequest'
+export const documentRequestSubject = 'DocumentRequest'
 
 /** Splits text into trimmed, non-blank lines. Each line becomes one document request. */
-export const linesOf = (text: string): string[] =>
+export const splitRequestLines = (text: string): string[] =>
   text
     .split('\n')
     .map((line) => line.trim())
     .filter(Boolean)
 
-export type RequestStanding = {
+export type DocumentRequestStatus = {
   state: 'due' | 'late' | 'delivered' | 'withdrawn'
   /** Days left or days late. For a delivered request, how late it came. */
   days: number
 }
 
 /** The state of a request on a day. It is late from the day after its due date. */
-export function standingOf(
+export function documentRequestStatus(
   {dueOn, deliveredOn, withdrawnReason}: Pick<DocumentRequestTable, 'dueOn' | 'deliveredOn' | 'withdrawnReason'>,
   today: Day,
-): RequestStanding {
+): DocumentRequestStatus {
   if (withdrawnReason !== null) return {state: 'withdrawn', days: 0}
   if (deliveredOn !== null) return {state: 'delivered', days: Math.max(0, daysBetween(dueOn, deliveredOn))}
   const left = daysBetween(today, dueOn)

@@ -7,40 +7,40 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
 import {problemAt} from '#web/fields'
-import {answersIn} from '../../follow-up/finding/answer/answer.store.ts'
-import {wordOptions} from '../../follow-up/finding/finding.fields.ts'
-import {findings as findingRecords, findingsOf} from '../../follow-up/finding/finding.store.ts'
+import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
+import {officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
+import {findings as findingRecords, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {closeFinding, verifyFinding} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
 import {
-  unreturnedReason,
-  unreturnedWidget,
+  unreturnedReasonField,
+  unreturnedReasonWidget,
   verificationFields,
 } from '../../follow-up/finding/follow-up/follow-up.fields.ts'
-import {hasEvidence} from '../../follow-up/finding/follow-up/follow-up.store.ts'
-import {engagementOfTeam} from '../engagement/engagement.actions.ts'
+import {hasAgencyEvidence} from '../../follow-up/finding/follow-up/follow-up.store.ts'
+import {lockEngagementForTeam} from '../engagement/engagement.actions.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import {isOpen, isReportSent} from '../engagement/gates.ts'
+import {isFindingOpenOrDraft, isReportSent} from '../engagement/gates.ts'
 import {closeEngagement} from '../engagement/step.actions.ts'
 import {coveringLetter, coveringLetterPath} from '../report/covering-letter.paper.ts'
-import {distribute} from '../report/distribution.actions.ts'
-import {namedRecipients} from '../report/distribution.routes.ts'
-import {usualRecipients} from '../report/distribution.ts'
+import {recordDistribution} from '../report/distribution.actions.ts'
+import {resolveUsualRecipients} from '../report/distribution.routes.ts'
+import {usualRecipientsSettingKey} from '../report/distribution.ts'
 import {distributionFields} from '../report/report.fields.ts'
-import {reportPath} from '../report/report.ts'
-import {compose, versionNow} from './compose.ts'
-import {findingSections, withResponses} from './finding-sections.ts'
+import {engagementReportPath} from '../report/report.ts'
+import {composeActions, currentEngagementVersion} from './compose.ts'
+import {findingSections, withLatestResponses} from './finding-sections.ts'
 import {
-  byRow,
+  flattenRowValues,
   draftLinks,
-  futureDays,
-  inSections,
+  validateNoFutureDates,
+  sectionedFormView,
   jointVersion,
   loadStage,
   numberedRows,
-  recordOf,
-  requireSeen,
-  requireState,
+  getRecordForRow,
+  assertSameJointVersion,
+  requireEngagementState,
   stageForms,
 } from './stage-form.ts'
 
@@ -53,7 +53,7 @@ const verdictFields = {
     rows: 3,
   }),
   returned: verificationFields.returned,
-  unreturnedReason,
+  unreturnedReason: unreturnedReasonField,
   files: verificationFields.files,
 }
 type Verdict = Input<typeof verdictFields>
@@ -76,20 +76,20 @@ async function load(ctx: Ctx, deps: Deps) {
   const read = await loadStage(ctx, deps, 'work')
   const {engagement, file} = read
   const findings = []
-  const open = (await findingsOf(deps.db, engagement.id)).filter(isOpen)
-  for (const finding of withResponses(open, await answersIn(deps.db, engagement.id)))
-    findings.push({...finding, needsFile: finding.verifiedOn === null && !(await hasEvidence(deps.db, finding.id))})
+  const open = (await listEngagementFindings(deps.db, engagement.id)).filter(isFindingOpenOrDraft)
+  for (const finding of withLatestResponses(open, await listConfirmedResponses(deps.db, engagement.id)))
+    findings.push({...finding, needsFile: finding.verifiedOn === null && !(await hasAgencyEvidence(deps.db, finding.id))})
   const isSent = isReportSent(file)
-  const usual = namedRecipients(await readSetting(deps.db, usualRecipients('report'), deps.clock.today()), engagement)
+  const usual = resolveUsualRecipients(await readSetting(deps.db, usualRecipientsSettingKey('report'), deps.clock.today()), engagement)
   return {...read, findings, isSent, usual, version: jointVersion(engagement.version, isSent, findings)}
 }
 
-export function closingRoutes(router: Routes, deps: Deps): void {
+export function engagementClosingRoutes(router: Routes, deps: Deps): void {
   const today = () => deps.clock.today()
   stageForms(router, deps)('closing', {
     path: `${engagementPath(':id')}/closing`,
     load: (ctx: Ctx) => load(ctx, deps),
-    requireOpen: (read) => requireState(read, 'follow-up'),
+    requireOpen: (read) => requireEngagementState(read, 'follow-up'),
     fields,
     adapt: ({findings, isSent}) => ({
       verdicts: numberedRows(verdictFields, findings),
@@ -97,11 +97,11 @@ export function closingRoutes(router: Routes, deps: Deps): void {
       ...(findings.length === 0 && {onDay: null}),
     }),
     widgets: ({findings, isSent, usual, leads}) => ({
-      recipients: isSent || usual.length === 0 ? null : {options: wordOptions(usual), optional: false},
+      recipients: isSent || usual.length === 0 ? null : {options: officeValueOptions(usual), optional: false},
       close: leads ? {} : null,
-      ...byRow(findings, (finding) => ({
+      ...flattenRowValues(findings, (finding) => ({
         returned: finding.toReturn === null ? null : {},
-        unreturnedReason: unreturnedWidget(finding, {label: unreturnedReason.widget.label, number: finding.number}),
+        unreturnedReason: unreturnedReasonWidget(finding, {label: unreturnedReasonField.widget.label, number: finding.number}),
         files: finding.needsFile ? {neededWhen: 'stage.needed.evidence'} : {},
       })),
     }),
@@ -111,26 +111,26 @@ export function closingRoutes(router: Routes, deps: Deps): void {
       sentOn: today(),
       onDay: today(),
       close: true,
-      ...byRow(findings, ({verifiedOn}) => ({outcome: verifiedOn ? 'verified' : 'later'})),
+      ...flattenRowValues(findings, ({verifiedOn}) => ({outcome: verifiedOn ? 'verified' : 'later'})),
     }),
     version: (read) => read.version,
-    ...inSections((read: Loaded, t) => sectionsOf(deps, read, t)),
+    ...sectionedFormView((read: Loaded, t) => buildSections(deps, read, t)),
     check: ({sentOn, onDay, verdicts = []}, {findings}) => [
-      ...futureDays({sentOn, onDay}, today()),
-      ...verdicts.flatMap((verdict) => problemsOf(recordOf(findings, verdict.key), verdict)),
+      ...validateNoFutureDates({sentOn, onDay}, today()),
+      ...verdicts.flatMap((verdict) => validateVerdict(getRecordForRow(findings, verdict.key), verdict)),
     ],
     questions: ({engagement: {id}}, {letter, sentOn}) =>
       duplicateNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id}),
     run(tx, read, input, {version}) {
-      requireState(read, 'follow-up')
-      requireSeen(read, version)
+      requireEngagementState(read, 'follow-up')
+      assertSameJointVersion(read, version)
       return sendAndClose(tx, deps, read, input)
     },
     flash: (isClosed) => (isClosed ? 'engagement.said.closed' : 'stage.form.closing.said'),
   })
 }
 
-function problemsOf({id, needsFile}: Finding, {outcome, words, returned, files}: Verdict) {
+function validateVerdict({id, needsFile}: Finding, {outcome, words, returned, files}: Verdict) {
   const at = (name: string, key: string) => [problemAt(rowField(name, id), key)]
   // Reject input for a finding that is left for later, because that input would not be saved.
   if (outcome === 'later') return words || returned || files.length > 0 ? at('outcome', 'stage.problem.noVerdict') : []
@@ -143,24 +143,24 @@ function problemsOf({id, needsFile}: Finding, {outcome, words, returned, files}:
 /** @returns whether the engagement was closed */
 async function sendAndClose(tx: Tx, deps: Deps, {engagement, findings, isSent}: Loaded, input: Input<typeof fields>) {
   const {letter, sentOn, way, verdicts, onDay} = input
-  const {id} = await engagementOfTeam(tx, engagement.id, engagement.version)
+  const {id} = await lockEngagementForTeam(tx, engagement.id, engagement.version)
   const closes = input.close && verdicts.every(({outcome}) => outcome === 'verified')
   if (isSent && !closes && verdicts.every(({outcome}) => outcome === 'later'))
     throw invalidField('', 'stage.problem.nothingToSave')
-  await compose(async (attempt) => {
+  await composeActions(async (attempt) => {
     if (letter && sentOn && way)
-      await attempt(() => distribute(tx, deps, id, 'report', {...input, letter, sentOn, way}))
+      await attempt(() => recordDistribution(tx, deps, id, 'report', {...input, letter, sentOn, way}))
     for (const verdict of verdicts)
       await attempt(
-        () => judge(tx, recordOf(findings, verdict.key), verdict, onDay ?? tx.today),
+        () => applyVerdict(tx, getRecordForRow(findings, verdict.key), verdict, onDay ?? tx.today),
         (name) => (name in verdictFields ? rowField(name, verdict.key) : name),
       )
   })
-  if (closes) await closeEngagement(tx, id, {onDay: tx.today, version: await versionNow(tx, id)})
+  if (closes) await closeEngagement(tx, id, {onDay: tx.today, version: await currentEngagementVersion(tx, id)})
   return closes
 }
 
-async function judge(
+async function applyVerdict(
   tx: Tx,
   {id, version, verifiedOn}: Finding,
   {outcome, words, returned, unreturnedReason, files}: Verdict,
@@ -179,7 +179,7 @@ function progressNote({verifiedOn, percent}: Finding, t: Translate): string {
   return percent === null ? t('stage.note.noProgress') : t('stage.note.progress', {percent})
 }
 
-async function sectionsOf(deps: Deps, {engagement, findings, leads}: Loaded, t: Translate) {
+async function buildSections(deps: Deps, {engagement, findings, leads}: Loaded, t: Translate) {
   const shown = {parts: ['recommendation'], pathOf: findingPath} as const
   const noted = findings.map((finding) => ({...finding, note: progressNote(finding, t)}))
   return [
@@ -187,7 +187,7 @@ async function sectionsOf(deps: Deps, {engagement, findings, leads}: Loaded, t: 
       title: t('stage.section.sending'),
       fields: Object.keys({...distributionFields, ...originalFields}),
       links: [
-        {label: t('stage.link.report'), href: reportPath(engagement.id)},
+        {label: t('stage.link.report'), href: engagementReportPath(engagement.id)},
         {label: t('coveringLetter.print'), href: coveringLetterPath(engagement.id)},
         ...draftLinks(t, coveringLetter.name, engagement.id),
       ],

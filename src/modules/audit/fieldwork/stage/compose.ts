@@ -7,14 +7,14 @@ import {engagements} from '../engagement/engagement.store.ts'
  * Runs one action and collects its validation errors. `fieldOf` maps the action's field names to the form's field
  * names.
  */
-export type Attempt = (action: () => Promise<unknown>, fieldOf?: (field: string) => string) => Promise<void>
+export type AttemptAction = (action: () => Promise<unknown>, fieldOf?: (field: string) => string) => Promise<void>
 
 /**
  * Runs several actions and collects their validation errors.
  * @throws Refusal invalid, with `detail`, if any action's input was invalid. The transaction then rolls back all the
  * actions.
  */
-export async function compose(actions: (attempt: Attempt) => Promise<void>, detail: Refusal['detail'] = {}) {
+export async function composeActions(actions: (attempt: AttemptAction) => Promise<void>, detail: Refusal['detail'] = {}) {
   const problems = new Map<string, Problem>()
   await actions(async (action, fieldOf = (field) => field) => {
     try {
@@ -37,5 +37,5 @@ export async function compose(actions: (attempt: Attempt) => Promise<void>, deta
  * Returns the engagement's version after the actions run so far. The version that the user saw is checked before the
  * first action.
  */
-export const versionNow = async (tx: Tx, id: string): Promise<number> =>
+export const currentEngagementVersion = async (tx: Tx, id: string): Promise<number> =>
   (await engagements.locked(tx, id, null)).version

@@ -4,27 +4,27 @@ import type {Deps, Translate} from '#core'
 import {duplicateNumberQuestions, originalFields} from '#services/documents'
 import {type Ctx, field, type Routes} from '#web'
 import {problemAt} from '#web/fields'
-import {findingPath, findingsOfPath} from '../../follow-up/finding/finding.ts'
+import {findingPath, engagementFindingsPath} from '../../follow-up/finding/finding.ts'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
-import {blocksBefore, hasMeeting} from '../engagement/gates.ts'
-import {teamOf} from '../engagement/read-engagement.ts'
-import {blocked, endFieldwork, issueDraft, startFieldwork} from '../engagement/step.actions.ts'
-import {usualResponseDay} from '../engagement/step.routes.ts'
-import {recordMeeting} from '../meeting/audit-meeting.actions.ts'
+import {listEngagementBlockers, hasMeeting} from '../engagement/gates.ts'
+import {listTeamOnDate} from '../engagement/read-engagement.ts'
+import {stepBlockedRefusal, endFieldwork, issueDraftReport, startFieldwork} from '../engagement/step.actions.ts'
+import {defaultResponseDueDate} from '../engagement/step.routes.ts'
+import {recordAuditMeeting} from '../meeting/audit-meeting.actions.ts'
 import {meetingFields} from '../meeting/audit-meeting.fields.ts'
-import {meetingsOf} from '../meeting/audit-meeting.store.ts'
-import type {FileRead} from '../programme/programme-reading.ts'
+import {listAuditMeetings} from '../meeting/audit-meeting.store.ts'
+import type {EngagementWithFile} from '../programme/programme-reading.ts'
 import {draftLetterPath, draftReportLetter} from '../report/draft-letter.page.ts'
-import {compose, versionNow} from './compose.ts'
+import {composeActions, currentEngagementVersion} from './compose.ts'
 import {
   draftLinks,
-  futureDays,
-  inSections,
+  validateNoFutureDates,
+  sectionedFormView,
   jointVersion,
   loadStage,
-  originalProblems,
-  requireSeen,
-  requireState,
+  validateSignedOriginal,
+  assertSameJointVersion,
+  requireEngagementState,
   stageForms,
 } from './stage-form.ts'
 
@@ -57,29 +57,29 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
     version: (read: {version: number}) => read.version,
   }
   /** Throws if a precondition of the step is unmet, so that the user finds out before entering the minutes. */
-  function requireFree({file}: FileRead, to: 'fieldwork' | 'draft-report'): void {
-    const blocks = blocksBefore(to, file, today())
-    if (blocks.length > 0) throw blocked(blocks)
+  function assertNotBlocked({file}: EngagementWithFile, to: 'fieldwork' | 'draft-report'): void {
+    const blocks = listEngagementBlockers(to, file, today())
+    if (blocks.length > 0) throw stepBlockedRefusal(blocks)
   }
   form('opening', {
     path: `${engagementPath(':id')}/opening`,
     ...common,
     elsewhere: ({engagement, file}) => (hasMeeting(file, 'opening') ? `${engagementPath(engagement.id)}/start` : null),
     requireOpen(read) {
-      requireState(read, 'programme-approved')
-      requireFree(read, 'fieldwork')
+      requireEngagementState(read, 'programme-approved')
+      assertNotBlocked(read, 'fieldwork')
     },
     fields: {onDay: field.actDay({label: 'stage.field.openedOn'}), place, attendees, minutes},
     suggest({engagement, file}) {
-      const names = teamOf(file.small, today()).map(({whoName}) => whoName)
+      const names = listTeamOnDate(file.small, today()).map(({whoName}) => whoName)
       return {onDay: today(), place: engagement.agencyName, attendees: names.join('\n')}
     },
-    check: ({onDay}) => futureDays({onDay}, today()),
+    check: ({onDay}) => validateNoFutureDates({onDay}, today()),
     async run(tx, read, {onDay, minutes, ...meeting}, submission) {
-      requireSeen(read, submission.version)
+      assertSameJointVersion(read, submission.version)
       const {id, version} = read.engagement
       await startFieldwork(tx, id, {onDay, version})
-      if (minutes) await recordMeeting(tx, id, {...meeting, minutes, kind: 'opening', heldOn: onDay, version: 0})
+      if (minutes) await recordAuditMeeting(tx, id, {...meeting, minutes, kind: 'opening', heldOn: onDay, version: 0})
     },
     flash: 'engagement.said.started',
   })
@@ -88,20 +88,20 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
     ...common,
     elsewhere: ({engagement}) => (isConsulting(engagement) ? engagementPath(engagement.id) : null),
     requireOpen(read) {
-      requireState(read, 'fieldwork')
-      requireFree(read, 'draft-report')
+      requireEngagementState(read, 'fieldwork')
+      assertNotBlocked(read, 'draft-report')
     },
     fields: wrapUpFields,
     adapt: ({file}) => (hasMeeting(file, 'closing') ? {heldOn: null, place: null, attendees: null, minutes: null} : {}),
     async suggest({engagement}) {
-      const opening = (await meetingsOf(deps.db, engagement.id)).find(({kind}) => kind === 'opening')
-      const days = {heldOn: today(), endedOn: today(), onDay: today(), responseDueOn: await usualResponseDay(deps)}
+      const opening = (await listAuditMeetings(deps.db, engagement.id)).find(({kind}) => kind === 'opening')
+      const days = {heldOn: today(), endedOn: today(), onDay: today(), responseDueOn: await defaultResponseDueDate(deps)}
       return {...days, place: opening?.place, attendees: opening?.attendees, issue: true}
     },
-    ...inSections(wrapUpSections),
+    ...sectionedFormView(wrapUpSections),
     check: ({heldOn, minutes, endedOn, issue, letter, onDay, responseDueOn, ...original}, {file}) => [
-      ...originalProblems(original, issue),
-      ...futureDays({heldOn, endedOn, onDay}, today()),
+      ...validateSignedOriginal(original, issue),
+      ...validateNoFutureDates({heldOn, endedOn, onDay}, today()),
       ...Object.entries({...(!hasMeeting(file, 'closing') && {minutes}), letter, onDay, responseDueOn}).flatMap(
         ([name, value]) => (issue && value === null ? problemAt(name, 'form.required') : []),
       ),
@@ -109,19 +109,19 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
     questions: ({engagement: {id}}, {issue, letter, onDay}) =>
       duplicateNumberQuestions(deps.db, issue ? letter : null, onDay, {kind: draftReportLetter.name, subjectId: id}),
     async run(tx, read, input, submission) {
-      requireSeen(read, submission.version)
+      assertSameJointVersion(read, submission.version)
       const {id, version} = read.engagement
       const {heldOn, place, attendees, minutes, endedOn, issue, letter, onDay, responseDueOn, ...original} = input
-      await compose(async (attempt) => {
+      await composeActions(async (attempt) => {
         await attempt(
           () => endFieldwork(tx, id, {onDay: endedOn, version}),
           () => 'endedOn',
         )
         if (heldOn && attendees && minutes)
-          await recordMeeting(tx, id, {kind: 'closing', heldOn, place, attendees, minutes, version: 0})
+          await recordAuditMeeting(tx, id, {kind: 'closing', heldOn, place, attendees, minutes, version: 0})
         if (issue && letter && onDay && responseDueOn)
           await attempt(async () =>
-            issueDraft(tx, deps, id, {...original, onDay, letter, responseDueOn, version: await versionNow(tx, id)}),
+            issueDraftReport(tx, deps, id, {...original, onDay, letter, responseDueOn, version: await currentEngagementVersion(tx, id)}),
           )
       })
       return issue
@@ -130,7 +130,7 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-function wrapUpSections({engagement, file}: FileRead, t: Translate) {
+function wrapUpSections({engagement, file}: EngagementWithFile, t: Translate) {
   const drafts = file.findings.filter(({state}) => state === 'draft')
   return [
     {
@@ -139,7 +139,7 @@ function wrapUpSections({engagement, file}: FileRead, t: Translate) {
       note: t(drafts.length > 0 ? 'stage.note.drafts' : 'stage.note.noDrafts', {count: drafts.length}),
       links: [
         ...drafts.map(({id, number, title}) => ({label: t('stage.finding', {number, title}), href: findingPath(id)})),
-        {label: t('stage.next.finding.label'), href: `${findingsOfPath(engagement.id)}/new`},
+        {label: t('stage.next.finding.label'), href: `${engagementFindingsPath(engagement.id)}/new`},
       ],
     },
     {title: t('programme.meeting.kind.closing'), fields: ['heldOn', 'place', 'attendees', 'minutes']},

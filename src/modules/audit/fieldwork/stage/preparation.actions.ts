@@ -1,34 +1,34 @@
 import type {Deps, Tx} from '#core'
 import {invalidField, Refusal} from '#lib'
-import {isGoneOn, lastDays} from '#modules/personnel'
+import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import {originalFields} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
 import {field, type Input} from '#web'
-import {anyTicked, optionalText} from '#web/fields'
-import {placeSlot} from '../../planning/schedule/slot.actions.ts'
-import type {Placing, Warning} from '../../planning/schedule/slot.ts'
-import {workingDaysIn} from '../../planning/schedule/working-time.ts'
+import {optionalTickedValues, optionalText} from '#web/fields'
+import {scheduleAuditor} from '../../planning/schedule/slot.actions.ts'
+import type {SlotPlacement, SlotWarning} from '../../planning/schedule/slot.ts'
+import {countSpanWorkingDays} from '../../planning/schedule/working-time.ts'
 import {addObjective, planEngagement} from '../engagement/engagement.actions.ts'
-import {planFields} from '../engagement/engagement.fields.ts'
+import {engagementPlanFields} from '../engagement/engagement.fields.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {issueNotice} from '../engagement/step.actions.ts'
-import {approveWhereFree} from '../programme/programme-review.actions.ts'
-import {assignMember, changeLead} from '../team/team.actions.ts'
-import {membersOf} from '../team/team.store.ts'
-import {isOnFrom} from '../team/team.ts'
-import {type Attempt, compose, versionNow} from './compose.ts'
+import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
+import {assignTeamMember, changeTeamLead} from '../team/team.actions.ts'
+import {listTeamMemberships} from '../team/team.store.ts'
+import {isActiveOnOrAfter} from '../team/team.ts'
+import {type AttemptAction, composeActions, currentEngagementVersion} from './compose.ts'
 
 const forNotice = {optional: true, neededWhen: 'stage.needed.notice'} as const
 
 export const preparationFields = {
-  team: field.custom({kind: 'checkboxes', help: true}, anyTicked()),
+  team: field.custom({kind: 'checkboxes', help: true}, optionalTickedValues()),
   leadId: field.reference({kind: 'radios'}),
   fromDay: field.date(forNotice),
   toDay: field.date(forNotice),
-  accept: field.custom({kind: 'checkboxes', help: true}, anyTicked()),
+  accept: field.custom({kind: 'checkboxes', help: true}, optionalTickedValues()),
   reason: field.parsedBy(field.textarea(2000, {rows: 2}), optionalText(2000)),
   objective: field.omissible(field.textarea(2000, {label: 'engagement.objective.one', rows: 3})),
-  ...planFields,
+  ...engagementPlanFields,
   notify: field.checkbox({help: true}),
   letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forNotice}),
   onDay: field.actDay({label: 'engagement.form.notice.day', ...forNotice}),
@@ -37,16 +37,16 @@ export const preparationFields = {
 type Preparation = Input<typeof preparationFields>
 
 /** A scheduling warning about one auditor. The user accepts it by ticking the checkbox with this `value`. */
-export type TeamWarning = Warning & {officialId: string; value: string}
+export type TeamWarning = SlotWarning & {officialId: string; value: string}
 
-export const presentMembers = ({small}: EngagementFile, today: string) =>
-  small.member.filter((member) => isOnFrom(member, today))
+export const currentAndFutureMembers = ({small}: EngagementFile, today: string) =>
+  small.member.filter((member) => isActiveOnOrAfter(member, today))
 
 /**
  * Whether an auditor has scheduled days on or after `day`. Days that passed before the audit was notified must be
  * scheduled again.
  */
-export const hasDaysFrom = ({slot}: EngagementFile['small'], officialId: string, day: string): boolean =>
+export const hasScheduledDaysFrom = ({slot}: EngagementFile['small'], officialId: string, day: string): boolean =>
   slot.some(({who, toDay}) => who === officialId && (toDay ?? '') >= day)
 
 /**
@@ -57,53 +57,53 @@ export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, inpu
   const {id, version, personDays: planned} = file.engagement
   const {scope, criteria, risks, objective, fromDay, toDay, notify, letter, onDay, scan, signerChanges} = input
   const warnings: TeamWarning[] = []
-  return compose(
+  return composeActions(
     async (attempt) => {
       await planEngagement(tx, id, {scope, criteria, risks, version})
       if (objective) await addObjective(tx, id, {objective})
       const team = await formTeam(tx, file, input, attempt)
       if (fromDay && toDay) {
-        const working = workingDaysIn({fromDay, toDay}, await holidayCalendar(tx.db))
+        const working = countSpanWorkingDays({fromDay, toDay}, await holidayCalendar(tx.db))
         const personDays = Math.max(1, Math.min(working, Math.ceil(planned / team.length)))
-        const hasDays = (each: string) => hasDaysFrom(file.small, each, fromDay < tx.today ? fromDay : tx.today)
-        const lastDayOf = await lastDays(tx.db, team)
+        const hasDays = (each: string) => hasScheduledDaysFrom(file.small, each, fromDay < tx.today ? fromDay : tx.today)
+        const lastDayOf = await loadLastServiceDayLookup(tx.db, team)
         // Skip existing members who leave the unit before the audit, because this form cannot remove them from the
         // team.
         const leavesBefore = (each: string) =>
-          file.small.member.some(({who}) => who === each) && isGoneOn(lastDayOf(each, file.engagement.unitId), fromDay)
+          file.small.member.some(({who}) => who === each) && isAfterLastServiceDay(lastDayOf(each, file.engagement.unitId), fromDay)
         for (const officialId of team.filter((each) => !hasDays(each) && !leavesBefore(each)))
           await attempt(
-            () => placeDays(tx, id, {officialId, fromDay, toDay, personDays}, input, warnings),
+            () => scheduleAuditorDays(tx, id, {officialId, fromDay, toDay, personDays}, input, warnings),
             (name) => (name in preparationFields ? name : 'team'),
           )
       }
       if (!notify || !letter || !onDay) return
       await attempt(async () =>
-        issueNotice(tx, deps, id, {onDay, letter, scan, signerChanges, version: await versionNow(tx, id)}),
+        issueNotice(tx, deps, id, {onDay, letter, scan, signerChanges, version: await currentEngagementVersion(tx, id)}),
       )
-      await approveWhereFree(tx, {id})
+      await activateProgrammeIfReady(tx, {id})
     },
     {warnings},
   )
 }
 
 /** @returns the officials who are on the team afterwards */
-async function formTeam(tx: Tx, file: EngagementFile, {team, leadId, onDay}: Preparation, attempt: Attempt) {
+async function formTeam(tx: Tx, file: EngagementFile, {team, leadId, onDay}: Preparation, attempt: AttemptAction) {
   const {id} = file.engagement
-  const present = presentMembers(file, tx.today)
+  const present = currentAndFutureMembers(file, tx.today)
   const isLed = present.some(({more: role}) => role === 'lead')
   // Backdate new memberships to the notice's date, so that the team exists on that date.
   const fromDay = onDay && onDay < tx.today ? onDay : tx.today
   for (const officialId of team.filter((each) => !present.some(({who}) => who === each))) {
     const role = officialId === leadId && !isLed ? 'lead' : 'member'
     await attempt(
-      () => assignMember(tx, id, {officialId, role, fromDay}),
+      () => assignTeamMember(tx, id, {officialId, role, fromDay}),
       () => 'team',
     )
   }
-  const members = (await membersOf(tx.db, id)).filter((member) => isOnFrom(member, tx.today))
+  const members = (await listTeamMemberships(tx.db, id)).filter((member) => isActiveOnOrAfter(member, tx.today))
   const lead = members.find(({officialId}) => officialId === leadId)
-  if (lead?.role === 'member') await changeLead(tx, id, lead.id, lead)
+  if (lead?.role === 'member') await changeTeamLead(tx, id, lead.id, lead)
   return [...new Set(members.map(({officialId}) => officialId))].filter(
     (each) => team.includes(each) || present.some(({who}) => who === each),
   )
@@ -113,15 +113,15 @@ async function formTeam(tx: Tx, file: EngagementFile, {team, leadId, onDay}: Pre
  * Schedules an auditor's days. The first attempt accepts no warnings, so that a rejected form shows all warnings,
  * including those already ticked.
  */
-async function placeDays(tx: Tx, id: string, slot: Placing, {accept, reason}: Preparation, warnings: TeamWarning[]) {
+async function scheduleAuditorDays(tx: Tx, id: string, slot: SlotPlacement, {accept, reason}: Preparation, warnings: TeamWarning[]) {
   const {officialId} = slot
-  const place = (accepted: Warning[]) =>
-    placeSlot(tx, {...slot, what: `engagement.${id}`, accept: accepted.map(({kind}) => kind), reason})
+  const place = (accepted: SlotWarning[]) =>
+    scheduleAuditor(tx, {...slot, what: `engagement.${id}`, accept: accepted.map(({kind}) => kind), reason})
   try {
     await place([])
   } catch (error) {
     if (!(error instanceof Refusal && error.detail.warnings)) throw error
-    const own = (error.detail.warnings as Warning[]).map((it) => ({
+    const own = (error.detail.warnings as SlotWarning[]).map((it) => ({
       ...it,
       officialId,
       value: `${officialId}.${it.kind}`,

@@ -5,43 +5,43 @@ import {readJson} from '#lib'
 import {duplicateNumberQuestions, originalFields} from '#services/documents'
 import {type Ctx, type FormState, type Input, type Routes, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {checkPeriod} from '../../planning/auditor/auditor.fields.ts'
-import {approvedItem} from '../../planning/plan/annual-audit-plan.store.ts'
-import {scheduleOf, slotPath} from '../../planning/schedule/slot.ts'
-import {lengthOf} from '../../planning/schedule/working-time.ts'
+import {validateDateRangeOrder} from '../../planning/auditor/auditor.fields.ts'
+import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
+import {scheduleYearPath, slotPath} from '../../planning/schedule/slot.ts'
+import {countSpanDays} from '../../planning/schedule/working-time.ts'
 import {requireAuditors} from '../../set-up.ts'
-import {engagementPath, planLineageOf} from '../engagement/engagement.ts'
-import {lastScope} from '../engagement/last-audit.panel.ts'
-import {noticeLetter, noticeQuestions} from '../engagement/notice.page.ts'
+import {engagementPath, engagementLineageId} from '../engagement/engagement.ts'
+import {suggestScopeFromLastAudit} from '../engagement/last-audit.panel.ts'
+import {auditNoticeLetter, noticeQuestions} from '../engagement/notice.page.ts'
 import {auditorOptions} from '../team/team.routes.ts'
 import {teamPath} from '../team/team.ts'
 import {
-  hasDaysFrom,
+  hasScheduledDaysFrom,
   preparationFields,
   prepareEngagement,
-  presentMembers,
+  currentAndFutureMembers,
   type TeamWarning,
 } from './preparation.actions.ts'
 import {
   draftLinks,
-  futureDays,
-  inSections,
+  validateNoFutureDates,
+  sectionedFormView,
   jointVersion,
   loadStage,
-  originalProblems,
-  requireSeen,
-  requireState,
+  validateSignedOriginal,
+  assertSameJointVersion,
+  requireEngagementState,
   stageForms,
 } from './stage-form.ts'
 
-const longestSpan = 366
+const maxSpanDays = 366
 
 type Loaded = Awaited<ReturnType<typeof load>>
 
 async function load(ctx: Ctx, deps: Deps) {
   const {engagement, file} = await loadStage(ctx, deps, 'lead')
-  const planned = await approvedItem(deps.db, planLineageOf(engagement))
-  const members = presentMembers(file, deps.clock.today())
+  const planned = await findApprovedPlanItem(deps.db, engagementLineageId(engagement))
+  const members = currentAndFutureMembers(file, deps.clock.today())
   const auditors = await auditorOptions(ctx, deps, engagement, translatorFor(ctx))
   return {
     engagement,
@@ -51,7 +51,7 @@ async function load(ctx: Ctx, deps: Deps) {
     plannedAuditors: readJson(planned?.item.auditors ?? '[]'),
     plannedMonths: readJson(planned?.item.months ?? '[]'),
     planYear: planned?.plan.fiscalYear ?? engagement.fiscalYear,
-    lastScope: await lastScope(deps.db, ctx.state.caller.ability, engagement),
+    lastScope: await suggestScopeFromLastAudit(deps.db, ctx.state.caller.ability, engagement),
     version: jointVersion(engagement.version, members, file.small.slot),
   }
 }
@@ -61,7 +61,7 @@ export function preparationRoutes(router: Routes, deps: Deps): void {
     path: `${engagementPath(':id')}/preparation`,
     load: (ctx: Ctx) => load(ctx, deps),
     requireOpen(read, ctx) {
-      requireState(read, 'planned')
+      requireEngagementState(read, 'planned')
       return requireAuditors(deps)(read, ctx)
     },
     fields: preparationFields,
@@ -74,27 +74,27 @@ export function preparationRoutes(router: Routes, deps: Deps): void {
       ...warningWidgets(read, state, t),
     }),
     values: ({engagement}) => engagement,
-    suggest: (read) => ({...firstTeam(read), ...read.lastScope, notify: true, onDay: deps.clock.today()}),
+    suggest: (read) => ({...suggestTeam(read), ...read.lastScope, notify: true, onDay: deps.clock.today()}),
     version: (read) => read.version,
-    ...inSections(sectionsOf),
+    ...sectionedFormView(buildSections),
     check: (input, read) => [
-      ...problemsOf(input, read),
-      ...originalProblems(input, input.notify),
-      ...futureDays({onDay: input.onDay}, deps.clock.today()),
+      ...validatePreparation(input, read),
+      ...validateSignedOriginal(input, input.notify),
+      ...validateNoFutureDates({onDay: input.onDay}, deps.clock.today()),
     ],
     async questions({engagement, file}, {notify, letter, onDay, fromDay}) {
       if (!notify || !onDay) return []
       return [
         ...noticeQuestions([...file.small.slot, {fromDay}], onDay),
         ...(await duplicateNumberQuestions(deps.db, letter, onDay, {
-          kind: noticeLetter.name,
+          kind: auditNoticeLetter.name,
           subjectId: engagement.id,
         })),
       ]
     },
     async run(tx, read, input, {version}) {
-      requireState(read, 'planned')
-      requireSeen(read, version)
+      requireEngagementState(read, 'planned')
+      assertSameJointVersion(read, version)
       await prepareEngagement(tx, deps, read.file, input)
       return input.notify
     },
@@ -103,7 +103,7 @@ export function preparationRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Suggests the annual plan's auditors as the team, unless the engagement already has members. */
-function firstTeam({members, auditors, plannedAuditors}: Loaded) {
+function suggestTeam({members, auditors, plannedAuditors}: Loaded) {
   if (members.length > 0) return {leadId: members.find(({more: role}) => role === 'lead')?.who}
   const team = plannedAuditors.filter((id) => auditors.some(({value, isBarred}) => value === id && !isBarred))
   return {team, leadId: team[0]}
@@ -111,7 +111,7 @@ function firstTeam({members, auditors, plannedAuditors}: Loaded) {
 
 function dayWidgets({file: {small}, auditors}: Loaded, today: string) {
   if (small.slot.length === 0) return {}
-  const allHaveDays = auditors.every(({value}) => hasDaysFrom(small, value, today))
+  const allHaveDays = auditors.every(({value}) => hasScheduledDaysFrom(small, value, today))
   const widget = allHaveDays ? null : {neededWhen: 'stage.needed.unscheduled'}
   return {fromDay: widget, toDay: widget}
 }
@@ -127,7 +127,7 @@ function warningWidgets({auditors}: Loaded, {detail, values}: FormState, t: Tran
   return {accept: {kind: 'hidden' as const}, reason: values?.reason ? {} : null}
 }
 
-function problemsOf(input: Partial<Input<typeof preparationFields>>, {members}: Loaded) {
+function validatePreparation(input: Partial<Input<typeof preparationFields>>, {members}: Loaded) {
   const {team = [], leadId, fromDay, toDay, notify} = input
   const needed = [
     ...(fromDay || toDay ? (['fromDay', 'toDay'] as const) : []),
@@ -137,11 +137,11 @@ function problemsOf(input: Partial<Input<typeof preparationFields>>, {members}: 
   if (leadId && !team.includes(leadId) && !members.some(({who}) => who === leadId))
     problems.push(problemAt('leadId', 'stage.problem.leadNotOnTeam'))
   if (!fromDay || !toDay) return problems
-  if (lengthOf({fromDay, toDay}) > longestSpan) problems.push(problemAt('toDay', 'stage.problem.overAYear'))
-  return [...problems, ...checkPeriod({fromDay, toDay})]
+  if (countSpanDays({fromDay, toDay}) > maxSpanDays) problems.push(problemAt('toDay', 'stage.problem.overAYear'))
+  return [...problems, ...validateDateRangeOrder({fromDay, toDay})]
 }
 
-function sectionsOf({engagement, file: {small}, members, plannedMonths, planYear}: Loaded, t: Translate) {
+function buildSections({engagement, file: {small}, members, plannedMonths, planYear}: Loaded, t: Translate) {
   const months = plannedMonths.map((month) => t(`audit.month.${month}`)).join(' ')
   const slots = small.slot.map(({id, whoName, fromDay, toDay}) => ({
     label: t('stage.slot', {name: whoName ?? '', from: fromDay ?? '', to: toDay ?? ''}),
@@ -157,7 +157,7 @@ function sectionsOf({engagement, file: {small}, members, plannedMonths, planYear
       title: t('stage.section.days'),
       fields: ['fromDay', 'toDay', 'accept', 'reason'],
       note: t(months ? 'stage.note.planned' : 'engagement.fact.days', {months, count: engagement.personDays}),
-      links: [...slots, {label: t('stage.link.schedule'), href: scheduleOf(planYear)}],
+      links: [...slots, {label: t('stage.link.schedule'), href: scheduleYearPath(planYear)}],
     },
     {
       title: t('engagement.plan.title'),
@@ -167,7 +167,7 @@ function sectionsOf({engagement, file: {small}, members, plannedMonths, planYear
     {
       title: t('stage.section.notice'),
       fields: ['notify', 'letter', 'onDay', ...Object.keys(originalFields)],
-      links: draftLinks(t, noticeLetter.name, engagement.id, `${engagementPath(engagement.id)}/notice/print`),
+      links: draftLinks(t, auditNoticeLetter.name, engagement.id, `${engagementPath(engagement.id)}/notice/print`),
     },
   ]
 }

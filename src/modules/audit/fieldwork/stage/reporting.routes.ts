@@ -1,37 +1,37 @@
 // The combined form for the conclusions, the replies to the agency's objections, the report with its orders, and its
 // submission.
 import type {Deps, Translate, Tx} from '#core'
-import {proposalFor} from '#services/approvals'
+import {buildProposalForm} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
 import {problemAt} from '#web/fields'
 import {replyToAnswer} from '../../follow-up/finding/answer/answer.actions.ts'
-import {answersIn} from '../../follow-up/finding/answer/answer.store.ts'
-import {awaitsReply} from '../../follow-up/finding/answer/answer.ts'
-import {wordOptions} from '../../follow-up/finding/finding.fields.ts'
+import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
+import {awaitsAuditorReply} from '../../follow-up/finding/answer/answer.ts'
+import {officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import {isFollowedUp} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {changeObjective, concludeEngagement} from '../engagement/engagement.actions.ts'
-import {objectivesOf} from '../engagement/engagement.store.ts'
+import {listEngagementObjectives} from '../engagement/engagement.store.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import {proposeReport, putOrder, removeOrder, writeReport} from '../report/report.actions.ts'
-import {orderFields, reportFields, submittedOn} from '../report/report.fields.ts'
-import {reportApproval} from '../report/report.paper.ts'
-import {ordersOf, reportsOf} from '../report/report.store.ts'
-import {draftedOrder, reportMatter, reportPath} from '../report/report.ts'
-import {compose} from './compose.ts'
-import {findingSections, withResponses} from './finding-sections.ts'
-import {blocksBeside} from './next-step.page.ts'
+import {proposeEngagementReport, saveReportOrder, removeReportOrder, saveEngagementReport} from '../report/report.actions.ts'
+import {reportOrderFields, engagementReportFields, reportSubmittedOnField} from '../report/report.fields.ts'
+import {engagementReportApproval} from '../report/report.paper.ts'
+import {listReportOrders, listEngagementReports} from '../report/report.store.ts'
+import {draftOrderFromFinding, engagementReportMatter, engagementReportPath} from '../report/report.ts'
+import {composeActions} from './compose.ts'
+import {findingSections, withLatestResponses} from './finding-sections.ts'
+import {listRemainingBlockers} from './next-step.page.ts'
 import {
-  byRow,
+  flattenRowValues,
   draftLinks,
-  inSections,
+  sectionedFormView,
   jointVersion,
   loadStage,
   numberedRows,
-  recordOf,
-  requireSeen,
-  requireState,
+  getRecordForRow,
+  assertSameJointVersion,
+  requireEngagementState,
   stageForms,
 } from './stage-form.ts'
 
@@ -42,35 +42,35 @@ const objectiveFields = {
 }
 const draftFields = {
   what: field.prose(4000, {label: 'stage.field.order', help: 'stage.help.order', optional: true}),
-  byWhen: orderFields.byWhen,
+  byWhen: reportOrderFields.byWhen,
 }
-const proposal = proposalFor(reportApproval.routes, 'audit.propose', {help: 'audit.propose.noteHelp', rows: 2})
+const proposal = buildProposalForm(engagementReportApproval.routes, 'audit.propose', {help: 'audit.propose.noteHelp', rows: 2})
 
 const fields = {
   replies: numberedRows(replyFields),
   orders: numberedRows(draftFields),
   objectives: numberedRows(objectiveFields),
   conclusion: field.prose(8000, {label: 'engagement.conclusion', ...forReport}),
-  ...reportFields,
+  ...engagementReportFields,
   propose: field.checkbox({help: true}),
   route: proposal.fields.route,
   note: proposal.fields.note,
-  submittedOn,
+  submittedOn: reportSubmittedOnField,
 }
 
 type Loaded = Awaited<ReturnType<typeof load>>
 
-const counted = <Row>(rows: Row[]) => rows.map((row, at) => ({...row, number: at + 1}))
+const withNumbers = <Row>(rows: Row[]) => rows.map((row, at) => ({...row, number: at + 1}))
 
 async function load(ctx: Ctx, deps: Deps) {
   const {engagement, file, leads} = await loadStage(ctx, deps, 'work')
   const today = deps.clock.today()
-  const [report] = await reportsOf(deps.db, engagement.id)
-  const objectives = counted(await objectivesOf(deps.db, engagement.id))
-  const findings = withResponses(file.findings.filter(isFollowedUp), await answersIn(deps.db, engagement.id))
-  const stored = counted(report ? await ordersOf(deps.db, report.id) : [])
-  const drafts = findings.map((it) => ({id: it.id, number: it.number, ...draftedOrder(it, it.response, today)}))
-  const blocks = blocksBeside('reporting', file, today)
+  const [report] = await listEngagementReports(deps.db, engagement.id)
+  const objectives = withNumbers(await listEngagementObjectives(deps.db, engagement.id))
+  const findings = withLatestResponses(file.findings.filter(isFindingInFollowUp), await listConfirmedResponses(deps.db, engagement.id))
+  const stored = withNumbers(report ? await listReportOrders(deps.db, report.id) : [])
+  const drafts = findings.map((it) => ({id: it.id, number: it.number, ...draftOrderFromFinding(it, it.response, today)}))
+  const blocks = listRemainingBlockers('reporting', file, today)
   return {
     engagement,
     file,
@@ -96,27 +96,27 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
   stageForms(router, deps)('reporting', {
     path: `${engagementPath(':id')}/reporting`,
     load: (ctx: Ctx) => load(ctx, deps),
-    requireOpen: (read) => requireState(read, 'response'),
+    requireOpen: (read) => requireEngagementState(read, 'response'),
     fields,
     adapt: (read) => ({
-      replies: numberedRows(replyFields, read.findings.filter(awaitsReply)),
+      replies: numberedRows(replyFields, read.findings.filter(awaitsAuditorReply)),
       orders: numberedRows(draftFields, read.orders),
       objectives: numberedRows(objectiveFields, read.objectives),
       ...(hasOneConclusion(read) && {conclusion: null}),
     }),
     widgets: async ({report, proposes}) => ({
       summary: {rows: 6},
-      rating: {options: wordOptions(await readSetting(deps.db, 'audit.ratings', deps.clock.today()), report?.rating)},
+      rating: {options: officeValueOptions(await readSetting(deps.db, 'audit.ratings', deps.clock.today()), report?.rating)},
       ...(!proposes && {propose: null, route: null, note: null, submittedOn: null}),
     }),
     values: ({engagement, report, objectives, stored}) => ({
       ...report,
       conclusion: engagement.conclusion,
-      ...byRow([...objectives, ...stored], (row) => ({...row})),
+      ...flattenRowValues([...objectives, ...stored], (row) => ({...row})),
     }),
-    suggest: ({orders}) => ({...byRow(orders, (order) => ({...order})), ...proposal.values(), propose: true}),
+    suggest: ({orders}) => ({...flattenRowValues(orders, (order) => ({...order})), ...proposal.values(), propose: true}),
     version: (read) => read.version,
-    ...inSections((read: Loaded, t) => sectionsOf(deps, read, t)),
+    ...sectionedFormView((read: Loaded, t) => buildSections(deps, read, t)),
     check: ({replies = [], orders = [], ...input}, read) => [
       ...missingConclusions(input, read).map((name) => problemAt(name, 'form.required')),
       ...replies.flatMap(({key, reply}) =>
@@ -127,14 +127,14 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
         .map(({key}) => problemAt(rowField('byWhen', key), 'report.problem.past')),
     ],
     async run(tx, read, input, {version}) {
-      requireState(read, 'response')
-      requireSeen(read, version)
-      await conclude(tx, read, input)
-      await write(tx, read, input)
+      requireEngagementState(read, 'response')
+      assertSameJointVersion(read, version)
+      await saveConclusionsAndReplies(tx, read, input)
+      await saveReportAndOrders(tx, read, input)
       const submission = {route: input.route, note: input.note, submittedOn: input.submittedOn}
-      return input.propose ? proposeReport(tx, deps, read.engagement.id, submission) : null
+      return input.propose ? proposeEngagementReport(tx, deps, read.engagement.id, submission) : null
     },
-    redirect: (decisionId, {engagement}) => (decisionId ? proposal.redirect(decisionId) : reportPath(engagement.id)),
+    redirect: (decisionId, {engagement}) => (decisionId ? proposal.redirect(decisionId) : engagementReportPath(engagement.id)),
     flash: (decisionId) => (decisionId ? 'audit.said.proposed' : 'report.said.written'),
   })
 }
@@ -147,45 +147,45 @@ function missingConclusions({propose, objectives = [], conclusion}: Partial<Inpu
   const isNeeded = (record: {conclusion: string | null}) => propose || record.conclusion !== null
   return [
     ...objectives
-      .filter((row) => row.conclusion === null && isNeeded(recordOf(read.objectives, row.key)))
+      .filter((row) => row.conclusion === null && isNeeded(getRecordForRow(read.objectives, row.key)))
       .map(({key}) => rowField('conclusion', key)),
     ...(conclusion === null && !hasOneConclusion(read) && isNeeded(read.engagement) ? ['conclusion'] : []),
   ]
 }
 
-async function conclude(tx: Tx, read: Loaded, input: Input<typeof fields>) {
+async function saveConclusionsAndReplies(tx: Tx, read: Loaded, input: Input<typeof fields>) {
   const {engagement, objectives, findings} = read
   const {id, version} = engagement
   const overall = hasOneConclusion(read) ? input.objectives[0]?.conclusion : input.conclusion
   if (overall && overall !== engagement.conclusion) await concludeEngagement(tx, id, {conclusion: overall, version})
   for (const {key, conclusion} of input.objectives) {
-    const before = recordOf(objectives, key)
+    const before = getRecordForRow(objectives, key)
     if (conclusion && conclusion !== before.conclusion)
       await changeObjective(tx, id, key, {conclusion, version: before.version})
   }
   for (const {key, reply} of input.replies) {
-    const {response} = recordOf(findings, key)
+    const {response} = getRecordForRow(findings, key)
     if (reply && response) await replyToAnswer(tx, key, {reply, answer: response.id, version: response.version})
   }
 }
 
-const write = (tx: Tx, {engagement: {id}, report, orders, stored}: Loaded, input: Input<typeof fields>) =>
-  compose(async (attempt) => {
+const saveReportAndOrders = (tx: Tx, {engagement: {id}, report, orders, stored}: Loaded, input: Input<typeof fields>) =>
+  composeActions(async (attempt) => {
     const {summary, rating} = input
-    await attempt(() => writeReport(tx, id, {summary, rating, version: report?.version ?? 0}))
+    await attempt(() => saveEngagementReport(tx, id, {summary, rating, version: report?.version ?? 0}))
     for (const {key, what, byWhen} of input.orders) {
       const before = stored.find((order) => order.id === key)
-      if (what === null && before) await removeOrder(tx, id, key)
+      if (what === null && before) await removeReportOrder(tx, id, key)
       if (what === null || (what === before?.what && byWhen === before.byWhen)) continue
-      const {agencyId, findings} = recordOf(orders, key)
+      const {agencyId, findings} = getRecordForRow(orders, key)
       await attempt(
-        () => putOrder(tx, id, {agencyId, findings, what, byWhen}, before?.id ?? null),
+        () => saveReportOrder(tx, id, {agencyId, findings, what, byWhen}, before?.id ?? null),
         () => rowField('what', key),
       )
     }
   })
 
-async function sectionsOf(deps: Deps, read: Loaded, t: Translate) {
+async function buildSections(deps: Deps, read: Loaded, t: Translate) {
   const {engagement, report, findings, stored, objectives, blocks, proposes} = read
   return [
     ...(await findingSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),
@@ -198,7 +198,7 @@ async function sectionsOf(deps: Deps, read: Loaded, t: Translate) {
     {
       title: t('report.one'),
       fields: ['summary', 'rating'],
-      links: proposes && report ? draftLinks(t, reportMatter, engagement.id, `${reportPath(engagement.id)}/print`) : [],
+      links: proposes && report ? draftLinks(t, engagementReportMatter, engagement.id, `${engagementReportPath(engagement.id)}/print`) : [],
     },
     {
       title: t('engagement.go.final-report'),

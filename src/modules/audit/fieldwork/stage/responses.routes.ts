@@ -2,43 +2,43 @@
 // agency's letter.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {offerSigners, paperFields, requiredScans} from '#services/from-paper'
+import {offerSigners, paperFields, requiredScansField} from '#services/from-paper'
 import {type Ctx, formGroup, type Input, type Routes, rowField} from '#web'
 import {problemAt} from '#web/fields'
-import {findingsOfNotice, isHeaded, visibleNotice} from '../../follow-up/auditee/notice.store.ts'
-import {agencyFindingPath, noticesPath, responsesPath, wantsResponse} from '../../follow-up/auditee/notice.ts'
-import {confirmResponse, giveResponse} from '../../follow-up/auditee/response.actions.ts'
-import {checkResponse, responseFields} from '../../follow-up/auditee/response.fields.ts'
-import {currentOf, suggestedRemedy, withoutSuggestion} from '../../follow-up/auditee/response.ts'
-import {editionOf} from '../../follow-up/finding/answer/answer.ts'
-import {findingsOf} from '../../follow-up/finding/finding.store.ts'
-import {findingPath, shownParts} from '../../follow-up/finding/finding.ts'
-import {responsesOf} from '../../follow-up/finding/follow-up/follow-up.store.ts'
-import {recordAnswer} from '../../from-paper/letter.actions.ts'
+import {listAgencyEngagementFindings, hasAgencyHeadAccount, visibleNotice} from '../../follow-up/auditee/notice.store.ts'
+import {agencyFindingPath, noticesPath, responsesPath, needsAgencyResponse} from '../../follow-up/auditee/notice.ts'
+import {confirmResponse, saveFindingResponse} from '../../follow-up/auditee/response.actions.ts'
+import {validateFindingResponse, responseFields} from '../../follow-up/auditee/response.fields.ts'
+import {findCurrentResponses, findingResponseDefaults, clearUnusedResponseDefaults} from '../../follow-up/auditee/response.ts'
+import {findingVersionNumber} from '../../follow-up/finding/answer/answer.ts'
+import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
+import {findingPath, displayedFindingParts} from '../../follow-up/finding/finding.ts'
+import {listFindingResponses} from '../../follow-up/finding/follow-up/follow-up.store.ts'
+import {recordResponseLetter} from '../../from-paper/letter.actions.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import {fileOf} from '../programme/programme-reading.ts'
-import {compose} from './compose.ts'
-import {type Answered, findingSections, withResponses} from './finding-sections.ts'
+import {loadEngagementWithFile} from '../programme/programme-reading.ts'
+import {composeActions} from './compose.ts'
+import {type FindingWithResponse, findingSections, withLatestResponses} from './finding-sections.ts'
 import {
-  byRow,
-  futureDays,
-  inSections,
+  flattenRowValues,
+  validateNoFutureDates,
+  sectionedFormView,
   jointVersion,
   numberedRows,
-  recordOf,
-  requireSeen,
+  getRecordForRow,
+  assertSameJointVersion,
   stageForms,
 } from './stage-form.ts'
 
 const {stance, reasons, action, owner, actionDueOn, files, confirm} = responseFields
 const textFields = {stance, reasons, action, owner, actionDueOn}
 const agencyFields = {...textFields, files}
-const letterFields = {...paperFields, scans: requiredScans}
+const letterFields = {...paperFields, scans: requiredScansField}
 
 const checkRows = (rows: (Input<typeof textFields> & {key: string})[]) =>
-  rows.flatMap((row) => checkResponse(row).map((problem) => ({...problem, field: rowField(problem.field, row.key)})))
+  rows.flatMap((row) => validateFindingResponse(row).map((problem) => ({...problem, field: rowField(problem.field, row.key)})))
 
-function requireFindings({findings}: {findings: Answered[]}): void {
+function requireFindings({findings}: {findings: FindingWithResponse[]}): void {
   if (findings.length === 0) throw conflict('stage.problem.nothingToAnswer')
 }
 
@@ -54,14 +54,14 @@ export function responsesRoutes(router: Routes, deps: Deps): void {
 async function loadForAgency({params: {id = ''}, state}: Ctx, {db, clock}: Deps) {
   const {ability} = state.caller
   if (!idPattern.test(id)) throw notFound()
-  const own = await findingsOfNotice(db, ability, id)
+  const own = await listAgencyEngagementFindings(db, ability, id)
   if (own.length === 0 && !(await visibleNotice(db, ability, id))) throw notFound()
-  const findings: Answered[] = []
-  for (const finding of await findingsOf(db, id))
-    if (own.some((each) => each.id === finding.id && wantsResponse(each)))
-      findings.push({...finding, response: currentOf(await responsesOf(db, finding.id)).waiting})
+  const findings: FindingWithResponse[] = []
+  for (const finding of await listEngagementFindings(db, id))
+    if (own.some((each) => each.id === finding.id && needsAgencyResponse(each)))
+      findings.push({...finding, response: findCurrentResponses(await listFindingResponses(db, finding.id)).waiting})
   const confirms = findings.every((finding) => can(ability, 'confirm', 'Finding', finding))
-  const hasHead = confirms || (await isHeaded(db, findings[0]?.agencyId ?? '', clock.today()))
+  const hasHead = confirms || (await hasAgencyHeadAccount(db, findings[0]?.agencyId ?? '', clock.today()))
   const version = jointVersion(findings.map(({id, edition, response}) => [id, edition, response?.version]))
   return {title: own[0]?.engagementTitle ?? '', findings, confirms, hasHead, version}
 }
@@ -77,31 +77,31 @@ function agencyRoutes(router: Routes, deps: Deps): void {
     fields: {rows: numberedRows(agencyFields), confirm},
     adapt: ({findings}) => ({rows: numberedRows(agencyFields, findings)}),
     widgets: ({confirms}) => (confirms ? {} : {confirm: null}),
-    values: ({findings}) => byRow(findings, ({response}) => ({...response})),
+    values: ({findings}) => flattenRowValues(findings, ({response}) => ({...response})),
     suggest: ({findings}) => ({
-      ...byRow(findings, (finding) => (finding.response ? {} : suggestedRemedy(finding, deps.clock.today()))),
+      ...flattenRowValues(findings, (finding) => (finding.response ? {} : findingResponseDefaults(finding, deps.clock.today()))),
       confirm: true,
     }),
     version: (read) => read.version,
     lead: ({title, findings}) => ({title, count: findings.length}),
-    ...inSections(async ({findings, confirms, hasHead}: Awaited<ReturnType<typeof loadForAgency>>, t) => [
+    ...sectionedFormView(async ({findings, confirms, hasHead}: Awaited<ReturnType<typeof loadForAgency>>, t) => [
       {title: t('stage.section.noHead'), fields: [], note: hasHead ? null : t('stage.note.noHead')},
-      ...(await findingSections(deps, findings, {parts: shownParts, pathOf: agencyFindingPath}, t)),
+      ...(await findingSections(deps, findings, {parts: displayedFindingParts, pathOf: agencyFindingPath}, t)),
       {title: t('auditee.response.confirm'), fields: ['confirm'], note: confirms ? null : t('stage.note.headConfirms')},
     ]),
     check: ({rows = []}, {findings}) => [
       ...checkRows(rows),
       ...rows
-        .filter(({key, actionDueOn: day}) => day && day < deps.clock.today() && !recordOf(findings, key).response)
+        .filter(({key, actionDueOn: day}) => day && day < deps.clock.today() && !getRecordForRow(findings, key).response)
         .map(({key}) => problemAt(rowField('actionDueOn', key), 'auditee.problem.dayPast')),
     ],
     async run(tx, read, {rows, confirm}, {version}) {
       requireFindings(read)
-      requireSeen(read, version)
-      await compose(async (attempt) => {
+      assertSameJointVersion(read, version)
+      await composeActions(async (attempt) => {
         for (const {key, ...row} of rows)
           await attempt(
-            () => respond(tx, recordOf(read.findings, key), row, confirm),
+            () => respond(tx, getRecordForRow(read.findings, key), row, confirm),
             (name) => rowField(name, key),
           )
       })
@@ -115,7 +115,7 @@ function agencyRoutes(router: Routes, deps: Deps): void {
  * Saves the response to one finding. A prepared response that the agency's head leaves unchanged is only confirmed, so
  * that it keeps its author's name.
  */
-async function respond(tx: Tx, finding: Answered, {files, ...typed}: Input<typeof agencyFields>, confirm: boolean) {
+async function respond(tx: Tx, finding: FindingWithResponse, {files, ...typed}: Input<typeof agencyFields>, confirm: boolean) {
   const {id, response} = finding
   const version = response?.version ?? 0
   const isUntouched =
@@ -123,10 +123,10 @@ async function respond(tx: Tx, finding: Answered, {files, ...typed}: Input<typeo
     files.length === 0 &&
     Object.entries(typed).every(([name, value]) => Reflect.get(response, name) === value)
   if (!isUntouched)
-    await giveResponse(
+    await saveFindingResponse(
       tx,
       id,
-      {...withoutSuggestion(typed, finding), confirm, version, edition: editionOf(finding)},
+      {...clearUnusedResponseDefaults(typed, finding), confirm, version, edition: findingVersionNumber(finding)},
       files,
     )
   else if (confirm) await confirmResponse(tx, id, {version})
@@ -136,31 +136,31 @@ function letterRoutes(router: Routes, deps: Deps): void {
   stageForms(router, deps)('responseLetter', {
     path: `${engagementPath(':id')}/response-letter`,
     async load(ctx: Ctx) {
-      const {engagement, file} = await fileOf(ctx, deps)
+      const {engagement, file} = await loadEngagementWithFile(ctx, deps)
       if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', engagement)) throw forbidden()
       const unanswered = file.findings.filter(({state}) => state === 'issued')
       // A letter comes from a single agency, so include only the audited agency's findings.
       const findings = unanswered.filter(({agencyId}) => agencyId === engagement.agencyId)
-      return {engagement, file, findings: withResponses(findings, []), version: jointVersion(findings)}
+      return {engagement, file, findings: withLatestResponses(findings, []), version: jointVersion(findings)}
     },
     requireOpen: requireFindings,
     fields: {...letterFields, rows: numberedRows(textFields)},
     adapt: ({findings}) => ({rows: numberedRows(textFields, findings)}),
     widgets: ({findings: [first]}, t, ctx) => (first ? offerSigners(deps, 'agency-answered')(first, t, ctx) : {}),
-    suggest: ({findings}) => byRow(findings, (finding) => suggestedRemedy(finding)),
+    suggest: ({findings}) => flattenRowValues(findings, (finding) => findingResponseDefaults(finding)),
     version: (read) => read.version,
     lead: ({engagement}) => ({agency: engagement.agencyName}),
-    ...inSections(async ({findings}: {findings: Answered[]}, t) => [
+    ...sectionedFormView(async ({findings}: {findings: FindingWithResponse[]}, t) => [
       {title: t('stage.section.letter'), fields: Object.keys(letterFields)},
       ...(await findingSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),
     ]),
-    check: ({doneOn, rows = []}) => [...futureDays({doneOn}, deps.clock.today()), ...checkRows(rows)],
+    check: ({doneOn, rows = []}) => [...validateNoFutureDates({doneOn}, deps.clock.today()), ...checkRows(rows)],
     async run(tx, read, {rows, ...letter}, {version}) {
       requireFindings(read)
-      requireSeen(read, version)
+      assertSameJointVersion(read, version)
       for (const {key, ...typed} of rows) {
-        const finding = recordOf(read.findings, key)
-        await recordAnswer(tx, deps, key, {...letter, ...withoutSuggestion(typed, finding), version: finding.version})
+        const finding = getRecordForRow(read.findings, key)
+        await recordResponseLetter(tx, deps, key, {...letter, ...clearUnusedResponseDefaults(typed, finding), version: finding.version})
       }
     },
   })

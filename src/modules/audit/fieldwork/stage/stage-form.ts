@@ -1,26 +1,26 @@
 // Shared code for the combined forms, each of which completes a whole stage of an engagement on one page.
 import {hash} from 'node:crypto'
 import {can, type Deps, type Translate} from '#core'
-import {conflict, forbidden, idsOf} from '#lib'
+import {conflict, forbidden, pluckIds} from '#lib'
 import {draftCallout, type OriginalInput} from '#services/documents'
 import type {Day} from '#thai'
 import {type Ctx, type Fields, field, formGroup, type Routes, rowField, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import type {shownAnswer} from '../../follow-up/finding/answer/answer.page.ts'
+import type {buildResponseView} from '../../follow-up/finding/answer/answer.page.ts'
 import type {EngagementState} from '../engagement/tables.ts'
-import {above, assertOnTeam, type FileRead, fileOf} from '../programme/programme-reading.ts'
+import {crumbsToEngagement, assertOnTeam, type EngagementWithFile, loadEngagementWithFile} from '../programme/programme-reading.ts'
 
 export const stageForms = (router: Routes, deps: Deps) =>
-  formGroup<FileRead>(router, deps, {messages: 'stage', above: ({engagement}, t) => above(engagement, t)})
+  formGroup<EngagementWithFile>(router, deps, {messages: 'stage', above: ({engagement}, t) => crumbsToEngagement(engagement, t)})
 
 export async function loadStage(ctx: Ctx, deps: Deps, action: 'lead' | 'work') {
-  const read = assertOnTeam(ctx, deps, await fileOf(ctx, deps))
+  const read = assertOnTeam(ctx, deps, await loadEngagementWithFile(ctx, deps))
   const leads = can(ctx.state.caller.ability, 'lead', 'Engagement', read.engagement)
   if (action === 'lead' && !leads) throw forbidden()
   return {...read, leads}
 }
 
-export function requireState({engagement}: FileRead, ...states: EngagementState[]): void {
+export function requireEngagementState({engagement}: EngagementWithFile, ...states: EngagementState[]): void {
   if (!states.includes(engagement.state)) throw conflict('engagement.problem.notNext')
 }
 
@@ -35,15 +35,15 @@ export const jointVersion = (...records: unknown[]): number =>
  * Throws a conflict if the records have changed since the form was shown. The actions later check each record's version
  * again under its lock.
  */
-export function requireSeen(loaded: {version: number}, version: number): void {
+export function assertSameJointVersion(loaded: {version: number}, version: number): void {
   if (loaded.version !== version) throw conflict('refusal.changed')
 }
 
-export const futureDays = (days: Record<string, Day | null | undefined>, today: Day) =>
+export const validateNoFutureDates = (days: Record<string, Day | null | undefined>, today: Day) =>
   Object.entries(days).flatMap(([name, day]) => (day && day > today ? problemAt(name, 'audit.problem.notYet') : []))
 
 /** Returns an error if a signed original is uploaded without recording its letter, because the upload would be lost. */
-export const originalProblems = ({scan, signerChanges}: OriginalInput, recordsLetter: boolean | undefined) =>
+export const validateSignedOriginal = ({scan, signerChanges}: OriginalInput, recordsLetter: boolean | undefined) =>
   !recordsLetter && (scan || signerChanges) ? [problemAt('scan', 'stage.problem.scanWithoutLetter')] : []
 
 /** A section's links to the wording editor and to the printed draft of a document. */
@@ -54,7 +54,7 @@ export const draftLinks = (t: Translate, name: string, id: string, printHref?: s
  * Returns the loaded record for a submitted row's key. It always exists, because rows are parsed by the ids of the
  * loaded records.
  */
-export const recordOf = <R extends {id: string}>(records: readonly R[], key: string) =>
+export const getRecordForRow = <R extends {id: string}>(records: readonly R[], key: string) =>
   records.find(({id}) => id === key) as R
 
 /**
@@ -63,7 +63,7 @@ export const recordOf = <R extends {id: string}>(records: readonly R[], key: str
  */
 export const numberedRows = <F extends Fields>(fields: F, records: readonly {id: string; number: number}[] = []) =>
   field.rows({
-    keys: idsOf(records),
+    keys: pluckIds(records),
     fieldsOf(key) {
       const number = records.find(({id}) => id === key)?.number ?? 0
       const labelled = Object.entries(fields).map(([name, {widget, schema}]) => [
@@ -75,23 +75,23 @@ export const numberedRows = <F extends Fields>(fields: F, records: readonly {id:
   })
 
 /** Flattens the values or widgets of repeated rows into one object, keyed by each row's field names. */
-export const byRow = <R extends {id: string}, V>(rows: readonly R[], valuesOf: (row: R) => Record<string, V>) =>
+export const flattenRowValues = <R extends {id: string}, V>(rows: readonly R[], valuesOf: (row: R) => Record<string, V>) =>
   Object.fromEntries(
     rows.flatMap((row) => Object.entries(valuesOf(row)).map(([name, value]) => [rowField(name, row.id), value])),
   )
 
-export type Section = {
+export type StageFormSection = {
   title: string
   /** The names of the section's fields, and the keys of its repeated rows. */
   fields: string[]
   note?: string | null
   texts?: {label: string; text: string | null}[]
-  response?: ReturnType<typeof shownAnswer> | null
+  response?: ReturnType<typeof buildResponseView> | null
   links?: {label: string; href: string}[]
 }
 
 /** Returns the form options that display the fields in titled sections. Empty sections are omitted. */
-export const inSections = <R>(sectionsOf: (record: R, t: Translate) => Section[] | Promise<Section[]>) => ({
+export const sectionedFormView = <R>(sectionsOf: (record: R, t: Translate) => StageFormSection[] | Promise<StageFormSection[]>) => ({
   view: 'audit/engagement/stage',
   async model(record: R, shown: ShownForm, ctx: Ctx) {
     const page = await shown.page()

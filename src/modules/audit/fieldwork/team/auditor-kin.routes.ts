@@ -1,4 +1,4 @@
-import {type Action, can, type Deps, recordSeen, type Translate} from '#core'
+import {type Action, can, type Deps, recordReadAccess, type Translate} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
@@ -11,14 +11,14 @@ import {
   type PageReader,
   pageHead,
   type Routes,
-  readerOf,
+  getPageReader,
   withdrawalForm,
 } from '#web'
-import {agencies, agencyOptions} from '../../agencies.ts'
+import {listAuditableAgencies, agencyOptions} from '../../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
 import {auditorPath, auditorsPath} from '../../planning/auditor/auditor.ts'
-import {endKin, kinWithdrawal, noteKinViewed, recordKin} from './auditor-kin.actions.ts'
-import {type KinRow, kinOf} from './auditor-kin.store.ts'
+import {endAuditorKin, kinWithdrawal, recordKinViewed, recordAuditorKin} from './auditor-kin.actions.ts'
+import {type KinRow, listAuditorKin} from './auditor-kin.store.ts'
 import {kinPath} from './auditor-kin.ts'
 import {kinFields} from './team.fields.ts'
 
@@ -51,48 +51,48 @@ function kinPage(auditor: AuditorRow, rows: readonly KinRow[], {ability, t}: Pag
   }
 }
 
-const kin = `${auditorsPath}/:id/kin`
+const kinRoute = `${auditorsPath}/:id/kin`
 
 /** Routes for an auditor's relatives, which only that auditor and the chief audit executive may see. */
 export function auditorKinRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<AuditorRow>(router, deps, {
     messages: 'team',
-    load: (ctx) => auditorOf(ctx, deps, 'edit'),
+    load: (ctx) => loadAuditor(ctx, deps, 'edit'),
     above: (row, t) => [...auditorCrumbs(row, t), {label: t('team.kinPage.title'), href: kinPath(row.id)}],
   })
-  listRoutes(router, deps, {path: kin, view: 'audit/auditor/kin', page: (ctx) => loadKin(ctx, deps)})
+  listRoutes(router, deps, {path: kinRoute, view: 'audit/auditor/kin', page: (ctx) => loadKin(ctx, deps)})
   form('kin', {
-    path: `${kin}/new`,
-    postTo: kin,
+    path: `${kinRoute}/new`,
+    postTo: kinRoute,
     fields: kinFields,
     widgets: async () => ({
-      agencyId: {options: agencyOptions(await agencies(deps.db))},
+      agencyId: {options: agencyOptions(await listAuditableAgencies(deps.db))},
     }),
     version: () => 0,
-    run: (tx, {id}, input) => recordKin(tx, id, input),
+    run: (tx, {id}, input) => recordAuditorKin(tx, id, input),
     flash: 'team.said.kinRecorded',
   })
-  const loadRelative = loadEntry(deps, (ctx) => auditorOf(ctx, deps, 'edit'), kinOf, 'kin')
+  const loadRelative = loadEntry(deps, (ctx) => loadAuditor(ctx, deps, 'edit'), listAuditorKin, 'kin')
   // This form omits the relative's name, because only the list page records who has seen the name.
   form('withdrawal', {
-    path: `${kin}/:kin/mistake`,
+    path: `${kinRoute}/:kin/mistake`,
     load: loadRelative,
     ...withdrawalForm(deps, kinWithdrawal),
     wording: 'auditCorrection.withdrawal',
     lead: ({entry}, t) => ({what: t(`team.relation.${entry.relation}`)}),
   })
   form('kinEnd', {
-    path: `${kin}/:kin/end`,
+    path: `${kinRoute}/:kin/end`,
     async load(ctx: Ctx) {
-      const row = await auditorOf(ctx, deps, 'edit')
-      const relative = (await kinOf(deps.db, row.id)).find(({id}) => id === ctx.params.kin)
+      const row = await loadAuditor(ctx, deps, 'edit')
+      const relative = (await listAuditorKin(deps.db, row.id)).find(({id}) => id === ctx.params.kin)
       if (!relative) throw notFound()
       return {...row, relative}
     },
     fields: {endedOn: field.date({label: 'team.field.kinLastDay'})},
     values: () => ({endedOn: deps.clock.today()}),
     version: ({relative}) => relative.version,
-    run: (tx, {id, relative}, {endedOn}, {version}) => endKin(tx, id, relative.id, {endedOn, version}),
+    run: (tx, {id, relative}, {endedOn}, {version}) => endAuditorKin(tx, id, relative.id, {endedOn, version}),
     flash: 'team.said.kinEnded',
   })
 }
@@ -101,7 +101,7 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
  * Loads the auditor named in the URL, and requires the permission for `action` on the auditor's relatives.
  * @throws Refusal not-found, forbidden
  */
-async function auditorOf(ctx: Ctx, deps: Deps, action: Action<'AuditorKin'>): Promise<AuditorRow> {
+async function loadAuditor(ctx: Ctx, deps: Deps, action: Action<'AuditorKin'>): Promise<AuditorRow> {
   const id = idParam(ctx)
   const {ability} = ctx.state.caller
   const row = orNotFound(await visibleAuditor(deps.db, ability, id))
@@ -110,8 +110,8 @@ async function auditorOf(ctx: Ctx, deps: Deps, action: Action<'AuditorKin'>): Pr
 }
 
 async function loadKin(ctx: Ctx, deps: Deps) {
-  const row = await auditorOf(ctx, deps, 'read')
+  const row = await loadAuditor(ctx, deps, 'read')
   const {caller} = ctx.state
-  if (caller.actor.officialId !== row.id) await recordSeen(deps, caller, (tx) => noteKinViewed(tx, row.id))
-  return kinPage(row, await kinOf(deps.db, row.id), readerOf(ctx, deps))
+  if (caller.actor.officialId !== row.id) await recordReadAccess(deps, caller, (tx) => recordKinViewed(tx, row.id))
+  return kinPage(row, await listAuditorKin(deps.db, row.id), getPageReader(ctx, deps))
 }

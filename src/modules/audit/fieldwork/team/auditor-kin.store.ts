@@ -3,7 +3,7 @@ import {type Ability, type Reader, visible, withEvents} from '#core'
 import {type Day, fullName} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 
-export const kin = withEvents('auditorKin', {
+export const auditorKin = withEvents('auditorKin', {
   subject: 'AuditorKin',
   event: 'audit.auditor-kin',
   as: {endedOn: 'toDay'},
@@ -13,7 +13,7 @@ export const kin = withEvents('auditorKin', {
 })
 
 /** The relatives of one auditor, those who still work at the agency first. */
-export async function kinOf(db: Reader, officialId: string) {
+export async function listAuditorKin(db: Reader, officialId: string) {
   const rows = await db
     .selectFrom('auditorKin')
     .innerJoin('unit as agency', 'agency.id', 'auditorKin.agencyId')
@@ -27,7 +27,7 @@ export async function kinOf(db: Reader, officialId: string) {
   return rows.map(withAgency).sort((a, b) => Number(a.endedOn !== null) - Number(b.endedOn !== null))
 }
 
-export type KinRow = Awaited<ReturnType<typeof kinOf>>[number]
+export type KinRow = Awaited<ReturnType<typeof listAuditorKin>>[number]
 
 const withUnit = (db: Reader) =>
   db
@@ -54,7 +54,7 @@ export async function kinNames(db: Reader, ids: string[]): Promise<Map<string, s
 }
 
 /** The names of relatives of a unit's auditors who still work at the agency recorded. */
-export async function kinOfUnit(db: Reader, unitId: string, day: Day): Promise<{officialId: string; name: string}[]> {
+export async function listAuditUnitKin(db: Reader, unitId: string, day: Day): Promise<{officialId: string; name: string}[]> {
   return db
     .selectFrom('auditorKin')
     .innerJoin('official', 'official.id', 'auditorKin.officialId')

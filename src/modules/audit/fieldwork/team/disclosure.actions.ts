@@ -1,15 +1,15 @@
 // The chief auditor drafts the disclosure of an impairment, signs it, and then records the signed memorandum.
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
-import {engagementFor} from '../engagement/engagement.actions.ts'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {disclosureMemo} from './disclosure.paper.ts'
-import {impairments, impairmentsOf} from './impairment.store.ts'
-import {keyOf} from './impairment.ts'
-import type {Disclosure} from './team.fields.ts'
+import {impairments, listImpairments} from './impairment.store.ts'
+import {impairmentKey} from './impairment.ts'
+import type {ImpairmentDisclosureInput} from './team.fields.ts'
 
-type Draft = Pick<Disclosure, 'safeguard' | 'version'>
+type Draft = Pick<ImpairmentDisclosureInput, 'safeguard' | 'version'>
 
 /**
  * Loads an undisclosed impairment of the actor.
@@ -17,11 +17,11 @@ type Draft = Pick<Disclosure, 'safeguard' | 'version'>
  * cure, or it is already disclosed
  */
 async function loadUndisclosed(tx: Tx, engagementId: string, key: string) {
-  const engagement = await engagementFor(tx, engagementId, 'lead', null)
+  const engagement = await lockOpenEngagement(tx, engagementId, 'lead', null)
   const officialId = tx.actor.officialId ?? ''
   tx.require('disclose', 'Impairment', {officialId, unitId: engagement.unitId})
-  const own = await impairmentsOf(tx.db, engagement, [officialId], tx.today)
-  const impairment = own.find((each) => keyOf(each) === key)
+  const own = await listImpairments(tx.db, engagement, [officialId], tx.today)
+  const impairment = own.find((each) => impairmentKey(each) === key)
   if (!impairment) throw notFound()
   if (impairment.kind === 'look-back') throw conflict('team.problem.lookBackAlwaysBars')
   if (impairment.disclosed) throw conflict('team.problem.disclosedAlready')
@@ -35,7 +35,7 @@ async function loadUndisclosed(tx: Tx, engagementId: string, key: string) {
 async function saveDisclosure(
   tx: Tx,
   {engagement, impairment}: Awaited<ReturnType<typeof loadUndisclosed>>,
-  {version, ...input}: Draft & Partial<Disclosure>,
+  {version, ...input}: Draft & Partial<ImpairmentDisclosureInput>,
   event: 'disclosure-drafted' | 'disclosed',
 ): Promise<string> {
   const {id: engagementId, unitId} = engagement
@@ -67,14 +67,14 @@ export async function discloseImpairment(
   tx: Tx,
   deps: Deps,
   {engagementId, key}: {engagementId: string; key: string},
-  {scan, signerChanges, ...input}: Disclosure & OriginalInput,
+  {scan, signerChanges, ...input}: ImpairmentDisclosureInput & OriginalInput,
 ): Promise<string> {
   const {engagement, impairment} = await loadUndisclosed(tx, engagementId, key)
   if (input.disclosedOn > tx.today) throw invalidField('disclosedOn', 'audit.problem.notYet')
   const subjectId = await saveDisclosure(tx, {engagement, impairment}, input, 'disclosed')
   engagements.tell(tx, engagement, 'impairment-disclosed', {after: {auditor: tx.actor.name, day: input.disclosedOn}})
-  await archiveIssued(tx, deps, disclosureMemo, subjectId, {on: input.disclosedOn})
+  await archiveIssuedDocument(tx, deps, disclosureMemo, subjectId, {on: input.disclosedOn})
   const record = {subject: 'Impairment', subjectId, unitId: engagement.unitId}
-  await attachOriginal(tx, deps, {kind: disclosureMemo.name, subjectId, record}, {scan, signerChanges})
+  await attachSignedOriginal(tx, deps, {kind: disclosureMemo.name, subjectId, record}, {scan, signerChanges})
   return subjectId
 }

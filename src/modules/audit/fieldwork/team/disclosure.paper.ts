@@ -1,19 +1,19 @@
 // The memorandum in which the head of the audit unit discloses an impairment to the governor.
 import {can, type Reader, rowById} from '#core'
 import {notFound} from '#lib'
-import {lines, officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, lastEdition, shippedBody} from '#services/documents'
+import {linesToBlocks, loadOfficeNames, formatOfficePosition} from '#services/approvals'
+import {type DocumentTemplate, findLastEditionNumber, shippedBody} from '#services/documents'
 import {withAgencyNameOn} from '../../agency.store.ts'
-import {memoToGovernor} from '../../memorandum.ts'
+import {buildMemoToGovernor} from '../../memorandum.ts'
 import {auditorNames} from '../../planning/auditor/auditor.store.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {isOver, workPhrase} from '../engagement/engagement.ts'
+import {isEngagementOver, formatAuditWorkPhrase} from '../engagement/engagement.ts'
 import {teamPath} from './team.ts'
 
 export const disclosurePrintPath = (engagementId: string, id: string): string =>
   `${teamPath(engagementId)}/impairments/${id}/print`
 
-const shipped = `
+const defaultWording = `
   ด้วยข้าพเจ้า {ชื่อ} {ตำแหน่ง} มีเหตุที่อาจกระทบต่อความเที่ยงธรรมในการปฏิบัติงาน{งานที่ปฏิบัติ} ของ{หน่วยรับตรวจ} งานที่ {เลขที่งาน} จึงขอเปิดเผยเหตุดังกล่าวและมาตรการที่ใช้รองรับ ดังนี้
   # เหตุที่อาจกระทบต่อความเที่ยงธรรม
   {เหตุ}
@@ -42,20 +42,20 @@ export const disclosureMemo: DocumentTemplate = {
     const body = shippedBody({
       kind: 'impairment-disclosure',
       unitId,
-      shipped,
-      required: {เหตุ: lines(row.what), มาตรการ: lines(row.safeguard)},
+      shipped: defaultWording,
+      required: {เหตุ: linesToBlocks(row.what), มาตรการ: linesToBlocks(row.safeguard)},
       optional: {
         ชื่อ: signerName,
-        ตำแหน่ง: postOf('unit-head', await officeNames(deps, db, unitId, day)),
+        ตำแหน่ง: formatOfficePosition('unit-head', await loadOfficeNames(deps, db, unitId, day)),
         เรื่องที่ตรวจสอบ: engagement.title,
-        งานที่ปฏิบัติ: workPhrase(engagement.title),
+        งานที่ปฏิบัติ: formatAuditWorkPhrase(engagement.title),
         หน่วยรับตรวจ: engagement.agencyName,
         เลขที่งาน: `${engagement.number}/${engagement.fiscalYear}`,
       },
     })
-    const title = `รายงานเหตุที่อาจกระทบต่อความเที่ยงธรรมในการ${workPhrase(engagement.title)}`
+    const title = `รายงานเหตุที่อาจกระทบต่อความเที่ยงธรรมในการ${formatAuditWorkPhrase(engagement.title)}`
     const details = {day, back: teamPath(engagement.id), letter: row.disclosureLetter, signerName}
-    return memoToGovernor(deps, db, {unitId, title, ...body}, details)
+    return buildMemoToGovernor(deps, db, {unitId, title, ...body}, details)
   },
   async requireAuthor(_, db, {ability}, id) {
     const read = await readDisclosure(db, id)
@@ -66,7 +66,7 @@ export const disclosureMemo: DocumentTemplate = {
     return {
       record: {subject: 'Impairment', subjectId: id, unitId},
       href: disclosurePrintPath(engagement.id, id),
-      stage: isOver(engagement) || (await lastEdition(db, disclosureMemo.name, id)) > 0 ? 'frozen' : 'draft',
+      stage: isEngagementOver(engagement) || (await findLastEditionNumber(db, disclosureMemo.name, id)) > 0 ? 'frozen' : 'draft',
     }
   },
   // Disclosures recorded by earlier releases are rendered from their record, because archiving them now would lose the

@@ -4,31 +4,31 @@ import {formatDay} from '#thai'
 import type {PageReader} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {kinPath} from './auditor-kin.ts'
-import {type Impairment, keyOf, personal} from './impairment.ts'
+import {type Impairment, impairmentKey, personalReasonMessage} from './impairment.ts'
 
 /**
  * The context for showing impairments. `open` is true while the engagement can still be changed, and `ownId` is the
  * user's official id.
  */
-export type ImpairmentPlace = {engagement: EngagementRow; address: string; open: boolean; ownId: string | null}
+export type ImpairmentRowContext = {engagement: EngagementRow; address: string; open: boolean; ownId: string | null}
 
-export const impairmentRows = (all: readonly Impairment[], place: ImpairmentPlace, reader: PageReader) =>
-  all.map((impairment) => rowOf(impairment, place, reader))
+export const impairmentRows = (all: readonly Impairment[], place: ImpairmentRowContext, reader: PageReader) =>
+  all.map((impairment) => buildImpairmentRow(impairment, place, reader))
 
-function rowOf(impairment: Impairment, {engagement, address: path, open, ownId}: ImpairmentPlace, reader: PageReader) {
+function buildImpairmentRow(impairment: Impairment, {engagement, address: path, open, ownId}: ImpairmentRowContext, reader: PageReader) {
   const {ability, lang, t} = reader
   const {officialId, kind, message, disclosed, bars, row} = impairment
   const whose = {officialId, unitId: engagement.unitId}
   const may = (action: Action<'Impairment' | 'AuditorKin'>, subject: 'Impairment' | 'AuditorKin' = 'Impairment') =>
     can(ability, action, subject, whose)
   // Only the auditor concerned, the chief audit executive and the governor may see the text of a declaration.
-  const reason = kind !== 'declared' || may('read') ? message : personal
+  const reason = kind !== 'declared' || may('read') ? message : personalReasonMessage
   const shown = kind === 'kin' && !may('read', 'AuditorKin') ? 'declared' : kind
   const isOwn = open && officialId === ownId
   const mayDisclose = isOwn && kind !== 'look-back' && !disclosed && may('disclose')
   const mayPrint = disclosed ? may('read') : mayDisclose && Boolean(row?.safeguard)
   return {
-    kind: t(`team.kind.${reason === personal && shown === 'declared' ? 'personal' : shown}`),
+    kind: t(`team.kind.${reason === personalReasonMessage && shown === 'declared' ? 'personal' : shown}`),
     text: t(reason.key, reason.values),
     state: bars
       ? {label: t('team.bars'), tone: 'attention'}
@@ -48,15 +48,15 @@ function rowOf(impairment: Impairment, {engagement, address: path, open, ownId}:
       isOwn && kind === 'declared' && row && row.endedOn === null && may('declare')
         ? `${path}/impairments/${row.id}/end`
         : null,
-    draft: mayDisclose ? `${path}/impairments/${keyOf(impairment)}/draft` : null,
-    disclose: mayDisclose ? `${path}/impairments/${keyOf(impairment)}/disclosure` : null,
+    draft: mayDisclose ? `${path}/impairments/${impairmentKey(impairment)}/draft` : null,
+    disclose: mayDisclose ? `${path}/impairments/${impairmentKey(impairment)}/disclosure` : null,
     mistake: isOwn && row && may('declare') ? `${path}/impairments/${row.id}/mistake` : null,
     print: mayPrint && row ? `${path}/impairments/${row.id}/print` : null,
   }
 }
 
 /** Builds the warning row for a possible conflict of interest that another module has recorded. */
-export const privateTieRow = (t: PageReader['t']) => ({
+export const possibleConflictRow = (t: PageReader['t']) => ({
   kind: t('team.kind.personal'),
   text: t('interest.tied.declare'),
   state: {label: t('team.warns'), tone: 'info'},

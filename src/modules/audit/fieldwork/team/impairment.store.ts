@@ -1,10 +1,10 @@
 // Loads the records from which impairments are derived, with one query for any number of auditors.
 import {sql} from 'kysely'
 import {type Reader, withEvents} from '#core'
-import {holders} from '#services/accounts'
+import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import type {ImpairmentTable} from '../engagement/tables.ts'
-import {findImpairments, type Impairment, type ImpairmentOf, type ImpairmentRecords} from './impairment.ts'
+import {findImpairments, type Impairment, type EngagementForImpairments, type ImpairmentRecords} from './impairment.ts'
 
 export type {Impairment} from './impairment.ts'
 
@@ -23,42 +23,42 @@ export const impairments = withEvents('impairment', {
 })
 
 /** Lists the declared and detected impairments of the given officials in an engagement, as of a date. */
-export async function impairmentsOf(
+export async function listImpairments(
   db: Reader,
-  engagement: ImpairmentOf,
+  engagement: EngagementForImpairments,
   officialIds: readonly string[],
   today: Day,
 ): Promise<Impairment[]> {
-  const [found = []] = await impairmentsInEach(db, [engagement], officialIds, today)
+  const [found = []] = await listImpairmentsPerEngagement(db, [engagement], officialIds, today)
   return found
 }
 
 /** Lists the officials' impairments for each of several engagements, in the order given, with one query. */
-export async function impairmentsInEach(
+export async function listImpairmentsPerEngagement(
   db: Reader,
-  engagements: readonly ImpairmentOf[],
+  engagements: readonly EngagementForImpairments[],
   officialIds: readonly string[],
   today: Day,
 ): Promise<Impairment[][]> {
-  const records = await impairmentRecords(db, engagements, officialIds, today)
+  const records = await loadImpairmentRecords(db, engagements, officialIds, today)
   return engagements.map((engagement) => findImpairments(records(engagement), engagement, today))
 }
 
 /**
  * Loads the source records for impairments and returns a lookup by engagement, for callers that evaluate many dates.
  */
-export async function impairmentRecords(
+export async function loadImpairmentRecords(
   db: Reader,
-  engagements: readonly ImpairmentOf[],
+  engagements: readonly EngagementForImpairments[],
   officialIds: readonly string[],
   today: Day,
-): Promise<(engagement: ImpairmentOf) => ImpairmentRecords> {
+): Promise<(engagement: EngagementForImpairments) => ImpairmentRecords> {
   const isNeeded = officialIds.length > 0 && engagements.length > 0
-  const found = isNeeded ? await foundOf(db, engagements, officialIds, today) : []
-  return (engagement) => recordsOf(found, engagement)
+  const found = isNeeded ? await selectSourceRows(db, engagements, officialIds, today) : []
+  return (engagement) => groupSourceRows(found, engagement)
 }
 
-function recordsOf(found: readonly Found[], engagement: ImpairmentOf): ImpairmentRecords {
+function groupSourceRows(found: readonly SourceRow[], engagement: EngagementForImpairments): ImpairmentRecords {
   const of = (kind: Kind) => found.filter((each) => each.kind === kind)
   return {
     postings: of('posting').map(({officialId, reference, what, note, fromDay}) => ({
@@ -102,7 +102,7 @@ function recordsOf(found: readonly Found[], engagement: ImpairmentOf): Impairmen
     chiefs: of('chief').map(({officialId}) => officialId),
     rows: of('impairment')
       .filter(({engagementId}) => engagementId === engagement.id)
-      .map((row) => impairmentIn(row, engagement.id))
+      .map((row) => toImpairmentRow(row, engagement.id))
       .sort((a, b) => (a.id < b.id ? -1 : 1)),
   }
 }
@@ -110,7 +110,7 @@ function recordsOf(found: readonly Found[], engagement: ImpairmentOf): Impairmen
 type Kind = 'impairment' | 'posting' | 'unit' | 'duty' | 'kin' | 'advised' | 'slot' | 'chief'
 
 /** A row of the combined query for impairment source records. Columns that its `kind` does not use are null. */
-type Found = {
+type SourceRow = {
   kind: Kind
   officialId: string
   reference: string
@@ -119,10 +119,10 @@ type Found = {
   other: string | null
   fromDay: Day | null
   toDay: Day | null
-} & {[own in Own]: ImpairmentTable[own] | null}
+} & {[own in ImpairmentColumn]: ImpairmentTable[own] | null}
 
 /** The columns of the combined query that are set only for rows of the `impairment` table. */
-const ownColumns = [
+const impairmentColumns = [
   'engagementId',
   'endReason',
   'disclosedOn',
@@ -132,12 +132,12 @@ const ownColumns = [
   'recordedAt',
   'recordedByName',
 ] as const satisfies (keyof ImpairmentTable)[]
-type Own = (typeof ownColumns)[number]
+type ImpairmentColumn = (typeof impairmentColumns)[number]
 
-const own = sql.join(ownColumns.map((column) => sql`${sql.ref(`it.${column}`)} as ${sql.ref(column)}`))
-const noneOfThem = sql.join(ownColumns.map(() => sql.lit(null)))
+const impairmentColumnsSql = sql.join(impairmentColumns.map((column) => sql`${sql.ref(`it.${column}`)} as ${sql.ref(column)}`))
+const nullColumnsSql = sql.join(impairmentColumns.map(() => sql.lit(null)))
 
-const impairmentIn = (row: Found, engagementId: string): ImpairmentTable => ({
+const toImpairmentRow = (row: SourceRow, engagementId: string): ImpairmentTable => ({
   id: row.other ?? '',
   engagementId,
   officialId: row.officialId,
@@ -156,15 +156,15 @@ const impairmentIn = (row: Found, engagementId: string): ImpairmentTable => ({
   recordedByName: row.recordedByName ?? '',
 })
 
-async function foundOf(
+async function selectSourceRows(
   db: Reader,
-  engagements: readonly ImpairmentOf[],
+  engagements: readonly EngagementForImpairments[],
   officialIds: readonly string[],
   today: Day,
-): Promise<Found[]> {
+): Promise<SourceRow[]> {
   const all = (column: 'id' | 'agencyId' | 'unitId') => sql.join([...new Set(engagements.map((each) => each[column]))])
   const officials = sql.join(officialIds)
-  const {rows} = await sql<Found>`
+  const {rows} = await sql<SourceRow>`
     with recursive concerned (unit_id) as (
       select unit.id from unit where unit.id in (${all('agencyId')})
       union
@@ -174,34 +174,34 @@ async function foundOf(
       where unit_state.superseded_at is null and unit_state.unit_id not in (${all('unitId')})
     )
     select 'impairment' as kind, it.official_id as official_id, it.reference as reference, it.what as what,
-      it.kind as note, it.id as other, it.declared_on as from_day, it.ended_on as to_day, ${own}
+      it.kind as note, it.id as other, it.declared_on as from_day, it.ended_on as to_day, ${impairmentColumnsSql}
     from impairment it where it.engagement_id in (${all('id')}) and it.official_id in (${officials})
       and it.withdrawn_reason is null
     union all
-    select 'posting', it.official_id, it.unit_id, it.position_title, unit.name, null, it.valid_from, null, ${noneOfThem}
+    select 'posting', it.official_id, it.unit_id, it.position_title, unit.name, null, it.valid_from, null, ${nullColumnsSql}
     from official_posting it join unit on unit.id = it.unit_id
     where it.official_id in (${officials}) and it.superseded_at is null
     union all
-    select 'unit', null, it.unit_id, it.parent_id, it.reports_to_id, it.merged_into_id, it.valid_from, null, ${noneOfThem}
+    select 'unit', null, it.unit_id, it.parent_id, it.reports_to_id, it.merged_into_id, it.valid_from, null, ${nullColumnsSql}
     from unit_state it join concerned on concerned.unit_id = it.unit_id where it.superseded_at is null
     union all
-    select 'duty', it.official_id, it.id, it.what, it.kind, it.agency_id, it.from_day, it.to_day, ${noneOfThem}
+    select 'duty', it.official_id, it.id, it.what, it.kind, it.agency_id, it.from_day, it.to_day, ${nullColumnsSql}
     from auditor_duty it where it.official_id in (${officials})
     union all
-    select 'kin', it.official_id, it.id, null, it.agency_id, null, null, it.ended_on, ${noneOfThem}
+    select 'kin', it.official_id, it.id, null, it.agency_id, null, null, it.ended_on, ${nullColumnsSql}
     from auditor_kin it where it.official_id in (${officials}) and it.withdrawn_reason is null
     union all
     select 'advised', it.official_id, given.id, given.title, given.agency_id, null, it.from_day,
-      coalesce(it.to_day, given.closed_on), ${noneOfThem}
+      coalesce(it.to_day, given.closed_on), ${nullColumnsSql}
     from engagement_member it join engagement given on given.id = it.engagement_id
     where it.official_id in (${officials}) and given.kind = 'consulting' and given.state <> 'cancelled'
     union all
-    select 'slot', null, it.engagement_id, null, null, null, min(it.from_day), null, ${noneOfThem}
+    select 'slot', null, it.engagement_id, null, null, null, min(it.from_day), null, ${nullColumnsSql}
     from engagement_slot it where it.engagement_id in (${all('id')}) group by it.engagement_id
     union all
-    select 'chief', it.official_id, it.id, null, null, null, null, null, ${noneOfThem}
+    select 'chief', it.official_id, it.id, null, null, null, null, null, ${nullColumnsSql}
     from account it
-    where it.official_id in (${officials}) and it.id in ${holders(db, ['chief-auditor'], today)}`.execute(db)
+    where it.official_id in (${officials}) and it.id in ${selectRoleHolders(db, ['chief-auditor'], today)}`.execute(db)
   return rows
 }
 

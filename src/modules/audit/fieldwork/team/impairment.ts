@@ -6,7 +6,7 @@ import {addDays, addMonths, type Day} from '#thai'
 import {incompatibleDuties} from '../../planning/auditor/auditor.ts'
 import type {AuditorDutyTable} from '../../tables.ts'
 import type {AuditorKinTable, EngagementTable, ImpairmentKind, ImpairmentTable} from '../engagement/tables.ts'
-import {type UnitState, unitsConcerned} from './units-concerned.ts'
+import {type UnitState, findUnitsCoveredByAudit} from './units-concerned.ts'
 
 /**
  * An impairment of an auditor in an engagement. If `bars` is true, the auditor may neither join nor stay on the team.
@@ -36,7 +36,7 @@ export type Posting = {
 }
 
 /** An official's time on the team of a consulting engagement. */
-type Advised = {
+type ConsultingMembership = {
   officialId: string
   engagementId: string
   title: string
@@ -54,50 +54,50 @@ export type ImpairmentRecords = {
   units: UnitState[]
   duties: Pick<AuditorDutyTable, 'id' | 'officialId' | 'kind' | 'what' | 'agencyId' | 'fromDay' | 'toDay'>[]
   kin: Pick<AuditorKinTable, 'id' | 'officialId' | 'agencyId' | 'endedOn'>[]
-  advised: Advised[]
+  advised: ConsultingMembership[]
   firstSlot: Day | null
   chiefs: string[]
   /** The stored declarations and disclosures for this engagement. */
   rows: ImpairmentTable[]
 }
 
-export type ImpairmentOf = Pick<EngagementTable, 'id' | 'agencyId' | 'startedOn' | 'unitId' | 'kind'>
+export type EngagementForImpairments = Pick<EngagementTable, 'id' | 'agencyId' | 'startedOn' | 'unitId' | 'kind'>
 
 /**
  * The one-year cooling-off window. It runs from `since`, a year before the engagement's `start`, to `until`. Auditors
  * who worked at the agency in this window would audit their own work.
  */
-type Window = {since: Day; start: Day; until: Day}
+type CoolingOffWindow = {since: Day; start: Day; until: Day}
 
-type Found = Pick<Impairment, 'officialId' | 'kind' | 'reference' | 'message'> & {warns?: true}
+type DetectedImpairment = Pick<Impairment, 'officialId' | 'kind' | 'reference' | 'message'> & {warns?: true}
 
 /** All impairments of these officials on a day, those they declared first. */
-export function findImpairments(records: ImpairmentRecords, engagement: ImpairmentOf, day: Day): Impairment[] {
-  const window = windowOf(engagement, records.firstSlot, day)
-  const concerned = unitsConcerned(records.units, engagement, window.since, window.until)
+export function findImpairments(records: ImpairmentRecords, engagement: EngagementForImpairments, day: Day): Impairment[] {
+  const window = coolingOffWindow(engagement, records.firstSlot, day)
+  const concerned = findUnitsCoveredByAudit(records.units, engagement, window.since, window.until)
   const found = [
-    ...lookBacks(records.postings, concerned, window),
-    ...duties(records.duties, concerned, window),
-    ...kin(records.kin, concerned, window),
-    ...(engagement.kind === 'consulting' ? [] : advice(records.advised, concerned, engagement, window)),
+    ...findPostingImpairments(records.postings, concerned, window),
+    ...findDutyImpairments(records.duties, concerned, window),
+    ...findKinImpairments(records.kin, concerned, window),
+    ...(engagement.kind === 'consulting' ? [] : findConsultingImpairments(records.advised, concerned, engagement, window)),
   ]
   const declared = records.rows.filter(({kind, endedOn}) => kind === 'declared' && (endedOn === null || endedOn >= day))
-  return [...declared.map((row) => ofRow(row, records)), ...found.map((each) => ofRecord(each, records))]
+  return [...declared.map((row) => fromDeclaration(row, records)), ...found.map((each) => fromDetected(each, records))]
 }
 
 /**
  * Calculates the cooling-off window, from twelve months before the engagement's start until `day` or the start,
  * whichever is later. The start is the actual date, or else the first scheduled date, or else `day`.
  */
-export function windowOf({startedOn}: Pick<EngagementTable, 'startedOn'>, firstSlot: Day | null, day: Day): Window {
+export function coolingOffWindow({startedOn}: Pick<EngagementTable, 'startedOn'>, firstSlot: Day | null, day: Day): CoolingOffWindow {
   const start = startedOn ?? firstSlot ?? day
   return {since: addMonths(start, -12), start, until: start > day ? start : day}
 }
 
-const isWithin = ({since, until}: Window, from: Day | null, to: Day | null): boolean =>
+const isWithin = ({since, until}: CoolingOffWindow, from: Day | null, to: Day | null): boolean =>
   (from === null || from <= until) && (to === null || to >= since)
 
-function lookBacks(postings: readonly Posting[], concerned: ReadonlySet<string>, window: Window): Found[] {
+function findPostingImpairments(postings: readonly Posting[], concerned: ReadonlySet<string>, window: CoolingOffWindow): DetectedImpairment[] {
   const byOfficial = Map.groupBy(postings, ({officialId}) => officialId)
   return [...byOfficial].flatMap(([officialId, rows]) => {
     const own = [...rows].sort((a, b) => ((a.validFrom ?? '') < (b.validFrom ?? '') ? -1 : 1))
@@ -108,7 +108,7 @@ function lookBacks(postings: readonly Posting[], concerned: ReadonlySet<string>,
       if (concerned.has(posting.unitId) && isWithin(window, posting.validFrom, until))
         last.set(posting.unitId, {posting, until})
     }
-    return [...last.values()].map(({posting, until}): Found => {
+    return [...last.values()].map(({posting, until}): DetectedImpairment => {
       const {unitId, unitName, positionTitle} = posting
       const values = {unit: unitName, post: positionTitle ?? '', start: window.start, until: until ?? ''}
       const key = until === null || until >= window.until ? 'team.impairment.postedStill' : 'team.impairment.posted'
@@ -122,26 +122,26 @@ function lookBacks(postings: readonly Posting[], concerned: ReadonlySet<string>,
  * everywhere if it names no agency. A committee seat is only a warning. Duties forbidden to all auditors are checked
  * elsewhere, regardless of the engagement.
  */
-const duties = (all: ImpairmentRecords['duties'], concerned: ReadonlySet<string>, window: Window): Found[] =>
+const findDutyImpairments = (all: ImpairmentRecords['duties'], concerned: ReadonlySet<string>, window: CoolingOffWindow): DetectedImpairment[] =>
   all
     .filter(({agencyId}) => agencyId === null || concerned.has(agencyId))
     .filter(({fromDay, toDay}) => isWithin(window, fromDay, toDay))
-    .map(({id, officialId, kind, what, fromDay, toDay}): Found => {
+    .map(({id, officialId, kind, what, fromDay, toDay}): DetectedImpairment => {
       const incompatible = incompatibleDuties.some((each) => each === kind)
       const key = `team.impairment.${incompatible ? 'duty' : 'committee'}${toDay === null ? 'Still' : ''}`
       const values = {what, from: fromDay, until: toDay ?? ''}
       return {officialId, kind: 'duty', reference: id, message: {key, values}, ...(incompatible ? {} : {warns: true})}
     })
 
-const kin = (all: ImpairmentRecords['kin'], concerned: ReadonlySet<string>, {start}: Window): Found[] =>
+const findKinImpairments = (all: ImpairmentRecords['kin'], concerned: ReadonlySet<string>, {start}: CoolingOffWindow): DetectedImpairment[] =>
   all
     .filter(({agencyId, endedOn}) => concerned.has(agencyId) && (endedOn === null || endedOn >= start))
-    .map(({id, officialId}) => ({officialId, kind: 'kin', reference: id, message: personal}))
+    .map(({id, officialId}) => ({officialId, kind: 'kin', reference: id, message: personalReasonMessage}))
 
 /** The generic message that other users see in place of an impairment's private details. */
-export const personal: Message = {key: 'team.impairment.personal'}
+export const personalReasonMessage: Message = {key: 'team.impairment.personal'}
 
-const advice = (all: readonly Advised[], concerned: ReadonlySet<string>, {id}: ImpairmentOf, window: Window): Found[] =>
+const findConsultingImpairments = (all: readonly ConsultingMembership[], concerned: ReadonlySet<string>, {id}: EngagementForImpairments, window: CoolingOffWindow): DetectedImpairment[] =>
   all
     .filter(
       ({engagementId, agencyId, fromDay, toDay}) =>
@@ -157,7 +157,7 @@ const advice = (all: readonly Advised[], concerned: ReadonlySet<string>, {id}: I
       },
     }))
 
-const ofRow = (row: ImpairmentTable, {chiefs}: ImpairmentRecords): Impairment => ({
+const fromDeclaration = (row: ImpairmentTable, {chiefs}: ImpairmentRecords): Impairment => ({
   officialId: row.officialId,
   kind: 'declared',
   reference: null,
@@ -170,7 +170,7 @@ const ofRow = (row: ImpairmentTable, {chiefs}: ImpairmentRecords): Impairment =>
 
 const thai = translator('th')
 
-function ofRecord({warns, ...found}: Found, {rows, chiefs}: ImpairmentRecords): Impairment {
+function fromDetected({warns, ...found}: DetectedImpairment, {rows, chiefs}: ImpairmentRecords): Impairment {
   const {officialId, kind, reference, message} = found
   const row =
     rows.findLast((each) => each.officialId === officialId && each.kind === kind && each.reference === reference) ??
@@ -184,18 +184,18 @@ function ofRecord({warns, ...found}: Found, {rows, chiefs}: ImpairmentRecords): 
  * Returns the key that identifies an impairment in a URL: the declaration's id, or the type and source record of a
  * detected impairment.
  */
-export const keyOf = ({kind, reference, row}: Pick<Impairment, 'kind' | 'reference' | 'row'>): string =>
+export const impairmentKey = ({kind, reference, row}: Pick<Impairment, 'kind' | 'reference' | 'row'>): string =>
   kind === 'declared' ? (row?.id ?? '') : `${kind}.${reference}`
 
-type Of = {impairments: readonly Pick<Impairment, 'officialId' | 'kind' | 'bars' | 'disclosed'>[]}
+type WithImpairments = {impairments: readonly Pick<Impairment, 'officialId' | 'kind' | 'bars' | 'disclosed'>[]}
 
 /** For the report: how many members of the team worked at the agency within a year before the audit. */
-export const auditorsWithinLookBack = ({impairments}: Of): number =>
+export const countAuditorsWithinLookBack = ({impairments}: WithImpairments): number =>
   new Set(impairments.filter(({kind}) => kind === 'look-back').map(({officialId}) => officialId)).size
 
 /**
  * Counts the team's impairments that bar an auditor and have not been disclosed to the governor, for the report's
  * compliance facts.
  */
-export const impairmentsUndisclosed = ({impairments}: Of): number =>
+export const countUndisclosedImpairments = ({impairments}: WithImpairments): number =>
   impairments.filter(({bars, disclosed}) => bars && !disclosed).length

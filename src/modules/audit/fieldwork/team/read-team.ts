@@ -1,16 +1,16 @@
 // Reads the team of an engagement for its page, with a constant number of queries.
 import {type Ability, can, type Deps, type Reader} from '#core'
-import {tiedTo} from '#services/interests'
+import {findConflictedPeople} from '#services/interests'
 import type {Day} from '#thai'
 import {type AuditorRow, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {isOver} from '../engagement/engagement.ts'
+import {isEngagementOver} from '../engagement/engagement.ts'
 import {type EngagementFile, readEngagementFile} from '../engagement/read-engagement.ts'
-import {impairmentsOf} from './impairment.store.ts'
+import {listImpairments} from './impairment.store.ts'
 import type {Impairment} from './impairment.ts'
-import {membersOf, preparersOf} from './team.store.ts'
+import {listTeamMemberships, mapPreparersToOfficials} from './team.store.ts'
 
-export type TeamRead = {
+export type TeamPageData = {
   engagement: EngagementRow
   file: EngagementFile
   /** The auditors who can be assigned: those of the unit that the reader may see. */
@@ -23,7 +23,7 @@ export type TeamRead = {
   affirmed: Map<string, Day>
 }
 
-export async function readTeam(db: Reader, ability: Ability, engagement: EngagementRow, today: Day): Promise<TeamRead> {
+export async function readTeam(db: Reader, ability: Ability, engagement: EngagementRow, today: Day): Promise<TeamPageData> {
   const {id, unitId} = engagement
   const inspects = can(ability, 'read', 'AuditUnit', {id: unitId, unitId})
   const auditors = inspects ? (await visibleAuditors(db, ability)).filter((each) => each.unitId === unitId) : []
@@ -32,10 +32,10 @@ export async function readTeam(db: Reader, ability: Ability, engagement: Engagem
     engagement,
     file: await readEngagementFile(db, engagement, today),
     auditors,
-    impairments: await impairmentsOf(db, engagement, ids, today),
-    preparers: await preparersOf(db, id),
+    impairments: await listImpairments(db, engagement, ids, today),
+    preparers: await mapPreparersToOfficials(db, id),
     affirmed: new Map(
-      (await membersOf(db, id)).flatMap((it) => (it.affirmedOn ? [[it.officialId, it.affirmedOn]] : [])),
+      (await listTeamMemberships(db, id)).flatMap((it) => (it.affirmedOn ? [[it.officialId, it.affirmedOn]] : [])),
     ),
   }
 }
@@ -44,23 +44,23 @@ export async function readTeam(db: Reader, ability: Ability, engagement: Engagem
  * Returns the ids of the auditors with a possible conflict of interest at the agency. Such a conflict bars an auditor
  * only once declared as an impairment.
  */
-export const tiedAuditors = async (deps: Deps, engagement: EngagementRow, auditors: readonly AuditorRow[]) =>
-  isOver(engagement)
+export const findAuditorsWithPossibleConflict = async (deps: Deps, engagement: EngagementRow, auditors: readonly AuditorRow[]) =>
+  isEngagementOver(engagement)
     ? new Set<string>()
-    : tiedTo(
+    : findConflictedPeople(
         deps,
         auditors.map(({id}) => ({id, officialId: id})),
         {agencyId: engagement.agencyId},
       )
 
 /** The counts of a team member's unfinished procedures, draft working papers and remaining schedule slots. */
-export type LeftOpen = {procedures: number; papers: number; slots: number}
+export type UnfinishedWorkCounts = {procedures: number; papers: number; slots: number}
 
-export function leftOpenBy(
-  {file, preparers}: Pick<TeamRead, 'file' | 'preparers'>,
+export function countMemberUnfinishedWork(
+  {file, preparers}: Pick<TeamPageData, 'file' | 'preparers'>,
   officialId: string,
   day: Day,
-): LeftOpen {
+): UnfinishedWorkCounts {
   const begun = new Set(file.papers.map(({procedureId}) => procedureId))
   return {
     procedures: file.procedures.filter(

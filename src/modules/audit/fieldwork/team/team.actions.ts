@@ -1,23 +1,23 @@
 // Actions on an engagement's team: adding and removing members, changing the lead, appointing peer reviewers, and
 // declaring impairments.
 
-import {type Actor, assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
+import {type Actor, assertUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
-import {requireStaying} from '#modules/personnel'
-import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
+import {assertOfficialStays} from '#modules/personnel'
+import {findOpenAccountId, endGrantsOverRecord, grantRoleOverRecord} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import {field} from '#web'
 import {auditorNames, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
-import {engagementFor} from '../engagement/engagement.actions.ts'
+import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
-import {requirePerson} from '../stage/sign-tick.ts'
-import {impairments, impairmentsOf} from './impairment.store.ts'
-import {endDeparted} from './join-team.ts'
-import type {NewMember, NewPeer} from './team.fields.ts'
-import {hasSignedOff, members, membersOf, officialOfAccount, peers, peersOf, preparersOf} from './team.store.ts'
-import {isOn, isOnFrom, type memberRoles, overlaps} from './team.ts'
+import {assertNotApiToken} from '../stage/sign-tick.ts'
+import {impairments, listImpairments} from './impairment.store.ts'
+import {endDepartedMemberships} from './join-team.ts'
+import type {NewTeamMember, NewPeer} from './team.fields.ts'
+import {hasSignedOff, engagementMembers, listTeamMemberships, officialOfAccount, engagementPeers, listEngagementPeers, mapPreparersToOfficials} from './team.store.ts'
+import {isMembershipActiveOn, isActiveOnOrAfter, type memberRoles, membershipsOverlap} from './team.ts'
 
 type MemberRole = (typeof memberRoles)[number]
 
@@ -26,29 +26,29 @@ type MemberRole = (typeof memberRoles)[number]
  * @throws Refusal invalid at `officialId`: not an auditor of this unit, on the team already, or barred, with the
  * reason; at `role`: the team has a lead
  */
-export async function assignMember(tx: Tx, id: string, input: NewMember): Promise<void> {
-  const row = await engagementFor(tx, id, 'lead', null)
-  const {auditor, problems} = await candidate(tx, row, input.officialId, input.fromDay)
-  if (input.role === 'lead') await endDeparted(tx, row, input.fromDay)
-  const team = (await membersOf(tx.db, id)).filter((member) => isOnFrom(member, input.fromDay))
+export async function assignTeamMember(tx: Tx, id: string, input: NewTeamMember): Promise<void> {
+  const row = await lockOpenEngagement(tx, id, 'lead', null)
+  const {auditor, problems} = await loadCandidate(tx, row, input.officialId, input.fromDay)
+  if (input.role === 'lead') await endDepartedMemberships(tx, row, input.fromDay)
+  const team = (await listTeamMemberships(tx.db, id)).filter((member) => isActiveOnOrAfter(member, input.fromDay))
   if (team.some(({officialId}) => officialId === auditor.id))
     problems.push({field: 'officialId', message: {key: 'team.problem.memberAlready'}})
   if (input.role === 'lead' && team.some(({role}) => role === 'lead'))
     problems.push({field: 'role', message: {key: 'team.problem.leadAlready'}})
   if (problems.length > 0) throw invalid(problems)
   const after = {auditor: fullName(auditor)}
-  await members.add(tx, {engagementId: id, ...input}, 'member-assigned', {unitId: row.unitId, after})
+  await engagementMembers.add(tx, {engagementId: id, ...input}, 'member-assigned', {unitId: row.unitId, after})
 }
 
 /**
  * Loads a candidate for the team, with a validation error for each impairment that bars the candidate.
  * @throws Refusal invalid at `officialId`: the official is not an auditor of this unit on that date
  */
-async function candidate(tx: Tx, row: EngagementTable, officialId: string, day: Day) {
+async function loadCandidate(tx: Tx, row: EngagementTable, officialId: string, day: Day) {
   const auditor = await visibleAuditor(tx.db, tx.ability, officialId)
   if (!auditor || auditor.unitId !== row.unitId) throw invalidField('officialId', 'schedule.problem.notInService')
-  await requireStaying(tx.db, 'officialId', {officialId, unitId: row.unitId, name: fullName(auditor)}, day)
-  const problems: Problem[] = (await impairmentsOf(tx.db, row, [auditor.id], tx.today))
+  await assertOfficialStays(tx.db, 'officialId', {officialId, unitId: row.unitId, name: fullName(auditor)}, day)
+  const problems: Problem[] = (await listImpairments(tx.db, row, [auditor.id], tx.today))
     .filter(({bars}) => bars)
     .map(({message}) => ({
       field: 'officialId',
@@ -62,37 +62,37 @@ async function candidate(tx: Tx, row: EngagementTable, officialId: string, day: 
  * new member.
  * @throws Refusal as `assignTeamMember`
  */
-export async function ensureMember(
+export async function ensureTeamMember(
   tx: Tx,
   id: string,
   officialId: string,
   fromDay: Day,
 ): Promise<EngagementMemberTable> {
-  const {problems} = await candidate(tx, await engagementFor(tx, id, 'lead', null), officialId, fromDay)
+  const {problems} = await loadCandidate(tx, await lockOpenEngagement(tx, id, 'lead', null), officialId, fromDay)
   if (problems.length > 0) throw invalid(problems)
   const place = async () =>
-    (await membersOf(tx.db, id)).findLast((it) => it.officialId === officialId && isOnFrom(it, fromDay))
-  if (!(await place())) await assignMember(tx, id, {officialId, role: 'member', fromDay})
+    (await listTeamMemberships(tx.db, id)).findLast((it) => it.officialId === officialId && isActiveOnOrAfter(it, fromDay))
+  if (!(await place())) await assignTeamMember(tx, id, {officialId, role: 'member', fromDay})
   return orNotFound(await place())
 }
 
 /** Makes a member the lead from a day. The previous lead stays as a member. @throws Refusal conflict: changed meanwhile */
-export async function changeLead(
+export async function changeTeamLead(
   tx: Tx,
   id: string,
   memberId: string,
   {version}: {version: number},
   day: Day = tx.today,
 ): Promise<void> {
-  const row = await engagementFor(tx, id, 'lead', null)
-  const chosen = await members.locked(tx, memberId, version, {engagementId: id})
-  if (chosen.role === 'lead' || !isOn(chosen, day)) throw conflict('refusal.changed')
-  await candidate(tx, row, chosen.officialId, day)
-  await endDeparted(tx, row, day)
-  const leads = (await membersOf(tx.db, id)).filter((member) => member.role === 'lead' && isOnFrom(member, day))
-  for (const lead of leads) await standAs(tx, lead, 'member', day)
-  await standAs(tx, chosen, 'lead', day)
-  const names = await namesOf(tx, [chosen, ...leads])
+  const row = await lockOpenEngagement(tx, id, 'lead', null)
+  const chosen = await engagementMembers.locked(tx, memberId, version, {engagementId: id})
+  if (chosen.role === 'lead' || !isMembershipActiveOn(chosen, day)) throw conflict('refusal.changed')
+  await loadCandidate(tx, row, chosen.officialId, day)
+  await endDepartedMemberships(tx, row, day)
+  const leads = (await listTeamMemberships(tx.db, id)).filter((member) => member.role === 'lead' && isActiveOnOrAfter(member, day))
+  for (const lead of leads) await changeMemberRole(tx, lead, 'member', day)
+  await changeMemberRole(tx, chosen, 'lead', day)
+  const names = await loadMemberNames(tx, [chosen, ...leads])
   engagements.tell(tx, row, 'lead-changed', {
     before: {auditor: leads.map(({officialId}) => names.get(officialId)).join(', ') || null},
     after: {auditor: names.get(chosen.officialId) ?? null},
@@ -100,28 +100,28 @@ export async function changeLead(
 }
 
 /** Changes a member's team role from the given date. The earlier role stays on record. */
-async function standAs(tx: Tx, member: EngagementMemberTable, role: MemberRole, day: Day): Promise<void> {
+async function changeMemberRole(tx: Tx, member: EngagementMemberTable, role: MemberRole, day: Day): Promise<void> {
   const {engagementId, officialId, fromDay, toDay} = member
   const isNew = fromDay >= day
-  await members.update(tx, member, isNew ? {role} : {toDay: addDays(day, -1)})
-  if (!isNew) await members.insert(tx, {engagementId, officialId, role, fromDay: day, toDay})
+  await engagementMembers.update(tx, member, isNew ? {role} : {toDay: addDays(day, -1)})
+  if (!isNew) await engagementMembers.insert(tx, {engagementId, officialId, role, fromDay: day, toDay})
 }
 
 /**
  * Ends a team membership on `toDay`, with a reason. The member's working papers and signatures are kept.
  * @throws Refusal invalid at `toDay`
  */
-export async function removeMember(
+export async function removeTeamMember(
   tx: Tx,
   id: string,
   memberId: string,
   {toDay, reason, version}: {toDay: Day; reason: string; version: number},
 ): Promise<void> {
-  const row = await engagementFor(tx, id, 'lead', null)
-  const member = await members.locked(tx, memberId, version, {engagementId: id})
+  const row = await lockOpenEngagement(tx, id, 'lead', null)
+  const member = await engagementMembers.locked(tx, memberId, version, {engagementId: id})
   if (toDay < member.fromDay) throw invalidField('toDay', 'audit.problem.endsBeforeItBegins')
-  const after = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
-  await members.change(tx, member, {toDay, reason}, 'member-removed', {unitId: row.unitId, after, reason})
+  const after = {auditor: (await loadMemberNames(tx, [member])).get(member.officialId) ?? null}
+  await engagementMembers.change(tx, member, {toDay, reason}, 'member-removed', {unitId: row.unitId, after, reason})
 }
 
 type MemberDays = {fromDay: Day; toDay: Day | null; reason: string}
@@ -130,18 +130,18 @@ type MemberDays = {fromDay: Day; toDay: Day | null; reason: string}
  * Corrects the dates of a team membership.
  * @throws Refusal invalid at `fromDay`: the auditor would be on the team twice, or the team would have two leads
  */
-export const memberCorrection = members.correction({
-  parent: (tx, id) => engagementFor(tx, id, 'lead', null),
+export const teamMemberCorrection = engagementMembers.correction({
+  parent: (tx, id) => lockOpenEngagement(tx, id, 'lead', null),
   async apply(tx, member, {reason, ...days}: MemberDays, {parent: {unitId}}) {
-    const others = (await membersOf(tx.db, member.engagementId)).filter(
-      (each) => each.id !== member.id && overlaps(each, days),
+    const others = (await listTeamMemberships(tx.db, member.engagementId)).filter(
+      (each) => each.id !== member.id && membershipsOverlap(each, days),
     )
     if (others.some(({officialId}) => officialId === member.officialId))
       throw invalidField('fromDay', 'team.problem.memberAlready')
     if (member.role === 'lead' && others.some(({role}) => role === 'lead'))
       throw invalidField('fromDay', 'team.problem.leadAlready')
-    const after = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
-    await members.change(tx, member, days, 'member-corrected', {unitId, after, reason})
+    const after = {auditor: (await loadMemberNames(tx, [member])).get(member.officialId) ?? null}
+    await engagementMembers.change(tx, member, days, 'member-corrected', {unitId, after, reason})
   },
 })
 
@@ -150,23 +150,23 @@ export const memberCorrection = members.correction({
  * @throws Refusal conflict: the auditor has worked on the engagement, and so must remain subject to the independence
  * checks
  */
-export const memberWithdrawal = members.withdrawal({
-  parent: (tx, id) => engagementFor(tx, id, 'lead', null),
+export const teamMemberWithdrawal = engagementMembers.withdrawal({
+  parent: (tx, id) => lockOpenEngagement(tx, id, 'lead', null),
   version: 'none',
-  async apply(tx, member, {reason}: Reasoned, {parent: engagement}) {
+  async apply(tx, member, {reason}: ReasonOnlyInput, {parent: engagement}) {
     const {signOffs, procedures, small} = await readEngagementFile(tx.db, engagement, tx.today)
     const workers = [
       ...[...signOffs, ...procedures].map(({officialId}) => officialId),
       ...[...small.hours, ...small.slot].map(({who}) => who),
-      ...(await preparersOf(tx.db, engagement.id)).values(),
+      ...(await mapPreparersToOfficials(tx.db, engagement.id)).values(),
     ]
     if (workers.includes(member.officialId)) throw conflict('auditCorrection.problem.memberWorked')
-    const before = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
-    await members.remove(tx, member, 'member-withdrawn', {unitId: engagement.unitId, before, reason})
+    const before = {auditor: (await loadMemberNames(tx, [member])).get(member.officialId) ?? null}
+    await engagementMembers.remove(tx, member, 'member-withdrawn', {unitId: engagement.unitId, before, reason})
   },
 })
 
-const namesOf = (tx: Tx, some: readonly EngagementMemberTable[]): Promise<Map<string, string>> =>
+const loadMemberNames = (tx: Tx, some: readonly EngagementMemberTable[]): Promise<Map<string, string>> =>
   auditorNames(
     tx.db,
     some.map(({officialId}) => officialId),
@@ -179,29 +179,29 @@ const role = 'peer-reviewer'
  * @throws Refusal invalid at `accountName`: the account does not exist, belongs to this unit or the audited agency, or
  * is already a reviewer
  */
-export async function namePeer(tx: Tx, id: string, input: NewPeer): Promise<void> {
-  const row = await engagementFor(tx, id, 'lead', null)
-  const accountId = await accountIdOf(tx.db, input.accountName.toLowerCase())
+export async function appointPeerReviewer(tx: Tx, id: string, input: NewPeer): Promise<void> {
+  const row = await lockOpenEngagement(tx, id, 'lead', null)
+  const accountId = await findOpenAccountId(tx.db, input.accountName.toLowerCase())
   const account = accountId === null ? undefined : await officialOfAccount(tx.db, accountId)
   if (!accountId || !account) throw invalidField('accountName', 'team.problem.noAccount')
   const isOurs = account.unitId !== null && [row.unitId, row.agencyId].includes(account.unitId)
   if (isOurs || accountId === tx.actor.accountId) throw invalidField('accountName', 'team.problem.notOutside')
   if (input.toDay !== null && input.toDay < tx.today) throw invalidField('toDay', 'team.problem.overAlready')
-  const there = (await peersOf(tx.db, id)).filter((each) => each.accountId === accountId)
-  if (there.some((peer) => peer.reason === null && overlaps(peer, input)))
+  const there = (await listEngagementPeers(tx.db, id)).filter((each) => each.accountId === accountId)
+  if (there.some((peer) => peer.reason === null && membershipsOverlap(peer, input)))
     throw invalidField('accountName', 'team.problem.peerAlready')
   const {office, fromDay, toDay} = input
   const grant = {role, scopeKind: 'engagement', scopeId: id, fromDay, toDay, reason: office} as const
-  await grantOverRecord(tx, accountId, grant, row.unitId)
+  await grantRoleOverRecord(tx, accountId, grant, row.unitId)
   const peer = {engagementId: id, accountId, name: account.name, office, fromDay, toDay}
-  await peers.add(tx, peer, 'peer-named', {unitId: row.unitId})
+  await engagementPeers.add(tx, peer, 'peer-named', {unitId: row.unitId})
 }
 
 /**
  * Ends a peer reviewer's access, even if the engagement is closed. The peer's reviews are kept.
  * @throws Refusal conflict: the appointment has changed meanwhile
  */
-export async function endPeer(
+export async function endPeerReview(
   tx: Tx,
   id: string,
   peerId: string,
@@ -209,8 +209,8 @@ export async function endPeer(
 ): Promise<void> {
   const row = orNotFound(await visibleEngagement(tx.db, tx.ability, id))
   tx.require('lead', 'Engagement', row)
-  const peer = await peers.locked(tx, peerId, version, {engagementId: id})
-  if (peer.reason !== null || !isOnFrom(peer, tx.today)) throw conflict('refusal.changed')
+  const peer = await engagementPeers.locked(tx, peerId, version, {engagementId: id})
+  if (peer.reason !== null || !isActiveOnOrAfter(peer, tx.today)) throw conflict('refusal.changed')
   await endGrantsOverRecord(
     tx,
     peer.accountId,
@@ -218,21 +218,21 @@ export async function endPeer(
     {unitId: row.unitId, reason},
   )
   const toDay = peer.fromDay > tx.today ? peer.fromDay : tx.today
-  await peers.change(tx, peer, {toDay, reason}, 'peer-ended', {unitId: row.unitId, reason})
+  await engagementPeers.change(tx, peer, {toDay, reason}, 'peer-ended', {unitId: row.unitId, reason})
 }
 
 /**
  * Removes a peer reviewer who was appointed by mistake.
  * @throws Refusal conflict: the peer has already signed a review
  */
-export const peerWithdrawal = peers.withdrawal({
+export const peerWithdrawal = engagementPeers.withdrawal({
   parent: (tx, id) => engagements.lockForUpdate(tx, id, 'lead', null),
-  async apply(tx, peer, {reason}: Reasoned, {parent}) {
+  async apply(tx, peer, {reason}: ReasonOnlyInput, {parent}) {
     const {id, unitId} = parent
     if (await hasSignedOff(tx.db, id, peer.accountId)) throw conflict('team.problem.peerSigned')
-    if (peer.reason === null && isOnFrom(peer, tx.today))
+    if (peer.reason === null && isActiveOnOrAfter(peer, tx.today))
       await endGrantsOverRecord(tx, peer.accountId, {role, scopeKind: 'engagement', scopeId: id}, {unitId, reason})
-    await peers.remove(tx, peer, 'peer-withdrawn', {unitId, reason})
+    await engagementPeers.remove(tx, peer, 'peer-withdrawn', {unitId, reason})
   },
 })
 
@@ -240,33 +240,33 @@ export const peerWithdrawal = peers.withdrawal({
  * The checkbox by which a team member affirms knowing of no impairment. Impairments detected from the records still bar
  * the member.
  */
-export const independenceTick = field.checkbox({label: 'stage.independence.text', help: 'stage.independence.help'})
+export const independenceCheckbox = field.checkbox({label: 'stage.independence.text', help: 'stage.independence.help'})
 
 /**
  * Returns the actor's team membership if the actor can still affirm independence. Returns null if the actor has already
  * affirmed it, or has a barring or disclosed impairment.
  */
-export async function unaffirmedMember(
+export async function findUnaffirmedMembership(
   db: Reader,
   engagement: EngagementTable,
   {officialId}: Actor,
   today: Day,
 ): Promise<EngagementMemberTable | null> {
-  const own = (await membersOf(db, engagement.id)).filter((each) => each.officialId === officialId)
-  const member = own.find((each) => isOnFrom(each, today))
+  const own = (await listTeamMemberships(db, engagement.id)).filter((each) => each.officialId === officialId)
+  const member = own.find((each) => isActiveOnOrAfter(each, today))
   if (!member || own.some(({affirmedOn}) => affirmedOn !== null)) return null
-  const impairments = await impairmentsOf(db, engagement, [member.officialId], today)
+  const impairments = await listImpairments(db, engagement, [member.officialId], today)
   return impairments.some(({bars, disclosed}) => bars || disclosed) ? null : member
 }
 
 /** @throws Refusal conflict: not on the team, impaired, or affirmed already */
 export async function affirmIndependence(tx: Tx, id: string): Promise<void> {
-  requirePerson(tx)
-  const engagement = await engagementFor(tx, id, 'work', null)
-  const member = await unaffirmedMember(tx.db, engagement, tx.actor, tx.today)
+  assertNotApiToken(tx)
+  const engagement = await lockOpenEngagement(tx, id, 'work', null)
+  const member = await findUnaffirmedMembership(tx.db, engagement, tx.actor, tx.today)
   if (!member) throw conflict('stage.independence.notOpen')
   const event = {unitId: engagement.unitId, after: {auditor: tx.actor.name}}
-  await members.change(tx, member, {affirmedOn: tx.today}, 'independence-affirmed', event)
+  await engagementMembers.change(tx, member, {affirmedOn: tx.today}, 'independence-affirmed', event)
 }
 
 
@@ -279,7 +279,7 @@ export async function declareImpairment(
   id: string,
   {what, declaredOn}: {what: string; declaredOn: Day},
 ): Promise<void> {
-  const row = await engagementFor(tx, id, 'work', null)
+  const row = await lockOpenEngagement(tx, id, 'work', null)
   const officialId = tx.actor.officialId ?? ''
   tx.require('declare', 'Impairment', {officialId, unitId: row.unitId})
   if (declaredOn > tx.today) throw invalidField('declaredOn', 'audit.problem.notYet')
@@ -295,7 +295,7 @@ export async function endImpairment(
   impairmentId: string,
   {endedOn, endReason, version}: {endedOn: Day; endReason: string; version: number},
 ): Promise<void> {
-  const row = await engagementFor(tx, id, 'work', null)
+  const row = await lockOpenEngagement(tx, id, 'work', null)
   const impairment = await impairments.locked(tx, impairmentId, null, {engagementId: id, kind: 'declared'})
   tx.require('declare', 'Impairment', {officialId: impairment.officialId, unitId: row.unitId})
   assertUnchanged(impairment, version)
@@ -311,10 +311,10 @@ export async function endImpairment(
  * records bars the auditor again.
  */
 export const impairmentWithdrawal = impairments.withdrawal({
-  parent: (tx, id) => engagementFor(tx, id, 'work', null),
+  parent: (tx, id) => lockOpenEngagement(tx, id, 'work', null),
   of: 'engagementId',
   version: 'none',
-  async apply(tx, impairment, {reason}: Reasoned, {parent: engagement}) {
+  async apply(tx, impairment, {reason}: ReasonOnlyInput, {parent: engagement}) {
     const {unitId} = engagement
     tx.require('declare', 'Impairment', {officialId: impairment.officialId, unitId})
     await impairments.change(tx, impairment, {withdrawnReason: reason}, 'withdrawn', {unitId, reason})

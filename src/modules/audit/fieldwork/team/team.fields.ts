@@ -1,13 +1,13 @@
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {relations} from './auditor-kin.ts'
 import {memberRoles} from './team.ts'
 
-export const memberFields = {
+export const teamMemberFields = {
   officialId: field.reference({kind: 'radios', label: 'team.field.auditor'}),
   role: field.radios(memberRoles, 'team.role'),
   fromDay: field.date(),
 }
-export type NewMember = Input<typeof memberFields>
+export type NewTeamMember = Input<typeof teamMemberFields>
 
 export const peerFields = {
   accountName: field.text(120, {help: 'team.field.accountNameHelp', autocomplete: 'off'}),
@@ -22,7 +22,7 @@ export const disclosureFields = {
   disclosureLetter: field.text(120, {label: 'team.field.letter'}),
   disclosedOn: field.actDay(),
 }
-export type Disclosure = Versioned<typeof disclosureFields>
+export type ImpairmentDisclosureInput = VersionedInput<typeof disclosureFields>
 
 export const kinFields = {
   relation: field.select(relations, 'team.relation'),

@@ -2,41 +2,41 @@ import {can, type Translate} from '#core'
 import {formatDay, fullName} from '#thai'
 import {confirmButton, type PageReader, pageHead} from '#web'
 import {auditorPath} from '../../planning/auditor/auditor.ts'
-import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
-import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
-import type {SmallRecord} from '../engagement/engagement-file.store.ts'
+import {engagementBadge, formatEngagementNumber} from '../engagement/engagement.page.ts'
+import {engagementPath, engagementsPath, isEngagementOver} from '../engagement/engagement.ts'
+import type {EngagementDetailRow} from '../engagement/engagement-file.store.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
-import {type ImpairmentPlace, impairmentRows, privateTieRow} from './impairment.page.ts'
+import {type ImpairmentRowContext, impairmentRows, possibleConflictRow} from './impairment.page.ts'
 import type {Impairment} from './impairment.ts'
-import {type LeftOpen, leftOpenBy, type TeamRead} from './read-team.ts'
-import {isOn, isOnFrom, teamPath} from './team.ts'
+import {type UnfinishedWorkCounts, countMemberUnfinishedWork, type TeamPageData} from './read-team.ts'
+import {isMembershipActiveOn, isActiveOnOrAfter, teamPath} from './team.ts'
 
 /** The team, its members' impairments, and the reviewers from outside. */
 export function teamPage(
-  read: TeamRead & {mayAffirm: boolean},
-  tied: ReadonlySet<string>,
+  read: TeamPageData & {mayAffirm: boolean},
+  conflictedIds: ReadonlySet<string>,
   ownId: string | null,
   reader: PageReader,
 ) {
   const {engagement, file, auditors, impairments} = read
   const {ability, t} = reader
   const path = teamPath(engagement.id)
-  const open = !isOver(engagement)
+  const open = !isEngagementOver(engagement)
   const heads = can(ability, 'lead', 'Engagement', engagement)
   const leads = open && heads
   const declares = open && can(ability, 'declare', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
-  const place: ImpairmentPlace = {engagement, address: path, open, ownId}
+  const place: ImpairmentRowContext = {engagement, address: path, open, ownId}
   return {
     ...pageHead(
       t('team.title'),
       {label: t('engagement.many'), href: engagementsPath},
-      {label: nameOf(engagement, t), href: engagementPath(engagement.id)},
+      {label: formatEngagementNumber(engagement, t), href: engagementPath(engagement.id)},
     ),
     tabs: engagementTabs(engagement, reader, 'team'),
     badge: engagementBadge(engagement, t),
     lead: [engagement.title, engagement.agencyName].join(' · '),
-    notices: noticesOf(read, reader),
-    members: membersOf(read, leads, reader),
+    notices: buildBarredNotices(read, reader),
+    members: buildMemberRows(read, leads, reader),
     assign: leads ? `${path}/members/new` : null,
     inspects: auditors.length > 0,
     independence: auditors.map((auditor) => ({
@@ -49,7 +49,7 @@ export function teamPage(
           place,
           reader,
         ),
-        ...(tied.has(auditor.id) ? [privateTieRow(t)] : []),
+        ...(conflictedIds.has(auditor.id) ? [possibleConflictRow(t)] : []),
       ],
     })),
     affirm:
@@ -65,10 +65,10 @@ export function teamPage(
   }
 }
 
-const isNow = ({fromDay, toDay}: SmallRecord, today: string) => isOn({fromDay: fromDay ?? '', toDay}, today)
+const isNow = ({fromDay, toDay}: EngagementDetailRow, today: string) => isMembershipActiveOn({fromDay: fromDay ?? '', toDay}, today)
 
 /** Builds the notice that names the current members who are barred by an impairment and must leave the team. */
-function noticesOf({file, impairments}: TeamRead, {today, t}: PageReader) {
+function buildBarredNotices({file, impairments}: TeamPageData, {today, t}: PageReader) {
   const barred = new Set(impairments.filter(({bars}: Impairment) => bars).map(({officialId}) => officialId))
   const names = file.small.member
     .filter((member) => isNow(member, today) && barred.has(member.who ?? ''))
@@ -85,16 +85,16 @@ function noticesOf({file, impairments}: TeamRead, {today, t}: PageReader) {
 }
 
 /** Builds the team's rows: current members first, then future members, then former members. */
-function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader) {
+function buildMemberRows(read: TeamPageData, leads: boolean, {lang, today, t}: PageReader) {
   const {member} = read.file.small
   const path = teamPath(read.engagement.id)
-  const rank = (each: SmallRecord) => (isNow(each, today) ? 0 : isOnFrom(each, today) ? 1 : 2)
+  const rank = (each: EngagementDetailRow) => (isNow(each, today) ? 0 : isActiveOnOrAfter(each, today) ? 1 : 2)
   const sorted = [...member].sort((a, b) => rank(a) - rank(b) || Number(b.more === 'lead') - Number(a.more === 'lead'))
-  const stays = new Set(member.filter((each) => isOnFrom(each, today)).map(({who}) => who))
+  const stays = new Set(member.filter((each) => isActiveOnOrAfter(each, today)).map(({who}) => who))
   return sorted.map((each) => {
     const at = rank(each)
     const {id, who, whoName, more, words: text, fromDay, toDay, version} = each
-    const left = at === 2 && !stays.has(who) ? describeLeftOpen(leftOpenBy(read, who ?? '', today), t) : []
+    const left = at === 2 && !stays.has(who) ? describeUnfinishedWork(countMemberUnfinishedWork(read, who ?? '', today), t) : []
     return {
       id,
       name: whoName ?? '',
@@ -128,14 +128,14 @@ function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader)
   })
 }
 
-export const describeLeftOpen = (left: LeftOpen, t: Translate): string[] =>
+export const describeUnfinishedWork = (left: UnfinishedWorkCounts, t: Translate): string[] =>
   (['procedures', 'papers', 'slots'] as const)
     .filter((kind) => left[kind] > 0)
     .map((kind) => t(`team.open.${kind}`, {count: left[kind]}))
 
-function peerRow(peer: SmallRecord, path: string | null, {today, t}: PageReader) {
+function peerRow(peer: EngagementDetailRow, path: string | null, {today, t}: PageReader) {
   const {id, whoName, words: text, more: reason, fromDay, toDay} = peer
-  const at = reason !== null ? 'over' : isNow(peer, today) ? 'on' : isOnFrom(peer, today) ? 'toCome' : 'over'
+  const at = reason !== null ? 'over' : isNow(peer, today) ? 'on' : isActiveOnOrAfter(peer, today) ? 'toCome' : 'over'
   return {
     name: whoName ?? '',
     office: text ?? '',

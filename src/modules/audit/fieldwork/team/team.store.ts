@@ -3,7 +3,7 @@ import {type Reader, withEvents} from '#core'
 import type {Day} from '#thai'
 import type {EngagementMemberTable, EngagementPeerTable} from '../engagement/tables.ts'
 
-export const members = withEvents('engagementMember', {
+export const engagementMembers = withEvents('engagementMember', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.engagement',
@@ -12,7 +12,7 @@ export const members = withEvents('engagementMember', {
   unlogged: ['officialId', 'reason'],
 })
 
-export const peers = withEvents('engagementPeer', {
+export const engagementPeers = withEvents('engagementPeer', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.engagement',
@@ -23,7 +23,7 @@ export const peers = withEvents('engagementPeer', {
 })
 
 /** Whether an official is on the team on a day. */
-export async function isMember(
+export async function isTeamMember(
   db: Reader,
   engagementId: string,
   officialId: string | null,
@@ -41,10 +41,10 @@ export async function isMember(
   return membership !== undefined
 }
 
-export const membersOf = (db: Reader, engagementId: string): Promise<EngagementMemberTable[]> =>
+export const listTeamMemberships = (db: Reader, engagementId: string): Promise<EngagementMemberTable[]> =>
   db.selectFrom('engagementMember').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
-export const peersOf = (db: Reader, engagementId: string): Promise<EngagementPeerTable[]> =>
+export const listEngagementPeers = (db: Reader, engagementId: string): Promise<EngagementPeerTable[]> =>
   db.selectFrom('engagementPeer').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
 /** Loads an account's name, its linked official and that official's unit. The ids are null if no official is linked. */
@@ -57,7 +57,7 @@ export const officialOfAccount = (db: Reader, accountId: string) =>
     .executeTakeFirst()
 
 /** Maps each account that prepared working papers in an engagement to its official's id. */
-export async function preparersOf(db: Reader, engagementId: string): Promise<Map<string, string | null>> {
+export async function mapPreparersToOfficials(db: Reader, engagementId: string): Promise<Map<string, string | null>> {
   const rows = await db
     .selectFrom('account')
     .select(['id', 'officialId'])

@@ -4,16 +4,16 @@ import {forbidden} from '#lib'
 import type {Day} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
-import {isMember} from './team.store.ts'
+import {isTeamMember} from './team.store.ts'
 import {requireUnimpaired} from './unimpaired.ts'
 
 /**
  * @throws Refusal forbidden, with the reason: the actor is neither a current, unimpaired team member nor the chief
  * audit executive
  */
-export async function requireTeam(tx: Tx, engagement: EngagementTable): Promise<void> {
+export async function requireTeamMember(tx: Tx, engagement: EngagementTable): Promise<void> {
   if (can(tx.ability, 'lead', 'Engagement', engagement)) return
-  if (!(await isMember(tx.db, engagement.id, tx.actor.officialId, tx.today))) throw forbidden('team.problem.notMember')
+  if (!(await isTeamMember(tx.db, engagement.id, tx.actor.officialId, tx.today))) throw forbidden('team.problem.notMember')
   await requireUnimpaired(tx, engagement)
 }
 
@@ -21,12 +21,12 @@ export const teamPath = (id: string): string => `${engagementPath(id)}/team`
 
 type Dated = Pick<EngagementMemberTable, 'fromDay' | 'toDay'>
 
-export const isOn = ({fromDay, toDay}: Dated, day: Day): boolean => fromDay <= day && (toDay === null || day <= toDay)
+export const isMembershipActiveOn = ({fromDay, toDay}: Dated, day: Day): boolean => fromDay <= day && (toDay === null || day <= toDay)
 
 /** Whether a membership is still running on `day` or starts later. */
-export const isOnFrom = ({toDay}: Pick<Dated, 'toDay'>, day: Day): boolean => toDay === null || day <= toDay
+export const isActiveOnOrAfter = ({toDay}: Pick<Dated, 'toDay'>, day: Day): boolean => toDay === null || day <= toDay
 
 /** Whether two periods overlap. */
-export const overlaps = (a: Dated, b: Dated): boolean => isOnFrom(a, b.fromDay) && isOnFrom(b, a.fromDay)
+export const membershipsOverlap = (a: Dated, b: Dated): boolean => isActiveOnOrAfter(a, b.fromDay) && isActiveOnOrAfter(b, a.fromDay)
 
 export const memberRoles = ['lead', 'member'] as const

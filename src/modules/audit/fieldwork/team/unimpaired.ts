@@ -2,7 +2,7 @@ import type {Reader, Tx} from '#core'
 import {forbidden} from '#lib'
 import type {Day} from '#thai'
 import type {EngagementTable} from '../engagement/tables.ts'
-import {impairmentsOf} from './impairment.store.ts'
+import {listImpairments} from './impairment.store.ts'
 
 /**
  * Checks that no impairment bars the actor from auditing the agency. A barred auditor, even the chief audit executive,
@@ -10,16 +10,16 @@ import {impairmentsOf} from './impairment.store.ts'
  * @throws Refusal forbidden
  */
 export async function requireUnimpaired(tx: Tx, engagement: EngagementTable): Promise<void> {
-  if (await isBarred(tx.db, engagement, tx.actor.officialId, tx.today)) throw forbidden('team.problem.impaired')
+  if (await isBarredByImpairment(tx.db, engagement, tx.actor.officialId, tx.today)) throw forbidden('team.problem.impaired')
 }
 
 /** Whether an impairment keeps this official from auditing the agency today. */
-export async function isBarred(
+export async function isBarredByImpairment(
   db: Reader,
   engagement: EngagementTable,
   officialId: string | null,
   today: Day,
 ): Promise<boolean> {
   if (officialId === null) return false
-  return (await impairmentsOf(db, engagement, [officialId], today)).some(({bars}) => bars)
+  return (await listImpairments(db, engagement, [officialId], today)).some(({bars}) => bars)
 }

@@ -17,7 +17,7 @@ export type UnitState = {
  * The units that an audit of the agency concerns at any time between two days. The audit unit itself is never one of
  * them.
  */
-export function unitsConcerned(
+export function findUnitsCoveredByAudit(
   states: readonly UnitState[],
   {agencyId, unitId}: {agencyId: string; unitId: string},
   since: Day,
@@ -26,7 +26,7 @@ export function unitsConcerned(
   const under = new Map<string, string[]>()
   for (const [unit, rows] of Map.groupBy(states, (state) => state.unitId)) {
     if (unit === unitId) continue
-    for (const above of abovesOf(rows, since, until)) under.set(above, [...(under.get(above) ?? []), unit])
+    for (const above of listParentUnitIds(rows, since, until)) under.set(above, [...(under.get(above) ?? []), unit])
   }
   const concerned = new Set([agencyId])
   // The loop also visits the units that it adds, so it collects all descendants.
@@ -38,12 +38,12 @@ export function unitsConcerned(
  * Lists the units that a unit belonged or reported to during the period, or was merged into. A merger counts however
  * old it is, because the merged unit's staff did the present agency's work.
  */
-function abovesOf(rows: readonly UnitState[], since: Day, until: Day): string[] {
+function listParentUnitIds(rows: readonly UnitState[], since: Day, until: Day): string[] {
   const own = [...rows].sort((a, b) => ((a.validFrom ?? '') < (b.validFrom ?? '') ? -1 : 1))
   return own.flatMap(({parentId, reportsToId, mergedIntoId, validFrom}, at) => {
     if (validFrom !== null && validFrom > until) return []
     const next = own[at + 1]?.validFrom ?? null
-    const stood = next === null || next > since ? [parentId, reportsToId] : []
-    return [...stood, mergedIntoId].filter((each) => each !== null)
+    const parentsInPeriod = next === null || next > since ? [parentId, reportsToId] : []
+    return [...parentsInPeriod, mergedIntoId].filter((each) => each !== null)
   })
 }

@@ -1,36 +1,36 @@
 import {type Deps, type Reader, translator} from '#core'
-import {idsOf} from '#lib'
-import {deadlines} from '#modules/compliance'
-import {postedOn} from '#modules/personnel'
+import {pluckIds} from '#lib'
+import {loadRuleDeadlines} from '#modules/compliance'
+import {listUnitStaffOnDate} from '#modules/personnel'
 import {readUnitStatus} from '#services/handover'
 import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
-import {hasGap} from '../../disposal/gap.store.ts'
-import {isConsulting, planLineageOf} from '../../fieldwork/engagement/engagement.ts'
-import {recordsOf} from '../../planning/auditor/auditor.store.ts'
-import {editionsOfPlans, planOfYear} from '../../planning/plan/annual-audit-plan.store.ts'
-import {fatesIn} from '../../planning/plan/carry-over.store.ts'
-import {itemsOf} from '../../planning/plan/plan-item.store.ts'
-import {unreturnedOf} from '../finding/balance.ts'
+import {hasDestroyedEngagements} from '../../disposal/gap.store.ts'
+import {isConsulting, engagementLineageId} from '../../fieldwork/engagement/engagement.ts'
+import {loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
+import {listAnnualPlanEditions, findAnnualPlanByYear} from '../../planning/plan/annual-audit-plan.store.ts'
+import {loadCarryOverOutcomes} from '../../planning/plan/carry-over.store.ts'
+import {listPlanEditionItems} from '../../planning/plan/plan-item.store.ts'
+import {listFindingDebts} from '../finding/balance.ts'
 import {readFindingsOn, readPeriodBalances} from '../finding/opening-balance.store.ts'
-import {severitiesOn} from '../finding/severity.ts'
-import {tortTotals} from '../tort/tort-totals.store.ts'
+import {loadSeverityLevels} from '../finding/severity.ts'
+import {loadTortTotals} from '../tort/tort-totals.store.ts'
 import {findLastAnnualClosing} from './annual-report.store.ts'
-import {type AuditOutcome, ageOf, ages, type Counted, type Figures, type Span} from './annual-report.ts'
+import {type AuditOutcome, findingAgeBand, findingAgeBands, type LabelledCount, type AnnualAuditFigures, type AnnualReportPeriod} from './annual-report.ts'
 
 /**
  * Lists the outcome of each audit that was due in a fiscal year. All of the annual report's audit counts are derived
  * from this list.
  */
-async function auditFigures(deps: Deps, db: Reader, span: Span, year: number) {
-  const {items, dropped} = await planned(db, span, year)
+async function auditFigures(deps: Deps, db: Reader, span: AnnualReportPeriod, year: number) {
+  const {items, dropped} = await loadPlanItemsAsOf(db, span, year)
   const listed = [...items, ...dropped]
   const lineageIds = listed.map(({lineageId}) => lineageId)
-  const found = await engagementsThen(deps, db, span, year, lineageIds)
+  const found = await loadEngagementsAsOf(deps, db, span, year, lineageIds)
   // Do not count a carried-over audit that was finished in its original year after all.
   const all = found.filter((row) => row.fiscalYear === year || (row.reportedOn ?? span.from) >= span.from)
-  const own = all.filter((row) => row.fiscalYear === year || lineageIds.includes(planLineageOf(row)))
-  const fates = await fatesIn(db, span.unitId, year + 1)
+  const own = all.filter((row) => row.fiscalYear === year || lineageIds.includes(engagementLineageId(row)))
+  const fates = await loadCarryOverOutcomes(db, span.unitId, year + 1)
   function outcomeOf(line: Omit<AuditOutcome, 'origin'>, origin: AuditOutcome['origin'], id: string): AuditOutcome {
     // An engagement outside the plan ends when it is cancelled, whereas a plan item remains due.
     const hasEnded = line.outcome === 'cancelled' && found.some((row) => row.id === id)
@@ -43,13 +43,13 @@ async function auditFigures(deps: Deps, db: Reader, span: Span, year: number) {
   const audits: AuditOutcome[] = [
     ...listed.flatMap((item) => {
       const origin = items.includes(item) ? (item.carriedFromYear ? 'carried' : 'plan') : 'dropped'
-      const its = found.filter((row) => planLineageOf(row) === item.lineageId).map(({line}) => line)
+      const its = found.filter((row) => engagementLineageId(row) === item.lineageId).map(({line}) => line)
       const unbegun = {title: item.what, label: item.agencyName, outcome: 'notBegun', day: null} as const
       return (its.length > 0 ? its : [unbegun]).map((line) => outcomeOf(line, origin, item.lineageId))
     }),
     ...all
-      .filter((row) => !lineageIds.includes(planLineageOf(row)))
-      .map((row) => outcomeOf(row.line, row.fiscalYear === year ? 'special' : 'earlier', planLineageOf(row))),
+      .filter((row) => !lineageIds.includes(engagementLineageId(row)))
+      .map((row) => outcomeOf(row.line, row.fiscalYear === year ? 'special' : 'earlier', engagementLineageId(row))),
   ]
   const opened = own.filter(
     ({line}) => !['notBegun', 'overdueNotBegun', 'notified', 'cancelled'].includes(line.outcome),
@@ -80,11 +80,11 @@ async function auditFigures(deps: Deps, db: Reader, span: Span, year: number) {
  * Loads the items of the annual plan in force on `asOf`, and the items that amendments had dropped by then. Later
  * amendments are ignored.
  */
-async function planned(db: Reader, {unitId, asOf}: Span, year: number) {
-  const plan = await planOfYear(db, unitId, year)
-  const approved = (await editionsOfPlans(db, plan ? [plan.id] : [])).filter(({approvedOn}) => approvedOn !== null)
+async function loadPlanItemsAsOf(db: Reader, {unitId, asOf}: AnnualReportPeriod, year: number) {
+  const plan = await findAnnualPlanByYear(db, unitId, year)
+  const approved = (await listAnnualPlanEditions(db, plan ? [plan.id] : [])).filter(({approvedOn}) => approvedOn !== null)
   const editions = approved.filter((each) => (each.approvedOn ?? '') <= asOf || each === approved.at(-1))
-  const [items = [], ...earlier] = await Promise.all(editions.map(({id}) => itemsOf(db, id)))
+  const [items = [], ...earlier] = await Promise.all(editions.map(({id}) => listPlanEditionItems(db, id)))
   const dropped = new Map(earlier.flat().map((item) => [item.lineageId, item]))
   for (const {lineageId} of items) dropped.delete(lineageId)
   return {items, dropped: [...dropped.values()]}
@@ -94,7 +94,7 @@ async function planned(db: Reader, {unitId, asOf}: Span, year: number) {
  * Loads, with their outcomes as of `asOf`: the year's engagements, earlier engagements still unreported when the year
  * began, and any engagement that started an item of the year's plan.
  */
-async function engagementsThen(deps: Deps, db: Reader, {unitId, from, asOf}: Span, year: number, lineageIds: string[]) {
+async function loadEngagementsAsOf(deps: Deps, db: Reader, {unitId, from, asOf}: AnnualReportPeriod, year: number, lineageIds: string[]) {
   const rows = await db
     .selectFrom('engagement')
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
@@ -115,7 +115,7 @@ async function engagementsThen(deps: Deps, db: Reader, {unitId, from, asOf}: Spa
     .orderBy('fiscalYear', 'desc')
     .orderBy('engagement.number')
     .execute()
-  const {dueOn} = await deadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
+  const {dueOn} = await loadRuleDeadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
   const then = (day: Day | null) => (day !== null && day <= asOf ? day : null)
   return rows.map(withAgency).map((row) => {
     const reportedOn = then(row.reportSubmittedOn)
@@ -141,26 +141,26 @@ async function engagementsThen(deps: Deps, db: Reader, {unitId, from, asOf}: Spa
  * Calculates the annual report's figures for a unit's fiscal year. The number of queries does not grow with the amount
  * of work.
  */
-export async function figuresOf(deps: Deps, db: Reader, unitId: string, year: number, today: Day): Promise<Figures> {
+export async function calculateAnnualAuditFigures(deps: Deps, db: Reader, unitId: string, year: number, today: Day): Promise<AnnualAuditFigures> {
   const end = fiscalYearEnd(year)
   const span = {unitId, from: fiscalYearStart(year), asOf: today < end ? today : end}
   return {
     asOf: span.asOf,
-    ...((await hasGap(db, span)) && {gap: true as const}),
+    ...((await hasDestroyedEngagements(db, span)) && {gap: true as const}),
     ...(await auditFigures(deps, db, span, year)),
-    ...(await findings(db, span)),
+    ...(await findingFigures(db, span)),
     ...(await workFigures(db, span)),
-    training: await training(db, span),
+    training: await trainingFigures(db, span),
     unitStatus: await readUnitStatus(deps, db, {unitId, day: span.asOf, t: translator('th')}),
   }
 }
 
-async function findings(db: Reader, span: Span) {
+async function findingFigures(db: Reader, span: AnnualReportPeriod) {
   const {from, asOf} = span
   const all = await readFindingsOn(db, span.unitId, asOf)
   const issued = all.filter(({source, issuedOn}) => source === 'own' && (issuedOn ?? '') >= from)
   const open = all.filter(({closedOn}) => closedOn === null)
-  const aged = Map.groupBy(open, ({issuedOn}) => ageOf(daysBetween(issuedOn ?? asOf, asOf)))
+  const aged = Map.groupBy(open, ({issuedOn}) => findingAgeBand(daysBetween(issuedOn ?? asOf, asOf)))
   const sum = (part: 'damage' | 'wronglyPaid' | 'toReturn' | 'returned' | 'recovered') =>
     issued.reduce((total, row) => total + Number(row[part] ?? 0), 0)
   return {
@@ -170,11 +170,11 @@ async function findings(db: Reader, span: Span) {
     balances: await readPeriodBalances(db, span, await findLastAnnualClosing(db, span.unitId, from)),
     openOfOthers: open.filter(({source}) => source !== 'own').length,
     openVerified: open.filter(({verifiedOn}) => verifiedOn).length,
-    unreturned: unreturnedOf(all),
-    tort: await tortTotals(db, span.unitId, asOf, all),
-    bySeverity: byRank(counted(issued.map(({severity}) => severity)), await severitiesOn(db, asOf)),
-    byAgency: counted(issued.map(({agencyName}) => agencyName)),
-    ages: ages.map((label) => ({label, count: aged.get(label)?.length ?? 0})),
+    unreturned: listFindingDebts(all),
+    tort: await loadTortTotals(db, span.unitId, asOf, all),
+    bySeverity: sortBySeverity(countByLabel(issued.map(({severity}) => severity)), await loadSeverityLevels(db, asOf)),
+    byAgency: countByLabel(issued.map(({agencyName}) => agencyName)),
+    ages: findingAgeBands.map((label) => ({label, count: aged.get(label)?.length ?? 0})),
     damage: sum('damage'),
     wronglyPaid: sum('wronglyPaid'),
     toReturn: sum('toReturn'),
@@ -183,18 +183,18 @@ async function findings(db: Reader, span: Span) {
 }
 
 /** Counts how often each label occurs, most frequent first. */
-const counted = (labels: string[]): Counted[] =>
+const countByLabel = (labels: string[]): LabelledCount[] =>
   [...Map.groupBy(labels, (word) => word)]
     .map(([label, some]) => ({label, count: some.length}))
     .sort((a, b) => b.count - a.count || (a.label < b.label ? -1 : 1))
 
 /** Sorts counts by severity, most severe first. A severity that is no longer in the office's list comes last. */
-const byRank = (counts: Counted[], severities: readonly string[]): Counted[] => {
-  const rank = ({label}: Counted) => (severities.includes(label) ? severities.indexOf(label) : severities.length)
+const sortBySeverity = (counts: LabelledCount[], severities: readonly string[]): LabelledCount[] => {
+  const rank = ({label}: LabelledCount) => (severities.includes(label) ? severities.indexOf(label) : severities.length)
   return counts.toSorted((a, b) => rank(a) - rank(b))
 }
 
-async function workFigures(db: Reader, {unitId, from, asOf}: Span) {
+async function workFigures(db: Reader, {unitId, from, asOf}: AnnualReportPeriod) {
   const {minutes} = await db
     .selectFrom('workHours')
     .select(({fn}) => fn.sum<number | null>('minutes').as('minutes'))
@@ -220,9 +220,9 @@ async function workFigures(db: Reader, {unitId, from, asOf}: Span) {
   }
 }
 
-async function training(db: Reader, {unitId, from, asOf}: Span) {
-  const people = await postedOn(db, [unitId], asOf)
-  const {trainings} = await recordsOf(db, idsOf(people))
+async function trainingFigures(db: Reader, {unitId, from, asOf}: AnnualReportPeriod) {
+  const people = await listUnitStaffOnDate(db, [unitId], asOf)
+  const {trainings} = await loadAuditorRecords(db, pluckIds(people))
   return people.map((row) => ({
     label: fullName(row),
     minutes: trainings

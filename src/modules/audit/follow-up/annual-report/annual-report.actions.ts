@@ -1,14 +1,14 @@
 import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {decisionsOf, type Ended, proposalDay, propose, type Routing} from '#services/approvals'
+import {listRecordDecisions, type ApprovalResult, resolveProposalDate, submitForApproval, type ApprovalRouting} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
-import {inOfficeWording} from '../../memorandum.ts'
+import {applyOfficeWording} from '../../memorandum.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import type {AnnualReportText} from './annual-report.fields.ts'
 import {annualReports} from './annual-report.store.ts'
-import {annualReportMatter, isFromPaper, missingOf} from './annual-report.ts'
+import {annualReportMatter, isAnnualReportFromPaper, missingAnnualReportParts} from './annual-report.ts'
 import {annualReportBody} from './annual-report-document.ts'
-import {figuresOf} from './annual-report-figures.store.ts'
+import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
 
 /**
  * Creates the draft annual report for a fiscal year.
@@ -22,14 +22,14 @@ export async function beginAnnualReport(tx: Tx, unitId: string, year: number): P
 }
 
 /** @throws Refusal not-found, forbidden; conflict: the report has been submitted or decided */
-async function draftOf(tx: Tx, id: string, action: 'draft' | 'propose'): Promise<AnnualAuditReportTable> {
+async function lockDraftReport(tx: Tx, id: string, action: 'draft' | 'propose'): Promise<AnnualAuditReportTable> {
   const row = await annualReports.lockForUpdate(tx, id, action, null)
   if (row.state !== 'draft') throw conflict('annualReport.problem.notADraft')
   return row
 }
 
 export async function writeAnnualReport(tx: Tx, id: string, {version, ...input}: AnnualReportText): Promise<void> {
-  const row = await draftOf(tx, id, 'draft')
+  const row = await lockDraftReport(tx, id, 'draft')
   assertUnchanged(row, version)
   await annualReports.change(tx, row, input, 'edited')
 }
@@ -38,16 +38,16 @@ export async function writeAnnualReport(tx: Tx, id: string, {version, ...input}:
  * Sends the report to the governor, with its present figures.
  * @throws Refusal conflict: a part required by law is missing
  */
-export async function proposeAnnualReport(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
-  const row = await draftOf(tx, id, 'propose')
-  if (missingOf(row).length > 0) throw conflict('annualReport.problem.incomplete')
-  const figures = await figuresOf(deps, tx.db, row.unitId, row.fiscalYear, proposalDay(tx, input))
+export async function proposeAnnualReport(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
+  const row = await lockDraftReport(tx, id, 'propose')
+  if (missingAnnualReportParts(row).length > 0) throw conflict('annualReport.problem.incomplete')
+  const figures = await calculateAnnualAuditFigures(deps, tx.db, row.unitId, row.fiscalYear, resolveProposalDate(tx, input))
   await annualReports.update(tx, row, {
     state: 'proposed',
     figures: JSON.stringify(figures),
-    document: JSON.stringify(await inOfficeWording(tx.db, annualReportBody(row, figures), id)),
+    document: JSON.stringify(await applyOfficeWording(tx.db, annualReportBody(row, figures), id)),
   })
-  const decisionId = await propose(tx, deps, {matter: annualReportMatter, subjectId: id, ...input})
+  const decisionId = await submitForApproval(tx, deps, {matter: annualReportMatter, subjectId: id, ...input})
   annualReports.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId
 }
@@ -56,7 +56,7 @@ export async function proposeAnnualReport(tx: Tx, deps: Deps, id: string, input:
  * Updates the annual report when its approval request ends. A returned report becomes a draft again, because a year has
  * only one report.
  */
-export async function annualReportEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+export async function applyAnnualReportOutcome(tx: Tx, id: string, ended: ApprovalResult): Promise<void> {
   const row = await annualReports.locked(tx, id, null)
   const {state, on, decisionId} = ended
   const changes: Partial<AnnualAuditReportTable> =
@@ -71,7 +71,7 @@ export async function annualReportEnded(tx: Tx, id: string, ended: Ended): Promi
 export async function reviseAnnualReport(tx: Tx, id: string, reason: string): Promise<void> {
   const row = await annualReports.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'noted') throw conflict('auditCorrection.problem.notNoted')
-  if (isFromPaper(row)) throw conflict('decision.earlier.onRecord')
+  if (isAnnualReportFromPaper(row)) throw conflict('decision.earlier.onRecord')
   await annualReports.change(tx, row, {state: 'draft', document: null, figures: null}, 'revised', {reason})
 }
 
@@ -81,8 +81,8 @@ export async function reviseAnnualReport(tx: Tx, id: string, reason: string): Pr
  */
 export async function reopenAnnualReport(tx: Tx, id: string): Promise<void> {
   const row = await annualReports.locked(tx, id, null)
-  if (row.state !== 'noted' || isFromPaper(row)) throw conflict('decision.problem.tookEffect')
-  const [, ...earlier] = await decisionsOf(tx.db, 'AnnualAuditReport', id)
+  if (row.state !== 'noted' || isAnnualReportFromPaper(row)) throw conflict('decision.problem.tookEffect')
+  const [, ...earlier] = await listRecordDecisions(tx.db, 'AnnualAuditReport', id)
   const notedOn = earlier.some(({state}) => state === 'noted') ? row.notedOn : null
   await annualReports.change(tx, row, {state: 'proposed', notedOn, decisionId: null}, 'decision-undone')
 }

@@ -1,10 +1,10 @@
-import {field, type Versioned} from '#web'
-import type {typedParts} from './annual-report.ts'
+import {field, type VersionedInput} from '#web'
+import type {annualReportTextParts} from './annual-report.ts'
 
-const part = (name: (typeof typedParts)[number]) =>
+const part = (name: (typeof annualReportTextParts)[number]) =>
   field.textarea(8000, {label: `annualReport.part.${name}`, optional: true, rows: 5})
 
-export const textFields = {
+export const annualReportTextFields = {
   overview: part('overview'),
   significantRisks: part('significantRisks'),
   fraudRisk: part('fraudRisk'),
@@ -12,4 +12,4 @@ export const textFields = {
   financialControl: part('financialControl'),
   lawsuits: part('lawsuits'),
 }
-export type AnnualReportText = Versioned<typeof textFields>
+export type AnnualReportText = VersionedInput<typeof annualReportTextFields>

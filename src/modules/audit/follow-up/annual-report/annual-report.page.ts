@@ -1,36 +1,36 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {stateBadge as decisionBadge} from '#services/approvals'
-import {type History, historyModel} from '#services/history'
+import {decisionStateBadge} from '#services/approvals'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {plainList} from '#services/lists'
 import {formatBaht, formatDay} from '#thai'
 import {fact, type PageReader, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
-import {workTabs} from '../../fieldwork/engagement/work-tabs.ts'
+import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
-import {tortLines, whyUnreturned} from '../finding/balance.ts'
+import {formatTortTotals, describeDebtStatus} from '../finding/balance.ts'
 import {describeBalances} from '../finding/opening-balance.ts'
 import {visibleAnnualReports} from './annual-report.store.ts'
 import {
   annualReportPath,
   annualReportsPath,
-  auditLines,
-  type Counted,
-  type Figures,
+  formatAuditOutcomes,
+  type LabelledCount,
+  type AnnualAuditFigures,
   isFirstDraft,
-  missingOf,
-  reportsDue,
-  typedParts,
+  missingAnnualReportParts,
+  countReportsDue,
+  annualReportTextParts,
 } from './annual-report.ts'
 
-export const nameOf = ({fiscalYear: year}: AnnualAuditReportTable, t: Translate) => t('annualReport.ofYear', {year})
+export const formatAnnualReportName = ({fiscalYear: year}: AnnualAuditReportTable, t: Translate) => t('annualReport.ofYear', {year})
 
-const badgeOf = ({state}: AnnualAuditReportTable, t: Translate) => ({
+const statusBadge = ({state}: AnnualAuditReportTable, t: Translate) => ({
   tone: reportTones[state],
   label: t(`audit.state.${state}`),
 })
 
-export const aboveReports = (t: Translate) => [{label: t('annualReport.many'), href: annualReportsPath}]
+export const annualReportCrumbs = (t: Translate) => [{label: t('annualReport.many'), href: annualReportsPath}]
 
 /** The list of annual reports (`/audit/annual-reports`). */
 export const annualReportList = (deps: Deps) =>
@@ -43,8 +43,8 @@ export const annualReportList = (deps: Deps) =>
       (await visibleAnnualReports(deps.db, ability)).map((row) => ({
         id: row.id,
         href: annualReportPath(row.id),
-        name: nameOf(row, t),
-        badge: badgeOf(row, t),
+        name: formatAnnualReportName(row, t),
+        badge: statusBadge(row, t),
         notedOn: row.notedOn === null ? null : formatDay(row.notedOn, lang, 'short'),
       })),
     columns: [
@@ -57,28 +57,28 @@ export const annualReportList = (deps: Deps) =>
       allows: (ability) => canSome(ability, 'draft', 'AnnualAuditReport'),
     },
     place: ({ability, t}) => ({
-      ...workTabs('annualReports', ability, t),
+      ...fieldworkTabs('annualReports', ability, t),
       otherAdd: canSome(ability, 'propose', 'AnnualAuditReport')
         ? {label: t('annualReport.fromPaper.title'), href: annualReportPath('from-paper')}
         : null,
     }),
   })
 
-export type AnnualReportRead = {
+export type AnnualReportPageData = {
   row: AnnualAuditReportTable
   papers: ApprovalRef[]
   panels: Panel[]
-  history: History
+  history: RecordTimeline
 }
 
 /** Converts counts to the bars of a chart. Widths are percentages of the longest bar. */
-const bars = (rows: readonly Counted[]) => {
-  const most = Math.max(1, ...rows.map(({count}) => count))
+const bars = (rows: readonly LabelledCount[]) => {
+  const maxCount = Math.max(1, ...rows.map(({count}) => count))
   return rows.map(({label, count}) => ({
     label,
     href: null,
     value: String(count),
-    width: String(Math.round((count * 100) / most)),
+    width: String(Math.round((count * 100) / maxCount)),
   }))
 }
 
@@ -87,22 +87,22 @@ const hours = (minutes: number): string => (minutes / 60).toFixed(1)
 /**
  * Builds the annual report's page without figures and text. For a report recorded from paper, this is the whole page.
  */
-export const annualReportFrame = ({row, papers, panels, history}: AnnualReportRead, t: Translate) => ({
-  ...pageHead(nameOf(row, t), ...aboveReports(t)),
-  badge: badgeOf(row, t),
-  papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionBadge(approvalRequest.state, t)})),
+export const annualReportFrame = ({row, papers, panels, history}: AnnualReportPageData, t: Translate) => ({
+  ...pageHead(formatAnnualReportName(row, t), ...annualReportCrumbs(t)),
+  badge: statusBadge(row, t),
+  papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)})),
   panels,
   ...historyModel(history),
 })
 
 /** Builds the page of one annual report (`/audit/annual-reports/:id`). */
-export function annualReportPage(read: AnnualReportRead, figures: Figures, reader: PageReader) {
+export function annualReportPage(read: AnnualReportPageData, figures: AnnualAuditFigures, reader: PageReader) {
   const {row} = read
   const {ability, lang, t} = reader
   const path = annualReportPath(row.id)
   const draft = row.state === 'draft'
   const lead = t(draft ? 'annualReport.live' : 'annualReport.frozen', {day: formatDay(figures.asOf, lang, 'long')})
-  const missing = draft ? missingOf(row).map((part) => t(`annualReport.part.${part}`)) : []
+  const missing = draft ? missingAnnualReportParts(row).map((part) => t(`annualReport.part.${part}`)) : []
   const {damage, wronglyPaid, toReturn, returned} = figures
   const money = Object.entries({damage, wronglyPaid, toReturn, returned}).map(([part, sum]) =>
     fact(t(`finding.field.${part}`), `${formatBaht(sum)} ${t('form.moneyUnit')}`),
@@ -123,7 +123,7 @@ export function annualReportPage(read: AnnualReportRead, figures: Figures, reade
       fact(t('annualReport.fact.reported'), String(figures.reported)),
       fact(t('annualReport.fact.closed'), String(figures.closed)),
       fact(t('annualReport.fact.hours'), hours(figures.minutes)),
-      fact(t('annualReport.fact.inTime'), t('annualReport.of', {count: figures.inTime, of: reportsDue(figures)})),
+      fact(t('annualReport.fact.inTime'), t('annualReport.of', {count: figures.inTime, of: countReportsDue(figures)})),
       ...(figures.ordered
         ? [
             fact(
@@ -137,13 +137,13 @@ export function annualReportPage(read: AnnualReportRead, figures: Figures, reade
       fact(t('annualReport.fact.open'), String(figures.open)),
     ],
     balances: describeBalances(figures.balances, t),
-    audits: auditLines(figures, t),
+    audits: formatAuditOutcomes(figures, t),
     unreturned: (figures.unreturned ?? []).map((each) =>
       fact(`${each.title} (${each.label})`, `${formatBaht(each.amount)} ${t('form.moneyUnit')}`, {
-        note: whyUnreturned(each, t),
+        note: describeDebtStatus(each, t),
       }),
     ),
-    tort: tortLines(figures.tort, t).map((line) => ({...line, href: null, note: null})),
+    tort: formatTortTotals(figures.tort, t).map((line) => ({...line, href: null, note: null})),
     charts: [
       {id: 'severity', title: t('annualReport.chart.severity'), rows: bars(figures.bySeverity)},
       {id: 'agency', title: t('annualReport.chart.agency'), rows: bars(figures.byAgency)},
@@ -167,7 +167,7 @@ export function annualReportPage(read: AnnualReportRead, figures: Figures, reade
       peer: figures.peerReviews,
       second: figures.secondLooks,
     }),
-    parts: typedParts.map((part) => ({id: part, label: t(`annualReport.part.${part}`), text: row[part]})),
+    parts: annualReportTextParts.map((part) => ({id: part, label: t(`annualReport.part.${part}`), text: row[part]})),
     figures,
     edit: draft && can(ability, 'draft', 'AnnualAuditReport', row) ? `${path}/edit` : null,
     propose:

@@ -1,27 +1,27 @@
 // The annual report as a memorandum to the governor, and its approval type.
 
 import type {Deps, Reader} from '#core'
-import {type ApprovalKind, type ApprovalRequest, changedLines} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, diffDocumentLines} from '#services/approvals'
 import {readDocumentBody} from '#services/documents'
 import type {Day} from '#thai'
-import {throughDeputy, toGovernor} from '../../approval.ts'
-import {memorandum} from '../../memorandum.ts'
+import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
+import {defineAuditMemorandum} from '../../memorandum.ts'
 import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
-import {annualReportEnded, proposeAnnualReport, reopenAnnualReport} from './annual-report.actions.ts'
+import {applyAnnualReportOutcome, proposeAnnualReport, reopenAnnualReport} from './annual-report.actions.ts'
 import {annualReportById, annualReports} from './annual-report.store.ts'
-import {annualReportMatter, annualReportPath, isFromPaper, readAnnualFigures} from './annual-report.ts'
+import {annualReportMatter, annualReportPath, isAnnualReportFromPaper, readAnnualFigures} from './annual-report.ts'
 import {annualReportBody} from './annual-report-document.ts'
-import {figuresOf} from './annual-report-figures.store.ts'
+import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
 
-export const annualReportSheet = memorandum({
+export const annualReportSheet = defineAuditMemorandum({
   matter: annualReportMatter,
   subject: 'AnnualAuditReport',
   back: annualReportPath,
   async draw(db, id, today, deps) {
     const row = await annualReportById(db, id)
-    if (!row || isFromPaper(row)) return null
-    return {unitId: row.unitId, title: titleOf(row), ...(await bodyToday(deps, db, row, today))}
+    if (!row || isAnnualReportFromPaper(row)) return null
+    return {unitId: row.unitId, title: formatTitle(row), ...(await bodyToday(deps, db, row, today))}
   },
   async requireProposer(db, {ability}, id) {
     const {unitId, state} = await annualReports.require(db, ability, id, 'propose')
@@ -33,14 +33,14 @@ export const annualReportApproval: ApprovalKind = {
   isFromUnitHead: true,
   label: 'annualReport.one',
   subject: 'AnnualAuditReport',
-  routes: [toGovernor, throughDeputy],
+  routes: [governorApprovalRoute, deputyApprovalRoute],
   href: annualReportPath,
   draw: drawAnnualReport,
   async drifted(deps, db, {subjectId}) {
     const row = await annualReportById(db, subjectId)
     if (!row?.figures) return []
     const frozen = readAnnualFigures(row.figures)
-    const now = await figuresOf(deps, db, row.unitId, row.fiscalYear, frozen.asOf)
+    const now = await calculateAnnualAuditFigures(deps, db, row.unitId, row.fiscalYear, frozen.asOf)
     // Compare without names, so that renaming an agency or an auditor does not count as a change.
     const unnamed = (rows: object[] = []) =>
       rows
@@ -51,7 +51,7 @@ export const annualReportApproval: ApprovalKind = {
       if (!frozen[list] || unnamed(now[list]) === unnamed(frozen[list])) Object.assign(now, {[list]: frozen[list]})
     for (const added of ['tort', 'ordered', 'openVerified', 'unitStatus', 'balances'] as const)
       if (!(added in frozen)) delete now[added]
-    return changedLines(annualReportBody(row, frozen).document, annualReportBody(row, now).document)
+    return diffDocumentLines(annualReportBody(row, frozen).document, annualReportBody(row, now).document)
   },
   printed: annualReportSheet,
   async earliestDay(db, id) {
@@ -59,7 +59,7 @@ export const annualReportApproval: ApprovalKind = {
     return figures ? readAnnualFigures(figures).asOf : undefined
   },
   propose: proposeAnnualReport,
-  ended: annualReportEnded,
+  ended: applyAnnualReportOutcome,
   reopen: reopenAnnualReport,
 }
 
@@ -68,16 +68,16 @@ async function drawAnnualReport(db: Reader, id: string): Promise<ApprovalRequest
   const row = await annualReportById(db, id)
   if (!row?.document) return null
   const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
-  const title = titleOf(row)
+  const title = formatTitle(row)
   const document = readDocumentBody(row.document)
   return {unitId: row.unitId, unitName, title, amount: null, asks: 'information', document}
 }
 
-const titleOf = ({fiscalYear}: AnnualAuditReportTable): string =>
+const formatTitle = ({fiscalYear}: AnnualAuditReportTable): string =>
   `รายงานผลการตรวจสอบภายในประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
 /** Returns the report's body as submitted or, for a draft, as calculated today. */
 async function bodyToday(deps: Deps, db: Reader, row: AnnualAuditReportTable, today: Day) {
   if (row.document) return {document: readDocumentBody(row.document)}
-  return annualReportBody(row, await figuresOf(deps, db, row.unitId, row.fiscalYear, today))
+  return annualReportBody(row, await calculateAnnualAuditFigures(deps, db, row.unitId, row.fiscalYear, today))
 }

@@ -1,8 +1,8 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
-import {showIssued} from '#services/documents'
+import {showIssuedDocument} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
-import {timelineFor} from '#services/history'
+import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
@@ -11,50 +11,50 @@ import {
   field,
   formGroup,
   loadById,
-  panelsOf,
-  queryOf,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   translatorFor,
 } from '#web'
-import {recordAnnualReport} from '../../from-paper/annual-report.actions.ts'
-import {notedFields} from '../../from-paper/approval.fields.ts'
-import {loadOwnUnit} from '../../load-own-unit.ts'
-import {approvalRefs, auditProposal} from '../../paper-refs.ts'
-import {fiscalYear} from '../../planning/universe/auditable.ts'
-import {notesForSigner, recordNotes} from '../../signer-notes.ts'
+import {recordAnnualReportFromPaper} from '../../from-paper/annual-report.actions.ts'
+import {notedOnPaperFields} from '../../from-paper/approval.fields.ts'
+import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
+import {listApprovalRefs, auditProposalForm} from '../../paper-refs.ts'
+import {plannableYearSchema} from '../../planning/universe/auditable.ts'
+import {notesForSigner, loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {beginAnnualReport, proposeAnnualReport, reviseAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
-import {textFields} from './annual-report.fields.ts'
-import {aboveReports, annualReportFrame, annualReportList, annualReportPage, nameOf} from './annual-report.page.ts'
+import {annualReportTextFields} from './annual-report.fields.ts'
+import {annualReportCrumbs, annualReportFrame, annualReportList, annualReportPage, formatAnnualReportName} from './annual-report.page.ts'
 import {annualReportApproval, annualReportSheet} from './annual-report.paper.ts'
 import {annualReports, visibleAnnualReports} from './annual-report.store.ts'
 import {
   annualReportPath,
   annualReportsPath,
   isFirstDraft,
-  isFromPaper,
-  missingOf,
+  isAnnualReportFromPaper,
+  missingAnnualReportParts,
   readAnnualFigures,
-  typedParts,
+  annualReportTextParts,
 } from './annual-report.ts'
-import {figuresOf} from './annual-report-figures.store.ts'
+import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
 
-const one = `${annualReportsPath}/:id`
+const reportRoute = `${annualReportsPath}/:id`
 
-const yearField = field.custom({kind: 'select', label: 'audit.fiscalYear'}, fiscalYear())
+const yearField = field.custom({kind: 'select', label: 'audit.fiscalYear'}, plannableYearSchema())
 
 const group = {messages: 'annualReport', keyOf: (name: string) => `annualReport.${name}`}
 
 export function annualReportRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, annualReportList(deps))
-  formGroup<string>(router, deps, {...group, above: (_, t) => aboveReports(t)})('new', {
+  formGroup<string>(router, deps, {...group, above: (_, t) => annualReportCrumbs(t)})('new', {
     path: `${annualReportsPath}/new`,
     postTo: annualReportsPath,
-    load: loadOwnUnit(deps, 'draft', 'AnnualAuditReport'),
+    load: loadOwnAuditUnitId(deps, 'draft', 'AnnualAuditReport'),
     fields: {year: yearField},
-    values: (_, ctx) => ({year: queryOf(ctx).year}),
+    values: (_, ctx) => ({year: parseQueryParams(ctx).year}),
     async widgets(_, t, ctx) {
       const now = fiscalYearOf(deps.clock.today())
       const reports = await visibleAnnualReports(deps.db, ctx.state.caller.ability)
@@ -67,57 +67,57 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   fromPaperForm(router, deps)
-  router.get(one, (ctx) => showReport(ctx, deps))
-  router.get(`${one}/print`, async (ctx) => {
+  router.get(reportRoute, (ctx) => showReport(ctx, deps))
+  router.get(`${reportRoute}/print`, async (ctx) => {
     const row = await loadById(deps, annualReports, 'read')(ctx)
     const {id, state} = row
     const drafting = state !== 'noted'
-    const since = drafting ? await recordNotes(ctx, deps, 'AnnualAuditReport', id) : []
-    const missing = state === 'draft' ? missingOf(row) : []
+    const since = drafting ? await loadRecordWarningNotes(ctx, deps, 'AnnualAuditReport', id) : []
+    const missing = state === 'draft' ? missingAnnualReportParts(row) : []
     since.push(
       ...(await notesForSigner(ctx, (t) =>
         missing.map((part) => `${t('finding.missing')}: ${t(`annualReport.part.${part}`)}`),
       )),
     )
-    await showIssued(ctx, deps, annualReportSheet, id, {drafting, since, withSeal: true})
+    await showIssuedDocument(ctx, deps, annualReportSheet, id, {drafting, since, withSeal: true})
   })
   const form = formGroup<AnnualAuditReportTable>(router, deps, {
     ...group,
-    above: (row, t) => [...aboveReports(t), {label: nameOf(row, t), href: annualReportPath(row.id)}],
+    above: (row, t) => [...annualReportCrumbs(t), {label: formatAnnualReportName(row, t), href: annualReportPath(row.id)}],
   })
   form('edit', {
-    path: `${one}/edit`,
+    path: `${reportRoute}/edit`,
     load: loadById(deps, annualReports, 'draft'),
     requireOpen({state}) {
       if (state !== 'draft') throw conflict('annualReport.problem.notADraft')
     },
-    fields: textFields,
+    fields: annualReportTextFields,
     values: (row) => row,
     version: (row) => row.version,
-    page: (row, t) => ({lead: nameOf(row, t)}),
+    page: (row, t) => ({lead: formatAnnualReportName(row, t)}),
     view: 'audit/finding/form',
     async model(_, {page, state}, ctx) {
       const t = translatorFor(ctx)
       const theirs = state.merge ? undefined : (state.detail.theirs as AnnualAuditReportTable | undefined)
-      const parts = theirs && typedParts.map((part) => ({label: t(`annualReport.part.${part}`), text: theirs[part]}))
+      const parts = theirs && annualReportTextParts.map((part) => ({label: t(`annualReport.part.${part}`), text: theirs[part]}))
       return {...(await page()), theirs: parts?.filter(({text}) => text !== null) ?? null}
     },
     run: (tx, {id}, input, {version}) => writeAnnualReport(tx, id, {...input, version}),
     flash: 'audit.said.edited',
   })
   form('revision', {
-    path: `${one}/revision`,
+    path: `${reportRoute}/revision`,
     load: loadById(deps, annualReports, 'propose'),
     fields: {reason: correctionReason},
     run: (tx, {id}, {reason}) => reviseAnnualReport(tx, id, reason),
   })
   form('proposal', {
-    path: `${one}/proposal`,
+    path: `${reportRoute}/proposal`,
     load: loadById(deps, annualReports, 'propose'),
-    ...auditProposal<AnnualAuditReportTable>(
+    ...auditProposalForm<AnnualAuditReportTable>(
       annualReportApproval,
       annualReportSheet.name,
-      nameOf,
+      formatAnnualReportName,
       ({state}) => state === 'draft',
     ),
     run: (tx, {id}, input) => proposeAnnualReport(tx, deps, id, input),
@@ -126,10 +126,10 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
 }
 
 function fromPaperForm(router: Routes, deps: Deps): void {
-  formGroup<string>(router, deps, {...group, above: (_, t) => aboveReports(t)})('fromPaper', {
+  formGroup<string>(router, deps, {...group, above: (_, t) => annualReportCrumbs(t)})('fromPaper', {
     path: annualReportPath('from-paper'),
-    load: loadOwnUnit(deps, 'propose', 'AnnualAuditReport'),
-    fields: {year: yearField, ...notedFields},
+    load: loadOwnAuditUnitId(deps, 'propose', 'AnnualAuditReport'),
+    fields: {year: yearField, ...notedOnPaperFields},
     async widgets(unitId, t, ctx) {
       const now = fiscalYearOf(deps.clock.today())
       const taken = (await visibleAnnualReports(deps.db, ctx.state.caller.ability)).filter((row) => !isFirstDraft(row))
@@ -139,7 +139,7 @@ function fromPaperForm(router: Routes, deps: Deps): void {
         ...(await offerSigners(deps, 'annual-report-noted')({unitId}, t, ctx)),
       }
     },
-    run: (tx, unitId, input) => recordAnnualReport(tx, deps, unitId, input),
+    run: (tx, unitId, input) => recordAnnualReportFromPaper(tx, deps, unitId, input),
     redirect: annualReportPath,
     created: true,
   })
@@ -151,14 +151,14 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, unitId, fiscalYear} = row
   const data = {
     row,
-    papers: await approvalRefs(deps.db, 'AnnualAuditReport', id),
-    panels: await panelsOf(deps, caller, {subject: 'AnnualAuditReport', id}, lang),
-    history: await timelineFor(deps, caller, 'AnnualAuditReport', id, lang),
+    papers: await listApprovalRefs(deps.db, 'AnnualAuditReport', id),
+    panels: await loadRecordPanels(deps, caller, {subject: 'AnnualAuditReport', id}, lang),
+    history: await loadTimeline(deps, caller, 'AnnualAuditReport', id, lang),
   }
-  if (isFromPaper(row))
+  if (isAnnualReportFromPaper(row))
     return show(ctx, deps, 'audit/annual-report/on-paper', annualReportFrame(data, translatorFor(ctx)))
   const figures = row.figures
     ? readAnnualFigures(row.figures)
-    : await figuresOf(deps, deps.db, unitId, fiscalYear, deps.clock.today())
-  show(ctx, deps, 'audit/annual-report/show', annualReportPage(data, figures, readerOf(ctx, deps)))
+    : await calculateAnnualAuditFigures(deps, deps.db, unitId, fiscalYear, deps.clock.today())
+  show(ctx, deps, 'audit/annual-report/show', annualReportPage(data, figures, getPageReader(ctx, deps)))
 }

@@ -4,9 +4,9 @@ import type {Translate} from '#core'
 import {type AcceptedBy, frozenJsonReader} from '#lib'
 import type {UnitStatus} from '#services/handover'
 import type {Day} from '#thai'
-import {type Fate, fateText} from '../../planning/plan/annual-audit-plan.ts'
+import {type CarryOverOutcome, formatCarryOverOutcome} from '../../planning/plan/annual-audit-plan.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
-import type {TortTotals, Unreturned} from '../finding/balance.ts'
+import type {TortTotals, FindingDebt} from '../finding/balance.ts'
 import type {PeriodBalances} from '../finding/opening-balance.ts'
 import {annualFiguresSchema} from './annual-figures.schema.ts'
 
@@ -19,7 +19,7 @@ export const annualReportPath = (id: string): string => `${annualReportsPath}/${
  * The legally required parts of the report on risk management and internal control (IA-09). Their labels have the
  * message keys `annualReport.part.<part>`.
  */
-export const lawParts = [
+export const requiredAnnualReportParts = [
   'significantRisks',
   'fraudRisk',
   'complaintSystem',
@@ -27,26 +27,26 @@ export const lawParts = [
   'lawsuits',
 ] as const satisfies readonly (keyof AnnualAuditReportTable)[]
 
-export const typedParts = ['overview', ...lawParts] as const
+export const annualReportTextParts = ['overview', ...requiredAnnualReportParts] as const
 
-export const missingOf = (row: Pick<AnnualAuditReportTable, (typeof lawParts)[number]>) =>
-  lawParts.filter((part) => (row[part] ?? '') === '')
+export const missingAnnualReportParts = (row: Pick<AnnualAuditReportTable, (typeof requiredAnnualReportParts)[number]>) =>
+  requiredAnnualReportParts.filter((part) => (row[part] ?? '') === '')
 
 /** Whether the annual report was recorded from paper. Such a report has only a scan, and no stored document. */
-export const isFromPaper = ({state, document}: AnnualAuditReportTable): boolean =>
+export const isAnnualReportFromPaper = ({state, document}: AnnualAuditReportTable): boolean =>
   state === 'noted' && document === null
 
 export const isFirstDraft = ({state, notedOn}: AnnualAuditReportTable): boolean => state === 'draft' && notedOn === null
 
-export type Counted = {label: string; count: number}
+export type LabelledCount = {label: string; count: number}
 
 /** The age bands of open findings, in days since issue. Their labels have the message keys `annualReport.age.<age>`. */
-export const ages = ['to30', 'to90', 'to180', 'over180'] as const
+export const findingAgeBands = ['to30', 'to90', 'to180', 'over180'] as const
 
-export const ageOf = (days: number): (typeof ages)[number] =>
+export const findingAgeBand = (days: number): (typeof findingAgeBands)[number] =>
   days <= 30 ? 'to30' : days <= 90 ? 'to90' : days <= 180 ? 'to180' : 'over180'
 
-export type Span = {unitId: string; from: Day; asOf: Day}
+export type AnnualReportPeriod = {unitId: string; from: Day; asOf: Day}
 
 /**
  * An audit's origin and outcome in the annual report. `label` is the agency's name. The message keys are
@@ -60,10 +60,10 @@ export type AuditOutcome = {
   day: Day | null
   reason?: string | null
   specialDueOn?: Day | null
-  fate?: Fate
+  fate?: CarryOverOutcome
 }
 
-export const auditLines = ({audits = []}: Figures, t: Translate) =>
+export const formatAuditOutcomes = ({audits = []}: AnnualAuditFigures, t: Translate) =>
   audits.map(({title, label, origin, outcome, day, reason, specialDueOn, fate}) => ({
     title,
     agency: label,
@@ -71,21 +71,21 @@ export const auditLines = ({audits = []}: Figures, t: Translate) =>
       t(`annualReport.origin.${origin}`) + (specialDueOn ? ` ${t('annualReport.orderedBy', {day: specialDueOn})}` : ''),
     outcome:
       t(`annualReport.outcome.${outcome}`, {day: day ?? '', reason: reason ?? ''}) +
-      (fate ? ` (${fateText(fate, t)})` : ''),
+      (fate ? ` (${formatCarryOverOutcome(fate, t)})` : ''),
   }))
 
 /**
  * Counts the reports measured against the legal time limit: those submitted, plus those overdue. An overdue report
  * counts against the unit just as a late report does.
  */
-export const reportsDue = ({submitted, reportsOverdue = 0, overdueByOrderOnly = 0}: Figures): number =>
+export const countReportsDue = ({submitted, reportsOverdue = 0, overdueByOrderOnly = 0}: AnnualAuditFigures): number =>
   submitted + reportsOverdue - overdueByOrderOnly
 
 /**
  * The figures of one fiscal year as of `asOf`. Amounts are in satang, times in minutes. Reports submitted with earlier
  * releases lack the optional fields.
  */
-export type Figures = {
+export type AnnualAuditFigures = {
   asOf: Day
   /** Set if the figures are incomplete because engagements of the period have been destroyed. */
   gap?: true
@@ -112,11 +112,11 @@ export type Figures = {
   balances?: PeriodBalances
   openOfOthers?: number
   openVerified?: number
-  unreturned?: Unreturned[]
+  unreturned?: FindingDebt[]
   tort?: TortTotals
-  bySeverity: Counted[]
-  byAgency: Counted[]
-  ages: Counted[]
+  bySeverity: LabelledCount[]
+  byAgency: LabelledCount[]
+  ages: LabelledCount[]
   damage: number
   wronglyPaid: number
   toReturn: number
@@ -127,7 +127,7 @@ export type Figures = {
   secondLooks: number
 }
 
-export const readAnnualFigures = frozenJsonReader<AcceptedBy<typeof annualFiguresSchema, Figures>>(
+export const readAnnualFigures = frozenJsonReader<AcceptedBy<typeof annualFiguresSchema, AnnualAuditFigures>>(
   'annual figures',
   annualFiguresSchema,
 )

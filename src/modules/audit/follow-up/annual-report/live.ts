@@ -3,20 +3,20 @@ import type {LivePage} from '#services/live-pages'
 import {formatNumber} from '#thai'
 import {auditUnits} from '../../planning/auditor/auditor.store.ts'
 import {annualReportOfYear} from './annual-report.store.ts'
-import {isFromPaper} from './annual-report.ts'
-import {figuresOf} from './annual-report-figures.store.ts'
+import {isAnnualReportFromPaper} from './annual-report.ts'
+import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
 
 const tables = {
   work: ['plannedItems', 'reported', 'closed', 'submitted', 'inTime', 'reportsOverdue'],
   findings: ['issued', 'implemented', 'open'],
 } as const
 
-export const auditResults: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
+export const auditResultsLivePage: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
   const unit = (await auditUnits(db)).find((each) => each.provinceId === provinceId)
   const report = unit && (await annualReportOfYear(db, unit.id, fiscalYear))
   // Show nothing for a year reported on paper, because Mukda's records cover at most part of that year.
-  if (report && isFromPaper(report)) return null
-  const figures = unit && (await figuresOf(deps, db, unit.id, fiscalYear, on))
+  if (report && isAnnualReportFromPaper(report)) return null
+  const figures = unit && (await calculateAnnualAuditFigures(deps, db, unit.id, fiscalYear, on))
   if (!figures || figures.plannedItems + figures.reported + figures.issued === 0) return null
   return [
     {text: t('yearTold.audit.lead', {unit: unit.name, day: figures.asOf})},

@@ -1,10 +1,10 @@
-import type {Successor} from '#modules/personnel'
+import type {SuccessorUnit} from '#modules/personnel'
 import {daysBetween, formatDay} from '#thai'
-import {callout, fact, type PageReader, pageHead, pagerOf, withQuery} from '#web'
+import {callout, fact, type PageReader, pageHead, buildPager, withQuery} from '#web'
 import type {DocumentRequestTable} from '../../fieldwork/engagement/tables.ts'
-import {requestBadge} from '../../fieldwork/request/document-request.page.ts'
-import type {RequestRow} from '../../fieldwork/request/document-request.store.ts'
-import type {AgencyFindingRow, NoticeRow, ordersGiven} from './notice.store.ts'
+import {documentRequestBadge} from '../../fieldwork/request/document-request.page.ts'
+import type {DocumentRequestRow} from '../../fieldwork/request/document-request.store.ts'
+import type {AgencyFindingRow, NoticeRow, listOrdersToAgency} from './notice.store.ts'
 import {
   agencyFindingPath,
   agencyFindingState,
@@ -14,16 +14,16 @@ import {
   noticeState,
   noticesPath,
   noticeTones,
-  percentWithin,
+  agencyProgressPercent,
   responsesPath,
-  wantsResponse,
+  needsAgencyResponse,
 } from './notice.ts'
 
 export const noticePageSize = 50
 /** The maximum number of pending document requests, and of open findings, on the agency's start page. */
-export const mostWaiting = 100
+export const maxPendingAgencyItems = 100
 
-const badgeOf = (row: Pick<NoticeRow, 'state' | 'kind' | 'reportDecidedOn'>, {t}: PageReader) => {
+const statusBadge = (row: Pick<NoticeRow, 'state' | 'kind' | 'reportDecidedOn'>, {t}: PageReader) => {
   const state = noticeState(row)
   return {tone: noticeTones[state], label: t(`auditee.state.${state}`)}
 }
@@ -34,7 +34,7 @@ const requestItem = (row: DocumentRequestTable, {today, t}: PageReader) => ({
   what: row.what,
   letter: row.letter,
   dueOn: row.dueOn,
-  badge: requestBadge(row, today, t),
+  badge: documentRequestBadge(row, today, t),
 })
 
 /** Returns whether the agency still has a deadline to meet for a finding in this state. */
@@ -46,7 +46,7 @@ function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}:
   const waiting = row.waitingId === null ? null : {returnedOn: row.waitingReturnedOn}
   const state = agencyFindingState(row, waiting)
   const open = hasDeadline(state)
-  const percent = percentWithin(row)
+  const percent = agencyProgressPercent(row)
   const left = open && row.nextDueOn !== null ? daysBetween(today, row.nextDueOn) : null
   return {
     id: row.id,
@@ -71,7 +71,7 @@ function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}:
 
 type ListRead = {
   notices: NoticeRow[]
-  requests: RequestRow[]
+  requests: DocumentRequestRow[]
   findings: AgencyFindingRow[]
   owing: AgencyFindingRow[]
   onFirst: boolean
@@ -85,7 +85,7 @@ export function noticesPage({notices, requests, findings, owing, onFirst}: ListR
   const shown = notices.slice(0, noticePageSize)
   const last = shown.at(-1)
   const next = notices.length > noticePageSize && last ? withQuery(noticesPath, {before: last.id}) : null
-  const unanswered = findings.find((row) => row.engagementId !== null && wantsResponse(row))?.engagementId
+  const unanswered = findings.find((row) => row.engagementId !== null && needsAgencyResponse(row))?.engagementId
   const announced = shown.filter((row) => noticeState(row) === 'notified').map(({title}) => title)
   const upcoming =
     announced.length > 0 ? t('auditee.upcoming', {titles: announced.join(', ')}) : t('auditee.noneUpcoming')
@@ -95,9 +95,9 @@ export function noticesPage({notices, requests, findings, owing, onFirst}: ListR
     lead: t('auditee.lead', {requests: requests.length, findings: findings.length}),
     sentRequests: last ? (shown.length === 1 && onFirst ? `${noticePath(last.id)}#requests` : '#notices') : null,
     requests: requests.map((row) => ({...requestItem(row, reader), agency: row.agencyName, from: row.engagementTitle})),
-    findings: [...findings.slice(0, mostWaiting), ...owing].map((row) => findingItem(row, reader)),
+    findings: [...findings.slice(0, maxPendingAgencyItems), ...owing].map((row) => findingItem(row, reader)),
     respond: unanswered ? responsesPath(unanswered) : null,
-    more: findings.length > mostWaiting ? t('auditee.moreFindings', {count: mostWaiting}) : null,
+    more: findings.length > maxPendingAgencyItems ? t('auditee.moreFindings', {count: maxPendingAgencyItems}) : null,
     items: shown.map((row) => ({
       id: row.id,
       href: noticePath(row.id),
@@ -105,11 +105,11 @@ export function noticesPage({notices, requests, findings, owing, onFirst}: ListR
       agency: row.agencyName,
       letter: row.noticeLetter,
       notifiedOn: row.notifiedOn,
-      badge: badgeOf(row, reader),
+      badge: statusBadge(row, reader),
     })),
     next,
     total: onFirst && next === null ? shown.length : null,
-    pager: pagerOf(onFirst ? null : noticesPath, next),
+    pager: buildPager(onFirst ? null : noticesPath, next),
     empty: {why: t('auditee.none'), todo: t('auditee.noneTodo'), action: null},
   }
 }
@@ -118,9 +118,9 @@ export function noticesPage({notices, requests, findings, owing, onFirst}: ListR
  * Formats the note that an agency was closed, or merged into a successor that now responds for it. Returns null if the
  * agency still exists.
  */
-export const mergedText = (
+export const formatAgencyMergerNote = (
   {agencyName, agencyClosedOn}: {agencyName: string; agencyClosedOn: string | null},
-  successor: Successor | null,
+  successor: SuccessorUnit | null,
   {lang, t}: PageReader,
 ): string | null => {
   if (agencyClosedOn === null) return null
@@ -134,9 +134,9 @@ type NoticeRead = {
   notice: NoticeRow
   requests: DocumentRequestTable[]
   findings: AgencyFindingRow[]
-  orders: Awaited<ReturnType<typeof ordersGiven>>
+  orders: Awaited<ReturnType<typeof listOrdersToAgency>>
   since: {text: string; findingId: string}[]
-  successor: Successor | null
+  successor: SuccessorUnit | null
 }
 
 export function noticePage({notice, requests, findings, orders, since, successor}: NoticeRead, reader: PageReader) {
@@ -148,7 +148,7 @@ export function noticePage({notice, requests, findings, orders, since, successor
     day === null ? [] : [fact(t(label), formatDay(day, lang, 'long'), {note})]
   return {
     ...pageHead(notice.title, {label: t('auditee.title'), href: noticesPath}),
-    badge: badgeOf(notice, reader),
+    badge: statusBadge(notice, reader),
     lead: t('auditee.notice.lead', {agency: notice.agencyName, year: notice.fiscalYear}),
     draftWithdrawn:
       notice.draftWithdrawnOn &&
@@ -156,7 +156,7 @@ export function noticePage({notice, requests, findings, orders, since, successor
         notice.draftIssuedOn ? 'info' : 'attention',
         t('auditCorrection.draft.withdrawn', {day: notice.draftWithdrawnOn}),
       ),
-    merged: mergedText(notice, successor, reader),
+    merged: formatAgencyMergerNote(notice, successor, reader),
     facts: [
       fact(t('auditee.notice.kind'), t(`audit.kind.${notice.kind}`)),
       ...dayFact('auditee.notice.notifiedOn', notice.notifiedOn, notice.noticeLetter),
@@ -170,7 +170,7 @@ export function noticePage({notice, requests, findings, orders, since, successor
     requests: requests.map((row) => requestItem(row, reader)),
     findings: findings.map((row) => findingItem(row, reader)),
     since: items.length > 0 ? {tone: 'attention', title: t('edition.sinceDecision'), text: null, items} : null,
-    respond: findings.some(wantsResponse) ? responsesPath(notice.id) : null,
+    respond: findings.some(needsAgencyResponse) ? responsesPath(notice.id) : null,
     orders,
     governorWords: orders[0]?.governorWords ?? null,
   }

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, orNotFound} from '#lib'
-import {successorOf} from '#modules/personnel'
-import {attachedFlash, filesFor} from '#services/files'
+import {findSuccessorUnit} from '#modules/personnel'
+import {attachedFlash, listFileViews} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
@@ -11,31 +11,31 @@ import {
   field,
   formGroup,
   idParam,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   type ShownForm,
   show,
 } from '#web'
 import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
-import {editionsSince} from '../../fieldwork/report/report-since.page.ts'
-import {deliver} from '../../fieldwork/request/document-request.actions.ts'
-import {requestBadge} from '../../fieldwork/request/document-request.page.ts'
+import {listAmendmentsAfterReport} from '../../fieldwork/report/report-since.page.ts'
+import {deliverRequestedDocuments} from '../../fieldwork/request/document-request.actions.ts'
+import {documentRequestBadge} from '../../fieldwork/request/document-request.page.ts'
 import {
-  owedRequests,
-  type RequestRow,
-  requestsOf,
-  visibleRequest,
+  listUndeliveredRequests,
+  type DocumentRequestRow,
+  listDocumentRequests,
+  visibleDocumentRequest,
 } from '../../fieldwork/request/document-request.store.ts'
-import {requestSubject} from '../../fieldwork/request/document-request.ts'
+import {documentRequestSubject} from '../../fieldwork/request/document-request.ts'
 import {agencyFindingRoutes} from './finding.routes.ts'
-import {mergedText, mostWaiting, noticePage, noticePageSize, noticesPage} from './notice.page.ts'
+import {formatAgencyMergerNote, maxPendingAgencyItems, noticePage, noticePageSize, noticesPage} from './notice.page.ts'
 import {
-  findingsOfNotice,
-  listNotices,
-  openFindingsOf,
-  ordersGiven,
-  owingFindingsOf,
+  listAgencyEngagementFindings,
+  listAuditNotices,
+  listAgencyOpenFindings,
+  listOrdersToAgency,
+  listClosedFindingsWithDebt,
   visibleNotice,
 } from './notice.store.ts'
 import {agencyRequestPath, noticePath, noticesPath} from './notice.ts'
@@ -46,29 +46,29 @@ function agencyRequestRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'auditee'})('delivery', {
     path: agencyRequestPath(':id'),
     postTo: `${agencyRequestPath(':id')}/delivery`,
-    load: (ctx: Ctx) => requestOf(ctx, deps),
+    load: (ctx: Ctx) => loadRequest(ctx, deps),
     fields: {
       files: filesField('auditee.delivery.files'),
       note: field.textarea(4000, {label: 'auditee.delivery.note', optional: true}),
     },
     view: 'audit/auditee/request',
     model: (row, shown, ctx) => requestPage(ctx, deps, row, shown),
-    run: (tx, {id}, {note, files}) => deliver(tx, id, {note}, files),
+    run: (tx, {id}, {note, files}) => deliverRequestedDocuments(tx, id, {note}, files),
     redirect: (_, {id}) => agencyRequestPath(id),
     flash: (attached) => attachedFlash('auditee.said.delivered', attached),
   })
 }
 
-async function requestOf(ctx: Ctx, deps: Deps): Promise<RequestRow> {
+async function loadRequest(ctx: Ctx, deps: Deps): Promise<DocumentRequestRow> {
   const {ability} = ctx.state.caller
-  return orNotFound(await visibleRequest(deps.db, ability, idParam(ctx), 'deliver'))
+  return orNotFound(await visibleDocumentRequest(deps.db, ability, idParam(ctx), 'deliver'))
 }
 
-async function requestPage(ctx: Ctx, deps: Deps, row: RequestRow, {form, state: {refused}}: ShownForm) {
-  const reader = readerOf(ctx, deps)
+async function requestPage(ctx: Ctx, deps: Deps, row: DocumentRequestRow, {form, state: {refused}}: ShownForm) {
+  const reader = getPageReader(ctx, deps)
   const {t, lang, today} = reader
   const over = row.engagementState === 'closed' || row.engagementState === 'cancelled'
-  const open = row.withdrawnReason === null && !over && can(reader.ability, 'deliver', requestSubject, row)
+  const open = row.withdrawnReason === null && !over && can(reader.ability, 'deliver', documentRequestSubject, row)
   const title = row.what.length > 90 ? `${row.what.slice(0, 90)}…` : row.what
   return {
     title,
@@ -77,8 +77,8 @@ async function requestPage(ctx: Ctx, deps: Deps, row: RequestRow, {form, state: 
       {label: row.engagementTitle, href: noticePath(row.engagementId)},
       {label: t('auditee.request.one'), href: null},
     ],
-    badge: requestBadge(row, today, t),
-    merged: mergedText(row, row.agencyClosedOn === null ? null : await successorOf(deps.db, row.agencyId), reader),
+    badge: documentRequestBadge(row, today, t),
+    merged: formatAgencyMergerNote(row, row.agencyClosedOn === null ? null : await findSuccessorUnit(deps.db, row.agencyId), reader),
     what: row.what,
     facts: [
       fact(t('auditee.request.letter'), row.letter),
@@ -91,7 +91,7 @@ async function requestPage(ctx: Ctx, deps: Deps, row: RequestRow, {form, state: 
     note: row.deliveryNote,
     withdrawn:
       row.withdrawnReason === null ? null : t('auditee.request.withdrawnBecause', {reason: row.withdrawnReason}),
-    files: await filesFor(deps, requestSubject, row.id, t),
+    files: await listFileViews(deps, documentRequestSubject, row.id, t),
     delivered: row.deliveredOn !== null,
     refused: refused && callout('attention', t(refused.key, refused.values)),
     action: open ? `${agencyRequestPath(row.id)}/delivery` : null,
@@ -106,28 +106,28 @@ export function auditeeRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: noticesPath, view: 'audit/auditee/index', page: (ctx) => loadList(ctx, deps)})
   agencyRequestRoutes(router, deps)
   agencyFindingRoutes(router, deps)
-  router.get(noticePath(':id'), (ctx) => showOne(ctx, deps))
+  router.get(noticePath(':id'), (ctx) => showNotice(ctx, deps))
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const {db} = deps
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   if (!canSome(reader.ability, 'read', 'AuditNotice')) throw forbidden()
-  const {before} = queryOf(ctx)
+  const {before} = parseQueryParams(ctx)
   const from = before !== undefined && idPattern.test(before) ? before : null
   const read = {
-    notices: await listNotices(db, reader.ability, {before: from, limit: noticePageSize + 1}),
-    requests: await owedRequests(db, reader.ability, mostWaiting),
-    findings: await openFindingsOf(db, reader.ability, mostWaiting + 1),
-    owing: await owingFindingsOf(db, reader.ability),
+    notices: await listAuditNotices(db, reader.ability, {before: from, limit: noticePageSize + 1}),
+    requests: await listUndeliveredRequests(db, reader.ability, maxPendingAgencyItems),
+    findings: await listAgencyOpenFindings(db, reader.ability, maxPendingAgencyItems + 1),
+    owing: await listClosedFindingsWithDebt(db, reader.ability),
     onFirst: from === null,
   }
   return noticesPage(read, reader)
 }
 
-async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
+async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const id = idParam(ctx)
   const notice = orNotFound(await visibleNotice(db, reader.ability, id))
   if (notice.destroyedOn) {
@@ -136,11 +136,11 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const read = {
     notice,
-    requests: await requestsOf(db, reader.ability, id),
-    findings: await findingsOfNotice(db, reader.ability, id),
-    orders: await ordersGiven(db, notice, reader.t),
-    since: await editionsSince(db, id, reader.t),
-    successor: notice.agencyClosedOn === null ? null : await successorOf(db, notice.agencyId),
+    requests: await listDocumentRequests(db, reader.ability, id),
+    findings: await listAgencyEngagementFindings(db, reader.ability, id),
+    orders: await listOrdersToAgency(db, notice, reader.t),
+    since: await listAmendmentsAfterReport(db, id, reader.t),
+    successor: notice.agencyClosedOn === null ? null : await findSuccessorUnit(db, notice.agencyId),
   }
   show(ctx, deps, 'audit/auditee/notice', noticePage(read, reader))
 }

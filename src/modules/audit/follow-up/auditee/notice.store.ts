@@ -1,15 +1,15 @@
 import {type RawBuilder, sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, type SqlCondition, type Translate, visible} from '#core'
-import {holders} from '#services/accounts'
+import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
-import {agencyHeads} from '../../fieldwork/engagement/abilities.ts'
+import {agencyHeadRoles} from '../../fieldwork/engagement/abilities.ts'
 import {ordersWithFindings} from '../../fieldwork/report/order.ts'
-import {ordersOf, reportsOf} from '../../fieldwork/report/report.store.ts'
-import {latestAnswer} from '../finding/answer/answer.store.ts'
-import {balanceOf} from '../finding/balance.ts'
-import {balanceColumns, findingsOf} from '../finding/finding.store.ts'
-import {notDone, openStates} from '../finding/follow-up/follow-up.ts'
+import {listReportOrders, listEngagementReports} from '../../fieldwork/report/report.store.ts'
+import {latestResponseSubquery} from '../finding/answer/answer.store.ts'
+import {calculateFindingBalance} from '../finding/balance.ts'
+import {balanceColumns, listEngagementFindings} from '../finding/finding.store.ts'
+import {notCompletedSql, openFindingStates} from '../finding/follow-up/follow-up.ts'
 
 /**
  * Builds the query for engagements as the audited agency sees them, with only the columns that it has been notified of.
@@ -41,10 +41,10 @@ const notices = (db: Reader, ability: Ability) =>
     .select(agencyColumns)
     .where(visible(ability, 'read', 'AuditNotice', 'engagement'))
 
-export type NoticeRow = Awaited<ReturnType<typeof listNotices>>[number]
+export type NoticeRow = Awaited<ReturnType<typeof listAuditNotices>>[number]
 
 /** Lists one page of the agency's audit notices, latest first, after the cursor `before`. */
-export async function listNotices(
+export async function listAuditNotices(
   db: Reader,
   ability: Ability,
   {before, limit}: {before: string | null; limit: number},
@@ -100,7 +100,7 @@ const findings = (db: Reader, rows: SqlCondition) =>
       'waiting.returnedOn as waitingReturnedOn',
     ])
     .select((select) =>
-      latestAnswer(select as never)
+      latestResponseSubquery(select as never)
         .select('findingResponse.repliedOn')
         .as('repliedOn'),
     )
@@ -108,18 +108,18 @@ const findings = (db: Reader, rows: SqlCondition) =>
     .select(agencyColumns)
     .where(rows)
 
-export type AgencyFindingRow = Awaited<ReturnType<typeof openFindingsOf>>[number]
+export type AgencyFindingRow = Awaited<ReturnType<typeof listAgencyOpenFindings>>[number]
 
 const openFindings = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; limit: number}) =>
-  findings(db, rows).where('finding.state', 'in', openStates).orderBy('nextDueOn').orderBy('finding.id').limit(limit),
+  findings(db, rows).where('finding.state', 'in', openFindingStates).orderBy('nextDueOn').orderBy('finding.id').limit(limit),
 )
 
 /** Lists the findings that the user's agency still has to respond to or correct, earliest due date first. */
-export const openFindingsOf = async (db: Reader, ability: Ability, limit: number) =>
+export const listAgencyOpenFindings = async (db: Reader, ability: Ability, limit: number) =>
   (await openFindings(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), limit})).map(withAgency)
 
 /** All issued findings of an engagement. */
-export async function findingsOfNotice(
+export async function listAgencyEngagementFindings(
   db: Reader,
   ability: Ability,
   engagementId: string,
@@ -133,22 +133,22 @@ export async function findingsOfNotice(
 }
 
 /** Lists the agency's closed findings that still have money outstanding. */
-export async function owingFindingsOf(db: Reader, ability: Ability) {
+export async function listClosedFindingsWithDebt(db: Reader, ability: Ability) {
   const rows = await findings(db, visible(ability, 'answer', 'Finding', 'finding'))
     .select(['finding.toReturn', 'finding.returned', ...balanceColumns()])
     .where('finding.state', '=', 'closed')
     .where('finding.toReturn', '>', 0)
     .orderBy('finding.id')
     .execute()
-  return rows.map((row) => ({...withAgency(row), owed: balanceOf(row).outstanding})).filter(({owed}) => owed)
+  return rows.map((row) => ({...withAgency(row), owed: calculateFindingBalance(row).outstanding})).filter(({owed}) => owed)
 }
 
 /** What the governor has ordered an agency to do after an engagement, numbered as in the letter. */
-export async function ordersGiven(db: Reader, notice: Pick<NoticeRow, 'id' | 'agencyId'>, t?: Translate) {
-  const report = (await reportsOf(db, notice.id)).find(({state}) => state === 'ordered')
+export async function listOrdersToAgency(db: Reader, notice: Pick<NoticeRow, 'id' | 'agencyId'>, t?: Translate) {
+  const report = (await listEngagementReports(db, notice.id)).find(({state}) => state === 'ordered')
   if (!report) return []
   const {governorWords} = report
-  return (await ordersWithFindings(db, await ordersOf(db, report.id), await findingsOf(db, notice.id), t))
+  return (await ordersWithFindings(db, await listReportOrders(db, report.id), await listEngagementFindings(db, notice.id), t))
     .filter(({agencyId}) => agencyId === notice.agencyId)
     .map(({id, number, what, day, about}) => ({id, number, what, byWhen: day, about, governorWords}))
 }
@@ -168,19 +168,19 @@ const countWaiting = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition
       sum(sql`${ref('finding.state')} = 'issued' and not ${prepared}`).as('toAnswer'),
       sum(prepared).as('toConfirm'),
       sum(sql`${ref('finding.doneAwaitsHeadOn')} is not null`).as('doneToConfirm'),
-      sum(sql`${ref('finding.state')} <> 'issued' and ${ref('finding.dueOn')} < ${today} and ${sql.raw(notDone)}`).as(
+      sum(sql`${ref('finding.state')} <> 'issued' and ${ref('finding.dueOn')} < ${today} and ${sql.raw(notCompletedSql)}`).as(
         'overdue',
       ),
     ])
     .where(rows)
-    .where('finding.state', 'in', openStates)
+    .where('finding.state', 'in', openFindingStates)
 })
 
 /**
  * Counts the agency's findings that need a response, need confirmation or are overdue. `confirms` is true if the user
  * heads the agency.
  */
-export async function agencyCounts(db: Reader, ability: Ability, today: Day, confirms: boolean): Promise<AgencyCounts> {
+export async function countAgencyPendingFindings(db: Reader, ability: Ability, today: Day, confirms: boolean): Promise<AgencyCounts> {
   const [counts] = await countWaiting(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), today})
   return {
     toAnswer: Number(counts?.toAnswer),
@@ -194,7 +194,7 @@ export async function agencyCounts(db: Reader, ability: Ability, today: Day, con
  * Whether anyone with an active account may confirm on the agency's behalf: the head of the agency, of a unit it
  * reports to, or of a unit it was merged into.
  */
-export async function isHeaded(db: Reader, agencyId: string, today: Day): Promise<boolean> {
+export async function hasAgencyHeadAccount(db: Reader, agencyId: string, today: Day): Promise<boolean> {
   const head = await db
     .withRecursive('above(unitId)', (query) =>
       query
@@ -221,7 +221,7 @@ export async function isHeaded(db: Reader, agencyId: string, today: Day): Promis
     .select('account.id')
     .where('account.closedAt', 'is', null)
     .where('account.id', 'in', (query) =>
-      holders(db, agencyHeads, today).where(
+      selectRoleHolders(db, agencyHeadRoles, today).where(
         'roleGrant.scopeId',
         'in',
         query.selectFrom('above').select('above.unitId'),

@@ -1,7 +1,7 @@
 // The statuses of audits and findings as the audited agency sees them. They begin with the notice, and reveal nothing
 // that the auditors have not yet communicated.
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
-import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
+import {isFindingInFollowUp} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
 
 export const noticesPath = '/audits'
@@ -58,11 +58,11 @@ export type AgencyFindingState =
   | 'closed'
   | 'withdrawn'
 
-type Standing = Pick<FindingTable, 'state' | 'doneAwaitsHeadOn' | 'doneReportedOn' | 'verifiedOn'>
+type FindingProgress = Pick<FindingTable, 'state' | 'doneAwaitsHeadOn' | 'doneReportedOn' | 'verifiedOn'>
 
 /** Returns a finding's status as shown to the agency. `response` is the agency's unconfirmed response, if any. */
 export function agencyFindingState(
-  {state, doneAwaitsHeadOn, doneReportedOn, verifiedOn}: Standing,
+  {state, doneAwaitsHeadOn, doneReportedOn, verifiedOn}: FindingProgress,
   response: {returnedOn: string | null} | null,
 ): AgencyFindingState {
   if (state === 'closed') return 'closed'
@@ -75,8 +75,8 @@ export function agencyFindingState(
 }
 
 /** Whether the agency still has to write or confirm a response to the finding. */
-export const wantsResponse = ({state, waitingId}: Pick<FindingTable, 'state'> & {waitingId: string | null}): boolean =>
-  state === 'issued' || (waitingId !== null && isFollowedUp({state}))
+export const needsAgencyResponse = ({state, waitingId}: Pick<FindingTable, 'state'> & {waitingId: string | null}): boolean =>
+  state === 'issued' || (waitingId !== null && isFindingInFollowUp({state}))
 
 export const agencyFindingTones = {
   'to-answer': 'attention',
@@ -94,5 +94,5 @@ export const agencyFindingTones = {
  * Returns the progress percentage as the agency sees it. A reported completion shows as 100 here, although the auditors
  * see it only after the agency's head confirms it.
  */
-export const percentWithin = ({percent, doneAwaitsHeadOn}: Pick<FindingTable, 'percent' | 'doneAwaitsHeadOn'>) =>
+export const agencyProgressPercent = ({percent, doneAwaitsHeadOn}: Pick<FindingTable, 'percent' | 'doneAwaitsHeadOn'>) =>
   doneAwaitsHeadOn === null ? percent : 100

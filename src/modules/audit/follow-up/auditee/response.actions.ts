@@ -1,25 +1,25 @@
 import {can, type Tx} from '#core'
 import {conflict, invalidField, notFound, orNotFound} from '#lib'
-import {type Attached, attachAll, filesOfRecord, removeFile} from '#services/files'
+import {type AttachResult, attachUploads, filesOfRecord, removeFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {answerFiles, editionOf} from '../finding/answer/answer.ts'
+import {responseFilesSubject, findingVersionNumber} from '../finding/answer/answer.ts'
 import {findings} from '../finding/finding.store.ts'
 import {saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
-import {answers, type FindingRow, findingFor, followUpsOf, responsesOf} from '../finding/follow-up/follow-up.store.ts'
-import {agencyFiles, isFollowedUp, isUnderWay} from '../finding/follow-up/follow-up.ts'
+import {findingResponses, type FollowUpFindingRow, findPermittedFinding, listFindingFollowUps, listFindingResponses} from '../finding/follow-up/follow-up.store.ts'
+import {progressFilesSubject, isFindingInFollowUp, isCorrectiveActionUnderWay} from '../finding/follow-up/follow-up.ts'
 import type {FindingResponseTable, FindingTable} from '../finding/tables.ts'
 import type {ResponseInput} from './response.fields.ts'
-import {currentOf} from './response.ts'
+import {findCurrentResponses} from './response.ts'
 
-type FindingToAnswer = {seen: FindingRow; finding: FindingTable}
+type FindingToAnswer = {seen: FollowUpFindingRow; finding: FindingTable}
 
 /** An issued finding of the actor's own agency, locked. @throws Refusal not-found, forbidden; conflict: it is closed */
-async function requestedFinding(tx: Tx, id: string, action: 'answer' | 'confirm'): Promise<FindingToAnswer> {
-  const seen = orNotFound(await findingFor(tx.db, tx.ability, 'answer', id))
+async function lockAgencyFinding(tx: Tx, id: string, action: 'answer' | 'confirm'): Promise<FindingToAnswer> {
+  const seen = orNotFound(await findPermittedFinding(tx.db, tx.ability, 'answer', id))
   tx.require(action, 'Finding', seen)
   const finding = await findings.locked(tx, id, null)
-  if (!isFollowedUp(finding)) throw conflict('auditee.problem.findingOver')
+  if (!isFindingInFollowUp(finding)) throw conflict('auditee.problem.findingOver')
   return {seen, finding}
 }
 
@@ -27,8 +27,8 @@ async function requestedFinding(tx: Tx, id: string, action: 'answer' | 'confirm'
  * Whether the agency may submit a response now. A confirmed response is part of the report, so it is final once the
  * report is submitted. The first response to any version of the finding is always accepted.
  */
-export const mayAnswerAnew = (
-  {state, reportSubmittedOn}: Pick<FindingRow, 'state' | 'reportSubmittedOn'>,
+export const canSubmitFindingResponse = (
+  {state, reportSubmittedOn}: Pick<FollowUpFindingRow, 'state' | 'reportSubmittedOn'>,
   confirmed: boolean,
 ): boolean => !confirmed || state === 'issued' || reportSubmittedOn === null
 
@@ -38,21 +38,21 @@ export const mayAnswerAnew = (
  * @throws Refusal conflict: the response or finding has changed meanwhile, or the report with the confirmed response
  * has been submitted; invalid at `files`
  */
-export async function giveResponse(
+export async function saveFindingResponse(
   tx: Tx,
   id: string,
   {confirm, version, edition, ...input}: ResponseInput,
   uploads: readonly Upload[] = [],
-): Promise<Attached> {
-  const {seen, finding} = await requestedFinding(tx, id, 'answer')
+): Promise<AttachResult> {
+  const {seen, finding} = await lockAgencyFinding(tx, id, 'answer')
   if (confirm) tx.require('confirm', 'Finding', seen)
   if (input.actionDueOn !== null && input.actionDueOn < tx.today)
     throw invalidField('actionDueOn', 'auditee.problem.dayPast')
-  const all = await responsesOf(tx.db, id)
-  const {waiting, confirmed} = currentOf(all)
-  if (edition !== undefined && edition !== editionOf(finding)) throw conflict('answer.problem.amended')
+  const all = await listFindingResponses(tx.db, id)
+  const {waiting, confirmed} = findCurrentResponses(all)
+  if (edition !== undefined && edition !== findingVersionNumber(finding)) throw conflict('answer.problem.amended')
   if ((waiting?.version ?? 0) !== version) throw conflict('refusal.changed')
-  if (!mayAnswerAnew(seen, confirmed !== null)) throw conflict('auditee.problem.reportOut')
+  if (!canSubmitFindingResponse(seen, confirmed !== null)) throw conflict('auditee.problem.reportOut')
   const payload = {
     ...input,
     edition: finding.edition,
@@ -62,11 +62,11 @@ export async function giveResponse(
     ...notReturned,
   }
   const {unitId} = finding
-  if (waiting) await answers.change(tx, waiting, payload, 'response-changed', {unitId})
-  const answerId = waiting?.id ?? (await answers.add(tx, {...payload, findingId: id}, 'response-prepared', {unitId}))
+  if (waiting) await findingResponses.change(tx, waiting, payload, 'response-changed', {unitId})
+  const answerId = waiting?.id ?? (await findingResponses.add(tx, {...payload, findingId: id}, 'response-prepared', {unitId}))
   const earlier = all.map((row) => row.id)
-  const attached = await attachAll(tx, uploads, {subject: answerFiles, subjectId: answerId, unitId, earlier})
-  if (confirm) await makeOfficial(tx, finding, await answers.locked(tx, answerId, null))
+  const attached = await attachUploads(tx, uploads, {subject: responseFilesSubject, subjectId: answerId, unitId, earlier})
+  if (confirm) await markResponseConfirmed(tx, finding, await findingResponses.locked(tx, answerId, null))
   return attached
 }
 
@@ -74,20 +74,20 @@ export async function giveResponse(
  * Removes a file from an unconfirmed response. This changes the response's version, so the agency's head must reload it
  * before confirming.
  */
-export async function removeFromResponse(tx: Tx, id: string, fileId: string): Promise<void> {
-  const {finding} = await requestedFinding(tx, id, 'answer')
-  const {waiting} = currentOf(await responsesOf(tx.db, id))
+export async function removeResponseFile(tx: Tx, id: string, fileId: string): Promise<void> {
+  const {finding} = await lockAgencyFinding(tx, id, 'answer')
+  const {waiting} = findCurrentResponses(await listFindingResponses(tx.db, id))
   if (!waiting) throw conflict('answer.problem.confirmed')
-  if (!(await filesOfRecord(tx.db, answerFiles, waiting.id)).some((file) => file.id === fileId)) throw notFound()
+  if (!(await filesOfRecord(tx.db, responseFilesSubject, waiting.id)).some((file) => file.id === fileId)) throw notFound()
   await removeFile(tx, fileId)
-  await answers.change(tx, waiting, {}, 'response-changed', {unitId: finding.unitId})
+  await findingResponses.change(tx, waiting, {}, 'response-changed', {unitId: finding.unitId})
 }
 
 const notReturned = {returnedByName: null, returnedOn: null, returnedWords: null}
 
 /** Makes the response the official answer of the agency. */
-async function makeOfficial(tx: Tx, finding: FindingTable, response: FindingResponseTable): Promise<void> {
-  const payload = await answers.update(tx, response, {confirmedByName: tx.actor.name, confirmedOn: tx.today})
+async function markResponseConfirmed(tx: Tx, finding: FindingTable, response: FindingResponseTable): Promise<void> {
+  const payload = await findingResponses.update(tx, response, {confirmedByName: tx.actor.name, confirmedOn: tx.today})
   const respondedOn = finding.respondedOn ?? tx.today
   const changes: Partial<FindingTable> = finding.state === 'issued' ? {state: 'responded', respondedOn} : {respondedOn}
   const {stance, givenByName} = response
@@ -99,7 +99,7 @@ async function makeOfficial(tx: Tx, finding: FindingTable, response: FindingResp
  * @throws Refusal conflict: there is none, or it has changed since it was read
  */
 async function waitingResponse(tx: Tx, id: string, version: number): Promise<FindingResponseTable> {
-  const {waiting} = currentOf(await responsesOf(tx.db, id))
+  const {waiting} = findCurrentResponses(await listFindingResponses(tx.db, id))
   if (!waiting || waiting.returnedOn !== null) throw conflict('auditee.problem.nothingToConfirm')
   if (waiting.version !== version) throw conflict('refusal.changed')
   return waiting
@@ -107,10 +107,10 @@ async function waitingResponse(tx: Tx, id: string, version: number): Promise<Fin
 
 /** Confirms the response in the name of the agency; only its head may. @throws Refusal forbidden, conflict */
 export async function confirmResponse(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
-  const {seen, finding} = await requestedFinding(tx, id, 'confirm')
+  const {seen, finding} = await lockAgencyFinding(tx, id, 'confirm')
   const waiting = await waitingResponse(tx, id, version)
-  if (!mayAnswerAnew(seen, finding.respondedOn !== null)) throw conflict('auditee.problem.reportOut')
-  await makeOfficial(tx, finding, waiting)
+  if (!canSubmitFindingResponse(seen, finding.respondedOn !== null)) throw conflict('auditee.problem.reportOut')
+  await markResponseConfirmed(tx, finding, waiting)
 }
 
 /**
@@ -122,10 +122,10 @@ export async function returnResponse(
   id: string,
   {words: text, version}: {words: string; version: number},
 ): Promise<void> {
-  const {finding} = await requestedFinding(tx, id, 'confirm')
+  const {finding} = await lockAgencyFinding(tx, id, 'confirm')
   const waiting = await waitingResponse(tx, id, version)
   const returned = {returnedByName: tx.actor.name, returnedOn: tx.today, returnedWords: text}
-  await answers.change(tx, waiting, returned, 'response-returned', {unitId: finding.unitId, reason: text})
+  await findingResponses.change(tx, waiting, returned, 'response-returned', {unitId: finding.unitId, reason: text})
 }
 
 
@@ -134,8 +134,8 @@ export async function returnResponse(
  * @throws Refusal not-found, forbidden; conflict: no completion is waiting, or the finding has changed since it was
  * read
  */
-async function findingDone(tx: Tx, id: string, version: number): Promise<FindingTable> {
-  const {finding} = await requestedFinding(tx, id, 'confirm')
+async function lockCompletedFinding(tx: Tx, id: string, version: number): Promise<FindingTable> {
+  const {finding} = await lockAgencyFinding(tx, id, 'confirm')
   if (finding.doneAwaitsHeadOn === null) throw conflict('auditee.problem.noCompletion')
   if (finding.version !== version) throw conflict('refusal.changed')
   return finding
@@ -145,7 +145,7 @@ async function findingDone(tx: Tx, id: string, version: number): Promise<Finding
  * Confirms on the agency's behalf that the corrective action is complete, so that the auditors are asked to verify it.
  */
 export async function confirmCompletion(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
-  const finding = await findingDone(tx, id, version)
+  const finding = await lockCompletedFinding(tx, id, version)
   const confirmed = {percent: 100, doneReportedOn: tx.today, doneAwaitsHeadOn: null}
   await saveFollowUp(tx, finding, 'done-confirmed', {onDay: tx.today, words: ''}, confirmed)
 }
@@ -156,7 +156,7 @@ export async function returnCompletion(
   id: string,
   {words: text, version}: {words: string; version: number},
 ): Promise<void> {
-  const finding = await findingDone(tx, id, version)
+  const finding = await lockCompletedFinding(tx, id, version)
   await saveFollowUp(tx, finding, 'done-returned', {onDay: tx.today, words: text}, {doneAwaitsHeadOn: null})
 }
 
@@ -164,9 +164,9 @@ export async function returnCompletion(
  * Locks a finding whose response is confirmed, so that the agency can report on its corrective action.
  * @throws Refusal conflict
  */
-async function findingUnderWay(tx: Tx, id: string) {
-  const {finding} = await requestedFinding(tx, id, 'answer')
-  if (!isUnderWay(finding)) throw conflict('auditee.problem.answerFirst')
+async function lockRespondedFinding(tx: Tx, id: string) {
+  const {finding} = await lockAgencyFinding(tx, id, 'answer')
+  if (!isCorrectiveActionUnderWay(finding)) throw conflict('auditee.problem.answerFirst')
   return finding
 }
 
@@ -174,7 +174,7 @@ async function findingUnderWay(tx: Tx, id: string) {
  * Returns the changes that a progress report makes to a finding. Only the agency's head can declare completion, so a
  * contact's report of 100 per cent awaits the head's confirmation.
  */
-function changesBy({ability, today}: Tx, finding: FindingTable, percent: number): Partial<FindingTable> {
+function progressChanges({ability, today}: Tx, finding: FindingTable, percent: number): Partial<FindingTable> {
   if (percent < 100) return {percent, doneReportedOn: null, doneAwaitsHeadOn: null}
   if (can(ability, 'confirm', 'Finding', finding))
     return {percent, doneReportedOn: finding.doneReportedOn ?? today, doneAwaitsHeadOn: null}
@@ -187,23 +187,23 @@ function changesBy({ability, today}: Tx, finding: FindingTable, percent: number)
  * agency's head has confirmed.
  * @throws Refusal conflict: the agency has not responded yet, or the finding is already verified; invalid at `files`
  */
-export async function reportProgress(
+export async function reportFindingProgress(
   tx: Tx,
   id: string,
   {words: text, percent}: {words: string; percent: number},
   uploads: readonly Upload[],
-): Promise<Attached> {
-  const finding = await findingUnderWay(tx, id)
+): Promise<AttachResult> {
+  const finding = await lockRespondedFinding(tx, id)
   if (finding.verifiedOn !== null) throw conflict('auditee.problem.verifiedAlready')
-  const earlier = (await followUpsOf(tx.db, id)).map((row) => row.id)
+  const earlier = (await listFindingFollowUps(tx.db, id)).map((row) => row.id)
   const row = await saveFollowUp(
     tx,
     finding,
     'progress',
     {onDay: tx.today, words: text, percent},
-    {state: 'in-progress', ...changesBy(tx, finding, percent)},
+    {state: 'in-progress', ...progressChanges(tx, finding, percent)},
   )
-  return attachAll(tx, uploads, {subject: agencyFiles, subjectId: row, unitId: finding.unitId, earlier})
+  return attachUploads(tx, uploads, {subject: progressFilesSubject, subjectId: row, unitId: finding.unitId, earlier})
 }
 
 /**
@@ -211,12 +211,12 @@ export async function reportProgress(
  * @throws Refusal invalid at `newDueOn`: it is not later than the current due date; conflict: a request is already
  * pending
  */
-export async function askExtension(
+export async function requestFindingExtension(
   tx: Tx,
   id: string,
   {newDueOn, words: text}: {newDueOn: Day; words: string},
 ): Promise<void> {
-  const finding = await findingUnderWay(tx, id)
+  const finding = await lockRespondedFinding(tx, id)
   if (finding.extensionAskedOn !== null) throw conflict('auditee.problem.askedAlready')
   if (finding.dueOn !== null && newDueOn <= finding.dueOn)
     throw invalidField('newDueOn', 'followUp.problem.notLater', {day: finding.dueOn})

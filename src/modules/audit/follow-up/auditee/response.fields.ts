@@ -1,11 +1,11 @@
 import {z} from 'zod'
 import type {Problem} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
-import {field, type Versioned} from '#web'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {field, type VersionedInput} from '#web'
 import {problemAt} from '#web/fields'
 
 export const filesField = (label: string) =>
-  field.files({label, help: 'auditee.delivery.filesHelp', accept: acceptedFiles()})
+  field.files({label, help: 'auditee.delivery.filesHelp', accept: buildAcceptAttribute()})
 
 export const responseFields = {
   stance: field.radios(['agree', 'in-part', 'disagree'], 'auditee.stance', {label: 'auditee.responseForm.stance'}),
@@ -39,9 +39,9 @@ export const responseFields = {
   /** The version of the finding that the user saw when responding. */
   edition: field.hidden(z.coerce.number().int().min(1).optional().catch(undefined)),
 }
-export type ResponseInput = Omit<Versioned<typeof responseFields>, 'files' | 'edition'> & {edition?: number | undefined}
+export type ResponseInput = Omit<VersionedInput<typeof responseFields>, 'files' | 'edition'> & {edition?: number | undefined}
 
-export function checkResponse({stance, reasons, action, owner, actionDueOn}: Partial<ResponseInput>): Problem[] {
+export function validateFindingResponse({stance, reasons, action, owner, actionDueOn}: Partial<ResponseInput>): Problem[] {
   if (stance === undefined) return []
   const acts = stance !== 'disagree'
   return [

@@ -3,7 +3,7 @@ import type {Day} from '#thai'
 import type {FindingResponseTable, FindingTable} from '../finding/tables.ts'
 
 /** The response that waits to be confirmed, and the latest confirmed one. */
-export function currentOf(rows: readonly FindingResponseTable[]) {
+export function findCurrentResponses(rows: readonly FindingResponseTable[]) {
   const waiting = rows.find(({confirmedOn}) => confirmedOn === null) ?? null
   const confirmed = rows.findLast(({confirmedOn}) => confirmedOn !== null) ?? null
   return {waiting, confirmed}
@@ -15,7 +15,7 @@ type Remedy = Pick<FindingTable, 'owner' | 'dueOn'>
  * Returns a response's default values: the finding's responsible person and due date. A due date before `earliest` is
  * omitted.
  */
-export const suggestedRemedy = ({owner, dueOn}: Remedy, earliest: Day = '') => ({
+export const findingResponseDefaults = ({owner, dueOn}: Remedy, earliest: Day = '') => ({
   owner,
   actionDueOn: dueOn !== null && dueOn >= earliest ? dueOn : null,
 })
@@ -24,7 +24,7 @@ export const suggestedRemedy = ({owner, dueOn}: Remedy, earliest: Day = '') => (
  * Clears the prefilled responsible person and due date from a response that states no action, because the agency has
  * not committed to them.
  */
-export const withoutSuggestion = <R extends Pick<FindingResponseTable, 'action' | 'owner' | 'actionDueOn'>>(
+export const clearUnusedResponseDefaults = <R extends Pick<FindingResponseTable, 'action' | 'owner' | 'actionDueOn'>>(
   response: R,
   {owner, dueOn}: Remedy,
 ): R =>

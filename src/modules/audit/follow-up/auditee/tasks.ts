@@ -1,18 +1,18 @@
 // The audited agency's tasks: its pending document requests and open findings, each with its due date.
 import {canSome} from '#core'
 import {countTask, type ReadTasks, type Task} from '#services/tasks'
-import {countOwed, owedRequests} from '../../fieldwork/request/document-request.store.ts'
-import {agencyCounts, openFindingsOf} from './notice.store.ts'
+import {countUndeliveredRequests, listUndeliveredRequests} from '../../fieldwork/request/document-request.store.ts'
+import {countAgencyPendingFindings, listAgencyOpenFindings} from './notice.store.ts'
 import {agencyFindingPath, agencyFindingState, agencyRequestPath, noticesPath} from './notice.ts'
 
-const most = 200
+const maxTasks = 200
 
 export const agencyTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const [requests, rows, owed, counts] = await Promise.all([
-    owedRequests(db, ability, most),
-    openFindingsOf(db, ability, most),
-    countOwed(db, ability, 'deliver'),
-    agencyCounts(db, ability, clock.today(), canSome(ability, 'confirm', 'Finding')),
+    listUndeliveredRequests(db, ability, maxTasks),
+    listAgencyOpenFindings(db, ability, maxTasks),
+    countUndeliveredRequests(db, ability, 'deliver'),
+    countAgencyPendingFindings(db, ability, clock.today(), canSome(ability, 'confirm', 'Finding')),
   ])
   const findings = rows.map((row) => ({
     ...row,

@@ -3,38 +3,38 @@
 
 import {can, hasRole, type Reader, type Tx} from '#core'
 import {forbidden} from '#lib'
-import {successorOf} from '#modules/personnel'
+import {findSuccessorUnit} from '#modules/personnel'
 import type {Day} from '#thai'
-import {type EngagementStart, engagementStarts} from '../../fieldwork/engagement/engagement.store.ts'
-import {type Impairment, impairmentsInEach} from '../../fieldwork/team/impairment.store.ts'
+import {type EngagementStart, listEngagementStarts} from '../../fieldwork/engagement/engagement.store.ts'
+import {type Impairment, listImpairmentsPerEngagement} from '../../fieldwork/team/impairment.store.ts'
 import type {FindingTable} from './tables.ts'
 
-type Of = Pick<FindingTable, 'engagementId' | 'agencyId' | 'unitId'>
+type FindingScope = Pick<FindingTable, 'engagementId' | 'agencyId' | 'unitId'>
 
 /**
  * Lists the impairments that bar an auditor from a finding of an agency or its successor, such as a posting there
  * within a year before today or before the audit began, or an undisclosed impairment declared for the audit.
  */
-export async function barsOf(db: Reader, finding: Of, officialId: string, today: Day): Promise<Impairment[]> {
-  const [bars = []] = await barsInEach(db, [finding], [officialId], today)
+export async function listBarringImpairments(db: Reader, finding: FindingScope, officialId: string, today: Day): Promise<Impairment[]> {
+  const [bars = []] = await listBarringImpairmentsPerFinding(db, [finding], [officialId], today)
   return bars
 }
 
 /** Lists several auditors' barring impairments for each of several findings, in the order of the findings. */
-export async function barsInEach(db: Reader, findings: readonly Of[], officialIds: readonly string[], today: Day) {
+export async function listBarringImpairmentsPerFinding(db: Reader, findings: readonly FindingScope[], officialIds: readonly string[], today: Day) {
   const agencyIds = [...new Set(findings.map(({agencyId}) => agencyId))]
   const [engagements, successors] = await Promise.all([
-    engagementStarts(db, [...new Set(findings.flatMap(({engagementId}) => engagementId ?? []))]),
-    Promise.all(agencyIds.map((id) => successorOf(db, id))),
+    listEngagementStarts(db, [...new Set(findings.flatMap(({engagementId}) => engagementId ?? []))]),
+    Promise.all(agencyIds.map((id) => findSuccessorUnit(db, id))),
   ])
   const views = findings.map((finding) =>
-    viewsOf(
+    engagementsToCheck(
       finding,
       engagements.find(({id}) => id === finding.engagementId),
       successors[agencyIds.indexOf(finding.agencyId)]?.id,
     ),
   )
-  const found = await impairmentsInEach(db, views.flat(), officialIds, today)
+  const found = await listImpairmentsPerEngagement(db, views.flat(), officialIds, today)
   return views.map(({length}): Impairment[] => found.splice(0, length).flatMap((all) => all.filter(({bars}) => bars)))
 }
 
@@ -42,7 +42,7 @@ export async function barsInEach(db: Reader, findings: readonly Of[], officialId
  * Builds the engagement variants to check for a finding: for its agency and any successor, each as of today and as of
  * the audit's start.
  */
-function viewsOf({agencyId, unitId}: Of, engagement: EngagementStart | undefined, successorId: string | undefined) {
+function engagementsToCheck({agencyId, unitId}: FindingScope, engagement: EngagementStart | undefined, successorId: string | undefined) {
   const of = {id: engagement?.id ?? '', unitId, kind: engagement?.kind ?? 'follow-up'}
   const starts = [null, ...(engagement?.startedOn ? [engagement.startedOn] : [])]
   return [agencyId, ...(successorId ? [successorId] : [])].flatMap((id) =>
@@ -55,11 +55,11 @@ function viewsOf({agencyId, unitId}: Of, engagement: EngagementStart | undefined
  * exempt, because there may be no one else.
  * @throws Refusal forbidden
  */
-export async function requireUnbarred(
+export async function assertNotBarredFromFinding(
   {db, actor, ability, today}: Pick<Tx, 'actor' | 'ability' | 'today'> & {db: Reader},
-  finding: Of,
+  finding: FindingScope,
 ): Promise<void> {
   if (actor.officialId === null || !hasRole(actor, 'auditor') || can(ability, 'issue', 'Finding', finding)) return
-  const [bar] = await barsOf(db, finding, actor.officialId, today)
+  const [bar] = await listBarringImpairments(db, finding, actor.officialId, today)
   if (bar) throw forbidden('tort.problem.barred', {what: bar.what})
 }

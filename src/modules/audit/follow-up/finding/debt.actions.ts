@@ -1,5 +1,5 @@
 import {type Tx, translator} from '#core'
-import {balanceOf} from './balance.ts'
+import {calculateFindingBalance} from './balance.ts'
 import {findingById, findings} from './finding.store.ts'
 import {followUps} from './follow-up/follow-up.store.ts'
 
@@ -8,12 +8,12 @@ import {followUps} from './follow-up/follow-up.store.ts'
  * when a finding is closed with a debt. The reason is generated instead of taken from the user, because the agency
  * reads it and must not learn of a tort case.
  */
-export async function watchingDebt<Result>(tx: Tx, id: string, change: () => Promise<Result>): Promise<Result> {
+export async function withDebtIncreaseAlert<Result>(tx: Tx, id: string, change: () => Promise<Result>): Promise<Result> {
   const before = await findingById(tx.db, id)
   const result = await change()
   const after = before?.state === 'closed' && (await findingById(tx.db, id))
   if (!after) return result
-  const amount = (balanceOf(after).outstanding ?? 0) - (balanceOf(before).outstanding ?? 0)
+  const amount = (calculateFindingBalance(after).outstanding ?? 0) - (calculateFindingBalance(before).outstanding ?? 0)
   if (amount <= 0) return result
   const alert = {key: 'followUp.alert.debtRaised', values: {amount, day: tx.today}}
   const words = translator('th')(alert.key, alert.values)

@@ -1,7 +1,7 @@
 import {type Action, type Caller, can, type Deps, type Reader} from '#core'
 import {forbidden, notFound} from '#lib'
 import {requireEngagementAuthor} from '../../fieldwork/engagement/authorship.ts'
-import {inspectedFinding} from './finding.store.ts'
+import {findInspectableFinding} from './finding.store.ts'
 
 /** Names the finding as the record whose history shows changes to one of its documents. */
 export const findingRecord = ({id, unitId}: {id: string; unitId: string}) => ({
@@ -21,7 +21,7 @@ export async function requireFindingAuthor(
   id: string,
   action: Action<'Engagement'>,
 ) {
-  const finding = await inspectedFinding(db, caller.ability, id)
+  const finding = await findInspectableFinding(db, caller.ability, id)
   if (!finding?.engagementId) throw notFound()
   if (!can(caller.ability, 'draft', 'Finding', finding)) throw forbidden()
   await requireEngagementAuthor(deps, db, caller, finding.engagementId, action)

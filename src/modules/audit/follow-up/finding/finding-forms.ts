@@ -3,7 +3,7 @@ import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
 import {type Ctx, formGroup, type Routes} from '#web'
 import {crumbsToFinding, findingName} from './finding.page.ts'
-import {findingOf} from './finding.routes.ts'
+import {loadRequestedFinding} from './finding.routes.ts'
 import type {FindingRow} from './finding.store.ts'
 import {findingPath, findingsPath} from './finding.ts'
 
@@ -11,7 +11,7 @@ import {findingPath, findingsPath} from './finding.ts'
  * Creates a form's `load` function, which loads the finding named by `:id` and requires the permission for `action`.
  */
 export const loadFinding = (deps: Deps, action: Action<'Finding'>) => async (ctx: Ctx) => {
-  const row = await findingOf(ctx, deps)
+  const row = await loadRequestedFinding(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Finding', row)) throw forbidden()
   return row
 }
@@ -26,7 +26,7 @@ export const findingForms = (router: Routes, deps: Deps) =>
   })
 
 /** Form options that carry the finding's version and show its name as the page's introduction. */
-export const aboutFinding = {
+export const findingFormOptions = {
   version: (row: FindingRow) => row.version,
   page: (row: FindingRow, t: Translate) => ({lead: findingName(row, t)}),
 }

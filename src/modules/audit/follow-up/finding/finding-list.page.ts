@@ -1,24 +1,24 @@
 import {can, type Translate} from '#core'
 import {formatDay} from '#thai'
 import {type PageReader, pageHead} from '#web'
-import {engagementPath, engagementsPath, isConsulting, isOver} from '../../fieldwork/engagement/engagement.ts'
+import {engagementPath, engagementsPath, isConsulting, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import {engagementTabs} from '../../fieldwork/engagement/engagement-tabs.page.ts'
 import type {EngagementTable, FindingTable} from '../../tables.ts'
-import {awaitsReply, editionOf, type Heard} from './answer/answer.ts'
-import {standingBadge} from './board/board.page.ts'
+import {awaitsAuditorReply, findingVersionNumber, type FindingResponseSummary} from './answer/answer.ts'
+import {findingProgressBadge} from './board/board.page.ts'
 import type {FindingRow} from './finding.store.ts'
-import {findingPath, findingsOfPath, missingParts, takesDrafts} from './finding.ts'
+import {findingPath, engagementFindingsPath, missingFindingParts, acceptsDraftFindings} from './finding.ts'
 import {severityBadge} from './severity.ts'
 
-type Known = {severities: readonly string[]; names: ReadonlyMap<string, {name: string}>}
+type RowLookups = {severities: readonly string[]; names: ReadonlyMap<string, {name: string}>}
 
 /**
  * Builds the rows of an engagement's findings. `names` holds the agencies by id. If `severities` is empty, all severity
  * badges have the same colour.
  */
-export const findingsOfEngagement = (
-  findings: readonly (FindingTable & Heard)[],
-  {severities, names}: Known,
+export const buildEngagementFindingRows = (
+  findings: readonly (FindingTable & FindingResponseSummary)[],
+  {severities, names}: RowLookups,
   {lang, t}: Pick<PageReader, 'lang' | 't'>,
 ) =>
   findings.map((row) => ({
@@ -28,42 +28,42 @@ export const findingsOfEngagement = (
     title: row.title,
     agency: names.get(row.agencyId)?.name ?? '',
     severity: severityBadge(row, severities),
-    state: standingBadge(row, t),
+    state: findingProgressBadge(row, t),
     dueOn: row.dueOn === null ? null : formatDay(row.dueOn, lang, 'short'),
     missing: row.state === 'draft' ? missingText(row, t) : null,
-    heard: heardText(row, t),
+    heard: responseStatusText(row, t),
     /** True for a serious finding that has not yet been reported to the governor. */
     urgent: row.seriousNotedOn !== null && row.seriousReportedOn === null && row.state !== 'withdrawn',
   }))
 
 /** Summarises an issued finding's status: its version, the agency's stance, and any pending reply or amendment. */
-const heardText = (row: FindingTable & Heard, t: Translate): string | null =>
+const responseStatusText = (row: FindingTable & FindingResponseSummary, t: Translate): string | null =>
   [
-    editionOf(row) > 1 && row.state !== 'withdrawn' && t('edition.number', {edition: editionOf(row)}),
+    findingVersionNumber(row) > 1 && row.state !== 'withdrawn' && t('edition.number', {edition: findingVersionNumber(row)}),
     row.stance && row.state !== 'issued' && t('answer.stance', {stance: row.stance}),
-    awaitsReply(row) && t('answer.awaitsReply'),
+    awaitsAuditorReply(row) && t('answer.awaitsReply'),
     row.proposed && t('edition.mark'),
   ]
     .filter(Boolean)
     .join(' · ') || null
 
 const missingText = (row: FindingTable, t: Translate): string | null =>
-  missingParts(row)
+  missingFindingParts(row)
     .map((part) => t(`finding.field.${part}`))
     .join(', ') || null
 
-type Listed = {engagement: EngagementTable; rows: (FindingRow & Heard)[]; severities: readonly string[]}
+type FindingListData = {engagement: EngagementTable; rows: (FindingRow & FindingResponseSummary)[]; severities: readonly string[]}
 
 /** Builds the list page of an engagement's findings (`/audit/engagements/:id/findings`). */
-export function engagementFindingsPage({engagement, rows, severities}: Listed, reader: PageReader) {
+export function engagementFindingsPage({engagement, rows, severities}: FindingListData, reader: PageReader) {
   const {ability, t} = reader
   const names = new Map(rows.map(({agencyId, agencyName}) => [agencyId, {name: agencyName}]))
-  const items = findingsOfEngagement(rows, {severities, names}, reader)
+  const items = buildEngagementFindingRows(rows, {severities, names}, reader)
   const adds =
     can(ability, 'draft', 'Finding', {unitId: engagement.unitId}) &&
-    takesDrafts(engagement) &&
+    acceptsDraftFindings(engagement) &&
     !isConsulting(engagement) &&
-    !isOver(engagement)
+    !isEngagementOver(engagement)
   const incomplete = items.filter(({missing}) => missing !== null).length
   return {
     ...pageHead(
@@ -73,7 +73,7 @@ export function engagementFindingsPage({engagement, rows, severities}: Listed, r
     ),
     tabs: engagementTabs(engagement, reader, 'findings'),
     lead: t('finding.list.lead', {count: items.length, incomplete}),
-    add: adds ? `${findingsOfPath(engagement.id)}/new` : null,
+    add: adds ? `${engagementFindingsPath(engagement.id)}/new` : null,
     items,
     next: null,
     total: items.length,

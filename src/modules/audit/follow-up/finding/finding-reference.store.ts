@@ -43,7 +43,7 @@ export const papersOfFinding = (db: Reader, engagementId: string, findingId: str
     .execute()
 
 /** The papers that the finding itself cites. */
-export async function citedBy(db: Reader, engagementId: string, findingId: string): Promise<string[]> {
+export async function listCitedPaperIds(db: Reader, engagementId: string, findingId: string): Promise<string[]> {
   const rows = await db
     .selectFrom('crossReference')
     .select('toId')

@@ -1,11 +1,11 @@
 // The fields of a finding's draft, and those that other forms share with it.
 
 import type {Problem} from '#lib'
-import {field, type Input, type Option, type Versioned} from '#web'
-import {anyTicked, optionalText, problemAt, requiredText} from '#web/fields'
-import {each, longParts, moneyParts} from './finding.ts'
+import {field, type Input, type Option, type VersionedInput} from '#web'
+import {optionalTickedValues, optionalText, problemAt, requiredText} from '#web/fields'
+import {buildFieldsByName, findingTextParts, findingMoneyParts} from './finding.ts'
 
-export const titleField = field.text(240, {label: 'finding.field.title'})
+export const findingTitleField = field.text(240, {label: 'finding.field.title'})
 
 export const severityField = field.custom(
   {kind: 'select', label: 'finding.field.severity', help: 'finding.form.severityHelp'},
@@ -16,7 +16,7 @@ export const severityField = field.custom(
  * Builds select options from values that the office has defined. The `current` value stays available even if the office
  * has removed it.
  */
-export const wordOptions = (values: readonly string[], current?: string | null): Option[] =>
+export const officeValueOptions = (values: readonly string[], current?: string | null): Option[] =>
   (current && !values.includes(current) ? [...values, current] : values).map((word) => ({value: word, label: word}))
 
 export const amountField = () => field.money({zero: true}, {optional: true, width: 'medium'})
@@ -33,28 +33,28 @@ const forDraft = {optional: true, neededWhen: 'stage.needed.draft'} as const
  * still missing.
  */
 export const findingFields = {
-  title: titleField,
+  title: findingTitleField,
   severity: severityField,
   seriousNotedOn: field.actDay({help: 'finding.form.seriousHelp', optional: true}),
   agencyId: field.reference({label: 'audit.agency'}),
   repeatOf: repeatField,
-  ...each(longParts, (part) =>
+  ...buildFieldsByName(findingTextParts, (part) =>
     field.prose(8000, {help: `finding.form.${part}Help`, ...forDraft, rows: part === 'conditionFound' ? 6 : 4}),
   ),
   owner: field.text(240, {help: 'finding.form.ownerHelp', ...forDraft}),
   dueOn: field.plannedDay(forDraft),
-  ...each(moneyParts, amountField),
-  papers: field.custom({kind: 'checkboxes', help: 'finding.form.papersHelp', optional: true}, anyTicked()),
+  ...buildFieldsByName(findingMoneyParts, amountField),
+  papers: field.custom({kind: 'checkboxes', help: 'finding.form.papersHelp', optional: true}, optionalTickedValues()),
 }
 
-type Part = 'repeatOf' | (typeof longParts)[number] | (typeof moneyParts)[number]
-type FindingValues = Versioned<typeof findingFields>
+type Part = 'repeatOf' | (typeof findingTextParts)[number] | (typeof findingMoneyParts)[number]
+type FindingValues = VersionedInput<typeof findingFields>
 
 /** The input for a draft finding. Text parts and amounts without a value can be omitted. */
 export type FindingInput = Omit<FindingValues, Part> & Partial<Pick<FindingValues, Part>>
 
 /** Checks that the repaid amount does not exceed the amount to return. */
-export const checkFinding = ({toReturn, returned}: Partial<Input<typeof findingFields>>): Problem[] =>
+export const validateFindingAmounts = ({toReturn, returned}: Partial<Input<typeof findingFields>>): Problem[] =>
   returned != null && toReturn !== undefined && returned > (toReturn ?? 0)
     ? [problemAt('returned', 'finding.problem.returnedMore')]
     : []

@@ -1,33 +1,33 @@
 import {can, type Translate} from '#core'
-import {type History, historyModel} from '#services/history'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {formatDay} from '#thai'
 import {type Crumb, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
-import {engagementPath, engagementsPath, isOver} from '../../fieldwork/engagement/engagement.ts'
+import {engagementPath, engagementsPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementTable, FindingEditionTable} from '../../tables.ts'
-import {amountsOf} from './balance.ts'
-import {standingBadge} from './board/board.page.ts'
-import {editionsOfFinding} from './edition/edition.page.ts'
+import {formatFindingAmounts} from './balance.ts'
+import {findingProgressBadge} from './board/board.page.ts'
+import {buildFindingEditionList} from './edition/edition.page.ts'
 import type {FindingRow} from './finding.store.ts'
-import {findingPath, findingsOfPath, longParts, missingParts, takesDrafts} from './finding.ts'
+import {findingPath, engagementFindingsPath, findingTextParts, missingFindingParts, acceptsDraftFindings} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
 import {followUpView} from './follow-up/follow-up.page.ts'
-import {isFollowedUp} from './follow-up/follow-up.ts'
-import {urgentNotice} from './urgent/urgent.page.ts'
-import type {UrgentStanding} from './urgent/urgent.ts'
+import {isFindingInFollowUp} from './follow-up/follow-up.ts'
+import {urgentReportNotice} from './urgent/urgent.page.ts'
+import type {UrgentReportStatus} from './urgent/urgent.ts'
 
 type Files = {id: string; name: string}[]
 
-export type FindingRead = {
+export type FindingPageData = {
   row: FindingRow
   engagement: EngagementTable | undefined
-  urgent: UrgentStanding | null
+  urgent: UrgentReportStatus | null
   papers: PaperReference[]
   files: Files
   /** True if `files` are attached to other findings that were reported in the same letter. */
   filesOfLetter: boolean
   editions: FindingEditionTable[]
   panels: Panel[]
-  history: History
+  history: RecordTimeline
 }
 
 /** The breadcrumbs of a finding. Findings of other bodies belong to no engagement. */
@@ -36,7 +36,7 @@ function crumbsAbove({engagementId, engagementTitle}: FindingRow, t: Translate):
   return [
     {label: t('finding.engagements'), href: engagementsPath},
     {label: engagementTitle ?? '', href: engagementPath(engagementId)},
-    {label: t('finding.many'), href: findingsOfPath(engagementId)},
+    {label: t('finding.many'), href: engagementFindingsPath(engagementId)},
   ]
 }
 
@@ -50,26 +50,26 @@ export const crumbsToFinding = (row: FindingRow, t: Translate): Crumb[] => [
 ]
 
 /** The finding as the audit unit and the governor see it, before and after its issue. */
-export function findingPage(read: FindingRead, reader: PageReader) {
+export function findingPage(read: FindingPageData, reader: PageReader) {
   const {ability, lang, t} = reader
   const {row, engagement, urgent} = read
   const path = findingPath(row.id)
-  const goesOn = engagement !== undefined && !isOver(engagement)
+  const goesOn = engagement !== undefined && !isEngagementOver(engagement)
   const drafts = can(ability, 'draft', 'Finding', row) && goesOn
-  const edits = drafts && row.state === 'draft' && takesDrafts(engagement)
-  const corrects = row.engagementId === null && isFollowedUp(row) && can(ability, 'draft', 'Finding', row)
-  const tells = drafts && urgent !== null && urgent.reportedOn === null && row.state !== 'withdrawn'
+  const edits = drafts && row.state === 'draft' && acceptsDraftFindings(engagement)
+  const corrects = row.engagementId === null && isFindingInFollowUp(row) && can(ability, 'draft', 'Finding', row)
+  const canReportUrgently = drafts && urgent !== null && urgent.reportedOn === null && row.state !== 'withdrawn'
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
-  const missing = row.state === 'draft' ? missingParts(row) : []
+  const missing = row.state === 'draft' ? missingFindingParts(row) : []
   const sections = read.panels.filter(({view}) => view.startsWith('audit/'))
   return {
     ...pageHead(findingName(row, t), ...crumbsAbove(row, t)),
-    badge: standingBadge(row, t),
+    badge: findingProgressBadge(row, t),
     missing: missing.map((part) => t(`finding.field.${part}`)).join(', ') || null,
-    urgent: urgent && urgentNotice(urgent, row, lang, t),
-    parts: longParts.map((part) => ({id: part, label: t(`finding.field.${part}`), text: row[part]})),
-    facts: factsOf(read, day, t),
-    money: amountsOf(row, t).map(({label, amount, note}) => fact(label, `${amount} ${t('form.moneyUnit')}`, {note})),
+    urgent: urgent && urgentReportNotice(urgent, row, lang, t),
+    parts: findingTextParts.map((part) => ({id: part, label: t(`finding.field.${part}`), text: row[part]})),
+    facts: buildFactRows(read, day, t),
+    money: formatFindingAmounts(row, t).map(({label, amount, note}) => fact(label, `${amount} ${t('form.moneyUnit')}`, {note})),
     papers: read.papers.map(({id, reference, title}) => ({
       href: `${engagementPath(row.engagementId ?? '')}/papers/${id}`,
       reference,
@@ -96,8 +96,8 @@ export function findingPage(read: FindingRead, reader: PageReader) {
     edit: edits ? `${path}/edit` : null,
     correct: corrects ? `${path}/correction` : null,
     withdraw: drafts && row.state === 'draft' ? `${path}/withdrawal` : null,
-    editions: engagement ? editionsOfFinding({finding: row, engagement, rows: read.editions}, reader) : null,
-    report: tells ? `${path}/urgent-report` : null,
+    editions: engagement ? buildFindingEditionList({finding: row, engagement, rows: read.editions}, reader) : null,
+    report: canReportUrgently ? `${path}/urgent-report` : null,
     correctReport: drafts && row.seriousReportedOn !== null ? `${path}/urgent-report` : null,
     memo: urgent === null ? null : `${path}/urgent-report/print`,
     print: `${path}/print`,
@@ -110,7 +110,7 @@ export function findingPage(read: FindingRead, reader: PageReader) {
   }
 }
 
-function factsOf({row}: FindingRead, day: (of: string | null) => string | null, t: Translate) {
+function buildFactRows({row}: FindingPageData, day: (of: string | null) => string | null, t: Translate) {
   return [
     fact(t('finding.field.severity'), row.severity),
     fact(t('audit.agency'), row.agencyName, {note: row.agencyClosedOn ? t('audit.problem.agencyClosed') : null}),

@@ -1,63 +1,63 @@
 import {translator} from '#core'
-import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
+import {documentCell, type DocumentBlock, type DocumentBody, numericCell, headingBlock, labelledBlocks} from '#services/approvals'
 import {formatBaht, formatDay, typedBlocks} from '#thai'
-import {amountsOf, type TortTotals, tortLines, type Unreturned, unreturnedTotal, whyUnreturned} from './balance.ts'
+import {formatFindingAmounts, type TortTotals, formatTortTotals, type FindingDebt, formatTotalDebt, describeDebtStatus} from './balance.ts'
 import type {FindingRow} from './finding.store.ts'
-import {longParts, shownParts} from './finding.ts'
+import {findingTextParts, displayedFindingParts} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
 
 const t = translator('th')
-const named = (part: string) => t(`finding.field.${part}`)
+const fieldLabel = (part: string) => t(`finding.field.${part}`)
 
 export const longDay = (day: string | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
 
 /** A table of the amounts, if there are any. */
-export function moneyBlocks(row: FindingRow): DocumentBlock[] {
-  const rows = amountsOf(row, t).map(({label, amount, note}) => [
-    cell(note ? `${label} (${note})` : label),
-    figure(amount),
+export function findingAmountBlocks(row: FindingRow): DocumentBlock[] {
+  const rows = formatFindingAmounts(row, t).map(({label, amount, note}) => [
+    documentCell(note ? `${label} (${note})` : label),
+    numericCell(amount),
   ])
-  return rows.length === 0 ? [] : [{kind: 'table', head: [cell('จำนวนเงินที่เกี่ยวข้อง'), figure('บาท')], rows}]
+  return rows.length === 0 ? [] : [{kind: 'table', head: [documentCell('จำนวนเงินที่เกี่ยวข้อง'), numericCell('บาท')], rows}]
 }
 
 /**
  * Builds the table of findings with money outstanding. A finding stays in the table until it is repaid, even after
  * closure.
  */
-export function unreturnedBlocks(all: readonly Unreturned[]): DocumentBlock[] {
+export function findingDebtBlocks(all: readonly FindingDebt[]): DocumentBlock[] {
   if (all.length === 0) return []
-  const head = [cell('ข้อตรวจพบ'), cell('หน่วยรับตรวจ'), cell('สถานะ'), figure('บาท')]
+  const head = [documentCell('ข้อตรวจพบ'), documentCell('หน่วยรับตรวจ'), documentCell('สถานะ'), numericCell('บาท')]
   const rows = all.map((row) => [
-    cell(row.title),
-    cell(row.label),
-    cell(whyUnreturned(row, t)),
-    figure(formatBaht(row.amount)),
+    documentCell(row.title),
+    documentCell(row.label),
+    documentCell(describeDebtStatus(row, t)),
+    numericCell(formatBaht(row.amount)),
   ])
-  const total = [cell('รวมเงินค้างส่งคืน'), cell(''), cell(''), figure(unreturnedTotal(all))]
-  return [heading(t('followUp.unreturned.title')), {kind: 'table', head, rows: [...rows, total]}]
+  const total = [documentCell('รวมเงินค้างส่งคืน'), documentCell(''), documentCell(''), numericCell(formatTotalDebt(all))]
+  return [headingBlock(t('followUp.unreturned.title')), {kind: 'table', head, rows: [...rows, total]}]
 }
 
 export const tortBlocks = (totals: TortTotals | undefined): DocumentBlock[] =>
-  totals?.outstanding ? [heading(t('tort.totals.title')), {kind: 'facts', rows: tortLines(totals, t)}] : []
+  totals?.outstanding ? [headingBlock(t('tort.totals.title')), {kind: 'facts', rows: formatTortTotals(totals, t)}] : []
 
 /** The five parts of a finding, without those that are still empty. */
-export const partBlocks = (row: FindingRow): DocumentBlock[] =>
-  shownParts.flatMap((part) => labelled(named(part), row[part]))
+export const findingPartBlocks = (row: FindingRow): DocumentBlock[] =>
+  displayedFindingParts.flatMap((part) => labelledBlocks(fieldLabel(part), row[part]))
 
 /** One finding within a report. */
 export const findingBlocks = (row: FindingRow & {isProposedDay?: boolean}): DocumentBlock[] => [
-  heading(`ข้อตรวจพบที่ ${row.number} ${row.title} (ระดับ${row.severity})`),
-  ...partBlocks(row),
-  ...moneyBlocks(row),
-  ...labelled('ผู้รับผิดชอบ', `${row.owner ?? '-'} (${row.agencyName})`),
-  ...labelled('กำหนดแล้วเสร็จ', `${longDay(row.dueOn)}${row.isProposedDay ? ' เมื่อสั่งการตามที่เสนอ' : ''}`),
+  headingBlock(`ข้อตรวจพบที่ ${row.number} ${row.title} (ระดับ${row.severity})`),
+  ...findingPartBlocks(row),
+  ...findingAmountBlocks(row),
+  ...labelledBlocks('ผู้รับผิดชอบ', `${row.owner ?? '-'} (${row.agencyName})`),
+  ...labelledBlocks('กำหนดแล้วเสร็จ', `${longDay(row.dueOn)}${row.isProposedDay ? ' เมื่อสั่งการตามที่เสนอ' : ''}`),
 ]
 
 /** The sheet of one finding, for the file. */
 export const findingSheet = (
   row: FindingRow,
   papers: readonly PaperReference[],
-  heard: DocumentBlock[],
+  historyBlocks: DocumentBlock[],
 ): DocumentBody => ({
   opening: `การตรวจสอบ: ${row.engagementTitle}`,
   blocks: [
@@ -66,7 +66,7 @@ export const findingSheet = (
       rows: [
         {label: 'หน่วยรับตรวจ', value: row.agencyName},
         {label: 'ระดับความสำคัญ', value: row.severity},
-        ...(row.repeatOf ? [{label: named('repeatOf'), value: row.repeatOf}] : []),
+        ...(row.repeatOf ? [{label: fieldLabel('repeatOf'), value: row.repeatOf}] : []),
         {label: 'ผู้รับผิดชอบ', value: row.owner ?? '-'},
         {label: 'กำหนดแล้วเสร็จ', value: longDay(row.dueOn)},
         {label: 'แจ้งหน่วยรับตรวจเมื่อ', value: longDay(row.issuedOn)},
@@ -75,9 +75,9 @@ export const findingSheet = (
         {label: 'กระดาษทำการอ้างอิง', value: papers.map(({reference}) => reference).join(', ') || '-'},
       ],
     },
-    ...longParts.flatMap((part) => [heading(named(part)), ...typedBlocks(row[part] ?? '-')]),
-    ...moneyBlocks(row),
-    ...heard,
+    ...findingTextParts.flatMap((part) => [headingBlock(fieldLabel(part)), ...typedBlocks(row[part] ?? '-')]),
+    ...findingAmountBlocks(row),
+    ...historyBlocks,
   ],
   closing: '',
 })

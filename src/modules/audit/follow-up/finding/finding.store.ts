@@ -3,8 +3,8 @@ import {type Ability, cachedQuery, entity, lockRow, type Reader, type SqlConditi
 import type {Day} from '#thai'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import type {FindingTable} from '../../tables.ts'
-import {heardColumns} from './answer/answer.store.ts'
-import type {Heard} from './answer/answer.ts'
+import {responseSummaryColumns} from './answer/answer.store.ts'
+import type {FindingResponseSummary} from './answer/answer.ts'
 import {findingPath} from './finding.ts'
 
 export const findings = entity('finding', {
@@ -42,7 +42,7 @@ const withNames = (db: Reader) =>
     .select('engagement.title as engagementTitle')
 
 /** Loads a draft or issued finding in full, if the user may inspect it, as the audit unit and the governor may. */
-export async function inspectedFinding(db: Reader, ability: Ability, id: string): Promise<FindingRow | undefined> {
+export async function findInspectableFinding(db: Reader, ability: Ability, id: string): Promise<FindingRow | undefined> {
   const row = await withNames(db)
     .where('finding.id', '=', id)
     .where(visible(ability, 'inspect', 'Finding', 'finding'))
@@ -50,13 +50,13 @@ export async function inspectedFinding(db: Reader, ability: Ability, id: string)
   return row && withAgency(row)
 }
 
-export async function inspectedFindingsOf(
+export async function listInspectableFindings(
   db: Reader,
   ability: Ability,
   engagementId: string,
-): Promise<(FindingRow & Heard)[]> {
+): Promise<(FindingRow & FindingResponseSummary)[]> {
   const rows = await withNames(db)
-    .select((select) => heardColumns(select as never))
+    .select((select) => responseSummaryColumns(select as never))
     .where('finding.engagementId', '=', engagementId)
     .where(visible(ability, 'inspect', 'Finding', 'finding'))
     .orderBy('finding.number')
@@ -72,7 +72,7 @@ export async function findingById(db: Reader, id: string): Promise<FindingRow | 
 }
 
 /** Lists an engagement's findings that are not withdrawn, without a permission check, for generating documents. */
-export async function findingsOf(db: Reader, engagementId: string): Promise<FindingRow[]> {
+export async function listEngagementFindings(db: Reader, engagementId: string): Promise<FindingRow[]> {
   const rows = await withNames(db)
     .where('finding.engagementId', '=', engagementId)
     .where('finding.state', '<>', 'withdrawn')
@@ -111,12 +111,12 @@ const urgentCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
  * Counts the serious findings that the user, as chief audit executive, must still report to the governor. `since` is
  * the earliest date noted. `id` and `title` are meaningful only if the count is 1.
  */
-export const countUrgent = async (db: Reader, ability: Ability) => {
+export const countUrgentFindings = async (db: Reader, ability: Ability) => {
   const [found] = await urgentCount(db, {rows: visible(ability, 'issue', 'Finding', 'finding')})
   return {count: Number(found?.count), since: found?.since ?? null, id: found?.id ?? '', title: found?.title ?? ''}
 }
 
-export const lockedFindingsOf = (
+export const lockEngagementFindings = (
   db: Writer,
   engagementId: string,
   state: FindingTable['state'],
@@ -148,7 +148,7 @@ export async function nextFindingNumber(db: Writer, engagementId: string): Promi
  */
 export const balanceColumns = (day: Day = '9999-12-31') =>
   [
-    recoveredBy(day).as('recovered'),
+    tortRecoveredSql(day).as('recovered'),
     // A repayment that is withdrawn later is also missing on `day`, so fall back to the reason recorded when the debt
     // was raised.
     sql<string | null>`coalesce((select unreturned_reason from follow_up where follow_up.finding_id = finding.id
@@ -157,7 +157,7 @@ export const balanceColumns = (day: Day = '9999-12-31') =>
       and follow_up.kind = 'debt-raised' order by follow_up.id limit 1))`.as('reason'),
   ] as const
 
-export const recoveredBy = (day: Day) => sql<number | null>`(select sum(tort_step.amount) from tort_case
+export const tortRecoveredSql = (day: Day) => sql<number | null>`(select sum(tort_step.amount) from tort_case
   join tort_step on tort_step.case_id = tort_case.id where tort_case.finding_id = finding.id
   and tort_step.kind = 'payment' and tort_step.withdrawn_reason is null and tort_step.on_day <= ${day})`
 

@@ -5,7 +5,7 @@ import type {EngagementTable, FindingState, FindingTable} from '../../tables.ts'
 
 export const findingsPath = '/audit/findings'
 export const findingPath = (id: string): string => `${findingsPath}/${id}`
-export const findingsOfPath = (engagementId: string): string => `${engagementPath(engagementId)}/findings`
+export const engagementFindingsPath = (engagementId: string): string => `${engagementPath(engagementId)}/findings`
 
 /**
  * The parts that a finding needs before it is issued (internal audit practice). Their labels have the message keys
@@ -25,20 +25,20 @@ const findingParts = [
  * A finding's long text fields, in the order that all forms, pages and documents show them. Their labels have the
  * message keys `finding.field.<part>`.
  */
-export const longParts = ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation'] as const
+export const findingTextParts = ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation'] as const
 
 /**
  * The fields shown in views that omit empty fields: the earlier finding that this finding repeats, then the long texts.
  */
-export const shownParts = ['repeatOf', ...longParts] as const
+export const displayedFindingParts = ['repeatOf', ...findingTextParts] as const
 
 export type FindingPart = (typeof findingParts)[number]
 
 /** Lists the required parts of a finding that are still empty, in display order. */
-export const missingParts = (finding: Pick<FindingTable, FindingPart>): FindingPart[] =>
+export const missingFindingParts = (finding: Pick<FindingTable, FindingPart>): FindingPart[] =>
   findingParts.filter((part) => (finding[part] ?? '') === '')
 
-export const moneyParts = ['damage', 'wronglyPaid', 'toReturn', 'returned'] as const
+export const findingMoneyParts = ['damage', 'wronglyPaid', 'toReturn', 'returned'] as const
 
 const tones = {
   draft: 'neutral',
@@ -49,14 +49,14 @@ const tones = {
   withdrawn: 'neutral',
 } as const satisfies Record<FindingState, string>
 
-export const stateBadge = ({state}: Pick<FindingTable, 'state'>, t: Translate) => ({
+export const findingStateBadge = ({state}: Pick<FindingTable, 'state'>, t: Translate) => ({
   tone: tones[state],
   label: t(`finding.state.${state}`),
 })
 
 /** Findings can be drafted from the start of fieldwork until the draft report is issued. */
-export const takesDrafts = ({state}: Pick<EngagementTable, 'state'>): boolean =>
+export const acceptsDraftFindings = ({state}: Pick<EngagementTable, 'state'>): boolean =>
   state === 'fieldwork' || state === 'draft-report'
 
-export const each = <Name extends string, Field>(names: readonly Name[], field: (name: Name) => Field) =>
+export const buildFieldsByName = <Name extends string, Field>(names: readonly Name[], field: (name: Name) => Field) =>
   Object.fromEntries(names.map((name) => [name, field(name)])) as Record<Name, Field>

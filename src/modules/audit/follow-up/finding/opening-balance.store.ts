@@ -1,12 +1,12 @@
 // Reads what an audit unit's periodic reports carry over: the open findings, and the money that is still owed.
 import type {Reader} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {addDays, type Day} from '#thai'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
-import {balanceOf} from './balance.ts'
+import {calculateFindingBalance} from './balance.ts'
 import {balanceColumns, returnedAtIssue} from './finding.store.ts'
-import type {Balance, PeriodBalances, SentBalance} from './opening-balance.ts'
-import {findingThen, followUpsOf} from './rule-subject/rule-subject.store.ts'
+import type {FindingsBalance, PeriodBalances, SentBalance} from './opening-balance.ts'
+import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from './rule-subject/rule-subject.store.ts'
 
 /**
  * Loads an audit unit's issued findings with their status as of `asOf`. Later closures, reopenings and repayments are
@@ -30,7 +30,7 @@ export async function readFindingsOn(db: Reader, unitId: string, asOf: Day) {
     .where('finding.issuedOn', '<=', asOf)
     .orderBy('finding.id')
     .execute()
-  const histories = await followUpsOf(db, idsOf(found))
+  const histories = await loadFollowUpStepsByFinding(db, pluckIds(found))
   return found.map(withAgency).map((row) => {
     const steps = histories.get(row.id) ?? []
     // The annual report is kept longer than the engagement's records, so it names the finding by number and quotes none
@@ -39,19 +39,19 @@ export async function readFindingsOn(db: Reader, unitId: string, asOf: Day) {
       row.audit === null
         ? row.title
         : `ข้อตรวจพบที่ ${row.number} ${row.audit} (งานที่ ${row.auditNumber}/${row.fiscalYear})`
-    return {...row, title, ...findingThen(row, steps, asOf)}
+    return {...row, title, ...findingSnapshotOnDate(row, steps, asOf)}
   })
 }
 
-const sumBalance = (findings: Awaited<ReturnType<typeof readFindingsOn>>): Balance => ({
+const sumBalance = (findings: Awaited<ReturnType<typeof readFindingsOn>>): FindingsBalance => ({
   count: findings.filter(({closedOn}) => closedOn === null).length,
-  amount: findings.reduce((sum, finding) => sum + (balanceOf(finding).outstanding ?? 0), 0),
+  amount: findings.reduce((sum, finding) => sum + (calculateFindingBalance(finding).outstanding ?? 0), 0),
 })
 
 /**
  * Calculates an audit unit's open findings and outstanding money at the end of `day`, according to the current records.
  */
-export const readBalance = async (db: Reader, unitId: string, day: Day): Promise<Balance> =>
+export const readFindingsBalance = async (db: Reader, unitId: string, day: Day): Promise<FindingsBalance> =>
   sumBalance(await readFindingsOn(db, unitId, day))
 
 /**
@@ -65,7 +65,7 @@ export async function readPeriodBalances(
 ): Promise<PeriodBalances> {
   const atStart = await readFindingsOn(db, unitId, addDays(from, -1))
   const atEnd = await readFindingsOn(db, unitId, asOf)
-  const closedAtStart = new Set(idsOf(atStart.filter(({closedOn}) => closedOn !== null)))
+  const closedAtStart = new Set(pluckIds(atStart.filter(({closedOn}) => closedOn !== null)))
   const added = atEnd.filter(({issuedOn}) => (issuedOn ?? '') >= from)
   return {
     opening: sumBalance(atStart),
@@ -73,6 +73,6 @@ export async function readPeriodBalances(
     reopened: atEnd.filter(({id, closedOn}) => closedOn === null && closedAtStart.has(id)).length,
     closed: atEnd.filter(({id, closedOn}) => closedOn !== null && !closedAtStart.has(id)).length,
     closing: sumBalance(atEnd),
-    lastReport: sent ? {...sent, recounted: await readBalance(db, unitId, sent.until)} : null,
+    lastReport: sent ? {...sent, recounted: await readFindingsBalance(db, unitId, sent.until)} : null,
   }
 }

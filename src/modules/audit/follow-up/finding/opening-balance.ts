@@ -3,19 +3,19 @@ import type {Translate} from '#core'
 import {type Day, formatBaht, formatNumber} from '#thai'
 
 /** The number of open findings, and the satang that open and closed findings still owe. */
-export type Balance = {count: number; amount: number}
+export type FindingsBalance = {count: number; amount: number}
 
 /** The closing balance of a report that was sent. Annual reports of early releases have no amount. */
 export type SentBalance = {until: Day; count: number; amount: number | null}
 
-export type PeriodBalances = Record<'opening' | 'added' | 'closing', Balance> & {
+export type PeriodBalances = Record<'opening' | 'added' | 'closing', FindingsBalance> & {
   reopened: number
   closed: number
   /**
    * The closing balance of the last report sent. `recounted` is the balance for the same date according to the current
    * records.
    */
-  lastReport: (SentBalance & {recounted: Balance}) | null
+  lastReport: (SentBalance & {recounted: FindingsBalance}) | null
 }
 
 /** Returns one sentence for the findings, one for the money if there is any, and one for each difference. */
@@ -38,7 +38,7 @@ export function describeBalances(balances: PeriodBalances | undefined, t: Transl
   ]
 }
 
-function explainDifference({opening, lastReport}: PeriodBalances, part: keyof Balance, t: Translate): string[] {
+function explainDifference({opening, lastReport}: PeriodBalances, part: keyof FindingsBalance, t: Translate): string[] {
   const sent = lastReport?.[part] ?? null
   if (!lastReport || sent === null || sent === opening[part]) return []
   const recounted = lastReport.recounted[part]

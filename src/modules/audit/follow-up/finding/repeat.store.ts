@@ -4,13 +4,13 @@ import {type Ability, type Reader, visible} from '#core'
 import type {Problem} from '#lib'
 import {problemAt} from '#web/fields'
 
-type Repeating = {engagementId: string | null; agencyId: string; repeatOf?: string | null | undefined}
+type RepeatFinding = {engagementId: string | null; agencyId: string; repeatOf?: string | null | undefined}
 
 /**
  * Lists the earlier findings that a finding can cite: those issued to the same agency outside this engagement, latest
  * first. The current citation is always included.
  */
-async function repeatOptions(db: Reader, ability: Ability, {engagementId, agencyId, repeatOf}: Repeating) {
+async function repeatOptions(db: Reader, ability: Ability, {engagementId, agencyId, repeatOf}: RepeatFinding) {
   const rows = await db
     .selectFrom('finding')
     .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
@@ -34,16 +34,16 @@ async function repeatOptions(db: Reader, ability: Ability, {engagementId, agency
     : options
 }
 
-export async function repeatWidget(db: Reader, ability: Ability, finding: Repeating) {
+export async function repeatFindingWidget(db: Reader, ability: Ability, finding: RepeatFinding) {
   const options = await repeatOptions(db, ability, finding)
   return options.length > 0 ? {options} : null
 }
 
 /** Validates the chosen citation of an earlier finding. The citation already stored in `finding` is always accepted. */
-export async function repeatProblems(
+export async function validateRepeatCitation(
   {db, ability}: {db: Reader; ability: Ability},
-  finding: Repeating,
-  chosen: Repeating['repeatOf'],
+  finding: RepeatFinding,
+  chosen: RepeatFinding['repeatOf'],
 ): Promise<Problem[]> {
   if (!chosen || (await repeatOptions(db, ability, finding)).some(({value}) => value === chosen)) return []
   return [problemAt('repeatOf', 'finding.problem.repeatOf')]

@@ -4,22 +4,22 @@ import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 
-export const severitiesOn = (db: Reader, day: Day): Promise<string[]> => readSetting(db, 'audit.severities', day)
+export const loadSeverityLevels = (db: Reader, day: Day): Promise<string[]> => readSetting(db, 'audit.severities', day)
 
 /** Whether a severity is the highest level (the first in the list), which must be reported to the governor at once. */
-export const isSerious = (severity: string, severities: readonly string[]): boolean => severity === severities[0]
+export const isHighestSeverity = (severity: string, severities: readonly string[]): boolean => severity === severities[0]
 
 /**
  * Returns the badge tone for a severity. The two highest levels are highlighted, and a level that is no longer in the
  * list is neutral.
  */
-function toneOf(severity: string, severities: readonly string[]): 'attention' | 'info' | 'neutral' {
+function severityTone(severity: string, severities: readonly string[]): 'attention' | 'info' | 'neutral' {
   const rank = severities.indexOf(severity)
   if (rank < 0) return 'neutral'
   return rank < 2 ? 'attention' : rank === 2 ? 'info' : 'neutral'
 }
 
 export const severityBadge = ({severity}: {severity: string}, severities: readonly string[]) => ({
-  tone: toneOf(severity, severities),
+  tone: severityTone(severity, severities),
   label: severity,
 })

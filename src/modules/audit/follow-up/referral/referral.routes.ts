@@ -12,14 +12,14 @@ import {
   loadEntry,
   pageHead,
   type Routes,
-  readerOf,
+  getPageReader,
   withdrawalForm,
 } from '#web'
 import {problemAt} from '#web/fields'
 import type {EngagementRow} from '../../fieldwork/engagement/engagement.store.ts'
-import {above, engagementOf} from '../../fieldwork/programme/programme-reading.ts'
+import {crumbsToEngagement, loadRequestedEngagement} from '../../fieldwork/programme/programme-reading.ts'
 import {addReferral, referralCorrection, referralWithdrawal} from './referral.actions.ts'
-import {referralsOf} from './referral.store.ts'
+import {listEngagementReferrals} from './referral.store.ts'
 import {referralKinds, referralsPath} from './referral.ts'
 
 const base = referralsPath(':id')
@@ -32,7 +32,7 @@ const fields = {
   letter: field.text(100, {optional: true}),
 }
 
-function checkDays({kind, arisesOn, settledOn, letter}: Partial<Input<typeof fields>>, today: Day): Problem[] {
+function validateReferralDates({kind, arisesOn, settledOn, letter}: Partial<Input<typeof fields>>, today: Day): Problem[] {
   const notedOn = kind && kind !== 'expert' && arisesOn
   const problems = []
   if (notedOn && notedOn > today) problems.push(problemAt('arisesOn', 'audit.problem.notYet'))
@@ -45,21 +45,21 @@ function checkDays({kind, arisesOn, settledOn, letter}: Partial<Input<typeof fie
 
 export function referralRoutes(router: Routes, deps: Deps): void {
   async function load(ctx: Ctx) {
-    const engagement = await engagementOf(ctx, deps)
+    const engagement = await loadRequestedEngagement(ctx, deps)
     if (!can(ctx.state.caller.ability, 'lead', 'Engagement', engagement)) throw forbidden()
     return engagement
   }
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'auditReferral',
     load,
-    above: (row, t) => [...above(row, t), {label: t('auditReferral.many'), href: referralsPath(row.id)}],
+    above: (row, t) => [...crumbsToEngagement(row, t), {label: t('auditReferral.many'), href: referralsPath(row.id)}],
   })
-  const loadReferral = loadEntry(deps, load, (db, id) => referralsOf(db, [id]), 'referral')
+  const loadReferral = loadEntry(deps, load, (db, id) => listEngagementReferrals(db, [id]), 'referral')
   listRoutes(router, deps, {path: base, view: 'audit/referral/index', page: (ctx) => referralsPage(ctx, deps)})
   form('add', {
     path: `${base}/new`,
     fields,
-    check: (input) => checkDays(input, deps.clock.today()),
+    check: (input) => validateReferralDates(input, deps.clock.today()),
     run: (tx, {id}, input) => addReferral(tx, id, input),
   })
   form('edit', {
@@ -67,7 +67,7 @@ export function referralRoutes(router: Routes, deps: Deps): void {
     load: loadReferral,
     ...correctionForm(deps, referralCorrection),
     fields,
-    check: (input) => checkDays(input, deps.clock.today()),
+    check: (input) => validateReferralDates(input, deps.clock.today()),
   })
   form('withdrawal', {
     path: `${base}/:referral/mistake`,
@@ -79,17 +79,17 @@ export function referralRoutes(router: Routes, deps: Deps): void {
 }
 
 async function referralsPage(ctx: Ctx, deps: Deps) {
-  const {ability, lang, t} = readerOf(ctx, deps)
-  const engagement = await engagementOf(ctx, deps)
+  const {ability, lang, t} = getPageReader(ctx, deps)
+  const engagement = await loadRequestedEngagement(ctx, deps)
   const link = (end: string) =>
     can(ability, 'lead', 'Engagement', engagement) ? `${referralsPath(engagement.id)}/${end}` : null
   const dayFact = (name: string, day: Day | null, note: string | null) =>
     fact(t(`auditReferral.day.${name}`), day ? formatDay(day, lang, 'short') : t('auditReferral.notYet'), {note})
   return {
-    ...pageHead(t('auditReferral.many'), ...above(engagement, t)),
+    ...pageHead(t('auditReferral.many'), ...crumbsToEngagement(engagement, t)),
     add: link('new'),
     empty: {why: t('auditReferral.none'), todo: null, action: null},
-    items: (await referralsOf(deps.db, [engagement.id])).map(
+    items: (await listEngagementReferrals(deps.db, [engagement.id])).map(
       ({id, kind, particulars, arisesOn, settledOn, letter}) => ({
         name: t(`auditReferral.kind.${kind}`),
         particulars,

@@ -10,7 +10,7 @@ export const referrals = withEvents('auditReferral', {
 })
 
 /** Lists the referrals of these engagements, oldest first. */
-export const referralsOf = (db: Reader, engagementIds: readonly string[]): Promise<Referral[]> =>
+export const listEngagementReferrals = (db: Reader, engagementIds: readonly string[]): Promise<Referral[]> =>
   db
     .selectFrom('auditReferral')
     .selectAll()

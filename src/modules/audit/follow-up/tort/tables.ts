@@ -1,5 +1,5 @@
 // The tables of the follow-up of tort liability.
-import type {Recorded} from '../../paper-columns.ts'
+import type {AuditRecordedColumns} from '../../paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -9,7 +9,7 @@ declare module '#core' {
 }
 
 /** A tort case, which tracks the liability for one finding's damage. `auditorId` is the auditor in charge. */
-export type TortCaseTable = Recorded & {
+export type TortCaseTable = AuditRecordedColumns & {
   id: string
   unitId: string
   findingId: string
@@ -18,7 +18,7 @@ export type TortCaseTable = Recorded & {
   version: number
 }
 
-export type StepKind =
+export type TortStepKind =
   | 'reported'
   | 'committee'
   | 'inquiry'
@@ -36,10 +36,10 @@ export type StepKind =
  * liable) and `words` are confidential. `nextDueOn` is the due date that the step's letter sets for the next step. A
  * step recorded by mistake is kept with a `withdrawnReason` and no longer counts.
  */
-export type TortStepTable = Recorded & {
+export type TortStepTable = AuditRecordedColumns & {
   id: string
   caseId: string
-  kind: StepKind
+  kind: TortStepKind
   onDay: string
   letter: string | null
   outcome: 'liable' | 'not-liable' | null

@@ -2,16 +2,16 @@
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import {problemAt} from '#web/fields'
-import type {StepKind, TortStepTable} from './tables.ts'
-import {moneyOf, type Step} from './tort.ts'
+import type {TortStepKind, TortStepTable} from './tables.ts'
+import {calculateTortAmounts, type TortStepSummary} from './tort.ts'
 
-export const outcomes = ['liable', 'not-liable'] as const
+export const tortOutcomes = ['liable', 'not-liable'] as const
 
-export type Part = 'letter' | 'occurredOn' | 'outcome' | 'amount' | 'persons' | 'nextDueOn' | 'words'
-export type StepInput = Pick<TortStepTable, 'onDay' | Part>
+export type TortStepField = 'letter' | 'occurredOn' | 'outcome' | 'amount' | 'persons' | 'nextDueOn' | 'words'
+export type TortStepInput = Pick<TortStepTable, 'onDay' | TortStepField>
 
 /** The fields of each type of step, besides its date and files. True means required, and false means optional. */
-export const fieldsOfStep: Record<StepKind, Partial<Record<Part, boolean>>> = {
+export const tortFieldsByStepKind: Record<TortStepKind, Partial<Record<TortStepField, boolean>>> = {
   reported: {letter: true, amount: true, occurredOn: false, nextDueOn: false, words: false},
   committee: {letter: true, nextDueOn: false, words: false},
   inquiry: {letter: true, persons: false, nextDueOn: false, words: false},
@@ -26,36 +26,36 @@ export const fieldsOfStep: Record<StepKind, Partial<Record<Part, boolean>>> = {
 }
 
 /** The active (not withdrawn) steps before and after the step being validated. */
-type Around = {before: readonly Step[]; later: readonly Step[]; today: Day}
+type SurroundingSteps = {before: readonly TortStepSummary[]; later: readonly TortStepSummary[]; today: Day}
 
-export function aroundStep(taken: readonly Step[], step: Step, today: Day): Around {
+export function surroundingTortSteps(taken: readonly TortStepSummary[], step: TortStepSummary, today: Day): SurroundingSteps {
   const at = taken.indexOf(step)
   return {before: taken.slice(0, at), later: taken.slice(at + 1), today}
 }
 
-type TortStepValues = Partial<StepInput>
+type TortStepValues = Partial<TortStepInput>
 
-export const stepProblems = (kind: StepKind, input: TortStepValues, around: Around): Problem[] => [
-  ...dayProblems(kind, input, around),
-  ...amountProblems(kind, input, around),
+export const validateTortStep = (kind: TortStepKind, input: TortStepValues, around: SurroundingSteps): Problem[] => [
+  ...validateStepDates(kind, input, around),
+  ...validateStepAmount(kind, input, around),
 ]
 
-const wrong = (holds: unknown, field: string, key: string, values?: Record<string, string | number>): Problem[] =>
+const problemIf = (holds: unknown, field: string, key: string, values?: Record<string, string | number>): Problem[] =>
   holds ? [problemAt(field, `tort.problem.${key}`, values)] : []
 
 /**
  * Validates a step's dates. Steps must be in date order, except that a payment may fall anywhere between the damage
  * report and the closing of the case.
  */
-function dayProblems(
-  kind: StepKind,
+function validateStepDates(
+  kind: TortStepKind,
   {onDay, occurredOn, nextDueOn}: TortStepValues,
-  {before, later, today}: Around,
+  {before, later, today}: SurroundingSteps,
 ): Problem[] {
   if (onDay === undefined) return []
-  const bound = ({kind: other}: Step) =>
+  const bound = ({kind: other}: TortStepSummary) =>
     [kind, other].some((each) => each === 'reported' || each === 'closed') || ![kind, other].includes('payment')
-  const days = (steps: readonly Step[]) =>
+  const days = (steps: readonly TortStepSummary[]) =>
     steps
       .filter(bound)
       .map((step) => step.onDay)
@@ -64,26 +64,26 @@ function dayProblems(
   const latest = days(later).at(0) ?? onDay
   return [
     ...(onDay > today ? [problemAt('onDay', 'audit.problem.notYet')] : []),
-    ...wrong(onDay < earliest, 'onDay', 'beforeStep', {day: earliest}),
-    ...wrong(onDay > latest, 'onDay', 'afterStep', {day: latest}),
-    ...wrong(occurredOn && occurredOn > onDay, 'occurredOn', 'occurredLater'),
-    ...wrong(nextDueOn && nextDueOn < onDay, 'nextDueOn', 'dueEarlier'),
+    ...problemIf(onDay < earliest, 'onDay', 'beforeStep', {day: earliest}),
+    ...problemIf(onDay > latest, 'onDay', 'afterStep', {day: latest}),
+    ...problemIf(occurredOn && occurredOn > onDay, 'occurredOn', 'occurredLater'),
+    ...problemIf(nextDueOn && nextDueOn < onDay, 'nextDueOn', 'dueEarlier'),
   ]
 }
 
-function amountProblems(
-  kind: StepKind,
+function validateStepAmount(
+  kind: TortStepKind,
   {outcome, amount, persons}: TortStepValues,
-  {before, later}: Around,
+  {before, later}: SurroundingSteps,
 ): Problem[] {
   // A payment is limited by the amount owed at its time or the amount owed now, whichever is greater.
-  const then = moneyOf({damage: null}, before)
-  const now = moneyOf({damage: null}, [...before, ...later])
-  const most = Math.max(0, Math.max(then.amount, now.amount) - now.recovered)
+  const then = calculateTortAmounts({damage: null}, before)
+  const now = calculateTortAmounts({damage: null}, [...before, ...later])
+  const maxPayment = Math.max(0, Math.max(then.amount, now.amount) - now.recovered)
   return [
-    ...wrong(kind === 'payment' && amount && amount > most, 'amount', 'paidMore', {amount: most}),
-    ...wrong(outcome === 'liable' && amount === null, 'amount', 'amountNeeded'),
-    ...wrong(outcome === 'liable' && persons === null, 'persons', 'personsNeeded'),
-    ...wrong(outcome === 'not-liable' && amount, 'amount', 'nobodyLiable'),
+    ...problemIf(kind === 'payment' && amount && amount > maxPayment, 'amount', 'paidMore', {amount: maxPayment}),
+    ...problemIf(outcome === 'liable' && amount === null, 'amount', 'amountNeeded'),
+    ...problemIf(outcome === 'liable' && persons === null, 'persons', 'personsNeeded'),
+    ...problemIf(outcome === 'not-liable' && amount, 'amount', 'nobodyLiable'),
   ]
 }

@@ -1,28 +1,28 @@
 import type {Reader} from '#core'
 import type {Day} from '#thai'
-import {balanceOf, type Repaid, type TortTotals} from '../finding/balance.ts'
-import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
-import {findingsInTort} from './tort.store.ts'
-import {moneyOf} from './tort.ts'
+import {calculateFindingBalance, type FindingRepayment, type TortTotals} from '../finding/balance.ts'
+import {isFindingInFollowUp} from '../finding/follow-up/follow-up.ts'
+import {selectTortFindings} from './tort.store.ts'
+import {calculateTortAmounts} from './tort.ts'
 
 /**
  * Sums the outstanding amounts of the tort cases open on a date, and how much of them the findings' balances already
  * include. Only totals are returned, because more people may read a report than a case.
  */
-export async function tortTotals(db: Reader, unitId: string, day: Day, findings: (Repaid & {id: string})[]) {
-  const rows = await findingsInTort(db)
+export async function loadTortTotals(db: Reader, unitId: string, day: Day, findings: (FindingRepayment & {id: string})[]) {
+  const rows = await selectTortFindings(db)
     .select(['tortCase.id as caseId', 'damage', 'issuedOn', 'state'])
     .where('finding.unitId', '=', unitId)
     .execute()
   const taken = db.selectFrom('tortStep').selectAll().where('withdrawnReason', 'is', null).where('onDay', '<=', day)
   const byCase = Map.groupBy(await taken.orderBy('id').execute(), ({caseId}) => caseId)
-  const balances = new Map(findings.map((row) => [row.id, balanceOf(row).outstanding]))
+  const balances = new Map(findings.map((row) => [row.id, calculateFindingBalance(row).outstanding]))
   const totals: TortTotals = {outstanding: 0, counted: 0, unjudged: 0}
   for (const row of rows) {
     const steps = byCase.get(row.caseId ?? '') ?? []
-    const hadBegun = steps.length > 0 || ((row.caseId || isFollowedUp(row)) && (row.issuedOn ?? day) <= day)
+    const hadBegun = steps.length > 0 || ((row.caseId || isFindingInFollowUp(row)) && (row.issuedOn ?? day) <= day)
     if (!hadBegun || steps.some(({kind}) => kind === 'closed')) continue
-    const {outstanding, basis} = moneyOf(row, steps)
+    const {outstanding, basis} = calculateTortAmounts(row, steps)
     totals.outstanding += outstanding
     totals.counted += Math.min(outstanding, balances.get(row.id) ?? 0)
     if (basis === null || basis === 'reported') totals.unjudged += outstanding

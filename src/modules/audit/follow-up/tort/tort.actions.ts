@@ -1,18 +1,18 @@
-import {can, differs, type Tx} from '#core'
+import {can, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, notFound} from '#lib'
-import {requireStaying} from '#modules/personnel'
-import {type Attached, attachAll} from '#services/files'
+import {assertOfficialStays} from '#modules/personnel'
+import {type AttachResult, attachUploads} from '#services/files'
 import {fullName} from '#thai'
 import type {Upload} from '#web'
 import {visibleAuditor} from '../../planning/auditor/auditor.store.ts'
-import {barsOf, requireUnbarred} from '../finding/bars.ts'
-import {watchingDebt} from '../finding/debt.actions.ts'
+import {listBarringImpairments, assertNotBarredFromFinding} from '../finding/bars.ts'
+import {withDebtIncreaseAlert} from '../finding/debt.actions.ts'
 import {findings} from '../finding/finding.store.ts'
 import type {FindingTable} from '../finding/tables.ts'
-import type {StepKind, TortCaseTable, TortStepTable} from './tables.ts'
-import {caseOf, cases, stepFiles, steps, stepsOf} from './tort.store.ts'
-import {counting, hasDamage, nextStage, possibleSteps} from './tort.ts'
-import {aroundStep, type StepInput, stepProblems} from './tort-step.ts'
+import type {TortStepKind, TortCaseTable, TortStepTable} from './tables.ts'
+import {findTortCaseByFinding, tortCases, tortStepFileSubject, tortSteps, listTortSteps} from './tort.store.ts'
+import {activeTortSteps, hasDamage, nextTortStage, listAllowedTortSteps} from './tort.ts'
+import {surroundingTortSteps, type TortStepInput, validateTortStep} from './tort-step.ts'
 
 type WithReason = {reason: string; version: number}
 type LockedTort = {finding: FindingTable; row: TortCaseTable | undefined; taken: TortStepTable[]}
@@ -29,23 +29,23 @@ async function lockForUpdate(
   version: number,
 ): Promise<LockedTort> {
   const finding = await findings.lockForUpdate(tx, findingId, 'follow-up', null)
-  await requireUnbarred(tx, finding)
-  const row = await caseOf(tx.db, tx.ability, findingId)
+  await assertNotBarredFromFinding(tx, finding)
+  const row = await findTortCaseByFinding(tx.db, tx.ability, findingId)
   if (!row && !hasDamage(finding)) throw notFound()
   if ((row?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (!can(tx.ability, action, 'TortCase', row ?? {unitId: finding.unitId, auditorId: tx.actor.officialId}))
     throw forbidden('tort.problem.notInCharge')
-  return {finding, row, taken: row ? counting(await stepsOf(tx.db, row.id)) : []}
+  return {finding, row, taken: row ? activeTortSteps(await listTortSteps(tx.db, row.id)) : []}
 }
 
-async function open(tx: Tx, finding: FindingTable): Promise<TortCaseTable> {
-  const id = await cases.add(
+async function openTortCase(tx: Tx, finding: FindingTable): Promise<TortCaseTable> {
+  const id = await tortCases.add(
     tx,
     'edit',
     {unitId: finding.unitId, findingId: finding.id, auditorId: tx.actor.officialId},
     'opened',
   )
-  return cases.locked(tx, id, null)
+  return tortCases.locked(tx, id, null)
 }
 
 /**
@@ -53,21 +53,21 @@ async function open(tx: Tx, finding: FindingTable): Promise<TortCaseTable> {
  * finding is closed, because closing does not end the liability.
  */
 export async function ensureTortCase(tx: Tx, finding: FindingTable): Promise<void> {
-  if (!hasDamage(finding) || (await caseOf(tx.db, tx.ability, finding.id))) return
-  await cases.add(tx, null, {unitId: finding.unitId, findingId: finding.id, auditorId: tx.actor.officialId}, 'opened')
+  if (!hasDamage(finding) || (await findTortCaseByFinding(tx.db, tx.ability, finding.id))) return
+  await tortCases.add(tx, null, {unitId: finding.unitId, findingId: finding.id, auditorId: tx.actor.officialId}, 'opened')
 }
 
 /** A step's uploads and the keys to encrypt them, because the files name people who may be liable. */
 type StepFiles = {uploads: readonly Upload[]; keys: Keys}
 
 const attach = (tx: Tx, {unitId}: TortCaseTable, subjectId: string, {uploads, keys}: StepFiles) =>
-  attachAll(tx, uploads, {subject: stepFiles, subjectId, unitId, sealWith: keys})
+  attachUploads(tx, uploads, {subject: tortStepFileSubject, subjectId, unitId, sealWith: keys})
 
 /**
  * Builds the alert to the oversight officers about a step that removes or reduces a liability. The alert is needed
  * because a ruling is entered without its signer taking part. It names no person.
  */
-const relieved = (kind: StepKind, {onDay: day}: StepInput) => ({
+const buildLiabilityReliefAlert = (kind: TortStepKind, {onDay: day}: TortStepInput) => ({
   alert: {key: 'auditPaper.alert.tortRelieved', values: {step: {key: `tort.kind.${kind}`}, day}},
 })
 
@@ -76,25 +76,25 @@ const relieved = (kind: StepKind, {onDay: day}: StepInput) => ({
  * @throws Refusal conflict: this type of step is not allowed now; forbidden: only the chief audit executive may close a
  * case early; invalid
  */
-export async function recordStep(
+export async function recordTortStep(
   tx: Tx,
   findingId: string,
-  kind: StepKind,
-  {version, ...input}: StepInput & {version: number},
+  kind: TortStepKind,
+  {version, ...input}: TortStepInput & {version: number},
   files: StepFiles,
-): Promise<Attached> {
-  const {finding, row: there, taken} = await lockForUpdate(tx, findingId, 'edit', version)
-  if (!possibleSteps(finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
-  const early = kind === 'closed' && nextStage(finding, taken) !== 'closing'
+): Promise<AttachResult> {
+  const {finding, row: existing, taken} = await lockForUpdate(tx, findingId, 'edit', version)
+  if (!listAllowedTortSteps(finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
+  const early = kind === 'closed' && nextTortStage(finding, taken) !== 'closing'
   if (early && !can(tx.ability, 'settle', 'TortCase', finding)) throw forbidden('tort.problem.endsEarly')
-  const problems = stepProblems(kind, input, {before: taken, later: [], today: tx.today})
+  const problems = validateTortStep(kind, input, {before: taken, later: [], today: tx.today})
   if (problems.length > 0) throw invalid(problems)
-  const row = there ?? (await open(tx, finding))
-  const {id, payload} = await steps.insert(tx, {caseId: row.id, kind, ...input})
+  const row = existing ?? (await openTortCase(tx, finding))
+  const {id, payload} = await tortSteps.insert(tx, {caseId: row.id, kind, ...input})
   const isLowered = kind === 'order' && (input.amount ?? 0) < (finding.damage ?? 0)
   const frees = early || isLowered || kind === 'no-liability' || input.outcome === 'not-liable'
-  const event = {...payload, ...(frees && relieved(kind, input))}
-  await cases.change(tx, row, {closedOn: kind === 'closed' ? input.onDay : null}, 'step-recorded', event)
+  const event = {...payload, ...(frees && buildLiabilityReliefAlert(kind, input))}
+  await tortCases.change(tx, row, {closedOn: kind === 'closed' ? input.onDay : null}, 'step-recorded', event)
   return attach(tx, row, id, files)
 }
 
@@ -102,42 +102,42 @@ export async function recordStep(
  * Corrects a tort step or adds files to it, with a reason.
  * @throws Refusal not-found; conflict: nothing has changed; invalid
  */
-export async function correctStep(
+export async function correctTortStep(
   tx: Tx,
   findingId: string,
   stepId: string,
-  {version, reason, ...input}: StepInput & WithReason,
+  {version, reason, ...input}: TortStepInput & WithReason,
   files: StepFiles,
-): Promise<Attached> {
+): Promise<AttachResult> {
   const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
   const step = taken.find(({id}) => id === stepId)
   if (!row || !step) throw notFound()
-  const problems = stepProblems(step.kind, input, aroundStep(taken, step, tx.today))
+  const problems = validateTortStep(step.kind, input, surroundingTortSteps(taken, step, tx.today))
   if (problems.length > 0) throw invalid(problems)
   if (row.closedOn !== null && step.kind !== 'closed' && input.amount !== step.amount)
     throw invalidField('amount', 'tort.problem.closedAmount')
-  if (!differs(step, input) && files.uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
+  if (!hasChangedFields(step, input) && files.uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
   const isLowered = step.kind !== 'payment' && (input.amount ?? 0) < (step.amount ?? 0)
-  const changed = await watchingDebt(tx, findingId, () => steps.update(tx, step, input))
-  const payload = {...changed, reason, ...(isLowered && relieved(step.kind, input))}
-  await cases.change(tx, row, step.kind === 'closed' ? {closedOn: input.onDay} : {}, 'step-corrected', payload)
+  const changed = await withDebtIncreaseAlert(tx, findingId, () => tortSteps.update(tx, step, input))
+  const payload = {...changed, reason, ...(isLowered && buildLiabilityReliefAlert(step.kind, input))}
+  await tortCases.change(tx, row, step.kind === 'closed' ? {closedOn: input.onDay} : {}, 'step-corrected', payload)
   return attach(tx, row, stepId, files)
 }
 
 /** Withdraws the last step of a tort case. The step remains visible. Withdrawing the closing step reopens the case. */
-export async function withdrawStep(tx: Tx, findingId: string, {reason, version}: WithReason) {
+export async function withdrawTortStep(tx: Tx, findingId: string, {reason, version}: WithReason) {
   const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
   const step = taken.at(-1)
   if (!row || !step) throw conflict('tort.problem.noStep')
-  const payload = await watchingDebt(tx, findingId, () => steps.update(tx, step, {withdrawnReason: reason}))
-  await cases.change(tx, row, {closedOn: null}, 'step-withdrawn', {...payload, reason})
+  const payload = await withDebtIncreaseAlert(tx, findingId, () => tortSteps.update(tx, step, {withdrawnReason: reason}))
+  await tortCases.change(tx, row, {closedOn: null}, 'step-withdrawn', {...payload, reason})
 }
 
 /**
  * Puts another auditor in charge of a tort case.
  * @throws Refusal invalid: the auditor is not in this audit unit, or not independent of the agency
  */
-export async function handOver(
+export async function handOverTortCase(
   tx: Tx,
   findingId: string,
   {auditorId, reason, version}: WithReason & {auditorId: string},
@@ -146,14 +146,14 @@ export async function handOver(
   if (!row) throw conflict('tort.problem.noStep')
   const auditor = await visibleAuditor(tx.db, tx.ability, auditorId)
   if (auditor?.unitId !== row.unitId) throw invalidField('auditorId', 'form.choiceUnknown')
-  await requireStaying(
+  await assertOfficialStays(
     tx.db,
     'auditorId',
     {officialId: auditorId, unitId: row.unitId, name: fullName(auditor)},
     tx.today,
   )
   if (auditorId === row.auditorId) throw invalidField('auditorId', 'tort.problem.inChargeAlready')
-  const [bar] = auditorId === tx.actor.officialId ? [] : await barsOf(tx.db, finding, auditorId, tx.today)
+  const [bar] = auditorId === tx.actor.officialId ? [] : await listBarringImpairments(tx.db, finding, auditorId, tx.today)
   if (bar) throw invalidField('auditorId', 'tort.problem.otherBarred', {what: bar.what})
-  await cases.change(tx, row, {auditorId}, 'handed-over', {reason})
+  await tortCases.change(tx, row, {auditorId}, 'handed-over', {reason})
 }

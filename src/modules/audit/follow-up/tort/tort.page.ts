@@ -1,27 +1,27 @@
 // Page models for tort cases: the list, the page of one case, and the panel on a finding's page.
 import {type Action, can, type Translate, translator} from '#core'
-import type {ShownFile} from '#services/files'
-import {type History, historyModel} from '#services/history'
+import type {FileView} from '#services/files'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {type Day, daysBetween, endOfTime, formatBaht, formatDay} from '#thai'
-import {fact, listPage, type PageReader, type PanelsFor, pageHead} from '#web'
+import {fact, listPage, type PageReader, type PanelLoader, pageHead} from '#web'
 import type {Agency} from '../../agencies.ts'
-import {balanceOf} from '../finding/balance.ts'
+import {calculateFindingBalance} from '../finding/balance.ts'
 import {type FindingRow, findings} from '../finding/finding.store.ts'
 import {findingPath, findingsPath} from '../finding/finding.ts'
 import type {FindingTable} from '../finding/tables.ts'
-import type {StepKind, TortCaseTable, TortStepTable} from './tables.ts'
-import {type Tort, tortsOf} from './tort.store.ts'
+import type {TortStepKind, TortCaseTable, TortStepTable} from './tables.ts'
+import {type TortSummary, listTortSummaries} from './tort.store.ts'
 import {
-  counting,
+  activeTortSteps,
   hasDamage,
-  type Limit,
-  type Limits,
-  limitNames,
-  possibleSteps,
-  type Stage,
-  type Standing,
-  stages,
-  standingOf,
+  type TortLimitName,
+  type TortTimeLimits,
+  tortLimitNames,
+  listAllowedTortSteps,
+  type TortStage,
+  type TortStatus,
+  tortStages,
+  calculateTortStatus,
   tortPath,
   tortsPath,
 } from './tort.ts'
@@ -31,9 +31,9 @@ function daysText(day: Day, today: Day, t: Translate): string {
   return t(left < 0 ? 'auditee.daysLate' : 'auditee.daysLeft', {days: Math.abs(left)})
 }
 
-const isLate = ({due}: Pick<Standing, 'due'>, today: Day): boolean => due !== null && due.on < today
+const isLate = ({due}: Pick<TortStatus, 'due'>, today: Day): boolean => due !== null && due.on < today
 
-export function tortBadge(tort: Pick<Tort, 'next' | 'due' | 'caseId'>, today: Day, t: Translate) {
+export function tortBadge(tort: Pick<TortSummary, 'next' | 'due' | 'caseId'>, today: Day, t: Translate) {
   if (tort.next === null) return {tone: 'good', label: t('tort.state.closed')}
   if (isLate(tort, today)) return {tone: 'attention', label: t('tort.state.late')}
   return tort.caseId ? {tone: 'info', label: t('tort.state.open')} : {tone: 'neutral', label: t('tort.state.waiting')}
@@ -43,11 +43,11 @@ export function tortBadge(tort: Pick<Tort, 'next' | 'due' | 'caseId'>, today: Da
  * Returns a warning if the case's finding was withdrawn or no longer states any damage. The case continues, because
  * only the agency can end it.
  */
-const groundlessText = (finding: Pick<Tort, 'state' | 'damage'>, t: Translate): string | null =>
+const groundlessText = (finding: Pick<TortSummary, 'state' | 'damage'>, t: Translate): string | null =>
   hasDamage(finding) ? null : t(`tort.groundless.${finding.state === 'withdrawn' ? 'withdrawn' : 'amended'}`)
 
-function moneyFacts({amount, basis, recovered, outstanding}: Standing, finding: FindingTable, t: Translate) {
-  const rest = balanceOf({...finding, recovered}).outstanding
+function moneyFacts({amount, basis, recovered, outstanding}: TortStatus, finding: FindingTable, t: Translate) {
+  const rest = calculateFindingBalance({...finding, recovered}).outstanding
   const sums = {toReturn: finding.toReturn ?? 0, returned: finding.returned ?? 0, recovered, rest: rest ?? 0}
   const note = rest === null ? t('tort.balance.none') : t('tort.balance.beside', sums)
   const baht = (satang: number) => t('audit.baht', {amount: formatBaht(satang)})
@@ -58,15 +58,15 @@ function moneyFacts({amount, basis, recovered, outstanding}: Standing, finding: 
   ]
 }
 
-export type TortList = {torts: readonly Tort[]; closed: boolean; agencies: ReadonlyMap<string, Agency>}
+export type TortList = {torts: readonly TortSummary[]; closed: boolean; agencies: ReadonlyMap<string, Agency>}
 
 /** The day on which a case was closed, or else the day on which its next step is due. */
-export const listedDay = (tort: Tort): Day | null => tort.closedOn ?? tort.due?.on ?? null
+export const tortListDate = (tort: TortSummary): Day | null => tort.closedOn ?? tort.due?.on ?? null
 
 /** Sorts open cases by earliest due date, and closed cases by latest closing date. */
-export const sortTortsByDay = (torts: readonly Tort[], closed: boolean): Tort[] =>
+export const sortTortsByDay = (torts: readonly TortSummary[], closed: boolean): TortSummary[] =>
   torts.toSorted(
-    (one, other) => (closed ? -1 : 1) * (listedDay(one) ?? endOfTime).localeCompare(listedDay(other) ?? endOfTime),
+    (one, other) => (closed ? -1 : 1) * (tortListDate(one) ?? endOfTime).localeCompare(tortListDate(other) ?? endOfTime),
   )
 
 /** The list of open or of closed cases. */
@@ -95,7 +95,7 @@ export function tortsPage({torts, closed, agencies}: TortList, {lang, today, t}:
     name: tort.title,
     under: [agencies.get(tort.agencyId)?.name, groundlessText(tort, t)].filter(Boolean).join(' · '),
     next: tort.next,
-    day: listedDay(tort),
+    day: tortListDate(tort),
     amount: tort.amount,
     recovered: tort.recovered,
     outstanding: tort.outstanding,
@@ -125,12 +125,12 @@ export function tortsPage({torts, closed, agencies}: TortList, {lang, today, t}:
  * Builds the tort panel on the page of a finding with damage. For a draft or closed finding without a case, the panel
  * only links to the tort page.
  */
-export const tortPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id}, lang) => {
+export const tortPanels: PanelLoader = async ({db, clock}, {ability}, {subject, id}, lang) => {
   const finding = subject === 'Finding' ? await findings.one(db, ability, id) : undefined
   if (!finding) return []
   const today = clock.today()
   const t = translator(lang)
-  const [tort] = await tortsOf(db, ability, [id], today)
+  const [tort] = await listTortSummaries(db, ability, [id], today)
   if (!tort && !hasDamage(finding)) return []
   const next = tort?.next
     ? [
@@ -152,7 +152,7 @@ export const tortPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id
  * A tort case with its finding and all its steps, including withdrawn steps. `of` is the record for permission checks,
  * and exists even before the case is opened.
  */
-export type TortRead = {
+export type LoadedTortCase = {
   finding: FindingRow
   row: TortCaseTable | undefined
   of: Pick<TortCaseTable, 'unitId' | 'auditorId'>
@@ -161,52 +161,52 @@ export type TortRead = {
   bar: string | null
 }
 
-type Beside = {
-  limits: Limits
+type TortPageExtras = {
+  limits: TortTimeLimits
   auditorName: string | null
-  files: ReadonlyMap<string, ShownFile[]>
-  history: History
+  files: ReadonlyMap<string, FileView[]>
+  history: RecordTimeline
 }
 
 export const tortCrumb = (t: Translate) => ({label: t('tort.many'), href: tortsPath})
 
-const limitValue = (name: Limit, limits: Limits, t: Translate) =>
+const limitValue = (name: TortLimitName, limits: TortTimeLimits, t: Translate) =>
   t(`setting.known.audit.tort.${name}.unit`, {count: limits[name]})
 
 /**
  * Builds the page of a tort case. Details of who may be liable are omitted unless the user has the `confide`
  * permission.
  */
-export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
+export function tortPage(read: LoadedTortCase, extras: TortPageExtras, reader: PageReader) {
   const {finding, row, of, steps} = read
   const {ability, lang, today, t} = reader
-  const {limits} = beside
+  const {limits} = extras
   const may = (action: Action<'TortCase'>) => can(ability, action, 'TortCase', of)
   const path = tortPath(finding.id)
-  const taken = counting(steps)
-  const standing = standingOf(finding, taken, limits)
-  const expected: readonly StepKind[] = standing.next === null ? [] : stages[standing.next]
-  const possible = may('edit') ? possibleSteps(finding, taken) : []
-  const link = (kind: StepKind, label: string) => ({label: t(label), href: `${path}/steps/new/${kind}`})
+  const taken = activeTortSteps(steps)
+  const status = calculateTortStatus(finding, taken, limits)
+  const expected: readonly TortStepKind[] = status.next === null ? [] : tortStages[status.next]
+  const possible = may('edit') ? listAllowedTortSteps(finding, taken) : []
+  const link = (kind: TortStepKind, label: string) => ({label: t(label), href: `${path}/steps/new/${kind}`})
   const confided = may('confide')
   const groundless = groundlessText(finding, t)
   const returned = finding.returned ? t('audit.baht', {amount: formatBaht(finding.returned)}) : null
   return {
     ...pageHead(finding.title, tortCrumb(t)),
     lead: t('tort.lead', {agency: finding.agencyName}),
-    badge: tortBadge({...standing, caseId: row?.id ?? null}, today, t),
+    badge: tortBadge({...status, caseId: row?.id ?? null}, today, t),
     groundless: groundless && {
       tone: 'attention',
       title: groundless,
-      text: standing.next && t('tort.groundless.todo'),
+      text: status.next && t('tort.groundless.todo'),
       items: null,
     },
     impaired:
-      read.bar && standing.next && can(ability, 'confide', 'TortCase', of)
+      read.bar && status.next && can(ability, 'confide', 'TortCase', of)
         ? {tone: 'attention', title: t('tort.impaired', {what: read.bar}), text: t('tort.impairedTodo'), items: null}
         : null,
-    path: pathOf(taken, standing.next, reader),
-    next: nextOf(standing, limits, reader),
+    path: buildStageProgress(taken, status.next, reader),
+    next: buildNextStepNotice(status, limits, reader),
     ways: possible.filter((kind) => expected.includes(kind)).map((kind) => link(kind, `tort.record.${kind}`)),
     otherWays: [
       ...possible
@@ -231,34 +231,34 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
       withdrawnReason: confided ? step.withdrawnReason : null,
       persons: confided ? step.persons : null,
       words: confided ? step.words : null,
-      files: (confided && beside.files.get(step.id)) || [],
+      files: (confided && extras.files.get(step.id)) || [],
       correct: may('edit') && step.withdrawnReason === null ? `${path}/steps/${step.id}` : null,
     })),
-    amount: standing.amount,
-    recovered: standing.recovered,
-    outstanding: standing.outstanding,
+    amount: status.amount,
+    recovered: status.recovered,
+    outstanding: status.outstanding,
     money: [
-      ...moneyFacts(standing, finding, t),
+      ...moneyFacts(status, finding, t),
       ...(returned ? [fact(t('tort.returned'), returned, {note: t('tort.returnedNote')})] : []),
     ],
     facts: [
       fact(t('finding.one'), finding.title, {href: findingPath(finding.id)}),
       fact(t('audit.agency'), finding.agencyName),
-      fact(t('tort.field.auditorId'), beside.auditorName),
+      fact(t('tort.field.auditorId'), extras.auditorName),
     ],
-    limitations: standing.limitations.map(({limit, from, endsOn}) =>
+    limitations: status.limitations.map(({limit, from, endsOn}) =>
       fact(
         t(`setting.known.audit.tort.${limit}.label`),
         `${formatDay(endsOn, lang, 'long')} (${daysText(endsOn, today, t)})`,
         {note: t('tort.limitationFrom', {limit: limitValue(limit, limits, t), day: from})},
       ),
     ),
-    limits: limitNames.map((name) => fact(t(`setting.known.audit.tort.${name}.label`), limitValue(name, limits, t))),
-    ...historyModel(beside.history),
+    limits: tortLimitNames.map((name) => fact(t(`setting.known.audit.tort.${name}.label`), limitValue(name, limits, t))),
+    ...historyModel(extras.history),
   }
 }
 
-function nextOf({next, due}: Standing, limits: Limits, {today, t}: PageReader) {
+function buildNextStepNotice({next, due}: TortStatus, limits: TortTimeLimits, {today, t}: PageReader) {
   if (next === null) return null
   const payload = {stage: next, what: t('tort.nextIs', {what: t(`tort.next.${next}`)}), dueOn: due?.on ?? null}
   if (!due) return {...payload, tone: 'info', when: null, why: null}
@@ -272,9 +272,9 @@ function nextOf({next, due}: Standing, limits: Limits, {today, t}: PageReader) {
 }
 
 /** Lists a case's stages for the progress indicator (the partial `way`), omitting stages that the case skipped. */
-function pathOf(taken: readonly TortStepTable[], next: Stage | null, {lang, t}: PageReader) {
-  const all = Object.keys(stages) as Stage[]
-  const stepOf = (stage: Stage) => taken.findLast(({kind}) => (stages[stage] as readonly StepKind[]).includes(kind))
+function buildStageProgress(taken: readonly TortStepTable[], next: TortStage | null, {lang, t}: PageReader) {
+  const all = Object.keys(tortStages) as TortStage[]
+  const stepOf = (stage: TortStage) => taken.findLast(({kind}) => (tortStages[stage] as readonly TortStepKind[]).includes(kind))
   const reached = next === null ? all.length : all.indexOf(next)
   return all
     .filter((stage, at) => at >= reached || stepOf(stage))

@@ -1,44 +1,44 @@
-import {can, canSome, type Deps, recordSeen} from '#core'
-import {conflict, forbidden, idsOf, notFound, orNotFound} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
-import {filesForMany} from '#services/files'
-import {timelineFor} from '#services/history'
+import {can, canSome, type Deps, recordReadAccess} from '#core'
+import {conflict, forbidden, pluckIds, notFound, orNotFound} from '#lib'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {listFileViewsByRecord} from '#services/files'
+import {loadTimeline} from '#services/history'
 import {arrangeList, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, parseQueryParams, type Routes, getPageReader, show} from '#web'
 import {agenciesById} from '../../agencies.ts'
-import {sayingGap} from '../../disposal/gap.store.ts'
-import {ownAuditUnits} from '../../own-unit.ts'
+import {addDestroyedDataNotice} from '../../disposal/gap.store.ts'
+import {listOwnAuditUnits} from '../../own-unit.ts'
 import {auditorNames, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
-import {barsOf, requireUnbarred} from '../finding/bars.ts'
-import {findingOf} from '../finding/finding.routes.ts'
-import type {StepKind} from './tables.ts'
-import {correctStep, handOver, recordStep, withdrawStep} from './tort.actions.ts'
-import {sortTortsByDay, type TortRead, tortCrumb, tortPage, tortsPage} from './tort.page.ts'
-import {tortsSource} from './tort.source.ts'
-import {caseOf, cases, limitsOn, stepFiles, stepsOf, tortsOf} from './tort.store.ts'
-import {counting, hasDamage, moneyOf, nextStage, possibleSteps, stepKinds, tortPath, tortsPath} from './tort.ts'
-import {aroundStep, fieldsOfStep, outcomes, type Part, stepProblems} from './tort-step.ts'
+import {listBarringImpairments, assertNotBarredFromFinding} from '../finding/bars.ts'
+import {loadRequestedFinding} from '../finding/finding.routes.ts'
+import type {TortStepKind} from './tables.ts'
+import {correctTortStep, handOverTortCase, recordTortStep, withdrawTortStep} from './tort.actions.ts'
+import {sortTortsByDay, type LoadedTortCase, tortCrumb, tortPage, tortsPage} from './tort.page.ts'
+import {tortListSource} from './tort.source.ts'
+import {findTortCaseByFinding, tortCases, loadTortTimeLimits, tortStepFileSubject, listTortSteps, listTortSummaries} from './tort.store.ts'
+import {activeTortSteps, hasDamage, calculateTortAmounts, nextTortStage, listAllowedTortSteps, tortStepKinds, tortPath, tortsPath} from './tort.ts'
+import {surroundingTortSteps, tortFieldsByStepKind, tortOutcomes, type TortStepField, validateTortStep} from './tort-step.ts'
 
 
 /**
  * Builds the form fields for one type of tort step. A field that the type does not use is null, and so is its submitted
  * value.
  */
-export function stepFieldsOf(kind: StepKind) {
-  const parts = fieldsOfStep[kind]
+export function buildTortStepFields(kind: TortStepKind) {
+  const parts = tortFieldsByStepKind[kind]
   const absent = Object.keys(stepFields).filter((name) => name !== 'onDay' && !(name in parts))
   return {...allFields(kind), ...Object.fromEntries(absent.map((name) => [name, null]))}
 }
 
-function allFields(kind: StepKind) {
-  const parts = fieldsOfStep[kind]
-  const need = (part: Part) => ({optional: !parts[part]})
+function allFields(kind: TortStepKind) {
+  const parts = tortFieldsByStepKind[kind]
+  const need = (part: TortStepField) => ({optional: !parts[part]})
   const pays = kind === 'order' || kind === 'payment'
   return {
     onDay: field.actDay({help: 'tort.form.onDayHelp'}),
     letter: field.omissible(field.text(120, {...need('letter'), label: `tort.form.letter.${kind}`, width: 'medium'})),
-    outcome: field.omissible(field.radios(outcomes, 'tort.outcome')),
+    outcome: field.omissible(field.radios(tortOutcomes, 'tort.outcome')),
     amount: field.omissible(
       field.money(
         {},
@@ -73,26 +73,26 @@ function allFields(kind: StepKind) {
 const stepFields = allFields('reported')
 
 
-const one = tortPath(':id')
+const tortRoute = tortPath(':id')
 
-const files = field.files({label: 'tort.form.files', accept: acceptedFiles()})
+const files = field.files({label: 'tort.form.files', accept: buildAcceptAttribute()})
 const reasonField = (label = 'tort.form.grounds') => field.textarea(2000, {label, rows: 3})
 
-const version = ({row}: TortRead) => row?.version ?? 0
+const version = ({row}: LoadedTortCase) => row?.version ?? 0
 
-const endsEarly = ({finding, steps}: TortRead, kind: StepKind) =>
-  kind === 'closed' && nextStage(finding, counting(steps)) !== 'closing'
+const endsEarly = ({finding, steps}: LoadedTortCase, kind: TortStepKind) =>
+  kind === 'closed' && nextTortStage(finding, activeTortSteps(steps)) !== 'closing'
 
-const isStale = (tort: TortRead, ctx: Ctx) =>
+const isStale = (tort: LoadedTortCase, ctx: Ctx) =>
   ctx.method === 'POST' && (Number(ctx.state.body.version) || 0) !== version(tort)
 
-function inCharge(ctx: Ctx, tort: TortRead, action: 'edit' | 'settle'): TortRead {
+function requireInCharge(ctx: Ctx, tort: LoadedTortCase, action: 'edit' | 'settle'): LoadedTortCase {
   if (!can(ctx.state.caller.ability, action, 'TortCase', tort.of)) throw forbidden('tort.problem.notInCharge')
   return tort
 }
 
-function requirePossible(ctx: Ctx, tort: TortRead, kind: StepKind): void {
-  if (!possibleSteps(tort.finding, counting(tort.steps)).includes(kind)) throw conflict('tort.problem.notNow')
+function requireAllowedStep(ctx: Ctx, tort: LoadedTortCase, kind: TortStepKind): void {
+  if (!listAllowedTortSteps(tort.finding, activeTortSteps(tort.steps)).includes(kind)) throw conflict('tort.problem.notNow')
   if (endsEarly(tort, kind) && !can(ctx.state.caller.ability, 'settle', 'TortCase', tort.of))
     throw forbidden('tort.problem.endsEarly')
 }
@@ -100,10 +100,10 @@ function requirePossible(ctx: Ctx, tort: TortRead, kind: StepKind): void {
 /** Registers the routes of tort liability cases. A case's address is nested under its finding's address. */
 export function tortRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: tortsPath, page: (ctx) => loadList(ctx, deps)})
-  router.get(`${tortsPath}/:id`, (ctx) => leadToCase(ctx, deps))
-  router.get(one, (ctx) => showCase(ctx, deps))
+  router.get(`${tortsPath}/:id`, (ctx) => redirectToCase(ctx, deps))
+  router.get(tortRoute, (ctx) => showCase(ctx, deps))
 
-  const editable = async (ctx: Ctx) => inCharge(ctx, await readTort(ctx, deps), 'edit')
+  const editable = async (ctx: Ctx) => requireInCharge(ctx, await readTort(ctx, deps), 'edit')
   const form = formGroup(router, deps, {
     messages: 'tort',
     keyOf: (name) => `tort.${name}`,
@@ -111,23 +111,23 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     above: ({finding}, t) => [tortCrumb(t), {label: finding.title, href: tortPath(finding.id)}],
   })
   form('step', {
-    path: `${one}/steps/new/:kind`,
+    path: `${tortRoute}/steps/new/:kind`,
     async load(ctx) {
-      const kind = orNotFound(stepKinds.find((each) => each === ctx.params.kind))
+      const kind = orNotFound(tortStepKinds.find((each) => each === ctx.params.kind))
       const tort = await readTort(ctx, deps)
       // If two auditors open a case at once, the second is not in charge. A stale form skips this check, so that it is
       // shown again with the user's input.
-      if (!isStale(tort, ctx)) inCharge(ctx, tort, 'edit')
-      return {...tort, kind, taken: counting(tort.steps)}
+      if (!isStale(tort, ctx)) requireInCharge(ctx, tort, 'edit')
+      return {...tort, kind, taken: activeTortSteps(tort.steps)}
     },
-    requireOpen: (tort, ctx) => requirePossible(ctx, tort, tort.kind),
+    requireOpen: (tort, ctx) => requireAllowedStep(ctx, tort, tort.kind),
     fields: {...stepFields, files},
-    adapt: ({kind}) => stepFieldsOf(kind),
+    adapt: ({kind}) => buildTortStepFields(kind),
     // Prefills the damage report and the order to pay with the amount and the liable persons known so far.
     async suggest(tort, ctx) {
-      if (tort.kind === 'reported') return {amount: moneyOf(tort.finding, tort.taken).amount}
+      if (tort.kind === 'reported') return {amount: calculateTortAmounts(tort.finding, tort.taken).amount}
       if (tort.kind !== 'order') return null
-      await noteViewed(ctx, deps, tort)
+      await recordNamesViewed(ctx, deps, tort)
       const ruling = tort.taken.findLast(({outcome}) => outcome !== null)
       return ruling?.amount ? {amount: ruling.amount, persons: ruling.persons} : null
     },
@@ -138,33 +138,33 @@ export function tortRoutes(router: Routes, deps: Deps): void {
       const lead = early ? 'early' : kind === 'payment' ? 'payment' : 'step'
       return {
         title: t(`tort.record.${early ? 'early' : kind}`),
-        lead: t(`tort.form.lead.${lead}`, {title: finding.title, outstanding: moneyOf(finding, taken).outstanding}),
+        lead: t(`tort.form.lead.${lead}`, {title: finding.title, outstanding: calculateTortAmounts(finding, taken).outstanding}),
         verb: t('tort.form.submit'),
       }
     },
     check(input, tort, ctx) {
       // A stale form skips validation, because validation errors would hide the conflict that the action reports.
       if (isStale(tort, ctx)) return []
-      requirePossible(ctx, tort, tort.kind)
-      return stepProblems(tort.kind, input, {before: tort.taken, later: [], today: deps.clock.today()})
+      requireAllowedStep(ctx, tort, tort.kind)
+      return validateTortStep(tort.kind, input, {before: tort.taken, later: [], today: deps.clock.today()})
     },
     run: (tx, {finding, kind}, {files: uploads, ...input}, {version}) =>
-      recordStep(tx, finding.id, kind, {...input, version}, {uploads, keys: deps.keys}),
+      recordTortStep(tx, finding.id, kind, {...input, version}, {uploads, keys: deps.keys}),
     flash: 'tort.said.recorded',
   })
   form('correction', {
-    path: `${one}/steps/:step`,
+    path: `${tortRoute}/steps/:step`,
     async load(ctx) {
       const tort = await editable(ctx)
       // A stale form also finds a step that was withdrawn meanwhile, so that the user's input is not lost.
-      const step = (isStale(tort, ctx) ? tort.steps : counting(tort.steps)).find(({id}) => id === ctx.params.step)
+      const step = (isStale(tort, ctx) ? tort.steps : activeTortSteps(tort.steps)).find(({id}) => id === ctx.params.step)
       if (!step) throw notFound()
       return {...tort, step}
     },
     fields: {...stepFields, files, reason: reasonField('followUp.otherForm.reason')},
-    adapt: ({step}) => stepFieldsOf(step.kind),
+    adapt: ({step}) => buildTortStepFields(step.kind),
     async values(tort, ctx) {
-      await noteViewed(ctx, deps, {...tort, steps: [tort.step]})
+      await recordNamesViewed(ctx, deps, {...tort, steps: [tort.step]})
       return tort.step
     },
     version,
@@ -173,26 +173,26 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     check: (input, tort, ctx) =>
       isStale(tort, ctx)
         ? []
-        : stepProblems(tort.step.kind, input, aroundStep(counting(tort.steps), tort.step, deps.clock.today())),
+        : validateTortStep(tort.step.kind, input, surroundingTortSteps(activeTortSteps(tort.steps), tort.step, deps.clock.today())),
     run: (tx, {finding, step}, {files: uploads, ...input}, {version}) =>
-      correctStep(tx, finding.id, step.id, {...input, version}, {uploads, keys: deps.keys}),
+      correctTortStep(tx, finding.id, step.id, {...input, version}, {uploads, keys: deps.keys}),
     flash: 'tort.said.corrected',
   })
   form('withdrawal', {
-    path: `${one}/withdrawal`,
+    path: `${tortRoute}/withdrawal`,
     fields: {reason: reasonField()},
     version,
     page({steps}, t) {
-      const last = counting(steps).at(-1)
+      const last = activeTortSteps(steps).at(-1)
       const lead = last && t('tort.withdrawal.lead', {what: t(`tort.kind.${last.kind}`), day: last.onDay})
       return {lead: lead ?? t('tort.problem.noStep'), verb: t('tort.withdrawal.title')}
     },
-    run: (tx, {finding}, {reason}, {version}) => withdrawStep(tx, finding.id, {reason, version}),
+    run: (tx, {finding}, {reason}, {version}) => withdrawTortStep(tx, finding.id, {reason, version}),
     flash: 'tort.said.withdrawn',
   })
   form('handover', {
-    path: `${one}/handover`,
-    load: async (ctx) => inCharge(ctx, await readTort(ctx, deps), 'settle'),
+    path: `${tortRoute}/handover`,
+    load: async (ctx) => requireInCharge(ctx, await readTort(ctx, deps), 'settle'),
     fields: {auditorId: field.reference({kind: 'radios'}), reason: reasonField()},
     async widgets(tort, _, ctx) {
       const auditors = await visibleAuditors(deps.db, ctx.state.caller.ability)
@@ -202,64 +202,64 @@ export function tortRoutes(router: Routes, deps: Deps): void {
     values: ({row}) => ({auditorId: row?.auditorId}),
     version,
     page: (_, t) => ({verb: t('tort.form.submit')}),
-    run: (tx, {finding}, input, {version}) => handOver(tx, finding.id, {...input, version}),
+    run: (tx, {finding}, input, {version}) => handOverTortCase(tx, finding.id, {...input, version}),
     flash: 'tort.said.handedOver',
   })
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'TortCase')) throw forbidden()
-  const closed = queryOf(ctx).state === 'closed'
-  const torts = sortTortsByDay(await tortsOf(deps.db, ability, closed ? 'closed' : 'open', today), closed)
+  const closed = parseQueryParams(ctx).state === 'closed'
+  const torts = sortTortsByDay(await listTortSummaries(deps.db, ability, closed ? 'closed' : 'open', today), closed)
   const read = {torts, closed, agencies: await agenciesById(deps.db)}
-  const list = await arrangeList(ctx, tortsSource(read, reader))
+  const list = await arrangeList(ctx, tortListSource(read, reader))
   const page = list.complete(tortsPage({...read, torts: list.rows ?? torts}, reader))
-  const [unit] = closed ? await ownAuditUnits(deps.db, ability, 'read', 'TortCase') : []
-  return unit ? await sayingGap(page, deps.db, {unitId: unit.id}, reader.t) : page
+  const [unit] = closed ? await listOwnAuditUnits(deps.db, ability, 'read', 'TortCase') : []
+  return unit ? await addDestroyedDataNotice(page, deps.db, {unitId: unit.id}, reader.t) : page
 }
 
 /** Redirects from a case's ID, which the audit trail uses in links, to the case's page under its finding. */
-async function leadToCase(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = orNotFound(await cases.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
+async function redirectToCase(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = orNotFound(await tortCases.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
   ctx.status = 303
   ctx.redirect(tortPath(row.findingId))
 }
 
 async function showCase(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readTort(ctx, deps)
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const {row, steps} = read
   const auditorId = row?.auditorId ?? ''
-  await noteViewed(ctx, deps, read)
-  const beside = {
-    limits: await limitsOn(deps.db, reader.today),
+  await recordNamesViewed(ctx, deps, read)
+  const extras = {
+    limits: await loadTortTimeLimits(deps.db, reader.today),
     auditorName: (await auditorNames(deps.db, [auditorId])).get(auditorId) ?? null,
-    files: await filesForMany(deps, stepFiles, idsOf(steps), reader.t),
+    files: await listFileViewsByRecord(deps, tortStepFileSubject, pluckIds(steps), reader.t),
     history: row
-      ? await timelineFor(deps, ctx.state.caller, 'TortCase', row.id, reader.lang, 5)
+      ? await loadTimeline(deps, ctx.state.caller, 'TortCase', row.id, reader.lang, 5)
       : {events: [], all: null},
   }
-  show(ctx, deps, 'audit/tort/show', tortPage(read, beside, reader))
+  show(ctx, deps, 'audit/tort/show', tortPage(read, extras, reader))
 }
 
 
-async function readTort(ctx: Ctx, deps: Deps): Promise<TortRead> {
+async function readTort(ctx: Ctx, deps: Deps): Promise<LoadedTortCase> {
   const {ability, actor} = ctx.state.caller
-  const finding = await findingOf(ctx, deps)
+  const finding = await loadRequestedFinding(ctx, deps)
   const today = deps.clock.today()
-  await requireUnbarred({db: deps.db, actor, ability, today}, finding)
-  const row = await caseOf(deps.db, ability, finding.id)
+  await assertNotBarredFromFinding({db: deps.db, actor, ability, today}, finding)
+  const row = await findTortCaseByFinding(deps.db, ability, finding.id)
   if (!row && !hasDamage(finding)) throw notFound()
   const subject = row ?? {unitId: finding.unitId, auditorId: actor.officialId}
-  const [bar] = row?.auditorId ? await barsOf(deps.db, finding, row.auditorId, today) : []
-  return {finding, row, of: subject, bar: bar?.what ?? null, steps: row ? await stepsOf(deps.db, row.id) : []}
+  const [bar] = row?.auditorId ? await listBarringImpairments(deps.db, finding, row.auditorId, today) : []
+  return {finding, row, of: subject, bar: bar?.what ?? null, steps: row ? await listTortSteps(deps.db, row.id) : []}
 }
 
 /** Records in the audit trail that the user viewed the names of people who may be liable. */
-async function noteViewed(ctx: Ctx, deps: Deps, {row, steps}: TortRead): Promise<void> {
+async function recordNamesViewed(ctx: Ctx, deps: Deps, {row, steps}: LoadedTortCase): Promise<void> {
   const {caller} = ctx.state
   if (row && can(caller.ability, 'confide', 'TortCase', row) && steps.some(({persons}) => persons !== null))
-    await recordSeen(deps, caller, async (tx) => cases.tell(tx, row, 'viewed'))
+    await recordReadAccess(deps, caller, async (tx) => tortCases.tell(tx, row, 'viewed'))
 }

@@ -1,11 +1,11 @@
 // The columns by which the list of tort cases can be sorted and counted.
 import type {ListColumn, ListSource} from '#services/lists'
 import type {PageReader} from '#web'
-import {listedDay, type TortList, tortBadge} from './tort.page.ts'
-import type {Tort} from './tort.store.ts'
+import {tortListDate, type TortList, tortBadge} from './tort.page.ts'
+import type {TortSummary} from './tort.store.ts'
 
-export function tortsSource({torts, closed, agencies}: TortList, {today, t}: PageReader): ListSource<Tort> {
-  const nextStep: ListColumn<Tort> = {
+export function tortListSource({torts, closed, agencies}: TortList, {today, t}: PageReader): ListSource<TortSummary> {
+  const nextStep: ListColumn<TortSummary> = {
     name: 'next',
     label: t('tort.list.next'),
     value: ({next}) => next && t(`tort.next.${next}`),
@@ -20,9 +20,9 @@ export function tortsSource({torts, closed, agencies}: TortList, {today, t}: Pag
         valueLabel: (id) => agencies.get(id)?.name ?? t('layout.none'),
       },
       ...(closed ? [] : [nextStep]),
-      {name: 'day', label: t(closed ? 'tort.field.closedOn' : 'tort.list.dueOn'), kind: 'day', value: listedDay},
+      {name: 'day', label: t(closed ? 'tort.field.closedOn' : 'tort.list.dueOn'), kind: 'day', value: tortListDate},
       ...(['amount', 'recovered', 'outstanding'] as const).map(
-        (name): ListColumn<Tort> => ({
+        (name): ListColumn<TortSummary> => ({
           name,
           label: t(`tort.list.${name}`),
           kind: 'money',

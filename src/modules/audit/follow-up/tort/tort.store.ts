@@ -12,13 +12,13 @@ import {
 } from '#core'
 import {readSettings} from '#services/settings'
 import type {Day} from '#thai'
-import {openStates} from '../finding/follow-up/follow-up.ts'
+import {openFindingStates} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {TortCaseTable, TortStepTable} from './tables.ts'
-import {type Limits, limitNames, type Standing, standingOf, tortsPath} from './tort.ts'
+import {type TortTimeLimits, tortLimitNames, type TortStatus, calculateTortStatus, tortsPath} from './tort.ts'
 
 declare module '#core' {
-  interface TieLists {
+  interface ActorLinkLists {
     'audit.barred-torts': string[]
     'audit.torts-to-hand-over': string[]
   }
@@ -39,8 +39,8 @@ async function caseNames(db: Reader, ids: string[]): Promise<Map<string, string>
  * The keys of two lists of finding IDs that permissions depend on. `barredTortsKey` lists the tort cases that an
  * auditor may not access, and `tortsToHandOverKey` the cases whose auditor in charge has impaired independence.
  */
-export const barredTorts = 'audit.barred-torts'
-export const tortsToHandOver = 'audit.torts-to-hand-over'
+export const barredTortsKey = 'audit.barred-torts'
+export const tortsToHandOverKey = 'audit.torts-to-hand-over'
 
 /**
  * The tort case entity and its permissions. The audit unit and the governor can read each case's status and amounts.
@@ -50,7 +50,7 @@ export const tortsToHandOver = 'audit.torts-to-hand-over'
  * The agency has no access, because its own head or contact may be liable. An auditor who is not independent of the
  * agency has no access to its cases either.
  */
-export const cases = entity('tortCase', {
+export const tortCases = entity('tortCase', {
   subject: 'TortCase',
   event: 'audit.tort',
   historyReadBy: 'confide',
@@ -68,14 +68,14 @@ export const cases = entity('tortCase', {
       if (has('auditor')) allow('read', 'TortCase', of('auditor'))
       if (has('auditor') && actor.officialId !== null)
         allow(['confide', 'edit'], 'TortCase', {...of('auditor'), auditorId: actor.officialId})
-      allow('reassign', 'TortCase', {...of('chief-auditor'), findingId: {$in: tied(tortsToHandOver)}})
-      if (tied(barredTorts).length > 0)
-        forbid(['read', 'confide', 'edit'], 'TortCase', {findingId: {$in: tied(barredTorts)}})
+      allow('reassign', 'TortCase', {...of('chief-auditor'), findingId: {$in: tied(tortsToHandOverKey)}})
+      if (tied(barredTortsKey).length > 0)
+        forbid(['read', 'confide', 'edit'], 'TortCase', {findingId: {$in: tied(barredTortsKey)}})
     },
   },
 })
 
-export const steps = withEvents('tortStep', {
+export const tortSteps = withEvents('tortStep', {
   subject: 'TortCase',
   of: 'caseId',
   event: 'audit.tort',
@@ -85,11 +85,11 @@ export const steps = withEvents('tortStep', {
   unlogged: ['withdrawnReason'],
 })
 
-export const stepFiles = 'TortStep'
+export const tortStepFileSubject = 'TortStep'
 
 export const tortRecords: Record<string, RecordKind> = {
-  ...cases.record,
-  [stepFiles]: {
+  ...tortCases.record,
+  [tortStepFileSubject]: {
     label: 'tort.stepRecord',
     confidential: true,
     isSecret: async () => true,
@@ -104,17 +104,17 @@ export const tortRecords: Record<string, RecordKind> = {
   },
 }
 
-export const caseOf = (db: Reader, ability: Ability, findingId: string): Promise<TortCaseTable | undefined> =>
-  cases.all(db, ability).where('findingId', '=', findingId).executeTakeFirst()
+export const findTortCaseByFinding = (db: Reader, ability: Ability, findingId: string): Promise<TortCaseTable | undefined> =>
+  tortCases.all(db, ability).where('findingId', '=', findingId).executeTakeFirst()
 
 /** Lists the steps of a tort case in recording order, including withdrawn steps. */
-export const stepsOf = (db: Reader, caseId: string): Promise<TortStepTable[]> =>
+export const listTortSteps = (db: Reader, caseId: string): Promise<TortStepTable[]> =>
   db.selectFrom('tortStep').selectAll().where('caseId', '=', caseId).orderBy('id').execute()
 
-export async function limitsOn(db: Reader, day: Day): Promise<Limits> {
-  const keyOf = (name: keyof Limits) => `audit.tort.${name}` as const
-  const setting = await readSettings(db, limitNames.map(keyOf), day)
-  return Object.fromEntries(limitNames.map((name) => [name, setting(keyOf(name))])) as Limits
+export async function loadTortTimeLimits(db: Reader, day: Day): Promise<TortTimeLimits> {
+  const keyOf = (name: keyof TortTimeLimits) => `audit.tort.${name}` as const
+  const setting = await readSettings(db, tortLimitNames.map(keyOf), day)
+  return Object.fromEntries(tortLimitNames.map((name) => [name, setting(keyOf(name))])) as TortTimeLimits
 }
 
 const findingColumns = [
@@ -130,25 +130,25 @@ const findingColumns = [
 ] as const
 
 /** Selects the open tort cases, the closed cases, or the cases of the given finding IDs. */
-export type Which = 'open' | 'closed' | readonly string[]
+export type TortSelection = 'open' | 'closed' | readonly string[]
 
-type Begun = {rows: SqlCondition; ids: readonly string[] | undefined}
-type NotBegun = Begun & {findings: SqlCondition}
+type CaseFilter = {rows: SqlCondition; ids: readonly string[] | undefined}
+type PendingCaseFilter = CaseFilter & {findings: SqlCondition}
 
-function begunOf(ability: Ability, which: Which): Begun {
+function buildCaseFilter(ability: Ability, which: TortSelection): CaseFilter {
   const rows = visible(ability, 'read', 'TortCase', 'tortCase')
   if (typeof which !== 'string') return {rows, ids: which}
   const closed = `tort_case.closed_on ${which === 'open' ? 'is' : 'is not'} null`
   return {rows: new SqlCondition(`(${rows.text} and ${closed})`, rows.values), ids: undefined}
 }
 
-const notBegunOf = (ability: Ability, which: Which): NotBegun => ({
+const buildPendingCaseFilter = (ability: Ability, which: TortSelection): PendingCaseFilter => ({
   rows: visible(ability, 'read', 'TortCase', 'coming'),
   findings: visible(ability, 'inspect', 'Finding', 'finding'),
   ids: typeof which === 'string' ? undefined : which,
 })
 
-const begun = (db: Reader, {rows, ids}: Begun) =>
+const selectCases = (db: Reader, {rows, ids}: CaseFilter) =>
   db
     .selectFrom('tortCase')
     .where(rows)
@@ -158,7 +158,7 @@ const begun = (db: Reader, {rows, ids}: Begun) =>
  * Builds a query for open findings that state damage but have no tort case yet. The damage is tracked from the
  * finding's issue, before any step is recorded.
  */
-const notBegun = (db: Reader, {rows, findings, ids}: NotBegun) =>
+const selectFindingsWithoutCase = (db: Reader, {rows, findings, ids}: PendingCaseFilter) =>
   db
     .selectFrom('finding')
     .innerJoin(
@@ -169,14 +169,14 @@ const notBegun = (db: Reader, {rows, findings, ids}: NotBegun) =>
     .where(findings)
     .where(rows)
     .$if(ids !== undefined, (query) => query.where('finding.id', 'in', ids ?? []))
-    .where('finding.state', 'in', openStates)
+    .where('finding.state', 'in', openFindingStates)
     .where('finding.damage', '>', sql.lit(0))
     .where(({not, exists, selectFrom}) =>
       not(exists(selectFrom('tortCase').select('tortCase.id').whereRef('tortCase.findingId', '=', 'finding.id'))),
     )
 
 /** Builds a query for all findings that have a tort case or state damage. Does not check permissions. */
-export const findingsInTort = (db: Reader) =>
+export const selectTortFindings = (db: Reader) =>
   db
     .selectFrom('finding')
     .leftJoin('tortCase', 'tortCase.findingId', 'finding.id')
@@ -186,15 +186,15 @@ export const findingsInTort = (db: Reader) =>
 
 export async function countOpenTorts(db: Reader, ability: Ability): Promise<number> {
   const count = sql<number>`count(*)`.as('count')
-  const open = await begun(db, begunOf(ability, 'open')).select(count).executeTakeFirstOrThrow()
-  const waiting = await notBegun(db, notBegunOf(ability, 'open')).select(count).executeTakeFirstOrThrow()
+  const open = await selectCases(db, buildCaseFilter(ability, 'open')).select(count).executeTakeFirstOrThrow()
+  const waiting = await selectFindingsWithoutCase(db, buildPendingCaseFilter(ability, 'open')).select(count).executeTakeFirstOrThrow()
   return Number(open.count) + Number(waiting.count)
 }
 
 /**
  * A tort case's status for lists and panels. `id` is the finding's ID, and `caseId` is null until the case is opened.
  */
-export type Tort = Standing &
+export type TortSummary = TortStatus &
   Pick<FindingTable, 'state' | 'damage'> & {
     id: string
     unitId: string
@@ -206,38 +206,38 @@ export type Tort = Standing &
     closedOn: string | null
   }
 
-const caseRows = cachedQuery((db: Reader, which: Begun) =>
-  begun(db, which)
+const caseRows = cachedQuery((db: Reader, which: CaseFilter) =>
+  selectCases(db, which)
     .innerJoin('finding', 'finding.id', 'tortCase.findingId')
     .select([...findingColumns, 'tortCase.id as caseId', 'tortCase.auditorId', 'tortCase.closedOn']),
 )
 
-const stepRows = cachedQuery((db: Reader, which: Begun) =>
-  begun(db, which)
+const stepRows = cachedQuery((db: Reader, which: CaseFilter) =>
+  selectCases(db, which)
     .innerJoin('tortStep', 'tortStep.caseId', 'tortCase.id')
     .select(['caseId', 'kind', 'onDay', 'outcome', 'amount', 'occurredOn', 'nextDueOn'])
     .where('withdrawnReason', 'is', null)
     .orderBy('tortStep.id'),
 )
 
-const waitingRows = cachedQuery((db: Reader, which: NotBegun) => notBegun(db, which).select(findingColumns))
+const waitingRows = cachedQuery((db: Reader, which: PendingCaseFilter) => selectFindingsWithoutCase(db, which).select(findingColumns))
 
 /**
  * Lists the statuses of the tort cases that the user may read, without confidential details. The queries run
  * concurrently.
  */
-export async function tortsOf(db: Reader, ability: Ability, which: Which, today: Day): Promise<Tort[]> {
+export async function listTortSummaries(db: Reader, ability: Ability, which: TortSelection, today: Day): Promise<TortSummary[]> {
   if (which.length === 0) return []
-  const begun = begunOf(ability, which)
+  const begun = buildCaseFilter(ability, which)
   const [limits, rows, taken, waiting] = await Promise.all([
-    limitsOn(db, today),
+    loadTortTimeLimits(db, today),
     caseRows(db, begun),
     stepRows(db, begun),
-    which === 'closed' ? [] : waitingRows(db, notBegunOf(ability, which)),
+    which === 'closed' ? [] : waitingRows(db, buildPendingCaseFilter(ability, which)),
   ])
   const byCase = Map.groupBy(taken, ({caseId}) => caseId)
   return [...rows, ...waiting.map((row) => ({...row, caseId: null, auditorId: null, closedOn: null}))].map((row) => ({
     ...row,
-    ...standingOf(row, byCase.get(row.caseId ?? '') ?? [], limits),
+    ...calculateTortStatus(row, byCase.get(row.caseId ?? '') ?? [], limits),
   }))
 }

@@ -4,7 +4,7 @@
 import {addDays, addYears, type Day} from '#thai'
 import {findingPath} from '../finding/finding.ts'
 import type {FindingTable} from '../finding/tables.ts'
-import type {StepKind, TortStepTable} from './tables.ts'
+import type {TortStepKind, TortStepTable} from './tables.ts'
 
 export const tortsPath = '/audit/torts'
 export const tortPath = (findingId: string): string => `${findingPath(findingId)}/tort`
@@ -13,7 +13,7 @@ export const tortPath = (findingId: string): string => `${findingPath(findingId)
  * The time limits of a tort case. Each is a setting, `audit.tort.<limit>`, because none has been verified against the
  * text of the law.
  */
-export const limitNames = [
+export const tortLimitNames = [
   'reportDays',
   'committeeDays',
   'inquiryDays',
@@ -27,19 +27,19 @@ export const limitNames = [
   'occurredYears',
 ] as const
 
-export type Limit = (typeof limitNames)[number]
-export type Limits = Record<Limit, number>
+export type TortLimitName = (typeof tortLimitNames)[number]
+export type TortTimeLimits = Record<TortLimitName, number>
 
 /** The non-confidential columns of a tort step that has not been withdrawn. */
-export type Step = Pick<TortStepTable, 'kind' | 'onDay' | 'outcome' | 'amount' | 'occurredOn' | 'nextDueOn'>
+export type TortStepSummary = Pick<TortStepTable, 'kind' | 'onDay' | 'outcome' | 'amount' | 'occurredOn' | 'nextDueOn'>
 
-export type Damaged = Pick<FindingTable, 'damage' | 'issuedOn' | 'receivedOn'>
+export type FindingDamage = Pick<FindingTable, 'damage' | 'issuedOn' | 'receivedOn'>
 
 /**
  * The stages of a tort case in order, each with the step types that can complete it. Their labels are the messages
  * `tort.stage.<stage>`.
  */
-export const stages = {
+export const tortStages = {
   report: ['reported'],
   committee: ['committee'],
   inquiry: ['inquiry'],
@@ -49,13 +49,13 @@ export const stages = {
   order: ['order', 'no-liability'],
   payment: ['payment'],
   closing: ['closed'],
-} as const satisfies Record<string, readonly StepKind[]>
+} as const satisfies Record<string, readonly TortStepKind[]>
 
-export type Stage = keyof typeof stages
+export type TortStage = keyof typeof tortStages
 
-export const stepKinds: readonly StepKind[] = Object.values(stages).flat()
+export const tortStepKinds: readonly TortStepKind[] = Object.values(tortStages).flat()
 
-const after: Record<Exclude<StepKind, 'payment'>, Stage | null> = {
+const stageAfterStep: Record<Exclude<TortStepKind, 'payment'>, TortStage | null> = {
   reported: 'committee',
   committee: 'inquiry',
   inquiry: 'ruling',
@@ -71,22 +71,22 @@ const after: Record<Exclude<StepKind, 'payment'>, Stage | null> = {
 export const hasDamage = ({damage, state}: Pick<FindingTable, 'damage' | 'state'>): boolean =>
   (damage ?? 0) > 0 && state !== 'withdrawn'
 
-export const counting = <S extends Pick<TortStepTable, 'withdrawnReason'>>(steps: readonly S[]): S[] =>
+export const activeTortSteps = <S extends Pick<TortStepTable, 'withdrawnReason'>>(steps: readonly S[]): S[] =>
   steps.filter(({withdrawnReason}) => withdrawnReason === null)
 
-const lastOf = (steps: readonly Step[], ...kinds: StepKind[]) => steps.findLast(({kind}) => kinds.includes(kind))
+const findLastStep = (steps: readonly TortStepSummary[], ...kinds: TortStepKind[]) => steps.findLast(({kind}) => kinds.includes(kind))
 
-const decisionOf = (steps: readonly Step[]) => lastOf(steps, ...stages.order)
+const findLastDecision = (steps: readonly TortStepSummary[]) => findLastStep(steps, ...tortStages.order)
 
 /**
  * Calculates the amounts owed, recovered and outstanding in a tort case. The amount owed comes from the order in force,
  * or else the latest report, ruling or opinion, or else the finding's damage. Nothing is outstanding in a case that was
  * closed before any ruling.
  */
-export function moneyOf({damage}: Pick<Damaged, 'damage'>, steps: readonly Step[]) {
-  const basis = decisionOf(steps) ?? lastOf(steps, 'reported', 'ruling', 'opinion')
+export function calculateTortAmounts({damage}: Pick<FindingDamage, 'damage'>, steps: readonly TortStepSummary[]) {
+  const basis = findLastDecision(steps) ?? findLastStep(steps, 'reported', 'ruling', 'opinion')
   const recovered = steps.reduce((sum, step) => sum + (step.kind === 'payment' ? (step.amount ?? 0) : 0), 0)
-  if (lastOf(steps, 'closed') && (basis?.kind ?? 'reported') === 'reported')
+  if (findLastStep(steps, 'closed') && (basis?.kind ?? 'reported') === 'reported')
     return {amount: recovered, basis: 'closed' as const, recovered, outstanding: 0}
   const amount = basis ? (basis.amount ?? 0) : (damage ?? 0)
   return {amount, basis: basis?.kind ?? null, recovered, outstanding: Math.max(0, amount - recovered)}
@@ -96,18 +96,18 @@ export function moneyOf({damage}: Pick<Damaged, 'damage'>, steps: readonly Step[
  * Returns the step that determines the case's current stage. Ignores payments, and a ministry opinion that arrives
  * after the order and agrees with it.
  */
-function reachedIn(steps: readonly Step[]): Step | undefined {
+function findCurrentStep(steps: readonly TortStepSummary[]): TortStepSummary | undefined {
   const last = steps.findLast(({kind}) => kind !== 'payment')
-  const decision = decisionOf(steps)
+  const decision = findLastDecision(steps)
   return last?.kind === 'opinion' && decision && decision.amount === last.amount ? decision : last
 }
 
 /** Returns the next stage of a tort case, or null if the case is closed. */
-export function nextStage(finding: Pick<Damaged, 'damage'>, steps: readonly Step[]): Stage | null {
-  const reached = reachedIn(steps)
+export function nextTortStage(finding: Pick<FindingDamage, 'damage'>, steps: readonly TortStepSummary[]): TortStage | null {
+  const reached = findCurrentStep(steps)
   if (!reached || reached.kind === 'payment') return 'report'
-  const next = after[reached.kind]
-  return next === 'payment' && moneyOf(finding, steps).outstanding === 0 ? 'closing' : next
+  const next = stageAfterStep[reached.kind]
+  return next === 'payment' && calculateTortAmounts(finding, steps).outstanding === 0 ? 'closing' : next
 }
 
 /**
@@ -115,30 +115,30 @@ export function nextStage(finding: Pick<Damaged, 'damage'>, steps: readonly Step
  * are a payment, a late ministry opinion, an order that precedes that opinion or replaces an earlier order, and an
  * early closing.
  */
-export function possibleSteps(finding: Pick<Damaged, 'damage'>, steps: readonly Step[]): StepKind[] {
-  const next = nextStage(finding, steps)
+export function listAllowedTortSteps(finding: Pick<FindingDamage, 'damage'>, steps: readonly TortStepSummary[]): TortStepKind[] {
+  const next = nextTortStage(finding, steps)
   if (next === null) return []
-  const sent = lastOf(steps, 'sent') !== undefined
-  const besides: [boolean, readonly StepKind[]][] = [
-    [steps.length > 0 && moneyOf(finding, steps).outstanding > 0, stages.payment],
-    [sent && !lastOf(steps, 'opinion'), stages.opinion],
-    [sent || decisionOf(steps) !== undefined, stages.order],
-    [true, stages.closing],
+  const sent = findLastStep(steps, 'sent') !== undefined
+  const besides: [boolean, readonly TortStepKind[]][] = [
+    [steps.length > 0 && calculateTortAmounts(finding, steps).outstanding > 0, tortStages.payment],
+    [sent && !findLastStep(steps, 'opinion'), tortStages.opinion],
+    [sent || findLastDecision(steps) !== undefined, tortStages.order],
+    [true, tortStages.closing],
   ]
-  return [...new Set([...stages[next], ...besides.flatMap(([holds, kinds]) => (holds ? kinds : []))])]
+  return [...new Set([...tortStages[next], ...besides.flatMap(([holds, kinds]) => (holds ? kinds : []))])]
 }
 
-export type Limitation = {limit: Limit; from: Day; endsOn: Day}
+export type Limitation = {limit: TortLimitName; from: Day; endsOn: Day}
 
 /** Lists the running limitation periods, earliest end date first. They stop running once an order to pay is made. */
-function limitationsOf(steps: readonly Step[], limits: Limits): Limitation[] {
-  if (lastOf(steps, 'closed') || decisionOf(steps)?.kind === 'order') return []
-  if (reachedIn(steps)?.kind === 'no-liability') return []
-  const ruling = lastOf(steps, 'ruling')
-  const opinion = lastOf(steps, 'opinion')
+function listLimitationPeriods(steps: readonly TortStepSummary[], limits: TortTimeLimits): Limitation[] {
+  if (findLastStep(steps, 'closed') || findLastDecision(steps)?.kind === 'order') return []
+  if (findCurrentStep(steps)?.kind === 'no-liability') return []
+  const ruling = findLastStep(steps, 'ruling')
+  const opinion = findLastStep(steps, 'opinion')
   const liable = ruling?.outcome === 'liable'
-  const starts: [Limit, Day | null | undefined][] = [
-    ['occurredYears', lastOf(steps, 'reported')?.occurredOn],
+  const starts: [TortLimitName, Day | null | undefined][] = [
+    ['occurredYears', findLastStep(steps, 'reported')?.occurredOn],
     ['rulingYears', liable ? ruling.onDay : null],
     ['opinionYears', !liable && opinion?.outcome === 'liable' ? opinion.onDay : null],
   ]
@@ -151,11 +151,11 @@ function limitationsOf(steps: readonly Step[], limits: Limits): Limitation[] {
  * A due date in a tort case. `by` names the time limit from which the date is calculated, or is null if a letter set
  * the date.
  */
-export type Due = {on: Day; by: Limit | null}
+export type TortDueDate = {on: Day; by: TortLimitName | null}
 
-function dueOf(finding: Damaged, steps: readonly Step[], next: Stage | null, limits: Limits): Due | null {
+function calculateStageDueDate(finding: FindingDamage, steps: readonly TortStepSummary[], next: TortStage | null, limits: TortTimeLimits): TortDueDate | null {
   if (next === null || next === 'closing') return null
-  const reached = reachedIn(steps)
+  const reached = findCurrentStep(steps)
   const since = reached ? steps.slice(steps.indexOf(reached)) : []
   const instalment = since.findLast(({kind, nextDueOn}) => kind === 'payment' && nextDueOn !== null)
   const named = (next === 'payment' ? instalment?.nextDueOn : null) ?? reached?.nextDueOn
@@ -169,13 +169,13 @@ function dueOf(finding: Damaged, steps: readonly Step[], next: Stage | null, lim
  * Calculates a tort case's amounts, next stage and due date. The due date is never later than the end of a limitation
  * period.
  */
-export function standingOf(finding: Damaged, steps: readonly Step[], limits: Limits) {
-  const next = nextStage(finding, steps)
-  const limitations = limitationsOf(steps, limits)
+export function calculateTortStatus(finding: FindingDamage, steps: readonly TortStepSummary[], limits: TortTimeLimits) {
+  const next = nextTortStage(finding, steps)
+  const limitations = listLimitationPeriods(steps, limits)
   const [first] = limitations
-  const usual = dueOf(finding, steps, next, limits)
+  const usual = calculateStageDueDate(finding, steps, next, limits)
   const due = first && (!usual || first.endsOn < usual.on) ? {on: first.endsOn, by: first.limit} : usual
-  return {...moneyOf(finding, steps), next, due, limitations}
+  return {...calculateTortAmounts(finding, steps), next, due, limitations}
 }
 
-export type Standing = ReturnType<typeof standingOf>
+export type TortStatus = ReturnType<typeof calculateTortStatus>

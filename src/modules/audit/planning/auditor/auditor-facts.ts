@@ -1,14 +1,14 @@
-import {occurrenceFacts, type Subject, type Term} from '#core/rules'
+import {occurrenceFacts, type Subject, type RuleTerm} from '#core/rules'
 import {type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {incompatibleDuties} from './auditor.ts'
 
-const fiscalYearEndTerm: Term = {
+const fiscalYearEndTerm: RuleTerm = {
   gives: 'date',
   params: {day: {from: 'fact', type: 'date'}},
   compute: ({day}) => fiscalYearEnd(fiscalYearOf(day as Day)),
 }
 
-export const auditor: Subject = {
+export const auditorSubject: Subject = {
   name: 'auditor',
   label: {th: 'ผู้ตรวจสอบภายใน', en: 'internal auditor'},
   facts: {

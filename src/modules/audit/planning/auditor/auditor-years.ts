@@ -2,19 +2,19 @@
 // hours.
 import type {Occurrence} from '#core/rules'
 import {
-  allocateActs,
+  allocateActsToYears,
   type Deadlines,
-  daysAhead,
-  mayBeOnPaper,
+  dutyLeadDays,
+  mayPredateRecords,
   type YearlyAct,
-  yearlyDates,
+  yearlyDutyDates,
   yearOccurrence,
 } from '#modules/compliance'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
 import type {AuditorAcknowledgementTable, AuditorTrainingTable} from '../../tables.ts'
-import {hoursOf} from './auditor.ts'
+import {minutesToHours} from './auditor.ts'
 
-export type AuditorService = {
+export type AuditorTenure = {
   today: Day
   /** The fiscal years for which the office keeps audit records, oldest first. */
   years: readonly number[]
@@ -24,7 +24,7 @@ export type AuditorService = {
   law: Deadlines<'ethics', 'hours'>
 }
 
-const servedYears = ({years, isAuditorOn}: AuditorService) => years.filter((year) => isAuditorOn(fiscalYearEnd(year)))
+const servedYears = ({years, isAuditorOn}: AuditorTenure) => years.filter((year) => isAuditorOn(fiscalYearEnd(year)))
 
 const withYearsOfActs = (years: readonly number[], acts: readonly YearlyAct[]): number[] =>
   [...new Set([...years, ...acts.map(({day, forYear}) => forYear ?? fiscalYearOf(day))])].sort((a, b) => a - b)
@@ -33,10 +33,10 @@ const withYearsOfActs = (years: readonly number[], acts: readonly YearlyAct[]): 
  * Lists the years in which the ethics rule is checked: years with an acknowledgement, and years on whose deadline the
  * official was an auditor.
  */
-export function ethicsOccurrences(service: AuditorService, rows: readonly AuditorAcknowledgementTable[]): Occurrence[] {
+export function ethicsOccurrences(service: AuditorTenure, rows: readonly AuditorAcknowledgementTable[]): Occurrence[] {
   const {today, isAuditorOn, law} = service
   const acts = rows.map((row) => ({day: row.acknowledgedOn, forYear: row.fiscalYear})).filter(({day}) => day <= today)
-  const datesOf = yearlyDates({...service, acts}, servedYears(service))
+  const datesOf = yearlyDutyDates({...service, acts}, servedYears(service))
   const nextYear = fiscalYearOf(today) + 1
   const years = [...service.years, nextYear]
   return withYearsOfActs(years, acts).flatMap((year) => {
@@ -45,29 +45,29 @@ export function ethicsOccurrences(service: AuditorService, rows: readonly Audito
     // An auditor who returns to the unit after the deadline has the rest of the year, like a newcomer.
     if (!isAuditorOn(deadlineOf(facts.countsFrom))) facts.countsFrom = fiscalYearEnd(year - 1)
     const dueOn = deadlineOf(facts.countsFrom)
-    if (year === nextYear && dueOn > addDays(today, daysAhead())) return []
+    if (year === nextYear && dueOn > addDays(today, dutyLeadDays())) return []
     if (!facts.doneOn && !(years.includes(year) && isAuditorOn(dueOn))) return []
     return {...yearOccurrence(year), facts, hasLapsed: !isAuditorOn(today)}
   })
 }
 
 const totalHours = (trainings: readonly {minutes: number}[]) =>
-  hoursOf(trainings.reduce((sum, {minutes}) => sum + minutes, 0))
+  minutesToHours(trainings.reduce((sum, {minutes}) => sum + minutes, 0))
 
 /**
  * Lists the years in which the training rule is checked: years in which the required hours were reached, and years at
  * whose end the official was an auditor.
  */
-export function trainingOccurrences(service: AuditorService, rows: readonly AuditorTrainingTable[]): Occurrence[] {
+export function trainingOccurrences(service: AuditorTenure, rows: readonly AuditorTrainingTable[]): Occurrence[] {
   const {today, isAuditorOn, law} = service
   const acts = rows
     .map(({heldOn, fiscalYear, minutes}) => ({day: heldOn, forYear: fiscalYear, minutes}))
     .filter(({day}) => day <= today)
   const reachesGoal = (trainings: readonly {minutes: number}[], year: number) =>
     totalHours(trainings) >= law.number('hours', fiscalYearEnd(year))
-  const isRecorded = (year: number) => !mayBeOnPaper({...service, acts}, year)
+  const isRecorded = (year: number) => !mayPredateRecords({...service, acts}, year)
   const served = servedYears(service)
-  const byYear = allocateActs(acts, served.filter(isRecorded), reachesGoal)
+  const byYear = allocateActsToYears(acts, served.filter(isRecorded), reachesGoal)
   return withYearsOfActs(served, acts).flatMap((year) => {
     const trainings = byYear.get(year) ?? []
     const doneOn = trainings.find((_, index) => reachesGoal(trainings.slice(0, index + 1), year))?.day ?? null

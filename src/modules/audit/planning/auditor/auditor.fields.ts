@@ -4,21 +4,21 @@ import {type Day, plainNumber} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import {countedYearField, trainingYearField} from '../../yearly-act.ts'
-import {dutyKinds} from './auditor.ts'
+import {auditorDutyKinds} from './auditor.ts'
 
-export const dutyFields = {
-  kind: field.radios(dutyKinds, 'audit.duty', {label: 'audit.duty.kind'}),
+export const auditorDutyFields = {
+  kind: field.radios(auditorDutyKinds, 'audit.duty', {label: 'audit.duty.kind'}),
   what: field.text(255, {label: 'audit.duty.what', help: 'audit.duty.whatHelp'}),
   agencyId: field.reference({label: 'audit.duty.agencyId', help: 'audit.duty.agencyHelp', optional: true}),
   fromDay: field.date({label: 'audit.duty.fromDay'}),
   toDay: field.date({label: 'audit.duty.toDay', help: 'audit.duty.toDayHelp', optional: true}),
 }
-export type Duty = Input<typeof dutyFields>
+export type AuditorDutyInput = Input<typeof auditorDutyFields>
 
-export const checkPeriod = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}): Problem[] =>
+export const validateDateRangeOrder = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}): Problem[] =>
   fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'audit.problem.endsBeforeItBegins')] : []
 
-const mostHours = 400
+const maxHours = 400
 
 /** Parses a number of hours, such as `6` or `1.5`, which must be a multiple of a quarter of an hour. */
 const hours = z
@@ -33,7 +33,7 @@ const hours = z
     if (text === '') return refuse('form.required')
     if (!/^\d{1,3}(\.\d{1,2})?$/.test(text)) return refuse('audit.problem.hoursUnreadable')
     const input = Number(text)
-    if (input === 0 || input > mostHours || !Number.isInteger(input * 4)) return refuse('audit.problem.hoursUnreadable')
+    if (input === 0 || input > maxHours || !Number.isInteger(input * 4)) return refuse('audit.problem.hoursUnreadable')
     return input
   })
 
@@ -43,17 +43,17 @@ export const trainingFields = {
   hours: field.custom({kind: 'number', label: 'audit.training.hoursField', help: 'audit.training.hoursHelp'}, hours),
   fiscalYear: trainingYearField,
 }
-export type Training = Input<typeof trainingFields>
+export type AuditorTrainingInput = Input<typeof trainingFields>
 
-export const acknowledgementFields = {
+export const ethicsAcknowledgementFields = {
   acknowledgedOn: field.actDay({label: 'audit.acknowledgement.day', help: 'audit.yearlyAct.dayHelp', optional: true}),
   fiscalYear: countedYearField,
 }
-export type Acknowledgement = Input<typeof acknowledgementFields>
+export type EthicsAcknowledgementInput = Input<typeof ethicsAcknowledgementFields>
 
-export const confirmationFields = {
+export const independenceConfirmationFields = {
   confirmedOn: field.actDay({label: 'audit.unit.confirmedOn', help: 'audit.yearlyAct.dayHelp', optional: true}),
   fiscalYear: countedYearField,
   limits: field.textarea(2000, {label: 'audit.unit.limits', help: 'audit.unit.limitsHelp', optional: true}),
 }
-export type Confirmation = Input<typeof confirmationFields>
+export type IndependenceConfirmationInput = Input<typeof independenceConfirmationFields>

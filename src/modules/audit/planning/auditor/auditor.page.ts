@@ -1,26 +1,26 @@
 import {type Action, can, type Translate} from '#core'
-import {postName} from '#modules/personnel'
-import {type History, historyModel} from '#services/history'
+import {formatPositionName} from '#modules/personnel'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {type Day, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {auditTabs} from '../../audit-tabs.ts'
 import {kinPath} from '../../fieldwork/team/auditor-kin.ts'
-import type {Standing} from '../../standing.ts'
+import type {AuditorStatus} from '../../standing.ts'
 import type {AuditorDutyTable, AuditorTrainingTable, IndependenceConfirmationTable} from '../../tables.ts'
 import type {AuditorRecords, AuditorRow, AuditUnit} from './auditor.store.ts'
-import {auditorPath, auditorsPath, confirmationPath, hoursOf, isHeldOn} from './auditor.ts'
+import {auditorPath, auditorsPath, independenceConfirmationPath, minutesToHours, isDutyActiveOn} from './auditor.ts'
 
-type UnitRead = {
+type AuditUnitData = {
   unit: AuditUnit
   withoutAccount: string[]
   confirmations: IndependenceConfirmationTable[]
   panels: Panel[]
 }
 
-type ListRead = {rows: AuditorRow[]; standings: Map<string, Standing>; units: UnitRead[]; isUnlisted: boolean}
+type AuditorsPageData = {rows: AuditorRow[]; standings: Map<string, AuditorStatus>; units: AuditUnitData[]; isUnlisted: boolean}
 
 /** Builds the page on the independence of the audit unit and its auditors. */
-export function auditorsPage({rows, standings, units, isUnlisted}: ListRead, {ability, lang, today, t}: PageReader) {
+export function auditorsPage({rows, standings, units, isUnlisted}: AuditorsPageData, {ability, lang, today, t}: PageReader) {
   const title = t('audit.auditors.title')
   return {
     title,
@@ -29,15 +29,15 @@ export function auditorsPage({rows, standings, units, isUnlisted}: ListRead, {ab
     units: units.map(({unit, confirmations, panels}) => ({
       name: unit.name,
       facts: unitFacts(unit, confirmations, lang, t),
-      confirm: can(ability, 'confirm', 'AuditUnit', unit) ? confirmationPath(unit.id) : null,
+      confirm: can(ability, 'confirm', 'AuditUnit', unit) ? independenceConfirmationPath(unit.id) : null,
       confirmations: confirmations.map((row) =>
-        yearlyActRow(row, row.confirmedOn, confirmationPath(unit.id), can(ability, 'confirm', 'AuditUnit', unit)),
+        yearlyActRow(row, row.confirmedOn, independenceConfirmationPath(unit.id), can(ability, 'confirm', 'AuditUnit', unit)),
       ),
       panels,
     })),
     isUnlisted,
     items: rows.map((row) => ({
-      ...itemOf(row, standings.get(row.id), lang, t),
+      ...buildAuditorItem(row, standings.get(row.id), lang, t),
       withoutAccount: units.some(({withoutAccount}) => withoutAccount.includes(row.id)),
     })),
     next: null,
@@ -71,13 +71,13 @@ function unitFacts(unit: AuditUnit, confirmations: IndependenceConfirmationTable
   ]
 }
 
-function itemOf(row: AuditorRow, standing: Standing | undefined, lang: Lang, t: Translate) {
+function buildAuditorItem(row: AuditorRow, standing: AuditorStatus | undefined, lang: Lang, t: Translate) {
   const acknowledged = standing?.ethicsAcknowledgedOn ?? null
   return {
     id: row.id,
     href: auditorPath(row.id),
     name: fullName(row),
-    position: postName(row),
+    position: formatPositionName(row),
     otherDuties: standing?.otherDuties.map((kind) => t(`audit.duty.${kind}`)).join(', ') || null,
     committeeDuties: standing?.committeeDuties ?? 0,
     trainingHours: standing?.trainingHours ?? 0,
@@ -86,22 +86,22 @@ function itemOf(row: AuditorRow, standing: Standing | undefined, lang: Lang, t: 
   }
 }
 
-type OneRead = {
+type AuditorPageData = {
   row: AuditorRow
-  standing: Standing | undefined
+  standing: AuditorStatus | undefined
   records: AuditorRecords
   panels: Panel[]
-  history: History
+  history: RecordTimeline
 }
 
 /** Builds the page of one auditor, with other duties, training and acknowledgements of the code of ethics. */
-export function auditorPage({row, standing, records, panels, history}: OneRead, {ability, lang, today, t}: PageReader) {
+export function auditorPage({row, standing, records, panels, history}: AuditorPageData, {ability, lang, today, t}: PageReader) {
   const path = auditorPath(row.id)
   const may = (action: Action<'Auditor'>) => can(ability, action, 'Auditor', row)
   const acknowledged = standing?.ethicsAcknowledgedOn ?? null
   return {
     ...pageHead(fullName(row), {label: t('audit.auditors.title'), href: auditorsPath}),
-    lead: [postName(row), row.unitName].filter(Boolean).join(' · '),
+    lead: [formatPositionName(row), row.unitName].filter(Boolean).join(' · '),
     facts: [
       fact(
         t('audit.auditor.acknowledgedOn'),
@@ -138,7 +138,7 @@ export function auditorPage({row, standing, records, panels, history}: OneRead, 
 
 function dutyRow(duty: AuditorDutyTable, path: string, may: boolean, today: Day, t: Translate) {
   const {id, kind, what, fromDay, toDay} = duty
-  const isCurrent = isHeldOn(duty, today)
+  const isCurrent = isDutyActiveOn(duty, today)
   return {
     what,
     kind: t(`audit.duty.${kind}`),
@@ -162,7 +162,7 @@ function trainingRow(
     topic,
     heldOn,
     fiscalYear,
-    hours: hoursOf(minutes),
+    hours: minutesToHours(minutes),
     correction: may ? `${path}/trainings/${id}/edit` : null,
     removal: may
       ? confirmButton(

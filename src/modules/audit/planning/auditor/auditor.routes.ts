@@ -1,7 +1,7 @@
 import {type Action, can, canSome, type Deps, hasRole, type Translate} from '#core'
-import {forbidden, idsOf, notFound, orNotFound} from '#lib'
-import {deadlines} from '#modules/compliance'
-import {timelineFor} from '#services/history'
+import {forbidden, pluckIds, notFound, orNotFound} from '#lib'
+import {loadRuleDeadlines} from '#modules/compliance'
+import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {
@@ -12,46 +12,46 @@ import {
   formGroup,
   idParam,
   loadEntry,
-  panelsOf,
-  queryOf,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   withdrawalButton,
   withdrawalForm,
 } from '#web'
-import {agencies, agencyOptions} from '../../agencies.ts'
-import {staffOf} from '../../fieldwork/paper/signer.store.ts'
-import {standings} from '../../standing.ts'
+import {listAuditableAgencies, agencyOptions} from '../../agencies.ts'
+import {listAuditUnitSigners} from '../../fieldwork/paper/signer.store.ts'
+import {buildAuditorStatuses} from '../../standing.ts'
 import {correctedYearField, suggestCountedYear} from '../../yearly-act.ts'
 import {
   acknowledgeEthics,
-  acknowledgementCorrection,
-  acknowledgementWithdrawal,
-  confirmationCorrection,
-  confirmationWithdrawal,
+  ethicsAcknowledgementCorrection,
+  ethicsAcknowledgementWithdrawal,
+  independenceConfirmationCorrection,
+  independenceConfirmationWithdrawal,
   confirmIndependence,
-  dutyWithdrawal,
-  finishDuty,
-  recordDuty,
-  recordTraining,
+  auditorDutyWithdrawal,
+  endAuditorDuty,
+  recordAuditorDuty,
+  recordAuditorTraining,
   trainingCorrection,
   trainingWithdrawal,
 } from './auditor.actions.ts'
-import {acknowledgementFields, checkPeriod, confirmationFields, dutyFields, trainingFields} from './auditor.fields.ts'
+import {ethicsAcknowledgementFields, validateDateRangeOrder, independenceConfirmationFields, auditorDutyFields, trainingFields} from './auditor.fields.ts'
 import {auditorPage, auditorsPage} from './auditor.page.ts'
 import {
   type AuditorRow,
   type AuditUnit,
   auditUnits,
-  confirmationsOf,
-  recordsOf,
+  listIndependenceConfirmations,
+  loadAuditorRecords,
   visibleAuditor,
   visibleAuditors,
 } from './auditor.store.ts'
-import {auditorPath, auditorsPath, confirmationPath, ethicsRule, independenceRule} from './auditor.ts'
+import {auditorPath, auditorsPath, independenceConfirmationPath, ethicsRule, independenceRule} from './auditor.ts'
 
-const one = `${auditorsPath}/:id`
+const auditorRoute = `${auditorsPath}/:id`
 
 const group = {messages: 'audit', keyOf: (name: string) => `audit.${name}`}
 const listCrumb = (t: Translate) => ({label: t('audit.auditors.title'), href: auditorsPath})
@@ -62,111 +62,111 @@ const correctionFields = {fiscalYear: correctedYearField, reason: correctionReas
  * duty is due again.
  */
 async function nextDueHelp(deps: Deps, rule: string, help: string) {
-  const law = await deadlines(deps, deps.db, {}, {months: {rule, name: 'months'}})
+  const law = await loadRuleDeadlines(deps, deps.db, {}, {months: {rule, name: 'months'}})
   return {help, values: {months: law.number('months', deps.clock.today())}}
 }
 
 /** Registers the pages and forms on the independence of the audit unit and its auditors. */
 export function auditorRoutes(router: Routes, deps: Deps): void {
   const auditorFor = (action: Action<'Auditor'>) => async (ctx: Ctx) => {
-    const row = await auditorOf(ctx, deps)
+    const row = await loadRequestedAuditor(ctx, deps)
     if (!can(ctx.state.caller.ability, action, 'Auditor', row)) throw forbidden()
     return row
   }
   const form = formGroup<AuditorRow>(router, deps, {
     ...group,
-    load: (ctx) => auditorOf(ctx, deps),
+    load: (ctx) => loadRequestedAuditor(ctx, deps),
     above: (row, t) => [listCrumb(t), {label: fullName(row), href: auditorPath(row.id)}],
   })
   listRoutes(router, deps, {path: auditorsPath, view: 'audit/auditor/index', page: (ctx) => loadAuditors(ctx, deps)})
-  router.get(one, (ctx) => showAuditor(ctx, deps))
+  router.get(auditorRoute, (ctx) => showAuditor(ctx, deps))
   form('dutyForm', {
-    path: `${one}/duties/new`,
-    postTo: `${one}/duties`,
+    path: `${auditorRoute}/duties/new`,
+    postTo: `${auditorRoute}/duties`,
     load: auditorFor('record'),
-    fields: dutyFields,
+    fields: auditorDutyFields,
     widgets: async () => ({
-      agencyId: {options: agencyOptions(await agencies(deps.db))},
+      agencyId: {options: agencyOptions(await listAuditableAgencies(deps.db))},
     }),
-    check: checkPeriod,
-    run: (tx, {id}, input) => recordDuty(tx, id, input),
+    check: validateDateRangeOrder,
+    run: (tx, {id}, input) => recordAuditorDuty(tx, id, input),
     flash: 'audit.said.dutyRecorded',
   })
   form('dutyEnd', {
-    path: `${one}/duties/:duty/end`,
+    path: `${auditorRoute}/duties/:duty/end`,
     async load(ctx: Ctx) {
       const row = await auditorFor('record')(ctx)
-      const duty = (await recordsOf(deps.db, [row.id])).duties.find(({id}) => id === ctx.params.duty)
+      const duty = (await loadAuditorRecords(deps.db, [row.id])).duties.find(({id}) => id === ctx.params.duty)
       if (!duty) throw notFound()
       return {...row, duty}
     },
     fields: {toDay: field.date({label: 'audit.duty.lastDay'})},
     version: ({duty}) => duty.version,
     page: ({duty}, t) => ({lead: `${duty.what} · ${t('audit.dutyEnd.lead')}`}),
-    run: (tx, {id, duty}, {toDay}, {version}) => finishDuty(tx, id, duty.id, {toDay, version}),
+    run: (tx, {id, duty}, {toDay}, {version}) => endAuditorDuty(tx, id, duty.id, {toDay, version}),
     flash: 'audit.said.dutyEnded',
   })
-  const loadDuty = loadEntry(deps, auditorFor('record'), async (db, id) => (await recordsOf(db, [id])).duties, 'duty')
+  const loadDuty = loadEntry(deps, auditorFor('record'), async (db, id) => (await loadAuditorRecords(db, [id])).duties, 'duty')
   form('withdrawal', {
-    path: `${one}/duties/:duty/mistake`,
+    path: `${auditorRoute}/duties/:duty/mistake`,
     load: loadDuty,
-    ...withdrawalForm(deps, dutyWithdrawal),
+    ...withdrawalForm(deps, auditorDutyWithdrawal),
     wording: 'auditCorrection.withdrawal',
     lead: ({entry}) => ({what: entry.what}),
   })
   form('trainingForm', {
-    path: `${one}/trainings/new`,
-    postTo: `${one}/trainings`,
+    path: `${auditorRoute}/trainings/new`,
+    postTo: `${auditorRoute}/trainings`,
     load: auditorFor('train'),
     fields: trainingFields,
-    suggest: (_, ctx) => suggestCountedYear(deps, null, queryOf(ctx)),
-    run: (tx, {id}, input) => recordTraining(tx, id, input),
+    suggest: (_, ctx) => suggestCountedYear(deps, null, parseQueryParams(ctx)),
+    run: (tx, {id}, input) => recordAuditorTraining(tx, id, input),
     flash: 'audit.said.trainingRecorded',
   })
   form('removeTraining', {
-    postTo: `${one}/trainings/:training/removal`,
+    postTo: `${auditorRoute}/trainings/:training/removal`,
     ...withdrawalButton(deps, trainingWithdrawal, 'training'),
     flash: 'audit.said.trainingRemoved',
   })
   const loadTraining = loadEntry(
     deps,
     auditorFor('train'),
-    async (db, id) => (await recordsOf(db, [id])).trainings,
+    async (db, id) => (await loadAuditorRecords(db, [id])).trainings,
     'training',
   )
   form('correctTraining', {
-    path: `${one}/trainings/:training/edit`,
+    path: `${auditorRoute}/trainings/:training/edit`,
     load: loadTraining,
     ...correctionForm(deps, trainingCorrection),
     fields: {heldOn: trainingFields.heldOn, ...correctionFields},
     wording: 'audit.yearlyAct.correction',
   })
   form('acknowledgement', {
-    path: `${one}/acknowledgement`,
+    path: `${auditorRoute}/acknowledgement`,
     load: auditorFor('acknowledge'),
-    fields: acknowledgementFields,
+    fields: ethicsAcknowledgementFields,
     widgets: async () => ({acknowledgedOn: await nextDueHelp(deps, ethicsRule, 'audit.acknowledgement.dayHelp')}),
-    suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: ethicsRule, ownerId: id}, queryOf(ctx)),
+    suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: ethicsRule, ownerId: id}, parseQueryParams(ctx)),
     run: (tx, {id}, input) => acknowledgeEthics(tx, deps, id, input),
     flash: 'audit.said.acknowledged',
   })
   const loadAcknowledgement = loadEntry(
     deps,
     auditorFor('acknowledge'),
-    async (db, id) => (await recordsOf(db, [id])).acknowledgements,
+    async (db, id) => (await loadAuditorRecords(db, [id])).acknowledgements,
     'entry',
   )
   form('correctAcknowledgement', {
-    path: `${one}/acknowledgement/:entry/edit`,
+    path: `${auditorRoute}/acknowledgement/:entry/edit`,
     load: loadAcknowledgement,
-    ...correctionForm(deps, acknowledgementCorrection),
+    ...correctionForm(deps, ethicsAcknowledgementCorrection),
     fields: {acknowledgedOn: field.actDay({label: 'audit.acknowledgement.day'}), ...correctionFields},
     wording: 'audit.yearlyAct.correction',
   })
   form('withdrawAcknowledgement', {
-    path: `${one}/acknowledgement/:entry/mistake`,
+    path: `${auditorRoute}/acknowledgement/:entry/mistake`,
     load: loadAcknowledgement,
-    ...withdrawalForm(deps, acknowledgementWithdrawal),
+    ...withdrawalForm(deps, ethicsAcknowledgementWithdrawal),
     wording: 'auditCorrection.withdrawal',
     lead: ({entry}, t) => ({
       what: t('auditCorrection.dated', {what: t('audit.auditor.acknowledgedOn'), day: entry.acknowledgedOn}),
@@ -182,28 +182,28 @@ function confirmationRoutes(router: Routes, deps: Deps): void {
     if (!can(state.caller.ability, 'confirm', 'AuditUnit', unit)) throw forbidden()
     return unit
   }
-  const path = confirmationPath(':id')
+  const path = independenceConfirmationPath(':id')
   const form = formGroup<AuditUnit>(router, deps, {...group, load, above: (_, t) => [listCrumb(t)]})
   form('confirmation', {
     path,
-    fields: confirmationFields,
+    fields: independenceConfirmationFields,
     widgets: async () => ({confirmedOn: await nextDueHelp(deps, independenceRule, 'audit.confirmation.dayHelp')}),
-    suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: independenceRule, ownerId: id}, queryOf(ctx)),
+    suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: independenceRule, ownerId: id}, parseQueryParams(ctx)),
     run: (tx, {id}, input) => confirmIndependence(tx, deps, id, input),
     flash: 'audit.said.confirmed',
   })
-  const loadConfirmation = loadEntry(deps, load, confirmationsOf, 'entry')
+  const loadConfirmation = loadEntry(deps, load, listIndependenceConfirmations, 'entry')
   form('correctConfirmation', {
     path: `${path}/:entry/edit`,
     load: loadConfirmation,
-    ...correctionForm(deps, confirmationCorrection),
+    ...correctionForm(deps, independenceConfirmationCorrection),
     fields: {confirmedOn: field.actDay({label: 'audit.unit.confirmedOn'}), ...correctionFields},
     wording: 'audit.yearlyAct.correction',
   })
   form('withdrawConfirmation', {
     path: `${path}/:entry/mistake`,
     load: loadConfirmation,
-    ...withdrawalForm(deps, confirmationWithdrawal),
+    ...withdrawalForm(deps, independenceConfirmationWithdrawal),
     wording: 'auditCorrection.withdrawal',
     lead: ({entry}, t) => ({
       what: t('auditCorrection.dated', {what: t('audit.yearlyAct.confirmation'), day: entry.confirmedOn}),
@@ -215,37 +215,37 @@ async function loadAuditors(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   if (!canSome(caller.ability, 'read', 'AuditUnit')) throw notFound()
   const rows = await visibleAuditors(deps.db, caller.ability)
-  const ids = idsOf(rows)
+  const ids = pluckIds(rows)
   const reached = (await auditUnits(deps.db)).filter((unit) => can(caller.ability, 'read', 'AuditUnit', unit))
   const units = []
   for (const unit of reached)
     units.push({
       unit,
-      withoutAccount: (await staffOf(deps.db, unit.id, deps.clock.today())).withoutAccount,
-      confirmations: await confirmationsOf(deps.db, unit.id),
-      panels: await panelsOf(deps, caller, {subject: 'AuditUnit', id: unit.id}, lang),
+      withoutAccount: (await listAuditUnitSigners(deps.db, unit.id, deps.clock.today())).withoutAccount,
+      confirmations: await listIndependenceConfirmations(deps.db, unit.id),
+      panels: await loadRecordPanels(deps, caller, {subject: 'AuditUnit', id: unit.id}, lang),
     })
-  const found = standings(ids, await recordsOf(deps.db, ids), deps.clock.today())
+  const found = buildAuditorStatuses(ids, await loadAuditorRecords(deps.db, ids), deps.clock.today())
   const {actor} = caller
   const isUnlisted = hasRole(actor, 'chief-auditor', 'auditor') && !ids.includes(actor.officialId ?? '')
-  return auditorsPage({rows, standings: found, units, isUnlisted}, readerOf(ctx, deps))
+  return auditorsPage({rows, standings: found, units, isUnlisted}, getPageReader(ctx, deps))
 }
 
 /** Loads the auditor whose ID is in the URL, if the user may see that auditor. */
-async function auditorOf(ctx: Ctx, deps: Deps): Promise<AuditorRow> {
+async function loadRequestedAuditor(ctx: Ctx, deps: Deps): Promise<AuditorRow> {
   return orNotFound(await visibleAuditor(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function showAuditor(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await auditorOf(ctx, deps)
-  const records = await recordsOf(deps.db, [row.id])
+  const row = await loadRequestedAuditor(ctx, deps)
+  const records = await loadAuditorRecords(deps.db, [row.id])
   const data = {
     row,
     records,
-    standing: standings([row.id], records, deps.clock.today()).get(row.id),
-    panels: await panelsOf(deps, caller, {subject: 'Auditor', id: row.id}, lang),
-    history: await timelineFor(deps, caller, 'Auditor', row.id, lang),
+    standing: buildAuditorStatuses([row.id], records, deps.clock.today()).get(row.id),
+    panels: await loadRecordPanels(deps, caller, {subject: 'Auditor', id: row.id}, lang),
+    history: await loadTimeline(deps, caller, 'Auditor', row.id, lang),
   }
-  show(ctx, deps, 'audit/auditor/show', auditorPage(data, readerOf(ctx, deps)))
+  show(ctx, deps, 'audit/auditor/show', auditorPage(data, getPageReader(ctx, deps)))
 }

@@ -1,44 +1,44 @@
-import type {Batch, Deps} from '#core'
-import {fullBatch, type RuleRecord, type RuleSubject} from '#core/rules'
-import {idsOf} from '#lib'
-import {beginningOfRecords, deadlines, fiscalYearsBetween} from '#modules/compliance'
-import {isOutOn, timelines} from '#modules/personnel'
-import {modulesOff} from '#services/settings'
+import type {RecordBatch, Deps} from '#core'
+import {readFilteredBatch, type RuleRecord, type RuleSubject} from '#core/rules'
+import {pluckIds} from '#lib'
+import {loadRecordStartDates, loadRuleDeadlines, fiscalYearsBetween} from '#modules/compliance'
+import {isOutOfServiceOn, loadServiceTimelines} from '#modules/personnel'
+import {listDisabledModules} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, fullName} from '#thai'
-import {standings} from '../../standing.ts'
-import {auditorsToJudge, auditorsToJudgeOn, auditUnits, everPostedAuditors, recordsOf} from './auditor.store.ts'
+import {buildAuditorStatuses} from '../../standing.ts'
+import {loadAuditorBatch, loadAuditorBatchAsOf, auditUnits, listCurrentAndFormerAuditors, loadAuditorRecords} from './auditor.store.ts'
 import {committeeDutyRule, ethicsRule, incompatibleDutyRule, trainingRule} from './auditor.ts'
-import {auditor} from './auditor-facts.ts'
+import {auditorSubject} from './auditor-facts.ts'
 import {ethicsOccurrences, trainingOccurrences} from './auditor-years.ts'
 import {otherDutyOccurrences} from './other-duties.ts'
-import {auditorForm} from './resolving-forms.ts'
+import {auditorResolvingForm} from './resolving-forms.ts'
 
-type Official = Awaited<ReturnType<typeof everPostedAuditors>>[number]
+type Official = Awaited<ReturnType<typeof listCurrentAndFormerAuditors>>[number]
 
 /**
  * Supplies the compliance rules with facts about officials posted to an audit unit. A former auditor keeps the results
  * for the years spent in the unit.
  */
 export const auditorRuleSubject: RuleSubject = {
-  subject: auditor,
+  subject: auditorSubject,
   record: 'Auditor',
   changesBack: true,
   keeper: 'chief-auditor',
   async facts(deps, which, on = null) {
-    const all = await everPostedAuditors(deps.db)
-    const select = async (batch: Batch) =>
+    const all = await listCurrentAndFormerAuditors(deps.db)
+    const select = async (batch: RecordBatch) =>
       'ids' in batch
         ? all.filter(({id}) => batch.ids.includes(id))
         : all.filter(({id}) => id > (batch.after ?? '')).slice(0, batch.limit)
-    return fullBatch(which, select, (officials) => readAuditors(deps, officials, on))
+    return readFilteredBatch(which, select, (officials) => readAuditors(deps, officials, on))
   },
-  mend: auditorForm,
+  mend: auditorResolvingForm,
   // A change to a personnel file triggers a new check, because the official may have joined or left the unit.
   touchedBy: {
     hears: ['Official'],
     async ids(db, events) {
       const changed = new Set(events.map(({subjectId}) => subjectId))
-      return idsOf(await everPostedAuditors(db)).filter((id) => changed.has(id))
+      return pluckIds(await listCurrentAndFormerAuditors(db)).filter((id) => changed.has(id))
     },
   },
 }
@@ -47,18 +47,18 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
   if (officials.length === 0) return []
   const {db, clock} = deps
   const today = on ?? clock.today()
-  const ids = idsOf(officials)
-  const unitIds = idsOf(await auditUnits(db))
-  const present = on === null ? await auditorsToJudge(db, {ids}) : await auditorsToJudgeOn(db, {ids}, on)
+  const ids = pluckIds(officials)
+  const unitIds = pluckIds(await auditUnits(db))
+  const present = on === null ? await loadAuditorBatch(db, {ids}) : await loadAuditorBatchAsOf(db, {ids}, on)
   const presentUnits = new Map(present.map(({id, unitId}) => [id, unitId]))
-  const timelineOf = await timelines(db, ids, 'recorded')
-  const records = await recordsOf(db, ids)
-  const standingById = standings(ids, records, today)
-  const {named, firstOn} = await beginningOfRecords(deps, auditor.name, on)
+  const timelineOf = await loadServiceTimelines(db, ids, 'recorded')
+  const records = await loadAuditorRecords(db, ids)
+  const statusById = buildAuditorStatuses(ids, records, today)
+  const {named, firstOn} = await loadRecordStartDates(deps, auditorSubject.name, on)
   const years = await yearsInUse(deps, named ?? firstOn ?? today, today)
   const beginsOn = named ?? fiscalYearStart(fiscalYearOf(firstOn ?? today))
   const judgedFrom = beginsOn < today ? beginsOn : today
-  const law = await deadlines(deps, db, {ethics: ethicsRule}, {hours: {rule: trainingRule, name: 'hours'}})
+  const law = await loadRuleDeadlines(deps, db, {ethics: ethicsRule}, {hours: {rule: trainingRule, name: 'hours'}})
   return officials.flatMap((official): RuleRecord[] => {
     const {id, enteredOn, createdAt} = official
     const timeline = timelineOf(id)
@@ -66,7 +66,7 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
     function isPostedOn(day: Day, undatedFrom: Day): boolean {
       if (day >= today) return presentUnits.has(id)
       const posting = timeline.postings.findLast((each) => (each.day ?? undatedFrom) <= day)
-      return enteredOn <= day && isInUnit(posting) && !isOutOn(timeline, day)
+      return enteredOn <= day && isInUnit(posting) && !isOutOfServiceOn(timeline, day)
     }
     // An undated posting creates no yearly duties for the time before the personnel file was created.
     const isAuditorOn = (day: Day) => isPostedOn(day, bangkokDay(createdAt))
@@ -89,16 +89,16 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
     }
     const isFormer = !presentUnits.has(id)
     if (isFormer && Object.values(occurrences).flat().length === 0) return []
-    const standing = standingById.get(id)
+    const status = statusById.get(id)
     const record = {
       id,
       label: fullName(official),
       unitId: presentUnits.get(id) ?? timeline.postings.findLast(isInUnit)?.unitId ?? null,
       facts: {
-        otherDuties: standing?.otherDuties ?? [],
-        committeeDuties: standing?.committeeDuties ?? 0,
-        trainingHoursThisFiscalYear: standing?.trainingHours ?? 0,
-        ethicsAcknowledgedOn: standing?.ethicsAcknowledgedOn ?? null,
+        otherDuties: status?.otherDuties ?? [],
+        committeeDuties: status?.committeeDuties ?? 0,
+        trainingHoursThisFiscalYear: status?.trainingHours ?? 0,
+        ethicsAcknowledgedOn: status?.ethicsAcknowledgedOn ?? null,
       },
       occurrences,
       onlyOccurrences: isFormer,
@@ -115,7 +115,7 @@ async function yearsInUse({db}: Deps, beginsOn: Day, today: Day): Promise<number
   if (fiscalYearOf(today) < fiscalYearOf(beginsOn)) return []
   const years: number[] = []
   for (const year of fiscalYearsBetween(beginsOn, today).slice(0, -1)) {
-    const off: readonly string[] = await modulesOff(db, fiscalYearEnd(year))
+    const off: readonly string[] = await listDisabledModules(db, fiscalYearEnd(year))
     if (!off.includes('audit')) years.push(year)
   }
   return [...years, fiscalYearOf(today)]

@@ -1,7 +1,7 @@
 import {
   type Ability,
   awaitAll,
-  type Batch,
+  type RecordBatch,
   cachedQuery,
   type Reader,
   readBatch,
@@ -9,7 +9,7 @@ import {
   visible,
   withEvents,
 } from '#core'
-import {formerOfficialNames, leftService, postedOn} from '#modules/personnel'
+import {formerOfficialNames, leftService, listUnitStaffOnDate} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
 import type {
   AuditorAcknowledgementTable,
@@ -18,18 +18,18 @@ import type {
   IndependenceConfirmationTable,
 } from '../../tables.ts'
 
-const ofAuditor = {subject: 'Auditor', of: 'officialId', event: 'audit.auditor'} as const
+const auditorEventOptions = {subject: 'Auditor', of: 'officialId', event: 'audit.auditor'} as const
 const recorded = ['recordedAt', 'recordedByName'] as const
 
-export const duties = withEvents('auditorDuty', {...ofAuditor, as: {kind: 'dutyKind'}, known: ['what']})
+export const auditorDuties = withEvents('auditorDuty', {...auditorEventOptions, as: {kind: 'dutyKind'}, known: ['what']})
 /** The auditors' training records. Their events log hours instead of the stored minutes. */
-export const trainings = withEvents('auditorTraining', {...ofAuditor, own: recorded, unlogged: ['minutes']})
-export const acknowledgements = withEvents('auditorAcknowledgement', {
-  ...ofAuditor,
+export const auditorTrainings = withEvents('auditorTraining', {...auditorEventOptions, own: recorded, unlogged: ['minutes']})
+export const ethicsAcknowledgements = withEvents('auditorAcknowledgement', {
+  ...auditorEventOptions,
   own: recorded,
   as: {acknowledgedOn: 'day'},
 })
-export const confirmations = withEvents('independenceConfirmation', {
+export const independenceConfirmations = withEvents('independenceConfirmation', {
   subject: 'AuditUnit',
   of: 'unitId',
   event: 'audit.unit',
@@ -102,7 +102,7 @@ export function visibleAuditorIds(db: Reader, ability: Ability) {
 }
 
 /** Loads a batch of current auditors for a compliance check, either by ID or as the next page after an ID. */
-export async function auditorsToJudge(db: Reader, which: Batch): Promise<AuditorRow[]> {
+export async function loadAuditorBatch(db: Reader, which: RecordBatch): Promise<AuditorRow[]> {
   if ('ids' in which)
     return readInBatches(which.ids, (ids) => postedAuditors(db).select(columns).where('official.id', 'in', ids))
   return readBatch(postedAuditors(db).select(columns), 'official.id', which)
@@ -112,16 +112,16 @@ export async function auditorsToJudge(db: Reader, which: Batch): Promise<Auditor
  * Loads a batch of auditors for a compliance check as of `day`: the officials who were then posted to the units that
  * are audit units today.
  */
-export async function auditorsToJudgeOn(db: Reader, which: Batch, day: Day) {
+export async function loadAuditorBatchAsOf(db: Reader, which: RecordBatch, day: Day) {
   const units = await auditUnits(db, day)
   const unitIds = units.map(({id}) => id)
-  const posted = await postedOn(db, unitIds, day)
+  const posted = await listUnitStaffOnDate(db, unitIds, day)
   if ('ids' in which) return posted.filter(({id}) => which.ids.includes(id))
   return posted.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
 }
 
 /** Lists everybody who is or was posted to an audit unit, in order of id. */
-export function everPostedAuditors(db: Reader) {
+export function listCurrentAndFormerAuditors(db: Reader) {
   const units = db.selectFrom('unit').select('id').where('kind', '=', 'audit-unit')
   const posted = db
     .selectFrom('officialPosting')
@@ -138,7 +138,7 @@ export function everPostedAuditors(db: Reader) {
 }
 
 /** Lists an auditor's acknowledgements. An auditor without any has one row of nulls, and a former auditor has no row. */
-export const acknowledgementsOfPosted = (db: Reader, id: string) =>
+export const listAuditorAcknowledgements = (db: Reader, id: string) =>
   postedAuditors(db)
     .leftJoin('auditorAcknowledgement as act', 'act.officialId', 'official.id')
     .select(['act.id', 'act.acknowledgedOn as day', 'act.fiscalYear as forYear'])
@@ -149,7 +149,7 @@ export const acknowledgementsOfPosted = (db: Reader, id: string) =>
  * Lists an auditor's trainings, latest first. An auditor without any has one row of nulls, and a former auditor has no
  * row.
  */
-export const trainingsOfPosted = (db: Reader, id: string) =>
+export const listAuditorTrainings = (db: Reader, id: string) =>
   postedAuditors(db)
     .leftJoin('auditorTraining as act', 'act.officialId', 'official.id')
     .select(['act.id', 'act.heldOn as day', 'act.fiscalYear as forYear'])
@@ -158,7 +158,7 @@ export const trainingsOfPosted = (db: Reader, id: string) =>
     .execute()
 
 /** Lists an auditor's other duties. A former auditor has no row. */
-export const dutiesOfPosted = (db: Reader, id: string): Promise<AuditorDutyTable[]> =>
+export const listAuditorDuties = (db: Reader, id: string): Promise<AuditorDutyTable[]> =>
   postedAuditors(db)
     .innerJoin('auditorDuty as duty', 'duty.officialId', 'official.id')
     .selectAll('duty')
@@ -166,7 +166,7 @@ export const dutiesOfPosted = (db: Reader, id: string): Promise<AuditorDutyTable
     .orderBy('duty.fromDay')
     .execute()
 
-export const confirmationActs = (db: Reader, unitId: string) =>
+export const listIndependenceConfirmationDates = (db: Reader, unitId: string) =>
   db
     .selectFrom('independenceConfirmation')
     .select(['id', 'confirmedOn as day', 'fiscalYear as forYear'])
@@ -212,7 +212,7 @@ export const auditUnits = async (db: Reader, day: Day | null = null): Promise<Au
 /**
  * Loads the other duties, trainings and ethics acknowledgements of these auditors, with a constant number of queries.
  */
-export async function recordsOf(db: Reader, ids: string[]): Promise<AuditorRecords> {
+export async function loadAuditorRecords(db: Reader, ids: string[]): Promise<AuditorRecords> {
   if (ids.length === 0) return {duties: [], trainings: [], acknowledgements: []}
   return awaitAll({
     duties: db.selectFrom('auditorDuty').selectAll().where('officialId', 'in', ids).orderBy('fromDay').execute(),
@@ -238,7 +238,7 @@ export type AuditorRecords = {
   acknowledgements: AuditorAcknowledgementTable[]
 }
 
-export const confirmationsOf = (db: Reader, unitId: string): Promise<IndependenceConfirmationTable[]> =>
+export const listIndependenceConfirmations = (db: Reader, unitId: string): Promise<IndependenceConfirmationTable[]> =>
   db
     .selectFrom('independenceConfirmation')
     .selectAll()

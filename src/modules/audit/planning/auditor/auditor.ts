@@ -6,12 +6,12 @@ import type {AuditorDutyTable} from '../../tables.ts'
 export const incompatibleDuties = ['finance', 'accounting', 'procurement', 'core-mission'] as const
 
 /** All types of duty besides auditing: the forbidden duties, and committee membership, which is only discouraged. */
-export const dutyKinds = [...incompatibleDuties, 'committee'] as const
-export type DutyKind = (typeof dutyKinds)[number]
+export const auditorDutyKinds = [...incompatibleDuties, 'committee'] as const
+export type AuditorDutyKind = (typeof auditorDutyKinds)[number]
 
 export const auditorsPath = '/audit/auditors'
 export const auditorPath = (id: string): string => `${auditorsPath}/${id}`
-export const confirmationPath = (unitId: string): string => `/audit/units/${unitId}/confirmation`
+export const independenceConfirmationPath = (unitId: string): string => `/audit/units/${unitId}/confirmation`
 
 export const incompatibleDutyRule = 'comptroller-general/auditor-no-incompatible-duty'
 export const committeeDutyRule = 'comptroller-general/auditor-committee-duty'
@@ -20,11 +20,11 @@ export const trainingRule = 'internal-auditors/auditor-training-hours'
 export const independenceRule = 'internal-auditors/independence-confirmed-yearly'
 
 /** Whether the period of a duty includes the date. */
-export const isHeldOn = ({fromDay, toDay}: Pick<AuditorDutyTable, 'fromDay' | 'toDay'>, day: string): boolean =>
+export const isDutyActiveOn = ({fromDay, toDay}: Pick<AuditorDutyTable, 'fromDay' | 'toDay'>, day: string): boolean =>
   fromDay <= day && (toDay === null || day <= toDay)
 
 /** Converts hours to minutes for storage. The result is a whole number, because only quarter hours are accepted. */
-export const minutesOf = (hours: number): number => hours * 60
+export const hoursToMinutes = (hours: number): number => hours * 60
 
 /** Converts stored minutes to hours. The result has at most two decimals. */
-export const hoursOf = (minutes: number): number => minutes / 60
+export const minutesToHours = (minutes: number): number => minutes / 60

@@ -5,7 +5,7 @@ import type {Occurrence} from '#core/rules'
 import {addDays, type Day} from '#thai'
 import type {AuditorDutyTable} from '../../tables.ts'
 
-type Service = {today: Day; judgedFrom: Day; isAuditorOn(day: Day): boolean}
+type Tenure = {today: Day; judgedFrom: Day; isAuditorOn(day: Day): boolean}
 
 /**
  * Limits a duty's description, so that the auditor's name and the dates also fit in the label of a compliance result.
@@ -13,7 +13,7 @@ type Service = {today: Day; judgedFrom: Day; isAuditorOn(day: Day): boolean}
 const maxDescriptionLength = 100
 
 /** Returns one occurrence for each duty that the official held as an auditor between `judgedFrom` and today. */
-export function otherDutyOccurrences(service: Service, duties: readonly AuditorDutyTable[]): Occurrence[] {
+export function otherDutyOccurrences(service: Tenure, duties: readonly AuditorDutyTable[]): Occurrence[] {
   const {today, isAuditorOn} = service
   return duties.flatMap((duty) => {
     const {id, kind, fromDay, toDay} = duty
@@ -34,7 +34,7 @@ export function otherDutyOccurrences(service: Service, duties: readonly AuditorD
   })
 }
 
-function firstDayAsAuditor({today, judgedFrom, isAuditorOn}: Service, {fromDay, toDay}: AuditorDutyTable): Day | null {
+function firstDayAsAuditor({today, judgedFrom, isAuditorOn}: Tenure, {fromDay, toDay}: AuditorDutyTable): Day | null {
   const lastDay = toDay !== null && toDay < today ? toDay : today
   for (let day = fromDay > judgedFrom ? fromDay : judgedFrom; day <= lastDay; day = addDays(day, 1))
     if (isAuditorOn(day)) return day

@@ -1,40 +1,40 @@
 // Finds the forms that resolve compliance results about auditors and about the audit unit's independence.
 import {type Action, can} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
-import {findActFor} from '#modules/compliance'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
+import {findActForYear} from '#modules/compliance'
 import {fiscalYearEnd, fiscalYearOf} from '#thai'
 import {withCountedYear} from '../../yearly-act.ts'
-import {acknowledgementsOfPosted, confirmationActs, dutiesOfPosted, trainingsOfPosted} from './auditor.store.ts'
-import {auditorPath, confirmationPath, ethicsRule, isHeldOn, trainingRule} from './auditor.ts'
+import {listAuditorAcknowledgements, listIndependenceConfirmationDates, listAuditorDuties, listAuditorTrainings} from './auditor.store.ts'
+import {auditorPath, independenceConfirmationPath, ethicsRule, isDutyActiveOn, trainingRule} from './auditor.ts'
 
-export async function auditorForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+export async function auditorResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, caller, ruleId, unitId, occurrence, isPast} = context
   const today = deps.clock.today()
   const path = auditorPath(id)
   const year = Number(occurrence) || fiscalYearOf(today)
   const may = (action: Action<'Auditor'>) => can(caller.ability, action, 'Auditor', {id, unitId})
   if (ruleId === ethicsRule || fact === 'ethicsAcknowledgedOn') {
-    const rows = await acknowledgementsOfPosted(deps.db, id)
-    const late = isPast && findActFor(rows, year)
+    const rows = await listAuditorAcknowledgements(deps.db, id)
+    const late = isPast && findActForYear(rows, year)
     const href = late ? `${path}/acknowledgement/${late.id}/edit` : withCountedYear(`${path}/acknowledgement`, year)
     return {href, isAllowed: rows.length > 0 && may('acknowledge'), role: 'auditor'}
   }
   if (ruleId === trainingRule || fact === 'trainingHoursThisFiscalYear') {
-    const rows = await trainingsOfPosted(deps.db, id)
+    const rows = await listAuditorTrainings(deps.db, id)
     const late = isPast && rows.find(({day, forYear}) => forYear === year && day !== null && day > fiscalYearEnd(year))
     const href = late ? `${path}/trainings/${late.id}/edit` : withCountedYear(`${path}/trainings/new`, year)
     return {href, isAllowed: rows.length > 0 && may('train')}
   }
-  const duty = (await dutiesOfPosted(deps.db, id)).find((each) =>
+  const duty = (await listAuditorDuties(deps.db, id)).find((each) =>
     occurrence
       ? each.id === occurrence
-      : isHeldOn(each, today) && (each.kind === 'committee') === (fact === 'committeeDuties'),
+      : isDutyActiveOn(each, today) && (each.kind === 'committee') === (fact === 'committeeDuties'),
   )
   return duty ? {href: `${path}/duties/${duty.id}/end`, isAllowed: may('record')} : null
 }
 
-export async function confirmationForm(year: number, {deps, unitId, isPast}: MendContext): Promise<ResolvingForm> {
-  const path = confirmationPath(unitId ?? '')
-  const late = isPast && findActFor(await confirmationActs(deps.db, unitId ?? ''), year)
+export async function independenceResolvingForm(year: number, {deps, unitId, isPast}: ResolvingFormContext): Promise<ResolvingForm> {
+  const path = independenceConfirmationPath(unitId ?? '')
+  const late = isPast && findActForYear(await listIndependenceConfirmationDates(deps.db, unitId ?? ''), year)
   return late ? `${path}/${late.id}/edit` : withCountedYear(path, year)
 }

@@ -1,12 +1,12 @@
-import {can, type Deps, insertOrRefuse, type Reasoned, type Tx} from '#core'
+import {can, type Deps, insertOrRefuse, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {type Ended, propose, type Routing} from '#services/approvals'
-import {changesOf} from '../../approval.ts'
+import {type ApprovalResult, submitForApproval, type ApprovalRouting} from '#services/approvals'
+import {changesAfterDecision} from '../../approval.ts'
 import {resolveCountedYear, validateYearlyAct} from '../../yearly-act.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
-import type {CharterReview, Publication} from './audit-charter.fields.ts'
-import {charters, chartersOf, reviews, reviewsOf, supersedeCharters} from './audit-charter.store.ts'
-import {charterMatter, reviewRule} from './audit-charter.ts'
+import type {CharterReview, AuditPublicationInput} from './audit-charter.fields.ts'
+import {charters, listUnitCharters, charterReviews, listCharterReviews, supersedeCharters} from './audit-charter.store.ts'
+import {charterMatter, charterReviewRule} from './audit-charter.ts'
 
 /**
  * Creates the next edition as a draft that starts with the given text.
@@ -16,7 +16,7 @@ export async function draftCharter(tx: Tx, unitId: string, {text}: {text: string
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('draft', 'AuditCharter', {unitId})
-  const editions = await chartersOf(tx.db, [unitId])
+  const editions = await listUnitCharters(tx.db, [unitId])
   if (editions.some(({state}) => state === 'draft' || state === 'proposed')) throw conflict('audit.problem.draftThere')
   const row = {
     unitId,
@@ -36,18 +36,18 @@ export async function editCharter(tx: Tx, id: string, {text, version}: {text: st
   await charters.change(tx, row, {text}, 'edited')
 }
 
-export async function proposeCharter(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
+export async function proposeCharter(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
   const row = await charters.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   await charters.update(tx, row, {state: 'proposed'})
-  const decisionId = await propose(tx, deps, {matter: charterMatter, subjectId: id, ...input})
+  const decisionId = await submitForApproval(tx, deps, {matter: charterMatter, subjectId: id, ...input})
   charters.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId
 }
 
-export async function charterEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+export async function applyCharterDecision(tx: Tx, id: string, ended: ApprovalResult): Promise<void> {
   const row = await charters.locked(tx, id, null)
-  await charters.change(tx, row, changesOf(ended), ended.state, {after: {day: ended.on}})
+  await charters.change(tx, row, changesAfterDecision(ended), ended.state, {after: {day: ended.on}})
   if (ended.state === 'approved') await supersedeCharters(tx.db, row)
 }
 
@@ -55,7 +55,7 @@ export async function charterEnded(tx: Tx, id: string, ended: Ended): Promise<vo
  * Records the letter that published the charter to all audited agencies.
  * @throws Refusal invalid: the date is before the charter's approval, or in the future
  */
-export async function publishCharter(tx: Tx, id: string, input: Publication): Promise<void> {
+export async function publishCharter(tx: Tx, id: string, input: AuditPublicationInput): Promise<void> {
   const row = await charters.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
   const {publishedOn, publishedLetter} = input
@@ -69,34 +69,34 @@ export async function reviewCharter(tx: Tx, deps: Deps, id: string, input: Chart
   if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
   const {reviewedOn, result, note} = input
   const act = {dateField: 'reviewedOn', day: reviewedOn, fiscalYear: input.fiscalYear}
-  const fiscalYear = await resolveCountedYear(tx, deps, {rule: reviewRule, ownerId: row.unitId}, act)
+  const fiscalYear = await resolveCountedYear(tx, deps, {rule: charterReviewRule, ownerId: row.unitId}, act)
   if (row.approvedOn && reviewedOn < row.approvedOn) throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
-  const {payload} = await reviews.insert(tx, {charterId: id, reviewedOn, fiscalYear, result, note})
+  const {payload} = await charterReviews.insert(tx, {charterId: id, reviewedOn, fiscalYear, result, note})
   const latest = row.reviewedOn && row.reviewedOn > reviewedOn ? row.reviewedOn : reviewedOn
   await charters.change(tx, row, {reviewedOn: latest}, 'reviewed', {...payload, ...(note && {reason: note})})
 }
 
-export const reviewCorrection = reviews.correction({
+export const charterReviewCorrection = charterReviews.correction({
   parent: (tx, id) => charters.lockForUpdate(tx, id, 'propose', null),
   version: 'none',
-  async apply(tx, review, input: Reasoned & Pick<CharterReview, 'reviewedOn' | 'fiscalYear'>, {parent: charter}) {
+  async apply(tx, review, input: ReasonOnlyInput & Pick<CharterReview, 'reviewedOn' | 'fiscalYear'>, {parent: charter}) {
     const {reviewedOn, reason} = input
     const fiscalYear = input.fiscalYear ?? review.fiscalYear
     validateYearlyAct(tx, {dateField: 'reviewedOn', day: reviewedOn, fiscalYear})
     if (charter.approvedOn && reviewedOn < charter.approvedOn)
       throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
-    await reviews.change(tx, review, {reviewedOn, fiscalYear}, 'review-corrected', {unitId: charter.unitId, reason})
-    const [latest] = await reviewsOf(tx.db, charter.id)
+    await charterReviews.change(tx, review, {reviewedOn, fiscalYear}, 'review-corrected', {unitId: charter.unitId, reason})
+    const [latest] = await listCharterReviews(tx.db, charter.id)
     await charters.update(tx, charter, {reviewedOn: latest?.reviewedOn ?? null})
   },
 })
 
-export const reviewWithdrawal = reviews.withdrawal({
+export const charterReviewWithdrawal = charterReviews.withdrawal({
   parent: (tx, id) => charters.lockForUpdate(tx, id, 'propose', null),
   version: 'none',
-  async apply(tx, review, {reason}: Reasoned, {parent: charter}) {
-    const latest = (await reviewsOf(tx.db, charter.id)).find((each) => each.id !== review.id)
+  async apply(tx, review, {reason}: ReasonOnlyInput, {parent: charter}) {
+    const latest = (await listCharterReviews(tx.db, charter.id)).find((each) => each.id !== review.id)
     const {after = {}} = await charters.update(tx, charter, {reviewedOn: latest?.reviewedOn ?? null})
-    await reviews.remove(tx, review, 'review-withdrawn', {unitId: charter.unitId, after, reason})
+    await charterReviews.remove(tx, review, 'review-withdrawn', {unitId: charter.unitId, after, reason})
   },
 })

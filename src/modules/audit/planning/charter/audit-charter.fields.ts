@@ -1,7 +1,7 @@
-import {field, type Versioned} from '#web'
+import {field, type VersionedInput} from '#web'
 import {countedYearField} from '../../yearly-act.ts'
 
-export const textFields = {
+export const charterTextFields = {
   text: field.textarea(60_000, {label: 'audit.charter.text', help: 'audit.charter.textHelp', rows: 24}),
 }
 
@@ -10,13 +10,13 @@ export const publicationFields = {
   publishedOn: field.actDay({label: 'audit.publishedOn'}),
   publishedLetter: field.text(120, {label: 'audit.publishedLetter', help: 'audit.publishedLetterHelp'}),
 }
-export type Publication = Versioned<typeof publicationFields>
+export type AuditPublicationInput = VersionedInput<typeof publicationFields>
 
 /** The fields of the charter's yearly review. */
-export const reviewFields = {
+export const charterReviewFields = {
   reviewedOn: field.actDay({label: 'audit.charter.reviewedOn'}),
   fiscalYear: countedYearField,
   result: field.radios(['fit', 'revise'], 'audit.charter.result', {label: 'audit.charter.review.result'}),
   note: field.textarea(4000, {label: 'audit.charter.review.note', optional: true}),
 }
-export type CharterReview = Versioned<typeof reviewFields>
+export type CharterReview = VersionedInput<typeof charterReviewFields>

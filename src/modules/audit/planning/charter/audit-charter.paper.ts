@@ -1,21 +1,21 @@
 // The memorandum that submits the charter to the governor for approval.
 
 import type {Reader} from '#core'
-import {type ApprovalKind, type ApprovalRequest, nameFreezer, text, whenAmended} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, createNameFreezer, textBlock, planAmendmentStake} from '#services/approvals'
 import {shippedBody} from '#services/documents'
-import {throughDeputy, toGovernor} from '../../approval.ts'
+import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
 import {reopenCharter} from '../../from-paper/decision-withdrawal.actions.ts'
-import {memorandum} from '../../memorandum.ts'
+import {defineAuditMemorandum} from '../../memorandum.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
-import {charterEnded, proposeCharter} from './audit-charter.actions.ts'
-import {charterById, charters, chartersOf} from './audit-charter.store.ts'
+import {applyCharterDecision, proposeCharter} from './audit-charter.actions.ts'
+import {charterById, charters, listUnitCharters} from './audit-charter.store.ts'
 import {charterMatter, charterPath} from './audit-charter.ts'
 
-export const charterSheet = memorandum({
+export const charterMemoTemplate = defineAuditMemorandum({
   matter: charterMatter,
   subject: 'AuditCharter',
   back: charterPath,
-  draw: (db, id) => drawCharter(db, id),
+  draw: (db, id) => buildCharterRequest(db, id),
   async requireProposer(db, {ability}, id) {
     const {unitId, state} = await charters.require(db, ability, id, 'propose')
     return {unitId, isDraft: state === 'draft'}
@@ -26,19 +26,19 @@ export const charterApproval: ApprovalKind = {
   isFromUnitHead: true,
   label: 'audit.charter.one',
   subject: 'AuditCharter',
-  routes: [toGovernor, throughDeputy],
+  routes: [governorApprovalRoute, deputyApprovalRoute],
   href: charterPath,
-  draw: drawCharter,
-  printed: charterSheet,
-  requireAuthor: charterSheet.requireAuthor,
+  draw: buildCharterRequest,
+  printed: charterMemoTemplate,
+  requireAuthor: charterMemoTemplate.requireAuthor,
   async stake(typing, id) {
     const row = await charterById(typing.db, id)
-    const all = row ? await chartersOf(typing.db, [row.unitId]) : []
+    const all = row ? await listUnitCharters(typing.db, [row.unitId]) : []
     const isAmendment = all.some((each) => each.id !== id && each.approvedOn !== null)
-    return whenAmended(typing, {subject: 'AuditCharter', table: 'auditCharter', id}, isAmendment)
+    return planAmendmentStake(typing, {subject: 'AuditCharter', table: 'auditCharter', id}, isAmendment)
   },
   propose: proposeCharter,
-  ended: charterEnded,
+  ended: applyCharterDecision,
   reopen: reopenCharter,
 }
 
@@ -47,10 +47,10 @@ const shipped = `
   {ข้อความของกฎบัตร}
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ`
 
-async function drawCharter(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
+async function buildCharterRequest(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
   const row = await charterById(db, id)
   if (!row) return null
-  const {say, usedNames} = nameFreezer(frozen)
+  const {say, usedNames} = createNameFreezer(frozen)
   const unitName = say(row.unitId, (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
   return {
     unitId: row.unitId,
@@ -61,7 +61,7 @@ async function drawCharter(db: Reader, id: string, frozen?: ApprovalRequest['nam
       kind: charterMatter,
       unitId: row.unitId,
       shipped,
-      required: {ข้อความของกฎบัตร: row.text.split(/\n+/).map((line) => text(line.trim()))},
+      required: {ข้อความของกฎบัตร: row.text.split(/\n+/).map((line) => textBlock(line.trim()))},
       optional: {หน่วยตรวจสอบ: unitName, ฉบับที่: String(row.edition)},
     }),
     names: usedNames,

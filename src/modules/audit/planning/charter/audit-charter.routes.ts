@@ -1,9 +1,9 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
-import {stateBadge} from '#services/approvals'
-import {showIssued} from '#services/documents'
+import {decisionStateBadge} from '#services/approvals'
+import {showIssuedDocument} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
-import {type History, historyModel, timelineFor} from '#services/history'
+import {type RecordTimeline, historyModel, loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
@@ -18,21 +18,21 @@ import {
   type PageReader,
   type Panel,
   pageHead,
-  panelsOf,
-  queryOf,
+  loadRecordPanels,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {draftMenu, stateTones} from '../../approval.ts'
+import {draftMenu, approvalStateTones} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import {recordCharterApproval} from '../../from-paper/approval.actions.ts'
-import {checkPublication, fromPaperPage, publishedFields} from '../../from-paper/approval.fields.ts'
-import {loadOwnUnit} from '../../load-own-unit.ts'
-import {type ApprovalRef, approvalRefs, auditProposal, returnedNotice} from '../../paper-refs.ts'
-import {recordNotes} from '../../signer-notes.ts'
+import {checkPublication, paperApprovalPageText, publishedApprovalFields} from '../../from-paper/approval.fields.ts'
+import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
+import {type ApprovalRef, listApprovalRefs, auditProposalForm, returnedDraftNotice} from '../../paper-refs.ts'
+import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../../tables.ts'
 import {correctedYearField, suggestCountedYear} from '../../yearly-act.ts'
 import {
@@ -41,18 +41,18 @@ import {
   proposeCharter,
   publishCharter,
   reviewCharter,
-  reviewCorrection,
-  reviewWithdrawal,
+  charterReviewCorrection,
+  charterReviewWithdrawal,
 } from './audit-charter.actions.ts'
-import {publicationFields, reviewFields, textFields} from './audit-charter.fields.ts'
-import {charterApproval, charterSheet} from './audit-charter.paper.ts'
-import {charterById, charters, reviewsOf, visibleCharters} from './audit-charter.store.ts'
-import {charterMatter, charterPath, chartersPath, reviewRule} from './audit-charter.ts'
+import {publicationFields, charterReviewFields, charterTextFields} from './audit-charter.fields.ts'
+import {charterApproval, charterMemoTemplate} from './audit-charter.paper.ts'
+import {charterById, charters, listCharterReviews, visibleCharters} from './audit-charter.store.ts'
+import {charterMatter, charterPath, chartersPath, charterReviewRule} from './audit-charter.ts'
 
-const nameOf = ({edition}: AuditCharterTable, t: Translate) => t('audit.charter.edition', {edition})
+const formatEditionName = ({edition}: AuditCharterTable, t: Translate) => t('audit.charter.edition', {edition})
 
-const badgeOf = ({state}: AuditCharterTable, t: Translate) => ({
-  tone: stateTones[state],
+const charterBadge = ({state}: AuditCharterTable, t: Translate) => ({
+  tone: approvalStateTones[state],
   label: t(`audit.state.${state}`),
 })
 
@@ -72,8 +72,8 @@ function chartersPage(rows: AuditCharterTable[], {ability, lang, t}: PageReader)
     rows.map((row) => ({
       id: row.id,
       href: charterPath(row.id),
-      name: nameOf(row, t),
-      badge: badgeOf(row, t),
+      name: formatEditionName(row, t),
+      badge: charterBadge(row, t),
       approvedOn: row.approvedOn ? formatDay(row.approvedOn, lang, 'short') : null,
       publishedOn: row.publishedOn ? formatDay(row.publishedOn, lang, 'short') : null,
       reviewedOn: row.reviewedOn ? formatDay(row.reviewedOn, lang, 'short') : null,
@@ -93,7 +93,7 @@ type AuditCharterPageData = {
   reviews: AuditCharterReviewTable[]
   papers: ApprovalRef[]
   panels: Panel[]
-  history: History
+  history: RecordTimeline
 }
 
 function charterPage({row, reviews, papers, panels, history}: AuditCharterPageData, {ability, lang, t}: PageReader) {
@@ -102,8 +102,8 @@ function charterPage({row, reviews, papers, panels, history}: AuditCharterPageDa
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   const approved = row.state === 'approved'
   return {
-    ...pageHead(nameOf(row, t), {label: t('audit.charter.one'), href: chartersPath}),
-    badge: badgeOf(row, t),
+    ...pageHead(formatEditionName(row, t), {label: t('audit.charter.one'), href: chartersPath}),
+    badge: charterBadge(row, t),
     paragraphs: row.text.split(/\n{2,}/),
     facts: [
       fact(t('audit.approvedOn'), day(row.approvedOn)),
@@ -126,14 +126,14 @@ function charterPage({row, reviews, papers, panels, history}: AuditCharterPageDa
       correction: may('propose') ? `${path}/reviews/${id}/edit` : null,
       mistake: may('propose') ? `${path}/reviews/${id}/mistake` : null,
     })),
-    returned: returnedNotice(papers, row.state === 'draft', t),
-    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
+    returned: returnedDraftNotice(papers, row.state === 'draft', t),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)})),
     panels,
     ...historyModel(history),
   }
 }
 
-const one = `${chartersPath}/:id`
+const charterRoute = `${chartersPath}/:id`
 
 const group = {messages: 'audit.charter', keyOf: (name: string) => `audit.charter.${name}`}
 const listCrumb = (t: Translate) => ({label: t('audit.charter.one'), href: chartersPath})
@@ -147,31 +147,31 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   formGroup<string>(router, deps, {...group, above: (_, t) => [listCrumb(t)]})('new', {
     path: `${chartersPath}/new`,
     postTo: chartersPath,
-    load: loadOwnUnit(deps, 'draft', 'AuditCharter'),
-    fields: textFields,
+    load: loadOwnAuditUnitId(deps, 'draft', 'AuditCharter'),
+    fields: charterTextFields,
     values: async (_, ctx) => (await visibleCharters(deps.db, ctx.state.caller.ability))[0],
     run: (tx, unitId, input) => draftCharter(tx, unitId, input),
     redirect: charterPath,
     flash: 'audit.said.drafted',
     created: true,
   })
-  router.get(one, (ctx) => showCharter(ctx, deps))
-  router.get(`${one}/print`, async (ctx) => {
+  router.get(charterRoute, (ctx) => showCharter(ctx, deps))
+  router.get(`${charterRoute}/print`, async (ctx) => {
     const {id, approvedOn} = await loadById(deps, charters, 'read')(ctx)
     const drafting = approvedOn === null
-    const since = drafting ? await recordNotes(ctx, deps, 'AuditCharter', id) : []
-    await showIssued(ctx, deps, charterSheet, id, {drafting, since})
+    const since = drafting ? await loadRecordWarningNotes(ctx, deps, 'AuditCharter', id) : []
+    await showIssuedDocument(ctx, deps, charterMemoTemplate, id, {drafting, since})
   })
   const form = formGroup<AuditCharterTable>(router, deps, {
     ...group,
     load: loadById(deps, charters, 'propose'),
-    above: (row, t) => [listCrumb(t), {label: nameOf(row, t), href: charterPath(row.id)}],
+    above: (row, t) => [listCrumb(t), {label: formatEditionName(row, t), href: charterPath(row.id)}],
   })
   form('edit', {
-    path: `${one}/edit`,
-    postTo: one,
+    path: `${charterRoute}/edit`,
+    postTo: charterRoute,
     load: loadById(deps, charters, 'draft'),
-    fields: textFields,
+    fields: charterTextFields,
     merges: true,
     values: (row) => row,
     version: (row) => row.version,
@@ -179,33 +179,33 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     flash: 'audit.said.edited',
   })
   form('publication', {
-    path: `${one}/publication`,
+    path: `${charterRoute}/publication`,
     fields: publicationFields,
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => publishCharter(tx, id, {...input, version}),
     flash: 'audit.said.published',
   })
   form('review', {
-    path: `${one}/review`,
-    fields: reviewFields,
-    suggest: ({unitId}, ctx) => suggestCountedYear(deps, {rule: reviewRule, ownerId: unitId}, queryOf(ctx)),
+    path: `${charterRoute}/review`,
+    fields: charterReviewFields,
+    suggest: ({unitId}, ctx) => suggestCountedYear(deps, {rule: charterReviewRule, ownerId: unitId}, parseQueryParams(ctx)),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => reviewCharter(tx, deps, id, {...input, version}),
     flash: 'audit.said.reviewed',
   })
   const proposable = loadById(deps, charters, 'propose')
-  const loadReview = loadEntry(deps, proposable, reviewsOf, 'review')
+  const loadReview = loadEntry(deps, proposable, listCharterReviews, 'review')
   form('correctReview', {
-    path: `${one}/reviews/:review/edit`,
+    path: `${charterRoute}/reviews/:review/edit`,
     load: loadReview,
-    ...correctionForm(deps, reviewCorrection),
-    fields: {reviewedOn: reviewFields.reviewedOn, fiscalYear: correctedYearField, reason: correctionReason},
+    ...correctionForm(deps, charterReviewCorrection),
+    fields: {reviewedOn: charterReviewFields.reviewedOn, fiscalYear: correctedYearField, reason: correctionReason},
     wording: 'audit.yearlyAct.correction',
   })
   form('withdrawal', {
-    path: `${one}/reviews/:review/mistake`,
+    path: `${charterRoute}/reviews/:review/mistake`,
     load: loadReview,
-    ...withdrawalForm(deps, reviewWithdrawal),
+    ...withdrawalForm(deps, charterReviewWithdrawal),
     wording: 'auditCorrection.withdrawal',
     lead: ({entry}, t) => ({
       what: t('auditCorrection.dated', {what: t(`audit.charter.result.${entry.result}`), day: entry.reviewedOn}),
@@ -216,26 +216,26 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     },
   })
   form('fromPaper', {
-    path: `${one}/from-paper`,
+    path: `${charterRoute}/from-paper`,
     requireOpen: requireDraft,
-    fields: publishedFields,
+    fields: publishedApprovalFields,
     widgets: offerSigners(deps, `${charterMatter}-approved`),
     version: (row) => row.version,
-    page: fromPaperPage,
+    page: paperApprovalPageText,
     check: checkPublication,
     run: (tx, {id}, input, {version}) => recordCharterApproval(tx, deps, id, {...input, version}),
     flash: 'auditPaper.approval.said',
   })
   form('proposal', {
-    path: `${one}/proposal`,
+    path: `${charterRoute}/proposal`,
     requireOpen: requireDraft,
-    ...auditProposal<AuditCharterTable>(charterApproval, charterSheet.name, nameOf),
+    ...auditProposalForm<AuditCharterTable>(charterApproval, charterMemoTemplate.name, formatEditionName),
     view: 'audit/proposal',
     model: async ({id, state}, {page}, ctx) => ({
       ...(await page()),
-      returned: returnedNotice(await approvalRefs(deps.db, 'AuditCharter', id), state === 'draft', translatorFor(ctx)),
+      returned: returnedDraftNotice(await listApprovalRefs(deps.db, 'AuditCharter', id), state === 'draft', translatorFor(ctx)),
       against: null,
-      panels: await panelsOf(deps, ctx.state.caller, {subject: 'AuditCharter', id}, ctx.state.lang),
+      panels: await loadRecordPanels(deps, ctx.state.caller, {subject: 'AuditCharter', id}, ctx.state.lang),
     }),
     run: (tx, {id}, input) => proposeCharter(tx, deps, id, input),
     flash: 'audit.said.proposed',
@@ -246,7 +246,7 @@ async function loadCharters(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'AuditCharter')) throw notFound()
   const rows = await visibleCharters(deps.db, ability)
-  return chartersPage(rows, readerOf(ctx, deps))
+  return chartersPage(rows, getPageReader(ctx, deps))
 }
 
 async function showCharter(ctx: Ctx, deps: Deps): Promise<void> {
@@ -255,10 +255,10 @@ async function showCharter(ctx: Ctx, deps: Deps): Promise<void> {
   const inspects = can(caller.ability, 'inspect', 'AuditCharter', row)
   const data = {
     row,
-    reviews: inspects ? await reviewsOf(deps.db, row.id) : [],
-    papers: inspects ? await approvalRefs(deps.db, 'AuditCharter', row.id) : [],
-    panels: inspects ? await panelsOf(deps, caller, {subject: 'AuditCharter', id: row.id}, lang) : [],
-    history: await timelineFor(deps, caller, 'AuditCharter', row.id, lang),
+    reviews: inspects ? await listCharterReviews(deps.db, row.id) : [],
+    papers: inspects ? await listApprovalRefs(deps.db, 'AuditCharter', row.id) : [],
+    panels: inspects ? await loadRecordPanels(deps, caller, {subject: 'AuditCharter', id: row.id}, lang) : [],
+    history: await loadTimeline(deps, caller, 'AuditCharter', row.id, lang),
   }
-  show(ctx, deps, 'audit/charter/show', charterPage(data, readerOf(ctx, deps)))
+  show(ctx, deps, 'audit/charter/show', charterPage(data, getPageReader(ctx, deps)))
 }

@@ -1,5 +1,5 @@
-import {type Ability, type Batch, entity, namesFrom, type Reader, rowById, type Writer, withEvents} from '#core'
-import {decided} from '../../approval.ts'
+import {type Ability, type RecordBatch, entity, buildNameLookup, type Reader, rowById, type Writer, withEvents} from '#core'
+import {auditDecisionColumns} from '../../approval.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../../tables.ts'
 import {charterPath} from './audit-charter.ts'
 
@@ -9,14 +9,14 @@ export const charters = entity('auditCharter', {
   ...eventOptions,
   // The history needs `inspect`, so that readers of the published charter do not see its drafts.
   historyReadBy: 'inspect',
-  name: namesFrom('auditCharter', ({edition}) => `กฎบัตรการตรวจสอบภายใน ฉบับที่ ${edition}`),
+  name: buildNameLookup('auditCharter', ({edition}) => `กฎบัตรการตรวจสอบภายใน ฉบับที่ ${edition}`),
   page: {label: 'audit.record.charter', table: 'audit_charter', href: charterPath},
   as: {text: 'length'},
   long: ['text'],
-  unlogged: decided,
+  unlogged: auditDecisionColumns,
 })
 
-export const reviews = withEvents('auditCharterReview', {
+export const charterReviews = withEvents('auditCharterReview', {
   ...eventOptions,
   of: 'charterId',
   own: ['recordedAt', 'recordedByName'],
@@ -32,10 +32,10 @@ export const visibleCharters = (db: Reader, ability: Ability): Promise<AuditChar
 export const charterById = (db: Reader, id: string) => rowById(db, 'auditCharter', id)
 
 /** Lists all charter editions of these audit units, latest first. */
-export const chartersOf = (db: Reader, unitIds: string[]): Promise<AuditCharterTable[]> =>
+export const listUnitCharters = (db: Reader, unitIds: string[]): Promise<AuditCharterTable[]> =>
   db.selectFrom('auditCharter').selectAll().where('unitId', 'in', unitIds).orderBy('edition', 'desc').execute()
 
-export const reviewsOf = (db: Reader, charterId: string): Promise<AuditCharterReviewTable[]> =>
+export const listCharterReviews = (db: Reader, charterId: string): Promise<AuditCharterReviewTable[]> =>
   db
     .selectFrom('auditCharterReview')
     .selectAll()
@@ -48,7 +48,7 @@ export const reviewsOf = (db: Reader, charterId: string): Promise<AuditCharterRe
  * Lists a unit's charter editions joined with their reviews, one row per review. `requestId` is the edition's pending
  * approval request, if any.
  */
-export const editionsWithReviews = (db: Reader, unitId: string) =>
+export const listChartersWithReviews = (db: Reader, unitId: string) =>
   db
     .selectFrom('auditCharter')
     .leftJoin('auditCharterReview as review', 'review.charterId', 'auditCharter.id')
@@ -66,12 +66,12 @@ export const editionsWithReviews = (db: Reader, unitId: string) =>
     .where('auditCharter.unitId', '=', unitId)
     .execute()
 
-export type EditionWithReview = Awaited<ReturnType<typeof editionsWithReviews>>[number]
+export type CharterWithReview = Awaited<ReturnType<typeof listChartersWithReviews>>[number]
 
 type CharterAct = {id: string; reviewId: string | null; day: string | null; forYear: number | null}
 
 /** Lists the acts that count as a yearly review: the approval of each edition, and every review. */
-export const charterActs = (rows: readonly EditionWithReview[]): CharterAct[] => [
+export const listCharterReviewActs = (rows: readonly CharterWithReview[]): CharterAct[] => [
   ...new Map(rows.map(({id, approvedOn}) => [id, {id, reviewId: null, day: approvedOn, forYear: null}])).values(),
   ...rows.map(({id, reviewId, reviewedOn, fiscalYear}) => ({id, reviewId, day: reviewedOn, forYear: fiscalYear})),
 ]
@@ -90,7 +90,7 @@ export const supersedeCharters = (db: Writer, {id, unitId}: AuditCharterTable) =
  * Loads a batch of charters for a compliance check: each audit unit's charter in force, or else its latest edition. The
  * batch is selected by ID or as the next page after an ID.
  */
-export async function chartersToJudge(db: Reader, which: Batch): Promise<(AuditCharterTable & {unitName: string})[]> {
+export async function loadCharterBatch(db: Reader, which: RecordBatch): Promise<(AuditCharterTable & {unitName: string})[]> {
   const rows = await db
     .selectFrom('auditCharter')
     .innerJoin('unit', 'unit.id', 'auditCharter.unitId')

@@ -1,7 +1,7 @@
 import type {RuleSubject, Subject} from '#core/rules'
 import {approverKeys, approvers} from '../../approver.ts'
-import {chartersToJudge} from './audit-charter.store.ts'
-import {charterForm} from './resolving-forms.ts'
+import {loadCharterBatch} from './audit-charter.store.ts'
+import {charterResolvingForm} from './resolving-forms.ts'
 
 const auditCharter: Subject = {
   name: 'audit-charter',
@@ -35,7 +35,7 @@ export const charterRuleSubject: RuleSubject = {
   record: 'AuditCharter',
   keeper: 'chief-auditor',
   async facts({db}, which) {
-    const rows = await chartersToJudge(db, which)
+    const rows = await loadCharterBatch(db, which)
     return rows.map(({id, unitId, unitName, edition, approvedOn, approvedBy, publishedOn, reviewedOn}) => ({
       id,
       unitId,
@@ -43,5 +43,5 @@ export const charterRuleSubject: RuleSubject = {
       facts: {approvedOn, approvedBy, publishedToAuditeesOn: publishedOn, reviewedOn},
     }))
   },
-  mend: charterForm,
+  mend: charterResolvingForm,
 }

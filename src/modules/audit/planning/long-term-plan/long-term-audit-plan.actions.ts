@@ -1,28 +1,28 @@
 import {assertUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, orNotFound, Refusal} from '#lib'
-import {type Ended, isBeingCorrected, propose, type Routing} from '#services/approvals'
-import {agencies} from '../../agencies.ts'
-import {changesOf} from '../../approval.ts'
-import {toItems} from '../../set-up.ts'
+import {type ApprovalResult, isBeingCorrected, submitForApproval, type ApprovalRouting} from '#services/approvals'
+import {listAuditableAgencies} from '../../agencies.ts'
+import {changesAfterDecision} from '../../approval.ts'
+import {planItemsRemedy} from '../../set-up.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
 import {visibleAuditable} from '../universe/auditable.store.ts'
-import {agencyProblems} from '../universe/subject-choice.ts'
+import {validateAuditableAgency} from '../universe/subject-choice.ts'
 import type {LongTermItemInput, LongTermPlanInput} from './long-term-audit-plan.fields.ts'
-import {lockedLongTermPlans, longTermPlans, supersedeLongTermPlans} from './long-term-audit-plan.store.ts'
+import {lockLongTermPlans, longTermPlans, supersedeLongTermPlans} from './long-term-audit-plan.store.ts'
 import {
-  inForceFrom,
-  itemYears,
+  findApprovedPlanStartingIn,
+  parseLongTermItemYears,
   longTermMatter,
   longTermPlanPath,
-  overlappingPlan,
-  type Span,
-  whyNotProposed,
-  yearsOf,
+  findOverlappingPlan,
+  type FiscalYearRange,
+  findLongTermSubmissionProblem,
+  listLongTermPlanYears,
 } from './long-term-audit-plan.ts'
-import {items, itemsOf} from './long-term-item.store.ts'
+import {longTermPlanItems, listLongTermItems} from './long-term-item.store.ts'
 
-const draftOf = (unitId: string, {fromYear, toYear, strategy}: LongTermPlanInput, plans: LongTermAuditPlanTable[]) => ({
+const buildDraftRow = (unitId: string, {fromYear, toYear, strategy}: LongTermPlanInput, plans: LongTermAuditPlanTable[]) => ({
   unitId,
   fromYear,
   toYear,
@@ -34,7 +34,7 @@ const draftOf = (unitId: string, {fromYear, toYear, strategy}: LongTermPlanInput
 const nextEdition = (plans: LongTermAuditPlanTable[], fromYear: number): number =>
   Math.max(0, ...plans.filter((plan) => plan.fromYear === fromYear).map(({edition}) => edition)) + 1
 
-const takenBy = ({fromYear, toYear, state}: LongTermAuditPlanTable) => ({
+const yearsOverlapMessage = ({fromYear, toYear, state}: LongTermAuditPlanTable) => ({
   key: 'audit.longTerm.problem.yearsTaken',
   values: {from: fromYear, to: toYear, state},
 })
@@ -47,17 +47,17 @@ export async function draftLongTermPlan(tx: Tx, unitId: string, input: LongTermP
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('draft', 'LongTermAuditPlan', {unitId})
-  const plans = await lockedLongTermPlans(tx.db, unitId)
-  const taken = overlappingPlan(plans, input, [])
-  if (taken) throw invalidField('fromYear', takenBy(taken).key, takenBy(taken).values)
-  return longTermPlans.add(tx, 'draft', draftOf(unitId, input, plans), 'drafted')
+  const plans = await lockLongTermPlans(tx.db, unitId)
+  const overlapping = findOverlappingPlan(plans, input, [])
+  if (overlapping) throw invalidField('fromYear', yearsOverlapMessage(overlapping).key, yearsOverlapMessage(overlapping).values)
+  return longTermPlans.add(tx, 'draft', buildDraftRow(unitId, input, plans), 'drafted')
 }
 
 /**
  * Locks a draft long-term plan and checks the permission for `action`.
  * @throws Refusal not-found, forbidden; conflict: the plan is not a draft, or has changed meanwhile
  */
-export async function longTermPlanFor(
+export async function lockDraftLongTermPlan(
   tx: Tx,
   id: string,
   action: 'draft' | 'propose',
@@ -76,24 +76,24 @@ export async function longTermPlanFor(
  */
 export async function editLongTermPlan(tx: Tx, id: string, input: LongTermPlanInput & {version: number}) {
   const seen = orNotFound(await longTermPlans.one(tx.db, tx.ability, id))
-  const plans = await lockedLongTermPlans(tx.db, seen.unitId)
-  const row = await longTermPlanFor(tx, id, 'draft', input.version)
+  const plans = await lockLongTermPlans(tx.db, seen.unitId)
+  const row = await lockDraftLongTermPlan(tx, id, 'draft', input.version)
   const {fromYear, toYear, strategy} = input
-  const inForce = inForceFrom(plans, row.fromYear)
+  const inForce = findApprovedPlanStartingIn(plans, row.fromYear)
   if (inForce && fromYear !== row.fromYear)
     throw invalidField('fromYear', 'audit.longTerm.problem.sameStart', {year: row.fromYear})
-  const taken = overlappingPlan(plans, input, inForce ? [id, inForce.id] : [id])
-  if (taken) throw invalidField(inForce ? 'toYear' : 'fromYear', takenBy(taken).key, takenBy(taken).values)
+  const overlapping = findOverlappingPlan(plans, input, inForce ? [id, inForce.id] : [id])
+  if (overlapping) throw invalidField(inForce ? 'toYear' : 'fromYear', yearsOverlapMessage(overlapping).key, yearsOverlapMessage(overlapping).values)
   await assertItemsFit(tx, id, input)
   const edition = fromYear === row.fromYear ? row.edition : nextEdition(plans, fromYear)
   await longTermPlans.change(tx, row, {fromYear, toYear, strategy, edition}, 'edited')
 }
 
 /** Asserts that all items of the plan fall within its new range of years. */
-async function assertItemsFit(tx: Tx, id: string, span: Span): Promise<void> {
-  const years = new Set(yearsOf(span))
-  const outside = (await itemsOf(tx.db, id)).flatMap((item) =>
-    itemYears(item)
+async function assertItemsFit(tx: Tx, id: string, span: FiscalYearRange): Promise<void> {
+  const years = new Set(listLongTermPlanYears(span))
+  const outside = (await listLongTermItems(tx.db, id)).flatMap((item) =>
+    parseLongTermItemYears(item)
       .filter((year) => !years.has(year))
       .map((year) => ({year, what: item.what})),
   )
@@ -108,19 +108,19 @@ async function assertItemsFit(tx: Tx, id: string, span: Span): Promise<void> {
  * approved. A rejected edition can also be copied, so that its work is not lost.
  * @throws Refusal conflict: the edition is neither approved nor rejected, or another plan covers its years
  */
-export async function nextLongTermEdition(tx: Tx, id: string): Promise<string> {
+export async function draftNextLongTermEdition(tx: Tx, id: string): Promise<string> {
   const seen = orNotFound(await longTermPlans.one(tx.db, tx.ability, id))
   tx.require('draft', 'LongTermAuditPlan', seen)
-  const plans = await lockedLongTermPlans(tx.db, seen.unitId)
+  const plans = await lockLongTermPlans(tx.db, seen.unitId)
   const from = plans.find((plan) => plan.id === id)
   if (!from || (from.state !== 'approved' && from.state !== 'rejected')) throw conflict('audit.longTerm.problem.noNext')
-  const inForce = inForceFrom(plans, from.fromYear)
-  const taken = overlappingPlan(plans, from, inForce ? [inForce.id] : [])
-  if (taken) throw new Refusal('conflict', takenBy(taken))
-  const copied = await itemsOf(tx.db, id)
-  const next = draftOf(from.unitId, from, plans)
+  const inForce = findApprovedPlanStartingIn(plans, from.fromYear)
+  const overlapping = findOverlappingPlan(plans, from, inForce ? [inForce.id] : [])
+  if (overlapping) throw new Refusal('conflict', yearsOverlapMessage(overlapping))
+  const copied = await listLongTermItems(tx.db, id)
+  const next = buildDraftRow(from.unitId, from, plans)
   const planId = await longTermPlans.add(tx, 'draft', next, 'edition-begun', {after: {copiedItems: copied.length}})
-  await items.insertAll(
+  await longTermPlanItems.insertAll(
     tx,
     copied.map(({position, what, agencyId, auditableId, kind, years, why}) => ({
       planId,
@@ -140,20 +140,20 @@ export async function nextLongTermEdition(tx: Tx, id: string): Promise<string> {
  * Submits a long-term plan to the governor.
  * @throws Refusal conflict: the plan is not a draft, has no items, or has items of closed agencies
  */
-export async function proposeLongTermPlan(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
-  const row = await longTermPlanFor(tx, id, 'propose')
-  const why = whyNotProposed(await itemsOf(tx.db, id))
-  if (why) throw new Refusal('conflict', why, [], toItems(longTermPlanPath(id)))
+export async function proposeLongTermPlan(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
+  const row = await lockDraftLongTermPlan(tx, id, 'propose')
+  const why = findLongTermSubmissionProblem(await listLongTermItems(tx.db, id))
+  if (why) throw new Refusal('conflict', why, [], planItemsRemedy(longTermPlanPath(id)))
   await longTermPlans.update(tx, row, {state: 'proposed'})
-  const decisionId = await propose(tx, deps, {matter: longTermMatter, subjectId: id, ...input})
+  const decisionId = await submitForApproval(tx, deps, {matter: longTermMatter, subjectId: id, ...input})
   longTermPlans.tell(tx, row, 'proposed', {after: {edition: row.edition}})
   return decisionId
 }
 
-export async function longTermPlanEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+export async function applyLongTermPlanDecision(tx: Tx, id: string, ended: ApprovalResult): Promise<void> {
   const row = await longTermPlans.locked(tx, id, null)
   const payload = {after: {day: ended.on}, ...(ended.words && {reason: ended.words})}
-  await longTermPlans.change(tx, row, changesOf(ended), ended.state, payload)
+  await longTermPlans.change(tx, row, changesAfterDecision(ended), ended.state, payload)
   if (ended.state === 'approved') await supersedeLongTermPlans(tx.db, row)
 }
 
@@ -161,25 +161,25 @@ export async function longTermPlanEnded(tx: Tx, id: string, ended: Ended): Promi
  * Validates a long-term plan item. Its years must be within the plan. Its agency must be open and not the audit unit
  * itself, unless the agency is unchanged.
  */
-async function check(
+async function validateItem(
   tx: Tx,
   plan: LongTermAuditPlanTable,
   {agencyId, auditableId, years}: LongTermItemInput,
-  was: string | null,
+  previousAgencyId: string | null,
 ) {
-  const within = yearsOf(plan)
+  const within = listLongTermPlanYears(plan)
   if (years.some((year) => !within.includes(year))) throw invalidField('years', 'form.choiceUnknown')
-  const thing = auditableId === null ? undefined : await visibleAuditable(tx.db, tx.ability, auditableId)
-  if (auditableId !== null && thing?.unitId !== plan.unitId) throw invalidField('auditableId', 'form.choiceUnknown')
-  const problems = agencyProblems(thing, agencyId)
+  const auditable = auditableId === null ? undefined : await visibleAuditable(tx.db, tx.ability, auditableId)
+  if (auditableId !== null && auditable?.unitId !== plan.unitId) throw invalidField('auditableId', 'form.choiceUnknown')
+  const problems = validateAuditableAgency(auditable, agencyId)
   if (problems.length > 0) throw invalid(problems)
-  if (agencyId === was) return
-  const agency = (await agencies(tx.db)).find(({id}) => id === agencyId)
+  if (agencyId === previousAgencyId) return
+  const agency = (await listAuditableAgencies(tx.db)).find(({id}) => id === agencyId)
   if (!agency || agencyId === plan.unitId) throw invalidField('agencyId', 'form.choiceUnknown')
   if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.longTerm.problem.closedAgency')
 }
 
-const columnsOf = ({what, agencyId, auditableId, kind, years, why}: LongTermItemInput) => ({
+const toItemColumns = ({what, agencyId, auditableId, kind, years, why}: LongTermItemInput) => ({
   what,
   agencyId,
   auditableId,
@@ -193,19 +193,19 @@ const columnsOf = ({what, agencyId, auditableId, kind, years, why}: LongTermItem
  * @throws Refusal not-found, forbidden; conflict: the plan is not a draft; invalid at `agencyId` or `years`
  */
 export async function addLongTermItem(tx: Tx, planId: string, input: LongTermItemInput): Promise<string> {
-  const plan = await longTermPlanFor(tx, planId, 'draft')
-  await check(tx, plan, input, null)
-  const position = Math.max(0, ...(await itemsOf(tx.db, planId)).map((item) => item.position)) + 1
-  return items.add(tx, {planId, position, ...columnsOf(input)}, 'item-added', {unitId: plan.unitId})
+  const plan = await lockDraftLongTermPlan(tx, planId, 'draft')
+  await validateItem(tx, plan, input, null)
+  const position = Math.max(0, ...(await listLongTermItems(tx.db, planId)).map((item) => item.position)) + 1
+  return longTermPlanItems.add(tx, {planId, position, ...toItemColumns(input)}, 'item-added', {unitId: plan.unitId})
 }
 
 /**
  * Locks a draft long-term plan and one of its items.
  * @throws Refusal not-found, forbidden; conflict: the plan is not a draft, or the item has changed meanwhile
  */
-async function itemOf(tx: Tx, planId: string, id: string, version: number | null) {
-  const plan = await longTermPlanFor(tx, planId, 'draft')
-  return {plan, row: await items.locked(tx, id, version, {planId})}
+async function lockDraftItem(tx: Tx, planId: string, id: string, version: number | null) {
+  const plan = await lockDraftLongTermPlan(tx, planId, 'draft')
+  return {plan, row: await longTermPlanItems.locked(tx, id, version, {planId})}
 }
 
 export async function changeLongTermItem(
@@ -214,13 +214,13 @@ export async function changeLongTermItem(
   id: string,
   {version, ...input}: LongTermItemInput & {version: number},
 ): Promise<void> {
-  const {plan, row} = await itemOf(tx, planId, id, version)
-  await check(tx, plan, input, row.agencyId)
-  await items.change(tx, row, columnsOf(input), 'item-changed', {unitId: plan.unitId})
+  const {plan, row} = await lockDraftItem(tx, planId, id, version)
+  await validateItem(tx, plan, input, row.agencyId)
+  await longTermPlanItems.change(tx, row, toItemColumns(input), 'item-changed', {unitId: plan.unitId})
 }
 
-export const longTermItemWithdrawal = items.withdrawal({
-  parent: (tx, id) => longTermPlanFor(tx, id, 'draft'),
+export const longTermItemWithdrawal = longTermPlanItems.withdrawal({
+  parent: (tx, id) => lockDraftLongTermPlan(tx, id, 'draft'),
   version: 'none',
-  apply: (tx, row, _, {parent: {unitId}}) => items.remove(tx, row, 'item-removed', {unitId}),
+  apply: (tx, row, _, {parent: {unitId}}) => longTermPlanItems.remove(tx, row, 'item-removed', {unitId}),
 })

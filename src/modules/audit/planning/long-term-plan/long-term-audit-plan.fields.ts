@@ -3,8 +3,8 @@ import {field, type Input, plainOptions} from '#web'
 import {choices, problemAt, wholeNumber} from '#web/fields'
 import {auditKinds} from '../../audit-kind.ts'
 
-const fewestYears = 3
-const mostYears = 5
+const minYears = 3
+const maxYears = 5
 
 /** Builds a field for a fiscal year in the Buddhist Era. A year of another era is rejected with an explanation. */
 const fiscalYear = (name: string) =>
@@ -13,21 +13,21 @@ const fiscalYear = (name: string) =>
     wholeNumber(0, 9999).refine((year) => year >= 2500 && year <= 2700, 'audit.longTerm.problem.year'),
   )
 
-export const planFields = {
+export const longTermPlanFields = {
   fromYear: fiscalYear('fromYear'),
   toYear: fiscalYear('toYear'),
   strategy: field.textarea(20_000, {label: 'audit.longTerm.strategy', help: 'audit.longTerm.strategyHelp', rows: 14}),
 }
-export type LongTermPlanInput = Input<typeof planFields>
+export type LongTermPlanInput = Input<typeof longTermPlanFields>
 
-export function checkSpan({fromYear, toYear}: Partial<LongTermPlanInput>): Problem[] {
+export function validateLongTermSpan({fromYear, toYear}: Partial<LongTermPlanInput>): Problem[] {
   if (fromYear === undefined || toYear === undefined) return []
   const years = toYear - fromYear + 1
-  return years < fewestYears || years > mostYears ? [problemAt('toYear', 'audit.longTerm.problem.span')] : []
+  return years < minYears || years > maxYears ? [problemAt('toYear', 'audit.longTerm.problem.span')] : []
 }
 
 /** Builds the checkboxes for the years in which an item is audited. At least one year is required. */
-export const yearsField = (years: readonly string[]) =>
+export const longTermYearsField = (years: readonly string[]) =>
   field.custom(
     {kind: 'checkboxes', label: 'audit.longTerm.item.years', options: plainOptions(years)},
     choices(years)
@@ -35,12 +35,12 @@ export const yearsField = (years: readonly string[]) =>
       .transform((chosen) => [...new Set(chosen)].map(Number).sort((a, b) => a - b)),
   )
 
-export const itemFields = {
+export const longTermItemFields = {
   auditableId: field.reference({optional: true}),
   what: field.text(255, {label: 'audit.longTerm.item.what', help: 'audit.longTerm.item.whatHelp'}),
   agencyId: field.reference({label: 'audit.longTerm.item.agency'}),
   kind: field.select(auditKinds, 'audit.kind', {label: 'audit.longTerm.item.kind'}),
-  years: yearsField([]),
+  years: longTermYearsField([]),
   why: field.textarea(2000, {label: 'audit.longTerm.item.why', help: 'audit.longTerm.item.whyHelp', optional: true}),
 }
-export type LongTermItemInput = Input<typeof itemFields>
+export type LongTermItemInput = Input<typeof longTermItemFields>

@@ -1,24 +1,24 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
-import {stateBadge} from '#services/approvals'
-import {type History, historyModel} from '#services/history'
+import {decisionStateBadge} from '#services/approvals'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {plainList} from '#services/lists'
 import {formatDay, formatNumber} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
-import {draftMenu, stateTones} from '../../approval.ts'
+import {draftMenu, approvalStateTones} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
-import {type ApprovalRef, returnedNotice} from '../../paper-refs.ts'
+import {type ApprovalRef, returnedDraftNotice} from '../../paper-refs.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
-import {type TrackRecord, trackText} from '../universe/track-record.ts'
+import {type TrackRecord, formatTrackRecord} from '../universe/track-record.ts'
 import {visibleLongTermPlans} from './long-term-audit-plan.store.ts'
 import {
-  isLive,
-  itemPath,
-  itemYears,
+  isLongTermPlanActive,
+  longTermItemPath,
+  parseLongTermItemYears,
   longTermPlanPath,
   longTermPlansPath,
-  orphaned,
-  whyNotProposed,
-  yearsOf,
+  filterClosedAgencyItems,
+  findLongTermSubmissionProblem,
+  listLongTermPlanYears,
 } from './long-term-audit-plan.ts'
 import type {LongTermItem} from './long-term-item.store.ts'
 
@@ -27,9 +27,9 @@ import type {LongTermItem} from './long-term-item.store.ts'
 type TrackedItem = LongTermItem & {track: TrackRecord | null}
 
 /** Builds the table of a plan's items by fiscal year. `marks` and `totals` are in the order of `years`. */
-function matrixOf(row: LongTermAuditPlanTable, items: readonly TrackedItem[], drafts: boolean, t: Translate) {
-  const years = yearsOf(row)
-  const rows = items.map((item) => rowOf(item, years, drafts, t))
+function buildYearMatrix(row: LongTermAuditPlanTable, items: readonly TrackedItem[], drafts: boolean, t: Translate) {
+  const years = listLongTermPlanYears(row)
+  const rows = items.map((item) => buildMatrixRow(item, years, drafts, t))
   return {
     years,
     rows,
@@ -38,8 +38,8 @@ function matrixOf(row: LongTermAuditPlanTable, items: readonly TrackedItem[], dr
   }
 }
 
-function rowOf(item: TrackedItem, years: readonly number[], drafts: boolean, t: Translate) {
-  const planned = new Set(itemYears(item))
+function buildMatrixRow(item: TrackedItem, years: readonly number[], drafts: boolean, t: Translate) {
+  const planned = new Set(parseLongTermItemYears(item))
   return {
     id: item.id,
     what: item.what,
@@ -47,19 +47,19 @@ function rowOf(item: TrackedItem, years: readonly number[], drafts: boolean, t: 
     closed: item.agencyClosedOn === null ? null : {tone: 'attention', label: t('audit.longTerm.closed')},
     kind: t(`audit.kind.${item.kind}`),
     why: item.why,
-    track: item.track && trackText(item.track, t),
+    track: item.track && formatTrackRecord(item.track, t),
     marks: years.map((year) => ({year, planned: planned.has(year)})),
-    edit: drafts ? `${itemPath(item.planId, item.id)}/edit` : null,
+    edit: drafts ? `${longTermItemPath(item.planId, item.id)}/edit` : null,
   }
 }
 
-export const longTermName = ({fromYear, toYear}: LongTermAuditPlanTable, t: Translate) =>
+export const formatLongTermPlanName = ({fromYear, toYear}: LongTermAuditPlanTable, t: Translate) =>
   t('audit.longTerm.name', {from: fromYear, to: toYear})
 
 const editionName = ({edition}: LongTermAuditPlanTable, t: Translate) => t('audit.longTerm.edition', {edition})
 
-const badgeOf = ({state}: LongTermAuditPlanTable, t: Translate) => ({
-  tone: stateTones[state],
+const editionBadge = ({state}: LongTermAuditPlanTable, t: Translate) => ({
+  tone: approvalStateTones[state],
   label: t(`audit.state.${state}`),
 })
 
@@ -74,10 +74,10 @@ export const longTermPlanList = (deps: Deps) =>
       (await visibleLongTermPlans(deps.db, ability)).map((row) => ({
         id: row.id,
         href: longTermPlanPath(row.id),
-        name: longTermName(row, t),
+        name: formatLongTermPlanName(row, t),
         under: editionName(row, t),
         edition: editionName(row, t),
-        badge: badgeOf(row, t),
+        badge: editionBadge(row, t),
         planned: row.items,
         approvedOn: row.approvedOn ? formatDay(row.approvedOn, lang, 'short') : null,
       })),
@@ -102,7 +102,7 @@ type LongTermAuditPlanPageData = {
   editions: LongTermAuditPlanTable[]
   papers: ApprovalRef[]
   panels: Panel[]
-  history: History
+  history: RecordTimeline
 }
 
 export function longTermPlanPage(
@@ -113,23 +113,23 @@ export function longTermPlanPage(
   const may = (action: Action<'LongTermAuditPlan'>) => can(ability, action, 'LongTermAuditPlan', row)
   const drafts = row.state === 'draft' && may('draft')
   const proposes = row.state === 'draft' && may('propose')
-  const ready = whyNotProposed(items) === null
+  const ready = findLongTermSubmissionProblem(items) === null
   return {
-    ...pageHead(longTermName(row, t), {label: t('audit.longTerm.one'), href: longTermPlansPath}),
+    ...pageHead(formatLongTermPlanName(row, t), {label: t('audit.longTerm.one'), href: longTermPlansPath}),
     lead: t('audit.longTerm.holds', {
       edition: row.edition,
-      years: yearsOf(row).length,
+      years: listLongTermPlanYears(row).length,
       count: items.length,
     }),
-    badge: badgeOf(row, t),
-    notice: noticeOf(row, items, drafts, t),
+    badge: editionBadge(row, t),
+    notice: closedAgenciesNotice(row, items, drafts, t),
     paragraphs: row.strategy.split(/\n{2,}/),
-    matrix: matrixOf(row, items, drafts, t),
+    matrix: buildYearMatrix(row, items, drafts, t),
     addItem: drafts ? `${path}/items/new` : null,
-    facts: factsOf(row, lang, t),
+    facts: buildPlanFacts(row, lang, t),
     edit: drafts ? `${path}/edit` : null,
     propose: proposes && ready ? `${path}/proposal` : null,
-    next: nextOf(row, editions, may('draft'), t),
+    next: nextEditionButton(row, editions, may('draft'), t),
     print: `${path}/print`,
     menu: drafts ? draftMenu(path, proposes && ready, t) : [],
     editions:
@@ -139,16 +139,16 @@ export function longTermPlanPage(
             href: longTermPlanPath(edition.id),
             name: editionName(edition, t),
             current: edition.id === row.id,
-            badge: badgeOf(edition, t),
+            badge: editionBadge(edition, t),
           })),
-    returned: returnedNotice(papers, row.state === 'draft', t),
-    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
+    returned: returnedDraftNotice(papers, row.state === 'draft', t),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)})),
     panels,
     ...historyModel(history),
   }
 }
 
-function factsOf(row: LongTermAuditPlanTable, lang: PageReader['lang'], t: Translate) {
+function buildPlanFacts(row: LongTermAuditPlanTable, lang: PageReader['lang'], t: Translate) {
   return [
     fact(t('audit.longTerm.years'), t('audit.longTerm.span', {from: row.fromYear, to: row.toYear})),
     fact(t('audit.longTerm.editionLabel'), String(row.edition)),
@@ -158,8 +158,8 @@ function factsOf(row: LongTermAuditPlanTable, lang: PageReader['lang'], t: Trans
 }
 
 /** Builds a warning that lists a draft's items whose agencies have been closed. Such items prevent submission. */
-function noticeOf(row: LongTermAuditPlanTable, items: LongTermItem[], drafts: boolean, t: Translate) {
-  const orphans = orphaned(items)
+function closedAgenciesNotice(row: LongTermAuditPlanTable, items: LongTermItem[], drafts: boolean, t: Translate) {
+  const orphans = filterClosedAgencyItems(items)
   if (row.state !== 'draft' || orphans.length === 0) return null
   return {
     tone: 'attention',
@@ -167,16 +167,16 @@ function noticeOf(row: LongTermAuditPlanTable, items: LongTermItem[], drafts: bo
     text: t('audit.longTerm.orphans.text'),
     items: orphans.map((item) => ({
       text: `${item.what} (${item.agencyName})`,
-      href: drafts ? `${itemPath(row.id, item.id)}/edit` : null,
+      href: drafts ? `${longTermItemPath(row.id, item.id)}/edit` : null,
     })),
   }
 }
 
 /** Builds the button that starts a new edition. Returns null while another edition is a draft or awaits a decision. */
-function nextOf(row: LongTermAuditPlanTable, editions: LongTermAuditPlanTable[], may: boolean, t: Translate) {
+function nextEditionButton(row: LongTermAuditPlanTable, editions: LongTermAuditPlanTable[], may: boolean, t: Translate) {
   const ended = row.state === 'approved' || row.state === 'rejected'
-  const making = editions.some((each) => isLive(each) && each.state !== 'approved')
-  if (!may || !ended || making) return null
+  const hasPendingEdition = editions.some((each) => isLongTermPlanActive(each) && each.state !== 'approved')
+  if (!may || !ended || hasPendingEdition) return null
   return confirmButton(
     {
       action: `${longTermPlanPath(row.id)}/editions`,

@@ -4,28 +4,28 @@ import {type Reader, translator} from '#core'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  cell,
+  documentCell,
   type DocumentBlock,
-  figure,
-  nameFreezer,
-  text,
-  whenAmended,
+  numericCell,
+  createNameFreezer,
+  textBlock,
+  planAmendmentStake,
 } from '#services/approvals'
 import {shippedBody} from '#services/documents'
-import {throughDeputy, toGovernor} from '../../approval.ts'
+import {deputyApprovalRoute, governorApprovalRoute} from '../../approval.ts'
 import {reopenLongTermPlan} from '../../from-paper/decision-withdrawal.actions.ts'
-import {memorandum} from '../../memorandum.ts'
+import {defineAuditMemorandum} from '../../memorandum.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
-import {longTermPlanEnded, proposeLongTermPlan} from './long-term-audit-plan.actions.ts'
-import {editionsOf, longTermPlanById, longTermPlans} from './long-term-audit-plan.store.ts'
-import {itemYears, longTermMatter, longTermPlanPath, yearsOf} from './long-term-audit-plan.ts'
-import {itemsOf, type LongTermItem} from './long-term-item.store.ts'
+import {applyLongTermPlanDecision, proposeLongTermPlan} from './long-term-audit-plan.actions.ts'
+import {listLongTermEditions, longTermPlanById, longTermPlans} from './long-term-audit-plan.store.ts'
+import {parseLongTermItemYears, longTermMatter, longTermPlanPath, listLongTermPlanYears} from './long-term-audit-plan.ts'
+import {listLongTermItems, type LongTermItem} from './long-term-item.store.ts'
 
-export const longTermSheet = memorandum({
+export const longTermPlanMemoTemplate = defineAuditMemorandum({
   matter: longTermMatter,
   subject: 'LongTermAuditPlan',
   back: longTermPlanPath,
-  draw: (db, id) => drawLongTermPlan(db, id),
+  draw: (db, id) => buildLongTermPlanRequest(db, id),
   async requireProposer(db, {ability}, id) {
     const {unitId, state} = await longTermPlans.require(db, ability, id, 'propose')
     return {unitId, isDraft: state === 'draft'}
@@ -36,19 +36,19 @@ export const longTermApproval: ApprovalKind = {
   isFromUnitHead: true,
   label: 'audit.longTerm.one',
   subject: 'LongTermAuditPlan',
-  routes: [toGovernor, throughDeputy],
+  routes: [governorApprovalRoute, deputyApprovalRoute],
   href: longTermPlanPath,
-  draw: drawLongTermPlan,
-  printed: longTermSheet,
-  requireAuthor: longTermSheet.requireAuthor,
+  draw: buildLongTermPlanRequest,
+  printed: longTermPlanMemoTemplate,
+  requireAuthor: longTermPlanMemoTemplate.requireAuthor,
   async stake(typing, id) {
     const row = await longTermPlanById(typing.db, id)
-    const all = row ? await editionsOf(typing.db, row) : []
+    const all = row ? await listLongTermEditions(typing.db, row) : []
     const isAmendment = all.some((each) => each.id !== id && each.approvedOn !== null)
-    return whenAmended(typing, {subject: 'LongTermAuditPlan', table: 'longTermAuditPlan', id}, isAmendment)
+    return planAmendmentStake(typing, {subject: 'LongTermAuditPlan', table: 'longTermAuditPlan', id}, isAmendment)
   },
   propose: proposeLongTermPlan,
-  ended: longTermPlanEnded,
+  ended: applyLongTermPlanDecision,
   reopen: reopenLongTermPlan,
 }
 
@@ -61,17 +61,17 @@ const shipped = `
   {เหตุผลที่บรรจุไว้ในแผน}
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ`
 
-async function drawLongTermPlan(
+async function buildLongTermPlanRequest(
   db: Reader,
   id: string,
   frozen?: ApprovalRequest['names'],
 ): Promise<ApprovalRequest | null> {
   const row = await longTermPlanById(db, id)
   if (!row) return null
-  const {say, usedNames} = nameFreezer(frozen)
-  const items = (await itemsOf(db, id)).map((item) => ({...item, agencyName: say(item.agencyId, item.agencyName)}))
+  const {say, usedNames} = createNameFreezer(frozen)
+  const items = (await listLongTermItems(db, id)).map((item) => ({...item, agencyName: say(item.agencyId, item.agencyName)}))
   const unitName = say(row.unitId, (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
-  const years = yearsOf(row)
+  const years = listLongTermPlanYears(row)
   const name = `แผนการตรวจสอบระยะยาว ปีงบประมาณ พ.ศ. ${row.fromYear}–${row.toYear}`
   const which = row.edition > 1 ? `${name} ฉบับที่ ${row.edition}` : name
   return {
@@ -85,50 +85,50 @@ async function drawLongTermPlan(
       shipped,
       required: {
         ชื่อแผน: which,
-        ยุทธศาสตร์: row.strategy.split(/\n{2,}/).map((paragraph) => text(paragraph.trim())),
-        ตารางเรื่องที่จะตรวจสอบ: [tableOf(items, years)],
+        ยุทธศาสตร์: row.strategy.split(/\n{2,}/).map((paragraph) => textBlock(paragraph.trim())),
+        ตารางเรื่องที่จะตรวจสอบ: [buildItemTable(items, years)],
       },
       optional: {
         หน่วยตรวจสอบ: unitName,
         จำนวนปี: String(years.length),
         จำนวนเรื่อง: String(items.length),
-        เหตุผลที่บรรจุไว้ในแผน: reasonsOf(items),
+        เหตุผลที่บรรจุไว้ในแผน: buildReasonBlocks(items),
       },
     }),
     names: usedNames,
   }
 }
 
-function tableOf(items: readonly LongTermItem[], years: readonly number[]): DocumentBlock {
+function buildItemTable(items: readonly LongTermItem[], years: readonly number[]): DocumentBlock {
   const t = translator('th')
-  const planned = items.map((item) => new Set(itemYears(item)))
+  const planned = items.map((item) => new Set(parseLongTermItemYears(item)))
   return {
     kind: 'table',
-    head: [figure('ที่'), cell('เรื่อง'), cell('หน่วยรับตรวจ'), cell('ประเภท'), ...years.map((year) => figure(String(year)))],
+    head: [numericCell('ที่'), documentCell('เรื่อง'), documentCell('หน่วยรับตรวจ'), documentCell('ประเภท'), ...years.map((year) => numericCell(String(year)))],
     rows: [
       ...items.map(({what, agencyName, kind}, at) => [
-        figure(String(at + 1)),
-        cell(what),
-        cell(agencyName),
-        cell(t(`audit.kind.${kind}`)),
-        ...years.map((year) => figure(planned[at]?.has(year) ? '✓' : '')),
+        numericCell(String(at + 1)),
+        documentCell(what),
+        documentCell(agencyName),
+        documentCell(t(`audit.kind.${kind}`)),
+        ...years.map((year) => numericCell(planned[at]?.has(year) ? '✓' : '')),
       ]),
       [
-        cell(''),
-        cell('รวม (เรื่อง)'),
-        cell(''),
-        cell(''),
-        ...years.map((year) => figure(String(planned.filter((each) => each.has(year)).length))),
+        documentCell(''),
+        documentCell('รวม (เรื่อง)'),
+        documentCell(''),
+        documentCell(''),
+        ...years.map((year) => numericCell(String(planned.filter((each) => each.has(year)).length))),
       ],
     ],
   }
 }
 
-function reasonsOf(items: readonly LongTermItem[]): DocumentBlock[] {
-  const rows = items.flatMap(({what, why}, at) => (why ? [[figure(String(at + 1)), cell(what), cell(why)]] : []))
+function buildReasonBlocks(items: readonly LongTermItem[]): DocumentBlock[] {
+  const rows = items.flatMap(({what, why}, at) => (why ? [[numericCell(String(at + 1)), documentCell(what), documentCell(why)]] : []))
   if (rows.length === 0) return []
   return [
     {kind: 'heading', text: 'เหตุผลที่บรรจุไว้ในแผน'},
-    {kind: 'table', head: [figure('ที่'), cell('เรื่อง'), cell('เหตุผล')], rows},
+    {kind: 'table', head: [numericCell('ที่'), documentCell('เรื่อง'), documentCell('เหตุผล')], rows},
   ]
 }

@@ -1,21 +1,21 @@
-import {type Ability, entity, lockRow, namesFrom, type Reader, type Writer} from '#core'
-import {decided} from '../../approval.ts'
+import {type Ability, entity, lockRow, buildNameLookup, type Reader, type Writer} from '#core'
+import {auditDecisionColumns} from '../../approval.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {longTermPlanPath} from './long-term-audit-plan.ts'
 
 /** The subject and event prefix under which the audit trail records a long-term plan and its items. */
-export const eventOptions = {subject: 'LongTermAuditPlan', event: 'audit.long-term-plan'} as const
+export const longTermPlanEventOptions = {subject: 'LongTermAuditPlan', event: 'audit.long-term-plan'} as const
 
 export const longTermPlans = entity('longTermAuditPlan', {
-  ...eventOptions,
-  name: namesFrom(
+  ...longTermPlanEventOptions,
+  name: buildNameLookup(
     'longTermAuditPlan',
     ({fromYear, toYear, edition}) => `แผนการตรวจสอบระยะยาว พ.ศ. ${fromYear}–${toYear} ฉบับที่ ${edition}`,
   ),
   page: {label: 'audit.record.longTerm', table: 'long_term_audit_plan', href: longTermPlanPath},
   as: {strategy: 'length'},
   long: ['strategy'],
-  unlogged: decided,
+  unlogged: auditDecisionColumns,
 })
 
 const plans = (db: Reader) => db.selectFrom('longTermAuditPlan').selectAll('longTermAuditPlan')
@@ -42,7 +42,7 @@ export async function visibleLongTermPlans(
 }
 
 /** Lists the editions of a long-term plan, latest first. Editions of one plan have the same first year. */
-export const editionsOf = (db: Reader, {unitId, fromYear}: LongTermAuditPlanTable): Promise<LongTermAuditPlanTable[]> =>
+export const listLongTermEditions = (db: Reader, {unitId, fromYear}: LongTermAuditPlanTable): Promise<LongTermAuditPlanTable[]> =>
   plans(db).where('unitId', '=', unitId).where('fromYear', '=', fromYear).orderBy('edition', 'desc').execute()
 
 export const longTermPlanById = (db: Reader, id: string): Promise<LongTermAuditPlanTable | undefined> =>
@@ -52,7 +52,7 @@ export const longTermPlanById = (db: Reader, id: string): Promise<LongTermAuditP
  * Locks the audit unit and lists all its long-term plans. The lock prevents two plans from being created for the same
  * years.
  */
-export async function lockedLongTermPlans(db: Writer, unitId: string): Promise<LongTermAuditPlanTable[]> {
+export async function lockLongTermPlans(db: Writer, unitId: string): Promise<LongTermAuditPlanTable[]> {
   await lockRow(db, db.selectFrom('unit').select('id').where('id', '=', unitId)).execute()
   return plans(db).where('unitId', '=', unitId).orderBy('edition').execute()
 }
@@ -61,7 +61,7 @@ export async function lockedLongTermPlans(db: Writer, unitId: string): Promise<L
  * The approved plans that cover a fiscal year, to be cited by an annual plan. There is at most one, because plans do
  * not overlap.
  */
-export const longTermPlansFor = (db: Reader, unitId: string, year: number): Promise<LongTermAuditPlanTable[]> =>
+export const listLongTermPlansCoveringYear = (db: Reader, unitId: string, year: number): Promise<LongTermAuditPlanTable[]> =>
   plans(db)
     .where('unitId', '=', unitId)
     .where('state', '=', 'approved')
@@ -69,7 +69,7 @@ export const longTermPlansFor = (db: Reader, unitId: string, year: number): Prom
     .where('toYear', '>=', year)
     .execute()
 
-export const deleteItemsOf = (db: Writer, planId: string) =>
+export const deleteLongTermItems = (db: Writer, planId: string) =>
   db.deleteFrom('longTermItem').where('planId', '=', planId).execute()
 
 /** Marks the edition that was in force until now as superseded. */
@@ -83,5 +83,5 @@ export const supersedeLongTermPlans = (db: Writer, {id, unitId, fromYear}: LongT
     .where('id', '<>', id)
     .execute()
 
-export const isCited = async (db: Reader, id: string): Promise<boolean> =>
+export const isLongTermPlanCited = async (db: Reader, id: string): Promise<boolean> =>
   (await db.selectFrom('planEdition').select('id').where('longTermPlanId', '=', id).executeTakeFirst()) !== undefined

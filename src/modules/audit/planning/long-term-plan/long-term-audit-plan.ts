@@ -7,46 +7,46 @@ export const longTermMatter = 'long-term-audit-plan'
 
 export const longTermPlansPath = '/audit/long-term-plans'
 export const longTermPlanPath = (id: string): string => `${longTermPlansPath}/${id}`
-export const itemPath = (planId: string, id: string): string => `${longTermPlanPath(planId)}/items/${id}`
+export const longTermItemPath = (planId: string, id: string): string => `${longTermPlanPath(planId)}/items/${id}`
 
-export type Span = Pick<LongTermAuditPlanTable, 'fromYear' | 'toYear'>
+export type FiscalYearRange = Pick<LongTermAuditPlanTable, 'fromYear' | 'toYear'>
 
 /** The fiscal years of a plan (Buddhist Era). */
-export const yearsOf = ({fromYear, toYear}: Span): number[] =>
+export const listLongTermPlanYears = ({fromYear, toYear}: FiscalYearRange): number[] =>
   Array.from({length: toYear - fromYear + 1}, (_, at) => fromYear + at)
 
-export const itemYears = ({years}: {years: string}): number[] => readJson<number[]>(years)
+export const parseLongTermItemYears = ({years}: {years: string}): number[] => readJson<number[]>(years)
 
-type StoredPlan = Span & Pick<LongTermAuditPlanTable, 'id' | 'state'>
+type StoredPlan = FiscalYearRange & Pick<LongTermAuditPlanTable, 'id' | 'state'>
 
 /** Whether a plan is a draft, submitted or in force, as opposed to rejected or superseded. */
-export const isLive = ({state}: Pick<StoredPlan, 'state'>): boolean =>
+export const isLongTermPlanActive = ({state}: Pick<StoredPlan, 'state'>): boolean =>
   state === 'approved' || state === 'proposed' || state === 'draft'
 
 /** Finds the approved plan that starts in `fromYear`. A new edition with that first year replaces it. */
-export const inForceFrom = <P extends StoredPlan>(plans: readonly P[], fromYear: number): P | undefined =>
+export const findApprovedPlanStartingIn = <P extends StoredPlan>(plans: readonly P[], fromYear: number): P | undefined =>
   plans.find((plan) => plan.state === 'approved' && plan.fromYear === fromYear)
 
 /**
  * Finds a draft, submitted or approved plan that already covers any of these years, ignoring the plans in
  * `excludedIds`.
  */
-export const overlappingPlan = <P extends StoredPlan>(
+export const findOverlappingPlan = <P extends StoredPlan>(
   plans: readonly P[],
-  {fromYear, toYear}: Span,
-  but: readonly string[],
-) => plans.find((plan) => isLive(plan) && !but.includes(plan.id) && plan.fromYear <= toYear && fromYear <= plan.toYear)
+  {fromYear, toYear}: FiscalYearRange,
+  excludedIds: readonly string[],
+) => plans.find((plan) => isLongTermPlanActive(plan) && !excludedIds.includes(plan.id) && plan.fromYear <= toYear && fromYear <= plan.toYear)
 
-type Listed = {what: string; agencyName: string; agencyClosedOn: string | null}
+type ItemWithAgency = {what: string; agencyName: string; agencyClosedOn: string | null}
 
 /** Returns the items whose agency has been closed or merged. */
-export const orphaned = <I extends Listed>(items: readonly I[]): I[] =>
+export const filterClosedAgencyItems = <I extends ItemWithAgency>(items: readonly I[]): I[] =>
   items.filter(({agencyClosedOn}) => agencyClosedOn !== null)
 
 /** Returns the reason why a draft long-term plan cannot be submitted, or null if it can. */
-export function whyNotProposed(items: readonly Listed[]): Message | null {
+export function findLongTermSubmissionProblem(items: readonly ItemWithAgency[]): Message | null {
   if (items.length === 0) return {key: 'audit.longTerm.problem.noItems'}
-  const orphans = orphaned(items)
+  const orphans = filterClosedAgencyItems(items)
   if (orphans.length === 0) return null
   const names = orphans.map(({what, agencyName}) => `${what} (${agencyName})`).join(', ')
   return {key: 'audit.longTerm.problem.closedAgencies', values: {count: orphans.length, names}}

@@ -2,12 +2,12 @@ import {sql} from 'kysely'
 import {type Reader, withEvents} from '#core'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import type {AuditableTable, LongTermAuditPlanTable, LongTermItemTable} from '../../tables.ts'
-import {auditablesOfYear} from '../universe/auditable.store.ts'
-import {lineageOf, unspaced} from '../universe/auditable.ts'
-import {eventOptions} from './long-term-audit-plan.store.ts'
+import {listYearAuditables} from '../universe/auditable.store.ts'
+import {auditableLineageId, removeWhitespace} from '../universe/auditable.ts'
+import {longTermPlanEventOptions} from './long-term-audit-plan.store.ts'
 
-export const items = withEvents('longTermItem', {
-  ...eventOptions,
+export const longTermPlanItems = withEvents('longTermItem', {
+  ...longTermPlanEventOptions,
   of: 'planId',
   own: ['version'],
   as: {agencyId: 'unitId', kind: 'auditKind'},
@@ -19,7 +19,7 @@ export const items = withEvents('longTermItem', {
 export type LongTermItem = LongTermItemTable & {agencyName: string; agencyClosedOn: string | null}
 
 /** The items of a plan, in order. */
-export async function itemsOf(db: Reader, planId: string): Promise<LongTermItem[]> {
+export async function listLongTermItems(db: Reader, planId: string): Promise<LongTermItem[]> {
   const rows = await db
     .selectFrom('longTermItem')
     .innerJoin('unit as agency', 'agency.id', 'longTermItem.agencyId')
@@ -39,7 +39,7 @@ export async function itemsOf(db: Reader, planId: string): Promise<LongTermItem[
  * Lists the auditable areas for a long-term plan: those of the unit's latest audit universe, and those of earlier years
  * that the items refer to.
  */
-export async function subjectsFor(
+export async function listLongTermPlanAreas(
   db: Reader,
   {unitId}: LongTermAuditPlanTable,
   items: readonly LongTermItemTable[],
@@ -47,7 +47,7 @@ export async function subjectsFor(
   const ofUnit = db.selectFrom('auditable').where('unitId', '=', unitId)
   const {year} = await ofUnit.select(({fn}) => fn.max('fiscalYear').as('year')).executeTakeFirstOrThrow()
   const named = items.flatMap(({auditableId}) => auditableId ?? [])
-  const latest = await auditablesOfYear(db, unitId, year ?? 0)
+  const latest = await listYearAuditables(db, unitId, year ?? 0)
   if (named.length === 0) return latest
   return [...latest, ...(await ofUnit.selectAll().where('id', 'in', named).where('fiscalYear', '<', year).execute())]
 }
@@ -56,8 +56,8 @@ export async function subjectsFor(
  * Finds the latest version of the auditable area that an item refers to. An item without such a reference is matched by
  * agency and name.
  */
-export function subjectOf(item: LongTermItemTable, things: readonly AuditableTable[]): AuditableTable | undefined {
-  const named = things.find(({id}) => id === item.auditableId)
-  if (named) return things.find((thing) => lineageOf(thing) === lineageOf(named))
-  return things.find(({agencyId, name}) => agencyId === item.agencyId && unspaced(name) === unspaced(item.what))
+export function findLongTermItemArea(item: LongTermItemTable, auditables: readonly AuditableTable[]): AuditableTable | undefined {
+  const named = auditables.find(({id}) => id === item.auditableId)
+  if (named) return auditables.find((auditable) => auditableLineageId(auditable) === auditableLineageId(named))
+  return auditables.find(({agencyId, name}) => agencyId === item.agencyId && removeWhitespace(name) === removeWhitespace(item.what))
 }

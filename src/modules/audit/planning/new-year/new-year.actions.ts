@@ -1,32 +1,32 @@
-import {differs, type Tx, translator} from '#core'
-import {conflict, idsOf, invalid, invalidField, orNotFound, type Problem} from '#lib'
+import {hasChangedFields, type Tx, translator} from '#core'
+import {conflict, pluckIds, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import {field, type Input, rowField} from '#web'
 import {problemAt} from '#web/fields'
 import type {AuditKind} from '../../audit-kind.ts'
-import {addItem, beginEdition, draftOf, leaveOut, makePlan, removeItem} from '../plan/annual-audit-plan.actions.ts'
-import {editions, editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.store.ts'
+import {addAnnualPlanItem, draftNextPlanEdition, lockDraftAnnualPlan, recordPlanOmission, createAnnualPlan, removeAnnualPlanItem} from '../plan/annual-audit-plan.actions.ts'
+import {annualPlanEditions, listAnnualPlanEditions, findAnnualPlanByYear} from '../plan/annual-audit-plan.store.ts'
 import {fiscalMonths} from '../plan/annual-audit-plan.ts'
-import {drops, engagementsOfLineages, nameInPlan, type UnfinishedAudit} from '../plan/carry-over.store.ts'
-import {deleteOmission, items, itemsOf, leftOutOf} from '../plan/plan-item.store.ts'
-import {listsOf, type StaffedAudit, withBarred} from '../plan/plan-staff.store.ts'
-import {carryScores} from '../risk/risk-assessment.actions.ts'
-import {copyFromLastYear} from '../universe/auditable.actions.ts'
-import {auditorsOf, type NewYear, type NewYearRead, readNewYear, twinOf} from './new-year.store.ts'
+import {planDrops, listEngagementsByLineage, unfinishedAuditName, type UnfinishedAudit} from '../plan/carry-over.store.ts'
+import {deleteOmission, annualPlanItems, listPlanEditionItems, listOmittedHighRisks} from '../plan/plan-item.store.ts'
+import {parsePlanItemLists, type StaffedAudit, withBarredAuditors} from '../plan/plan-staff.store.ts'
+import {carryRiskScoresForward} from '../risk/risk-assessment.actions.ts'
+import {copyUniverseFromLastYear} from '../universe/auditable.actions.ts'
+import {listUnfinishedAuditTeam, type AuditUnitYear, type NewYearPlanData, loadNewYearPlanData, findDuplicatePlanItem} from './new-year.store.ts'
 import {proposeMonths} from './proposed-months.store.ts'
-import {suggestedItems} from './suggestions.ts'
+import {suggestPlanItems} from './suggestions.ts'
 
 const thai = translator('th')
 
 /** Creates the year's plan, and copies the capacity settings from last year's approved plan. */
-async function planAsLastYear(tx: Tx, {unitId, year}: NewYear): Promise<string> {
-  const id = await makePlan(tx, unitId, year)
-  const lastPlan = await planOfYear(tx.db, unitId, year - 1)
-  const last = (await editionsOfPlans(tx.db, lastPlan ? [lastPlan.id] : [])).find(({state}) => state === 'approved')
+async function createPlanWithPreviousCapacity(tx: Tx, {unitId, year}: AuditUnitYear): Promise<string> {
+  const id = await createAnnualPlan(tx, unitId, year)
+  const lastPlan = await findAnnualPlanByYear(tx.db, unitId, year - 1)
+  const last = (await listAnnualPlanEditions(tx.db, lastPlan ? [lastPlan.id] : [])).find(({state}) => state === 'approved')
   if (!last) return id
   const {leaveDays, trainingDays, otherDays, reserveDays, reserveBudget} = last
-  const {edition} = await draftOf(tx, id)
+  const {edition} = await lockDraftAnnualPlan(tx, id)
   const days = {leaveDays, trainingDays, otherDays, reserveDays, reserveBudget}
-  if (differs(edition, days)) await editions.change(tx, edition, days, 'foundation-settled')
+  if (hasChangedFields(edition, days)) await annualPlanEditions.change(tx, edition, days, 'foundation-settled')
   return id
 }
 
@@ -34,10 +34,10 @@ async function planAsLastYear(tx: Tx, {unitId, year}: NewYear): Promise<string> 
  * Locks the year's draft plan, first creating the plan and copying last year's audit universe if they are missing.
  * @throws Refusal conflict
  */
-async function openDraft(tx: Tx, before: NewYearRead) {
-  const {edition} = await draftOf(tx, before.edition?.planId ?? (await planAsLastYear(tx, before)))
-  if (before.copiesUniverse) await copyFromLastYear(tx, before.unitId, before.year)
-  return {...(await readNewYear(tx.db, tx.ability, before, tx.today)), edition}
+async function openDraft(tx: Tx, before: NewYearPlanData) {
+  const {edition} = await lockDraftAnnualPlan(tx, before.edition?.planId ?? (await createPlanWithPreviousCapacity(tx, before)))
+  if (before.copiesUniverse) await copyUniverseFromLastYear(tx, before.unitId, before.year)
+  return {...(await loadNewYearPlanData(tx.db, tx.ability, before, tx.today)), edition}
 }
 type Draft = Awaited<ReturnType<typeof openDraft>>
 
@@ -46,7 +46,7 @@ type Draft = Awaited<ReturnType<typeof openDraft>>
  * returns all auditors who are not barred.
  */
 async function defaultAuditors(tx: Tx, {unitId, year, auditorIds}: Draft, audit: StaffedAudit): Promise<string[]> {
-  const [judged] = await withBarred(tx.db, {unitId, fiscalYear: year}, [{...audit, auditors: auditorIds}], tx.today)
+  const [judged] = await withBarredAuditors(tx.db, {unitId, fiscalYear: year}, [{...audit, auditors: auditorIds}], tx.today)
   const free = auditorIds.filter((id) => !judged?.barred.includes(id))
   const own = free.filter((id) => audit.auditors.includes(id))
   return own.length > 0 ? own : free
@@ -54,7 +54,7 @@ async function defaultAuditors(tx: Tx, {unitId, year, auditorIds}: Draft, audit:
 
 const ifCarried = {optional: true, neededWhen: 'carryOver.ifCarried'} as const
 
-export const decisionFields = {
+export const carryOverDecisionFields = {
   outcome: field.radios(['carried', 'dropped', 'open'], 'carryOver.outcome', {label: 'carryOver.field.outcome'}),
   personDays: field.integer(1, 2000, {label: 'carryOver.field.personDays', ...ifCarried}),
   budget: field.money({zero: true}, {label: 'carryOver.field.budget', help: 'carryOver.help.budget', ...ifCarried}),
@@ -65,9 +65,9 @@ export const decisionFields = {
   }),
   reason: field.textarea(4000, {label: 'trail.reason', optional: true, neededWhen: 'carryOver.ifOwn', rows: 2}),
 }
-type Decision = Input<typeof decisionFields> & {key: string}
+type Decision = Input<typeof carryOverDecisionFields> & {key: string}
 
-export function checkDecision({key, outcome, ...input}: Decision, audit: UnfinishedAudit): Problem[] {
+export function validateCarryOverDecision({key, outcome, ...input}: Decision, audit: UnfinishedAudit): Problem[] {
   const faults: [isWrong: boolean, field: string, key: string][] = [
     [(outcome === 'carried' || outcome === 'dropped') && input.reason === null, 'reason', 'carryOver.problem.reason'],
     [outcome === 'carried' && input.personDays === null, 'personDays', 'form.required'],
@@ -79,7 +79,7 @@ export function checkDecision({key, outcome, ...input}: Decision, audit: Unfinis
   return faults.flatMap(([isWrong, name, message]) => (isWrong ? problemAt(rowField(name, key), message) : []))
 }
 
-const columnsOf = ({personDays, budget, months, reason}: Decision) => ({
+const toCarriedItemColumns = ({personDays, budget, months, reason}: Decision) => ({
   personDays: personDays ?? 1,
   budget: budget ?? 0,
   months: JSON.stringify(fiscalMonths.filter((month) => months.includes(String(month)))),
@@ -87,11 +87,11 @@ const columnsOf = ({personDays, budget, months, reason}: Decision) => ({
 })
 
 function isChange(decision: Decision, {carried, drop, isDecided}: UnfinishedAudit): boolean {
-  if (decision.outcome === 'carried') return !carried || differs(carried, columnsOf(decision))
+  if (decision.outcome === 'carried') return !carried || hasChangedFields(carried, toCarriedItemColumns(decision))
   return decision.outcome === 'dropped' ? drop?.reason !== decision.reason : isDecided
 }
 
-const auditOf = ({unfinished}: NewYearRead, {key}: Decision) => orNotFound(unfinished.find(({id}) => id === key))
+const requireUnfinishedAudit = ({unfinished}: NewYearPlanData, {key}: Decision) => orNotFound(unfinished.find(({id}) => id === key))
 
 /**
  * Records in the year's draft plan whether each unfinished audit is carried over or dropped. An approved plan gets a
@@ -99,91 +99,91 @@ const auditOf = ({unfinished}: NewYearRead, {key}: Decision) => orNotFound(unfin
  * @returns the plan's ID, or null if nothing changed
  * @throws Refusal invalid; conflict: the plan awaits approval, or someone else has decided on an audit meanwhile
  */
-export async function decideUnfinished(tx: Tx, before: NewYearRead, decisions: Decision[]): Promise<string | null> {
-  const changes = decisions.filter((each) => isChange(each, auditOf(before, each)))
+export async function decideUnfinishedAudits(tx: Tx, before: NewYearPlanData, decisions: Decision[]): Promise<string | null> {
+  const changes = decisions.filter((each) => isChange(each, requireUnfinishedAudit(before, each)))
   if (changes.length === 0) return null
   if (before.edition?.state === 'approved' || before.edition?.state === 'rejected')
-    await beginEdition(tx, before.edition.planId, {reason: thai('carryOver.changeReason')})
+    await draftNextPlanEdition(tx, before.edition.planId, {reason: thai('carryOver.changeReason')})
   const draft = await openDraft(tx, before)
   const {planId, unitId, id: editionId} = draft.edition
   const event = {subjectId: planId, unitId}
   const problems: Problem[] = []
   for (const decision of changes) {
-    const audit = auditOf(draft, decision)
-    if (audit.isDecided !== auditOf(before, decision).isDecided) throw conflict('refusal.changed')
+    const audit = requireUnfinishedAudit(draft, decision)
+    if (audit.isDecided !== requireUnfinishedAudit(before, decision).isDecided) throw conflict('refusal.changed')
     const {outcome} = decision
-    const drop = audit.drop && (await drops.locked(tx, audit.drop.id, null))
-    if (drop && outcome !== 'dropped') await drops.remove(tx, drop, 'drop-withdrawn', event)
-    if (audit.carried && outcome !== 'carried') await removeItem(tx, planId, audit.carried.id)
-    if (outcome === 'carried') problems.push(...(await carry(tx, draft, audit, decision)))
+    const drop = audit.drop && (await planDrops.locked(tx, audit.drop.id, null))
+    if (drop && outcome !== 'dropped') await planDrops.remove(tx, drop, 'drop-withdrawn', event)
+    if (audit.carried && outcome !== 'carried') await removeAnnualPlanItem(tx, planId, audit.carried.id)
+    if (outcome === 'carried') problems.push(...(await carryOverAudit(tx, draft, audit, decision)))
     if (outcome !== 'dropped') continue
     const reason = decision.reason ?? ''
     const {id: lineageId, fromYear, agencyId} = audit
-    const row = {editionId, lineageId, fromYear, what: nameInPlan(audit), agencyId, reason}
-    await drops.put(tx, drop, row, 'audit-dropped', {...event, reason})
+    const row = {editionId, lineageId, fromYear, what: unfinishedAuditName(audit), agencyId, reason}
+    await planDrops.put(tx, drop, row, 'audit-dropped', {...event, reason})
   }
   if (problems.length > 0) throw invalid(problems)
   return planId
 }
 
-async function carry(tx: Tx, draft: Draft, audit: UnfinishedAudit, decision: Decision): Promise<Problem[]> {
+async function carryOverAudit(tx: Tx, draft: Draft, audit: UnfinishedAudit, decision: Decision): Promise<Problem[]> {
   const {planId, unitId, id: editionId} = draft.edition
   const event = {subjectId: planId, unitId}
-  const planned = await itemsOf(tx.db, editionId)
-  const twin = twinOf({...draft, planned}, audit)
-  if (twin && (await engagementsOfLineages(tx.db, unitId, [twin.lineageId])).some((each) => !each.cancelledOn))
+  const planned = await listPlanEditionItems(tx.db, editionId)
+  const twin = findDuplicatePlanItem({...draft, planned}, audit)
+  if (twin && (await listEngagementsByLineage(tx.db, unitId, [twin.lineageId])).some((each) => !each.cancelledOn))
     return [problemAt(rowField('outcome', audit.id), 'carryOver.problem.twinOpened')]
-  const columns = {...columnsOf(decision), lineageId: audit.id, carriedFromYear: audit.fromYear}
-  const there = audit.carried ?? twin
-  if (there) {
-    await items.change(tx, await items.locked(tx, there.id, null), columns, 'audit-carried', event)
+  const columns = {...toCarriedItemColumns(decision), lineageId: audit.id, carriedFromYear: audit.fromYear}
+  const existing = audit.carried ?? twin
+  if (existing) {
+    await annualPlanItems.change(tx, await annualPlanItems.locked(tx, existing.id, null), columns, 'audit-carried', event)
     return []
   }
   const {item, engagement, agencyId} = audit
-  const thing = item && draft.thingOf(item)
-  if (thing) await deleteOmission(tx.db, editionId, thing.id)
+  const auditable = item && draft.thingOf(item)
+  if (auditable) await deleteOmission(tx.db, editionId, auditable.id)
   const row = {
     ...{editionId, agencyId, ...columns},
     position: (planned.at(-1)?.position ?? 0) + 1,
-    what: nameInPlan(audit),
-    auditableId: thing?.id ?? null,
+    what: unfinishedAuditName(audit),
+    auditableId: auditable?.id ?? null,
     kind: item?.kind ?? engagement?.kind ?? 'compliance',
     objective: item?.objective ?? thai('carryOver.objective'),
     times: 1,
-    auditors: JSON.stringify(await auditorsOf(tx.db, audit, tx.today)),
+    auditors: JSON.stringify(await listUnfinishedAuditTeam(tx.db, audit, tx.today)),
     orderedBy: item?.orderedBy ?? null,
     orderLetter: item?.orderLetter ?? null,
     orderedOn: item?.orderedOn ?? null,
   }
-  const auditors = JSON.stringify(await defaultAuditors(tx, draft, {...row, ...listsOf(row)}))
-  await items.add(tx, {...row, auditors}, 'audit-carried', event)
+  const auditors = JSON.stringify(await defaultAuditors(tx, draft, {...row, ...parsePlanItemLists(row)}))
+  await annualPlanItems.add(tx, {...row, auditors}, 'audit-carried', event)
   return []
 }
 
-type Drafting = {items: string[]; scoresReason: string | null; omissionReason: string | null}
+type DraftInput = {items: string[]; scoresReason: string | null; omissionReason: string | null}
 
 /**
  * Adds the selected suggested items to the year's draft plan.
  * @returns the plan's ID
  * @throws Refusal invalid, conflict
  */
-export async function draftPlan(tx: Tx, before: NewYearRead, input: Drafting): Promise<string> {
+export async function draftPlanFromSuggestions(tx: Tx, before: NewYearPlanData, input: DraftInput): Promise<string> {
   const draft = await openDraft(tx, before)
   const {unitId, year, edition, basis} = draft
-  const suggestions = suggestedItems(draft)
+  const suggestions = suggestPlanItems(draft)
   const ticked = suggestions.filter(({id}) => input.items.includes(id))
   if (ticked.length < input.items.length) throw invalidField('items', 'planDraft.problem.gone')
   if (input.scoresReason)
-    await carryScores(tx, unitId, {year, things: idsOf(draft.scoresToCarry), reason: input.scoresReason})
+    await carryRiskScoresForward(tx, unitId, {year, things: pluckIds(draft.scoresToCarry), reason: input.scoresReason})
   const unordered = {orderedBy: null, orderLetter: null, orderedOn: null, version: 0}
   const proposed = await proposeMonths(tx.db, draft, suggestions)
   for (const suggestion of ticked) {
     const values = {...suggestion.values, months: proposed.ofSuggestion(suggestion.id).months}
     const auditors = await defaultAuditors(tx, draft, values)
-    await addItem(tx, edition.planId, {...values, kind: values.kind as AuditKind, auditors, ...unordered})
+    await addAnnualPlanItem(tx, edition.planId, {...values, kind: values.kind as AuditKind, auditors, ...unordered})
   }
   if (input.omissionReason)
-    for (const {id, reason} of await leftOutOf(tx.db, edition.id, {unitId, year, highFrom: basis.highFrom}))
-      if (reason === null) await leaveOut(tx, edition.planId, id, {reason: input.omissionReason})
+    for (const {id, reason} of await listOmittedHighRisks(tx.db, edition.id, {unitId, year, highFrom: basis.highFrom}))
+      if (reason === null) await recordPlanOmission(tx, edition.planId, id, {reason: input.omissionReason})
   return edition.planId
 }

@@ -5,31 +5,31 @@ import {can, type Deps, type Translate} from '#core'
 import {conflict, notFound, readJson} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes} from '#web'
-import {anyTicked, optionalText} from '#web/fields'
+import {optionalTickedValues, optionalText} from '#web/fields'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
-import {byRow, inSections, jointVersion, numberedRows, recordOf, requireSeen} from '../../fieldwork/stage/stage-form.ts'
-import {loadOwnUnit} from '../../load-own-unit.ts'
-import {requireAuditors, toItems} from '../../set-up.ts'
-import {carryOverPath, planDraftPath, planPath, plansPath, yearPlanned} from '../plan/annual-audit-plan.ts'
-import {universeOf} from '../universe/auditable.ts'
-import {checkDecision, decideUnfinished, decisionFields, draftPlan} from './new-year.actions.ts'
-import {daysLeftOf, type NewYearRead, readNewYear, twinOf} from './new-year.store.ts'
+import {flattenRowValues, sectionedFormView, jointVersion, numberedRows, getRecordForRow, assertSameJointVersion} from '../../fieldwork/stage/stage-form.ts'
+import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
+import {requireAuditors, planItemsRemedy} from '../../set-up.ts'
+import {carryOverPath, planDraftPath, planPath, plansPath, fiscalYearBeingPlanned} from '../plan/annual-audit-plan.ts'
+import {universeYearPath} from '../universe/auditable.ts'
+import {validateCarryOverDecision, decideUnfinishedAudits, carryOverDecisionFields, draftPlanFromSuggestions} from './new-year.actions.ts'
+import {estimateRemainingPersonDays, type NewYearPlanData, loadNewYearPlanData, findDuplicatePlanItem} from './new-year.store.ts'
 import {proposeMonths} from './proposed-months.store.ts'
-import {sourceOf, suggestedItems} from './suggestions.ts'
+import {suggestionSourceLabel, suggestPlanItems} from './suggestions.ts'
 
 /** Loads the planning data for the requested year, which must be the current or the next fiscal year. */
-async function loadYear(ctx: Ctx, deps: Deps): Promise<NewYearRead> {
-  const unitId = await loadOwnUnit(deps, 'draft', 'AnnualAuditPlan')(ctx)
+async function loadYear(ctx: Ctx, deps: Deps): Promise<NewYearPlanData> {
+  const unitId = await loadOwnAuditUnitId(deps, 'draft', 'AnnualAuditPlan')(ctx)
   const today = deps.clock.today()
-  const year = Number(ctx.state.body.year || ctx.query.year || yearPlanned(today))
+  const year = Number(ctx.state.body.year || ctx.query.year || fiscalYearBeingPlanned(today))
   if (year !== fiscalYearOf(today) && year !== fiscalYearOf(today) + 1) throw notFound()
-  return readNewYear(deps.db, ctx.state.caller.ability, {unitId, year}, today)
+  return loadNewYearPlanData(deps.db, ctx.state.caller.ability, {unitId, year}, today)
 }
 
 const yearField = field.hidden(optionalText(4))
 
-const formsOf = (router: Routes, deps: Deps, messages: string) =>
-  formGroup<NewYearRead>(router, deps, {
+const newYearForms = (router: Routes, deps: Deps, messages: string) =>
+  formGroup<NewYearPlanData>(router, deps, {
     messages,
     keyOf: () => messages,
     above: ({edition, year}, t) => [
@@ -45,16 +45,16 @@ async function loadUnfinished(ctx: Ctx, deps: Deps) {
     read.unfinished.map(async (audit, at) => ({
       ...audit,
       number: at + 1,
-      twin: twinOf(read, audit),
+      twin: findDuplicatePlanItem(read, audit),
       proposedMonths: proposed.ofUnfinished(audit.id).months,
-      daysLeft: await daysLeftOf(deps.db, audit, read.year),
+      daysLeft: await estimateRemainingPersonDays(deps.db, audit, read.year),
     })),
   )
   return {...read, audits, version: jointVersion(audits.map(({id, carried, drop}) => [id, carried, drop]))}
 }
-type Unfinished = Awaited<ReturnType<typeof loadUnfinished>>
+type CarryOverFormData = Awaited<ReturnType<typeof loadUnfinished>>
 
-function sectionsOf({audits}: Unfinished, t: Translate) {
+function buildAuditSections({audits}: CarryOverFormData, t: Translate) {
   if (audits.length === 0) return [{title: t('carryOver.all'), fields: [], note: t('carryOver.none')}]
   return [
     {title: t('carryOver.all'), fields: ['reason']},
@@ -77,22 +77,22 @@ const withReason = <Row extends {reason: string | null}>(rows: Row[], reason: st
   rows.map((row) => ({...row, reason: row.reason ?? reason}))
 
 export function carryOverRoutes(router: Routes, deps: Deps): void {
-  const form = formsOf(router, deps, 'carryOver')
+  const form = newYearForms(router, deps, 'carryOver')
   form('carryOver', {
     path: carryOverPath,
     load: (ctx: Ctx) => loadUnfinished(ctx, deps),
     requireOpen({edition}) {
-      if (edition?.state === 'proposed') throw conflict('carryOver.problem.proposed', toItems(planPath(edition.planId)))
+      if (edition?.state === 'proposed') throw conflict('carryOver.problem.proposed', planItemsRemedy(planPath(edition.planId)))
     },
     fields: {
       year: yearField,
       reason: field.textarea(4000, {optional: true, help: true, rows: 2}),
-      decisions: numberedRows(decisionFields),
+      decisions: numberedRows(carryOverDecisionFields),
     },
-    adapt: ({audits}) => ({decisions: numberedRows(decisionFields, audits)}),
+    adapt: ({audits}) => ({decisions: numberedRows(carryOverDecisionFields, audits)}),
     values: (read) => ({
       year: read.year,
-      ...byRow<Unfinished['audits'][number], unknown>(read.audits, ({carried, drop, twin, daysLeft, ...audit}) => {
+      ...flattenRowValues<CarryOverFormData['audits'][number], unknown>(read.audits, ({carried, drop, twin, daysLeft, ...audit}) => {
         const item = carried ?? twin
         // An audit that was left undecided when the form was last saved stays undecided by default.
         const isOpen = !carried && (audit.isCancelled || read.audits.some(({isDecided}) => isDecided))
@@ -107,26 +107,26 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
     }),
     version: (read) => read.version,
     lead: ({year}) => ({year}),
-    ...inSections(sectionsOf),
+    ...sectionedFormView(buildAuditSections),
     check: ({decisions = [], reason}, {audits}) =>
-      withReason(decisions, reason).flatMap((each) => checkDecision(each, recordOf(audits, each.key))),
+      withReason(decisions, reason).flatMap((each) => validateCarryOverDecision(each, getRecordForRow(audits, each.key))),
     run(tx, read, {decisions, reason}, {version}) {
-      requireSeen(read, version)
-      return decideUnfinished(tx, read, withReason(decisions, reason))
+      assertSameJointVersion(read, version)
+      return decideUnfinishedAudits(tx, read, withReason(decisions, reason))
     },
     redirect: (id) => (id ? planPath(id) : plansPath),
     flash: (id) => (id ? 'carryOver.said' : 'carryOver.unchanged'),
   })
 }
 
-async function optionsOf({db}: Deps, read: NewYearRead, t: Translate) {
-  const suggestions = suggestedItems(read)
+async function buildSuggestionOptions({db}: Deps, read: NewYearPlanData, t: Translate) {
+  const suggestions = suggestPlanItems(read)
   const proposed = await proposeMonths(db, read, suggestions)
   return suggestions.map(({id, source, values, isUnfinished}) => {
     const {months, fits} = proposed.ofSuggestion(id)
     const help = [
       read.agencies.get(values.agencyId)?.name,
-      sourceOf(source, t),
+      suggestionSourceLabel(source, t),
       t(`audit.kind.${values.kind}`),
       fits ? months.map((month) => t(`audit.month.${month}`)).join(' ') : t('planDraft.noRoom'),
       t('audit.plan.days', {count: values.personDays}),
@@ -137,7 +137,7 @@ async function optionsOf({db}: Deps, read: NewYearRead, t: Translate) {
 }
 
 export function planDraftRoutes(router: Routes, deps: Deps): void {
-  const form = formsOf(router, deps, 'planDraft')
+  const form = newYearForms(router, deps, 'planDraft')
   const reason = field.textarea(2000, {optional: true, help: true, rows: 2})
   form('planDraft', {
     path: planDraftPath,
@@ -146,29 +146,29 @@ export function planDraftRoutes(router: Routes, deps: Deps): void {
       const {edition, things, year} = read
       if (edition && edition.state !== 'draft')
         return {location: planPath(edition.planId), flash: {key: 'audit.problem.notADraft'}}
-      const isEmpty = things.length + suggestedItems(read).length === 0
-      return isEmpty ? {location: universeOf(year), flash: {key: 'planDraft.problem.nothing'}} : null
+      const isEmpty = things.length + suggestPlanItems(read).length === 0
+      return isEmpty ? {location: universeYearPath(year), flash: {key: 'planDraft.problem.nothing'}} : null
     },
     requireOpen: requireAuditors(deps),
     fields: {
       year: yearField,
       scoresReason: reason,
-      items: field.custom({kind: 'checkboxes', help: true, optional: true}, anyTicked()),
+      items: field.custom({kind: 'checkboxes', help: true, optional: true}, optionalTickedValues()),
       omissionReason: reason,
     },
     async widgets(read, t, {state}) {
       const {unitId, scoresToCarry} = read
       const carries = scoresToCarry.length > 0 && can(state.caller.ability, 'conclude', 'RiskAssessment', {unitId})
-      const options = await optionsOf(deps, read, t)
+      const options = await buildSuggestionOptions(deps, read, t)
       return {
         items: options.length > 0 ? {options} : null,
         scoresReason: carries ? {values: {number: scoresToCarry.length}} : null,
       }
     },
     values: ({year}) => ({year}),
-    suggest: (read) => ({items: suggestedItems(read).flatMap(({id, isTicked}) => (isTicked ? id : []))}),
+    suggest: (read) => ({items: suggestPlanItems(read).flatMap(({id, isTicked}) => (isTicked ? id : []))}),
     lead: ({year}) => ({year}),
-    run: (tx, read, input) => draftPlan(tx, read, input),
+    run: (tx, read, input) => draftPlanFromSuggestions(tx, read, input),
     redirect: planPath,
   })
 }

@@ -1,26 +1,26 @@
 // Proposes the months of carried-over audits and suggested items in a new year's plan.
 import type {Reader} from '#core'
 import {holidayCalendar} from '#services/settings'
-import {daysGone} from '../../fieldwork/team/departure.store.ts'
-import {listsOf, withBarred} from '../plan/plan-staff.store.ts'
-import {freeDays} from '../schedule/free-days.ts'
-import {leavesOf} from '../schedule/schedule.store.ts'
-import {monthsIn, overlap, spanOfYear} from '../schedule/working-time.ts'
-import {daysLeftOf, type NewYearRead, twinOf} from './new-year.store.ts'
+import {listPeriodsAfterDeparture} from '../../fieldwork/team/departure.store.ts'
+import {parsePlanItemLists, withBarredAuditors} from '../plan/plan-staff.store.ts'
+import {listAuditorFreeDays} from '../schedule/free-days.ts'
+import {listAuditorAbsences} from '../schedule/schedule.store.ts'
+import {listMonthsInSpan, intersectSpans, fiscalYearSpan} from '../schedule/working-time.ts'
+import {estimateRemainingPersonDays, type NewYearPlanData, findDuplicatePlanItem} from './new-year.store.ts'
 import {type MonthlyCapacity, spreadOverMonths} from './spread-months.ts'
-import {monthsLeft, type Suggestion} from './suggestions.ts'
+import {listRemainingFiscalMonths, type PlanItemSuggestion} from './suggestions.ts'
 
 /** Each auditor's working days by month from today on, less recorded absences and the days after a known departure. */
-async function readCapacity(db: Reader, {unitId, year, today, postedIds}: NewYearRead): Promise<MonthlyCapacity[]> {
-  const {fromDay, toDay} = spanOfYear(year)
+async function readCapacity(db: Reader, {unitId, year, today, postedIds}: NewYearPlanData): Promise<MonthlyCapacity[]> {
+  const {fromDay, toDay} = fiscalYearSpan(year)
   const rest = {fromDay: today > fromDay ? today : fromDay, toDay}
-  const leaves = [...(await leavesOf(db, postedIds, rest)), ...(await daysGone(db, unitId, postedIds, rest))]
+  const leaves = [...(await listAuditorAbsences(db, postedIds, rest)), ...(await listPeriodsAfterDeparture(db, unitId, postedIds, rest))]
   const diary = {slots: [], leaves, calendar: await holidayCalendar(db)}
-  return monthsIn(rest).flatMap((month) =>
+  return listMonthsInSpan(rest).flatMap((month) =>
     postedIds.map((officialId) => ({
       officialId,
       month: month.month,
-      days: freeDays(diary, officialId, overlap(month, rest) ?? month).length,
+      days: listAuditorFreeDays(diary, officialId, intersectSpans(month, rest) ?? month).length,
     })),
   )
 }
@@ -31,13 +31,13 @@ async function readCapacity(db: Reader, {unitId, year, today, postedIds}: NewYea
  * they take no months from the selected ones.
  * @returns functions that return the months for the ID of an unfinished audit or a suggestion
  */
-export async function proposeMonths(db: Reader, read: NewYearRead, suggestions: readonly Suggestion[] = []) {
+export async function proposeMonths(db: Reader, read: NewYearPlanData, suggestions: readonly PlanItemSuggestion[] = []) {
   const {unitId, year, today, postedIds} = read
-  const openMonths = monthsLeft(read)
-  type Audit = Pick<Parameters<typeof withBarred>[2][number], 'what' | 'agencyId' | 'kind' | 'lineageId'>
+  const openMonths = listRemainingFiscalMonths(read)
+  type Audit = Pick<Parameters<typeof withBarredAuditors>[2][number], 'what' | 'agencyId' | 'kind' | 'lineageId'>
   async function withBars<A extends Audit>(audits: readonly A[]) {
     const staffed = audits.map((audit) => ({...audit, months: openMonths, auditors: postedIds}))
-    const judged = audits.length > 0 ? await withBarred(db, {unitId, fiscalYear: year}, staffed, today) : []
+    const judged = audits.length > 0 ? await withBarredAuditors(db, {unitId, fiscalYear: year}, staffed, today) : []
     return audits.map((audit, at) => {
       const barred = judged[at]?.barred ?? []
       // If every auditor is barred, the bars are ignored: the audit still needs months, and will be staffed in another
@@ -47,17 +47,17 @@ export async function proposeMonths(db: Reader, read: NewYearRead, suggestions: 
   }
   const unfinished = []
   for (const audit of read.unfinished) {
-    if (audit.isDecided || audit.isCancelled || twinOf(read, audit)) continue
+    if (audit.isDecided || audit.isCancelled || findDuplicatePlanItem(read, audit)) continue
     const {id, what, agencyId, item, engagement} = audit
     const kind = item?.kind ?? engagement?.kind ?? 'compliance'
-    const personDays = await daysLeftOf(db, audit, year)
+    const personDays = await estimateRemainingPersonDays(db, audit, year)
     unfinished.push({id, lineageId: id, what, agencyId, kind, personDays, months: [], times: 1, isUrgent: true})
   }
   // The ID is prefixed, because a suggestion can have the same ID as the unfinished audit that it repeats.
   const suggested = await withBars(
     suggestions.map(({id, isTicked, values}) => ({...values, id: `suggestion.${id}`, isTicked, isUrgent: false})),
   )
-  const planned = await withBars(read.planned.map((item) => ({...item, ...listsOf(item)})))
+  const planned = await withBars(read.planned.map((item) => ({...item, ...parsePlanItemLists(item)})))
   const chosen = spreadOverMonths({openMonths, capacity: await readCapacity(db, read), planned}, [
     await withBars(unfinished),
     suggested.filter(({isTicked}) => isTicked),

@@ -1,10 +1,10 @@
 // Chooses the months of a plan's audits, so that the auditors have enough working days in each month.
-import {sum} from '#lib'
+import {sumCounts} from '#lib'
 
 /** The working days that an auditor has in a calendar month (1 to 12). */
 export type MonthlyCapacity = {officialId: string; month: number; days: number}
 
-type Demand = {
+type AuditWorkload = {
   personDays: number
   /** The auditors who may not work on the audit. */
   barred: readonly string[]
@@ -16,12 +16,12 @@ type Demand = {
  * An audit that still needs months. If `isUrgent`, it gets the earliest months with free capacity instead of the least
  * loaded months.
  */
-export type NewDemand = Demand & {id: string; times: number; isUrgent: boolean}
+export type AuditNeedingMonths = AuditWorkload & {id: string; times: number; isUrgent: boolean}
 
 /** `fits` is false if the rest of the year has too few working days. The audit then gets all remaining months. */
 type ChosenMonths = {months: number[]; fits: boolean}
 
-type Cell = MonthlyCapacity & {load: number}
+type AuditorMonth = MonthlyCapacity & {load: number}
 
 /**
  * The share of each month's capacity that is filled first. The rest is left for leave, follow-up and specially ordered
@@ -29,28 +29,28 @@ type Cell = MonthlyCapacity & {load: number}
  */
 const comfortableShare = 0.8
 
-const cellsFor = (cells: readonly Cell[], {barred}: Demand, months: readonly number[]) =>
+const usableAuditorMonths = (cells: readonly AuditorMonth[], {barred}: AuditWorkload, months: readonly number[]) =>
   cells.filter(({officialId, month, days}) => days > 0 && months.includes(month) && !barred.includes(officialId))
 
-const roomIn = (cells: readonly Cell[], share: number) =>
-  sum(cells.map(({days, load}) => Math.max(0, Math.floor(days * share) - load)))
+const freeCapacity = (cells: readonly AuditorMonth[], share: number) =>
+  sumCounts(cells.map(({days, load}) => Math.max(0, Math.floor(days * share) - load)))
 
-const loadShareOf = (cells: readonly Cell[]) => sum(cells.map(({load}) => load)) / sum(cells.map(({days}) => days))
+const loadShareOf = (cells: readonly AuditorMonth[]) => sumCounts(cells.map(({load}) => load)) / sumCounts(cells.map(({days}) => days))
 
 /** Books each person-day on the auditor and month that are least loaded. */
-function book(cells: readonly Cell[], personDays: number): void {
+function bookPersonDays(cells: readonly AuditorMonth[], personDays: number): void {
   if (cells.length === 0) return
-  const shareAfter = ({load, days}: Cell) => (load + 1) / days
+  const shareAfter = ({load, days}: AuditorMonth) => (load + 1) / days
   for (let left = personDays; left > 0; left--)
     cells.reduce((best, cell) => (shareAfter(cell) < shareAfter(best) ? cell : best)).load += 1
 }
 
 /** Returns the best run of consecutive months with room for the audit, or undefined if no run has room. */
-function findMonths(cells: readonly Cell[], openMonths: readonly number[], audit: NewDemand, share: number) {
+function findMonths(cells: readonly AuditorMonth[], openMonths: readonly number[], audit: AuditNeedingMonths, share: number) {
   const runs = openMonths.flatMap((_, last) =>
     openMonths.slice(0, last + 1).map((_, first) => {
       const months = openMonths.slice(first, last + 1)
-      return {months, last, cells: cellsFor(cells, audit, months)}
+      return {months, last, cells: usableAuditorMonths(cells, audit, months)}
     }),
   )
   return (
@@ -58,7 +58,7 @@ function findMonths(cells: readonly Cell[], openMonths: readonly number[], audit
       // An audit with several rounds gets all remaining months, because the schedule divides its months among the
       // rounds.
       .filter(({months}) => audit.times === 1 || months.length === openMonths.length)
-      .filter((run) => roomIn(run.cells, share) >= audit.personDays)
+      .filter((run) => freeCapacity(run.cells, share) >= audit.personDays)
       .sort(
         (a, b) =>
           (audit.isUrgent ? a.last - b.last : 0) ||
@@ -72,7 +72,7 @@ type Year = {
   /** The months that have not passed, in order. */
   openMonths: readonly number[]
   capacity: readonly MonthlyCapacity[]
-  planned: readonly Demand[]
+  planned: readonly AuditWorkload[]
 }
 
 /**
@@ -83,25 +83,25 @@ type Year = {
  */
 export function spreadOverMonths(
   {openMonths, capacity, planned}: Year,
-  batches: readonly (readonly NewDemand[])[],
+  batches: readonly (readonly AuditNeedingMonths[])[],
 ): Map<string, ChosenMonths> {
   const cells = capacity.map((each) => ({...each, load: 0}))
-  const openOf = ({months}: Demand) => openMonths.filter((month) => months.includes(month))
+  const openOf = ({months}: AuditWorkload) => openMonths.filter((month) => months.includes(month))
   // Audits with few months have the least choice, so they are booked first.
   for (const audit of planned.toSorted((a, b) => a.months.length - b.months.length)) {
     const months = openOf(audit)
-    book(cellsFor(cells, audit, months), Math.ceil((audit.personDays * months.length) / (audit.months.length || 1)))
+    bookPersonDays(usableAuditorMonths(cells, audit, months), Math.ceil((audit.personDays * months.length) / (audit.months.length || 1)))
   }
   const chosen = new Map<string, ChosenMonths>()
-  function choose(audit: NewDemand, months: readonly number[] | undefined) {
-    const usable = cellsFor(cells, audit, months ?? openMonths)
-    book(usable, audit.personDays)
+  function choose(audit: AuditNeedingMonths, months: readonly number[] | undefined) {
+    const usable = usableAuditorMonths(cells, audit, months ?? openMonths)
+    bookPersonDays(usable, audit.personDays)
     const staffed = months?.filter((month) => usable.some((cell) => cell.month === month))
     chosen.set(audit.id, {months: staffed ?? [...openMonths], fits: months !== undefined})
   }
   for (const batch of batches) {
     for (const audit of batch)
-      if (roomIn(cellsFor(cells, audit, openOf(audit)), comfortableShare) >= audit.personDays)
+      if (freeCapacity(usableAuditorMonths(cells, audit, openOf(audit)), comfortableShare) >= audit.personDays)
         choose(audit, openOf(audit))
     for (const audit of batch.filter(({id}) => !chosen.has(id)))
       choose(audit, findMonths(cells, openMonths, audit, comfortableShare) ?? findMonths(cells, openMonths, audit, 1))

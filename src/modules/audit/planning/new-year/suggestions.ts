@@ -5,33 +5,33 @@ import {fiscalYearOf, monthOf} from '#thai'
 import type {AuditableTable} from '../../tables.ts'
 import {fiscalMonths} from '../plan/annual-audit-plan.ts'
 import {isSameAudit} from '../plan/plan-matching.ts'
-import {lineageOf} from '../universe/auditable.ts'
-import type {NewYearRead} from './new-year.store.ts'
+import {auditableLineageId} from '../universe/auditable.ts'
+import type {NewYearPlanData} from './new-year.store.ts'
 
 /** The person-days suggested for an audit when the unit has no plan from last year to estimate from. */
-const usualPersonDays = 20
+const defaultPersonDays = 20
 
 /** Text stored in the plan is always Thai, whatever the user's language. */
 const thai = translator('th')
 
-export const monthsLeft = ({year, today}: NewYearRead): number[] =>
+export const listRemainingFiscalMonths = ({year, today}: NewYearPlanData): number[] =>
   fiscalMonths.slice(fiscalYearOf(today) < year ? 0 : (monthOf(today) + 2) % 12)
 
 type Source = 'longTerm' | 'risk' | 'lastYear'
 type Subject = {what: string; agencyId: string; auditableId: string | null; kind: string | null}
 type Candidate = Subject & {id: string; source: Source; thing: AuditableTable | undefined; why?: string | null}
 
-export const sourceOf = (source: Source, t: Translate): string => t(`planDraft.source.${source}`)
+export const suggestionSourceLabel = (source: Source, t: Translate): string => t(`planDraft.source.${source}`)
 
 /**
  * Whether a plan item already covers a candidate. A high-risk candidate has no audit type, so any audit of its area
  * covers it.
  */
-const covers = ({thingOf}: NewYearRead, item: Subject, candidate: Candidate): boolean =>
+const covers = ({thingOf}: NewYearPlanData, item: Subject, candidate: Candidate): boolean =>
   isSameAudit(item, candidate) ||
   (candidate.thing !== undefined && thingOf(item) === candidate.thing && (candidate.kind ?? item.kind) === item.kind)
 
-function candidatesOf(read: NewYearRead): Candidate[] {
+function listCandidates(read: NewYearPlanData): Candidate[] {
   const {year, things, thingOf, lastScoreOf, basis, agencies} = read
   const riskOf = (thing: AuditableTable) => thing.risk ?? lastScoreOf(thing)?.risk ?? 0
   const longTerm = read.longTermItems
@@ -51,35 +51,35 @@ function candidatesOf(read: NewYearRead): Candidate[] {
     .filter((thing) => !repeated.some((each) => each.thing === thing))
     .map((thing): Candidate => {
       const subject = {what: thing.name.slice(0, 240), agencyId: thing.agencyId, auditableId: null, kind: null}
-      return {...subject, id: lineageOf(thing), source: 'risk', thing}
+      return {...subject, id: auditableLineageId(thing), source: 'risk', thing}
     })
   return [...longTerm, ...[...risky, ...repeated].filter(isNew)].filter(
     ({agencyId, thing}) => agencies.get(agencyId)?.closedOn === null && thing?.withinRemit !== 0,
   )
 }
 
-export type Suggestion = ReturnType<typeof suggestedItems>[number]
+export type PlanItemSuggestion = ReturnType<typeof suggestPlanItems>[number]
 
 /**
  * Lists the suggested items that the plan does not contain yet. A repeated audit keeps last year's values, including
  * its `months`, which `proposeMonths` may change.
  */
-export function suggestedItems(read: NewYearRead) {
+export function suggestPlanItems(read: NewYearPlanData) {
   const {year, planned, lastItems, unfinished, omissions} = read
   const days = lastItems.map(({personDays}) => personDays).sort((a, b) => a - b)
   // A carried-over audit with only its report left does not count as the new year's audit of that area.
   const toCome = planned.filter(({lineageId}) => !unfinished.some((it) => it.id === lineageId && it.isFieldworkOver))
-  return candidatesOf(read).flatMap((candidate) => {
+  return listCandidates(read).flatMap((candidate) => {
     const {id, source, thing, agencyId} = candidate
-    const isIt = (item: Subject | undefined) => item !== undefined && covers(read, item, candidate)
-    const leftover = unfinished.find((audit) => isIt(audit.item ?? audit.carried) || isSameAudit(audit, candidate))
+    const coversCandidate = (item: Subject | undefined) => item !== undefined && covers(read, item, candidate)
+    const leftover = unfinished.find((audit) => coversCandidate(audit.item ?? audit.carried) || isSameAudit(audit, candidate))
     const what = leftover?.isFieldworkOver
       ? thai('planDraft.ofYear', {what: candidate.what.slice(0, 210), year})
       : candidate.what
-    if (toCome.some(isIt) || planned.some((item) => isSameAudit(item, {what, agencyId}))) return []
-    const last = lastItems.find((item) => item.id === id) ?? lastItems.find(isIt)
+    if (toCome.some(coversCandidate) || planned.some((item) => isSameAudit(item, {what, agencyId}))) return []
+    const last = lastItems.find((item) => item.id === id) ?? lastItems.find(coversCandidate)
     const months = readJson(last?.months ?? '[]')
-    const personDays = last?.personDays ?? days[Math.floor(days.length / 2)] ?? usualPersonDays
+    const personDays = last?.personDays ?? days[Math.floor(days.length / 2)] ?? defaultPersonDays
     const kind = candidate.kind ?? 'compliance'
     const isUnfinished = leftover !== undefined && !leftover.isFieldworkOver
     const isLeftOut = omissions.some(({auditableId}) => auditableId === thing?.id)
@@ -87,7 +87,7 @@ export function suggestedItems(read: NewYearRead) {
       ...{what, agencyId, kind, months, personDays},
       auditableId: thing?.id ?? null,
       objective: last?.objective ?? thai('planDraft.objective', {what, kind: thai(`audit.kind.${kind}`)}),
-      why: candidate.why ?? sourceOf(source, thai),
+      why: candidate.why ?? suggestionSourceLabel(source, thai),
       times: last?.times ?? 1,
       auditors: readJson(last?.auditors ?? '[]'),
       budget: last?.budget ?? 0,

@@ -1,13 +1,13 @@
 // The facts about annual plans that the rules check, read in batches.
 
 import {sql} from 'kysely'
-import {type Batch, type Reader, readInBatches} from '#core'
-import {idsOf} from '#lib'
+import {type RecordBatch, type Reader, readInBatches} from '#core'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
-import {dropReason} from './plan-item.store.ts'
+import {auditDropReasonSql} from './plan-item.store.ts'
 import {readPlanProgress} from './plan-progress.store.ts'
-import {basisFor} from './planning-basis.ts'
+import {pickPlanningBasis} from './planning-basis.ts'
 
 export type PlanFacts = {
   plan: AnnualAuditPlanTable
@@ -23,11 +23,11 @@ export type PlanFacts = {
   yearReportedOn: Day | null
 }
 
-export async function planFacts(db: Reader, which: Batch, day: Day): Promise<PlanFacts[]> {
-  const plans = await plansToJudge(db, which)
+export async function loadAnnualPlanFacts(db: Reader, which: RecordBatch, day: Day): Promise<PlanFacts[]> {
+  const plans = await loadPlanBatch(db, which)
   if (plans.length === 0) return []
   const units = [...new Set(plans.map(({unitId}) => unitId))]
-  const allEditions = await editionsOf(db, units)
+  const allEditions = await listUnitEditions(db, units)
   const editions = editionsToEvaluate(allEditions.filter(({planId}) => plans.some(({id}) => id === planId)))
   const progressOf = await readPlanProgress(db, allEditions, day)
   const reports = await db
@@ -42,7 +42,7 @@ export async function planFacts(db: Reader, which: Batch, day: Day): Promise<Pla
     .where('unitId', 'in', units)
     .where('state', '=', 'approved')
     .execute()
-  const left = await leftOut(db, plans, editions)
+  const left = await countUnexplainedOmissions(db, plans, editions)
   return plans.map((plan) => {
     const edition = editions.get(plan.id)
     const year = plan.fiscalYear
@@ -67,7 +67,7 @@ export async function planFacts(db: Reader, which: Batch, day: Day): Promise<Pla
 
 type PlanRow = AnnualAuditPlanTable & {unitName: string}
 
-async function plansToJudge(db: Reader, which: Batch): Promise<PlanRow[]> {
+async function loadPlanBatch(db: Reader, which: RecordBatch): Promise<PlanRow[]> {
   const plans = db
     .selectFrom('annualAuditPlan')
     .innerJoin('unit', 'unit.id', 'annualAuditPlan.unitId')
@@ -79,7 +79,7 @@ async function plansToJudge(db: Reader, which: Batch): Promise<PlanRow[]> {
   return (which.after === null ? some : some.where('annualAuditPlan.id', '>', which.after)).execute()
 }
 
-const editionsOf = (db: Reader, unitIds: string[]): Promise<PlanEditionTable[]> =>
+const listUnitEditions = (db: Reader, unitIds: string[]): Promise<PlanEditionTable[]> =>
   db.selectFrom('planEdition').selectAll().where('unitId', 'in', unitIds).orderBy('number').execute()
 
 /** Returns each plan's edition in force, or else its latest edition, keyed by plan ID. */
@@ -93,16 +93,16 @@ function editionsToEvaluate(editions: PlanEditionTable[]): Map<string, PlanEditi
 }
 
 /** Counts, for each plan, the high-risk areas within the unit's remit that its edition omits without a reason. */
-async function leftOut(
+async function countUnexplainedOmissions(
   db: Reader,
   plans: PlanRow[],
   editions: Map<string, PlanEditionTable>,
 ): Promise<Map<string, number>> {
   const bases = await db.selectFrom('planningBasis').selectAll().execute()
-  const bounds = new Map(plans.map(({id, unitId, fiscalYear}) => [id, basisFor(bases, unitId, fiscalYear).highFrom]))
+  const bounds = new Map(plans.map(({id, unitId, fiscalYear}) => [id, pickPlanningBasis(bases, unitId, fiscalYear).highFrom]))
   const ids = [...editions.values()].map(({id}) => id)
   if (ids.length === 0) return new Map()
-  const rows = await unexplainedSubjects(db, ids)
+  const rows = await selectUnexplainedOmissions(db, ids)
     .where('auditable.risk', '>=', Math.min(...bounds.values()))
     .execute()
   const counts = new Map<string, number>()
@@ -112,7 +112,7 @@ async function leftOut(
 }
 
 /** Builds a query for the auditable areas within the unit's remit that these editions omit without a reason. */
-export const unexplainedSubjects = (db: Reader, editionIds: string[]) =>
+export const selectUnexplainedOmissions = (db: Reader, editionIds: string[]) =>
   db
     .selectFrom('planEdition')
     .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
@@ -124,7 +124,7 @@ export const unexplainedSubjects = (db: Reader, editionIds: string[]) =>
     .select(['annualAuditPlan.id as planId', 'auditable.id', 'auditable.risk'])
     .where('planEdition.id', 'in', editionIds)
     .where('auditable.withinRemit', '=', 1)
-    .where(dropReason, 'is', null)
+    .where(auditDropReasonSql, 'is', null)
     .where((where) =>
       where.not(
         where.exists(
@@ -149,7 +149,7 @@ export const unexplainedSubjects = (db: Reader, editionIds: string[]) =>
     )
 
 /** Lists the IDs of all annual plans. The list is short, because a province has one plan a year. */
-export async function allPlanIds(db: Reader): Promise<string[]> {
+export async function listAllAnnualPlanIds(db: Reader): Promise<string[]> {
   const rows = await db.selectFrom('annualAuditPlan').select('id').execute()
-  return idsOf(rows)
+  return pluckIds(rows)
 }

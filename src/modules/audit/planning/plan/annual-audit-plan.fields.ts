@@ -1,7 +1,7 @@
 // The form fields of an annual plan's basis and capacity (its foundation), and of its items.
 
-import {field, type Input, type Versioned} from '#web'
-import {anyTicked, problemAt} from '#web/fields'
+import {field, type Input, type VersionedInput} from '#web'
+import {optionalTickedValues, problemAt} from '#web/fields'
 import {approvers} from '../../approver.ts'
 import {auditKinds} from '../../audit-kind.ts'
 import {fiscalMonths} from './annual-audit-plan.ts'
@@ -9,7 +9,7 @@ import {fiscalMonths} from './annual-audit-plan.ts'
 const foundation = 'audit.planForm.foundation'
 
 /** The fields of a plan's basis and capacity. Leave, training and other days are working days per auditor. */
-export const foundationFields = {
+export const planFoundationFields = {
   foundation: field.textarea(8000, {
     label: `${foundation}.text`,
     help: `${foundation}.textHelp`,
@@ -32,17 +32,17 @@ export const foundationFields = {
   earlierBy: field.select(approvers, 'audit.approver', {label: `${foundation}.earlierBy`, optional: true}),
   earlierLetter: field.text(120, {label: `${foundation}.earlierLetter`, optional: true}),
 }
-export type PlanFoundation = Versioned<typeof foundationFields>
+export type PlanFoundation = VersionedInput<typeof planFoundationFields>
 
 /** Validates that the date, approver and letter of an earlier approval are either all entered or all empty. */
-export function checkEarlier(input: Partial<PlanFoundation>) {
+export function validateEarlierApproval(input: Partial<PlanFoundation>) {
   const names = ['earlierOn', 'earlierBy', 'earlierLetter'] as const
   if (names.every((name) => input[name] == null)) return []
   return names.filter((name) => input[name] === null).map((name) => problemAt(name, 'form.required'))
 }
 
 const someTicked = (message: string) =>
-  anyTicked()
+  optionalTickedValues()
     .transform((values) => values.filter(Boolean))
     .refine((values) => values.length > 0, message)
 
@@ -54,7 +54,7 @@ const months = someTicked('audit.problem.month')
 
 const item = 'audit.planForm.item'
 
-export const itemFields = {
+export const annualPlanItemFields = {
   auditableId: field.reference({optional: true}),
   what: field.text(240, {label: `${item}.what`, help: `${item}.filledHelp`}),
   agencyId: field.reference({label: 'audit.agency', help: `${item}.filledHelp`}),
@@ -73,11 +73,11 @@ export const itemFields = {
   orderLetter: field.text(120, {label: `${item}.orderLetter`, optional: true}),
   orderedOn: field.actDay({label: `${item}.orderedOn`, optional: true}),
 }
-export type PlanItemValues = Input<typeof itemFields>
-export type PlanItemInput = Versioned<typeof itemFields>
+export type PlanItemValues = Input<typeof annualPlanItemFields>
+export type PlanItemInput = VersionedInput<typeof annualPlanItemFields>
 
 /** Validates that a specially ordered audit states both who ordered it and the order's letter number. */
-export function checkOrder({orderedBy, orderLetter, orderedOn}: Partial<PlanItemValues>) {
+export function validateAuditOrder({orderedBy, orderLetter, orderedOn}: Partial<PlanItemValues>) {
   if (orderedBy && orderLetter === null) return [problemAt('orderLetter', 'audit.problem.letter')]
   return orderedBy === null && (orderLetter || orderedOn) ? [problemAt('orderedBy', 'audit.problem.orderer')] : []
 }

@@ -1,37 +1,37 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
-import {idsOf, readJson} from '#lib'
-import {stateBadge} from '#services/approvals'
-import {type History, historyModel} from '#services/history'
+import {pluckIds, readJson} from '#lib'
+import {decisionStateBadge} from '#services/approvals'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {plainList} from '#services/lists'
 import {fiscalYearOf, formatBaht, formatDay} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
-import {draftMenu, stateTones} from '../../approval.ts'
+import {draftMenu, approvalStateTones} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
-import {type ApprovalRef, returnedNotice} from '../../paper-refs.ts'
+import {type ApprovalRef, returnedDraftNotice} from '../../paper-refs.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, RiskAssessmentTable} from '../../tables.ts'
-import {notWhole, riskPath} from '../risk/risk-assessment.ts'
+import {unscoredAreasWarning, riskPath} from '../risk/risk-assessment.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditablePath} from '../universe/auditable.ts'
-import {editionsOfPlans, visiblePlans} from './annual-audit-plan.store.ts'
+import {listAnnualPlanEditions, visiblePlans} from './annual-audit-plan.store.ts'
 import {
-  capacityOf,
+  calculatePlanCapacity,
   carryOverPath,
-  type Fate,
-  fateText,
+  type CarryOverOutcome,
+  formatCarryOverOutcome,
   fiscalMonths,
   planDraftPath,
   planPath,
   plansPath,
 } from './annual-audit-plan.ts'
-import type {DropRow, UnfinishedAudit} from './carry-over.store.ts'
-import type {LeftOut, PlanItemRow} from './plan-item.store.ts'
+import type {DroppedAuditRow, UnfinishedAudit} from './carry-over.store.ts'
+import type {OmittedHighRisk, PlanItemRow} from './plan-item.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
 
 /** Builds the row of one planned audit for the plan's page. */
-function itemOf(
+function buildItemRow(
   item: PlanItemRow,
   at: number,
-  {names, basis, inner}: PlanRead,
+  {names, basis, inner}: AnnualPlanPageData,
   path: string,
   edits: boolean,
   t: Translate,
@@ -43,7 +43,7 @@ function itemOf(
     what: item.what,
     agency: item.agencyName,
     carried: item.carriedFromYear ? t('carryOver.from', {year: item.carriedFromYear}) : null,
-    fate: fate ? fateText(fate, t) : null,
+    fate: fate ? formatCarryOverOutcome(fate, t) : null,
     closed: item.agencyClosedOn === null ? null : t('audit.agencyClosed'),
     kind: t(`audit.kind.${item.kind}`),
     objective: item.objective,
@@ -75,7 +75,7 @@ function itemOf(
 }
 
 /** Builds the row of a high-risk area that the plan omits. */
-const leftOutOf = (each: LeftOut, basis: PlanningBasis, path: string, edits: boolean, t: Translate) => ({
+const buildOmissionRow = (each: OmittedHighRisk, basis: PlanningBasis, path: string, edits: boolean, t: Translate) => ({
   name: each.name,
   href: auditablePath(each.id),
   agency: each.agencyName,
@@ -86,13 +86,13 @@ const leftOutOf = (each: LeftOut, basis: PlanningBasis, path: string, edits: boo
 })
 
 const editionBadge = ({state}: PlanEditionTable, t: Translate) => ({
-  tone: stateTones[state],
+  tone: approvalStateTones[state],
   label: t(`audit.state.${state}`),
 })
 
-export const nameOf = (year: number, t: Translate) => t('audit.plan.ofYear', {year})
+export const formatAnnualPlanName = (year: number, t: Translate) => t('audit.plan.ofYear', {year})
 
-export type PlanRead = {
+export type AnnualPlanPageData = {
   plan: AnnualAuditPlanTable
   edition: PlanEditionTable
   editions: PlanEditionTable[]
@@ -106,18 +106,18 @@ export type PlanRead = {
     longTerm: {href: string; name: string} | null
     longTermThere: boolean
     staffWarnings: string[]
-    leftOut: LeftOut[]
-    drops: DropRow[]
+    leftOut: OmittedHighRisk[]
+    drops: DroppedAuditRow[]
     /** Whether next year's plan carries over or drops each unfinished item, keyed by lineage ID. */
-    fates: ReadonlyMap<string, Fate>
+    fates: ReadonlyMap<string, CarryOverOutcome>
     unfinished: UnfinishedAudit[]
     papers: ApprovalRef[]
     panels: Panel[]
   } | null
-  history: History
+  history: RecordTimeline
 }
 
-export function planPage(read: PlanRead, {ability, lang, today, t}: PageReader) {
+export function planPage(read: AnnualPlanPageData, {ability, lang, today, t}: PageReader) {
   const {plan, edition, editions, items, inner, history} = read
   const path = planPath(plan.id)
   const may = (action: Action<'AnnualAuditPlan'>) => can(ability, action, 'AnnualAuditPlan', plan)
@@ -127,7 +127,7 @@ export function planPage(read: PlanRead, {ability, lang, today, t}: PageReader) 
   const edits = draft && may('draft')
   const isCurrent = [0, 1].includes(plan.fiscalYear - fiscalYearOf(today))
   return {
-    ...pageHead(nameOf(plan.fiscalYear, t), {label: t('audit.plan.many'), href: plansPath}),
+    ...pageHead(formatAnnualPlanName(plan.fiscalYear, t), {label: t('audit.plan.many'), href: plansPath}),
     badge: inner ? editionBadge(edition, t) : null,
     lead: t('audit.plan.summary', {
       count: items.length,
@@ -139,17 +139,17 @@ export function planPage(read: PlanRead, {ability, lang, today, t}: PageReader) 
       fact(t('audit.approvedBy'), plan.approvedBy ? t(`audit.approver.${plan.approvedBy}`) : null),
       fact(t('audit.publishedOn'), day(plan.publishedOn), {note: plan.publishedLetter}),
     ],
-    foundation: inner && foundationOf(read, inner, path, edits, t, lang),
+    foundation: inner && buildFoundationSection(read, inner, path, edits, t, lang),
     capacity: inner && capacityBars(read, t),
-    items: items.map((item, at) => itemOf(item, at, read, path, edits, t)),
+    items: items.map((item, at) => buildItemRow(item, at, read, path, edits, t)),
     months: fiscalMonths.map((month) => t(`audit.month.${month}`)),
     totals: {
       personDays: items.reduce((sum, {personDays}) => sum + personDays, 0),
       budget: formatBaht(items.reduce((sum, {budget}) => sum + budget, 0)),
     },
-    leftOut: inner ? inner.leftOut.map((each) => leftOutOf(each, read.basis, path, edits, t)) : [],
+    leftOut: inner ? inner.leftOut.map((each) => buildOmissionRow(each, read.basis, path, edits, t)) : [],
     showsLeftOut: inner !== null,
-    unfinished: inner && unfinishedOf(read, inner, may('draft') && editions[0]?.state !== 'proposed', t),
+    unfinished: inner && buildUnfinishedSection(read, inner, may('draft') && editions[0]?.state !== 'proposed', t),
     suggestItems: edits && isCurrent ? `${planDraftPath}?year=${plan.fiscalYear}` : null,
     importItems: edits ? `${path}/import` : null,
     addItem: edits ? `${path}/items/new` : null,
@@ -164,7 +164,7 @@ export function planPage(read: PlanRead, {ability, lang, today, t}: PageReader) 
     menu: edits ? draftMenu(path, may('propose'), t) : [],
     editions: inner
       ? editions.map((each) => ({
-          href: latestFirst(editions, each) ? path : `${path}?edition=${each.number}`,
+          href: isLatestEdition(editions, each) ? path : `${path}?edition=${each.number}`,
           label: t('audit.plan.editionNumber', {number: each.number}),
           badge: editionBadge(each, t),
           approvedOn: day(each.approvedOn),
@@ -172,21 +172,21 @@ export function planPage(read: PlanRead, {ability, lang, today, t}: PageReader) 
           current: each.id === edition.id,
         }))
       : [],
-    returned: inner ? returnedNotice(inner.papers, edition.state === 'draft', t) : null,
+    returned: inner ? returnedDraftNotice(inner.papers, edition.state === 'draft', t) : null,
     papers: inner
-      ? inner.papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)}))
+      ? inner.papers.map((approvalRequest) => ({...approvalRequest, badge: decisionStateBadge(approvalRequest.state, t)}))
       : [],
     panels: inner ? inner.panels : [],
     ...historyModel(history),
   }
 }
 
-const latestFirst = (editions: PlanEditionTable[], each: PlanEditionTable) => editions[0]?.id === each.id
+const isLatestEdition = (editions: PlanEditionTable[], each: PlanEditionTable) => editions[0]?.id === each.id
 
-type Inner = NonNullable<PlanRead['inner']>
+type InternalDetails = NonNullable<AnnualPlanPageData['inner']>
 
 /** The data from which a plan's warnings are derived. It is the same for every user. */
-type CheckedPlan = Pick<PlanRead, 'plan' | 'edition' | 'items' | 'workingDays'> & {inner: Omit<Inner, 'panels'> | null}
+type CheckedPlan = Pick<AnnualPlanPageData, 'plan' | 'edition' | 'items' | 'workingDays'> & {inner: Omit<InternalDetails, 'panels'> | null}
 
 function undecidedText(unfinished: UnfinishedAudit[], t: Translate): string | null {
   const number = unfinished.filter(({isDecided}) => !isDecided).length
@@ -196,7 +196,7 @@ function undecidedText(unfinished: UnfinishedAudit[], t: Translate): string | nu
 const outdatedText = (unfinished: UnfinishedAudit[], t: Translate): string | null =>
   unfinished.some(({outdatedOn}) => outdatedOn) ? t('carryOver.problem.outdated') : null
 
-function unfinishedOf({plan}: PlanRead, {unfinished, drops}: Inner, mayDecide: boolean, t: Translate) {
+function buildUnfinishedSection({plan}: AnnualPlanPageData, {unfinished, drops}: InternalDetails, mayDecide: boolean, t: Translate) {
   if (unfinished.length + drops.length === 0) return null
   return {
     undecided: undecidedText(unfinished, t),
@@ -206,9 +206,9 @@ function unfinishedOf({plan}: PlanRead, {unfinished, drops}: Inner, mayDecide: b
   }
 }
 
-function foundationOf(
-  {plan, edition}: PlanRead,
-  {assessment, longTerm, longTermThere}: Inner,
+function buildFoundationSection(
+  {plan, edition}: AnnualPlanPageData,
+  {assessment, longTerm, longTermThere}: InternalDetails,
   path: string,
   edits: boolean,
   t: Translate,
@@ -224,7 +224,7 @@ function foundationOf(
         assessedOn ? formatDay(assessedOn, lang, 'long') : t('audit.plan.riskNotConcluded'),
         {
           href: `${riskPath}?year=${plan.fiscalYear}`,
-          note: [assessment?.completedByName, notWhole(assessment, t)].filter(Boolean).join(' · ') || null,
+          note: [assessment?.completedByName, unscoredAreasWarning(assessment, t)].filter(Boolean).join(' · ') || null,
         },
       ),
       fact(
@@ -244,7 +244,7 @@ function foundationOf(
 }
 
 function capacityBars({edition, items, workingDays, inner}: CheckedPlan, t: Translate) {
-  const {available, asked, reserve, left} = capacityOf(edition, items, workingDays.days)
+  const {available, asked, reserve, left} = calculatePlanCapacity(edition, items, workingDays.days)
   return {
     sentence: t(left >= 0 ? 'audit.plan.fits' : 'audit.plan.tooMuch', {
       available,
@@ -272,9 +272,9 @@ function capacityBars({edition, items, workingDays, inner}: CheckedPlan, t: Tran
  * Builds the warnings about a draft annual plan, each with a link to where it can be fixed. Returns null if there are
  * none. `areasByItem` maps each item's ID to its auditable area.
  */
-export function objectionsTo(
+export function buildPlanWarningNotice(
   read: CheckedPlan,
-  things: ReadonlyMap<string, {agencyId: string}>,
+  areasByItem: ReadonlyMap<string, {agencyId: string}>,
   leavers: {name: string; lastDay: string; items: {id: string; what: string}[]}[],
   t: Translate,
 ) {
@@ -283,7 +283,7 @@ export function objectionsTo(
   const risk = `${riskPath}?year=${plan.fiscalYear}`
   const capacity = capacityBars(read, t)
   const unexplained = inner?.leftOut.filter(({reason}) => reason === null).length ?? 0
-  const elsewhere = items.filter(({id, agencyId}) => (things.get(id)?.agencyId ?? agencyId) !== agencyId)
+  const elsewhere = items.filter(({id, agencyId}) => (areasByItem.get(id)?.agencyId ?? agencyId) !== agencyId)
   const carryOver = `${carryOverPath}?year=${plan.fiscalYear}`
   const unfinished = inner?.unfinished ?? []
   const goingOn = unfinished.flatMap(({carried, isFieldworkOver}) => (carried && !isFieldworkOver ? carried : []))
@@ -296,7 +296,7 @@ export function objectionsTo(
     [items.some(({agencyClosedOn}) => agencyClosedOn) && t('audit.problem.closedAgencies'), `${path}#items`],
     [capacity.tone === 'danger' && t('audit.against.capacity', {sentence: capacity.sentence}), `${path}#capacity`],
     [!inner?.assessment?.completedOn && t('audit.against.notConcluded'), risk],
-    [notWhole(inner?.assessment, t), risk],
+    [unscoredAreasWarning(inner?.assessment, t), risk],
     [unexplained > 0 && t('audit.against.leftOut', {count: unexplained}), `${path}#left-out`],
     [inner?.longTermThere && !inner.longTerm && t('audit.plan.longTermNotCited'), `${path}#foundation`],
     [undecidedText(unfinished, t), carryOver],
@@ -329,7 +329,7 @@ export const planList = (deps: Deps) =>
     allows: (ability) => canSome(ability, 'read', 'AnnualAuditPlan'),
     async items({ability, lang, t}) {
       const plans = await visiblePlans(deps.db, ability)
-      const editions = await editionsOfPlans(deps.db, idsOf(plans))
+      const editions = await listAnnualPlanEditions(deps.db, pluckIds(plans))
       const day = (of: string | null) => (of ? formatDay(of, lang, 'short') : null)
       return plans.map((plan) => {
         const inspects = can(ability, 'inspect', 'AnnualAuditPlan', plan)
@@ -338,7 +338,7 @@ export const planList = (deps: Deps) =>
         return {
           id: plan.id,
           href: planPath(plan.id),
-          name: nameOf(plan.fiscalYear, t),
+          name: formatAnnualPlanName(plan.fiscalYear, t),
           badge: shown ? editionBadge(shown, t) : null,
           under: edition,
           edition,

@@ -1,35 +1,35 @@
-import {type Ability, entity, namesFrom, type Reader, rowById, type Writer, withEvents} from '#core'
-import {decided} from '../../approval.ts'
+import {type Ability, entity, buildNameLookup, type Reader, rowById, type Writer, withEvents} from '#core'
+import {auditDecisionColumns} from '../../approval.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
 import {planPath} from './annual-audit-plan.ts'
 
 /** The subject and event prefix under which the audit trail records an annual plan, its editions and their items. */
-export const eventOptions = {subject: 'AnnualAuditPlan', event: 'audit.annual-plan'} as const
+export const annualPlanEventOptions = {subject: 'AnnualAuditPlan', event: 'audit.annual-plan'} as const
 
-export const plans = entity('annualAuditPlan', {
-  ...eventOptions,
+export const annualAuditPlans = entity('annualAuditPlan', {
+  ...annualPlanEventOptions,
   // The history needs `inspect`, so that readers of the published plan do not see its drafts.
   historyReadBy: 'inspect',
-  name: namesFrom('annualAuditPlan', ({fiscalYear}) => `แผนการตรวจสอบประจำปี พ.ศ. ${fiscalYear}`),
+  name: buildNameLookup('annualAuditPlan', ({fiscalYear}) => `แผนการตรวจสอบประจำปี พ.ศ. ${fiscalYear}`),
   page: {label: 'audit.record.plan', table: 'annual_audit_plan', href: planPath},
   own: ['recordedAt', 'recordedByName'],
 })
 
-export const editions = withEvents('planEdition', {
-  ...eventOptions,
+export const annualPlanEditions = withEvents('planEdition', {
+  ...annualPlanEventOptions,
   of: 'planId',
   as: {number: 'edition', longTermPlanId: 'longTermAuditPlanId'},
   // The event already stores `changeReason` as its reason.
-  unlogged: [...decided, 'changeReason'],
+  unlogged: [...auditDecisionColumns, 'changeReason'],
 })
 
 /** All plans the reader may read, the latest year first. */
 export const visiblePlans = (db: Reader, ability: Ability): Promise<AnnualAuditPlanTable[]> =>
-  plans.all(db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
+  annualAuditPlans.all(db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
 
 export const planById = (db: Reader, id: string) => rowById(db, 'annualAuditPlan', id)
 
-export const planOfYear = (db: Reader, unitId: string, year: number): Promise<AnnualAuditPlanTable | undefined> =>
+export const findAnnualPlanByYear = (db: Reader, unitId: string, year: number): Promise<AnnualAuditPlanTable | undefined> =>
   db
     .selectFrom('annualAuditPlan')
     .selectAll()
@@ -38,13 +38,13 @@ export const planOfYear = (db: Reader, unitId: string, year: number): Promise<An
     .executeTakeFirst()
 
 /** The editions of these plans, the latest first. */
-export async function editionsOfPlans(db: Reader, planIds: string[]): Promise<PlanEditionTable[]> {
+export async function listAnnualPlanEditions(db: Reader, planIds: string[]): Promise<PlanEditionTable[]> {
   if (planIds.length === 0) return []
   return db.selectFrom('planEdition').selectAll().where('planId', 'in', planIds).orderBy('number', 'desc').execute()
 }
 
 /** Deletes a draft edition with its items. */
-export async function deleteEdition(db: Writer, id: string): Promise<void> {
+export async function deleteDraftPlanEdition(db: Writer, id: string): Promise<void> {
   await db.deleteFrom('planOmission').where('editionId', '=', id).execute()
   await db.deleteFrom('planDrop').where('editionId', '=', id).execute()
   await db.deleteFrom('planItem').where('editionId', '=', id).execute()
@@ -52,7 +52,7 @@ export async function deleteEdition(db: Writer, id: string): Promise<void> {
 }
 
 /** Marks the edition that was in force until now as superseded. */
-export const supersedeEditions = (db: Writer, {id, planId}: PlanEditionTable) =>
+export const supersedePlanEditions = (db: Writer, {id, planId}: PlanEditionTable) =>
   db
     .updateTable('planEdition')
     .set({state: 'superseded'})
@@ -65,7 +65,7 @@ export const supersedeEditions = (db: Writer, {id, planId}: PlanEditionTable) =>
  * Finds an item of an approved edition by its lineage ID, with its plan. For a carried-over audit, returns the item in
  * the latest plan.
  */
-export async function approvedItem(
+export async function findApprovedPlanItem(
   db: Reader,
   lineageId: string,
 ): Promise<{plan: AnnualAuditPlanTable; item: PlanItemTable} | undefined> {
@@ -83,12 +83,12 @@ export async function approvedItem(
 }
 
 /** Returns the ID of a year's plan if its latest edition is a draft, and null otherwise. */
-export async function draftedOfYear(db: Reader, unitId: string, year: number): Promise<string | null> {
-  const plan = await planOfYear(db, unitId, year)
-  const [latest] = plan ? await editionsOfPlans(db, [plan.id]) : []
+export async function findDraftPlanId(db: Reader, unitId: string, year: number): Promise<string | null> {
+  const plan = await findAnnualPlanByYear(db, unitId, year)
+  const [latest] = plan ? await listAnnualPlanEditions(db, [plan.id]) : []
   return latest?.state === 'draft' ? latest.planId : null
 }
 
 /** Whether any engagement was opened for the plan, including cancelled engagements. */
-export const hasEngagements = async (db: Reader, planId: string): Promise<boolean> =>
+export const planHasEngagements = async (db: Reader, planId: string): Promise<boolean> =>
   (await db.selectFrom('engagement').select('id').where('planId', '=', planId).executeTakeFirst()) !== undefined

@@ -11,32 +11,32 @@ export const carryOverPath = `${plansPath}/carry-over`
 export const planDraftPath = `${plansPath}/draft`
 
 /** Returns the fiscal year being planned: the next year from July to September, and the current year otherwise. */
-export const yearPlanned = (today: Day): number =>
+export const fiscalYearBeingPlanned = (today: Day): number =>
   fiscalYearOf(today) + (monthOf(today) >= 7 && monthOf(today) <= 9 ? 1 : 0)
 
 /** The decision to carry over or drop an unfinished audit, made in the plan of `year` and approved on `day`. */
-export type Fate = {outcome: 'carried' | 'dropped'; reason: string; year: number; day: Day}
+export type CarryOverOutcome = {outcome: 'carried' | 'dropped'; reason: string; year: number; day: Day}
 
-export const fateText = ({outcome, reason, ...values}: Fate, t: Translate): string =>
+export const formatCarryOverOutcome = ({outcome, reason, ...values}: CarryOverOutcome, t: Translate): string =>
   [t(`carryOver.fate.${outcome}`, values), reason].filter(Boolean).join(': ')
 
 /** The months in the order of a fiscal year. */
 export const fiscalMonths = [10, 11, 12, 1, 2, 3, 4, 5, 6, 7, 8, 9] as const
 
 /** The unit's capacity in the year against what the plan needs, in person-days. */
-export type Capacity = {available: number; asked: number; reserve: number; left: number}
+export type PlanCapacity = {available: number; asked: number; reserve: number; left: number}
 
-type Spent = {auditors: number; leaveDays: number; trainingDays: number; otherDays: number; reserveDays: number}
+type CapacitySettings = {auditors: number; leaveDays: number; trainingDays: number; otherDays: number; reserveDays: number}
 
 /**
  * Compares the available and required person-days. Available days are all auditors' working days less leave, training
  * and other work. Required days are the plan's items plus the reserve.
  */
-export function capacityOf(
-  {auditors, leaveDays, trainingDays, otherDays, reserveDays}: Spent,
+export function calculatePlanCapacity(
+  {auditors, leaveDays, trainingDays, otherDays, reserveDays}: CapacitySettings,
   items: readonly {personDays: number}[],
   workingDays: number,
-): Capacity {
+): PlanCapacity {
   const available = auditors * (workingDays - leaveDays - trainingDays - otherDays)
   const planned = items.reduce((sum, {personDays}) => sum + personDays, 0)
   return {available, asked: planned, reserve: reserveDays, left: available - planned - reserveDays}

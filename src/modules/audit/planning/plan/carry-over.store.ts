@@ -4,13 +4,13 @@
 import {type Reader, translator, withEvents} from '#core'
 import {type Day, fiscalYearStart} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
-import {planLineageOf} from '../../fieldwork/engagement/engagement.ts'
-import {editionsOfPlans, eventOptions, planOfYear} from './annual-audit-plan.store.ts'
-import {type Fate, yearPlanned} from './annual-audit-plan.ts'
-import {itemsInForce, itemsOf} from './plan-item.store.ts'
+import {engagementLineageId} from '../../fieldwork/engagement/engagement.ts'
+import {listAnnualPlanEditions, annualPlanEventOptions, findAnnualPlanByYear} from './annual-audit-plan.store.ts'
+import {type CarryOverOutcome, fiscalYearBeingPlanned} from './annual-audit-plan.ts'
+import {listApprovedPlanItems, listPlanEditionItems} from './plan-item.store.ts'
 
-export const drops = withEvents('planDrop', {
-  ...eventOptions,
+export const planDrops = withEvents('planDrop', {
+  ...annualPlanEventOptions,
   own: [],
   as: {fromYear: 'fiscalYear'},
   known: ['what'],
@@ -18,7 +18,7 @@ export const drops = withEvents('planDrop', {
   unlogged: ['editionId', 'lineageId', 'reason'],
 })
 
-export async function dropsOf(db: Reader, editionId: string) {
+export async function listDroppedAudits(db: Reader, editionId: string) {
   const rows = await db
     .selectFrom('planDrop')
     .innerJoin('unit as agency', 'agency.id', 'planDrop.agencyId')
@@ -31,9 +31,9 @@ export async function dropsOf(db: Reader, editionId: string) {
   return rows.map(withAgency)
 }
 
-export type DropRow = Awaited<ReturnType<typeof dropsOf>>[number]
+export type DroppedAuditRow = Awaited<ReturnType<typeof listDroppedAudits>>[number]
 
-export async function isDropped(db: Reader, lineageId: string): Promise<boolean> {
+export async function isAuditDropped(db: Reader, lineageId: string): Promise<boolean> {
   const row = await db
     .selectFrom('planDrop')
     .innerJoin('planEdition', 'planEdition.id', 'planDrop.editionId')
@@ -48,29 +48,29 @@ export async function isDropped(db: Reader, lineageId: string): Promise<boolean>
  * Loads the carry-over decisions of a year's approved plan, keyed by lineage ID. Each is dated by the approval of the
  * edition that first made it.
  */
-export async function fatesIn(db: Reader, unitId: string, year: number): Promise<Map<string, Fate>> {
-  const plan = await planOfYear(db, unitId, year)
-  let fates = new Map<string, Fate>()
-  for (const {id, approvedOn} of (await editionsOfPlans(db, plan ? [plan.id] : [])).toReversed()) {
+export async function loadCarryOverOutcomes(db: Reader, unitId: string, year: number): Promise<Map<string, CarryOverOutcome>> {
+  const plan = await findAnnualPlanByYear(db, unitId, year)
+  let outcomes = new Map<string, CarryOverOutcome>()
+  for (const {id, approvedOn} of (await listAnnualPlanEditions(db, plan ? [plan.id] : [])).toReversed()) {
     if (approvedOn === null) continue
-    const fateOf = (lineageId: string, outcome: Fate['outcome'], reason: string): [string, Fate] => {
-      const before = fates.get(lineageId)
+    const toOutcomeEntry = (lineageId: string, outcome: CarryOverOutcome['outcome'], reason: string): [string, CarryOverOutcome] => {
+      const before = outcomes.get(lineageId)
       return [lineageId, {outcome, reason, year, day: before?.outcome === outcome ? before.day : approvedOn}]
     }
-    const carried = (await itemsOf(db, id)).filter(({carriedFromYear}) => carriedFromYear !== null)
-    fates = new Map([
-      ...carried.map(({lineageId, why}) => fateOf(lineageId, 'carried', why ?? '')),
-      ...(await dropsOf(db, id)).map(({lineageId, reason}) => fateOf(lineageId, 'dropped', reason)),
+    const carried = (await listPlanEditionItems(db, id)).filter(({carriedFromYear}) => carriedFromYear !== null)
+    outcomes = new Map([
+      ...carried.map(({lineageId, why}) => toOutcomeEntry(lineageId, 'carried', why ?? '')),
+      ...(await listDroppedAudits(db, id)).map(({lineageId, reason}) => toOutcomeEntry(lineageId, 'dropped', reason)),
     ])
   }
-  return fates
+  return outcomes
 }
 
 /**
  * Lists the unit's engagements with these lineage IDs, and its unreported engagements from before `beforeYear`.
  * Cancelled engagements come last.
  */
-export async function engagementsOfLineages(db: Reader, unitId: string, lineageIds: string[], beforeYear = 0) {
+export async function listEngagementsByLineage(db: Reader, unitId: string, lineageIds: string[], beforeYear = 0) {
   const rows = await db
     .selectFrom('engagement')
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
@@ -95,25 +95,25 @@ export async function engagementsOfLineages(db: Reader, unitId: string, lineageI
  * Lists the audits that a year's plan must carry over or drop, including those already decided: last year's items and
  * all earlier engagements without a submitted report. The list is empty until planning for that year begins.
  */
-export async function unfinishedAudits(db: Reader, unitId: string, year: number, today: Day) {
-  if (year > yearPlanned(today)) return []
-  const plan = await planOfYear(db, unitId, year)
-  const editions = await editionsOfPlans(db, plan ? [plan.id] : [])
+export async function listUnfinishedAudits(db: Reader, unitId: string, year: number, today: Day) {
+  if (year > fiscalYearBeingPlanned(today)) return []
+  const plan = await findAnnualPlanByYear(db, unitId, year)
+  const editions = await listAnnualPlanEditions(db, plan ? [plan.id] : [])
   // Skips rejected editions, because a new edition would not be copied from them either.
   const edition = editions.find(({state}) => state !== 'rejected') ?? editions[0]
-  const planned = edition ? await itemsOf(db, edition.id) : []
+  const planned = edition ? await listPlanEditionItems(db, edition.id) : []
   const carriedItems = planned.filter(({carriedFromYear}) => carriedFromYear !== null)
-  const dropRows = edition ? await dropsOf(db, edition.id) : []
+  const dropRows = edition ? await listDroppedAudits(db, edition.id) : []
   const inForce = editions.find((each) => each.state === 'approved' && each !== edition)
-  const earlierDrops = inForce ? await dropsOf(db, inForce.id) : []
-  const lastItems = await itemsInForce(db, unitId, year - 1)
+  const earlierDrops = inForce ? await listDroppedAudits(db, inForce.id) : []
+  const lastItems = await listApprovedPlanItems(db, unitId, year - 1)
   const named = [...lastItems, ...carriedItems, ...dropRows].map(({lineageId}) => lineageId)
-  const opened = await engagementsOfLineages(db, unitId, named, year)
-  return [...new Set([...named, ...opened.map(planLineageOf)])].flatMap((id) => {
+  const opened = await listEngagementsByLineage(db, unitId, named, year)
+  return [...new Set([...named, ...opened.map(engagementLineageId)])].flatMap((id) => {
     const own = <Row extends {lineageId: string}>(rows: Row[]) => rows.find(({lineageId}) => lineageId === id)
     const decision = {carried: own(carriedItems), drop: own(dropRows)}
     const item = own(lastItems)
-    const engagement = opened.find((each) => planLineageOf(each) === id)
+    const engagement = opened.find((each) => engagementLineageId(each) === id)
     const reportedOn = engagement?.reportSubmittedOn ?? null
     const isDecided = Boolean(decision.carried ?? decision.drop)
     const source = item ?? (engagement && {...engagement, what: engagement.title}) ?? decision.carried ?? decision.drop
@@ -133,13 +133,13 @@ export async function unfinishedAudits(db: Reader, unitId: string, year: number,
   })
 }
 
-export type UnfinishedAudit = Awaited<ReturnType<typeof unfinishedAudits>>[number]
+export type UnfinishedAudit = Awaited<ReturnType<typeof listUnfinishedAudits>>[number]
 
 /**
  * Returns the name under which a plan lists an unfinished audit. An unplanned audit is named by number, because its
  * title may name a suspect and the plan is kept longer than the audit's file.
  */
-export const nameInPlan = ({what, engagement}: UnfinishedAudit): string =>
+export const unfinishedAuditName = ({what, engagement}: UnfinishedAudit): string =>
   engagement?.planItemId === null
     ? translator('th')('carryOver.special', {number: engagement.number, year: engagement.fiscalYear})
     : what

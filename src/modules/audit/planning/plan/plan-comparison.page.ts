@@ -2,14 +2,14 @@ import {formatBaht} from '#thai'
 import type {PageReader} from '#web'
 import {planPath, plansPath} from './annual-audit-plan.ts'
 import type {PlanItemRow} from './plan-item.store.ts'
-import {matchItems} from './plan-matching.ts'
-import type {readComparison} from './read-plan.ts'
+import {matchPlanItems} from './plan-matching.ts'
+import type {loadPlanComparison} from './read-plan.ts'
 
 /** Builds the page that compares a plan with last year's, showing which audits are repeated, new or discontinued. */
-export function comparisonPage({now, before}: Awaited<ReturnType<typeof readComparison>>, {t}: PageReader) {
+export function planComparisonPage({now, before}: Awaited<ReturnType<typeof loadPlanComparison>>, {t}: PageReader) {
   const year = now.plan.fiscalYear
   const earlier = before?.items ?? []
-  const matches = matchItems(now.items, earlier)
+  const matches = matchPlanItems(now.items, earlier)
   const goesOn = new Set(matches.values())
   const days = (items: readonly PlanItemRow[]) => items.reduce((sum, {personDays}) => sum + personDays, 0)
   const money = (items: readonly PlanItemRow[]) => formatBaht(items.reduce((sum, {budget}) => sum + budget, 0))

@@ -1,17 +1,17 @@
 import {sql} from 'kysely'
 import {type Ability, inBatches, type Reader, visible, type Writer, withEvents} from '#core'
-import {yearEndOf} from '#modules/personnel'
+import {fiscalYearEndSql} from '#modules/personnel'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import type {AuditableTable, PlanItemTable} from '../../tables.ts'
-import {lineageOf} from '../universe/auditable.ts'
-import {eventOptions} from './annual-audit-plan.store.ts'
+import {auditableLineageId} from '../universe/auditable.ts'
+import {annualPlanEventOptions} from './annual-audit-plan.store.ts'
 
 /**
  * The items of annual plan editions. Their events are recorded on the plan, to which an item is linked through its
  * edition.
  */
-export const items = withEvents('planItem', {
-  ...eventOptions,
+export const annualPlanItems = withEvents('planItem', {
+  ...annualPlanEventOptions,
   own: ['version'],
   as: {kind: 'auditKind', auditors: 'auditorId'},
   known: ['what'],
@@ -22,7 +22,7 @@ export const items = withEvents('planItem', {
 export type PlanItemRow = PlanItemTable & {agencyName: string; agencyClosedOn: string | null; risk: number | null}
 
 /** Lists an edition's items in order, each with its agency and the risk score of its auditable area. */
-export async function itemsOf(db: Reader, editionId: string): Promise<PlanItemRow[]> {
+export async function listPlanEditionItems(db: Reader, editionId: string): Promise<PlanItemRow[]> {
   const rows = await db
     .selectFrom('planItem')
     .innerJoin('unit as agency', 'agency.id', 'planItem.agencyId')
@@ -32,7 +32,7 @@ export async function itemsOf(db: Reader, editionId: string): Promise<PlanItemRo
     .innerJoin('annualAuditPlan as plan', 'plan.id', 'edition.planId')
     .selectAll('planItem')
     .select('auditable.risk')
-    .select(agencyColumnsOn(sql`coalesce(edition.earlier_on, edition.approved_on, ${yearEndOf('plan.fiscalYear')})`))
+    .select(agencyColumnsOn(sql`coalesce(edition.earlier_on, edition.approved_on, ${fiscalYearEndSql('plan.fiscalYear')})`))
     .where('planItem.editionId', '=', editionId)
     .orderBy('planItem.position')
     .orderBy('planItem.id')
@@ -41,7 +41,7 @@ export async function itemsOf(db: Reader, editionId: string): Promise<PlanItemRo
 }
 
 /** Loads the auditable area of each item of an edition, keyed by item ID. */
-export async function thingsOfItems(db: Reader, editionId: string) {
+export async function loadPlanItemAreas(db: Reader, editionId: string) {
   const rows = await db
     .selectFrom('planItem')
     .innerJoin('auditable', 'auditable.id', 'planItem.auditableId')
@@ -49,10 +49,10 @@ export async function thingsOfItems(db: Reader, editionId: string) {
     .select(['auditable.id', 'auditable.copiedFrom', 'auditable.agencyId', 'auditable.kind', 'auditable.name'])
     .where('planItem.editionId', '=', editionId)
     .execute()
-  return new Map(rows.map(({itemId, ...thing}) => [itemId, thing]))
+  return new Map(rows.map(({itemId, ...area}) => [itemId, area]))
 }
 
-export const omissionsOf = (db: Reader, editionId: string) =>
+export const listPlanOmissions = (db: Reader, editionId: string) =>
   db.selectFrom('planOmission').selectAll().where('editionId', '=', editionId).execute()
 
 export async function insertOmissions(
@@ -69,7 +69,7 @@ export const deleteOmission = (db: Writer, editionId: string, auditableId: strin
  * A correlated subquery for the reason why `plan_edition` drops an unfinished audit of the area `auditable`. Null if no
  * such audit is dropped.
  */
-export const dropReason = sql<string | null>`(select min(plan_drop.reason) from plan_drop
+export const auditDropReasonSql = sql<string | null>`(select min(plan_drop.reason) from plan_drop
   join plan_item as old_item on old_item.lineage_id = plan_drop.lineage_id
   join plan_edition as old_edition on old_edition.id = old_item.edition_id and old_edition.state = 'approved'
   left join auditable as old_thing on old_thing.id = old_item.auditable_id
@@ -78,7 +78,7 @@ export const dropReason = sql<string | null>`(select min(plan_drop.reason) from 
     and replace(coalesce(old_thing.name, old_item.what), ' ', '') = replace(auditable.name, ' ', ''))))`
 
 /** Lists the year's high-risk areas within the unit's remit that the edition omits, each with its reason, if any. */
-export async function leftOutOf(
+export async function listOmittedHighRisks(
   db: Reader,
   editionId: string,
   {unitId, year, highFrom}: {unitId: string; year: number; highFrom: number},
@@ -99,8 +99,8 @@ export async function leftOutOf(
       'auditable.name',
       'auditable.agencyId',
       'auditable.risk',
-      sql<string | null>`coalesce(plan_omission.reason, ${dropReason})`.as('reason'),
-      ...agencyColumnsOn(yearEndOf('auditable.fiscalYear')),
+      sql<string | null>`coalesce(plan_omission.reason, ${auditDropReasonSql})`.as('reason'),
+      ...agencyColumnsOn(fiscalYearEndSql('auditable.fiscalYear')),
     ])
     .where('auditable.unitId', '=', unitId)
     .where('auditable.fiscalYear', '=', year)
@@ -113,10 +113,10 @@ export async function leftOutOf(
   return rows.map(withAgency)
 }
 
-export type LeftOut = Awaited<ReturnType<typeof leftOutOf>>[number]
+export type OmittedHighRisk = Awaited<ReturnType<typeof listOmittedHighRisks>>[number]
 
 /** Lists the plans of any year that contain an audit of this area, latest first. */
-export const plansWith = (db: Reader, ability: Ability, thing: AuditableTable) =>
+export const listPlansAuditingArea = (db: Reader, ability: Ability, area: AuditableTable) =>
   db
     .selectFrom('planItem')
     .innerJoin('auditable', 'auditable.id', 'planItem.auditableId')
@@ -124,19 +124,19 @@ export const plansWith = (db: Reader, ability: Ability, thing: AuditableTable) =
     .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
     .select(['planEdition.planId', 'annualAuditPlan.fiscalYear', 'planItem.what'])
     .distinct()
-    .where('auditable.unitId', '=', thing.unitId)
+    .where('auditable.unitId', '=', area.unitId)
     .where((where) =>
       where.or([
-        where('auditable.id', '=', lineageOf(thing)),
-        where('auditable.originId', '=', lineageOf(thing)),
-        where.and({'auditable.agencyId': thing.agencyId, 'auditable.name': thing.name}),
+        where('auditable.id', '=', auditableLineageId(area)),
+        where('auditable.originId', '=', auditableLineageId(area)),
+        where.and({'auditable.agencyId': area.agencyId, 'auditable.name': area.name}),
       ]),
     )
     .where(visible(ability, 'read', 'AnnualAuditPlan', 'annualAuditPlan'))
     .orderBy('annualAuditPlan.fiscalYear', 'desc')
     .execute()
 
-export async function itemsInForce(db: Reader, unitId: string, year: number) {
+export async function listApprovedPlanItems(db: Reader, unitId: string, year: number) {
   const edition = await db
     .selectFrom('planEdition')
     .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
@@ -145,5 +145,5 @@ export async function itemsInForce(db: Reader, unitId: string, year: number) {
     .where('annualAuditPlan.fiscalYear', '=', year)
     .where('planEdition.state', '=', 'approved')
     .executeTakeFirst()
-  return edition ? itemsOf(db, edition.id) : []
+  return edition ? listPlanEditionItems(db, edition.id) : []
 }

@@ -1,6 +1,6 @@
 // Calculates how many audits of a plan are unfinished, and the date on which the plan was completed.
 import type {Reader} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import type {PlanEditionTable} from './tables.ts'
 
@@ -9,7 +9,7 @@ type Progress = {itemsNotDone: number; carriedOutOn: Day | null}
 
 const notApproved: Progress = {itemsNotDone: 0, carriedOutOn: null}
 
-const isBy = (date: Day | null, day: Day) => date !== null && date <= day
+const isOnOrBefore = (date: Day | null, day: Day) => date !== null && date <= day
 
 /**
  * Reads the progress of plans. An item is done when its fieldwork has ended, or a later plan has dropped it. Consulting
@@ -22,10 +22,10 @@ export async function readPlanProgress(
   today: Day,
 ): Promise<(planId: string) => Progress> {
   const approved = editions.filter(
-    ({state, approvedOn}) => ['approved', 'superseded'].includes(state) && isBy(approvedOn, today),
+    ({state, approvedOn}) => ['approved', 'superseded'].includes(state) && isOnOrBefore(approvedOn, today),
   )
   if (approved.length === 0) return () => notApproved
-  const ids = idsOf(approved)
+  const ids = pluckIds(approved)
   const items = await db
     .selectFrom('planItem')
     .select(['editionId', 'lineageId'])
@@ -39,16 +39,16 @@ export async function readPlanProgress(
   const audits = Map.groupBy(await finishedAudits(db), ({lineageId}) => lineageId)
 
   return (planId) => {
-    const ownIds = idsOf(approved.filter((edition) => edition.planId === planId))
+    const ownIds = pluckIds(approved.filter((edition) => edition.planId === planId))
     if (ownIds.length === 0) return notApproved
     const ownItems = items.filter(({editionId}) => ownIds.includes(editionId))
     function countLeft(day: Day): number {
       const inForce = new Map(
-        approved.filter(({approvedOn}) => isBy(approvedOn, day)).map((each) => [each.planId, each.id]),
+        approved.filter(({approvedOn}) => isOnOrBefore(approvedOn, day)).map((each) => [each.planId, each.id]),
       )
       const inForceIds = new Set(inForce.values())
       const isDone = (lineageId: string) =>
-        audits.get(lineageId)?.some(({endedOn, cancelledOn}) => isBy(endedOn, day) && !isBy(cancelledOn, day)) ||
+        audits.get(lineageId)?.some(({endedOn, cancelledOn}) => isOnOrBefore(endedOn, day) && !isOnOrBefore(cancelledOn, day)) ||
         drops.some((drop) => drop.lineageId === lineageId && inForceIds.has(drop.editionId))
       const editionId = inForce.get(planId) ?? ownIds[0]
       return ownItems.filter((item) => item.editionId === editionId && !isDone(item.lineageId)).length
@@ -58,7 +58,7 @@ export async function readPlanProgress(
       ...approved.map(({approvedOn}) => approvedOn),
       ...ownAudits.flatMap(({endedOn, cancelledOn}) => [endedOn, cancelledOn]),
     ]
-      .filter((day): day is Day => isBy(day, today))
+      .filter((day): day is Day => isOnOrBefore(day, today))
       .sort()
     const lastUnfinished = changes.findLastIndex((day) => countLeft(day) > 0)
     return {itemsNotDone: countLeft(today), carriedOutOn: changes[lastUnfinished + 1] ?? null}

@@ -1,37 +1,37 @@
 // Checks a plan's staffing: whether its auditors will still be in the unit, whether they are barred from their audits,
 // and whether the headcount is right.
 
-import {historyOf, type Reader} from '#core'
-import {idsOf, type Message, type Problem, readJson} from '#lib'
-import {isGoneOn, lastDays} from '#modules/personnel'
+import {loadRecordEvents, type Reader} from '#core'
+import {pluckIds, type Message, type Problem, readJson} from '#lib'
+import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {problemAt} from '#web/fields'
-import {impairmentRecords} from '../../fieldwork/team/impairment.store.ts'
+import {loadImpairmentRecords} from '../../fieldwork/team/impairment.store.ts'
 import {findImpairments} from '../../fieldwork/team/impairment.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
-import {auditorNames, auditorsToJudgeOn, postedAuditors} from '../auditor/auditor.store.ts'
-import {monthsOfYear} from '../schedule/working-time.ts'
-import {engagementsOfLineages} from './carry-over.store.ts'
-import {itemsOf} from './plan-item.store.ts'
+import {auditorNames, loadAuditorBatchAsOf, postedAuditors} from '../auditor/auditor.store.ts'
+import {listFiscalYearMonths} from '../schedule/working-time.ts'
+import {listEngagementsByLineage} from './carry-over.store.ts'
+import {listPlanEditionItems} from './plan-item.store.ts'
 
 type Plan = Pick<AnnualAuditPlanTable, 'unitId' | 'fiscalYear'>
 type Staffed = {months: readonly number[]; auditors: readonly string[]}
 
-export const listsOf = ({months, auditors}: Pick<PlanItemTable, 'months' | 'auditors'>) => ({
+export const parsePlanItemLists = ({months, auditors}: Pick<PlanItemTable, 'months' | 'auditors'>) => ({
   months: readJson(months),
   auditors: readJson(auditors),
 })
 
-export const firstMonthOf = (year: number, months: readonly number[]) =>
-  monthsOfYear(year).find(({month}) => months.includes(month))
+export const firstPlannedMonth = (year: number, months: readonly number[]) =>
+  listFiscalYearMonths(year).find(({month}) => months.includes(month))
 
 /**
  * Lists the plan's auditors who leave before the year ends, each with the assigned items that start after their last
  * day.
  */
-export async function leaversOf<I extends Staffed>(db: Reader, {unitId, fiscalYear}: Plan, items: readonly I[]) {
+export async function listDepartingAuditors<I extends Staffed>(db: Reader, {unitId, fiscalYear}: Plan, items: readonly I[]) {
   const ids = [...new Set(items.flatMap(({auditors}) => auditors))]
-  const lastDayOf = await lastDays(db, ids)
+  const lastDayOf = await loadLastServiceDayLookup(db, ids)
   const leavers = ids.flatMap((id) => {
     const lastDay = lastDayOf(id, unitId)
     return lastDay && lastDay < fiscalYearEnd(fiscalYear) ? [{id, lastDay}] : []
@@ -42,24 +42,24 @@ export async function leaversOf<I extends Staffed>(db: Reader, {unitId, fiscalYe
     name: names?.get(id) ?? '',
     lastDay,
     items: items.filter(
-      ({auditors, months}) => auditors.includes(id) && lastDay < (firstMonthOf(fiscalYear, months)?.fromDay ?? ''),
+      ({auditors, months}) => auditors.includes(id) && lastDay < (firstPlannedMonth(fiscalYear, months)?.fromDay ?? ''),
     ),
   }))
 }
 
-export const staffProblems = async (db: Reader, plan: Plan, items: readonly Staffed[]): Promise<Problem[]> =>
-  (await leaversOf(db, plan, items)).flatMap(({items: later, ...who}) =>
+export const validatePlanStaffing = async (db: Reader, plan: Plan, items: readonly Staffed[]): Promise<Problem[]> =>
+  (await listDepartingAuditors(db, plan, items)).flatMap(({items: later, ...who}) =>
     later.length > 0 ? [problemAt('auditors', 'official.leavesBefore', who)] : [],
   )
 
-const postedIn = async (db: Reader, unitId: string) =>
-  idsOf(await postedAuditors(db).select('official.id').where('official.unitId', '=', unitId).execute())
+const listPostedAuditorIds = async (db: Reader, unitId: string) =>
+  pluckIds(await postedAuditors(db).select('official.id').where('official.unitId', '=', unitId).execute())
 
 /** Whether at least one auditor stays for the whole year, and can therefore replace those who leave. */
 export async function hasStayingAuditor(db: Reader, {unitId, fiscalYear}: Plan): Promise<boolean> {
-  const ids = await postedIn(db, unitId)
-  const lastDayOf = await lastDays(db, ids)
-  return ids.some((id) => !isGoneOn(lastDayOf(id, unitId), fiscalYearEnd(fiscalYear)))
+  const ids = await listPostedAuditorIds(db, unitId)
+  const lastDayOf = await loadLastServiceDayLookup(db, ids)
+  return ids.some((id) => !isAfterLastServiceDay(lastDayOf(id, unitId), fiscalYearEnd(fiscalYear)))
 }
 
 export type StaffedAudit = Staffed &
@@ -69,8 +69,8 @@ export type StaffedAudit = Staffed &
  * Adds to each item the auditors whom an impairment bars from its team. An item without an engagement is checked as if
  * it started in its first planned month.
  */
-export async function withBarred(db: Reader, {unitId, fiscalYear}: Plan, items: readonly StaffedAudit[], today: Day) {
-  const engagements = await engagementsOfLineages(
+export async function withBarredAuditors(db: Reader, {unitId, fiscalYear}: Plan, items: readonly StaffedAudit[], today: Day) {
+  const engagements = await listEngagementsByLineage(
     db,
     unitId,
     items.flatMap(({lineageId}) => lineageId ?? []),
@@ -78,12 +78,12 @@ export async function withBarred(db: Reader, {unitId, fiscalYear}: Plan, items: 
   const all = items.map((item) => {
     const {lineageId, agencyId, kind, months} = item
     const opened = engagements.find(({id, planItemId, cancelledOn}) => (planItemId ?? id) === lineageId && !cancelledOn)
-    const firstDay = firstMonthOf(fiscalYear, months)?.fromDay ?? today
+    const firstDay = firstPlannedMonth(fiscalYear, months)?.fromDay ?? today
     const startedOn = firstDay > today ? firstDay : today
     return {item, opened, audit: opened ?? {id: '', unitId, agencyId, kind, startedOn}}
   })
   const ids = [...new Set(items.flatMap(({auditors}) => auditors))]
-  const recordsOf = await impairmentRecords(
+  const recordsOf = await loadImpairmentRecords(
     db,
     all.map(({audit}) => audit),
     ids,
@@ -105,8 +105,8 @@ export async function withBarred(db: Reader, {unitId, fiscalYear}: Plan, items: 
  * Builds a warning for each auditor who is barred from an assigned item. The warnings omit the reason, which may be
  * private.
  */
-export async function barWarnings(db: Reader, plan: Plan, items: readonly StaffedAudit[], today: Day) {
-  const found = await withBarred(db, plan, items, today)
+export async function listBarredAuditorWarnings(db: Reader, plan: Plan, items: readonly StaffedAudit[], today: Day) {
+  const found = await withBarredAuditors(db, plan, items, today)
   const ids = found.flatMap(({barred}) => barred)
   const names = ids.length > 0 ? await auditorNames(db, ids) : null
   return found.flatMap(({what, barred}) =>
@@ -114,16 +114,16 @@ export async function barWarnings(db: Reader, plan: Plan, items: readonly Staffe
   )
 }
 
-const withLists = (item: PlanItemTable) => ({...item, ...listsOf(item)})
+const withLists = (item: PlanItemTable) => ({...item, ...parsePlanItemLists(item)})
 
 /** Counts the unit's auditors at the start of the year or today, whichever is more. */
-export async function headcount(db: Reader, {unitId, fiscalYear}: Plan): Promise<number> {
+export async function countAuditorsForYear(db: Reader, {unitId, fiscalYear}: Plan): Promise<number> {
   const start = fiscalYearStart(fiscalYear)
-  const now = await postedIn(db, unitId)
-  const posted = await auditorsToJudgeOn(db, {after: null, limit: 50}, start)
-  const atStart = idsOf(posted.filter((each) => each.unitId === unitId))
-  const lastDayOf = await lastDays(db, [...now, ...atStart])
-  const count = (ids: string[]) => ids.filter((id) => !isGoneOn(lastDayOf(id, unitId), start)).length
+  const now = await listPostedAuditorIds(db, unitId)
+  const posted = await loadAuditorBatchAsOf(db, {after: null, limit: 50}, start)
+  const atStart = pluckIds(posted.filter((each) => each.unitId === unitId))
+  const lastDayOf = await loadLastServiceDayLookup(db, [...now, ...atStart])
+  const count = (ids: string[]) => ids.filter((id) => !isAfterLastServiceDay(lastDayOf(id, unitId), start)).length
   return Math.max(1, count(now), count(atStart))
 }
 
@@ -133,9 +133,9 @@ export async function headcount(db: Reader, {unitId, fiscalYear}: Plan): Promise
  */
 export async function withHeadcount(db: Reader, plan: Plan, edition: PlanEditionTable): Promise<PlanEditionTable> {
   if (edition.state !== 'draft' || edition.number > 1 || edition.earlierOn) return edition
-  const auditors = await headcount(db, plan)
+  const auditors = await countAuditorsForYear(db, plan)
   if (auditors === edition.auditors) return edition
-  const history = await historyOf(db, 'AnnualAuditPlan', edition.planId, 10_000)
+  const history = await loadRecordEvents(db, 'AnnualAuditPlan', edition.planId, 10_000)
   const isTyped = history.some(({type, payload}) => type.endsWith('.foundation-settled') && payload?.after?.auditors)
   return isTyped ? edition : {...edition, auditors}
 }
@@ -144,12 +144,12 @@ export async function withHeadcount(db: Reader, plan: Plan, edition: PlanEdition
  * Lists the staffing warnings for a draft or submitted edition: more auditors than the register shows, and barred
  * auditors.
  */
-export async function staffWarnings(db: Reader, plan: Plan, edition: PlanEditionTable, today: Day): Promise<Message[]> {
+export async function listPlanStaffWarnings(db: Reader, plan: Plan, edition: PlanEditionTable, today: Day): Promise<Message[]> {
   if (edition.state !== 'draft' && edition.state !== 'proposed') return []
   const {auditors} = await withHeadcount(db, plan, edition)
-  const registered = await headcount(db, plan)
+  const registered = await countAuditorsForYear(db, plan)
   return [
     ...(auditors > registered ? [{key: 'auditHandover.headcount', values: {auditors, registered}}] : []),
-    ...(await barWarnings(db, plan, (await itemsOf(db, edition.id)).map(withLists), today)),
+    ...(await listBarredAuditorWarnings(db, plan, (await listPlanEditionItems(db, edition.id)).map(withLists), today)),
   ]
 }

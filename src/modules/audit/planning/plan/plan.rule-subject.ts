@@ -2,10 +2,10 @@ import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {approverKeys, approvers} from '../../approver.ts'
 import {planPath} from './annual-audit-plan.ts'
-import {allPlanIds, planFacts} from './annual-audit-plan-facts.store.ts'
-import {carriedOutRule, planResolvingForm, riskAssessmentRule} from './resolving-forms.ts'
+import {listAllAnnualPlanIds, loadAnnualPlanFacts} from './annual-audit-plan-facts.store.ts'
+import {planCarriedOutRule, planResolvingForm, riskAssessmentRule} from './resolving-forms.ts'
 
-export const annualAuditPlan: Subject = {
+export const annualAuditPlanSubject: Subject = {
   name: 'annual-audit-plan',
   label: {th: 'แผนการตรวจสอบประจำปี', en: 'annual internal audit plan'},
   facts: {
@@ -63,19 +63,19 @@ const singleAct = (doneOn: Day | null) => [{key: '', name: '', facts: {doneOn}}]
 
 /** Supplies the facts about annual audit plans to the compliance rules. */
 export const planRuleSubject: RuleSubject = {
-  subject: annualAuditPlan,
+  subject: annualAuditPlanSubject,
   leaves: ['comptroller-general/annual-plan-approved-in-september', 'comptroller-general/annual-report-made'],
   record: 'AnnualAuditPlan',
   changesBack: true,
   keeper: 'chief-auditor',
   yearsWork: {
     href: planPath,
-    rule: carriedOutRule,
+    rule: planCarriedOutRule,
     action: 'draft',
     task: 'calendarDuty.task.audits',
   },
   async facts({db, clock}, which, on) {
-    const rows = await planFacts(db, which, on ?? clock.today())
+    const rows = await loadAnnualPlanFacts(db, which, on ?? clock.today())
     return rows.map(({plan, unitName, ...found}) => ({
       id: plan.id,
       unitId: plan.unitId,
@@ -96,7 +96,7 @@ export const planRuleSubject: RuleSubject = {
         subjectsNotScored: found.subjectsNotScored,
       },
       occurrences: {
-        [carriedOutRule]: singleAct(found.carriedOutOn),
+        [planCarriedOutRule]: singleAct(found.carriedOutOn),
         [riskAssessmentRule]: singleAct(found.riskAssessedOn),
       },
     }))
@@ -112,6 +112,6 @@ export const planRuleSubject: RuleSubject = {
       'AnnualAuditReport',
       'AnnualAuditPlan',
     ],
-    ids: allPlanIds,
+    ids: listAllAnnualPlanIds,
   },
 }

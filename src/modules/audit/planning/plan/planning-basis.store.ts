@@ -1,8 +1,8 @@
 import {type Reader, rawQuery, withEvents} from '#core'
 import type {PlanningBasisTable, RiskAssessmentTable} from '../../tables.ts'
-import {basisFor, type PlanningBasis} from './planning-basis.ts'
+import {pickPlanningBasis, type PlanningBasis} from './planning-basis.ts'
 
-export const bases = withEvents('planningBasis', {
+export const planningBases = withEvents('planningBasis', {
   subject: 'AuditUnit',
   of: 'unitId',
   event: 'audit.planning-basis',
@@ -14,17 +14,17 @@ export const bases = withEvents('planningBasis', {
 })
 
 /** Lists all versions of a unit's planning criteria, latest first. */
-export const basesOf = (db: Reader, unitId: string): Promise<PlanningBasisTable[]> =>
+export const listPlanningBases = (db: Reader, unitId: string): Promise<PlanningBasisTable[]> =>
   db.selectFrom('planningBasis').selectAll().where('unitId', '=', unitId).orderBy('id', 'desc').execute()
 
 /** Loads the planning criteria that apply to a unit in a fiscal year. */
-export const basisOfYear = async (db: Reader, unitId: string, year: number): Promise<PlanningBasis> =>
-  basisFor(await basesOf(db, unitId), unitId, year)
+export const loadPlanningBasis = async (db: Reader, unitId: string, year: number): Promise<PlanningBasis> =>
+  pickPlanningBasis(await listPlanningBases(db, unitId), unitId, year)
 
 
 type PlanningYear = Pick<RiskAssessmentTable, 'fiscalYear' | 'things' | 'frozenAt'>
 
-const text = `select fiscal_year as year, things, frozen_at as frozenAt, null as id, null as scale, null as highFrom,
+const planningYearsSql = `select fiscal_year as year, things, frozen_at as frozenAt, null as id, null as scale, null as highFrom,
     null as factors, null as sources from risk_assessment where unit_id = ?
   union all select from_year, null, null, id, scale, high_from, factors, sources from planning_basis where unit_id = ?`
 
@@ -35,15 +35,15 @@ type Row = {year: number; things: number; frozenAt: string | null} & (Basis | {[
  * Loads what every list of the audit universe needs, in one query: the unit's years with data (latest first) and the
  * planning criteria for `year`.
  */
-export async function planningYears(
+export async function loadPlanningYears(
   db: Reader,
   unitId: string,
   year: number,
 ): Promise<{years: PlanningYear[]; basis: PlanningBasis}> {
   const years: PlanningYear[] = []
   const bases: (Basis & {unitId: string; fromYear: number})[] = []
-  for (const row of await rawQuery<Row>(db, text, [unitId, unitId]))
+  for (const row of await rawQuery<Row>(db, planningYearsSql, [unitId, unitId]))
     if (row.id === null) years.push({fiscalYear: row.year, things: row.things, frozenAt: row.frozenAt})
     else bases.push({...row, unitId, fromYear: row.year})
-  return {years: years.sort((a, b) => b.fiscalYear - a.fiscalYear), basis: basisFor(bases, unitId, year)}
+  return {years: years.sort((a, b) => b.fiscalYear - a.fiscalYear), basis: pickPlanningBasis(bases, unitId, year)}
 }

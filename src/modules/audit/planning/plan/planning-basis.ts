@@ -5,21 +5,21 @@ import {readJson} from '#lib'
 import type {PlanningBasisTable} from '../../tables.ts'
 
 /** The five risk factors. Each office can set their weights, in hundredths, from a fiscal year onwards. */
-export const factorKeys = ['strategy', 'operations', 'finance', 'compliance', 'knowledge'] as const
-export type FactorKey = (typeof factorKeys)[number]
-export type Factor = {key: FactorKey; weight: number}
+export const riskFactorKeys = ['strategy', 'operations', 'finance', 'compliance', 'knowledge'] as const
+export type RiskFactorKey = (typeof riskFactorKeys)[number]
+export type RiskFactor = {key: RiskFactorKey; weight: number}
 
 /** The budget sources. An auditable area's source determines whether the unit may audit it. */
 export const budgetSources = ['province', 'cluster', 'interior', 'department', 'advance', 'off-budget'] as const
 export type BudgetSource = (typeof budgetSources)[number]
 
-export const scales = ['3', '5'] as const
+export const riskScales = ['3', '5'] as const
 
 export type PlanningBasis = {
   scale: 3 | 5
   /** The score from which a risk counts as high, in hundredths of a point. */
   highFrom: number
-  factors: Factor[]
+  factors: RiskFactor[]
   sources: BudgetSource[]
 }
 
@@ -27,7 +27,7 @@ export type PlanningBasis = {
  * The planning criteria used until the office sets its own. Departmental budgets are excluded, because the departments'
  * own auditors audit them.
  */
-export const shippedBasis: PlanningBasis = {
+export const defaultPlanningBasis: PlanningBasis = {
   scale: 3,
   highFrom: 230,
   factors: [
@@ -42,17 +42,17 @@ export const shippedBasis: PlanningBasis = {
 
 type Stored = Pick<PlanningBasisTable, 'id' | 'scale' | 'highFrom' | 'factors' | 'sources'>
 
-const basisOf = (row: Stored): PlanningBasis => ({
+const parseBasisRow = (row: Stored): PlanningBasis => ({
   scale: row.scale === 5 ? 5 : 3,
   highFrom: row.highFrom,
-  factors: readJson<Factor[]>(row.factors),
+  factors: readJson<RiskFactor[]>(row.factors),
   sources: readJson<BudgetSource[]>(row.sources),
 })
 
 /**
  * Picks the planning criteria for a fiscal year: the latest set for that year or an earlier one, or else the defaults.
  */
-export function basisFor(
+export function pickPlanningBasis(
   rows: readonly (Stored & Pick<PlanningBasisTable, 'unitId' | 'fromYear'>)[],
   unitId: string,
   year: number,
@@ -60,23 +60,23 @@ export function basisFor(
   const [latest] = rows
     .filter((row) => row.unitId === unitId && row.fromYear <= year)
     .sort((a, b) => b.fromYear - a.fromYear || (a.id < b.id ? 1 : -1))
-  return latest ? basisOf(latest) : shippedBasis
+  return latest ? parseBasisRow(latest) : defaultPlanningBasis
 }
 
 /**
  * The weighted mean of the scores, in hundredths. Exact, because weights are whole hundredths and scores whole numbers.
  */
-export const riskOf = (scores: Record<FactorKey, number>, {factors}: Pick<PlanningBasis, 'factors'>): number =>
+export const calculateRiskScore = (scores: Record<RiskFactorKey, number>, {factors}: Pick<PlanningBasis, 'factors'>): number =>
   factors.reduce((sum, {key, weight}) => sum + weight * scores[key], 0)
 
 export type RiskLevel = 'high' | 'medium' | 'low'
 
 /** Classifies a risk score. It is high from `highFrom`, and the range below is split equally into low and medium. */
-export const levelOf = (risk: number, {highFrom}: Pick<PlanningBasis, 'highFrom'>): RiskLevel =>
+export const classifyRiskScore = (risk: number, {highFrom}: Pick<PlanningBasis, 'highFrom'>): RiskLevel =>
   risk >= highFrom ? 'high' : risk >= (100 + highFrom) / 2 ? 'medium' : 'low'
 
 /** Returns the scores from which a risk is medium and high, in hundredths. */
-export const boundsOf = ({highFrom}: Pick<PlanningBasis, 'highFrom'>) => ({
+export const riskLevelThresholds = ({highFrom}: Pick<PlanningBasis, 'highFrom'>) => ({
   highFrom,
   mediumFrom: Math.ceil((100 + highFrom) / 2),
 })

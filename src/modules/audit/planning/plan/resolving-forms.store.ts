@@ -1,6 +1,6 @@
 // Loads the state of a plan, which determines the form that resolves each of its compliance results.
 import type {Reader} from '#core'
-import {unexplainedSubjects} from './annual-audit-plan-facts.store.ts'
+import {selectUnexplainedOmissions} from './annual-audit-plan-facts.store.ts'
 
 /** Builds a query for a plan's latest edition and the risk assessment of its year. */
 const planStates = (db: Reader) =>
@@ -28,14 +28,14 @@ export const planStateOfYear = (db: Reader, unitId: string, fiscalYear: number) 
 export type PlanState = NonNullable<Awaited<ReturnType<typeof planStateById>>>
 
 export const highestUnexplainedRisk = (db: Reader, editionId: string) =>
-  unexplainedSubjects(db, [editionId])
+  selectUnexplainedOmissions(db, [editionId])
     .orderBy('auditable.risk', 'desc')
     .orderBy('auditable.id')
     .limit(1)
     .executeTakeFirst()
 
 /** The engagements of an edition's items, including those that were carried over from an earlier year. */
-export const auditsOfEdition = (db: Reader, editionId: string) =>
+export const listEditionEngagements = (db: Reader, editionId: string) =>
   db
     .selectFrom('engagement')
     .select(['id', 'kind', 'state'])

@@ -1,43 +1,43 @@
 // Finds the form that resolves a compliance result about an annual audit plan.
 
 import {can} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
 import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
 import {fiscalYearEnd} from '#thai'
 import {engagementPath, engagementsPath, isConsulting} from '../../fieldwork/engagement/engagement.ts'
-import {paperEntryForm} from '../../paper-entry-form.ts'
-import {gridPath, riskOfYear, riskPath} from '../risk/risk-assessment.ts'
-import {riskAct} from '../risk/risk-freeze.ts'
+import {findPaperEntryFormPath} from '../../paper-entry-form.ts'
+import {riskGridPath, riskYearPath, riskPath} from '../risk/risk-assessment.ts'
+import {risksAssessedActName} from '../risk/risk-freeze.ts'
 import {universePath} from '../universe/auditable.ts'
 import {planMatter, planPath, plansPath} from './annual-audit-plan.ts'
 import {
-  auditsOfEdition,
+  listEditionEngagements,
   highestUnexplainedRisk,
   type PlanState,
   planStateById,
   planStateOfYear,
 } from './resolving-forms.store.ts'
 
-export const carriedOutRule = 'comptroller-general/annual-plan-carried-out'
+export const planCarriedOutRule = 'comptroller-general/annual-plan-carried-out'
 export const riskAssessmentRule = 'comptroller-general/annual-plan-from-risk-assessment'
 
 const subject = 'AnnualAuditPlan'
 
 /** Restricts a form to the chief audit executive. A form returned as a plain path is offered to every auditor. */
-const forHead = (href: string, {caller, unitId}: MendContext): ResolvingForm => ({
+const forChiefAuditor = (href: string, {caller, unitId}: ResolvingFormContext): ResolvingForm => ({
   href,
   isAllowed: can(caller.ability, 'propose', subject, {unitId}),
   role: 'chief-auditor',
 })
 
-export async function planResolvingForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+export async function planResolvingForm(id: string, fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, ruleId} = context
   const path = planPath(id)
   const plan = await planStateById(deps.db, id)
   if (!plan) return null
-  if (ruleId === carriedOutRule) {
+  if (ruleId === planCarriedOutRule) {
     const href = await auditForm(plan, context)
-    return href ? forHead(href, context) : null
+    return href ? forChiefAuditor(href, context) : null
   }
   if (ruleId === riskAssessmentRule || fact === 'subjects' || fact === 'subjectsNotScored')
     return assessmentForm(plan, context)
@@ -48,36 +48,36 @@ export async function planResolvingForm(id: string, fact: string, context: MendC
 }
 
 /** Finds the form for the duty to have a year's plan approved. The plan may not have been started yet. */
-export async function planApprovalForm(fiscalYear: number, context: MendContext): Promise<ResolvingForm> {
+export async function planApprovalForm(fiscalYear: number, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, unitId, isPast} = context
   const plan = await planStateOfYear(deps.db, unitId ?? '', fiscalYear)
   if (!plan) return `${plansPath}/new?year=${fiscalYear}`
   if (!isPast) return nextApprovalStep(plan, context)
-  const correction = await paperEntryForm(deps.db, {subject, id: plan.id}, `${planMatter}-approved`)
-  return correction ? forHead(correction, context) : findSignatureCorrection(subject, plan.id, context)
+  const correction = await findPaperEntryFormPath(deps.db, {subject, id: plan.id}, `${planMatter}-approved`)
+  return correction ? forChiefAuditor(correction, context) : findSignatureCorrection(subject, plan.id, context)
 }
 
-async function nextApprovalStep({id, state, hasItems}: PlanState, context: MendContext): Promise<ResolvingForm> {
+async function nextApprovalStep({id, state, hasItems}: PlanState, context: ResolvingFormContext): Promise<ResolvingForm> {
   const path = planPath(id)
-  if (state === 'draft') return hasItems ? forHead(`${path}/proposal`, context) : `${path}/items/new`
+  if (state === 'draft') return hasItems ? forChiefAuditor(`${path}/proposal`, context) : `${path}/items/new`
   if (state !== 'proposed') return `${path}/editions/new`
   return findSignatureForm(subject, id, context)
 }
 
-async function assessmentForm(plan: PlanState, context: MendContext): Promise<ResolvingForm> {
+async function assessmentForm(plan: PlanState, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {id, fiscalYear, things, assessed} = plan
   const year = `?year=${fiscalYear}`
   const correction =
-    context.ruleId === riskAssessmentRule && (await paperEntryForm(context.deps.db, {subject, id}, riskAct))
-  if (correction) return forHead(correction, context)
+    context.ruleId === riskAssessmentRule && (await findPaperEntryFormPath(context.deps.db, {subject, id}, risksAssessedActName))
+  if (correction) return forChiefAuditor(correction, context)
   if (plan.frozenAt)
     return plan.state === 'proposed'
       ? nextApprovalStep(plan, context)
-      : forHead(`${riskPath}/correction${year}`, context)
+      : forChiefAuditor(`${riskPath}/correction${year}`, context)
   if (!things) return `${universePath}/new${year}`
   // The button that reopens a concluded assessment is on the assessment's page.
-  if (plan.completedOn && !plan.correctingSince) return forHead(`${riskOfYear(fiscalYear)}#page-actions`, context)
-  return assessed === things ? forHead(`${riskPath}/conclusion${year}`, context) : `${gridPath}${year}`
+  if (plan.completedOn && !plan.correctingSince) return forChiefAuditor(`${riskYearPath(fiscalYear)}#page-actions`, context)
+  return assessed === things ? forChiefAuditor(`${riskPath}/conclusion${year}`, context) : `${riskGridPath}${year}`
 }
 
 const nextAuditSteps: Record<string, string> = {
@@ -91,8 +91,8 @@ const nextAuditSteps: Record<string, string> = {
  * Returns the path of the next step of the first unfinished audit. For a past result, returns the correction form of an
  * audit that ended late.
  */
-async function auditForm({editionId, fiscalYear}: PlanState, {deps, isPast}: MendContext): Promise<string | null> {
-  const audits = await auditsOfEdition(deps.db, editionId)
+async function auditForm({editionId, fiscalYear}: PlanState, {deps, isPast}: ResolvingFormContext): Promise<string | null> {
+  const audits = await listEditionEngagements(deps.db, editionId)
   if (isPast) {
     const late = audits.find(({endedOn}) => endedOn !== null && endedOn > fiscalYearEnd(fiscalYear))
     return late ? `${engagementPath(late.id)}/correction` : null

@@ -2,7 +2,7 @@
 
 import type {Json} from '#lib'
 import type {Approver} from '../../approver.ts'
-import type {Approved, Published, Recorded} from '../../paper-columns.ts'
+import type {ApprovalColumns, PublicationColumns, AuditRecordedColumns} from '../../paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -16,8 +16,8 @@ declare module '#core' {
   }
 }
 
-export type LongTermAuditPlanTable = Approved &
-  Recorded & {
+export type LongTermAuditPlanTable = ApprovalColumns &
+  AuditRecordedColumns & {
     id: string
     unitId: string
     fromYear: number
@@ -44,8 +44,8 @@ export type LongTermItemTable = {
 /**
  * The plan of a fiscal year. `approvedOn` is the approval of its first edition, which the law requires by September.
  */
-export type AnnualAuditPlanTable = Published &
-  Recorded & {
+export type AnnualAuditPlanTable = PublicationColumns &
+  AuditRecordedColumns & {
     id: string
     unitId: string
     provinceId: string
@@ -58,8 +58,8 @@ export type AnnualAuditPlanTable = Published &
  * One edition of an annual plan. A change after approval creates a new edition. Days are person-days. The `earlier…`
  * columns record an approval given before the office used Mukda.
  */
-export type PlanEditionTable = Approved &
-  Recorded & {
+export type PlanEditionTable = ApprovalColumns &
+  AuditRecordedColumns & {
     id: string
     planId: string
     unitId: string

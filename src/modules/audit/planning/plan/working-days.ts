@@ -1,7 +1,7 @@
 import {addDays, type Calendar, type Day, fiscalYearEnd, fiscalYearStart, isWorkingDay} from '#thai'
 
 /** Counts the working days of a fiscal year. `certain` is true only if the holiday table covers the whole year. */
-export function workingDaysOf(year: number, calendar: Calendar): {days: number; certain: boolean} {
+export function countFiscalYearWorkingDays(year: number, calendar: Calendar): {days: number; certain: boolean} {
   const end = fiscalYearEnd(year)
   let days = 0
   let certain = true

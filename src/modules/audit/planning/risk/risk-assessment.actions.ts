@@ -1,29 +1,29 @@
 import {can, type Tx} from '#core'
-import {conflict, idsOf, invalid, invalidField, newId, notFound, orNotFound, type Problem} from '#lib'
-import type {State} from '#web'
-import {auditYears, countYear, emptyYear} from '../../audit-year.store.ts'
-import {toUniverse} from '../../set-up.ts'
+import {conflict, pluckIds, invalid, invalidField, newId, notFound, orNotFound, type Problem} from '#lib'
+import type {RequestState} from '#web'
+import {listAuditYears, recountAuditYear, emptyAuditYear} from '../../audit-year.store.ts'
+import {universeRemedy} from '../../set-up.ts'
 import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
-import {editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.store.ts'
-import {bases, basesOf, basisOfYear} from '../plan/planning-basis.store.ts'
-import {factorKeys, type PlanningBasis, riskOf} from '../plan/planning-basis.ts'
-import {openYear} from '../universe/auditable.actions.ts'
-import {auditables, auditablesOfYear, idsOfYear, remitAnew} from '../universe/auditable.store.ts'
-import type {NewBasis, NewOpinion} from './risk-assessment.fields.ts'
+import {listAnnualPlanEditions, findAnnualPlanByYear} from '../plan/annual-audit-plan.store.ts'
+import {planningBases, listPlanningBases, loadPlanningBasis} from '../plan/planning-basis.store.ts'
+import {riskFactorKeys, type PlanningBasis, calculateRiskScore} from '../plan/planning-basis.ts'
+import {requireEditableUniverseYear} from '../universe/auditable.actions.ts'
+import {auditables, listYearAuditables, filterYearAuditableIds, recalculateRemit} from '../universe/auditable.store.ts'
+import type {PlanningBasisInput, RiskScoresInput} from './risk-assessment.fields.ts'
 import {
-  insertAssessment,
-  lockedAssessment,
-  opinionsOf,
-  opinionsOfAll,
-  opinionsOfYear,
+  insertRiskAssessment,
+  lockRiskAssessment,
+  listRiskOpinions,
+  loadRiskOpinionsByArea,
+  loadYearRiskOpinions,
   riskAssessments,
-  saveOpinion,
+  upsertRiskOpinion,
 } from './risk-assessment.store.ts'
-import {isConcluded, meanRisk, scoresOf} from './risk-assessment.ts'
-import {assessedOnPaper, freezeAssessment} from './risk-freeze.ts'
-import {markOfOpinion, readGrid} from './risk-grid.ts'
-import {lastScores} from './risk-grounds.store.ts'
+import {isRiskAssessmentConcluded, meanRisk, parseRiskScores} from './risk-assessment.ts'
+import {findPaperAssessmentDate, freezeRiskAssessment} from './risk-freeze.ts'
+import {hashRiskOpinion, parseRiskGrid} from './risk-grid.ts'
+import {loadLastScoreLookup} from './risk-grounds.store.ts'
 
 /**
  * Recalculates the risk scores of these years with the new planning criteria. Scores carried forward from an earlier
@@ -36,16 +36,16 @@ async function reweighYears(
   {fromYear, before}: {fromYear: number; before: number | null},
   basis: Pick<PlanningBasis, 'factors'> & {scale: number; reason: string},
 ): Promise<void> {
-  for (const {fiscalYear} of await auditYears(tx.db, unitId)) {
+  for (const {fiscalYear} of await listAuditYears(tx.db, unitId)) {
     if (fiscalYear < fromYear || (before !== null && fiscalYear >= before)) continue
-    const year = await lockedAssessment(tx.db, unitId, fiscalYear)
+    const year = await lockRiskAssessment(tx.db, unitId, fiscalYear)
     if (!year?.assessed) continue
-    const {scale} = await basisOfYear(tx.db, unitId, fiscalYear)
-    if (year.frozenAt || isConcluded(year) || scale !== basis.scale)
+    const {scale} = await loadPlanningBasis(tx.db, unitId, fiscalYear)
+    if (year.frozenAt || isRiskAssessmentConcluded(year) || scale !== basis.scale)
       throw invalidField('fromYear', 'audit.problem.scoredAlready')
-    for (const [id, opinions] of await opinionsOfYear(tx.db, unitId, fiscalYear)) {
-      const reweighed = opinions.map((each) => ({...each, risk: riskOf(scoresOf(each), basis)}))
-      for (const opinion of reweighed) await saveOpinion(tx.db, opinion)
+    for (const [id, opinions] of await loadYearRiskOpinions(tx.db, unitId, fiscalYear)) {
+      const reweighed = opinions.map((each) => ({...each, risk: calculateRiskScore(parseRiskScores(each), basis)}))
+      for (const opinion of reweighed) await upsertRiskOpinion(tx.db, opinion)
       const row = await auditables.locked(tx, id, null)
       const risk = meanRisk(reweighed.map((each) => each.risk))
       if (risk === row.risk) continue
@@ -60,10 +60,10 @@ async function reweighYears(
  * finalisation meanwhile.
  * @throws Refusal not-found, forbidden; conflict: the assessment is finalised or frozen
  */
-async function yearToScore(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
-  const assessment = await lockedAssessment(tx.db, unitId, year)
-  const basis = await openYear(tx, unitId, year)
-  if (isConcluded(assessment)) throw conflict('audit.problem.concluded')
+async function lockYearForScoring(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
+  const assessment = await lockRiskAssessment(tx.db, unitId, year)
+  const basis = await requireEditableUniverseYear(tx, unitId, year)
+  if (isRiskAssessmentConcluded(assessment)) throw conflict('audit.problem.concluded')
   return basis
 }
 
@@ -71,18 +71,18 @@ async function yearToScore(tx: Tx, unitId: string, year: number): Promise<Planni
  * Saves an auditor's risk scores for an auditable area. They replace that auditor's earlier scores, or a score carried
  * forward.
  */
-export async function giveOpinion(tx: Tx, auditableId: string, input: NewOpinion): Promise<void> {
+export async function scoreAuditableArea(tx: Tx, auditableId: string, input: RiskScoresInput): Promise<void> {
   const seen = orNotFound(await auditables.one(tx.db, tx.ability, auditableId))
-  const basis = await yearToScore(tx, seen.unitId, seen.fiscalYear)
+  const basis = await lockYearForScoring(tx, seen.unitId, seen.fiscalYear)
   await saveScores(tx, await auditables.lockForUpdate(tx, auditableId, 'draft', null), basis, input)
-  await countYear(tx.db, seen.unitId, seen.fiscalYear)
+  await recountAuditYear(tx.db, seen.unitId, seen.fiscalYear)
 }
 
 /**
  * Saves an auditor's scores for a locked auditable area and updates its mean risk. The caller must check that the year
  * is open, and update the year's counts afterwards.
  */
-async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, input: NewOpinion): Promise<void> {
+async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, input: RiskScoresInput): Promise<void> {
   const auditableId = row.id
   const {accountId, name} = tx.actor
   if (accountId === null) throw notFound()
@@ -93,14 +93,14 @@ async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, inp
     accountId,
     accountName: name,
     scores: JSON.stringify(scores),
-    risk: riskOf(scores, basis),
+    risk: calculateRiskScore(scores, basis),
     reason,
     evidence,
     givenAt: tx.now,
   }
-  const before = (await opinionsOf(tx.db, auditableId)).find((each) => each.accountId === accountId)
-  await saveOpinion(tx.db, opinion)
-  const all = await opinionsOf(tx.db, auditableId)
+  const before = (await listRiskOpinions(tx.db, auditableId)).find((each) => each.accountId === accountId)
+  await upsertRiskOpinion(tx.db, opinion)
+  const all = await listRiskOpinions(tx.db, auditableId)
   const risk = meanRisk(all.map((each) => each.risk))
   await auditables.change(
     tx,
@@ -115,15 +115,15 @@ async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, inp
   )
 }
 
-async function assessmentFor(tx: Tx, unitId: string, year: number): Promise<RiskAssessmentTable> {
+async function lockOrCreateAssessment(tx: Tx, unitId: string, year: number): Promise<RiskAssessmentTable> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('conclude', 'RiskAssessment', {unitId})
-  const known = await lockedAssessment(tx.db, unitId, year)
+  const known = await lockRiskAssessment(tx.db, unitId, year)
   if (known?.frozenAt) throw conflict('audit.problem.frozen')
   if (known) return known
-  const row = emptyYear(unitId, year)
-  await insertAssessment(tx.db, row)
+  const row = emptyAuditYear(unitId, year)
+  await insertRiskAssessment(tx.db, row)
   return row
 }
 
@@ -131,18 +131,18 @@ async function assessmentFor(tx: Tx, unitId: string, year: number): Promise<Risk
  * Finalises a year's risk assessment, so that the plan can be based on it. Only the chief audit executive may do this.
  * @throws Refusal conflict: the audit universe is empty, or an area has no score
  */
-export async function concludeAssessment(
+export async function concludeRiskAssessment(
   tx: Tx,
   unitId: string,
   {year, summary, assessedOn}: {year: number; summary: string; assessedOn?: string | null},
 ) {
-  const row = await assessmentFor(tx, unitId, year)
-  if (isConcluded(row)) throw conflict('audit.problem.concluded')
-  if (row.things === 0) throw conflict('risk.problem.empty', toUniverse(year))
+  const row = await lockOrCreateAssessment(tx, unitId, year)
+  if (isRiskAssessmentConcluded(row)) throw conflict('audit.problem.concluded')
+  if (row.things === 0) throw conflict('risk.problem.empty', universeRemedy(year))
   if (row.assessed < row.things) throw conflict('risk.problem.notWhole')
   if (assessedOn && assessedOn > tx.today) throw invalidField('assessedOn', 'audit.problem.notYet')
   // The assessment keeps its date when scores are entered from paper or corrected later.
-  const onPaper = await assessedOnPaper(tx.db, row)
+  const onPaper = await findPaperAssessmentDate(tx.db, row)
   const completed = {
     completedOn: assessedOn ?? row.completedOn ?? onPaper ?? tx.today,
     correctingSince: null,
@@ -153,11 +153,11 @@ export async function concludeAssessment(
     after: {fiscalYear: year, ...(assessedOn && {day: assessedOn})},
     reason: summary,
   })
-  if ((await planOfYear(tx.db, unitId, year))?.approvedOn) await freezeAssessment(tx, row)
+  if ((await findAnnualPlanByYear(tx.db, unitId, year))?.approvedOn) await freezeRiskAssessment(tx, row)
 }
 
-export async function reopenAssessment(tx: Tx, unitId: string, {year}: {year: number}): Promise<void> {
-  const row = await assessmentFor(tx, unitId, year)
+export async function reopenRiskAssessment(tx: Tx, unitId: string, {year}: {year: number}): Promise<void> {
+  const row = await lockOrCreateAssessment(tx, unitId, year)
   if (row.correctingSince) throw conflict('auditCorrection.problem.correcting')
   const open = {completedOn: null, completedByName: null}
   await riskAssessments.change(tx, row, open, 'reopened', {after: {fiscalYear: year}})
@@ -168,12 +168,12 @@ export async function reopenAssessment(tx: Tx, unitId: string, {year}: {year: nu
  * because it was archived on approval.
  * @throws Refusal forbidden; conflict: the assessment is not frozen, or the plan awaits the governor's decision
  */
-export async function beginCorrection(tx: Tx, unitId: string, {year, reason}: {year: number; reason: string}) {
+export async function beginRiskCorrection(tx: Tx, unitId: string, {year, reason}: {year: number; reason: string}) {
   tx.require('conclude', 'RiskAssessment', {unitId})
-  const row = await lockedAssessment(tx.db, unitId, year)
-  const plan = await planOfYear(tx.db, unitId, year)
+  const row = await lockRiskAssessment(tx.db, unitId, year)
+  const plan = await findAnnualPlanByYear(tx.db, unitId, year)
   if (!row?.frozenAt || !plan) throw conflict('auditCorrection.problem.notFrozen')
-  const [latest] = await editionsOfPlans(tx.db, [plan.id])
+  const [latest] = await listAnnualPlanEditions(tx.db, [plan.id])
   if (latest?.state === 'proposed') throw conflict('auditCorrection.problem.planOnItsWay')
   const open = {frozenAt: null, correctingSince: tx.today}
   await riskAssessments.change(tx, row, open, 'correction-begun', {after: {fiscalYear: year}, reason})
@@ -183,13 +183,13 @@ export async function beginCorrection(tx: Tx, unitId: string, {year, reason}: {y
  * Sets the planning criteria from a fiscal year onwards.
  * @throws Refusal invalid at `fromYear`: the risk scores of that year or a later one cannot be recalculated
  */
-export async function settleBasis(tx: Tx, unitId: string, input: NewBasis): Promise<void> {
+export async function setPlanningBasis(tx: Tx, unitId: string, input: PlanningBasisInput): Promise<void> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('settle', 'PlanningBasis', {unitId})
   const {fromYear, scale, highFrom, sources, reason} = input
-  const factors = factorKeys.map((key) => ({key, weight: input[key]}))
-  const later = (await basesOf(tx.db, unitId)).map((each) => each.fromYear).filter((year) => year > fromYear)
+  const factors = riskFactorKeys.map((key) => ({key, weight: input[key]}))
+  const later = (await listPlanningBases(tx.db, unitId)).map((each) => each.fromYear).filter((year) => year > fromYear)
   const years = {fromYear, before: later.length > 0 ? Math.min(...later) : null}
   await reweighYears(tx, unitId, years, {scale: Number(scale), factors, reason})
   const row = {
@@ -202,8 +202,8 @@ export async function settleBasis(tx: Tx, unitId: string, input: NewBasis): Prom
     reason,
   }
   const weights = Object.fromEntries(factors.map(({key, weight}) => [key, weight / 100]))
-  await bases.add(tx, row, 'settled', {after: {highFrom: highFrom / 100, ...weights}, reason})
-  await remitAnew(tx.db, unitId, years, sources)
+  await planningBases.add(tx, row, 'settled', {after: {highFrom: highFrom / 100, ...weights}, reason})
+  await recalculateRemit(tx.db, unitId, years, sources)
 }
 
 /**
@@ -212,20 +212,20 @@ export async function settleBasis(tx: Tx, unitId: string, input: NewBasis): Prom
  * @throws Refusal not-found, forbidden; conflict: the assessment is finalised or frozen; invalid at `things`: an area
  * has been scored meanwhile, or has no earlier score
  */
-export async function carryScores(tx: Tx, unitId: string, input: {year: number; things: string[]; reason: string}) {
+export async function carryRiskScoresForward(tx: Tx, unitId: string, input: {year: number; things: string[]; reason: string}) {
   const {year, reason} = input
   tx.require('conclude', 'RiskAssessment', {unitId})
-  await yearToScore(tx, unitId, year)
-  const things = new Map((await auditablesOfYear(tx.db, unitId, year)).map((thing) => [thing.id, thing]))
-  const lastOf = await lastScores(tx.db, unitId, year)
+  await lockYearForScoring(tx, unitId, year)
+  const areasById = new Map((await listYearAuditables(tx.db, unitId, year)).map((auditable) => [auditable.id, auditable]))
+  const lastOf = await loadLastScoreLookup(tx.db, unitId, year)
   const problems: Problem[] = []
-  const wrong = (key: string, name = '') => problems.push({field: 'things', message: {key, values: {name}}})
+  const addProblem = (key: string, name = '') => problems.push({field: 'things', message: {key, values: {name}}})
   for (const id of input.things) {
-    const thing = things.get(id)
-    const last = thing && lastOf(thing)
-    if (!thing) wrong('risk.problem.gone')
-    else if (thing.risk !== null) wrong('risk.problem.scored', thing.name)
-    else if (!last) wrong('risk.problem.noLast', thing.name)
+    const auditable = areasById.get(id)
+    const last = auditable && lastOf(auditable)
+    if (!auditable) addProblem('risk.problem.gone')
+    else if (auditable.risk !== null) addProblem('risk.problem.scored', auditable.name)
+    else if (!last) addProblem('risk.problem.noLast', auditable.name)
     else {
       const carried = {risk: last.risk, carriedFromYear: last.fiscalYear, carriedReason: reason}
       const event = {after: {risk: last.risk / 100, fiscalYear: last.fiscalYear}, reason}
@@ -233,7 +233,7 @@ export async function carryScores(tx: Tx, unitId: string, input: {year: number; 
     }
   }
   if (problems.length > 0) throw invalid(problems)
-  await countYear(tx.db, unitId, year)
+  await recountAuditYear(tx.db, unitId, year)
 }
 
 /**
@@ -241,19 +241,19 @@ export async function carryScores(tx: Tx, unitId: string, input: {year: number; 
  * @throws Refusal not-found, forbidden; conflict: the assessment is finalised or frozen; invalid, with all field errors
  * together, and at `<areaId>.was` if the auditor has saved different scores meanwhile
  */
-export async function scoreGrid(tx: Tx, unitId: string, year: number, body: State['body']): Promise<void> {
-  const basis = await yearToScore(tx, unitId, year)
-  const {rows, problems} = readGrid(body, basis.scale)
-  const ids = idsOf(rows)
-  const there = await idsOfYear(tx.db, unitId, year, ids)
-  const opinions = await opinionsOfAll(tx.db, ids)
+export async function saveRiskGrid(tx: Tx, unitId: string, year: number, body: RequestState['body']): Promise<void> {
+  const basis = await lockYearForScoring(tx, unitId, year)
+  const {rows, problems} = parseRiskGrid(body, basis.scale)
+  const ids = pluckIds(rows)
+  const existingIds = await filterYearAuditableIds(tx.db, unitId, year, ids)
+  const opinions = await loadRiskOpinionsByArea(tx.db, ids)
   const ownOf = (id: string) => opinions.get(id)?.find(({accountId}) => accountId === tx.actor.accountId)
-  const fresh = rows.filter(({id, mark}) => mark !== markOfOpinion(ownOf(id)))
+  const fresh = rows.filter(({id, mark}) => mark !== hashRiskOpinion(ownOf(id)))
   for (const {id, was} of fresh) {
     const own = ownOf(id)
-    if (!there.has(id)) problems.push({field: '', message: {key: 'risk.problem.gone'}})
-    else if (own && markOfOpinion(own) !== was) {
-      const saved = [...factorKeys.map((key) => scoresOf(own)[key]), own.reason].join(' ').trim()
+    if (!existingIds.has(id)) problems.push({field: '', message: {key: 'risk.problem.gone'}})
+    else if (own && hashRiskOpinion(own) !== was) {
+      const saved = [...riskFactorKeys.map((key) => parseRiskScores(own)[key]), own.reason].join(' ').trim()
       problems.push({field: `${id}.was`, message: {key: 'risk.problem.meanwhile', values: {saved}}})
     }
   }
@@ -262,5 +262,5 @@ export async function scoreGrid(tx: Tx, unitId: string, year: number, body: Stat
     const input = {...payload, reason: payload.reason ?? '', evidence: ownOf(id)?.evidence ?? null}
     await saveScores(tx, await auditables.lockForUpdate(tx, id, 'draft', null), basis, input)
   }
-  if (fresh.length > 0) await countYear(tx.db, unitId, year)
+  if (fresh.length > 0) await recountAuditYear(tx.db, unitId, year)
 }

@@ -3,13 +3,13 @@ import {z} from 'zod'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt, requiredText} from '#web/fields'
-import {budgetSources, type FactorKey, factorKeys, type PlanningBasis, scales} from '../plan/planning-basis.ts'
+import {budgetSources, type RiskFactorKey, riskFactorKeys, type PlanningBasis, riskScales} from '../plan/planning-basis.ts'
 
-export const byFactor = <T>(make: (key: FactorKey) => T) =>
-  Object.fromEntries(factorKeys.map((key) => [key, make(key)])) as Record<FactorKey, T>
+export const mapRiskFactors = <T>(make: (key: RiskFactorKey) => T) =>
+  Object.fromEntries(riskFactorKeys.map((key) => [key, make(key)])) as Record<RiskFactorKey, T>
 
 /** Builds the fields in which an auditor scores each risk factor, from 1 to the top of the scale. */
-export function opinionFields({scale}: Pick<PlanningBasis, 'scale'>) {
+export function riskScoreFields({scale}: Pick<PlanningBasis, 'scale'>) {
   const score = z
     .string('form.choiceRequired')
     .nullish()
@@ -20,7 +20,7 @@ export function opinionFields({scale}: Pick<PlanningBasis, 'scale'>) {
       return z.NEVER
     })
   return {
-    ...byFactor((key) =>
+    ...mapRiskFactors((key) =>
       field.custom({kind: 'radios', label: `audit.factor.${key}`, help: `audit.factorHelp.${key}`}, score),
     ),
     reason: field.textarea(4000, {label: 'audit.risk.reason', help: 'audit.risk.reasonHelp'}),
@@ -32,7 +32,7 @@ export function opinionFields({scale}: Pick<PlanningBasis, 'scale'>) {
     }),
   }
 }
-export type NewOpinion = Input<ReturnType<typeof opinionFields>>
+export type RiskScoresInput = Input<ReturnType<typeof riskScoreFields>>
 
 /** A number with at most two decimals, read as hundredths. */
 const hundredths = requiredText(6).transform((typed, context) => {
@@ -45,10 +45,10 @@ const hundredths = requiredText(6).transform((typed, context) => {
 const decimal = (label: string, help: string | null) =>
   field.custom({kind: 'text', width: 'short', max: 4, label, ...(help && {help})}, hundredths)
 
-export const basisFields = {
+export const planningBasisFields = {
   fromYear: field.integer(2550, 2650, {label: 'audit.basis.fromYear', help: 'audit.basis.fromYearHelp'}),
-  scale: field.radios(scales, 'audit.basis.scales', {label: 'audit.basis.scale'}),
-  ...byFactor((key) => decimal(`audit.factor.${key}`, key === factorKeys[0] ? 'audit.basis.weightHelp' : null)),
+  scale: field.radios(riskScales, 'audit.basis.scales', {label: 'audit.basis.scale'}),
+  ...mapRiskFactors((key) => decimal(`audit.factor.${key}`, key === riskFactorKeys[0] ? 'audit.basis.weightHelp' : null)),
   highFrom: decimal('audit.basis.highFrom', 'audit.basis.highFromHelp'),
   sources: field.checkboxes(budgetSources, 'audit.source', {
     label: 'audit.basis.sources',
@@ -57,12 +57,12 @@ export const basisFields = {
   }),
   reason: field.textarea(2000, {label: 'audit.basis.reason', rows: 3}),
 }
-export type NewBasis = Input<typeof basisFields>
+export type PlanningBasisInput = Input<typeof planningBasisFields>
 
 /** The weights must add up to 100, and the limit for high risk must be on the scale. */
-export function checkBasis(input: Partial<NewBasis>) {
+export function validatePlanningBasis(input: Partial<PlanningBasisInput>) {
   const problems = []
-  const weights = factorKeys.map((key) => input[key])
+  const weights = riskFactorKeys.map((key) => input[key])
   const sum = weights.reduce<number>((total, weight) => total + (weight ?? 0), 0)
   if (weights.every((weight) => weight !== undefined) && sum !== 100)
     problems.push(problemAt('knowledge', 'audit.problem.weights', {sum: (sum / 100).toFixed(2)}))

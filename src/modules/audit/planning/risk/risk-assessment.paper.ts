@@ -1,16 +1,16 @@
 // The printed risk assessment of a year: the method and the ranking.
 
 import {type Deps, type Reader, rowById, translator} from '#core'
-import {cell, type DocumentBlock, figure, heading, officeNames, text} from '#services/approvals'
+import {documentCell, type DocumentBlock, numericCell, headingBlock, loadOfficeNames, textBlock} from '#services/approvals'
 import {type DocumentTemplate, shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import {agencyNamesOn} from '../../agency.store.ts'
-import {memoToGovernor} from '../../memorandum.ts'
-import {basisOfYear} from '../plan/planning-basis.store.ts'
-import {levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
-import {type AuditableRow, rankedOfYear} from '../universe/auditable.store.ts'
-import {assessmentOf, riskAssessments} from './risk-assessment.store.ts'
-import {formatRisk, isConcluded, notWhole, riskOfYear, riskPath} from './risk-assessment.ts'
+import {buildMemoToGovernor} from '../../memorandum.ts'
+import {loadPlanningBasis} from '../plan/planning-basis.store.ts'
+import {classifyRiskScore, type PlanningBasis} from '../plan/planning-basis.ts'
+import {type AuditableRow, listYearAuditablesByRisk} from '../universe/auditable.store.ts'
+import {findRiskAssessment, riskAssessments} from './risk-assessment.store.ts'
+import {formatRisk, isRiskAssessmentConcluded, unscoredAreasWarning, riskYearPath, riskPath} from './risk-assessment.ts'
 
 /** Official documents are always in Thai, whatever the user's language. */
 const t = translator('th')
@@ -20,7 +20,7 @@ export const riskMemo: DocumentTemplate = {
   view: 'audit/print',
   async draw(deps, db, id) {
     const row = await rowById(db, 'riskAssessment', id)
-    return row ? drawRiskMemo(deps, db, row.unitId, row.fiscalYear) : null
+    return row ? buildRiskMemo(deps, db, row.unitId, row.fiscalYear) : null
   },
   async requireAuthor(_, db, {ability}, id) {
     const {unitId, fiscalYear} = await riskAssessments.require(db, ability, id, 'conclude')
@@ -44,12 +44,12 @@ const shipped = `
  * Builds the memorandum of a year's risk assessment. A finalised assessment is dated at its finalisation, and uses the
  * names that units had on that date.
  */
-export async function drawRiskMemo(deps: Deps, db: Reader, unitId: string, year: number) {
-  const basis = await basisOfYear(db, unitId, year)
-  const assessment = await assessmentOf(db, unitId, year)
-  const rows = await rankedOfYear(db, unitId, year)
-  const gap = notWhole(assessment, t)
-  const concludedOn = isConcluded(assessment) ? assessment?.completedOn : null
+export async function buildRiskMemo(deps: Deps, db: Reader, unitId: string, year: number) {
+  const basis = await loadPlanningBasis(db, unitId, year)
+  const assessment = await findRiskAssessment(db, unitId, year)
+  const rows = await listYearAuditablesByRisk(db, unitId, year)
+  const gap = unscoredAreasWarning(assessment, t)
+  const concludedOn = isRiskAssessmentConcluded(assessment) ? assessment?.completedOn : null
   const agencyIds = rows.map(({agencyId}) => agencyId)
   const agencyNames = concludedOn ? await agencyNamesOn(db, agencyIds, concludedOn) : null
   const body = shippedBody({
@@ -59,44 +59,44 @@ export async function drawRiskMemo(deps: Deps, db: Reader, unitId: string, year:
     required: {
       เกณฑ์การประเมิน: [
         basisFacts(basis, assessment?.completedOn ?? null),
-        ...(gap ? [text(`การประเมินนี้ยังไม่ครบ ${gap}`)] : []),
+        ...(gap ? [textBlock(`การประเมินนี้ยังไม่ครบ ${gap}`)] : []),
       ],
       ตารางลำดับความเสี่ยง: [
         {
           kind: 'table',
-          head: [figure('ที่'), cell('เรื่อง'), cell('หน่วยรับตรวจ'), figure('คะแนน'), cell('ระดับ'), figure('ปีก่อน')],
+          head: [numericCell('ที่'), documentCell('เรื่อง'), documentCell('หน่วยรับตรวจ'), numericCell('คะแนน'), documentCell('ระดับ'), numericCell('ปีก่อน')],
           rows: rows.map((row, at) => [
-            figure(String(at + 1)),
-            cell(row.name),
-            cell(agencyNames?.get(row.agencyId) ?? row.agencyName),
-            figure(formatRisk(row.risk ?? 0)),
-            cell(t(`audit.level.${levelOf(row.risk ?? 0, basis)}`)),
-            figure(row.lastRisk === null ? '–' : formatRisk(row.lastRisk)),
+            numericCell(String(at + 1)),
+            documentCell(row.name),
+            documentCell(agencyNames?.get(row.agencyId) ?? row.agencyName),
+            numericCell(formatRisk(row.risk ?? 0)),
+            documentCell(t(`audit.level.${classifyRiskScore(row.risk ?? 0, basis)}`)),
+            numericCell(row.lastRisk === null ? '–' : formatRisk(row.lastRisk)),
           ]),
         },
         ...carriedBlocks(rows),
       ],
     },
     optional: {
-      หน่วยตรวจสอบ: (await officeNames(deps, db, unitId, concludedOn)).unit,
+      หน่วยตรวจสอบ: (await loadOfficeNames(deps, db, unitId, concludedOn)).unit,
       จำนวนเรื่อง: String(rows.length),
       ปีงบประมาณ: String(year),
-      สรุปผล: assessment?.summary ? [heading('สรุปผล'), text(assessment.summary)] : [],
+      สรุปผล: assessment?.summary ? [headingBlock('สรุปผล'), textBlock(assessment.summary)] : [],
     },
   })
   const title = `รายงานผลการประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ ปีงบประมาณ พ.ศ. ${year}`
   const day = concludedOn ?? deps.clock.today()
-  return memoToGovernor(deps, db, {unitId, title, ...body}, {day, back: riskOfYear(year)})
+  return buildMemoToGovernor(deps, db, {unitId, title, ...body}, {day, back: riskYearPath(year)})
 }
 
 function carriedBlocks(ranked: readonly AuditableRow[]): DocumentBlock[] {
   const rows = ranked.flatMap(({name, carriedFromYear, carriedReason}, at) =>
     carriedFromYear
-      ? [[figure(String(at + 1)), cell(name), figure(String(carriedFromYear)), cell(carriedReason ?? '')]]
+      ? [[numericCell(String(at + 1)), documentCell(name), numericCell(String(carriedFromYear)), documentCell(carriedReason ?? '')]]
       : [],
   )
-  const head = [figure('ที่'), cell('เรื่อง'), figure('คะแนนของปี'), cell('เหตุผล')]
-  return rows.length > 0 ? [heading('เรื่องที่ใช้คะแนนครั้งก่อนต่อ'), {kind: 'table', head, rows}] : []
+  const head = [numericCell('ที่'), documentCell('เรื่อง'), numericCell('คะแนนของปี'), documentCell('เหตุผล')]
+  return rows.length > 0 ? [headingBlock('เรื่องที่ใช้คะแนนครั้งก่อนต่อ'), {kind: 'table', head, rows}] : []
 }
 
 const basisFacts = ({scale, highFrom, factors}: PlanningBasis, completedOn: string | null): DocumentBlock => ({

@@ -1,60 +1,60 @@
 import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
-import {showDocument, showIssued} from '#services/documents'
+import {showDocument, showIssuedDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, parseFields, type Routes, readerOf, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, parseFields, type Routes, getPageReader, translatorFor} from '#web'
 import {agenciesById} from '../../agencies.ts'
-import {auditYearOf, auditYears} from '../../audit-year.store.ts'
-import {recordNotes} from '../../signer-notes.ts'
-import {basesOf, basisOfYear} from '../plan/planning-basis.store.ts'
-import {boundsOf, type FactorKey} from '../plan/planning-basis.ts'
-import {hiddenYear, yearField} from '../universe/auditable.fields.ts'
-import {type AuditableRow, auditablesOfYear} from '../universe/auditable.store.ts'
+import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
+import {loadRecordWarningNotes} from '../../signer-notes.ts'
+import {listPlanningBases, loadPlanningBasis} from '../plan/planning-basis.store.ts'
+import {riskLevelThresholds, type RiskFactorKey} from '../plan/planning-basis.ts'
+import {hiddenYearInput, hiddenFiscalYearField} from '../universe/auditable.fields.ts'
+import {type AuditableRow, listYearAuditables} from '../universe/auditable.store.ts'
 import {universePath} from '../universe/auditable.ts'
-import {filtered, pageSize, rankAuditables} from '../universe/auditable-list.store.ts'
+import {buildAuditableListQuery, universePageSize, rankAuditables} from '../universe/auditable-list.store.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
-import {trackText} from '../universe/track-record.ts'
-import {assertYearOpen, auditableForms} from '../universe/universe-forms.ts'
+import {formatTrackRecord} from '../universe/track-record.ts'
+import {assertUniverseNotFrozen, auditableForms} from '../universe/universe-forms.ts'
 import {
-  beginCorrection,
-  concludeAssessment,
-  giveOpinion,
-  reopenAssessment,
-  settleBasis,
+  beginRiskCorrection,
+  concludeRiskAssessment,
+  scoreAuditableArea,
+  reopenRiskAssessment,
+  setPlanningBasis,
 } from './risk-assessment.actions.ts'
-import {basisFields, byFactor, checkBasis, opinionFields} from './risk-assessment.fields.ts'
+import {planningBasisFields, mapRiskFactors, validatePlanningBasis, riskScoreFields} from './risk-assessment.fields.ts'
 import {riskPage} from './risk-assessment.page.ts'
-import {drawRiskMemo, riskMemo} from './risk-assessment.paper.ts'
-import {assessmentOf, heatOf, opinionsOf} from './risk-assessment.store.ts'
-import {carryPath, formatRisk, isConcluded, notWhole, riskOfYear, riskPath, scoresOf} from './risk-assessment.ts'
-import {requestedYear, riskForms, riskPanels} from './risk-forms.ts'
-import {assessedOnPaper} from './risk-freeze.ts'
-import {gridPathOf} from './risk-grid.ts'
-import {type Grounded, groundsOf} from './risk-grounds.store.ts'
+import {buildRiskMemo, riskMemo} from './risk-assessment.paper.ts'
+import {findRiskAssessment, loadRiskHeatMap, listRiskOpinions} from './risk-assessment.store.ts'
+import {riskCarryForwardPath, formatRisk, isRiskAssessmentConcluded, unscoredAreasWarning, riskYearPath, riskPath, parseRiskScores} from './risk-assessment.ts'
+import {loadRequestedRiskYear, riskForms, riskPanels} from './risk-forms.ts'
+import {findPaperAssessmentDate} from './risk-freeze.ts'
+import {filteredRiskGridPath} from './risk-grid.ts'
+import {type RiskScoringContext, loadRiskScoringContexts} from './risk-grounds.store.ts'
 
 /** Registers the form in which an auditor scores one auditable area, with the previous scores shown as hints. */
 function opinionRoutes(router: Routes, deps: Deps): void {
   const {db} = deps
-  const basisOf = (row: AuditableRow) => basisOfYear(db, row.unitId, row.fiscalYear)
+  const basisOf = (row: AuditableRow) => loadPlanningBasis(db, row.unitId, row.fiscalYear)
   auditableForms(router, deps)('opinion', {
     path: `${universePath}/:id/risk`,
-    requireOpen: (row) => assertYearOpen(deps, row),
-    fields: opinionFields({scale: 5}),
-    adapt: async (row) => opinionFields(await basisOf(row)),
+    requireOpen: (row) => assertUniverseNotFrozen(deps, row),
+    fields: riskScoreFields({scale: 5}),
+    adapt: async (row) => riskScoreFields(await basisOf(row)),
     async widgets(row, t) {
       const {scale} = await basisOf(row)
-      const things = await auditablesOfYear(db, row.unitId, row.fiscalYear)
-      const [grounds] = await groundsOf(db, {...row, scale, things}, [row])
+      const things = await listYearAuditables(db, row.unitId, row.fiscalYear)
+      const [grounds] = await loadRiskScoringContexts(db, {...row, scale, things}, [row])
       if (!grounds) throw notFound()
-      return byFactor((key) => ({options: scoreOptions(key, scale, grounds, t)}))
+      return mapRiskFactors((key) => ({options: scoreOptions(key, scale, grounds, t)}))
     },
     async values({id}, {state}) {
-      const own = (await opinionsOf(db, id)).find(({accountId}) => accountId === state.caller.actor.accountId)
-      return own && {...own, ...scoresOf(own)}
+      const own = (await listRiskOpinions(db, id)).find(({accountId}) => accountId === state.caller.actor.accountId)
+      return own && {...own, ...parseRiskScores(own)}
     },
     async page(row, t) {
       const lead = t('audit.risk.scoreLead', {name: row.name, agency: row.agencyName, year: row.fiscalYear})
-      const track = trackText((await readTrackRecords(db, row.unitId))(row), t)
+      const track = formatTrackRecord((await readTrackRecords(db, row.unitId))(row), t)
       return {title: t('audit.risk.scoreTitle'), lead: `${lead} · ${track}`, verb: t('audit.risk.scoreSubmit')}
     },
     view: 'audit/risk/opinion',
@@ -62,7 +62,7 @@ function opinionRoutes(router: Routes, deps: Deps): void {
       const officeId = (await agenciesById(db)).get(agencyId)?.officeId ?? agencyId
       return {...(await page()), panels: await riskPanels(ctx, deps, 'AuditedAgency', officeId)}
     },
-    run: (tx, {id}, input) => giveOpinion(tx, id, input),
+    run: (tx, {id}, input) => scoreAuditableArea(tx, id, input),
     flash: 'audit.said.scored',
   })
 }
@@ -71,11 +71,11 @@ function opinionRoutes(router: Routes, deps: Deps): void {
  * Builds the score options for a risk factor. Each option notes who chose that score last time, and whether it is the
  * suggested score.
  */
-const scoreOptions = (key: FactorKey, scale: number, {last, suggested}: Grounded, t: Translate) =>
+const scoreOptions = (key: RiskFactorKey, scale: number, {last, suggested}: RiskScoringContext, t: Translate) =>
   Array.from({length: scale}, (_, at) => {
     const score = at + 1
     const names = (last?.opinions ?? [])
-      .filter((opinion) => scoresOf(opinion)[key] === score)
+      .filter((opinion) => parseRiskScores(opinion)[key] === score)
       .map(({accountName}) => accountName)
     const hints = [
       ...(names.length > 0 ? [t('audit.risk.lastScored', {names: names.join(', ')})] : []),
@@ -89,7 +89,7 @@ const scoreOptions = (key: FactorKey, scale: number, {last, suggested}: Grounded
   })
 
 export function riskRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: riskPath, view: 'audit/risk/index', page: (ctx) => loadRisk(ctx, deps)})
+  listRoutes(router, deps, {path: riskPath, view: 'audit/risk/index', page: (ctx) => loadRiskPage(ctx, deps)})
   router.get(`${riskPath}/print`, (ctx) => showPrint(ctx, deps))
   conclusionRoutes(router, deps)
   basisRoutes(router, deps)
@@ -101,51 +101,51 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
   form('conclusion', {
     path: `${riskPath}/conclusion`,
     fields: {
-      ...yearField,
+      ...hiddenFiscalYearField,
       summary: field.textarea(8000, {label: 'audit.risk.summary', help: 'audit.risk.summaryHelp', rows: 6}),
       assessedOn: field.actDay({label: 'risk.assessedOn', help: 'risk.assessedOnHelp', optional: true}),
     },
     // Hides the date if it was recorded from paper, because it is then corrected on its paper entry.
     adapt: async ({unit, year}) =>
-      (await assessedOnPaper(deps.db, {unitId: unit.id, fiscalYear: year})) ? {assessedOn: null} : {},
-    values: async ({unit, year}) => ({summary: (await assessmentOf(deps.db, unit.id, year))?.summary}),
+      (await findPaperAssessmentDate(deps.db, {unitId: unit.id, fiscalYear: year})) ? {assessedOn: null} : {},
+    values: async ({unit, year}) => ({summary: (await findRiskAssessment(deps.db, unit.id, year))?.summary}),
     page: ({year}, t) => ({
       title: t('audit.risk.conclude'),
       lead: t('audit.risk.concludeLead', {year}),
       verb: t('audit.risk.conclude'),
-      hidden: hiddenYear(year),
+      hidden: hiddenYearInput(year),
     }),
     // If areas are still unscored, the page shows a warning with links to the scoring grid and to the form that carries
     // scores forward.
     async model({unit, year}, {page}, ctx) {
       const t = translatorFor(ctx)
-      const assessment = auditYearOf(await auditYears(deps.db, unit.id), unit.id, year)
-      const title = isConcluded(assessment) || assessment.frozenAt ? null : notWhole(assessment, t)
+      const assessment = findAuditYearOrEmpty(await listAuditYears(deps.db, unit.id), unit.id, year)
+      const title = isRiskAssessmentConcluded(assessment) || assessment.frozenAt ? null : unscoredAreasWarning(assessment, t)
       const items = [
-        {text: t('risk.grid.title'), href: gridPathOf(year, {show: 'none'})},
-        {text: t('risk.carry.title'), href: `${carryPath}?year=${year}`},
+        {text: t('risk.grid.title'), href: filteredRiskGridPath(year, {show: 'none'})},
+        {text: t('risk.carry.title'), href: `${riskCarryForwardPath}?year=${year}`},
       ]
       const refused = title && {tone: 'attention', title, text: t('risk.problem.notWhole'), items}
       return {...(await page()), ...(refused && {refused})}
     },
-    run: (tx, {unit}, input) => concludeAssessment(tx, unit.id, input),
+    run: (tx, {unit}, input) => concludeRiskAssessment(tx, unit.id, input),
     flash: 'audit.said.concluded',
   })
   form('auditCorrection.risk', {
     path: `${riskPath}/correction`,
-    fields: {...yearField, reason: correctionReason},
+    fields: {...hiddenFiscalYearField, reason: correctionReason},
     lead: ({year}) => ({year}),
-    page: ({year}) => ({hidden: hiddenYear(year)}),
-    run: (tx, {unit}, input) => beginCorrection(tx, unit.id, input),
+    page: ({year}) => ({hidden: hiddenYearInput(year)}),
+    run: (tx, {unit}, input) => beginRiskCorrection(tx, unit.id, input),
   })
   form('reopening', {
     postTo: `${riskPath}/reopening/:year`,
     async run(tx, {unit}, _, {param}) {
-      const {year} = parseFields(yearField, {year: param('year')})
-      await reopenAssessment(tx, unit.id, {year})
+      const {year} = parseFields(hiddenFiscalYearField, {year: param('year')})
+      await reopenRiskAssessment(tx, unit.id, {year})
       return year
     },
-    redirect: riskOfYear,
+    redirect: riskYearPath,
     flash: 'audit.said.reopened',
   })
 }
@@ -154,7 +154,7 @@ function basisRoutes(router: Routes, deps: Deps): void {
   const form = riskForms(router, deps, 'settle', 'PlanningBasis')
   form('audit.basis', {
     path: `${riskPath}/basis`,
-    fields: basisFields,
+    fields: planningBasisFields,
     values: ({year, basis}) => ({
       ...basis,
       ...Object.fromEntries(basis.factors.map(({key, weight}) => [key, formatRisk(weight)])),
@@ -162,30 +162,30 @@ function basisRoutes(router: Routes, deps: Deps): void {
       highFrom: formatRisk(basis.highFrom),
     }),
     page: async ({unit}, t) =>
-      (await basesOf(deps.db, unit.id)).length > 0 ? {} : {lead: t('audit.basis.leadShipped')},
-    check: checkBasis,
+      (await listPlanningBases(deps.db, unit.id)).length > 0 ? {} : {lead: t('audit.basis.leadShipped')},
+    check: validatePlanningBasis,
     async run(tx, {unit}, input) {
-      await settleBasis(tx, unit.id, input)
+      await setPlanningBasis(tx, unit.id, input)
       return input.fromYear
     },
-    redirect: riskOfYear,
+    redirect: riskYearPath,
     flash: 'audit.said.settled',
   })
 }
 
 /** Parses the ranking's paging cursor: a risk score, an ID, and the number of preceding rows. */
-function readRank(after: unknown) {
+function parseRankingCursor(after: unknown) {
   const [, risk, id, before] = /^(\d{1,4})\.([0-9A-HJKMNP-TV-Z]{26})\.(\d{1,7})$/.exec(String(after ?? '')) ?? []
   return risk && id ? {risk: Number(risk), id, before: Number(before)} : null
 }
 
-async function loadRisk(ctx: Ctx, deps: Deps) {
+async function loadRiskPage(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const {unit, year, basis} = await requestedYear(ctx, deps)
-  const from = readRank(ctx.query.after)
-  const where = filtered({year}, unit.id, boundsOf(basis))
-  const years = await auditYears(deps.db, unit.id)
-  const current = auditYearOf(years, unit.id, year)
+  const {unit, year, basis} = await loadRequestedRiskYear(ctx, deps)
+  const from = parseRankingCursor(ctx.query.after)
+  const where = buildAuditableListQuery({year}, unit.id, riskLevelThresholds(basis))
+  const years = await listAuditYears(deps.db, unit.id)
+  const current = findAuditYearOrEmpty(years, unit.id, year)
   const model = riskPage(
     {
       unitId: unit.id,
@@ -193,23 +193,23 @@ async function loadRisk(ctx: Ctx, deps: Deps) {
       basis,
       years: years.map(({fiscalYear}) => fiscalYear),
       assessment: current,
-      heat: await heatOf(deps.db, current),
+      heat: await loadRiskHeatMap(deps.db, current),
       agencies: await agenciesById(deps.db),
-      rows: await rankAuditables(deps.db, ability, where, {from, limit: pageSize + 1}),
+      rows: await rankAuditables(deps.db, ability, where, {from, limit: universePageSize + 1}),
       before: from?.before ?? 0,
     },
-    readerOf(ctx, deps),
+    getPageReader(ctx, deps),
   )
   return {...model, panels: await riskPanels(ctx, deps, 'RiskAssessment', unit.id)}
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const {unit, year} = await requestedYear(ctx, deps)
-  const assessment = await assessmentOf(deps.db, unit.id, year)
+  const {unit, year} = await loadRequestedRiskYear(ctx, deps)
+  const assessment = await findRiskAssessment(deps.db, unit.id, year)
   if (assessment) {
-    const since = await recordNotes(ctx, deps, 'RiskAssessment', assessment.id)
-    return showIssued(ctx, deps, riskMemo, assessment.id, {since, drafting: !isConcluded(assessment)})
+    const since = await loadRecordWarningNotes(ctx, deps, 'RiskAssessment', assessment.id)
+    return showIssuedDocument(ctx, deps, riskMemo, assessment.id, {since, drafting: !isRiskAssessmentConcluded(assessment)})
   }
   // A year without auditable areas has no assessment record, so its memorandum is shown without editable wording.
-  await showDocument(ctx, deps, riskMemo.view, (await drawRiskMemo(deps, deps.db, unit.id, year)).model)
+  await showDocument(ctx, deps, riskMemo.view, (await buildRiskMemo(deps, deps.db, unit.id, year)).model)
 }

@@ -3,7 +3,7 @@ import {
   entity,
   insertOrRefuse,
   lockRow,
-  namesFrom,
+  buildNameLookup,
   type Reader,
   readInBatches,
   upsert,
@@ -15,7 +15,7 @@ import type {RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
 export const riskAssessments = entity('riskAssessment', {
   subject: 'RiskAssessment',
   event: 'audit.risk-assessment',
-  name: namesFrom('riskAssessment', ({fiscalYear}) => `การประเมินความเสี่ยง พ.ศ. ${fiscalYear}`),
+  name: buildNameLookup('riskAssessment', ({fiscalYear}) => `การประเมินความเสี่ยง พ.ศ. ${fiscalYear}`),
   // `table` is omitted, because a row is first created without an event, to count the year's auditable areas.
   page: {label: 'audit.record.risk'},
   own: ['version'],
@@ -23,7 +23,7 @@ export const riskAssessments = entity('riskAssessment', {
   unlogged: ['completedOn', 'completedByName', 'summary', 'frozenAt', 'correctingSince', 'things', 'assessed', 'stamp'],
 })
 
-export const assessmentOf = (db: Reader, unitId: string, year: number): Promise<RiskAssessmentTable | undefined> =>
+export const findRiskAssessment = (db: Reader, unitId: string, year: number): Promise<RiskAssessmentTable | undefined> =>
   db
     .selectFrom('riskAssessment')
     .selectAll()
@@ -31,7 +31,7 @@ export const assessmentOf = (db: Reader, unitId: string, year: number): Promise<
     .where('fiscalYear', '=', year)
     .executeTakeFirst()
 
-export const lockedAssessment = (db: Writer, unitId: string, year: number): Promise<RiskAssessmentTable | undefined> =>
+export const lockRiskAssessment = (db: Writer, unitId: string, year: number): Promise<RiskAssessmentTable | undefined> =>
   lockRow(
     db,
     db.selectFrom('riskAssessment').selectAll().where('unitId', '=', unitId).where('fiscalYear', '=', year),
@@ -41,21 +41,21 @@ export const lockedAssessment = (db: Writer, unitId: string, year: number): Prom
  * Inserts a year's risk assessment.
  * @throws Refusal conflict: another request has just created it
  */
-export const insertAssessment = (db: Writer, row: RiskAssessmentTable) =>
+export const insertRiskAssessment = (db: Writer, row: RiskAssessmentTable) =>
   insertOrRefuse(db.insertInto('riskAssessment').values(row), () => conflict('refusal.changed'))
 
-export const opinionsOf = (db: Reader, auditableId: string): Promise<RiskOpinionTable[]> =>
+export const listRiskOpinions = (db: Reader, auditableId: string): Promise<RiskOpinionTable[]> =>
   db.selectFrom('riskOpinion').selectAll().where('auditableId', '=', auditableId).orderBy('id').execute()
 
 /** Loads the auditors' scores for these auditable areas, keyed by area ID. */
-export async function opinionsOfAll(db: Reader, ids: string[]): Promise<Map<string, RiskOpinionTable[]>> {
+export async function loadRiskOpinionsByArea(db: Reader, ids: string[]): Promise<Map<string, RiskOpinionTable[]>> {
   const opinions = db.selectFrom('riskOpinion').selectAll().orderBy('id')
   const rows = await readInBatches(new Set(ids), (some) => opinions.where('auditableId', 'in', some))
   return Map.groupBy(rows, ({auditableId}) => auditableId)
 }
 
 /** Loads the auditors' scores for all auditable areas of a year, keyed by area ID. */
-export async function opinionsOfYear(
+export async function loadYearRiskOpinions(
   db: Reader,
   unitId: string,
   year: number,
@@ -72,7 +72,7 @@ export async function opinionsOfYear(
 }
 
 /** Inserts or replaces one auditor's scores for an auditable area. */
-export const saveOpinion = (db: Writer, row: RiskOpinionTable) => {
+export const upsertRiskOpinion = (db: Writer, row: RiskOpinionTable) => {
   const {id: _, ...changes} = row
   return upsert(db, 'riskOpinion', row, ['auditableId', 'accountId'], changes).execute()
 }
@@ -97,9 +97,9 @@ async function readHeat(db: Reader, unitId: string, year: number) {
   return rows.map((row) => ({...row, count: Number(row.count), assessed: Number(row.assessed)}))
 }
 
-export type Heat = Awaited<ReturnType<typeof readHeat>>[number]
+export type RiskHeatMapCell = Awaited<ReturnType<typeof readHeat>>[number]
 
 const cachedHeat = cached(readHeat)
 
-export const heatOf = (db: Reader, {unitId, fiscalYear}: RiskAssessmentTable): Promise<Heat[]> =>
+export const loadRiskHeatMap = (db: Reader, {unitId, fiscalYear}: RiskAssessmentTable): Promise<RiskHeatMapCell[]> =>
   cachedHeat(db, unitId, fiscalYear)

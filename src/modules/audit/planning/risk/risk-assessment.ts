@@ -3,20 +3,20 @@
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
-import type {FactorKey} from '../plan/planning-basis.ts'
+import type {RiskFactorKey} from '../plan/planning-basis.ts'
 
 export const riskPath = '/audit/risk'
-export const riskOfYear = (year: number): string => `${riskPath}?year=${year}`
-export const gridPath = `${riskPath}/grid`
-export const carryPath = `${riskPath}/carry`
+export const riskYearPath = (year: number): string => `${riskPath}?year=${year}`
+export const riskGridPath = `${riskPath}/grid`
+export const riskCarryForwardPath = `${riskPath}/carry`
 
-export const scoresOf = ({scores}: RiskOpinionTable) => readJson<Record<FactorKey, number>>(scores)
+export const parseRiskScores = ({scores}: RiskOpinionTable) => readJson<Record<RiskFactorKey, number>>(scores)
 
 /**
  * Returns a warning with the number of unscored areas, or null if all are scored. A finalised assessment can have some
  * too, because older versions of Mukda allowed that and areas can be added later.
  */
-export function notWhole(
+export function unscoredAreasWarning(
   year: Pick<RiskAssessmentTable, 'things' | 'assessed'> | undefined,
   t: Translate,
 ): string | null {
@@ -32,5 +32,5 @@ export const meanRisk = (risks: readonly number[]): number | null =>
 export const formatRisk = (risk: number): string => (risk / 100).toFixed(2)
 
 /** Whether a risk assessment is finalised and not under correction, so that its scores cannot change. */
-export const isConcluded = (year: RiskAssessmentTable | undefined): boolean =>
+export const isRiskAssessmentConcluded = (year: RiskAssessmentTable | undefined): boolean =>
   Boolean(year?.completedOn && !year.correctingSince)

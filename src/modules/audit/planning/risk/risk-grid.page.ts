@@ -1,36 +1,36 @@
 import {can, type Translate} from '#core'
 import {formatBaht} from '#thai'
-import {type FormState, formModel, type PageReader, pageHead, pagerOf} from '#web'
+import {type FormState, formModel, type PageReader, pageHead, buildPager} from '#web'
 import type {Agency} from '../../agencies.ts'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
-import {type FactorKey, factorKeys, type PlanningBasis} from '../plan/planning-basis.ts'
+import {type RiskFactorKey, riskFactorKeys, type PlanningBasis} from '../plan/planning-basis.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditablePath, universePath} from '../universe/auditable.ts'
-import {trackText} from '../universe/track-record.ts'
+import {formatTrackRecord} from '../universe/track-record.ts'
 import {yearLinks} from '../universe/universe.page.ts'
-import {changeOf} from './risk-assessment.page.ts'
-import {formatRisk, gridPath, isConcluded, riskPath, scoresOf} from './risk-assessment.ts'
-import {differing, type GridFilter, gridPathOf, gridViews, markOfOpinion} from './risk-grid.ts'
-import type {Grounded} from './risk-grounds.store.ts'
+import {riskChangeBadge} from './risk-assessment.page.ts'
+import {formatRisk, riskGridPath, isRiskAssessmentConcluded, riskPath, parseRiskScores} from './risk-assessment.ts'
+import {listDisputedFactors, type RiskGridFilter, filteredRiskGridPath, riskGridViews, hashRiskOpinion} from './risk-grid.ts'
+import type {RiskScoringContext} from './risk-grounds.store.ts'
 
-type GridRead = {
+type GridPageData = {
   assessment: RiskAssessmentTable
   years: number[]
   basis: PlanningBasis
-  filter: GridFilter
-  rows: Grounded[]
+  filter: RiskGridFilter
+  rows: RiskScoringContext[]
   more: boolean
-  countOf(view: GridFilter['show']): number
+  countOf(view: RiskGridFilter['show']): number
   opinions: ReadonlyMap<string, RiskOpinionTable[]>
   agencies: ReadonlyMap<string, Agency>
   /** The user's account ID, or null if the user may not score. */
   scorer: string | null
 }
 
-export function gridPage(read: GridRead, formState: FormState, {ability, t}: PageReader) {
+export function riskGridPage(read: GridPageData, formState: FormState, {ability, t}: PageReader) {
   const {assessment, basis, filter, rows, scorer} = read
   const {fiscalYear: year, things, assessed, frozenAt} = assessment
-  const closed = frozenAt ? t('audit.risk.frozen') : isConcluded(assessment) ? t('audit.problem.concluded') : null
+  const closed = frozenAt ? t('audit.risk.frozen') : isRiskAssessmentConcluded(assessment) ? t('audit.problem.concluded') : null
   // A rejected submission keeps its inputs and the entered values, even if the year has been closed meanwhile.
   const edits = scorer !== null && (!closed || formState.values !== null)
   const last = read.more ? (rows.at(-1)?.thing.id ?? null) : null
@@ -40,20 +40,20 @@ export function gridPage(read: GridRead, formState: FormState, {ability, t}: Pag
     ...pageHead(t('risk.grid.title'), {label: t('audit.risk.title'), href: `${riskPath}?year=${year}`}),
     lead: t('audit.risk.lead', {year, count: assessed, of: things}),
     year,
-    years: yearLinks(gridPath, year, read.years),
-    views: gridViews
+    years: yearLinks(riskGridPath, year, read.years),
+    views: riskGridViews
       .filter((show) => show !== 'mine' || edits)
       .map((show) => ({
         label: t(`risk.grid.show.${show}`, {count: read.countOf(show)}),
-        href: gridPathOf(year, {show, q: filter.q}),
+        href: filteredRiskGridPath(year, {show, q: filter.q}),
         current: show === filter.show,
       })),
-    search: {action: gridPath, q: filter.q, show: filter.show},
+    search: {action: riskGridPath, q: filter.q, show: filter.show},
     closed: formState.refused ? t(formState.refused.key, formState.refused.values) : closed,
     conclude: concludes ? `${riskPath}/conclusion?year=${year}` : null,
     edits,
     scale: basis.scale,
-    action: gridPathOf(year, filter),
+    action: filteredRiskGridPath(year, filter),
     factors: basis.factors.map(({key, weight}) => ({
       short: t(`risk.factor.${key}`),
       label: t(`audit.factor.${key}`),
@@ -61,12 +61,12 @@ export function gridPage(read: GridRead, formState: FormState, {ability, t}: Pag
       suggested: t(`risk.suggested.${key}`),
       weight,
     })),
-    items: rows.map((row) => itemOf(row, read, edits ? formState : null, t)),
-    errors: errorsOf(rows, formState, t),
+    items: rows.map((row) => buildGridItem(row, read, edits ? formState : null, t)),
+    errors: buildErrorSummary(rows, formState, t),
     last,
-    pager: pagerOf(
-      filter.after === '' ? null : gridPathOf(year, {...filter, after: ''}),
-      last && gridPathOf(year, {...filter, after: last}),
+    pager: buildPager(
+      filter.after === '' ? null : filteredRiskGridPath(year, {...filter, after: ''}),
+      last && filteredRiskGridPath(year, {...filter, after: last}),
     ),
     empty: {
       why: things === 0 ? t('audit.universe.none', {year}) : t('risk.grid.noneFound'),
@@ -77,7 +77,7 @@ export function gridPage(read: GridRead, formState: FormState, {ability, t}: Pag
 }
 
 /** Builds the error summary of a rejected grid, naming the auditable area and column of each error. */
-function errorsOf(rows: readonly Grounded[], {problems}: FormState, t: Translate) {
+function buildErrorSummary(rows: readonly RiskScoringContext[], {problems}: FormState, t: Translate) {
   const fields = problems.flatMap(({field}) => {
     const [id, key = ''] = field.split('.')
     const name = rows.find(({thing}) => thing.id === id)?.thing.name
@@ -93,13 +93,13 @@ function errorsOf(rows: readonly Grounded[], {problems}: FormState, t: Translate
  * Builds the grid rows of one auditable area. `formState` is null for a user who cannot score, and all auditors' scores
  * are then read-only.
  */
-function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: Translate) {
+function buildGridItem(row: RiskScoringContext, read: GridPageData, formState: FormState | null, t: Translate) {
   const {thing, track, last, suggested} = row
   const opinions = read.opinions.get(thing.id) ?? []
   const own = formState ? opinions.find(({accountId}) => accountId === read.scorer) : undefined
-  const differs = differing(opinions)
-  const cells = (scores: Record<FactorKey, number | null> | null, marked: readonly FactorKey[] = []) =>
-    factorKeys.map((key) => ({text: formatScore(scores?.[key] ?? null), differs: marked.includes(key)}))
+  const differs = listDisputedFactors(opinions)
+  const cells = (scores: Record<RiskFactorKey, number | null> | null, marked: readonly RiskFactorKey[] = []) =>
+    riskFactorKeys.map((key) => ({text: formatScore(scores?.[key] ?? null), differs: marked.includes(key)}))
   const rowOf = (label: string, kind: string, risk: number | null, of: ReturnType<typeof cells>) => ({
     label,
     kind,
@@ -110,7 +110,7 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
     ...opinions
       .filter((opinion) => opinion !== own)
       .sort((a, b) => (a.accountId < b.accountId ? -1 : 1))
-      .map((opinion) => rowOf(opinion.accountName, 'colleague', opinion.risk, cells(scoresOf(opinion), differs))),
+      .map((opinion) => rowOf(opinion.accountName, 'colleague', opinion.risk, cells(parseRiskScores(opinion), differs))),
     ...(last ? [rowOf(t('risk.grid.lastYear', {year: last.fiscalYear}), 'last', last.risk, cells(last.means))] : []),
     // Suggested scores appear only while editing, because they use today's records, which were not available when a
     // closed year was scored.
@@ -123,14 +123,14 @@ function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: T
     agency: read.agencies.get(thing.agencyId)?.name ?? '',
     outside: thing.withinRemit === 1 ? null : t('audit.universe.outside'),
     budget: thing.budget === null ? null : t('audit.baht', {amount: formatBaht(thing.budget)}),
-    track: trackText(track, t),
+    track: formatTrackRecord(track, t),
     risk: riskBadge(thing.risk, read.basis, t),
     notes: [
       ...(thing.carriedFromYear ? [t('risk.carried', {year: thing.carriedFromYear})] : []),
-      ...[changeOf({risk: thing.risk, lastRisk: last?.risk ?? null}, t)?.label ?? []].flat(),
+      ...[riskChangeBadge({risk: thing.risk, lastRisk: last?.risk ?? null}, t)?.label ?? []].flat(),
       ...(differs.length > 0 ? [t('risk.grid.differs', {count: differs.length})] : []),
     ].join(' · '),
-    own: formState && ownOf(row, own, formState, t),
+    own: formState && buildOwnScoreInputs(row, own, formState, t),
     lines: rows,
     span: rows.length + 1,
   }
@@ -142,8 +142,8 @@ const formatScore = (score: number | null): string => (score === null ? '–' : 
  * Builds the user's own score inputs. A row rejected because of a change in another tab gets the stored scores' hash,
  * so that submitting again overwrites them.
  */
-function ownOf({thing, suggested}: Grounded, own: RiskOpinionTable | undefined, formState: FormState, t: Translate) {
-  const stored: Record<string, unknown> = own ? {...scoresOf(own), reason: own.reason, was: markOfOpinion(own)} : {}
+function buildOwnScoreInputs({thing, suggested}: RiskScoringContext, own: RiskOpinionTable | undefined, formState: FormState, t: Translate) {
+  const stored: Record<string, unknown> = own ? {...parseRiskScores(own), reason: own.reason, was: hashRiskOpinion(own)} : {}
   const problems = formState.problems.filter(({field}) => field.startsWith(`${thing.id}.`))
   const field = (key: string) => {
     const name = `${thing.id}.${key}`
@@ -152,13 +152,13 @@ function ownOf({thing, suggested}: Grounded, own: RiskOpinionTable | undefined, 
     return {id: `f-${thing.id}-${key}`, name, value: String(typed ?? ''), wrong}
   }
   return {
-    scores: factorKeys.map((key) => ({...field(key), label: t(`audit.factor.${key}`), suggested: suggested[key]})),
+    scores: riskFactorKeys.map((key) => ({...field(key), label: t(`audit.factor.${key}`), suggested: suggested[key]})),
     reason: field('reason'),
     was: field('was'),
     risk: own ? formatRisk(own.risk) : '',
     error: [...new Set(problems.map(({message}) => t(message.key, message.values)))].join(' '),
     unsaved:
       formState.values !== null &&
-      [...factorKeys, 'reason'].some((key) => field(key).value !== String(stored[key] ?? '')),
+      [...riskFactorKeys, 'reason'].some((key) => field(key).value !== String(stored[key] ?? '')),
   }
 }

@@ -1,80 +1,80 @@
 import {can, type Deps} from '#core'
 import {conflict} from '#lib'
 import {searchText} from '#thai'
-import {type Ctx, type FormState, field, formGroup, queryOf, type Routes, readerOf} from '#web'
-import {ticked} from '#web/fields'
+import {type Ctx, type FormState, field, formGroup, parseQueryParams, type Routes, getPageReader} from '#web'
+import {requiredTickedIds} from '#web/fields'
 import {agenciesById} from '../../agencies.ts'
-import {auditYearOf, auditYears} from '../../audit-year.store.ts'
+import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
 import type {AuditableTable} from '../../tables.ts'
-import {hiddenYear, yearField} from '../universe/auditable.fields.ts'
-import {auditablesOfYear} from '../universe/auditable.store.ts'
+import {hiddenYearInput, hiddenFiscalYearField} from '../universe/auditable.fields.ts'
+import {listYearAuditables} from '../universe/auditable.store.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
-import {trackText} from '../universe/track-record.ts'
-import {carryScores, scoreGrid} from './risk-assessment.actions.ts'
-import {assessmentOf, opinionsOfYear} from './risk-assessment.store.ts'
-import {carryPath, formatRisk, gridPath, isConcluded} from './risk-assessment.ts'
-import {type requestedYear, riskForms, riskPanels, yearOfForm} from './risk-forms.ts'
-import {gridPage} from './risk-grid.page.ts'
-import {differing, type GridFilter, gridPageSize, gridPathOf, readGridFilter, thingsSent} from './risk-grid.ts'
-import {groundsOf, lastScores} from './risk-grounds.store.ts'
+import {formatTrackRecord} from '../universe/track-record.ts'
+import {carryRiskScoresForward, saveRiskGrid} from './risk-assessment.actions.ts'
+import {findRiskAssessment, loadYearRiskOpinions} from './risk-assessment.store.ts'
+import {riskCarryForwardPath, formatRisk, riskGridPath, isRiskAssessmentConcluded} from './risk-assessment.ts'
+import {type loadRequestedRiskYear, riskForms, riskPanels, loadRiskFormYear} from './risk-forms.ts'
+import {riskGridPage} from './risk-grid.page.ts'
+import {listDisputedFactors, type RiskGridFilter, riskGridPageSize, filteredRiskGridPath, parseRiskGridFilter, listSubmittedAreaIds} from './risk-grid.ts'
+import {loadRiskScoringContexts, loadLastScoreLookup} from './risk-grounds.store.ts'
 
 export function riskGridRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'risk'})('grid', {
-    path: gridPath,
-    load: (ctx) => yearOfForm(ctx, deps, 'draft', 'Auditable'),
-    fields: yearField,
+    path: riskGridPath,
+    load: (ctx) => loadRiskFormYear(ctx, deps, 'draft', 'Auditable'),
+    fields: hiddenFiscalYearField,
     view: 'audit/risk/grid',
     model: (requested, {state}, ctx) => gridModel(ctx, deps, requested, state),
     // The action parses the rows itself, using the year's scale once the year is locked, and skips empty rows.
     async run(tx, {unit}, {year}, {ctx}) {
       const {body} = ctx.state
-      await scoreGrid(tx, unit.id, year, body)
-      return readGridFilter({...queryOf(ctx), ...(typeof body.after === 'string' && {after: body.after})})
+      await saveRiskGrid(tx, unit.id, year, body)
+      return parseRiskGridFilter({...parseQueryParams(ctx), ...(typeof body.after === 'string' && {after: body.after})})
     },
-    redirect: (filter, {year}) => gridPathOf(year, filter),
+    redirect: (filter, {year}) => filteredRiskGridPath(year, filter),
     flash: ({thing}) => (thing === '' ? 'audit.said.scored' : null),
   })
 }
 
-type Requested = Awaited<ReturnType<typeof requestedYear>>
+type RequestedYear = Awaited<ReturnType<typeof loadRequestedRiskYear>>
 
-async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: Requested, formState: FormState) {
+async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: RequestedYear, formState: FormState) {
   const {db} = deps
   const {ability, actor} = ctx.state.caller
-  const filter = readGridFilter(queryOf(ctx))
-  const years = await auditYears(db, unit.id)
-  const things = await auditablesOfYear(db, unit.id, year)
-  const opinions = await opinionsOfYear(db, unit.id, year)
+  const filter = parseRiskGridFilter(parseQueryParams(ctx))
+  const years = await listAuditYears(db, unit.id)
+  const things = await listYearAuditables(db, unit.id, year)
+  const opinions = await loadYearRiskOpinions(db, unit.id, year)
   const agencies = await agenciesById(db)
-  const views: Record<GridFilter['show'], (thing: AuditableTable) => boolean> = {
+  const views: Record<RiskGridFilter['show'], (thing: AuditableTable) => boolean> = {
     all: () => true,
     mine: ({id}) => !opinions.get(id)?.some(({accountId}) => accountId === actor.accountId),
     none: ({risk}) => risk === null,
-    differs: ({id}) => differing(opinions.get(id) ?? []).length > 0,
+    differs: ({id}) => listDisputedFactors(opinions.get(id) ?? []).length > 0,
   }
-  const sought = filter.q.split(/\s+/).map((word) => searchText(word))
-  const isSought = ({name, agencyId}: AuditableTable) =>
-    filter.q === '' || sought.every((word) => searchText(name, agencies.get(agencyId)?.name ?? '').includes(word))
+  const searchTerms = filter.q.split(/\s+/).map((word) => searchText(word))
+  const matchesSearch = ({name, agencyId}: AuditableTable) =>
+    filter.q === '' || searchTerms.every((word) => searchText(name, agencies.get(agencyId)?.name ?? '').includes(word))
   const found = things
     .slice(things.findIndex(({id}) => id === filter.after) + 1)
-    .filter((thing) => (filter.thing ? thing.id === filter.thing : views[filter.show](thing) && isSought(thing)))
+    .filter((thing) => (filter.thing ? thing.id === filter.thing : views[filter.show](thing) && matchesSearch(thing)))
   // A rejected grid shows the submitted rows again, even if they no longer match the filter.
-  const sent = formState.values && new Set(thingsSent(formState.values))
-  const shown = sent ? things.filter(({id}) => sent.has(id)) : found.slice(0, gridPageSize)
+  const sent = formState.values && new Set(listSubmittedAreaIds(formState.values))
+  const shown = sent ? things.filter(({id}) => sent.has(id)) : found.slice(0, riskGridPageSize)
   const grid = {
-    assessment: auditYearOf(years, unit.id, year),
+    assessment: findAuditYearOrEmpty(years, unit.id, year),
     years: years.map(({fiscalYear}) => fiscalYear),
     basis,
     filter,
-    rows: await groundsOf(db, {unitId: unit.id, fiscalYear: year, scale: basis.scale, things}, shown),
-    more: found.length > gridPageSize,
-    countOf: (view: GridFilter['show']) => things.filter(views[view]).length,
+    rows: await loadRiskScoringContexts(db, {unitId: unit.id, fiscalYear: year, scale: basis.scale, things}, shown),
+    more: found.length > riskGridPageSize,
+    countOf: (view: RiskGridFilter['show']) => things.filter(views[view]).length,
     opinions,
     agencies,
     scorer: can(ability, 'draft', 'Auditable', {unitId: unit.id}) ? actor.accountId : null,
   }
   const panels = await riskPanels(ctx, deps, 'RiskAssessment', unit.id)
-  return {...gridPage(grid, formState, readerOf(ctx, deps)), panels}
+  return {...riskGridPage(grid, formState, getPageReader(ctx, deps)), panels}
 }
 
 /** The maximum number of areas in the carry-forward form. The remaining areas appear after these are saved. */
@@ -82,8 +82,8 @@ const maxOffered = 500
 
 /** Loads the unscored areas that have a score from an earlier year, and counts those that were never scored. */
 async function readUnscored({db}: Deps, unitId: string, year: number) {
-  const unscored = (await auditablesOfYear(db, unitId, year)).filter(({risk}) => risk === null)
-  const lastOf = await lastScores(db, unitId, year)
+  const unscored = (await listYearAuditables(db, unitId, year)).filter(({risk}) => risk === null)
+  const lastOf = await loadLastScoreLookup(db, unitId, year)
   const scoredOnce = unscored.flatMap((thing) => [lastOf(thing) ?? []].flat().map((last) => ({thing, last})))
   return {offered: scoredOnce.slice(0, maxOffered), never: unscored.length - scoredOnce.length}
 }
@@ -95,15 +95,15 @@ export function riskCarryRoutes(router: Routes, deps: Deps): void {
   const unscoredOf = (record: {unit: {id: string}; year: number}) =>
     cache.getOrInsertComputed(record, () => readUnscored(deps, record.unit.id, record.year))
   form('risk.carry', {
-    path: carryPath,
+    path: riskCarryForwardPath,
     async requireOpen({unit, year}) {
-      const assessment = await assessmentOf(deps.db, unit.id, year)
+      const assessment = await findRiskAssessment(deps.db, unit.id, year)
       if (assessment?.frozenAt) throw conflict('audit.problem.frozen')
-      if (isConcluded(assessment)) throw conflict('audit.problem.concluded')
+      if (isRiskAssessmentConcluded(assessment)) throw conflict('audit.problem.concluded')
     },
     fields: {
-      ...yearField,
-      things: field.custom({kind: 'checkboxes', label: 'risk.carry.things'}, ticked()),
+      ...hiddenFiscalYearField,
+      things: field.custom({kind: 'checkboxes', label: 'risk.carry.things'}, requiredTickedIds()),
       reason: field.textarea(2000, {label: 'audit.risk.reason', help: 'risk.carry.reasonHelp'}),
     },
     async widgets(record, t) {
@@ -112,7 +112,7 @@ export function riskCarryRoutes(router: Routes, deps: Deps): void {
       const options = (await unscoredOf(record)).offered.map(({thing, last}) => ({
         value: thing.id,
         label: `${thing.name} · ${agencies.get(thing.agencyId)?.name ?? ''}`,
-        help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: formatRisk(last.risk)})} · ${trackText(trackOf(thing), t)}`,
+        help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: formatRisk(last.risk)})} · ${formatTrackRecord(trackOf(thing), t)}`,
       }))
       return {things: {options}}
     },
@@ -122,11 +122,11 @@ export function riskCarryRoutes(router: Routes, deps: Deps): void {
       const lead = t(offered.length > 0 ? 'risk.carry.lead' : 'risk.carry.none', {year: record.year})
       return {
         lead: never > 0 ? `${lead} ${t('risk.carry.never', {count: never})}` : lead,
-        hidden: hiddenYear(record.year),
+        hidden: hiddenYearInput(record.year),
       }
     },
     async run(tx, {unit}, input) {
-      await carryScores(tx, unit.id, input)
+      await carryRiskScoresForward(tx, unit.id, input)
       return input.things.length
     },
     flash: (count) => ({key: 'risk.carry.said', values: {count}}),

@@ -6,56 +6,56 @@ import {hash} from 'node:crypto'
 import {z} from 'zod'
 import {idPattern, invalidField, type Problem} from '#lib'
 import {arabicDigits} from '#thai'
-import type {State} from '#web'
+import type {RequestState} from '#web'
 import {withQuery} from '#web'
 import {optionalText, zodProblems} from '#web/fields'
 import type {RiskOpinionTable} from '../../tables.ts'
-import {type FactorKey, factorKeys} from '../plan/planning-basis.ts'
-import {gridPath, scoresOf} from './risk-assessment.ts'
+import {type RiskFactorKey, riskFactorKeys} from '../plan/planning-basis.ts'
+import {riskGridPath, parseRiskScores} from './risk-assessment.ts'
 
-export const gridPageSize = 100
-const mostRowsSent = 500
+export const riskGridPageSize = 100
+const maxSubmittedRows = 500
 
 /**
  * The grid's filters. `mine` shows areas that the user has not scored, `none` areas without any score, and `differs`
  * areas on which the auditors disagree.
  */
-export const gridViews = ['all', 'mine', 'none', 'differs'] as const
+export const riskGridViews = ['all', 'mine', 'none', 'differs'] as const
 
 /**
  * The grid's query parameters. `thing` limits the grid to one auditable area, and `after` is the ID of the previous
  * page's last row.
  */
-export type GridFilter = {show: (typeof gridViews)[number]; q: string; thing: string; after: string}
+export type RiskGridFilter = {show: (typeof riskGridViews)[number]; q: string; thing: string; after: string}
 
-export const readGridFilter = ({show, q = '', thing = '', after = ''}: Record<string, string>): GridFilter => ({
-  show: gridViews.find((each) => each === show) ?? 'all',
+export const parseRiskGridFilter = ({show, q = '', thing = '', after = ''}: Record<string, string>): RiskGridFilter => ({
+  show: riskGridViews.find((each) => each === show) ?? 'all',
   q: q.trim().slice(0, 255),
   thing: idPattern.test(thing) ? thing : '',
   after: idPattern.test(after) ? after : '',
 })
 
-export const gridPathOf = (year: number, filter: Partial<GridFilter> = {}): string =>
-  withQuery(gridPath, [
+export const filteredRiskGridPath = (year: number, filter: Partial<RiskGridFilter> = {}): string =>
+  withQuery(riskGridPath, [
     ['year', String(year)],
     ...Object.entries(filter).filter(([name, value]) => !(name === 'show' && value === 'all')),
   ])
 
-type RiskGridPayload = Record<FactorKey, number> & {reason: string | null}
+type RiskGridPayload = Record<RiskFactorKey, number> & {reason: string | null}
 
-const markOf = (payload: RiskGridPayload): string =>
-  hash('sha256', JSON.stringify([...factorKeys.map((key) => payload[key]), payload.reason ?? '']), 'base64url').slice(
+const hashScores = (payload: RiskGridPayload): string =>
+  hash('sha256', JSON.stringify([...riskFactorKeys.map((key) => payload[key]), payload.reason ?? '']), 'base64url').slice(
     0,
     16,
   )
 
-export const markOfOpinion = (opinion: RiskOpinionTable | undefined): string =>
-  opinion ? markOf({...scoresOf(opinion), reason: opinion.reason}) : ''
+export const hashRiskOpinion = (opinion: RiskOpinionTable | undefined): string =>
+  opinion ? hashScores({...parseRiskScores(opinion), reason: opinion.reason}) : ''
 
 /** Lists the risk factors that the auditors scored differently. */
-export function differing(opinions: readonly RiskOpinionTable[]): FactorKey[] {
-  const all = opinions.length > 1 ? opinions.map(scoresOf) : []
-  return factorKeys.filter((key) => new Set(all.map((scores) => scores[key])).size > 1)
+export function listDisputedFactors(opinions: readonly RiskOpinionTable[]): RiskFactorKey[] {
+  const all = opinions.length > 1 ? opinions.map(parseRiskScores) : []
+  return riskFactorKeys.filter((key) => new Set(all.map((scores) => scores[key])).size > 1)
 }
 
 function rowSchema(scale: number) {
@@ -65,12 +65,12 @@ function rowSchema(scale: number) {
     context.addIssue({code: 'custom', message: text ? 'risk.problem.score' : 'risk.problem.whole', params: {scale}})
     return z.NEVER
   })
-  const scores = Object.fromEntries(factorKeys.map((key) => [key, score])) as Record<FactorKey, typeof score>
+  const scores = Object.fromEntries(riskFactorKeys.map((key) => [key, score])) as Record<RiskFactorKey, typeof score>
   return z.object({...scores, reason: optionalText(4000)})
 }
 
 /** Lists the IDs of the auditable areas that have rows in a submitted grid. */
-export const thingsSent = (body: State['body']): string[] => [
+export const listSubmittedAreaIds = (body: RequestState['body']): string[] => [
   ...new Set(
     Object.keys(body)
       .map((name) => name.slice(0, Math.max(0, name.indexOf('.'))))
@@ -78,25 +78,25 @@ export const thingsSent = (body: State['body']): string[] => [
   ),
 ]
 
-export type ChangedRow = {id: string; was: string; mark: string; payload: RiskGridPayload}
+export type ChangedRiskGridRow = {id: string; was: string; mark: string; payload: RiskGridPayload}
 
 /**
  * Parses a submitted grid into its changed rows and validation errors.
  * @throws Refusal invalid: too many rows
  */
-export function readGrid(body: State['body'], scale: number): {rows: ChangedRow[]; problems: Problem[]} {
-  const ids = thingsSent(body)
-  if (ids.length > mostRowsSent) throw invalidField('', 'risk.problem.tooMany', {most: mostRowsSent})
+export function parseRiskGrid(body: RequestState['body'], scale: number): {rows: ChangedRiskGridRow[]; problems: Problem[]} {
+  const ids = listSubmittedAreaIds(body)
+  if (ids.length > maxSubmittedRows) throw invalidField('', 'risk.problem.tooMany', {most: maxSubmittedRows})
   const schema = rowSchema(scale)
-  const rows: ChangedRow[] = []
+  const rows: ChangedRiskGridRow[] = []
   const problems: Problem[] = []
   for (const id of ids) {
     const was = String(body[`${id}.was`] ?? '')
-    const typed = Object.fromEntries([...factorKeys, 'reason'].map((key) => [key, body[`${id}.${key}`]]))
+    const typed = Object.fromEntries([...riskFactorKeys, 'reason'].map((key) => [key, body[`${id}.${key}`]]))
     if (was === '' && Object.values(typed).every((text) => String(text ?? '').trim() === '')) continue
     const {data, error} = schema.safeParse(typed)
     if (error) problems.push(...zodProblems(error).map(({field, message}) => ({field: `${id}.${field}`, message})))
-    else if (markOf(data) !== was) rows.push({id, was, mark: markOf(data), payload: data})
+    else if (hashScores(data) !== was) rows.push({id, was, mark: hashScores(data), payload: data})
   }
   return {rows, problems}
 }

@@ -2,14 +2,14 @@
 // scores.
 import type {Reader} from '#core'
 import type {AuditableTable, RiskOpinionTable} from '../../tables.ts'
-import {basesOf} from '../plan/planning-basis.store.ts'
-import {basisFor, type FactorKey, factorKeys} from '../plan/planning-basis.ts'
-import {lineageOf, sameness} from '../universe/auditable.ts'
+import {listPlanningBases} from '../plan/planning-basis.store.ts'
+import {pickPlanningBasis, type RiskFactorKey, riskFactorKeys} from '../plan/planning-basis.ts'
+import {auditableLineageId, auditableIdentityKey} from '../universe/auditable.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
-import type {Known, TrackRecord} from '../universe/track-record.ts'
-import {opinionsOfAll} from './risk-assessment.store.ts'
-import {scoresOf} from './risk-assessment.ts'
-import {type Suggestion, sizesAmong, suggestionOf} from './risk-suggestion.ts'
+import type {AuditableIdentity, TrackRecord} from '../universe/track-record.ts'
+import {loadRiskOpinionsByArea} from './risk-assessment.store.ts'
+import {parseRiskScores} from './risk-assessment.ts'
+import {type SuggestedRiskScores, buildBudgetRanker, suggestRiskScores} from './risk-suggestion.ts'
 
 
 /** The latest score that auditors gave an auditable area. `id` is the area's row in that fiscal year. */
@@ -19,13 +19,13 @@ type LastScore = {id: string; fiscalYear: number; risk: number}
  * Returns a function that finds an auditable area's latest score before `year`. A score on a different scale is not
  * comparable and is ignored.
  */
-export async function lastScores(
+export async function loadLastScoreLookup(
   db: Reader,
   unitId: string,
   year: number,
-): Promise<(thing: Known) => LastScore | null> {
-  const bases = await basesOf(db, unitId)
-  const scaleOf = (of: number) => basisFor(bases, unitId, of).scale
+): Promise<(thing: AuditableIdentity) => LastScore | null> {
+  const bases = await listPlanningBases(db, unitId)
+  const scaleOf = (of: number) => pickPlanningBasis(bases, unitId, of).scale
   const rows = await db
     .selectFrom('auditable')
     .select(['id', 'originId', 'agencyId', 'kind', 'name', 'fiscalYear', 'risk'])
@@ -34,49 +34,49 @@ export async function lastScores(
     .where('assessors', '>', 0)
     .orderBy('fiscalYear')
     .execute()
-  const copied = new Map(rows.map((row) => [lineageOf(row), row]))
-  const named = new Map(rows.map((row) => [sameness(row), row]))
+  const copied = new Map(rows.map((row) => [auditableLineageId(row), row]))
+  const named = new Map(rows.map((row) => [auditableIdentityKey(row), row]))
   return (thing) => {
-    const one = copied.get(lineageOf(thing))
-    const other = named.get(sameness(thing))
+    const one = copied.get(auditableLineageId(thing))
+    const other = named.get(auditableIdentityKey(thing))
     const last = (other?.fiscalYear ?? 0) > (one?.fiscalYear ?? 0) ? other : one
     if (!last || last.risk === null || scaleOf(last.fiscalYear) !== scaleOf(year)) return null
     return {id: last.id, fiscalYear: last.fiscalYear, risk: last.risk}
   }
 }
 
-export type Grounded = {
+export type RiskScoringContext = {
   thing: AuditableTable
   track: TrackRecord
-  last: (LastScore & {opinions: RiskOpinionTable[]; means: Record<FactorKey, number> | null}) | null
-  suggested: Suggestion
+  last: (LastScore & {opinions: RiskOpinionTable[]; means: Record<RiskFactorKey, number> | null}) | null
+  suggested: SuggestedRiskScores
 }
 
 type Year = {unitId: string; fiscalYear: number; scale: number; things: readonly AuditableTable[]}
 
 /** Loads the audit history, last scores and suggested scores of the given areas, with a constant number of queries. */
-export async function groundsOf(db: Reader, year: Year, some: readonly AuditableTable[]): Promise<Grounded[]> {
+export async function loadRiskScoringContexts(db: Reader, year: Year, some: readonly AuditableTable[]): Promise<RiskScoringContext[]> {
   const {unitId, fiscalYear, scale, things} = year
   const trackOf = await readTrackRecords(db, unitId)
-  const lastOf = await lastScores(db, unitId, fiscalYear)
-  const earlier = await opinionsOfAll(
+  const lastOf = await loadLastScoreLookup(db, unitId, fiscalYear)
+  const earlier = await loadRiskOpinionsByArea(
     db,
     some.flatMap((thing) => lastOf(thing)?.id ?? []),
   )
-  const sizeOf = sizesAmong(things.map(({budget}) => budget))
+  const sizeOf = buildBudgetRanker(things.map(({budget}) => budget))
   return some.map((thing) => {
     const track = trackOf(thing)
     const score = lastOf(thing)
     const opinions = earlier.get(score?.id ?? '') ?? []
-    const means = meansOf(opinions)
-    const suggested = suggestionOf({fiscalYear, scale, track, size: sizeOf(thing.budget), last: means})
+    const means = meanScoresByFactor(opinions)
+    const suggested = suggestRiskScores({fiscalYear, scale, track, size: sizeOf(thing.budget), last: means})
     return {thing, track, last: score && {...score, opinions, means}, suggested}
   })
 }
 
-function meansOf(opinions: readonly RiskOpinionTable[]): Record<FactorKey, number> | null {
+function meanScoresByFactor(opinions: readonly RiskOpinionTable[]): Record<RiskFactorKey, number> | null {
   if (opinions.length === 0) return null
-  const all = opinions.map(scoresOf)
-  const mean = (key: FactorKey) => all.reduce((sum, scores) => sum + scores[key], 0) / all.length
-  return Object.fromEntries(factorKeys.map((key) => [key, mean(key)])) as Record<FactorKey, number>
+  const all = opinions.map(parseRiskScores)
+  const mean = (key: RiskFactorKey) => all.reduce((sum, scores) => sum + scores[key], 0) / all.length
+  return Object.fromEntries(riskFactorKeys.map((key) => [key, mean(key)])) as Record<RiskFactorKey, number>
 }

@@ -1,11 +1,11 @@
 // Finds the days on which auditors can be scheduled without triggering a warning.
 import {addDays, type Calendar, type Day} from '#thai'
-import {daysLeftIn, type Placing} from './slot.ts'
-import {monthsIn, overlap, type Span, workingDaysIn, workingDaysOf} from './working-time.ts'
+import {countFreeDaysInMonth, type SlotPlacement} from './slot.ts'
+import {listMonthsInSpan, intersectSpans, type DateSpan, countSpanWorkingDays, listSpanWorkingDays} from './working-time.ts'
 
-export type Diary = {slots: readonly Placing[]; leaves: readonly (Span & {officialId: string})[]; calendar: Calendar}
+export type AuditorAvailability = {slots: readonly SlotPlacement[]; leaves: readonly (DateSpan & {officialId: string})[]; calendar: Calendar}
 
-const diaryOf = ({slots, leaves, calendar}: Diary, officialIds: readonly string[]): Diary => ({
+const filterByAuditors = ({slots, leaves, calendar}: AuditorAvailability, officialIds: readonly string[]): AuditorAvailability => ({
   slots: slots.filter(({officialId}) => officialIds.includes(officialId)),
   leaves: leaves.filter(({officialId}) => officialIds.includes(officialId)),
   calendar,
@@ -15,23 +15,23 @@ const diaryOf = ({slots, leaves, calendar}: Diary, officialIds: readonly string[
  * Lists an auditor's working days without a slot or leave. Each double-booked day reduces that month's free days by
  * one.
  */
-export function freeDays(diary: Diary, officialId: string, span: Span): Day[] {
-  const own = diaryOf(diary, [officialId])
-  return monthsIn(span).flatMap((month) => {
-    const busy = [...own.slots, ...own.leaves].filter((each) => overlap(each, month))
-    const part = overlap(month, span)
-    return (part ? workingDaysOf(part, own.calendar) : [])
+export function listAuditorFreeDays(diary: AuditorAvailability, officialId: string, span: DateSpan): Day[] {
+  const own = filterByAuditors(diary, [officialId])
+  return listMonthsInSpan(span).flatMap((month) => {
+    const busy = [...own.slots, ...own.leaves].filter((each) => intersectSpans(each, month))
+    const part = intersectSpans(month, span)
+    return (part ? listSpanWorkingDays(part, own.calendar) : [])
       .filter((day) => !busy.some(({fromDay, toDay}) => fromDay <= day && day <= toDay))
-      .slice(0, daysLeftIn(month, own))
+      .slice(0, countFreeDaysInMonth(month, own))
   })
 }
 
 /** Merges free days into periods. A period spans weekends and holidays, unless one of the auditors is busy on them. */
-export function runsOf(diary: Diary, officialIds: readonly string[], days: readonly Day[]): Span[] {
-  const {slots, leaves, calendar} = diaryOf(diary, officialIds)
+export function mergeFreeDaysIntoPeriods(diary: AuditorAvailability, officialIds: readonly string[], days: readonly Day[]): DateSpan[] {
+  const {slots, leaves, calendar} = filterByAuditors(diary, officialIds)
   const busy = [...slots, ...leaves]
-  const isBridged = (gap: Span) => workingDaysIn(gap, calendar) === 0 && !busy.some((each) => overlap(each, gap))
-  const runs: Span[] = []
+  const isBridged = (gap: DateSpan) => countSpanWorkingDays(gap, calendar) === 0 && !busy.some((each) => intersectSpans(each, gap))
+  const runs: DateSpan[] = []
   for (const day of days) {
     const last = runs.at(-1)
     if (last && isBridged({fromDay: addDays(last.toDay, 1), toDay: addDays(day, -1)})) last.toDay = day
@@ -41,16 +41,16 @@ export function runsOf(diary: Diary, officialIds: readonly string[], days: reado
 }
 
 /** Finds the first `count` consecutive working days on which all these auditors are free. */
-export function firstFreeTogether(
-  diary: Diary,
+export function findFirstSharedFreePeriod(
+  diary: AuditorAvailability,
   officialIds: readonly string[],
   count: number,
-  within: Span,
-): Span | null {
-  const free = officialIds.map((id) => new Set(freeDays(diary, id, within)))
-  const shared = workingDaysOf(within, diary.calendar).filter((day) => free.every((days) => days.has(day)))
-  for (const run of runsOf(diary, officialIds, shared)) {
-    const toDay = workingDaysOf(run, diary.calendar)[count - 1]
+  within: DateSpan,
+): DateSpan | null {
+  const free = officialIds.map((id) => new Set(listAuditorFreeDays(diary, id, within)))
+  const shared = listSpanWorkingDays(within, diary.calendar).filter((day) => free.every((days) => days.has(day)))
+  for (const run of mergeFreeDaysIntoPeriods(diary, officialIds, shared)) {
+    const toDay = listSpanWorkingDays(run, diary.calendar)[count - 1]
     if (toDay) return {fromDay: run.fromDay, toDay}
   }
   return null

@@ -7,8 +7,8 @@ export const leavesPath = `${schedulePath}/leaves`
 export const leavePath = (id: string): string => `${leavesPath}/${id}`
 
 /** The types of absence. Their labels are the messages `schedule.leave.kind.<kind>`. */
-export const leaveKinds = ['vacation', 'sick', 'training', 'other-work'] as const
-export type LeaveKind = (typeof leaveKinds)[number]
+export const auditorAbsenceKinds = ['vacation', 'sick', 'training', 'other-work'] as const
+export type AuditorAbsenceKind = (typeof auditorAbsenceKinds)[number]
 
 /**
  * An auditor's absence. `isFixed` marks leave that can be changed only on its own page, because it has been decided or
@@ -17,8 +17,8 @@ export type LeaveKind = (typeof leaveKinds)[number]
 export type Absence = AuditorLeaveTable & {isFixed?: boolean}
 
 /** Whether this type of absence is leave that is stored in the personnel record. */
-export const isLeave = (kind: string): kind is 'vacation' | 'sick' => kind === 'vacation' || kind === 'sick'
+export const isPersonnelLeave = (kind: string): kind is 'vacation' | 'sick' => kind === 'vacation' || kind === 'sick'
 
 /** Whether the user may see an absence's note. The reason for sick or personal leave is hidden from colleagues. */
-export const seesNote = (ability: Ability, {kind, officialId}: Absence): boolean =>
+export const canSeeAbsenceNote = (ability: Ability, {kind, officialId}: Absence): boolean =>
   (kind !== 'sick' && kind !== 'leave') || can(ability, 'ask', 'OfficialLeave', {id: officialId})

@@ -3,13 +3,13 @@ import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
-import {nameOf} from '../../fieldwork/engagement/engagement.page.ts'
-import type {UnopenedItem} from '../../fieldwork/engagement/engagement-list.store.ts'
-import type {ToPlace} from './schedule.store.ts'
-import {monthsIn} from './working-time.ts'
+import {formatEngagementNumber} from '../../fieldwork/engagement/engagement.page.ts'
+import type {UnopenedPlanItem} from '../../fieldwork/engagement/engagement-list.store.ts'
+import type {SchedulableEngagement} from './schedule.store.ts'
+import {listMonthsInSpan} from './working-time.ts'
 
 /** An engagement or plan item as an option in the scheduling form. */
-export type Placeable = {
+export type SchedulableOption = {
   value: string
   year: number
   label: string
@@ -18,15 +18,15 @@ export type Placeable = {
   personDays: number
 }
 
-export const placeablesOf = (
-  engagements: readonly ToPlace[],
-  items: readonly (UnopenedItem & {year: number})[],
+export const buildSchedulableOptions = (
+  engagements: readonly SchedulableEngagement[],
+  items: readonly (UnopenedPlanItem & {year: number})[],
   t: Translate,
-): Placeable[] => [
+): SchedulableOption[] => [
   ...engagements.map((row) => ({
     value: `engagement.${row.id}`,
     year: row.planYear,
-    label: `${nameOf(row, t)} · ${row.title}`,
+    label: `${formatEngagementNumber(row, t)} · ${row.title}`,
     ...firstMonths(row.planYear, row.months),
     personDays: Math.max(1, row.personDays - row.placed),
   })),
@@ -41,7 +41,7 @@ export const placeablesOf = (
 
 /** Returns the dates of the first run of consecutive planned months. */
 function firstMonths(year: number, planned: readonly number[]) {
-  const all = monthsIn({fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)})
+  const all = listMonthsInSpan({fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)})
   const first = all.findIndex(({month}) => planned.includes(month))
   if (first < 0) return {fromDay: null, toDay: null}
   const gap = all.findIndex(({month}, at) => at > first && !planned.includes(month))

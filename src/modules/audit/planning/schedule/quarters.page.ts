@@ -1,16 +1,16 @@
 import {fiscalYearOf} from '#thai'
 import type {PageReader} from '#web'
 import {engagementsPath} from '../../fieldwork/engagement/engagement.ts'
-import {workTabs} from '../../fieldwork/engagement/work-tabs.ts'
+import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {yearLinks} from '../universe/universe.page.ts'
-import {daysOfMinutes, hoursOfDay, type Quarter} from './quarters.ts'
-import {scheduleOf, schedulePath} from './slot.ts'
+import {minutesToPersonDays, workingHoursPerDay, type QuarterWorkTotals} from './quarters.ts'
+import {scheduleYearPath, schedulePath} from './slot.ts'
 
-export type QuartersRead = {year: number; years: readonly number[]; planId: string | null; quarters: readonly Quarter[]}
+export type QuartersPageData = {year: number; years: readonly number[]; planId: string | null; quarters: readonly QuarterWorkTotals[]}
 
 /** Planned and actual work by quarter, as a table and as bars. */
-export function quartersPage({year, years, planId, quarters}: QuartersRead, {ability, today, t}: PageReader) {
+export function quartersPage({year, years, planId, quarters}: QuartersPageData, {ability, today, t}: PageReader) {
   const title = t('schedule.comparison.title')
   const total = quarters.reduce(
     (sum, each) => ({
@@ -26,15 +26,15 @@ export function quartersPage({year, years, planId, quarters}: QuartersRead, {abi
     label,
     ...each,
     hours: Math.round(minutes / 6) / 10,
-    days: daysOfMinutes(minutes),
+    days: minutesToPersonDays(minutes),
   })
   const known = [...new Set([fiscalYearOf(today), ...years])].sort((a, b) => b - a)
   return {
     title,
     lead: t('schedule.comparison.lead', {year}),
-    ...workTabs('schedule', ability, t),
+    ...fieldworkTabs('schedule', ability, t),
     crumbs: [
-      {label: t('schedule.title'), href: scheduleOf(year)},
+      {label: t('schedule.title'), href: scheduleYearPath(year)},
       {label: title, href: null},
     ],
     years: yearLinks(`${schedulePath}/comparison`, year, known),
@@ -42,11 +42,11 @@ export function quartersPage({year, years, planId, quarters}: QuartersRead, {abi
     sum: row(t('schedule.comparison.sum'), total),
     next: null,
     total: quarters.length,
-    chart: chartOf(quarters, t),
-    note: t('schedule.comparison.note', {hours: hoursOfDay}),
+    chart: buildQuarterChart(quarters, t),
+    note: t('schedule.comparison.note', {hours: workingHoursPerDay}),
     plan: planId === null ? null : planPath(planId),
     engagements: `${engagementsPath}?year=${year}`,
-    schedule: scheduleOf(year),
+    schedule: scheduleYearPath(year),
   }
 }
 
@@ -57,13 +57,13 @@ const labelWidth = 96
 const valueWidth = 64
 
 /** Two bars for each quarter: person-days planned and worked. */
-function chartOf(quarters: readonly Quarter[], t: PageReader['t']) {
+function buildQuarterChart(quarters: readonly QuarterWorkTotals[], t: PageReader['t']) {
   const pairs = quarters.map(({quarter, plannedDays, minutes}) => ({
     label: t('schedule.comparison.quarter', {quarter}),
-    values: [plannedDays, daysOfMinutes(minutes)] as const,
+    values: [plannedDays, minutesToPersonDays(minutes)] as const,
   }))
-  const most = Math.max(1, ...pairs.flatMap(({values}) => values))
-  const lengthOf = (value: number) => Math.round(((width - labelWidth - valueWidth) * value) / most)
+  const maxValue = Math.max(1, ...pairs.flatMap(({values}) => values))
+  const lengthOf = (value: number) => Math.round(((width - labelWidth - valueWidth) * value) / maxValue)
   const step = barHeight * 2 + gap
   return {
     title: t('schedule.comparison.chart'),

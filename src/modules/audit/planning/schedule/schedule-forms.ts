@@ -5,7 +5,7 @@ import {field} from '#web'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import {schedulePath} from './slot.ts'
 
-export const aboveSchedule = (t: Translate) => [{label: t('schedule.title'), href: schedulePath}]
+export const scheduleCrumbs = (t: Translate) => [{label: t('schedule.title'), href: schedulePath}]
 
 export const auditorField = {officialId: field.reference({label: 'schedule.slot.auditor'})}
 
@@ -14,11 +14,11 @@ export const auditorChoice = (auditors: readonly AuditorRow[]) => ({
 })
 
 /** Preselects the auditor in a form if there is only one. */
-export const onlyAuditor = (auditors: readonly AuditorRow[]) => ({
+export const preselectSoleAuditor = (auditors: readonly AuditorRow[]) => ({
   officialId: auditors.length === 1 ? auditors[0]?.id : null,
 })
 
-export const spanFields = {
+export const schedulePeriodFields = {
   fromDay: field.date({label: 'schedule.slot.fromDay'}),
   toDay: field.date({label: 'schedule.slot.toDay'}),
 }

@@ -1,49 +1,49 @@
 import {can, type Translate, translator} from '#core'
 import {readJson} from '#lib'
-import {isGoneOn, type LastDayOf} from '#modules/personnel'
+import {isAfterLastServiceDay, type LastServiceDayLookup} from '#modules/personnel'
 import {type Calendar, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
 import {confirmButton, type PageReader} from '#web'
-import {engagementBadge, nameOf} from '../../fieldwork/engagement/engagement.page.ts'
-import {engagementPath, isOver} from '../../fieldwork/engagement/engagement.ts'
-import type {UnopenedItem} from '../../fieldwork/engagement/engagement-list.store.ts'
+import {engagementBadge, formatEngagementNumber} from '../../fieldwork/engagement/engagement.page.ts'
+import {engagementPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
+import type {UnopenedPlanItem} from '../../fieldwork/engagement/engagement-list.store.ts'
 import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
-import {workTabs} from '../../fieldwork/engagement/work-tabs.ts'
+import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import {calloutLines} from '../../signer-notes.ts'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import {auditorPath} from '../auditor/auditor.ts'
 import {yearLinks} from '../universe/universe.page.ts'
-import {type Absence, leavePath, leavesPath, seesNote} from './leave.ts'
-import type {ToPlace} from './schedule.store.ts'
-import {type Away, holidaysIn, type MonthOf, monthsOf, type Shown, yearsWithoutTable} from './schedule.ts'
+import {type Absence, leavePath, leavesPath, canSeeAbsenceNote} from './leave.ts'
+import type {SchedulableEngagement} from './schedule.store.ts'
+import {type AbsenceInMonth, listWeekdayHolidays, type AuditorScheduleMonth, summariseAuditorMonths, type SlotInMonth, yearsWithoutHolidayTable} from './schedule.ts'
 import {holidayNotices} from './slot.page.ts'
 import type {SlotRow} from './slot.store.ts'
-import {placePath, scheduleOf, schedulePath, slotPath} from './slot.ts'
-import {type Month, monthsOfYear, type Span, workingDaysIn} from './working-time.ts'
+import {newSlotPath, scheduleYearPath, schedulePath, slotPath} from './slot.ts'
+import {type MonthSpan, listFiscalYearMonths, type DateSpan, countSpanWorkingDays} from './working-time.ts'
 
-export type ScheduleRead = {
+export type ScheduleData = {
   unitId: string
   year: number
   years: readonly number[]
   auditors: readonly AuditorRow[]
-  lastDayOf: LastDayOf
+  lastDayOf: LastServiceDayLookup
   storedSlots: readonly SlotRow[]
   /** The stored slots, trimmed to exclude the days after their auditors have left the unit. */
   slots: readonly SlotRow[]
   leaves: readonly Absence[]
-  toPlace: readonly ToPlace[]
-  unopened: readonly UnopenedItem[]
+  toPlace: readonly SchedulableEngagement[]
+  unopened: readonly UnopenedPlanItem[]
   calendar: Calendar
 }
 
 /** Builds the schedule page: a table of auditors by month, the unscheduled work and all absences. */
-export function schedulePage(read: ScheduleRead, reader: PageReader) {
+export function schedulePage(read: ScheduleData, reader: PageReader) {
   const {unitId, year, slots, calendar} = read
   const {ability, lang, today, t} = reader
-  const months = monthsOfYear(year)
+  const months = listFiscalYearMonths(year)
   const leads = can(ability, 'lead', 'Engagement', {unitId})
-  const items = rowsOf(read, months).map((row) => rowOf(row, leads, reader))
+  const items = buildAuditorScheduleRows(read, months).map((row) => buildTableRow(row, leads, reader))
   const years = [...new Set([fiscalYearOf(today), ...read.years])].sort((a, b) => b - a)
-  const unplaced = unplacedOf(read, leads, t)
+  const unplaced = listUnscheduledWork(read, leads, t)
   return {
     title: t('schedule.title'),
     lead: t('schedule.lead', {
@@ -52,10 +52,10 @@ export function schedulePage(read: ScheduleRead, reader: PageReader) {
       days: items.reduce((sum, {taken}) => sum + taken, 0),
       open: unplaced.length,
     }),
-    ...workTabs('schedule', ability, t),
+    ...fieldworkTabs('schedule', ability, t),
     years: yearLinks(schedulePath, year, years),
     notices: [
-      ...noticesOf(months, calendar, t),
+      ...missingHolidayTableNotices(months, calendar, t),
       ...holidayNotices(read.storedSlots, calendar, reader),
       ...departureNotices(read, reader),
     ],
@@ -63,7 +63,7 @@ export function schedulePage(read: ScheduleRead, reader: PageReader) {
       id: `month-${month.key}`,
       label: t(`audit.month.${month.month}`),
       current: month.key === today.slice(0, 7),
-      working: t('schedule.workingDays', {count: workingDaysIn(month, calendar)}),
+      working: t('schedule.workingDays', {count: countSpanWorkingDays(month, calendar)}),
     })),
     thisMonth: year === fiscalYearOf(today) ? `#month-${today.slice(0, 7)}` : null,
     items,
@@ -71,8 +71,8 @@ export function schedulePage(read: ScheduleRead, reader: PageReader) {
     total: items.length,
     unplaced,
     hasSlots: slots.length > 0,
-    leaves: leavesOf(read, reader),
-    holidays: months.flatMap((month) => holidaysOf(month, calendar, lang)),
+    leaves: buildAbsenceRows(read, reader),
+    holidays: months.flatMap((month) => buildHolidayItems(month, calendar, lang)),
     place: leads ? `${schedulePath}/slots/new?year=${year}` : null,
     addLeave: read.auditors.some((row) => can(ability, 'leave', 'Auditor', row)) ? `${leavesPath}/new` : null,
     comparison: `${schedulePath}/comparison?year=${year}`,
@@ -82,9 +82,9 @@ export function schedulePage(read: ScheduleRead, reader: PageReader) {
   }
 }
 
-function departureNotices({storedSlots, lastDayOf, unitId}: ScheduleRead, {today, lang, t}: PageReader) {
+function departureNotices({storedSlots, lastDayOf, unitId}: ScheduleData, {today, lang, t}: PageReader) {
   const items = storedSlots
-    .filter((slot) => slot.toDay >= today && !isOver(slot) && isGoneOn(lastDayOf(slot.officialId, unitId), slot.toDay))
+    .filter((slot) => slot.toDay >= today && !isEngagementOver(slot) && isAfterLastServiceDay(lastDayOf(slot.officialId, unitId), slot.toDay))
     .map((slot) => ({text: [slot.name, slot.title, formatSpan(slot, lang)].join(' · '), href: slotPath(slot.id)}))
   return items.length > 0
     ? [{tone: 'attention', title: t('auditHandover.lapsed'), text: t('auditHandover.lapsedText'), items}]
@@ -92,10 +92,10 @@ function departureNotices({storedSlots, lastDayOf, unitId}: ScheduleRead, {today
 }
 
 /** Returns the warnings of the schedule's page that the printed table does not show. */
-export function scheduleWarnings(read: ScheduleRead, reader: PageReader): string[] {
+export function scheduleWarnings(read: ScheduleData, reader: PageReader): string[] {
   const {t} = reader
   const notices = [...holidayNotices(read.storedSlots, read.calendar, reader), ...departureNotices(read, reader)]
-  const overbooked = rowsOf(read, monthsOfYear(read.year)).flatMap(({name, former, months}) =>
+  const overbooked = buildAuditorScheduleRows(read, listFiscalYearMonths(read.year)).flatMap(({name, former, months}) =>
     months
       .filter(({left}) => !former && left < 0)
       .map(
@@ -106,13 +106,13 @@ export function scheduleWarnings(read: ScheduleRead, reader: PageReader): string
   return [...notices.flatMap(calloutLines), ...overbooked]
 }
 
-export type Row = {id: string; name: string; former: boolean; months: MonthOf[]}
+export type AuditorScheduleRow = {id: string; name: string; former: boolean; months: AuditorScheduleMonth[]}
 
 /** Builds one schedule row per auditor: first the serving auditors, then former auditors who have slots in the year. */
-export function rowsOf(
-  {unitId, auditors, slots, leaves, calendar, lastDayOf}: ScheduleRead,
-  months: readonly Month[],
-): Row[] {
+export function buildAuditorScheduleRows(
+  {unitId, auditors, slots, leaves, calendar, lastDayOf}: ScheduleData,
+  months: readonly MonthSpan[],
+): AuditorScheduleRow[] {
   const bySlot = Map.groupBy(slots, ({officialId}) => officialId)
   const byLeave = Map.groupBy(leaves, ({officialId}) => officialId)
   const known = auditors.map((row) => ({id: row.id, name: fullName(row), former: false}))
@@ -121,7 +121,7 @@ export function rowsOf(
     .map(([id, own]) => ({id, name: own[0]?.name ?? '', former: true}))
   return [...known, ...former].map((row) => ({
     ...row,
-    months: monthsOf(
+    months: summariseAuditorMonths(
       months,
       bySlot.get(row.id) ?? [],
       byLeave.get(row.id) ?? [],
@@ -131,7 +131,7 @@ export function rowsOf(
   }))
 }
 
-function rowOf({id, name, former, months}: Row, leads: boolean, {lang, t}: PageReader) {
+function buildTableRow({id, name, former, months}: AuditorScheduleRow, leads: boolean, {lang, t}: PageReader) {
   const sum = (of: 'working' | 'away' | 'taken' | 'left') => months.reduce((all, each) => all + each[of], 0)
   return {
     id,
@@ -141,12 +141,12 @@ function rowOf({id, name, former, months}: Row, leads: boolean, {lang, t}: PageR
     taken: sum('taken'),
     left: sum('left'),
     summary: former ? null : t('schedule.yearLeft', {taken: sum('taken'), left: sum('left')}),
-    months: months.map((each) => cellOf(each, former, leads, lang, t)),
+    months: months.map((each) => buildMonthCell(each, former, leads, lang, t)),
   }
 }
 
-function cellOf(
-  {month, working, away, taken, left, slots, leaves}: MonthOf,
+function buildMonthCell(
+  {month, working, away, taken, left, slots, leaves}: AuditorScheduleMonth,
   former: boolean,
   leads: boolean,
   lang: Lang,
@@ -162,12 +162,12 @@ function cellOf(
     over: left < 0,
     empty: slots.length + leaves.length === 0,
     note: former ? null : t(left < 0 ? 'schedule.over' : 'schedule.left', {left: Math.abs(left), working}),
-    slots: slots.map((each) => chipOf(each, leads, lang, t)),
-    leaves: leaves.map((each) => awayOf(each, lang, t)),
+    slots: slots.map((each) => buildSlotChip(each, leads, lang, t)),
+    leaves: leaves.map((each) => buildAbsenceChip(each, lang, t)),
   }
 }
 
-const chipOf = ({slot, span, days}: Shown, leads: boolean, lang: Lang, t: Translate) => ({
+const buildSlotChip = ({slot, span, days}: SlotInMonth, leads: boolean, lang: Lang, t: Translate) => ({
   id: slot.id,
   title: slot.title,
   href: engagementPath(slot.engagementId),
@@ -176,7 +176,7 @@ const chipOf = ({slot, span, days}: Shown, leads: boolean, lang: Lang, t: Transl
   tone: engagementBadge(slot, t).tone,
   despite: slot.reason === null ? null : t('schedule.despite'),
   edit: leads ? slotPath(slot.id) : null,
-  drag: leads && !isOver(slot) ? dragOf(slot) : null,
+  drag: leads && !isEngagementOver(slot) ? buildSlotDragData(slot) : null,
   editLabel: t('schedule.editSlot', {title: slot.title}),
 })
 
@@ -184,7 +184,7 @@ const chipOf = ({slot, span, days}: Shown, leads: boolean, lang: Lang, t: Transl
 const reportedStates: readonly EngagementState[] = ['draft-report', 'response', 'final-report', 'follow-up']
 
 /** Builds the form values that the browser needs to move a slot by dragging. */
-export const dragOf = ({id, fromDay, toDay, personDays, version, state}: SlotRow) => ({
+export const buildSlotDragData = ({id, fromDay, toDay, personDays, version, state}: SlotRow) => ({
   action: slotPath(id),
   from: fromDay,
   to: toDay,
@@ -193,7 +193,7 @@ export const dragOf = ({id, fromDay, toDay, personDays, version, state}: SlotRow
   isReported: reportedStates.includes(state),
 })
 
-const awayOf = ({leave, span}: Away, lang: Lang, t: Translate) => ({
+const buildAbsenceChip = ({leave, span}: AbsenceInMonth, lang: Lang, t: Translate) => ({
   label: t(`schedule.leave.kind.${leave.kind}`),
   when: formatSpan(span, lang),
 })
@@ -202,7 +202,7 @@ const awayOf = ({leave, span}: Away, lang: Lang, t: Translate) => ({
  * Formats a date range, such as `3–14 พ.ย. 2570`. The month and year are written once if both dates are in the same
  * month.
  */
-export function formatSpan({fromDay, toDay}: Span, lang: Lang): string {
+export function formatSpan({fromDay, toDay}: DateSpan, lang: Lang): string {
   const to = formatDay(toDay, lang, 'short')
   if (fromDay === toDay) return to
   const from =
@@ -213,8 +213,8 @@ export function formatSpan({fromDay, toDay}: Span, lang: Lang): string {
 export const formatMonths = (months: readonly number[], t: Translate): string =>
   months.map((month) => t(`audit.month.${month}`)).join(' ')
 
-export function noticesOf(months: readonly Month[], calendar: Calendar, t: Translate) {
-  const years = yearsWithoutTable(months, calendar)
+export function missingHolidayTableNotices(months: readonly MonthSpan[], calendar: Calendar, t: Translate) {
+  const years = yearsWithoutHolidayTable(months, calendar)
   if (years.length === 0) return []
   const named = years.map((year) => String(Number(year) + 543)).join(', ')
   return [
@@ -227,12 +227,12 @@ export function noticesOf(months: readonly Month[], calendar: Calendar, t: Trans
   ]
 }
 
-const holidaysOf = (month: Month, calendar: Calendar, lang: Lang) =>
-  holidaysIn(month, calendar).map(({day, name}) => ({on: formatDay(day, lang, 'short'), name}))
+const buildHolidayItems = (month: MonthSpan, calendar: Calendar, lang: Lang) =>
+  listWeekdayHolidays(month, calendar).map(({day, name}) => ({on: formatDay(day, lang, 'short'), name}))
 
 /** Lists the unscheduled work: engagements with person-days still to schedule, and plan items without an engagement. */
-export function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: Translate) {
-  const place = (key: string, id: string) => (leads ? placePath(year, `${key}.${id}`) : null)
+export function listUnscheduledWork({year, toPlace, unopened}: ScheduleData, leads: boolean, t: Translate) {
+  const place = (key: string, id: string) => (leads ? newSlotPath(year, `${key}.${id}`) : null)
   return [
     ...toPlace
       .filter(({personDays, placed}) => placed < personDays)
@@ -240,7 +240,7 @@ export function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boole
         title: row.title,
         href: engagementPath(row.id) as string | null,
         number: `${row.number}/${row.fiscalYear}` as string | null,
-        under: nameOf(row, t),
+        under: formatEngagementNumber(row, t),
         months: formatMonths(row.months, t),
         personDays: row.personDays,
         left: row.personDays - row.placed,
@@ -259,7 +259,7 @@ export function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boole
   ]
 }
 
-const leavesOf = ({auditors, leaves}: ScheduleRead, {ability, lang, t}: PageReader) =>
+const buildAbsenceRows = ({auditors, leaves}: ScheduleData, {ability, lang, t}: PageReader) =>
   leaves.flatMap((leave) => {
     const row = auditors.find(({id}) => id === leave.officialId)
     if (!row) return []
@@ -270,7 +270,7 @@ const leavesOf = ({auditors, leaves}: ScheduleRead, {ability, lang, t}: PageRead
         name: fullName(row),
         kind: t(`schedule.leave.kind.${leave.kind}`),
         when: formatSpan(leave, lang),
-        note: seesNote(ability, leave) ? leave.note : null,
+        note: canSeeAbsenceNote(ability, leave) ? leave.note : null,
         edit: may ? `${leavePath(leave.id)}/edit` : null,
         removal: may
           ? confirmButton(
@@ -291,40 +291,40 @@ const leavesOf = ({auditors, leaves}: ScheduleRead, {ability, lang, t}: PageRead
 /** Official documents are always in Thai, whatever the user's language. */
 const t = translator('th')
 
-const daysOf = ({fromDay, toDay}: Span): string => {
+const formatDayRange = ({fromDay, toDay}: DateSpan): string => {
   const from = Number(fromDay.slice(8))
   const to = Number(toDay.slice(8))
   return from === to ? String(from) : `${from}–${to}`
 }
 
 /** The schedule of a year as a table for signing, in landscape format. */
-export function scheduleSheet(read: ScheduleRead & {unitName: string}, hasGap: boolean) {
+export function scheduleSheet(read: ScheduleData & {unitName: string}, hasGap: boolean) {
   const {year, calendar, unitName} = read
-  const months = monthsOfYear(year)
+  const months = listFiscalYearMonths(year)
   return {
     title: t('schedule.sheet', {year}),
     crumbs: [],
-    back: scheduleOf(year),
+    back: scheduleYearPath(year),
     unit: unitName,
     gap: hasGap ? t('engagement.gap') : null,
     notes: [
-      ...noticesOf(months, calendar, t).map(({title}) => t('schedule.sheetNoTable', {title})),
-      ...unplacedOf(read, false, t).map(({title, left}) => t('schedule.sheetUnplaced', {title, left})),
+      ...missingHolidayTableNotices(months, calendar, t).map(({title}) => t('schedule.sheetNoTable', {title})),
+      ...listUnscheduledWork(read, false, t).map(({title, left}) => t('schedule.sheetUnplaced', {title, left})),
     ],
     months: months.map((month) => ({
       label: t(`audit.month.${month.month}`),
-      working: workingDaysIn(month, calendar),
+      working: countSpanWorkingDays(month, calendar),
     })),
-    items: rowsOf(read, months).map(({name, months: own}) => ({
+    items: buildAuditorScheduleRows(read, months).map(({name, months: own}) => ({
       name,
       taken: own.reduce((sum, {taken}) => sum + taken, 0),
       months: own.map(({slots, leaves, taken}) => ({
         lines: [
           ...slots
-            .filter(({span, days}) => days > 0 || workingDaysIn(span, calendar) > 0)
-            .map(({slot, span, days}) => `${daysOf(span)}: ${slot.title} (${days})`),
+            .filter(({span, days}) => days > 0 || countSpanWorkingDays(span, calendar) > 0)
+            .map(({slot, span, days}) => `${formatDayRange(span)}: ${slot.title} (${days})`),
           // The printed schedule is displayed on a wall, so it omits the reason for an absence.
-          ...leaves.map(({span}) => `${daysOf(span)}: ${t('schedule.away')}`),
+          ...leaves.map(({span}) => `${formatDayRange(span)}: ${t('schedule.away')}`),
         ],
         taken,
       })),

@@ -3,13 +3,13 @@ import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import {fullName} from '#thai'
-import {type ScheduleRead, unplacedOf} from './schedule.page.ts'
-import {monthsOfYear, personDaysByMonth, type Span} from './working-time.ts'
+import {type ScheduleData, listUnscheduledWork} from './schedule.page.ts'
+import {listFiscalYearMonths, personDaysByMonth, type DateSpan} from './working-time.ts'
 
-export function scheduleWorkbook(read: ScheduleRead, t: Translate): Sheet {
+export function scheduleWorkbook(read: ScheduleData, t: Translate): Sheet {
   const {unitId, year, auditors, calendar} = read
-  const months = monthsOfYear(year)
-  const datesOf = ({fromDay, toDay}: Span) => [{date: fromDay}, {date: toDay}]
+  const months = listFiscalYearMonths(year)
+  const datesOf = ({fromDay, toDay}: DateSpan) => [{date: fromDay}, {date: toDay}]
   const scheduled = read.slots.map((slot) => {
     const byMonth = personDaysByMonth(slot, calendar)
     return [
@@ -18,7 +18,7 @@ export function scheduleWorkbook(read: ScheduleRead, t: Translate): Sheet {
       `${slot.number}/${slot.fiscalYear}`,
     ]
   })
-  const unscheduled = unplacedOf(read, false, t).map(({title, left, number}) => [
+  const unscheduled = listUnscheduledWork(read, false, t).map(({title, left, number}) => [
     t('schedule.unplaced'),
     null,
     title,

@@ -1,17 +1,17 @@
 // Queries for the schedule other than its slots: unscheduled work, planned and finished work by quarter, and absences.
 
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
-import {idsOf, readJson} from '#lib'
-import {activeLeaveOf, isIllness, type LeaveTable, leaveOfId} from '#modules/personnel'
+import {pluckIds, readJson} from '#lib'
+import {listActiveLeave, isIllness, type LeaveTable, findLeaveById} from '#modules/personnel'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {planLineageOf} from '../../fieldwork/engagement/engagement.ts'
+import {engagementLineageId} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
-import {staffedSlots} from '../../fieldwork/team/departure.store.ts'
+import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
 import type {Absence} from './leave.ts'
-import type {Span} from './working-time.ts'
+import type {DateSpan} from './working-time.ts'
 
 /** The engagement statuses in which fieldwork has not ended. */
-export const working = [
+export const unfinishedFieldworkStates = [
   'planned',
   'notified',
   'programme-approved',
@@ -23,7 +23,7 @@ export const working = [
  * scheduled so far and its months in the approved plan. A carried-over engagement has the days and months of its new
  * plan, whose year is `planYear`.
  */
-export async function engagementsToPlace(
+export async function listSchedulableEngagements(
   db: Reader,
   ability: Ability,
   unitId: string,
@@ -34,20 +34,20 @@ export async function engagementsToPlace(
     .selectFrom('engagement')
     .select(['id', 'title', 'number', 'fiscalYear', 'personDays', 'planItemId', 'startedOn', 'state'])
     .where('unitId', '=', unitId)
-    .where('state', 'in', [...working, 'draft-report', 'response'])
+    .where('state', 'in', [...unfinishedFieldworkStates, 'draft-report', 'response'])
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .orderBy('fiscalYear', 'desc')
     .orderBy('number')
     .execute()
-  const items = await plannedTimes(db, rows.map(planLineageOf))
-  const slots = await staffedSlots(db, unitId, await slotsWithUse(db, idsOf(rows)))
+  const items = await listPlannedAuditTimes(db, rows.map(engagementLineageId))
+  const slots = await trimSlotsAtDeparture(db, unitId, await listSlotsWithWorkedFlag(db, pluckIds(rows)))
   return rows.flatMap(({startedOn, state, ...row}) => {
-    const item = items.find(({lineageId}) => lineageId === planLineageOf(row))
+    const item = items.find(({lineageId}) => lineageId === engagementLineageId(row))
     const carried = item && item.fiscalYear > row.fiscalYear ? item : null
     const planYear = carried?.fiscalYear ?? row.fiscalYear
     // Last year's open engagements belong to the current year's schedule, whether or not they were carried over.
     const isOfYear = year === null || planYear === year || (planYear === year - 1 && year === fiscalYearOf(today))
-    if (!isOfYear || !(carried || working.some((each) => each === state))) return []
+    if (!isOfYear || !(carried || unfinishedFieldworkStates.some((each) => each === state))) return []
     const placed = slots
       .filter(({engagementId, toDay}) => engagementId === row.id && (!carried || toDay >= fiscalYearStart(planYear)))
       // A slot does not count if it ended before fieldwork began and has no recorded hours.
@@ -58,7 +58,7 @@ export async function engagementsToPlace(
   })
 }
 
-const slotsWithUse = (db: Reader, engagementIds: string[]) =>
+const listSlotsWithWorkedFlag = (db: Reader, engagementIds: string[]) =>
   db
     .selectFrom('engagementSlot as slot')
     .select(['slot.engagementId', 'slot.officialId', 'slot.fromDay', 'slot.toDay', 'slot.personDays'])
@@ -76,7 +76,7 @@ const slotsWithUse = (db: Reader, engagementIds: string[]) =>
     .execute()
 
 /** Lists the months (1 to 12) and person-days of these audits in the approved plans, latest year first. */
-export async function plannedTimes(db: Reader, lineageIds: string[]) {
+export async function listPlannedAuditTimes(db: Reader, lineageIds: string[]) {
   const rows = await db
     .selectFrom('planItem')
     .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
@@ -89,10 +89,10 @@ export async function plannedTimes(db: Reader, lineageIds: string[]) {
   return rows.map((row) => ({...row, months: readJson(row.months)}))
 }
 
-export type ToPlace = Awaited<ReturnType<typeof engagementsToPlace>>[number]
+export type SchedulableEngagement = Awaited<ReturnType<typeof listSchedulableEngagements>>[number]
 
 /** The items of the plan in force for a year. */
-export async function plannedItems(db: Reader, unitId: string, fiscalYear: number) {
+export async function listPlannedWorkload(db: Reader, unitId: string, fiscalYear: number) {
   const rows = await db
     .selectFrom('annualAuditPlan')
     .innerJoin('planEdition', 'planEdition.planId', 'annualAuditPlan.id')
@@ -106,7 +106,7 @@ export async function plannedItems(db: Reader, unitId: string, fiscalYear: numbe
 }
 
 /** Lists the start, report and closing dates of the unit's engagements that have any of these dates in the period. */
-export const engagementDays = (db: Reader, ability: Ability, unitId: string, {fromDay, toDay}: Span) =>
+export const listEngagementDates = (db: Reader, ability: Ability, unitId: string, {fromDay, toDay}: DateSpan) =>
   db
     .selectFrom('engagement')
     .select(['startedOn', 'reportSubmittedOn', 'closedOn'])
@@ -123,11 +123,11 @@ export const engagementDays = (db: Reader, ability: Ability, unitId: string, {fr
     .execute()
 
 /** The minutes recorded on a unit's engagements, by day. */
-export async function minutesByDay(
+export async function sumWorkMinutesByDay(
   db: Reader,
   ability: Ability,
   unitId: string,
-  {fromDay, toDay}: Span,
+  {fromDay, toDay}: DateSpan,
 ): Promise<{workedOn: Day; minutes: number}[]> {
   const rows = await db
     .selectFrom('workHours')
@@ -157,19 +157,19 @@ const slotsUntil = cachedQuery(
       ])
       .where('engagementSlot.officialId', '=', officialId)
       .where('engagementSlot.fromDay', '<=', until)
-      .where('engagement.state', 'in', working)
+      .where('engagement.state', 'in', unfinishedFieldworkStates)
       .where(rows)
       .orderBy('engagementSlot.fromDay'),
 )
 
 /** Lists an auditor's slots that start on or before `until`, in engagements whose fieldwork has not ended. */
-export const ownSlots = (db: Reader, ability: Ability, officialId: string, until: Day) =>
+export const listAuditorSlotsStartingBy = (db: Reader, ability: Ability, officialId: string, until: Day) =>
   slotsUntil(db, {rows: visible(ability, 'read', 'Engagement', 'engagement'), officialId, until})
 
 /**
  * Auditors' absences for training and other work. Vacation and sick leave are stored in the personnel record instead.
  */
-export const leaves = withEvents('auditorLeave', {
+export const auditorAbsences = withEvents('auditorLeave', {
   subject: 'Auditor',
   of: 'officialId',
   event: 'audit.auditor',
@@ -178,7 +178,7 @@ export const leaves = withEvents('auditorLeave', {
 })
 
 /** Converts leave from the personnel record to an absence in the schedule. Half a day of leave blocks the whole day. */
-const absenceOf = ({id, officialId, kind, fromDay, toDay, reason, state, version, ...row}: LeaveTable): Absence => ({
+const leaveToAbsence = ({id, officialId, kind, fromDay, toDay, reason, state, version, ...row}: LeaveTable): Absence => ({
   ...{id, officialId, fromDay, toDay, version, recordedAt: row.recordedAt, recordedByName: row.recordedByName},
   kind: kind === 'vacation' ? kind : isIllness(kind) ? 'sick' : 'leave',
   note: reason,
@@ -186,7 +186,7 @@ const absenceOf = ({id, officialId, kind, fromDay, toDay, reason, state, version
 })
 
 /** The absences of these auditors that fall into a period, ordered by first day. */
-export async function leavesOf(db: Reader, officialIds: readonly string[], {fromDay, toDay}: Span): Promise<Absence[]> {
+export async function listAuditorAbsences(db: Reader, officialIds: readonly string[], {fromDay, toDay}: DateSpan): Promise<Absence[]> {
   if (officialIds.length === 0) return []
   const atWork = await db
     .selectFrom('auditorLeave')
@@ -195,12 +195,12 @@ export async function leavesOf(db: Reader, officialIds: readonly string[], {from
     .where('fromDay', '<=', toDay)
     .where('toDay', '>=', fromDay)
     .execute()
-  const onLeave = await activeLeaveOf(db, officialIds, {from: fromDay, to: toDay})
-  const all: Absence[] = [...atWork, ...onLeave.map(absenceOf)]
+  const onLeave = await listActiveLeave(db, officialIds, {from: fromDay, to: toDay})
+  const all: Absence[] = [...atWork, ...onLeave.map(leaveToAbsence)]
   return all.sort((one, other) => (one.fromDay + one.id < other.fromDay + other.id ? -1 : 1))
 }
 
-export async function leaveById(db: Reader, id: string): Promise<Absence | undefined> {
-  const leave = await leaveOfId(db, id)
-  return leave ? absenceOf(leave) : db.selectFrom('auditorLeave').selectAll().where('id', '=', id).executeTakeFirst()
+export async function findAuditorAbsence(db: Reader, id: string): Promise<Absence | undefined> {
+  const leave = await findLeaveById(db, id)
+  return leave ? leaveToAbsence(leave) : db.selectFrom('auditorLeave').selectAll().where('id', '=', id).executeTakeFirst()
 }

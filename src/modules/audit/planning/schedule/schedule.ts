@@ -2,52 +2,52 @@
 import {addDays, type Calendar, type Day, isWorkingDay} from '#thai'
 import type {AuditorLeaveTable} from '../../fieldwork/engagement/tables.ts'
 import type {SlotRow} from './slot.store.ts'
-import {type Month, overlap, personDaysByMonth, type Span, workingDaysIn, workingDaysInAny} from './working-time.ts'
+import {type MonthSpan, intersectSpans, personDaysByMonth, type DateSpan, countSpanWorkingDays, countDistinctWorkingDays} from './working-time.ts'
 
-export type Shown = {slot: SlotRow; days: number; span: Span}
-export type Away = {leave: AuditorLeaveTable; span: Span}
+export type SlotInMonth = {slot: SlotRow; days: number; span: DateSpan}
+export type AbsenceInMonth = {leave: AuditorLeaveTable; span: DateSpan}
 
 /** One auditor's month in the schedule: working days, days absent, person-days scheduled and days left. */
-export type MonthOf = {
-  month: Month
+export type AuditorScheduleMonth = {
+  month: MonthSpan
   working: number
   away: number
   taken: number
   left: number
-  slots: Shown[]
-  leaves: Away[]
+  slots: SlotInMonth[]
+  leaves: AbsenceInMonth[]
 }
 
-export function monthsOf(
-  months: readonly Month[],
+export function summariseAuditorMonths(
+  months: readonly MonthSpan[],
   slots: readonly SlotRow[],
   leaves: readonly AuditorLeaveTable[],
   calendar: Calendar,
   lastDay: Day | null = null,
-): MonthOf[] {
+): AuditorScheduleMonth[] {
   const shares = slots.map((slot) => ({slot, byMonth: personDaysByMonth(slot, calendar)}))
   return months.map((month) => {
     const shown = shares.flatMap(({slot, byMonth}) => {
-      const span = overlap(slot, month)
+      const span = intersectSpans(slot, month)
       return span ? [{slot, span, days: byMonth.get(month.key) ?? 0}] : []
     })
-    const served = overlap(month, {...month, toDay: lastDay ?? month.toDay})
-    const gone = leaves.flatMap((leave) => {
-      const span = served && overlap(leave, served)
+    const served = intersectSpans(month, {...month, toDay: lastDay ?? month.toDay})
+    const absences = leaves.flatMap((leave) => {
+      const span = served && intersectSpans(leave, served)
       return span ? [{leave, span}] : []
     })
-    const working = served ? workingDaysIn(served, calendar) : 0
-    const away = workingDaysInAny(
-      gone.map(({span}) => span),
+    const working = served ? countSpanWorkingDays(served, calendar) : 0
+    const away = countDistinctWorkingDays(
+      absences.map(({span}) => span),
       calendar,
     )
     const taken = shown.reduce((sum, {days}) => sum + days, 0)
-    return {month, working, away, taken, left: working - away - taken, slots: shown, leaves: gone}
+    return {month, working, away, taken, left: working - away - taken, slots: shown, leaves: absences}
   })
 }
 
 /** The holidays of a month that fall on weekdays. */
-export function holidaysIn({fromDay, toDay}: Span, calendar: Calendar) {
+export function listWeekdayHolidays({fromDay, toDay}: DateSpan, calendar: Calendar) {
   const found: {day: Day; name: string}[] = []
   for (let day = fromDay; day <= toDay; day = addDays(day, 1)) {
     const name = calendar.holiday(day)
@@ -57,6 +57,6 @@ export function holidaysIn({fromDay, toDay}: Span, calendar: Calendar) {
 }
 
 /** The Gregorian years that have no table of holidays. */
-export const yearsWithoutTable = (months: readonly Month[], calendar: Calendar): string[] => [
+export const yearsWithoutHolidayTable = (months: readonly MonthSpan[], calendar: Calendar): string[] => [
   ...new Set(months.filter(({fromDay}) => !calendar.covers(fromDay)).map(({key}) => key.slice(0, 4))),
 ]

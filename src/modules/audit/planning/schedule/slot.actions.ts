@@ -2,38 +2,38 @@
 
 import {assertUnchanged, type Reader, type Tx} from '#core'
 import {invalid, invalidField, type Message, type Problem, Refusal} from '#lib'
-import {isGoneOn, lastDays, requireStaying} from '#modules/personnel'
+import {isAfterLastServiceDay, loadLastServiceDayLookup, assertOfficialStays} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, fiscalYearOf, fullName} from '#thai'
-import {engagementFor, openPlanned} from '../../fieldwork/engagement/engagement.actions.ts'
+import {lockOpenEngagement, openPlannedEngagement} from '../../fieldwork/engagement/engagement.actions.ts'
 import type {EngagementSlotTable, EngagementTable} from '../../fieldwork/engagement/tables.ts'
-import {lastDaysOf} from '../../fieldwork/team/departure.store.ts'
-import {impairmentsOf} from '../../fieldwork/team/impairment.store.ts'
+import {loadAuditorsLastDays} from '../../fieldwork/team/departure.store.ts'
+import {listImpairments} from '../../fieldwork/team/impairment.store.ts'
 import {joinTeam} from '../../fieldwork/team/join-team.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
-import {leavesOf, plannedTimes} from './schedule.store.ts'
-import {lockAuditor, lookBackEnds, slots, slotsAround, slotsOf, teamFrom} from './slot.store.ts'
+import {listAuditorAbsences, listPlannedAuditTimes} from './schedule.store.ts'
+import {lockAuditor, findCoolingOffEnd, engagementSlots, listAuditorSlotsInPeriod, listEngagementSlots, listTeamMembersFrom} from './slot.store.ts'
 import {
-  type Accepted,
-  type Around,
-  followingDays,
-  isCutShort,
-  merged,
-  type Placing,
-  problemsOf,
-  scheduleOf,
-  splitAt,
-  type WarningKind,
-  warningsOf,
+  type AcceptedSlotWarnings,
+  type SlotContext,
+  shiftTeamSlotDates,
+  isSlotOnlyShortened,
+  mergeSlotPeriods,
+  type SlotPlacement,
+  validateSlot,
+  scheduleYearPath,
+  splitSlotPeriod,
+  type SlotWarningKind,
+  listSlotWarnings,
   withWorkingDays,
 } from './slot.ts'
-import {monthAround, spread} from './working-time.ts'
+import {monthContaining, apportionByWeight} from './working-time.ts'
 
-export const auditorOfSlot = async (tx: Tx, {officialId}: Pick<Placing, 'officialId'>) => ({
+export const loadSlotAuditorName = async (tx: Tx, {officialId}: Pick<SlotPlacement, 'officialId'>) => ({
   auditor: (await auditorNames(tx.db, [officialId])).get(officialId) ?? null,
 })
 
-export async function requireInService(
+export async function assertAuditorsInService(
   tx: Tx,
   {unitId}: EngagementTable,
   officialIds: readonly string[],
@@ -43,37 +43,37 @@ export async function requireInService(
   if (!officialIds.every((id) => auditors.some((row) => row.id === id && row.unitId === unitId)))
     throw invalidField('officialId', 'schedule.problem.notInService')
   for (const row of auditors.filter(({id}) => officialIds.includes(id)))
-    await requireStaying(tx.db, 'officialId', {officialId: row.id, unitId, name: fullName(row)}, toDay)
+    await assertOfficialStays(tx.db, 'officialId', {officialId: row.id, unitId, name: fullName(row)}, toDay)
 }
 
 /** Removes duplicates by value, so that a message that applies to the whole team appears once. */
 const distinct = <T>(all: T[]): T[] => [...new Map(all.map((each) => [JSON.stringify(each), each])).values()]
 
 /** The reason that is stored with a slot, and the kinds of warning that the slot raises on its present days. */
-type RecordedReason = {reason: string; kinds: WarningKind[]}
+type RecordedReason = {reason: string; kinds: SlotWarningKind[]}
 
 /**
  * Validates a team's slots. Every warning must have been accepted, with a reason.
  * @returns the slots, each with the reason to store, which is null if the slot raises no warning
  */
-export async function checkPlacings(
+export async function validateSlotPlacements(
   tx: Tx,
   engagement: EngagementTable,
-  team: readonly Placing[],
-  {accept, reason, recorded}: Accepted & {recorded?: RecordedReason | null},
+  team: readonly SlotPlacement[],
+  {accept, reason, recorded}: AcceptedSlotWarnings & {recorded?: RecordedReason | null},
   movedIds: readonly string[] = [],
 ) {
   const checked = []
   for (const slot of team) {
     await lockAuditor(tx.db, slot.officialId)
-    const stored = await aroundOf(tx, engagement, slot, movedIds)
+    const stored = await loadSlotContext(tx, engagement, slot, movedIds)
     const own = team.filter((each) => each !== slot && each.officialId === slot.officialId)
     const alongside = own.map((each) => ({...each, engagementId: engagement.id, title: engagement.title}))
     const around = {...stored, slots: [...stored.slots, ...alongside]}
     checked.push({
       slot: withWorkingDays(slot, around.calendar),
-      warnings: warningsOf(slot, around),
-      problems: problemsOf(slot, around),
+      warnings: listSlotWarnings(slot, around),
+      problems: validateSlot(slot, around),
     })
   }
   const warnings = distinct(checked.flatMap((each) => each.warnings))
@@ -100,7 +100,7 @@ async function readRecordedReason(
   row: EngagementSlotTable,
 ): Promise<RecordedReason | null> {
   if (row.reason === null) return null
-  const warnings = warningsOf(row, await aroundOf(tx, engagement, row, [row.id]))
+  const warnings = listSlotWarnings(row, await loadSlotContext(tx, engagement, row, [row.id]))
   return {reason: row.reason, kinds: warnings.map(({kind}) => kind)}
 }
 
@@ -108,25 +108,25 @@ async function readRecordedReason(
  * Loads the context for validating a slot: the planned months, and the auditor's other slots and absences in the slot's
  * months.
  */
-async function aroundOf(
+async function loadSlotContext(
   tx: Tx,
   {id, fiscalYear, planItemId, specialDueOn}: EngagementTable,
-  slot: Placing,
+  slot: SlotPlacement,
   movedIds: readonly string[],
-): Promise<Around> {
-  const months = {fromDay: monthAround(slot.fromDay).fromDay, toDay: monthAround(slot.toDay).toDay}
-  const times = await plannedTimes(tx.db, [planItemId ?? id])
+): Promise<SlotContext> {
+  const months = {fromDay: monthContaining(slot.fromDay).fromDay, toDay: monthContaining(slot.toDay).toDay}
+  const times = await listPlannedAuditTimes(tx.db, [planItemId ?? id])
   const planned =
     times.find((each) => each.fiscalYear <= fiscalYearOf(slot.fromDay)) ??
     times.find((each) => each.fiscalYear === fiscalYear)
   return {
-    name: (await auditorOfSlot(tx, slot)).auditor ?? '',
+    name: (await loadSlotAuditorName(tx, slot)).auditor ?? '',
     engagementId: id,
     fiscalYear: Math.max(fiscalYear, planned?.fiscalYear ?? 0),
     plannedMonths: planned?.months ?? null,
     specialDueOn,
-    slots: (await slotsAround(tx.db, slot.officialId, months)).filter((row) => !movedIds.includes(row.id)),
-    leaves: await leavesOf(tx.db, [slot.officialId], months),
+    slots: (await listAuditorSlotsInPeriod(tx.db, slot.officialId, months)).filter((row) => !movedIds.includes(row.id)),
+    leaves: await listAuditorAbsences(tx.db, [slot.officialId], months),
     calendar: await holidayCalendar(tx.db),
   }
 }
@@ -136,19 +136,19 @@ async function aroundOf(
  * may set the engagement's start date.
  * @throws Refusal invalid at `officialId`
  */
-export async function refuseImpaired(
+export async function assertAuditorsNotBarred(
   tx: Tx,
   engagement: EngagementTable,
   officialIds: readonly string[],
   fromDay: Day,
 ): Promise<void> {
-  const found = await impairmentsOf(tx.db, engagement, officialIds, fromDay)
+  const found = await listImpairments(tx.db, engagement, officialIds, fromDay)
   const barring = found.filter(({bars}) => bars)
   if (barring.length === 0) return
   const problems: Problem[] = []
   for (const {officialId, kind, reference, what} of barring) {
-    const name = (await auditorOfSlot(tx, {officialId})).auditor ?? ''
-    const until = kind === 'look-back' && reference ? await lookBackEnds(tx.db, officialId, reference) : null
+    const name = (await loadSlotAuditorName(tx, {officialId})).auditor ?? ''
+    const until = kind === 'look-back' && reference ? await findCoolingOffEnd(tx.db, officialId, reference) : null
     const message: Message = until
       ? {key: 'schedule.problem.lookBack', values: {name, what, until}}
       : {key: 'schedule.problem.impaired', values: {name, what}}
@@ -161,16 +161,16 @@ export async function refuseImpaired(
  * Options for saving a slot. `alone` moves it without the rest of the team, and `unmerged` keeps it separate from
  * adjacent slots.
  */
-type Options = Accepted & {alone?: boolean; unmerged?: boolean}
+type Options = AcceptedSlotWarnings & {alone?: boolean; unmerged?: boolean}
 
 /**
  * Returns the engagement ID for a key of the form `engagement.<id>` or `item.<lineageId>`. For a plan item, opens its
  * engagement first.
  */
-export async function engagementToPlace(tx: Tx, what: string): Promise<string> {
+export async function resolveEngagementToSchedule(tx: Tx, what: string): Promise<string> {
   const [kind, id = ''] = what.split('.')
   if (kind !== 'engagement' && kind !== 'item') throw invalidField('what', 'form.choiceUnknown')
-  return kind === 'item' ? openPlanned(tx, id) : id
+  return kind === 'item' ? openPlannedEngagement(tx, id) : id
 }
 
 /**
@@ -179,32 +179,32 @@ export async function engagementToPlace(tx: Tx, what: string): Promise<string> {
  * @returns the path of the schedule that shows the slot
  * @throws Refusal invalid at fields with impossible values, with any `warnings` in its detail
  */
-export const placeSlot = (tx: Tx, {officialId, ...input}: Placing & Options & {what: string}): Promise<string> =>
-  placeTeam(tx, [officialId], input)
+export const scheduleAuditor = (tx: Tx, {officialId, ...input}: SlotPlacement & Options & {what: string}): Promise<string> =>
+  scheduleTeam(tx, [officialId], input)
 
 /** Schedules several auditors for an engagement or plan item on the same dates, dividing the person-days evenly. */
-export async function placeTeam(
+export async function scheduleTeam(
   tx: Tx,
   officialIds: readonly string[],
-  {what, accept, reason, unmerged, fromDay, toDay, personDays}: Omit<Placing, 'officialId'> & Options & {what: string},
+  {what, accept, reason, unmerged, fromDay, toDay, personDays}: Omit<SlotPlacement, 'officialId'> & Options & {what: string},
 ): Promise<string> {
-  const engagement = await engagementFor(tx, await engagementToPlace(tx, what), 'lead', null)
-  await requireInService(tx, engagement, officialIds, toDay)
-  const shares = spread(
+  const engagement = await lockOpenEngagement(tx, await resolveEngagementToSchedule(tx, what), 'lead', null)
+  await assertAuditorsInService(tx, engagement, officialIds, toDay)
+  const shares = apportionByWeight(
     personDays,
     officialIds.map(() => 1),
   )
   const team = officialIds.map((officialId, at) => ({officialId, fromDay, toDay, personDays: shares[at] ?? 0}))
-  for (const slot of await checkPlacings(tx, engagement, team, {accept, reason}))
-    await slots.add(tx, {engagementId: engagement.id, ...slot}, 'slot-placed', {
+  for (const slot of await validateSlotPlacements(tx, engagement, team, {accept, reason}))
+    await engagementSlots.add(tx, {engagementId: engagement.id, ...slot}, 'slot-placed', {
       unitId: engagement.unitId,
-      after: await auditorOfSlot(tx, slot),
+      after: await loadSlotAuditorName(tx, slot),
       ...(slot.reason ? {reason: slot.reason} : {}),
     })
-  await refuseImpaired(tx, engagement, officialIds, fromDay)
+  await assertAuditorsNotBarred(tx, engagement, officialIds, fromDay)
   for (const slot of team) await joinTeam(tx, engagement, slot.officialId, slot)
-  for (const slot of unmerged ? [] : team) await mergeAround(tx, engagement, slot)
-  return scheduleOf(fiscalYearOf(fromDay))
+  for (const slot of unmerged ? [] : team) await mergeAdjacentSlots(tx, engagement, slot)
+  return scheduleYearPath(fiscalYearOf(fromDay))
 }
 
 /**
@@ -214,15 +214,15 @@ export async function placeTeam(
 export async function moveSlot(
   tx: Tx,
   id: string,
-  {version, accept, reason, alone, unmerged, ...slot}: Placing & Options & {version: number},
+  {version, accept, reason, alone, unmerged, ...slot}: SlotPlacement & Options & {version: number},
 ): Promise<string> {
-  const {row, engagement} = await slotFor(tx, id, version)
+  const {row, engagement} = await lockSlot(tx, id, version)
   // A slot can still be shortened if its auditor has left the unit or is now barred.
-  const assigns = !isCutShort(row, slot)
-  if (assigns) await requireInService(tx, engagement, [slot.officialId], slot.toDay)
-  const moves = [{row, slot}, ...(alone ? [] : await followersOf(tx, engagement, row, slot))]
+  const assigns = !isSlotOnlyShortened(row, slot)
+  if (assigns) await assertAuditorsInService(tx, engagement, [slot.officialId], slot.toDay)
+  const moves = [{row, slot}, ...(alone ? [] : await listTeamMoves(tx, engagement, row, slot))]
   const team = moves.map((each) => each.slot)
-  const checked = await checkPlacings(
+  const checked = await validateSlotPlacements(
     tx,
     engagement,
     team,
@@ -230,20 +230,20 @@ export async function moveSlot(
     moves.map((each) => each.row.id),
   )
   for (const [at, after] of checked.entries())
-    await slots.change(tx, moves[at]!.row, after, 'slot-moved', {
+    await engagementSlots.change(tx, moves[at]!.row, after, 'slot-moved', {
       unitId: engagement.unitId,
-      before: await auditorOfSlot(tx, moves[at]!.row),
-      after: await auditorOfSlot(tx, after),
+      before: await loadSlotAuditorName(tx, moves[at]!.row),
+      after: await loadSlotAuditorName(tx, after),
       ...(after.reason ? {reason: after.reason} : {}),
     })
   if (assigns) {
-    await refuseImpaired(tx, engagement, distinct(team.map((each) => each.officialId)), slot.fromDay)
+    await assertAuditorsNotBarred(tx, engagement, distinct(team.map((each) => each.officialId)), slot.fromDay)
     await joinTeam(tx, engagement, slot.officialId, slot)
   }
   // Slots are not merged if only the person-days change, so that the parts of a split slot stay separate.
   if (!unmerged && (['officialId', 'fromDay', 'toDay'] as const).some((name) => row[name] !== slot[name]))
-    for (const each of team) await mergeAround(tx, engagement, each)
-  return scheduleOf(fiscalYearOf(slot.fromDay))
+    for (const each of team) await mergeAdjacentSlots(tx, engagement, each)
+  return scheduleYearPath(fiscalYearOf(slot.fromDay))
 }
 
 /** Lists the slots that move with `moved`. A notified agency expects one team, so only earlier and worked days stay. */
@@ -253,64 +253,64 @@ export async function readFollowingSlots(
   moved: EngagementSlotTable,
 ) {
   if (notifiedOn === null) return []
-  const team = (await teamFrom(db, id, today)).map(({officialId}) => officialId)
-  const lastDayOf = await lastDays(db, team)
-  return (await slotsOf(db, id)).filter((row) => {
+  const team = (await listTeamMembersFrom(db, id, today)).map(({officialId}) => officialId)
+  const lastDayOf = await loadLastServiceDayLookup(db, team)
+  return (await listEngagementSlots(db, id)).filter((row) => {
     const stays = row.toDay < moved.fromDay || (startedOn !== null && row.fromDay < today)
-    const isMember = team.includes(row.officialId) && !isGoneOn(lastDayOf(row.officialId, unitId), row.fromDay)
+    const isMember = team.includes(row.officialId) && !isAfterLastServiceDay(lastDayOf(row.officialId, unitId), row.fromDay)
     return row.id !== moved.id && !stays && isMember
   })
 }
 
 /** Returns the following slots with their new days. No slot follows one that is only resized, or is reassigned. */
-async function followersOf(tx: Tx, engagement: EngagementTable, moved: EngagementSlotTable, to: Placing) {
+async function listTeamMoves(tx: Tx, engagement: EngagementTable, moved: EngagementSlotTable, to: SlotPlacement) {
   const isShifted =
     moved.fromDay < to.fromDay ? moved.toDay < to.toDay : moved.fromDay > to.fromDay && moved.toDay > to.toDay
   if (!isShifted || moved.officialId !== to.officialId) return []
   const calendar = await holidayCalendar(tx.db)
   return (await readFollowingSlots(tx, engagement, moved)).map((row) => ({
     row,
-    slot: {officialId: row.officialId, personDays: row.personDays, ...followingDays(row, moved, to, calendar)},
+    slot: {officialId: row.officialId, personDays: row.personDays, ...shiftTeamSlotDates(row, moved, to, calendar)},
   }))
 }
 
 /** Merges the slot that contains `fromDay` with the same auditor's adjacent slots. */
-async function mergeAround(tx: Tx, {id, unitId}: EngagementTable, {officialId, fromDay}: Placing): Promise<void> {
+async function mergeAdjacentSlots(tx: Tx, {id, unitId}: EngagementTable, {officialId, fromDay}: SlotPlacement): Promise<void> {
   for (const side of [0, -1]) {
-    const own = (await slotsOf(tx.db, id)).filter((row) => row.officialId === officialId)
+    const own = (await listEngagementSlots(tx.db, id)).filter((row) => row.officialId === officialId)
     const at = own.findLastIndex((row) => row.fromDay <= fromDay) + side
     const first = own[at]
     const second = own[at + 1]
     if (!first || !second) continue
     const calendar = await holidayCalendar(tx.db)
-    const whole = merged(first, second, calendar)
+    const whole = mergeSlotPeriods(first, second, calendar)
     if (!whole) continue
     const reason = distinct([first.reason, second.reason]).filter(Boolean).join('\n') || null
-    const event = {unitId, after: await auditorOfSlot(tx, first), ...(reason && {reason})}
-    await slots.remove(tx, second, 'slot-merged', event)
-    await slots.change(tx, first, {...withWorkingDays(whole, calendar), reason}, 'slot-merged', event)
+    const event = {unitId, after: await loadSlotAuditorName(tx, first), ...(reason && {reason})}
+    await engagementSlots.remove(tx, second, 'slot-merged', event)
+    await engagementSlots.change(tx, first, {...withWorkingDays(whole, calendar), reason}, 'slot-merged', event)
   }
 }
 
 /** Splits a slot in two on a day. @throws Refusal invalid at `onDay` */
 export async function splitSlot(tx: Tx, id: string, {onDay, version}: {onDay: Day; version: number}): Promise<string> {
-  const {row, engagement} = await slotFor(tx, id, version)
+  const {row, engagement} = await lockSlot(tx, id, version)
   if (onDay <= row.fromDay || onDay > row.toDay)
     throw invalidField('onDay', 'schedule.problem.splitOutside', {from: row.fromDay, to: row.toDay})
   if (row.personDays < 2) throw invalidField('onDay', 'schedule.problem.tooFewToSplit')
   const calendar = await holidayCalendar(tx.db)
-  const [first, second] = splitAt(row, onDay, calendar)
+  const [first, second] = splitSlotPeriod(row, onDay, calendar)
   const {engagementId, officialId, reason} = row
-  await slots.insert(tx, {engagementId, officialId, reason, ...withWorkingDays(second, calendar)})
-  const after = {...(await auditorOfSlot(tx, row)), day: onDay}
-  await slots.change(tx, row, withWorkingDays(first, calendar), 'slot-split', {unitId: engagement.unitId, after})
-  return scheduleOf(fiscalYearOf(row.fromDay))
+  await engagementSlots.insert(tx, {engagementId, officialId, reason, ...withWorkingDays(second, calendar)})
+  const after = {...(await loadSlotAuditorName(tx, row)), day: onDay}
+  await engagementSlots.change(tx, row, withWorkingDays(first, calendar), 'slot-split', {unitId: engagement.unitId, after})
+  return scheduleYearPath(fiscalYearOf(row.fromDay))
 }
 
 export async function removeSlot(tx: Tx, id: string, version: number): Promise<string> {
-  const {row, engagement} = await slotFor(tx, id, version)
-  await slots.remove(tx, row, 'slot-removed', {unitId: engagement.unitId, before: await auditorOfSlot(tx, row)})
-  return scheduleOf(fiscalYearOf(row.fromDay))
+  const {row, engagement} = await lockSlot(tx, id, version)
+  await engagementSlots.remove(tx, row, 'slot-removed', {unitId: engagement.unitId, before: await loadSlotAuditorName(tx, row)})
+  return scheduleYearPath(fiscalYearOf(row.fromDay))
 }
 
 /**
@@ -318,16 +318,16 @@ export async function removeSlot(tx: Tx, id: string, version: number): Promise<s
  * @returns the removed period and its person-days
  */
 export async function endSlot(tx: Tx, {id, version}: EngagementSlotTable, day: Day) {
-  const {row, engagement} = await slotFor(tx, id, version)
+  const {row, engagement} = await lockSlot(tx, id, version)
   if (day <= row.fromDay || row.personDays < 2) {
     await removeSlot(tx, id, version)
     return {fromDay: day < row.fromDay ? row.fromDay : day, toDay: row.toDay, personDays: row.personDays}
   }
   const calendar = await holidayCalendar(tx.db)
-  const [first, rest] = splitAt(row, day, calendar)
-  await slots.change(tx, row, withWorkingDays(first, calendar), 'slot-moved', {
+  const [first, rest] = splitSlotPeriod(row, day, calendar)
+  await engagementSlots.change(tx, row, withWorkingDays(first, calendar), 'slot-moved', {
     unitId: engagement.unitId,
-    after: await auditorOfSlot(tx, row),
+    after: await loadSlotAuditorName(tx, row),
   })
   return rest
 }
@@ -337,17 +337,17 @@ export async function endSlot(tx: Tx, {id, version}: EngagementSlotTable, day: D
  * are not also handed over.
  */
 export async function endUnstaffedSlots(tx: Tx, engagementId: string, unitId: string): Promise<void> {
-  const all = await slotsOf(tx.db, engagementId)
-  const lastDayOf = await lastDaysOf(tx.db, all)
+  const all = await listEngagementSlots(tx.db, engagementId)
+  const lastDayOf = await loadAuditorsLastDays(tx.db, all)
   for (const slot of all) {
     const lastDay = lastDayOf(slot.officialId, unitId)
     if (lastDay && lastDay < slot.toDay) await endSlot(tx, slot, addDays(lastDay, 1))
   }
 }
 
-async function slotFor(tx: Tx, id: string, version: number) {
-  const row = await slots.locked(tx, id, null)
-  const engagement = await engagementFor(tx, row.engagementId, 'lead', null)
+async function lockSlot(tx: Tx, id: string, version: number) {
+  const row = await engagementSlots.locked(tx, id, null)
+  const engagement = await lockOpenEngagement(tx, row.engagementId, 'lead', null)
   assertUnchanged(row, version)
   return {row, engagement}
 }

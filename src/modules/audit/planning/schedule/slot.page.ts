@@ -1,22 +1,22 @@
 import {can} from '#core'
 import {type Calendar, fiscalYearOf, formatDay} from '#thai'
 import {confirmButton, fact, type PageReader, pageHead} from '#web'
-import {engagementBadge, nameOf} from '../../fieldwork/engagement/engagement.page.ts'
-import {engagementPath, isOver} from '../../fieldwork/engagement/engagement.ts'
+import {engagementBadge, formatEngagementNumber} from '../../fieldwork/engagement/engagement.page.ts'
+import {engagementPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import {auditorPath} from '../auditor/auditor.ts'
 import type {SlotRow} from './slot.store.ts'
-import {daysLost, scheduleOf, schedulePath, slotPath} from './slot.ts'
-import {workingDaysIn} from './working-time.ts'
+import {countDaysLostToHolidays, scheduleYearPath, schedulePath, slotPath} from './slot.ts'
+import {countSpanWorkingDays} from './working-time.ts'
 
 /** One slot: the auditor, the days, the reason, and what can be done with it. */
 export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) {
   const {ability, lang, t} = reader
   const {id, title, name, fromDay, toDay, personDays, reason, version, engagementId, officialId} = slot
-  const may = !isOver(slot) && can(ability, 'lead', 'Engagement', slot)
+  const may = !isEngagementOver(slot) && can(ability, 'lead', 'Engagement', slot)
   return {
     ...pageHead(title, {label: t('schedule.title'), href: schedulePath}),
     badge: engagementBadge(slot, t),
-    lead: nameOf(slot, t),
+    lead: formatEngagementNumber(slot, t),
     notices: holidayNotices([slot], calendar, reader),
     facts: [
       fact(t('engagement.one'), title, {href: engagementPath(engagementId)}),
@@ -24,7 +24,7 @@ export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) 
       fact(t('schedule.slot.fromDay'), formatDay(fromDay, lang, 'long')),
       fact(t('schedule.slot.toDay'), formatDay(toDay, lang, 'long')),
       fact(t('schedule.slot.personDays'), t('engagement.fact.days', {count: personDays})),
-      fact(t('schedule.slot.working'), t('schedule.workingDays', {count: workingDaysIn({fromDay, toDay}, calendar)})),
+      fact(t('schedule.slot.working'), t('schedule.workingDays', {count: countSpanWorkingDays({fromDay, toDay}, calendar)})),
       ...(reason === null ? [] : [fact(t('schedule.slot.reason'), reason)]),
     ],
     move: may ? `${slotPath(id)}/edit` : null,
@@ -42,7 +42,7 @@ export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) 
           t,
         )
       : null,
-    back: scheduleOf(fiscalYearOf(fromDay)),
+    back: scheduleYearPath(fiscalYearOf(fromDay)),
   }
 }
 
@@ -50,7 +50,7 @@ export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) 
 export function holidayNotices(slots: readonly SlotRow[], calendar: Calendar, {today, t}: PageReader) {
   const items = slots.flatMap((slot) => {
     const {id, name, title, fromDay, toDay} = slot
-    const days = toDay < today || isOver(slot) ? 0 : daysLost(slot, calendar)
+    const days = toDay < today || isEngagementOver(slot) ? 0 : countDaysLostToHolidays(slot, calendar)
     return days > 0
       ? {text: t('schedule.newHoliday.slot', {name, title, fromDay, toDay, days}), href: slotPath(id)}
       : []

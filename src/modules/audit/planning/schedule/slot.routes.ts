@@ -4,50 +4,50 @@ import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf} from '#thai'
 import {
   type Ctx,
-  done,
+  redirectAfterChange,
   type FormModel,
   type FormState,
   field,
   formGroup,
   type Input,
   idParam,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   translatorFor,
   wantsJson,
 } from '#web'
-import {anyTicked, choices, optionalText, problemAt, requiredText} from '#web/fields'
+import {optionalTickedValues, choices, optionalText, problemAt, requiredText} from '#web/fields'
 import {engagements} from '../../fieldwork/engagement/engagement.store.ts'
-import {isOver} from '../../fieldwork/engagement/engagement.ts'
-import {unopenedItems} from '../../fieldwork/engagement/engagement-list.store.ts'
-import {isLetterDue, newDaysPath} from '../../fieldwork/engagement/new-days.paper.ts'
-import {ownAuditUnit} from '../../own-unit.ts'
+import {isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
+import {listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
+import {isRescheduleLetterDue, rescheduleLetterPath} from '../../fieldwork/engagement/new-days.paper.ts'
+import {requireOwnAuditUnit} from '../../own-unit.ts'
 import {requireAuditors} from '../../set-up.ts'
-import {checkPeriod} from '../auditor/auditor.fields.ts'
+import {validateDateRangeOrder} from '../auditor/auditor.fields.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {plansPath} from '../plan/annual-audit-plan.ts'
-import {teamValues} from './first-free.ts'
-import {placeablesOf} from './placeable.ts'
-import {engagementsToPlace} from './schedule.store.ts'
-import {aboveSchedule, auditorChoice, auditorField, spanFields} from './schedule-forms.ts'
-import {engagementToPlace, moveSlot, placeTeam, readFollowingSlots, removeSlot, splitSlot} from './slot.actions.ts'
+import {loadTeamSlotFormValues} from './first-free.ts'
+import {buildSchedulableOptions} from './placeable.ts'
+import {listSchedulableEngagements} from './schedule.store.ts'
+import {scheduleCrumbs, auditorChoice, auditorField, schedulePeriodFields} from './schedule-forms.ts'
+import {resolveEngagementToSchedule, moveSlot, scheduleTeam, readFollowingSlots, removeSlot, splitSlot} from './slot.actions.ts'
 import {slotPage} from './slot.page.ts'
 import {type SlotRow, visibleSlot} from './slot.store.ts'
-import {endAfterMove, mostPersonDays, scheduleOf, schedulePath, slotPath, type Warning, warningKinds} from './slot.ts'
-import {hrefOf, viewOf} from './timeline/timeline.ts'
-import {leavesMemberWithoutSlot, trackSlots, undoSlotChange} from './undo.actions.ts'
-import {type Undo, undoPath, undoText} from './undo.ts'
-import {lengthOf} from './working-time.ts'
+import {endAfterMove, maxSlotPersonDays, scheduleYearPath, schedulePath, slotPath, type SlotWarning, slotWarningKinds} from './slot.ts'
+import {timelineViewPath, parseTimelineView} from './timeline/timeline.ts'
+import {leavesMemberWithoutSlot, changeSlotsWithUndo, undoSlotChange} from './undo.actions.ts'
+import {type SlotUndoData, scheduleUndoPath, slotUndoJsonSchema} from './undo.ts'
+import {countSpanDays} from './working-time.ts'
 
 const slots = `${schedulePath}/slots`
-const one = `${slots}/:slot`
+const slotRoute = `${slots}/:slot`
 
 const placingFields = {
   ...auditorField,
-  ...spanFields,
-  personDays: field.integer(1, mostPersonDays, {
+  ...schedulePeriodFields,
+  personDays: field.integer(1, maxSlotPersonDays, {
     label: 'schedule.slot.personDays',
     help: 'schedule.slot.personDaysHelp',
   }),
@@ -56,7 +56,7 @@ const placingFields = {
 const warningFields = {
   accept: field.custom(
     {kind: 'checkboxes', label: 'schedule.slot.accept', help: 'schedule.slot.acceptHelp'},
-    choices(warningKinds),
+    choices(slotWarningKinds),
   ),
   reason: field.parsedBy(field.textarea(2000, {label: 'schedule.slot.reason', rows: 2}), optionalText(2000)),
 }
@@ -69,12 +69,12 @@ const teamFields = {
   ...slotFields,
   officialId: field.custom(
     {kind: 'checkboxes', label: 'schedule.slot.auditor'},
-    anyTicked().refine((ids) => ids.length > 0, 'form.choiceRequired'),
+    optionalTickedValues().refine((ids) => ids.length > 0, 'form.choiceRequired'),
   ),
-  personDays: field.integer(1, mostPersonDays, {label: 'schedule.slot.personDays', help: 'schedule.slot.teamDaysHelp'}),
+  personDays: field.integer(1, maxSlotPersonDays, {label: 'schedule.slot.personDays', help: 'schedule.slot.teamDaysHelp'}),
 }
 
-function checkDays({
+function validateSlotDays({
   officialId,
   fromDay,
   toDay,
@@ -83,8 +83,8 @@ function checkDays({
   const people = [officialId].flat().length
   const tooFew = personDays < people ? [problemAt('personDays', 'schedule.problem.fewerThanPeople', {people})] : []
   if (!fromDay || !toDay) return tooFew
-  if (toDay < fromDay) return [...tooFew, ...checkPeriod({fromDay, toDay})]
-  const count = lengthOf({fromDay, toDay})
+  if (toDay < fromDay) return [...tooFew, ...validateDateRangeOrder({fromDay, toDay})]
+  const count = countSpanDays({fromDay, toDay})
   return personDays > count * people ? [problemAt('personDays', 'schedule.problem.moreThanDays', {count})] : tooFew
 }
 
@@ -92,7 +92,7 @@ function checkDays({
  * Builds a checkbox for accepting each type of warning, and the reason field. Both are hidden if there are no warnings.
  */
 function warningWidgets({detail}: FormState, t: Translate) {
-  const options = [...Map.groupBy((detail.warnings ?? []) as Warning[], ({kind}) => kind)].map(([kind, warnings]) => ({
+  const options = [...Map.groupBy((detail.warnings ?? []) as SlotWarning[], ({kind}) => kind)].map(([kind, warnings]) => ({
     value: kind,
     label: warnings.map(({message}) => t(message.key, message.values)).join(' · '),
   }))
@@ -128,20 +128,20 @@ function explainWarnings<Page extends {form: FormModel}>(page: Page, {problems}:
  * The result of saving a slot. `letter` is the path of the letter that informs an already notified agency of the new
  * dates, if that letter is needed.
  */
-type Saved = {location: string; undo: Undo; letter: string | null; messageKey?: string}
+type SlotSaveResult = {location: string; undo: SlotUndoData; letter: string | null; messageKey?: string}
 
-async function dueLetterOf(tx: Tx, engagementId: string): Promise<string | null> {
-  return (await isLetterDue(tx.db, await engagements.locked(tx, engagementId, null))) ? newDaysPath(engagementId) : null
+async function findRescheduleLetterPath(tx: Tx, engagementId: string): Promise<string | null> {
+  return (await isRescheduleLetterDue(tx.db, await engagements.locked(tx, engagementId, null))) ? rescheduleLetterPath(engagementId) : null
 }
 
 /**
  * Builds the response options of a slot form. The timeline chart submits the same forms with `chart=yes` and stays on
  * its page, so it receives the message and undo data instead of a redirect.
  */
-const answering = (key: string, created = false) => ({
-  redirect: ({location}: Saved) => location,
-  async respond({location, undo, letter, messageKey = key}: Saved, _: unknown, ctx: Ctx) {
-    if (ctx.query.chart !== 'yes') return done(ctx, location, {key: messageKey}, created)
+const slotFormResponse = (key: string, created = false) => ({
+  redirect: ({location}: SlotSaveResult) => location,
+  async respond({location, undo, letter, messageKey = key}: SlotSaveResult, _: unknown, ctx: Ctx) {
+    if (ctx.query.chart !== 'yes') return redirectAfterChange(ctx, location, {key: messageKey}, created)
     ctx.body = {message: translatorFor(ctx)(messageKey), undo, letter}
   },
 })
@@ -151,7 +151,7 @@ function requireLeader({state}: Ctx): void {
 }
 
 export function slotRoutes(router: Routes, deps: Deps): void {
-  formGroup(router, deps, {messages: 'schedule', above: (_, t) => aboveSchedule(t)})('place', {
+  formGroup(router, deps, {messages: 'schedule', above: (_, t) => scheduleCrumbs(t)})('place', {
     path: `${slots}/new`,
     postTo: slots,
     load(ctx) {
@@ -179,25 +179,25 @@ export function slotRoutes(router: Routes, deps: Deps): void {
       return {what: {options: placeables}, ...auditorChoice(auditors), ...warningWidgets(state, t)}
     },
     values: async (offer) => (await offer()).values,
-    check: checkDays,
-    async run(tx, _, {officialId, ...input}): Promise<Saved> {
-      const id = await engagementToPlace(tx, input.what)
-      const undo = await trackSlots(tx, id, () => placeTeam(tx, officialId, {...input, what: `engagement.${id}`}))
-      return {location: scheduleOf(fiscalYearOf(input.fromDay)), undo, letter: await dueLetterOf(tx, id)}
+    check: validateSlotDays,
+    async run(tx, _, {officialId, ...input}): Promise<SlotSaveResult> {
+      const id = await resolveEngagementToSchedule(tx, input.what)
+      const undo = await changeSlotsWithUndo(tx, id, () => scheduleTeam(tx, officialId, {...input, what: `engagement.${id}`}))
+      return {location: scheduleYearPath(fiscalYearOf(input.fromDay)), undo, letter: await findRescheduleLetterPath(tx, id)}
     },
-    ...answering('schedule.said.placed', true),
+    ...slotFormResponse('schedule.said.placed', true),
   })
   formGroup(router, deps, {messages: 'schedule', load: requireLeader})('undo', {
-    postTo: undoPath,
-    fields: {undo: field.hidden(undoText)},
-    async run(tx, _, {undo: sent}): Promise<Saved> {
-      const undo = await trackSlots(tx, sent.engagementId, () => undoSlotChange(tx, sent))
-      const saved = {location: schedulePath, undo, letter: await dueLetterOf(tx, sent.engagementId)}
+    postTo: scheduleUndoPath,
+    fields: {undo: field.hidden(slotUndoJsonSchema)},
+    async run(tx, _, {undo: sent}): Promise<SlotSaveResult> {
+      const undo = await changeSlotsWithUndo(tx, sent.engagementId, () => undoSlotChange(tx, sent))
+      const saved = {location: schedulePath, undo, letter: await findRescheduleLetterPath(tx, sent.engagementId)}
       return (await leavesMemberWithoutSlot(tx, sent)) ? {...saved, messageKey: 'schedule.said.undone'} : saved
     },
-    ...answering('schedule.said.restored'),
+    ...slotFormResponse('schedule.said.restored'),
   })
-  router.get(one, (ctx) => showSlot(ctx, deps))
+  router.get(slotRoute, (ctx) => showSlot(ctx, deps))
   changeRoutes(router, deps)
 }
 
@@ -205,21 +205,21 @@ function changeRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<SlotRow>(router, deps, {
     messages: 'schedule',
     async load(ctx) {
-      const slot = await slotOf(ctx, deps)
+      const slot = await loadRequestedSlot(ctx, deps)
       if (!can(ctx.state.caller.ability, 'lead', 'Engagement', slot)) throw forbidden()
       return slot
     },
-    above: (slot, t) => [...aboveSchedule(t), {label: slot.title, href: slotPath(slot.id)}],
+    above: (slot, t) => [...scheduleCrumbs(t), {label: slot.title, href: slotPath(slot.id)}],
   })
   const ofSlot = {
     requireOpen(slot: SlotRow) {
-      if (isOver(slot)) throw forbidden('engagement.problem.over')
+      if (isEngagementOver(slot)) throw forbidden('engagement.problem.over')
     },
     version: (slot: SlotRow) => slot.version,
   }
   form('move', {
-    path: `${one}/edit`,
-    postTo: one,
+    path: `${slotRoute}/edit`,
+    postTo: slotRoute,
     ...ofSlot,
     // The warnings come first, so that they appear directly below the error summary.
     fields: {
@@ -231,7 +231,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
     widgets: async ({unitId, notifiedOn, fromDay, toDay}, t, ctx, state) => ({
       toDay: {values: {fromDay, toDay}},
       ...(notifiedOn === null && {alone: null}),
-      ...auditorChoice(await auditorsOf(ctx, deps, unitId)),
+      ...auditorChoice(await listUnitAuditors(ctx, deps, unitId)),
       ...warningWidgets(state, t),
     }),
     lead: ({title}) => ({title}),
@@ -242,20 +242,20 @@ function changeRoutes(router: Routes, deps: Deps): void {
     suggest: (_, ctx) => (wantsJson(ctx) ? null : {toDay: null}),
     async check({toDay, ...input}, slot) {
       const end = toDay === null && input.fromDay ? await defaultEnd(deps, slot, input.fromDay) : toDay
-      return checkDays({...input, ...(end && {toDay: end})})
+      return validateSlotDays({...input, ...(end && {toDay: end})})
     },
-    async run(tx, slot, input, {version, ctx}): Promise<Saved> {
+    async run(tx, slot, input, {version, ctx}): Promise<SlotSaveResult> {
       const {id, engagementId} = slot
       const toDay = input.toDay ?? (await defaultEnd(tx, slot, input.fromDay))
-      const undo = await trackSlots(tx, engagementId, () => moveSlot(tx, id, {...input, toDay, version}))
-      const letter = await dueLetterOf(tx, engagementId)
+      const undo = await changeSlotsWithUndo(tx, engagementId, () => moveSlot(tx, id, {...input, toDay, version}))
+      const letter = await findRescheduleLetterPath(tx, engagementId)
       // A form that was sent from the view of a month leads back to that month.
-      return {location: letter ?? hrefOf(viewOf(queryOf(ctx), fiscalYearOf(input.fromDay))), undo, letter}
+      return {location: letter ?? timelineViewPath(parseTimelineView(parseQueryParams(ctx), fiscalYearOf(input.fromDay))), undo, letter}
     },
-    ...answering('schedule.said.moved'),
+    ...slotFormResponse('schedule.said.moved'),
   })
   form('split', {
-    path: `${one}/split`,
+    path: `${slotRoute}/split`,
     ...ofSlot,
     fields: {onDay: field.date({label: 'schedule.slot.splitDay', help: 'schedule.slot.splitHelp'})},
     run: (tx, {id}, {onDay}, {version}) => splitSlot(tx, id, {onDay, version}),
@@ -263,7 +263,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
     flash: 'schedule.said.split',
   })
   form('removal', {
-    postTo: `${one}/removal`,
+    postTo: `${slotRoute}/removal`,
     ...ofSlot,
     run: (tx, {id}, _, {version}) => removeSlot(tx, id, version),
     redirect: (location) => location,
@@ -290,33 +290,33 @@ async function followersNotice({db, clock}: Deps, slot: SlotRow, t: Translate) {
   return {tone: 'info', title: t('schedule.moving.followers'), text: t('schedule.moving.followersHelp'), items}
 }
 
-async function slotOf(ctx: Ctx, {db}: Deps): Promise<SlotRow> {
+async function loadRequestedSlot(ctx: Ctx, {db}: Deps): Promise<SlotRow> {
   return orNotFound(await visibleSlot(db, ctx.state.caller.ability, idParam(ctx, 'slot')))
 }
 
-async function auditorsOf(ctx: Ctx, {db}: Deps, ofUnit: string) {
+async function listUnitAuditors(ctx: Ctx, {db}: Deps, ofUnit: string) {
   const all = await visibleAuditors(db, ctx.state.caller.ability)
   return all.filter(({unitId}) => unitId === ofUnit)
 }
 
 async function showSlot(ctx: Ctx, deps: Deps): Promise<void> {
-  const slot = await slotOf(ctx, deps)
-  show(ctx, deps, 'audit/schedule/slot', slotPage(slot, await holidayCalendar(deps.db), readerOf(ctx, deps)))
+  const slot = await loadRequestedSlot(ctx, deps)
+  show(ctx, deps, 'audit/schedule/slot', slotPage(slot, await holidayCalendar(deps.db), getPageReader(ctx, deps)))
 }
 
 /** Loads the unit's auditors and the work that can be scheduled in the current, next and requested fiscal years. */
 async function readChoices(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   const {ability} = ctx.state.caller
-  const unit = await ownAuditUnit(db, ability, 'lead', 'Engagement')
+  const unit = await requireOwnAuditUnit(db, ability, 'lead', 'Engagement')
   const now = fiscalYearOf(clock.today())
   const requested = Number(ctx.query.year)
   const first = Number.isInteger(requested) && requested > 2400 ? requested : now
   const unopened = []
   for (const year of new Set([first, now, now + 1]))
-    unopened.push(...(await unopenedItems(db, unit.id, year)).map((row) => ({...row, year})))
-  const toPlace = await engagementsToPlace(db, ability, unit.id, null, clock.today())
-  const placeables = placeablesOf(toPlace, unopened, translatorFor(ctx))
-  const offer = {unitId: unit.id, year: first, placeables, auditors: await auditorsOf(ctx, deps, unit.id)}
-  return {...offer, ...(await teamValues(ctx, deps, offer))}
+    unopened.push(...(await listUnopenedPlanItems(db, unit.id, year)).map((row) => ({...row, year})))
+  const toPlace = await listSchedulableEngagements(db, ability, unit.id, null, clock.today())
+  const placeables = buildSchedulableOptions(toPlace, unopened, translatorFor(ctx))
+  const offer = {unitId: unit.id, year: first, placeables, auditors: await listUnitAuditors(ctx, deps, unit.id)}
+  return {...offer, ...(await loadTeamSlotFormValues(ctx, deps, offer))}
 }

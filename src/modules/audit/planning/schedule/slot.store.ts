@@ -2,10 +2,10 @@ import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} fr
 import {addDays, addMonths, type Day, fullName} from '#thai'
 import {agencyColumns, engagementAgencyColumns, withAgency} from '../../agency.store.ts'
 import type {EngagementMemberTable} from '../../fieldwork/engagement/tables.ts'
-import {staffedSlots} from '../../fieldwork/team/departure.store.ts'
-import type {Span} from './working-time.ts'
+import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
+import type {DateSpan} from './working-time.ts'
 
-export const slots = withEvents('engagementSlot', {
+export const engagementSlots = withEvents('engagementSlot', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.engagement',
@@ -14,9 +14,9 @@ export const slots = withEvents('engagementSlot', {
 })
 
 /** The maximum length of a slot in days: from the start of its engagement's fiscal year to the end of the next. */
-const longestSlot = 731
+const maxSlotDays = 731
 
-const withNames = (db: Reader) =>
+const selectSlotsWithNames = (db: Reader) =>
   db
     .selectFrom('engagementSlot')
     .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
@@ -32,37 +32,37 @@ const withNames = (db: Reader) =>
 type Named<R> = Omit<R, 'work' | 'title' | 'firstName' | 'surname'> & {title: string; name: string}
 
 /** Maps a joined row so that `title` is the engagement's title and `name` the auditor's full name. */
-function named<R extends {work: string; title: string; firstName: string; surname: string}>(row: R): Named<R> {
+function toNamedSlot<R extends {work: string; title: string; firstName: string; surname: string}>(row: R): Named<R> {
   const {work, title, firstName, surname, ...rest} = row
   return {...rest, title: work, name: fullName({title, firstName, surname})}
 }
 
-export type SlotRow = Awaited<ReturnType<typeof slotsOfYear>>[number]
+export type SlotRow = Awaited<ReturnType<typeof listUnitSlots>>[number]
 
 /** The slots in a period, for engagements of a unit that the reader may read, ordered by first day. */
-export async function slotsOfYear(db: Reader, ability: Ability, unitId: string, {fromDay, toDay}: Span) {
-  const rows = await withNames(db)
+export async function listUnitSlots(db: Reader, ability: Ability, unitId: string, {fromDay, toDay}: DateSpan) {
+  const rows = await selectSlotsWithNames(db)
     .where('engagement.unitId', '=', unitId)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .where('engagementSlot.fromDay', '<=', toDay)
-    .where('engagementSlot.fromDay', '>=', addDays(fromDay, -longestSlot))
+    .where('engagementSlot.fromDay', '>=', addDays(fromDay, -maxSlotDays))
     .where('engagementSlot.toDay', '>=', fromDay)
     .orderBy('engagementSlot.fromDay')
     .orderBy('engagementSlot.id')
     .execute()
-  return rows.map(withAgency).map(named)
+  return rows.map(withAgency).map(toNamedSlot)
 }
 
 export async function visibleSlot(db: Reader, ability: Ability, id: string): Promise<SlotRow | undefined> {
-  const row = await withNames(db)
+  const row = await selectSlotsWithNames(db)
     .where('engagementSlot.id', '=', id)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .executeTakeFirst()
-  return row && named(withAgency(row))
+  return row && toNamedSlot(withAgency(row))
 }
 
 /** Lists an auditor's slots in a period, including slots of cancelled engagements. */
-export async function ownSlots(db: Reader, ability: Ability, officialId: string, days: {from: Day; to: Day}) {
+export async function listAuditorCalendarSlots(db: Reader, ability: Ability, officialId: string, days: {from: Day; to: Day}) {
   const rows = await db
     .selectFrom('engagementSlot')
     .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
@@ -77,14 +77,14 @@ export async function ownSlots(db: Reader, ability: Ability, officialId: string,
     .where('engagementSlot.fromDay', '<=', days.to)
     .where('engagementSlot.toDay', '>=', days.from)
     .execute()
-  return rows[0] ? staffedSlots(db, rows[0].unitId, rows.map(withAgency)) : []
+  return rows[0] ? trimSlotsAtDeparture(db, rows[0].unitId, rows.map(withAgency)) : []
 }
 
 /** Locks an auditor's row, so that two concurrent requests cannot both book the same free days. */
 export const lockAuditor = (db: Writer, officialId: string) =>
   lockRow(db, db.selectFrom('official').select('id').where('id', '=', officialId)).execute()
 
-export const slotsOf = (db: Reader, engagementId: string) =>
+export const listEngagementSlots = (db: Reader, engagementId: string) =>
   db
     .selectFrom('engagementSlot')
     .selectAll()
@@ -93,11 +93,11 @@ export const slotsOf = (db: Reader, engagementId: string) =>
     .orderBy('id')
     .execute()
 
-export const staffedSlotsOf = async (db: Reader, {id, unitId}: {id: string; unitId: string}) =>
-  staffedSlots(db, unitId, await slotsOf(db, id))
+export const listStaffedEngagementSlots = async (db: Reader, {id, unitId}: {id: string; unitId: string}) =>
+  trimSlotsAtDeparture(db, unitId, await listEngagementSlots(db, id))
 
 /** The auditor's slots in a period. */
-export const slotsAround = (db: Reader, officialId: string, {fromDay, toDay}: Span) =>
+export const listAuditorSlotsInPeriod = (db: Reader, officialId: string, {fromDay, toDay}: DateSpan) =>
   db
     .selectFrom('engagementSlot')
     .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
@@ -111,7 +111,7 @@ export const slotsAround = (db: Reader, officialId: string, {fromDay, toDay}: Sp
     .execute()
 
 /** The members of an engagement's team on a day or later. */
-export const teamFrom = (db: Reader, engagementId: string, day: Day): Promise<EngagementMemberTable[]> =>
+export const listTeamMembersFrom = (db: Reader, engagementId: string, day: Day): Promise<EngagementMemberTable[]> =>
   db
     .selectFrom('engagementMember')
     .selectAll()
@@ -123,7 +123,7 @@ export const teamFrom = (db: Reader, engagementId: string, day: Day): Promise<En
  * Returns the last day of an auditor's cooling-off period for a unit, which is one year after leaving it. Returns null
  * if the auditor is still posted there.
  */
-export async function lookBackEnds(db: Reader, officialId: string, unitId: string): Promise<Day | null> {
+export async function findCoolingOffEnd(db: Reader, officialId: string, unitId: string): Promise<Day | null> {
   const postings = await db
     .selectFrom('officialPosting')
     .select(['unitId', 'validFrom'])

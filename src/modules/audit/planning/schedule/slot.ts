@@ -5,58 +5,58 @@ import {addDays, type Calendar, type Day, fiscalYearEnd, fiscalYearStart, monthO
 import {problemAt} from '#web/fields'
 import type {EngagementSlotTable} from '../../fieldwork/engagement/tables.ts'
 import {
-  hullOf,
-  lengthOf,
-  type Month,
-  monthsIn,
-  overlap,
+  enclosingSpan,
+  countSpanDays,
+  type MonthSpan,
+  listMonthsInSpan,
+  intersectSpans,
   personDaysByMonth,
-  type Span,
-  spread,
-  workingDaysIn,
-  workingDaysInAny,
-  workingDaysOf,
+  type DateSpan,
+  apportionByWeight,
+  countSpanWorkingDays,
+  countDistinctWorkingDays,
+  listSpanWorkingDays,
 } from './working-time.ts'
 
 export const schedulePath = '/audit/schedule'
 export const slotPath = (id: string): string => `${schedulePath}/slots/${id}`
-export const scheduleOf = (year: number): string => `${schedulePath}?year=${year}`
-export const placePath = (year: number, what: string): string =>
+export const scheduleYearPath = (year: number): string => `${schedulePath}?year=${year}`
+export const newSlotPath = (year: number, what: string): string =>
   `${schedulePath}/slots/new?year=${year}&${what.replace('.', '=')}`
 
-export const mostPersonDays = 400
+export const maxSlotPersonDays = 400
 
 /**
  * The types of scheduling warning. The user must accept each, with one reason for all. Their texts are the messages
  * `schedule.warning.<kind>`.
  */
-export const warningKinds = ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths', 'afterLastDay'] as const
-export type WarningKind = (typeof warningKinds)[number]
-export type Warning = {kind: WarningKind; message: Message}
+export const slotWarningKinds = ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths', 'afterLastDay'] as const
+export type SlotWarningKind = (typeof slotWarningKinds)[number]
+export type SlotWarning = {kind: SlotWarningKind; message: Message}
 
-export type Placing = Pick<EngagementSlotTable, 'officialId' | 'fromDay' | 'toDay' | 'personDays'>
-export type Accepted = {accept: readonly WarningKind[]; reason: string | null}
+export type SlotPlacement = Pick<EngagementSlotTable, 'officialId' | 'fromDay' | 'toDay' | 'personDays'>
+export type AcceptedSlotWarnings = {accept: readonly SlotWarningKind[]; reason: string | null}
 
 /**
  * The context for validating a slot, including the auditor's other commitments. `slots` excludes the slot being moved.
  */
-export type Around = {
+export type SlotContext = {
   name: string
   engagementId: string
   fiscalYear: number
   /** The calendar months (1 to 12) planned for the item. Null outside the plan. */
   plannedMonths: readonly number[] | null
   specialDueOn?: Day | null
-  slots: readonly (Placing & {engagementId: string; title: string})[]
-  leaves: readonly Span[]
+  slots: readonly (SlotPlacement & {engagementId: string; title: string})[]
+  leaves: readonly DateSpan[]
   calendar: Calendar
 }
 
 /** Lists a slot's errors, which unlike warnings cannot be accepted with a reason. */
-export function problemsOf(slot: Placing, {name, engagementId, fiscalYear, slots}: Around): Problem[] {
+export function validateSlot(slot: SlotPlacement, {name, engagementId, fiscalYear, slots}: SlotContext): Problem[] {
   const first = fiscalYearStart(fiscalYear)
   const last = fiscalYearEnd(fiscalYear + 1)
-  const same = slots.find((each) => each.engagementId === engagementId && overlap(each, slot))
+  const same = slots.find((each) => each.engagementId === engagementId && intersectSpans(each, slot))
   return [
     ...(slot.fromDay < first ? [problemAt('fromDay', 'schedule.problem.beforeYear', {day: first})] : []),
     ...(slot.toDay > last ? [problemAt('toDay', 'schedule.problem.afterYear', {day: last})] : []),
@@ -67,13 +67,13 @@ export function problemsOf(slot: Placing, {name, engagementId, fiscalYear, slots
 }
 
 /** Lists a slot's warnings, which the user can accept with a reason. */
-export function warningsOf(slot: Placing, around: Around): Warning[] {
+export function listSlotWarnings(slot: SlotPlacement, around: SlotContext): SlotWarning[] {
   const {name, engagementId, slots, leaves, calendar, plannedMonths, specialDueOn: day} = around
-  const away = leaves.filter((leave) => overlap(leave, slot))
-  const busy = slots.filter((each) => each.engagementId !== engagementId && overlap(each, slot))
-  const working = workingDaysIn(slot, calendar)
-  const over = firstMonthOver(slot, around)
-  const outside = plannedMonths && !monthsIn(slot).some(({month}) => plannedMonths.includes(month))
+  const away = leaves.filter((leave) => intersectSpans(leave, slot))
+  const busy = slots.filter((each) => each.engagementId !== engagementId && intersectSpans(each, slot))
+  const working = countSpanWorkingDays(slot, calendar)
+  const over = firstOverbookedMonth(slot, around)
+  const outside = plannedMonths && !listMonthsInSpan(slot).some(({month}) => plannedMonths.includes(month))
   return [
     ...away.slice(0, 1).map(({fromDay, toDay}) => warning('leave', {name, from: fromDay, to: toDay})),
     ...busy
@@ -86,28 +86,28 @@ export function warningsOf(slot: Placing, around: Around): Warning[] {
   ]
 }
 
-const warning = (kind: WarningKind, values: Record<string, string | number>): Warning => ({
+const warning = (kind: SlotWarningKind, values: Record<string, string | number>): SlotWarning => ({
   kind,
   message: {key: `schedule.warning.${kind}`, values},
 })
 
 /** Counts an auditor's free days in a month: the working days less absences and scheduled person-days. */
-export function daysLeftIn(
-  month: Month,
-  {slots, leaves, calendar}: Pick<Around, 'leaves' | 'calendar'> & {slots: readonly Placing[]},
+export function countFreeDaysInMonth(
+  month: MonthSpan,
+  {slots, leaves, calendar}: Pick<SlotContext, 'leaves' | 'calendar'> & {slots: readonly SlotPlacement[]},
 ): number {
-  const away = leaves.flatMap((leave) => overlap(leave, month) ?? [])
+  const away = leaves.flatMap((leave) => intersectSpans(leave, month) ?? [])
   const taken = slots
-    .filter((slot) => overlap(slot, month))
+    .filter((slot) => intersectSpans(slot, month))
     .reduce((sum, slot) => sum + (personDaysByMonth(slot, calendar).get(month.key) ?? 0), 0)
-  return Math.max(0, workingDaysIn(month, calendar) - workingDaysInAny(away, calendar) - taken)
+  return Math.max(0, countSpanWorkingDays(month, calendar) - countDistinctWorkingDays(away, calendar) - taken)
 }
 
 /** The first month in which the auditor would have more person-days than working days without leave. */
-function firstMonthOver(slot: Placing, around: Around) {
+function firstOverbookedMonth(slot: SlotPlacement, around: SlotContext) {
   const own = personDaysByMonth(slot, around.calendar)
-  for (const month of monthsIn(slot)) {
-    const left = daysLeftIn(month, around)
+  for (const month of listMonthsInSpan(slot)) {
+    const left = countFreeDaysInMonth(month, around)
     const days = own.get(month.key) ?? 0
     if (days > left) return {month: month.month, left, days}
   }
@@ -115,26 +115,26 @@ function firstMonthOver(slot: Placing, around: Around) {
 }
 
 /** Whether a change only ends a slot earlier. */
-export const isCutShort = (before: Placing, after: Placing): boolean =>
+export const isSlotOnlyShortened = (before: SlotPlacement, after: SlotPlacement): boolean =>
   after.officialId === before.officialId &&
   after.fromDay === before.fromDay &&
   after.toDay < before.toDay &&
   after.personDays <= before.personDays
 
 /** The two parts of a slot that is split on a day. Together they have the same days and person-days as before. */
-export function splitAt(slot: Span & {personDays: number}, onDay: Day, calendar: Calendar) {
+export function splitSlotPeriod(slot: DateSpan & {personDays: number}, onDay: Day, calendar: Calendar) {
   const spans = [
     {fromDay: slot.fromDay, toDay: addDays(onDay, -1)},
     {fromDay: onDay, toDay: slot.toDay},
   ] as const
-  const working = spans.map((span) => workingDaysIn(span, calendar))
-  const weights = working.some((days) => days > 0) ? working : spans.map(lengthOf)
-  const [share = 0] = spread(slot.personDays, weights)
+  const working = spans.map((span) => countSpanWorkingDays(span, calendar))
+  const weights = working.some((days) => days > 0) ? working : spans.map(countSpanDays)
+  const [share = 0] = apportionByWeight(slot.personDays, weights)
   // Each part gets at least one person-day, and no more person-days than it has calendar days.
   const [first, second] = spans
-  const least = Math.max(1, slot.personDays - lengthOf(second))
-  const most = Math.min(slot.personDays - 1, lengthOf(first))
-  const days = Math.min(most, Math.max(least, share))
+  const minDays = Math.max(1, slot.personDays - countSpanDays(second))
+  const maxDays = Math.min(slot.personDays - 1, countSpanDays(first))
+  const days = Math.min(maxDays, Math.max(minDays, share))
   return [
     {...first, personDays: days},
     {...second, personDays: slot.personDays - days},
@@ -142,50 +142,50 @@ export function splitAt(slot: Span & {personDays: number}, onDay: Day, calendar:
 }
 
 /** Returns the last day of a slot that starts on `fromDay` instead and keeps its number of working days. */
-export function endAfterMove(slot: Placing, fromDay: Day, calendar: Calendar): Day {
+export function endAfterMove(slot: SlotPlacement, fromDay: Day, calendar: Calendar): Day {
   if (fromDay === slot.fromDay) return slot.toDay
-  const count = workingDaysIn(slot, calendar)
+  const count = countSpanWorkingDays(slot, calendar)
   // A slot that relies on work during weekends or holidays keeps its number of calendar days.
-  if (count < slot.personDays) return addDays(fromDay, lengthOf(slot) - 1)
-  return workingDaysOf({fromDay, toDay: addDays(fromDay, 2 * count + 30)}, calendar)[count - 1]!
+  if (count < slot.personDays) return addDays(fromDay, countSpanDays(slot) - 1)
+  return listSpanWorkingDays({fromDay, toDay: addDays(fromDay, 2 * count + 30)}, calendar)[count - 1]!
 }
 
 /**
  * Calculates the new dates of a team member's slot when another slot moves from `before` to `after`. A slot with the
  * same old dates gets the same new dates. Any other slot shifts by the same number of working days.
  */
-export function followingDays(slot: Placing, before: Span, after: Span, calendar: Calendar): Span {
-  if (slot.fromDay === before.fromDay && slot.toDay === before.toDay && slot.personDays <= lengthOf(after))
+export function shiftTeamSlotDates(slot: SlotPlacement, before: DateSpan, after: DateSpan, calendar: Calendar): DateSpan {
+  if (slot.fromDay === before.fromDay && slot.toDay === before.toDay && slot.personDays <= countSpanDays(after))
     return {fromDay: after.fromDay, toDay: after.toDay}
-  const all = hullOf([slot, before, after])!
-  const margin = 2 * lengthOf(all) + 30
-  const days = workingDaysOf({fromDay: addDays(all.fromDay, -margin), toDay: addDays(all.toDay, margin)}, calendar)
-  const placeOf = ({fromDay}: Span) => days.findIndex((day) => day >= fromDay)
+  const all = enclosingSpan([slot, before, after])!
+  const margin = 2 * countSpanDays(all) + 30
+  const days = listSpanWorkingDays({fromDay: addDays(all.fromDay, -margin), toDay: addDays(all.toDay, margin)}, calendar)
+  const placeOf = ({fromDay}: DateSpan) => days.findIndex((day) => day >= fromDay)
   const first = placeOf(slot) + placeOf(after) - placeOf(before)
-  return {fromDay: days[first]!, toDay: days[first + Math.max(slot.personDays, workingDaysIn(slot, calendar)) - 1]!}
+  return {fromDay: days[first]!, toDay: days[first + Math.max(slot.personDays, countSpanWorkingDays(slot, calendar)) - 1]!}
 }
 
 /**
  * Merges two slots. Returns null if a working day lies between them, or if merging would move person-days between
  * months.
  */
-export function merged(first: Placing, second: Placing, calendar: Calendar) {
+export function mergeSlotPeriods(first: SlotPlacement, second: SlotPlacement, calendar: Calendar) {
   const gap = {fromDay: addDays(first.toDay, 1), toDay: addDays(second.fromDay, -1)}
   const whole = {fromDay: first.fromDay, toDay: second.toDay, personDays: first.personDays + second.personDays}
-  if (workingDaysIn(gap, calendar) > 0 || whole.personDays > mostPersonDays) return null
-  const daysIn = (slot: Placing, month: string) => personDaysByMonth(slot, calendar).get(month) ?? 0
+  if (countSpanWorkingDays(gap, calendar) > 0 || whole.personDays > maxSlotPersonDays) return null
+  const daysIn = (slot: SlotPlacement, month: string) => personDaysByMonth(slot, calendar).get(month) ?? 0
   const months = [...personDaysByMonth(whole, calendar)]
   return months.every(([month, days]) => days === daysIn(first, month) + daysIn(second, month)) ? whole : null
 }
 
-export const withWorkingDays = <S extends Span>(slot: S, calendar: Calendar) => ({
+export const withWorkingDays = <S extends DateSpan>(slot: S, calendar: Calendar) => ({
   ...slot,
-  workingDays: workingDaysIn(slot, calendar),
+  workingDays: countSpanWorkingDays(slot, calendar),
 })
 
 /**
  * Counts the working days that a slot has lost to holidays added since it was scheduled. A slot saved without a reason
  * is assumed to have had a working day for each person-day.
  */
-export const daysLost = (slot: EngagementSlotTable, calendar: Calendar): number =>
-  Math.max(slot.workingDays ?? 0, slot.reason === null ? slot.personDays : 0) - workingDaysIn(slot, calendar)
+export const countDaysLostToHolidays = (slot: EngagementSlotTable, calendar: Calendar): number =>
+  Math.max(slot.workingDays ?? 0, slot.reason === null ? slot.personDays : 0) - countSpanWorkingDays(slot, calendar)

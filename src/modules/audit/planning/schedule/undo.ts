@@ -4,10 +4,10 @@ import {idPattern} from '#lib'
 import {isDay} from '#thai'
 import {optionalText} from '#web/fields'
 import type {EngagementSlotTable} from '../../fieldwork/engagement/tables.ts'
-import {mostPersonDays, type Placing, schedulePath} from './slot.ts'
-import {lengthOf} from './working-time.ts'
+import {maxSlotPersonDays, type SlotPlacement, schedulePath} from './slot.ts'
+import {countSpanDays} from './working-time.ts'
 
-export const undoPath = `${schedulePath}/undo`
+export const scheduleUndoPath = `${schedulePath}/undo`
 
 /** A slot lies within two fiscal years. */
 const maxSlotDays = 731
@@ -18,11 +18,11 @@ const placing = z.object({
   officialId: z.string().regex(idPattern),
   fromDay: day,
   toDay: day,
-  personDays: z.number().int().min(1).max(mostPersonDays),
+  personDays: z.number().int().min(1).max(maxSlotPersonDays),
 })
 const previous = placing
   .extend({reason: optionalText(20_000).nullable()})
-  .refine((slot) => slot.personDays <= lengthOf(slot) && lengthOf(slot) <= maxSlotDays)
+  .refine((slot) => slot.personDays <= countSpanDays(slot) && countSpanDays(slot) <= maxSlotDays)
 
 /** `saved` is null for a slot that the change removed by merging it, and `previous` is null for a slot that it added. */
 const undoSchema = z.object({
@@ -30,9 +30,9 @@ const undoSchema = z.object({
   changes: z.array(z.object({saved: placing.nullable(), previous: previous.nullable()})).max(maxChanges),
 })
 
-export type Undo = z.output<typeof undoSchema>
+export type SlotUndoData = z.output<typeof undoSchema>
 
-function parseUndo(text: unknown): Undo | undefined {
+function parseUndo(text: unknown): SlotUndoData | undefined {
   try {
     return undoSchema.parse(JSON.parse(String(text)))
   } catch {
@@ -41,27 +41,27 @@ function parseUndo(text: unknown): Undo | undefined {
 }
 
 /** Parses and validates the JSON text of a `SlotUndoData` value submitted by a form. */
-export const undoText = z
+export const slotUndoJsonSchema = z
   .string()
   .catch('')
   .refine((text) => parseUndo(text) !== undefined, 'form.pageIncomplete')
-  .transform((text) => parseUndo(text) as Undo)
+  .transform((text) => parseUndo(text) as SlotUndoData)
 
-export const isSamePlacing = (a: Placing, b: Placing): boolean =>
+export const isSameSlotPlacement = (a: SlotPlacement, b: SlotPlacement): boolean =>
   a.officialId === b.officialId && a.fromDay === b.fromDay && a.toDay === b.toDay && a.personDays === b.personDays
 
-const placingOf = ({officialId, fromDay, toDay, personDays}: Placing) => ({officialId, fromDay, toDay, personDays})
+const toPlacement = ({officialId, fromDay, toDay, personDays}: SlotPlacement) => ({officialId, fromDay, toDay, personDays})
 
 /**
  * Builds undo data by comparing an engagement's slots before and after a change, which may have moved a whole team or
  * merged slots.
  */
-export function undoOf(engagementId: string, before: EngagementSlotTable[], after: EngagementSlotTable[]): Undo {
+export function buildSlotUndoData(engagementId: string, before: EngagementSlotTable[], after: EngagementSlotTable[]): SlotUndoData {
   const changes = [...new Set([...before, ...after].map(({id}) => id))].flatMap((id) => {
     const old = before.find((row) => row.id === id)
     const saved = after.find((row) => row.id === id)
-    if (old && saved && isSamePlacing(old, saved)) return []
-    return {saved: saved ? placingOf(saved) : null, previous: old ? {...placingOf(old), reason: old.reason} : null}
+    if (old && saved && isSameSlotPlacement(old, saved)) return []
+    return {saved: saved ? toPlacement(saved) : null, previous: old ? {...toPlacement(old), reason: old.reason} : null}
   })
   return {engagementId, changes}
 }

@@ -1,14 +1,14 @@
-import {can, type Reasoned, type Tx} from '#core'
+import {can, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, forbidden, invalid, type Problem} from '#lib'
-import {engagementOfTeam} from '../../fieldwork/engagement/engagement.actions.ts'
+import {lockEngagementForTeam} from '../../fieldwork/engagement/engagement.actions.ts'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
-import {isMember} from '../../fieldwork/team/team.store.ts'
-import {unlinkedAccount} from '../../set-up.ts'
-import {minutesOn, workHours} from './work.store.ts'
+import {isTeamMember} from '../../fieldwork/team/team.store.ts'
+import {unlinkedAccountRefusal} from '../../set-up.ts'
+import {sumMinutesWorkedOn, workHours} from './work.store.ts'
 import type {HoursInput} from './work-hours.fields.ts'
-import {isRemovable} from './work-hours.ts'
+import {isHoursEntryRemovable} from './work-hours.ts'
 
-const leads = (tx: Tx, engagement: EngagementTable): boolean => can(tx.ability, 'lead', 'Engagement', engagement)
+const canLead = (tx: Tx, engagement: EngagementTable): boolean => can(tx.ability, 'lead', 'Engagement', engagement)
 
 /**
  * Records hours worked on an engagement. Auditors may record their own, and the chief audit executive anyone's.
@@ -16,34 +16,34 @@ const leads = (tx: Tx, engagement: EngagementTable): boolean => can(tx.ability, 
  * the team then, or the day would exceed 24 hours
  */
 export async function recordHours(tx: Tx, engagementId: string, input: HoursInput): Promise<string> {
-  const engagement = await engagementOfTeam(tx, engagementId)
+  const engagement = await lockEngagementForTeam(tx, engagementId)
   const own = tx.actor.officialId
   const officialId = input.officialId ?? own
-  if (officialId === null) throw unlinkedAccount('programme.problem.noOfficial')
-  if (officialId !== own && !leads(tx, engagement)) throw forbidden('programme.problem.othersHours')
-  const problems = await problemsOf(tx, engagement, officialId, input)
+  if (officialId === null) throw unlinkedAccountRefusal('programme.problem.noOfficial')
+  if (officialId !== own && !canLead(tx, engagement)) throw forbidden('programme.problem.othersHours')
+  const problems = await validateWorkHours(tx, engagement, officialId, input)
   if (problems.length > 0) throw invalid(problems)
   const {workedOn: day, hours: minutes, what} = input
   const row = {engagementId, unitId: engagement.unitId, officialId, workedOn: day, minutes, what}
   return workHours.add(tx, row, 'recorded', {after: {hours: minutes / 60}})
 }
 
-async function problemsOf(
+async function validateWorkHours(
   tx: Tx,
   engagement: EngagementTable,
   officialId: string,
   {workedOn: day, hours}: HoursInput,
 ): Promise<Problem[]> {
   const problems: Problem[] = []
-  const wrong = (field: string, key: string) => problems.push({field, message: {key}})
-  if (day > tx.today) wrong('workedOn', 'audit.problem.notYet')
+  const addProblem = (field: string, key: string) => problems.push({field, message: {key}})
+  if (day > tx.today) addProblem('workedOn', 'audit.problem.notYet')
   // The chief audit executive may record their own hours without being on the team.
   else if (
-    !(officialId === tx.actor.officialId && leads(tx, engagement)) &&
-    !(await isMember(tx.db, engagement.id, officialId, day))
+    !(officialId === tx.actor.officialId && canLead(tx, engagement)) &&
+    !(await isTeamMember(tx.db, engagement.id, officialId, day))
   )
-    wrong('workedOn', 'programme.problem.notOnTeamThen')
-  if ((await minutesOn(tx.db, officialId, day)) + hours > 24 * 60) wrong('hours', 'programme.problem.overDay')
+    addProblem('workedOn', 'programme.problem.notOnTeamThen')
+  if ((await sumMinutesWorkedOn(tx.db, officialId, day)) + hours > 24 * 60) addProblem('hours', 'programme.problem.overDay')
   return problems
 }
 
@@ -52,12 +52,12 @@ async function problemsOf(
  * @throws Refusal forbidden: the hours are another person's; conflict: the entry is too old to delete
  */
 export const hoursWithdrawal = workHours.withdrawal({
-  parent: engagementOfTeam,
+  parent: lockEngagementForTeam,
   version: 'none',
-  async apply(tx, row, {reason}: Reasoned, {parent: engagement}) {
-    if (row.officialId !== tx.actor.officialId && !leads(tx, engagement))
+  async apply(tx, row, {reason}: ReasonOnlyInput, {parent: engagement}) {
+    if (row.officialId !== tx.actor.officialId && !canLead(tx, engagement))
       throw forbidden('programme.problem.othersHours')
-    if (!isRemovable(row.workedOn, tx.today)) throw conflict('programme.problem.hoursStand')
+    if (!isHoursEntryRemovable(row.workedOn, tx.today)) throw conflict('programme.problem.hoursStand')
     await workHours.remove(tx, row, 'removed', {before: {hours: row.minutes / 60}, reason})
   },
 })

@@ -1,34 +1,34 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, field, formGroup, type PersonalReader, pageHead, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, type PersonalReader, pageHead, type Routes, getPageReader, show} from '#web'
 import {
-  above,
-  assertWorks,
-  engagementOf,
-  type FileRead,
-  fileOf,
-  mayWork,
+  crumbsToEngagement,
+  assertCanWorkOnEngagement,
+  loadRequestedEngagement,
+  type EngagementWithFile,
+  loadEngagementWithFile,
+  canWorkOnEngagement,
 } from '../../fieldwork/programme/programme-reading.ts'
 import {hoursWithdrawal, recordHours} from './work-hours.actions.ts'
 import {hoursFields} from './work-hours.fields.ts'
-import {formatHours, formatWorkDays, hoursPath, isRemovable, workedBy} from './work-hours.ts'
+import {formatHours, formatWorkDays, hoursPath, isHoursEntryRemovable, totalWorkByAuditor} from './work-hours.ts'
 
-function hoursPage({engagement, file}: FileRead, reader: PersonalReader) {
+function hoursPage({engagement, file}: EngagementWithFile, reader: PersonalReader) {
   const {ability, actor, today, t} = reader
-  const works = mayWork(file, reader)
+  const works = canWorkOnEngagement(file, reader)
   const leads = can(ability, 'lead', 'Engagement', engagement)
   const base = hoursPath(engagement.id)
   const rows = [...file.small.hours].sort((a, b) => ((a.fromDay ?? '') < (b.fromDay ?? '') ? 1 : -1))
   const minutes = rows.reduce((sum, {amount}) => sum + Number(amount ?? 0), 0)
   return {
-    ...pageHead(t('programme.hours.title'), ...above(engagement, t)),
+    ...pageHead(t('programme.hours.title'), ...crumbsToEngagement(engagement, t)),
     lead: t('programme.hours.lead', {
       hours: formatHours(minutes),
       days: formatWorkDays(minutes),
       planned: engagement.personDays,
     }),
     add: works ? `${base}/new` : null,
-    people: workedBy(file.small).map(({name, minutes: own, plannedDays}) => ({
+    people: totalWorkByAuditor(file.small).map(({name, minutes: own, plannedDays}) => ({
       name,
       hours: formatHours(own),
       days: formatWorkDays(own),
@@ -41,7 +41,7 @@ function hoursPage({engagement, file}: FileRead, reader: PersonalReader) {
       hours: formatHours(Number(row.amount ?? 0)),
       what: row.words,
       removal:
-        works && (leads || row.who === actor.officialId) && isRemovable(row.fromDay ?? '', today)
+        works && (leads || row.who === actor.officialId) && isHoursEntryRemovable(row.fromDay ?? '', today)
           ? `${base}/${row.id}/removal`
           : null,
     })),
@@ -63,9 +63,9 @@ export function hoursRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'programme.hours',
     keyOf: (name) => `programme.hours.${name}`,
-    load: (ctx: Ctx) => engagementOf(ctx, deps),
+    load: (ctx: Ctx) => loadRequestedEngagement(ctx, deps),
     above: (engagement, t) => [
-      ...above(engagement, t),
+      ...crumbsToEngagement(engagement, t),
       {label: t('programme.hours.title'), href: hoursPath(engagement.id)},
     ],
   })
@@ -101,7 +101,7 @@ export function hoursRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
-  show(ctx, deps, 'audit/hours/index', hoursPage(await fileOf(ctx, deps), readerOf(ctx, deps)))
+  show(ctx, deps, 'audit/hours/index', hoursPage(await loadEngagementWithFile(ctx, deps), getPageReader(ctx, deps)))
 }
 
 /**
@@ -109,7 +109,7 @@ async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
  * action checks membership without loading the whole file.
  */
 async function recordsForTeam(ctx: Ctx, deps: Deps) {
-  const opened = await fileOf(ctx, deps)
-  assertWorks(opened, readerOf(ctx, deps))
+  const opened = await loadEngagementWithFile(ctx, deps)
+  assertCanWorkOnEngagement(opened, getPageReader(ctx, deps))
   return opened.file.small
 }

@@ -1,12 +1,12 @@
 // Hours worked on an engagement: who, when, how long and on what, and how they compare with the days planned.
 import {addDays, type Day} from '#thai'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
-import type {SmallRecord} from '../../fieldwork/engagement/engagement-file.store.ts'
+import type {EngagementDetailRow} from '../../fieldwork/engagement/engagement-file.store.ts'
 
 export const hoursPath = (engagementId: string): string => `${engagementPath(engagementId)}/hours`
 
 /** A working day of one person: seven hours, from 8.30 to 16.30 with an hour's break. */
-const minutesOfDay = 7 * 60
+const minutesPerWorkingDay = 7 * 60
 
 /** The number of days after the work date during which an entry of hours can be deleted. */
 const removableDays = 30
@@ -15,20 +15,20 @@ const removableDays = 30
 export const formatHours = (minutes: number): string => String(minutes / 60)
 
 /** Formats minutes as person-days with one decimal. */
-export const formatWorkDays = (minutes: number): string => String(Math.round((minutes / minutesOfDay) * 10) / 10)
+export const formatWorkDays = (minutes: number): string => String(Math.round((minutes / minutesPerWorkingDay) * 10) / 10)
 
-export const isRemovable = (workedOn: Day, today: Day): boolean => workedOn >= addDays(today, -removableDays)
+export const isHoursEntryRemovable = (workedOn: Day, today: Day): boolean => workedOn >= addDays(today, -removableDays)
 
-export type Worked = {officialId: string; name: string; minutes: number; plannedDays: number}
+export type AuditorWorkTotals = {officialId: string; name: string; minutes: number; plannedDays: number}
 
-type Small = {hours: SmallRecord[]; slot: SmallRecord[]; member: SmallRecord[]}
+type WorkRecords = {hours: EngagementDetailRow[]; slot: EngagementDetailRow[]; member: EngagementDetailRow[]}
 
 /**
  * Totals each person's minutes worked and person-days scheduled. Team members are listed even if both totals are zero.
  */
-export function workedBy({hours, slot, member}: Small): Worked[] {
-  const people = new Map<string, Worked>()
-  const totalOf = ({who, whoName}: SmallRecord): Worked => {
+export function totalWorkByAuditor({hours, slot, member}: WorkRecords): AuditorWorkTotals[] {
+  const people = new Map<string, AuditorWorkTotals>()
+  const totalOf = ({who, whoName}: EngagementDetailRow): AuditorWorkTotals => {
     const id = who ?? ''
     const found = people.get(id) ?? {officialId: id, name: whoName ?? '', minutes: 0, plannedDays: 0}
     people.set(id, found)

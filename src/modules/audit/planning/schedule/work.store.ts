@@ -4,9 +4,9 @@ import {type Ability, type Reader, visible, withEvents} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
-import {unopenedItems} from '../../fieldwork/engagement/engagement-list.store.ts'
-import {itemsInForce, type PlanItemRow} from '../plan/plan-item.store.ts'
-import {engagementsToPlace} from './schedule.store.ts'
+import {listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
+import {listApprovedPlanItems, type PlanItemRow} from '../plan/plan-item.store.ts'
+import {listSchedulableEngagements} from './schedule.store.ts'
 
 /**
  * Builds a query for the unit's open engagements up to `year`. Earlier years are included, because their engagements
@@ -20,7 +20,7 @@ const openEngagements = (db: Reader, ability: Ability, unitId: string, year: num
     .where('engagement.state', 'not in', ['closed', 'cancelled'])
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
 
-const plannedOf = (item: PlanItemRow | undefined) => ({
+const plannedValues = (item: PlanItemRow | undefined) => ({
   months: item ? readJson(item.months) : null,
   team: item ? readJson(item.auditors) : [],
   times: item?.times ?? 1,
@@ -28,16 +28,16 @@ const plannedOf = (item: PlanItemRow | undefined) => ({
   isOrdered: Boolean(item?.orderedBy),
 })
 
-export type WorkRow = Awaited<ReturnType<typeof worksOfYear>>[number]
+export type SchedulableWorkRow = Awaited<ReturnType<typeof listSchedulableWork>>[number]
 
 /**
  * Lists a year's open engagements and unopened plan items. `team` holds the current members and the auditors named in
  * the plan, except those who have left the team.
  */
-export async function worksOfYear(db: Reader, ability: Ability, unitId: string, year: number, today: Day) {
-  const items = await itemsInForce(db, unitId, year)
-  const unopened = new Set((await unopenedItems(db, unitId, year)).map(({lineageId}) => lineageId))
-  const toPlace = await engagementsToPlace(db, ability, unitId, year, today)
+export async function listSchedulableWork(db: Reader, ability: Ability, unitId: string, year: number, today: Day) {
+  const items = await listApprovedPlanItems(db, unitId, year)
+  const unopened = new Set((await listUnopenedPlanItems(db, unitId, year)).map(({lineageId}) => lineageId))
+  const toPlace = await listSchedulableEngagements(db, ability, unitId, year, today)
   const open = openEngagements(db, ability, unitId, year)
   const members = await open
     .innerJoin('engagementMember as member', 'member.engagementId', 'engagement.id')
@@ -52,7 +52,7 @@ export async function worksOfYear(db: Reader, ability: Ability, unitId: string, 
     .execute()
   return [
     ...engagements.map(withAgency).map(({planItemId, ...row}) => {
-      const planned = plannedOf(items.find(({lineageId}) => lineageId === (planItemId ?? row.id)))
+      const planned = plannedValues(items.find(({lineageId}) => lineageId === (planItemId ?? row.id)))
       const own = members.filter(({engagementId}) => engagementId === row.id)
       const days = toPlace.find(({id}) => id === row.id)
       return {
@@ -71,7 +71,7 @@ export async function worksOfYear(db: Reader, ability: Ability, unitId: string, 
     ...items
       .filter(({lineageId}) => unopened.has(lineageId))
       .map((item) => ({
-        ...plannedOf(item),
+        ...plannedValues(item),
         id: item.lineageId,
         title: item.what,
         kind: item.kind,
@@ -97,7 +97,7 @@ export const workHours = withEvents('workHours', {
 })
 
 /** The minutes somebody worked on a day, on all engagements together. */
-export async function minutesOn(db: Reader, officialId: string, day: Day): Promise<number> {
+export async function sumMinutesWorkedOn(db: Reader, officialId: string, day: Day): Promise<number> {
   const {minutes} = await db
     .selectFrom('workHours')
     .select(({fn}) => fn.sum<number>('minutes').as('minutes'))

@@ -13,19 +13,19 @@ import {
 } from '#thai'
 
 /** A date range that includes both its first and last day. */
-export type Span = {fromDay: Day; toDay: Day}
+export type DateSpan = {fromDay: Day; toDay: Day}
 
-export const overlap = (one: Span, other: Span): Span | null => {
+export const intersectSpans = (one: DateSpan, other: DateSpan): DateSpan | null => {
   const fromDay = one.fromDay > other.fromDay ? one.fromDay : other.fromDay
   const toDay = one.toDay < other.toDay ? one.toDay : other.toDay
   return fromDay <= toDay ? {fromDay, toDay} : null
 }
 
-export const lengthOf = ({fromDay, toDay}: Span): number => daysBetween(fromDay, toDay) + 1
+export const countSpanDays = ({fromDay, toDay}: DateSpan): number => daysBetween(fromDay, toDay) + 1
 
 /** Returns the smallest date range that contains all the given ranges, or null if there are none. */
-export const hullOf = (spans: readonly Span[]): Span | null =>
-  spans.reduce<Span | null>(
+export const enclosingSpan = (spans: readonly DateSpan[]): DateSpan | null =>
+  spans.reduce<DateSpan | null>(
     (hull, {fromDay, toDay}) => ({
       fromDay: hull && hull.fromDay < fromDay ? hull.fromDay : fromDay,
       toDay: hull && hull.toDay > toDay ? hull.toDay : toDay,
@@ -33,19 +33,19 @@ export const hullOf = (spans: readonly Span[]): Span | null =>
     null,
   )
 
-export const spanOfYear = (year: number): Span => ({fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)})
+export const fiscalYearSpan = (year: number): DateSpan => ({fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)})
 
 /** Caches each month's working days, because a schedule proposal looks them up thousands of times. */
 const workingMonths = new WeakMap<Calendar, Map<string, {days: Day[]; next: Day}>>()
 
 /** Lists the working days of the month that contains `day`. In a year without a holiday table, every weekday counts. */
 function workingMonth(day: Day, calendar: Calendar) {
-  const month = monthAround(day)
-  const days = Array.from({length: lengthOf(month)}, (_, at) => addDays(month.fromDay, at))
+  const month = monthContaining(day)
+  const days = Array.from({length: countSpanDays(month)}, (_, at) => addDays(month.fromDay, at))
   return {days: days.filter((each) => isWorkingDay(each, calendar) !== false), next: addDays(month.toDay, 1)}
 }
 
-export function workingDaysOf({fromDay, toDay}: Span, calendar: Calendar): Day[] {
+export function listSpanWorkingDays({fromDay, toDay}: DateSpan, calendar: Calendar): Day[] {
   const cache = workingMonths.getOrInsertComputed(calendar, () => new Map())
   const days: Day[] = []
   for (let first = fromDay; first <= toDay; ) {
@@ -56,46 +56,46 @@ export function workingDaysOf({fromDay, toDay}: Span, calendar: Calendar): Day[]
   return days
 }
 
-export const workingDaysIn = (span: Span, calendar: Calendar): number => workingDaysOf(span, calendar).length
+export const countSpanWorkingDays = (span: DateSpan, calendar: Calendar): number => listSpanWorkingDays(span, calendar).length
 
 /** The working days in any of these periods, each counted once. */
-export function workingDaysInAny(spans: readonly Span[], calendar: Calendar): number {
+export function countDistinctWorkingDays(spans: readonly DateSpan[], calendar: Calendar): number {
   const sorted = [...spans].sort((a, b) => (a.fromDay < b.fromDay ? -1 : 1))
   let days = 0
   let next: Day = ''
   for (const {fromDay, toDay} of sorted) {
     const from = fromDay > next ? fromDay : next
     if (from > toDay) continue
-    days += workingDaysIn({fromDay: from, toDay}, calendar)
+    days += countSpanWorkingDays({fromDay: from, toDay}, calendar)
     next = addDays(toDay, 1)
   }
   return days
 }
 
 /** A calendar month with its date range. `key` is `YYYY-MM`, and `month` is 1 to 12. */
-export type Month = Span & {key: string; month: number; quarter: 1 | 2 | 3 | 4}
+export type MonthSpan = DateSpan & {key: string; month: number; quarter: 1 | 2 | 3 | 4}
 
 /** The calendar month of a day. */
-export function monthAround(day: Day): Month {
+export function monthContaining(day: Day): MonthSpan {
   const fromDay = `${day.slice(0, 7)}-01`
   const toDay = addDays(addMonths(fromDay, 1), -1)
   return {key: day.slice(0, 7), month: monthOf(day), quarter: fiscalQuarterOf(day), fromDay, toDay}
 }
 
 /** The months of a period, in order. */
-export function monthsIn({fromDay, toDay}: Span): Month[] {
-  const months: Month[] = []
-  for (let day = `${fromDay.slice(0, 7)}-01`; day <= toDay; day = addMonths(day, 1)) months.push(monthAround(day))
+export function listMonthsInSpan({fromDay, toDay}: DateSpan): MonthSpan[] {
+  const months: MonthSpan[] = []
+  for (let day = `${fromDay.slice(0, 7)}-01`; day <= toDay; day = addMonths(day, 1)) months.push(monthContaining(day))
   return months
 }
 
 /** The twelve months of a fiscal year, from October. */
-export const monthsOfYear = (year: number): Month[] => monthsIn(spanOfYear(year))
+export const listFiscalYearMonths = (year: number): MonthSpan[] => listMonthsInSpan(fiscalYearSpan(year))
 
 /**
  * Splits a number into whole parts by weight. The parts add up to it; those with the largest remainders are rounded up.
  */
-export function spread(total: number, weights: readonly number[]): number[] {
+export function apportionByWeight(total: number, weights: readonly number[]): number[] {
   const sum = weights.reduce((all, each) => all + each, 0)
   if (sum === 0) return weights.map((_, at) => (at === 0 ? total : 0))
   const parts = weights.map((weight) => Math.floor((total * weight) / sum))
@@ -109,11 +109,11 @@ export function spread(total: number, weights: readonly number[]): number[] {
 /**
  * Spreads person-days over the months (`YYYY-MM`) of a period by working days or, if there are none, by calendar days.
  */
-export function personDaysByMonth(slot: Span & {personDays: number}, calendar: Calendar): Map<string, number> {
-  const months = monthsIn(slot)
-  const parts = months.flatMap((month) => overlap(month, slot) ?? [])
-  const working = parts.map((part) => workingDaysIn(part, calendar))
-  const weights = working.some((days) => days > 0) ? working : parts.map(lengthOf)
-  const shares = spread(slot.personDays, weights)
+export function personDaysByMonth(slot: DateSpan & {personDays: number}, calendar: Calendar): Map<string, number> {
+  const months = listMonthsInSpan(slot)
+  const parts = months.flatMap((month) => intersectSpans(month, slot) ?? [])
+  const working = parts.map((part) => countSpanWorkingDays(part, calendar))
+  const weights = working.some((days) => days > 0) ? working : parts.map(countSpanDays)
+  const shares = apportionByWeight(slot.personDays, weights)
   return new Map(months.map(({key}, at) => [key, shares[at] ?? 0]))
 }

@@ -2,25 +2,25 @@
 // its own statement, which scans one index in list order and reads only the displayed columns.
 import {
   type Ability,
-  askTexts,
-  byIndex,
+  runConcatenatedQuery,
+  forceIndexHint,
   cached,
-  cachedTextsQuery,
-  isServer,
+  cachedConcatenatedQuery,
+  isDatabaseServer,
   likePattern,
   type Reader,
   rawQuery,
-  reaches,
-  type Shown,
-  textsQuery,
+  canOnMatchingRows,
+  type ConcatenatedColumns,
+  buildConcatenatedQuery,
 } from '#core'
-import {writingsOf} from '#thai'
+import {listSpellingVariants} from '#thai'
 import type {AuditableTable} from '../../tables.ts'
-import type {UniverseFilter, UniversePlace} from './auditable.ts'
+import type {UniverseFilter, UniverseCursor} from './auditable.ts'
 
-export const pageSize = 50
+export const universePageSize = 50
 /** Rows are counted up to this number. Beyond it, the page says 'more than'. */
-export const mostCounted = 10_000
+export const maxCountedAuditables = 10_000
 
 /** The SQL conditions that select one unit's auditable areas. */
 export type AuditableListQuery = {unitId: string; conditions: Condition[]}
@@ -29,7 +29,7 @@ type Condition = readonly [text: string, ...values: (string | number)[]]
 /**
  * Converts a list filter to SQL conditions. `highFrom` and `mediumFrom` are the year's risk thresholds, in hundredths.
  */
-export function filtered(
+export function buildAuditableListQuery(
   filter: UniverseFilter,
   unitId: string,
   bounds: {highFrom: number; mediumFrom: number},
@@ -42,17 +42,17 @@ export function filtered(
   if (agency) conditions.push(['agency_id = ?', agency])
   if (kind) conditions.push(['kind = ?', kind])
   if (source) conditions.push(['budget_source = ?', source])
-  if (level) conditions.push(levelled(level, bounds))
-  if (text) conditions.push(namedWith(writingsOf(text)))
+  if (level) conditions.push(riskLevelCondition(level, bounds))
+  if (text) conditions.push(nameCondition(listSpellingVariants(text)))
   return {unitId, conditions}
 }
 
-const namedWith = (parts: string[]): Condition => [
+const nameCondition = (parts: string[]): Condition => [
   `(${parts.map(() => "name like ? escape '!'").join(' or ')})`,
   ...parts.map(likePattern),
 ]
 
-function levelled(
+function riskLevelCondition(
   level: NonNullable<UniverseFilter['level']>,
   {highFrom, mediumFrom}: {highFrom: number; mediumFrom: number},
 ): Condition {
@@ -61,7 +61,7 @@ function levelled(
   return level === 'low' ? ['risk < ?', mediumFrom] : ['risk is null']
 }
 
-const base = {
+const baseColumns = {
   id: 'id',
   name: 'name',
   agencyId: 'agency_id',
@@ -69,8 +69,8 @@ const base = {
   withinRemit: 'within_remit',
   risk: 'risk',
 } as const
-const shown = {
-  ...base,
+const listColumns = {
+  ...baseColumns,
   sortKey: 'sort_key',
   budgetSource: 'budget_source',
   budget: 'budget',
@@ -78,81 +78,81 @@ const shown = {
   lastAuditedOn: 'last_audited_on',
   openFindings: 'open_findings',
 } as const
-const all = {
-  ...shown,
+const exportColumns = {
+  ...listColumns,
   disbursed: 'disbursed',
   contract: 'contract',
   detail: 'detail',
 } as const
-const risks = {...base, lastRisk: 'last_risk', assessors: 'assessors'} as const
+const rankingColumns = {...baseColumns, lastRisk: 'last_risk', assessors: 'assessors'} as const
 
 type RowOf<C> = Pick<AuditableTable, keyof C & keyof AuditableTable>
 
-export type ListedAuditable = RowOf<typeof shown>
-export type ExportedAuditable = RowOf<typeof all>
-export type RankedAuditable = RowOf<typeof risks>
+export type ListedAuditable = RowOf<typeof listColumns>
+export type ExportedAuditable = RowOf<typeof exportColumns>
+export type RankedAuditable = RowOf<typeof rankingColumns>
 
 /** The columns, index and order with which one list reads the auditable areas. */
-type Walk<R> = Shown<R> & {name: string; index: string; direction: '' | ' desc'}
+type IndexScan<R> = ConcatenatedColumns<R> & {name: string; index: string; direction: '' | ' desc'}
 
 const inOrder = {index: 'auditable_in_order', order: ['sortKey', 'id'], direction: ''} as const
-const listed: Walk<ListedAuditable> = {
+const listScan: IndexScan<ListedAuditable> = {
   ...inOrder,
   name: 'auditables listed',
-  columns: shown,
+  columns: listColumns,
   numbers: ['withinRemit', 'risk', 'budget', 'openFindings'],
 }
-const exported: Walk<ExportedAuditable> = {
+const exportScan: IndexScan<ExportedAuditable> = {
   ...inOrder,
   name: 'auditables exported',
-  columns: all,
+  columns: exportColumns,
   numbers: ['withinRemit', 'risk', 'budget', 'disbursed', 'openFindings'],
 }
-const ranked: Walk<RankedAuditable> = {
+const rankingScan: IndexScan<RankedAuditable> = {
   name: 'auditables ranked',
   index: 'auditable_by_risk',
   order: ['risk', 'id'],
   direction: ' desc',
-  columns: risks,
+  columns: rankingColumns,
   numbers: ['withinRemit', 'risk', 'lastRisk', 'assessors'],
 }
 
-const walk = async <R>(
+const readPermittedRows = async <R>(
   db: Reader,
   ability: Ability,
-  way: Walk<R>,
+  scan: IndexScan<R>,
   {unitId, conditions}: AuditableListQuery,
   limit: number,
-): Promise<R[]> => (reaches(ability, 'read', 'Auditable', {unitId}) ? readRows(db, way, conditions, limit) : [])
+): Promise<R[]> => (canOnMatchingRows(ability, 'read', 'Auditable', {unitId}) ? readRows(db, scan, conditions, limit) : [])
 
 function readRows<R>(
   db: Reader,
-  {name, index, direction, ...shows}: Walk<R>,
+  {name, index, direction, ...shows}: IndexScan<R>,
   conditions: Condition[],
   limit: number,
 ): Promise<R[]> {
   const where = whereOf(conditions)
-  const query = cachedTextsQuery(`${name}|${isServer(db)}|${limit}|${where}`, () => {
-    const along = `auditable${byIndex(db, index)} where ${where}`
+  const query = cachedConcatenatedQuery(`${name}|${isDatabaseServer(db)}|${limit}|${where}`, () => {
+    const along = `auditable${forceIndexHint(db, index)} where ${where}`
     const order = shows.order.map((column) => `${column}${direction}`).join(', ')
-    return textsQuery(db, shows, (selected) => `select ${selected} from ${along} order by ${order} limit ${limit}`)
+    return buildConcatenatedQuery(db, shows, (selected) => `select ${selected} from ${along} order by ${order} limit ${limit}`)
   })
-  return askTexts(db, query, valuesOf(conditions))
+  return runConcatenatedQuery(db, query, valuesOf(conditions))
 }
 
 const whereOf = (conditions: Condition[]) => conditions.map(([text]) => text).join(' and ')
 const valuesOf = (conditions: Condition[]) => conditions.flatMap(([, ...values]) => values)
 
-type Stretch<P> = {from: P | null; limit: number}
+type PageRequest<P> = {from: P | null; limit: number}
 
-const after = ({unitId, conditions}: AuditableListQuery, from: UniversePlace | null): AuditableListQuery => {
+const withCursor = ({unitId, conditions}: AuditableListQuery, from: UniverseCursor | null): AuditableListQuery => {
   if (!from) return {unitId, conditions}
   const beyond = ['sort_key >= ? and (sort_key > ? or id > ?)', from.sortKey, from.sortKey, from.id] as const
   return {unitId, conditions: [...conditions, beyond]}
 }
 
-const firstPage = cached((db, conditions: Condition[], limit: number) => readRows(db, listed, conditions, limit))
-const counted = cached(rawQuery<{count: number}>)
+const firstPage = cached((db, conditions: Condition[], limit: number) => readRows(db, listScan, conditions, limit))
+const cachedCount = cached(rawQuery<{count: number}>)
 
 /**
  * Lists a page of auditable areas, ordered by agency and name. The first page is cached, because it is opened most
@@ -161,41 +161,41 @@ const counted = cached(rawQuery<{count: number}>)
 export async function listAuditables(
   db: Reader,
   ability: Ability,
-  asks: AuditableListQuery,
-  {from, limit}: Stretch<UniversePlace>,
+  listQuery: AuditableListQuery,
+  {from, limit}: PageRequest<UniverseCursor>,
 ): Promise<ListedAuditable[]> {
-  if (!reaches(ability, 'read', 'Auditable', {unitId: asks.unitId})) return []
-  return from ? readRows(db, listed, after(asks, from).conditions, limit) : firstPage(db, asks.conditions, limit)
+  if (!canOnMatchingRows(ability, 'read', 'Auditable', {unitId: listQuery.unitId})) return []
+  return from ? readRows(db, listScan, withCursor(listQuery, from).conditions, limit) : firstPage(db, listQuery.conditions, limit)
 }
 
 /** Lists a page of auditable areas with all the columns of the workbook export, ordered by agency and name. */
 export const auditablesToExport = (
   db: Reader,
   ability: Ability,
-  asks: AuditableListQuery,
-  {from, limit}: Stretch<UniversePlace>,
-): Promise<ExportedAuditable[]> => walk(db, ability, exported, after(asks, from), limit)
+  listQuery: AuditableListQuery,
+  {from, limit}: PageRequest<UniverseCursor>,
+): Promise<ExportedAuditable[]> => readPermittedRows(db, ability, exportScan, withCursor(listQuery, from), limit)
 
 /** Lists a page of scored auditable areas, highest risk first. */
 export function rankAuditables(
   db: Reader,
   ability: Ability,
   {unitId, conditions}: AuditableListQuery,
-  {from, limit}: Stretch<{risk: number; id: string}>,
+  {from, limit}: PageRequest<{risk: number; id: string}>,
 ): Promise<RankedAuditable[]> {
   const beyond: Condition[] = from ? [['risk <= ? and (risk < ? or id < ?)', from.risk, from.risk, from.id]] : []
-  return walk(db, ability, ranked, {unitId, conditions: [...conditions, ['risk is not null'], ...beyond]}, limit)
+  return readPermittedRows(db, ability, rankingScan, {unitId, conditions: [...conditions, ['risk is not null'], ...beyond]}, limit)
 }
 
 /** Counts the matching auditable areas, stopping at `maxCount`. */
 export async function countAuditables(
   db: Reader,
   ability: Ability,
-  asks: AuditableListQuery,
-  most: number,
+  listQuery: AuditableListQuery,
+  maxCount: number,
 ): Promise<number> {
-  if (!reaches(ability, 'read', 'Auditable', {unitId: asks.unitId})) return 0
-  const text = `select count(*) as count from (select id from auditable where ${whereOf(asks.conditions)} limit ${most}) as found`
-  const [found] = await counted(db, text, valuesOf(asks.conditions))
+  if (!canOnMatchingRows(ability, 'read', 'Auditable', {unitId: listQuery.unitId})) return 0
+  const text = `select count(*) as count from (select id from auditable where ${whereOf(listQuery.conditions)} limit ${maxCount}) as found`
+  const [found] = await cachedCount(db, text, valuesOf(listQuery.conditions))
   return Number(found?.count ?? 0)
 }

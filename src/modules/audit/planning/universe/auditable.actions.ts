@@ -1,68 +1,68 @@
 import {can, type NewRow, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {sortKey} from '#thai'
-import {type Agency, agencies} from '../../agencies.ts'
-import {countYear} from '../../audit-year.store.ts'
-import {toUniverse} from '../../set-up.ts'
+import {type Agency, listAuditableAgencies} from '../../agencies.ts'
+import {recountAuditYear} from '../../audit-year.store.ts'
+import {universeRemedy} from '../../set-up.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
-import {basisOfYear} from '../plan/planning-basis.store.ts'
+import {loadPlanningBasis} from '../plan/planning-basis.store.ts'
 import type {PlanningBasis} from '../plan/planning-basis.ts'
-import {assessmentOf} from '../risk/risk-assessment.store.ts'
+import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
 import type {AuditableInput} from './auditable.fields.ts'
-import {auditables, auditablesOfYear, forgetOpinions, isPlanned} from './auditable.store.ts'
-import {officeDuties} from './office-duties.ts'
-import {auditsAt, isOnRecord, ties, tiesOf} from './track-record.store.ts'
-import {leftToCopy} from './universe-import.store.ts'
+import {auditables, listYearAuditables, deleteScoresAndOmissions, isAuditablePlanned} from './auditable.store.ts'
+import {listOfficeDutyGroups} from './office-duties.ts'
+import {listAuditsAtAreaAgency, isAuditableReferenced, auditAreaLinks, listAuditAreaLinks} from './track-record.store.ts'
+import {listUncopiedAuditables} from './universe-import.store.ts'
 
 /**
  * Checks that the user may edit the unit's audit universe for this year, and returns the year's planning criteria.
  * @throws Refusal not-found, forbidden; conflict: the year is frozen
  */
-export async function openYear(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
+export async function requireEditableUniverseYear(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('draft', 'Auditable', {unitId})
-  const assessment = await assessmentOf(tx.db, unitId, year)
+  const assessment = await findRiskAssessment(tx.db, unitId, year)
   if (assessment?.frozenAt) throw conflict('audit.problem.frozen')
-  return basisOfYear(tx.db, unitId, year)
+  return loadPlanningBasis(tx.db, unitId, year)
 }
 
 /** Builds the columns of an auditable area from form input, including the derived sort key and remit flag. */
-export function columnsOf(input: AuditableInput, agency: Agency, basis: PlanningBasis) {
+export function buildAuditableColumns(input: AuditableInput, agency: Agency, basis: PlanningBasis) {
   const {openFindings, ...rest} = input
   return {
     ...rest,
     openFindings: openFindings ?? 0,
     sortKey: sortKey(agency.name, input.name),
-    withinRemit: isWithin(input.budgetSource, basis) ? 1 : 0,
+    withinRemit: isWithinRemit(input.budgetSource, basis) ? 1 : 0,
   }
 }
 
 /** Whether a budget source is within the audit unit's remit. An unknown source counts as within it. */
-const isWithin = (source: string | null, {sources}: PlanningBasis): boolean =>
+const isWithinRemit = (source: string | null, {sources}: PlanningBasis): boolean =>
   source === null || sources.some((each) => each === source)
 
 /** Builds the row of a new auditable area, without a risk score. */
-export const newRow = (unitId: string, year: number, columns: ReturnType<typeof columnsOf>): NewRow<'auditable'> => ({
+export const buildNewAuditableRow = (unitId: string, year: number, columns: ReturnType<typeof buildAuditableColumns>): NewRow<'auditable'> => ({
   unitId,
   fiscalYear: year,
   ...columns,
   assessors: 0,
 })
 
-async function agencyOf(tx: Tx, id: string): Promise<Agency> {
-  const agency = (await agencies(tx.db)).find((each) => each.id === id)
+async function requireOpenAgency(tx: Tx, id: string): Promise<Agency> {
+  const agency = (await listAuditableAgencies(tx.db)).find((each) => each.id === id)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
   if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.problem.agencyClosed')
   return agency
 }
 
 export async function addAuditable(tx: Tx, unitId: string, year: number, input: AuditableInput): Promise<string> {
-  const basis = await openYear(tx, unitId, year)
-  const row = newRow(unitId, year, columnsOf(input, await agencyOf(tx, input.agencyId), basis))
+  const basis = await requireEditableUniverseYear(tx, unitId, year)
+  const row = buildNewAuditableRow(unitId, year, buildAuditableColumns(input, await requireOpenAgency(tx, input.agencyId), basis))
   const id = await auditables.add(tx, 'draft', row)
-  await countYear(tx.db, unitId, year)
+  await recountAuditYear(tx.db, unitId, year)
   return id
 }
 
@@ -70,22 +70,22 @@ export async function addAuditable(tx: Tx, unitId: string, year: number, input: 
  * Locks an auditable area, and checks that the user may edit it and that its year is not frozen.
  * @throws Refusal not-found, forbidden, conflict
  */
-async function auditableFor(tx: Tx, id: string, version: number | null): Promise<AuditableTable> {
+async function lockEditableAuditable(tx: Tx, id: string, version: number | null): Promise<AuditableTable> {
   const row = await auditables.lockForUpdate(tx, id, 'draft', version)
-  await openYear(tx, row.unitId, row.fiscalYear)
+  await requireEditableUniverseYear(tx, row.unitId, row.fiscalYear)
   return row
 }
 
 export async function changeAuditable(tx: Tx, id: string, {version, ...input}: AuditableInput & {version: number}) {
-  const row = await auditableFor(tx, id, version)
+  const row = await lockEditableAuditable(tx, id, version)
   const agency =
     input.agencyId === row.agencyId
-      ? (await agencies(tx.db)).find((each) => each.id === row.agencyId)
-      : await agencyOf(tx, input.agencyId)
+      ? (await listAuditableAgencies(tx.db)).find((each) => each.id === row.agencyId)
+      : await requireOpenAgency(tx, input.agencyId)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
-  const columns = columnsOf(input, agency, await basisOfYear(tx.db, row.unitId, row.fiscalYear))
+  const columns = buildAuditableColumns(input, agency, await loadPlanningBasis(tx.db, row.unitId, row.fiscalYear))
   await auditables.change(tx, row, columns)
-  await countYear(tx.db, row.unitId, row.fiscalYear)
+  await recountAuditYear(tx.db, row.unitId, row.fiscalYear)
 }
 
 /**
@@ -93,14 +93,14 @@ export async function changeAuditable(tx: Tx, id: string, {version, ...input}: A
  * @throws Refusal conflict: a plan, an engagement or a finding refers to the area
  */
 export const auditableWithdrawal = auditables.withdrawal({
-  lock: auditableFor,
+  lock: lockEditableAuditable,
   version: 'none',
   async apply(tx, row) {
-    if (await isPlanned(tx.db, row.id)) throw conflict('audit.problem.planned')
-    if (await isOnRecord(tx.db, row.id)) throw conflict('track.problem.onRecord')
-    await forgetOpinions(tx.db, row.id)
+    if (await isAuditablePlanned(tx.db, row.id)) throw conflict('audit.problem.planned')
+    if (await isAuditableReferenced(tx.db, row.id)) throw conflict('track.problem.onRecord')
+    await deleteScoresAndOmissions(tx.db, row.id)
     await auditables.remove(tx, row)
-    await countYear(tx.db, row.unitId, row.fiscalYear)
+    await recountAuditYear(tx.db, row.unitId, row.fiscalYear)
   },
 })
 
@@ -109,14 +109,14 @@ export const auditableWithdrawal = auditables.withdrawal({
  * unscored, and keep the old score for comparison.
  * @returns the number of areas copied
  */
-export async function copyFromLastYear(tx: Tx, unitId: string, year: number): Promise<number> {
-  const basis = await openYear(tx, unitId, year)
-  const before = await leftToCopy(tx.db, unitId, year)
-  if (before.length === 0) throw conflict('audit.problem.nothingToCopy', toUniverse(year))
+export async function copyUniverseFromLastYear(tx: Tx, unitId: string, year: number): Promise<number> {
+  const basis = await requireEditableUniverseYear(tx, unitId, year)
+  const before = await listUncopiedAuditables(tx.db, unitId, year)
+  if (before.length === 0) throw conflict('audit.problem.nothingToCopy', universeRemedy(year))
   const rows = before.map(({id: copiedFrom, ...row}) => ({
     ...row,
     fiscalYear: year,
-    withinRemit: isWithin(row.budgetSource, basis) ? 1 : 0,
+    withinRemit: isWithinRemit(row.budgetSource, basis) ? 1 : 0,
     copiedFrom,
     originId: row.originId ?? copiedFrom,
     carriedFromYear: null,
@@ -126,7 +126,7 @@ export async function copyFromLastYear(tx: Tx, unitId: string, year: number): Pr
     assessors: 0,
   }))
   await auditables.insertAll(tx, rows)
-  await countYear(tx.db, unitId, year)
+  await recountAuditYear(tx.db, unitId, year)
   tx.record({
     type: 'audit.universe.copied',
     subject: 'AuditUnit',
@@ -138,7 +138,7 @@ export async function copyFromLastYear(tx: Tx, unitId: string, year: number): Pr
 }
 
 /** The default fields of an auditable area created from an office duty. */
-const bare = {
+const officeDutyDefaults = {
   kind: 'duty',
   budgetSource: null,
   budget: null,
@@ -155,18 +155,18 @@ const bare = {
  * @throws Refusal not-found, forbidden; conflict: the year is frozen; invalid: no duty was selected
  */
 export async function addOfficeDuties(tx: Tx, unitId: string, year: number, keys: ReadonlySet<string>) {
-  const basis = await openYear(tx, unitId, year)
-  const groups = officeDuties(await agencies(tx.db), await auditablesOfYear(tx.db, unitId, year))
+  const basis = await requireEditableUniverseYear(tx, unitId, year)
+  const groups = listOfficeDutyGroups(await listAuditableAgencies(tx.db), await listYearAuditables(tx.db, unitId, year))
   const chosen = groups.flatMap(({agency, duties}) =>
     duties.filter(({key}) => keys.has(key)).map((duty) => ({agency, ...duty})),
   )
   if (chosen.length === 0) throw invalidField(groups[0]?.key ?? '', 'audit.problem.duty')
   const rows = chosen
     .filter(({there}) => !there)
-    .map(({agency, name}) => newRow(unitId, year, columnsOf({...bare, agencyId: agency.id, name}, agency, basis)))
+    .map(({agency, name}) => buildNewAuditableRow(unitId, year, buildAuditableColumns({...officeDutyDefaults, agencyId: agency.id, name}, agency, basis)))
   if (rows.length === 0) return 0
   await auditables.addAll(tx, rows)
-  await countYear(tx.db, unitId, year)
+  await recountAuditYear(tx.db, unitId, year)
   return rows.length
 }
 
@@ -175,16 +175,16 @@ export async function addOfficeDuties(tx: Tx, unitId: string, year: number, keys
  * links that the form showed, so a link added meanwhile is kept. Allowed in a frozen year, because no score changes.
  * @throws Refusal not-found, forbidden; invalid: an engagement belongs to another agency
  */
-export async function tieAudits(tx: Tx, id: string, {engagements, was}: {engagements: string[]; was: string[]}) {
-  const thing = await auditables.lockForUpdate(tx, id, 'draft', null)
-  const there = await tiesOf(tx.db, thing)
+export async function linkAuditsToArea(tx: Tx, id: string, {engagements, was}: {engagements: string[]; was: string[]}) {
+  const auditable = await auditables.lockForUpdate(tx, id, 'draft', null)
+  const there = await listAuditAreaLinks(tx.db, auditable)
   const fresh = [...new Set(engagements)].filter(
     (each) => !was.includes(each) && !there.some(({engagementId}) => engagementId === each),
   )
-  const offered = new Set((await auditsAt(tx.db, thing, [])).map((audit) => audit.id))
+  const offered = new Set((await listAuditsAtAreaAgency(tx.db, auditable, [])).map((audit) => audit.id))
   if (fresh.some((each) => !offered.has(each))) throw invalidField('engagements', 'form.choiceUnknown')
-  const gone = there.filter(({engagementId}) => was.includes(engagementId) && !engagements.includes(engagementId))
-  const event = {subjectId: id, unitId: thing.unitId}
-  for (const engagementId of fresh) await ties.add(tx, {auditableId: id, engagementId}, 'audit-tied', event)
-  for (const tie of gone) await ties.remove(tx, tie, 'audit-untied', event)
+  const removedLinks = there.filter(({engagementId}) => was.includes(engagementId) && !engagements.includes(engagementId))
+  const event = {subjectId: id, unitId: auditable.unitId}
+  for (const engagementId of fresh) await auditAreaLinks.add(tx, {auditableId: id, engagementId}, 'audit-tied', event)
+  for (const link of removedLinks) await auditAreaLinks.remove(tx, link, 'audit-untied', event)
 }

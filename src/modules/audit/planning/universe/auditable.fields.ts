@@ -1,23 +1,23 @@
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import {budgetSources} from '../plan/planning-basis.ts'
-import {type AuditableKind, auditableKinds, fiscalYear} from './auditable.ts'
-import {dutyNames} from './office-duties.ts'
+import {type AuditableKind, auditableKinds, plannableYearSchema} from './auditable.ts'
+import {officeDutyNames} from './office-duties.ts'
 
-export const yearField = {year: field.hidden(fiscalYear())}
+export const hiddenFiscalYearField = {year: field.hidden(plannableYearSchema())}
 
 /**
  * Builds the hidden year input. The page sets it, so that a form rejected for an invalid year is shown again with a
  * valid year.
  */
-export const hiddenYear = (year: number) => [{name: 'year', value: String(year)}]
+export const hiddenYearInput = (year: number) => [{name: 'year', value: String(year)}]
 
 const key = 'audit.auditable'
 
 export const auditableFields = {
   agencyId: field.reference({label: 'audit.agency'}),
   kind: field.select(auditableKinds, `${key}.kind`, {label: `${key}.kindLabel`}),
-  name: field.text(240, {label: `${key}.name`, help: `${key}.nameHelp`, suggestions: dutyNames}),
+  name: field.text(240, {label: `${key}.name`, help: `${key}.nameHelp`, suggestions: officeDutyNames}),
   budgetSource: field.select(budgetSources, 'audit.source', {
     label: 'audit.sourceLabel',
     help: `${key}.sourceHelp`,
@@ -33,11 +33,11 @@ export const auditableFields = {
 export type AuditableInput = Input<typeof auditableFields>
 
 /** For projects and funds, the source of the money must be given. */
-const withMoney: readonly AuditableKind[] = ['project', 'fund']
+const kindsRequiringBudgetSource: readonly AuditableKind[] = ['project', 'fund']
 
-export function checkMoney({kind, budgetSource, budget, disbursed}: Partial<AuditableInput>) {
+export function validateAuditableBudget({kind, budgetSource, budget, disbursed}: Partial<AuditableInput>) {
   const problems = []
-  if (kind && withMoney.includes(kind) && budgetSource === null)
+  if (kind && kindsRequiringBudgetSource.includes(kind) && budgetSource === null)
     problems.push(problemAt('budgetSource', 'audit.problem.sourceNeeded'))
   if (budget != null && disbursed != null && disbursed > budget)
     problems.push(problemAt('disbursed', 'audit.problem.overBudget'))

@@ -1,15 +1,15 @@
 import {can, canSome, type Translate} from '#core'
-import {cacheFor, readJson} from '#lib'
-import {type History, historyModel} from '#services/history'
+import {createObjectCache, readJson} from '#lib'
+import {type RecordTimeline, historyModel} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {confirmButton, fact, type PageReader, pageHead} from '#web'
 import type {AuditableTable, RiskOpinionTable} from '../../tables.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
-import {factorKeys, levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
+import {riskFactorKeys, classifyRiskScore, type PlanningBasis} from '../plan/planning-basis.ts'
 import {formatRisk} from '../risk/risk-assessment.ts'
 import type {AuditableRow} from './auditable.store.ts'
 import {auditablePath, universePath} from './auditable.ts'
-import {trackCards} from './track-record.page.ts'
+import {trackRecordCards} from './track-record.page.ts'
 import type {TrackRecord} from './track-record.ts'
 
 const levelTones = {high: 'danger', medium: 'attention', low: 'good'} as const
@@ -19,19 +19,19 @@ export function riskBadge(risk: number | null, basis: PlanningBasis, t: Translat
   const badges = cachedBadges(t, String(basis.highFrom), () => [])
   const known = badges[risk]
   if (known) return known
-  const level = levelOf(risk, basis)
+  const level = classifyRiskScore(risk, basis)
   const badge = {tone: levelTones[level], label: `${formatRisk(risk)} ${t(`audit.level.${level}`)}`}
   badges[risk] = badge
   return badge
 }
 
 /** Caches badges by risk score, because every list row has a badge and there are at most 500 scores. */
-const cachedBadges = cacheFor<Translate, ({tone: string; label: string} | undefined)[]>(10)
+const cachedBadges = createObjectCache<Translate, ({tone: string; label: string} | undefined)[]>(10)
 
 const baht = (satang: number | null, t: Translate) =>
   satang === null ? null : t('audit.baht', {amount: formatBaht(satang)})
 
-type OneRead = {
+type AuditablePageData = {
   row: AuditableRow
   track: TrackRecord
   /** The id of the year's plan, while it is a draft. */
@@ -44,11 +44,11 @@ type OneRead = {
   open: boolean
   /** Whether the risk assessment of the year was concluded. */
   concluded: boolean
-  history: History
+  history: RecordTimeline
 }
 
 /** Builds the page of one auditable area, with its budget, each auditor's risk scores and its history. */
-export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
+export function auditablePage(read: AuditablePageData, {ability, lang, t}: PageReader) {
   const {row, track, drafted, opinions, basis, past, plans, open, concluded, history} = read
   const path = auditablePath(row.id)
   const may = can(ability, 'draft', 'Auditable', row)
@@ -71,12 +71,12 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
       }),
     ],
     // Titles and links are hidden from external assessors, who may read only sampled engagements and their findings.
-    ...trackCards(track, t, canSome(ability, 'read', 'AuditUnit')),
+    ...trackRecordCards(track, t, canSome(ability, 'read', 'AuditUnit')),
     tie: may ? `${path}/audits` : null,
     putIn: may && drafted && row.withinRemit === 1 ? `${planPath(drafted)}/items/new?thing=${row.id}` : null,
     carried: row.carriedFromYear && {words: t('risk.carried', {year: row.carriedFromYear}), reason: row.carriedReason},
     detail: row.detail,
-    factors: factorKeys.map((key) => ({
+    factors: riskFactorKeys.map((key) => ({
       label: t(`audit.factor.${key}`),
       weight: `${basis.factors.find((factor) => factor.key === key)?.weight ?? 0} %`,
       scores: opinions.map(({accountName, scores}) => ({

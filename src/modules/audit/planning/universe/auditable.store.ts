@@ -1,9 +1,9 @@
 import {sql} from 'kysely'
 import {type Ability, entity, type Reader, visible, type Writer} from '#core'
-import {yearEndOf} from '#modules/personnel'
+import {fiscalYearEndSql} from '#modules/personnel'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import type {AuditableTable} from '../../tables.ts'
-import {auditablePath, lineageOf} from './auditable.ts'
+import {auditablePath, auditableLineageId} from './auditable.ts'
 
 /** The auditable areas. Code that adds, changes or removes an area must also update the counts of its year. */
 export const auditables = entity('auditable', {
@@ -29,16 +29,16 @@ export const auditables = entity('auditable', {
 
 export type AuditableRow = AuditableTable & {agencyName: string; agencyClosedOn: string | null}
 
-const things = (db: Reader) =>
+const selectAuditablesWithAgency = (db: Reader) =>
   db
     .selectFrom('auditable')
     .innerJoin('unit as agency', 'agency.id', 'auditable.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('auditable')
-    .select(agencyColumnsOn(yearEndOf('auditable.fiscalYear')))
+    .select(agencyColumnsOn(fiscalYearEndSql('auditable.fiscalYear')))
 
 export async function visibleAuditable(db: Reader, ability: Ability, id: string): Promise<AuditableRow | undefined> {
-  const row = await things(db)
+  const row = await selectAuditablesWithAgency(db)
     .where('auditable.id', '=', id)
     .where(visible(ability, 'read', 'Auditable', 'auditable'))
     .executeTakeFirst()
@@ -46,20 +46,20 @@ export async function visibleAuditable(db: Reader, ability: Ability, id: string)
 }
 
 /** Deletes the risk scores and plan omission reasons of an auditable area that is being removed. */
-export async function forgetOpinions(db: Writer, auditableId: string): Promise<void> {
+export async function deleteScoresAndOmissions(db: Writer, auditableId: string): Promise<void> {
   await db.deleteFrom('riskOpinion').where('auditableId', '=', auditableId).execute()
   await db.deleteFrom('planOmission').where('auditableId', '=', auditableId).execute()
 }
 
 /** Whether an annual or long-term plan refers to the auditable area. */
-export async function isPlanned(db: Reader, id: string): Promise<boolean> {
+export async function isAuditablePlanned(db: Reader, id: string): Promise<boolean> {
   const naming = (table: 'planItem' | 'longTermItem') =>
     db.selectFrom(table).select('id').where('auditableId', '=', id).executeTakeFirst()
   return Boolean((await naming('planItem')) ?? (await naming('longTermItem')))
 }
 
 /** Lists all auditable areas of a unit's fiscal year. */
-export const auditablesOfYear = (db: Reader, unitId: string, year: number): Promise<AuditableTable[]> =>
+export const listYearAuditables = (db: Reader, unitId: string, year: number): Promise<AuditableTable[]> =>
   db
     .selectFrom('auditable')
     .selectAll()
@@ -70,7 +70,7 @@ export const auditablesOfYear = (db: Reader, unitId: string, year: number): Prom
     .execute()
 
 /** Returns those of `ids` (at most a few hundred) that are auditable areas of the unit's fiscal year. */
-export async function idsOfYear(db: Reader, unitId: string, year: number, ids: string[]): Promise<Set<string>> {
+export async function filterYearAuditableIds(db: Reader, unitId: string, year: number, ids: string[]): Promise<Set<string>> {
   if (ids.length === 0) return new Set()
   const ofYear = db.selectFrom('auditable').select('id').where('unitId', '=', unitId).where('fiscalYear', '=', year)
   return new Set((await ofYear.where('id', 'in', ids).execute()).map(({id}) => id))
@@ -80,7 +80,7 @@ export async function idsOfYear(db: Reader, unitId: string, year: number, ids: s
  * Recalculates which auditable areas are within the unit's remit, from `fromYear` until the next year that has its own
  * planning criteria (`before`).
  */
-export async function remitAnew(
+export async function recalculateRemit(
   db: Writer,
   unitId: string,
   {fromYear, before}: {fromYear: number; before: number | null},
@@ -98,15 +98,15 @@ export async function remitAnew(
 }
 
 /** Lists the same auditable area in up to ten other fiscal years, latest first. */
-export const sameElsewhere = (db: Reader, row: AuditableTable): Promise<AuditableTable[]> =>
+export const listAuditableInOtherYears = (db: Reader, row: AuditableTable): Promise<AuditableTable[]> =>
   db
     .selectFrom('auditable')
     .selectAll()
     .where('unitId', '=', row.unitId)
     .where((where) =>
       where.or([
-        where('id', '=', lineageOf(row)),
-        where('originId', '=', lineageOf(row)),
+        where('id', '=', auditableLineageId(row)),
+        where('originId', '=', auditableLineageId(row)),
         where.and({agencyId: row.agencyId, kind: row.kind, name: row.name}),
       ]),
     )
@@ -116,8 +116,8 @@ export const sameElsewhere = (db: Reader, row: AuditableTable): Promise<Auditabl
     .execute()
 
 /** Lists all scored areas of a unit's fiscal year for printing, highest risk first. */
-export async function rankedOfYear(db: Reader, unitId: string, year: number): Promise<AuditableRow[]> {
-  const rows = await things(db)
+export async function listYearAuditablesByRisk(db: Reader, unitId: string, year: number): Promise<AuditableRow[]> {
+  const rows = await selectAuditablesWithAgency(db)
     .where('auditable.unitId', '=', unitId)
     .where('auditable.fiscalYear', '=', year)
     .where('auditable.risk', 'is not', null)

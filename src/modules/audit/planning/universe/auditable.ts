@@ -17,20 +17,20 @@ export const auditableKinds = [
 export type AuditableKind = (typeof auditableKinds)[number]
 
 export const universePath = '/audit/universe'
-export const universeOf = (year: number): string => `${universePath}?year=${year}`
+export const universeYearPath = (year: number): string => `${universePath}?year=${year}`
 export const auditablePath = (id: string): string => `${universePath}/${id}`
 
 /** Builds the schema for a fiscal year (Buddhist Era) that can be planned. */
-export const fiscalYear = () => wholeNumber(2550, 2650)
+export const plannableYearSchema = () => wholeNumber(2550, 2650)
 
-export const unspaced = (name: string): string => name.replace(/\s/g, '')
+export const removeWhitespace = (name: string): string => name.replace(/\s/g, '')
 
 /** Returns the ID that an auditable area shares with all its copies in later years. */
-export const lineageOf = ({id, originId}: {id: string; originId: string | null}): string => originId ?? id
+export const auditableLineageId = ({id, originId}: {id: string; originId: string | null}): string => originId ?? id
 
 /** Builds a key from an area's agency, type and name. Rows with equal keys count as the same auditable area. */
-export const sameness = ({agencyId, kind, name}: {agencyId: string; kind: string; name: string}): string =>
-  `${agencyId} ${kind} ${unspaced(name)}`
+export const auditableIdentityKey = ({agencyId, kind, name}: {agencyId: string; kind: string; name: string}): string =>
+  `${agencyId} ${kind} ${removeWhitespace(name)}`
 
 export const riskLevels = ['high', 'medium', 'low', 'none'] as const
 
@@ -46,23 +46,23 @@ export type UniverseFilter = {
 
 type Query = Record<string, string | string[] | undefined>
 
-const requestedYear = fiscalYear()
+const requestedYear = plannableYearSchema()
 const plainYear = /^25[5-9]\d$/
 
-const yearOf = (text: string, thisYear: number): number =>
+const parseYear = (text: string, thisYear: number): number =>
   plainYear.test(text) ? Number(text) : (requestedYear.safeParse(text).data ?? thisYear)
 
-const single = (value: string | string[] | undefined): string =>
+const firstQueryValue = (value: string | string[] | undefined): string =>
   ((Array.isArray(value) ? value[0] : value) ?? '').trim().slice(0, 255)
 
 /** Parses the list filter from the query string, ignoring invalid values. */
 export function readUniverseFilter(query: Query, thisYear: number): UniverseFilter {
-  const year = yearOf(single(query.year), thisYear)
-  const agency = single(query.agency)
-  const kind = auditableKinds.find((each) => each === single(query.kind))
-  const source = budgetSources.find((each) => each === single(query.source))
-  const level = riskLevels.find((each) => each === single(query.level))
-  const text = single(query.q)
+  const year = parseYear(firstQueryValue(query.year), thisYear)
+  const agency = firstQueryValue(query.agency)
+  const kind = auditableKinds.find((each) => each === firstQueryValue(query.kind))
+  const source = budgetSources.find((each) => each === firstQueryValue(query.source))
+  const level = riskLevels.find((each) => each === firstQueryValue(query.level))
+  const text = firstQueryValue(query.q)
   return {
     year,
     ...(text ? {text} : {}),
@@ -73,19 +73,19 @@ export function readUniverseFilter(query: Query, thisYear: number): UniverseFilt
   }
 }
 
-export const filterFields = (filter: UniverseFilter, without?: keyof UniverseFilter): [string, string][] =>
+export const universeFilterParams = (filter: UniverseFilter, without?: keyof UniverseFilter): [string, string][] =>
   (['year', 'text', 'agency', 'kind', 'source', 'level'] as const).flatMap((key): [string, string][] => {
     const value = filter[key]
     return value === undefined || key === without ? [] : [[key === 'text' ? 'q' : key, String(value)]]
   })
 
 /** A paging cursor in the list of auditable areas. */
-export type UniversePlace = {sortKey: string; id: string}
+export type UniverseCursor = {sortKey: string; id: string}
 
-export const cursorOf = ({sortKey, id}: UniversePlace): string => Buffer.from(`${id}${sortKey}`).toString('base64url')
+export const encodeUniverseCursor = ({sortKey, id}: UniverseCursor): string => Buffer.from(`${id}${sortKey}`).toString('base64url')
 
-export function readUniversePlace(query: Query): UniversePlace | null {
-  const text = Buffer.from(single(query.after), 'base64url').toString('latin1')
+export function parseUniverseCursor(query: Query): UniverseCursor | null {
+  const text = Buffer.from(firstQueryValue(query.after), 'base64url').toString('latin1')
   const [, id, sortKey] = /^([0-9A-HJKMNP-TV-Z]{26})([\x20-\x7e]{1,255})$/.exec(text) ?? []
   return id && sortKey ? {id, sortKey} : null
 }

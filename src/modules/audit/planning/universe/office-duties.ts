@@ -1,13 +1,13 @@
 // The duties of each group in a Provincial Office, in the office's own wording. They are offered as auditable areas for
 // the audit universe.
 import type {Agency} from '../../agencies.ts'
-import {sameness} from './auditable.ts'
+import {auditableIdentityKey} from './auditable.ts'
 import table from './office-duties.json' with {type: 'json'}
 
 /** All duties, as suggestions for a text field. */
-export const dutyNames: readonly string[] = table.groups.flatMap(({duties}) => duties)
+export const officeDutyNames: readonly string[] = table.groups.flatMap(({duties}) => duties)
 
-export const dutyGroupKeys: readonly string[] = table.groups.map(({key}) => key)
+export const officeDutyGroupKeys: readonly string[] = table.groups.map(({key}) => key)
 
 type OfficeDuty = {
   /** The duty's form value, made of its group's key and its position in the group. */
@@ -17,20 +17,20 @@ type OfficeDuty = {
   there: boolean
 }
 
-export type DutyGroup = {key: string; agency: Agency; duties: OfficeDuty[]}
+export type OfficeDutyGroup = {key: string; agency: Agency; duties: OfficeDuty[]}
 
-type Known = {agencyId: string; kind: string; name: string}
+type ExistingArea = {agencyId: string; kind: string; name: string}
 
 /**
  * Lists the office's duties by group, each group with the responsible unit. The office itself is responsible if it has
  * no such group. Returns an empty list if there is no Provincial Office. `known` holds the areas already in the year's
  * audit universe.
  */
-export function officeDuties(agencies: readonly Agency[], known: readonly Known[]): DutyGroup[] {
+export function listOfficeDutyGroups(agencies: readonly Agency[], known: readonly ExistingArea[]): OfficeDutyGroup[] {
   const units = agencies.filter(({ofProvincialOffice, closedOn}) => ofProvincialOffice && closedOn === null)
   const office = units.find(({officeId, id}) => officeId === id)
   if (!office) return []
-  const here = new Set(known.map(sameness))
+  const here = new Set(known.map(auditableIdentityKey))
   return table.groups.map(({key, unit, duties}) => {
     const agency = units.find(({plainName}) => plainName === unit) ?? office
     return {
@@ -39,7 +39,7 @@ export function officeDuties(agencies: readonly Agency[], known: readonly Known[
       duties: duties.map((name, at) => ({
         key: `${key}-${at + 1}`,
         name,
-        there: here.has(sameness({agencyId: agency.id, kind: 'duty', name})),
+        there: here.has(auditableIdentityKey({agencyId: agency.id, kind: 'duty', name})),
       })),
     }
   })

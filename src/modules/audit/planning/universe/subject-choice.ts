@@ -2,7 +2,7 @@
 
 import type {Problem} from '#lib'
 import {cleanLines} from '#thai'
-import type {State} from '#web'
+import type {RequestState} from '#web'
 import type {Agency} from '../../agencies.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {formatRisk} from '../risk/risk-assessment.ts'
@@ -15,16 +15,16 @@ const maxOffered = 300
  * Builds the select field for an auditable area, highest risk first. Areas in `selectedIds` are included even beyond
  * the limit.
  */
-export function subjectField(
-  things: readonly AuditableTable[],
-  wanted: readonly unknown[],
+export function auditableAreaWidget(
+  auditables: readonly AuditableTable[],
+  selectedIds: readonly unknown[],
   agencies: readonly Agency[],
 ) {
   const byId = new Map(agencies.map((agency) => [agency.id, agency]))
-  const offered = things
+  const offered = auditables
     .filter(({withinRemit}) => withinRemit === 1)
     .sort((a, b) => (b.risk ?? 0) - (a.risk ?? 0))
-    .filter(({id}, at) => at < maxOffered || wanted.includes(id))
+    .filter(({id}, at) => at < maxOffered || selectedIds.includes(id))
   return {
     name: 'auditableId',
     kind: 'select' as const,
@@ -43,17 +43,17 @@ export function subjectField(
 const isBlank = (typed: unknown) => typed === undefined || (typeof typed === 'string' && cleanLines(typed) === '')
 
 /** Returns the form body with an empty name or agency filled in from the chosen auditable area. */
-export const filledFrom = (thing: AuditableRow | undefined, body: State['body']): State['body'] => ({
+export const fillFormFromAuditable = (auditable: AuditableRow | undefined, body: RequestState['body']): RequestState['body'] => ({
   ...body,
-  ...(thing && isBlank(body.what) && {what: thing.name}),
-  ...(thing && isBlank(body.agencyId) && {agencyId: thing.agencyId}),
+  ...(auditable && isBlank(body.what) && {what: auditable.name}),
+  ...(auditable && isBlank(body.agencyId) && {agencyId: auditable.agencyId}),
 })
 
 /**
  * Validates that a plan item has the same agency as its auditable area. Any agency is accepted if the area's agency has
  * been closed.
  */
-export const agencyProblems = (thing: AuditableRow | undefined, agencyId: unknown): Problem[] =>
-  thing && thing.agencyClosedOn === null && thing.agencyId !== agencyId
-    ? [{field: 'agencyId', message: {key: 'audit.problem.otherAgency', values: {agency: thing.agencyName}}}]
+export const validateAuditableAgency = (auditable: AuditableRow | undefined, agencyId: unknown): Problem[] =>
+  auditable && auditable.agencyClosedOn === null && auditable.agencyId !== agencyId
+    ? [{field: 'agencyId', message: {key: 'audit.problem.otherAgency', values: {agency: auditable.agencyName}}}]
     : []

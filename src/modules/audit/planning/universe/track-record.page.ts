@@ -2,17 +2,17 @@ import type {Translate} from '#core'
 import {formatBaht} from '#thai'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import type {Audit, FoundByOthers, TrackRecord} from './track-record.ts'
+import type {TrackRecordAudit, ExternalFindingSummary, TrackRecord} from './track-record.ts'
 
-export const whenOf = ({fiscalYear, auditedOn}: Omit<Audit, 'open'>, t: Translate): string =>
+export const formatAuditTiming = ({fiscalYear, auditedOn}: Omit<TrackRecordAudit, 'open'>, t: Translate): string =>
   `${t('audit.year', {year: fiscalYear})} · ${auditedOn ? t('track.ended', {day: auditedOn}) : t('track.underWay')}`
 
 /**
  * Builds the lists of an area's audits and of other bodies' open findings. Titles and links are hidden unless
  * `isNamed`.
  */
-export function trackCards({audits, others, othersAtAgency}: TrackRecord, t: Translate, isNamed: boolean) {
-  const found = ({id, title, source, money}: FoundByOthers) => ({
+export function trackRecordCards({audits, others, othersAtAgency}: TrackRecord, t: Translate, isNamed: boolean) {
+  const found = ({id, title, source, money}: ExternalFindingSummary) => ({
     title: isNamed ? title : t('finding.record'),
     href: isNamed ? findingPath(id) : null,
     source: t(`followUp.source.${source}`),
@@ -25,7 +25,7 @@ export function trackCards({audits, others, othersAtAgency}: TrackRecord, t: Tra
       .map((audit) => ({
         title: isNamed ? audit.title : t('engagement.one'),
         href: isNamed ? engagementPath(audit.id) : null,
-        when: whenOf(audit, t),
+        when: formatAuditTiming(audit, t),
         open: audit.open,
       })),
     others: [...new Map([...others, ...othersAtAgency].map((each) => [each.id, each])).values()].map(found),

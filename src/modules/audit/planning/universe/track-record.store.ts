@@ -1,12 +1,12 @@
 // Loads the audit history of a unit's auditable areas. Anyone who may read the audit universe may read this data.
 import {awaitAll, cached, inBatches, type Reader, withEvents} from '#core'
-import {openStates} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {openFindingStates} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {AuditableTable} from '../../tables.ts'
-import {lineageOf} from './auditable.ts'
-import {type Known, type Sources, type TrackOf, trackRecords} from './track-record.ts'
+import {auditableLineageId} from './auditable.ts'
+import {type AuditableIdentity, type TrackRecordSources, type TrackRecordLookup, buildTrackRecordLookup} from './track-record.ts'
 
 /** Manual links between an auditable area and an engagement that audited it, where no plan item provides the link. */
-export const ties = withEvents('auditTie', {subject: 'Auditable', of: 'auditableId', event: 'audit.auditable', own: []})
+export const auditAreaLinks = withEvents('auditTie', {subject: 'Auditable', of: 'auditableId', event: 'audit.auditable', own: []})
 
 /**
  * Builds a query for the unit's engagements that count as audits, which excludes consulting and cancelled engagements.
@@ -23,7 +23,7 @@ const auditsOfUnit = (db: Reader, unitId: string) =>
  * Lists the audits that a plan item links to an auditable area, with one row for each approved or superseded edition,
  * latest last.
  */
-const planned = (db: Reader, unitId: string) =>
+const listPlannedAudits = (db: Reader, unitId: string) =>
   auditsOfUnit(db, unitId)
     .innerJoin('planItem', 'planItem.lineageId', 'engagement.planItemId')
     .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
@@ -33,7 +33,7 @@ const planned = (db: Reader, unitId: string) =>
     .orderBy('planEdition.number')
     .execute()
 
-const tied = (db: Reader, unitId: string) =>
+const listLinkedAudits = (db: Reader, unitId: string) =>
   auditsOfUnit(db, unitId)
     .innerJoin('auditTie', 'auditTie.engagementId', 'engagement.id')
     .innerJoin('auditable', 'auditable.id', 'auditTie.auditableId')
@@ -41,7 +41,7 @@ const tied = (db: Reader, unitId: string) =>
     .execute()
 
 const openFindings = (db: Reader, unitId: string) =>
-  db.selectFrom('finding').where('finding.unitId', '=', unitId).where('finding.state', 'in', openStates)
+  db.selectFrom('finding').where('finding.unitId', '=', unitId).where('finding.state', 'in', openFindingStates)
 
 const openByEngagement = (db: Reader, unitId: string) =>
   openFindings(db, unitId)
@@ -49,7 +49,7 @@ const openByEngagement = (db: Reader, unitId: string) =>
     .groupBy('engagementId')
     .execute()
 
-async function foundByOthers(db: Reader, unitId: string): Promise<Sources['others']> {
+async function listExternalFindings(db: Reader, unitId: string): Promise<TrackRecordSources['others']> {
   const rows = await openFindings(db, unitId)
     .leftJoin('auditable', 'auditable.id', 'finding.auditableId')
     .select(['finding.id', 'title', 'source', 'finding.agencyId', 'damage', 'wronglyPaid', 'toReturn'])
@@ -65,8 +65,8 @@ async function foundByOthers(db: Reader, unitId: string): Promise<Sources['other
   }))
 }
 
-async function kinOf(db: Reader, lineages: string[]): Promise<Known[]> {
-  const kin: Known[] = []
+async function listAreasInLineages(db: Reader, lineages: string[]): Promise<AuditableIdentity[]> {
+  const kin: AuditableIdentity[] = []
   await inBatches(lineages, async (some) => {
     const rows = await db
       .selectFrom('auditable')
@@ -78,12 +78,12 @@ async function kinOf(db: Reader, lineages: string[]): Promise<Known[]> {
   return kin
 }
 
-export const readTrackRecords = cached(async (db: Reader, unitId: string): Promise<TrackOf> => {
+export const readTrackRecords = cached(async (db: Reader, unitId: string): Promise<TrackRecordLookup> => {
   const {others, ...read} = await awaitAll({
-    planned: planned(db, unitId),
-    tied: tied(db, unitId),
+    planned: listPlannedAudits(db, unitId),
+    tied: listLinkedAudits(db, unitId),
     open: openByEngagement(db, unitId),
-    others: foundByOthers(db, unitId),
+    others: listExternalFindings(db, unitId),
   })
   const open = new Map(read.open.map(({engagementId, count}) => [engagementId, Number(count)]))
   const audits = [...new Map(read.planned.map((audit) => [audit.id, audit])).values(), ...read.tied].map((audit) => ({
@@ -91,29 +91,29 @@ export const readTrackRecords = cached(async (db: Reader, unitId: string): Promi
     open: open.get(audit.id) ?? 0,
   }))
   const lineages = new Set([...audits, ...others].flatMap(({line}) => line ?? []))
-  return trackRecords({audits, others, kin: await kinOf(db, [...lineages])})
+  return buildTrackRecordLookup({audits, others, kin: await listAreasInLineages(db, [...lineages])})
 })
 
 /** Lists the manual engagement links of an auditable area, from all its fiscal years. */
-export const tiesOf = (db: Reader, thing: AuditableTable) =>
+export const listAuditAreaLinks = (db: Reader, auditable: AuditableTable) =>
   db
     .selectFrom('auditTie')
     .innerJoin('auditable', 'auditable.id', 'auditTie.auditableId')
     .selectAll('auditTie')
     .where((where) =>
-      where.or([where('auditable.id', '=', lineageOf(thing)), where('originId', '=', lineageOf(thing))]),
+      where.or([where('auditable.id', '=', auditableLineageId(auditable)), where('originId', '=', auditableLineageId(auditable))]),
     )
     .execute()
 
 /** Lists the audits at an area's agency and the audits whose IDs are in `extraIds`, latest first. */
-export const auditsAt = (db: Reader, {unitId, agencyId}: AuditableTable, also: readonly string[]) =>
+export const listAuditsAtAreaAgency = (db: Reader, {unitId, agencyId}: AuditableTable, extraIds: readonly string[]) =>
   auditsOfUnit(db, unitId)
-    .where((where) => where.or([where('agencyId', '=', agencyId), ...also.map((id) => where('id', '=', id))]))
+    .where((where) => where.or([where('agencyId', '=', agencyId), ...extraIds.map((id) => where('id', '=', id))]))
     .orderBy('id', 'desc')
     .execute()
 
 /** Whether a manual engagement link or another body's finding refers to this row of an auditable area. */
-export async function isOnRecord(db: Reader, id: string): Promise<boolean> {
-  const tie = await db.selectFrom('auditTie').select('id').where('auditableId', '=', id).executeTakeFirst()
-  return Boolean(tie ?? (await db.selectFrom('finding').select('id').where('auditableId', '=', id).executeTakeFirst()))
+export async function isAuditableReferenced(db: Reader, id: string): Promise<boolean> {
+  const link = await db.selectFrom('auditTie').select('id').where('auditableId', '=', id).executeTakeFirst()
+  return Boolean(link ?? (await db.selectFrom('finding').select('id').where('auditableId', '=', id).executeTakeFirst()))
 }

@@ -4,28 +4,28 @@
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import type {AuditableTable} from '../../tables.ts'
-import {lineageOf, sameness} from './auditable.ts'
+import {auditableLineageId, auditableIdentityKey} from './auditable.ts'
 
-export type Known = Pick<AuditableTable, 'id' | 'originId' | 'agencyId' | 'kind' | 'name'>
-type Tracked = Known & Pick<AuditableTable, 'lastAuditedOn' | 'openFindings'>
+export type AuditableIdentity = Pick<AuditableTable, 'id' | 'originId' | 'agencyId' | 'kind' | 'name'>
+type TrackedArea = AuditableIdentity & Pick<AuditableTable, 'lastAuditedOn' | 'openFindings'>
 
 /**
  * An engagement in an area's audit history. `auditedOn` is the end of its fieldwork, and `open` the number of its open
  * findings.
  */
-export type Audit = {id: string; title: string; fiscalYear: number; auditedOn: Day | null; open: number}
+export type TrackRecordAudit = {id: string; title: string; fiscalYear: number; auditedOn: Day | null; open: number}
 
 /** An open finding of another body. `money` is in satang. */
-export type FoundByOthers = {id: string; title: string; source: string; agencyId: string; money: number}
+export type ExternalFindingSummary = {id: string; title: string; source: string; agencyId: string; money: number}
 
 /**
  * The data from which audit histories are built. `line` is the lineage ID of the area that an audit or finding
  * concerns, and `kin` holds those areas' rows from all years.
  */
-export type Sources = {
-  audits: (Audit & {line: string})[]
-  others: (FoundByOthers & {line: string | null})[]
-  kin: Known[]
+export type TrackRecordSources = {
+  audits: (TrackRecordAudit & {line: string})[]
+  others: (ExternalFindingSummary & {line: string | null})[]
+  kin: AuditableIdentity[]
 }
 
 export type TrackRecord = {
@@ -33,50 +33,50 @@ export type TrackRecord = {
   /** The number of open findings: those entered for earlier years, plus those followed up in Mukda (`followed`). */
   openFindings: number
   followed: number
-  audits: Audit[]
+  audits: TrackRecordAudit[]
   /** Other bodies' open findings about this area. `othersAtAgency` holds all their open findings about its agency. */
-  others: FoundByOthers[]
-  othersAtAgency: FoundByOthers[]
+  others: ExternalFindingSummary[]
+  othersAtAgency: ExternalFindingSummary[]
 }
 
-export type TrackOf = (thing: Tracked) => TrackRecord
+export type TrackRecordLookup = (auditable: TrackedArea) => TrackRecord
 
-export function trackRecords({audits, others, kin}: Sources): TrackOf {
-  const named = Map.groupBy(kin, sameness)
+export function buildTrackRecordLookup({audits, others, kin}: TrackRecordSources): TrackRecordLookup {
+  const named = Map.groupBy(kin, auditableIdentityKey)
   const auditsOf = Map.groupBy(audits, ({line}) => line)
   const othersOf = Map.groupBy(others, ({line}) => line)
   const atAgency = Map.groupBy(others, ({agencyId}) => agencyId)
   const agencies = new Set(kin.map(({agencyId}) => agencyId))
-  return (thing) => {
-    const alike = agencies.has(thing.agencyId) ? (named.get(sameness(thing)) ?? []) : []
-    const lineages = [...new Set([thing, ...alike].map(lineageOf))]
+  return (auditable) => {
+    const alike = agencies.has(auditable.agencyId) ? (named.get(auditableIdentityKey(auditable)) ?? []) : []
+    const lineages = [...new Set([auditable, ...alike].map(auditableLineageId))]
     const own = [
       ...new Map(lineages.flatMap((lineage) => auditsOf.get(lineage) ?? []).map((it) => [it.id, it])).values(),
     ]
     const followed = own.reduce((sum, {open}) => sum + open, 0)
     return {
-      lastAuditedOn: own.reduce((last, {auditedOn}) => laterOf(last, auditedOn), thing.lastAuditedOn),
-      openFindings: thing.openFindings + followed,
+      lastAuditedOn: own.reduce((last, {auditedOn}) => laterOf(last, auditedOn), auditable.lastAuditedOn),
+      openFindings: auditable.openFindings + followed,
       followed,
       audits: own,
       others: lineages.flatMap((lineage) => othersOf.get(lineage) ?? []),
-      othersAtAgency: atAgency.get(thing.agencyId) ?? [],
+      othersAtAgency: atAgency.get(auditable.agencyId) ?? [],
     }
   }
 }
 
 const laterOf = (one: Day | null, other: Day | null) => (one === null || (other !== null && other > one) ? other : one)
 
-export const moneyOf = (found: readonly FoundByOthers[]): number => found.reduce((sum, {money}) => sum + money, 0)
+export const sumExternalFindingAmounts = (found: readonly ExternalFindingSummary[]): number => found.reduce((sum, {money}) => sum + money, 0)
 
-const othersText = (key: string, found: readonly FoundByOthers[], t: Translate): string => {
+const othersText = (key: string, found: readonly ExternalFindingSummary[], t: Translate): string => {
   const count = found.length
-  const amount = moneyOf(found)
+  const amount = sumExternalFindingAmounts(found)
   return [t(key, {count}), ...(amount > 0 ? [t('track.money', {amount})] : [])].join(' ')
 }
 
 /** Summarises an area's audit history in one line for a table row. */
-export function trackText({lastAuditedOn, openFindings, others, othersAtAgency}: TrackRecord, t: Translate): string {
+export function formatTrackRecord({lastAuditedOn, openFindings, others, othersAtAgency}: TrackRecord, t: Translate): string {
   const isMoreAtAgency = othersAtAgency.some(({id}) => !others.some((each) => each.id === id))
   return [
     lastAuditedOn === null ? t('audit.auditable.never') : t('track.auditedOn', {day: lastAuditedOn}),

@@ -8,7 +8,7 @@ export type UniverseField = keyof AuditableInput | 'followed'
  * The row limit of an import. A province has a few thousand auditable areas a year, so a larger file is probably the
  * wrong file.
  */
-export const mostRows = 20_000
+export const maxUniverseImportRows = 20_000
 
 /**
  * The workbook's columns in order. `buildUniverseTableForm` adds the accepted values for agencies, types and budget
@@ -52,7 +52,7 @@ export const universeColumns: readonly Column<UniverseField>[] = [
  * An exported column with the number of open findings that are followed up in Mukda. The import subtracts it, so that
  * those findings are not counted twice.
  */
-export const followedColumn: Column<UniverseField> = {
+export const followedUpFindingsColumn: Column<UniverseField> = {
   field: 'followed',
   heading: 'ในจำนวนนี้ติดตามในระบบ',
   also: [],

@@ -4,23 +4,23 @@ import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, formGroup, idParam, type Routes} from '#web'
-import {ownAuditUnit} from '../../own-unit.ts'
-import {assessmentOf} from '../risk/risk-assessment.store.ts'
+import {requireOwnAuditUnit} from '../../own-unit.ts'
+import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
 import {type AuditableRow, visibleAuditable} from './auditable.store.ts'
-import {auditablePath, readUniverseFilter, universeOf} from './auditable.ts'
+import {auditablePath, readUniverseFilter, universeYearPath} from './auditable.ts'
 
-export type OfYear = {unitId: string; fiscalYear: number}
+export type UniverseYear = {unitId: string; fiscalYear: number}
 
 /** Returns the fiscal year from the form body or query string, or else the current fiscal year. */
-export const yearIn = (ctx: Ctx, {clock}: Deps): number =>
+export const requestedUniverseYear = (ctx: Ctx, {clock}: Deps): number =>
   readUniverseFilter({...ctx.query, ...ctx.state.body}, fiscalYearOf(clock.today())).year
 
-export const aboveYear = ({fiscalYear}: {fiscalYear: number}, t: Translate) => [
-  {label: t('audit.universe.title'), href: universeOf(fiscalYear)},
+export const universeCrumbs = ({fiscalYear}: {fiscalYear: number}, t: Translate) => [
+  {label: t('audit.universe.title'), href: universeYearPath(fiscalYear)},
 ]
 
 /** Loads the auditable area whose ID is in the URL, if the user may see it. */
-export async function auditableOf(ctx: Ctx, deps: Deps): Promise<AuditableRow> {
+export async function loadRequestedAuditable(ctx: Ctx, deps: Deps): Promise<AuditableRow> {
   return orNotFound(await visibleAuditable(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
@@ -28,19 +28,19 @@ export async function auditableOf(ctx: Ctx, deps: Deps): Promise<AuditableRow> {
  * Asserts that the year's audit universe can still be edited.
  * @throws Refusal conflict: the year was frozen when its plan was submitted
  */
-export async function assertYearOpen({db}: Deps, {unitId, fiscalYear}: OfYear): Promise<void> {
-  if ((await assessmentOf(db, unitId, fiscalYear))?.frozenAt) throw conflict('audit.problem.frozen')
+export async function assertUniverseNotFrozen({db}: Deps, {unitId, fiscalYear}: UniverseYear): Promise<void> {
+  if ((await findRiskAssessment(db, unitId, fiscalYear))?.frozenAt) throw conflict('audit.problem.frozen')
 }
 
-export const yearForms = (router: Routes, deps: Deps) =>
-  formGroup<OfYear>(router, deps, {
+export const universeYearForms = (router: Routes, deps: Deps) =>
+  formGroup<UniverseYear>(router, deps, {
     messages: 'audit',
     keyOf: (name) => `audit.${name}`,
     async load(ctx) {
-      const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
-      return {unitId: unit.id, fiscalYear: yearIn(ctx, deps)}
+      const unit = await requireOwnAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
+      return {unitId: unit.id, fiscalYear: requestedUniverseYear(ctx, deps)}
     },
-    above: aboveYear,
+    above: universeCrumbs,
   })
 
 export const auditableForms = (router: Routes, deps: Deps) =>
@@ -48,9 +48,9 @@ export const auditableForms = (router: Routes, deps: Deps) =>
     messages: 'audit',
     keyOf: (name) => name,
     async load(ctx) {
-      const row = await auditableOf(ctx, deps)
+      const row = await loadRequestedAuditable(ctx, deps)
       if (!can(ctx.state.caller.ability, 'draft', 'Auditable', row)) throw forbidden()
       return row
     },
-    above: (row, t) => [...aboveYear(row, t), {label: row.name, href: auditablePath(row.id)}],
+    above: (row, t) => [...universeCrumbs(row, t), {label: row.name, href: auditablePath(row.id)}],
   })

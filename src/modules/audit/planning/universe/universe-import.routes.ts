@@ -1,19 +1,19 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {problemText, readingPanel, receiving, sentOf, tableUpload, versionSeen} from '#services/imports'
+import {formatColumnProblem, buildImportPanel, buildImportFormOptions, findUploadedTable, tableUploadField, parsePreviewVersion} from '#services/imports'
 import {type Ctx, confirmButton, formGroup, idParam, type Routes, sendWorkbook, show, translatorFor} from '#web'
-import {ownAuditUnit} from '../../own-unit.ts'
+import {requireOwnAuditUnit} from '../../own-unit.ts'
 import type {UniverseImportTable} from '../../tables.ts'
-import {hiddenYear, yearField} from './auditable.fields.ts'
-import {universeOf, universePath} from './auditable.ts'
-import {mostRows, universeColumns} from './universe-columns.ts'
-import {aboveYear, yearIn} from './universe-forms.ts'
-import {applyImport, countRows, discardImport, rowsOf} from './universe-import.actions.ts'
+import {hiddenYearInput, hiddenFiscalYearField} from './auditable.fields.ts'
+import {universeYearPath, universePath} from './auditable.ts'
+import {maxUniverseImportRows, universeColumns} from './universe-columns.ts'
+import {universeCrumbs, requestedUniverseYear} from './universe-forms.ts'
+import {applyUniverseImport, countUniverseImportOutcomes, discardUniverseImport, parseUniverseImportRows} from './universe-import.actions.ts'
 import {visibleUniverseImport} from './universe-import.store.ts'
 
 const path = `${universePath}/import`
-const one = `${universePath}/imports/:import`
+const importRoute = `${universePath}/imports/:import`
 
 /**
  * Imports a workbook into the universe: upload, preview, apply. Register before the routes of a single item, whose
@@ -23,35 +23,35 @@ export function universeImportRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<{fiscalYear: number}>(router, deps, {
     messages: 'audit',
     keyOf: () => 'audit.import',
-    above: aboveYear,
+    above: universeCrumbs,
   })
-  const load = (ctx: Ctx) => importOf(ctx, deps)
+  const load = (ctx: Ctx) => loadRequestedImport(ctx, deps)
   form('upload', {
     path,
     load(ctx) {
       if (!canSome(ctx.state.caller.ability, 'draft', 'Auditable')) throw forbidden()
-      return {fiscalYear: yearIn(ctx, deps)}
+      return {fiscalYear: requestedUniverseYear(ctx, deps)}
     },
-    requireOpen: (_, {state}) => ownAuditUnit(deps.db, state.caller.ability, 'draft', 'Auditable'),
-    fields: {file: tableUpload('audit.import.file', mostRows), ...yearField},
+    requireOpen: (_, {state}) => requireOwnAuditUnit(deps.db, state.caller.ability, 'draft', 'Auditable'),
+    fields: {file: tableUploadField('audit.import.file', maxUniverseImportRows), ...hiddenFiscalYearField},
     lead: ({fiscalYear}) => ({year: fiscalYear, columns: universeColumns.map(({heading}) => heading).join(', ')}),
-    page: ({fiscalYear}) => ({hidden: hiddenYear(fiscalYear)}),
+    page: ({fiscalYear}) => ({hidden: hiddenYearInput(fiscalYear)}),
     view: 'table-upload',
     model: async (_, {page}) => ({...(await page()), example: `${path}/example.xlsx`}),
-    ...receiving(deps, 'universe', (_, {year}: {year: number}) => ({year: String(year)})),
+    ...buildImportFormOptions(deps, 'universe', (_, {year}: {year: number}) => ({year: String(year)})),
   })
   router.get(`${path}/example.xlsx`, (ctx) => sendExample(ctx))
-  router.get(one, (ctx) => showPreview(ctx, deps))
+  router.get(importRoute, (ctx) => showPreview(ctx, deps))
   form('application', {
-    postTo: `${one}/application`,
+    postTo: `${importRoute}/application`,
     load,
-    run: (tx, {id}, _, {ctx}) => applyImport(tx, id, versionSeen(ctx.state.body)),
+    run: (tx, {id}, _, {ctx}) => applyUniverseImport(tx, id, parsePreviewVersion(ctx.state.body)),
     flash: ({count}) => ({key: 'audit.said.imported', values: {count}}),
   })
   form('removal', {
-    postTo: `${one}/removal`,
+    postTo: `${importRoute}/removal`,
     load,
-    run: (tx, {id}) => discardImport(tx, id),
+    run: (tx, {id}) => discardUniverseImport(tx, id),
     flash: 'audit.said.discarded',
   })
 }
@@ -66,22 +66,22 @@ async function sendExample(ctx: Ctx): Promise<void> {
   sendWorkbook(ctx, translatorFor(ctx)('audit.import.exampleName'), bytes)
 }
 
-async function importOf(ctx: Ctx, deps: Deps): Promise<UniverseImportTable> {
+async function loadRequestedImport(ctx: Ctx, deps: Deps): Promise<UniverseImportTable> {
   return orNotFound(await visibleUniverseImport(deps.db, ctx.state.caller.ability, idParam(ctx, 'import')))
 }
 
-const shownRows = 500
+const maxPreviewRows = 500
 
 async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await importOf(ctx, deps)
+  const row = await loadRequestedImport(ctx, deps)
   const t = translatorFor(ctx)
-  const rows = rowsOf(row)
-  const counts = countRows(rows)
+  const rows = parseUniverseImportRows(row)
+  const counts = countUniverseImportOutcomes(rows)
   const order = {refused: 0, new: 1, same: 2}
   const tones = {refused: 'danger', new: 'good', same: 'neutral'} as const
   const open = row.state === 'read' && can(ctx.state.caller.ability, 'draft', 'Auditable', row)
   const here = `${universePath}/imports/${row.id}`
-  const back = universeOf(row.fiscalYear)
+  const back = universeYearPath(row.fiscalYear)
   show(ctx, deps, 'audit/universe/preview', {
     title: t('audit.import.previewTitle', {file: row.fileName}),
     crumbs: [
@@ -92,7 +92,7 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
       ...counts,
       year: row.fiscalYear,
     }),
-    reading: readingPanel(ctx, await sentOf(deps, row.id), open),
+    reading: buildImportPanel(ctx, await findUploadedTable(deps, row.id), open),
     apply:
       open && counts.new > 0
         ? confirmButton(
@@ -118,16 +118,16 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
       : null,
     items: [...rows]
       .sort((a, b) => order[a.outcome] - order[b.outcome])
-      .slice(0, shownRows)
+      .slice(0, maxPreviewRows)
       .map((each) => ({
         row: each.row,
         sheet: each.sheet ?? null,
         name: each.name,
         agency: each.agency,
         badge: {tone: tones[each.outcome], label: t(`audit.import.outcome.${each.outcome}`)},
-        problems: each.outcome === 'refused' ? each.problems.map((problem) => problemText(problem, t)) : [],
+        problems: each.outcome === 'refused' ? each.problems.map((problem) => formatColumnProblem(problem, t)) : [],
       })),
-    more: rows.length > shownRows ? t('audit.import.more', {count: rows.length - shownRows}) : null,
+    more: rows.length > maxPreviewRows ? t('audit.import.more', {count: rows.length - maxPreviewRows}) : null,
     next: null,
     total: rows.length,
     back,

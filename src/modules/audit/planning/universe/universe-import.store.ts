@@ -1,8 +1,8 @@
 import {type Ability, cached, lockRow, type Reader, visible, type Writer} from '#core'
 import {agenciesById} from '../../agencies.ts'
 import type {AuditableTable, UniverseImportTable} from '../../tables.ts'
-import {auditablesOfYear} from './auditable.store.ts'
-import {sameness} from './auditable.ts'
+import {listYearAuditables} from './auditable.store.ts'
+import {auditableIdentityKey} from './auditable.ts'
 
 export const visibleUniverseImport = (
   db: Reader,
@@ -16,7 +16,7 @@ export const visibleUniverseImport = (
     .where(visible(ability, 'read', 'UniverseImport', 'universeImport'))
     .executeTakeFirst()
 
-export const lockedUniverseImport = (db: Writer, id: string): Promise<UniverseImportTable | undefined> =>
+export const lockUniverseImport = (db: Writer, id: string): Promise<UniverseImportTable | undefined> =>
   lockRow(db, db.selectFrom('universeImport').selectAll().where('id', '=', id)).executeTakeFirst()
 
 export const insertUniverseImport = (db: Writer, row: UniverseImportTable) =>
@@ -41,16 +41,16 @@ export const deleteUniverseImport = (db: Writer, id: string) =>
  * Lists the previous year's auditable areas that have not been copied to or entered in this year, except those of
  * closed agencies.
  */
-export async function leftToCopy(db: Reader, unitId: string, year: number): Promise<AuditableTable[]> {
+export async function listUncopiedAuditables(db: Reader, unitId: string, year: number): Promise<AuditableTable[]> {
   const known = await agenciesById(db)
-  const here = await auditablesOfYear(db, unitId, year)
-  const taken = new Set(here.flatMap((row) => [sameness(row), ...(row.copiedFrom ? [row.copiedFrom] : [])]))
-  const before = await auditablesOfYear(db, unitId, year - 1)
+  const here = await listYearAuditables(db, unitId, year)
+  const taken = new Set(here.flatMap((row) => [auditableIdentityKey(row), ...(row.copiedFrom ? [row.copiedFrom] : [])]))
+  const before = await listYearAuditables(db, unitId, year - 1)
   return before.filter(
-    (row) => known.get(row.agencyId)?.closedOn === null && !taken.has(row.id) && !taken.has(sameness(row)),
+    (row) => known.get(row.agencyId)?.closedOn === null && !taken.has(row.id) && !taken.has(auditableIdentityKey(row)),
   )
 }
 
-export const someLeftToCopy = cached(
-  async (db, unitId: string, year: number) => (await leftToCopy(db, unitId, year)).length > 0,
+export const hasUncopiedAuditables = cached(
+  async (db, unitId: string, year: number) => (await listUncopiedAuditables(db, unitId, year)).length > 0,
 )

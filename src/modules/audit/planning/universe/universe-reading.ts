@@ -1,22 +1,22 @@
 // Parses a spreadsheet of the audit universe: the accepted values of its columns, and the outcome of each row.
 
 import {translator} from '#core'
-import {cleanCell, rowAt, type Table, type TableForm, type TableRow, type Vocabulary, vocabularyOf} from '#lib/tables'
-import {type AtColumn, atColumns, differingFields, noteKnown} from '#services/imports'
+import {cleanCell, decodeRowPosition, type ParsedTable, type TableForm, type TableRow, type Vocabulary, buildVocabulary} from '#lib/tables'
+import {type ColumnProblem, collectColumnProblems, differingFields, noteExistingRow} from '#services/imports'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import type {Agency} from '../../agencies.ts'
 import {budgetSources} from '../plan/planning-basis.ts'
-import {type AuditableInput, auditableFields, checkMoney} from './auditable.fields.ts'
-import {auditableKinds, sameness} from './auditable.ts'
-import {followedColumn, mostRows, type UniverseField, universeColumns} from './universe-columns.ts'
+import {type AuditableInput, auditableFields, validateAuditableBudget} from './auditable.fields.ts'
+import {auditableKinds, auditableIdentityKey} from './auditable.ts'
+import {followedUpFindingsColumn, maxUniverseImportRows, type UniverseField, universeColumns} from './universe-columns.ts'
 
-const columnsRead = [...universeColumns, followedColumn]
+const columnsRead = [...universeColumns, followedUpFindingsColumn]
 
 /** One row of an import, with either its parsed values or its validation errors. */
-export type UniverseRow = {row: number; sheet?: string; name: string; agency: string} & (
+export type UniverseImportRow = {row: number; sheet?: string; name: string; agency: string} & (
   | {outcome: 'new' | 'same'; input: AuditableInput}
-  | {outcome: 'refused'; problems: AtColumn[]}
+  | {outcome: 'refused'; problems: ColumnProblem[]}
 )
 
 /**
@@ -24,7 +24,7 @@ export type UniverseRow = {row: number; sheet?: string; name: string; agency: st
  * language.
  */
 export const translatedVocabulary = (key: string, values: readonly string[]): Vocabulary =>
-  vocabularyOf(
+  buildVocabulary(
     key,
     values.map((value) => ({
       value,
@@ -33,7 +33,7 @@ export const translatedVocabulary = (key: string, values: readonly string[]): Vo
     })),
   )
 
-export function universeForm(units: Vocabulary): TableForm<UniverseField> {
+export function buildUniverseTableForm(units: Vocabulary): TableForm<UniverseField> {
   /**
    * Resolves an agency name. The sheet has no separate column for groups, so a group name that several offices share
    * must be written with its office.
@@ -51,44 +51,44 @@ export function universeForm(units: Vocabulary): TableForm<UniverseField> {
     budgetSource: translatedVocabulary('audit.source', budgetSources),
   }
   const columns = columnsRead.map((column) => ({...column, kind: labels[column.field] ?? column.kind}))
-  return {name: 'universe', mostRows, columns}
+  return {name: 'universe', mostRows: maxUniverseImportRows, columns}
 }
 
 /** Reads an amount from a cell, rounding a numeric value such as a formula's result to whole satang. */
-const amountIn = ({values, written}: TableRow, field: UniverseField) =>
+const readAmount = ({values, written}: TableRow, field: UniverseField) =>
   typeof written[field] === 'number' ? written[field].toFixed(2) : values[field]
 
 /** Subtracts the findings that are followed up in Mukda from a row's number of open findings. */
-const earlierOf = (open: number, followed = ''): number =>
+const countUntrackedFindings = (open: number, followed = ''): number =>
   /^\d+$/.test(followed) ? Math.max(0, open - Number(followed)) : open
 
-const auditableRow = rowSchema(auditableFields, checkMoney)
+const auditableRow = rowSchema(auditableFields, validateAuditableBudget)
 
-const twice = {field: 'name', message: {key: 'audit.import.twice'}}
+const duplicateRowProblem = {field: 'name', message: {key: 'audit.import.twice'}}
 
 /**
  * Validates each row of a spreadsheet and classifies it as new, existing or rejected. `known` holds the year's existing
  * areas, keyed by `auditableIdentityKey`.
  */
-export function readUniverse(
-  {rows, reading}: Table<UniverseField>,
+export function parseUniverseTable(
+  {rows, reading}: ParsedTable<UniverseField>,
   agencies: ReadonlyMap<string, Agency>,
   known: ReadonlyMap<string, object>,
-): UniverseRow[] {
+): UniverseImportRow[] {
   const seen = new Set<string>()
   return rows.map((row) => {
     const {values, written} = row
     const agency = agencies.get(values.agencyId ?? '')?.name ?? cleanCell(written.agencyId)
-    const payload = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), agency}
-    const amounts = {budget: amountIn(row, 'budget'), disbursed: amountIn(row, 'disbursed')}
+    const payload = {...decodeRowPosition(row.place, reading.sheets), name: cleanCell(written.name), agency}
+    const amounts = {budget: readAmount(row, 'budget'), disbursed: readAmount(row, 'disbursed')}
     const {data, error} = auditableRow.safeParse({...values, ...amounts})
-    const problems = atColumns(row, columnsRead, error ? zodProblems(error) : seen.has(sameness(data)) ? [twice] : [])
+    const problems = collectColumnProblems(row, columnsRead, error ? zodProblems(error) : seen.has(auditableIdentityKey(data)) ? [duplicateRowProblem] : [])
     if (!data || problems.length > 0) return {...payload, outcome: 'refused', problems}
-    const input = {...data, openFindings: data.openFindings && earlierOf(data.openFindings, values.followed)}
-    seen.add(sameness(input))
-    const stored = known.get(sameness(input))
+    const input = {...data, openFindings: data.openFindings && countUntrackedFindings(data.openFindings, values.followed)}
+    seen.add(auditableIdentityKey(input))
+    const stored = known.get(auditableIdentityKey(input))
     if (stored)
-      noteKnown(
+      noteExistingRow(
         reading,
         {place: row.place, name: payload.name},
         columnsRead,

@@ -4,39 +4,39 @@ import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import type {Agency} from '../../agencies.ts'
-import type {UniversePlace} from './auditable.ts'
+import type {UniverseCursor} from './auditable.ts'
 import type {ExportedAuditable} from './auditable-list.store.ts'
-import {moneyOf, type TrackOf} from './track-record.ts'
-import {followedColumn, universeColumns} from './universe-columns.ts'
+import {sumExternalFindingAmounts, type TrackRecordLookup} from './track-record.ts'
+import {followedUpFindingsColumn, universeColumns} from './universe-columns.ts'
 
-const stretch = 1000
-const ofOthers = ['others', 'othersMoney', 'atAgency', 'atAgencyMoney']
+const batchSize = 1000
+const externalFindingColumns = ['others', 'othersMoney', 'atAgency', 'atAgencyMoney']
 
-type Fetch = (from: UniversePlace | null, limit: number) => Promise<ExportedAuditable[]>
-type Known = {agencies: ReadonlyMap<string, Agency>; trackOf: TrackOf}
+type Fetch = (from: UniverseCursor | null, limit: number) => Promise<ExportedAuditable[]>
+type Lookups = {agencies: ReadonlyMap<string, Agency>; trackOf: TrackRecordLookup}
 
 /** The items of a year as a sheet, read in batches in the order of the list. */
-export function universeSheet(year: number, fetch: Fetch, known: Known, t: Translate): Omit<Sheet, 'eventOf'> {
+export function universeSheet(year: number, fetch: Fetch, known: Lookups, t: Translate): Omit<Sheet, 'eventOf'> {
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
-    for (let from: UniversePlace | null = null; ; ) {
-      const some: ExportedAuditable[] = await fetch(from, stretch)
-      for (const row of some) yield cellsOf(row, known, t)
+    for (let from: UniverseCursor | null = null; ; ) {
+      const some: ExportedAuditable[] = await fetch(from, batchSize)
+      for (const row of some) yield buildRowCells(row, known, t)
       from = some.at(-1) ?? null
-      if (some.length < stretch) return
+      if (some.length < batchSize) return
     }
   }
   const headings = [
     ...universeColumns.map(({heading}) => heading),
     t('audit.risk.score'),
-    followedColumn.heading,
-    ...ofOthers.map((key) => t(`track.sheet.${key}`)),
+    followedUpFindingsColumn.heading,
+    ...externalFindingColumns.map((key) => t(`track.sheet.${key}`)),
   ]
   const widths = [40, 22, 50, 24, 18, 18, 30, 18, 14, 50, 16, 18, 18, 18, 18, 18]
   const name = `${t('audit.universe.title')} ${year}`
   return {name, sheet: t('audit.year', {year}), headings, widths, rows: rows(), count: null}
 }
 
-function cellsOf(row: ExportedAuditable, {agencies, trackOf}: Known, t: Translate): WrittenCell[] {
+function buildRowCells(row: ExportedAuditable, {agencies, trackOf}: Lookups, t: Translate): WrittenCell[] {
   const {lastAuditedOn, openFindings, followed, others, othersAtAgency} = trackOf(row)
   return [
     agencies.get(row.agencyId)?.name ?? '',
@@ -51,6 +51,6 @@ function cellsOf(row: ExportedAuditable, {agencies, trackOf}: Known, t: Translat
     row.detail,
     row.risk === null ? null : row.risk / 100,
     followed,
-    ...[others, othersAtAgency].flatMap((found) => [found.length, moneyOf(found) / 100]),
+    ...[others, othersAtAgency].flatMap((found) => [found.length, sumExternalFindingAmounts(found) / 100]),
   ]
 }

@@ -1,10 +1,10 @@
 // The page of a fiscal year's universe, with search, filters and paging.
 
 import type {Ability, Translate} from '#core'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 import {formatBaht, formatDay} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton, optionsOf, pagerOf, withQuery} from '#web'
+import {confirmButton, buildTranslatedOptions, buildPager, withQuery} from '#web'
 import {type Agency, agencyOptions} from '../../agencies.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import {budgetSources, type PlanningBasis} from '../plan/planning-basis.ts'
@@ -12,18 +12,18 @@ import {riskBadge} from './auditable.page.ts'
 import {
   auditableKinds,
   auditablePath,
-  cursorOf,
-  filterFields,
+  encodeUniverseCursor,
+  universeFilterParams,
   riskLevels,
   type UniverseFilter,
   universePath,
 } from './auditable.ts'
-import {type ListedAuditable, mostCounted, pageSize} from './auditable-list.store.ts'
-import type {TrackOf} from './track-record.ts'
+import {type ListedAuditable, maxCountedAuditables, universePageSize} from './auditable-list.store.ts'
+import type {TrackRecordLookup} from './track-record.ts'
 
-type ListRead = {
+type UniversePageData = {
   rows: ListedAuditable[]
-  trackOf: TrackOf
+  trackOf: TrackRecordLookup
   filter: UniverseFilter
   counted: number
   onFirst: boolean
@@ -38,27 +38,27 @@ type ListRead = {
  * Caches the page's tabs, search box and filters for each set of permissions. The cache cannot keep old agency names,
  * because permissions are rebuilt when units change.
  */
-const cachedFrame = cacheFor<Ability, Frame>(100)
+const cachedFrame = createObjectCache<Ability, Frame>(100)
 
 type Frame = ReturnType<typeof makeFrame>
 
-function frameOf(read: ListRead, reader: PageReader): Frame {
+function getPageFrame(read: UniversePageData, reader: PageReader): Frame {
   const {filter, years, counted} = read
   if (filter.text !== undefined) return makeFrame(read, reader)
-  const key = `${reader.lang} ${filterFields(filter).join()} ${years.join()} ${counted}`
+  const key = `${reader.lang} ${universeFilterParams(filter).join()} ${years.join()} ${counted}`
   return cachedFrame(reader.ability, key, () => makeFrame(read, reader))
 }
 
-function makeFrame({filter, years, counted, agencies}: ListRead, {ability, t}: PageReader) {
+function makeFrame({filter, years, counted, agencies}: UniversePageData, {ability, t}: PageReader) {
   const title = t('audit.universe.title')
-  const fields = filterFields(filter)
-  const narrowed = filterFields(filter, 'text').slice(1)
+  const fields = universeFilterParams(filter)
+  const narrowed = universeFilterParams(filter, 'text').slice(1)
   const clear = withQuery(universePath, {year: filter.year})
   const isNarrowed = fields.length > 1
   return {
     title,
-    sentence: t(counted > mostCounted ? 'audit.universe.moreThan' : 'audit.universe.count', {
-      count: Math.min(counted, mostCounted),
+    sentence: t(counted > maxCountedAuditables ? 'audit.universe.moreThan' : 'audit.universe.count', {
+      count: Math.min(counted, maxCountedAuditables),
       year: filter.year,
     }),
     ...auditTabs('universe', ability, t),
@@ -68,10 +68,10 @@ function makeFrame({filter, years, counted, agencies}: ListRead, {ability, t}: P
       q: filter.text ?? '',
       label: t('audit.universe.search'),
       placeholder: t('audit.universe.search'),
-      keep: filterFields(filter, 'text').map(([name, value]) => ({name, value})),
+      keep: universeFilterParams(filter, 'text').map(([name, value]) => ({name, value})),
     },
     filters: {href: withQuery(`${universePath}/filters`, fields), count: narrowed.length},
-    chips: chipsOf(filter, agencies, t),
+    chips: buildFilterChips(filter, agencies, t),
     clear,
     address: withQuery(universePath, fields),
     workbook: withQuery(`${universePath}/export.xlsx`, fields),
@@ -83,21 +83,21 @@ function makeFrame({filter, years, counted, agencies}: ListRead, {ability, t}: P
   }
 }
 
-export function universePage(read: ListRead, reader: PageReader) {
+export function universePage(read: UniversePageData, reader: PageReader) {
   const {rows, filter, counted, onFirst, frozen, may} = read
   const {t} = reader
-  const {address, workbook, ...frame} = frameOf(read, reader)
-  const shown = rows.length > pageSize ? rows.slice(0, pageSize) : rows
+  const {address, workbook, ...frame} = getPageFrame(read, reader)
+  const shown = rows.length > universePageSize ? rows.slice(0, universePageSize) : rows
   const last = shown.at(-1)
-  const next = rows.length > pageSize && last ? `${address}&after=${cursorOf(last)}` : null
+  const next = rows.length > universePageSize && last ? `${address}&after=${encodeUniverseCursor(last)}` : null
   const draft = may.draft && !frozen
   return {
     ...frame,
     frozen: frozen ? t('audit.universe.frozen') : null,
-    items: itemsOf(shown, read, reader),
+    items: buildListItems(shown, read, reader),
     next,
-    total: counted > mostCounted ? null : counted,
-    pager: pagerOf(onFirst ? null : address, next),
+    total: counted > maxCountedAuditables ? null : counted,
+    pager: buildPager(onFirst ? null : address, next),
     export: shown.length > 0 ? {href: workbook, count: counted} : null,
     add: draft ? `${universePath}/new?year=${filter.year}` : null,
     duties: draft ? `${universePath}/duties?year=${filter.year}` : null,
@@ -125,7 +125,7 @@ export function yearLinks(path: string, current: number, known: readonly number[
     .map((year) => ({label: String(year), href: `${path}?year=${year}`, current: year === current}))
 }
 
-function itemsOf(rows: ListedAuditable[], {basis, agencies, trackOf}: ListRead, {lang, t}: PageReader) {
+function buildListItems(rows: ListedAuditable[], {basis, agencies, trackOf}: UniversePageData, {lang, t}: PageReader) {
   const {kinds, sources, outside, closed, never} = rowLabels(t)
   return rows.map((row) => {
     const agency = agencies.get(row.agencyId)
@@ -149,27 +149,27 @@ function itemsOf(rows: ListedAuditable[], {basis, agencies, trackOf}: ListRead, 
   })
 }
 
-const cachedLabels = cacheFor<Translate, ReturnType<typeof makeLabels>>(1)
+const cachedLabels = createObjectCache<Translate, ReturnType<typeof makeLabels>>(1)
 const rowLabels = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
 
 /** Translates the labels that every row needs, so that they can be cached. */
 const makeLabels = (t: Translate) => ({
-  kinds: labelsOf(auditableKinds, 'audit.auditable.kind', t),
-  sources: labelsOf(budgetSources, 'audit.source', t),
+  kinds: translateValues(auditableKinds, 'audit.auditable.kind', t),
+  sources: translateValues(budgetSources, 'audit.source', t),
   outside: t('audit.universe.outside'),
   closed: t('audit.agencyClosed'),
   never: t('audit.auditable.never'),
 })
 
-const labelsOf = (values: readonly string[], key: string, t: Translate): Record<string, string> =>
+const translateValues = (values: readonly string[], key: string, t: Translate): Record<string, string> =>
   Object.fromEntries(values.map((value) => [value, t(`${key}.${value}`)]))
 
 const chipLabels = {kind: 'audit.auditable.kind', source: 'audit.source', level: 'audit.level'} as const
 
-function chipsOf(filter: UniverseFilter, agencies: ReadonlyMap<string, Agency>, t: Translate) {
+function buildFilterChips(filter: UniverseFilter, agencies: ReadonlyMap<string, Agency>, t: Translate) {
   const chip = (key: keyof UniverseFilter, label: string) => ({
     label,
-    href: withQuery(universePath, filterFields(filter, key)),
+    href: withQuery(universePath, universeFilterParams(filter, key)),
   })
   const {agency} = filter
   return [
@@ -185,16 +185,16 @@ export function universeFilters(filter: UniverseFilter, agencies: Agency[], t: T
   const {year, text, ...chosen} = filter
   const place = {
     list: t('audit.universe.title'),
-    back: withQuery(universePath, filterFields(filter)),
+    back: withQuery(universePath, universeFilterParams(filter)),
     chosen,
     count: Object.keys(chosen).length,
     keep: [{name: 'year', value: String(year)}, ...(text ? [{name: 'q', value: text}] : [])],
   }
   const filters = [
     {name: 'agency', label: 'audit.agency', options: agencyOptions(agencies, filter.agency ?? null)},
-    {name: 'kind', label: 'audit.auditable.kindLabel', options: optionsOf(auditableKinds, 'audit.auditable.kind', t)},
-    {name: 'source', label: 'audit.sourceLabel', options: optionsOf(budgetSources, 'audit.source', t)},
-    {name: 'level', label: 'audit.risk.level', options: optionsOf(riskLevels, 'audit.level', t)},
+    {name: 'kind', label: 'audit.auditable.kindLabel', options: buildTranslatedOptions(auditableKinds, 'audit.auditable.kind', t)},
+    {name: 'source', label: 'audit.sourceLabel', options: buildTranslatedOptions(budgetSources, 'audit.source', t)},
+    {name: 'level', label: 'audit.risk.level', options: buildTranslatedOptions(riskLevels, 'audit.level', t)},
   ]
   return {...place, filters}
 }

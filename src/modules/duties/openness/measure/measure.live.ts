@@ -1,16 +1,16 @@
 // The live pages for the anti-corruption plan, the integrity plan, and their reports.
-import type {Block, LivePage, LivePageRequest} from '#services/live-pages'
+import type {LivePageBlock, LivePage, LivePageRequest} from '#services/live-pages'
 import {formatBaht, formatDay} from '#thai'
-import {type Measure, measuresOf, type Plan, points, resultOf, resultParts} from './measure.ts'
+import {type IntegrityMeasure, listIntegrityMeasures, type MeasurePlanType, formatItaScore, findItaResult, itaScoreParts} from './measure.ts'
 
-const ofPlan = async ({db, provinceId, fiscalYear}: LivePageRequest, plan: Plan) =>
-  (await measuresOf(db, provinceId, fiscalYear)).filter((measure) => measure.plan === plan)
+const listPlanMeasures = async ({db, provinceId, fiscalYear}: LivePageRequest, plan: MeasurePlanType) =>
+  (await listIntegrityMeasures(db, provinceId, fiscalYear)).filter((measure) => measure.plan === plan)
 
-const total = (rows: Measure[], of: 'budget' | 'spent') => rows.reduce((sum, row) => sum + (row[of] ?? 0), 0)
-const short = (day: string) => formatDay(day, 'th', 'short')
+const total = (rows: IntegrityMeasure[], of: 'budget' | 'spent') => rows.reduce((sum, row) => sum + (row[of] ?? 0), 0)
+const formatShortDate = (day: string) => formatDay(day, 'th', 'short')
 
-async function planOf(context: LivePageRequest, plan: Plan): Promise<Block[] | null> {
-  const rows = await ofPlan(context, plan)
+async function buildPlanBlocks(context: LivePageRequest, plan: MeasurePlanType): Promise<LivePageBlock[] | null> {
+  const rows = await listPlanMeasures(context, plan)
   const {t} = context
   if (rows.length === 0) return null
   return [
@@ -18,7 +18,7 @@ async function planOf(context: LivePageRequest, plan: Plan): Promise<Block[] | n
       text: t('measure.live.plan', {count: rows.length, budget: total(rows, 'budget')}),
       table: {
         head: ['title', 'goal', 'owner', 'dueOn', 'budget'].map((name) => t(`measure.field.${name}`)),
-        rows: rows.map(({title, goal, owner, dueOn, budget}) => [title, goal, owner, short(dueOn), formatBaht(budget)]),
+        rows: rows.map(({title, goal, owner, dueOn, budget}) => [title, goal, owner, formatShortDate(dueOn), formatBaht(budget)]),
       },
     },
   ]
@@ -28,10 +28,10 @@ async function planOf(context: LivePageRequest, plan: Plan): Promise<Block[] | n
  * Creates the live page that reports on a plan. It is empty until one measure has a result, and then lists all
  * measures.
  */
-const reportOf =
-  (plan: Plan): LivePage =>
+const createReportPage =
+  (plan: MeasurePlanType): LivePage =>
   async (context) => {
-    const rows = await ofPlan(context, plan)
+    const rows = await listPlanMeasures(context, plan)
     const {t} = context
     if (rows.every(({result}) => result === null)) return null
     const done = rows.filter(({doneOn}) => doneOn !== null).length
@@ -46,7 +46,7 @@ const reportOf =
             title,
             owner,
             result ?? t('measure.live.noResult'),
-            doneOn ? short(doneOn) : t('measure.state.open'),
+            doneOn ? formatShortDate(doneOn) : t('measure.state.open'),
             spent === null ? '-' : formatBaht(spent),
           ]),
         },
@@ -54,21 +54,21 @@ const reportOf =
     ]
   }
 
-export const antiCorruptionPlan: LivePage = (context) => planOf(context, 'anti-corruption')
-export const antiCorruptionReport = reportOf('anti-corruption')
-export const integrityReport = reportOf('integrity')
+export const antiCorruptionPlanPage: LivePage = (context) => buildPlanBlocks(context, 'anti-corruption')
+export const antiCorruptionReportPage = createReportPage('anti-corruption')
+export const integrityReportPage = createReportPage('integrity')
 
-export const integrityMeasures: LivePage = async (context) => {
+export const integrityPlanPage: LivePage = async (context) => {
   const {db, provinceId, fiscalYear, t} = context
-  const plan = await planOf(context, 'integrity')
-  const result = await resultOf(db, provinceId, fiscalYear - 1)
+  const plan = await buildPlanBlocks(context, 'integrity')
+  const result = await findItaResult(db, provinceId, fiscalYear - 1)
   if (!plan || !result) return plan
   return [
     {
       heading: t('measure.resultOf', {year: result.fiscalYear}),
       table: {
         head: [t('measure.live.part'), t('measure.live.points')],
-        rows: resultParts.map((part) => [t(`measure.field.${part}`), points(result[part])]),
+        rows: itaScoreParts.map((part) => [t(`measure.field.${part}`), formatItaScore(result[part])]),
       },
     },
     ...(result.analysis ? [{heading: t('measure.field.analysis'), text: result.analysis}] : []),

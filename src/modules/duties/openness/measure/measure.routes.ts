@@ -1,46 +1,46 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound, orNotFound, type Problem} from '#lib'
-import {provinceUnit} from '#modules/compliance'
+import {findRootUnitId} from '#modules/compliance'
 import {isGroup, unitDirectory} from '#modules/personnel'
 import {arabicDigits, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {
   type Ctx,
   confirmButton,
-  earlierWork,
+  loadEarlierWorkCard,
   field,
   formGroup,
   type Input,
   loadById,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  readerOf,
+  getPageReader,
   show,
   translatorFor,
   withdrawalButton,
 } from '#web'
 import {optionalBaht, problemAt, requiredText} from '#web/fields'
-import {checkRemoval, removalFields} from '../../forms.ts'
-import {recordResult, removeResult} from './measure.actions.ts'
-import {crumbsOf, measuresPage} from './measure.page.ts'
+import {validateRemovalReason, removalFields} from '../../forms.ts'
+import {recordItaResult, removeItaResult} from './measure.actions.ts'
+import {integrityMeasureCrumbs, measuresPage} from './measure.page.ts'
 import {
-  type Measure,
+  type IntegrityMeasure,
   measurePath,
-  measureSubject,
-  measures,
-  measuresOf,
-  measuresOfYear,
-  measuresOpenBefore,
+  integrityMeasureSubject,
+  integrityMeasureEntity,
+  listIntegrityMeasures,
+  yearMeasuresPath,
+  listEarlierUnreportedMeasures,
   measuresPath,
-  plans,
-  points,
-  resultOf,
-  resultParts,
-  resultPath,
+  measurePlanTypes,
+  formatItaScore,
+  findItaResult,
+  itaScoreParts,
+  itaResultPath,
 } from './measure.ts'
 
 
 const measureFields = {
-  plan: field.radios(plans, 'measure.plan'),
+  plan: field.radios(measurePlanTypes, 'measure.plan'),
   title: field.text(240),
   goal: field.textarea(2000, {rows: 3}),
   owner: field.text(240, {help: true}),
@@ -54,7 +54,7 @@ const measureFields = {
   doneOn: field.actDay({optional: true}),
 }
 
-function checkMeasure(
+function validateMeasure(
   {dueOn, doneOn, result}: Partial<Input<typeof measureFields>>,
   year: number,
   today: Day,
@@ -71,7 +71,7 @@ function checkMeasure(
   )
 }
 
-const score = field.custom(
+const scoreField = field.custom(
   {kind: 'number'},
   requiredText(20)
     .transform(arabicDigits)
@@ -80,42 +80,42 @@ const score = field.custom(
 )
 
 const resultFields = {
-  iit: score,
-  eit: score,
-  oit: score,
-  total: score,
+  iit: scoreField,
+  eit: scoreField,
+  oit: scoreField,
+  total: scoreField,
   analysis: field.textarea(8000, {optional: true, help: true}),
 }
 
-const measureWithdrawal = measures.withdrawal({action: 'edit'})
+const measureWithdrawal = integrityMeasureEntity.withdrawal({action: 'edit'})
 
 export function measureRoutes(router: Routes, deps: Deps): void {
   router.get(measuresPath, (ctx) => showYear(ctx, deps))
   const form = formGroup<{year: number}>(router, deps, {
     messages: 'measure',
-    above: ({year}, t) => crumbsOf(year + 1, t),
+    above: ({year}, t) => integrityMeasureCrumbs(year + 1, t),
   })
   form('result', {
     path: `${measuresPath}/result`,
     async load(ctx) {
-      const {unitId, year} = await readRequest(ctx, deps, 'edit', 0)
-      return {unitId, year, row: await resultOf(deps.db, unitId, year)}
+      const {unitId, year} = await requireMeasureYear(ctx, deps, 'edit', 0)
+      return {unitId, year, row: await findItaResult(deps.db, unitId, year)}
     },
     page: ({year}, t) => ({
       title: t('measure.resultOf', {year}),
       lead: t('measure.resultLead'),
       verb: t('measure.save'),
-      action: resultPath(year),
+      action: itaResultPath(year),
     }),
     fields: {...resultFields, ...removalFields},
     widgets: ({row}) => (row ? {} : {remove: null, reason: null}),
-    check: checkRemoval,
-    values: ({row}) => (row ? {...row, ...Object.fromEntries(resultParts.map((it) => [it, points(row[it])]))} : {}),
+    check: validateRemovalReason,
+    values: ({row}) => (row ? {...row, ...Object.fromEntries(itaScoreParts.map((it) => [it, formatItaScore(row[it])]))} : {}),
     version: ({row}) => row?.version ?? 0,
     run: (tx, {unitId, year, row}, {remove, reason, ...input}, {version}) =>
       remove && reason && row
-        ? removeResult(tx, row.id, version, reason)
-        : recordResult(tx, {...input, unitId, fiscalYear: year}, version),
+        ? removeItaResult(tx, row.id, version, reason)
+        : recordItaResult(tx, {...input, unitId, fiscalYear: year}, version),
     flash: 'measure.said.result',
   })
   measureForms(router, deps)
@@ -125,10 +125,10 @@ function measureForms(router: Routes, deps: Deps): void {
   const form = formGroup<{fiscalYear: number}>(router, deps, {
     messages: 'measure',
     flashOf: () => 'measure.said.saved',
-    above: ({fiscalYear}, t) => crumbsOf(fiscalYear, t),
-    back: ({fiscalYear}) => measuresOfYear(fiscalYear),
+    above: ({fiscalYear}, t) => integrityMeasureCrumbs(fiscalYear, t),
+    back: ({fiscalYear}) => yearMeasuresPath(fiscalYear),
   })
-  const editable = loadById(deps, measures, 'edit')
+  const editable = loadById(deps, integrityMeasureEntity, 'edit')
   const textsOf = (title: string, t: Translate) => ({
     title: t(title),
     lead: t('measure.formLead'),
@@ -141,69 +141,69 @@ function measureForms(router: Routes, deps: Deps): void {
   }
   form('new', {
     path: `${measuresPath}/new`,
-    load: (ctx) => readRequest(ctx, deps, 'edit').then(({unitId, year}) => ({unitId, fiscalYear: year})),
+    load: (ctx) => requireMeasureYear(ctx, deps, 'edit').then(({unitId, year}) => ({unitId, fiscalYear: year})),
     ...ofMeasure,
-    values: (_, ctx) => ({plan: queryOf(ctx).plan}),
+    values: (_, ctx) => ({plan: parseQueryParams(ctx).plan}),
     page: ({fiscalYear}, t) => ({...textsOf('measure.add', t), action: `${measuresPath}/new?year=${fiscalYear}`}),
     model: async (_, {page}) => ({...(await page()), removal: null}),
-    check: (input, {fiscalYear}) => checkMeasure(input, fiscalYear, deps.clock.today()),
-    run: (tx, year, input) => measures.add(tx, 'edit', {...input, ...year}),
+    check: (input, {fiscalYear}) => validateMeasure(input, fiscalYear, deps.clock.today()),
+    run: (tx, year, input) => integrityMeasureEntity.add(tx, 'edit', {...input, ...year}),
     created: true,
   })
   form('change', {
     path: measurePath(':id'),
-    load: (ctx) => (ctx.method === 'POST' ? editable(ctx) : measureIn(ctx, deps)),
+    load: (ctx) => (ctx.method === 'POST' ? editable(ctx) : requireMeasure(ctx, deps)),
     // The edit form is a measure's only page, so read-only users are redirected to the year's list.
     elsewhere: (row, {state}) =>
-      can(state.caller.ability, 'edit', measureSubject, row) ? null : measuresOfYear(row.fiscalYear),
+      can(state.caller.ability, 'edit', integrityMeasureSubject, row) ? null : yearMeasuresPath(row.fiscalYear),
     ...ofMeasure,
     values: (row) => row,
     version: (row) => row.version,
     page: (_, t) => textsOf('measure.one', t),
     model: async (row, {page}, ctx) => ({...(await page()), removal: removalButton(row, translatorFor(ctx))}),
-    check: (input, {fiscalYear}) => checkMeasure(input, fiscalYear, deps.clock.today()),
+    check: (input, {fiscalYear}) => validateMeasure(input, fiscalYear, deps.clock.today()),
     run: async (tx, {id}, input, {version}) =>
-      measures.change(tx, await measures.lockForUpdate(tx, id, 'edit', version), input),
+      integrityMeasureEntity.change(tx, await integrityMeasureEntity.lockForUpdate(tx, id, 'edit', version), input),
   })
   form('removal', {
     postTo: `${measurePath(':id')}/remove`,
-    load: (ctx) => measureIn(ctx, deps),
+    load: (ctx) => requireMeasure(ctx, deps),
     ...withdrawalButton(deps, measureWithdrawal),
     flash: 'measure.said.removed',
   })
 }
 
-const yearsBack = 20
+const maxYearsBack = 20
 
 /**
  * Returns the province and the fiscal year in the URL, defaulting to the current year, and checks the permission for
  * `action`.
  * @throws Refusal not-found
  */
-async function readRequest(ctx: Ctx, {db, clock}: Deps, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
-  const unitId = await provinceUnit(db)
+async function requireMeasureYear(ctx: Ctx, {db, clock}: Deps, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
+  const unitId = await findRootUnitId(db)
   const now = fiscalYearOf(clock.today())
-  const year = Number(queryOf(ctx).year ?? now)
-  const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - yearsBack
-  if (!unitId || !isYear || !can(ctx.state.caller.ability, action, measureSubject, {unitId})) throw notFound()
+  const year = Number(parseQueryParams(ctx).year ?? now)
+  const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - maxYearsBack
+  if (!unitId || !isYear || !can(ctx.state.caller.ability, action, integrityMeasureSubject, {unitId})) throw notFound()
   return {unitId, year}
 }
 
-async function measureIn(ctx: Ctx, {db}: Deps): Promise<Measure> {
-  return orNotFound(await measures.one(db, ctx.state.caller.ability, String(ctx.params.id)))
+async function requireMeasure(ctx: Ctx, {db}: Deps): Promise<IntegrityMeasure> {
+  return orNotFound(await integrityMeasureEntity.one(db, ctx.state.caller.ability, String(ctx.params.id)))
 }
 
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
-  const {unitId, year} = await readRequest(ctx, deps, 'read')
-  const [rows, result] = await Promise.all([measuresOf(deps.db, unitId, year), resultOf(deps.db, unitId, year - 1)])
-  const canEdit = can(ctx.state.caller.ability, 'edit', measureSubject, {unitId})
+  const {unitId, year} = await requireMeasureYear(ctx, deps, 'read')
+  const [rows, result] = await Promise.all([listIntegrityMeasures(deps.db, unitId, year), findItaResult(deps.db, unitId, year - 1)])
+  const canEdit = can(ctx.state.caller.ability, 'edit', integrityMeasureSubject, {unitId})
   const page = measuresPage({year, rows, result, mayKeep: canEdit, today: deps.clock.today()}, translatorFor(ctx))
-  const reader = readerOf(ctx, deps)
-  const earlier = await earlierWork(year, reader, async () =>
-    (await measuresOpenBefore(deps.db, reader.ability, year)).map(({id, title, fiscalYear, owner}) => ({
+  const reader = getPageReader(ctx, deps)
+  const earlier = await loadEarlierWorkCard(year, reader, async () =>
+    (await listEarlierUnreportedMeasures(deps.db, reader.ability, year)).map(({id, title, fiscalYear, owner}) => ({
       label: title,
       note: `${reader.t('list.ofYear', {year: fiscalYear})} · ${owner}`,
-      href: canEdit ? measurePath(id) : measuresOfYear(fiscalYear),
+      href: canEdit ? measurePath(id) : yearMeasuresPath(fiscalYear),
     })),
   )
   show(ctx, deps, 'duties/openness/measures', {...page, earlier})
@@ -217,7 +217,7 @@ async function divisionNames({db}: Deps): Promise<string[]> {
     .map(({name}) => name)
 }
 
-const removalButton = ({id, title, version}: Measure, t: Translate) =>
+const removalButton = ({id, title, version}: IntegrityMeasure, t: Translate) =>
   confirmButton(
     {
       action: `${measurePath(id)}/remove`,

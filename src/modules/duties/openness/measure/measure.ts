@@ -6,7 +6,7 @@ import {
   canSome,
   type Deps,
   entity,
-  namesFrom,
+  buildNameLookup,
   type Reader,
   type SqlCondition,
   translator,
@@ -14,8 +14,8 @@ import {
 } from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, type Day, formatBaht} from '#thai'
-import {insiders} from '../../duty.store.ts'
-import {keepersOf} from '../../duty.ts'
+import {provinceStaffRoles} from '../../duty.store.ts'
+import {editorRolesByDutyKind} from '../../duty.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -24,18 +24,18 @@ declare module '#core' {
   }
 }
 
-export const plans = ['anti-corruption', 'integrity'] as const
-export type Plan = (typeof plans)[number]
-export const resultParts = ['iit', 'eit', 'oit', 'total'] as const
+export const measurePlanTypes = ['anti-corruption', 'integrity'] as const
+export type MeasurePlanType = (typeof measurePlanTypes)[number]
+export const itaScoreParts = ['iit', 'eit', 'oit', 'total'] as const
 
 declare module '#core' {
   interface Database {
-    integrityMeasure: Measure
-    itaResult: Result
+    integrityMeasure: IntegrityMeasure
+    itaResult: ItaResult
   }
 }
 
-type OfYear = {
+type YearRowColumns = {
   id: string
   unitId: string
   fiscalYear: number
@@ -48,8 +48,8 @@ type OfYear = {
  * A measure in one of the two plans. Every field is published, so `owner` names a division instead of a person. Amounts
  * are in satang.
  */
-export type Measure = OfYear & {
-  plan: Plan
+export type IntegrityMeasure = YearRowColumns & {
+  plan: MeasurePlanType
   title: string
   goal: string
   owner: string
@@ -61,20 +61,20 @@ export type Measure = OfYear & {
 }
 
 /** A year's announced ITA result, with scores in hundredths of a point. */
-export type Result = OfYear & Record<(typeof resultParts)[number], number> & {analysis: string | null}
+export type ItaResult = YearRowColumns & Record<(typeof itaScoreParts)[number], number> & {analysis: string | null}
 
-export const measureSubject = 'IntegrityMeasure'
-export const resultSubject = 'ItaResult'
+export const integrityMeasureSubject = 'IntegrityMeasure'
+export const itaResultSubject = 'ItaResult'
 
 export const measuresPath = '/duties/measures'
-export const measuresOfYear = (year: number): string => `${measuresPath}?year=${year}`
+export const yearMeasuresPath = (year: number): string => `${measuresPath}?year=${year}`
 export const measurePath = (id: string): string => `${measuresPath}/${id}`
-export const resultPath = (year: number): string => `${measuresPath}/result?year=${year}`
+export const itaResultPath = (year: number): string => `${measuresPath}/result?year=${year}`
 
-export const points = (hundredths: number): string => (hundredths / 100).toFixed(2)
+export const formatItaScore = (hundredths: number): string => (hundredths / 100).toFixed(2)
 
-export const measures = entity('integrityMeasure', {
-  subject: measureSubject,
+export const integrityMeasureEntity = entity('integrityMeasure', {
+  subject: integrityMeasureSubject,
   event: 'duties.measure',
   name: 'title',
   say: {spent: formatBaht},
@@ -83,23 +83,23 @@ export const measures = entity('integrityMeasure', {
     messages: 'measure',
     href: measurePath,
     abilities({allow, provinces}) {
-      for (const subject of [measureSubject, resultSubject] as const) {
-        allow('read', subject, {unitId: {$in: provinces(...insiders)}})
-        allow('edit', subject, {unitId: {$in: provinces(...keepersOf.openness)}})
+      for (const subject of [integrityMeasureSubject, itaResultSubject] as const) {
+        allow('read', subject, {unitId: {$in: provinces(...provinceStaffRoles)}})
+        allow('edit', subject, {unitId: {$in: provinces(...editorRolesByDutyKind.openness)}})
       }
     },
   },
 })
 
-export const results = entity('itaResult', {
-  subject: resultSubject,
+export const itaResults = entity('itaResult', {
+  subject: itaResultSubject,
   event: 'duties.result',
-  name: namesFrom('itaResult', ({fiscalYear: year}) => translator('th')('measure.resultOf', {year})),
-  say: {iit: points, eit: points, oit: points, total: points},
+  name: buildNameLookup('itaResult', ({fiscalYear: year}) => translator('th')('measure.resultOf', {year})),
+  say: {iit: formatItaScore, eit: formatItaScore, oit: formatItaScore, total: formatItaScore},
   page: {label: 'measure.result', messages: 'measure'},
 })
 
-export const measuresOf = (db: Reader, unitId: string, year: number) =>
+export const listIntegrityMeasures = (db: Reader, unitId: string, year: number) =>
   db
     .selectFrom('integrityMeasure')
     .selectAll()
@@ -110,24 +110,24 @@ export const measuresOf = (db: Reader, unitId: string, year: number) =>
     .execute()
 
 /** Measures of earlier years whose result was never written down. */
-export const measuresOpenBefore = (db: Reader, ability: Ability, year: number) =>
-  measures.all(db, ability).where('fiscalYear', '<', year).where('result', 'is', null).orderBy('id').execute()
+export const listEarlierUnreportedMeasures = (db: Reader, ability: Ability, year: number) =>
+  integrityMeasureEntity.all(db, ability).where('fiscalYear', '<', year).where('result', 'is', null).orderBy('id').execute()
 
-export const resultOf = (db: Reader, unitId: string, year: number) =>
+export const findItaResult = (db: Reader, unitId: string, year: number) =>
   db.selectFrom('itaResult').selectAll().where('unitId', '=', unitId).where('fiscalYear', '=', year).executeTakeFirst()
 
-const daysAhead = 14
+const taskLeadDays = 14
 
-const withoutResult = cachedQuery((db: Reader, {rows, by}: {rows: SqlCondition; by: Day}) =>
+const dueMeasuresQuery = cachedQuery((db: Reader, {rows, by}: {rows: SqlCondition; by: Day}) =>
   db.selectFrom('integrityMeasure').selectAll().where(rows).where('result', 'is', null).where('dueOn', '<=', by),
 )
 
 /** Lists a task for each measure that has no result and is overdue or due soon, for users who may record the result. */
 export async function measureTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
-  if (!canSome(ability, 'edit', measureSubject)) return []
-  const due = await withoutResult(db, {
-    rows: visible(ability, 'read', measureSubject, 'integrityMeasure'),
-    by: addDays(clock.today(), daysAhead),
+  if (!canSome(ability, 'edit', integrityMeasureSubject)) return []
+  const due = await dueMeasuresQuery(db, {
+    rows: visible(ability, 'read', integrityMeasureSubject, 'integrityMeasure'),
+    by: addDays(clock.today(), taskLeadDays),
   })
   return due.map(({id, title, dueOn}) => ({
     label: {key: 'measure.task'},

@@ -2,24 +2,24 @@
 import type {Ability, Reader, Translate} from '#core'
 import type {ListSource} from '#services/lists'
 import {docketStates} from '../docket.ts'
-import {allListed, type Listed} from './list.store.ts'
-import type {ListQuery} from './list.ts'
+import {listAllMatchingDockets, type DocketListResult} from './list.store.ts'
+import type {DocketListQuery} from './list.ts'
 
-type Row = Listed['rows'][number]
+type Row = DocketListResult['rows'][number]
 
-export const accusedText = ({accused, against}: Row): string | null =>
+export const formatAccusedNames = ({accused, against}: Row): string | null =>
   accused?.replace(/, */g, ', ') ?? against?.slice(0, 120) ?? null
 
-export const categoryText = ({kind, category}: Row, t: Translate): string =>
+export const formatDocketCategory = ({kind, category}: Row, t: Translate): string =>
   t(kind === 'grievance' ? 'docket.kind.grievance' : `docket.category.${category}`)
 
-export const docketsSource = (db: Reader, ability: Ability, query: ListQuery, t: Translate): ListSource<Row> => ({
+export const docketListSource = (db: Reader, ability: Ability, query: DocketListQuery, t: Translate): ListSource<Row> => ({
   columns: [
     {name: 'title', label: t('docket.field.title'), value: (row) => row.title, sortOnly: true},
     {name: 'reference', label: t('docket.field.reference'), value: (row) => row.reference, sortOnly: true},
     // Sorting only, because counting by accused would put their names into URLs.
-    {name: 'accused', label: t('docket.accused'), value: accusedText, sortOnly: true},
-    {name: 'category', label: t('docket.field.category'), value: (row) => categoryText(row, t)},
+    {name: 'accused', label: t('docket.accused'), value: formatAccusedNames, sortOnly: true},
+    {name: 'category', label: t('docket.field.category'), value: (row) => formatDocketCategory(row, t)},
     {name: 'receivedOn', label: t('docket.field.receivedOn'), kind: 'day', value: (row) => row.receivedOn},
     {
       name: 'state',
@@ -29,5 +29,5 @@ export const docketsSource = (db: Reader, ability: Ability, query: ListQuery, t:
       order: docketStates,
     },
   ],
-  readAll: () => allListed(db, ability, query),
+  readAll: () => listAllMatchingDockets(db, ability, query),
 })

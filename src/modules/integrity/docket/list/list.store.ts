@@ -1,26 +1,26 @@
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, cachedQuery, likePattern, type Reader, withoutIndex} from '#core'
-import {cacheFor} from '#lib'
-import {fiscalYearEnd, fiscalYearStart, writingsOf} from '#thai'
-import {may} from '../access.store.ts'
-import {atOnce, type ListQuery} from './list.ts'
+import {createObjectCache} from '#lib'
+import {fiscalYearEnd, fiscalYearStart, listSpellingVariants} from '#thai'
+import {docketAccessCondition} from '../access.store.ts'
+import {docketPageSize, type DocketListQuery} from './list.ts'
 
 type Values = Record<string, string | undefined>
 
 /** Converts the list's filters to query parameters. Search terms use the key `word <word index> <spelling index>`. */
-export function valuesOf({q, year, after}: ListQuery): Values {
+export function buildDocketQueryValues({q, year, after}: DocketListQuery): Values {
   const words = q.split(' ').filter(Boolean)
-  const writings = words.flatMap((word, at) =>
-    writingsOf(word.toLowerCase()).map((each, nth) => [`word ${at} ${nth}`, likePattern(each)]),
+  const spellings = words.flatMap((word, at) =>
+    listSpellingVariants(word.toLowerCase()).map((each, nth) => [`word ${at} ${nth}`, likePattern(each)]),
   )
   const period = year === null ? {} : {from: fiscalYearStart(year), to: fiscalYearEnd(year)}
-  return {...period, ...after, ...Object.fromEntries(writings)}
+  return {...period, ...after, ...Object.fromEntries(spellings)}
 }
 
-function bears(writings: readonly unknown[]) {
+function searchWordCondition(spellings: readonly unknown[]) {
   const holds = (column: string) =>
     sql.join(
-      writings.map((each) => sql`lower(${sql.ref(column)}) like ${each} escape '!'`),
+      spellings.map((each) => sql`lower(${sql.ref(column)}) like ${each} escape '!'`),
       sql` or `,
     )
   const accused = sql`select docket_id from accused where removed_reason is null and (${holds('name')})`
@@ -31,16 +31,16 @@ function bears(writings: readonly unknown[]) {
  * Builds the query for one page of dockets plus one extra row, newest first. Other conditions avoid indexes, so that
  * the database uses an index in this sort order.
  */
-export function listQuery(
+export function buildDocketListQuery(
   db: Reader,
   ability: Ability,
-  {list, state}: ListQuery,
+  {list, state}: DocketListQuery,
   {from, to, day, id, ...labels}: Values,
-  limit = atOnce + 1,
+  limit = docketPageSize + 1,
 ) {
   let query = db
     .selectFrom('docket')
-    .where(withoutIndex(may(ability)))
+    .where(withoutIndex(docketAccessCondition(ability)))
     .where(withoutIndex(list === 'cases' ? sql`case_on is not null` : sql`case_on is null`))
   if (state === 'open') query = query.where('closedOn', 'is', null)
   if (state === 'ended') query = query.where(withoutIndex(sql`closed_on is not null`))
@@ -50,7 +50,7 @@ export function listQuery(
       .where('receivedOn', '<=', day)
       .where((where) => where.or([where('receivedOn', '<', day), where('docket.id', '<', id)]))
   for (const word of Map.groupBy(Object.keys(labels), (name) => name.split(' ')[1]).values())
-    query = query.where(bears(word.map((name) => labels[name])))
+    query = query.where(searchWordCondition(word.map((name) => labels[name])))
   const page = query.select('id').orderBy('receivedOn', 'desc').orderBy('id', 'desc').limit(sql.lit(limit))
   const names = sql<
     string | null
@@ -73,21 +73,21 @@ export function listQuery(
     .orderBy('docket.id', 'desc')
 }
 
-const queryFor = (ability: Ability, query: ListQuery) =>
-  cachedQuery((db, values: Values) => listQuery(db, ability, query, values))
+const createCachedListQuery = (ability: Ability, query: DocketListQuery) =>
+  cachedQuery((db, values: Values) => buildDocketListQuery(db, ability, query, values))
 
-const cache = cacheFor<Ability, ReturnType<typeof queryFor>>(12)
+const cache = createObjectCache<Ability, ReturnType<typeof createCachedListQuery>>(12)
 
 /** Loads a page of the dockets that the user may read, in one query. */
-export async function listed(db: Reader, ability: Ability, query: ListQuery) {
-  const values = valuesOf(query)
+export async function listDocketsOnPage(db: Reader, ability: Ability, query: DocketListQuery) {
+  const values = buildDocketQueryValues(query)
   const shape = `${query.list} ${query.state} ${Object.keys(values)}`
-  const found = await cache(ability, shape, () => queryFor(ability, query))(db, values)
-  return {rows: found.slice(0, atOnce), more: found.length > atOnce}
+  const found = await cache(ability, shape, () => createCachedListQuery(ability, query))(db, values)
+  return {rows: found.slice(0, docketPageSize), more: found.length > docketPageSize}
 }
 
 /** Lists all dockets that match the filters, without pagination. */
-export const allListed = (db: Reader, ability: Ability, query: ListQuery) =>
-  listQuery(db, ability, query, valuesOf({...query, after: null}), Number.MAX_SAFE_INTEGER).execute()
+export const listAllMatchingDockets = (db: Reader, ability: Ability, query: DocketListQuery) =>
+  buildDocketListQuery(db, ability, query, buildDocketQueryValues({...query, after: null}), Number.MAX_SAFE_INTEGER).execute()
 
-export type Listed = Awaited<ReturnType<typeof listed>>
+export type DocketListResult = Awaited<ReturnType<typeof listDocketsOnPage>>

@@ -2,47 +2,47 @@
 
 import {cleanText, type Day, isDay} from '#thai'
 import {withQuery} from '#web'
-import {casesPath, complaintsPath} from '../docket.ts'
+import {disciplinaryCasesPath, complaintsPath} from '../docket.ts'
 
-export const lists = {complaints: complaintsPath, cases: casesPath} as const
-export type ListName = keyof typeof lists
+export const docketListPaths = {complaints: complaintsPath, cases: disciplinaryCasesPath} as const
+export type DocketListName = keyof typeof docketListPaths
 
-export const listStates = ['open', 'ended', 'all'] as const
+export const docketStateFilters = ['open', 'ended', 'all'] as const
 
-export const atOnce = 50
-const maxTextLength = 6
+export const docketPageSize = 50
+const maxSearchWords = 6
 
-export type ListQuery = {
-  list: ListName
+export type DocketListQuery = {
+  list: DocketListName
   q: string
-  state: (typeof listStates)[number]
+  state: (typeof docketStateFilters)[number]
   year: number | null
   after: {day: Day; id: string} | null
 }
 
 /** Returns the default status filter: open dockets, or all dockets when the user searches or selects a year. */
-export const usualState = ({q, year}: Pick<ListQuery, 'q' | 'year'>) => (q === '' && year === null ? 'open' : 'all')
+export const defaultDocketStateFilter = ({q, year}: Pick<DocketListQuery, 'q' | 'year'>) => (q === '' && year === null ? 'open' : 'all')
 
 /** Parses the query parameters of a docket list, ignoring invalid values. */
-export function parseQuery(list: ListName, query: Record<string, string>): ListQuery {
+export function parseDocketListQuery(list: DocketListName, query: Record<string, string>): DocketListQuery {
   const words = cleanText((query.q ?? '').slice(0, 200)).split(' ')
   const sought = {
-    q: words.slice(0, maxTextLength).join(' '),
+    q: words.slice(0, maxSearchWords).join(' '),
     year: /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : null,
   }
   const [, day = '', id = ''] = /^(.{10})_([0-9A-Z]{26})$/.exec(query.after ?? '') ?? []
-  const state = listStates.find((each) => each === query.state) ?? usualState(sought)
+  const state = docketStateFilters.find((each) => each === query.state) ?? defaultDocketStateFilter(sought)
   return {list, ...sought, state, after: isDay(day) ? {day, id} : null}
 }
 
-export function fieldsOf({q, year, state, after}: ListQuery): [string, string][] {
+export function serialiseDocketListQuery({q, year, state, after}: DocketListQuery): [string, string][] {
   const fields = {
     q,
     year: String(year ?? ''),
-    state: state === usualState({q, year}) ? '' : state,
+    state: state === defaultDocketStateFilter({q, year}) ? '' : state,
     after: after ? `${after.day}_${after.id}` : '',
   }
   return Object.entries(fields).filter(([, value]) => value !== '')
 }
 
-export const listPath = (params: ListQuery): string => withQuery(lists[params.list], fieldsOf(params))
+export const docketListPath = (params: DocketListQuery): string => withQuery(docketListPaths[params.list], serialiseDocketListQuery(params))

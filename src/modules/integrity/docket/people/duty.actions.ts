@@ -2,63 +2,63 @@
 // their appointment orders.
 
 import {conflict} from '#lib'
-import {renewAbilities} from '#services/accounts'
+import {invalidateAllAbilities} from '#services/accounts'
 import {addYears} from '#thai'
 import * as ask from '../../step/ask.ts'
-import type {At} from '../../step/step.ts'
-import {concernsOf, isBarred, isSame} from '../concern.ts'
-import {duties} from '../docket.store.ts'
-import {secondReader} from '../docket.ts'
-import {watchingAccounts} from '../guard.store.ts'
-import {endDuty, giveDuty, guard} from '../guard.ts'
+import type {DocketStepContext} from '../../step/step.ts'
+import {loadBarReasons, isBarredFromDocket, isSameDocketPerson} from '../concern.ts'
+import {docketDuties} from '../docket.store.ts'
+import {fallbackCaseManagerRole} from '../docket.ts'
+import {listOfficeHolderAccounts} from '../guard.store.ts'
+import {endDocketDuty, assignDocketDuty, refreshDocketAccess} from '../guard.ts'
 import {lockDocket} from '../lock.ts'
-import type {DutyTable, Somebody} from '../tables.ts'
-import {dutiesToAdmit} from './people.store.ts'
-import {peopleForm, problem, rowAmong} from './people.ts'
-import {askWhom, requireEditable, type Whom, whoIs, whomProblems} from './whom.ts'
+import type {DocketDutyTable, PersonReference} from '../tables.ts'
+import {listDutiesAwaitingConfirmation} from './people.store.ts'
+import {definePeopleForm, docketFormProblem, requireRowInList} from './people.ts'
+import {buildPersonChoiceFields, refreshAccessAndAssertStaffed, type PersonChoice, resolveChosenPerson, validateChosenPerson} from './whom.ts'
 
-export const isLapsed = ({untilOn}: DutyTable, today: string): boolean => untilOn !== null && untilOn < today
+export const isDocketDutyExpired = ({untilOn}: DocketDutyTable, today: string): boolean => untilOn !== null && untilOn < today
 
-const unfit = (at: At, input: Whom, duty: DutyTable['duty']) =>
-  whomProblems(at, input, async (person, field) => {
-    const [why] = await concernsOf(at, at, [person])
-    if (why) return problem(field, 'concerned', {name: person.name, why})
+const validateAssignee = (at: DocketStepContext, input: PersonChoice, duty: DocketDutyTable['duty']) =>
+  validateChosenPerson(at, input, async (person, field) => {
+    const [why] = await loadBarReasons(at, at, [person])
+    if (why) return docketFormProblem(field, 'concerned', {name: person.name, why})
     const hasIt = at.duties.some(
-      (existing) => existing.duty === duty && isSame(existing, person) && !isLapsed(existing, at.today),
+      (existing) => existing.duty === duty && isSameDocketPerson(existing, person) && !isDocketDutyExpired(existing, at.today),
     )
-    return hasIt && problem(field, 'assignedAlready', {name: person.name})
+    return hasIt && docketFormProblem(field, 'assignedAlready', {name: person.name})
   })
 
-export const assignment = peopleForm({
+export const assignOfficerForm = definePeopleForm({
   name: 'assignment',
   path: 'duties/new',
   by: 'assign',
-  asks: (at) => askWhom(at, ['hr-officer']),
-  problems: (at, input) => unfit(at, input, 'officer'),
-  act: async (tx, at, input) => giveDuty(tx, at, (await whoIs(at, input)) as Somebody, 'officer'),
+  asks: (at) => buildPersonChoiceFields(at, ['hr-officer']),
+  problems: (at, input) => validateAssignee(at, input, 'officer'),
+  act: async (tx, at, input) => assignDocketDuty(tx, at, (await resolveChosenPerson(at, input)) as PersonReference, 'officer'),
 })
 
 /**
  * Whether the committee secretary may be needed to verify scans, because the chief auditor manages the case or is
  * barred from it.
  */
-const needsLastComparer = async (at: At): Promise<boolean> =>
-  at.docket.desk === secondReader ||
-  (await watchingAccounts(at.db, at.today)).some((one) => one.holds.includes(secondReader) && isBarred(at, one))
+const needsFallbackVerifier = async (at: DocketStepContext): Promise<boolean> =>
+  at.docket.desk === fallbackCaseManagerRole ||
+  (await listOfficeHolderAccounts(at.db, at.today)).some((one) => one.holds.includes(fallbackCaseManagerRole) && isBarredFromDocket(at, one))
 
-export const reader = peopleForm({
+export const addReaderForm = definePeopleForm({
   name: 'reader',
   path: 'readers/new',
   by: 'assign',
   asks: async (at) => ({
-    ...(await askWhom(at, [
+    ...(await buildPersonChoiceFields(at, [
       'chief-auditor',
       'auditor',
       // These roles can verify a scan while the usual verifier is away.
       'head-of-office',
       'deputy-governor',
       'governor',
-      ...((await needsLastComparer(at)) ? (['committee-secretary'] as const) : []),
+      ...((await needsFallbackVerifier(at)) ? (['committee-secretary'] as const) : []),
     ])),
     letter: ask.text(120, {width: 'medium'}),
     untilOn: ask.day(),
@@ -67,26 +67,26 @@ export const reader = peopleForm({
     const {untilOn = at.today} = input
     const last = addYears(at.today, 1)
     const isWithin = untilOn >= at.today && untilOn <= last
-    return [...(await unfit(at, input, 'reader')), ...(isWithin ? [] : [problem('untilOn', 'within', {last})])]
+    return [...(await validateAssignee(at, input, 'reader')), ...(isWithin ? [] : [docketFormProblem('untilOn', 'within', {last})])]
   },
   async act(tx, at, {letter, untilOn, ...input}) {
-    for (const duty of at.duties) if (isLapsed(duty, at.today)) await endDuty(tx, at, duty)
-    const person = (await whoIs(at, input)) as Somebody
-    await giveDuty(tx, await lockDocket(tx, at.docket.id), {...person, letter, untilOn}, 'reader')
+    for (const duty of at.duties) if (isDocketDutyExpired(duty, at.today)) await endDocketDuty(tx, at, duty)
+    const person = (await resolveChosenPerson(at, input)) as PersonReference
+    await assignDocketDuty(tx, await lockDocket(tx, at.docket.id), {...person, letter, untilOn}, 'reader')
   },
 })
 
-export const ending = peopleForm({
+export const endAssignmentForm = definePeopleForm({
   name: 'ending',
   path: 'duties/:row/end',
   by: 'assign',
-  about: ({duties, row}) => rowAmong(duties, row).name,
+  about: ({duties, row}) => requireRowInList(duties, row).name,
   asks: () => ({reason: ask.lines(1000, {label: 'dockets.field.reason'})}),
   async act(tx, at, {reason}) {
-    const duty = rowAmong(at.duties, at.row)
+    const duty = requireRowInList(at.duties, at.row)
     if (duty.duty === 'investigator') throw conflict('dockets.problem.byOrder')
-    await endDuty(tx, at, duty, reason)
-    await requireEditable(tx, at)
+    await endDocketDuty(tx, at, duty, reason)
+    await refreshAccessAndAssertStaffed(tx, at)
   },
 })
 
@@ -94,24 +94,24 @@ export const ending = peopleForm({
  * The form that confirms an assignee's account. It applies to all of that person's dockets under this case manager,
  * because an officer may have hundreds.
  */
-export const admission = peopleForm({
+export const confirmAssigneeAccountForm = definePeopleForm({
   name: 'admission',
   path: 'duties/:row/admission',
   by: 'assign',
-  about: ({duties, row}) => rowAmong(duties, row).name,
+  about: ({duties, row}) => requireRowInList(duties, row).name,
   asks: () => ({reason: ask.text(240, {label: 'dockets.field.checked'})}),
   async act(tx, {docket, row}, {reason}) {
-    const here = await dutiesToAdmit(tx.db, tx.ability, {docketId: docket.id})
+    const here = await listDutiesAwaitingConfirmation(tx.db, tx.ability, {docketId: docket.id})
     const {accountId} = here.find(({id}) => id === row) ?? {}
     if (!accountId) throw conflict('dockets.problem.nothingToAdmit')
-    for (const {id, docketId} of await dutiesToAdmit(tx.db, tx.ability, {accountId})) {
+    for (const {id, docketId} of await listDutiesAwaitingConfirmation(tx.db, tx.ability, {accountId})) {
       const {unitId} = (await lockDocket(tx, docketId)).docket
-      await duties.change(tx, await duties.locked(tx, id, null), {accountId, restedOn: null}, 'admitted', {
+      await docketDuties.change(tx, await docketDuties.locked(tx, id, null), {accountId, restedOn: null}, 'admitted', {
         unitId,
         reason,
       })
-      await guard(tx, docketId)
+      await refreshDocketAccess(tx, docketId)
     }
-    await renewAbilities(tx)
+    await invalidateAllAbilities(tx)
   },
 })

@@ -2,26 +2,26 @@
 // they need no handover.
 import {type Ability, can} from '#core'
 import {conflict} from '#lib'
-import type {Holder, ResponsibilityKind} from '#services/handover'
+import type {ResponsibilityHolder, ResponsibilityKind} from '#services/handover'
 import type {Day} from '#thai'
-import {mayGuard, nameCustodian} from '../../complainant/complainant.actions.ts'
-import {stepContext} from '../../step/step-write.ts'
-import {dossiersOf} from '../docket.store.ts'
+import {listCustodianCandidates, nameCustodian} from '../../complainant/complainant.actions.ts'
+import {buildStepContext} from '../../step/step-write.ts'
+import {loadDossiers} from '../docket.store.ts'
 import {docketPath, docketSubject} from '../docket.ts'
 import type {Dossier} from '../dossier.ts'
-import {isSame} from '../guard.ts'
-import {lockDocketFor} from '../lock.ts'
-import {assignment, ending} from './duty.actions.ts'
-import {docketsWorkedBy} from './people.store.ts'
-import {refuseAll} from './people.ts'
+import {isSameDocketPerson} from '../guard.ts'
+import {lockDocketForAction} from '../lock.ts'
+import {assignOfficerForm, endAssignmentForm} from './duty.actions.ts'
+import {listDocketsAssignedTo} from './people.store.ts'
+import {throwIfProblems} from './people.ts'
 
-type Duty = Awaited<ReturnType<typeof docketsWorkedBy>>[number]
+type Duty = Awaited<ReturnType<typeof listDocketsAssignedTo>>[number]
 
 const docketsWhere =
-  (matches: (duty: Duty, context: {dossier: Dossier; holder: Holder; day: Day}) => boolean): ResponsibilityKind['of'] =>
+  (matches: (duty: Duty, context: {dossier: Dossier; holder: ResponsibilityHolder; day: Day}) => boolean): ResponsibilityKind['of'] =>
   async (db, holder, day) => {
-    const rows = await docketsWorkedBy(db, holder)
-    const dossiers = await dossiersOf(db, [...new Map(rows.map((row) => [row.id, row])).values()])
+    const rows = await listDocketsAssignedTo(db, holder)
+    const dossiers = await loadDossiers(db, [...new Map(rows.map((row) => [row.id, row])).values()])
     return dossiers
       .filter((dossier) => rows.some((row) => row.id === dossier.docket.id && matches(row, {dossier, holder, day})))
       .map(({docket, bars}) => {
@@ -43,16 +43,16 @@ const caseOfficer: ResponsibilityKind = {
       (endedOn === null || (endedOn >= day && dossier.duties.every((each) => each.duty !== 'officer'))),
   ),
   async pass(tx, {id, from, to, reason}, deps) {
-    const locked = async (row = '') => ({...stepContext(tx, deps, await lockDocketFor(tx, id, 'assign')), row})
+    const locked = async (row = '') => ({...buildStepContext(tx, deps, await lockDocketForAction(tx, id, 'assign')), row})
     const at = await locked()
-    const dutyOf = (who: Holder) => at.duties.find((each) => each.duty === 'officer' && isSame(each, who))
+    const dutyOf = (who: ResponsibilityHolder) => at.duties.find((each) => each.duty === 'officer' && isSameDocketPerson(each, who))
     if (!dutyOf(to!)) {
       const whom = {account: to, official: null}
-      refuseAll((await assignment.problems?.(at, whom)) ?? [])
-      await assignment.act(tx, at, whom)
+      throwIfProblems((await assignOfficerForm.problems?.(at, whom)) ?? [])
+      await assignOfficerForm.act(tx, at, whom)
     }
     const own = dutyOf(from)
-    if (own) await ending.act(tx, await locked(own.id), {reason})
+    if (own) await endAssignmentForm.act(tx, await locked(own.id), {reason})
   },
 }
 
@@ -61,7 +61,7 @@ const custodian: ResponsibilityKind = {
   columns: ['custodian.account_id'],
   of: docketsWhere(({custodianId}, {holder}) => custodianId !== null && custodianId === holder.accountId),
   async pass(tx, {id, to}) {
-    const candidates = mayGuard(await lockDocketFor(tx, id, 'assign'), tx.actor.accountId)
+    const candidates = listCustodianCandidates(await lockDocketForAction(tx, id, 'assign'), tx.actor.accountId)
     const [accountId] = candidates.find(([each]) => each === to?.accountId) ?? []
     if (!accountId) throw conflict('dockets.problem.cannotGuard')
     await nameCustodian(tx, id, accountId)

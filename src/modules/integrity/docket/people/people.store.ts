@@ -1,14 +1,14 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, type Role, type SqlCondition} from '#core'
-import {holders} from '#services/accounts'
+import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
-import {may} from '../access.store.ts'
+import {docketAccessCondition} from '../access.store.ts'
 
-export const accountsHolding = (db: Reader, roles: readonly Role[], day: Day) =>
+export const listAccountsWithRoles = (db: Reader, roles: readonly Role[], day: Day) =>
   db
     .selectFrom('account')
     .select(['id as accountId', 'officialId', 'name'])
-    .where('id', 'in', holders(db, roles, day))
+    .where('id', 'in', selectRoleHolders(db, roles, day))
     .where('closedAt', 'is', null)
     .orderBy('name')
     .execute()
@@ -17,7 +17,7 @@ export const accountsHolding = (db: Reader, roles: readonly Role[], day: Day) =>
  * Selects the assignments that give no access until an account is confirmed, each with the account to confirm.
  * `assigned` limits them to the user's dockets.
  */
-const awaitingAdmission = (db: Reader, assigned: SqlCondition) =>
+const selectUnconfirmedDuties = (db: Reader, assigned: SqlCondition) =>
   db
     .selectFrom('docketDuty')
     .innerJoin('docket', 'docket.id', 'docketDuty.docketId')
@@ -36,8 +36,8 @@ const awaitingAdmission = (db: Reader, assigned: SqlCondition) =>
     .where('account.closedAt', 'is', null)
     .where(assigned)
 
-export const dutiesToAdmit = (db: Reader, ability: Ability, of: {docketId: string} | {accountId: string}) =>
-  awaitingAdmission(db, may(ability, 'assign'))
+export const listDutiesAwaitingConfirmation = (db: Reader, ability: Ability, of: {docketId: string} | {accountId: string}) =>
+  selectUnconfirmedDuties(db, docketAccessCondition(ability, 'assign'))
     .select(['docketDuty.id', 'docketDuty.docketId', 'account.id as accountId', 'account.accountName'])
     .where((where) =>
       'docketId' in of ? where('docket.id', '=', of.docketId) : where('account.id', '=', of.accountId),
@@ -46,15 +46,15 @@ export const dutiesToAdmit = (db: Reader, ability: Ability, of: {docketId: strin
     .execute()
 
 const waitingAccounts = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  awaitingAdmission(db, rows)
+  selectUnconfirmedDuties(db, rows)
     .select(({fn}) => fn.max('docket.id').as('docketId'))
     .groupBy('account.id'),
 )
 
-export const accountsToAdmit = (db: Reader, ability: Ability) => waitingAccounts(db, {rows: may(ability, 'assign')})
+export const listAssigneesAwaitingConfirmation = (db: Reader, ability: Ability) => waitingAccounts(db, {rows: docketAccessCondition(ability, 'assign')})
 
 /** The open accounts of these officials. */
-export const accountsOf = (db: Reader, officialIds: string[]) =>
+export const listOpenOfficialAccounts = (db: Reader, officialIds: string[]) =>
   db
     .selectFrom('account')
     .select(['id', 'officialId', 'accountName'])
@@ -62,7 +62,7 @@ export const accountsOf = (db: Reader, officialIds: string[]) =>
     .where('closedAt', 'is', null)
     .execute()
 
-export async function ministriesKnown(db: Reader): Promise<string[]> {
+export async function listKnownMinistries(db: Reader): Promise<string[]> {
   const rows = await db.selectFrom('unit').select('ministry').distinct().orderBy('ministry').execute()
   return rows.flatMap(({ministry}) => ministry || [])
 }
@@ -71,7 +71,7 @@ const openDockets = (db: Reader) =>
   db.selectFrom('docket').where('closedOn', 'is', null).where('destroyedOn', 'is', null)
 
 /** Lists the open dockets to which a person is or was assigned. */
-export const docketsWorkedBy = (db: Reader, {officialId, accountId}: {officialId: string; accountId: string | null}) =>
+export const listDocketsAssignedTo = (db: Reader, {officialId, accountId}: {officialId: string; accountId: string | null}) =>
   openDockets(db)
     .innerJoin('docketDuty', 'docketDuty.docketId', 'docket.id')
     .leftJoin('custodian', 'custodian.docketId', 'docket.id')
@@ -103,4 +103,4 @@ const withoutCustodian = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) 
  * opened.
  */
 export const docketsWithoutCustodian = (db: Reader, ability: Ability) =>
-  withoutCustodian(db, {rows: may(ability, 'assign', {few: true})})
+  withoutCustodian(db, {rows: docketAccessCondition(ability, 'assign', {few: true})})

@@ -1,14 +1,14 @@
 import type {Caller, Deps} from '#core'
 import {countTask, type Task} from '#services/tasks'
 import {docketPath} from '../docket.ts'
-import {accountsToAdmit, docketsWithoutCustodian} from './people.store.ts'
+import {listAssigneesAwaitingConfirmation, docketsWithoutCustodian} from './people.store.ts'
 
 /**
  * Returns a task that counts the assignees' accounts awaiting confirmation. It links to a docket of the first such
  * account.
  */
-export async function admissionTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
-  const waiting = await accountsToAdmit(db, ability)
+export async function accountConfirmationTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
+  const waiting = await listAssigneesAwaitingConfirmation(db, ability)
   const href = `${docketPath(waiting[0]?.docketId ?? '')}#duties`
   return countTask('dockets.admission.tile', waiting.length, href)
 }

@@ -1,17 +1,17 @@
 import {sql} from 'kysely'
 import type {Reader} from '#core'
-import {holders} from '#services/accounts'
+import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
-import {desks, secondReader} from '../docket.ts'
-import {isOver} from '../duty-over.store.ts'
+import {caseManagerRoles, fallbackCaseManagerRole} from '../docket.ts'
+import {expiredDutyCondition} from '../duty-over.store.ts'
 
-const batch = 250
+const batchSize = 250
 
 /**
  * Loads the next batch of dockets by ID. If `of` is given, only dockets in which one of those people is accused or
  * assigned are included.
  */
-export const docketsAfter = (db: Reader, after: string, of: {officialIds: string[]; accountIds: string[]} | null) =>
+export const loadDocketBatch = (db: Reader, after: string, of: {officialIds: string[]; accountIds: string[]} | null) =>
   db
     .selectFrom('docket')
     .selectAll()
@@ -30,10 +30,10 @@ export const docketsAfter = (db: Reader, after: string, of: {officialIds: string
       return query.where('id', 'in', db.selectFrom(theirs.as('theirs')).select('docketId'))
     })
     .orderBy('id')
-    .limit(sql.lit(batch))
+    .limit(sql.lit(batchSize))
     .execute()
 
-export const grantsAmong = (db: Reader, ids: string[]) =>
+export const listRoleGrantsByIds = (db: Reader, ids: string[]) =>
   db
     .selectFrom('roleGrant')
     .select(['accountId', 'role', 'revokedAt'])
@@ -44,19 +44,19 @@ export const grantsAmong = (db: Reader, ids: string[]) =>
  * Lists all assignments of the fallback case manager's role, including past and future ones, but not those awaiting
  * confirmation.
  */
-export const secondReaderGrants = (db: Reader) =>
+export const listFallbackManagerGrants = (db: Reader) =>
   db
     .selectFrom('roleGrant')
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
     .select(['roleGrant.id', 'accountId', 'name'])
-    .where('role', '=', secondReader)
+    .where('role', '=', fallbackCaseManagerRole)
     .where((where) => where('awaitsSecond', '=', 0).or('confirmedAt', 'is not', null))
     .execute()
 
 /** Whether any of these mandates or accounts belongs to an office that can receive dockets or their documents. */
-export async function isOfOffice(db: Reader, mandateIds: string[], accountIds: string[], day: Day): Promise<boolean> {
+export async function involvesDocketOffice(db: Reader, mandateIds: string[], accountIds: string[], day: Day): Promise<boolean> {
   if (mandateIds.length + accountIds.length === 0) return false
-  const found = await holders(db, desks, day)
+  const found = await selectRoleHolders(db, caseManagerRoles, day)
     .where('roleGrant.accountId', 'in', ['', ...accountIds])
     .union(
       db
@@ -69,7 +69,7 @@ export async function isOfOffice(db: Reader, mandateIds: string[], accountIds: s
   return found.length > 0
 }
 
-export async function officialsOfEntries(db: Reader, entryIds: string[]): Promise<string[]> {
+export async function listEntryOfficialIds(db: Reader, entryIds: string[]): Promise<string[]> {
   if (entryIds.length === 0) return []
   const rows = await db
     .selectFrom('officialEntry')
@@ -89,12 +89,12 @@ const openDuties = (db: Reader) =>
     .where('docketDuty.endedOn', 'is', null)
 
 /** Lists the active docket assignments that give access to these accounts. */
-export const dutiesOf = (db: Reader, accountIds: string[]) =>
+export const listActiveDocketDuties = (db: Reader, accountIds: string[]) =>
   openDuties(db).where('docketDuty.accountId', 'in', accountIds).where('restedOn', 'is', null).execute()
 
-export const dutiesOver = (db: Reader, day: Day) => openDuties(db).where(isOver(db, day)).execute()
+export const listExpiredDocketDuties = (db: Reader, day: Day) => openDuties(db).where(expiredDutyCondition(db, day)).execute()
 
-export const accusedWith = (db: Reader, accountIds: string[]) =>
+export const listAccusedByAccounts = (db: Reader, accountIds: string[]) =>
   db
     .selectFrom('accused')
     .innerJoin('docket', 'docket.id', 'accused.docketId')
@@ -104,7 +104,7 @@ export const accusedWith = (db: Reader, accountIds: string[]) =>
     .execute()
 
 /** The bars that were set in the same transaction as an earlier change of these accounts or family entries. */
-export const barsCausedBy = (db: Reader, subjectIds: string[]) =>
+export const listBarsCausedBy = (db: Reader, subjectIds: string[]) =>
   db
     .selectFrom('event')
     .innerJoin('docketBar as bar', (on) =>

@@ -1,28 +1,28 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
-import {field, type Versioned} from '#web'
-import {weightPlaces, wholeWeight} from '../../decimal.ts'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {field, type VersionedInput} from '#web'
+import {weightPlaces, fullWeight} from '../../decimal.ts'
 import {optionalDecimal} from '../../decimal-field.ts'
 import {rowKeys} from '../../forms.ts'
-import {editableRound, requireOwnNumber} from '../../round/round.actions.ts'
-import {bandsOf, roundRecord} from '../../round/round.ts'
-import type {Band} from '../../round/scheme.ts'
-import {honoursList} from './honours.paper.ts'
-import {honours, lockHonours} from './honours.store.ts'
+import {lockEditableAppraisalRound, assertValidAnnouncementNumber} from '../../round/round.actions.ts'
+import {parseRatingBands, roundRecord} from '../../round/round.ts'
+import type {RatingBand} from '../../round/scheme.ts'
+import {honoursAnnouncementTemplate} from './honours.paper.ts'
+import {appraisalHonours, lockHonours} from './honours.store.ts'
 
-const limits = {places: weightPlaces, min: 0, max: wholeWeight}
+const limits = {places: weightPlaces, min: 0, max: fullWeight}
 
 /** Builds one form row per rating band, in order, for its salary increase percentage. */
-export const percentRows = (bands: readonly Band[]) =>
+export const buildIncreasePercentRows = (bands: readonly RatingBand[]) =>
   field.rows({
     keys: rowKeys(bands.length),
     nameOf: (_, key) => `percent${key}`,
     fieldsOf: () => ({percent: field.custom({kind: 'text', optional: true, max: 8}, optionalDecimal(limits))}),
   })
 
-export const honoursFields = {publishedOn: field.actDay(), number: field.text(120), percents: percentRows([])}
-type HonoursInput = Versioned<typeof honoursFields> & OriginalInput
+export const honoursFields = {publishedOn: field.actDay(), number: field.text(120), percents: buildIncreasePercentRows([])}
+type HonoursInput = VersionedInput<typeof honoursFields> & OriginalInput
 
 /**
  * Publishes the names of the officials with top ratings, as the round's announcement promises. Publishing again
@@ -35,7 +35,7 @@ export async function publishHonours(
   roundId: string,
   {percents: rows, version, scan, signerChanges, ...published}: HonoursInput,
 ): Promise<void> {
-  const round = await editableRound(tx, roundId, 'open', 'told')
+  const round = await lockEditableAppraisalRound(tx, roundId, 'open', 'told')
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
   if (published.publishedOn > tx.today) throw invalidField('publishedOn', 'appraisal.problem.notYet')
   if (published.publishedOn < round.toldOn)
@@ -43,17 +43,17 @@ export async function publishHonours(
   const before = await lockHonours(tx.db, roundId)
   if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (published.number && published.number !== before?.number)
-    await requireOwnNumber(tx, round, 'number', {text: published.number, on: published.publishedOn})
-  const percents = bandsOf(round)
+    await assertValidAnnouncementNumber(tx, round, 'number', {text: published.number, on: published.publishedOn})
+  const percents = parseRatingBands(round)
     .map(({grade}, at) => ({grade, percent: rows[at]?.percent ?? null}))
     .filter(({percent}) => percent !== null)
   const input = {roundId, ...published, percents: JSON.stringify(percents)}
-  await honours.put(tx, before, input, 'names-published', {unitId: round.unitId})
-  await archiveIssued(tx, deps, honoursList, roundId, {on: published.publishedOn})
-  await attachOriginal(
+  await appraisalHonours.put(tx, before, input, 'names-published', {unitId: round.unitId})
+  await archiveIssuedDocument(tx, deps, honoursAnnouncementTemplate, roundId, {on: published.publishedOn})
+  await attachSignedOriginal(
     tx,
     deps,
-    {kind: honoursList.name, subjectId: roundId, record: roundRecord(round)},
+    {kind: honoursAnnouncementTemplate.name, subjectId: roundId, record: roundRecord(round)},
     {scan, signerChanges},
   )
 }

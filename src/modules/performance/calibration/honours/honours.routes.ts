@@ -1,19 +1,19 @@
 import {can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {draftCallout, originalFields, showIssued} from '#services/documents'
+import {draftCallout, originalFields, showIssuedDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, wantsJson, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
-import {announcementNumberQuestions} from '../../round/announcement-number.ts'
-import {appraisalsCrumb, bandsOf, roundName, roundSubject} from '../../round/round.ts'
+import {listAnnouncementNumberConfirmations} from '../../round/announcement-number.ts'
+import {appraisalsCrumb, parseRatingBands, roundName, roundSubject} from '../../round/round.ts'
 import {honoursPath} from '../calibration.ts'
-import {editableFollowedRound, followedRound, noRoundPage, readingOf} from '../round-read.ts'
-import {honoursFields, percentRows, publishHonours} from './honours.actions.ts'
-import {honoursPage, pageSize} from './honours.page.ts'
-import {honoursList} from './honours.paper.ts'
-import {honouredCounts, honouredNames, honoursOf, placeOfName} from './honours.store.ts'
-import {honoursPrintPath, percentsOf, publicationPath, publishedGrades} from './honours.ts'
+import {requireEditableCalibrationRound, requireCalibrationRound, noRoundPage, loadCalibrationContext} from '../round-read.ts'
+import {honoursFields, buildIncreasePercentRows, publishHonours} from './honours.actions.ts'
+import {honoursPage, honoursPageSize} from './honours.page.ts'
+import {honoursAnnouncementTemplate} from './honours.paper.ts'
+import {countTopRatedByGrade, listTopRatedOfficials, findRoundHonours, findHonoursCursor} from './honours.store.ts'
+import {honoursPrintPath, parseHonoursPercents, honoursPublicationPath, publishedGrades} from './honours.ts'
 
 /**
  * Registers the pages for the announcement of top ratings. Call it before registering the round routes, whose `:id`
@@ -29,8 +29,8 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'calibration',
     async load(ctx) {
-      const round = await editableFollowedRound(ctx, deps)
-      return {round, honours: await honoursOf(deps.db, round.id)}
+      const round = await requireEditableCalibrationRound(ctx, deps)
+      return {round, honours: await findRoundHonours(deps.db, round.id)}
     },
     above: ({round}, t) => [
       appraisalsCrumb(t),
@@ -38,31 +38,31 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     ],
   })
   form('honours', {
-    path: publicationPath(':id'),
+    path: honoursPublicationPath(':id'),
     requireOpen({round}) {
       if (round.toldOn === null) throw conflict('calibration.problem.notTold')
     },
     fields: {...honoursFields, ...originalFields},
-    adapt: ({round}) => ({percents: percentRows(bandsOf(round))}),
+    adapt: ({round}) => ({percents: buildIncreasePercentRows(parseRatingBands(round))}),
     // The percentage fields are normally hidden, because the salary round publishes them. API clients may still send
     // them, and stored values can be corrected.
     widgets: ({round, honours}, _, ctx) =>
-      wantsJson(ctx) || (honours && percentsOf(honours).length > 0)
+      wantsJson(ctx) || (honours && parseHonoursPercents(honours).length > 0)
         ? {}
-        : Object.fromEntries(bandsOf(round).map((_, at) => [`percent${at}`, null])),
+        : Object.fromEntries(parseRatingBands(round).map((_, at) => [`percent${at}`, null])),
     values({round, honours}) {
-      const known = new Map(honours && percentsOf(honours).map(({grade, percent}) => [grade, formatWeight(percent)]))
-      const percents = bandsOf(round).map(({grade}, at) => [`percent${at}`, known.get(grade)])
+      const known = new Map(honours && parseHonoursPercents(honours).map(({grade, percent}) => [grade, formatWeight(percent)]))
+      const percents = parseRatingBands(round).map(({grade}, at) => [`percent${at}`, known.get(grade)])
       return {publishedOn: honours?.publishedOn, number: honours?.number, ...Object.fromEntries(percents)}
     },
     version: ({honours}) => honours?.version ?? 0,
     page({round, honours}, t) {
       const title = t(`calibration.honours.${honours ? 'correct' : 'publish'}`)
       const lead = t('calibration.honours.formLead', {grades: publishedGrades.join(' '), round: roundName(round, {t})})
-      const callout = honours ? null : draftCallout(t, honoursList.name, round.id, honoursPrintPath(round.id))
+      const callout = honours ? null : draftCallout(t, honoursAnnouncementTemplate.name, round.id, honoursPrintPath(round.id))
       return {title, lead, verb: title, callout}
     },
-    questions: ({round}, {number, publishedOn}) => announcementNumberQuestions(deps.db, round, number, publishedOn),
+    questions: ({round}, {number, publishedOn}) => listAnnouncementNumberConfirmations(deps.db, round, number, publishedOn),
     run: (tx, {round}, input, {version}) => publishHonours(tx, deps, round.id, {...input, version}),
     flash: 'calibration.said.honours',
   })
@@ -72,28 +72,28 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', roundSubject)) throw notFound()
-  const reading = await readingOf(ctx, deps, 'results')
+  const reading = await loadCalibrationContext(ctx, deps, 'results')
   const {round, asked: params} = reading
   if (!round) return {view: 'performance/calibration/none', model: noRoundPage('honours', reading.reader)}
-  const honours = (await honoursOf(db, round.id)) ?? null
+  const honours = (await findRoundHonours(db, round.id)) ?? null
   const grade = publishedGrades.find((each) => each === params.grade) ?? publishedGrades[0]
   const canEdit = can(ability, 'edit', roundSubject, round)
-  const after = params.after === null ? null : await placeOfName(db, round.id, params.after)
+  const after = params.after === null ? null : await findHonoursCursor(db, round.id, params.after)
   const data = {
     round,
     honours,
     grade,
-    counts: honours || canEdit ? await honouredCounts(db, round.id) : new Map<string, number>(),
-    rows: honours ? await honouredNames(db, {roundId: round.id, grade, after: after ?? null, limit: pageSize + 1}) : [],
+    counts: honours || canEdit ? await countTopRatedByGrade(db, round.id) : new Map<string, number>(),
+    rows: honours ? await listTopRatedOfficials(db, {roundId: round.id, grade, after: after ?? null, limit: honoursPageSize + 1}) : [],
     directory: await unitDirectory(db),
   }
   return honoursPage(data, reading)
 }
 
 async function printHonours(ctx: Ctx, deps: Deps): Promise<void> {
-  const round = await followedRound(ctx, deps)
+  const round = await requireCalibrationRound(ctx, deps)
   // The draft discloses grades, so only its authors see it.
-  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round) && !(await honoursOf(deps.db, round.id)))
+  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round) && !(await findRoundHonours(deps.db, round.id)))
     throw notFound()
-  await showIssued(ctx, deps, honoursList, round.id)
+  await showIssuedDocument(ctx, deps, honoursAnnouncementTemplate, round.id)
 }

@@ -6,7 +6,7 @@ import {roundSubject} from '../../round/round.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
 import {publishedGrades} from './honours.ts'
 
-export const honours = withEvents('appraisalHonours', {
+export const appraisalHonours = withEvents('appraisalHonours', {
   subject: roundSubject,
   of: 'roundId',
   event: 'performance.appraisal-round',
@@ -19,13 +19,13 @@ export const honours = withEvents('appraisalHonours', {
   },
 })
 
-export const honoursOf = (db: Reader, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
+export const findRoundHonours = (db: Reader, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
   db.selectFrom('appraisalHonours').selectAll().where('roundId', '=', roundId).executeTakeFirst()
 
 export const lockHonours = (db: Writer, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
   lockRow(db, db.selectFrom('appraisalHonours').selectAll().where('roundId', '=', roundId)).executeTakeFirst()
 
-export type NamesQuery = {
+export type TopRatedQuery = {
   roundId: string
   grade: string
   after: {sortKey: string; id: string} | null
@@ -33,7 +33,7 @@ export type NamesQuery = {
 }
 
 /** Lists the officials with a given top rating, sorted by name. Only their name, position and unit are selected. */
-export const honouredNames = (db: Reader, {roundId, grade, after, limit}: NamesQuery) =>
+export const listTopRatedOfficials = (db: Reader, {roundId, grade, after, limit}: TopRatedQuery) =>
   db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')
@@ -54,10 +54,10 @@ export const honouredNames = (db: Reader, {roundId, grade, after, limit}: NamesQ
     .$if(limit !== null, (query) => query.limit(sql.lit(limit ?? 0)))
     .execute()
 
-export type HonouredRow = Awaited<ReturnType<typeof honouredNames>>[number]
+export type TopRatedOfficialRow = Awaited<ReturnType<typeof listTopRatedOfficials>>[number]
 
 /** Finds the pagination cursor (sort key and ID) of an appraisal in the list of top ratings. */
-export const placeOfName = (db: Reader, roundId: string, appraisalId: string) =>
+export const findHonoursCursor = (db: Reader, roundId: string, appraisalId: string) =>
   db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')
@@ -67,7 +67,7 @@ export const placeOfName = (db: Reader, roundId: string, appraisalId: string) =>
     .executeTakeFirst()
 
 /** How many officials reached each published grade. */
-export async function honouredCounts(db: Reader, roundId: string): Promise<Map<string, number>> {
+export async function countTopRatedByGrade(db: Reader, roundId: string): Promise<Map<string, number>> {
   const rows = await db
     .selectFrom('appraisal')
     .select(({fn}) => ['grade', fn.countAll().as('count')])
@@ -80,10 +80,10 @@ export async function honouredCounts(db: Reader, roundId: string): Promise<Map<s
 }
 
 /** Counts the round's appraisals whose results are not released, and therefore cannot be listed yet. */
-export async function countUntold(db: Reader, roundId: string): Promise<number> {
-  const untold = db
+export async function countUnreleasedAppraisals(db: Reader, roundId: string): Promise<number> {
+  const unreleased = db
     .selectFrom('appraisal')
     .where('roundId', '=', roundId)
     .where('state', 'not in', ['told', 'acknowledged'])
-  return Number((await untold.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow()).count)
+  return Number((await unreleased.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow()).count)
 }

@@ -6,8 +6,8 @@ import type {AppraisalHonoursTable} from '../tables.ts'
 
 export {publishedGrades} from '../../round/scheme.ts'
 
-export const publicationPath = (roundId: string): string => `${roundPath(roundId)}/honours`
-export const honoursPrintPath = (roundId: string): string => `${publicationPath(roundId)}/print`
+export const honoursPublicationPath = (roundId: string): string => `${roundPath(roundId)}/honours`
+export const honoursPrintPath = (roundId: string): string => `${honoursPublicationPath(roundId)}/print`
 
-export const percentsOf = ({percents}: Pick<AppraisalHonoursTable, 'percents'>): {grade: string; percent: number}[] =>
+export const parseHonoursPercents = ({percents}: Pick<AppraisalHonoursTable, 'percents'>): {grade: string; percent: number}[] =>
   readJson(percents)

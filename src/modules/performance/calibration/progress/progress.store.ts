@@ -1,25 +1,25 @@
 // Counts the appraisals of a round that are pending at each step.
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, cached, type Reader, reaches} from '#core'
+import {type Ability, cached, type Reader, canOnMatchingRows} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
 
 /** The SQL condition that an appraisal has a segment whose indicators are not yet agreed. */
-export const agreeing = sql<SqlBool>`exists (select 1 from appraisal_share where appraisal_share.appraisal_id = appraisal.id
+export const hasUnagreedIndicators = sql<SqlBool>`exists (select 1 from appraisal_share where appraisal_share.appraisal_id = appraisal.id
   and appraisal_share.state = 'agreeing')`
 
 /**
  * The number of appraisals with one status in one unit. `agreeing` is how many of them still lack agreed indicators.
  */
-export type FormCount = {unitId: string; state: AppraisalState; count: number; agreeing: number}
+export type AppraisalStatusCount = {unitId: string; state: AppraisalState; count: number; agreeing: number}
 
-const countAll = cached(async (db: Reader, roundId: string): Promise<FormCount[]> => {
+const countAll = cached(async (db: Reader, roundId: string): Promise<AppraisalStatusCount[]> => {
   const rows = await db
     .selectFrom('appraisal')
     .select(({fn}) => [
       'unitId',
       'state',
       fn.countAll().as('count'),
-      sql<number>`sum(case when appraisal.state = 'under-way' and ${agreeing} then 1 else 0 end)`.as('agreeing'),
+      sql<number>`sum(case when appraisal.state = 'under-way' and ${hasUnagreedIndicators} then 1 else 0 end)`.as('agreeing'),
     ])
     .where('roundId', '=', roundId)
     .groupBy(['unitId', 'state'])
@@ -28,7 +28,7 @@ const countAll = cached(async (db: Reader, roundId: string): Promise<FormCount[]
 })
 
 /** Counts a round's appraisals by unit and status, for the units whose progress the user may see. */
-export async function countForms(db: Reader, ability: Ability, roundId: string): Promise<FormCount[]> {
+export async function countAppraisalsByUnitAndStatus(db: Reader, ability: Ability, roundId: string): Promise<AppraisalStatusCount[]> {
   const counts = await countAll(db, roundId)
-  return counts.filter(({unitId}) => reaches(ability, 'follow', 'Appraisal', {unitId}))
+  return counts.filter(({unitId}) => canOnMatchingRows(ability, 'follow', 'Appraisal', {unitId}))
 }

@@ -1,7 +1,7 @@
-import {type Batch, type Reader, type Recorded, readBatch} from '#core'
+import {type RecordBatch, type Reader, type RecordedEvent, readBatch} from '#core'
 
 /** Loads a batch of appraisals, with the data of their round that compliance rules need. */
-export function appraisalsToEvaluate(db: Reader, which: Batch) {
+export function loadAppraisalsForRuleCheck(db: Reader, which: RecordBatch) {
   const query = db
     .selectFrom('appraisal')
     .innerJoin('appraisalRound as round', 'round.id', 'appraisal.roundId')
@@ -13,10 +13,10 @@ export function appraisalsToEvaluate(db: Reader, which: Batch) {
   return readBatch(query, 'appraisal.id', which)
 }
 
-export type AppraisalRuleSubjectRow = Awaited<ReturnType<typeof appraisalsToEvaluate>>[number]
+export type AppraisalRuleSubjectRow = Awaited<ReturnType<typeof loadAppraisalsForRuleCheck>>[number]
 
 /** Returns the IDs of the appraisals that these events affect, directly or through their round. */
-export async function appraisalsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+export async function findAffectedAppraisalIds(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
   const of = (subject: string) => [
     ...new Set(events.filter((event) => event.subject === subject).map(({subjectId}) => subjectId)),
   ]

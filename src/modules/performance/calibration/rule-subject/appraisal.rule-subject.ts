@@ -1,14 +1,14 @@
 import {can} from '#core'
-import {type Facts, fullBatch, type RuleSubject, type Subject, type Term} from '#core/rules'
+import {type Facts, readFilteredBatch, type RuleSubject, type Subject, type RuleTerm} from '#core/rules'
 import {readJson} from '#lib'
 import {personnelTypeFact} from '#modules/personnel'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
-import {gradeOf} from '../../appraisal/score.ts'
-import {appraisalForm} from '../../resolving-forms.store.ts'
-import {type AppraisalRuleSubjectRow, appraisalsToEvaluate, appraisalsTouched} from './appraisal.rule-subject.store.ts'
+import {findGradeForScore} from '../../appraisal/score.ts'
+import {findAppraisalResolvingForm} from '../../resolving-forms.store.ts'
+import {type AppraisalRuleSubjectRow, loadAppraisalsForRuleCheck, findAffectedAppraisalIds} from './appraisal.rule-subject.store.ts'
 
 /** The date of a day and month (`MM-DD`) within a fiscal year; undefined if the year has no such day. */
-const dayOfFiscalYear: Term = {
+const dayOfFiscalYear: RuleTerm = {
   gives: 'date',
   params: {year: {from: 'fact', type: 'int'}, monthAndDay: {from: 'parameter', type: 'text'}},
   compute({year, monthAndDay}) {
@@ -43,13 +43,13 @@ const appraisalFacts: Subject = {
 }
 
 /** Hundredths of a percent as a percentage. */
-const whole = (hundredths: number): number => hundredths / 100
+const toPercent = (hundredths: number): number => hundredths / 100
 
 /**
  * Builds the rule facts of an appraisal. If a past date `on` is given, an appraisal scored after that date has no
  * score.
  */
-export function factsOfAppraisal(
+export function buildAppraisalRuleFacts(
   row: Omit<AppraisalRuleSubjectRow, 'title' | 'firstName' | 'surname'>,
   on: Day | null,
 ): Facts {
@@ -61,12 +61,12 @@ export function factsOfAppraisal(
     periodEndsOn: row.endsOn,
     fiscalYear: row.fiscalYear,
     round: row.number,
-    resultsWeight: whole(row.resultsWeight),
-    behaviourWeight: whole(row.behaviourWeight),
+    resultsWeight: toPercent(row.resultsWeight),
+    behaviourWeight: toPercent(row.behaviourWeight),
     onProbation: row.onProbation === 1,
-    ...(known ? {score: whole(score)} : {}),
+    ...(known ? {score: toPercent(score)} : {}),
     grade: known ? grade : null,
-    gradeFromBands: known ? gradeOf(score, readJson(row.bands)) : null,
+    gradeFromBands: known ? findGradeForScore(score, readJson(row.bands)) : null,
   }
 }
 
@@ -76,19 +76,19 @@ export const appraisalRuleSubject: RuleSubject = {
   record: 'AppraisalResult',
   keeper: 'hr-head',
   async facts({db}, which, on = null) {
-    const rows = await fullBatch(
+    const rows = await readFilteredBatch(
       which,
-      (some) => appraisalsToEvaluate(db, some),
+      (some) => loadAppraisalsForRuleCheck(db, some),
       (all) => all.filter(({startsOn}) => on === null || startsOn <= on),
     )
     return rows.map((row) => ({
       id: row.id,
       unitId: row.unitId,
       label: `${fullName(row)} รอบที่ ${row.number}/${row.fiscalYear}`,
-      facts: factsOfAppraisal(row, on),
+      facts: buildAppraisalRuleFacts(row, on),
     }))
   },
-  mend: appraisalForm,
+  mend: findAppraisalResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', 'Appraisal', record),
-  touchedBy: {hears: ['Appraisal', 'AppraisalRound'], ids: appraisalsTouched},
+  touchedBy: {hears: ['Appraisal', 'AppraisalRound'], ids: findAffectedAppraisalIds},
 }

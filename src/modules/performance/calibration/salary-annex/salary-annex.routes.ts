@@ -2,15 +2,15 @@
 
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden} from '#lib'
-import {postName, unitDirectory} from '#modules/personnel'
+import {formatPositionName, unitDirectory} from '#modules/personnel'
 import {sendSheet} from '#services/lists'
 import {fullName} from '#thai'
 import type {Ctx, Routes} from '#web'
-import {roundOf} from '../../round/round.routes.ts'
+import {loadRequestedAppraisalRound} from '../../round/round.routes.ts'
 import {roundSubject, salaryAnnexPath} from '../../round/round.ts'
-import {officeNamed} from '../calibration.ts'
-import {sheetOfRound} from '../round-sheet.ts'
-import {toldWithPay} from './salary-annex.store.ts'
+import {findOfficeLabel} from '../calibration.ts'
+import {describeRoundExport} from '../round-sheet.ts'
+import {listReleasedResultsWithSalary} from './salary-annex.store.ts'
 
 /**
  * The workbook's column headings. They are always Thai, because the annex import finds the name and the new salary by
@@ -30,23 +30,23 @@ export function salaryAnnexRoutes(router: Routes, deps: Deps): void {
 async function sendAnnex(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
   const {ability} = caller
-  const round = await roundOf(ctx, deps)
+  const round = await loadRequestedAppraisalRound(ctx, deps)
   if (!can(ability, 'edit', roundSubject, round)) throw forbidden()
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
   const t = translator('th')
   const directory = await unitDirectory(deps.db)
-  const people = await toldWithPay(deps.db, ability, round.id)
+  const people = await listReleasedResultsWithSalary(deps.db, ability, round.id)
   const rows = people.map((person) => [
     fullName(person),
-    postName(person),
-    officeNamed(directory, person.unitId),
+    formatPositionName(person),
+    findOfficeLabel(directory, person.unitId),
     person.score === null ? null : person.score / 100,
     person.grade,
     person.salary === null ? null : person.salary / 100,
     null,
   ])
   const sheet = {
-    ...sheetOfRound(round, {title: t('calibration.salaryAnnex.name'), list: 'salary-annex', t}),
+    ...describeRoundExport(round, {title: t('calibration.salaryAnnex.name'), list: 'salary-annex', t}),
     sheet: t('calibration.salaryAnnex.name'),
     headings,
     widths: [32, 40, 48, 12, 20, 20, 20],

@@ -1,7 +1,7 @@
 import {type Ability, type Reader, visible} from '#core'
 
 /** Lists, by unit, the officials whose result is released and whose salary the user may see. `salary` is in satang. */
-export const toldWithPay = (db: Reader, ability: Ability, roundId: string) =>
+export const listReleasedResultsWithSalary = (db: Reader, ability: Ability, roundId: string) =>
   db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')

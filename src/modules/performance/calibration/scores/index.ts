@@ -1,5 +1,5 @@
 // The scores of a round, the highest first, as a page and an export.
 
-export {scoresRoutes} from './scores.routes.ts'
-export {readableForms} from './scores.store.ts'
-export {scoresSheet} from './scores-sheet.ts'
+export {appraisalScoresRoutes} from './scores.routes.ts'
+export {findReadableAppraisalIds} from './scores.store.ts'
+export {appraisalScoresSheet} from './scores-sheet.ts'

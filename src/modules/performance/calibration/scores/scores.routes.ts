@@ -1,63 +1,63 @@
 import {can, type Deps} from '#core'
-import {idsOf} from '#lib'
-import {postName, unitDirectory} from '#modules/personnel'
+import {pluckIds} from '#lib'
+import {formatPositionName, unitDirectory} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
 import {arrangeList, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, pageHead, pagerOf, queryOf, type Routes, withQuery} from '#web'
-import {formPath} from '../../appraisal/appraisal.ts'
-import {appraisalsPath, bandsOf, roundName, roundPath} from '../../round/round.ts'
+import {type Ctx, pageHead, buildPager, parseQueryParams, type Routes, withQuery} from '#web'
+import {appraisalFormPath} from '../../appraisal/appraisal.ts'
+import {appraisalsPath, parseRatingBands, roundName, roundPath} from '../../round/round.ts'
 import {
-  type Directory,
+  type CalibrationUnitDirectory,
   exportScoresJob,
-  officeNamed,
-  scoresPath,
+  findOfficeLabel,
+  appraisalScoresPath,
   screeningSubject,
-  tabsOf,
-  unitsOfOffice,
+  buildCalibrationTabs,
+  listOfficeUnitIds,
 } from '../calibration.ts'
-import {noRoundPage, type Reading, readingOfScores} from '../round-read.ts'
-import type {FollowedRound} from '../rounds-followed.store.ts'
-import {type OpinionRow, opinionsOf, underScreening, visibleScreening} from '../screening/index.ts'
-import {score, scoresWithin} from '../spread/index.ts'
-import {scoresSource} from './scores.source.ts'
-import {listScores, readableForms, type ScoredRow} from './scores.store.ts'
-import {scoresSheet} from './scores-sheet.ts'
+import {noRoundPage, type CalibrationContext, loadScoresContext} from '../round-read.ts'
+import type {CalibrationRound} from '../rounds-followed.store.ts'
+import {type ScreeningOpinionRow, listScreeningOpinions, screenableAppraisalStates, findVisibleScreening} from '../screening/index.ts'
+import {formatScoreHundredths, visibleScoresCondition} from '../spread/index.ts'
+import {appraisalScoresListSource} from './scores.source.ts'
+import {listAppraisalScores, findReadableAppraisalIds, type AppraisalScoreRow} from './scores.store.ts'
+import {appraisalScoresSheet} from './scores-sheet.ts'
 
 const pageSize = 50
 
 /** Where the next page of scores begins: the score in hundredths and the id of the last form shown. */
 type Cursor = {score: number; id: string}
 
-const cursorOf = ({score, id}: {score: number | null; id: string}): string => `${score ?? 0}-${id}`
+const formatCursor = ({score, id}: {score: number | null; id: string}): string => `${score ?? 0}-${id}`
 
 function readCursor(text: string | undefined): Cursor | null {
   const [, score, id] = /^(\d{1,5})-([0-9A-Z]{26})$/.exec(text ?? '') ?? []
   return score === undefined || id === undefined ? null : {score: Number(score), id}
 }
 
-type ScoresRead = {
-  round: FollowedRound
-  rows: readonly ScoredRow[]
+type ScoresPageData = {
+  round: CalibrationRound
+  rows: readonly AppraisalScoreRow[]
   onFirst: boolean
-  directory: Directory
+  directory: CalibrationUnitDirectory
   readable: ReadonlySet<string>
-  opinions: readonly OpinionRow[]
+  opinions: readonly ScreeningOpinionRow[]
   /** Whether the reader records the committee's opinions. */
   opines: boolean
 }
 
 /** `/appraisal/scores`: all scores of a round, for the screening committee and HR. */
-function scoresPage(read: ScoresRead, {asked: params, reader}: Reading) {
+function scoresPage(read: ScoresPageData, {asked: params, reader}: CalibrationContext) {
   const {round, rows, onFirst, directory, readable, opinions, opines} = read
   const {ability, t} = reader
   const {unit, grade} = params
   const fields = {round: round.id, unit, grade}
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
-  const next = rows.length > pageSize && last ? withQuery(scoresPath, {...fields, after: cursorOf(last)}) : null
+  const next = rows.length > pageSize && last ? withQuery(appraisalScoresPath, {...fields, after: formatCursor(last)}) : null
   const title = t('calibration.scores.title')
-  const office = officeNamed(directory, unit)
+  const office = findOfficeLabel(directory, unit)
   const payload = new Map(opinions.flatMap((each) => (each.appraisalId === null ? [] : [[each.appraisalId, each]])))
   return {
     ...pageHead(
@@ -65,40 +65,40 @@ function scoresPage(read: ScoresRead, {asked: params, reader}: Reading) {
       {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: roundName(round, reader), href: roundPath(round.id)},
     ),
-    ...tabsOf(scoresPath, round.id, ability, {scores: true, honours: true}, t),
+    ...buildCalibrationTabs(appraisalScoresPath, round.id, ability, {scores: true, honours: true}, t),
     lead: t('calibration.scores.lead', {round: roundName(round, reader)}),
-    grades: bandsOf(round).map((band) => ({
+    grades: parseRatingBands(round).map((band) => ({
       label: band.grade,
-      href: withQuery(scoresPath, {...fields, grade: band.grade}),
+      href: withQuery(appraisalScoresPath, {...fields, grade: band.grade}),
     })),
     chips: [
-      ...(office === null ? [] : [{label: office, href: withQuery(scoresPath, {...fields, unit: null})}]),
-      ...(grade === null ? [] : [{label: grade, href: withQuery(scoresPath, {...fields, grade: null})}]),
+      ...(office === null ? [] : [{label: office, href: withQuery(appraisalScoresPath, {...fields, unit: null})}]),
+      ...(grade === null ? [] : [{label: grade, href: withQuery(appraisalScoresPath, {...fields, grade: null})}]),
     ],
-    clear: withQuery(scoresPath, {round: round.id}),
+    clear: withQuery(appraisalScoresPath, {round: round.id}),
     items: shown.map((row) => {
       const opinion = payload.get(row.id)
       return {
         id: row.id,
-        href: readable.has(row.id) ? formPath(row.id) : null,
+        href: readable.has(row.id) ? appraisalFormPath(row.id) : null,
         name: fullName(row),
-        position: postName(row),
-        unit: officeNamed(directory, row.unitId) ?? '',
-        results: row.resultsScore === null ? null : score(row.resultsScore),
-        behaviour: row.behaviourScore === null ? null : score(row.behaviourScore),
-        score: score(row.score ?? 0),
+        position: formatPositionName(row),
+        unit: findOfficeLabel(directory, row.unitId) ?? '',
+        results: row.resultsScore === null ? null : formatScoreHundredths(row.resultsScore),
+        behaviour: row.behaviourScore === null ? null : formatScoreHundredths(row.behaviourScore),
+        score: formatScoreHundredths(row.score ?? 0),
         grade: row.grade,
         opinion: opinion ? t(`calibration.opinion.${opinion.agrees === 1 ? 'agrees' : 'differs'}`) : null,
         opine:
-          opines && !opinion && underScreening.includes(row.state)
+          opines && !opinion && screenableAppraisalStates.includes(row.state)
             ? `${roundPath(round.id)}/opinions?form=${row.id}`
             : null,
       }
     }),
     next,
     total: null,
-    pager: pagerOf(onFirst ? null : withQuery(scoresPath, fields), next),
-    export: shown.length > 0 ? {href: withQuery(`${scoresPath}/export.xlsx`, fields), count: null} : null,
+    pager: buildPager(onFirst ? null : withQuery(appraisalScoresPath, fields), next),
+    export: shown.length > 0 ? {href: withQuery(`${appraisalScoresPath}/export.xlsx`, fields), count: null} : null,
     empty: {why: t('calibration.scores.none'), todo: null, action: null},
   }
 }
@@ -107,44 +107,44 @@ function scoresPage(read: ScoresRead, {asked: params, reader}: Reading) {
  * Registers the page and export of a round's scores. Call it before registering the round routes, whose `:id` pattern
  * would match these URLs.
  */
-export function scoresRoutes(router: Routes, deps: Deps): void {
+export function appraisalScoresRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
-    path: scoresPath,
+    path: appraisalScoresPath,
     view: 'performance/calibration/scores',
     page: (ctx) => loadScores(ctx, deps),
   })
   exportRoutes(router, deps, {
-    list: scoresPath,
+    list: appraisalScoresPath,
     title: 'calibration.scores.title',
     forms: ['xlsx'],
     job: exportScoresJob,
-    sheetOf: scoresSheet,
+    sheetOf: appraisalScoresSheet,
   })
 }
 
 async function loadScores(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability, actor} = ctx.state.caller
-  const reading = await readingOfScores(ctx, deps)
+  const reading = await loadScoresContext(ctx, deps)
   const {round, asked: params, screens} = reading
   if (!round) return {view: 'performance/calibration/none', model: noRoundPage('scores', reading.reader)}
   const directory = await unitDirectory(db)
-  const after = readCursor(queryOf(ctx).after)
+  const after = readCursor(parseQueryParams(ctx).after)
   const {unit, grade} = params
-  const units = unit === null ? null : unitsOfOffice(directory, unit)
+  const units = unit === null ? null : listOfficeUnitIds(directory, unit)
   const query = {roundId: round.id, units, grade, officialId: actor.officialId}
   const readRows = (limit: number, after: Cursor | null = null) =>
-    listScores(db, scoresWithin(ability, screens), {...query, after, limit})
-  const list = await arrangeList(ctx, scoresSource({round, directory, readRows}, reading.reader.t), {pageSize})
+    listAppraisalScores(db, visibleScoresCondition(ability, screens), {...query, after, limit})
+  const list = await arrangeList(ctx, appraisalScoresListSource({round, directory, readRows}, reading.reader.t), {pageSize})
   const rows = list.rows ?? (await readRows(pageSize + 1, after))
-  const screening = await visibleScreening(db, ability, round.id)
+  const screening = await findVisibleScreening(db, ability, round.id)
   const read = {
     round,
     rows,
     onFirst: after === null,
     directory,
-    readable: await readableForms(db, ability, idsOf(rows)),
-    opinions: await opinionsOf(db, round.id),
+    readable: await findReadableAppraisalIds(db, ability, pluckIds(rows)),
+    opinions: await listScreeningOpinions(db, round.id),
     opines: screening !== undefined && can(ability, 'opine', screeningSubject, screening),
   }
   const page = scoresPage(read, reading)

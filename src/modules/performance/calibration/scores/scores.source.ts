@@ -1,21 +1,21 @@
 // The columns by which the scores of a round can be sorted and counted.
 import type {Translate} from '#core'
-import {agencyColumn, type Directory} from '#modules/personnel'
+import {agencyColumn, type UnitDirectory} from '#modules/personnel'
 import type {ListColumn, ListSource} from '#services/lists'
-import {bandsOf} from '../../round/round.ts'
-import type {FollowedRound} from '../rounds-followed.store.ts'
-import type {ScoredRow} from './scores.store.ts'
+import {parseRatingBands} from '../../round/round.ts'
+import type {CalibrationRound} from '../rounds-followed.store.ts'
+import type {AppraisalScoreRow} from './scores.store.ts'
 
 const scoreFields = {results: 'resultsScore', behaviour: 'behaviourScore', score: 'score'} as const
 
 type ScoresRead = {
-  round: FollowedRound | null
-  directory: Directory
+  round: CalibrationRound | null
+  directory: UnitDirectory
   /** Reads the first rows of the list with the query that also serves its pages. */
-  readRows(limit: number): Promise<ScoredRow[]>
+  readRows(limit: number): Promise<AppraisalScoreRow[]>
 }
 
-export const scoresSource = ({round, directory, readRows}: ScoresRead, t: Translate): ListSource<ScoredRow> => ({
+export const appraisalScoresListSource = ({round, directory, readRows}: ScoresRead, t: Translate): ListSource<AppraisalScoreRow> => ({
   columns: [
     {
       name: 'name',
@@ -23,10 +23,10 @@ export const scoresSource = ({round, directory, readRows}: ScoresRead, t: Transl
       value: (row) => `${row.firstName} ${row.surname}`,
       sortOnly: true,
     },
-    agencyColumn<ScoredRow>(directory, (row) => row.unitId, t),
+    agencyColumn<AppraisalScoreRow>(directory, (row) => row.unitId, t),
     {name: 'level', label: t('personnel.official.positionLevel'), value: (row) => row.positionLevel},
     ...Object.entries(scoreFields).map(
-      ([name, field]): ListColumn<ScoredRow> => ({
+      ([name, field]): ListColumn<AppraisalScoreRow> => ({
         name,
         label: t(`calibration.column.${name}`),
         kind: 'number',
@@ -38,7 +38,7 @@ export const scoresSource = ({round, directory, readRows}: ScoresRead, t: Transl
       name: 'grade',
       label: t('calibration.column.grade'),
       value: (row) => row.grade,
-      order: round ? bandsOf(round).map(({grade}) => grade) : [],
+      order: round ? parseRatingBands(round).map(({grade}) => grade) : [],
     },
   ],
   readAll: () => readRows(Number.MAX_SAFE_INTEGER),

@@ -12,7 +12,7 @@ export type ScoresQuery = {
   limit: number
 }
 
-export const listScores = (db: Reader, within: Expression<SqlBool>, query: ScoresQuery) => {
+export const listAppraisalScores = (db: Reader, within: Expression<SqlBool>, query: ScoresQuery) => {
   const {roundId, units, grade, after, officialId, limit} = query
   return db
     .selectFrom('appraisal')
@@ -52,10 +52,10 @@ export const listScores = (db: Reader, within: Expression<SqlBool>, query: Score
     .execute()
 }
 
-export type ScoredRow = Awaited<ReturnType<typeof listScores>>[number]
+export type AppraisalScoreRow = Awaited<ReturnType<typeof listAppraisalScores>>[number]
 
 /** Returns those of the given appraisal IDs that the user may open. */
-export async function readableForms(db: Reader, ability: Ability, ids: string[]): Promise<Set<string>> {
+export async function findReadableAppraisalIds(db: Reader, ability: Ability, ids: string[]): Promise<Set<string>> {
   if (ids.length === 0) return new Set()
   const rows = await db
     .selectFrom('appraisal')

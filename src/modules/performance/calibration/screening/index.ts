@@ -1,16 +1,16 @@
 // The screening committee of a round, its opinions, and the decisions on its objections.
 
-export {screenAppraisals} from './round-screening.actions.ts'
-export {nameCommittee, recordOpinion} from './screening.actions.ts'
-export type {ScreeningShown} from './screening.page.ts'
-export {readScreening} from './screening.page.ts'
-export {screeningRoutes} from './screening.routes.ts'
+export {copyScreeningToAppraisalRounds} from './round-screening.actions.ts'
+export {assignScreeningCommittee, recordScreeningOpinion} from './screening.actions.ts'
+export type {ScreeningView} from './screening.page.ts'
+export {loadScreeningView} from './screening.page.ts'
+export {appraisalScreeningRoutes} from './screening.routes.ts'
 export {
-  formsObjectedTo,
-  hasOpenList,
-  isScreened,
-  type OpinionRow,
-  opinionsOf,
-  visibleScreening,
+  countObjectedAppraisals,
+  hasUndecidedListObjection,
+  hasScreeningOpinion,
+  type ScreeningOpinionRow,
+  listScreeningOpinions,
+  findVisibleScreening,
 } from './screening.store.ts'
-export {roundScreeningPath, screeningKind, underScreening} from './screening.ts'
+export {roundScreeningPath, screeningCommitteeKind, screenableAppraisalStates} from './screening.ts'

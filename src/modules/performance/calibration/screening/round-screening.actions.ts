@@ -2,47 +2,47 @@
 // to exist in Mukda.
 import type {Tx} from '#core'
 import {invalidField} from '#lib'
-import {modulesOff} from '#services/settings'
+import {listDisabledModules} from '#services/settings'
 import type {Day} from '#thai'
-import {tellImported} from '../../appraisal/appraisal.store.ts'
-import {fileResults} from '../../appraisal/file-results.actions.ts'
+import {markImportedResultsReleased} from '../../appraisal/appraisal.store.ts'
+import {addResultsToPersonnelFiles} from '../../appraisal/file-results.actions.ts'
 import type {AppraisalRoundTable} from '../../appraisal/tables.ts'
-import {followForms} from '../../paper-scores/paper-scores.actions.ts'
-import {editableRound, mayEditRound} from '../../round/round.actions.ts'
-import {rounds} from '../../round/round.store.ts'
-import {hasOpenList} from './screening.store.ts'
+import {syncAppraisalRoundState} from '../../paper-scores/paper-scores.actions.ts'
+import {lockEditableAppraisalRound, mayEditRound} from '../../round/round.actions.ts'
+import {appraisalRounds} from '../../round/round.store.ts'
+import {hasUndecidedListObjection} from './screening.store.ts'
 
 type Screening = {screenedOn: Day; screening: string}
 
 /** Stores the screening of a locked round, and releases the imported results that have waited for it. */
-export async function storeScreening(tx: Tx, round: AppraisalRoundTable, input: Screening): Promise<void> {
-  await rounds.change(tx, round, input, 'screening-recorded')
-  if (await hasOpenList(tx.db, round.id)) return
-  const count = await tellImported(tx.db, round.id, input.screenedOn > round.endsOn ? input.screenedOn : round.endsOn)
+export async function saveRoundScreening(tx: Tx, round: AppraisalRoundTable, input: Screening): Promise<void> {
+  await appraisalRounds.change(tx, round, input, 'screening-recorded')
+  if (await hasUndecidedListObjection(tx.db, round.id)) return
+  const count = await markImportedResultsReleased(tx.db, round.id, input.screenedOn > round.endsOn ? input.screenedOn : round.endsOn)
   if (count === 0) return
-  await followForms(tx, await rounds.locked(tx, round.id, null), 'results-told', {count})
-  await fileResults(tx, round)
+  await syncAppraisalRoundState(tx, await appraisalRounds.locked(tx, round.id, null), 'results-told', {count})
+  await addResultsToPersonnelFiles(tx, round)
 }
 
 /** Records or corrects a round's screening. Its date must not be before the round's last month. */
 export async function recordRoundScreening(tx: Tx, id: string, input: Screening, version: number): Promise<void> {
-  await editableRound(tx, id, 'announced', 'open', 'told')
-  const round = await rounds.locked(tx, id, version)
+  await lockEditableAppraisalRound(tx, id, 'announced', 'open', 'told')
+  const round = await appraisalRounds.locked(tx, id, version)
   const earliest = `${round.endsOn.slice(0, 8)}01`
   if (input.screenedOn > tx.today) throw invalidField('screenedOn', 'appraisal.problem.notYet')
   if (input.screenedOn < earliest) throw invalidField('screenedOn', 'salaryRound.problem.tooEarly', {day: earliest})
-  await storeScreening(tx, round, input)
+  await saveRoundScreening(tx, round, input)
 }
 
 /**
  * Copies the screening entered in a salary round to its appraisal rounds. Except for the main round (`mainId`), a round
  * that already has a screening keeps it.
  */
-export async function screenAppraisals(tx: Tx, ids: readonly string[], mainId: string | undefined, input: Screening) {
-  if ((await modulesOff(tx.db, tx.today)).includes('performance')) return
+export async function copyScreeningToAppraisalRounds(tx: Tx, ids: readonly string[], mainId: string | undefined, input: Screening) {
+  if ((await listDisabledModules(tx.db, tx.today)).includes('performance')) return
   for (const id of ids) {
-    const round = await rounds.locked(tx, id, null)
+    const round = await appraisalRounds.locked(tx, id, null)
     const isOpen = round.announcedOn !== null && round.destroyedOn === null && mayEditRound(tx.ability, round)
-    if (isOpen && (id === mainId || !round.screenedOn)) await storeScreening(tx, round, input)
+    if (isOpen && (id === mainId || !round.screenedOn)) await saveRoundScreening(tx, round, input)
   }
 }

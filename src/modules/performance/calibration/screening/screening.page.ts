@@ -1,41 +1,41 @@
 import {can, type Deps} from '#core'
-import {committeeNamed} from '#modules/committee'
+import {findCommitteeName} from '#modules/committee'
 import {fullName} from '#thai'
 import type {PageReader} from '#web'
 import {roundSubject} from '../../round/round.ts'
-import {type Directory, officeNamed, screeningSubject} from '../calibration.ts'
-import type {FollowedRound} from '../rounds-followed.store.ts'
+import {type CalibrationUnitDirectory, findOfficeLabel, screeningSubject} from '../calibration.ts'
+import type {CalibrationRound} from '../rounds-followed.store.ts'
 import type {AppraisalScreeningTable} from '../tables.ts'
-import {listOpinionsForReader, type OpinionRow, visibleScreening} from './screening.store.ts'
-import {answerPath, opinionsPath, screeningPath} from './screening.ts'
+import {listOpinionsForReader, type ScreeningOpinionRow, findVisibleScreening} from './screening.store.ts'
+import {screeningAnswerPath, screeningOpinionsPath, screeningPath} from './screening.ts'
 
 type ScreeningPageData = {
-  round: FollowedRound
+  round: CalibrationRound
   screening: AppraisalScreeningTable | null
   committee: string | null
-  opinions: readonly OpinionRow[]
-  directory: Directory
+  opinions: readonly ScreeningOpinionRow[]
+  directory: CalibrationUnitDirectory
 }
 
 /** What an opinion is about: an official, an office or the whole list. */
-const subjectOf = (row: OpinionRow, directory: Directory, {t}: PageReader): string => {
+const describeOpinionSubject = (row: ScreeningOpinionRow, directory: CalibrationUnitDirectory, {t}: PageReader): string => {
   const {title, firstName, surname} = row
   if (title !== null && firstName !== null && surname !== null) return fullName({title, firstName, surname})
-  return officeNamed(directory, row.unitId) ?? t('calibration.opinion.all')
+  return findOfficeLabel(directory, row.unitId) ?? t('calibration.opinion.all')
 }
 
 /** The committee and its opinions, shown beside the chart of a round. */
-function screeningShown({round, screening, committee, opinions, directory}: ScreeningPageData, reader: PageReader) {
+function buildScreeningView({round, screening, committee, opinions, directory}: ScreeningPageData, reader: PageReader) {
   const {ability, t} = reader
   const canEdit = can(ability, 'edit', roundSubject, round)
   const opines = screening !== null && can(ability, 'opine', screeningSubject, screening)
   return {
     committee,
     name: canEdit && round.state === 'open' && opinions.length === 0 ? screeningPath(round.id) : null,
-    opine: round.state === 'open' && opines ? opinionsPath(round.id) : null,
+    opine: round.state === 'open' && opines ? screeningOpinionsPath(round.id) : null,
     opinions: opinions.map((row) => ({
       id: row.id,
-      about: subjectOf(row, directory, reader),
+      about: describeOpinionSubject(row, directory, reader),
       badge: {
         tone: row.agrees === 1 ? 'good' : row.answer === null ? 'attention' : 'info',
         label: t(`calibration.opinion.${row.agrees === 1 ? 'agrees' : 'differs'}`),
@@ -49,24 +49,24 @@ function screeningShown({round, screening, committee, opinions, directory}: Scre
               day: row.answeredOn ?? '',
               reason: row.answerReason ?? '',
             }),
-      correct: canEdit && row.answer !== null ? answerPath(round.id, row.id) : null,
-      withdraw: opines && (canEdit || row.answer === null) ? `${opinionsPath(round.id)}/${row.id}/withdrawal` : null,
-      answer: canEdit && row.agrees === 0 && row.answer === null ? answerPath(round.id, row.id) : null,
+      correct: canEdit && row.answer !== null ? screeningAnswerPath(round.id, row.id) : null,
+      withdraw: opines && (canEdit || row.answer === null) ? `${screeningOpinionsPath(round.id)}/${row.id}/withdrawal` : null,
+      answer: canEdit && row.agrees === 0 && row.answer === null ? screeningAnswerPath(round.id, row.id) : null,
     })),
   }
 }
-export type ScreeningShown = ReturnType<typeof screeningShown>
+export type ScreeningView = ReturnType<typeof buildScreeningView>
 
 /** The screening committee of a round and its opinions, if this reader may see them. */
-export async function readScreening(
+export async function loadScreeningView(
   {db}: Pick<Deps, 'db'>,
-  round: FollowedRound,
-  directory: Directory,
+  round: CalibrationRound,
+  directory: CalibrationUnitDirectory,
   reader: PageReader,
   readerOfficialId: string | null,
 ) {
-  const screening = (await visibleScreening(db, reader.ability, round.id)) ?? null
-  const committee = screening === null ? null : await committeeNamed(db, screening.committeeId)
+  const screening = (await findVisibleScreening(db, reader.ability, round.id)) ?? null
+  const committee = screening === null ? null : await findCommitteeName(db, screening.committeeId)
   const opinions = screening === null ? [] : await listOpinionsForReader(db, round.id, readerOfficialId)
-  return screeningShown({round, screening, committee, opinions, directory}, reader)
+  return buildScreeningView({round, screening, committee, opinions, directory}, reader)
 }

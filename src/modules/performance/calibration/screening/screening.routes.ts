@@ -1,30 +1,30 @@
 import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound, orNotFound} from '#lib'
-import {committeesOfKind, meetingsHeld} from '#modules/committee'
+import {committeesOfKind, listRecentHeldMeetings} from '#modules/committee'
 import {unitDirectory} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {type Ctx, correctionReason, field, formGroup, loadById, optionsOf, queryOf, type Routes, withQuery} from '#web'
+import {type Ctx, correctionReason, field, formGroup, loadById, buildTranslatedOptions, parseQueryParams, type Routes, withQuery} from '#web'
 import {problemAt} from '#web/fields'
 import type {AppraisalRoundTable} from '../../appraisal/tables.ts'
 import {optionsByName} from '../../forms.ts'
-import {rounds} from '../../round/round.store.ts'
+import {appraisalRounds} from '../../round/round.store.ts'
 import {appraisalsCrumb, roundName, roundPath} from '../../round/round.ts'
-import {officeNamed, screeningSubject, spreadPath} from '../calibration.ts'
-import {editableFollowedRound, followedRound} from '../round-read.ts'
+import {findOfficeLabel, screeningSubject, scoreDistributionPath} from '../calibration.ts'
+import {requireEditableCalibrationRound, requireCalibrationRound} from '../round-read.ts'
 import {recordRoundScreening} from './round-screening.actions.ts'
 import {
-  answerFields,
-  answerOpinion,
-  nameCommittee,
-  opinionFields,
-  recordOpinion,
-  screeningFields,
-  withdrawOpinion,
+  screeningAnswerFields,
+  answerScreeningOpinion,
+  assignScreeningCommittee,
+  screeningOpinionFields,
+  recordScreeningOpinion,
+  screeningCommitteeFields,
+  withdrawScreeningOpinion,
 } from './screening.actions.ts'
-import {listOpinionsForReader, nameOnForm, visibleScreening} from './screening.store.ts'
-import {answerPath, answers, opinionsPath, roundScreeningPath, screeningKind, screeningPath} from './screening.ts'
+import {listOpinionsForReader, findAppraiseeName, findVisibleScreening} from './screening.store.ts'
+import {screeningAnswerPath, screeningObjectionAnswers, screeningOpinionsPath, roundScreeningPath, screeningCommitteeKind, screeningPath} from './screening.ts'
 
-export function screeningRoutes(router: Routes, deps: Deps): void {
+export function appraisalScreeningRoutes(router: Routes, deps: Deps): void {
   const {db} = deps
   const form = formGroup<{id: string}>(router, deps, {
     messages: 'calibration',
@@ -32,13 +32,13 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
     flashOf: (name) => `calibration.said.${name}`,
     above: ({id}, t) => [
       appraisalsCrumb(t),
-      {label: t('calibration.spread.title'), href: withQuery(spreadPath, {round: id})},
+      {label: t('calibration.spread.title'), href: withQuery(scoreDistributionPath, {round: id})},
     ],
   })
   formGroup<AppraisalRoundTable>(router, deps, {
     messages: 'appraisalRound',
     keyOf: (name) => `appraisalRound.${name}`,
-    load: loadById(deps, rounds, 'edit'),
+    load: loadById(deps, appraisalRounds, 'edit'),
     above: (round, t) => [appraisalsCrumb(t), {label: roundName(round, {t}), href: roundPath(round.id)}],
   })('screening', {
     path: roundScreeningPath(':id'),
@@ -53,25 +53,25 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
   form('committee', {
     path: screeningPath(':id'),
     async load(ctx: Ctx) {
-      const {id} = await editableFollowedRound(ctx, deps)
+      const {id} = await requireEditableCalibrationRound(ctx, deps)
       const {ability} = ctx.state.caller
-      const committees = await committeesOfKind(db, ability, screeningKind)
-      return {id, committees, screening: await visibleScreening(db, ability, id)}
+      const committees = await committeesOfKind(db, ability, screeningCommitteeKind)
+      return {id, committees, screening: await findVisibleScreening(db, ability, id)}
     },
-    fields: screeningFields,
+    fields: screeningCommitteeFields,
     widgets: ({committees}) => ({committeeId: {options: optionsByName(committees)}}),
     values: ({screening}) => ({committeeId: screening?.committeeId}),
     version: ({screening}) => screening?.version ?? 0,
     page: ({committees}, t) => (committees.length === 0 ? {lead: t('calibration.committee.none')} : {}),
-    run: (tx, {id}, input, {version}) => nameCommittee(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => assignScreeningCommittee(tx, id, {...input, version}),
   })
   form('opine', {
-    path: opinionsPath(':id'),
+    path: screeningOpinionsPath(':id'),
     async load(ctx: Ctx) {
-      const {id, screening} = await roundToOpineOn(ctx, deps)
-      return {id, meetings: await meetingsHeld(db, screening.committeeId)}
+      const {id, screening} = await loadRoundForOpinion(ctx, deps)
+      return {id, meetings: await listRecentHeldMeetings(db, screening.committeeId)}
     },
-    fields: opinionFields,
+    fields: screeningOpinionFields,
     widgets: ({meetings}, _, {state}) => ({
       meetingId: {
         options: meetings.map(({id, number, year, heldOn}) => ({
@@ -91,13 +91,13 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
     },
     check: ({agrees, opinion}) =>
       agrees === false && opinion === null ? [problemAt('opinion', 'calibration.problem.reason')] : [],
-    run: (tx, {id}, input) => recordOpinion(tx, id, input),
+    run: (tx, {id}, input) => recordScreeningOpinion(tx, id, input),
     flash: 'calibration.said.opinion',
   })
   form('withdrawal', {
-    path: `${opinionsPath(':id')}/:opinion/withdrawal`,
+    path: `${screeningOpinionsPath(':id')}/:opinion/withdrawal`,
     async load(ctx: Ctx) {
-      const {id} = await roundToOpineOn(ctx, deps)
+      const {id} = await loadRoundForOpinion(ctx, deps)
       const row = (await listOpinionsForReader(db, id, ctx.state.caller.actor.officialId)).find(
         (each) => each.id === ctx.params.opinion,
       )
@@ -106,46 +106,46 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
     },
     fields: {reason: correctionReason},
     lead: ({row}) => ({number: row.meetingNumber}),
-    run: (tx, {id, row}, {reason}) => withdrawOpinion(tx, id, row.id, reason),
+    run: (tx, {id, row}, {reason}) => withdrawScreeningOpinion(tx, id, row.id, reason),
     flash: 'calibration.withdrawal.said',
   })
   form('answer', {
-    path: answerPath(':id', ':opinion'),
+    path: screeningAnswerPath(':id', ':opinion'),
     async load(ctx: Ctx) {
-      const {id} = await editableFollowedRound(ctx, deps)
+      const {id} = await requireEditableCalibrationRound(ctx, deps)
       const row = (await listOpinionsForReader(db, id, ctx.state.caller.actor.officialId)).find(
         (each) => each.id === ctx.params.opinion,
       )
       if (!row || row.agrees === 1) throw notFound()
       return {id, row}
     },
-    fields: answerFields,
+    fields: screeningAnswerFields,
     adapt: ({row}) => (row.answer === null ? {reason: null} : {}),
     values: ({row}) => row,
     widgets: ({row}, t) => ({
-      answer: {options: optionsOf(answers, `calibration.answer.${row.appraisalId === null ? 'list' : 'person'}`, t)},
+      answer: {options: buildTranslatedOptions(screeningObjectionAnswers, `calibration.answer.${row.appraisalId === null ? 'list' : 'person'}`, t)},
     }),
     version: ({row}) => row.version,
     page: ({row}) => ({lead: row.opinion ?? ''}),
-    run: (tx, {id, row}, input, {version}) => answerOpinion(tx, id, row.id, {...input, version}),
+    run: (tx, {id, row}, input, {version}) => answerScreeningOpinion(tx, id, row.id, {...input, version}),
   })
 }
 
-async function roundToOpineOn(ctx: Ctx, deps: Deps) {
-  const {id} = await followedRound(ctx, deps)
+async function loadRoundForOpinion(ctx: Ctx, deps: Deps) {
+  const {id} = await requireCalibrationRound(ctx, deps)
   const {ability} = ctx.state.caller
-  const screening = orNotFound(await visibleScreening(deps.db, ability, id))
+  const screening = orNotFound(await findVisibleScreening(deps.db, ability, id))
   if (!can(ability, 'opine', screeningSubject, screening)) throw forbidden()
   return {id, screening}
 }
 
 /** The official or office that an opinion is to be about; `name` is null for the whole list. */
 async function opinionSubject(ctx: Ctx, {db}: Deps, roundId: string) {
-  const params = ctx.method === 'POST' ? ctx.state.body : queryOf(ctx)
+  const params = ctx.method === 'POST' ? ctx.state.body : parseQueryParams(ctx)
   const idIn = (value: unknown) => (typeof value === 'string' && idPattern.test(value) ? value : null)
   const form = idIn(params.form)
   const unit = idIn(params.unit)
-  const name = form ? await nameOnForm(db, roundId, form) : officeNamed(await unitDirectory(db), unit)
+  const name = form ? await findAppraiseeName(db, roundId, form) : findOfficeLabel(await unitDirectory(db), unit)
   if (form && name === undefined) throw notFound()
   return {name, hidden: Object.entries({form, unit}).map(([name, id]) => ({name, value: id ?? ''}))}
 }

@@ -1,13 +1,13 @@
 import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import {fullName} from '#thai'
-import {toldStates} from '../../appraisal/appraisal.abilities.ts'
-import {resultSubject} from '../../appraisal/appraisal.ts'
+import {releasedStates} from '../../appraisal/appraisal.abilities.ts'
+import {appraisalResultSubject} from '../../appraisal/appraisal.ts'
 import {roundSubject} from '../../round/round.ts'
 import type {AppraisalOpinionTable, AppraisalScreeningTable} from '../tables.ts'
 
 const ofRound = {subject: roundSubject, of: 'roundId', event: 'performance.appraisal-round'} as const
 
-export const screenings = withEvents('appraisalScreening', {...ofRound, unlogged: ['committeeUnitId']})
+export const appraisalScreenings = withEvents('appraisalScreening', {...ofRound, unlogged: ['committeeUnitId']})
 
 /**
  * The event options for screening opinions. The histories do not display the committee's opinion, because fewer people
@@ -19,15 +19,15 @@ const eventOptions = {
   unlogged: ['roundId', 'appraisalId', 'meetingId', 'heldOn'],
 } as const
 
-export const opinionsOnLists = withEvents('appraisalOpinion', {...eventOptions, ...ofRound})
-export const opinionsOnForms = withEvents('appraisalOpinion', {
+export const roundScreeningOpinions = withEvents('appraisalOpinion', {...eventOptions, ...ofRound})
+export const individualScreeningOpinions = withEvents('appraisalOpinion', {
   ...eventOptions,
-  subject: resultSubject,
+  subject: appraisalResultSubject,
   of: 'appraisalId',
   event: 'performance.appraisal',
 })
 
-export const visibleScreening = (
+export const findVisibleScreening = (
   db: Reader,
   ability: Ability,
   roundId: string,
@@ -43,7 +43,7 @@ export const lockScreening = (db: Writer, roundId: string): Promise<AppraisalScr
   lockRow(db, db.selectFrom('appraisalScreening').selectAll().where('roundId', '=', roundId)).executeTakeFirst()
 
 /** The committee's opinions on a round, the latest first, with the names of the officials they concern. */
-export const opinionsOf = (db: Reader, roundId: string) =>
+export const listScreeningOpinions = (db: Reader, roundId: string) =>
   db
     .selectFrom('appraisalOpinion')
     .leftJoin('appraisal', 'appraisal.id', 'appraisalOpinion.appraisalId')
@@ -55,7 +55,7 @@ export const opinionsOf = (db: Reader, roundId: string) =>
     .orderBy('appraisalOpinion.id', 'desc')
     .execute()
 
-export type OpinionRow = Awaited<ReturnType<typeof opinionsOf>>[number]
+export type ScreeningOpinionRow = Awaited<ReturnType<typeof listScreeningOpinions>>[number]
 
 /**
  * Lists a round's opinions for one reader. The reasons about the reader's own appraisal are left out until its result is
@@ -65,22 +65,22 @@ export async function listOpinionsForReader(
   db: Reader,
   roundId: string,
   readerOfficialId: string | null,
-): Promise<OpinionRow[]> {
-  return (await opinionsOf(db, roundId)).map((row) => {
+): Promise<ScreeningOpinionRow[]> {
+  return (await listScreeningOpinions(db, roundId)).map((row) => {
     const isOwn = readerOfficialId !== null && row.officialId === readerOfficialId
-    const isReleased = toldStates.some((state) => state === row.appraisalState)
+    const isReleased = releasedStates.some((state) => state === row.appraisalState)
     return isOwn && !isReleased ? {...row, opinion: null, answerReason: null} : row
   })
 }
 
-export const lockOpinion = (db: Writer, roundId: string, id: string): Promise<AppraisalOpinionTable | undefined> =>
+export const lockScreeningOpinion = (db: Writer, roundId: string, id: string): Promise<AppraisalOpinionTable | undefined> =>
   lockRow(
     db,
     db.selectFrom('appraisalOpinion').selectAll().where('id', '=', id).where('roundId', '=', roundId),
   ).executeTakeFirst()
 
 /** Whether the committee has given any opinion on a round. */
-export async function isScreened(db: Reader, roundId: string): Promise<boolean> {
+export async function hasScreeningOpinion(db: Reader, roundId: string): Promise<boolean> {
   const row = await db.selectFrom('appraisalOpinion').select('id').where('roundId', '=', roundId).executeTakeFirst()
   return row !== undefined
 }
@@ -89,7 +89,7 @@ export async function isScreened(db: Reader, roundId: string): Promise<boolean> 
  * Returns the time at which a round's first appraisal was scored. Returns null if none is scored, or if any was scored
  * on paper.
  */
-export async function firstScoredAt(db: Reader, roundId: string): Promise<string | null> {
+export async function findFirstScoringTime(db: Reader, roundId: string): Promise<string | null> {
   const row = await db
     .selectFrom('appraisal')
     .select(({fn}) => [
@@ -106,7 +106,7 @@ export async function firstScoredAt(db: Reader, roundId: string): Promise<string
  * Counts the reviewed appraisals that cannot be released because of an undecided objection from the screening
  * committee.
  */
-export async function formsObjectedTo(db: Reader, roundId: string): Promise<number> {
+export async function countObjectedAppraisals(db: Reader, roundId: string): Promise<number> {
   const rows = await db
     .selectFrom('appraisalOpinion')
     .innerJoin('appraisal', 'appraisal.id', 'appraisalOpinion.appraisalId')
@@ -121,7 +121,7 @@ export async function formsObjectedTo(db: Reader, roundId: string): Promise<numb
 }
 
 /** Whether the committee objects to an office's list or to the whole, and nobody has decided on it yet. */
-export async function hasOpenList(db: Reader, roundId: string): Promise<boolean> {
+export async function hasUndecidedListObjection(db: Reader, roundId: string): Promise<boolean> {
   const row = await db
     .selectFrom('appraisalOpinion')
     .select('id')
@@ -134,7 +134,7 @@ export async function hasOpenList(db: Reader, roundId: string): Promise<boolean>
 }
 
 /** The name of the official a form belongs to; undefined if the round has no such form. */
-export async function nameOnForm(db: Reader, roundId: string, id: string): Promise<string | undefined> {
+export async function findAppraiseeName(db: Reader, roundId: string, id: string): Promise<string | undefined> {
   const row = await db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')

@@ -1,12 +1,12 @@
 import {type PageReader, pageHead, withQuery} from '#web'
 import {formatDecimal} from '../../decimal.ts'
-import {appraisalsPath, bandsOf, roundName, roundPath, schemeOf} from '../../round/round.ts'
-import type {Band} from '../../round/scheme.ts'
-import {type Directory, type Grouping, groupings, scoresPath, spreadPath, tabsOf} from '../calibration.ts'
-import type {Reading} from '../round-read.ts'
-import type {FollowedRound} from '../rounds-followed.store.ts'
-import type {ScreeningShown} from '../screening/index.ts'
-import {columnsOf, columnWidth, type ScoreCount, type Spread, segmentsOf, spreadOf} from './spread.ts'
+import {appraisalsPath, parseRatingBands, roundName, roundPath, getRoundScheme} from '../../round/round.ts'
+import type {RatingBand} from '../../round/scheme.ts'
+import {type CalibrationUnitDirectory, type CalibrationGrouping, calibrationGroupings, appraisalScoresPath, scoreDistributionPath, buildCalibrationTabs} from '../calibration.ts'
+import type {CalibrationContext} from '../round-read.ts'
+import type {CalibrationRound} from '../rounds-followed.store.ts'
+import type {ScreeningView} from '../screening/index.ts'
+import {buildHistogramColumns, histogramColumnWidth, type ScoreCount, type ScoreDistribution, buildStackedBarSegments, calculateScoreDistribution} from './spread.ts'
 
 /** The dimensions of the score histogram, in SVG units. */
 const width = 640
@@ -15,24 +15,24 @@ const floor = 168
 const height = 196
 
 /** Builds the histogram of scores. A column's `band` is the index of its rating band, counted from the highest. */
-function spreadChart(counts: readonly Pick<ScoreCount, 'from' | 'count'>[], bands: readonly Band[]) {
-  const columns = columnsOf(counts)
+function buildHistogram(counts: readonly Pick<ScoreCount, 'from' | 'count'>[], bands: readonly RatingBand[]) {
+  const columns = buildHistogramColumns(counts)
   const [first] = columns
   if (!first) return null
-  const most = Math.max(...columns.map(({count}) => count))
+  const max = Math.max(...columns.map(({count}) => count))
   const step = width / columns.length
-  const xOf = (score: number) => Math.round(((score - first.from) / columnWidth) * step)
-  const end = first.from + columns.length * columnWidth
+  const xOf = (score: number) => Math.round(((score - first.from) / histogramColumnWidth) * step)
+  const end = first.from + columns.length * histogramColumnWidth
   const within = bands.filter(({from}) => from > first.from && from < end)
   return {
     box: `0 0 ${width} ${height}`,
     columns: columns.map(({from, count}) => {
-      const tall = Math.round((count / most) * (floor - top))
+      const tall = Math.round((count / max) * (floor - top))
       const x = xOf(from)
       return {
         x: x + 1,
         y: floor - tall,
-        width: Math.max(1, xOf(from + columnWidth) - x - 2),
+        width: Math.max(1, xOf(from + histogramColumnWidth) - x - 2),
         height: tall,
         band: Math.max(
           0,
@@ -45,66 +45,66 @@ function spreadChart(counts: readonly Pick<ScoreCount, 'from' | 'count'>[], band
     top: 4,
     scoreY: height - 8,
     labelY: 18,
-    numbers: columns.map(({from, count}) => ({from: from / 100, to: (from + columnWidth) / 100, count})),
+    numbers: columns.map(({from, count}) => ({from: from / 100, to: (from + histogramColumnWidth) / 100, count})),
   }
 }
 
 /** The maximum number of appraisers on the page. Those furthest from the overall mean come first. */
-export const mostAssessors = 100
+export const maxAssessorsShown = 100
 
-export type SpreadRead = {
-  round: FollowedRound
+export type ScoreDistributionPageData = {
+  round: CalibrationRound
   counts: readonly ScoreCount[]
   forms: number
-  directory: Directory
+  directory: CalibrationUnitDirectory
   /** The names of assessors, by id. */
   names: ReadonlyMap<string, string>
-  screening: ScreeningShown
+  screening: ScreeningView
 }
 
-export const score = (hundredths: number): string => formatDecimal(hundredths, 2, {least: 2})
+export const formatScoreHundredths = (hundredths: number): string => formatDecimal(hundredths, 2, {least: 2})
 
-type Grouped = Pick<SpreadRead, 'round' | 'counts' | 'directory' | 'names'>
-type Group = Spread & {id: string; name: string; href: string | null}
+type GroupingInput = Pick<ScoreDistributionPageData, 'round' | 'counts' | 'directory' | 'names'>
+type Group = ScoreDistribution & {id: string; name: string; href: string | null}
 
 /** The difference between a group's mean and the mean of all, with its sign. */
-const differenceOf = (mean: number, all: number): string =>
-  `${mean > all ? '+' : mean < all ? '−' : ''}${score(Math.abs(mean - all))}`
+const formatMeanDifference = (mean: number, all: number): string =>
+  `${mean > all ? '+' : mean < all ? '−' : ''}${formatScoreHundredths(Math.abs(mean - all))}`
 
 /** The scores of each office, in the order of the directory. */
-function unitGroups({counts, directory, round}: Grouped, bands: readonly Band[]): Group[] {
+function unitGroups({counts, directory, round}: GroupingInput, bands: readonly RatingBand[]): Group[] {
   const byOffice = Map.groupBy(counts, ({who}) => directory.get(who ?? '')?.officeId ?? '')
   return [...directory.values()].flatMap(({id, label}) => {
     const own = byOffice.get(id)
     return own
-      ? [{id, name: label, href: withQuery(scoresPath, {round: round.id, unit: id}), ...spreadOf(own, bands)}]
+      ? [{id, name: label, href: withQuery(appraisalScoresPath, {round: round.id, unit: id}), ...calculateScoreDistribution(own, bands)}]
       : []
   })
 }
 
-type Who = Pick<ScoreCount, 'who' | 'office'>
+type AssessorRef = Pick<ScoreCount, 'who' | 'office'>
 
 /** The scores given by each assessor, those furthest from the mean of all first. */
-export function assessorGroups(counts: readonly ScoreCount[], bands: readonly Band[]): (Spread & Who)[] {
-  const all = spreadOf(counts, bands).mean
+export function groupScoresByAssessor(counts: readonly ScoreCount[], bands: readonly RatingBand[]): (ScoreDistribution & AssessorRef)[] {
+  const all = calculateScoreDistribution(counts, bands).mean
   return [...Map.groupBy(counts, ({who, office}) => `${who ?? ''} ${office ?? ''}`).values()]
-    .map((own) => ({who: own[0]?.who ?? null, office: own[0]?.office ?? null, ...spreadOf(own, bands)}))
+    .map((own) => ({who: own[0]?.who ?? null, office: own[0]?.office ?? null, ...calculateScoreDistribution(own, bands)}))
     .sort((a, b) => Math.abs(b.mean - all) - Math.abs(a.mean - all) || (a.who ?? '').localeCompare(b.who ?? ''))
 }
 
-const assessorName = ({who, office}: Who, names: ReadonlyMap<string, string>, {t}: Pick<PageReader, 't'>) =>
+const assessorName = ({who, office}: AssessorRef, names: ReadonlyMap<string, string>, {t}: Pick<PageReader, 't'>) =>
   who === null ? t(office === null ? 'calibration.spread.nobody' : `role.${office}`) : (names.get(who) ?? '')
 
-export function groupsOf(
-  read: Grouped,
-  by: Grouping,
+export function buildScoreGroups(
+  read: GroupingInput,
+  by: CalibrationGrouping,
   reader: Pick<PageReader, 't'>,
-  most = Number.POSITIVE_INFINITY,
+  max = Number.POSITIVE_INFINITY,
 ): Group[] {
-  const bands = bandsOf(read.round)
+  const bands = parseRatingBands(read.round)
   if (by === 'unit') return unitGroups(read, bands)
-  return assessorGroups(read.counts, bands)
-    .slice(0, most)
+  return groupScoresByAssessor(read.counts, bands)
+    .slice(0, max)
     .map((group) => ({
       ...group,
       id: group.who ?? group.office ?? '',
@@ -117,49 +117,49 @@ export function groupsOf(
  * Builds the page `/appraisal/calibration`, which shows the distribution of a round's scores over the ratings, by
  * office or by appraiser.
  */
-export function spreadPage(read: SpreadRead, {asked: params, reader, rounds}: Reading) {
+export function scoreDistributionPage(read: ScoreDistributionPageData, {asked: params, reader, rounds}: CalibrationContext) {
   const {round, counts, forms} = read
   const {ability, t} = reader
-  const bands = bandsOf(round)
-  const all = spreadOf(counts, bands)
+  const bands = parseRatingBands(round)
+  const all = calculateScoreDistribution(counts, bands)
   const title = t('calibration.spread.title')
-  const groups = groupsOf(read, params.by, reader, mostAssessors)
+  const groups = buildScoreGroups(read, params.by, reader, maxAssessorsShown)
   return {
     ...pageHead(
       title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: roundName(round, reader), href: roundPath(round.id)},
     ),
-    ...tabsOf(spreadPath, round.id, ability, {scores: true, honours: true}, t),
+    ...buildCalibrationTabs(scoreDistributionPath, round.id, ability, {scores: true, honours: true}, t),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),
-      href: withQuery(spreadPath, {round: each.id}),
+      href: withQuery(scoreDistributionPath, {round: each.id}),
       current: each.id === round.id,
     })),
     lead: t(all.count === 0 ? 'calibration.spread.leadNone' : 'calibration.spread.lead', {
       round: roundName(round, reader),
       scored: all.count,
       count: forms,
-      mean: score(all.mean),
+      mean: formatScoreHundredths(all.mean),
     }),
-    chart: spreadChart(counts, bands),
+    chart: buildHistogram(counts, bands),
     bandsNote: t(
-      schemeOf(round).citation.certainty === 'office'
+      getRoundScheme(round).citation.certainty === 'office'
         ? 'calibration.spread.bandsOffice'
         : 'calibration.spread.bandsSet',
     ),
     grades: bands.map(({grade, from}, at) => ({
       band: at,
       grade,
-      from: score(from),
+      from: formatScoreHundredths(from),
       count: all.grades[at] ?? 0,
       percent:
         all.count === 0 ? '0' : formatDecimal(Math.round(((all.grades[at] ?? 0) * 1000) / all.count), 1, {least: 1}),
-      href: withQuery(scoresPath, {round: round.id, grade}),
+      href: withQuery(appraisalScoresPath, {round: round.id, grade}),
     })),
-    by: groupings.map((by) => ({
+    by: calibrationGroupings.map((by) => ({
       label: t(`calibration.spread.by.${by}`),
-      href: withQuery(spreadPath, {round: round.id, by}),
+      href: withQuery(scoreDistributionPath, {round: round.id, by}),
       current: by === params.by,
     })),
     byLabel: t('calibration.spread.byLabel'),
@@ -169,16 +169,16 @@ export function spreadPage(read: SpreadRead, {asked: params, reader, rounds}: Re
       name,
       href,
       count,
-      mean: score(mean),
-      difference: differenceOf(mean, all.mean),
-      parts: segmentsOf(grades).map((part, band) => ({...part, band})),
+      mean: formatScoreHundredths(mean),
+      difference: formatMeanDifference(mean, all.mean),
+      parts: buildStackedBarSegments(grades).map((part, band) => ({...part, band})),
       grades: grades.flatMap((of, at) => (of > 0 ? `${bands[at]?.grade} ${of}` : [])).join(' · '),
     })),
     more:
-      params.by === 'assessor' && groups.length === mostAssessors
-        ? t('calibration.spread.most', {count: mostAssessors})
+      params.by === 'assessor' && groups.length === maxAssessorsShown
+        ? t('calibration.spread.most', {count: maxAssessorsShown})
         : null,
-    export: {href: withQuery(`${spreadPath}/export.xlsx`, {round: round.id, by: params.by}), count: null},
+    export: {href: withQuery(`${scoreDistributionPath}/export.xlsx`, {round: round.id, by: params.by}), count: null},
     next: null,
     total: groups.length,
     screening: read.screening,

@@ -1,20 +1,20 @@
 // Counts the scores of a round in the database, for the charts.
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, cached, type Reader, reaches, visible} from '#core'
-import {columnWidth, type ScoreCount} from './spread.ts'
+import {type Ability, cached, type Reader, canOnMatchingRows, visible} from '#core'
+import {histogramColumnWidth, type ScoreCount} from './spread.ts'
 
 /**
  * Builds the SQL condition for the appraisals whose scores the user may see: the whole round if `all` is true, or else
  * those of the user's offices.
  */
-export const scoresWithin = (ability: Ability, all: boolean): Expression<SqlBool> =>
+export const visibleScoresCondition = (ability: Ability, all: boolean): Expression<SqlBool> =>
   all ? sql<SqlBool>`1 = 1` : visible(ability, 'calibrate', 'Appraisal', 'appraisal')
 
 type Cell = ScoreCount & {unitId: string}
 
-const column = sql<number>`appraisal.score - appraisal.score % ${sql.lit(columnWidth)}`
+const column = sql<number>`appraisal.score - appraisal.score % ${sql.lit(histogramColumnWidth)}`
 
-const cellsOf = (by: 'unit' | 'assessor') =>
+const createScoreCounter = (by: 'unit' | 'assessor') =>
   cached(async (db: Reader, roundId: string): Promise<Cell[]> => {
     const rows = await db
       .selectFrom('appraisal')
@@ -36,19 +36,19 @@ const cellsOf = (by: 'unit' | 'assessor') =>
     }))
   })
 
-const cells = {unit: cellsOf('unit'), assessor: cellsOf('assessor')}
+const cells = {unit: createScoreCounter('unit'), assessor: createScoreCounter('assessor')}
 
 /**
  * Counts forms with a score by grade and chart column, for each unit or each assessor. `all`: the whole round, not only
  * the offices whose scores the reader may know.
  */
-export async function countScores(
+export async function countAppraisalScores(
   db: Reader,
   ability: Ability,
   {roundId, by, all}: {roundId: string; by: 'unit' | 'assessor'; all: boolean},
 ): Promise<ScoreCount[]> {
   const counts = await cells[by](db, roundId)
-  return all ? counts : counts.filter(({unitId}) => reaches(ability, 'calibrate', 'Appraisal', {unitId}))
+  return all ? counts : counts.filter(({unitId}) => canOnMatchingRows(ability, 'calibrate', 'Appraisal', {unitId}))
 }
 
 const formsByUnit = cached(async (db: Reader, roundId: string) => {
@@ -62,14 +62,14 @@ const formsByUnit = cached(async (db: Reader, roundId: string) => {
 })
 
 /** Counts a round's appraisals within the user's scope, whether scored or not. */
-export async function countAll(
+export async function countRoundAppraisals(
   db: Reader,
   ability: Ability,
   {roundId, all}: {roundId: string; all: boolean},
 ): Promise<number> {
   const counts = await formsByUnit(db, roundId)
   return counts.reduce(
-    (sum, {unitId, count}) => sum + (all || reaches(ability, 'calibrate', 'Appraisal', {unitId}) ? count : 0),
+    (sum, {unitId, count}) => sum + (all || canOnMatchingRows(ability, 'calibrate', 'Appraisal', {unitId}) ? count : 0),
     0,
   )
 }

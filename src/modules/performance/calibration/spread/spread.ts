@@ -1,8 +1,8 @@
 // Calculates the distribution of scores over the announced ratings. Scores are in hundredths of a point.
-import type {Band} from '../../round/scheme.ts'
+import type {RatingBand} from '../../round/scheme.ts'
 
 /** The score range of one histogram column: two points, in hundredths. */
-export const columnWidth = 200
+export const histogramColumnWidth = 200
 
 /**
  * The count and sum of the scores in one histogram column and rating. `who` is the ID of a unit or an appraiser;
@@ -18,11 +18,11 @@ export type ScoreCount = {
 }
 
 /** A summary of scores. `grades` holds the number of appraisals with each rating, in the order of the bands. */
-export type Spread = {count: number; mean: number; grades: number[]}
+export type ScoreDistribution = {count: number; mean: number; grades: number[]}
 
 type Counted = Pick<ScoreCount, 'grade' | 'count' | 'sum'>
 
-export function spreadOf(counts: readonly Counted[], bands: readonly Band[]): Spread {
+export function calculateScoreDistribution(counts: readonly Counted[], bands: readonly RatingBand[]): ScoreDistribution {
   const count = counts.reduce((total, each) => total + each.count, 0)
   const sum = counts.reduce((total, each) => total + each.sum, 0)
   const grades = bands.map(({grade}) =>
@@ -35,7 +35,7 @@ export function spreadOf(counts: readonly Counted[], bands: readonly Band[]): Sp
  * Converts counts to the positions and widths of a stacked bar's segments, in percent to two decimals. Rounding never
  * makes the total exceed 100.
  */
-export function segmentsOf(counts: readonly number[]): {x: number; width: number}[] {
+export function buildStackedBarSegments(counts: readonly number[]): {x: number; width: number}[] {
   const total = counts.reduce((sum, count) => sum + count, 0)
   const at = (count: number) => (total === 0 ? 0 : Math.round((count * 10_000) / total) / 100)
   let before = 0
@@ -49,14 +49,14 @@ export function segmentsOf(counts: readonly number[]): {x: number; width: number
 type Column = {from: number; count: number}
 
 /** All columns from the lowest score to the highest, including empty ones. */
-export function columnsOf(counts: readonly Pick<ScoreCount, 'from' | 'count'>[]): Column[] {
+export function buildHistogramColumns(counts: readonly Pick<ScoreCount, 'from' | 'count'>[]): Column[] {
   const byFrom = new Map<number, number>()
   for (const {from, count} of counts) byFrom.set(from, (byFrom.get(from) ?? 0) + count)
   if (byFrom.size === 0) return []
   const lowest = Math.min(...byFrom.keys())
   const highest = Math.max(...byFrom.keys())
-  return Array.from({length: (highest - lowest) / columnWidth + 1}, (_, at) => {
-    const from = lowest + at * columnWidth
+  return Array.from({length: (highest - lowest) / histogramColumnWidth + 1}, (_, at) => {
+    const from = lowest + at * histogramColumnWidth
     return {from, count: byFrom.get(from) ?? 0}
   })
 }

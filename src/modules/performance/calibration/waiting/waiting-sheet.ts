@@ -3,41 +3,41 @@
 import {translator} from '#core'
 import {forbidden} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import type {SheetOf} from '#services/lists'
+import type {SheetLoader} from '#services/lists'
 import {fullName} from '#thai'
-import {officeNamed, unitsOfOffice} from '../calibration.ts'
-import {followsForms, readRound} from '../round-read.ts'
-import {sheetOfRound, stretches} from '../round-sheet.ts'
-import {dueOn} from '../step.ts'
-import {formsWaitingAt, type WaitingRow} from './waiting.store.ts'
-import {waitsFor} from './waiting.ts'
+import {findOfficeLabel, listOfficeUnitIds} from '../calibration.ts'
+import {canSeeAppraisalProgress, selectCalibrationRound} from '../round-read.ts'
+import {describeRoundExport, createBatchedRowStream} from '../round-sheet.ts'
+import {getAppraisalStepDueDate} from '../step.ts'
+import {listAppraisalsPendingAtStep, type PendingAppraisalRow} from './waiting.store.ts'
+import {formatNextActorName} from './waiting.ts'
 
 const columns = ['name', 'position', 'unit', 'waitsFor', 'dueOn'] as const
 
-export const waitingSheet: SheetOf = async (deps, caller, {query, lang}) => {
+export const pendingAppraisalsSheet: SheetLoader = async (deps, caller, {query, lang}) => {
   const {db} = deps
   const {ability} = caller
-  if (!followsForms(ability)) throw forbidden()
-  const {round, asked: params} = await readRound(deps, caller, query, 'progress')
+  if (!canSeeAppraisalProgress(ability)) throw forbidden()
+  const {round, asked: params} = await selectCalibrationRound(deps, caller, query, 'progress')
   const t = translator(lang)
   const directory = await unitDirectory(db)
   const {step, unit} = params
-  const units = unit === null ? null : unitsOfOffice(directory, unit)
+  const units = unit === null ? null : listOfficeUnitIds(directory, unit)
   const title = t(`calibration.progress.step.${step}`)
-  const rows = stretches((last: WaitingRow | null, limit) =>
-    formsWaitingAt(db, ability, {roundId: round?.id ?? '', step, units, after: last?.id ?? null, limit}),
+  const rows = createBatchedRowStream((last: PendingAppraisalRow | null, limit) =>
+    listAppraisalsPendingAtStep(db, ability, {roundId: round?.id ?? '', step, units, after: last?.id ?? null, limit}),
   )
   return {
-    ...sheetOfRound(round, {title, list: 'waiting', t, more: {step}}),
+    ...describeRoundExport(round, {title, list: 'waiting', t, more: {step}}),
     sheet: t('calibration.waiting.title'),
     headings: columns.map((name) => t(`calibration.column.${name}`)),
     widths: [32, 36, 48, 36, 16],
     rows: rows((row) => [
       fullName(row),
       row.positionTitle,
-      officeNamed(directory, row.unitId),
-      waitsFor(step, row, t),
-      round && {date: dueOn(step, round)},
+      findOfficeLabel(directory, row.unitId),
+      formatNextActorName(step, row, t),
+      round && {date: getAppraisalStepDueDate(step, round)},
     ]),
     count: null,
   }

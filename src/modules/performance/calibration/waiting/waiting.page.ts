@@ -1,22 +1,22 @@
 import {can} from '#core'
 import {fullName} from '#thai'
-import {pageHead, pagerOf, withQuery} from '#web'
-import {appraisalSubject, formPath} from '../../appraisal/appraisal.ts'
+import {pageHead, buildPager, withQuery} from '#web'
+import {appraisalSubject, appraisalFormPath} from '../../appraisal/appraisal.ts'
 import {appraisalsPath, roundName} from '../../round/round.ts'
-import {type Directory, officeNamed, progressPath, signedPath, waitingPath} from '../calibration.ts'
-import type {Reading} from '../round-read.ts'
-import type {FollowedRound} from '../rounds-followed.store.ts'
-import {dueOn, isLate, recordedBy, steps} from '../step.ts'
-import type {WaitingRow} from './waiting.store.ts'
-import {waitsFor, waitsForOfficial} from './waiting.ts'
+import {type CalibrationUnitDirectory, findOfficeLabel, appraisalProgressPath, bulkPaperSignaturesPath, pendingAppraisalsPath} from '../calibration.ts'
+import type {CalibrationContext} from '../round-read.ts'
+import type {CalibrationRound} from '../rounds-followed.store.ts'
+import {getAppraisalStepDueDate, isAppraisalStepOverdue, paperSignaturePermissions, appraisalSteps} from '../step.ts'
+import type {PendingAppraisalRow} from './waiting.store.ts'
+import {formatNextActorName, getNextActorOfficialId} from './waiting.ts'
 
-export const pageSize = 50
+export const pendingAppraisalsPageSize = 50
 
-export type WaitingRead = {
-  round: FollowedRound
+export type PendingAppraisalsPageData = {
+  round: CalibrationRound
   /** The page's rows, plus one extra row if another page follows. */
-  rows: readonly WaitingRow[]
-  directory: Directory
+  rows: readonly PendingAppraisalRow[]
+  directory: CalibrationUnitDirectory
   /** The ids of the forms that this reader may open. */
   readable: ReadonlySet<string>
   /**
@@ -30,55 +30,55 @@ export type WaitingRead = {
  * Builds the page `/appraisal/waiting`, which lists the appraisals pending at a step and the person responsible for
  * each.
  */
-export function waitingPage(
-  {round, rows, directory, readable, withAccount}: WaitingRead,
-  {asked: params, reader}: Reading,
+export function pendingAppraisalsPage(
+  {round, rows, directory, readable, withAccount}: PendingAppraisalsPageData,
+  {asked: params, reader}: CalibrationContext,
 ) {
   const {ability, today, t} = reader
   const {step, unit, after} = params
-  const shown = rows.slice(0, pageSize)
+  const shown = rows.slice(0, pendingAppraisalsPageSize)
   const isWithoutAccount = (officialId: string | null) => officialId !== null && !withAccount.has(officialId)
   const fields = {round: round.id, step, unit}
-  const next = rows.length > pageSize ? withQuery(waitingPath, {...fields, after: shown.at(-1)?.id ?? null}) : null
-  const office = officeNamed(directory, unit)
+  const next = rows.length > pendingAppraisalsPageSize ? withQuery(pendingAppraisalsPath, {...fields, after: shown.at(-1)?.id ?? null}) : null
+  const office = findOfficeLabel(directory, unit)
   const title = t(`calibration.progress.step.${step}`)
-  const late = isLate(step, round, today)
+  const late = isAppraisalStepOverdue(step, round, today)
   return {
     ...pageHead(
       title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
-      {label: t('calibration.progress.title'), href: withQuery(progressPath, {round: round.id})},
+      {label: t('calibration.progress.title'), href: withQuery(appraisalProgressPath, {round: round.id})},
     ),
     lead: t(late ? 'calibration.waiting.late' : 'calibration.waiting.lead', {
       round: roundName(round, reader),
-      day: dueOn(step, round),
+      day: getAppraisalStepDueDate(step, round),
     }),
     tabsLabel: t('calibration.waiting.steps'),
-    tabs: steps.map((each) => ({
+    tabs: appraisalSteps.map((each) => ({
       label: t(`calibration.progress.column.${each}`),
-      href: withQuery(waitingPath, {...fields, step: each}),
+      href: withQuery(pendingAppraisalsPath, {...fields, step: each}),
       current: each === step,
     })),
-    chips: office === null ? [] : [{label: office, href: withQuery(waitingPath, {...fields, unit: null})}],
-    clear: withQuery(waitingPath, {...fields, unit: null}),
+    chips: office === null ? [] : [{label: office, href: withQuery(pendingAppraisalsPath, {...fields, unit: null})}],
+    clear: withQuery(pendingAppraisalsPath, {...fields, unit: null}),
     items: shown.map((row) => ({
       id: row.id,
-      href: readable.has(row.id) ? formPath(row.id) : null,
+      href: readable.has(row.id) ? appraisalFormPath(row.id) : null,
       name: fullName(row),
       position: row.positionTitle,
-      unit: officeNamed(directory, row.unitId) ?? '',
-      waitsFor: waitsFor(step, row, t),
-      noAccount: isWithoutAccount(waitsForOfficial(step, row)),
+      unit: findOfficeLabel(directory, row.unitId) ?? '',
+      waitsFor: formatNextActorName(step, row, t),
+      noAccount: isWithoutAccount(getNextActorOfficialId(step, row)),
     })),
     signed:
       (step === 'review' || step === 'acknowledge') &&
-      shown.some((row) => can(ability, recordedBy[step], appraisalSubject, row))
-        ? {href: withQuery(signedPath, {...fields, after}), label: t(`calibration.signed.${step}.title`)}
+      shown.some((row) => can(ability, paperSignaturePermissions[step], appraisalSubject, row))
+        ? {href: withQuery(bulkPaperSignaturesPath, {...fields, after}), label: t(`calibration.signed.${step}.title`)}
         : null,
     next,
     total: null,
-    pager: pagerOf(after === null ? null : withQuery(waitingPath, fields), next),
-    export: shown.length > 0 ? {href: withQuery(`${waitingPath}/export.xlsx`, fields), count: null} : null,
+    pager: buildPager(after === null ? null : withQuery(pendingAppraisalsPath, fields), next),
+    export: shown.length > 0 ? {href: withQuery(`${pendingAppraisalsPath}/export.xlsx`, fields), count: null} : null,
     empty: {why: t('calibration.waiting.none'), todo: null, action: null},
   }
 }

@@ -2,10 +2,10 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
-import {agreeing} from '../progress/index.ts'
-import {recordedBy, type SignedStep, type Step} from '../step.ts'
+import {hasUnagreedIndicators} from '../progress/index.ts'
+import {paperSignaturePermissions, type SignedAppraisalStep, type AppraisalStep} from '../step.ts'
 
-const states: Record<Step, AppraisalState[]> = {
+const states: Record<AppraisalStep, AppraisalState[]> = {
   agree: ['under-way'],
   score: ['under-way'],
   review: ['scored', 'forwarded'],
@@ -13,19 +13,19 @@ const states: Record<Step, AppraisalState[]> = {
   acknowledge: ['told'],
 }
 
-function waitsAt(step: Step): Expression<SqlBool> {
-  if (step === 'agree') return agreeing
-  return step === 'score' ? sql<SqlBool>`not ${agreeing}` : sql<SqlBool>`1 = 1`
+function pendingStepCondition(step: AppraisalStep): Expression<SqlBool> {
+  if (step === 'agree') return hasUnagreedIndicators
+  return step === 'score' ? sql<SqlBool>`not ${hasUnagreedIndicators}` : sql<SqlBool>`1 = 1`
 }
 
 /**
  * The filter for pending appraisals. `units` limits the list to these units, and `after` is the ID of the last
  * appraisal on the previous page.
  */
-export type WaitingQuery = {roundId: string; step: Step; units: string[] | null; after: string | null; limit: number}
+export type PendingAppraisalsQuery = {roundId: string; step: AppraisalStep; units: string[] | null; after: string | null; limit: number}
 
 /** Lists the appraisals pending at a step, each with the names or positions of its superiors. */
-export const formsWaitingAt = (db: Reader, ability: Ability, {roundId, step, units, after, limit}: WaitingQuery) =>
+export const listAppraisalsPendingAtStep = (db: Reader, ability: Ability, {roundId, step, units, after, limit}: PendingAppraisalsQuery) =>
   db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')
@@ -43,7 +43,7 @@ export const formsWaitingAt = (db: Reader, ability: Ability, {roundId, step, uni
     .select(['upper.surname as upperSurname', 'appraisal.upperOffice'])
     .where('appraisal.roundId', '=', roundId)
     .where('appraisal.state', 'in', states[step])
-    .where(waitsAt(step))
+    .where(pendingStepCondition(step))
     .where(visible(ability, 'follow', 'Appraisal', 'appraisal'))
     .$if(units !== null, (query) => query.where('appraisal.unitId', 'in', units ?? []))
     .$if(after !== null, (query) => query.where('appraisal.id', '>', after ?? ''))
@@ -52,10 +52,10 @@ export const formsWaitingAt = (db: Reader, ability: Ability, {roundId, step, uni
     .execute()
 
 /** Lists the appraisals pending at a step for which the user may record a paper signature. */
-export const formsToSign = (
+export const listAppraisalsAwaitingSignature = (
   db: Reader,
   ability: Ability,
-  {roundId, step, units, after, limit}: WaitingQuery & {step: SignedStep},
+  {roundId, step, units, after, limit}: PendingAppraisalsQuery & {step: SignedAppraisalStep},
 ) =>
   db
     .selectFrom('appraisal')
@@ -64,13 +64,13 @@ export const formsToSign = (
     .select(['official.title', 'official.firstName', 'official.surname'])
     .where('appraisal.roundId', '=', roundId)
     .where('appraisal.state', 'in', states[step])
-    .where(visible(ability, recordedBy[step], 'Appraisal', 'appraisal'))
+    .where(visible(ability, paperSignaturePermissions[step], 'Appraisal', 'appraisal'))
     .$if(units !== null, (query) => query.where('appraisal.unitId', 'in', units ?? []))
     .$if(after !== null, (query) => query.where('appraisal.id', '>', after ?? ''))
     .orderBy('appraisal.id')
     .limit(sql.lit(limit))
     .execute()
 
-export type FormToSign = Awaited<ReturnType<typeof formsToSign>>[number]
+export type AppraisalAwaitingSignature = Awaited<ReturnType<typeof listAppraisalsAwaitingSignature>>[number]
 
-export type WaitingRow = Awaited<ReturnType<typeof formsWaitingAt>>[number]
+export type PendingAppraisalRow = Awaited<ReturnType<typeof listAppraisalsPendingAtStep>>[number]

@@ -2,21 +2,21 @@
 import type {Problem} from '#lib'
 import type {FormValues} from '#web'
 import {officialPath} from '../official.ts'
-import type {Body} from './form.ts'
+import type {OfficialFormBody} from './form.ts'
 import {cardFields} from './official.fields.ts'
 
-export type Card = keyof typeof cardFields
+export type PersonnelFileCard = keyof typeof cardFields
 
-const allCards = Object.keys(cardFields) as Card[]
+const allCards = Object.keys(cardFields) as PersonnelFileCard[]
 
-export const cardFormPath = (officialId: string, card: Card): string =>
+export const cardFormPath = (officialId: string, card: PersonnelFileCard): string =>
   `${officialPath(officialId)}/correction?card=${card}`
 
 /**
  * Parses the comma-separated `card` parameter into the cards to show; an empty list means the whole form. A card with a
  * validation problem is added, so that the user can correct the field.
  */
-export function cardsToShow(parameter: string | undefined, problems: readonly Problem[] = []): Card[] {
+export function cardsToShow(parameter: string | undefined, problems: readonly Problem[] = []): PersonnelFileCard[] {
   const cards = (parameter ?? '').split(',').flatMap((name) => allCards.filter((card) => card === name))
   if (cards.length === 0) return []
   for (const {field} of problems) {
@@ -27,7 +27,7 @@ export function cardsToShow(parameter: string | undefined, problems: readonly Pr
 }
 
 /** The names of the fields that the form for these cards leaves out. */
-export function fieldsOutside(cards: readonly Card[]): string[] {
+export function listFieldsOutsideCards(cards: readonly PersonnelFileCard[]): string[] {
   if (cards.length === 0) return []
   const inside = cards.flatMap((card) => cardFields[card])
   return Object.values(cardFields)
@@ -36,6 +36,6 @@ export function fieldsOutside(cards: readonly Card[]): string[] {
 }
 
 /** Completes what a short form sent with the stored values of all other fields, as the whole form would send them. */
-export function completeBody(body: Body, cards: readonly Card[], stored: FormValues): void {
-  for (const name of fieldsOutside(cards)) body[name] = String(stored[name] ?? '')
+export function fillOmittedCardFields(body: OfficialFormBody, cards: readonly PersonnelFileCard[], stored: FormValues): void {
+  for (const name of listFieldsOutsideCards(cards)) body[name] = String(stored[name] ?? '')
 }

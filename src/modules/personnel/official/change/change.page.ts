@@ -13,23 +13,23 @@ import {
   type ShownForm,
   withQuery,
 } from '#web'
-import type {Asks} from '../../asks.ts'
-import type {Directory} from '../../unit/unit-directory.ts'
+import type {RequestedCorrection} from '../../asks.ts'
+import type {UnitDirectory} from '../../unit/unit-directory.ts'
 import {officialPath, officialsPath} from '../official.ts'
-import {loggedFields} from '../official-correction.ts'
-import {fieldOf, type OfficialRow} from '../official-row.ts'
-import {confirmingIfAsked} from '../unusual.ts'
-import type {Card} from './cards.ts'
+import {loggedOfficialFields} from '../official-correction.ts'
+import {readOfficialField, type OfficialRow} from '../official-row.ts'
+import {hideUnneededConfirmation} from '../unusual.ts'
+import type {PersonnelFileCard} from './cards.ts'
 import {readOfficialForm} from './form.ts'
-import {correctionSections, newSections, type Section} from './official.fields.ts'
+import {officialCorrectionSections, newOfficialSections, type OfficialFormSection} from './official.fields.ts'
 
-type FormContext = {ability: Ability; directory: Directory; lang: Lang; today: string}
+type FormContext = {ability: Ability; directory: UnitDirectory; lang: Lang; today: string}
 
 /**
  * Lists the unit options for an official: the open units to which the user may add officials, and the official's
  * current unit.
  */
-export function unitChoices({ability, directory}: FormContext, stored: string | null) {
+export function officialUnitOptions({ability, directory}: FormContext, stored: string | null) {
   return [...directory.values()]
     .filter(
       ({id, closedOn}) => id === stored || (closedOn === null && can(ability, 'create', 'Official', {unitId: id})),
@@ -47,15 +47,15 @@ export function newOfficialPage(lang: Lang, {form, state: formState}: ShownForm)
     submit: t('official.new.submit'),
     refused: noticeOf(formState, t),
     difference: null,
-    ...formParts(newSections, form, formState, t),
+    ...formParts(newOfficialSections, form, formState, t),
   }
 }
 
-export type Meanwhile = {who: string; at: string} | null
+export type ConcurrentOfficialEdit = {who: string; at: string} | null
 
-export function correctionPage(
+export function officialCorrectionPage(
   row: OfficialRow,
-  context: FormContext & {maskedId: string | null; meanwhile: Meanwhile; asks: Asks | null; cards: Card[]},
+  context: FormContext & {maskedId: string | null; meanwhile: ConcurrentOfficialEdit; asks: RequestedCorrection | null; cards: PersonnelFileCard[]},
   {form, state: formState}: ShownForm,
 ) {
   const {lang, maskedId, asks, cards} = context
@@ -73,13 +73,13 @@ export function correctionPage(
     back: path,
     submit: t('official.correction.submit'),
     refused: isConflict || isQuestion ? null : noticeOf(formState, t),
-    difference: isConflict ? differenceOf(row, formState, context, t) : null,
-    ...formParts(correctionSections, form, formState, t, cards.length > 0),
+    difference: isConflict ? buildConflictComparison(row, formState, context, t) : null,
+    ...formParts(officialCorrectionSections, form, formState, t, cards.length > 0),
   }
 }
 
-function formParts(sections: Section[], whole: FormModel, formState: FormState, t: Translate, isShort = false) {
-  const form = confirmingIfAsked(whole, formState)
+function formParts(sections: OfficialFormSection[], whole: FormModel, formState: FormState, t: Translate, isShort = false) {
+  const form = hideUnneededConfirmation(whole, formState)
   const modelsOf = (fields: object) => form.list.filter(({name}) => name in fields)
   return {
     form,
@@ -103,12 +103,12 @@ const noticeOf = ({refused}: FormState, t: Translate) =>
   refused ? callout('attention', null, t(refused.key, refused.values)) : null
 
 /** Converts an official's row to form values, leaving out the national ID. */
-export function storedValues(row: OfficialRow, lang: Lang): FormValues {
-  return Object.fromEntries(loggedFields.map((field) => [field, shown(field, row, lang)]))
+export function toOfficialFormValues(row: OfficialRow, lang: Lang): FormValues {
+  return Object.fromEntries(loggedOfficialFields.map((field) => [field, formatFormValue(field, row, lang)]))
 }
 
-function shown(field: (typeof loggedFields)[number], row: OfficialRow, lang: Lang): string {
-  const value = fieldOf(row, field)
+function formatFormValue(field: (typeof loggedOfficialFields)[number], row: OfficialRow, lang: Lang): string {
+  const value = readOfficialField(row, field)
   if (value === null) return ''
   if (field === 'salary') return formatBaht(Number(value))
   if (field.startsWith('probationExtended')) return value === 1 ? 'yes' : ''
@@ -120,25 +120,25 @@ function shown(field: (typeof loggedFields)[number], row: OfficialRow, lang: Lan
  * Builds the comparison shown after an edit conflict. It lists the fields that both users changed or, if the form's
  * original values are unknown, all submitted fields that differ from the register.
  */
-function differenceOf(
+function buildConflictComparison(
   row: OfficialRow,
   formState: FormState,
-  context: FormContext & {meanwhile: Meanwhile},
+  context: FormContext & {meanwhile: ConcurrentOfficialEdit},
   t: Translate,
 ) {
   const body = formState.values ?? {}
   const {lang, meanwhile} = context
   const {values} = readOfficialForm(body, context.today, false)
   const {merge} = formState
-  const isListed = (field: (typeof loggedFields)[number]) =>
+  const isListed = (field: (typeof loggedOfficialFields)[number]) =>
     merge
       ? merge.conflicts.includes(field)
-      : (field !== 'retiresOn' || body.retiresOn) && values[field] !== fieldOf(row, field)
-  const rows = loggedFields.filter(isListed).map((field) => ({
+      : (field !== 'retiresOn' || body.retiresOn) && values[field] !== readOfficialField(row, field)
+  const rows = loggedOfficialFields.filter(isListed).map((field) => ({
     label: t(`official.field.${field}`),
     href: `#f-${field}`,
-    yours: inText(field, String(body[field] ?? ''), context, t),
-    theirs: inText(field, shown(field, row, lang), context, t),
+    yours: formatForComparison(field, String(body[field] ?? ''), context, t),
+    theirs: formatForComparison(field, formatFormValue(field, row, lang), context, t),
   }))
   return {
     title: t('official.form.changedMeanwhile'),
@@ -150,7 +150,7 @@ function differenceOf(
   }
 }
 
-function inText(field: string, text: string, {directory}: FormContext, t: Translate): string | null {
+function formatForComparison(field: string, text: string, {directory}: FormContext, t: Translate): string | null {
   if (field === 'unitId') return directory.get(text)?.label ?? (text || null)
   if (field.startsWith('probationExtended')) return t(text === 'yes' ? 'layout.yes' : 'layout.no')
   if (field === 'absenceExcused') return t(`official.excused.${text === 'yes' || text === 'no' ? text : 'unknown'}`)

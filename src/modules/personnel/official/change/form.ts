@@ -6,11 +6,11 @@ import {cleanCell} from '#lib/tables'
 import type {Day} from '#thai'
 import {optionalChoice, optionalThaiDate, optionalWholeNumber, zodProblems} from '#web/fields'
 import {readCivilPosition} from '../../workbook/civil-position.ts'
-import type {ColumnField} from '../../workbook/columns.ts'
-import type {ReadCell} from '../../workbook/read-cell.ts'
-import {readIdCell} from '../../workbook/read-person.ts'
-import {readDays, readPerson, readRest} from '../../workbook/read-row.ts'
-import type {OfficialRead} from '../../workbook/reading.ts'
+import type {PersonnelColumnField} from '../../workbook/columns.ts'
+import type {CellParseResult} from '../../workbook/read-cell.ts'
+import {readNationalIdCell} from '../../workbook/read-person.ts'
+import {readBirthAndEntryDates, readNameCells, readRemainingOfficialCells} from '../../workbook/read-row.ts'
+import type {ParsedOfficial} from '../../workbook/reading.ts'
 import type {FieldCells} from '../../workbook/row-cells.ts'
 import {civilServant} from '../official.ts'
 import type {OfficialRow} from '../official-row.ts'
@@ -33,16 +33,16 @@ type Circumstances = Pick<
  * The parsed form of an official. A null `nationalId` keeps the stored ID, and a null `retiresOn` is calculated from
  * the birth date.
  */
-export type FormRead = Omit<OfficialRead, 'nationalId'> & Circumstances & {nationalId: string | null; sex?: Sex | null}
+export type ParsedOfficialForm = Omit<ParsedOfficial, 'nationalId'> & Circumstances & {nationalId: string | null; sex?: Sex | null}
 
-export type Body = Record<string, string | string[]>
+export type OfficialFormBody = Record<string, string | string[]>
 
 /** The result of parsing the form. `values` is complete only if `problems` is empty. */
-type FormReading = {values: FormRead; problems: Problem[]}
+type FormReading = {values: ParsedOfficialForm; problems: Problem[]}
 
 const yesOrNo = ['yes', 'no'] as const
 /** An optional yes or no value. Also accepts true and false, which API clients send. */
-const answer = z.preprocess(
+const yesNoSchema = z.preprocess(
   (input) => (input === 'true' ? 'yes' : input === 'false' ? 'no' : input),
   optionalChoice(yesOrNo),
 )
@@ -51,10 +51,10 @@ const circumstances = z.object({
   retiresOn: optionalThaiDate(),
   onProbationSince: optionalThaiDate(),
   probationEvaluations: optionalWholeNumber(0, 20),
-  probationExtended: answer,
-  probationExtendedAgain: answer,
+  probationExtended: yesNoSchema,
+  probationExtendedAgain: yesNoSchema,
   absentSince: optionalThaiDate(),
-  absenceExcused: answer,
+  absenceExcused: yesNoSchema,
   disciplinaryCaseOpenedOn: optionalThaiDate(),
 })
 
@@ -62,47 +62,47 @@ const circumstances = z.object({
  * Parses and validates the form of an official. The national ID is required if `isNew`; otherwise an empty field keeps
  * the stored ID.
  */
-export function readOfficialForm(body: Body, today: Day, isNew: boolean): FormReading {
+export function readOfficialForm(body: OfficialFormBody, today: Day, isNew: boolean): FormReading {
   const cells = formCells(body)
   const {cell, take} = cells
   const keepsId = !isNew && cell('nationalId') === ''
   const values = {
-    nationalId: keepsId ? null : take('nationalId', readIdCell(cell('nationalId'))),
-    ...readPerson(cells),
+    nationalId: keepsId ? null : take('nationalId', readNationalIdCell(cell('nationalId'))),
+    ...readNameCells(cells),
     ...readSex(body, cells.problems),
-    ...readDays(cells, today),
+    ...readBirthAndEntryDates(cells, today),
     ...readCivilPosition(cells).fields,
-    unitId: typed(body, 'unitId'),
-    ...readRest(cells),
+    unitId: readTextField(body, 'unitId'),
+    ...readRemainingOfficialCells(cells),
   }
   if (values.unitId === '') cells.problems.push({field: 'unitId', message: {key: 'form.choiceRequired'}})
   const rest = readCircumstances(body, values, today)
-  return {values: {...values, ...rest.values} as FormRead, problems: [...cells.problems, ...rest.problems]}
+  return {values: {...values, ...rest.values} as ParsedOfficialForm, problems: [...cells.problems, ...rest.problems]}
 }
 
 /** Parses the `sex` field. If an API client omits the field, the stored value stays unchanged. */
-function readSex({sex}: Body, problems: Problem[]): Pick<FormRead, 'sex'> {
+function readSex({sex}: OfficialFormBody, problems: Problem[]): Pick<ParsedOfficialForm, 'sex'> {
   if (sex === undefined) return {}
   const read = z.object({sex: optionalChoice(sexes)}).safeParse({sex})
   if (!read.success) problems.push(...zodProblems(read.error))
   return read.data ?? {}
 }
 
-const typed = (body: Body, field: string): string => {
+const readTextField = (body: OfficialFormBody, field: string): string => {
   const value = body[field]
   return typeof value === 'string' ? value : ''
 }
 
 /** The hints that also make sense outside a spreadsheet. */
-const helpful = new Set(['workbook.choices', 'workbook.title.split', 'workbook.positionType.ofLevel'])
+const formHintKeys = new Set(['workbook.choices', 'workbook.title.split', 'workbook.positionType.ofLevel'])
 
-function formCells(body: Body): FieldCells & {problems: Problem[]} {
+function formCells(body: OfficialFormBody): FieldCells & {problems: Problem[]} {
   const problems: Problem[] = []
   return {
     problems,
     has: () => true,
-    cell: (field) => cleanCell(typed(body, field)),
-    take<Value>(field: ColumnField, read: ReadCell<Value>) {
+    cell: (field) => cleanCell(readTextField(body, field)),
+    take<Value>(field: PersonnelColumnField, read: CellParseResult<Value>) {
       if (read.ok) return read.value
       problems.push({field, message: messageOf(read.problem, read.hint)})
     },
@@ -113,23 +113,23 @@ function formCells(body: Body): FieldCells & {problems: Problem[]} {
 
 function messageOf(problem: Message, hint: Message | null): Message {
   if (problem.key === 'workbook.cell.missing') return {key: 'form.required'}
-  if (!hint || !helpful.has(hint.key)) return problem
+  if (!hint || !formHintKeys.has(hint.key)) return problem
   return {
     key: 'official.form.withHint',
     values: {...problem.values, ...hint.values, problem: problem.key, hint: hint.key},
   }
 }
 
-type Known = {[Field in 'personnelType' | 'birthDate' | 'enteredOn']: OfficialRead[Field] | undefined}
+type BasicDetails = {[Field in 'personnelType' | 'birthDate' | 'enteredOn']: ParsedOfficial[Field] | undefined}
 
 /** Probation, absence and similar fields apply only to civil servants, and are dropped for others. */
-function readCircumstances(body: Body, known: Known, today: Day): {values: Circumstances; problems: Problem[]} {
+function readCircumstances(body: OfficialFormBody, known: BasicDetails, today: Day): {values: Circumstances; problems: Problem[]} {
   const read = circumstances.safeParse({...body})
-  if (!read.success) return {values: none, problems: zodProblems(read.error)}
+  if (!read.success) return {values: emptyCircumstances, problems: zodProblems(read.error)}
   const {probationEvaluations, probationExtended, probationExtendedAgain, absenceExcused, ...days} = read.data
   if (known.personnelType !== civilServant) {
-    const values = {...none, retiresOn: days.retiresOn}
-    return {values, problems: dayProblems(values, known, today)}
+    const values = {...emptyCircumstances, retiresOn: days.retiresOn}
+    return {values, problems: validateDates(values, known, today)}
   }
   const values = {
     ...days,
@@ -138,10 +138,10 @@ function readCircumstances(body: Body, known: Known, today: Day): {values: Circu
     probationExtendedAgain: probationExtendedAgain === 'yes' ? 1 : 0,
     absenceExcused: absenceExcused === null ? null : Number(absenceExcused === 'yes'),
   }
-  return {values, problems: dayProblems(values, known, today)}
+  return {values, problems: validateDates(values, known, today)}
 }
 
-const none: Circumstances = {
+const emptyCircumstances: Circumstances = {
   retiresOn: null,
   onProbationSince: null,
   probationEvaluations: 0,
@@ -156,7 +156,7 @@ const none: Circumstances = {
  * Validates the dates of retirement (not before birth), probation (not before first appointment), and absence and
  * disciplinary case (between first appointment and today).
  */
-function dayProblems(values: Circumstances, {birthDate, enteredOn}: Known, today: Day): Problem[] {
+function validateDates(values: Circumstances, {birthDate, enteredOn}: BasicDetails, today: Day): Problem[] {
   const problems: Problem[] = []
   const notBefore = (field: DayField, earliest: Day | undefined, key: string) => {
     const day = values[field]

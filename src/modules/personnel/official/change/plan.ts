@@ -2,37 +2,37 @@
 
 import type {Problem} from '#lib'
 import {type Day, plainNumber, sameText} from '#thai'
-import {datedKinds, fieldsChanged, fieldsOfKind} from '../official-correction.ts'
+import {datedKinds, diffOfficialFields, fieldsByDatedKind} from '../official-correction.ts'
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
-import {derivedAnew, derivedOf, fieldOf, type OfficialRow, type OfficialValues, postingFields} from '../official-row.ts'
-import {statusOf, storedStatus} from '../official-status.ts'
-import type {FormRead} from './form.ts'
-import {type ChangeStepQuery, type changeSchema, planStep, type Step} from './step.ts'
+import {recalculateOfficialColumns, deriveOfficialColumns, readOfficialField, type OfficialRow, type OfficialValues, postingFields} from '../official-row.ts'
+import {resolveOfficialStatus, toStoredOfficialStatus} from '../official-status.ts'
+import type {ParsedOfficialForm} from './form.ts'
+import {type DatedChangeInput, type datedChangeSchema, planDatedRow, type PlannedDatedRow} from './step.ts'
 
-type ChangesByKind = Record<DatedKind, ChangeStepQuery>
+type ChangesByKind = Record<DatedKind, DatedChangeInput>
 
-export const changesByKind = (params: ReturnType<typeof changeSchema.parse>): ChangesByKind => ({
+export const groupDatedChangeInputs = (params: ReturnType<typeof datedChangeSchema.parse>): ChangesByKind => ({
   posting: {manner: params.postingManner, since: params.postingSince},
   salary: {manner: params.salaryManner, since: params.salarySince},
   status: {manner: params.statusManner, since: params.statusSince},
 })
 
-export type Correction = {
+export type OfficialCorrectionPlan = {
   /**
    * The official's current row with the new values. The national ID is left for the caller to change, because that
    * needs the encryption keys.
    */
   row: OfficialRow
   /** The posting, salary and status rows to add, each with the official's values from its start date. */
-  steps: {kind: DatedKind; step: Step; values: OfficialValues}[]
+  steps: {kind: DatedKind; step: PlannedDatedRow; values: OfficialValues}[]
   before: Record<string, unknown>
   after: Record<string, unknown>
 }
 
-type Sent = {
+type CorrectionInput = {
   row: OfficialRow
   rows: DatedRows
-  values: FormRead
+  values: ParsedOfficialForm
   asked: ChangesByKind
   today: Day
 }
@@ -41,35 +41,35 @@ type Sent = {
  * Plans a change to an official's file, or returns all its validation problems. `unread` names the fields that could
  * not be parsed; checks that depend on them are skipped.
  */
-export function planCorrection(
-  sent: Sent,
+export function planOfficialCorrection(
+  sent: CorrectionInput,
   unread: ReadonlySet<string> = new Set(),
-): {problems: Problem[]} | Correction {
+): {problems: Problem[]} | OfficialCorrectionPlan {
   const problems: Problem[] = []
-  const steps: Correction['steps'] = []
-  const linked = linkDays({...sent, values: withPostAsStored(sent)})
-  const {row, rows, today, asked: params, values: wanted} = linked
+  const steps: OfficialCorrectionPlan['steps'] = []
+  const linked = syncPositionDates({...sent, values: withPostAsStored(sent)})
+  const {row, rows, today, asked: params, values: newValues} = linked
   for (const kind of datedKinds) {
     const holding = rows[kind].filter(({supersededAt}) => supersededAt === null)
-    const isChanged = fieldsOfKind[kind].some((field) => wanted[field] !== fieldOf(row, field))
-    const enteredOn = unread.has('enteredOn') ? row.enteredOn : wanted.enteredOn
-    if (fieldsOfKind[kind].some((field) => unread.has(field))) continue
-    const plan = planStep({kind, rows: holding, asked: params[kind], isChanged, today, enteredOn})
+    const isChanged = fieldsByDatedKind[kind].some((field) => newValues[field] !== readOfficialField(row, field))
+    const enteredOn = unread.has('enteredOn') ? row.enteredOn : newValues.enteredOn
+    if (fieldsByDatedKind[kind].some((field) => unread.has(field))) continue
+    const plan = planDatedRow({kind, rows: holding, asked: params[kind], isChanged, today, enteredOn})
     if ('problem' in plan) problems.push(plan.problem)
-    else if (plan.step) steps.push({kind, step: plan.step, values: wanted})
+    else if (plan.step) steps.push({kind, step: plan.step, values: newValues})
   }
   const later = steps.filter(({step}) => step.pending === 1 || step.isOvertaken).map(({kind}) => kind)
-  if (later.includes('posting') && wanted.personnelType !== row.personnelType)
+  if (later.includes('posting') && newValues.personnelType !== row.personnelType)
     problems.push({field: 'postingSince', message: {key: 'official.file.typeNow'}})
   if (problems.length > 0 || unread.size > 0) return {problems}
-  return {row: rowOfToday(row, wanted, later), steps, ...loggedChanges(linked, steps)}
+  return {row: buildCurrentRow(row, newValues, later), steps, ...loggedChanges(linked, steps)}
 }
 
 /**
  * Keeps `positionSince` consistent with the posting's start date. If the two dates were equal and only one is
  * corrected, the other changes with it.
  */
-function linkDays(sent: Sent): Sent {
+function syncPositionDates(sent: CorrectionInput): CorrectionInput {
   const {row, values, asked: params, rows} = sent
   const {manner, since} = params.posting
   const keepsDay = values.positionSince === row.positionSince
@@ -87,26 +87,26 @@ function linkDays(sent: Sent): Sent {
  * Builds the official's current row after the change. The kinds in `later` keep their values, because their change
  * starts in the future or is already superseded by a newer change.
  */
-function rowOfToday(row: OfficialRow, wanted: FormRead, later: DatedKind[]): OfficialRow {
-  const unchanged = later.flatMap((kind) => fieldsOfKind[kind].map((field) => [field, row[field]]))
-  const {nationalId: _, ...values} = wanted
-  const status = storedStatus(later.includes('status') ? statusOf(row) : values.status)
+function buildCurrentRow(row: OfficialRow, newValues: ParsedOfficialForm, later: DatedKind[]): OfficialRow {
+  const unchanged = later.flatMap((kind) => fieldsByDatedKind[kind].map((field) => [field, row[field]]))
+  const {nationalId: _, ...values} = newValues
+  const status = toStoredOfficialStatus(later.includes('status') ? resolveOfficialStatus(row) : values.status)
   const next: OfficialRow = {...row, ...values, ...Object.fromEntries(unchanged), ...status}
-  return {...next, ...derivedAnew(row, next), retiresOn: retirementOf(row, wanted, next)}
+  return {...next, ...recalculateOfficialColumns(row, next), retiresOn: resolveRetirementDate(row, newValues, next)}
 }
 
 /**
  * Determines the retirement date. An edited date is used as entered, an unedited date follows a changed birth date, and
  * a cleared date is recalculated.
  */
-function retirementOf(row: OfficialRow, {retiresOn}: FormRead, next: OfficialRow): Day | null {
-  if (retiresOn === null) return derivedOf(next).retiresOn
-  return retiresOn === row.retiresOn ? derivedAnew(row, next).retiresOn : retiresOn
+function resolveRetirementDate(row: OfficialRow, {retiresOn}: ParsedOfficialForm, next: OfficialRow): Day | null {
+  if (retiresOn === null) return deriveOfficialColumns(next).retiresOn
+  return retiresOn === row.retiresOn ? recalculateOfficialColumns(row, next).retiresOn : retiresOn
 }
 
 /** The changed fields with their old and new values, and the day from which they count where that is recorded. */
-function loggedChanges({row, rows, asked: params, values}: Sent, steps: Correction['steps']) {
-  const {before, after} = fieldsChanged(row, rowOfToday(row, values, []))
+function loggedChanges({row, rows, asked: params, values}: CorrectionInput, steps: OfficialCorrectionPlan['steps']) {
+  const {before, after} = diffOfficialFields(row, buildCurrentRow(row, values, []))
   for (const {kind, step} of steps) {
     const current = rows[kind].find((each) => each.supersededAt === null && each.pending === 0)
     if (step.isOvertaken) {
@@ -126,7 +126,7 @@ function loggedChanges({row, rows, asked: params, values}: Sent, steps: Correcti
  * Keeps the stored position title and number if the input differs only in formatting, so that no new posting is
  * created.
  */
-function withPostAsStored({row, values}: Sent): FormRead {
+function withPostAsStored({row, values}: CorrectionInput): ParsedOfficialForm {
   const isSame =
     sameText(values.positionTitle, row.positionTitle) &&
     (values.positionNumber ?? '') === plainNumber(row.positionNumber ?? '')

@@ -3,22 +3,22 @@ import {z} from 'zod'
 import type {Message, Problem} from '#lib'
 import {addYears, type Day, endOfTime} from '#thai'
 import {optionalChoice, optionalThaiDate} from '#web/fields'
-import type {Dated} from '../../tables.ts'
+import type {OfficialDatedRow} from '../../tables.ts'
 import type {DatedKind} from '../official-file.store.ts'
 
 /**
  * The two types of edit: a change applies from a given date, while a correction replaces a value that was never true.
  */
-export const manners = ['change', 'correction'] as const
-type Manner = (typeof manners)[number]
+export const datedEditTypes = ['change', 'correction'] as const
+type Manner = (typeof datedEditTypes)[number]
 
 /** Whether an edit of a posting, salary or status is a change or a correction, and the date from which it applies. */
-export type ChangeStepQuery = {manner: Manner | null; since: Day | null}
+export type DatedChangeInput = {manner: Manner | null; since: Day | null}
 
-const manner = optionalChoice(manners)
+const manner = optionalChoice(datedEditTypes)
 const since = optionalThaiDate()
 
-export const changeSchema = z.object({
+export const datedChangeSchema = z.object({
   postingManner: manner,
   postingSince: since,
   salaryManner: manner,
@@ -28,26 +28,26 @@ export const changeSchema = z.object({
 })
 
 /** A dated row to write. `validFrom` is null if the first day is not known; `supersedes` are the rows it replaces. */
-export type Step = {validFrom: Day | null; pending: 0 | 1; supersedes: string[]; isOvertaken?: true}
+export type PlannedDatedRow = {validFrom: Day | null; pending: 0 | 1; supersedes: string[]; isOvertaken?: true}
 
 type StepContext = {
   kind: DatedKind
   /** The valid rows, latest first, including those that begin in the future. */
-  rows: readonly Dated[]
-  asked: ChangeStepQuery
+  rows: readonly OfficialDatedRow[]
+  asked: DatedChangeInput
   isChanged: boolean
   today: Day
   enteredOn: Day
 }
 
 /** How many years ahead an order may be recorded. */
-const yearsAhead = 1
+const maxYearsAhead = 1
 
 /**
  * Plans the dated row to write for a posting, salary or status; `step` is null if none is needed. A `problem` refers to
  * the form's field for the edit type or the start date.
  */
-export function planStep(context: StepContext): {step: Step | null} | {problem: Problem} {
+export function planDatedRow(context: StepContext): {step: PlannedDatedRow | null} | {problem: Problem} {
   const {asked: params, isChanged, rows} = context
   const current = rows.find(({pending}) => pending === 0)
   if (!current) throw new Error('an official without a row that holds')
@@ -55,31 +55,31 @@ export function planStep(context: StepContext): {step: Step | null} | {problem: 
   const isLate =
     context.kind === 'salary' && params.manner === 'change' && (params.since ?? endOfTime) < (current.validFrom ?? '')
   if (!isChanged && !isLate) return planUnchanged(context, current)
-  if (params.manner === null) return refused(context, 'Manner', 'official.file.mannerMissing')
+  if (params.manner === null) return fieldProblem(context, 'Manner', 'official.file.mannerMissing')
   return params.manner === 'change' ? planChange(context, current) : planCorrection(context, current)
 }
 
 /** Plans an edit in which no value changed, so that only the start date can be corrected. */
-function planUnchanged(context: StepContext, current: Dated) {
+function planUnchanged(context: StepContext, current: OfficialDatedRow) {
   const {since, manner} = context.asked
   if (since === null || since === current.validFrom) return {step: null}
   if (manner === 'correction') return planCorrection(context, current)
-  return refused(context, 'Since', 'official.file.nothingSince')
+  return fieldProblem(context, 'Since', 'official.file.nothingSince')
 }
 
 /**
  * Plans a change from a given date. Postings and statuses build on the previous row and must be recorded in date order.
  * A salary is an absolute amount, so it may be inserted before the current row.
  */
-function planChange(context: StepContext, current: Dated) {
+function planChange(context: StepContext, current: OfficialDatedRow) {
   const {asked: params, today, rows, enteredOn} = context
   const {since} = params
-  if (since === null) return refused(context, 'Since', 'official.file.sinceMissing')
-  if (since > addYears(today, yearsAhead)) return refused(context, 'Since', 'official.file.sinceAhead', {day: since})
-  if (since < enteredOn) return refused(context, 'Since', 'official.file.sinceBeforeEntry', {day: enteredOn})
+  if (since === null) return fieldProblem(context, 'Since', 'official.file.sinceMissing')
+  if (since > addYears(today, maxYearsAhead)) return fieldProblem(context, 'Since', 'official.file.sinceAhead', {day: since})
+  if (since < enteredOn) return fieldProblem(context, 'Since', 'official.file.sinceBeforeEntry', {day: enteredOn})
   const isOvertaken = current.validFrom !== null && since < current.validFrom
   if (isOvertaken && context.kind !== 'salary')
-    return refused(context, 'Since', 'official.file.sinceBeforeLast', {day: current.validFrom ?? ''})
+    return fieldProblem(context, 'Since', 'official.file.sinceBeforeLast', {day: current.validFrom ?? ''})
   const supersedes = rows.filter(({validFrom}) => validFrom === since).map(({id}) => id)
   return {
     step: {
@@ -87,7 +87,7 @@ function planChange(context: StepContext, current: Dated) {
       pending: since > today ? 1 : 0,
       supersedes,
       ...(isOvertaken && {isOvertaken}),
-    } satisfies Step,
+    } satisfies PlannedDatedRow,
   }
 }
 
@@ -95,18 +95,18 @@ function planChange(context: StepContext, current: Dated) {
  * Plans a correction that replaces the current row. Its start date may be corrected too, provided that the rows stay in
  * date order.
  */
-function planCorrection(context: StepContext, current: Dated) {
+function planCorrection(context: StepContext, current: OfficialDatedRow) {
   const {asked: params, rows, today, enteredOn} = context
   const moved = params.since === current.validFrom ? null : params.since
   const earlier = rows.find((row) => row.pending === 0 && row !== current)?.validFrom ?? null
-  if (moved !== null && moved > today) return refused(context, 'Since', 'official.file.sinceNotYet')
+  if (moved !== null && moved > today) return fieldProblem(context, 'Since', 'official.file.sinceNotYet')
   if (moved !== null && moved < enteredOn)
-    return refused(context, 'Since', 'official.file.sinceBeforeEntry', {day: enteredOn})
+    return fieldProblem(context, 'Since', 'official.file.sinceBeforeEntry', {day: enteredOn})
   if (moved !== null && earlier !== null && moved <= earlier)
-    return refused(context, 'Since', 'official.file.sinceBeforeEarlier', {day: earlier})
-  return {step: {validFrom: moved ?? current.validFrom, pending: 0, supersedes: [current.id]} satisfies Step}
+    return fieldProblem(context, 'Since', 'official.file.sinceBeforeEarlier', {day: earlier})
+  return {step: {validFrom: moved ?? current.validFrom, pending: 0, supersedes: [current.id]} satisfies PlannedDatedRow}
 }
 
-const refused = ({kind}: StepContext, part: 'Manner' | 'Since', key: string, values?: Message['values']) => ({
+const fieldProblem = ({kind}: StepContext, part: 'Manner' | 'Since', key: string, values?: Message['values']) => ({
   problem: {field: `${kind}${part}`, message: values ? {key, values} : {key}} satisfies Problem,
 })

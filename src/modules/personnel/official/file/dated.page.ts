@@ -4,15 +4,15 @@
 import type {Translate} from '#core'
 import {type Day, formatBaht, formatDay, formatInstant, type Lang} from '#thai'
 import {confirmButton, type Fact, fact} from '#web'
-import {evaluationPath} from '../../probation/probation.ts'
-import type {Dated} from '../../tables.ts'
-import {type Directory, labelOn} from '../../unit/unit-directory.ts'
-import {officialPath, postName} from '../official.ts'
-import {isExit, pastChanges} from '../official-correction.ts'
+import {probationEvaluationPath} from '../../probation/probation.ts'
+import type {OfficialDatedRow} from '../../tables.ts'
+import {type UnitDirectory, unitLabelOnDate} from '../../unit/unit-directory.ts'
+import {officialPath, formatPositionName} from '../official.ts'
+import {isDepartureStatusRow, listWithdrawableDatedRows} from '../official-correction.ts'
 import type {DatedKind, DatedRows, StatusRow} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
-import {statusOf} from '../official-status.ts'
-import {type Break, breaksInFile, breaksSince, countedFrom, lastingBreak, monthsBetween} from '../tenure/index.ts'
+import {resolveOfficialStatus} from '../official-status.ts'
+import {type ServiceBreak, listServiceBreaksFromFile, filterServiceBreaksSince, adjustStartForServiceBreaks, findOngoingServiceBreak, monthsBetween} from '../tenure/index.ts'
 import type {OfficialSummary} from './read-file.ts'
 
 type DatedContext = {t: Translate; lang: Lang; may(field: string): boolean; keeps: boolean}
@@ -21,11 +21,11 @@ type DatedContext = {t: Translate; lang: Lang; may(field: string): boolean; keep
  * Builds the history tables of postings, salary and status, omitting tables that add no information or that the user
  * may not see. A row's `since` is null if its start date is unknown.
  */
-export function datedTablesOf({row, rows, directory}: OfficialSummary, locale: DatedContext) {
+export function buildOfficialHistoryTables({row, rows, directory}: OfficialSummary, locale: DatedContext) {
   const {t, may} = locale
   const kinds: DatedKind[] = ['posting', ...(may('salary') ? ['salary' as const] : []), 'status']
   return kinds
-    .filter((kind) => tellsMore(rows[kind]))
+    .filter((kind) => hasHistory(rows[kind]))
     .map((kind) => ({
       kind,
       isFolded: kind !== 'salary',
@@ -36,36 +36,36 @@ export function datedTablesOf({row, rows, directory}: OfficialSummary, locale: D
 }
 
 /** Whether the rows need a history table. A single row without a start date adds nothing to the rest of the page. */
-const tellsMore = (rows: readonly Dated[]): boolean => rows.length > 1 || rows[0]?.validFrom != null
+const hasHistory = (rows: readonly OfficialDatedRow[]): boolean => rows.length > 1 || rows[0]?.validFrom != null
 
-function tableRows(officialId: string, kind: DatedKind, all: DatedRows, directory: Directory, locale: DatedContext) {
+function tableRows(officialId: string, kind: DatedKind, all: DatedRows, directory: UnitDirectory, locale: DatedContext) {
   const holding = all[kind].find(({supersededAt, pending}) => supersededAt === null && pending === 0)
   return all[kind].map((each) => ({
     id: each.id,
     since: each.validFrom,
-    ...describeRow(kind, each, directory, locale),
+    ...describeDatedRow(kind, each, directory, locale),
     recordedAt: each.recordedAt,
     superseded: each.supersededAt !== null,
     state: stateOf(each, each === holding, locale),
     note: each.supersededAt ? locale.t('official.dated.supersededAt', {at: each.supersededAt}) : null,
     mistake:
-      locale.keeps && pastChanges(all[kind]).includes(each)
+      locale.keeps && listWithdrawableDatedRows(all[kind]).includes(each)
         ? `${officialPath(officialId)}/changes/${each.id}/withdrawal`
         : null,
     reclassification:
-      locale.keeps && 'status' in each && isExit(each)
+      locale.keeps && 'status' in each && isDepartureStatusRow(each)
         ? `${officialPath(officialId)}/changes/${each.id}/reclassification`
         : null,
     withdrawal: locale.keeps && isForthcoming(each) ? withdrawalOf(officialId, each, locale) : null,
   }))
 }
 
-const isForthcoming = ({pending, supersededAt}: Dated): boolean => pending === 1 && supersededAt === null
+const isForthcoming = ({pending, supersededAt}: OfficialDatedRow): boolean => pending === 1 && supersededAt === null
 
-export function describeRow(
+export function describeDatedRow(
   kind: DatedKind,
   row: DatedRows[DatedKind][number],
-  directory: Directory,
+  directory: UnitDirectory,
   {t}: Pick<DatedContext, 't'>,
 ) {
   if ('salary' in row)
@@ -73,20 +73,20 @@ export function describeRow(
       what: row.salary === null ? t('layout.none') : `${formatBaht(row.salary)} ${t('form.moneyUnit')}`,
       where: null,
     }
-  if ('status' in row) return {what: statusOf(row), where: null}
+  if ('status' in row) return {what: resolveOfficialStatus(row), where: null}
   if (kind !== 'posting' || !('unitId' in row)) return {what: '', where: null}
   const number = row.positionNumber ? t('official.dated.number', {number: row.positionNumber}) : null
-  const post = postName(row) || t('official.dated.noPost')
-  return {what: [post, number].filter(Boolean).join(' · '), where: labelOn(directory, row.unitId, row.validFrom)}
+  const post = formatPositionName(row) || t('official.dated.noPost')
+  return {what: [post, number].filter(Boolean).join(' · '), where: unitLabelOnDate(directory, row.unitId, row.validFrom)}
 }
 
-function stateOf(row: Dated, isCurrent: boolean, {t}: DatedContext) {
+function stateOf(row: OfficialDatedRow, isCurrent: boolean, {t}: DatedContext) {
   if (row.supersededAt !== null) return {label: t('official.dated.superseded'), tone: 'neutral'}
   if (row.pending === 1) return {label: t('official.dated.forthcoming'), tone: 'info'}
   return isCurrent ? {label: t('official.dated.current'), tone: 'good'} : null
 }
 
-function withdrawalOf(officialId: string, {id, validFrom, recordedAt}: Dated, {t, lang}: DatedContext) {
+function withdrawalOf(officialId: string, {id, validFrom, recordedAt}: OfficialDatedRow, {t, lang}: DatedContext) {
   const day = validFrom === null ? '' : formatDay(validFrom, lang, 'long')
   return confirmButton(
     {
@@ -101,7 +101,7 @@ function withdrawalOf(officialId: string, {id, validFrom, recordedAt}: Dated, {t
 
 
 type Locale = {lang: Lang; t: Translate}
-type May = (field: string) => boolean
+type CanReadField = (field: string) => boolean
 
 const dayFact = (field: string, day: Day | null, note: string | null, {lang, t}: Locale): Fact =>
   fact(t(`official.field.${field}`), day === null ? null : formatDay(day, lang, 'short'), {
@@ -109,15 +109,15 @@ const dayFact = (field: string, day: Day | null, note: string | null, {lang, t}:
   })
 
 /** The birth date with the age, entry with the years of service, and retirement with the years left. */
-export function daysOf(
+export function buildServiceDateFacts(
   row: OfficialRow,
   statuses: readonly StatusRow[],
-  may: May,
+  may: CanReadField,
   {lang, t, today}: Locale & {today: Day},
 ): Fact[] {
   const locale = {lang, t}
-  const breaks = breaksInFile(row.enteredOn, statuses)
-  const since = (day: Day) => servedSince(day, breaksSince(day, breaks), today, t)
+  const breaks = listServiceBreaksFromFile(row.enteredOn, statuses)
+  const since = (day: Day) => formatServiceLength(day, filterServiceBreaksSince(day, breaks), today, t)
   const facts: Fact[] = []
   if (may('birthDate'))
     facts.push(
@@ -130,29 +130,29 @@ export function daysOf(
       dayFact('positionSince', positionSince, positionSince && !row.isElsewhere ? since(positionSince) : null, locale),
     )
   if (may('retiresOn') && row.retiresOn !== null) {
-    const gone = lastingBreak(breaks)
-    const note = gone ? null : leftOf(row.retiresOn, today, t)
+    const gone = findOngoingServiceBreak(breaks)
+    const note = gone ? null : formatTimeLeft(row.retiresOn, today, t)
     facts.push(dayFact('retiresOn', gone ? gone.from : row.retiresOn, note, locale))
   }
   return facts
 }
 
-const leftOf = (day: Day, today: Day, t: Translate): string =>
-  day > today ? t('official.days.left', {stretch: stretchOf(today, day, t)}) : t('official.days.passed')
+const formatTimeLeft = (day: Day, today: Day, t: Translate): string =>
+  day > today ? t('official.days.left', {stretch: formatDuration(today, day, t)}) : t('official.days.passed')
 
 /** Formats the length of service since a date. Returns null if the official has left on an unrecorded date. */
-function servedSince(since: Day, breaks: readonly Break[], today: Day, t: Translate): string | null {
+function formatServiceLength(since: Day, breaks: readonly ServiceBreak[], today: Day, t: Translate): string | null {
   const last = breaks.at(-1)
   const end = last && last.backOn === null ? last.from : today
-  const start = countedFrom(since, breaks)
+  const start = adjustStartForServiceBreaks(since, breaks)
   if (end === null || start > end) return null
   const key = breaks.some(({from}) => from === null) ? 'servedAtLeast' : last ? 'served' : 'ago'
-  return t(`official.days.${key}`, {stretch: stretchOf(start, end, t)})
+  return t(`official.days.${key}`, {stretch: formatDuration(start, end, t)})
 }
 
 const yearsOf = (from: Day, to: Day): number => Math.max(0, Math.floor(monthsBetween(from, to) / 12))
 
-function stretchOf(from: Day, to: Day, t: Translate): string {
+function formatDuration(from: Day, to: Day, t: Translate): string {
   const months = monthsBetween(from, to)
   const years = Math.floor(months / 12)
   if (years === 0) return t('official.days.months', {months})
@@ -160,7 +160,7 @@ function stretchOf(from: Day, to: Day, t: Translate): string {
 }
 
 /** Probation, absence and a disciplinary case, each only if the official has one. */
-export function followedUp(row: OfficialRow, may: May, locale: Locale, mayCorrect: boolean): Fact[] {
+export function buildOfficialFollowUpFacts(row: OfficialRow, may: CanReadField, locale: Locale, mayCorrect: boolean): Fact[] {
   const {t} = locale
   const facts: Fact[] = []
   if (row.onProbationSince !== null && may('onProbationSince')) {
@@ -170,7 +170,7 @@ export function followedUp(row: OfficialRow, may: May, locale: Locale, mayCorrec
     facts.push(dayFact('onProbationSince', row.onProbationSince, note, locale))
   }
   if (mayCorrect && (row.onProbationSince !== null || row.probationEvaluations > 0))
-    facts.push(fact(t('probationEvaluation.many'), t('probationEvaluation.link'), {href: evaluationPath(row.id)}))
+    facts.push(fact(t('probationEvaluation.many'), t('probationEvaluation.link'), {href: probationEvaluationPath(row.id)}))
   if (row.absentSince !== null && may('absentSince')) {
     const cause = row.absenceExcused === null ? 'unknown' : row.absenceExcused === 1 ? 'yes' : 'no'
     facts.push(dayFact('absentSince', row.absentSince, t(`official.excused.${cause}`), locale))

@@ -2,8 +2,8 @@
 
 import type {Translate} from '#core'
 import {newId} from '#lib'
-import {acceptedFiles} from '#lib/file-kinds'
-import {confirmButton, type FormState, field, formModel, pdfjsUrl, widgetsOf} from '#web'
+import {buildAcceptAttribute} from '#lib/file-kinds'
+import {confirmButton, type FormState, field, formModel, pdfjsUrl, buildFormWidgets} from '#web'
 import {officialPath} from '../official.ts'
 import {documentKinds, scanTypes} from './documents.ts'
 import type {OfficialFile} from './read-file.ts'
@@ -12,17 +12,17 @@ import type {OfficialFile} from './read-file.ts'
  * The fields of the document upload form. The form is embedded in the personnel file's page, which builds the form's
  * model itself.
  */
-export const documentFields = {
+export const personnelDocumentFields = {
   document: field.files({
     label: 'official.document.file',
     help: 'official.document.help',
-    accept: acceptedFiles(scanTypes),
+    accept: buildAcceptAttribute(scanTypes),
     optional: false,
   }),
   kind: field.select(documentKinds, 'official.document.kinds', {label: 'official.document.kind', optional: true}),
 }
 
-export function documentsOf(
+export function buildPersonnelDocumentsPanel(
   {row, documents}: OfficialFile,
   canEdit: boolean,
   formState: FormState | undefined,
@@ -36,9 +36,9 @@ export function documentsOf(
     pdf: mediaType === 'application/pdf' ? file.href : null,
     picture: mediaType === 'application/pdf' ? null : `${file.href}?inline`,
     change: canEdit ? `${action}/${file.id}/kind` : null,
-    removal: canEdit ? removalOf(`${action}/${file.id}/removal`, file.name, t) : null,
+    removal: canEdit ? removalButton(`${action}/${file.id}/removal`, file.name, t) : null,
   }))
-  const fields = widgetsOf(documentFields, 'official', t).visible
+  const fields = buildFormWidgets(personnelDocumentFields, 'official', t).visible
   return {
     files,
     viewer: files.some(({pdf}) => pdf) ? pdfjsUrl() : null,
@@ -50,17 +50,17 @@ export function documentsOf(
   }
 }
 
-export function photoOf({row, hasPhoto}: OfficialFile, canEdit: boolean, t: Translate) {
+export function buildOfficialPhotoPanel({row, hasPhoto}: OfficialFile, canEdit: boolean, t: Translate) {
   if (!hasPhoto && !canEdit) return null
   const path = `${officialPath(row.id)}/photo`
   return {
     src: hasPhoto ? path : null,
     change: canEdit ? `${path}/change` : null,
-    removal: canEdit && hasPhoto ? removalOf(`${path}/removal`, t('official.field.photo'), t) : null,
+    removal: canEdit && hasPhoto ? removalButton(`${path}/removal`, t('official.field.photo'), t) : null,
   }
 }
 
-const removalOf = (action: string, name: string, t: Translate) =>
+const removalButton = (action: string, name: string, t: Translate) =>
   confirmButton(
     {
       action,

@@ -3,7 +3,7 @@
 import type {FileTable} from '#services/files'
 
 /** The subject of documents in an official's file; their `subjectId` is the official's id. */
-export const documentSubject = 'OfficialDocument'
+export const officialDocumentSubject = 'OfficialDocument'
 
 export const documentKinds = ['record', 'order', 'degree', 'training', 'identity', 'contract', 'other'] as const
 export type DocumentKind = (typeof documentKinds)[number]
@@ -17,4 +17,4 @@ export const isPhoto = ({category}: FileTable): boolean => category === photoCat
  * The maximum size of a photo. The browser shrinks photos well below this before uploading; without JavaScript the user
  * must do so.
  */
-export const photoKilobytes = 300
+export const maxPhotoKilobytes = 300

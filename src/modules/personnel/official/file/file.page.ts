@@ -1,31 +1,31 @@
 import {type Caller, can, type Translate, translator} from '#core'
 import {type Day, formatBaht, fullName, type Lang} from '#thai'
 import {callout, confirmButton, type Fact, type FormState, fact, type Panel, pageHead, withQuery} from '#web'
-import {closingMenu} from '../../duplicate/file-links.ts'
-import {mayEdit, mayRead} from '../../entry/entry.actions.ts'
+import {buildFileLifecycleMenu} from '../../duplicate/file-links.ts'
+import {canEditEntryKind, canReadEntryKind} from '../../entry/entry.actions.ts'
 import {entryCards, entryMenu} from '../../entry/entry.page.ts'
-import {entriesOn, type Moment} from '../../entry/entry.ts'
+import {listEntriesAsOf, type RegisterMoment} from '../../entry/entry.ts'
 import type {EntryKind} from '../../entry/entry-kind.ts'
 import {handoverPath} from '../../handover/handover.ts'
-import {leaveOfPath} from '../../leave/leave.ts'
+import {officialLeavePath} from '../../leave/leave.ts'
 import {salaryCeiling} from '../../position/position-level.ts'
-import {mayPrintMove, mayPrintRecord, movesOut} from '../../record/official-record.ts'
+import {canPrintMoveOutRecord, canPrintPersonnelRecord, isActiveMoveOut} from '../../record/official-record.ts'
 import {unitsPath} from '../../unit/unit.ts'
-import {labelOn} from '../../unit/unit-directory.ts'
-import {datedThen, fieldsThen, type OfficialThen, officialThen} from '../moment/moment.file.ts'
-import {type MomentParams, momentFields, momentPage} from '../moment/moment.page.ts'
-import {levelName, officialPath, officialsPath, postName} from '../official.ts'
-import {loggedFields} from '../official-correction.ts'
+import {unitLabelOnDate} from '../../unit/unit-directory.ts'
+import {filterDatedRowsAsOf, pastOfficialFields, type PastOfficial, buildPastOfficial} from '../moment/moment.file.ts'
+import {type MomentParams, momentToQueryParams, buildAsOfControls} from '../moment/moment.page.ts'
+import {formatPositionLevel, officialPath, officialsPath, formatPositionName} from '../official.ts'
+import {loggedOfficialFields} from '../official-correction.ts'
 import type {StatusRow} from '../official-file.store.ts'
-import {fieldOf} from '../official-row.ts'
-import {atWork, isGone, statusOf} from '../official-status.ts'
-import {sexOf} from '../sex.ts'
+import {readOfficialField} from '../official-row.ts'
+import {atWork, isDepartedStatus, resolveOfficialStatus} from '../official-status.ts'
+import {resolveOfficialSex} from '../sex.ts'
 import {withStudyLeave} from '../study-leave.store.ts'
-import {fileActions, noFileActions} from './actions.page.ts'
-import {datedTablesOf, daysOf, followedUp} from './dated.page.ts'
-import {documentsOf, photoOf} from './documents.page.ts'
+import {buildPersonnelFileActions, noPersonnelFileActions} from './actions.page.ts'
+import {buildOfficialHistoryTables, buildServiceDateFacts, buildOfficialFollowUpFacts} from './dated.page.ts'
+import {buildPersonnelDocumentsPanel, buildOfficialPhotoPanel} from './documents.page.ts'
 import type {OfficialFile, OfficialSummary} from './read-file.ts'
-import {storyOf, timelineOf} from './timeline.page.ts'
+import {collectCareerTimelineSources, buildCareerTimeline} from './timeline.page.ts'
 
 /** A link in the menu of a personnel file. */
 type Link = {label: string; href: string}
@@ -39,7 +39,7 @@ type Content = Record<'print' | 'owner' | 'correction', string | null> & {
   panels: Panel[]
 }
 
-function frameOf(content: Content, t: Translate) {
+function buildMenuAndTabs(content: Content, t: Translate) {
   const {print, owner, correction, changeMenu, entryMenu, timeline, dated, documents, panels} = content
   return {
     menu: [
@@ -57,53 +57,53 @@ function frameOf(content: Content, t: Translate) {
   }
 }
 
-export type FileReader = {caller: Caller; lang: Lang; today: Day}
+export type PersonnelFileViewer = {caller: Caller; lang: Lang; today: Day}
 
-type May = (field: string) => boolean
+type CanReadField = (field: string) => boolean
 
 /** What the page shows besides the file: the national id once it is revealed, or an upload that was refused. */
-export type Shown = {revealed?: string; upload?: FormState}
+export type PersonnelFileExtras = {revealed?: string; upload?: FormState}
 
 /**
  * Builds the page of a personnel file (`GET /personnel/officials/:id`). The model contains only values that the user
  * may see.
  */
-export function officialPage(file: OfficialFile, reader: FileReader, params: MomentParams, shown: Shown = {}) {
-  const page = {...sharedOf(file, file, null, reader, params), ...presentOf(file, reader, shown)}
+export function officialPage(file: OfficialFile, reader: PersonnelFileViewer, params: MomentParams, shown: PersonnelFileExtras = {}) {
+  const page = {...buildSharedParts(file, file, null, reader, params), ...buildCurrentParts(file, reader, shown)}
   const t = translator(reader.lang)
-  const frame = frameOf(page, t)
+  const frame = buildMenuAndTabs(page, t)
   if (can(reader.caller.ability, 'handOver', 'Official', file.row))
     frame.menu.push({label: t('succession.one'), href: handoverPath(file.row.id), icon: 'people'})
   const isMoving =
-    file.row.isElsewhere === 1 || file.orders.some(({order}) => movesOut(order) && order.state === 'in-force')
+    file.row.isElsewhere === 1 || file.orders.some(({order}) => isActiveMoveOut(order) && order.state === 'in-force')
   const forNewOffice =
-    isMoving && page.print && mayPrintMove(reader.caller, file.row)
+    isMoving && page.print && canPrintMoveOutRecord(reader.caller, file.row)
       ? [{label: t('official.move.link'), href: `${page.print}?for=new-office`, icon: 'printer'}]
       : []
   return {
     ...page,
     ...frame,
-    menu: [...forNewOffice, ...frame.menu, ...closingMenu(reader.caller.ability, file, reader.today, t)],
+    menu: [...forNewOffice, ...frame.menu, ...buildFileLifecycleMenu(reader.caller.ability, file, reader.today, t)],
   }
 }
 
 /** Builds the read-only page of a personnel file as of a past date, with only the values known for that date. */
-export function officialPageThen(file: OfficialSummary, moment: Moment, reader: FileReader, params: MomentParams) {
-  const then = officialThen(file, moment, reader.today)
-  const at = {...file, row: then, rows: datedThen(file.rows, moment)}
-  const page = {...sharedOf(file, at, moment, reader, params), ...pastOf(then, at.rows.status, file.may, reader.lang)}
-  return {...page, ...frameOf(page, translator(reader.lang))}
+export function pastOfficialPage(file: OfficialSummary, moment: RegisterMoment, reader: PersonnelFileViewer, params: MomentParams) {
+  const then = buildPastOfficial(file, moment, reader.today)
+  const at = {...file, row: then, rows: filterDatedRowsAsOf(file.rows, moment)}
+  const page = {...buildSharedParts(file, at, moment, reader, params), ...buildPastParts(then, at.rows.status, file.may, reader.lang)}
+  return {...page, ...buildMenuAndTabs(page, translator(reader.lang))}
 }
 
 /**
  * Builds the parts shared by the current and past views of a personnel file. `at` is the version shown, but permissions
  * are always checked against the current `file`.
  */
-function sharedOf(
+function buildSharedParts(
   file: OfficialSummary,
   at: OfficialSummary,
-  then: Moment | null,
-  {caller, lang, today}: FileReader,
+  then: RegisterMoment | null,
+  {caller, lang, today}: PersonnelFileViewer,
   params: MomentParams,
 ) {
   const t = translator(lang)
@@ -117,23 +117,23 @@ function sharedOf(
     entries: file.entries,
     moment,
     past: then !== null,
-    mayKeep: (kind: EntryKind) => mayEdit(caller.ability, kind, file.row),
-    mayRead: (kind: EntryKind) => mayRead(caller.ability, kind, file.row),
+    mayKeep: (kind: EntryKind) => canEditEntryKind(caller.ability, kind, file.row),
+    mayRead: (kind: EntryKind) => canReadEntryKind(caller.ability, kind, file.row),
   }
-  const unit = labelOn(at.directory, row.unitId, moment.asOf)
-  const story = timelineOf(storyOf(at, may, {moment: then, today}, t), locale)
+  const unit = unitLabelOnDate(at.directory, row.unitId, moment.asOf)
+  const story = buildCareerTimeline(collectCareerTimelineSources(at, may, {moment: then, today}, t), locale)
   return {
     ...pageHead(name, {label: t('official.many'), href: officialsPath}),
     id: row.id,
     href: path,
-    moment: momentPage(params, {action: path, back: path}, t),
-    state: row.status ? stateOf(statusOf(withStudyLeave(row, file.studying))) : null,
-    lead: [postName(row), unit].filter(Boolean).join(' · '),
+    moment: buildAsOfControls(params, {action: path, back: path}, t),
+    state: row.status ? statusBadge(resolveOfficialStatus(withStudyLeave(row, file.studying))) : null,
+    lead: [formatPositionName(row), unit].filter(Boolean).join(' · '),
     printed: t('official.file.printed', {today}),
     post: postFacts(at, unit, may, locale.t),
     entries: entryCards(cards, locale),
     entryMenu: entryMenu(cards, locale),
-    print: mayPrintRecord(may) ? withQuery(`${path}/record`, momentFields(then)) : null,
+    print: canPrintPersonnelRecord(may) ? withQuery(`${path}/record`, momentToQueryParams(then)) : null,
     timeline: story.slice(0, openYears),
     earlier: story.length > openYears ? {years: story.slice(openYears)} : null,
   }
@@ -143,7 +143,7 @@ function sharedOf(
 const openYears = 3
 
 /** Builds the parts that only the current view of a personnel file has: actions, and values that have no history. */
-function presentOf(file: OfficialFile, {caller, lang, today}: FileReader, {revealed, upload}: Shown) {
+function buildCurrentParts(file: OfficialFile, {caller, lang, today}: PersonnelFileViewer, {revealed, upload}: PersonnelFileExtras) {
   const {row, may} = file
   const t = translator(lang)
   const {ability} = caller
@@ -159,28 +159,28 @@ function presentOf(file: OfficialFile, {caller, lang, today}: FileReader, {revea
     person: personFacts(file, may, t, ['education', 'phone', 'email']),
     personal: personFacts(file, may, t, ['education']),
     contact: textFacts(file, may, t, ['phone', 'email']),
-    leave: can(ability, 'read', 'OfficialLeave', row) ? leaveOfPath(row.id) : null,
-    followUp: followedUp(row, may, {lang, t}, allowed.correct),
+    leave: can(ability, 'read', 'OfficialLeave', row) ? officialLeavePath(row.id) : null,
+    followUp: buildOfficialFollowUpFacts(row, may, {lang, t}, allowed.correct),
     identity: may('nationalId') ? {masked: file.maskedId, revealed: revealed ?? null} : null,
-    reveal: allowed.reveal && revealed === undefined ? revealOf(path, t) : null,
-    days: daysOf(row, file.rows.status, may, {lang, t, today}),
-    dated: datedTablesOf(file, {t, lang, may, keeps: allowed.correct}),
+    reveal: allowed.reveal && revealed === undefined ? revealButton(path, t) : null,
+    days: buildServiceDateFacts(row, file.rows.status, may, {lang, t, today}),
+    dated: buildOfficialHistoryTables(file, {t, lang, may, keeps: allowed.correct}),
     owner: row.id === caller.actor.officialId ? `${path}/owner` : null,
     history: {events: file.history.events, all: file.history.all},
     panels: file.panels,
-    documents: documentsOf(file, allowed.correct, upload, t),
-    photo: photoOf(file, allowed.correct, t),
+    documents: buildPersonnelDocumentsPanel(file, allowed.correct, upload, t),
+    photo: buildOfficialPhotoPanel(file, allowed.correct, t),
     correction: allowed.correct ? `${path}/correction` : null,
-    ...fileActions(row, ability, t),
+    ...buildPersonnelFileActions(row, ability, t),
     can: allowed,
   }
 }
 
-function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, lang: Lang) {
+function buildPastParts(then: PastOfficial, statuses: readonly StatusRow[], may: CanReadField, lang: Lang) {
   const t = translator(lang)
   const notice = then.known === 'yes' ? [] : [t(`entry.moment.${then.known}`)]
   return {
-    values: valuesThen(then, may),
+    values: readablePastValues(then, may),
     notices: notice.map((text) => callout('info', null, text)),
     person: [],
     personal: [],
@@ -189,7 +189,7 @@ function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, la
     followUp: [],
     identity: null,
     reveal: null,
-    days: daysOf({...then, retiresOn: null}, statuses, may, {lang, t, today: then.asOf}),
+    days: buildServiceDateFacts({...then, retiresOn: null}, statuses, may, {lang, t, today: then.asOf}),
     dated: [],
     owner: null,
     history: null,
@@ -197,31 +197,31 @@ function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, la
     documents: null,
     photo: null,
     correction: null,
-    ...noFileActions,
+    ...noPersonnelFileActions,
     can: {correct: false, reveal: false},
   }
 }
 
 /** The fields that the reader may see, by name, for programs: days in ISO format, pay in satang. */
-function valuesOfToday({row, maskedId}: OfficialFile, may: May): Record<string, unknown> {
-  const readable = loggedFields.filter(may).map((field) => [field, fieldOf(row, field)])
+function valuesOfToday({row, maskedId}: OfficialFile, may: CanReadField): Record<string, unknown> {
+  const readable = loggedOfficialFields.filter(may).map((field) => [field, readOfficialField(row, field)])
   return {...Object.fromEntries(readable), ...(may('nationalId') ? {nationalId: maskedId} : {}), version: row.version}
 }
 
-function valuesThen(then: OfficialThen, may: May): Record<string, unknown> {
+function readablePastValues(then: PastOfficial, may: CanReadField): Record<string, unknown> {
   const values: Record<string, unknown> = {}
-  for (const field of loggedThen) if (may(field)) values[field] = then[field] === '' ? null : fieldOf(then, field)
+  for (const field of pastFields) if (may(field)) values[field] = then[field] === '' ? null : readOfficialField(then, field)
   return values
 }
 
-const loggedThen = loggedFields.filter((field) => fieldsThen.has(field))
+const pastFields = loggedOfficialFields.filter((field) => pastOfficialFields.has(field))
 
-function stateOf(status: string) {
+function statusBadge(status: string) {
   if (status === atWork) return {label: status, tone: 'good'}
-  return {label: status, tone: isGone(status) ? 'neutral' : 'attention'}
+  return {label: status, tone: isDepartedStatus(status) ? 'neutral' : 'attention'}
 }
 
-function postFacts({row}: OfficialSummary, unit: string | null, may: May, t: Translate): Fact[] {
+function postFacts({row}: OfficialSummary, unit: string | null, may: CanReadField, t: Translate): Fact[] {
   const salary = row.salary === null ? null : `${formatBaht(row.salary)} ${t('form.moneyUnit')}`
   const level = [
     fact(t('official.field.positionType'), row.positionType),
@@ -242,12 +242,12 @@ function postFacts({row}: OfficialSummary, unit: string | null, may: May, t: Tra
 
 type TextField = 'education' | 'phone' | 'email'
 
-const textFacts = ({row}: OfficialFile, may: May, t: Translate, fields: TextField[]): Fact[] =>
+const textFacts = ({row}: OfficialFile, may: CanReadField, t: Translate, fields: TextField[]): Fact[] =>
   fields.filter(may).map((field) => fact(t(`official.field.${field}`), row[field]))
 
-function personFacts(file: OfficialFile, may: May, t: Translate, fields: TextField[]): Fact[] {
+function personFacts(file: OfficialFile, may: CanReadField, t: Translate, fields: TextField[]): Fact[] {
   const {row} = file
-  const sex = sexOf(row)
+  const sex = resolveOfficialSex(row)
   return [
     ...textFacts(file, may, t, fields),
     ...(may('sex')
@@ -257,23 +257,23 @@ function personFacts(file: OfficialFile, may: May, t: Translate, fields: TextFie
 }
 
 /** Builds non-blocking warnings for registrars, such as a shared position number or a salary above the ceiling. */
-function noticesOf({row, postShared, entries}: OfficialFile, may: May, today: Day, t: Translate) {
+function noticesOf({row, postShared, entries}: OfficialFile, may: CanReadField, today: Day, t: Translate) {
   const {positionType, positionLevel, salary} = row
   const texts: string[] = []
   if (postShared) texts.push(t('official.notice.postShared', {number: row.positionNumber ?? ''}))
   const ceiling = positionType && positionLevel ? salaryCeiling(positionType, positionLevel, today) : null
   if (may('salary') && salary !== null && ceiling !== null && salary > ceiling)
     texts.push(
-      t('official.notice.aboveCeiling', {salary, ceiling, level: levelName(positionType, positionLevel) ?? ''}),
+      t('official.notice.aboveCeiling', {salary, ceiling, level: formatPositionLevel(positionType, positionLevel) ?? ''}),
     )
   const steps = entries.filter(({kind}) => kind === 'wage')
-  const wage = entriesOn(steps, {shape: 'succession'}, {asOf: today, knownOn: null})[0]?.entry.details.wageAmount
+  const wage = listEntriesAsOf(steps, {shape: 'succession'}, {asOf: today, knownOn: null})[0]?.entry.details.wageAmount
   if (may('salary') && row.personnelType === 'ลูกจ้างประจำ' && wage && salary !== null && wage !== salary)
     texts.push(t('official.notice.otherWage', {wage, salary}))
   return texts.map((text) => callout('attention', null, text))
 }
 
-const revealOf = (path: string, t: Translate) =>
+const revealButton = (path: string, t: Translate) =>
   confirmButton(
     {
       action: `${path}/revelation`,

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {attachedFlash, fileName, filesOfRecord, wholeFile} from '#services/files'
-import {timelineFor} from '#services/history'
+import {attachedFlash, readFileName, filesOfRecord, readWholeFile} from '#services/files'
+import {loadTimeline} from '#services/history'
 import {fullName} from '#thai'
 import {
   type Ctx,
@@ -10,59 +10,59 @@ import {
   formGroup,
   idParam,
   plainOptions,
-  queryOf,
+  parseQueryParams,
   type Routes,
   show,
   translatorFor,
 } from '#web'
 import {choice} from '#web/fields'
-import {pathOfFormer} from '../../duplicate/file-links.ts'
-import {knownFilesNotice} from '../../duplicate/namesake.ts'
+import {findFormerFileRedirect} from '../../duplicate/file-links.ts'
+import {buildExistingFilesNotice} from '../../duplicate/namesake.ts'
 import {withEducation} from '../../entry/education.ts'
 import {officialsByIds} from '../../order/order.store.ts'
-import {answerOf, asksOf} from '../../owner/asks-answered.ts'
-import {answerByCorrection} from '../../owner/owner.actions.ts'
+import {readCorrectionAnswer, loadCorrectionRequestPrefill} from '../../owner/asks-answered.ts'
+import {acceptRequestAfterCorrection} from '../../owner/owner.actions.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {
   cardsToShow,
-  completeBody,
-  correctionPage,
-  correctionSections,
-  fieldsOf,
-  fieldsOutside,
+  fillOmittedCardFields,
+  officialCorrectionPage,
+  officialCorrectionSections,
+  collectSectionFields,
+  listFieldsOutsideCards,
   newOfficialPage,
-  newSections,
+  newOfficialSections,
   readOfficialForm,
   readPostHolding,
-  storedValues,
-  unitChoices,
+  toOfficialFormValues,
+  officialUnitOptions,
 } from '../change/index.ts'
-import {withdrawDated} from '../dated-withdrawal.actions.ts'
-import {withdraw} from '../forthcoming/index.ts'
-import {readMoment} from '../moment/moment.page.ts'
-import {correctOfficial, createOfficial, requireCorrect, revealNationalId} from '../official.actions.ts'
+import {withdrawDatedRow} from '../dated-withdrawal.actions.ts'
+import {withdrawForthcomingChange} from '../forthcoming/index.ts'
+import {parseMomentParams} from '../moment/moment.page.ts'
+import {correctOfficial, createOfficial, assertCanCorrectOfficial, revealNationalId} from '../official.actions.ts'
 import {civilServant, officialPath, officialsPath} from '../official.ts'
-import {datedKinds, pastChanges} from '../official-correction.ts'
-import {datedRowsOf, visibleOfficial} from '../official-file.store.ts'
+import {datedKinds, listWithdrawableDatedRows} from '../official-correction.ts'
+import {loadOfficialDatedRows, visibleOfficial} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
-import {atWork, exits} from '../official-status.ts'
-import {overseersIn} from '../overseer.store.ts'
+import {atWork, departureStatuses} from '../official-status.ts'
+import {loadOverseers} from '../overseer.store.ts'
 import {reclassifyExit} from '../reclassification.actions.ts'
 import {
   attachDocuments,
   changeDocumentKind,
-  documentOf,
+  requirePersonnelDocument,
   removeDocument,
   removePhoto,
   replacePhoto,
 } from './documents.actions.ts'
-import {documentFields} from './documents.page.ts'
-import {documentSubject, isPhoto} from './documents.ts'
-import {officialPage, officialPageThen, type Shown} from './file.page.ts'
-import {maskedIdOf, readOfficialFile, readOfficialSummary} from './read-file.ts'
-import {noteFileViewed} from './viewing.actions.ts'
+import {personnelDocumentFields} from './documents.page.ts'
+import {officialDocumentSubject, isPhoto} from './documents.ts'
+import {officialPage, pastOfficialPage, type PersonnelFileExtras} from './file.page.ts'
+import {readMaskedNationalId, readOfficialFile, readOfficialSummary} from './read-file.ts'
+import {recordPersonnelFileView} from './viewing.actions.ts'
 
-const one = `${officialsPath}/:id`
+const officialRoutePath = `${officialsPath}/:id`
 const fileView = 'personnel/official/show'
 
 /** The pages of one official. Register them after those of the list, because `:id` matches any word. */
@@ -73,17 +73,17 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     load(ctx: Ctx) {
       if (!canSome(ctx.state.caller.ability, 'create', 'Official')) throw forbidden()
     },
-    fields: fieldsOf(newSections),
-    widgets: async (_, __, ctx) => ({unitId: {options: unitChoices(await contextOf(ctx, deps), null)}}),
+    fields: collectSectionFields(newOfficialSections),
+    widgets: async (_, __, ctx) => ({unitId: {options: officialUnitOptions(await contextOf(ctx, deps), null)}}),
     async values(_, ctx) {
-      const units = unitChoices(await contextOf(ctx, deps), null)
+      const units = officialUnitOptions(await contextOf(ctx, deps), null)
       return {sex: '', personnelType: civilServant, status: atWork, unitId: units.length === 1 ? units[0]?.value : ''}
     },
     view: 'personnel/official/form',
     async model(_, shown, ctx) {
       const page = newOfficialPage(ctx.state.lang, shown)
       const {values} = readOfficialForm(shown.state.values ?? {}, deps.clock.today(), true)
-      const known = await knownFilesNotice(deps, ctx.state.caller.ability, values, translatorFor(ctx))
+      const known = await buildExistingFilesNotice(deps, ctx.state.caller.ability, values, translatorFor(ctx))
       return {...page, refused: page.refused ?? known}
     },
     run: (tx, _, __, {ctx}) => createOfficial(tx, deps.keys, ctx.state.body),
@@ -91,12 +91,12 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     flash: 'official.said.created',
     created: true,
   })
-  router.get(one, async (ctx) => {
+  router.get(officialRoutePath, async (ctx) => {
     const {ability} = ctx.state.caller
     const id = idParam(ctx)
     const row = await visibleOfficial(deps.db, ability, id)
     if (row) return showFile(ctx, deps, row)
-    const moved = orNotFound(await pathOfFormer(deps.db, ability, id))
+    const moved = orNotFound(await findFormerFileRedirect(deps.db, ability, id))
     ctx.status = 303
     ctx.redirect(moved + ctx.search)
   })
@@ -104,83 +104,83 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<OfficialRow>(router, deps, {
     messages: 'official',
     flashOf: (name) => `official.said.${name}`,
-    load: (ctx) => officialOf(ctx, deps),
+    load: (ctx) => requireOfficial(ctx, deps),
     back: ({id}) => officialPath(id),
   })
   const withDegree = async (row: OfficialRow) => (await withEducation(deps.db, [row]))[0] ?? row
   form('corrected', {
-    path: `${one}/correction`,
+    path: `${officialRoutePath}/correction`,
     async load(ctx: Ctx) {
       const row = await withDegree(await officialToCorrect(ctx, deps))
       if (ctx.method === 'POST')
-        completeBody(ctx.state.body, cardsToShow(queryOf(ctx).card), storedValues(row, ctx.state.lang))
+        fillOmittedCardFields(ctx.state.body, cardsToShow(parseQueryParams(ctx).card), toOfficialFormValues(row, ctx.state.lang))
       return row
     },
-    fields: fieldsOf(correctionSections),
+    fields: collectSectionFields(officialCorrectionSections),
     widgets: async (row, _, ctx, {values, problems}) => ({
-      unitId: {options: unitChoices(await contextOf(ctx, deps), row.unitId)},
-      ...Object.fromEntries(fieldsOutside(cardsToShow(queryOf(ctx).card, problems)).map((name) => [name, null])),
+      unitId: {options: officialUnitOptions(await contextOf(ctx, deps), row.unitId)},
+      ...Object.fromEntries(listFieldsOutsideCards(cardsToShow(parseQueryParams(ctx).card, problems)).map((name) => [name, null])),
       // The order number field appears only after validation has asked for an order and explained why.
       orderNumber: values?.orderNumber || problems.some(({field}) => field === 'orderNumber') ? {} : null,
     }),
-    values: (row, ctx) => storedValues(row, ctx.state.lang),
-    suggest: async (row, ctx) => (await asksOf(ctx, deps, row.id))?.values,
+    values: (row, ctx) => toOfficialFormValues(row, ctx.state.lang),
+    suggest: async (row, ctx) => (await loadCorrectionRequestPrefill(ctx, deps, row.id))?.values,
     version: (row) => row.version,
     merges: true,
     follows: readPostHolding,
     view: 'personnel/official/form',
     async model(row, shown, ctx) {
       const {caller, lang} = ctx.state
-      await noteFileViewed(deps, caller, row)
-      const history = shown.state.refused ? await timelineFor(deps, caller, 'Official', row.id, lang) : null
+      await recordPersonnelFileView(deps, caller, row)
+      const history = shown.state.refused ? await loadTimeline(deps, caller, 'Official', row.id, lang) : null
       const meanwhile = history?.events.find(({tone}) => tone === 'neutral') ?? null
-      const asks = await asksOf(ctx, deps, row.id)
-      const cards = cardsToShow(queryOf(ctx).card, shown.state.problems)
-      const context = {...(await contextOf(ctx, deps)), maskedId: maskedIdOf(deps, row), meanwhile, asks, cards}
-      return correctionPage(row, context, shown)
+      const asks = await loadCorrectionRequestPrefill(ctx, deps, row.id)
+      const cards = cardsToShow(parseQueryParams(ctx).card, shown.state.problems)
+      const context = {...(await contextOf(ctx, deps)), maskedId: readMaskedNationalId(deps, row), meanwhile, asks, cards}
+      return officialCorrectionPage(row, context, shown)
     },
     async run(tx, {id}, _, {ctx}) {
       await correctOfficial(tx, deps.keys, id, ctx.state.body)
-      return answerByCorrection(tx, id, answerOf(ctx))
+      return acceptRequestAfterCorrection(tx, id, readCorrectionAnswer(ctx))
     },
     flash: (answers) => (answers ? 'entry.owner.saidCorrected' : 'official.said.corrected'),
   })
   form('revealed', {
-    postTo: `${one}/revelation`,
+    postTo: `${officialRoutePath}/revelation`,
     run: (tx, {id}) => revealNationalId(tx, deps.keys, id),
     // this is the only page that shows the national id
     respond: (revealed, row, ctx) => showFile(ctx, deps, row, {revealed}),
   })
   form('withdrawn', {
-    postTo: `${one}/forthcoming/:row/withdrawal`,
-    run: (tx, {id}, _, {param}) => withdraw(tx, id, param('row')),
+    postTo: `${officialRoutePath}/forthcoming/:row/withdrawal`,
+    run: (tx, {id}, _, {param}) => withdrawForthcomingChange(tx, id, param('row')),
   })
   form('mistake', {
-    path: `${one}/changes/:row/withdrawal`,
+    path: `${officialRoutePath}/changes/:row/withdrawal`,
     load: (ctx: Ctx) => officialToCorrect(ctx, deps),
     fields: {reason: correctionReason},
     page: (row) => ({above: [{label: fullName(row), href: officialPath(row.id)}], grave: true}),
     async follows(db, {id}, t) {
-      const rows = await datedRowsOf(db, id)
+      const rows = await loadOfficialDatedRows(db, id)
       const row = (await officialsByIds(db, [id])).get(id)
-      const offices = row ? (await overseersIn(db, deps.clock.today())).now(row).map(({key}) => t(key)) : []
+      const offices = row ? (await loadOverseers(db, deps.clock.today())).now(row).map(({key}) => t(key)) : []
       const changes = datedKinds.map((kind) => ({
         label: t(`official.dated.${kind}`),
         value:
-          pastChanges(rows[kind])
+          listWithdrawableDatedRows(rows[kind])
             .map(({validFrom}) => t('personnel.mistake.on', {day: validFrom ?? ''}))
             .join(', ') || null,
       }))
       return [...changes, {label: t('official.overseer.offices'), value: offices.join(', ') || null}]
     },
-    run: (tx, {id}, {reason}, {param}) => withdrawDated(tx, id, param('row'), reason),
+    run: (tx, {id}, {reason}, {param}) => withdrawDatedRow(tx, id, param('row'), reason),
     flash: 'official.form.mistake.said',
   })
   form('reclassification', {
-    path: `${one}/changes/:row/reclassification`,
+    path: `${officialRoutePath}/changes/:row/reclassification`,
     load: (ctx: Ctx) => officialToCorrect(ctx, deps),
     fields: {
-      status: field.custom({kind: 'radios', options: plainOptions(exits)}, choice(exits)),
+      status: field.custom({kind: 'radios', options: plainOptions(departureStatuses)}, choice(departureStatuses)),
       reason: correctionReason,
     },
     page: (row) => ({above: [{label: fullName(row), href: officialPath(row.id)}]}),
@@ -188,15 +188,15 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     flash: 'official.form.reclassification.said',
   })
   form('attached', {
-    path: `${one}/documents`,
-    fields: documentFields,
+    path: `${officialRoutePath}/documents`,
+    fields: personnelDocumentFields,
     view: fileView,
     model: (row, {state}, ctx) => filePage(ctx, deps, row, {upload: state}),
     run: (tx, {id}, input) => attachDocuments(tx, deps, id, input),
     flash: (attached) => attachedFlash('official.said.attached', attached),
   })
   form('removed', {
-    postTo: `${one}/documents/:file/removal`,
+    postTo: `${officialRoutePath}/documents/:file/removal`,
     run: (tx, {id}, _, {param}) => removeDocument(tx, id, param('file')),
   })
   documentRoutes(router, deps)
@@ -206,29 +206,29 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
  * Loads the official named in the URL.
  * @throws Refusal `not-found` if the user may not see the official
  */
-async function officialOf(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
+async function requireOfficial(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
   return orNotFound(await visibleOfficial(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function officialToCorrect(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
-  const row = await officialOf(ctx, deps)
-  requireCorrect(ctx.state.caller, row)
+  const row = await requireOfficial(ctx, deps)
+  assertCanCorrectOfficial(ctx.state.caller, row)
   return row
 }
 
-const showFile = async (ctx: Ctx, deps: Deps, row: OfficialRow, shown: Shown = {}) =>
+const showFile = async (ctx: Ctx, deps: Deps, row: OfficialRow, shown: PersonnelFileExtras = {}) =>
   show(ctx, deps, fileView, await filePage(ctx, deps, row, shown))
 
-async function filePage(ctx: Ctx, deps: Deps, row: OfficialRow, shown: Shown) {
+async function filePage(ctx: Ctx, deps: Deps, row: OfficialRow, shown: PersonnelFileExtras) {
   const {caller, lang} = ctx.state
   const reader = {caller, lang, today: deps.clock.today()}
-  const params = readMoment(queryOf(ctx), reader.today)
+  const params = parseMomentParams(parseQueryParams(ctx), reader.today)
   const {moment} = params
   const pageOf = async () =>
     moment
-      ? officialPageThen(await readOfficialSummary(deps, caller, row, moment.asOf), moment, reader, params)
+      ? pastOfficialPage(await readOfficialSummary(deps, caller, row, moment.asOf), moment, reader, params)
       : officialPage(await readOfficialFile(deps, caller, row, lang), reader, params, shown)
-  const [page] = await Promise.all([pageOf(), noteFileViewed(deps, caller, row)])
+  const [page] = await Promise.all([pageOf(), recordPersonnelFileView(deps, caller, row)])
   return page
 }
 
@@ -245,11 +245,11 @@ async function contextOf(ctx: Ctx, deps: Deps) {
 function documentRoutes(router: Routes, deps: Deps): void {
   // The photo is not served through `/files`: more users may see it than the documents, and displaying it is not logged
   // as a download.
-  router.get(`${one}/photo`, async (ctx) => {
-    const row = await officialOf(ctx, deps)
-    const photo = (await filesOfRecord(deps.db, documentSubject, row.id)).findLast(isPhoto)
+  router.get(`${officialRoutePath}/photo`, async (ctx) => {
+    const row = await requireOfficial(ctx, deps)
+    const photo = (await filesOfRecord(deps.db, officialDocumentSubject, row.id)).findLast(isPhoto)
     if (!photo || !can(ctx.state.caller.ability, 'read', 'Official', row, 'photo')) throw notFound()
-    ctx.body = Buffer.from(await wholeFile(deps, photo.id))
+    ctx.body = Buffer.from(await readWholeFile(deps, photo.id))
     ctx.type = photo.mediaType
   })
   const form = formGroup<OfficialRow>(router, deps, {
@@ -258,17 +258,17 @@ function documentRoutes(router: Routes, deps: Deps): void {
     above: (row) => [{label: fullName(row), href: officialPath(row.id)}],
   })
   form('photo', {
-    path: `${one}/photo/change`,
+    path: `${officialRoutePath}/photo/change`,
     fields: {photo: field.file({accept: 'image/*', help: true})},
     view: 'personnel/official/photo',
     run: (tx, {id}, {photo}) => replacePhoto(tx, deps, id, photo),
   })
-  form('photoRemoval', {postTo: `${one}/photo/removal`, run: (tx, {id}) => removePhoto(tx, id)})
-  const addressed = ({id}: OfficialRow, ctx: Ctx) => documentOf(deps, id, String(ctx.params.file))
+  form('photoRemoval', {postTo: `${officialRoutePath}/photo/removal`, run: (tx, {id}) => removePhoto(tx, id)})
+  const addressed = ({id}: OfficialRow, ctx: Ctx) => requirePersonnelDocument(deps, id, String(ctx.params.file))
   form('documentKind', {
-    path: `${one}/documents/:file/kind`,
-    fields: {kind: documentFields.kind},
-    lead: async (row, _, ctx) => ({name: fileName(deps, await addressed(row, ctx))}),
+    path: `${officialRoutePath}/documents/:file/kind`,
+    fields: {kind: personnelDocumentFields.kind},
+    lead: async (row, _, ctx) => ({name: readFileName(deps, await addressed(row, ctx))}),
     values: async (row, ctx) => ({kind: (await addressed(row, ctx)).category}),
     run: (tx, {id}, {kind}, {param}) => changeDocumentKind(tx, id, param('file'), kind),
     redirect: (_, {id}) => `${officialPath(id)}#documents`,

@@ -1,6 +1,6 @@
 // The page of an official's file, with its timeline and documents.
 
-export {describeRow} from './dated.page.ts'
+export {describeDatedRow} from './dated.page.ts'
 export {officialFileRoutes} from './file.routes.ts'
-export {maskedIdOf, type OfficialFile} from './read-file.ts'
-export {noteFileViewed} from './viewing.actions.ts'
+export {readMaskedNationalId, type OfficialFile} from './read-file.ts'
+export {recordPersonnelFileView} from './viewing.actions.ts'

@@ -4,15 +4,15 @@
 import type {Translate} from '#core'
 import {buddhistOffset, type Day, formatBaht, type Lang, yearOf} from '#thai'
 import {certificateEvents} from '../../certificate/certificate.page.ts'
-import {type Entry, isKnown, type Moment} from '../../entry/entry.ts'
+import {type PersonnelEntry, isRowValidAsKnownOn, type RegisterMoment} from '../../entry/entry.ts'
 import {entryKinds} from '../../entry/entry-kind.ts'
 import {describeEntry} from '../../entry/entry-summary.ts'
-import {ordersBeside, ordersByRow} from '../../order/list/list.official.ts'
-import type {Dated} from '../../tables.ts'
-import {type Directory, labelOn} from '../../unit/unit-directory.ts'
-import {postName} from '../official.ts'
+import {listStandaloneOrderEvents, mapOrderCitationsByRow} from '../../order/list/list.official.ts'
+import type {OfficialDatedRow} from '../../tables.ts'
+import {type UnitDirectory, unitLabelOnDate} from '../../unit/unit-directory.ts'
+import {formatPositionName} from '../official.ts'
 import type {DatedRows, PostingRow} from '../official-file.store.ts'
-import {statusOf} from '../official-status.ts'
+import {resolveOfficialStatus} from '../official-status.ts'
 import type {OfficialSummary} from './read-file.ts'
 
 /**
@@ -21,13 +21,13 @@ import type {OfficialSummary} from './read-file.ts'
  */
 type TimelineEntry = {on: Day | null; what: string; note: string | null; quiet: string | null}
 
-type Story = {
+type TimelineSources = {
   enteredOn: Day | null
   rows: DatedRows
-  entries: readonly Entry[]
-  directory: Directory
+  entries: readonly PersonnelEntry[]
+  directory: UnitDirectory
   may(field: string): boolean
-  moment: Moment | null
+  moment: RegisterMoment | null
   today: Day
   /** The citation of the order that created each dated row, keyed by row id. */
   restsOn: ReadonlyMap<string, string>
@@ -38,8 +38,8 @@ type Story = {
 type Locale = {t: Translate; lang: Lang}
 
 /** The events by year, newest first; those without a day come last. `year` is in the reader's calendar. */
-export function timelineOf(story: Story, locale: Locale): {year: string; items: TimelineEntry[]}[] {
-  const events = [...ofService(story, locale), ...ofEntries(story, locale), ...story.more]
+export function buildCareerTimeline(story: TimelineSources, locale: Locale): {year: string; items: TimelineEntry[]}[] {
+  const events = [...listServiceEvents(story, locale), ...listEntryEvents(story, locale), ...story.more]
   events.sort((a, b) => compare(b.on ?? '', a.on ?? '') || Number(a.quiet !== null) - Number(b.quiet !== null))
   const years = Map.groupBy(events, ({on}) => (on === null ? null : yearOf(on)))
   return [...years].map(([year, items]) => ({year: yearText(year, locale), items}))
@@ -52,54 +52,54 @@ const yearText = (year: number | null, {t, lang}: Locale): string =>
     ? t('entry.timeline.noDay')
     : t('entry.timeline.year', {year: lang === 'th' ? year + buddhistOffset : year})
 
-function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t}: Locale): TimelineEntry[] {
+function listServiceEvents({enteredOn, rows, may, moment, directory, restsOn}: TimelineSources, {t}: Locale): TimelineEntry[] {
   const events: TimelineEntry[] = []
   if (enteredOn !== null && (moment === null || enteredOn <= moment.asOf))
     events.push({on: enteredOn, what: t('entry.timeline.entered'), note: null, quiet: null})
   for (const row of rows.posting) {
     const {what, note} = describePost(row, {directory, restsOn}, t)
-    events.push({on: row.validFrom, what, note: noted(note, row, t), quiet: quietOf(row, t)})
+    events.push({on: row.validFrom, what, note: withPendingLabel(note, row, t), quiet: formatSupersededNote(row, t)})
   }
   if (may('salary'))
     for (const row of rows.salary.filter(({salary}) => salary !== null))
       events.push({
         on: row.validFrom,
         what: t('entry.timeline.salary', {amount: formatBaht(row.salary ?? 0)}),
-        note: noted(restsOn.get(row.id), row, t),
-        quiet: quietOf(row, t),
+        note: withPendingLabel(restsOn.get(row.id), row, t),
+        quiet: formatSupersededNote(row, t),
       })
   for (const row of rows.status)
     events.push({
       on: row.validFrom,
-      what: t('entry.timeline.status', {status: statusOf(row)}),
-      note: noted(restsOn.get(row.id), row, t),
-      quiet: quietOf(row, t),
+      what: t('entry.timeline.status', {status: resolveOfficialStatus(row)}),
+      note: withPendingLabel(restsOn.get(row.id), row, t),
+      quiet: formatSupersededNote(row, t),
     })
   // Omit values that have no date and were never corrected, because they are not events.
   return events.filter(({on, quiet}) => on !== null || quiet !== null)
 }
 
-function describePost(row: PostingRow, {directory, restsOn}: Pick<Story, 'directory' | 'restsOn'>, t: Translate) {
-  const post = postName(row)
+function describePost(row: PostingRow, {directory, restsOn}: Pick<TimelineSources, 'directory' | 'restsOn'>, t: Translate) {
+  const post = formatPositionName(row)
   const number = row.positionNumber ? t('official.dated.number', {number: row.positionNumber}) : null
   const what = post === '' ? t('entry.timeline.placed') : t('entry.timeline.posted', {post})
   return {
     what,
     note:
-      [labelOn(directory, row.unitId, row.validFrom), number, restsOn.get(row.id)].filter(Boolean).join(' · ') || null,
+      [unitLabelOnDate(directory, row.unitId, row.validFrom), number, restsOn.get(row.id)].filter(Boolean).join(' · ') || null,
   }
 }
 
-const quietOf = ({supersededAt}: Dated, t: Translate): string | null =>
+const formatSupersededNote = ({supersededAt}: OfficialDatedRow, t: Translate): string | null =>
   supersededAt === null ? null : t('official.dated.supersededAt', {at: supersededAt})
 
 /** Prefixes a note with a 'forthcoming' label if the change has not taken effect yet. */
-const noted = (note: string | null | undefined, {supersededAt, pending}: Dated, t: Translate): string | null =>
+const withPendingLabel = (note: string | null | undefined, {supersededAt, pending}: OfficialDatedRow, t: Translate): string | null =>
   [supersededAt === null && pending === 1 ? t('official.dated.forthcoming') : null, note].filter(Boolean).join(' · ') ||
   null
 
 /** Events from the entries of the file. For a past moment, later corrections are left out. */
-function ofEntries({entries, moment, restsOn}: Story, locale: Locale): TimelineEntry[] {
+function listEntryEvents({entries, moment, restsOn}: TimelineSources, locale: Locale): TimelineEntry[] {
   const {t} = locale
   return entryKinds.flatMap((kind) =>
     entries
@@ -112,28 +112,28 @@ function ofEntries({entries, moment, restsOn}: Story, locale: Locale): TimelineE
           note:
             [entry.validTo === null ? null : days, beside, restsOn.get(entry.entryId)].filter(Boolean).join(' · ') ||
             null,
-          quiet: moment === null && entry.supersededAt !== null ? goneText(entry, t) : null,
+          quiet: moment === null && entry.supersededAt !== null ? formatRemovedNote(entry, t) : null,
         }
       }),
   )
 }
 
-const goneText = ({removed, supersededAt}: Entry, t: Translate): string =>
+const formatRemovedNote = ({removed, supersededAt}: PersonnelEntry, t: Translate): string =>
   t(removed === 1 ? 'entry.timeline.removed' : 'official.dated.supersededAt', {at: supersededAt ?? ''})
 
 /**
  * Collects what the timeline is made of: dated rows, entries, the orders behind them, and events without a row. For a
  * past moment it includes only what was known then, without later corrections.
  */
-export function storyOf(
+export function collectCareerTimelineSources(
   at: OfficialSummary,
   may: (field: string) => boolean,
-  {moment, today}: {moment: Moment | null; today: Day},
+  {moment, today}: {moment: RegisterMoment | null; today: Day},
   t: Translate,
-): Parameters<typeof timelineOf>[0] {
+): Parameters<typeof buildCareerTimeline>[0] {
   const {rows, directory, orders, certificates} = at
   const entries = moment
-    ? at.entries.filter((entry) => isKnown(entry, moment.knownOn) && (entry.validFrom ?? '') <= moment.asOf)
+    ? at.entries.filter((entry) => isRowValidAsKnownOn(entry, moment.knownOn) && (entry.validFrom ?? '') <= moment.asOf)
     : at.entries
   const enteredOn = may('enteredOn') ? at.row.enteredOn : null
   const datedRows = [...rows.posting, ...(may('salary') ? rows.salary : []), ...rows.status]
@@ -146,7 +146,7 @@ export function storyOf(
     may,
     moment,
     today,
-    restsOn: ordersByRow(orders, t),
-    more: [...ordersBeside(orders, wrote, {moment, t}), ...certificateEvents(certificates, moment, t)],
+    restsOn: mapOrderCitationsByRow(orders, t),
+    more: [...listStandaloneOrderEvents(orders, wrote, {moment, t}), ...certificateEvents(certificates, moment, t)],
   }
 }

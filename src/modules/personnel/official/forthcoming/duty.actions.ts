@@ -1,64 +1,64 @@
 // Ends an official's roles and mandates from the date on which they leave, retire, are suspended or move to another
 // office.
 
-import {historyOf, type Reader, type Recorded, readInBatches, type Tx} from '#core'
-import {endSessionsOf, endWithDuty, invalidateAbility, type LostDuty} from '#services/accounts'
-import {endOfOfficials} from '#services/mandates'
+import {loadRecordEvents, type Reader, type RecordedEvent, readInBatches, type Tx} from '#core'
+import {endAccountSessions, revokeGrantsForEndedDuty, invalidateAbility, type EndedDuty} from '#services/accounts'
+import {endMandatesOfOfficials} from '#services/mandates'
 import {bangkokDay, type Day} from '#thai'
-import {timelines} from '../../departure/departure.store.ts'
-import {movingDays, retiredSince, type Timeline, timesWithoutDuty, withoutDutySince} from '../../departure/departure.ts'
-import {isGone, withoutDuty} from '../official-status.ts'
-import {orderTypist} from '../overseer.actions.ts'
+import {loadServiceTimelines} from '../../departure/departure.store.ts'
+import {listMoveDates, findReachedRetirementDate, type ServiceTimeline, listOffDutyPeriods, findOffDutyStartDate} from '../../departure/departure.ts'
+import {isDepartedStatus, offDutyStatuses} from '../official-status.ts'
+import {findOrderAuthorAccount} from '../overseer.actions.ts'
 
 /** The reason recorded in the audit trail when a role ends because its holder moved. */
-export const movedAway = 'ย้ายสังกัด'
+export const roleEndedByMoveReason = 'ย้ายสังกัด'
 
 /**
  * The reason recorded in the audit trail when a role ends at retirement age, before the personnel file shows a
  * departure.
  */
-export const retired = 'เกษียณอายุราชการ'
+export const roleEndedByRetirementReason = 'เกษียณอายุราชการ'
 
 /**
  * Matches the events that may change an official's status, unit or retirement date. Unit mergers are excluded, because
  * they move whole units with their staff.
  */
-export const moving =
+export const dutyChangeEventPattern =
   /^personnel\.official\.(corrected|imported|import-reversed|merged|ordered|order-undone|took-effect|withdrawn)$/
 
-export async function endDutiesOfChanged(tx: Tx, officials: readonly Recorded[]): Promise<void> {
-  const changed = officials.filter(({type}) => moving.test(type))
+export async function endRolesOnOfficialEvents(tx: Tx, officials: readonly RecordedEvent[]): Promise<void> {
+  const changed = officials.filter(({type}) => dutyChangeEventPattern.test(type))
   if (changed.length === 0) return
   const officialIds = [...new Set(changed.map(({subjectId}) => subjectId))]
   // Invalidate cached permissions even if no role ends: appraisers and task owners have permissions without a role.
-  for (const {accountId} of await holdersAmong(tx.db, officialIds)) await invalidateAbility(tx.db, accountId)
-  await endDuties(tx, officialIds)
+  for (const {accountId} of await selectAccountHolders(tx.db, officialIds)) await invalidateAbility(tx.db, accountId)
+  await endRolesAfterDeparture(tx, officialIds)
 }
 
 /** Ends the roles and mandates of any of these officials who have left, moved, retired or been suspended. */
-export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise<void> {
-  const holders = await holdersAmong(tx.db, officialIds)
+export async function endRolesAfterDeparture(tx: Tx, officialIds: readonly string[]): Promise<void> {
+  const holders = await selectAccountHolders(tx.db, officialIds)
   const ids = holders.map(({officialId}) => officialId)
-  const begunOf = await timelines(tx.db, ids, 'begun')
-  const expectedOf = await timelines(tx.db, ids, 'expected')
+  const begunOf = await loadServiceTimelines(tx.db, ids, 'begun')
+  const expectedOf = await loadServiceTimelines(tx.db, ids, 'expected')
   for (const {accountId, officialId, status, isElsewhere} of holders) {
     const begun = begunOf(officialId)
     const expected = expectedOf(officialId)
-    async function end(on: Day, reason: string, stays: LostDuty['stays'] = (fromDay) => fromDay >= on) {
-      const lost = {on, reason, stays, ...causeIn(tx.db, officialId)}
-      await endOfOfficials(tx, [officialId], on, lost)
-      await endWithDuty(tx, accountId, lost)
+    async function end(on: Day, reason: string, stays: EndedDuty['stays'] = (fromDay) => fromDay >= on) {
+      const lost = {on, reason, stays, ...describeCause(tx.db, officialId)}
+      await endMandatesOfOfficials(tx, [officialId], on, lost)
+      await revokeGrantsForEndedDuty(tx, accountId, lost)
     }
-    if (withoutDuty.includes(status)) {
-      const stays = isGone(status) ? isForComingPost(begun, expected, tx.today) : () => false
-      await end(withoutDutySince(begun) ?? tx.today, isElsewhere ? movedAway : status, stays)
-      await endSessionsOf(tx.db, accountId)
+    if (offDutyStatuses.includes(status)) {
+      const stays = isDepartedStatus(status) ? buildUpcomingRoleTest(begun, expected, tx.today) : () => false
+      await end(findOffDutyStartDate(begun) ?? tx.today, isElsewhere ? roleEndedByMoveReason : status, stays)
+      await endAccountSessions(tx.db, accountId)
       continue
     }
-    const movedOn = movingDays(begun).at(-1)
-    if (movedOn) await end(movedOn, movedAway)
-    const retiredOn = retiredSince(expected, tx.today)
-    if (retiredOn) await end(retiredOn, retired)
+    const movedOn = listMoveDates(begun).at(-1)
+    if (movedOn) await end(movedOn, roleEndedByMoveReason)
+    const retiredOn = findReachedRetirementDate(expected, tx.today)
+    if (retiredOn) await end(retiredOn, roleEndedByRetirementReason)
   }
   await tx.flush()
 }
@@ -67,9 +67,9 @@ export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise
  * Returns a test for the roles that an absent official keeps because they start on or after the expected arrival. A
  * future role granted during the absence is also kept until its start date, which leaves time to record the order.
  */
-function isForComingPost(begun: Timeline, expected: Timeline, today: Day): LostDuty['stays'] {
+function buildUpcomingRoleTest(begun: ServiceTimeline, expected: ServiceTimeline, today: Day): EndedDuty['stays'] {
   const away = begun.statuses.at(-1)
-  const arrival = timesWithoutDuty(expected).find(({until}) => until && until > (away?.day ?? ''))?.until
+  const arrival = listOffDutyPeriods(expected).find(({until}) => until && until > (away?.day ?? ''))?.until
   return (fromDay, givenAt) =>
     (!!arrival && fromDay >= arrival) || (!!away && fromDay > today && bangkokDay(givenAt) >= away.recordedOn)
 }
@@ -78,12 +78,12 @@ function isForComingPost(begun: Timeline, expected: Timeline, today: Day): LostD
  * Identifies what caused a role to end: the personnel file, and the user who last changed it directly or by entering an
  * order.
  */
-const causeIn = (db: Reader, officialId: string) => ({
+const describeCause = (db: Reader, officialId: string) => ({
   officialId,
   async enteredBy() {
-    for (const {type, accountId, payload} of await historyOf(db, 'Official', officialId)) {
+    for (const {type, accountId, payload} of await loadRecordEvents(db, 'Official', officialId)) {
       const orderId = payload?.after?.orderId
-      if (moving.test(type) && (accountId || orderId)) return accountId ?? orderTypist(db, String(orderId))
+      if (dutyChangeEventPattern.test(type) && (accountId || orderId)) return accountId ?? findOrderAuthorAccount(db, String(orderId))
     }
     return null
   },
@@ -111,7 +111,7 @@ export async function officialsWithRole(db: Reader): Promise<string[]> {
 type Holder = {accountId: string; officialId: string; status: string; isElsewhere?: number | null | undefined}
 
 /** Selects those of the given officials who have an open account. */
-function holdersAmong(db: Reader, officialIds: readonly string[]): Promise<Holder[]> {
+function selectAccountHolders(db: Reader, officialIds: readonly string[]): Promise<Holder[]> {
   return readInBatches(officialIds, (batch) =>
     db
       .selectFrom('account')

@@ -3,40 +3,40 @@
 import {type Tx, transact} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import type {JobRunner} from '#services/jobs'
-import type {Dated} from '../../tables.ts'
-import {happened, requireCorrect} from '../official.actions.ts'
+import type {OfficialDatedRow} from '../../tables.ts'
+import {buildOfficialEvent, assertCanCorrectOfficial} from '../official.actions.ts'
 import {lockOfficials} from '../official-batch.store.ts'
-import {datedKinds, fieldsChanged, fieldsOfKind} from '../official-correction.ts'
+import {datedKinds, diffOfficialFields, fieldsByDatedKind} from '../official-correction.ts'
 import {
-  beginDated,
+  activateDatedRows,
   type DatedKind,
   type DatedRows,
-  datedRowsOf,
+  loadOfficialDatedRows,
   lockVisibleOfficial,
-  officialsWithDue,
-  supersedeDated,
+  listOfficialsWithDueChanges,
+  supersedeDatedRows,
   updateOfficial,
 } from '../official-file.store.ts'
-import {derivedAnew, fieldOf, type OfficialRow} from '../official-row.ts'
-import {endDuties, officialsWithRole} from './duty.actions.ts'
+import {recalculateOfficialColumns, readOfficialField, type OfficialRow} from '../official-row.ts'
+import {endRolesAfterDeparture, officialsWithRole} from './duty.actions.ts'
 
 /** Applies all changes of an official whose day has come. */
-export async function takeEffect(tx: Tx, officialId: string): Promise<void> {
+export async function applyDueOfficialChanges(tx: Tx, officialId: string): Promise<void> {
   const row = (await lockOfficials(tx.db, [officialId])).get(officialId)
   if (!row) return
-  const rows = await datedRowsOf(tx.db, officialId)
-  const isDue = ({pending, validFrom, supersededAt}: Dated) =>
+  const rows = await loadOfficialDatedRows(tx.db, officialId)
+  const isDue = ({pending, validFrom, supersededAt}: OfficialDatedRow) =>
     pending === 1 && supersededAt === null && validFrom !== null && validFrom <= tx.today
   const due = datedKinds.map((kind) => ({kind, ids: rows[kind].filter(isDue).map(({id}) => id)}))
   if (due.every(({ids}) => ids.length === 0)) return
-  for (const {kind, ids} of due) await beginDated(tx.db, kind, ids)
-  const next = rowOn(row, rows, tx)
+  for (const {kind, ids} of due) await activateDatedRows(tx.db, kind, ids)
+  const next = buildCurrentOfficialRow(row, rows, tx)
   if (!(await updateOfficial(tx.db, row, next))) throw conflict('refusal.changed')
-  tx.record({...happened('took-effect', next), ...fieldsChanged(row, next)})
+  tx.record({...buildOfficialEvent('took-effect', next), ...diffOfficialFields(row, next)})
 }
 
 /** Returns the official's row with the posting, salary and status that are in force today. */
-export function rowOn(row: OfficialRow, rows: DatedRows, {today, now}: Pick<Tx, 'today' | 'now'>): OfficialRow {
+export function buildCurrentOfficialRow(row: OfficialRow, rows: DatedRows, {today, now}: Pick<Tx, 'today' | 'now'>): OfficialRow {
   const values = datedKinds.flatMap((kind) => {
     const holds = rows[kind].find(
       ({supersededAt, validFrom}) => supersededAt === null && (validFrom === null || validFrom <= today),
@@ -44,30 +44,30 @@ export function rowOn(row: OfficialRow, rows: DatedRows, {today, now}: Pick<Tx, 
     return holds ? columnsOfKind(kind).map((column) => [column, (holds as Record<string, unknown>)[column]]) : []
   })
   const next: OfficialRow = {...row, ...Object.fromEntries(values)}
-  return {...next, ...derivedAnew(row, next), changedAt: now}
+  return {...next, ...recalculateOfficialColumns(row, next), changedAt: now}
 }
 
 /** What a dated row holds besides the fields of the form. */
 const moreColumns = {posting: ['positionId'], salary: [], status: ['isElsewhere']}
-const columnsOfKind = (kind: DatedKind): string[] => [...fieldsOfKind[kind], ...moreColumns[kind]]
+const columnsOfKind = (kind: DatedKind): string[] => [...fieldsByDatedKind[kind], ...moreColumns[kind]]
 
 /**
  * Withdraws a change recorded for a future day.
  * @throws Refusal not-found, forbidden; conflict when it has taken effect
  */
-export async function withdraw(tx: Tx, officialId: string, rowId: string): Promise<void> {
+export async function withdrawForthcomingChange(tx: Tx, officialId: string, rowId: string): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
-  requireCorrect(tx, row)
-  const rows = await datedRowsOf(tx.db, officialId)
+  assertCanCorrectOfficial(tx, row)
+  const rows = await loadOfficialDatedRows(tx.db, officialId)
   for (const kind of datedKinds) {
     const found = rows[kind].find(({id}) => id === rowId)
     if (!found) continue
     if (found.pending === 0 || found.supersededAt !== null) throw conflict('official.dated.tooLate')
-    await supersedeDated(tx.db, kind, [rowId], tx.now)
+    await supersedeDatedRows(tx.db, kind, [rowId], tx.now)
     if (!(await updateOfficial(tx.db, row, {...row, changedAt: tx.now}))) throw conflict('refusal.changed')
-    const before = fieldsOfKind[kind].map((field) => [field, fieldOf({...row, ...found} as OfficialRow, field)])
+    const before = fieldsByDatedKind[kind].map((field) => [field, readOfficialField({...row, ...found} as OfficialRow, field)])
     tx.record({
-      ...happened('withdrawn', row),
+      ...buildOfficialEvent('withdrawn', row),
       before: {...Object.fromEntries(before), [`${kind}Since`]: found.validFrom},
     })
     return
@@ -79,12 +79,12 @@ export async function withdraw(tx: Tx, officialId: string, rowId: string): Promi
  * The nightly job that applies due changes and ends the roles of departed officials. Each official has a separate
  * transaction, so that a failure does not roll back the others.
  */
-export const takeEffectNightly: JobRunner = async (deps, {caller, signal}) => {
-  const due = await officialsWithDue(deps.db, deps.clock.today())
+export const applyDueChangesNightly: JobRunner = async (deps, {caller, signal}) => {
+  const due = await listOfficialsWithDueChanges(deps.db, deps.clock.today())
   for (const [done, id] of due.entries()) {
     if (signal.aborted) return done < due.length ? null : {officials: due.length}
-    await transact(deps, caller, (tx) => takeEffect(tx, id))
+    await transact(deps, caller, (tx) => applyDueOfficialChanges(tx, id))
   }
-  await transact(deps, caller, async (tx) => endDuties(tx, await officialsWithRole(tx.db)))
+  await transact(deps, caller, async (tx) => endRolesAfterDeparture(tx, await officialsWithRole(tx.db)))
   return {officials: due.length}
 }

@@ -2,7 +2,7 @@ import {cachedQuery, type Reader} from '#core'
 
 type Since = {since: string; day: string}
 
-const notGivenAgain = (db: Reader, {since, day}: Since) =>
+const selectRevokedGrants = (db: Reader, {since, day}: Since) =>
   db
     .selectFrom('roleGrant')
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
@@ -33,14 +33,14 @@ const notGivenAgain = (db: Reader, {since, day}: Since) =>
     .orderBy('roleGrant.id')
 
 /** Selects the role grants that were revoked since a timestamp and have not been granted again. */
-export const revokedRoles = cachedQuery(notGivenAgain)
+export const revokedRoles = cachedQuery(selectRevokedGrants)
 
 /**
  * Selects the revoked role grants, not granted again, whose holder's posting or status was corrected after the
  * revocation.
  */
-export const revokedBeforeCorrection = cachedQuery((db: Reader, since: Since) =>
-  notGivenAgain(db, since).where(({or, exists, selectFrom}) =>
+export const rolesRevokedBeforeCorrection = cachedQuery((db: Reader, since: Since) =>
+  selectRevokedGrants(db, since).where(({or, exists, selectFrom}) =>
     or(
       (['officialPosting', 'officialStatus'] as const).map((table) =>
         exists(

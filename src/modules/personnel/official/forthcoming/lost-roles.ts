@@ -7,32 +7,32 @@ import {
   can,
   canSome,
   type Deps,
-  historyOf,
+  loadRecordEvents,
   type Reader,
-  type Recorded,
+  type RecordedEvent,
   type Tx,
   translator,
 } from '#core'
-import {addMs, dayMs, idsOf, once} from '#lib'
-import {redateWithDuty, restoreWithDuty} from '#services/accounts'
+import {addMs, dayMs, pluckIds, once} from '#lib'
+import {correctGrantEndDate, restoreRevokedGrant} from '#services/accounts'
 import {restoreMandate} from '#services/mandates'
 import type {Task} from '#services/tasks'
 import {bangkokDay, type Day, type Lang} from '#thai'
 import type {Panel} from '#web'
-import {comingLines, readTimeline} from '../../departure/departure.store.ts'
-import {movingDays, retiredSince, timesWithoutDuty} from '../../departure/departure.ts'
+import {selectPendingOrderLines, loadServiceTimeline} from '../../departure/departure.store.ts'
+import {listMoveDates, findReachedRetirementDate, listOffDutyPeriods} from '../../departure/departure.ts'
 import {officialPath} from '../official.ts'
 import {visibleOfficial} from '../official-file.store.ts'
-import {withoutDuty} from '../official-status.ts'
-import {movedAway, moving, retired} from './duty.actions.ts'
-import {endedMandates, revokedBeforeCorrection, revokedRoles} from './lost-roles.store.ts'
+import {offDutyStatuses} from '../official-status.ts'
+import {roleEndedByMoveReason, dutyChangeEventPattern, roleEndedByRetirementReason} from './duty.actions.ts'
+import {endedMandates, rolesRevokedBeforeCorrection, revokedRoles} from './lost-roles.store.ts'
 
 const shownDays = 90
 
-type Revoked = Awaited<ReturnType<typeof revokedBeforeCorrection>>[number]
+type Revoked = Awaited<ReturnType<typeof rolesRevokedBeforeCorrection>>[number]
 
 const revocationOf = async (db: Reader, id: string) =>
-  (await historyOf(db, 'RoleGrant', id)).find(({type}) => type === 'identity.role-grant.revoked')
+  (await loadRecordEvents(db, 'RoleGrant', id)).find(({type}) => type === 'identity.role-grant.revoked')
 
 type Ended = Pick<Revoked, 'officialId' | 'fromDay' | 'endedOn'>
 
@@ -41,50 +41,50 @@ type Ended = Pick<Revoked, 'officialId' | 'fromDay' | 'endedOn'>
  * a date.
  */
 async function endingDays(db: Reader, {officialId, fromDay, endedOn}: Ended, today: Day) {
-  const timeline = await readTimeline(db, officialId, 'begun')
-  const retiredOn = retiredSince(await readTimeline(db, officialId, 'expected'), today)
-  const absences = timesWithoutDuty(timeline).filter(
+  const timeline = await loadServiceTimeline(db, officialId, 'begun')
+  const retiredOn = findReachedRetirementDate(await loadServiceTimeline(db, officialId, 'expected'), today)
+  const absences = listOffDutyPeriods(timeline).filter(
     ({until}) => !until || (until > fromDay && until > (endedOn ?? '')),
   )
   return [
-    ...movingDays(timeline, {since: fromDay}),
+    ...listMoveDates(timeline, {since: fromDay}),
     ...absences.map(({day, isUndated}) => (isUndated ? null : day)),
     ...(retiredOn && retiredOn > fromDay ? [retiredOn] : []),
   ]
 }
 
-async function hasLostItsCause(db: Reader, grant: Revoked, today: Day): Promise<boolean> {
-  if (withoutDuty.includes(grant.status) || (await endingDays(db, grant, today)).length > 0) return false
-  return [movedAway, retired, ...withoutDuty].includes((await revocationOf(db, grant.id))?.payload?.reason ?? '')
+async function isRevocationUnfounded(db: Reader, grant: Revoked, today: Day): Promise<boolean> {
+  if (offDutyStatuses.includes(grant.status) || (await endingDays(db, grant, today)).length > 0) return false
+  return [roleEndedByMoveReason, roleEndedByRetirementReason, ...offDutyStatuses].includes((await revocationOf(db, grant.id))?.payload?.reason ?? '')
 }
 
 const wasEndSetByHand = async (db: Reader, id: string) =>
-  (await historyOf(db, 'RoleGrant', id))
+  (await loadRecordEvents(db, 'RoleGrant', id))
     .slice(0, 1)
     .some(({type, payload}) => type === 'identity.role-grant.end-set' && payload?.reason)
 
 async function followCorrectedDay(tx: Tx, grant: Revoked): Promise<void> {
   const [on] = (await endingDays(tx.db, grant, tx.today)).filter((day) => day && day > grant.fromDay).sort()
   // A date after the revocation belongs to a later move, so it is ignored.
-  if (on && on <= bangkokDay(grant.revokedAt ?? '')) await redateWithDuty(tx, grant, on)
+  if (on && on <= bangkokDay(grant.revokedAt ?? '')) await correctGrantEndDate(tx, grant, on)
 }
 
-export async function restoreRoles(tx: Tx, events: readonly Recorded[]): Promise<void> {
-  const changed = new Set(events.filter(({type}) => moving.test(type)).map(({subjectId}) => subjectId))
+export async function restoreRoles(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+  const changed = new Set(events.filter(({type}) => dutyChangeEventPattern.test(type)).map(({subjectId}) => subjectId))
   // an order of retirement for a later day extends service as soon as it is issued
   if (events.some(({subject}) => subject === 'Order'))
-    for (const {officialId} of await comingLines(tx.db).where('action', '=', 'retire').execute())
+    for (const {officialId} of await selectPendingOrderLines(tx.db).where('action', '=', 'retire').execute())
       changed.add(officialId)
   if (changed.size === 0) return
   const ever = {since: '', day: tx.today}
-  const corrected = once(async () => idsOf(await revokedBeforeCorrection(tx.db, ever)))
+  const corrected = once(async () => pluckIds(await rolesRevokedBeforeCorrection(tx.db, ever)))
   for (const grant of await revokedRoles(tx.db, ever)) {
     const revocation = changed.has(grant.officialId) ? await revocationOf(tx.db, grant.id) : undefined
     // Never restore a role that an administrator revoked, or that was ended through another personnel file.
     if (revocation?.payload?.after?.officialId !== grant.officialId) continue
     if (await wasEndSetByHand(tx.db, grant.id)) continue
-    if (await hasLostItsCause(tx.db, grant, tx.today)) await restoreWithDuty(tx, grant, revocation.id)
-    else if (revocation.payload?.reason === retired || (await corrected()).includes(grant.id))
+    if (await isRevocationUnfounded(tx.db, grant, tx.today)) await restoreRevokedGrant(tx, grant, revocation.id)
+    else if (revocation.payload?.reason === roleEndedByRetirementReason || (await corrected()).includes(grant.id))
       await followCorrectedDay(tx, grant)
   }
   for (const {officialId, ...row} of await endedMandates(tx.db, {day: tx.today}))
@@ -93,22 +93,22 @@ export async function restoreRoles(tx: Tx, events: readonly Recorded[]): Promise
   await tx.flush()
 }
 
-const givesRoles = (ability: Ability) => can(ability, 'create', 'Account', {})
+const canGrantRoles = (ability: Ability) => can(ability, 'create', 'Account', {})
 
-async function keepsFile(db: Reader, ability: Ability, officialId: string): Promise<boolean> {
+async function canCorrectFile(db: Reader, ability: Ability, officialId: string): Promise<boolean> {
   const row = await visibleOfficial(db, ability, officialId)
   return row !== undefined && can(ability, 'correct', 'Official', row)
 }
 
 async function lostRoles({db, clock}: Deps, ability: Ability, officialId?: string): Promise<Revoked[]> {
-  if (!givesRoles(ability) && !canSome(ability, 'correct', 'Official')) return []
+  if (!canGrantRoles(ability) && !canSome(ability, 'correct', 'Official')) return []
   const since = addMs(clock.now(), -shownDays * dayMs)
   const lost: Revoked[] = []
   // Query by date instead of timestamp, so that the result can be cached.
-  for (const grant of await revokedBeforeCorrection(db, {since: since.slice(0, 10), day: clock.today()})) {
+  for (const grant of await rolesRevokedBeforeCorrection(db, {since: since.slice(0, 10), day: clock.today()})) {
     if ((grant.revokedAt ?? '') < since || (officialId && grant.officialId !== officialId)) continue
-    const maySee = givesRoles(ability) || (await keepsFile(db, ability, grant.officialId))
-    if (maySee && (await hasLostItsCause(db, grant, clock.today()))) lost.push(grant)
+    const maySee = canGrantRoles(ability) || (await canCorrectFile(db, ability, grant.officialId))
+    if (maySee && (await isRevocationUnfounded(db, grant, clock.today()))) lost.push(grant)
   }
   return lost
 }
@@ -120,9 +120,9 @@ async function lostRoles({db, clock}: Deps, ability: Ability, officialId?: strin
 export async function lostRoleTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const byAccount = new Map((await lostRoles(deps, ability)).map((grant) => [grant.accountId, grant]))
   return [...byAccount.values()].map(({accountId, officialId, name}) => ({
-    label: {key: givesRoles(ability) ? 'official.lostRoles.give' : 'official.lostRoles.follow'},
+    label: {key: canGrantRoles(ability) ? 'official.lostRoles.give' : 'official.lostRoles.follow'},
     about: {key: 'official.lostRoles.about', values: {name}},
-    href: givesRoles(ability) ? `/accounts/${accountId}` : officialPath(officialId),
+    href: canGrantRoles(ability) ? `/accounts/${accountId}` : officialPath(officialId),
   }))
 }
 

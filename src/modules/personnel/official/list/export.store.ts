@@ -1,42 +1,42 @@
 // Loads officials in name order for an export, with what was true of them on a day.
 
 import {type Ability, can, type Reader} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {withEducation} from '../../entry/education.ts'
-import {nameEntriesOf} from '../../entry/entry.store.ts'
-import type {Moment} from '../../entry/entry.ts'
-import {nameOn} from '../../entry/name-borne.ts'
-import {holdingOn, standingOn} from '../moment/moment.store.ts'
-import {type OfficialRow, type OfficialValues, valuesOf} from '../official-row.ts'
+import {loadNameChangeEntries} from '../../entry/entry.store.ts'
+import type {RegisterMoment} from '../../entry/entry.ts'
+import {deriveNameAsOf} from '../../entry/name-borne.ts'
+import {loadDatedRowsInForce, applyPostingsOnDate} from '../moment/moment.store.ts'
+import {type OfficialRow, type OfficialValues, pickOfficialValues} from '../official-row.ts'
 import {
   listOfficials,
-  listOfficialsOn,
-  type OfficialListQuestion,
-  type Place,
-  type ThenQuestion,
+  listPastOfficials,
+  type OfficialListQuery,
+  type OfficialListCursor,
+  type PastOfficialListQuery,
 } from '../search/index.ts'
 
 /** The number of officials per batch, small enough that other requests are served between batches. */
-const atOnce = 500
+const batchSize = 500
 
 /** The criteria that select officials for an export, which are those of the staff list. */
-export type Chosen = Pick<OfficialListQuestion, 'units' | 'own' | 'only' | 'text' | 'wide' | 'shelves'>
+export type OfficialExportSelection = Pick<OfficialListQuery, 'units' | 'own' | 'only' | 'text' | 'wide' | 'shelves'>
 
 /**
  * Loads the next batch of selected officials that the user may export, in name order. Pass the returned `last` as
  * `from` to continue.
  */
-export async function exportedOfficials(
+export async function loadOfficialExportBatch(
   db: Reader,
   ability: Ability,
-  chosen: Chosen,
-  from: Place | null,
-): Promise<{rows: OfficialRow[]; last: Place | null}> {
-  const listed = await listOfficials(db, {...chosen, from, back: false, limit: atOnce})
+  chosen: OfficialExportSelection,
+  from: OfficialListCursor | null,
+): Promise<{rows: OfficialRow[]; last: OfficialListCursor | null}> {
+  const listed = await listOfficials(db, {...chosen, from, back: false, limit: batchSize})
   const last = listed.at(-1) ?? null
   if (!last) return {rows: [], last}
-  const ids = idsOf(listed)
+  const ids = pluckIds(listed)
   const found = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
   // checked row by row, because a condition on units would lead the database to a slow plan next to so many ids
   const allowed = found.filter((row) => can(ability, 'export', 'Official', row))
@@ -48,27 +48,27 @@ export async function exportedOfficials(
  * Loads the next batch of officials to export, with their values as of a past date. An empty unit id means that the
  * unit is unknown.
  */
-export async function exportedOn(
+export async function loadPastOfficialExportBatch(
   db: Reader,
   ability: Ability,
-  chosen: Omit<ThenQuestion, 'from' | 'back' | 'limit'>,
-  moment: Moment,
-  from: Place | null,
-): Promise<{officials: {row: OfficialRow; values: OfficialValues}[]; last: Place | null}> {
-  const listed = await listOfficialsOn(db, {...chosen, from, back: false, limit: atOnce}, moment)
+  chosen: Omit<PastOfficialListQuery, 'from' | 'back' | 'limit'>,
+  moment: RegisterMoment,
+  from: OfficialListCursor | null,
+): Promise<{officials: {row: OfficialRow; values: OfficialValues}[]; last: OfficialListCursor | null}> {
+  const listed = await listPastOfficials(db, {...chosen, from, back: false, limit: batchSize}, moment)
   const last = listed.at(-1) ?? null
   if (!last) return {officials: [], last}
-  const ids = idsOf(listed)
+  const ids = pluckIds(listed)
   const found = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
-  const salaries = await holdingOn(db, 'officialSalary', ids, moment.asOf, moment.knownOn)
-  const postings = await holdingOn(db, 'officialPosting', ids, moment.asOf, moment.knownOn)
-  const names = await nameEntriesOf(db, ids)
+  const salaries = await loadDatedRowsInForce(db, 'officialSalary', ids, moment.asOf, moment.knownOn)
+  const postings = await loadDatedRowsInForce(db, 'officialPosting', ids, moment.asOf, moment.knownOn)
+  const names = await loadNameChangeEntries(db, ids)
   const byId = new Map((found as OfficialRow[]).map((row) => [row.id, row]))
   const officials = listed.flatMap(
     ({id, positionNumber, positionTitle, positionType, positionLevel, unitId, status}) => {
       const row = byId.get(id)
       if (!row || !can(ability, 'export', 'Official', row)) return []
-      const {title, firstName, surname} = nameOn(names.get(id) ?? [], moment, row)
+      const {title, firstName, surname} = deriveNameAsOf(names.get(id) ?? [], moment, row)
       const positionSince = (postings.get(id)?.positionSince ?? null) as Day | null
       const salary = (salaries.get(id)?.salary ?? null) as number | null
       const post = {positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId: unitId ?? ''}
@@ -76,7 +76,7 @@ export async function exportedOn(
       return [
         {
           row,
-          values: {...valuesOf(row), ...undated, ...post, title, firstName, surname, salary, status} as OfficialValues,
+          values: {...pickOfficialValues(row), ...undated, ...post, title, firstName, surname, salary, status} as OfficialValues,
         },
       ]
     },
@@ -85,16 +85,16 @@ export async function exportedOn(
 }
 
 /** The officials who had entered service by a day, with their posting, pay and status on that day. */
-export async function valuesOn(
+export async function loadOfficialValuesOnDate(
   db: Reader,
   officials: readonly OfficialRow[],
   day: Day,
 ): Promise<{row: OfficialRow; values: OfficialValues}[]> {
-  const standing = await standingOn(db, officials, day)
-  const ids = idsOf(standing)
-  const salaries = await holdingOn(db, 'officialSalary', ids, day)
-  return standing.map((row) => {
+  const officialsOnDate = await applyPostingsOnDate(db, officials, day)
+  const ids = pluckIds(officialsOnDate)
+  const salaries = await loadDatedRowsInForce(db, 'officialSalary', ids, day)
+  return officialsOnDate.map((row) => {
     const {salary} = {salary: null, ...salaries.get(row.id)}
-    return {row, values: valuesOf({...row, salary} as OfficialValues)}
+    return {row, values: pickOfficialValues({...row, salary} as OfficialValues)}
   })
 }

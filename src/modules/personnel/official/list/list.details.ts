@@ -1,27 +1,27 @@
 // Adds the features of a roster to the staff list: extra columns and filters, sorting, counts and saved lists.
 import {canSome, type Deps, type Translate} from '#core'
-import {idsOf, once} from '#lib'
+import {pluckIds, once} from '#lib'
 import {arrangeList} from '#services/lists'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, readNationalId} from '#thai'
-import {type Ctx, readerOf, withQuery} from '#web'
-import type {Moment} from '../../entry/entry.ts'
-import {facets, filtersOf, queryOfChoice} from '../../roster/choice.ts'
-import type {ColumnName} from '../../roster/columns.ts'
+import {type Ctx, getPageReader, withQuery} from '#web'
+import type {RegisterMoment} from '../../entry/entry.ts'
+import {rosterFacets, buildRosterFilters, rosterChoiceToQuery} from '../../roster/choice.ts'
+import type {RosterColumnName} from '../../roster/columns.ts'
 import {recordRosterViewed} from '../../roster/roster.export.ts'
-import {cellsOf, filterLabels, headsOf, notesOf} from '../../roster/roster.page.ts'
+import {buildRosterCells, rosterFilterLabels, buildRosterHeadings, listRosterCaveats} from '../../roster/roster.page.ts'
 import {openRoster} from '../../roster/roster.read.ts'
 import {rosterListColumns} from '../../roster/roster.source.ts'
-import {choicePath, reachesUnits, rosterPath} from '../../roster/roster.ts'
-import {choiceOfStaffList, listParameter, readDetails} from '../../roster/staff-list.ts'
+import {rosterChoicePath, canListOfficials, rosterPath} from '../../roster/roster.ts'
+import {staffListToRosterChoice, toStaffListParameter, pickRosterParameters} from '../../roster/staff-list.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {officialsPath} from '../official.ts'
 import {anyStatus, atWork, inService, onStudyLeave} from '../official-status.ts'
 import {readStudyingOfficials} from '../study-leave.store.ts'
-import {readOfficials} from './list.read.ts'
-import {pageSize, readFilter} from './list.ts'
+import {loadOfficialListPage} from './list.read.ts'
+import {officialListPageSize, parseOfficialListFilter} from './list.ts'
 
 /** The columns that the list shows until the reader chooses others. */
-const usualColumns: readonly ColumnName[] = [
+const defaultColumns: readonly RosterColumnName[] = [
   'positionTitle',
   'level',
   'positionNumber',
@@ -35,61 +35,61 @@ const usualColumns: readonly ColumnName[] = [
  * Prepares the staff list's extra columns, filters and sorting. `list.rows` is null if the query uses none of them.
  * @throws Refusal `invalid`
  */
-export async function openStaffList(ctx: Ctx, deps: Deps, query: Record<string, string>, moment: Moment | null) {
-  const reader = readerOf(ctx, deps)
+export async function openStaffList(ctx: Ctx, deps: Deps, query: Record<string, string>, moment: RegisterMoment | null) {
+  const reader = getPageReader(ctx, deps)
   const {ability, today, t} = reader
-  const filter = readFilter(query)
+  const filter = parseOfficialListFilter(query)
   const directory = await unitDirectory(deps.db)
   // Rosters do not support `knownOn`, the register as it was known on an earlier date.
-  const hasRoster = reachesUnits(ability) && !moment?.knownOn
-  const details = hasRoster ? readDetails(query) : []
-  const choose = once(() => choiceOfStaffList(query, filter, moment?.asOf ?? null, ability))
+  const hasRoster = canListOfficials(ability) && !moment?.knownOn
+  const details = hasRoster ? pickRosterParameters(query) : []
+  const choose = once(() => staffListToRosterChoice(query, filter, moment?.asOf ?? null, ability))
   const open = once(() => openRoster(deps, ability, 'read', choose()))
   // The index contains only the stored status, which ignores approved study leave.
   const dependsOnLeave =
     hasRoster &&
     (filter.only.status === atWork || filter.only.status === onStudyLeave) &&
     (await readStudyingOfficials(deps.db, moment?.asOf ?? today)).size > 0
-  let arrangedBy: ColumnName[] = []
+  let arrangedBy: RosterColumnName[] = []
 
   async function readAll(names: string[]) {
-    arrangedBy = names as ColumnName[]
+    arrangedBy = names as RosterColumnName[]
     const rows = await (await open()).rowsWith(arrangedBy)
     if (!readNationalId(filter.text).ok) return rows
-    const holders = idsOf((await readOfficials(deps, ability, {q: filter.text})).rows)
+    const holders = pluckIds((await loadOfficialListPage(deps, ability, {q: filter.text})).rows)
     return rows.filter(({id}) => holders.includes(id))
   }
 
   const columns = hasRoster ? rosterListColumns(ability, directory, t) : []
   const source = {columns, readAll, filtersInMemory: details.length > 0 || dependsOnLeave}
-  const list = await arrangeList(ctx, source, {pageSize})
+  const list = await arrangeList(ctx, source, {pageSize: officialListPageSize})
 
   /** The further columns with the cells of each row, the chips of the further filters, and the notes on the figures. */
   async function readDetailedParts(rows: NonNullable<typeof list.rows>) {
     const roster = await open()
     const {choice} = roster
-    const used = [...new Set([...arrangedBy, ...filtersOf(choice).map(({name}) => name)])]
+    const used = [...new Set([...arrangedBy, ...buildRosterFilters(choice).map(({name}) => name)])]
     // A column by which the list is sorted or filtered is shown, so that the reader can see why a row is there.
     const shown = query.columns
       ? [...new Set([...choice.columns, ...used.filter((name) => name !== 'status')])]
-      : used.filter((name) => !usualColumns.includes(name))
+      : used.filter((name) => !defaultColumns.includes(name))
     await recordRosterViewed(deps, ctx.state.caller, roster, [...shown, ...used], rows.length)
     const facts = await roster.factsOf(rows, shown)
-    const heads = headsOf(shown, t)
-    const exported = queryOfChoice({...choice, columns: query.columns ? shown : [...usualColumns, ...shown]})
+    const heads = buildRosterHeadings(shown, t)
+    const exported = rosterChoiceToQuery({...choice, columns: query.columns ? shown : [...defaultColumns, ...shown]})
     const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official') && !readNationalId(filter.text).ok
     return {
       columns: heads,
       showsUsualColumns: !query.columns,
-      cells: rows.map((row) => cellsOf(heads, row, facts, reader)),
-      chips: filterLabels(roster, reader)
-        .map(({name, label}) => ({name: listParameter(name), label}))
+      cells: rows.map((row) => buildRosterCells(heads, row, facts, reader)),
+      chips: rosterFilterLabels(roster, reader)
+        .map(({name, label}) => ({name: toStaffListParameter(name), label}))
         .filter(({name}) => details.some(([detail]) => detail === name))
         .map(({name, label}) => ({
           label,
           href: withQuery(officialsPath, {...query, [name]: null, skip: null}),
         })),
-      notes: notesOf(roster, [...shown, ...used].includes('age'), reader),
+      notes: listRosterCaveats(roster, [...shown, ...used].includes('age'), reader),
       workbook: mayExport
         ? withQuery(`${rosterPath}/export.xlsx`, {...exported, ...Object.fromEntries(list.parameters)})
         : null,
@@ -103,7 +103,7 @@ export async function openStaffList(ctx: Ctx, deps: Deps, query: Record<string, 
   function choiceLink(): string {
     const choice = choose()
     const within = String(new URLSearchParams([...new URLSearchParams(choice.within ?? ''), ...list.parameters]))
-    return withQuery(choicePath, queryOfChoice({...choice, within}))
+    return withQuery(rosterChoicePath, rosterChoiceToQuery({...choice, within}))
   }
 
   return {
@@ -119,7 +119,7 @@ export async function openStaffList(ctx: Ctx, deps: Deps, query: Record<string, 
   }
 }
 
-const isKnownStatus = (status = anyStatus): boolean => [inService, ...facets.status].includes(status)
+const isKnownStatus = (status = anyStatus): boolean => [inService, ...rosterFacets.status].includes(status)
 
 /** Builds shortcuts to the most common staff list queries, limited to columns that the user may read. */
 function quickFilters(offered: string[], today: Day, t: Translate) {

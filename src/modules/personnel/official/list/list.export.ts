@@ -3,58 +3,58 @@
 import {type Ability, type Caller, canSome, type Deps, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {type Sheet, type SheetOf, takeSheet} from '#services/lists'
+import {type Sheet, type SheetLoader, exportSheetFile} from '#services/lists'
 import {type Day, formatDay, type Lang, readNationalId} from '#thai'
-import type {Moment} from '../../entry/entry.ts'
-import {importDirectory} from '../../import/import-directory.ts'
+import type {RegisterMoment} from '../../entry/entry.ts'
+import {loadImportDirectory} from '../../import/import-directory.ts'
 import type {UnitNames} from '../../import/import-row.ts'
-import {type Directory, exportEvent, unitDirectory} from '../../unit/unit-directory.ts'
-import {type ColumnField, columns, headingOf} from '../../workbook/columns.ts'
-import {readMoment} from '../moment/moment.page.ts'
+import {type UnitDirectory, unitExportEvent, unitDirectory} from '../../unit/unit-directory.ts'
+import {type PersonnelColumnField, personnelWorkbookColumns, personnelColumnHeading} from '../../workbook/columns.ts'
+import {parseMomentParams} from '../moment/moment.page.ts'
 import {nationalIdIndex, type OfficialValues, readableNationalId} from '../official-row.ts'
-import {statusOf} from '../official-status.ts'
-import {officialByIndex, type Place} from '../search/index.ts'
-import {type Chosen, exportedOfficials, exportedOn, valuesOn} from './export.store.ts'
-import {countToExport, questionOn, readStrategy} from './list.read.ts'
-import {type Filter, narrow, type Query, readFilter, scopeOf, unitsWithin} from './list.ts'
+import {resolveOfficialStatus} from '../official-status.ts'
+import {findOfficialByIdIndex, type OfficialListCursor} from '../search/index.ts'
+import {type OfficialExportSelection, loadOfficialExportBatch, loadPastOfficialExportBatch, loadOfficialValuesOnDate} from './export.store.ts'
+import {countExportableOfficials, buildPastOfficialListQuery, chooseOfficialListStrategy} from './list.read.ts'
+import {type OfficialListFilter, applyFilterToOfficialScope, type OfficialListParams, parseOfficialListFilter, resolveOfficialScope, unitsWithin} from './list.ts'
 
-export const exportForms = ['xlsx', 'csv'] as const
+export const officialExportFormats = ['xlsx', 'csv'] as const
 
 /** `query` holds the filters of the list, as in its address; without it everybody is exported. */
-type ListQuery = {asOf: Day; query?: Query; lang?: Lang; moment?: Moment | null}
+type ListQuery = {asOf: Day; query?: OfficialListParams; lang?: Lang; moment?: RegisterMoment | null}
 
 /**
  * The officials that the caller may export, in name order, as of a day. The trail records how many.
  * @throws Refusal forbidden
  */
 export async function exportOfficials(deps: Deps, caller: Caller, params: ListQuery) {
-  const taken = await takeSheet(deps, caller, await officialsOf(deps, caller, params), {form: 'xlsx'})
+  const taken = await exportSheetFile(deps, caller, await buildSheet(deps, caller, params), {form: 'xlsx'})
   return taken as NonNullable<typeof taken>
 }
 
 /** Builds the export sheet of the staff list, as of today or of the past date that the list shows. */
-export const officialsSheet: SheetOf = async (deps, caller, params) => {
-  const {moment} = readMoment(params.query, deps.clock.today())
-  return officialsOf(deps, caller, {...params, asOf: moment?.asOf ?? deps.clock.today(), moment})
+export const officialsSheet: SheetLoader = async (deps, caller, params) => {
+  const {moment} = parseMomentParams(params.query, deps.clock.today())
+  return buildSheet(deps, caller, {...params, asOf: moment?.asOf ?? deps.clock.today(), moment})
 }
 
-async function officialsOf(
+async function buildSheet(
   deps: Deps,
   caller: Caller,
   {asOf, query = {}, lang = 'th', moment = null}: ListQuery,
 ): Promise<Sheet> {
   const {ability} = caller
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
-  const filter = readFilter(query)
+  const filter = parseOfficialListFilter(query)
   const directory = await unitDirectory(deps.db)
   const t = translator(lang)
   return {
     name: `${t('personnel.official.list.title')} ${formatDay(asOf, lang, 'short')}`,
     sheet: 'บุคลากร',
-    headings: columns.map(({field}) => headingOf(field)),
-    rows: moment ? rowsThen(deps, caller, filter, directory, moment) : rowsOf(deps, caller, filter, directory, asOf),
-    count: filter.text === '' && moment === null ? await countToExport(deps.db, ability, {filter, directory}) : null,
-    eventOf: exportedBy(ability, filter.unit, directory, {
+    headings: personnelWorkbookColumns.map(({field}) => personnelColumnHeading(field)),
+    rows: moment ? pastRows(deps, caller, filter, directory, moment) : rowsOf(deps, caller, filter, directory, asOf),
+    count: filter.text === '' && moment === null ? await countExportableOfficials(deps.db, ability, {filter, directory}) : null,
+    eventOf: officialExportEvent(ability, filter.unit, directory, {
       day: asOf,
       ...(moment?.knownOn ? {knownOn: moment.knownOn} : {}),
       ...filter.only,
@@ -66,30 +66,30 @@ async function officialsOf(
  * Creates the builder of the audit event for an export of officials. The event belongs to the filtered unit, or else to
  * the highest unit in the user's scope.
  */
-export function exportedBy(
+export function officialExportEvent(
   ability: Ability,
   unit: string,
-  directory: Directory,
+  directory: UnitDirectory,
   params: Record<string, unknown> = {},
 ): Sheet['eventOf'] {
   const unitId = unitOf(ability, unit, directory)
-  return exportEvent('personnel.official.exported', unitId, params)
+  return unitExportEvent('personnel.official.exported', unitId, params)
 }
 
-async function* rowsOf(deps: Deps, caller: Caller, filter: Filter, directory: Directory, asOf: Day) {
-  const chosen = await chosenBy(deps, caller.ability, filter, directory)
-  const {namesOf} = await importDirectory(deps.db, caller.ability)
+async function* rowsOf(deps: Deps, caller: Caller, filter: OfficialListFilter, directory: UnitDirectory, asOf: Day) {
+  const chosen = await buildSelection(deps, caller.ability, filter, directory)
+  const {namesOf} = await loadImportDirectory(deps.db, caller.ability)
   for await (const some of officialsOn(deps, caller, chosen, asOf))
     for (const {row, values} of some) yield rowOf(readableNationalId(deps.keys, row) ?? '', values, namesOf)
 }
 
 /** The officials at a past moment, as the list shows them. */
-async function* rowsThen(deps: Deps, caller: Caller, filter: Filter, directory: Directory, moment: Moment) {
+async function* pastRows(deps: Deps, caller: Caller, filter: OfficialListFilter, directory: UnitDirectory, moment: RegisterMoment) {
   const {ability} = caller
-  const chosen = await questionOn(deps.db, scopeOf(ability, 'export'), filter, directory)
-  const {namesOf} = await importDirectory(deps.db, ability)
-  for (let from: Place | null = null; ; ) {
-    const {officials, last} = await exportedOn(deps.db, ability, chosen, moment, from)
+  const chosen = await buildPastOfficialListQuery(deps.db, resolveOfficialScope(ability, 'export'), filter, directory)
+  const {namesOf} = await loadImportDirectory(deps.db, ability)
+  for (let from: OfficialListCursor | null = null; ; ) {
+    const {officials, last} = await loadPastOfficialExportBatch(deps.db, ability, chosen, moment, from)
     if (!last) return
     from = last
     for (const {row, values} of officials) yield rowOf(readableNationalId(deps.keys, row) ?? '', values, namesOf)
@@ -97,39 +97,39 @@ async function* rowsThen(deps: Deps, caller: Caller, filter: Filter, directory: 
 }
 
 /** What the list shows for the same filter, limited to those who may be exported. */
-async function chosenBy({db, keys}: Deps, ability: Ability, filter: Filter, directory: Directory): Promise<Chosen> {
-  const scope = scopeOf(ability, 'export')
-  const narrowed = narrow(scope, filter, directory)
+async function buildSelection({db, keys}: Deps, ability: Ability, filter: OfficialListFilter, directory: UnitDirectory): Promise<OfficialExportSelection> {
+  const scope = resolveOfficialScope(ability, 'export')
+  const narrowed = applyFilterToOfficialScope(scope, filter, directory)
   const id = readNationalId(filter.text)
-  const holder = id.ok ? await officialByIndex(db, nationalIdIndex(keys, id.id)) : undefined
-  if (!holder) return {...narrowed, ...(await readStrategy(db, scope, filter, narrowed))}
+  const holder = id.ok ? await findOfficialByIdIndex(db, nationalIdIndex(keys, id.id)) : undefined
+  if (!holder) return {...narrowed, ...(await chooseOfficialListStrategy(db, scope, filter, narrowed))}
   const within = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   return {units: [], own: {id: holder.id, within}, only: filter.only, text: '', wide: false}
 }
 
-function unitOf(ability: Ability, unit: string, directory: Directory): string {
+function unitOf(ability: Ability, unit: string, directory: UnitDirectory): string {
   if (directory.has(unit)) return unit
-  const {units} = scopeOf(ability, 'export')
+  const {units} = resolveOfficialScope(ability, 'export')
   const reached = units === null ? null : new Set(units)
   return [...directory.keys()].find((id) => reached?.has(id) ?? true) ?? ''
 }
 
 /** Everybody who had entered service by this day, with what was true then. */
-async function* officialsOn({db, clock}: Deps, {ability}: Caller, chosen: Chosen, day: Day) {
+async function* officialsOn({db, clock}: Deps, {ability}: Caller, chosen: OfficialExportSelection, day: Day) {
   const isToday = day === clock.today()
-  for (let from: Place | null = null; ; ) {
-    const {rows, last} = await exportedOfficials(db, ability, chosen, from)
+  for (let from: OfficialListCursor | null = null; ; ) {
+    const {rows, last} = await loadOfficialExportBatch(db, ability, chosen, from)
     if (!last) return
     from = last
     if (isToday) yield rows.map((row) => ({row, values: row as OfficialValues}))
-    else yield await valuesOn(db, rows, day)
+    else yield await loadOfficialValuesOnDate(db, rows, day)
   }
 }
 
 function rowOf(nationalId: string, official: OfficialValues, namesOf: UnitNames): WrittenCell[] {
   const unit = namesOf(official.unitId)
   const day = (value: Day | null): WrittenCell => (value === null ? null : {date: value})
-  const cells: Record<ColumnField, WrittenCell> = {
+  const cells: Record<PersonnelColumnField, WrittenCell> = {
     nationalId,
     title: official.title,
     firstName: official.firstName,
@@ -148,7 +148,7 @@ function rowOf(nationalId: string, official: OfficialValues, namesOf: UnitNames)
     education: official.education,
     phone: official.phone,
     email: official.email,
-    status: statusOf(official),
+    status: resolveOfficialStatus(official),
   }
-  return columns.map(({field}) => cells[field])
+  return personnelWorkbookColumns.map(({field}) => cells[field])
 }

@@ -1,24 +1,24 @@
 import type {Translate} from '#core'
-import {cacheFor} from '#lib'
+import {createObjectCache} from '#lib'
 import {readNationalId} from '#thai'
 import {pageHead, withQuery} from '#web'
 import {importsPath} from '../../import/import.ts'
 import {rosterPath} from '../../roster/roster.ts'
-import type {Directory} from '../../unit/unit-directory.ts'
-import {type MomentParams, momentFields, momentPage} from '../moment/moment.page.ts'
-import {levelName, officialsPath} from '../official.ts'
+import type {UnitDirectory} from '../../unit/unit-directory.ts'
+import {type MomentParams, momentToQueryParams, buildAsOfControls} from '../moment/moment.page.ts'
+import {formatPositionLevel, officialsPath} from '../official.ts'
 import {anyStatus, atWork, inService} from '../official-status.ts'
 import type {OfficialListRow} from '../search/index.ts'
-import type {OfficialsRead} from './list.read.ts'
-import {cursorOf, type Filter, fieldsOf, pageSize} from './list.ts'
+import type {OfficialListResult} from './list.read.ts'
+import {encodeOfficialListCursor, type OfficialListFilter, officialFilterToParams, officialListPageSize} from './list.ts'
 
 /** One official in a list. It never has more than the `basic` fields. */
-const itemOf = (row: OfficialsRead['rows'][number], directory: Directory, then = '') => ({
+const itemOf = (row: OfficialListResult['rows'][number], directory: UnitDirectory, then = '') => ({
   id: row.id,
   href: `${officialsPath}/${row.id}${then}`,
   name: row.name,
   position: row.positionTitle,
-  level: levelName(row.positionType, row.positionLevel),
+  level: formatPositionLevel(row.positionType, row.positionLevel),
   positionNumber: row.positionNumber,
   unitId: row.unitId,
   unit: directory.get(row.unitId ?? '')?.label ?? '',
@@ -31,7 +31,7 @@ const itemOf = (row: OfficialsRead['rows'][number], directory: Directory, then =
  * The search, filter and link controls of the list page. They depend only on the filter, so they are cached across
  * users.
  */
-type Frame = {
+type FilterControls = {
   query: string
   search: {q: string; keep: {name: string; value: string}[]}
   filters: {href: string; count: number}
@@ -41,30 +41,30 @@ type Frame = {
 }
 
 /** Lists the filters that the user has set, as query parameters. The default status, in service, is left out. */
-export const chosenFields = (filter: Filter, without: string[] = []) =>
-  fieldsOf(filter, filter.only.status === inService ? [...without, 'status'] : without)
+export const listActiveOfficialFilters = (filter: OfficialListFilter, without: string[] = []) =>
+  officialFilterToParams(filter, filter.only.status === inService ? [...without, 'status'] : without)
 
-const cachedFrame = cacheFor<Directory, Frame>(500)
+const cachedFrame = createObjectCache<UnitDirectory, FilterControls>(500)
 
-const frameOf = (filter: Filter, directory: Directory): Frame =>
+const frameOf = (filter: OfficialListFilter, directory: UnitDirectory): FilterControls =>
   filter.text === ''
     ? cachedFrame(directory, filter.key, () => makeFrame(filter, directory))
     : makeFrame(filter, directory)
 
-function makeFrame(filter: Filter, directory: Directory): Frame {
-  const fields = fieldsOf(filter)
-  const narrowed = fieldsOf(filter, ['q'])
-  const chosen = chosenFields(filter, ['q'])
+function makeFrame(filter: OfficialListFilter, directory: UnitDirectory): FilterControls {
+  const fields = officialFilterToParams(filter)
+  const narrowed = officialFilterToParams(filter, ['q'])
+  const chosen = listActiveOfficialFilters(filter, ['q'])
   return {
     query: String(new URLSearchParams(fields)),
     search: {q: filter.text, keep: narrowed.map(([name, value]) => ({name, value}))},
     filters: {href: withQuery(`${officialsPath}/filters`, fields), count: chosen.length},
     chips: chosen.map(([name, value]) => ({
       label: name === 'unit' ? (directory.get(value)?.label ?? value) : value,
-      href: withQuery(officialsPath, fieldsOf(filter, [name])),
+      href: withQuery(officialsPath, officialFilterToParams(filter, [name])),
     })),
     clear: withQuery(officialsPath, filter.text === '' ? [] : [['q', filter.text]]),
-    chooseColumns: withColumns(filter),
+    chooseColumns: buildRosterLink(filter),
   }
 }
 
@@ -72,9 +72,9 @@ function makeFrame(filter: Filter, directory: Directory): Frame {
  * Builds the link to a roster of the same people with selectable columns. A searched national ID is left out, because
  * the roster can be saved.
  */
-function withColumns(filter: Filter): string {
+function buildRosterLink(filter: OfficialListFilter): string {
   const {personnelType: kind = null, status = anyStatus} = filter.only
-  const others = fieldsOf(filter, ['kind', 'status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
+  const others = officialFilterToParams(filter, ['kind', 'status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
   return withQuery(rosterPath, {
     kind,
     status: status === inService ? null : status,
@@ -83,7 +83,7 @@ function withColumns(filter: Filter): string {
 }
 
 /** Builds the list's controls with extra query parameters, such as a past date, that all their links preserve. */
-function frameWith(filter: Filter, directory: Directory, carried: [string, string][]): Frame {
+function frameWith(filter: OfficialListFilter, directory: UnitDirectory, carried: [string, string][]): FilterControls {
   const {query, search, filters, chips, clear, chooseColumns} = makeFrame(filter, directory)
   const added = String(new URLSearchParams(carried))
   const to = (href: string) => `${href}${href.includes('?') ? '&' : '?'}${added}`
@@ -105,49 +105,49 @@ type Can = {create: boolean; count: boolean; exported: number}
 
 /** Builds the staff list page. `details` holds the query parameters of the extra columns and filters. */
 export function officialsPage(
-  read: OfficialsRead & {asked: MomentParams},
+  read: OfficialListResult & {asked: MomentParams},
   can: Can,
   t: Translate,
   details: [string, string][] = [],
 ) {
   const {rows, filter, directory, total, earlier, later, asked: params} = read
   const {moment} = params
-  const carried = [...momentFields(moment), ...details]
+  const carried = [...momentToQueryParams(moment), ...details]
   const {query, search, filters, chips, clear, chooseColumns} =
     carried.length > 0 ? frameWith(filter, directory, carried) : frameOf(filter, directory)
-  const then = moment ? `?${new URLSearchParams(momentFields(moment))}` : ''
+  const then = moment ? `?${new URLSearchParams(momentToQueryParams(moment))}` : ''
   const first = rows[0]
   const last = rows.at(-1)
   return {
     ...pageHead(t('personnel.official.list.title')),
-    sentence: sentenceOf(read, t),
+    sentence: describeList(read, t),
     search,
     filters,
     chips: chips.map((chip) => (chip.label === anyStatus ? {...chip, label: t('roster.anyStatus')} : chip)),
-    clear: details.length > 0 ? withQuery(officialsPath, momentFields(moment)) : clear,
+    clear: details.length > 0 ? withQuery(officialsPath, momentToQueryParams(moment)) : clear,
     chooseColumns: can.count ? chooseColumns : null,
-    moment: momentPage(
+    moment: buildAsOfControls(
       params,
       {
         action: officialsPath,
-        back: withQuery(officialsPath, fieldsOf(filter)),
-        keep: [...fieldsOf(filter), ...details].map(([name, value]) => ({name, value})),
+        back: withQuery(officialsPath, officialFilterToParams(filter)),
+        keep: [...officialFilterToParams(filter), ...details].map(([name, value]) => ({name, value})),
       },
       t,
     ),
     items: rows.map((row) => itemOf(row, directory, then)),
-    previous: earlier && first ? placeOn(query, 'before', first) : null,
-    next: later && last ? placeOn(query, 'after', last) : null,
+    previous: earlier && first ? buildPageLink(query, 'before', first) : null,
+    next: later && last ? buildPageLink(query, 'after', last) : null,
     total: total ?? (earlier || later ? null : rows.length),
     pages: earlier || later,
     export: can.exported > 0 ? exportOf(query, filter.text === '' && moment === null ? can.exported : null, t) : null,
     can: {create: can.create, count: can.count},
-    empty: rows.length > 0 ? null : emptyOf(chosenFields(filter).length + details.length > 0, can, t),
+    empty: rows.length > 0 ? null : emptyOf(listActiveOfficialFilters(filter).length + details.length > 0, can, t),
   }
 }
 
-const placeOn = (query: string, direction: 'before' | 'after', row: Pick<OfficialListRow, 'sortKey' | 'id'>): string =>
-  `${officialsPath}?${query}${query === '' ? '' : '&'}${direction}=${cursorOf(row)}`
+const buildPageLink = (query: string, direction: 'before' | 'after', row: Pick<OfficialListRow, 'sortKey' | 'id'>): string =>
+  `${officialsPath}?${query}${query === '' ? '' : '&'}${direction}=${encodeOfficialListCursor(row)}`
 
 /** Builds the export links. `count` is null for a text search, whose total is known only after reading all rows. */
 const exportOf = (query: string, count: number | null, t: Translate) =>
@@ -158,8 +158,8 @@ const exportOf = (query: string, count: number | null, t: Translate) =>
   }))
 
 /** What the list shows, in one sentence: who, how many, where, and in which order. */
-function sentenceOf(
-  {rows, filter, directory, total, earlier, later, asked: params}: OfficialsRead & {asked: MomentParams},
+function describeList(
+  {rows, filter, directory, total, earlier, later, asked: params}: OfficialListResult & {asked: MomentParams},
   t: Translate,
 ) {
   const kind = filter.only.personnelType ?? t('personnel.official.list.everybody')
@@ -169,7 +169,7 @@ function sentenceOf(
   if (params.moment && count === null) return t('entry.moment.sentence', {who, where})
   if (filter.text !== '')
     return count === null
-      ? t('personnel.official.list.manyFound', {who, where, text: filter.text, count: pageSize})
+      ? t('personnel.official.list.manyFound', {who, where, text: filter.text, count: officialListPageSize})
       : t('personnel.official.list.found', {who, where, text: filter.text, count})
   return t('personnel.official.list.sentence', {who, where, count: count ?? 0})
 }

@@ -2,28 +2,28 @@ import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
-import {type Ctx, type Filtered, queryOf, type Routes, readerOf, translatorFor, wantsJson, withQuery} from '#web'
+import {type Ctx, type ListFilterField, parseQueryParams, type Routes, getPageReader, translatorFor, wantsJson, withQuery} from '#web'
 import {exportOfficialsJob} from '../../abilities.ts'
-import type {Moment} from '../../entry/entry.ts'
+import type {RegisterMoment} from '../../entry/entry.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
-import {isOffered} from '../../roster/columns.ts'
-import {reachesUnits} from '../../roster/roster.ts'
+import {canReadRosterColumn} from '../../roster/columns.ts'
+import {canListOfficials} from '../../roster/roster.ts'
 import {readSavedLists} from '../../roster/saved-lists.ts'
-import {readDetails} from '../../roster/staff-list.ts'
-import {type Directory, unitDirectory} from '../../unit/unit-directory.ts'
-import {momentFields, readMoment} from '../moment/moment.page.ts'
-import {officialPath, officialsPath, ownPath, personnelTypes} from '../official.ts'
+import {pickRosterParameters} from '../../roster/staff-list.ts'
+import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
+import {momentToQueryParams, parseMomentParams} from '../moment/moment.page.ts'
+import {officialPath, officialsPath, ownPersonnelFilePath, personnelTypes} from '../official.ts'
 import {anyStatus, inService, officialStatuses} from '../official-status.ts'
 import {readStudyingOfficials, withStudyLeave} from '../study-leave.store.ts'
 import {openStaffList} from './list.details.ts'
-import {exportForms, officialsSheet} from './list.export.ts'
-import {chosenFields, officialsPage} from './list.page.ts'
-import {countToExport, type OfficialsRead, readOfficials, readOfficialsOn} from './list.read.ts'
-import {type Filter, filterNames, type Query, readFilter, type Scope, scopeOf} from './list.ts'
+import {officialExportFormats, officialsSheet} from './list.export.ts'
+import {listActiveOfficialFilters, officialsPage} from './list.page.ts'
+import {countExportableOfficials, type OfficialListResult, loadOfficialListPage, loadPastOfficialListPage} from './list.read.ts'
+import {type OfficialListFilter, officialFilterParameters, type OfficialListParams, parseOfficialListFilter, type OfficialScope, resolveOfficialScope} from './list.ts'
 
-const chosen = (values: readonly string[]) => values.map((value) => ({value, label: value}))
+const toOptions = (values: readonly string[]) => values.map((value) => ({value, label: value}))
 
-const field = (name: string, label: string, options: Filtered['options']): Filtered => ({
+const field = (name: string, label: string, options: ListFilterField['options']): ListFilterField => ({
   name,
   label: `personnel.official.${label}`,
   options,
@@ -32,22 +32,22 @@ const field = (name: string, label: string, options: Filtered['options']): Filte
 function officialFilters(
   query: Record<string, string>,
   ability: Ability,
-  directory: Directory,
-  moment: Moment | null,
+  directory: UnitDirectory,
+  moment: RegisterMoment | null,
   t: Translate,
 ) {
-  const filter = readFilter(query)
-  const statuses = [...chosen(officialStatuses), {value: anyStatus, label: t('roster.anyStatus')}]
-  const degree: Filtered = {name: 'degree', label: 'roster.field.degree', kind: 'text', options: []}
+  const filter = parseOfficialListFilter(query)
+  const statuses = [...toOptions(officialStatuses), {value: anyStatus, label: t('roster.anyStatus')}]
+  const degree: ListFilterField = {name: 'degree', label: 'roster.field.degree', kind: 'text', options: []}
   const fields = [
-    field('unit', 'unit', unitOptions(filter, scopeOf(ability, 'read'), directory)),
-    field(filterNames.personnelType, 'personnelType', chosen(personnelTypes)),
-    field(filterNames.positionType, 'positionType', chosen(positionTypes)),
-    field(filterNames.positionLevel, 'positionLevel', chosen(positionLevels)),
-    {...field(filterNames.status, 'status', statuses), blank: 'roster.inService'},
-    ...(isOffered(ability, 'degrees') ? [degree] : []),
+    field('unit', 'unit', unitOptions(filter, resolveOfficialScope(ability, 'read'), directory)),
+    field(officialFilterParameters.personnelType, 'personnelType', toOptions(personnelTypes)),
+    field(officialFilterParameters.positionType, 'positionType', toOptions(positionTypes)),
+    field(officialFilterParameters.positionLevel, 'positionLevel', toOptions(positionLevels)),
+    {...field(officialFilterParameters.status, 'status', statuses), blank: 'roster.inService'},
+    ...(canReadRosterColumn(ability, 'degrees') ? [degree] : []),
   ]
-  const parameters = [...chosenFields(filter), ...momentFields(moment), ...readDetails(query)]
+  const parameters = [...listActiveOfficialFilters(filter), ...momentToQueryParams(moment), ...pickRosterParameters(query)]
   const isField = ([name]: [string, string]) => fields.some((each) => each.name === name)
   return {
     list: t('personnel.official.list.title'),
@@ -63,7 +63,7 @@ function officialFilters(
  * The units with people whom the reader may see, and the units above them. A closed unit is offered only if it is
  * chosen already.
  */
-function unitOptions(filter: Filter, {units}: Scope, directory: Directory) {
+function unitOptions(filter: OfficialListFilter, {units}: OfficialScope, directory: UnitDirectory) {
   const offered = new Set<string>()
   for (const id of units ?? directory.keys())
     for (let unit = directory.get(id); unit && !offered.has(unit.id); unit = directory.get(unit.parentId ?? ''))
@@ -80,7 +80,7 @@ export function officialRoutes(router: Routes, deps: Deps): void {
     page: (ctx) => pageOf(ctx, deps),
     filters: (ctx) => filtersOf(ctx, deps),
   })
-  router.get(ownPath, (ctx) => {
+  router.get(ownPersonnelFilePath, (ctx) => {
     const {officialId} = ctx.state.caller.actor
     if (officialId === null) throw notFound()
     ctx.status = 303
@@ -89,7 +89,7 @@ export function officialRoutes(router: Routes, deps: Deps): void {
   exportRoutes(router, deps, {
     list: officialsPath,
     title: 'personnel.official.list.title',
-    forms: exportForms,
+    forms: officialExportFormats,
     job: exportOfficialsJob,
     sheetOf: officialsSheet,
   })
@@ -102,11 +102,11 @@ export function officialRoutes(router: Routes, deps: Deps): void {
 async function readUsualPage(
   deps: Deps,
   ability: Ability,
-  query: Query,
-  moment: Moment | null,
+  query: OfficialListParams,
+  moment: RegisterMoment | null,
   isDefaultStatus: boolean,
-): Promise<OfficialsRead> {
-  const read = moment ? await readOfficialsOn(deps, ability, query, moment) : await readOfficials(deps, ability, query)
+): Promise<OfficialListResult> {
+  const read = moment ? await loadPastOfficialListPage(deps, ability, query, moment) : await loadOfficialListPage(deps, ability, query)
   if (read.rows.length === 0 && read.filter.text !== '' && isDefaultStatus)
     return readUsualPage(deps, ability, {...query, status: ''}, moment, false)
   const studying = await readStudyingOfficials(deps.db, moment?.asOf ?? deps.clock.today())
@@ -114,20 +114,20 @@ async function readUsualPage(
 }
 
 async function pageOf(ctx: Ctx, deps: Deps) {
-  const reader = readerOf(ctx, deps)
+  const reader = getPageReader(ctx, deps)
   const {ability, t} = reader
-  const sentQuery = queryOf(ctx)
+  const sentQuery = parseQueryParams(ctx)
   // The default filter 'in service' is not applied for API clients, which have always received everyone, or for users
   // who see only their own file.
-  const isDefaultStatus = !sentQuery.status && !wantsJson(ctx) && reachesUnits(ability)
+  const isDefaultStatus = !sentQuery.status && !wantsJson(ctx) && canListOfficials(ability)
   const query = isDefaultStatus ? {...sentQuery, status: inService} : sentQuery
-  const params = readMoment(query, reader.today)
+  const params = parseMomentParams(query, reader.today)
   const {moment} = params
   const {list, details, detailed, choiceLink, quickFilters} = await openStaffList(ctx, deps, query, moment)
   const read = list.rows
     ? {
         rows: list.rows,
-        filter: readFilter(query),
+        filter: parseOfficialListFilter(query),
         directory: await unitDirectory(deps.db),
         total: list.total,
         earlier: false,
@@ -137,8 +137,8 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const mayExport = !detailed && canSome(ability, 'export', 'Official')
   const can = {
     create: moment === null && canSome(ability, 'create', 'Official'),
-    count: reachesUnits(ability),
-    exported: mayExport ? await countToExport(deps.db, ability, read) : 0,
+    count: canListOfficials(ability),
+    exported: mayExport ? await countExportableOfficials(deps.db, ability, read) : 0,
   }
   const page = officialsPage({...read, asked: params}, can, t, details)
   return list.complete({
@@ -157,7 +157,7 @@ async function pageOf(ctx: Ctx, deps: Deps) {
 }
 
 async function filtersOf(ctx: Ctx, deps: Deps) {
-  const query = queryOf(ctx)
-  const {moment} = readMoment(query, deps.clock.today())
+  const query = parseQueryParams(ctx)
+  const {moment} = parseMomentParams(query, deps.clock.today())
   return officialFilters(query, ctx.state.caller.ability, await unitDirectory(deps.db), moment, translatorFor(ctx))
 }

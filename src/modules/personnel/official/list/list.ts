@@ -1,22 +1,22 @@
 // Decides which officials a list shows: those the reader may see, narrowed by the filter.
 
-import {type Ability, type Action, branches, branchesOf} from '#core'
-import {searchText, splitTitle, ungrouped} from '#thai'
-import {subtreeOf} from '../../unit/unit.ts'
-import type {Directory} from '../../unit/unit-directory.ts'
+import {type Ability, type Action, listPermissionBranches, splitRulesIntoBranches} from '#core'
+import {searchText, splitTitle, stripThousandsSeparators} from '#thai'
+import {collectUnitSubtree} from '../../unit/unit.ts'
+import type {UnitDirectory} from '../../unit/unit-directory.ts'
 import {anyStatus} from '../official-status.ts'
-import type {Kind, OfficialListQuestion, Place} from '../search/index.ts'
+import type {OfficialFilterColumn, OfficialListQuery, OfficialListCursor} from '../search/index.ts'
 
-export const pageSize = 50
+export const officialListPageSize = 50
 
 /**
  * The officials that a user may access: everyone in `units` (null means all units) and the user's `own` record.
  * `nowOnly` is true if the user may not see the former names of some of them. `key` is a cache key, unique within the
  * process.
  */
-export type Scope = {units: readonly string[] | null; own: string | null; nowOnly: boolean; key: number}
+export type OfficialScope = {units: readonly string[] | null; own: string | null; nowOnly: boolean; key: number}
 
-const scopes = new WeakMap<Ability, Map<string, Scope>>()
+const scopes = new WeakMap<Ability, Map<string, OfficialScope>>()
 let lastKey = 0
 
 /**
@@ -24,8 +24,8 @@ let lastKey = 0
  * have no other form.
  * @throws Error for any other rule, because a list could not apply it
  */
-export function scopeOf(ability: Ability, action: 'read' | 'export' | 'correct'): Scope {
-  const cached = scopes.get(ability) ?? new Map<string, Scope>()
+export function resolveOfficialScope(ability: Ability, action: 'read' | 'export' | 'correct'): OfficialScope {
+  const cached = scopes.get(ability) ?? new Map<string, OfficialScope>()
   const known = cached.get(action)
   if (known) return known
   lastKey += 1
@@ -35,18 +35,18 @@ export function scopeOf(ability: Ability, action: 'read' | 'export' | 'correct')
   return scope
 }
 
-function readScope(ability: Ability, action: Action<'Official'>): Omit<Scope, 'key'> {
+function readScope(ability: Ability, action: Action<'Official'>): Omit<OfficialScope, 'key'> {
   const all = ability.rulesFor(action, 'Official')
   // Ignore the rule that forbids correcting one's own file; callers that list officials to correct must exclude the
   // user themselves.
   const rules = action === 'correct' ? all.filter(({inverted}) => !inverted) : all
   if (rules.some((rule) => !rule.inverted && !rule.conditions)) return {units: null, own: null, nowOnly: false}
-  const found = branchesOf(rules) ?? [{field: 'a rule of another form', values: []}]
+  const found = splitRulesIntoBranches(rules) ?? [{field: 'a rule of another form', values: []}]
   const values = (field: string) => found.find((branch) => branch.field === field)?.values ?? []
   const other = found.find(({field}) => field !== 'unitId' && field !== 'id')
   if (other) throw new Error(`officials cannot be listed by ${other.field}`)
   const units = values('unitId')
-  const open = branches(ability, 'read', 'Official', 'formerNames')?.find(({field}) => field === 'unitId')
+  const open = listPermissionBranches(ability, 'read', 'Official', 'formerNames')?.find(({field}) => field === 'unitId')
   const known = new Set(open?.values)
   return {units, own: values('id')[0] ?? null, nowOnly: units.some((id) => !known.has(id))}
 }
@@ -55,79 +55,79 @@ function readScope(ability: Ability, action: Action<'Official'>): Omit<Scope, 'k
  * The staff list's filter, parsed from the URL. Empty values match everything. `key` is a cache key made from `unit`
  * and `only`.
  */
-export type Filter = {
+export type OfficialListFilter = {
   text: string
   unit: string
-  only: Partial<Record<Kind, string>>
+  only: Partial<Record<OfficialFilterColumn, string>>
   key: string
   /** Whether the URL explicitly includes former staff, whom the page hides by default. */
   isAnyStatus?: boolean
 }
 
 /** The query parameter name of each staff list filter. */
-export const filterNames: Record<Kind, string> = {
+export const officialFilterParameters: Record<OfficialFilterColumn, string> = {
   personnelType: 'kind',
   positionType: 'type',
   positionLevel: 'level',
   status: 'status',
 }
 
-const longestFilter = 255
-const longestCursor = 512
+const maxFilterLength = 255
+const maxCursorLength = 512
 
-const single = (value: string | undefined, longest = longestFilter): string => (value ?? '').slice(0, longest)
+const truncate = (value: string | undefined, longest = maxFilterLength): string => (value ?? '').slice(0, longest)
 
-export type Query = Record<string, string | undefined>
+export type OfficialListParams = Record<string, string | undefined>
 
-export function readFilter(query: Query): Filter {
-  const only: Filter['only'] = {}
-  const unit = single(query.unit)
+export function parseOfficialListFilter(query: OfficialListParams): OfficialListFilter {
+  const only: OfficialListFilter['only'] = {}
+  const unit = truncate(query.unit)
   let key = unit
-  for (const kind in filterNames) {
-    const value = single(query[filterNames[kind as Kind]])
+  for (const kind in officialFilterParameters) {
+    const value = truncate(query[officialFilterParameters[kind as OfficialFilterColumn]])
     key += `\n${value}`
-    if (value !== '' && !(kind === 'status' && value === anyStatus)) only[kind as Kind] = value
+    if (value !== '' && !(kind === 'status' && value === anyStatus)) only[kind as OfficialFilterColumn] = value
   }
-  return {text: single(query.q).trim(), unit, only, key, ...(query.status === anyStatus && {isAnyStatus: true})}
+  return {text: truncate(query.q).trim(), unit, only, key, ...(query.status === anyStatus && {isAnyStatus: true})}
 }
 
 /** Converts a filter to query parameters, omitting the names in `without`. */
-export function fieldsOf({text, unit, only, isAnyStatus}: Filter, without: string[] = []): [string, string][] {
+export function officialFilterToParams({text, unit, only, isAnyStatus}: OfficialListFilter, without: string[] = []): [string, string][] {
   const values = isAnyStatus ? {...only, status: anyStatus} : only
   const all: [string, string][] = [
     ['q', text],
     ['unit', unit],
-    ...Object.entries(filterNames).map(([kind, name]): [string, string] => [name, values[kind as Kind] ?? '']),
+    ...Object.entries(officialFilterParameters).map(([kind, name]): [string, string] => [name, values[kind as OfficialFilterColumn] ?? '']),
   ]
   return all.filter(([name, value]) => value !== '' && !without.includes(name))
 }
 
 /** Parses the pagination cursor: the page runs forwards from `after`, or backwards from `before`. */
-export function readPlace(query: Query): {from: Place | null; back: boolean} {
-  const before = single(query.before, longestCursor)
-  const from = placeOf(before || single(query.after, longestCursor))
+export function parseOfficialListCursor(query: OfficialListParams): {from: OfficialListCursor | null; back: boolean} {
+  const before = truncate(query.before, maxCursorLength)
+  const from = decodeCursor(before || truncate(query.after, maxCursorLength))
   return {from, back: from !== null && before !== ''}
 }
 
 /** Encodes a position in the list as a pagination cursor for the URL. */
-export const cursorOf = ({sortKey, id}: Place): string => Buffer.from(`${id}${sortKey}`).toString('base64url')
+export const encodeOfficialListCursor = ({sortKey, id}: OfficialListCursor): string => Buffer.from(`${id}${sortKey}`).toString('base64url')
 
-function placeOf(cursor: string): Place | null {
+function decodeCursor(cursor: string): OfficialListCursor | null {
   const text = Buffer.from(cursor, 'base64url').toString('latin1')
   return text.length < 26 ? null : {id: text.slice(0, 26), sortKey: text.slice(26)}
 }
 
-export type Narrowed = Pick<OfficialListQuestion, 'units' | 'own' | 'only' | 'text' | 'nowOnly'>
+export type FilteredOfficialScope = Pick<OfficialListQuery, 'units' | 'own' | 'only' | 'text' | 'nowOnly'>
 
 /** The text to look for, without the title before a name, because titles are stored separately. */
-const soughtIn = (text: string): string => (text === '' ? '' : searchText(splitTitle(text)?.rest ?? ungrouped(text)))
+const normaliseSearchText = (text: string): string => (text === '' ? '' : searchText(splitTitle(text)?.rest ?? stripThousandsSeparators(text)))
 
 /**
  * Restricts the user's scope by the filter: to a unit with its subunits, to the chosen field values, and to the search
  * text.
  */
-export function narrow(scope: Scope, {text, unit, only}: Filter, directory: Directory): Narrowed {
-  const shared = {only, text: soughtIn(text), nowOnly: scope.nowOnly}
+export function applyFilterToOfficialScope(scope: OfficialScope, {text, unit, only}: OfficialListFilter, directory: UnitDirectory): FilteredOfficialScope {
+  const shared = {only, text: normaliseSearchText(text), nowOnly: scope.nowOnly}
   if (unit === '') return {...shared, units: scope.units, own: scope.own ? {id: scope.own, within: null} : null}
   const within = unitsWithin(directory, unit)
   const reached = scope.units === null ? null : new Set(scope.units)
@@ -139,31 +139,31 @@ export function narrow(scope: Scope, {text, unit, only}: Filter, directory: Dire
   }
 }
 
-const cache = new WeakMap<Directory, Map<string, string[]>>()
+const cache = new WeakMap<UnitDirectory, Map<string, string[]>>()
 
 /** A unit and everything that belongs to it; empty if there is no such unit. */
-export function unitsWithin(directory: Directory, unit: string): string[] {
+export function unitsWithin(directory: UnitDirectory, unit: string): string[] {
   if (!directory.has(unit)) return []
   const known = cache.get(directory) ?? new Map<string, string[]>()
   cache.set(directory, known)
-  const found = known.get(unit) ?? [...subtreeOf([...directory.values()], unit, 'belongs-to')]
+  const found = known.get(unit) ?? [...collectUnitSubtree([...directory.values()], unit, 'belongs-to')]
   known.set(unit, found)
   return found
 }
 
 /** The cost of one index seek to a unit, expressed as a number of index entries scanned. */
-const seek = 16
+const seekCost = 16
 
-export type Reach = {units: readonly string[] | null; isSearched: boolean}
+export type OfficialQueryExtent = {units: readonly string[] | null; isSearched: boolean}
 
 /**
  * Whether to scan the index of all names, which passes over other units' staff, instead of seeking each unit
  * separately. Of `all` officials, `reached` are in the queried units and `shown` match the filter. A text search uses
  * the search buckets, unless the units have fewer people than one page would read from the buckets of a common term.
  */
-export function isWide({units, isSearched}: Reach, shown: number, reached: number, all: number): boolean {
+export function shouldScanAllOfficials({units, isSearched}: OfficialQueryExtent, shown: number, reached: number, all: number): boolean {
   if (units === null) return true
-  if (isSearched) return reached * reached > pageSize * all
-  const passed = ((all - reached) * pageSize) / Math.max(shown, 1)
-  return passed < units.length * seek
+  if (isSearched) return reached * reached > officialListPageSize * all
+  const passed = ((all - reached) * officialListPageSize) / Math.max(shown, 1)
+  return passed < units.length * seekCost
 }

@@ -3,16 +3,16 @@
 
 import {adoptKeys, type Caller, canSome, type Deps, transact} from '#core'
 import {forbidden} from '#lib'
-import {answersOf} from '#services/imports'
+import {loadSavedImportAnswers} from '#services/imports'
 import {retireSigningKeys} from '#services/seals'
-import {importDirectory} from '../../import/import-directory.ts'
-import {officeOfSender} from '../../workbook/office.ts'
+import {loadImportDirectory} from '../../import/import-directory.ts'
+import {findUploaderOffice} from '../../workbook/office.ts'
 import {readOfficialsFile} from '../../workbook/read-officials-file.ts'
-import {nationalIdIndex, readableNationalId, sealNationalId} from '../official-row.ts'
-import {expireImports, identities, storeNationalId} from './lost-keys.store.ts'
+import {nationalIdIndex, readableNationalId, encryptNationalId} from '../official-row.ts'
+import {expireImports, selectOfficialIdentities, storeNationalId} from './lost-keys.store.ts'
 
 type Person = {firstName: string; surname: string; birthDate: string | null}
-const whoIs = ({firstName, surname, birthDate}: Person) => `${firstName} ${surname} ${birthDate}`
+const identityKey = ({firstName, surname, birthDate}: Person) => `${firstName} ${surname} ${birthDate}`
 
 /**
  * Switches the installation to its current encryption keys. A national ID that can no longer be decrypted is restored
@@ -26,25 +26,25 @@ export async function adoptNewKeys(
 ): Promise<{given: number; missing: number}> {
   const {db, keys, clock} = deps
   if (!canSome(caller.ability, 'create', 'Official')) throw forbidden()
-  const {units} = await importDirectory(db, caller.ability)
-  const answers = await answersOf(db, await officeOfSender(db, caller.actor))
+  const {units} = await loadImportDirectory(db, caller.ability)
+  const answers = await loadSavedImportAnswers(db, await findUploaderOffice(db, caller.actor))
   const {rows} = workbook ? await readOfficialsFile(workbook, {units, answers, today: clock.today()}) : {rows: []}
-  const known = Map.groupBy(rows, ({official}) => whoIs(official))
+  const known = Map.groupBy(rows, ({official}) => identityKey(official))
   return transact(deps, caller, async (tx) => {
     await adoptKeys(tx.db, keys)
     await retireSigningKeys(tx, deps)
     await expireImports(tx.db, tx.now)
     const counts = {given: 0, missing: 0}
-    for (const row of await identities(tx.db)) {
+    for (const row of await selectOfficialIdentities(tx.db)) {
       if (readableNationalId(keys, row) !== null) continue
-      const [found, ...others] = known.get(whoIs(row)) ?? []
+      const [found, ...others] = known.get(identityKey(row)) ?? []
       if (!found || others.length > 0) {
         counts.missing++
         continue
       }
       const {nationalId} = found.official
       const sealed = {
-        nationalIdSealed: sealNationalId(keys, nationalId),
+        nationalIdSealed: encryptNationalId(keys, nationalId),
         nationalIdIndex: nationalIdIndex(keys, nationalId),
       }
       await storeNationalId(tx.db, row.id, sealed)

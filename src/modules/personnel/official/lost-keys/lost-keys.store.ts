@@ -1,7 +1,7 @@
 import type {Reader, Writer} from '#core'
 import type {OfficialTable} from '../../tables.ts'
 
-export const identities = (db: Reader) =>
+export const selectOfficialIdentities = (db: Reader) =>
   db.selectFrom('official').select(['id', 'unitId', 'firstName', 'surname', 'birthDate', 'nationalIdSealed']).execute()
 
 export const storeNationalId = (

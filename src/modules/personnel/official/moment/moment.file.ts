@@ -1,14 +1,14 @@
 // A file as of a past moment. It shows only dated values and those that never change, because the others are known
 // only for today.
 import type {Day} from '#thai'
-import {type Entry, endOfDay, type Moment, isKnown as wasKnown} from '../../entry/entry.ts'
-import {nameShown} from '../../entry/name-borne.ts'
-import type {Dated, PostingColumns} from '../../tables.ts'
+import {type PersonnelEntry, endOfDay, type RegisterMoment, isRowValidAsKnownOn} from '../../entry/entry.ts'
+import {getDisplayNameAsOf} from '../../entry/name-borne.ts'
+import type {OfficialDatedRow, PostingColumns} from '../../tables.ts'
 import type {DatedRows} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 
 /** An official's values as of a past date. An empty unit or status means unknown. */
-export type OfficialThen = OfficialRow & {known: 'yes' | 'not-entered' | 'not-recorded'; asOf: Day}
+export type PastOfficial = OfficialRow & {known: 'yes' | 'not-entered' | 'not-recorded'; asOf: Day}
 
 const noPost: PostingColumns = {
   positionId: null,
@@ -21,7 +21,7 @@ const noPost: PostingColumns = {
 }
 
 /** The fields that are known for a past moment: those in dated rows, and those that never change. */
-export const fieldsThen = new Set<string>([
+export const pastOfficialFields = new Set<string>([
   'title',
   'firstName',
   'surname',
@@ -34,30 +34,30 @@ export const fieldsThen = new Set<string>([
 ])
 
 /** The rows that were known at a moment and had begun by then. */
-const rowsThen = <Row extends Dated>(rows: readonly Row[], {asOf, knownOn}: Moment): Row[] =>
+const rowsAsOf = <Row extends OfficialDatedRow>(rows: readonly Row[], {asOf, knownOn}: RegisterMoment): Row[] =>
   rows
-    .filter((row) => wasKnown(row, knownOn) && (row.validFrom === null || row.validFrom <= asOf))
+    .filter((row) => isRowValidAsKnownOn(row, knownOn) && (row.validFrom === null || row.validFrom <= asOf))
     .map((row) => (row.supersededAt === null && row.pending === 0 ? row : {...row, supersededAt: null, pending: 0}))
 
-export function datedThen(rows: DatedRows, moment: Moment): DatedRows {
+export function filterDatedRowsAsOf(rows: DatedRows, moment: RegisterMoment): DatedRows {
   return {
-    posting: rowsThen(rows.posting, moment),
-    salary: rowsThen(rows.salary, moment),
-    status: rowsThen(rows.status, moment),
+    posting: rowsAsOf(rows.posting, moment),
+    salary: rowsAsOf(rows.salary, moment),
+    status: rowsAsOf(rows.status, moment),
   }
 }
 
-export function officialThen(
-  {row, rows, entries}: {row: OfficialRow; rows: DatedRows; entries: readonly Entry[]},
-  moment: Moment,
+export function buildPastOfficial(
+  {row, rows, entries}: {row: OfficialRow; rows: DatedRows; entries: readonly PersonnelEntry[]},
+  moment: RegisterMoment,
   today: Day,
-): OfficialThen {
-  const then = datedThen(rows, moment)
+): PastOfficial {
+  const then = filterDatedRowsAsOf(rows, moment)
   const known = knownAt(row, moment)
   const isKnown = known === 'yes'
   const {positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId} =
     (isKnown && then.posting[0]) || noPost
-  const {title, firstName, surname} = nameShown(
+  const {title, firstName, surname} = getDisplayNameAsOf(
     entries.filter(({kind}) => kind === 'name'),
     moment,
     today,
@@ -78,7 +78,7 @@ export function officialThen(
   }
 }
 
-function knownAt({createdAt, enteredOn}: OfficialRow, {asOf, knownOn}: Moment): OfficialThen['known'] {
+function knownAt({createdAt, enteredOn}: OfficialRow, {asOf, knownOn}: RegisterMoment): PastOfficial['known'] {
   if (knownOn !== null && createdAt >= endOfDay(knownOn)) return 'not-recorded'
   return enteredOn > asOf ? 'not-entered' : 'yes'
 }

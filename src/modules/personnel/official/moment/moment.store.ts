@@ -1,18 +1,18 @@
 // Reads what was true of officials and their posts on a day from their dated rows.
 
 import {inBatches, type Reader, readInBatches, yieldToEventLoop} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {type Day, fullName} from '#thai'
 import {endOfDay} from '../../entry/entry.ts'
 import type {PostingColumns} from '../../tables.ts'
-import {directoryOn} from '../../unit/unit-directory.ts'
-import {postName} from '../official.ts'
+import {loadUnitDirectoryOnDate} from '../../unit/unit-directory.ts'
+import {formatPositionName} from '../official.ts'
 import type {OfficialValues} from '../official-row.ts'
-import {leftService, statusOf} from '../official-status.ts'
+import {leftService, resolveOfficialStatus} from '../official-status.ts'
 
 type DatedTable = 'officialPosting' | 'officialSalary' | 'officialStatus'
 
-type Standing = {id: string; enteredOn: Day; status: string; isElsewhere?: unknown} & Partial<PostingColumns>
+type OfficialWithPosting = {id: string; enteredOn: Day; status: string; isElsewhere?: unknown} & Partial<PostingColumns>
 
 const postingColumns = [
   'positionId',
@@ -27,12 +27,12 @@ const postingColumns = [
 /**
  * Filters officials to those who had entered service by a date, and applies their posting and status as of that date.
  */
-export async function standingOn<Row extends Standing>(db: Reader, rows: readonly Row[], day: Day): Promise<Row[]> {
+export async function applyPostingsOnDate<Row extends OfficialWithPosting>(db: Reader, rows: readonly Row[], day: Day): Promise<Row[]> {
   const entered = rows.filter(({enteredOn}) => enteredOn <= day)
-  const ids = idsOf(entered)
+  const ids = pluckIds(entered)
   const [postings, statuses] = await Promise.all([
-    holdingOn(db, 'officialPosting', ids, day),
-    holdingOn(db, 'officialStatus', ids, day),
+    loadDatedRowsInForce(db, 'officialPosting', ids, day),
+    loadDatedRowsInForce(db, 'officialStatus', ids, day),
   ])
   return entered.map((row) => {
     const posting = postings.get(row.id) ?? {}
@@ -45,7 +45,7 @@ export async function standingOn<Row extends Standing>(db: Reader, rows: readonl
 }
 
 /** The officials in service who belonged to one of these units on a day, in order of id. */
-export async function postedOn(db: Reader, unitIds: readonly string[], day: Day) {
+export async function listUnitStaffOnDate(db: Reader, unitIds: readonly string[], day: Day) {
   if (unitIds.length === 0) return []
   const everPosted = db
     .selectFrom('officialPosting')
@@ -60,19 +60,19 @@ export async function postedOn(db: Reader, unitIds: readonly string[], day: Day)
     .select(['id', 'title', 'firstName', 'surname', 'enteredOn', 'unitId', 'status'])
     .orderBy('id')
     .execute()
-  const standing: typeof rows = []
+  const officialsOnDate: typeof rows = []
   await inBatches(rows, async (batch) => {
     if (batch.length < rows.length) await yieldToEventLoop()
-    standing.push(...(await standingOn(db, batch, day)))
+    officialsOnDate.push(...(await applyPostingsOnDate(db, batch, day)))
   })
-  return standing.filter(({unitId, status}) => unitIds.includes(unitId) && status !== leftService)
+  return officialsOnDate.filter(({unitId, status}) => unitIds.includes(unitId) && status !== leftService)
 }
 
 /**
  * Loads each official's posting, salary or status row in force on a date, according to the register today or on
  * `knownOn`.
  */
-export async function holdingOn(db: Reader, table: DatedTable, ids: string[], day: Day, knownOn: Day | null = null) {
+export async function loadDatedRowsInForce(db: Reader, table: DatedTable, ids: string[], day: Day, knownOn: Day | null = null) {
   const end = knownOn === null ? null : endOfDay(knownOn)
   const rows = await readInBatches(ids, (batch) =>
     db
@@ -92,7 +92,7 @@ export async function holdingOn(db: Reader, table: DatedTable, ids: string[], da
   return new Map<string, Record<string, string | number | null>>(rows.map((row) => [row.officialId, row as never]))
 }
 
-export type PostHeld = {
+export type OfficialPositionSummary = {
   officialId: string
   name: string
   post: string | null
@@ -115,30 +115,30 @@ export type PostHeld = {
  * Loads each official's position and agency on a date, using current values for anyone who had not yet entered service.
  * `pending` holds the changes of orders not yet applied, by official id.
  */
-export async function postsHeldOn(
+export async function loadOfficialPositionsOnDate(
   db: Reader,
   ids: readonly string[],
   day: Day,
   pending?: ReadonlyMap<string, Partial<OfficialValues>>,
-): Promise<PostHeld[]> {
+): Promise<OfficialPositionSummary[]> {
   if (ids.length === 0) return []
   const now = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
-  const then = await standingOn(db, now, day)
+  const then = await applyPostingsOnDate(db, now, day)
   const rows = now.map((row) => ({...(then.find(({id}) => id === row.id) ?? row), ...pending?.get(row.id)}))
   const postIds = rows.map(({positionId}) => positionId ?? '')
   const posts = await db.selectFrom('position').selectAll().where('id', 'in', postIds).execute()
-  const units = await directoryOn(db)
+  const units = await loadUnitDirectoryOnDate(db)
   return rows.map((row) => {
     const post = posts.find(({id}) => id === row.positionId)
     const unit = units.get(row.unitId)
     return {
       officialId: row.id,
       name: fullName(row),
-      post: postName(row) || null,
+      post: formatPositionName(row) || null,
       personnelType: row.personnelType,
       positionType: row.positionType,
       positionLevel: row.positionLevel,
-      status: statusOf(row),
+      status: resolveOfficialStatus(row),
       agencyId: row.unitId,
       agency: unit?.label.slice(0, 255).trim() ?? null,
       ministry: post?.ministry || unit?.ministry || units.get(unit?.officeId ?? '')?.ministry || null,

@@ -1,4 +1,4 @@
-import type {Fact, Subject, Term} from '#core/rules'
+import type {Fact, Subject, RuleTerm} from '#core/rules'
 import {addMonths, type Day} from '#thai'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {retirementDay} from '../../retirement/retirement.ts'
@@ -27,7 +27,7 @@ export const positionLevelFact: Fact = {
   label: {th: 'ระดับตำแหน่ง', en: 'position level'},
 }
 
-const retirementDayTerm: Term = {
+const retirementDayTerm: RuleTerm = {
   gives: 'date',
   params: {birthDate: {from: 'fact', type: 'date'}, age: {from: 'parameter', type: 'int'}},
   compute: ({birthDate, age}) => retirementDay(birthDate as Day, age as number),
@@ -36,7 +36,7 @@ const retirementDayTerm: Term = {
 /**
  * A rule term that adds one to a parameter, giving the number of evaluations required after one extension of probation.
  */
-const oneMore: Term = {
+const oneMore: RuleTerm = {
   gives: 'int',
   params: {than: {from: 'parameter', type: 'int'}},
   words: {th: '{{than}} บวกอีกหนึ่งครั้ง', en: 'one more than {{than}}'},
@@ -46,7 +46,7 @@ const oneMore: Term = {
 const monthsParameter = {from: 'parameter', type: 'int'} as const
 
 /** The last day of a stage of probation. */
-const probationStageEnd: Term = {
+const probationStageEnd: RuleTerm = {
   gives: 'date',
   params: {
     since: {from: 'fact', type: 'date'},
@@ -70,7 +70,7 @@ const stageKeys = {
   result: 'probationEvaluation.stage.result',
 }
 
-export const official: Subject = {
+export const officialSubjectDefinition: Subject = {
   name: 'official',
   label: {th: 'บุคลากร', en: 'official'},
   facts: {
@@ -148,7 +148,7 @@ export type PastCircumstances = Circumstances & Pick<CircumstancePastTable, 'unt
  * An official's probation and absence values on a past date. The evaluation count and the extension flag are null if
  * unknown for that date.
  */
-export type CircumstancesThen = Omit<Circumstances, 'probationEvaluations' | 'probationExtended'> & {
+export type CircumstancesOnDate = Omit<Circumstances, 'probationEvaluations' | 'probationExtended'> & {
   probationEvaluations: number | null
   probationExtended: number | null
 }
@@ -167,10 +167,10 @@ export const pickCircumstances = (row: Circumstances): Circumstances => ({
  * Reconstructs the probation and absence values on a date from the archive `past`, which must be in date order. A
  * period recorded late counts from its actual start date, with any details added since.
  */
-export function circumstancesOn(past: readonly PastCircumstances[], today: Circumstances, day: Day): CircumstancesThen {
+export function reconstructCircumstances(past: readonly PastCircumstances[], today: Circumstances, day: Day): CircumstancesOnDate {
   const states: Circumstances[] = [...past.filter(({untilDay}) => untilDay > day), today]
-  const absence = spellOn(states, 'absentSince', day)
-  const probation = spellOn(states, 'onProbationSince', day)
+  const absence = findRunningPeriod(states, 'absentSince', day)
+  const probation = findRunningPeriod(states, 'onProbationSince', day)
   const asRecorded = probation?.first === states[0]
   const counted = asRecorded ? states[0] : probation?.last
   return {
@@ -178,8 +178,8 @@ export function circumstancesOn(past: readonly PastCircumstances[], today: Circu
     absenceExcused: absence?.last.absenceExcused ?? null,
     disciplinaryCaseOpenedOn: absence?.last.disciplinaryCaseOpenedOn ?? null,
     onProbationSince: probation?.last.onProbationSince ?? null,
-    probationEvaluations: knownThen(counted?.probationEvaluations ?? 0, asRecorded),
-    probationExtended: knownThen(counted?.probationExtended ?? 0, asRecorded),
+    probationEvaluations: inferPastCount(counted?.probationEvaluations ?? 0, asRecorded),
+    probationExtended: inferPastCount(counted?.probationExtended ?? 0, asRecorded),
     probationExtendedAgain: asRecorded ? (counted?.probationExtendedAgain ?? 0) : 0,
   }
 }
@@ -188,13 +188,13 @@ export function circumstancesOn(past: readonly PastCircumstances[], today: Circu
  * Infers a past count from a later value. A later zero implies zero; any other value is unknown (null) unless it was
  * already recorded on that date.
  */
-const knownThen = (later: number, asRecorded: boolean): number | null => (asRecorded || later === 0 ? later : null)
+const inferPastCount = (later: number, asRecorded: boolean): number | null => (asRecorded || later === 0 ? later : null)
 
 /**
  * Finds the first and last recorded states of the absence or probation that was running on a date. The last state is
  * the most accurate.
  */
-function spellOn(states: readonly Circumstances[], since: 'absentSince' | 'onProbationSince', day: Day) {
+function findRunningPeriod(states: readonly Circumstances[], since: 'absentSince' | 'onProbationSince', day: Day) {
   const begun = states.findIndex((state) => state[since] !== null && state[since] <= day)
   if (begun < 0) return null
   const end = states.findIndex((state, at) => at > begun && state[since] === null)

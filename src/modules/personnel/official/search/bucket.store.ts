@@ -2,7 +2,7 @@ import type {Writer} from '#core'
 import {officialIndex} from '#services/accounts'
 import type {OfficialTable} from '../../tables.ts'
 
-type Bucketed = Pick<OfficialTable, 'shelf' | 'searchText'>
+type IndexedColumns = Pick<OfficialTable, 'shelf' | 'searchText'>
 
 /**
  * The search index of officials. `bucketsFor` finds the buckets that may contain a match for a search term, and
@@ -16,10 +16,10 @@ export {bucketsFor, bucketsForAll, writeBuckets}
  * Queues search index updates for the officials that a transaction writes; `writeBuckets` must run afterwards. `before`
  * holds their old rows.
  */
-export async function noteBucketed(
+export async function queueOfficialIndexUpdates(
   db: Writer,
-  rows: readonly Bucketed[],
-  before: readonly Bucketed[] = [],
+  rows: readonly IndexedColumns[],
+  before: readonly IndexedColumns[] = [],
 ): Promise<void> {
   for (const [at, {shelf: bucket, searchText}] of rows.entries()) {
     const was = before[at]

@@ -10,9 +10,9 @@ const letterBits = 7
 const spreadBits = 8
 
 /** Returns the name prefix part of a bucket number. All names with a lower prefix sort earlier. */
-export const rangeOf = (bucket: number): number => bucket >> spreadBits
+export const bucketNamePrefix = (bucket: number): number => bucket >> spreadBits
 
-export function bucketOf(sortKey: string): number {
+export function calculateOfficialBucket(sortKey: string): number {
   let range = 0
   for (let at = 0; at < 3; at++)
     range = (range << letterBits) | (at < sortKey.length ? sortKey.charCodeAt(at) - 0x20 : 0)
@@ -22,30 +22,30 @@ export function bucketOf(sortKey: string): number {
 }
 
 /** The allowed batch sizes. Having few sizes keeps the number of distinct SQL statements small. */
-const lots = [64, 128, 256, 512, 1024]
+const batchSizes = [64, 128, 256, 512, 1024]
 
 /**
  * Splits search buckets into batches in name order, keeping buckets with the same name prefix together. Batches start
  * small and grow, and each is padded to an allowed size by repeating its last bucket.
  */
-export function* lotsOf(
+export function* batchSearchBuckets(
   buckets: Buckets,
   {from, back}: {from: {sortKey: string} | null; back: boolean},
 ): Generator<Buckets> {
-  const begin = from ? rangeOf(bucketOf(from.sortKey)) : null
-  const isAhead = (bucket: number) => begin === null || (back ? rangeOf(bucket) <= begin : rangeOf(bucket) >= begin)
+  const begin = from ? bucketNamePrefix(calculateOfficialBucket(from.sortKey)) : null
+  const isAhead = (bucket: number) => begin === null || (back ? bucketNamePrefix(bucket) <= begin : bucketNamePrefix(bucket) >= begin)
   const ahead = buckets.filter(isAhead)
   if (back) ahead.reverse()
   for (let at = 0, size = 64; at < ahead.length; size *= 4) {
     let end = Math.min(at + size, ahead.length)
-    while (end < ahead.length && rangeOf(ahead[end] ?? 0) === rangeOf(ahead[end - 1] ?? 0)) end++
-    yield filledUp(ahead.slice(at, end))
+    while (end < ahead.length && bucketNamePrefix(ahead[end] ?? 0) === bucketNamePrefix(ahead[end - 1] ?? 0)) end++
+    yield padBatch(ahead.slice(at, end))
     at = end
   }
 }
 
-function filledUp(buckets: Buckets): Buckets {
-  const size = lots.find((each) => each >= buckets.length) ?? Math.ceil(buckets.length / 1024) * 1024
+function padBatch(buckets: Buckets): Buckets {
+  const size = batchSizes.find((each) => each >= buckets.length) ?? Math.ceil(buckets.length / 1024) * 1024
   const lot = new Uint32Array(size).fill(buckets.at(-1) ?? 0)
   lot.set(buckets)
   return lot

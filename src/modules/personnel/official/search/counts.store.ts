@@ -2,17 +2,17 @@
 // memory.
 
 import {cached, type Reader} from '#core'
-import {cacheFor} from '#lib'
-import {inService, isGone, servesElsewhere, statusOf} from '../official-status.ts'
-import type {Kind} from './list.store.ts'
+import {createObjectCache} from '#lib'
+import {inService, isDepartedStatus, servesElsewhere, resolveOfficialStatus} from '../official-status.ts'
+import type {OfficialFilterColumn} from './list.store.ts'
 
-export type Cell = {[kind in Kind]: string | null} & {unitId: string; officials: number}
+export type OfficialCountCell = {[kind in OfficialFilterColumn]: string | null} & {unitId: string; officials: number}
 
-export type Counts = {byUnit: ReadonlyMap<string, Cell[]>; total: number}
+export type OfficialCounts = {byUnit: ReadonlyMap<string, OfficialCountCell[]>; total: number}
 
 const columns = ['unitId', 'personnelType', 'positionType', 'positionLevel', 'status'] as const
 
-export const countsOf = cached(async (db: Reader): Promise<Counts> => {
+export const loadOfficialCounts = cached(async (db: Reader): Promise<OfficialCounts> => {
   const grouped = db
     .selectFrom('official')
     .select(columns)
@@ -23,7 +23,7 @@ export const countsOf = cached(async (db: Reader): Promise<Counts> => {
     .unionAll(part(1).where('isElsewhere', '=', 1))
     .execute()
   // The index counts officials serving elsewhere as having left, so subtract them from that count.
-  const cells = rows.flatMap(({movers, ...cell}): Cell[] =>
+  const cells = rows.flatMap(({movers, ...cell}): OfficialCountCell[] =>
     Number(movers) === 1
       ? [
           {...cell, officials: -cell.officials},
@@ -31,7 +31,7 @@ export const countsOf = cached(async (db: Reader): Promise<Counts> => {
         ]
       : [cell],
   )
-  const byUnit = new Map<string, Cell[]>()
+  const byUnit = new Map<string, OfficialCountCell[]>()
   let total = 0
   for (const cell of cells) {
     total += cell.officials
@@ -45,35 +45,35 @@ export const countsOf = cached(async (db: Reader): Promise<Counts> => {
 /**
  * Finds the combination of unit, staff category, position type, level and status under which an official is counted.
  */
-export const cellOf = cached(async (db, id: string): Promise<Cell | null> => {
+export const findOfficialCountCell = cached(async (db, id: string): Promise<OfficialCountCell | null> => {
   const row = await db
     .selectFrom('official')
     .select([...columns, 'isElsewhere'])
     .where('id', '=', id)
     .executeTakeFirst()
-  return row ? {...row, status: statusOf(row), officials: 1} : null
+  return row ? {...row, status: resolveOfficialStatus(row), officials: 1} : null
 })
 
-const cachedSum = cacheFor<Counts, number>(10_000)
+const cachedSum = createObjectCache<OfficialCounts, number>(10_000)
 
 /**
  * Sums the officials who match `only` in these units (null means all units). `key` is the cache key for these
  * arguments.
  */
-export const sumOf = (
-  counts: Counts,
+export const sumOfficialCounts = (
+  counts: OfficialCounts,
   key: string,
   units: Iterable<string> | null,
-  only: Partial<Record<Kind, string>>,
+  only: Partial<Record<OfficialFilterColumn, string>>,
 ) =>
   cachedSum(counts, key, () => {
     let sum = 0
     for (const unit of units ?? counts.byUnit.keys())
-      for (const cell of counts.byUnit.get(unit) ?? []) if (isOf(cell, only)) sum += cell.officials
+      for (const cell of counts.byUnit.get(unit) ?? []) if (countCellMatches(cell, only)) sum += cell.officials
     return sum
   })
 
-export const isOf = (cell: Cell, only: Partial<Record<Kind, string>>): boolean =>
-  (Object.keys(only) as Kind[]).every((kind) =>
-    kind === 'status' && only.status === inService ? !isGone(cell.status) : cell[kind] === only[kind],
+export const countCellMatches = (cell: OfficialCountCell, only: Partial<Record<OfficialFilterColumn, string>>): boolean =>
+  (Object.keys(only) as OfficialFilterColumn[]).every((kind) =>
+    kind === 'status' && only.status === inService ? !isDepartedStatus(cell.status) : cell[kind] === only[kind],
   )

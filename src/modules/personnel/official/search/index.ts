@@ -1,21 +1,21 @@
 // The queries behind the list of officials: search, counts, and the list as of a past moment.
 
-export {bucketsFor, bucketsForAll, noteBucketed, writeBuckets} from './bucket.store.ts'
-export {bucketOf, lotsOf} from './bucket.ts'
-export {cellOf, countsOf, isOf, sumOf} from './counts.store.ts'
+export {bucketsFor, bucketsForAll, queueOfficialIndexUpdates, writeBuckets} from './bucket.store.ts'
+export {calculateOfficialBucket, batchSearchBuckets} from './bucket.ts'
+export {findOfficialCountCell, loadOfficialCounts, countCellMatches, sumOfficialCounts} from './counts.store.ts'
 export {
-  columns,
-  isFoundNow,
-  type Kind,
-  listAs,
+  officialListColumns,
+  matchesCurrentOfficialText,
+  type OfficialFilterColumn,
+  listOfficialsWithView,
   listOfficials,
-  listOfficialsOn,
-  type OfficialListQuestion,
+  listPastOfficials,
+  type OfficialListQuery,
   type OfficialListRow,
-  type OfficialThenRow,
-  officialByIndex,
-  ofToday,
-  type Place,
-  type ThenQuestion,
-  viewOf,
+  type PastOfficialListRow,
+  findOfficialByIdIndex,
+  currentOfficialsView,
+  type OfficialListCursor,
+  type PastOfficialListQuery,
+  buildPastOfficialsView,
 } from './list.store.ts'

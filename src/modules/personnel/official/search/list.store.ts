@@ -2,13 +2,13 @@
 // costs one index scan in name order, however far down the list it is.
 
 import {type SqlBool, sql} from 'kysely'
-import {askTexts, type Buckets, byIndex, cachedTextsQuery, isServer, type Reader, textsQuery} from '#core'
+import {runConcatenatedQuery, type Buckets, forceIndexHint, cachedConcatenatedQuery, isDatabaseServer, type Reader, buildConcatenatedQuery} from '#core'
 import {englishTitles} from '#thai'
-import {endOfDay, type Moment} from '../../entry/entry.ts'
+import {endOfDay, type RegisterMoment} from '../../entry/entry.ts'
 import {inService, leftService, servesElsewhere} from '../official-status.ts'
-import {lotsOf} from './bucket.ts'
+import {batchSearchBuckets} from './bucket.ts'
 
-export type Place = {sortKey: string; id: string}
+export type OfficialListCursor = {sortKey: string; id: string}
 
 export type OfficialListRow = {
   id: string
@@ -24,10 +24,10 @@ export type OfficialListRow = {
 }
 
 /** The columns that a list can be filtered by. They are all in the indexes that lists use. */
-const kinds = ['personnelType', 'positionType', 'positionLevel', 'status'] as const
-export type Kind = (typeof kinds)[number]
+const filterColumns = ['personnelType', 'positionType', 'positionLevel', 'status'] as const
+export type OfficialFilterColumn = (typeof filterColumns)[number]
 
-export type OfficialListQuestion = {
+export type OfficialListQuery = {
   /** The units whose people are shown; null for all units. */
   units: readonly string[] | null
   /**
@@ -35,7 +35,7 @@ export type OfficialListQuestion = {
    * belongs to one of those units.
    */
   own: {id: string; within: readonly string[] | null} | null
-  only: Partial<Record<Kind, string>>
+  only: Partial<Record<OfficialFilterColumn, string>>
   /** A part of a name, position title or position number, as a search key; '' for no search. */
   text: string
   /** Whether the search leaves out former names. */
@@ -43,7 +43,7 @@ export type OfficialListQuestion = {
   /** The search buckets that may contain `text` (see `bucket.ts`), or null to scan all officials. */
   shelves?: Buckets | null
   /** The pagination cursor to continue from, in either direction, or null for the first page. */
-  from: Place | null
+  from: OfficialListCursor | null
   back: boolean
   limit: number
   /** Whether to scan the index of all names instead of each unit's index. This is faster if most officials match. */
@@ -57,18 +57,18 @@ export type OfficialListQuestion = {
 type View<R> = {
   name: string
   columns: {readonly [name in keyof R & string]: string}
-  kinds: Record<Kind, string>
-  joins: Written
+  kinds: Record<OfficialFilterColumn, string>
+  joins: SqlFragment
   /**
    * An additional SQL condition. `leads` means that it is selective on the joined rows, so no other index is forced.
    */
-  where: Written & {leads: boolean}
+  where: SqlFragment & {leads: boolean}
 }
 
-type Written = {text: string; values: readonly unknown[]}
-type Conditions = Pick<View<Place>, 'kinds' | 'where'>
+type SqlFragment = {text: string; values: readonly unknown[]}
+type Conditions = Pick<View<OfficialListCursor>, 'kinds' | 'where'>
 
-const nothing = {text: '', values: []}
+const emptyFragment = {text: '', values: []}
 
 /** The SQL equivalent of `resolveOfficialStatus`. */
 const statusSql = (table: string, isElsewhere: string) =>
@@ -78,7 +78,7 @@ const statusSql = (table: string, isElsewhere: string) =>
 const spaceAfterTitle = `case when official.title in ('${englishTitles.join("', '")}') then ' ' else '' end`
 
 /** The SQL expressions for the list's columns, read from an official's current row. */
-export const columns = {
+export const officialListColumns = {
   id: 'official.id',
   name: `concat(official.title, ${spaceAfterTitle}, official.first_name, ' ', official.surname)`,
   personnelType: 'official.personnel_type',
@@ -92,52 +92,52 @@ export const columns = {
   sortKey: 'official.sort_key',
 } as const satisfies Record<keyof OfficialListRow, string>
 
-export const ofToday: View<OfficialListRow> = {
+export const currentOfficialsView: View<OfficialListRow> = {
   name: 'officials',
-  columns,
-  kinds: columns,
-  joins: nothing,
-  where: {...nothing, leads: false},
+  columns: officialListColumns,
+  kinds: officialListColumns,
+  joins: emptyFragment,
+  where: {...emptyFragment, leads: false},
 }
 
 /** Loads up to `limit` officials in name order, or in reverse order when paging backwards. */
-export const listOfficials = (db: Reader, question: OfficialListQuestion): Promise<OfficialListRow[]> =>
-  listAs(db, question, ofToday)
+export const listOfficials = (db: Reader, question: OfficialListQuery): Promise<OfficialListRow[]> =>
+  listOfficialsWithView(db, question, currentOfficialsView)
 
 /** Loads a page of officials in name order, with the columns and joins that `view` defines. */
-export async function listAs<R extends Place>(db: Reader, question: OfficialListQuestion, view: View<R>): Promise<R[]> {
+export async function listOfficialsWithView<R extends OfficialListCursor>(db: Reader, question: OfficialListQuery, view: View<R>): Promise<R[]> {
   if (question.units?.length === 0 && question.own === null) return []
   const {shelves: buckets} = question
-  if (!buckets) return ask(db, question, view)
+  if (!buckets) return runListQuery(db, question, view)
   const found: R[] = []
-  for (const some of lotsOf(buckets, question)) {
-    found.push(...(await ask(db, {...question, shelves: some}, view)))
+  for (const some of batchSearchBuckets(buckets, question)) {
+    found.push(...(await runListQuery(db, {...question, shelves: some}, view)))
     if (found.length >= question.limit) return found.slice(0, question.limit)
   }
   return found
 }
 
-function ask<R extends Place>(db: Reader, question: OfficialListQuestion, view: View<R>): Promise<R[]> {
+function runListQuery<R extends OfficialListCursor>(db: Reader, question: OfficialListQuery, view: View<R>): Promise<R[]> {
   const {wide, units, own, text, shelves: buckets, from, back, limit} = question
   const isInService = question.only.status === inService
-  const only = kinds.filter((kind) => question.only[kind] !== undefined && !(kind === 'status' && isInService))
-  const walks = walksOf(question)
+  const only = filterColumns.filter((kind) => question.only[kind] !== undefined && !(kind === 'status' && isInService))
+  const walks = planIndexScans(question)
   // MariaDB materialises a whole union, and search buckets are unordered. In those cases, select only the keys first,
   // then read full rows for the page.
-  const isGathered = Boolean(buckets) || (walks.length > 1 && isServer(db))
+  const isGathered = Boolean(buckets) || (walks.length > 1 && isDatabaseServer(db))
   const joinsEarly = !isGathered || view.where.leads || only.length > 0 || isInService
-  const shape = `${view.name}|${view.where.text}|${isServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${isInService}|${text !== '' && (question.nowOnly ? 'now' : 'ever')}|${buckets?.length}|${from !== null}|${back}|${limit}`
-  const query = cachedTextsQuery(shape, () => {
+  const shape = `${view.name}|${view.where.text}|${isDatabaseServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${isInService}|${text !== '' && (question.nowOnly ? 'now' : 'ever')}|${buckets?.length}|${from !== null}|${back}|${limit}`
+  const query = cachedConcatenatedQuery(shape, () => {
     const direction = back ? ' desc' : ''
     const order = `order by sortKey${direction}, id${direction} limit ${limit}`
     const joined = joinsEarly ? view.joins.text : ''
     const walked = walks.map(({index, where}) => {
       const all = [...where(), ...conditionsOf(question, only, view)]
-      return `official${index && !view.where.leads ? byIndex(db, index) : ''}${joined}${all.length > 0 ? ` where ${all.join(' and ')}` : ''}`
+      return `official${index && !view.where.leads ? forceIndexHint(db, index) : ''}${joined}${all.length > 0 ? ` where ${all.join(' and ')}` : ''}`
     })
     const keys = walked.map((walk) => `select official.id as id, official.sort_key as sortKey from ${walk} ${order}`)
     const gathered = keys.length > 1 ? `${keys.map((each) => `(${each})`).join(' union all ')} ${order}` : keys[0]
-    return textsQuery<R>(db, {columns: view.columns, order: ['sortKey', 'id']}, (selected) =>
+    return buildConcatenatedQuery<R>(db, {columns: view.columns, order: ['sortKey', 'id']}, (selected) =>
       isGathered
         ? `select ${selected} from (${gathered}) as shown join official on official.id = shown.id${view.joins.text}
           order by shown.sortKey${direction}, shown.id${direction} limit ${limit}`
@@ -146,19 +146,19 @@ function ask<R extends Place>(db: Reader, question: OfficialListQuestion, view: 
   })
   const shared = sharedValues(question, only, view)
   const values = walks.flatMap((walk) => [...(joinsEarly ? view.joins.values : []), ...walk.values, ...shared])
-  return askTexts(db, query, isGathered ? [...values, ...view.joins.values] : values)
+  return runConcatenatedQuery(db, query, isGathered ? [...values, ...view.joins.values] : values)
 }
 
 /** One index scan in the list query. `where` is called only when the SQL is built, once per query shape. */
-type Walk = {index: string | null; where: () => string[]; values: Iterable<unknown>}
+type IndexScan = {index: string | null; where: () => string[]; values: Iterable<unknown>}
 
 const byName = 'official_by_name'
 
-function walksOf({units, own, shelves: buckets, wide}: OfficialListQuestion): Walk[] {
-  const one = own ? ownWalk(own, units ?? []) : null
+function planIndexScans({units, own, shelves: buckets, wide}: OfficialListQuery): IndexScan[] {
+  const one = own ? ownRecordScan(own, units ?? []) : null
   if (buckets) {
-    const on = `official.shelf in (${marks(buckets)})`
-    const reach = `official.unit_id in (${marks(units ?? [])})`
+    const on = `official.shelf in (${placeholders(buckets)})`
+    const reach = `official.unit_id in (${placeholders(units ?? [])})`
     const index = 'official_by_shelf'
     if (units === null) return [{index, where: () => [on], values: buckets}]
     if (!one) return [{index, where: () => [on, reach], values: [...buckets, ...units]}]
@@ -166,19 +166,19 @@ function walksOf({units, own, shelves: buckets, wide}: OfficialListQuestion): Wa
     return [{index, where: either, values: [...buckets, ...units, ...one.values]}]
   }
   if (units === null) return [{index: byName, where: () => [], values: []}]
-  const all = {index: byName, where: () => [`official.unit_id in (${marks(units)})`], values: units}
+  const all = {index: byName, where: () => [`official.unit_id in (${placeholders(units)})`], values: units}
   const each = (unit: string) => ({index: 'official_by_unit', where: () => ['official.unit_id = ?'], values: [unit]})
   return [...(wide && units.length > 0 ? [all] : units.map(each)), ...(one ? [one] : [])]
 }
 
-function ownWalk({id, within}: NonNullable<OfficialListQuestion['own']>, units: readonly string[]): Walk {
+function ownRecordScan({id, within}: NonNullable<OfficialListQuery['own']>, units: readonly string[]): IndexScan {
   const where = (more: string[]) => () => ['official.id = ?', ...more]
-  if (within) return {index: null, where: where([`official.unit_id in (${marks(within)})`]), values: [id, ...within]}
-  const elsewhere = units.length > 0 ? [`official.unit_id not in (${marks(units)})`] : []
+  if (within) return {index: null, where: where([`official.unit_id in (${placeholders(within)})`]), values: [id, ...within]}
+  const elsewhere = units.length > 0 ? [`official.unit_id not in (${placeholders(units)})`] : []
   return {index: null, where: where(elsewhere), values: [id, ...units]}
 }
 
-const marks = ({length}: {length: number}): string => Array(length).fill('?').join(', ')
+const placeholders = ({length}: {length: number}): string => Array(length).fill('?').join(', ')
 
 /**
  * An SQL condition that limits a match to the current name, which comes before the space that introduces former names.
@@ -186,9 +186,9 @@ const marks = ({length}: {length: number}): string => Array(length).fill('?').jo
 const beforeFormer = "between 1 and instr(concat(official.search_text, ' '), ' ')"
 
 /** Officials whose present name, position title or position number contains the text. */
-export const isFoundNow = (text: string) => sql<SqlBool>`instr(official.search_text, ${text}) ${sql.raw(beforeFormer)}`
+export const matchesCurrentOfficialText = (text: string) => sql<SqlBool>`instr(official.search_text, ${text}) ${sql.raw(beforeFormer)}`
 
-const conditionsOf = (question: OfficialListQuestion, only: Kind[], view: Conditions): string[] => {
+const conditionsOf = (question: OfficialListQuery, only: OfficialFilterColumn[], view: Conditions): string[] => {
   const {text, nowOnly, from, back} = question
   const isNotGone = `coalesce(${view.kinds.status}, '') not in ('${leftService}', '${servesElsewhere}')`
   const beyond = back ? '<' : '>'
@@ -201,7 +201,7 @@ const conditionsOf = (question: OfficialListQuestion, only: Kind[], view: Condit
   ]
 }
 
-function sharedValues({only: chosen, text, from}: OfficialListQuestion, only: Kind[], {where}: Conditions): unknown[] {
+function sharedValues({only: chosen, text, from}: OfficialListQuery, only: OfficialFilterColumn[], {where}: Conditions): unknown[] {
   const values = [...where.values, ...only.map((kind) => chosen[kind])]
   if (text !== '') values.push(text)
   if (from) values.push(from.sortKey, from.sortKey, from.id)
@@ -209,12 +209,12 @@ function sharedValues({only: chosen, text, from}: OfficialListQuestion, only: Ki
 }
 
 /** Finds an official by the blind index of their national ID. */
-export const officialByIndex = (db: Reader, index: string) =>
+export const findOfficialByIdIndex = (db: Reader, index: string) =>
   db.selectFrom('official').select(['id', 'unitId']).where('nationalIdIndex', '=', index).executeTakeFirst()
 
 
 /** A row of the staff list as of a past date. Values unknown for that date are null. */
-export type OfficialThenRow = Omit<OfficialListRow, 'unitId' | 'status'> & {
+export type PastOfficialListRow = Omit<OfficialListRow, 'unitId' | 'status'> & {
   unitId: string | null
   status: string | null
 }
@@ -223,10 +223,10 @@ export type OfficialThenRow = Omit<OfficialListRow, 'unitId' | 'status'> & {
  * A query for the staff list as of a past date, which joins each official to the posting and status of that date.
  * `units` and `own` are the user's current scope. `within` filters by the unit on that date; null means any unit.
  */
-export type ThenQuestion = OfficialListQuestion & {within: readonly string[] | null}
+export type PastOfficialListQuery = OfficialListQuery & {within: readonly string[] | null}
 
-const columnsThen = {
-  ...columns,
+const pastColumns = {
+  ...officialListColumns,
   positionNumber: 'posting.position_number',
   positionTitle: 'posting.position_title',
   positionType: 'posting.position_type',
@@ -235,16 +235,16 @@ const columnsThen = {
   unitId: 'posting.unit_id',
 }
 
-export async function listOfficialsOn(
+export async function listPastOfficials(
   db: Reader,
-  {within, ...question}: ThenQuestion,
-  moment: Moment,
-): Promise<OfficialThenRow[]> {
+  {within, ...question}: PastOfficialListQuery,
+  moment: RegisterMoment,
+): Promise<PastOfficialListRow[]> {
   if (within?.length === 0) return []
-  return listAs(db, question, viewOf(moment, within))
+  return listOfficialsWithView(db, question, buildPastOfficialsView(moment, within))
 }
 
-export function viewOf({asOf, knownOn}: Moment, within: readonly string[] | null): View<OfficialThenRow> {
+export function buildPastOfficialsView({asOf, knownOn}: RegisterMoment, within: readonly string[] | null): View<PastOfficialListRow> {
   const end = knownOn === null ? null : endOfDay(knownOn)
   const known =
     end === null
@@ -262,8 +262,8 @@ export function viewOf({asOf, knownOn}: Moment, within: readonly string[] | null
     and posting.unit_id in ${units}`
   return {
     name: `officials then ${end === null}`,
-    columns: columnsThen,
-    kinds: columnsThen,
+    columns: pastColumns,
+    kinds: pastColumns,
     joins: {text: joined('posting') + joined('status'), values: [...values, ...values]},
     where: {
       text: there + (within ? stood : ''),

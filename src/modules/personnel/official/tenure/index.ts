@@ -1,13 +1,13 @@
 // Periods of service: where and when officials worked, and the breaks that do not count.
 
 export {
-  type Break,
-  breaksInFile,
-  breaksOf,
-  breaksSince,
-  countedFrom,
-  lastingBreak,
+  type ServiceBreak,
+  listServiceBreaksFromFile,
+  listServiceBreaks,
+  filterServiceBreaksSince,
+  adjustStartForServiceBreaks,
+  findOngoingServiceBreak,
   monthsBetween,
-  overlaps,
+  overlapsServiceBreak,
 } from './breaks.ts'
-export {directingRank, type Leg, legsBetween, type Tenure, tenureOf} from './legs.store.ts'
+export {rankManagerialPosition, type ServicePeriod, loadServicePeriods, type Tenure, loadOfficialTenures} from './legs.store.ts'

@@ -7,7 +7,7 @@ import {atWork, leftService} from '../official-status.ts'
  * A period, inclusive of both dates, in which an official's unit, position and status did not change. `works` is false
  * during study leave and suspension.
  */
-export type Leg = {
+export type ServicePeriod = {
   from: Day
   to: Day
   unitId: string
@@ -16,42 +16,42 @@ export type Leg = {
   works: boolean
 }
 
-type Which = {personnelType: string | null; unitIds: readonly string[]; directing: boolean}
+type StaffFilter = {personnelType: string | null; unitIds: readonly string[]; directing: boolean}
 
 /** The holders of posts of these types direct their unit. */
 const directingTypes = ['บริหาร', 'อำนวยการ']
-const working = [atWork, 'ช่วยราชการ']
+const workingStatuses = [atWork, 'ช่วยราชการ']
 
 /**
  * Loads the service periods of all officials of a staff category who work in these units or have moved out of the
  * province from them. With `directing`, selects instead everyone who ever held a managerial or executive position
  * there. Days out of service or elsewhere are omitted. Always runs two queries.
  */
-export async function legsBetween(db: Reader, which: Which, from: Day, to: Day): Promise<Map<string, Leg[]>> {
+export async function loadServicePeriods(db: Reader, which: StaffFilter, from: Day, to: Day): Promise<Map<string, ServicePeriod[]>> {
   if (which.unitIds.length === 0) return new Map()
   const postings = await postingsOf(db, which, to)
   const statuses = Map.groupBy(await statusesOf(db, which, to), ({officialId}) => officialId)
-  const legs = new Map<string, Leg[]>()
+  const legs = new Map<string, ServicePeriod[]>()
   for (const [officialId, own] of Map.groupBy(postings, (row) => row.officialId)) {
     const entered = own[0]?.enteredOn ?? from
-    const found = legsOf(own, statuses.get(officialId) ?? [], entered > from ? entered : from, to)
+    const found = splitIntoPeriods(own, statuses.get(officialId) ?? [], entered > from ? entered : from, to)
     if (found.length > 0) legs.set(officialId, found)
   }
   return legs
 }
 
-type Posted = {validFrom: Day | null; unitId: string; positionType: string | null; positionLevel: string | null}
-type Stood = {validFrom: Day | null; status: string}
+type DatedPosting = {validFrom: Day | null; unitId: string; positionType: string | null; positionLevel: string | null}
+type DatedStatus = {validFrom: Day | null; status: string}
 
 /** Splits a date range into service periods at each change of posting or status. Both lists must be in date order. */
-function legsOf(postings: readonly Posted[], statuses: readonly Stood[], from: Day, to: Day): Leg[] {
+function splitIntoPeriods(postings: readonly DatedPosting[], statuses: readonly DatedStatus[], from: Day, to: Day): ServicePeriod[] {
   const begins = [from, ...[...postings, ...statuses].flatMap(({validFrom}) => validFrom ?? [])]
     .filter((day) => day >= from && day <= to)
     .sort()
   const days = [...new Set(begins)]
   const holding = <Row extends {validFrom: Day | null}>(rows: readonly Row[], day: Day) =>
     rows.findLast(({validFrom}) => validFrom === null || validFrom <= day)
-  return days.flatMap((day, at): Leg[] => {
+  return days.flatMap((day, at): ServicePeriod[] => {
     // The earliest posting also applies to any time before its start date.
     const posting = holding(postings, day) ?? postings[0]
     const status = holding(statuses, day)?.status ?? atWork
@@ -65,13 +65,13 @@ function legsOf(postings: readonly Posted[], statuses: readonly Stood[], from: D
         unitId,
         positionType,
         positionLevel,
-        works: working.includes(status),
+        works: workingStatuses.includes(status),
       },
     ]
   })
 }
 
-const postingsOf = (db: Reader, {personnelType, unitIds, directing}: Which, to: Day) =>
+const postingsOf = (db: Reader, {personnelType, unitIds, directing}: StaffFilter, to: Day) =>
   db
     .selectFrom('officialPosting')
     .innerJoin('official', 'official.id', 'officialPosting.officialId')
@@ -103,7 +103,7 @@ const directors = (db: Reader, unitIds: readonly string[]) =>
     .where('directing.positionType', 'in', directingTypes)
     .where('directing.supersededAt', 'is', null)
 
-const statusesOf = (db: Reader, {personnelType, unitIds, directing}: Which, to: Day) =>
+const statusesOf = (db: Reader, {personnelType, unitIds, directing}: StaffFilter, to: Day) =>
   db
     .selectFrom('officialStatus')
     .innerJoin('official', 'official.id', 'officialStatus.officialId')
@@ -124,7 +124,7 @@ const statusesOf = (db: Reader, {personnelType, unitIds, directing}: Which, to: 
  * Ranks executive and managerial positions; the holder of the highest rank heads the unit. Returns 0 for all other
  * positions.
  */
-export const directingRank = ({positionType, positionLevel}: Pick<Leg, 'positionType' | 'positionLevel'>): number =>
+export const rankManagerialPosition = ({positionType, positionLevel}: Pick<ServicePeriod, 'positionType' | 'positionLevel'>): number =>
   directingTypes.includes(positionType ?? '')
     ? (positionType === 'บริหาร' ? 2 : 0) + (positionLevel === 'สูง' ? 2 : 1)
     : 0
@@ -136,7 +136,7 @@ export const directingRank = ({positionType, positionLevel}: Pick<Leg, 'position
  */
 export type Tenure = {unitName: string; since: Day; serves: boolean; until: Day | null}
 
-export async function tenureOf(db: Reader, officialIds: readonly string[]): Promise<Map<string, Tenure>> {
+export async function loadOfficialTenures(db: Reader, officialIds: readonly string[]): Promise<Map<string, Tenure>> {
   if (officialIds.length === 0) return new Map()
   const rows = await db
     .selectFrom('official')

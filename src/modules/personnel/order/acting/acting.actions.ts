@@ -1,25 +1,25 @@
 // Validates acting and delegation orders, and creates their mandates when they are issued.
 import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
-import {endByOrder, giveByOrder, mandatesBetween} from '#services/mandates'
+import {endMandatesByOrder, createMandateByOrder, mandatesBetween} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {alertOverseers} from '../../official/overseer.actions.ts'
-import {linesOf, officialsByIds} from '../order.store.ts'
-import {undoes, writtenOrder} from '../order.ts'
+import {listOrderLines, officialsByIds} from '../order.store.ts'
+import {undoesAnotherOrder, formatOrderNumber} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {actsAs, lastDay, overlapProblems, powerOf} from './acting.ts'
+import {toMandateKind, calculateMandateEndDate, validateMandateOverlap, parseGrantedAuthority} from './acting.ts'
 
 /**
  * Checks the entries of an acting or delegation order for overlapping mandates, and returns the problems by entry id.
  * Runs two queries, however many entries there are.
  */
-export async function actingProblems(
+export async function validateActingLines(
   db: Reader,
   order: OrderTable,
   lines: readonly OrderLineTable[],
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<Map<string, Message[]>> {
-  const acting = lines.filter(({action}) => actsAs(action) !== null)
+  const acting = lines.filter(({action}) => toMandateKind(action) !== null)
   const found = new Map<string, Message[]>()
   if (acting.length === 0) return found
   const accounts = await accountsOf(db, acting)
@@ -33,19 +33,19 @@ export async function actingProblems(
   return found
 
   function problemsOfLine(line: OrderLineTable): Message[] {
-    const kind = actsAs(line.action)
-    const power = powerOf(line)
+    const kind = toMandateKind(line.action)
+    const power = parseGrantedAuthority(line)
     const row = people.get(line.officialId)
     const accountId = accounts.get(line.officialId)
     if (!kind || !power || !row) return [{key: 'order.problem.powerMissing'}]
-    const to = lastDay(line, row) ?? '9999-12-31'
+    const to = calculateMandateEndDate(line, row) ?? '9999-12-31'
     const overlapping = others.filter(({unitId, fromDay}) => unitId === line.toUnitId && fromDay <= to)
     const twice = acting.filter(
       (each) =>
-        each.toUnitId === line.toUnitId && each.action === line.action && powerOf(each)?.office === power.office,
+        each.toUnitId === line.toUnitId && each.action === line.action && parseGrantedAuthority(each)?.office === power.office,
     )
     return [
-      ...overlapProblems(kind, power.office, accountId ?? '', overlapping),
+      ...validateMandateOverlap(kind, power.office, accountId ?? '', overlapping),
       ...(kind !== 'delegated' && twice.length > 1 ? [{key: 'order.problem.actingTwice'}] : []),
     ]
   }
@@ -68,20 +68,20 @@ async function accountsOf(db: Reader, lines: readonly OrderLineTable[]): Promise
  * mandate approved in Mukda needs no confirmation. A second person must confirm a mandate that was recorded from paper
  * or approved by its own holder. A correcting or cancelling order ends the original order's mandates.
  */
-export async function givePower(tx: Tx, order: OrderTable): Promise<void> {
-  if (undoes(order.kind)) await endByOrder(tx, order.correctsOrderId ?? '', order.effectiveOn)
-  await givePowerOf(tx, order, await linesOf(tx.db, order.id))
+export async function createOrderMandates(tx: Tx, order: OrderTable): Promise<void> {
+  if (undoesAnotherOrder(order.kind)) await endMandatesByOrder(tx, order.correctsOrderId ?? '', order.effectiveOn)
+  await createLineMandates(tx, order, await listOrderLines(tx.db, order.id))
 }
 
 /** How a mandate cites its order. */
-export const citedAs = (order: OrderTable) => ({
-  orderNumber: `${order.issuer} ที่ ${writtenOrder(order)}`,
+export const buildMandateOrderCitation = (order: OrderTable) => ({
+  orderNumber: `${order.issuer} ที่ ${formatOrderNumber(order)}`,
   orderedOn: order.orderedOn ?? order.effectiveOn,
 })
 
 /** Creates the mandates for the given entries of an order. */
-export async function givePowerOf(tx: Tx, order: OrderTable, lines: readonly OrderLineTable[]): Promise<void> {
-  const acting = lines.filter(({action}) => actsAs(action) !== null)
+export async function createLineMandates(tx: Tx, order: OrderTable, lines: readonly OrderLineTable[]): Promise<void> {
+  const acting = lines.filter(({action}) => toMandateKind(action) !== null)
   if (acting.length === 0) return
   const people = await officialsByIds(
     tx.db,
@@ -90,15 +90,15 @@ export async function givePowerOf(tx: Tx, order: OrderTable, lines: readonly Ord
   const accounts = await accountsOf(tx.db, acting)
   const deciders = order.origin === 'own' ? await decidersOf(tx.db, order.decisionId) : null
   for (const line of acting) {
-    const kind = actsAs(line.action)
-    const power = powerOf(line)
+    const kind = toMandateKind(line.action)
+    const power = parseGrantedAuthority(line)
     const row = people.get(line.officialId)
     const accountId = accounts.get(line.officialId)
     // Alert the oversight officers: documents can now be recorded as signed by this official, even without an account.
     if (power && power.office !== 'unit-head' && deciders === null)
       await alertOverseers(tx, line.officialId, 'official.alert.acts', [power.office], {orderId: order.id})
     if (!kind || !power || !row || !accountId || line.toUnitId === null) continue
-    await giveByOrder(tx, {
+    await createMandateByOrder(tx, {
       id: line.id,
       kind,
       office: power.office,
@@ -109,8 +109,8 @@ export async function givePowerOf(tx: Tx, order: OrderTable, lines: readonly Ord
       unitId: line.toUnitId,
       agencies: JSON.stringify(power.agencies.length === 0 ? [line.toUnitId] : power.agencies),
       fromDay: order.effectiveOn,
-      toDay: lastDay(line, row),
-      ...citedAs(order),
+      toDay: calculateMandateEndDate(line, row),
+      ...buildMandateOrderCitation(order),
       orderId: order.id,
       awaitsSecond: deciders === null || deciders.includes(accountId) ? 1 : 0,
     })

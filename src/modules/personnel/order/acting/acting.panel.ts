@@ -1,11 +1,11 @@
 // The panel on a unit's or official's page that lists current, upcoming and past mandates to act for a head.
 import {type Caller, can, canSome, type Deps, type Translate, translator} from '#core'
-import {lastDayOf, type MandateRow, type MandateState, mandatePath, mandateState, mandatesOf} from '#services/mandates'
+import {mandateEndDate, type MandateRow, type MandateState, mandatePath, mandateState, listMandates} from '#services/mandates'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
-import {secretOrders} from '../list/list.store.ts'
+import {filterSecretOrderIds} from '../list/list.store.ts'
 
-type Of = {unitId: string} | {officialId: string}
+type PanelSubject = {unitId: string} | {officialId: string}
 
 /**
  * Builds the panel of mandates for a unit or an official. All staff may see it, because acting appointments are
@@ -14,13 +14,13 @@ type Of = {unitId: string} | {officialId: string}
 export async function actingPanel(
   {db, clock}: Pick<Deps, 'db' | 'clock'>,
   {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
-  of: Of,
+  of: PanelSubject,
   unitName: (id: string) => string,
   lang: Lang,
 ): Promise<Panel[]> {
-  const rows = await mandatesOf(db, of)
+  const rows = await listMandates(db, of)
   const ids = rows.flatMap(({orderId}) => orderId ?? [])
-  const secret = ids.length > 0 ? await secretOrders(db, ids) : new Set<string>()
+  const secret = ids.length > 0 ? await filterSecretOrderIds(db, ids) : new Set<string>()
   const canDraft = canSome(ability, 'draft', 'Order')
   const belongs = actor.officialId !== null
   const known = rows
@@ -41,10 +41,10 @@ export async function actingPanel(
   return [{view: 'personnel/order/_acting', model: {title, none, now, coming, before: past}, tab: 'orders'}]
 }
 
-type Known = {row: MandateRow; readable: boolean; state: MandateState}
+type VisibleMandate = {row: MandateRow; readable: boolean; state: MandateState}
 
-function itemOf({row, readable, state}: Known, of: Of, unitName: (id: string) => string, t: Translate) {
-  const to = lastDayOf(row)
+function itemOf({row, readable, state}: VisibleMandate, of: PanelSubject, unitName: (id: string) => string, t: Translate) {
+  const to = mandateEndDate(row)
   const office = t(`decision.office.${row.office}`)
   const capacity = t(`decision.capacity.${row.kind}`)
   return {

@@ -6,7 +6,7 @@ import {addDays, type Day} from '#thai'
 import type {Input} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
 import type {actingFields} from '../line/line.fields.ts'
-import {type NewLine, openLine} from '../line/line.ts'
+import {type NewOrderLine, blankOrderLine} from '../line/line.ts'
 import type {OrderAction} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 
@@ -16,14 +16,14 @@ const actingKinds = {
   delegate: 'delegated',
 } as const satisfies Partial<Record<OrderAction, MandateKind>>
 
-export const actsAs = (action: string): MandateKind | null =>
+export const toMandateKind = (action: string): MandateKind | null =>
   (actingKinds as Record<string, MandateKind>)[action] ?? null
 
 /**
  * The authority that an entry of an acting or delegation order grants. An empty `matters` or `agencies` list means all
  * those of the office.
  */
-export type Power = {
+export type GrantedAuthority = {
   office: Office
   position: string
   matters: string[]
@@ -35,19 +35,19 @@ export type Power = {
 export type ActingLine = Input<ReturnType<typeof actingFields>>
 
 /** Converts the input of the acting form to an ordinary order entry, with the granted authority in `details`. */
-export const lineOfActing = ({
+export const buildActingOrderLine = ({
   officialId,
   toUnitId,
   untilOn,
   consent,
   ...power
-}: ActingLine): NewLine & {details: Power} => ({...openLine(officialId), toUnitId, untilOn, consent, details: power})
+}: ActingLine): NewOrderLine & {details: GrantedAuthority} => ({...blankOrderLine(officialId), toUnitId, untilOn, consent, details: power})
 
-export const powerOf = ({action, details}: Pick<OrderLineTable, 'action' | 'details'>): Power | null =>
-  actsAs(action) === null || details === null ? null : readJson<Power>(details)
+export const parseGrantedAuthority = ({action, details}: Pick<OrderLineTable, 'action' | 'details'>): GrantedAuthority | null =>
+  toMandateKind(action) === null || details === null ? null : readJson<GrantedAuthority>(details)
 
 /** Returns the end date of a mandate, capped at the official's last day of service, or null if it has no end. */
-export function lastDay(
+export function calculateMandateEndDate(
   {untilOn}: Pick<OrderLineTable, 'untilOn'>,
   {retiresOn}: Pick<OfficialRow, 'retiresOn'>,
 ): Day | null {
@@ -57,7 +57,7 @@ export function lastDay(
 }
 
 /** An existing mandate whose period overlaps that of a new mandate. */
-export type Other = {
+export type OverlappingMandate = {
   kind: MandateKind
   office: Office
   accountId: string
@@ -70,11 +70,11 @@ export type Other = {
  * Checks a new mandate against overlapping mandates. Only one person at a time may act for a head, and an office's
  * authority is delegated only once to the same person.
  */
-export function overlapProblems(
+export function validateMandateOverlap(
   kind: MandateKind,
   office: Office,
   accountId: string,
-  others: readonly Other[],
+  others: readonly OverlappingMandate[],
 ): Message[] {
   const clash = others.find(
     (other) =>
@@ -85,8 +85,8 @@ export function overlapProblems(
 }
 
 /** Describes the authority that an entry grants: the office, the unit and the position under which the holder signs. */
-export function powerText(line: Pick<OrderLineTable, 'action' | 'details'>, unit: string, t: Translate): string | null {
-  const power = powerOf(line)
+export function describeGrantedAuthority(line: Pick<OrderLineTable, 'action' | 'details'>, unit: string, t: Translate): string | null {
+  const power = parseGrantedAuthority(line)
   return (
     power && t('order.acting.power', {office: t(`decision.office.${power.office}`), unit, position: power.position})
   )

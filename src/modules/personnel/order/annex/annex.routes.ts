@@ -1,71 +1,71 @@
 // The annex of a draft from a workbook: it is sent and checked, its good rows are added to the draft, and the others
 // are returned with the reasons.
-import {type Deps, recordSeen, type Translate} from '#core'
+import {type Deps, recordReadAccess, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {rowAt} from '#lib/tables'
-import {filesFor, type ShownFile} from '#services/files'
-import {readingPanel, receiving, refusedWorkbook, sentOf, storedTable, tableIn, versionSeen} from '#services/imports'
+import {decodeRowPosition} from '#lib/tables'
+import {listFileViews, type FileView} from '#services/files'
+import {buildImportPanel, buildImportFormOptions, buildRejectedRowsWorkbook, findUploadedTable, loadUploadedFile, parseTableFile, parsePreviewVersion} from '#services/imports'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
   confirmButton,
   type FormModel,
   pageHead,
-  queryOf,
+  parseQueryParams,
   type Routes,
   sendWorkbook,
   translatorFor,
 } from '#web'
-import {postName} from '../../official/official.ts'
-import {type Directory, unitDirectory} from '../../unit/unit-directory.ts'
-import {describeProblems, describeUnanswered, listFile, rowsShown, sendListPage} from '../../workbook/listed.page.ts'
-import type {Columns} from '../../workbook/listed.ts'
-import {warningText} from '../line/line.warnings.ts'
+import {formatPositionName} from '../../official/official.ts'
+import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
+import {translateRowProblems, describeUnansweredQuestions, listUploadField, paginatePreviewRows, listUploadPage} from '../../workbook/listed.page.ts'
+import type {ListImportColumns} from '../../workbook/listed.ts'
+import {formatOrderLineWarning} from '../line/line.warnings.ts'
 import {orders} from '../order.store.ts'
 import {orderPath, ordersPath} from '../order.ts'
-import {above, drafted, orderForms, requireDraft} from '../order-forms.ts'
+import {orderCrumbs, requireEditableOrder, orderForms, requireDraftOrder} from '../order-forms.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 import {
   annexSubject,
   type CheckedAnnex,
   checkAnnex,
-  columnsOf,
-  formOf,
-  type TakenRow,
-  takeAnnex,
-  versionOf,
+  requireAnnexColumns,
+  loadAnnexTableForm,
+  type AcceptedAnnexRow,
+  importAnnexRows,
+  calculateAnnexVersion,
 } from './annex.actions.ts'
 import {type AnnexField, annexesPath} from './annex.ts'
 
 /** The page to send the workbook of an annex, with a list of those sent before. */
 function sendAnnexPage(
   order: OrderTable,
-  {columns, files}: {columns: Columns<AnnexField>; files: readonly ShownFile[]},
+  {columns, files}: {columns: ListImportColumns<AnnexField>; files: readonly FileView[]},
   form: FormModel,
   t: Translate,
 ) {
   const action = annexesPath(order.id)
   const place = {
     title: t('annex.title'),
-    above: above(t, order),
+    above: orderCrumbs(t, order),
     lead: t('annex.lead'),
     action,
     back: orderPath(order.id),
   }
   const sent = files.map((file) => ({...file, href: `${action}/${file.id}`})).reverse()
-  return {...sendListPage(place, columns, (field) => t(`annex.column.${field}`), form, t), sent}
+  return {...listUploadPage(place, columns, (field) => t(`annex.column.${field}`), form, t), sent}
 }
 
 /** The maximum number of row warnings listed in the confirmation dialog. */
 const maxNamed = 10
 
-type Seen = {
-  file: Pick<ShownFile, 'id' | 'name'>
+type AnnexPageInput = {
+  file: Pick<FileView, 'id' | 'name'>
   annex: CheckedAnnex
-  directory: Directory
-  reading: ReturnType<typeof readingPanel>
+  directory: UnitDirectory
+  reading: ReturnType<typeof buildImportPanel>
   sheets: readonly string[]
   version: number
 }
@@ -73,7 +73,7 @@ type Seen = {
 /** What each row would do. Rows with problems come first, because somebody has to correct them. */
 function annexPage(
   order: OrderTable,
-  {file, annex, directory, reading, sheets, version}: Seen,
+  {file, annex, directory, reading, sheets, version}: AnnexPageInput,
   query: Record<string, string>,
   t: Translate,
 ) {
@@ -82,16 +82,16 @@ function annexPage(
   const warned = accepted.filter(({warning}) => warning)
   const named = warned
     .slice(0, maxNamed)
-    .flatMap(({name, warning}) => (warning ? `${name}: ${warningText(warning, t)}` : []))
+    .flatMap(({name, warning}) => (warning ? `${name}: ${formatOrderLineWarning(warning, t)}` : []))
   const views = {refused, accepted, ...(warned.length > 0 && {warned}), ...(present.length > 0 && {present})} as Record<
     'refused' | 'warned' | 'accepted' | 'present',
-    (TakenRow | CheckedAnnex['refused'][number])[]
+    (AcceptedAnnexRow | CheckedAnnex['refused'][number])[]
   >
-  const {view, shown, ...paged} = rowsShown(views, path, query, (each, count) => t(`annex.view.${each}`, {count}))
+  const {view, shown, ...paged} = paginatePreviewRows(views, path, query, (each, count) => t(`annex.view.${each}`, {count}))
   const count = accepted.length
   const wrong = refused.length
   return {
-    ...pageHead(file.name, ...above(t, order), {label: t('annex.title'), href: annexesPath(order.id)}),
+    ...pageHead(file.name, ...orderCrumbs(t, order), {label: t('annex.title'), href: annexesPath(order.id)}),
     sentence: t('annex.sentence', {accepted: count, refused: wrong}),
     warned:
       warned.length > 0
@@ -115,7 +115,7 @@ function annexPage(
                 ...named,
                 t('annex.applyDraft'),
                 ...(wrong > 0 ? [t('annex.applyLeaves', {count: wrong})] : []),
-                ...describeUnanswered(reading, t),
+                ...describeUnansweredQuestions(reading, t),
               ],
               version,
             },
@@ -128,20 +128,20 @@ function annexPage(
     wrong: view === 'refused',
     items: shown.map((each) => ({
       sheet: null,
-      ...rowAt(each.row, sheets),
+      ...decodeRowPosition(each.row, sheets),
       name: each.name,
       says: 'line' in each ? describeLine(each, directory, t) : null,
-      warning: 'line' in each && each.warning ? warningText(each.warning, t) : null,
-      problems: 'problems' in each ? describeProblems(each.problems, t) : [],
+      warning: 'line' in each && each.warning ? formatOrderLineWarning(each.warning, t) : null,
+      problems: 'problems' in each ? translateRowProblems(each.problems, t) : [],
     })),
     none: t(`annex.none.${view}`),
   }
 }
 
 /** What the line changes for the official, in one sentence. */
-const describeLine = ({line}: TakenRow, directory: Directory, t: Translate): string =>
+const describeLine = ({line}: AcceptedAnnexRow, directory: UnitDirectory, t: Translate): string =>
   [
-    postName({
+    formatPositionName({
       positionTitle: line.toPositionTitle,
       positionType: line.toPositionType,
       positionLevel: line.toPositionLevel,
@@ -161,7 +161,7 @@ const describeLine = ({line}: TakenRow, directory: Directory, t: Translate): str
  * The first fictitious official of the example workbook. The national ID has a valid check digit but begins with 9,
  * which is never issued.
  */
-const first: Record<AnnexField, WrittenCell> = {
+const firstExampleRow: Record<AnnexField, WrittenCell> = {
   otherOffice: 'สำนักงานจังหวัดนครพนม',
   nationalId: '9-0000-00000-01-2',
   name: 'นางสาวตัวอย่าง หนึ่งเดียว',
@@ -178,18 +178,18 @@ const first: Record<AnnexField, WrittenCell> = {
   contractNumber: '12/2570',
   consent: 'มี',
 }
-const invented = [
-  first,
-  {...first, nationalId: null, name: 'นายตัวอย่าง สองท่าน', toPositionNumber: '124', contractNumber: '13/2570'},
+const exampleRows = [
+  firstExampleRow,
+  {...firstExampleRow, nationalId: null, name: 'นายตัวอย่าง สองท่าน', toPositionNumber: '124', contractNumber: '13/2570'},
 ]
 
-function annexExample({headings}: Columns<AnnexField>, t: Translate): Promise<Uint8Array> {
+function annexExample({headings}: ListImportColumns<AnnexField>, t: Translate): Promise<Uint8Array> {
   const fields = Object.keys(headings) as AnnexField[]
   return writeWorkbook({
     sheet: t('annex.name'),
     headings: fields.map((field) => headings[field]),
     widths: fields.map(() => 22),
-    rows: invented.map((each) => fields.map((field) => each[field])),
+    rows: exampleRows.map((each) => fields.map((field) => each[field])),
   })
 }
 
@@ -199,16 +199,16 @@ export function annexRoutes(router: Routes, deps: Deps): void {
   const form = orderForms(router, deps)
   form('annex', {
     path: annexes,
-    fields: {file: listFile},
+    fields: {file: listUploadField},
     view: 'personnel/order/annexes',
     async model(order, shown, ctx) {
       // Throw even after a rejected POST, because this page cannot show the reason and has no typed input to preserve.
-      requireDraft(order)
+      requireDraftOrder(order)
       const t = translatorFor(ctx)
-      const files = await filesFor(deps, annexSubject, order.id, t)
-      return sendAnnexPage(order, {columns: await columnsOf(deps.db, order), files}, shown.form, t)
+      const files = await listFileViews(deps, annexSubject, order.id, t)
+      return sendAnnexPage(order, {columns: await requireAnnexColumns(deps.db, order), files}, shown.form, t)
     },
-    ...receiving(deps, 'annex', ({id}: OrderTable) => ({orderId: id})),
+    ...buildImportFormOptions(deps, 'annex', ({id}: OrderTable) => ({orderId: id})),
   })
   router.get(`${annexes}/example.xlsx`, (ctx) => sendExample(ctx, deps))
   listRoutes(router, deps, {
@@ -220,52 +220,52 @@ export function annexRoutes(router: Routes, deps: Deps): void {
   form('application', {
     postTo: `${annexes}/:annex/application`,
     async load(ctx: Ctx) {
-      const {order, table} = await annexOf(ctx, deps)
+      const {order, table} = await requireAnnex(ctx, deps)
       return {...order, table}
     },
     run(tx, {id, table}, _, {ctx}) {
-      const version = versionSeen(ctx.state.body)
-      if (version !== null && version !== versionOf(table)) throw conflict('listed.readAgain')
-      return takeAnnex(tx, deps.keys, id, table)
+      const version = parsePreviewVersion(ctx.state.body)
+      if (version !== null && version !== calculateAnnexVersion(table)) throw conflict('listed.readAgain')
+      return importAnnexRows(tx, deps.keys, id, table)
     },
     flash: (count) => ({key: 'annex.said.taken', values: {count}}),
   })
 }
 
-async function annexOf(ctx: Ctx, deps: Deps) {
-  const order = requireDraft(await drafted(ctx, deps))
-  const file = (await filesFor(deps, annexSubject, order.id, translatorFor(ctx))).find(
+async function requireAnnex(ctx: Ctx, deps: Deps) {
+  const order = requireDraftOrder(await requireEditableOrder(ctx, deps))
+  const file = (await listFileViews(deps, annexSubject, order.id, translatorFor(ctx))).find(
     ({id}) => id === ctx.params.annex,
   )
   if (!file) throw notFound()
-  const {bytes, answers} = await storedTable(deps, file.id)
-  return {order, file, table: await tableIn(deps, bytes, await formOf(deps.db, order), answers)}
+  const {bytes, answers} = await loadUploadedFile(deps, file.id)
+  return {order, file, table: await parseTableFile(deps, bytes, await loadAnnexTableForm(deps.db, order), answers)}
 }
 
 async function loadAnnex(ctx: Ctx, deps: Deps) {
-  const {order, file, table} = await annexOf(ctx, deps)
+  const {order, file, table} = await requireAnnex(ctx, deps)
   const {caller} = ctx.state
-  const sent = await sentOf(deps, file.id)
+  const sent = await findUploadedTable(deps, file.id)
   const annex = await checkAnnex({db: deps.db, ...caller}, deps.keys, order, table)
   const seen = {
     file,
-    reading: readingPanel(ctx, sent && {...sent, reading: table.reading}, true),
+    reading: buildImportPanel(ctx, sent && {...sent, reading: table.reading}, true),
     sheets: table.reading.sheets,
-    version: versionOf(table),
+    version: calculateAnnexVersion(table),
     annex,
     directory: await unitDirectory(deps.db),
   }
-  return annexPage(order, seen, queryOf(ctx), translatorFor(ctx))
+  return annexPage(order, seen, parseQueryParams(ctx), translatorFor(ctx))
 }
 
 async function sendExample(ctx: Ctx, deps: Deps): Promise<void> {
-  const columns = await columnsOf(deps.db, requireDraft(await drafted(ctx, deps)))
+  const columns = await requireAnnexColumns(deps.db, requireDraftOrder(await requireEditableOrder(ctx, deps)))
   const t = translatorFor(ctx)
   sendWorkbook(ctx, t('annex.exampleName'), await annexExample(columns, t))
 }
 
 async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
-  const {order, file, table} = await annexOf(ctx, deps)
+  const {order, file, table} = await requireAnnex(ctx, deps)
   const {caller, lang} = ctx.state
   const {refused} = await checkAnnex({db: deps.db, ...caller}, deps.keys, order, table)
   if (refused.length === 0) throw notFound()
@@ -273,9 +273,9 @@ async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
     row,
     problems: problems.map(({column, problem, todo}) => ({column, problem, hint: todo})),
   }))
-  await recordSeen(deps, caller, async (tx) =>
+  await recordReadAccess(deps, caller, async (tx) =>
     orders.tell(tx, order, 'annex-downloaded', {after: {refused: refused.length}}),
   )
   const name = `${translatorFor(ctx)('import.page.refusedName')} ${file.name.replace(/\.[^.]*$/, '')}`
-  sendWorkbook(ctx, name, await refusedWorkbook(table.plain(rows.map(({row}) => row)), rows, lang))
+  sendWorkbook(ctx, name, await buildRejectedRowsWorkbook(table.plain(rows.map(({row}) => row)), rows, lang))
 }

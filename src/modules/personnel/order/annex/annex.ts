@@ -5,11 +5,11 @@ import {cleanCell, type TableRow} from '#lib/tables'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import {type PositionType, readPositionLevel, typeOfLevel} from '../../position/position-level.ts'
-import {type Columns, type RowProblem, rowProblems} from '../../workbook/listed.ts'
-import {checkLevel, lineFields, renewalFields} from '../line/line.fields.ts'
-import type {LineInput} from '../line/line.ts'
+import {type ListImportColumns, type RowProblem, mergeRowProblems} from '../../workbook/listed.ts'
+import {validateLineTypeAndLevel, orderLineFields, renewalFields} from '../line/line.fields.ts'
+import type {OrderLineInput} from '../line/line.ts'
 import {type OrderAction, orderPath} from '../order.ts'
-import {lineOfRenewal} from '../renewal/renewal.ts'
+import {buildRenewalOrderLine} from '../renewal/renewal.ts'
 
 export const annexesPath = (orderId: string): string => `${orderPath(orderId)}/annexes`
 
@@ -32,7 +32,7 @@ export const annexHeadings = {
 } as const
 export type AnnexField = keyof typeof annexHeadings
 
-const posted: AnnexField[] = [
+const postingColumns: AnnexField[] = [
   'toUnitId',
   'toPositionTitle',
   'toPositionNumber',
@@ -46,13 +46,13 @@ const posted: AnnexField[] = [
  * The columns for each action, and which of them are required. Acting orders have none: their lines are added one by
  * one.
  */
-const fieldsOf: Partial<Record<OrderAction, {says: AnnexField[]; needs: AnnexField[]}>> = {
-  instate: {says: posted, needs: []},
-  relocate: {says: posted, needs: []},
-  transfer: {says: [...posted, 'toDepartment', 'toRegisterKeeper', 'toPayer'], needs: []},
+const columnsByAction: Partial<Record<OrderAction, {says: AnnexField[]; needs: AnnexField[]}>> = {
+  instate: {says: postingColumns, needs: []},
+  relocate: {says: postingColumns, needs: []},
+  transfer: {says: [...postingColumns, 'toDepartment', 'toRegisterKeeper', 'toPayer'], needs: []},
   'move-out': {says: ['otherOffice'], needs: ['otherOffice']},
-  'move-in': {says: ['otherOffice', ...posted], needs: []},
-  promote: {says: posted, needs: ['toPositionLevel']},
+  'move-in': {says: ['otherOffice', ...postingColumns], needs: []},
+  promote: {says: postingColumns, needs: ['toPositionLevel']},
   'probation-passed': {says: [], needs: []},
   'probation-failed': {says: [], needs: []},
   second: {says: ['toUnitId', 'toPositionTitle', 'untilOn', 'consent'], needs: ['untilOn']},
@@ -64,28 +64,28 @@ const fieldsOf: Partial<Record<OrderAction, {says: AnnexField[]; needs: AnnexFie
 }
 
 /** The columns of an annex; null when this kind of order takes no list. */
-export function annexColumns(action: OrderAction): Columns<AnnexField> | null {
-  const fields = fieldsOf[action]
+export function annexColumns(action: OrderAction): ListImportColumns<AnnexField> | null {
+  const fields = columnsByAction[action]
   if (!fields) return null
   const headings = (['nationalId', 'name', ...fields.says] as const).map((field) => [field, annexHeadings[field]])
   return {headings: Object.fromEntries(headings), required: ['name', ...fields.needs]}
 }
 
 /** All columns recognised in an annex, including two that offices use but the example workbook omits. */
-export type ReadField = AnnexField | 'surname' | 'toPlace'
-export type AnnexRow = TableRow<ReadField>
-export type PersonNamed = (nationalId: string, name: string) => {id: string} | RowProblem
+export type ParsedAnnexField = AnnexField | 'surname' | 'toPlace'
+export type AnnexRow = TableRow<ParsedAnnexField>
+export type AnnexOfficialFinder = (nationalId: string, name: string) => {id: string} | RowProblem
 
-export const nameIn = ({values: {name, surname}}: AnnexRow): string => [name, surname].filter(Boolean).join(' ')
+export const formatAnnexRowName = ({values: {name, surname}}: AnnexRow): string => [name, surname].filter(Boolean).join(' ')
 
-const newLine = rowSchema(lineFields, checkLevel)
-const renewalLine = rowSchema(renewalFields).transform(lineOfRenewal)
+const newLine = rowSchema(orderLineFields, validateLineTypeAndLevel)
+const renewalLine = rowSchema(renewalFields).transform(buildRenewalOrderLine)
 
 /** Reads a row as a line of the order, or returns everything that is wrong with it. */
-export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: PersonNamed) {
+export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: AnnexOfficialFinder) {
   const {values, written} = row
   const found: RowProblem[] = []
-  const person = personNamed(values.nationalId ?? '', nameIn(row))
+  const person = personNamed(values.nationalId ?? '', formatAnnexRowName(row))
   if ('problem' in person && !row.problems.some(({column}) => column === annexHeadings.nationalId)) found.push(person)
   const input = {...values, officialId: 'id' in person ? person.id : 'x'}
   // In the consent column a dash means 'no', whereas an empty cell means unknown.
@@ -97,19 +97,19 @@ export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: Pe
     if (read.ok && !typeOfLevel(read.level)) input.toPositionType ||= read.type ?? ''
   }
   const read = action === 'renew' ? renewalLine.safeParse(input) : newLine.safeParse(input)
-  const problems = rowProblems(row, [...found, ...(read.success ? [] : zodProblems(read.error).map(atCell))])
-  return problems.length === 0 && read.success ? {given: read.data as LineInput} : {problems}
+  const problems = mergeRowProblems(row, [...found, ...(read.success ? [] : zodProblems(read.error).map(toAnnexCellProblem))])
+  return problems.length === 0 && read.success ? {given: read.data as OrderLineInput} : {problems}
 }
 
 /** Converts a form field's problem to a problem in the corresponding annex column. */
-export const atCell = ({field, message}: Problem): RowProblem => ({
+export const toAnnexCellProblem = ({field, message}: Problem): RowProblem => ({
   column: annexHeadings[field === 'officialId' ? 'name' : (field as AnnexField)] ?? annexHeadings.name,
   problem: message,
   todo: null,
 })
 
 /** Maps order validation messages to the annex column they concern. Other problems are shown in the name column. */
-const cellOf: readonly [RegExp, AnnexField][] = [
+const columnByMessage: readonly [RegExp, AnnexField][] = [
   [/salary/i, 'toSalary'],
   [/until|endsBefore|contractRuns|farAhead/, 'untilOn'],
   [/officeMissing/, 'otherOffice'],
@@ -118,7 +118,7 @@ const cellOf: readonly [RegExp, AnnexField][] = [
   [/problem\.post/, 'toPositionNumber'],
 ]
 
-export const atOrderCell = (message: Message): RowProblem => {
-  const [, field = 'name'] = cellOf.find(([pattern]) => pattern.test(message.key)) ?? []
-  return atCell({field, message})
+export const orderMessageToAnnexProblem = (message: Message): RowProblem => {
+  const [, field = 'name'] = columnByMessage.find(([pattern]) => pattern.test(message.key)) ?? []
+  return toAnnexCellProblem({field, message})
 }

@@ -7,7 +7,7 @@ import type {OrderLineTable} from '../tables.ts'
  * Gives new ids to the superseded rows that these entries wrote, so that the entries can write new rows under their own
  * ids.
  */
-export async function freeIds(db: Writer, lines: readonly OrderLineTable[]): Promise<void> {
+export async function releaseOrderLineRowIds(db: Writer, lines: readonly OrderLineTable[]): Promise<void> {
   await inBatches(
     lines.flatMap(({id, backId}) => [id, backId]),
     async (batch) => {
@@ -19,7 +19,7 @@ export async function freeIds(db: Writer, lines: readonly OrderLineTable[]): Pro
 }
 
 /** Whether an order that will undo this one has been issued. */
-export async function isBeingUndone(db: Reader, orderId: string): Promise<boolean> {
+export async function isOrderBeingUndone(db: Reader, orderId: string): Promise<boolean> {
   const undoing = db.selectFrom('personnelOrder').select('id').where('state', '=', 'in-force')
   return (await undoing.where('correctsOrderId', '=', orderId).executeTakeFirst()) !== undefined
 }

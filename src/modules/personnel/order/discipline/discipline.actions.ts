@@ -1,25 +1,25 @@
 import type {Deps, Tx} from '#core'
 import {conflict, Refusal} from '#lib'
-import {orderRegister, readPaperNumber, registerYear, takeNumber, writtenNumber} from '#services/registers'
-import {entryHolding, insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
-import {addedRow} from '../../entry/entry-batch.actions.ts'
-import {entryEvent, fieldsOfEntry} from '../../entry/entry-event.ts'
-import {happened} from '../../official/official.actions.ts'
+import {orderRegister, parseDocumentNumber, registerYear, issueRegisterNumber, formatDocumentNumber} from '#services/registers'
+import {findCurrentEntry, insertEntryVersions, supersedeEntry} from '../../entry/entry.store.ts'
+import {buildNewEntryRow} from '../../entry/entry-batch.actions.ts'
+import {buildEntryEvent, toEntryEventFields} from '../../entry/entry-event.ts'
+import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
-import {fieldsChanged} from '../../official/official-correction.ts'
+import {diffOfficialFields} from '../../official/official-correction.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
-import {carryOut, changeOf} from '../effect/effect.actions.ts'
-import {restingOn, takeBack} from '../effect/effect.undo.actions.ts'
-import {linesOf, orderLines, orders} from '../order.store.ts'
-import {kindsWritten, writtenOrder} from '../order.ts'
-import {planned, restoreNote} from './discipline.store.ts'
-import type {Discipline} from './discipline.ts'
+import {applyOrderLines, buildOrderAppliedEvent} from '../effect/effect.actions.ts'
+import {findLinesWithLaterChanges, revertOrderLines} from '../effect/effect.undo.actions.ts'
+import {listOrderLines, orderLines, orders} from '../order.store.ts'
+import {listDatedKindsWritten, formatOrderNumber} from '../order.ts'
+import {prepareDisciplinaryOrder, restorePenaltyEntry} from './discipline.store.ts'
+import type {DisciplinaryOrderInput} from './discipline.ts'
 
 const kind = 'penalty'
 
 /** A signed disciplinary order. It contains everything that the personnel register may know about the case. */
-type Signed = Discipline & {
+type SignedDisciplinaryOrder = DisciplinaryOrderInput & {
   provinceId: string
   subject: string
   cites: string
@@ -40,19 +40,19 @@ type Signed = Discipline & {
  * number. The caller must check permissions.
  * @throws Refusal `conflict` if the order cannot be applied
  */
-export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, input: Signed) {
+export async function recordDisciplinaryOrder(tx: Tx, deps: Pick<Deps, 'modules'>, input: SignedDisciplinaryOrder) {
   const {provinceId, subject, cites, orderedOn, cancels = null, note} = input
   const people = await lockOfficials(tx.db, [input.officialId])
-  const {row, line, plan} = await planned(tx.db, input)
+  const {row, line, plan} = await prepareDisciplinaryOrder(tx.db, input)
   if (plan.problems[0]) throw new Refusal('conflict', plan.problems[0].message)
   const id = line.orderId
   const {effectiveOn} = plan
   const [signer = '', ...post] = input.signature
   const holder = {subject: 'Order', subjectId: id, label: subject, on: orderedOn}
-  const typed = input.paperNumber && readPaperNumber(input.paperNumber)
+  const typed = input.paperNumber && parseDocumentNumber(input.paperNumber)
   const taken = typed
     ? {number: typed.number, year: typed.year ?? registerYear(orderedOn)}
-    : await takeNumber(tx, deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder)
+    : await issueRegisterNumber(tx, deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder)
   const issuer = (await unitLetterheads(tx.db, [provinceId])).get(provinceId) ?? ''
   const head = {kind: input.kind, origin: 'own', orderedBy: 'governor', state: 'applied', secret: 1, issued: 1} as const
   const paper = {issuer, subject, cites, orderedOn, effectiveOn, number: String(taken.number), numberYear: taken.year}
@@ -62,15 +62,15 @@ export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, input
   const order = await orders.locked(tx, id, null)
   orders.tell(tx, order, 'issued', payload)
   await orderLines.add(tx, {...line, appliedAt: tx.now}, 'line-added', {unitId: provinceId}, line.id)
-  if (kindsWritten(line).length > 0)
-    for (const {row, next} of await carryOut(tx, order, [line], people)) tx.record(changeOf(order, row, next))
-  const written = writtenNumber(taken)
+  if (listDatedKindsWritten(line).length > 0)
+    for (const {row, next} of await applyOrderLines(tx, order, [line], people)) tx.record(buildOrderAppliedEvent(order, row, next))
+  const written = formatDocumentNumber(taken)
   const cited = `คำสั่ง${issuer} ที่ ${written}`
   if (cancels !== null) await cancel(tx, cancels, row, `ยกเลิกโดย${cited}`)
   if (note) {
     const entry = {kind, validFrom: input.notedOn ?? orderedOn, validTo: null, details: {...note, penaltyOrder: cited}}
-    await insertOrdered(tx.db, [addedRow(tx, line.id, {officialId: row.id, ...entry})])
-    tx.record({...entryEvent('recorded', {entryId: line.id, kind}, row.unitId), after: fieldsOfEntry(entry)})
+    await insertEntryVersions(tx.db, [buildNewEntryRow(tx, line.id, {officialId: row.id, ...entry})])
+    tx.record({...buildEntryEvent('recorded', {entryId: line.id, kind}, row.unitId), after: toEntryEventFields(entry)})
   }
   return {id, written}
 }
@@ -81,11 +81,11 @@ export async function orderDiscipline(tx: Tx, deps: Pick<Deps, 'modules'>, input
  */
 async function cancel(tx: Tx, id: string, row: OfficialRow, reason: string): Promise<void> {
   await orders.change(tx, await orders.locked(tx, id, null), {state: 'cancelled'}, 'cancelled')
-  const [line] = await linesOf(tx.db, id)
-  const entry = await entryHolding(tx.db, row.id, kind, line?.id ?? '')
+  const [line] = await listOrderLines(tx.db, id)
+  const entry = await findCurrentEntry(tx.db, row.id, kind, line?.id ?? '')
   if (!entry) return
   await supersedeEntry(tx.db, entry.id, {at: tx.now, name: tx.actor.name, removed: {reason}})
-  tx.record({...entryEvent('removed', entry, row.unitId), before: fieldsOfEntry(entry), reason})
+  tx.record({...buildEntryEvent('removed', entry, row.unitId), before: toEntryEventFields(entry), reason})
 }
 
 /**
@@ -93,30 +93,30 @@ async function cancel(tx: Tx, id: string, row: OfficialRow, reason: string): Pro
  * reason is not recorded in the register. The caller must check permissions.
  * @throws Refusal `conflict` if a later change depends on the order
  */
-export async function revertDiscipline(tx: Tx, id: string): Promise<void> {
+export async function revertDisciplinaryOrder(tx: Tx, id: string): Promise<void> {
   const order = await orders.locked(tx, id, null)
-  const lines = await linesOf(tx.db, id)
+  const lines = await listOrderLines(tx.db, id)
   if (order.state !== 'applied') throw conflict('order.problem.restsOn')
-  const [problem] = (await restingOn(tx.db, lines)).flatMap(({problems}) => problems)
+  const [problem] = (await findLinesWithLaterChanges(tx.db, lines)).flatMap(({problems}) => problems)
   if (problem) throw new Refusal('conflict', problem)
   const reason = 'ถอนหรือเพิกถอนคำสั่ง'
-  for (const {row, next} of await takeBack(tx, lines, reason)) {
-    const {before, after} = fieldsChanged(row, next)
+  for (const {row, next} of await revertOrderLines(tx, lines, reason)) {
+    const {before, after} = diffOfficialFields(row, next)
     // Log the reversal only if the order changed dated rows, because the file's history has more readers than the
     // penalty entry.
-    if (lines.some((line) => kindsWritten(line).length > 0))
-      tx.record({...happened('order-undone', next), before, after: {...after, orderId: id}})
+    if (lines.some((line) => listDatedKindsWritten(line).length > 0))
+      tx.record({...buildOfficialEvent('order-undone', next), before, after: {...after, orderId: id}})
     await cancel(tx, id, row, reason)
     if (order.correctsOrderId)
-      await restore(tx, order.correctsOrderId, row, `ยกเลิกโดยคำสั่ง${order.issuer} ที่ ${writtenOrder(order)}`)
+      await restore(tx, order.correctsOrderId, row, `ยกเลิกโดยคำสั่ง${order.issuer} ที่ ${formatOrderNumber(order)}`)
   }
 }
 
 async function restore(tx: Tx, id: string, row: OfficialRow, removedFor: string): Promise<void> {
   await orders.change(tx, await orders.locked(tx, id, null), {state: 'applied'}, 'applied')
-  for (const line of await linesOf(tx.db, id)) {
-    await restoreNote(tx.db, line.id, removedFor)
-    const entry = await entryHolding(tx.db, row.id, kind, line.id)
-    if (entry) tx.record({...entryEvent('recorded', entry, row.unitId), after: fieldsOfEntry(entry)})
+  for (const line of await listOrderLines(tx.db, id)) {
+    await restorePenaltyEntry(tx.db, line.id, removedFor)
+    const entry = await findCurrentEntry(tx.db, row.id, kind, line.id)
+    if (entry) tx.record({...buildEntryEvent('recorded', entry, row.unitId), after: toEntryEventFields(entry)})
   }
 }

@@ -2,20 +2,20 @@
 import type {Reader, Writer} from '#core'
 import {newId} from '#lib'
 import {numberKey} from '#thai'
-import {entriesOfKind} from '../../entry/entry.store.ts'
-import {holdingOn} from '../../official/moment/moment.store.ts'
+import {loadValidEntriesByOfficial} from '../../entry/entry.store.ts'
+import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {leftService, statusOf, suspended} from '../../official/official-status.ts'
-import {filledFromPosts, postProblems, withPosts} from '../line/line.posts.store.ts'
-import {openLine, storedLine} from '../line/line.ts'
-import {latestDays, lineById, officialsByIds} from '../order.store.ts'
-import {type DisciplineAction, kindsWritten, statusAfter} from '../order.ts'
+import {leftService, resolveOfficialStatus, suspended} from '../../official/official-status.ts'
+import {fillLinesFromPositions, validateLinePositions, linkLinesToPositions} from '../line/line.posts.store.ts'
+import {blankOrderLine, toOrderLineColumns} from '../line/line.ts'
+import {loadLatestStartDates, orderLineById, officialsByIds} from '../order.store.ts'
+import {type DisciplineAction, listDatedKindsWritten, statusAfterOrderAction} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
-import type {Discipline, DisciplinePlan} from './discipline.ts'
+import type {DisciplinaryOrderInput, DisciplinePlan} from './discipline.ts'
 
-async function standingOf(db: Reader, row: OfficialRow, {orderedOn, earlier, fromPaper, becomes}: Discipline) {
-  const status = (await holdingOn(db, 'officialStatus', [row.id], '9999-12-31')).get(row.id)
-  const line = status && (await lineById(db, String(status.id)))
+async function loadServiceState(db: Reader, row: OfficialRow, {orderedOn, earlier, fromPaper, becomes}: DisciplinaryOrderInput) {
+  const status = (await loadDatedRowsInForce(db, 'officialStatus', [row.id], '9999-12-31')).get(row.id)
+  const line = status && (await orderLineById(db, String(status.id)))
   const isOut = row.status === leftService
   const isOwn = earlier.includes(line?.orderId ?? '')
   const hasLeft = (isOut && !isOwn) || (row.retiresOn !== null && row.retiresOn <= orderedOn)
@@ -23,10 +23,10 @@ async function standingOf(db: Reader, row: OfficialRow, {orderedOn, earlier, fro
   return {isOut, hasLeft, isAway: isOut || (row.status === suspended && !isThisSuspension)}
 }
 
-type Standing = Awaited<ReturnType<typeof standingOf>>
+type ServiceState = Awaited<ReturnType<typeof loadServiceState>>
 
-function actionOf({kind, becomes, positionNumber}: Discipline, row: OfficialRow, standing: Standing): DisciplineAction {
-  const {isOut, hasLeft, isAway} = standing
+function chooseAction({kind, becomes, positionNumber}: DisciplinaryOrderInput, row: OfficialRow, serviceState: ServiceState): DisciplineAction {
+  const {isOut, hasLeft, isAway} = serviceState
   if (becomes === 'suspended') return 'suspend'
   if (becomes === 'removed') return 'remove-pending'
   if (becomes === 'back' && isAway && !hasLeft)
@@ -39,60 +39,60 @@ function actionOf({kind, becomes, positionNumber}: Discipline, row: OfficialRow,
 }
 
 /** Builds the entry of a disciplinary order and the plan of its effects. The caller must check permissions. */
-export async function planned(db: Reader, input: Discipline) {
+export async function prepareDisciplinaryOrder(db: Reader, input: DisciplinaryOrderInput) {
   const {officialId, orderedOn, salaryBy = 0, cut} = input
   const people = await officialsByIds(db, [officialId])
   const row = people.get(officialId) as OfficialRow
-  const standing = await standingOf(db, row, input)
-  const action = actionOf(input, row, standing)
-  const paid = (await holdingOn(db, 'officialSalary', [officialId], orderedOn)).get(officialId)
+  const serviceState = await loadServiceState(db, row, input)
+  const action = chooseAction(input, row, serviceState)
+  const paid = (await loadDatedRowsInForce(db, 'officialSalary', [officialId], orderedOn)).get(officialId)
   const salary = paid ? (paid.salary as number | null) : row.salary
   const payload = {
-    ...openLine(officialId),
+    ...blankOrderLine(officialId),
     toSalary: salaryBy !== 0 && salary !== null ? salary + salaryBy : null,
     toPositionNumber: action === 'reinstate' ? (input.positionNumber ?? null) : null,
   }
   const ids = {id: newId(), backId: newId(), orderId: newId(), place: 1, toPositionId: null}
   const details = cut ? JSON.stringify({cut}) : null
-  const bare: OrderLineTable = {...ids, action, ...storedLine(payload), details, heldBefore: null, appliedAt: null}
-  const [line = bare] = await filledFromPosts(db, await withPosts(db, [bare], people))
+  const bare: OrderLineTable = {...ids, action, ...toOrderLineColumns(payload), details, heldBefore: null, appliedAt: null}
+  const [line = bare] = await fillLinesFromPositions(db, await linkLinesToPositions(db, [bare], people))
   // a change of pay alone begins no earlier than the salary that it changes
-  const since = line.toSalary !== null && !statusAfter[action] ? String(paid?.validFrom ?? row.enteredOn) : ''
+  const since = line.toSalary !== null && !statusAfterOrderAction[action] ? String(paid?.validFrom ?? row.enteredOn) : ''
   const effectiveOn = since > input.effectiveOn ? since : input.effectiveOn
   const plan: DisciplinePlan = {
     action,
     effectiveOn,
     salary,
     positionNumber: line.toPositionNumber ?? row.positionNumber,
-    hasLeft: standing.hasLeft,
+    hasLeft: serviceState.hasLeft,
     returns: action === 'bring-back' || action === 'reinstate',
     problems: [],
   }
-  return {row, line, plan: {...plan, problems: await problemsOf(db, row, line, plan, standing)}}
+  return {row, line, plan: {...plan, problems: await validatePlan(db, row, line, plan, serviceState)}}
 }
 
-export const planDiscipline = async (db: Reader, input: Discipline): Promise<DisciplinePlan> =>
-  (await planned(db, input)).plan
+export const planDiscipline = async (db: Reader, input: DisciplinaryOrderInput): Promise<DisciplinePlan> =>
+  (await prepareDisciplinaryOrder(db, input)).plan
 
 /**
  * Validates a disciplinary order against the personnel file. Unlike other orders, it may start on the same date as the
  * previous row, such as a dismissal on the first day of a suspension.
  */
-async function problemsOf(db: Reader, row: OfficialRow, line: OrderLineTable, plan: DisciplinePlan, now: Standing) {
+async function validatePlan(db: Reader, row: OfficialRow, line: OrderLineTable, plan: DisciplinePlan, now: ServiceState) {
   const {action, effectiveOn, positionNumber, returns} = plan
   const problems: DisciplinePlan['problems'] = []
   const add = (about: 'day' | 'file', key: string, values = {}) =>
     problems.push({about, message: {key: `order.problem.${key}`, values}})
   if ((action === 'suspend' || action === 'remove-pending') && (now.isAway || now.hasLeft))
-    add('file', 'notAtWork', {status: now.hasLeft && !row.isElsewhere ? leftService : statusOf(row)})
-  const kinds = kindsWritten(line)
+    add('file', 'notAtWork', {status: now.hasLeft && !row.isElsewhere ? leftService : resolveOfficialStatus(row)})
+  const kinds = listDatedKindsWritten(line)
   if (kinds.length > 0 && effectiveOn < row.enteredOn) add('day', 'beforeEntry', {day: row.enteredOn})
   // A change of pay alone may be backdated, because later salary rounds are then amended.
-  const latest = (await latestDays(db, [row.id], statusAfter[action] ? kinds : [])).get(row.id) ?? {}
+  const latest = (await loadLatestStartDates(db, [row.id], statusAfterOrderAction[action] ? kinds : [])).get(row.id) ?? {}
   for (const kind of kinds) if ((latest[kind] ?? '') > effectiveOn) add('day', `later.${kind}`, {day: latest[kind]})
   if (!returns || !(now.isOut || action === 'reinstate') || positionNumber === null) return problems
   const toPost: OrderLineTable = {...line, action: 'reinstate', toPositionNumber: positionNumber}
-  const found = await postProblems(db, {id: line.orderId, effectiveOn}, [toPost], new Map([[row.id, row]]))
+  const found = await validateLinePositions(db, {id: line.orderId, effectiveOn}, [toPost], new Map([[row.id, row]]))
   if (found.get(line.id)?.length)
     problems.push({about: 'post', message: {key: 'order.problem.postGone', values: {number: positionNumber}}})
   return problems
@@ -102,8 +102,8 @@ async function problemsOf(db: Reader, row: OfficialRow, line: OrderLineTable, pl
  * Finds the office that pays an official's salary, from the personnel file or else from the position. Returns null if
  * neither names one.
  */
-export async function payerOf(db: Reader, officialId: string, day: string): Promise<string | null> {
-  const entries = (await entriesOfKind(db, [officialId], 'belonging')).get(officialId)
+export async function findPayingOffice(db: Reader, officialId: string, day: string): Promise<string | null> {
+  const entries = (await loadValidEntriesByOfficial(db, [officialId], 'belonging')).get(officialId)
   const own = entries?.findLast(({validFrom}) => (validFrom ?? '') <= day)?.details.payer
   const post = db
     .selectFrom('position')
@@ -116,7 +116,7 @@ export async function payerOf(db: Reader, officialId: string, day: string): Prom
  * Filters official ids to serving officials who have an unexcused absence for which no disciplinary case has been
  * opened.
  */
-export async function unansweredAbsences(db: Reader, ids: readonly string[]): Promise<string[]> {
+export async function listAbsenteesWithoutCase(db: Reader, ids: readonly string[]): Promise<string[]> {
   const rows = [...(await officialsByIds(db, [...ids])).values()]
   return rows
     .filter((row) => row.status !== leftService && row.absentSince !== null && row.absenceExcused !== 1)
@@ -126,7 +126,7 @@ export async function unansweredAbsences(db: Reader, ids: readonly string[]): Pr
 /**
  * Restores a penalty entry only if it was removed for `reason`, so that an entry erased by an amnesty stays removed.
  */
-export const restoreNote = (db: Writer, entryId: string, reason: string) =>
+export const restorePenaltyEntry = (db: Writer, entryId: string, reason: string) =>
   db
     .updateTable('officialEntry')
     .set({supersededAt: null, supersededByName: null, removed: 0, reason: null})

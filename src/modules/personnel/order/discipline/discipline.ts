@@ -6,10 +6,10 @@ import type {DisciplineAction, DisciplineKind} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 /** A salary deduction: `aMonth` satang withheld for a number of months. The salary rate stays unchanged. */
-type Cut = {aMonth: number; months: number}
+type SalaryDeduction = {aMonth: number; months: number}
 
 /** What an order of discipline is meant to do. */
-export type Discipline = {
+export type DisciplinaryOrderInput = {
   kind: DisciplineKind
   officialId: string
   orderedOn: Day
@@ -25,7 +25,7 @@ export type Discipline = {
   positionNumber?: string | null
   /** The amount added to the official's salary, in satang. */
   salaryBy?: number
-  cut?: Cut | null
+  cut?: SalaryDeduction | null
   /** Whether the order was signed outside Mukda, in which case the personnel file may already show the suspension. */
   fromPaper?: boolean
 }
@@ -45,7 +45,7 @@ export type DisciplinePlan = {
 }
 
 /** Describes the salary deduction in an order entry for the paying office, or returns null if there is none. */
-export function payText({details}: Pick<OrderLineTable, 'details'>, t: Translate): string | null {
-  const {cut} = readJson<{cut?: Cut}>(details ?? '{}')
+export function describeSalaryDeduction({details}: Pick<OrderLineTable, 'details'>, t: Translate): string | null {
+  const {cut} = readJson<{cut?: SalaryDeduction}>(details ?? '{}')
   return cut ? t('order.changeOf.cut', {...cut, total: cut.aMonth * cut.months}) : null
 }

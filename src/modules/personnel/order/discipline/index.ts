@@ -1,5 +1,5 @@
 // Orders of discipline. They are drafted and signed in a secret docket, and enter the register only when issued.
 
-export {orderDiscipline, revertDiscipline} from './discipline.actions.ts'
-export {payerOf, planDiscipline, unansweredAbsences} from './discipline.store.ts'
-export {type Discipline, type DisciplinePlan, payText} from './discipline.ts'
+export {recordDisciplinaryOrder, revertDisciplinaryOrder} from './discipline.actions.ts'
+export {findPayingOffice, planDiscipline, listAbsenteesWithoutCase} from './discipline.store.ts'
+export {type DisciplinaryOrderInput, type DisciplinePlan, describeSalaryDeduction} from './discipline.ts'

@@ -2,15 +2,15 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {withdrawReturned} from '#services/approvals'
+import {withdrawReturnedRequest} from '#services/approvals'
 import {freeOutsideNumber, recordOutsideNumber} from '#services/registers'
-import {assertTyped} from '../increase/increase.ts'
-import {storedAnswer} from '../line/line.ts'
-import {draftOf, isAboutOneself} from '../order.actions.ts'
+import {assertNotSalaryRoundOrder} from '../increase/increase.ts'
+import {toStoredYesNo} from '../line/line.ts'
+import {lockDraftOrder, isOrderAboutActor} from '../order.actions.ts'
 import {orders} from '../order.store.ts'
-import {isDiscipline, type OrderKind, undoes} from '../order.ts'
-import {sealScans} from '../secret-scans.ts'
-import {assertSigner} from '../signer.actions.ts'
+import {isDisciplinaryOrderKind, type OrderKind, undoesAnotherOrder} from '../order.ts'
+import {encryptOrderScans} from '../secret-scans.ts'
+import {assertValidOrderSigner} from '../signer.actions.ts'
 import type {OrderTable} from '../tables.ts'
 import type {NewOrder, OrderHeading, RecordedOrder} from './draft.fields.ts'
 
@@ -18,7 +18,7 @@ type Head = NewOrder & Partial<RecordedOrder>
 
 /** Creates a draft of the province's own order. @throws Refusal forbidden; invalid at `correctsOrderId` */
 export const draftOrder = (tx: Tx, provinceId: string, issuer: string, input: NewOrder): Promise<string> =>
-  begin(tx, provinceId, {origin: 'own', issuer, orderedBy: 'governor'}, input)
+  createDraft(tx, provinceId, {origin: 'own', issuer, orderedBy: 'governor'}, input)
 
 /**
  * Records an order of a ministry or department from its paper. Its people are added next, then it is put in force.
@@ -27,16 +27,16 @@ export const draftOrder = (tx: Tx, provinceId: string, issuer: string, input: Ne
 export async function recordOrder(tx: Tx, deps: Deps, provinceId: string, input: RecordedOrder): Promise<string> {
   if (input.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   const {issuer, number, numberYear: year, subject: label, orderedOn: on} = input
-  const from: From = {origin: 'recorded', issuer, orderedBy: input.orderedBy ?? null}
-  const id = await begin(tx, provinceId, from, input)
-  await assertSigner(tx, deps, id)
+  const from: OrderSource = {origin: 'recorded', issuer, orderedBy: input.orderedBy ?? null}
+  const id = await createDraft(tx, provinceId, from, input)
+  await assertValidOrderSigner(tx, deps, id)
   await recordOutsideNumber(tx, deps, {provinceId, issuer, year, number}, {subject: 'Order', subjectId: id, label, on})
   return id
 }
 
-type From = Pick<OrderTable, 'origin' | 'issuer' | 'orderedBy'>
+type OrderSource = Pick<OrderTable, 'origin' | 'issuer' | 'orderedBy'>
 
-async function begin(tx: Tx, unitId: string, from: From, input: Head): Promise<string> {
+async function createDraft(tx: Tx, unitId: string, from: OrderSource, input: Head): Promise<string> {
   await assertCorrectable(tx, input)
   return orders.add(
     tx,
@@ -45,7 +45,7 @@ async function begin(tx: Tx, unitId: string, from: From, input: Head): Promise<s
       ...input,
       ...from,
       unitId,
-      ...storedHead(input.kind, input),
+      ...toOrderHeadingColumns(input.kind, input),
       issued: 0,
       state: 'draft',
       recordedBy: tx.actor.accountId,
@@ -55,20 +55,20 @@ async function begin(tx: Tx, unitId: string, from: From, input: Head): Promise<s
 }
 
 /** Converts heading input that needs conversion to the order's stored columns. */
-export const storedHead = (kind: OrderKind, {secret, delegationCited, correctsOrderId}: Omit<NewOrder, 'kind'>) => ({
+export const toOrderHeadingColumns = (kind: OrderKind, {secret, delegationCited, correctsOrderId}: Omit<NewOrder, 'kind'>) => ({
   secret: secret ? 1 : 0,
-  delegationCited: storedAnswer(delegationCited),
-  correctsOrderId: undoes(kind) ? correctsOrderId : null,
+  delegationCited: toStoredYesNo(delegationCited),
+  correctsOrderId: undoesAnotherOrder(kind) ? correctsOrderId : null,
 })
 
 async function assertCorrectable(
   tx: Tx,
   {kind, correctsOrderId}: Pick<OrderTable, 'kind' | 'correctsOrderId'>,
 ): Promise<void> {
-  if (!undoes(kind)) return
+  if (!undoesAnotherOrder(kind)) return
   const original = await orders.one(tx.db, tx.ability, correctsOrderId ?? '')
-  if (!original || undoes(original.kind)) throw invalidField('correctsOrderId', 'form.choiceUnknown')
-  if (isDiscipline(original.kind)) throw invalidField('correctsOrderId', 'order.problem.ofDiscipline')
+  if (!original || undoesAnotherOrder(original.kind)) throw invalidField('correctsOrderId', 'form.choiceUnknown')
+  if (isDisciplinaryOrderKind(original.kind)) throw invalidField('correctsOrderId', 'order.problem.ofDiscipline')
   if (kind === 'correct' && original.salaryRoundId !== null)
     throw invalidField('correctsOrderId', 'order.problem.ofSalaryRound')
   if (original.state !== 'in-force' && original.state !== 'applied')
@@ -79,13 +79,13 @@ async function assertCorrectable(
  * Loads and locks the draft if it is still as the person saw it.
  * @throws Refusal not-found, forbidden; conflict when it is no longer a draft or was changed meanwhile
  */
-async function seenDraft(tx: Tx, id: string, version: number): Promise<OrderTable> {
-  const order = await draftOf(tx, id)
+async function lockUnchangedDraft(tx: Tx, id: string, version: number): Promise<OrderTable> {
+  const order = await lockDraftOrder(tx, id)
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
   return order
 }
 
-const holderOf = ({id, subject, orderedOn}: OrderTable, today: string) => ({
+const numberHolder = ({id, subject, orderedOn}: OrderTable, today: string) => ({
   subject: 'Order',
   subjectId: id,
   label: subject,
@@ -96,35 +96,35 @@ const holderOf = ({id, subject, orderedOn}: OrderTable, today: string) => ({
  * Changes the heading of a draft order.
  * @throws Refusal as `lockUnchangedDraft`; `invalid` if the order to correct does not exist or the number is taken
  */
-export async function changeHeading(tx: Tx, deps: Deps, id: string, input: OrderHeading): Promise<void> {
+export async function changeOrderHeading(tx: Tx, deps: Deps, id: string, input: OrderHeading): Promise<void> {
   const {version, ...heading} = input
   const {correctsOrderId} = heading
-  const order = await seenDraft(tx, id, version)
+  const order = await lockUnchangedDraft(tx, id, version)
   await assertCorrectable(tx, {kind: order.kind, correctsOrderId})
-  if (heading.effectiveOn !== order.effectiveOn) assertTyped(order)
-  const turnsToAnother = undoes(order.kind) && correctsOrderId !== order.correctsOrderId
-  if (turnsToAnother && (await isAboutOneself(tx.db, tx.actor, order))) throw forbidden('order.problem.oneself')
+  if (heading.effectiveOn !== order.effectiveOn) assertNotSalaryRoundOrder(order)
+  const turnsToAnother = undoesAnotherOrder(order.kind) && correctsOrderId !== order.correctsOrderId
+  if (turnsToAnother && (await isOrderAboutActor(tx.db, tx.actor, order))) throw forbidden('order.problem.oneself')
   if (heading.orderedOn && heading.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   const changes = {
     ...heading,
-    ...storedHead(order.kind, heading),
+    ...toOrderHeadingColumns(order.kind, heading),
     ...(order.salaryRoundId !== null && {correctsOrderId: order.correctsOrderId}),
     // The user who chooses the order to undo becomes the author, and so must leave the draft to a colleague if it
     // concerns that user.
     ...(turnsToAnother ? {recordedBy: tx.actor.accountId, recordedByName: tx.actor.name} : {}),
   }
-  if (order.origin === 'recorded') await renumber(tx, deps, order, {...order, ...changes})
+  if (order.origin === 'recorded') await updateRecordedOrderNumber(tx, deps, order, {...order, ...changes})
   await orders.change(tx, order, changes, 'heading-changed')
-  await assertSigner(tx, deps, id)
-  if (heading.secret) await sealScans(tx, deps.keys, order)
+  await assertValidOrderSigner(tx, deps, id)
+  if (heading.secret) await encryptOrderScans(tx, deps.keys, order)
 }
 
 /** Updates a recorded order's entry in the number register to match its new heading. */
-export async function renumber(tx: Tx, deps: Deps, order: OrderTable, next: OrderTable): Promise<void> {
+export async function updateRecordedOrderNumber(tx: Tx, deps: Deps, order: OrderTable, next: OrderTable): Promise<void> {
   const {unitId: provinceId, issuer, number, numberYear: year} = next
   if (number === null || year === null) return
   await freeOutsideNumber(tx, 'Order', order.id)
-  await recordOutsideNumber(tx, deps, {provinceId, issuer, year, number}, holderOf(next, tx.today))
+  await recordOutsideNumber(tx, deps, {provinceId, issuer, year, number}, numberHolder(next, tx.today))
 }
 
 /**
@@ -136,14 +136,14 @@ export async function discardOrder(
   id: string,
   {version, reason}: {version: number; reason: string},
 ): Promise<void> {
-  const order = await seenDraft(tx, id, version)
-  if (await isAboutOneself(tx.db, tx.actor, order)) throw forbidden('order.problem.ownDiscarded')
+  const order = await lockUnchangedDraft(tx, id, version)
+  if (await isOrderAboutActor(tx.db, tx.actor, order)) throw forbidden('order.problem.ownDiscarded')
   if (order.origin === 'recorded') await freeOutsideNumber(tx, 'Order', id)
-  await withdrawReturned(tx, 'Order', id)
+  await withdrawReturnedRequest(tx, 'Order', id)
   await orders.change(tx, order, {state: 'discarded'}, 'discarded', {reason})
 }
 
-type Cited = {id: string; words: string}
+type ResolutionCitation = {id: string; words: string}
 
 /**
  * Cites a committee's resolution in a draft order, or removes the citation if `cited` is null.
@@ -152,9 +152,9 @@ type Cited = {id: string; words: string}
 export async function citeResolution(
   tx: Tx,
   orderId: string,
-  {version, cited}: {version: number; cited: Cited | null},
+  {version, cited}: {version: number; cited: ResolutionCitation | null},
 ): Promise<void> {
-  const order = await draftOf(tx, orderId)
+  const order = await lockDraftOrder(tx, orderId)
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
   const changes = {resolutionId: cited?.id ?? null, resolutionCited: cited?.words ?? null}
   await orders.change(tx, order, changes, 'resolution-cited')

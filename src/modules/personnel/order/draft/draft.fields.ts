@@ -1,47 +1,47 @@
 // Form fields for an order's heading, and for the details of an order recorded from another office's paper.
-import {paperYears, readPaperNumber} from '#services/registers'
+import {documentYearRange, parseDocumentNumber} from '#services/registers'
 import {field, type Input} from '#web'
 import {problemAt, requiredText} from '#web/fields'
-import {leftOut} from '../../fields.ts'
-import {answered, orderFacts} from '../facts/facts.fields.ts'
-import {signedFields} from '../order.fields.ts'
-import {type OrderKind, orderKinds, undoes, writtenOrder} from '../order.ts'
+import {omitFormFields} from '../../fields.ts'
+import {toYesNoFormValue, orderFactFields} from '../facts/facts.fields.ts'
+import {orderSignatureFields} from '../order.fields.ts'
+import {type OrderKind, orderKinds, undoesAnotherOrder, formatOrderNumber} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 
-export const kindField = field.select(orderKinds, 'order.kind', {label: 'order.kindTitle'})
+export const orderKindField = field.select(orderKinds, 'order.kind', {label: 'order.kindTitle'})
 
-export const headFields = {
+export const orderHeadFields = {
   subject: field.text(200, {label: 'order.subject', help: 'order.subjectHelp'}),
   effectiveOn: field.plannedDay({label: 'order.effectiveOn', help: 'order.effectiveOnHelp'}),
   preamble: field.textarea(2000, {label: 'order.preamble', help: 'order.preambleHelp', optional: true, rows: 2}),
   cites: field.textarea(2000, {label: 'order.cites', help: 'order.citesHelp', optional: true}),
-  delegationCited: orderFacts.delegationCited,
+  delegationCited: orderFactFields.delegationCited,
   correctsOrderId: field.reference({
     label: 'order.correctsOrderId',
     help: 'order.correctsHelp',
     optional: true,
-    shownIf: {field: 'kind', is: orderKinds.filter(undoes)},
+    shownIf: {field: 'kind', is: orderKinds.filter(undoesAnotherOrder)},
   }),
   secret: field.checkbox({label: 'order.secret', optional: true}),
 }
 
-export const paperFields = {
+export const recordedOrderFields = {
   issuer: field.text(200, {label: 'order.issuer', help: 'order.issuerHelp'}),
-  orderedBy: orderFacts.orderedBy,
+  orderedBy: orderFactFields.orderedBy,
   number: field.parsedBy(
     field.text(40, {label: 'order.number', help: 'order.numberHelp', width: 'medium'}),
-    requiredText(40).transform(readPaperNumber),
+    requiredText(40).transform(parseDocumentNumber),
   ),
-  numberYear: field.integer(paperYears.from, paperYears.to, {
+  numberYear: field.integer(documentYearRange.from, documentYearRange.to, {
     label: 'order.numberYear',
     help: 'order.numberYearHelp',
     optional: true,
   }),
-  ...signedFields,
+  ...orderSignatureFields,
 }
 
-type Head = Input<typeof headFields>
-type Paper = Input<typeof paperFields>
+type Head = Input<typeof orderHeadFields>
+type Paper = Input<typeof recordedOrderFields>
 
 export type NewOrder = Omit<Head, 'delegationCited' | 'preamble'> & {
   preamble?: string | null
@@ -50,25 +50,25 @@ export type NewOrder = Omit<Head, 'delegationCited' | 'preamble'> & {
 }
 
 /** An order of another office, as written on its paper. */
-export type RecordedOrder = NewOrder & ReturnType<typeof paperOf>
+export type RecordedOrder = NewOrder & ReturnType<typeof toRecordedOrderColumns>
 
 export type OrderHeading = Omit<NewOrder & Partial<RecordedOrder>, 'kind'> & {version: number}
 
-export const checkCorrected = ({kind, correctsOrderId}: {kind?: OrderKind; correctsOrderId?: string | null}) =>
-  kind && undoes(kind) && correctsOrderId === null ? [problemAt('correctsOrderId', 'form.choiceRequired')] : []
+export const validateCorrectedOrderChoice = ({kind, correctsOrderId}: {kind?: OrderKind; correctsOrderId?: string | null}) =>
+  kind && undoesAnotherOrder(kind) && correctsOrderId === null ? [problemAt('correctsOrderId', 'form.choiceRequired')] : []
 
 /**
  * Validates the year of an order number, which may be entered with the number, in its own field, or identically in
  * both.
  */
-export function checkYear({number, numberYear}: Partial<Paper>) {
+export function validateOrderNumberYear({number, numberYear}: Partial<Paper>) {
   if (number?.year && numberYear && number.year !== numberYear)
     return [problemAt('number', 'order.problem.otherYear', {typed: number.year, year: numberYear})]
   return numberYear === null && !number?.year ? [problemAt('numberYear', 'form.required')] : []
 }
 
 /** The columns of the heading, without the form's other fields. */
-export const headOf = ({
+export const pickOrderHead = ({
   subject,
   effectiveOn,
   preamble,
@@ -86,7 +86,7 @@ export const headOf = ({
   secret,
 })
 
-export const paperOf = ({issuer, orderedBy, number, numberYear, orderedOn, signedByName, signedByPost}: Paper) => ({
+export const toRecordedOrderColumns = ({issuer, orderedBy, number, numberYear, orderedOn, signedByName, signedByPost}: Paper) => ({
   issuer,
   ...(orderedBy !== undefined && {orderedBy}),
   orderedOn,
@@ -100,19 +100,19 @@ export const paperOf = ({issuer, orderedBy, number, numberYear, orderedOn, signe
  * The fields for editing an order's heading. The order type is excluded, because the entries depend on it. The paper
  * fields apply only to recorded orders.
  */
-export const headingFields = {...paperFields, ...headFields}
+export const orderHeadingEditFields = {...recordedOrderFields, ...orderHeadFields}
 
-export const withoutPaper = ({origin}: OrderTable): object => (origin === 'own' ? leftOut(paperFields) : {})
+export const omitPaperFieldsIfOwnOrder = ({origin}: OrderTable): object => (origin === 'own' ? omitFormFields(recordedOrderFields) : {})
 
-export const headingOf = ({origin}: OrderTable, input: Head & Paper) => ({
-  ...headOf(input),
-  ...(origin === 'recorded' && paperOf(input)),
+export const toOrderHeading = ({origin}: OrderTable, input: Head & Paper) => ({
+  ...pickOrderHead(input),
+  ...(origin === 'recorded' && toRecordedOrderColumns(input)),
 })
 
-export const headingValues = (order: OrderTable) => ({
+export const toOrderHeadingFormValues = (order: OrderTable) => ({
   ...order,
-  delegationCited: answered(order.delegationCited),
+  delegationCited: toYesNoFormValue(order.delegationCited),
   // Append the year if the number itself contains a slash, so that the part after that slash is not mistaken for the
   // year.
-  number: order.number?.includes('/') ? writtenOrder(order) : order.number,
+  number: order.number?.includes('/') ? formatOrderNumber(order) : order.number,
 })

@@ -1,10 +1,10 @@
 // An order that a committee must agree to before it is issued.
 
 import {type Ability, canSome, type Reader, translator, visible} from '#core'
-import {idsOf} from '#lib'
-import type {OfferKind} from '#services/agenda-offers'
+import {pluckIds} from '#lib'
+import type {AgendaProposalKind} from '#services/agenda-offers'
 import {formatDay, fullName} from '#thai'
-import {countLines} from '../order.store.ts'
+import {countOrderLines} from '../order.store.ts'
 import type {OrderTable} from '../tables.ts'
 
 /** Official papers are in Thai for every reader. */
@@ -14,12 +14,12 @@ const t = translator('th')
  * Offers unissued orders as committee agenda items. The text gives only the order's action and number of people; their
  * names go in the list of people concerned.
  */
-export const offeredOrders: OfferKind = {
+export const offeredOrders: AgendaProposalKind = {
   label: 'order.offered',
   may: (ability) => canSome(ability, 'draft', 'Order'),
   async offers({db}, ability, which) {
     const orders = await ordersToOffer(db, ability, which)
-    const counts = await countLines(db, idsOf(orders))
+    const counts = await countOrderLines(db, pluckIds(orders))
     return orders.map(({id, unitId, kind, subject, effectiveOn, secret}) => {
       const does = t(`order.kind.${kind}`)
       const from = `มีผลตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')}`
@@ -62,7 +62,7 @@ async function peopleInOrder(db: Reader, orderId: string): Promise<{officialId: 
 }
 
 /** Finds a draft of the province's own order that the user may edit. Only such a draft can still cite a resolution. */
-export const draftToCite = (db: Reader, ability: Ability, id: string): Promise<OrderTable | undefined> =>
+export const findDraftOrderForResolution = (db: Reader, ability: Ability, id: string): Promise<OrderTable | undefined> =>
   db
     .selectFrom('personnelOrder')
     .selectAll()

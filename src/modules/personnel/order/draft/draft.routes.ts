@@ -4,43 +4,43 @@ import {forbidden} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
 import {leftService} from '../../official/official-status.ts'
-import {notKnownYet} from '../facts/facts.fields.ts'
-import {beginWith} from '../line/line.actions.ts'
-import {officialToOrder} from '../line/line.store.ts'
-import {requestedId} from '../line/line.ts'
-import {orderProvince, ordersToCorrect} from '../order.store.ts'
-import {orderKinds, orderPath, ordersPath, undoes, writtenOrder} from '../order.ts'
-import {above, offeredSigners, orderForms, requireDraft} from '../order-forms.ts'
-import {changeHeading, discardOrder, draftOrder, recordOrder} from './draft.actions.ts'
+import {unansweredOrderFacts} from '../facts/facts.fields.ts'
+import {addFirstOfficialToOrder} from '../line/line.actions.ts'
+import {findOfficialForOrder} from '../line/line.store.ts'
+import {parseRequestedOfficialId} from '../line/line.ts'
+import {orderProvince, listCorrectableOrders} from '../order.store.ts'
+import {orderKinds, orderPath, ordersPath, undoesAnotherOrder, formatOrderNumber} from '../order.ts'
+import {orderCrumbs, loadOrderSignerSuggestions, orderForms, requireDraftOrder} from '../order-forms.ts'
+import {changeOrderHeading, discardOrder, draftOrder, recordOrder} from './draft.actions.ts'
 import {
-  checkCorrected,
-  checkYear,
-  headFields,
-  headingFields,
-  headingOf,
-  headingValues,
-  headOf,
-  kindField,
-  paperFields,
-  paperOf,
-  withoutPaper,
+  validateCorrectedOrderChoice,
+  validateOrderNumberYear,
+  orderHeadFields,
+  orderHeadingEditFields,
+  toOrderHeading,
+  toOrderHeadingFormValues,
+  pickOrderHead,
+  orderKindField,
+  recordedOrderFields,
+  toRecordedOrderColumns,
+  omitPaperFieldsIfOwnOrder,
 } from './draft.fields.ts'
 
-const one = orderPath(':id')
-const offered = 200
+const orderRoutePath = orderPath(':id')
+const maxOrderOptions = 200
 
 /**
  * The fields for a new order. The hidden `official` is the person preselected when the order is started from another
  * page.
  */
-const newFields = {kind: kindField, ...headFields, official: field.hidden(z.unknown().transform(requestedId))}
+const newFields = {kind: orderKindField, ...orderHeadFields, official: field.hidden(z.unknown().transform(parseRequestedOfficialId))}
 
 /** The pages to begin an order, to change the heading of a draft, and to discard the draft. */
-export function draftRoutes(router: Routes, deps: Deps): void {
+export function orderDraftRoutes(router: Routes, deps: Deps): void {
   async function widgets({id, unitId = id}: {id: string; unitId?: string}, _: Translate, ctx: Ctx) {
-    const correctable = await ordersToCorrect(deps.db, ctx.state.caller.ability, offered)
-    const options = correctable.map((row) => ({value: row.id, label: `${writtenOrder(row) ?? ''} ${row.subject}`}))
-    return {correctsOrderId: {options}, ...(await offeredSigners(deps, unitId, ctx))}
+    const correctable = await listCorrectableOrders(deps.db, ctx.state.caller.ability, maxOrderOptions)
+    const options = correctable.map((row) => ({value: row.id, label: `${formatOrderNumber(row) ?? ''} ${row.subject}`}))
+    return {correctsOrderId: {options}, ...(await loadOrderSignerSuggestions(deps, unitId, ctx))}
   }
   const begin = formGroup<{id: string; name: string}>(router, deps, {
     messages: 'order',
@@ -50,53 +50,53 @@ export function draftRoutes(router: Routes, deps: Deps): void {
       if (!province) throw forbidden()
       return province
     },
-    above: (_, t) => above(t),
+    above: (_, t) => orderCrumbs(t),
   })
   const newAt = (postTo: string) => ({
     path: `${postTo}/new`,
     postTo,
     widgets,
-    values: async (_: object, ctx: Ctx) => ({...notKnownYet, ...(await startOf(ctx, deps))}),
+    values: async (_: object, ctx: Ctx) => ({...unansweredOrderFacts, ...(await loadInitialValues(ctx, deps))}),
     redirect: (location: string) => location,
     created: true as const,
   })
   begin('draft', {
     ...newAt(ordersPath),
     fields: newFields,
-    check: checkCorrected,
+    check: validateCorrectedOrderChoice,
     run: async (tx, {id, name}, {kind, official, ...input}) =>
-      beginWith(tx, await draftOrder(tx, id, name, {kind, ...input}), official),
+      addFirstOfficialToOrder(tx, await draftOrder(tx, id, name, {kind, ...input}), official),
     flash: 'order.said.drafted',
   })
   begin('record', {
     ...newAt(`${ordersPath}/recorded`),
-    fields: {...paperFields, ...newFields},
-    check: (input) => [...checkCorrected(input), ...checkYear(input)],
+    fields: {...recordedOrderFields, ...newFields},
+    check: (input) => [...validateCorrectedOrderChoice(input), ...validateOrderNumberYear(input)],
     run: async (tx, {id}, {kind, official, ...input}) =>
-      beginWith(tx, await recordOrder(tx, deps, id, {kind, ...headOf(input), ...paperOf(input)}), official),
+      addFirstOfficialToOrder(tx, await recordOrder(tx, deps, id, {kind, ...pickOrderHead(input), ...toRecordedOrderColumns(input)}), official),
     flash: 'order.said.recorded',
   })
 
   const form = orderForms(router, deps)
   form('heading', {
-    path: `${one}/heading`,
-    requireOpen: requireDraft,
-    fields: headingFields,
-    adapt: (order) => ({...withoutPaper(order), ...(!undoes(order.kind) && {correctsOrderId: null})}),
+    path: `${orderRoutePath}/heading`,
+    requireOpen: requireDraftOrder,
+    fields: orderHeadingEditFields,
+    adapt: (order) => ({...omitPaperFieldsIfOwnOrder(order), ...(!undoesAnotherOrder(order.kind) && {correctsOrderId: null})}),
     widgets,
     merges: true,
-    values: headingValues,
+    values: toOrderHeadingFormValues,
     version: ({version}) => version,
     check: (input, {kind, origin}) => [
-      ...checkCorrected({kind, ...input}),
-      ...(origin === 'own' ? [] : checkYear(input)),
+      ...validateCorrectedOrderChoice({kind, ...input}),
+      ...(origin === 'own' ? [] : validateOrderNumberYear(input)),
     ],
-    run: (tx, order, input, {version}) => changeHeading(tx, deps, order.id, {...headingOf(order, input), version}),
+    run: (tx, order, input, {version}) => changeOrderHeading(tx, deps, order.id, {...toOrderHeading(order, input), version}),
     flash: 'order.said.headingChanged',
   })
   form('discard', {
-    path: `${one}/discard`,
-    requireOpen: requireDraft,
+    path: `${orderRoutePath}/discard`,
+    requireOpen: requireDraftOrder,
     fields: {reason: field.textarea(2000, {label: 'order.discard.reason'})},
     version: ({version}) => version,
     page: () => ({grave: true}),
@@ -106,11 +106,11 @@ export function draftRoutes(router: Routes, deps: Deps): void {
 }
 
 /** The first values of the form for a new order, from its address. Ignores an official whom the reader may not add to an order. */
-async function startOf(ctx: Ctx, {db}: Deps) {
+async function loadInitialValues(ctx: Ctx, {db}: Deps) {
   const {kind: wanted, official} = ctx.query
   const kind = orderKinds.find((each) => each === wanted)
   if (!kind) return {}
-  const row = typeof official === 'string' ? await officialToOrder(db, ctx.state.caller.ability, official) : null
+  const row = typeof official === 'string' ? await findOfficialForOrder(db, ctx.state.caller.ability, official) : null
   if (!row) return {kind}
   const does = kind === 'instate' && row.status === leftService ? 'duplicate.reinstatement' : `order.kind.${kind}`
   return {kind, subject: `${translatorFor(ctx)(does)} ${fullName(row)}`, official: row.id}

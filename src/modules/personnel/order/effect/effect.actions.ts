@@ -4,27 +4,27 @@
 import {insertMany, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import type {JobRunner} from '#services/jobs'
-import {endOfOfficials} from '#services/mandates'
-import {happened} from '../../official/official.actions.ts'
+import {endMandatesOfOfficials} from '#services/mandates'
+import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
-import {fieldsChanged} from '../../official/official-correction.ts'
+import {diffOfficialFields} from '../../official/official-correction.ts'
 import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
-import {columnsOf, derivedAnew, type OfficialRow, postingOf} from '../../official/official-row.ts'
-import {servesElsewhere, statusOf, storedStatus} from '../../official/official-status.ts'
-import {overwriteRows} from '../../official/official-write.store.ts'
+import {toOfficialColumns, recalculateOfficialColumns, type OfficialRow, toPostingColumns} from '../../official/official-row.ts'
+import {servesElsewhere, resolveOfficialStatus, toStoredOfficialStatus} from '../../official/official-status.ts'
+import {updateOfficialRows} from '../../official/official-write.store.ts'
 import {archiveCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
-import type {Dated} from '../../tables.ts'
-import {withPosts} from '../line/line.posts.store.ts'
-import {dueOrders, linesOf, markLines, orderById, orderLines, orders} from '../order.store.ts'
-import {backOn, kindsWritten, type LineProblem, leaves, undoes} from '../order.ts'
+import type {OfficialDatedRow} from '../../tables.ts'
+import {linkLinesToPositions} from '../line/line.posts.store.ts'
+import {dueOrders, listOrderLines, setOrderLinesAppliedAt, orderById, orderLines, orders} from '../order.store.ts'
+import {secondmentReturnDate, listDatedKindsWritten, type LineProblem, isDepartureAction, undoesAnotherOrder} from '../order.ts'
 import {renewContracts} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {writeTransfers} from '../transfer/transfer.actions.ts'
-import {transfersOf} from '../transfer/transfer.store.ts'
-import type {Transfer} from '../transfer/transfer.ts'
-import {problemsOfLines, valuesAfter} from './effect.ts'
+import {recordDepartmentTransfers} from '../transfer/transfer.actions.ts'
+import {planDepartmentTransfers} from '../transfer/transfer.store.ts'
+import type {DepartmentTransfer} from '../transfer/transfer.ts'
+import {validateOrderLines, officialValuesAfterLine} from './effect.ts'
 import {undoOrder} from './effect.undo.actions.ts'
-import {latePromotions, withPosting, writeLaterRows} from './late-rows.ts'
+import {findBackdatedPromotions, withPosting, propagateBackdatedChanges} from './late-rows.ts'
 
 /** Applies each order separately, so that one with problems does not hold up the others. */
 export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
@@ -35,8 +35,8 @@ export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
       await transact(deps, caller, (tx) => applyOrder(tx, id))
       applied += 1
     } catch (error) {
-      if (!(error instanceof HeldUp)) throw error
-      await transact(deps, caller, (tx) => holdUp(tx, id, error.lines))
+      if (!(error instanceof OrderBlockedError)) throw error
+      await transact(deps, caller, (tx) => recordBlockingProblems(tx, id, error.lines))
     }
   }
   return {applied}
@@ -49,18 +49,18 @@ export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
 export async function applyOrder(tx: Tx, id: string): Promise<void> {
   const order = await orders.locked(tx, id, null)
   if (order.state !== 'in-force' || order.effectiveOn > tx.today) return
-  const original = undoes(order.kind) ? await orderById(tx.db, order.correctsOrderId ?? '') : undefined
-  const standing = original ? await undoOrder(tx, original, order) : []
-  if (standing.length > 0) throw new HeldUp(standing)
-  const named = await linesOf(tx.db, order.id)
+  const original = undoesAnotherOrder(order.kind) ? await orderById(tx.db, order.correctsOrderId ?? '') : undefined
+  const blockers = original ? await undoOrder(tx, original, order) : []
+  if (blockers.length > 0) throw new OrderBlockedError(blockers)
+  const named = await listOrderLines(tx.db, order.id)
   const officials = await lockOfficials(
     tx.db,
     named.map(({officialId}) => officialId),
   )
-  const problems = await problemsOfLines(tx.db, order, named, officials)
-  if (problems.length > 0) throw new HeldUp(problems)
-  for (const {row, next} of await carryOut(tx, order, named, officials)) tx.record(changeOf(order, row, next))
-  await markLines(tx.db, order.id, tx.now)
+  const problems = await validateOrderLines(tx.db, order, named, officials)
+  if (problems.length > 0) throw new OrderBlockedError(problems)
+  for (const {row, next} of await applyOrderLines(tx, order, named, officials)) tx.record(buildOrderAppliedEvent(order, row, next))
+  await setOrderLinesAppliedAt(tx.db, order.id, tx.now)
   const after = {effectiveOn: order.effectiveOn, lines: named.length}
   await orders.change(tx, order, {state: 'applied', appliedAt: tx.now, heldUp: null}, 'applied', {after})
 }
@@ -69,22 +69,22 @@ export async function applyOrder(tx: Tx, id: string): Promise<void> {
  * Writes the effects of validated order entries.
  * @returns each official's row before and after, for the caller's audit events
  */
-export async function carryOut(
+export async function applyOrderLines(
   tx: Tx,
   order: OrderTable,
   named: readonly OrderLineTable[],
   officials: ReadonlyMap<string, OfficialRow>,
 ) {
-  const lines = await withPosts(tx.db, named, officials, {final: true})
-  const changes = await write(tx, order, lines, officials)
-  const leaving = lines.filter(({action}) => leaves(action)).map(({officialId}) => officialId)
-  await endOfOfficials(tx, leaving, order.effectiveOn)
+  const lines = await linkLinesToPositions(tx.db, named, officials, {final: true})
+  const changes = await writeLineEffects(tx, order, lines, officials)
+  const leaving = lines.filter(({action}) => isDepartureAction(action)).map(({officialId}) => officialId)
+  await endMandatesOfOfficials(tx, leaving, order.effectiveOn)
   if (lines.some(({action}) => action === 'renew')) await renewContracts(tx, order, lines, officials)
   return changes
 }
 
 /** Thrown when an order cannot be applied on its day. Nothing of it is written. */
-export class HeldUp extends Refusal {
+export class OrderBlockedError extends Refusal {
   readonly lines: LineProblem[]
 
   constructor(lines: LineProblem[]) {
@@ -94,16 +94,16 @@ export class HeldUp extends Refusal {
 }
 
 /** Stores with the order why it could not be applied, for HR to correct it. It is tried again every night. */
-async function holdUp(tx: Tx, id: string, problems: LineProblem[]): Promise<void> {
+async function recordBlockingProblems(tx: Tx, id: string, problems: LineProblem[]): Promise<void> {
   const order = await orders.locked(tx, id, null)
   const text = JSON.stringify(problems)
   if (order.state !== 'in-force' || order.heldUp === text) return
   await orders.change(tx, order, {heldUp: text}, 'held-up')
 }
 
-async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked: ReadonlyMap<string, OfficialRow>) {
-  const promotions = await latePromotions(tx.db, lines, order.effectiveOn)
-  const transfers = await transfersOf(
+async function writeLineEffects(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked: ReadonlyMap<string, OfficialRow>) {
+  const promotions = await findBackdatedPromotions(tx.db, lines, order.effectiveOn)
+  const transfers = await planDepartmentTransfers(
     tx.db,
     order,
     lines.filter(({id}) => !promotions.has(id)),
@@ -115,7 +115,7 @@ async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked:
     return {line, row, next: rowAfter(tx, order, line, then, transfers.get(line.id))}
   })
   for (const kind of Object.keys(datedTables) as DatedKind[]) {
-    const ofKind = onItsDay.filter(({line}) => kindsWritten(line).includes(kind))
+    const ofKind = onItsDay.filter(({line}) => listDatedKindsWritten(line).includes(kind))
     await insertMany(
       tx.db,
       datedTables[kind],
@@ -124,12 +124,12 @@ async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked:
         ...valuesOfKind(kind, next),
       })),
     )
-    const ending = ofKind.filter(({line}) => backOn(line) !== null)
+    const ending = ofKind.filter(({line}) => secondmentReturnDate(line) !== null)
     await insertMany(
       tx.db,
       datedTables[kind],
       ending.map(({line, row}) => ({
-        ...datedRow(tx, line.backId, line.officialId, backOn(line) ?? '', 1),
+        ...datedRow(tx, line.backId, line.officialId, secondmentReturnDate(line) ?? '', 1),
         ...valuesOfKind(kind, row),
       })),
     )
@@ -142,27 +142,27 @@ async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked:
     'officialStatus',
     newcomers.map(({line}) => ({
       ...datedRow(tx, line.backId, line.officialId, null, 0),
-      ...storedStatus(servesElsewhere),
+      ...toStoredOfficialStatus(servesElsewhere),
     })),
   )
-  const changes = await writeLaterRows(tx, onItsDay, promotions, order.effectiveOn)
-  await overwriteRows(tx.db, changes)
+  const changes = await propagateBackdatedChanges(tx, onItsDay, promotions, order.effectiveOn)
+  await updateOfficialRows(tx.db, changes)
   for (const {line, row, next} of changes)
     if (line.action === 'probation-passed') {
       await orderLines.update(tx, line, {heldBefore: JSON.stringify({onProbationSince: row.onProbationSince})})
       await archiveCircumstances(tx.db, row, next, {id: line.id, untilDay: order.effectiveOn, now: tx.now})
     }
-  await writeTransfers(tx, order, changes, transfers)
+  await recordDepartmentTransfers(tx, order, changes, transfers)
   return changes
 }
 
 /** The values that a dated row of this kind holds. */
 const valuesOfKind = (kind: DatedKind, row: OfficialRow): object => {
-  if (kind === 'posting') return postingOf(row, row.positionId)
-  return kind === 'salary' ? {salary: row.salary} : storedStatus(statusOf(row))
+  if (kind === 'posting') return toPostingColumns(row, row.positionId)
+  return kind === 'salary' ? {salary: row.salary} : toStoredOfficialStatus(resolveOfficialStatus(row))
 }
 
-const datedRow = (tx: Tx, id: string, officialId: string, validFrom: string | null, pending: number): Dated => ({
+const datedRow = (tx: Tx, id: string, officialId: string, validFrom: string | null, pending: number): OfficialDatedRow => ({
   id,
   officialId,
   validFrom,
@@ -176,18 +176,18 @@ function rowAfter(
   {effectiveOn}: OrderTable,
   line: OrderLineTable,
   row: OfficialRow,
-  transfer?: Transfer,
+  transfer?: DepartmentTransfer,
 ): OfficialRow {
-  const values = valuesAfter(
+  const values = officialValuesAfterLine(
     line,
     transfer?.leavesPost ? {...row, positionId: null, positionNumber: null} : row,
     effectiveOn,
   )
   return {
     ...row,
-    ...columnsOf(values),
+    ...toOfficialColumns(values),
     positionId: values.positionId,
-    ...derivedAnew(row, values),
+    ...recalculateOfficialColumns(row, values),
     onProbationSince: line.action === 'probation-passed' ? null : row.onProbationSince,
     changedAt: tx.now,
     version: row.version + 1,
@@ -195,8 +195,8 @@ function rowAfter(
 }
 
 /** The event for an official whom an order changed. */
-export function changeOf(order: OrderTable, row: OfficialRow, next: OfficialRow) {
-  const {before, after} = fieldsChanged(row, next)
+export function buildOrderAppliedEvent(order: OrderTable, row: OfficialRow, next: OfficialRow) {
+  const {before, after} = diffOfficialFields(row, next)
   const {id: orderId, effectiveOn} = order
-  return {...happened('ordered', next), before, after: {...after, orderId, effectiveOn}}
+  return {...buildOfficialEvent('ordered', next), before, after: {...after, orderId, effectiveOn}}
 }

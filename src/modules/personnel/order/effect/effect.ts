@@ -6,37 +6,37 @@ import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {civilServant} from '../../official/official.ts'
 import type {OfficialRow, OfficialValues} from '../../official/official-row.ts'
-import {leftService, storedStatus} from '../../official/official-status.ts'
+import {leftService, toStoredOfficialStatus} from '../../official/official-status.ts'
 import {levelBelongsTo} from '../../position/position-level.ts'
-import {actingProblems} from '../acting/acting.actions.ts'
-import {amends} from '../increase/increase.ts'
-import {postProblems} from '../line/line.posts.store.ts'
-import {salariesFrom} from '../line/line.store.ts'
-import {explicitValues} from '../line-values.ts'
-import {type LatestDays, latestDays, linesOf, officialsByIds, orderById} from '../order.store.ts'
-import {appoints, givesPower, kindsWritten, type LineProblem, type OrderAction, undoes} from '../order.ts'
-import {renewalProblems} from '../renewal/renewal.actions.ts'
+import {validateActingLines} from '../acting/acting.actions.ts'
+import {isSalaryAmendment} from '../increase/increase.ts'
+import {validateLinePositions} from '../line/line.posts.store.ts'
+import {loadSalariesFromDate} from '../line/line.store.ts'
+import {pickValuesSetByLine} from '../line-values.ts'
+import {type LatestStartDates, loadLatestStartDates, listOrderLines, officialsByIds, orderById} from '../order.store.ts'
+import {appointmentOrderActions, grantsMandate, listDatedKindsWritten, type LineProblem, type OrderAction, undoesAnotherOrder} from '../order.ts'
+import {validateRenewalLines} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {transferQuestions} from '../transfer/transfer.store.ts'
-import {restingOn} from './effect.undo.actions.ts'
-import {latePromotions} from './late-rows.ts'
+import {listMissingTransferDetails} from '../transfer/transfer.store.ts'
+import {findLinesWithLaterChanges} from './effect.undo.actions.ts'
+import {findBackdatedPromotions} from './late-rows.ts'
 
 type Values = OfficialValues & {positionId: string | null}
 
 /** The values of the official from the day of the order on. What the line leaves open stays as it is. */
-export function valuesAfter(line: OrderLineTable, row: OfficialRow, on: Day): Values {
-  const input = explicitValues(line, on)
+export function officialValuesAfterLine(line: OrderLineTable, row: OfficialRow, on: Day): Values {
+  const input = pickValuesSetByLine(line, on)
   const isNamed = input.positionNumber !== undefined
   const fillsPost = input.positionSince !== undefined
   const positionId = fillsPost ? (line.toPositionId ?? (isNamed ? null : row.positionId)) : row.positionId
-  return {...row, ...input, ...(input.status && storedStatus(input.status)), positionId}
+  return {...row, ...input, ...(input.status && toStoredOfficialStatus(input.status)), positionId}
 }
 
 /**
  * A validator for one sort of order entry, run only if `concerns` matches an entry. `problems` returns messages by
  * entry id, using a fixed number of queries.
  */
-type Ask = {
+type LineValidator = {
   concerns(line: OrderLineTable): boolean
   problems(
     db: Reader,
@@ -46,19 +46,19 @@ type Ask = {
   ): Promise<Map<string, Message[]>>
 }
 
-const acting: Ask = {concerns: ({action}) => givesPower(action), problems: actingProblems}
+const actingValidator: LineValidator = {concerns: ({action}) => grantsMandate(action), problems: validateActingLines}
 
-const asks: readonly Ask[] = [
-  acting,
-  {concerns: ({toPositionNumber}) => toPositionNumber !== null, problems: postProblems},
-  {concerns: ({action}) => action === 'renew', problems: renewalProblems},
+const lineValidators: readonly LineValidator[] = [
+  actingValidator,
+  {concerns: ({toPositionNumber}) => toPositionNumber !== null, problems: validateLinePositions},
+  {concerns: ({action}) => action === 'renew', problems: validateRenewalLines},
 ]
 
 /**
  * Validates order entries, which need not be stored yet. Returns no problems if they can be applied today. Pass
  * `officials` if they are already loaded.
  */
-export async function problemsOfLines(
+export async function validateOrderLines(
   db: Reader,
   order: OrderTable,
   lines: readonly OrderLineTable[],
@@ -67,10 +67,10 @@ export async function problemsOfLines(
   // A salary round validates its own people. Once signed, its orders are applied as they are and amended afterwards if
   // necessary.
   const isOfRound = order.salaryRoundId !== null
-  if (isOfRound && (order.state !== 'draft' || amends(order))) return []
+  if (isOfRound && (order.state !== 'draft' || isSalaryAmendment(order))) return []
   const ids = lines.map(({officialId}) => officialId)
   const on = order.effectiveOn
-  const paid = await salariesFrom(db, lines, on)
+  const paid = await loadSalariesFromDate(db, lines, on)
   // an appointment may share its day with the increase of a round; two salaries of any other kind contradict each other
   const clashes = ({officialId, action}: OrderLineTable): Message[] =>
     paid
@@ -79,22 +79,22 @@ export async function problemsOfLines(
         (row) =>
           row.validFrom === on &&
           !row.lineId &&
-          !(isOfRound ? row.isAppointment : row.isOfRound && appoints.includes(action)),
+          !(isOfRound ? row.isAppointment : row.isOfRound && appointmentOrderActions.includes(action)),
       )
       ? [{key: 'order.problem.later.salary', values: {day: on}}]
       : []
   const found = [new Map(lines.map((line) => [line.id, clashes(line)]))]
   if (isOfRound) return byLine(lines, found)
   const people = officials ?? (await officialsByIds(db, ids))
-  const latest = await latestDays(db, ids, ['posting', 'status'])
-  const promotions = await latePromotions(db, lines, on)
-  const standingOf = ({id, officialId}: OrderLineTable) => ({
+  const latest = await loadLatestStartDates(db, ids, ['posting', 'status'])
+  const promotions = await findBackdatedPromotions(db, lines, on)
+  const officialStateFor = ({id, officialId}: OrderLineTable) => ({
     row: people.get(officialId),
     latest: {...latest.get(officialId), ...(promotions.has(id) && {posting: null})},
     on,
   })
-  found.unshift(new Map(lines.map((line) => [line.id, problemsOf(line, standingOf(line))])))
-  for (const {concerns, problems} of asks)
+  found.unshift(new Map(lines.map((line) => [line.id, validateLine(line, officialStateFor(line))])))
+  for (const {concerns, problems} of lineValidators)
     if (lines.some(concerns)) found.push(await problems(db, order, lines, people))
   return byLine(lines, found)
 }
@@ -110,32 +110,32 @@ const byLine = (lines: readonly OrderLineTable[], found: readonly ReadonlyMap<st
  * later changes that depend on the original, and for its mandates, which start automatically. Its other entries would
  * conflict with the original, which stays in force until the effective date.
  */
-export async function problemsBefore(db: Reader, order: OrderTable, read?: OrderLineTable[]): Promise<LineProblem[]> {
-  const lines = read ?? (await linesOf(db, order.id))
+export async function validateOrderBeforeIssue(db: Reader, order: OrderTable, read?: OrderLineTable[]): Promise<LineProblem[]> {
+  const lines = read ?? (await listOrderLines(db, order.id))
   // Missing transfer details are reported only for a draft, whose entries, including imported ones, can still be
   // completed.
-  const open = order.state === 'draft' ? byLine(lines, [await transferQuestions(db, order, lines)]) : []
+  const open = order.state === 'draft' ? byLine(lines, [await listMissingTransferDetails(db, order, lines)]) : []
   return [...(await obstaclesOf(db, order, lines)), ...open]
 }
 
 async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[]): Promise<LineProblem[]> {
-  if (!undoes(order.kind)) return problemsOfLines(db, order, lines)
+  if (!undoesAnotherOrder(order.kind)) return validateOrderLines(db, order, lines)
   const original = await orderById(db, order.correctsOrderId ?? '')
-  const resting = original?.state === 'applied' ? await restingOn(db, await linesOf(db, original.id)) : []
-  if (!lines.some(acting.concerns)) return resting
+  const resting = original?.state === 'applied' ? await findLinesWithLaterChanges(db, await listOrderLines(db, original.id)) : []
+  if (!lines.some(actingValidator.concerns)) return resting
   const people = await officialsByIds(
     db,
     lines.map(({officialId}) => officialId),
   )
-  return [...resting, ...byLine(lines, [await acting.problems(db, order, lines, people)])]
+  return [...resting, ...byLine(lines, [await actingValidator.problems(db, order, lines, people)])]
 }
 
-type Standing = {row: OfficialRow | undefined; latest: LatestDays; on: Day}
+type OfficialState = {row: OfficialRow | undefined; latest: LatestStartDates; on: Day}
 
 const isPay = ({action}: OrderLineTable) => action === 'salary' || action === 'promote'
 
 /** What prevents a line from taking effect, worded so that HR knows what to do. */
-function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[] {
+function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): Message[] {
   if (!row) return [{key: 'order.problem.unknownOfficial'}]
   const problems: Message[] = []
   const add = (key: string, values?: Message['values']) =>
@@ -159,10 +159,10 @@ function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[
   if (line.untilOn !== null && line.untilOn < on) add('endsBeforeItBegins', {day: on})
   if (line.action === 'second' && line.untilOn === null) add('untilMissing')
   if (line.action === 'salary' && line.toSalary === null) add('salaryMissing')
-  if (movesSomebody.has(line.action) && line.toUnitId === null && line.toPositionTitle === null) add('placeMissing')
+  if (movingActions.has(line.action) && line.toUnitId === null && line.toPositionTitle === null) add('placeMissing')
   if (line.action === 'promote' && line.toPositionLevel === null) add('levelMissing')
-  problems.push(...levelProblems(line, row))
-  for (const kind of kindsWritten(line)) {
+  problems.push(...validateLinePositionLevel(line, row))
+  for (const kind of listDatedKindsWritten(line)) {
     const last = latest[kind] ?? null
     // a newcomer's file may have been made with the post and the day of this very order
     if (movesIn && !latest.status && last === on) continue
@@ -172,9 +172,9 @@ function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[
 }
 
 /** Checks that the position type and level fit together after an entry, which may set only one of them. */
-export function levelProblems(line: OrderLineTable, row: OfficialRow): Message[] {
+export function validateLinePositionLevel(line: OrderLineTable, row: OfficialRow): Message[] {
   // the day has no bearing on type and level
-  const values = explicitValues(line, row.enteredOn)
+  const values = pickValuesSetByLine(line, row.enteredOn)
   if (!values.positionType && !values.positionLevel) return []
   if (row.personnelType !== civilServant)
     return [{key: 'order.problem.levelOfEmployee', values: {kind: row.personnelType}}]
@@ -183,4 +183,4 @@ export function levelProblems(line: OrderLineTable, row: OfficialRow): Message[]
   return [{key: 'order.problem.levelOfOtherType', values: {level, type}}]
 }
 
-const movesSomebody = new Set<OrderAction>(['instate', 'relocate', 'transfer', 'move-in', 'second'])
+const movingActions = new Set<OrderAction>(['instate', 'relocate', 'transfer', 'move-in', 'second'])

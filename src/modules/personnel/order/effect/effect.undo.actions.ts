@@ -2,22 +2,22 @@
 // while no later change rests on it.
 
 import {inBatches, type Reader, readInBatches, type Tx} from '#core'
-import {idsOf, readJson} from '#lib'
-import {keyAnew} from '../../liaison/keying.store.ts'
-import {holdingOn} from '../../official/moment/moment.store.ts'
-import {happened} from '../../official/official.actions.ts'
+import {pluckIds, readJson} from '#lib'
+import {markExternalEntriesStale} from '../../liaison/keying.store.ts'
+import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
+import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
-import {fieldsChanged} from '../../official/official-correction.ts'
-import {type DatedKind, datedTables, supersedeDated} from '../../official/official-file.store.ts'
-import {derivedAnew, type OfficialRow} from '../../official/official-row.ts'
-import {overwriteRows} from '../../official/official-write.store.ts'
+import {diffOfficialFields} from '../../official/official-correction.ts'
+import {type DatedKind, datedTables, supersedeDatedRows} from '../../official/official-file.store.ts'
+import {recalculateOfficialColumns, type OfficialRow} from '../../official/official-row.ts'
+import {updateOfficialRows} from '../../official/official-write.store.ts'
 import {supersedeCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
-import {figuresOf} from '../increase/increase.ts'
-import {linesOf, orders} from '../order.store.ts'
-import {kindsWritten, type LineProblem, orderActions, writtenOrder} from '../order.ts'
-import {restingOnRenewals, undoRenewals} from '../renewal/renewal.actions.ts'
+import {parseIncreaseFigures} from '../increase/increase.ts'
+import {listOrderLines, orders} from '../order.store.ts'
+import {listDatedKindsWritten, type LineProblem, orderActions, formatOrderNumber} from '../order.ts'
+import {findSupersededRenewals, undoRenewals} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {undoTransfers} from '../transfer/transfer.actions.ts'
+import {undoDepartmentTransfers} from '../transfer/transfer.actions.ts'
 
 const kinds = Object.keys(datedTables) as DatedKind[]
 
@@ -27,13 +27,13 @@ const kinds = Object.keys(datedTables) as DatedKind[]
  */
 export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promise<LineProblem[]> {
   const order = await orders.locked(tx, id, null)
-  const lines = await linesOf(tx.db, id)
+  const lines = await listOrderLines(tx.db, id)
   if (order.state === 'applied') {
-    const problems = await restingOn(tx.db, lines)
+    const problems = await findLinesWithLaterChanges(tx.db, lines)
     if (problems.length > 0) return problems
-    for (const {row, next} of await takeBack(tx, lines, by.subject)) {
-      const {before, after} = fieldsChanged(row, next)
-      tx.record({...happened('order-undone', next), before, after: {...after, orderId: order.id}})
+    for (const {row, next} of await revertOrderLines(tx, lines, by.subject)) {
+      const {before, after} = diffOfficialFields(row, next)
+      tx.record({...buildOfficialEvent('order-undone', next), before, after: {...after, orderId: order.id}})
     }
   }
   await orders.change(tx, order, {state: 'cancelled'}, by.kind === 'correct' ? 'corrected' : 'cancelled')
@@ -44,30 +44,30 @@ export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promi
  * Reverts the changes that these order entries made.
  * @returns each official's row before and after, for the caller's audit events
  */
-export async function takeBack(tx: Tx, lines: readonly OrderLineTable[], reason: string) {
+export async function revertOrderLines(tx: Tx, lines: readonly OrderLineTable[], reason: string) {
   const ids = lines.map(({officialId}) => officialId)
   const locked = await lockOfficials(tx.db, ids)
-  await keyAnew(tx.db, idsOf(lines))
+  await markExternalEntriesStale(tx.db, pluckIds(lines))
   await undoRenewals(tx, lines, reason, locked)
-  await undoTransfers(tx, lines, reason, locked)
+  await undoDepartmentTransfers(tx, lines, reason, locked)
   const passed = lines.filter(({action}) => action === 'probation-passed').map(({id}) => id)
   await supersedeCircumstances(tx.db, passed, tx.now)
   for (const kind of kinds) {
-    const own = lines.filter((line) => kindsWritten(line).includes(kind))
+    const own = lines.filter((line) => listDatedKindsWritten(line).includes(kind))
     const rows = own.flatMap((line) => [line.id, line.backId])
-    await supersedeDated(tx.db, kind, [...rows, ...(await followingRows(tx.db, kind, own))], tx.now)
+    await supersedeDatedRows(tx.db, kind, [...rows, ...(await followingRows(tx.db, kind, own))], tx.now)
   }
-  const holding = new Map<DatedKind, Awaited<ReturnType<typeof holdingOn>>>()
-  for (const kind of kinds) holding.set(kind, await holdingOn(tx.db, datedTables[kind], ids, tx.today))
+  const holding = new Map<DatedKind, Awaited<ReturnType<typeof loadDatedRowsInForce>>>()
+  for (const kind of kinds) holding.set(kind, await loadDatedRowsInForce(tx.db, datedTables[kind], ids, tx.today))
   const changes = lines.flatMap((line) => {
     const row = locked.get(line.officialId)
     return row ? [{row, next: rowBefore(tx, line, row, holding)}] : []
   })
-  await overwriteRows(tx.db, changes)
+  await updateOfficialRows(tx.db, changes)
   return changes
 }
 
-const restored = {
+const restoredColumns = {
   posting: [
     'positionId',
     'positionNumber',
@@ -85,15 +85,15 @@ function rowBefore(
   tx: Tx,
   line: OrderLineTable,
   row: OfficialRow,
-  holding: ReadonlyMap<DatedKind, Awaited<ReturnType<typeof holdingOn>>>,
+  holding: ReadonlyMap<DatedKind, Awaited<ReturnType<typeof loadDatedRowsInForce>>>,
 ): OfficialRow {
-  const values = kindsWritten(line).flatMap((kind) => {
+  const values = listDatedKindsWritten(line).flatMap((kind) => {
     const holds = holding.get(kind)?.get(row.id)
-    return holds ? restored[kind].map((field) => [field, holds[field] ?? null]) : []
+    return holds ? restoredColumns[kind].map((field) => [field, holds[field] ?? null]) : []
   })
   const before = line.heldBefore === null ? {} : readJson(line.heldBefore)
   const next: OfficialRow = {...row, ...Object.fromEntries(values), ...before}
-  return {...next, ...derivedAnew(row, next), changedAt: tx.now, version: row.version + 1}
+  return {...next, ...recalculateOfficialColumns(row, next), changedAt: tx.now, version: row.version + 1}
 }
 
 /** Lists the ids of the extra rows that backdated entries wrote for later dates. */
@@ -107,26 +107,26 @@ async function followingRows(db: Reader, kind: DatedKind, lines: readonly OrderL
         'in',
         batch.map(({officialId}) => officialId),
       )
-      .where('lineId', 'in', idsOf(batch))
+      .where('lineId', 'in', pluckIds(batch))
       .where('supersededAt', 'is', null),
   )
-  return idsOf(rows)
+  return pluckIds(rows)
 }
 
 /**
  * Whether an entry was entered manually rather than calculated. No later salary depends on such an entry: salaries are
  * absolute amounts, and rounds calculated from it are amended.
  */
-const isTyped = (line: OrderLineTable) => orderActions.some((each) => each === line.action) && !figuresOf(line)
+const isManualLine = (line: OrderLineTable) => orderActions.some((each) => each === line.action) && !parseIncreaseFigures(line)
 
 /**
  * Finds the entries that cannot be undone because a later change follows their dated rows, naming the later order if
  * there is one.
  */
-export async function restingOn(db: Reader, lines: readonly OrderLineTable[]): Promise<LineProblem[]> {
+export async function findLinesWithLaterChanges(db: Reader, lines: readonly OrderLineTable[]): Promise<LineProblem[]> {
   const found = new Map<string, {line: OrderLineTable; laterRow: string}>()
   for (const kind of kinds) {
-    const own = lines.filter((line) => kindsWritten(line).includes(kind) && !(kind === 'salary' && isTyped(line)))
+    const own = lines.filter((line) => listDatedKindsWritten(line).includes(kind) && !(kind === 'salary' && isManualLine(line)))
     const ids = own.map(({officialId}) => officialId)
     const latest = await latestRows(db, kind, ids)
     for (const line of own) {
@@ -134,7 +134,7 @@ export async function restingOn(db: Reader, lines: readonly OrderLineTable[]): P
       if (laterRow !== line.id && laterRow !== line.backId) found.set(line.id, {line, laterRow})
     }
   }
-  for (const line of await restingOnRenewals(db, lines)) found.set(line.id, {line, laterRow: ''})
+  for (const line of await findSupersededRenewals(db, lines)) found.set(line.id, {line, laterRow: ''})
   const resting = [...found.values()]
   const orders = await ordersOfRows(db, [...new Set(resting.map(({line}) => line.officialId))])
   return resting.map(({line: {id, place, officialId}, laterRow}) => {
@@ -175,7 +175,7 @@ async function ordersOfRows(db: Reader, officialIds: string[]): Promise<Map<stri
       .where('order.state', '=', 'applied')
       .execute()
     for (const {id, backId, number, numberYear, subject} of rows)
-      for (const row of [id, backId]) found.set(row, writtenOrder({number, numberYear}) ?? subject)
+      for (const row of [id, backId]) found.set(row, formatOrderNumber({number, numberYear}) ?? subject)
   })
   return found
 }

@@ -3,22 +3,22 @@
 import {inBatches, insertMany, type Reader, type Tx} from '#core'
 import {newId} from '#lib'
 import {addDays, type Day, endOfTime} from '#thai'
-import {holdingOn} from '../../official/moment/moment.store.ts'
-import {derivedAnew, type OfficialRow, postingOf} from '../../official/official-row.ts'
-import type {Dated, PostingColumns} from '../../tables.ts'
-import {figuresOf} from '../increase/increase.ts'
-import {explicitValues} from '../line-values.ts'
+import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
+import {recalculateOfficialColumns, type OfficialRow, toPostingColumns} from '../../official/official-row.ts'
+import type {OfficialDatedRow, PostingColumns} from '../../tables.ts'
+import {parseIncreaseFigures} from '../increase/increase.ts'
+import {pickValuesSetByLine} from '../line-values.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 type Lines = readonly OrderLineTable[]
-type Posting = Dated & PostingColumns
+type Posting = OfficialDatedRow & PostingColumns
 type Promotion = {eve: Posting; later: Posting[]}
 
 /**
  * Finds backdated promotions within the same position that have later postings, by entry id. Promotions to another
  * position are excluded, because the later orders would then move the official out of a position they no longer held.
  */
-export async function latePromotions(db: Reader, lines: Lines, on: Day): Promise<Map<string, Promotion>> {
+export async function findBackdatedPromotions(db: Reader, lines: Lines, on: Day): Promise<Map<string, Promotion>> {
   const promotions = lines.filter(({action}) => action === 'promote')
   const ids = promotions.map(({officialId}) => officialId)
   const rows: Posting[] = []
@@ -27,7 +27,7 @@ export async function latePromotions(db: Reader, lines: Lines, on: Day): Promise
     rows.push(...(await theirs.where('supersededAt', 'is', null).where('validFrom', '>=', on).orderBy('id').execute()))
   })
   const byOfficial = Map.groupBy(rows, ({officialId}) => officialId)
-  const eves = await holdingOn(db, 'officialPosting', [...byOfficial.keys()], addDays(on, -1))
+  const eves = await loadDatedRowsInForce(db, 'officialPosting', [...byOfficial.keys()], addDays(on, -1))
   const found = new Map<string, Promotion>()
   for (const {id, officialId, toUnitId, toPositionNumber, toPositionLevel} of promotions) {
     const eve = eves.get(officialId) as Posting | undefined
@@ -40,7 +40,7 @@ export async function latePromotions(db: Reader, lines: Lines, on: Day): Promise
 }
 
 export const withPosting = (row: OfficialRow, posting: Posting | undefined): OfficialRow =>
-  posting ? ({...row, ...postingOf({...row, ...posting} as OfficialRow, posting.positionId)} as OfficialRow) : row
+  posting ? ({...row, ...toPostingColumns({...row, ...posting} as OfficialRow, posting.positionId)} as OfficialRow) : row
 
 type Change = {line: OrderLineTable; row: OfficialRow; next: OfficialRow}
 
@@ -48,28 +48,28 @@ type Change = {line: OrderLineTable; row: OfficialRow; next: OfficialRow}
  * Carries backdated salaries and promotions forward into later dated rows, after the entries' own rows are written.
  * @returns the changes, each with the official's row as of today
  */
-export async function writeLaterRows(tx: Tx, changes: Change[], promotions: Map<string, Promotion>, on: Day) {
+export async function propagateBackdatedChanges(tx: Tx, changes: Change[], promotions: Map<string, Promotion>, on: Day) {
   const following = ({id: lineId, officialId}: OrderLineTable, validFrom: Day | null) => {
     const pending = Number((validFrom ?? '') > tx.today)
     return {id: newId(), officialId, lineId, validFrom, pending, recordedAt: tx.now, supersededAt: null}
   }
   const peopleOf = (some: Change[]) => some.map(({row}) => row.id)
   const giving = changes.filter(({line}) => line.toSalary !== null)
-  const latest = await holdingOn(tx.db, 'officialSalary', peopleOf(giving), endOfTime)
-  const paid = giving.filter(({line}) => latest.get(line.officialId)?.id !== line.id || figuresOf(line)?.restated)
+  const latest = await loadDatedRowsInForce(tx.db, 'officialSalary', peopleOf(giving), endOfTime)
+  const paid = giving.filter(({line}) => latest.get(line.officialId)?.id !== line.id || parseIncreaseFigures(line)?.restated)
   // Of two rows with the same date the higher id wins, but an entry's id dates from when it was typed, so a new row may
   // be needed.
-  const onDay = await holdingOn(tx.db, 'officialSalary', peopleOf(paid), on)
+  const onDay = await loadDatedRowsInForce(tx.db, 'officialSalary', peopleOf(paid), on)
   const salaries = paid.flatMap(({line}) => {
     const own = onDay.get(line.officialId)?.id === line.id ? [] : [{validFrom: on, salary: line.toSalary}]
-    const steps = [...own, ...(figuresOf(line)?.restated ?? [])]
+    const steps = [...own, ...(parseIncreaseFigures(line)?.restated ?? [])]
     return steps.map(({validFrom, salary}) => ({...following(line, validFrom), salary}))
   })
   await insertMany(tx.db, 'officialSalary', salaries)
   const promoted = changes.filter(({line}) => promotions.has(line.id))
   const postings = promoted.flatMap(({line}) => {
     const {eve, later} = promotions.get(line.id) as Promotion
-    const {positionType, positionLevel, positionTitle} = {...eve, ...explicitValues(line, on)}
+    const {positionType, positionLevel, positionTitle} = {...eve, ...pickValuesSetByLine(line, on)}
     return later
       .filter((row) => row.positionType === eve.positionType && row.positionLevel === eve.positionLevel)
       .map((row) => ({
@@ -80,14 +80,14 @@ export async function writeLaterRows(tx: Tx, changes: Change[], promotions: Map<
       }))
   })
   await insertMany(tx.db, 'officialPosting', postings)
-  const salariesNow = await holdingOn(tx.db, 'officialSalary', peopleOf(paid), tx.today)
-  const postingsNow = await holdingOn(tx.db, 'officialPosting', peopleOf(promoted), tx.today)
+  const salariesNow = await loadDatedRowsInForce(tx.db, 'officialSalary', peopleOf(paid), tx.today)
+  const postingsNow = await loadDatedRowsInForce(tx.db, 'officialPosting', peopleOf(promoted), tx.today)
   return changes.map((change) => {
     const {row, next} = change
     const salary = (salariesNow.get(row.id) ?? next).salary as number | null
     const posting = postingsNow.get(row.id) as Posting | undefined
     if (salary === next.salary && !posting) return change
     const today = withPosting({...next, salary}, posting)
-    return {...change, next: {...today, ...derivedAnew(next, today)}}
+    return {...change, next: {...today, ...recalculateOfficialColumns(next, today)}}
   })
 }

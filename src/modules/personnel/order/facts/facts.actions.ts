@@ -1,7 +1,7 @@
-import {differs, type EventExtras, type Tx} from '#core'
+import {hasChangedFields, type EventExtras, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
-import {lineById, orderLines, orders} from '../order.store.ts'
-import {binding} from '../order.ts'
+import {orderLineById, orderLines, orders} from '../order.store.ts'
+import {activeOrderStates} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {LineFacts} from './facts.fields.ts'
 
@@ -13,19 +13,19 @@ import type {LineFacts} from './facts.fields.ts'
  */
 export async function recordLineFacts(tx: Tx, lineId: string, input: LineFacts): Promise<void> {
   const {line, order} = await lockLine(tx, lineId)
-  if (!binding.includes(order.state)) throw conflict('order.problem.bindsNobody')
+  if (!activeOrderStates.includes(order.state)) throw conflict('order.problem.bindsNobody')
   if (order.version !== input.version) throw conflict('order.problem.changedMeanwhile')
   if ((input.submittedOn ?? '') > tx.today) throw invalidField('submittedOn', 'order.problem.notYet')
   const {orderedBy, delegationCited, version: _, ...facts} = input
-  const ofLine = stored(facts)
-  const ofOrder = stored({orderedBy, delegationCited})
-  if (!differs(line, ofLine) && !differs(order, ofOrder)) return
-  const {before, after}: EventExtras = differs(line, ofLine) ? await orderLines.update(tx, line, ofLine) : {}
+  const ofLine = toStoredAnswers(facts)
+  const ofOrder = toStoredAnswers({orderedBy, delegationCited})
+  if (!hasChangedFields(line, ofLine) && !hasChangedFields(order, ofOrder)) return
+  const {before, after}: EventExtras = hasChangedFields(line, ofLine) ? await orderLines.update(tx, line, ofLine) : {}
   await orders.change(tx, order, ofOrder, 'facts-recorded', {before, after: {officialId: line.officialId, ...after}})
 }
 
 async function lockLine(tx: Tx, lineId: string): Promise<{line: OrderLineTable; order: OrderTable}> {
-  const line = await lineById(tx.db, lineId)
+  const line = await orderLineById(tx.db, lineId)
   if (!line || !(await orders.one(tx.db, tx.ability, line.orderId))) throw notFound()
   const order = await orders.locked(tx, line.orderId, null)
   tx.require('correct', 'OrderLine', order)
@@ -36,7 +36,7 @@ async function lockLine(tx: Tx, lineId: string): Promise<{line: OrderLineTable; 
 type FactsPayload = Record<string, string | number | boolean | null | undefined>
 
 /** The answers as they are stored. Questions that were not asked are left out. */
-const stored = (payload: FactsPayload): Record<string, string | number | null> =>
+const toStoredAnswers = (payload: FactsPayload): Record<string, string | number | null> =>
   Object.fromEntries(
     Object.entries(payload).flatMap(([field, value]) =>
       value === undefined ? [] : [[field, typeof value === 'boolean' ? Number(value) : value]],

@@ -2,47 +2,47 @@
 // unknown; undefined means not submitted, which keeps the stored value.
 import type {z} from 'zod'
 import type {Translate} from '#core'
-import {field, type Input, optionsOf} from '#web'
-import {answer, optionalChoice, optionalThaiDate, optionalWholeNumber} from '#web/fields'
+import {field, type Input, buildTranslatedOptions} from '#web'
+import {optionalYesNo, optionalChoice, optionalThaiDate, optionalWholeNumber} from '#web/fields'
 import {administrations} from '../../position/position.ts'
-import {orderPowers} from '../order.ts'
+import {orderAuthorities} from '../order.ts'
 
 const fact = <T>(name: string, widget: field.Widget, schema: z.ZodType<T>) =>
   field.custom({label: `order.fact.${name}`, help: `order.fact.${name}Help`, optional: true, ...widget}, schema)
 
 const radios = (values: readonly string[], keyPrefix: string, none = 'order.fact.unknown') => ({
   kind: 'radios' as const,
-  options: (t: Translate) => [...optionsOf(values, keyPrefix, t), {value: '', label: t(none)}],
+  options: (t: Translate) => [...buildTranslatedOptions(values, keyPrefix, t), {value: '', label: t(none)}],
 })
 
 const yesOrNo = radios(['yes', 'no'], 'layout')
 
-export const orderFacts = {
-  orderedBy: fact('orderedBy', radios(orderPowers, 'order.power'), optionalChoice(orderPowers).optional()),
-  delegationCited: fact('delegationCited', yesOrNo, answer()),
+export const orderFactFields = {
+  orderedBy: fact('orderedBy', radios(orderAuthorities, 'order.power'), optionalChoice(orderAuthorities).optional()),
+  delegationCited: fact('delegationCited', yesOrNo, optionalYesNo()),
 }
 
-export const appointmentFacts = {
+export const appointmentFactFields = {
   administration: fact(
     'administration',
     radios(administrations, 'position.administration', 'order.fact.asRegistered'),
     optionalChoice(administrations).optional(),
   ),
-  lowerLevel: fact('lowerLevel', yesOrNo, answer().optional()),
-  consent: fact('consent', yesOrNo, answer()),
+  lowerLevel: fact('lowerLevel', yesOrNo, optionalYesNo().optional()),
+  consent: fact('consent', yesOrNo, optionalYesNo()),
 }
 
-export const resignationFacts = {
+export const resignationFactFields = {
   submittedOn: fact('submittedOn', field.actDay().widget, optionalThaiDate().optional()),
-  politicalOrElection: fact('politicalOrElection', yesOrNo, answer().optional()),
+  politicalOrElection: fact('politicalOrElection', yesOrNo, optionalYesNo().optional()),
   heldDays: fact('heldDays', {kind: 'number'}, optionalWholeNumber(0, 9999).optional()),
 }
 
-export const factFields = {...orderFacts, ...appointmentFacts, ...resignationFacts}
-export type LineFacts = Partial<Input<typeof factFields>> & {version: number}
+export const orderLineFactFields = {...orderFactFields, ...appointmentFactFields, ...resignationFactFields}
+export type LineFacts = Partial<Input<typeof orderLineFactFields>> & {version: number}
 
 /** The first values of a form: every question is unanswered. */
-export const notKnownYet = {orderedBy: '', delegationCited: '', consent: '', politicalOrElection: ''}
+export const unansweredOrderFacts = {orderedBy: '', delegationCited: '', consent: '', politicalOrElection: ''}
 
 /** A stored answer as its field shows it. */
-export const answered = (stored: number | null): string => (stored === null ? '' : stored === 1 ? 'yes' : 'no')
+export const toYesNoFormValue = (stored: number | null): string => (stored === null ? '' : stored === 1 ? 'yes' : 'no')

@@ -2,41 +2,41 @@ import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, idParam, type Routes} from '#web'
-import {leftOut} from '../../fields.ts'
-import {lineById, officialsByIds, orders} from '../order.store.ts'
-import {appoints, linePath, orderPath, resigns} from '../order.ts'
+import {omitFormFields} from '../../fields.ts'
+import {orderLineById, officialsByIds, orders} from '../order.store.ts'
+import {appointmentOrderActions, orderLinePath, orderPath, resignationOrderActions} from '../order.ts'
 import {orderForms} from '../order-forms.ts'
 import {recordLineFacts} from './facts.actions.ts'
-import {answered, appointmentFacts, factFields, orderFacts, resignationFacts} from './facts.fields.ts'
+import {toYesNoFormValue, appointmentFactFields, orderLineFactFields, orderFactFields, resignationFactFields} from './facts.fields.ts'
 
-const one = linePath(':line')
+const lineRoutePath = orderLinePath(':line')
 
 /**
  * Routes for an order entry: a redirect to its order, which compliance results link to, and the form for the facts
  * required by law.
  */
-export function factsRoutes(router: Routes, deps: Deps): void {
-  router.get(one, async (ctx) => ctx.redirect(orderPath((await orderWithLine(ctx, deps)).id)))
+export function orderLineFactRoutes(router: Routes, deps: Deps): void {
+  router.get(lineRoutePath, async (ctx) => ctx.redirect(orderPath((await orderWithLine(ctx, deps)).id)))
   orderForms(router, deps)('fact', {
-    path: `${one}/facts`,
+    path: `${lineRoutePath}/facts`,
     async load(ctx: Ctx) {
       const order = await orderWithLine(ctx, deps)
       if (!can(ctx.state.caller.ability, 'correct', 'OrderLine', order)) throw forbidden()
       return order
     },
-    fields: factFields,
+    fields: orderLineFactFields,
     // `orderedBy` is not asked for the province's own orders, whose authority is always known.
     adapt: ({isResignation, origin}) =>
       isResignation
-        ? leftOut({...orderFacts, ...appointmentFacts})
-        : {...leftOut(resignationFacts), ...(origin === 'own' && {orderedBy: null})},
+        ? omitFormFields({...orderFactFields, ...appointmentFactFields})
+        : {...omitFormFields(resignationFactFields), ...(origin === 'own' && {orderedBy: null})},
     values: ({line, orderedBy, delegationCited}) => ({
       ...line,
       orderedBy,
-      delegationCited: answered(delegationCited),
-      lowerLevel: answered(line.lowerLevel),
-      consent: answered(line.consent),
-      politicalOrElection: answered(line.politicalOrElection),
+      delegationCited: toYesNoFormValue(delegationCited),
+      lowerLevel: toYesNoFormValue(line.lowerLevel),
+      consent: toYesNoFormValue(line.consent),
+      politicalOrElection: toYesNoFormValue(line.politicalOrElection),
     }),
     version: ({version}) => version,
     async page({line: {officialId}, isResignation}, t) {
@@ -66,8 +66,8 @@ export function factsRoutes(router: Routes, deps: Deps): void {
  * if the user may not see the order.
  */
 async function orderWithLine(ctx: Ctx, deps: Deps) {
-  const line = await lineById(deps.db, idParam(ctx, 'line'))
+  const line = await orderLineById(deps.db, idParam(ctx, 'line'))
   const order = line && (await orders.one(deps.db, ctx.state.caller.ability, line.orderId))
-  if (!line || !order || ![...appoints, ...resigns].includes(line.action)) throw notFound()
-  return {...order, line, isResignation: resigns.includes(line.action)}
+  if (!line || !order || ![...appointmentOrderActions, ...resignationOrderActions].includes(line.action)) throw notFound()
+  return {...order, line, isResignation: resignationOrderActions.includes(line.action)}
 }

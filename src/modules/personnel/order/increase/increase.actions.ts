@@ -1,15 +1,15 @@
 import type {Tx} from '#core'
 import {conflict, newId} from '#lib'
-import {withdrawReturned} from '#services/approvals'
+import {withdrawReturnedRequest} from '#services/approvals'
 import {copyWording} from '#services/documents'
-import {problemsOfLines} from '../effect/effect.ts'
-import {storedEve} from '../eve.store.ts'
-import {openLine, storedLine} from '../line/line.ts'
-import {insertLines, orders} from '../order.store.ts'
+import {validateOrderLines} from '../effect/effect.ts'
+import {serializeValuesBeforeOrder} from '../eve.store.ts'
+import {blankOrderLine, toOrderLineColumns} from '../line/line.ts'
+import {insertOrderLines, orders} from '../order.store.ts'
 import type {LineProblem} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {replacedOrder} from './increase.store.ts'
-import {folderMemoKind, type IncreaseFigures, type IncreaseTerms, roundVariant, termsOf} from './increase.ts'
+import {findReplacedSalaryOrder} from './increase.store.ts'
+import {folderMemoKind, type IncreaseFigures, type IncreaseTerms, salaryOrderWordingKey, parseIncreaseTerms} from './increase.ts'
 
 export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | 'effectiveOn' | 'correctsOrderId'> &
   Partial<
@@ -27,13 +27,13 @@ export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | '
  * @returns the draft's id and the validation problems of its entries
  * @throws Refusal `forbidden`
  */
-export async function draftIncrease(
+export async function draftSalaryIncreaseOrder(
   tx: Tx,
   {lines, terms, ...head}: IncreaseOrder,
 ): Promise<{id: string; problems: LineProblem[]}> {
   const draft = {origin: 'own', orderedBy: 'governor', secret: 0, issued: 0, state: 'draft'} as const
   const officialIds = new Set(lines.map(({officialId}) => officialId))
-  const replaced = await replacedOrder(tx.db, {...head, poolId: terms.poolId}, officialIds)
+  const replaced = await findReplacedSalaryOrder(tx.db, {...head, poolId: terms.poolId}, officialIds)
   const preamble = (replaced ?? head).preamble ?? null
   const row = {...draft, ...head, preamble, terms: JSON.stringify(terms), recordedBy: tx.actor.accountId}
   const id = await orders.add(tx, 'draft', row, 'drafted')
@@ -47,30 +47,30 @@ export async function draftIncrease(
       place: at + 1,
       action: head.kind,
       toPositionId: null,
-      ...storedLine(openLine(officialId)),
+      ...toOrderLineColumns(blankOrderLine(officialId)),
       toSalary: head.kind === 'salary' ? (eve.salary ?? 0) + figures.raised : null,
-      eve: storedEve(eve),
+      eve: serializeValuesBeforeOrder(eve),
       details: JSON.stringify({increase: figures}),
       heldBefore: null,
       appliedAt: null,
     }),
   )
-  await insertLines(tx.db, rows)
+  await insertOrderLines(tx.db, rows)
   orders.tell(tx, order, 'lines-added', {after: {lines: rows.length}})
-  return {id, problems: await problemsOfLines(tx.db, order, rows)}
+  return {id, problems: await validateOrderLines(tx.db, order, rows)}
 }
 
 /** Copies the custom wording of a replaced order, and of its memorandum, to the new order. */
 async function inheritWording(tx: Tx, order: OrderTable, replacedId: string): Promise<void> {
   const {id, unitId} = order
-  for (const kind of [`order-${roundVariant(order)}`, folderMemoKind])
+  for (const kind of [`order-${salaryOrderWordingKey(order)}`, folderMemoKind])
     await copyWording(tx, {kind, unitId}, replacedId, id, {subject: 'Order', subjectId: id, unitId})
 }
 
 /** Updates the pool's budget figures printed on a draft salary order. A submitted order stays unchanged. */
-export async function restateBudget(tx: Tx, id: string, figures: Pick<IncreaseTerms, 'budget' | 'used' | 'funding'>) {
+export async function updateDraftOrderBudget(tx: Tx, id: string, figures: Pick<IncreaseTerms, 'budget' | 'used' | 'funding'>) {
   const order = await orders.locked(tx, id, null)
-  const terms = JSON.stringify({...termsOf(order), ...figures})
+  const terms = JSON.stringify({...parseIncreaseTerms(order), ...figures})
   if (order.state === 'draft' && terms !== order.terms) await orders.change(tx, order, {terms})
 }
 
@@ -78,10 +78,10 @@ export async function restateBudget(tx: Tx, id: string, figures: Pick<IncreaseTe
  * Discards a draft salary order. Does nothing if it is already discarded, rejected or cancelled.
  * @throws Refusal `conflict` if the order has been submitted or issued
  */
-export async function discardIncrease(tx: Tx, id: string, reason: string): Promise<void> {
+export async function discardSalaryIncreaseOrder(tx: Tx, id: string, reason: string): Promise<void> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
   if (['discarded', 'rejected', 'cancelled'].includes(order.state)) return
   if (order.state !== 'draft') throw conflict('order.problem.increaseUnderWay')
-  await withdrawReturned(tx, 'Order', id)
+  await withdrawReturnedRequest(tx, 'Order', id)
   await orders.change(tx, order, {state: 'discarded'}, 'discarded', {reason})
 }

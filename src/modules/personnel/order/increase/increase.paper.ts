@@ -1,13 +1,13 @@
 // The annex of a salary increase, with its columns in the order of DPIS.
 
-import {withheld} from '#services/documents'
+import {markWithheld} from '#services/documents'
 import {formatBaht, formatDay, formatMonth} from '#thai'
-import {levelName} from '../../official/official.ts'
+import {formatPositionLevel} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
-import {writtenOrder} from '../order.ts'
-import {dots} from '../paper/paper.text.ts'
+import {formatOrderNumber} from '../order.ts'
+import {orderBlankDots} from '../paper/paper.text.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {figuresOf, type IncreaseFigures, type MonthAmount, sumOf, termsOf} from './increase.ts'
+import {parseIncreaseFigures, type IncreaseFigures, type MonthAmount, sumMonthlyAmounts, parseIncreaseTerms} from './increase.ts'
 
 const money = (satang: number | null) => (satang ? formatBaht(satang) : '-')
 const hundredths = (value: number | null) => (value === null ? '-' : (value / 100).toFixed(2))
@@ -23,12 +23,12 @@ export const nationalIdPassage = (officialId: string): string => `nationalId:${o
  */
 export const totalsPassage = 'totals'
 
-export function totalsOf(people: readonly IncreaseFigures[]) {
+export function sumIncreaseFigures(people: readonly IncreaseFigures[]) {
   const sum = (name: 'calculated' | 'raised' | 'specialPay') => people.reduce((all, each) => all + each[name], 0)
   return {calculated: sum('calculated'), raised: sum('raised'), specialPay: sum('specialPay')}
 }
 
-export function peopleText(people: readonly IncreaseFigures[], pay = 'เงินเดือน'): string {
+export function formatIncreaseHeadcount(people: readonly IncreaseFigures[], pay = 'เงินเดือน'): string {
   const raised = people.filter((each) => each.raised > 0).length
   const others = people.length - raised
   return [raised && `ให้เลื่อน${pay} ${raised} ราย`, others && `ไม่เลื่อน${pay} ${others} ราย`].filter(Boolean).join(' และ')
@@ -37,27 +37,27 @@ export function peopleText(people: readonly IncreaseFigures[], pay = 'เงิ�
 export const arrearsText = (sum: number): string =>
   sum === 0 ? 'ไม่มีส่วนต่าง' : `${sum > 0 ? 'ตกเบิก' : 'เรียกคืน'} ${formatBaht(Math.abs(sum))} บาท`
 
-export const monthsText = (months: readonly MonthAmount[]): string =>
+export const formatMonthlyArrears = (months: readonly MonthAmount[]): string =>
   months.map(({month, amount}) => `${formatMonth(month, 'th', 'short')} ${arrearsText(amount)}`).join(', ')
 
 type Person = {line: OrderLineTable; name: string; posting: Partial<PostingColumns>; salary: unknown}
-type Figured = Omit<Person, 'salary'> & IncreaseFigures & {salary: number}
+type PersonWithFigures = Omit<Person, 'salary'> & IncreaseFigures & {salary: number}
 
 /**
  * Builds one official's annex row. The amounts and appraisal result are marked to be withheld from users who may not
  * see that official's pay.
  */
-function rowOf(person: Figured) {
+function rowOf(person: PersonWithFigures) {
   const {line, name, posting, salary, ceiling, base, score, percent, calculated, raised, specialPay} = person
-  const own = (text: string) => withheld(line.officialId, text)
+  const own = (text: string) => markWithheld(line.officialId, text)
   return {
     place: String(line.place),
-    nationalId: withheld(nationalIdPassage(line.officialId), ''),
+    nationalId: markWithheld(nationalIdPassage(line.officialId), ''),
     name,
     agency: person.agency ?? '',
     number: posting.positionNumber ?? '',
     post: posting.positionTitle ?? '',
-    level: levelName(posting.positionType ?? null, posting.positionLevel ?? null) ?? '',
+    level: formatPositionLevel(posting.positionType ?? null, posting.positionLevel ?? null) ?? '',
     figures: [
       ...[salary, ceiling, base].map(money),
       ...[score, percent].map(hundredths),
@@ -68,35 +68,35 @@ function rowOf(person: Figured) {
   }
 }
 
-function arrearsRow({line, name, arrears = [], arrearsBefore = []}: Figured) {
-  const own = (text: string) => withheld(line.officialId, text)
-  const months = own(monthsText(arrears) || '-')
-  const before = own(monthsText(arrearsBefore) || '-')
-  return {place: String(line.place), name, months, before, total: own(arrearsText(sumOf(arrears)))}
+function arrearsRow({line, name, arrears = [], arrearsBefore = []}: PersonWithFigures) {
+  const own = (text: string) => markWithheld(line.officialId, text)
+  const months = own(formatMonthlyArrears(arrears) || '-')
+  const before = own(formatMonthlyArrears(arrearsBefore) || '-')
+  return {place: String(line.place), name, months, before, total: own(arrearsText(sumMonthlyAmounts(arrears)))}
 }
 
 /**
  * Builds the text and annex of a salary increase order. For a special pay order, `cited` is the increase order on which
  * it is based.
  */
-export function increasePaper(order: OrderTable, persons: readonly Person[], cited: OrderTable | undefined) {
+export function buildIncreaseOrderContent(order: OrderTable, persons: readonly Person[], cited: OrderTable | undefined) {
   const people = persons.map((each) => ({
     ...each,
-    ...(figuresOf(each.line) as IncreaseFigures),
+    ...(parseIncreaseFigures(each.line) as IncreaseFigures),
     salary: Number(each.salary ?? 0),
   }))
-  const terms = termsOf(order)
-  const all = (text: string) => withheld(totalsPassage, text)
-  const {calculated, raised, specialPay} = totalsOf(people)
+  const terms = parseIncreaseTerms(order)
+  const all = (text: string) => markWithheld(totalsPassage, text)
+  const {calculated, raised, specialPay} = sumIncreaseFigures(people)
   const salaries = people.reduce((sum, {salary}) => sum + salary, 0)
   const isSpecial = order.kind === 'special-pay'
-  const source = cited ? ` ตามผลในคำสั่ง${cited.issuer} ที่ ${writtenOrder(cited) ?? dots} เรื่อง ${cited.subject}` : ''
+  const source = cited ? ` ตามผลในคำสั่ง${cited.issuer} ที่ ${formatOrderNumber(cited) ?? orderBlankDots} เรื่อง ${cited.subject}` : ''
   const special = `${order.correctsOrderId ? 'กำหนดค่าตอบแทนพิเศษใหม่' : 'ให้จ่ายค่าตอบแทนพิเศษ'} ${people.length} ราย${source}`
   const increases = people.map(rowOf)
   const agencies = new Set(increases.map(({agency}) => agency))
   const sums = [calculated, raised, specialPay, raised + specialPay, salaries + raised].map(money)
   return {
-    text: `${isSpecial ? special : all(peopleText(people, terms?.pay))} ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`,
+    text: `${isSpecial ? special : all(formatIncreaseHeadcount(people, terms?.pay))} ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`,
     increases,
     onlyAgency: agencies.size === 1 ? increases[0]?.agency : null,
     totals: {people: `รวม ${people.length} ราย`, figures: [all(money(salaries)), '', '', '', '', ...sums.map(all)]},

@@ -1,74 +1,74 @@
 // The single approval memorandum for a folder of salary orders. It gives the totals, and its annexes list the people.
 
 import type {Reader} from '#core'
-import {cell, type DocumentBlock, figure, heading, labelled} from '#services/approvals'
+import {documentCell, type DocumentBlock, numericCell, headingBlock, labelledBlocks} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import {officialNames} from '../../official/official-records.store.ts'
-import {linesOf} from '../order.store.ts'
+import {listOrderLines} from '../order.store.ts'
 import type {OrderTable} from '../tables.ts'
-import {arrearsText, peopleText, totalsOf} from './increase.paper.ts'
+import {arrearsText, formatIncreaseHeadcount, sumIncreaseFigures} from './increase.paper.ts'
 import {
-  amends,
-  figuresOf,
+  isSalaryAmendment,
+  parseIncreaseFigures,
   folderMemoKind,
   type IncreaseFigures,
   type IncreaseTerms,
-  sumOf,
-  termsOf,
+  sumMonthlyAmounts,
+  parseIncreaseTerms,
 } from './increase.ts'
 
 const baht = (satang: number) => `${formatBaht(satang)} บาท`
 const distinct = (texts: (string | null | undefined)[], between = ' ') =>
   [...new Set(texts)].filter(Boolean).join(between)
 
-type Say = (id: string, name: string) => string
+type FormatName = (id: string, name: string) => string
 
-async function readOrder(db: Reader, order: OrderTable, say: Say) {
-  const lines = await linesOf(db, order.id)
+async function readOrder(db: Reader, order: OrderTable, formatName: FormatName) {
+  const lines = await listOrderLines(db, order.id)
   const names = await officialNames(
     db,
     lines.map(({officialId}) => officialId),
   )
   const people = lines.map((line) => ({
-    ...(figuresOf(line) as IncreaseFigures),
-    name: say(line.officialId, names.get(line.officialId) ?? ''),
+    ...(parseIncreaseFigures(line) as IncreaseFigures),
+    name: formatName(line.officialId, names.get(line.officialId) ?? ''),
     salary: line.toSalary,
   }))
-  return {...order, ...(termsOf(order) as IncreaseTerms), people}
+  return {...order, ...(parseIncreaseTerms(order) as IncreaseTerms), people}
 }
 
-type Read = Awaited<ReturnType<typeof readOrder>>
+type OrderWithPeople = Awaited<ReturnType<typeof readOrder>>
 
-function resultText({salary, raised, specialPay, remark, arrears}: Read['people'][number]): string {
+function resultText({salary, raised, specialPay, remark, arrears}: OrderWithPeople['people'][number]): string {
   const result =
     salary === null
       ? `ค่าตอบแทนพิเศษเดือนละ ${baht(specialPay)}`
       : `เดิม ${baht(salary - raised)} ${raised > 0 ? `เลื่อน ${baht(raised)} เป็น ${baht(salary)}` : 'ไม่ได้เลื่อน'}`
-  return distinct([result, remark, arrears && arrearsText(sumOf(arrears))])
+  return distinct([result, remark, arrears && arrearsText(sumMonthlyAmounts(arrears))])
 }
 
-const annexOf = ({subject, people}: Read): DocumentBlock[] => [
-  heading(subject),
+const annexOf = ({subject, people}: OrderWithPeople): DocumentBlock[] => [
+  headingBlock(subject),
   {
     kind: 'table',
-    head: [figure('ที่'), cell('ชื่อ'), cell('ผล')],
-    rows: people.map((each, at) => [figure(String(at + 1)), cell(each.name), cell(resultText(each))]),
+    head: [numericCell('ที่'), documentCell('ชื่อ'), documentCell('ผล')],
+    rows: people.map((each, at) => [numericCell(String(at + 1)), documentCell(each.name), documentCell(resultText(each))]),
   },
 ]
 
-function factsOf(orders: Read[]): string {
+function factsOf(orders: OrderWithPeople[]): string {
   const peopleOf = (kind: string) => orders.flatMap((order) => (order.kind === kind ? order.people : []))
   const raised = peopleOf('salary')
   const special = peopleOf('special-pay')
-  if (orders.some(amends)) {
-    const sums = orders.flatMap(({people}) => people.map(({arrears = []}) => sumOf(arrears)))
+  if (orders.some(isSalaryAmendment)) {
+    const sums = orders.flatMap(({people}) => people.map(({arrears = []}) => sumMonthlyAmounts(arrears)))
     const total = (sign: number) => baht(sums.reduce((all, sum) => all + Math.max(0, sum * sign), 0))
     return `แก้ไขผล ${raised.length || special.length} รายการ คำนวณถึงวันที่ ${distinct(orders.map(({arrearsUntil}) => formatDay(arrearsUntil ?? '', 'th', 'long')))} ตกเบิกรวม ${total(1)} เรียกคืนรวม ${total(-1)} แยกรายเดือนไว้ในบัญชีแนบท้าย`
   }
   return distinct([
-    raised[0] && `${peopleText(raised, orders[0]?.pay)} ใช้เงินเลื่อนเดือนละ ${baht(totalsOf(raised).raised)}`,
-    special[0] && `ให้ค่าตอบแทนพิเศษ ${special.length} ราย เดือนละ ${baht(totalsOf(special).specialPay)}`,
+    raised[0] && `${formatIncreaseHeadcount(raised, orders[0]?.pay)} ใช้เงินเลื่อนเดือนละ ${baht(sumIncreaseFigures(raised).raised)}`,
+    special[0] && `ให้ค่าตอบแทนพิเศษ ${special.length} ราย เดือนละ ${baht(sumIncreaseFigures(special).specialPay)}`,
   ])
 }
 
@@ -76,7 +76,7 @@ function factsOf(orders: Read[]): string {
  * Describes the budget and spending of each salary round separately, because budgets of different rounds must not be
  * added together.
  */
-function budgetOf(orders: Read[]): string {
+function budgetOf(orders: OrderWithPeople[]): string {
   const pools = [...new Map(orders.map((order) => [order.poolId, order])).values()]
   const rounds = [...Map.groupBy(pools, ({roundOn, pay}) => `${pay}รอบ ${formatDay(roundOn, 'th', 'long')}`)]
   const totals = rounds.map(([round, own]) => {
@@ -94,7 +94,7 @@ function budgetOf(orders: Read[]): string {
 /** The passages with amounts or results, which not every reader of the request may see. */
 export const payLabels = ['ข้อเท็จจริง', 'วงเงิน'] as const
 
-const shipped = `
+const defaultWording = `
   ขอเสนอคำสั่ง{จังหวัด} เรื่อง {เรื่อง} เพื่อโปรดพิจารณา ดังนี้
   {ข้อเท็จจริง}
   {วงเงิน}
@@ -103,10 +103,10 @@ const shipped = `
   {ข้อควรตรวจสอบ}
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้`
 
-export async function folderMemo(db: Reader, folder: readonly OrderTable[], say: Say) {
-  const orders: Read[] = []
-  for (const order of folder) orders.push(await readOrder(db, order, say))
-  const [first] = orders as [Read]
+export async function buildSalaryFolderMemo(db: Reader, folder: readonly OrderTable[], formatName: FormatName) {
+  const orders: OrderWithPeople[] = []
+  for (const order of folder) orders.push(await readOrder(db, order, formatName))
+  const [first] = orders as [OrderWithPeople]
   const days = distinct(
     orders.map(({roundOn}) => formatDay(roundOn, 'th', 'long')),
     ' และ ',
@@ -118,7 +118,7 @@ export async function folderMemo(db: Reader, folder: readonly OrderTable[], say:
   const subject =
     orders.length === 1
       ? first.subject
-      : `${amends(first) ? 'แก้ไขการ' : ''}เลื่อน${pay} รอบวันที่ ${days} รวม ${orders.length} ฉบับ`
+      : `${isSalaryAmendment(first) ? 'แก้ไขการ' : ''}เลื่อน${pay} รอบวันที่ ${days} รวม ${orders.length} ฉบับ`
   const cites = distinct(
     orders.flatMap((order) => [order.cites, order.resolutionCited]),
     ' และ',
@@ -127,13 +127,13 @@ export async function folderMemo(db: Reader, folder: readonly OrderTable[], say:
   const body = shippedBody({
     kind: folderMemoKind,
     unitId: first.unitId,
-    shipped,
+    shipped: defaultWording,
     required: {
-      ข้อเท็จจริง: labelled(payLabels[0], factsOf(orders)),
-      วงเงิน: labelled(payLabels[1], budgetOf(orders)),
-      การกลั่นกรอง: labelled('การกลั่นกรอง', orders.at(-1)?.screening ?? null),
-      ข้อกฎหมาย: labelled('ข้อกฎหมาย', cites),
-      ข้อควรตรวจสอบ: labelled('ข้อควรตรวจสอบก่อนลงนาม', distinct(orders.map(({warnings}) => warnings))),
+      ข้อเท็จจริง: labelledBlocks(payLabels[0], factsOf(orders)),
+      วงเงิน: labelledBlocks(payLabels[1], budgetOf(orders)),
+      การกลั่นกรอง: labelledBlocks('การกลั่นกรอง', orders.at(-1)?.screening ?? null),
+      ข้อกฎหมาย: labelledBlocks('ข้อกฎหมาย', cites),
+      ข้อควรตรวจสอบ: labelledBlocks('ข้อควรตรวจสอบก่อนลงนาม', distinct(orders.map(({warnings}) => warnings))),
     },
     optional: {จังหวัด: first.issuer, เรื่อง: subject},
   })

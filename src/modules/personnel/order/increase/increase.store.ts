@@ -1,12 +1,12 @@
 import type {Reader} from '#core'
-import {linesOf} from '../order.store.ts'
+import {listOrderLines} from '../order.store.ts'
 import type {OrderTable} from '../tables.ts'
-import {termsOf} from './increase.ts'
+import {parseIncreaseTerms} from './increase.ts'
 
 type Draft = Pick<OrderTable, 'kind' | 'effectiveOn' | 'correctsOrderId'> & {poolId: string; salaryRoundId: string}
 
 /** Finds the order that a round drafts again: the latest one about any of these people that was discarded or rejected. */
-export async function replacedOrder(db: Reader, draft: Draft, officialIds: ReadonlySet<string>) {
+export async function findReplacedSalaryOrder(db: Reader, draft: Draft, officialIds: ReadonlySet<string>) {
   const earlier = await db
     .selectFrom('personnelOrder')
     .selectAll()
@@ -17,8 +17,8 @@ export async function replacedOrder(db: Reader, draft: Draft, officialIds: Reado
     .orderBy('id', 'desc')
     .execute()
   for (const order of earlier) {
-    if (order.correctsOrderId !== draft.correctsOrderId || termsOf(order)?.poolId !== draft.poolId) continue
-    if ((await linesOf(db, order.id)).some(({officialId}) => officialIds.has(officialId))) return order
+    if (order.correctsOrderId !== draft.correctsOrderId || parseIncreaseTerms(order)?.poolId !== draft.poolId) continue
+    if ((await listOrderLines(db, order.id)).some(({officialId}) => officialIds.has(officialId))) return order
   }
   return undefined
 }

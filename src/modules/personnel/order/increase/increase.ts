@@ -1,14 +1,14 @@
 // Orders that a round of salary increases made. Their lines carry how each amount was worked out.
 
 import type {Ability, Deps, Reader, Tx} from '#core'
-import {conflict, type Message, readJson, sum} from '#lib'
+import {conflict, type Message, readJson, sumCounts} from '#lib'
 import type {Day} from '#thai'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /** An amount of arrears for one month, identified by its first day. A negative amount must be repaid. */
 export type MonthAmount = {month: Day; amount: number}
 
-export const sumOf = (months: readonly MonthAmount[]): number => sum(months.map(({amount}) => amount))
+export const sumMonthlyAmounts = (months: readonly MonthAmount[]): number => sumCounts(months.map(({amount}) => amount))
 
 /**
  * The calculation of one official's salary increase. Amounts are in satang; `score` and `percent` are in hundredths.
@@ -59,7 +59,7 @@ export type IncreaseTerms = {
   arrearsUntil: Day | null
 }
 
-export const termsOf = ({terms}: OrderTable): IncreaseTerms | null => readJson<IncreaseTerms>(terms)
+export const parseIncreaseTerms = ({terms}: OrderTable): IncreaseTerms | null => readJson<IncreaseTerms>(terms)
 
 /** The functions that the salary round module provides for its orders. */
 export type SalaryRounds = {
@@ -87,21 +87,21 @@ export function salaryRounds({modules}: Pick<Deps, 'modules'>): Promise<SalaryRo
   return read()
 }
 
-export const figuresOf = ({details}: Pick<OrderLineTable, 'details'>): IncreaseFigures | null =>
+export const parseIncreaseFigures = ({details}: Pick<OrderLineTable, 'details'>): IncreaseFigures | null =>
   readJson<{increase?: IncreaseFigures}>(details ?? '{}').increase ?? null
 
 /** Whether an entry gives no increase. Such an official is listed only so that the order states the reason. */
-export const isNotRaised = (line: Pick<OrderLineTable, 'details'>): boolean => figuresOf(line)?.percent === 0
+export const isZeroIncreaseLine = (line: Pick<OrderLineTable, 'details'>): boolean => parseIncreaseFigures(line)?.percent === 0
 
 /** Whether an order amends an earlier order of its salary round, replacing the results of only the people it lists. */
-export const amends = (order: OrderTable): boolean =>
-  order.salaryRoundId !== null && Boolean(order.correctsOrderId ?? termsOf(order)?.arrearsUntil)
+export const isSalaryAmendment = (order: OrderTable): boolean =>
+  order.salaryRoundId !== null && Boolean(order.correctsOrderId ?? parseIncreaseTerms(order)?.arrearsUntil)
 
 /**
  * Rejects manual edits to a salary round's order, because only the round can check the budget.
  * @throws Refusal `conflict`
  */
-export function assertTyped({salaryRoundId}: OrderTable): void {
+export function assertNotSalaryRoundOrder({salaryRoundId}: OrderTable): void {
   if (salaryRoundId !== null) throw conflict('order.problem.ofSalaryRound')
 }
 
@@ -109,7 +109,7 @@ export function assertTyped({salaryRoundId}: OrderTable): void {
  * Returns the key of the wording template for a salary round's order. Keep the keys stable, because offices have saved
  * wording under them.
  */
-export const roundVariant = ({kind, correctsOrderId}: OrderTable): string =>
+export const salaryOrderWordingKey = ({kind, correctsOrderId}: OrderTable): string =>
   `${correctsOrderId ? 'amend' : 'round'}-${kind}`
 
 /** The key of the wording template for the memorandum that submits a salary round's orders. */

@@ -2,34 +2,34 @@
 
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, type Problem} from '#lib'
-import {reachOf} from '#services/mandates'
+import {loadUnitsUnderOffice} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {visibleUnits} from '../../unit/unit.store.ts'
-import {type ActingLine, lineOfActing} from '../acting/acting.ts'
-import {assertTyped} from '../increase/increase.ts'
-import {draftOf} from '../order.actions.ts'
-import {actionOf, linesOf, officialsByIds, orderLines} from '../order.store.ts'
-import {crossesProvince, type OrderAction, type OrderKind, orderPath, undoes} from '../order.ts'
+import {type ActingLine, buildActingOrderLine} from '../acting/acting.ts'
+import {assertNotSalaryRoundOrder} from '../increase/increase.ts'
+import {lockDraftOrder} from '../order.actions.ts'
+import {resolveOrderAction, listOrderLines, officialsByIds, orderLines} from '../order.store.ts'
+import {crossesProvince, type OrderAction, type OrderKind, orderPath, undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {filledFromPosts, withPosts} from './line.posts.store.ts'
-import {type LineInput, openLine, storedLine} from './line.ts'
-import {assertPlausible} from './line.warnings.ts'
+import {fillLinesFromPositions, linkLinesToPositions} from './line.posts.store.ts'
+import {type OrderLineInput, blankOrderLine, toOrderLineColumns} from './line.ts'
+import {assertPlausibleOrderLine} from './line.warnings.ts'
 
 /** The acting user and the database, as needed to validate order entries. */
-export type Sight = Pick<Caller, 'ability' | 'actor'> & {db: Reader}
+export type OrderLineContext = Pick<Caller, 'ability' | 'actor'> & {db: Reader}
 
 /**
  * Adds an official to a draft order.
  * @throws Refusal `invalid` if the official is unknown, outside the user's scope or already in the order, if the unit
  * is closed, or as `assertPlausibleOrderLine`
  */
-export async function addLine(tx: Tx, orderId: string, input: LineInput): Promise<void> {
-  const order = await draftOf(tx, orderId)
-  const lines = await linesOf(tx.db, orderId)
+export async function addOrderLine(tx: Tx, orderId: string, input: OrderLineInput): Promise<void> {
+  const order = await lockDraftOrder(tx, orderId)
+  const lines = await listOrderLines(tx.db, orderId)
   const officials = await officialsByIds(tx.db, [input.officialId])
-  assertFits(await problemsOfInput(tx, lines, [input], officials))
-  for (const row of await rowsOfLines(tx.db, order, lastPlace(lines), [input], officials)) {
-    await assertPlausible(tx.db, order, row, input)
+  assertNoLineProblems(await validateOrderLineInputs(tx, lines, [input], officials))
+  for (const row of await buildOrderLineRows(tx.db, order, lastOrderLineNumber(lines), [input], officials)) {
+    await assertPlausibleOrderLine(tx.db, order, row, input)
     await orderLines.add(tx, row, 'line-added', {unitId: order.unitId})
   }
 }
@@ -50,13 +50,13 @@ const needsNoChanges = (kind: OrderKind): boolean => kindsWithoutChanges.include
  * of the entry form.
  * @returns the path to redirect to
  */
-export async function beginWith(tx: Tx, orderId: string, officialId: string | null): Promise<string> {
+export async function addFirstOfficialToOrder(tx: Tx, orderId: string, officialId: string | null): Promise<string> {
   const path = orderPath(orderId)
   if (officialId === null) return path
-  const {kind} = await draftOf(tx, orderId)
-  if (undoes(kind)) return path
+  const {kind} = await lockDraftOrder(tx, orderId)
+  if (undoesAnotherOrder(kind)) return path
   if (!needsNoChanges(kind)) return `${path}/lines/new?official=${officialId}`
-  await addLine(tx, orderId, openLine(officialId))
+  await addOrderLine(tx, orderId, blankOrderLine(officialId))
   return path
 }
 
@@ -64,27 +64,27 @@ export async function beginWith(tx: Tx, orderId: string, officialId: string | nu
  * Validates the agencies of an acting order's entry and converts it to an ordinary entry.
  * @throws Refusal `invalid` if it names agencies outside the office
  */
-export async function withinOffice(tx: Tx, deps: Deps, input: ActingLine): Promise<LineInput> {
-  const reached = await reachOf(tx, deps, input.toUnitId)
+export async function validateActingLineInput(tx: Tx, deps: Deps, input: ActingLine): Promise<OrderLineInput> {
+  const reached = await loadUnitsUnderOffice(tx, deps, input.toUnitId)
   if (input.agencies.some((id) => !reached.has(id))) throw invalidField('agencies', 'order.problem.beyondOffice')
-  return lineOfActing(input)
+  return buildActingOrderLine(input)
 }
 
 /**
  * Changes an entry of a draft order, keeping its official and its sequence number.
  * @throws Refusal `not-found`, or as `addOrderLine`
  */
-export async function changeLine(tx: Tx, orderId: string, lineId: string, input: LineInput): Promise<void> {
-  const order = await draftOf(tx, orderId)
-  const lines = await linesOf(tx.db, orderId)
+export async function changeOrderLine(tx: Tx, orderId: string, lineId: string, input: OrderLineInput): Promise<void> {
+  const order = await lockDraftOrder(tx, orderId)
+  const lines = await listOrderLines(tx.db, orderId)
   const line = orNotFound(lines.find(({id}) => id === lineId))
   const payload = {...input, officialId: line.officialId}
   const others = lines.filter((each) => each !== line)
   const officials = await officialsByIds(tx.db, [line.officialId])
-  assertFits(await problemsOfInput(tx, others, [payload], officials))
+  assertNoLineProblems(await validateOrderLineInputs(tx, others, [payload], officials))
   const more = {unitId: order.unitId, after: {officialId: line.officialId}}
-  for (const {id: _, backId: __, ...row} of await rowsOfLines(tx.db, order, line.place - 1, [payload], officials)) {
-    await assertPlausible(tx.db, order, {...line, ...row}, input)
+  for (const {id: _, backId: __, ...row} of await buildOrderLineRows(tx.db, order, line.place - 1, [payload], officials)) {
+    await assertPlausibleOrderLine(tx.db, order, {...line, ...row}, input)
     await orderLines.change(tx, line, row, 'line-changed', more)
   }
 }
@@ -93,9 +93,9 @@ export async function changeLine(tx: Tx, orderId: string, lineId: string, input:
  * Returns the highest sequence number among an order's entries. It can exceed their count, because earlier entries may
  * have been removed.
  */
-export const lastPlace = (lines: readonly Pick<OrderLineTable, 'place'>[]): number => lines.at(-1)?.place ?? 0
+export const lastOrderLineNumber = (lines: readonly Pick<OrderLineTable, 'place'>[]): number => lines.at(-1)?.place ?? 0
 
-export function assertFits(found: readonly Problem[][]): void {
+export function assertNoLineProblems(found: readonly Problem[][]): void {
   const problems = found.flat()
   if (problems.length > 0) throw invalid(problems)
 }
@@ -106,10 +106,10 @@ type Officials = ReadonlyMap<string, OfficialRow>
  * Validates new entries for an order that already has `lines`, and returns the field problems of each input. Runs one
  * query for all inputs.
  */
-export async function problemsOfInput(
-  {db, ability, actor}: Sight,
+export async function validateOrderLineInputs(
+  {db, ability, actor}: OrderLineContext,
   lines: readonly OrderLineTable[],
-  inputs: readonly LineInput[],
+  inputs: readonly OrderLineInput[],
   officials: Officials,
 ): Promise<Problem[][]> {
   const unitIds = [...new Set(inputs.flatMap(({toUnitId}) => toUnitId ?? []))]
@@ -133,34 +133,34 @@ export async function problemsOfInput(
  * Returns the action that the entries of an order perform.
  * @throws Refusal `conflict` for a cancelling order or an order of a salary round
  */
-export async function actionOfLines(db: Reader, order: OrderTable): Promise<OrderAction> {
-  assertTyped(order)
-  const action = await actionOf(db, order)
+export async function requireOrderLineAction(db: Reader, order: OrderTable): Promise<OrderAction> {
+  assertNotSalaryRoundOrder(order)
+  const action = await resolveOrderAction(db, order)
   if (action === null) throw conflict('order.problem.noLines')
   return action
 }
 
 /** Builds the rows of new order entries, numbered from `last` + 1 and linked to the positions that they name. */
-export async function rowsOfLines(
+export async function buildOrderLineRows(
   db: Reader,
   order: OrderTable,
   last: number,
-  inputs: readonly LineInput[],
+  inputs: readonly OrderLineInput[],
   officials: Officials,
 ): Promise<OrderLineTable[]> {
-  const action = await actionOfLines(db, order)
+  const action = await requireOrderLineAction(db, order)
   const lines = inputs.map((line, at) => newRow(order, action, last + at + 1, line))
-  return filledFromPosts(db, await withPosts(db, lines, officials, {isNew: true}))
+  return fillLinesFromPositions(db, await linkLinesToPositions(db, lines, officials, {isNew: true}))
 }
 
-const newRow = (order: OrderTable, action: OrderAction, place: number, input: LineInput): OrderLineTable => ({
+const newRow = (order: OrderTable, action: OrderAction, place: number, input: OrderLineInput): OrderLineTable => ({
   id: newId(),
   backId: newId(),
   orderId: order.id,
   place,
   action,
   toPositionId: null,
-  ...storedLine(input),
+  ...toOrderLineColumns(input),
   ...(!crossesProvince(action) && {otherOffice: null}),
   details: input.details ? JSON.stringify(input.details) : null,
   heldBefore: null,
@@ -171,10 +171,10 @@ const newRow = (order: OrderTable, action: OrderAction, place: number, input: Li
  * Removes an entry from a draft order.
  * @throws Refusal `not-found`, or `forbidden` if the entry is about the user
  */
-export async function removeLine(tx: Tx, orderId: string, lineId: string): Promise<void> {
-  const order = await draftOf(tx, orderId)
-  assertTyped(order)
-  const line = orNotFound((await linesOf(tx.db, orderId)).find(({id}) => id === lineId))
+export async function removeOrderLine(tx: Tx, orderId: string, lineId: string): Promise<void> {
+  const order = await lockDraftOrder(tx, orderId)
+  assertNotSalaryRoundOrder(order)
+  const line = orNotFound((await listOrderLines(tx.db, orderId)).find(({id}) => id === lineId))
   if (line.officialId === tx.actor.officialId) throw forbidden('order.problem.oneself')
   await orderLines.remove(tx, line, 'line-removed', {unitId: order.unitId})
 }

@@ -1,11 +1,11 @@
 // Form fields for an order entry. Acting orders and contract renewals have their own sets of fields.
 
-import {offices} from '#core'
+import {approverOffices} from '#core'
 import {field, type Input, type Option, plainOptions} from '#web'
-import {anyTicked, choices, optionalChoice, optionalNumberText, problemAt} from '#web/fields'
+import {optionalTickedValues, choices, optionalChoice, optionalNumberText, problemAt} from '#web/fields'
 import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
-import {appointmentFacts, resignationFacts} from '../facts/facts.fields.ts'
-import {crossesProvince, kindsOfAction, type OrderAction} from '../order.ts'
+import {appointmentFactFields, resignationFactFields} from '../facts/facts.fields.ts'
+import {crossesProvince, datedKindsByAction, type OrderAction} from '../order.ts'
 
 const officialId = field.reference({label: 'order.line.official'})
 
@@ -14,7 +14,7 @@ const belonging = (name: string) => field.text(200, {...optional(name), help: 'o
 const oneOf = <V extends string>(name: string, values: readonly V[]) =>
   field.custom({kind: 'select', ...optional(name), options: plainOptions(values)}, optionalChoice(values))
 
-export const lineFields = {
+export const orderLineFields = {
   officialId,
   otherOffice: field.text(200, {...optional('otherOffice'), help: 'order.line.otherOfficeHelp'}),
   toUnitId: field.reference(optional('toUnitId')),
@@ -27,11 +27,11 @@ export const lineFields = {
   toPayer: belonging('toPayer'),
   toSalary: field.money({}, optional('toSalary')),
   untilOn: field.date({...optional('untilOn'), help: 'order.line.untilHelp'}),
-  ...appointmentFacts,
-  ...resignationFacts,
+  ...appointmentFactFields,
+  ...resignationFactFields,
 }
 
-export const checkLevel = ({toPositionType: type, toPositionLevel: level}: Partial<Input<typeof lineFields>>) =>
+export const validateLineTypeAndLevel = ({toPositionType: type, toPositionLevel: level}: Partial<Input<typeof orderLineFields>>) =>
   type && level && !levelBelongsTo(level, type)
     ? [problemAt('toPositionLevel', 'order.problem.levelOfOtherType', {level, type})]
     : []
@@ -40,14 +40,14 @@ export const checkLevel = ({toPositionType: type, toPositionLevel: level}: Parti
  * Hides the entry fields that do not apply to the order's action. API clients may still send them, and the order's
  * validation checks them.
  */
-export function lineWidgets(does: OrderAction | null, units: readonly Option[]) {
-  const kinds = does === null ? [] : kindsOfAction[does]
-  const only = (isShown: boolean, ...names: (keyof typeof lineFields)[]) =>
+export function orderLineWidgets(action: OrderAction | null, units: readonly Option[]) {
+  const kinds = action === null ? [] : datedKindsByAction[action]
+  const only = (isShown: boolean, ...names: (keyof typeof orderLineFields)[]) =>
     Object.fromEntries(isShown ? [] : names.map((name) => [name, null]))
   return {
     toUnitId: {options: units},
-    toSalary: {optional: does !== 'salary'},
-    otherOffice: crossesProvince(does) ? {optional: does === 'move-in'} : null,
+    toSalary: {optional: action !== 'salary'},
+    otherOffice: crossesProvince(action) ? {optional: action === 'move-in'} : null,
     administration: null,
     lowerLevel: null,
     ...only(
@@ -59,11 +59,11 @@ export function lineWidgets(does: OrderAction | null, units: readonly Option[]) 
       'toPositionLevel',
       'consent',
     ),
-    ...only(does === 'transfer' || does === 'move-in', 'toDepartment', 'toRegisterKeeper', 'toPayer'),
-    ...(crossesProvince(does) && {toDepartment: {help: 'order.line.transferHelp'}}),
+    ...only(action === 'transfer' || action === 'move-in', 'toDepartment', 'toRegisterKeeper', 'toPayer'),
+    ...(crossesProvince(action) && {toDepartment: {help: 'order.line.transferHelp'}}),
     ...only(kinds.includes('salary'), 'toSalary'),
-    ...only(does === 'second', 'untilOn'),
-    ...only(does === 'resign', 'submittedOn', 'politicalOrElection', 'heldDays'),
+    ...only(action === 'second', 'untilOn'),
+    ...only(action === 'resign', 'submittedOn', 'politicalOrElection', 'heldDays'),
   }
 }
 
@@ -75,14 +75,14 @@ const mandate = (name: string) => ({label: `mandate.${name}`, help: `mandate.${n
  */
 export const actingFields = (matters: readonly string[]) => ({
   officialId,
-  office: field.radios(offices.toReversed(), 'decision.office', mandate('office')),
+  office: field.radios(approverOffices.toReversed(), 'decision.office', mandate('office')),
   toUnitId: field.reference({label: 'order.acting.toUnitId', help: 'mandate.unitHelp'}),
   position: field.text(200, mandate('position')),
   untilOn: field.date({label: 'order.acting.untilOn', help: 'order.acting.untilHelp', optional: true}),
   matters: field.custom({kind: 'checkboxes', ...mandate('matters'), optional: true}, choices(matters)),
   limit: field.money({}, {...mandate('limit'), optional: true}),
-  agencies: field.custom({kind: 'checkboxes', ...mandate('agencies'), optional: true}, anyTicked()),
-  consent: appointmentFacts.consent,
+  agencies: field.custom({kind: 'checkboxes', ...mandate('agencies'), optional: true}, optionalTickedValues()),
+  consent: appointmentFactFields.consent,
 })
 
 /** The fields of a contract renewal entry: the employee, the end date and the contract number. */
@@ -99,9 +99,9 @@ export const renewalFields = {
 const {office, toUnitId, position, matters, limit, agencies} = actingFields([])
 
 /** The entry fields of all order types together, in a sequence that suits every type's form. */
-export const anyLineFields = {
+export const allOrderLineFields = {
   ...{officialId, office, toUnitId, position},
-  ...lineFields,
+  ...orderLineFields,
   officialId: field.omissible(officialId),
   ...{contractNumber: renewalFields.contractNumber, matters, limit, agencies},
 }

@@ -4,11 +4,11 @@ import type {Message} from '#lib'
 import {type Day, numberKey} from '#thai'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
-import {holdingsOfPositions} from '../../position/position.store.ts'
-import {candidatesFor, postMeant} from '../../position/position-link.store.ts'
-import {numberWritings} from '../../position/position-link.ts'
+import {loadPositionHoldings} from '../../position/position.store.ts'
+import {loadPositionCandidates, pickMatchingPosition} from '../../position/position-link.store.ts'
+import {listPositionNumberSpellings} from '../../position/position-link.ts'
 import {officialsByIds} from '../order.store.ts'
-import {emptiesPost, kindsOfAction} from '../order.ts'
+import {vacatesPosition, datedKindsByAction} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /**
@@ -17,7 +17,7 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
  * `final`, an entry without a title uses the official's current title. With `isNew`, a move that gives only a number
  * may match the only position with that number in another department.
  */
-export async function withPosts(
+export async function linkLinesToPositions(
   db: Reader,
   lines: readonly OrderLineTable[],
   rows: ReadonlyMap<string, OfficialRow>,
@@ -37,7 +37,7 @@ export async function withPosts(
   }
   const namedPosts = lines.flatMap((line) => named(line) ?? [])
   if (namedPosts.length === 0) return [...lines]
-  const candidatesOf = await candidatesFor(db, namedPosts)
+  const candidatesOf = await loadPositionCandidates(db, namedPosts)
   return lines.map((line) => {
     const one = named(line)
     if (one === null) return line
@@ -48,16 +48,16 @@ export async function withPosts(
       ['relocate', 'transfer', 'move-in'].includes(line.action) &&
       !line.toUnitId &&
       !line.toPositionTitle
-    const post = postMeant({own: isOpen ? others : own, others}, one.positionTitle)
+    const post = pickMatchingPosition({own: isOpen ? others : own, others}, one.positionTitle)
     return {...line, toPositionId: post?.id ?? line.toPositionId}
   })
 }
 
 const fillsPost = ({action}: OrderLineTable): boolean =>
-  action !== 'second' && kindsOfAction[action].includes('posting')
+  action !== 'second' && datedKindsByAction[action].includes('posting')
 
 /** Fills in the unit, title and type of the post where a line leaves them open. */
-export async function filledFromPosts(db: Reader, lines: readonly OrderLineTable[]): Promise<OrderLineTable[]> {
+export async function fillLinesFromPositions(db: Reader, lines: readonly OrderLineTable[]): Promise<OrderLineTable[]> {
   const posts = await postsOf(db, lines)
   return lines.map((line) => {
     const post = posts.get(line.toPositionId ?? '')
@@ -75,7 +75,7 @@ export async function filledFromPosts(db: Reader, lines: readonly OrderLineTable
  * Checks that the positions named by entries can be filled on the effective date, and are not also filled by another
  * entry or order.
  */
-export async function postProblems(
+export async function validateLinePositions(
   db: Reader,
   order: Pick<OrderTable, 'id' | 'effectiveOn'>,
   named: readonly OrderLineTable[],
@@ -83,12 +83,12 @@ export async function postProblems(
 ): Promise<Map<string, Message[]>> {
   // Look up again by number alone, because a different title does not make an occupied or frozen position number
   // available.
-  const untitled = (await withPosts(db, named, people)).map((line) => ({...line, toPositionTitle: null}))
-  const lines = await withPosts(db, untitled, people)
-  const repeated = repeatedIn(lines)
-  const unavailable = await unfilled(db, lines, order.effectiveOn)
-  const numbers = [...new Set(lines.flatMap(({toPositionNumber}) => toPositionNumber ?? []).flatMap(numberWritings))]
-  const input = await postsGivenOn(db, order.id, numbers, order.effectiveOn)
+  const untitled = (await linkLinesToPositions(db, named, people)).map((line) => ({...line, toPositionTitle: null}))
+  const lines = await linkLinesToPositions(db, untitled, people)
+  const repeated = findDuplicatePositions(lines)
+  const unavailable = await findUnavailablePositions(db, lines, order.effectiveOn)
+  const numbers = [...new Set(lines.flatMap(({toPositionNumber}) => toPositionNumber ?? []).flatMap(listPositionNumberSpellings))]
+  const input = await findPositionsFilledByOtherOrders(db, order.id, numbers, order.effectiveOn)
   return new Map(
     lines.map((line) => {
       const number = line.toPositionNumber
@@ -104,14 +104,14 @@ export async function postProblems(
  * Reports, by entry id, positions that are abolished, frozen, or occupied by someone who does not leave by that date
  * through this order, another order or retirement. Runs at most four queries.
  */
-async function unfilled(db: Reader, lines: readonly OrderLineTable[], on: Day): Promise<Map<string, Message[]>> {
+async function findUnavailablePositions(db: Reader, lines: readonly OrderLineTable[], on: Day): Promise<Map<string, Message[]>> {
   const posts = await postsOf(db, lines)
   const found = new Map<string, Message[]>()
   if (posts.size === 0) return found
-  const holdings = await holdingsOfPositions(db, [...posts.keys()])
+  const holdings = await loadPositionHoldings(db, [...posts.keys()])
   const holders = [...new Set([...holdings.values()].flat().map(({officialId}) => officialId))]
-  const leaving = new Set(lines.filter(emptiesPost).map(({officialId}) => officialId))
-  for (const id of await leavingOn(db, holders, on)) leaving.add(id)
+  const leaving = new Set(lines.filter(vacatesPosition).map(({officialId}) => officialId))
+  for (const id of await listOfficialsVacatingByOrder(db, holders, on)) leaving.add(id)
   for (const [id, {retiresOn, status}] of await officialsByIds(db, holders))
     if (status === leftService || (retiresOn !== null && retiresOn <= on)) leaving.add(id)
   for (const {id, officialId, toPositionId} of lines) {
@@ -127,7 +127,7 @@ async function unfilled(db: Reader, lines: readonly OrderLineTable[], on: Day): 
 }
 
 /** Problems with posts that two lines of the same order name. */
-function repeatedIn(lines: readonly OrderLineTable[]): Map<string, Message[]> {
+function findDuplicatePositions(lines: readonly OrderLineTable[]): Map<string, Message[]> {
   const found = new Map<string, Message[]>()
   const posts = Map.groupBy(
     lines.filter(({toPositionNumber}) => toPositionNumber !== null),
@@ -169,7 +169,7 @@ async function postsOf(db: Reader, lines: readonly OrderLineTable[]): Promise<Ma
 }
 
 /** Those of these officials who leave their posts by an order in force, on this day or before. */
-export async function leavingOn(db: Reader, officialIds: string[], on: Day): Promise<string[]> {
+export async function listOfficialsVacatingByOrder(db: Reader, officialIds: string[], on: Day): Promise<string[]> {
   const rows = await readInBatches(officialIds, (batch) =>
     db
       .selectFrom('personnelOrderLine')
@@ -179,14 +179,14 @@ export async function leavingOn(db: Reader, officialIds: string[], on: Day): Pro
       .where('personnelOrder.state', '=', 'in-force')
       .where('personnelOrder.effectiveOn', '<=', on),
   )
-  return rows.filter(emptiesPost).map(({officialId}) => officialId)
+  return rows.filter(vacatesPosition).map(({officialId}) => officialId)
 }
 
 /**
  * The posts that other orders, issued or under way, fill on a day. Maps `postKey` to the number or subject of the
  * order.
  */
-async function postsGivenOn(db: Reader, orderId: string, numbers: string[], on: Day) {
+async function findPositionsFilledByOtherOrders(db: Reader, orderId: string, numbers: string[], on: Day) {
   const rows = await readInBatches(numbers, (batch) =>
     db
       .selectFrom('personnelOrderLine')

@@ -2,28 +2,28 @@
 // cause.
 import {type Ability, can, type Deps, type Reader, readInBatches} from '#core'
 import {type Day, fullName} from '#thai'
-import {officialsToCorrect} from '../../official/list/list.read.ts'
+import {searchCorrectableOfficials} from '../../official/list/list.read.ts'
 import {visibleOfficial} from '../../official/official-file.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
-import type {Dated} from '../../tables.ts'
+import type {OfficialDatedRow} from '../../tables.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
-import {appoints, binding} from '../order.ts'
+import {appointmentOrderActions, activeOrderStates} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 /** Loads an official, or returns null if the user may not add that official to an order. */
-export async function officialToOrder(db: Reader, ability: Ability, id: string): Promise<OfficialRow | null> {
+export async function findOfficialForOrder(db: Reader, ability: Ability, id: string): Promise<OfficialRow | null> {
   const row = await visibleOfficial(db, ability, id)
   return row && can(ability, 'correct', 'Official', row) ? row : null
 }
 
-const offered = 20
+const maxSearchResults = 20
 
 /** The choices for a new line: officials found by part of a name, or the one with this id, and all open units. */
-export async function readFound({db}: Deps, ability: Ability, q: string, id: string | null = null) {
+export async function loadOrderLineOptions({db}: Deps, ability: Ability, q: string, id: string | null = null) {
   const directory = await unitDirectory(db)
-  const named = id === null ? null : await officialToOrder(db, ability, id)
-  const rows = named ? [{...named, name: fullName(named)}] : await officialsToCorrect(db, ability, q, offered)
+  const named = id === null ? null : await findOfficialForOrder(db, ability, id)
+  const rows = named ? [{...named, name: fullName(named)}] : await searchCorrectableOfficials(db, ability, q, maxSearchResults)
   return {
     q,
     officials: rows.map((row) => ({
@@ -35,7 +35,7 @@ export async function readFound({db}: Deps, ability: Ability, q: string, id: str
 }
 
 /** Whether an order wrote a dated row. Such a row has, or refers to, an id of the order's entry. */
-export const isWrittenByOrder = async (db: Reader, {id, officialId, lineId}: Dated): Promise<boolean> =>
+export const isWrittenByOrder = async (db: Reader, {id, officialId, lineId}: OfficialDatedRow): Promise<boolean> =>
   Boolean(
     lineId ??
       (await db
@@ -68,14 +68,14 @@ export const salariesWithSource = (db: Reader) =>
     .orderBy('pay.id')
 
 /** Loads the salary rows that start on or after a date, by official, for the entries that set a salary. */
-export async function salariesFrom(db: Reader, lines: readonly OrderLineTable[], day: Day) {
+export async function loadSalariesFromDate(db: Reader, lines: readonly OrderLineTable[], day: Day) {
   const query = salariesWithSource(db).where('pay.supersededAt', 'is', null).where('pay.validFrom', '>=', day)
   const ids = lines.flatMap(({officialId, toSalary}) => (toSalary === null ? [] : officialId))
   const rows = await readInBatches(ids, (batch) => query.where('pay.officialId', 'in', batch))
   const described = rows.map((row) => ({
     ...row,
     isOfRound: row.salaryRoundId !== null,
-    isAppointment: row.action !== null && appoints.includes(row.action),
+    isAppointment: row.action !== null && appointmentOrderActions.includes(row.action),
   }))
   return Map.groupBy(described, ({officialId}) => officialId)
 }
@@ -84,7 +84,7 @@ export async function salariesFrom(db: Reader, lines: readonly OrderLineTable[],
  * An official's past or expected departure. `on` is the first date of absence. `on` or `how` is null if the register
  * does not record it.
  */
-export type Leaving = {officialId: string; on: Day | null; how: 'resigned' | 'retired' | 'moved' | 'other' | null}
+export type ExpectedDeparture = {officialId: string; on: Day | null; how: 'resigned' | 'retired' | 'moved' | 'other' | null}
 
 const reasons = {
   resign: 'resigned',
@@ -98,7 +98,7 @@ const reasons = {
  * Lists the past or expected departures of officials, including those in draft orders. Use it only to warn a case
  * manager; base decisions on `departure/`.
  */
-export async function leavingOf(db: Reader, ids: readonly string[], today: Day): Promise<Leaving[]> {
+export async function listExpectedDepartures(db: Reader, ids: readonly string[], today: Day): Promise<ExpectedDeparture[]> {
   if (ids.length === 0) return []
   const [officials, statuses, lines] = await Promise.all([
     db.selectFrom('official').select(['id', 'status', 'retiresOn']).where('id', 'in', ids).execute(),
@@ -116,11 +116,11 @@ export async function leavingOf(db: Reader, ids: readonly string[], today: Day):
       .select(['line.officialId', 'line.action', 'personnelOrder.effectiveOn', 'personnelOrder.state'])
       .where('line.officialId', 'in', ids)
       .where('line.action', 'in', Object.keys(reasons) as (keyof typeof reasons)[])
-      .where('personnelOrder.state', 'in', binding)
+      .where('personnelOrder.state', 'in', activeOrderStates)
       .orderBy('personnelOrder.effectiveOn')
       .execute(),
   ])
-  return officials.flatMap(({id: officialId, status, retiresOn}): Leaving | [] => {
+  return officials.flatMap(({id: officialId, status, retiresOn}): ExpectedDeparture | [] => {
     const latest = statuses.findLast((row) => row.officialId === officialId)
     const own = lines.filter((line) => line.officialId === officialId)
     const isOut = (latest?.status ?? status) === leftService

@@ -2,31 +2,31 @@
 
 import {idPattern} from '#lib'
 import type {Input} from '#web'
-import type {resignationFacts} from '../facts/facts.fields.ts'
+import type {resignationFactFields} from '../facts/facts.fields.ts'
 import type {OrderLineTable} from '../tables.ts'
-import type {lineFields} from './line.fields.ts'
+import type {orderLineFields} from './line.fields.ts'
 
-type Typed = Input<typeof lineFields>
-type Rare =
+type LineFormInput = Input<typeof orderLineFields>
+type OptionalField =
   | 'toDepartment'
   | 'toRegisterKeeper'
   | 'toPayer'
   | 'otherOffice'
   | 'lowerLevel'
   | 'administration'
-  | keyof typeof resignationFacts
+  | keyof typeof resignationFactFields
 
 /** The input for a new order entry. Fields that only some order types use are optional. */
-export type NewLine = Omit<Typed, Rare> & Partial<Pick<Typed, Rare>>
+export type NewOrderLine = Omit<LineFormInput, OptionalField> & Partial<Pick<LineFormInput, OptionalField>>
 
 /**
  * A submitted order entry. `details` holds data specific to its action, `confirmed` means that the user confirmed
  * unusual values, and `byPerson` that it came from a browser form.
  */
-export type LineInput = NewLine & {details?: object; confirmed?: boolean; byPerson?: boolean}
+export type OrderLineInput = NewOrderLine & {details?: object; confirmed?: boolean; byPerson?: boolean}
 
 /** A line that names an official and leaves everything else open. */
-export const openLine = (officialId: string): NewLine => ({
+export const blankOrderLine = (officialId: string): NewOrderLine => ({
   officialId,
   toUnitId: null,
   toPositionNumber: null,
@@ -39,13 +39,13 @@ export const openLine = (officialId: string): NewLine => ({
 })
 
 /** Yes and no as 1 and 0; null for not known. */
-export const storedAnswer = (input: boolean | null | undefined): number | null =>
+export const toStoredYesNo = (input: boolean | null | undefined): number | null =>
   input === null || input === undefined ? null : Number(input)
 
-type LinePayload = Pick<OrderLineTable, keyof NewLine>
+type LinePayload = Pick<OrderLineTable, keyof NewOrderLine>
 
 /** The columns of a line, always in the same order, so that equal lines are equal as JSON. */
-export const storedLine = (line: NewLine): LinePayload => ({
+export const toOrderLineColumns = (line: NewOrderLine): LinePayload => ({
   officialId: line.officialId,
   toUnitId: line.toUnitId,
   toPositionNumber: line.toPositionNumber,
@@ -58,14 +58,14 @@ export const storedLine = (line: NewLine): LinePayload => ({
   otherOffice: line.otherOffice ?? null,
   toSalary: line.toSalary,
   untilOn: line.untilOn,
-  consent: storedAnswer(line.consent),
+  consent: toStoredYesNo(line.consent),
   administration: line.administration ?? null,
-  lowerLevel: storedAnswer(line.lowerLevel),
+  lowerLevel: toStoredYesNo(line.lowerLevel),
   submittedOn: line.submittedOn ?? null,
   heldDays: line.heldDays ?? null,
-  politicalOrElection: storedAnswer(line.politicalOrElection),
+  politicalOrElection: toStoredYesNo(line.politicalOrElection),
 })
 
 /** Returns a request value if it is a well-formed id, and otherwise null. */
-export const requestedId = (value: unknown): string | null =>
+export const parseRequestedOfficialId = (value: unknown): string | null =>
   typeof value === 'string' && idPattern.test(value) ? value : null

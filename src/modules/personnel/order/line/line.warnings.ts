@@ -1,24 +1,24 @@
 // Warnings about unusual values in order entries, shown to the people who enter, submit or sign the order.
 
 import type {Reader, Translate} from '#core'
-import {idsOf, invalid, type Message} from '#lib'
-import {goneBy} from '../../departure/departure.store.ts'
+import {pluckIds, invalid, type Message} from '#lib'
+import {findExpectedLeaverIds} from '../../departure/departure.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
-import {overseersIn} from '../../official/overseer.store.ts'
-import {askBack, unusualValues} from '../../official/unusual.ts'
-import {departmentsOf} from '../../position/department.ts'
-import {holdersIn, seatOf} from '../../position/shared-post.store.ts'
+import {loadOverseers} from '../../official/overseer.store.ts'
+import {withConfirmationRequest, findUnusualOfficialValues} from '../../official/unusual.ts'
+import {mapUnitsToDepartments} from '../../position/department.ts'
+import {listPositionNumberHolders, departmentPositionKey} from '../../position/shared-post.store.ts'
 import {allUnits} from '../../unit/unit.store.ts'
-import {levelProblems} from '../effect/effect.ts'
-import {onEveOf} from '../eve.store.ts'
-import {explicitValues} from '../line-values.ts'
+import {validateLinePositionLevel} from '../effect/effect.ts'
+import {loadValuesBeforeOrder} from '../eve.store.ts'
+import {pickValuesSetByLine} from '../line-values.ts'
 import {officialsByIds} from '../order.store.ts'
-import {emptiesPost, undoes} from '../order.ts'
+import {vacatesPosition, undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {leavingOn} from './line.posts.store.ts'
-import {salariesFrom} from './line.store.ts'
-import type {LineInput} from './line.ts'
+import {listOfficialsVacatingByOrder} from './line.posts.store.ts'
+import {loadSalariesFromDate} from './line.store.ts'
+import type {OrderLineInput} from './line.ts'
 
 /** A line with its official's values on the day before the order, and from its day on. */
 type Change = {line: OrderLineTable; before: OfficialRow; after: OfficialRow}
@@ -28,12 +28,12 @@ async function changesOf(db: Reader, order: OrderTable, lines: readonly OrderLin
     db,
     lines.map(({officialId}) => officialId),
   )
-  const {postings, salaries} = await onEveOf(db, lines, order)
+  const {postings, salaries} = await loadValuesBeforeOrder(db, lines, order)
   return lines.flatMap((line) => {
     const row = people.get(line.officialId)
     if (!row) return []
     const before = {...row, ...postings.get(row.id), ...salaries.get(row.id), id: row.id}
-    return [{line, before, after: {...before, ...explicitValues(line, order.effectiveOn)}}]
+    return [{line, before, after: {...before, ...pickValuesSetByLine(line, order.effectiveOn)}}]
   })
 }
 
@@ -41,49 +41,49 @@ async function changesOf(db: Reader, order: OrderTable, lines: readonly OrderLin
  * Checks a line that was typed into a form.
  * @throws Refusal invalid for a level that the official cannot have, and for unusual values that were not confirmed
  */
-export async function assertPlausible(db: Reader, order: OrderTable, line: OrderLineTable, input: LineInput) {
+export async function assertPlausibleOrderLine(db: Reader, order: OrderTable, line: OrderLineTable, input: OrderLineInput) {
   const {confirmed, byPerson = false} = input
   for (const {before, after} of await changesOf(db, order, [line])) {
-    const unusual = (confirmed ? [] : unusualValues(before, after, order.effectiveOn, byPerson)).map(
+    const unusual = (confirmed ? [] : findUnusualOfficialValues(before, after, order.effectiveOn, byPerson)).map(
       ({field, message}) => ({
         field: field === 'salary' ? 'toSalary' : 'toPositionTitle',
         message,
       }),
     )
-    const impossible = levelProblems(line, before).map((message) => ({field: 'toPositionLevel', message}))
-    const problems = [...impossible, ...askBack(unusual)]
+    const impossible = validateLinePositionLevel(line, before).map((message) => ({field: 'toPositionLevel', message}))
+    const problems = [...impossible, ...withConfirmationRequest(unusual)]
     if (problems.length > 0) throw invalid(problems)
   }
 }
 
 export type LineWarning = Pick<OrderLineTable, 'id' | 'place' | 'officialId'> & {messages: Message[]}
 
-export const warningText = ({messages}: LineWarning, t: Translate): string =>
+export const formatOrderLineWarning = ({messages}: LineWarning, t: Translate): string =>
   messages.map(({key, values}) => t(key, values)).join(' · ')
 
 /**
  * Matches the subject of a disciplinary order from another authority. Such an order is recorded as a salary change and
  * lowers pay on purpose.
  */
-const penalty = /ลงโทษ|(ตัด|ลด)เงินเดือน/
+const penaltySubjectPattern = /ลงโทษ|(ตัด|ลด)เงินเดือน/
 
 /**
  * Lists the warnings for an order's entries. These include cases that the form does not ask to confirm, because they
  * are often correct.
  */
-export async function lineWarnings(db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
+export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
   const changes = await changesOf(db, order, lines)
-  const sharing = await sharingNumbers(db, changes, order.effectiveOn)
-  const {atStake} = await overseersIn(db, order.effectiveOn)
-  const later = await salariesFrom(db, lines, order.effectiveOn)
-  const mayPayLess = undoes(order.kind) || penalty.test(order.subject)
+  const sharing = await findSharedPositionNumbers(db, changes, order.effectiveOn)
+  const {atStake} = await loadOverseers(db, order.effectiveOn)
+  const later = await loadSalariesFromDate(db, lines, order.effectiveOn)
+  const mayPayLess = undoesAnotherOrder(order.kind) || penaltySubjectPattern.test(order.subject)
   return changes.flatMap(({line, before, after}): LineWarning[] => {
-    const messages = unusualValues(before, after, order.effectiveOn).map(({message}) => message)
+    const messages = findUnusualOfficialValues(before, after, order.effectiveOn).map(({message}) => message)
     if (!mayPayLess && (after.salary ?? 0) < (before.salary ?? 0)) messages.push({key: 'order.paysLess'})
     const next = later.get(line.officialId)?.find(({validFrom}) => validFrom !== order.effectiveOn)
     const key = next?.isOfRound ? 'order.beforeRound' : 'order.beforeLater'
     if (next) messages.push({key, values: {day: next.validFrom ?? '', salary: next.salary ?? 0}})
-    if (line.action === 'move-in' && order.appliedAt === null && !undoes(order.kind) && before.status !== leftService)
+    if (line.action === 'move-in' && order.appliedAt === null && !undoesAnotherOrder(order.kind) && before.status !== leftService)
       messages.push({key: 'order.wasElsewhere'})
     const role = atStake(before, after)
     if (role) messages.push({key: 'official.overseer.follows', values: {role}})
@@ -97,22 +97,22 @@ export async function lineWarnings(db: Reader, order: OrderTable, lines: readonl
  * Finds the entries that assign a position number which another official still holds. For registered positions,
  * `validateLinePositions` rejects this instead.
  */
-async function sharingNumbers(db: Reader, changes: readonly Change[], on: string): Promise<Set<OrderLineTable>> {
+async function findSharedPositionNumbers(db: Reader, changes: readonly Change[], on: string): Promise<Set<OrderLineTable>> {
   const numbered = changes.filter(
     ({line, before, after}) => line.toPositionId === null && after.positionNumber !== before.positionNumber,
   )
   if (numbered.length === 0) return new Set()
-  const departments = departmentsOf(await allUnits(db))
+  const departments = mapUnitsToDepartments(await allUnits(db))
   const wanted = new Set(numbered.map(({after}) => departments.get(after.unitId)))
   const unitIds = [...departments.keys()].filter((id) => wanted.has(departments.get(id)))
-  const numbers = new Set(numbered.map(({after}) => seatOf(after, departments)))
-  const holders = (await holdersIn(db, unitIds)).filter((holder) => numbers.has(seatOf(holder, departments)))
+  const numbers = new Set(numbered.map(({after}) => departmentPositionKey(after, departments)))
+  const holders = (await listPositionNumberHolders(db, unitIds)).filter((holder) => numbers.has(departmentPositionKey(holder, departments)))
   const leaving = new Set([
-    ...changes.filter(({line}) => emptiesPost(line)).map(({before}) => before.id),
-    ...(await leavingOn(db, idsOf(holders), on)),
-    ...(await goneBy(db, idsOf(holders), on)),
+    ...changes.filter(({line}) => vacatesPosition(line)).map(({before}) => before.id),
+    ...(await listOfficialsVacatingByOrder(db, pluckIds(holders), on)),
+    ...(await findExpectedLeaverIds(db, pluckIds(holders), on)),
   ])
   const staying = holders.filter(({id}) => !leaving.has(id))
-  const seats = new Set(staying.map((holder) => seatOf(holder, departments)))
-  return new Set(numbered.filter(({after}) => seats.has(seatOf(after, departments))).map(({line}) => line))
+  const seats = new Set(staying.map((holder) => departmentPositionKey(holder, departments)))
+  return new Set(numbered.filter(({after}) => seats.has(departmentPositionKey(after, departments))).map(({line}) => line))
 }

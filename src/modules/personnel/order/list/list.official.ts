@@ -1,25 +1,25 @@
 // The orders about an official, shown in the personnel file to users who may read the official's service history.
 import {type Ability, can, type Reader, type Translate} from '#core'
 import type {Panel} from '#web'
-import {endOfDay, type Moment} from '../../entry/entry.ts'
+import {endOfDay, type RegisterMoment} from '../../entry/entry.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {crossesProvince, orderPath, stateBadge, writtenOrder} from '../order.ts'
-import {kindText, reinstatementsIn} from '../reinstatement.ts'
-import {type IssuedOrder, issuedOrdersOf} from './list.store.ts'
+import {crossesProvince, orderPath, orderStatusBadge, formatOrderNumber} from '../order.ts'
+import {formatOrderKind, findReinstatementIds} from '../reinstatement.ts'
+import {type IssuedOrder, listIssuedOrdersForOfficial} from './list.store.ts'
 
 type OwnOrder = IssuedOrder & {isReinstatement: boolean}
 
 /** An order that the user may see listed in a personnel file. `readable` means that the user may also open it. */
-export type OrderKnown = {order: OwnOrder; readable: boolean}
+export type PersonnelFileOrder = {order: OwnOrder; readable: boolean}
 
 /**
  * Lists the issued orders about an official, newest first. A secret order is included only if the user may read the
  * order itself.
  */
-export async function ordersKnown(db: Reader, ability: Ability, row: OfficialRow): Promise<OrderKnown[]> {
+export async function listPersonnelFileOrders(db: Reader, ability: Ability, row: OfficialRow): Promise<PersonnelFileOrder[]> {
   if (!can(ability, 'read', 'Official', row, 'enteredOn')) return []
-  const issued = await issuedOrdersOf(db, row.id)
-  const reinstatements = await reinstatementsIn(db, issued)
+  const issued = await listIssuedOrdersForOfficial(db, row.id)
+  const reinstatements = await findReinstatementIds(db, issued)
   return issued
     .map((order) => ({...order, isReinstatement: reinstatements.has(order.lineId)}))
     .map((order) => ({order, readable: can(ability, 'read', 'Order', order)}))
@@ -28,59 +28,59 @@ export async function ordersKnown(db: Reader, ability: Ability, row: OfficialRow
 
 const nameOf = (order: OwnOrder, t: Translate): string =>
   [
-    kindText(crossesProvince(order.action) ? order.action : order.kind, order.isReinstatement, t),
-    writtenOrder(order),
+    formatOrderKind(crossesProvince(order.action) ? order.action : order.kind, order.isReinstatement, t),
+    formatOrderNumber(order),
     order.otherOffice && `(${order.otherOffice})`,
   ]
     .filter(Boolean)
     .join(' ')
 
-export function ordersPanel(orders: readonly OrderKnown[], t: Translate): Panel[] {
+export function ordersPanel(orders: readonly PersonnelFileOrder[], t: Translate): Panel[] {
   const items = orders.map(({order, readable}) => ({
     id: order.id,
     href: readable ? orderPath(order.id) : null,
     label: nameOf(order, t),
     effectiveOn: order.effectiveOn,
     issuer: order.issuer,
-    badge: stateBadge(order.state, t),
+    badge: orderStatusBadge(order.state, t),
   }))
   return items.length === 0 ? [] : [{view: 'personnel/order/_of-official', model: modelOf(items, t), tab: 'orders'}]
 }
 
-const shownAtOnce = 6
+const maxExpandedOrders = 6
 
 /** Shows the latest orders, with the others folded away. */
 const modelOf = <Item>(items: Item[], t: Translate) => {
-  const more = items.slice(shownAtOnce)
+  const more = items.slice(maxExpandedOrders)
   const folded = more.length === 0 ? null : {label: t('order.panelMore', {count: more.length}), items: more}
-  return {items: items.slice(0, shownAtOnce), folded}
+  return {items: items.slice(0, maxExpandedOrders), folded}
 }
 
 /** The order behind each dated row or entry, by the id of the row. */
-const byRow = (orders: readonly OrderKnown[], describe: (order: OwnOrder) => string): Map<string, string> =>
+const byRow = (orders: readonly PersonnelFileOrder[], describe: (order: OwnOrder) => string): Map<string, string> =>
   new Map(orders.flatMap(({order}) => [order.lineId, order.backId].map((id) => [id, describe(order)] as const)))
 
-export const ordersByRow = (orders: readonly OrderKnown[], t: Translate) =>
+export const mapOrderCitationsByRow = (orders: readonly PersonnelFileOrder[], t: Translate) =>
   byRow(orders, (order) => t('order.restsOn', {order: nameOf(order, t), issuer: order.issuer}))
 
 /**
  * Maps each dated row's id to the number of the applied order that wrote it, or to the order's subject if it has no
  * number.
  */
-export const numbersByRow = (orders: readonly OrderKnown[]) =>
+export const mapOrderNumbersByRow = (orders: readonly PersonnelFileOrder[]) =>
   byRow(
     orders.filter(({order}) => order.state === 'applied'),
-    (order) => writtenOrder(order) ?? order.subject,
+    (order) => formatOrderNumber(order) ?? order.subject,
   )
 
 /**
  * Builds timeline events for orders that wrote no row in the personnel file, such as acting orders. For a past date,
  * includes only orders applied by then.
  */
-export const ordersBeside = (
-  orders: readonly OrderKnown[],
+export const listStandaloneOrderEvents = (
+  orders: readonly PersonnelFileOrder[],
   wrote: (id: string) => boolean,
-  {moment, t}: {moment: Moment | null; t: Translate},
+  {moment, t}: {moment: RegisterMoment | null; t: Translate},
 ) =>
   orders
     .filter(({order}) => !wrote(order.lineId) && !wrote(order.backId))
@@ -94,5 +94,5 @@ export const ordersBeside = (
       quiet: order.state === 'cancelled' ? t('order.state.cancelled') : null,
     }))
 
-const wasApplied = ({state, appliedAt, effectiveOn}: IssuedOrder, {asOf, knownOn}: Moment): boolean =>
+const wasApplied = ({state, appliedAt, effectiveOn}: IssuedOrder, {asOf, knownOn}: RegisterMoment): boolean =>
   state === 'applied' && effectiveOn <= asOf && (knownOn === null || (appliedAt ?? '') < endOfDay(knownOn))

@@ -1,50 +1,50 @@
 import {canSome, type Deps, type Translate} from '#core'
-import {forbidden, idsOf} from '#lib'
+import {forbidden, pluckIds} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeList, arrangeSheet, batchesOf, listRoutes, type Sheet} from '#services/lists'
+import {arrangeList, arrangeSheet, splitRowsIntoBatches, listRoutes, type Sheet} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, pageHead, pagerOf, queryOf, type Routes, translatorFor, withQuery} from '#web'
-import {officialsNamed} from '../../position/position.store.ts'
-import {cursorOf, readPlace} from '../../position/position-list.ts'
-import {exportEvent, unitDirectory} from '../../unit/unit-directory.ts'
-import {countLines} from '../order.store.ts'
-import {orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
-import {kindText, reinstatementsIn} from '../reinstatement.ts'
+import {type Ctx, pageHead, buildPager, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
+import {loadVisibleOfficialNames} from '../../position/position.store.ts'
+import {encodeKeysetCursor, decodeKeysetCursor} from '../../position/position-list.ts'
+import {unitExportEvent, unitDirectory} from '../../unit/unit-directory.ts'
+import {countOrderLines} from '../order.store.ts'
+import {orderPath, ordersPath, orderStatusBadge, formatOrderNumber} from '../order.ts'
+import {formatOrderKind, findReinstatementIds} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
-import {batchSize, ordersSource, readOrderBatches} from './list.source.ts'
-import {countOrders, listOrders, yearsOfOrders} from './list.store.ts'
+import {orderBatchSize, ordersSource, readOrderBatches} from './list.source.ts'
+import {countOrders, listOrders, listOrderNumberYears} from './list.store.ts'
 import {
-  type Choice,
-  choiceNames,
-  choices,
-  fieldsOf,
+  type OrderFilterName,
+  orderFilterNames,
+  orderFilterChoices,
+  orderFilterToParams,
   type OrderFilter,
-  orderings,
-  pageSize,
+  orderListSortOrders,
+  orderListPageSize,
   readOrderFilter,
 } from './list.ts'
 
 async function pageOf(ctx: Ctx, {db}: Deps) {
-  const ability = allowedAbility(ctx)
-  const query = queryOf(ctx)
+  const ability = requireOrderReader(ctx)
+  const query = parseQueryParams(ctx)
   const filter = readOrderFilter(query)
-  const from = readPlace(query.after)
+  const from = decodeKeysetCursor(query.after)
   const t = translatorFor(ctx)
-  const list = await arrangeList(ctx, ordersSource(db, ability, filter, t), {pageSize})
-  const rows = list.rows ?? (await listOrders(db, ability, filter, {from, limit: pageSize + 1}))
+  const list = await arrangeList(ctx, ordersSource(db, ability, filter, t), {pageSize: orderListPageSize})
+  const rows = list.rows ?? (await listOrders(db, ability, filter, {from, limit: orderListPageSize + 1}))
   const {officialId} = filter
-  const official = officialId === null ? undefined : (await officialsNamed(db, ability, [officialId])).get(officialId)
-  const counts = await countLines(db, idsOf(rows))
-  const reinstatements = await reinstatementsIn(db, rows)
+  const official = officialId === null ? undefined : (await loadVisibleOfficialNames(db, ability, [officialId])).get(officialId)
+  const counts = await countOrderLines(db, pluckIds(rows))
+  const reinstatements = await findReinstatementIds(db, rows)
   const total = list.total ?? (await countOrders(db, ability, filter))
 
-  const page = rows.slice(0, pageSize)
+  const page = rows.slice(0, orderListPageSize)
   const last = page.at(-1)
   const drafts = canSome(ability, 'draft', 'Order')
-  const fields = fieldsOf(filter)
+  const fields = orderFilterToParams(filter)
   const next =
-    rows.length > pageSize && last
-      ? withQuery(ordersPath, [...fields, ['after', cursorOf({key: last.effectiveOn, id: last.id})]])
+    rows.length > orderListPageSize && last
+      ? withQuery(ordersPath, [...fields, ['after', encodeKeysetCursor({key: last.effectiveOn, id: last.id})]])
       : null
   const chips = chipsOf(filter, official ? fullName(official) : null, t)
   const narrowed = chips.length > 0 || filter.text !== ''
@@ -58,30 +58,30 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
       q: filter.text,
       label: t('order.search'),
       placeholder: t('order.search'),
-      keep: fieldsOf(filter, 'q').map(([name, value]) => ({name, value})),
+      keep: orderFilterToParams(filter, 'q').map(([name, value]) => ({name, value})),
     },
     filters: {href: withQuery(`${ordersPath}/filters`, fields), count: chips.length},
     chips,
     clear: ordersPath,
-    tabs: orderings.map((ordering) => ({
+    tabs: orderListSortOrders.map((ordering) => ({
       label: t(`order.list.by.${ordering}`),
-      href: withQuery(ordersPath, fieldsOf({...filter, ordering})),
+      href: withQuery(ordersPath, orderFilterToParams({...filter, ordering})),
       current: ordering === filter.ordering,
     })),
     items: page.map((row) => ({
       id: row.id,
       href: orderPath(row.id),
-      number: writtenOrder(row),
+      number: formatOrderNumber(row),
       subject: row.subject,
-      kind: kindText(row.kind, reinstatements.has(row.id), t),
+      kind: formatOrderKind(row.kind, reinstatements.has(row.id), t),
       issuer: row.issuer,
       effectiveOn: row.effectiveOn,
       people: counts.get(row.id) ?? 0,
-      badge: stateBadge(row.state, t),
+      badge: orderStatusBadge(row.state, t),
     })),
     next,
     total,
-    pager: pagerOf(from === null ? null : withQuery(ordersPath, fields), next),
+    pager: buildPager(from === null ? null : withQuery(ordersPath, fields), next),
     export: total > 0 ? {href: withQuery(`${ordersPath}/export.xlsx`, fields), count: total} : null,
     empty: {
       why: t(narrowed ? 'order.none' : 'order.list.empty'),
@@ -91,14 +91,14 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
   })
 }
 
-const named = (name: Choice, value: string, t: Translate): string => t(`order.${name}.${value}`)
+const filterValueLabel = (name: OrderFilterName, value: string, t: Translate): string => t(`order.${name}.${value}`)
 
 function chipsOf(filter: OrderFilter, official: string | null, t: Translate) {
-  const chip = (name: string, label: string) => ({label, href: withQuery(ordersPath, fieldsOf(filter, name))})
+  const chip = (name: string, label: string) => ({label, href: withQuery(ordersPath, orderFilterToParams(filter, name))})
   return [
-    ...choiceNames.flatMap((name) => {
+    ...orderFilterNames.flatMap((name) => {
       const value = filter.only[name]
-      return value ? [chip(name, named(name, value, t))] : []
+      return value ? [chip(name, filterValueLabel(name, value, t))] : []
     }),
     ...(filter.year === null ? [] : [chip('year', t('order.list.year', {year: String(filter.year)}))]),
     ...(filter.officialId === null ? [] : [chip('official', official ?? t('order.official'))]),
@@ -106,11 +106,11 @@ function chipsOf(filter: OrderFilter, official: string | null, t: Translate) {
 }
 
 async function filtersOf(ctx: Ctx, {db}: Deps) {
-  const years = await yearsOfOrders(db, allowedAbility(ctx))
-  const filter = readOrderFilter(queryOf(ctx))
+  const years = await listOrderNumberYears(db, requireOrderReader(ctx))
+  const filter = readOrderFilter(parseQueryParams(ctx))
   const t = translatorFor(ctx)
-  const fields = fieldsOf(filter)
-  const options = (name: Choice) => choices[name].map((value) => ({value, label: named(name, value, t)}))
+  const fields = orderFilterToParams(filter)
+  const options = (name: OrderFilterName) => orderFilterChoices[name].map((value) => ({value, label: filterValueLabel(name, value, t)}))
   return {
     list: t('order.title'),
     back: withQuery(ordersPath, fields),
@@ -144,36 +144,36 @@ const columns = [
 
 /** The list of orders as a workbook, with the same rows in the same order as on the page. */
 async function sheetOf(ctx: Ctx, {db}: Deps): Promise<Sheet> {
-  const ability = allowedAbility(ctx)
+  const ability = requireOrderReader(ctx)
   // the province, under which the export is recorded in the trail
   const [unitId = ''] = (await unitDirectory(db)).keys()
-  const filter = readOrderFilter(queryOf(ctx))
+  const filter = readOrderFilter(parseQueryParams(ctx))
   const t = translatorFor(ctx)
   async function* rows(arranged: OrderTable[] | null): AsyncGenerator<WrittenCell[], undefined> {
-    for await (const batch of arranged ? batchesOf(arranged, batchSize) : readOrderBatches(db, ability, filter)) {
-      const counts = await countLines(db, idsOf(batch))
-      const reinstatements = await reinstatementsIn(db, batch)
+    for await (const batch of arranged ? splitRowsIntoBatches(arranged, orderBatchSize) : readOrderBatches(db, ability, filter)) {
+      const counts = await countOrderLines(db, pluckIds(batch))
+      const reinstatements = await findReinstatementIds(db, batch)
       for (const row of batch) yield cellsOf(row, counts.get(row.id) ?? 0, reinstatements.has(row.id), t)
     }
   }
   return arrangeSheet(
     ordersSource(db, ability, filter, t),
-    {query: queryOf(ctx), lang: ctx.state.lang},
+    {query: parseQueryParams(ctx), lang: ctx.state.lang},
     (arranged) => ({
       name: t('order.title'),
       sheet: t('order.nav'),
       headings: columns.map((column) => t(`order.${column}`)),
       rows: rows(arranged),
       count: null,
-      eventOf: exportEvent('personnel.order.exported', unitId),
+      eventOf: unitExportEvent('personnel.order.exported', unitId),
     }),
   )
 }
 
 const cellsOf = (row: OrderTable, people: number, isReinstatement: boolean, t: Translate): WrittenCell[] => [
-  writtenOrder(row),
+  formatOrderNumber(row),
   row.subject,
-  kindText(row.kind, isReinstatement, t),
+  formatOrderKind(row.kind, isReinstatement, t),
   row.issuer,
   t(`order.origin.${row.origin}`),
   row.orderedOn === null ? null : {date: row.orderedOn},
@@ -195,7 +195,7 @@ export function orderListRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-function allowedAbility(ctx: Ctx) {
+function requireOrderReader(ctx: Ctx) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Order')) throw forbidden()
   return ability

@@ -1,10 +1,10 @@
 // The columns by which the list of orders can be sorted and counted.
 import type {Ability, Reader, Translate} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import type {ListSource} from '#services/lists'
-import {countLines} from '../order.store.ts'
+import {countOrderLines} from '../order.store.ts'
 import {orderStates} from '../order.ts'
-import {kindText, reinstatementsIn} from '../reinstatement.ts'
+import {formatOrderKind, findReinstatementIds} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {listOrders} from './list.store.ts'
 import type {OrderFilter} from './list.ts'
@@ -12,15 +12,15 @@ import type {OrderFilter} from './list.ts'
 /** `people` and `isReinstatement` are read only when the list is arranged by a column that needs them. */
 type ListedOrder = OrderTable & {people?: number; isReinstatement?: boolean}
 
-export const batchSize = 500
+export const orderBatchSize = 500
 
 /** Reads the orders that the reader may read and that pass a filter in batches, in the order of the filter. */
 export async function* readOrderBatches(db: Reader, ability: Ability, filter: OrderFilter) {
   for (let last: OrderTable | undefined; ; ) {
     const from = last ? {id: last.id, key: last.effectiveOn} : null
-    const batch: OrderTable[] = await listOrders(db, ability, filter, {from, limit: batchSize})
+    const batch: OrderTable[] = await listOrders(db, ability, filter, {from, limit: orderBatchSize})
     yield batch
-    if (batch.length < batchSize) return
+    if (batch.length < orderBatchSize) return
     last = batch.at(-1)
   }
 }
@@ -40,7 +40,7 @@ export const ordersSource = (
       value: ({number, numberYear}) => number && `${numberYear} ${number.padStart(20, '0')}`,
       sortOnly: true,
     },
-    {name: 'kind', label: t('order.kindTitle'), value: (row) => kindText(row.kind, row.isReinstatement ?? false, t)},
+    {name: 'kind', label: t('order.kindTitle'), value: (row) => formatOrderKind(row.kind, row.isReinstatement ?? false, t)},
     {name: 'issuer', label: t('order.issuer'), value: (row) => row.issuer},
     {
       name: 'people',
@@ -62,8 +62,8 @@ export const ordersSource = (
   async readAll(columnNames) {
     const rows: ListedOrder[] = []
     for await (const batch of readOrderBatches(db, ability, filter)) {
-      const people = await countLines(db, columnNames.includes('people') ? idsOf(batch) : [])
-      const reinstatements = await reinstatementsIn(db, columnNames.includes('kind') ? batch : [])
+      const people = await countOrderLines(db, columnNames.includes('people') ? pluckIds(batch) : [])
+      const reinstatements = await findReinstatementIds(db, columnNames.includes('kind') ? batch : [])
       for (const row of batch)
         rows.push({...row, people: people.get(row.id) ?? 0, isReinstatement: reinstatements.has(row.id)})
     }

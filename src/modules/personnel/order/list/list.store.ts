@@ -2,17 +2,17 @@ import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely
 import {
   type Ability,
   cachedQuery,
-  contains,
+  columnContains,
   type Database,
-  matches,
+  columnMatchesSearch,
   type Reader,
   readInBatches,
   type SqlCondition,
   visible,
 } from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {plainNumber, searchText} from '#thai'
-import type {Place} from '../../position/position-list.ts'
+import type {KeysetCursor} from '../../position/position-list.ts'
 import type {OrderAction, OrderState} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 import type {OrderFilter} from './list.ts'
@@ -33,7 +33,7 @@ function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: 
   // Treat text without letters as an order number only, because searching people by it would match position numbers.
   const person = /\p{L}/u.test(text) ? searchText(text) : ''
   return query.where((where) => {
-    const found: Expression<SqlBool>[] = [matches(where.ref('subject'), text), ...numberCondition(text, where)]
+    const found: Expression<SqlBool>[] = [columnMatchesSearch(where.ref('subject'), text), ...numberCondition(text, where)]
     if (person !== '')
       found.push(
         where(
@@ -46,7 +46,7 @@ function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: 
               line
                 .selectFrom('official')
                 .select('official.id')
-                .where(({ref}) => contains(ref('official.searchText'), person)),
+                .where(({ref}) => columnContains(ref('official.searchText'), person)),
             ),
         ),
       )
@@ -58,7 +58,7 @@ function filtered(db: Reader, ability: Ability, {text, year, officialId, only}: 
 function numberCondition(text: string, where: ExpressionBuilder<Database, 'personnelOrder'>): Expression<SqlBool>[] {
   const written = plainNumber(text)
   const [, number, year] = /^(.+)\/(\d{4})$/.exec(written) ?? []
-  if (number === undefined) return [matches(where.ref('number'), written)]
+  if (number === undefined) return [columnMatchesSearch(where.ref('number'), written)]
   return [where.and([where('number', 'in', [number.trim(), written]), where('numberYear', '=', Number(year))])]
 }
 
@@ -67,7 +67,7 @@ export function listOrders(
   db: Reader,
   ability: Ability,
   filter: OrderFilter,
-  {from, limit}: {from: Place | null; limit: number},
+  {from, limit}: {from: KeysetCursor | null; limit: number},
 ): Promise<OrderTable[]> {
   const query = filtered(db, ability, filter).selectAll().orderBy('id', 'desc').limit(sql.lit(limit))
   if (filter.ordering === 'recorded')
@@ -116,7 +116,7 @@ export async function countOrdersToNumber(db: Reader, ability: Ability): Promise
 }
 
 /** The years in the numbers of the orders that a reader may read, latest first. */
-export async function yearsOfOrders(db: Reader, ability: Ability): Promise<number[]> {
+export async function listOrderNumberYears(db: Reader, ability: Ability): Promise<number[]> {
   const rows = await db
     .selectFrom('personnelOrder')
     .select('numberYear')
@@ -128,15 +128,15 @@ export async function yearsOfOrders(db: Reader, ability: Ability): Promise<numbe
   return rows.flatMap(({numberYear}) => numberYear ?? [])
 }
 
-export type UnderWay = ReadonlyMap<string, {orderId: string; state: OrderState}>
+export type PendingOrdersByOfficial = ReadonlyMap<string, {orderId: string; state: OrderState}>
 
 /** Unfinished orders with one of these actions that the reader may read, by the official they are about. */
-export async function ordersUnderWay(
+export async function findPendingOrdersByOfficial(
   db: Reader,
   ability: Ability,
   officialIds: string[],
   actions: readonly OrderAction[],
-): Promise<UnderWay> {
+): Promise<PendingOrdersByOfficial> {
   const rows = await readInBatches(officialIds, (batch) =>
     db
       .selectFrom('personnelOrderLine')
@@ -164,7 +164,7 @@ export const firstProbationOrder = (db: Reader, officialId: string) =>
     .executeTakeFirst()
 
 /** The issued orders about an official, latest effective day first. */
-export const issuedOrdersOf = (db: Reader, officialId: string) =>
+export const listIssuedOrdersForOfficial = (db: Reader, officialId: string) =>
   db
     .selectFrom('personnelOrderLine')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
@@ -177,10 +177,10 @@ export const issuedOrdersOf = (db: Reader, officialId: string) =>
     .orderBy('personnelOrder.id', 'desc')
     .execute()
 
-export type IssuedOrder = Awaited<ReturnType<typeof issuedOrdersOf>>[number]
+export type IssuedOrder = Awaited<ReturnType<typeof listIssuedOrdersForOfficial>>[number]
 
 /** Lists the entries of applied orders about these officials, latest effective date first. */
-export async function appliedLinesOf(db: Reader, officialIds: string[]) {
+export async function listAppliedOrderLines(db: Reader, officialIds: string[]) {
   const lines = db
     .selectFrom('personnelOrderLine')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
@@ -197,15 +197,15 @@ export async function appliedLinesOf(db: Reader, officialIds: string[]) {
   return await lines.where('personnelOrderLine.officialId', 'in', officialIds).execute()
 }
 
-export type AppliedLine = Awaited<ReturnType<typeof appliedLinesOf>>[number]
+export type AppliedLine = Awaited<ReturnType<typeof listAppliedOrderLines>>[number]
 
 /** The ids of those orders that are secret. */
-export const secretOrders = async (db: Reader, ids: string[]): Promise<Set<string>> => {
+export const filterSecretOrderIds = async (db: Reader, ids: string[]): Promise<Set<string>> => {
   const rows = await db
     .selectFrom('personnelOrder')
     .select('id')
     .where('secret', '=', 1)
     .where('id', 'in', ids)
     .execute()
-  return new Set(idsOf(rows))
+  return new Set(pluckIds(rows))
 }

@@ -1,35 +1,35 @@
 // The filter of the order list, parsed from the URL's query parameters.
 import {idPattern} from '#lib'
-import type {Query} from '../../official/list/list.ts'
+import type {OfficialListParams} from '../../official/list/list.ts'
 import {disciplineKinds, orderKinds, orderOrigins, orderStates} from '../order.ts'
 
-export const pageSize = 50
+export const orderListPageSize = 50
 
 /** The sort orders of the list, both newest first: by time of recording or by effective date. */
-export const orderings = ['recorded', 'effective'] as const
+export const orderListSortOrders = ['recorded', 'effective'] as const
 
 /** The allowed values of each fixed-choice filter, by query parameter name. */
-export const choices = {
+export const orderFilterChoices = {
   kind: [...orderKinds, 'special-pay', ...disciplineKinds],
   state: orderStates,
   origin: orderOrigins,
 } as const
-export type Choice = keyof typeof choices
-export const choiceNames = Object.keys(choices) as Choice[]
+export type OrderFilterName = keyof typeof orderFilterChoices
+export const orderFilterNames = Object.keys(orderFilterChoices) as OrderFilterName[]
 
 export type OrderFilter = {
   text: string
   /** The year in the number of the order, in the Buddhist Era. */
   year: number | null
   officialId: string | null
-  only: Partial<Record<Choice, string>>
-  ordering: (typeof orderings)[number]
+  only: Partial<Record<OrderFilterName, string>>
+  ordering: (typeof orderListSortOrders)[number]
 }
 
-export function readOrderFilter(query: Query): OrderFilter {
+export function readOrderFilter(query: OfficialListParams): OrderFilter {
   const only: OrderFilter['only'] = {}
-  for (const name of choiceNames) {
-    const found = (choices[name] as readonly string[]).find((value) => value === query[name])
+  for (const name of orderFilterNames) {
+    const found = (orderFilterChoices[name] as readonly string[]).find((value) => value === query[name])
     if (found) only[name] = found
   }
   const {q = '', year = '', official = '', order} = query
@@ -38,12 +38,12 @@ export function readOrderFilter(query: Query): OrderFilter {
     year: /^\d{4}$/.test(year) ? Number(year) : null,
     officialId: idPattern.test(official) ? official : null,
     only,
-    ordering: orderings.find((each) => each === order) ?? 'recorded',
+    ordering: orderListSortOrders.find((each) => each === order) ?? 'recorded',
   }
 }
 
 /** Converts the filter to query parameters, omitting the parameter named `without`. */
-export function fieldsOf({text, year, officialId, only, ordering}: OrderFilter, without = ''): [string, string][] {
+export function orderFilterToParams({text, year, officialId, only, ordering}: OrderFilter, without = ''): [string, string][] {
   const order = ordering === 'recorded' ? '' : ordering
   const all = Object.entries({q: text, year: String(year ?? ''), official: officialId ?? '', ...only, order})
   return all.filter(([name, value]) => value !== '' && name !== without)

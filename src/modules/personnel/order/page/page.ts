@@ -1,56 +1,56 @@
 import {type Caller, type Deps, type Reader, type Translate, translator} from '#core'
 import {readJson} from '#lib'
-import {decisionPath, differencesNotice, knownDecision, lastRemarks} from '#services/approvals'
-import {filesSeenBy} from '#services/files'
-import {signerNotes} from '#services/from-paper'
-import {type History, historyModel, timelineFor} from '#services/history'
+import {decisionPath, differencesNotice, findVisibleDecision, findLastSignerComment} from '#services/approvals'
+import {listFileViewsForUser} from '#services/files'
+import {loadSignerNotes} from '#services/from-paper'
+import {type RecordTimeline, historyModel, loadTimeline} from '#services/history'
 import {formatDay, fullName, type Lang, searchText} from '#thai'
-import {callout, confirmButton, fact, type Panel, pageHead, pagerOf, panelsOf, stagesOf, withQuery} from '#web'
+import {callout, confirmButton, fact, type Panel, pageHead, buildPager, loadRecordPanels, buildStageProgress, withQuery} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {annexColumns, annexesPath} from '../annex/annex.ts'
-import {correctionPath, isCorrectable} from '../correction/correction.ts'
-import {problemsBefore} from '../effect/effect.ts'
-import {printedEveOf} from '../eve.store.ts'
-import {hidesPay, preambleSeenBy} from '../hidden-pay.ts'
-import {lineWarnings} from '../line/line.warnings.ts'
-import {powerLimits} from '../line-terms.ts'
-import {isAboutOneself, mayDraft} from '../order.actions.ts'
-import {actionOf, countLines, linesAfter, linesOf, officialsByIds, orders} from '../order.store.ts'
+import {orderCorrectionPath, isOrderCorrectable} from '../correction/correction.ts'
+import {validateOrderBeforeIssue} from '../effect/effect.ts'
+import {loadPrintedValuesBeforeOrder} from '../eve.store.ts'
+import {orderShowsRestrictedPay, redactOrderPreamble} from '../hidden-pay.ts'
+import {listOrderLineWarnings} from '../line/line.warnings.ts'
+import {describeAuthorityLimits} from '../line-terms.ts'
+import {isOrderAboutActor, canDraftOrders} from '../order.actions.ts'
+import {resolveOrderAction, countOrderLines, listOrderLinesPage, listOrderLines, officialsByIds, orders} from '../order.store.ts'
 import {
-  isDiscipline,
+  isDisciplinaryOrderKind,
   type LineProblem,
-  linesShown,
+  orderLinesPerPage,
   type OrderState,
   orderPath,
   ordersPath,
-  stateBadge,
-  writtenOrder,
+  orderStatusBadge,
+  formatOrderNumber,
 } from '../order.ts'
-import {orderDifferences, requestOf, standsAsSigned} from '../proposal.actions.ts'
-import {kindText, reinstatementsIn} from '../reinstatement.ts'
-import {requestBeforeChanges, roundAmendmentNotice, signerChangesNotice} from '../signer-changes/signer-changes.ts'
+import {orderDifferences, findPendingOrderRequest, isIssuedAsSigned} from '../proposal.actions.ts'
+import {formatOrderKind, findReinstatementIds} from '../reinstatement.ts'
+import {findRequestBeforeSignerChanges, roundAmendmentNotice, signerChangesNotice} from '../signer-changes/signer-changes.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {belongingsAfter} from '../transfer/transfer.store.ts'
-import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
+import {loadAffiliationsAfterOrder} from '../transfer/transfer.store.ts'
+import {type OrderLinesData, buildOrderLineItem, canSeeOfficialSalary} from './line.page.ts'
 
 /** The stages of the province's own order, from draft to applied. */
-const ownPath: OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
+const ownOrderStages: OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
 
 /** The stages of a recorded order, which was approved and numbered elsewhere. */
-const recordedPath: OrderState[] = ['draft', 'in-force', 'applied']
+const recordedOrderStages: OrderState[] = ['draft', 'in-force', 'applied']
 
 function orderStages({origin, state, orderedOn, effectiveOn}: OrderTable, lang: Lang, t: Translate) {
   const days: Partial<Record<OrderState, string | null>> = {'in-force': orderedOn, applied: effectiveOn}
-  return stagesOf(origin === 'own' ? ownPath : recordedPath, state, (stage) => {
+  return buildStageProgress(origin === 'own' ? ownOrderStages : recordedOrderStages, state, (stage) => {
     const day = days[stage]
     return {label: t(`order.stage.${stage}`), on: day ? formatDay(day, lang, 'short') : null}
   })
 }
 
-const problemsShown = 20
+const maxShownProblems = 20
 
-type OrderRead = LinesRead & {
+type OrderPageData = OrderLinesData & {
   /** The entries requested: those whose official matches `q`, after the sequence number `after`. */
   asked: {q: string; after: number}
   /** The entries of this page, plus one extra entry if another page follows. */
@@ -71,25 +71,25 @@ type OrderRead = LinesRead & {
   original: OrderTable | undefined
   files: object[]
   panels: Panel[]
-  history: History
+  history: RecordTimeline
 }
 
-function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang) {
+function orderPage(read: OrderPageData, {ability, actor}: Caller, lang: Lang) {
   const {order, lines, people, files, panels, history} = read
   const t = translator(lang)
   const path = orderPath(order.id)
-  const drafts = mayDraft(ability, order.unitId)
+  const drafts = canDraftOrders(ability, order.unitId)
   const isDraft = drafts && order.state === 'draft'
   const isTyped = order.salaryRoundId === null
-  const number = writtenOrder(order)
+  const number = formatOrderNumber(order)
   const title = number ? `${order.subject} (${number})` : order.subject
-  const print = order.origin === 'own' && !isDiscipline(order.kind) ? `${path}/print` : null
-  const scan = drafts && !isDiscipline(order.kind) ? `${path}/scans/new` : null
+  const print = order.origin === 'own' && !isDisciplinaryOrderKind(order.kind) ? `${path}/print` : null
+  const scan = drafts && !isDisciplinaryOrderKind(order.kind) ? `${path}/scans/new` : null
   const menu = drafts ? menuOf(read, t) : []
   return {
     ...pageHead(title, {label: t('order.title'), href: ordersPath}),
-    badge: stateBadge(order.state, t),
-    lead: `${kindText(order.kind, read.reinstatements.has(order.id), t)} · ${order.issuer}`,
+    badge: orderStatusBadge(order.state, t),
+    lead: `${formatOrderKind(order.kind, read.reinstatements.has(order.id), t)} · ${order.issuer}`,
     stages: orderStages(order, lang, t),
     addLine: isDraft && isTyped && order.kind !== 'cancel' ? `${path}/lines/new` : null,
     addMany: isDraft && isTyped && read.listed ? annexesPath(order.id) : null,
@@ -116,9 +116,9 @@ function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang) {
     payNotice: payNoticeOf(read, ability, t),
     facts: factsOf(read, lang, t),
     ...linesPage(read, t),
-    lines: lines.slice(0, linesShown).map((line) => {
+    lines: lines.slice(0, orderLinesPerPage).map((line) => {
       const may = drafts && isTyped && line.officialId !== actor.officialId
-      return lineItem(line, people.get(line.officialId), read, {ability, may, lang, t})
+      return buildOrderLineItem(line, people.get(line.officialId), read, {ability, may, lang, t})
     }),
     files,
     scan,
@@ -128,11 +128,11 @@ function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang) {
   }
 }
 
-function menuOf({order, aboutReader}: OrderRead, t: Translate) {
+function menuOf({order, aboutReader}: OrderPageData, t: Translate) {
   const path = orderPath(order.id)
-  const correction = correctionPath(order.id)
+  const correction = orderCorrectionPath(order.id)
   const item = (label: string, href: string, icon: string) => ({label: t(`order.${label}`), href, icon})
-  if (isCorrectable(order))
+  if (isOrderCorrectable(order))
     return [
       item('correction.title', correction, 'pencil'),
       ...(order.kind === 'cancel' ? [] : [item('correction.add', `${correction}/lines/new`, 'plus')]),
@@ -145,31 +145,31 @@ function menuOf({order, aboutReader}: OrderRead, t: Translate) {
 }
 
 /** The number of lines, the search by name, and the links to other pages of the list. */
-function linesPage({order, asked: {q, after}, lines, count}: OrderRead, t: Translate) {
+function linesPage({order, asked: {q, after}, lines, count}: OrderPageData, t: Translate) {
   const path = orderPath(order.id)
   const at = (more: Record<string, string>) => withQuery(path, {q, ...more})
-  const next = lines.length > linesShown ? at({after: String(lines[linesShown - 1]?.place)}) : null
+  const next = lines.length > orderLinesPerPage ? at({after: String(lines[orderLinesPerPage - 1]?.place)}) : null
   const label = t('order.line.find')
   return {
     total: count,
     next,
-    pager: pagerOf(after > 0 ? at({}) : null, next),
-    search: count > linesShown || q !== '' ? {action: path, q, label, placeholder: label, keep: []} : null,
+    pager: buildPager(after > 0 ? at({}) : null, next),
+    search: count > orderLinesPerPage || q !== '' ? {action: path, q, label, placeholder: label, keep: []} : null,
     noLines: t(q === '' ? 'order.noLines' : 'order.line.notFound'),
   }
 }
 
 /** The problems to solve before a draft can go on, or why an issued order could not take effect. */
-function noticeOf({order, problems, people}: OrderRead, t: Translate) {
-  if (isDiscipline(order.kind)) return callout('info', t('order.secret'), t('order.ofDiscipline'))
+function noticeOf({order, problems, people}: OrderPageData, t: Translate) {
+  if (isDisciplinaryOrderKind(order.kind)) return callout('info', t('order.secret'), t('order.ofDiscipline'))
   if (problems.length === 0) return null
-  const more = problems.length - problemsShown
+  const more = problems.length - maxShownProblems
   const lineAt = (id: string) => (order.state === 'draft' ? `${orderPath(order.id)}/lines/${id}/change` : null)
   return {
     tone: 'attention',
     title: t(order.state === 'in-force' ? 'order.heldUp' : 'order.checks'),
-    text: more > 0 ? t('order.checksMore', {shown: problemsShown, count: problems.length}) : null,
-    items: problems.slice(0, problemsShown).flatMap((line) =>
+    text: more > 0 ? t('order.checksMore', {shown: maxShownProblems, count: problems.length}) : null,
+    items: problems.slice(0, maxShownProblems).flatMap((line) =>
       line.problems.map(({key, values}) => {
         const row = people.get(line.officialId)
         return {
@@ -182,11 +182,11 @@ function noticeOf({order, problems, people}: OrderRead, t: Translate) {
 }
 
 /** Names the lines with warnings on other pages of the list. Those on this page have a warning at their line. */
-function payNoticeOf({order, lines, warnings, people}: OrderRead, ability: Caller['ability'], t: Translate) {
-  const here = new Set(lines.slice(0, linesShown).map(({id}) => id))
+function payNoticeOf({order, lines, warnings, people}: OrderPageData, ability: Caller['ability'], t: Translate) {
+  const here = new Set(lines.slice(0, orderLinesPerPage).map(({id}) => id))
   const items = warnings.flatMap(({id, place, officialId}) => {
     const row = people.get(officialId)
-    if (here.has(id) || !row || !seesPayOf(ability, row)) return []
+    if (here.has(id) || !row || !canSeeOfficialSalary(ability, row)) return []
     return [{text: t('order.place', {place, name: fullName(row)}), href: `${orderPath(order.id)}?after=${place - 1}`}]
   })
   if (items.length === 0) return null
@@ -194,15 +194,15 @@ function payNoticeOf({order, lines, warnings, people}: OrderRead, ability: Calle
     tone: 'attention',
     title: t('order.warningsElsewhere', {count: items.length}),
     text: null,
-    items: items.slice(0, problemsShown),
+    items: items.slice(0, maxShownProblems),
   }
 }
 
-function factsOf({order, original, signerNote, requestId, changedRequestId}: OrderRead, lang: Lang, t: Translate) {
+function factsOf({order, original, signerNote, requestId, changedRequestId}: OrderPageData, lang: Lang, t: Translate) {
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   return [
     fact(t('order.originTitle'), t(`order.origin.${order.origin}`)),
-    fact(t('order.number'), writtenOrder(order)),
+    fact(t('order.number'), formatOrderNumber(order)),
     fact(t('order.orderedOn'), day(order.orderedOn)),
     {
       ...fact(t('order.signedByName'), [order.signedByName, order.signedByPost].filter(Boolean).join(' ') || null),
@@ -213,7 +213,7 @@ function factsOf({order, original, signerNote, requestId, changedRequestId}: Ord
     ...(order.cites === null ? [] : [fact(t('order.cites'), order.cites)]),
     ...(order.resolutionCited === null ? [] : [fact(t('order.resolutionCited'), order.resolutionCited)]),
     ...(original
-      ? [fact(t('order.correctsOrderId'), writtenOrder(original) ?? original.subject, {href: orderPath(original.id)})]
+      ? [fact(t('order.correctsOrderId'), formatOrderNumber(original) ?? original.subject, {href: orderPath(original.id)})]
       : []),
     ...(requestId ? [fact(t('order.decision'), t('order.decision'), {href: decisionPath(requestId)})] : []),
     ...(changedRequestId
@@ -227,7 +227,7 @@ function factsOf({order, original, signerNote, requestId, changedRequestId}: Ord
 const warnedStates: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force']
 
 /** The page of an order, with some of its lines. */
-export async function orderShown(
+export async function loadOrderPage(
   deps: Deps,
   caller: Caller,
   order: OrderTable,
@@ -237,40 +237,40 @@ export async function orderShown(
   const {db} = deps
   const {ability} = caller
   const params = {q: q.trim().slice(0, 100), after: /^\d{1,9}$/.test(after) ? Number(after) : 0}
-  const lines = await linesAfter(db, order.id, {...params, text: searchText(params.q), limit: linesShown + 1})
+  const lines = await listOrderLinesPage(db, order.id, {...params, text: searchText(params.q), limit: orderLinesPerPage + 1})
   const problems = await problemsNow(deps, order)
   const warnings =
-    warnedStates.includes(order.state) && !order.terms ? await lineWarnings(db, order, await linesOf(db, order.id)) : []
-  const named = [...lines, ...problems.slice(0, problemsShown), ...warnings].map(({officialId}) => officialId)
-  const read: OrderRead = {
-    order: {...order, preamble: (await preambleSeenBy(db, ability, order)) ?? null},
+    warnedStates.includes(order.state) && !order.terms ? await listOrderLineWarnings(db, order, await listOrderLines(db, order.id)) : []
+  const named = [...lines, ...problems.slice(0, maxShownProblems), ...warnings].map(({officialId}) => officialId)
+  const read: OrderPageData = {
+    order: {...order, preamble: (await redactOrderPreamble(db, ability, order)) ?? null},
     asked: params,
     lines,
-    count: (await countLines(db, [order.id])).get(order.id) ?? 0,
+    count: (await countOrderLines(db, [order.id])).get(order.id) ?? 0,
     people: await officialsByIds(db, [...new Set(named)]),
-    eve: await printedEveOf(db, lines, order),
-    reinstatements: await reinstatementsIn(db, [order]),
-    belongings: await belongingsAfter(db, order, lines),
+    eve: await loadPrintedValuesBeforeOrder(db, lines, order),
+    reinstatements: await findReinstatementIds(db, [order]),
+    belongings: await loadAffiliationsAfterOrder(db, order, lines),
     limits: new Map(
-      await Array.fromAsync(lines, async (line) => [line.id, await powerLimits(deps, db, order, line)] as const),
+      await Array.fromAsync(lines, async (line) => [line.id, await describeAuthorityLimits(deps, db, order, line)] as const),
     ),
-    listed: await isListed(db, order),
+    listed: await acceptsAnnex(db, order),
     directory: await unitDirectory(db),
-    aboutReader: await isAboutOneself(db, caller.actor, order),
-    signerNote: (await signerNotes(db, [order.id], translator(lang)))(order.signedByName, order.orderedOn),
+    aboutReader: await isOrderAboutActor(db, caller.actor, order),
+    signerNote: (await loadSignerNotes(db, [order.id], translator(lang)))(order.signedByName, order.orderedOn),
     problems,
     warnings,
-    requestId: (await requestOf(db, order))?.id ?? order.decisionId,
-    changedRequestId: await requestBeforeChanges(db, order),
-    remarks: await remarksOn(db, caller, order),
+    requestId: (await findPendingOrderRequest(db, order))?.id ?? order.decisionId,
+    changedRequestId: await findRequestBeforeSignerChanges(db, order),
+    remarks: await loadRejectionRemarks(db, caller, order),
     original: order.correctsOrderId === null ? undefined : await orders.one(db, ability, order.correctsOrderId),
-    files: await filesSeenBy(deps, ability, {subject: 'Order', id: order.id}, translator(lang)),
-    panels: await panelsOf(deps, caller, {subject: 'Order', id: order.id}, lang),
-    history: await timelineFor(deps, caller, 'Order', order.id, lang),
+    files: await listFileViewsForUser(deps, ability, {subject: 'Order', id: order.id}, translator(lang)),
+    panels: await loadRecordPanels(deps, caller, {subject: 'Order', id: order.id}, lang),
+    history: await loadTimeline(deps, caller, 'Order', order.id, lang),
   }
   return {
     ...orderPage(read, caller, lang),
-    differences: await differencesShown(deps, caller, order, lang),
+    differences: await buildOrderDifferencesNotice(deps, caller, order, lang),
     roundAmendment: await roundAmendmentNotice(deps, ability, order, translator(lang)),
     signerChanges: await signerChangesNotice(db, order, translator(lang)),
   }
@@ -279,28 +279,28 @@ export async function orderShown(
 /**
  * Builds the notice that an order no longer matches the current records. It is shown only to users who draft orders.
  */
-export async function differencesShown(deps: Deps, {ability}: Caller, order: OrderTable, lang: Lang) {
-  const found = mayDraft(ability, order.unitId) ? await orderDifferences(deps, deps.db, order) : []
-  const showsItems = found.length > 0 && !(await hidesPay(deps, ability, order.id))
-  const state = (await standsAsSigned(deps.db, order)) ? 'signed' : 'unsigned'
+export async function buildOrderDifferencesNotice(deps: Deps, {ability}: Caller, order: OrderTable, lang: Lang) {
+  const found = canDraftOrders(ability, order.unitId) ? await orderDifferences(deps, deps.db, order) : []
+  const showsItems = found.length > 0 && !(await orderShowsRestrictedPay(deps, ability, order.id))
+  const state = (await isIssuedAsSigned(deps.db, order)) ? 'signed' : 'unsigned'
   const action = state === 'signed' ? null : `${orderPath(order.id)}/update`
   return differencesNotice(found, {state, showsItems, action, version: order.version}, translator(lang))
 }
 
-async function remarksOn(db: Reader, {ability}: Caller, {state, decisionId}: OrderTable): Promise<string | null> {
+async function loadRejectionRemarks(db: Reader, {ability}: Caller, {state, decisionId}: OrderTable): Promise<string | null> {
   if (decisionId === null || state === 'proposed') return null
-  const request = await knownDecision(db, ability, decisionId)
-  return request?.readable && ['returned', 'rejected'].includes(request.state) ? lastRemarks(db, decisionId) : null
+  const request = await findVisibleDecision(db, ability, decisionId)
+  return request?.readable && ['returned', 'rejected'].includes(request.state) ? findLastSignerComment(db, decisionId) : null
 }
 
 /** Whether people can be added to this order from a workbook. */
-async function isListed(db: Reader, order: OrderTable): Promise<boolean> {
-  const action = await actionOf(db, order)
+async function acceptsAnnex(db: Reader, order: OrderTable): Promise<boolean> {
+  const action = await resolveOrderAction(db, order)
   return action !== null && annexColumns(action) !== null
 }
 
 /** The problems of a draft as of today, or those that held up an issued order on its day. */
 async function problemsNow({db}: Deps, order: OrderTable): Promise<LineProblem[]> {
-  if (order.state === 'draft') return problemsBefore(db, order)
+  if (order.state === 'draft') return validateOrderBeforeIssue(db, order)
   return order.heldUp === null ? [] : readJson(order.heldUp)
 }

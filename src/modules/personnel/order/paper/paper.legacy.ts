@@ -1,33 +1,33 @@
 // The sentences of orders that were proposed before wording could be edited. Such an order may already be signed in ink,
 // so these sentences must never change.
 import {translator} from '#core'
-import {withheld} from '#services/documents'
+import {markWithheld} from '#services/documents'
 import {addDays, addMonths, formatBaht, formatDay} from '#thai'
-import {postName} from '../../official/official.ts'
-import {powerText} from '../acting/acting.ts'
-import {writtenOrder} from '../order.ts'
-import {kindText} from '../reinstatement.ts'
+import {formatPositionName} from '../../official/official.ts'
+import {describeGrantedAuthority} from '../acting/acting.ts'
+import {formatOrderNumber} from '../order.ts'
+import {formatOrderKind} from '../reinstatement.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
-import type {OrderedPerson} from './paper.people.ts'
-import {joined, newPost} from './paper.text.ts'
-import type {Content} from './paper.wording.ts'
+import type {PrintedOrderPerson} from './paper.people.ts'
+import {joinOrderPhrases, formatNewPosition} from './paper.text.ts'
+import type {PrintedOrderContent} from './paper.wording.ts'
 
 const t = translator('th')
 
 const baht = (satang: unknown, officialId: string): string =>
-  typeof satang === 'number' ? withheld(officialId, formatBaht(satang)) : ''
+  typeof satang === 'number' ? markWithheld(officialId, formatBaht(satang)) : ''
 
-function newPlace({line, posting, newUnit}: OrderedPerson) {
+function newPlace({line, posting, newUnit}: PrintedOrderPerson) {
   const {untilOn, details} = line
   const unit = line.action === 'move-out' ? (line.otherOffice ?? '') : newUnit
-  const power = details === null ? null : powerText(line, unit, t)
+  const power = details === null ? null : describeGrantedAuthority(line, unit, t)
   const contract = details === null ? null : renewalText(line, t)
   return {
-    post: joined(newPost(line, posting), power),
+    post: joinOrderPhrases(formatNewPosition(line, posting), power),
     number: line.toPositionNumber ?? '',
     unit: power === null ? unit : '',
-    more: joined(
+    more: joinOrderPhrases(
       contract,
       line.action === 'move-in' && line.otherOffice ? `(เดิมสังกัด${line.otherOffice})` : null,
       untilOn === null ? null : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`,
@@ -35,7 +35,7 @@ function newPlace({line, posting, newUnit}: OrderedPerson) {
   }
 }
 
-function itemOf(person: OrderedPerson) {
+function itemOf(person: PrintedOrderPerson) {
   const {line, name, posting, salary, oldUnit} = person
   const movesIn = line.action === 'move-in'
   return {
@@ -43,7 +43,7 @@ function itemOf(person: OrderedPerson) {
     name,
     old: movesIn
       ? {post: '', number: '', unit: ''}
-      : {post: postName(posting), number: posting.positionNumber ?? '', unit: oldUnit},
+      : {post: formatPositionName(posting), number: posting.positionNumber ?? '', unit: oldUnit},
     oldPay: movesIn ? '' : baht(salary, line.officialId),
     next: newPlace(person),
     nextPay: baht(line.toSalary, line.officialId),
@@ -57,19 +57,19 @@ function typedText(kind: string, items: Item[]): string {
   return items[0] ? sentenceOf(items[0], kind) : kind
 }
 
-export function legacyText(order: OrderTable, {people, original, roundResult}: Content) {
+export function buildLegacyOrderText(order: OrderTable, {people, original, roundResult}: PrintedOrderContent) {
   const {issuer, effectiveOn, cites, resolutionCited} = order
   const items = people.map(itemOf)
   const isReinstatement = people.length > 0 && people.every(({isReinstated}) => isReinstated)
-  const text = roundResult ?? `ให้${typedText(kindText(order.kind, isReinstatement, t), items)}`
+  const text = roundResult ?? `ให้${typedText(formatOrderKind(order.kind, isReinstatement, t), items)}`
   const untilOn = order.kind === 'special-pay' ? addDays(addMonths(effectiveOn, 6), -1) : null
   const grounds = [
     ...(cites === null ? [] : [`อาศัยอำนาจตาม ${cites}`]),
     ...(resolutionCited === null ? [] : [`${cites === null ? 'ตาม' : 'และ'}${resolutionCited}`]),
   ]
-  const undone = original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''
+  const undone = original ? `คำสั่ง${original.issuer} ที่ ${formatOrderNumber(original)} เรื่อง ${original.subject}` : ''
   return {
-    opening: joined(
+    opening: joinOrderPhrases(
       ...grounds,
       `${grounds.length === 0 ? issuer : 'จึง'}มีคำสั่ง${undone === '' ? text : `${order.kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'} ${undone}`}`,
     ),
@@ -79,19 +79,19 @@ export function legacyText(order: OrderTable, {people, original, roundResult}: C
   }
 }
 
-const numbered = (number: string): string => (number === '' ? '' : `ตำแหน่งเลขที่ ${number}`)
-const paid = (pay: string): string => (pay === '' ? '' : `เงินเดือน ${pay} บาท`)
+const formatPositionNumber = (number: string): string => (number === '' ? '' : `ตำแหน่งเลขที่ ${number}`)
+const formatSalary = (pay: string): string => (pay === '' ? '' : `เงินเดือน ${pay} บาท`)
 
 const sentenceOf = ({name, old, next, nextPay}: Item, kind: string): string => {
-  const place = (of: Omit<Item['old'], 'more'>) => joined(of.post, numbered(of.number), of.unit)
+  const place = (of: Omit<Item['old'], 'more'>) => joinOrderPhrases(of.post, formatPositionNumber(of.number), of.unit)
   // A new recruit may already be in the register with the position that the order assigns.
   const goes = place(next) !== '' && place(next) !== place(old)
-  return joined(
+  return joinOrderPhrases(
     kind,
     name,
     old.post === '' ? null : `ตำแหน่ง ${place(old)}`,
     goes ? `ไปดำรงตำแหน่งหรือปฏิบัติหน้าที่ ${place(next)}` : null,
-    paid(nextPay) === '' ? null : `ได้รับ${paid(nextPay)}`,
+    formatSalary(nextPay) === '' ? null : `ได้รับ${formatSalary(nextPay)}`,
     next.more,
   )
 }
@@ -99,6 +99,6 @@ const sentenceOf = ({name, old, next, nextPay}: Item, kind: string): string => {
 const rowOf = ({place, name, old, oldPay, next, nextPay}: Item) => ({
   place,
   name,
-  was: joined(old.post, numbered(old.number), old.unit, paid(oldPay)),
-  becomes: joined(next.post, numbered(next.number), next.unit, paid(nextPay), next.more),
+  was: joinOrderPhrases(old.post, formatPositionNumber(old.number), old.unit, formatSalary(oldPay)),
+  becomes: joinOrderPhrases(next.post, formatPositionNumber(next.number), next.unit, formatSalary(nextPay), next.more),
 })

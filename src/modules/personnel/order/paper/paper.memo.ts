@@ -1,18 +1,18 @@
 // The memorandum that submits an order for approval, and its two older formats, which open requests may still use.
 import {translator} from '#core'
-import {type DocumentBlock, type DocumentBody, heading, text} from '#services/approvals'
+import {type DocumentBlock, type DocumentBody, headingBlock, textBlock} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import {frozenLineTerms} from '../line-terms.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {joined} from './paper.text.ts'
-import {citedPower, preambleText} from './paper.wording.ts'
+import {joinOrderPhrases} from './paper.text.ts'
+import {formatCitedAuthority, formatOrderPreamble} from './paper.wording.ts'
 
 const t = translator('th')
 
 type Facts = {kind: string; table: DocumentBlock; count: number; warned: DocumentBlock[]; undone: string}
 
-const shipped = `
+const defaultWording = `
   ขอเสนอคำสั่ง{จังหวัด} เรื่อง {เรื่อง} เพื่อโปรดพิจารณา ดังนี้
   # 1. ข้อเท็จจริง
   {เหตุที่ออกคำสั่ง}
@@ -30,23 +30,23 @@ const shipped = `
  * Builds the body of an order's approval memorandum. The submitter may edit the opinion, but the warnings are a
  * required placeholder and cannot be left out.
  */
-export function memoBody(order: OrderTable, lines: OrderLineTable[], {kind, table, count, warned, undone}: Facts) {
+export function buildOrderMemoBody(order: OrderTable, lines: OrderLineTable[], {kind, table, count, warned, undone}: Facts) {
   const conditions = lines.flatMap((line) => {
     const terms = frozenLineTerms(line)
-    return terms.conditions ? text(`ลำดับที่ ${line.place} ${terms.conditions}`) : []
+    return terms.conditions ? textBlock(`ลำดับที่ ${line.place} ${terms.conditions}`) : []
   })
   return shippedBody({
     kind: 'order-request',
     unitId: order.unitId,
-    shipped,
+    shipped: defaultWording,
     required: {
-      เหตุที่ออกคำสั่ง: preambleText(order),
+      เหตุที่ออกคำสั่ง: formatOrderPreamble(order),
       การดำเนินการ:
         undone === '' ? `${kind} จำนวน ${count} ราย` : `${order.kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'}${undone}`,
       วันที่มีผล: formatDay(order.effectiveOn, 'th', 'long'),
       มติที่อ้าง: order.resolutionCited ? `ตาม${order.resolutionCited}` : '',
       บัญชีรายชื่อ: count > 0 ? [table, ...conditions] : [],
-      อำนาจที่อ้าง: order.cites ? `การออกคำสั่งนี้${citedPower(order)}` : 'คำสั่งที่เสนอไม่ได้อ้างบทบัญญัติหรือคำสั่งมอบอำนาจ',
+      อำนาจที่อ้าง: order.cites ? `การออกคำสั่งนี้${formatCitedAuthority(order)}` : 'คำสั่งที่เสนอไม่ได้อ้างบทบัญญัติหรือคำสั่งมอบอำนาจ',
       ข้อควรตรวจสอบ: warned,
     },
     optional: {จังหวัด: order.issuer, เรื่อง: order.subject},
@@ -54,7 +54,7 @@ export function memoBody(order: OrderTable, lines: OrderLineTable[], {kind, tabl
 }
 
 /** The memorandum from before wording could be edited. */
-export function legacyMemo(order: OrderTable, {kind, table, count, warned, undone}: Facts): DocumentBody {
+export function buildLegacyOrderMemo(order: OrderTable, {kind, table, count, warned, undone}: Facts): DocumentBody {
   const {issuer, subject, cites, resolutionCited} = order
   const from = `มีผลตั้งแต่วันที่ ${formatDay(order.effectiveOn, 'th', 'long')}`
   const what =
@@ -68,22 +68,22 @@ export function legacyMemo(order: OrderTable, {kind, table, count, warned, undon
   return {
     opening: `ขอเสนอคำสั่ง${issuer} เรื่อง ${subject} เพื่อโปรดพิจารณา ดังนี้`,
     blocks: [
-      heading('1. ข้อเท็จจริง'),
-      text(joined(what, from, resolutionCited && `ตาม${resolutionCited}`, count > 0 ? 'รายละเอียดดังนี้' : null)),
+      headingBlock('1. ข้อเท็จจริง'),
+      textBlock(joinOrderPhrases(what, from, resolutionCited && `ตาม${resolutionCited}`, count > 0 ? 'รายละเอียดดังนี้' : null)),
       ...(count > 0 ? [table] : []),
-      heading('2. ข้อกฎหมาย'),
-      text(cites === null ? 'คำสั่งที่เสนอไม่ได้อ้างบทบัญญัติหรือคำสั่งมอบอำนาจ' : `การออกคำสั่งนี้อาศัยอำนาจตาม ${cites}`),
-      heading('3. ข้อพิจารณา'),
-      text(opinion),
+      headingBlock('2. ข้อกฎหมาย'),
+      textBlock(cites === null ? 'คำสั่งที่เสนอไม่ได้อ้างบทบัญญัติหรือคำสั่งมอบอำนาจ' : `การออกคำสั่งนี้อาศัยอำนาจตาม ${cites}`),
+      headingBlock('3. ข้อพิจารณา'),
+      textBlock(opinion),
       ...warned,
-      heading('4. ข้อเสนอ'),
+      headingBlock('4. ข้อเสนอ'),
     ],
     closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้',
   }
 }
 
 /** Builds an approval request in the oldest format, from before requests were written as memoranda. */
-export function plainRequest(
+export function buildPlainOrderRequest(
   {kind, subject, effectiveOn, cites, resolutionCited}: OrderTable,
   blocks: DocumentBlock[],
 ) {

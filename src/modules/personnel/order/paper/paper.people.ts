@@ -1,19 +1,19 @@
 // What an order says about its people: one person within its sentence, several in the rows of its annex.
-import {withheld} from '#services/documents'
+import {markWithheld} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
-import {civilServant, postName} from '../../official/official.ts'
+import {civilServant, formatPositionName} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
 import type {LineTerms} from '../line-terms.ts'
-import {appoints, crossesProvince, givesPower, kindsWritten, leaves} from '../order.ts'
-import {renewalOf} from '../renewal/renewal.ts'
+import {appointmentOrderActions, crossesProvince, grantsMandate, listDatedKindsWritten, isDepartureAction} from '../order.ts'
+import {parseRenewalDetails} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
-import {dots, joined} from './paper.text.ts'
+import {orderBlankDots, joinOrderPhrases} from './paper.text.ts'
 
 /**
  * An official as printed in an order. `posting`, `salary` and `oldUnit` are those of the day before the order takes
  * effect.
  */
-export type OrderedPerson = {
+export type PrintedOrderPerson = {
   line: OrderLineTable
   name: string
   personnelType: string
@@ -26,50 +26,50 @@ export type OrderedPerson = {
 }
 
 const payWords: Record<string, string> = {พนักงานราชการ: 'ค่าตอบแทน', ลูกจ้างประจำ: 'ค่าจ้าง'}
-const payWord = ({personnelType}: OrderedPerson): string => payWords[personnelType] ?? 'เงินเดือน'
+const payWord = ({personnelType}: PrintedOrderPerson): string => payWords[personnelType] ?? 'เงินเดือน'
 
-const payText = (person: OrderedPerson, satang: unknown): string =>
-  typeof satang === 'number' ? `${payWord(person)} ${withheld(person.line.officialId, formatBaht(satang))} บาท` : ''
+const payText = (person: PrintedOrderPerson, satang: unknown): string =>
+  typeof satang === 'number' ? `${payWord(person)} ${markWithheld(person.line.officialId, formatBaht(satang))} บาท` : ''
 
 const prefixed = (prefix: string, text: string | null | undefined): string => (text ? prefix + text : '')
 
 /** Whether the official is newly appointed or moves in, in which case the personnel file holds no previous position. */
-const isNewcomer = ({line}: OrderedPerson): boolean => line.action === 'instate' || line.action === 'move-in'
+const isNewcomer = ({line}: PrintedOrderPerson): boolean => line.action === 'instate' || line.action === 'move-in'
 
-function formerPlace(person: OrderedPerson): string {
+function formerPlace(person: PrintedOrderPerson): string {
   const {line, posting, oldUnit} = person
   if (isNewcomer(person)) return prefixed('เดิมสังกัด', line.otherOffice)
-  return joined(prefixed('ตำแหน่ง', postName(posting)), prefixed('ตำแหน่งเลขที่ ', posting.positionNumber), oldUnit)
+  return joinOrderPhrases(prefixed('ตำแหน่ง', formatPositionName(posting)), prefixed('ตำแหน่งเลขที่ ', posting.positionNumber), oldUnit)
 }
 
 /** Formats the position that an entry assigns, taking from `current` any values that the entry leaves empty. */
-function newPostText(line: OrderLineTable, kept: Partial<PostingColumns>): string {
-  const positionType = line.toPositionType ?? kept.positionType ?? null
-  const keptLevel = positionType === kept.positionType ? kept.positionLevel : null
-  const positionTitle = line.toPositionTitle ?? kept.positionTitle ?? null
-  return joined(
-    postName({positionTitle, positionType, positionLevel: line.toPositionLevel ?? keptLevel ?? null}),
+function newPostText(line: OrderLineTable, current: Partial<PostingColumns>): string {
+  const positionType = line.toPositionType ?? current.positionType ?? null
+  const keptLevel = positionType === current.positionType ? current.positionLevel : null
+  const positionTitle = line.toPositionTitle ?? current.positionTitle ?? null
+  return joinOrderPhrases(
+    formatPositionName({positionTitle, positionType, positionLevel: line.toPositionLevel ?? keptLevel ?? null}),
     prefixed('ประเภท', line.toPositionType),
     prefixed(
       'ตำแหน่งเลขที่ ',
-      line.toPositionNumber ?? (line.action === 'instate' && !line.toUnitId ? kept.positionNumber : null),
+      line.toPositionNumber ?? (line.action === 'instate' && !line.toUnitId ? current.positionNumber : null),
     ),
   )
 }
 
 /** Returns the new position, office or unit, worded to follow the order's verb without a space. */
-function destination({line, posting, oldUnit, newUnit, terms}: OrderedPerson): string {
-  if (appoints.includes(line.action)) return joined(newPostText(line, posting), newUnit || oldUnit)
-  if (line.action === 'second') return joined(prefixed('ที่', newUnit), prefixed('ในหน้าที่', newPostText(line, {})))
+function destination({line, posting, oldUnit, newUnit, terms}: PrintedOrderPerson): string {
+  if (appointmentOrderActions.includes(line.action)) return joinOrderPhrases(newPostText(line, posting), newUnit || oldUnit)
+  if (line.action === 'second') return joinOrderPhrases(prefixed('ที่', newUnit), prefixed('ในหน้าที่', newPostText(line, {})))
   return line.action === 'move-out' ? prefixed('ที่', line.otherOffice) : terms.office
 }
 
-function conditions(person: OrderedPerson): string {
+function conditions(person: PrintedOrderPerson): string {
   const {line, terms} = person
-  return joined(
+  return joinOrderPhrases(
     terms.conditions,
-    prefixed('ตามสัญญาเลขที่ ', renewalOf(line)?.contractNumber),
-    kindsWritten(line).includes('salary') ? `ให้ได้รับ${payText(person, line.toSalary)}` : null,
+    prefixed('ตามสัญญาเลขที่ ', parseRenewalDetails(line)?.contractNumber),
+    listDatedKindsWritten(line).includes('salary') ? `ให้ได้รับ${payText(person, line.toSalary)}` : null,
   )
 }
 
@@ -80,7 +80,7 @@ function conditions(person: OrderedPerson): string {
 export const moveVerb = ({action, toDepartment}: OrderLineTable): string =>
   `${action === 'move-in' ? 'รับ' : ''}${toDepartment === null ? 'ย้าย' : 'โอน'}`
 
-function verbOf(person: OrderedPerson): string {
+function verbOf(person: PrintedOrderPerson): string {
   const {line, salary, isReinstated} = person
   if (crossesProvince(line.action)) return moveVerb(line)
   if (line.action === 'instate') return isReinstated ? 'กลับเข้ารับราชการ' : 'เข้ารับราชการ'
@@ -93,15 +93,15 @@ const distinct = (texts: string[]): string => [...new Set(texts)].join('แล�
  * Builds the placeholder values for an order's operative sentence. Thai puts a space before a name, but none before a
  * common noun.
  */
-export function commandFacts(people: OrderedPerson[]) {
+export function buildOrderSentenceValues(people: PrintedOrderPerson[]) {
   const isOnProbation = people.every(({isReinstated, personnelType}) => !isReinstated && personnelType === civilServant)
   const common = {การดำเนินการ: distinct(people.map(verbOf)), probation: isOnProbation ? 'โดยให้ทดลองปฏิบัติหน้าที่ราชการ' : ''}
   const [first, second] = people
-  if (!first) return {...common, บุคคล: ` ${dots}`, รายละเอียด: ''}
+  if (!first) return {...common, บุคคล: ` ${orderBlankDots}`, รายละเอียด: ''}
   if (!second)
     return {
       ...common,
-      บุคคล: ` ${joined(first.name, formerPlace(first))}`,
+      บุคคล: ` ${joinOrderPhrases(first.name, formerPlace(first))}`,
       รายละเอียด: destination(first) + prefixed(' ', conditions(first)),
     }
   const office = people.every(({terms}) => terms.office === first.terms.office) ? first.terms.office : ''
@@ -122,23 +122,23 @@ const annexVerbs: Record<string, string> = {
   delegate: 'ปฏิบัติราชการแทน',
 }
 
-function annexVerb(person: OrderedPerson): string {
+function annexVerb(person: PrintedOrderPerson): string {
   const {action} = person.line
   if (action === 'move-out') return `${verbOf(person)}ไปรับราชการ`
   if (action === 'move-in') return `${verbOf(person)}มาดำรงตำแหน่ง`
   if (action === 'instate') return `บรรจุ${verbOf(person)}ในตำแหน่ง`
-  if (appoints.includes(action)) return 'ตำแหน่ง'
-  return annexVerbs[action] ?? (leaves(action) ? 'พ้นจากราชการ' : '')
+  if (appointmentOrderActions.includes(action)) return 'ตำแหน่ง'
+  return annexVerbs[action] ?? (isDepartureAction(action) ? 'พ้นจากราชการ' : '')
 }
 
-export function annexRow(person: OrderedPerson) {
+export function buildPrintedAnnexRow(person: PrintedOrderPerson) {
   const {line, name, salary} = person
-  const showsPay = !isNewcomer(person) && !givesPower(line.action)
+  const showsPay = !isNewcomer(person) && !grantsMandate(line.action)
   return {
     place: String(line.place),
     name,
-    was: joined(formerPlace(person), showsPay ? payText(person, salary) : null) || '-',
-    becomes: joined(
+    was: joinOrderPhrases(formerPlace(person), showsPay ? payText(person, salary) : null) || '-',
+    becomes: joinOrderPhrases(
       annexVerb(person) + destination(person),
       conditions(person),
       line.untilOn && `ถึงวันที่ ${formatDay(line.untilOn, 'th', 'long')}`,

@@ -5,37 +5,37 @@ import {forbidden} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
-  cell,
+  documentCell,
   type DocumentBlock,
-  figure,
-  heading,
-  nameFreezer,
-  lines as paragraphs,
+  numericCell,
+  headingBlock,
+  createNameFreezer,
+  linesToBlocks,
 } from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
-import {postName} from '../../official/official.ts'
+import {formatPositionName} from '../../official/official.ts'
 import {officialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
-import {powerOf, powerText} from '../acting/acting.ts'
-import {unitsOfRequest} from '../concerned-units.store.ts'
-import {onEveOf} from '../eve.store.ts'
-import {folderOf} from '../folder.store.ts'
-import {hidesPay, memoWithoutPay} from '../hidden-pay.ts'
-import {folderMemo} from '../increase/increase.proposal.ts'
-import {figuresOf, isNotRaised} from '../increase/increase.ts'
-import {lineWarnings, warningText} from '../line/line.warnings.ts'
-import {linesOf, orderById} from '../order.store.ts'
-import {crossesProvince, orderPath, writtenOrder} from '../order.ts'
-import {orderEnded, outdatedOrder, proposeOrderAnew, reopenOrder} from '../proposal.actions.ts'
-import {kindText, reinstatementsIn} from '../reinstatement.ts'
+import {parseGrantedAuthority, describeGrantedAuthority} from '../acting/acting.ts'
+import {listOrderRequestUnitIds} from '../concerned-units.store.ts'
+import {loadValuesBeforeOrder} from '../eve.store.ts'
+import {listFolderOrders} from '../folder.store.ts'
+import {orderShowsRestrictedPay, memoWithoutPay} from '../hidden-pay.ts'
+import {buildSalaryFolderMemo} from '../increase/increase.proposal.ts'
+import {parseIncreaseFigures, isZeroIncreaseLine} from '../increase/increase.ts'
+import {listOrderLineWarnings, formatOrderLineWarning} from '../line/line.warnings.ts'
+import {listOrderLines, orderById} from '../order.store.ts'
+import {crossesProvince, orderPath, formatOrderNumber} from '../order.ts'
+import {recordOrderDecision, listOutdatedOrderReasons, resubmitOrder, reopenOrder} from '../proposal.actions.ts'
+import {formatOrderKind, findReinstatementIds} from '../reinstatement.ts'
 import {renewalText} from '../renewal/renewal.ts'
-import {orderStake} from '../signer.actions.ts'
+import {loadOrderStake} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {legacyMemo, memoBody, plainRequest} from './paper.memo.ts'
-import {frozenRequestOf, isChangedBySigner, orderToSign, proposedText, requireOrderAuthor} from './paper.page.ts'
+import {buildLegacyOrderMemo, buildOrderMemoBody, buildPlainOrderRequest} from './paper.memo.ts'
+import {findFrozenOrderRequest, isOrderChangedBySigner, buildOrderSigningCopies, loadSubmittedOrderText, requireOrderAuthor} from './paper.page.ts'
 import {moveVerb} from './paper.people.ts'
-import {joined, newPost} from './paper.text.ts'
+import {joinOrderPhrases, formatNewPosition} from './paper.text.ts'
 
 export const orderApproval: ApprovalKind = {
   label: 'order.one',
@@ -57,22 +57,22 @@ export const orderApproval: ApprovalKind = {
   requireAuthor: async (deps, db, caller, id) => {
     const author = await requireOrderAuthor(deps, db, caller, id)
     // The editor shows the memorandum with its amounts.
-    if (await hidesPay({db}, caller.ability, id)) throw forbidden()
+    if (await orderShowsRestrictedPay({db}, caller.ability, id)) throw forbidden()
     return {...author, href: `${orderPath(id)}/proposal`}
   },
-  outdated: outdatedOrder,
-  proposeAnew: proposeOrderAnew,
-  stake: orderStake,
-  concernedUnits: unitsOfRequest,
+  outdated: listOutdatedOrderReasons,
+  proposeAnew: resubmitOrder,
+  stake: loadOrderStake,
+  concernedUnits: listOrderRequestUnitIds,
   async parents(db, id) {
     const roundId = (await orderById(db, id))?.salaryRoundId
     return roundId ? [{subject: 'SalaryRound', id: roundId}] : []
   },
   redacted: memoWithoutPay,
-  isChangedBySigner,
-  toSign: orderToSign,
-  doubt: warningsBeside,
-  ended: orderEnded,
+  isChangedBySigner: isOrderChangedBySigner,
+  toSign: buildOrderSigningCopies,
+  doubt: summariseWarnings,
+  ended: recordOrderDecision,
   reopen: reopenOrder,
 }
 
@@ -83,94 +83,94 @@ const t = translator('th')
  * Summarises an order's warnings beside its request. Staff who only forward the request see this too, so it has no
  * amounts and is omitted for secret orders.
  */
-async function warningsBeside(db: Reader, id: string, t: Translate): Promise<string | undefined> {
+async function summariseWarnings(db: Reader, id: string, t: Translate): Promise<string | undefined> {
   const order = await orderById(db, id)
   if (order?.secret !== 0 || order.terms) return undefined
-  const lines = await linesOf(db, id)
-  const count = (await lineWarnings(db, order, lines)).length
+  const lines = await listOrderLines(db, id)
+  const count = (await listOrderLineWarnings(db, order, lines)).length
   const isLimited = lines
-    .map(powerOf)
+    .map(parseGrantedAuthority)
     .some((power) => power && (power.matters[0] || power.agencies[0] || power.limit !== null))
-  const omitsLimits = isLimited && (await frozenRequestOf(db, order))?.isLegacy
+  const omitsLimits = isLimited && (await findFrozenOrderRequest(db, order))?.isLegacy
   return (
-    joined(count > 0 ? t('order.warnings', {count}) : null, omitsLimits ? t('order.limitsNotPrinted') : null) ||
+    joinOrderPhrases(count > 0 ? t('order.warnings', {count}) : null, omitsLimits ? t('order.limitsNotPrinted') : null) ||
     undefined
   )
 }
 
-type Frozen = ApprovalRequest['names']
-type Say = ReturnType<typeof nameFreezer>['say']
+type FrozenNames = ApprovalRequest['names']
+type FreezeText = ReturnType<typeof createNameFreezer>['say']
 
-const isEditable = (frozen: Frozen): boolean => frozen === undefined || 'orderText' in frozen
+const isEditable = (frozen: FrozenNames): boolean => frozen === undefined || 'orderText' in frozen
 
 /**
  * Builds the text of the orders for an approver who signs on screen. It contains names, so it is frozen with the
  * request's names.
  */
-async function attachedText(db: Reader, folder: OrderTable[], frozen: Frozen, say: Say): Promise<DocumentBlock[]> {
+async function attachedText(db: Reader, folder: OrderTable[], frozen: FrozenNames, say: FreezeText): Promise<DocumentBlock[]> {
   if (!isEditable(frozen)) return []
   const texts: string[] = []
   for (const order of frozen ? [] : folder) {
-    const own = await proposedText(db, order)
+    const own = await loadSubmittedOrderText(db, order)
     if (own.length > 0) texts.push(`เรื่อง ${order.subject}`, ...own)
   }
-  const blocks = paragraphs(say('orderText', texts.join('\n')))
-  return blocks.length > 0 ? [heading('ข้อความในคำสั่ง'), ...blocks] : []
+  const blocks = linesToBlocks(say('orderText', texts.join('\n')))
+  return blocks.length > 0 ? [headingBlock('ข้อความในคำสั่ง'), ...blocks] : []
 }
 
 async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
   const order = await orderById(db, id)
   if (!order) return null
   if (order.terms) return drawFolder(db, order, frozen)
-  const lines = await linesOf(db, id)
+  const lines = await listOrderLines(db, id)
   const ids = lines.map(({officialId}) => officialId)
   const people = await officialNames(db, ids)
-  const {postings, salaries} = await onEveOf(db, lines, order)
+  const {postings, salaries} = await loadValuesBeforeOrder(db, lines, order)
   const oldOf = ({officialId}: OrderLineTable) => (postings.get(officialId) ?? {}) as Partial<PostingColumns>
   const unitIds = [order.unitId, ...lines.flatMap((line) => [line.toUnitId ?? [], oldOf(line).unitId ?? []].flat())]
   const units = await unitLetterheads(db, [...new Set(unitIds)])
-  const {say, usedNames} = nameFreezer(frozen)
+  const {say, usedNames} = createNameFreezer(frozen)
   const unitOf = (unitId: string | null) => (unitId === null ? '' : say(unitId, units.get(unitId) ?? ''))
   const nameOf = (officialId: string) => say(officialId, people.get(officialId) ?? '')
-  const warningsNow = (await lineWarnings(db, order, lines)).map((each) =>
-    t('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: warningText(each, t)}),
+  const warningsNow = (await listOrderLineWarnings(db, order, lines)).map((each) =>
+    t('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: formatOrderLineWarning(each, t)}),
   )
   // Warnings are frozen with the names, because they depend on other personnel files. Requests from releases without
   // warnings and previous salaries are rendered without them, and can still be signed unless a warning now applies.
-  const warnings = paragraphs(say('warnings', warningsNow.join('\n')))
+  const warnings = linesToBlocks(say('warnings', warningsNow.join('\n')))
   const showsOldPay = frozen === undefined || 'warnings' in frozen
   const oldPay = ({officialId, toSalary}: OrderLineTable) =>
     showsOldPay && toSalary !== null ? oldPayText(salaries.get(officialId)?.salary) : ''
   // Reinstatements are frozen too, so that a request submitted as a first appointment can still be signed.
-  const reinstatements = frozen ? (frozen.reinstatements ?? '') : [...(await reinstatementsIn(db, [order]))].join(' ')
+  const reinstatements = frozen ? (frozen.reinstatements ?? '') : [...(await findReinstatementIds(db, [order]))].join(' ')
   if (reinstatements !== '') say('reinstatements', reinstatements)
   const isMove = isEditable(frozen) && lines.some(({action}) => crossesProvince(action))
   const moveText = (some: OrderLineTable[]) =>
     `${[...new Set(some.map(moveVerb))].join('และ')}${some[0]?.action === 'move-in' ? 'เข้าจังหวัด' : 'ออกจากจังหวัด'}`
-  const kind = isMove ? moveText(lines) : kindText(order.kind, reinstatements.includes(id), t)
-  const notRaised = (frozen ? 'notRaised' in frozen : lines.some(isNotRaised)) && say('notRaised', t('order.notRaised'))
+  const kind = isMove ? moveText(lines) : formatOrderKind(order.kind, reinstatements.includes(id), t)
+  const notRaised = (frozen ? 'notRaised' in frozen : lines.some(isZeroIncreaseLine)) && say('notRaised', t('order.notRaised'))
   function actionOf(line: OrderLineTable): string {
-    if (notRaised && isNotRaised(line)) return notRaised
+    if (notRaised && isZeroIncreaseLine(line)) return notRaised
     // Omit the action's label, because the amount already comes with the word for salary. Older requests printed the
     // word twice.
     if (line.action === 'salary' && (frozen === undefined || 'salaryVerb' in frozen)) return say('salaryVerb', '')
-    return kindText(line.action, reinstatements.includes(line.id), t)
+    return formatOrderKind(line.action, reinstatements.includes(line.id), t)
   }
   // A recruit's file already holds the new post. Earlier requests printed that post as the former one.
   const isRecruit = (line: OrderLineTable) => line.action === 'instate' && !reinstatements.includes(line.id)
   const formerPost = (line: OrderLineTable) =>
     isRecruit(line) && (frozen === undefined || 'noFormerPost' in frozen)
       ? say('noFormerPost', '-')
-      : joined(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))
+      : joinOrderPhrases(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))
   const table: DocumentBlock = {
     kind: 'table',
-    head: [figure('ที่'), cell('ชื่อ'), cell('เดิม'), cell('ใหม่')],
+    head: [numericCell('ที่'), documentCell('ชื่อ'), documentCell('เดิม'), documentCell('ใหม่')],
     rows: lines.map((line) => [
-      figure(String(line.place)),
-      cell(nameOf(line.officialId)),
-      cell(line.action === 'move-in' ? (line.otherOffice ?? '') : formerPost(line)),
-      cell(
-        joined(
+      numericCell(String(line.place)),
+      documentCell(nameOf(line.officialId)),
+      documentCell(line.action === 'move-in' ? (line.otherOffice ?? '') : formerPost(line)),
+      documentCell(
+        joinOrderPhrases(
           isMove ? moveText([line]) : actionOf(line),
           changeText(line, oldOf(line), unitOf(line.toUnitId)),
           line.action === 'move-out' ? line.otherOffice : null,
@@ -178,21 +178,21 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
       ),
     ]),
   }
-  const warned = warnings.length === 0 ? [] : [heading(t('order.warningsHeading')), ...warnings]
+  const warned = warnings.length === 0 ? [] : [headingBlock(t('order.warningsHeading')), ...warnings]
   const title = `ขออนุมัติออกคำสั่ง ${order.subject}`
   const head = {unitId: order.unitId, unitName: unitOf(order.unitId), title, amount: null, names: usedNames}
   // A request in an earlier form is drawn as it was then, so that it can still be signed.
-  if (frozen && !('undone' in frozen)) return {...head, document: plainRequest(order, [...warned, table])}
-  const facts = {kind, table, count: lines.length, warned, undone: say('undone', await undoneBy(db, order))}
-  if (!isEditable(frozen)) return {...head, document: legacyMemo(order, facts)}
-  const {document, wording} = memoBody(order, lines, facts)
+  if (frozen && !('undone' in frozen)) return {...head, document: buildPlainOrderRequest(order, [...warned, table])}
+  const facts = {kind, table, count: lines.length, warned, undone: say('undone', await citeOriginalOrder(db, order))}
+  if (!isEditable(frozen)) return {...head, document: buildLegacyOrderMemo(order, facts)}
+  const {document, wording} = buildOrderMemoBody(order, lines, facts)
   return {...head, wording, document: {...document, attached: await attachedText(db, [order], frozen, say)}}
 }
 
 async function drawFolder(db: Reader, order: OrderTable, frozen: ApprovalRequest['names']): Promise<ApprovalRequest> {
-  const {say, usedNames} = nameFreezer(frozen)
-  const folder = await folderOf(db, order)
-  const {annexes, ...memo} = await folderMemo(db, folder, say)
+  const {say, usedNames} = createNameFreezer(frozen)
+  const folder = await listFolderOrders(db, order)
+  const {annexes, ...memo} = await buildSalaryFolderMemo(db, folder, say)
   const attached = [...(await attachedText(db, folder, frozen, say)), ...annexes]
   return {
     ...memo,
@@ -205,16 +205,16 @@ async function drawFolder(db: Reader, order: OrderTable, frozen: ApprovalRequest
 }
 
 /** The order that this one corrects or cancels, as it is cited; empty if there is none. */
-async function undoneBy(db: Reader, {correctsOrderId}: OrderTable): Promise<string> {
+async function citeOriginalOrder(db: Reader, {correctsOrderId}: OrderTable): Promise<string> {
   const original = correctsOrderId === null ? undefined : await orderById(db, correctsOrderId)
-  return original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''
+  return original ? `คำสั่ง${original.issuer} ที่ ${formatOrderNumber(original)} เรื่อง ${original.subject}` : ''
 }
 
-const numbered = (number: string | null | undefined): string => (number ? `ตำแหน่งเลขที่ ${number}` : '')
+const formatPositionNumber = (number: string | null | undefined): string => (number ? `ตำแหน่งเลขที่ ${number}` : '')
 
 /** Formats an official's position and unit on the day before the order takes effect. */
 const placeText = (old: Partial<PostingColumns>, unit: string): string =>
-  joined(postName(old), numbered(old.positionNumber), unit)
+  joinOrderPhrases(formatPositionName(old), formatPositionNumber(old.positionNumber), unit)
 
 const oldPayText = (salary: unknown): string =>
   typeof salary === 'number' ? `เงินเดือน ${formatBaht(salary)} บาท` : 'ทะเบียนไม่มีเงินเดือนเดิม'
@@ -222,11 +222,11 @@ const oldPayText = (salary: unknown): string =>
 /** What a line changes, as the text of one cell. */
 function changeText(line: OrderLineTable, old: Partial<PostingColumns>, unit: string): string {
   const {toPositionNumber, toSalary, untilOn} = line
-  const specialPay = figuresOf(line)?.specialPay
-  return joined(
-    newPost(line, old),
-    numbered(toPositionNumber),
-    powerText(line, unit, t) ?? unit,
+  const specialPay = parseIncreaseFigures(line)?.specialPay
+  return joinOrderPhrases(
+    formatNewPosition(line, old),
+    formatPositionNumber(toPositionNumber),
+    describeGrantedAuthority(line, unit, t) ?? unit,
     renewalText(line, t),
     toSalary === null ? '' : `เงินเดือน ${formatBaht(toSalary)} บาท`,
     specialPay ? t('order.changeOf.specialPay', {specialPay}) : '',

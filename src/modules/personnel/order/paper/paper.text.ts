@@ -1,25 +1,25 @@
 // The head, signature and annex title of a printed order, and phrases that its parts share.
 
 import {formatDay} from '#thai'
-import {postName} from '../../official/official.ts'
+import {formatPositionName} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
-import {kindsOfAction, orderPath} from '../order.ts'
+import {datedKindsByAction, orderPath} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
-export const dots = '................'
+export const orderBlankDots = '................'
 
-export const joined = (...parts: (string | null | undefined)[]): string => parts.filter(Boolean).join(' ')
+export const joinOrderPhrases = (...parts: (string | null | undefined)[]): string => parts.filter(Boolean).join(' ')
 
 type Post = Partial<Pick<PostingColumns, 'positionTitle' | 'positionType' | 'positionLevel'>>
 
 /** Formats the new position in an entry. If the entry gives no level, the official keeps their current level. */
-export function newPost(line: OrderLineTable, {positionType = null, positionLevel = null}: Post): string {
+export function formatNewPosition(line: OrderLineTable, {positionType = null, positionLevel = null}: Post): string {
   const {action, toPositionTitle, toPositionType, toPositionLevel} = line
   const isNamed = toPositionTitle !== null || toPositionType !== null
   const keepsLevel = isNamed && toPositionLevel === null && (toPositionType ?? positionType) === positionType
-  return keepsLevel && action !== 'second' && kindsOfAction[action].includes('posting')
-    ? postName({positionTitle: toPositionTitle, positionType, positionLevel})
-    : postName({positionTitle: toPositionTitle, positionType: toPositionType, positionLevel: toPositionLevel})
+  return keepsLevel && action !== 'second' && datedKindsByAction[action].includes('posting')
+    ? formatPositionName({positionTitle: toPositionTitle, positionType, positionLevel})
+    : formatPositionName({positionTitle: toPositionTitle, positionType: toPositionType, positionLevel: toPositionLevel})
 }
 
 type AnnexRow = {place: string; name: string; was: string; becomes: string}
@@ -31,16 +31,16 @@ type AnnexRow = {place: string; name: string; was: string; becomes: string}
 export function orderFrame(order: OrderTable, items: AnnexRow[], {isLegacy = false} = {}) {
   const {issuer, number, numberYear, subject, orderedOn} = order
   const slash = isLegacy || number === null ? ' / ' : '/'
-  const written = `ที่ ${number ?? dots}${slash}${numberYear ?? dots}`
+  const written = `ที่ ${number ?? orderBlankDots}${slash}${numberYear ?? orderBlankDots}`
   const hasAnnex = items.length > 1 || order.salaryRoundId !== null
   return {
-    title: joined('คำสั่ง', issuer, 'เรื่อง', subject),
+    title: joinOrderPhrases('คำสั่ง', issuer, 'เรื่อง', subject),
     crumbs: [],
     back: orderPath(order.id),
     head: `คำสั่ง${issuer}`,
     written,
     subject: `เรื่อง ${subject}`,
-    ordered: `สั่ง ณ วันที่ ${orderedOn === null ? dots : formatDay(orderedOn, 'th', 'long')}`,
+    ordered: `สั่ง ณ วันที่ ${orderedOn === null ? orderBlankDots : formatDay(orderedOn, 'th', 'long')}`,
     signer: order.signedByName ?? '                                              ',
     post: order.signedByPost ?? `ผู้ว่าราชการ${issuer}`,
     annex: hasAnnex ? {title: `บัญชีรายละเอียดแนบท้ายคำสั่ง${issuer} ${written}`, items} : null,

@@ -1,11 +1,11 @@
 // The default wording of each type of order: reason, legal authority, operative sentence and effective date.
-import {amountWithholder, shippedBody} from '#services/documents'
+import {createAmountWithholder, shippedBody} from '#services/documents'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
-import {roundVariant} from '../increase/increase.ts'
-import {type orderActions, writtenOrder} from '../order.ts'
+import {salaryOrderWordingKey} from '../increase/increase.ts'
+import {type orderActions, formatOrderNumber} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
-import {commandFacts, type OrderedPerson} from './paper.people.ts'
-import {joined} from './paper.text.ts'
+import {buildOrderSentenceValues, type PrintedOrderPerson} from './paper.people.ts'
+import {joinOrderPhrases} from './paper.text.ts'
 
 /**
  * The operative sentence for each order action. `{การดำเนินการ}` is the placeholder for a verb that depends on the
@@ -34,7 +34,7 @@ const commands: Readonly<Record<string, string>> = {
 const longDay = (day: Day): string => formatDay(day, 'th', 'long')
 
 /** The reason as one paragraph. It opens with ด้วย, unless the writer has chosen another usual opening. */
-export function preambleText({preamble}: OrderTable): string {
+export function formatOrderPreamble({preamble}: OrderTable): string {
   const text = (preamble ?? '').replace(/\s+/g, ' ').trim()
   return text === '' || /^(ด้วย|ตาม|เพื่อ|เนื่อง|สืบเนื่อง|โดยที่|อนุสนธิ)/.test(text) ? text : `ด้วย${text}`
 }
@@ -42,12 +42,12 @@ export function preambleText({preamble}: OrderTable): string {
 /**
  * Formats the legal authority that an order cites, adding the standard opening phrase if the writer has not typed it.
  */
-export function citedPower({cites}: OrderTable): string {
+export function formatCitedAuthority({cites}: OrderTable): string {
   const cited = (cites ?? '').replace(/\s+/g, ' ').replace(/^(อาศัยอำนาจ)?ตาม ?/, '')
   return cited && `อาศัยอำนาจตาม${/^(มาตรา|ข้อ ?[\d๐-๙])/.test(cited) ? 'ความใน' : ''}${cited}`
 }
 
-function periodText({kind, effectiveOn}: OrderTable, people: OrderedPerson[]): string {
+function periodText({kind, effectiveOn}: OrderTable, people: PrintedOrderPerson[]): string {
   const from = `ตั้งแต่วันที่ ${longDay(effectiveOn)}`
   const ends = new Set(people.map(({line}) => line.untilOn))
   if (ends.size > 1) return `${from} โดยมีระยะเวลาตามบัญชีรายละเอียดแนบท้าย`
@@ -56,8 +56,8 @@ function periodText({kind, effectiveOn}: OrderTable, people: OrderedPerson[]): s
 }
 
 const citation = (order: OrderTable): string =>
-  joined(
-    `คำสั่ง${order.issuer} ที่ ${writtenOrder(order)}`,
+  joinOrderPhrases(
+    `คำสั่ง${order.issuer} ที่ ${formatOrderNumber(order)}`,
     order.orderedOn && `ลงวันที่ ${longDay(order.orderedOn)}`,
     `เรื่อง ${order.subject}`,
   )
@@ -66,8 +66,8 @@ const citation = (order: OrderTable): string =>
  * The data printed in an order. `original` is the order that it corrects or cancels, and `roundResult` is the result
  * text of a salary round's order.
  */
-export type Content = {
-  people: OrderedPerson[]
+export type PrintedOrderContent = {
+  people: PrintedOrderPerson[]
   original: OrderTable | undefined
   roundResult: string | null
   privateAmounts: string[]
@@ -77,7 +77,7 @@ export type Content = {
  * Chooses an order's operative sentence and wording variant. A salary amendment replaces only its own people's results,
  * while a correction replaces the whole earlier order.
  */
-function commandOf(order: OrderTable, {original, roundResult}: Content): {variant: string; command: string} {
+function commandOf(order: OrderTable, {original, roundResult}: PrintedOrderContent): {variant: string; command: string} {
   const {kind} = order
   if (kind === 'cancel') return {variant: kind, command: 'ให้ยกเลิก{คำสั่งเดิม}'}
   if (roundResult === null) {
@@ -92,10 +92,10 @@ function commandOf(order: OrderTable, {original, roundResult}: Content): {varian
   }
   return original
     ? {
-        variant: roundVariant(order),
+        variant: salaryOrderWordingKey(order),
         command: 'แก้ไข{คำสั่งเดิม}\nเฉพาะรายที่มีชื่อในคำสั่งนี้ {ผลการพิจารณา} นอกนั้นให้เป็นไปตามคำสั่งเดิมทุกประการ',
       }
-    : {variant: roundVariant(order), command: '{ผลการพิจารณา}'}
+    : {variant: salaryOrderWordingKey(order), command: '{ผลการพิจารณา}'}
 }
 
 const remedy = 'หากไม่เห็นด้วยกับคำสั่งนี้ ผู้ถูกสั่งมีสิทธิอุทธรณ์หรือร้องทุกข์ แล้วแต่กรณี ตามหลักเกณฑ์และภายในระยะเวลาที่กฎหมายกำหนด'
@@ -104,12 +104,12 @@ const remedy = 'หากไม่เห็นด้วยกับคำสั�
  * Builds the body of a printed order. `frozenText` is its text in the approval request: an order submitted without the
  * notice of legal remedies stays without it.
  */
-export function orderBody(order: OrderTable, content: Content, frozenText?: string) {
+export function orderBody(order: OrderTable, content: PrintedOrderContent, frozenText?: string) {
   const {issuer, cites, resolutionCited, preamble} = order
   const {people, original, roundResult, privateAmounts} = content
   const {variant, command} = commandOf(order, content)
-  const power = joined(citedPower(order), resolutionCited && `${cites ? 'และ' : 'ตาม'}${resolutionCited}`)
-  const {probation, ...ofPeople} = commandFacts(people)
+  const power = joinOrderPhrases(formatCitedAuthority(order), resolutionCited && `${cites ? 'และ' : 'ตาม'}${resolutionCited}`)
+  const {probation, ...ofPeople} = buildOrderSentenceValues(people)
   const used = (facts: Record<string, string>) =>
     Object.fromEntries(Object.entries(facts).filter(([name]) => command.includes(`{${name}}`)))
   const hasRemedy = variant.endsWith('probation-failed') && (frozenText?.includes(remedy) ?? true)
@@ -119,7 +119,7 @@ export function orderBody(order: OrderTable, content: Content, frozenText?: stri
     shipped: `{เหตุที่ออกคำสั่ง}\n{อำนาจที่อ้าง} {คำเชื่อม}${command}\nทั้งนี้ {วันที่มีผล}${hasRemedy ? `\n${remedy}` : ''}`,
     privateAmounts,
     required: {
-      เหตุที่ออกคำสั่ง: amountWithholder(privateAmounts)(preambleText(order)),
+      เหตุที่ออกคำสั่ง: createAmountWithholder(privateAmounts)(formatOrderPreamble(order)),
       อำนาจที่อ้าง: power,
       ...used({...ofPeople, คำสั่งเดิม: original ? citation(original) : '', ผลการพิจารณา: roundResult ?? ''}),
       วันที่มีผล: periodText(order, people),

@@ -1,33 +1,33 @@
 // Checks renewals against the current contracts, and writes the new contracts when the order takes effect.
 import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
-import {contractsOf, insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
-import {addedRow} from '../../entry/entry-batch.actions.ts'
-import {entryEvent, fieldsOfEntry} from '../../entry/entry-event.ts'
+import {loadContractEntries, insertEntryVersions, supersedeEntry} from '../../entry/entry.store.ts'
+import {buildNewEntryRow} from '../../entry/entry-batch.actions.ts'
+import {buildEntryEvent, toEntryEventFields} from '../../entry/entry-event.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {writtenOrder} from '../order.ts'
+import {formatOrderNumber} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {obstacleOf, renewalOf} from './renewal.ts'
+import {validateContractRenewal, parseRenewalDetails} from './renewal.ts'
 
 const kind = 'contract'
 const isRenewal = ({action}: OrderLineTable): boolean => action === 'renew'
 
 /** Validates contract renewal entries and returns the problems by entry id. Runs at most one query. */
-export async function renewalProblems(
+export async function validateRenewalLines(
   db: Reader,
   order: OrderTable,
   lines: readonly OrderLineTable[],
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<Map<string, Message[]>> {
   const renewals = lines.filter(isRenewal)
-  const contracts = await contractsOf(
+  const contracts = await loadContractEntries(
     db,
     renewals.map(({officialId}) => officialId),
   )
   return new Map(
     renewals.flatMap((line): [string, Message[]][] => {
       const row = people.get(line.officialId)
-      return row ? [[line.id, obstacleOf(line, row, contracts.get(row.id) ?? [], order.effectiveOn)]] : []
+      return row ? [[line.id, validateContractRenewal(line, row, contracts.get(row.id) ?? [], order.effectiveOn)]] : []
     }),
   )
 }
@@ -43,26 +43,26 @@ export async function renewContracts(
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<void> {
   const renewals = lines.filter(isRenewal)
-  const contracts = await contractsOf(
+  const contracts = await loadContractEntries(
     tx.db,
     renewals.map(({officialId}) => officialId),
   )
   const rows = renewals.map((line) => {
     const before = contracts.get(line.officialId)?.at(-1)?.details ?? {payGroup: null, insured: null}
-    const contractNumber = renewalOf(line)?.contractNumber ?? writtenOrder(order)
+    const contractNumber = parseRenewalDetails(line)?.contractNumber ?? formatOrderNumber(order)
     return {line, details: {...before, contractNumber}}
   })
-  await insertOrdered(
+  await insertEntryVersions(
     tx.db,
     rows.map(({line: {id, officialId, untilOn: validTo}, details}) =>
-      addedRow(tx, id, {officialId, kind, validFrom: order.effectiveOn, validTo, details}),
+      buildNewEntryRow(tx, id, {officialId, kind, validFrom: order.effectiveOn, validTo, details}),
     ),
   )
   for (const {line, details} of rows) {
     const payload = {kind, validFrom: order.effectiveOn, validTo: line.untilOn, details}
     tx.record({
-      ...entryEvent('recorded', {entryId: line.id, kind}, people.get(line.officialId)?.unitId ?? null),
-      after: {...fieldsOfEntry(payload), orderId: order.id},
+      ...buildEntryEvent('recorded', {entryId: line.id, kind}, people.get(line.officialId)?.unitId ?? null),
+      after: {...toEntryEventFields(payload), orderId: order.id},
     })
   }
 }
@@ -77,14 +77,14 @@ export async function undoRenewals(
   for (const {id, officialId} of lines.filter(isRenewal)) {
     await supersedeEntry(tx.db, id, {at: tx.now, name: tx.actor.name, removed: {reason}})
     const unitId = people.get(officialId)?.unitId ?? null
-    tx.record({...entryEvent('removed', {entryId: id, kind}, unitId), reason})
+    tx.record({...buildEntryEvent('removed', {entryId: id, kind}, unitId), reason})
   }
 }
 
 /** The renewals whose contract was corrected or followed by another one since. */
-export async function restingOnRenewals(db: Reader, lines: readonly OrderLineTable[]): Promise<OrderLineTable[]> {
+export async function findSupersededRenewals(db: Reader, lines: readonly OrderLineTable[]): Promise<OrderLineTable[]> {
   const renewals = lines.filter(isRenewal)
-  const contracts = await contractsOf(
+  const contracts = await loadContractEntries(
     db,
     renewals.map(({officialId}) => officialId),
   )

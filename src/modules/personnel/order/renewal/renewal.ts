@@ -5,15 +5,15 @@ import type {Translate} from '#core'
 import {type Message, readJson} from '#lib'
 import {addYears, type Day} from '#thai'
 import type {Input} from '#web'
-import type {Entry} from '../../entry/entry.ts'
-import {yearsAhead} from '../../entry/entry-input.ts'
+import type {PersonnelEntry} from '../../entry/entry.ts'
+import {maxEntryYearsAhead} from '../../entry/entry-input.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import type {renewalFields} from '../line/line.fields.ts'
-import {type NewLine, openLine} from '../line/line.ts'
+import {type NewOrderLine, blankOrderLine} from '../line/line.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 /** The kind of staff that has contracts. */
-export const contracted = 'พนักงานราชการ'
+export const contractStaffCategory = 'พนักงานราชการ'
 
 /** What a renewal needs besides the official and the last day. */
 type Renewal = {contractNumber: string | null}
@@ -21,31 +21,31 @@ type Renewal = {contractNumber: string | null}
 type RenewalLine = Input<typeof renewalFields>
 
 /** Converts the input of the renewal form to an ordinary order entry, with the contract number in `details`. */
-export const lineOfRenewal = ({officialId, untilOn, contractNumber}: RenewalLine): NewLine & {details: Renewal} => ({
-  ...openLine(officialId),
+export const buildRenewalOrderLine = ({officialId, untilOn, contractNumber}: RenewalLine): NewOrderLine & {details: Renewal} => ({
+  ...blankOrderLine(officialId),
   untilOn,
   details: {contractNumber},
 })
 
-export const renewalOf = ({action, details}: Pick<OrderLineTable, 'action' | 'details'>): Renewal | null =>
+export const parseRenewalDetails = ({action, details}: Pick<OrderLineTable, 'action' | 'details'>): Renewal | null =>
   action !== 'renew' || details === null ? null : readJson<Renewal>(details)
 
 /** Formats the new contract number of a renewal entry, or returns null if there is none. */
 export function renewalText(line: Pick<OrderLineTable, 'action' | 'details'>, t: Translate): string | null {
-  const number = renewalOf(line)?.contractNumber ?? null
+  const number = parseRenewalDetails(line)?.contractNumber ?? null
   return number === null ? null : t('order.renewal.contract', {number})
 }
 
 /** What prevents a renewal. `contracts` are the valid contracts of the official. */
-export function obstacleOf(
+export function validateContractRenewal(
   {untilOn}: Pick<OrderLineTable, 'untilOn'>,
   {personnelType}: Pick<OfficialRow, 'personnelType'>,
-  contracts: readonly Pick<Entry, 'validFrom' | 'validTo'>[],
+  contracts: readonly Pick<PersonnelEntry, 'validFrom' | 'validTo'>[],
   on: Day,
 ): Message[] {
-  if (personnelType !== contracted) return [{key: 'order.problem.notContracted'}]
+  if (personnelType !== contractStaffCategory) return [{key: 'order.problem.notContracted'}]
   if (untilOn === null) return [{key: 'order.problem.untilMissing'}]
-  if (untilOn > addYears(on, yearsAhead)) return [{key: 'entry.problem.farAhead', values: {day: untilOn}}]
+  if (untilOn > addYears(on, maxEntryYearsAhead)) return [{key: 'entry.problem.farAhead', values: {day: untilOn}}]
   const clash = contracts.find(({validFrom, validTo}) => (validFrom ?? '') <= untilOn && (validTo ?? '9') >= on)
   return clash
     ? [{key: 'order.problem.contractRuns', values: {from: clash.validFrom ?? '', to: clash.validTo ?? ''}}]

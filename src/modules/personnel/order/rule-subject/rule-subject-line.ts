@@ -26,25 +26,25 @@ export type RuleSubjectLine = Pick<
   }
 
 /** Leaves out unknown facts, so that a rule that needs them stays undecided. */
-const known = (facts: Facts): Facts =>
+const omitUnknownFacts = (facts: Facts): Facts =>
   Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== undefined && value !== null))
 
-const answered = (stored: number | null): boolean | null => (stored === null ? null : stored === 1)
+const toBoolean = (stored: number | null): boolean | null => (stored === null ? null : stored === 1)
 
-export function appointmentFactsOf(line: RuleSubjectLine): Facts {
+export function buildAppointmentFacts(line: RuleSubjectLine): Facts {
   const {action, before, personnelType, orderedBy, delegationCited, consent, administration} = line
   const positionType = line.toPositionType ?? before.positionType
   const staysInType = positionType === before.positionType
   const positionLevel = line.toPositionLevel ?? (staysInType ? before.positionLevel : null)
   return {
-    ...known({
+    ...omitUnknownFacts({
       personnelType,
       orderedBy,
       action: action === 'instate' && before.hadLeft ? 'reinstate' : action === 'move-in' ? 'transfer' : action,
-      delegationCited: answered(delegationCited),
+      delegationCited: toBoolean(delegationCited),
       positionType,
       positionLevel,
-      consentOnFile: answered(consent),
+      consentOnFile: toBoolean(consent),
       provincialService: administration === null ? null : administration === 'provincial',
       ...ranksOf(line, positionType, positionLevel),
     }),
@@ -73,11 +73,11 @@ function rankOf(type: string | null, level: string | null): number | null {
   return rank < 0 ? null : rank + 1
 }
 
-export const resignationFactsOf = ({
+export const buildResignationFacts = ({
   personnelType,
   effectiveOn,
   submittedOn,
   heldDays,
   politicalOrElection,
 }: RuleSubjectLine): Facts =>
-  known({personnelType, effectiveOn, submittedOn, heldDays, politicalOrElection: answered(politicalOrElection)})
+  omitUnknownFacts({personnelType, effectiveOn, submittedOn, heldDays, politicalOrElection: toBoolean(politicalOrElection)})

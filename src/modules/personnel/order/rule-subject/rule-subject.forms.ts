@@ -1,10 +1,10 @@
 import {can, type Reader, rowById} from '#core'
-import type {MendContext, ResolvingForm, RuleSubject} from '#core/rules'
-import {decisionPath, findSignatureForm, openDecision} from '#services/approvals'
-import {correctionPath, isCorrectable} from '../correction/correction.ts'
-import {linePath, orderPath} from '../order.ts'
+import type {ResolvingFormContext, ResolvingForm, RuleSubject} from '#core/rules'
+import {decisionPath, findSignatureForm, findOpenDecision} from '#services/approvals'
+import {orderCorrectionPath, isOrderCorrectable} from '../correction/correction.ts'
+import {orderLinePath, orderPath} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
-import {orderOfLine} from './rule-subject.store.ts'
+import {findOrderByLineId} from './rule-subject.store.ts'
 
 /** The field for each fact that can be stated on the form for a line's facts. */
 const factFields: Readonly<Record<string, string>> = {
@@ -24,27 +24,27 @@ const factFields: Readonly<Record<string, string>> = {
  * itself, so they need a draft, a recalled request or an order recorded from paper.
  */
 async function formPath(db: Reader, order: OrderTable, lineId: string, fact: string): Promise<string | null> {
-  if (fact in factFields) return `${linePath(lineId)}/facts#f-${factFields[fact]}`
+  if (fact in factFields) return `${orderLinePath(lineId)}/facts#f-${factFields[fact]}`
   if (order.state === 'draft') return `${orderPath(order.id)}/lines/${lineId}/change`
-  const request = await openDecision(db, 'Order', order.id)
+  const request = await findOpenDecision(db, 'Order', order.id)
   if (request) return `${decisionPath(request.id)}/recall`
-  return isCorrectable(order) ? `${correctionPath(order.id)}/lines/${lineId}/change` : null
+  return isOrderCorrectable(order) ? `${orderCorrectionPath(order.id)}/lines/${lineId}/change` : null
 }
 
 /**
  * Finds the form on which a compliance result about an order entry can be resolved. Users may not change an entry about
  * themselves.
  */
-export const findLineForm: RuleSubject['mend'] = async (id, fact, {deps, caller: {ability, actor}}) => {
-  const order = await orderOfLine(deps.db, id)
-  if (!order) return {href: linePath(id), isAllowed: false}
+export const findOrderLineResolutionForm: RuleSubject['mend'] = async (id, fact, {deps, caller: {ability, actor}}) => {
+  const order = await findOrderByLineId(deps.db, id)
+  if (!order) return {href: orderLinePath(id), isAllowed: false}
   const isAllowed = can(ability, 'correct', 'OrderLine', order) && order.officialId !== actor.officialId
   const href = await formPath(deps.db, order, id, fact)
   return href ? {href, isAllowed} : null
 }
 
 /** Finds the next form on the way to issuing an order. Orders that were proposed together share one request. */
-export async function findIssuingForm(id: string, context: MendContext): Promise<ResolvingForm> {
+export async function findNextOrderIssuingForm(id: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {state, folderId} = (await rowById(context.deps.db, 'personnelOrder', id)) ?? {}
   if (state === 'draft') return `${orderPath(id)}/proposal`
   if (state === 'proposed') return findSignatureForm('Order', folderId ?? id, context)

@@ -1,41 +1,41 @@
 // Loads lines of orders for the rules of law, with a fixed number of queries per batch.
 
-import {type Ability, type Batch, inBatches, type Reader, type Recorded, readBatch, readInBatches, visible} from '#core'
-import {fullBatch} from '#core/rules'
-import {idsOf} from '#lib'
+import {type Ability, type RecordBatch, inBatches, type Reader, type RecordedEvent, readBatch, readInBatches, visible} from '#core'
+import {readFilteredBatch} from '#core/rules'
+import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../../official/official-status.ts'
-import {appoints, binding, type OrderAction, resigns} from '../order.ts'
+import {appointmentOrderActions, activeOrderStates, type OrderAction, resignationOrderActions} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {RuleSubjectLine} from './rule-subject-line.ts'
 
 /** An order entry as the rules read it, with the id, unit and official's name that identify it in a list. */
-export type LineRead = RuleSubjectLine & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person
+export type OrderLineForRules = RuleSubjectLine & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person
 type Person = {title: string; firstName: string; surname: string}
 
-const linesDoing = (db: Reader, actions: readonly OrderAction[]) =>
+const selectLinesByAction = (db: Reader, actions: readonly OrderAction[]) =>
   db.selectFrom('personnelOrderLine').selectAll().where('action', 'in', actions)
 
 /**
  * Loads a batch of order entries for a compliance check, in id order. Entries of inactive orders are skipped, so it
  * keeps reading until the batch is full.
  */
-export async function linesToEvaluate(
+export async function loadOrderLinesForRuleCheck(
   db: Reader,
   actions: readonly OrderAction[],
-  which: Batch,
+  which: RecordBatch,
   on: Day | null,
-): Promise<LineRead[]> {
-  const read = (batch: Batch) => readBatch(linesDoing(db, actions), 'id', batch)
-  if (!('ids' in which)) return fullBatch(which, read, (rows) => withOrders(db, rows, on))
-  const found: LineRead[] = []
+): Promise<OrderLineForRules[]> {
+  const read = (batch: RecordBatch) => readBatch(selectLinesByAction(db, actions), 'id', batch)
+  if (!('ids' in which)) return readFilteredBatch(which, read, (rows) => withOrders(db, rows, on))
+  const found: OrderLineForRules[] = []
   await inBatches(which.ids, async (ids) => {
-    found.push(...(await withOrders(db, await linesDoing(db, actions).where('id', 'in', ids).execute(), on)))
+    found.push(...(await withOrders(db, await selectLinesByAction(db, actions).where('id', 'in', ids).execute(), on)))
   })
   return found
 }
 
-async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): Promise<LineRead[]> {
+async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): Promise<OrderLineForRules[]> {
   if (lines.length === 0) return []
   const orders = await ordersOf(db, [...new Set(lines.map(({orderId}) => orderId))], on)
   const bound = lines.filter(({orderId}) => orders.has(orderId))
@@ -71,7 +71,7 @@ async function ordersOf(db: Reader, ids: string[], on: Day | null): Promise<Map<
   const undone = on === null ? new Map<string, Day>() : await undoneOn(db, found)
   const binds = ({id, state, issued, orderedOn}: OrderTable) =>
     on === null
-      ? binding.includes(state)
+      ? activeOrderStates.includes(state)
       : issued === 1 && orderedOn !== null && orderedOn <= on && (state !== 'cancelled' || (undone.get(id) ?? '') > on)
   return new Map(found.filter(binds).map((order) => [order.id, order]))
 }
@@ -158,21 +158,21 @@ async function ruleSubjectLinesOf(
   actions: readonly OrderAction[],
 ): Promise<string[]> {
   const rows = await readInBatches(ids, (batch) =>
-    linesDoing(db, actions).clearSelect().select('id').where(by, 'in', batch),
+    selectLinesByAction(db, actions).clearSelect().select('id').where(by, 'in', batch),
   )
-  return idsOf(rows)
+  return pluckIds(rows)
 }
 
 /** If more personnel files than this change at once, their order entries are rechecked only in the nightly run. */
-const mostFiles = 500
+const maxFilesToRecheck = 500
 
 /**
  * Creates a function that lists the entries to recheck after an order or personnel file changes. A corrected file may
  * alter an official's previous level.
  */
-export const linesTouched =
+export const orderLinesToRecheck =
   (actions: readonly OrderAction[]) =>
-  async (db: Reader, events: readonly Recorded[]): Promise<string[]> => {
+  async (db: Reader, events: readonly RecordedEvent[]): Promise<string[]> => {
     const about = (wanted: string, type = '') => [
       ...new Set(
         events.filter((event) => event.subject === wanted && event.type.endsWith(type)).map(({subjectId}) => subjectId),
@@ -181,7 +181,7 @@ export const linesTouched =
     const files = about('Official', '.corrected')
     return [
       ...(await ruleSubjectLinesOf(db, 'orderId', about('Order'), actions)),
-      ...(files.length > mostFiles ? [] : await ruleSubjectLinesOf(db, 'officialId', files, actions)),
+      ...(files.length > maxFilesToRecheck ? [] : await ruleSubjectLinesOf(db, 'officialId', files, actions)),
     ]
   }
 
@@ -189,7 +189,7 @@ export const linesTouched =
  * The ids of the lines whose results a reader may see, by their orders. Lines that only change pay are left out
  * early.
  */
-export const readableLineIds = (db: Reader, ability: Ability) =>
+export const readableOrderLineIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('personnelOrderLine')
     .select('personnelOrderLine.id')
@@ -197,17 +197,17 @@ export const readableLineIds = (db: Reader, ability: Ability) =>
       orders
         .selectFrom('personnelOrder')
         .select('personnelOrder.id')
-        .where('personnelOrder.kind', 'in', [...appoints, ...resigns, 'correct'])
+        .where('personnelOrder.kind', 'in', [...appointmentOrderActions, ...resignationOrderActions, 'correct'])
         .where(visible(ability, 'read', 'OrderLine', 'personnelOrder')),
     )
 
 /** Builds a subquery for the ids of the appointment and resignation entries of one order or one official. */
-export const lineIdsWithin = (db: Reader, by: 'orderId' | 'officialId', id: string) =>
+export const selectRuleCheckedLineIds = (db: Reader, by: 'orderId' | 'officialId', id: string) =>
   db
     .selectFrom('personnelOrderLine')
     .select('personnelOrderLine.id')
     .where(by, '=', id)
-    .where('action', 'in', [...appoints, ...resigns])
+    .where('action', 'in', [...appointmentOrderActions, ...resignationOrderActions])
 
 /** The day on which each of these orders was undone. */
 async function undoneOn(db: Reader, orders: readonly OrderTable[]): Promise<Map<string, Day>> {
@@ -223,7 +223,7 @@ async function undoneOn(db: Reader, orders: readonly OrderTable[]): Promise<Map<
 }
 
 /** The lines of orders that were undone after a day, with the day from which they are no longer judged. */
-export const linesUndone = (db: Reader, actions: readonly OrderAction[], after: Day) =>
+export const listUndoneOrderLines = (db: Reader, actions: readonly OrderAction[], after: Day) =>
   db
     .selectFrom('personnelOrder as undoing')
     .innerJoin('personnelOrderLine as line', 'line.orderId', 'undoing.correctsOrderId')
@@ -233,7 +233,7 @@ export const linesUndone = (db: Reader, actions: readonly OrderAction[], after: 
     .execute()
 
 /** Reads the order of a line, with the line's official. */
-export const orderOfLine = (db: Reader, lineId: string) =>
+export const findOrderByLineId = (db: Reader, lineId: string) =>
   db
     .selectFrom('personnelOrderLine as line')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')

@@ -2,11 +2,11 @@ import {translator} from '#core'
 import type {Facts, RuleSubject, Subject} from '#core/rules'
 import {formatDay, fullName} from '#thai'
 import {personnelTypeFact, positionLevelFact, positionTypeFact} from '../../official/rule-subject/rule-subject.ts'
-import {appoints, type OrderAction, orderPowers, resigns} from '../order.ts'
-import {kindText} from '../reinstatement.ts'
-import {findLineForm} from './rule-subject.forms.ts'
-import {type LineRead, lineIdsWithin, linesToEvaluate, linesTouched, linesUndone} from './rule-subject.store.ts'
-import {appointmentFactsOf, type RuleSubjectLine, resignationFactsOf} from './rule-subject-line.ts'
+import {appointmentOrderActions, type OrderAction, orderAuthorities, resignationOrderActions} from '../order.ts'
+import {formatOrderKind} from '../reinstatement.ts'
+import {findOrderLineResolutionForm} from './rule-subject.forms.ts'
+import {type OrderLineForRules, selectRuleCheckedLineIds, loadOrderLinesForRuleCheck, orderLinesToRecheck, listUndoneOrderLines} from './rule-subject.store.ts'
+import {buildAppointmentFacts, type RuleSubjectLine, buildResignationFacts} from './rule-subject-line.ts'
 
 /** What an order does with somebody's post. `reinstate` appoints somebody who had left the service. */
 const appointmentActions = ['instate', 'relocate', 'transfer', 'promote', 'reinstate', 'other'] as const
@@ -23,7 +23,7 @@ const appointment: Subject = {
     orderedOn: {type: 'date', label: {th: 'วันที่ลงในคำสั่ง', en: 'day of the order'}},
     orderedBy: {
       type: 'text',
-      valueKeys: Object.fromEntries(orderPowers.map((power) => [power, `order.power.${power}`])),
+      valueKeys: Object.fromEntries(orderAuthorities.map((power) => [power, `order.power.${power}`])),
       label: {th: 'ผู้ใช้อำนาจสั่ง', en: 'whose power the order uses'},
     },
     action: {
@@ -69,8 +69,8 @@ const resignation: Subject = {
 /** Names of records are in Thai for every reader. */
 const t = translator('th')
 
-const labelOf = (line: LineRead): string =>
-  `${fullName(line)} ${kindText(line.action, line.action === 'instate' && line.before.hadLeft, t)} ${formatDay(line.effectiveOn, 'th', 'short')}`
+const labelOf = (line: OrderLineForRules): string =>
+  `${fullName(line)} ${formatOrderKind(line.action, line.action === 'instate' && line.before.hadLeft, t)} ${formatDay(line.effectiveOn, 'th', 'short')}`
 
 const lineRuleSubject = (
   subject: Subject,
@@ -81,13 +81,13 @@ const lineRuleSubject = (
   record: 'OrderLine',
   keeper: 'hr-head',
   async facts({db}, which, on = null) {
-    const lines = await linesToEvaluate(db, actions, which, on)
+    const lines = await loadOrderLinesForRuleCheck(db, actions, which, on)
     return lines.map((line) => ({id: line.id, label: labelOf(line), unitId: line.unitId, facts: factsOf(line)}))
   },
-  turningDays: (db, after) => linesUndone(db, actions, after),
-  mend: findLineForm,
-  within: (db, {subject: page, id}) => (page in pages ? lineIdsWithin(db, pages[page] ?? 'orderId', id) : null),
-  touchedBy: {hears: ['Order', 'Official'], ids: linesTouched(actions)},
+  turningDays: (db, after) => listUndoneOrderLines(db, actions, after),
+  mend: findOrderLineResolutionForm,
+  within: (db, {subject: page, id}) => (page in pages ? selectRuleCheckedLineIds(db, pages[page] ?? 'orderId', id) : null),
+  touchedBy: {hears: ['Order', 'Official'], ids: orderLinesToRecheck(actions)},
 })
 
 /** The record pages that show compliance results of order entries, each with the column that selects its entries. */
@@ -97,10 +97,10 @@ const pages: Readonly<Record<string, 'orderId' | 'officialId'>> = {Order: 'order
  * The appointment rules about NACC-designated positions. Their facts come from the declarations of interests, not from
  * orders.
  */
-export const rulesOfListedPosts = ['anti-corruption/post-change-notified', 'anti-corruption/interests-given-up']
+export const naccPositionRuleIds = ['anti-corruption/post-change-notified', 'anti-corruption/interests-given-up']
 
 export const appointmentRuleSubject = {
-  ...lineRuleSubject(appointment, appoints, appointmentFactsOf),
-  leaves: rulesOfListedPosts,
+  ...lineRuleSubject(appointment, appointmentOrderActions, buildAppointmentFacts),
+  leaves: naccPositionRuleIds,
 }
-export const resignationRuleSubject = lineRuleSubject(resignation, resigns, resignationFactsOf)
+export const resignationRuleSubject = lineRuleSubject(resignation, resignationOrderActions, buildResignationFacts)

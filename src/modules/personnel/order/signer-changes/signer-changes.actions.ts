@@ -2,10 +2,10 @@ import {type Deps, type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import {repeatPaperApproval, withdrawPaperApproval} from '#services/approvals'
 import type {Upload} from '#web'
-import {draftOf} from '../order.actions.ts'
+import {lockDraftOrder} from '../order.actions.ts'
 import {orders} from '../order.store.ts'
 import {proposeOrder} from '../proposal.actions.ts'
-import {pendingApproval, signerChangesObstacle} from './signer-changes.ts'
+import {findApprovalAwaitingCorrection, signerChangesObstacle} from './signer-changes.ts'
 
 const t = translator('th')
 
@@ -25,8 +25,8 @@ export async function beginSignerChanges(tx: Tx, id: string): Promise<void> {
  * @throws Refusal `conflict` or `invalid`
  */
 export async function completeSignerChanges(tx: Tx, deps: Deps, id: string, scan: Upload | null): Promise<void> {
-  const order = await draftOf(tx, id)
-  const approval = await pendingApproval(tx.db, order)
+  const order = await lockDraftOrder(tx, id)
+  const approval = await findApprovalAwaitingCorrection(tx.db, order)
   if (!approval) throw conflict('order.signerChanges.notBegun')
   // Opinions were given on the earlier text, so they stay with the earlier request.
   const requestId = await proposeOrder(tx, deps, id, {route: 'governor', note: null})

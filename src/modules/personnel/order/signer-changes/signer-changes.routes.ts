@@ -4,9 +4,9 @@ import {draftCallout, originalFields} from '#services/documents'
 import type {Routes} from '#web'
 import {orderPath} from '../order.ts'
 import {orderForms} from '../order-forms.ts'
-import {orderForm} from '../paper/paper.page.ts'
+import {orderDocumentTemplate} from '../paper/paper.page.ts'
 import {beginSignerChanges, completeSignerChanges} from './signer-changes.actions.ts'
-import {completionPath, pendingApproval, signerChangesObstacle, signerChangesPath} from './signer-changes.ts'
+import {signerChangesCompletionPath, findApprovalAwaitingCorrection, signerChangesObstacle, signerChangesPath} from './signer-changes.ts'
 
 export function signerChangesRoutes(router: Routes, deps: Deps): void {
   const form = orderForms(router, deps)
@@ -19,18 +19,18 @@ export function signerChangesRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}) => beginSignerChanges(tx, id),
   })
   form('signerChangesCompletion', {
-    path: completionPath(':id'),
+    path: signerChangesCompletionPath(':id'),
     async requireOpen(order) {
-      if (!(await pendingApproval(deps.db, order))) throw conflict('order.signerChanges.notBegun')
+      if (!(await findApprovalAwaitingCorrection(deps.db, order))) throw conflict('order.signerChanges.notBegun')
     },
     fields: {scan: originalFields.scan},
     widgets: () => ({scan: {help: 'order.signerChangesCompletion.scanHelp'}}),
     async page(order, t) {
-      const approval = await pendingApproval(deps.db, order)
+      const approval = await findApprovalAwaitingCorrection(deps.db, order)
       if (!approval) return {}
       return {
         lead: `${t('order.signerChangesCompletion.lead')} ${t('order.signerChangesCompletion.signature', approval)}`,
-        callout: draftCallout(t, orderForm.name, order.id, `${orderPath(order.id)}/print`),
+        callout: draftCallout(t, orderDocumentTemplate.name, order.id, `${orderPath(order.id)}/print`),
       }
     },
     run: (tx, {id}, {scan}) => completeSignerChanges(tx, deps, id, scan),

@@ -1,15 +1,15 @@
 // The signer may change a person, post, amount or date by hand. HR then corrects the order before it is numbered.
 import type {Ability, Deps, Reader, Translate} from '#core'
-import {decisionsOf} from '#services/approvals'
-import {readSignatureLines, signerChangesOf} from '#services/documents'
+import {listRecordDecisions} from '#services/approvals'
+import {readSignatureLines, findSignerChanges} from '#services/documents'
 import {salaryRounds} from '../increase/increase.ts'
 import {approvingStep} from '../order.store.ts'
 import {orderPath} from '../order.ts'
-import {orderForm} from '../paper/paper.page.ts'
+import {orderDocumentTemplate} from '../paper/paper.page.ts'
 import type {OrderTable} from '../tables.ts'
 
 export const signerChangesPath = (id: string): string => `${orderPath(id)}/signer-changes`
-export const completionPath = (id: string): string => `${signerChangesPath(id)}/completion`
+export const signerChangesCompletionPath = (id: string): string => `${signerChangesPath(id)}/completion`
 
 /** Returns the key of the message that says why an order cannot take handwritten changes, or null if it can. */
 export async function signerChangesObstacle(db: Reader, order: OrderTable): Promise<string | null> {
@@ -19,8 +19,8 @@ export async function signerChangesObstacle(db: Reader, order: OrderTable): Prom
 }
 
 /** Returns the withdrawn approval of a draft that is being corrected to the signed paper, or null for any other order. */
-export async function pendingApproval(db: Reader, {id, state, decisionId}: OrderTable) {
-  const [request] = state === 'draft' && decisionId ? await decisionsOf(db, 'Order', id) : []
+export async function findApprovalAwaitingCorrection(db: Reader, {id, state, decisionId}: OrderTable) {
+  const [request] = state === 'draft' && decisionId ? await listRecordDecisions(db, 'Order', id) : []
   const step = request?.state === 'recalled' ? await approvingStep(db, request.id) : undefined
   if (!request || !step?.onPaper) return null
   const [name = ''] = readSignatureLines(step.signature ?? '[]')
@@ -31,8 +31,8 @@ export async function pendingApproval(db: Reader, {id, state, decisionId}: Order
  * Finds the id of the approval request that holds the text before the signer's changes. Unlike the audit trail, that
  * text includes the original salaries.
  */
-export async function requestBeforeChanges(db: Reader, {id, decisionId}: OrderTable): Promise<string | null> {
-  for (const request of decisionId ? (await decisionsOf(db, 'Order', id)).toReversed() : [])
+export async function findRequestBeforeSignerChanges(db: Reader, {id, decisionId}: OrderTable): Promise<string | null> {
+  for (const request of decisionId ? (await listRecordDecisions(db, 'Order', id)).toReversed() : [])
     if (request.state === 'recalled' && (await approvingStep(db, request.id))) return request.id
   return null
 }
@@ -48,7 +48,7 @@ export async function signerChangesOffer(db: Reader, order: OrderTable, t: Trans
 
 /** The notice on an issued order of a salary round that the signer changed. The notice leads to the amendment forms. */
 export async function roundAmendmentNotice(deps: Deps, ability: Ability, order: OrderTable, t: Translate) {
-  if (order.salaryRoundId === null || !(await signerChangesOf(deps.db, orderForm.name, order.id))) return null
+  if (order.salaryRoundId === null || !(await findSignerChanges(deps.db, orderDocumentTemplate.name, order.id))) return null
   const items = await (await salaryRounds(deps)).amendmentLinks(deps.db, ability, order.id)
   if (items.length === 0) return null
   return {
@@ -61,7 +61,7 @@ export async function roundAmendmentNotice(deps: Deps, ability: Ability, order: 
 
 /** The notice and the main button on the page of an order that is being corrected. */
 export async function signerChangesNotice(db: Reader, order: OrderTable, t: Translate) {
-  if (!(await pendingApproval(db, order))) return null
+  if (!(await findApprovalAwaitingCorrection(db, order))) return null
   const path = orderPath(order.id)
   return {
     tone: 'attention',
@@ -71,6 +71,6 @@ export async function signerChangesNotice(db: Reader, order: OrderTable, t: Tran
       {text: t('order.signerChanges.changeHeading'), href: `${path}/heading`},
       {text: t('order.signerChanges.proposeAgain'), href: `${path}/proposal`},
     ],
-    completion: completionPath(order.id),
+    completion: signerChangesCompletionPath(order.id),
   }
 }

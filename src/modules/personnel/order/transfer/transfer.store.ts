@@ -1,34 +1,34 @@
 import {inBatches, type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
-import {entriesOfKind} from '../../entry/entry.store.ts'
-import {directoryOn} from '../../unit/unit-directory.ts'
-import {withPosts} from '../line/line.posts.store.ts'
-import {linesOf, officialsByIds} from '../order.store.ts'
-import {appoints} from '../order.ts'
+import {loadValidEntriesByOfficial} from '../../entry/entry.store.ts'
+import {loadUnitDirectoryOnDate} from '../../unit/unit-directory.ts'
+import {linkLinesToPositions} from '../line/line.posts.store.ts'
+import {listOrderLines, officialsByIds} from '../order.store.ts'
+import {appointmentOrderActions} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {type Belonging, type Transfer, transferOf} from './transfer.ts'
+import {type DepartmentAffiliation, type DepartmentTransfer, resolveDepartmentTransfer} from './transfer.ts'
 
 type Lines = readonly OrderLineTable[]
 
-const appointing = (lines: Lines) => lines.filter(({action}) => appoints.includes(action))
+const appointing = (lines: Lines) => lines.filter(({action}) => appointmentOrderActions.includes(action))
 const belongingsOf = (db: Reader, lines: Lines) =>
-  entriesOfKind(
+  loadValidEntriesByOfficial(
     db,
     lines.map(({officialId}) => officialId),
     'belonging',
   )
 
 /** Calculates the change of department that each unapplied entry would cause, by entry id. */
-export async function transfersOf(db: Reader, order: OrderTable, all: Lines): Promise<Map<string, Transfer>> {
-  const found = new Map<string, Transfer>()
+export async function planDepartmentTransfers(db: Reader, order: OrderTable, all: Lines): Promise<Map<string, DepartmentTransfer>> {
+  const found = new Map<string, DepartmentTransfer>()
   const people = await officialsByIds(
     db,
     appointing(all).map(({officialId}) => officialId),
   )
   if (people.size === 0) return found
-  const lines = await withPosts(db, appointing(all), people)
+  const lines = await linkLinesToPositions(db, appointing(all), people)
   const entries = await belongingsOf(db, lines)
-  const undone = new Set((order.correctsOrderId ? await linesOf(db, order.correctsOrderId) : []).map(({id}) => id))
+  const undone = new Set((order.correctsOrderId ? await listOrderLines(db, order.correctsOrderId) : []).map(({id}) => id))
   const posts = await postsById(
     db,
     lines.flatMap((line) => [line.toPositionId ?? '', people.get(line.officialId)?.positionId ?? '']),
@@ -42,8 +42,8 @@ export async function transfersOf(db: Reader, order: OrderTable, all: Lines): Pr
     // Keep an affiliation that HR has already entered for the effective date.
     if (!row || own?.validFrom === order.effectiveOn) continue
     const named = posts.get(line.toPositionId)
-    const transfer = transferOf(line, {
-      was: belongingIn(own?.details, posts.get(row.positionId)),
+    const transfer = resolveDepartmentTransfer(line, {
+      was: resolveAffiliation(own?.details, posts.get(row.positionId)),
       posts: named ? [named] : postsAround(line.toUnitId),
       ministries: {from: ministryOf(row.unitId), to: ministryOf(line.toUnitId ?? row.unitId)},
     })
@@ -55,8 +55,8 @@ export async function transfersOf(db: Reader, order: OrderTable, all: Lines): Pr
 const columns = ['ministry', 'department', 'administration', 'registerKeeper', 'payer'] as const
 
 /** Resolves an official's affiliation, preferring the values in the personnel file to those of the position. */
-const belongingIn = (own?: Record<string, unknown>, post?: Belonging) =>
-  Object.fromEntries(columns.map((name) => [name, own?.[name] ?? post?.[name] ?? null])) as Belonging
+const resolveAffiliation = (own?: Record<string, unknown>, post?: DepartmentAffiliation) =>
+  Object.fromEntries(columns.map((name) => [name, own?.[name] ?? post?.[name] ?? null])) as DepartmentAffiliation
 
 async function postsById(db: Reader, ids: string[]) {
   const rows = await readInBatches(new Set(ids), (batch) =>
@@ -65,7 +65,7 @@ async function postsById(db: Reader, ids: string[]) {
       .select(['id', ...columns])
       .where('id', 'in', batch),
   )
-  return new Map<string | null, Belonging>(rows.map((row) => [row.id, row]))
+  return new Map<string | null, DepartmentAffiliation>(rows.map((row) => [row.id, row]))
 }
 
 /**
@@ -73,10 +73,10 @@ async function postsById(db: Reader, ids: string[]) {
  * not.
  */
 async function officesOf(db: Reader, lines: Lines) {
-  const units = await directoryOn(db)
+  const units = await loadUnitDirectoryOnDate(db)
   const officeOf = (unitId: string | null) => units.get(unitId ?? '')?.officeId
   const offices = new Set(lines.map(({toUnitId}) => officeOf(toUnitId)))
-  const posts: (Belonging & {unitId: string})[] = []
+  const posts: (DepartmentAffiliation & {unitId: string})[] = []
   await inBatches(
     [...units.keys()].filter((id) => offices.has(officeOf(id))),
     async (batch) => {
@@ -97,8 +97,8 @@ async function officesOf(db: Reader, lines: Lines) {
 }
 
 /** Lists the details that HR must still enter before each transfer can proceed, by entry id. */
-export async function transferQuestions(db: Reader, order: OrderTable, lines: Lines): Promise<Map<string, Message[]>> {
-  const transfers = await transfersOf(
+export async function listMissingTransferDetails(db: Reader, order: OrderTable, lines: Lines): Promise<Map<string, Message[]>> {
+  const transfers = await planDepartmentTransfers(
     db,
     order,
     lines.filter(({action}) => action === 'transfer'),
@@ -109,14 +109,14 @@ export async function transferQuestions(db: Reader, order: OrderTable, lines: Li
 /**
  * Loads the valid `belonging` file entries that these order entries wrote. Each has its order entry's id as `entryId`.
  */
-export async function belongingsWritten(db: Reader, lines: Lines) {
+export async function listAffiliationsWrittenByLines(db: Reader, lines: Lines) {
   const entries = await belongingsOf(db, appointing(lines))
   return lines.flatMap(({id, officialId}) => entries.get(officialId)?.find(({entryId}) => entryId === id) ?? [])
 }
 
 /** Loads the new affiliation that each order entry has recorded or will record, by entry id. */
-export async function belongingsAfter(db: Reader, order: OrderTable, lines: Lines): Promise<Map<string, Belonging>> {
+export async function loadAffiliationsAfterOrder(db: Reader, order: OrderTable, lines: Lines): Promise<Map<string, DepartmentAffiliation>> {
   return order.appliedAt === null
-    ? new Map([...(await transfersOf(db, order, lines))].map(([id, {to}]) => [id, to]))
-    : new Map((await belongingsWritten(db, lines)).map(({entryId, details}) => [entryId, belongingIn(details)]))
+    ? new Map([...(await planDepartmentTransfers(db, order, lines))].map(([id, {to}]) => [id, to]))
+    : new Map((await listAffiliationsWrittenByLines(db, lines)).map(({entryId, details}) => [entryId, resolveAffiliation(details)]))
 }

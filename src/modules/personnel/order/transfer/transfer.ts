@@ -10,18 +10,18 @@ const transferFields = ['department', 'registerKeeper', 'payer'] as const
  * The ministry, department, administration, register keeper and paying office of an official or a position. Null means
  * unknown.
  */
-export type Belonging = Record<(typeof transferFields)[number] | 'ministry' | 'administration', string | null>
+export type DepartmentAffiliation = Record<(typeof transferFields)[number] | 'ministry' | 'administration', string | null>
 
 /**
  * The outcome of a transfer. `open` lists the fields that were known for the old department but are still unknown for
  * the new one.
  */
-export type Transfer = {to: Belonging; leavesPost: boolean; open: (typeof transferFields)[number][]}
+export type DepartmentTransfer = {to: DepartmentAffiliation; leavesPost: boolean; open: (typeof transferFields)[number][]}
 
-export type Move = {
-  was: Belonging
+export type TransferContext = {
+  was: DepartmentAffiliation
   /** The post that the line names, or else all posts of the office it leads to. */
-  posts: readonly Belonging[]
+  posts: readonly DepartmentAffiliation[]
   /** The ministries of the official's old and new units. */
   ministries: {from: string | null; to: string | null}
 }
@@ -30,9 +30,9 @@ export type Move = {
  * Determines the official's new affiliation from the order entry, or else from values that all candidate positions
  * share. Returns null if the affiliation does not change.
  */
-export function transferOf(line: OrderLineTable, move: Move): Transfer | null {
+export function resolveDepartmentTransfer(line: OrderLineTable, move: TransferContext): DepartmentTransfer | null {
   const {was} = move
-  if (!mayLeave(line, move)) return null
+  if (!mayChangeDepartment(line, move)) return null
   const to = belongingAfter(line, move)
   if (was.department !== null && sameText(to.department, was.department)) {
     const within = {...was, registerKeeper: to.registerKeeper ?? was.registerKeeper, payer: to.payer ?? was.payer}
@@ -52,18 +52,18 @@ export function transferOf(line: OrderLineTable, move: Move): Transfer | null {
  * Whether an entry may change the official's department. Entries other than transfers imply this only by naming a
  * position or a unit of another ministry.
  */
-const mayLeave = ({action, toPositionId, toDepartment}: OrderLineTable, {was, ministries: {from, to}}: Move): boolean =>
+const mayChangeDepartment = ({action, toPositionId, toDepartment}: OrderLineTable, {was, ministries: {from, to}}: TransferContext): boolean =>
   action === 'transfer' ||
   (action === 'move-in' && toDepartment !== null) ||
   (was.department !== null && (toPositionId !== null || (to !== from && to !== was.ministry)))
 
-function belongingAfter(line: OrderLineTable, {was, posts, ministries}: Move): Belonging {
-  const isMeant = ({department}: Belonging) =>
+function belongingAfter(line: OrderLineTable, {was, posts, ministries}: TransferContext): DepartmentAffiliation {
+  const isMeant = ({department}: DepartmentAffiliation) =>
     line.toDepartment === null
       ? line.toPositionId !== null || !sameText(department, was.department)
       : sameText(department, line.toDepartment)
   const meant = posts.filter(isMeant)
-  const agreed = (name: keyof Belonging) => {
+  const agreed = (name: keyof DepartmentAffiliation) => {
     const [only = null, ...others] = new Set(meant.flatMap((post) => post[name] ?? []))
     return others.length === 0 ? only : null
   }
@@ -76,5 +76,5 @@ function belongingAfter(line: OrderLineTable, {was, posts, ministries}: Move): B
   }
 }
 
-export const describeBelonging = (to: Belonging | undefined, t: Translate): string[] =>
+export const describeAffiliation = (to: DepartmentAffiliation | undefined, t: Translate): string[] =>
   to ? transferFields.map((name) => t(`order.changeOf.${name}`, {name: to[name] ?? t('order.fact.unknown')})) : []

@@ -2,9 +2,9 @@ import test from 'ava'
 import fc from 'fast-check'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
-import {problemsOf, read, send} from '../../../../support/audit/audit-plans.ts'
-import {past} from '../../../../support/audit/findings.ts'
-import {answer, auditedAgency} from '../../../../support/audit/follow-up.ts'
+import {extractFormErrors, readPageJson, postAccepted} from '../../../../support/audit/audit-plans.ts'
+import {writeFixture} from '../../../../support/audit/findings.ts'
+import {findingResponseInput, auditedAgency} from '../../../../support/audit/follow-up.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
 const seen = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจใบสำคัญครบ', returned: ''}
@@ -27,15 +27,15 @@ test('a finding can be closed only after a response, a progress report, evidence
   t.false((await auditor.client.get(audit)).text.includes(`${audit}/verification`))
   await answered(finding)
   t.is((await auditor.client.post(`${audit}/closure`, {words: 'จบ', version: '4'})).status, 409)
-  await send(t, contact, `${agency}/progress`, {words: 'เรียกแล้วครึ่งหนึ่ง', percent: '50'})
-  await send(t, head, `${agency}/progress`, {words: 'ครบ', percent: '100'})
+  await postAccepted(t, contact, `${agency}/progress`, {words: 'เรียกแล้วครึ่งหนึ่ง', percent: '50'})
+  await postAccepted(t, head, `${agency}/progress`, {words: 'ครบ', percent: '100'})
   let row = await rowOf(finding)
   t.is(row.state, 'in-progress')
   t.is(row.doneReportedOn, '2027-01-15')
   const version = String(row.version)
   const without = await auditor.client.post(`${audit}/verification`, {...seen, version})
   t.is(without.status, 422)
-  t.regex(problemsOf(without.text), /หลักฐาน/)
+  t.regex(extractFormErrors(without.text), /หลักฐาน/)
   t.is(
     (await auditor.client.upload(`${audit}/verification`, {...seen, returned: '12,500.50', version}, evidence)).status,
     303,
@@ -45,14 +45,14 @@ test('a finding can be closed only after a response, a progress report, evidence
   t.is(row.verifiedOn, '2027-01-15')
   t.is(row.returned, 1_250_050)
   t.is((await contact.client.post(`${audit}/closure`, {words: 'จบ', version: String(row.version)})).status, 404)
-  await send(t, chief, `${audit}/closure`, {words: 'แก้ไขครบ', version: String(row.version)})
+  await postAccepted(t, chief, `${audit}/closure`, {words: 'แก้ไขครบ', version: String(row.version)})
   row = await rowOf(finding)
   t.deepEqual([row.state, row.closedOn, row.closureVerified], ['closed', '2027-01-15', 1])
   t.is((await contact.client.post(`${agency}/progress`, {words: 'ก', percent: '50'})).status, 409)
-  await send(t, chief, `${audit}/reopening`, {words: 'เกิดซ้ำ', version: String(row.version)})
+  await postAccepted(t, chief, `${audit}/reopening`, {words: 'เกิดซ้ำ', version: String(row.version)})
   row = await rowOf(finding)
   t.deepEqual([row.state, row.closedOn, row.closureVerified, row.verifiedOn], ['in-progress', null, 0, null])
-  const told = JSON.stringify(await read(contact, agency))
+  const told = JSON.stringify(await readPageJson(contact, agency))
   t.true(told.includes('เกิดซ้ำ'))
   t.false(told.includes('ตรวจใบสำคัญครบ'))
   t.false(told.includes('ผู้ตรวจสอบ"'))
@@ -63,7 +63,7 @@ test('the verification form requires evidence only if the auditee has not upload
   const finding = await issued()
   await answered(finding)
   const field = async () => {
-    const {form} = await read(auditor, `/audit/findings/${finding}/verification`)
+    const {form} = await readPageJson(auditor, `/audit/findings/${finding}/verification`)
     return form.list.find(({name}: {name: string}) => name === 'files')
   }
   t.like(await field(), {optional: false})
@@ -92,7 +92,7 @@ test('a finding without a response can be verified once the response period has 
     'given more time',
   )
   await bring({responseDueOn: '2027-01-14'})
-  await send(t, chief, `${audit}/closure`, {words: 'จบ', unreturnedReason: 'ผ่อนชำระ', version: await version()})
+  await postAccepted(t, chief, `${audit}/closure`, {words: 'จบ', unreturnedReason: 'ผ่อนชำระ', version: await version()})
   t.is((await rowOf(finding)).state, 'closed')
 })
 
@@ -110,7 +110,7 @@ test('the auditee requests an extension with a reason, and only the chief audit 
   const granted = {outcome: 'grant', newDueOn: '31/5/2570', words: 'ให้สองเดือน', version}
   t.is((await auditor.client.post(`${audit}/extension`, granted)).status, 403)
   t.is((await chief.client.post(`${audit}/extension`, {...granted, newDueOn: ''})).status, 422)
-  await send(t, chief, `${audit}/extension`, granted)
+  await postAccepted(t, chief, `${audit}/extension`, granted)
   const row = await rowOf(finding)
   t.deepEqual([row.dueOn, row.extensionAskedOn], ['2027-05-31', null])
   t.is((await chief.client.post(`${audit}/extension`, {...granted, version: String(row.version)})).status, 409)
@@ -123,14 +123,14 @@ test('a finding cannot be reopened once its engagement is closed', async (t) => 
   const audit = `/audit/findings/${finding}`
   const version = async () => String((await rowOf(finding)).version)
   await auditor.client.upload(`${audit}/verification`, {...seen, version: await version()}, evidence)
-  await send(t, chief, `${audit}/closure`, {words: 'จบ', unreturnedReason: 'ผ่อนชำระ', version: await version()})
+  await postAccepted(t, chief, `${audit}/closure`, {words: 'จบ', unreturnedReason: 'ผ่อนชำระ', version: await version()})
   await bring({state: 'closed', closedOn: '2027-01-15'})
   t.is((await chief.client.post(`${audit}/reopening`, {words: 'เกิดซ้ำ', version: await version()})).status, 409)
 })
 
 test('an external body’s finding is registered, answered by the auditee, and followed up in the same list as internal findings', async (t) => {
   const {auditor, contact, head, stranger, governor, agency, rowOf} = await auditedAgency(t)
-  const path = await send(t, auditor, '/audit/findings/others', {
+  const path = await postAccepted(t, auditor, '/audit/findings/others', {
     source: 'state-audit-office',
     sourceLetter: 'ตผ 0053/12',
     issuedOn: '5/1/2570',
@@ -148,15 +148,15 @@ test('an external body’s finding is registered, answered by the auditee, and f
     toReturn: '',
   })
   const id = path.split('/').at(-1) ?? ''
-  const board = await read(governor, '/audit/findings?what=overdue&origin=others')
+  const board = await readPageJson(governor, '/audit/findings?what=overdue&origin=others')
   t.is(board.items.length, 1)
   t.is(board.items[0].from, 'สำนักงานการตรวจเงินแผ่นดิน')
   t.is((await auditor.client.get(path)).status, 200)
   t.is((await stranger.client.get(`/audits/findings/${id}`)).status, 404)
-  await send(t, contact, `/audits/findings/${id}/response`, answer())
-  await send(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
+  await postAccepted(t, contact, `/audits/findings/${id}/response`, findingResponseInput())
+  await postAccepted(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
   t.is((await rowOf(id)).state, 'responded')
-  const home = (await read(governor, '/')).awaits.map(({label}: {label: string}) => label)
+  const home = (await readPageJson(governor, '/')).awaits.map(({label}: {label: string}) => label)
   t.true(home.includes('ข้อตรวจพบเกินกำหนด: สำนักงานคลังจังหวัดมุกดาหาร'))
   const {text} = await governor.client.get('/')
   t.notRegex(text, /ข้อตรวจพบเกินกำหนด|ติดตามข้อตรวจพบ/, 'he only watches, so his queue has no row for it')
@@ -183,14 +183,14 @@ test('an external body’s finding is corrected with a reason, and a concurrent 
     damage: '',
     toReturn: '1,000',
   }
-  const path = await send(t, auditor, '/audit/findings/others', typed)
+  const path = await postAccepted(t, auditor, '/audit/findings/others', typed)
   const finding = path.split('/').at(-1) ?? ''
-  const place = (await read(auditor, path)).correct
+  const place = (await readPageJson(auditor, path)).correct
   t.is(place, `${path}/correction`)
   t.regex((await auditor.client.get(place)).text, /value="มท 0302\/1"/)
   t.is((await auditor.client.post(place, {...typed, agencyId: agency, reason: '', version: '1'})).status, 422)
   t.is((await auditor.client.post(place, {...typed, reason: 'ก', version: '1'})).status, 409, 'nothing differs')
-  await send(t, auditor, place, {...typed, agencyId: agency, toReturn: '2,000', reason: 'เลือกหน่วยผิด', version: '1'})
+  await postAccepted(t, auditor, place, {...typed, agencyId: agency, toReturn: '2,000', reason: 'เลือกหน่วยผิด', version: '1'})
   t.like(await rowOf(finding), {agencyId: agency, toReturn: 200_000, version: 2})
   const late = await chief.client.post(place, {...typed, title: 'ถ้อยคำของหัวหน้า', reason: 'ก', version: '1'})
   t.is(late.status, 409)
@@ -198,9 +198,9 @@ test('an external body’s finding is corrected with a reason, and a concurrent 
   t.regex(late.text, /value="ถ้อยคำของหัวหน้า"/)
   const event = await deps.db.selectFrom('event').select('id').where('type', '=', 'audit.finding.corrected').execute()
   t.is(event.length, 1)
-  t.true(JSON.stringify((await read(governor, path)).history).includes('เลือกหน่วยผิด'))
-  await send(t, contact, `/audits/findings/${finding}/response`, answer())
-  await send(t, head, `/audits/findings/${finding}/confirmation`, {version: '1'})
+  t.true(JSON.stringify((await readPageJson(governor, path)).history).includes('เลือกหน่วยผิด'))
+  await postAccepted(t, contact, `/audits/findings/${finding}/response`, findingResponseInput())
+  await postAccepted(t, head, `/audits/findings/${finding}/confirmation`, {version: '1'})
   const {version} = await rowOf(finding)
   const moved = await auditor.client.post(place, {
     ...typed,
@@ -209,7 +209,7 @@ test('an external body’s finding is corrected with a reason, and a concurrent 
     version: String(version),
   })
   t.is(moved.status, 422)
-  t.regex(problemsOf(moved.text), /เปลี่ยนหน่วยรับตรวจไม่ได้/)
+  t.regex(extractFormErrors(moved.text), /เปลี่ยนหน่วยรับตรวจไม่ได้/)
   t.is((await governor.client.get(place)).status, 403)
   t.is((await contact.client.get(place)).status, 404)
   t.is((await auditor.client.get(`/audit/findings/${await issued()}/correction`)).status, 404, 'of an engagement')
@@ -219,12 +219,12 @@ test('the findings list pages through all rows in every sort order, with as many
   const {auditor, contact, head, issued, rowOf, deps} = await auditedAgency(t)
   const row = await rowOf(await issued())
   const queries = countQueries(deps)
-  await read(auditor, '/audit/findings')
+  await readPageJson(auditor, '/audit/findings')
   queries.reset()
-  await read(auditor, '/audit/findings')
+  await readPageJson(auditor, '/audit/findings')
   const one = queries.count()
   const grades = ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ', 'คำเดิม']
-  await past(deps, async (db) => {
+  await writeFixture(deps, async (db) => {
     for (let at = 0; at < 200; at++)
       await db
         .insertInto('finding')
@@ -240,13 +240,13 @@ test('the findings list pages through all rows in every sort order, with as many
         })
         .execute()
   })
-  await read(auditor, '/audit/findings')
+  await readPageJson(auditor, '/audit/findings')
   for (const order of ['due', 'age', 'severity']) {
     const found: string[] = []
     let href: string | null = `/audit/findings?order=${order}`
     while (href) {
       queries.reset()
-      const page: {items: {id: string}[]; next: string | null} = await read(auditor, href)
+      const page: {items: {id: string}[]; next: string | null} = await readPageJson(auditor, href)
       t.true(queries.count() <= one + 1, `${order}: ${queries.count()}`)
       found.push(...page.items.map(({id}) => id))
       href = page.next
@@ -254,7 +254,7 @@ test('the findings list pages through all rows in every sort order, with as many
     t.is(found.length, 151, order)
     t.is(new Set(found).size, 151, order)
   }
-  const {items} = await read(auditor, '/audit/findings?what=verification&severity=ต่ำ')
+  const {items} = await readPageJson(auditor, '/audit/findings?what=verification&severity=ต่ำ')
   t.true(items.length > 0)
   t.true(
     items.every(
@@ -281,7 +281,7 @@ test('no sequence of actions closes an unverified finding, verifies one that may
   const {auditor, chief, contact, head, agency, deps, rowOf, add, engagement, issued} = office
   await issued()
   const barred = chief.caller.actor.officialId ?? ''
-  await past(deps, async (db) => {
+  await writeFixture(deps, async (db) => {
     const posting = await db
       .selectFrom('officialPosting')
       .selectAll()
@@ -302,7 +302,7 @@ test('no sequence of actions closes an unverified finding, verifies one that may
       fc.array(fc.tuple(fc.constantFrom(...steps), fc.constantFrom(auditor, chief, contact, head)), {maxLength: 14}),
       async (sequence) => {
         const id = newId()
-        await past(deps, (db) =>
+        await writeFixture(deps, (db) =>
           db
             .insertInto('finding')
             .values({...template, id, number: 0, version: 1, state: 'issued', respondedOn: null})
@@ -323,7 +323,7 @@ test('no sequence of actions closes an unverified finding, verifies one that may
           const own = String(response?.version ?? 0)
           const {client} = who
           const acts = {
-            answer: () => client.post(`${agencySide}/response`, answer({version: own})),
+            answer: () => client.post(`${agencySide}/response`, findingResponseInput({version: own})),
             confirm: () => client.post(`${agencySide}/confirmation`, {version: own}),
             half: () => client.post(`${agencySide}/progress`, {words: 'ก', percent: '50'}),
             done: () => client.post(`${agencySide}/progress`, {words: 'ก', percent: '100'}),
@@ -371,7 +371,7 @@ test('no sequence of actions closes an unverified finding, verifies one that may
 test('the findings are exported by a job', async (t) => {
   const {deps, auditor, issued} = await auditedAgency(t)
   await issued()
-  const job = await send(t, auditor, '/audit/findings/export', {form: 'xlsx', list: ''})
+  const job = await postAccepted(t, auditor, '/audit/findings/export', {form: 'xlsx', list: ''})
   await runJobs(deps)
   t.regex((await auditor.client.get(job)).text, /href="\/files\//)
 })

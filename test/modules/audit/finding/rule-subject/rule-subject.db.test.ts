@@ -4,13 +4,13 @@ import {newId} from '#lib'
 import {findingRuleSubject} from '#modules/audit/follow-up/finding/rule-subject/rule-subject.ts'
 import type {FollowUpKind} from '#modules/audit/follow-up/finding/tables.ts'
 import {testDeps} from '../../../../support/app.ts'
-import {findingIn, type Place, recorded} from '../../../../support/compliance/rule-subjects.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertTestFinding, type AuditUnitIds, recordedColumns} from '../../../../support/compliance/rule-subjects.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
-async function auditUnit(t: ExecutionContext): Promise<{deps: Deps; place: Place}> {
+async function auditUnit(t: ExecutionContext): Promise<{deps: Deps; place: AuditUnitIds}> {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const agencyId = id('สำนักงานคลังจังหวัดมุกดาหาร')
   return {deps, place: {unitId: id('หน่วยงานตรวจสอบภายใน'), provinceId: units[0]?.provinceId ?? '', agencyId}}
 }
@@ -28,13 +28,13 @@ async function happened(
   const none = {percent: null, returned: null, accountId: null, officialId: null}
   await deps.db
     .insertInto('followUp')
-    .values({id: newId(), findingId, kind, onDay, words: 'ติดตาม', newDueOn, ...none, ...recorded})
+    .values({id: newId(), findingId, kind, onDay, words: 'ติดตาม', newDueOn, ...none, ...recordedColumns})
     .execute()
 }
 
 test('an empty or null part of a finding counts as missing in the rule facts', async (t) => {
   const {deps, place} = await auditUnit(t)
-  t.like(await factsOf(deps, await findingIn(deps, place)), {
+  t.like(await factsOf(deps, await insertTestFinding(deps, place)), {
     hasCriteria: true,
     hasCondition: true,
     hasCause: true,
@@ -53,16 +53,16 @@ test('an empty or null part of a finding counts as missing in the rule facts', a
     ['recommendation', 'hasRecommendation'],
     ['owner', 'ownerNamed'],
   ] as const) {
-    t.like(await factsOf(deps, await findingIn(deps, place, {[part]: null})), {[fact]: false}, part)
-    t.like(await factsOf(deps, await findingIn(deps, place, {[part]: ''})), {[fact]: false}, part)
+    t.like(await factsOf(deps, await insertTestFinding(deps, place, {[part]: null})), {[fact]: false}, part)
+    t.like(await factsOf(deps, await insertTestFinding(deps, place, {[part]: ''})), {[fact]: false}, part)
   }
 })
 
 test('rules evaluate issued findings, but not drafts or withdrawn findings', async (t) => {
   const {deps, place} = await auditUnit(t)
-  const draft = await findingIn(deps, place, {state: 'draft', issuedOn: null})
-  const withdrawn = await findingIn(deps, place, {state: 'withdrawn'})
-  const issued = await findingIn(deps, place)
+  const draft = await insertTestFinding(deps, place, {state: 'draft', issuedOn: null})
+  const withdrawn = await insertTestFinding(deps, place, {state: 'withdrawn'})
+  const issued = await insertTestFinding(deps, place)
   const found = await findingRuleSubject.facts(deps, {after: null, limit: 10})
   t.deepEqual(
     found.map(({id}) => id),
@@ -73,7 +73,7 @@ test('rules evaluate issued findings, but not drafts or withdrawn findings', asy
 
 test('a finding’s facts for a past date are rebuilt from its closures, reopenings and extensions', async (t) => {
   const {deps, place} = await auditUnit(t)
-  const id = await findingIn(deps, place, {lastFollowedUpOn: '2027-01-10', dueOn: '2027-03-31', state: 'in-progress'})
+  const id = await insertTestFinding(deps, place, {lastFollowedUpOn: '2027-01-10', dueOn: '2027-03-31', state: 'in-progress'})
   await happened(deps, id, 'followed-up', '2026-12-10')
   await happened(deps, id, 'extension-granted', '2026-12-12', '2027-02-28')
   await happened(deps, id, 'verified', '2026-12-20')
@@ -96,7 +96,7 @@ test('a finding’s facts for a past date are rebuilt from its closures, reopeni
 
 test('loading the facts of many findings takes as many queries as for one finding', async (t) => {
   const {deps, place} = await auditUnit(t)
-  for (let at = 0; at < 70; at++) await findingIn(deps, place)
+  for (let at = 0; at < 70; at++) await insertTestFinding(deps, place)
   const queries = countQueries(deps)
   for (const on of [null, '2027-01-01']) {
     const [first] = await findingRuleSubject.facts(deps, {after: null, limit: 1}, on)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {factsOfAppraisal} from '#modules/performance/calibration/rule-subject/appraisal.rule-subject.ts'
+import {buildAppraisalRuleFacts} from '#modules/performance/calibration/rule-subject/appraisal.rule-subject.ts'
 
 const bands = JSON.stringify([
   {grade: 'ดีเด่น', from: 9000},
@@ -24,13 +24,13 @@ const form = {
 }
 
 test('an appraisal is rated by its own round’s bands, whose lower bounds are inclusive', (t) => {
-  t.like(factsOfAppraisal(form, null), {score: 89.99, grade: 'ดีมาก', gradeFromBands: 'ดีมาก', resultsWeight: 70})
-  t.is(factsOfAppraisal({...form, score: 9000}, null).gradeFromBands, 'ดีเด่น')
+  t.like(buildAppraisalRuleFacts(form, null), {score: 89.99, grade: 'ดีมาก', gradeFromBands: 'ดีมาก', resultsWeight: 70})
+  t.is(buildAppraisalRuleFacts({...form, score: 9000}, null).gradeFromBands, 'ดีเด่น')
 })
 
 test('an appraisal has no rating before the date, in Thai time, on which it was scored', (t) => {
-  t.is(factsOfAppraisal(form, '2027-04-06').grade, 'ดีมาก')
-  const before = factsOfAppraisal(form, '2027-04-05')
+  t.is(buildAppraisalRuleFacts(form, '2027-04-06').grade, 'ดีมาก')
+  const before = buildAppraisalRuleFacts(form, '2027-04-05')
   t.is(before.grade, null)
   t.false('score' in before)
 })

@@ -2,19 +2,19 @@ import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
 import {person} from '../../../../support/people.ts'
-import {asShown, correct, type Fields, officialIn} from '../../../../support/personnel/official-form.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {prefilledValues, postOfficialCorrection, type Fields, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 /** Sets up the province's head of HR and one official. */
 async function hrOffice(t: ExecutionContext, more: Fields = {}) {
   const deps = await testDeps(t)
-  const unitId = (await province(deps)).id(office)
+  const unitId = (await insertExampleUnits(deps)).id(treasuryOfficeName)
   const {provinceId} = await deps.db.selectFrom('unit').selectAll().where('id', '=', unitId).executeTakeFirstOrThrow()
   const nobody = await serve(t, deps)
   const client = nobody.as((await person(deps, {roles: ['hr-head'], unitId: provinceId})).cookie)
-  const {id} = await officialIn(deps, 1, unitId)
-  if (Object.keys(more).length > 0) t.is((await correct(client, id, more)).status, 303)
+  const {id} = await insertOfficialFromForm(deps, 1, unitId)
+  if (Object.keys(more).length > 0) t.is((await postOfficialCorrection(client, id, more)).status, 303)
   const path = `/personnel/officials/${id}`
   const row = () => deps.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
@@ -23,7 +23,7 @@ async function hrOffice(t: ExecutionContext, more: Fields = {}) {
    */
   async function openCard(card: string) {
     const {form, action} = (await client.getJson(`${path}/correction?card=${card}`)).json()
-    const shown = {...asShown(form), baseline: form.baseline, reason: 'ตามเอกสาร'}
+    const shown = {...prefilledValues(form), baseline: form.baseline, reason: 'ตามเอกสาร'}
     return {names: Object.keys(form.fields), send: (typed: Fields) => client.post(action, {...shown, ...typed})}
   }
   return {deps, nobody, client, unitId, id, path, row, openCard}
@@ -73,7 +73,7 @@ for (const card of ['person', ''])
   test(`a birth date that was corrected meanwhile survives saving ${card ? 'a card' : 'the whole form'}`, async (t) => {
     const {client, id, row, openCard} = await hrOffice(t)
     const {send} = await openCard(card)
-    await correct(client, id, {birthDate: '5/3/2532'})
+    await postOfficialCorrection(client, id, {birthDate: '5/3/2532'})
     t.is((await send({phone: '042-111-111'})).status, 303)
     t.like(await row(), {birthDate: '1989-03-05', retiresOn: '2049-10-01', phone: '042-111-111'})
   })
@@ -81,7 +81,7 @@ for (const card of ['person', ''])
 test('two changes to one posting conflict, and the conflict lists only what the other person changed', async (t) => {
   const {client, id, openCard} = await hrOffice(t)
   const {send} = await openCard('post')
-  await correct(client, id, {positionNumber: '77', postingManner: 'correction', phone: '042-111-111'})
+  await postOfficialCorrection(client, id, {positionNumber: '77', postingManner: 'correction', phone: '042-111-111'})
   const {status, text} = await send({positionTitle: 'นักจัดการงานทั่วไป', postingManner: 'correction'})
   t.is(status, 409)
   t.deepEqual(text.match(/href="#f-\w+"/g), ['href="#f-positionNumber"'])

@@ -1,37 +1,37 @@
 import test, {type ExecutionContext} from 'ava'
-import {historyOf} from '#core'
-import {clockOn, newId} from '#lib'
-import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
-import {planJob, runJobs} from '#services/jobs'
+import {loadRecordEvents} from '#core'
+import {fixedDateClock, newId} from '#lib'
+import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
 import {person} from '../../../../support/people.ts'
 import {
-  correct,
+  postOfficialCorrection,
   correctionForm,
   type Fields,
-  filledForm as namesakeForm,
-  officialIn,
+  newOfficialInput,
+  insertOfficialFromForm,
 } from '../../../../support/personnel/official-form.ts'
-import {idOf, office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {fakeNationalId, treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 /** Builds a new-official form with a unique surname for each `number`, to avoid the duplicate-name confirmation. */
 const filledForm = (number: number, unitId: string, more: Fields = {}) =>
-  namesakeForm(number, unitId, {surname: 'ใจดี'.padEnd(4 + number, 'ก'), ...more})
+  newOfficialInput(number, unitId, {surname: 'ใจดี'.padEnd(4 + number, 'ก'), ...more})
 
 const elsewhere = 'สำนักงานเกษตรจังหวัดมุกดาหาร'
 
 /** An HR officer of the treasury office with one official in it. */
 async function hrOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
-  const unitId = id(office)
+  const {id} = await insertExampleUnits(deps)
+  const unitId = id(treasuryOfficeName)
   const {cookie} = await person(deps, {roles: ['hr-officer'], unitId, name: 'สุดา บุคคล'})
   const client = (await serve(t, deps)).as(cookie)
-  const official = await officialIn(deps, 1, unitId)
+  const official = await insertOfficialFromForm(deps, 1, unitId)
   const row = () => deps.db.selectFrom('official').selectAll().where('id', '=', official.id).executeTakeFirstOrThrow()
-  const rows = () => datedRowsOf(deps.db, official.id)
+  const rows = () => loadOfficialDatedRows(deps.db, official.id)
   const path = `/personnel/officials/${official.id}`
   return {deps, client, cookie, official, unitId, otherUnit: id(elsewhere), row, rows, address: path}
 }
@@ -55,13 +55,13 @@ test('adding an official stores dated rows with their known start dates, and an 
     onProbationSince: '2026-10-01',
     version: 1,
   })
-  const rows = await datedRowsOf(at.deps.db, id)
+  const rows = await loadOfficialDatedRows(at.deps.db, id)
   t.like(rows.posting[0], {validFrom: '2022-04-01', unitId: at.unitId, pending: 0})
   t.like(rows.salary[0], {validFrom: null, salary: 2_547_000})
-  const [event] = await historyOf(at.deps.db, 'Official', id)
+  const [event] = await loadRecordEvents(at.deps.db, 'Official', id)
   t.like(event, {type: 'personnel.official.created', unitId: at.unitId})
   t.is(event?.payload?.after?.nationalId, row.nationalIdSealed)
-  t.false(JSON.stringify(event).includes(idOf(2)))
+  t.false(JSON.stringify(event).includes(fakeNationalId(2)))
 })
 
 test('the new-official form shows all errors at once, and keeps the input', async (t) => {
@@ -122,22 +122,22 @@ test('the form validates the dates of birth and first appointment by the same ru
 
 test('a duplicate national ID gets the same error whether or not its holder is in the user’s scope', async (t) => {
   const at = await hrOffice(t)
-  await officialIn(at.deps, 2, at.otherUnit)
+  await insertOfficialFromForm(at.deps, 2, at.otherUnit)
   const told = async (number: number) =>
-    errorsOf(await at.client.postJson('/personnel/officials', filledForm(9, at.unitId, {nationalId: idOf(number)})))
+    errorsOf(await at.client.postJson('/personnel/officials', filledForm(9, at.unitId, {nationalId: fakeNationalId(number)})))
   t.deepEqual(await told(1), await told(2))
   t.deepEqual(Object.keys(await told(2)), ['nationalId'])
   const {json} = await at.client.postJson(`${at.address}/correction`, {
     ...(await correctionForm(at.client, at.official.id)),
     reason: 'เลขผิด',
-    nationalId: idOf(2),
+    nationalId: fakeNationalId(2),
   })
   t.is(json().error.fields.nationalId, (await told(1)).nationalId)
 })
 
 test('a change applies from its effective date and keeps the earlier values', async (t) => {
   const at = await hrOffice(t)
-  const answer = await correct(at.client, at.official.id, {
+  const answer = await postOfficialCorrection(at.client, at.official.id, {
     salary: '27,000',
     salaryManner: 'change',
     salarySince: '1 ต.ค. 2569',
@@ -162,7 +162,7 @@ test('a change applies from its effective date and keeps the earlier values', as
       ['2022-04-01', 'ชำนาญการ'],
     ],
   )
-  const [event] = await historyOf(at.deps.db, 'Official', at.official.id)
+  const [event] = await loadRecordEvents(at.deps.db, 'Official', at.official.id)
   t.deepEqual(event?.payload, {
     before: {positionLevel: 'ชำนาญการ', positionSince: '2022-04-01', salary: 2_547_000},
     after: {
@@ -178,7 +178,7 @@ test('a change applies from its effective date and keeps the earlier values', as
 
 test('a correction replaces the wrong value, which is kept and marked as superseded', async (t) => {
   const at = await hrOffice(t)
-  await correct(at.client, at.official.id, {
+  await postOfficialCorrection(at.client, at.official.id, {
     salary: '25,740',
     salaryManner: 'correction',
     positionSince: '1/4/2564',
@@ -207,8 +207,8 @@ test('a correction replaces the wrong value, which is kept and marked as superse
 
 test('a future-dated change stays pending until its date, and can be withdrawn', async (t) => {
   const at = await hrOffice(t)
-  await correct(at.client, at.official.id, {salary: '27,000', salaryManner: 'change', salarySince: '1/4/2570'})
-  await correct(at.client, at.official.id, {status: 'ช่วยราชการ', statusManner: 'change', statusSince: '1/5/2570'})
+  await postOfficialCorrection(at.client, at.official.id, {salary: '27,000', salaryManner: 'change', salarySince: '1/4/2570'})
+  await postOfficialCorrection(at.client, at.official.id, {status: 'ช่วยราชการ', statusManner: 'change', statusSince: '1/5/2570'})
   t.like(await at.row(), {salary: 2_547_000, status: 'ปฏิบัติราชการ'})
   const page = await at.client.get(at.address)
   t.true(page.text.includes('ยังไม่มีผล'))
@@ -217,11 +217,11 @@ test('a future-dated change stays pending until its date, and can be withdrawn',
   const {withdrawal} = dated[2].rows[0]
   t.is((await at.client.post(withdrawal.action, {submission: withdrawal.form.submission})).status, 303)
   t.is((await at.client.post(withdrawal.action)).status, 409)
-  at.deps.clock = clockOn('2027-05-02')
-  await planJob(at.deps.db, {kind: 'personnel.take-effect'})
+  at.deps.clock = fixedDateClock('2027-05-02')
+  await scheduleJob(at.deps.db, {kind: 'personnel.take-effect'})
   await runJobs(at.deps)
   t.like(await at.row(), {salary: 2_700_000, status: 'ปฏิบัติราชการ'})
-  const [event] = await historyOf(at.deps.db, 'Official', at.official.id)
+  const [event] = await loadRecordEvents(at.deps.db, 'Official', at.official.id)
   t.like(event, {type: 'personnel.official.took-effect', actor: 'Mukda'})
   t.deepEqual(event?.payload, {before: {salary: 2_547_000}, after: {salary: 2_700_000}})
 })
@@ -248,7 +248,7 @@ test('an edited value must be marked as a change or a correction, and its dates 
     t.deepEqual(Object.keys(errorsOf(answer)), [field], JSON.stringify(typed))
   }
   t.is((await at.row()).version, 1)
-  const html = await correct(at.client, at.official.id, {})
+  const html = await postOfficialCorrection(at.client, at.official.id, {})
   t.is(html.status, 422)
   t.deepEqual(await htmlProblems(html.text), [])
 })
@@ -279,13 +279,13 @@ test('the correction form reports parsing errors and validation errors together'
 
 test('the retirement date follows the birth date unless it is set manually', async (t) => {
   const at = await hrOffice(t)
-  await correct(at.client, at.official.id, {birthDate: '2/10/2531'})
+  await postOfficialCorrection(at.client, at.official.id, {birthDate: '2/10/2531'})
   t.is((await at.row()).retiresOn, '2049-10-01')
-  await correct(at.client, at.official.id, {retiresOn: '1/10/2590'})
+  await postOfficialCorrection(at.client, at.official.id, {retiresOn: '1/10/2590'})
   t.is((await at.row()).retiresOn, '2047-10-01')
-  await correct(at.client, at.official.id, {surname: 'ใจงาม'})
+  await postOfficialCorrection(at.client, at.official.id, {surname: 'ใจงาม'})
   t.is((await at.row()).retiresOn, '2047-10-01')
-  await correct(at.client, at.official.id, {retiresOn: ''})
+  await postOfficialCorrection(at.client, at.official.id, {retiresOn: ''})
   t.is((await at.row()).retiresOn, '2049-10-01')
 })
 
@@ -299,7 +299,7 @@ test('probation, absence and disciplinary case fields are stored only for civil 
     probationEvaluations: '๑',
     probationExtended: 'yes',
   }
-  await correct(at.client, at.official.id, typed)
+  await postOfficialCorrection(at.client, at.official.id, typed)
   t.like(await at.row(), {
     absentSince: '2027-01-04',
     absenceExcused: 0,
@@ -310,7 +310,7 @@ test('probation, absence and disciplinary case fields are stored only for civil 
   })
   const page = await at.client.get(at.address)
   t.true(page.text.includes('ขาดราชการตั้งแต่'))
-  await correct(at.client, at.official.id, {personnelType: 'พนักงานราชการ', postingManner: 'correction'})
+  await postOfficialCorrection(at.client, at.official.id, {personnelType: 'พนักงานราชการ', postingManner: 'correction'})
   t.like(await at.row(), {
     personnelType: 'พนักงานราชการ',
     positionType: null,
@@ -324,7 +324,7 @@ test('probation, absence and disciplinary case fields are stored only for civil 
 
 test('an official cannot be added or moved to a unit outside the user’s scope', async (t) => {
   const at = await hrOffice(t)
-  const {text, status} = await correct(at.client, at.official.id, {
+  const {text, status} = await postOfficialCorrection(at.client, at.official.id, {
     unitId: at.otherUnit,
     postingManner: 'change',
     postingSince: '1/1/2570',
@@ -340,7 +340,7 @@ test('an official cannot be added or moved to a unit outside the user’s scope'
 test('when two users edit the same file, the second sees both versions and keeps their input', async (t) => {
   const at = await hrOffice(t)
   const shown = await correctionForm(at.client, at.official.id)
-  await correct(at.client, at.official.id, {surname: 'ใจงาม', salary: '26,000', salaryManner: 'correction'})
+  await postOfficialCorrection(at.client, at.official.id, {surname: 'ใจงาม', salary: '26,000', salaryManner: 'correction'})
   const typed = {...shown, surname: 'ใจเย็น', phone: '081-000-0000', reason: 'แก้นามสกุล'}
   const answer = await at.client.post(`${at.address}/correction`, typed)
   t.is(answer.status, 409)
@@ -362,7 +362,7 @@ test('a form redisplayed after a validation error still detects a concurrent cha
   const shown = await correctionForm(at.client, at.official.id)
   const refused = await at.client.post(`${at.address}/correction`, {...shown, surname: '', reason: 'ก'})
   t.true(refused.text.includes('name="version" value="1"'))
-  await correct(at.client, at.official.id, {phone: '042-111-111'})
+  await postOfficialCorrection(at.client, at.official.id, {phone: '042-111-111'})
   t.is((await at.client.post(`${at.address}/correction`, {...shown, surname: 'ใหม่', reason: 'ก'})).status, 409)
 })
 
@@ -402,10 +402,10 @@ test('submitting the new-official or correction form twice has only one effect',
 
 test('a file’s history shows only the fields that the reader may see', async (t) => {
   const at = await hrOffice(t)
-  await correct(at.client, at.official.id, {
+  await postOfficialCorrection(at.client, at.official.id, {
     salary: '27,000',
     salaryManner: 'correction',
-    nationalId: idOf(5),
+    nationalId: fakeNationalId(5),
     surname: 'ใจงาม',
     reason: 'เงินเดือนเดิมผิด',
   })
@@ -413,7 +413,7 @@ test('a file’s history shows only the fields that the reader may see', async (
   t.true(officer.history.events[0].note.includes('25,470'))
   t.true(officer.history.events[0].note.includes('เข้ารหัสไว้'))
   t.true(officer.history.events[0].note.includes('เงินเดือนเดิมผิด'))
-  t.is(officer.identity.masked, `x-xxxx-xxxxx-${idOf(5).slice(10, 12)}-${idOf(5).slice(12)}`)
+  t.is(officer.identity.masked, `x-xxxx-xxxxx-${fakeNationalId(5).slice(10, 12)}-${fakeNationalId(5).slice(12)}`)
   const {cookie} = await person(at.deps, {roles: ['unit-head'], unitId: at.unitId})
   const head = await at.client.as(cookie).getJson(at.address)
   t.true(head.json().history.events[0].note.includes('ใจงาม'))
@@ -423,7 +423,7 @@ test('a file’s history shows only the fields that the reader may see', async (
 test('the personnel file and its forms render in English, including pending changes, errors and conflicts', async (t) => {
   const at = await hrOffice(t)
   const shown = await correctionForm(at.client, at.official.id)
-  await correct(at.client, at.official.id, {
+  await postOfficialCorrection(at.client, at.official.id, {
     salary: '99,000',
     unusualConfirmed: 'yes',
     salaryManner: 'correction',
@@ -433,8 +433,8 @@ test('the personnel file and its forms render in English, including pending chan
     positionNumber: '1',
     postingManner: 'correction',
   })
-  await correct(at.client, at.official.id, {status: 'ช่วยราชการ', statusManner: 'change', statusSince: '1/5/2570'})
-  await officialIn(at.deps, 2, at.unitId, {positionNumber: '1'})
+  await postOfficialCorrection(at.client, at.official.id, {status: 'ช่วยราชการ', statusManner: 'change', statusSince: '1/5/2570'})
+  await insertOfficialFromForm(at.deps, 2, at.unitId, {positionNumber: '1'})
   const english = async (answer: ReturnType<typeof at.client.get>, word: string) => {
     const {text} = await answer
     t.true(text.includes(word), word)

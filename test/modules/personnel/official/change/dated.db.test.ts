@@ -1,20 +1,20 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {type Deps, transact} from '#core'
-import {clockOn, Refusal} from '#lib'
-import type {Body} from '#modules/personnel/official/change/form.ts'
-import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
+import {fixedDateClock, Refusal} from '#lib'
+import type {OfficialFormBody} from '#modules/personnel/official/change/form.ts'
+import {applyDueChangesNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
-import {datedKinds, fieldsOfKind} from '#modules/personnel/official/official-correction.ts'
-import {type DatedKind, datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
+import {datedKinds, fieldsByDatedKind} from '#modules/personnel/official/official-correction.ts'
+import {type DatedKind, loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import type {JobRun} from '#services/jobs'
 import {addDays, type Day} from '#thai'
 import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 /** A step of the test: a person changes or corrects one kind of dated row, or days pass. */
 type Move = {kind: DatedKind; manner: 'change' | 'correction'; days: number | null; value: number}
@@ -71,13 +71,13 @@ const isMove = (each: Step): each is Move => 'kind' in each
 
 test('an official’s current values always match the dated rows in force, after any changes, corrections and future-dated changes', async (t) => {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)
   let number = 0
   const property = fc.asyncProperty(fc.array(step, {minLength: 1, maxLength: 12}), async (steps) => {
-    deps.clock = clockOn(testDay)
+    deps.clock = fixedDateClock(testDay)
     number += 1
-    const {id: officialId} = await officialIn(deps, number, id(office))
+    const {id: officialId} = await insertOfficialFromForm(deps, number, id(treasuryOfficeName))
     const row = () => officialOf(deps, officialId)
     const first = await row()
     const ledger: Ledger = {
@@ -91,8 +91,8 @@ test('an official’s current values always match the dated rows in force, after
         const since = each.days === null ? null : addDays(today, each.days)
         if (await taken(deps, caller, await row(), each, since)) pencil(ledger, each, since, today)
       } else {
-        deps.clock = clockOn(addDays(today, each.pass))
-        await takeEffectNightly(deps, {...ended, caller})
+        deps.clock = fixedDateClock(addDays(today, each.pass))
+        await applyDueChangesNightly(deps, {...ended, caller})
       }
       await agrees(t, deps, officialId, ledger)
     }
@@ -121,7 +121,7 @@ async function taken(
     reason: 'ก',
   }
   try {
-    await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, form as Body))
+    await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, form as OfficialFormBody))
     return true
   } catch (error) {
     if (error instanceof Refusal && error.kind === 'invalid') return false
@@ -131,7 +131,7 @@ async function taken(
 
 async function agrees(t: ExecutionContext, deps: Deps, id: string, ledger: Ledger): Promise<void> {
   const row = await officialOf(deps, id)
-  const rows = await datedRowsOf(deps.db, id)
+  const rows = await loadOfficialDatedRows(deps.db, id)
   const today = deps.clock.today()
   for (const kind of datedKinds) {
     const [field] = sayings[kind](0)
@@ -141,7 +141,7 @@ async function agrees(t: ExecutionContext, deps: Deps, id: string, ledger: Ledge
       ledger[kind],
     )
     const latest = holding.find(({validFrom}) => validFrom === null || String(validFrom) <= today)
-    for (const each of fieldsOfKind[kind]) t.is(row[each], latest?.[each] as never, `${kind} ${each}`)
+    for (const each of fieldsByDatedKind[kind]) t.is(row[each], latest?.[each] as never, `${kind} ${each}`)
     for (const each of holding) t.is(each.pending, each.validFrom !== null && String(each.validFrom) > today ? 1 : 0)
   }
 }

@@ -4,16 +4,16 @@ import {newId} from '#lib'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
-import {samples} from '../../../../support/services/files.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
+import {sampleFileBytes} from '../../../../support/services/files.ts'
 
 async function withPaper(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
-  const unitId = id(office)
-  const official = await officialIn(deps, 1, unitId)
+  const {id} = await insertExampleUnits(deps)
+  const unitId = id(treasuryOfficeName)
+  const official = await insertOfficialFromForm(deps, 1, unitId)
   const server = await serve(t, deps)
   const as = async (role: Role | null, officialId: string | null = null) =>
     server.as((await person(deps, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie)
@@ -22,7 +22,7 @@ async function withPaper(t: ExecutionContext) {
   const sent = await officer.upload(
     `${path}/documents`,
     {submission: newId()},
-    {field: 'document', name: 'กพ7 สมชาย.pdf', bytes: samples.pdf},
+    {field: 'document', name: 'กพ7 สมชาย.pdf', bytes: sampleFileBytes.pdf},
   )
   t.is(sent.location, path)
   const {documents} = (await officer.getJson(path)).json()
@@ -79,12 +79,12 @@ test('an upload that is not a valid scan is rejected with an error at its field'
   const wrong = await officer.upload(
     `${path}/documents`,
     {},
-    {field: 'document', name: 'โปรแกรม.pdf', bytes: samples.exe},
+    {field: 'document', name: 'โปรแกรม.pdf', bytes: sampleFileBytes.exe},
   )
   t.is(wrong.status, 422)
   t.deepEqual(await htmlProblems(wrong.text), [])
   t.true(wrong.text.includes('href="#f-document"'))
-  t.is((await officer.upload(`${path}/documents`, {}, {field: 'other', name: 'a.pdf', bytes: samples.pdf})).status, 422)
+  t.is((await officer.upload(`${path}/documents`, {}, {field: 'other', name: 'a.pdf', bytes: sampleFileBytes.pdf})).status, 422)
   t.is((await officer.post(`${path}/documents`)).status, 422)
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1)
 })
@@ -93,7 +93,7 @@ test('a document can be deleted only by a registrar, and only through the person
   const {officer, as, address: path, paper, deps, official} = await withPaper(t)
   const removal = `${path}/documents/${paper.id}/removal`
   t.is((await (await as(null, official.id)).post(removal)).status, 403)
-  const other = await officialIn(deps, 2, official.unitId)
+  const other = await insertOfficialFromForm(deps, 2, official.unitId)
   t.is((await officer.post(`/personnel/officials/${other.id}/documents/${paper.id}/removal`)).status, 404)
   t.is((await officer.post(removal)).location, path)
   t.is((await officer.get(paper.href)).status, 404)

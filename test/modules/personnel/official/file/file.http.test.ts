@@ -4,9 +4,9 @@ import {newId} from '#lib'
 import {type Client, serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
 import {person} from '../../../../support/people.ts'
-import {filledForm, officialIn} from '../../../../support/personnel/official-form.ts'
-import {idOf, office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {newOfficialInput, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {fakeNationalId, treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
 const elsewhere = 'สำนักงานเกษตรจังหวัดมุกดาหาร'
@@ -17,11 +17,11 @@ const elsewhere = 'สำนักงานเกษตรจังหวัด�
  */
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
-  const unitId = id(office)
+  const {id, units} = await insertExampleUnits(deps)
+  const unitId = id(treasuryOfficeName)
   const more = {phone: '081-234-5678', salary: '25,470', absentSince: '4/1/2570', absenceExcused: 'no'}
-  const here = await officialIn(deps, 1, unitId, more)
-  const there = await officialIn(deps, 2, id(elsewhere), more)
+  const here = await insertOfficialFromForm(deps, 1, unitId, more)
+  const there = await insertOfficialFromForm(deps, 2, id(elsewhere), more)
   const client = await serve(t, deps)
   const as = async (role: Role | null, scope: string | null, officialId: string | null = null): Promise<Client> => {
     const {cookie} = await person(deps, {roles: role ? [role] : [], unitId: scope, officialId})
@@ -92,7 +92,7 @@ test('neither the administrator nor an anonymous visitor can access any personne
     t.true(status === 401 || status === 303, `${name} ${status}`)
   }
   t.is((await administrator.get('/personnel/officials/new')).status, 403)
-  t.is((await administrator.postJson('/personnel/officials', filledForm(9, at.unitId))).status, 403)
+  t.is((await administrator.postJson('/personnel/officials', newOfficialInput(9, at.unitId))).status, 403)
 })
 
 test('a malformed official id in the URL returns 404', async (t) => {
@@ -142,7 +142,7 @@ for (const [role, groups] of sees) {
     }
     for (const page of [html, json]) {
       t.true(page.text.includes('นักวิชาการเงินและบัญชี'))
-      t.false(page.text.includes(idOf(1)))
+      t.false(page.text.includes(fakeNationalId(1)))
       t.false(page.text.includes(at.here.nationalIdSealed))
     }
   })

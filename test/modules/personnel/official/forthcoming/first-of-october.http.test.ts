@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
-import {clockOn, newId} from '#lib'
+import {fixedDateClock, newId} from '#lib'
 import {importOfficials} from '#modules/personnel/import/import-officials.ts'
-import {actorOfAccount} from '#services/accounts'
-import {planJob, runJobs} from '#services/jobs'
-import {giveByOrder} from '#services/mandates'
+import {findAccountActor} from '#services/accounts'
+import {scheduleJob, runJobs} from '#services/jobs'
+import {createMandateByOrder} from '#services/mandates'
 import {serve} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {person} from '../../../../support/people.ts'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
-import {asShown, correct, type Fields, officialIn} from '../../../../support/personnel/official-form.ts'
-import {fileOf, person as row} from '../../../../support/personnel/personnel-file.ts'
+import {prefilledValues, postOfficialCorrection, type Fields, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../../support/personnel/personnel-file.ts'
 
 const october = '2027-10-01'
 const elsewhere = {status: 'รับราชการที่อื่น'}
@@ -20,7 +20,7 @@ const sixty = {birthDate: '5/3/2510'}
 async function office(t: ExecutionContext, file: Fields = {}, roles: Role[] = []) {
   const desk = await hrDesk(t)
   const {deps, province: unitId, treasury} = desk
-  const {id} = await officialIn(deps, 2, treasury, {firstName: 'มานะ', ...file})
+  const {id} = await insertOfficialFromForm(deps, 2, treasury, {firstName: 'มานะ', ...file})
   const {accountId} = await person(deps, {officialId: id, roles, unitId})
   const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
   const second = await desk.as({roles: ['chief-auditor']})
@@ -50,21 +50,21 @@ async function office(t: ExecutionContext, file: Fields = {}, roles: Role[] = []
     },
     mandate: async (fromDay: string) =>
       transact(deps, await consoleCaller(deps), (tx) =>
-        giveByOrder(tx, {
+        createMandateByOrder(tx, {
           ...{id: newId(), kind: 'acting-for', office: 'governor', accountId, position: 'รองผู้ว่าราชการจังหวัด'},
           ...{matters: null, amountLimit: null, unitId, agencies: '[]', awaitsSecond: 0, orderId: newId()},
           ...{fromDay, toDay: null, orderNumber: '1/2570', orderedOn: '2027-01-01'},
         }),
       ),
     async night(day: string) {
-      Object.assign(deps.clock, {today: clockOn(day).today})
+      Object.assign(deps.clock, {today: fixedDateClock(day).today})
       for (const kind of ['personnel.take-effect', 'personnel.apply-orders']) {
-        await planJob(deps.db, {kind})
+        await scheduleJob(deps.db, {kind})
         await runJobs(deps)
       }
     },
     async powers() {
-      const actor = (await actorOfAccount(deps.db, accountId, deps.clock.today()))!
+      const actor = (await findAccountActor(deps.db, accountId, deps.clock.today()))!
       return [...actor.grants.map(({role}) => role), ...actor.mandates.map(({kind}) => kind)]
     },
   }
@@ -78,7 +78,7 @@ for (const who of ['newcomer', 'returner'])
     await o.mandate(october)
     await o.night('2027-09-01')
     await o.moveIn()
-    t.is((await correct(o.hr, o.id, {phone: '042-611-111'})).status, 303)
+    t.is((await postOfficialCorrection(o.hr, o.id, {phone: '042-611-111'})).status, 303)
     await o.night(october)
     t.deepEqual(await o.powers(), ['governor', 'acting-for'])
     t.notRegex((await o.second.get('/alerts')).text, /สิ้นสุด/)
@@ -107,11 +107,11 @@ for (const [name, fields] of Object.entries(extensions))
     await o.night('2027-09-30')
     t.deepEqual([await o.powers(), await isAsked()], inOffice)
     await o.night(october)
-    t.is((await correct(o.hr, o.id, {phone: '042-611-111'})).status, 303)
+    t.is((await postOfficialCorrection(o.hr, o.id, {phone: '042-611-111'})).status, 303)
     t.deepEqual([await o.powers(), await isAsked()], [[], true])
     t.regex((await o.second.get('/alerts')).text, /เจ้าของบัญชีเกษียณอายุ/)
     t.regex((await o.hr.get('/personnel/officials/retirements')).text, /มานะ/)
-    if (fields) t.is((await correct(o.hr, o.id, fields)).status, 303)
+    if (fields) t.is((await postOfficialCorrection(o.hr, o.id, fields)).status, 303)
     else await o.inForce({kind: 'retire', effectiveOn: '1/10/2571'}, {officialId: o.id})
     await o.night('2027-10-02')
     t.deepEqual([await o.powers(), await isAsked()], inOffice)
@@ -130,16 +130,16 @@ test('a role assigned after the retirement date is not ended by the nightly job'
 test('bringing forward an oversight officer’s retirement requires an order number and raises an alert', async (t) => {
   const o = await office(t, {}, ['head-of-office'])
   for (const fields of [sixty, {retiresOn: '1/10/2570'}] as Fields[])
-    t.regex((await correct(o.hr, o.id, {...fields, orderNumber: ''})).text, /โปรดระบุเลขที่และวันที่ของคำสั่ง/)
-  t.is((await correct(o.hr, o.official.id, {...sixty, orderNumber: ''})).status, 303)
-  t.is((await correct(o.hr, o.id, {...sixty, orderNumber: '9/2570'})).status, 303)
+    t.regex((await postOfficialCorrection(o.hr, o.id, {...fields, orderNumber: ''})).text, /โปรดระบุเลขที่และวันที่ของคำสั่ง/)
+  t.is((await postOfficialCorrection(o.hr, o.official.id, {...sixty, orderNumber: ''})).status, 303)
+  t.is((await postOfficialCorrection(o.hr, o.id, {...sixty, orderNumber: '9/2570'})).status, 303)
   t.regex((await o.second.get('/alerts')).text, /9\/2570/)
 })
 
 test('an import cannot bring forward an oversight officer’s retirement', async (t) => {
   const {deps, province: unitId} = await hrDesk(t)
   const send = async (birthDate: string) =>
-    importOfficials(deps, await consoleCaller(deps), await fileOf([7, 8].map((at) => row(at, {birthDate}))))
+    importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook([7, 8].map((at) => personnelWorkbookRow(at, {birthDate}))))
   const unchanged = () => deps.db.selectFrom('official').select('id').where('birthDate', '=', '1977-03-05').execute()
   await send('5/3/2520')
   const {id} = (await unchanged())[1]!
@@ -152,7 +152,7 @@ test('the handover page and its printout show the current status of the successo
   const o = await office(t)
   await o.as({roles: ['auditor'], officialId: o.official.id})
   const path = `/personnel/officials/${o.official.id}/handover`
-  const form = asShown((await o.admin.getJson(path)).json().form)
+  const form = prefilledValues((await o.admin.getJson(path)).json().form)
   t.is((await o.admin.post(path, {...form, successor: 'มานะ ใจดี', fromDay: '1/10/2570'})).status, 303)
   async function says(words: RegExp) {
     for (const each of [path, `${path}/print`]) t.regex((await o.hr.getJson(each)).text, words)

@@ -4,19 +4,19 @@ import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {person as account} from '../../../../support/people.ts'
-import {fileOf, office, person} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {buildPersonnelWorkbook, treasuryOfficeName, personnelWorkbookRow} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 test('importing an export of the register changes nothing', async (t) => {
   const deps = await testDeps(t)
-  await province(deps)
+  await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)
   const people = [
-    person(1, {group: null, salary: 25_470.5}),
-    person(2, {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, positionNumber: null}),
-    person(3, {positionType: 'อำนวยการ', positionLevel: 'สูง', status: 'ลาศึกษาต่อ', phone: null}),
+    personnelWorkbookRow(1, {group: null, salary: 25_470.5}),
+    personnelWorkbookRow(2, {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, positionNumber: null}),
+    personnelWorkbookRow(3, {positionType: 'อำนวยการ', positionLevel: 'สูง', status: 'ลาศึกษาต่อ', phone: null}),
   ]
-  t.is((await importOfficials(deps, caller, await fileOf(people))).created, 3)
+  t.is((await importOfficials(deps, caller, await buildPersonnelWorkbook(people))).created, 3)
   const {count, bytes} = await exportOfficials(deps, caller, {asOf: testDay})
   t.is(count, 3)
   const again = await importOfficials(deps, caller, bytes)
@@ -25,33 +25,33 @@ test('importing an export of the register changes nothing', async (t) => {
 
 test('an export of an earlier day shows what was true then', async (t) => {
   const deps = await testDeps(t)
-  await province(deps)
+  await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)
   const moved = {positionLevel: 'ชำนาญการพิเศษ', positionSince: '1 ต.ค. 2569', salary: 30_000}
-  await importOfficials(deps, caller, await fileOf([person(1), person(2, {enteredOn: '1/6/2569'})]))
-  await importOfficials(deps, caller, await fileOf([person(1, moved)]))
+  await importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1), personnelWorkbookRow(2, {enteredOn: '1/6/2569'})]))
+  await importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1, moved)]))
   const cells = async (asOf: string) => {
     const {rows} = await parseSheet((await exportOfficials(deps, caller, {asOf})).bytes)
     return rows.slice(1).map(({cells}) => [cells[2], cells[10], cells[13]])
   }
-  t.deepEqual(await cells('2026-05-01'), [[person(1).firstName, 'ชำนาญการ', 25_470]])
+  t.deepEqual(await cells('2026-05-01'), [[personnelWorkbookRow(1).firstName, 'ชำนาญการ', 25_470]])
   t.deepEqual(await cells(testDay), [
-    [person(1).firstName, 'ชำนาญการพิเศษ', 30_000],
-    [person(2).firstName, 'ชำนาญการ', 25_470],
+    [personnelWorkbookRow(1).firstName, 'ชำนาญการพิเศษ', 30_000],
+    [personnelWorkbookRow(2).firstName, 'ชำนาญการ', 25_470],
   ])
 })
 
 test('an export contains only officials whose records the caller maintains, and writes formulas as text', async (t) => {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)
-  const elsewhere = person(2, {unit: 'สำนักงานพาณิชย์จังหวัดมุกดาหาร'})
-  await importOfficials(deps, caller, await fileOf([person(1, {education: '=HYPERLINK("x")'}), elsewhere]))
-  const clerk = await account(deps, {roles: ['agency-hr-clerk'], unitId: id(office)})
+  const elsewhere = personnelWorkbookRow(2, {unit: 'สำนักงานพาณิชย์จังหวัดมุกดาหาร'})
+  await importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1, {education: '=HYPERLINK("x")'}), elsewhere]))
+  const clerk = await account(deps, {roles: ['agency-hr-clerk'], unitId: id(treasuryOfficeName)})
   const {count, bytes} = await exportOfficials(deps, clerk.caller, {asOf: testDay})
   t.is(count, 1)
   const {rows} = await parseSheet(bytes)
   t.is(rows[1]?.cells[15], '=HYPERLINK("x")')
-  const head = await account(deps, {roles: ['unit-head'], unitId: id(office)})
+  const head = await account(deps, {roles: ['unit-head'], unitId: id(treasuryOfficeName)})
   await t.throwsAsync(exportOfficials(deps, head.caller, {asOf: testDay}), {message: /forbidden/})
 })

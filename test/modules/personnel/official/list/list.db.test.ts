@@ -1,20 +1,20 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {can, canOn, type Deps, type Role, roles, transact, translator} from '#core'
+import {can, buildFieldPermissionCheck, type Deps, type Role, roles, transact, translator} from '#core'
 import {newId} from '#lib'
 import {officialsPage} from '#modules/personnel/official/list/list.page.ts'
-import {readOfficials} from '#modules/personnel/official/list/list.read.ts'
-import {pageSize, type Query} from '#modules/personnel/official/list/list.ts'
-import {readMoment} from '#modules/personnel/official/moment/moment.page.ts'
+import {loadOfficialListPage} from '#modules/personnel/official/list/list.read.ts'
+import {officialListPageSize, type OfficialListParams} from '#modules/personnel/official/list/list.ts'
+import {parseMomentParams} from '#modules/personnel/official/moment/moment.page.ts'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
-import {newRow, openNationalId} from '#modules/personnel/official/official-row.ts'
-import {listOfficials, type OfficialListQuestion} from '#modules/personnel/official/search/list.store.ts'
+import {buildNewOfficialRow, decryptNationalId} from '#modules/personnel/official/official-row.ts'
+import {listOfficials, type OfficialListQuery} from '#modules/personnel/official/search/list.store.ts'
 import type {OfficialTable} from '#modules/personnel/tables.ts'
-import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
+import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
 import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {person} from '../../../../support/people.ts'
-import {idOf} from '../../../../support/personnel/personnel-file.ts'
+import {fakeNationalId} from '../../../../support/personnel/personnel-file.ts'
 import {type SeededUnits, seededUnits} from '../../../../support/personnel/units.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
@@ -27,9 +27,9 @@ const posts = [
   {personnelType: 'ข้าราชการ', positionType: 'วิชาการ', positionLevel: 'ชำนาญการ'},
   {personnelType: 'ข้าราชการ', positionType: 'อำนวยการ', positionLevel: 'สูง'},
   {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null},
-] as const satisfies Partial<OfficialRead>[]
+] as const satisfies Partial<ParsedOfficial>[]
 
-const official = (unitIds: string[]): fc.Arbitrary<Omit<OfficialRead, 'nationalId'>> =>
+const official = (unitIds: string[]): fc.Arbitrary<Omit<ParsedOfficial, 'nationalId'>> =>
   fc
     .record({
       firstName: fc.constantFrom('สมชาย', 'ไชยา', 'เกษม', 'กมล', 'ขวัญ', 'น้ำฝน', 'นงนุช'),
@@ -61,7 +61,7 @@ async function register(t: ExecutionContext, count = 230) {
   const unitIds = some.map((name) => units.named(name).id)
   const made = fc.sample(official(unitIds), {numRuns: count, seed: 257})
   const rows = made.map((values, at) =>
-    newRow(deps.keys, newId(), {...values, nationalId: idOf(at + 1)}, deps.clock.now()),
+    buildNewOfficialRow(deps.keys, newId(), {...values, nationalId: fakeNationalId(at + 1)}, deps.clock.now()),
   )
   await transact(deps, await consoleCaller(deps), async (tx) => {
     await insertOfficials(tx.db, rows, tx)
@@ -73,14 +73,14 @@ async function register(t: ExecutionContext, count = 230) {
 const inNameOrder = (a: OfficialTable, b: OfficialTable) =>
   a.sortKey < b.sortKey || (a.sortKey === b.sortKey && a.id < b.id) ? -1 : 1
 
-const queryOf = (address: string | null): Query | null =>
+const queryOf = (address: string | null): OfficialListParams | null =>
   address === null ? null : Object.fromEntries(new URLSearchParams(address.split('?')[1] ?? ''))
 
 /** Collects the ids on all pages of the list by following each page's next link. */
-async function allPages(deps: Deps, ability: Parameters<typeof readOfficials>[1], query: Query) {
+async function allPages(deps: Deps, ability: Parameters<typeof loadOfficialListPage>[1], query: OfficialListParams) {
   const pages: string[][] = []
-  const addresses: Query[] = []
-  let next: Query | null = query
+  const addresses: OfficialListParams[] = []
+  let next: OfficialListParams | null = query
   while (next) {
     addresses.push(next)
     const {items, address, total} = await pageOf(deps, ability, next)
@@ -93,10 +93,10 @@ async function allPages(deps: Deps, ability: Parameters<typeof readOfficials>[1]
   return {ids: pages.flat(), pages, addresses, total: total ?? null}
 }
 
-async function pageOf(deps: Deps, ability: Parameters<typeof readOfficials>[1], query: Query) {
-  const read = await readOfficials(deps, ability, query)
+async function pageOf(deps: Deps, ability: Parameters<typeof loadOfficialListPage>[1], query: OfficialListParams) {
+  const read = await loadOfficialListPage(deps, ability, query)
   const page = officialsPage(
-    {...read, asked: readMoment({}, testDay)},
+    {...read, asked: parseMomentParams({}, testDay)},
     {create: false, count: false, exported: 0},
     translator('th'),
   )
@@ -156,7 +156,7 @@ test('anyone who may read an official may read all fields shown in the list, and
       if (can(ability, 'read', 'Official', row))
         for (const field of shown) t.true(can(ability, 'read', 'Official', row, field), `${role}: ${field}`)
     for (const row of rows) {
-      const may = canOn(ability, 'read', 'Official', row)
+      const may = buildFieldPermissionCheck(ability, 'read', 'Official', row)
       for (const field of Object.keys(row).concat('documents', 'training'))
         t.is(may(field), can(ability, 'read', 'Official', row, field), `${role}: ${field}`)
     }
@@ -187,7 +187,7 @@ test('the list can be filtered by unit including its subunits, staff category, p
   const inOffice = new Set(
     units.units.filter(({id, parentId}) => [id, parentId].includes(units.named(provincialOffice).id)).map(({id}) => id),
   )
-  const queries: [Query, (row: OfficialTable) => boolean][] = [
+  const queries: [OfficialListParams, (row: OfficialTable) => boolean][] = [
     [{unit: units.named(provincialOffice).id}, ({unitId}) => inOffice.has(unitId)],
     [{kind: 'พนักงานราชการ'}, ({personnelType}) => personnelType === 'พนักงานราชการ'],
     [
@@ -222,7 +222,7 @@ test('each page’s previous link returns exactly the preceding page', async (t)
   const {deps, units} = await register(t)
   const {ability} = await callerOf(deps, units, 'hr-head', province, null)
   const {pages, addresses} = await allPages(deps, ability, {})
-  t.is(pages.length, Math.ceil(230 / pageSize))
+  t.is(pages.length, Math.ceil(230 / officialListPageSize))
   for (let at = pages.length - 1; at > 0; at -= 1) {
     const {address} = await pageOf(deps, ability, addresses[at] ?? {})
     const back = await pageOf(deps, ability, queryOf(address.previous) ?? {})
@@ -239,7 +239,7 @@ test('arbitrary cursor and filter parameters still return a valid page', async (
       fc.dictionary(fc.constantFrom('after', 'before', 'q', 'unit', 'kind', 'status'), fc.string()),
       async (query) => {
         const {items} = await pageOf(deps, ability, query)
-        t.true(items.length <= pageSize)
+        t.true(items.length <= officialListPageSize)
       },
     ),
     {numRuns: 60},
@@ -250,14 +250,14 @@ test('search finds officials by part of a name or position title, or by position
   const {deps, units} = await register(t, 30)
   const {ability} = await callerOf(deps, units, 'hr-head', province, null)
   const unitId = units.named(treasury).id
-  const values = {...fc.sample(official([unitId]), {numRuns: 1, seed: 1})[0]} as OfficialRead
+  const values = {...fc.sample(official([unitId]), {numRuns: 1, seed: 1})[0]} as ParsedOfficial
   const id = newId()
-  const row = newRow(
+  const row = buildNewOfficialRow(
     deps.keys,
     id,
     {
       ...values,
-      nationalId: idOf(9999),
+      nationalId: fakeNationalId(9999),
       title: 'นางสาว',
       firstName: 'จุฑามาศ',
       surname: 'ทองเมือง',
@@ -292,7 +292,7 @@ test('searching by national ID finds the official only for users who may see tha
     .select(['id', 'nationalIdSealed'])
     .where('id', '=', first?.id ?? '')
     .executeTakeFirstOrThrow()
-  const nationalId = openNationalId(deps.keys, at.nationalIdSealed)
+  const nationalId = decryptNationalId(deps.keys, at.nationalIdSealed)
   const written = [nationalId, nationalId.replace(/^(.)(....)(.....)(..)(.)$/, '$1-$2-$3-$4-$5')]
   const seen = async (role: Role, unit: string, own: string | null = null) => {
     const {ability} = await callerOf(deps, units, role, unit, own)
@@ -318,10 +318,10 @@ test('a list page takes a fixed small number of queries, whatever the reader and
   ]
   const queries = countQueries(deps)
   for (const [at, {ability}] of callers.entries()) {
-    await readOfficials(deps, ability, {})
+    await loadOfficialListPage(deps, ability, {})
     queries.reset()
     for (const query of [{}, {kind: 'ข้าราชการ'}, {unit: units.named(treasury).id}, {q: 'สม'}]) {
-      await readOfficials(deps, ability, query)
+      await loadOfficialListPage(deps, ability, query)
       // In a large register, a text search needs one extra query to look up the search index.
       t.is(queries.count(), 'q' in query && at === 0 ? 2 : 1)
       queries.reset()
@@ -329,7 +329,7 @@ test('a list page takes a fixed small number of queries, whatever the reader and
   }
   await deps.db.updateTable('official').set({phone: null}).execute()
   queries.reset()
-  await readOfficials(deps, callers[0]?.ability as Parameters<typeof readOfficials>[1], {})
+  await loadOfficialListPage(deps, callers[0]?.ability as Parameters<typeof loadOfficialListPage>[1], {})
   t.true(queries.count() <= 3)
 })
 
@@ -348,7 +348,7 @@ test('the register-wide and per-unit query strategies return the same officials'
         limit: fc.constantFrom(5, 51),
       }),
       async ({own, from, status, ...rest}) => {
-        const params: Omit<OfficialListQuestion, 'wide'> = {
+        const params: Omit<OfficialListQuery, 'wide'> = {
           ...rest,
           own: own ? {id: own.id, within: null} : null,
           from: from ? {id: from.id, sortKey: from.sortKey} : null,

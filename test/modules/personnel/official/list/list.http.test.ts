@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
-import {historyOf, type Role} from '#core'
+import {loadRecordEvents, type Role} from '#core'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 import {seededUnits} from '../../../../support/personnel/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -16,9 +16,9 @@ async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seededUnits(deps)
   const ids = [
-    await officialIn(deps, named(treasury).id, {firstName: 'กมล'}),
-    await officialIn(deps, named(treasury).id, {firstName: 'ขวัญ', status: 'ลาศึกษาต่อ'}),
-    await officialIn(deps, named(health).id, {
+    await insertTestOfficial(deps, named(treasury).id, {firstName: 'กมล'}),
+    await insertTestOfficial(deps, named(treasury).id, {firstName: 'ขวัญ', status: 'ลาศึกษาต่อ'}),
+    await insertTestOfficial(deps, named(health).id, {
       firstName: 'คม',
       personnelType: 'พนักงานราชการ',
       positionType: null,
@@ -128,7 +128,7 @@ test('an export contains exactly the filtered list, and the trail records its ro
     rows.map(({cells}) => cells[2]),
     ['ชื่อ', 'กมล'],
   )
-  const [event] = await historyOf(deps.db, 'Unit', named(treasury).id)
+  const [event] = await loadRecordEvents(deps.db, 'Unit', named(treasury).id)
   t.like(event, {type: 'personnel.official.exported', payload: {after: {rows: 1, status: 'ปฏิบัติราชการ'}}})
   const csv = await head.get(`/personnel/officials/export.csv?q=${encodeURIComponent('คม')}`)
   t.is(csv.text.trim().split('\r\n').length, 2)
@@ -144,7 +144,7 @@ test('a background export contains the officials in the requester’s scope when
   const clerk = await sign(['agency-hr-clerk'], treasury)
   const list = `status=${encodeURIComponent('ปฏิบัติราชการ')}`
   const {location} = await clerk.post('/personnel/officials/export', {form: 'csv', list, submission: newId()})
-  await officialIn(deps, named(treasury).id, {firstName: 'งาม'})
+  await insertTestOfficial(deps, named(treasury).id, {firstName: 'งาม'})
   await runJobs(deps)
   const made = (await clerk.getJson(location ?? '')).json()
   const names = (await clerk.get(made.location)).text.trim().split('\r\n').slice(1)
@@ -152,7 +152,7 @@ test('a background export contains the officials in the requester’s scope when
     names.map((line) => line.split(',')[2]),
     ['กมล', 'งาม'],
   )
-  const [event] = await historyOf(deps.db, 'Unit', named(treasury).id)
+  const [event] = await loadRecordEvents(deps.db, 'Unit', named(treasury).id)
   t.like(event, {type: 'personnel.official.exported', payload: {after: {rows: 2, status: 'ปฏิบัติราชการ'}}})
   const governor = await sign(['governor'], province)
   t.is((await governor.post('/personnel/officials/export', {form: 'csv', submission: newId()})).status, 403)

@@ -1,11 +1,11 @@
 // Tests that the staff list, as a browser sees it, answers the governor's typical questions to HR.
 import test from 'ava'
-import {degreeMatcher} from '#modules/personnel/entry/degree-search.ts'
+import {createDegreeMatcher} from '#modules/personnel/entry/degree-search.ts'
 import type {Client} from '../../../../support/app.ts'
-import {leaveIn} from '../../../../support/personnel/leave.ts'
-import {correct} from '../../../../support/personnel/official-form.ts'
+import {insertTestLeave} from '../../../../support/personnel/leave.ts'
+import {postOfficialCorrection} from '../../../../support/personnel/official-form.ts'
 import {pageProblems, rosterOffice} from '../../../../support/personnel/roster.ts'
-import {workbook} from '../../../../support/traces.ts'
+import {downloadWorkbookAsCsv} from '../../../../support/traces.ts'
 
 const staff = '/personnel/officials'
 const gone = 'พ้นจากราชการ'
@@ -34,7 +34,7 @@ test('filtering retirement dates by a fiscal year finds officials who retire at 
   await add('กมล', {birthDate: '5/3/2510', enteredOn: '1/10/2540'})
   await add('ขจร', {birthDate: '5/3/2511', enteredOn: '1/10/2540'})
   const {id} = await add('งาม', {birthDate: '5/3/2510', enteredOn: '1/10/2540'})
-  await correct(hr, id, {status: gone, statusManner: 'change', statusSince: '1/11/2569'})
+  await postOfficialCorrection(hr, id, {status: gone, statusManner: 'change', statusSince: '1/11/2569'})
   const retiring = (from: string, to: string) =>
     namesAt(hr, `${staff}?status=all&retiresOnFrom=${from}&retiresOnTo=${to}`)
   t.deepEqual(await retiring('1/10/2569', '30/9/2570'), ['กมล'])
@@ -51,9 +51,9 @@ test('filtering retirement dates by a fiscal year finds officials who retire at 
 test('approved study leave is the status on the list, in its filter, in its counts and in the file', async (t) => {
   const {deps, hr, add} = await rosterOffice(t)
   const student = await add('กมล')
-  await leaveIn(deps, student.id, ['study', '2026-11-01', '2027-10-31'])
-  await leaveIn(deps, (await add('ขจร')).id, ['study', '2026-11-01', '2027-10-31'], {state: 'waiting'})
-  await leaveIn(deps, (await add('งาม')).id, ['study', '2025-11-01', '2026-10-31'])
+  await insertTestLeave(deps, student.id, ['study', '2026-11-01', '2027-10-31'])
+  await insertTestLeave(deps, (await add('ขจร')).id, ['study', '2026-11-01', '2027-10-31'], {state: 'waiting'})
+  await insertTestLeave(deps, (await add('งาม')).id, ['study', '2025-11-01', '2026-10-31'])
   t.like((await json(hr, staff)).items, [{absence: 'ลาศึกษาต่อ'}, {absence: ''}, {absence: ''}])
   t.deepEqual(await namesAt(hr, `${staff}?status=ลาศึกษาต่อ`), ['กมล'])
   t.deepEqual(await namesAt(hr, `${staff}?status=ปฏิบัติราชการ`), ['ขจร', 'งาม'])
@@ -71,7 +71,7 @@ test('a field of study is found in every degree of a file, however the degree is
   await hr.post(`${staff}/${id}/entries/education`, degree)
   for (const sought of ['นิติศาสตร์', 'กฎหมาย', 'น.บ.', 'law'])
     t.deepEqual(await namesAt(hr, `${staff}?degree=${sought}`), ['กมล', 'งาม'], sought)
-  t.deepEqual(['ศศ.บ.', 'ศ.บ.'].map(degreeMatcher('เศรษฐศาสตร์')), [false, true])
+  t.deepEqual(['ศศ.บ.', 'ศ.บ.'].map(createDegreeMatcher('เศรษฐศาสตร์')), [false, true])
 })
 
 test('sorting by a column shows that column, and the workbook has the same order', async (t) => {
@@ -83,7 +83,7 @@ test('sorting by a column shows that column, and the workbook has the same order
   t.deepEqual(await pageProblems(await hr.get(address)), [])
   const page = await json(hr, address)
   t.is(page.items[0].cells[0].text, '1 ต.ค. 2560')
-  t.regex((await workbook(hr, page.export[0].href)).text, /ขจร.*\n.*กมล/)
+  t.regex((await downloadWorkbookAsCsv(hr, page.export[0].href)).text, /ขจร.*\n.*กมล/)
   const saved = await hr.post('/personnel/lists/choice', {within: 'sort=positionSince', name: 'นานที่สุด'})
   t.deepEqual(await namesAt(hr, (await hr.get(saved.location ?? '')).location ?? ''), ['ขจร', 'กมล'])
 })

@@ -1,33 +1,33 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {clockOn} from '#lib'
+import {fixedDateClock} from '#lib'
 import {officialRuleSubject} from '#modules/personnel/facts.ts'
-import {storedValues} from '#modules/personnel/official/change/change.page.ts'
+import {toOfficialFormValues} from '#modules/personnel/official/change/change.page.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
-import {addLine} from '#modules/personnel/order/line/line.actions.ts'
-import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {testDeps} from '../../../../support/app.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {lineOf, orderHead} from '../../../../support/personnel/orders.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {orderLineInput, orderHeadingInput} from '../../../../support/personnel/orders.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
-  const official = (await officialIn(deps, 1, id(office))).id
+  const official = (await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))).id
   const write = async (day: string, fields: Record<string, string>) => {
-    deps.clock = clockOn(day)
+    deps.clock = fixedDateClock(day)
     await transact(deps, caller, async (tx) => {
       const row = await visibleOfficial(tx.db, tx.ability, official)
       if (!row) throw new Error('nobody')
-      const stored = storedValues(row, 'th') as Record<string, string>
+      const stored = toOfficialFormValues(row, 'th') as Record<string, string>
       const body = {...stored, nationalId: '', version: String(row.version), reason: 'ตามหลักฐาน', ...fields}
       await correctOfficial(tx, deps.keys, official, body)
     })
@@ -64,13 +64,13 @@ test('rule facts show probation on dates before it was passed, and omit the eval
   const {deps, caller, provinceId, official, write, on} = await register(t)
   await write('2027-02-10', {onProbationSince: '1/10/2569', probationEvaluations: '1'})
   const effectiveOn = '2027-04-01'
-  deps.clock = clockOn(effectiveOn)
+  deps.clock = fixedDateClock(effectiveOn)
   const order = async (more: object) =>
     transact(deps, caller, async (tx) => {
-      const head = orderHead({kind: 'probation-passed', effectiveOn, orderedOn: effectiveOn, ...more})
+      const head = orderHeadingInput({kind: 'probation-passed', effectiveOn, orderedOn: effectiveOn, ...more})
       const id = await recordOrder(tx, deps, provinceId, head)
-      if (head.kind !== 'cancel') await addLine(tx, id, lineOf(official))
-      await enforceRecorded(tx, deps, id, {version: 1})
+      if (head.kind !== 'cancel') await addOrderLine(tx, id, orderLineInput(official))
+      await putRecordedOrderInForce(tx, deps, id, {version: 1})
       await applyOrder(tx, id)
       return id
     })

@@ -1,22 +1,22 @@
 import {randomBytes} from 'node:crypto'
 import test, {type ExecutionContext} from 'ava'
 import {officialRuleSubject} from '#modules/personnel/facts.ts'
-import {official as subject} from '#modules/personnel/official/rule-subject/rule-subject.ts'
+import {officialSubjectDefinition} from '#modules/personnel/official/rule-subject/rule-subject.ts'
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {idOf, office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {fakeNationalId, treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
 async function register(t: ExecutionContext, count: number) {
   const deps = await testDeps(t)
-  const {id} = await province(deps)
+  const {id} = await insertExampleUnits(deps)
   const people = []
-  for (let number = 1; number <= count; number += 1) people.push(await officialIn(deps, number, id(office)))
-  return {deps, people, unitId: id(office)}
+  for (let number = 1; number <= count; number += 1) people.push(await insertOfficialFromForm(deps, number, id(treasuryOfficeName)))
+  return {deps, people, unitId: id(treasuryOfficeName)}
 }
 
 test('an official’s rule facts report empty fields as null, but omit `absenceExcused` while it is unknown', async (t) => {
@@ -28,7 +28,7 @@ test('an official’s rule facts report empty fields as null, but omit `absenceE
       label: 'นายสมชาย ใจดี',
       unitId,
       facts: {
-        nationalId: idOf(1),
+        nationalId: fakeNationalId(1),
         birthDate: '1988-03-05',
         retiresOn: retirementDay('1988-03-05', 60),
         personnelType: 'ข้าราชการ',
@@ -96,7 +96,7 @@ test('every fact that a rule can find missing links to its field in the correcti
   const {cookie, caller} = await person(deps, {roles: ['hr-officer'], unitId})
   const client = (await serve(t, deps)).as(cookie)
   const context = {deps, caller, unitId, ruleId: 'office/own-rule', occurrence: '', isPast: false}
-  for (const fact of Object.keys(subject.facts).filter((name) => !subject.facts[name]?.ofOccurrence)) {
+  for (const fact of Object.keys(officialSubjectDefinition.facts).filter((name) => !officialSubjectDefinition.facts[name]?.ofOccurrence)) {
     const link = await officialRuleSubject.mend(people[0]?.id ?? '', fact, context)
     const [path = '', place = ''] = (typeof link === 'string' ? link : link && 'href' in link ? link.href : '').split(
       '#',
@@ -111,7 +111,7 @@ test('rule facts contain the retirement date that the register calculates from t
   const {deps, unitId} = await register(t, 0)
   for (let number = 1; number <= 4; number += 1) {
     const birth = addDays('1967-09-30', number)
-    const row = await officialIn(deps, number, unitId, {birthDate: birth, enteredOn: '1990-01-01'})
+    const row = await insertOfficialFromForm(deps, number, unitId, {birthDate: birth, enteredOn: '1990-01-01'})
     const [judged] = await officialRuleSubject.facts(deps, {ids: [row.id]})
     t.is(judged?.facts.retiresOn, number === 1 ? '2027-10-01' : '2028-10-01', birth)
   }

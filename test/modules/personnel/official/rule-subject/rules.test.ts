@@ -1,14 +1,14 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {loadCatalogue} from '#core/rules/engine'
-import {evaluate} from '#core/rules/engine/evaluate.ts'
+import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {personnelTypes} from '#modules/personnel'
-import {official} from '#modules/personnel/official/rule-subject/rule-subject.ts'
+import {officialSubjectDefinition} from '#modules/personnel/official/rule-subject/rule-subject.ts'
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {addDays, addYears, fiscalYearOf, shippedCalendar} from '#thai'
-import {subjects} from '../../../../support/compliance/subjects.ts'
+import {allRuleSubjects} from '../../../../support/compliance/subjects.ts'
 
-const catalogue = loadCatalogue('rules', subjects)
+const catalogue = loadCatalogue('rules', allRuleSubjects)
 const asOf = '2027-01-15'
 const calendar = shippedCalendar()
 
@@ -25,12 +25,12 @@ const amiss = {
   disciplinaryCaseOpenedOn: null,
 }
 
-for (const rule of [...catalogue.rules.values()].filter(({subject}) => subject === official))
+for (const rule of [...catalogue.rules.values()].filter(({subject}) => subject === officialSubjectDefinition))
   for (const personnelType of [undefined, ...personnelTypes])
     test(`${rule.id} is breached only if it applies to ${personnelType ?? 'an unnamed kind of staff'}`, async (t) => {
       const civil = personnelType === undefined || personnelType === 'ข้าราชการ'
       const facts = personnelType ? {...amiss, personnelType} : amiss
-      const {outcome} = await evaluate(catalogue, rule.id, {asOf, facts, calendar})
+      const {outcome} = await evaluateRule(catalogue, rule.id, {asOf, facts, calendar})
       t.is(outcome, civil || !rule.id.startsWith('civil-service/') ? 'breached' : 'not-applicable')
     })
 
@@ -38,7 +38,7 @@ test('civil-service rules are not applicable to a permanent employee, even when 
   for (const rule of catalogue.rules.values()) {
     // Skips rules that do not depend on the staff category, such as those about committees.
     if (!rule.id.startsWith('civil-service/') || !('personnelType' in rule.subject.facts)) continue
-    const {outcome} = await evaluate(catalogue, rule.id, {asOf, facts: {personnelType: 'ลูกจ้างประจำ'}, calendar})
+    const {outcome} = await evaluateRule(catalogue, rule.id, {asOf, facts: {personnelType: 'ลูกจ้างประจำ'}, calendar})
     t.is(outcome, 'not-applicable')
   }
 })

@@ -1,18 +1,18 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {newId} from '#lib'
-import {readOfficialsOn} from '#modules/personnel/official/list/list.read.ts'
-import {officialThen} from '#modules/personnel/official/moment/moment.file.ts'
-import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
+import {loadPastOfficialListPage} from '#modules/personnel/official/list/list.read.ts'
+import {buildPastOfficial} from '#modules/personnel/official/moment/moment.file.ts'
+import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {officialStatuses} from '#modules/personnel/official/official-status.ts'
 import {bucketsFor} from '#modules/personnel/official/search/bucket.store.ts'
-import {listOfficialsOn} from '#modules/personnel/official/search/list.store.ts'
+import {listPastOfficials} from '#modules/personnel/official/search/list.store.ts'
 import {testDay, testDeps} from '../../../../support/app.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 import {seededUnits} from '../../../../support/personnel/units.ts'
-import {watch} from '../../../../support/plans.ts'
+import {watchQueryPlans} from '../../../../support/plans.ts'
 import {countQueries} from '../../../../support/queries.ts'
 import {isMysqlPass} from '../../../../support/servers/mariadb.ts'
 
@@ -36,7 +36,7 @@ async function province(t: ExecutionContext, count: number) {
   const ids = units.slice(0, 4).map(({id}) => id)
   const said = fc.sample(fc.record({postings: fc.array(told), statuses: fc.array(told)}), {numRuns: count, seed: 5})
   for (const [at, {postings, statuses}] of said.entries()) {
-    const officialId = await officialIn(deps, ids[at % 4] ?? '', {
+    const officialId = await insertTestOfficial(deps, ids[at % 4] ?? '', {
       firstName: names[at % 6] ?? '',
       enteredOn: at % 9 === 0 ? '2019-01-01' : '2012-10-01',
     })
@@ -64,7 +64,7 @@ async function province(t: ExecutionContext, count: number) {
     .orderBy('id')
     .execute()) as OfficialRow[]
   const files = new Map(
-    await Promise.all(rows.map(async (row) => [row.id, await datedRowsOf(deps.db, row.id)] as const)),
+    await Promise.all(rows.map(async (row) => [row.id, await loadOfficialDatedRows(deps.db, row.id)] as const)),
   )
   return {deps, named, units: ids, rows, files}
 }
@@ -72,7 +72,7 @@ async function province(t: ExecutionContext, count: number) {
 test('the list as of a date matches the officials’ files on that date, in name order and across pages', async (t) => {
   const {deps, units, rows, files} = await province(t, 70)
   const then = (row: OfficialRow, asOf: string, knownOn: string | null) =>
-    officialThen(
+    buildPastOfficial(
       {row, rows: files.get(row.id) ?? {posting: [], salary: [], status: []}, entries: []},
       {asOf, knownOn},
       testDay,
@@ -107,7 +107,7 @@ test('the list as of a date matches the officials’ files on that date, in name
             (level === null || shown.positionLevel === level)
           )
         })
-        const listed = await listOfficialsOn(
+        const listed = await listPastOfficials(
           deps.db,
           {
             units,
@@ -143,13 +143,13 @@ test('the list as of a date scans the name index, and reads dated rows from cove
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const moment = {asOf: '2021-01-01', knownOn: null}
   const queries = countQueries(deps)
-  await readOfficialsOn(deps, caller.ability, {}, moment)
+  await loadPastOfficialListPage(deps, caller.ability, {}, moment)
   queries.reset()
-  const {rows} = await readOfficialsOn(deps, caller.ability, {}, moment)
+  const {rows} = await loadPastOfficialListPage(deps, caller.ability, {}, moment)
   t.is(rows.length, 50)
   t.is(queries.count(), 2, 'the page, and the names borne then')
-  const {db, plans} = watch(deps.db)
-  await readOfficialsOn({db}, caller.ability, {}, moment)
+  const {db, plans} = watchQueryPlans(deps.db)
+  await loadPastOfficialListPage({db}, caller.ability, {}, moment)
   const [list = []] = (await plans()).filter((steps) => steps.join().includes('official_by_name'))
   t.true(list.length > 3)
   for (const step of list) {

@@ -4,18 +4,18 @@ import {type Deps, transact} from '#core'
 import {packBuckets, unpackBuckets} from '#core/db/buckets.ts'
 import {newId} from '#lib'
 import {changeOfficials, insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
-import {newRow, type OfficialRow} from '#modules/personnel/official/official-row.ts'
+import {buildNewOfficialRow, type OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {bucketsFor} from '#modules/personnel/official/search/bucket.store.ts'
-import {bucketOf, rangeOf} from '#modules/personnel/official/search/bucket.ts'
-import {listOfficials, type OfficialListQuestion} from '#modules/personnel/official/search/list.store.ts'
-import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
+import {calculateOfficialBucket, bucketNamePrefix} from '#modules/personnel/official/search/bucket.ts'
+import {listOfficials, type OfficialListQuery} from '#modules/personnel/official/search/list.store.ts'
+import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
 import {searchText, sortKey} from '#thai'
 import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {quick} from '../../../../support/marks.ts'
-import {idOf} from '../../../../support/personnel/personnel-file.ts'
+import {fakeNationalId} from '../../../../support/personnel/personnel-file.ts'
 import {seededUnits} from '../../../../support/personnel/units.ts'
-import {watch} from '../../../../support/plans.ts'
+import {watchQueryPlans} from '../../../../support/plans.ts'
 
 const syllables = [
   'สม',
@@ -45,9 +45,9 @@ const person = fc.record({
   positionNumber: fc.option(fc.nat(99_999).map(String), {nil: null}),
 })
 
-type Person = Pick<OfficialRead, 'firstName' | 'surname' | 'positionTitle' | 'positionNumber'>
+type Person = Pick<ParsedOfficial, 'firstName' | 'surname' | 'positionTitle' | 'positionNumber'>
 
-const readFrom = (person: Person, unitId: string): Omit<OfficialRead, 'nationalId'> => ({
+const readFrom = (person: Person, unitId: string): Omit<ParsedOfficial, 'nationalId'> => ({
   title: 'นาย',
   birthDate: '1988-03-05',
   enteredOn: '2012-10-01',
@@ -70,7 +70,7 @@ async function register(t: ExecutionContext, count: number) {
   const rows = fc
     .sample(person, {numRuns: count, seed: 257})
     .map((each, at) =>
-      newRow(deps.keys, newId(), {...readFrom(each, units[at % 4] ?? ''), nationalId: idOf(at + 1)}, deps.clock.now()),
+      buildNewOfficialRow(deps.keys, newId(), {...readFrom(each, units[at % 4] ?? ''), nationalId: fakeNationalId(at + 1)}, deps.clock.now()),
     )
   await write(deps, (tx) => insertOfficials(tx.db, rows, tx), rows[0]?.id)
   return {deps, units, rows}
@@ -113,7 +113,7 @@ test('a search through the trigram index returns the same pages as a full scan',
         limit: fc.constantFrom(3, 51),
       }),
       async ({own, from, ...rest}) => {
-        const params: OfficialListQuestion = {
+        const params: OfficialListQuery = {
           ...rest,
           own: own && rest.units ? {id: own.id, within: null} : null,
           from: from ? {id: from.id, sortKey: from.sortKey} : null,
@@ -153,7 +153,7 @@ test('officials updated one at a time are found by search, and the trigram index
 test('a search for part of a name does no full table scan', async (t) => {
   const {deps, units} = await register(t, 200)
   for (const text of ['สมชาย', 'สม', 'ส']) {
-    const {db, plans} = watch(deps.db)
+    const {db, plans} = watchQueryPlans(deps.db)
     const buckets = await bucketsFor(db, text)
     const params = {own: null, only: {}, from: null, back: false, limit: 51, wide: true, text, shelves: buckets}
     for (const reach of [null, units]) await listOfficials(db, {...params, units: reach})
@@ -166,7 +166,7 @@ test('a search for part of a name does no full table scan', async (t) => {
 
 quick(test)('search buckets follow name order, and survive packing and unpacking', (t) => {
   const names = fc.sample(person, {numRuns: 2000, seed: 3}).map(({firstName, surname}) => sortKey(firstName, surname))
-  const ranges = names.sort().map((key) => rangeOf(bucketOf(key)))
+  const ranges = names.sort().map((key) => bucketNamePrefix(calculateOfficialBucket(key)))
   t.deepEqual(
     ranges,
     ranges.toSorted((a, b) => a - b),

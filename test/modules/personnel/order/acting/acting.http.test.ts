@@ -1,24 +1,24 @@
 import test, {type ExecutionContext} from 'ava'
-import {clockOn} from '#lib'
+import {fixedDateClock} from '#lib'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import {mandatesInForce} from '#services/accounts/mandate.store.ts'
 import type {JobRun} from '#services/jobs'
 import {addDays, bangkokDay} from '#thai'
 import {consoleCaller} from '../../../../support/console.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {lastLines, paperOffice, recordPen, sign} from '../../../../support/services/paper-office.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {loadLastSignatureLines, approvalOffice, postPaperSignature, signRequestOnScreen} from '../../../../support/services/paper-office.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
 async function house(t: ExecutionContext) {
-  const office = await paperOffice(t)
+  const office = await approvalOffice(t)
   const {deps} = office
   const hr = await office.staff('hr-head', 'หัวหน้ากลุ่มงานบุคคล')
   const delegate = await office.staff(null, 'นายสมชาย ใจดี')
-  const official = await officialIn(deps, 1, office.home)
+  const official = await insertOfficialFromForm(deps, 1, office.home)
   await deps.db.updateTable('account').set({officialId: official.id}).where('id', '=', delegate.accountId).execute()
   const night = async (today = deps.clock.today()) =>
-    applyOrders({...deps, clock: clockOn(today)}, {
+    applyOrders({...deps, clock: fixedDateClock(today)}, {
       caller: await consoleCaller(deps),
       signal: new AbortController().signal,
     } as JobRun)
@@ -68,9 +68,9 @@ test('a delegation order grants authority only within its scope and period, afte
     t.is((await inForce(here, day)).length, day >= '2027-01-10' && day <= '2027-01-31' ? 1 : 0, day)
   const paper = await office.proposed({unit: office.id(treasury)})
   const elsewhere = await office.proposed({unit: office.home})
-  t.is((await sign(office, delegate, elsewhere, {outcome: 'approve'})).status, 404)
-  t.is((await sign(office, delegate, paper, {outcome: 'approve'})).status, 303)
-  t.deepEqual(await lastLines(office, paper), [
+  t.is((await signRequestOnScreen(office, delegate, elsewhere, {outcome: 'approve'})).status, 404)
+  t.is((await signRequestOnScreen(office, delegate, paper, {outcome: 'approve'})).status, 303)
+  t.deepEqual(await loadLastSignatureLines(office, paper), [
     '(นายสมชาย ใจดี)',
     'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน',
     'ผู้ว่าราชการจังหวัดมุกดาหาร',
@@ -126,17 +126,17 @@ test('a delegation order can be approved by the post holder but not by a delegat
   const here = await house(t)
   const {office, deps, hr, delegate, line} = here
   await office.mandate(delegate)
-  const other = await officialIn(deps, 2, office.home)
+  const other = await insertOfficialFromForm(deps, 2, office.home)
   const account = await office.staff(null, 'นายอีกคน')
   await deps.db.updateTable('account').set({officialId: other.id}).where('id', '=', account.accountId).execute()
   const head = {kind: 'delegate', subject: 'มอบอำนาจ', effectiveOn: '20/1/2570'}
   const {location = ''} = await hr.client.post('/personnel/orders', head)
   t.is((await hr.client.post(`${location}/lines`, line({officialId: other.id}) as never)).status, 303)
   const {location: paper = ''} = await hr.client.post(`${location}/proposal`, {route: 'governor', note: ''})
-  const refused = await sign(office, delegate, paper ?? '', {outcome: 'approve'})
+  const refused = await signRequestOnScreen(office, delegate, paper ?? '', {outcome: 'approve'})
   t.is(refused.status, 409)
   t.regex(refused.text, /ผู้รับมอบอำนาจไม่สามารถมอบอำนาจต่อได้/)
-  t.is((await sign(office, office.governor, paper ?? '', {outcome: 'approve'})).status, 303)
+  t.is((await signRequestOnScreen(office, office.governor, paper ?? '', {outcome: 'approve'})).status, 303)
   t.is((await hr.client.getJson(location ?? '')).json().badge.label, 'อนุมัติแล้ว รอออกเลข')
 })
 
@@ -171,7 +171,7 @@ test('an acting order is rejected if it ends before it starts, overlaps another 
   t.is(again.enforced.status, 422)
   t.regex((await hr.client.get(again.order)).text, /มีผู้ได้รับอำนาจของตำแหน่งนี้อยู่แล้ว/)
   t.is((await recorded({kind: 'act-in', effectiveOn: '1/2/2570'}, line({untilOn: '5/2/2570'}))).enforced.status, 303)
-  const other = await officialIn(deps, 2, office.home)
+  const other = await insertOfficialFromForm(deps, 2, office.home)
   const without = await recorded({})
   await deps.db
     .updateTable('account')
@@ -185,7 +185,7 @@ test('an acting order is rejected if it ends before it starts, overlaps another 
 
 test('a delegate without an account can sign on paper only within the period and amount limit of the order', async (t) => {
   const {office, deps, recorded, line} = await house(t)
-  const other = await officialIn(deps, 2, office.home)
+  const other = await insertOfficialFromForm(deps, 2, office.home)
   const {enforced} = await recorded(
     {effectiveOn: '12/1/2570'},
     line({officialId: other.id, limit: '1,000', untilOn: '13/1/2570'}),
@@ -195,14 +195,14 @@ test('a delegate without an account can sign on paper only within the period and
   const beyond = await office.proposed({unit: office.id(treasury), amount: 100_001})
   await deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).execute()
   const on = async (paper: string, signedOn: string) =>
-    (await recordPen(office, office.clerk, paper, {signer: {accountId: other.id}, outcome: 'approve', signedOn})).status
+    (await postPaperSignature(office, office.clerk, paper, {signer: {accountId: other.id}, outcome: 'approve', signedOn})).status
   t.regex((await office.clerk.client.get(`${within}/paper`)).text, new RegExp(other.id))
   t.deepEqual(
     [await on(beyond, '12/1/2570'), await on(within, '11/1/2570'), await on(within, '14/1/2570')],
     [422, 422, 422],
   )
   t.is(await on(within, '13/1/2570'), 303)
-  t.is((await lastLines(office, within))[1], 'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน')
+  t.is((await loadLastSignatureLines(office, within))[1], 'ปลัดจังหวัดมุกดาหาร ปฏิบัติราชการแทน')
 })
 
 test('an official’s mandates end on the date they leave service', async (t) => {

@@ -5,13 +5,13 @@ import {annexForm} from '#modules/personnel/order/annex/annex.actions.ts'
 import {annexColumns} from '#modules/personnel/order/annex/annex.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {onceOf} from '../../../../support/database.ts'
-import {cleanTable, formFile, layouts, workbookOf} from '../../../../support/formats/table-forms.ts'
+import {readCleanTable, formFile, tableLayouts, writeThirdPartyWorkbook} from '../../../../support/formats/table-forms.ts'
 import {
-  askedOn,
-  fileIn,
-  readsAlikeInMixtures,
-  reworded,
-  sendingOffice,
+  listImportQuestions,
+  workbookWithLayouts,
+  assertSameAcrossLayouts,
+  replaceTableTexts,
+  importingOffice,
 } from '../../../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
@@ -22,7 +22,7 @@ type Item = {name: string; says: string; problems: {column: string}[]}
 const linesOn = ({items}: {items: Item[]}) => items.map(({name, says}) => [name, says])
 
 async function desk(t: ExecutionContext, kind = 'relocate') {
-  const hr = await sendingOffice(t, 'hr-officer')
+  const hr = await importingOffice(t, 'hr-officer')
   await importOfficials(hr.deps, await consoleCaller(hr.deps), formFile('00-base.xlsx'), {alone: true})
   const order = (await hr.client.post('/personnel/orders', {kind, subject: 'บัญชี', effectiveOn: '1/4/2570'})).location
   return {...hr, order, send: (bytes: Uint8Array) => hr.send(`${order}/annexes`, bytes)}
@@ -39,7 +39,7 @@ test('the official annex layout gives the same order lines as the plain layout, 
   t.like(plain, {wrong: false, total: 5})
   const official = await send(formFile('87-annex-official-form.xlsx'))
   t.deepEqual(linesOn(official), linesOn(plain))
-  t.deepEqual(askedOn(official), ['เงินเดือน'])
+  t.deepEqual(listImportQuestions(official), ['เงินเดือน'])
   await client.post(official.apply.action, {})
   t.like(await page(plain.at), {wrong: false, total: 5, apply: null})
 })
@@ -47,9 +47,9 @@ test('the official annex layout gives the same order lines as the plain layout, 
 once('a rejected row of the official annex layout can be downloaded, corrected and uploaded again with the same result', async (t) => {
   const {send, download} = await desk(t)
   const file = formFile('87-annex-official-form.xlsx')
-  const sent = await send(workbookOf(JSON.parse(JSON.stringify(await parseSheets(file)).replace('9101', '#REF!'))))
-  const corrected = reworded(await download(sent.refusedFile), {'#REF!': '9101'})
-  t.deepEqual(linesOn(await send(fileIn(corrected))), linesOn(await send(file)).slice(0, 1))
+  const sent = await send(writeThirdPartyWorkbook(JSON.parse(JSON.stringify(await parseSheets(file)).replace('9101', '#REF!'))))
+  const corrected = replaceTableTexts(await download(sent.refusedFile), {'#REF!': '9101'})
+  t.deepEqual(linesOn(await send(workbookWithLayouts(corrected))), linesOn(await send(file)).slice(0, 1))
 })
 
 once('a cell that combines office, position and level is parsed in any order', async (t) => {
@@ -59,7 +59,7 @@ once('a cell that combines office, position and level is parsed in any order', a
     'สนง.คลัง จ.มุกดาหาร / นักวิชาการคลัง ชก.',
     'สำนักงานคลัง\nจังหวัดมุกดาหาร\nนักวิชาการ\nคลังชำนาญการ',
   ]) {
-    const {items} = await send(fileIn({headings: ['ชื่อ', 'สกุล', 'ตำแหน่ง/สังกัดใหม่'], rows: [['สมชาย', 'ใจงาม', cell]]}))
+    const {items} = await send(workbookWithLayouts({headings: ['ชื่อ', 'สกุล', 'ตำแหน่ง/สังกัดใหม่'], rows: [['สมชาย', 'ใจงาม', cell]]}))
     t.regex(items[0].says, new RegExp(`^นักวิชาการคลัง ?ชำนาญการ · ${treasury}$`), cell)
   }
 })
@@ -67,9 +67,9 @@ once('a cell that combines office, position and level is parsed in any order', a
 once('a cell saying “unchanged” is not read as a title or number, and an office continued in the next row is not lost', async (t) => {
   const {send, answered} = await desk(t)
   const headings = ['ชื่อ-สกุล', 'หน่วยงานใหม่', 'ตำแหน่งใหม่', 'เลขที่ตำแหน่งใหม่']
-  t.is((await send(fileIn({headings, rows: [[name, treasury, 'ตำแหน่งเดิม', 'คงเดิม']]}))).items[0].says, treasury)
+  t.is((await send(workbookWithLayouts({headings, rows: [[name, treasury, 'ตำแหน่งเดิม', 'คงเดิม']]}))).items[0].says, treasury)
   const sent = await send(
-    fileIn({
+    workbookWithLayouts({
       headings: ['ชื่อ-สกุล', 'ตำแหน่ง/สังกัดใหม่'],
       rows: [
         [name, 'นิติกร'],
@@ -84,7 +84,7 @@ once('a cell saying “unchanged” is not read as a title or number, and an off
 once('a column that may hold old values raises a question on every upload, unless the column of new values is also present', async (t) => {
   const {send, answered} = await desk(t, 'promote')
   const file = (...headings: string[]) =>
-    fileIn({headings: ['ชื่อ-สกุล', ...headings], rows: [[name, 'ชพ.', 40_000, 41_000].slice(0, headings.length + 1)]})
+    workbookWithLayouts({headings: ['ชื่อ-สกุล', ...headings], rows: [[name, 'ชพ.', 40_000, 41_000].slice(0, headings.length + 1)]})
   for (const heading of ['ระดับ', 'ระดับปัจจุบัน', 'ระดับเดิม']) t.regex((await send(file(heading))).at, /^\/tables/, heading)
   t.notRegex((await send(file('ระดับใหม่', 'เงินเดือนเดิม'))).items[0].says, /40,000/)
   for (const _ of ['first', 'next']) {
@@ -94,34 +94,34 @@ once('a column that may hold old values raises a question on every upload, unles
   }
   const both = await send(file('ระดับใหม่', 'เงินเดือน', 'เงินเดือนใหม่'))
   t.regex(both.items[0].says, /41,000/)
-  t.deepEqual(askedOn(both), [])
+  t.deepEqual(listImportQuestions(both), [])
 })
 
 for (const kind of ['relocate', 'second', 'salary', 'resign'] as const)
   once(`the example annex for "${kind}" gives the same order lines in every layout and combination of layouts`, async (t) => {
     const {send, download, order, units} = await desk(t, kind)
-    const clean = reworded(await download(`${order}/annexes/example.xlsx`), {
+    const clean = replaceTableTexts(await download(`${order}/annexes/example.xlsx`), {
       '9-0000-00000-01-2': '9000000701371',
       'นางสาวตัวอย่าง หนึ่งเดียว': 'นางสาวสุดารัตน์ แก้วมณี',
       'นายตัวอย่าง สองท่าน': name,
       ชื่อหน่วยงานใหม่: treasury,
     })
-    const expected = await send(fileIn(clean))
+    const expected = await send(workbookWithLayouts(clean))
     t.like(expected, {wrong: false, total: 2})
-    for (const layout of kind === 'relocate' ? layouts : [])
-      t.deepEqual(linesOn(await send(fileIn(clean, layout))), linesOn(expected), layout)
-    readsAlikeInMixtures(t, clean, annexForm(annexColumns(kind)!, units))
+    for (const layout of kind === 'relocate' ? tableLayouts : [])
+      t.deepEqual(linesOn(await send(workbookWithLayouts(clean, layout))), linesOn(expected), layout)
+    assertSameAcrossLayouts(t, clean, annexForm(annexColumns(kind)!, units))
   })
 
 test('answers about an unknown heading and office are remembered, and a stale tab cannot apply the annex', async (t) => {
   const {client, order, send, answer, answered, id} = await desk(t)
-  const file = fileIn(
-    reworded(await cleanTable(formFile('85-annex-control.xlsx')), {ชื่อและนามสกุล: 'ผู้ย้าย', [treasury]: 'ตึกสอง'}),
+  const file = workbookWithLayouts(
+    replaceTableTexts(await readCleanTable(formFile('85-annex-control.xlsx')), {ชื่อและนามสกุล: 'ผู้ย้าย', [treasury]: 'ตึกสอง'}),
   )
   const first = await send(file)
-  t.deepEqual(askedOn(first), ['ผู้ย้าย'])
+  t.deepEqual(listImportQuestions(first), ['ผู้ย้าย'])
   const old = await answered(first, 'name')
-  t.deepEqual(askedOn(old), ['ตึกสอง'])
+  t.deepEqual(listImportQuestions(old), ['ตึกสอง'])
   const now = await answered(old, id(treasury))
   t.like(await send(file), {wrong: false, total: 5})
   const press = async ({apply}: typeof old) =>

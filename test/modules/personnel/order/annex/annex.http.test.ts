@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
-import {textOf, writeWorkbook} from '#lib/sheets'
-import {openNationalId} from '#modules/personnel/official/official-row.ts'
+import {formatCellAsText, writeWorkbook} from '#lib/sheets'
+import {decryptNationalId} from '#modules/personnel/official/official-row.ts'
 import {type AnnexField, annexHeadings} from '#modules/personnel/order/annex/annex.ts'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 type Row = Partial<Record<AnnexField, string | number>>
 
@@ -23,7 +23,7 @@ const moves: AnnexField[] = ['nationalId', 'name', 'toUnitId', 'toPositionTitle'
 
 async function house(t: ExecutionContext, people = 5) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const unitId = units[0]?.provinceId ?? ''
   const served = await serve(t, deps)
   const as = async (role: 'governor' | 'agency-hr-clerk') =>
@@ -34,8 +34,8 @@ async function house(t: ExecutionContext, people = 5) {
     new Uint8Array(await (await fetch(hr.url + path, {headers: {cookie}})).arrayBuffer())
   const officials: {id: string; nationalId: string}[] = []
   for (let at = 1; at <= people; at++) {
-    const row = await officialIn(deps, at, id(office))
-    officials.push({id: row.id, nationalId: openNationalId(deps.keys, row.nationalIdSealed)})
+    const row = await insertOfficialFromForm(deps, at, id(treasuryOfficeName))
+    officials.push({id: row.id, nationalId: decryptNationalId(deps.keys, row.nationalIdSealed)})
   }
   const draft = async (kind: string) =>
     (await hr.post('/personnel/orders', {kind, subject: 'บัญชีทดสอบ', effectiveOn: '1/4/2570'})).location ?? ''
@@ -128,9 +128,9 @@ test('invalid annex rows show errors at their cells and can be downloaded with r
   const file = await download(`${annex}/refused.xlsx`)
   const {rows} = await parseSheet(file)
   t.is(rows.length, 9)
-  const heads = rows[0]?.cells.map(textOf) ?? []
+  const heads = rows[0]?.cells.map(formatCellAsText) ?? []
   t.true(heads.includes('เหตุผล – เงินเดือนใหม่'))
-  t.regex(textOf(rows[1]?.cells[heads.indexOf('เหตุผล – ชื่อและนามสกุล')]), /พ้นจากราชการแล้ว/)
+  t.regex(formatCellAsText(rows[1]?.cells[heads.indexOf('เหตุผล – ชื่อและนามสกุล')]), /พ้นจากราชการแล้ว/)
   await hr.post(`${annex}/application`, {})
   t.is((await lines()).length, 3)
   t.is((await hr.get(order)).status, 200)

@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {contractsOf} from '#modules/personnel/entry/entry.store.ts'
-import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
+import {loadContractEntries} from '#modules/personnel/entry/entry.store.ts'
+import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import {runJobs} from '#services/jobs'
-import {hrDesk, recordedPaper} from '../../../../support/personnel/hr-desk.ts'
-import {type Fields, officialIn} from '../../../../support/personnel/official-form.ts'
+import {hrDesk, recordedOrderInput} from '../../../../support/personnel/hr-desk.ts'
+import {type Fields, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 
 const reason = 'พิมพ์ผิดจากฉบับจริง'
 
@@ -16,7 +16,7 @@ async function house(t: ExecutionContext) {
     line: async (at: string, typed: Fields, way = 'change') =>
       send((await page(at)).lines[0].correction[way], {reason, ...typed}),
     paid: async () =>
-      (await datedRowsOf(deps.db, official.id)).salary
+      (await loadOfficialDatedRows(deps.db, official.id)).salary
         .filter((row) => !row.supersededAt && row.validFrom)
         .map((row) => `${row.validFrom} ${row.salary}`)
         .sort(),
@@ -71,7 +71,7 @@ test('mistyped pay is corrected, also after a later rise and after leaving servi
 
 test('the wrong person is taken out and the right one added; the order can still be cancelled', async (t) => {
   const {deps, treasury, inForce, line, send, file, record, enforce} = await house(t)
-  const {id} = await officialIn(deps, 2, treasury)
+  const {id} = await insertOfficialFromForm(deps, 2, treasury)
   const at = await inForce({}, {toSalary: '26,000'})
   await line(at, {}, 'removal')
   await send(`${at}/correction/lines/new`, {officialId: id, toSalary: '26,000', reason})
@@ -100,10 +100,10 @@ test('correcting a secondment’s end to a past date returns the official to the
 
 test('a contract that was named after its order gets the corrected number', async (t) => {
   const {deps, treasury, inForce, heading} = await house(t)
-  const {id} = await officialIn(deps, 2, treasury, {personnelType: 'พนักงานราชการ'})
+  const {id} = await insertOfficialFromForm(deps, 2, treasury, {personnelType: 'พนักงานราชการ'})
   await heading(await inForce({kind: 'renew'}, {officialId: id, untilOn: '30/9/2571'}), {number: '87'})
   t.deepEqual(
-    (await contractsOf(deps.db, [id])).get(id)?.map(({details}) => details.contractNumber),
+    (await loadContractEntries(deps.db, [id])).get(id)?.map(({details}) => details.contractNumber),
     ['87/2570'],
   )
 })
@@ -127,7 +127,7 @@ test('an order cannot be corrected by someone named in it, or if it was approved
   const {deps, as, hr, official, inForce, page} = await house(t)
   const at = await inForce({}, {toSalary: '26,000'})
   const own = await as({roles: ['hr-officer'], officialId: official.id})
-  const sent = {...recordedPaper, effectiveOn: '1/1/2570', toSalary: '62,000', reason, version: '3'}
+  const sent = {...recordedOrderInput, effectiveOn: '1/1/2570', toSalary: '62,000', reason, version: '3'}
   for (const way of Object.values((await page(at)).lines[0].correction))
     t.is((await own.post(String(way), sent)).status, 403)
   t.regex((await own.post(`${at}/correction`, sent)).text, /จัดการรายการของตนเอง/)

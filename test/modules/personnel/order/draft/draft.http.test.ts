@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 const paper = {
   kind: 'salary',
@@ -19,12 +19,12 @@ const paper = {
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const home = {unitId: units[0]?.provinceId ?? ''}
   const served = await serve(t, deps)
   const client = served.as((await person(deps, {roles: ['hr-head'], ...home})).cookie)
   const governor = served.as((await person(deps, {roles: ['governor'], ...home})).cookie)
-  const official = await officialIn(deps, 1, id(office))
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const {cookie} = await person(deps, {roles: ['hr-officer'], ...home, officialId: official.id})
   const recorded = async (more: object = {}) => {
     const answer = await client.post('/personnel/orders/recorded', {...paper, ...more})
@@ -111,7 +111,7 @@ test('a draft order cannot be discarded by an HR officer who is named in it', as
   const {at: back} = await recorded({kind: 'cancel', number: '78', correctsOrderId: at.slice(-26)})
   t.is((await own.post(`${back}/discard`, input)).status, 403, 'nor one that takes such an order back')
   const {at: other} = await recorded({number: '79'})
-  const someone = await officialIn(deps, 2, official.unitId)
+  const someone = await insertOfficialFromForm(deps, 2, official.unitId)
   await client.post(`${other}/lines`, {officialId: someone.id, toSalary: '30,000'})
   await client.post(`${other}/enforcement`, {version: '1'})
   const {kind: _, ...heading} = {...paper, number: '78', correctsOrderId: other.slice(-26), version: '1'}
@@ -124,7 +124,7 @@ test('an HR officer cannot cancel an order that names them by pointing a colleag
   const {at: harmless} = await recorded({number: '1'})
   const {at} = await recorded({number: '2'})
   await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000'})
-  const someone = await officialIn(deps, 2, official.unitId)
+  const someone = await insertOfficialFromForm(deps, 2, official.unitId)
   await client.post(`${harmless}/lines`, {officialId: someone.id, toSalary: '30,000'})
   for (const each of [harmless, at]) await client.post(`${each}/enforcement`, {version: '1'})
   const {kind: _, ...heading} = {...paper, number: '3', subject: 'ยกเลิกคำสั่ง', correctsOrderId: harmless.slice(-26)}

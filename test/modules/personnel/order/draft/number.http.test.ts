@@ -1,14 +1,14 @@
 import test from 'ava'
 import {transact} from '#core'
-import {orderRegister, readPaperNumber, takeNumber} from '#services/registers'
+import {orderRegister, parseDocumentNumber, issueRegisterNumber} from '#services/registers'
 import {consoleCaller} from '../../../../support/console.ts'
 import {quick} from '../../../../support/marks.ts'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
 
 quick(test)('the part after the last slash of a document number is read as its year, if it is a plausible year', (t) => {
   for (const typed of ['๒๔๕/๒๕๗๐', 'ที่ 245 / 2570', '245/70', '245/2027'])
-    t.deepEqual(readPaperNumber(typed), {number: '245', year: 2570}, typed)
-  for (const number of ['245', '245/1', 'มท 0208/2027']) t.deepEqual(readPaperNumber(number), {number, year: null})
+    t.deepEqual(parseDocumentNumber(typed), {number: '245', year: 2570}, typed)
+  for (const number of ['245', '245/1', 'มท 0208/2027']) t.deepEqual(parseDocumentNumber(number), {number, year: null})
 })
 
 test('a recorded order’s number is normalised and must be unique, and a conflicting year is reported with the other errors', async (t) => {
@@ -33,7 +33,7 @@ test('the number register continues after the numbers of orders that the provinc
   const holder = {subject: 'Order', subjectId: province, label: 'ย้าย', on: '2027-01-15'}
   const next = async (code: string) =>
     transact(deps, await consoleCaller(deps), (tx) =>
-      takeNumber(tx, deps, {provinceId: province, code}, {manner: 'next'}, holder),
+      issueRegisterNumber(tx, deps, {provinceId: province, code}, {manner: 'next'}, holder),
     )
   t.deepEqual(await next(orderRegister), {number: 1313, year: 2570})
   t.is((await next('certificate')).number, 1)

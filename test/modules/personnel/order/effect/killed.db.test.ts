@@ -5,32 +5,32 @@ import test from 'ava'
 import {openDatabase, transact} from '#core'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
-import {addLine} from '#modules/personnel/order/line/line.actions.ts'
-import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import type {JobRun} from '#services/jobs'
-import {depsOn} from '../../../../support/app.ts'
+import {depsWithDatabase} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {freshDatabaseUrl} from '../../../../support/database.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {lineOf, orderHead} from '../../../../support/personnel/orders.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {orderLineInput, orderHeadingInput} from '../../../../support/personnel/orders.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 test('a process killed while applying an order writes nothing, and the next run applies the order once', async (t) => {
   t.timeout(120_000)
   const url = await freshDatabaseUrl()
   const db = openDatabase(url)
   t.teardown(() => db.destroy())
-  const deps = depsOn(db)
-  const {id, units} = await province(deps)
+  const deps = depsWithDatabase(db)
+  const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
-  const officials = [await officialIn(deps, 1, id(office)), await officialIn(deps, 2, id(office))]
+  const officials = [await insertOfficialFromForm(deps, 1, id(treasuryOfficeName)), await insertOfficialFromForm(deps, 2, id(treasuryOfficeName))]
   await transact(deps, hr.caller, async (tx) => {
-    const orderId = await recordOrder(tx, deps, provinceId, orderHead())
-    for (const official of officials) await addLine(tx, orderId, lineOf(official.id, {toSalary: 3_000_000}))
-    await enforceRecorded(tx, deps, orderId, {version: 1})
+    const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput())
+    for (const official of officials) await addOrderLine(tx, orderId, orderLineInput(official.id, {toSalary: 3_000_000}))
+    await putRecordedOrderInForce(tx, deps, orderId, {version: 1})
   })
   const seen = async () => ({
     orders: (await db.selectFrom('personnelOrder').select('state').execute()).map(({state}) => state),

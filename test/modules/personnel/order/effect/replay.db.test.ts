@@ -6,30 +6,30 @@ import fc from 'fast-check'
 import {transact} from '#core'
 import {Refusal} from '#lib'
 import {importOfficials} from '#modules/personnel'
-import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
-import {officialThen} from '#modules/personnel/official/moment/moment.file.ts'
+import {applyDueChangesNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
+import {buildPastOfficial} from '#modules/personnel/official/moment/moment.file.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
-import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
+import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
-import {addLine} from '#modules/personnel/order/line/line.actions.ts'
-import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import type {OrderKind} from '#modules/personnel/order/order.ts'
 import type {JobRun} from '#services/jobs'
 import {addDays, type Day} from '#thai'
 import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {runs} from '../../../../support/database.ts'
+import {propertyRunCount} from '../../../../support/database.ts'
 import {person as account} from '../../../../support/people.ts'
-import {filledForm, officialIn} from '../../../../support/personnel/official-form.ts'
-import {lineOf, orderHead} from '../../../../support/personnel/orders.ts'
-import {fileOf, office, person} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {newOfficialInput, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {orderLineInput, orderHeadingInput} from '../../../../support/personnel/orders.ts'
+import {buildPersonnelWorkbook, treasuryOfficeName, personnelWorkbookRow} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 const begin: Day = '2027-01-15'
 const pays = [2_000_000, 2_547_000, 3_000_000, 3_500_000]
-const offices = [office, 'สำนักงานจังหวัดมุกดาหาร']
+const offices = [treasuryOfficeName, 'สำนักงานจังหวัดมุกดาหาร']
 
 type Step = {waits: number; who: number} & (
   | {verb: 'order'; kind: 'salary' | 'relocate' | 'second' | 'resign'; from: number; lasts: number; to: number}
@@ -112,7 +112,7 @@ test('after any sequence of orders, corrections and imports, as-of and known-on 
     return new Date(Date.parse(`${today}T01:00:00.000Z`) + seconds).toISOString()
   }
   const deps = {...base, clock: {now, today: () => today}}
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const unitIds = offices.map(id)
   const hr = (await account(deps, {roles: ['hr-head'], unitId: provinceId})).caller
@@ -131,7 +131,7 @@ test('after any sequence of orders, corrections and imports, as-of and known-on 
     const people: {id: string; number: number; said: Statement[]}[] = []
     for (let each = 0; each < 2; each += 1) {
       number += 1
-      const {id: official, createdAt: at} = await officialIn(deps, number, unitIds[0] ?? '', {positionSince: ''})
+      const {id: official, createdAt: at} = await insertOfficialFromForm(deps, number, unitIds[0] ?? '', {positionSince: ''})
       const say = (kind: Kind, value: unknown): Statement => ({
         kind,
         from: always,
@@ -155,7 +155,7 @@ test('after any sequence of orders, corrections and imports, as-of and known-on 
     /** Runs the nightly jobs, and adds the effects of the newly applied orders to the reference model. */
     const night = async () => {
       await applyOrders(deps, run)
-      await takeEffectNightly(deps, run)
+      await applyDueChangesNightly(deps, run)
       const open = orders.filter(({done}) => !done).map((order) => order.id)
       if (open.length === 0) return
       const applied = await deps.db
@@ -210,25 +210,25 @@ test('after any sequence of orders, corrections and imports, as-of and known-on 
       if (!whose) return
       if (input.verb === 'order') {
         const effectiveOn = addDays(today, input.from)
-        const line = lineOf(whose.id, {
+        const line = orderLineInput(whose.id, {
           toUnitId: input.kind === 'relocate' || input.kind === 'second' ? (unitIds[input.to % 2] ?? null) : null,
           toSalary: input.kind === 'salary' || input.kind === 'relocate' ? (pays[input.to] ?? null) : null,
           untilOn: input.kind === 'second' ? addDays(effectiveOn, input.lasts) : null,
         })
         const orderId = await transact(deps, hr, async (tx) => {
-          const made = await recordOrder(tx, deps, provinceId, orderHead({kind: input.kind, effectiveOn}))
-          await addLine(tx, made, line)
-          await enforceRecorded(tx, deps, made, {version: 1})
+          const made = await recordOrder(tx, deps, provinceId, orderHeadingInput({kind: input.kind, effectiveOn}))
+          await addOrderLine(tx, made, line)
+          await putRecordedOrderInForce(tx, deps, made, {version: 1})
           return made
         })
         orders.push({id: orderId, kind: input.kind, corrects: null, who: input.who, step: input, done: false})
       } else if (input.verb === 'cancel') {
         const original = orders.filter(({kind}) => kind !== 'cancel').at(-1 - input.which)
         if (!original) return
-        const head = orderHead({kind: 'cancel', correctsOrderId: original.id, effectiveOn: today})
+        const head = orderHeadingInput({kind: 'cancel', correctsOrderId: original.id, effectiveOn: today})
         const orderId = await transact(deps, hr, async (tx) => {
           const made = await recordOrder(tx, deps, provinceId, head)
-          await enforceRecorded(tx, deps, made, {version: 1})
+          await putRecordedOrderInForce(tx, deps, made, {version: 1})
           return made
         })
         orders.push({id: orderId, kind: 'cancel', corrects: original.id, who: original.who, step: null, done: false})
@@ -238,8 +238,8 @@ test('after any sequence of orders, corrections and imports, as-of and known-on 
         if (row.salary === salary) return
         const unit = units.find((each) => each.id === row.unitId)?.name ?? ''
         const same = {firstName: 'สมชาย', surname: 'ใจดี', unit, salary: salary / 100}
-        const bytes = await fileOf(
-          [person(whose.number, same)],
+        const bytes = await buildPersonnelWorkbook(
+          [personnelWorkbookRow(whose.number, same)],
           ['nationalId', 'title', 'firstName', 'surname', 'birthDate', 'enteredOn', 'unit', 'salary'],
         )
         const report = await importOfficials(deps, run.caller, bytes, {answers: {'newer:all': 'workbook'}})
@@ -258,7 +258,7 @@ test('after any sequence of orders, corrections and imports, as-of and known-on 
         const row = await rowOf(whose.id)
         const salary = pays[input.to] ?? 0
         const body = {
-          ...filledForm(whose.number, row.unitId, {positionSince: row.positionSince ? thai(row.positionSince) : ''}),
+          ...newOfficialInput(whose.number, row.unitId, {positionSince: row.positionSince ? thai(row.positionSince) : ''}),
           nationalId: '',
           status: row.status,
           salary: String(salary / 100),
@@ -295,10 +295,10 @@ test('after any sequence of orders, corrections and imports, as-of and known-on 
       const told = {pay: row.salary, unit: row.unitId, status: row.status}
       for (const kind of ['pay', 'unit', 'status'] as const)
         t.is(told[kind] as unknown, saidOn(said, kind, today, null), `${kind} of today`)
-      const file = {row, rows: await datedRowsOf(deps.db, official), entries: []}
+      const file = {row, rows: await loadOfficialDatedRows(deps.db, official), entries: []}
       for (const known of [null, begin, addDays(begin, 4), addDays(begin, 21), today])
         for (let day = addDays(begin, -14); day <= addDays(today, 30); day = addDays(day, 1)) {
-          const then = officialThen(file, {asOf: day, knownOn: known}, today)
+          const then = buildPastOfficial(file, {asOf: day, knownOn: known}, today)
           const shown = {pay: then.salary, unit: then.unitId, status: then.status}
           for (const kind of ['pay', 'unit', 'status'] as const)
             if (shown[kind] !== saidOn(said, kind, day, known))
@@ -308,5 +308,5 @@ test('after any sequence of orders, corrections and imports, as-of and known-on 
         }
     }
   })
-  await t.notThrowsAsync(async () => fc.assert(property, {numRuns: runs(60), endOnFailure: false}))
+  await t.notThrowsAsync(async () => fc.assert(property, {numRuns: propertyRunCount(60), endOnFailure: false}))
 })

@@ -1,34 +1,34 @@
 import test from 'ava'
 import {transact} from '#core'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
-import {addLine, changeLine, lastPlace} from '#modules/personnel/order/line/line.actions.ts'
-import {linesOf} from '#modules/personnel/order/order.store.ts'
+import {addOrderLine, changeOrderLine, lastOrderLineNumber} from '#modules/personnel/order/line/line.actions.ts'
+import {listOrderLines} from '#modules/personnel/order/order.store.ts'
 import {testDeps} from '../../../../support/app.ts'
 import {quick} from '../../../../support/marks.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {lineOf, orderHead} from '../../../../support/personnel/orders.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {orderLineInput, orderHeadingInput} from '../../../../support/personnel/orders.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 quick(test)('`lastPlace` returns the highest line position, so that a line added after a removal gets an unused position', (t) => {
-  t.is(lastPlace([]), 0)
-  t.is(lastPlace([{place: 2}, {place: 3}]), 3)
+  t.is(lastOrderLineNumber([]), 0)
+  t.is(lastOrderLineNumber([{place: 2}, {place: 3}]), 3)
 })
 
 test('an order’s history records the changed fields of a line, but not the salary', async (t) => {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
-  const {id: officialId} = await officialIn(deps, 1, id(office))
+  const {id: officialId} = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const toUnitId = id('สำนักงานจังหวัดมุกดาหาร')
   await transact(deps, caller, async (tx) => {
-    const orderId = await recordOrder(tx, deps, provinceId, orderHead({kind: 'relocate'}))
-    await addLine(tx, orderId, lineOf(officialId, {toUnitId, toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_000_000}))
-    const [line] = await linesOf(tx.db, orderId)
-    const input = lineOf(officialId, {toUnitId, toPositionTitle: 'นักจัดการงานทั่วไป', toSalary: 3_100_000})
-    await changeLine(tx, orderId, line?.id ?? '', input)
+    const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput({kind: 'relocate'}))
+    await addOrderLine(tx, orderId, orderLineInput(officialId, {toUnitId, toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_000_000}))
+    const [line] = await listOrderLines(tx.db, orderId)
+    const input = orderLineInput(officialId, {toUnitId, toPositionTitle: 'นักจัดการงานทั่วไป', toSalary: 3_100_000})
+    await changeOrderLine(tx, orderId, line?.id ?? '', input)
   })
   const {body} = await deps.db
     .selectFrom('event')

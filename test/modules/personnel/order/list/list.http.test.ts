@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
-import {textOf} from '#lib/sheets'
+import {formatCellAsText} from '#lib/sheets'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 const paper = {
   issuer: 'กรมบัญชีกลาง',
@@ -16,11 +16,11 @@ const paper = {
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const served = await serve(t, deps)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
   const hr = served.as(cookie)
-  const official = await officialIn(deps, 1, id(office), {firstName: 'ประเสริฐ', surname: 'ศรีมุกดา'})
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName), {firstName: 'ประเสริฐ', surname: 'ศรีมุกดา'})
   const make = async (subject: string, more: Record<string, string> = {}) => {
     const recorded = more.number ? {path: '/recorded', fields: {...paper, numberYear: '2570'}} : {path: '', fields: {}}
     const order = {kind: 'salary', subject, effectiveOn: '10/1/2570', ...recorded.fields, ...more}
@@ -31,7 +31,7 @@ async function house(t: ExecutionContext) {
   const exported = async (query: string) => {
     const answer = await fetch(`${hr.url}/personnel/orders/export.xlsx?${query}`, {headers: {cookie}})
     const {rows} = await parseSheet(new Uint8Array(await answer.arrayBuffer()))
-    return rows.slice(1).map(({cells}) => textOf(cells[1]))
+    return rows.slice(1).map(({cells}) => formatCellAsText(cells[1]))
   }
   return {deps, hr, official, make, subjects, exported}
 }

@@ -1,13 +1,13 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {lineWidgets} from '#modules/personnel/order/line/line.fields.ts'
-import {linesOf, orderById} from '#modules/personnel/order/order.store.ts'
-import {givesPower, type OrderAction, orderKinds, undoes} from '#modules/personnel/order/order.ts'
-import {orderForm} from '#modules/personnel/order/paper/paper.page.ts'
+import {orderLineWidgets} from '#modules/personnel/order/line/line.fields.ts'
+import {listOrderLines, orderById} from '#modules/personnel/order/order.store.ts'
+import {grantsMandate, type OrderAction, orderKinds, undoesAnotherOrder} from '#modules/personnel/order/order.ts'
+import {orderDocumentTemplate} from '#modules/personnel/order/paper/paper.page.ts'
 import type {OrderLineTable, OrderTable} from '#modules/personnel/order/tables.ts'
-import {emptyLayout, modelReadBy, readSheet, write} from '#services/documents'
+import {emptyLayout, redactModelPassages, parseSheet, serialiseSheet} from '#services/documents'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 
 /** The columns that the test below does not vary, grouped by reason. A new column must be varied or listed here. */
 const notPrinted = {
@@ -46,9 +46,9 @@ test('changing any field of an order or line changes the printed text, for every
   for (const number of ['1', '2', '3']) ids.push((await draft({number}, {toSalary: '26000'})).slice(-26))
   const [id = '', original = '', another = ''] = ids
   const order = (await orderById(db, id)) as OrderTable
-  const [line] = (await linesOf(db, id)) as [OrderLineTable]
-  const other = await officialIn(deps, 2, treasury)
-  const third = await officialIn(deps, 3, treasury)
+  const [line] = (await listOrderLines(db, id)) as [OrderLineTable]
+  const other = await insertOfficialFromForm(deps, 2, treasury)
+  const third = await insertOfficialFromForm(deps, 3, treasury)
   await db.updateTable('official').set({firstName: 'สมปอง'}).where('id', '=', other.id).execute()
   const lineChanges = {
     officialId: other.id,
@@ -73,8 +73,8 @@ test('changing any field of an order or line changes the printed text, for every
   function changesFor(action: OrderAction): object[] {
     const {officialId, toUnitId, untilOn} = lineChanges
     if (action === 'renew') return oneByOne({officialId, untilOn, details: '{"contractNumber":"5/2570"}'})
-    const widgets: Record<string, unknown> = lineWidgets(action, [])
-    if (!givesPower(action))
+    const widgets: Record<string, unknown> = orderLineWidgets(action, [])
+    if (!grantsMandate(action))
       return Object.entries(lineChanges).flatMap(([name, value]) => (widgets[name] === null ? [] : [{[name]: value}]))
     const limits = {
       office: 'head-of-office',
@@ -92,17 +92,17 @@ test('changing any field of an order or line changes the printed text, for every
     await db.updateTable('personnelOrder').set(head).where('id', '=', id).execute()
     await db.deleteFrom('personnelOrderLine').where('orderId', '=', id).execute()
     await db.insertInto('personnelOrderLine').values(lines).execute()
-    const model = modelReadBy({...(await orderForm.draw(deps, db, id))?.model, ...emptyLayout}, () => true)
-    return write(readSheet(deps.render(orderForm.view, model, 'th')))
+    const model = redactModelPassages({...(await orderDocumentTemplate.draw(deps, db, id))?.model, ...emptyLayout}, () => true)
+    return serialiseSheet(parseSheet(deps.render(orderDocumentTemplate.view, model, 'th')))
   }
   const texts = new Set<string>()
   const unprinted: string[] = []
   for (const kind of orderKinds) {
-    const action = undoes(kind) ? 'salary' : kind
-    const head = {...order, kind, issuer: 'จังหวัดมุกดาหาร', correctsOrderId: undoes(kind) ? original : null}
-    const first = {...line, action, ...(givesPower(kind) && {toUnitId: province, details: JSON.stringify(power)})}
+    const action = undoesAnotherOrder(kind) ? 'salary' : kind
+    const head = {...order, kind, issuer: 'จังหวัดมุกดาหาร', correctsOrderId: undoesAnotherOrder(kind) ? original : null}
+    const first = {...line, action, ...(grantsMandate(kind) && {toUnitId: province, details: JSON.stringify(power)})}
     const second = {...first, id: newId(), backId: newId(), place: 2, officialId: third.id}
-    const ofHead = oneByOne({...headChanges, ...(undoes(kind) && {correctsOrderId: another})})
+    const ofHead = oneByOne({...headChanges, ...(undoesAnotherOrder(kind) && {correctsOrderId: another})})
     for (const others of [[], [second]]) {
       const text = await printed(head, [first, ...others])
       texts.add(text)

@@ -2,23 +2,23 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import type {Deps} from '#core'
 import {newId} from '#lib'
-import {latestState, unitsNamedSince} from '#modules/personnel/unit/unit.store.ts'
-import {archiveEarlier} from '#services/documents/archive-earlier.ts'
+import {loadLatestUnitState, loadUnitRenameDates} from '#modules/personnel/unit/unit.store.ts'
+import {archiveEarlierDocuments} from '#services/documents/archive-earlier.ts'
 import type {JobRun} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {runs} from '../../../../support/database.ts'
+import {propertyRunCount} from '../../../../support/database.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 
 /** Sets up an issued provincial order that concerns two officials. */
 async function issued(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const home = {unitId: units[0]?.provinceId ?? ''}
   const nobody = await serve(t, deps)
   const as = async (role: 'hr-head' | 'governor' | 'deputy-governor') =>
@@ -26,7 +26,7 @@ async function issued(t: ExecutionContext) {
   const hr = await as('hr-head')
   const governor = await as('governor')
   const deputy = await as('deputy-governor')
-  const officials = [await officialIn(deps, 1, id(office)), await officialIn(deps, 2, id(office))]
+  const officials = [await insertOfficialFromForm(deps, 1, id(treasuryOfficeName)), await insertOfficialFromForm(deps, 2, id(treasuryOfficeName))]
   const heading = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/2/2570'}
   const {location: order = ''} = await hr.post('/personnel/orders', heading)
   for (const official of officials)
@@ -39,7 +39,7 @@ async function issued(t: ExecutionContext) {
   t.is(early.status, 422)
   t.regex(early.text, /อยู่ก่อนวันที่ได้รับอนุมัติ \(15 มกราคม/)
   t.is((await hr.post(`${order}/issue`, {...numbered, orderedOn: '15/1/2570'})).status, 303)
-  return {deps, hr, governor, deputy, officials, print: `${order}/print`, unitId: id(office)}
+  return {deps, hr, governor, deputy, officials, print: `${order}/print`, unitId: id(treasuryOfficeName)}
 }
 
 type Made = {deps: Deps; officialId: string; unitId: string}
@@ -71,7 +71,7 @@ test('an issued order’s text is unaffected by later changes, and a changed nam
     for (const [name, word] of told) await changes[name as keyof typeof changes]({deps, officialId, unitId}, word)
     t.is(sheetOf((await hr.get(print)).text), before)
   })
-  await fc.assert(holds, {numRuns: runs(40), seed: 24})
+  await fc.assert(holds, {numRuns: propertyRunCount(40), seed: 24})
   await changes['another surname']({deps, officialId, unitId}, 'รักไทย')
   const page = (await hr.get(print)).text
   t.regex(page, /<aside class="sheet-notes"[\s\S]*นายสมชาย ใจดี ปัจจุบันชื่อ นายสมชาย รักไทย/)
@@ -102,8 +102,8 @@ test('an order issued before archiving existed is archived once, and marked as a
   const earlier = {...order, id: `${order.id.slice(0, -3)}AAA`, number: '77', subject: 'คำสั่งเดิม'}
   await deps.db.insertInto('personnelOrder').values(earlier).execute()
   const run = {id: order.id, caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
-  t.deepEqual(await archiveEarlier(before, run), {kept: 1})
-  t.deepEqual(await archiveEarlier(before, run), {kept: 0})
+  t.deepEqual(await archiveEarlierDocuments(before, run), {kept: 1})
+  t.deepEqual(await archiveEarlierDocuments(before, run), {kept: 0})
   t.is(sheetOf((await hr.get(print)).text), text)
   const page = (await hr.get(`/personnel/orders/${earlier.id}/print`)).text
   t.regex(page, /จัดทำสำเนานี้ขึ้นในภายหลัง โดยใช้ข้อมูล ณ วันที่ออกเอกสาร/)
@@ -124,7 +124,7 @@ test('a note beside an archived order states when an official or unit was rename
   }
   t.is((await hr.post(`/personnel/officials/${officials[0]?.id}/entries/name`, change)).status, 303)
   t.regex((await hr.get(print)).text, /นายสมชาย ใจดี เปลี่ยนชื่อเป็น นายสมชาย รักไทย เมื่อ 10 มกราคม พ\.ศ\. 2570/)
-  const state = await latestState(deps.db, unitId)
+  const state = await loadLatestUnitState(deps.db, unitId)
   const named = (name: string, validFrom: string) =>
     deps.db
       .insertInto('unitState')
@@ -132,5 +132,5 @@ test('a note beside an archived order states when an official or unit was rename
       .execute()
   await named('สำนักงานใหม่', '2027-01-05')
   await named('สำนักงานในอนาคต', '2027-09-01')
-  t.deepEqual(await unitsNamedSince(deps.db, [unitId], '2027-01-15'), new Map([[unitId, '2027-01-05']]))
+  t.deepEqual(await loadUnitRenameDates(deps.db, [unitId], '2027-01-15'), new Map([[unitId, '2027-01-05']]))
 })

@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
-import {hashOf} from '#services/approvals'
-import {wordType} from '#services/documents'
+import {hashRequestContent} from '#services/approvals'
+import {wordMediaType} from '#services/documents'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
-import {samples} from '../../../../support/services/files.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
+import {sampleFileBytes} from '../../../../support/services/files.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const home = {unitId: units[0]?.provinceId ?? ''}
   const served = await serve(t, deps)
   const hr = served.as((await person(deps, {roles: ['hr-head'], ...home})).cookie)
@@ -28,7 +28,7 @@ async function house(t: ExecutionContext) {
   }
   const moved = (at: string, officialId: string) =>
     hr.post(`${at}/lines`, {officialId, toUnitId: id('สำนักงานจังหวัดมุกดาหาร'), toPositionTitle: 'นักจัดการงานทั่วไป'})
-  const official = (number: number) => officialIn(deps, number, id(office))
+  const official = (number: number) => insertOfficialFromForm(deps, number, id(treasuryOfficeName))
   return {deps, hr, governor, drafted, moved, official}
 }
 
@@ -48,7 +48,7 @@ test('a printed order names one official in a sentence, and several officials in
   t.regex(several, /บัญชีรายละเอียดแนบท้ายคำสั่งจังหวัดมุกดาหาร/)
   t.regex(several, /นักจัดการงานทั่วไป/)
   const word = await hr.get(`${at}/print?as=word`)
-  t.is(word.headers.get('content-type'), wordType)
+  t.is(word.headers.get('content-type'), wordMediaType)
 })
 
 test('an order is submitted with a covering memorandum, followed by the final text for the governor to sign', async (t) => {
@@ -60,7 +60,7 @@ test('an order is submitted with a covering memorandum, followed by the final te
   const parts = ['ข้อเท็จจริง', 'จำนวน 1 ราย', 'ข้อกฎหมาย', 'มาตรา 53', 'ข้อพิจารณา', 'ทดแทนอัตราว่าง', 'ข้อเสนอ', 'ใบสั่งการ']
   t.regex(text, new RegExp([...parts, 'page-break', 'คำสั่งจังหวัดมุกดาหาร', 'สั่ง ณ วันที่', '<p>\\(\\S'].join('.*'), 's'))
   t.notRegex(text, /ร่าง/)
-  t.is((await hr.get(`${location}/print?as=word`)).headers.get('content-type'), wordType)
+  t.is((await hr.get(`${location}/print?as=word`)).headers.get('content-type'), wordMediaType)
 })
 
 test('an order submitted in the older format, without a memorandum, can still be signed', async (t) => {
@@ -73,7 +73,7 @@ test('an order submitted in the older format, without a memorandum, can still be
   t.regex(plain.document.opening, /^ขออนุมัติออกคำสั่งย้าย เรื่อง/)
   const frozen = {
     content: JSON.stringify(plain.document),
-    contentHash: hashOf(plain),
+    contentHash: hashRequestContent(plain),
     names: JSON.stringify(plain.names),
   }
   await deps.db.updateTable('decision').set(frozen).execute()
@@ -92,7 +92,7 @@ test('an approval wrongly recorded from paper can be withdrawn until the order i
     hr.upload(
       `${location}/paper`,
       {...pen, outcome, version: await version()},
-      {field: 'scan', name: 'ก.pdf', bytes: samples.pdf},
+      {field: 'scan', name: 'ก.pdf', bytes: sampleFileBytes.pdf},
     )
   const stepId = (await hr.getJson(location ?? '')).json().steps[0].id
   const takeBack = async () => hr.post(`${location}/mistake`, {stepId, reason: 'เลือกผิด', version: await version()})

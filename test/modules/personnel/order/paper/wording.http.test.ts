@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import {handoverPath} from '#modules/personnel/handover/handover.ts'
 import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
-import {hashOf} from '#services/approvals'
+import {hashRequestContent} from '#services/approvals'
 import {wordingPath} from '#services/documents'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
-import {asShown, type Fields} from '../../../../support/personnel/official-form.ts'
-import {samples} from '../../../../support/services/files.ts'
+import {prefilledValues, type Fields} from '../../../../support/personnel/official-form.ts'
+import {sampleFileBytes} from '../../../../support/services/files.ts'
 import {recordSignedCopy} from '../../../../support/services/signed-copies.ts'
 import {printedText, reword} from '../../../../support/services/wording.ts'
 
 const sentence = 'ข้อความที่สำนักงานเพิ่มเอง'
 const extended = (text: string) => `${text}\n${sentence}`
-const scan = {field: 'scan', name: 'ลงนาม.pdf', bytes: samples.pdf}
+const scan = {field: 'scan', name: 'ลงนาม.pdf', bytes: sampleFileBytes.pdf}
 
 async function office(t: ExecutionContext) {
   const desk = await hrDesk(t)
@@ -27,7 +27,7 @@ async function office(t: ExecutionContext) {
   const approve = async (request: string) =>
     t.is((await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})).status, 303)
   const withScan = async (path: string, typed: Record<string, string>) =>
-    hr.upload(path, {...(asShown((await page(path)).form) as Record<string, string>), ...typed}, scan)
+    hr.upload(path, {...(prefilledValues((await page(path)).form) as Record<string, string>), ...typed}, scan)
   return {...desk, governor, drafted, propose, approve, withScan}
 }
 
@@ -134,7 +134,7 @@ test('an order submitted before wording became editable is signed and archived w
   if (!earlier) throw new Error('The order has no request.')
   const frozen = {
     content: JSON.stringify(earlier.document),
-    contentHash: hashOf(earlier),
+    contentHash: hashRequestContent(earlier),
     names: JSON.stringify(earlier.names),
   }
   await deps.db.updateTable('decision').set(frozen).execute()

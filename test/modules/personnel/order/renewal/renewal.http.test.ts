@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
-import {clockOn} from '#lib'
-import {contractsOf} from '#modules/personnel/entry/entry.store.ts'
+import {fixedDateClock} from '#lib'
+import {loadContractEntries} from '#modules/personnel/entry/entry.store.ts'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import type {JobRun} from '#services/jobs'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 const employee = {
   personnelType: 'พนักงานราชการ',
@@ -19,10 +19,10 @@ const employee = {
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const hr = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
   const client = (await serve(t, deps)).as(hr.cookie)
-  const official = await officialIn(deps, 1, id(office), employee)
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName), employee)
   const kept = await client.post(`/personnel/officials/${official.id}/entries/contract`, {
     contractNumber: '1/2566',
     payGroup: 'administration',
@@ -32,7 +32,7 @@ async function house(t: ExecutionContext) {
   })
   t.is(kept.status, 303)
   const night = async (today: string) =>
-    applyOrders({...deps, clock: clockOn(today)}, {
+    applyOrders({...deps, clock: fixedDateClock(today)}, {
       caller: await consoleCaller(deps),
       signal: new AbortController().signal,
     } as JobRun)
@@ -56,7 +56,7 @@ async function house(t: ExecutionContext) {
   const line = (at: string, more: object = {}) =>
     client.post(`${at}/lines`, {officialId: official.id, untilOn: '30/9/2574', contractNumber: '9/2570', ...more})
   const enforced = async (at: string) => client.post(`${at}/enforcement`, {version: '1'})
-  const contracts = async () => (await contractsOf(deps.db, [official.id])).get(official.id) ?? []
+  const contracts = async () => (await loadContractEntries(deps.db, [official.id])).get(official.id) ?? []
   return {deps, client, id, official, night, order, line, enforced, contracts}
 }
 
@@ -86,7 +86,7 @@ test('a contract can be renewed only for a government employee, and only from af
   const early = await order({effectiveOn: '1/9/2570'})
   await line(early)
   t.regex(await refusedFor(early), /มีสัญญาจ้างตั้งแต่/)
-  const civil = await officialIn(deps, 2, id(office))
+  const civil = await insertOfficialFromForm(deps, 2, id(treasuryOfficeName))
   const other = await order()
   await line(other, {officialId: civil.id})
   t.regex(await refusedFor(other), /ไม่ใช่พนักงานราชการ/)

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {
-  appointmentFactsOf,
+  buildAppointmentFacts,
   type RuleSubjectLine,
-  resignationFactsOf,
+  buildResignationFacts,
 } from '#modules/personnel/order/rule-subject/rule-subject-line.ts'
 
 /** An order line that reassigns an official within the same position type, with all optional facts unknown. */
@@ -25,28 +25,28 @@ const moved: RuleSubjectLine = {
 }
 
 test('an order line without a new level keeps the official’s current level', (t) => {
-  const facts = appointmentFactsOf(moved)
+  const facts = buildAppointmentFacts(moved)
   t.like(facts, {positionType: 'วิชาการ', positionLevel: 'ชำนาญการ', fromLevelRank: 2, toLevelRank: 2})
   for (const unknown of ['consentOnFile', 'delegationCited', 'provincialService']) t.false(unknown in facts, unknown)
 })
 
 test('for a move between position types, the new level’s rank is unknown until the user states whether it is lower', (t) => {
   const across = {...moved, toPositionType: 'ทั่วไป', toPositionLevel: 'ชำนาญงาน'}
-  t.false('toLevelRank' in appointmentFactsOf(across))
-  t.like(appointmentFactsOf({...across, lowerLevel: 1}), {fromLevelRank: 2, toLevelRank: 1})
-  t.like(appointmentFactsOf({...across, lowerLevel: 0}), {fromLevelRank: 1, toLevelRank: 1})
-  t.false('positionLevel' in appointmentFactsOf({...across, toPositionLevel: null}))
+  t.false('toLevelRank' in buildAppointmentFacts(across))
+  t.like(buildAppointmentFacts({...across, lowerLevel: 1}), {fromLevelRank: 2, toLevelRank: 1})
+  t.like(buildAppointmentFacts({...across, lowerLevel: 0}), {fromLevelRank: 1, toLevelRank: 1})
+  t.false('positionLevel' in buildAppointmentFacts({...across, toPositionLevel: null}))
 })
 
 test('a new recruit has no previous level, and a reinstated official has the level they left with', (t) => {
   const enters = {...moved, action: 'instate' as const, toPositionType: 'วิชาการ', toPositionLevel: 'ปฏิบัติการ'}
-  t.like(appointmentFactsOf(enters), {action: 'instate', fromLevelRank: 0, toLevelRank: 1})
+  t.like(buildAppointmentFacts(enters), {action: 'instate', fromLevelRank: 0, toLevelRank: 1})
   const back = {...enters, before: {...moved.before, hadLeft: true}}
-  t.like(appointmentFactsOf(back), {action: 'reinstate', fromLevelRank: 2, toLevelRank: 1})
+  t.like(buildAppointmentFacts(back), {action: 'reinstate', fromLevelRank: 2, toLevelRank: 1})
 })
 
 test('a resignation deferred by zero days is distinguished from one whose deferral is not recorded', (t) => {
   const leaves = {...moved, action: 'resign' as const, submittedOn: '2027-01-01'}
-  t.false('heldDays' in resignationFactsOf(leaves))
-  t.is(resignationFactsOf({...leaves, heldDays: 0}).heldDays, 0)
+  t.false('heldDays' in buildResignationFacts(leaves))
+  t.is(buildResignationFacts({...leaves, heldDays: 0}).heldDays, 0)
 })

@@ -1,34 +1,34 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {clockOn} from '#lib'
+import {fixedDateClock} from '#lib'
 import {discardOrder, draftOrder, recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
-import {addLine} from '#modules/personnel/order/line/line.actions.ts'
-import type {NewLine} from '#modules/personnel/order/line/line.ts'
-import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
+import type {NewOrderLine} from '#modules/personnel/order/line/line.ts'
+import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {appointmentRuleSubject} from '#modules/personnel/order/rule-subject/rule-subject.ts'
 import {testDeps} from '../../../../support/app.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {lineOf, orderHead} from '../../../../support/personnel/orders.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {orderLineInput, orderHeadingInput} from '../../../../support/personnel/orders.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const officials: string[] = []
-  for (let number = 1; number <= 4; number += 1) officials.push((await officialIn(deps, number, id(office))).id)
-  const order = async (head: Partial<RecordedOrder>, lines: NewLine[]) => {
-    deps.clock = clockOn(head.effectiveOn ?? '2027-01-10')
+  for (let number = 1; number <= 4; number += 1) officials.push((await insertOfficialFromForm(deps, number, id(treasuryOfficeName))).id)
+  const order = async (head: Partial<RecordedOrder>, lines: NewOrderLine[]) => {
+    deps.clock = fixedDateClock(head.effectiveOn ?? '2027-01-10')
     return transact(deps, caller, async (tx) => {
-      const order = await recordOrder(tx, deps, provinceId, orderHead(head))
-      for (const line of lines) await addLine(tx, order, line)
-      await enforceRecorded(tx, deps, order, {version: 1})
+      const order = await recordOrder(tx, deps, provinceId, orderHeadingInput(head))
+      for (const line of lines) await addOrderLine(tx, order, line)
+      await putRecordedOrderInForce(tx, deps, order, {version: 1})
       await applyOrder(tx, order)
       return order
     })
@@ -42,7 +42,7 @@ const risen = {toPositionType: 'วิชาการ', toPositionLevel: 'ชำ
 test('an order is subject to rule checks from its issue date until its cancellation takes effect', async (t) => {
   const {officials, order, judged} = await house(t)
   const head = {kind: 'promote', orderedOn: '2027-01-05', orderedBy: 'department'} as const
-  const promoted = await order({...head, effectiveOn: '2027-01-10'}, [lineOf(officials[0] ?? '', risen)])
+  const promoted = await order({...head, effectiveOn: '2027-01-10'}, [orderLineInput(officials[0] ?? '', risen)])
   const [row] = await judged()
   t.like(row?.facts, {orderedBy: 'department', action: 'promote', fromLevelRank: 2, toLevelRank: 3})
   await order({kind: 'cancel', effectiveOn: '2027-01-20', orderedOn: '2027-01-19', correctsOrderId: promoted}, [])
@@ -58,11 +58,11 @@ test('an order is subject to rule checks from its issue date until its cancellat
 
 test('a draft order is subject to appointment rules until it is discarded, and a salary-only order never is', async (t) => {
   const {deps, caller, provinceId, officials, order, judged} = await house(t)
-  await order({kind: 'salary'}, [lineOf(officials[0] ?? '', {toSalary: 3_000_000})])
+  await order({kind: 'salary'}, [orderLineInput(officials[0] ?? '', {toSalary: 3_000_000})])
   const draft = await transact(deps, caller, async (tx) => {
-    const input = orderHead({kind: 'promote', effectiveOn: '2027-03-01'})
+    const input = orderHeadingInput({kind: 'promote', effectiveOn: '2027-03-01'})
     const id = await draftOrder(tx, provinceId, 'จังหวัดมุกดาหาร', input)
-    await addLine(tx, id, lineOf(officials[1] ?? '', risen))
+    await addOrderLine(tx, id, orderLineInput(officials[1] ?? '', risen))
     return id
   })
   t.deepEqual(
@@ -77,7 +77,7 @@ test('rule facts of order lines load in batches with a fixed number of queries, 
   const {deps, officials, order} = await house(t)
   await order(
     {kind: 'promote'},
-    officials.map((id) => lineOf(id, risen)),
+    officials.map((id) => orderLineInput(id, risen)),
   )
   const queries = countQueries(deps)
   const counts: number[] = []

@@ -4,18 +4,18 @@ import {runJobs} from '#services/jobs'
 import type {Client} from '../../../../support/app.ts'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {person} from '../../../../support/people.ts'
-import {officialIn} from '../../../../support/personnel/official-form.ts'
-import {office} from '../../../../support/personnel/personnel-file.ts'
-import {province} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const {id, units} = await province(deps)
+  const {id, units} = await insertExampleUnits(deps)
   const unitId = units[0]?.provinceId ?? ''
   const nobody = await serve(t, deps)
   const as = async (role: Role) => nobody.as((await person(deps, {roles: [role], unitId})).cookie)
   const hr = await as('hr-head')
-  const official = await officialIn(deps, 1, id(office))
+  const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   return {deps, hr, as, official, id}
 }
 

@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
-import {decisionsOf, stepsOf} from '#services/approvals'
+import {listRecordDecisions, listDecisionSteps} from '#services/approvals'
 import {signedSnapshotOf} from '#services/approvals/signed-snapshot.ts'
 import {filesOfRecord} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {htmlProblems} from '../../../../support/html.ts'
-import {awaitsComparison} from '../../../../support/personnel/comparison.ts'
+import {isAwaitingVerification} from '../../../../support/personnel/comparison.ts'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
-import {asShown, type Fields, officialIn} from '../../../../support/personnel/official-form.ts'
-import {samples} from '../../../../support/services/files.ts'
+import {prefilledValues, type Fields, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {sampleFileBytes} from '../../../../support/services/files.ts'
 import {printedText} from '../../../../support/services/wording.ts'
 
-const scan = {field: 'scan', name: 'ลงนาม.pdf', bytes: samples.pdf}
+const scan = {field: 'scan', name: 'ลงนาม.pdf', bytes: sampleFileBytes.pdf}
 
 /** An order for a salary of 26,000 baht, which was proposed on 11 January. Today is 15 January. */
 async function proposedOrder(t: ExecutionContext) {
@@ -28,7 +28,7 @@ async function proposedOrder(t: ExecutionContext) {
   await deps.db.updateTable('decision').set({proposedOn: '2027-01-11'}).execute()
   await deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-11'}).execute()
   const paper = `${request}/paper`
-  const signature = {...(asShown((await page(paper)).form) as Fields), outcome: 'approve', signedOn: '12/1/2570'}
+  const signature = {...(prefilledValues((await page(paper)).form) as Fields), outcome: 'approve', signedOn: '12/1/2570'}
   return {
     ...desk,
     governor,
@@ -37,7 +37,7 @@ async function proposedOrder(t: ExecutionContext) {
     signature,
     begin: `${order}/signer-changes`,
     complete: `${order}/signer-changes/completion`,
-    requests: () => decisionsOf(deps.db, 'Order', order.slice(-26)),
+    requests: () => listRecordDecisions(deps.db, 'Order', order.slice(-26)),
     signOnPaper: async (typed: Fields = {}) =>
       t.is((await hr.upload(paper, {...signature, ...typed}, scan)).status, 303),
     changeSalary: async (toSalary: string) =>
@@ -87,12 +87,12 @@ test('the signer’s changes can replace an official in the order, and a manuall
   await hr.post(begin, {})
   await hr.post(`${order}/lines/${(await page(order)).lines[0].id}/removal`, {})
   t.is((await hr.post(complete, {})).status, 409, 'an order needs a person')
-  const other = await officialIn(deps, 2, treasury, {firstName: 'สมปอง'})
+  const other = await insertOfficialFromForm(deps, 2, treasury, {firstName: 'สมปอง'})
   await hr.post(`${order}/lines`, {officialId: other.id, toSalary: '26000'})
   t.is((await hr.post(complete, {})).status, 303)
   const [corrected] = await requests()
   t.regex(corrected?.content ?? '', /สมปอง/)
-  t.regex((await stepsOf(deps.db, corrected?.id ?? ''))[0]?.signature ?? '', /อำนาจ มาแทน.*"ปลัดจังหวัด รักษาราชการแทน"/)
+  t.regex((await listDecisionSteps(deps.db, corrected?.id ?? ''))[0]?.signature ?? '', /อำนาจ มาแทน.*"ปลัดจังหวัด รักษาราชการแทน"/)
 })
 
 test('handwritten changes cannot be recorded for an order that is unsigned or was signed on screen', async (t) => {
@@ -122,7 +122,7 @@ test('signer’s changes entered by someone named in the order apply only after 
   await changeSalary('26500')
   t.is((await typist.post(complete, {})).status, 422)
   const sent = await typist.upload(complete, {}, scan)
-  t.true(awaitsComparison(sent))
+  t.true(isAwaitingVerification(sent))
   t.is((await page(order)).issue, null)
   t.regex((await auditor.get(sent.location ?? '')).text, /1 (ก\.พ\.|กุมภาพันธ์).*26,500/s)
   const confirm = async () => (await auditor.post(sent.location ?? '', {outcome: 'confirmed'})).status
@@ -169,9 +169,9 @@ test('a second person reads the signer’s changes only if the scan is open to t
   const typist = await as({roles: ['hr-officer'], officialId: official.id, name: 'นายสมชาย ใจดี'})
   await signOnPaper()
   const typed = {signedByName: 'นายอำนาจ มาแทน', signerChanges: 'ตัดคำหลัง 26,000'}
-  const fields = {...(asShown((await page(`${order}/issue`)).form) as Fields), ...typed}
+  const fields = {...(prefilledValues((await page(`${order}/issue`)).form) as Fields), ...typed}
   const sent = await typist.upload(`${order}/issue`, fields, scan)
-  t.true(awaitsComparison(sent))
+  t.true(isAwaitingVerification(sent))
   for (const [role, name, opensScan] of [
     ['governor', 'นางปราณี ปกครอง', true],
     ['chief-auditor', 'นางเที่ยง ตรวจดี', true],

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {entriesOfKind} from '#modules/personnel/entry/entry.store.ts'
-import {planJob, runJobs} from '#services/jobs'
+import {loadValidEntriesByOfficial} from '#modules/personnel/entry/entry.store.ts'
+import {scheduleJob, runJobs} from '#services/jobs'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
 import {positionInput} from '../../../../support/personnel/positions.ts'
 
@@ -13,7 +13,7 @@ async function house(t: ExecutionContext) {
   t.is((await send(`/personnel/officials/${official.id}/entries/belonging/new`, old)).status, 303)
   const toUnitId = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
   const belongs = async () =>
-    (await entriesOfKind(deps.db, [official.id], 'belonging')).get(official.id)?.at(-1)?.details
+    (await loadValidEntriesByOfficial(deps.db, [official.id], 'belonging')).get(official.id)?.at(-1)?.details
   const addPost = () => desk.hr.postJson('/personnel/positions', positionInput(toUnitId, {number: '55', ...next}))
   return {...desk, toUnitId, belongs, addPost}
 }
@@ -79,7 +79,7 @@ test('a transfer issued without department details still takes effect, and clear
   const {deps, draft, belongs, toUnitId} = await house(t)
   await draft({kind: 'transfer'}, {toUnitId})
   await deps.db.updateTable('personnelOrder').set({state: 'in-force', issued: 1}).execute()
-  await planJob(deps.db, {kind: 'personnel.apply-orders'})
+  await scheduleJob(deps.db, {kind: 'personnel.apply-orders'})
   await runJobs(deps)
   t.like(await belongs(), {ministry: next.ministry, payer: null})
 })

@@ -1,20 +1,20 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, confirmButton, formGroup, loadById, type PageReader, queryOf, type Routes, readerOf, show} from '#web'
-import {ownAuditUnit} from '../../../own-unit.ts'
-import {workTabs} from '../../engagement/work-tabs.ts'
-import {checkControl, templateFields} from '../matrix.fields.ts'
-import {withSubject} from '../matrix.ts'
-import {textsShown} from '../matrix-text.ts'
+import {type Ctx, confirmButton, formGroup, loadById, type PageReader, parseQueryParams, type Routes, getPageReader, show} from '#web'
+import {requireOwnAuditUnit} from '../../../own-unit.ts'
+import {fieldworkTabs} from '../../engagement/work-tabs.ts'
+import {validateControlDetails, matrixTemplateFields} from '../matrix.fields.ts'
+import {withSubjectQuery} from '../matrix.ts'
+import {formatMatrixRowTexts} from '../matrix-text.ts'
 import type {MatrixTemplateTable} from '../tables.ts'
-import {addTemplate, changeTemplate, withdrawTemplate} from './library.actions.ts'
-import {libraryOf, templates} from './library.store.ts'
-import {type LibraryRow, type libraryFrom, libraryPath, startingRows, templatePath} from './library.ts'
+import {addMatrixTemplate, changeMatrixTemplate, setMatrixTemplateWithdrawn} from './library.actions.ts'
+import {loadMatrixLibrary, matrixTemplates} from './library.store.ts'
+import {type MatrixLibraryEntry, type buildMatrixLibrary, matrixLibraryPath, loadStarterEntries, matrixTemplatePath} from './library.ts'
 
-const subjectPath = (subject: string): string => withSubject(libraryPath, subject)
+const subjectPath = (subject: string): string => withSubjectQuery(matrixLibraryPath, subject)
 
 /** Builds the library page: the list of subjects, and the entries of the selected subject, by default the first. */
-function libraryPage(library: ReturnType<typeof libraryFrom>, wanted: string | undefined, reader: PageReader) {
+function libraryPage(library: ReturnType<typeof buildMatrixLibrary>, wanted: string | undefined, reader: PageReader) {
   const {ability, t} = reader
   const {inUse, withdrawn} = library
   const bySubject = Map.groupBy([...inUse, ...withdrawn], ({subject}) => subject)
@@ -22,9 +22,9 @@ function libraryPage(library: ReturnType<typeof libraryFrom>, wanted: string | u
   const canEdit = canSome(ability, 'edit', 'MatrixTemplate')
   return {
     title: t('matrix.library.title'),
-    ...workTabs('matrixLibrary', ability, t),
+    ...fieldworkTabs('matrixLibrary', ability, t),
     lead: t('matrix.library.lead', {count: inUse.length}),
-    add: canEdit ? withSubject(`${libraryPath}/new`, subject) : null,
+    add: canEdit ? withSubjectQuery(`${matrixLibraryPath}/new`, subject) : null,
     subject,
     subjects: [...bySubject].map(([name, some]) => ({
       label: name,
@@ -32,61 +32,61 @@ function libraryPage(library: ReturnType<typeof libraryFrom>, wanted: string | u
       href: subjectPath(name),
       current: name === subject,
     })),
-    items: (bySubject.get(subject) ?? []).map((row) => itemOf(row, canEdit, reader)),
+    items: (bySubject.get(subject) ?? []).map((row) => buildEntryRow(row, canEdit, reader)),
     total: inUse.length,
   }
 }
 
-function itemOf(row: LibraryRow, canEditAny: boolean, {ability, t}: PageReader) {
+function buildEntryRow(row: MatrixLibraryEntry, canEditAny: boolean, {ability, t}: PageReader) {
   const {id, own} = row
   const canEdit = own ? can(ability, 'edit', 'MatrixTemplate', own) : canEditAny
   const origin = own ? (own.withdrawn === 1 ? 'withdrawn' : 'own') : 'starting'
   return {
     id,
-    ...textsShown(row, t),
+    ...formatMatrixRowTexts(row, t),
     origin: {label: t(`matrix.library.${origin}`), tone: origin === 'own' ? 'info' : 'neutral'},
-    edit: canEdit ? (own ? `${templatePath(id)}/edit` : `${libraryPath}/new?like=${id}`) : null,
-    turn: canEdit && own ? turn(own, t) : null,
+    edit: canEdit ? (own ? `${matrixTemplatePath(id)}/edit` : `${matrixLibraryPath}/new?like=${id}`) : null,
+    turn: canEdit && own ? withdrawOrRestoreButton(own, t) : null,
   }
 }
 
-function turn({id, risk, withdrawn}: MatrixTemplateTable, t: Translate) {
+function withdrawOrRestoreButton({id, risk, withdrawn}: MatrixTemplateTable, t: Translate) {
   const verb = withdrawn === 1 ? 'restoration' : 'withdrawal'
   const labels = {label: t(`programme.${verb}.label`), what: t(`programme.${verb}.what`, {subject: risk})}
-  return confirmButton({action: `${templatePath(id)}/${verb}`, ...labels}, t)
+  return confirmButton({action: `${matrixTemplatePath(id)}/${verb}`, ...labels}, t)
 }
 
-const one = templatePath(':id')
+const templateRoute = matrixTemplatePath(':id')
 
 /** The library of risks and controls, by subject. */
 export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'matrix',
-    above: (_, t) => [{label: t('matrix.library.title'), href: libraryPath}],
+    above: (_, t) => [{label: t('matrix.library.title'), href: matrixLibraryPath}],
   })
   const templateForm = {
-    fields: templateFields,
+    fields: matrixTemplateFields,
     async widgets(_: unknown, _t: Translate, ctx: Ctx) {
-      const {inUse} = await libraryOf(deps.db, ctx.state.caller.ability, null)
+      const {inUse} = await loadMatrixLibrary(deps.db, ctx.state.caller.ability, null)
       return {subject: {suggestions: [...new Set(inUse.map(({subject}) => subject))]}}
     },
-    check: checkControl,
+    check: validateControlDetails,
   }
   const ofTemplate = {
-    load: loadById(deps, templates, 'edit'),
-    redirect: (_: unknown, {id}: {id: string}) => templatePath(id),
+    load: loadById(deps, matrixTemplates, 'edit'),
+    redirect: (_: unknown, {id}: {id: string}) => matrixTemplatePath(id),
   }
-  router.get(libraryPath, (ctx) => showLibrary(ctx, deps))
+  router.get(matrixLibraryPath, (ctx) => showLibrary(ctx, deps))
   form('newTemplate', {
-    path: `${libraryPath}/new`,
-    postTo: libraryPath,
+    path: `${matrixLibraryPath}/new`,
+    postTo: matrixLibraryPath,
     load(ctx) {
       if (!canSome(ctx.state.caller.ability, 'edit', 'MatrixTemplate')) throw forbidden()
       // The `like` parameter is the id of a starter entry that the unit is adapting.
-      const {like, subject = ''} = queryOf(ctx)
-      return startingRows().find(({id}) => id === like) ?? {subject}
+      const {like, subject = ''} = parseQueryParams(ctx)
+      return loadStarterEntries().find(({id}) => id === like) ?? {subject}
     },
-    requireOpen: (_, {state}) => ownAuditUnit(deps.db, state.caller.ability, 'edit', 'MatrixTemplate'),
+    requireOpen: (_, {state}) => requireOwnAuditUnit(deps.db, state.caller.ability, 'edit', 'MatrixTemplate'),
     ...templateForm,
     values: (start) => start,
     page: (start, t) => ({
@@ -98,34 +98,34 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
       }),
     }),
     run: async (tx, _, input) =>
-      addTemplate(tx, (await ownAuditUnit(tx.db, tx.ability, 'edit', 'MatrixTemplate')).id, input),
-    redirect: templatePath,
+      addMatrixTemplate(tx, (await requireOwnAuditUnit(tx.db, tx.ability, 'edit', 'MatrixTemplate')).id, input),
+    redirect: matrixTemplatePath,
     flash: 'programme.said.templateAdded',
     created: true,
   })
-  router.get(one, (ctx) => showLibrary(ctx, deps))
+  router.get(templateRoute, (ctx) => showLibrary(ctx, deps))
   form('editTemplate', {
-    path: `${one}/edit`,
-    postTo: one,
+    path: `${templateRoute}/edit`,
+    postTo: templateRoute,
     ...ofTemplate,
     ...templateForm,
     merges: true,
     values: (row) => row,
     version: (row) => row.version,
     page: ({subject}) => ({back: subjectPath(subject)}),
-    run: (tx, {id}, input, {version}) => changeTemplate(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => changeMatrixTemplate(tx, id, {...input, version}),
     flash: 'programme.said.templateChanged',
   })
   form('withdraw', {
-    postTo: `${one}/withdrawal`,
+    postTo: `${templateRoute}/withdrawal`,
     ...ofTemplate,
-    run: (tx, {id}) => withdrawTemplate(tx, id, true),
+    run: (tx, {id}) => setMatrixTemplateWithdrawn(tx, id, true),
     flash: 'programme.said.withdrawn',
   })
   form('restore', {
-    postTo: `${one}/restoration`,
+    postTo: `${templateRoute}/restoration`,
     ...ofTemplate,
-    run: (tx, {id}) => withdrawTemplate(tx, id, false),
+    run: (tx, {id}) => setMatrixTemplateWithdrawn(tx, id, false),
     flash: 'programme.said.restored',
   })
 }
@@ -134,7 +134,7 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
 async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'MatrixTemplate')) throw notFound()
-  const {subject} = ctx.params.id === undefined ? queryOf(ctx) : await loadById(deps, templates, 'read')(ctx)
-  const page = libraryPage(await libraryOf(deps.db, ability, null), subject, readerOf(ctx, deps))
+  const {subject} = ctx.params.id === undefined ? parseQueryParams(ctx) : await loadById(deps, matrixTemplates, 'read')(ctx)
+  const page = libraryPage(await loadMatrixLibrary(deps.db, ability, null), subject, getPageReader(ctx, deps))
   show(ctx, deps, 'audit/matrix/library', page)
 }

@@ -1,14 +1,14 @@
-import {type Ability, entity, namesFrom, type Reader} from '#core'
-import {libraryFrom, templatePath} from './library.ts'
+import {type Ability, entity, buildNameLookup, type Reader} from '#core'
+import {buildMatrixLibrary, matrixTemplatePath} from './library.ts'
 
-export const templates = entity('matrixTemplate', {
+export const matrixTemplates = entity('matrixTemplate', {
   subject: 'MatrixTemplate',
   event: 'audit.matrix-template',
-  name: namesFrom('matrixTemplate', ({subject}) => subject),
+  name: buildNameLookup('matrixTemplate', ({subject}) => subject),
   page: {
     label: 'matrix.library.one',
     messages: 'matrix',
-    href: templatePath,
+    href: matrixTemplatePath,
     abilities({allow, units}) {
       allow('read', 'MatrixTemplate', {unitId: {$in: units('governor', 'chief-auditor', 'auditor')}})
       allow('edit', 'MatrixTemplate', {unitId: {$in: units('chief-auditor', 'auditor')}})
@@ -22,9 +22,9 @@ export const templates = entity('matrixTemplate', {
 /**
  * Loads a unit's risk and control library. If `unitId` is null, loads the entries of all units that the user may see.
  */
-export const libraryOf = async (db: Reader, ability: Ability, unitId: string | null) =>
-  libraryFrom(
-    await templates
+export const loadMatrixLibrary = async (db: Reader, ability: Ability, unitId: string | null) =>
+  buildMatrixLibrary(
+    await matrixTemplates
       .all(db, ability)
       .$if(unitId !== null, (query) => query.where('unitId', '=', unitId))
       .orderBy('id')

@@ -3,27 +3,27 @@
 import {readFileSync} from 'node:fs'
 import {once} from '#lib'
 import {inThaiOrder} from '#thai'
-import {sameRisk} from '../matrix.ts'
-import type {MatrixTemplateTable, RowTexts} from '../tables.ts'
+import {isSameRisk} from '../matrix.ts'
+import type {MatrixTemplateTable, MatrixRowContent} from '../tables.ts'
 
-export const libraryPath = '/audit/matrix-library'
-export const templatePath = (id: string): string => `${libraryPath}/${id}`
+export const matrixLibraryPath = '/audit/matrix-library'
+export const matrixTemplatePath = (id: string): string => `${matrixLibraryPath}/${id}`
 
-export const mostTemplates = 1000
+export const maxMatrixTemplates = 1000
 
 /**
  * An entry of the risk and control library. `own` is the unit's stored record, or null for a starter entry supplied
  * with Mukda.
  */
-export type LibraryRow = RowTexts & {id: string; own: MatrixTemplateTable | null}
+export type MatrixLibraryEntry = MatrixRowContent & {id: string; own: MatrixTemplateTable | null}
 
 /**
  * Loads the starter entries supplied with Mukda. They describe usual practice and cite no law, because each
  * engagement's criteria state which law binds the agency.
  */
-export const startingRows = once((): LibraryRow[] => {
+export const loadStarterEntries = once((): MatrixLibraryEntry[] => {
   const file = readFileSync(new URL('./starting-rows.json', import.meta.url), 'utf8')
-  return Object.entries(JSON.parse(file) as Record<string, Omit<LibraryRow, 'subject' | 'own'>[]>).flatMap(
+  return Object.entries(JSON.parse(file) as Record<string, Omit<MatrixLibraryEntry, 'subject' | 'own'>[]>).flatMap(
     ([subject, rows]) => rows.map((row) => ({...row, subject, own: null})),
   )
 })
@@ -32,10 +32,10 @@ export const startingRows = once((): LibraryRow[] => {
  * Combines the unit's entries with the starter entries, and returns the active and withdrawn entries sorted by subject.
  * The unit's own entries for a risk replace the starter entry for that risk.
  */
-export function libraryFrom(templates: readonly MatrixTemplateTable[]) {
-  const all = templates.map((own): LibraryRow => ({...own, own}))
+export function buildMatrixLibrary(templates: readonly MatrixTemplateTable[]) {
+  const all = templates.map((own): MatrixLibraryEntry => ({...own, own}))
   const used = all.filter(({own}) => own?.withdrawn === 0)
-  const starting = startingRows().filter((row) => !used.some((each) => sameRisk(each, row)))
-  const ordered = (rows: LibraryRow[]) => rows.sort((a, b) => inThaiOrder(a.subject, b.subject))
+  const starting = loadStarterEntries().filter((row) => !used.some((each) => isSameRisk(each, row)))
+  const ordered = (rows: MatrixLibraryEntry[]) => rows.sort((a, b) => inThaiOrder(a.subject, b.subject))
   return {inUse: ordered([...starting, ...used]), withdrawn: ordered(all.filter(({own}) => own?.withdrawn === 1))}
 }

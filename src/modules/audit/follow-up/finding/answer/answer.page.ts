@@ -1,17 +1,17 @@
 import type {Translate} from '#core'
-import type {ShownFile} from '#services/files'
+import type {FileView} from '#services/files'
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
-import {editionOf} from './answer.ts'
+import {findingVersionNumber} from './answer.ts'
 
-type Around = {finding: Pick<FindingTable, 'edition'>; files: ReadonlyMap<string, ShownFile[]>}
+type ResponseContext = {finding: Pick<FindingTable, 'edition'>; files: ReadonlyMap<string, FileView[]>}
 
 /**
  * Builds the view model of an agency's response, with its files and the auditors' reply (view
  * `audit/auditee/_response`). The reply does not name its author.
  */
-export const shownAnswer = (row: FindingResponseTable, {finding, files}: Around, t: Translate) => ({
+export const buildResponseView = (row: FindingResponseTable, {finding, files}: ResponseContext, t: Translate) => ({
   stance: t(`auditee.stance.${row.stance}`),
-  toEdition: editionOf(finding) > 1 ? t('answer.toEdition', {edition: editionOf(row)}) : null,
+  toEdition: findingVersionNumber(finding) > 1 ? t('answer.toEdition', {edition: findingVersionNumber(row)}) : null,
   reasons: row.reasons,
   action: row.action,
   owner: row.owner,

@@ -1,14 +1,14 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
-import {filesForMany} from '#services/files'
+import {listFileViewsByRecord} from '#services/files'
 import {field, type Routes, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
 import {findingPath} from '../finding.ts'
-import {aboutFinding, findingForms, loadFinding} from '../finding-forms.ts'
-import {responsesOf} from '../follow-up/follow-up.store.ts'
+import {findingFormOptions, findingForms, loadFinding} from '../finding-forms.ts'
+import {listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {replyToAnswer} from './answer.actions.ts'
-import {shownAnswer} from './answer.page.ts'
-import {answerFiles, isConfirmed} from './answer.ts'
+import {buildResponseView} from './answer.page.ts'
+import {responseFilesSubject, isResponseConfirmed} from './answer.ts'
 
 /** The auditors' reply to the answer of an agency. */
 export function replyRoutes(router: Routes, deps: Deps): void {
@@ -16,7 +16,7 @@ export function replyRoutes(router: Routes, deps: Deps): void {
     path: `${findingPath(':id')}/reply`,
     async load(ctx) {
       const finding = await loadFinding(deps, 'follow-up')(ctx)
-      return {...finding, latest: (await responsesOf(deps.db, finding.id)).findLast(isConfirmed)}
+      return {...finding, latest: (await listFindingResponses(deps.db, finding.id)).findLast(isResponseConfirmed)}
     },
     fields: {
       reply: field.prose(8000, {label: 'answer.reply', help: 'answer.replyHelp', rows: 8}),
@@ -24,17 +24,17 @@ export function replyRoutes(router: Routes, deps: Deps): void {
     },
     values: ({latest}) => latest,
     version: ({latest}) => latest?.version,
-    page: aboutFinding.page,
+    page: findingFormOptions.page,
     view: 'audit/finding/reply',
     async model({latest, ...finding}, {page}, ctx) {
       if (!latest) throw conflict('answer.problem.none')
       const t = translatorFor(ctx)
-      const files = await filesForMany(deps, answerFiles, [latest.id], t)
+      const files = await listFileViewsByRecord(deps, responseFilesSubject, [latest.id], t)
       return {
         ...(await page()),
         // A rejected form shows the latest response, so it carries that response's id instead of the submitted id.
         hidden: [{name: 'answer', value: latest.id}],
-        response: {...shownAnswer(latest, {finding, files}, t), reply: null},
+        response: {...buildResponseView(latest, {finding, files}, t), reply: null},
       }
     },
     run: (tx, {id}, input, {version}) => replyToAnswer(tx, id, {...input, version}),

@@ -3,7 +3,7 @@ import {type Ability, type Database, type Reader, visible} from '#core'
 import type {FindingResponseTable} from '../tables.ts'
 
 /** Builds a subquery for the latest confirmed response to the outer query's finding. */
-export const latestAnswer = (select: ExpressionBuilder<Database, 'finding'>) =>
+export const latestResponseSubquery = (select: ExpressionBuilder<Database, 'finding'>) =>
   select
     .selectFrom('findingResponse')
     .whereRef('findingResponse.findingId', '=', 'finding.id')
@@ -12,9 +12,9 @@ export const latestAnswer = (select: ExpressionBuilder<Database, 'finding'>) =>
     .limit(sql.lit(1))
 
 /** Builds the subqueries that add the columns of `FindingResponseSummary` to a query of findings. */
-export const heardColumns = (select: ExpressionBuilder<Database, 'finding'>) => [
-  latestAnswer(select).select('findingResponse.stance').as('stance'),
-  latestAnswer(select).select('findingResponse.repliedOn').as('repliedOn'),
+export const responseSummaryColumns = (select: ExpressionBuilder<Database, 'finding'>) => [
+  latestResponseSubquery(select).select('findingResponse.stance').as('stance'),
+  latestResponseSubquery(select).select('findingResponse.repliedOn').as('repliedOn'),
   select
     .selectFrom('findingEdition')
     .select('findingEdition.id')
@@ -25,7 +25,7 @@ export const heardColumns = (select: ExpressionBuilder<Database, 'finding'>) => 
 ]
 
 /** The confirmed answers to the findings of an engagement that are not withdrawn, the oldest first. */
-export const answersIn = (db: Reader, engagementId: string): Promise<FindingResponseTable[]> =>
+export const listConfirmedResponses = (db: Reader, engagementId: string): Promise<FindingResponseTable[]> =>
   db
     .selectFrom('findingResponse')
     .innerJoin('finding', 'finding.id', 'findingResponse.findingId')

@@ -1,46 +1,46 @@
 import type {Reader, Translate} from '#core'
-import {beforeRecords, type Card, card} from '#services/briefing'
+import {cardIfUnrecorded, type OverviewCard, buildOverviewCard} from '#services/briefing'
 import {formatNumber} from '#thai'
 import type {PageReader} from '#web'
-import {bars} from '#web/charts'
+import {buildBarChart} from '#web/charts'
 import type {Agency} from '../../../agencies.ts'
-import {auditRecords} from '../../../records-begin.store.ts'
-import {type FindingCounts, findingAges} from './board.counts.store.ts'
-import {boardPath} from './board.ts'
+import {auditRecordsStartSource} from '../../../records-begin.store.ts'
+import {type FindingCounts, countOpenFindingsByAge} from './board.counts.store.ts'
+import {findingsBoardPath} from './board.ts'
 
 const overdue: [string, string] = ['what', 'overdue']
 
-export async function findingsCard(db: Reader, units: readonly string[], reader: PageReader): Promise<Card> {
+export async function findingsCard(db: Reader, units: readonly string[], reader: PageReader): Promise<OverviewCard> {
   const {today, t} = reader
-  const heading = {id: 'findings', title: t('overview.findings.title'), href: boardPath([['order', 'age']])}
-  const ages = await findingAges(db, units, today)
+  const heading = {id: 'findings', title: t('overview.findings.title'), href: findingsBoardPath([['order', 'age']])}
+  const ages = await countOpenFindingsByAge(db, units, today)
   const open = ages.reduce((sum, {count}) => sum + count, 0)
   const late = ages.reduce((sum, {late}) => sum + late, 0)
-  const unrecorded = open === 0 && (await beforeRecords(db, auditRecords, heading, reader))
+  const unrecorded = open === 0 && (await cardIfUnrecorded(db, auditRecordsStartSource, heading, reader))
   if (unrecorded) return unrecorded
   const rows = ages.map(({months, ...counts}) => ({label: t(`overview.findings.over.${months}`), ...counts}))
-  return card({
+  return buildOverviewCard({
     ...heading,
     figure: formatNumber(open),
     unit: t('overview.findings.unit'),
-    late: late > 0 ? {label: t('chart.late', {count: late}), href: boardPath([overdue])} : null,
-    chart: bars(heading.title, rows, t),
+    late: late > 0 ? {label: t('chart.late', {count: late}), href: findingsBoardPath([overdue])} : null,
+    chart: buildBarChart(heading.title, rows, t),
   })
 }
 
 const maxAgencies = 4
 
 /** Builds the overview card of the agencies with the most overdue findings. Returns no card if nothing is overdue. */
-export function lateAgenciesCards(counts: FindingCounts, agencies: ReadonlyMap<string, Agency>, t: Translate): Card[] {
+export function lateAgenciesCards(counts: FindingCounts, agencies: ReadonlyMap<string, Agency>, t: Translate): OverviewCard[] {
   if (counts.overdue === 0) return []
   const title = t('overview.lateFindings.title')
   const rows = counts.overdueOf.slice(0, maxAgencies).map(({agencyId, count}) => ({
     label: agencies.get(agencyId)?.name ?? '',
-    href: boardPath([overdue, ['agency', agencyId]]),
+    href: findingsBoardPath([overdue, ['agency', agencyId]]),
     count,
     late: count,
   }))
   const unit = t('overview.lateFindings.unit', {count: counts.overdueOf.length})
   const figure = formatNumber(counts.overdue)
-  return [card({id: 'late-findings', title, href: boardPath([overdue]), figure, unit, chart: bars(title, rows, t)})]
+  return [buildOverviewCard({id: 'late-findings', title, href: findingsBoardPath([overdue]), figure, unit, chart: buildBarChart(title, rows, t)})]
 }

@@ -2,35 +2,35 @@
 // memory.
 import {cached, type Reader, rawQuery} from '#core'
 import {addDays, addMonths, type Day} from '#thai'
-import {notDone, openStates} from '../follow-up/follow-up.ts'
-import {soonDays, type What} from './board.ts'
+import {notCompletedSql, openFindingStates} from '../follow-up/follow-up.ts'
+import {findingDueSoonDays, type BoardQuickFilter} from './board.ts'
 
-type Cell = {unitId: string; agencyId: string; state: string; total: number; firstDueOn: Day | null} & Record<
-  Exclude<What, 'response' | 'reply'>,
+type CountRow = {unitId: string; agencyId: string; state: string; total: number; firstDueOn: Day | null} & Record<
+  Exclude<BoardQuickFilter, 'response' | 'reply'>,
   number
 >
 
-const states = openStates.map((state) => `'${state}'`).join(', ')
+const states = openFindingStates.map((state) => `'${state}'`).join(', ')
 
 const sum = (condition: string, name: string) => `sum(case when ${condition} then 1 else 0 end) as ${name}`
 
-const cellsOn = cached(async (db: Reader, today: Day): Promise<Cell[]> => {
-  const rows = await rawQuery<Cell>(
+const loadCountRows = cached(async (db: Reader, today: Day): Promise<CountRow[]> => {
+  const rows = await rawQuery<CountRow>(
     db,
-    `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum(`due_on < ? and ${notDone}`, 'overdue')},
-    min(case when ${notDone} then due_on end) as firstDueOn,
-    ${sum(`due_on >= ? and due_on <= ? and ${notDone}`, 'soon')},
+    `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum(`due_on < ? and ${notCompletedSql}`, 'overdue')},
+    min(case when ${notCompletedSql} then due_on end) as firstDueOn,
+    ${sum(`due_on >= ? and due_on <= ? and ${notCompletedSql}`, 'soon')},
     ${sum('done_reported_on is not null and verified_on is null', 'verification')},
     ${sum('extension_asked_on is not null', 'extension')}, ${sum('verified_on is not null', 'closure')}
     from finding where state in (${states}) group by unit_id, state, agency_id`,
-    [today, today, addDays(today, soonDays)],
+    [today, today, addDays(today, findingDueSoonDays)],
   )
   const counted = ['total', 'overdue', 'soon', 'verification', 'extension', 'closure'] as const
   return rows.map((row) => ({...row, ...Object.fromEntries(counted.map((name) => [name, Number(row[name])]))}))
 })
 
 /** Counts of open findings by what they await. `answered` counts the findings with a response but no follow-up yet. */
-export type FindingCounts = Record<Exclude<What, 'reply'> | 'all' | 'answered', number> & {
+export type FindingCounts = Record<Exclude<BoardQuickFilter, 'reply'> | 'all' | 'answered', number> & {
   overdueOf: {agencyId: string; count: number}[]
 }
 
@@ -38,7 +38,7 @@ export type FindingCounts = Record<Exclude<What, 'reply'> | 'all' | 'answered', 
  * Counts the open findings of these audit units. `overdueOf` is by agency, the
  * highest number first.
  */
-export async function findingCounts(db: Reader, units: readonly string[], today: Day): Promise<FindingCounts> {
+export async function countOpenFindings(db: Reader, units: readonly string[], today: Day): Promise<FindingCounts> {
   const counts: Omit<FindingCounts, 'overdueOf'> = {
     all: 0,
     answered: 0,
@@ -50,7 +50,7 @@ export async function findingCounts(db: Reader, units: readonly string[], today:
     closure: 0,
   }
   const overdue = new Map<string, number>()
-  for (const cell of await cellsOn(db, today)) {
+  for (const cell of await loadCountRows(db, today)) {
     if (!units.includes(cell.unitId)) continue
     counts.all += cell.total
     for (const name of ['overdue', 'soon', 'verification', 'extension', 'closure'] as const) counts[name] += cell[name]
@@ -65,19 +65,19 @@ export async function findingCounts(db: Reader, units: readonly string[], today:
 /** The age bands of open findings, in months. A finding belongs to the first band whose age it exceeds. */
 const ages = [12, 6, 3, 0]
 
-const agesOn = cached((db: Reader, today: Day) => {
+const loadAgeRows = cached((db: Reader, today: Day) => {
   const limits = ages.slice(0, -1)
   return rawQuery<{unitId: string; months: number; total: number; overdue: number}>(
     db,
     `select unit_id as unitId, case ${limits.map((months) => `when issued_on < ? then ${months}`).join(' ')} else 0 end as months,
-    count(*) as total, ${sum(`due_on < ? and ${notDone}`, 'overdue')} from finding where state in (${states}) group by unit_id, months`,
+    count(*) as total, ${sum(`due_on < ? and ${notCompletedSql}`, 'overdue')} from finding where state in (${states}) group by unit_id, months`,
     [...limits.map((months) => addMonths(today, -months)), today],
   )
 })
 
 /** The open findings of these audit units by age, the oldest first. */
-export async function findingAges(db: Reader, units: readonly string[], today: Day) {
-  const cells = (await agesOn(db, today)).filter(({unitId}) => units.includes(unitId))
+export async function countOpenFindingsByAge(db: Reader, units: readonly string[], today: Day) {
+  const cells = (await loadAgeRows(db, today)).filter(({unitId}) => units.includes(unitId))
   return ages.map((months) => {
     const own = cells.filter((cell) => Number(cell.months) === months)
     const totalOf = (name: 'total' | 'overdue') => own.reduce((all, cell) => all + Number(cell[name]), 0)
@@ -86,8 +86,8 @@ export async function findingAges(db: Reader, units: readonly string[], today: D
 }
 
 /** Returns the earliest due date among these audit units' open findings whose corrective action is incomplete. */
-export async function firstDueOn(db: Reader, units: readonly string[], today: Day): Promise<Day | null> {
-  const days = (await cellsOn(db, today)).flatMap((cell) => (units.includes(cell.unitId) && cell.firstDueOn) || [])
+export async function earliestFindingDueDate(db: Reader, units: readonly string[], today: Day): Promise<Day | null> {
+  const days = (await loadCountRows(db, today)).flatMap((cell) => (units.includes(cell.unitId) && cell.firstDueOn) || [])
   return days.sort()[0] ?? null
 }
 
@@ -95,7 +95,7 @@ export async function firstDueOn(db: Reader, units: readonly string[], today: Da
  * Lists the open findings that await an auditor's decision on verification, closure or an extension. All users share
  * one cached result.
  */
-export const awaitingAuditors = cached((db: Reader) =>
+export const listFindingsAwaitingAuditors = cached((db: Reader) =>
   db
     .selectFrom('finding')
     .select([
@@ -109,7 +109,7 @@ export const awaitingAuditors = cached((db: Reader) =>
       'doneReportedOn',
       'extensionAskedOn',
     ])
-    .where('state', 'in', openStates)
+    .where('state', 'in', openFindingStates)
     .where((is) =>
       is.or([
         is('doneReportedOn', 'is not', null),

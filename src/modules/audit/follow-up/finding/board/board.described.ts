@@ -3,18 +3,18 @@ import {z} from 'zod'
 import {
   arrangementQuery,
   badge,
-  type DescribedList,
+  type ApiListDescription,
   day,
   href,
   id,
   linkTo,
   maybeText,
-  parts,
+  opaqueObjects,
   text,
-  usualFields,
+  pickListFields,
 } from '#services/api'
 import {findingsPath} from '../finding.ts'
-import {boardStates, orders, whats} from './board.ts'
+import {boardStates, boardSortOrders, boardQuickFilters} from './board.ts'
 
 const late = z.boolean().describe('Its deadline has passed.')
 const tort = z.looseObject({
@@ -23,16 +23,16 @@ const tort = z.looseObject({
   late,
 })
 
-export const lists: Record<string, DescribedList> = {
+export const lists: Record<string, ApiListDescription> = {
   [findingsPath]: {
     summary: 'Issued findings: the open ones, unless a state is asked for',
     query: {
-      what: z.enum(whats).describe('What they wait for.'),
+      what: z.enum(boardQuickFilters).describe('What they wait for.'),
       agency: id,
       severity: text.describe('As `severity.label` of an item.'),
       state: z.enum(boardStates),
       origin: z.enum(['own', 'others']).describe('Found by the audit unit, or by other bodies.'),
-      order: z.enum(orders),
+      order: z.enum(boardSortOrders),
       ...arrangementQuery,
     },
     item: {
@@ -59,11 +59,11 @@ export const lists: Record<string, DescribedList> = {
       extension: maybeText.describe('A note while a request for more time waits; else null.'),
     },
     page: {
-      ...usualFields('total', 'pager', 'lead', 'filters', 'chips', 'clear', 'export', 'arrangement', 'counts'),
-      tiles: parts.describe('Counts by what the findings wait for.'),
-      quickFilters: parts.describe('The tiles that count at least one finding.'),
-      cards: parts.describe('Charts, on the first page without filters.'),
-      orders: parts.describe('The ways to sort the list.'),
+      ...pickListFields('total', 'pager', 'lead', 'filters', 'chips', 'clear', 'export', 'arrangement', 'counts'),
+      tiles: opaqueObjects.describe('Counts by what the findings wait for.'),
+      quickFilters: opaqueObjects.describe('The tiles that count at least one finding.'),
+      cards: opaqueObjects.describe('Charts, on the first page without filters.'),
+      orders: opaqueObjects.describe('The ways to sort the list.'),
       print: href.describe('The path of the follow-up report.'),
       register: linkTo('the form for a finding of another body'),
     },

@@ -1,33 +1,33 @@
 import {can, type Translate} from '#core'
-import {daysBetween, grouped} from '#thai'
-import {optionsOf, type PageReader, pageHead, pagerOf} from '#web'
+import {daysBetween, formatWithCommas} from '#thai'
+import {buildTranslatedOptions, type PageReader, pageHead, buildPager} from '#web'
 import {type Agency, agencyOptions} from '../../../agencies.ts'
 import {tortsPath} from '../../tort/tort.ts'
-import {balanceOf} from '../balance.ts'
-import {findingPath, findingsPath, stateBadge} from '../finding.ts'
-import {awaitsAgency, awaitsVerification, type Completion, isFollowedUp} from '../follow-up/follow-up.ts'
-import {replyStanding} from '../others/others.ts'
+import {calculateFindingBalance} from '../balance.ts'
+import {findingPath, findingsPath, findingStateBadge} from '../finding.ts'
+import {awaitsCorrectiveAction, awaitsVerification, type Completion, isFindingInFollowUp} from '../follow-up/follow-up.ts'
+import {sourceReplyBadge} from '../others/others.ts'
 import {severityBadge} from '../severity.ts'
 import type {FindingCounts} from './board.counts.store.ts'
-import {type Owed, owedText, tortSummary} from './board.owed.ts'
+import {type FindingObligationsLookup, formatBoardAmounts, tortSummary} from './board.owed.ts'
 import {type BoardRow, boardPageSize} from './board.store.ts'
 import {
   type BoardFilter,
-  boardFields,
-  boardPath,
+  boardQueryParams,
+  findingsBoardPath,
   boardStates,
-  cursorOf,
-  orders,
-  soonDays,
-  type What,
-  whats,
+  formatBoardCursor,
+  boardSortOrders,
+  findingDueSoonDays,
+  type BoardQuickFilter,
+  boardQuickFilters,
 } from './board.ts'
 
-export type BoardRead = {
+export type FindingsBoardData = {
   rows: BoardRow[]
   filter: BoardFilter
   counts: FindingCounts
-  owed: Owed
+  owed: FindingObligationsLookup
   replies: {all: number; late: number}
   /** How many cases of tort liability are open. */
   torts: number
@@ -46,58 +46,58 @@ const tones = {
   verification: 'attention',
   extension: 'attention',
   closure: 'info',
-} as const satisfies Record<Exclude<What, 'reply'>, string>
+} as const satisfies Record<Exclude<BoardQuickFilter, 'reply'>, string>
 
 /** The badge of a finding: its state, or what it waits for. */
-export function standingBadge(row: Pick<BoardRow, 'state' | 'doneReportedOn' | 'verifiedOn'>, t: Translate) {
-  if (isFollowedUp(row) && row.verifiedOn !== null) return {tone: 'good' as const, label: t('followUp.state.verified')}
+export function findingProgressBadge(row: Pick<BoardRow, 'state' | 'doneReportedOn' | 'verifiedOn'>, t: Translate) {
+  if (isFindingInFollowUp(row) && row.verifiedOn !== null) return {tone: 'good' as const, label: t('followUp.state.verified')}
   if (awaitsVerification(row)) return {tone: 'attention' as const, label: t('followUp.state.done')}
-  return stateBadge(row, t)
+  return findingStateBadge(row, t)
 }
 
 /** Describes how many days remain until an open finding is due, or how many days it is overdue. */
-export function describeDue(
+export function describeFindingDeadline(
   {dueOn, ...row}: Completion & Pick<BoardRow, 'state' | 'dueOn'>,
   today: string,
   t: Translate,
 ) {
-  if (dueOn === null || !awaitsAgency(row)) return {late: false, words: null}
+  if (dueOn === null || !awaitsCorrectiveAction(row)) return {late: false, words: null}
   const left = daysBetween(today, dueOn)
   return {late: left < 0, words: t(left < 0 ? 'auditee.daysLate' : 'auditee.daysLeft', {days: Math.abs(left)})}
 }
 
 /** The board of the province's open findings, the most urgent first. */
-export function boardPage(read: BoardRead, {ability, today, t}: PageReader) {
+export function findingsBoardPage(read: FindingsBoardData, {ability, today, t}: PageReader) {
   const {rows, filter, counts, onFirst, unit} = read
   const shown = rows.slice(0, boardPageSize)
   const last = shown.at(-1)
-  const fields = boardFields(filter)
+  const fields = boardQueryParams(filter)
   const day = last && (filter.order === 'age' ? last.issuedOn : last.dueOn)
   const next =
     rows.length > boardPageSize && last
-      ? boardPath([...fields, ['after', cursorOf({rank: last.place, day: day ?? null, id: last.id})]])
+      ? findingsBoardPath([...fields, ['after', formatBoardCursor({rank: last.place, day: day ?? null, id: last.id})]])
       : null
   const narrowed = fields.some(([key]) => key !== 'order')
-  const tiles = tilesOf(read, t)
+  const tiles = buildTiles(read, t)
   return {
     ...pageHead(t('followUp.board.title')),
     lead: t('followUp.board.lead', {count: counts.all, overdue: counts.overdue}),
     tiles,
     quickFilters: tiles.filter(({tone}) => tone !== 'neutral'),
-    orders: orders.map((order) => ({
+    orders: boardSortOrders.map((order) => ({
       label: t(`followUp.order.${order}`),
-      href: boardPath(boardFields({...filter, order})),
+      href: findingsBoardPath(boardQueryParams({...filter, order})),
       current: order === filter.order,
     })),
-    filters: {href: boardPath(fields, '/filters'), count: Object.keys(chosenOf(filter)).length},
-    chips: chipsOf(read, t),
+    filters: {href: findingsBoardPath(fields, '/filters'), count: Object.keys(filterFormValues(filter)).length},
+    chips: buildFilterChips(read, t),
     clear: findingsPath,
-    items: shown.map((row) => itemOf(row, read, today, t)),
+    items: shown.map((row) => buildRow(row, read, today, t)),
     next,
     total: narrowed ? null : counts.all,
-    pager: pagerOf(onFirst ? null : boardPath(fields), next),
-    export: shown.length > 0 ? {href: boardPath(fields, '/export.xlsx'), count: narrowed ? null : counts.all} : null,
-    print: boardPath([], '/report'),
+    pager: buildPager(onFirst ? null : findingsBoardPath(fields), next),
+    export: shown.length > 0 ? {href: findingsBoardPath(fields, '/export.xlsx'), count: narrowed ? null : counts.all} : null,
+    print: findingsBoardPath([], '/report'),
     register: unit && can(ability, 'draft', 'Finding', {unitId: unit.id}) ? `${findingsPath}/others/new` : null,
     empty: {
       why: t(narrowed ? 'followUp.board.noneFound' : 'followUp.board.none'),
@@ -107,19 +107,19 @@ export function boardPage(read: BoardRead, {ability, today, t}: PageReader) {
   }
 }
 
-function tilesOf({counts, replies, torts}: BoardRead, t: Translate) {
+function buildTiles({counts, replies, torts}: FindingsBoardData, t: Translate) {
   const tile = (label: string, count: number, href: string, tone: string, note: string | null = null) => ({
-    label: t(label, {days: soonDays}),
-    value: grouped(count),
+    label: t(label, {days: findingDueSoonDays}),
+    value: formatWithCommas(count),
     note,
     href,
     tone: count === 0 ? 'neutral' : tone,
   })
   const late = replies.late > 0 ? t('others.board.late', {count: replies.late}) : null
   return [
-    ...whats.map((what) => {
+    ...boardQuickFilters.map((what) => {
       const label = `followUp.what.${what}`
-      const href = boardPath([['what', what]])
+      const href = findingsBoardPath([['what', what]])
       return what === 'reply'
         ? tile(label, replies.all, href, late ? 'attention' : 'info', late)
         : tile(label, counts[what], href, tones[what])
@@ -128,18 +128,18 @@ function tilesOf({counts, replies, torts}: BoardRead, t: Translate) {
   ]
 }
 
-function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: string, t: Translate) {
-  const due = describeDue(row, today, t)
+function buildRow(row: BoardRow, {agencies, severities, owed}: FindingsBoardData, today: string, t: Translate) {
+  const due = describeFindingDeadline(row, today, t)
   const {reply, tort} = owed(row.id)
-  const {outstanding} = balanceOf({...row, recovered: tort?.recovered ?? null})
+  const {outstanding} = calculateFindingBalance({...row, recovered: tort?.recovered ?? null})
   return {
     id: row.id,
     href: findingPath(row.id),
     title: row.title,
     from: row.engagementTitle ?? t(`followUp.source.${row.source}`),
     letter: row.sourceLetter,
-    reply: replyStanding(row, reply, today, t),
-    money: owedText(row, tort, t),
+    reply: sourceReplyBadge(row, reply, today, t),
+    money: formatBoardAmounts(row, tort, t),
     owed: outstanding ? t('others.board.outstanding', {amount: outstanding}) : null,
     tort: tort ? tortSummary(tort, today, t) : null,
     agency: agencies.get(row.agencyId)?.name ?? '',
@@ -151,25 +151,25 @@ function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: s
     late: due.late,
     percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
     extension: row.extensionAskedOn === null ? null : t('followUp.what.extension'),
-    badge: standingBadge(row, t),
+    badge: findingProgressBadge(row, t),
   }
 }
 
 /** Returns the filter values that the filter form edits. `what` and `order` are set by links instead. */
-const chosenOf = ({what, order, ...chosen}: BoardFilter) => chosen
+const filterFormValues = ({what, order, ...chosen}: BoardFilter) => chosen
 
 export function boardFilters(
   filter: BoardFilter,
   {agencies, severities}: {agencies: readonly Agency[]; severities: readonly string[]},
   t: Translate,
 ) {
-  const chosen = chosenOf(filter)
+  const chosen = filterFormValues(filter)
   const place = {
     list: t('followUp.board.title'),
-    back: boardPath(boardFields(filter)),
+    back: findingsBoardPath(boardQueryParams(filter)),
     chosen,
     count: Object.keys(chosen).length,
-    keep: boardFields(filter)
+    keep: boardQueryParams(filter)
       .filter(([name]) => !(name in chosen))
       .map(([name, value]) => ({name, value})),
   }
@@ -179,24 +179,24 @@ export function boardFilters(
     {
       name: 'state',
       label: 'followUp.stateLabel',
-      options: optionsOf(boardStates, 'finding.state', t),
+      options: buildTranslatedOptions(boardStates, 'finding.state', t),
       blank: 'followUp.board.open',
     },
-    {name: 'origin', label: 'followUp.originLabel', options: optionsOf(['own', 'others'], 'followUp.origin', t)},
+    {name: 'origin', label: 'followUp.originLabel', options: buildTranslatedOptions(['own', 'others'], 'followUp.origin', t)},
   ]
   return {...place, filters}
 }
 
-function chipsOf({filter, agencies}: BoardRead, t: Translate) {
+function buildFilterChips({filter, agencies}: FindingsBoardData, t: Translate) {
   const {what, agency, severity, state, origin} = filter
   const filterLabels: [keyof BoardFilter, string | null][] = [
-    ['what', what ? t(`followUp.what.${what}`, {days: soonDays}) : null],
+    ['what', what ? t(`followUp.what.${what}`, {days: findingDueSoonDays}) : null],
     ['agency', agency ? (agencies.get(agency)?.name ?? agency) : null],
     ['severity', severity ?? null],
     ['state', state ? t(`finding.state.${state}`) : null],
     ['origin', origin ? t(`followUp.origin.${origin}`) : null],
   ]
   return filterLabels.flatMap(([key, label]) =>
-    label === null ? [] : [{label, href: boardPath(boardFields(filter, key))}],
+    label === null ? [] : [{label, href: findingsBoardPath(boardQueryParams(filter, key))}],
   )
 }

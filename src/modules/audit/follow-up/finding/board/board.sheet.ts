@@ -3,14 +3,14 @@
 import {type Translate, termsInEnglish, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeSheet, batchesOf, type SheetOf} from '#services/lists'
+import {arrangeSheet, splitRowsIntoBatches, type SheetLoader} from '#services/lists'
 import {type Agency, agenciesById} from '../../../agencies.ts'
-import {balanceOf} from '../balance.ts'
-import {assessedOutstanding, type Owed, owedFor} from './board.owed.ts'
-import {standingBadge} from './board.page.ts'
-import {batchSize, findingsSource, readFindingBatches} from './board.source.ts'
-import {boardToExport, type ExportedFinding, unitsInspected} from './board.store.ts'
-import {boardFields, readBoardFilter} from './board.ts'
+import {calculateFindingBalance} from '../balance.ts'
+import {assessedOutstanding, type FindingObligationsLookup, loadFindingObligations} from './board.owed.ts'
+import {findingProgressBadge} from './board.page.ts'
+import {findingsBatchSize, findingsSource, readFindingBatches} from './board.source.ts'
+import {listBoardFindingsForExport, type ExportedFinding, listInspectableAuditUnitIds} from './board.store.ts'
+import {boardQueryParams, readBoardFilter} from './board.ts'
 
 const headings = [
   'agency',
@@ -50,24 +50,24 @@ const englishHeadings = ['followUp.column.agencyInEnglish', 'followUp.column.sev
  * Builds the worksheet of the findings board, reading its rows in batches.
  * @throws Refusal forbidden
  */
-export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lang}) => {
-  const units = await unitsInspected(db, ability)
+export const findingsSheet: SheetLoader = async ({db, clock}, {ability}, {query, lang}) => {
+  const units = await listInspectableAuditUnitIds(db, ability)
   const [unitId] = units
   if (unitId === undefined) throw forbidden()
   const t = translator(lang)
   const today = clock.today()
   const filter = readBoardFilter(query)
   const agencies = await agenciesById(db)
-  const source = await findingsSource(db, {ability, today, lang, t}, units, filter, boardToExport)
+  const source = await findingsSource(db, {ability, today, lang, t}, units, filter, listBoardFindingsForExport)
   const isEnglish = lang === 'en'
   const englishCells = ({agencyId, severity}: ExportedFinding) =>
     isEnglish ? [agencies.get(agencyId)?.name ?? '', severity].map(termsInEnglish) : []
   async function* cellRows(arranged: ExportedFinding[] | null) {
     for await (const batch of arranged
-      ? batchesOf(arranged, batchSize)
-      : readFindingBatches(db, units, filter, today, boardToExport)) {
-      const owed = await owedFor(db, ability, batch, today)
-      for (const row of batch) yield [...cellsOf(row, owed(row.id), agencies, t), ...englishCells(row)]
+      ? splitRowsIntoBatches(arranged, findingsBatchSize)
+      : readFindingBatches(db, units, filter, today, listBoardFindingsForExport)) {
+      const owed = await loadFindingObligations(db, ability, batch, today)
+      for (const row of batch) yield [...buildCells(row, owed(row.id), agencies, t), ...englishCells(row)]
     }
   }
   return arrangeSheet(source, {query, lang}, (arranged) => ({
@@ -85,14 +85,14 @@ export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lan
       subject: 'Unit',
       subjectId: unitId,
       unitId,
-      after: {rows: count, ...Object.fromEntries(boardFields(filter))},
+      after: {rows: count, ...Object.fromEntries(boardQueryParams(filter))},
     }),
   }))
 }
 
-function cellsOf(
+function buildCells(
   row: ExportedFinding,
-  {reply, tort}: ReturnType<Owed>,
+  {reply, tort}: ReturnType<FindingObligationsLookup>,
   agencies: ReadonlyMap<string, Agency>,
   t: Translate,
 ): WrittenCell[] {
@@ -104,7 +104,7 @@ function cellsOf(
     row.engagementTitle ?? t(`followUp.source.${row.source}`),
     row.sourceLetter,
     row.severity,
-    standingBadge(row, t).label,
+    findingProgressBadge(row, t).label,
     day(row.issuedOn),
     day(row.respondedOn),
     day(row.dueOn),
@@ -122,7 +122,7 @@ function cellsOf(
     day(tort?.due?.on ?? null),
     money(tort?.recovered ?? null),
     money(tort ? assessedOutstanding(tort) : null),
-    money(balanceOf({...row, recovered: tort?.recovered ?? null}).outstanding),
+    money(calculateFindingBalance({...row, recovered: tort?.recovered ?? null}).outstanding),
     row.conditionFound,
     row.recommendation,
   ]

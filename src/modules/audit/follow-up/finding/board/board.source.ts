@@ -3,20 +3,20 @@ import type {Reader} from '#core'
 import type {ListSource} from '#services/lists'
 import type {PageReader} from '#web'
 import {agenciesById} from '../../../agencies.ts'
-import {balanceOf} from '../balance.ts'
-import {severitiesOn} from '../severity.ts'
-import {owedFor} from './board.owed.ts'
-import {standingBadge} from './board.page.ts'
-import type {BoardRow, listBoard} from './board.store.ts'
+import {calculateFindingBalance} from '../balance.ts'
+import {loadSeverityLevels} from '../severity.ts'
+import {loadFindingObligations} from './board.owed.ts'
+import {findingProgressBadge} from './board.page.ts'
+import type {BoardRow, listBoardFindings} from './board.store.ts'
 import type {BoardFilter} from './board.ts'
 
 /** `outstanding` is the money that is still owed. It is read only when the list is sorted by it, or counted. */
 type Listed<Row> = Row & {outstanding?: number | null}
 
 /** Reads one page of findings. The workbook reads more columns than the page. */
-type ReadPage<Row> = (...query: Parameters<typeof listBoard>) => Promise<Row[]>
+type ReadPage<Row> = (...query: Parameters<typeof listBoardFindings>) => Promise<Row[]>
 
-export const batchSize = 1000
+export const findingsBatchSize = 1000
 
 /** Reads the findings that pass a filter in batches, in the order of the filter. */
 export async function* readFindingBatches<Row extends BoardRow>(
@@ -26,12 +26,12 @@ export async function* readFindingBatches<Row extends BoardRow>(
   today: string,
   readPage: ReadPage<Row>,
 ) {
-  const severities = await severitiesOn(db, today)
+  const severities = await loadSeverityLevels(db, today)
   for (let last: Row | undefined; ; ) {
     const from = last ? {rank: last.place, day: filter.order === 'age' ? last.issuedOn : last.dueOn, id: last.id} : null
-    const batch: Row[] = await readPage(db, units, filter, {today, from, limit: batchSize, severities})
+    const batch: Row[] = await readPage(db, units, filter, {today, from, limit: findingsBatchSize, severities})
     yield batch
-    if (batch.length < batchSize) return
+    if (batch.length < findingsBatchSize) return
     last = batch.at(-1)
   }
 }
@@ -45,9 +45,9 @@ export async function findingsSource<Row extends BoardRow>(
 ): Promise<ListSource<Listed<Row>>> {
   const agencies = await agenciesById(db)
   async function withOutstanding(rows: Row[]): Promise<Listed<Row>[]> {
-    const owed = await owedFor(db, ability, rows, today)
+    const owed = await loadFindingObligations(db, ability, rows, today)
     return rows.map((row) => {
-      const {outstanding} = balanceOf({...row, recovered: owed(row.id).tort?.recovered ?? null})
+      const {outstanding} = calculateFindingBalance({...row, recovered: owed(row.id).tort?.recovered ?? null})
       return {...row, outstanding}
     })
   }
@@ -64,11 +64,11 @@ export async function findingsSource<Row extends BoardRow>(
         name: 'severity',
         label: t('followUp.column.severity'),
         value: (row) => row.severity,
-        order: await severitiesOn(db, today),
+        order: await loadSeverityLevels(db, today),
       },
       {name: 'issuedOn', label: t('followUp.column.issuedOn'), kind: 'day', value: (row) => row.issuedOn},
       {name: 'dueOn', label: t('followUp.column.dueOn'), kind: 'day', value: (row) => row.dueOn},
-      {name: 'state', label: t('followUp.column.state'), value: (row) => standingBadge(row, t).label},
+      {name: 'state', label: t('followUp.column.state'), value: (row) => findingProgressBadge(row, t).label},
       {
         name: 'from',
         label: t('followUp.column.from'),

@@ -1,15 +1,15 @@
 // Queries for the findings board. To stay fast with many findings, they run one index scan per status, limit each scan
 // to a page, and merge the results.
-import {type Ability, askTexts, byIndex, cachedTextsQuery, isServer, type Reader, textsQuery} from '#core'
+import {type Ability, runConcatenatedQuery, forceIndexHint, cachedConcatenatedQuery, isDatabaseServer, type Reader, buildConcatenatedQuery} from '#core'
 import {addDays, type Day} from '#thai'
-import {ownAuditUnits} from '../../../own-unit.ts'
-import {notDone, openStates} from '../follow-up/follow-up.ts'
+import {listOwnAuditUnits} from '../../../own-unit.ts'
+import {notCompletedSql, openFindingStates} from '../follow-up/follow-up.ts'
 import type {FindingTable} from '../tables.ts'
-import {type BoardFilter, type BoardPlace, boardStates, type Order, soonDays, type What} from './board.ts'
+import {type BoardFilter, type BoardCursor, boardStates, type BoardSortOrder, findingDueSoonDays, type BoardQuickFilter} from './board.ts'
 
 export const boardPageSize = 50
 
-const shown = {
+const listColumns = {
   id: 'id',
   agencyId: 'agency_id',
   engagementId: 'engagement_id',
@@ -30,8 +30,8 @@ const shown = {
   toReturn: 'to_return',
   returned: 'returned',
 } as const
-const all = {
-  ...shown,
+const exportColumns = {
+  ...listColumns,
   receivedOn: 'received_on',
   respondedOn: 'responded_on',
   lastFollowedUpOn: 'last_followed_up_on',
@@ -47,20 +47,20 @@ type Columns = Readonly<Partial<Record<keyof FindingTable, string>>>
  */
 type RowOf<C> = Pick<FindingTable, keyof C & keyof FindingTable> & {place: number; engagementTitle: string | null}
 
-export type BoardRow = RowOf<typeof shown>
-export type ExportedFinding = RowOf<typeof all>
+export type BoardRow = RowOf<typeof listColumns>
+export type ExportedFinding = RowOf<typeof exportColumns>
 
 const numbers = ['place', 'percent', 'damage', 'toReturn', 'returned'] as const
 
 /** The audit units whose findings the reader oversees. */
-export const unitsInspected = async (db: Reader, ability: Ability): Promise<string[]> =>
-  (await ownAuditUnits(db, ability, 'inspect', 'Finding')).map(({id}) => id)
+export const listInspectableAuditUnitIds = async (db: Reader, ability: Ability): Promise<string[]> =>
+  (await listOwnAuditUnits(db, ability, 'inspect', 'Finding')).map(({id}) => id)
 
-type Piece = {text: string; values: unknown[]}
+type SqlFragment = {text: string; values: unknown[]}
 
-const asks: Record<What, (today: Day) => Piece> = {
-  overdue: (today) => ({text: `due_on < ? and ${notDone}`, values: [today]}),
-  soon: (today) => ({text: `due_on >= ? and due_on <= ? and ${notDone}`, values: [today, addDays(today, soonDays)]}),
+const quickFilterConditions: Record<BoardQuickFilter, (today: Day) => SqlFragment> = {
+  overdue: (today) => ({text: `due_on < ? and ${notCompletedSql}`, values: [today]}),
+  soon: (today) => ({text: `due_on >= ? and due_on <= ? and ${notCompletedSql}`, values: [today, addDays(today, findingDueSoonDays)]}),
   response: () => ({text: "state = 'issued'", values: []}),
   verification: () => ({text: 'done_reported_on is not null and verified_on is null', values: []}),
   extension: () => ({text: 'extension_asked_on is not null', values: []}),
@@ -68,13 +68,13 @@ const asks: Record<What, (today: Day) => Piece> = {
   reply: () => ({text: "reply_due_on > ''", values: []}),
 }
 
-const orderedBy = {due: 'due_on', severity: 'due_on', age: 'issued_on'} as const satisfies Record<Order, string>
+const orderedBy = {due: 'due_on', severity: 'due_on', age: 'issued_on'} as const satisfies Record<BoardSortOrder, string>
 
 /**
  * Chooses the database index that matches the board's sort order. One agency's findings are few enough to sort without
  * such an index.
  */
-function indexOf({agency, severity, order}: BoardFilter): string {
+function chooseIndex({agency, severity, order}: BoardFilter): string {
   if (agency !== undefined) return 'finding_by_agency'
   if (order === 'age') return 'finding_by_age'
   return severity !== undefined ? 'finding_by_severity' : 'finding_by_state'
@@ -84,13 +84,13 @@ function indexOf({agency, severity, order}: BoardFilter): string {
  * The severity level that one index scan covers, or all levels if `severity` is null. `between` selects obsolete levels
  * whose names sort between two current levels.
  */
-type Grade = {severity: string | null; rank: number; between?: {above?: string | undefined; below?: string | undefined}}
+type SeverityRange = {severity: string | null; rank: number; between?: {above?: string | undefined; below?: string | undefined}}
 
-const gradeIndex = (db: Reader, filter: BoardFilter, {severity, between}: Grade): string => {
-  if (filter.what === 'reply') return byIndex(db, 'finding_by_reply')
-  return byIndex(
+const gradeIndex = (db: Reader, filter: BoardFilter, {severity, between}: SeverityRange): string => {
+  if (filter.what === 'reply') return forceIndexHint(db, 'finding_by_reply')
+  return forceIndexHint(
     db,
-    filter.agency === undefined && (severity !== null || between) ? 'finding_by_severity' : indexOf(filter),
+    filter.agency === undefined && (severity !== null || between) ? 'finding_by_severity' : chooseIndex(filter),
   )
 }
 
@@ -98,7 +98,7 @@ const gradeIndex = (db: Reader, filter: BoardFilter, {severity, between}: Grade)
  * Lists the severity levels to scan, in the order of the office's list. Levels that the office no longer uses come
  * last.
  */
-function gradesOf({order, severity}: BoardFilter, severities: readonly string[]): Grade[] {
+function listSeverityRanges({order, severity}: BoardFilter, severities: readonly string[]): SeverityRange[] {
   if (severity !== undefined) return [{severity, rank: 0}]
   if (order !== 'severity') return [{severity: null, rank: 0}]
   const known = severities.slice(0, 9).map((each, rank) => ({severity: each, rank}))
@@ -110,29 +110,29 @@ function gradesOf({order, severity}: BoardFilter, severities: readonly string[])
   return [...known, ...gaps.map((between) => ({severity: null, rank: known.length, between}))]
 }
 
-function walkOf(
+function buildIndexScan(
   db: Reader,
   filter: BoardFilter,
-  {unitId, state, grade}: {unitId: string; state: string; grade: Grade},
+  {unitId, state, grade}: {unitId: string; state: string; grade: SeverityRange},
   {today, from, limit}: Omit<BoardQuery, 'severities'>,
-): Piece {
+): SqlFragment {
   const {agency, what, origin, order} = filter
   const {severity, rank, between} = grade
   const day = orderedBy[order]
-  const equal = (column: string, value: string | null | undefined): Piece[] =>
+  const equal = (column: string, value: string | null | undefined): SqlFragment[] =>
     value === null || value === undefined ? [] : [{text: `${column} = ?`, values: [value]}]
-  const conditions: Piece[] = [
+  const conditions: SqlFragment[] = [
     ...equal('unit_id', unitId),
     ...equal('state', state),
     ...equal('agency_id', agency),
     ...equal('severity', severity),
     ...(between?.above === undefined ? [] : [{text: 'severity > ?', values: [between.above]}]),
     ...(between?.below === undefined ? [] : [{text: 'severity < ?', values: [between.below]}]),
-    ...(what ? [asks[what](today)] : []),
+    ...(what ? [quickFilterConditions[what](today)] : []),
     ...(origin
       ? [{text: `${origin === 'own' ? '' : 'not '}(engagement_id is not null or source = 'own')`, values: []}]
       : []),
-    ...(from && from.rank === rank ? [beyond(day, from)] : []),
+    ...(from && from.rank === rank ? [afterCursor(day, from)] : []),
   ]
   return {
     text: `select id, ${day} as day, ${rank} as place from finding${gradeIndex(db, filter, grade)} where ${conditions.map(({text}) => text).join(' and ')} order by ${day}, id limit ${limit}`,
@@ -141,55 +141,55 @@ function walkOf(
 }
 
 /** Builds the SQL condition for rows after a cursor. Findings without a date sort first in both databases. */
-const beyond = (day: string, {day: since, id}: BoardPlace): Piece =>
+const afterCursor = (day: string, {day: since, id}: BoardCursor): SqlFragment =>
   since === null
     ? {text: `(${day} is not null or id > ?)`, values: [id]}
     : {text: `${day} >= ? and (${day} > ? or id > ?)`, values: [since, since, id]}
 
 /** The paging options of a board query. `severities` lists the office's severity levels, most severe first. */
-type BoardQuery = {today: Day; from: BoardPlace | null; limit: number; severities: readonly string[]}
+type BoardQuery = {today: Day; from: BoardCursor | null; limit: number; severities: readonly string[]}
 
 /** Lists one page of findings in the requested order, after the cursor `query.from`. */
-export const listBoard = (
+export const listBoardFindings = (
   db: Reader,
   units: readonly string[],
   filter: BoardFilter,
   query: BoardQuery,
-): Promise<BoardRow[]> => walks(db, units, filter, {...query, columns: shown})
+): Promise<BoardRow[]> => runMergedScans(db, units, filter, {...query, columns: listColumns})
 
 /** Lists one page of findings with the extra columns that the exported workbook needs. */
-export const boardToExport = (
+export const listBoardFindingsForExport = (
   db: Reader,
   units: readonly string[],
   filter: BoardFilter,
   query: BoardQuery,
-): Promise<ExportedFinding[]> => walks(db, units, filter, {...query, columns: all})
+): Promise<ExportedFinding[]> => runMergedScans(db, units, filter, {...query, columns: exportColumns})
 
-async function walks<R extends BoardRow>(
+async function runMergedScans<R extends BoardRow>(
   db: Reader,
   units: readonly string[],
   filter: BoardFilter,
   {columns, severities, ...params}: BoardQuery & {columns: Columns},
 ): Promise<R[]> {
   // The reply filter includes closed findings, because a reply can still be due after closure.
-  const usual = filter.what === 'reply' ? boardStates : openStates
+  const usual = filter.what === 'reply' ? boardStates : openFindingStates
   const states = filter.state ? [filter.state] : usual
-  const grades = gradesOf(filter, severities).filter(({rank}) => params.from === null || rank >= params.from.rank)
+  const grades = listSeverityRanges(filter, severities).filter(({rank}) => params.from === null || rank >= params.from.rank)
   const pieces = units.flatMap((unitId) =>
-    states.flatMap((state) => grades.map((grade) => walkOf(db, filter, {unitId, state, grade}, params))),
+    states.flatMap((state) => grades.map((grade) => buildIndexScan(db, filter, {unitId, state, grade}, params))),
   )
   if (pieces.length === 0) return []
   const merged = pieces.map(({text}, at) => `select * from (${text}) as walk${at}`).join(' union all ')
   const {limit} = params
   const day = filter.order === 'age' ? 'issuedOn' : 'dueOn'
-  const query = cachedTextsQuery(`board|${isServer(db)}|${'respondedOn' in columns}|${merged}`, () => {
+  const query = cachedConcatenatedQuery(`board|${isDatabaseServer(db)}|${'respondedOn' in columns}|${merged}`, () => {
     const names = Object.entries(columns).map(([name, column]) => [name, `finding.${column}`])
     const selected = {
       ...Object.fromEntries(names),
       place: 'shown.place',
       engagementTitle: 'engagement.title',
     } as {[name in keyof R & string]: string}
-    return textsQuery<R>(
+    return buildConcatenatedQuery<R>(
       db,
       {
         columns: selected,
@@ -201,7 +201,7 @@ async function walks<R extends BoardRow>(
         order by shown.place, shown.day, shown.id limit ${limit}`,
     )
   })
-  return askTexts(
+  return runConcatenatedQuery(
     db,
     query,
     pieces.flatMap(({values}) => values),

@@ -2,13 +2,13 @@
 import {can} from '#core'
 import {countTask, type ReadTasks} from '#services/tasks'
 import {agenciesById} from '../../../agencies.ts'
-import {countOwed} from '../../../fieldwork/request/document-request.store.ts'
-import {requestsPath} from '../../../fieldwork/request/document-request.ts'
+import {countUndeliveredRequests} from '../../../fieldwork/request/document-request.store.ts'
+import {documentRequestsPath} from '../../../fieldwork/request/document-request.ts'
 import {findingPath} from '../finding.ts'
-import {countReplies} from '../others/others.store.ts'
-import {awaitingAuditors, findingCounts, firstDueOn} from './board.counts.store.ts'
-import {unitsInspected} from './board.store.ts'
-import {type BoardFilter, boardFields, boardPath} from './board.ts'
+import {countOwedReplies} from '../others/others.store.ts'
+import {listFindingsAwaitingAuditors, countOpenFindings, earliestFindingDueDate} from './board.counts.store.ts'
+import {listInspectableAuditUnitIds} from './board.store.ts'
+import {type BoardFilter, boardQueryParams, findingsBoardPath} from './board.ts'
 
 /** The maximum number of agencies with overdue findings that get their own task. */
 const maxAgencies = 5
@@ -23,16 +23,16 @@ const maxNamed = 5
 const decisionActions = {verification: 'verify', extension: 'extend', closure: 'close'} as const
 
 export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
-  const units = await unitsInspected(db, ability)
+  const units = await listInspectableAuditUnitIds(db, ability)
   if (units.length === 0) return []
   const today = clock.today()
   const [counts, dueOn, replies, late] = await Promise.all([
-    findingCounts(db, units, today),
-    firstDueOn(db, units, today),
-    countReplies(db, ability, today),
-    countOwed(db, ability, 'ask', today),
+    countOpenFindings(db, units, today),
+    earliestFindingDueDate(db, units, today),
+    countOwedReplies(db, ability, today),
+    countUndeliveredRequests(db, ability, 'ask', today),
   ])
-  const board = (more: Omit<BoardFilter, 'order'>) => boardPath(boardFields({order: 'due', ...more}))
+  const board = (more: Omit<BoardFilter, 'order'>) => findingsBoardPath(boardQueryParams({order: 'due', ...more}))
   const works = units.some((unitId) => can(ability, 'follow-up', 'Finding', {unitId}))
   if (!works) {
     const agencies = await agenciesById(db)
@@ -50,7 +50,7 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
     ]
   }
   const isFew = (count: number) => count > 0 && count <= maxNamed
-  const waiting = [counts.verification, counts.extension, counts.closure].some(isFew) ? await awaitingAuditors(db) : []
+  const waiting = [counts.verification, counts.extension, counts.closure].some(isFew) ? await listFindingsAwaitingAuditors(db) : []
   const readable = waiting.filter((row) => units.includes(row.unitId) && can(ability, 'follow-up', 'Finding', row))
   /** Returns the task for one kind of decision. It lists each finding only if the reader may follow up every counted finding. */
   const toDecide = (what: keyof typeof decisionActions, rows: typeof waiting) => {
@@ -77,7 +77,7 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
     ...toDecide('closure', verified),
     ...countTask('followUp.tile.answered', counts.answered, board({state: 'responded'}), {tone: 'info'}),
     ...late.byEngagement.flatMap(({engagementId, title, count, firstDueOn}) =>
-      countTask('followUp.tile.requestsLate', Number(count), requestsPath(engagementId), {
+      countTask('followUp.tile.requestsLate', Number(count), documentRequestsPath(engagementId), {
         about: {key: 'myWork.within', values: {title}},
         dueOn: firstDueOn,
       }),

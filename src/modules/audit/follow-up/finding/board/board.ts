@@ -4,47 +4,47 @@ import {idPattern} from '#lib'
 import {isDay} from '#thai'
 import {withQuery} from '#web'
 import {findingsPath} from '../finding.ts'
-import {openStates} from '../follow-up/follow-up.ts'
+import {openFindingStates} from '../follow-up/follow-up.ts'
 
 /**
  * The board's quick filters, each with a tile that counts its findings. Their labels have the message keys
  * `followUp.what.<filter>`.
  */
-export const whats = ['overdue', 'soon', 'response', 'verification', 'extension', 'closure', 'reply'] as const
-export type What = (typeof whats)[number]
+export const boardQuickFilters = ['overdue', 'soon', 'response', 'verification', 'extension', 'closure', 'reply'] as const
+export type BoardQuickFilter = (typeof boardQuickFilters)[number]
 
-export const orders = ['due', 'age', 'severity'] as const
-export type Order = (typeof orders)[number]
+export const boardSortOrders = ['due', 'age', 'severity'] as const
+export type BoardSortOrder = (typeof boardSortOrders)[number]
 
 /** The statuses that the board can be filtered by. Without this filter, it shows only open findings. */
-export const boardStates = [...openStates, 'closed'] as const
+export const boardStates = [...openFindingStates, 'closed'] as const
 type BoardState = (typeof boardStates)[number]
 
 /**
  * The filter of the findings board. `origin` distinguishes the audit unit's own findings from those of other bodies.
  */
 export type BoardFilter = {
-  what?: What
+  what?: BoardQuickFilter
   agency?: string
   severity?: string
   state?: BoardState
   origin?: 'own' | 'others'
-  order: Order
+  order: BoardSortOrder
 }
 
 /** How many days ahead a finding counts as due soon. */
-export const soonDays = 30
+export const findingDueSoonDays = 30
 
 type Query = Record<string, string | undefined>
 
-const among = <const V extends string>(values: readonly V[], value: string | undefined): V | undefined =>
+const findAllowedValue = <const V extends string>(values: readonly V[], value: string | undefined): V | undefined =>
   values.find((each) => each === value)
 
 /** Parses the board's filter from the query string, ignoring invalid values. */
 export function readBoardFilter(query: Query): BoardFilter {
-  const what = among(whats, query.what)
-  const state = among(boardStates, query.state)
-  const origin = among(['own', 'others'], query.origin)
+  const what = findAllowedValue(boardQuickFilters, query.what)
+  const state = findAllowedValue(boardStates, query.state)
+  const origin = findAllowedValue(['own', 'others'], query.origin)
   const {agency = '', severity = ''} = query
   return {
     ...(what ? {what} : {}),
@@ -52,11 +52,11 @@ export function readBoardFilter(query: Query): BoardFilter {
     ...(severity ? {severity: severity.slice(0, 60)} : {}),
     ...(state ? {state} : {}),
     ...(origin ? {origin} : {}),
-    order: among(orders, query.order) ?? 'due',
+    order: findAllowedValue(boardSortOrders, query.order) ?? 'due',
   }
 }
 
-export const boardFields = (filter: BoardFilter, without?: keyof BoardFilter): [string, string][] =>
+export const boardQueryParams = (filter: BoardFilter, without?: keyof BoardFilter): [string, string][] =>
   (['what', 'agency', 'severity', 'state', 'origin', 'order'] as const).flatMap((key): [string, string][] => {
     const value = filter[key]
     return value === undefined || key === without || (key === 'order' && value === 'due') ? [] : [[key, value]]
@@ -65,14 +65,14 @@ export const boardFields = (filter: BoardFilter, without?: keyof BoardFilter): [
 /** The type of the background job that exports a large findings board. */
 export const exportFindingsJob = 'audit.export-findings'
 
-export const boardPath = (fields: [string, string][], end = ''): string => withQuery(findingsPath + end, fields)
+export const findingsBoardPath = (fields: [string, string][], end = ''): string => withQuery(findingsPath + end, fields)
 
 /** A paging cursor for the board: the last row's severity rank (0 unless sorted by severity), date and id. */
-export type BoardPlace = {rank: number; day: string | null; id: string}
+export type BoardCursor = {rank: number; day: string | null; id: string}
 
-export const cursorOf = ({rank, day, id}: BoardPlace): string => `${rank}.${day ?? ''}.${id}`
+export const formatBoardCursor = ({rank, day, id}: BoardCursor): string => `${rank}.${day ?? ''}.${id}`
 
-export function readCursor(text: string | undefined): BoardPlace | null {
+export function parseBoardCursor(text: string | undefined): BoardCursor | null {
   const [rank = '', day = '', id = '', more] = (text ?? '').split('.')
   if (more !== undefined || !/^\d$/.test(rank) || !idPattern.test(id) || (day !== '' && !isDay(day))) return null
   return {rank: Number(rank), day: day || null, id}

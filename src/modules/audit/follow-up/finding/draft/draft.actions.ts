@@ -1,30 +1,30 @@
-import {assertUnchanged, type Reasoned, type Tx} from '#core'
+import {assertUnchanged, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, notFound, orNotFound, type Problem} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {agencies} from '../../../agencies.ts'
-import {engagementFor} from '../../../fieldwork/engagement/engagement.actions.ts'
+import {listAuditableAgencies} from '../../../agencies.ts'
+import {lockOpenEngagement} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {isConsulting} from '../../../fieldwork/engagement/engagement.ts'
-import {requireTeam} from '../../../fieldwork/team/team.ts'
+import {requireTeamMember} from '../../../fieldwork/team/team.ts'
 import type {EngagementTable, FindingTable} from '../../../tables.ts'
-import {requireUnbarred} from '../bars.ts'
-import {editionsOf} from '../edition/edition.store.ts'
+import {assertNotBarredFromFinding} from '../bars.ts'
+import {listFindingEditions} from '../edition/edition.store.ts'
 import type {FindingInput} from '../finding.fields.ts'
-import {findings, findingsOf, inspectedFinding, lockedFindingsOf, nextFindingNumber} from '../finding.store.ts'
-import {missingParts, takesDrafts} from '../finding.ts'
-import {citedBy, citePapers, papersToCite} from '../finding-reference.store.ts'
-import {followUpsOf, responsesOf} from '../follow-up/follow-up.store.ts'
-import {repeatProblems} from '../repeat.store.ts'
-import {isSerious, severitiesOn} from '../severity.ts'
+import {findings, listEngagementFindings, findInspectableFinding, lockEngagementFindings, nextFindingNumber} from '../finding.store.ts'
+import {missingFindingParts, acceptsDraftFindings} from '../finding.ts'
+import {listCitedPaperIds, citePapers, papersToCite} from '../finding-reference.store.ts'
+import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
+import {validateRepeatCitation} from '../repeat.store.ts'
+import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
 
 /** The engagement, locked, if the actor may draft findings in it. @throws Refusal not-found, forbidden, conflict */
-async function draftedEngagement(tx: Tx, id: string): Promise<EngagementTable> {
-  const engagement = await engagementFor(tx, id, 'work', null)
+async function lockEngagementForDrafting(tx: Tx, id: string): Promise<EngagementTable> {
+  const engagement = await lockOpenEngagement(tx, id, 'work', null)
   tx.require('draft', 'Finding', {unitId: engagement.unitId})
-  await requireTeam(tx, engagement)
+  await requireTeamMember(tx, engagement)
   if (isConsulting(engagement)) throw conflict('finding.problem.consulting')
-  if (!takesDrafts(engagement)) throw conflict('finding.problem.notNow')
+  if (!acceptsDraftFindings(engagement)) throw conflict('finding.problem.notNow')
   return engagement
 }
 
@@ -33,11 +33,11 @@ async function draftedEngagement(tx: Tx, id: string): Promise<EngagementTable> {
  * @throws Refusal invalid; conflict: fieldwork has not started, or the draft report has been issued
  */
 export async function addFinding(tx: Tx, engagementId: string, input: FindingInput): Promise<string> {
-  const engagement = await draftedEngagement(tx, engagementId)
+  const engagement = await lockEngagementForDrafting(tx, engagementId)
   const {unitId, provinceId} = engagement
   const {version: _, papers, ...parts} = input
-  const seriousNotedOn = await notedOn(tx, input, null)
-  await assertKnown(tx, engagement, input, null)
+  const seriousNotedOn = await seriousNotedDate(tx, input, null)
+  await assertValidInput(tx, engagement, input, null)
   const row = {
     ...parts,
     seriousNotedOn,
@@ -52,7 +52,7 @@ export async function addFinding(tx: Tx, engagementId: string, input: FindingInp
   const cited = {papers: await paperNames(tx, row, papers)}
   const id = await findings.add(tx, 'draft', row, 'drafted', {after: cited})
   await cite(tx, {...row, id}, papers)
-  if (seriousNotedOn) recordNoted(tx, {id, unitId}, seriousNotedOn)
+  if (seriousNotedOn) recordSeriousNoted(tx, {id, unitId}, seriousNotedOn)
   return id
 }
 
@@ -60,7 +60,7 @@ export async function addFinding(tx: Tx, engagementId: string, input: FindingInp
  * Records a separate audit trail event for the date on which a finding was noted as serious. The time limit for
  * informing the governor runs from that date.
  */
-const recordNoted = (tx: Tx, {id, unitId}: Pick<FindingTable, 'id' | 'unitId'>, seriousNotedOn: Day) =>
+const recordSeriousNoted = (tx: Tx, {id, unitId}: Pick<FindingTable, 'id' | 'unitId'>, seriousNotedOn: Day) =>
   tx.record({
     type: 'audit.finding.serious-noted',
     subject: 'Finding',
@@ -74,36 +74,36 @@ const recordNoted = (tx: Tx, {id, unitId}: Pick<FindingTable, 'id' | 'unitId'>, 
  * @throws Refusal not-found, forbidden; conflict, with the current row as `theirs`: someone else has changed the
  * finding meanwhile
  */
-async function draftFinding(tx: Tx, id: string, version: number | null) {
+async function lockDraftFinding(tx: Tx, id: string, version: number | null) {
   const seen = await findings.one(tx.db, tx.ability, id)
   if (!seen || seen.engagementId === null) throw notFound()
   const {engagementId} = seen
-  const engagement = await engagementFor(tx, engagementId, 'work', null)
+  const engagement = await lockOpenEngagement(tx, engagementId, 'work', null)
   const row = await findings.lockForUpdate(tx, id, 'draft', null)
-  await requireTeam(tx, engagement)
+  await requireTeamMember(tx, engagement)
   if (row.state !== 'draft') throw conflict('finding.problem.notADraft')
   if (version !== null) assertUnchanged(row, version)
   return {engagement, row, engagementId}
 }
 
 export async function changeFinding(tx: Tx, id: string, input: FindingInput): Promise<void> {
-  const {engagement, row, engagementId} = await draftFinding(tx, id, input.version)
-  if (!takesDrafts(engagement)) throw conflict('finding.problem.notNow')
-  await assertKnown(tx, engagement, input, row)
+  const {engagement, row, engagementId} = await lockDraftFinding(tx, id, input.version)
+  if (!acceptsDraftFindings(engagement)) throw conflict('finding.problem.notNow')
+  await assertValidInput(tx, engagement, input, row)
   const {version: _, papers, ...parts} = input
-  const seriousNotedOn = await notedOn(tx, input, row)
-  const before = await paperNames(tx, row, await citedBy(tx.db, engagementId, id))
+  const seriousNotedOn = await seriousNotedDate(tx, input, row)
+  const before = await paperNames(tx, row, await listCitedPaperIds(tx.db, engagementId, id))
   const after = await paperNames(tx, row, papers)
   await cite(tx, row, papers)
   const cited = before === after ? {} : {before: {papers: before}, after: {papers: after}}
   await findings.change(tx, row, {...parts, seriousNotedOn}, 'changed', cited)
-  if (row.seriousNotedOn === null && seriousNotedOn !== null) recordNoted(tx, row, seriousNotedOn)
+  if (row.seriousNotedOn === null && seriousNotedOn !== null) recordSeriousNoted(tx, row, seriousNotedOn)
 }
 
 /** Withdraws a draft with a reason. The record is kept. */
-export const draftWithdrawal = findings.withdrawal({
-  lock: async (tx, id, version) => (await draftFinding(tx, id, version)).row,
-  apply: (tx, row, {reason}: Reasoned) => findings.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason}),
+export const draftFindingWithdrawal = findings.withdrawal({
+  lock: async (tx, id, version) => (await lockDraftFinding(tx, id, version)).row,
+  apply: (tx, row, {reason}: ReasonOnlyInput) => findings.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason}),
 })
 
 /**
@@ -117,7 +117,7 @@ export async function issueFindings(
   day: Day,
 ): Promise<number> {
   tx.require('issue', 'Finding', {unitId})
-  const drafts = (await lockedFindingsOf(tx.db, id, 'draft')).filter((each) => missingParts(each).length === 0)
+  const drafts = (await lockEngagementFindings(tx.db, id, 'draft')).filter((each) => missingFindingParts(each).length === 0)
   for (const row of drafts) {
     await findings.change(tx, row, {state: 'issued', issuedOn: day}, 'issued')
   }
@@ -128,7 +128,7 @@ export async function issueFindings(
  * Validates a finding's input against stored data, such as agencies, severity levels and working papers.
  * @throws Refusal invalid, listing all invalid fields together
  */
-async function assertKnown(
+async function assertValidInput(
   tx: Tx,
   engagement: EngagementTable,
   input: FindingInput,
@@ -136,16 +136,16 @@ async function assertKnown(
 ): Promise<void> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
-  const agency = (await agencies(tx.db)).find(({id}) => id === input.agencyId)
+  const agency = (await listAuditableAgencies(tx.db)).find(({id}) => id === input.agencyId)
   if (!agency) wrong('agencyId', 'form.choiceUnknown')
   else if (agency.closedOn !== null && input.agencyId !== (current?.agencyId ?? engagement.agencyId))
     wrong('agencyId', 'audit.problem.agencyClosed')
-  const severities = await severitiesOn(tx.db, tx.today)
+  const severities = await loadSeverityLevels(tx.db, tx.today)
   if (!severities.includes(input.severity) && input.severity !== current?.severity)
     wrong('severity', 'form.choiceUnknown')
   const {agencyId} = input
   const repeatOf = current?.agencyId === agencyId ? current.repeatOf : null
-  problems.push(...(await repeatProblems(tx, {engagementId: engagement.id, agencyId, repeatOf}, input.repeatOf)))
+  problems.push(...(await validateRepeatCitation(tx, {engagementId: engagement.id, agencyId, repeatOf}, input.repeatOf)))
   const noted = input.seriousNotedOn
   if (noted !== null && noted > tx.today) wrong('seriousNotedOn', 'audit.problem.notYet')
   if (noted !== null && current?.seriousNotedOn && noted > current.seriousNotedOn)
@@ -161,10 +161,10 @@ async function assertKnown(
  * Returns the date from which the time limit for informing the governor runs: the date entered or stored, or else
  * today. Null if the finding is not serious, unless the governor has already been informed.
  */
-async function notedOn(tx: Tx, input: FindingInput, current: FindingTable | null): Promise<Day | null> {
+async function seriousNotedDate(tx: Tx, input: FindingInput, current: FindingTable | null): Promise<Day | null> {
   if (current?.seriousReportedOn) return current.seriousNotedOn
-  const severities = await severitiesOn(tx.db, tx.today)
-  if (!isSerious(input.severity, severities)) return null
+  const severities = await loadSeverityLevels(tx.db, tx.today)
+  if (!isHighestSeverity(input.severity, severities)) return null
   return input.seriousNotedOn ?? current?.seriousNotedOn ?? tx.today
 }
 
@@ -204,11 +204,11 @@ async function paperNames(
  * @throws Refusal conflict: a finding has a response, a follow-up or an amendment
  */
 export async function unissueFindings(tx: Tx, engagementId: string, reason: string): Promise<void> {
-  for (const {id, issuedOn} of await findingsOf(tx.db, engagementId)) {
+  for (const {id, issuedOn} of await listEngagementFindings(tx.db, engagementId)) {
     if (issuedOn === null) continue
     const row = await findings.locked(tx, id, null)
-    const editions = (await editionsOf(tx.db, id)).filter(({state}) => state !== 'dropped')
-    const later = [...editions, ...(await responsesOf(tx.db, id)), ...(await followUpsOf(tx.db, id))]
+    const editions = (await listFindingEditions(tx.db, id)).filter(({state}) => state !== 'dropped')
+    const later = [...editions, ...(await listFindingResponses(tx.db, id)), ...(await listFindingFollowUps(tx.db, id))]
     if (later.length > 0) throw conflict('auditCorrection.problem.draftAnswered')
     await findings.change(tx, row, {state: 'draft', issuedOn: null}, 'issue-withdrawn', {reason})
   }
@@ -220,25 +220,25 @@ export async function unissueFindings(tx: Tx, engagementId: string, reason: stri
  * @throws Refusal not-found, forbidden; conflict: the finding is closed or withdrawn; invalid at `file`: too large, or
  * not an accepted type
  */
-export async function attachToFinding(tx: Tx, id: string, {name, bytes}: Upload): Promise<void> {
-  const row = await attachable(tx, id)
+export async function attachFindingFile(tx: Tx, id: string, {name, bytes}: Upload): Promise<void> {
+  const row = await loadFindingForAttachments(tx, id)
   await storeFile(tx, {name, bytes, subject: 'Finding', subjectId: id, unitId: row.unitId})
 }
 
 /** Removes a file from a draft finding. Files cannot be removed once the finding is issued. */
-export async function removeFromFinding(tx: Tx, id: string, fileId: string): Promise<void> {
-  const row = await attachable(tx, id)
+export async function removeFindingFile(tx: Tx, id: string, fileId: string): Promise<void> {
+  const row = await loadFindingForAttachments(tx, id)
   if (row.state !== 'draft') throw conflict('finding.problem.notADraft')
   const files = await filesOfRecord(tx.db, 'Finding', id)
   if (!files.some((file) => file.id === fileId)) throw notFound()
   await removeFile(tx, fileId)
 }
 
-async function attachable(tx: Tx, id: string) {
-  const row = orNotFound(await inspectedFinding(tx.db, tx.ability, id))
+async function loadFindingForAttachments(tx: Tx, id: string) {
+  const row = orNotFound(await findInspectableFinding(tx.db, tx.ability, id))
   tx.require('draft', 'Finding', row)
-  await requireUnbarred(tx, row)
+  await assertNotBarredFromFinding(tx, row)
   if (row.state === 'closed' || row.state === 'withdrawn') throw conflict('finding.problem.over')
-  if (row.engagementId !== null) await requireTeam(tx, await engagementFor(tx, row.engagementId, 'work', null))
+  if (row.engagementId !== null) await requireTeamMember(tx, await lockOpenEngagement(tx, row.engagementId, 'work', null))
   return row
 }

@@ -2,23 +2,23 @@ import type {Translate} from '#core'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {type Ctx, type FormState, type ShownForm, translatorFor} from '#web'
 import type {FindingTable} from '../../../tables.ts'
-import {moneyParts, shownParts} from '../finding.ts'
+import {findingMoneyParts, displayedFindingParts} from '../finding.ts'
 
 /**
  * After an edit conflict, lists the values that the other user saved, to show beside the submitted values. Returns null
  * after a merge, because the merge notice covers them.
  */
-function theirsOf({detail, merge}: FormState, lang: Lang, t: Translate) {
+function listConflictingValues({detail, merge}: FormState, lang: Lang, t: Translate) {
   const theirs = detail.theirs as FindingTable | undefined
   if (!theirs || merge) return null
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   const rows = [
     {label: t('finding.field.title'), text: theirs.title},
     {label: t('finding.field.severity'), text: theirs.severity},
-    ...shownParts.map((part) => ({label: t(`finding.field.${part}`), text: theirs[part]})),
+    ...displayedFindingParts.map((part) => ({label: t(`finding.field.${part}`), text: theirs[part]})),
     {label: t('finding.field.owner'), text: theirs.owner},
     {label: t('finding.field.dueOn'), text: day(theirs.dueOn)},
-    ...moneyParts.map((part) => ({
+    ...findingMoneyParts.map((part) => ({
       label: t(`finding.field.${part}`),
       text: theirs[part] === null ? null : formatBaht(theirs[part]),
     })),
@@ -27,7 +27,7 @@ function theirsOf({detail, merge}: FormState, lang: Lang, t: Translate) {
 }
 
 /** Builds the view model of `audit/finding/form`, including the other user's values after an edit conflict. */
-export const withTheirs = async (_: unknown, {page, state}: ShownForm, ctx: Ctx) => ({
+export const buildFindingFormModel = async (_: unknown, {page, state}: ShownForm, ctx: Ctx) => ({
   ...(await page()),
-  theirs: theirsOf(state, ctx.state.lang, translatorFor(ctx)),
+  theirs: listConflictingValues(state, ctx.state.lang, translatorFor(ctx)),
 })

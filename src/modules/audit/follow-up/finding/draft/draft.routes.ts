@@ -1,42 +1,42 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
-import {breachesForFinding, findingFromResultsPath, linkFinding, maxInFinding} from '#modules/compliance'
+import {breachesForFinding, findingFromResultsPath, linkResultsToFinding, maxBreachesPerFinding} from '#modules/compliance'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
   type Ctx,
-  checkTicks,
+  validateRowSelection,
   type DefinePages,
   field,
   formGroup,
   pageHead,
-  queryOf,
+  parseQueryParams,
   type Routes,
-  readerOf,
-  rowsBefore,
-  tickedAmong,
+  getPageReader,
+  readPageOffset,
+  requireSelectedRows,
   tickFields,
   tickPage,
-  ticksOf,
+  toRowSelection,
   translatorFor,
   withdrawalForm,
   withQuery,
 } from '#web'
-import {agencies, agencyOptions} from '../../../agencies.ts'
+import {listAuditableAgencies, agencyOptions} from '../../../agencies.ts'
 import {engagements, visibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting} from '../../../fieldwork/engagement/engagement.ts'
-import {inspectedEngagement} from '../../../fieldwork/team/inspected.ts'
+import {loadInspectableEngagement} from '../../../fieldwork/team/inspected.ts'
 import type {EngagementTable} from '../../../tables.ts'
-import {checkFinding, findingFields, severityField, titleField, wordOptions} from '../finding.fields.ts'
-import {type FindingRow, inspectedFindingsOf} from '../finding.store.ts'
-import {findingPath, findingsOfPath, takesDrafts} from '../finding.ts'
-import {aboutFinding, findingForms} from '../finding-forms.ts'
+import {validateFindingAmounts, findingFields, severityField, findingTitleField, officeValueOptions} from '../finding.fields.ts'
+import {type FindingRow, listInspectableFindings} from '../finding.store.ts'
+import {findingPath, engagementFindingsPath, acceptsDraftFindings} from '../finding.ts'
+import {findingFormOptions, findingForms} from '../finding-forms.ts'
 import {engagementFindingsPage} from '../finding-list.page.ts'
-import {citedBy, papersToCite} from '../finding-reference.store.ts'
-import {repeatWidget} from '../repeat.store.ts'
-import {isSerious, severitiesOn} from '../severity.ts'
-import {addFinding, attachToFinding, changeFinding, draftWithdrawal, removeFromFinding} from './draft.actions.ts'
-import {withTheirs} from './draft.page.ts'
+import {listCitedPaperIds, papersToCite} from '../finding-reference.store.ts'
+import {repeatFindingWidget} from '../repeat.store.ts'
+import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
+import {addFinding, attachFindingFile, changeFinding, draftFindingWithdrawal, removeFindingFile} from './draft.actions.ts'
+import {buildFindingFormModel} from './draft.page.ts'
 
 type Breach = Awaited<ReturnType<typeof breachesForFinding>>[number]
 
@@ -46,7 +46,7 @@ type Breach = Awaited<ReturnType<typeof breachesForFinding>>[number]
  */
 const maxCharacters = 7000
 
-function listOf(texts: readonly string[]): string {
+function formatNumberedList(texts: readonly string[]): string {
   const lines = texts.length > 1 ? texts.map((text, at) => `${at + 1}. ${text}`) : texts
   let length = 0
   const fitting = lines.filter((line) => {
@@ -63,49 +63,49 @@ const joined = (...parts: (string | null)[]) => parts.filter(Boolean).join(' ')
  * Generates a finding's criteria, condition and recommendation from compliance breaches. Cause and effect are left to
  * the auditor's judgement.
  */
-function partsOf(breaches: readonly Breach[]) {
+function buildFindingParts(breaches: readonly Breach[]) {
   const rules = [...new Map(breaches.map((breach) => [breach.ruleId, breach])).values()]
   const criterion = ({rule, citation, doubt}: Breach) =>
     joined(`${rule.title}:`, citation.instrument, citation.clause, doubt && `(${doubt})`)
   const condition = ({record, sentence, heading, exceptedUntil: until}: Breach) =>
     joined(`${record.label}:`, sentence ?? heading, until && `(มีข้อยกเว้นถึงวันที่ ${formatDay(until, 'th', 'long')})`)
   return {
-    criteria: listOf(rules.map(criterion)),
-    conditionFound: listOf(breaches.map(condition)),
-    recommendation: listOf(rules.map(({remedy}) => remedy)),
+    criteria: formatNumberedList(rules.map(criterion)),
+    conditionFound: formatNumberedList(breaches.map(condition)),
+    recommendation: formatNumberedList(rules.map(({remedy}) => remedy)),
   }
 }
 
 /** The form that drafts a finding from breaches found by the compliance checks. */
-export const fromResultsRoutes: DefinePages = (router, deps) =>
+export const findingFromResultsRoutes: DefinePages = (router, deps) =>
   formGroup(router, deps, {messages: 'resultFinding'})('new', {
     path: findingFromResultsPath,
     async load({state, query}: Ctx) {
       const {ability} = state.caller
       if (!canSome(ability, 'draft', 'Finding')) throw forbidden()
       const running = await engagements.all(deps.db, ability).where('closedOn', 'is', null).orderBy('id').execute()
-      const open = running.filter((each) => takesDrafts(each) && !isConsulting(each))
+      const open = running.filter((each) => acceptsDraftFindings(each) && !isConsulting(each))
       // Load the breaches in Thai for every user, because their text goes into the finding.
       return {open, breaches: await breachesForFinding(deps, ability, query, 'th')}
     },
-    fields: {...tickFields, engagementId: field.reference({help: true}), title: titleField, severity: severityField},
+    fields: {...tickFields, engagementId: field.reference({help: true}), title: findingTitleField, severity: severityField},
     widgets: async ({open}) => ({
       engagementId: {options: open.map(({id, title}) => ({value: id, label: title}))},
-      severity: {options: wordOptions(await severitiesOn(deps.db, deps.clock.today()))},
+      severity: {options: officeValueOptions(await loadSeverityLevels(deps.db, deps.clock.today()))},
     }),
     suggest: ({breaches: [first, ...others]}) =>
       first && others.every(({ruleId}) => ruleId === first.ruleId)
         ? {all: others.length === 0, title: first.heading.slice(0, 240)}
         : null,
-    check: checkTicks,
+    check: validateRowSelection,
     view: 'ticks',
     model({open, breaches}, shown, ctx) {
       const t = translatorFor(ctx)
       const title = t('resultFinding.form.new.title')
       const place = {
         ...pageHead(title, {label: t('compliance.result.list.title'), href: '/compliance/results'}),
-        lead: t(open.length > 0 ? 'resultFinding.form.new.lead' : 'resultFinding.noEngagement', {most: maxInFinding}),
-        address: withQuery(findingFromResultsPath, {...queryOf(ctx), from: null}),
+        lead: t(open.length > 0 ? 'resultFinding.form.new.lead' : 'resultFinding.noEngagement', {most: maxBreachesPerFinding}),
+        address: withQuery(findingFromResultsPath, {...parseQueryParams(ctx), from: null}),
         tabs: [],
         heads: ['compliance.result.of', 'compliance.result.breachTitle', 'compliance.result.found'],
         none: t('resultFinding.none'),
@@ -118,15 +118,15 @@ export const fromResultsRoutes: DefinePages = (router, deps) =>
         under: unit?.name ?? null,
         cells: [heading, sentence ?? ''],
       }))
-      return tickPage(place, rows.slice(rowsBefore(ctx)), rowsBefore(ctx), shown, t)
+      return tickPage(place, rows.slice(readPageOffset(ctx)), readPageOffset(ctx), shown, t)
     },
     async run(tx, {open, breaches}, {engagementId, title, severity, ...ticks}) {
       const agencyId = open.find(({id}) => id === engagementId)?.agencyId
       if (!agencyId) throw invalidField('engagementId', 'form.choiceUnknown')
-      const ticked = tickedAmong(breaches, ticksOf(ticks))
+      const ticked = requireSelectedRows(breaches, toRowSelection(ticks))
       const empty = {seriousNotedOn: null, owner: null, dueOn: null, papers: [], version: 0}
-      const id = await addFinding(tx, engagementId, {...empty, ...partsOf(ticked), title, severity, agencyId})
-      await linkFinding(tx, id, ticked)
+      const id = await addFinding(tx, engagementId, {...empty, ...buildFindingParts(ticked), title, severity, agencyId})
+      await linkResultsToFinding(tx, id, ticked)
       return id
     },
     redirect: findingPath,
@@ -134,15 +134,15 @@ export const fromResultsRoutes: DefinePages = (router, deps) =>
     created: true,
   })
 
-const ofEngagement = findingsOfPath(':id')
-const one = findingPath(':id')
+const engagementFindingsRoute = engagementFindingsPath(':id')
+const findingRoute = findingPath(':id')
 
-const placeIn = ({id, title}: EngagementTable, t: Translate) => ({
+const leadAndCrumbs = ({id, title}: EngagementTable, t: Translate) => ({
   lead: t('finding.form.lead', {title}),
   above: [
     {label: t('finding.engagements'), href: engagementsPath},
     {label: title, href: engagementPath(id)},
-    {label: t('finding.many'), href: findingsOfPath(id)},
+    {label: t('finding.many'), href: engagementFindingsPath(id)},
   ],
 })
 
@@ -151,27 +151,27 @@ function requireDraft({state}: FindingRow): void {
 }
 
 /** Routes that list an engagement's findings, and create, edit and withdraw drafts. */
-export function draftRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: ofEngagement, view: 'audit/finding/index', page: (ctx) => loadFindings(ctx, deps)})
-  const findingForm = {fields: findingFields, check: checkFinding, view: 'audit/finding/form', model: withTheirs}
+export function findingDraftRoutes(router: Routes, deps: Deps): void {
+  listRoutes(router, deps, {path: engagementFindingsRoute, view: 'audit/finding/index', page: (ctx) => loadFindings(ctx, deps)})
+  const findingForm = {fields: findingFields, check: validateFindingAmounts, view: 'audit/finding/form', model: buildFindingFormModel}
   formGroup(router, deps, {messages: 'finding'})('new', {
-    path: `${ofEngagement}/new`,
-    postTo: ofEngagement,
+    path: `${engagementFindingsRoute}/new`,
+    postTo: engagementFindingsRoute,
     async load(ctx) {
-      const engagement = await inspectedEngagement(ctx, deps)
+      const engagement = await loadInspectableEngagement(ctx, deps)
       if (!can(ctx.state.caller.ability, 'draft', 'Finding', {unitId: engagement.unitId})) throw forbidden()
       return engagement
     },
     requireOpen(engagement) {
       if (isConsulting(engagement)) throw conflict('finding.problem.consulting')
-      if (!takesDrafts(engagement)) throw conflict('finding.problem.notNow')
+      if (!acceptsDraftFindings(engagement)) throw conflict('finding.problem.notNow')
     },
     ...findingForm,
-    widgets: ({id, agencyId}, _, ctx) => choicesFor(ctx, deps, {engagementId: id, agencyId}),
+    widgets: ({id, agencyId}, _, ctx) => loadFormWidgets(ctx, deps, {engagementId: id, agencyId}),
     values: ({agencyId}) => ({agencyId, papers: []}),
     suggest: ({criteria}) => ({criteria}),
     version: () => 0,
-    page: (engagement, t) => ({...placeIn(engagement, t), back: findingsOfPath(engagement.id)}),
+    page: (engagement, t) => ({...leadAndCrumbs(engagement, t), back: engagementFindingsPath(engagement.id)}),
     run: (tx, {id}, input, {version}) => addFinding(tx, id, {...input, version}),
     redirect: findingPath,
     flash: 'finding.said.drafted',
@@ -180,62 +180,62 @@ export function draftRoutes(router: Routes, deps: Deps): void {
 
   const form = findingForms(router, deps)
   form('form.edit', {
-    path: `${one}/edit`,
-    postTo: one,
+    path: `${findingRoute}/edit`,
+    postTo: findingRoute,
     requireOpen: requireDraft,
     ...findingForm,
-    widgets: (row, _, ctx) => choicesFor(ctx, deps, row),
+    widgets: (row, _, ctx) => loadFormWidgets(ctx, deps, row),
     merges: true,
-    values: async (row) => ({...row, papers: await citedBy(deps.db, row.engagementId ?? '', row.id)}),
+    values: async (row) => ({...row, papers: await listCitedPaperIds(deps.db, row.engagementId ?? '', row.id)}),
     version: (row) => row.version,
     async page({engagementId}, t, ctx) {
       const engagement = orNotFound(await visibleEngagement(deps.db, ctx.state.caller.ability, engagementId ?? ''))
-      return placeIn(engagement, t)
+      return leadAndCrumbs(engagement, t)
     },
     run: (tx, {id}, input, {version}) => changeFinding(tx, id, {...input, version}),
     flash: 'finding.said.changed',
   })
   form('withdrawal', {
-    path: `${one}/withdrawal`,
-    ...withdrawalForm(deps, draftWithdrawal),
+    path: `${findingRoute}/withdrawal`,
+    ...withdrawalForm(deps, draftFindingWithdrawal),
     requireOpen: requireDraft,
     fields: {reason: field.textarea(4000, {label: 'finding.withdrawal.reason'})},
-    ...aboutFinding,
+    ...findingFormOptions,
     flash: 'finding.said.withdrawn',
   })
   form('files', {
-    path: `${one}/files/new`,
-    postTo: `${one}/files`,
+    path: `${findingRoute}/files/new`,
+    postTo: `${findingRoute}/files`,
     fields: {file: field.file({label: 'finding.file.choose'})},
-    ...aboutFinding,
-    run: (tx, {id}, {file}) => attachToFinding(tx, id, file),
+    ...findingFormOptions,
+    run: (tx, {id}, {file}) => attachFindingFile(tx, id, file),
     flash: 'finding.said.attached',
   })
   form('removeFile', {
-    postTo: `${one}/files/:file/removal`,
-    run: (tx, {id}, _, {param}) => removeFromFinding(tx, id, param('file')),
+    postTo: `${findingRoute}/files/:file/removal`,
+    run: (tx, {id}, _, {param}) => removeFindingFile(tx, id, param('file')),
     flash: 'finding.said.fileRemoved',
   })
 }
 
 async function loadFindings(ctx: Ctx, deps: Deps) {
-  const engagement = await inspectedEngagement(ctx, deps)
-  const rows = await inspectedFindingsOf(deps.db, ctx.state.caller.ability, engagement.id)
-  const severities = await severitiesOn(deps.db, deps.clock.today())
-  return engagementFindingsPage({engagement, rows, severities}, readerOf(ctx, deps))
+  const engagement = await loadInspectableEngagement(ctx, deps)
+  const rows = await listInspectableFindings(deps.db, ctx.state.caller.ability, engagement.id)
+  const severities = await loadSeverityLevels(deps.db, deps.clock.today())
+  return engagementFindingsPage({engagement, rows, severities}, getPageReader(ctx, deps))
 }
 
 type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> & {severity?: string; repeatOf?: string | null}
 
-async function choicesFor(ctx: Ctx, {db, clock}: Deps, {engagementId, agencyId, severity, repeatOf}: Current) {
+async function loadFormWidgets(ctx: Ctx, {db, clock}: Deps, {engagementId, agencyId, severity, repeatOf}: Current) {
   const papers = await papersToCite(db, engagementId ?? '')
   const options = papers.map(({id, reference, title}) => ({value: id, label: `${reference} ${title}`}))
-  const severities = await severitiesOn(db, clock.today())
+  const severities = await loadSeverityLevels(db, clock.today())
   return {
-    severity: {options: wordOptions(severities, severity)},
-    seriousNotedOn: {shownIf: {field: 'severity', is: severities.filter((each) => isSerious(each, severities))}},
-    agencyId: {options: agencyOptions(await agencies(db), agencyId)},
-    repeatOf: await repeatWidget(db, ctx.state.caller.ability, {engagementId, agencyId, repeatOf}),
+    severity: {options: officeValueOptions(severities, severity)},
+    seriousNotedOn: {shownIf: {field: 'severity', is: severities.filter((each) => isHighestSeverity(each, severities))}},
+    agencyId: {options: agencyOptions(await listAuditableAgencies(db), agencyId)},
+    repeatOf: await repeatFindingWidget(db, ctx.state.caller.ability, {engagementId, agencyId, repeatOf}),
     papers: options.length > 0 ? {options} : null,
   }
 }

@@ -1,73 +1,73 @@
 import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, Refusal} from '#lib'
-import {type Ended, propose, type Routing, withdrawReturned} from '#services/approvals'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
+import {type ApprovalResult, submitForApproval, type ApprovalRouting, withdrawReturnedRequest} from '#services/approvals'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {problemAt} from '#web/fields'
-import {engagementFor, engagementOfTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
+import {lockOpenEngagement, lockEngagementForTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
-import {reviewMethodOf} from '../../../fieldwork/programme/review-method.ts'
-import {requireTeam} from '../../../fieldwork/team/team.ts'
+import {findAvailableReviewMethod} from '../../../fieldwork/programme/review-method.ts'
+import {requireTeamMember} from '../../../fieldwork/team/team.ts'
 import {requireUnimpaired} from '../../../fieldwork/team/unimpaired.ts'
 import type {EngagementTable} from '../../../tables.ts'
-import {editionOf, isConfirmed} from '../answer/answer.ts'
-import {findingById, findings, findingsOf} from '../finding.store.ts'
+import {findingVersionNumber, isResponseConfirmed} from '../answer/answer.ts'
+import {findingById, findings, listEngagementFindings} from '../finding.store.ts'
 import {findingRecord} from '../finding-authorship.ts'
 import {saveFollowUp} from '../follow-up/follow-up.actions.ts'
-import {answers, responsesOf} from '../follow-up/follow-up.store.ts'
-import {repeatProblems} from '../repeat.store.ts'
-import {isSerious, severitiesOn} from '../severity.ts'
+import {findingResponses, listFindingResponses} from '../follow-up/follow-up.store.ts'
+import {validateRepeatCitation} from '../repeat.store.ts'
+import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
-import type {Amendment} from './edition.fields.ts'
-import {editionLetter, editionLetterOn} from './edition.letter.ts'
-import {requestedEditionReview} from './edition.review.ts'
-import {editionById, editions, editionsOf} from './edition.store.ts'
+import type {FindingAmendmentInput} from './edition.fields.ts'
+import {findingEditionLetter, buildFindingEditionLetter} from './edition.letter.ts'
+import {loadEditionReviewParams} from './edition.review.ts'
+import {findingEditionById, findingEditions, listFindingEditions} from './edition.store.ts'
 import {
-  changesTo,
-  contentOf,
-  editionMatter,
-  editionSubject,
-  isInForce,
-  isProposed,
-  isWaiting,
-  lacksLetter,
-  needsGovernor,
-  type Wording,
-  whyNoEdition,
-  wordingOf,
+  diffFindingWording,
+  parseFindingEditionContent,
+  findingEditionMatter,
+  findingEditionSubject,
+  isEditionInForce,
+  isEditionProposed,
+  isEditionPending,
+  lacksLetterNumber,
+  editionNeedsGovernor,
+  type FindingWording,
+  findAmendmentObstacle,
+  pickFindingWording,
 } from './edition.ts'
 
 /**
  * Locks an issued finding that the actor may propose to amend or withdraw.
  * @throws Refusal not-found, forbidden, conflict
  */
-async function findingToRevise(tx: Tx, id: string, version: number): Promise<FindingTable> {
+async function lockFindingToRevise(tx: Tx, id: string, version: number): Promise<FindingTable> {
   const seen = await findings.one(tx.db, tx.ability, id)
   if (!seen || seen.engagementId === null) throw notFound()
-  const engagement = await engagementOfTeam(tx, seen.engagementId)
+  const engagement = await lockEngagementForTeam(tx, seen.engagementId)
   const finding = await findings.lockForUpdate(tx, id, 'draft', null)
   await requireUnimpaired(tx, engagement)
-  const why = whyNoEdition(finding, engagement)
+  const why = findAmendmentObstacle(finding, engagement)
   if (why) throw new Refusal('conflict', why)
-  if ((await editionsOf(tx.db, id)).some(isWaiting)) throw conflict('edition.problem.waiting')
+  if ((await listFindingEditions(tx.db, id)).some(isEditionPending)) throw conflict('edition.problem.waiting')
   assertUnchanged(finding, version)
   return finding
 }
 
 type Proposed = Pick<FindingEditionTable, 'kind' | 'reason' | 'answerDays'>
 
-function addEdition(tx: Tx, finding: FindingTable, proposed: Proposed, changes: Partial<Wording>): Promise<string> {
+function addEdition(tx: Tx, finding: FindingTable, proposed: Proposed, changes: Partial<FindingWording>): Promise<string> {
   const row = {
     ...proposed,
     findingId: finding.id,
-    edition: editionOf(finding) + 1,
-    content: JSON.stringify({was: wordingOf(finding), changes}),
+    edition: findingVersionNumber(finding) + 1,
+    content: JSON.stringify({was: pickFindingWording(finding), changes}),
     state: 'proposed',
     proposedBy: tx.actor.accountId,
     proposedOn: tx.today,
   } as const
   const extras = {...findings.changed(finding, changes), unitId: finding.unitId, reason: proposed.reason}
-  return editions.add(tx, row, 'edition-proposed', extras)
+  return findingEditions.add(tx, row, 'edition-proposed', extras)
 }
 
 /**
@@ -75,15 +75,15 @@ function addEdition(tx: Tx, finding: FindingTable, proposed: Proposed, changes: 
  * @returns the id of the new edition
  * @throws Refusal invalid: nothing changes, or the amount to return is less than was already repaid
  */
-export async function proposeAmendment(tx: Tx, id: string, input: Amendment): Promise<string> {
+export async function proposeFindingAmendment(tx: Tx, id: string, input: FindingAmendmentInput): Promise<string> {
   const {reason, answerDays, version, ...wording} = input
-  const finding = await findingToRevise(tx, id, version)
-  const changes = changesTo(finding, wording)
-  const known = [...(await severitiesOn(tx.db, tx.today)), finding.severity]
+  const finding = await lockFindingToRevise(tx, id, version)
+  const changes = diffFindingWording(finding, wording)
+  const known = [...(await loadSeverityLevels(tx.db, tx.today)), finding.severity]
   const problems = [
     ...(Object.keys(changes).length === 0 ? [problemAt('reason', 'edition.problem.unchanged')] : []),
     ...(known.includes(wording.severity) ? [] : [problemAt('severity', 'form.choiceUnknown')]),
-    ...(await repeatProblems(tx, finding, wording.repeatOf)),
+    ...(await validateRepeatCitation(tx, finding, wording.repeatOf)),
     ...('toReturn' in changes && (finding.returned ?? 0) > (wording.toReturn ?? 0)
       ? [problemAt('toReturn', 'finding.problem.returnedMore')]
       : []),
@@ -96,8 +96,8 @@ export async function proposeAmendment(tx: Tx, id: string, input: Amendment): Pr
  * Proposes the withdrawal of an issued finding.
  * @returns the id of the new edition
  */
-export async function proposeWithdrawal(tx: Tx, id: string, input: {reason: string; version: number}) {
-  const finding = await findingToRevise(tx, id, input.version)
+export async function proposeFindingWithdrawal(tx: Tx, id: string, input: {reason: string; version: number}) {
+  const finding = await lockFindingToRevise(tx, id, input.version)
   return addEdition(tx, finding, {kind: 'withdrawal', reason: input.reason, answerDays: null}, {})
 }
 
@@ -105,45 +105,45 @@ type LockedEdition = {engagement: EngagementTable; finding: FindingTable; editio
 
 /** An edition with its finding and engagement, all locked. @throws Refusal not-found, forbidden */
 async function lockEdition(tx: Tx, id: string, action: Action<'Engagement'>): Promise<LockedEdition> {
-  const seen = await findings.one(tx.db, tx.ability, (await editionById(tx.db, id))?.findingId ?? '')
+  const seen = await findings.one(tx.db, tx.ability, (await findingEditionById(tx.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
-  const engagement = await engagementFor(tx, seen.engagementId, action, null)
+  const engagement = await lockOpenEngagement(tx, seen.engagementId, action, null)
   const finding = await findings.lockForUpdate(tx, seen.id, 'draft', null)
-  return {engagement, finding, edition: await editions.locked(tx, id, null)}
+  return {engagement, finding, edition: await findingEditions.locked(tx, id, null)}
 }
 
-async function proposedEdition(
+async function lockProposedEdition(
   tx: Tx,
   id: string,
   action: Action<'Engagement'>,
   version: number | null,
 ): Promise<LockedEdition> {
   const locked = await lockEdition(tx, id, action)
-  if (!isProposed(locked.edition)) throw conflict('edition.problem.notProposed')
+  if (!isEditionProposed(locked.edition)) throw conflict('edition.problem.notProposed')
   if (version !== null) assertUnchanged(locked.edition, version)
   return locked
 }
 
 const reviewMethodFor = async (tx: Tx, {engagement, edition}: LockedEdition) =>
-  reviewMethodOf(await requestedEditionReview(tx.db, engagement, edition, tx.today), tx.actor.accountId)
+  findAvailableReviewMethod(await loadEditionReviewParams(tx.db, engagement, edition, tx.today), tx.actor.accountId)
 
 /**
  * Issues a proposed amendment or withdrawal to the agency. The actor must be its eligible reviewer, normally someone
  * other than the proposer.
  * @throws Refusal forbidden: the actor is not eligible
  */
-export async function issueEdition(
+export async function issueFindingEdition(
   tx: Tx,
   deps: Deps,
   id: string,
   {letter, version}: {letter: string | null; version: number},
 ): Promise<void> {
-  const locked = await proposedEdition(tx, id, 'work', version)
-  if (needsGovernor(locked.engagement)) throw conflict('edition.problem.governor')
+  const locked = await lockProposedEdition(tx, id, 'work', version)
+  if (editionNeedsGovernor(locked.engagement)) throw conflict('edition.problem.governor')
   const method = await reviewMethodFor(tx, locked)
   if (method === null || method === 'peer') throw forbidden('edition.problem.secondPerson')
   await putInForce(tx, locked, {way: method, letter, endedByName: tx.actor.name})
-  await archiveIssued(tx, deps, editionLetter, id, {on: tx.today})
+  await archiveIssuedDocument(tx, deps, findingEditionLetter, id, {on: tx.today})
 }
 
 type Numbering = OriginalInput & {letter: string; signedOn?: Day | null; reason: string | null; version: number}
@@ -153,42 +153,42 @@ type Numbering = OriginalInput & {letter: string; signedOn?: Day | null; reason:
  * number.
  * @throws Refusal conflict
  */
-export async function numberLetter(
+export async function recordEditionLetterNumber(
   tx: Tx,
   deps: Deps,
   id: string,
   {letter, signedOn = null, reason, version, ...original}: Numbering,
 ) {
   const {finding, edition} = await lockEdition(tx, id, 'work')
-  if (!(reason ? isInForce : lacksLetter)(edition, finding)) throw conflict('edition.problem.numbered')
+  if (!(reason ? isEditionInForce : lacksLetterNumber)(edition, finding)) throw conflict('edition.problem.numbered')
   if (reason) assertUnchanged(edition, version)
   if (signedOn && signedOn > tx.today) throw invalidField('signedOn', 'audit.problem.notYet')
   if (signedOn && signedOn < edition.proposedOn)
     throw invalidField('signedOn', 'engagement.problem.beforeLastStep', {day: edition.proposedOn})
-  await editions.change(tx, edition, {letter}, 'edition-numbered', {unitId: finding.unitId, ...(reason && {reason})})
-  await archiveIssued(tx, deps, editionLetterOn(signedOn), id, {
+  await findingEditions.change(tx, edition, {letter}, 'edition-numbered', {unitId: finding.unitId, ...(reason && {reason})})
+  await archiveIssuedDocument(tx, deps, buildFindingEditionLetter(signedOn), id, {
     on: tx.today,
     reason: reason ?? 'ลงเลขที่หนังสือ',
     isSamePaper: true,
   })
-  await attachOriginal(tx, deps, {kind: editionLetter.name, subjectId: id, record: findingRecord(finding)}, original)
+  await attachSignedOriginal(tx, deps, {kind: findingEditionLetter.name, subjectId: id, record: findingRecord(finding)}, original)
 }
 
 /** Discards a proposed amendment or withdrawal. The agency never sees it. */
-export async function dropEdition(tx: Tx, id: string, {words: text, version}: {words: string; version: number}) {
-  const locked = await proposedEdition(tx, id, 'work', version)
-  if ((await reviewMethodFor(tx, locked)) === null) await requireTeam(tx, locked.engagement)
+export async function dropFindingEdition(tx: Tx, id: string, {words: text, version}: {words: string; version: number}) {
+  const locked = await lockProposedEdition(tx, id, 'work', version)
+  if ((await reviewMethodFor(tx, locked)) === null) await requireTeamMember(tx, locked.engagement)
   await drop(tx, locked, text, tx.actor.name)
-  await withdrawReturned(tx, editionSubject, id)
+  await withdrawReturnedRequest(tx, findingEditionSubject, id)
 }
 
 /**
  * Discards the pending amendments and withdrawals of an engagement that is being cancelled, because no one could issue
  * or discard them afterwards.
  */
-export async function dropEditionsIn(tx: Tx, engagement: EngagementTable, text: string): Promise<void> {
-  for (const finding of await findingsOf(tx.db, engagement.id)) {
-    const edition = (await editionsOf(tx.db, finding.id)).find(isWaiting)
+export async function dropPendingFindingEditions(tx: Tx, engagement: EngagementTable, text: string): Promise<void> {
+  for (const finding of await listEngagementFindings(tx.db, engagement.id)) {
+    const edition = (await listFindingEditions(tx.db, finding.id)).find(isEditionPending)
     if (edition) await drop(tx, {engagement, finding, edition}, text, tx.actor.name)
   }
 }
@@ -200,7 +200,7 @@ function drop(
   endedByName: string | null,
 ): Promise<void> {
   const changes = {state: 'dropped', endedOn: tx.today, endedByName, droppedWords: text} as const
-  return editions.change(tx, edition, changes, 'edition-dropped', {
+  return findingEditions.change(tx, edition, changes, 'edition-dropped', {
     unitId: finding.unitId,
     ...(text && {reason: text}),
   })
@@ -210,37 +210,37 @@ function drop(
  * Submits an amendment or withdrawal for the governor's approval, which is required once the report has been decided.
  * @returns the id of the approval request
  */
-export async function sendEditionUp(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
-  const {engagement, finding, edition} = await proposedEdition(tx, id, 'propose', null)
-  if (!needsGovernor(engagement)) throw conflict('edition.problem.notForGovernor')
-  const decisionId = await propose(tx, deps, {matter: editionMatter, subjectId: id, ...input})
+export async function submitFindingEdition(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
+  const {engagement, finding, edition} = await lockProposedEdition(tx, id, 'propose', null)
+  if (!editionNeedsGovernor(engagement)) throw conflict('edition.problem.notForGovernor')
+  const decisionId = await submitForApproval(tx, deps, {matter: findingEditionMatter, subjectId: id, ...input})
   const extras = {unitId: finding.unitId, after: {decisionId}}
-  await editions.change(tx, edition, {state: 'with-governor'}, 'edition-sent-up', extras)
+  await findingEditions.change(tx, edition, {state: 'with-governor'}, 'edition-sent-up', extras)
   return decisionId
 }
 
 /** Updates an amendment or withdrawal when its approval request ends: approved, rejected, returned or recalled. */
-export async function editionEnded(tx: Tx, id: string, {state, words: text}: Ended): Promise<void> {
-  const seen = await findingById(tx.db, (await editionById(tx.db, id))?.findingId ?? '')
+export async function applyFindingEditionOutcome(tx: Tx, id: string, {state, words: text}: ApprovalResult): Promise<void> {
+  const seen = await findingById(tx.db, (await findingEditionById(tx.db, id))?.findingId ?? '')
   if (!seen?.engagementId) throw notFound()
   const locked = {
     engagement: await engagements.locked(tx, seen.engagementId, null),
     finding: await findings.locked(tx, seen.id, null),
-    edition: await editions.locked(tx, id, null),
+    edition: await findingEditions.locked(tx, id, null),
   }
   if (state === 'approved') return putInForce(tx, locked, {way: 'governor'})
   if (state === 'rejected') return drop(tx, locked, text, null)
   const extras = {unitId: seen.unitId, ...(text && {reason: text})}
-  await editions.change(tx, locked.edition, {state: 'proposed'}, 'edition-came-back', extras)
+  await findingEditions.change(tx, locked.edition, {state: 'proposed'}, 'edition-came-back', extras)
 }
 
 /** Applies an amendment or withdrawal to its finding. The agency sees the new version from now on. */
 async function putInForce(tx: Tx, locked: LockedEdition, how: Partial<FindingEditionTable>): Promise<void> {
   const {finding, edition} = locked
-  const {changes} = contentOf(edition)
-  const content = JSON.stringify({was: wordingOf(finding), changes})
+  const {changes} = parseFindingEditionContent(edition)
+  const content = JSON.stringify({was: pickFindingWording(finding), changes})
   const issued = {...how, content, state: 'issued', endedOn: tx.today} as const
-  await editions.change(tx, edition, issued, 'edition-issued', {unitId: finding.unitId})
+  await findingEditions.change(tx, edition, issued, 'edition-issued', {unitId: finding.unitId})
   const step = {onDay: tx.today, words: edition.reason, newDueOn: changes.dueOn ?? null}
   // Reset any reported or verified completion, because it applied to the earlier wording.
   const anew = {edition: edition.edition, doneAwaitsHeadOn: null, doneReportedOn: null, verifiedOn: null}
@@ -254,7 +254,7 @@ async function putInForce(tx: Tx, locked: LockedEdition, how: Partial<FindingEdi
     state: 'issued',
     answerDueOn: answerDue(locked, tx.today),
     ...(finding.respondedOn === null && {reissuedOn: tx.today}),
-    ...(changes.severity !== undefined && {seriousNotedOn: await notedOn(tx, finding, changes.severity)}),
+    ...(changes.severity !== undefined && {seriousNotedOn: await seriousNotedDate(tx, finding, changes.severity)}),
   })
   await returnWaitingAnswer(tx, finding)
 }
@@ -270,9 +270,9 @@ function answerDue({engagement, finding, edition}: LockedEdition, today: Day): D
  * Returns the date on which an amended finding counts as noted serious, or null if it is not serious. If it becomes
  * serious, the time limit for informing the governor starts today.
  */
-async function notedOn(tx: Tx, finding: FindingTable, severity: string): Promise<Day | null> {
+async function seriousNotedDate(tx: Tx, finding: FindingTable, severity: string): Promise<Day | null> {
   if (finding.seriousReportedOn !== null) return finding.seriousNotedOn
-  return isSerious(severity, await severitiesOn(tx.db, tx.today)) ? (finding.seriousNotedOn ?? tx.today) : null
+  return isHighestSeverity(severity, await loadSeverityLevels(tx.db, tx.today)) ? (finding.seriousNotedOn ?? tx.today) : null
 }
 
 /**
@@ -280,9 +280,9 @@ async function notedOn(tx: Tx, finding: FindingTable, severity: string): Promise
  * outdated wording.
  */
 async function returnWaitingAnswer(tx: Tx, {id, unitId}: FindingTable): Promise<void> {
-  const waiting = (await responsesOf(tx.db, id)).find((row) => !isConfirmed(row))
+  const waiting = (await listFindingResponses(tx.db, id)).find((row) => !isResponseConfirmed(row))
   if (!waiting || waiting.returnedOn !== null) return
   const returnedText = 'ข้อตรวจพบมีการแก้ไขเพิ่มเติม โปรดทบทวนคำชี้แจงตามฉบับใหม่ แล้วบันทึกอีกครั้ง'
   const returned = {returnedByName: 'หน่วยตรวจสอบภายใน', returnedOn: tx.today, returnedWords: returnedText}
-  await answers.change(tx, waiting, returned, 'response-returned', {unitId, reason: returnedText})
+  await findingResponses.change(tx, waiting, returned, 'response-returned', {unitId, reason: returnedText})
 }

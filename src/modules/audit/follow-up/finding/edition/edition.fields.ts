@@ -1,24 +1,24 @@
 // The fields for proposing the amendment or withdrawal of an issued finding.
-import {field, type Versioned} from '#web'
-import {amountField, repeatField, severityField, titleField} from '../finding.fields.ts'
-import {each, longParts} from '../finding.ts'
-import {amounts} from './edition.ts'
+import {field, type VersionedInput} from '#web'
+import {amountField, repeatField, severityField, findingTitleField} from '../finding.fields.ts'
+import {buildFieldsByName, findingTextParts} from '../finding.ts'
+import {amendableAmounts} from './edition.ts'
 
-export const reasonField = field.prose(4000, {label: 'edition.reason', help: 'edition.form.reasonHelp'})
+export const editionReasonField = field.prose(4000, {label: 'edition.reason', help: 'edition.form.reasonHelp'})
 
 /**
  * The fields for amending a finding. Unlike in a draft, the main parts are required, because an issued finding must
  * stay complete.
  */
 export const amendmentFields = {
-  reason: reasonField,
-  title: titleField,
+  reason: editionReasonField,
+  title: findingTitleField,
   severity: severityField,
   repeatOf: repeatField,
-  ...each(longParts, () => field.prose(8000)),
+  ...buildFieldsByName(findingTextParts, () => field.prose(8000)),
   owner: field.text(240),
   dueOn: field.plannedDay(),
-  ...each(amounts, amountField),
+  ...buildFieldsByName(amendableAmounts, amountField),
   answerDays: field.integer(1, 90, {label: 'edition.answerDays', help: 'edition.form.answerDaysHelp'}),
 }
-export type Amendment = Versioned<typeof amendmentFields>
+export type FindingAmendmentInput = VersionedInput<typeof amendmentFields>

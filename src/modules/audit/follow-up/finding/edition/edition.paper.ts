@@ -1,29 +1,29 @@
 // The approval request that asks the governor to amend or withdraw a finding of a report that is already decided.
 
 import {orNotFound} from '#lib'
-import {type ApprovalKind, type DocumentBlock, heading, labelled, nameFreezer, ownDuty, text} from '#services/approvals'
+import {type ApprovalKind, type DocumentBlock, headingBlock, labelledBlocks, createNameFreezer, dutyReliefStake, textBlock} from '#services/approvals'
 import {type DocumentTemplate, shippedBody} from '#services/documents'
-import {throughDeputy, toGovernor} from '../../../approval.ts'
+import {deputyApprovalRoute, governorApprovalRoute} from '../../../approval.ts'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
-import {ordersGiven} from '../../auditee/notice.store.ts'
+import {listOrdersToAgency} from '../../auditee/notice.store.ts'
 import {longDay} from '../finding.paper.ts'
 import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'
 import type {FindingEditionTable} from '../tables.ts'
-import {editionEnded, numberLetter, sendEditionUp} from './edition.actions.ts'
-import {editionLetter, editionToWrite} from './edition.letter.ts'
-import {editionById} from './edition.store.ts'
+import {applyFindingEditionOutcome, recordEditionLetterNumber, submitFindingEdition} from './edition.actions.ts'
+import {findingEditionLetter, loadEditionForDocument} from './edition.letter.ts'
+import {findingEditionById} from './edition.store.ts'
 import {editionBlocks} from './edition.text.ts'
-import {contentOf, editionPath, editionSubject, isProposed, wordingOf} from './edition.ts'
+import {parseFindingEditionContent, findingEditionPath, findingEditionSubject, isEditionProposed, pickFindingWording} from './edition.ts'
 
 /** Lists all of the governor's orders to the agency, because an order need not name the finding that it concerns. */
 function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): DocumentBlock[] {
   if (orders.length === 0) return []
   const follows = kind === 'withdrawal' ? 'เป็นอันยุติ' : 'ให้ปฏิบัติตามข้อตรวจพบฉบับที่แก้ไข'
   return [
-    heading('ข้อสั่งการที่ให้ไว้แก่หน่วยรับตรวจ'),
-    ...orders.flatMap(({what}, at) => labelled(`${at + 1}.`, what)),
-    text(`เมื่ออนุมัติแล้ว ข้อสั่งการเฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้${follows} ส่วนอื่นคงเดิม`),
+    headingBlock('ข้อสั่งการที่ให้ไว้แก่หน่วยรับตรวจ'),
+    ...orders.flatMap(({what}, at) => labelledBlocks(`${at + 1}.`, what)),
+    textBlock(`เมื่ออนุมัติแล้ว ข้อสั่งการเฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้${follows} ส่วนอื่นคงเดิม`),
   ]
 }
 
@@ -32,9 +32,9 @@ function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTa
  * on the amendment or withdrawal.
  */
 export const archivedEditionLetter: DocumentTemplate = {
-  ...editionLetter,
+  ...findingEditionLetter,
   // Version 0 is safe here, because the version is checked only when an existing number is corrected.
-  recordNumber: (tx, deps, id, numbered) => numberLetter(tx, deps, id, {...numbered, reason: null, version: 0}),
+  recordNumber: (tx, deps, id, numbered) => recordEditionLetterNumber(tx, deps, id, {...numbered, reason: null, version: 0}),
 }
 
 /**
@@ -43,7 +43,7 @@ export const archivedEditionLetter: DocumentTemplate = {
  */
 const plainTitleKey = 'plainTitle'
 
-const shipped = `
+const defaultWording = `
   ตามที่ได้รายงาน{ข้อตรวจพบเดิม} ของ{หน่วยรับตรวจ} ซึ่งได้พิจารณาแล้วเมื่อวันที่ {วันที่พิจารณา} นั้น ขอ{การแก้ไขหรือถอน} ดังนี้
   # ข้อตรวจพบตามที่แจ้งไว้
   {ข้อความที่แจ้งไว้}
@@ -51,32 +51,32 @@ const shipped = `
   {ผลต่อข้อสั่งการ}
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้{การแก้ไขหรือถอน} และแจ้งหน่วยรับตรวจต่อไป`
 
-export const editionApproval: ApprovalKind = {
+export const findingEditionApproval: ApprovalKind = {
   isFromUnitHead: true,
   label: 'edition.one',
-  subject: editionSubject,
-  routes: [toGovernor, throughDeputy],
-  href: editionPath,
-  stake: ownDuty,
+  subject: findingEditionSubject,
+  routes: [governorApprovalRoute, deputyApprovalRoute],
+  href: findingEditionPath,
+  stake: dutyReliefStake,
   async parents(db, id) {
-    const finding = (await editionToWrite(db, id))?.finding
+    const finding = (await loadEditionForDocument(db, id))?.finding
     if (!finding) return []
     const engagement = finding.engagementId ? [{subject: 'Engagement', id: finding.engagementId}] : []
     return [{subject: 'Finding', id: finding.id}, ...engagement]
   },
   async draw(db, id, names) {
     const quotesTitle = names ? !(plainTitleKey in names) : false
-    const read = await editionToWrite(db, id, {quotesTitle})
+    const read = await loadEditionForDocument(db, id, {quotesTitle})
     if (!read) return null
     const {finding, act, about} = read
     // Compare with the finding's current values, because an extension may have changed its due date since the proposal.
-    const edition = {...read.edition, content: JSON.stringify({...contentOf(read.edition), was: wordingOf(finding)})}
+    const edition = {...read.edition, content: JSON.stringify({...parseFindingEditionContent(read.edition), was: pickFindingWording(finding)})}
     const {unitId, agencyId, agencyName, engagementId} = finding
-    const {say, usedNames} = nameFreezer(names)
+    const {say, usedNames} = createNameFreezer(names)
     if (!quotesTitle) say(plainTitleKey, '')
     const decidedOn = (await engagementById(db, engagementId ?? ''))?.reportDecidedOn ?? null
-    const orders = await ordersGiven(db, {id: engagementId ?? '', agencyId})
-    const {conditionFound, recommendation} = contentOf(edition).was
+    const orders = await listOrdersToAgency(db, {id: engagementId ?? '', agencyId})
+    const {conditionFound, recommendation} = parseFindingEditionContent(edition).was
     return {
       unitId,
       unitName: (await auditUnitNames(db, [unitId])).get(unitId) ?? '',
@@ -86,10 +86,10 @@ export const editionApproval: ApprovalKind = {
       ...shippedBody({
         kind: 'finding-edition-request',
         unitId,
-        shipped,
+        shipped: defaultWording,
         required: {
           การแก้ไขหรือถอน: act,
-          ข้อความที่แจ้งไว้: [...labelled('สภาพที่พบ', conditionFound), ...labelled('ข้อเสนอแนะ', recommendation)],
+          ข้อความที่แจ้งไว้: [...labelledBlocks('สภาพที่พบ', conditionFound), ...labelledBlocks('ข้อเสนอแนะ', recommendation)],
           เหตุผลและรายละเอียด: editionBlocks(edition),
           ผลต่อข้อสั่งการ: orderBlocks(orders, edition),
         },
@@ -98,12 +98,12 @@ export const editionApproval: ApprovalKind = {
     }
   },
   async requireAuthor(deps, db, caller, id) {
-    const edition = orNotFound(await editionById(db, id))
+    const edition = orNotFound(await findingEditionById(db, id))
     const finding = await requireFindingAuthor(deps, db, caller, edition.findingId, 'propose')
-    const stage = isProposed(edition) ? 'draft' : 'frozen'
-    return {record: findingRecord(finding), href: editionPath(id), stage}
+    const stage = isEditionProposed(edition) ? 'draft' : 'frozen'
+    return {record: findingRecord(finding), href: findingEditionPath(id), stage}
   },
-  printed: editionLetter,
-  propose: sendEditionUp,
-  ended: editionEnded,
+  printed: findingEditionLetter,
+  propose: submitFindingEdition,
+  ended: applyFindingEditionOutcome,
 }

@@ -3,9 +3,9 @@
 import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import {officialsOf, staffOf} from '../../../fieldwork/paper/signer.store.ts'
+import {listLinkedOfficialIds, listAuditUnitSigners} from '../../../fieldwork/paper/signer.store.ts'
 import {isReviewer, type ReviewParams} from '../../../fieldwork/programme/review-method.ts'
-import {impairmentsOf} from '../../../fieldwork/team/impairment.store.ts'
+import {listImpairments} from '../../../fieldwork/team/impairment.store.ts'
 import type {EngagementTable} from '../../../tables.ts'
 import type {FindingEditionTable} from '../tables.ts'
 
@@ -14,26 +14,26 @@ import type {FindingEditionTable} from '../tables.ts'
  * and so must either propose or issue the change, unless impaired. `byHead` is true if the chief audit executive must
  * issue it. Peer reviewers are excluded, because they cannot read findings.
  */
-export async function requestedEditionReview(
+export async function loadEditionReviewParams(
   db: Reader,
   engagement: EngagementTable,
   {proposedBy, proposedOn}: FindingEditionTable,
   today: Day,
 ): Promise<ReviewParams & {byHead: boolean}> {
-  const hands = proposedBy === null ? [] : [proposedBy]
-  const {signers: all} = await staffOf(db, engagement.unitId, today)
+  const proposerIds = proposedBy === null ? [] : [proposedBy]
+  const {signers: all} = await listAuditUnitSigners(db, engagement.unitId, today)
   const officials = all.flatMap(({officialId}) => officialId ?? [])
-  const found = await impairmentsOf(db, engagement, officials, today)
+  const found = await listImpairments(db, engagement, officials, today)
   const auditors = all.filter(({officialId}) => !found.some((each) => each.bars && each.officialId === officialId))
   const params = {
     auditors,
-    preparerIds: [...hands, ...(await officialsOf(db, hands))],
+    preparerIds: [...proposerIds, ...(await listLinkedOfficialIds(db, proposerIds))],
     peers: [],
     preparedOn: proposedOn,
     today,
     secondLookDays: await readSetting(db, 'audit.secondLookDays', today),
   }
-  const {signers: chiefs} = await staffOf(db, engagement.unitId, today, ['chief-auditor'])
+  const {signers: chiefs} = await listAuditUnitSigners(db, engagement.unitId, today, ['chief-auditor'])
   const heads = auditors.filter(({accountId}) => chiefs.some((chief) => chief.accountId === accountId))
   const byHead = heads.length > 0 && heads.every(({accountId}) => isReviewer(params, accountId))
   return {...params, ...(byHead && {auditors: heads}), byHead}

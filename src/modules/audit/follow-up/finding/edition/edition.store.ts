@@ -1,7 +1,7 @@
 import {type Ability, type Reader, rowById, visible, withEvents} from '#core'
 import type {FindingEditionTable} from '../tables.ts'
 
-export const editions = withEvents('findingEdition', {
+export const findingEditions = withEvents('findingEdition', {
   subject: 'Finding',
   of: 'findingId',
   event: 'audit.finding',
@@ -10,16 +10,16 @@ export const editions = withEvents('findingEdition', {
   unlogged: ['state', 'content', 'reason', 'droppedWords', 'proposedBy'],
 })
 
-export const editionById = (db: Reader, id: string) => rowById(db, 'findingEdition', id)
+export const findingEditionById = (db: Reader, id: string) => rowById(db, 'findingEdition', id)
 
 /** Lists all amendments and withdrawals ever proposed for a finding, oldest first. */
-export const editionsOf = (db: Reader, findingId: string): Promise<FindingEditionTable[]> =>
+export const listFindingEditions = (db: Reader, findingId: string): Promise<FindingEditionTable[]> =>
   db.selectFrom('findingEdition').selectAll().where('findingId', '=', findingId).orderBy('id').execute()
 
-export type IssuedEdition = Awaited<ReturnType<typeof editionsIssuedIn>>[number]
+export type IssuedEdition = Awaited<ReturnType<typeof listIssuedFindingEditions>>[number]
 
 /** Lists the issued amendments and withdrawals of an engagement's findings, by finding number and then oldest first. */
-export const editionsIssuedIn = (db: Reader, engagementId: string) =>
+export const listIssuedFindingEditions = (db: Reader, engagementId: string) =>
   db
     .selectFrom('findingEdition')
     .innerJoin('finding', 'finding.id', 'findingEdition.findingId')

@@ -1,14 +1,14 @@
 // Formats the amendments and withdrawals of findings, for pages and, in Thai, for documents.
 
 import {type Translate, translator} from '#core'
-import {type DocumentBlock, heading, labelled, text} from '#services/approvals'
+import {type DocumentBlock, headingBlock, labelledBlocks, textBlock} from '#services/approvals'
 import {formatBaht, formatDay, type Lang, typedBlocks} from '#thai'
 import {longDay} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import type {IssuedEdition} from './edition.store.ts'
-import {type Amendable, amendable, contentOf, editionPath, type Wording} from './edition.ts'
+import {type AmendablePart, amendableParts, parseFindingEditionContent, findingEditionPath, type FindingWording} from './edition.ts'
 
-export function describePart(wording: Wording, part: Amendable, lang: Lang): string | null {
+export function formatFindingPart(wording: FindingWording, part: AmendablePart, lang: Lang): string | null {
   // The field is missing in versions that were stored before the field was introduced.
   const value = wording[part] ?? null
   if (typeof value === 'number') return translator(lang)('audit.baht', {amount: formatBaht(value)})
@@ -16,32 +16,32 @@ export function describePart(wording: Wording, part: Amendable, lang: Lang): str
 }
 
 /** What an amendment changes, part by part. */
-export function describeChanges(edition: FindingEditionTable, lang: Lang) {
+export function describeAmendmentChanges(edition: FindingEditionTable, lang: Lang) {
   const t = translator(lang)
-  const {was, changes} = contentOf(edition)
-  return amendable
+  const {was, changes} = parseFindingEditionContent(edition)
+  return amendableParts
     .filter((part) => part in changes)
     .map((part) => ({
       label: t(`finding.field.${part}`),
-      before: describePart(was, part, lang) ?? t('layout.none'),
-      after: describePart({...was, ...changes}, part, lang) ?? t('layout.none'),
+      before: formatFindingPart(was, part, lang) ?? t('layout.none'),
+      after: formatFindingPart({...was, ...changes}, part, lang) ?? t('layout.none'),
     }))
 }
 
 /** Builds the note about an amendment or withdrawal that is shown beside a document issued before it. */
 export const editionNote = ({id, kind, number, endedOn}: IssuedEdition, t: Translate) => ({
   text: t(`edition.since.${kind}`, {number, day: endedOn ?? ''}),
-  href: editionPath(id),
+  href: findingEditionPath(id),
 })
 
 /** Builds the printed text of an amendment or withdrawal: the reason, and each changed field before and after. */
 export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => [
-  heading('เหตุผล'),
+  headingBlock('เหตุผล'),
   ...typedBlocks(edition.reason),
-  ...describeChanges(edition, 'th').flatMap(({label, before, after}) => [
-    heading(label),
-    ...labelled('เดิม', before),
-    ...labelled('แก้ไขเป็น', after),
+  ...describeAmendmentChanges(edition, 'th').flatMap(({label, before, after}) => [
+    headingBlock(label),
+    ...labelledBlocks('เดิม', before),
+    ...labelledBlocks('แก้ไขเป็น', after),
   ]),
 ]
 
@@ -49,34 +49,34 @@ export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => 
  * Builds the report's disclosures about an amendment or withdrawal: that the proposer reviewed it alone, and that the
  * finding had already been reported to the governor as serious.
  */
-const disclosed = ({way, seriousReportedOn, seriousLetter, endedOn}: IssuedEdition): DocumentBlock[] => [
-  ...(way === 'second-look' ? [text('ผู้เสนอทบทวนซ้ำด้วยตนเองหลังเว้นระยะเวลา เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้')] : []),
+const disclosureBlocks = ({way, seriousReportedOn, seriousLetter, endedOn}: IssuedEdition): DocumentBlock[] => [
+  ...(way === 'second-look' ? [textBlock('ผู้เสนอทบทวนซ้ำด้วยตนเองหลังเว้นระยะเวลา เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้')] : []),
   ...(seriousReportedOn !== null && seriousReportedOn <= (endedOn ?? '')
-    ? [text(`ข้อตรวจพบนี้เคยรายงานด่วนตามหนังสือที่ ${seriousLetter} ลงวันที่ ${longDay(seriousReportedOn)}`)]
+    ? [textBlock(`ข้อตรวจพบนี้เคยรายงานด่วนตามหนังสือที่ ${seriousLetter} ลงวันที่ ${longDay(seriousReportedOn)}`)]
     : []),
 ]
 
 /** Builds the paragraphs under a finding in a report that state when and why it was amended. */
-export const amendedBlocks = (issued: readonly IssuedEdition[], findingId: string): DocumentBlock[] =>
+export const findingAmendmentBlocks = (issued: readonly IssuedEdition[], findingId: string): DocumentBlock[] =>
   issued
     .filter((each) => each.findingId === findingId && each.kind === 'amendment')
     .flatMap((each) => {
-      const parts = describeChanges(each, 'th').map(({label}) => label)
+      const parts = describeAmendmentChanges(each, 'th').map(({label}) => label)
       const what = `แก้ไขเพิ่มเติมเป็นฉบับที่ ${each.edition} เมื่อวันที่ ${longDay(each.endedOn)} (${parts.join(', ')})`
-      return [text(what), ...labelled('เหตุผล', each.reason), ...disclosed(each)]
+      return [textBlock(what), ...labelledBlocks('เหตุผล', each.reason), ...disclosureBlocks(each)]
     })
 
 /**
  * Builds the report's list of withdrawn findings with the reasons. They keep their numbers, so the list explains the
  * gaps in the numbering.
  */
-export function withdrawnBlocks(issued: readonly IssuedEdition[]): DocumentBlock[] {
+export function withdrawnFindingBlocks(issued: readonly IssuedEdition[]): DocumentBlock[] {
   const blocks = issued
     .filter(({kind}) => kind === 'withdrawal')
     .flatMap((each) => [
-      text(`ข้อตรวจพบที่ ${each.number} ${each.title} ถอนเมื่อวันที่ ${longDay(each.endedOn)}`),
-      ...labelled('เหตุผล', each.reason),
-      ...disclosed(each),
+      textBlock(`ข้อตรวจพบที่ ${each.number} ${each.title} ถอนเมื่อวันที่ ${longDay(each.endedOn)}`),
+      ...labelledBlocks('เหตุผล', each.reason),
+      ...disclosureBlocks(each),
     ])
-  return blocks.length === 0 ? [] : [heading('ข้อตรวจพบที่ถอนภายหลังส่งร่างรายงาน'), ...blocks]
+  return blocks.length === 0 ? [] : [headingBlock('ข้อตรวจพบที่ถอนภายหลังส่งร่างรายงาน'), ...blocks]
 }

@@ -2,26 +2,26 @@
 // archived.
 import {type Ability, can, type Reader} from '#core'
 import {notFound} from '#lib'
-import {type DocumentTemplate, signedCopiesOf} from '#services/documents'
+import {type DocumentTemplate, listSignedCopies} from '#services/documents'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {withQuery} from '#web'
-import {hasGap} from '../../../disposal/gap.store.ts'
+import {hasDestroyedEngagements} from '../../../disposal/gap.store.ts'
 import {isReportedOnPaper} from '../../../fieldwork/engagement/at-report.ts'
 import {engagementRecord, requireEngagementAuthor} from '../../../fieldwork/engagement/authorship.ts'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath} from '../../../fieldwork/engagement/engagement.ts'
-import {memoToGovernor} from '../../../memorandum.ts'
-import {ownAuditUnits} from '../../../own-unit.ts'
+import {buildMemoToGovernor} from '../../../memorandum.ts'
+import {listOwnAuditUnits} from '../../../own-unit.ts'
 import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
 import {findLastAnnualClosing} from '../../annual-report/annual-report.store.ts'
-import {tortTotals} from '../../tort/tort-totals.store.ts'
+import {loadTortTotals} from '../../tort/tort-totals.store.ts'
 import {findingsPath} from '../finding.ts'
-import {readBalance, readPeriodBalances} from '../opening-balance.store.ts'
+import {readFindingsBalance, readPeriodBalances} from '../opening-balance.store.ts'
 import type {SentBalance} from '../opening-balance.ts'
-import {followUpReport} from './follow-up-report.paper.ts'
-import {findingsReported, findingsWithdrawn} from './follow-up-report.store.ts'
+import {buildFollowUpReport} from './follow-up-report.paper.ts'
+import {listFollowUpReportFindings, listWithdrawnFindings} from './follow-up-report.store.ts'
 
-const unitNameOf = async (db: Reader, id: string) => (await auditUnitNames(db, [id])).get(id) ?? ''
+const loadUnitName = async (db: Reader, id: string) => (await auditUnitNames(db, [id])).get(id) ?? ''
 
 export const engagementFollowUpMemo: DocumentTemplate = {
   name: 'follow-up-report',
@@ -31,10 +31,10 @@ export const engagementFollowUpMemo: DocumentTemplate = {
     // An audit reported on paper has no linked findings, so the memorandum would wrongly state that it found nothing.
     if (!row || isReportedOnPaper(row)) return null
     const day = deps.clock.today()
-    const found = await findingsReported(db, {engagementId: id}, day)
-    const withdrawn = await findingsWithdrawn(db, {engagementId: id})
-    const of = {unitId: row.unitId, unitName: await unitNameOf(db, row.unitId), day, engagement: row.title}
-    return memoToGovernor(deps, db, followUpReport(found, withdrawn, of), {day, back: engagementPath(id)})
+    const found = await listFollowUpReportFindings(db, {engagementId: id}, day)
+    const withdrawn = await listWithdrawnFindings(db, {engagementId: id})
+    const of = {unitId: row.unitId, unitName: await loadUnitName(db, row.unitId), day, engagement: row.title}
+    return buildMemoToGovernor(deps, db, buildFollowUpReport(found, withdrawn, of), {day, back: engagementPath(id)})
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
@@ -52,7 +52,7 @@ const periodReportName = 'follow-up-period-report'
  * For the same date, a signed copy takes precedence, and of two copies the later signed wins.
  */
 async function findLastClosing(db: Reader, unitId: string, from: Day): Promise<SentBalance | undefined> {
-  const ofCopies = (await signedCopiesOf(db, periodReportName, unitId)).flatMap(
+  const ofCopies = (await listSignedCopies(db, periodReportName, unitId)).flatMap(
     ({closingOn: until, closingCount: count, closingAmount: amount}) =>
       until !== null && count !== null && until < from ? {until, count, amount} : [],
   )
@@ -71,25 +71,25 @@ export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; abil
     const today = deps.clock.today()
     const period = request?.period ?? {from: fiscalYearStart(fiscalYearOf(today)), to: today}
     const day = period.to < today ? period.to : today
-    const found = await findingsReported(db, {unitId, ...period}, day)
+    const found = await listFollowUpReportFindings(db, {unitId, ...period}, day)
     const readsTorts =
       request && found.every(({id}) => can(request.ability, 'read', 'TortCase', {unitId, findingId: id}))
-    const tort = readsTorts ? await tortTotals(db, unitId, day, found) : null
-    const withdrawn = await findingsWithdrawn(db, {unitId, ...period})
-    const gap = await hasGap(db, {unitId, from: period.from})
+    const tort = readsTorts ? await loadTortTotals(db, unitId, day, found) : null
+    const withdrawn = await listWithdrawnFindings(db, {unitId, ...period})
+    const gap = await hasDestroyedEngagements(db, {unitId, from: period.from})
     const sent = await findLastClosing(db, unitId, period.from)
     const balances = await readPeriodBalances(db, {unitId, from: period.from, asOf: day}, sent)
-    const of = {unitId, unitName: await unitNameOf(db, unitId), day, gap, tort, balances, ...period}
-    return memoToGovernor(deps, db, followUpReport(found, withdrawn, of), {day: today, back: findingsPath})
+    const of = {unitId, unitName: await loadUnitName(db, unitId), day, gap, tort, balances, ...period}
+    return buildMemoToGovernor(deps, db, buildFollowUpReport(found, withdrawn, of), {day: today, back: findingsPath})
   },
   async requireAuthor(_, db, {ability}, unitId) {
-    const units = await ownAuditUnits(db, ability, 'issue', 'Finding')
+    const units = await listOwnAuditUnits(db, ability, 'issue', 'Finding')
     if (!units.some(({id}) => id === unitId)) throw notFound()
     const href = withQuery(`${findingsPath}/report`, {...request?.period})
     return {record: {subject: 'AuditUnit', subjectId: unitId, unitId}, href, stage: 'draft'}
   },
   async readClosingBalance(db, unitId, closingOn) {
-    const {count, amount} = await readBalance(db, unitId, closingOn)
+    const {count, amount} = await readFindingsBalance(db, unitId, closingOn)
     return {closingOn, closingCount: count, closingAmount: amount}
   },
   forPeriod: (period, {ability}) => periodFollowUpMemo({period, ability}),

@@ -1,38 +1,38 @@
 // รายงานผลการติดตาม: a memorandum to the governor on the follow-up of findings. Always in Thai, as official papers are.
 
 import {translator} from '#core'
-import {cell, type DocumentBlock, figure, heading, labelled, text} from '#services/approvals'
+import {documentCell, type DocumentBlock, numericCell, headingBlock, labelledBlocks, textBlock} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
-import {workPhrase} from '../../../fieldwork/engagement/engagement.ts'
-import {type TortTotals, unreturnedOf} from '../balance.ts'
-import {standingBadge} from '../board/board.page.ts'
-import {tortBlocks, unreturnedBlocks} from '../finding.paper.ts'
-import {awaitsAgency, awaitsVerification, isFollowedUp} from '../follow-up/follow-up.ts'
+import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
+import {type TortTotals, listFindingDebts} from '../balance.ts'
+import {findingProgressBadge} from '../board/board.page.ts'
+import {tortBlocks, findingDebtBlocks} from '../finding.paper.ts'
+import {awaitsCorrectiveAction, awaitsVerification, isFindingInFollowUp} from '../follow-up/follow-up.ts'
 import {describeBalances, type PeriodBalances} from '../opening-balance.ts'
-import {whoseFinding} from '../others/others.paper.ts'
-import {replyStanding} from '../others/others.ts'
-import {mostReported, type ReportedFinding, type WithdrawnFinding} from './follow-up-report.store.ts'
+import {formatFindingSource} from '../others/others.paper.ts'
+import {sourceReplyBadge} from '../others/others.ts'
+import {maxReportedFindings, type ReportedFinding, type WithdrawnFinding} from './follow-up-report.store.ts'
 
 const t = translator('th')
 const long = (day: Day) => formatDay(day, 'th', 'long')
 const short = (day: Day | null) => (day === null ? '-' : formatDay(day, 'th', 'short'))
 
-const isLate = (row: ReportedFinding, day: Day) => awaitsAgency(row) && row.dueOn !== null && row.dueOn < day
+const isLate = (row: ReportedFinding, day: Day) => awaitsCorrectiveAction(row) && row.dueOn !== null && row.dueOn < day
 
 /**
  * The scope of a follow-up report: one engagement or a period. `tort` is null if the user may not read every tort case.
  * An engagement's report never has tort totals, because the agency receives it.
  */
-type Of = {unitId: string; unitName: string; day: Day; gap?: boolean; tort?: TortTotals | null} & (
+type ReportScope = {unitId: string; unitName: string; day: Day; gap?: boolean; tort?: TortTotals | null} & (
   | {engagement: string}
   | {from: Day; to: Day; balances: PeriodBalances}
 )
 
-const aboutOf = (of: Of): string =>
-  'engagement' in of ? `การ${workPhrase(of.engagement)}` : `ช่วงวันที่ ${long(of.from)} ถึงวันที่ ${long(of.to)}`
+const describeScope = (of: ReportScope): string =>
+  'engagement' in of ? `การ${formatAuditWorkPhrase(of.engagement)}` : `ช่วงวันที่ ${long(of.from)} ถึงวันที่ ${long(of.to)}`
 
-const shipped = `
+const defaultWording = `
   {หน่วยตรวจสอบ}ได้ติดตามผลการดำเนินการตามข้อตรวจพบและข้อเสนอแนะ {เรื่องหรือช่วงเวลา} ข้อมูล ณ วันที่ {วันที่ของข้อมูล} มีสาระสำคัญดังนี้
   # สรุปผลการติดตาม
   {สรุปผล}
@@ -40,9 +40,9 @@ const shipped = `
   จึงเรียนมาเพื่อโปรดทราบ {คำขอให้เร่งรัด}`
 
 /** Builds the follow-up report: the counts, the findings by agency with their progress, and the amounts. */
-export function followUpReport(all: readonly ReportedFinding[], withdrawn: readonly WithdrawnFinding[], of: Of) {
+export function buildFollowUpReport(all: readonly ReportedFinding[], withdrawn: readonly WithdrawnFinding[], of: ReportScope) {
   const rows = all.filter(({closedOn}) => !('from' in of) || closedOn === null || closedOn >= of.from)
-  const open = rows.filter(isFollowedUp)
+  const open = rows.filter(isFindingInFollowUp)
   const late = open.filter((row) => isLate(row, of.day))
   const sum = (column: 'toReturn' | 'returned' | 'recovered') =>
     rows.reduce((total, row) => total + Number(row[column]), 0)
@@ -51,11 +51,11 @@ export function followUpReport(all: readonly ReportedFinding[], withdrawn: reado
   const body = shippedBody({
     kind: 'follow-up-report',
     unitId: of.unitId,
-    shipped,
+    shipped: defaultWording,
     required: {
       วันที่ของข้อมูล: long(of.day),
       สรุปผล: [
-        ...(of.gap ? [text(t('engagement.gap'))] : []),
+        ...(of.gap ? [textBlock(t('engagement.gap'))] : []),
         {
           kind: 'facts',
           rows: [
@@ -74,69 +74,69 @@ export function followUpReport(all: readonly ReportedFinding[], withdrawn: reado
             ...(of.tort && sum('recovered') > 0 ? [money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', sum('recovered'))] : []),
           ],
         },
-        ...('balances' in of ? describeBalances(of.balances, t).map(text) : []),
+        ...('balances' in of ? describeBalances(of.balances, t).map(textBlock) : []),
         ...repaidBlocks(all.filter(({repaidInPeriod}) => repaidInPeriod !== 0)),
-        ...unreturnedBlocks(unreturnedOf(all)),
-        ...(of.tort === null ? [text('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : tortBlocks(of.tort)),
+        ...findingDebtBlocks(listFindingDebts(all)),
+        ...(of.tort === null ? [textBlock('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : tortBlocks(of.tort)),
       ],
       ผลการติดตามรายข้อ: [
-        ...[...Map.groupBy(rows.slice(0, mostReported), ({agencyName}) => agencyName)].flatMap(([agency, own]) => [
-          heading(agency),
+        ...[...Map.groupBy(rows.slice(0, maxReportedFindings), ({agencyName}) => agencyName)].flatMap(([agency, own]) => [
+          headingBlock(agency),
           ...progressBlocks(own, of),
         ]),
-        ...(rows.length > mostReported ? [text(`รายงานนี้แสดง ${mostReported} ข้อแรก ส่วนที่เหลืออยู่ในแฟ้มส่งออกของระบบ`)] : []),
+        ...(rows.length > maxReportedFindings ? [textBlock(`รายงานนี้แสดง ${maxReportedFindings} ข้อแรก ส่วนที่เหลืออยู่ในแฟ้มส่งออกของระบบ`)] : []),
         ...withdrawnBlocks(withdrawn),
       ],
     },
     optional: {
       หน่วยตรวจสอบ: of.unitName,
-      เรื่องหรือช่วงเวลา: aboutOf(of),
+      เรื่องหรือช่วงเวลา: describeScope(of),
       คำขอให้เร่งรัด: late.length > 0 ? 'และโปรดสั่งการหน่วยรับตรวจที่เกินกำหนดให้เร่งดำเนินการต่อไป' : '',
     },
   })
-  return {unitId: of.unitId, title: `รายงานผลการติดตามข้อตรวจพบ ${aboutOf(of)}`, ...body}
+  return {unitId: of.unitId, title: `รายงานผลการติดตามข้อตรวจพบ ${describeScope(of)}`, ...body}
 }
 
 function repaidBlocks(repaid: readonly ReportedFinding[]): DocumentBlock[] {
   if (repaid.length === 0) return []
-  const head = [cell('ข้อตรวจพบ'), cell('หน่วยรับตรวจ'), figure('บาท')]
-  const rows = repaid.map((row) => [cell(row.title), cell(row.agencyName), figure(formatBaht(row.repaidInPeriod))])
-  const total = figure(formatBaht(repaid.reduce((sum, row) => sum + row.repaidInPeriod, 0)))
-  return [heading('เงินที่ได้คืนในช่วงนี้'), {kind: 'table', head, rows: [...rows, [cell('รวมได้คืนในช่วงนี้'), cell(''), total]]}]
+  const head = [documentCell('ข้อตรวจพบ'), documentCell('หน่วยรับตรวจ'), numericCell('บาท')]
+  const rows = repaid.map((row) => [documentCell(row.title), documentCell(row.agencyName), numericCell(formatBaht(row.repaidInPeriod))])
+  const total = numericCell(formatBaht(repaid.reduce((sum, row) => sum + row.repaidInPeriod, 0)))
+  return [headingBlock('เงินที่ได้คืนในช่วงนี้'), {kind: 'table', head, rows: [...rows, [documentCell('รวมได้คืนในช่วงนี้'), documentCell(''), total]]}]
 }
 
 /**
  * Builds a summary table of findings, followed by their long texts, whose lists and tables would not fit in a column.
  */
-function progressBlocks(findings: readonly ReportedFinding[], of: Of): DocumentBlock[] {
+function progressBlocks(findings: readonly ReportedFinding[], of: ReportScope): DocumentBlock[] {
   // In the report on one engagement, each finding keeps its number from the audit report.
   const numberOf = (row: ReportedFinding, at: number) => String('engagement' in of ? row.number : at + 1)
   const rows = findings.map((row, at) => [
-    figure(numberOf(row, at)),
-    cell(row.engagementId === null ? `${row.title} (${whoseFinding(row)})` : row.title),
-    cell(
+    numericCell(numberOf(row, at)),
+    documentCell(row.engagementId === null ? `${row.title} (${formatFindingSource(row)})` : row.title),
+    documentCell(
       `${short(row.dueOn)}${row.isOrdered ? ' ตามข้อสั่งการผู้ว่าราชการจังหวัด' : ''}${isLate(row, of.day) ? ' (เกินกำหนด)' : ''}`,
     ),
-    cell(standingBadge(row, t).label),
-    figure(row.percent === null ? '-' : String(row.percent)),
+    documentCell(findingProgressBadge(row, t).label),
+    numericCell(row.percent === null ? '-' : String(row.percent)),
   ])
   return [
-    {kind: 'table', head: [figure('ที่'), cell('ข้อตรวจพบ'), cell('กำหนด'), cell('สถานะ'), figure('ร้อยละ')], rows},
+    {kind: 'table', head: [numericCell('ที่'), documentCell('ข้อตรวจพบ'), documentCell('กำหนด'), documentCell('สถานะ'), numericCell('ร้อยละ')], rows},
     ...findings.flatMap((row, at) => [
-      heading(`${numberOf(row, at)}. ${row.title}`),
-      ...labelled('ข้อเสนอแนะ', row.recommendation),
-      ...labelled('ผลการติดตามล่าสุด', row.lastWords ?? 'ยังไม่มีบันทึก'),
+      headingBlock(`${numberOf(row, at)}. ${row.title}`),
+      ...labelledBlocks('ข้อเสนอแนะ', row.recommendation),
+      ...labelledBlocks('ผลการติดตามล่าสุด', row.lastWords ?? 'ยังไม่มีบันทึก'),
       // State the source of the latest update, so that an agency's own claim is not mistaken for the auditors' result.
-      ...labelled('ที่มา', row.lastKind && `${t(`followUp.kind.${row.lastKind}`)} เมื่อวันที่ ${short(row.lastOn)}`),
-      ...labelled('หนังสือตอบ', replyStanding(row, undefined, of.day, t)?.label ?? null),
+      ...labelledBlocks('ที่มา', row.lastKind && `${t(`followUp.kind.${row.lastKind}`)} เมื่อวันที่ ${short(row.lastOn)}`),
+      ...labelledBlocks('หนังสือตอบ', sourceReplyBadge(row, undefined, of.day, t)?.label ?? null),
     ]),
   ]
 }
 
 function withdrawnBlocks(withdrawn: readonly WithdrawnFinding[]): DocumentBlock[] {
   const blocks = withdrawn.flatMap(({number, title, agencyName, endedOn, reason}) => [
-    text(`ข้อตรวจพบที่ ${number} ${title} (${agencyName}) ถอนเมื่อวันที่ ${short(endedOn)}`),
-    ...labelled('เหตุผล', reason),
+    textBlock(`ข้อตรวจพบที่ ${number} ${title} (${agencyName}) ถอนเมื่อวันที่ ${short(endedOn)}`),
+    ...labelledBlocks('เหตุผล', reason),
   ])
-  return blocks.length === 0 ? [] : [heading('ข้อตรวจพบที่ถอนแล้ว ไม่ต้องติดตามต่อ'), ...blocks]
+  return blocks.length === 0 ? [] : [headingBlock('ข้อตรวจพบที่ถอนแล้ว ไม่ต้องติดตามต่อ'), ...blocks]
 }

@@ -1,13 +1,13 @@
 import type {Deps} from '#core'
 import {idPattern, notFound, Refusal} from '#lib'
-import {showIssued} from '#services/documents'
+import {showIssuedDocument} from '#services/documents'
 import {fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, field, formModel, pageHead, parseFields, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formModel, pageHead, parseFields, parseQueryParams, type Routes, getPageReader, show} from '#web'
 import {problemAt} from '#web/fields'
 import {visibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath} from '../../../fieldwork/engagement/engagement.ts'
-import {ownAuditUnit} from '../../../own-unit.ts'
-import {unitsInspected} from '../board/board.store.ts'
+import {requireOwnAuditUnit} from '../../../own-unit.ts'
+import {listInspectableAuditUnitIds} from '../board/board.store.ts'
 import {findingsPath} from '../finding.ts'
 import {engagementFollowUpMemo, periodFollowUpMemo} from './follow-up-report.memo.ts'
 
@@ -25,9 +25,9 @@ export function followUpReportRoutes(router: Routes, deps: Deps): void {
 async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const id = String(ctx.params.id)
   const row = idPattern.test(id) ? await visibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
-  const units = await unitsInspected(deps.db, ctx.state.caller.ability)
+  const units = await listInspectableAuditUnitIds(deps.db, ctx.state.caller.ability)
   if (!row || !units.includes(row.unitId)) throw notFound()
-  await showIssued(ctx, deps, engagementFollowUpMemo, id)
+  await showIssuedDocument(ctx, deps, engagementFollowUpMemo, id)
 }
 
 function readPeriod(query: Record<string, unknown>) {
@@ -43,12 +43,12 @@ function readPeriod(query: Record<string, unknown>) {
 
 /** Shows a form for the period, or the report itself once the period is given. */
 async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability, lang, t, today} = readerOf(ctx, deps)
-  const {unitId} = await ownAuditUnit(deps.db, ability, 'inspect', 'Finding')
-  const input = queryOf(ctx)
+  const {ability, lang, t, today} = getPageReader(ctx, deps)
+  const {unitId} = await requireOwnAuditUnit(deps.db, ability, 'inspect', 'Finding')
+  const input = parseQueryParams(ctx)
   const isSubmitted = input.from !== undefined || input.to !== undefined
   const {period, problems} = isSubmitted ? readPeriod(input) : {period: undefined, problems: []}
-  if (period) return showIssued(ctx, deps, periodFollowUpMemo({period, ability}), unitId, {period})
+  if (period) return showIssuedDocument(ctx, deps, periodFollowUpMemo({period, ability}), unitId, {period})
   const fields = [
     {name: 'from', kind: 'date', label: 'followUp.report.from'},
     {name: 'to', kind: 'date', label: 'followUp.report.to'},

@@ -2,30 +2,30 @@ import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {addDays, type Day} from '#thai'
 import {agencyColumns, withAgency} from '../../../agency.store.ts'
-import {balanceColumns, recoveredBy, returnedAtIssue} from '../finding.store.ts'
-import {notWithdrawn} from '../follow-up/follow-up.store.ts'
-import {openStates, setsDueDay} from '../follow-up/follow-up.ts'
-import {repliesTo} from '../others/others.store.ts'
-import {findingThen, followUpsOf} from '../rule-subject/rule-subject.store.ts'
+import {balanceColumns, tortRecoveredSql, returnedAtIssue} from '../finding.store.ts'
+import {followUpNotWithdrawn} from '../follow-up/follow-up.store.ts'
+import {openFindingStates, setsDueDay} from '../follow-up/follow-up.ts'
+import {listSourceReplies} from '../others/others.store.ts'
+import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from '../rule-subject/rule-subject.store.ts'
 import type {FindingState} from '../tables.ts'
 
 /**
  * The maximum number of findings that a follow-up report lists. Its counts include all findings, and it states when the
  * list is cut short.
  */
-export const mostReported = 500
+export const maxReportedFindings = 500
 
 type Scope = {engagementId: string} | {unitId: string; from: Day; to: Day}
 
-export type ReportedFinding = Awaited<ReturnType<typeof findingsReported>>[number]
+export type ReportedFinding = Awaited<ReturnType<typeof listFollowUpReportFindings>>[number]
 
 /**
  * Lists the findings for a follow-up report by agency: an engagement's issued findings, or a unit's findings that were
  * open during a period or involve money. Each has its status as of `day` and its latest follow-up text, excluding the
  * agency head's internal comments.
  */
-export async function findingsReported(db: Reader, of: Scope, day: Day) {
-  const eve = 'from' in of ? addDays(of.from, -1) : day
+export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day) {
+  const dayBeforePeriod = 'from' in of ? addDays(of.from, -1) : day
   let query = db
     .selectFrom('finding')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
@@ -45,7 +45,7 @@ export async function findingsReported(db: Reader, of: Scope, day: Day) {
             'ordered',
             'order-lifted',
           ])
-          .where(notWithdrawn)
+          .where(followUpNotWithdrawn)
           .where('followUp.onDay', '<=', day)
           .orderBy('followUp.onDay', 'desc')
           .orderBy('followUp.id', 'desc')
@@ -53,14 +53,14 @@ export async function findingsReported(db: Reader, of: Scope, day: Day) {
       ),
     )
     .select(['latest.words as lastWords', 'latest.kind as lastKind', 'latest.onDay as lastOn'])
-    .select([...balanceColumns(day), recoveredBy(eve).as('recoveredBefore'), returnedAtIssue.as('atIssue')])
+    .select([...balanceColumns(day), tortRecoveredSql(dayBeforePeriod).as('recoveredBefore'), returnedAtIssue.as('atIssue')])
     .where('finding.issuedOn', 'is not', null)
     .where('finding.state', '<>', 'withdrawn')
   if ('engagementId' in of) query = query.where('finding.engagementId', '=', of.engagementId)
   else
     query = query
       .where('finding.unitId', '=', of.unitId)
-      .where('finding.state', 'in', [...openStates, 'closed'])
+      .where('finding.state', 'in', [...openFindingStates, 'closed'])
       .where('finding.issuedOn', '<=', of.to)
       .where((where) =>
         where.or([
@@ -71,14 +71,14 @@ export async function findingsReported(db: Reader, of: Scope, day: Day) {
       )
   const rows = await query.orderBy('agency.name').orderBy('finding.issuedOn').orderBy('finding.id').execute()
   const ids = rows.map(({id}) => id)
-  const histories = await followUpsOf(db, ids)
+  const histories = await loadFollowUpStepsByFinding(db, ids)
   const ofOthers = rows.flatMap(({id, engagementId}) => (engagementId === null ? id : []))
-  const laterReplies = (await repliesTo(db, ofOthers)).filter((it) => it.sentOn > day && it.withdrawnReason === null)
+  const laterReplies = (await listSourceReplies(db, ofOthers)).filter((it) => it.sentOn > day && it.withdrawnReason === null)
   return rows.map(withAgency).map((row) => {
     const steps = histories.get(row.id) ?? []
     const past = steps.filter(({onDay}) => onDay <= day)
-    const then = findingThen(row, steps, day)
-    const backBefore = Number(findingThen(row, steps, eve).returned) + Number(row.recoveredBefore)
+    const then = findingSnapshotOnDate(row, steps, day)
+    const backBefore = Number(findingSnapshotOnDate(row, steps, dayBeforePeriod).returned) + Number(row.recoveredBefore)
     const isCurrent = past.length === steps.length && row.state !== 'closed' && (row.respondedOn ?? day) <= day
     const openState = row.respondedOn !== null && row.respondedOn <= day ? 'in-progress' : 'issued'
     const state: FindingState = then.closedOn ? 'closed' : isCurrent ? row.state : openState
@@ -97,12 +97,12 @@ export async function findingsReported(db: Reader, of: Scope, day: Day) {
   })
 }
 
-export type WithdrawnFinding = Awaited<ReturnType<typeof findingsWithdrawn>>[number]
+export type WithdrawnFinding = Awaited<ReturnType<typeof listWithdrawnFindings>>[number]
 
 /**
  * Lists the findings of an engagement or period that were issued and later withdrawn. Withdrawn drafts are excluded.
  */
-export async function findingsWithdrawn(db: Reader, of: Scope) {
+export async function listWithdrawnFindings(db: Reader, of: Scope) {
   const all = db
     .selectFrom('findingEdition')
     .innerJoin('finding', 'finding.id', 'findingEdition.findingId')

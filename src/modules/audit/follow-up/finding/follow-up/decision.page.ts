@@ -1,21 +1,21 @@
 // What an auditor reads above the forms that decide on an extension, verify a correction and close a finding.
 import type {Deps} from '#core'
-import {idsOf} from '#lib'
-import {filesForMany} from '#services/files'
+import {pluckIds} from '#lib'
+import {listFileViewsByRecord} from '#services/files'
 import {formatDay} from '#thai'
 import {fact, type PageReader} from '#web'
-import {answerFiles, isConfirmed} from '../answer/answer.ts'
-import {type FindingRow, responsesOf, standingSteps} from './follow-up.store.ts'
-import {agencyFiles, auditorFiles} from './follow-up.ts'
+import {responseFilesSubject, isResponseConfirmed} from '../answer/answer.ts'
+import {type FollowUpFindingRow, listFindingResponses, listEffectiveFollowUps} from './follow-up.store.ts'
+import {progressFilesSubject, verificationFilesSubject} from './follow-up.ts'
 
 type Reader = Pick<PageReader, 'lang' | 't'>
 
 const longDay = (day: string | null | undefined, {lang}: Reader) => (day ? formatDay(day, lang, 'long') : null)
 
 /** Returns the present deadline, and the deadline and reason of the agency's request. */
-export async function extensionSummary({db}: Deps, finding: FindingRow, reader: Reader) {
+export async function extensionSummary({db}: Deps, finding: FollowUpFindingRow, reader: Reader) {
   const {t} = reader
-  const request = (await standingSteps(db, finding.id)).findLast(({kind}) => kind === 'extension-asked')
+  const request = (await listEffectiveFollowUps(db, finding.id)).findLast(({kind}) => kind === 'extension-asked')
   return {
     facts: [
       fact(t('followUp.summary.dueOn'), longDay(finding.dueOn, reader)),
@@ -27,15 +27,15 @@ export async function extensionSummary({db}: Deps, finding: FindingRow, reader: 
 }
 
 /** Returns the recommendation, the agency's last report and the files that it has sent since the last reopening. */
-export async function verificationSummary(deps: Deps, finding: FindingRow, reader: Reader) {
+export async function verificationSummary(deps: Deps, finding: FollowUpFindingRow, reader: Reader) {
   const {t} = reader
-  const steps = await standingSteps(deps.db, finding.id)
+  const steps = await listEffectiveFollowUps(deps.db, finding.id)
   const reopenedAt = steps.findLastIndex(({kind}) => kind === 'reopened')
   const reports = steps.slice(reopenedAt + 1).filter(({kind}) => kind === 'progress')
-  const responses = reopenedAt < 0 ? (await responsesOf(deps.db, finding.id)).filter(isConfirmed) : []
+  const responses = reopenedAt < 0 ? (await listFindingResponses(deps.db, finding.id)).filter(isResponseConfirmed) : []
   const files = [
-    ...(await filesForMany(deps, agencyFiles, idsOf(reports), t)).values(),
-    ...(await filesForMany(deps, answerFiles, idsOf(responses), t)).values(),
+    ...(await listFileViewsByRecord(deps, progressFilesSubject, pluckIds(reports), t)).values(),
+    ...(await listFileViewsByRecord(deps, responseFilesSubject, pluckIds(responses), t)).values(),
   ]
   const last = reports.at(-1)
   return {
@@ -51,12 +51,12 @@ export async function verificationSummary(deps: Deps, finding: FindingRow, reade
 }
 
 /** Returns what the auditor recorded and attached when the correction was verified. */
-export async function closureSummary(deps: Deps, finding: FindingRow, {t}: Reader) {
-  const step = (await standingSteps(deps.db, finding.id)).findLast(({kind}) => kind === 'verified')
+export async function closureSummary(deps: Deps, finding: FollowUpFindingRow, {t}: Reader) {
+  const step = (await listEffectiveFollowUps(deps.db, finding.id)).findLast(({kind}) => kind === 'verified')
   if (!step) return {facts: [], texts: [], files: []}
   return {
     facts: [],
     texts: [{label: t('followUp.summary.verified', {day: step.onDay, name: step.recordedByName}), text: step.words}],
-    files: (await filesForMany(deps, auditorFiles, [step.id], t)).get(step.id) ?? [],
+    files: (await listFileViewsByRecord(deps, verificationFilesSubject, [step.id], t)).get(step.id) ?? [],
   }
 }

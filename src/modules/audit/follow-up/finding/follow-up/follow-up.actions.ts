@@ -1,58 +1,58 @@
 import type {Action, NewEvent, Tx} from '#core'
 import {conflict, forbidden, invalidField, orNotFound, Refusal} from '#lib'
-import {type Attached, attachAll} from '#services/files'
+import {type AttachResult, attachUploads} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
-import {unlinkedAccount} from '../../../set-up.ts'
+import {unlinkedAccountRefusal} from '../../../set-up.ts'
 import {ensureTortCase} from '../../tort/tort.actions.ts'
-import {assertWithinDebt, balanceOf, owesAfterClosure} from '../balance.ts'
-import {barsOf, requireUnbarred} from '../bars.ts'
-import {watchingDebt} from '../debt.actions.ts'
-import {editionsOf} from '../edition/edition.store.ts'
-import {isWaiting} from '../edition/edition.ts'
-import {findings, lockedFindingsOf} from '../finding.store.ts'
+import {assertWithinDebt, calculateFindingBalance, owesAfterClosure} from '../balance.ts'
+import {listBarringImpairments, assertNotBarredFromFinding} from '../bars.ts'
+import {withDebtIncreaseAlert} from '../debt.actions.ts'
+import {listFindingEditions} from '../edition/edition.store.ts'
+import {isEditionPending} from '../edition/edition.ts'
+import {findings, lockEngagementFindings} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
-import type {ExtensionDecision, FollowedUp, Verification} from './follow-up.fields.ts'
-import {type FindingRow, findingFor, followUps, followUpsOf, hasEvidence} from './follow-up.store.ts'
+import type {ExtensionDecision, FollowUpInput, Verification} from './follow-up.fields.ts'
+import {type FollowUpFindingRow, findPermittedFinding, followUps, listFindingFollowUps, hasAgencyEvidence} from './follow-up.store.ts'
 import {
-  agencyFinding,
-  auditorFiles,
-  earliest,
-  isFollowedUp,
+  agencyFindingSubject,
+  verificationFilesSubject,
+  earliestKnownDate,
+  isFindingInFollowUp,
   isOrderStep,
-  liftsDelay,
-  notHeard,
+  wouldRemoveLateness,
+  awaitingResponseMessage,
   restartsWork,
-  settersOf,
+  findLatestSettingSteps,
 } from './follow-up.ts'
 
-type Followed = FindingTable & Pick<FindingRow, 'responseDueOn' | 'recovered'>
+type LockedFinding = FindingTable & Pick<FollowUpFindingRow, 'responseDueOn' | 'recovered'>
 
 /**
  * Locks a finding, and checks that the actor may perform `action` and is not barred by an impairment.
  * @throws Refusal not-found, forbidden; conflict: the finding has changed meanwhile
  */
-export async function findingToFollow(
+export async function lockFindingForFollowUp(
   tx: Tx,
   id: string,
   action: Action<'Finding'>,
   version: number | null,
-): Promise<Followed> {
-  const seen = orNotFound(await findingFor(tx.db, tx.ability, 'inspect', id))
+): Promise<LockedFinding> {
+  const seen = orNotFound(await findPermittedFinding(tx.db, tx.ability, 'inspect', id))
   tx.require(action, 'Finding', seen)
-  await requireUnbarred(tx, seen)
+  await assertNotBarredFromFinding(tx, seen)
   const row = await findings.locked(tx, id, version)
   return {...row, responseDueOn: seen.responseDueOn, recovered: seen.recovered}
 }
 
-export const assertFollowedUp = (finding: FindingTable): void => {
-  if (!isFollowedUp(finding)) throw conflict('followUp.problem.notOpen')
+export const assertFindingInFollowUp = (finding: FindingTable): void => {
+  if (!isFindingInFollowUp(finding)) throw conflict('followUp.problem.notOpen')
 }
 
 /** @throws Refusal conflict: the agency has not responded, and its time to respond has not ended */
-function assertHeard(finding: Followed, today: Day): void {
-  const waiting = notHeard(finding, today)
+function assertNotAwaitingResponse(finding: LockedFinding, today: Day): void {
+  const waiting = awaitingResponseMessage(finding, today)
   if (waiting) throw new Refusal('conflict', waiting)
 }
 
@@ -79,7 +79,7 @@ export async function saveFollowUp(
   })
   // When an agency's head returns a completion to the contact, the event goes into the agency's own history, which
   // auditors cannot read.
-  const within = kind === 'done-returned' ? {subject: agencyFinding, unitId: finding.agencyId} : {}
+  const within = kind === 'done-returned' ? {subject: agencyFindingSubject, unitId: finding.agencyId} : {}
   await findings.change(tx, finding, changes, kind, {
     ...payload,
     ...within,
@@ -102,46 +102,46 @@ const latest = (one: Day | null, other: Day): Day => (one !== null && one > othe
  * Returns the change from 'responded' to 'in-progress', because any step after the response means that corrective
  * action has begun.
  */
-const onward = ({state}: FindingTable): Partial<FindingTable> => (state === 'responded' ? {state: 'in-progress'} : {})
+const inProgressChange = ({state}: FindingTable): Partial<FindingTable> => (state === 'responded' ? {state: 'in-progress'} : {})
 
 /**
  * Returns the change to a finding's repaid total. A total entered late for an earlier date does not replace a newer
  * total.
  */
-async function repaid(tx: Tx, finding: FindingTable, returned: number | null, onDay: Day) {
+async function repaidTotalChange(tx: Tx, finding: FindingTable, returned: number | null, onDay: Day) {
   if (returned === null) return {}
   assertWithinDebt(finding, returned)
-  return (settersOf(await followUpsOf(tx.db, finding.id)).returned?.onDay ?? '') > onDay ? {} : {returned}
+  return (findLatestSettingSteps(await listFindingFollowUps(tx.db, finding.id)).returned?.onDay ?? '') > onDay ? {} : {returned}
 }
 
 /** Moves an engagement's findings from 'responded' to 'in-progress' after the governor's decision on the report. */
-export async function beginRemedies(tx: Tx, engagementId: string): Promise<void> {
-  for (const row of await lockedFindingsOf(tx.db, engagementId, 'responded')) {
+export async function startCorrectiveActions(tx: Tx, engagementId: string): Promise<void> {
+  for (const row of await lockEngagementFindings(tx.db, engagementId, 'responded')) {
     await findings.change(tx, row, {state: 'in-progress'}, 'in-progress')
   }
 }
 
 /** Records what an auditor found when following up. */
-export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...step}: FollowedUp) {
-  const finding = await findingToFollow(tx, id, 'follow-up', version)
-  if (!owesAfterClosure(finding)) assertFollowedUp(finding)
+export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...step}: FollowUpInput) {
+  const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)
+  if (!owesAfterClosure(finding)) assertFindingInFollowUp(finding)
   assertDay(finding, step.onDay, tx.today)
   const changes = {
     lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
-    ...onward(finding),
-    ...(await repaid(tx, finding, returned, step.onDay)),
+    ...inProgressChange(finding),
+    ...(await repaidTotalChange(tx, finding, returned, step.onDay)),
   }
-  await watchingDebt(tx, id, () => saveFollowUp(tx, finding, 'followed-up', {...step, returned}, changes))
+  await withDebtIncreaseAlert(tx, id, () => saveFollowUp(tx, finding, 'followed-up', {...step, returned}, changes))
 }
 
 /**
  * Grants a requested extension, to the requested date or another date, or rejects it.
  * @throws Refusal conflict: no extension was requested
  */
-export async function decideExtension(tx: Tx, id: string, input: ExtensionDecision): Promise<void> {
+export async function decideFindingExtension(tx: Tx, id: string, input: ExtensionDecision): Promise<void> {
   const {outcome, newDueOn, words: text, version} = input
-  const finding = await findingToFollow(tx, id, 'extend', version)
-  assertFollowedUp(finding)
+  const finding = await lockFindingForFollowUp(tx, id, 'extend', version)
+  assertFindingInFollowUp(finding)
   if (finding.extensionAskedOn === null) throw conflict('followUp.problem.noExtensionAsked')
   const step = {onDay: tx.today, words: text}
   if (outcome === 'refuse' || newDueOn === null) {
@@ -150,7 +150,7 @@ export async function decideExtension(tx: Tx, id: string, input: ExtensionDecisi
   }
   if (finding.dueOn !== null && newDueOn <= finding.dueOn)
     throw invalidField('newDueOn', 'followUp.problem.notLater', {day: finding.dueOn})
-  const isOrdered = (await followUpsOf(tx.db, id)).findLast(isOrderStep)?.kind === 'ordered'
+  const isOrdered = (await listFindingFollowUps(tx.db, id)).findLast(isOrderStep)?.kind === 'ordered'
   const alert = {key: 'followUp.alert.orderExtended', values: {day: newDueOn}}
   const changes = {dueOn: newDueOn, extensionAskedOn: null}
   await saveFollowUp(tx, finding, 'extension-granted', {...step, newDueOn}, changes, isOrdered ? {alert} : {})
@@ -163,9 +163,9 @@ export async function decideExtension(tx: Tx, id: string, input: ExtensionDecisi
  */
 export async function assertUnbiased(tx: Tx, finding: FindingTable): Promise<void> {
   const {kind, officialId} = tx.actor
-  if (kind === 'account' && officialId === null) throw unlinkedAccount('followUp.problem.unknownOfficial')
+  if (kind === 'account' && officialId === null) throw unlinkedAccountRefusal('followUp.problem.unknownOfficial')
   if (officialId === null) return
-  const [bar] = await barsOf(tx.db, finding, officialId, tx.today)
+  const [bar] = await listBarringImpairments(tx.db, finding, officialId, tx.today)
   if (bar) throw forbidden('followUp.problem.barred', {what: bar.what})
 }
 
@@ -180,16 +180,16 @@ export async function verifyFinding(
   id: string,
   {outcome, version, returned, ...step}: Verification,
   uploads: readonly Upload[],
-): Promise<Attached> {
-  const finding = await findingToFollow(tx, id, 'verify', version)
-  assertFollowedUp(finding)
-  assertHeard(finding, tx.today)
+): Promise<AttachResult> {
+  const finding = await lockFindingForFollowUp(tx, id, 'verify', version)
+  assertFindingInFollowUp(finding)
+  assertNotAwaitingResponse(finding, tx.today)
   await assertUnbiased(tx, finding)
   assertDay(finding, step.onDay, tx.today)
   const verified = outcome === 'verified'
-  const day = (await followUpsOf(tx.db, id)).findLast(restartsWork)?.onDay ?? ''
+  const day = (await listFindingFollowUps(tx.db, id)).findLast(restartsWork)?.onDay ?? ''
   if (verified && step.onDay < day) throw invalidField('onDay', 'followUp.problem.beforeRestart', {day})
-  if (verified && uploads.length === 0 && !(await hasEvidence(tx.db, id)))
+  if (verified && uploads.length === 0 && !(await hasAgencyEvidence(tx.db, id)))
     throw invalidField('files', 'followUp.problem.noEvidence')
   const alert = {key: 'followUp.alert.verifiedEarlier', values: {day: step.onDay}}
   const row = await saveFollowUp(
@@ -198,16 +198,16 @@ export async function verifyFinding(
     outcome,
     {...step, returned},
     {
-      verifiedOn: verified ? earliest(finding.verifiedOn, step.onDay) : null,
+      verifiedOn: verified ? earliestKnownDate(finding.verifiedOn, step.onDay) : null,
       ...(verified ? {} : {doneReportedOn: null}),
       doneAwaitsHeadOn: null,
       lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
-      ...onward(finding),
-      ...(await repaid(tx, finding, returned, step.onDay)),
+      ...inProgressChange(finding),
+      ...(await repaidTotalChange(tx, finding, returned, step.onDay)),
     },
-    verified && liftsDelay(finding, step.onDay, tx.today) ? {alert} : {},
+    verified && wouldRemoveLateness(finding, step.onDay, tx.today) ? {alert} : {},
   )
-  return attachAll(tx, uploads, {subject: auditorFiles, subjectId: row, unitId: finding.unitId})
+  return attachUploads(tx, uploads, {subject: verificationFilesSubject, subjectId: row, unitId: finding.unitId})
 }
 
 type FollowUpPayload = {words: string; version: number}
@@ -223,13 +223,13 @@ export async function closeFinding(
   id: string,
   {words, unreturnedReason, onDay, version}: Closure,
 ): Promise<void> {
-  const finding = await findingToFollow(tx, id, 'close', version)
-  assertFollowedUp(finding)
-  assertHeard(finding, tx.today)
+  const finding = await lockFindingForFollowUp(tx, id, 'close', version)
+  assertFindingInFollowUp(finding)
+  assertNotAwaitingResponse(finding, tx.today)
   if (finding.verifiedOn === null) throw conflict('followUp.problem.notVerified')
-  if ((await editionsOf(tx.db, id)).some(isWaiting)) throw conflict('edition.problem.waiting')
+  if ((await listFindingEditions(tx.db, id)).some(isEditionPending)) throw conflict('edition.problem.waiting')
   await assertUnbiased(tx, finding)
-  const amount = balanceOf(finding).outstanding ?? 0
+  const amount = calculateFindingBalance(finding).outstanding ?? 0
   if (amount > 0 && !unreturnedReason) throw invalidField('unreturnedReason', 'followUp.problem.unreturned', {amount})
   const closedOn = onDay ?? tx.today
   const day = finding.lastFollowedUpOn ?? finding.verifiedOn
@@ -252,11 +252,11 @@ export async function closeFinding(
  * @throws Refusal conflict: the finding is not closed, or its engagement is closed
  */
 export async function reopenFinding(tx: Tx, id: string, {words: text, version}: FollowUpPayload): Promise<void> {
-  const seen = await findingFor(tx.db, tx.ability, 'inspect', id)
+  const seen = await findPermittedFinding(tx.db, tx.ability, 'inspect', id)
   // Lock the engagement first, in the same order as when it is closed, so that a closed engagement never has an open
   // finding.
   const engagement = seen?.engagementId ? await engagements.locked(tx, seen.engagementId, null) : undefined
-  const finding = await findingToFollow(tx, id, 'close', version)
+  const finding = await lockFindingForFollowUp(tx, id, 'close', version)
   if (finding.state !== 'closed') throw conflict('followUp.problem.notClosed')
   if (engagement?.state === 'closed') throw conflict('followUp.problem.engagementClosed')
   const reopened: Partial<FindingTable> = {

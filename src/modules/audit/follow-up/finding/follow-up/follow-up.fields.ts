@@ -1,10 +1,10 @@
 // The fields of the forms that follow up a finding.
 
-import {acceptedFiles} from '#lib/file-kinds'
+import {buildAcceptAttribute} from '#lib/file-kinds'
 import {roundField} from '#modules/compliance'
 import type {Day} from '#thai'
-import {field, type Versioned} from '#web'
-import {balanceOf, type Repaid} from '../balance.ts'
+import {field, type VersionedInput} from '#web'
+import {calculateFindingBalance, type FindingRepayment} from '../balance.ts'
 
 export const followUpTextField = (form: string, max = 4000) => field.prose(max, {label: `followUp.form.${form}.words`})
 
@@ -22,7 +22,7 @@ export const followUpFields = {
   words: followUpTextField('follow-ups', 8000),
   returned,
 }
-export type FollowedUp = Omit<Versioned<typeof followUpFields>, 'roundCountsFrom'> & {roundCountsFrom?: Day | null}
+export type FollowUpInput = Omit<VersionedInput<typeof followUpFields>, 'roundCountsFrom'> & {roundCountsFrom?: Day | null}
 
 export const extensionFields = {
   outcome: field.radios(['grant', 'refuse'], 'followUp.outcome', {label: 'followUp.form.extension.outcome'}),
@@ -35,7 +35,7 @@ export const extensionFields = {
   }),
   words: followUpTextField('extension'),
 }
-export type ExtensionDecision = Versioned<typeof extensionFields>
+export type ExtensionDecision = VersionedInput<typeof extensionFields>
 
 export const verificationFields = {
   outcome: field.radios(['verified', 'not-verified'], 'followUp.outcome', {
@@ -47,12 +47,12 @@ export const verificationFields = {
   files: field.files({
     label: 'auditee.progressForm.files',
     help: 'auditee.delivery.filesHelp',
-    accept: acceptedFiles(),
+    accept: buildAcceptAttribute(),
   }),
 }
-export type Verification = Omit<Versioned<typeof verificationFields>, 'files'>
+export type Verification = Omit<VersionedInput<typeof verificationFields>, 'files'>
 
-export const unreturnedReason = field.textarea(2000, {
+export const unreturnedReasonField = field.textarea(2000, {
   label: 'finding.field.unreturnedReason',
   help: 'followUp.unreturned.help',
   neededWhen: 'followUp.unreturned.needed',
@@ -64,7 +64,7 @@ export const unreturnedReason = field.textarea(2000, {
  * Returns the widget options for the reason to close with money outstanding, or null to hide the field if nothing is
  * owed. `values` are extra values for its label.
  */
-export function unreturnedWidget(finding: Repaid, values = {}) {
-  const amount = balanceOf(finding).outstanding
+export function unreturnedReasonWidget(finding: FindingRepayment, values = {}) {
+  const amount = calculateFindingBalance(finding).outstanding
   return amount ? {values: {...values, amount}} : null
 }

@@ -1,57 +1,57 @@
 import {type Action, type Caller, can, type Deps, type Module, type Translate, translator} from '#core'
 import type {Message} from '#lib'
-import {filesForMany, type ShownFile} from '#services/files'
+import {listFileViewsByRecord, type FileView} from '#services/files'
 import {formatDay} from '#thai'
 import {fact, type PageReader, type Panel} from '#web'
-import {shownAnswer} from '../answer/answer.page.ts'
-import {answerFiles, isConfirmed, mayReply} from '../answer/answer.ts'
+import {buildResponseView} from '../answer/answer.page.ts'
+import {responseFilesSubject, isResponseConfirmed, canReplyToResponse} from '../answer/answer.ts'
 import {owesAfterClosure} from '../balance.ts'
-import {describeDue, standingBadge} from '../board/board.page.ts'
+import {describeFindingDeadline, findingProgressBadge} from '../board/board.page.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
-import {type FindingRow, findingFor, followUpsOf, responsesOf} from './follow-up.store.ts'
+import {type FollowUpFindingRow, findPermittedFinding, listFindingFollowUps, listFindingResponses} from './follow-up.store.ts'
 import {
-  agencyFiles,
-  auditorFiles,
+  progressFilesSubject,
+  verificationFilesSubject,
   awaitsVerification,
-  isFollowedUp,
+  isFindingInFollowUp,
   isOrderStep,
-  isUnderWay,
-  notHeard,
-  withdrawnBy,
+  isCorrectiveActionUnderWay,
+  awaitingResponseMessage,
+  followUpWithdrawalPermissions,
 } from './follow-up.ts'
 
 export const followUpView = 'audit/follow-up/_panel'
 
 type FollowUpPageData = {
-  finding: FindingRow
+  finding: FollowUpFindingRow
   responses: FindingResponseTable[]
   steps: FollowUpTable[]
-  files: ReadonlyMap<string, ShownFile[]>
+  files: ReadonlyMap<string, FileView[]>
 }
 
 /** The agency's answer, the history of the follow-up, and what this reader can do next. */
 function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ability, lang, today, t}: PageReader) {
   const path = findingPath(finding.id)
-  const open = isFollowedUp(finding)
+  const open = isFindingInFollowUp(finding)
   const linkTo = (action: Action<'Finding'>, end: string, holds: boolean) =>
     holds && can(ability, action, 'Finding', finding) ? `${path}/${end}` : null
   function withdrawalLink({id, kind}: FollowUpTable) {
-    const action = withdrawnBy[kind]
+    const action = followUpWithdrawalPermissions[kind]
     return action ? linkTo(action, `follow-ups/${id}/mistake`, open || action === 'follow-up') : null
   }
-  const waiting = notHeard(finding, today)
-  const due = describeDue(finding, today, t)
+  const waiting = awaitingResponseMessage(finding, today)
+  const due = describeFindingDeadline(finding, today, t)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
-  const confirmed = responses.filter(isConfirmed)
+  const confirmed = responses.filter(isResponseConfirmed)
   const response = confirmed.at(-1)
   const fromAgency = [...confirmed, ...steps.filter(({kind}) => kind === 'progress')]
   const goesOn = open && finding.engagementState !== 'cancelled'
-  const replies = response && linkTo('follow-up', 'reply', goesOn && mayReply(response, finding.reportSubmittedOn))
+  const replies = response && linkTo('follow-up', 'reply', goesOn && canReplyToResponse(response, finding.reportSubmittedOn))
   const extensionRequest =
     finding.extensionAskedOn === null ? undefined : steps.findLast(({kind}) => kind === 'extension-asked')
   return {
-    badge: standingBadge(finding, t),
+    badge: findingProgressBadge(finding, t),
     awaitsVerification: awaitsVerification(finding),
     facts: [
       fact(t('followUp.column.dueOn'), day(finding.dueOn), {note: due.words}),
@@ -63,11 +63,11 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
       finding.percent === null
         ? null
         : {id: 'done', label: t('auditee.finding.progress'), percent: finding.percent, note: null},
-    response: response ? shownAnswer(response, {finding, files}, t) : null,
+    response: response ? buildResponseView(response, {finding, files}, t) : null,
     earlier: confirmed
       .slice(0, -1)
       .toReversed()
-      .map((row) => shownAnswer(row, {finding, files}, t)),
+      .map((row) => buildResponseView(row, {finding, files}, t)),
     reply: replies
       ? {href: `${path}/reply`, label: t(response.reply === null ? 'finding.reply.title' : 'answer.changeReply')}
       : null,
@@ -96,7 +96,7 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
       progressLetter: linkTo(
         'follow-up',
         'progress-letter',
-        isUnderWay(finding) && !(finding.verifiedOn && finding.doneReportedOn),
+        isCorrectiveActionUnderWay(finding) && !(finding.verifiedOn && finding.doneReportedOn),
       ),
       mistake: linkTo('issue', 'mistake', open && finding.engagementId === null),
       extension: linkTo('extend', 'extension', open && finding.extensionAskedOn !== null),
@@ -109,11 +109,11 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
       'agency-files/removal',
       fromAgency.some(({id}) => files.get(id)?.length),
     ),
-    notYet: notYetOf(open && finding.verifiedOn === null, waiting, t),
+    notYet: describeClosureObstacle(open && finding.verifiedOn === null, waiting, t),
   }
 }
 
-function notYetOf(toVerify: boolean, waiting: Message | null, t: Translate): string | null {
+function describeClosureObstacle(toVerify: boolean, waiting: Message | null, t: Translate): string | null {
   if (waiting) return t(waiting.key, waiting.values)
   return toVerify ? t('followUp.closedAfterVerification') : null
 }
@@ -122,24 +122,24 @@ function notYetOf(toVerify: boolean, waiting: Message | null, t: Translate): str
  * Loads a finding's follow-up panel (view `audit/follow-up/_panel`). Returns null if the finding does not exist, is not
  * issued, or may not be inspected by the user.
  */
-async function followUpOf(
+async function loadFollowUpPanel(
   deps: Deps,
   {ability}: Pick<Caller, 'ability'>,
   id: string,
   lang: PageReader['lang'],
 ): Promise<Panel | null> {
   const {db, clock} = deps
-  const finding = await findingFor(db, ability, 'inspect', id)
+  const finding = await findPermittedFinding(db, ability, 'inspect', id)
   if (!finding || finding.issuedOn === null) return null
   const t = translator(lang)
-  const steps = await followUpsOf(db, id)
+  const steps = await listFindingFollowUps(db, id)
   const ids = steps.map((row) => row.id)
-  const responses = await responsesOf(db, id)
-  const answered = responses.filter(isConfirmed).map((row) => row.id)
+  const responses = await listFindingResponses(db, id)
+  const answered = responses.filter(isResponseConfirmed).map((row) => row.id)
   const files = new Map([
-    ...(await filesForMany(deps, answerFiles, answered, t)),
-    ...(await filesForMany(deps, agencyFiles, ids, t)),
-    ...(await filesForMany(deps, auditorFiles, ids, t)),
+    ...(await listFileViewsByRecord(deps, responseFilesSubject, answered, t)),
+    ...(await listFileViewsByRecord(deps, progressFilesSubject, ids, t)),
+    ...(await listFileViewsByRecord(deps, verificationFilesSubject, ids, t)),
   ])
   const read = {finding, responses, steps, files}
   return {view: followUpView, model: followUpPanel(read, {ability, lang, today: clock.today(), t})}
@@ -147,6 +147,6 @@ async function followUpOf(
 
 /** The panel on the page of every issued finding. */
 export const followUpPanels: NonNullable<Module['panels']> = async (deps, caller, {subject, id}, lang) => {
-  const panel = subject === 'Finding' ? await followUpOf(deps, caller, id, lang) : null
+  const panel = subject === 'Finding' ? await loadFollowUpPanel(deps, caller, id, lang) : null
   return panel ? [panel] : []
 }

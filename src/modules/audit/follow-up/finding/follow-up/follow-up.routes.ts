@@ -11,7 +11,7 @@ import {
   loadEntry,
   type PageReader,
   type Routes,
-  readerOf,
+  getPageReader,
   type ShownForm,
   withdrawalForm,
 } from '#web'
@@ -25,9 +25,9 @@ import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
 import type {FindingTable} from '../tables.ts'
 import {closureSummary, extensionSummary, verificationSummary} from './decision.page.ts'
 import {
-  assertFollowedUp,
+  assertFindingInFollowUp,
   closeFinding,
-  decideExtension,
+  decideFindingExtension,
   recordFollowUp,
   reopenFinding,
   verifyFinding,
@@ -36,49 +36,49 @@ import {
   extensionFields,
   followUpFields,
   followUpTextField,
-  unreturnedReason,
-  unreturnedWidget,
+  unreturnedReasonField,
+  unreturnedReasonWidget,
   verificationFields,
 } from './follow-up.fields.ts'
-import {type FindingRow, findingFor, followUpsOf, hasEvidence, standingSteps} from './follow-up.store.ts'
-import {notHeard, settersOf, withdrawnBy} from './follow-up.ts'
+import {type FollowUpFindingRow, findPermittedFinding, listFindingFollowUps, hasAgencyEvidence, listEffectiveFollowUps} from './follow-up.store.ts'
+import {awaitingResponseMessage, findLatestSettingSteps, followUpWithdrawalPermissions} from './follow-up.ts'
 import {filesFromAgency, followUpWithdrawal, removeAgencyFiles} from './withdrawal.actions.ts'
 
-const returnedIfOwed = ({toReturn}: FindingRow) => (toReturn === null ? {returned: null} : {})
+const returnedIfOwed = ({toReturn}: FollowUpFindingRow) => (toReturn === null ? {returned: null} : {})
 
 /** What auditors can do about an issued finding, each on its own page. */
 export function followUpRoutes(router: Routes, deps: Deps): void {
   followUpWithdrawalRoutes(router, deps)
-  const form = formGroup<FindingRow>(router, deps, {messages: 'followUp', above: crumbsFromBoard})
+  const form = formGroup<FollowUpFindingRow>(router, deps, {messages: 'followUp', above: crumbsFromBoard})
   const step = (name: string, action: Action<'Finding'>) => ({
     path: `${findingPath(':id')}/${name}`,
     async load(ctx: Ctx) {
       const {ability} = ctx.state.caller
-      const row = orNotFound(await findingFor(deps.db, ability, 'inspect', idParam(ctx)))
+      const row = orNotFound(await findPermittedFinding(deps.db, ability, 'inspect', idParam(ctx)))
       if (!can(ability, action, 'Finding', row)) throw forbidden()
       return row
     },
     values: () => ({onDay: deps.clock.today()}),
-    version: (row: FindingRow) => row.version,
-    lead: ({title, agencyName}: FindingRow) => ({title, agency: agencyName}),
+    version: (row: FollowUpFindingRow) => row.version,
+    lead: ({title, agencyName}: FollowUpFindingRow) => ({title, agency: agencyName}),
   })
   /** Returns form options that show a summary of the matter to decide above the form. */
-  const withSummary = (summaryOf: (deps: Deps, row: FindingRow, reader: PageReader) => Promise<object>) => ({
+  const withSummary = (summaryOf: (deps: Deps, row: FollowUpFindingRow, reader: PageReader) => Promise<object>) => ({
     view: 'audit/follow-up/decision',
-    model: async (row: FindingRow, {page}: ShownForm, ctx: Ctx) => ({
+    model: async (row: FollowUpFindingRow, {page}: ShownForm, ctx: Ctx) => ({
       ...(await page()),
-      summary: await summaryOf(deps, row, readerOf(ctx, deps)),
+      summary: await summaryOf(deps, row, getPageReader(ctx, deps)),
     }),
   })
-  function requireHeard(row: FindingRow): void {
-    assertFollowedUp(row)
-    const waiting = notHeard(row, deps.clock.today())
+  function requireHeard(row: FollowUpFindingRow): void {
+    assertFindingInFollowUp(row)
+    const waiting = awaitingResponseMessage(row, deps.clock.today())
     if (waiting) throw new Refusal('conflict', waiting)
   }
   form('follow-ups', {
     ...step('follow-ups', 'follow-up'),
     requireOpen(row) {
-      if (!owesAfterClosure(row)) assertFollowedUp(row)
+      if (!owesAfterClosure(row)) assertFindingInFollowUp(row)
     },
     fields: followUpFields,
     widgets: async (row, t) => ({
@@ -92,17 +92,17 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     ...step('extension', 'extend'),
     ...withSummary(extensionSummary),
     requireOpen(row) {
-      assertFollowedUp(row)
+      assertFindingInFollowUp(row)
       if (row.extensionAskedOn === null) throw conflict('followUp.problem.noExtensionAsked')
     },
     fields: extensionFields,
     async values({id}) {
-      const request = (await followUpsOf(deps.db, id)).findLast(({kind}) => kind === 'extension-asked')
+      const request = (await listFindingFollowUps(deps.db, id)).findLast(({kind}) => kind === 'extension-asked')
       return {newDueOn: request?.newDueOn}
     },
     check: ({outcome, newDueOn}) =>
       outcome === 'grant' && newDueOn === null ? [problemAt('newDueOn', 'form.required')] : [],
-    run: (tx, {id}, input, {version}) => decideExtension(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => decideFindingExtension(tx, id, {...input, version}),
   })
   form('verification', {
     ...step('verification', 'verify'),
@@ -111,7 +111,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     fields: verificationFields,
     widgets: async (row) => ({
       ...returnedIfOwed(row),
-      files: (await hasEvidence(deps.db, row.id))
+      files: (await hasAgencyEvidence(deps.db, row.id))
         ? {}
         : {optional: false, help: 'followUp.form.verification.filesNeeded'},
     }),
@@ -127,9 +127,9 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     fields: {
       onDay: field.actDay({label: 'followUp.form.onDay', optional: true}),
       words: followUpTextField('closure'),
-      unreturnedReason,
+      unreturnedReason: unreturnedReasonField,
     },
-    widgets: (row) => ({unreturnedReason: unreturnedWidget(row)}),
+    widgets: (row) => ({unreturnedReason: unreturnedReasonWidget(row)}),
     run: (tx, {id}, input, {version}) => closeFinding(tx, id, {...input, version}),
   })
   form('reopening', {
@@ -150,7 +150,7 @@ const fields = {
 }
 
 const withdrawableSteps = async (db: Reader, findingId: string) =>
-  (await standingSteps(db, findingId)).filter(({kind}) => kind in withdrawnBy)
+  (await listEffectiveFollowUps(db, findingId)).filter(({kind}) => kind in followUpWithdrawalPermissions)
 
 function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<FindingTable>(router, deps, {messages: 'auditCorrection', above: crumbsFromBoard})
@@ -173,11 +173,11 @@ function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
     }),
     fields,
     async adapt({id, entry}) {
-      const {returned, dueOn} = settersOf(await standingSteps(deps.db, id))
+      const {returned, dueOn} = findLatestSettingSteps(await listEffectiveFollowUps(deps.db, id))
       return {...(returned?.id !== entry.id && {returned: null}), ...(dueOn?.id !== entry.id && {dueOn: null})}
     },
     async suggest({id, entry}) {
-      const earlier = settersOf((await standingSteps(deps.db, id)).filter((step) => step.id !== entry.id))
+      const earlier = findLatestSettingSteps((await listEffectiveFollowUps(deps.db, id)).filter((step) => step.id !== entry.id))
       return {
         returned: earlier.returned?.returned ?? entry.wasReturned,
         dueOn: earlier.dueOn?.newDueOn ?? entry.wasDueOn,

@@ -1,13 +1,13 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, visible, withEvents} from '#core'
-import {idsOf} from '#lib'
+import {pluckIds} from '#lib'
 import {filesOfRecords} from '#services/files'
 import {agencyColumns, withAgency} from '../../../agency.store.ts'
 import type {EngagementTable} from '../../../fieldwork/engagement/tables.ts'
-import {answerFiles, isConfirmed} from '../answer/answer.ts'
+import {responseFilesSubject, isResponseConfirmed} from '../answer/answer.ts'
 import {balanceColumns} from '../finding.store.ts'
 import type {FindingResponseTable, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
-import {agencyFiles} from './follow-up.ts'
+import {progressFilesSubject} from './follow-up.ts'
 
 export const followUps = withEvents('followUp', {
   subject: 'Finding',
@@ -20,7 +20,7 @@ export const followUps = withEvents('followUp', {
   unlogged: ['kind', 'words', 'accountId', 'officialId', 'withdrawsId', 'wasDueOn', 'wasReturned'],
 })
 
-export const answers = withEvents('findingResponse', {
+export const findingResponses = withEvents('findingResponse', {
   subject: 'Finding',
   of: 'findingId',
   event: 'audit.finding',
@@ -28,7 +28,7 @@ export const answers = withEvents('findingResponse', {
   unlogged: ['givenBy', 'returnedWords'],
 })
 
-export type FindingRow = FindingTable & {
+export type FollowUpFindingRow = FindingTable & {
   agencyName: string
   agencyClosedOn: string | null
   engagementTitle: string | null
@@ -44,12 +44,12 @@ export type FindingRow = FindingTable & {
  * Loads a finding if the user may perform `action` on it: 'inspect' for the audit unit and the governor, 'answer' for
  * the agency. Otherwise returns undefined.
  */
-export async function findingFor(
+export async function findPermittedFinding(
   db: Reader,
   ability: Ability,
   action: 'inspect' | 'answer',
   id: string,
-): Promise<FindingRow | undefined> {
+): Promise<FollowUpFindingRow | undefined> {
   const row = await db
     .selectFrom('finding')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
@@ -71,14 +71,14 @@ export async function findingFor(
 }
 
 /** The condition on `followUp` that leaves out steps which were withdrawn as mistakes. */
-export const notWithdrawn = sql<boolean>`not exists (select 1 from follow_up later
+export const followUpNotWithdrawn = sql<boolean>`not exists (select 1 from follow_up later
   where later.finding_id = follow_up.finding_id and later.withdraws_id = follow_up.id)`
 
 /** The history of a finding, the oldest step first. */
-export const followUpsOf = (db: Reader, findingId: string): Promise<FollowUpTable[]> =>
-  db.selectFrom('followUp').selectAll().where(notWithdrawn).where('findingId', '=', findingId).orderBy('id').execute()
+export const listFindingFollowUps = (db: Reader, findingId: string): Promise<FollowUpTable[]> =>
+  db.selectFrom('followUp').selectAll().where(followUpNotWithdrawn).where('findingId', '=', findingId).orderBy('id').execute()
 
-export const standingSteps = async (db: Reader, id: string) => withoutWithdrawals(await followUpsOf(db, id))
+export const listEffectiveFollowUps = async (db: Reader, id: string) => withoutWithdrawals(await listFindingFollowUps(db, id))
 
 /**
  * Removes withdrawal entries from a list of follow-up steps. A 'progress-withdrawn' entry also removes the last
@@ -93,18 +93,18 @@ export function withoutWithdrawals<Step extends Pick<FollowUpTable, 'kind'>>(all
 }
 
 /** Whether the agency has sent files with its answers or progress reports since the finding was last reopened. */
-export async function hasEvidence(db: Reader, findingId: string): Promise<boolean> {
-  const rows = await followUpsOf(db, findingId)
+export async function hasAgencyEvidence(db: Reader, findingId: string): Promise<boolean> {
+  const rows = await listFindingFollowUps(db, findingId)
   const since = rows.findLastIndex(({kind}) => kind === 'reopened')
   const progressReports = rows.slice(since + 1).filter(({kind}) => kind === 'progress')
-  const files = await filesOfRecords(db, agencyFiles, idsOf(progressReports))
+  const files = await filesOfRecords(db, progressFilesSubject, pluckIds(progressReports))
   if (files.length > 0 || since >= 0) return files.length > 0
-  const responseIds = (await responsesOf(db, findingId)).filter(isConfirmed).map(({id}) => id)
-  return (await filesOfRecords(db, answerFiles, responseIds)).length > 0
+  const responseIds = (await listFindingResponses(db, findingId)).filter(isResponseConfirmed).map(({id}) => id)
+  return (await filesOfRecords(db, responseFilesSubject, responseIds)).length > 0
 }
 
 /** The agency's responses, the oldest first. */
-export const responsesOf = (db: Reader, findingId: string): Promise<FindingResponseTable[]> =>
+export const listFindingResponses = (db: Reader, findingId: string): Promise<FindingResponseTable[]> =>
   db.selectFrom('findingResponse').selectAll().where('findingId', '=', findingId).orderBy('id').execute()
 
 /**
@@ -126,7 +126,7 @@ export const followUpIds = (
 }
 
 /** Builds a subquery for the ids of the findings that the user may respond to for an agency. */
-export const answeredFindingIds = (db: Reader, ability: Ability) =>
+export const answerableFindingIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('finding')
     .select('finding.id')

@@ -5,20 +5,20 @@ import type {Day} from '#thai'
 import type {FindingState, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 
 /** The statuses of a finding that is issued and not yet closed. The findings board shows these by default. */
-export const openStates = ['issued', 'responded', 'in-progress'] as const satisfies readonly FindingState[]
+export const openFindingStates = ['issued', 'responded', 'in-progress'] as const satisfies readonly FindingState[]
 
-export const isFollowedUp = ({state}: Pick<FindingTable, 'state'>): boolean =>
-  (openStates as readonly FindingState[]).includes(state)
+export const isFindingInFollowUp = ({state}: Pick<FindingTable, 'state'>): boolean =>
+  (openFindingStates as readonly FindingState[]).includes(state)
 
 /** Whether the agency has responded to the finding and is working on the corrective action. */
-export const isUnderWay = ({state}: Pick<FindingTable, 'state'>): boolean =>
+export const isCorrectiveActionUnderWay = ({state}: Pick<FindingTable, 'state'>): boolean =>
   state === 'responded' || state === 'in-progress'
 
 /**
  * Whether the agency still has time to answer a finding of an engagement. Until then, nobody may report the finding as
  * unanswered or judge it.
  */
-export const awaitsAnswer = (
+export const awaitsAgencyResponse = (
   {state, engagementId}: Pick<FindingTable, 'state' | 'engagementId'>,
   responseDueOn: Day | null,
   today: Day,
@@ -28,12 +28,12 @@ export const awaitsAnswer = (
  * Returns the reason why a finding cannot be verified or closed yet. Returns null once the agency has responded or its
  * time to respond has ended.
  */
-export function notHeard(
+export function awaitingResponseMessage(
   finding: Pick<FindingTable, 'state' | 'engagementId'> & {responseDueOn: Day | null},
   today: Day,
 ): Message | null {
   const {responseDueOn} = finding
-  if (!awaitsAnswer(finding, responseDueOn, today)) return null
+  if (!awaitsAgencyResponse(finding, responseDueOn, today)) return null
   return responseDueOn === null
     ? {key: 'followUp.problem.notAnswered'}
     : {key: 'followUp.problem.stillAnswering', values: {day: responseDueOn}}
@@ -41,7 +41,7 @@ export function notHeard(
 
 /** Whether the agency has reported the corrective action as complete and no auditor has verified it yet. */
 export const awaitsVerification = (finding: Pick<FindingTable, 'state' | 'doneReportedOn' | 'verifiedOn'>): boolean =>
-  isFollowedUp(finding) && finding.doneReportedOn !== null && finding.verifiedOn === null
+  isFindingInFollowUp(finding) && finding.doneReportedOn !== null && finding.verifiedOn === null
 
 export type Completion = Pick<FindingTable, 'doneReportedOn' | 'verifiedOn'>
 
@@ -49,20 +49,20 @@ export type Completion = Pick<FindingTable, 'doneReportedOn' | 'verifiedOn'>
  * Whether an open finding still awaits the agency's corrective action. Only then can the agency be overdue, because
  * verifying and closing are the audit unit's tasks.
  */
-export const awaitsAgency = (finding: Completion & Pick<FindingTable, 'state'>): boolean =>
-  isFollowedUp(finding) && finding.doneReportedOn === null && finding.verifiedOn === null
+export const awaitsCorrectiveAction = (finding: Completion & Pick<FindingTable, 'state'>): boolean =>
+  isFindingInFollowUp(finding) && finding.doneReportedOn === null && finding.verifiedOn === null
 
 /** The SQL condition that an open finding's corrective action is neither reported complete nor verified. */
-export const notDone = 'done_reported_on is null and verified_on is null'
+export const notCompletedSql = 'done_reported_on is null and verified_on is null'
 
-export const earliest = (...days: (Day | null)[]): Day | null => days.filter(Boolean).sort()[0] ?? null
+export const earliestKnownDate = (...days: (Day | null)[]): Day | null => days.filter(Boolean).sort()[0] ?? null
 
 /**
  * Whether recording a completion on `day` would make a late finding count as on time. For a demand of the Auditor
  * General any earlier date counts, because its rule has a second, later limit.
  */
-export function liftsDelay({dueOn, doneReportedOn, verifiedOn, source}: FindingTable, day: Day, today: Day): boolean {
-  const was = earliest(doneReportedOn, verifiedOn) ?? today
+export function wouldRemoveLateness({dueOn, doneReportedOn, verifiedOn, source}: FindingTable, day: Day, today: Day): boolean {
+  const was = earliestKnownDate(doneReportedOn, verifiedOn) ?? today
   return dueOn !== null && dueOn < was && (source === 'auditor-general' ? day < was : day <= dueOn)
 }
 
@@ -70,35 +70,35 @@ type Step = Pick<FollowUpTable, 'kind' | 'onDay' | 'percent'>
 
 export const restartsWork = ({kind}: Step): boolean => ['not-verified', 'reopened', 'amended'].includes(kind)
 
-export const undoesReport = (step: Step): boolean =>
+export const cancelsReportedCompletion = (step: Step): boolean =>
   restartsWork(step) || step.kind === 'done-returned' || (step.percent ?? 100) < 100
 
 /**
  * Derives from the follow-up steps the dates on which completion was reported and verified. Repeating a report or
  * verification does not move these dates later.
  */
-export function completionIn(steps: readonly Step[]): Completion {
+export function deriveCompletionDates(steps: readonly Step[]): Completion {
   const verdicts = steps.slice(steps.findLastIndex(restartsWork) + 1).filter(({kind}) => kind === 'verified')
-  const reports = steps.slice(steps.findLastIndex(undoesReport) + 1)
+  const reports = steps.slice(steps.findLastIndex(cancelsReportedCompletion) + 1)
   const report = reports.find(({kind}) => kind === 'done-confirmed') ?? reports.find(({percent}) => percent === 100)
-  return {doneReportedOn: report?.onDay ?? null, verifiedOn: earliest(...verdicts.map(({onDay}) => onDay))}
+  return {doneReportedOn: report?.onDay ?? null, verifiedOn: earliestKnownDate(...verdicts.map(({onDay}) => onDay))}
 }
 
 /**
  * The subject name for files that an agency sends with a progress report. Both the agency and the auditors can read
  * them.
  */
-export const agencyFiles = 'AgencyFollowUp'
-export const auditorFiles = 'FollowUp'
+export const progressFilesSubject = 'AgencyFollowUp'
+export const verificationFilesSubject = 'FollowUp'
 
 /** The subject name for an agency's internal events about a finding, which the auditors cannot read. */
-export const agencyFinding = 'AgencyFinding'
+export const agencyFindingSubject = 'AgencyFinding'
 
 /**
  * Maps each type of auditor's step to the permission needed to take or withdraw it. A closure is undone by reopening
  * instead.
  */
-export const withdrawnBy: Partial<Record<FollowUpKind, 'follow-up' | 'verify' | 'extend'>> = {
+export const followUpWithdrawalPermissions: Partial<Record<FollowUpKind, 'follow-up' | 'verify' | 'extend'>> = {
   'followed-up': 'follow-up',
   verified: 'verify',
   'not-verified': 'verify',
@@ -116,7 +116,7 @@ export const setsDueDay = ({kind, newDueOn}: Pick<FollowUpTable, 'kind' | 'newDu
  * Finds the steps that last set a finding's repaid amount and its due date, by the steps' dates and not by when they
  * were entered.
  */
-export function settersOf(steps: readonly FollowUpTable[]) {
+export function findLatestSettingSteps(steps: readonly FollowUpTable[]) {
   const byDay = steps.toSorted((a, b) => a.onDay.localeCompare(b.onDay))
   return {returned: byDay.findLast(({returned}) => returned !== null), dueOn: byDay.findLast(setsDueDay)}
 }

@@ -2,25 +2,25 @@
 // files that were attached by mistake.
 
 import type {Reader, Tx} from '#core'
-import {conflict, idsOf, invalidField, notFound} from '#lib'
+import {conflict, pluckIds, invalidField, notFound} from '#lib'
 import {filesOfRecords, removeFile} from '#services/files'
 import type {Day} from '#thai'
 import {assertNotEvidence} from '../../../fieldwork/paper/evidence.store.ts'
-import type {WrongFiles} from '../../../wrong-files-form.ts'
-import {answerFiles, isConfirmed} from '../answer/answer.ts'
+import type {WrongFilesInput} from '../../../wrong-files-form.ts'
+import {responseFilesSubject, isResponseConfirmed} from '../answer/answer.ts'
 import {assertWithinDebt} from '../balance.ts'
-import {watchingDebt} from '../debt.actions.ts'
+import {withDebtIncreaseAlert} from '../debt.actions.ts'
 import {findings} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
-import {assertUnbiased, findingToFollow} from './follow-up.actions.ts'
-import {followUps, followUpsOf, hasEvidence, responsesOf, standingSteps} from './follow-up.store.ts'
-import {agencyFiles, auditorFiles, completionIn, isFollowedUp, settersOf, withdrawnBy} from './follow-up.ts'
+import {assertUnbiased, lockFindingForFollowUp} from './follow-up.actions.ts'
+import {followUps, listFindingFollowUps, hasAgencyEvidence, listFindingResponses, listEffectiveFollowUps} from './follow-up.store.ts'
+import {progressFilesSubject, verificationFilesSubject, deriveCompletionDates, isFindingInFollowUp, findLatestSettingSteps, followUpWithdrawalPermissions} from './follow-up.ts'
 
 type Steps = readonly FollowUpTable[]
 
 const lastOf = (steps: Steps, ...kinds: FollowUpKind[]) => steps.findLast(({kind}) => kinds.includes(kind))
 
-function lastLook(steps: Steps) {
+function deriveLastFollowUpDate(steps: Steps) {
   const looks = steps.filter(({kind}) => ['followed-up', 'verified', 'not-verified'].includes(kind))
   return {
     lastFollowedUpOn:
@@ -31,14 +31,14 @@ function lastLook(steps: Steps) {
   }
 }
 
-function verdictOf(steps: Steps, {percent}: FindingTable) {
-  const {verifiedOn, doneReportedOn: doneOn} = completionIn(steps)
+function deriveCompletion(steps: Steps, {percent}: FindingTable) {
+  const {verifiedOn, doneReportedOn: doneOn} = deriveCompletionDates(steps)
   // The finding's `percent` reaches 100 only after the agency's head has confirmed the completion.
   if (percent === 100) return {verifiedOn, doneReportedOn: doneOn}
   return {verifiedOn, doneAwaitsHeadOn: verifiedOn === null ? doneOn : null}
 }
 
-function waitingRequest(steps: Steps) {
+function derivePendingExtension(steps: Steps) {
   const last = lastOf(steps, 'extension-asked', 'extension-granted', 'extension-refused', 'closed')
   return {extensionAskedOn: last?.kind === 'extension-asked' ? last.onDay : null}
 }
@@ -50,28 +50,28 @@ type Withdrawal = {reason: string; returned: number | null; dueOn: Day | null}
  * @throws Refusal not-found, forbidden; conflict: the finding's closure may depend on the step; invalid at `dueOn`
  */
 export const followUpWithdrawal = followUps.withdrawal({
-  parent: (tx, id, version) => findingToFollow(tx, id, 'follow-up', version),
+  parent: (tx, id, version) => lockFindingForFollowUp(tx, id, 'follow-up', version),
   version: 'parent',
   async apply(tx, {id: stepId, findingId}, input: Withdrawal, {parent: finding}) {
-    const steps = await standingSteps(tx.db, findingId)
+    const steps = await listEffectiveFollowUps(tx.db, findingId)
     const step = steps.find((each) => each.id === stepId)
-    const action = step && withdrawnBy[step.kind]
+    const action = step && followUpWithdrawalPermissions[step.kind]
     if (!step || !action) throw notFound()
     tx.require(action, 'Finding', finding)
-    if (action !== 'follow-up' && !isFollowedUp(finding)) throw conflict('auditCorrection.problem.reopenFirst')
+    if (action !== 'follow-up' && !isFindingInFollowUp(finding)) throw conflict('auditCorrection.problem.reopenFirst')
     if (action === 'verify') await assertUnbiased(tx, finding)
     const {reason, returned, dueOn} = input
     const others = steps.filter((each) => each !== step)
-    const before = settersOf(others).dueOn
+    const before = findLatestSettingSteps(others).dueOn
     const ordered = before?.kind === 'ordered' ? before.newDueOn : null
     assertWithinDebt(finding, returned)
     if (dueOn && ordered && dueOn !== ordered) throw invalidField('dueOn', 'followUp.problem.ordered', {day: ordered})
     if (dueOn && !ordered && (dueOn < (finding.issuedOn ?? '') || dueOn >= (step.newDueOn ?? '')))
       throw invalidField('dueOn', 'auditCorrection.problem.earlierDue')
-    const setters = settersOf(steps)
+    const setters = findLatestSettingSteps(steps)
     const changes = {
-      ...(action === 'extend' ? waitingRequest(others) : lastLook(others)),
-      ...(action === 'verify' && verdictOf(others, finding)),
+      ...(action === 'extend' ? derivePendingExtension(others) : deriveLastFollowUpDate(others)),
+      ...(action === 'verify' && deriveCompletion(others, finding)),
       ...(setters.returned === step && {returned}),
       ...(setters.dueOn === step && {dueOn}),
     }
@@ -80,7 +80,7 @@ export const followUpWithdrawal = followUps.withdrawal({
     const withdrawal = {findingId, withdrawsId: stepId, onDay: tx.today, words: reason, accountId, officialId}
     await followUps.insert(tx, {...withdrawal, kind})
     const event = {before: {onDay: step.onDay, words: step.words}, reason}
-    await watchingDebt(tx, findingId, () => findings.change(tx, finding, changes, kind, event))
+    await withDebtIncreaseAlert(tx, findingId, () => findings.change(tx, finding, changes, kind, event))
   },
 })
 
@@ -89,19 +89,19 @@ export const followUpWithdrawal = followUps.withdrawal({
  * still internal to the agency.
  */
 export const filesFromAgency = async (db: Reader, id: string) => [
-  ...(await filesOfRecords(db, answerFiles, idsOf((await responsesOf(db, id)).filter(isConfirmed)))),
-  ...(await filesOfRecords(db, agencyFiles, idsOf(await followUpsOf(db, id)))),
+  ...(await filesOfRecords(db, responseFilesSubject, pluckIds((await listFindingResponses(db, id)).filter(isResponseConfirmed)))),
+  ...(await filesOfRecords(db, progressFilesSubject, pluckIds(await listFindingFollowUps(db, id)))),
 ]
 
 async function isVerdictSupported(db: Reader, id: string): Promise<boolean> {
-  const verdict = (await standingSteps(db, id)).filter(({kind}) => kind === 'verified').slice(-1)
-  return (await filesOfRecords(db, auditorFiles, idsOf(verdict))).length > 0 || hasEvidence(db, id)
+  const verdict = (await listEffectiveFollowUps(db, id)).filter(({kind}) => kind === 'verified').slice(-1)
+  return (await filesOfRecords(db, verificationFilesSubject, pluckIds(verdict))).length > 0 || hasAgencyEvidence(db, id)
 }
 
 /** @throws Refusal invalid at `wrongScans`; conflict: a verification would be left without evidence */
-export async function removeAgencyFiles(tx: Tx, id: string, {wrongScans, reason}: WrongFiles, version: number) {
-  const finding = await findingToFollow(tx, id, 'follow-up', version)
-  const own = idsOf(await filesFromAgency(tx.db, id))
+export async function removeAgencyFiles(tx: Tx, id: string, {wrongScans, reason}: WrongFilesInput, version: number) {
+  const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)
+  const own = pluckIds(await filesFromAgency(tx.db, id))
   if (!wrongScans.every((fileId) => own.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')
   await assertNotEvidence(tx.db, wrongScans)
   for (const fileId of wrongScans) await removeFile(tx, fileId, reason)

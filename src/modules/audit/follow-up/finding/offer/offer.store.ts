@@ -1,12 +1,12 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 import {agencyColumns, withAgency} from '../../../agency.store.ts'
-import {notDone, openStates} from '../follow-up/follow-up.ts'
+import {notCompletedSql, openFindingStates} from '../follow-up/follow-up.ts'
 
-type Which = {ids: string[]} | {most: number; overdueOn: string}
+type FindingSelection = {ids: string[]} | {most: number; overdueOn: string}
 
 /** Issued findings that are not closed: those with these ids, or all that are overdue, the oldest due date first. */
-export async function findingsToOffer(db: Reader, ability: Ability, which: Which) {
+export async function findingsToOffer(db: Reader, ability: Ability, which: FindingSelection) {
   const query = db
     .selectFrom('finding')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
@@ -15,7 +15,7 @@ export async function findingsToOffer(db: Reader, ability: Ability, which: Which
     .select(['finding.dueOn', 'finding.owner'])
     .select(agencyColumns)
     .where(visible(ability, 'follow-up', 'Finding', 'finding'))
-    .where('finding.state', 'in', openStates)
+    .where('finding.state', 'in', openFindingStates)
     .where('finding.issuedOn', 'is not', null)
     .orderBy('finding.dueOn')
     .orderBy('finding.id')
@@ -24,11 +24,11 @@ export async function findingsToOffer(db: Reader, ability: Ability, which: Which
       ? await query.where('finding.id', 'in', ['', ...which.ids]).execute()
       : await query
           .where('finding.dueOn', '<', which.overdueOn)
-          .where(sql.raw<boolean>(notDone))
+          .where(sql.raw<boolean>(notCompletedSql))
           .limit(which.most)
           .execute()
   return rows.map(withAgency)
 }
 
-export const ownerOf = (db: Reader, id: string) =>
+export const selectFindingOwner = (db: Reader, id: string) =>
   db.selectFrom('finding').select('owner').where('id', '=', id).executeTakeFirst()

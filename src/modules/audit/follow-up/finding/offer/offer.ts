@@ -1,13 +1,13 @@
 // Proposes findings as agenda items for a committee to follow up. The committee sees only what was issued to the
 // agency, and no working papers.
 import {canSome} from '#core'
-import type {OfferKind} from '#services/agenda-offers'
+import type {AgendaProposalKind} from '#services/agenda-offers'
 import {formatDay} from '#thai'
-import {findingsToOffer, ownerOf} from './offer.store.ts'
+import {findingsToOffer, selectFindingOwner} from './offer.store.ts'
 
 const long = (day: string | null) => (day === null ? '-' : formatDay(day, 'th', 'long'))
 
-export const offeredFindings: OfferKind = {
+export const offeredFindings: AgendaProposalKind = {
   label: 'finding.offered',
   may: (ability) => canSome(ability, 'follow-up', 'Finding'),
   async offers({db, clock}, ability, which) {
@@ -25,7 +25,7 @@ export const offeredFindings: OfferKind = {
     }))
   },
   async concerned(db, id) {
-    const owner = (await ownerOf(db, id))?.owner ?? null
+    const owner = (await selectFindingOwner(db, id))?.owner ?? null
     return owner === null ? [] : [{officialId: null, name: owner}]
   },
 }

@@ -2,12 +2,12 @@
 // compliance results agree.
 import type {Deps, Reader} from '#core'
 import {invalidField} from '#lib'
-import {deadlines} from '#modules/compliance'
+import {loadRuleDeadlines} from '#modules/compliance'
 import type {Day} from '#thai'
-import {isFollowedUp} from '../follow-up/follow-up.ts'
+import {isFindingInFollowUp} from '../follow-up/follow-up.ts'
 import type {FindingTable} from '../tables.ts'
-import type {OtherFinding} from './others.fields.ts'
-import {isDemand} from './others.ts'
+import type {ExternalFindingInput} from './others.fields.ts'
+import {isAuditorGeneralDemand} from './others.ts'
 
 const rules = {report: 'state-audit/demand-reported', end: 'state-audit/demand-completed'}
 
@@ -15,7 +15,7 @@ const rules = {report: 'state-audit/demand-reported', end: 'state-audit/demand-c
  * Returns the entered date, or the legal deadline if none was entered. A letter may set an earlier date, but a later
  * date is rejected.
  */
-function within(field: string, typed: Day | null, day: Day | null): Day | null {
+function requireWithinDeadline(field: string, typed: Day | null, day: Day | null): Day | null {
   if (typed && day && typed > day) throw invalidField(field, 'others.problem.demandDay', {day})
   return typed ?? day
 }
@@ -24,27 +24,27 @@ function within(field: string, typed: Day | null, day: Day | null): Day | null {
  * Validates the dates of a demand from the Auditor General, and returns the due date of the reply.
  * @throws Refusal invalid: the date of receipt is missing, or a date exceeds the legal limit
  */
-export async function demandDays(
+export async function resolveDemandDueDates(
   deps: Deps,
   db: Reader,
-  input: OtherFinding,
+  input: ExternalFindingInput,
   repliedOn: Day | null,
   wasDueOn?: Day | null,
 ) {
-  if (!isDemand(input)) return {}
+  if (!isAuditorGeneralDemand(input)) return {}
   if (input.receivedOn === null) throw invalidField('receivedOn', 'others.problem.demandReceived')
-  const {dueOn} = await deadlines(deps, db, rules)
+  const {dueOn} = await loadRuleDeadlines(deps, db, rules)
   const facts = {demandReceivedOn: input.receivedOn, countsFrom: repliedOn ?? input.receivedOn}
-  if (input.dueOn !== wasDueOn) within('dueOn', input.dueOn, dueOn('end', facts))
-  return {replyDueOn: within('replyDueOn', input.replyDueOn, dueOn('report', facts))}
+  if (input.dueOn !== wasDueOn) requireWithinDeadline('dueOn', input.dueOn, dueOn('end', facts))
+  return {replyDueOn: requireWithinDeadline('replyDueOn', input.replyDueOn, dueOn('report', facts))}
 }
 
 /**
  * Returns the due date of the next reply. While a demand of the Auditor General is open, each reply starts the time
  * limit for the next.
  */
-export async function nextReplyDay(deps: Deps, db: Reader, row: FindingTable, sentOn: Day, typed: Day | null) {
-  if (!isDemand(row) || !isFollowedUp(row)) return typed
-  const {dueOn} = await deadlines(deps, db, rules)
-  return within('nextDueOn', typed, dueOn('report', {countsFrom: sentOn}))
+export async function nextReplyDueDate(deps: Deps, db: Reader, row: FindingTable, sentOn: Day, typed: Day | null) {
+  if (!isAuditorGeneralDemand(row) || !isFindingInFollowUp(row)) return typed
+  const {dueOn} = await loadRuleDeadlines(deps, db, rules)
+  return requireWithinDeadline('nextDueOn', typed, dueOn('report', {countsFrom: sentOn}))
 }

@@ -1,41 +1,41 @@
-import {type Deps, differs, type Reasoned, type Tx} from '#core'
+import {type Deps, hasChangedFields, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
-import {attachAll} from '#services/files'
+import {attachUploads} from '#services/files'
 import type {Upload} from '#web'
 import {problemAt} from '#web/fields'
 import {agenciesById} from '../../../agencies.ts'
 import {auditUnits} from '../../../planning/auditor/auditor.store.ts'
-import {requireUnbarred} from '../bars.ts'
+import {assertNotBarredFromFinding} from '../bars.ts'
 import {findings} from '../finding.store.ts'
-import {assertFollowedUp, findingToFollow} from '../follow-up/follow-up.actions.ts'
-import {followUpsOf, responsesOf} from '../follow-up/follow-up.store.ts'
-import {severitiesOn} from '../severity.ts'
+import {assertFindingInFollowUp, lockFindingForFollowUp} from '../follow-up/follow-up.actions.ts'
+import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
+import {loadSeverityLevels} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
-import {nextReplyDay} from './demand.ts'
-import type {OtherFinding, OtherFindingCorrection, Reply} from './others.fields.ts'
-import {ofSameLetter, replies, repliesTo, subjectOf} from './others.store.ts'
-import {lastReply, replyFiles, replyProblems} from './others.ts'
+import {nextReplyDueDate} from './demand.ts'
+import type {ExternalFindingInput, ExternalFindingCorrection, SourceReplyInput} from './others.fields.ts'
+import {listFindingsOfSameLetter, sourceReplies, listSourceReplies, findVisibleAuditableArea} from './others.store.ts'
+import {findLastSourceReply, sourceReplyFileSubject, validateSourceReplyDates} from './others.ts'
 
 /**
  * Registers a finding of another body. The agency sees it at once, but not the scan of the letter.
  * @throws Refusal forbidden; invalid, with all fields at once
  */
-export async function registerFinding(
+export async function registerExternalFinding(
   tx: Tx,
   unitId: string,
-  input: OtherFinding,
+  input: ExternalFindingInput,
   scans: readonly Upload[] = [],
 ): Promise<string> {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit) throw notFound()
   tx.require('draft', 'Finding', {unitId})
-  const problems = await problemsOf(tx, input, null)
+  const problems = await validateExternalFinding(tx, input, null)
   if (problems.length > 0) throw invalid(problems)
-  await requireUnbarred(tx, {unitId, agencyId: input.agencyId, engagementId: null})
+  await assertNotBarredFromFinding(tx, {unitId, agencyId: input.agencyId, engagementId: null})
   const {provinceId} = unit
   const row = {...input, unitId, provinceId, number: 0, state: 'issued', closureVerified: 0} as const
   const id = await findings.add(tx, 'draft', row, 'registered')
-  await attachAll(tx, scans, {subject: 'Finding', subjectId: id, unitId})
+  await attachUploads(tx, scans, {subject: 'Finding', subjectId: id, unitId})
   return id
 }
 
@@ -43,7 +43,7 @@ export async function registerFinding(
  * Validates another body's finding against stored data. An unchanged severity or agency is accepted even if it is no
  * longer in use.
  */
-async function problemsOf(tx: Tx, input: OtherFinding, current: FindingTable | null): Promise<Problem[]> {
+async function validateExternalFinding(tx: Tx, input: ExternalFindingInput, current: FindingTable | null): Promise<Problem[]> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
   const agencies = await agenciesById(tx.db)
@@ -53,11 +53,11 @@ async function problemsOf(tx: Tx, input: OtherFinding, current: FindingTable | n
   else if (agency.closedOn !== null && !sameAgency) wrong('agencyId', 'audit.problem.agencyClosed')
   if (input.issuedOn > tx.today) wrong('issuedOn', 'audit.problem.notYet')
   if (input.receivedOn !== null && input.receivedOn > tx.today) wrong('receivedOn', 'audit.problem.notYet')
-  const subject = await subjectOf(tx.db, tx.ability, input.auditableId)
+  const subject = await findVisibleAuditableArea(tx.db, tx.ability, input.auditableId)
   if (input.auditableId !== null && !subject) wrong('auditableId', 'form.choiceUnknown')
   if (subject && agency && agencies.get(subject.agencyId)?.officeId !== agency.officeId)
     wrong('auditableId', 'others.problem.otherAgency')
-  const known = input.severity === current?.severity || (await severitiesOn(tx.db, tx.today)).includes(input.severity)
+  const known = input.severity === current?.severity || (await loadSeverityLevels(tx.db, tx.today)).includes(input.severity)
   if (!known) wrong('severity', 'form.choiceUnknown')
   return problems
 }
@@ -69,33 +69,33 @@ async function problemsOf(tx: Tx, input: OtherFinding, current: FindingTable | n
  * @throws Refusal not-found: none, or it belongs to an engagement; forbidden; conflict: over, or changed meanwhile;
  * invalid, with all fields at once
  */
-export async function correctOtherFinding(
+export async function correctExternalFinding(
   tx: Tx,
   id: string,
-  {version, reason, ...input}: OtherFindingCorrection,
+  {version, reason, ...input}: ExternalFindingCorrection,
 ): Promise<void> {
-  const row = await findingToFollow(tx, id, 'draft', version)
+  const row = await lockFindingForFollowUp(tx, id, 'draft', version)
   if (row.engagementId !== null) throw notFound()
-  assertFollowedUp(row)
-  const problems = [...(await problemsOf(tx, input, row)), ...(await tooLate(tx, row, input))]
+  assertFindingInFollowUp(row)
+  const problems = [...(await validateExternalFinding(tx, input, row)), ...(await validateAgainstHistory(tx, row, input))]
   if (problems.length > 0) throw invalid(problems)
-  if (!differs(row, input)) throw conflict('followUp.problem.nothingCorrected')
+  if (!hasChangedFields(row, input)) throw conflict('followUp.problem.nothingCorrected')
   const amount = Math.max(...(['toReturn', 'damage'] as const).map((part) => (row[part] ?? 0) - (input[part] ?? 0)))
   const alert = {key: 'followUp.alert.lowered', values: {amount}}
   await findings.change(tx, row, input, 'corrected', {reason, ...(amount > 0 && {alert})})
 }
 
 /** Returns errors for changes that conflict with responses, follow-ups or replies already recorded for the finding. */
-async function tooLate(tx: Tx, row: FindingTable, input: OtherFinding): Promise<Problem[]> {
-  const steps = await followUpsOf(tx.db, row.id)
-  const responses = await responsesOf(tx.db, row.id)
+async function validateAgainstHistory(tx: Tx, row: FindingTable, input: ExternalFindingInput): Promise<Problem[]> {
+  const steps = await listFindingFollowUps(tx.db, row.id)
+  const responses = await listFindingResponses(tx.db, row.id)
   const days = [...steps.map(({onDay}) => onDay), ...responses.map(({givenOn}) => givenOn)].sort()
   const problems: Problem[] = []
   if (input.agencyId !== row.agencyId && days.length > 0)
     problems.push({field: 'agencyId', message: {key: 'followUp.problem.agencyAtWork'}})
   if (days[0] !== undefined && input.issuedOn > days[0])
     problems.push({field: 'issuedOn', message: {key: 'followUp.problem.issuedAfterWork', values: {day: days[0]}}})
-  const [replied] = (await repliesTo(tx.db, [row.id])).filter(({withdrawnReason}) => withdrawnReason === null)
+  const [replied] = (await listSourceReplies(tx.db, [row.id])).filter(({withdrawnReason}) => withdrawnReason === null)
   if (replied && input.issuedOn > replied.sentOn)
     problems.push({field: 'issuedOn', message: {key: 'others.problem.afterReply', values: {day: replied.sentOn}}})
   if (input.toReturn !== row.toReturn && (input.toReturn ?? 0) < (row.returned ?? 0))
@@ -108,8 +108,8 @@ async function tooLate(tx: Tx, row: FindingTable, input: OtherFinding): Promise<
   return problems
 }
 
-async function toReplyTo(tx: Tx, id: string, version: number | null): Promise<FindingTable> {
-  const row = await findingToFollow(tx, id, 'follow-up', version)
+async function lockExternalFinding(tx: Tx, id: string, version: number | null): Promise<FindingTable> {
+  const row = await lockFindingForFollowUp(tx, id, 'follow-up', version)
   if (row.engagementId !== null) throw notFound()
   return row
 }
@@ -120,25 +120,25 @@ async function toReplyTo(tx: Tx, id: string, version: number | null): Promise<Fi
  * @throws Refusal not-found: the finding does not exist or belongs to an engagement; forbidden; conflict: it has
  * changed meanwhile; invalid
  */
-export async function recordReply(
+export async function recordSourceReply(
   tx: Tx,
   deps: Deps,
   id: string,
-  input: Reply,
+  input: SourceReplyInput,
   uploads: readonly Upload[],
 ): Promise<void> {
-  const row = await toReplyTo(tx, id, input.version)
-  const same = new Set((await ofSameLetter(tx.db, row)).map((other) => other.id))
+  const row = await lockExternalFinding(tx, id, input.version)
+  const same = new Set((await listFindingsOfSameLetter(tx.db, row)).map((other) => other.id))
   const problems = [
-    ...replyProblems(input, row, tx.today),
+    ...validateSourceReplyDates(input, row, tx.today),
     ...(input.also.every((other) => same.has(other)) ? [] : [problemAt('also', 'form.choiceUnknown')]),
   ]
   if (problems.length > 0) throw invalid(problems)
   const {letter, sentOn, words: text, nextDueOn, roundCountsFrom = null} = input
   for (const findingId of [id, ...input.also]) {
     const each = await findings.locked(tx, findingId, null)
-    await requireUnbarred(tx, each)
-    const reply = await replies.insert(tx, {
+    await assertNotBarredFromFinding(tx, each)
+    const reply = await sourceReplies.insert(tx, {
       findingId,
       letter,
       sentOn,
@@ -147,25 +147,25 @@ export async function recordReply(
       wasDueOn: each.replyDueOn,
     })
     // The reply for an earlier round can be entered afterwards. The next reply still counts from the latest one.
-    const latestSentOn = (await repliesTo(tx.db, [findingId]))
+    const latestSentOn = (await listSourceReplies(tx.db, [findingId]))
       .filter(({withdrawnReason}) => withdrawnReason === null)
       .reduce((latest, sent) => (sent.sentOn > latest ? sent.sentOn : latest), sentOn)
-    const replyDueOn = await nextReplyDay(deps, tx.db, each, latestSentOn, nextDueOn)
+    const replyDueOn = await nextReplyDueDate(deps, tx.db, each, latestSentOn, nextDueOn)
     await findings.change(tx, each, {replyDueOn}, 'source-replied', {
       ...reply.payload,
       ...(text && {reason: text}),
     })
-    await attachAll(tx, uploads, {subject: replyFiles, subjectId: reply.id, unitId: each.unitId})
+    await attachUploads(tx, uploads, {subject: sourceReplyFileSubject, subjectId: reply.id, unitId: each.unitId})
   }
 }
 
 /** Withdraws the last reply, which was recorded by mistake, and restores the previous due date for replying. */
-export const replyWithdrawal = findings.withdrawal({
-  lock: toReplyTo,
-  async apply(tx, row, {reason}: Reasoned) {
-    const reply = lastReply(await repliesTo(tx.db, [row.id]))
+export const sourceReplyWithdrawal = findings.withdrawal({
+  lock: lockExternalFinding,
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
+    const reply = findLastSourceReply(await listSourceReplies(tx.db, [row.id]))
     if (!reply) throw conflict('others.problem.noReply')
-    const payload = await replies.update(tx, reply, {withdrawnReason: reason})
+    const payload = await sourceReplies.update(tx, reply, {withdrawnReason: reason})
     await findings.change(tx, row, {replyDueOn: reply.wasDueOn}, 'source-reply-withdrawn', {...payload, reason})
   },
 })

@@ -1,23 +1,23 @@
 // The fields of a finding of another body, and of the reply to that body.
 
-import {acceptedFiles} from '#lib/file-kinds'
+import {buildAcceptAttribute} from '#lib/file-kinds'
 import {roundField} from '#modules/compliance'
 import type {Day} from '#thai'
-import {field, type Input, type Versioned} from '#web'
-import {anyTicked, problemAt, requiredText} from '#web/fields'
-import {otherSources} from './others.ts'
+import {field, type Input, type VersionedInput} from '#web'
+import {optionalTickedValues, problemAt, requiredText} from '#web/fields'
+import {externalFindingSources} from './others.ts'
 
-type Source = (typeof otherSources)[number] | 'own'
+type Source = (typeof externalFindingSources)[number] | 'own'
 
-const sourceOf = (sources: readonly Source[]) =>
+const sourceField = (sources: readonly Source[]) =>
   field.select(sources, 'followUp.source', {label: 'followUp.otherForm.source'})
 
 /** The source field for the audit unit's own findings that predate its records in Mukda. */
-export const ownSource = sourceOf(['own'])
+export const ownSourceField = sourceField(['own'])
 
 /** The fields about the letter that reported the finding. `issuedOn` is the letter's date. */
 const letterFields = {
-  source: sourceOf(otherSources),
+  source: sourceField(externalFindingSources),
   sourceLetter: field.text(120, {label: 'followUp.otherForm.letter'}),
   issuedOn: field.actDay({label: 'followUp.otherForm.issuedOn'}),
   receivedOn: field.actDay({optional: true}),
@@ -40,19 +40,19 @@ const partFields = {
   toReturn: field.money({zero: true}, {label: 'auditee.finding.toReturn', optional: true}),
 }
 
-const scanField = (label: string) => field.files({label, help: 'others.scanHelp', accept: acceptedFiles()})
+const scanField = (label: string) => field.files({label, help: 'others.scanHelp', accept: buildAcceptAttribute()})
 
-export const otherFindingFields = {...letterFields, files: scanField('others.scan'), ...partFields}
-export type OtherFinding = Input<typeof letterFields & typeof partFields>
+export const externalFindingFields = {...letterFields, files: scanField('others.scan'), ...partFields}
+export type ExternalFindingInput = Input<typeof letterFields & typeof partFields>
 
-export const correctionFields = {
+export const externalFindingCorrectionFields = {
   ...letterFields,
   ...partFields,
   reason: field.textarea(2000, {label: 'followUp.otherForm.reason'}),
 }
-export type OtherFindingCorrection = Versioned<typeof correctionFields>
+export type ExternalFindingCorrection = VersionedInput<typeof externalFindingCorrectionFields>
 
-export const checkDays = ({issuedOn = '', ...days}: Partial<OtherFinding>) =>
+export const validateExternalFindingDates = ({issuedOn = '', ...days}: Partial<ExternalFindingInput>) =>
   (['dueOn', 'receivedOn', 'replyDueOn'] as const)
     .filter((name) => (days[name] ?? issuedOn) < issuedOn)
     .map((name) =>
@@ -63,13 +63,13 @@ export const checkDays = ({issuedOn = '', ...days}: Partial<OtherFinding>) =>
  * The fields of a reply to another body. `also` selects other findings of the same letter that the reply covers.
  * `nextDueOn` is when a further reply is due.
  */
-export const replyFields = {
+export const sourceReplyFields = {
   letter: field.text(120, {label: 'finding.field.replyLetter', width: 'medium'}),
   sentOn: field.actDay({label: 'finding.field.replySentOn'}),
   roundCountsFrom: roundField,
-  also: field.custom({kind: 'checkboxes', label: 'others.reply.also', optional: true}, anyTicked()),
+  also: field.custom({kind: 'checkboxes', label: 'others.reply.also', optional: true}, optionalTickedValues()),
   words: field.textarea(4000, {label: 'others.reply.words', optional: true, rows: 3}),
   nextDueOn: field.plannedDay({label: 'others.reply.nextDueOn', help: 'others.reply.nextHelp', optional: true}),
   files: scanField('others.reply.files'),
 }
-export type Reply = Omit<Versioned<typeof replyFields>, 'files' | 'roundCountsFrom'> & {roundCountsFrom?: Day | null}
+export type SourceReplyInput = Omit<VersionedInput<typeof sourceReplyFields>, 'files' | 'roundCountsFrom'> & {roundCountsFrom?: Day | null}

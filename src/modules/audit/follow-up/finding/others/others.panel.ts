@@ -1,33 +1,33 @@
 // The letter by which another body reported a finding, and the replies to it, on the page of the finding.
 import {can, translator} from '#core'
-import {filesForMany} from '#services/files'
+import {listFileViewsByRecord} from '#services/files'
 import {daysBetween, formatDay} from '#thai'
-import {fact, type PanelsFor} from '#web'
+import {fact, type PanelLoader} from '#web'
 import {auditablePath} from '../../../planning/universe/auditable.ts'
 import {findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
 import type {SourceReplyTable} from '../tables.ts'
-import {ofSameLetter, repliesTo, subjectOf} from './others.store.ts'
-import {isDemand, lastReply, othersPath, replyFiles, replyStanding} from './others.ts'
+import {listFindingsOfSameLetter, listSourceReplies, findVisibleAuditableArea} from './others.store.ts'
+import {isAuditorGeneralDemand, findLastSourceReply, externalFindingsPath, sourceReplyFileSubject, sourceReplyBadge} from './others.ts'
 
-export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, lang) => {
+export const sourceLetterPanels: PanelLoader = async (deps, {ability}, {subject, id}, lang) => {
   const {db, clock} = deps
   const row = subject === 'Finding' ? await findings.one(db, ability, id) : undefined
   if (!row || row.engagementId !== null) return []
   const t = translator(lang)
-  const sent = await repliesTo(db, [id])
-  const files = await filesForMany(
+  const sent = await listSourceReplies(db, [id])
+  const files = await listFileViewsByRecord(
     deps,
-    replyFiles,
+    sourceReplyFileSubject,
     sent.map((reply) => reply.id),
     t,
   )
-  const about = await subjectOf(db, ability, row.auditableId)
+  const about = await findVisibleAuditableArea(db, ability, row.auditableId)
   const works = can(ability, 'follow-up', 'Finding', row)
-  const last = lastReply(sent)
+  const last = findLastSourceReply(sent)
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
-  const rounds = isDemand(row) ? await readFindingRounds(deps, row, 'demandReport') : []
+  const rounds = isAuditorGeneralDemand(row) ? await readFindingRounds(deps, row, 'demandReport') : []
   const today = clock.today()
   const skippedRounds = rounds.flatMap(({key, name, act, dueOn}) =>
     name && !act && dueOn && dueOn < today && dueOn !== row.replyDueOn
@@ -46,7 +46,7 @@ export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, la
       : null
   }
   const model = {
-    standing: replyStanding(row, last, today, t),
+    standing: sourceReplyBadge(row, last, today, t),
     skippedRounds,
     facts: [
       fact(t('followUp.otherForm.source'), t(`followUp.source.${row.source}`)),
@@ -55,7 +55,7 @@ export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, la
       fact(t('finding.field.receivedOn'), day(row.receivedOn)),
       fact(t('finding.field.auditableId'), about?.name ?? null, {href: about ? auditablePath(about.id) : null}),
     ],
-    same: (await ofSameLetter(db, row)).map((other) => ({title: other.title, href: findingPath(other.id)})),
+    same: (await listFindingsOfSameLetter(db, row)).map((other) => ({title: other.title, href: findingPath(other.id)})),
     replies: sent.toReversed().map((reply) => ({
       letter: reply.letter,
       sentOn: reply.sentOn,
@@ -67,7 +67,7 @@ export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, la
     })),
     reply: works ? `${findingPath(id)}/source-reply` : null,
     withdraw: works && last ? `${findingPath(id)}/source-reply/withdrawal` : null,
-    another: works ? `${othersPath}/new?letterOf=${id}` : null,
+    another: works ? `${externalFindingsPath}/new?letterOf=${id}` : null,
   }
   return [{view: 'audit/follow-up/_letter', model}]
 }

@@ -1,23 +1,23 @@
 // Builds the printout of a finding reported by another body. Always in Thai, like all official documents.
 
 import {translator} from '#core'
-import {type DocumentBlock, type DocumentBody, heading} from '#services/approvals'
+import {type DocumentBlock, type DocumentBody, headingBlock} from '#services/approvals'
 import {typedBlocks} from '#thai'
-import {longDay, moneyBlocks} from '../finding.paper.ts'
+import {longDay, findingAmountBlocks} from '../finding.paper.ts'
 import type {FindingRow} from '../finding.store.ts'
-import {longParts} from '../finding.ts'
+import {findingTextParts} from '../finding.ts'
 import type {FindingTable, SourceReplyTable} from '../tables.ts'
 
 const t = translator('th')
 
-export const whoseFinding = ({source, sourceLetter}: Pick<FindingTable, 'source' | 'sourceLetter'>): string =>
+export const formatFindingSource = ({source, sourceLetter}: Pick<FindingTable, 'source' | 'sourceLetter'>): string =>
   `ข้อตรวจพบของ${t(`followUp.source.${source}`)} ตามหนังสือที่ ${sourceLetter}`
 
 /** Builds the printed sheet of another body's finding, omitting its empty parts. */
-export function otherFindingSheet(
+export function externalFindingSheet(
   row: FindingRow,
   replies: readonly SourceReplyTable[],
-  heard: DocumentBlock[],
+  historyBlocks: DocumentBlock[],
 ): DocumentBody {
   const facts: [string, string | null][] = [
     ['หน่วยรับตรวจ', row.agencyName],
@@ -31,14 +31,14 @@ export function otherFindingSheet(
     ['กำหนดตอบหนังสือ', row.replyDueOn && longDay(row.replyDueOn)],
   ]
   return {
-    opening: `${whoseFinding(row)} ลงวันที่ ${longDay(row.issuedOn)}`,
+    opening: `${formatFindingSource(row)} ลงวันที่ ${longDay(row.issuedOn)}`,
     blocks: [
       {kind: 'facts', rows: facts.flatMap(([label, value]) => (value ? [{label, value}] : []))},
-      ...longParts.flatMap((part) =>
-        row[part] ? [heading(t(`finding.field.${part}`)), ...typedBlocks(row[part])] : [],
+      ...findingTextParts.flatMap((part) =>
+        row[part] ? [headingBlock(t(`finding.field.${part}`)), ...typedBlocks(row[part])] : [],
       ),
-      ...moneyBlocks(row),
-      ...heard,
+      ...findingAmountBlocks(row),
+      ...historyBlocks,
     ],
     closing: '',
   }

@@ -2,26 +2,26 @@ import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {roundWidget, suggestLinkedRound} from '#modules/compliance'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes, withdrawalForm} from '#web'
+import {type Ctx, field, formGroup, parseQueryParams, type Routes, withdrawalForm} from '#web'
 import {agenciesById, agencyOptions} from '../../../agencies.ts'
-import {ownAuditUnit} from '../../../own-unit.ts'
-import {withTheirs} from '../draft/draft.page.ts'
-import {wordOptions} from '../finding.fields.ts'
-import {findingOf} from '../finding.routes.ts'
+import {requireOwnAuditUnit} from '../../../own-unit.ts'
+import {buildFindingFormModel} from '../draft/draft.page.ts'
+import {officeValueOptions} from '../finding.fields.ts'
+import {loadRequestedFinding} from '../finding.routes.ts'
 import {findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {boardCrumb, crumbsFromBoard} from '../finding-forms.ts'
-import {assertFollowedUp} from '../follow-up/follow-up.actions.ts'
+import {assertFindingInFollowUp} from '../follow-up/follow-up.actions.ts'
 import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
-import {severitiesOn} from '../severity.ts'
+import {loadSeverityLevels} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
-import {demandDays} from './demand.ts'
-import {correctOtherFinding, recordReply, registerFinding, replyWithdrawal} from './others.actions.ts'
-import {checkDays, correctionFields, otherFindingFields, ownSource, replyFields} from './others.fields.ts'
-import {ofSameLetter, repliesTo, subjectOf, subjectsSince} from './others.store.ts'
-import {lastReply, othersPath, replyProblems} from './others.ts'
+import {resolveDemandDueDates} from './demand.ts'
+import {correctExternalFinding, recordSourceReply, registerExternalFinding, sourceReplyWithdrawal} from './others.actions.ts'
+import {validateExternalFindingDates, externalFindingCorrectionFields, externalFindingFields, ownSourceField, sourceReplyFields} from './others.fields.ts'
+import {listFindingsOfSameLetter, listSourceReplies, findVisibleAuditableArea, listAuditableAreasSince} from './others.store.ts'
+import {findLastSourceReply, externalFindingsPath, validateSourceReplyDates} from './others.ts'
 
-const one = findingPath(':id')
+const findingRoute = findingPath(':id')
 
 /**
  * Registers the routes for findings made by other bodies. Call this before registering the routes of a single finding,
@@ -31,19 +31,19 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'finding', keyOf: () => 'followUp.otherForm', above: (_, t) => [boardCrumb(t)]})(
     'new',
     {
-      path: `${othersPath}/new`,
-      postTo: othersPath,
-      load: (ctx) => registering(ctx, deps),
-      fields: otherFindingFields,
-      widgets: ({before}, _, ctx) => choicesFor(ctx, deps, before),
+      path: `${externalFindingsPath}/new`,
+      postTo: externalFindingsPath,
+      load: (ctx) => loadRegistrationContext(ctx, deps),
+      fields: externalFindingFields,
+      widgets: ({before}, _, ctx) => loadOtherFindingOptions(ctx, deps, before),
       values({before}) {
         if (!before) return null
         const {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId} = before
         return {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId}
       },
-      check: checkDays,
+      check: validateExternalFindingDates,
       run: async (tx, {unitId}, {files, ...input}) =>
-        registerFinding(tx, unitId, {...input, ...(await demandDays(deps, tx.db, input, null))}, files),
+        registerExternalFinding(tx, unitId, {...input, ...(await resolveDemandDueDates(deps, tx.db, input, null))}, files),
       redirect: findingPath,
       flash: 'followUp.said.registered',
       created: true,
@@ -51,7 +51,7 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
   )
 
   const loadOther = (action: Action<'Finding'>) => async (ctx: Ctx) => {
-    const row = await findingOf(ctx, deps)
+    const row = await loadRequestedFinding(ctx, deps)
     if (row.engagementId !== null) throw notFound()
     if (!can(ctx.state.caller.ability, action, 'Finding', row)) throw forbidden()
     return row
@@ -63,12 +63,12 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
     above: crumbsFromBoard,
   })
   form('correction', {
-    path: `${one}/correction`,
+    path: `${findingRoute}/correction`,
     load: loadOther('draft'),
-    requireOpen: assertFollowedUp,
-    fields: correctionFields,
-    adapt: ({source}) => (source === 'own' ? {source: ownSource} : {}),
-    widgets: (row, _, ctx) => choicesFor(ctx, deps, row, row.severity),
+    requireOpen: assertFindingInFollowUp,
+    fields: externalFindingCorrectionFields,
+    adapt: ({source}) => (source === 'own' ? {source: ownSourceField} : {}),
+    widgets: (row, _, ctx) => loadOtherFindingOptions(ctx, deps, row, row.severity),
     values: (row) => row,
     version: (row) => row.version,
     page: ({title}, t) => ({
@@ -77,23 +77,23 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
       verb: t('followUp.otherForm.submit'),
     }),
     view: 'audit/finding/form',
-    model: withTheirs,
-    check: checkDays,
+    model: buildFindingFormModel,
+    check: validateExternalFindingDates,
     async run(tx, {id, dueOn}, input, {version}) {
-      const repliedOn = lastReply(await repliesTo(tx.db, [id]))?.sentOn ?? null
-      await correctOtherFinding(tx, id, {
+      const repliedOn = findLastSourceReply(await listSourceReplies(tx.db, [id]))?.sentOn ?? null
+      await correctExternalFinding(tx, id, {
         ...input,
-        ...(await demandDays(deps, tx.db, input, repliedOn, dueOn)),
+        ...(await resolveDemandDueDates(deps, tx.db, input, repliedOn, dueOn)),
         version,
       })
     },
     flash: 'followUp.said.corrected',
   })
   form('reply', {
-    path: `${one}/source-reply`,
-    fields: replyFields,
+    path: `${findingRoute}/source-reply`,
+    fields: sourceReplyFields,
     async widgets(row, t) {
-      const options = (await ofSameLetter(deps.db, row)).map(({id, title}) => ({value: id, label: title}))
+      const options = (await listFindingsOfSameLetter(deps.db, row)).map(({id, title}) => ({value: id, label: title}))
       return {
         also: options.length > 0 ? {options} : null,
         ...roundWidget(await readFindingRounds(deps, row, 'demandReport'), t),
@@ -101,23 +101,23 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
     },
     async suggest(row, ctx) {
       return {
-        also: (await ofSameLetter(deps.db, row)).filter(({replyDueOn}) => replyDueOn !== null).map(({id}) => id),
+        also: (await listFindingsOfSameLetter(deps.db, row)).filter(({replyDueOn}) => replyDueOn !== null).map(({id}) => id),
         ...suggestLinkedRound(await readFindingRounds(deps, row, 'demandReport'), ctx),
       }
     },
     version: (row) => row.version,
     lead: (row, t) => ({source: t(`followUp.source.${row.source}`), letter: row.sourceLetter ?? ''}),
     page: (_, t) => ({verb: t('others.reply.title')}),
-    check: (input, row) => replyProblems(input, row, deps.clock.today()),
-    run: (tx, {id}, {files, ...input}, {version}) => recordReply(tx, deps, id, {...input, version}, files),
+    check: (input, row) => validateSourceReplyDates(input, row, deps.clock.today()),
+    run: (tx, {id}, {files, ...input}, {version}) => recordSourceReply(tx, deps, id, {...input, version}, files),
     flash: 'others.said.replied',
   })
   form('withdrawal', {
-    path: `${one}/source-reply/withdrawal`,
-    ...withdrawalForm(deps, replyWithdrawal),
+    path: `${findingRoute}/source-reply/withdrawal`,
+    ...withdrawalForm(deps, sourceReplyWithdrawal),
     fields: {reason: field.textarea(2000, {label: 'others.withdrawal.reason', rows: 3})},
     async lead({id}) {
-      const last = lastReply(await repliesTo(deps.db, [id]))
+      const last = findLastSourceReply(await listSourceReplies(deps.db, [id]))
       if (!last) throw conflict('others.problem.noReply')
       return {letter: last.letter, day: last.sentOn}
     },
@@ -130,11 +130,11 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
  * Loads the context of the form that registers another body's finding. `before` is an earlier finding from the same
  * letter, and prefills the letter's details.
  */
-async function registering(ctx: Ctx, {db}: Deps) {
+async function loadRegistrationContext(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
-  const unit = await ownAuditUnit(db, ability, 'draft', 'Finding')
+  const unit = await requireOwnAuditUnit(db, ability, 'draft', 'Finding')
   if (!can(ability, 'draft', 'Finding', {unitId: unit.id})) throw forbidden()
-  const {letterOf} = queryOf(ctx)
+  const {letterOf} = parseQueryParams(ctx)
   const found = letterOf && idPattern.test(letterOf) ? await findings.one(db, ability, letterOf) : undefined
   return {unitId: unit.id, before: found?.engagementId === null ? found : undefined}
 }
@@ -144,11 +144,11 @@ async function registering(ctx: Ctx, {db}: Deps) {
  */
 const yearsBack = 3
 
-async function choicesFor(ctx: Ctx, {db, clock}: Deps, row: FindingTable | undefined, severity?: string) {
+async function loadOtherFindingOptions(ctx: Ctx, {db, clock}: Deps, row: FindingTable | undefined, severity?: string) {
   const {ability} = ctx.state.caller
   const agencies = await agenciesById(db)
-  const offered = await subjectsSince(db, ability, fiscalYearOf(clock.today()) - yearsBack)
-  const chosen = await subjectOf(db, ability, row?.auditableId ?? null)
+  const offered = await listAuditableAreasSince(db, ability, fiscalYearOf(clock.today()) - yearsBack)
+  const chosen = await findVisibleAuditableArea(db, ability, row?.auditableId ?? null)
   const subjects = [...(chosen ? [chosen] : []), ...offered.filter(({id}) => id !== chosen?.id)].map((subject) => ({
     value: subject.id,
     label: `${subject.name} · ${agencies.get(subject.agencyId)?.name ?? ''} (${subject.fiscalYear})`,
@@ -156,6 +156,6 @@ async function choicesFor(ctx: Ctx, {db, clock}: Deps, row: FindingTable | undef
   return {
     agencyId: {options: agencyOptions([...agencies.values()], row?.agencyId)},
     auditableId: {options: subjects, ...(subjects.length === 0 && {help: 'auditPaper.help.noSubjects'})},
-    severity: {options: wordOptions(await severitiesOn(db, clock.today()), severity)},
+    severity: {options: officeValueOptions(await loadSeverityLevels(db, clock.today()), severity)},
   }
 }

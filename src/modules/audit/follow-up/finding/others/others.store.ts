@@ -3,7 +3,7 @@ import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, with
 import type {Day} from '#thai'
 import type {FindingTable, SourceReplyTable} from '../tables.ts'
 
-export const replies = withEvents('sourceReply', {
+export const sourceReplies = withEvents('sourceReply', {
   subject: 'Finding',
   of: 'findingId',
   event: 'audit.finding',
@@ -18,13 +18,13 @@ export const replies = withEvents('sourceReply', {
 /**
  * Lists the replies sent to the bodies that reported these findings, in recording order, including withdrawn replies.
  */
-export const repliesTo = async (db: Reader, findingIds: readonly string[]): Promise<SourceReplyTable[]> =>
+export const listSourceReplies = async (db: Reader, findingIds: readonly string[]): Promise<SourceReplyTable[]> =>
   findingIds.length === 0
     ? []
     : db.selectFrom('sourceReply').selectAll().where('findingId', 'in', findingIds).orderBy('id').execute()
 
 /** Builds a subquery for the IDs of replies whose findings the user may inspect. */
-export const replyIds = (db: Reader, ability: Ability) =>
+export const visibleSourceReplyIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('sourceReply')
     .innerJoin('finding', 'finding.id', 'sourceReply.findingId')
@@ -32,7 +32,7 @@ export const replyIds = (db: Reader, ability: Ability) =>
     .where(visible(ability, 'inspect', 'Finding', 'finding'))
 
 /** Lists the other findings that were reported in the same letter as this finding. */
-export const ofSameLetter = (db: Reader, row: FindingTable) =>
+export const listFindingsOfSameLetter = (db: Reader, row: FindingTable) =>
   db
     .selectFrom('finding')
     .select(['id', 'title', 'replyDueOn'])
@@ -46,38 +46,38 @@ export const ofSameLetter = (db: Reader, row: FindingTable) =>
     .execute()
 
 /** Builds a query for the findings, open or closed, for which a reply to the reporting body is still owed. */
-export const owingReply = (db: Reader, rows: SqlCondition) =>
+export const selectFindingsOwingReply = (db: Reader, rows: SqlCondition) =>
   db.selectFrom('finding').where(rows).where('finding.replyDueOn', '>', '')
 
 const replyCounts = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
-  owingReply(db, rows).select(({fn}) => [
+  selectFindingsOwingReply(db, rows).select(({fn}) => [
     fn.countAll().as('owed'),
     sql<number>`sum(reply_due_on < ${today})`.as('late'),
   ]),
 )
 
-export async function countReplies(db: Reader, ability: Ability, today: Day): Promise<{all: number; late: number}> {
+export async function countOwedReplies(db: Reader, ability: Ability, today: Day): Promise<{all: number; late: number}> {
   const [counts] = await replyCounts(db, {rows: visible(ability, 'inspect', 'Finding', 'finding'), today})
   return {all: Number(counts?.owed), late: Number(counts?.late)}
 }
 
 const subjectColumns = ['id', 'name', 'kind', 'agencyId', 'fiscalYear'] as const
 
-const subjects = (db: Reader, ability: Ability) =>
+const selectVisibleAreas = (db: Reader, ability: Ability) =>
   db
     .selectFrom('auditable')
     .select(subjectColumns)
     .where(visible(ability, 'read', 'Auditable', 'auditable'))
 
-export const subjectOf = async (db: Reader, ability: Ability, id: string | null) =>
-  id === null ? undefined : subjects(db, ability).where('id', '=', id).executeTakeFirst()
+export const findVisibleAuditableArea = async (db: Reader, ability: Ability, id: string | null) =>
+  id === null ? undefined : selectVisibleAreas(db, ability).where('id', '=', id).executeTakeFirst()
 
 /**
  * Lists the auditable areas from a fiscal year onwards. An area that occurs in several years is returned once, in its
  * latest version.
  */
-export async function subjectsSince(db: Reader, ability: Ability, fiscalYear: number) {
-  const rows = await subjects(db, ability)
+export async function listAuditableAreasSince(db: Reader, ability: Ability, fiscalYear: number) {
+  const rows = await selectVisibleAreas(db, ability)
     .where('fiscalYear', '>=', fiscalYear)
     .orderBy('sortKey')
     .orderBy('fiscalYear')
@@ -86,7 +86,7 @@ export async function subjectsSince(db: Reader, ability: Ability, fiscalYear: nu
 }
 
 /** Lists the audit unit's own findings that were imported without an engagement, each with its last follow-up. */
-export const earlierFindings = (db: Reader, unitId: string) =>
+export const listImportedFindings = (db: Reader, unitId: string) =>
   db
     .selectFrom('finding')
     .selectAll()
@@ -107,7 +107,7 @@ export const earlierFindings = (db: Reader, unitId: string) =>
     .execute()
 
 /** The unit's issued findings that came from an engagement or from another auditing body. */
-export const findingsOfOtherSources = (db: Reader, unitId: string) =>
+export const listNonImportedFindings = (db: Reader, unitId: string) =>
   db
     .selectFrom('finding')
     .select(['agencyId', 'sourceLetter', 'title', 'recommendation'])

@@ -7,13 +7,13 @@ import {problemAt} from '#web/fields'
 import {findingsPath} from '../finding.ts'
 import type {FindingTable, SourceReplyTable} from '../tables.ts'
 
-export const othersPath = `${findingsPath}/others`
+export const externalFindingsPath = `${findingsPath}/others`
 
 /** The subject name under which the attachments of a reply to another body are stored. */
-export const replyFiles = 'SourceReply'
+export const sourceReplyFileSubject = 'SourceReply'
 
 /** The external bodies that audit or inspect a province. Their labels are the messages `followUp.source.<source>`. */
-export const otherSources = [
+export const externalFindingSources = [
   'state-audit-office',
   'auditor-general',
   'comptroller-general',
@@ -25,11 +25,11 @@ export const otherSources = [
 ] as const
 
 /** Whether the finding is the Auditor General's demand for compensation or discipline, which has its own deadlines. */
-export const isDemand = ({source}: Pick<FindingTable, 'source'>): boolean => source === 'auditor-general'
+export const isAuditorGeneralDemand = ({source}: Pick<FindingTable, 'source'>): boolean => source === 'auditor-general'
 
 type ReplyDays = {sentOn?: Day; nextDueOn?: Day | null}
 
-export function replyProblems({sentOn, nextDueOn}: ReplyDays, {issuedOn}: FindingTable, today: Day): Problem[] {
+export function validateSourceReplyDates({sentOn, nextDueOn}: ReplyDays, {issuedOn}: FindingTable, today: Day): Problem[] {
   if (sentOn === undefined) return []
   return [
     ...(sentOn > today ? [problemAt('sentOn', 'audit.problem.notYet')] : []),
@@ -38,14 +38,14 @@ export function replyProblems({sentOn, nextDueOn}: ReplyDays, {issuedOn}: Findin
   ]
 }
 
-export const lastReply = (all: readonly SourceReplyTable[]) =>
+export const findLastSourceReply = (all: readonly SourceReplyTable[]) =>
   all.findLast(({withdrawnReason}) => withdrawnReason === null)
 
 /**
  * Builds a badge with the due date of the reply owed to the reporting body, or else the date of the last reply. Returns
  * null if no reply is owed and none was sent.
  */
-export function replyStanding(
+export function sourceReplyBadge(
   {replyDueOn: day}: Pick<FindingTable, 'replyDueOn'>,
   last: SourceReplyTable | undefined,
   today: Day,

@@ -2,9 +2,9 @@
 import type {Occurrence} from '#core/rules'
 import {type IntervalOccurrence, intervalOccurrences, numberedOccurrence} from '#modules/compliance'
 import {bangkokDay, type Day} from '#thai'
-import {isDemand} from '../others/others.ts'
+import {isAuditorGeneralDemand} from '../others/others.ts'
 import type {SourceReplyTable} from '../tables.ts'
-import {type FindingFacts, isFollowUp, type StoredStep} from './rule-subject.store.ts'
+import {type FindingFacts, isFollowUp, type StoredFollowUpStep} from './rule-subject.store.ts'
 
 export const findingSubjectName = 'audit-finding'
 
@@ -20,7 +20,7 @@ type Origin = Pick<FindingFacts, 'engagementId' | 'source' | 'issuedOn' | 'lastF
  * Returns the date from which a finding's follow-ups are fully known, and the follow-ups since. An import states only the
  * last follow-up, so the intervals before that follow-up are not judged.
  */
-function knownFollowUps(finding: Origin, steps: readonly StoredStep[]) {
+function knownFollowUps(finding: Origin, steps: readonly StoredFollowUpStep[]) {
   const followUps = steps.filter(isFollowUp)
   const [first, ...later] = followUps
   if (!first) return {startsOn: finding.lastFollowedUpOn ?? finding.issuedOn, followUps}
@@ -35,7 +35,7 @@ type Duty = Omit<Parameters<typeof intervalOccurrences>[0], 'startsOn'> & {start
 type Timing = Omit<Duty, 'startsOn' | 'acts'>
 
 /** Lists the intervals in which the auditors must follow up a finding. */
-export function followUpOccurrences(finding: Origin, steps: readonly StoredStep[], timing: Timing) {
+export function followUpOccurrences(finding: Origin, steps: readonly StoredFollowUpStep[], timing: Timing) {
   const {startsOn, followUps} = knownFollowUps(finding, steps)
   const acts = followUps.map(({id, onDay, roundCountsFrom}) => ({id, day: onDay, roundCountsFrom}))
   return intervalsWhileOpen(steps, {...timing, startsOn, acts})
@@ -44,23 +44,23 @@ export function followUpOccurrences(finding: Origin, steps: readonly StoredStep[
 /** Lists the intervals in which a report is owed to the Auditor General. Findings of other sources have none. */
 export function demandReportOccurrences(
   finding: Pick<FindingFacts, 'source' | 'receivedOn'>,
-  steps: readonly StoredStep[],
+  steps: readonly StoredFollowUpStep[],
   replies: readonly SourceReplyTable[],
   timing: Timing,
 ) {
   const acts = replies
     .filter(({withdrawnReason}) => withdrawnReason === null)
     .map(({id, sentOn, roundCountsFrom}) => ({id, day: sentOn, roundCountsFrom}))
-  return intervalsWhileOpen(steps, {...timing, startsOn: isDemand(finding) ? finding.receivedOn : null, acts})
+  return intervalsWhileOpen(steps, {...timing, startsOn: isAuditorGeneralDemand(finding) ? finding.receivedOn : null, acts})
 }
 
 /**
  * Lists the intervals of a recurring duty. The duty is suspended while the finding is closed, and its intervals restart
  * at each reopening.
  */
-function intervalsWhileOpen(steps: readonly StoredStep[], duty: Duty): IntervalOccurrence[] {
+function intervalsWhileOpen(steps: readonly StoredFollowUpStep[], duty: Duty): IntervalOccurrence[] {
   if (duty.startsOn === null) return []
-  const datesOf = (kind: StoredStep['kind']) => steps.filter((step) => step.kind === kind).map(({onDay}) => onDay)
+  const datesOf = (kind: StoredFollowUpStep['kind']) => steps.filter((step) => step.kind === kind).map(({onDay}) => onDay)
   const closures = datesOf('closed')
   const occurrences = [duty.startsOn, ...datesOf('reopened')].flatMap((startsOn, index) =>
     intervalOccurrences({
@@ -84,7 +84,7 @@ function intervalsWhileOpen(steps: readonly StoredStep[], duty: Duty): IntervalO
  */
 export function responseOccurrences(
   {issuedOn, reissuedOn, respondedOn, closedOn}: FindingFacts,
-  steps: readonly StoredStep[],
+  steps: readonly StoredFollowUpStep[],
   today: Day,
   deadlineAfter: (issuedOn: Day) => Day | null,
 ): Occurrence[] {

@@ -2,49 +2,49 @@
 // the agency sends by letter.
 
 import {can} from '#core'
-import type {MendContext, ResolvingForm} from '#core/rules'
+import type {ResolvingFormContext, ResolvingForm} from '#core/rules'
 import {roundFormPath} from '#modules/compliance'
 import {findSignatureForm} from '#services/approvals'
-import {paperEntryForm} from '../../../paper-entry-form.ts'
-import {editionsOf} from '../edition/edition.store.ts'
-import {editionPath, editionSubject, isWaiting, whyNoEdition} from '../edition/edition.ts'
+import {findPaperEntryFormPath} from '../../../paper-entry-form.ts'
+import {listFindingEditions} from '../edition/edition.store.ts'
+import {findingEditionPath, findingEditionSubject, isEditionPending, findAmendmentObstacle} from '../edition/edition.ts'
 import {findingPath} from '../finding.ts'
-import {type FindingRow, findingFor} from '../follow-up/follow-up.store.ts'
-import {isFollowedUp, notHeard} from '../follow-up/follow-up.ts'
-import {repliesTo} from '../others/others.store.ts'
-import {lastReply} from '../others/others.ts'
+import {type FollowUpFindingRow, findPermittedFinding} from '../follow-up/follow-up.store.ts'
+import {isFindingInFollowUp, awaitingResponseMessage} from '../follow-up/follow-up.ts'
+import {listSourceReplies} from '../others/others.store.ts'
+import {findLastSourceReply} from '../others/others.ts'
 import {findingRules} from './occurrences.ts'
 import {readFindingRounds} from './rule-subject.rounds.ts'
-import {followUpsOf} from './rule-subject.store.ts'
+import {loadFollowUpStepsByFinding} from './rule-subject.store.ts'
 
-export async function findingResolvingForm(id: string, _fact: string, context: MendContext): Promise<ResolvingForm> {
+export async function findingResolvingForm(id: string, _fact: string, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, caller, unitId} = context
   const isAllowed = can(caller.ability, 'follow-up', 'Finding', {id, unitId})
-  const finding = await findingFor(deps.db, caller.ability, 'inspect', id)
+  const finding = await findPermittedFinding(deps.db, caller.ability, 'inspect', id)
   if (!finding) return {href: findingPath(id), isAllowed: false, role: 'auditor'}
   const form = await findForm(finding, context)
   return typeof form === 'string' ? {href: form, isAllowed, role: 'auditor'} : form
 }
 
-async function findForm(finding: FindingRow, context: MendContext): Promise<ResolvingForm> {
+async function findForm(finding: FollowUpFindingRow, context: ResolvingFormContext): Promise<ResolvingForm> {
   const {deps, ruleId, occurrence, isPast} = context
   const {id, state} = finding
   const path = findingPath(id)
   if (ruleId === findingRules.demandReport)
-    return isPast ? replyCorrection(finding, context) : roundFormPath(`${path}/source-reply`, occurrence)
-  if (ruleId === findingRules.followUp && isPast) return followUpCorrection(finding, context)
-  if (!isFollowedUp(finding))
+    return isPast ? findReplyWithdrawalPath(finding, context) : roundFormPath(`${path}/source-reply`, occurrence)
+  if (ruleId === findingRules.followUp && isPast) return findFollowUpWithdrawalPath(finding, context)
+  if (!isFindingInFollowUp(finding))
     return state === 'closed' && finding.engagementState !== 'closed' ? `${path}/reopening` : null
   if (ruleId === findingRules.followUp) return roundFormPath(`${path}/follow-ups`, occurrence)
-  if (ruleId === 'internal-auditors/finding-five-parts') return wordingForm(finding, context)
+  if (ruleId === 'internal-auditors/finding-five-parts') return findTextCorrectionForm(finding, context)
   if (ruleId === findingRules.response)
     return isPast
-      ? paperEntryForm(deps.db, {subject: 'Finding', id}, 'agency-answered', 'withdrawal')
+      ? findPaperEntryFormPath(deps.db, {subject: 'Finding', id}, 'agency-answered', 'withdrawal')
       : `${path}/answer-letter`
   if (!completionRules.includes(ruleId)) return null
   // The earliest verification sets the completion date, so the verification form also corrects a date that is later
   // than the real completion.
-  return `${path}/${notHeard(finding, deps.clock.today()) ? 'answer-letter' : 'verification'}`
+  return `${path}/${awaitingResponseMessage(finding, deps.clock.today()) ? 'answer-letter' : 'verification'}`
 }
 
 const completionRules = ['internal-auditors/agreed-action-on-time', 'state-audit/demand-completed']
@@ -53,9 +53,9 @@ const completionRules = ['internal-auditors/agreed-action-on-time', 'state-audit
  * Returns the path of the form that withdraws the reply behind a compliance result. Returns null unless that reply is
  * the finding's last, because earlier replies cannot be withdrawn.
  */
-async function replyCorrection(finding: FindingRow, {deps, occurrence}: MendContext) {
+async function findReplyWithdrawalPath(finding: FollowUpFindingRow, {deps, occurrence}: ResolvingFormContext) {
   const act = (await readFindingRounds(deps, finding, 'demandReport')).find(({key}) => key === occurrence)?.act
-  const isLast = act && act.id === lastReply(await repliesTo(deps.db, [finding.id]))?.id
+  const isLast = act && act.id === findLastSourceReply(await listSourceReplies(deps.db, [finding.id]))?.id
   return isLast ? `${findingPath(finding.id)}/source-reply/withdrawal` : null
 }
 
@@ -63,20 +63,20 @@ async function replyCorrection(finding: FindingRow, {deps, occurrence}: MendCont
  * Returns the path of the form that withdraws the follow-up behind a compliance result, or null if the follow-up cannot
  * be withdrawn.
  */
-async function followUpCorrection(finding: FindingRow, {deps, occurrence}: MendContext) {
+async function findFollowUpWithdrawalPath(finding: FollowUpFindingRow, {deps, occurrence}: ResolvingFormContext) {
   const act = (await readFindingRounds(deps, finding, 'followUp')).find(({key}) => key === occurrence)?.act
-  const steps = (await followUpsOf(deps.db, [finding.id])).get(finding.id) ?? []
+  const steps = (await loadFollowUpStepsByFinding(deps.db, [finding.id])).get(finding.id) ?? []
   const step = steps.find(({id}) => id === act?.id)
-  const canWithdraw = step?.kind === 'followed-up' || isFollowedUp(finding)
+  const canWithdraw = step?.kind === 'followed-up' || isFindingInFollowUp(finding)
   if (!step || !canWithdraw) return null
   return `${findingPath(finding.id)}/follow-ups/${step.id}/mistake`
 }
 
-async function wordingForm(finding: FindingRow, context: MendContext) {
+async function findTextCorrectionForm(finding: FollowUpFindingRow, context: ResolvingFormContext) {
   const {id, engagementState} = finding
   if (engagementState === null) return `${findingPath(id)}/correction`
-  if (whyNoEdition(finding, {state: engagementState})) return null
-  const waiting = (await editionsOf(context.deps.db, id)).find(isWaiting)
-  if (waiting?.state === 'with-governor') return findSignatureForm(editionSubject, waiting.id, context)
-  return waiting ? editionPath(waiting.id) : `${findingPath(id)}/editions/amendment`
+  if (findAmendmentObstacle(finding, {state: engagementState})) return null
+  const waiting = (await listFindingEditions(context.deps.db, id)).find(isEditionPending)
+  if (waiting?.state === 'with-governor') return findSignatureForm(findingEditionSubject, waiting.id, context)
+  return waiting ? findingEditionPath(waiting.id) : `${findingPath(id)}/editions/amendment`
 }

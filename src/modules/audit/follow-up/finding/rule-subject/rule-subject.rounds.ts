@@ -1,27 +1,27 @@
 // Reads the rounds of a finding's recurring duty (follow-ups, or reports to the Auditor General) for forms and links.
 // The rounds have the same numbers as in the compliance results.
 import type {Deps} from '#core'
-import {beginningOfRecords, deadlines, type Round} from '#modules/compliance'
+import {loadRecordStartDates, loadRuleDeadlines, type DutyRound} from '#modules/compliance'
 import type {Day} from '#thai'
-import {repliesTo} from '../others/others.store.ts'
+import {listSourceReplies} from '../others/others.store.ts'
 import type {FindingTable} from '../tables.ts'
 import {demandReportOccurrences, findingRules, findingSubjectName, followUpOccurrences} from './occurrences.ts'
-import {followUpsOf} from './rule-subject.store.ts'
+import {loadFollowUpStepsByFinding} from './rule-subject.store.ts'
 
 export async function readFindingRounds(
   deps: Deps,
   finding: FindingTable,
   duty: 'followUp' | 'demandReport',
-): Promise<Round[]> {
+): Promise<DutyRound[]> {
   const {db, clock} = deps
-  const steps = (await followUpsOf(db, [finding.id])).get(finding.id) ?? []
-  const {dueOn} = await deadlines(deps, db, findingRules)
-  const {named: recordsBeginOn} = await beginningOfRecords(deps, findingSubjectName, null)
+  const steps = (await loadFollowUpStepsByFinding(db, [finding.id])).get(finding.id) ?? []
+  const {dueOn} = await loadRuleDeadlines(deps, db, findingRules)
+  const {named: recordsBeginOn} = await loadRecordStartDates(deps, findingSubjectName, null)
   const deadlineAfter = (countsFrom: Day) => dueOn(duty, {countsFrom})
   const timing = {endedOn: finding.closedOn, today: clock.today(), recordsBeginOn, deadlineAfter}
   const occurrences =
     duty === 'followUp'
       ? followUpOccurrences(finding, steps, timing)
-      : demandReportOccurrences(finding, steps, await repliesTo(db, [finding.id]), timing)
+      : demandReportOccurrences(finding, steps, await listSourceReplies(db, [finding.id]), timing)
   return occurrences.map((occurrence) => ({...occurrence, dueOn: deadlineAfter(occurrence.countsFrom)}))
 }

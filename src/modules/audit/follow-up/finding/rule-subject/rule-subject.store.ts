@@ -1,10 +1,10 @@
 // Loads the facts about findings that the compliance rules check, with a constant number of queries per batch.
 
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
-import {type Batch, type Database, inBatches, type Reader, readInBatches} from '#core'
+import {type RecordBatch, type Database, inBatches, type Reader, readInBatches} from '#core'
 import type {Day} from '#thai'
-import {notWithdrawn, withoutWithdrawals} from '../follow-up/follow-up.store.ts'
-import {type Completion, completionIn, setsDueDay, undoesReport} from '../follow-up/follow-up.ts'
+import {followUpNotWithdrawn, withoutWithdrawals} from '../follow-up/follow-up.store.ts'
+import {type Completion, deriveCompletionDates, setsDueDay, cancelsReportedCompletion} from '../follow-up/follow-up.ts'
 import type {FollowUpTable} from '../tables.ts'
 
 /**
@@ -27,13 +27,13 @@ const isWritten = (part: (typeof parts)[number]) =>
 
 export type FindingFacts = Awaited<ReturnType<ReturnType<typeof findings>['execute']>>[number]
 
-type Followed = Pick<FindingFacts, 'dueOn' | 'lastFollowedUpOn' | 'closedOn' | 'closureVerified'>
+type FollowUpColumns = Pick<FindingFacts, 'dueOn' | 'lastFollowedUpOn' | 'closedOn' | 'closureVerified'>
 
 /**
  * Loads the facts for a batch of issued findings. Drafts are internal to the audit unit and withdrawn findings impose
  * no duties, so both are excluded.
  */
-export async function findingFacts(db: Reader, which: Batch): Promise<FindingFacts[]> {
+export async function loadFindingFacts(db: Reader, which: RecordBatch): Promise<FindingFacts[]> {
   const issued = findings(db).where(isIssued)
   if ('ids' in which) return readInBatches(which.ids, (ids) => issued.where('id', 'in', ids))
   const some = issued.limit(sql.lit(which.limit))
@@ -45,23 +45,23 @@ const isIssued = (where: ExpressionBuilder<Database, 'finding'>): Expression<Sql
 
 type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDueOn' | 'wasDueOn'>
 type Step = FollowUpFacts & Pick<FollowUpTable, 'returned' | 'percent'>
-export type StoredStep = Step & Pick<FollowUpTable, 'id' | 'roundCountsFrom'>
+export type StoredFollowUpStep = Step & Pick<FollowUpTable, 'id' | 'roundCountsFrom'>
 
 /** Loads the follow-up steps of the findings, keyed by finding ID and sorted by date. Withdrawn steps are excluded. */
-export async function followUpsOf(db: Reader, ids: readonly string[]) {
-  const rows: StoredStep[] = []
+export async function loadFollowUpStepsByFinding(db: Reader, ids: readonly string[]) {
+  const rows: StoredFollowUpStep[] = []
   await inBatches([...ids], async (some) => {
     const found = db
       .selectFrom('followUp')
       .select(['id', 'findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'returned', 'percent', 'roundCountsFrom'])
-      .where(notWithdrawn)
+      .where(followUpNotWithdrawn)
     rows.push(...(await found.where('findingId', 'in', some).orderBy('id').execute()))
   })
-  const byDay = (steps: StoredStep[]) => withoutWithdrawals(steps).sort((a, b) => a.onDay.localeCompare(b.onDay))
+  const byDay = (steps: StoredFollowUpStep[]) => withoutWithdrawals(steps).sort((a, b) => a.onDay.localeCompare(b.onDay))
   return new Map([...Map.groupBy(rows, ({findingId}) => findingId)].map(([id, steps]) => [id, byDay(steps)]))
 }
 
-export const followUpDays = (db: Reader, after: Day) =>
+export const listFollowUpAndReplyDates = (db: Reader, after: Day) =>
   db
     .selectFrom('followUp')
     .select(['findingId as id', 'onDay as day'])
@@ -73,7 +73,7 @@ export const followUpDays = (db: Reader, after: Day) =>
 export const isFollowUp = ({kind}: FollowUpFacts): boolean =>
   kind === 'followed-up' || kind === 'verified' || kind === 'not-verified'
 
-type Standing = {
+type FollowUpStatus = {
   dueOn: Day | null | undefined
   lastFollowedUpOn: Day | null
   closedOn: Day | null
@@ -81,7 +81,7 @@ type Standing = {
 }
 
 /** Returns a finding's current due date, last follow-up date and closure status. */
-export const standingOf = ({dueOn, lastFollowedUpOn, closedOn, closureVerified}: FindingFacts): Standing => ({
+export const currentFindingStatus = ({dueOn, lastFollowedUpOn, closedOn, closureVerified}: FindingFacts): FollowUpStatus => ({
   dueOn,
   lastFollowedUpOn,
   closedOn,
@@ -92,16 +92,16 @@ export const standingOf = ({dueOn, lastFollowedUpOn, closedOn, closureVerified}:
  * Reconstructs a finding's status on a past date from its follow-up steps. `dueOn` is undefined if a later step
  * replaced the due date without storing the old one.
  */
-export function standingThen(now: Followed, followUps: readonly FollowUpFacts[], day: Day): Standing {
+export function findingStatusOnDate(now: FollowUpColumns, followUps: readonly FollowUpFacts[], day: Day): FollowUpStatus {
   const then = followUps.filter(({onDay}) => onDay <= day)
-  const looked = then.findLast(isFollowUp)
+  const lastFollowUp = then.findLast(isFollowUp)
   const turns = followUps.filter(({kind}) => kind === 'closed' || kind === 'reopened')
   const turn = turns.findLast(({onDay}) => onDay <= day)
   const closed = turns.length === 0 ? now.closedOn : turn?.kind === 'closed' ? turn.onDay : null
   return {
-    dueOn: dueThen(now, followUps, day),
+    dueOn: dueDateAsOf(now, followUps, day),
     lastFollowedUpOn:
-      looked?.onDay ?? (now.lastFollowedUpOn !== null && now.lastFollowedUpOn <= day ? now.lastFollowedUpOn : null),
+      lastFollowUp?.onDay ?? (now.lastFollowedUpOn !== null && now.lastFollowedUpOn <= day ? now.lastFollowedUpOn : null),
     closedOn: closed,
     closureVerified: closed !== null && (closed === now.closedOn ? now.closureVerified === 1 : isVerified(then)),
   }
@@ -110,28 +110,28 @@ export function standingThen(now: Followed, followUps: readonly FollowUpFacts[],
 const isVerified = (then: readonly FollowUpFacts[]): boolean =>
   then.findLast(({kind}) => kind === 'verified' || kind === 'not-verified')?.kind === 'verified'
 
-function dueThen({dueOn}: Followed, followUps: readonly FollowUpFacts[], day: Day): Day | null | undefined {
+function dueDateAsOf({dueOn}: FollowUpColumns, followUps: readonly FollowUpFacts[], day: Day): Day | null | undefined {
   const moves = followUps.filter(setsDueDay)
   if (moves.every(({onDay}) => onDay <= day)) return dueOn
   return moves.findLast(({onDay}) => onDay <= day)?.newDueOn ?? moves[0]?.wasDueOn ?? undefined
 }
 
-const upTo = (day: Day, on: Day | null) => (on !== null && on <= day ? on : null)
+const dateIfReached = (day: Day, on: Day | null) => (on !== null && on <= day ? on : null)
 
-export const completionThen = (now: Completion, steps: readonly Step[], day: Day): Completion =>
-  steps.some((step) => step.onDay > day && undoesReport(step) && step.kind !== 'done-returned')
-    ? completionIn(steps.filter(({onDay}) => onDay <= day))
-    : {doneReportedOn: upTo(day, now.doneReportedOn), verifiedOn: upTo(day, now.verifiedOn)}
+export const findingCompletionOnDate = (now: Completion, steps: readonly Step[], day: Day): Completion =>
+  steps.some((step) => step.onDay > day && cancelsReportedCompletion(step) && step.kind !== 'done-returned')
+    ? deriveCompletionDates(steps.filter(({onDay}) => onDay <= day))
+    : {doneReportedOn: dateIfReached(day, now.doneReportedOn), verifiedOn: dateIfReached(day, now.verifiedOn)}
 
-type Reported = Followed & Completion & {returned: number | null; atIssue: number | null}
+type ReportedFinding = FollowUpColumns & Completion & {returned: number | null; atIssue: number | null}
 
 /** Returns a finding's due date, repaid amount, completion and closure as of a date, for use by all reports. */
-export function findingThen(now: Reported, steps: readonly Step[], day: Day) {
+export function findingSnapshotOnDate(now: ReportedFinding, steps: readonly Step[], day: Day) {
   const totals = steps.filter(({returned}) => returned !== null)
   const total = totals.findLast(({onDay}) => onDay <= day)
   const returned = total === totals.at(-1) ? now.returned : (total?.returned ?? now.atIssue)
-  const {dueOn = null, ...then} = standingThen(now, steps, day)
-  const closedOn = upTo(day, then.closedOn)
+  const {dueOn = null, ...then} = findingStatusOnDate(now, steps, day)
+  const closedOn = dateIfReached(day, then.closedOn)
   const closureVerified = closedOn !== null && then.closureVerified
-  return {dueOn, returned, closedOn, closureVerified, ...completionThen(now, steps, day)}
+  return {dueOn, returned, closedOn, closureVerified, ...findingCompletionOnDate(now, steps, day)}
 }

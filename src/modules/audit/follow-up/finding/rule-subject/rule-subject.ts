@@ -1,9 +1,9 @@
 import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
-import {idsOf} from '#lib'
-import {beginningOfRecords, deadlines} from '#modules/compliance'
-import {type Completion, earliest} from '../follow-up/follow-up.ts'
-import {repliesTo} from '../others/others.store.ts'
-import {isDemand, lastReply} from '../others/others.ts'
+import {pluckIds} from '#lib'
+import {loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
+import {type Completion, earliestKnownDate} from '../follow-up/follow-up.ts'
+import {listSourceReplies} from '../others/others.store.ts'
+import {isAuditorGeneralDemand, findLastSourceReply} from '../others/others.ts'
 import {
   demandReportOccurrences,
   findingRules,
@@ -13,13 +13,13 @@ import {
 } from './occurrences.ts'
 import {findingResolvingForm} from './resolving-forms.ts'
 import {
-  completionThen,
+  findingCompletionOnDate,
   type FindingFacts,
-  findingFacts,
-  followUpDays,
-  followUpsOf,
-  standingOf,
-  standingThen,
+  loadFindingFacts,
+  listFollowUpAndReplyDates,
+  loadFollowUpStepsByFinding,
+  currentFindingStatus,
+  findingStatusOnDate,
 } from './rule-subject.store.ts'
 
 const auditFinding: Subject = {
@@ -76,34 +76,34 @@ export const findingRuleSubject: RuleSubject = {
   keeper: 'chief-auditor',
   async facts(deps, which, on = null) {
     const {db} = deps
-    const rows = await findingFacts(db, which)
+    const rows = await loadFindingFacts(db, which)
     if (rows.length === 0) return []
-    const followUps = await followUpsOf(db, idsOf(rows))
-    const demands = rows.filter(isDemand).map(({id}) => id)
-    const replies = (await repliesTo(db, demands)).filter(({sentOn}) => on === null || sentOn <= on)
-    const {dueOn} = await deadlines(deps, db, findingRules)
-    const {named: recordsBeginOn} = await beginningOfRecords(deps, auditFinding.name, on)
+    const followUps = await loadFollowUpStepsByFinding(db, pluckIds(rows))
+    const demands = rows.filter(isAuditorGeneralDemand).map(({id}) => id)
+    const replies = (await listSourceReplies(db, demands)).filter(({sentOn}) => on === null || sentOn <= on)
+    const {dueOn} = await loadRuleDeadlines(deps, db, findingRules)
+    const {named: recordsBeginOn} = await loadRecordStartDates(deps, auditFinding.name, on)
     const today = on ?? deps.clock.today()
     return rows.map((row) => {
       const steps = followUps.get(row.id) ?? []
-      const standing = on === null ? standingOf(row) : standingThen(row, steps, on)
+      const status = on === null ? currentFindingStatus(row) : findingStatusOnDate(row, steps, on)
       const period = {endedOn: row.closedOn, today, recordsBeginOn}
-      const demandReceivedOn = isDemand(row) ? row.receivedOn : null
+      const demandReceivedOn = isAuditorGeneralDemand(row) ? row.receivedOn : null
       const sent = replies.filter(({findingId, withdrawnReason}) => findingId === row.id && withdrawnReason === null)
       return {
         id: row.id,
         unitId: row.unitId,
         owedBy: {unitId: row.agencyId, rules: owedByAgency},
-        label: `${nameOf(row)} ${row.title}`,
+        label: `${formatFindingName(row)} ${row.title}`,
         facts: {
-          foundBy: isOfOthers(row) ? 'other-body' : 'unit',
-          ...partsOf(row),
+          foundBy: isFromOtherBody(row) ? 'other-body' : 'unit',
+          ...buildFindingPartFacts(row),
           issuedOn: issuedOn(row, on),
           respondedOn: row.respondedOn,
           demandReceivedOn,
-          demandRepliedOn: lastReply(sent)?.sentOn ?? null,
-          ...standing,
-          ...completionFacts(on === null ? row : completionThen(row, steps, on)),
+          demandRepliedOn: findLastSourceReply(sent)?.sentOn ?? null,
+          ...status,
+          ...completionFacts(on === null ? row : findingCompletionOnDate(row, steps, on)),
         },
         occurrences: {
           [findingRules.followUp]: followUpOccurrences(row, steps, {
@@ -119,7 +119,7 @@ export const findingRuleSubject: RuleSubject = {
       }
     })
   },
-  turningDays: followUpDays,
+  turningDays: listFollowUpAndReplyDates,
   mend: findingResolvingForm,
 }
 
@@ -128,7 +128,7 @@ export const findingRuleSubject: RuleSubject = {
  * the rule's result stays undecided until an auditor verifies the completion.
  */
 const completionFacts = ({doneReportedOn, verifiedOn}: Completion) => ({
-  completedOn: earliest(doneReportedOn, verifiedOn),
+  completedOn: earliestKnownDate(doneReportedOn, verifiedOn),
   completionVerified: verifiedOn === null ? undefined : true,
 })
 
@@ -139,7 +139,7 @@ const completionFacts = ({doneReportedOn, verifiedOn}: Completion) => ({
 const issuedOn = (row: FindingFacts, on: string | null) =>
   row.reissuedOn !== null && (on === null || row.reissuedOn <= on) ? row.reissuedOn : row.issuedOn
 
-const partsOf = (row: FindingFacts) => ({
+const buildFindingPartFacts = (row: FindingFacts) => ({
   hasCriteria: row.criteria === 1,
   hasCondition: row.conditionFound === 1,
   hasCause: row.cause === 1,
@@ -148,9 +148,9 @@ const partsOf = (row: FindingFacts) => ({
   ownerNamed: row.owner === 1,
 })
 
-const isOfOthers = ({engagementId, source}: FindingFacts) => engagementId === null && source !== 'own'
+const isFromOtherBody = ({engagementId, source}: FindingFacts) => engagementId === null && source !== 'own'
 
-function nameOf(row: FindingFacts): string {
+function formatFindingName(row: FindingFacts): string {
   if (row.engagementId !== null) return `ข้อตรวจพบที่ ${row.number}`
-  return isOfOthers(row) ? 'ข้อตรวจพบของหน่วยงานอื่น' : 'ข้อตรวจพบค้างจากปีก่อน'
+  return isFromOtherBody(row) ? 'ข้อตรวจพบของหน่วยงานอื่น' : 'ข้อตรวจพบค้างจากปีก่อน'
 }

@@ -2,11 +2,11 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
-import {engagementOfTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
-import {findings, inspectedFinding} from '../finding.store.ts'
+import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {lockEngagementForTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
+import {findings, findInspectableFinding} from '../finding.store.ts'
 import {findingRecord} from '../finding-authorship.ts'
-import {urgentLetter} from './urgent.paper.ts'
+import {urgentLetterTemplate} from './urgent.paper.ts'
 
 type UrgentReport = OriginalInput & {reportedOn: string; letter: string; reason?: string | null; version: number}
 
@@ -16,15 +16,15 @@ type UrgentReport = OriginalInput & {reportedOn: string; letter: string; reason?
  * @throws Refusal invalid: the date is in the future or before the finding was noted; conflict: the finding is not
  * serious, or was already reported
  */
-export async function reportUrgently(
+export async function recordUrgentReport(
   tx: Tx,
   deps: Deps,
   id: string,
   {reportedOn, letter, reason, version, ...original}: UrgentReport,
 ): Promise<void> {
-  const seen = await inspectedFinding(tx.db, tx.ability, id)
+  const seen = await findInspectableFinding(tx.db, tx.ability, id)
   if (!seen || seen.engagementId === null) throw notFound()
-  await engagementOfTeam(tx, seen.engagementId)
+  await lockEngagementForTeam(tx, seen.engagementId)
   const row = await findings.lockForUpdate(tx, id, 'draft', version)
   if (row.seriousNotedOn === null) throw conflict('finding.problem.notSerious')
   if (row.seriousReportedOn !== null && !reason) throw conflict('finding.problem.reportedAlready')
@@ -41,10 +41,10 @@ export async function reportUrgently(
   // A correction does not regenerate the letter of an amended finding, because the letter would then contain text that
   // the governor never received.
   if (!reason || row.edition === null)
-    await archiveIssued(tx, deps, urgentLetter, id, {
+    await archiveIssuedDocument(tx, deps, urgentLetterTemplate, id, {
       on: reportedOn,
       reason: reason ?? null,
       isSamePaper: Boolean(reason),
     })
-  await attachOriginal(tx, deps, {kind: urgentLetter.name, subjectId: id, record: findingRecord(row)}, original)
+  await attachSignedOriginal(tx, deps, {kind: urgentLetterTemplate.name, subjectId: id, record: findingRecord(row)}, original)
 }

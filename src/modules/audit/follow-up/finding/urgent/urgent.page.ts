@@ -5,14 +5,14 @@ import type {FindingRow} from '../finding.store.ts'
 import {findingPath, findingsPath} from '../finding.ts'
 import {severityBadge} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
-import {type UrgentClock, type UrgentStanding, urgentStanding} from './urgent.ts'
+import {type UrgentReportDeadline, type UrgentReportStatus, urgentReportStatus} from './urgent.ts'
 
 /**
  * Builds the notice that says when and by which letter a serious finding was reported to the governor, or when the
  * report is due.
  */
-export function urgentNotice(
-  {dueOn, left, reportedOn, late}: UrgentStanding,
+export function urgentReportNotice(
+  {dueOn, left, reportedOn, late}: UrgentReportStatus,
   {seriousLetter, seriousNotedOn}: Pick<FindingTable, 'seriousLetter' | 'seriousNotedOn'>,
   lang: Lang,
   t: Translate,
@@ -33,12 +33,12 @@ export function urgentNotice(
   return {tone: 'attention', text: t(left === 0 ? 'finding.urgent.today' : 'finding.urgent.left', values)}
 }
 
-type Urgent = {rows: FindingRow[]; severities: readonly string[]; clock: UrgentClock}
+type UrgentFindingsData = {rows: FindingRow[]; severities: readonly string[]; clock: UrgentReportDeadline}
 
 /** Builds `/audit/findings/urgent`, the list of serious findings not yet reported to the governor, oldest first. */
-export function urgentPage({rows, severities, clock}: Urgent, {lang, today, t}: PageReader) {
+export function urgentFindingsPage({rows, severities, clock}: UrgentFindingsData, {lang, today, t}: PageReader) {
   const items = rows.map((row) => {
-    const standing = urgentStanding(row, clock, today)
+    const status = urgentReportStatus(row, clock, today)
     return {
       id: row.id,
       href: findingPath(row.id),
@@ -46,7 +46,7 @@ export function urgentPage({rows, severities, clock}: Urgent, {lang, today, t}: 
       agency: row.agencyName,
       engagement: row.engagementTitle,
       severity: severityBadge(row, severities),
-      notice: standing && urgentNotice(standing, row, lang, t),
+      notice: status && urgentReportNotice(status, row, lang, t),
     }
   })
   return {

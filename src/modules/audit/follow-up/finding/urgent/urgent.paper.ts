@@ -1,8 +1,8 @@
-import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
-import {workPhrase} from '../../../fieldwork/engagement/engagement.ts'
-import {memoToGovernor} from '../../../memorandum.ts'
+import {type DocumentTemplate, shippedBody, unarchivedDocumentsQuery} from '#services/documents'
+import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
+import {buildMemoToGovernor} from '../../../memorandum.ts'
 import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
-import {longDay, moneyBlocks, partBlocks} from '../finding.paper.ts'
+import {longDay, findingAmountBlocks, findingPartBlocks} from '../finding.paper.ts'
 import {type FindingRow, findingById} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'
@@ -27,18 +27,18 @@ const urgentMemo = (row: FindingRow, unitName: string) => ({
     required: {
       หน่วยรับตรวจ: row.agencyName,
       วันที่พบ: longDay(row.seriousNotedOn),
-      ข้อตรวจพบ: [...partBlocks(row), ...moneyBlocks(row)],
+      ข้อตรวจพบ: [...findingPartBlocks(row), ...findingAmountBlocks(row)],
     },
     optional: {
       หน่วยตรวจสอบ: unitName,
       เรื่องที่ตรวจสอบ: row.engagementTitle ?? row.title,
-      งานที่ปฏิบัติ: workPhrase(row.engagementTitle ?? row.title),
+      งานที่ปฏิบัติ: formatAuditWorkPhrase(row.engagementTitle ?? row.title),
       ระดับความสำคัญ: row.severity,
     },
   }),
 })
 
-export const urgentLetter: DocumentTemplate = {
+export const urgentLetterTemplate: DocumentTemplate = {
   name: 'serious-finding',
   view: 'audit/print',
   async draw(deps, db, id) {
@@ -46,7 +46,7 @@ export const urgentLetter: DocumentTemplate = {
     if (!row?.seriousNotedOn) return null
     const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
     const day = row.seriousReportedOn ?? deps.clock.today()
-    return memoToGovernor(
+    return buildMemoToGovernor(
       deps,
       db,
       {...urgentMemo(row, unitName), unitId: row.unitId},
@@ -58,5 +58,5 @@ export const urgentLetter: DocumentTemplate = {
     const stage = finding.seriousReportedOn === null ? 'draft' : 'frozen'
     return {record: findingRecord(finding), href: urgentLetterPath(id), stage}
   },
-  unkept: unarchivedIn('serious-finding', 'finding', 'seriousReportedOn'),
+  unkept: unarchivedDocumentsQuery('serious-finding', 'finding', 'seriousReportedOn'),
 }

@@ -1,19 +1,19 @@
-import {type ReadTasks, soleItem} from '#services/tasks'
-import {countUrgent} from '../finding.store.ts'
+import {type ReadTasks, singleTaskItem} from '#services/tasks'
+import {countUrgentFindings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
-import {urgentClock, urgentPath, urgentStanding} from './urgent.ts'
+import {loadUrgentReportDeadline, urgentFindingsPath, urgentReportStatus} from './urgent.ts'
 
-export const urgentTasks: ReadTasks = async (deps, {ability}) => {
-  const {count, since, id, title} = await countUrgent(deps.db, ability)
+export const urgentReportTasks: ReadTasks = async (deps, {ability}) => {
+  const {count, since, id, title} = await countUrgentFindings(deps.db, ability)
   if (since === null) return []
   const today = deps.clock.today()
-  const clock = await urgentClock(deps, deps.db, today)
-  const {late, dueOn = null} = urgentStanding({seriousNotedOn: since, seriousReportedOn: null}, clock, today) ?? {}
-  const named = soleItem(count, {
+  const clock = await loadUrgentReportDeadline(deps, deps.db, today)
+  const {late, dueOn = null} = urgentReportStatus({seriousNotedOn: since, seriousReportedOn: null}, clock, today) ?? {}
+  const named = singleTaskItem(count, {
     about: {key: 'myWork.within', values: {title}},
     form: `${findingPath(id)}/urgent-report`,
   })
   return [
-    {label: {key: 'finding.urgent.tile'}, count, href: urgentPath, tone: late ? 'breached' : 'due', dueOn, ...named},
+    {label: {key: 'finding.urgent.tile'}, count, href: urgentFindingsPath, tone: late ? 'breached' : 'due', dueOn, ...named},
   ]
 }

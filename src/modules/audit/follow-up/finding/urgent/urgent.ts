@@ -1,12 +1,12 @@
 // The time limit for a serious finding: the governor must be informed within the number of working days set by the
 // rule.
 import type {Deps, Reader} from '#core'
-import {type Deadlines, deadlines} from '#modules/compliance'
+import {type Deadlines, loadRuleDeadlines} from '#modules/compliance'
 import {type Day, daysBetween} from '#thai'
 import type {FindingTable} from '../../../tables.ts'
 import {findingsPath} from '../finding.ts'
 
-export const urgentPath = `${findingsPath}/urgent`
+export const urgentFindingsPath = `${findingsPath}/urgent`
 
 /**
  * The rule that sets the deadline for reporting a serious finding. The law says 'at once' (IA-08), which Mukda
@@ -14,14 +14,14 @@ export const urgentPath = `${findingsPath}/urgent`
  */
 const rule = 'comptroller-general/serious-finding-reported-at-once'
 
-export type UrgentClock = Pick<Deadlines<'report'>, 'dueOn'> & {workingDays: number}
+export type UrgentReportDeadline = Pick<Deadlines<'report'>, 'dueOn'> & {workingDays: number}
 
-export async function urgentClock(deps: Deps, db: Reader, today: Day): Promise<UrgentClock> {
-  const {dueOn, number} = await deadlines(deps, db, {report: rule}, {workingDays: {rule, name: 'workingDays'}})
+export async function loadUrgentReportDeadline(deps: Deps, db: Reader, today: Day): Promise<UrgentReportDeadline> {
+  const {dueOn, number} = await loadRuleDeadlines(deps, db, {report: rule}, {workingDays: {rule, name: 'workingDays'}})
   return {dueOn, workingDays: number('workingDays', today)}
 }
 
-export type UrgentStanding = {
+export type UrgentReportStatus = {
   dueOn: Day | null
   /**
    * The days left until the due date, negative if overdue. Null if the due date is unknown because the holiday table is
@@ -32,13 +32,13 @@ export type UrgentStanding = {
   late: boolean
 }
 
-type Noted = Pick<FindingTable, 'seriousNotedOn' | 'seriousReportedOn'>
+type SeriousFindingDates = Pick<FindingTable, 'seriousNotedOn' | 'seriousReportedOn'>
 
 /**
  * Calculates when a finding must be reported to the governor and whether the report is late. Returns null if the
  * finding is not serious.
  */
-export function urgentStanding(finding: Noted, clock: UrgentClock, today: Day): UrgentStanding | null {
+export function urgentReportStatus(finding: SeriousFindingDates, clock: UrgentReportDeadline, today: Day): UrgentReportStatus | null {
   const {seriousNotedOn: noted, seriousReportedOn: reportedOn} = finding
   if (noted === null) return null
   const dueOn = clock.dueOn('report', {seriousFindingNotedOn: noted, seriousFindingReportedOn: reportedOn})

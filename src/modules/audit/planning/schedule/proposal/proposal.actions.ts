@@ -2,18 +2,18 @@ import {hash} from 'node:crypto'
 import {type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, Refusal} from '#lib'
 import {fiscalYearOf} from '#thai'
-import {endUnstaffedSlots, engagementToPlace, moveSlot, placeSlot, removeSlot} from '../slot.actions.ts'
-import {slots} from '../slot.store.ts'
-import {type WarningKind, warningKinds} from '../slot.ts'
-import type {Item} from './proposal.ts'
-import type {NamedWork} from './read-situation.ts'
+import {endUnstaffedSlots, resolveEngagementToSchedule, moveSlot, scheduleAuditor, removeSlot} from '../slot.actions.ts'
+import {engagementSlots} from '../slot.store.ts'
+import {type SlotWarningKind, slotWarningKinds} from '../slot.ts'
+import type {ScheduleProposalItem} from './proposal.ts'
+import type {NamedSchedulableWork} from './read-situation.ts'
 
-type Items = readonly Item<NamedWork>[]
+type Items = readonly ScheduleProposalItem<NamedSchedulableWork>[]
 
 const thai = translator('th')
 
 /** Hashes a schedule proposal. The form submits the hash, so that only the proposal that the user saw is saved. */
-export const fingerprintOf = (items: Items): string =>
+export const hashScheduleProposal = (items: Items): string =>
   hash('sha256', JSON.stringify(items.map(({work, cuts, additions}) => [work.what, cuts, additions])))
 
 /**
@@ -22,17 +22,17 @@ export const fingerprintOf = (items: Items): string =>
  * @throws Refusal conflict: the proposal has changed since it was shown; invalid: a selected item depends on an
  * unselected one
  */
-export async function acceptProposal(
+export async function acceptScheduleProposal(
   tx: Tx,
   items: Items,
   input: {items: string[]; fingerprint: string},
 ): Promise<number> {
-  if (input.fingerprint !== fingerprintOf(items)) throw conflict('proposal.problem.stale')
-  const ticked = items.filter(({work}) => input.items.includes(work.what))
-  if (ticked.length < input.items.length) throw invalidField('items', 'form.choiceUnknown')
-  const problems = ticked.flatMap(({work, needs}) =>
+  if (input.fingerprint !== hashScheduleProposal(items)) throw conflict('proposal.problem.stale')
+  const selected = items.filter(({work}) => input.items.includes(work.what))
+  if (selected.length < input.items.length) throw invalidField('items', 'form.choiceUnknown')
+  const problems = selected.flatMap(({work, needs}) =>
     items
-      .filter((other) => needs.includes(other.work.what) && !ticked.includes(other))
+      .filter((other) => needs.includes(other.work.what) && !selected.includes(other))
       .map((other) => ({
         field: 'items',
         message: {key: 'proposal.problem.needs', values: {title: work.title, other: other.work.title}},
@@ -40,42 +40,42 @@ export async function acceptProposal(
   )
   if (problems.length > 0) throw invalid(problems)
   try {
-    for (const cut of ticked.flatMap(({cuts}) => cuts)) await saveCut(tx, cut)
+    for (const cut of selected.flatMap(({cuts}) => cuts)) await saveCut(tx, cut)
     // Consulting engagements are saved last, because joining a consulting team immediately bars an auditor from
     // auditing that agency.
     const isAdvice = ({work}: Items[number]) => Number(work.kind === 'consulting')
     const hasCuts = items.some(({cuts}) => cuts.length > 0)
-    for (const item of ticked.toSorted((a, b) => isAdvice(a) - isAdvice(b))) await saveAdditions(tx, item, hasCuts)
+    for (const item of selected.toSorted((a, b) => isAdvice(a) - isAdvice(b))) await saveAdditions(tx, item, hasCuts)
   } catch (error) {
     // A validation error means that someone has booked the days since the proposal was calculated.
     throw error instanceof Refusal && error.kind === 'invalid' ? conflict('proposal.problem.stale') : error
   }
-  return ticked.length
+  return selected.length
 }
 
 /**
  * Shortens, splits or removes an existing slot. All warnings are accepted, because the remaining days were already
  * scheduled.
  */
-async function saveCut(tx: Tx, {slot: {id, what, version}, remains: [first, ...rest]}: Item['cuts'][number]) {
-  const {reason} = await slots.locked(tx, id, version)
+async function saveCut(tx: Tx, {slot: {id, what, version}, remains: [first, ...rest]}: ScheduleProposalItem['cuts'][number]) {
+  const {reason} = await engagementSlots.locked(tx, id, version)
   // Changes only this slot, without merging, because adjacent slots and the rest of the team may have their own cuts.
-  const accepted = {alone: true, unmerged: true, accept: warningKinds, reason: reason ?? thai('proposal.storedReason')}
+  const accepted = {alone: true, unmerged: true, accept: slotWarningKinds, reason: reason ?? thai('proposal.storedReason')}
   if (first) await moveSlot(tx, id, {...first, ...accepted, version})
   else await removeSlot(tx, id, version)
-  for (const part of rest) await placeSlot(tx, {...part, ...accepted, what})
+  for (const part of rest) await scheduleAuditor(tx, {...part, ...accepted, what})
 }
 
 async function saveAdditions(tx: Tx, {work, additions}: Items[number], hasCuts: boolean) {
-  const id = await engagementToPlace(tx, work.what)
+  const id = await resolveEngagementToSchedule(tx, work.what)
   const what = `engagement.${id}`
   await endUnstaffedSlots(tx, id, work.unitId)
   for (const slot of additions) {
     // Accepts capacity warnings, because a slot that overlaps leave still counts against the auditor's month if its cut
     // was not selected.
-    const accept: WarningKind[] = hasCuts ? ['afterLastDay', 'capacity'] : ['afterLastDay']
+    const accept: SlotWarningKind[] = hasCuts ? ['afterLastDay', 'capacity'] : ['afterLastDay']
     // Work carried over from last year is always outside its planned months.
     if (work.fiscalYear < fiscalYearOf(slot.fromDay)) accept.push('outsideMonths')
-    await placeSlot(tx, {...slot, what, accept, reason: thai('proposal.storedReason')})
+    await scheduleAuditor(tx, {...slot, what, accept, reason: thai('proposal.storedReason')})
   }
 }

@@ -1,23 +1,23 @@
 import {fullName} from '#thai'
 import type {FormModel, PageReader} from '#web'
-import {formatMonths, formatSpan, noticesOf, type ScheduleRead} from '../schedule.page.ts'
-import {type Placing, placePath} from '../slot.ts'
-import {timelineOf} from '../timeline/timeline.page.ts'
-import {type Entry, entryOf, type View} from '../timeline/timeline.ts'
-import {monthsOfYear} from '../working-time.ts'
-import {type Item, type Proposal, personDaysOf, type Reason} from './proposal.ts'
-import type {NamedWork} from './read-situation.ts'
+import {formatMonths, formatSpan, missingHolidayTableNotices, type ScheduleData} from '../schedule.page.ts'
+import {type SlotPlacement, newSlotPath} from '../slot.ts'
+import {buildScheduleTimeline} from '../timeline/timeline.page.ts'
+import {type ScheduleTimelineEntry, slotToTimelineEntry, type ScheduleTimelineView} from '../timeline/timeline.ts'
+import {listFiscalYearMonths} from '../working-time.ts'
+import {type ScheduleProposalItem, type ScheduleProposal, sumPersonDays, type ScheduleProposalReason} from './proposal.ts'
+import type {NamedSchedulableWork} from './read-situation.ts'
 
-const anchorOf = (what: string): string => what.replace('.', '-')
+const workAnchor = (what: string): string => what.replace('.', '-')
 
 /**
  * Builds the page that previews the proposed schedule, with the reasons for each item and the work that does not fit.
  */
-export function proposalPage(
-  read: ScheduleRead,
-  {items, unfit}: Proposal<NamedWork>,
+export function scheduleProposalPage(
+  read: ScheduleData,
+  {items, unfit}: ScheduleProposal<NamedSchedulableWork>,
   form: FormModel,
-  view: View,
+  view: ScheduleTimelineView,
   reader: PageReader,
 ) {
   const {t, lang} = reader
@@ -26,17 +26,17 @@ export function proposalPage(
     ...read.auditors.map((row) => [row.id, fullName(row)] as const),
   ])
   const titles = new Map([
-    ...read.slots.map(entryOf).map(({what, title}) => [what, title] as const),
+    ...read.slots.map(slotToTimelineEntry).map(({what, title}) => [what, title] as const),
     ...items.map(({work}) => [work.what, work.title] as const),
   ])
-  const sentenceOf = ({kind, officialId = '', what = '', bar, values}: Reason) =>
+  const sentenceOf = ({kind, officialId = '', what = '', bar, values}: ScheduleProposalReason) =>
     t(`proposal.reason.${kind}`, {
       name: names.get(officialId) ?? '',
       title: titles.get(what) ?? t('engagement.one'),
       bar: bar ? t(bar.key, bar.values) : '',
       ...values,
     })
-  const described = (work: NamedWork, reasons: Reason[]) => ({
+  const described = (work: NamedSchedulableWork, reasons: ScheduleProposalReason[]) => ({
     what: work.what,
     title: work.title,
     about: [
@@ -46,16 +46,16 @@ export function proposalPage(
     ].join(' · '),
     reasons: [...new Set(reasons.map(sentenceOf))],
   })
-  const daysOf = (slot: Placing) => `${formatSpan(slot, lang)} (${t('engagement.fact.days', {count: slot.personDays})})`
+  const daysOf = (slot: SlotPlacement) => `${formatSpan(slot, lang)} (${t('engagement.fact.days', {count: slot.personDays})})`
   return {
-    notices: noticesOf(monthsOfYear(read.year), read.calendar, t),
-    timeline: timelineOf(read, entriesOf(read, items), view, reader),
+    notices: missingHolidayTableNotices(listFiscalYearMonths(read.year), read.calendar, t),
+    timeline: buildScheduleTimeline(read, buildPreviewEntries(read, items), view, reader),
     heading: t('proposal.heading', {count: items.length}),
     items: items.map(({work, cuts, additions, needs, reasons}, at) => ({
       ...described(work, [...reasons, ...needs.map((what) => ({kind: 'needs', what}))]),
-      anchor: anchorOf(work.what),
+      anchor: workAnchor(work.what),
       tick: form.fields.items?.options[at] ?? null,
-      personDays: personDaysOf(additions),
+      personDays: sumPersonDays(additions),
       needs,
       cuts: cuts.map(({slot, remains}) => ({
         id: slot.id,
@@ -71,18 +71,18 @@ export function proposalPage(
     unfit: unfit.map(({work, missing, reasons}) => ({
       ...described(work, reasons),
       missing,
-      place: placePath(read.year, work.what),
+      place: newSlotPath(read.year, work.what),
     })),
   }
 }
 
-function entriesOf({slots}: ScheduleRead, items: readonly Item<NamedWork>[]): Entry[] {
+function buildPreviewEntries({slots}: ScheduleData, items: readonly ScheduleProposalItem<NamedSchedulableWork>[]): ScheduleTimelineEntry[] {
   const cutIds = new Set(items.flatMap(({cuts}) => cuts.map(({slot}) => slot.id)))
   return [
-    ...slots.filter(({id}) => !cutIds.has(id)).map((slot) => ({...entryOf(slot), drag: null})),
+    ...slots.filter(({id}) => !cutIds.has(id)).map((slot) => ({...slotToTimelineEntry(slot), drag: null})),
     ...items.flatMap(({work: {what, title, agencyName}, cuts, additions}) => {
-      const href = `#${anchorOf(what)}`
-      const as = (kind: Entry['kind']) => (slot: Placing) => ({
+      const href = `#${workAnchor(what)}`
+      const as = (kind: ScheduleTimelineEntry['kind']) => (slot: SlotPlacement) => ({
         ...slot,
         kind,
         what,

@@ -1,55 +1,55 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {fiscalYearEnd} from '#thai'
-import {type Ctx, field, formGroup, formModel, queryOf, type Routes, readerOf, withQuery} from '#web'
-import {anyTicked, optionalThaiDate, problemAt, requiredText, zodProblems} from '#web/fields'
+import {type Ctx, field, formGroup, formModel, parseQueryParams, type Routes, getPageReader, withQuery} from '#web'
+import {optionalTickedValues, optionalThaiDate, problemAt, requiredText, zodProblems} from '#web/fields'
 import {requireAuditors} from '../../../set-up.ts'
 import {readSchedule} from '../read-schedule.ts'
-import {aboveSchedule} from '../schedule-forms.ts'
-import {scheduleOf} from '../slot.ts'
-import {viewOf} from '../timeline/timeline.ts'
-import {acceptProposal, fingerprintOf} from './proposal.actions.ts'
-import {proposalPage} from './proposal.page.ts'
-import {proposalPath} from './proposal.ts'
-import {propose} from './proposer.ts'
-import {readSituation} from './read-situation.ts'
+import {scheduleCrumbs} from '../schedule-forms.ts'
+import {scheduleYearPath} from '../slot.ts'
+import {parseTimelineView} from '../timeline/timeline.ts'
+import {acceptScheduleProposal, hashScheduleProposal} from './proposal.actions.ts'
+import {scheduleProposalPage} from './proposal.page.ts'
+import {scheduleProposalPath} from './proposal.ts'
+import {proposeSchedule} from './proposer.ts'
+import {loadSchedulingInput} from './read-situation.ts'
 
 const fromField = {name: 'from', kind: 'date', label: 'proposal.field.from', help: 'proposal.help.from'} as const
 
-export function proposalRoutes(router: Routes, deps: Deps): void {
-  formGroup(router, deps, {messages: 'proposal', above: (_, t) => aboveSchedule(t)})('accept', {
-    path: proposalPath,
+export function scheduleProposalRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {messages: 'proposal', above: (_, t) => scheduleCrumbs(t)})('accept', {
+    path: scheduleProposalPath,
     load: (ctx) => loadProposal(ctx, deps),
     requireOpen: requireAuditors(deps),
-    fields: {items: field.custom({kind: 'checkboxes'}, anyTicked()), fingerprint: field.hidden(requiredText(64))},
+    fields: {items: field.custom({kind: 'checkboxes'}, optionalTickedValues()), fingerprint: field.hidden(requiredText(64))},
     widgets: ({proposal}) => ({
       items: {options: proposal.items.map(({work}) => ({value: work.what, label: work.title}))},
     }),
     values: ({proposal}) => ({items: proposal.items.map(({work}) => work.what)}),
     lead: ({read, span}) => ({year: read.year, from: span.fromDay}),
     page: ({read: {year}, from, proposal}) => ({
-      action: withQuery(proposalPath, {year, from}),
-      back: scheduleOf(year),
+      action: withQuery(scheduleProposalPath, {year, from}),
+      back: scheduleYearPath(year),
       // A rejected form also gets the current hash, because it shows the recalculated proposal.
-      hidden: [{name: 'fingerprint', value: fingerprintOf(proposal.items)}],
+      hidden: [{name: 'fingerprint', value: hashScheduleProposal(proposal.items)}],
     }),
     view: 'audit/schedule/proposal',
     async model({read, proposal, from, problems}, {page, form}, ctx) {
-      const reader = readerOf(ctx, deps)
-      const view = {...viewOf(queryOf(ctx), read.year), path: proposalPath, from}
+      const reader = getPageReader(ctx, deps)
+      const view = {...parseTimelineView(parseQueryParams(ctx), read.year), path: scheduleProposalPath, from}
       return {
         ...(await page()),
-        ...proposalPage(read, proposal, form, view, reader),
+        ...scheduleProposalPage(read, proposal, form, view, reader),
         anew: {
-          action: proposalPath,
+          action: scheduleProposalPath,
           year: read.year,
           form: formModel({fields: [fromField], submission: null}, {from}, problems, reader.t),
         },
       }
     },
     check: ({items}) => (items?.length === 0 ? [problemAt('items', 'proposal.problem.noneTicked')] : []),
-    run: (tx, {proposal}, input) => acceptProposal(tx, proposal.items, input),
-    redirect: (_, {read}) => scheduleOf(read.year),
+    run: (tx, {proposal}, input) => acceptScheduleProposal(tx, proposal.items, input),
+    redirect: (_, {read}) => scheduleYearPath(read.year),
     flash: (count) => ({key: 'proposal.form.accept.said', values: {count}}),
   })
 }
@@ -63,11 +63,11 @@ async function loadProposal(ctx: Ctx, deps: Deps) {
   if (!canSome(ability, 'lead', 'Engagement')) throw forbidden()
   const read = await readSchedule(ctx, deps)
   if (!can(ability, 'lead', 'Engagement', {unitId: read.unitId})) throw forbidden()
-  const {from = ''} = queryOf(ctx)
+  const {from = ''} = parseQueryParams(ctx)
   const {data: day = null, error} = optionalThaiDate().safeParse(from)
   const problems = error ? zodProblems(error).map(({message}) => ({field: 'from', message})) : []
   const last = fiscalYearEnd(read.year)
   if (day && day > last) problems.push(problemAt('from', 'proposal.problem.afterYear', {day: last}))
-  const situation = await readSituation(deps, ability, read, problems.length > 0 ? null : day)
-  return {read, from, problems, span: situation.span, proposal: propose(situation)}
+  const situation = await loadSchedulingInput(deps, ability, read, problems.length > 0 ? null : day)
+  return {read, from, problems, span: situation.span, proposal: proposeSchedule(situation)}
 }

@@ -2,14 +2,14 @@
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import type {RiskLevel} from '../../plan/planning-basis.ts'
-import type {Diary} from '../free-days.ts'
-import {type Placing, schedulePath} from '../slot.ts'
-import type {Span} from '../working-time.ts'
+import type {AuditorAvailability} from '../free-days.ts'
+import {type SlotPlacement, schedulePath} from '../slot.ts'
+import type {DateSpan} from '../working-time.ts'
 
-export const proposalPath = `${schedulePath}/proposal`
+export const scheduleProposalPath = `${schedulePath}/proposal`
 
 /** Work to be scheduled: an engagement, or a plan item that has no engagement yet. */
-export type Work = {
+export type SchedulableWork = {
   /** The work's key, either `engagement.<id>` or `item.<lineageId>`. */
   what: string
   /** The person-days still to be scheduled. Negative if more were scheduled than planned. */
@@ -31,17 +31,17 @@ export type Work = {
   barOf(officialId: string, start: Day, day: Day): Message | null
 }
 
-export type Slot = Placing & {id: string; what: string; version: number}
+export type ExistingSlot = SlotPlacement & {id: string; what: string; version: number}
 
 /** Days booked in a proposal. `id` is that of the existing slot that they come from, or null for new days. */
-export type Booking = Placing & {id: string | null; what: string}
+export type ProposalBooking = SlotPlacement & {id: string | null; what: string}
 
-export type Situation<W extends Work = Work> = Omit<Diary, 'slots'> & {
+export type SchedulingInput<W extends SchedulableWork = SchedulableWork> = Omit<AuditorAvailability, 'slots'> & {
   works: readonly W[]
   auditors: readonly string[]
-  slots: readonly Slot[]
+  slots: readonly ExistingSlot[]
   /** The period to schedule, from the first date that may change to the end of the fiscal year. */
-  span: Span
+  span: DateSpan
   /** Whether existing slots may be shortened or removed. */
   isAnew: boolean
 }
@@ -50,24 +50,24 @@ export type Situation<W extends Work = Work> = Omit<Diary, 'slots'> & {
  * An explanation in a proposal, shown with the message `proposal.reason.<kind>`. `what` is the key of other work that
  * the message mentions.
  */
-export type Reason = {kind: string; officialId?: string; what?: string; bar?: Message; values?: Message['values']}
+export type ScheduleProposalReason = {kind: string; officialId?: string; what?: string; bar?: Message; values?: Message['values']}
 
 /**
  * The proposed changes for one engagement or plan item, which are accepted together. `needs` lists the work whose slots
  * must be cut to make room.
  */
-export type Item<W extends Work = Work> = {
+export type ScheduleProposalItem<W extends SchedulableWork = SchedulableWork> = {
   work: W
-  cuts: {slot: Slot; remains: Placing[]}[]
-  additions: Placing[]
+  cuts: {slot: ExistingSlot; remains: SlotPlacement[]}[]
+  additions: SlotPlacement[]
   needs: string[]
-  reasons: Reason[]
+  reasons: ScheduleProposalReason[]
 }
 
-export type Proposal<W extends Work = Work> = {
-  items: Item<W>[]
-  unfit: {work: W; missing: number; reasons: Reason[]}[]
+export type ScheduleProposal<W extends SchedulableWork = SchedulableWork> = {
+  items: ScheduleProposalItem<W>[]
+  unfit: {work: W; missing: number; reasons: ScheduleProposalReason[]}[]
 }
 
-export const personDaysOf = (slots: readonly {personDays: number}[]): number =>
+export const sumPersonDays = (slots: readonly {personDays: number}[]): number =>
   slots.reduce((sum, {personDays}) => sum + personDays, 0)

@@ -1,18 +1,18 @@
 // Finds auditors and days for one piece of work, by trying every start date and choosing the best.
-import {sum} from '#lib'
+import {sumCounts} from '#lib'
 import {type Day, dayNumber, endOfTime, fiscalYearOf, monthOf} from '#thai'
-import {freeDays, runsOf} from '../free-days.ts'
-import {hullOf, lengthOf, overlap, type Span, spanOfYear, workingDaysIn} from '../working-time.ts'
-import {type Booking, personDaysOf, type Reason, type Situation, type Work} from './proposal.ts'
+import {listAuditorFreeDays, mergeFreeDaysIntoPeriods} from '../free-days.ts'
+import {enclosingSpan, countSpanDays, intersectSpans, type DateSpan, fiscalYearSpan, countSpanWorkingDays} from '../working-time.ts'
+import {type ProposalBooking, sumPersonDays, type ScheduleProposalReason, type SchedulingInput, type SchedulableWork} from './proposal.ts'
 
 /** The goal that decides between possible dates. Its explanation is the message `proposal.reason.<aim>`. */
-export type Aim = 'soonest' | 'nearest' | 'early' | 'even'
+export type SchedulingGoal = 'soonest' | 'nearest' | 'early' | 'even'
 
-export type Search = {
-  situation: Situation
-  bookings: readonly Booking[]
-  work: Work
-  aim: Aim
+export type SlotSearch = {
+  situation: SchedulingInput
+  bookings: readonly ProposalBooking[]
+  work: SchedulableWork
+  aim: SchedulingGoal
   personDays: number
   /** The working days that may be used, in order. */
   days: readonly Day[]
@@ -24,15 +24,15 @@ type Auditor = {id: string; free: Set<Day>; spare: Map<number, number>; load: nu
 type Shift = {auditor: Auditor; day: Day}
 
 /** The team size for work without named auditors: one to audit and one to review. */
-const usualTeam = 2
+const defaultTeamSize = 2
 
 /** Returns the reason why an auditor cannot do this work on these days, or null. */
-export function exclusionOf(
-  {work, bookings}: Pick<Search, 'work' | 'bookings'>,
+export function findAuditorExclusion(
+  {work, bookings}: Pick<SlotSearch, 'work' | 'bookings'>,
   officialId: string,
-  days: Span,
-): Reason | null {
-  const start = (hullOf([days, ...bookings.filter(({what}) => what === work.what)]) ?? days).fromDay
+  days: DateSpan,
+): ScheduleProposalReason | null {
+  const start = (enclosingSpan([days, ...bookings.filter(({what}) => what === work.what)]) ?? days).fromDay
   const bar = work.barOf(officialId, start, days.fromDay) ?? work.barOf(officialId, start, days.toDay)
   if (bar) return {kind: 'barred', officialId, bar}
   if (work.tied.includes(officialId)) return {kind: 'tied', officialId}
@@ -44,20 +44,20 @@ export function exclusionOf(
  * Books as many of the required person-days as fit. Auditors from outside the team are added one at a time, only while
  * the team cannot cover all the days.
  */
-export function findDays(search: Search): Booking[] {
+export function findBestBookings(search: SlotSearch): ProposalBooking[] {
   const {situation, bookings, work, personDays} = search
-  const auditors = candidatesFor(search)
+  const auditors = rankCandidates(search)
   const team = auditors.filter(({id}) => work.team.includes(id))
   const ranked = [...team, ...auditors.filter((each) => !team.includes(each))]
   let shifts: Shift[] = []
-  for (let size = Math.min(team.length || usualTeam, ranked.length); size <= ranked.length; size++) {
+  for (let size = Math.min(team.length || defaultTeamSize, ranked.length); size <= ranked.length; size++) {
     const crew = ranked.slice(0, size)
-    if (size < ranked.length && sum(crew.map(({free}) => free.size)) < personDays) continue
+    if (size < ranked.length && sumCounts(crew.map(({free}) => free.size)) < personDays) continue
     shifts = bestShifts(search, crew, auditors)
     if (shifts.length === personDays) break
   }
   return [...Map.groupBy(shifts, ({auditor}) => auditor.id)].flatMap(([officialId, own]) =>
-    runsOf(
+    mergeFreeDaysIntoPeriods(
       {...situation, slots: bookings},
       [officialId],
       own.map(({day}) => day),
@@ -66,51 +66,51 @@ export function findDays(search: Search): Booking[] {
       what: work.what,
       officialId,
       ...run,
-      personDays: workingDaysIn(run, situation.calendar),
+      personDays: countSpanWorkingDays(run, situation.calendar),
     })),
   )
 }
 
 /** Lists the available auditors, least loaded first. For urgent work, those who could finish soonest come first. */
-function candidatesFor(search: Search): Auditor[] {
+function rankCandidates(search: SlotSearch): Auditor[] {
   const {situation, bookings, days, aim, personDays, demandOn} = search
   const fromDay = days[0]
   const toDay = days.at(-1)
   if (!fromDay || !toDay) return []
   const allowed = new Set(days)
-  const year = spanOfYear(fiscalYearOf(fromDay))
+  const year = fiscalYearSpan(fiscalYearOf(fromDay))
   const doneOn = ({free}: Auditor) =>
-    aim === 'soonest' ? ([...free][Math.ceil(personDays / usualTeam) - 1] ?? endOfTime) : ''
+    aim === 'soonest' ? ([...free][Math.ceil(personDays / defaultTeamSize) - 1] ?? endOfTime) : ''
   return situation.auditors
-    .filter((id) => !exclusionOf(search, id, {fromDay: toDay, toDay}))
+    .filter((id) => !findAuditorExclusion(search, id, {fromDay: toDay, toDay}))
     .map((id) => {
-      const free = freeDays({...situation, slots: bookings}, id, {fromDay, toDay}).filter((day) => allowed.has(day))
+      const free = listAuditorFreeDays({...situation, slots: bookings}, id, {fromDay, toDay}).filter((day) => allowed.has(day))
       const months = [...Map.groupBy(free, monthOf)]
       return {
         id,
         free: new Set(free),
         spare: new Map(months.map(([month, own]) => [month, own.length - demandOn(id, month)])),
-        load: personDaysOf(bookings.filter((each) => each.officialId === id && overlap(each, year))),
+        load: sumPersonDays(bookings.filter((each) => each.officialId === id && intersectSpans(each, year))),
       }
     })
     .filter(({free}) => free.size > 0)
     .sort((a, b) => doneOn(a).localeCompare(doneOn(b)) || a.load - b.load)
 }
 
-function bestShifts(search: Search, crew: readonly Auditor[], all: readonly Auditor[]): Shift[] {
+function bestShifts(search: SlotSearch, crew: readonly Auditor[], all: readonly Auditor[]): Shift[] {
   const {work, personDays} = search
   const days = search.days.filter((day) => crew.some(({free}) => free.has(day)))
   const own = search.bookings.filter(({what}) => what === work.what)
-  const start = hullOf(own)?.fromDay ?? endOfTime
-  const costOf = costsFor(search, all)
+  const start = enclosingSpan(own)?.fromDay ?? endOfTime
+  const costOf = buildCostFunction(search, all)
   let best = {shifts: [] as Shift[], cost: [Infinity]}
   for (const [at, fromDay] of days.entries()) {
     // The cooling-off period counts back from the work's first day, so an earlier start can bar auditors who are
     // already booked.
     if (fromDay < start && own.some((each) => work.barOf(each.officialId, fromDay, each.toDay))) continue
     const rest = {fromDay, toDay: days.at(-1) ?? fromDay}
-    const allowed = crew.filter(({id}) => !exclusionOf({work, bookings: own}, id, rest))
-    const shifts = fill(allowed, days.slice(at), personDays)
+    const allowed = crew.filter(({id}) => !findAuditorExclusion({work, bookings: own}, id, rest))
+    const shifts = fillShifts(allowed, days.slice(at), personDays)
     if (shifts[0]?.day !== fromDay || shifts.length < best.shifts.length) continue
     const cost = [-shifts.length, ...costOf(shifts, {fromDay, toDay: shifts.at(-1)?.day ?? fromDay})]
     const difference = cost.map((each, place) => each - (best.cost[place] ?? 0)).find((each) => each !== 0) ?? 0
@@ -119,7 +119,7 @@ function bestShifts(search: Search, crew: readonly Auditor[], all: readonly Audi
   return best.shifts
 }
 
-function fill(crew: readonly Auditor[], days: readonly Day[], personDays: number): Shift[] {
+function fillShifts(crew: readonly Auditor[], days: readonly Day[], personDays: number): Shift[] {
   const shifts: Shift[] = []
   for (const day of days)
     for (const auditor of crew) {
@@ -133,14 +133,14 @@ function fill(crew: readonly Auditor[], days: readonly Day[], personDays: number
  * Builds the cost function for a choice of days. It returns a list of costs, most important first. Of choices with
  * equal costs, the earliest wins.
  */
-function costsFor({situation, work, aim}: Search, all: readonly Auditor[]) {
-  const before = hullOf(situation.slots.filter(({what}) => what === work.what))
-  return (shifts: readonly Shift[], span: Span): number[] => {
+function buildCostFunction({situation, work, aim}: SlotSearch, all: readonly Auditor[]) {
+  const before = enclosingSpan(situation.slots.filter(({what}) => what === work.what))
+  return (shifts: readonly Shift[], span: DateSpan): number[] => {
     if (aim === 'soonest') return [dayNumber(span.toDay)]
     let crowdedOut = 0
     let room = 0
     for (const [month, ofMonth] of Map.groupBy(shifts, ({day}) => monthOf(day))) {
-      const average = sum(all.map(({spare}) => spare.get(month) ?? 0)) / all.length
+      const average = sumCounts(all.map(({spare}) => spare.get(month) ?? 0)) / all.length
       for (const [auditor, {length}] of Map.groupBy(ofMonth, (shift) => shift.auditor)) {
         const spare = Math.max(0, Math.round(auditor.spare.get(month) ?? 0))
         crowdedOut += Math.max(0, length - spare)
@@ -148,11 +148,11 @@ function costsFor({situation, work, aim}: Search, all: readonly Auditor[]) {
       }
     }
     // The duration is shortest if the whole team works together without a break.
-    const duration = workingDaysIn(span, situation.calendar)
+    const duration = countSpanWorkingDays(span, situation.calendar)
     // Starting earlier than already scheduled costs the most, because the agency may have been notified of the start
     // date.
     if (before)
-      return [Number(span.fromDay < before.fromDay), crowdedOut, lengthOf(hullOf([before, span]) ?? span), duration]
+      return [Number(span.fromDay < before.fromDay), crowdedOut, countSpanDays(enclosingSpan([before, span]) ?? span), duration]
     return aim === 'early' ? [crowdedOut, duration] : [crowdedOut, duration, -room]
   }
 }

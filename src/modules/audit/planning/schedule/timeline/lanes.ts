@@ -1,8 +1,8 @@
 // Arranges the bars and labels of a timeline row in as few lanes as possible without overlap. Horizontal positions are
 // percentages.
 import {daysBetween} from '#thai'
-import {lengthOf, overlap, type Span} from '../working-time.ts'
-import {lettersIn} from './short-name.ts'
+import {countSpanDays, intersectSpans, type DateSpan} from '../working-time.ts'
+import {countSpacingLetters} from './short-name.ts'
 
 type Extent = {x: number; width: number}
 type Bar = Extent & {what: string; name: string; kind: string}
@@ -15,22 +15,22 @@ const letterWidth = 0.92
 const gap = 0.6
 
 /** Bars of the same work share one label if they are closer than this many percent. */
-const near = 4
+const sharedLabelDistance = 4
 
-export const rounded = (percent: number): number => Math.round(percent * 100) / 100
+export const roundPercent = (percent: number): number => Math.round(percent * 100) / 100
 
-export function extentOf(span: Span, axis: Span): Extent {
-  const shown = overlap(span, axis) ?? span
-  const percent = (days: number) => rounded((days * 100) / lengthOf(axis))
-  return {x: percent(daysBetween(axis.fromDay, shown.fromDay)), width: percent(lengthOf(shown))}
+export function timelineExtent(span: DateSpan, axis: DateSpan): Extent {
+  const shown = intersectSpans(span, axis) ?? span
+  const percent = (days: number) => roundPercent((days * 100) / countSpanDays(axis))
+  return {x: percent(daysBetween(axis.fromDay, shown.fromDay)), width: percent(countSpanDays(shown))}
 }
 
 const endOf = (bars: readonly Extent[]) => Math.max(...bars.map(({x, width}) => x + width))
 
-function groupsOf<B extends Bar>(bars: readonly B[]) {
+function groupNearbyBars<B extends Bar>(bars: readonly B[]) {
   const groups: [B, ...B[]][] = []
   for (const bar of bars.toSorted((a, b) => a.x - b.x)) {
-    const group = groups.find((each) => each[0].what === bar.what && bar.x - endOf(each) < near)
+    const group = groups.find((each) => each[0].what === bar.what && bar.x - endOf(each) < sharedLabelDistance)
     if (group) group.push(bar)
     else groups.push([bar])
   }
@@ -40,10 +40,10 @@ function groupsOf<B extends Bar>(bars: readonly B[]) {
 /**
  * Lists the possible positions of a group's label, best first, each with the range of the lane that it would occupy.
  */
-function placesOf(group: [Bar, ...Bar[]]) {
+function listLabelPositions(group: [Bar, ...Bar[]]) {
   const from = group[0].x
   const to = endOf(group)
-  const room = lettersIn(group[0].name) * letterWidth + 2 * gap
+  const room = countSpacingLetters(group[0].name) * letterWidth + 2 * gap
   const host = group.find(({width, kind}) => width >= room && kind !== 'vacated')
   if (host) return [{from, to, x: host.x + gap, anchor: 'start', on: host.kind}]
   // Uses the label style of proposed (hatched) bars, whose outline is legible on any background.
@@ -55,17 +55,17 @@ function placesOf(group: [Bar, ...Bar[]]) {
   return beside.length > 0 ? beside : [inside]
 }
 
-export function inLanes<B extends Bar>(bars: readonly B[], laneHeight: number) {
+export function arrangeBarsInLanes<B extends Bar>(bars: readonly B[], laneHeight: number) {
   const ends: number[] = []
-  const groups = groupsOf(bars).map((group) => {
-    const {lane, to, x, anchor, on} = placesOf(group)
+  const groups = groupNearbyBars(bars).map((group) => {
+    const {lane, to, x, anchor, on} = listLabelPositions(group)
       // The tolerance prevents rounding errors from putting adjacent bars in different lanes.
       .map((place) => ({...place, lane: [...ends, 0].findIndex((end) => end <= place.from + 0.02)}))
       .reduce((best, place) => (place.lane < best.lane ? place : best))
     ends[lane] = to
     return {
       y: lane * laneHeight + 4,
-      name: {text: group[0].name, x: rounded(x), anchor, on, kind: group[0].kind},
+      name: {text: group[0].name, x: roundPercent(x), anchor, on, kind: group[0].kind},
       bars: group,
     }
   })

@@ -1,23 +1,23 @@
 // The rows of the timeline: one for each auditor, or for each agency.
 import {can} from '#core'
-import {sum} from '#lib'
+import {sumCounts} from '#lib'
 import {addDays} from '#thai'
 import {type PageReader, withQuery} from '#web'
 import {auditorPath} from '../../auditor/auditor.ts'
 import {leavePath} from '../leave.ts'
-import {formatSpan, type Row, type ScheduleRead} from '../schedule.page.ts'
-import {scheduleOf} from '../slot.ts'
-import {overlap, personDaysByMonth, type Span} from '../working-time.ts'
-import {extentOf, inLanes, rounded} from './lanes.ts'
-import {shortNames} from './short-name.ts'
-import type {Entry, View} from './timeline.ts'
+import {formatSpan, type AuditorScheduleRow, type ScheduleData} from '../schedule.page.ts'
+import {scheduleYearPath} from '../slot.ts'
+import {intersectSpans, personDaysByMonth, type DateSpan} from '../working-time.ts'
+import {timelineExtent, arrangeBarsInLanes, roundPercent} from './lanes.ts'
+import {shortenAuditTitles} from './short-name.ts'
+import type {ScheduleTimelineEntry, ScheduleTimelineView} from './timeline.ts'
 
-export type Drawing = {
-  read: ScheduleRead
-  auditors: Row[]
-  entries: Entry[]
-  axis: Span
-  view: View
+export type TimelineContext = {
+  read: ScheduleData
+  auditors: AuditorScheduleRow[]
+  entries: ScheduleTimelineEntry[]
+  axis: DateSpan
+  view: ScheduleTimelineView
   reader: PageReader
 }
 
@@ -27,19 +27,19 @@ const heights = {lane: 23, load: 20, least: 45}
 /** With more auditors than this, bar labels are shortened further so that they need fewer lanes. */
 const fewAuditors = 6
 
-function barsFor({read, auditors, entries, axis, view, reader: {ability, today, lang, t}}: Drawing) {
+function createBarBuilder({read, auditors, entries, axis, view, reader: {ability, today, lang, t}}: TimelineContext) {
   const letters = auditors.length > fewAuditors ? 10 : 13
-  const names = shortNames(
+  const names = shortenAuditTitles(
     entries.map(({title}) => title),
     view.month || view.byAgency ? 30 : letters,
   )
   const leads = can(ability, 'lead', 'Engagement', {unitId: read.unitId})
-  return ({what, title, href, drag, ...entry}: Entry, note: string) => {
+  return ({what, title, href, drag, ...entry}: ScheduleTimelineEntry, note: string) => {
     const timing = entry.toDay < today ? 'past' : entry.fromDay > today ? 'placed' : 'running'
     const kind: string = entry.kind === 'placed' ? timing : entry.kind
     const days = t('engagement.fact.days', {count: entry.personDays})
     return {
-      ...extentOf(entry, axis),
+      ...timelineExtent(entry, axis),
       what,
       kind,
       title,
@@ -58,56 +58,56 @@ function barsFor({read, auditors, entries, axis, view, reader: {ability, today, 
   }
 }
 
-function leaveBars({read, axis, view, reader: {ability, lang, t}}: Drawing, officialId: string) {
+function leaveBars({read, axis, view, reader: {ability, lang, t}}: TimelineContext, officialId: string) {
   const mayChange = read.auditors.some((row) => row.id === officialId && can(ability, 'leave', 'Auditor', row))
   return read.leaves
-    .filter((leave) => leave.officialId === officialId && overlap(leave, axis))
+    .filter((leave) => leave.officialId === officialId && intersectSpans(leave, axis))
     .map((leave) => ({
-      ...extentOf(leave, axis),
+      ...timelineExtent(leave, axis),
       what: leave.kind,
       kind: 'away',
       title: t(`schedule.leave.kind.${leave.kind}`),
       name: t(`schedule.leave.kind.${leave.kind}`),
       detail: formatSpan(leave, lang),
-      href: mayChange && !leave.isFixed ? `${leavePath(leave.id)}/edit` : `${scheduleOf(view.year)}#leaves`,
+      href: mayChange && !leave.isFixed ? `${leavePath(leave.id)}/edit` : `${scheduleYearPath(view.year)}#leaves`,
       drag: null,
     }))
 }
 
 /** Calculates an auditor's scheduled, proposed and available days in each month. */
-export function loadsOf({read, entries}: Drawing, {id, former, months}: Row) {
+export function monthlyAuditorWorkload({read, entries}: TimelineContext, {id, former, months}: AuditorScheduleRow) {
   const shares = entries
     .filter(({officialId}) => officialId === id)
     .map((entry) => ({kind: entry.kind, byMonth: personDaysByMonth(entry, read.calendar)}))
   return months.map(({month, working, away}) => {
-    const daysOf = (kind: Entry['kind']) =>
-      sum(shares.map((each) => (each.kind === kind && each.byMonth.get(month.key)) || 0))
+    const daysOf = (kind: ScheduleTimelineEntry['kind']) =>
+      sumCounts(shares.map((each) => (each.kind === kind && each.byMonth.get(month.key)) || 0))
     const placed = daysOf('placed')
     return {month, placed, proposed: daysOf('proposed'), available: former ? placed : working - away}
   })
 }
 
-export function auditorRows(drawing: Drawing) {
+export function timelineAuditorRows(drawing: TimelineContext) {
   const {auditors, entries, axis, view} = drawing
-  const barOf = barsFor(drawing)
+  const barOf = createBarBuilder(drawing)
   return auditors.map((auditor) => {
     const {id, name, former} = auditor
     const bars = entries.filter(({officialId}) => officialId === id).map((entry) => barOf(entry, entry.agencyName))
-    const {groups, height} = inLanes([...bars, ...leaveBars(drawing, id)], heights.lane)
-    const loads = loadsOf(drawing, auditor).filter(({placed, proposed}) => placed + proposed > 0)
+    const {groups, height} = arrangeBarsInLanes([...bars, ...leaveBars(drawing, id)], heights.lane)
+    const loads = monthlyAuditorWorkload(drawing, auditor).filter(({placed, proposed}) => placed + proposed > 0)
     return {
       name,
       // The name is split at spaces, because a browser would otherwise wrap a Thai surname in the middle.
       nameParts: name.split(' '),
       href: former ? null : auditorPath(id),
       officialId: former ? null : id,
-      total: {placed: sum(loads.map(({placed}) => placed)), proposed: sum(loads.map(({proposed}) => proposed))},
+      total: {placed: sumCounts(loads.map(({placed}) => placed)), proposed: sumCounts(loads.map(({proposed}) => proposed))},
       groups,
       height: Math.max(height, heights.least) + heights.load,
       loads: (view.month ? [] : loads).map(({month, placed, proposed, available}) => ({
-        ...extentOf(month, axis),
+        ...timelineExtent(month, axis),
         days: placed + proposed,
-        filled: rounded(50 * Math.min(1, (placed + proposed) / available)),
+        filled: roundPercent(50 * Math.min(1, (placed + proposed) / available)),
         isOver: placed + proposed > available,
       })),
     }
@@ -115,8 +115,8 @@ export function auditorRows(drawing: Drawing) {
 }
 
 /** Merges a team's overlapping or adjacent slots for the same work into one bar. */
-function visitsOf(entries: readonly Entry[]) {
-  const visits: (Entry & {team: string[]})[] = []
+function mergeTeamSlots(entries: readonly ScheduleTimelineEntry[]) {
+  const visits: (ScheduleTimelineEntry & {team: string[]})[] = []
   for (const entry of entries.toSorted((a, b) => a.fromDay.localeCompare(b.fromDay))) {
     const visit = visits.find(
       ({what, kind, toDay}) => what === entry.what && kind === entry.kind && entry.fromDay <= addDays(toDay, 1),
@@ -131,12 +131,12 @@ function visitsOf(entries: readonly Entry[]) {
 }
 
 /** Builds one timeline row per agency, ordered by the date of its first audit visit. */
-export function agencyRows(drawing: Drawing) {
-  const barOf = barsFor(drawing)
+export function timelineAgencyRows(drawing: TimelineContext) {
+  const barOf = createBarBuilder(drawing)
   const namesOf = (team: string[]) =>
     drawing.auditors.flatMap(({id, name}) => (team.includes(id) ? name : [])).join(', ')
-  return [...Map.groupBy(visitsOf(drawing.entries), ({agencyName}) => agencyName)].map(([name, visits]) => {
-    const {groups, height} = inLanes(
+  return [...Map.groupBy(mergeTeamSlots(drawing.entries), ({agencyName}) => agencyName)].map(([name, visits]) => {
+    const {groups, height} = arrangeBarsInLanes(
       visits.map((visit) => barOf(visit, namesOf(visit.team))),
       heights.lane,
     )
